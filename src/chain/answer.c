@@ -11,9 +11,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 /* Ten thousand logs have fewer. */
 #define VALUES_MAX 200000u
+
+#define CODE_REVERTED  3
+#define CODE_NO_METHOD (-32601)
+#define CODE_INTERNAL  (-32603)
+
+/* The member that marks a failed question. It is not UTF-8, so no result that
+ * was parsed has it. */
+#define FAILED "\xff"
 
 /* ---- questions */
 
@@ -23,14 +32,23 @@ static json_t *question_json(size_t id, const char *method, json_t *params)
 			 "method", method, "params", params);
 }
 
-char *chain_questions_write(const json_t *questions)
+unsigned chain_request_calls(const struct chain_request *r)
 {
-	json_t *all = json_array(), *none = json_array(), *one;
-	size_t i;
+	return r->count + r->proves;
+}
+
+char *chain_request_write(const struct chain_request *r,
+			  const json_t *questions)
+{
+	json_t *all = json_array(), *none = json_array();
 	char *text;
 
-	json_array_append_new(all, question_json(0, "eth_chainId", none));
-	json_array_foreach (questions, i, one) {
+	assert(!r->bare || chain_request_calls(r) == 1);
+	if (r->proves)
+		json_array_append_new(all,
+				      question_json(0, "eth_chainId", none));
+	for (unsigned i = 0; i < r->count; i++) {
+		const json_t *one = json_array_get(questions, r->first + i);
 		const char *method = json_string_value(json_array_get(one, 0));
 
 		assert(method && json_is_array(json_array_get(one, 1)));
@@ -38,11 +56,181 @@ char *chain_questions_write(const json_t *questions)
 			all,
 			question_json(i + 1, method, json_array_get(one, 1)));
 	}
-	text = json_dumps(all, JSON_COMPACT);
+	text = json_dumps(r->bare ? json_array_get(all, 0) : all, JSON_COMPACT);
 	assert(text);
 	json_decref(none);
 	json_decref(all);
 	return text;
+}
+
+/* ---- errors */
+
+/* NULL when the answer has none. */
+static const json_t *error_of(const json_t *answer)
+{
+	const json_t *error = json_object_get(answer, "error");
+
+	return json_is_object(error) || json_is_string(error) ? error : NULL;
+}
+
+static json_int_t code_of(const json_t *error)
+{
+	return json_integer_value(json_object_get(error, "code"));
+}
+
+static const char *words_of(const json_t *error)
+{
+	const char *words = json_string_value(
+		json_is_object(error) ? json_object_get(error, "message")
+				      : error);
+
+	return words ? words : "";
+}
+
+/* Nodes put revert data into error.data, or into a member of it. */
+static json_t *data_of(const json_t *error)
+{
+	json_t *data = json_object_get(error, "data");
+
+	return json_is_object(data) ? json_object_get(data, "data") : data;
+}
+
+/* Some tell only with words that there is no data. */
+static bool is_revert(const json_t *error)
+{
+	static const char REVERTED[] = "execution reverted";
+	const char *data = json_string_value(data_of(error));
+
+	return code_of(error) == CODE_REVERTED ||
+	       (data && strncmp(data, "0x", 2) == 0) ||
+	       strncmp(words_of(error), REVERTED, sizeof(REVERTED) - 1) == 0;
+}
+
+/* Others' words in our messages: printable, on one line, without secrets. */
+static void tell(struct err_text *out, const struct chain_request *r,
+		 unsigned status, const char *words)
+{
+	if (chain_url_leaks(r->url, words))
+		words = "(its words name our credentials)";
+	if (status != 200)
+		err_set(out, ERR_CHAIN_REFUSED, "HTTP status %u%s%s", status,
+			*words ? ": " : "", words);
+	else
+		err_set(out, ERR_CHAIN_REFUSED, "%s",
+			*words ? words : "an error without a message");
+	for (char *c = out->text; *c != '\0'; c++)
+		if ((unsigned char)*c < ' ' || *c == 0x7f)
+			*c = ' ';
+}
+
+/* With the contract's reason in words, where it gives one. */
+static json_t *marker_new(const struct chain_request *r, unsigned status,
+			  const json_t *error)
+{
+	const char *words = words_of(error);
+	json_t *marker = json_object();
+	struct err_text reason, text;
+	struct bytes raw;
+
+	if (json_read_bytes(&raw, data_of(error))) {
+		json_object_set(marker, "revert", data_of(error));
+		if (raw.size > 0) {
+			chain_revert_describe(reason.text, sizeof(reason.text),
+					      raw);
+			words = reason.text;
+		}
+		free((void *)(uintptr_t)raw.data);
+	}
+	tell(&text, r, *words ? 200 : status, words);
+	json_object_set_new_nocheck(marker, FAILED,
+				    json_boolean(is_revert(error)));
+	json_object_set_new(marker, "words", json_string_nocheck(text.text));
+	return marker;
+}
+
+enum err chain_result_error(const json_t *item, struct err_text *text)
+{
+	const json_t *reverted = json_object_get(item, FAILED);
+
+	if (!item)
+		return err_set(text, ERR_CHAIN_ANSWER, "an answer is missing");
+	if (!reverted)
+		return ERR_OK;
+	return err_set(text,
+		       json_is_true(reverted) ? ERR_CHAIN_REVERTED
+					      : ERR_CHAIN_REFUSED,
+		       "%s", json_string_value(json_object_get(item, "words")));
+}
+
+const char *chain_result_data(const json_t *item)
+{
+	return json_object_get(item, FAILED)
+		       ? json_string_value(json_object_get(item, "revert"))
+		       : NULL;
+}
+
+/* ---- what a refusal means
+ *
+ * Codes do not tell: -32005 stands for too many calls and for too many logs. */
+
+static const char *const QUOTA[] = {"quota", "daily", "monthly",
+				    "payment required", NULL};
+static const char *const RATE[] = {
+	"rate limit",	     "rate-limit", "ratelimit", "rate exceeded",
+	"too many requests", "per second", "/second",	NULL};
+static const char *const BATCH[] = {"batch", NULL};
+static const char *const CONTENT[] = {"range", "logs", "method", NULL};
+
+static bool says(const json_t *error, const char *const *phrases)
+{
+	const char *words = words_of(error);
+
+	for (; *phrases; phrases++)
+		for (size_t i = 0; i < ERR_TEXT_BYTES && words[i]; i++)
+			if (strncasecmp(words + i, *phrases,
+					strlen(*phrases)) == 0)
+				return true;
+	return false;
+}
+
+/* CHAIN_ANSWERED: it is about its question, not about the end point. */
+static enum chain_verdict judge_error(const json_t *error, unsigned calls)
+{
+	if (is_revert(error))
+		return CHAIN_ANSWERED;
+	if (calls > 1 && says(error, BATCH))
+		return CHAIN_TOO_MANY;
+	if (code_of(error) == 402 || says(error, QUOTA))
+		return says(error, RATE) ? CHAIN_BUSY : CHAIN_UNUSABLE;
+	return code_of(error) == 429 || says(error, RATE) ? CHAIN_BUSY
+							  : CHAIN_ANSWERED;
+}
+
+/* Of a request that was refused as a whole; `error` may be NULL. */
+static enum chain_verdict judge_request(unsigned status, const json_t *error,
+					unsigned calls)
+{
+	enum chain_verdict verdict = judge_error(error, calls);
+
+	if (status == 401 || status == 402)
+		return CHAIN_UNUSABLE;
+	if (verdict != CHAIN_ANSWERED)
+		return verdict;
+	if (status == 429)
+		return CHAIN_BUSY;
+	if (status == 408 || status > 501)
+		return CHAIN_FLAKY;
+	if (is_revert(error) || code_of(error) == CODE_NO_METHOD ||
+	    (code_of(error) != 0 && says(error, CONTENT)))
+		return calls > 1 ? CHAIN_ONE_OF_THEM : CHAIN_ANSWERED;
+	if (status != 200 && status != 400 && status != 413 && status != 500)
+		return CHAIN_UNUSABLE;
+	if (calls > 1)
+		return CHAIN_UNCLEAR;
+	if (status == 500 &&
+	    (code_of(error) == 0 || code_of(error) == CODE_INTERNAL))
+		return CHAIN_FLAKY;
+	return error || status == 413 ? CHAIN_ANSWERED : CHAIN_UNUSABLE;
 }
 
 /* ---- answers */
@@ -61,124 +249,150 @@ static const json_t *find(const json_t *answers, unsigned id)
 	return NULL;
 }
 
-/* Others' words in our messages: printable, on one line. */
-static void take_words(struct err_text *out, enum err e, const char *words)
+static void nonsense(struct chain_answer *out, const char *what)
 {
-	err_set(out, e, "%s", words);
-	for (char *c = out->text; *c != '\0'; c++)
-		if ((unsigned char)*c < ' ' || *c == 0x7f)
-			*c = ' ';
+	out->verdict = CHAIN_UNUSABLE;
+	out->error = err_set(&out->text, ERR_CHAIN_ANSWER, "%s", what);
 }
 
-static bool is_data(const json_t *v)
+static void take_refusal(struct chain_answer *out,
+			 const struct chain_request *r, unsigned status,
+			 const json_t *error)
 {
-	const char *text = json_string_value(v);
-
-	return text && strncmp(text, "0x", 2) == 0;
-}
-
-/* The contract's reason in words, where it gives one. */
-static void tell_revert(struct chain_answer *out, const json_t *data)
-{
-	struct bytes raw;
-
-	out->error = ERR_CHAIN_REVERTED;
-	if (!json_read_bytes(&raw, data))
+	out->verdict = judge_request(status, error, chain_request_calls(r));
+	if (out->verdict == CHAIN_ANSWERED && !r->proves) {
+		json_array_append_new(out->results,
+				      marker_new(r, status, error));
 		return;
-	out->data = json_string_value(data);
-	if (raw.size > 0)
-		chain_revert_describe(out->text.text, sizeof(out->text.text),
-				      raw);
-	free((void *)(uintptr_t)raw.data);
-}
-
-/* Nodes put revert data into error.data, or into a member of it; some tell
- * only with words that there is none. */
-static void take_error(struct chain_answer *out, const json_t *error)
-{
-	static const char REVERTED[] = "execution reverted";
-	const char *words =
-		json_string_value(json_object_get(error, "message"));
-	const json_t *data = json_object_get(error, "data");
-
-	if (json_is_object(data))
-		data = json_object_get(data, "data");
-	if (!words || *words == '\0')
-		words = "an error without a message";
-	take_words(&out->text, ERR_CHAIN_REFUSED, words);
-	out->error = ERR_CHAIN_REFUSED;
-	if (json_integer_value(json_object_get(error, "code")) == 3 ||
-	    is_data(data) ||
-	    strncmp(words, REVERTED, sizeof(REVERTED) - 1) == 0)
-		tell_revert(out, data);
-}
-
-static void take_results(struct chain_answer *out, unsigned count)
-{
-	for (unsigned i = 1; i <= count; i++) {
-		const json_t *one = find(out->root, i);
-		json_t *result = json_object_get(one, "result");
-		const json_t *error = json_object_get(one, "error");
-
-		if (json_is_object(error)) {
-			take_error(out, error);
-			return;
-		}
-		if (!result) {
-			out->error = err_set(&out->text, ERR_CHAIN_ANSWER,
-					     "an answer is missing");
-			return;
-		}
-		json_array_append(out->results, result);
+	}
+	tell(&out->text, r, status, words_of(error));
+	out->error = ERR_CHAIN_UNREACHABLE;
+	if (out->verdict == CHAIN_ANSWERED) { /* It refuses eth_chainId. */
+		out->verdict = CHAIN_UNUSABLE;
+		out->error = ERR_CHAIN_ANSWER;
 	}
 }
 
+static void take_proof(struct chain_answer *out, const struct chain_request *r,
+		       const json_t *answer)
+{
+	if (!json_read_quantity(&out->seen_id,
+				json_object_get(answer, "result"))) {
+		nonsense(out, "it does not tell its chain id");
+	} else if (out->seen_id != r->chain) {
+		out->verdict = CHAIN_UNUSABLE;
+		out->error = err_set(&out->text, ERR_CHAIN_WRONG_ID,
+				     "chain id %" PRIu64 " instead of %" PRIu64,
+				     out->seen_id, r->chain);
+	}
+}
+
+static void take_results(struct chain_answer *out,
+			 const struct chain_request *r, const json_t *list)
+{
+	if (r->proves)
+		take_proof(out, r, find(list, 0));
+	for (unsigned i = 1; i <= r->count && out->error == ERR_OK; i++) {
+		const json_t *one = find(list, i);
+		json_t *result = json_object_get(one, "result");
+
+		if (error_of(one))
+			json_array_append_new(
+				out->results,
+				marker_new(r, 200, error_of(one)));
+		else if (result)
+			json_array_append(out->results, result);
+		else
+			nonsense(out, "an answer is missing");
+	}
+}
+
+/* Providers answer refused questions with 400, too. */
+static void take_list(struct chain_answer *out, const struct chain_request *r,
+		      unsigned status, const json_t *list)
+{
+	bool answers = status == 200 || status == 400;
+	const json_t *one;
+	size_t i;
+
+	json_array_foreach (list, i, one) {
+		const json_t *error = error_of(one);
+		/* Else it is of eth_chainId, or of the request. */
+		bool of_question =
+			json_integer_value(json_object_get(one, "id")) > 0;
+
+		if (error && (!answers || !of_question ||
+			      judge_error(error, chain_request_calls(r)) !=
+				      CHAIN_ANSWERED)) {
+			take_refusal(out, r, status, error);
+			return;
+		}
+	}
+	if (answers)
+		take_results(out, r, list);
+	else
+		take_refusal(out, r, status, NULL);
+}
+
+/* Gateways refuse with {"message": …} or a line of text; pages are not told. */
+static void take_other(struct chain_answer *out, const struct chain_request *r,
+		       unsigned status, const json_t *root, const char *text,
+		       size_t size)
+{
+	json_t *line = NULL;
+
+	if (!root && size > 0 && size < ERR_TEXT_BYTES &&
+	    !memchr(text, '<', size))
+		line = json_stringn(text, size - (text[size - 1] == '\n'));
+	take_refusal(out, r, status, root ? root : line);
+	json_decref(line);
+}
+
 /* A value takes up to a hundred times the memory of its text. */
-static bool has_too_many_values(const char *text, size_t size)
+static size_t count_values(const char *text, size_t size)
 {
 	size_t count = 0;
 
 	for (size_t i = 0; i < size; i++)
 		count += text[i] == ',' || text[i] == '[' || text[i] == '{';
-	return count > VALUES_MAX;
+	return count;
 }
 
-void chain_answer_read(struct chain_answer *out, const char *text, size_t size,
-		       unsigned count, uint64_t chain)
+void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
+		       unsigned status, const char *text, size_t size)
 {
-	const json_t *id;
+	json_t *root;
 
 	memset(out, 0, sizeof(*out));
 	out->results = json_array();
-	if (has_too_many_values(text, size)) {
+	out->values = r->values + count_values(text, size);
+	if (out->values > VALUES_MAX) {
+		out->verdict = CHAIN_UNUSABLE;
 		out->error =
 			err_set(&out->text, ERR_CHAIN_ANSWER,
 				"an answer of more than %u values", VALUES_MAX);
 		return;
 	}
-	out->root = size ? json_loadb(text, size, JSON_ALLOW_NUL, NULL) : NULL;
-	id = json_object_get(find(out->root, 0), "result");
-	if (!out->root)
-		out->error = err_set(&out->text, ERR_CHAIN_ANSWER,
-				     "the answer is no JSON");
-	else if (!json_is_array(out->root))
-		out->error = err_set(&out->text, ERR_CHAIN_ANSWER,
-				     "it does not answer a list of questions");
-	else if (!json_read_quantity(&out->seen_id, id))
-		out->error = err_set(&out->text, ERR_CHAIN_ANSWER,
-				     "it does not tell its chain id");
-	else if (out->seen_id != chain)
-		out->error = err_set(&out->text, ERR_CHAIN_WRONG_ID,
-				     "chain id %" PRIu64 " instead of %" PRIu64,
-				     out->seen_id, chain);
+	root = size ? json_loadb(text, size, JSON_ALLOW_NUL, NULL) : NULL;
+	if (chain_request_calls(r) == 1 && json_object_get(root, "result"))
+		root = json_pack("[o]", root);
+	if (json_is_array(root))
+		take_list(out, r, status, root);
+	else if (error_of(root))
+		take_refusal(out, r, status, error_of(root));
+	else if (status != 200)
+		take_other(out, r, status, root, text, size);
+	else if (root && chain_request_calls(r) > 1)
+		take_refusal(out, r, status, NULL);
 	else
-		take_results(out, count);
+		nonsense(out, root ? "an answer is missing"
+				   : "the answer is no JSON");
+	json_decref(root);
 }
 
 void chain_answer_free(struct chain_answer *a)
 {
 	json_decref(a->results);
-	json_decref(a->root);
 }
 
 /* ---- URLs */

@@ -1,6 +1,6 @@
 /* The text of JSON-RPC: questions written, answers checked, URLs shown.
  *
- * For rpc.c; no I/O. Each batch begins with eth_chainId. */
+ * For rpc.c; no I/O. */
 #ifndef BCAI_CHAIN_ANSWER_H
 #define BCAI_CHAIN_ANSWER_H
 
@@ -11,21 +11,42 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* `[[method, params], …]` as the body of a request; the caller's. */
-char *chain_questions_write(const json_t *questions);
-
-/* error: that of chain_rpc_done. results: an array with one for each question;
- * data: revert data, lent by it. seen_id: with ERR_CHAIN_WRONG_ID. */
-struct chain_answer {
-	enum err error;
-	json_t *results;
-	const char *data;
-	uint64_t seen_id;
-	struct err_text text;
-	json_t *root;
+/* One HTTP request: `count` questions from `first` on. */
+struct chain_request {
+	unsigned first, count;
+	bool proves; /* eth_chainId goes before them */
+	bool bare;   /* its only call is not put in a list */
+	uint64_t chain;
+	const char *url; /* Lent. Words that hold its secrets are not told. */
+	size_t values;	 /* in the answers to the questions before `first` */
 };
-void chain_answer_read(struct chain_answer *out, const char *text, size_t size,
-		       unsigned count, uint64_t chain);
+unsigned chain_request_calls(const struct chain_request *r);
+/* The body, out of `[[method, params], …]`; the caller's. */
+char *chain_request_write(const struct chain_request *r,
+			  const json_t *questions);
+
+enum chain_verdict {
+	CHAIN_ANSWERED, /* each question has a result or an error of its own */
+	CHAIN_BUSY,	/* calls come too fast */
+	CHAIN_FLAKY,	/* a failure that may be over in a moment */
+	CHAIN_TOO_MANY, /* several calls were refused for their number, */
+	CHAIN_ONE_OF_THEM, /* for what one of them asks, */
+	CHAIN_UNCLEAR,	   /* or for either */
+	CHAIN_UNUSABLE,
+};
+
+/* error, text: as of chain_rpc_done, unless CHAIN_ANSWERED. results: as of
+ * chain_rpc_each. seen_id: with ERR_CHAIN_WRONG_ID. */
+struct chain_answer {
+	enum chain_verdict verdict;
+	enum err error;
+	struct err_text text;
+	json_t *results;
+	uint64_t seen_id;
+	size_t values; /* with those of the request */
+};
+void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
+		       unsigned status, const char *text, size_t size);
 void chain_answer_free(struct chain_answer *a);
 
 /* Whether the words hold a part of the URL that nobody may see. */

@@ -7,6 +7,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/files.h"
+#include "chain/limit.h"
 #include "chain/values.h"
 
 #include <inttypes.h>
@@ -20,8 +21,19 @@
 #define HEAD_BYTES    16u
 #define FILE_BYTES    (HEAD_BYTES + MARKS * MARK_BYTES + 4)
 
-/* Blocks asked for at once: halved when refused, doubled when not. */
-#define SPAN_MAX 2048u
+/* One reading has at most so many blocks, in so many ranges: where ranges are
+ * short, many share the calls that vouch for them. */
+#define SPAN_MAX   2048u
+#define RANGES_MAX 16u
+
+#define IDLE_POLLS 12u
+#define HEAD_LOOKS 10u
+#define HEAD_MS	   180000u
+
+/* How far the nodes behind one URL were seen apart: at most, and for how long
+ * it is kept in mind. */
+#define SPREAD_MAX 64u
+#define SPREAD_MS  600000u
 
 /* Blocks without logs are cheap to read again: their cursor is written now and
  * then only. */
@@ -30,6 +42,14 @@
 struct mark {
 	uint64_t number;
 	struct hash hash;
+};
+
+/* One batch: the tip, then blocks and ranges of logs at these places (0: not
+ * asked). */
+struct reading {
+	uint64_t to; /* last block of the last range */
+	unsigned ranges, span;
+	size_t last_at, logs_at, cursor_at, head_at;
 };
 
 struct chain_follower {
@@ -45,9 +65,21 @@ struct chain_follower {
 	bool unsaved; /* the marks must be in the file before it goes on */
 	uint64_t saved_ms;
 	bool lost; /* a mark was not on the chain any more */
-	uint64_t head, final, seen_final;
-	uint64_t to; /* last block of the range asked for; 0: none */
-	uint64_t span;
+	bool expected;
+	uint64_t rested_ms; /* since when it waits; 0: for its first look */
+	unsigned failures;  /* of looks, in a row */
+	uint64_t head, final;
+	uint64_t head_ms;
+	unsigned head_looks; /* until the head is asked for again */
+	uint64_t spread, spread_ms;
+	struct mark
+		tip; /* "finalized", or with a depth "latest", at the look */
+	unsigned tip_from; /* which end point told it */
+	bool checked;	   /* the cursor was on the chain with this tip */
+	uint64_t goal;	   /* last block that this look reads */
+	struct reading reading;
+	struct chain_limit span;
+	unsigned ranges_max;
 	enum err error;
 	struct err_text problem;
 };
@@ -147,7 +179,8 @@ static json_t *block_question(json_t *which)
 	return json_pack("[s[ob]]", "eth_getBlockByNumber", which, 0);
 }
 
-static json_t *logs_question(const struct chain_follower *f)
+static json_t *logs_question(const struct chain_follower *f, uint64_t from,
+			     uint64_t to)
 {
 	json_t *all = json_array();
 
@@ -155,47 +188,136 @@ static json_t *logs_question(const struct chain_follower *f)
 		json_array_append_new(all, json_data(f->address[i].b,
 						     sizeof(f->address[i].b)));
 	return json_pack("[s[{sososo}]]", "eth_getLogs", "address", all,
-			 "fromBlock", json_quantity(next_block(f)), "toBlock",
-			 json_quantity(f->to));
+			 "fromBlock", json_quantity(from), "toBlock",
+			 json_quantity(to));
 }
 
-/* The last block of the next range, as far as is known; 0 when there is none
- * or what was handed out is not on the chain any more. */
-static uint64_t range_end(const struct chain_follower *f)
+static json_t *tip_question(const struct chain_follower *f)
 {
-	uint64_t from = next_block(f);
-
-	if (f->lost || f->final < from)
-		return 0;
-	return f->final - from < f->span ? f->final : from + f->span - 1;
+	return block_question(
+		json_string(f->config.depth > 0 ? "latest" : "finalized"));
 }
 
-enum answer { HEAD, FINAL, CURSOR, LAST, LOGS };
-
-static chain_rpc_done on_answer;
-
-static void ask(struct chain_follower *f)
+static json_t *head_question(void)
 {
-	const char *final = f->config.depth > 0 ? "latest" : "finalized";
+	return json_pack("[s[]]", "eth_blockNumber");
+}
+
+/* Its place. */
+static size_t add(json_t *all, json_t *question)
+{
+	json_array_append_new(all, question);
+	return json_array_size(all) - 1;
+}
+
+static uint64_t least(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
+static bool is_behind(const struct chain_follower *f)
+{
+	return f->goal > 0 && f->goal >= next_block(f);
+}
+
+static chain_rpc_done on_look, on_reading;
+
+static void look(struct chain_follower *f)
+{
 	json_t *all = json_array();
 
-	f->to = range_end(f);
-	json_array_append_new(all, block_question(json_string("latest")));
-	json_array_append_new(all, block_question(json_string(final)));
-	json_array_append_new(all, block_question(json_quantity(
-					   f->marks ? next_block(f) - 1 : 0)));
-	if (f->to > 0) {
-		json_array_append_new(all,
-				      block_question(json_quantity(f->to)));
-		json_array_append_new(all, logs_question(f));
-	}
-	chain_rpc_batch(f->rpc, all, on_answer, f);
+	add(all, tip_question(f));
+	if (f->head_looks > 0)
+		f->head_looks--;
+	if (f->config.depth == 0 &&
+	    (f->head_looks == 0 || clock_mono_ms() - f->head_ms >= HEAD_MS))
+		add(all, head_question());
+	chain_rpc_each(f->rpc, all, on_look, f);
+}
+
+static void add_ranges(struct chain_follower *f, json_t *all)
+{
+	struct reading *r = &f->reading;
+	uint64_t from = next_block(f), most;
+
+	r->span = (unsigned)least(f->span.size - 1, f->goal - from) + 1;
+	/* A size that is not known to pass is tried alone. */
+	most = r->span > f->span.good
+		       ? 1
+		       : least(f->ranges_max, SPAN_MAX / r->span);
+	r->to = from + least(most * r->span - 1, f->goal - from);
+	r->ranges = (unsigned)((r->to - from) / r->span) + 1;
+	if (r->to != f->tip.number)
+		r->last_at = add(all, block_question(json_quantity(r->to)));
+	r->logs_at = json_array_size(all);
+	for (unsigned i = 0; i < r->ranges; i++, from += r->span)
+		add(all,
+		    logs_question(f, from,
+				  from + least(r->span - 1, r->to - from)));
+}
+
+/* Where the batch is split the order counts. The tip and the last block come
+ * before the logs: the end point had their blocks, and a reorganisation in
+ * between leaves a mark that the next look finds gone. */
+static void read_on(struct chain_follower *f)
+{
+	struct reading *r = &f->reading;
+	bool by_tag = f->config.depth == 0;
+	json_t *all = json_array();
+
+	memset(r, 0, sizeof(*r));
+	add(all, tip_question(f));
+	if (!f->lost && is_behind(f))
+		add_ranges(f, all);
+	if (f->marks > 0)
+		r->cursor_at = add(
+			all, block_question(json_quantity(next_block(f) - 1)));
+	if (by_tag && f->expected && r->to == f->goal &&
+	    f->head_looks < HEAD_LOOKS)
+		r->head_at = add(all, head_question());
+	chain_rpc_batch(f->rpc, all, on_reading, f);
+}
+
+/* ---- when to look */
+
+/* What went wrong may be over soon: the first tries come early. */
+static uint64_t interval_ms(const struct chain_follower *f)
+{
+	uint64_t poll = f->config.poll_ms;
+	uint64_t idle =
+		f->config.idle_ms ? f->config.idle_ms : IDLE_POLLS * poll;
+
+	if (f->expected)
+		return poll;
+	if (f->failures > 0)
+		return least(poll << least(f->failures - 1, 16), idle);
+	return is_behind(f) ? poll : idle;
+}
+
+static void set_timer(struct chain_follower *f)
+{
+	uint64_t wait = chain_rpc_pace(f->rpc, interval_ms(f));
+
+	wait -= least(wait, clock_mono_ms() - f->rested_ms);
+	ev_timer_stop(f->loop, &f->timer);
+	ev_timer_set(&f->timer, (double)wait / 1000., 0.);
+	ev_timer_start(f->loop, &f->timer);
 }
 
 static void wait_for_poll(struct chain_follower *f)
 {
-	ev_timer_set(&f->timer, f->config.poll_ms / 1000., 0.);
-	ev_timer_start(f->loop, &f->timer);
+	f->failures = f->error == ERR_OK ? 0 : f->failures + 1;
+	f->rested_ms = clock_mono_ms();
+	set_timer(f);
+}
+
+void chain_follower_expect(struct chain_follower *f, bool expected)
+{
+	if (f->expected == expected)
+		return;
+	f->expected = expected;
+	if (ev_is_active(&f->timer) && f->rested_ms > 0)
+		set_timer(f);
 }
 
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
@@ -207,7 +329,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 	(void)events;
 	e = save(f);
 	if (e == ERR_OK) {
-		ask(f);
+		look(f);
 		return;
 	}
 	f->error = e;
@@ -275,7 +397,7 @@ static bool fits(const struct chain_follower *f, const struct chain_log *log,
 		 const struct chain_log *before)
 {
 	return is_ours(f, &log->address) && log->block >= next_block(f) &&
-	       log->block <= f->to &&
+	       log->block <= f->reading.to &&
 	       (!before || log->block > before->block ||
 		(log->block == before->block && log->index > before->index));
 }
@@ -315,13 +437,17 @@ static void hand_out(struct chain_follower *f, const struct mark *last,
 	if (count > 0 || clock_mono_ms() - f->saved_ms >= SAVE_MS)
 		f->unsaved = true;
 	f->error = save(f);
-	if (f->span < SPAN_MAX)
-		f->span *= 2;
 }
 
 static enum err nonsense(struct chain_follower *f, const char *what)
 {
 	return err_set(&f->problem, ERR_CHAIN_ANSWER, "%s", what);
+}
+
+static enum err lags(struct chain_follower *f, uint64_t block)
+{
+	return err_set(&f->problem, ERR_CHAIN_UNREACHABLE,
+		       "the end point lags: it has no block %" PRIu64, block);
 }
 
 /* Whether what was handed out last is still there; if not, back to the mark
@@ -332,10 +458,7 @@ static bool check_mark(struct chain_follower *f, const struct mark *last,
 	struct mark now;
 
 	if (!read_block(&now, block) || now.number != last->number) {
-		f->error = err_set(&f->problem, ERR_CHAIN_UNREACHABLE,
-				   "the end point lags: it has no block "
-				   "%" PRIu64,
-				   last->number);
+		f->error = lags(f, last->number);
 		return false;
 	}
 	if (hash_equal(&now.hash, &last->hash))
@@ -356,87 +479,224 @@ static bool check_cursor(struct chain_follower *f, const json_t *block)
 	return true;
 }
 
-static bool take_heads(struct chain_follower *f, const json_t *results)
+static void take_head(struct chain_follower *f, const json_t *number)
 {
-	struct mark head, final;
+	uint64_t head;
 
-	if (!read_block(&head, json_array_get(results, HEAD))) {
-		f->error = nonsense(f, "the chain has no latest block");
+	if (json_read_quantity(&head, number))
+		f->head = head;
+	f->head_ms = clock_mono_ms();
+	f->head_looks = HEAD_LOOKS;
+}
+
+/* A final block that goes back betrays several nodes behind the URL. Where
+ * batches are split, the one that tells the logs may be another than the one
+ * that vouches for them: so blocks that one of them may lack are left for
+ * later. */
+static uint64_t safe_end(struct chain_follower *f, uint64_t final)
+{
+	uint64_t back = least(f->final - least(f->final, final), SPREAD_MAX);
+	uint64_t now = clock_mono_ms();
+	struct chain_rpc_status status;
+
+	chain_rpc_status(f->rpc, &status);
+	if (status.in_use != f->tip_from)
+		back = 0;
+	if (back >= f->spread || now - f->spread_ms >= SPREAD_MS) {
+		f->spread = back;
+		f->spread_ms = now;
+	}
+	f->tip_from = status.in_use;
+	return status.splits ? least(final, f->head - least(f->head, f->spread))
+			     : final;
+}
+
+/* Lowers the goal to what this answer calls final. */
+static bool take_tip(struct chain_follower *f, struct mark *tip,
+		     const json_t *block)
+{
+	uint64_t final;
+
+	if (!read_block(tip, block)) {
+		f->error = nonsense(
+			f, f->config.depth > 0
+				   ? "the chain has no latest block"
+				   : "the end point knows no final block yet; "
+				     "if that lasts, set finality_depth");
 		return false;
 	}
-	f->head = head.number;
-	/* A young chain has nothing final. */
-	if (!read_block(&final, json_array_get(results, FINAL)))
-		final.number = 0;
-	else if (f->config.depth > 0)
-		final.number = final.number < f->config.depth
-				       ? 0
-				       : final.number - f->config.depth;
-	f->final = final.number;
+	final = tip->number - least(tip->number, f->config.depth);
+	if (f->config.depth > 0 || f->head < tip->number)
+		f->head = tip->number;
+	f->goal = least(f->goal, safe_end(f, final));
+	f->final = final;
 	return true;
 }
 
-static void take_range(struct chain_follower *f, const json_t *results)
+/* geth finds none until its consensus client has told it one. */
+static enum err tip_error(struct chain_follower *f, const json_t *tip)
 {
+	struct err_text words;
+	enum err e = chain_result_error(tip, &words);
+
+	if (e == ERR_OK)
+		return e;
+	if (f->config.depth > 0)
+		return err_set(&f->problem, e, "%s", words.text);
+	if (strstr(words.text, "block not found"))
+		return err_set(&f->problem, e,
+			       "the end point knows no final block yet "
+			       "(%.100s); if that lasts, set finality_depth",
+			       words.text);
+	return err_set(&f->problem, e,
+		       "the end point does not tell the finalized block "
+		       "(%.100s); on a chain without one, set finality_depth",
+		       words.text);
+}
+
+/* True when there is something to read; a problem stands until that is done. */
+static bool take_look(struct chain_follower *f, const json_t *results)
+{
+	enum err e = tip_error(f, json_array_get(results, 0));
+	struct mark tip;
+
+	if (json_array_size(results) > 1)
+		take_head(f, json_array_get(results, 1));
+	if (e != ERR_OK) {
+		f->error = e;
+		return false;
+	}
+	f->goal = UINT64_MAX;
+	if (!take_tip(f, &tip, json_array_get(results, 0)))
+		return false;
+	if (tip.number != f->tip.number || !hash_equal(&tip.hash, &f->tip.hash))
+		f->checked = false;
+	f->tip = tip;
+	if (f->lost || is_behind(f) || (f->marks > 0 && !f->checked))
+		return true;
+	f->error = ERR_OK;
+	return false;
+}
+
+static void on_look(void *context, enum err e, const json_t *results,
+		    const char *data, const struct err_text *text)
+{
+	struct chain_follower *f = context;
+
+	(void)data;
+	if (e == ERR_SHUTTING_DOWN)
+		return;
+	if (e != ERR_OK) {
+		f->error = e;
+		f->problem = *text;
+	}
+	if (e == ERR_OK && take_look(f, results))
+		read_on(f);
+	else
+		wait_for_poll(f);
+}
+
+/* The logs of all ranges in one new list; NULL when one is no list. */
+static json_t *join_ranges(const struct reading *r, const json_t *results)
+{
+	json_t *all = json_array();
+
+	for (unsigned i = 0; i < r->ranges; i++) {
+		if (json_array_extend(
+			    all, json_array_get(results, r->logs_at + i)) !=
+		    0) {
+			json_decref(all);
+			return NULL;
+		}
+	}
+	return all;
+}
+
+static void take_ranges(struct chain_follower *f, const struct mark *tip,
+			const json_t *results)
+{
+	const struct reading *r = &f->reading;
+	struct mark last = tip->number == r->to ? *tip : f->tip;
 	struct chain_log *log;
-	struct mark last;
+	json_t *all;
 	size_t count;
 
-	if (f->final < f->to ||
-	    !read_block(&last, json_array_get(results, LAST)) ||
-	    last.number != f->to)
-		return; /* It lags behind the one before. */
-	log = read_logs(f, json_array_get(results, LOGS), &count);
+	if (r->last_at > 0 &&
+	    (!read_block(&last, json_array_get(results, r->last_at)) ||
+	     last.number != r->to)) {
+		f->error = lags(f, r->to);
+		return;
+	}
+	all = join_ranges(r, results);
+	log = read_logs(f, all, &count);
+	json_decref(all);
 	if (!log) {
 		f->error = nonsense(f, "logs that were not asked for");
 		return;
 	}
 	hand_out(f, &last, log, count);
 	free_logs(log, count);
+	chain_limit_passed(&f->span, r->span);
+	f->ranges_max =
+		(unsigned)least(2 * (uint64_t)f->ranges_max, RANGES_MAX);
 }
 
-/* A range may have been refused for its size. */
-static bool halve(struct chain_follower *f)
+/* True when the next reading need not wait. */
+static bool take_reading(struct chain_follower *f, const json_t *results)
 {
-	if (f->to == 0 || f->span == 1)
-		return false;
-	f->span /= 2;
-	return true;
-}
+	const struct reading *r = &f->reading;
+	struct mark tip;
 
-/* True when the next question need not wait. */
-static bool take_results(struct chain_follower *f, const json_t *results)
-{
-	uint64_t next = next_block(f);
-
-	if (!take_heads(f, results))
+	if (r->head_at > 0)
+		take_head(f, json_array_get(results, r->head_at));
+	if (!take_tip(f, &tip, json_array_get(results, 0)))
 		return false;
-	if (!check_cursor(f, json_array_get(results, CURSOR)))
+	f->checked = check_cursor(f, json_array_get(results, r->cursor_at));
+	if (!f->checked)
 		return f->error == ERR_OK;
-	if (f->to > 0)
-		take_range(f, results);
-	return f->error == ERR_OK && range_end(f) > 0 &&
-	       (f->to == 0 || next_block(f) > next);
+	/* Else who answered lags behind the look: read as far as it has come.
+	 */
+	if (r->ranges > 0 && r->to <= f->goal)
+		take_ranges(f, &tip, results);
+	return f->error == ERR_OK && is_behind(f);
 }
 
-static void on_answer(void *context, enum err e, const json_t *results,
-		      const char *data, const struct err_text *text)
+/* Any failure may come of the size: a wide range is refused, takes too long, or
+ * has too many logs. False when there is nothing smaller. */
+static bool shrink(struct chain_follower *f)
+{
+	const struct reading *r = &f->reading;
+
+	if (r->ranges > 1)
+		f->ranges_max = 1;
+	else if (r->span > 1)
+		chain_limit_refused(&f->span, r->span);
+	return r->ranges > 1 || r->span > 1;
+}
+
+static void on_reading(void *context, enum err e, const json_t *results,
+		       const char *data, const struct err_text *text)
 {
 	struct chain_follower *f = context;
+	uint64_t poll = f->config.poll_ms;
 	bool at_once;
 
 	(void)data;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
-	f->error = e;
 	if (e == ERR_OK) {
-		at_once = take_results(f, results);
+		f->error = ERR_OK;
+		at_once = take_reading(f, results);
 	} else {
-		f->problem = *text;
-		at_once = halve(f) && e == ERR_CHAIN_REFUSED;
+		at_once = shrink(f) && e == ERR_CHAIN_REFUSED;
+		if (!at_once) {
+			f->error = e;
+			f->problem = *text;
+		}
 	}
-	if (at_once)
-		ask(f);
+	/* Catching up keeps to the budget, too. */
+	if (at_once && chain_rpc_pace(f->rpc, poll) == poll)
+		read_on(f);
 	else
 		wait_for_poll(f);
 }
@@ -459,7 +719,8 @@ enum err chain_follower_open(struct chain_follower **out, struct ev_loop *loop,
 	       config->address_count * sizeof(f->address[0]));
 	f->config.address = f->address;
 	f->chain = chain_rpc_chain(rpc);
-	f->span = SPAN_MAX;
+	chain_limit_init(&f->span, SPAN_MAX);
+	f->ranges_max = RANGES_MAX;
 	f->saved_ms = clock_mono_ms();
 	ev_timer_init(&f->timer, on_timer, 0., 0.);
 	f->timer.data = f;

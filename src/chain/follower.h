@@ -5,10 +5,11 @@
  * last block that was handed out; when that hash changes all the same, the
  * follower goes back and hands out again what is there now, and says so.
  *
- * Logs count only with the final head, the last block of their range and the
- * cursor's block from the same end point in the same answer, so one that lags
- * cannot make it skip. What was handed out before a crash but not yet in the
- * cursor file comes again: whoever takes logs must stand that. */
+ * A look asks for the final block alone. When that has moved, logs are read in
+ * one batch with the final block and the cursor's, so an end point that lags
+ * cannot make it skip; README.md says what holds behind a balancer. What was
+ * handed out before a crash but not yet in the cursor file comes again: whoever
+ * takes logs must stand that. */
 #ifndef BCAI_CHAIN_FOLLOWER_H
 #define BCAI_CHAIN_FOLLOWER_H
 
@@ -33,7 +34,8 @@ struct chain_follower_config {
 	unsigned address_count;		   /* at most 8 */
 	uint64_t from;			   /* first block, without a cursor */
 	uint32_t depth;			   /* 0: the finalized tag */
-	uint32_t poll_ms;
+	uint32_t poll_ms;		   /* while an event is expected */
+	uint32_t idle_ms;		   /* otherwise; 0: 12 times poll_ms */
 	const char *cursor; /* a path, copied; durable before the next blocks.
 			       NULL: none is kept */
 	/* The follower must not be closed from within these. */
@@ -54,10 +56,15 @@ enum err chain_follower_open(struct chain_follower **out, struct ev_loop *loop,
 			     struct err_text *text) MUST_USE;
 void chain_follower_close(struct chain_follower **f);
 
+/* Whether the node waits for an event; at first it does not. Saying the same
+ * again costs nothing. */
+void chain_follower_expect(struct chain_follower *f, bool expected);
+
 /* What keeps it from going on; ERR_OK and an empty text when nothing does. */
 enum err chain_follower_problem(const struct chain_follower *f,
 				struct err_text *text);
-/* 0: nothing seen yet. */
+/* 0: nothing seen yet. The head is asked for at every tenth look, or at the
+ * first after three minutes. */
 uint64_t chain_follower_head(const struct chain_follower *f);
 uint64_t chain_follower_final(const struct chain_follower *f);
 

@@ -4,9 +4,11 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "chain/answer.h"
+#include "chain/budget.h"
+#include "chain/http.h"
+#include "chain/limit.h"
+#include "chain/throttle.h"
 
-#include <curl/curl.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,6 +26,17 @@
 #define REST_TIMES  4u
 #define RETRY_MS    1000u
 
+#define CALLS_MAX 1000u	  /* of one request */
+#define PROOF_MS  300000u /* how long a chain id is believed */
+
+/* Where no other end point is ready, a request is repeated: so often in a row,
+ * and after refusals for the rate for so many time-outs. */
+#define FLAKY_TRIES	  4u
+#define FLAKY_WAIT_MS	  100u /* doubled each time */
+#define BUSY_TRIES	  10u
+#define BUSY_TIMEOUTS	  2u
+#define RETRY_AFTER_S_MAX 600u
+
 struct end_point {
 	char *url;
 	char name[128];	   /* without credentials */
@@ -33,41 +46,55 @@ struct end_point {
 	enum err error; /* ERR_OK: the last answer was one */
 	struct err_text problem;
 	uint64_t seen_id; /* when it is on another chain */
+	uint64_t proven_until_ms;
+	struct chain_limit batch;
+	struct chain_throttle throttle;
+	bool splits;
+};
+
+enum form { FORM_CALL, FORM_BATCH, FORM_EACH };
+
+/* A question's stay with one end point, in as many requests as that takes. */
+struct visit {
+	json_t *results;      /* so far; NULL: it is with none */
+	size_t bytes, values; /* that they took */
+	const json_t *failed; /* the first error among them */
+	bool unproven;	      /* they count once the chain id has followed */
+	bool just_proved;
+	unsigned calls_max; /* halved to find what a refusal was about */
+	unsigned suspect;   /* so many calls were refused without a reason */
+	unsigned tries;	    /* in a row, in vain */
+	uint64_t again_ms;
 };
 
 struct question {
 	struct question *prev, *next;
 	struct chain_rpc *rpc;
-	char *body;
-	unsigned count;
-	bool alone;	/* the answer is one result, not an array */
+	json_t *questions;
+	enum form form;
+	uint64_t number;
 	unsigned tried; /* end points, a bit each */
 	unsigned at;	/* the end point it is with */
+	struct end_point
+		*fallback; /* was only busy: asked if the others fail */
+	bool fell_back;
+	struct visit visit;
+	struct chain_request request;
 	uint64_t since_ms;
-	CURL *easy; /* NULL: waits in `waiting` */
-	char *answer;
-	size_t size, capacity;
-	bool too_long;
-	enum err error; /* of the end points that it was with */
+	struct chain_post *post; /* NULL: waits in `waiting` */
+	enum err error;		 /* of the end points that it was with */
 	struct err_text problem;
 	chain_rpc_done *done;
 	void *context;
 };
 
-struct watched_socket {
-	struct watched_socket *prev, *next;
-	ev_io io;
-	struct chain_rpc *rpc;
-};
-
 struct chain_rpc {
 	struct ev_loop *loop;
-	CURLM *multi;
-	struct curl_slist *headers;
-	ev_timer curl_timer;
+	struct chain_http *http;
+	struct chain_budget budget;
 	ev_timer kick; /* questions wait to be asked */
-	struct watched_socket *sockets;
 	struct question *waiting, *asked;
+	uint64_t next_number;
 	uint64_t chain;
 	uint32_t timeout_ms;
 	unsigned count;
@@ -75,22 +102,36 @@ struct chain_rpc {
 	struct chain_rpc_status status;
 };
 
+static void kick_in(struct chain_rpc *rpc, uint64_t ms)
+{
+	ev_timer_stop(rpc->loop, &rpc->kick);
+	ev_timer_set(&rpc->kick, (double)ms / 1000., 0.);
+	ev_timer_start(rpc->loop, &rpc->kick);
+}
+
+/* A timer that is due stays so: starting it anew would put it off. */
 static void kick(struct chain_rpc *rpc)
 {
-	ev_timer_start(rpc->loop, &rpc->kick);
+	if (!ev_is_pending(&rpc->kick))
+		kick_in(rpc, 0);
 }
 
 static void question_free(struct question *q)
 {
 	if (q->rpc->waiting)
 		kick(q->rpc);
-	if (q->easy) {
-		curl_multi_remove_handle(q->rpc->multi, q->easy);
-		curl_easy_cleanup(q->easy);
-	}
-	free(q->answer);
-	free(q->body);
+	chain_post_cancel(&q->post);
+	json_decref(q->visit.results);
+	json_decref(q->questions);
 	free(q);
+}
+
+static unsigned questions_left(const struct question *q)
+{
+	if (q->visit.failed && q->form != FORM_EACH)
+		return 0;
+	return (unsigned)(json_array_size(q->questions) -
+			  json_array_size(q->visit.results));
 }
 
 /* ---- which end point */
@@ -98,6 +139,14 @@ static void question_free(struct question *q)
 static bool is_tried(const struct question *q, unsigned i)
 {
 	return q->tried >> i & 1;
+}
+
+/* Whether it wants to be left alone for longer than a question waits. */
+static bool is_closed(const struct chain_rpc *rpc, const struct end_point *p,
+		      uint64_t since_ms)
+{
+	return p->throttle.next_ms >
+	       since_ms + (uint64_t)BUSY_TIMEOUTS * rpc->timeout_ms;
 }
 
 /* The first that does not rest; else the one whose rest ends first, unless it
@@ -111,7 +160,8 @@ static bool pick(const struct question *q, unsigned *out)
 	for (unsigned i = 0; i < rpc->count; i++) {
 		const struct end_point *p = &rpc->end_point[i];
 
-		if (is_tried(q, i))
+		if (is_tried(q, i) ||
+		    (p->error != ERR_OK && is_closed(rpc, p, now)))
 			continue;
 		if (now >= p->rest_until_ms) {
 			*out = i;
@@ -121,9 +171,19 @@ static bool pick(const struct question *q, unsigned *out)
 		    (!best || p->rest_until_ms < best->rest_until_ms))
 			best = p;
 	}
+	if (!best && !q->fell_back)
+		best = q->fallback;
 	if (best)
 		*out = (unsigned)(best - rpc->end_point);
 	return best != NULL;
+}
+
+static bool is_another_ready(const struct question *q)
+{
+	unsigned at;
+
+	return pick(q, &at) && !is_tried(q, at) &&
+	       clock_mono_ms() >= q->rpc->end_point[at].rest_until_ms;
 }
 
 /* Of several failures the one that says most is told. */
@@ -159,6 +219,8 @@ static void rest(struct end_point *p, const struct question *q)
 		wait = REST_MS_MAX;
 	p->failed_ms = now;
 	p->rest_until_ms = now + wait;
+	if (p->rest_until_ms < p->throttle.next_ms)
+		p->rest_until_ms = p->throttle.next_ms;
 }
 
 /* ---- answers */
@@ -168,6 +230,17 @@ static void finish(struct question *q, enum err e, const json_t *result,
 {
 	q->done(q->context, e, result, data, text);
 	question_free(q);
+}
+
+/* Before those that came later, so that none starves. */
+static void go_on(struct question *q)
+{
+	struct question *later = q->rpc->waiting;
+
+	while (later && later->number < q->number)
+		later = later->next;
+	DL_PREPEND_ELEM(q->rpc->waiting, later, q);
+	kick(q->rpc);
 }
 
 static void end_point_failed(struct question *q, enum err e, const char *what)
@@ -180,14 +253,10 @@ static void end_point_failed(struct question *q, enum err e, const char *what)
 	rest(p, q);
 	rpc->status.problem = p->problem;
 	remember(q, p);
-	curl_multi_remove_handle(rpc->multi, q->easy);
-	curl_easy_cleanup(q->easy);
-	q->easy = NULL;
-	q->size = 0;
-	q->too_long = false;
-	DL_DELETE(rpc->asked, q);
-	DL_APPEND(rpc->waiting, q);
-	kick(rpc);
+	p->proven_until_ms = 0;
+	json_decref(q->visit.results);
+	q->visit = (struct visit){.results = NULL};
+	go_on(q);
 }
 
 static void end_point_works(struct question *q)
@@ -204,192 +273,225 @@ static void end_point_works(struct question *q)
 	rpc->status.answered_ms = clock_mono_ms();
 }
 
-static void take_answer(struct question *q)
+static void deliver(struct question *q)
 {
-	struct chain_rpc *rpc = q->rpc;
-	struct end_point *p = &rpc->end_point[q->at];
-	struct chain_answer a;
+	const struct visit *v = &q->visit;
+	struct err_text text = {""};
 
-	chain_answer_read(&a, q->answer, q->size, q->count, rpc->chain);
-	if (a.error == ERR_CHAIN_ANSWER || a.error == ERR_CHAIN_WRONG_ID) {
-		p->seen_id = a.seen_id;
-		end_point_failed(q, a.error, a.text.text);
-		chain_answer_free(&a);
+	end_point_works(q);
+	/* Each passed in a smaller request: it was their number. */
+	if (v->suspect > 0 && !v->failed)
+		chain_limit_refused(&q->rpc->end_point[q->at].batch,
+				    v->suspect);
+	if (v->failed && q->form != FORM_EACH)
+		finish(q, chain_result_error(v->failed, &text), NULL,
+		       chain_result_data(v->failed), &text);
+	else
+		finish(q, ERR_OK,
+		       q->form == FORM_CALL ? json_array_get(v->results, 0)
+					    : v->results,
+		       NULL, &text);
+}
+
+static void take_results(struct question *q, const struct chain_answer *a)
+{
+	struct end_point *p = &q->rpc->end_point[q->at];
+	unsigned calls = chain_request_calls(&q->request);
+	uint64_t now = clock_mono_ms();
+	struct visit *v = &q->visit;
+	json_t *one;
+	size_t i;
+
+	chain_limit_passed(&p->batch, calls);
+	chain_throttle_passed(&p->throttle, calls);
+	if (q->request.proves)
+		p->proven_until_ms = now + PROOF_MS;
+	v->just_proved = q->request.proves;
+	v->unproven = now >= p->proven_until_ms;
+	v->values = a->values;
+	json_array_foreach (a->results, i, one) {
+		json_array_append(v->results, one);
+		if (!v->failed && chain_result_error(one, NULL) != ERR_OK)
+			v->failed = one;
+		v->tries = 0;
+	}
+	if (v->unproven || questions_left(q) > 0)
+		go_on(q);
+	else
+		deliver(q);
+}
+
+/* Its failure passes: if the others do worse, the question comes back. */
+static void leave_for_now(struct question *q, const struct chain_answer *a)
+{
+	struct end_point *p = &q->rpc->end_point[q->at];
+
+	if (is_another_ready(q) && !is_closed(q->rpc, p, clock_mono_ms()))
+		q->fallback = p;
+	end_point_failed(q, a->error, a->text.text);
+}
+
+static void take_busy(struct question *q, const struct chain_answer *a,
+		      uint64_t after_s)
+{
+	struct end_point *p = &q->rpc->end_point[q->at];
+	uint64_t wait =
+		1000 *
+		(after_s < RETRY_AFTER_S_MAX ? after_s : RETRY_AFTER_S_MAX);
+	uint64_t now = clock_mono_ms();
+
+	chain_throttle_refused(&p->throttle, q->since_ms, wait, now);
+	if (++q->visit.tries < BUSY_TRIES && !is_another_ready(q) &&
+	    !is_closed(q->rpc, p, p->throttle.busy_since_ms)) {
+		go_on(q);
 		return;
 	}
-	end_point_works(q);
-	if (a.error != ERR_OK && chain_url_leaks(p->url, a.text.text))
-		err_set(&a.text, a.error, "(its words name our credentials)");
-	DL_DELETE(rpc->asked, q);
-	finish(q, a.error,
-	       a.error != ERR_OK ? NULL
-	       : q->alone	 ? json_array_get(a.results, 0)
-				 : a.results,
-	       a.data, &a.text);
+	/* Its rest takes the place of the gaps. */
+	p->throttle = (struct chain_throttle){.next_ms = now + wait};
+	leave_for_now(q, a);
+}
+
+static void take_flaky(struct question *q, const struct chain_answer *a)
+{
+	struct visit *v = &q->visit;
+
+	if (v->tries >= FLAKY_TRIES || is_another_ready(q)) {
+		leave_for_now(q, a);
+		return;
+	}
+	q->rpc->end_point[q->at].proven_until_ms = 0;
+	v->again_ms = clock_mono_ms() + (FLAKY_WAIT_MS << v->tries++);
+	go_on(q);
+}
+
+/* Several calls were refused together: they are asked in smaller requests. */
+static void take_refused(struct question *q, const struct chain_answer *a)
+{
+	struct end_point *p = &q->rpc->end_point[q->at];
+	unsigned calls = chain_request_calls(&q->request);
+
+	if (a->verdict == CHAIN_TOO_MANY) {
+		chain_limit_refused(&p->batch, calls);
+		q->visit.calls_max = calls - 1;
+	} else {
+		q->visit.suspect = calls;
+		q->visit.calls_max =
+			a->verdict == CHAIN_UNCLEAR ? (calls + 1) / 2 : 1;
+	}
+	go_on(q);
+}
+
+static void take_answer(struct question *q, const struct chain_reply *reply)
+{
+	struct chain_answer a;
+
+	chain_answer_read(&a, &q->request, reply->status, reply->body,
+			  reply->size);
+	switch (a.verdict) {
+	case CHAIN_ANSWERED:
+		q->visit.bytes += reply->size;
+		take_results(q, &a);
+		break;
+	case CHAIN_BUSY:
+		take_busy(q, &a, reply->retry_after_s);
+		break;
+	case CHAIN_FLAKY:
+		take_flaky(q, &a);
+		break;
+	case CHAIN_TOO_MANY:
+	case CHAIN_ONE_OF_THEM:
+	case CHAIN_UNCLEAR:
+		take_refused(q, &a);
+		break;
+	case CHAIN_UNUSABLE:
+		q->rpc->end_point[q->at].seen_id = a.seen_id;
+		end_point_failed(q, a.error, a.text.text);
+		break;
+	}
 	chain_answer_free(&a);
 }
 
-/* Providers answer refused questions with 400, too. */
-static void transfer_done(struct question *q, CURLcode code)
+static void on_reply(void *context, const struct chain_reply *reply)
 {
+	struct question *q = context;
+	struct chain_rpc *rpc = q->rpc;
 	char what[64];
-	long status = 0;
 
-	curl_easy_getinfo(q->easy, CURLINFO_RESPONSE_CODE, &status);
-	if (q->too_long) {
+	q->post = NULL;
+	DL_DELETE(rpc->asked, q);
+	/* An outage must not use up the budget. */
+	if (reply->status != 0)
+		chain_budget_spend(&rpc->budget,
+				   chain_request_calls(&q->request),
+				   clock_mono_ms());
+	/* Somebody else may be behind the URL now. */
+	if (reply->new_connection)
+		rpc->end_point[q->at].proven_until_ms = 0;
+	if (reply->too_long) {
 		snprintf(what, sizeof(what), "an answer above %u MiB",
 			 ANSWER_BYTES_MAX >> 20);
 		end_point_failed(q, ERR_CHAIN_ANSWER, what);
-	} else if (code != CURLE_OK) {
-		end_point_failed(q, ERR_CHAIN_UNREACHABLE,
-				 curl_easy_strerror(code));
-	} else if (status != 200 && status != 400) {
-		snprintf(what, sizeof(what), "HTTP status %ld", status);
-		end_point_failed(q, ERR_CHAIN_UNREACHABLE, what);
+	} else if (reply->failure) {
+		end_point_failed(q, ERR_CHAIN_UNREACHABLE, reply->failure);
 	} else {
-		take_answer(q);
+		take_answer(q, reply);
 	}
-}
-
-static void take_transfers(struct chain_rpc *rpc)
-{
-	CURLMsg *m;
-	int left;
-
-	while ((m = curl_multi_info_read(rpc->multi, &left))) {
-		struct question *q;
-		CURLcode code = m->data.result;
-
-		if (m->msg != CURLMSG_DONE)
-			continue;
-		curl_easy_getinfo(m->easy_handle, CURLINFO_PRIVATE, &q);
-		transfer_done(q, code);
-	}
-}
-
-static size_t on_data(char *data, size_t one, size_t size, void *context)
-{
-	struct question *q = context;
-
-	(void)one;
-	if (size > ANSWER_BYTES_MAX - q->size) {
-		q->too_long = true;
-		return 0;
-	}
-	if (q->size + size > q->capacity) {
-		q->capacity = 2 * (q->size + size);
-		q->answer = mem_resize(q->answer, q->capacity);
-	}
-	memcpy(q->answer + q->size, data, size);
-	q->size += size;
-	return size;
-}
-
-/* ---- curl inside the loop */
-
-static void on_socket(struct ev_loop *loop, ev_io *w, int events)
-{
-	struct watched_socket *s = w->data;
-	struct chain_rpc *rpc = s->rpc;
-	int running, what = (events & EV_READ ? CURL_CSELECT_IN : 0) |
-			    (events & EV_WRITE ? CURL_CSELECT_OUT : 0);
-
-	(void)loop;
-	curl_multi_socket_action(rpc->multi, w->fd, what, &running);
-	take_transfers(rpc);
-}
-
-static void unwatch(struct chain_rpc *rpc, struct watched_socket *s)
-{
-	ev_io_stop(rpc->loop, &s->io);
-	DL_DELETE(rpc->sockets, s);
-	free(s);
-}
-
-static int watch(CURL *easy, curl_socket_t fd, int what, void *context,
-		 void *socket_context)
-{
-	struct chain_rpc *rpc = context;
-	struct watched_socket *s = socket_context;
-	int events = (what & CURL_POLL_IN ? EV_READ : 0) |
-		     (what & CURL_POLL_OUT ? EV_WRITE : 0);
-
-	(void)easy;
-	if (what == CURL_POLL_REMOVE) {
-		if (s)
-			unwatch(rpc, s);
-		return 0;
-	}
-	if (!s) {
-		s = mem_alloc(sizeof(*s));
-		s->rpc = rpc;
-		s->io.data = s;
-		DL_APPEND(rpc->sockets, s);
-		curl_multi_assign(rpc->multi, fd, s);
-		ev_init(&s->io, on_socket);
-	}
-	ev_io_stop(rpc->loop, &s->io);
-	ev_io_set(&s->io, fd, events);
-	ev_io_start(rpc->loop, &s->io);
-	return 0;
-}
-
-static void on_curl_timer(struct ev_loop *loop, ev_timer *w, int events)
-{
-	struct chain_rpc *rpc = w->data;
-	int running;
-
-	(void)loop;
-	(void)events;
-	curl_multi_socket_action(rpc->multi, CURL_SOCKET_TIMEOUT, 0, &running);
-	take_transfers(rpc);
-}
-
-/* curl does not ask again when it is woken too early: count from now, not from
- * when the loop woke up, and round up. */
-static int set_timer(CURLM *multi, long timeout_ms, void *context)
-{
-	struct chain_rpc *rpc = context;
-
-	(void)multi;
-	ev_timer_stop(rpc->loop, &rpc->curl_timer);
-	if (timeout_ms < 0)
-		return 0;
-	ev_now_update(rpc->loop);
-	ev_timer_set(&rpc->curl_timer,
-		     timeout_ms == 0 ? 0. : (double)(timeout_ms + 1) / 1000.,
-		     0.);
-	ev_timer_start(rpc->loop, &rpc->curl_timer);
-	return 0;
 }
 
 /* ---- asking */
 
-static void ask(struct question *q, unsigned at)
+static unsigned least(unsigned a, unsigned b)
+{
+	return a < b ? a : b;
+}
+
+static struct chain_request next_request(const struct question *q, uint64_t now)
+{
+	const struct end_point *p = &q->rpc->end_point[q->at];
+	const struct visit *v = &q->visit;
+	unsigned room = least(least(v->calls_max, p->batch.size),
+			      chain_throttle_burst(&p->throttle));
+	struct chain_request r = {
+		.first = (unsigned)json_array_size(v->results),
+		.proves = v->unproven || questions_left(q) == 0 ||
+			  (now >= p->proven_until_ms && !v->just_proved),
+		.chain = q->rpc->chain,
+		.url = p->url,
+		.values = v->values,
+	};
+
+	r.count = least(questions_left(q), room - r.proves);
+	/* A list of one only to who is known to take lists. */
+	r.bare = chain_request_calls(&r) == 1 &&
+		 (room == 1 || p->batch.good < 2);
+	return r;
+}
+
+static void ask(struct question *q, unsigned at, uint64_t now)
 {
 	struct chain_rpc *rpc = q->rpc;
-	CURL *easy = curl_easy_init();
+	struct end_point *p = &rpc->end_point[at];
+	char *body;
 
-	assert(easy);
-	q->at = at;
-	q->tried |= 1u << at;
-	q->since_ms = clock_mono_ms();
-	q->easy = easy;
-	curl_easy_setopt(easy, CURLOPT_PRIVATE, q);
-	curl_easy_setopt(easy, CURLOPT_URL, rpc->end_point[at].url);
-	curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https");
-	curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
-	curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, (long)rpc->timeout_ms);
-	/* Else the loop waits for a name server that does not answer. */
-	curl_easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L);
-	curl_easy_setopt(easy, CURLOPT_HTTPHEADER, rpc->headers);
-	curl_easy_setopt(easy, CURLOPT_POSTFIELDS, q->body);
-	curl_easy_setopt(easy, CURLOPT_POSTFIELDSIZE_LARGE,
-			 (curl_off_t)strlen(q->body));
-	curl_easy_setopt(easy, CURLOPT_WRITEFUNCTION, on_data);
-	curl_easy_setopt(easy, CURLOPT_WRITEDATA, q);
+	if (!q->visit.results) {
+		q->fell_back = q->fell_back || is_tried(q, at);
+		q->at = at;
+		q->tried |= 1u << at;
+		q->visit.results = json_array();
+		q->visit.calls_max = CALLS_MAX;
+	}
+	q->since_ms = now;
+	q->request = next_request(q, now);
+	if (q->request.first > 0 && q->request.count > 0)
+		p->splits = true;
+	chain_throttle_sent(&p->throttle, chain_request_calls(&q->request),
+			    now);
+	body = chain_request_write(&q->request, q->questions);
+	q->post =
+		chain_http_post(rpc->http, p->url, body,
+				ANSWER_BYTES_MAX - q->visit.bytes, on_reply, q);
+	free(body);
 	DL_APPEND(rpc->asked, q);
-	curl_multi_add_handle(rpc->multi, easy);
 }
 
 /* Nobody left to ask: what the end points failed with last. */
@@ -406,40 +508,67 @@ static void give_up(struct question *q)
 	finish(q, q->error, NULL, NULL, &q->problem);
 }
 
-/* What an answer asks anew waits for the next round. */
+/* Where it goes next; false when nobody is left. */
+static bool route(struct question *q, unsigned *at, uint64_t now)
+{
+	const struct end_point *p = &q->rpc->end_point[q->at];
+
+	/* Another question has found that waiting for it is in vain. */
+	if (q->visit.results && p->error != ERR_OK &&
+	    is_closed(q->rpc, p, now)) {
+		json_decref(q->visit.results);
+		q->visit = (struct visit){.results = NULL};
+	}
+	*at = q->at;
+	return q->visit.results || pick(q, at);
+}
+
 static void on_kick(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct chain_rpc *rpc = w->data;
-	struct question *q;
-	unsigned count, asked, at;
+	uint64_t now = clock_mono_ms(), wake = UINT64_MAX;
+	struct question *q, *next;
+	unsigned asked, at;
 
 	(void)loop;
 	(void)events;
-	DL_COUNT(rpc->waiting, q, count);
 	DL_COUNT(rpc->asked, q, asked);
-	for (; count > 0 && rpc->waiting && asked < ASKED_MAX; count--) {
-		q = rpc->waiting;
-		DL_DELETE(rpc->waiting, q);
-		if (pick(q, &at)) {
-			ask(q, at);
-			asked++;
-		} else {
+	for (q = rpc->waiting; q && asked < ASKED_MAX; q = next) {
+		uint64_t due;
+
+		next = q->next;
+		if (!route(q, &at, now)) {
+			/* Its answer may change the list: the rest wait for the
+			 * next round. */
+			DL_DELETE(rpc->waiting, q);
 			give_up(q);
+			return;
+		}
+		due = rpc->end_point[at].throttle.next_ms;
+		if (due < q->visit.again_ms)
+			due = q->visit.again_ms;
+		if (due <= now) {
+			DL_DELETE(rpc->waiting, q);
+			ask(q, at, now);
+			asked++;
+		} else if (due < wake) {
+			wake = due;
 		}
 	}
-	if (rpc->waiting && asked < ASKED_MAX)
-		kick(rpc);
+	if (wake != UINT64_MAX)
+		kick_in(rpc, wake - now);
 }
 
-static void put(struct chain_rpc *rpc, json_t *questions, bool alone,
+static void put(struct chain_rpc *rpc, json_t *questions, enum form form,
 		chain_rpc_done *done, void *context)
 {
 	struct question *q = mem_alloc(sizeof(*q));
 
 	q->rpc = rpc;
-	q->count = (unsigned)json_array_size(questions);
-	q->alone = alone;
-	q->body = chain_questions_write(questions);
+	/* The caller may hold parts of them, and change those. */
+	q->questions = json_deep_copy(questions);
+	q->form = form;
+	q->number = rpc->next_number++;
 	q->done = done;
 	q->context = context;
 	json_decref(questions);
@@ -450,13 +579,19 @@ static void put(struct chain_rpc *rpc, json_t *questions, bool alone,
 void chain_rpc_call(struct chain_rpc *rpc, const char *method, json_t *params,
 		    chain_rpc_done *done, void *context)
 {
-	put(rpc, json_pack("[[so]]", method, params), true, done, context);
+	put(rpc, json_pack("[[so]]", method, params), FORM_CALL, done, context);
 }
 
 void chain_rpc_batch(struct chain_rpc *rpc, json_t *questions,
 		     chain_rpc_done *done, void *context)
 {
-	put(rpc, questions, false, done, context);
+	put(rpc, questions, FORM_BATCH, done, context);
+}
+
+void chain_rpc_each(struct chain_rpc *rpc, json_t *questions,
+		    chain_rpc_done *done, void *context)
+{
+	put(rpc, questions, FORM_EACH, done, context);
 }
 
 static void forget_in(struct question **list, const void *context)
@@ -486,7 +621,6 @@ struct chain_rpc *chain_rpc_new(struct ev_loop *loop,
 	struct chain_rpc *rpc = mem_alloc(sizeof(*rpc));
 
 	assert(config->url_count <= CHAIN_URLS);
-	curl_global_init(CURL_GLOBAL_DEFAULT);
 	rpc->loop = loop;
 	rpc->chain = config->chain;
 	rpc->timeout_ms = config->timeout_ms ? config->timeout_ms : TIMEOUT_MS;
@@ -496,20 +630,12 @@ struct chain_rpc *chain_rpc_new(struct ev_loop *loop,
 
 		p->url = mem_copy(config->url[i], strlen(config->url[i]) + 1);
 		chain_url_redact(p->name, sizeof(p->name), p->url);
+		chain_limit_init(&p->batch, CALLS_MAX);
 	}
-	rpc->headers =
-		curl_slist_append(NULL, "Content-Type: application/json");
-	rpc->headers = curl_slist_append(rpc->headers, "Expect:");
-	ev_timer_init(&rpc->kick, on_kick, 0., 0.);
+	ev_init(&rpc->kick, on_kick);
 	rpc->kick.data = rpc;
-	ev_init(&rpc->curl_timer, on_curl_timer);
-	rpc->curl_timer.data = rpc;
-	rpc->multi = curl_multi_init();
-	assert(rpc->multi && rpc->headers);
-	curl_multi_setopt(rpc->multi, CURLMOPT_SOCKETFUNCTION, watch);
-	curl_multi_setopt(rpc->multi, CURLMOPT_SOCKETDATA, rpc);
-	curl_multi_setopt(rpc->multi, CURLMOPT_TIMERFUNCTION, set_timer);
-	curl_multi_setopt(rpc->multi, CURLMOPT_TIMERDATA, rpc);
+	rpc->http = chain_http_new(loop, rpc->timeout_ms);
+	chain_budget_init(&rpc->budget, config->calls_per_day, clock_mono_ms());
 	return rpc;
 }
 
@@ -540,21 +666,27 @@ void chain_rpc_free(struct chain_rpc **owned)
 	*owned = NULL;
 	end_all(&rpc->asked);
 	end_all(&rpc->waiting);
-	curl_multi_cleanup(rpc->multi);
-	while (rpc->sockets)
-		unwatch(rpc, rpc->sockets);
-	curl_slist_free_all(rpc->headers);
-	ev_timer_stop(rpc->loop, &rpc->curl_timer);
+	chain_http_free(&rpc->http);
 	ev_timer_stop(rpc->loop, &rpc->kick);
 	for (unsigned i = 0; i < rpc->count; i++)
 		free(rpc->end_point[i].url);
 	free(rpc);
-	curl_global_cleanup();
 }
 
 void chain_rpc_status(const struct chain_rpc *rpc, struct chain_rpc_status *out)
 {
+	const struct end_point *p = &rpc->end_point[rpc->status.in_use];
+	uint64_t now = clock_mono_ms();
+
 	*out = rpc->status;
+	out->calls = chain_budget_calls(&rpc->budget, now);
+	out->calls_per_day = chain_budget_rate(&rpc->budget, now);
+	out->over_budget =
+		rpc->budget.per_day > 0 && out->calls > rpc->budget.per_day;
+	out->batch_max = p->batch.refused == 0 ? 0
+			 : p->batch.good > 0   ? p->batch.good
+					       : p->batch.size;
+	out->splits = p->splits;
 	out->wrong_id = false;
 	out->seen_id = 0;
 	for (unsigned i = 0; i < rpc->count; i++) {
@@ -563,4 +695,9 @@ void chain_rpc_status(const struct chain_rpc *rpc, struct chain_rpc_status *out)
 		out->wrong_id = true;
 		out->seen_id = rpc->end_point[i].seen_id;
 	}
+}
+
+uint64_t chain_rpc_pace(const struct chain_rpc *rpc, uint64_t interval_ms)
+{
+	return chain_budget_pace(&rpc->budget, interval_ms, clock_mono_ms());
 }

@@ -2,9 +2,11 @@
  *
  * Several end points: the first that works is used; one that fails, hangs,
  * answers nonsense or is on another chain is left alone for a while and the
- * question goes to the next. Every question goes in one batch with
- * eth_chainId, so each answer proves its chain, whatever is behind the URL
- * by now. Answers are bounded. Credentials in a URL appear in no message. */
+ * question goes to the next. Where no other is ready, a refusal for the rate is
+ * waited out and a 503 is tried again. Batches go in as many requests as an end
+ * point needs. It proves its chain with eth_chainId on each new connection,
+ * after each failure and every five minutes; no answer counts before that.
+ * Answers are bounded. Credentials in a URL appear in no message. */
 #ifndef BCAI_CHAIN_RPC_H
 #define BCAI_CHAIN_RPC_H
 
@@ -23,7 +25,8 @@ struct chain_rpc_config {
 	uint64_t chain; /* EIP-155 id that every end point must have */
 	const char *url[CHAIN_URLS]; /* Copied. */
 	unsigned url_count;
-	uint32_t timeout_ms; /* of one question to one end point; 0: 10 s */
+	uint32_t timeout_ms;	/* of one request; 0: 10 s */
+	uint64_t calls_per_day; /* for chain_rpc_pace(); 0: no budget */
 };
 
 struct chain_rpc *chain_rpc_new(struct ev_loop *loop,
@@ -35,7 +38,7 @@ void chain_rpc_free(struct chain_rpc **rpc);
 
 /* `result` is lent for the call; NULL when `e` is not ERR_OK:
  *
- * ERR_CHAIN_UNREACHABLE  no end point answered
+ * ERR_CHAIN_UNREACHABLE  no end point answered, or its quota is used up
  * ERR_CHAIN_WRONG_ID     those that answered are on another chain
  * ERR_CHAIN_ANSWER       an answer that is none, or too long
  * ERR_CHAIN_REVERTED     the call reverts; `data` (may be NULL) is its
@@ -49,11 +52,27 @@ void chain_rpc_call(struct chain_rpc *rpc, const char *method, json_t *params,
 		    chain_rpc_done *done, void *context);
 /* Several questions at once, `[[method, params], ...]`; taken. One end point
  * answers them all: `result` is the array of their results, and the first
- * error is that of the whole. */
+ * error is that of the whole. It may take several requests, in order, so
+ * "latest" need not be the same block for all. */
 void chain_rpc_batch(struct chain_rpc *rpc, json_t *questions,
 		     chain_rpc_done *done, void *context);
+/* The same, but an error spoils one answer: its place in `result` holds a
+ * marker, an object. `e` is neither ERR_CHAIN_REVERTED nor ERR_CHAIN_REFUSED.
+ */
+void chain_rpc_each(struct chain_rpc *rpc, json_t *questions,
+		    chain_rpc_done *done, void *context);
+/* ERR_CHAIN_REVERTED or ERR_CHAIN_REFUSED for a marker, ERR_OK for a result,
+ * ERR_CHAIN_ANSWER for NULL. `text` may be NULL. */
+enum err chain_result_error(const json_t *item, struct err_text *text);
+/* A marker's revert data as "0x…", lent by it; or NULL. */
+const char *chain_result_data(const json_t *item);
 /* What was asked with this context is not answered any more. */
 void chain_rpc_forget(struct chain_rpc *rpc, const void *context);
+
+/* The interval of a routine look, stretched up to an hour so that a day stays
+ * within the budget; ask anew for each look. No question is ever refused for
+ * the budget. */
+uint64_t chain_rpc_pace(const struct chain_rpc *rpc, uint64_t interval_ms);
 
 struct chain_rpc_status {
 	bool reachable;		 /* the last question was answered */
@@ -62,6 +81,12 @@ struct chain_rpc_status {
 	unsigned in_use;	 /* index of the end point */
 	uint64_t answered_ms;	 /* monotonic */
 	struct err_text problem; /* the last one; without credentials */
+	uint64_t calls;		 /* in the last 24 hours of this run */
+	uint64_t calls_per_day;	 /* at the rate of the last hour */
+	bool over_budget;	 /* `calls` is above it */
+	/* Of the end point in use: */
+	unsigned batch_max; /* 0: no limit is known; 1: single calls */
+	bool splits;	    /* a batch has taken several requests */
 };
 void chain_rpc_status(const struct chain_rpc *rpc,
 		      struct chain_rpc_status *out);

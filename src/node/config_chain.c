@@ -44,6 +44,7 @@ static const struct member MEMBERS[CONFIG_CHAIN_VALUES] = {
 	NUMBER(finality_depth, "0", 0, 100000),
 	NUMBER(start_block, "0", 0, UINT64_MAX),
 	NUMBER(stagger_ms, "15000", 10, 86400000),
+	NUMBER(calls_per_day, "0", 0, 1000000000),
 };
 
 #define ENDPOINTS "endpoints"
@@ -84,6 +85,7 @@ static const cyaml_schema_field_t FIELDS[] = {
 	VALUE(9, "finality_depth"),
 	VALUE(10, "start_block"),
 	VALUE(11, "stagger_ms"),
+	VALUE(12, "calls_per_day"),
 	CYAML_FIELD_SEQUENCE_COUNT(
 		ENDPOINTS, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
 		struct config_chain_file, endpoints, endpoint_count, &URL, 0,

@@ -27,10 +27,11 @@ struct config_chain {
 	uint64_t finality_depth; /* blocks; 0: the chain says what is final */
 	uint64_t start_block;	 /* no event of the contracts is older */
 	uint64_t stagger_ms;	 /* between one validator's try and the next */
+	uint64_t calls_per_day;	 /* to the end points; 0: no budget */
 };
 
 /* As libcyaml reads it. */
-#define CONFIG_CHAIN_VALUES 12
+#define CONFIG_CHAIN_VALUES 13
 struct config_chain_file {
 	char *value[CONFIG_CHAIN_VALUES];
 	char **endpoints;

@@ -3,6 +3,7 @@ EXTRA_DIST += tests/chain/README.md tests/chain/run \
 	tests/chain/lib/rpcproxy.py \
 	tests/chain/test_cast.py \
 	tests/chain/test_follower.py \
+	tests/chain/test_profiles.py \
 	tests/chain/test_rpc.py \
 	tests/chain/test_sender.py
 

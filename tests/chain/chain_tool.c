@@ -2,12 +2,13 @@
  *
  * usage: chain_tool CHAIN-ID [NAME=VALUE...] URL...
  *
- * NAME is timeout (ms); journal, key, cap, tip, resend for a sender; cursor,
- * address, depth, from, poll for a follower. Lines in, as JSON arrays:
+ * NAME is timeout (ms), budget; journal, key, cap, tip, resend for a sender;
+ * cursor, address, depth, from, poll, idle, expect for a follower. Lines in, as
+ * JSON arrays:
  *
  *   ["call", METHOD, PARAMS]  ["status"]  ["balance"]
  *   ["send", GOAL, TO, VALUE, DATA, GAS]  ["drop", GOAL]  ["info", GOAL]
- *   ["follower"]
+ *   ["batch", QUESTIONS]  ["each", QUESTIONS]  ["follower"]  ["expect", BOOL]
  *
  * Each is answered with one line; logs come as lines of their own. Ends with
  * its input. Names of hosts in hangs.invalid are looked up for four seconds. */
@@ -106,15 +107,40 @@ static void on_call(void *context, enum err e, const json_t *result,
 			e == ERR_OK ? "" : text->text, "data", data));
 }
 
+/* Markers become {"failed": NAME, "text": …, "data": …}. */
+static void on_each(void *context, enum err e, const json_t *results,
+		    const char *data, const struct err_text *text)
+{
+	json_t *all = json_array(), *one;
+	size_t i;
+
+	json_array_foreach (results, i, one) {
+		struct err_text words;
+		enum err its = chain_result_error(one, &words);
+
+		json_array_append_new(
+			all, its == ERR_OK ? json_incref(one)
+					   : json_pack("{ssssss?}", "failed",
+						       error_name(its), "text",
+						       words.text, "data",
+						       chain_result_data(one)));
+	}
+	on_call(context, e, all, data, text);
+	json_decref(all);
+}
+
 static void tell_status(const struct tool *t)
 {
 	struct chain_rpc_status s;
 
 	chain_rpc_status(t->rpc, &s);
-	print(json_pack("{sbsbsIsisIss}", "reachable", s.reachable, "wrong_id",
-			s.wrong_id, "seen_id", (json_int_t)s.seen_id, "in_use",
-			(int)s.in_use, "answered_ms", (json_int_t)s.answered_ms,
-			"problem", s.problem.text));
+	print(json_pack(
+		"{sbsbsIsisIsssIsIsbsi}", "reachable", s.reachable, "wrong_id",
+		s.wrong_id, "seen_id", (json_int_t)s.seen_id, "in_use",
+		(int)s.in_use, "answered_ms", (json_int_t)s.answered_ms,
+		"problem", s.problem.text, "calls", (json_int_t)s.calls,
+		"calls_per_day", (json_int_t)s.calls_per_day, "over_budget",
+		s.over_budget, "batch_max", (int)s.batch_max));
 }
 
 static void tell_balance(const struct tool *t)
@@ -187,6 +213,21 @@ static bool run(struct tool *t, const json_t *line)
 			t->rpc, json_string_value(json_array_get(line, 1)),
 			json_incref(json_array_get(line, 2)), on_call, t);
 		return true;
+	}
+	if (strcmp(word, "batch") == 0) {
+		chain_rpc_batch(t->rpc, json_incref(json_array_get(line, 1)),
+				on_call, t);
+		return true;
+	}
+	if (strcmp(word, "each") == 0) {
+		chain_rpc_each(t->rpc, json_incref(json_array_get(line, 1)),
+			       on_each, t);
+		return true;
+	}
+	if (strcmp(word, "expect") == 0) {
+		chain_follower_expect(t->follower,
+				      json_is_true(json_array_get(line, 1)));
+		return tell_follower(t), true;
 	}
 	if (strcmp(word, "status") == 0)
 		return tell_status(t), true;
@@ -283,6 +324,7 @@ static enum err open_follower(struct tool *t, char **words,
 		.from = number(words, "from", "0"),
 		.depth = number(words, "depth", "0"),
 		.poll_ms = number(words, "poll", "100"),
+		.idle_ms = number(words, "idle", "0"),
 		.cursor = word(words, "cursor", NULL),
 		.on_log = on_log,
 		.on_block = on_block,
@@ -302,6 +344,7 @@ static enum err open_all(struct tool *t, char **words, struct err_text *text)
 	struct chain_rpc_config config = {
 		.chain = strtoull(words[0], NULL, 10),
 		.timeout_ms = number(words, "timeout", "1000"),
+		.calls_per_day = number(words, "budget", "0"),
 	};
 	enum err e;
 
@@ -310,7 +353,12 @@ static enum err open_all(struct tool *t, char **words, struct err_text *text)
 			config.url[config.url_count++] = *w;
 	t->rpc = chain_rpc_new(t->loop, &config);
 	e = open_sender(t, words, config.chain, text);
-	return e != ERR_OK ? e : open_follower(t, words, text);
+	if (e == ERR_OK)
+		e = open_follower(t, words, text);
+	if (t->follower)
+		chain_follower_expect(t->follower,
+				      number(words, "expect", "1"));
+	return e;
 }
 
 int main(int argc, char **argv)

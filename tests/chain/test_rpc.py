@@ -172,7 +172,8 @@ def test_nonsense(ctx):
             "cut": "chain_unreachable", "busy": "chain_unreachable",
             "hang": "chain_unreachable"}.items():
         proxy.mode = mode
-        alone = ctx.tool(proxy.url, timeout=500 if mode == "hang" else 20000)
+        alone = ctx.tool(proxy.url,
+                         timeout=500 if mode in ("hang", "busy") else 20000)
         both = ctx.tool(proxy.url, chain.url, timeout=20000)
         answer = alone.call("eth_blockNumber")
         assert answer["error"] == error, (mode, answer)

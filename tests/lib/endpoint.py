@@ -26,7 +26,7 @@ GWEI = 10 ** 9
 # Straight to the chain, whatever the environment says of proxies.
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 # Where rollups of the OP Stack tell what their data costs on Ethereum, and
-# getL1Fee(bytes): npmjs.com/package/@eth-optimism/web3.js-plugin.
+# getL1Fee(bytes): the package @eth-optimism/web3.js-plugin.
 L1_ORACLE = "0x420000000000000000000000000000000000000f"
 GET_L1_FEE = "0x49948e0e"
 # Infura: what a method costs that its table does not name
@@ -190,10 +190,8 @@ class EndPoint:
         self.random = random.Random(profile)
         self.lock = threading.Lock()
         self.closed = False
-        self.server = http.server.ThreadingHTTPServer(
+        self.server = Server(
             ("127.0.0.1", 0), type("Handler", (Handler,), {"point": self}))
-        self.server.daemon_threads = True
-        self.server.block_on_close = False
         self.server.handle_error = self.handle_error
         self.place = f"127.0.0.1:{self.server.server_address[1]}"
         self.url = f"http://{self.place}"
@@ -388,8 +386,6 @@ class EndPoint:
         for name in ("fromBlock", "toBlock"):
             number = self.number(asked.get(name, "latest"), head, lag)
             if number is not None:
-                # A node that is behind has no logs to come, and says nothing.
-                number = min(number, head) if lag else number
                 asked[name] = hex(number)
             ends.append(number)
         most = self.profile.range
@@ -450,6 +446,10 @@ class EndPoint:
                 self.indexing[late] += 1
                 raise Refusal("indexing", -32000, "transaction indexing is in "
                               "progress")
+        elif method == "eth_getLogs" and lag:
+            # A node that is behind has no logs to come, and says nothing.
+            answer["result"] = [log for log in result
+                                if int(log["blockNumber"], 16) <= head]
         elif method.startswith("eth_getBlockBy") and not own.fees:
             result.pop("baseFeePerGas", None)
         elif method == "eth_feeHistory" and own.tip is not None and \
@@ -470,8 +470,15 @@ class EndPoint:
         return lied
 
 
+class Server(http.server.ThreadingHTTPServer):
+    daemon_threads = True
+    block_on_close = False
+    request_queue_size = 64  # Each node opens up to 16 connections at once.
+
+
 class Handler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True  # Else each answer takes 40 ms.
     point = None
 
     def do_POST(self):
@@ -479,8 +486,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if point.closed:  # A connection from before.
             self.close_connection = True
             return
-        body = self.rfile.read(int(self.headers["Content-Length"]))
-        if point.before(body):
+        size = int(self.headers["Content-Length"])
+        body = self.rfile.read(size)
+        if len(body) < size or point.before(body):
             self.close_connection = True
             return
         status, headers, answer = point.answer(body)

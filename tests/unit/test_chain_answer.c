@@ -1,6 +1,7 @@
 /* What end points answer to a batch: each result belongs to its question, and
  * half an answer is none. */
 #include "chain/answer.h"
+#include "chain/rpc.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,6 +13,23 @@
 #define CHAIN "{'id':0,'result':'0x1'}"
 #define ONE   "{'id':1,'result':'one'}"
 #define TWO   "{'id':2,'result':'two'}"
+
+/* The first error, of the whole or of a question, becomes that of `a`. */
+static void read_answer(struct chain_answer *a, unsigned count, unsigned status,
+			char *text)
+{
+	const struct chain_request r = {.count = count,
+					.proves = count > 1,
+					.chain = 1,
+					.url = "http://h/secret"};
+
+	for (char *c = text; *c; c++)
+		*c = *c == '\'' ? '"' : *c;
+	chain_answer_read(a, &r, status, text, strlen(text));
+	for (unsigned i = 0; i < count && a->error == ERR_OK; i++)
+		a->error = chain_result_error(json_array_get(a->results, i),
+					      &a->text);
+}
 
 static void each_result_belongs_to_its_question(void **state)
 {
@@ -45,17 +63,70 @@ static void each_result_belongs_to_its_question(void **state)
 		struct chain_answer a;
 
 		snprintf(text, sizeof(text), "[%s]", ROWS[i].answer);
-		for (char *c = text; *c; c++)
-			*c = *c == '\'' ? '"' : *c;
-		chain_answer_read(&a, text, strlen(text), 2, 1);
+		read_answer(&a, 2, 200, text);
 		if (a.error != ROWS[i].error)
 			fail_msg("%s: %s", ROWS[i].name, error_name(a.error));
 		results = json_dumps(a.results, JSON_COMPACT);
-		for (char *c = results; *c; c++)
+		for (char *c = results; c && *c; c++)
 			*c = *c == '"' ? '\'' : *c;
-		if (ROWS[i].results && strcmp(results, ROWS[i].results) != 0)
+		if (ROWS[i].results &&
+		    (!results || strcmp(results, ROWS[i].results) != 0))
 			fail_msg("%s: %s", ROWS[i].name, results);
 		free(results);
+		chain_answer_free(&a);
+	}
+}
+
+#define SAYS(code, words)                                                      \
+	"{'id':1,'error':{'code':" #code ",'message':'" words "'}}"
+
+static void refusals_are_told_apart(void **state)
+{
+	static const struct {
+		unsigned count, status;
+		const char *answer;
+		enum chain_verdict verdict;
+		const char *says;
+	} ROWS[] = {
+		{2, 429, "", CHAIN_BUSY, "429"},
+		{1, 200, SAYS(-32005, "Rate limit hit"), CHAIN_BUSY, "hit"},
+		{1, 200, SAYS(-32005, "over 10000 results"), CHAIN_ANSWERED,
+		 "10000"},
+		{1, 429, SAYS(-32005, "daily count exceeded"), CHAIN_UNUSABLE,
+		 "daily"},
+		{2, 200, "[" CHAIN "," TWO "," SAYS(3, "batch over quota") "]",
+		 CHAIN_ANSWERED, "quota"},
+		{2, 200, "[" SAYS(-32600, "batch too large") "]",
+		 CHAIN_TOO_MANY, "large"},
+		{2, 200, SAYS(-32600, "invalid request"), CHAIN_UNCLEAR,
+		 "invalid"},
+		{2, 413, "<html>", CHAIN_UNCLEAR, "413"},
+		{1, 413, "<html>", CHAIN_ANSWERED, "413"},
+		{2, 413, SAYS(-32614, "wide range"), CHAIN_ONE_OF_THEM, "wide"},
+		{1, 403, SAYS(-32601, "not in your plan"), CHAIN_ANSWERED,
+		 "plan"},
+		{1, 403, "{'message':'no such key'}", CHAIN_UNUSABLE,
+		 "no such key"},
+		{1, 401, "key secret is unknown", CHAIN_UNUSABLE,
+		 "our credentials"},
+		{1, 500, SAYS(-32000, "nonce too low"), CHAIN_ANSWERED,
+		 "nonce"},
+		{1, 500, SAYS(-32603, "oops"), CHAIN_FLAKY, "500: oops"},
+		{1, 502, ONE, CHAIN_FLAKY, "502"},
+		{1, 200, TWO, CHAIN_UNUSABLE, "missing"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {
+		struct chain_answer a;
+		char text[256];
+
+		snprintf(text, sizeof(text), "%s", ROWS[i].answer);
+		read_answer(&a, ROWS[i].count, ROWS[i].status, text);
+		if (a.verdict != ROWS[i].verdict ||
+		    !strstr(a.text.text, ROWS[i].says))
+			fail_msg("row %zu: %d, %s", i, (int)a.verdict,
+				 a.text.text);
 		chain_answer_free(&a);
 	}
 }
@@ -64,6 +135,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_result_belongs_to_its_question),
+		cmocka_unit_test(refusals_are_told_apart),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

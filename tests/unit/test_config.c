@@ -359,13 +359,16 @@ static void chains_are_read_and_shown_without_their_secrets(void **state)
 		ERR_OK);
 	assert_int_equal(
 		config_set_value(set, "main_chain",
-				 CHAIN(5, "endpoints: [\"https://x\"]"),
+				 CHAIN(5, "endpoints: [\"https://x\"], "
+					  "calls_per_day: 30000"),
 				 CONFIG_FLAG, &text),
 		ERR_OK);
 	assert_int_equal(c->main_chain_count, 2);
 	assert_int_equal(c->main_chain[0]->chain_id, 31337);
 	assert_int_equal(c->main_chain[0]->finality_depth, 2);
 	assert_int_equal(c->main_chain[0]->contracts.token.b[19], 0xa5);
+	assert_int_equal(c->main_chain[0]->calls_per_day, 0);
+	assert_int_equal(c->main_chain[1]->calls_per_day, 30000);
 	assert_string_equal(c->main_chain[1]->payer, "payer");
 	out = open_memstream(&shown, &size);
 	config_print(set, out);

@@ -43,6 +43,7 @@ class Refusal(Exception):
 
 class Handler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
 
     def log_message(self, *_):
         pass
@@ -165,9 +166,9 @@ class RpcProxy:
                    for question in questions):
             self.mode_pass(handler, body, questions)
             return
-        chain = next(one for one in json.loads(self.ask(body.replace(
-            b"eth_sendRawTransaction", b"web3_sha3"))) if one["id"] == 0)
-        handler.reply(json.dumps([chain] + [
-            {"jsonrpc": "2.0", "id": question["id"],
-             "result": "0x" + "00" * 32}
-            for question in questions if question["id"] != 0]).encode())
+        answers = json.loads(self.ask(body.replace(
+            b"eth_sendRawTransaction", b"web3_sha3")))
+        for one in answers if isinstance(answers, list) else [answers]:
+            if one["id"] != 0:
+                one["result"] = "0x" + "00" * 32
+        handler.reply(json.dumps(answers).encode())
