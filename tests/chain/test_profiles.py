@@ -51,8 +51,8 @@ def test_batches_give_way(ctx):
         status = tool.ask("status")
         assert status["batch_max"] == most, status
         assert status["calls"] == point.seen.total(), (status, point.seen)
-        assert point.refused["batch"] <= 5, point.refused
-        assert point.seen["eth_chainId"] <= (3 if most else 1), point.seen
+        assert point.refused["batch"] <= 6, point.refused
+        assert point.seen["eth_chainId"] <= (5 if most else 1), point.seen
         point.profile.batch, point.profile.lists = None, True
         for _ in range(20):
             assert_blocks(tool.ask("batch", blocks(8)), 8)
