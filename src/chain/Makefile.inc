@@ -8,6 +8,7 @@ libchain_a_SOURCES += src/chain/budget.c src/chain/budget.h
 libchain_a_SOURCES += src/chain/contracts.c src/chain/contracts.h
 libchain_a_SOURCES += src/chain/describe.c src/chain/describe.h
 libchain_a_SOURCES += src/chain/evm_tx.c src/chain/evm_tx.h
+libchain_a_SOURCES += src/chain/fee_market.c src/chain/fee_market.h
 libchain_a_SOURCES += src/chain/fees.c src/chain/fees.h
 libchain_a_SOURCES += src/chain/follower.c src/chain/follower.h
 libchain_a_SOURCES += src/chain/http.c src/chain/http.h

@@ -1,4 +1,5 @@
-/* Transactions of an EVM chain with a fee market (EIP-1559, type 2).
+/* Transactions of an EVM chain with a fee market (EIP-1559, type 2), or
+ * without (EIP-155).
  *
  * Encodes, signs and hashes them. Which nonce and which fees is the sender's
  * business (chain/sender.h). No access lists. */
@@ -13,6 +14,7 @@ struct evm_tx {
 	uint64_t nonce;
 	uint64_t tip_wei; /* of a unit of gas, for whoever makes the block */
 	uint64_t fee_cap_wei; /* of a unit of gas, tip included */
+	bool legacy; /* no fee market: it pays `fee_cap_wei`, and has no tip */
 	uint64_t gas;
 	const struct evm_address *to; /* Borrowed; NULL creates a contract. */
 	struct u256 value;	      /* wei */

@@ -8,7 +8,10 @@
 
 /* What a payer should have coins for: ten payments to new holders of a token.
  */
-#define FEES_GAS_LOW UINT64_C(10000000)
+#define FEES_GAS_LOW   UINT64_C(10000000)
+#define FEES_BYTES_LOW 20000u /* their data, where that has a price */
+/* Most gas of one transaction: EIP-7825. */
+#define FEES_GAS_MAX UINT64_C(16777216)
 
 struct fees { /* wei of a unit of gas */
 	uint64_t tip;

@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/files.h"
+#include "chain/evm_tx.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -30,6 +31,30 @@ struct journal {
 	bool rest;   /* something may stand behind it */
 	uint8_t title[TITLE_BYTES];
 };
+
+void chain_attempt_sign(struct chain_attempt *a, const struct evm_key *payer,
+			uint64_t chain, uint64_t gas, bool legacy)
+{
+	const struct evm_tx tx = {
+		.chain = chain,
+		.nonce = a->nonce,
+		.tip_wei = a->fees.tip,
+		.fee_cap_wei = a->fees.cap,
+		.legacy = legacy,
+		.gas = gas,
+		.to = evm_address_is_zero(&a->to) ? NULL : &a->to,
+		.value = a->value,
+		.data = a->data,
+	};
+	size_t capacity = a->data.size + EVM_TX_OVERHEAD;
+	uint8_t *raw = mem_alloc(capacity);
+	struct writer w;
+
+	writer_init(&w, raw, capacity);
+	evm_tx_sign(&w, &a->tx, &tx, payer);
+	assert(!w.bad);
+	a->raw = (struct bytes){raw, w.size};
+}
 
 /* ---- records */
 

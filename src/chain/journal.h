@@ -21,6 +21,11 @@ struct chain_attempt {
 	struct bytes raw; /* as sent */
 };
 
+/* Make `tx` and `raw` of the rest; raw.data is the caller's to free. `gas` is
+ * what the transaction allows, `legacy` as in chain/evm_tx.h. */
+void chain_attempt_sign(struct chain_attempt *a, const struct evm_key *payer,
+			uint64_t chain, uint64_t gas, bool legacy);
+
 /* Longest data of a transaction; nodes take no longer ones. */
 #define JOURNAL_DATA_MAX (128u * 1024u)
 

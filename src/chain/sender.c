@@ -5,27 +5,36 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
-#include "chain/evm_tx.h"
-#include "chain/fees.h"
+#include "chain/fee_market.h"
 #include "chain/journal.h"
 #include "chain/values.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <utlist.h>
 
-#define GWEI	      UINT64_C(1000000000)
 #define GAS_LEAST     21000u
 #define POLL_MS_LEAST 100u
 #define POLL_MS_MOST  4000u
-#define IDLE_MS	      30000u
-/* A nonce counts as used by somebody else when so many looks in a row find no
- * receipt of ours: receipts may come a little after the nonce. */
-#define LOOKS_LOST    3u
+/* Pauses between looks, in times `resend_ms`. */
+#define IDLE_TIMES  10u
+#define LOW_TIMES   2u
+#define MINED_TIMES 5u
+/* One idle look in so many asks for prices, too. */
+#define LOOKS_PRICED 12u
+/* A tip that a refusal named counts for so many times `resend_ms`. */
+#define LEAST_TIP_TIMES 10u
+/* What a lagging end point would say, too, is believed when so many looks in a
+ * row have said it, over half of `resend_ms`. */
+#define LOOKS_SURE    3u
 #define JOURNAL_BYTES (256u * 1024u)
 /* What only the journal knows goes after so many times `resend_ms`. */
 #define UNASKED_TIMES 60u
+
+struct doubt {
+	unsigned looks;
+	uint64_t since_ms;
+};
 
 struct goal {
 	struct goal *prev, *next;
@@ -38,8 +47,12 @@ struct goal {
 	bool known;		       /* the chain has the last attempt */
 	bool explained;		       /* why it was reverted */
 	bool fills;		       /* a gap; see fill_gap */
-	unsigned looks;		       /* that found the nonce used */
-	uint64_t sent_ms;	       /* the last attempt */
+	bool looked;		       /* the look of this turn asks for it */
+	bool priced;		       /* in this turn */
+	bool displaced;		       /* somebody else has used its nonce */
+	struct doubt no_receipt;       /* though its nonce is used */
+	uint64_t mined_ms, look_ms; /* when it was found; the next look at it */
+	uint64_t sent_ms;	    /* the last attempt */
 	uint64_t sent_block;
 	uint64_t rest_until_ms; /* the chain refuses it now */
 };
@@ -56,9 +69,12 @@ struct chain_sender {
 	uint64_t opened_ms;
 	struct hash current;
 	/* As last seen. */
-	uint64_t nonce, block, base_fee;
+	uint64_t nonce, block;
 	struct u256 balance;
-	bool low;
+	struct fee_market market;
+	uint64_t least_tip_until_ms;
+	struct doubt shorter; /* the chain is, than `block` */
+	unsigned idle_looks;  /* that were answered */
 	/* What the last transaction of `last_nonce` pays: the next with that
 	 * nonce must pay more, whoever it is for. */
 	bool sent_any;
@@ -66,7 +82,8 @@ struct chain_sender {
 	struct fees last_fees;
 };
 
-static chain_rpc_done on_look, on_estimate, on_sent, on_reason;
+static chain_rpc_done on_idle, on_look, on_estimate, on_sent, on_reason;
+static bool act(struct chain_sender *s);
 
 /* ---- goals */
 
@@ -129,7 +146,8 @@ static void add_attempt(struct chain_sender *s, struct goal *g,
 	g->info.tx = a->tx;
 	g->info.nonce = a->nonce;
 	g->known = false;
-	g->looks = 0;
+	g->displaced = false;
+	g->no_receipt.looks = 0;
 	g->sent_ms = clock_mono_ms();
 	g->sent_block = s->block;
 	s->sent_any = true;
@@ -143,6 +161,17 @@ static bool is_mined(const struct goal *g)
 	       g->info.state == CHAIN_SENT_REVERTED;
 }
 
+static bool is_too_dear(const struct goal *g)
+{
+	return g->info.error == ERR_CHAIN_FEE_CAP ||
+	       g->info.error == ERR_CHAIN_PAYER_LOW;
+}
+
+static const struct chain_attempt *last_attempt(const struct goal *g)
+{
+	return &g->attempt[g->info.attempts - 1];
+}
+
 static void set_waiting(struct goal *g)
 {
 	g->info.state = CHAIN_SENT_WAITING;
@@ -154,7 +183,8 @@ static void set_waiting(struct goal *g)
  * itself stands until it says something else. */
 static void look_anew(struct goal *g)
 {
-	if (!is_mined(g) && g->info.error != ERR_CHAIN_REVERTED &&
+	if (!is_mined(g) && !is_too_dear(g) &&
+	    g->info.error != ERR_CHAIN_REVERTED &&
 	    g->info.error != ERR_CHAIN_REFUSED)
 		set_waiting(g);
 }
@@ -176,23 +206,51 @@ static void next_turn(struct chain_sender *s, uint64_t ms)
 	ev_timer_start(s->loop, &s->timer);
 }
 
+static uint64_t within(uint64_t least, uint64_t v, uint64_t most)
+{
+	return v < least ? least : v > most ? most : v;
+}
+
+static uint64_t resends_ms(const struct chain_sender *s, unsigned times)
+{
+	return (uint64_t)times * s->config.resend_ms;
+}
+
+static uint64_t poll_ms(const struct chain_sender *s)
+{
+	return within(POLL_MS_LEAST, s->config.resend_ms / 8, POLL_MS_MOST);
+}
+
+static uint64_t idle_ms(const struct chain_sender *s)
+{
+	bool low = fee_market_is_low(&s->market, &s->balance);
+
+	if (!s->market.known)
+		return 4 * poll_ms(s);
+	return chain_rpc_pace(s->rpc,
+			      resends_ms(s, low ? LOW_TIMES : IDLE_TIMES));
+}
+
 /* Often while something is to happen, seldom to see whether it stays. */
+static uint64_t pause_ms(const struct chain_sender *s, const struct goal *g)
+{
+	uint64_t now = clock_mono_ms(), poll = poll_ms(s);
+	uint64_t until = is_mined(g) ? g->look_ms : g->rest_until_ms;
+
+	if (until > now + poll)
+		return until - now;
+	if (!g->info.asked || is_too_dear(g))
+		return chain_rpc_pace(s->rpc, 8 * poll);
+	return is_mined(g) ? 4 * poll : poll;
+}
+
 static void rest(struct chain_sender *s)
 {
-	uint64_t poll = s->config.resend_ms / 8;
+	uint64_t ms = idle_ms(s);
 	const struct goal *g;
-	uint64_t ms = IDLE_MS;
 
-	if (poll < POLL_MS_LEAST)
-		poll = POLL_MS_LEAST;
-	if (poll > POLL_MS_MOST)
-		poll = POLL_MS_MOST;
-	DL_FOREACH (s->goals, g) {
-		uint64_t wait = is_mined(g) || !g->info.asked ? 4 * poll : poll;
-
-		if (wait < ms)
-			ms = wait;
-	}
+	DL_FOREACH (s->goals, g)
+		ms = within(0, pause_ms(s, g), ms);
 	next_turn(s, ms);
 }
 
@@ -209,62 +267,124 @@ static json_t *payer_question(const struct chain_sender *s, const char *method)
 			 "latest");
 }
 
-enum look { NONCE, BALANCE, FEES, GOALS };
+enum look { BALANCE, NONCE, HEAD, GOALS };
 
-/* Of each goal with attempts: their receipts, and the last one itself. */
+/* The receipts of its attempts, and the last one itself. */
+static void ask_goal(json_t *all, const struct goal *g)
+{
+	for (uint32_t i = 0; i < g->info.attempts; i++)
+		json_array_append_new(all,
+				      hash_question("eth_getTransactionReceipt",
+						    &g->attempt[i].tx));
+	json_array_append_new(all, hash_question("eth_getTransactionByHash",
+						 &last_attempt(g)->tx));
+}
+
 static void look(struct chain_sender *s)
 {
-	json_t *all = json_array();
-	const struct goal *g;
+	json_t *all =
+		json_pack("[oo[s[]]]", payer_question(s, "eth_getBalance"),
+			  payer_question(s, "eth_getTransactionCount"),
+			  "eth_blockNumber");
+	uint64_t soon = clock_mono_ms() + poll_ms(s);
+	struct goal *g;
 
-	json_array_append_new(all,
-			      payer_question(s, "eth_getTransactionCount"));
-	json_array_append_new(all, payer_question(s, "eth_getBalance"));
-	json_array_append_new(
-		all, json_pack("[s[ss[]]]", "eth_feeHistory", "0x1", "latest"));
 	DL_FOREACH (s->goals, g) {
-		for (uint32_t i = 0; i < g->info.attempts; i++)
-			json_array_append_new(
-				all, hash_question("eth_getTransactionReceipt",
-						   &g->attempt[i].tx));
-		if (g->info.attempts > 0)
-			json_array_append_new(
-				all, hash_question("eth_getTransactionByHash",
-						   &g->info.tx));
+		g->priced = false;
+		g->looked = g->info.attempts > 0 &&
+			    (!is_mined(g) || g->look_ms <= soon);
+		if (g->looked)
+			ask_goal(all, g);
 	}
-	s->asking = true;
 	s->changed = false;
-	chain_rpc_batch(s->rpc, all, on_look, s);
+	chain_rpc_each(s->rpc, all, on_look, s);
+}
+
+/* Only whether the payer is low. */
+static void look_idle(struct chain_sender *s)
+{
+	json_t *all = json_pack("[o]", payer_question(s, "eth_getBalance"));
+
+	if (s->idle_looks % LOOKS_PRICED == 0)
+		fee_market_ask(&s->market, all, FEE_MARKET_ANY_DATA);
+	chain_rpc_each(s->rpc, all, on_idle, s);
 }
 
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
+	struct chain_sender *s = w->data;
+
 	(void)loop;
 	(void)events;
-	look(w->data);
+	s->asking = true;
+	if (clock_mono_ms() >= s->least_tip_until_ms)
+		s->market.limits.least_tip = 0;
+	if (s->goals && s->market.known)
+		look(s);
+	else
+		look_idle(s);
 }
 
 /* ---- what the chain says */
 
-static bool read_payer(struct chain_sender *s, const json_t *results)
+static void on_idle(void *context, enum err e, const json_t *results,
+		    const char *data, const struct err_text *text)
 {
-	const json_t *history = json_array_get(results, FEES);
-	const json_t *base = json_object_get(history, "baseFeePerGas");
-	struct u256 low;
+	struct chain_sender *s = context;
+	struct err_text unused;
+	struct u256 balance;
 
-	if (!json_read_quantity(&s->nonce, json_array_get(results, NONCE)) ||
-	    !json_read_u256(&s->balance, json_array_get(results, BALANCE)) ||
-	    !json_read_quantity(&s->block,
-				json_object_get(history, "oldestBlock")) ||
-	    json_array_size(base) == 0 ||
-	    !json_read_quantity(
-		    &s->base_fee,
-		    json_array_get(base, json_array_size(base) - 1)))
-		return false;
-	fees_cost(&low, FEES_GAS_LOW, s->base_fee + s->config.tip_gwei * GWEI,
-		  &(struct u256){{0}});
-	s->low = memcmp(s->balance.b, low.b, U256_BYTES) < 0;
-	return true;
+	(void)data;
+	(void)text;
+	if (e == ERR_SHUTTING_DOWN)
+		return;
+	if (json_read_u256(&balance, json_array_get(results, BALANCE))) {
+		s->balance = balance;
+		if (s->idle_looks % LOOKS_PRICED != 0 ||
+		    fee_market_read(&s->market, results, BALANCE + 1,
+				    &unused) == ERR_OK)
+			s->idle_looks++;
+	}
+	if (s->goals)
+		look(s);
+	else
+		rest(s);
+}
+
+/* One more look says so; true when that settles it. */
+static bool confirm(const struct chain_sender *s, struct doubt *d)
+{
+	uint64_t now = clock_mono_ms();
+
+	if (d->looks++ == 0)
+		d->since_ms = now;
+	return d->looks >= LOOKS_SURE &&
+	       now - d->since_ms >= s->config.resend_ms / 2;
+}
+
+/* *lags when it tells of an older block than the look before, as the nodes
+ * behind a balancer do: then nothing is taken. */
+static enum err read_payer(struct chain_sender *s, bool *lags,
+			   const json_t *results, struct err_text *text)
+{
+	uint64_t nonce, block;
+	struct u256 balance;
+
+	for (size_t i = 0; i < GOALS; i++)
+		if (chain_result_error(json_array_get(results, i), text))
+			return ERR_CHAIN_ANSWER;
+	if (!json_read_u256(&balance, json_array_get(results, BALANCE)) ||
+	    !json_read_quantity(&nonce, json_array_get(results, NONCE)) ||
+	    !json_read_quantity(&block, json_array_get(results, HEAD)))
+		return err_set(text, ERR_CHAIN_ANSWER, "about the payer");
+	*lags = block < s->block && !confirm(s, &s->shorter);
+	if (*lags)
+		return ERR_OK;
+	s->shorter.looks = 0;
+	s->balance = balance;
+	s->nonce = nonce;
+	s->block = block;
+	return ERR_OK;
 }
 
 static bool take_receipt(struct goal *g, const struct chain_attempt *a,
@@ -276,6 +396,9 @@ static bool take_receipt(struct goal *g, const struct chain_attempt *a,
 	    !json_read_quantity(&block,
 				json_object_get(receipt, "blockNumber")))
 		return false;
+	if (!is_mined(g) || g->info.block != block)
+		g->mined_ms = clock_mono_ms();
+	g->no_receipt.looks = 0;
 	if (status == 1)
 		set_waiting(g);
 	g->info.state = status == 1 ? CHAIN_SENT_MINED : CHAIN_SENT_REVERTED;
@@ -287,31 +410,83 @@ static bool take_receipt(struct goal *g, const struct chain_attempt *a,
 	return true;
 }
 
-/* Reads the goal's answers from *at on, and steps over them. */
-static void take_goal(const struct chain_sender *s, struct goal *g,
-		      const json_t *results, size_t *at)
+/* The deeper a block lies, the less likely the chain takes it back. */
+static void plan_look(const struct chain_sender *s, struct goal *g)
 {
-	uint32_t count = g->info.attempts;
-	const json_t *last = json_array_get(results, *at + count);
-	bool mined = false;
+	uint64_t now = clock_mono_ms();
+	uint64_t ms = within(4 * poll_ms(s), (now - g->mined_ms) / 2,
+			     resends_ms(s, MINED_TIMES));
 
-	for (uint32_t i = 0; i < count && !mined; i++)
-		mined = take_receipt(g, &g->attempt[i],
-				     json_array_get(results, *at + i));
-	*at += count + 1;
-	if (mined)
-		return;
+	g->look_ms = now + chain_rpc_pace(s->rpc, ms);
+}
+
+static void set_unmined(struct goal *g)
+{
 	if (is_mined(g)) {
 		set_waiting(g);
 		g->explained = false;
 		g->info.block = 0;
 	}
-	g->info.tx = g->attempt[count - 1].tx;
-	g->info.nonce = g->attempt[count - 1].nonce;
-	g->known = json_is_object(last);
-	if (g->known)
-		set_waiting(g);
-	g->looks = s->nonce > g->info.nonce ? g->looks + 1 : 0;
+	g->info.tx = last_attempt(g)->tx;
+	g->info.nonce = last_attempt(g)->nonce;
+}
+
+/* Reads the goal's answers, which begin at `at`. Its nonce counts as somebody
+ * else's only when the end point keeps saying that it has no receipt of ours;
+ * that it cannot tell, as while it is indexing, is not enough. */
+static void take_goal(const struct chain_sender *s, struct goal *g,
+		      const json_t *results, size_t at)
+{
+	const json_t *last = json_array_get(results, at + g->info.attempts);
+	struct err_text text;
+	bool untold = false;
+
+	g->displaced = false;
+	for (uint32_t i = 0; i < g->info.attempts; i++) {
+		const json_t *receipt = json_array_get(results, at + i);
+
+		if (take_receipt(g, &g->attempt[i], receipt)) {
+			plan_look(s, g);
+			return;
+		}
+		untold = untold || chain_result_error(receipt, &text);
+	}
+	if (s->nonce <= g->info.nonce) {
+		set_unmined(g);
+		g->no_receipt.looks = 0;
+		g->known = json_object_get(last, "hash") != NULL;
+		if (g->known && !is_too_dear(g))
+			set_waiting(g);
+	} else if (untold ||
+		   json_is_string(json_object_get(last, "blockNumber"))) {
+		g->no_receipt.looks = 0;
+		if (untold && !is_mined(g) &&
+		    clock_mono_ms() - g->sent_ms >= s->config.resend_ms)
+			set_stuck(g, ERR_CHAIN_ANSWER, &text);
+	} else if (confirm(s, &g->no_receipt)) {
+		set_unmined(g);
+		g->displaced = true;
+	}
+}
+
+/* False when one that was not asked for seems to be in no block any more. */
+static bool take_goals(const struct chain_sender *s, const json_t *results)
+{
+	size_t at = GOALS;
+	bool whole = true;
+	struct goal *g;
+
+	DL_FOREACH (s->goals, g) {
+		look_anew(g);
+		if (g->looked) {
+			take_goal(s, g, results, at);
+			at += g->info.attempts + 1;
+		} else if (is_mined(g) && s->nonce <= g->info.nonce) {
+			g->look_ms = 0;
+			whole = false;
+		}
+	}
+	return whole;
 }
 
 /* ---- attempts */
@@ -321,28 +496,30 @@ static void take_goal(const struct chain_sender *s, struct goal *g,
 static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 		    struct fees *fees)
 {
-	uint64_t tip = s->config.tip_gwei * GWEI;
-	uint64_t most = s->config.fee_cap_gwei * GWEI;
+	uint64_t cap_gwei = s->config.fee_cap_gwei;
 	struct err_text text;
 	struct u256 cost;
 	char have[U256_DECIMAL_BYTES], need[U256_DECIMAL_BYTES];
 	struct fees more;
 
-	if (!fees_first(fees, s->base_fee, tip, most)) {
-		err_set(&text, ERR_CHAIN_FEE_CAP,
-			"gas costs %" PRIu64 " gwei, the cap is %" PRIu64,
-			(s->base_fee + tip) / GWEI, s->config.fee_cap_gwei);
+	if (fee_market_offer(&s->market, fees, cap_gwei, &text) != ERR_OK) {
 		set_stuck(g, ERR_CHAIN_FEE_CAP, &text);
 		return false;
 	}
+	if (is_too_dear(g))
+		set_waiting(g);
 	if (s->sent_any && s->last_nonce == s->nonce) {
-		if (fees_raise(&more, &s->last_fees, s->base_fee, tip, most))
+		if (fee_market_raise(&s->market, &more, &s->last_fees,
+				     cap_gwei)) {
 			*fees = more;
-		else if (g->info.attempts > 0 && g->info.nonce == s->nonce)
-			return false; /* What is sent pays enough. */
+		} else if (g->info.attempts > 0 && g->info.nonce == s->nonce) {
+			/* What is sent pays enough, for another while. */
+			g->sent_ms = clock_mono_ms();
+			return false;
+		}
 		/* That of another goal may be forgotten by now. */
 	}
-	fees_cost(&cost, gas, fees->cap, &g->value);
+	fee_market_need(&s->market, &cost, gas, fees, g->data.size, &g->value);
 	if (memcmp(cost.b, s->balance.b, U256_BYTES) <= 0)
 		return true;
 	u256_format_decimal(have, &s->balance, U256_COIN_PLACES);
@@ -367,50 +544,30 @@ static json_t *call_json(const struct chain_sender *s, const struct goal *g)
 	return call;
 }
 
+/* Its gas and the prices of now; once in a turn. */
 static bool estimate(struct chain_sender *s, struct goal *g)
 {
-	struct fees fees;
+	json_t *all;
 
-	if (!can_pay(s, g, g->gas ? g->gas : GAS_LEAST, &fees))
+	if (g->priced)
 		return false;
+	g->priced = true;
 	s->current = g->info.goal;
-	chain_rpc_call(s->rpc, "eth_estimateGas",
-		       json_pack("[os]", call_json(s, g), "latest"),
-		       on_estimate, s);
+	all = json_pack("[[s[os]]]", "eth_estimateGas", call_json(s, g),
+			"latest");
+	fee_market_ask(&s->market, all, g->data);
+	chain_rpc_each(s->rpc, all, on_estimate, s);
 	return true;
 }
 
 static void send_last(struct chain_sender *s, const struct goal *g)
 {
-	const struct chain_attempt *a = &g->attempt[g->info.attempts - 1];
+	const struct chain_attempt *a = last_attempt(g);
 
 	s->current = g->info.goal;
 	chain_rpc_call(s->rpc, "eth_sendRawTransaction",
 		       json_pack("[o]", json_data(a->raw.data, a->raw.size)),
 		       on_sent, s);
-}
-
-static void sign(const struct chain_sender *s, struct chain_attempt *a,
-		 uint64_t gas)
-{
-	const struct evm_tx tx = {
-		.chain = s->config.chain,
-		.nonce = a->nonce,
-		.tip_wei = a->fees.tip,
-		.fee_cap_wei = a->fees.cap,
-		.gas = gas,
-		.to = evm_address_is_zero(&a->to) ? NULL : &a->to,
-		.value = a->value,
-		.data = a->data,
-	};
-	size_t capacity = a->data.size + EVM_TX_OVERHEAD;
-	uint8_t *raw = mem_alloc(capacity);
-	struct writer w;
-
-	writer_init(&w, raw, capacity);
-	evm_tx_sign(&w, &a->tx, &tx, s->config.payer);
-	assert(!w.bad);
-	a->raw = (struct bytes){raw, w.size};
 }
 
 /* The journal first: after a crash the chain has nothing we do not know. */
@@ -429,7 +586,8 @@ static bool attempt(struct chain_sender *s, struct goal *g, uint64_t gas)
 
 	if (!can_pay(s, g, gas, &a.fees))
 		return false;
-	sign(s, &a, gas);
+	chain_attempt_sign(&a, s->config.payer, s->config.chain, gas,
+			   s->market.legacy);
 	e = journal_attempt(s->journal, &a, &text);
 	if (e != ERR_OK) {
 		free_bytes(&a.raw);
@@ -442,26 +600,74 @@ static bool attempt(struct chain_sender *s, struct goal *g, uint64_t gas)
 	return true;
 }
 
-static void on_estimate(void *context, enum err e, const json_t *result,
+/* Others have their turn meanwhile. */
+static void set_aside(const struct chain_sender *s, struct goal *g)
+{
+	g->rest_until_ms = clock_mono_ms() + s->config.resend_ms;
+}
+
+/* True when it was sent. */
+static bool take_estimate(struct chain_sender *s, struct goal *g,
+			  const json_t *results)
+{
+	struct err_text text;
+	struct fees fees;
+	uint64_t gas = 0;
+	enum err e = fee_market_read(&s->market, results, 1, &text);
+
+	if (e != ERR_OK) {
+		set_stuck(g, e, &text);
+		return false;
+	}
+	/* An estimate fails for want of coins, too, in less plain words. */
+	if (!can_pay(s, g, g->gas ? g->gas : GAS_LEAST, &fees))
+		return false;
+	e = fee_market_read_gas(&s->market, &gas, json_array_get(results, 0),
+				&text);
+	if (e == ERR_OK)
+		return attempt(s, g, g->gas ? g->gas : gas);
+	set_stuck(g, e, &text);
+	set_aside(s, g);
+	return false;
+}
+
+static void on_estimate(void *context, enum err e, const json_t *results,
 			const char *data, const struct err_text *text)
 {
 	struct chain_sender *s = context;
 	struct goal *g = find(s, &s->current);
-	uint64_t gas;
 
 	(void)data;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
-	if (g && e != ERR_OK) {
+	if (g && e != ERR_OK)
 		set_stuck(g, e, text);
-		if (e == ERR_CHAIN_REVERTED || e == ERR_CHAIN_REFUSED)
-			g->rest_until_ms =
-				clock_mono_ms() + s->config.resend_ms;
-	} else if (g && json_read_quantity(&gas, result) &&
-		   attempt(s, g, g->gas ? g->gas : fees_gas(gas))) {
+	else if (g && (take_estimate(s, g, results) || act(s)))
 		return;
-	}
 	rest(s);
+}
+
+static void take_refusal(struct chain_sender *s, struct goal *g,
+			 struct err_text said)
+{
+	uint64_t until_ms = clock_mono_ms() + resends_ms(s, LEAST_TIP_TIMES);
+
+	switch (fee_market_refused(&s->market, &said, &last_attempt(g)->fees)) {
+	case FEE_REFUSAL_KNOWN:
+	case FEE_REFUSAL_NONCE_USED:
+		return;
+	case FEE_REFUSAL_LEAST_TIP:
+		s->least_tip_until_ms = until_ms;
+		return;
+	case FEE_REFUSAL_GAS:
+		set_aside(s, g);
+		break;
+	case FEE_REFUSAL_CHEAP:
+	case FEE_REFUSAL_OTHER:
+		break;
+	}
+	if (!is_too_dear(g))
+		set_stuck(g, ERR_CHAIN_REFUSED, &said);
 }
 
 /* A refusal says little: the next look tells whether the chain has it. */
@@ -475,7 +681,9 @@ static void on_sent(void *context, enum err e, const json_t *result,
 	(void)data;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
-	if (g && e != ERR_OK)
+	if (g && g->info.attempts > 0 && e == ERR_CHAIN_REFUSED)
+		take_refusal(s, g, *text);
+	else if (g && e != ERR_OK)
 		set_stuck(g, e, text);
 	rest(s);
 }
@@ -554,9 +762,12 @@ static bool push(struct chain_sender *s, struct goal *g)
 	uint64_t now = clock_mono_ms();
 	bool late = now - g->sent_ms >= s->config.resend_ms;
 
-	if (s->nonce > g->info.nonce) {
-		return g->looks >= LOOKS_LOST && estimate(s, g);
-	}
+	if (s->nonce > g->info.nonce)
+		return g->displaced && estimate(s, g);
+	if (s->nonce == g->info.nonce && !g->known &&
+	    last_attempt(g)->fees.tip < s->market.limits.least_tip &&
+	    estimate(s, g))
+		return true;
 	/* A block has come without it: waiting longer will not help. */
 	if (late && s->block > g->sent_block &&
 	    (s->nonce < g->info.nonce ? fill_gap(s) : estimate(s, g)))
@@ -596,7 +807,7 @@ static bool act(struct chain_sender *s)
 static void forget(struct chain_sender *s)
 {
 	uint64_t age = clock_mono_ms() - s->opened_ms;
-	bool is_old = age >= (uint64_t)UNASKED_TIMES * s->config.resend_ms;
+	bool is_old = age >= resends_ms(s, UNASKED_TIMES);
 	struct goal *g, *next;
 
 	DL_FOREACH_SAFE(s->goals, g, next)
@@ -608,31 +819,27 @@ static void on_look(void *context, enum err e, const json_t *results,
 		    const char *data, const struct err_text *text)
 {
 	struct chain_sender *s = context;
-	size_t at = GOALS;
+	struct err_text problem;
+	bool lags = false;
 	struct goal *g;
 
 	(void)data;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
-	if (e != ERR_OK) {
-		DL_FOREACH (s->goals, g)
-			if (!is_mined(g))
-				set_stuck(g, e, text);
+	if (e == ERR_OK) {
+		e = read_payer(s, &lags, results, &problem);
+		text = &problem;
+	}
+	DL_FOREACH (s->goals, g)
+		if (e != ERR_OK && !is_mined(g))
+			set_stuck(g, e, text);
+	if (e != ERR_OK || lags) {
 		rest(s);
 		return;
 	}
-	if (s->changed) {
+	if (s->changed || !take_goals(s, results)) {
 		look(s);
 		return;
-	}
-	if (!read_payer(s, results)) {
-		rest(s);
-		return;
-	}
-	DL_FOREACH (s->goals, g) {
-		look_anew(g);
-		if (g->info.attempts > 0)
-			take_goal(s, g, results, &at);
 	}
 	forget(s);
 	if (!act(s))
@@ -708,7 +915,7 @@ bool chain_sent_info(const struct chain_sender *s, const struct hash *goal,
 bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei)
 {
 	*wei = s->balance;
-	return s->low;
+	return fee_market_is_low(&s->market, &s->balance);
 }
 
 /* ---- beginning and end */

@@ -3,8 +3,8 @@
  * The goal is what counts, not the transaction: a goal under way is not begun
  * twice, and whoever sees it met by others drops it. Every attempt stands in a
  * journal, synced before it is sent; after a crash what was sent is found
- * again, and sent again when the chain lost it. EIP-1559: fees from history,
- * capped, raised by at least 12.5% when nothing happens.
+ * again, and sent again when the chain lost it. Fees are the chain's
+ * (chain/fee_market.h), capped, raised by at least 12.5% when nothing happens.
  *
  * One transaction is under way at a time, with the first nonce that is free, so
  * none waits behind a gap. One process owns a payer's nonces. When another used
@@ -14,7 +14,12 @@
  *
  * A mined transaction is watched until its goal is dropped: when the chain
  * loses it, it waits again. When the chain loses one whose goal is dropped, a
- * transfer of nothing takes its nonce, and those behind it go on. */
+ * transfer of nothing takes its nonce, and those behind it go on.
+ *
+ * Questions cost money. The longer a transaction is mined the less often it is
+ * looked at, down to once in 5 times `resend_ms`. Without goals only the
+ * balance is asked, once in 10 times `resend_ms`, or 2 times while it is low.
+ */
 #ifndef BCAI_CHAIN_SENDER_H
 #define BCAI_CHAIN_SENDER_H
 
@@ -30,7 +35,6 @@ struct chain_sender_config {
 	const char *journal; /* a path; made when missing; one for each payer */
 	uint64_t fee_cap_gwei; /* most that a unit of gas may cost */
 	uint32_t resend_ms;    /* raise the fee after so long */
-	uint32_t tip_gwei;
 };
 
 /* Reads the journal. What it holds is looked for on the chain, but gets no new
@@ -75,8 +79,8 @@ void chain_send_drop(struct chain_sender *s, const struct hash *goal);
 /* False when the goal is not known. */
 bool chain_sent_info(const struct chain_sender *s, const struct hash *goal,
 		     struct chain_sent_info *out);
-/* The payer's balance as last seen; true when it is low: under what
- * FEES_GAS_LOW would cost now. */
+/* The payer's balance as last seen; true when it is low, as
+ * fee_market_is_low() has it. */
 bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei);
 
 #endif

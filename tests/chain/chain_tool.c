@@ -2,7 +2,7 @@
  *
  * usage: chain_tool CHAIN-ID [NAME=VALUE...] URL...
  *
- * NAME is timeout (ms), budget; journal, key, cap, tip, resend for a sender;
+ * NAME is timeout (ms), budget; journal, key, cap, resend for a sender;
  * cursor, address, depth, from, poll, idle, expect for a follower. Lines in, as
  * JSON arrays:
  *
@@ -301,7 +301,6 @@ static enum err open_sender(struct tool *t, char **words, uint64_t chain,
 		.chain = chain,
 		.journal = word(words, "journal", NULL),
 		.fee_cap_gwei = number(words, "cap", "100"),
-		.tip_gwei = number(words, "tip", "1"),
 		.resend_ms = number(words, "resend", "1000"),
 	};
 

@@ -3,7 +3,7 @@
  * Lines in, as JSON objects; numbers are quantities ("0x1a"):
  *
  *   {"secret", "chain", "nonce", "tip", "cap", "gas", "to" (or none), "value",
- *    "data"}                            a transaction
+ *    "data"}                            a transaction; legacy without "tip"
  *   {"holder", "supply"}                creation of our token
  *   {"members": [{"secret", "weight"}], "token"}
  *                                       deployment of our contracts
@@ -104,7 +104,8 @@ static json_t *transaction(struct arena *a, const json_t *o)
 	struct evm_tx tx = {
 		.chain = number(o, "chain"),
 		.nonce = number(o, "nonce"),
-		.tip_wei = number(o, "tip"),
+		.legacy = !json_object_get(o, "tip"),
+		.tip_wei = json_object_get(o, "tip") ? number(o, "tip") : 0,
 		.fee_cap_wei = number(o, "cap"),
 		.gas = number(o, "gas"),
 		.value = amount(o, "value"),

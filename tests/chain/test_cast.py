@@ -88,6 +88,8 @@ def transaction(rng):
           "nonce": number(rng, 63), "tip": rng.randint(0, cap), "cap": cap,
           "gas": number(rng, 64), "value": number(rng, 256),
           "data": blob(rng, rng.choice((0, 1, 4, 36, 55, 56, 68, 300)))}
+    if rng.random() < 0.3:
+        del tx["tip"]
     if rng.random() < 0.9:
         tx["to"] = blob(rng, 20)
     elif tx["data"] == "0x":
@@ -102,8 +104,9 @@ def cast_transaction(tx):
 
     words = ["--private-key", tx["secret"], "--chain", value("chain"),
              "--nonce", value("nonce"), "--gas-limit", value("gas"),
-             "--gas-price", value("cap"), "--priority-gas-price",
-             value("tip"), "--value", value("value")]
+             "--gas-price", value("cap"), "--value", value("value")]
+    words += ["--priority-gas-price", value("tip")] if "tip" in tx \
+        else ["--legacy"]
     if "to" not in tx:
         words += ["--create", tx["data"]]
     elif tx["data"] == "0x":
@@ -114,7 +117,7 @@ def cast_transaction(tx):
 
 
 def test_transactions(ctx):
-    """Random transactions have the bytes that cast signs"""
+    """Random transactions of both kinds have the bytes that cast signs"""
     find_program("cast")
     rng = seeded()
     requests = [transaction(rng) for _ in range(TRANSACTIONS)]

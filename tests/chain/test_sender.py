@@ -8,12 +8,18 @@ import shutil
 import threading
 import time
 
+import endpoint
+from endpoint import PROFILES, EndPoint, rlp_items
 from lib.chain import ACCOUNTS, KEYS, Failure, wait_until
+from lib.rpcproxy import Refusal
+from test_cast import cast
 
 PAYER, TARGET = ACCOUNTS[1], "0x00000000000000000000000000000000000a11ce"
 GOAL, SECOND = "0x" + "11" * 32, "0x" + "22" * 32
 AMOUNT = 10 ** 15
 GWEI = 10 ** 9
+GAS_MAX = 2 ** 24
+OF_A_TRANSACTION = ("eth_getTransactionReceipt", "eth_getTransactionByHash")
 # Reverts with four bytes of its own.
 REVERTS = "0x63deadbeef60e01b60005260046000fd"
 
@@ -57,9 +63,9 @@ def pooled(chain, tool, goal=GOAL, attempts=1):
 
 def wait_for_looks(proxy, count):
     """Until the sender has looked at the chain so many times more."""
-    before = proxy.seen["eth_feeHistory"]
+    before = proxy.seen["eth_blockNumber"]
     wait_until(f"it has looked {count} times", 30,
-               lambda: proxy.seen["eth_feeHistory"] > before + count)
+               lambda: proxy.seen["eth_blockNumber"] > before + count)
 
 
 def dear_block(chain):
@@ -258,12 +264,12 @@ def says_late(looks):
     def lie(method, _params, result):
         if method == "eth_getTransactionCount" and result != "0x0":
             lie.now = left.pop(0) if left else "true"
-        if method == "eth_getTransactionReceipt" and lie.now != "true":
+        if method in OF_A_TRANSACTION and lie.now != "true":
             return None
         if lie.now == "behind" and method == "eth_getTransactionCount":
             return "0x0"
-        if lie.now == "behind" and method == "eth_feeHistory":
-            return {**result, "oldestBlock": "0x0"}
+        if lie.now == "behind" and method == "eth_blockNumber":
+            return "0x0"
         return result
     lie.now = "behind"
     lie.left = left
@@ -272,7 +278,7 @@ def says_late(looks):
 
 def test_receipt_comes_late(ctx):
     """A receipt that comes after the nonce is waited for, not paid again"""
-    for looks in (["late"] * 2, ["late", "late", "behind", "late", "late"]):
+    for looks in (["late"] * 2, ["late", "behind", "behind", "late"]):
         chain = ctx.anvil(block_s=None)
         proxy = ctx.proxy(chain.url)
         tool = payer(ctx, proxy.url, journal=ctx.path(f"journal{len(looks)}"))
@@ -403,7 +409,7 @@ def test_dropped_while_the_chain_is_asked(ctx):
     begun, end = threading.Semaphore(0), threading.Semaphore(0)
 
     def hold(method, _params, result):
-        if method == "eth_feeHistory":
+        if method == "eth_blockNumber":
             begun.release()
             assert end.acquire(timeout=15)
         return result
@@ -594,3 +600,197 @@ def test_journal_of_others(ctx):
         file.write(bytes([byte ^ 1]))
     damaged = payer(ctx, chain.url, ready=False)
     assert damaged.first["error"] == "data_damaged", damaged.first
+
+
+def provider(ctx, chain, profile="plain", **fields):
+    return ctx.keep(EndPoint(chain.url, profile, delay=None, **fields))
+
+
+def sent(chain, info, field):
+    return int(chain.rpc("eth_getTransactionByHash", info["tx"])[field], 16)
+
+
+def test_every_provider(ctx):
+    """With each kind of provider goals are met once, with the tip and the kind
+    of transaction that its chain wants"""
+    chain = ctx.anvil()
+    chain.mine(12)
+    tools = {}
+    for number, name in enumerate(PROFILES, 1):
+        key = f"{number:064x}"
+        chain.rpc("anvil_setBalance", cast("wallet", "address", key),
+                  hex(10 ** 18))
+        tools[name] = key
+    chain.mine(4)  # A node that lags has the coins, too.
+    for name, key in tools.items():
+        tools[name] = payer(ctx, provider(ctx, chain, name).url, key=key,
+                            journal=ctx.path(name), resend=4000)
+        transfer(tools[name])
+        transfer(tools[name], SECOND)
+    first = {}
+    for name, tool in tools.items():
+        first[name] = tool.wait(GOAL, "mined", 90, nonce=0)
+        tool.wait(SECOND, "mined", 90, nonce=1, lost=0)
+        assert sent(chain, first[name], "type") == 2 * (name != "legacy")
+    for name, tip in (("op", GWEI // 1000), ("polygon", 25 * GWEI)):
+        assert tip <= sent(chain, first[name], "maxPriorityFeePerGas") < 2 * tip
+    once(chain, 2 * len(PROFILES))
+
+
+def test_least_tip(ctx):
+    """The tip that a refusal names is offered at once, but not above the cap"""
+    chain = ctx.anvil(block_s=None)
+    point = provider(ctx, chain, least_tip=25 * GWEI)
+    tool = payer(ctx, point.url, cap=20, journal=ctx.path("capped"))
+    transfer(tool)
+    tool.wait(GOAL, "stuck", error="fee_above_cap", attempts=1)
+    tool.kill()
+    tool = payer(ctx, point.url)
+    transfer(tool)
+    info = pooled(chain, tool)  # Without a block no fee is raised.
+    assert (info["attempts"], fees(chain, info["tx"])[0]) == (2, 25 * GWEI)
+
+
+def test_words_of_refusals(ctx):
+    """A least tip is read in the words of each kind of node, and no other
+    number is taken for one"""
+    chain = ctx.anvil(block_s=None)
+    for number, (words, error) in enumerate((
+            ("underpriced: tip needed {}, tip permitted 1", "fee_above_cap"),
+            ("have gas tip cap (1) < pool gas tip cap ({})", "fee_above_cap"),
+            ("gas tip cap 1, minimum needed {}" + "9" * 30, "fee_above_cap"),
+            ("gas tip cap 1, minimum needed -{}", "chain_refused"),
+            ("intrinsic gas too low: minimum needed {}", "chain_refused"))):
+        def refuse(_params, _head, words=words):
+            raise endpoint.Refusal("tip", -32000, words.format(470 * GWEI))
+        point = provider(ctx, chain)
+        point.own_eth_sendRawTransaction = refuse
+        tool = payer(ctx, point.url, journal=ctx.path(str(number)))
+        transfer(tool)
+        tool.wait(GOAL, "stuck", error=error, attempts=1)
+        tool.kill()
+
+
+def test_lagging_balancer(ctx):
+    """A node that has not got the block yet does not take a transaction out of
+    it"""
+    chain = ctx.anvil(block_s=None)
+    point = provider(ctx, chain)
+    tool = payer(ctx, point.url, resend=100)
+    transfer(tool)
+    pooled(chain, tool)
+    chain.mine()
+    tool.wait(GOAL, "mined")
+    point.count_anew()
+    point.profile.lag = 1
+    wait_for_looks(point, 4)
+    assert point.seen["eth_sendRawTransaction"] == 0, point.seen
+    assert tool.info(GOAL)["state"] == "mined"
+
+
+def test_legacy_is_replaced(ctx):
+    """Without a fee market the price is raised, across a restart too"""
+    chain = ctx.anvil(block_s=None)
+    point = provider(ctx, chain, "legacy")
+    tool = payer(ctx, point.url)
+    transfer(tool)
+    price = sent(chain, pooled(chain, tool), "gasPrice")
+    tool.kill()
+    dear_block(chain)
+    tool = payer(ctx, point.url)
+    transfer(tool)
+    assert sent(chain, pooled(chain, tool, attempts=2), "gasPrice") > 5 * price
+    mine_until_mined(chain, tool, GOAL, nonce=0)
+    once(chain)
+
+
+def test_l1_fee(ctx):
+    """What a rollup charges for data counts in what the payer needs"""
+    chain = ctx.anvil(block_s=None)
+    chain.rpc("anvil_setBalance", PAYER, hex(10 ** 18))
+    tool = payer(ctx, provider(ctx, chain, l1_fee=10 ** 15).url)
+    tool.send(GOAL, TARGET, data="0x" + "ab" * 1000)
+    info = tool.wait(GOAL, "stuck", error="payer_low", attempts=0)
+    assert "has 1 coins of 1.064" in info["text"], info
+    assert tool.ask("balance")["low"]
+    transfer(tool, SECOND)
+    pooled(chain, tool, SECOND)
+
+
+def test_gas_cap(ctx):
+    """Gas is clamped to what a transaction and a block may have; what needs
+    more is said so, and holds up no other"""
+    chain = ctx.anvil(block_s=None)
+    point = provider(ctx, chain)
+    point.own_eth_estimateGas = lambda params, _: params[0]["value"]
+
+    def capped(params, _head):
+        gas = list(rlp_items(bytes.fromhex(params[0][4:])))[4]
+        if int.from_bytes(gas, "big") > GAS_MAX:
+            raise endpoint.Refusal("gas", -32000,
+                                   "transaction gas limit too high")
+    point.own_eth_sendRawTransaction = capped
+    tool = payer(ctx, point.url)
+    for block, estimate, gas in ((30_000_000, GAS_MAX + 1, None),
+                                 (30_000_000, 15_000_000, GAS_MAX),
+                                 (10_000_000, 10_000_001, None),
+                                 (10_000_000, 9_000_000, 10_000_000)):
+        chain.rpc("evm_setBlockGasLimit", hex(block))
+        chain.mine()
+        goal = f"0x{estimate:064x}"
+        tool.send(goal, TARGET, estimate)
+        if gas:
+            assert sent(chain, pooled(chain, tool, goal), "gas") == gas
+            mine_until_mined(chain, tool, goal)
+        else:
+            info = tool.wait(goal, "stuck", error="chain_refused")
+            assert "more gas than the chain allows" in info["text"], info
+
+
+def test_indexing(ctx):
+    """A node that cannot tell of receipts yet is not taken to have none"""
+    chain = ctx.anvil(block_s=None)
+    proxy = ctx.proxy(chain.url)
+
+    def indexing(method, _params, result):
+        if method in OF_A_TRANSACTION:
+            raise Refusal("transaction indexing is in progress")
+        return result
+    tool = payer(ctx, proxy.url, resend=200)
+    transfer(tool)
+    pooled(chain, tool)
+    proxy.lie = indexing
+    chain.mine()
+    wait_for_looks(proxy, 8)
+    tool.wait(GOAL, "stuck", text="transaction indexing is in progress")
+    proxy.lie = None
+    tool.wait(GOAL, "mined", nonce=0, lost=0)
+    once(chain)
+
+
+def test_few_questions(ctx):
+    """A mined transaction is looked at seldom, an idle payer more seldom still;
+    that it is low, and refilled, is noticed all the same"""
+    chain = ctx.anvil(block_s=None)
+    busy, idle = provider(ctx, chain), provider(ctx, chain)
+    minute_s = 0.2  # What `resend_ms` is by default.
+    resting = payer(ctx, idle.url, resend=200, key=KEYS[2],
+                    journal=ctx.path("idle"))
+    tool = payer(ctx, busy.url, resend=200)
+    transfer(tool)
+    mine_until_mined(chain, tool, GOAL)
+    wait_until("it has looked", 30,
+               lambda: resting.ask("balance")["wei"] != "0")
+    since = time.monotonic()
+    busy.count_anew()
+    idle.count_anew()
+    time.sleep(20 * minute_s)
+    looks, seen = busy.seen["eth_blockNumber"], dict(idle.seen)
+    minutes = (time.monotonic() - since) / minute_s
+    assert looks <= 4 + minutes / 5, looks
+    assert seen.get("eth_getBalance", 0) <= 1 + minutes / 10, seen
+    assert "eth_getTransactionCount" not in seen, seen
+    for wei, low in ((1, True), (10 ** 18, False)):
+        chain.rpc("anvil_setBalance", ACCOUNTS[2], hex(wei))
+        wait_until("it is noticed", 30,
+                   lambda low=low: resting.ask("balance")["low"] == low)

@@ -293,7 +293,6 @@ static void open_sender(struct chain_client *c)
 		.journal = journal,
 		.fee_cap_gwei = c->config->fee_cap_gwei,
 		.resend_ms = (uint32_t)c->config->resend_ms,
-		.tip_gwei = 1,
 	};
 
 	if (c->sender || !c->payer)
