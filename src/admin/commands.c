@@ -703,6 +703,8 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	 "the token that stake is in, 18 decimals; absent: a new one"},
 	{"supply", "TOKENS", false,
 	 "of the new token, all of it the payer's; 1000000000"},
+	{"finality-depth", "N", false,
+	 "blocks after which one is final, where the chain does not tell"},
 	{"config", "FILE", false,
 	 "where the chain is added; config.yaml in the data directory"},
 	OPTIONS_END};

@@ -7,12 +7,14 @@ libcli_a_SOURCES = \
 	src/cli/anchor_verify.c \
 	src/cli/args.c \
 	src/cli/audit.c \
+	src/cli/begun.c src/cli/begun.h \
 	src/cli/block.c \
 	src/cli/bulk.c src/cli/bulk.h \
 	src/cli/chain.c \
 	src/cli/chain_client.c src/cli/chain_client.h \
 	src/cli/chain_config.c src/cli/chain_config.h \
 	src/cli/chain_doctor.c \
+	src/cli/chain_order.c \
 	src/cli/chain_upgrade.c \
 	src/cli/checkpoint.c \
 	src/cli/cli.h \
@@ -28,6 +30,7 @@ libcli_a_SOURCES = \
 	src/cli/doctor.c src/cli/doctor.h \
 	src/cli/election.c src/cli/election.h \
 	src/cli/emit.c \
+	src/cli/end_point_trial.c src/cli/end_point_trial.h \
 	src/cli/epochs.c src/cli/epochs.h \
 	src/cli/evidence.c \
 	src/cli/execution.c \

@@ -4,16 +4,19 @@
 #include "base/arena.h"
 #include "cli/chain_config.h"
 #include "cli/deploy.h"
+#include "cli/end_point_trial.h"
 #include "cli/members.h"
 #include "cli/render.h"
 #include "cli/sign.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define NODE_PAYER     "payer" /* a key beside the node's own */
 #define DEPLOY_WAIT_MS 300000u
+#define DEPTH_MAX      100000u /* as the configuration takes it */
 
 /* ---- Deploy ---- */
 
@@ -25,6 +28,7 @@ struct deploy {
 	struct deploy_spec spec;
 	struct deployment made;
 	char config[FILE_PATH_BYTES];
+	uint64_t finality_depth;
 	bool added;
 };
 
@@ -51,9 +55,39 @@ static enum err take_words(struct cli *cli, struct deploy *d,
 		snprintf(d->config, sizeof(d->config), "%s", config);
 	else
 		e = file_path(d->config, cli->data_dir, "config.yaml");
+	if (!e)
+		e = cli_number(cli, "finality-depth", DEPTH_MAX,
+			       &d->finality_depth, text);
 	return e ? e
 		 : cli_number(cli, "supply", UINT64_MAX / 1000000,
 			      &d->spec.supply_tokens, text);
+}
+
+/* A node that never sees a final block would wait for ever. */
+static enum err check_finality(const struct deploy *d, struct err_text *text)
+{
+	struct config_set *set = config_new();
+	const struct config_chain *old =
+		chain_config_read(set, d->config, chain_client_id(d->client));
+	uint64_t depth = old ? old->finality_depth : d->finality_depth, block;
+	struct err_text said;
+	enum err e;
+
+	config_free(&set);
+	if (d->finality_depth && depth != d->finality_depth)
+		return err_set(text, ERR_CONFIG,
+			       "%s has this chain with finality_depth %" PRIu64
+			       "; change it there",
+			       d->config, depth);
+	e = depth ? ERR_OK : end_point_final_block(d->client, &block, text);
+	if (e != ERR_CHAIN_REFUSED)
+		return e;
+	said = *text;
+	return err_set(text, e,
+		       "it knows no \"finalized\" block (%.80s); if the chain "
+		       "has none, say with --finality-depth N after how many "
+		       "blocks one is final",
+		       said.text);
 }
 
 /* Nothing is paid for what the configuration could not take. */
@@ -79,6 +113,7 @@ static enum err write_config(struct cli *cli, struct deploy *d,
 		.contracts = d->made.contracts,
 		.payer = NODE_PAYER,
 		.start_block = d->made.block,
+		.finality_depth = d->finality_depth,
 	};
 
 	return chain_config_add(d->config, &section, &d->added, text);
@@ -155,6 +190,10 @@ static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
 	d->spec.payer = d->payer;
 	d->spec.members = d->members.list;
 	d->spec.member_count = d->members.count;
+	if (!e)
+		e = end_point_check_cancun(d->client, text);
+	if (!e)
+		e = check_finality(d, text);
 	if (!e)
 		e = plan(d, text);
 	if (e || cli->dry_run)

@@ -4,8 +4,6 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/abi.h"
-#include "chain/evm_tx.h"
-#include "chain/fees.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
 #include "cli/chain_config.h"
@@ -15,17 +13,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define GWEI	      UINT64_C(1000000000)
-#define FEE_MOST_GWEI 500u
-#define TIP_WEI	      GWEI /* where the chain suggests none */
-#define LOOK_MS	      200u
-#define TELL_MS	      5000u
-#define RAISE_MS      20000u
-#define ATTEMPTS_MAX  16u
+#define TRIES 4u
+#define RETRY_MS                                                               \
+	1100u /* chain/rpc leaves what has failed alone for a second           \
+	       */
+#define LAG_LOOK_MS 250u
+#define LAG_MS_MOST 60000u
 
 struct chain_client {
 	struct ev_loop *loop;
 	struct chain_rpc *rpc;
+	bool answered;	  /* ever */
+	uint64_t reached; /* no older state is read */
+	uint64_t head;	  /* at the last fresh answer */
+	struct fee_market market;
 };
 
 struct answer {
@@ -50,19 +51,116 @@ static void take_answer(void *context, enum err e, const json_t *result,
 		a->text = *text;
 }
 
+/* `method` NULL: `params` are questions for chain_rpc_each(). */
+enum err chain_client_ask_once(struct chain_client *c, json_t **result,
+			       const char *method, json_t *params,
+			       struct err_text *text)
+{
+	struct answer a = {.done = false};
+
+	ev_now_update(c->loop);
+	if (method)
+		chain_rpc_call(c->rpc, method, params, take_answer, &a);
+	else
+		chain_rpc_each(c->rpc, params, take_answer, &a);
+	while (!a.done)
+		ev_run(c->loop, EVRUN_ONCE);
+	c->answered |= a.error != ERR_CHAIN_UNREACHABLE;
+	*result = a.result;
+	return a.error ? err_set(text, a.error, "%s", a.text.text) : ERR_OK;
+}
+
 enum err chain_client_ask(struct chain_client *c, json_t **result,
 			  const char *method, json_t *params,
 			  struct err_text *text)
 {
-	struct answer a = {.done = false};
+	struct err_text said;
+	enum err e;
 
-	chain_rpc_call(c->rpc, method, params, take_answer, &a);
-	while (!a.done)
-		ev_run(c->loop, EVRUN_ONCE);
-	*result = a.result;
-	if (a.error)
-		*text = a.text;
-	return a.error;
+	for (unsigned tries = 1;; tries++) {
+		e = chain_client_ask_once(c, result, method,
+					  json_deep_copy(params), &said);
+		/* Where nobody has ever answered, the URL is likely wrong. */
+		if (e != ERR_CHAIN_UNREACHABLE || !c->answered ||
+		    tries == TRIES)
+			break;
+		clock_sleep_ms(RETRY_MS);
+	}
+	json_decref(params);
+	return e ? err_set(text, e, "%s", said.text) : ERR_OK;
+}
+
+enum err chain_client_each(struct chain_client *c, json_t **results,
+			   json_t *questions, struct err_text *text)
+{
+	return chain_client_ask(c, results, NULL, questions, text);
+}
+
+static enum err no_answer(const char *method, struct err_text *text)
+{
+	return err_set(text, ERR_CHAIN_ANSWER, "to %s", method);
+}
+
+enum err chain_client_ask_fresh(struct chain_client *c, json_t **result,
+				const char *method, json_t *params,
+				struct err_text *text)
+{
+	uint64_t deadline = clock_mono_ms() + LAG_MS_MOST;
+	enum err e = ERR_OK;
+
+	*result = NULL;
+	while (!e && !*result) {
+		json_t *both;
+
+		e = chain_client_each(c, &both,
+				      json_pack("[[s[]][sO]]",
+						"eth_blockNumber", method,
+						params),
+				      text);
+		if (e)
+			break;
+		if (!json_read_quantity(&c->head, json_array_get(both, 0)))
+			e = no_answer("eth_blockNumber", text);
+		else if (c->head >= c->reached)
+			*result = json_incref(json_array_get(both, 1));
+		else if (clock_mono_ms() > deadline)
+			e = err_set(text, ERR_CHAIN_ANSWER,
+				    "it has gone back from block %" PRIu64
+				    " to %" PRIu64,
+				    c->reached, c->head);
+		else
+			clock_sleep_ms(LAG_LOOK_MS);
+		json_decref(both);
+	}
+	json_decref(params);
+	return e;
+}
+
+/* A question about the newest state. */
+static enum err ask_state(struct chain_client *c, json_t **result,
+			  const char *method, json_t *params,
+			  struct err_text *text)
+{
+	enum err e;
+
+	if (c->reached == 0)
+		return chain_client_ask(c, result, method, params, text);
+	e = chain_client_ask_fresh(c, result, method, params, text);
+	return e ? e : chain_result_error(*result, text);
+}
+
+void chain_client_reached(struct chain_client *c, uint64_t block)
+{
+	if (block > c->reached)
+		c->reached = block;
+}
+
+unsigned chain_client_batch_max(const struct chain_client *c)
+{
+	struct chain_rpc_status status;
+
+	chain_rpc_status(c->rpc, &status);
+	return status.batch_max;
 }
 
 static void open_rpc(struct chain_client *c, const char *url, uint64_t chain)
@@ -154,11 +252,6 @@ static json_t *account_data(const struct evm_address *a)
 	return json_data(a->b, EVM_ADDRESS_BYTES);
 }
 
-static enum err no_answer(const char *method, struct err_text *text)
-{
-	return err_set(text, ERR_CHAIN_ANSWER, "to %s", method);
-}
-
 enum err chain_client_read(struct chain_client *c, struct bytes *out,
 			   const struct evm_address *to, struct bytes data,
 			   struct err_text *text)
@@ -168,8 +261,8 @@ enum err chain_client_read(struct chain_client *c, struct bytes *out,
 
 	json_put(call, "to", account_data(to));
 	json_put(call, "data", json_data(data.data, data.size));
-	e = chain_client_ask(c, &result, "eth_call",
-			     json_pack("[os]", call, "latest"), text);
+	e = ask_state(c, &result, "eth_call", json_pack("[os]", call, "latest"),
+		      text);
 	*out = (struct bytes){NULL, 0};
 	if (!e && !json_read_bytes(out, result))
 		e = no_answer("eth_call", text);
@@ -203,9 +296,9 @@ static enum err ask_account(struct chain_client *c, json_t **result,
 			    const struct evm_address *account,
 			    struct err_text *text)
 {
-	return chain_client_ask(
-		c, result, method,
-		json_pack("[os]", account_data(account), "latest"), text);
+	return ask_state(c, result, method,
+			 json_pack("[os]", account_data(account), "latest"),
+			 text);
 }
 
 enum err chain_client_code(struct chain_client *c, struct bytes *out,
@@ -245,7 +338,7 @@ enum err chain_client_behind_proxy(struct chain_client *c,
 				   "cc3735a920a3ca505d382bbc";
 	json_t *result;
 	struct hash word;
-	enum err e = chain_client_ask(
+	enum err e = ask_state(
 		c, &result, "eth_getStorageAt",
 		json_pack("[oss]", account_data(proxy), SLOT, "latest"), text);
 
@@ -289,304 +382,49 @@ enum err chain_client_nonce(struct chain_client *c, uint64_t *nonce,
 			    struct err_text *text)
 {
 	json_t *result;
-	enum err e = ask_account(c, &result, "eth_getTransactionCount", account,
-				 text);
+	enum err e = chain_client_ask_fresh(
+		c, &result, "eth_getTransactionCount",
+		json_pack("[os]", account_data(account), "latest"), text);
 
+	if (!e)
+		e = chain_result_error(result, text);
 	if (!e && !json_read_quantity(nonce, result))
 		e = no_answer("eth_getTransactionCount", text);
+	if (!e)
+		chain_client_reached(c, c->head);
 	json_decref(result);
 	return e;
 }
 
-/* ---- Sending ---- */
+/* ---- Prices ---- */
 
-static void tell_note(void *context, const char *sentence)
+enum err chain_client_ask_prices(struct chain_client *c, struct bytes data,
+				 struct err_text *text)
 {
-	cli_note(context, "%s", sentence);
-}
-
-struct chain_teller cli_teller(struct cli *cli)
-{
-	return (struct chain_teller){tell_note, cli};
-}
-
-struct sending {
-	struct chain_client *client;
-	const struct chain_order *order;
-	struct evm_tx tx;
-	struct hash attempt[ATTEMPTS_MAX];
-	unsigned attempts;
-	struct fees fees;
-};
-
-/* What a unit of gas costs in the newest block, and the tip of the moment. */
-static enum err ask_fees(struct chain_client *c, uint64_t *base, uint64_t *tip,
-			 struct err_text *text)
-{
-	struct err_text unused;
-	json_t *block, *suggested;
-	enum err e = chain_client_ask(c, &block, "eth_getBlockByNumber",
-				      json_pack("[sb]", "latest", 0), text);
-
-	if (!e &&
-	    !json_read_quantity(base, json_object_get(block, "baseFeePerGas")))
-		e = err_set(text, ERR_CHAIN_ANSWER,
-			    "a chain without a fee market (EIP-1559)");
-	json_decref(block);
-	*tip = TIP_WEI;
-	if (!e && !chain_client_ask(c, &suggested, "eth_maxPriorityFeePerGas",
-				    json_array(), &unused)) {
-		if (!json_read_quantity(tip, suggested))
-			*tip = TIP_WEI;
-		json_decref(suggested);
-	}
-	return e;
-}
-
-static enum err estimate(struct sending *s, struct err_text *text)
-{
-	const struct chain_order *o = s->order;
-	json_t *call = json_object(), *result;
-	uint64_t gas = 0;
+	json_t *questions = json_array(), *results;
 	enum err e;
 
-	json_put(call, "from", account_data(evm_key_address(o->key)));
-	if (o->to)
-		json_put(call, "to", account_data(o->to));
-	json_put(call, "value", json_quantity_u256(&o->value));
-	json_put(call, "data", json_data(o->data.data, o->data.size));
-	e = chain_client_ask(s->client, &result, "eth_estimateGas",
-			     json_pack("[o]", call), text);
-	if (!e && !json_read_quantity(&gas, result))
-		e = no_answer("eth_estimateGas", text);
-	json_decref(result);
-	s->tx.gas = fees_gas(gas);
+	fee_market_ask(&c->market, questions, data);
+	e = chain_client_each(c, &results, questions, text);
+	if (!e)
+		e = fee_market_read(&c->market, results, 0, text);
+	json_decref(results);
 	return e;
 }
 
-static int compare(const struct u256 *a, const struct u256 *b)
+struct fee_market *chain_client_market(struct chain_client *c)
 {
-	return memcmp(a->b, b->b, U256_BYTES);
+	return &c->market;
 }
 
-/* Sign with the fees of now, or more than those of before. */
-static enum err price(struct sending *s, struct err_text *text)
-{
-	const uint64_t most = FEE_MOST_GWEI * GWEI;
-	const struct evm_address *payer = evm_key_address(s->order->key);
-	char address[EVM_ADDRESS_TEXT_BYTES];
-	struct fees before = s->fees;
-	struct u256 cost, balance;
-	uint64_t base, tip;
-	bool fits;
-	enum err e = ask_fees(s->client, &base, &tip, text);
-
-	if (e)
-		return e;
-	fits = s->attempts ? fees_raise(&s->fees, &before, base, tip, most)
-			   : fees_first(&s->fees, base, tip, most);
-	if (!fits)
-		return err_set(text, ERR_CHAIN_FEE_CAP,
-			       "%" PRIu64 " gwei a unit; this command pays up "
-			       "to %u",
-			       base / GWEI, FEE_MOST_GWEI);
-	e = chain_client_balance(s->client, &balance, payer, text);
-	fees_cost(&cost, s->tx.gas, s->fees.cap, &s->order->value);
-	evm_address_format(address, payer);
-	if (!e && compare(&balance, &cost) < 0)
-		e = err_set(text, ERR_CHAIN_PAYER_LOW, "%s", address);
-	s->tx.tip_wei = s->fees.tip;
-	s->tx.fee_cap_wei = s->fees.cap;
-	return e;
-}
-
-/* Whether what the chain says means that it has the transaction, or one in its
- * place: then its receipt, or its absence, tells. */
-static bool is_there_already(const char *said)
-{
-	static const char *const WORDS[] = {"already known", "already imported",
-					    "nonce too low", "underpriced"};
-
-	for (size_t i = 0; i < sizeof(WORDS) / sizeof(WORDS[0]); i++)
-		if (strcasestr(said, WORDS[i]))
-			return true;
-	return false;
-}
-
-/* An answer that got lost does not say that the transaction did: where none
- * came, it counts as sent. */
-static enum err send_once(struct sending *s, struct err_text *text)
-{
-	size_t room = s->tx.data.size + EVM_TX_OVERHEAD;
-	uint8_t *raw = mem_alloc(room);
-	json_t *result;
-	struct writer w;
-	enum err e;
-
-	writer_init(&w, raw, room);
-	evm_tx_sign(&w, &s->attempt[s->attempts++], &s->tx, s->order->key);
-	e = chain_client_ask(s->client, &result, "eth_sendRawTransaction",
-			     json_pack("[o]", json_data(raw, w.size)), text);
-	json_decref(result);
-	free(raw);
-	return e == ERR_CHAIN_REVERTED || (e == ERR_CHAIN_REFUSED &&
-					   !is_there_already(text->text))
-		       ? e
-		       : ERR_OK;
-}
-
-static enum err read_receipt(struct chain_paid *out, const json_t *receipt,
+enum err chain_client_reckon(struct chain_client *c, unsigned __int128 *fee_wei,
+			     uint64_t gas, struct bytes data,
 			     struct err_text *text)
 {
-	uint64_t price_wei = 0, status = 0;
-	const struct {
-		const char *member;
-		uint64_t *to;
-	} NUMBERS[] = {{"blockNumber", &out->block},
-		       {"gasUsed", &out->gas},
-		       {"effectiveGasPrice", &price_wei},
-		       {"status", &status}};
+	uint64_t allowed;
+	enum err e = chain_client_ask_prices(c, data, text);
 
-	for (size_t i = 0; i < sizeof(NUMBERS) / sizeof(NUMBERS[0]); i++)
-		if (!json_read_quantity(
-			    NUMBERS[i].to,
-			    json_object_get(receipt, NUMBERS[i].member)))
-			return no_answer("eth_getTransactionReceipt", text);
-	out->fee_wei = (unsigned __int128)out->gas * price_wei;
-	if (status != 1)
-		return err_set(text, ERR_CHAIN_REVERTED, "in block %" PRIu64,
-			       out->block);
-	return ERR_OK;
-}
-
-/* The receipt of any attempt; *found stays false while there is none. */
-static enum err look(struct sending *s, struct chain_paid *out, bool *found,
-		     struct err_text *text)
-{
-	enum err e = ERR_OK;
-
-	for (unsigned i = 0; !e && !*found && i < s->attempts; i++) {
-		json_t *hash = json_data(s->attempt[i].b, HASH_BYTES), *receipt;
-
-		e = chain_client_ask(s->client, &receipt,
-				     "eth_getTransactionReceipt",
-				     json_pack("[o]", hash), text);
-		*found = !e && json_is_object(receipt);
-		if (*found) {
-			out->tx = s->attempt[i];
-			e = read_receipt(out, receipt, text);
-		}
-		json_decref(receipt);
-	}
-	return e;
-}
-
-/* Offer more, where that is possible: what was sent before still counts. */
-static void raise_fee(struct sending *s)
-{
-	struct err_text unused;
-
-	if (s->attempts < ATTEMPTS_MAX && !price(s, &unused))
-		(void)!send_once(s, &unused);
-}
-
-/* Whether another transaction with this nonce got into a block. */
-static bool is_nonce_used(struct sending *s)
-{
-	struct err_text unused;
-	uint64_t next;
-
-	return !chain_client_nonce(s->client, &next,
-				   evm_key_address(s->order->key), &unused) &&
-	       next > s->tx.nonce;
-}
-
-/* Who breaks off now has to look for it, lest it is done twice. */
-static void tell_sent(const struct sending *s)
-{
-	const struct chain_teller *teller = &s->order->teller;
-	char tx[HASH_HEX_BYTES], said[160];
-
-	hash_hex(tx, &s->attempt[s->attempts - 1]);
-	snprintf(said, sizeof(said), "waiting for transaction 0x%s", tx);
-	if (teller->tell)
-		teller->tell(teller->context, said);
-}
-
-static enum err not_mined(const struct sending *s, const char *problem,
-			  struct err_text *text)
-{
-	char tx[HASH_HEX_BYTES];
-
-	hash_hex(tx, &s->attempt[s->attempts - 1]);
-	return err_set(text, ERR_TIMEOUT,
-		       "transaction 0x%s is in no block yet, but may still get "
-		       "into one%s%s",
-		       tx, problem[0] ? "; " : "", problem);
-}
-
-/* Whatever was sent may be in a block, so an end point that fails meanwhile is
- * asked again. */
-static enum err wait_mined(struct sending *s, struct chain_paid *out,
-			   uint64_t deadline_ms, struct err_text *text)
-{
-	uint64_t raise_ms = clock_mono_ms() + RAISE_MS;
-	uint64_t tell_ms = clock_mono_ms() + TELL_MS;
-	bool found = false, used = false;
-
-	for (;;) {
-		struct err_text problem = {""};
-		enum err e = look(s, out, &found, &problem);
-
-		if (found) {
-			*text = problem;
-			return e;
-		}
-		/* The receipt was looked for once more behind the nonce. */
-		if (!e && used)
-			return err_set(text, ERR_CHAIN_REFUSED,
-				       "another transaction of this payer took "
-				       "its place; see what that did before "
-				       "you try again");
-		if (clock_mono_ms() > deadline_ms)
-			return not_mined(s, problem.text, text);
-		if (clock_mono_ms() > tell_ms) {
-			tell_ms = UINT64_MAX;
-			tell_sent(s);
-		}
-		if (clock_mono_ms() > raise_ms) {
-			raise_ms = clock_mono_ms() + RAISE_MS;
-			raise_fee(s);
-		}
-		clock_sleep_ms(LOOK_MS);
-		used = is_nonce_used(s);
-	}
-}
-
-enum err chain_client_send(struct chain_client *c, struct chain_paid *out,
-			   const struct chain_order *order,
-			   struct err_text *text)
-{
-	const struct evm_address *payer = evm_key_address(order->key);
-	struct sending s = {.client = c, .order = order};
-	uint64_t deadline = clock_mono_ms() + order->timeout_ms;
-	enum err e;
-
-	memset(out, 0, sizeof(*out));
-	s.tx.chain = chain_client_id(c);
-	s.tx.to = order->to;
-	s.tx.value = order->value;
-	s.tx.data = order->data;
-	e = chain_client_nonce(c, &s.tx.nonce, payer, text);
-	if (!e)
-		e = estimate(&s, text);
-	if (!e)
-		e = price(&s, text);
-	if (!e)
-		e = send_once(&s, text);
-	if (!e)
-		e = wait_mined(&s, out, deadline, text);
-	if (!e && !order->to)
-		evm_created_address(&out->created, payer, s.tx.nonce);
-	return e;
+	*fee_wei = (unsigned __int128)gas * fee_market_price(&c->market) +
+		   fee_market_l1_wei(&c->market, data.size);
+	return e ? e : fee_market_gas(&c->market, &allowed, gas, text);
 }

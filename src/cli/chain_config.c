@@ -2,7 +2,6 @@
 
 #include "base/arena.h"
 #include "base/files.h"
-#include "node/config.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -48,6 +47,9 @@ void chain_section_write(FILE *out, int indent, const struct chain_section *s)
 	put_address(out, indent, "token", &s->contracts.token);
 	fprintf(out, "%*spayer: %s\n%*sstart_block: %" PRIu64 "\n", in, "",
 		s->payer, in, "", s->start_block);
+	if (s->finality_depth)
+		fprintf(out, "%*sfinality_depth: %" PRIu64 "\n", in, "",
+			s->finality_depth);
 	for (const char *at = s->more; at && *at; at = next_line(at))
 		fprintf(out, "%*s%.*s\n", in, "", (int)strcspn(at, "\n"), at);
 }
@@ -119,15 +121,21 @@ static enum err check_file(const char *path, const struct chain_section *s,
 	return e;
 }
 
+const struct config_chain *chain_config_read(struct config_set *set,
+					     const char *path, uint64_t chain)
+{
+	struct err_text unused;
+
+	return config_load_file(set, path, &unused) ? NULL
+						    : find_chain(set, chain);
+}
+
 bool chain_config_end_point(char *out, size_t size, const char *path,
 			    uint64_t chain)
 {
 	struct config_set *set = config_new();
-	const struct config_chain *c = NULL;
-	struct err_text unused;
+	const struct config_chain *c = chain_config_read(set, path, chain);
 
-	if (!config_load_file(set, path, &unused))
-		c = find_chain(set, chain);
 	if (c)
 		snprintf(out, size, "%s", c->endpoints[0]);
 	config_free(&set);

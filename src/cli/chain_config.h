@@ -6,6 +6,7 @@
 #define BCAI_CLI_CHAIN_CONFIG_H
 
 #include "governance/mainchain.h"
+#include "node/config.h"
 
 #include <stdio.h>
 
@@ -15,6 +16,7 @@ struct chain_section {
 	struct chain_contracts contracts;
 	const char *payer; /* name of a key; borrowed */
 	uint64_t start_block;
+	uint64_t finality_depth; /* 0: the chain says what is final */
 	const char *more; /* further "key: value\n" lines, or NULL; borrowed */
 };
 
@@ -34,6 +36,11 @@ enum err chain_config_check(const char *path, uint64_t chain,
  *             written in a way that cannot be added to */
 enum err chain_config_add(const char *path, const struct chain_section *s,
 			  bool *added, struct err_text *text) MUST_USE;
+
+/* What the file says of the chain, lent by `set`, a new one; NULL when nothing.
+ */
+const struct config_chain *chain_config_read(struct config_set *set,
+					     const char *path, uint64_t chain);
 
 /* The first end point that the file has for the chain, with its credentials;
  * false when there is none. */

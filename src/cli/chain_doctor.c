@@ -5,10 +5,12 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "chain/artefacts.h"
-#include "chain/fees.h"
+#include "chain/rpc.h"
 #include "chain/values.h"
+#include "cli/chain_config.h"
 #include "cli/contract_code.h"
 #include "cli/deploy.h"
+#include "cli/end_point_trial.h"
 #include "cli/members.h"
 #include "cli/render.h"
 #include "crypto/evm_word.h"
@@ -26,19 +28,63 @@ struct doctor {
 	struct chain_client *client;
 };
 
-static void check_end_point(struct doctor *d)
-{
-	struct err_text text = {""};
-	enum err e =
-		chain_client_open_known(&d->client, d->cli, d->chain, &text);
+/* ---- End points ---- */
 
-	if (e)
-		add_finding(d->findings, "end point", false, "%s: %s; %s",
-			    error_info(e)->sentence, text.text,
-			    error_info(e)->hint);
+/* `url` NULL: the only one. The first that works is kept for the other checks.
+ */
+static void check_end_point(struct doctor *d, const char *url,
+			    struct end_point_use use)
+{
+	char name[128], prefix[sizeof(name) + 2] = "";
+	struct err_text text = {""};
+	struct chain_client *c;
+	enum err e = url ? chain_client_open(&c, url,
+					     json_get_number(d->chain, "chain"),
+					     &text)
+			 : chain_client_open_known(&c, d->cli, d->chain, &text);
+
+	if (e) {
+		end_point_add_failure(d->findings, "", e, &text);
+		return;
+	}
+	if (url) {
+		chain_url_redact(name, sizeof(name), url);
+		snprintf(prefix, sizeof(prefix), "%s: ", name);
+	}
+	use.prefix = prefix;
+	add_finding(d->findings, "end point", true,
+		    "%sanswers, and is this chain", prefix);
+	if (end_point_try(d->findings, c, &use) && !d->client)
+		d->client = c;
 	else
-		add_finding(d->findings, "end point", true,
-			    "answers, and is this chain");
+		chain_client_close(&c);
+}
+
+static void check_end_points(struct doctor *d)
+{
+	struct end_point_use use = {.gateway = d->contracts.gateway};
+	bool given = cli_option(d->cli, "endpoint") != NULL;
+	struct config_set *set = config_new();
+	const struct config_chain *config = NULL;
+	char path[FILE_PATH_BYTES];
+
+	if (!file_path(path, d->cli->data_dir, "config.yaml"))
+		config = chain_config_read(set, path,
+					   json_get_number(d->chain, "chain"));
+	if (config) {
+		use.finality_depth = config->finality_depth;
+		use.fee_cap_gwei = d->validates ? config->fee_cap_gwei : 0;
+	} else if (!given && json_get_number(d->chain, "final")) {
+		/* Its file is elsewhere, but it has a way to final blocks. */
+		use.finality_depth = json_get_number(d->chain, "head") -
+				     json_get_number(d->chain, "final");
+	}
+	if (given || !config || config->endpoint_count == 1)
+		check_end_point(d, NULL, use);
+	else
+		for (unsigned i = 0; i < config->endpoint_count; i++)
+			check_end_point(d, config->endpoints[i], use);
+	config_free(&set);
 }
 
 /* ---- Code ---- */
@@ -229,12 +275,10 @@ static void check_members(struct doctor *d)
 static void check_payer(struct doctor *d)
 {
 	const json_t *payer = json_object_get(d->chain, "payer");
-	const struct u256 nothing = {{0}};
 	struct err_text text = {""};
 	char digits[U256_TEXT_BYTES];
 	struct evm_address address;
-	struct u256 balance, least;
-	uint64_t price;
+	struct u256 balance;
 	enum err e;
 
 	if (!evm_address_parse(&address, json_get_text(payer, "address"))) {
@@ -246,14 +290,14 @@ static void check_payer(struct doctor *d)
 	}
 	e = chain_client_balance(d->client, &balance, &address, &text);
 	if (!e)
-		e = chain_client_gas_price(d->client, &price, &text);
+		e = chain_client_ask_prices(d->client, FEE_MARKET_ANY_DATA,
+					    &text);
 	if (e) {
 		add_finding(d->findings, "payer", false, "%s", text.text);
 		return;
 	}
-	fees_cost(&least, FEES_GAS_LOW, price, &nothing);
 	u256_format(digits, &balance);
-	if (memcmp(balance.b, least.b, U256_BYTES) < 0)
+	if (fee_market_is_low(chain_client_market(d->client), &balance))
 		add_finding(d->findings, "payer", false,
 			    "%s coins are too few; send some to %s",
 			    show_decimal(digits, WEI_PLACES),
@@ -285,6 +329,7 @@ static void check_chain(struct doctor *d)
 	size_t before = json_array_size(d->findings);
 	const char *problem = json_get_text(d->chain, "problem");
 	const json_t *contracts = json_object_get(d->chain, "contracts");
+	bool has_contracts = json_get_contracts(contracts, &d->contracts);
 
 	if (!json_get_flag(d->chain, "open"))
 		add_finding(d->findings, "open", false,
@@ -293,8 +338,8 @@ static void check_chain(struct doctor *d)
 			    "each has to have it in its configuration",
 			    show_some(json_get_number(d->chain, "said"),
 				      "validator"));
-	check_end_point(d);
-	if (d->client && json_get_contracts(contracts, &d->contracts)) {
+	check_end_points(d);
+	if (d->client && has_contracts) {
 		check_proxy(d, "gateway", &d->contracts.gateway);
 		check_proxy(d, "parameters", &d->contracts.parameters);
 		check_owned(d, "treasury", &d->contracts.treasury);

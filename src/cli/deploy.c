@@ -19,6 +19,7 @@
 #define TOKEN_MICRO  UINT64_C(1000000)
 #define MEMBER_BYTES 32u
 #define CODE_BYTES   (256u << 10)
+#define CALL_BYTES   4096u
 #define TRIES	     3
 /* What a dry run reckons with: contracts/README.md. */
 #define TOKEN_GAS      UINT64_C(1900000)
@@ -147,9 +148,8 @@ static enum err find(const struct work *w, bool *found,
 		     enum err (*look)(const struct work *w, uint64_t nonce,
 				      bool *found))
 {
-	uint64_t next;
-	enum err e = chain_client_nonce(
-		w->client, &next, evm_key_address(w->spec->payer), w->text);
+	uint64_t next = w->out->nonce;
+	enum err e = ERR_OK;
 
 	*found = false;
 	for (uint64_t i = 1; !e && !*found && i <= next && i <= LOOK_BACK; i++)
@@ -184,6 +184,10 @@ static enum err find_block(const struct work *w)
 		    &w->out->block,
 		    json_object_get(json_array_get(result, 0), "blockNumber")))
 		w->out->block = 0;
+	if (!e && w->out->block == 0)
+		tell(w, "the end point does not tell since when: take "
+			"start_block from whoever deployed them, or the node "
+			"reads the whole chain");
 	json_decref(filter);
 	json_decref(result);
 	return e;
@@ -191,15 +195,17 @@ static enum err find_block(const struct work *w)
 
 /* ---- What is made ---- */
 
-static enum err reckon(const struct work *w, uint64_t gas)
+static enum err reckon(const struct work *w, uint64_t gas, const char *contract)
 {
-	uint64_t price;
-	enum err e = chain_client_gas_price(w->client, &price, w->text);
+	unsigned __int128 fee_wei;
+	enum err e =
+		chain_client_reckon(w->client, &fee_wei, gas,
+				    chain_creation_code(contract), w->text);
 
 	memset(&w->out->contracts, 0, sizeof(w->out->contracts));
 	w->out->transactions++;
 	w->out->gas += gas;
-	w->out->fee_wei += e ? 0 : (unsigned __int128)gas * price;
+	w->out->fee_wei += fee_wei;
 	return e;
 }
 
@@ -208,6 +214,8 @@ static enum err make(const struct work *w, struct evm_address *at,
 {
 	struct chain_order order = {.key = w->spec->payer,
 				    .data = code,
+				    .least_nonce = w->out->nonce,
+				    .no_later = true,
 				    .timeout_ms = w->spec->timeout_ms,
 				    .teller = w->spec->teller};
 	char said[160], address[EVM_ADDRESS_TEXT_BYTES];
@@ -219,6 +227,7 @@ static enum err make(const struct work *w, struct evm_address *at,
 	if (e)
 		return e;
 	*at = paid.created;
+	w->out->nonce++;
 	w->out->block = paid.block;
 	w->out->transactions++;
 	w->out->gas += paid.gas;
@@ -238,7 +247,7 @@ static enum err make_token(const struct work *w)
 	enum err e;
 
 	if (w->spec->dry_run)
-		return reckon(w, TOKEN_GAS);
+		return reckon(w, TOKEN_GAS, "GovernanceToken");
 	put_address(&words[0], evm_key_address(w->spec->payer));
 	put_units(&words[1], w->spec->supply_tokens * TOKEN_MICRO);
 	arena_init(&arena, CODE_BYTES);
@@ -260,7 +269,8 @@ static enum err make_contracts(const struct work *w)
 
 	if (spec->dry_run)
 		return reckon(w,
-			      DEPLOYMENT_GAS + spec->member_count * MEMBER_GAS);
+			      DEPLOYMENT_GAS + spec->member_count * MEMBER_GAS,
+			      "Deployment");
 	arena_init(&arena, CODE_BYTES);
 	tell(w, "making gateway, treasury, vault and parameters");
 	e = make(w, &at,
@@ -287,9 +297,13 @@ static enum err take_token(const struct work *w)
 
 static enum err find_or_make(const struct work *w)
 {
-	bool found;
-	enum err e = find(w, &found, look_at_deployment);
+	bool found = false;
+	enum err e =
+		chain_client_nonce(w->client, &w->out->nonce,
+				   evm_key_address(w->spec->payer), w->text);
 
+	if (!e)
+		e = find(w, &found, look_at_deployment);
 	if (!e && found) {
 		tell(w, "they are there already");
 		return find_block(w);
@@ -324,42 +338,66 @@ static struct chain_order to_token(const struct deploy_stake *stake)
 		.to = &stake->contracts->token,
 		.timeout_ms = stake->timeout_ms,
 		.teller = stake->teller,
+		.begun = stake->begun,
 	};
 }
 
-static enum err call(struct chain_paid *out, struct chain_client *c,
-		     struct chain_order *order, const char *function,
-		     const struct hash *words, struct err_text *text)
+static struct bytes encode(struct arena *arena, const char *function,
+			   const struct hash *words)
 {
-	struct arena arena;
-	enum err e;
+	struct bytes data = chain_encode_call(arena, function, words,
+					      strchr(function, ',') ? 2 : 1);
 
-	arena_init(&arena, 4096);
-	order->data = chain_encode_call(&arena, function, words,
-					strchr(function, ',') ? 2 : 1);
-	assert(order->data.data);
-	e = chain_client_send(c, out, order, text);
-	arena_fini(&arena);
-	return e;
+	assert(data.data);
+	return data;
+}
+
+static enum err approve_and_pay(struct chain_paid *out, struct chain_client *c,
+				const struct chain_order *approval,
+				struct chain_order *payment,
+				struct err_text *text)
+{
+	for (int tries = 1;; tries++) {
+		struct chain_paid approved;
+		enum err e = chain_client_send(c, &approved, approval, text);
+
+		if (e)
+			return e;
+		payment->least_nonce = approved.nonce + 1;
+		e = chain_client_send(c, out, payment, text);
+		if (e != ERR_CHAIN_REVERTED)
+			return e;
+		/* What an earlier run has approved may be used up by now. */
+		chain_order_forget(approval);
+		if (!approved.earlier || tries == TRIES)
+			return e;
+	}
 }
 
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 			const struct deploy_stake *stake, struct err_text *text)
 {
-	struct chain_order order = to_token(stake);
+	struct chain_order approval = to_token(stake), payment = approval;
 	struct hash words[2];
+	struct arena arena;
 	enum err e;
 
+	arena_init(&arena, CALL_BYTES);
 	put_address(&words[0], &stake->contracts->vault);
 	put_units(&words[1], stake->micro_tokens);
-	e = call(out, c, &order, "approve(address,uint256)", words, text);
-	if (e)
-		return e;
-	order.to = &stake->contracts->vault;
-	if (!stake->account)
-		return call(out, c, &order, "fund(uint256)", &words[1], text);
-	memcpy(words[0].b, stake->account->b, PUBLIC_KEY_BYTES);
-	return call(out, c, &order, "deposit(bytes32,uint256)", words, text);
+	approval.data = encode(&arena, "approve(address,uint256)", words);
+	approval.repeatable = true;
+	payment.to = &stake->contracts->vault;
+	if (stake->account) {
+		memcpy(words[0].b, stake->account->b, PUBLIC_KEY_BYTES);
+		payment.data =
+			encode(&arena, "deposit(bytes32,uint256)", words);
+	} else {
+		payment.data = encode(&arena, "fund(uint256)", &words[1]);
+	}
+	e = approve_and_pay(out, c, &approval, &payment, text);
+	arena_fini(&arena);
+	return e;
 }
 
 enum err deploy_pay(struct chain_client *c, const struct deploy_stake *stake,
@@ -368,8 +406,14 @@ enum err deploy_pay(struct chain_client *c, const struct deploy_stake *stake,
 	struct chain_order order = to_token(stake);
 	struct chain_paid paid;
 	struct hash words[2];
+	struct arena arena;
+	enum err e;
 
+	arena_init(&arena, CALL_BYTES);
 	put_address(&words[0], to);
 	put_units(&words[1], stake->micro_tokens);
-	return call(&paid, c, &order, "transfer(address,uint256)", words, text);
+	order.data = encode(&arena, "transfer(address,uint256)", words);
+	e = chain_client_send(c, &paid, &order, text);
+	arena_fini(&arena);
+	return e;
 }

@@ -31,6 +31,7 @@ struct deployment {
 	struct chain_contracts contracts;
 	struct hash members;   /* what the gateway keeps of them */
 	uint64_t block;	       /* nothing happened to them before */
+	uint64_t nonce;	       /* what the payer made before it was looked at */
 	uint32_t transactions; /* 0: all was there */
 	uint64_t gas; /* in a dry run about that, and what it costs now */
 	unsigned __int128 fee_wei;
@@ -56,6 +57,7 @@ struct deploy_stake {
 	uint64_t micro_tokens;
 	uint64_t timeout_ms; /* of each transaction */
 	struct chain_teller teller;
+	struct begun *begun; /* Borrowed; may be NULL. */
 };
 /* Put tokens into the vault; *out is the transaction that did. */
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,

@@ -1,11 +1,13 @@
 /* Stake that changes hands, comes from the main chain or goes there. */
 #include "cli/sign.h"
 
+#include "cli/begun.h"
 #include "cli/deploy.h"
 #include "cli/render.h"
 
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #define DEPOSIT_WAIT_MS 120000u
 
@@ -118,6 +120,9 @@ static void show_deposit(struct cli *cli, const json_t *o)
 		       who);
 		return;
 	}
+	if (json_get_flag(o, "earlier"))
+		puts("found the deposit of an earlier run that broke off; "
+		     "nothing was paid twice");
 	printf("%s tokens are in the vault, by %s\n", tokens,
 	       json_get_text(o, "tx"));
 	if (key[0])
@@ -126,6 +131,39 @@ static void show_deposit(struct cli *cli, const json_t *o)
 		       who);
 	else
 		puts("they back stake that accounts have without a deposit");
+}
+
+/* Beside the key that pays, under a name that only the same deposit has. */
+static enum err open_begun(struct cli *cli, struct deposit *d,
+			   struct err_text *text)
+{
+	const struct evm_address *payer = evm_key_address(d->from);
+	uint64_t chain = chain_client_id(d->client);
+	uint8_t what[2 * 8 + 2 * EVM_ADDRESS_BYTES + PUBLIC_KEY_BYTES];
+	char hex[HASH_HEX_BYTES], name[64], path[FILE_PATH_BYTES];
+	struct writer w;
+	struct hash id;
+	enum err e;
+
+	writer_init(&w, what, sizeof(what));
+	write_u64(&w, chain);
+	write_u64(&w, d->stake.micro_tokens);
+	write_bytes(&w, payer->b, EVM_ADDRESS_BYTES);
+	write_bytes(&w, d->contracts.vault.b, EVM_ADDRESS_BYTES);
+	write_bytes(&w, d->account.b, PUBLIC_KEY_BYTES);
+	keccak256(&id, what, w.size);
+	hash_hex(hex, &id);
+	snprintf(name, sizeof(name), "deposit-%.32s.journal", hex);
+	e = file_path(path, cli->keys, name);
+	if (e)
+		return e;
+	if (access(cli->keys, W_OK) == 0 || access(path, F_OK) == 0)
+		return begun_open(&d->stake.begun, path, chain, payer, text);
+	cli_note(cli,
+		 "%s cannot be written to: if this breaks off, look at the "
+		 "chain before you run it again",
+		 cli->keys);
+	return ERR_OK;
 }
 
 static enum err pay_in(const struct deposit *d, json_t *o,
@@ -141,6 +179,7 @@ static enum err pay_in(const struct deposit *d, json_t *o,
 	json_put(o, "tx", json_string(tx));
 	json_put(o, "block", json_u64(paid.block));
 	json_put(o, "fee_wei", json_u128(paid.fee_wei));
+	json_put(o, "earlier", json_boolean(paid.earlier));
 	return ERR_OK;
 }
 
@@ -153,13 +192,18 @@ int cmd_STAKE_DEPOSIT(struct cli *cli)
 	enum err e = ERR_OK;
 
 	if (!failed && !cli->dry_run)
+		e = open_begun(cli, &d, &text);
+	if (!failed && !cli->dry_run && !e)
 		e = pay_in(&d, o, &text);
 	chain_client_close(&d.client);
 	evm_key_free(&d.from);
 	if (failed)
 		return failed;
-	if (!e)
-		return cli_emit(cli, o, show_deposit);
-	json_decref(o);
-	return cli_fail_code(cli, e, text.text);
+	if (e)
+		json_decref(o);
+	failed = e ? cli_fail_code(cli, e, text.text)
+		   : cli_emit(cli, o, show_deposit);
+	/* Only who has been told of it means another by the same words. */
+	begun_close(&d.stake.begun, !failed);
+	return failed;
 }

@@ -1,0 +1,263 @@
+"""The command line against end points as providers run them (tests/lib/
+endpoint.py). Skipped where there is no anvil."""
+
+import concurrent.futures
+import contextlib
+import os
+import pathlib
+import re
+import subprocess
+import threading
+
+from endpoint import GWEI, PROFILES, EndPoint, Refusal
+from lib.decisions import PARAMS, expect, open_chains
+from lib.evm import COIN
+from lib.network import Failure, refuses
+
+MOSTLY_WAITS = True
+
+SEND, RECEIPT = b"eth_sendRawTransaction", b"eth_getTransactionReceipt"
+
+
+def start(context):
+    net = context.network(chains=1, validators=1, params=PARAMS)
+    open_chains(net)
+    net.chains[0].rpc("anvil_mine", 16)  # More than any profile keeps.
+    return net.nodes[0], net.chains[0]
+
+
+def fund(node, chain, names):
+    """A key with coins and tokens for each name; their addresses."""
+    faucet = node.cli("key", "show", "faucet", expect=0).data["address"]
+    chain.rpc("anvil_impersonateAccount", faucet)
+    addresses = {}
+    for name in names:
+        to = node.cli("key", "new", name, "--evm", expect=0).data["address"]
+        chain.rpc("anvil_setBalance", to, hex(10 * COIN))
+        chain.rpc("eth_sendTransaction", {
+            "from": faucet, "to": chain.token,
+            "data": f"0xa9059cbb{int(to, 16):064x}{100 * COIN:064x}"})
+        addresses[name] = to
+    chain.rpc("anvil_mine", 5)  # For nodes that lag, too.
+    return addresses
+
+
+def nonce(chain, address):
+    return int(chain.rpc("eth_getTransactionCount", address, "pending"), 16)
+
+
+def paid(chain, address):
+    """Tokens, and transactions."""
+    return 100 - chain.tokens(address) // COIN, nonce(chain, address)
+
+
+def at_once(work, cases):
+    with concurrent.futures.ThreadPoolExecutor(len(cases)) as pool:
+        list(pool.map(work, cases))
+
+
+def deposit(key, url, tokens=7):
+    return ["stake", "deposit", "none", str(tokens), "--from", key,
+            "--endpoint", url]
+
+
+def deploy(key, url, config):
+    return ["chain", "deploy", "--payer", key, "--endpoint", url,
+            "--config", str(config)]
+
+
+def refuse(words):
+    def own(_params, _head):
+        raise Refusal("own", -32000, words)
+    return own
+
+
+def test_providers_cli_profiles(context):
+    """With each kind of provider contracts are deployed once, and a deposit is
+    paid as often as it is asked for"""
+    node, chain = start(context)
+    kinds = {name: {"profile": name} for name in PROFILES}
+    kinds["tip-by-refusal"] = {"least_tip": 25 * GWEI}
+    payers = fund(node, chain, kinds)
+
+    def use(name):
+        config = pathlib.Path(context.folder, name + ".yaml")
+        depth = ["--finality-depth", "6"] if name == "legacy" else []
+        times = 2 if name == "flapping" else 1
+        with EndPoint(chain.url, delay=None, **kinds[name]) as point:
+            words = deploy(name, point.url, config)
+            node.cli(*words, *depth, expect=0, timeout=180)
+            if depth:  # The configuration has it now.
+                node.cli(*words, expect=0)
+            for _ in range(times):
+                node.cli(*deposit(name, point.url), expect=0, timeout=180)
+        expect(f"depth of {name}", "finality_depth: 6" in config.read_text(),
+               bool(depth))
+        expect(f"paid with {name}", paid(chain, payers[name]),
+               (7 * times, 2 + 2 * times))
+    at_once(use, kinds)
+
+
+def test_providers_cli_refused(context):
+    """Nothing is paid on a chain without finality, without Cancun or with small
+    blocks, nor by who cannot afford a rollup's data, which a dry run counts"""
+    node, chain = start(context)
+    payer = fund(node, chain, ["mine"])["mine"]
+    config = pathlib.Path(context.folder, "mine.yaml")
+
+    def refused(point, code, says, *more):
+        refuses(node.cli, [([*deploy("mine", point.url, config), *more], code,
+                            says)])
+
+    def shanghai(params, _head):
+        if params[0]["data"] != "0x00":
+            raise Refusal("own", -32000, "invalid opcode: TSTORE")
+    with EndPoint(chain.url, "legacy") as point:
+        refused(point, 1, "--finality-depth N")
+        refused(point, 3, "is a number up to", "--finality-depth", "100001")
+    with EndPoint(chain.url) as point:
+        point.lie = lambda value: {**value, "gasLimit": hex(5_000_000)} \
+            if "gasLimit" in value else value
+        refused(point, 1, "more gas than the chain allows")
+        point.own_eth_estimateGas = shanghai
+        refused(point, 1, "Cancun")
+    with EndPoint(chain.url, l1_fee=COIN) as point:
+        refused(point, 1, payer)
+        plan = node.cli(*deploy("mine", point.url, config), "--dry-run",
+                        expect=0).data
+    expect("that the code's bytes count", int(plan["fee_wei"]) > 30000 * COIN,
+           True)
+    expect("sent and written", (nonce(chain, payer), config.exists()),
+           (0, False))
+
+
+@contextlib.contextmanager
+def held(node, chain, key, stage):
+    """A deposit that has come to this stage, and is killed there at the end:
+    before or after a question, once so many transactions were on their way."""
+    side, method, sends = stage
+    there, gone, seen = threading.Event(), threading.Event(), set()
+
+    def hold(body):
+        if SEND in body:
+            seen.add(chain.vault[2:].lower().encode() + b"80" in body)
+        if method in body and len(seen) == sends:
+            there.set()
+            gone.wait(120)
+        return there.is_set()
+    with EndPoint(chain.url) as point:
+        setattr(point, side, hold)
+        process = subprocess.Popen(
+            [os.path.join(node.network.build, "bcai-gov"), "--socket",
+             node.socket, "--keys", node.network.keys,
+             *deposit(key, point.url)], stdin=subprocess.DEVNULL,
+            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        try:
+            if not there.wait(60):
+                raise Failure(f"the deposit does not come to {stage}")
+            yield
+        finally:
+            process.kill()
+            process.wait()
+            gone.set()
+
+
+def test_providers_cli_killed(context):
+    """A deposit that is killed at any stage and run again is paid once, and
+    says so; one that was told is paid anew; what the payer did meanwhile does
+    not confuse it"""
+    node, chain = start(context)
+    stages = {f"stage{number}": stage for number, stage in enumerate(
+        (side, method, sends) for sends in (1, 2) for side, method in (
+            ("before", SEND), ("after", SEND), ("after", RECEIPT)))}
+    stages["approved"] = ("before", b"eth_estimateGas", 1)
+    payers = fund(node, chain, [*stages, "used-up", "displaced"])
+
+    def run_again(key):
+        words = deposit(key, chain.url)
+        with held(node, chain, key, stages[key]):
+            expect("a second one meanwhile",
+                   node.cli(*words).data["error"]["name"], "data_locked")
+        done = node.cli(*words, expect=0)
+        expect(f"said at {stages[key]}",
+               (done.data["earlier"], "an earlier run" in done.err),
+               (stages[key][2] == 2, True))
+        expect(f"paid at {stages[key]}", paid(chain, payers[key]), (7, 2))
+        expect("on purpose", node.cli(*words, expect=0).data["earlier"], False)
+        expect("paid on purpose", paid(chain, payers[key]), (14, 4))
+
+    def after_another(key):
+        words, lost = deposit(key, chain.url), key == "displaced"
+        with held(node, chain, key,
+                  ("before", SEND, 2) if lost else stages["approved"]):
+            pass
+        node.cli(*deposit(key, chain.url, 1), expect=0)
+        if lost:
+            refuses(node.cli, [([*words, "--timeout", "8"], 1,
+                                "took its place")])
+        node.cli(*words, expect=0)
+        expect(f"paid by {key}", paid(chain, payers[key]), (8, 5))
+    at_once(lambda key: (run_again if key in stages else after_another)(key),
+            payers)
+    expect("what is left", list(pathlib.Path(node.network.keys).glob(
+        "*.journal")), [])
+
+
+def doctor(context, node, points, more=""):
+    """Its findings, with these end points and lines in the configuration."""
+    folder = pathlib.Path(context.folder, points[0].place)
+    folder.mkdir(exist_ok=True)
+    text = pathlib.Path(node.folder, "config.yaml").read_text()
+    urls = ", ".join(f'"http://me:hunter2@{point.place}"' for point in points)
+    (folder / "config.yaml").write_text(re.sub(
+        r'( *)endpoints:\n.*\n', rf'\1endpoints: [{urls}]\n\1{more}\n', text))
+    done = node.cli("--data-dir", str(folder), "chain", "doctor", timeout=180)
+    expect("credentials", "hunter2" in done.out + done.err, False)
+    expect("exit", done.code, 0 if all(row["ok"] for row in done.data) else 6)
+    return done.data
+
+
+def test_providers_cli_doctor(context):
+    """The doctor names what each configured end point cannot do, and fails
+    only for what the node cannot work without"""
+    node, chain = start(context)
+
+    def examine(case):
+        profile, lacks, more, *wanted = case
+        with EndPoint(chain.url, profile, delay=None) as point:
+            if lacks:
+                setattr(point, "own_" + lacks, refuse("no such method"))
+            rows = doctor(context, node, [point], more)
+        for name, ok, says in wanted:
+            if not any((row["name"], row["ok"]) == (name, ok) and
+                       says in row["text"] for row in rows):
+                raise Failure(f"{case}: {rows}")
+        expect(f"what is wrong with {case}",
+               [row["name"] for row in rows if not row["ok"]],
+               [name for name, ok, _ in wanted if not ok])
+    at_once(examine, [
+        ("plain", "", "", ("limits", True, "none found")),
+        ("full", "", ""),
+        ("flapping", "", ""),
+        ("op", "", "", ("old state", True, "near the head"),
+         ("L1 fee", True, "10 gwei a byte")),
+        ("polygon", "", "fee_cap_gwei: 20", ("fees", False, "fee_cap_gwei")),
+        ("free", "", "", ("logs", True, "of 5 blocks")),
+        ("batchless", "", "", ("batches", True, "at once"),
+         ("calls", True, "without")),
+        ("single", "", "", ("batches", True, "none")),
+        ("legacy", "", "", ("finality", False, "set finality_depth")),
+        ("legacy", "", "finality_depth: 6", ("finality", True, "6 blocks"),
+         ("fees", True, "legacy")),
+        ("plain", "eth_getLogs", "", ("logs", False, "another end point")),
+        ("plain", RECEIPT.decode(), "", ("receipts", False, "no such method")),
+        ("plain", "eth_simulateV1", "", ("simulation", True, "as a whole")),
+    ])
+    with EndPoint(chain.url, quota=1) as spent, \
+            EndPoint(chain.url, l1_fee=COIN) as dear, \
+            EndPoint(chain.url, final=False) as last:
+        bad = {row["name"]: row["text"] for row in doctor(
+            context, node, [spent, dear, last]) if not row["ok"]}
+    expect("of several", list(bad), ["quota", "finality", "payer"])
+    expect("which", (spent.place in bad["quota"],
+                     last.place in bad["finality"]), (True, True))
