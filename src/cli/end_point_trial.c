@@ -17,6 +17,9 @@
 #define BATCH_QUESTIONS 8u
 /* Every node behind a balancer should have the block so far back. */
 #define LAG_BLOCKS 4u
+/* A chain that has just begun tells nothing of pruning: a test chain is set up
+ * in its first blocks, and started again without their state. */
+#define FIRST_BLOCKS 8u
 /* Creation codes: STOP; and TSTORE and MCOPY of nothing before it. */
 #define PLAIN_CODE  "0x00"
 #define CANCUN_CODE "0x5f5f5d5f5f5f5e00"
@@ -164,7 +167,9 @@ static enum err try_finality(struct trial *t)
 			  "no \"finalized\" block: one counts as final %" PRIu64
 			  " blocks back, by finality_depth",
 			  depth);
-	return e ? e : try_state(t, depth ? back(t->head, depth) : final);
+	if (depth)
+		final = back(t->head, depth);
+	return e || final < FIRST_BLOCKS ? e : try_state(t, final);
 }
 
 static enum err ask_logs(struct trial *t, uint64_t last, uint64_t blocks)

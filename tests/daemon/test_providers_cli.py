@@ -22,7 +22,7 @@ SEND, RECEIPT = b"eth_sendRawTransaction", b"eth_getTransactionReceipt"
 def start(context):
     net = context.network(chains=1, validators=1, params=PARAMS)
     open_chains(net)
-    net.chains[0].rpc("anvil_mine", 16)  # More than any profile keeps.
+    net.chains[0].rpc("anvil_mine", 20)  # More than any profile keeps.
     return net.nodes[0], net.chains[0]
 
 
