@@ -64,7 +64,8 @@ struct chain_follower {
 	unsigned marks;
 	bool unsaved; /* the marks must be in the file before it goes on */
 	uint64_t saved_ms;
-	bool lost; /* a mark was not on the chain any more */
+	bool doubts; /* the cursor seemed gone: is this still our chain? */
+	bool lost;   /* a mark was not on the chain any more */
 	bool expected;
 	uint64_t rested_ms; /* since when it waits; 0: for its first look */
 	unsigned failures;  /* of looks, in a row */
@@ -275,6 +276,9 @@ static void read_on(struct chain_follower *f)
 	if (by_tag && f->expected && r->to == f->goal &&
 	    f->head_looks < HEAD_LOOKS)
 		r->head_at = add(all, head_question());
+	/* Otherwise the hash of the cursor proves the chain. */
+	if (f->doubts || f->marks == 0)
+		chain_rpc_doubt(f->rpc);
 	chain_rpc_batch(f->rpc, all, on_reading, f);
 }
 
@@ -463,6 +467,10 @@ static bool check_mark(struct chain_follower *f, const struct mark *last,
 	}
 	if (hash_equal(&now.hash, &last->hash))
 		return true;
+	if (!f->doubts) {
+		f->doubts = true;
+		return false;
+	}
 	f->marks--;
 	f->lost = f->unsaved = true;
 	return false;
@@ -475,7 +483,7 @@ static bool check_cursor(struct chain_follower *f, const json_t *block)
 		return false;
 	if (f->lost && f->config.on_reorg)
 		f->config.on_reorg(f->config.context, next_block(f));
-	f->lost = false;
+	f->lost = f->doubts = false;
 	return true;
 }
 

@@ -467,6 +467,24 @@ static struct chain_request next_request(const struct question *q, uint64_t now)
 	return r;
 }
 
+/* Rare, and worth a fresh chain id: a proxy may change the chain behind a
+ * connection that stays open. */
+static bool spends_money(const json_t *questions)
+{
+	const json_t *one;
+	size_t i;
+
+	json_array_foreach (questions, i, one) {
+		const char *method = json_string_value(json_array_get(one, 0));
+
+		assert(method);
+		if (strcmp(method, "eth_estimateGas") == 0 ||
+		    strcmp(method, "eth_sendRawTransaction") == 0)
+			return true;
+	}
+	return false;
+}
+
 static void ask(struct question *q, unsigned at, uint64_t now)
 {
 	struct chain_rpc *rpc = q->rpc;
@@ -479,6 +497,7 @@ static void ask(struct question *q, unsigned at, uint64_t now)
 		q->tried |= 1u << at;
 		q->visit.results = json_array();
 		q->visit.calls_max = CALLS_MAX;
+		q->visit.unproven = spends_money(q->questions);
 	}
 	q->since_ms = now;
 	q->request = next_request(q, now);
@@ -592,6 +611,12 @@ void chain_rpc_each(struct chain_rpc *rpc, json_t *questions,
 		    chain_rpc_done *done, void *context)
 {
 	put(rpc, questions, FORM_EACH, done, context);
+}
+
+void chain_rpc_doubt(struct chain_rpc *rpc)
+{
+	for (unsigned i = 0; i < rpc->count; i++)
+		rpc->end_point[i].proven_until_ms = 0;
 }
 
 static void forget_in(struct question **list, const void *context)

@@ -5,8 +5,9 @@
  * question goes to the next. Where no other is ready, a refusal for the rate is
  * waited out and a 503 is tried again. Batches go in as many requests as an end
  * point needs. It proves its chain with eth_chainId on each new connection,
- * after each failure and every five minutes; no answer counts before that.
- * Answers are bounded. Credentials in a URL appear in no message. */
+ * after each failure, every five minutes and for what spends money; no answer
+ * counts before that. Answers are bounded. Credentials in a URL appear in no
+ * message. */
 #ifndef BCAI_CHAIN_RPC_H
 #define BCAI_CHAIN_RPC_H
 
@@ -66,6 +67,8 @@ void chain_rpc_each(struct chain_rpc *rpc, json_t *questions,
 enum err chain_result_error(const json_t *item, struct err_text *text);
 /* A marker's revert data as "0x…", lent by it; or NULL. */
 const char *chain_result_data(const json_t *item);
+/* The next answer of each end point counts only with a fresh chain id. */
+void chain_rpc_doubt(struct chain_rpc *rpc);
 /* What was asked with this context is not answered any more. */
 void chain_rpc_forget(struct chain_rpc *rpc, const void *context);
 

@@ -207,6 +207,25 @@ def test_reorg_after_many_blocks(ctx):
     assert first - 4 <= again <= first, (again, first)
 
 
+def test_another_chain_is_no_reorg(ctx):
+    """Another chain behind the same connection is not taken for ours"""
+    chain, stranger = ctx.anvil(block_s=None), ctx.anvil(block_s=None, chain=5)
+    for one, number in ((chain, 1), (stranger, 9)):
+        echo(one, number)
+        one.mine(3 + number)
+    proxy = ctx.proxy(chain.url)
+    tool = follow(ctx, proxy.url, timeout=20000)
+    expect(tool, [1])
+    proxy.target = stranger.url
+    wait_until("it is noticed", 30,
+               lambda: tool.ask("follower")["error"] == "chain_wrong_id")
+    proxy.target = chain.url
+    echo(chain, 2)
+    chain.mine(3)
+    expect(tool, [1, 2])
+    assert not any("reorg" in event for event in tool.events)
+
+
 def lag_at(block):
     """An end point that has nothing behind this block."""
     def lie(method, params, result):

@@ -196,7 +196,7 @@ def test_cost_of_looks(ctx):
         chain.mine()
         wait_until("it is told", 30, lambda n=final: told_up_to(tool) == n)
     assert [len(calls) for calls in requests[2:] if len(calls) > 2] == [3] * 5
-    assert point.seen["eth_getLogs"] == 6 and point.seen["eth_chainId"] == 1
+    assert point.seen["eth_getLogs"] == 6 and point.seen["eth_chainId"] == 2
 
 
 def test_looks_when_expected(ctx):
@@ -230,8 +230,8 @@ def test_cost_of_short_ranges(ctx):
         tool = follow(ctx, point.url, cursor=ctx.path(str(most)), poll=10,
                       idle=600000, expect=0, timeout=20000)
         wait_until("all is read", 60, lambda t=tool: told_up_to(t) == 398)
-        # 70: to find the limit.
-        assert point.seen.total() < 1.2 * 400 / most + 70, point.seen
+        # 90: to find the limit.
+        assert point.seen.total() < 1.2 * 400 / most + 90, point.seen
     point.profile.range = None
     point.count_anew()
     chain.rpc("anvil_mine", hex(600))

@@ -160,6 +160,18 @@ def test_wrong_chain(ctx):
     assert tool.call("eth_blockNumber")["error"] == "chain_wrong_id"
 
 
+def test_wrong_chain_on_the_same_connection(ctx):
+    """What spends money finds out at once that the chain is another"""
+    chain = ctx.anvil()
+    tools = {method: ctx.tool(chain.url, timeout=20000)
+             for method in ("eth_estimateGas", "eth_sendRawTransaction")}
+    for tool in tools.values():
+        assert tool.call("eth_blockNumber")["error"] == "ok"
+    chain.rpc("anvil_setChainId", 5)
+    for method, tool in tools.items():
+        assert tool.call(method, "0x")["error"] == "chain_wrong_id"
+
+
 def test_nonsense(ctx):
     """Garbage, pages, half answers and 100 MB are errors, cost little memory,
     and the next end point is asked"""
