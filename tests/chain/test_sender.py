@@ -681,11 +681,12 @@ def test_lagging_balancer(ctx):
     pooled(chain, tool)
     chain.mine()
     tool.wait(GOAL, "mined")
-    point.count_anew()
+    states = set()
+    point.before = lambda _: states.add(tool.info(GOAL)["state"])
     point.profile.lag = 1
     wait_for_looks(point, 4)
-    assert point.seen["eth_sendRawTransaction"] == 0, point.seen
-    assert tool.info(GOAL)["state"] == "mined"
+    point.before = lambda _: False
+    assert states == {"mined"}, states
 
 
 def test_legacy_is_replaced(ctx):
