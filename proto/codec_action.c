@@ -42,6 +42,14 @@ static bool take_transfer(struct action_transfer *out,
 	       take_amount(&out->amount, pb->amount);
 }
 
+/* None is written as no bytes, never as zeros. */
+static bool take_implementation(struct evm_address *out,
+				ProtobufCBinaryData data)
+{
+	return data.len == 0 || (data_take(out->b, EVM_ADDRESS_BYTES, data) &&
+				 !evm_address_is_zero(out));
+}
+
 static bool take_call(struct action_call *out, const Bcai__Tx__CallAction *pb)
 {
 	out->chain = pb->chain;
@@ -49,7 +57,8 @@ static bool take_call(struct action_call *out, const Bcai__Tx__CallAction *pb)
 	out->gas = pb->gas;
 	return data_take(out->target.b, EVM_ADDRESS_BYTES, pb->target) &&
 	       take_amount(&out->value, pb->value) &&
-	       data_take(out->code_hash.b, HASH_BYTES, pb->code_hash);
+	       data_take(out->code_hash.b, HASH_BYTES, pb->code_hash) &&
+	       take_implementation(&out->implementation, pb->implementation);
 }
 
 /* What native actions of fixed size hold. */
@@ -206,6 +215,9 @@ static void give_call(Bcai__Tx__CallAction *pb, const struct action_call *c)
 	pb->data = data_lend(c->data.data, c->data.size);
 	pb->gas = c->gas;
 	pb->code_hash = data_lend(c->code_hash.b, HASH_BYTES);
+	if (!evm_address_is_zero(&c->implementation))
+		pb->implementation =
+			data_lend(c->implementation.b, EVM_ADDRESS_BYTES);
 }
 
 static bool give_part(union part *p, struct arena *arena,

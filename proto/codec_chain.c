@@ -97,6 +97,18 @@ static bool take_account(struct public_key *out, ProtobufCBinaryData data)
 				 !public_key_equal(out, &nobody));
 }
 
+/* The report of a taken nonce names none. */
+static bool take_transaction(struct payload_chain_report *out,
+			     const Bcai__Tx__ChainReport *pb)
+{
+	if (pb->kind != SEEN_TAKEN)
+		return data_take(out->tx.b, HASH_BYTES, pb->tx) &&
+		       take_address(&out->address, pb->address);
+	memset(&out->tx, 0, sizeof(out->tx));
+	memset(&out->address, 0, sizeof(out->address));
+	return pb->tx.len == 0 && pb->address.len == 0;
+}
+
 static bool take_report(struct payload_chain_report *out,
 			const Bcai__Tx__ChainReport *pb)
 {
@@ -107,8 +119,7 @@ static bool take_report(struct payload_chain_report *out,
 	out->block = pb->block;
 	out->amount = pb->amount;
 	out->reason = (struct bytes){pb->reason.data, pb->reason.len};
-	return data_take(out->tx.b, HASH_BYTES, pb->tx) &&
-	       take_address(&out->address, pb->address) &&
+	return take_transaction(out, pb) &&
 	       take_account(&out->account, pb->account) &&
 	       u256_from_minimal(&out->fee,
 				 (struct bytes){pb->fee.data, pb->fee.len});
@@ -172,8 +183,10 @@ static void give_report(Bcai__Tx__ChainReport *pb,
 	pb->number = r->number;
 	pb->outcome = r->outcome;
 	pb->block = r->block;
-	pb->tx = data_lend(r->tx.b, HASH_BYTES);
-	pb->address = address_of(&r->address);
+	if (r->kind != SEEN_TAKEN) {
+		pb->tx = data_lend(r->tx.b, HASH_BYTES);
+		pb->address = address_of(&r->address);
+	}
 	pb->amount = r->amount;
 	if (!public_key_equal(&r->account, &nobody))
 		pb->account = data_lend(r->account.b, PUBLIC_KEY_BYTES);

@@ -127,15 +127,20 @@ static void call_words(char *out, const struct action_call *c)
 {
 	char target[EVM_ADDRESS_TEXT_BYTES], value[U256_DECIMAL_BYTES];
 	char selector[9] = "none";
+	char implementation[EVM_ADDRESS_TEXT_BYTES] = "";
 
 	evm_address_format(target, &c->target);
 	u256_format_decimal(value, &c->value, U256_COIN_PLACES);
 	if (c->data.size >= 4)
 		hex_encode(selector, c->data.data, 4);
+	if (!evm_address_is_zero(&c->implementation))
+		evm_address_format(implementation, &c->implementation);
 	snprintf(out, ACTION_WORDS_BYTES,
 		 "call %s on chain %" PRIu64 ": selector %s, %zu bytes, %s "
-		 "coins, gas %" PRIu64,
-		 target, c->chain, selector, c->data.size, value, c->gas);
+		 "coins, gas %" PRIu64 "%s%s",
+		 target, c->chain, selector, c->data.size, value, c->gas,
+		 implementation[0] ? ", only with the implementation " : "",
+		 implementation);
 }
 
 void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
@@ -217,6 +222,8 @@ static void put_call(json_t *o, const struct action_call *c)
 	json_put(o, "data", json_hex(c->data.data, c->data.size));
 	json_put(o, "gas", json_u64(c->gas));
 	json_put(o, "code_hash", json_hash(&c->code_hash));
+	if (!evm_address_is_zero(&c->implementation))
+		json_put(o, "implementation", json_address(&c->implementation));
 }
 
 static void put_action(json_t *o, const struct action *a)

@@ -10,7 +10,7 @@
 
 /* The version of the protocol that this program speaks. A proposal may name
  * the one that will be needed (doc/spec/governance.md, 11). */
-#define PROTOCOL_VERSION 3u
+#define PROTOCOL_VERSION 4u
 /* That of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 /* From this one on, what the network's own contracts take from the gateway
@@ -19,6 +19,10 @@
 /* From this one on, who validates changes as proposals decide
  * (doc/spec/governance.md, 16). */
 #define PROTOCOL_VALIDATORS 3u
+/* From this one on, validators may cancel any chain batch that is not settled,
+ * and a call may name the implementation behind its target
+ * (doc/spec/main-chain.md, 5). */
+#define PROTOCOL_CANCELLATION 4u
 
 /* Protocol. */
 #define LIMIT_VALIDATORS	 128u

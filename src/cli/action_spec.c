@@ -298,6 +298,18 @@ static enum err read_data(struct spec *s, struct bytes *out, const char *word)
 	return ERR_OK;
 }
 
+/* Zeros are what the slot of a contract that is no proxy holds. Taken as "none"
+ * they would promise a comparison that nobody makes. */
+static enum err read_implementation(struct spec *s, struct evm_address *out,
+				    const char *word)
+{
+	enum err e = take_address(s, word, out);
+
+	if (!e && evm_address_is_zero(out))
+		return bad(s, "no implementation has the address", word);
+	return e;
+}
+
 static enum err read_call(struct spec *s, struct action *a)
 {
 	struct action_call *c = &a->call;
@@ -318,6 +330,9 @@ static enum err read_call(struct spec *s, struct action *a)
 		} else if (strncmp(word, "code=", 5) == 0) {
 			e = take_hash(s, without_0x(word + 5), &c->code_hash);
 			has_code = true;
+		} else if (strncmp(word, "implementation=", 15) == 0) {
+			e = read_implementation(s, &c->implementation,
+						word + 15);
 		} else {
 			e = bad(s, "what is", word);
 		}
@@ -359,7 +374,9 @@ static const struct {
 	{ACTION_TRANSFER, 5, 5,
 	 "transfer CHAIN TOKEN|coin TO AMOUNT, in least units: 1.5e18",
 	 read_transfer},
-	{ACTION_CALL, 6, 7, "call CHAIN TARGET DATA gas=N code=HASH [value=N]",
+	{ACTION_CALL, 6, 8,
+	 "call CHAIN TARGET DATA gas=N code=HASH [value=N] "
+	 "[implementation=ADDRESS]",
 	 read_call},
 	{ACTION_OVERRIDE, 2, 2, "override NUMBER", read_override},
 };

@@ -8,7 +8,7 @@
  *	upgrade VERSION BUILD HEIGHT
  *	transfer CHAIN TOKEN|coin TO AMOUNT
  *	call CHAIN TARGET DATA gas=N code=HASH [value=N]
- *	override NUMBER
+ *[implementation=ADDRESS] override NUMBER
  *
  * What it cannot read it explains, with the form that it would take. */
 #ifndef BCAI_CLI_ACTION_SPEC_H

@@ -124,9 +124,10 @@ static const char *seen_name(uint32_t kind)
 		[SEEN_BATCH] = "batch",
 		[SEEN_ANCHOR] = "anchor",
 		[SEEN_DEPOSIT] = "deposit",
+		[SEEN_TAKEN] = "taken",
 	};
 
-	return kind >= SEEN_BATCH && kind <= SEEN_DEPOSIT ? names[kind] : "?";
+	return kind >= SEEN_BATCH && kind <= SEEN_TAKEN ? names[kind] : "?";
 }
 
 static void tell_chain(FILE *out, const struct payload *p)
@@ -142,6 +143,12 @@ static void tell_chain(FILE *out, const struct payload *p)
 		fprintf(out, "sign the %s %" PRIu64 " of chain %" PRIu64,
 			signed_name(p->chain_sign.kind), p->chain_sign.number,
 			p->chain_sign.chain);
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT &&
+		   p->chain_report.kind == SEEN_TAKEN) {
+		fprintf(out,
+			"report that nonce %" PRIu64 " of chain %" PRIu64
+			" is taken",
+			p->chain_report.number, p->chain_report.chain);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
 		fprintf(out,
 			"report the %s %" PRIu64 " of chain %" PRIu64

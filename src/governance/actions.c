@@ -298,6 +298,20 @@ enum err actions_check_form(const struct action_list *actions,
 	return ERR_OK;
 }
 
+static bool names_implementation(const struct action *a)
+{
+	return a->kind == ACTION_CALL &&
+	       !evm_address_is_zero(&a->call.implementation);
+}
+
+uint32_t actions_since(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (names_implementation(&actions->list[i]))
+			return PROTOCOL_CANCELLATION;
+	return PROTOCOL_VERSION_FIRST;
+}
+
 enum err actions_check(const struct action_list *actions,
 		       enum proposal_type type, uint32_t protocol,
 		       struct err_text *text)
@@ -308,6 +322,12 @@ enum err actions_check(const struct action_list *actions,
 		const struct action *a = &actions->list[i];
 		char types[ACTION_TYPES_BYTES];
 
+		if (names_implementation(a) && protocol < PROTOCOL_CANCELLATION)
+			return err_set(text, ERR_MALFORMED,
+				       "action %u names an implementation: "
+				       "that needs version %u of the protocol, "
+				       "and the network has version %u",
+				       i + 1, PROTOCOL_CANCELLATION, protocol);
 		if (action_is_allowed(type, a, protocol))
 			continue;
 		action_allowed_types(types, a, protocol);
@@ -321,6 +341,10 @@ enum err actions_check(const struct action_list *actions,
 }
 
 /* ---- Layout ---- */
+
+/* In the place of the kind, for a call that ends with an implementation: other
+ * calls have the same layout, and so the same hash, in every version. */
+#define LAYOUT_PROXY_CALL (0x80u | ACTION_CALL)
 
 static void write_council(struct writer *w, const struct action_council *c)
 {
@@ -349,11 +373,14 @@ static void write_call(struct writer *w, const struct action_call *c)
 	write_blob(w, c->data.data, c->data.size);
 	write_u64(w, c->gas);
 	write_bytes(w, c->code_hash.b, HASH_BYTES);
+	if (!evm_address_is_zero(&c->implementation))
+		write_bytes(w, c->implementation.b, EVM_ADDRESS_BYTES);
 }
 
 static void write_one(struct writer *w, const struct action *a)
 {
-	write_u8(w, (uint8_t)a->kind);
+	write_u8(w, (uint8_t)(names_implementation(a) ? LAYOUT_PROXY_CALL
+						      : a->kind));
 	switch (a->kind) {
 	case ACTION_TEXT:
 		write_blob(w, a->text.text.data, a->text.text.size);
@@ -473,10 +500,20 @@ static void read_call(struct reader *r, struct action_call *c)
 	read_copy(r, c->code_hash.b, HASH_BYTES);
 }
 
+static void read_implementation(struct reader *r, struct action_call *c)
+{
+	read_copy(r, c->implementation.b, EVM_ADDRESS_BYTES);
+	if (evm_address_is_zero(&c->implementation))
+		r->bad = true;
+}
+
 static void read_one(struct reader *r, struct action *a)
 {
+	uint8_t kind = read_u8(r);
+
 	memset(a, 0, sizeof(*a));
-	a->kind = (enum action_kind)read_u8(r);
+	a->kind = kind == LAYOUT_PROXY_CALL ? ACTION_CALL
+					    : (enum action_kind)kind;
 	switch (a->kind) {
 	case ACTION_TEXT:
 		a->text.text = read_blob(r, LIMIT_ACTION_TEXT_BYTES);
@@ -507,6 +544,8 @@ static void read_one(struct reader *r, struct action *a)
 		return;
 	case ACTION_CALL:
 		read_call(r, &a->call);
+		if (kind == LAYOUT_PROXY_CALL)
+			read_implementation(r, &a->call);
 		return;
 	case ACTION_OVERRIDE:
 		a->override.proposal = read_u32(r);

@@ -84,6 +84,8 @@ struct action_call {
 	struct bytes data;
 	uint64_t gas;
 	struct hash code_hash; /* of the target's code */
+	/* What the target's ERC-1967 slot must hold; zeros: anything. */
+	struct evm_address implementation;
 };
 
 struct action_override {
@@ -126,7 +128,10 @@ void action_allowed_types(char out[ACTION_TYPES_BYTES],
  * texts that are none, the same thing set twice, amounts of nothing). */
 enum err actions_check_form(const struct action_list *actions,
 			    struct err_text *text) MUST_USE;
-/* The same, then ERR_ACTION_NOT_ALLOWED for the type's row. */
+/* The first version of the protocol that can read all of them. */
+uint32_t actions_since(const struct action_list *actions);
+/* Their form, then ERR_MALFORMED for what a later version brings, and
+ * ERR_ACTION_NOT_ALLOWED for the type's row. */
 enum err actions_check(const struct action_list *actions,
 		       enum proposal_type type, uint32_t protocol,
 		       struct err_text *text) MUST_USE;

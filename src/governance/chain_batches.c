@@ -92,6 +92,7 @@ static void give_call(struct chain_call *out, struct writer *w,
 		.data = {data, c->data.size},
 		.gas = c->gas,
 		.code_hash = c->code_hash,
+		.implementation = c->implementation,
 	};
 }
 
@@ -272,11 +273,21 @@ static enum err check_powers(const struct chain_state *c,
 	return ERR_OK;
 }
 
+/* The state counts what the main chain's vault holds. What another has taken
+ * was credited to nobody, and a call is its only way back. */
+static bool may_call_vault(const struct governance *g,
+			   const struct chain_state *c, enum proposal_type type,
+			   uint32_t protocol)
+{
+	return protocol >= PROTOCOL_CANCELLATION &&
+	       type == TYPE_CONSTITUTIONAL && c != governance_main_chain(g);
+}
+
 static enum err check_call(const struct chain_state *c, uint32_t number,
-			   const struct action_call *call,
+			   const struct action_call *call, bool vault_too,
 			   struct err_text *text)
 {
-	if (evm_address_equal(&call->target, &c->contracts.vault))
+	if (!vault_too && evm_address_equal(&call->target, &c->contracts.vault))
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
 			       "action %u calls the vault: stake leaves it by "
 			       "withdrawals alone",
@@ -299,17 +310,21 @@ static uint64_t gas_counted(const struct action *a, uint32_t protocol)
 		       : 0;
 }
 
-static enum err check_calls(const struct chain_state *c,
+static enum err check_calls(const struct governance *g,
+			    const struct chain_state *c,
+			    enum proposal_type type,
 			    const struct action_list *actions,
 			    uint32_t protocol, struct err_text *text)
 {
+	bool vault_too = may_call_vault(g, c, type, protocol);
 	uint64_t left = CALLS_GAS_MAX;
 
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
 		uint64_t gas = gas_counted(a, protocol);
 		enum err err = a->kind == ACTION_CALL
-				       ? check_call(c, i + 1, &a->call, text)
+				       ? check_call(c, i + 1, &a->call,
+						    vault_too, text)
 				       : ERR_OK;
 
 		if (err)
@@ -351,8 +366,8 @@ enum err chain_actions_check(const struct governance *g,
 	}
 	err = check_one_chain(g, &actions->list[first], type, protocol, text);
 	if (!err)
-		err = check_calls(governance_chain(g, chain), actions, protocol,
-				  text);
+		err = check_calls(g, governance_chain(g, chain), type, actions,
+				  protocol, text);
 	if (!err && protocol >= PROTOCOL_OWN_CONTRACTS)
 		err = check_powers(governance_chain(g, chain), type, actions,
 				   text);
@@ -432,6 +447,8 @@ static uint64_t deadline_s(const struct governance *g,
 		governance_param_global(&g->params, PARAM_EXECUTION_WINDOW);
 	uint64_t own_s, behind_s = 0;
 
+	if (b->b.foreign)
+		return g->advance.time_ms / MS_SECOND;
 	if (b->b.emergency && window_ms > EMERGENCY_WINDOW_MS)
 		window_ms = EMERGENCY_WINDOW_MS;
 	own_s = later(g->advance.time_ms, window_ms) / MS_SECOND;
@@ -439,6 +456,7 @@ static uint64_t deadline_s(const struct governance *g,
 		const struct chain_batch *before = &c->batches[n]->b;
 
 		if (before->settled.outcome == CHAIN_PENDING &&
+		    !before->foreign &&
 		    before->deadline_s + SETTLE_S > behind_s)
 			behind_s = before->deadline_s + SETTLE_S;
 	}
@@ -502,10 +520,40 @@ bool chain_batch_had_digest(const struct governance *g,
 	return false;
 }
 
+/* Also epochs from before it was made: a gateway that has not turned yet does
+ * the same calls for the members that it has. */
+bool governance_batch_is(const struct governance *g,
+			 const struct chain_batch *b, const struct hash *digest)
+{
+	const struct chain_batch_entry *entry =
+		chain_batch_of(g, b->chain, b->nonce);
+
+	if (b->foreign ||
+	    (b->settled.outcome != CHAIN_PENDING && !entry->calls_kept))
+		return false;
+	for (uint64_t epoch = governance_chain(g, b->chain)->epoch; epoch > 0;
+	     epoch--) {
+		struct hash batch, cancel;
+
+		find_digests(g, entry, epoch, &batch, &cancel);
+		if (hash_equal(&batch, digest))
+			return true;
+	}
+	return false;
+}
+
 static struct chain_signatures *signatures_of(struct chain_batch_entry *b,
 					      enum chain_kind kind)
 {
 	return kind == CHAIN_CANCEL ? &b->b.cancel : &b->b.signatures;
+}
+
+/* What fills its nonce on a chain that has lost it. */
+static enum chain_kind kind_again(const struct chain_batch *b)
+{
+	return b->foreign || b->settled.outcome == CHAIN_CANCELLED
+		       ? CHAIN_CANCEL
+		       : CHAIN_BATCH;
 }
 
 bool chain_batch_again(const struct governance *g,
@@ -513,7 +561,7 @@ bool chain_batch_again(const struct governance *g,
 		       struct hash *digest)
 {
 	uint64_t epoch = governance_chain(g, b->b.chain)->epoch;
-	bool cancelled = b->b.settled.outcome == CHAIN_CANCELLED;
+	bool cancelled = kind_again(&b->b) == CHAIN_CANCEL;
 	struct hash batch, cancel;
 
 	if (b->b.settled.outcome == CHAIN_PENDING || !b->calls_kept ||
@@ -534,8 +582,7 @@ bool governance_batch_again(const struct governance *g, uint64_t chain,
 
 	if (!b)
 		return false;
-	*kind = b->b.settled.outcome == CHAIN_CANCELLED ? CHAIN_CANCEL
-							: CHAIN_BATCH;
+	*kind = kind_again(&b->b);
 	return chain_batch_again(g, b, *kind, digest);
 }
 
@@ -551,9 +598,19 @@ void chain_batch_renew(struct governance *g, struct chain_batch_entry *b,
 	name_digests(g, b);
 }
 
+/* It was said of the nonce before. */
+static void forget_taken(struct governance *g, struct chain_entry *c)
+{
+	if (seats_are_none(&c->taken))
+		return;
+	memset(&c->taken, 0, sizeof(c->taken));
+	pending_chain(g, PENDING_CHAIN, c->place, 0, &c->pending);
+}
+
 /* What it does is settled: from now on it can be signed. */
 static void chain_batch_make(struct governance *g, struct chain_batch_entry *b)
 {
+	forget_taken(g, chain_of(g, b->b.chain));
 	b->b.made_ms = g->advance.time_ms;
 	b->b.made_height = g->advance.height;
 	b->b.pay_gas = chain_pay_gas(governance_protocol(g, g->advance.height));
@@ -646,7 +703,8 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 	if (protocol >= PROTOCOL_OWN_CONTRACTS)
 		err = check_powers(&c->s, e->p.type, &actions, NULL);
 	if (!err && protocol >= PROTOCOL_VALIDATORS)
-		err = check_calls(&c->s, &actions, protocol, NULL);
+		err = check_calls(g, &c->s, e->p.type, &actions, protocol,
+				  NULL);
 	if (err)
 		return err;
 	b = chain_batch_add(g, c);
@@ -681,6 +739,21 @@ void chain_recall(struct governance *g, struct entry *e)
 	if (e->batch && e->batch->b.settled.outcome == CHAIN_PENDING &&
 	    !e->batch->b.cancelling)
 		start_cancelling(g, e->batch);
+}
+
+void chain_nonce_taken(struct governance *g, struct chain_entry *c,
+		       uint32_t seat)
+{
+	struct chain_batch_entry *b;
+
+	seats_put(&c->taken, seat, true);
+	pending_chain(g, PENDING_CHAIN, c->place, 0, &c->pending);
+	if (!is_quorum(&g->chains, seats_weight(&g->chains, &c->taken), false))
+		return;
+	b = chain_batch_add(g, c);
+	b->b.foreign = true;
+	chain_batch_make(g, b);
+	start_cancelling(g, b);
 }
 
 static uint64_t cancel_ms(const struct chain_batch_entry *b)
@@ -744,6 +817,10 @@ void chain_batch_signed(struct governance *g, struct chain_batch_entry *b,
 		if (*certified)
 			signatures_drop(s);
 		changed(g, b, 0);
+		return;
+	}
+	if (b->b.cancel_certified && !b->b.cancelling) {
+		start_cancelling(g, b);
 		return;
 	}
 	changed(g, b,

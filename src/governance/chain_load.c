@@ -68,12 +68,24 @@ static bool is_past(const struct chain_signatures *s, uint64_t epoch,
 	return epoch < c->epoch && outcome != CHAIN_PENDING && !s->by_seat;
 }
 
+static bool flags_fit(const struct chain_batch_entry *entry)
+{
+	const struct chain_batch *b = &entry->b;
+
+	if (b->settled.outcome == CHAIN_PENDING &&
+	    (entry->calls_kept || (b->cancel_certified && !b->cancelling)))
+		return false;
+	return !b->foreign ||
+	       (b->cancelling && b->proposal == 0 && !b->emergency &&
+		!b->closed && b->signatures.count == 0);
+}
+
 static bool take_batch(struct governance *g, struct chain_batch_entry *b)
 {
 	const struct chains *c = &g->chains;
 	const struct chain_state *chain = governance_chain(g, b->b.chain);
 
-	if (b->calls_kept && b->b.settled.outcome == CHAIN_PENDING)
+	if (!flags_fit(b))
 		return false;
 	if (is_past(&b->b.signatures, b->b.epoch, b->b.settled.outcome,
 		    chain) &&
@@ -142,7 +154,7 @@ static bool take_withdrawals(struct governance *g)
 		if (x->state == WITHDRAWAL_WAITING)
 			continue;
 		b = chain_batch_of(g, c->main->s.id, x->nonce);
-		if (!b || b->b.proposal > 0 ||
+		if (!b || b->b.proposal > 0 || b->b.foreign ||
 		    b->withdrawal_count == LIMIT_ACTIONS ||
 		    (x->state == WITHDRAWAL_LEAVING) !=
 			    (b->b.settled.outcome == CHAIN_PENDING))

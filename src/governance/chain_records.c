@@ -14,7 +14,12 @@
 #define FLAG_CLOSED	      16u
 #define FLAG_CALLS	      32u
 #define FLAG_PAY_GAS	      64u /* that of PROTOCOL_VALIDATORS */
-#define FLAGS_ALL	      127u
+#define FLAG_FOREIGN	      128u
+
+/* Behind a chain's words, in the place of a seat: who says that its next nonce
+ * is taken. */
+#define MARK_TAKEN 255u
+_Static_assert(LIMIT_VALIDATORS <= MARK_TAKEN, "the mark is no seat");
 
 /* ---- Parts ---- */
 
@@ -212,9 +217,28 @@ static void write_chain(struct writer *w, const struct chain_entry *c)
 		write_u8(w, (uint8_t)i);
 		write_contracts(w, &c->words[i]);
 	}
+	if (seats_are_none(&c->taken))
+		return;
+	write_u8(w, MARK_TAKEN);
+	for (size_t k = 0; k < LIMIT_VALIDATORS / 64; k++)
+		write_u64(w, c->taken.bits[k]);
 }
 
-/* Batches came before; words go on to the end. */
+/* Some validators, and too few: else the nonce would have its chain batch. */
+static void read_taken(const struct chains *all, struct reader *r,
+		       struct chain_entry *c)
+{
+	for (size_t k = 0; k < LIMIT_VALIDATORS / 64; k++)
+		c->taken.bits[k] = read_u64(r);
+	for (uint32_t i = all->seat_count; i < LIMIT_VALIDATORS; i++)
+		if (seats_have(&c->taken, i))
+			r->bad = true;
+	if (!c->s.open || seats_are_none(&c->taken) ||
+	    is_quorum(all, seats_weight(all, &c->taken), false))
+		r->bad = true;
+}
+
+/* Batches came before; words go on to the end, or to the mark. */
 static void read_chain(struct governance *g, struct reader *r, uint64_t id)
 {
 	struct chain_entry *c = chain_of(g, id);
@@ -234,6 +258,10 @@ static void read_chain(struct governance *g, struct reader *r, uint64_t id)
 	while (!r->bad && reader_left(r) > 0) {
 		uint32_t seat = read_u8(r);
 
+		if (seat == MARK_TAKEN) {
+			read_taken(&g->chains, r, c);
+			return;
+		}
 		if (seat < next || seat >= g->chains.seat_count) {
 			r->bad = true;
 			return;
@@ -262,7 +290,8 @@ static void write_batch(struct writer *w, const struct chain_batch_entry *b)
 			   (b->b.cancel_certified ? FLAG_CANCEL_CERTIFIED : 0) |
 			   (b->b.closed ? FLAG_CLOSED : 0) |
 			   (b->calls_kept ? FLAG_CALLS : 0) |
-			   (has_more ? FLAG_PAY_GAS : 0)));
+			   (has_more ? FLAG_PAY_GAS : 0) |
+			   (b->b.foreign ? FLAG_FOREIGN : 0)));
 	if (b->calls_kept)
 		write_bytes(w, b->calls.b, HASH_BYTES);
 	signatures_write(w, &b->b.signatures);
@@ -291,8 +320,7 @@ static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
 	b->b.made_ms = read_varint(r);
 	b->b.made_height = read_varint(r);
 	flags = read_u8(r);
-	if (flags > FLAGS_ALL)
-		r->bad = true;
+	b->b.foreign = (flags & FLAG_FOREIGN) != 0;
 	b->b.emergency = (flags & FLAG_EMERGENCY) != 0;
 	b->b.certified = (flags & FLAG_CERTIFIED) != 0;
 	b->b.cancelling = (flags & FLAG_CANCELLING) != 0;

@@ -144,12 +144,22 @@ static bool fits_outcome(const struct payload_chain_report *r)
 	       (r->reason.size == 0 || r->outcome == CHAIN_FAILED);
 }
 
+static bool names_no_transaction(const struct payload_chain_report *r)
+{
+	static const struct hash none;
+
+	return r->block == 0 && hash_equal(&r->tx, &none) &&
+	       evm_address_is_zero(&r->address) && u256_is_zero(&r->fee);
+}
+
 bool chain_report_is_formed(const struct payload_chain_report *r)
 {
 	static const struct public_key nobody;
 
 	if (r->chain == 0 || r->reason.size > CHAIN_REASON_BYTES ||
-	    r->kind < SEEN_BATCH || r->kind > SEEN_DEPOSIT || !fits_outcome(r))
+	    r->kind < SEEN_BATCH || r->kind > SEEN_TAKEN || !fits_outcome(r))
+		return false;
+	if (r->kind == SEEN_TAKEN && !names_no_transaction(r))
 		return false;
 	if (r->kind == SEEN_DEPOSIT)
 		return r->amount > 0 && u256_is_zero(&r->fee);
@@ -159,6 +169,7 @@ bool chain_report_is_formed(const struct payload_chain_report *r)
 /* What a report can be of. */
 struct thing {
 	const struct reports *reports; /* NULL: nothing was said yet */
+	const struct seats *by; /* instead, where there is only one version */
 	bool settled;
 };
 
@@ -189,6 +200,24 @@ static enum err find_deposit(const struct governance *g, struct thing *out,
 	return ERR_OK;
 }
 
+static enum err find_nonce(const struct governance *g, struct thing *out,
+			   const struct payload_chain_report *r,
+			   struct err_text *text)
+{
+	const struct chain_entry *c = chain_of(g, r->chain);
+
+	if (!c || !c->s.open)
+		return unknown(r, text);
+	if (r->number > c->s.next_nonce)
+		return err_set(text, ERR_TOO_FAR,
+			       "nonce %" PRIu64 "; the next is %" PRIu64,
+			       r->number, c->s.next_nonce);
+	out->settled = r->number < c->s.next_nonce;
+	if (!out->settled)
+		out->by = &c->taken;
+	return ERR_OK;
+}
+
 static enum err find_thing(const struct governance *g, struct thing *out,
 			   const struct payload_chain_report *r,
 			   struct err_text *text)
@@ -199,6 +228,8 @@ static enum err find_thing(const struct governance *g, struct thing *out,
 	memset(out, 0, sizeof(*out));
 	if (r->kind == SEEN_DEPOSIT)
 		return find_deposit(g, out, r, text);
+	if (r->kind == SEEN_TAKEN)
+		return find_nonce(g, out, r, text);
 	if (r->kind == SEEN_ANCHOR) {
 		a = anchor_of(g, r->number);
 		if (!a || g->chains.main->s.id != r->chain)
@@ -224,9 +255,11 @@ bool governance_chain_reported(const struct governance *g, uint64_t chain,
 		.chain = chain, .kind = kind, .number = number};
 	struct thing thing;
 
-	return !find_thing(g, &thing, &r, NULL) && thing.reports &&
-	       validator < LIMIT_VALIDATORS &&
-	       reports_have(thing.reports, validator);
+	if (validator >= LIMIT_VALIDATORS || find_thing(g, &thing, &r, NULL))
+		return false;
+	if (thing.by)
+		return seats_have(thing.by, validator);
+	return thing.reports && reports_have(thing.reports, validator);
 }
 
 enum err chain_report_check(const struct governance *g,
@@ -252,7 +285,8 @@ enum err chain_report_check(const struct governance *g,
 		return err_set(text, ERR_CHAIN_SETTLED, "number %" PRIu64,
 			       r->number);
 	before = thing.reports ? said_by(thing.reports, seat) : NULL;
-	if (before && is_version(before, report_write(bytes, r)))
+	if ((before && is_version(before, report_write(bytes, r))) ||
+	    (thing.by && seats_have(thing.by, seat)))
 		return err_set(text, ERR_CHAIN_SETTLED,
 			       "the validator has reported that");
 	return ERR_OK;
@@ -271,6 +305,8 @@ void chain_report_apply(struct governance *g,
 
 		reports_put(&d->reports, seat, what);
 		deposits_settle(g, ctx);
+	} else if (r->kind == SEEN_TAKEN) {
+		chain_nonce_taken(g, chain_of(g, r->chain), seat);
 	} else if (r->kind == SEEN_ANCHOR) {
 		struct anchor_entry *a = anchor_of(g, r->number);
 

@@ -295,6 +295,7 @@ static void wait_anew(struct governance *g)
 static void turn_chain(struct governance *g, struct chain_entry *c)
 {
 	memset(&c->said, 0, sizeof(c->said));
+	memset(&c->taken, 0, sizeof(c->taken));
 	if (c->s.open) {
 		c->s.epoch++;
 		chain_batches_turn(g, c);

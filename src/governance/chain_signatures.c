@@ -56,7 +56,7 @@ struct subject {
 };
 
 static enum err find_batch(const struct governance *g, struct subject *out,
-			   const struct payload_chain_sign *s,
+			   uint64_t height, const struct payload_chain_sign *s,
 			   struct err_text *text)
 {
 	const struct chain_batch_entry *b =
@@ -73,8 +73,11 @@ static enum err find_batch(const struct governance *g, struct subject *out,
 		out->closed =
 			b->b.cancelling ? "the batch is being cancelled" : NULL;
 	} else {
+		bool any =
+			governance_protocol(g, height) >= PROTOCOL_CANCELLATION;
+
 		out->signatures = &b->b.cancel;
-		out->closed = b->b.cancelling
+		out->closed = any || b->b.cancelling
 				      ? NULL
 				      : "the batch is not being cancelled";
 	}
@@ -121,6 +124,7 @@ static enum err find_rotation(const struct governance *g, struct subject *out,
 }
 
 static enum err find_subject(const struct governance *g, struct subject *out,
+			     uint64_t height,
 			     const struct payload_chain_sign *s,
 			     struct err_text *text)
 {
@@ -128,7 +132,7 @@ static enum err find_subject(const struct governance *g, struct subject *out,
 	if (s->kind == CHAIN_ANCHOR)
 		return find_anchor(g, out, s, text);
 	if (s->kind == CHAIN_BATCH || s->kind == CHAIN_CANCEL)
-		return find_batch(g, out, s, text);
+		return find_batch(g, out, height, s, text);
 	if (s->kind == CHAIN_ROTATE && g->validators.begun)
 		return find_rotation(g, out, s, text);
 	return err_set(text, ERR_MALFORMED, "there is no kind %u", s->kind);
@@ -236,7 +240,7 @@ enum err chain_sign_check(const struct governance *g,
 	if (!signer.address)
 		return err_set(text, ERR_NOT_LINKED, "validator %u",
 			       signer.seat + 1);
-	err = find_subject(g, &what, s, text);
+	err = find_subject(g, &what, ctx->height, s, text);
 	if (!err)
 		err = check_open(g, ctx->account, signer.seat, &what, s, text);
 	if (err || ctx->admits)
@@ -267,7 +271,7 @@ void chain_sign_apply(struct governance *g,
 	enum err err = find_signer(g, &signer, ctx->account, s, NULL);
 
 	if (!err)
-		err = find_subject(g, &what, s, NULL);
+		err = find_subject(g, &what, ctx->height, s, NULL);
 	assert(!err);
 	if (!hash_equal(&what.digest, &s->digest)) {
 		struct alert alert = {

@@ -78,6 +78,17 @@ static void become(struct governance *g, struct withdrawal_entry *x,
 	event_add(g, &event);
 }
 
+static void start_waiting(struct governance *g,
+			  const struct governance_context *ctx,
+			  struct withdrawal_entry *x)
+{
+	x->w.nonce = 0;
+	x->w.due_ms = later(
+		ctx->time_ms,
+		governance_param_global(&g->params, PARAM_STAKE_MATURITY_MS));
+	become(g, x, WITHDRAWAL_WAITING);
+}
+
 /* More or less is on its way out of the vault, and of what may come back as
  * stake. */
 static void leave(struct governance *g, uint32_t account, uint64_t more,
@@ -99,11 +110,8 @@ static void go_out(struct governance *g, const struct governance_context *ctx,
 	x->w.account = account;
 	x->w.to = *to;
 	x->w.amount = amount;
-	x->w.due_ms = later(
-		ctx->time_ms,
-		governance_param_global(&g->params, PARAM_STAKE_MATURITY_MS));
 	leave(g, account, amount, 0);
-	become(g, x, WITHDRAWAL_WAITING);
+	start_waiting(g, ctx, x);
 }
 
 /* ---- Deposits ---- */
@@ -391,6 +399,16 @@ static void release_alone(struct governance *g,
 	}
 }
 
+/* A deposit that goes back has no account to return to, and its sender cannot
+ * ask once more: a cancellation would leave it in the vault for ever. */
+static bool goes_again(const struct governance *g, uint64_t height,
+		       const struct chain_withdrawal *x,
+		       enum chain_outcome outcome)
+{
+	return x->account == NO_ACCOUNT && outcome == CHAIN_CANCELLED &&
+	       governance_protocol(g, height) >= PROTOCOL_CANCELLATION;
+}
+
 void withdrawals_settle(struct governance *g,
 			const struct governance_context *ctx,
 			const struct chain_batch_entry *b)
@@ -405,6 +423,10 @@ void withdrawals_settle(struct governance *g,
 		struct withdrawal_entry *x =
 			&g->chains.withdrawals[b->withdrawals[i] - 1];
 
+		if (goes_again(g, ctx->height, &x->w, b->b.settled.outcome)) {
+			start_waiting(g, ctx, x);
+			continue;
+		}
 		leave(g, x->w.account, 0, x->w.amount);
 		if (released)
 			g->chains.main->s.vault -= x->w.amount;

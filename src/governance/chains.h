@@ -75,6 +75,7 @@ struct chain_entry {
 	uint32_t place;	 /* from 1, in the order in which they were named */
 	uint32_t opened; /* from 1, in the order of opening; 0: not open */
 	struct seats said;
+	struct seats taken; /* who says that `next_nonce` is used already */
 	struct chain_contracts *words;	    /* Owned; by seat. */
 	struct chain_batch_entry **batches; /* Owned; by nonce. */
 	uint32_t room;
@@ -296,6 +297,10 @@ void chain_recall(struct governance *g, struct entry *e);
 /* Withdrawals that are due go together. */
 void chain_batch_release(struct governance *g, const uint32_t *numbers,
 			 uint32_t count);
+/* The seat says that the chain's next nonce is used at the gateway. When enough
+ * do, a foreign chain batch takes it. */
+void chain_nonce_taken(struct governance *g, struct chain_entry *c,
+		       uint32_t seat);
 /* One chain batch whose deadline is long past; false when there is none. */
 bool chain_batches_do_next_due(struct governance *g, uint64_t time_ms);
 /* When the next one's is; UINT64_MAX: never. */

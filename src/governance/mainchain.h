@@ -19,6 +19,10 @@ struct chain_call { /* `Action` of the typed data */
 	struct bytes data; /* Borrowed. */
 	uint64_t gas;
 	struct hash code_hash; /* zeros: any */
+	/* What the target's ERC-1967 slot must hold; zeros: anything. No
+	 * contract can read another's slot, so it is in no digest: validators
+	 * compare it. */
+	struct evm_address implementation;
 };
 
 struct chain_member {
@@ -156,7 +160,10 @@ struct chain_settled {
 struct chain_batch {
 	uint64_t chain;
 	uint64_t nonce;
-	uint32_t proposal; /* 0: withdrawals */
+	uint32_t proposal; /* 0: withdrawals, or foreign */
+	/* Somebody else has used its nonce at the gateway. It has no calls, and
+	 * only its cancellation is ever signed. */
+	bool foreign;
 	uint64_t epoch;
 	uint64_t deadline_s;
 	bool emergency;
@@ -164,7 +171,7 @@ struct chain_batch {
 	uint64_t made_height;
 	bool certified; /* enough have signed */
 	bool closed;	/* an earlier set of members had: too late for a veto */
-	bool cancelling; /* its deadline has passed: cancellation is signed */
+	bool cancelling; /* only its cancellation is signed from now on */
 	bool cancel_certified;
 	uint64_t pay_gas; /* of each payment or release, as it was made */
 	struct chain_signatures signatures;
@@ -178,10 +185,15 @@ const struct chain_batch *governance_batch_of(const struct governance *g,
 					      uint32_t proposal);
 /* A chain that has lost a settled chain batch takes it from members of now
  * alone. True when they have not signed it (or its cancellation, if that
- * settled it): what is to be signed. */
+ * settled it or it is foreign): what is to be signed. */
 bool governance_batch_again(const struct governance *g, uint64_t chain,
 			    uint64_t nonce, enum chain_kind *kind,
 			    struct hash *digest);
+/* Is that its digest, under the gateway's current epoch or any earlier one?
+ * False for a foreign one, and for one settled before PROTOCOL_VALIDATORS. */
+bool governance_batch_is(const struct governance *g,
+			 const struct chain_batch *b,
+			 const struct hash *digest);
 /* Is it for a proposal of its type? Whatever version is in force: no validator
  * has to sign away what all have in the vault. ERR_ACTION_NOT_ALLOWED. */
 enum err governance_batch_check(const struct governance *g,

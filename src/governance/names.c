@@ -1,5 +1,7 @@
 #include "governance/types.h"
 
+#include "governance/actions.h"
+
 #include <string.h>
 
 static const char *const type_names[] = {
@@ -101,8 +103,25 @@ uint32_t delegation_kind_from_name(const char *name)
 	return number_of(delegation_names, COUNT(delegation_names), name);
 }
 
+static uint32_t act_since(const struct payload_council_act *a)
+{
+	uint32_t actions = actions_since(&a->actions);
+	uint32_t revert = actions_since(&a->revert);
+
+	return actions > revert ? actions : revert;
+}
+
 uint32_t payload_since(const struct payload *p)
 {
+	if (p->kind == PAYLOAD_SUBMIT)
+		return actions_since(&p->submit.actions);
+	if (p->kind == PAYLOAD_AMEND)
+		return actions_since(&p->amend.actions);
+	if (p->kind == PAYLOAD_COUNCIL_ACT)
+		return act_since(&p->council_act);
+	if (p->kind == PAYLOAD_CHAIN_REPORT &&
+	    p->chain_report.kind == SEEN_TAKEN)
+		return PROTOCOL_CANCELLATION;
 	if (p->kind >= PAYLOAD_DECLARE || (p->kind == PAYLOAD_CHAIN_SIGN &&
 					   p->chain_sign.kind == CHAIN_ROTATE))
 		return PROTOCOL_VALIDATORS;

@@ -185,6 +185,7 @@ enum chain_seen { /* what is reported */
 		  SEEN_BATCH = 1,
 		  SEEN_ANCHOR = 2,
 		  SEEN_DEPOSIT = 3,
+		  SEEN_TAKEN = 4, /* a nonce that the state has not given out */
 };
 
 enum chain_outcome {
