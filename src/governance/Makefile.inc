@@ -131,6 +131,7 @@ governance_tests = \
 	test_governance_watch \
 	test_mainchain \
 	test_mainchain_anchors \
+	test_mainchain_cancel \
 	test_mainchain_members \
 	test_mainchain_stake
 check_PROGRAMS += $(governance_tests)
@@ -259,6 +260,10 @@ test_mainchain_anchors_SOURCES = tests/unit/test_mainchain_anchors.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_anchors_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_anchors_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_mainchain_cancel_SOURCES = tests/unit/test_mainchain_cancel.c \
+	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
+test_mainchain_cancel_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_mainchain_cancel_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_mainchain_members_SOURCES = tests/unit/test_mainchain_members.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_members_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)

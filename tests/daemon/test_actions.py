@@ -89,6 +89,8 @@ def test_actions_second_implementation(context):
         (5, f"call 1 {ADDRESS} 0x12345678 gas=90000 code={HASH} value=256",
          wallet.action_call(1, address, 256, b"\x12\x34\x56\x78", 90000,
                             hash_)),
+        (2, f"call 1 {ADDRESS} 0x gas=9 code={HASH} implementation={ADDRESS}",
+         wallet.action_call(1, address, 0, b"", 9, hash_, address)),
         (4, "override 300", wallet.action_override(300)),
     ]
     names = ["standard", "technical", "emergency", "constitutional",
@@ -187,7 +189,7 @@ def test_actions_dry_run(context):
         raise Failure(f"validators: {planned}")
     protocol = node.status()["protocol"]
     expect("protocol", protocol, {
-        "version": 3, "needed": None, "build": None, "from_height": None,
+        "version": 4, "needed": None, "build": None, "from_height": None,
         "waits": False, "lacking": 0, "ready": True, "urgency": None})
     expect("proposals", node.cli("proposal", "list", expect=0).data, [])
 
@@ -310,7 +312,7 @@ def test_actions_upgrade(context):
             lambda p: p if p["needed"] == 5 else None)(
                 each.status()["protocol"]))
         expect("protocol", protocol, {
-            "version": 3, "needed": 5, "from_height": str(soon),
+            "version": 4, "needed": 5, "from_height": str(soon),
             "build": HASH, "waits": False, "lacking": 0, "ready": False,
             "urgency": "urgent"})
         wait_until("the log says so", 10, lambda: "UPGRADE NEEDED NOW: "
@@ -341,5 +343,5 @@ def told_upgrade(node, when):
         [os.path.join(node.network.build, "bcai-gov"), "--socket",
          node.socket, "status"], capture_output=True, text=True, timeout=60,
         stdin=subprocess.DEVNULL, check=True).stdout
-    if "THIS NODE HAS 3: install build" not in shown:
+    if "THIS NODE HAS 4: install build" not in shown:
         raise Failure(f"status says: {shown}")

@@ -16,7 +16,7 @@ from lib.states import State
 from lib.wallet import Key
 from test_clock import Clock
 from test_members import decide, epoch_of, open_network, turn
-from test_upgrade import decide_upgrade, later_programs
+from test_upgrade import decide_upgrade
 
 # There are blocks for what is sent, and where an epoch ends. Each second of
 # them has a checkpoint.
@@ -229,20 +229,35 @@ def test_spec_votes(context):
                          follower.genesis.validators)
 
 
+def refusal_of_implementation(node):
+    """Of a call that names one; this network has no chain for it."""
+    address = "0x" + "cd" * 20
+    return node.cli(
+        "proposal", "submit", "--as", "henry_dao", "--type", "technical",
+        "--title", "A proxy", "--action",
+        f"call 1 {address} 0x gas=9 code={'ab' * 32} implementation={address}",
+        expect=1).data["error"]
+
+
 def test_spec_upgrade(context):
     """The epoch with which a version of the protocol begins is the one that the
     specification says"""
-    context.build = later_programs(context, context)
     net = context.network(params=[
         "technical.voting_ms=4000", "consensus.heartbeat_ms=100",
         "protocol=3"])
     follower = Follower(net.nodes[1], context.source / "doc" / "spec")
+    error = refusal_of_implementation(follower.node)
+    if "version 4" not in error["message"]:
+        raise Failure(f"version 3 says {error}")
     decide_upgrade(net, 4, net.nodes[0].height() + 150)
     turn(net, 1)
     net.propose("henry_dao", node=follower.node)
     running = follower.catch_up().running
     if (running.epoch, running.version) != (1, 4):
         raise Failure(f"epoch {running.epoch} has version {running.version}")
+    error = refusal_of_implementation(follower.node)
+    if error["name"] != "no_main_chain":
+        raise Failure(f"version 4 says {error}")
 
 
 def test_spec_rotation(context):

@@ -1,5 +1,7 @@
 #include "mainchain_fixture.h"
 
+#include "governance/execute.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -277,7 +279,8 @@ uint32_t chain_decide(struct test_chain *c, uint32_t type,
 
 	assert_int_equal(chain_propose(c, type, actions, count, &number),
 			 ERR_OK);
-	gov_finish(&c->n, number);
+	if (gov_see(&c->n, number)->state != STATE_VOTING)
+		gov_finish(&c->n, number);
 	for (uint32_t i = ALICE; i <= DAVE; i++)
 		assert_int_equal(gov_vote(&c->n, i, number, CHOICE_FOR),
 				 ERR_OK);
@@ -287,4 +290,54 @@ uint32_t chain_decide(struct test_chain *c, uint32_t type,
 		gov_finish(&c->n, number);
 	end_block(c);
 	return number;
+}
+
+/* ---- Validators that change ---- */
+
+void chain_next_block(struct test_chain *c, bool turns, uint64_t ms)
+{
+	governance_settle(c->n.g);
+	chain_restart(c);
+	governance_note_block(
+		c->n.g, governance_running_epoch(c->n.g) + (turns ? 1 : 0), 0);
+	gov_sleep(&c->n, ms);
+}
+
+void chain_weigh(struct test_chain *c, uint32_t seat, uint64_t weight)
+{
+	struct action action = {.kind = ACTION_VALIDATORS,
+				.validators = {.weight = weight}};
+	const struct action_list one = {&action, 1};
+	const struct execution x = {
+		.type = TYPE_CONSTITUTIONAL,
+		.height = c->n.height,
+		.time_ms = c->n.time_ms,
+	};
+
+	test_key(&action.validators.key, 1000 + seat);
+	assert_int_equal(execute_actions(c->n.g, &x, &one, &c->n.text), ERR_OK);
+}
+
+enum err chain_sign_turn(struct test_chain *c, uint32_t seat, uint64_t chain,
+			 uint64_t epoch)
+{
+	const struct chain_rotation *r =
+		governance_rotation(c->n.g, chain, epoch);
+	const struct hash digest = r->signatures.digest;
+
+	return chain_sign_as(c, seat, chain, CHAIN_ROTATE, epoch, &digest);
+}
+
+void chain_turn(struct test_chain *c, uint64_t epoch)
+{
+	chain_next_block(c, false, 10);
+	for (uint32_t i = 0; i < 3; i++) {
+		assert_null(governance_next_validators(c->n.g));
+		assert_int_equal(chain_sign_turn(c, i, CHAIN_MAIN, epoch),
+				 ERR_OK);
+		chain_next_block(c, false, 10);
+	}
+	assert_non_null(governance_next_validators(c->n.g));
+	chain_next_block(c, true, 10);
+	assert_int_equal(governance_main_chain(c->n.g)->epoch, epoch);
 }

@@ -74,4 +74,13 @@ uint32_t chain_decide(struct test_chain *c, uint32_t type,
 /* Go on with what the records alone say. */
 void chain_restart(struct test_chain *c);
 
+/* The block ends, and what goes on knows the records alone. */
+void chain_next_block(struct test_chain *c, bool turns, uint64_t ms);
+/* As if a proposal had decided it. */
+void chain_weigh(struct test_chain *c, uint32_t seat, uint64_t weight);
+enum err chain_sign_turn(struct test_chain *c, uint32_t seat, uint64_t chain,
+			 uint64_t epoch);
+/* The first three sign the main chain's rotation, and its epoch begins. */
+void chain_turn(struct test_chain *c, uint64_t epoch);
+
 #endif

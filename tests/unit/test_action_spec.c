@@ -88,6 +88,10 @@ static void what_people_write_is_what_they_read_again(void **state)
 		{"call 1 0x" A40 " 0x12345678 gas=5 code=" K64 " value=9",
 		 "call " E40 " on chain 1: selector 12345678, 4 bytes, "
 		 "0.000000000000000009 coins, gas 5"},
+		{"call 1 " A40 " 0x gas=5 code=" K64
+		 " value=0 implementation=" A40,
+		 "call " E40 " on chain 1: selector none, 0 bytes, 0 coins, "
+			     "gas 5, only with the implementation " E40},
 		{"override 12", "bring back proposal #12, which was vetoed"},
 	};
 
@@ -176,6 +180,9 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"call 1 " A40 " 0x gas=5 value=1", "must be given with"},
 		{"call 1 " A40 " 0x1 gas=5 code=" K64, "data is hex"},
 		{"call 1 " A40 " 0x gas=5 fee=1", "what is \"fee=1\""},
+		{"call 1 " A40 " 0x gas=5 implementation="
+		 "0000000000000000000000000000000000000000",
+		 "no implementation has"},
 		{"override x", "it is: override NUMBER"},
 		{"parameter a b c d e f g h i", "too many words"},
 	};

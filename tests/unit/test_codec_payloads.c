@@ -449,6 +449,14 @@ static void an_action_has_one_encoding(void **state)
 		 "01aa1a14" K20 "220101",
 		 ERR_MALFORMED},
 		{"a call", "423c08011214" K20 "28013220" K32, ERR_OK},
+		{"with an implementation",
+		 "425208011214" K20 "28013220" K32 "3a14" K20, ERR_OK},
+		{"with a short one", "423f08011214" K20 "28013220" K32 "3a01aa",
+		 ERR_MALFORMED},
+		{"with one of zeros",
+		 "425208011214" K20 "28013220" K32 "3a14"
+		 "0000000000000000000000000000000000000000",
+		 ERR_MALFORMED},
 		{"without a code hash", "421a08011214" K20 "2801",
 		 ERR_MALFORMED},
 		{"an override", "4a020807", ERR_OK},
@@ -459,6 +467,70 @@ static void an_action_has_one_encoding(void **state)
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++)
 		if (decode_action(CASES[i].digits) != CASES[i].want)
 			fail_msg("%s: %s", CASES[i].name, CASES[i].digits);
+}
+
+/* As to a program that does not speak it. */
+static void assert_needs_version_4(const struct payload *p)
+{
+	struct tx tx;
+
+	assert_int_equal(decode(&tx, sign(p)), ERR_OK);
+	assert_int_equal(codec_tx_decode_as(&tx, &arena, &GENESIS, sign(p),
+					    PROTOCOL_VALIDATORS, NULL),
+			 ERR_MALFORMED);
+}
+
+static void no_earlier_block_holds_an_implementation(void **state)
+{
+	const struct action calls[] = {
+		{.kind = ACTION_CALL, .call = {.chain = 1, .gas = 1}},
+		{.kind = ACTION_CALL,
+		 .call = {.chain = 1, .gas = 1, .implementation = {{1}}}},
+	};
+	const struct action_list plain = {calls, 1}, both = {calls, 2};
+	const struct payload payloads[] = {
+		{.kind = PAYLOAD_SUBMIT,
+		 .submit = {.type = TYPE_TECHNICAL,
+			    .title = text("A"),
+			    .actions = both}},
+		{.kind = PAYLOAD_AMEND,
+		 .amend = {.title = text("A"), .actions = both}},
+		{.kind = PAYLOAD_COUNCIL_ACT,
+		 .council_act = {text("A"), both, plain}},
+		{.kind = PAYLOAD_COUNCIL_ACT,
+		 .council_act = {text("A"), plain, both}},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(payloads) / sizeof(payloads[0]); i++)
+		assert_needs_version_4(&payloads[i]);
+}
+
+static void a_taken_nonce_is_reported_with_nothing_else(void **state)
+{
+	const struct payload p = {
+		.kind = PAYLOAD_CHAIN_REPORT,
+		.chain_report = {.chain = 1, .kind = SEEN_TAKEN, .number = 2}};
+	Bcai__Tx__ChainReport report = BCAI__TX__CHAIN_REPORT__INIT;
+	Bcai__Tx__TxBody body = BCAI__TX__TX_BODY__INIT;
+	uint8_t zeros[HASH_BYTES] = {0};
+	struct tx tx;
+
+	(void)state;
+	assert_needs_version_4(&p);
+	body.payload_case = BCAI__TX__TX_BODY__PAYLOAD_CHAIN_REPORT;
+	body.chain_report = &report;
+	report.chain = 1;
+	report.kind = SEEN_TAKEN;
+	assert_int_equal(decode(&tx, loose(&body)), ERR_OK);
+	report.block = 1;
+	assert_int_equal(decode(&tx, loose(&body)), ERR_MALFORMED);
+	report.block = 0;
+	report.tx = (ProtobufCBinaryData){HASH_BYTES, zeros};
+	assert_int_equal(decode(&tx, loose(&body)), ERR_MALFORMED);
+	report.tx.len = 0;
+	report.address = (ProtobufCBinaryData){EVM_ADDRESS_BYTES, zeros};
+	assert_int_equal(decode(&tx, loose(&body)), ERR_MALFORMED);
 }
 
 static enum err decode_many(size_t actions, size_t members)
@@ -566,6 +638,8 @@ int main(void)
 		cmocka_unit_test(a_revert_reason_is_bounded),
 		cmocka_unit_test(actions_are_decoded_as_they_were_signed),
 		cmocka_unit_test(an_action_has_one_encoding),
+		cmocka_unit_test(no_earlier_block_holds_an_implementation),
+		cmocka_unit_test(a_taken_nonce_is_reported_with_nothing_else),
 		cmocka_unit_test(lists_within_actions_are_bounded),
 		cmocka_unit_test(a_full_arena_stops_actions_too),
 	};

@@ -1,8 +1,6 @@
 /* Who signs for chains, and which are open: SPEC main-chain 4.1 and 4.2. */
 #include "mainchain_fixture.h"
 
-#include "governance/execute.h"
-
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -313,55 +311,6 @@ static void start_turning(struct test_chain *c)
 	gov_sleep(&c->n, 10);
 }
 
-/* The block ends, and what goes on knows the records alone. */
-static void next_block(struct test_chain *c, bool turns, uint64_t ms)
-{
-	governance_settle(c->n.g);
-	chain_restart(c);
-	governance_note_block(
-		c->n.g, governance_running_epoch(c->n.g) + (turns ? 1 : 0), 0);
-	gov_sleep(&c->n, ms);
-}
-
-static void weigh(struct test_chain *c, uint32_t seat, uint64_t weight)
-{
-	struct action action = {.kind = ACTION_VALIDATORS,
-				.validators = {.weight = weight}};
-	const struct action_list one = {&action, 1};
-	const struct execution x = {
-		.type = TYPE_CONSTITUTIONAL,
-		.height = c->n.height,
-		.time_ms = c->n.time_ms,
-	};
-
-	test_key(&action.validators.key, 1000 + seat);
-	assert_int_equal(execute_actions(c->n.g, &x, &one, &c->n.text), ERR_OK);
-}
-
-/* As whoever signs has it: the fixture knows no rotations. */
-static enum err sign_turn(struct test_chain *c, uint32_t seat, uint64_t chain,
-			  uint64_t epoch)
-{
-	const struct chain_rotation *r =
-		governance_rotation(c->n.g, chain, epoch);
-	const struct hash digest = r->signatures.digest;
-
-	return chain_sign_as(c, seat, chain, CHAIN_ROTATE, epoch, &digest);
-}
-
-static void turn_signed_by_three(struct test_chain *c, uint64_t epoch)
-{
-	next_block(c, false, 10);
-	for (uint32_t i = 0; i < 3; i++) {
-		assert_null(governance_next_validators(c->n.g));
-		assert_int_equal(sign_turn(c, i, CHAIN_MAIN, epoch), ERR_OK);
-		next_block(c, false, 10);
-	}
-	assert_non_null(governance_next_validators(c->n.g));
-	next_block(c, true, 10);
-	assert_int_equal(governance_main_chain(c->n.g)->epoch, epoch);
-}
-
 static void what_is_open_is_signed_and_reported_anew(void **state)
 {
 	const struct payload seen = chain_seen(CHAIN_MAIN, SEEN_BATCH, 0);
@@ -380,8 +329,8 @@ static void what_is_open_is_signed_and_reported_anew(void **state)
 	assert_int_equal(chain_report(&c, 0, &seen), ERR_OK);
 	assert_int_equal(chain_report(&c, 0, &deposit), ERR_OK);
 	old = chain_digest(&c, CHAIN_MAIN, CHAIN_BATCH, 0);
-	weigh(&c, 1, 2);
-	turn_signed_by_three(&c, 2);
+	chain_weigh(&c, 1, 2);
+	chain_turn(&c, 2);
 
 	b = governance_batch(c.n.g, CHAIN_MAIN, 0);
 	assert_int_equal(b->epoch, 2);
@@ -400,14 +349,14 @@ static void what_is_open_is_signed_and_reported_anew(void **state)
 	assert_int_equal(chain_sign(&c, 1, CHAIN_MAIN, CHAIN_BATCH, 0), ERR_OK);
 	assert_int_equal(chain_sign(&c, 2, CHAIN_MAIN, CHAIN_BATCH, 0), ERR_OK);
 	assert_false(governance_batch(c.n.g, CHAIN_MAIN, 0)->certified);
-	next_block(&c, false, 10);
+	chain_next_block(&c, false, 10);
 	assert_int_equal(chain_sign(&c, 3, CHAIN_MAIN, CHAIN_BATCH, 0), ERR_OK);
 	assert_true(governance_batch(c.n.g, CHAIN_MAIN, 0)->certified);
 	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
 	/* What is settled is of its own time, whoever comes. */
-	weigh(&c, 1, 1);
-	turn_signed_by_three(&c, 3);
-	next_block(&c, false, 10);
+	chain_weigh(&c, 1, 1);
+	chain_turn(&c, 3);
+	chain_next_block(&c, false, 10);
 	chain_fini(&c);
 }
 
@@ -459,8 +408,8 @@ static void what_a_chain_lost_is_signed_once_more(void **state)
 	assert_int_equal(chain_sign(&c, 3, CHAIN_MAIN, CHAIN_BATCH, 0),
 			 ERR_CHAIN_SETTLED);
 	alerts = governance_alert_count(c.n.g);
-	weigh(&c, 1, 2);
-	turn_signed_by_three(&c, 2);
+	chain_weigh(&c, 1, 2);
+	chain_turn(&c, 2);
 
 	assert_true(
 		governance_batch_again(c.n.g, CHAIN_MAIN, 0, &kind, &digest));
@@ -478,7 +427,7 @@ static void what_a_chain_lost_is_signed_once_more(void **state)
 		/* 2, 3 and 4 of 5 */
 		assert_int_equal(b->certified, i == 3);
 		assert_int_equal(b->signatures.weight, i + 1);
-		next_block(&c, false, 10);
+		chain_next_block(&c, false, 10);
 	}
 	b = governance_batch(c.n.g, CHAIN_MAIN, 0);
 	assert_int_equal(b->epoch, 2);
@@ -539,19 +488,19 @@ static void a_chain_batch_keeps_its_gas_in_any_version(void **state)
 	governance_note_block(c.n.g, 0, 0);
 	gov_sleep(&c.n, 10);
 	chain_decide(&c, TYPE_TREASURY, &pay, 1);
-	next_block(&c, false, 10);
+	chain_next_block(&c, false, 10);
 	assert_signs(&c, 1, 0, 100000);
 	assert_signs(&c, 1, 1, 600000);
-	weigh(&c, 1, 2);
-	turn_signed_by_three(&c, 2);
+	chain_weigh(&c, 1, 2);
+	chain_turn(&c, 2);
 	assert_signs(&c, 2, 0, 100000);
 	assert_signs(&c, 2, 1, 600000);
 	call = payment_of(&c, 0, 100000, &memory);
 	wanted = digest_of(governance_batch(c.n.g, CHAIN_MAIN, 0), 3, &call);
 	free(memory);
 	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
-	weigh(&c, 1, 1);
-	turn_signed_by_three(&c, 3);
+	chain_weigh(&c, 1, 1);
+	chain_turn(&c, 3);
 	assert_true(
 		governance_batch_again(c.n.g, CHAIN_MAIN, 0, &kind, &digest));
 	assert_true(hash_equal(&digest, &wanted));
@@ -567,22 +516,22 @@ static void who_does_not_sign_holds_up_no_epoch(void **state)
 
 	(void)state;
 	start_turning(&c);
-	weigh(&c, 3, 0);
+	chain_weigh(&c, 3, 0);
 	at_ms = c.n.time_ms + MS_HOUR / 6;
-	next_block(&c, false, 10);
+	chain_next_block(&c, false, 10);
 	assert_int_equal(governance_validators_wait(c.n.g), WAIT_CHAIN);
 	assert_int_equal(governance_next_deadline_ms(c.n.g), at_ms);
-	next_block(&c, false, at_ms - c.n.time_ms - 1);
-	next_block(&c, false, 1);
+	chain_next_block(&c, false, at_ms - c.n.time_ms - 1);
+	chain_next_block(&c, false, 1);
 	assert_null(governance_next_validators(c.n.g));
 	governance_settle(c.n.g);
 	assert_non_null(governance_next_validators(c.n.g));
 	/* Who signs brings gateways to that set: it does not lapse. */
 	assert_true(governance_next_until_ms(c.n.g) == UINT64_MAX);
-	next_block(&c, false, MS_DAY);
-	next_block(&c, false, 10);
+	chain_next_block(&c, false, MS_DAY);
+	chain_next_block(&c, false, 10);
 	assert_non_null(governance_next_validators(c.n.g));
-	next_block(&c, true, 10);
+	chain_next_block(&c, true, 10);
 	assert_int_equal(governance_seat_count(c.n.g), 3);
 	assert_int_equal(governance_main_chain(c.n.g)->epoch, 2);
 
@@ -590,11 +539,12 @@ static void who_does_not_sign_holds_up_no_epoch(void **state)
 	for (uint32_t i = 1; i < 4; i++) {
 		assert_false(
 			governance_rotation(c.n.g, CHAIN_MAIN, 2)->certified);
-		assert_int_equal(sign_turn(&c, i, CHAIN_MAIN, 2), ERR_OK);
-		next_block(&c, false, 10);
+		assert_int_equal(chain_sign_turn(&c, i, CHAIN_MAIN, 2), ERR_OK);
+		chain_next_block(&c, false, 10);
 	}
 	assert_true(governance_rotation(c.n.g, CHAIN_MAIN, 2)->certified);
-	assert_int_equal(sign_turn(&c, 0, CHAIN_MAIN, 2), ERR_CHAIN_SETTLED);
+	assert_int_equal(chain_sign_turn(&c, 0, CHAIN_MAIN, 2),
+			 ERR_CHAIN_SETTLED);
 	chain_fini(&c);
 }
 
@@ -615,7 +565,7 @@ static void a_new_address_counts_from_the_next_members_on(void **state)
 			 ERR_BAD_SIGNATURE);
 	c.keys[0] = old;
 	assert_int_equal(chain_sign(&c, 0, CHAIN_MAIN, CHAIN_BATCH, 0), ERR_OK);
-	turn_signed_by_three(&c, 2);
+	chain_turn(&c, 2);
 	assert_true(governance_seat_signs_as(c.n.g, 0, evm_key_address(other)));
 	assert_int_equal(chain_sign(&c, 0, CHAIN_MAIN, CHAIN_BATCH, 0),
 			 ERR_BAD_SIGNATURE);
@@ -651,8 +601,8 @@ static void every_chain_follows(void **state)
 	start_turning(&c);
 	assert_int_equal(chain_word(&c, 0, 7, &good), ERR_OK);
 	chain_open_now(&c, CHAIN_OTHER);
-	weigh(&c, 1, 2);
-	next_block(&c, false, 10);
+	chain_weigh(&c, 1, 2);
+	chain_next_block(&c, false, 10);
 	assert_int_equal(chain_word(&c, 1, 7, &good), ERR_WRONG_STATE);
 	one = governance_rotation(c.n.g, CHAIN_MAIN, 2);
 	two = governance_rotation(c.n.g, CHAIN_OTHER, 2);
@@ -660,15 +610,16 @@ static void every_chain_follows(void **state)
 		hash_equal(&one->signatures.digest, &two->signatures.digest));
 	assert_null(governance_rotation(c.n.g, 7, 2));
 	for (uint32_t i = 0; i < 3; i++)
-		assert_int_equal(sign_turn(&c, i, CHAIN_OTHER, 2), ERR_OK);
-	next_block(&c, false, 10);
+		assert_int_equal(chain_sign_turn(&c, i, CHAIN_OTHER, 2),
+				 ERR_OK);
+	chain_next_block(&c, false, 10);
 	assert_null(governance_next_validators(c.n.g));
-	turn_signed_by_three(&c, 2);
+	chain_turn(&c, 2);
 	assert_int_equal(governance_chain(c.n.g, CHAIN_OTHER)->epoch, 2);
 	/* Its contracts have the members of before. */
 	assert_null(governance_chain_word(c.n.g, 7, 0));
 	assert_int_equal(chain_word(&c, 0, 7, &good), ERR_OK);
-	next_block(&c, false, 10);
+	chain_next_block(&c, false, 10);
 	chain_fini(&c);
 }
 

@@ -230,12 +230,16 @@ def action_transfer(chain, token, to, amount):
                   field_bytes(4, amount_bytes(amount)))
 
 
-def action_call(chain, target, value, data, gas, code_hash):
-    return Action(8, fixed(chain) + target + fixed(value, 32) + blob(data) +
+def action_call(chain, target, value, data, gas, code_hash,
+                implementation=b""):
+    call = Action(8, fixed(chain) + target + fixed(value, 32) + blob(data) +
                   fixed(gas) + code_hash, field_number(1, chain),
                   field_bytes(2, target), field_bytes(3, amount_bytes(value)),
                   field_bytes(4, data), field_number(5, gas),
-                  field_bytes(6, code_hash))
+                  field_bytes(6, code_hash), field_bytes(7, implementation))
+    if implementation:
+        call.layout = bytes([136]) + call.layout[1:] + implementation
+    return call
 
 
 def action_override(number_of):
