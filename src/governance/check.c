@@ -313,10 +313,11 @@ enum err governance_check(const struct governance *g,
 	assert(ctx->account < g->accounts.count);
 	assert(ctx->time_ms > 0);
 	if (payload_since(payload) > governance_protocol(g, ctx->height))
-		return err_set(
-			text, ERR_MALFORMED,
-			"payload %u is one of version %u of the protocol",
-			(unsigned)payload->kind, payload_since(payload));
+		return err_set(text, ERR_MALFORMED,
+			       "payload %u, or something in it, needs version "
+			       "%u of the protocol; the network has version %u",
+			       (unsigned)payload->kind, payload_since(payload),
+			       governance_protocol(g, ctx->height));
 	switch (payload->kind) {
 	case PAYLOAD_SUBMIT:
 		return check_submit(g, ctx, &payload->submit, text);
