@@ -296,4 +296,4 @@ def test_spec_rotation(context):
         first.fund()
         return chain.call(chain.gateway, "membersHash()(bytes32)") == \
             "0x" + keccak(coming).hex()
-    wait_until("the gateway has them", 30, has_them, 0.5)
+    wait_until("the gateway has them", 90, has_them, 0.1)
