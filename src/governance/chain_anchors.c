@@ -199,7 +199,23 @@ void governance_note_checkpoint(struct governance *g, uint64_t height,
 	g->globals_pending = true;
 }
 
-/* SPEC main-chain 6. Both say that there is a checkpoint behind that of the
+/* Well within the shortest silence after which a recovery set may speak. */
+#define SIGN_OF_LIFE_MS (7 * MS_DAY)
+
+/* Gateways wait for anything that new members sign, and take a long silence for
+ * lost keys: a network with nothing to say has to speak, too. */
+static bool is_awaited(const struct governance *g,
+		       const struct anchor_entry *last)
+{
+	if (g->chains.checkpoints == 0 ||
+	    governance_protocol(g, g->advance.height) < PROTOCOL_CANCELLATION)
+		return false;
+	if (g->chains.main->s.epoch > (last ? last->a.data.epoch : 1))
+		return true;
+	return last && g->advance.time_ms - last->a.made_ms >= SIGN_OF_LIFE_MS;
+}
+
+/* SPEC main-chain 6. All say that there is a checkpoint behind that of the
  * last anchor. */
 static bool is_due(const struct governance *g)
 {
@@ -207,8 +223,9 @@ static bool is_due(const struct governance *g)
 	const struct anchor_entry *last =
 		c->anchor_count > 0 ? c->anchors[c->anchor_count - 1] : NULL;
 
-	if (c->checkpoints >=
-	    governance_param_global(&g->params, PARAM_ANCHOR_CHECKPOINTS))
+	if (c->checkpoints >= governance_param_global(
+				      &g->params, PARAM_ANCHOR_CHECKPOINTS) ||
+	    is_awaited(g, last))
 		return true;
 	if (!last)
 		return c->noted.leaves > 0;

@@ -273,14 +273,15 @@ static enum err check_powers(const struct chain_state *c,
 	return ERR_OK;
 }
 
-/* The state counts what the main chain's vault holds. What another has taken
- * was credited to nobody, and a call is its only way back. */
-static bool may_call_vault(const struct governance *g,
-			   const struct chain_state *c, enum proposal_type type,
-			   uint32_t protocol)
+/* The state counts the stake in the main chain's vault, and these two take none
+ * of it. What another has taken was credited to nobody. */
+static bool leaves_stake(const struct governance *g,
+			 const struct chain_state *c,
+			 const struct action_call *call)
 {
-	return protocol >= PROTOCOL_CANCELLATION &&
-	       type == TYPE_CONSTITUTIONAL && c != governance_main_chain(g);
+	return c != governance_main_chain(g) ||
+	       is_function(call, "sweep(address,address,uint256)") ||
+	       is_function(call, "restore(uint64)");
 }
 
 static enum err check_call(const struct chain_state *c, uint32_t number,
@@ -316,16 +317,21 @@ static enum err check_calls(const struct governance *g,
 			    const struct action_list *actions,
 			    uint32_t protocol, struct err_text *text)
 {
-	bool vault_too = may_call_vault(g, c, type, protocol);
+	bool vault_too = protocol >= PROTOCOL_CANCELLATION &&
+			 type == TYPE_CONSTITUTIONAL;
 	uint64_t left = CALLS_GAS_MAX;
 
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
 		uint64_t gas = gas_counted(a, protocol);
-		enum err err = a->kind == ACTION_CALL
-				       ? check_call(c, i + 1, &a->call,
-						    vault_too, text)
-				       : ERR_OK;
+		enum err err =
+			a->kind == ACTION_CALL
+				? check_call(
+					  c, i + 1, &a->call,
+					  vault_too &&
+						  leaves_stake(g, c, &a->call),
+					  text)
+				: ERR_OK;
 
 		if (err)
 			return err;

@@ -156,6 +156,66 @@ only_the_constitution_calls_a_vault_and_not_the_main_one(void **state)
 	chain_fini(&c);
 }
 
+static enum err call_vault(struct test_chain *c, uint32_t type,
+			   const char *function)
+{
+	struct action a = call_on(CHAIN_MAIN);
+	struct hash selector;
+
+	keccak256(&selector, function, strlen(function));
+	a.call.target = test_contracts(0x10).vault;
+	a.call.data = (struct bytes){selector.b, 4};
+	return chain_propose(c, type, &a, 1, NULL);
+}
+
+static void the_constitution_sweeps_the_main_vault(void **state)
+{
+	static const char SWEEP[] = "sweep(address,address,uint256)";
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	assert_int_equal(call_vault(&c, TYPE_CONSTITUTIONAL, SWEEP),
+			 ERR_ACTION_NOT_ALLOWED);
+	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
+	assert_int_equal(call_vault(&c, TYPE_TECHNICAL, SWEEP),
+			 ERR_ACTION_NOT_ALLOWED);
+	assert_int_equal(
+		call_vault(&c, TYPE_CONSTITUTIONAL, "release(address,uint64)"),
+		ERR_ACTION_NOT_ALLOWED);
+	assert_int_equal(call_vault(&c, TYPE_CONSTITUTIONAL, SWEEP), ERR_OK);
+	assert_int_equal(call_vault(&c, TYPE_CONSTITUTIONAL, "restore(uint64)"),
+			 ERR_OK);
+	chain_fini(&c);
+}
+
+/* How many there are so long after another checkpoint. */
+static uint32_t anchors_after(struct test_chain *c, uint64_t ms)
+{
+	const struct hash some = {{1}};
+
+	governance_note_checkpoint(c->n.g, c->n.height, &some, &some);
+	gov_sleep(&c->n, ms);
+	return governance_anchor_count(c->n.g);
+}
+
+static void new_members_and_an_idle_week_make_an_anchor(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	for (uint32_t does = 0; does <= 1; does++) {
+		start(&c, does ? PROTOCOL_CANCELLATION : PROTOCOL_VALIDATORS);
+		turn(&c, 2);
+		assert_int_equal(anchors_after(&c, 10), does);
+		assert_int_equal(anchors_after(&c, 6 * MS_DAY), does);
+		assert_int_equal(anchors_after(&c, MS_DAY), 2 * does);
+		gov_sleep(&c.n, 8 * MS_DAY);
+		assert_int_equal(governance_anchor_count(c.n.g), 2 * does);
+		chain_fini(&c);
+	}
+}
+
 static void a_chain_batch_is_known_by_its_digest_of_any_epoch(void **state)
 {
 	struct hash first;
@@ -542,6 +602,8 @@ int main(void)
 		cmocka_unit_test(
 			who_said_taken_is_forgotten_with_nonce_and_epoch),
 		cmocka_unit_test(a_foreign_one_puts_off_no_deadline),
+		cmocka_unit_test(the_constitution_sweeps_the_main_vault),
+		cmocka_unit_test(new_members_and_an_idle_week_make_an_anchor),
 		cmocka_unit_test(records_that_no_block_makes_are_refused),
 		cmocka_unit_test(chain_batches_are_settled_in_any_order),
 		cmocka_unit_test(
