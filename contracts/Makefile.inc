@@ -17,6 +17,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/src/QuorumVerifier.sol \
 	contracts/src/StakeVault.sol \
 	contracts/src/SystemParameters.sol \
+	contracts/src/Terms.sol \
 	contracts/src/Treasury.sol \
 	contracts/test/Anchor.t.sol \
 	contracts/test/Funds.t.sol \
@@ -28,6 +29,8 @@ EXTRA_DIST += contracts/README.md \
 	contracts/test/Recovery.t.sol \
 	contracts/test/Released.t.sol \
 	contracts/test/Replay.t.sol \
+	contracts/test/Sizes.t.sol \
+	contracts/test/Strays.t.sol \
 	contracts/test/Targets.sol \
 	contracts/test/Terms.t.sol \
 	contracts/test/Tokens.sol \

@@ -4,7 +4,7 @@ pragma solidity ^0.8.28;
 import {ERC1967Proxy} from "@openzeppelin/contracts/proxy/ERC1967/ERC1967Proxy.sol";
 import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
 import {GovernanceGateway, Terms} from "./GovernanceGateway.sol";
-import {StakeVault} from "./StakeVault.sol";
+import {ClosedVault, StakeVault} from "./StakeVault.sol";
 import {SystemParameters} from "./SystemParameters.sol";
 import {Treasury} from "./Treasury.sol";
 
@@ -15,7 +15,14 @@ import {Treasury} from "./Treasury.sol";
 contract Deployment {
     address public immutable gateway;
 
-    constructor(bytes memory members, uint64 epoch, IERC20Metadata token, Terms memory terms) {
+    /// @param isMain whether stake lives on this chain
+    constructor(
+        bytes memory members,
+        uint64 epoch,
+        IERC20Metadata token,
+        Terms memory terms,
+        bool isMain
+    ) {
         // The sixth contract that this one creates: keccak256 of the RLP of
         // (creator, nonce). The gateway refuses what is bound elsewhere.
         gateway = address(
@@ -25,7 +32,9 @@ contract Deployment {
         address gatewayCode = address(new GovernanceGateway());
         address parametersCode = address(new SystemParameters());
         address treasury = address(new Treasury(gateway));
-        address vault = address(new StakeVault(gateway, token));
+        address vault = isMain
+            ? address(new StakeVault(gateway, token))
+            : address(new ClosedVault(gateway, token));
         address parameters = address(
             new ERC1967Proxy(parametersCode, abi.encodeCall(SystemParameters.initialize, (gateway)))
         );

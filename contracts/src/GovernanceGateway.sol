@@ -9,6 +9,7 @@ import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProo
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {Certificate, QuorumVerifier} from "./QuorumVerifier.sol";
 import {StakeVault} from "./StakeVault.sol";
+import {Limit, Terms, areSound, isAmong, spend} from "./Terms.sol";
 import {IGoverned, Treasury} from "./Treasury.sol";
 
 /// @param value coins for the call, taken from the treasury
@@ -43,24 +44,6 @@ struct KeyProof {
     Certificate c;
 }
 
-/// @param retry seconds that a failing batch is tried, once it is queued and next
-/// @param delay seconds that a batch is held which goes beyond a limit or changes
-/// powers; 0: none is
-/// @param silence seconds without a certificate after which the recovery set may speak
-/// @param notice seconds from then on until those whom it names may sign
-/// @param recovery the hash of its members, packed as validators are; 0: there is none
-/// @param guards who may stop what is held, ascending
-/// @param guardsNeeded so many of them together
-struct Terms {
-    uint32 retry;
-    uint32 delay;
-    uint32 silence;
-    uint32 notice;
-    bytes32 recovery;
-    address[] guards;
-    uint8 guardsNeeded;
-}
-
 /// @title Carries out what validators have certified, and keeps their anchors.
 /// @notice Anybody may relay; a certificate is all that counts. Batches are
 /// settled in the order of their nonces, each once. Owns the treasury, the
@@ -73,20 +56,13 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         bytes32 outcomeRoot;
     }
 
-    /// @param queuedAt when it was queued, if it was
+    /// @param queuedAt when it was queued or held, if it was
     /// @param heldUntil when it may be carried out, if it is held
     /// @param ahead whether it was taken before its turn, which has not come yet
     struct Wait {
         uint64 queuedAt;
         uint64 heldUntil;
         bool ahead;
-    }
-
-    /// @param most what may leave at once, and again in each day; 0: anything
-    struct Limit {
-        uint112 most;
-        uint112 spent;
-        uint32 at;
     }
 
     bytes32 private constant ACTION_TYPE =
@@ -101,8 +77,6 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     );
     bytes32 private constant ROTATE_TYPE =
         keccak256("Rotate(uint64 epoch,bytes32 members,uint64 nextEpoch)");
-    bytes32 private constant RECOVER_TYPE =
-        keccak256("Recover(uint64 epoch,bytes32 members,uint64 nextEpoch,uint64 turn)");
     bytes32 private constant DOMAIN_TYPE = keccak256(
         "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)"
     );
@@ -116,11 +90,6 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
 
     /// @dev So far emergency batches may overtake others.
     uint64 private constant AHEAD_MAX = 64;
-
-    /// @dev What is decided must not wait behind its deadline.
-    uint256 private constant WAIT_MAX = 7 days;
-    uint256 private constant SILENCE_MIN = 30 days;
-    uint256 private constant NOTICE_MIN = 7 days;
 
     uint256 private constant REASON_MAX = 256;
     /// @dev What `Treasury.provide` takes, with room.
@@ -154,22 +123,30 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     mapping(uint64 nonce => Wait) public waits;
 
     /// @notice For coins (zero), tokens, and stake (the vault), in least units.
+    /// Of an asset without one every payment is held.
     mapping(address asset => Limit) public limits;
 
     /// @notice Who wants a held batch not to happen.
     mapping(uint64 nonce => mapping(address guard => bool)) public stopping;
+
+    /// @notice Who wants nothing to happen that was held up to that time.
+    mapping(address guard => uint256) public stoppingAll;
+
+    /// @dev What each of the recovery set wants, and in which silence.
+    mapping(address member => bytes32) private wanted;
 
     Terms private current;
 
     /// @notice When the next nonce became the next.
     uint64 public nextSince;
 
+    /// @dev Batches that are held, and that were taken before their turn.
+    uint32 private heldCount;
+    uint32 private aheadCount;
+
     /// @notice When those may sign whom the recovery set has named; 0: nobody.
     uint64 public recoveryFrom;
     uint64 public recoveryEpoch;
-
-    /// @notice How often the recovery set has spoken: it signs each turn anew.
-    uint64 public recoveryTurn;
     bytes32 public recoveryMembers;
 
     /// @dev Only while a batch is carried out.
@@ -178,12 +155,15 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     /// @dev Only while one is that was held.
     bool private transient released;
 
-    event Settled(uint64 indexed nonce, uint8 outcome, bytes reason);
+    /// @param digest zero for one that was cancelled and never came here
+    event Settled(uint64 indexed nonce, bytes32 indexed digest, uint8 outcome, bytes reason);
 
-    /// @notice Just before `Settled`: which batch that is. Zero: it never came here.
-    event Carried(uint64 indexed nonce, bytes32 indexed digest);
+    /// @notice Follows the other, for readers made for the first release.
+    event Settled(uint64 indexed nonce, uint8 outcome, bytes reason);
     event Held(uint64 indexed nonce, bytes32 indexed digest, uint64 until);
     event Stopping(uint64 indexed nonce, address indexed guard);
+    event StoppingAll(address indexed guard);
+    event RecoveryWanted(uint64 indexed epoch, bytes32 members, address indexed by);
 
     /// @param from when they may sign; 0: the validators of now have been heard
     event Recovering(uint64 indexed epoch, bytes32 members, uint64 from);
@@ -206,7 +186,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     error GasTooLow();
     error AlreadyRunning();
     error EpochNotNext(uint64 epoch);
-    error StillTried(bytes reason);
+    error RotationNeedsKeyProof();
+    error NotOfRecoverySet();
     error HeldUntil(uint64 until);
     error NotHeld(uint64 nonce);
     error NotAGuard();
@@ -214,12 +195,18 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     error NobodyNamed();
     error TermsRefused();
 
-    /// @dev How `run` says that the batch is to be held.
+    /// @param until when its failure counts; 0: it has to be queued first
+    error StillTried(uint64 until, bytes reason);
+
+    /// @dev How `run` says that the batch would work, and is to be held.
     error BeyondLimit();
 
     /// @dev These two are reasons of a batch that failed.
     error CodeChanged(address target);
     error EmergencyNotAllowed(address target, bytes4 selector);
+
+    /// @dev The reason that validators report when another batch had its nonce.
+    error NonceTaken(bytes32 digest);
 
     /// @dev How `run` tells a failed action from its own lack of gas.
     error ActionFailed(bytes reason);
@@ -250,11 +237,6 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         treasury = treasury_;
         vault = vault_;
         parameters = parameters_;
-        _setTerms(terms_);
-    }
-
-    /// @notice Called with the upgrade of a gateway of the first release.
-    function begin(Terms calldata terms_) external onlySelf reinitializer(2) {
         _setTerms(terms_);
     }
 
@@ -294,7 +276,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         if (until == 0 && batch.epoch != epoch) revert EpochNotCurrent(epoch);
         bytes32 digest = batchDigest(batch);
         if (queued[batch.nonce] != digest) revert NotQueued(batch.nonce);
-        _settle(batch, digest);
+        if (until != 0 && _isStopped(batch.nonce)) _end(batch.nonce, digest, CANCELLED, "");
+        else _settle(batch, digest);
     }
 
     /// @notice Settle the next batch, or one that is held, without doing it.
@@ -311,37 +294,42 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     /// is cancelled.
     function stop(uint64 nonce) external {
         if (waits[nonce].heldUntil == 0) revert NotHeld(nonce);
+        if (!isAmong(current.guards, msg.sender)) revert NotAGuard();
         stopping[nonce][msg.sender] = true;
-        uint256 agreed = 0;
-        bool isGuard = false;
-        for (uint256 i = 0; i < current.guards.length; ++i) {
-            address guard = current.guards[i];
-            if (guard == msg.sender) isGuard = true;
-            if (stopping[nonce][guard]) ++agreed;
-        }
-        if (!isGuard) revert NotAGuard();
         emit Stopping(nonce, msg.sender);
-        if (agreed >= current.guardsNeeded) _end(nonce, queued[nonce], CANCELLED, "");
+        if (_isStopped(nonce)) _end(nonce, queued[nonce], CANCELLED, "");
     }
 
-    /// @notice After a long silence of the validators the recovery set names
-    /// others. Any certificate that comes before they sign puts an end to that.
-    function recover(bytes calldata members, uint64 nextEpoch, Certificate calldata c) external {
+    /// @notice The same of all that is held now, however much a thief has
+    /// brought. Each is cancelled when somebody tries to carry it out.
+    function stopAll() external {
+        if (!isAmong(current.guards, msg.sender)) revert NotAGuard();
+        stoppingAll[msg.sender] = block.timestamp;
+        emit StoppingAll(msg.sender);
+    }
+
+    /// @notice After a long silence of the validators one of the recovery set
+    /// names others. When enough have named the same, the notice begins. Any
+    /// certificate that comes before its end voids all of it.
+    function recover(bytes calldata members, uint64 nextEpoch) external {
+        if (!isAmong(current.recovery, msg.sender)) revert NotOfRecoverySet();
         uint64 from = heard + current.silence;
         if (block.timestamp < from) revert TooEarly(from);
-        if (nextEpoch <= epoch) revert EpochNotAhead(epoch);
+        // The greatest epoch would be the last.
+        if (nextEpoch <= epoch || nextEpoch - epoch > type(uint16).max) {
+            revert EpochNotAhead(epoch);
+        }
         _requireMembers(members);
         bytes32 hash = keccak256(members);
-        _requireQuorum(
-            current.recovery,
-            _hashTypedDataV4(
-                keccak256(abi.encode(RECOVER_TYPE, epoch, hash, nextEpoch, recoveryTurn))
-            ),
-            c,
-            2,
-            3
-        );
-        ++recoveryTurn;
+        bytes32 wish = keccak256(abi.encode(hash, nextEpoch, heard));
+        wanted[msg.sender] = wish;
+        emit RecoveryWanted(nextEpoch, hash, msg.sender);
+        uint256 agreed = 0;
+        for (uint256 i = 0; i < current.recovery.length; ++i) {
+            if (wanted[current.recovery[i]] == wish) ++agreed;
+        }
+        if (agreed < current.recoveryNeeded) return;
+        if (recoveryFrom != 0 && recoveryMembers == hash && recoveryEpoch == nextEpoch) return;
         recoveryMembers = hash;
         recoveryEpoch = nextEpoch;
         recoveryFrom = uint64(block.timestamp) + current.notice;
@@ -356,6 +344,14 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         recoveryFrom = 0;
         _hear();
         _setMembers(members, recoveryEpoch);
+    }
+
+    /// @notice What a relayer looks at, in one call: `nextNonce`, `lastAnchor`,
+    /// `epoch`, how many batches are settled, how many are held, `recoveryFrom`,
+    /// and the chain's time.
+    function standing() external view returns (uint256[7] memory) {
+        uint256 settled = uint256(nextNonce) + aheadCount - heldCount;
+        return [nextNonce, lastAnchor, epoch, settled, heldCount, recoveryFrom, block.timestamp];
     }
 
     function terms() external view returns (Terms memory) {
@@ -405,6 +401,11 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         _requireQuorum(hash, _digestOf(proof), proof.c, 2, 3);
     }
 
+    /// @notice Tells a caller made for the first release what is missing.
+    function rotate(bytes calldata, uint64, Certificate calldata) external pure {
+        revert RotationNeedsKeyProof();
+    }
+
     /// @notice Allow or forbid emergency batches to call a function. Only as
     /// an action of a batch.
     function allowEmergency(address target, bytes4 selector, bool allowed) external onlySelf {
@@ -449,10 +450,13 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
 
     /// @dev All actions or none: what this reverts is undone as a whole. An
     /// action has the gateway as its caller, too, and may not carry out another
-    /// batch: nobody looked at what is in that.
+    /// batch: nobody looked at what is in that. What is to be held is tried
+    /// all the same, and undone: so a simulation tells whether it would work.
     function run(Batch calldata batch) external onlySelf {
         if (running) revert AlreadyRunning();
         running = true;
+        bool limited = !released && current.delay != 0;
+        bool beyond = false;
         for (uint256 i = 0; i < batch.actions.length; ++i) {
             Action calldata a = batch.actions[i];
             if (batch.emergency && !_isEmergencyAllowed(a)) {
@@ -465,12 +469,13 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
                 (a.codeHash != 0 && a.codeHash != a.target.codehash)
                     || (a.data.length != 0 && a.target.code.length == 0)
             ) _fail(abi.encodeWithSelector(CodeChanged.selector, a.target));
-            if (!released && current.delay != 0 && _isBeyond(a)) revert BeyondLimit();
+            if (limited && !beyond) beyond = _isBeyond(a);
             if (a.value != 0) {
                 _call(treasury, 0, PROVIDE_GAS, abi.encodeCall(Treasury.provide, (a.value)));
             }
             _call(a.target, a.value, a.gas, a.data);
         }
+        if (beyond) revert BeyondLimit();
         if (address(this).balance != 0) Address.sendValue(treasury, address(this).balance);
         running = false;
     }
@@ -483,7 +488,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         if (msg.sender != tx.origin || msg.sender.code.length != 0) revert RelayerHasCode();
         if (block.timestamp > batch.deadline) revert DeadlinePassed(batch.deadline);
         Wait storage w = waits[batch.nonce];
-        bool mayFail = _mayFail(batch, w);
+        uint64 failsFrom = _failsFrom(batch, digest, w);
         released = w.heldUntil != 0;
         if (!released) {
             _hear();
@@ -493,6 +498,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
             _end(batch.nonce, digest, EXECUTED, "");
         } catch (bytes memory failure) {
             if (bytes4(failure) == BeyondLimit.selector) {
+                ++heldCount;
+                w.queuedAt = uint64(block.timestamp);
                 w.heldUntil = uint64(block.timestamp) + current.delay;
                 queued[batch.nonce] = digest;
                 emit Held(batch.nonce, digest, w.heldUntil);
@@ -504,7 +511,9 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
             assembly ("memory-safe") {
                 reason := add(failure, 0x44)
             }
-            if (!mayFail) revert StillTried(reason);
+            if (failsFrom == 0 || block.timestamp < failsFrom) {
+                revert StillTried(failsFrom, reason);
+            }
             _end(batch.nonce, digest, FAILED, reason);
         }
         released = false;
@@ -512,16 +521,37 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
 
     /// @dev A failure counts when the batch could have been carried out for a
     /// while: else anybody who makes it fail for a moment would end it.
-    function _mayFail(Batch calldata batch, Wait storage w) private view returns (bool) {
-        uint256 retry = current.retry;
-        if (retry == 0) return true;
-        uint256 since = w.heldUntil;
-        if (since == 0) {
-            since = w.queuedAt;
-            if (since == 0) return false;
-            if (!batch.emergency && since < nextSince) since = nextSince;
+    /// Stake that is not released goes back to its account, and anybody can
+    /// ask for a release that a token refuses: these hold up nobody.
+    function _failsFrom(Batch calldata batch, bytes32 digest, Wait storage w)
+        private
+        view
+        returns (uint64)
+    {
+        uint32 retry = current.retry;
+        if (retry == 0 || _onlyReleases(batch)) return uint64(block.timestamp);
+        if (w.heldUntil != 0) return w.heldUntil + retry;
+        uint64 since = w.queuedAt;
+        if (since == 0 || queued[batch.nonce] != digest) return 0;
+        if (!batch.emergency && since < nextSince) since = nextSince;
+        return since + retry;
+    }
+
+    function _onlyReleases(Batch calldata batch) private view returns (bool) {
+        for (uint256 i = 0; i < batch.actions.length; ++i) {
+            Action calldata a = batch.actions[i];
+            if (a.target != vault || bytes4(a.data) != StakeVault.release.selector) return false;
         }
-        return block.timestamp >= since + retry;
+        return true;
+    }
+
+    function _isStopped(uint64 nonce) private view returns (bool) {
+        uint256 agreed = 0;
+        for (uint256 i = 0; i < current.guards.length; ++i) {
+            address guard = current.guards[i];
+            if (stopping[nonce][guard] || stoppingAll[guard] >= waits[nonce].queuedAt) ++agreed;
+        }
+        return agreed != 0 && agreed >= current.guardsNeeded;
     }
 
     /// @dev In the order of nonces, but an emergency waits for nobody.
@@ -535,12 +565,14 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
                 || w.ahead
         ) revert NonceNotNext(nextNonce);
         w.ahead = true;
+        ++aheadCount;
     }
 
     function _advance() private {
         uint64 next = nextNonce + 1;
         for (; waits[next].ahead; ++next) {
             waits[next].ahead = false;
+            --aheadCount;
         }
         nextNonce = next;
         nextSince = uint64(block.timestamp);
@@ -549,8 +581,9 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     function _end(uint64 nonce, bytes32 digest, uint8 outcome, bytes memory reason) private {
         delete queued[nonce];
         Wait storage w = waits[nonce];
+        if (w.heldUntil != 0) --heldCount;
         (w.queuedAt, w.heldUntil) = (0, 0);
-        emit Carried(nonce, digest);
+        emit Settled(nonce, digest, outcome, reason);
         emit Settled(nonce, outcome, reason);
     }
 
@@ -577,16 +610,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         return true;
     }
 
-    /// @dev What was spent is forgotten evenly, all of the limit within a day.
     function _spend(address asset, uint256 amount) private returns (bool beyond) {
-        Limit storage l = limits[asset];
-        uint256 most = l.most;
-        if (most == 0) return false;
-        uint256 again = (most * (block.timestamp - l.at)) / 1 days;
-        uint256 spent = l.spent > again ? l.spent - again : 0;
-        if (amount > most - spent) return true;
-        l.spent = uint112(spent + amount);
-        l.at = uint32(block.timestamp);
+        return spend(limits[asset], amount);
     }
 
     /// @dev Each certificate counts once as a sign of life.
@@ -599,16 +624,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     }
 
     function _setTerms(Terms calldata t) private {
-        uint256 count = t.guards.length;
-        if (
-            t.retry > WAIT_MAX || t.delay > WAIT_MAX || t.guardsNeeded > count
-                || (count != 0 && t.guardsNeeded == 0)
-                || (t.recovery != 0 && (t.silence < SILENCE_MIN || t.notice < NOTICE_MIN))
-        ) revert TermsRefused();
-        for (uint256 i = 0; i < count; ++i) {
-            if (t.guards[i] <= (i == 0 ? address(0) : t.guards[i - 1])) revert TermsRefused();
-        }
-        heard = uint64(block.timestamp);
+        if (!areSound(t)) revert TermsRefused();
+        _hear();
         current = t;
         emit TermsSet(t);
     }

@@ -19,6 +19,9 @@ contract StakeVault is IGoverned {
     /// each deposit, and the validators' chain keeps it for ever.
     uint256 public constant MIN_DEPOSIT = 1e18;
 
+    /// @notice The most that the validators' chain counts, in micro-tokens.
+    uint256 public constant MAX_TOTAL = 1 << 56;
+
     address public immutable gateway;
     IERC20Metadata public immutable token;
 
@@ -35,11 +38,25 @@ contract StakeVault is IGoverned {
     /// @param amount in micro-tokens
     event Released(address indexed to, uint64 amount);
 
+    /// @param amount in the least units of what was swept
+    event Swept(address indexed asset, address indexed to, uint256 amount);
+
+    /// @param amount in micro-tokens
+    event Restored(uint64 amount);
+
     error OnlyGateway();
     error DecimalsNot18();
     error AccountMissing();
     error AmountRefused(uint256 amount);
     error ReceivedOther(uint256 received);
+    error ReleaseToVault();
+    error StakeNotCovered();
+    error NoStakeOnThisChain();
+
+    modifier onlyGateway() {
+        if (msg.sender != gateway) revert OnlyGateway();
+        _;
+    }
 
     constructor(address gateway_, IERC20Metadata token_) {
         if (token_.decimals() != 18) revert DecimalsNot18();
@@ -60,18 +77,38 @@ contract StakeVault is IGoverned {
     }
 
     /// @param amount in micro-tokens
-    function release(address to, uint64 amount) external {
-        if (msg.sender != gateway) revert OnlyGateway();
+    function release(address to, uint64 amount) external onlyGateway {
+        if (to == address(this)) revert ReleaseToVault();
         total -= amount;
         emit Released(to, amount);
         token.safeTransfer(to, amount * MICRO_TOKEN);
     }
 
+    /// @notice Move tokens that came without a deposit, of whatever kind.
+    /// @dev Stake is counted afterwards: a token may have several addresses.
+    function sweep(IERC20Metadata asset, address to, uint256 amount) external onlyGateway {
+        emit Swept(address(asset), to, amount);
+        asset.safeTransfer(to, amount);
+        _requireCovered();
+    }
+
+    /// @notice Count such tokens as stake, in the place of what a thief released.
+    /// @param amount in micro-tokens
+    function restore(uint64 amount) external onlyGateway {
+        total += amount;
+        emit Restored(amount);
+        _requireCovered();
+    }
+
+    function _requireCovered() private view {
+        if (token.balanceOf(address(this)) < total * MICRO_TOKEN) revert StakeNotCovered();
+    }
+
     /// @dev The balance is compared behind the transfer, so that whatever a
     /// token calls meanwhile, the vault gains what it counts.
-    function _take(bytes32 account, uint256 amount) private {
+    function _take(bytes32 account, uint256 amount) internal virtual {
         uint256 micro = amount / MICRO_TOKEN;
-        if (amount < MIN_DEPOSIT || amount % MICRO_TOKEN != 0 || micro > type(uint64).max - total) {
+        if (amount < MIN_DEPOSIT || amount % MICRO_TOKEN != 0 || micro + total > MAX_TOTAL) {
             revert AmountRefused(amount);
         }
         total += uint64(micro);
@@ -80,5 +117,14 @@ contract StakeVault is IGoverned {
         token.safeTransferFrom(msg.sender, address(this), amount);
         uint256 received = token.balanceOf(address(this)) - before;
         if (received != amount) revert ReceivedOther(received);
+    }
+}
+
+/// @title The vault of any chain but the main one, where nobody would be credited.
+contract ClosedVault is StakeVault {
+    constructor(address gateway_, IERC20Metadata token_) StakeVault(gateway_, token_) {}
+
+    function _take(bytes32, uint256) internal pure override {
+        revert NoStakeOnThisChain();
     }
 }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
+import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {IERC721} from "@openzeppelin/contracts/token/ERC721/IERC721.sol";
+import {ERC721Holder} from "@openzeppelin/contracts/token/ERC721/utils/ERC721Holder.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 
 /// @title Something that obeys one gateway.
@@ -13,13 +16,15 @@ interface IGoverned {
 /// @title Holds coins and tokens, and pays when the gateway says so.
 /// @notice Tokens that return nothing are paid as any; one that returns false
 /// fails the payment. What a token keeps of a transfer, the receiver bears.
-contract Treasury is IGoverned {
+contract Treasury is IGoverned, ERC721Holder {
     using SafeERC20 for IERC20;
 
     address public immutable gateway;
 
     /// @param token zero for coins
     event Sent(address indexed token, address indexed to, uint256 amount);
+    event SentERC721(address indexed token, address indexed to, uint256 id);
+    event Received(address indexed from, uint256 amount);
 
     error OnlyGateway();
 
@@ -32,7 +37,10 @@ contract Treasury is IGoverned {
         gateway = gateway_;
     }
 
-    receive() external payable {}
+    /// @dev Fits into the 2,300 gas that `transfer` gives.
+    receive() external payable {
+        emit Received(msg.sender, msg.value);
+    }
 
     function sendNative(address to, uint256 amount) external onlyGateway {
         emit Sent(address(0), to, amount);
@@ -42,6 +50,17 @@ contract Treasury is IGoverned {
     function sendToken(address token, address to, uint256 amount) external onlyGateway {
         emit Sent(token, to, amount);
         IERC20(token).safeTransfer(to, amount);
+    }
+
+    /// @dev Not by `transferFrom`, which ERC-20 has too.
+    function sendERC721(address token, address to, uint256 id) external onlyGateway {
+        emit SentERC721(token, to, id);
+        IERC721(token).safeTransferFrom(address(this), to, id);
+    }
+
+    /// @notice Let somebody vote with the tokens that are here (ERC-5805).
+    function delegateVotes(address token, address to) external onlyGateway {
+        IVotes(token).delegate(to);
     }
 
     /// @notice Give the gateway the coins for an action that has a value.

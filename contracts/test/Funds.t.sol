@@ -139,10 +139,10 @@ contract FundsTest is IHook {
         vault.deposit(ACCOUNT, amount);
     }
 
-    function test_amountBeyond64BitsIsRefused() public {
+    function test_amountBeyondAllStakeIsRefused() public {
         vm.expectRevert(abi.encodeWithSelector(StakeVault.AmountRefused.selector, 0));
         vault.fund(0);
-        uint256 most = uint256(type(uint64).max) * MICRO;
+        uint256 most = (1 << 56) * MICRO;
         vm.expectRevert(abi.encodeWithSelector(StakeVault.AmountRefused.selector, most + MICRO));
         vault.fund(most + MICRO);
         vault.fund(most);
@@ -232,7 +232,7 @@ contract FundsTest is IHook {
     function testFuzz_vaultHasWhatItCounts(uint64[8] memory steps) public {
         uint256 want = 0;
         for (uint256 i = 0; i < steps.length; ++i) {
-            uint64 amount = ONE + steps[i] / 16;
+            uint64 amount = ONE + steps[i] / 4096;
             if (steps[i] % 2 == 0 || amount > want) {
                 vault.deposit(ACCOUNT, amount * MICRO);
                 want += amount;

@@ -22,7 +22,7 @@ abstract contract Network {
     address internal constant RELAYER = address(0x1e1a1e);
     uint64 internal constant DEADLINE = 1_000_000;
     uint256 internal constant ALL = type(uint256).max;
-    uint256 internal constant RECOVERY_KEY = 77;
+    uint256 internal constant MAIN_CHAIN = 31337;
 
     Member[] internal set;
     GovernanceToken internal token;
@@ -35,8 +35,10 @@ abstract contract Network {
     function _start(uint256 count) internal {
         _setMembers(_equal(count, 1));
         token = new GovernanceToken(address(this), 1_000_000 ether);
-        gateway =
-            GovernanceGateway(payable(new Deployment(_packed(), 1, token, _terms()).gateway()));
+        gateway = GovernanceGateway(
+            payable(new Deployment(_packed(), 1, token, _terms(), block.chainid == MAIN_CHAIN)
+                    .gateway())
+        );
         treasury = Treasury(gateway.treasury());
         vault = StakeVault(gateway.vault());
         parameters = SystemParameters(gateway.parameters());
@@ -46,13 +48,17 @@ abstract contract Network {
     /// @dev None, as on a network for tests.
     function _terms() internal pure virtual returns (Terms memory t) {}
 
-    /// @dev As on a network with money. The recovery set has one member.
+    /// @dev As on a network with money.
     function _strictTerms() internal pure returns (Terms memory t) {
         t.retry = 6 hours;
         t.delay = 2 days;
         t.silence = 180 days;
         t.notice = 30 days;
-        t.recovery = keccak256(abi.encodePacked(vm.addr(RECOVERY_KEY), uint96(1)));
+        t.recovery = new address[](3);
+        t.recovery[0] = address(0xb1);
+        t.recovery[1] = address(0xb2);
+        t.recovery[2] = address(0xb3);
+        t.recoveryNeeded = 2;
         t.guards = new address[](3);
         t.guards[0] = address(0xa1);
         t.guards[1] = address(0xa2);

@@ -98,11 +98,12 @@ contract NoncesTest is Network {
         }
     }
 
-    function _count() private {
+    function _count() private returns (uint256 settled) {
         Vm.Log[] memory logs = vm.getRecordedLogs();
         for (uint256 i = 0; i < logs.length; ++i) {
-            if (logs[i].topics[0] != GovernanceGateway.Settled.selector) continue;
+            if (logs[i].topics[0] != keccak256("Settled(uint64,bytes32,uint8,bytes)")) continue;
             uint256 nonce = uint256(logs[i].topics[1]);
+            ++settled;
             assertEq(outcome[nonce], 0, "settled twice");
             (outcome[nonce],) = abi.decode(logs[i].data, (uint256, bytes));
         }
@@ -114,7 +115,7 @@ contract NoncesTest is Network {
         for (uint256 i = 0; i < 60; ++i) {
             _step(uint256(keccak256(abi.encode(seed, i))));
         }
-        _count();
+        assertEq(gateway.standing()[3], 1 + _count(), "it counts what it has told");
         for (uint64 nonce = 1; nonce <= NONCES; ++nonce) {
             (, uint64 until, bool ahead) = gateway.waits(nonce);
             bool isTaken = nonce < gateway.nextNonce() || ahead;

@@ -18,26 +18,9 @@ contract RecoveryTest is Network {
         return _strictTerms();
     }
 
-    function _named(bytes memory members, uint64 epoch, uint64 turn)
-        private
-        view
-        returns (Certificate memory c)
-    {
-        bytes32 digest = _digest(
-            keccak256(
-                abi.encode(
-                    keccak256("Recover(uint64 epoch,bytes32 members,uint64 nextEpoch,uint64 turn)"),
-                    epoch,
-                    keccak256(members),
-                    NEXT,
-                    turn
-                )
-            )
-        );
-        (bytes32 r, bytes32 vs) = vm.signCompact(RECOVERY_KEY, digest);
-        c = Certificate(
-            abi.encodePacked(vm.addr(RECOVERY_KEY), uint96(1)), 1, abi.encodePacked(r, vs)
-        );
+    function _name(uint160 by, bytes memory members) private {
+        vm.prank(address(by));
+        gateway.recover(members, NEXT);
     }
 
     function _anchor(uint64 height) private {
@@ -50,12 +33,12 @@ contract RecoveryTest is Network {
     function test_recoverySetNamesOthers() public {
         Member[] memory others = _equal(4, 50);
         bytes memory members = _pack(others);
-        Certificate memory c = _named(members, 1, 0);
         vm.warp(180 days);
         vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.TooEarly.selector, 180 days + 1));
-        gateway.recover(members, NEXT, c);
+        _name(0xb1, members);
         vm.warp(180 days + 1);
-        gateway.recover(members, NEXT, c);
+        _name(0xb1, members);
+        _name(0xb3, members);
         vm.expectRevert(abi.encodeWithSelector(GovernanceGateway.TooEarly.selector, 210 days + 1));
         gateway.completeRecovery(members);
         vm.warp(210 days + 1);
@@ -72,37 +55,61 @@ contract RecoveryTest is Network {
     function test_oneCertificateEndsARecovery() public {
         bytes memory members = _pack(_equal(4, 50));
         vm.warp(181 days);
-        gateway.recover(members, NEXT, _named(members, 1, 0));
+        _name(0xb1, members);
+        _name(0xb2, members);
         vm.warp(211 days);
         vm.expectEmit(address(gateway));
         emit GovernanceGateway.Recovering(1, gateway.membersHash(), 0);
         _anchor(1);
         vm.expectRevert(GovernanceGateway.NobodyNamed.selector);
         gateway.completeRecovery(members);
-        // Nor does the same certificate count after the next silence.
+        // Nor does what was said count in the next silence.
         vm.warp(400 days);
-        Certificate memory old = _named(members, 1, 0);
-        vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
-        gateway.recover(members, NEXT, old);
-        gateway.recover(members, NEXT, _named(members, 1, 1));
+        _name(0xb1, members);
+        assertEq(gateway.recoveryFrom(), 0, "one is too few");
+        _name(0xb2, members);
+        assertEq(gateway.recoveryFrom(), 430 days, "anew");
     }
 
-    /// @dev Else anybody could put off the end for ever.
-    function test_recoveryCertificateCountsOnce() public {
+    function test_minorityOfTheRecoverySetChangesNothing() public {
         bytes memory members = _pack(_equal(4, 50));
-        Certificate memory c = _named(members, 1, 0);
+        bytes memory own = _pack(_equal(1, 60));
         vm.warp(181 days);
-        gateway.recover(members, NEXT, c);
-        vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
-        gateway.recover(members, NEXT, c);
+        _name(0xb1, members);
+        _name(0xb1, members);
+        _name(0xb3, own);
+        assertEq(gateway.recoveryFrom(), 0, "no two want the same");
+        _name(0xb2, members);
+        vm.warp(200 days);
+        _name(0xb3, members);
+        _name(0xb3, own);
+        vm.warp(211 days);
+        gateway.completeRecovery(members);
     }
 
     function test_validatorsAreNoRecoverySet() public {
         bytes memory members = _pack(_equal(4, 50));
-        Certificate memory c = _certify(_digest(_hashRotate(1, members, NEXT)), ALL);
+        uint160 validator = uint160(vm.addr(set[0].key));
         vm.warp(181 days);
-        vm.expectRevert(QuorumVerifier.MembersUnknown.selector);
-        gateway.recover(members, NEXT, c);
+        vm.expectRevert(GovernanceGateway.NotOfRecoverySet.selector);
+        _name(validator, members);
+        vm.expectRevert(GovernanceGateway.NotOfRecoverySet.selector);
+        _name(0xa1, members);
+    }
+
+    function test_recoveryLeavesRoomForLaterEpochs() public {
+        bytes memory members = _packed();
+        vm.warp(181 days);
+        vm.prank(address(0xb1));
+        vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.EpochNotAhead.selector, 1));
+        gateway.recover(members, type(uint64).max);
+    }
+
+    function test_rotationWithoutProofSaysSo() public {
+        bytes memory members = _packed();
+        Certificate memory c = _certify(_digest(_hashRotate(1, members, 2)), ALL);
+        vm.expectRevert(GovernanceGateway.RotationNeedsKeyProof.selector);
+        gateway.rotate(members, 2, c);
     }
 
     function test_rotationToNobodyIsRefused() public {

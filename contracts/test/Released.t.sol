@@ -3,7 +3,7 @@ pragma solidity ^0.8.28;
 
 import {Initializable} from "@openzeppelin/contracts/proxy/utils/Initializable.sol";
 import {Deployment} from "../src/Deployment.sol";
-import {Batch, GovernanceGateway} from "../src/GovernanceGateway.sol";
+import {Batch, GovernanceGateway, Terms} from "../src/GovernanceGateway.sol";
 import {GovernanceToken} from "../src/GovernanceToken.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {SystemParameters} from "../src/SystemParameters.sol";
@@ -55,7 +55,10 @@ contract ReleasedTest is Network {
         bytes32 members = gateway.membersHash();
         vm.expectRevert();
         gateway.version();
-        _upgrade(abi.encodeCall(GovernanceGateway.begin, (_strictTerms())));
+        Terms memory t = _strictTerms();
+        t.delay = 0;
+        _upgrade(abi.encodeCall(GovernanceGateway.setTerms, (t)));
+        assertEq(gateway.standing()[3], 2, "settled");
         assertEq(gateway.version(), 2, "version");
         assertTrue(gateway.membersHash() == members, "members");
         assertEq(gateway.epoch(), 1, "epoch");
@@ -66,7 +69,7 @@ contract ReleasedTest is Network {
         (bytes32 checkpoint,, bytes32 outcomes) = gateway.anchored(7);
         assertTrue(checkpoint == "c" && outcomes == "o", "what was anchored");
         assertEq(parameters.get("fee"), 5, "parameter");
-        assertEq(gateway.terms().delay, 2 days, "terms");
+        assertEq(gateway.terms().retry, 6 hours, "terms");
         _pays();
         _executes(_batch(address(vault), abi.encodeCall(StakeVault.release, (TO, 5e6))));
         assertEq(token.balanceOf(TO), 5 ether, "released");
@@ -85,7 +88,7 @@ contract ReleasedTest is Network {
         assertEq(TO.balance, 2 ether, "paid");
     }
 
-    /// @dev Also when whoever upgrades forgets to call `begin`.
+    /// @dev Also when whoever upgrades sets no terms.
     function test_nobodyBeginsAnUpgradedGateway() public {
         _upgrade("");
         bytes memory members = _packed();
@@ -93,7 +96,7 @@ contract ReleasedTest is Network {
         vm.expectRevert(Initializable.InvalidInitialization.selector);
         gateway.initialize(members, 9, to, address(vault), address(parameters), _terms());
         vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
-        gateway.begin(_terms());
+        gateway.setTerms(_terms());
         _pays();
     }
 }

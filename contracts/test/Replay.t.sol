@@ -41,8 +41,9 @@ contract ReplayTest is Network {
     }
 
     function test_certificateIsForOneContract() public {
-        GovernanceGateway other =
-            GovernanceGateway(payable(new Deployment(_packed(), 1, token, _terms()).gateway()));
+        GovernanceGateway other = GovernanceGateway(
+            payable(new Deployment(_packed(), 1, token, _terms(), true).gateway())
+        );
         _refused(other, _first(), abi.encodeWithSelector(QuorumVerifier.SignatureWrong.selector, 0));
     }
 

@@ -2,7 +2,7 @@
 pragma solidity ^0.8.28;
 
 import {Deployment} from "../src/Deployment.sol";
-import {Batch, GovernanceGateway, Terms} from "../src/GovernanceGateway.sol";
+import {Action, Batch, GovernanceGateway, Terms} from "../src/GovernanceGateway.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
 import {StakeVault} from "../src/StakeVault.sol";
 import {Treasury} from "../src/Treasury.sol";
@@ -14,9 +14,13 @@ import {assertEq, assertTrue, vm} from "./Vm.sol";
 contract TermsTest is Network {
     address private constant TO = address(0xbeef);
     uint256 private constant MOST = 10 ether;
+    uint256 private constant START = 3 days;
 
+    /// @dev Ends at second `START`, with nonce 1 as the next.
     function setUp() public {
         _start(4);
+        _limit(address(0), 50 ether);
+        vm.warp(START);
     }
 
     function _terms() internal pure override returns (Terms memory) {
@@ -48,8 +52,10 @@ contract TermsTest is Network {
         _executesLater(_batch(address(gateway), abi.encodeCall(gateway.setLimit, (asset, most))));
     }
 
-    function _isStillTried(Batch memory b, bytes memory reason) private {
-        _refusesQueued(b, abi.encodeWithSelector(GovernanceGateway.StillTried.selector, reason));
+    function _isStillTried(Batch memory b, uint256 until, bytes memory reason) private {
+        _refusesQueued(
+            b, abi.encodeWithSelector(GovernanceGateway.StillTried.selector, until, reason)
+        );
     }
 
     // ---- a failure
@@ -63,14 +69,14 @@ contract TermsTest is Network {
         Certificate memory c = _certified(b);
         address outsider = address(0xbad);
         vm.deal(outsider, 50 ether);
-        vm.warp(1 days);
+        vm.warp(START + 1 days);
         vm.prank(outsider, outsider);
         uint256 got = pool.buy{value: 20 ether}(0);
         bytes memory reason = abi.encodeWithSignature("Error(string)", "price");
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.StillTried.selector, reason));
+        _refuses(b, abi.encodeWithSelector(GovernanceGateway.StillTried.selector, 0, reason));
         gateway.queue(b, c);
-        vm.warp(1 days + 5 hours);
-        _isStillTried(b, reason);
+        vm.warp(START + 1 days + 5 hours);
+        _isStillTried(b, START + 30 hours, reason);
         vm.prank(outsider, outsider);
         pool.sell(got);
         _executes(b);
@@ -82,44 +88,56 @@ contract TermsTest is Network {
         bytes memory reason = abi.encodeWithSignature("Error(string)", "closed");
         Batch memory first = _pay(TO, 1);
         Batch memory b = _pay(address(new Refuser()), 1 ether);
-        b.nonce = 1;
+        b.nonce = 2;
         gateway.queue(b, _certified(b));
-        vm.warp(1 days);
+        vm.warp(START + 1 days);
         _executes(first);
-        _isStillTried(b, reason);
-        vm.warp(1 days + 6 hours - 1);
+        _isStillTried(b, START + 30 hours, reason);
+        vm.warp(START + 1 days + 6 hours - 1);
         gateway.queue(b, _certified(b));
-        _isStillTried(b, reason);
-        vm.warp(1 days + 6 hours);
+        _isStillTried(b, START + 30 hours, reason);
+        vm.warp(START + 1 days + 6 hours);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Carried(1, _digest(_hashBatch(b)));
+        emit GovernanceGateway.Settled(2, _digest(_hashBatch(b)), 2, reason);
         vm.expectEmit(address(gateway));
-        emit GovernanceGateway.Settled(1, 2, reason);
+        emit GovernanceGateway.Settled(2, 2, reason);
         _executeQueued(b);
-        assertEq(gateway.nextNonce(), 2, "it holds up nobody");
+        assertEq(gateway.nextNonce(), 3, "it holds up nobody");
     }
 
     function test_otherMembersBeginToTryAnew() public {
         Batch memory b = _pay(address(new Refuser()), 1 ether);
         gateway.queue(b, _certified(b));
-        vm.warp(1 days);
+        vm.warp(START + 1 days);
         _rotate(_equal(4, 50), 2);
         b.epoch = 2;
+        bytes memory reason = abi.encodeWithSignature("Error(string)", "closed");
+        _refuses(b, abi.encodeWithSelector(GovernanceGateway.StillTried.selector, 0, reason));
         gateway.queue(b, _certified(b));
-        _isStillTried(b, abi.encodeWithSignature("Error(string)", "closed"));
+        _isStillTried(b, START + 30 hours, reason);
     }
 
     function test_whatWasHeldMayFailAtLast() public {
         _limit(address(0), 1);
-        Batch memory b = _pay(address(new Refuser()), 1 ether);
+        Refuser to = new Refuser();
+        Batch memory b = _pay(address(to), 1 ether);
+        to.set(true);
         _holds(b);
+        to.set(false);
         bytes memory reason = abi.encodeWithSignature("Error(string)", "closed");
         vm.warp(block.timestamp + 2 days + 6 hours - 1);
-        _isStillTried(b, reason);
+        _isStillTried(b, block.timestamp + 1, reason);
         vm.warp(block.timestamp + 1);
         vm.expectEmit(address(gateway));
         emit GovernanceGateway.Settled(b.nonce, 2, reason);
         _executeQueued(b);
+    }
+
+    function test_releaseThatFailsHoldsUpNobody() public {
+        _fails(
+            _batch(address(vault), abi.encodeCall(StakeVault.release, (address(vault), 1))),
+            abi.encodeWithSelector(StakeVault.ReleaseToVault.selector)
+        );
     }
 
     // ---- terms
@@ -127,7 +145,7 @@ contract TermsTest is Network {
     function _areRefused(Terms memory t) private {
         bytes memory members = _packed();
         vm.expectRevert(GovernanceGateway.TermsRefused.selector);
-        new Deployment(members, 1, token, t);
+        new Deployment(members, 1, token, t, true);
     }
 
     /// @dev Nothing may wait behind its deadline, no guard count twice, and no
@@ -153,6 +171,9 @@ contract TermsTest is Network {
         t = _strictTerms();
         t.notice = 7 days - 1;
         _areRefused(t);
+        t = _strictTerms();
+        t.recoveryNeeded = 1;
+        _areRefused(t);
     }
 
     function test_onlyABatchSetsTerms() public {
@@ -162,7 +183,9 @@ contract TermsTest is Network {
         gateway.setLimit(address(0), 0);
         Terms memory t = _strictTerms();
         t.delay = 0;
-        _executesLater(_batch(address(gateway), abi.encodeCall(gateway.setTerms, (t))));
+        Batch memory b = _batch(address(gateway), abi.encodeCall(gateway.setTerms, (t)));
+        b.actions[0].gas = 300_000;
+        _executesLater(b);
         _executes(_batch(address(gateway), abi.encodeCall(gateway.setLimit, (address(0), 1))));
         _executes(_pay(TO, 1 ether));
     }
@@ -197,6 +220,50 @@ contract TermsTest is Network {
         _executes(_pay(TO, 50 ether));
         _holds(_batch(address(treasury), send));
         _holds(_batch(address(vault), release));
+    }
+
+    function test_assetWithoutALimitIsHeld() public {
+        token.transfer(address(treasury), 1);
+        _holds(
+            _batch(address(treasury), abi.encodeCall(Treasury.sendToken, (address(token), TO, 1)))
+        );
+    }
+
+    /// @dev Its first action would let the second pass.
+    function test_batchCannotLiftItsOwnLimit() public {
+        Batch memory b = _pay(TO, 100 ether);
+        Action memory pay = b.actions[0];
+        Terms memory none;
+        b.actions = new Action[](2);
+        b.actions[0] =
+            Action(address(gateway), 0, abi.encodeCall(gateway.setTerms, (none)), 300_000, 0);
+        b.actions[1] = pay;
+        _holds(b);
+        assertEq(TO.balance, 0, "not paid");
+        assertEq(gateway.terms().delay, 2 days, "terms");
+    }
+
+    function test_guardsStopAllAtOnce() public {
+        Batch memory first = _pay(TO, 60 ether);
+        _holds(first);
+        Batch memory second = _pay(TO, 70 ether);
+        _holds(second);
+        vm.expectRevert(GovernanceGateway.NotAGuard.selector);
+        gateway.stopAll();
+        vm.prank(address(0xa1));
+        gateway.stopAll();
+        vm.warp(START + 1);
+        Batch memory later = _pay(TO, 80 ether);
+        _holds(later);
+        vm.prank(address(0xa2));
+        gateway.stopAll();
+        vm.warp(START + 3 days);
+        _executeQueued(first);
+        _executeQueued(second);
+        assertEq(TO.balance, 0, "two guards have stopped these");
+        _executeQueued(later);
+        assertEq(TO.balance, 80 ether, "and one that");
+        assertEq(gateway.standing()[4], 0, "held");
     }
 
     /// @dev An upgrade could take all stake without naming the vault.
@@ -291,22 +358,22 @@ contract TermsTest is Network {
     function test_emergencyWaitsForNobody() public {
         Diary diary = new Diary();
         _allow(address(diary), Diary.write.selector);
-        Batch memory b = _emergency(diary, 3);
+        Batch memory b = _emergency(diary, 4);
         _executes(b);
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 1));
-        assertEq(gateway.nextNonce(), 1, "those before still wait");
+        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 2));
+        assertEq(gateway.nextNonce(), 2, "those before still wait");
         _executes(_pay(TO, 1));
-        assertEq(gateway.nextNonce(), 2, "one of them");
+        assertEq(gateway.nextNonce(), 3, "one of them");
         _executes(_pay(TO, 1));
-        assertEq(gateway.nextNonce(), 4, "all are done");
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 4));
-        assertEq(diary.written(3), 1, "once");
+        assertEq(gateway.nextNonce(), 5, "all are done");
+        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 5));
+        assertEq(diary.written(4), 1, "once");
         _refuses(
-            _emergency(diary, 4 + 65),
-            abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 4)
+            _emergency(diary, 5 + 65),
+            abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 5)
         );
         b = _pay(TO, 1);
-        b.nonce = 5;
-        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 4));
+        b.nonce = 6;
+        _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 5));
     }
 }

@@ -88,10 +88,10 @@ contract UpgradeTest is Network {
     function test_deploymentRefusesBadMembers() public {
         bytes memory members = abi.encodePacked(_packed(), _packed());
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.MemberRefused.selector, 4));
-        new Deployment(members, 1, token, _terms());
+        new Deployment(members, 1, token, _terms(), true);
         members = _packed();
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.EpochNotAhead.selector, 0));
-        new Deployment(members, 0, token, _terms());
+        new Deployment(members, 0, token, _terms(), true);
     }
 
     /// @dev EIP-3860, with as many members as there may be.

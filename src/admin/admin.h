@@ -202,7 +202,12 @@ struct admin_chain {
 	bool balance_low;
 	bool vault_known; /* the next two are void when not */
 	bool vault_equal;
-	uint64_t vault; /* micro-tokens by the contract */
+	uint64_t vault;		/* micro-tokens by the contract */
+	uint64_t held;		/* chain batches that the gateway holds */
+	uint64_t calls;		/* to end points, in the last 24 hours */
+	uint64_t calls_per_day; /* at the rate of now */
+	uint64_t budget;	/* of a day; 0: none */
+	bool over_budget;
 };
 
 /* This node's part in bringing something to a chain. */
@@ -215,7 +220,11 @@ struct admin_relay {
 	bool tried;		      /* without sending; void when not: */
 	bool would_work;
 	char reason[ERR_TEXT_BYTES];
+	uint64_t held_until_s; /* by the chain's clock; 0: it is not held */
 };
+
+/* A call in words: terms name up to 64 addresses. */
+#define ADMIN_CALL_WORDS_BYTES 4096
 
 /* An anchor that stands in this node's own journal, for want of a chain. */
 struct admin_local_anchor {
@@ -431,6 +440,9 @@ struct admin_backend {
 	/* Try at once, whatever the turn. */
 	enum err (*relay_now)(void *ctx, uint64_t chain, uint64_t nonce,
 			      struct err_text *text);
+	/* Sign its cancellation. */
+	enum err (*object)(void *ctx, uint64_t chain, uint64_t nonce,
+			   struct err_text *text);
 	/* What a call does and why one was refused, in words. */
 	void (*describe_call)(void *ctx, char *out, size_t size,
 			      const struct chain_call *call,

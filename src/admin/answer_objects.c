@@ -109,6 +109,8 @@ static const struct rpc_field ACTION[] = {
 	{"gas", "decimal or absent", "call: exactly what it gets"},
 	{"code_hash", "hash or absent",
 	 "call: of the target's code; zeros: any"},
+	{"implementation", "address or absent",
+	 "call: what must stand behind the target, a proxy"},
 	{"proposal", "number or absent", "override: the one that was vetoed"},
 	FIELDS_END};
 
@@ -141,7 +143,7 @@ static const struct rpc_field SIGNED[] = {
 
 static const struct rpc_field EXECUTION[] = {
 	{"proposal", "number or null",
-	 "the proposal that it carries out; null: withdrawals"},
+	 "the proposal that it carries out; null: withdrawals, or foreign"},
 	{"chain", "decimal", "the chain's id"},
 	{"nonce", "decimal", "its place among the chain batches there"},
 	{"state", "string",
@@ -150,6 +152,10 @@ static const struct rpc_field EXECUTION[] = {
 	{"emergency", "boolean",
 	 "whether it needs four fifths of the weight, not two thirds"},
 	{"cancelling", "boolean", "whether its cancellation is signed now"},
+	{"cancel_weight", "decimal",
+	 "of those who have signed its cancellation"},
+	{"foreign", "boolean",
+	 "whether somebody else has used its nonce, with stolen keys"},
 	{"signed", "signed",
 	 "signatures of the chain batch, or of its cancellation"},
 	{"reported", "object or null",
@@ -168,6 +174,7 @@ static const struct rpc_field EXECUTION[] = {
 	{"relay.state", "string", "waiting, checking, sending or done"},
 	{"relay.tx", "data or null", "the transaction that it sent last"},
 	{"relay.attempts", "number", "how many it sent"},
+	{"relay.held_until_ms", "time or null", "so long the gateway holds it"},
 	{"relay.problem", "string", "what keeps it from going on"},
 	{"simulation", "object or null",
 	 "null: this node has not tried it without sending"},

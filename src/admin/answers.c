@@ -581,6 +581,13 @@ static const struct rpc_field CHAIN_STATUS[] = {
 	{"[].vault.state", "decimal", "micro-tokens in it, as the state says"},
 	{"[].vault.contract", "decimal", "and as it says itself"},
 	{"[].vault.equal", "boolean", ""},
+	{"[].held", "decimal", "chain batches that the gateway holds"},
+	{"[].calls", "object or null", "of this node to its end points"},
+	{"[].calls.last_day", "decimal", "in the last 24 hours of this run"},
+	{"[].calls.per_day", "decimal", "if it goes on as lately"},
+	{"[].calls.budget", "decimal or null",
+	 "calls_per_day of the configuration"},
+	{"[].calls.over_budget", "boolean", ""},
 	FIELDS_END};
 
 static const struct rpc_field CHAIN_MEMBERS[] = {
@@ -631,10 +638,15 @@ static const struct rpc_field OUTCOME_PROOF[] = {
 static const struct rpc_field ACTION_SIMULATE[] = {
 	{"ok", "boolean", "whether the gateway would carry them out"},
 	{"reason", "string", "why not"},
+	{"held", "boolean", "whether the gateway would hold them first"},
+	{"binds", "boolean",
+	 "whether calls may name an implementation in this network"},
 	{"calls[].ok", "boolean or null", "null: the end point cannot tell"},
 	{"calls[].reason", "string", "why not"},
 	{"calls[].words", "string", "what the call does, for people"},
 	{"calls[].gas_used", "decimal or null", ""},
+	{"calls[].implementation", "address or null",
+	 "behind its target now, where that is a stranger's proxy"},
 	{"changes[].what", "string", "in words, as the next two"},
 	{"changes[].from", "string", ""},
 	{"changes[].to", "string", ""},
@@ -712,6 +724,7 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_EXECUTION_LIST] = EXECUTION_LIST,
 		[RPC_EXECUTION_SHOW] = EXECUTION_SHOW,
 		[RPC_EXECUTION_RETRY] = EXECUTION_SHOW,
+		[RPC_EXECUTION_CANCEL] = EXECUTION_SHOW,
 		[RPC_ANCHOR_LIST] = ANCHOR_LIST,
 		[RPC_ANCHOR_STATUS] = ANCHOR_STATUS,
 		[RPC_OUTCOME_PROOF] = OUTCOME_PROOF,

@@ -47,6 +47,17 @@ static uint32_t count_said(const struct governance *g, uint64_t chain,
 	return count;
 }
 
+static json_t *calls_made(const struct admin_chain *c)
+{
+	json_t *o = json_object();
+
+	json_put(o, "last_day", json_u64(c->calls));
+	json_put(o, "per_day", json_u64(c->calls_per_day));
+	json_put(o, "budget", c->budget ? json_u64(c->budget) : json_null());
+	json_put(o, "over_budget", json_boolean(c->over_budget));
+	return o;
+}
+
 static void put_seen(json_t *o, const struct admin_chain *c)
 {
 	json_t *payer = c && c->has_keys ? json_object() : json_null();
@@ -67,6 +78,8 @@ static void put_seen(json_t *o, const struct admin_chain *c)
 	json_put(o, "signer",
 		 c && c->has_keys ? json_address(&c->signer) : json_null());
 	json_put(o, "payer", payer);
+	json_put(o, "held", json_u64(c ? c->held : 0));
+	json_put(o, "calls", c ? calls_made(c) : json_null());
 }
 
 static json_t *vault_value(const struct chain_state *state,
@@ -362,6 +375,9 @@ static void put_relay(struct rpc_call *call, json_t *o,
 		json_put(relay, "tx",
 			 r.sent ? data_value(r.tx.b, HASH_BYTES) : json_null());
 		json_put(relay, "attempts", json_count(r.attempts));
+		json_put(relay, "held_until_ms",
+			 r.held_until_s ? json_u64(r.held_until_s * 1000)
+					: json_null());
 		json_put(relay, "problem",
 			 json_text(r.problem, strlen(r.problem)));
 	}
@@ -388,6 +404,8 @@ static json_t *batch_value(struct rpc_call *call, const struct chain_batch *b)
 	json_put(o, "deadline_ms", json_u64(b->deadline_s * 1000));
 	json_put(o, "emergency", json_boolean(b->emergency));
 	json_put(o, "cancelling", json_boolean(b->cancelling));
+	json_put(o, "cancel_weight", json_u64(b->cancel.weight));
+	json_put(o, "foreign", json_boolean(b->foreign));
 	json_put(o, "signed",
 		 signed_value(g, b->chain, b->epoch,
 			      b->cancelling ? &b->cancel : &b->signatures,
@@ -489,7 +507,7 @@ static enum err call_batch(struct rpc_call *call,
 static json_t *call_value(struct rpc_call *call, const struct chain_call *c,
 			  const struct chain_contracts *ours)
 {
-	char words[ERR_TEXT_BYTES] = "";
+	char words[ADMIN_CALL_WORDS_BYTES] = "";
 	json_t *o = json_object();
 
 	call->server->backend->describe_call(call->server->ctx, words,
@@ -568,6 +586,19 @@ enum err rpc_EXECUTION_RETRY_handler(struct rpc_call *call)
 	if (!e)
 		e = call->server->backend->relay_now(
 			call->server->ctx, b->chain, b->nonce, &call->text);
+	if (!e)
+		call->result = execution_value(call, b);
+	return e;
+}
+
+enum err rpc_EXECUTION_CANCEL_handler(struct rpc_call *call)
+{
+	const struct chain_batch *b;
+	enum err e = call_batch(call, &b);
+
+	if (!e)
+		e = call->server->backend->object(call->server->ctx, b->chain,
+						  b->nonce, &call->text);
 	if (!e)
 		call->result = execution_value(call, b);
 	return e;

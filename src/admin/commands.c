@@ -179,6 +179,7 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_EXECUTION_LIST] = EXECUTIONS_PARAMS,
 	[RPC_EXECUTION_SHOW] = BATCH_PARAMS,
 	[RPC_EXECUTION_RETRY] = BATCH_PARAMS,
+	[RPC_EXECUTION_CANCEL] = BATCH_PARAMS,
 	[RPC_ANCHOR_LIST] = PAGE_PARAMS,
 	[RPC_OUTCOME_PROOF] = OUTCOME_PARAMS,
 	[RPC_ACTION_SIMULATE] = PREVIEW_PARAMS,
@@ -259,6 +260,9 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err RETRY_ERRORS[] = {
 		ERR_UNKNOWN_BATCH, ERR_CHAIN_SETTLED, ERR_NO_MAIN_CHAIN,
 		ERR_NOT_READY, ERR_OK};
+	static const enum err CANCEL_ERRORS[] = {
+		ERR_UNKNOWN_BATCH, ERR_CHAIN_SETTLED, ERR_NOT_VALIDATOR,
+		ERR_WRONG_STATE,   ERR_NOT_READY,     ERR_OK};
 	static const enum err OUTCOME_ERRORS[] = {
 		ERR_UNKNOWN_PROPOSAL, ERR_UNKNOWN_BATCH, ERR_NOT_FOUND,
 		ERR_NOT_READY, ERR_OK};
@@ -303,6 +307,7 @@ static const enum err *method_errors(enum rpc_method_id id)
 		[RPC_CHECKPOINT_GET] = STORED_ERRORS,
 		[RPC_EXECUTION_SHOW] = BATCH_ERRORS,
 		[RPC_EXECUTION_RETRY] = RETRY_ERRORS,
+		[RPC_EXECUTION_CANCEL] = CANCEL_ERRORS,
 		[RPC_OUTCOME_PROOF] = OUTCOME_ERRORS,
 		[RPC_ACTION_SIMULATE] = SIMULATE_ERRORS,
 		[RPC_AUDIT_TAIL] = AUDIT_ERRORS,
@@ -693,6 +698,38 @@ static const struct cli_option LINK_OPTIONS[] = {
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
+#define OPTION_CHAIN                                                           \
+	{                                                                      \
+		"chain", "ID", false, "of the chain; the main chain"           \
+	}
+#define OPTION_GATEWAY                                                         \
+	{                                                                      \
+		"gateway", "ADDRESS", false,                                   \
+			"with --endpoint, in the place of a node"              \
+	}
+#define OPTION_RETRY                                                           \
+	{                                                                      \
+		"retry", "TIME", false,                                        \
+			"so long a chain batch that fails is tried; at first " \
+			"1h"                                                   \
+	}
+#define OPTION_RECOVERY                                                        \
+	{                                                                      \
+		"recovery", "GROUP", false,                                    \
+			"who may name validators when keys are lost: "         \
+			"[threshold=N] ADDRESS|KEY,..., council or none"       \
+	}
+#define OPTION_SILENCE                                                         \
+	{                                                                      \
+		"silence", "TIME", false,                                      \
+			"without a certificate, before they may; at first "    \
+			"180d"                                                 \
+	}
+#define OPTION_NOTICE                                                          \
+	{                                                                      \
+		"notice", "TIME", false,                                       \
+			"from then on until those sign; at first 30d"          \
+	}
 static const struct cli_option DEPLOY_OPTIONS[] = {
 	{"endpoint", "URL", false,
 	 "JSON-RPC of the chain; the configuration gets it, too"},
@@ -703,6 +740,13 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	 "the token that stake is in, 18 decimals; absent: a new one"},
 	{"supply", "TOKENS", false,
 	 "of the new token, all of it the payer's; 1000000000"},
+	OPTION_RETRY,
+	OPTION_RECOVERY,
+	OPTION_SILENCE,
+	OPTION_NOTICE,
+	{"second-chain", NULL, false,
+	 "its vault takes no stake; so, too, where node or configuration have "
+	 "another main chain"},
 	{"finality-depth", "N", false,
 	 "blocks after which one is final, where the chain does not tell"},
 	{"config", "FILE", false,
@@ -713,7 +757,46 @@ static const struct cli_option CHAIN_DOCTOR_OPTIONS[] = {OPTION_ENDPOINT,
 static const struct cli_option CHAIN_UPGRADE_OPTIONS[] = {
 	OPTION_ENDPOINT,
 	{"payer", "KEY", false, "the funded EVM key that pays for it"},
-	{"chain", "ID", false, "of the chain; the main chain"},
+	OPTION_CHAIN,
+	OPTION_RETRY,
+	OPTION_RECOVERY,
+	OPTION_SILENCE,
+	OPTION_NOTICE,
+	OPTIONS_END};
+static const struct cli_option CHAIN_TERMS_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	OPTION_CHAIN,
+	OPTION_GATEWAY,
+	{"limit", "ASSET[=AMOUNT]", true,
+	 "least units a day that are not held (1.5e18, or any), of coin, "
+	 "token, stake or a token's address; at first 0"},
+	{"delay", "TIME", false,
+	 "so long more than that is held, or none; with the first limit 2d"},
+	{"guards", "GROUP", false,
+	 "who may stop what is held; with the first limit the council"},
+	OPTION_RETRY,
+	OPTION_RECOVERY,
+	OPTION_SILENCE,
+	OPTION_NOTICE,
+	OPTIONS_END};
+static const struct cli_option CHAIN_STOP_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	OPTION_CHAIN,
+	OPTION_GATEWAY,
+	{"from", "KEY", false, "the guard's EVM key, with coins for gas"},
+	OPTIONS_END};
+static const struct cli_option CHAIN_RECOVER_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	OPTION_CHAIN,
+	OPTION_GATEWAY,
+	{"from", "KEY", false,
+	 "an EVM key of the recovery set, with coins for gas"},
+	{"members", "FILE.csv", false,
+	 "address,weight of those who are to sign; absent: the network's "
+	 "validators of now"},
+	{"epoch", "N", false,
+	 "theirs at the gateway; absent: the network's, or with --members the "
+	 "next"},
 	OPTIONS_END};
 static const struct cli_option EXECUTIONS_OPTIONS[] = {
 	{"proposal", "NUMBER", false, "only those of this proposal"},
@@ -831,6 +914,9 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_CHAIN_DEPLOY] = DEPLOY_OPTIONS,
 	[CLI_CHAIN_DOCTOR] = CHAIN_DOCTOR_OPTIONS,
 	[CLI_CHAIN_UPGRADE] = CHAIN_UPGRADE_OPTIONS,
+	[CLI_CHAIN_TERMS] = CHAIN_TERMS_OPTIONS,
+	[CLI_CHAIN_STOP] = CHAIN_STOP_OPTIONS,
+	[CLI_CHAIN_RECOVER] = CHAIN_RECOVER_OPTIONS,
 	[CLI_ANCHOR_LIST] = LIST_OPTIONS,
 	[CLI_ANCHOR_GET] = RECEIPT_OPTIONS,
 	[CLI_ANCHOR_VERIFY] = ANCHOR_VERIFY_OPTIONS,

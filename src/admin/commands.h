@@ -108,6 +108,9 @@ enum rpc_role {
 	X(EXECUTION_RETRY, "execution.retry", RPC_OPERATE, true,               \
 	  "Let this node bring a chain batch there now, whatever its turn; "   \
 	  "one that was settled only when the chain has lost it since.")       \
+	X(EXECUTION_CANCEL, "execution.cancel", RPC_OPERATE, true,             \
+	  "Let this validator sign the cancellation of a chain batch that is " \
+	  "not settled; more than two thirds of the weight cancel it.")        \
 	X(ANCHOR_LIST, "anchor.list", RPC_READ, false,                         \
 	  "Checkpoints for the main chain, newest first; without one those "   \
 	  "in this node's own journal.")                                       \
@@ -375,6 +378,14 @@ enum cli_group {
 	X(CHAIN_UPGRADE, "chain upgrade", CHAIN, 0, 0, "",                     \
 	  "put the gateway's new code on a chain, and write the action by "    \
 	  "which a constitutional proposal lets it take that")                 \
+	X(CHAIN_TERMS, "chain terms", CHAIN, 0, 0, "",                         \
+	  "what waits at the gateway and who may stop or recover it; with "    \
+	  "options, the proposal that changes that")                           \
+	X(CHAIN_STOP, "chain stop", CHAIN, 1, 1, "NONCE|all",                  \
+	  "as a guard, stop what the gateway holds")                           \
+	X(CHAIN_RECOVER, "chain recover", CHAIN, 0, 0, "",                     \
+	  "as one of the recovery set, name validators in the place of those " \
+	  "whose keys are lost; after the notice, let them begin")             \
 	X(ANCHOR_STATUS, "anchor status", CHAIN, 0, 0, "",                     \
 	  "how far the network is anchored")                                   \
 	X(ANCHOR_LIST, "anchor list", CHAIN, 0, 0, "",                         \
@@ -394,6 +405,9 @@ enum cli_group {
 	X(EXECUTION_RETRY, "execution retry", CHAIN, 2, 2, "CHAIN NONCE",      \
 	  "let this node send it now, whatever its turn; also what the chain " \
 	  "has lost after it was final")                                       \
+	X(EXECUTION_CANCEL, "execution cancel", CHAIN, 2, 2, "CHAIN NONCE",    \
+	  "let this validator sign its cancellation; also of what the "        \
+	  "gateway holds")                                                     \
 	X(STAKE_DEPOSIT, "stake deposit", CHAIN, 2, 2,                         \
 	  "KEY|PUBKEY|none TOKENS",                                            \
 	  "put tokens of the main chain into the vault, as an account's "      \
@@ -463,9 +477,11 @@ const char *cli_group_title(enum cli_group group);
 	X("transfer CHAIN TOKEN|coin TO AMOUNT",                               \
 	  "pay from the treasury on a chain, in least units: 1.5e18 are one "  \
 	  "and a half coins")                                                  \
-	X("call CHAIN TARGET DATA gas=N code=HASH [value=N]",                  \
+	X("call CHAIN TARGET DATA gas=N code=HASH [value=N] "                  \
+	  "[implementation=ADDRESS]",                                          \
 	  "call a contract there with exactly that gas, if its code has that " \
-	  "hash; a value comes from the treasury")                             \
+	  "hash; a value comes from the treasury. A proxy must still have "    \
+	  "that implementation; absent: the one it has at submission")         \
 	X("override NUMBER",                                                   \
 	  "bring back a proposal that the council has vetoed")
 

@@ -18,6 +18,7 @@ libchain_a_SOURCES += src/chain/rlp.c src/chain/rlp.h
 libchain_a_SOURCES += src/chain/rpc.c src/chain/rpc.h
 libchain_a_SOURCES += src/chain/sender.c src/chain/sender.h
 libchain_a_SOURCES += src/chain/throttle.c src/chain/throttle.h
+libchain_a_SOURCES += src/chain/terms.c src/chain/terms.h
 libchain_a_SOURCES += src/chain/values.c src/chain/values.h
 EXTRA_DIST += src/chain/README.md
 EXTRA_DIST += doc/spec/main-chain.md

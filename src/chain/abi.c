@@ -76,3 +76,16 @@ struct bytes abi_read_bytes(struct reader *r)
 	r->bad = behind.bad;
 	return out;
 }
+
+bool abi_begin(struct reader *r, struct bytes data, const char *signature)
+{
+	uint8_t selector[ABI_SELECTOR_BYTES];
+
+	abi_selector(selector, signature);
+	if (data.size < sizeof(selector) ||
+	    memcmp(data.data, selector, sizeof(selector)) != 0)
+		return false;
+	reader_init(r, data.data + sizeof(selector),
+		    data.size - sizeof(selector));
+	return true;
+}

@@ -24,6 +24,8 @@ void abi_offset_here(struct writer *w, size_t kept, size_t tuple);
 /* Length, bytes, zeros up to a whole word. */
 void abi_write_bytes(struct writer *w, const void *data, size_t size);
 
+/* Is it a call of that function, or that error? Then `r` has its arguments. */
+bool abi_begin(struct reader *r, struct bytes data, const char *signature);
 /* Read an offset and lend the bytes that it leads to. `r` must hold the whole
  * tuple and nothing in front of it. */
 struct bytes abi_read_bytes(struct reader *r);

@@ -16,9 +16,8 @@ struct chain_selectors {
 };
 
 struct chain_artefact {
-	const char *name;	/* "Treasury" */
-	struct bytes creation;	/* empty: another contract makes it */
-	struct bytes code_hash; /* empty: the code differs by its arguments */
+	const char *name;      /* "Treasury" */
+	struct bytes creation; /* empty: another contract makes it */
 	struct chain_selectors functions;
 	struct chain_selectors errors;
 };

@@ -11,7 +11,6 @@
 #define SIGNATURE_CERTIFICATE "(bytes,uint256,bytes)"
 #define SIGNATURE_KEY_PROOF                                                    \
 	"(uint256,address,bytes32," SIGNATURE_CERTIFICATE ")"
-#define SIGNATURE_TERMS	    "(uint32,uint32,uint32,uint32,bytes32,address[],uint8)"
 #define SIGNATURE_CERTIFIED "(" SIGNATURE_BATCH "," SIGNATURE_CERTIFICATE ")"
 #define SIGNATURE_CANCEL    "cancel(uint64," SIGNATURE_CERTIFICATE ")"
 #define SIGNATURE_ANCHOR                                                       \
@@ -23,7 +22,6 @@
 #define WORDS_CALL	  5
 #define WORDS_CERTIFICATE 3
 #define WORDS_KEY_PROOF	  4
-#define WORDS_TERMS	  7
 
 /* ---- Calls ---- */
 
@@ -313,49 +311,52 @@ struct bytes chain_encode_rotate(struct arena *a,
 		members, count, epoch, c, proof);
 }
 
+/* `epoch` 0: the function has no such argument. */
+static struct bytes encode_recovery(struct arena *a, const char *signature,
+				    const struct chain_member *members,
+				    uint32_t count, uint64_t epoch)
+{
+	size_t members_at;
+	struct writer w;
+
+	if (!begin(&w, a, signature,
+		   2 * EVM_WORD_BYTES + abi_bytes_room(count * EVM_WORD_BYTES)))
+		return (struct bytes){NULL, 0};
+	members_at = abi_offset_keep(&w);
+	if (epoch)
+		word_write_u64(&w, epoch);
+	abi_offset_here(&w, members_at, ABI_SELECTOR_BYTES);
+	write_members(&w, members, count);
+	return finish(&w);
+}
+
 struct bytes chain_encode_recover(struct arena *a,
 				  const struct chain_member *members,
-				  uint32_t count, uint64_t epoch,
-				  const struct chain_certificate *c)
+				  uint32_t count, uint64_t epoch)
 {
-	return encode_members(a,
-			      "recover(bytes,uint64," SIGNATURE_CERTIFICATE ")",
-			      members, count, epoch, c, NULL);
+	return encode_recovery(a, "recover(bytes,uint64)", members, count,
+			       epoch);
 }
 
-static size_t terms_room(const struct chain_terms *t)
+struct bytes chain_encode_complete_recovery(struct arena *a,
+					    const struct chain_member *members,
+					    uint32_t count)
 {
-	return (WORDS_TERMS + 1 + t->guard_count) * EVM_WORD_BYTES;
+	return encode_recovery(a, "completeRecovery(bytes)", members, count, 0);
 }
 
-static void write_terms(struct writer *w, const struct chain_terms *t)
-{
-	size_t tuple = w->size, guards_at;
-
-	word_write_u64(w, t->retry_s);
-	word_write_u64(w, t->delay_s);
-	word_write_u64(w, t->silence_s);
-	word_write_u64(w, t->notice_s);
-	word_write_hash(w, &t->recovery);
-	guards_at = abi_offset_keep(w);
-	word_write_u64(w, t->guards_needed);
-	abi_offset_here(w, guards_at, tuple);
-	word_write_u64(w, t->guard_count);
-	for (uint32_t i = 0; i < t->guard_count; i++)
-		word_write_address(w, &t->guards[i]);
-}
-
-struct bytes chain_encode_begin(struct arena *a, const struct chain_terms *t)
+struct bytes chain_encode_set_terms(struct arena *a,
+				    const struct chain_terms *t)
 {
 	size_t terms_at;
 	struct writer w;
 
-	if (!begin(&w, a, "begin(" SIGNATURE_TERMS ")",
-		   EVM_WORD_BYTES + terms_room(t)))
+	if (!begin(&w, a, "setTerms(" CHAIN_TERMS_TYPE ")",
+		   EVM_WORD_BYTES + chain_terms_room(t)))
 		return (struct bytes){NULL, 0};
 	terms_at = abi_offset_keep(&w);
 	abi_offset_here(&w, terms_at, ABI_SELECTOR_BYTES);
-	write_terms(&w, t);
+	chain_terms_write(&w, t);
 	return finish(&w);
 }
 
@@ -428,25 +429,27 @@ struct bytes chain_encode_deployment(struct arena *a,
 				     const struct chain_member *members,
 				     uint32_t count, uint64_t epoch,
 				     const struct evm_address *token,
-				     const struct chain_terms *terms)
+				     const struct chain_terms *terms,
+				     bool is_main)
 {
 	size_t tuple, members_at, terms_at;
 	struct writer w;
 
 	if (!begin_creation(&w, a, "Deployment",
-			    4 * EVM_WORD_BYTES +
+			    5 * EVM_WORD_BYTES +
 				    abi_bytes_room(count * EVM_WORD_BYTES) +
-				    terms_room(terms)))
+				    chain_terms_room(terms)))
 		return (struct bytes){NULL, 0};
 	tuple = w.size;
 	members_at = abi_offset_keep(&w);
 	word_write_u64(&w, epoch);
 	word_write_address(&w, token);
 	terms_at = abi_offset_keep(&w);
+	word_write_u64(&w, is_main);
 	abi_offset_here(&w, members_at, tuple);
 	write_members(&w, members, count);
 	abi_offset_here(&w, terms_at, tuple);
-	write_terms(&w, terms);
+	chain_terms_write(&w, terms);
 	return finish(&w);
 }
 
@@ -498,7 +501,7 @@ static const struct event_form {
 	{CHAIN_EVENT_SETTLED, "Settled(uint64,uint8,bytes)", 2},
 	{CHAIN_EVENT_ANCHORED, "Anchored(uint64,bytes32,bytes32,bytes32)", 2},
 	{CHAIN_EVENT_DEPOSITED, "Deposited(uint64,bytes32,address,uint64)", 3},
-	{CHAIN_EVENT_CARRIED, "Carried(uint64,bytes32)", 3},
+	{CHAIN_EVENT_SETTLED, "Settled(uint64,bytes32,uint8,bytes)", 3},
 	{CHAIN_EVENT_HELD, "Held(uint64,bytes32,uint64)", 3},
 };
 
@@ -549,9 +552,9 @@ void chain_event_decode(struct chain_event *out, const struct chain_log *log)
 	else if (kind == CHAIN_EVENT_DEPOSITED)
 		read_deposited(out, &r, &log->topic[2]);
 	else
-		out->digest = log->topic[2];
-	if (kind == CHAIN_EVENT_HELD)
 		out->until_s = word_read_u64(&r);
+	if (kind != CHAIN_EVENT_DEPOSITED && log->topic_count == 3)
+		out->digest = log->topic[2];
 	if (r.bad)
 		memset(out, 0, sizeof(*out));
 }

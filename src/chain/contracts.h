@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "chain/follower.h"
+#include "chain/terms.h"
 #include "governance/mainchain.h"
 
 /* The certificate of these signatures by seats with these addresses. */
@@ -55,25 +56,15 @@ struct bytes chain_encode_rotate(struct arena *a,
 				 uint32_t count, uint64_t epoch,
 				 const struct chain_certificate *c,
 				 const struct chain_key_proof *proof);
-/* By the recovery set. */
+/* By one of the recovery set; and by anybody, when its notice is over. */
 struct bytes chain_encode_recover(struct arena *a,
 				  const struct chain_member *members,
-				  uint32_t count, uint64_t epoch,
-				  const struct chain_certificate *c);
-
-/* On which the gateway lets something wait: SPEC main-chain 3. */
-struct chain_terms {
-	uint32_t retry_s;
-	uint32_t delay_s;
-	uint32_t silence_s;
-	uint32_t notice_s;
-	struct hash recovery;		  /* of its members; zeros: none */
-	const struct evm_address *guards; /* ascending */
-	uint32_t guard_count;
-	uint8_t guards_needed;
-};
-/* To be called with the upgrade of a gateway of the first release. */
-struct bytes chain_encode_begin(struct arena *a, const struct chain_terms *t);
+				  uint32_t count, uint64_t epoch);
+struct bytes chain_encode_complete_recovery(struct arena *a,
+					    const struct chain_member *members,
+					    uint32_t count);
+struct bytes chain_encode_set_terms(struct arena *a,
+				    const struct chain_terms *t);
 /* Of a proxy, by which it takes other code and calls that with `then`, unless
  * it is empty. */
 struct bytes chain_encode_upgrade(struct arena *a,
@@ -97,15 +88,14 @@ struct bytes chain_encode_deployment(struct arena *a,
 				     const struct chain_member *members,
 				     uint32_t count, uint64_t epoch,
 				     const struct evm_address *token,
-				     const struct chain_terms *terms);
+				     const struct chain_terms *terms,
+				     bool is_main);
 
 enum chain_event_kind {
 	CHAIN_EVENT_NONE = 0, /* not one of ours */
 	CHAIN_EVENT_SETTLED,
 	CHAIN_EVENT_ANCHORED,
 	CHAIN_EVENT_DEPOSITED,
-	CHAIN_EVENT_CARRIED, /* which chain batch the next CHAIN_EVENT_SETTLED
-				means */
 	CHAIN_EVENT_HELD,
 };
 struct chain_event {
@@ -119,7 +109,7 @@ struct chain_event {
 	struct public_key account; /* zeros: nobody's */
 	struct evm_address from;
 	uint64_t amount;    /* micro-tokens */
-	struct hash digest; /* zeros: of a cancelled one that never came */
+	struct hash digest; /* zeros: the event names none */
 	uint64_t until_s;
 };
 /* The first topic of such an event, to ask for its logs. */

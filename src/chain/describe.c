@@ -2,8 +2,10 @@
 
 #include "base/assert.h"
 #include "base/hex.h"
+#include "base/span.h"
 #include "chain/abi.h"
 #include "chain/artefacts.h"
+#include "chain/terms.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -113,12 +115,65 @@ static struct bytes read_dynamic(struct values *v, bool *is_cut)
 	return out;
 }
 
+static void put_span(struct text *t, const char *name, uint32_t seconds)
+{
+	char span[SPAN_BYTES];
+
+	put(t, name);
+	put(t, seconds ? span_text(span, (uint64_t)seconds * 1000) : "none");
+}
+
+static void put_group(struct text *t, const char *name,
+		      const struct chain_group *g)
+{
+	char text[EVM_ADDRESS_TEXT_BYTES];
+
+	put(t, name);
+	snprintf(text, sizeof(text), "%u of", g->needed);
+	put(t, g->count ? text : "none");
+	for (uint32_t i = 0; i < g->count; i++) {
+		evm_address_format(text, &g->member[i]);
+		put(t, " ");
+		put(t, text);
+	}
+}
+
+/* In full: voters have to see whom they give the gateway to. */
+static void put_terms(struct text *t, const struct chain_terms *terms)
+{
+	put_span(t, "retry ", terms->retry_s);
+	put_span(t, ", delay ", terms->delay_s);
+	put_group(t, ", guards ", &terms->guards);
+	put_group(t, ", recovery ", &terms->recovery);
+	if (terms->recovery.count == 0)
+		return;
+	put_span(t, ", silence ", terms->silence_s);
+	put_span(t, ", notice ", terms->notice_s);
+}
+
+/* Called by a chain batch, or with an upgrade of the gateway. */
+static bool put_new_terms(struct text *t, struct bytes data)
+{
+	struct chain_terms terms;
+	struct reader r;
+
+	if (!abi_begin(&r, data, "setTerms(" CHAIN_TERMS_TYPE ")") ||
+	    !chain_terms_read(&terms, &r))
+		return false;
+	put(t, "setTerms(");
+	put_terms(t, &terms);
+	put(t, ")");
+	return true;
+}
+
 static void put_dynamic(struct text *t, struct values *v, bool is_string)
 {
 	bool is_cut = false;
 	struct bytes data = read_dynamic(v, &is_cut);
 
 	if (v->r.bad)
+		return;
+	if (!is_string && put_new_terms(t, data))
 		return;
 	if (!is_string) {
 		put_bytes(t, data, is_cut);
@@ -278,6 +333,8 @@ void chain_call_describe(char *out, size_t size,
 
 	text_init(&t, out, size);
 	put(&t, ours ? name_of(target, ours) : "");
+	if (put_new_terms(&t, data))
+		return;
 	for (size_t i = 0; i < CHAIN_ARTEFACT_COUNT && !signature &&
 			   data.size >= ABI_SELECTOR_BYTES;
 	     i++)

@@ -71,7 +71,6 @@ static const struct {
 	void (*print)(const char *name, const char *key, const json_t *value);
 } MEMBERS[] = {
 	{"creation", print_array},
-	{"codeHash", print_array},
 	{"functions", print_selectors},
 	{"errors", print_selectors},
 };

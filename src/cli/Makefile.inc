@@ -15,6 +15,9 @@ libcli_a_SOURCES = \
 	src/cli/chain_config.c src/cli/chain_config.h \
 	src/cli/chain_doctor.c \
 	src/cli/chain_order.c \
+	src/cli/chain_recover.c \
+	src/cli/chain_stop.c \
+	src/cli/chain_terms.c \
 	src/cli/chain_upgrade.c \
 	src/cli/checkpoint.c \
 	src/cli/cli.h \
@@ -35,6 +38,7 @@ libcli_a_SOURCES = \
 	src/cli/evidence.c \
 	src/cli/execution.c \
 	src/cli/founders.c src/cli/founders.h \
+	src/cli/gateway.c src/cli/gateway.h \
 	src/cli/genesis.c \
 	src/cli/health.c \
 	src/cli/history.c src/cli/history.h \
@@ -58,6 +62,7 @@ libcli_a_SOURCES = \
 	src/cli/peers.c \
 	src/cli/process.c src/cli/process.h \
 	src/cli/proposal.c \
+	src/cli/proxies.c src/cli/proxies.h \
 	src/cli/ready.c \
 	src/cli/moving.c src/cli/moving.h \
 	src/cli/recall.c src/cli/recall.h \
@@ -73,6 +78,7 @@ libcli_a_SOURCES = \
 	src/cli/status.c \
 	src/cli/stop.c \
 	src/cli/tally.c src/cli/tally.h \
+	src/cli/terms_spec.c src/cli/terms_spec.h \
 	src/cli/testchain.c src/cli/testchain.h \
 	src/cli/testnet.c \
 	src/cli/tx.c src/cli/tx.h \

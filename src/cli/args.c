@@ -443,6 +443,36 @@ enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
 	return ERR_OK;
 }
 
+enum err cli_duration(const char *given, uint64_t *ms, struct err_text *text)
+{
+	static const struct {
+		char unit;
+		uint64_t ms;
+	} UNITS[] = {
+		{'s', MS_SECOND},
+		{'m', 60 * MS_SECOND},
+		{'h', MS_HOUR},
+		{'d', MS_DAY},
+	};
+	size_t size = strlen(given);
+	char digits[16] = "";
+	uint64_t count;
+
+	if (size > 1 && size < sizeof(digits))
+		memcpy(digits, given, size - 1);
+	for (size_t i = 0; i < sizeof(UNITS) / sizeof(UNITS[0]); i++) {
+		if (parse_u64(digits, &count) && count > 0 &&
+		    count <= 36500 * MS_DAY / UNITS[i].ms &&
+		    given[size - 1] == UNITS[i].unit) {
+			*ms = count * UNITS[i].ms;
+			return ERR_OK;
+		}
+	}
+	return err_set(text, ERR_USAGE,
+		       "\"%.32s\" is not a time like 30d, 12h, 90m or 45s",
+		       given);
+}
+
 uint32_t cli_named(const char *word, const char *(*name_of)(uint32_t))
 {
 	for (uint32_t i = 1; name_of(i); i++) {

@@ -5,9 +5,11 @@
 #include "cli/chain_config.h"
 #include "cli/deploy.h"
 #include "cli/end_point_trial.h"
+#include "cli/gateway.h"
 #include "cli/members.h"
 #include "cli/render.h"
 #include "cli/sign.h"
+#include "cli/terms_spec.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -58,6 +60,9 @@ static enum err take_words(struct cli *cli, struct deploy *d,
 	if (!e)
 		e = cli_number(cli, "finality-depth", DEPTH_MAX,
 			       &d->finality_depth, text);
+	d->spec.terms = TERMS_DEFAULT;
+	if (!e)
+		e = terms_take(cli, &d->spec.terms, text);
 	return e ? e
 		 : cli_number(cli, "supply", UINT64_MAX / 1000000,
 			      &d->spec.supply_tokens, text);
@@ -104,6 +109,43 @@ static enum err plan(struct deploy *d, struct err_text *text)
 		       : chain_config_check(d->config, d->made.chain, text);
 }
 
+/* The first chain that opens is the main one. */
+static bool is_second(struct cli *cli, uint64_t chain)
+{
+	struct admin_error error;
+	const json_t *first;
+	json_t *chains;
+	bool is = cli_flag(cli, "second-chain");
+
+	if (is || cli_ask(cli, "chain.status", NULL, &chains, &error))
+		return is;
+	first = chain_client_main(chains);
+	is = first && json_get_number(first, "chain") != chain;
+	json_decref(chains);
+	return is;
+}
+
+/* Contracts that a run before has made are as that run made them. */
+static enum err take_found(struct cli *cli, struct deploy *d,
+			   struct err_text *text)
+{
+	struct chain_terms found = {.retry_s = 0};
+	enum err e = gateway_terms(&found, d->client,
+				   &d->made.contracts.gateway, text);
+
+	if (e && e != ERR_WRONG_STATE)
+		return e;
+	if (terms_are_given(cli) &&
+	    memcmp(&found, &d->spec.terms, sizeof(found)) != 0)
+		return err_set(text, ERR_USAGE,
+			       "this payer has made the contracts already, "
+			       "with other terms; chain terms changes them, "
+			       "another payer makes new ones");
+	d->spec.terms = found;
+	return gateway_vault_is_closed(&d->spec.is_second, d->client,
+				       &d->made.contracts.vault, text);
+}
+
 static enum err write_config(struct cli *cli, struct deploy *d,
 			     struct err_text *text)
 {
@@ -135,6 +177,8 @@ static json_t *deployed_value(const struct deploy *d)
 	json_put(o, "transactions", json_count(made->transactions));
 	json_put(o, "gas", json_u64(made->gas));
 	json_put(o, "fee_wei", json_u128(made->fee_wei));
+	json_put(o, "terms", terms_value(&d->spec.terms));
+	json_put(o, "takes_stake", json_boolean(!d->spec.is_second));
 	json_put(o, "config", json_string(d->config));
 	json_put(o, "config_changed", json_boolean(d->added));
 	return o;
@@ -149,11 +193,19 @@ static void show_contracts(const json_t *contracts)
 		printf("%-11s %s\n", name, json_string_value(address));
 }
 
+static void show_terms(const json_t *o)
+{
+	terms_show(json_object_get(o, "terms"));
+	if (!json_get_flag(o, "takes_stake"))
+		puts("stake       none: the vault of a second chain is closed");
+}
+
 static void show_plan(const json_t *o)
 {
 	printf("chain       %s, would be governed by %s\n",
 	       json_get_text(o, "chain"),
 	       show_some(json_get_number(o, "members"), "validator"));
+	show_terms(o);
 	printf("would pay   about %s coins, for %s gas in %s\n",
 	       show_decimal(json_get_text(o, "fee_wei"), WEI_PLACES),
 	       show_thousands(json_get_text(o, "gas")),
@@ -170,6 +222,7 @@ static void show_deployed(struct cli *cli, const json_t *o)
 	printf("chain       %s, governed by %s\n", json_get_text(o, "chain"),
 	       show_some(json_get_number(o, "members"), "validator"));
 	show_contracts(json_object_get(o, "contracts"));
+	show_terms(o);
 	printf("paid        %s coins, for %s gas in %s\n",
 	       show_decimal(json_get_text(o, "fee_wei"), WEI_PLACES),
 	       show_thousands(json_get_text(o, "gas")),
@@ -194,8 +247,14 @@ static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
 		e = end_point_check_cancun(d->client, text);
 	if (!e)
 		e = check_finality(d, text);
-	if (!e)
-		e = plan(d, text);
+	if (e)
+		return e;
+	d->spec.is_second = is_second(cli, chain_client_id(d->client)) ||
+			    chain_config_has_other_first(
+				    d->config, chain_client_id(d->client));
+	e = plan(d, text);
+	if (!e && d->made.transactions == 0)
+		e = take_found(cli, d, text);
 	if (e || cli->dry_run)
 		return e;
 	e = deploy_contracts(&d->made, d->client, &d->spec, text);
@@ -229,6 +288,20 @@ int cmd_CHAIN_DEPLOY(struct cli *cli)
 
 /* ---- Status ---- */
 
+static void show_calls(const json_t *calls)
+{
+	if (!json_is_object(calls))
+		return;
+	printf("  calls       %s in the last day, %s a day at this rate",
+	       show_thousands(json_get_text(calls, "last_day")),
+	       show_thousands(json_get_text(calls, "per_day")));
+	if (json_get_number(calls, "budget"))
+		printf(", budget of %s %s",
+		       show_thousands(json_get_text(calls, "budget")),
+		       show_mark(!json_get_flag(calls, "over_budget")));
+	putchar('\n');
+}
+
 static void show_blocks(const json_t *c)
 {
 	if (!json_get_flag(c, "configured")) {
@@ -239,6 +312,7 @@ static void show_blocks(const json_t *c)
 	       json_get_flag(c, "reachable")	? show_mark(true)
 	       : json_get_text(c, "problem")[0] ? "not used ✗"
 						: "was not asked yet");
+	show_calls(json_object_get(c, "calls"));
 	if (json_get_number(c, "head")) {
 		printf("  block       %s",
 		       show_thousands(json_get_text(c, "head")));
@@ -316,6 +390,10 @@ static void show_chains(struct cli *cli, const json_t *list)
 		printf("  settled     %s of %s chain batches\n",
 		       json_get_text(c, "settled"),
 		       json_get_text(c, "next_nonce"));
+		if (json_get_number(c, "held"))
+			printf("  held        %s by the gateway; execution "
+			       "list shows until when\n",
+			       json_get_text(c, "held"));
 		show_followers(c);
 		show_money(c);
 	}

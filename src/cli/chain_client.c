@@ -364,19 +364,6 @@ enum err chain_client_balance(struct chain_client *c, struct u256 *wei,
 	return e;
 }
 
-enum err chain_client_gas_price(struct chain_client *c, uint64_t *wei,
-				struct err_text *text)
-{
-	json_t *result;
-	enum err e = chain_client_ask(c, &result, "eth_gasPrice", json_array(),
-				      text);
-
-	if (!e && !json_read_quantity(wei, result))
-		e = no_answer("eth_gasPrice", text);
-	json_decref(result);
-	return e;
-}
-
 enum err chain_client_nonce(struct chain_client *c, uint64_t *nonce,
 			    const struct evm_address *account,
 			    struct err_text *text)

@@ -85,9 +85,6 @@ enum err chain_client_behind_proxy(struct chain_client *c,
 enum err chain_client_balance(struct chain_client *c, struct u256 *wei,
 			      const struct evm_address *account,
 			      struct err_text *text) MUST_USE;
-/* What a unit of gas costs now, by the chain's own guess. */
-enum err chain_client_gas_price(struct chain_client *c, uint64_t *wei,
-				struct err_text *text) MUST_USE;
 /* Bring the market up to date; `data` as fee_market_ask takes it. */
 enum err chain_client_ask_prices(struct chain_client *c, struct bytes data,
 				 struct err_text *text) MUST_USE;

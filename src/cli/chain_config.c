@@ -130,6 +130,19 @@ const struct config_chain *chain_config_read(struct config_set *set,
 						    : find_chain(set, chain);
 }
 
+bool chain_config_has_other_first(const char *path, uint64_t chain)
+{
+	struct config_set *set = config_new();
+	const struct config *c = config_get(set);
+	struct err_text unused;
+	bool has = !config_load_file(set, path, &unused) &&
+		   c->main_chain_count > 0 &&
+		   c->main_chain[0]->chain_id != chain;
+
+	config_free(&set);
+	return has;
+}
+
 bool chain_config_end_point(char *out, size_t size, const char *path,
 			    uint64_t chain)
 {

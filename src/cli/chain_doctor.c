@@ -11,8 +11,10 @@
 #include "cli/contract_code.h"
 #include "cli/deploy.h"
 #include "cli/end_point_trial.h"
+#include "cli/gateway.h"
 #include "cli/members.h"
 #include "cli/render.h"
+#include "cli/terms_spec.h"
 #include "crypto/evm_word.h"
 
 #include <stdio.h>
@@ -120,27 +122,24 @@ static enum err is_ours(struct doctor *d, bool *ours,
 	return e;
 }
 
-/* A proxy's own code is known to the bit. What stands behind it may have been
+/* What stands behind a proxy may have been
  * replaced, but by a chain batch alone. */
 static void check_proxy(struct doctor *d, const char *name,
 			const struct evm_address *at)
 {
-	const struct bytes known = artefact("ERC1967Proxy")->code_hash;
 	char behind[EVM_ADDRESS_TEXT_BYTES];
 	struct err_text text = {""};
 	struct evm_address code_at;
-	struct hash code;
 	bool ours = false;
-	enum err e = chain_client_code_hash(d->client, &code, at, &text);
+	enum err e = is_ours(d, &ours, at, &text);
 
-	assert(known.size == HASH_BYTES);
-	if (!e && memcmp(code.b, known.data, HASH_BYTES) != 0) {
+	if (!e)
+		e = chain_client_behind_proxy(d->client, &code_at, at, &text);
+	if (!e && (!ours || evm_address_is_zero(&code_at))) {
 		add_finding(d->findings, name, false,
 			    "another code stands there; is the address right?");
 		return;
 	}
-	if (!e)
-		e = chain_client_behind_proxy(d->client, &code_at, at, &text);
 	if (!e)
 		e = is_ours(d, &ours, &code_at, &text);
 	if (e) {
@@ -324,6 +323,51 @@ static void check_vault(struct doctor *d)
 			    show_decimal(json_get_text(vault, "state"), 6));
 }
 
+/* What a network has chosen is no fault, but people should know it. */
+static void check_terms(struct doctor *d)
+{
+	struct err_text text = {""};
+	struct chain_group council;
+	struct chain_terms t;
+	enum err e = gateway_terms(&t, d->client, &d->contracts.gateway, &text);
+
+	if (e) {
+		add_finding(d->findings, "terms", e == ERR_WRONG_STATE, "%s",
+			    text.text);
+		return;
+	}
+	add_finding(d->findings, "terms", true, "%s, %s; see chain terms",
+		    t.delay_s ? "large payments are held"
+			      : "no payment is held",
+		    t.recovery.count ? "there is a recovery set"
+				     : "no recovery set");
+	if (t.delay_s && !terms_council(d->cli, &council, &text) &&
+	    memcmp(&council, &t.guards, sizeof(council)) != 0)
+		add_finding(d->findings, "guards", true,
+			    "they are not the council of now; chain terms "
+			    "--guards council proposes that");
+}
+
+static void check_deposits(struct doctor *d)
+{
+	bool is_main = json_get_flag(d->chain, "main"), closed;
+	struct err_text text = {""};
+
+	if (!json_get_flag(d->chain, "open"))
+		return;
+	if (gateway_vault_is_closed(&closed, d->client, &d->contracts.vault,
+				    &text))
+		add_finding(d->findings, "deposits", false, "%s", text.text);
+	else if (is_main && closed)
+		add_finding(
+			d->findings, "deposits", false,
+			"the vault takes none: it was made for a second chain");
+	else if (!is_main && !closed)
+		add_finding(d->findings, "deposits", true,
+			    "the vault takes them, and nobody is credited; a "
+			    "constitutional proposal can release them");
+}
+
 static void check_chain(struct doctor *d)
 {
 	size_t before = json_array_size(d->findings);
@@ -345,6 +389,8 @@ static void check_chain(struct doctor *d)
 		check_owned(d, "treasury", &d->contracts.treasury);
 		check_owned(d, "vault", &d->contracts.vault);
 		check_members(d);
+		check_terms(d);
+		check_deposits(d);
 	}
 	check_rotations(d);
 	if (d->client && d->validates)

@@ -76,6 +76,9 @@ enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
 /* "30000.5" as micro-tokens, above 0. ERR_USAGE. */
 enum err cli_tokens(const char *given, uint64_t *micro,
 		    struct err_text *text) MUST_USE;
+/* "30d", "12h", "90m", "45s", above 0. ERR_USAGE. */
+enum err cli_duration(const char *given, uint64_t *ms,
+		      struct err_text *text) MUST_USE;
 /* The number, from 1 on, whose name the word is in either case; 0: of none. */
 uint32_t cli_named(const char *word, const char *(*name_of)(uint32_t));
 /* Help: of all, of those that begin with a word, or of one command. */

@@ -37,38 +37,6 @@ static enum err take_types(const char *given, uint32_t *types,
 	return ERR_OK;
 }
 
-/* "30d", "12h", "90m", "45s" */
-static enum err take_duration(const char *given, uint64_t *ms,
-			      struct err_text *text)
-{
-	static const struct {
-		char unit;
-		uint64_t ms;
-	} UNITS[] = {
-		{'s', MS_SECOND},
-		{'m', 60 * MS_SECOND},
-		{'h', MS_HOUR},
-		{'d', MS_DAY},
-	};
-	size_t size = strlen(given);
-	char digits[16] = "";
-	uint64_t count;
-
-	if (size > 1 && size < sizeof(digits))
-		memcpy(digits, given, size - 1);
-	for (size_t i = 0; i < sizeof(UNITS) / sizeof(UNITS[0]); i++) {
-		if (parse_u64(digits, &count) && count > 0 &&
-		    count <= 36500 * MS_DAY / UNITS[i].ms &&
-		    given[size - 1] == UNITS[i].unit) {
-			*ms = count * UNITS[i].ms;
-			return ERR_OK;
-		}
-	}
-	return err_set(text, ERR_USAGE,
-		       "\"%.32s\" is not a time like 30d, 12h, 90m or 45s",
-		       given);
-}
-
 static enum err take_delegation(const struct cli *cli,
 				struct payload_delegate *d, uint64_t *lasts_ms,
 				struct err_text *text)
@@ -82,7 +50,7 @@ static enum err take_delegation(const struct cli *cli,
 	if (!e && amount)
 		e = cli_tokens(amount, &d->amount, text);
 	if (!e && expires)
-		e = take_duration(expires, lasts_ms, text);
+		e = cli_duration(expires, lasts_ms, text);
 	if (!e && types && amount)
 		e = err_set(text, ERR_USAGE,
 			    "a delegation is for --types or of an --amount, "

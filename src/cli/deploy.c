@@ -260,8 +260,6 @@ static enum err make_token(const struct work *w)
 
 static enum err make_contracts(const struct work *w)
 {
-	/* Nothing waits on the chain: no program brings what has waited. */
-	static const struct chain_terms TERMS;
 	const struct deploy_spec *spec = w->spec;
 	struct arena arena;
 	struct evm_address at;
@@ -276,7 +274,8 @@ static enum err make_contracts(const struct work *w)
 	e = make(w, &at,
 		 chain_encode_deployment(&arena, spec->members,
 					 spec->member_count, DEPLOY_EPOCH,
-					 &w->out->contracts.token, &TERMS));
+					 &w->out->contracts.token, &spec->terms,
+					 !spec->is_second));
 	arena_fini(&arena);
 	if (!e)
 		derive_contracts(&w->out->contracts, &at);

@@ -8,6 +8,7 @@
 #ifndef BCAI_CLI_DEPLOY_H
 #define BCAI_CLI_DEPLOY_H
 
+#include "chain/terms.h"
 #include "cli/chain_client.h"
 #include "crypto/sign.h"
 #include "governance/mainchain.h"
@@ -22,7 +23,9 @@ struct deploy_spec {
 	const struct evm_address *token; /* Borrowed; NULL: make one. */
 	uint64_t supply_tokens;		 /* of a new one, for the payer */
 	uint64_t timeout_ms;		 /* of each transaction */
-	bool dry_run;		    /* tell what it would take, send nothing */
+	struct chain_terms terms;
+	bool is_second; /* no stake lives there: its vault is closed */
+	bool dry_run;	/* tell what it would take, send nothing */
 	struct chain_teller teller; /* of each step, and what came of it */
 };
 

@@ -28,6 +28,14 @@ static const char *news_text(struct cli *cli, const json_t *row)
 	(void)cli;
 	if (json_get_text(settled, "reason")[0])
 		return json_get_text(settled, "reason");
+	if (json_get_number(relay, "held_until_ms")) {
+		snprintf(cell, sizeof(cell), "%sheld until %s",
+			 json_get_flag(row, "foreign") ? "NOT OURS, " : "",
+			 show_time(json_get_number(relay, "held_until_ms")));
+		return cell;
+	}
+	if (json_get_flag(row, "foreign"))
+		return "NOT OURS";
 	if (json_get_number(settled, "block") == 0)
 		return json_get_text(relay, "problem");
 	snprintf(cell, sizeof(cell), "block %s",
@@ -102,6 +110,9 @@ static void show_relay(const json_t *r)
 	if (json_get_text(r, "tx")[0])
 		printf(", last %s", json_get_text(r, "tx"));
 	putchar('\n');
+	if (json_get_number(r, "held_until_ms"))
+		printf("held      by the gateway until %s\n",
+		       show_time(json_get_number(r, "held_until_ms")));
 	if (json_get_text(r, "problem")[0])
 		printf("problem   %s\n", json_get_text(r, "problem"));
 }
@@ -130,6 +141,9 @@ static void show_execution(struct cli *cli, const json_t *o)
 	if (json_get_number(o, "proposal"))
 		printf("proposal  #%" PRIu64 "\n",
 		       json_get_number(o, "proposal"));
+	else if (json_get_flag(o, "foreign"))
+		puts("NOT OURS  somebody with the validators' keys has used "
+		     "this nonce");
 	else
 		puts("for       withdrawals that were due");
 	show_actions("call     ", json_object_get(o, "calls"));
@@ -138,6 +152,10 @@ static void show_execution(struct cli *cli, const json_t *o)
 	json_array_foreach (who, i, key)
 		printf("          %s\n",
 		       show_account(cli, json_string_value(key)));
+	if (json_get_number(o, "cancel_weight") &&
+	    !json_get_flag(o, "cancelling"))
+		printf("cancel    wanted by weight %s\n",
+		       json_get_text(o, "cancel_weight"));
 	show_trial(json_object_get(o, "simulation"));
 	show_relay(json_object_get(o, "relay"));
 	show_reported(o);
@@ -177,4 +195,14 @@ int cmd_EXECUTION_SHOW(struct cli *cli)
 int cmd_EXECUTION_RETRY(struct cli *cli)
 {
 	return with_batch(cli, "execution.retry");
+}
+
+int cmd_EXECUTION_CANCEL(struct cli *cli)
+{
+	int failed = with_batch(cli, "execution.cancel");
+
+	if (!failed && !cli->dry_run)
+		cli_note(cli, "this validator signs its cancellation; more "
+			      "than two thirds of the weight must");
+	return failed;
 }

@@ -197,7 +197,9 @@ static const struct {
 	 "may cost (200); resend_ms, after which more is offered (60000); "
 	 "finality_depth in blocks, 0 where the chain says what is final (0); "
 	 "start_block, which no event of the contracts is older than (0); "
-	 "stagger_ms between one validator's try and the next (15000). chain "
+	 "stagger_ms between one validator's try and the next (15000); "
+	 "calls_per_day to the end points, which routine looks slow down to "
+	 "stay within, 0 for no budget (0). chain "
 	 "deploy writes it; a validator needs the EVM keys chain and payer"},
 };
 

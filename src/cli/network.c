@@ -630,6 +630,7 @@ static enum err make_chains(struct network *net,
 			.member_count = members.count,
 			.payers = payers,
 			.payer_count = members.count,
+			.is_second = i > 0,
 			.stake = i == 0 ? stake_of(spec->genesis) : 0,
 		};
 

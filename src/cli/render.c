@@ -211,7 +211,9 @@ static void show_calls(FILE *out, const json_t *list)
 		const char *reason = json_get_text(row, "reason");
 
 		fprintf(out, "on the chain  %s %s%s%s\n",
-			show_mark(json_get_flag(row, "ok")),
+			json_is_null(json_object_get(row, "ok"))
+				? "?"
+				: show_mark(json_get_flag(row, "ok")),
 			json_get_text(row, "words"), reason[0] ? ": " : "",
 			reason);
 	}
@@ -232,6 +234,9 @@ void show_simulation(FILE *out, const json_t *s)
 		fprintf(out, "would change  %s: %s -> %s\n",
 			json_get_text(row, "what"), json_get_text(row, "from"),
 			json_get_text(row, "to"));
+	if (json_get_flag(s, "held"))
+		fputs("the gateway would hold it first, as its terms say\n",
+		      out);
 	if (!json_get_flag(s, "ok"))
 		fprintf(out, "it would FAIL on the chain now: %s\n",
 			json_get_text(s, "reason"));

@@ -8,6 +8,7 @@
 #include "cli/network.h"
 #include "cli/outlook.h"
 #include "cli/payload.h"
+#include "cli/proxies.h"
 #include "cli/render.h"
 #include "crypto/keystore.h"
 #include "governance/actions.h"
@@ -456,18 +457,13 @@ static bool is_agreed(const struct cli *cli)
 	       network_has_node(cli->socket) || cli_confirm(cli, "send it?");
 }
 
-int cli_transact(struct cli *cli, const struct payload *payload,
-		 json_t **result)
+static int transact(struct cli *cli, const struct payload *payload,
+		    json_t **result)
 {
 	struct signer s = {.key = NULL};
-	struct err_text text = {""};
 	struct arena arena;
-	enum err e = codec_tx_check_payload(payload, &text);
 	int failed;
 
-	*result = NULL;
-	if (e)
-		return cli_fail_code(cli, e, text.text);
 	/* Before the passphrase is asked for: who gives it, signs. */
 	if (cli->format == FORMAT_TABLE && signer_name(cli)) {
 		fprintf(stderr, "%s signs: ", signer_name(cli));
@@ -486,6 +482,29 @@ int cli_transact(struct cli *cli, const struct payload *payload,
 	arena_fini(&arena);
 	secret_key_free(&s.key);
 	return failed;
+}
+
+int cli_transact(struct cli *cli, const struct payload *payload,
+		 json_t **result)
+{
+	struct payload bound = *payload;
+	struct action room[LIMIT_ACTIONS];
+	struct err_text text = {""};
+	struct arena arena;
+	enum err e = codec_tx_check_payload(payload, &text);
+
+	*result = NULL;
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	arena_init(&arena, CODEC_TX_ARENA_BYTES);
+	if (payload->kind == PAYLOAD_SUBMIT || payload->kind == PAYLOAD_AMEND)
+		proxies_bind(cli,
+			     payload->kind == PAYLOAD_SUBMIT
+				     ? &bound.submit.actions
+				     : &bound.amend.actions,
+			     room, preview_params(payload, &arena));
+	arena_fini(&arena);
+	return transact(cli, &bound, result);
 }
 
 void cli_show_sent(struct cli *cli, const json_t *value)

@@ -6,6 +6,7 @@
 #include "cli/chain_client.h"
 #include "cli/deploy.h"
 #include "cli/process.h"
+#include "cli/terms_spec.h"
 #include "cli/setup.h"
 
 #include <errno.h>
@@ -19,6 +20,7 @@
 #define FIRST_ID	 UINT64_C(31337)
 #define START_TIMEOUT_MS 20000u
 #define END_TIMEOUT_MS	 10000u
+#define RETRY_S		 5u /* who tries things wants to see a failure soon */
 #define SEND_TIMEOUT_MS	 30000u
 #define POLL_MS		 20u
 #define PORT_TRIES	 3
@@ -217,7 +219,9 @@ static enum err give_coins(struct chain_client *client,
 static enum err deploy(struct testchain *c, struct chain_client *client,
 		       const struct testchain_spec *spec, struct err_text *text)
 {
-	const struct deploy_spec order = {
+	struct deploy_spec order = {
+		.terms = TERMS_DEFAULT,
+		.is_second = spec->is_second,
 		.payer = spec->faucet,
 		.members = spec->members,
 		.member_count = spec->member_count,
@@ -226,8 +230,10 @@ static enum err deploy(struct testchain *c, struct chain_client *client,
 		.timeout_ms = SEND_TIMEOUT_MS,
 	};
 	struct deployment made;
-	enum err e = deploy_contracts(&made, client, &order, text);
+	enum err e;
 
+	order.terms.retry_s = RETRY_S;
+	e = deploy_contracts(&made, client, &order, text);
 	c->contracts = made.contracts;
 	c->start_block = made.block;
 	return e;

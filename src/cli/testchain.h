@@ -40,6 +40,7 @@ struct testchain_spec {
 	const struct evm_address *payers; /* get coins */
 	uint32_t payer_count;
 	uint64_t stake; /* micro-tokens in the vault as backing; 0: none */
+	bool is_second;
 };
 /* Deploy, put coins and tokens into the treasury and tokens into the vault. */
 enum err testchain_furnish(struct testchain *c,

@@ -47,8 +47,15 @@ libnode_a_SOURCES = \
 	src/node/bridge/dry_run.c \
 	src/node/bridge/effect_check.c \
 	src/node/bridge/effects.c src/node/bridge/effects.h \
+	src/node/bridge/event_check.c \
+	src/node/bridge/foreign.c \
+	src/node/bridge/gateway_head.c \
+	src/node/bridge/hold.c \
 	src/node/bridge/lost_batch.c \
 	src/node/bridge/mainchain.c src/node/bridge/mainchain.h \
+	src/node/bridge/proxy_check.c \
+	src/node/bridge/questions.c \
+	src/node/bridge/reading.c \
 	src/node/bridge/relay.c \
 	src/node/bridge/reports.c \
 	src/node/bridge/key_proof.c \

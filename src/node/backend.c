@@ -742,6 +742,7 @@ const struct admin_backend NODE_BACKEND = {
 	.chains = backend_chains,
 	.relay = backend_relay,
 	.relay_now = backend_relay_now,
+	.object = backend_object,
 	.describe_call = backend_describe_call,
 	.describe_refusal = backend_describe_refusal,
 	.simulate = backend_simulate,

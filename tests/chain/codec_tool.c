@@ -190,7 +190,7 @@ static json_t *deployment(struct arena *a, const json_t *o)
 
 	take_signers(&s, o);
 	answer = data_value(chain_encode_deployment(a, s.members, s.count, 1,
-						    &token, &TERMS));
+						    &token, &TERMS, true));
 	free_signers(&s);
 	return json_pack("{so}", "data", answer);
 }

@@ -50,6 +50,16 @@ static void try_words(const uint8_t *data, size_t size)
 	assert(strncmp(text, "Treasury.", 9) == 0);
 }
 
+static void try_terms(const uint8_t *data, size_t size)
+{
+	uint8_t *call = mem_alloc(ABI_SELECTOR_BYTES + size);
+
+	abi_selector(call, "setTerms(" CHAIN_TERMS_TYPE ")");
+	memcpy(call + ABI_SELECTOR_BYTES, data, size);
+	try_words(call, ABI_SELECTOR_BYTES + size);
+	free(call);
+}
+
 /* A file has one encoding. */
 static void try_key_file(const uint8_t *data, size_t size)
 {
@@ -92,7 +102,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		try_key_file(data + 1, size - 1);
 		break;
 	case 5:
-		try_event(data + 1, size - 1, CHAIN_EVENT_CARRIED);
+		try_terms(data + 1, size - 1);
 		break;
 	case 6:
 		try_event(data + 1, size - 1, CHAIN_EVENT_HELD);

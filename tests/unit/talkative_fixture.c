@@ -215,7 +215,8 @@ static size_t get_chains(void *ctx, struct admin_chain *out, size_t max)
 	out[0] = (struct admin_chain){.chain = CHAIN,
 				      .epoch = 1,
 				      .has_keys = true,
-				      .vault_known = true};
+				      .vault_known = true,
+				      .budget = 1};
 	return 1;
 }
 
@@ -226,8 +227,10 @@ static bool get_relay(void *ctx, uint64_t chain, enum chain_kind kind,
 	(void)chain;
 	(void)kind;
 	(void)number;
-	*out = (struct admin_relay){
-		.state = "done", .sent = true, .tried = true};
+	*out = (struct admin_relay){.state = "done",
+				    .sent = true,
+				    .tried = true,
+				    .held_until_s = 1};
 	return true;
 }
 
@@ -309,6 +312,7 @@ const struct admin_backend TALKATIVE = {
 	.chains = get_chains,
 	.relay = get_relay,
 	.relay_now = relay_now,
+	.object = relay_now,
 	.describe_call = describe_call,
 	.describe_refusal = describe_refusal,
 	.local_anchors = get_local_anchors,
@@ -575,6 +579,7 @@ static void settle_what_the_chain_did(void)
 	call.call.gas = 1;
 	call.call.data = words("selector");
 	memset(&call.call.target, 9, sizeof(call.call.target));
+	call.call.implementation = call.call.target;
 	propose(TYPE_TREASURY, &call, 1);
 }
 

@@ -164,9 +164,12 @@ static void other_members_are_named_as_wallets_do(void **state)
 		1156,
 		"e48798bc1df70cc27deb8abf952e4835"
 		"9721a5e8df8e7487c39b4813784f6ee6");
-	assert_data(chain_encode_recover(&a, members, 3, 9, &CERTIFICATE), 612,
-		    "bbb48a9bf17725bd326b674d690543a5"
-		    "a744a9e534225efba914e6a3d6aee949");
+	assert_data(chain_encode_recover(&a, members, 3, 9), 196,
+		    "6ad62f86d7b26c941485e3ae78a39b97"
+		    "869805f7a39afeddcac0fd55e11beb5c");
+	assert_data(chain_encode_complete_recovery(&a, members, 3), 164,
+		    "82505bfab1109009f965f44a80c24f80"
+		    "73c7a5750409da0a0818cba218eb2e33");
 	arena_reset(&a);
 	a.limit = 800;
 	assert_null(chain_encode_rotate(&a, members, 3, 9, &CERTIFICATE, &proof)
@@ -174,20 +177,15 @@ static void other_members_are_named_as_wallets_do(void **state)
 	arena_fini(&a);
 }
 
-static struct evm_address guards[2];
 static struct chain_terms some_terms(void)
 {
-	guards[0] = address_of(0x11);
-	guards[1] = address_of(0x22);
 	return (struct chain_terms){
 		.retry_s = 21600,
 		.delay_s = 172800,
 		.silence_s = 15552000,
 		.notice_s = 2592000,
-		.recovery = hash_of(0x55),
-		.guards = guards,
-		.guard_count = 2,
-		.guards_needed = 2,
+		.guards = {{address_of(0x11), address_of(0x22)}, 2, 2},
+		.recovery = {{address_of(0x55)}, 1, 1},
 	};
 }
 
@@ -198,9 +196,37 @@ static void terms_are_encoded_as_wallets_do(void **state)
 
 	(void)state;
 	arena_init(&a, 4096);
-	assert_data(chain_encode_begin(&a, &terms), 356,
-		    "7c100730ab1059c1c99cb2b10761f5ae"
-		    "bc886395f4a0514e31825dded71db964");
+	assert_data(chain_encode_set_terms(&a, &terms), 452,
+		    "2b580cb70cecb642392def0375e8df25"
+		    "18882acdf50cc39458d751d1e96541ca");
+	arena_fini(&a);
+}
+
+static void voters_see_all_of_the_terms_or_none(void **state)
+{
+	const struct chain_terms terms = some_terms();
+	const struct evm_address code = address_of(0x99);
+	struct bytes data;
+	struct arena a;
+	char words[512];
+
+	(void)state;
+	arena_init(&a, 4096);
+	data = chain_encode_set_terms(&a, &terms);
+	chain_call_describe(words, sizeof(words), &code,
+			    chain_encode_upgrade(&a, &code, data), NULL);
+	assert_string_equal(
+		words,
+		"upgradeToAndCall(0x9999999999999999999999999999999999999999, "
+		"setTerms(retry 6 h 0 min, delay 2 d 0 h, guards 2 of "
+		"0x1111111111111111111111111111111111111111 "
+		"0x2222222222222222222222222222222222222222, recovery 1 of "
+		"0x5555555555555555555555555555555555555555, silence 180 d 0 "
+		"h, notice 30 d 0 h))");
+	while (--data.size > 0) {
+		chain_call_describe(words, sizeof(words), &code, data, NULL);
+		assert_null(strstr(words, "retry"));
+	}
 	arena_fini(&a);
 }
 
@@ -229,26 +255,27 @@ static void a_contract_is_made_by_its_code_and_arguments(void **state)
 	const struct hash word = hash_of(0x12);
 	uint8_t expected[DATA_BYTES];
 	struct bytes want = data_of(
-		expected, "80 01 9999999999999999999999999999999999999999 0100 "
-			  "60 "
-			  "0101010101010101010101010101010101010101"
-			  "000000000000000000000005 "
-			  "0202020202020202020202020202020202020202"
-			  "000000000000000200000000 "
-			  "0303030303030303030303030303030303030303"
-			  "000000000000000000000007 "
-			  "5460 02a300 ed4e00 278d00 "
-			  "55555555555555555555555555555555"
-			  "55555555555555555555555555555555 e0 02 02 "
-			  "1111111111111111111111111111111111111111 "
-			  "2222222222222222222222222222222222222222");
+		expected,
+		"a0 01 9999999999999999999999999999999999999999 0120 01 "
+		"60 "
+		"0101010101010101010101010101010101010101"
+		"000000000000000000000005 "
+		"0202020202020202020202020202020202020202"
+		"000000000000000200000000 "
+		"0303030303030303030303030303030303030303"
+		"000000000000000000000007 "
+		"5460 02a300 ed4e00 278d00 "
+		"0100 02 0160 01 02 "
+		"1111111111111111111111111111111111111111 "
+		"2222222222222222222222222222222222222222 01 "
+		"5555555555555555555555555555555555555555");
 	const struct chain_terms terms = some_terms();
 	struct arena a;
 
 	(void)state;
 	arena_init(&a, 256 * 1024);
 	assert_true(code.size > 1000);
-	data = chain_encode_deployment(&a, members, 3, 1, &token, &terms);
+	data = chain_encode_deployment(&a, members, 3, 1, &token, &terms, true);
 	assert_int_equal(data.size, code.size + want.size);
 	assert_memory_equal(data.data, code.data, code.size);
 	assert_memory_equal(data.data + code.size, want.data, want.size);
@@ -334,10 +361,11 @@ static void events_say_what_happened(void **state)
 	assert_int_equal(e.account.b[31], 0x88);
 	assert_int_equal(e.from.b[0], 0x22);
 	assert_int_equal(e.amount, 1000);
-	log = log_of("Carried(uint64,bytes32)", "07", ACCOUNT,
-		     (struct bytes){NULL, 0});
+	log = log_of("Settled(uint64,bytes32,uint8,bytes)", "07", ACCOUNT,
+		     data_of(data, "03 40 00"));
 	chain_event_decode(&e, &log);
-	assert_int_equal(e.kind, CHAIN_EVENT_CARRIED);
+	assert_int_equal(e.kind, CHAIN_EVENT_SETTLED);
+	assert_int_equal(e.outcome, CHAIN_CANCELLED);
 	assert_int_equal(e.number, 7);
 	assert_int_equal(e.digest.b[31], 0x88);
 	log = log_of("Held(uint64,bytes32,uint64)", "07", ACCOUNT,
@@ -510,6 +538,7 @@ int main(void)
 		cmocka_unit_test(certified_calls_are_encoded_as_wallets_do),
 		cmocka_unit_test(other_members_are_named_as_wallets_do),
 		cmocka_unit_test(terms_are_encoded_as_wallets_do),
+		cmocka_unit_test(voters_see_all_of_the_terms_or_none),
 		cmocka_unit_test(a_call_with_words_is_its_selector_and_them),
 		cmocka_unit_test(a_contract_is_made_by_its_code_and_arguments),
 		cmocka_unit_test(selectors_are_the_hashes_of_their_signatures),

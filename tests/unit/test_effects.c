@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "chain/contracts.h"
+#include "chain/values.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -146,9 +147,71 @@ static void payments_to_one_are_summed_up(void **state)
 	assert_false(effect_is_expected(&e[0], &before, &after));
 }
 
+static json_t *word_value(uint64_t v)
+{
+	const struct hash h = word(v);
+
+	return json_data(h.b, HASH_BYTES);
+}
+
+static void events_tell_of_their_own_contract_and_holder(void **state)
+{
+	static const struct {
+		uint8_t at;
+		const char *event;
+		uint64_t first, second, data;
+	} LOGS[] = {
+		{2, "Sent(address,address,uint256)", 0, 9, 1},
+		{2, "Sent(address,address,uint256)", 0, 9, 2},
+		{2, "Sent(address,address,uint256)", 5, 9, 4},
+		{2, "Sent(address,address,uint256)", 0, 8, 8},
+		{9, "Sent(address,address,uint256)", 0, 9, 16},
+		{5, "Transfer(address,address,uint256)", 2, 9, 32},
+		{4, "ParameterSet(bytes32,uint256)", 7, 0, 64},
+		{4, "ParameterSet(bytes32,uint256)", 7, 0, 128},
+		{4, "Paused(address)", 0, 0, 6},
+		{4, "Upgraded(address)", 77, 0, 0},
+	};
+	const struct effect effects[] = {
+		{EFFECT_COINS, .who = address(9), .expected = number(3)},
+		{EFFECT_TOKENS, address(5), address(9), .expected = number(32)},
+		{EFFECT_PARAMETER, address(4), .key = word(7),
+		 .expected = number(128)},
+		{EFFECT_PAUSED, address(4), .expected = number(1)},
+		{EFFECT_CODE, address(4), .expected = number(77)},
+	};
+	const struct effect untold = {EFFECT_COINS, .who = address(6)};
+	const struct chain_contracts c = ours();
+	json_t *logs = json_array();
+	struct u256 value;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(LOGS) / sizeof(LOGS[0]); i++) {
+		const struct evm_address at = address(LOGS[i].at);
+		struct hash topic;
+
+		keccak256(&topic, LOGS[i].event, strlen(LOGS[i].event));
+		json_array_append_new(
+			logs, json_pack("{s:o,s:[ooo],s:o}", "address",
+					json_data(at.b, sizeof(at.b)), "topics",
+					json_data(topic.b, HASH_BYTES),
+					word_value(LOGS[i].first),
+					word_value(LOGS[i].second), "data",
+					word_value(LOGS[i].data)));
+	}
+	for (size_t i = 0; i < sizeof(effects) / sizeof(effects[0]); i++) {
+		assert_true(effect_in_logs(&value, &effects[i], logs, &c));
+		assert_memory_equal(&value, &effects[i].expected,
+				    sizeof(value));
+	}
+	assert_false(effect_in_logs(&value, &untold, logs, &c));
+	json_decref(logs);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(events_tell_of_their_own_contract_and_holder),
 		cmocka_unit_test(each_of_our_calls_has_its_effect),
 		cmocka_unit_test(other_calls_have_none_that_is_known),
 		cmocka_unit_test(payments_to_one_are_summed_up),

@@ -298,6 +298,7 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_CHAIN_MEMBERS, ""},
 		{RPC_EXECUTION_LIST, ""},
 		{RPC_EXECUTION_SHOW, "\"chain\":31337,\"nonce\":0"},
+		{RPC_EXECUTION_CANCEL, "\"chain\":31337,\"nonce\":1"},
 		{RPC_EXECUTION_RETRY, "\"chain\":31337,\"nonce\":1"},
 		{RPC_ANCHOR_LIST, ""},
 		{RPC_ANCHOR_STATUS, ""},

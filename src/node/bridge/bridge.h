@@ -29,6 +29,8 @@ bool backend_relay(void *ctx, uint64_t chain, enum chain_kind kind,
 		   uint64_t number, struct admin_relay *out);
 enum err backend_relay_now(void *ctx, uint64_t chain, uint64_t nonce,
 			   struct err_text *text) MUST_USE;
+enum err backend_object(void *ctx, uint64_t chain, uint64_t nonce,
+			struct err_text *text) MUST_USE;
 void backend_describe_call(void *ctx, char *out, size_t size,
 			   const struct chain_call *call,
 			   const struct chain_contracts *ours);

@@ -43,11 +43,11 @@ static void say_closed(struct err_text *out, const struct chain_client *c)
 		e ? error_info(e)->sentence : "");
 }
 
-/* An observer asks for it with the rest, now and then. */
+/* The head is not looked at while the contracts are wrong. */
 static uint64_t gateway_epoch(const struct chain_client *c)
 {
-	return c->head.seen_ms > 0 && mainchain_seat(c->main) != UINT32_MAX
-		       ? c->head.epoch
+	return c->head.seen_ms > 0 && c->contract_check.good
+		       ? c->head.at.epoch
 		       : c->contract_check.epoch;
 }
 
@@ -82,6 +82,26 @@ static void say_lost(struct err_text *out, const struct chain_client *c)
 			c->config->chain_id, c->lost_nonce);
 }
 
+/* What is wrong with what the chain tells. */
+static void say_unseen(struct err_text *out, const struct chain_client *c)
+{
+	/* Without a reading the next three may be long over. */
+	if (reading_problem(c, out))
+		return;
+	if (c->lost)
+		say_lost(out, c);
+	else if (c->undone)
+		err_set(out, ERR_CHAIN_CONTRACTS,
+			"the chain has lost the end of a batch that was final, "
+			"one that was held or an emergency; its transaction "
+			"has to be sent again");
+	else if (c->missing)
+		err_set(out, ERR_CHAIN_ANSWER,
+			"the end point leaves out events of the contracts");
+	else if (!c->follower || !chain_follower_problem(c->follower, out))
+		(void)reports_problem(c, out);
+}
+
 /* What keeps the chain from being used; payer and vault are told apart. */
 static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
 {
@@ -97,13 +117,8 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
 		say_closed(&text, c);
 	else if (c->unsent.text[0])
 		text = c->unsent;
-	else if (c->lost)
-		say_lost(&text, c);
-	else if (c->missing_at > 0)
-		err_set(&text, ERR_CHAIN_ANSWER,
-			"the end point leaves out events of the contracts");
-	else if (c->follower)
-		(void)chain_follower_problem(c->follower, &text);
+	else if (!foreign_problem(c, &text) && !head_recovery_problem(c, &text))
+		say_unseen(&text, c);
 	if (!text.text[0])
 		(void)rotations_problem(c, &text);
 	if (!text.text[0] && mainchain_is_late(c->main))
@@ -131,6 +146,11 @@ static void show_client(struct admin_chain *out, const struct chain_client *c)
 		out->final = chain_follower_final(c->follower);
 	}
 	out->epoch = gateway_epoch(c);
+	out->held = c->head.at.held;
+	out->calls = rpc.calls;
+	out->calls_per_day = rpc.calls_per_day;
+	out->budget = c->config->calls_per_day;
+	out->over_budget = rpc.over_budget;
 	if (out->has_keys) {
 		out->signer = *evm_key_address(c->main->key);
 		out->payer = *evm_key_address(c->payer);
@@ -218,6 +238,25 @@ size_t mainchain_health(struct node *n, struct admin_check *out, size_t max)
 
 /* --- Relaying --- */
 
+static void say_why_it_waits(char out[ERR_TEXT_BYTES],
+			     const struct chain_task *t)
+{
+	const struct chain_client *c = t->client;
+
+	memcpy(out, t->problem.text, ERR_TEXT_BYTES);
+	if (t->state == RELAY_DONE)
+		return;
+	if (t->proxies.problem.text[0])
+		memcpy(out, t->proxies.problem.text, ERR_TEXT_BYTES);
+	if (!out[0])
+		say_problem(out, c);
+	if (!out[0] && c->head.seen_ms > 0 &&
+	    (t->kind == CHAIN_BATCH || t->kind == CHAIN_CANCEL) &&
+	    !relay_has_turn(t))
+		snprintf(out, ERR_TEXT_BYTES, "it waits for batch %" PRIu64,
+			 c->head.at.next_nonce);
+}
+
 bool backend_relay(void *ctx, uint64_t chain, enum chain_kind kind,
 		   uint64_t number, struct admin_relay *out)
 {
@@ -234,9 +273,8 @@ bool backend_relay(void *ctx, uint64_t chain, enum chain_kind kind,
 		return out->problem[0] != '\0';
 	}
 	out->state = relay_state_name(t->state);
-	memcpy(out->problem, t->problem.text, sizeof(out->problem));
-	if (!out->problem[0] && t->state != RELAY_DONE)
-		say_problem(out->problem, c);
+	out->held_until_s = t->hold.until_s;
+	say_why_it_waits(out->problem, t);
 	if (c->sender && chain_sent_info(c->sender, &t->goal, &info)) {
 		out->sent = info.attempts > 0;
 		out->tx = info.tx;
@@ -296,6 +334,37 @@ enum err backend_relay_now(void *ctx, uint64_t chain, uint64_t nonce,
 	log_info(CHAIN, "chain %" PRIu64 ", batch %" PRIu64 ": sent as asked",
 		 chain, nonce);
 	relay_now(t);
+	return ERR_OK;
+}
+
+enum err backend_object(void *ctx, uint64_t chain, uint64_t nonce,
+			struct err_text *text)
+{
+	struct chain_client *c = find_client(ctx, chain);
+	struct chain_task *t = c ? task_find(c, CHAIN_BATCH, nonce) : NULL;
+
+	if (!c || mainchain_seat(c->main) == UINT32_MAX ||
+	    (t && task_place(t) == UINT32_MAX))
+		return err_set(text, ERR_NOT_VALIDATOR,
+			       "this node signs nothing for chain %" PRIu64,
+			       chain);
+	if (mainchain_protocol(c->main) < PROTOCOL_CANCELLATION)
+		return err_set(text, ERR_WRONG_STATE,
+			       "validators cancel by themselves from version "
+			       "%u of the protocol on",
+			       PROTOCOL_CANCELLATION);
+	if (task_is_wanted(c, CHAIN_CANCEL, nonce))
+		return ERR_OK;
+	if (!task_is_wanted(c, CHAIN_BATCH, nonce))
+		return err_set(text, ERR_CHAIN_SETTLED, "the chain has it");
+	if (!t)
+		return err_set(text, ERR_NOT_READY,
+			       "the chain was not looked at yet");
+	log_info(CHAIN,
+		 "%s, batch %" PRIu64 ": its cancellation is signed as asked",
+		 c->name, nonce);
+	t->objects = true;
+	mainchain_look(c->main);
 	return ERR_OK;
 }
 

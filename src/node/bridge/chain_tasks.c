@@ -104,7 +104,7 @@ bool task_is_wanted(const struct chain_client *c, enum chain_kind kind,
 
 	/* The turn is the network's first. */
 	if (kind == CHAIN_ROTATE)
-		return number > c->head.epoch &&
+		return number > c->head.at.epoch &&
 		       number <= client_state(c)->epoch;
 	if (kind == CHAIN_ANCHOR) {
 		const struct chain_anchor *a = governance_anchor(g, number);
@@ -142,11 +142,27 @@ void task_batch_data(struct chain_batch_data *out,
 	};
 }
 
+void task_batch_digest(struct hash *out, const struct chain_task *t,
+		       uint64_t epoch)
+{
+	const struct chain_state *c = client_state(t->client);
+	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_batch_data data;
+	struct hash domain;
+	uint8_t *memory;
+
+	chain_domain(&domain, c->id, &c->contracts.gateway);
+	task_batch_data(&data, calls, &memory, t);
+	data.epoch = epoch;
+	chain_batch_digest(out, &domain, &data);
+	free(memory);
+}
+
 static struct bytes encode_rotation(const struct chain_task *t,
 				    struct arena *arena,
 				    const struct chain_certificate *c)
 {
-	bool is_first = t->client->head.version == GATEWAY_FIRST;
+	bool is_first = !t->client->head.at.has_terms;
 	struct chain_member next[LIMIT_VALIDATORS];
 	struct key_proof proof;
 	uint32_t count =
@@ -176,7 +192,7 @@ struct bytes task_call_data(const struct chain_task *t, struct arena *arena)
 	uint8_t *memory = NULL;
 	struct bytes data;
 
-	if (c.count == 0 || !s->by_seat)
+	if (t->step != RELAY_HELD && (c.count == 0 || !s->by_seat))
 		return (struct bytes){NULL, 0};
 	if (t->kind == CHAIN_ROTATE)
 		return encode_rotation(t, arena, &c);
@@ -186,7 +202,14 @@ struct bytes task_call_data(const struct chain_task *t, struct arena *arena)
 	if (t->kind == CHAIN_CANCEL)
 		return chain_encode_cancel(arena, t->number, &c);
 	task_batch_data(&batch, calls, &memory, t);
-	data = chain_encode_execute(arena, &batch, &c);
+	if (t->step == RELAY_HELD) {
+		batch.epoch = t->hold.epoch;
+		data = chain_encode_execute_queued(arena, &batch);
+	} else if (t->step == RELAY_QUEUE) {
+		data = chain_encode_queue(arena, &batch, &c);
+	} else {
+		data = chain_encode_execute(arena, &batch, &c);
+	}
 	free(memory);
 	return data;
 }
@@ -236,32 +259,45 @@ static bool is_looked_at(struct chain_task *t)
 	if (t->dry_run.state == DRY_RUN_ASKING)
 		return false;
 	tell_dry_run(t);
-	if (batch_of(t)->proposal != 0 || (vault->known && vault->equal))
-		return true;
-	if (vault->known)
-		err_set(&t->problem, ERR_VAULT_SHORT,
-			"not signed: the vault holds another sum than the "
-			"state says");
+	if (batch_of(t)->proposal != 0 || (vault->known && vault->equal)) {
+		t->problem.text[0] = '\0';
+		return proxy_check_holds(t, 1);
+	}
+	err_set(&t->problem, ERR_VAULT_SHORT, "not signed: %s",
+		vault->known ? "the vault holds another sum than the state says"
+			     : "the vault is compared first, as of a block "
+			       "that has to become final");
 	return false;
 }
 
-static void sign_look(struct chain_task *t)
+static void sign(struct chain_task *t, enum chain_kind kind,
+		 const struct chain_signatures *s)
 {
-	uint32_t seat = task_place(t);
 	struct mainchain *m = t->client->main;
-	const struct chain_signatures *s = task_signed(t);
 	struct payload p = {.kind = PAYLOAD_CHAIN_SIGN};
 
-	if (seat == UINT32_MAX || t->kind == CHAIN_ROTATE ||
-	    task_is_certified(t) || chain_has_signed(s, seat) ||
-	    !is_looked_at(t))
-		return;
 	p.chain_sign.chain = t->client->config->chain_id;
-	p.chain_sign.kind = t->kind;
+	p.chain_sign.kind = kind;
 	p.chain_sign.number = t->number;
 	p.chain_sign.digest = s->digest;
 	evm_sign(&p.chain_sign.signature, m->key, &s->digest);
 	mainchain_say(m, &p);
+}
+
+/* Who objects signs the chain batch all the same, where nothing speaks against
+ * that: a minority would else keep it, and all behind it, waiting. */
+static void sign_look(struct chain_task *t)
+{
+	uint32_t seat = task_place(t);
+
+	if (seat == UINT32_MAX || t->kind == CHAIN_ROTATE)
+		return;
+	if (t->objects && !chain_has_signed(&batch_of(t)->cancel, seat) &&
+	    mainchain_protocol(t->client->main) >= PROTOCOL_CANCELLATION)
+		sign(t, CHAIN_CANCEL, &batch_of(t)->cancel);
+	if (!task_is_certified(t) && !chain_has_signed(task_signed(t), seat) &&
+	    is_looked_at(t))
+		sign(t, t->kind, task_signed(t));
 }
 
 /* --- Their life --- */
@@ -274,12 +310,23 @@ static void drop(struct chain_task *t)
 	free(t);
 }
 
+void task_set_step(struct chain_task *t, enum relay_step step)
+{
+	uint8_t name[1 + 2 * sizeof(uint64_t)];
+	struct writer w;
+
+	t->step = step;
+	writer_init(&w, name, sizeof(name));
+	write_u8(&w, (uint8_t)(step << 4 | t->kind));
+	write_u64(&w, t->client->config->chain_id);
+	write_u64(&w, t->number);
+	hash_bytes(&t->goal, "bcai-gov/chain-goal/1", name, sizeof(name));
+}
+
 static struct chain_task *add(struct chain_client *c, enum chain_kind kind,
 			      uint64_t number)
 {
 	struct chain_task **at = &c->tasks, *t;
-	uint8_t name[1 + 2 * sizeof(uint64_t)];
-	struct writer w;
 
 	while (*at)
 		at = &(*at)->next;
@@ -288,11 +335,8 @@ static struct chain_task *add(struct chain_client *c, enum chain_kind kind,
 	t->kind = kind;
 	t->number = number;
 	t->epoch = task_epoch(t);
-	writer_init(&w, name, sizeof(name));
-	write_u8(&w, (uint8_t)kind);
-	write_u64(&w, c->config->chain_id);
-	write_u64(&w, number);
-	hash_bytes(&t->goal, "bcai-gov/chain-goal/1", name, sizeof(name));
+	task_set_step(t, RELAY_CERTIFICATE);
+	head_stir(c);
 	return t;
 }
 
@@ -301,7 +345,7 @@ static void ensure(struct chain_client *c, enum chain_kind kind,
 {
 	if (!task_is_wanted(c, kind, number) || task_find(c, kind, number))
 		return;
-	add(c, kind, number);
+	proxy_check_init(add(c, kind, number));
 	log_info(CHAIN, "chain %" PRIu64 ": %s %" PRIu64 " is to be %s",
 		 c->config->chain_id, kind_name(kind), number,
 		 kind == CHAIN_ROTATE ? "brought there" : "signed");
@@ -311,9 +355,10 @@ struct chain_task *task_of_lost(struct chain_client *c,
 				const struct chain_batch *b,
 				struct err_text *text)
 {
-	enum chain_kind kind = b->settled.outcome == CHAIN_CANCELLED
-				       ? CHAIN_CANCEL
-				       : CHAIN_BATCH;
+	enum chain_kind kind =
+		b->foreign || b->settled.outcome == CHAIN_CANCELLED
+			? CHAIN_CANCEL
+			: CHAIN_BATCH;
 	struct chain_task *t = task_find(c, kind, b->nonce);
 	struct lost_batch *lost;
 
@@ -324,7 +369,7 @@ struct chain_task *task_of_lost(struct chain_client *c,
 		return NULL;
 	t = add(c, kind, b->nonce);
 	t->lost = lost;
-	lost_batch_seek(t, c->head.epoch ? c->head.epoch : b->epoch);
+	lost_batch_seek(t, c->head.at.epoch ? c->head.at.epoch : b->epoch);
 	t->epoch = task_epoch(t);
 	return t;
 }
@@ -345,8 +390,8 @@ static void update(struct chain_client *c, const struct chain_state *state)
 		*at = t->next;
 		drop(t);
 	}
-	if (state->epoch > 1 && relay_knows_epoch(c))
-		for (uint64_t n = c->head.epoch + 1; n <= state->epoch; n++)
+	if (head_is_seen(c, 1))
+		for (uint64_t n = c->head.at.epoch + 1; n <= state->epoch; n++)
 			ensure(c, CHAIN_ROTATE, n);
 	for (uint64_t n = state->settled; n < state->next_nonce; n++) {
 		ensure(c, CHAIN_BATCH, n);
@@ -360,13 +405,13 @@ static void update(struct chain_client *c, const struct chain_state *state)
 
 void tasks_look(struct chain_client *c)
 {
-	const struct chain_state *state = client_state(c);
-
-	if (!state || !state->open || mainchain_seat(c->main) == UINT32_MAX)
+	if (mainchain_seat(c->main) == UINT32_MAX)
 		return;
-	update(c, state);
+	update(c, client_state(c));
 	lost_batches_sign(c);
 	for (struct chain_task *t = c->tasks; t; t = t->next) {
+		hold_look(t);
+		proxy_check_look(t);
 		if (t->lost)
 			lost_batch_look(t);
 		else

@@ -12,8 +12,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define ASK_AGAIN_MS  5000u
-#define LOOK_AFTER_MS 60000u /* while everything is right */
+#define ASK_AGAIN_MS 5000u
+#define IDLE_TURNS   40u /* times stagger_ms, while nothing changes */
 
 static bool same_contracts(const struct chain_contracts *a,
 			   const struct chain_contracts *b)
@@ -59,9 +59,7 @@ static bool may_link(const struct mainchain *m)
 	const struct governance *g = ledger_governance(m->node->ledger);
 	const struct validator_plan *plan = &governance_settings(g)->validators;
 	const struct public_key *own = secret_key_public(m->node->key);
-	bool turns = governance_protocol(
-			     g, ledger_last_block(m->node->ledger)->height) >=
-		     PROTOCOL_VALIDATORS;
+	bool turns = mainchain_protocol(m) >= PROTOCOL_VALIDATORS;
 
 	if (!m->key || is_linked(m))
 		return false;
@@ -308,6 +306,18 @@ static void open_sender(struct chain_client *c)
 		err_set(&c->unsent, e, "nothing is sent: %s", text.text);
 }
 
+static void look_later(struct chain_client *c, bool soon)
+{
+	uint64_t most_ms = IDLE_TURNS * c->config->stagger_ms;
+
+	c->contract_check.again_ms =
+		clock_mono_ms() +
+		client_interval_ms(c, c->contract_check.changed_ms,
+				   soon || most_ms < ASK_AGAIN_MS ? ASK_AGAIN_MS
+								  : most_ms,
+				   most_ms);
+}
+
 static void note(struct chain_client *c, enum err e,
 		 const struct err_text *text)
 {
@@ -326,8 +336,9 @@ static void note(struct chain_client *c, enum err e,
 			  text->text);
 	contract_check->good = e == ERR_OK;
 	contract_check->problem = e ? *text : (struct err_text){""};
-	contract_check->again_ms =
-		clock_mono_ms() + (e == ERR_OK ? LOOK_AFTER_MS : ASK_AGAIN_MS);
+	if (!same)
+		contract_check->changed_ms = clock_mono_ms();
+	look_later(c, e != ERR_OK);
 }
 
 static void on_answers(void *context, enum err e, const json_t *answers,
@@ -342,7 +353,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		return;
 	/* A moment's trouble takes nothing back of what was seen. */
 	if (e != ERR_OK && e != ERR_CHAIN_WRONG_ID && c->contract_check.good) {
-		c->contract_check.again_ms = clock_mono_ms() + ASK_AGAIN_MS;
+		look_later(c, false);
 		return;
 	}
 	if (e != ERR_OK)
@@ -400,6 +411,7 @@ void contract_check_look(struct chain_client *c)
 	if (!c->contract_check.asking &&
 	    clock_mono_ms() >= c->contract_check.again_ms && fits_state(c)) {
 		c->contract_check.asking = true;
+		chain_rpc_doubt(c->rpc);
 		chain_rpc_batch(c->rpc, questions(&c->config->contracts),
 				on_answers, c);
 	}

@@ -15,30 +15,70 @@
 /* The reason inside `ActionFailed(bytes reason)`, as the gateway reverts. */
 static struct bytes reason_of(struct bytes data)
 {
-	uint8_t selector[ABI_SELECTOR_BYTES];
 	struct bytes reason;
 	struct reader r;
 
-	abi_selector(selector, "ActionFailed(bytes)");
-	if (data.size < sizeof(selector) ||
-	    memcmp(data.data, selector, sizeof(selector)) != 0)
+	if (!abi_begin(&r, data, "ActionFailed(bytes)"))
 		return data;
-	reader_init(&r, data.data + sizeof(selector),
-		    data.size - sizeof(selector));
 	reason = abi_read_bytes(&r);
 	return r.bad ? data : reason;
 }
 
-void dry_run_describe(struct err_text *out, const char *data)
+/* The caller frees what it returns. */
+static struct bytes revert_data(const char *data)
 {
 	json_t *value = json_string(data ? data : "0x");
-	struct bytes raw = {NULL, 0};
+	struct bytes raw;
 
-	if (json_read_bytes(&raw, value))
-		chain_revert_describe(out->text, sizeof(out->text),
-				      reason_of(raw));
-	free((void *)raw.data);
+	if (!json_read_bytes(&raw, value))
+		raw = (struct bytes){NULL, 0};
 	json_decref(value);
+	return raw;
+}
+
+void dry_run_describe(struct err_text *out, const char *data)
+{
+	struct bytes raw = revert_data(data);
+
+	chain_revert_describe(out->text, sizeof(out->text), reason_of(raw));
+	free((void *)raw.data);
+}
+
+bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
+			    const char *data)
+{
+	struct bytes raw = revert_data(data);
+	struct reader r;
+	bool is = abi_begin(&r, raw, "StillTried(uint64,bytes)");
+
+	if (is) {
+		*until_s = word_read_u64(&r);
+		out->state = DRY_RUN_BAD;
+		chain_revert_describe(out->reason.text,
+				      sizeof(out->reason.text),
+				      abi_read_bytes(&r));
+	}
+	free((void *)raw.data);
+	return is;
+}
+
+void dry_run_judge(struct dry_run *out, enum err e, const char *data,
+		   const struct err_text *text)
+{
+	struct bytes raw = revert_data(e == ERR_CHAIN_REVERTED ? data : NULL);
+	struct reader r;
+
+	out->held = abi_begin(&r, raw, "BeyondLimit()");
+	free((void *)raw.data);
+	if (e == ERR_OK || out->held) {
+		out->state = DRY_RUN_GOOD;
+	} else if (e == ERR_CHAIN_REVERTED) {
+		out->state = DRY_RUN_BAD;
+		dry_run_describe(&out->reason, data);
+	} else {
+		out->state = DRY_RUN_UNKNOWN;
+		out->reason = *text;
+	}
 }
 
 static void on_answer(void *context, enum err e, const json_t *result,
@@ -49,13 +89,7 @@ static void on_answer(void *context, enum err e, const json_t *result,
 	(void)result;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
-	t->dry_run.state = e == ERR_OK		     ? DRY_RUN_GOOD
-			   : e == ERR_CHAIN_REVERTED ? DRY_RUN_BAD
-						     : DRY_RUN_UNKNOWN;
-	if (e == ERR_CHAIN_REVERTED)
-		dry_run_describe(&t->dry_run.reason, data);
-	else if (e != ERR_OK)
-		t->dry_run.reason = *text;
+	dry_run_judge(&t->dry_run, e, data, text);
 	mainchain_look(t->client->main);
 }
 

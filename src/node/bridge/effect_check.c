@@ -1,12 +1,12 @@
 /* When a chain batch is executed, is everything as its calls say? Looked at in
- * the block that has it and in the one before, and told in the log: what an
- * event says is reported either way, for others may have touched the same
- * since. */
+ * the block that has it and in the one before, or, where their state is gone,
+ * in the events of its receipt; and told in the log: what an event says is
+ * reported either way, for others may have touched the same since. */
 #include "node/bridge/mainchain.h"
 
 #include "base/arena.h"
-#include "base/clock.h"
 #include "base/log.h"
+#include "chain/values.h"
 #include "node/bridge/effects.h"
 
 #include <inttypes.h>
@@ -18,20 +18,6 @@ struct effect_check {
 	struct effect effects[LIMIT_ACTIONS];
 	uint32_t count;
 };
-
-static void alarm_differs(const struct effect_check *b)
-{
-	const struct node *n = b->client->main->node;
-	const struct admin_event ev = {
-		.type = ADMIN_EVENT_ALERT,
-		.height = n->commit.durable_height,
-		.time_ms = clock_wall_ms(),
-		.amount = b->nonce,
-		.reason = "execution-differs",
-	};
-
-	admin_publish(n->admin, &ev);
-}
 
 static bool tell(const struct effect_check *b, const struct effect *e,
 		 const struct u256 *before, const struct u256 *after)
@@ -52,10 +38,41 @@ static bool tell(const struct effect_check *b, const struct effect *e,
 	return good;
 }
 
+static bool tell_by_events(const struct effect_check *b, const struct effect *e,
+			   const json_t *logs)
+{
+	static const struct u256 NOTHING;
+	char what[EFFECT_WORDS_BYTES], words[EFFECT_WORDS_BYTES];
+	struct u256 value;
+	bool good;
+
+	effect_words(what, e);
+	if (!effect_in_logs(&value, e, logs, &b->client->config->contracts)) {
+		log_info(CHAIN,
+			 "%s, batch %" PRIu64
+			 ": %s: not known; the end point has no state of that "
+			 "block, and no event tells",
+			 b->client->name, b->nonce, what);
+		return true;
+	}
+	good = effect_is_expected(e, &NOTHING, &value);
+	effect_value_words(words, e, &value);
+	log_write(LOG_CHAIN, good ? LOG_INFO : LOG_WARN,
+		  "%s, batch %" PRIu64 ": %s: %s%s, by its events%s",
+		  b->client->name, b->nonce, what,
+		  e->kind == EFFECT_COINS || e->kind == EFFECT_TOKENS ? "+"
+								      : "",
+		  words, good ? "" : "; the batch says something else");
+	return good;
+}
+
+/* Two answers for each effect, then the receipt. */
 static void on_answers(void *context, enum err e, const json_t *answers,
 		       const char *data, const struct err_text *text)
 {
 	struct effect_check *b = context;
+	const json_t *logs =
+		json_object_get(json_array_get(answers, 2 * b->count), "logs");
 	bool good = true;
 
 	(void)data;
@@ -70,14 +87,18 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		if (effect_read(&before, json_array_get(answers, 2 * i)) &&
 		    effect_read(&after, json_array_get(answers, 2 * i + 1)))
 			good = tell(b, &b->effects[i], &before, &after) && good;
+		else
+			good = tell_by_events(b, &b->effects[i], logs) && good;
 	}
 	if (!good)
-		alarm_differs(b);
+		client_alert(b->client, "execution-differs", 0);
 	free(b);
 }
 
-void effect_check_begin(struct chain_client *c, uint64_t nonce, uint64_t block)
+void effect_check_begin(struct chain_client *c,
+			const struct payload_chain_report *r)
 {
+	const uint64_t nonce = r->number, block = r->block;
 	const struct governance *g = client_governance(c);
 	const struct chain_batch *batch =
 		governance_batch(g, c->config->chain_id, nonce);
@@ -107,5 +128,8 @@ void effect_check_begin(struct chain_client *c, uint64_t nonce, uint64_t block)
 		json_array_append_new(questions,
 				      effect_question(&b->effects[i], &block));
 	}
-	chain_rpc_batch(c->rpc, questions, on_answers, b);
+	json_array_append_new(questions,
+			      json_pack("[s,[o]]", "eth_getTransactionReceipt",
+					json_data(r->tx.b, HASH_BYTES)));
+	chain_rpc_each(c->rpc, questions, on_answers, b);
 }

@@ -29,20 +29,6 @@ static struct u256 sum(const struct u256 *a, const struct u256 *b)
 	return out;
 }
 
-static bool is_function(struct reader *r, struct bytes data,
-			const char *signature)
-{
-	uint8_t selector[ABI_SELECTOR_BYTES];
-
-	abi_selector(selector, signature);
-	if (data.size < sizeof(selector) ||
-	    memcmp(data.data, selector, sizeof(selector)) != 0)
-		return false;
-	reader_init(r, data.data + sizeof(selector),
-		    data.size - sizeof(selector));
-	return true;
-}
-
 static void from_address(struct u256 *out, const struct evm_address *a)
 {
 	memset(out, 0, sizeof(*out));
@@ -63,10 +49,10 @@ static bool of_treasury(struct effect *out, const struct chain_call *call)
 {
 	struct reader r;
 
-	if (is_function(&r, call->data, "sendNative(address,uint256)")) {
+	if (abi_begin(&r, call->data, "sendNative(address,uint256)")) {
 		out->kind = EFFECT_COINS;
-	} else if (is_function(&r, call->data,
-			       "sendToken(address,address,uint256)")) {
+	} else if (abi_begin(&r, call->data,
+			     "sendToken(address,address,uint256)")) {
 		out->kind = EFFECT_TOKENS;
 		word_read_address(&r, &out->at);
 	} else {
@@ -82,7 +68,7 @@ static bool of_vault(struct effect *out, const struct chain_call *call,
 {
 	struct reader r;
 
-	if (!is_function(&r, call->data, "release(address,uint64)"))
+	if (!abi_begin(&r, call->data, "release(address,uint64)"))
 		return false;
 	out->kind = EFFECT_TOKENS;
 	out->at = *token;
@@ -96,18 +82,18 @@ static bool of_parameters(struct effect *out, const struct chain_call *call)
 	struct reader r;
 
 	out->at = call->target;
-	if (is_function(&r, call->data, "set(bytes32,uint256)")) {
+	if (abi_begin(&r, call->data, "set(bytes32,uint256)")) {
 		out->kind = EFFECT_PARAMETER;
 		read_copy(&r, out->key.b, HASH_BYTES);
 		read_copy(&r, out->expected.b, U256_BYTES);
 		return reader_done(&r);
 	}
 	out->kind = EFFECT_PAUSED;
-	if (is_function(&r, call->data, "pause()")) {
+	if (abi_begin(&r, call->data, "pause()")) {
 		out->expected.b[U256_BYTES - 1] = 1;
 		return true;
 	}
-	return is_function(&r, call->data, "unpause()");
+	return abi_begin(&r, call->data, "unpause()");
 }
 
 static bool of_proxy(struct effect *out, const struct chain_call *call)
@@ -115,7 +101,7 @@ static bool of_proxy(struct effect *out, const struct chain_call *call)
 	struct evm_address code;
 	struct reader r;
 
-	if (!is_function(&r, call->data, "upgradeToAndCall(address,bytes)"))
+	if (!abi_begin(&r, call->data, "upgradeToAndCall(address,bytes)"))
 		return false;
 	out->kind = EFFECT_CODE;
 	out->at = call->target;
@@ -237,6 +223,84 @@ bool effect_read(struct u256 *out, const json_t *answer)
 {
 	return json_read_data(out->b, U256_BYTES, answer) ||
 	       json_read_u256(out, answer);
+}
+
+/* --- What events say --- */
+
+static bool has_topic(const json_t *log, size_t i, const uint8_t *word)
+{
+	struct hash topic;
+
+	return json_read_data(
+		       topic.b, HASH_BYTES,
+		       json_array_get(json_object_get(log, "topics"), i)) &&
+	       memcmp(topic.b, word, HASH_BYTES) == 0;
+}
+
+static bool is_event(const json_t *log, const struct evm_address *of,
+		     const char *signature)
+{
+	struct evm_address at;
+	struct hash topic;
+
+	keccak256(&topic, signature, strlen(signature));
+	return json_read_data(at.b, EVM_ADDRESS_BYTES,
+			      json_object_get(log, "address")) &&
+	       evm_address_equal(&at, of) && has_topic(log, 0, topic.b);
+}
+
+static bool in_log(struct u256 *out, const struct effect *e, const json_t *log,
+		   const struct chain_contracts *ours)
+{
+	static const struct u256 COINS;
+	bool has_word = json_read_data(out->b, U256_BYTES,
+				       json_object_get(log, "data"));
+	struct u256 who;
+
+	from_address(&who, &e->who);
+	switch (e->kind) {
+	case EFFECT_COINS:
+		return has_word &&
+		       is_event(log, &ours->treasury,
+				"Sent(address,address,uint256)") &&
+		       has_topic(log, 1, COINS.b) && has_topic(log, 2, who.b);
+	case EFFECT_TOKENS:
+		return has_word &&
+		       is_event(log, &e->at,
+				"Transfer(address,address,uint256)") &&
+		       has_topic(log, 2, who.b);
+	case EFFECT_PARAMETER:
+		return has_word &&
+		       is_event(log, &e->at, "ParameterSet(bytes32,uint256)") &&
+		       has_topic(log, 1, e->key.b);
+	case EFFECT_PAUSED:
+		memset(out, 0, sizeof(*out));
+		out->b[U256_BYTES - 1] =
+			is_event(log, &e->at, "Paused(address)");
+		return !u256_is_zero(out) ||
+		       is_event(log, &e->at, "Unpaused(address)");
+	case EFFECT_CODE:
+		break;
+	}
+	return is_event(log, &e->at, "Upgraded(address)") &&
+	       json_read_data(
+		       out->b, U256_BYTES,
+		       json_array_get(json_object_get(log, "topics"), 1));
+}
+
+bool effect_in_logs(struct u256 *value, const struct effect *e,
+		    const json_t *logs, const struct chain_contracts *ours)
+{
+	bool found = false;
+	struct u256 said;
+
+	for (size_t i = 0; i < json_array_size(logs); i++) {
+		if (!in_log(&said, e, json_array_get(logs, i), ours))
+			continue;
+		*value = found && is_sum(e) ? sum(value, &said) : said;
+		found = true;
+	}
+	return found;
 }
 
 /* --- Judging it --- */

@@ -44,6 +44,11 @@ bool effect_read(struct u256 *out, const json_t *answer);
 #define EFFECT_PROBE_CODE    "0x6000353160005260206000f3"
 json_t *effect_call(const struct effect *e);
 
+/* What the logs of a transaction say of it, in the sense of `expected`. False,
+ * and *value as it was, when they say nothing. */
+bool effect_in_logs(struct u256 *value, const struct effect *e,
+		    const json_t *logs, const struct chain_contracts *ours);
+
 /* Is it as the call says, when nothing else touched it between the two? */
 bool effect_is_expected(const struct effect *e, const struct u256 *before,
 			const struct u256 *after);

@@ -5,37 +5,6 @@
 
 #include <stdlib.h>
 
-/* --- Does the gateway ask for it? --- */
-
-static void on_version(void *context, enum err e, const json_t *result,
-		       const char *data, const struct err_text *text)
-{
-	struct chain_client *c = context;
-
-	(void)data;
-	(void)text;
-	c->head.asking_version = false;
-	if (e == ERR_CHAIN_REVERTED) /* It has no such function. */
-		c->head.version = GATEWAY_FIRST;
-	else if (e != ERR_OK || !answer_u64(&c->head.version, result))
-		return;
-	mainchain_look(c->main);
-}
-
-static bool is_version_known(struct chain_client *c)
-{
-	if (c->head.version == 0 && !c->head.asking_version) {
-		c->head.asking_version = true;
-		client_ask(c,
-			   client_question_of(&c->config->contracts.gateway,
-					      "version()", NULL),
-			   on_version, c);
-	}
-	return c->head.version != 0;
-}
-
-/* --- What they have signed --- */
-
 /* By the gateway's members in its epoch `epoch` on the chain `chain`, who are
  * to be those that `wanted` says. */
 static bool take(struct key_proof *out, const struct governance *g,
@@ -142,10 +111,9 @@ bool key_proof_find(struct key_proof *out, const struct chain_client *c,
 	return false;
 }
 
-bool key_proof_is_ready(struct chain_client *c, uint64_t epoch)
+bool key_proof_is_ready(const struct chain_client *c, uint64_t epoch)
 {
 	struct key_proof proof;
 
-	return is_version_known(c) && (c->head.version == GATEWAY_FIRST ||
-				       key_proof_find(&proof, c, epoch));
+	return !c->head.at.has_terms || key_proof_find(&proof, c, epoch);
 }

@@ -74,19 +74,13 @@ uint32_t lost_batch_calls(const struct lost_batch *l,
 static void name_digest(struct chain_task *t)
 {
 	const struct chain_state *c = client_state(t->client);
-	struct chain_call calls[LIMIT_ACTIONS];
-	struct chain_batch_data data;
 	struct hash *digest = &t->lost->signatures.digest, domain;
-	uint8_t *memory;
 
 	chain_domain(&domain, c->id, &c->contracts.gateway);
-	if (t->kind == CHAIN_CANCEL) {
+	if (t->kind == CHAIN_CANCEL)
 		chain_cancel_digest(digest, &domain, t->lost->epoch, t->number);
-		return;
-	}
-	task_batch_data(&data, calls, &memory, t);
-	chain_batch_digest(digest, &domain, &data);
-	free(memory);
+	else
+		task_batch_digest(digest, t, t->lost->epoch);
 }
 
 void lost_batch_seek(struct chain_task *t, uint64_t epoch)
@@ -196,7 +190,8 @@ void lost_batches_sign(struct chain_client *c)
 	enum chain_kind kind;
 	uint32_t place;
 
-	if (!c->lost || c->head.next_nonce != nonce || c->head.epoch != epoch ||
+	if (!c->lost || c->head.at.next_nonce != nonce ||
+	    c->head.at.epoch != epoch ||
 	    !governance_batch_again(g, c->config->chain_id, nonce, &kind,
 				    &p.chain_sign.digest))
 		return;
@@ -248,8 +243,8 @@ void lost_batch_look(struct chain_task *t)
 	uint64_t last = n->commit.durable_height;
 	uint64_t end = clock_mono_ms() + TURN_MS;
 
-	if (relay_knows_epoch(t->client) && l->epoch != t->client->head.epoch)
-		lost_batch_seek(t, t->client->head.epoch);
+	if (head_is_seen(t->client, 1) && l->epoch != t->client->head.at.epoch)
+		lost_batch_seek(t, t->client->head.at.epoch);
 	if (l->found)
 		return;
 	while (!l->found && l->height <= last && clock_mono_ms() < end)

@@ -4,8 +4,6 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "chain/abi.h"
-#include "chain/values.h"
 #include "crypto/keystore.h"
 
 #include <inttypes.h>
@@ -47,9 +45,13 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 		contract_check_look(c);
 		if (!c->contract_check.good)
 			continue;
-		tasks_look(c);
-		reports_look(c);
-		vault_check_look(c);
+		if (client_state(c) && client_state(c)->open) {
+			head_look(c);
+			tasks_look(c);
+			reports_look(c);
+			foreign_look(c);
+			reading_look(c);
+		}
 		client_tell(c);
 	}
 	mainchain_look_at(m, clock_mono_ms() + LOOK_MS);
@@ -71,6 +73,32 @@ const struct governance *client_governance(const struct chain_client *c)
 const struct chain_state *client_state(const struct chain_client *c)
 {
 	return governance_chain(client_governance(c), c->config->chain_id);
+}
+
+bool client_is_main(const struct chain_client *c)
+{
+	return client_state(c) == governance_main_chain(client_governance(c));
+}
+
+uint32_t mainchain_protocol(const struct mainchain *m)
+{
+	return governance_protocol(ledger_governance(m->node->ledger),
+				   ledger_last_block(m->node->ledger)->height);
+}
+
+void client_alert(const struct chain_client *c, const char *kind,
+		  uint32_t proposal)
+{
+	const struct node *n = c->main->node;
+	const struct admin_event ev = {
+		.type = ADMIN_EVENT_ALERT,
+		.height = n->commit.durable_height,
+		.time_ms = clock_wall_ms(),
+		.proposal = proposal,
+		.reason = kind,
+	};
+
+	admin_publish(n->admin, &ev);
 }
 
 uint32_t validator_seat(const struct governance *g,
@@ -106,51 +134,6 @@ void client_path(char out[FILE_PATH_BYTES], const struct chain_client *c,
 	snprintf(file, sizeof(file), "chain-%" PRIu64 ".%s",
 		 c->config->chain_id, name);
 	snprintf(out, FILE_PATH_BYTES, "%s", node_path(c->main->node, file));
-}
-
-json_t *client_question(const struct evm_address *from,
-			const struct evm_address *to, struct bytes data,
-			const uint64_t *block)
-{
-	json_t *call = json_object();
-
-	if (from)
-		json_object_set_new(call, "from",
-				    json_data(from->b, EVM_ADDRESS_BYTES));
-	json_object_set_new(call, "to", json_data(to->b, EVM_ADDRESS_BYTES));
-	json_object_set_new(call, "data", json_data(data.data, data.size));
-	return json_pack("[s,[o,o]]", "eth_call", call,
-			 block ? json_quantity(*block) : json_string("latest"));
-}
-
-json_t *client_question_of(const struct evm_address *to, const char *function,
-			   const uint64_t *block)
-{
-	uint8_t selector[ABI_SELECTOR_BYTES];
-
-	abi_selector(selector, function);
-	return client_question(
-		NULL, to, (struct bytes){selector, sizeof(selector)}, block);
-}
-
-void client_ask(struct chain_client *c, json_t *question, chain_rpc_done *done,
-		void *context)
-{
-	chain_rpc_call(c->rpc, json_string_value(json_array_get(question, 0)),
-		       json_incref(json_array_get(question, 1)), done, context);
-	json_decref(question);
-}
-
-bool answer_u64(uint64_t *out, const json_t *word)
-{
-	uint8_t bytes[EVM_WORD_BYTES];
-	struct reader r;
-
-	if (!json_read_data(bytes, sizeof(bytes), word))
-		return false;
-	reader_init(&r, bytes, sizeof(bytes));
-	*out = word_read_u64(&r);
-	return !r.bad;
 }
 
 /* --- Opening --- */
@@ -216,6 +199,7 @@ static enum err open_client(struct mainchain *m,
 	struct chain_client *c = &m->clients[m->count++];
 	struct chain_rpc_config rpc = {.chain = config->chain_id,
 				       .url_count = config->endpoint_count,
+				       .calls_per_day = config->calls_per_day,
 				       .timeout_ms = RPC_WAIT_MS};
 	enum err e = ERR_OK;
 

@@ -6,6 +6,7 @@
 #ifndef BCAI_NODE_BRIDGE_MAINCHAIN_H
 #define BCAI_NODE_BRIDGE_MAINCHAIN_H
 
+#include "base/span.h"
 #include "chain/contracts.h"
 #include "chain/follower.h"
 #include "chain/rpc.h"
@@ -22,34 +23,94 @@ struct contract_check {
 	bool asking;
 	bool good;
 	uint64_t again_ms;
+	uint64_t changed_ms;	 /* when `good` or `problem` did */
 	uint64_t epoch;		 /* the gateway's, as it said then; 0: not */
 	uint32_t members;	 /* when it was last looked at */
 	struct err_text problem; /* empty: none is known */
 };
 
-/* The version of those that take other members without a proof. */
-#define GATEWAY_FIRST 1
+/* Looks that got no answer, in a row. */
+struct failures {
+	unsigned count;
+	struct err_text why; /* of the last */
+};
 
-/* The gateway as of the latest block. */
-struct gateway_head {
-	bool asking;
-	uint64_t seen_ms; /* monotonic; 0: never */
-	uint64_t epoch;	  /* of its members; behind the state's after a turn */
+/* What a gateway says of itself. */
+struct gateway_standing {
+	bool has_terms; /* false: of the first release; the last three are 0 */
+	uint64_t epoch; /* of its members; behind the state's after a turn */
 	uint64_t next_nonce;
 	uint64_t last_anchor;
-	uint64_t version; /* 0: not known, or it may have changed */
-	bool asking_version;
+	uint64_t settled;    /* how many chain batches are, */
+	uint64_t held;	     /* and are held */
+	uint64_t recovery_s; /* when the recovery set's members may sign */
+	uint64_t time_s;     /* of the block */
+};
+
+/* The gateway as of the latest block. Times are monotonic; 0: never. */
+struct gateway_head {
+	struct gateway_standing at;
+	bool asking;
+	uint64_t asked_ms;
+	uint64_t seen_ms;
+	uint64_t stirred_ms; /* when it moved, or had a reason to */
+	struct failures failures;
+};
+
+/* The contracts as of one block. */
+struct reading {
+	enum reading_state {
+		READING_NONE,
+		READING_ASKING,
+		READING_TAKEN, /* its block is not final yet */
+		READING_FINAL,
+	} state;
+	uint64_t since_ms; /* in that state */
+	uint64_t block;
+	struct hash hash;
+	struct gateway_standing gateway;
+	uint64_t total, deposits; /* of the vault */
+	bool calm;		  /* the last one agreed with the state */
+	struct failures failures;
 };
 
 struct vault_check {
-	bool asking;
 	bool known; /* the main chain's: `equal` and `total` say something */
 	bool equal;
-	uint64_t total;		    /* what the contract said last */
-	bool level;		    /* contracts were as far as the state */
-	uint64_t settled, deposits; /* how far that was then */
+	uint64_t total; /* what the contract said last */
+};
+
+/* Chain batches that the network did not decide. */
+struct foreign {
+	uint64_t used;	 /* final events name nonces below */
+	uint64_t looked; /* at the state's chain batches below */
+	uint64_t nonce;	 /* of the latest */
+	uint64_t epoch;	 /* of the state, when it was found; 0: none was */
+};
+
+/* A nonce that the gateway has taken. */
+struct hold {
+	bool asking;
 	uint64_t asked_ms;
-	uint64_t block; /* as of which it was asked */
+	bool ahead;	  /* before its turn */
+	uint64_t until_s; /* by the chain's clock; 0: it is not held */
+	uint64_t epoch;	  /* in which it came; 0: another chain batch did */
+	bool told;
+};
+
+struct proxy {
+	struct evm_address at;
+	struct evm_address implementation; /* that a call names; zeros: any */
+};
+
+struct proxy_check {
+	struct proxy list[LIMIT_ACTIONS];
+	uint32_t count;
+	bool asking;
+	uint64_t asked_ms;
+	uint64_t seen_ms; /* when the last answer was asked for */
+	bool differs;
+	struct err_text problem;
 };
 
 /* What came of trying something without sending it. */
@@ -63,6 +124,7 @@ enum dry_run_state {
 struct dry_run {
 	enum dry_run_state state;
 	struct err_text reason; /* unless it is good */
+	bool held;		/* good, once the gateway has held it */
 };
 
 enum relay_state {
@@ -70,6 +132,13 @@ enum relay_state {
 	RELAY_CHECKING, /* whether it would work */
 	RELAY_SENDING,
 	RELAY_DONE, /* the gateway has it */
+};
+
+/* What the gateway is called with. */
+enum relay_step {
+	RELAY_CERTIFICATE,
+	RELAY_QUEUE, /* a chain batch that fails: its time to be tried begins */
+	RELAY_HELD,  /* one whose time has come */
 };
 
 /* A chain batch that was settled: what the state no longer has of it. */
@@ -93,6 +162,10 @@ struct chain_task {
 	struct dry_run dry_run; /* of a chain batch */
 	bool told;		/* in the log, how that ended */
 	uint64_t epoch;		/* of the members whose certificate is sent */
+	struct hold hold;
+	struct proxy_check proxies;
+	bool objects; /* this validator wants it cancelled */
+	enum relay_step step;
 	enum relay_state state;
 	uint64_t since_ms; /* when it could have been sent first; 0: never */
 	uint64_t due_ms;
@@ -114,16 +187,23 @@ struct chain_client {
 	struct err_text unsent; /* why there is no sender; empty: no problem */
 	struct contract_check contract_check;
 	struct gateway_head head;
+	struct reading reading;
+	struct foreign foreign;
 	struct vault_check vault;
 	struct chain_task *tasks;
 	struct sighting *sightings;
 	unsigned simulations; /* under way */
 	uint64_t handed;      /* all events up to this final block are known */
+	uint64_t aim, aim_ms; /* a block that was final then, and not handed */
 	uint64_t mark; /* blocks below hold nothing that is not settled */
 	uint64_t mark_ms;
-	uint64_t missing_at; /* events up to this block are; 0: none */
-	uint64_t again_ms;   /* when they may be read again */
-	uint64_t read_back;  /* executed chain batches below are looked at */
+	uint64_t whole; /* no event is missing up to this block; 0: not known */
+	bool missing;	/* behind it some are */
+	uint64_t again_ms; /* when they may be read again */
+	struct {
+		uint64_t block, index;
+	} read_back;	     /* effects up to this log are looked at */
+	bool undone;	     /* the gateway has settled less than the state */
 	bool lost;	     /* chain batches that were final are not there */
 	uint64_t lost_nonce; /* the first of them */
 	uint64_t trouble_ms; /* since when; 0: all is well */
@@ -149,6 +229,12 @@ void mainchain_look_at(struct mainchain *m, uint64_t mono_ms);
 const struct governance *client_governance(const struct chain_client *c);
 /* NULL: the network does not know it. */
 const struct chain_state *client_state(const struct chain_client *c);
+bool client_is_main(const struct chain_client *c);
+/* The version of the protocol that is in force. */
+uint32_t mainchain_protocol(const struct mainchain *m);
+/* For those who watch alerts; `proposal` 0: it is about none. */
+void client_alert(const struct chain_client *c, const char *kind,
+		  uint32_t proposal);
 /* Of a validator in the members; UINT32_MAX for anybody else. */
 uint32_t validator_seat(const struct governance *g,
 			const struct public_key *key);
@@ -163,6 +249,9 @@ void mainchain_say(struct mainchain *m, const struct payload *p);
 /* A file of this chain in the data directory: "chain-ID.NAME". */
 void client_path(char out[FILE_PATH_BYTES], const struct chain_client *c,
 		 const char *name);
+
+/* --- questions.c --- */
+
 /* [method, params] of an eth_call without value; `block` NULL: the latest. */
 json_t *client_question(const struct evm_address *from,
 			const struct evm_address *to, struct bytes data,
@@ -175,6 +264,66 @@ void client_ask(struct chain_client *c, json_t *question, chain_rpc_done *done,
 		void *context);
 /* The number in a returned word; false when it is none of 64 bits. */
 bool answer_u64(uint64_t *out, const json_t *word);
+/* The same of exactly so many, 8 at most. */
+bool answer_words(uint64_t *out, size_t count, const json_t *words);
+/* Between two looks while something is waited for. */
+uint64_t client_poll_ms(const struct chain_client *c);
+/* Between two looks at what has not changed since then, within the budget. */
+uint64_t client_interval_ms(const struct chain_client *c, uint64_t since_ms,
+			    uint64_t least_ms, uint64_t most_ms);
+/* With what a chain_rpc_done got; `answers` of chain_rpc_each, or NULL. */
+void failures_note(struct failures *f, enum err e, const json_t *answers,
+		   const struct err_text *text);
+/* Are they more than a moment's trouble? Then "what: why". */
+bool failures_last(const struct failures *f, const char *what,
+		   struct err_text *text);
+
+/* --- gateway_head.c --- */
+
+/* Append questions for chain_rpc_each, as the last ones; read their answers,
+ * which begin `at`. As of a block only the counts of chain batches are sure to
+ * be there. */
+void standing_ask(json_t *questions, const struct chain_client *c,
+		  const uint64_t *block);
+bool standing_read(struct gateway_standing *out, const json_t *answers,
+		   size_t at);
+void head_look(struct chain_client *c);
+/* It is about to move: look often for a while. */
+void head_stir(struct chain_client *c);
+/* Known as of that time or later; asked for when not. */
+bool head_is_seen(struct chain_client *c, uint64_t since_ms);
+/* Until that time of the chain's clock, in words. Returns `out`. */
+const char *head_time_left(char out[SPAN_BYTES], const struct chain_client *c,
+			   uint64_t until_s);
+bool head_recovery_problem(const struct chain_client *c, struct err_text *text);
+
+/* --- hold.c --- */
+
+void hold_look(struct chain_task *t);
+
+/* --- proxy_check.c --- */
+
+/* For the implementation behind it (ERC-1967); zeros: it is no such proxy. */
+json_t *proxy_question(const struct evm_address *proxy);
+bool proxy_read(struct evm_address *out, const json_t *answer);
+bool proxy_differs(const struct proxy *named, const struct evm_address *found,
+		   struct err_text *text);
+void proxy_check_init(struct chain_task *t);
+/* Compares again whenever the gateway was looked at. */
+void proxy_check_look(struct chain_task *t);
+/* Were all as its calls name them, at that time or later? */
+bool proxy_check_holds(const struct chain_task *t, uint64_t since_ms);
+
+/* --- foreign.c --- */
+
+void foreign_look(struct chain_client *c);
+/* The gateway took another chain batch under that nonce than the state has. */
+void foreign_note(struct chain_client *c, uint64_t nonce);
+/* True until the validators have other addresses. */
+bool foreign_problem(const struct chain_client *c, struct err_text *text);
+/* Why ours has failed when one with this digest took its nonce. */
+struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
+			    const struct hash *digest);
 
 /* --- contract_check.c --- */
 
@@ -194,6 +343,11 @@ struct bytes task_call_data(const struct chain_task *t, struct arena *arena);
 void task_batch_data(struct chain_batch_data *out,
 		     struct chain_call calls[LIMIT_ACTIONS], uint8_t **memory,
 		     const struct chain_task *t);
+/* Its digest, as members of that epoch of the gateway sign it. */
+void task_batch_digest(struct hash *out, const struct chain_task *t,
+		       uint64_t epoch);
+/* Also names its goal: each step has its own. */
+void task_set_step(struct chain_task *t, enum relay_step step);
 /* Of the gateway's members who sign it. */
 uint64_t task_epoch(const struct chain_task *t);
 /* This validator's place among them; UINT32_MAX: it has none there, or not by
@@ -247,9 +401,8 @@ struct key_proof {
  * signed nothing yet. */
 bool key_proof_find(struct key_proof *out, const struct chain_client *c,
 		    uint64_t epoch);
-/* Is it there, or does the gateway not want it? That is asked when not known.
- */
-bool key_proof_is_ready(struct chain_client *c, uint64_t epoch);
+/* Is it there, or does the gateway not want it? */
+bool key_proof_is_ready(const struct chain_client *c, uint64_t epoch);
 
 /* --- dry_run.c --- */
 
@@ -259,6 +412,12 @@ void dry_run_ask(struct chain_task *t);
 json_t *dry_run_question(const struct chain_batch_data *batch,
 			 const struct evm_address *gateway);
 void dry_run_describe(struct err_text *out, const char *data);
+void dry_run_judge(struct dry_run *out, enum err e, const char *data,
+		   const struct err_text *text);
+/* Does the gateway refuse to settle it as failed yet? *until_s: when it will;
+ * 0: it has to be queued first. */
+bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
+			    const char *data);
 
 /* --- simulate.c --- */
 
@@ -269,8 +428,10 @@ void simulate_begin(struct chain_client *c,
 /* --- relay.c --- */
 
 void relay_look(struct chain_task *t);
-/* Is it known which members the gateway has? It is asked when not. */
-bool relay_knows_epoch(struct chain_client *c);
+/* Does the gateway need nothing more for it? */
+bool relay_is_met(const struct chain_task *t);
+/* Does no other chain batch have to be settled before it? */
+bool relay_has_turn(const struct chain_task *t);
 void relay_drop(struct chain_task *t);
 /* Try now, whatever the rank. */
 void relay_now(struct chain_task *t);
@@ -299,14 +460,20 @@ uint32_t lost_batch_calls(const struct lost_batch *l,
 			  struct chain_call out[LIMIT_ACTIONS],
 			  uint8_t **memory);
 
-/* --- vault_check.c --- */
+/* --- reading.c, event_check.c, vault_check.c --- */
 
-void vault_check_look(struct chain_client *c);
+void reading_look(struct chain_client *c);
+bool reading_problem(const struct chain_client *c, struct err_text *text);
+/* With one that is final. True: the state has settled just what it counts; */
+bool event_check_compare(struct chain_client *c, const struct reading *r);
+/* and then, has the same sum. */
+bool vault_check_compare(struct chain_client *c, const struct reading *r);
 
 /* --- effect_check.c --- */
 
-/* The chain batch was executed in that block. */
-void effect_check_begin(struct chain_client *c, uint64_t nonce, uint64_t block);
+/* Of a chain batch that was executed. */
+void effect_check_begin(struct chain_client *c,
+			const struct payload_chain_report *r);
 
 /* --- chain_answers.c --- */
 
@@ -316,10 +483,13 @@ void client_tell(struct chain_client *c);
 /* --- reports.c --- */
 
 void reports_look(struct chain_client *c);
-/* As of a block whose events are all known, the contracts had settled so many
- * chain batches and taken so many deposits. */
-void reports_compare(struct chain_client *c, uint64_t block, uint64_t nonce,
-		     uint64_t sequence);
+void reports_say(struct chain_client *c, const struct payload *p);
+/* How many were seen up to that block, and are not settled. */
+uint64_t reports_open(const struct chain_client *c, enum chain_seen kind,
+		      uint64_t block);
+/* Unless that was done a moment ago. */
+void reports_read_again(struct chain_client *c, uint64_t from);
+bool reports_problem(const struct chain_client *c, struct err_text *text);
 void reports_free(struct chain_client *c);
 
 #endif

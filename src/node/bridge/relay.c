@@ -4,8 +4,10 @@
  *
  * A validator whose turn it is looks whether that is so, then whether the call
  * would work, and sends. A call that the gateway would refuse is never sent; a
- * chain batch whose actions would fail waits for some turns, and is sent all
- * the same, so that its failure stands on the chain with the reason. */
+ * chain batch whose actions would fail is queued there and tried at each turn,
+ * and sent all the same once its failure counts, so that this stands on the
+ * chain with the reason. What the gateway holds is sent once more when its time
+ * has come. */
 #include "node/bridge/mainchain.h"
 
 #include "base/arena.h"
@@ -16,10 +18,10 @@
 
 #include <inttypes.h>
 
-#define CALL_BYTES    (512u * 1024u)
-#define REFUSALS_MAX  3u /* turns that a chain batch waits which would fail */
-#define HEAD_LEAST_MS 200u
-#define HEAD_MOST_MS  5000u
+#define CALL_BYTES   (512u * 1024u)
+#define REFUSALS_MAX 3u	 /* turns that a chain batch waits which would fail */
+#define AHEAD_MAX    64u /* nonces that an emergency overtakes */
+#define RETRY_TURNS  8u	 /* times stagger_ms, between two tries at most */
 
 const char *relay_state_name(enum relay_state state)
 {
@@ -31,69 +33,29 @@ const char *relay_state_name(enum relay_state state)
 
 /* --- Where the gateway stands --- */
 
-static void on_head(void *context, enum err e, const json_t *answers,
-		    const char *data, const struct err_text *text)
+bool relay_is_met(const struct chain_task *t)
 {
-	struct chain_client *c = context;
-
-	(void)data;
-	(void)text;
-	c->head.asking = false;
-	if (e != ERR_OK ||
-	    !answer_u64(&c->head.next_nonce, json_array_get(answers, 0)) ||
-	    !answer_u64(&c->head.last_anchor, json_array_get(answers, 1)) ||
-	    !answer_u64(&c->head.epoch, json_array_get(answers, 2)))
-		return;
-	c->head.seen_ms = clock_mono_ms();
-	mainchain_look(c->main);
-}
-
-static void ask_head(struct chain_client *c)
-{
-	const struct evm_address *gateway = &c->config->contracts.gateway;
-
-	if (c->head.asking)
-		return;
-	c->head.asking = true;
-	chain_rpc_batch(
-		c->rpc,
-		json_pack("[o,o,o]",
-			  client_question_of(gateway, "nextNonce()", NULL),
-			  client_question_of(gateway, "lastAnchor()", NULL),
-			  client_question_of(gateway, "epoch()", NULL)),
-		on_head, c);
-}
-
-/* Known as of that time or later; asked for when not. */
-static bool is_head_seen(struct chain_client *c, uint64_t since_ms)
-{
-	uint64_t stale = c->config->stagger_ms / 8;
-
-	if (stale < HEAD_LEAST_MS)
-		stale = HEAD_LEAST_MS;
-	if (stale > HEAD_MOST_MS)
-		stale = HEAD_MOST_MS;
-	if (c->head.seen_ms < since_ms ||
-	    c->head.seen_ms + stale < clock_mono_ms())
-		ask_head(c);
-	else
-		mainchain_look_at(c->main, c->head.seen_ms + stale + 1);
-	return c->head.seen_ms >= since_ms && c->head.seen_ms > 0;
-}
-
-bool relay_knows_epoch(struct chain_client *c)
-{
-	return is_head_seen(c, 1);
-}
-
-static bool is_met(const struct chain_task *t)
-{
-	const struct gateway_head *head = &t->client->head;
+	const struct gateway_standing *at = &t->client->head.at;
 
 	if (t->kind == CHAIN_ROTATE)
-		return head->epoch >= t->number;
-	return t->kind == CHAIN_ANCHOR ? head->last_anchor >= t->number
-				       : head->next_nonce > t->number;
+		return at->epoch >= t->number;
+	if (t->kind == CHAIN_ANCHOR)
+		return at->last_anchor >= t->number;
+	return (at->next_nonce > t->number || t->hold.ahead) &&
+	       t->hold.until_s == 0;
+}
+
+bool relay_has_turn(const struct chain_task *t)
+{
+	const struct chain_client *c = t->client;
+
+	if (t->number <= c->head.at.next_nonce || t->hold.ahead)
+		return true;
+	return t->kind == CHAIN_BATCH && c->head.at.has_terms &&
+	       t->number - c->head.at.next_nonce <= AHEAD_MAX &&
+	       governance_batch(client_governance(c), c->config->chain_id,
+				t->number)
+		       ->emergency;
 }
 
 /* What a chain lost though it was final there its gateway takes from nobody but
@@ -101,14 +63,14 @@ static bool is_met(const struct chain_task *t)
  * that they did not sign it. */
 static bool misses_lost(const struct chain_client *c)
 {
-	uint64_t nonce = c->head.next_nonce;
+	uint64_t nonce = c->head.at.next_nonce;
 	const struct governance *g = client_governance(c);
 	const struct chain_batch *b =
 		governance_batch(g, c->config->chain_id, nonce);
 
 	if (!b || b->settled.outcome == CHAIN_PENDING ||
-	    c->head.epoch > b->epoch ||
-	    c->head.epoch <
+	    c->head.at.epoch > b->epoch ||
+	    c->head.at.epoch <
 		    governance_chain_epoch_at(g, b->chain, b->made_height))
 		return false;
 	for (const struct chain_task *t = c->tasks; t; t = t->next)
@@ -121,13 +83,15 @@ static bool misses_lost(const struct chain_client *c)
  * others its members comes before all that these have signed. */
 static bool is_next(const struct chain_task *t)
 {
-	if (task_epoch(t) != t->client->head.epoch)
+	if (t->step == RELAY_HELD)
+		return t->hold.epoch != 0 &&
+		       t->client->head.at.time_s >= t->hold.until_s;
+	if (task_epoch(t) != t->client->head.at.epoch)
 		return false;
 	if (t->kind == CHAIN_ROTATE)
 		return !misses_lost(t->client) &&
 		       key_proof_is_ready(t->client, t->number);
-	return t->kind == CHAIN_ANCHOR ||
-	       t->client->head.next_nonce == t->number;
+	return t->kind == CHAIN_ANCHOR || relay_has_turn(t);
 }
 
 /* --- One try --- */
@@ -144,10 +108,22 @@ static void set_state(struct chain_task *t, enum relay_state state)
 
 static void try_later(struct chain_task *t)
 {
+	uint64_t stagger_ms = t->client->config->stagger_ms;
+
 	t->refusals++;
-	t->due_ms = clock_mono_ms() + t->client->config->stagger_ms;
+	t->due_ms = clock_mono_ms() +
+		    client_interval_ms(t->client, t->since_ms, stagger_ms,
+				       RETRY_TURNS * stagger_ms);
 	set_state(t, RELAY_WAITING);
 	mainchain_look_at(t->client->main, t->due_ms);
+}
+
+/* What is on its way is no longer wanted. */
+static void step_to(struct chain_task *t, enum relay_step step)
+{
+	relay_drop(t);
+	task_set_step(t, step);
+	set_state(t, RELAY_WAITING);
 }
 
 static void send(struct chain_task *t)
@@ -160,14 +136,16 @@ static void send(struct chain_task *t)
 	arena_init(&arena, CALL_BYTES);
 	data = task_call_data(t, &arena);
 	if (data.data) {
-		log_info(CHAIN, "chain %" PRIu64 ": sending %s %" PRIu64,
+		log_info(CHAIN, "chain %" PRIu64 ": %s %s %" PRIu64,
 			 c->config->chain_id,
+			 t->step == RELAY_QUEUE ? "queueing" : "sending",
 			 t->kind == CHAIN_BATCH	   ? "batch"
 			 : t->kind == CHAIN_ROTATE ? "the rotation to epoch"
 			 : t->kind == CHAIN_CANCEL ? "the cancellation of batch"
 						   : "anchor",
 			 t->number);
 		set_state(t, RELAY_SENDING);
+		head_stir(c);
 		chain_send(c->sender, &t->goal, &c->config->contracts.gateway,
 			   &NOTHING, data, 0);
 	}
@@ -188,27 +166,45 @@ static void judge(struct chain_task *t)
 	send(t);
 }
 
+static void keep_trying(struct chain_task *t, uint64_t until_s)
+{
+	char span[SPAN_BYTES];
+
+	if (until_s == 0) {
+		step_to(t, RELAY_QUEUE);
+		return;
+	}
+	err_set(&t->problem, ERR_CHAIN_REVERTED,
+		"it fails now, and is tried for %s more: %.160s",
+		head_time_left(span, t->client, until_s),
+		t->dry_run.reason.text);
+	try_later(t);
+}
+
 static void on_call(void *context, enum err e, const json_t *result,
 		    const char *data, const struct err_text *text)
 {
 	struct chain_task *t = context;
+	uint64_t until_s;
 
 	(void)result;
-	if (e == ERR_SHUTTING_DOWN)
+	if (e == ERR_SHUTTING_DOWN || t->state != RELAY_CHECKING)
 		return;
+	mainchain_look(t->client->main);
+	if (e == ERR_CHAIN_REVERTED &&
+	    dry_run_is_still_tried(&t->dry_run, &until_s, data)) {
+		keep_trying(t, until_s);
+		return;
+	}
 	t->accepted = e == ERR_OK;
 	if (e == ERR_CHAIN_REVERTED)
 		dry_run_describe(&t->problem, data);
 	else
 		t->problem = *text;
-	/* It may have new code, which wants another call. */
-	if (e != ERR_OK && t->kind == CHAIN_ROTATE)
-		t->client->head.version = 0;
 	if (e != ERR_OK)
 		try_later(t);
 	else if (t->kind == CHAIN_BATCH)
 		dry_run_ask(t);
-	mainchain_look(t->client->main);
 }
 
 static void check(struct chain_task *t)
@@ -260,15 +256,20 @@ static void watch(struct chain_task *t)
 		err_set(&t->problem, info.error, "%s%s%s",
 			error_info(info.error)->sentence,
 			info.text.text[0] ? ": " : "", info.text.text);
+		/* It has begun to fail since it was checked. */
+		if (t->kind == CHAIN_BATCH && info.error == ERR_CHAIN_REVERTED)
+			break;
 		return;
 	case CHAIN_SENT_MINED: /* The gateway was asked before that. */
+		if (t->step == RELAY_QUEUE)
+			break;
 		return;
 	case CHAIN_SENT_REVERTED:
 		err_set(&t->problem, ERR_CHAIN_REVERTED,
 			"its transaction was refused");
 		break;
 	}
-	chain_send_drop(t->client->sender, &t->goal);
+	step_to(t, t->step == RELAY_QUEUE ? RELAY_CERTIFICATE : t->step);
 	try_later(t);
 }
 
@@ -301,28 +302,32 @@ void relay_now(struct chain_task *t)
 	mainchain_look(t->client->main);
 }
 
-/* What was sent has the certificate of members who are gone. */
-static void begin_anew(struct chain_task *t)
+static void begin_anew(struct chain_task *t, enum relay_step step)
 {
-	relay_drop(t);
+	step_to(t, step);
 	t->epoch = task_epoch(t);
 	t->since_ms = 0;
 	t->refusals = 0;
-	set_state(t, RELAY_WAITING);
 }
 
 void relay_look(struct chain_task *t)
 {
 	struct chain_client *c = t->client;
+	bool held = t->kind == CHAIN_BATCH && t->hold.until_s != 0;
 
+	/* What was sent has the certificate of members who are gone. */
 	if (t->epoch != task_epoch(t))
-		begin_anew(t);
-	if (!c->sender || !task_is_certified(t) || !is_head_seen(c, 1))
+		begin_anew(t, RELAY_CERTIFICATE);
+	if (!c->sender || !(held || task_is_certified(t)) ||
+	    !head_is_seen(c, 1))
 		return;
-	if (is_met(t)) {
+	if (relay_is_met(t)) {
 		stop_sending(t);
 		return;
 	}
+	if (held != (t->step == RELAY_HELD) ||
+	    (t->proxies.differs && t->state != RELAY_WAITING))
+		begin_anew(t, held ? RELAY_HELD : RELAY_CERTIFICATE);
 	if (!is_next(t)) {
 		t->since_ms = 0;
 		return;
@@ -346,6 +351,8 @@ void relay_look(struct chain_task *t)
 	}
 	if (clock_mono_ms() < t->due_ms)
 		mainchain_look_at(c->main, t->due_ms);
-	else if (is_head_seen(c, t->due_ms))
+	else if (t->step == RELAY_QUEUE)
+		send(t);
+	else if (head_is_seen(c, t->due_ms) && proxy_check_holds(t, t->due_ms))
 		check(t);
 }

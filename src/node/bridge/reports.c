@@ -17,17 +17,20 @@
 #include <utlist.h>
 
 #define MARK_AFTER_MS 30000u /* more often would be a strain on the disk */
-#define POLL_LEAST_MS 200u
-#define POLL_MOST_MS  5000u
 #define ASK_AGAIN_MS  1000u
+#define ASK_SELDOM_MS 60000u
+#define IDLE_POLLS    32u /* a minute, as a chain is configured by default */
+#define BEHIND_TURNS  40u /* times stagger_ms, to read what is final */
 #define AT_ONCE	      64u /* the oldest are settled first */
 #define READ_AGAIN_MS 30000u
-#define DOUBT_TURNS   8u /* times stagger_ms */
 
 struct sighting {
 	struct chain_client *client;
 	struct payload_chain_report report; /* its reason lends from below */
 	uint8_t reason[CHAIN_REASON_BYTES];
+	struct hash
+		digest; /* of a chain batch, until it is compared; or zeros */
+	struct failures failures; /* to get its receipt */
 	bool complete;
 	bool asking;
 	uint64_t again_ms;
@@ -70,7 +73,6 @@ static bool take_event(struct payload_chain_report *r, uint8_t *reason,
 	r->number = event->number;
 	switch (event->kind) {
 	case CHAIN_EVENT_NONE:
-	case CHAIN_EVENT_CARRIED:
 	case CHAIN_EVENT_HELD:
 		return false;
 	case CHAIN_EVENT_SETTLED:
@@ -96,35 +98,77 @@ static bool take_event(struct payload_chain_report *r, uint8_t *reason,
 	return false;
 }
 
+/* The gateway's event is of a nonce; was it our chain batch that had it? Not
+ * known before the state has given the nonce out. */
+static void compare_digest(struct sighting *s)
+{
+	static const struct hash NONE;
+	const struct governance *g = client_governance(s->client);
+	struct payload_chain_report *r = &s->report;
+	const struct chain_batch *b = governance_batch(g, r->chain, r->number);
+
+	if (!b || hash_equal(&s->digest, &NONE))
+		return;
+	if (!b->foreign && !governance_batch_is(g, b, &s->digest)) {
+		foreign_note(s->client, r->number);
+		r->outcome = CHAIN_FAILED;
+		r->reason = foreign_reason(s->reason, &s->digest);
+	}
+	s->digest = NONE;
+}
+
+/* A gateway tells each settlement in two forms, first with the digest. */
+static bool is_repeated(const struct chain_client *c,
+			const struct payload_chain_report *r)
+{
+	const struct sighting *last = c->sightings ? c->sightings->prev : NULL;
+
+	return last && last->report.kind == r->kind &&
+	       last->report.number == r->number;
+}
+
+static void read_back(struct sighting *s, const struct chain_log *log)
+{
+	struct chain_client *c = s->client;
+
+	if (s->report.outcome != CHAIN_EXECUTED ||
+	    log->block < c->read_back.block ||
+	    (log->block == c->read_back.block &&
+	     log->index <= c->read_back.index))
+		return;
+	c->read_back.block = log->block;
+	c->read_back.index = log->index;
+	effect_check_begin(c, &s->report);
+}
+
 static void on_log(void *context, const struct chain_log *log)
 {
 	struct chain_client *c = context;
 	struct sighting *s = mem_alloc(sizeof(*s));
-	bool is_main =
-		client_state(c) == governance_main_chain(client_governance(c));
 	struct chain_event event;
 
 	chain_event_decode(&event, log);
+	if ((event.kind == CHAIN_EVENT_SETTLED ||
+	     event.kind == CHAIN_EVENT_HELD) &&
+	    event.number >= c->foreign.used)
+		c->foreign.used = event.number + 1;
+	s->digest = event.digest;
 	s->client = c;
 	s->since_ms = clock_mono_ms();
 	s->report.chain = c->config->chain_id;
 	s->report.block = log->block;
 	s->report.tx = log->tx;
 	if (!take_event(&s->report, s->reason, &event) ||
-	    (s->report.kind != SEEN_BATCH && !is_main) ||
-	    is_settled(c, &s->report)) {
+	    (s->report.kind != SEEN_BATCH && !client_is_main(c)) ||
+	    is_repeated(c, &s->report) || is_settled(c, &s->report)) {
 		free(s);
 		return;
 	}
 	/* A deposit's sender stands in the event, and nobody repays its fee. */
 	s->complete = s->report.kind == SEEN_DEPOSIT;
 	DL_APPEND(c->sightings, s);
-	if (s->report.kind == SEEN_BATCH &&
-	    s->report.outcome == CHAIN_EXECUTED &&
-	    s->report.number >= c->read_back) {
-		effect_check_begin(c, s->report.number, s->report.block);
-		c->read_back = s->report.number + 1;
-	}
+	compare_digest(s);
+	read_back(s, log);
 	mainchain_look(c->main);
 }
 
@@ -154,19 +198,26 @@ static void on_reorg(void *context, uint64_t block)
 		  " on were final and are others now",
 		  c->config->chain_id, block);
 	take_back(c, block);
-	c->read_back = 0;
+	c->read_back.block = 0;
+	c->foreign.used = 0;
+	c->aim = 0;
+	c->reading.calm = false;
+	if (c->whole > block)
+		c->whole = block;
+	head_stir(c);
 }
 
 /* --- Who relayed, and for how much --- */
 
 static bool read_fee(struct u256 *out, const json_t *receipt)
 {
-	uint64_t gas, price;
+	/* A chain without EIP-1559 may not tell it. */
+	const json_t *paid = json_object_get(receipt, "effectiveGasPrice");
+	uint64_t gas, price = 0;
 	unsigned __int128 fee;
 
 	if (!json_read_quantity(&gas, json_object_get(receipt, "gasUsed")) ||
-	    !json_read_quantity(&price,
-				json_object_get(receipt, "effectiveGasPrice")))
+	    (paid && !json_read_quantity(&price, paid)))
 		return false;
 	fee = (unsigned __int128)gas * price;
 	memset(out, 0, sizeof(*out));
@@ -183,7 +234,6 @@ static void on_receipt(void *context, enum err e, const json_t *receipt,
 	uint64_t block;
 
 	(void)data;
-	(void)text;
 	s->asking = false;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
@@ -194,9 +244,13 @@ static void on_receipt(void *context, enum err e, const json_t *receipt,
 		block == r->block &&
 		json_read_data(r->address.b, EVM_ADDRESS_BYTES,
 			       json_object_get(receipt, "from"));
-	s->again_ms = clock_mono_ms() + ASK_AGAIN_MS;
+	s->again_ms = clock_mono_ms() +
+		      client_interval_ms(s->client, s->since_ms, ASK_AGAIN_MS,
+					 ASK_SELDOM_MS);
 	if (s->complete)
 		mainchain_look(s->client->main);
+	else
+		failures_note(&s->failures, e, NULL, text);
 }
 
 static void ask_receipt(struct sighting *s)
@@ -229,7 +283,7 @@ static uint64_t read_mark(const struct chain_client *c)
 /* An old one costs time after the next start, nothing else. */
 static void write_mark(struct chain_client *c)
 {
-	uint64_t now = clock_mono_ms(), mark = c->handed;
+	uint64_t now = clock_mono_ms(), mark = c->whole;
 	char path[FILE_PATH_BYTES], text[32];
 	struct err_text problem = {""};
 	const struct sighting *s;
@@ -263,13 +317,14 @@ static void follow(struct chain_client *c, uint64_t from)
 {
 	const struct evm_address contracts[] = {c->config->contracts.gateway,
 						c->config->contracts.vault};
-	uint64_t poll_ms = c->config->stagger_ms / 8;
 	struct chain_follower_config config = {
 		.address = contracts,
 		.address_count = 2,
 		.from = from > c->config->start_block ? from
 						      : c->config->start_block,
 		.depth = (uint32_t)c->config->finality_depth,
+		.poll_ms = (uint32_t)client_poll_ms(c),
+		.idle_ms = (uint32_t)(IDLE_POLLS * client_poll_ms(c)),
 		.on_log = on_log,
 		.on_block = on_block,
 		.on_reorg = on_reorg,
@@ -277,10 +332,6 @@ static void follow(struct chain_client *c, uint64_t from)
 	};
 	struct err_text text = {""};
 
-	if (poll_ms < POLL_LEAST_MS)
-		poll_ms = POLL_LEAST_MS;
-	config.poll_ms =
-		(uint32_t)(poll_ms > POLL_MOST_MS ? POLL_MOST_MS : poll_ms);
 	/* A cursor would be past what was seen and not yet settled. */
 	if (chain_follower_open(&c->follower, c->main->node->loop, c->rpc,
 				&config, &text) != ERR_OK)
@@ -293,7 +344,7 @@ static void follow(struct chain_client *c, uint64_t from)
 }
 
 /* Who joins says it, too; who has left is not heard. */
-static void say_seen(struct chain_client *c, const struct payload *p)
+void reports_say(struct chain_client *c, const struct payload *p)
 {
 	const struct payload_chain_report *r = &p->chain_report;
 	uint32_t seat = mainchain_seat(c->main);
@@ -308,13 +359,34 @@ static void say_seen(struct chain_client *c, const struct payload *p)
 		mainchain_say(c->main, p);
 }
 
+/* Nobody waits for an anchor. */
+static bool is_event_expected(const struct chain_client *c)
+{
+	for (const struct chain_task *t = c->tasks; t; t = t->next)
+		if ((t->kind == CHAIN_BATCH || t->kind == CHAIN_CANCEL) &&
+		    !t->lost && relay_is_met(t))
+			return true;
+	return c->reading.state == READING_TAKEN && !c->reading.calm;
+}
+
+static void report(struct sighting *s)
+{
+	struct payload p = {.kind = PAYLOAD_CHAIN_REPORT};
+
+	if (s->report.kind == SEEN_BATCH &&
+	    s->report.number >= client_state(s->client)->next_nonce)
+		return;
+	compare_digest(s);
+	p.chain_report = s->report;
+	reports_say(s->client, &p);
+}
+
 void reports_look(struct chain_client *c)
 {
-	const struct chain_state *state = client_state(c);
 	struct sighting *s, *next;
 	unsigned count = 0;
 
-	if (!c->main->key || !state || !state->open)
+	if (!c->main->key)
 		return;
 	if (!c->follower) {
 		c->mark = read_mark(c);
@@ -322,17 +394,22 @@ void reports_look(struct chain_client *c)
 	}
 	DL_FOREACH_SAFE(c->sightings, s, next)
 	{
-		struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
-				    .chain_report = s->report};
-
 		if (count++ == AT_ONCE)
 			break;
 		if (is_settled(c, &s->report))
 			forget(c, s);
 		else if (s->complete)
-			say_seen(c, &p);
+			report(s);
 		else
 			ask_receipt(s);
+	}
+	if (!c->follower)
+		return;
+	chain_follower_expect(c->follower, is_event_expected(c));
+	if (c->handed >= c->aim || c->aim < c->config->start_block ||
+	    c->aim < c->mark) {
+		c->aim = chain_follower_final(c->follower);
+		c->aim_ms = clock_mono_ms();
 	}
 	write_mark(c);
 }
@@ -343,80 +420,46 @@ void reports_free(struct chain_client *c)
 		forget(c, c->sightings);
 }
 
-/* --- Events that an end point left out, or lied about --- */
-
-static const struct sighting *find(const struct chain_client *c,
-				   enum chain_seen kind, uint64_t number)
+bool reports_problem(const struct chain_client *c, struct err_text *text)
 {
 	const struct sighting *s;
 
 	DL_FOREACH (c->sightings, s) {
-		if (s->report.kind == kind && s->report.number == number)
-			break;
+		if (!s->complete &&
+		    failures_last(&s->failures,
+				  "a final transaction has no receipt", text))
+			return true;
 	}
-	return s;
+	if (c->handed >= c->aim ||
+	    clock_mono_ms() < c->aim_ms + BEHIND_TURNS * c->config->stagger_ms)
+		return false;
+	err_set(text, ERR_NOT_READY,
+		"events are read up to block %" PRIu64 " of %" PRIu64
+		"; calls_per_day or the end point's range of logs may be too "
+		"small",
+		c->handed, c->aim);
+	return true;
 }
 
-/* Where the one before it was settled: it cannot stand below. */
-static uint64_t first_block(const struct chain_client *c, enum chain_seen kind,
-			    uint64_t number)
+uint64_t reports_open(const struct chain_client *c, enum chain_seen kind,
+		      uint64_t block)
 {
-	const struct governance *g = client_governance(c);
+	const struct sighting *s;
+	uint64_t count = 0;
 
-	if (number == 0)
-		return 0;
-	return kind == SEEN_DEPOSIT
-		       ? governance_chain_deposit(g, number - 1)->block
-		       : governance_batch(g, c->config->chain_id, number - 1)
-				 ->settled.block;
+	DL_FOREACH (c->sightings, s)
+		count += s->report.kind == kind && s->report.block <= block &&
+			 !is_settled(c, &s->report);
+	return count;
 }
 
-static void read_again(struct chain_client *c, uint64_t from)
+void reports_read_again(struct chain_client *c, uint64_t from)
 {
-	c->again_ms = clock_mono_ms() + READ_AGAIN_MS;
+	if (clock_mono_ms() < c->again_ms)
+		return;
+	c->again_ms = clock_mono_ms() + chain_rpc_pace(c->rpc, READ_AGAIN_MS);
 	take_back(c, from);
 	chain_follower_close(&c->follower);
 	c->handed = 0;
 	follow(c, from);
-}
-
-/* Whoever misses an event reports nothing, and whoever was lied to reports
- * something else than the others: a third of such validators keeps a chain
- * batch unsettled for ever. So the contracts' own counts are compared with what
- * was seen; what is missing, or stays unsettled for long, is read again. */
-void reports_compare(struct chain_client *c, uint64_t block, uint64_t nonce,
-		     uint64_t sequence)
-{
-	const struct chain_state *state = client_state(c);
-	const struct {
-		enum chain_seen kind;
-		uint64_t next, there;
-	} rows[] = {{SEEN_BATCH, state->settled, nonce},
-		    {SEEN_DEPOSIT, state->next_deposit, sequence}};
-	uint64_t now = clock_mono_ms(), from = UINT64_MAX;
-	bool missing = false;
-
-	for (unsigned i = 0; i < 2; i++) {
-		const struct sighting *s = find(c, rows[i].kind, rows[i].next);
-		uint64_t first = first_block(c, rows[i].kind, rows[i].next);
-
-		if (rows[i].there <= rows[i].next ||
-		    (s &&
-		     now < s->since_ms + DOUBT_TURNS * c->config->stagger_ms))
-			continue;
-		missing = missing || !s;
-		from = first < from ? first : from;
-	}
-	c->lost = nonce < state->settled &&
-		  block >= first_block(c, SEEN_BATCH, state->settled);
-	c->lost_nonce = nonce;
-	if (missing && c->missing_at == 0)
-		log_warn(CHAIN,
-			 "chain %" PRIu64 ": the end point has left out events "
-			 "of the contracts; they are read again",
-			 c->config->chain_id);
-	if (missing || block >= c->missing_at)
-		c->missing_at = missing ? block : 0;
-	if (from != UINT64_MAX && now >= c->again_ms)
-		read_again(c, from);
 }

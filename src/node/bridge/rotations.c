@@ -122,7 +122,8 @@ static void name_missing(struct err_text *text, const struct chain_client *c,
 	err_set(text, ERR_NOT_READY,
 		"the gateway takes nothing from the validators of now until "
 		"more of those before them have signed for them: %" PRIu32
-		" have not, such as %s; each has to run with its key \"chain\"",
+		" have not, such as %s; each has to run with its key "
+		"\"chain\"; for lost keys there is \"chain recover\"",
 		missing, key);
 }
 
@@ -133,7 +134,8 @@ bool rotations_problem(const struct chain_client *c, struct err_text *text)
 
 	for (uint64_t epoch = 2; state && epoch <= state->epoch; epoch++) {
 		r = governance_rotation(client_governance(c), state->id, epoch);
-		if (r->certified)
+		/* The recovery set may have taken the gateway past it. */
+		if (r->certified || epoch <= c->head.at.epoch)
 			continue;
 		name_missing(text, c, r);
 		return true;

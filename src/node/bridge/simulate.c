@@ -35,7 +35,10 @@ struct simulation {
 	uint32_t reads; /* where the first result of an effect stands */
 	struct effect effects[LIMIT_ACTIONS];
 	struct u256 before[LIMIT_ACTIONS];
+	bool known[LIMIT_ACTIONS]; /* `before` is */
 	uint32_t effect_count;
+	struct proxy targets[LIMIT_ACTIONS];	  /* of each call */
+	struct evm_address behind[LIMIT_ACTIONS]; /* zeros: it is no proxy */
 	struct dry_run verdict;
 };
 
@@ -122,6 +125,10 @@ static json_t *call_result(const struct simulation *s, uint32_t i,
 	json_put(o, "ok", result ? json_boolean(ok) : json_null());
 	json_put(o, "reason", json_text(reason.text, strlen(reason.text)));
 	json_put(o, "words", json_incref(json_array_get(s->words, i)));
+	json_put(o, "implementation",
+		 evm_address_is_zero(&s->behind[i])
+			 ? json_null()
+			 : json_address(&s->behind[i]));
 	json_put(o, "gas_used",
 		 json_read_quantity(&gas, json_object_get(result, "gasUsed"))
 			 ? json_u64(gas)
@@ -130,31 +137,16 @@ static json_t *call_result(const struct simulation *s, uint32_t i,
 }
 
 /* A proxy tells its new code in an event alone. */
-static bool find_code(struct u256 *out, const struct effect *e,
-		      const json_t *results)
+static bool find_code(struct u256 *out, const struct simulation *s,
+		      const struct effect *e, const json_t *results)
 {
-	struct evm_address at;
-	const json_t *result, *log;
-	struct hash topic, upgraded;
-	size_t i, k;
+	const json_t *result;
 	bool found = false;
+	size_t i;
 
-	keccak256(&upgraded, "Upgraded(address)", 17);
-	json_array_foreach (results, i, result) {
-		json_array_foreach (json_object_get(result, "logs"), k, log) {
-			const json_t *topics = json_object_get(log, "topics");
-
-			if (json_read_data(at.b, EVM_ADDRESS_BYTES,
-					   json_object_get(log, "address")) &&
-			    json_read_data(topic.b, HASH_BYTES,
-					   json_array_get(topics, 0)) &&
-			    evm_address_equal(&at, &e->at) &&
-			    hash_equal(&topic, &upgraded))
-				found = json_read_data(
-					out->b, U256_BYTES,
-					json_array_get(topics, 1));
-		}
-	}
+	json_array_foreach (results, i, result)
+		found |= effect_in_logs(out, e, json_object_get(result, "logs"),
+					&s->client->config->contracts);
 	return found;
 }
 
@@ -170,8 +162,10 @@ static void put_changes(const struct simulation *s, json_t *list,
 		const json_t *read = json_array_get(results, s->reads + i);
 		json_t *o;
 
+		if (!s->known[i])
+			continue;
 		if (e->kind == EFFECT_CODE
-			    ? !find_code(&after, e, results)
+			    ? !find_code(&after, s, e, results)
 			    : !effect_read(&after,
 					   json_object_get(read, "returnData")))
 			continue;
@@ -212,6 +206,10 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 	json_put(o, "reason",
 		 json_text(s->verdict.reason.text,
 			   strlen(s->verdict.reason.text)));
+	json_put(o, "held", json_boolean(ok && s->verdict.held));
+	json_put(o, "binds",
+		 json_boolean(mainchain_protocol(s->client->main) >=
+			      PROTOCOL_CANCELLATION));
 	json_put(o, "calls", calls);
 	json_put(o, "changes", changes);
 	finish(s, ERR_OK, NULL, o);
@@ -227,26 +225,49 @@ static void on_verdict(void *context, enum err e, const json_t *result,
 		finish(s, e, text->text, NULL);
 		return;
 	}
-	s->verdict.state = e == ERR_OK ? DRY_RUN_GOOD : DRY_RUN_BAD;
-	if (e == ERR_CHAIN_REVERTED)
-		dry_run_describe(&s->verdict.reason, data);
+	dry_run_judge(&s->verdict, e, data, text);
+	for (uint32_t i = 0; i < s->call_count; i++)
+		if (proxy_differs(&s->targets[i], &s->behind[i],
+				  &s->verdict.reason))
+			s->verdict.state = DRY_RUN_BAD;
 	chain_rpc_call(s->client->rpc, "eth_simulateV1",
 		       json_incref(s->simulate), on_simulated, s);
+}
+
+/* Our own proxies change by votes alone. */
+static bool may_be_proxy(const struct simulation *s, uint32_t i)
+{
+	const struct chain_contracts *ours = &s->client->config->contracts;
+	const struct proxy *p = &s->targets[i];
+
+	return !evm_address_is_zero(&p->implementation) ||
+	       (!evm_address_equal(&p->at, &ours->gateway) &&
+		!evm_address_equal(&p->at, &ours->parameters) &&
+		!evm_address_equal(&p->at, &ours->treasury));
 }
 
 static void on_before(void *context, enum err e, const json_t *answers,
 		      const char *data, const struct err_text *text)
 {
 	struct simulation *s = context;
+	size_t at = s->effect_count;
 
 	(void)data;
 	if (e != ERR_OK) {
 		finish(s, e, text->text, NULL);
 		return;
 	}
-	for (uint32_t i = 0; i < s->effect_count; i++) {
-		if (!effect_read(&s->before[i], json_array_get(answers, i)))
-			memset(&s->before[i], 0, sizeof(s->before[i]));
+	for (uint32_t i = 0; i < s->effect_count; i++)
+		s->known[i] =
+			effect_read(&s->before[i], json_array_get(answers, i));
+	for (uint32_t i = 0; i < s->call_count; i++) {
+		if (may_be_proxy(s, i) &&
+		    !proxy_read(&s->behind[i], json_array_get(answers, at++))) {
+			finish(s, ERR_CHAIN_ANSWER,
+			       "whether a target is a proxy cannot be read",
+			       NULL);
+			return;
+		}
 	}
 	client_ask(s->client, json_incref(s->dry_run), on_verdict, s);
 }
@@ -275,7 +296,7 @@ void simulate_begin(struct chain_client *c,
 	s->simulate = simulate_params(s, batch);
 	s->words = json_array();
 	for (uint32_t i = 0; i < batch->call_count; i++) {
-		char words[ERR_TEXT_BYTES];
+		char words[ADMIN_CALL_WORDS_BYTES];
 
 		chain_call_describe(words, sizeof(words),
 				    &batch->calls[i].target,
@@ -285,8 +306,15 @@ void simulate_begin(struct chain_client *c,
 	for (uint32_t i = 0; i < s->effect_count; i++)
 		json_array_append_new(questions,
 				      effect_question(&s->effects[i], NULL));
-	if (s->effect_count == 0)
+	for (uint32_t i = 0; i < s->call_count; i++) {
+		s->targets[i] = (struct proxy){batch->calls[i].target,
+					       batch->calls[i].implementation};
+		if (may_be_proxy(s, i))
+			json_array_append_new(
+				questions, proxy_question(&s->targets[i].at));
+	}
+	if (json_array_size(questions) == 0)
 		json_array_append_new(questions,
 				      json_pack("[s,[]]", "eth_blockNumber"));
-	chain_rpc_batch(c->rpc, questions, on_before, s);
+	chain_rpc_each(c->rpc, questions, on_before, s);
 }

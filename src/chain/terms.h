@@ -1,0 +1,39 @@
+/* A gateway's terms (SPEC main-chain 3) as the ABI has them. Pure. */
+#ifndef BCAI_CHAIN_TERMS_H
+#define BCAI_CHAIN_TERMS_H
+
+#include "chain/abi.h"
+
+#define CHAIN_TERMS_TYPE                                                       \
+	"(uint32,uint32,uint32,uint32,address[],uint8,address[],uint8)"
+
+/* What contracts/src/Terms.sol takes. */
+#define CHAIN_GROUP_MAX	    32u
+#define CHAIN_DAY_S	    86400u
+#define CHAIN_WAIT_MAX_S    (7u * CHAIN_DAY_S)
+#define CHAIN_SILENCE_MIN_S (30u * CHAIN_DAY_S)
+#define CHAIN_NOTICE_MIN_S  (7u * CHAIN_DAY_S)
+
+struct chain_group {
+	struct evm_address member[CHAIN_GROUP_MAX]; /* ascending */
+	uint32_t count;
+	uint32_t needed;
+};
+
+struct chain_terms {
+	uint32_t retry_s;
+	uint32_t delay_s;
+	uint32_t silence_s;
+	uint32_t notice_s;
+	struct chain_group guards;
+	struct chain_group recovery;
+};
+
+/* The tuple, without the offset that leads to it. */
+size_t chain_terms_room(const struct chain_terms *t);
+void chain_terms_write(struct writer *w, const struct chain_terms *t);
+/* Read an offset and the tuple that it leads to; `r` as of abi_read_bytes.
+ * False when there is none. */
+bool chain_terms_read(struct chain_terms *out, struct reader *r);
+
+#endif

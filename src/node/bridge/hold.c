@@ -1,0 +1,117 @@
+/* Whether the gateway holds a chain batch, and whether that is ours; or has
+ * taken it before its turn. SPEC main-chain 3. */
+#include "node/bridge/mainchain.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "chain/abi.h"
+#include "chain/values.h"
+
+#include <inttypes.h>
+
+#define AGAIN_TURNS 8u /* times stagger_ms, while the gateway does not move */
+
+/* It outlives a rotation with the epoch in which it came; 0: it is not ours. */
+static uint64_t epoch_of(const struct chain_task *t, const struct hash *held)
+{
+	uint64_t epoch = client_state(t->client)->epoch;
+	struct hash digest;
+
+	for (; epoch > 0; epoch--) {
+		task_batch_digest(&digest, t, epoch);
+		if (hash_equal(&digest, held))
+			break;
+	}
+	return epoch;
+}
+
+static void tell(struct chain_task *t)
+{
+	char span[SPAN_BYTES];
+
+	if (t->hold.epoch == 0) {
+		t->objects = true;
+		foreign_note(t->client, t->number);
+	} else if (!t->hold.told) {
+		log_info(CHAIN, "%s, batch %" PRIu64 ": held there for %s",
+			 t->client->name, t->number,
+			 head_time_left(span, t->client, t->hold.until_s));
+		client_alert(t->client, "batch-held",
+			     governance_batch(client_governance(t->client),
+					      t->client->config->chain_id,
+					      t->number)
+				     ->proposal);
+		t->hold.told = true;
+	}
+}
+
+static void on_answers(void *context, enum err e, const json_t *answers,
+		       const char *data, const struct err_text *text)
+{
+	static const struct hash NONE;
+	struct chain_task *t = context;
+	uint64_t wait[3]; /* queuedAt, heldUntil, ahead */
+	struct hash digest;
+
+	(void)data;
+	(void)text;
+	t->hold.asking = false;
+	if (e != ERR_OK || !answer_words(wait, 3, json_array_get(answers, 0)) ||
+	    !json_read_data(digest.b, HASH_BYTES, json_array_get(answers, 1)) ||
+	    (!t->lost && !task_is_wanted(t->client, t->kind, t->number)))
+		return;
+	/* It may have been settled between the two answers. */
+	t->hold.until_s = hash_equal(&digest, &NONE) ? 0 : wait[1];
+	t->hold.ahead = wait[2] != 0;
+	if (t->hold.until_s != 0 && t->kind == CHAIN_BATCH) {
+		t->hold.epoch = epoch_of(t, &digest);
+		tell(t);
+	}
+	mainchain_look(t->client->main);
+}
+
+static json_t *question(const struct chain_task *t, const char *function)
+{
+	uint8_t data[ABI_SELECTOR_BYTES + EVM_WORD_BYTES];
+	struct writer w;
+
+	writer_init(&w, data, sizeof(data));
+	abi_write_selector(&w, function);
+	word_write_u64(&w, t->number);
+	return client_question(NULL, &t->client->config->contracts.gateway,
+			       (struct bytes){data, sizeof(data)}, NULL);
+}
+
+/* The gateway's counts tell when there is nothing to ask for. */
+static bool may_wait(const struct chain_task *t)
+{
+	const struct gateway_standing *at = &t->client->head.at;
+
+	if (t->kind != CHAIN_BATCH && t->kind != CHAIN_CANCEL)
+		return false;
+	return t->number < at->next_nonce
+		       ? at->held > 0
+		       : at->settled + at->held > at->next_nonce;
+}
+
+void hold_look(struct chain_task *t)
+{
+	struct chain_client *c = t->client;
+	uint64_t again_ms =
+		chain_rpc_pace(c->rpc, AGAIN_TURNS * c->config->stagger_ms);
+
+	if (!may_wait(t)) {
+		t->hold.until_s = 0;
+		t->hold.ahead = false;
+		return;
+	}
+	if (t->hold.asking || (t->hold.asked_ms >= c->head.stirred_ms &&
+			       clock_mono_ms() < t->hold.asked_ms + again_ms))
+		return;
+	t->hold.asking = true;
+	t->hold.asked_ms = clock_mono_ms();
+	chain_rpc_batch(c->rpc,
+			json_pack("[o,o]", question(t, "waits(uint64)"),
+				  question(t, "queued(uint64)")),
+			on_answers, t);
+}

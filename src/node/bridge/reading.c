@@ -1,0 +1,172 @@
+/* The contracts' own counts as of a final block, from an end point that may
+ * keep the state of recent blocks alone: they are read near the head, and count
+ * once that block is final with the hash that it had then. */
+#include "node/bridge/mainchain.h"
+
+#include "base/clock.h"
+#include "chain/values.h"
+
+#define BEHIND	    3u	/* blocks: nodes behind a balancer differ */
+#define IDLE_TURNS  10u /* times stagger_ms, from one reading to the next */
+#define DOUBT_TURNS 8u	/* after which what was reported should be settled */
+/* An end point may have named a block that never comes. */
+#define FINAL_WITHIN_MS (UINT64_C(48) * 3600 * 1000)
+
+enum { ASK_HEADER, ASK_TOTAL, ASK_SEQUENCE, ASK_STANDING };
+
+static json_t *header_question(uint64_t block)
+{
+	return json_pack("[s,[o,b]]", "eth_getBlockByNumber",
+			 json_quantity(block), 0);
+}
+
+static bool read_hash(struct hash *out, const json_t *header)
+{
+	return json_read_data(out->b, HASH_BYTES,
+			      json_object_get(header, "hash"));
+}
+
+static void enter(struct reading *r, enum reading_state state)
+{
+	r->state = state;
+	r->since_ms = clock_mono_ms();
+}
+
+static void fail(struct reading *r, enum reading_state back, enum err e,
+		 const json_t *answers, const struct err_text *text)
+{
+	failures_note(&r->failures, e, answers, text);
+	r->calm = false;
+	enter(r, back);
+}
+
+static void on_header(void *context, enum err e, const json_t *header,
+		      const char *data, const struct err_text *text)
+{
+	struct chain_client *c = context;
+	struct reading *r = &c->reading;
+	struct hash hash;
+
+	(void)data;
+	if (e != ERR_OK || !read_hash(&hash, header)) {
+		fail(r, READING_TAKEN, e, NULL, text);
+		return;
+	}
+	r->failures.count = 0;
+	r->calm = r->calm && hash_equal(&hash, &r->hash);
+	enter(r, hash_equal(&hash, &r->hash) ? READING_FINAL : READING_NONE);
+	mainchain_look(c->main);
+}
+
+static void on_counts(void *context, enum err e, const json_t *answers,
+		      const char *data, const struct err_text *text)
+{
+	struct reading *r = &((struct chain_client *)context)->reading;
+
+	(void)data;
+	if (e != ERR_OK ||
+	    !read_hash(&r->hash, json_array_get(answers, ASK_HEADER)) ||
+	    !answer_u64(&r->total, json_array_get(answers, ASK_TOTAL)) ||
+	    !answer_u64(&r->deposits, json_array_get(answers, ASK_SEQUENCE)) ||
+	    !standing_read(&r->gateway, answers, ASK_STANDING)) {
+		fail(r, READING_NONE, e, answers, text);
+		return;
+	}
+	r->failures.count = 0;
+	enter(r, READING_TAKEN);
+}
+
+static void on_number(void *context, enum err e, const json_t *number,
+		      const char *data, const struct err_text *text)
+{
+	struct chain_client *c = context;
+	const struct evm_address *vault = &c->config->contracts.vault;
+	struct reading *r = &c->reading;
+	json_t *questions;
+
+	(void)data;
+	if (e != ERR_OK || !json_read_quantity(&r->block, number)) {
+		fail(r, READING_NONE, e, NULL, text);
+		return;
+	}
+	if (r->block >= c->config->start_block + BEHIND)
+		r->block -= BEHIND;
+	questions = json_pack(
+		"[o,o,o]", header_question(r->block),
+		client_question_of(vault, "total()", &r->block),
+		client_question_of(vault, "nextSequence()", &r->block));
+	standing_ask(questions, c, &r->block);
+	chain_rpc_each(c->rpc, questions, on_counts, c);
+}
+
+/* Soon after anything has changed or while something is amiss, else seldom. */
+static bool is_due(const struct chain_client *c)
+{
+	const struct reading *r = &c->reading;
+	uint64_t stagger_ms = c->config->stagger_ms;
+	bool idle =
+		r->calm &&
+		(!client_is_main(c) || r->total == client_state(c)->vault) &&
+		r->gateway.settled == c->head.at.settled;
+
+	return r->since_ms == 0 ||
+	       clock_mono_ms() >=
+		       r->since_ms +
+			       chain_rpc_pace(c->rpc,
+					      idle ? IDLE_TURNS * stagger_ms
+						   : stagger_ms);
+}
+
+static void conclude(struct chain_client *c)
+{
+	struct reading *r = &c->reading;
+
+	r->calm = event_check_compare(c, r) &&
+		  (!client_is_main(c) || vault_check_compare(c, r));
+	enter(r, READING_NONE);
+}
+
+void reading_look(struct chain_client *c)
+{
+	struct reading *r = &c->reading;
+	uint64_t waited_ms = clock_mono_ms() - r->since_ms;
+
+	switch (r->state) {
+	case READING_NONE:
+		if (!c->follower || !is_due(c))
+			return;
+		enter(r, READING_ASKING);
+		chain_rpc_call(c->rpc, "eth_blockNumber", json_array(),
+			       on_number, c);
+		return;
+	case READING_ASKING:
+		return;
+	case READING_TAKEN:
+		if (waited_ms > FINAL_WITHIN_MS) {
+			enter(r, READING_NONE);
+		} else if (c->handed >= r->block &&
+			   (r->failures.count == 0 || is_due(c))) {
+			enter(r, READING_ASKING);
+			client_ask(c, header_question(r->block), on_header, c);
+		}
+		return;
+	case READING_FINAL:
+		/* The others may not have reported yet. */
+		if (reports_open(c, SEEN_BATCH, r->block) +
+				    reports_open(c, SEEN_DEPOSIT, r->block) ==
+			    0 ||
+		    waited_ms >= DOUBT_TURNS * c->config->stagger_ms)
+			conclude(c);
+		return;
+	}
+}
+
+bool reading_problem(const struct chain_client *c, struct err_text *text)
+{
+	return failures_last(&c->head.failures, "the gateway cannot be read",
+			     text) ||
+	       failures_last(&c->reading.failures,
+			     "whether the vault is right and no event is "
+			     "missing cannot be known",
+			     text);
+}
