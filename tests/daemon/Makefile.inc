@@ -10,10 +10,10 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/genesis.py \
 	tests/daemon/lib/invariants.py \
 	tests/daemon/lib/load.py \
-	tests/daemon/lib/lyingproxy.py \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
 	tests/daemon/lib/processes.py \
+	tests/daemon/lib/providers.py \
 	tests/daemon/lib/receipts.py \
 	tests/daemon/lib/recorded.py \
 	tests/daemon/lib/states.py \
@@ -57,6 +57,8 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_peers.py \
 	tests/daemon/test_powercut.py \
 	tests/daemon/test_proofs.py \
+	tests/daemon/test_providers.py \
+	tests/daemon/test_providers_cli.py \
 	tests/daemon/test_recall.py \
 	tests/daemon/test_records.py \
 	tests/daemon/test_released.py \
@@ -65,6 +67,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_roots.py \
 	tests/daemon/test_rotations.py \
 	tests/daemon/test_rounds.py \
+	tests/daemon/test_safeguards.py \
 	tests/daemon/test_setup.py \
 	tests/daemon/test_signlog.py \
 	tests/daemon/test_spec.py \

@@ -1,17 +1,20 @@
 """What goes wrong between a network and its chain. However a fault ends, what
-was decided takes effect exactly once, or the proposal says why not."""
+was decided takes effect exactly once, or the proposal says why not.
+
+With CHAIN_PROFILE all nodes reach the chain through that kind of provider."""
 
 import os
 import re
 import signal
 import time
 
+from endpoint import EndPoint
 from lib import invariants, wallet
 from lib.decisions import FRIEND, PARAMS, execution, expect, open_chains, \
     propose, vote_for
 from lib.evm import COIN
-from lib.lyingproxy import LyingProxy
 from lib.network import Failure, wait_until
+from lib.providers import behind, use
 from test_clock import Clock
 from test_commands import plain
 
@@ -23,6 +26,19 @@ ENOUGH = ["alice_whale", "grace_investor", "henry_dao"]
 GWEI = 10 ** 9
 EXECUTE = "execute((uint64,uint64,uint64,bool,(address,uint256,bytes,uint64," \
     "bytes32)[]),(bytes,uint256,bytes))"
+PROFILE = os.environ.get("CHAIN_PROFILE")
+
+
+def network(context, *params, **options):
+    net = context.network(chains=1, params=[*SHORT, *params], **options)
+    if PROFILE:
+        behind(net, PROFILE)
+    open_chains(net)
+    return net
+
+
+def provider(net):
+    return EndPoint(net.chains[0].url, PROFILE or "plain")
 
 
 class Payments:
@@ -309,8 +325,7 @@ FAULTS = [fault for fault in FAULTS
 def test_chainfaults_once(context):
     """Whatever happens to the chain, the payers, the blocks and the validators,
     each payment is made exactly once"""
-    net = context.network(chains=1, params=SHORT)
-    open_chains(net)
+    net = network(context)
     pay = Payments(net)
     for fault in FAULTS[:len(FAULTS) if context.soak else 1]:
         since = time.monotonic()
@@ -321,23 +336,15 @@ def test_chainfaults_once(context):
 
 # --- End points that lie
 
-def use(node, url):
-    """From now on the node asks there."""
-    path = os.path.join(node.folder, "config.yaml")
-    node.stop()
-    with open(path) as file:
-        text = file.read()
-    with open(path, "w") as file:
-        file.write(re.sub(r'- "http://[^"]*"', f'- "{url}"', text))
-    node.start()
+SETTLED = ["Settled(uint64,uint8,bytes)", "Settled(uint64,bytes32,uint8,bytes)"]
 
 
 def failed_instead(chain):
     """Every batch that was executed is said to have failed."""
-    topic = chain.cast("keccak", "Settled(uint64,uint8,bytes)")
+    topics = {chain.cast("keccak", event) for event in SETTLED}
 
     def lie(value):
-        if topic not in value.get("topics", []):
+        if topics.isdisjoint(value.get("topics", [])):
             return value
         return {**value, "data": value["data"][:65] + "2" + value["data"][66:]}
     return lie
@@ -346,11 +353,10 @@ def failed_instead(chain):
 def test_chainfaults_liar(context):
     """One end point that lies changes nothing; two of four keep the proposal
     from its end, until one of them tells the truth"""
-    net = context.network(chains=1, params=SHORT)
-    open_chains(net)
+    net = network(context)
     pay = Payments(net)
     lie = failed_instead(pay.main)
-    with LyingProxy(pay.main.url) as one, LyingProxy(pay.main.url) as two:
+    with provider(net) as one, provider(net) as two:
         one.lie = two.lie = lie
         use(net.nodes[3], f"http://{one.place}")
         pay.done(pay.queued())
@@ -371,9 +377,9 @@ def test_chainfaults_liar(context):
     invariants.same_state_root(net.nodes)
 
 
-def without_settlements(chain):
-    """No log tells that a batch was settled."""
-    topic = chain.cast("keccak", "Settled(uint64,uint8,bytes)")
+def without_events(chain, *events):
+    """No log tells of these."""
+    topics = {chain.cast("keccak", event) for event in events}
 
     def lie(value):
         logs = value.get("result")
@@ -381,20 +387,19 @@ def without_settlements(chain):
             return value
         return {**value, "result": [
             log for log in logs
-            if not isinstance(log, dict) or topic not in log["topics"]]}
+            if not isinstance(log, dict) or topics.isdisjoint(log["topics"])]}
     return lie
 
 
 def test_chainfaults_left_out(context):
     """Events that end points left out are found by the contracts' own counts,
     and read again"""
-    net = context.network(chains=1, params=SHORT)
-    open_chains(net)
+    net = network(context)
     pay = Payments(net)
-    with LyingProxy(pay.main.url) as proxy:
+    with provider(net) as proxy:
         for node in (net.nodes[1], net.nodes[3]):
             use(node, f"http://{proxy.place}")
-        proxy.lie = without_settlements(pay.main)
+        proxy.lie = without_events(pay.main, *SETTLED)
         number = pay.queued()
         wait_until("it is said what the end point does", 60, lambda: "leaves "
                    "out" in net.nodes[1].rpc("chain.status")[0]["problem"])
@@ -409,8 +414,7 @@ def test_chainfaults_left_out(context):
 def test_chainfaults_lost(context):
     """A chain that loses what was final is told of, with the command that brings
     it there again: nothing can follow what it lost"""
-    net = context.network(chains=1, params=SHORT)
-    open_chains(net)
+    net = network(context)
     pay = Payments(net)
     first = pay.main.rpc("eth_blockNumber")
     pay.done(pay.queued())
@@ -436,10 +440,9 @@ def test_chainfaults_lost(context):
 
 def test_chainfaults_told(context):
     """That a chain is gone and back again stands in the log, once"""
-    net = context.network(chains=1, params=SHORT)
-    open_chains(net)
+    net = network(context)
     node, chain = net.nodes[0], net.chains[0]
-    gone = f"chain {chain.id}: {chain.url}: "
+    gone = f"chain {chain.id}: {node.rpc('chain.status')[0]['endpoint']}: "
     chain.kill()
     wait_until("it is told", 60, lambda: gone in node.log())
     time.sleep(5)
@@ -452,15 +455,14 @@ def test_chainfaults_told(context):
 def test_chainfaults_killed(context):
     """A validator that dies between its journal and the chain, or between the
     chain and the receipt, pays once when it is back, though nobody else can"""
-    net = context.network(chains=1, params=SHORT)
-    open_chains(net)
+    net = network(context)
     pay = Payments(net)
     node = net.nodes[2]
     for other in net.nodes:
         if other is not node:
             payer = other.rpc("chain.status")[0]["payer"]["address"]
             pay.main.rpc("anvil_setBalance", payer, "0x0")
-    with LyingProxy(pay.main.url) as proxy:
+    with provider(net) as proxy:
         use(node, f"http://{proxy.place}")
         execute = pay.main.cast("sig", EXECUTE)[2:].encode()
 
@@ -485,9 +487,7 @@ def test_chainfaults_killed(context):
 def test_chainfaults_expired(context):
     """What no chain could carry out in its time is cancelled there, the proposal
     says so, and the next payment goes through"""
-    net = context.network(chains=1,
-                          params=SHORT + ["execution.window_ms=60000"])
-    open_chains(net)
+    net = network(context, "execution.window_ms=60000")
     clock = Clock(context)
     for node in net.nodes:
         node.stop()
@@ -517,8 +517,7 @@ def test_chainfaults_expired(context):
 def test_chainfaults_misconduct(context):
     """A validator that signs another batch than the one decided is told of, its
     signature does not count, and the right batch is carried out"""
-    net = context.network(chains=1, params=SHORT)
-    open_chains(net)
+    net = network(context)
     pay = Payments(net)
     number, _ = without_blocks(pay)
     liar = net.nodes[2]
@@ -573,15 +572,14 @@ def answers_of(node):
 def test_chainfaults_secrets(context):
     """Neither keys nor the credentials of an end point stand in a log, an
     answer, an error or any file but their own"""
-    net = context.network(chains=1, params=SHORT, settings=["log_level=debug"])
-    open_chains(net)
+    net = network(context, settings=["log_level=debug"])
     pay = Payments(net)
     node = net.nodes[0]
     secrets = [b"hunter2", b"v3-project-key", b"t0ken"]
     for name in ("chain", "payer", "node"):
         secret = node_secret(node, name)
         secrets += [secret.encode(), bytes.fromhex(secret)]
-    with LyingProxy(pay.main.url) as proxy:
+    with provider(net) as proxy:
         use(node, f"http://me:hunter2@{proxy.place}/v3-project-key?key=t0ken")
         pay.done(pay.queued())
         said = list(answers_of(node))

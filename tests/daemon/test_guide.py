@@ -122,9 +122,18 @@ def test_guide_tour(context):
     follow(context, "doc/guide/tour.md")
 
 
-def test_guide_main_chain(context):
-    """So does the page about the main chain; skipped where there is no anvil"""
+def follow_with_chain(context, page):
     find_program("anvil")
     tools = os.path.dirname(find_program("cast"))
-    follow(context, "doc/guide/main-chain.md", environment={
+    follow(context, page, environment={
         "PATH": f"{context.build}:{tools}:{os.environ['PATH']}"})
+
+
+def test_guide_main_chain(context):
+    """So does the page about the main chain; skipped where there is no anvil"""
+    follow_with_chain(context, "doc/guide/main-chain.md")
+
+
+def test_guide_safeguards(context):
+    """And that about limits and guards"""
+    follow_with_chain(context, "doc/guide/safeguards.md")

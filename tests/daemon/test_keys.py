@@ -28,9 +28,17 @@ def stands_still(net, seconds):
         raise Failure("blocks became final without a quorum")
 
 
-def of_node(net, node, *words, **options):
-    """What its operator types, with the keys of people at hand."""
-    return net.cli("--data-dir", node.folder, "validator", *words, **options)
+def of_node(net, node, *words, expect=None, **options):
+    """What its operator types, with the keys of people at hand. Checkpoints
+    come so fast here that the one it names may be old when it gets there."""
+    words = ["--data-dir", node.folder, "validator", *words]
+    for _ in range(3):
+        done = net.cli(*words, **options)
+        if '"not_level"' not in done.out:
+            break
+    if expect is not None and done.code != expect:
+        raise Failure(f"{words}: exit {done.code}: {done.out} {done.err}")
+    return done
 
 
 def lacks_owner(net, node):

@@ -4,11 +4,11 @@ with `cast`. Skipped where there is no anvil."""
 import json
 import os
 
+from endpoint import EndPoint
 from lib import invariants
 from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, \
     expect, open_chains
 from lib.evm import COIN, IMPLEMENTATION
-from lib.lyingproxy import LyingProxy
 from lib.network import Failure, refuses, wait_until
 
 MOSTLY_WAITS = True
@@ -233,7 +233,7 @@ def test_mainchain_stake(context):
            "waiting for transaction 0x" in late.err, True)
     main.rpc("evm_mine")
     main.rpc("evm_setIntervalMining", 1)
-    with LyingProxy(main.url) as proxy:
+    with EndPoint(main.url) as proxy:
         # What is sent gets there, but no answer comes back.
         proxy.after = lambda question: b"eth_sendRawTransaction" in question
         node.cli("stake", "deposit", "none", "10", "--from", "faucet",
@@ -358,7 +358,7 @@ def test_mainchain_deploy(context):
     expect("exit while nothing is mined", done.code, 7)
     main.rpc("evm_setIntervalMining", 1)
     first = node.cli(*words, expect=0).data
-    with LyingProxy(main.url) as proxy:
+    with EndPoint(main.url) as proxy:
         proxy.lie = without_logs
         again = node.cli(*[word.replace(main.url, f"http://{proxy.place}")
                            for word in words], expect=0).data
@@ -383,7 +383,7 @@ def test_mainchain_deploy(context):
     deploy_for_others(context, node, main, payer)
     node.cli("chain", "doctor", expect=0)
     asked = []
-    with LyingProxy(main.url) as proxy:
+    with EndPoint(main.url) as proxy:
         proxy.before = asked.append
         node.cli("chain", "doctor", "--endpoint", f"http://{proxy.place}",
                  expect=0)

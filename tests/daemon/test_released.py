@@ -39,12 +39,16 @@ def test_released_contracts_are_upgraded(context):
     main, = net.chains
     node = net.nodes[0]
     open_chains(net)
-    made = node.cli("chain", "upgrade", "--payer", "faucet", expect=0).data
+    made = node.cli("chain", "upgrade", "--payer", "faucet", "--retry", "5s",
+                    "--recovery", FRIEND, "--silence", "60d", "--notice", "9d",
+                    expect=0).data
     anchors_go_on(main)
     before = inside(main)
     anchor = before.pop("anchor")
-    decide(net, [("constitutional", "New code", [made["action"]])])
+    decide(net, [("constitutional", "New code", made["actions"])])
     expect("version", main.call(main.gateway, "version()(uint64)"), 2)
+    expect("terms", node.cli("chain", "terms", expect=0).data["terms"],
+           made["terms"])
     now = inside(main)
     now.pop("anchor")
     expect("what is inside", now, before)

@@ -166,12 +166,12 @@ def test_rotations_of_a_released_gateway(context):
     words = ["chain", "upgrade", "--payer", "faucet"]
     node = net.nodes[0]
     plan = node.cli(*words, "--dry-run", expect=0).data
-    expect("what a dry run makes", (plan["code"], plan["action"]),
-           (None, None))
+    expect("what a dry run makes", (plan["code"], plan["actions"]),
+           (None, []))
     made = node.cli(*words, expect=0).data
     expect("what a second one makes", node.cli(*words, expect=0).data,
            {**made, "gas": "0", "fee_wei": "0"})
-    decide(net, [("constitutional", "New code", [made["action"]])])
+    decide(net, [("constitutional", "New code", made["actions"])])
     expect("version", main.call(main.gateway, "version()(uint64)"), 2)
     expect("whether it is that of now",
            node.cli(*words, "--chain", str(main.id), "--endpoint", main.url,

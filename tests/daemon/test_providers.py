@@ -1,0 +1,168 @@
+"""Networks whose end points do as providers do; skipped where there is no anvil.
+Faults with each of them: test_chainfaults.py."""
+
+import json
+import time
+
+from endpoint import CREDITS, DAY_S, PROFILES
+from lib import invariants
+from lib.decisions import FRIEND, OTHER, decide, expect, open_chains
+from lib.evm import COIN
+from lib.network import Failure, wait_until
+from lib.providers import behind, use
+from test_chainfaults import SHORT, without_events
+from test_commands import plain
+
+MOSTLY_WAITS = True
+
+PATIENCE_S = 150
+# Epochs of seconds would make an idle network anchor all the time.
+QUICK = [*SHORT, "anchor.checkpoints=10000", "constitutional.delay_ms=1500",
+         "constitutional.voting_ms=8000", "treasury.voting_ms=8000"]
+
+
+def network(context, profile, validators=2, **values):
+    """Two validators: neither can leave its part to the other."""
+    net = context.network(chains=1, params=QUICK, validators=validators)
+    points = behind(net, profile, **values)
+    open_chains(net)
+    return net, net.chains[0], points
+
+
+def status(node):
+    return node.rpc("chain.status")[0]
+
+
+def deposit(net):
+    net.cli("key", "new", "saver", expect=0)
+    net.nodes[0].cli("stake", "deposit", "saver", "50", "--from", "faucet",
+                     "--endpoint", net.chains[0].url, expect=0)
+
+
+def wait_credited(net):
+    wait_until("the deposit is credited", PATIENCE_S, lambda: net.nodes[0].cli(
+        "voter", "show", "saver").data.get("stake") == "50000000", 1)
+
+
+def whole_path(context, profile, *refusals):
+    net, main, points = network(context, profile)
+    node = net.nodes[0]
+    deposit(net)
+    wait_credited(net)
+    node.cli("stake", "withdraw", OTHER, "20", "--as", "grace_investor",
+             expect=0)
+    decide(net, [
+        ("constitutional", "Weight", [f"validators add {node.node_id} 110"]),
+        ("treasury", "Coins", [f"transfer {main.id} coin {FRIEND} 7"])],
+        seconds=PATIENCE_S)
+    wait_until("all is settled", PATIENCE_S,
+               lambda: status(node)["settled"] == "2", 0.5)
+    wait_until("an anchor is confirmed", PATIENCE_S, lambda: any(
+        row["block"] for row in node.rpc("anchor.list")["anchors"]), 0.5)
+    wait_until("the gateway has turned", PATIENCE_S,
+               lambda: main.call(main.gateway, "epoch()(uint64)") == 2, 1)
+    expect("what was paid and released",
+           (main.balance(FRIEND), main.tokens(OTHER)), (7, 20 * COIN))
+    for each in net.nodes:
+        wait_until("nothing is amiss", 30,
+                   lambda each=each: not status(each)["problem"])
+        expect("the vault", status(each)["vault"]["equal"], True)
+        expect("alarms", "ALARM" in each.log(), False)
+    for kind in refusals:
+        if not any(point.refused[kind] for point in points):
+            raise Failure(f"nothing was refused for its {kind}")
+    invariants.same_state_root(net.nodes)
+    return net
+
+
+def test_providers_full_node(context):
+    """Deposit, payment, anchor, withdrawal and rotation through a node that
+    prunes, wakes up and indexes"""
+    whole_path(context, "full", "waking", "indexing")
+
+
+def test_providers_op_chain(context):
+    """The whole path on a rollup whose final state is never there; what a
+    payment did is read from its events"""
+    log = whole_path(context, "op", "state").nodes[0].log()
+    for told in ("+0.000000000000000007, by its events", "+20, by its events"):
+        expect(told, told in log, True)
+
+
+def test_providers_polygon(context):
+    """The whole path on a chain that wants a high tip"""
+    whole_path(context, "polygon")
+
+
+def test_providers_free_plan(context):
+    """The whole path with five blocks of logs at a time, and six calls a
+    second"""
+    whole_path(context, "free", "throughput")
+
+
+def test_providers_small_batches(context):
+    """The whole path with three calls at a time"""
+    whole_path(context, "batchless", "batch")
+
+
+def test_providers_single_calls(context):
+    """The whole path without batches"""
+    whole_path(context, "single", "batch")
+
+
+def test_providers_flapping(context):
+    """The whole path through a slow balancer whose nodes lag and fail"""
+    whole_path(context, "flapping", "failing")
+
+
+def test_providers_legacy(context):
+    """The whole path on a chain without EIP-1559 and without a final block"""
+    whole_path(context, "legacy")
+
+
+def test_providers_unknown(context):
+    """Without old state a deposit that was left out is found and read again;
+    where nothing can be read, status and both doctors say what is not known"""
+    net, main, (point,) = network(context, "op", validators=1, stagger_ms=1000)
+    node, = net.nodes
+    point.lie = without_events(main, "Deposited(uint64,bytes32,address,uint64)")
+    deposit(net)
+    wait_until("it is said", 90,
+               lambda: "leaves out" in status(node)["problem"], 0.2)
+    point.lie = None
+    wait_credited(net)
+    point.profile.state = 1
+    said = "no event is missing cannot be known: missing trie node"
+    wait_until("that is said", 90, lambda: said in status(node)["problem"], 0.2)
+    for words in (["chain", "doctor"], ["doctor"]):
+        rows = node.cli("--data-dir", node.folder, *words, expect=6).data
+        expect(f"that {words} says so", said in json.dumps(rows), True)
+
+
+def test_providers_idle(context):
+    """An idle validator fits into a free plan, tells what it uses, and slows
+    down for a budget"""
+    faster = 1 if context.soak else 10  # than the configuration's defaults
+    net, _, (point,) = network(context, "op", validators=1,
+                               stagger_ms=15000 // faster,
+                               resend_ms=60000 // faster)
+    node, = net.nodes
+
+    def calls_in(seconds):
+        before = point.seen.total()
+        time.sleep(seconds)
+        return point.seen.total() - before
+    wait_until("it has nothing to do", 120, lambda: status(node)["vault"], 0.5)
+    seconds = 1200 if context.soak else 30
+    a_day = calls_in(seconds) * DAY_S // seconds // faster
+    print(f"{a_day} calls a day")
+    if not 0 < a_day * CREDITS < PROFILES["free"].quota:
+        raise Failure(f"{a_day} calls a day: {point.seen}")
+    wait_until("it counts as the provider does", 10, lambda: int(
+        status(node)["calls"]["last_day"]) == point.seen.total())
+    use(node, calls_per_day=100)
+    time.sleep(10)
+    if calls_in(15) > 8:
+        raise Failure(f"a budget slows nothing down: {point.seen}")
+    expect("that the budget is shown",
+           "budget of 100 " in plain(net, "chain", "status"), True)
