@@ -1,7 +1,9 @@
 EXTRA_DIST += doc/alerts.md \
 	doc/architecture.md \
+	doc/end-points.md \
 	doc/guide/main-chain.md \
 	doc/guide/operator.md \
+	doc/guide/safeguards.md \
 	doc/guide/tour.md \
 	doc/adr/README.md \
 	doc/adr/0001-state-root-at-checkpoints.md \
