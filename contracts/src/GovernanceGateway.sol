@@ -89,7 +89,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     uint64 public constant version = 2;
 
     /// @dev So far emergency batches may overtake others.
-    uint64 private constant AHEAD_MAX = 64;
+    uint64 private constant AHEAD_MAX = 1024;
 
     uint256 private constant REASON_MAX = 256;
     /// @dev What `Treasury.provide` takes, with room.
@@ -149,6 +149,9 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     uint64 public recoveryEpoch;
     bytes32 public recoveryMembers;
 
+    /// @notice What was held up to then is stopped, whoever the guards are later.
+    uint256 public stoppedUpTo;
+
     /// @dev Only while a batch is carried out.
     bool private transient running;
 
@@ -172,6 +175,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     event Anchored(
         uint64 indexed height, bytes32 checkpoint, bytes32 stateRoot, bytes32 outcomeRoot
     );
+    event AnchorDropped(uint64 indexed height);
     event Queued(uint64 indexed nonce, bytes32 digest);
     event EmergencyAllowed(address indexed target, bytes4 selector, bool allowed);
 
@@ -306,6 +310,15 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         if (!isAmong(current.guards, msg.sender)) revert NotAGuard();
         stoppingAll[msg.sender] = block.timestamp;
         emit StoppingAll(msg.sender);
+        address[] memory guards = current.guards;
+        for (uint256 i = 0; i < guards.length; ++i) {
+            uint256 time = stoppingAll[guards[i]];
+            uint256 agreed = 0;
+            for (uint256 k = 0; time > stoppedUpTo && k < guards.length; ++k) {
+                if (stoppingAll[guards[k]] >= time) ++agreed;
+            }
+            if (agreed >= current.guardsNeeded) stoppedUpTo = time;
+        }
     }
 
     /// @notice After a long silence of the validators one of the recovery set
@@ -384,6 +397,14 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
         lastAnchor = height;
         anchored[height] = AnchorRecord(checkpoint, stateRoot, outcomeRoot);
         emit Anchored(height, checkpoint, stateRoot, outcomeRoot);
+    }
+
+    /// @notice Forget an anchor that a thief has signed, and go on from `last`.
+    /// Only as an action of a batch.
+    function dropAnchor(uint64 height, uint64 last) external onlySelf {
+        delete anchored[height];
+        lastAnchor = last;
+        emit AnchorDropped(height);
     }
 
     /// @notice Let other members, or other weights, sign from now on. They have
@@ -546,6 +567,7 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     }
 
     function _isStopped(uint64 nonce) private view returns (bool) {
+        if (waits[nonce].queuedAt <= stoppedUpTo) return true;
         uint256 agreed = 0;
         for (uint256 i = 0; i < current.guards.length; ++i) {
             address guard = current.guards[i];
@@ -579,6 +601,8 @@ contract GovernanceGateway is QuorumVerifier, Initializable, UUPSUpgradeable {
     }
 
     function _end(uint64 nonce, bytes32 digest, uint8 outcome, bytes memory reason) private {
+        // Else a payee could have cancelled the held batch that is paying him.
+        if (running) revert AlreadyRunning();
         delete queued[nonce];
         Wait storage w = waits[nonce];
         if (w.heldUntil != 0) --heldCount;

@@ -41,9 +41,6 @@ contract StakeVault is IGoverned {
     /// @param amount in the least units of what was swept
     event Swept(address indexed asset, address indexed to, uint256 amount);
 
-    /// @param amount in micro-tokens
-    event Restored(uint64 amount);
-
     error OnlyGateway();
     error DecimalsNot18();
     error AccountMissing();
@@ -89,18 +86,6 @@ contract StakeVault is IGoverned {
     function sweep(IERC20Metadata asset, address to, uint256 amount) external onlyGateway {
         emit Swept(address(asset), to, amount);
         asset.safeTransfer(to, amount);
-        _requireCovered();
-    }
-
-    /// @notice Count such tokens as stake, in the place of what a thief released.
-    /// @param amount in micro-tokens
-    function restore(uint64 amount) external onlyGateway {
-        total += amount;
-        emit Restored(amount);
-        _requireCovered();
-    }
-
-    function _requireCovered() private view {
         if (token.balanceOf(address(this)) < total * MICRO_TOKEN) revert StakeNotCovered();
     }
 

@@ -38,6 +38,18 @@ contract AnchorTest is Network {
         gateway.anchor(30, STATE, STATE, 0, c);
     }
 
+    function test_forgedAnchorIsDropped() public {
+        _anchor(type(uint64).max, 0);
+        vm.expectRevert(GovernanceGateway.OnlyGateway.selector);
+        gateway.dropAnchor(type(uint64).max, 0);
+        _executes(
+            _batch(address(gateway), abi.encodeCall(gateway.dropAnchor, (type(uint64).max, 0)))
+        );
+        (bytes32 checkpoint,,) = gateway.anchored(type(uint64).max);
+        assertTrue(checkpoint == 0, "forgotten");
+        _anchor(30, 0);
+    }
+
     function test_anchorNeedsTwoThirds() public {
         Certificate memory c = _certify(_digest(_hashAnchor(1, 30, STATE, STATE, 0)), 3);
         vm.expectRevert(abi.encodeWithSelector(QuorumVerifier.QuorumMissed.selector, 200, 400));

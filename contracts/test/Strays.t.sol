@@ -52,16 +52,6 @@ contract StraysTest is Network {
         assertEq(vault.total(), 5e6, "stake");
     }
 
-    function test_stolenStakeIsRestored() public {
-        bytes memory restore = abi.encodeCall(StakeVault.restore, (2e6));
-        _executes(_batch(address(vault), abi.encodeCall(StakeVault.release, (TO, 2e6))));
-        _fails(_batch(address(vault), restore), uncovered);
-        token.transfer(address(vault), 2 ether);
-        _executes(_batch(address(vault), restore));
-        assertEq(vault.total(), 5e6, "stake");
-        assertEq(vault.nextSequence(), 1, "it is no deposit");
-    }
-
     function test_releaseToTheVaultIsRefused() public {
         _fails(
             _batch(address(vault), abi.encodeCall(StakeVault.release, (address(vault), 5e6))),
@@ -97,8 +87,6 @@ contract StraysTest is Network {
     function test_outsiderMovesNoStrays() public {
         vm.expectRevert(StakeVault.OnlyGateway.selector);
         vault.sweep(token, TO, 0);
-        vm.expectRevert(StakeVault.OnlyGateway.selector);
-        vault.restore(0);
         vm.expectRevert(Treasury.OnlyGateway.selector);
         treasury.sendERC721(address(token), TO, 1);
         vm.expectRevert(Treasury.OnlyGateway.selector);

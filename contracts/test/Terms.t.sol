@@ -10,6 +10,22 @@ import {Network} from "./Network.sol";
 import {Diary, Pool, Refuser, Thief} from "./Targets.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
 
+/// @title Makes a call when it is paid, whatever comes of that.
+contract Meddler {
+    address private target;
+    bytes private data;
+    bytes4 public refusal;
+
+    function plan(address target_, bytes calldata data_) external {
+        (target, data) = (target_, data_);
+    }
+
+    receive() external payable {
+        (bool done, bytes memory said) = target.call(data);
+        if (!done) refusal = bytes4(said);
+    }
+}
+
 /// @title What waits, and what may happen meanwhile.
 contract TermsTest is Network {
     address private constant TO = address(0xbeef);
@@ -266,6 +282,35 @@ contract TermsTest is Network {
         assertEq(gateway.standing()[4], 0, "held");
     }
 
+    function test_stopOutlivesItsGuards() public {
+        Batch memory stolen = _pay(TO, 60 ether);
+        _holds(stolen);
+        for (uint160 guard = 0xa1; guard <= 0xa2; ++guard) {
+            vm.prank(address(guard));
+            gateway.stopAll();
+            vm.warp(block.timestamp + 1);
+        }
+        Terms memory none;
+        Batch memory b = _batch(address(gateway), abi.encodeCall(gateway.setTerms, (none)));
+        b.actions[0].gas = 300_000;
+        _executesLater(b);
+        assertEq(gateway.terms().guards.length, 0, "guards");
+        _executeQueued(stolen);
+        assertEq(TO.balance, 0, "not paid");
+    }
+
+    function test_payeeCannotCancelWhatPaysHim() public {
+        Meddler payee = new Meddler();
+        Batch memory b = _pay(address(payee), 60 ether);
+        b.actions[0].gas = 600_000;
+        _holds(b);
+        Certificate memory c = _certify(_digest(_hashCancel(1, b.nonce)), ALL);
+        payee.plan(address(gateway), abi.encodeCall(gateway.cancel, (b.nonce, c)));
+        vm.warp(START + 2 days);
+        _executeQueued(b);
+        assertTrue(payee.refusal() == GovernanceGateway.AlreadyRunning.selector, "refused");
+    }
+
     /// @dev An upgrade could take all stake without naming the vault.
     function test_upgradeIsHeldAndStopped() public {
         token.approve(address(vault), type(uint256).max);
@@ -369,7 +414,7 @@ contract TermsTest is Network {
         _refuses(b, abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 5));
         assertEq(diary.written(4), 1, "once");
         _refuses(
-            _emergency(diary, 5 + 65),
+            _emergency(diary, 5 + 1025),
             abi.encodeWithSelector(GovernanceGateway.NonceNotNext.selector, 5)
         );
         b = _pay(TO, 1);

@@ -252,6 +252,11 @@ static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
 	d->spec.is_second = is_second(cli, chain_client_id(d->client)) ||
 			    chain_config_has_other_first(
 				    d->config, chain_client_id(d->client));
+	if (d->spec.is_second && !cli_flag(cli, "second-chain"))
+		cli_note(cli,
+			 "another chain is the main one, by the node or by %s: "
+			 "the vault here takes no stake",
+			 d->config);
 	e = plan(d, text);
 	if (!e && d->made.transactions == 0)
 		e = take_found(cli, d, text);

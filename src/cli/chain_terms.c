@@ -152,8 +152,12 @@ static enum err check_window(struct gateway *g, const struct chain_terms *t)
 	size_t i;
 	enum err e = cli_ask(g->cli, "params.list", NULL, &said, &error);
 
-	if (e)
-		return err_set(&g->text, e, "%s", error.message);
+	if (e) {
+		cli_note(g->cli,
+			 "no node says whether execution.window_ms is longer "
+			 "than delay and retry together; it must be");
+		return ERR_OK;
+	}
 	json_array_foreach (json_object_get(said, "params"), i, row)
 		if (strcmp(json_get_text(row, "name"), "execution.window_ms") ==
 			    0 &&
@@ -172,17 +176,20 @@ static enum err check_window(struct gateway *g, const struct chain_terms *t)
 static enum err change(struct gateway *g, struct chain_terms *t,
 		       json_t *actions)
 {
-	bool wants_delay =
-		json_array_size(actions) > 0 || cli_option(g->cli, "guards");
+	bool has_limits = json_array_size(actions) > 0;
 	bool had_delay = t->delay_s != 0;
 	struct err_text why = {""};
 	enum err e;
 
-	if (wants_delay && !had_delay)
+	if (has_limits && !had_delay)
 		t->delay_s = DELAY_S;
 	else if (!terms_are_given(g->cli))
 		return ERR_OK;
 	e = terms_take(g->cli, t, &g->text);
+	if (!e && !t->delay_s &&
+	    (has_limits || (t->guards.count && cli_option(g->cli, "guards"))))
+		e = err_set(&g->text, ERR_USAGE,
+			    "limits and guards do nothing without a --delay");
 	if (!e && !had_delay && t->delay_s && !cli_option(g->cli, "guards")) {
 		e = terms_council(g->cli, &t->guards, &why);
 		if (e)

@@ -56,6 +56,7 @@ enum err members_read(struct members *m, const char *path,
 		uint64_t weight;
 
 		number++;
+		line += strspn(line, " \t");
 		if (line[0] == '\0' || strcmp(line, "address,weight") == 0)
 			continue;
 		if (comma)

@@ -104,7 +104,8 @@ static bool may_come_back(const json_t *o, uint32_t goal)
 }
 
 /* A proposal goes one way: a state that lies behind it never comes again, but
- * for a veto that is overridden. Until its end it may be cancelled. */
+ * for a veto that is overridden. Until its end it may be cancelled, or expire.
+ */
 static bool is_missed(const struct goal_of *g, const json_t *o)
 {
 	uint32_t goal;
@@ -115,7 +116,7 @@ static bool is_missed(const struct goal_of *g, const json_t *o)
 	if (may_come_back(o, goal))
 		return false;
 	return json_get_number(o, "ended_ms") > 0 ||
-	       (goal != STATE_CANCELLED &&
+	       (goal != STATE_CANCELLED && goal != STATE_EXPIRED &&
 		state_number(json_get_text(o, "state")) > goal);
 }
 

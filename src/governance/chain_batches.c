@@ -273,15 +273,14 @@ static enum err check_powers(const struct chain_state *c,
 	return ERR_OK;
 }
 
-/* The state counts the stake in the main chain's vault, and these two take none
+/* The state counts the stake in the main chain's vault, and sweep takes none
  * of it. What another has taken was credited to nobody. */
 static bool leaves_stake(const struct governance *g,
 			 const struct chain_state *c,
 			 const struct action_call *call)
 {
 	return c != governance_main_chain(g) ||
-	       is_function(call, "sweep(address,address,uint256)") ||
-	       is_function(call, "restore(uint64)");
+	       is_function(call, "sweep(address,address,uint256)");
 }
 
 static enum err check_call(const struct chain_state *c, uint32_t number,
@@ -891,6 +890,8 @@ void chain_batch_settle(struct governance *g,
 	if (g->validators.begun)
 		keep_calls(g, b);
 	settled_from(&b->b.settled, said);
+	if (c == g->chains.main)
+		vault_write_off(g, said);
 	signatures_drop(&b->b.signatures);
 	signatures_drop(&b->b.cancel);
 	reports_fini(&b->reports);

@@ -147,7 +147,8 @@ static bool take_withdrawals(struct governance *g)
 		if (!c->main)
 			return false;
 		if (withdrawal_is_open(x)) {
-			if (x->amount > c->main->s.vault - c->main->s.leaving)
+			/* After a theft it may be more than the vault has. */
+			if (x->amount > UINT64_MAX - c->main->s.leaving)
 				return false;
 			c->main->s.leaving += x->amount;
 		}

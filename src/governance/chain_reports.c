@@ -163,7 +163,8 @@ bool chain_report_is_formed(const struct payload_chain_report *r)
 		return false;
 	if (r->kind == SEEN_DEPOSIT)
 		return r->amount > 0 && u256_is_zero(&r->fee);
-	return r->amount == 0 && public_key_equal(&r->account, &nobody);
+	return (r->amount == 0 || r->kind == SEEN_BATCH) &&
+	       public_key_equal(&r->account, &nobody);
 }
 
 /* What a report can be of. */

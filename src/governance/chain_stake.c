@@ -78,15 +78,39 @@ static void become(struct governance *g, struct withdrawal_entry *x,
 	event_add(g, &event);
 }
 
-static void start_waiting(struct governance *g,
-			  const struct governance_context *ctx,
+static void start_waiting(struct governance *g, uint64_t from_ms,
 			  struct withdrawal_entry *x)
 {
 	x->w.nonce = 0;
 	x->w.due_ms = later(
-		ctx->time_ms,
+		from_ms,
 		governance_param_global(&g->params, PARAM_STAKE_MATURITY_MS));
 	become(g, x, WITHDRAWAL_WAITING);
+}
+
+/* After a theft more may be leaving than it has. */
+static uint64_t vault_free(const struct chain_state *main)
+{
+	return main->vault > main->leaving ? main->vault - main->leaving : 0;
+}
+
+static void vault_lose(struct governance *g, uint64_t amount)
+{
+	struct chain_entry *main = g->chains.main;
+
+	main->s.vault -= amount < main->s.vault ? amount : main->s.vault;
+}
+
+void vault_write_off(struct governance *g, const struct said *said)
+{
+	struct payload_chain_report r;
+
+	if (!report_read(&r, (struct bytes){said->bytes, said->size}) ||
+	    r.amount == 0)
+		return;
+	vault_lose(g, r.amount);
+	pending_chain(g, PENDING_CHAIN, g->chains.main->place, 0,
+		      &g->chains.main->pending);
 }
 
 /* More or less is on its way out of the vault, and of what may come back as
@@ -111,7 +135,7 @@ static void go_out(struct governance *g, const struct governance_context *ctx,
 	x->w.to = *to;
 	x->w.amount = amount;
 	leave(g, account, amount, 0);
-	start_waiting(g, ctx, x);
+	start_waiting(g, ctx->time_ms, x);
 }
 
 /* ---- Deposits ---- */
@@ -201,8 +225,7 @@ static void give_back(struct governance *g,
 	const struct chain_state *main = &g->chains.main->s;
 	uint64_t rest = d->amount - d->credited;
 
-	if (rest > 0 && rest <= main->vault - main->leaving &&
-	    !is_for_nobody(d) &&
+	if (rest > 0 && rest <= vault_free(main) && !is_for_nobody(d) &&
 	    governance_protocol(g, ctx->height) >= PROTOCOL_VALIDATORS)
 		go_out(g, ctx, NO_ACCOUNT, &d->from, rest);
 }
@@ -337,7 +360,7 @@ enum err withdraw_check(const struct governance *g,
 			       " are mature and may leave",
 			       free,
 			       stake_held(&g->accounts.list[ctx->account]));
-	if (w->amount > main->vault - main->leaving)
+	if (w->amount > vault_free(main))
 		return err_set(text, ERR_VAULT_SHORT,
 			       "it holds %" PRIu64 " micro-tokens, of which "
 			       "%" PRIu64 " are leaving",
@@ -399,13 +422,17 @@ static void release_alone(struct governance *g,
 	}
 }
 
+/* Each try costs gas, and a token may refuse somebody for ever. */
+#define REFUSED_MS (30 * MS_DAY)
+
 /* A deposit that goes back has no account to return to, and its sender cannot
- * ask once more: a cancellation would leave it in the vault for ever. */
+ * ask once more: a cancellation, or a token that pauses, would leave it in the
+ * vault for ever. */
 static bool goes_again(const struct governance *g, uint64_t height,
 		       const struct chain_withdrawal *x,
 		       enum chain_outcome outcome)
 {
-	return x->account == NO_ACCOUNT && outcome == CHAIN_CANCELLED &&
+	return x->account == NO_ACCOUNT && outcome != CHAIN_EXECUTED &&
 	       governance_protocol(g, height) >= PROTOCOL_CANCELLATION;
 }
 
@@ -424,12 +451,17 @@ void withdrawals_settle(struct governance *g,
 			&g->chains.withdrawals[b->withdrawals[i] - 1];
 
 		if (goes_again(g, ctx->height, &x->w, b->b.settled.outcome)) {
-			start_waiting(g, ctx, x);
+			start_waiting(g,
+				      later(ctx->time_ms,
+					    b->b.settled.outcome == CHAIN_FAILED
+						    ? REFUSED_MS
+						    : 0),
+				      x);
 			continue;
 		}
 		leave(g, x->w.account, 0, x->w.amount);
 		if (released)
-			g->chains.main->s.vault -= x->w.amount;
+			vault_lose(g, x->w.amount);
 		else if (x->w.account != NO_ACCOUNT)
 			arrive(g, ctx, x->w.account, x->w.amount);
 		become(g, x,

@@ -301,6 +301,9 @@ void chain_batch_release(struct governance *g, const uint32_t *numbers,
  * do, a foreign chain batch takes it. */
 void chain_nonce_taken(struct governance *g, struct chain_entry *c,
 		       uint32_t seat);
+/* What a thief has released, by the settled report of a chain batch, is no
+ * longer in the vault. */
+void vault_write_off(struct governance *g, const struct said *said);
 /* One chain batch whose deadline is long past; false when there is none. */
 bool chain_batches_do_next_due(struct governance *g, uint64_t time_ms);
 /* When the next one's is; UINT64_MAX: never. */

@@ -120,7 +120,9 @@ uint32_t payload_since(const struct payload *p)
 	if (p->kind == PAYLOAD_COUNCIL_ACT)
 		return act_since(&p->council_act);
 	if (p->kind == PAYLOAD_CHAIN_REPORT &&
-	    p->chain_report.kind == SEEN_TAKEN)
+	    (p->chain_report.kind == SEEN_TAKEN ||
+	     (p->chain_report.kind == SEEN_BATCH &&
+	      p->chain_report.amount > 0)))
 		return PROTOCOL_CANCELLATION;
 	if (p->kind >= PAYLOAD_DECLARE || (p->kind == PAYLOAD_CHAIN_SIGN &&
 					   p->chain_sign.kind == CHAIN_ROTATE))

@@ -20,8 +20,10 @@ from test_commands import plain
 
 MOSTLY_WAITS = True
 
+# Epochs of seconds would make an idle network anchor all the time.
 SHORT = PARAMS + ["treasury.delay_ms=1500", "treasury.voting_ms=5000",
-                  "treasury.timelock_ms=0", f"execution.window_ms={86400000}"]
+                  "treasury.timelock_ms=0", f"execution.window_ms={86400000}",
+                  "anchor.checkpoints=10000"]
 ENOUGH = ["alice_whale", "grace_investor", "henry_dao"]
 GWEI = 10 ** 9
 EXECUTE = "execute((uint64,uint64,uint64,bool,(address,uint256,bytes,uint64," \
@@ -74,15 +76,25 @@ class Payments:
 
 
 def pending(chain):
-    """Transactions that wait for a block."""
+    """Chain batches that wait for a block; no anchors."""
     pool = chain.rpc("txpool_content")["pending"]
-    return [tx for account in pool.values() for tx in account.values()]
+    waiting = [tx for account in pool.values() for tx in account.values()]
+    execute = waiting and chain.cast("sig", EXECUTE)
+    return [tx for tx in waiting if tx["input"].startswith(execute)]
+
+
+def stop_blocks(pay):
+    """When no anchor is on its way: each payer would wait for that."""
+    if pay.count:
+        wait_until("the last payment is anchored", 90, lambda: pay.net.nodes[0]
+                   .cli("anchor", "prove", str(pay.count)).code == 0, 1)
+    pay.main.rpc("evm_setIntervalMining", 0)
 
 
 def without_blocks(pay):
     """A payment whose transaction is sent and in no block: the proposal and
     the transaction."""
-    pay.main.rpc("evm_setIntervalMining", 0)
+    stop_blocks(pay)
     number = pay.queued()
     sent = wait_until("a validator sends it", 40, lambda: pending(pay.main))
     shown = plain(pay.net, "execution", "show", str(number))
@@ -220,7 +232,8 @@ def fault_journal_damaged(pay):
            node.rpc("chain.status")[0]["problem"], said)
     wait_until("the log has it", 30, lambda: said in node.log())
     time.sleep(70)
-    expect("times that the log has it", node.log().count(said), 1)
+    expect("times that the log has it, but for reminders",
+           node.log().count(f"{pay.main.id}: {said}"), 1)
     node.stop()
     os.remove(path)
     node.start()
@@ -271,6 +284,7 @@ def fault_reorganised_restarted(pay):
 def fault_reorganised_three(pay):
     """And once more when all is settled: that changes nothing."""
     reorganise(pay, 3)
+    pay.main.rpc("anvil_mine", 3)  # It may be final sooner than that.
     pay.main.rpc("anvil_reorg", 3, [])
     time.sleep(3)
     expect("what was paid in all", pay.main.balance(FRIEND), pay.sum)
@@ -300,7 +314,7 @@ def fault_first_is_dead(pay):
 
 def fault_race(pay):
     """All validators send it at once."""
-    pay.main.rpc("evm_setIntervalMining", 0)
+    stop_blocks(pay)
     number = pay.queued()
     for node in pay.net.nodes:
         wait_until(f"{node.name} may send it", 30, lambda: node.rpc(

@@ -16,8 +16,7 @@ from test_commands import plain
 MOSTLY_WAITS = True
 
 PATIENCE_S = 150
-# Epochs of seconds would make an idle network anchor all the time.
-QUICK = [*SHORT, "anchor.checkpoints=10000", "constitutional.delay_ms=1500",
+QUICK = [*SHORT, "constitutional.delay_ms=1500",
          "constitutional.voting_ms=8000", "treasury.voting_ms=8000"]
 
 

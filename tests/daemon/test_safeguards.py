@@ -29,6 +29,7 @@ BATCH = "(uint64,uint64,uint64,bool,(address,uint256,bytes,uint64,bytes32)[])"
 THIEF = "0x0000000000000000000000000000000000000bad"
 # Code that reverts, and code that does nothing.
 REFUSING, WILLING = "0x5f5ffd", "0x00"
+ZEROS = "0x" + "00" * 32
 USAGE = 3
 
 
@@ -104,6 +105,26 @@ def test_safeguards_failing_for_a_while(context):
     invariants.same_state_root(net.nodes)
 
 
+def test_safeguards_emergencies_in_order(context):
+    """Of two emergencies for one contract the later is not signed before the
+    earlier is there"""
+    net, node, main = network(context, validators=1)
+    functions = ("pause()", "unpause()")
+    decide(net, [("constitutional", "Allow", [
+        call(main, main.gateway, "allowEmergency(address,bytes4,bool)",
+             main.parameters, main.cast("sig", function), "true")
+        for function in functions])])
+    main.rpc("evm_setIntervalMining", 0)
+    for function in functions:
+        number, = decide(net, [("emergency", function, [
+            call(main, main.parameters, function)])], "queued", ["alice_whale"])
+    expect("its state", wait_problem(
+        net, number, "not signed before batch 1")["state"], "signing")
+    main.rpc("evm_setIntervalMining", 1)
+    net.wait_state(number, "executed", node, seconds=90)
+    expect("paused", main.call(main.parameters, "paused()(bool)"), "false")
+
+
 def test_safeguards_held(context):
     """Payments beyond the limit wait on the chain while small ones pass; the
     council stops one, the validators another, and a third is made in its time,
@@ -151,46 +172,80 @@ def test_safeguards_held(context):
     invariants.same_state_root(net.nodes)
 
 
-def steal(net, amount):
-    """With all validators' keys, and no program of ours. The chain batch."""
-    main, = net.chains
-    data = main.cast("calldata", "sendNative(address,uint256)", THIEF, amount)
-    batch = (f"(1,{main.call(main.gateway, 'nextNonce()(uint64)')},{2 ** 40},"
-             f"false,[({main.treasury},0,{data},100000,0x{'00' * 32})])")
-    digest = bytes.fromhex(
-        main.call(main.gateway, f"batchDigest({BATCH})(bytes32)", batch)[2:])
+def certificate(net, digest):
+    """With all validators' keys, and no program of ours."""
     keys = sorted((status(node)["signer"][2:].lower(),
                    node_secret(node, "chain")) for node in net.nodes)
     members = "".join(f"{address}{100:024x}" for address, _ in keys)
-    signed = "".join(main.sign(secret, digest).hex() for _, secret in keys)
-    main.send(main.gateway, EXECUTE, batch,
-              f"(0x{members},{2 ** len(keys) - 1},0x{signed})")
+    signed = "".join(net.chains[0].sign(secret, bytes.fromhex(digest[2:])).hex()
+                     for _, secret in keys)
+    return f"(0x{members},{2 ** len(keys) - 1},0x{signed})"
+
+
+def steal(net, amount, stake=0):
+    """Coins and micro-tokens; the chain batch."""
+    main, = net.chains
+    calls = ",".join(
+        f"({target},0,{main.cast('calldata', function, THIEF, number)},200000,"
+        f"{ZEROS})" for target, function, number in (
+            (main.treasury, "sendNative(address,uint256)", amount),
+            (main.vault, "release(address,uint64)", stake)))
+    batch = (f"(1,{main.call(main.gateway, 'nextNonce()(uint64)')},{2 ** 40},"
+             f"false,[{calls}])")
+    main.send(main.gateway, EXECUTE, batch, certificate(net, main.call(
+        main.gateway, f"batchDigest({BATCH})(bytes32)", batch)))
     return batch
+
+
+def forge_anchor(net, height):
+    main, = net.chains
+
+    def hashed(kind, *words):
+        return main.cast("keccak", main.cast("keccak", kind) + "".join(
+            word[2:].rjust(64, "0") for word in words))
+    domain = hashed("EIP712Domain(string name,string version,uint256 chainId,"
+                    "address verifyingContract)",
+                    main.cast("keccak", "BCAI Governance"),
+                    main.cast("keccak", "1"), hex(main.id), main.gateway)
+    anchor = hashed("Anchor(uint64 epoch,uint64 height,bytes32 checkpoint,"
+                    "bytes32 stateRoot,bytes32 outcomeRoot)",
+                    "0x1", hex(height), *[ZEROS] * 3)
+    main.send(main.gateway, "anchor(uint64,bytes32,bytes32,bytes32,(bytes,"
+              "uint256,bytes))", height, *[ZEROS] * 3, certificate(
+                  net, main.cast("keccak", f"0x1901{domain[2:]}{anchor[2:]}")))
 
 
 def test_safeguards_stolen_keys(context):
     """A thief with all keys gets no more than the limit: nodes raise the alarm
     and cancel what is held, a guard does when they are down, and a decision
-    whose nonce he took is not called executed"""
+    whose nonce he took is not called executed. Stake that he left can leave"""
     net, node, main = network(context)
     guard = funded_key(net, "guard")
     decide(net, [new_terms(node, "--limit", "coin=10", "--delay", "1d",
-                           "--retry", "1h", "--guards", guard)])
+                           "--retry", "1h", "--guards", guard,
+                           "--limit", "stake=9e18")])
+    forge_anchor(net, 10 ** 9)
     steal(net, COIN)
     wait_until("it is cancelled", 90, lambda: [
         row["state"] for row in node.rpc("execution.list")["executions"]
         if row["foreign"]] == ["cancelled"], 0.5)
     expect_in("are stolen", status(node)["problem"])
+    wait_until("the anchor is told of", 30,
+               lambda: f"took anchor {10 ** 9}" in node.log(), 0.5)
     expect("health", node.rpc("node.health")["healthy"], False)
 
     main.rpc("anvil_setCode", FRIEND, REFUSING)
     ours, = passed(net, [pay(main, FRIEND, 1)])
     wait_problem(net, ours, "it fails now")
-    steal(net, 6)
+    steal(net, 6, stake=3)
     following, = passed(net, [pay(main, OTHER, 2)])
     expect_in("NonceTaken", net.wait_state(ours, "execution-failed",
                                            seconds=90)["reason"])
     net.wait_state(following, "executed", seconds=90)
+    total = str(main.call(main.vault, "total()(uint64)"))
+    wait_until("the sums agree", 60, lambda: status(node)["vault"] == {
+        "state": total, "contract": total, "equal": True}, 0.5)
+    expect("an alarm of the vault", "ALARM: the vault" in node.log(), False)
     invariants.same_state_root(net.nodes)
 
     for each in net.nodes:
@@ -219,7 +274,7 @@ def test_safeguards_lost_keys(context):
                            "--silence", "30d", "--notice", "7d")])
     others = os.path.join(context.folder, "others.csv")
     with open(others, "w") as file:
-        file.write(f"{THIEF},1\n")
+        file.write(f"  {THIEF},1\n")
 
     def recover(key, *words):
         return node.cli("chain", "recover", "--from", key, *words,
@@ -344,6 +399,7 @@ def test_safeguards_deployed(context):
             ("--limit", "gold=1", "is not coin"),
             ("--limit", "token=1", "--limit", f"{main.token}=2", "twice"),
             ("--delay", "1h", "--guards", "none", "expires after"),
+            ("--limit", "coin=1", "--delay", "none", "do nothing without"),
             ("--delay", "8d", "to 7d"),
             ("--retry", "60", "not a time"),
             ("--silence", "60d", "name one"),

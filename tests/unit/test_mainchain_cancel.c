@@ -184,8 +184,6 @@ static void the_constitution_sweeps_the_main_vault(void **state)
 		call_vault(&c, TYPE_CONSTITUTIONAL, "release(address,uint64)"),
 		ERR_ACTION_NOT_ALLOWED);
 	assert_int_equal(call_vault(&c, TYPE_CONSTITUTIONAL, SWEEP), ERR_OK);
-	assert_int_equal(call_vault(&c, TYPE_CONSTITUTIONAL, "restore(uint64)"),
-			 ERR_OK);
 	chain_fini(&c);
 }
 
@@ -515,11 +513,40 @@ static void a_deposit_that_goes_back_outlasts_a_cancellation(void **state)
 	gov_sleep(&c.n, MS_DAY);
 	chain_settle(&c, CHAIN_MAIN, 2, CHAIN_EXECUTED);
 	assert_int_equal(governance_main_chain(c.n.g)->vault, 7);
-	/* What the token refuses is not tried for ever. */
+	/* What the token refuses is tried seldom. */
 	chain_deposit_of(&c, 500, 5);
 	gov_sleep(&c.n, MS_DAY);
 	chain_settle(&c, CHAIN_MAIN, 3, CHAIN_FAILED);
-	assert_int_equal(governance_main_chain(c.n.g)->leaving, 0);
+	gov_sleep(&c.n, 29 * MS_DAY);
+	assert_null(batch(&c, 4));
+	gov_sleep(&c.n, 2 * MS_DAY);
+	chain_settle(&c, CHAIN_MAIN, 4, CHAIN_EXECUTED);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, 7);
+	chain_fini(&c);
+}
+
+static void stolen_stake_is_written_off(void **state)
+{
+	const struct payload more = {
+		.kind = PAYLOAD_WITHDRAW,
+		.withdraw = {.to = test_address(0x55), .amount = TOKEN}};
+	struct payload p = chain_seen(CHAIN_MAIN, SEEN_BATCH, 0);
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	p.chain_report.amount = 4 * TOKEN;
+	assert_int_equal(chain_report(&c, 0, &p), ERR_MALFORMED);
+	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
+	chain_deposit_of(&c, BOB, 5 * TOKEN);
+	withdraw(&c, 2 * TOKEN);
+	take(&c, CHAIN_MAIN, 0);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(chain_report(&c, i, &p), ERR_OK);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, TOKEN);
+	assert_int_equal(gov_apply(&c.n, BOB, &more, NULL), ERR_VAULT_SHORT);
+	chain_deposit_of(&c, BOB, 2 * TOKEN);
+	withdraw(&c, TOKEN);
 	chain_fini(&c);
 }
 
@@ -604,6 +631,7 @@ int main(void)
 		cmocka_unit_test(a_foreign_one_puts_off_no_deadline),
 		cmocka_unit_test(the_constitution_sweeps_the_main_vault),
 		cmocka_unit_test(new_members_and_an_idle_week_make_an_anchor),
+		cmocka_unit_test(stolen_stake_is_written_off),
 		cmocka_unit_test(records_that_no_block_makes_are_refused),
 		cmocka_unit_test(chain_batches_are_settled_in_any_order),
 		cmocka_unit_test(

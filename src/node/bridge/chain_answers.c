@@ -119,8 +119,8 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
 		text = c->unsent;
 	else if (!foreign_problem(c, &text) && !head_recovery_problem(c, &text))
 		say_unseen(&text, c);
-	if (!text.text[0])
-		(void)rotations_problem(c, &text);
+	if (!text.text[0] && !rotations_problem(c, &text))
+		(void)relay_problem(c, &text);
 	if (!text.text[0] && mainchain_is_late(c->main))
 		err_set(&text, ERR_NOT_LINKED,
 			"the gateways' members were fixed before this "

@@ -237,6 +237,44 @@ static void tell_dry_run(struct chain_task *t)
 			 t->dry_run.reason.text);
 }
 
+static bool share_a_target(const struct chain_task *a,
+			   const struct chain_task *b)
+{
+	struct chain_call calls[2][LIMIT_ACTIONS];
+	struct chain_batch_data data[2];
+	uint8_t *memory[2];
+	bool shared = false;
+
+	task_batch_data(&data[0], calls[0], &memory[0], a);
+	task_batch_data(&data[1], calls[1], &memory[1], b);
+	for (uint32_t i = 0; i < data[0].call_count; i++)
+		for (uint32_t k = 0; k < data[1].call_count; k++)
+			shared |= evm_address_equal(&calls[0][i].target,
+						    &calls[1][k].target);
+	free(memory[0]);
+	free(memory[1]);
+	return shared;
+}
+
+/* Anybody could bring two certified emergencies in the wrong order: a pause
+ * behind its end. */
+static bool follows_emergency(struct chain_task *t)
+{
+	for (const struct chain_task *before = t->client->tasks;
+	     batch_of(t)->emergency && before != t; before = before->next) {
+		if (before->kind != CHAIN_BATCH ||
+		    !batch_of(before)->emergency || relay_is_met(before) ||
+		    !share_a_target(before, t))
+			continue;
+		err_set(&t->problem, ERR_NOT_READY,
+			"not signed before batch %" PRIu64
+			" is there, an emergency for the same contract",
+			before->number);
+		return true;
+	}
+	return false;
+}
+
 /* What a chain batch would do is seen and told before it is signed. That it
  * would fail now keeps nobody from signing: it is decided, and may work later.
  * SPEC main-chain 7: but no stake leaves while the sums differ; and 5: nothing
@@ -254,6 +292,8 @@ static bool is_looked_at(struct chain_task *t)
 			"not signed: %.200s", why.text);
 		return false;
 	}
+	if (follows_emergency(t))
+		return false;
 	if (t->dry_run.state == DRY_RUN_NONE)
 		dry_run_ask(t);
 	if (t->dry_run.state == DRY_RUN_ASKING)

@@ -23,32 +23,64 @@ struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
 	return (struct bytes){out, w.size};
 }
 
+static bool keys_still_count(const struct chain_client *c)
+{
+	struct chain_member then[LIMIT_VALIDATORS], now[LIMIT_VALIDATORS];
+	uint32_t had = gateway_members(c, c->foreign.epoch, then, NULL, NULL);
+	uint32_t has =
+		gateway_members(c, client_state(c)->epoch, now, NULL, NULL);
+	uint64_t total = 0, kept = 0;
+
+	for (uint32_t i = 0; i < has; i++) {
+		total += now[i].weight;
+		for (uint32_t k = 0; k < had; k++)
+			if (evm_address_equal(&now[i].address,
+					      &then[k].address))
+				kept += now[i].weight;
+	}
+	return kept * 3 > total * 2;
+}
+
 bool foreign_problem(const struct chain_client *c, struct err_text *text)
 {
-	const struct chain_state *state = client_state(c);
-
-	if (!state || c->foreign.epoch == 0 || c->foreign.epoch != state->epoch)
+	if (c->foreign.epoch == 0 || !keys_still_count(c))
 		return false;
 	err_set(text, ERR_CHAIN_CONTRACTS,
-		"the gateway took batch %" PRIu64
+		"the gateway took %s %" PRIu64
 		", which this network did not decide: the validators' keys "
 		"\"chain\" are stolen; guards run \"chain stop all\", and each "
 		"validator takes a new key",
-		c->foreign.nonce);
+		c->foreign.kind == SEEN_ANCHOR ? "anchor" : "batch",
+		c->foreign.number);
 	return true;
 }
 
-void foreign_note(struct chain_client *c, uint64_t nonce)
+static void note(struct chain_client *c, enum chain_seen kind, uint64_t number,
+		 uint64_t epoch)
 {
+	struct foreign *f = &c->foreign;
 	struct err_text text;
 
-	if (c->foreign.epoch != 0 && nonce <= c->foreign.nonce)
+	if (f->epoch != 0 && f->kind == kind && number <= f->number)
 		return;
-	c->foreign.nonce = nonce;
-	c->foreign.epoch = client_state(c)->epoch;
-	foreign_problem(c, &text);
+	f->kind = kind;
+	f->number = number;
+	f->epoch = epoch;
+	if (!foreign_problem(c, &text))
+		return;
 	log_error(CHAIN, "ALARM: %s: %s", c->name, text.text);
-	client_alert(c, "foreign-batch", 0);
+	client_alert(c, "keys-stolen", 0);
+}
+
+void foreign_note(struct chain_client *c, enum chain_seen kind, uint64_t number)
+{
+	note(c, kind, number, client_state(c)->epoch);
+}
+
+/* A node that is cut off takes itself for current for some seconds. */
+bool foreign_is_sure(const struct chain_client *c, uint64_t seen_ms)
+{
+	return ledger_last_block(c->main->node->ledger)->time_ms >= seen_ms;
 }
 
 void foreign_look(struct chain_client *c)
@@ -66,11 +98,14 @@ void foreign_look(struct chain_client *c)
 		const struct chain_batch *b = governance_batch(
 			client_governance(c), state->id, f->looked);
 
-		if (b->foreign && b->epoch == state->epoch)
-			foreign_note(c, b->nonce);
+		if (b->foreign)
+			note(c, SEEN_BATCH, b->nonce,
+			     governance_chain_epoch_at(client_governance(c),
+						       b->chain,
+						       b->made_height));
 	}
-	if (f->used > state->next_nonce)
-		foreign_note(c, f->used - 1);
+	if (f->used > state->next_nonce && foreign_is_sure(c, f->used_ms))
+		foreign_note(c, SEEN_BATCH, f->used - 1);
 	/* Finality is not waited for: should the block go, a nonce that nobody
 	 * needed is cancelled. */
 	if (mainchain_protocol(c->main) >= PROTOCOL_CANCELLATION &&

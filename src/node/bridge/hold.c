@@ -31,7 +31,7 @@ static void tell(struct chain_task *t)
 
 	if (t->hold.epoch == 0) {
 		t->objects = true;
-		foreign_note(t->client, t->number);
+		foreign_note(t->client, SEEN_BATCH, t->number);
 	} else if (!t->hold.told) {
 		log_info(CHAIN, "%s, batch %" PRIu64 ": held there for %s",
 			 t->client->name, t->number,
@@ -65,7 +65,10 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	t->hold.ahead = wait[2] != 0;
 	if (t->hold.until_s != 0 && t->kind == CHAIN_BATCH) {
 		t->hold.epoch = epoch_of(t, &digest);
-		tell(t);
+		/* Else it may be of members whom this node has yet to hear of.
+		 */
+		if (t->client->head.at.epoch <= client_state(t->client)->epoch)
+			tell(t);
 	}
 	mainchain_look(t->client->main);
 }

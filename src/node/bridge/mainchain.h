@@ -80,12 +80,14 @@ struct vault_check {
 	uint64_t total; /* what the contract said last */
 };
 
-/* Chain batches that the network did not decide. */
+/* What the gateway took though the network did not decide it. */
 struct foreign {
-	uint64_t used;	 /* final events name nonces below */
-	uint64_t looked; /* at the state's chain batches below */
-	uint64_t nonce;	 /* of the latest */
-	uint64_t epoch;	 /* of the state, when it was found; 0: none was */
+	uint64_t used;	      /* final events name nonces below, */
+	uint64_t used_ms;     /* since that time of the day */
+	uint64_t looked;      /* at the state's chain batches below */
+	enum chain_seen kind; /* of the latest, */
+	uint64_t number;      /* its nonce or height, */
+	uint64_t epoch;	      /* and whose keys signed it; 0: there is none */
 };
 
 /* A nonce that the gateway has taken. */
@@ -194,6 +196,7 @@ struct chain_client {
 	struct sighting *sightings;
 	unsigned simulations; /* under way */
 	uint64_t handed;      /* all events up to this final block are known */
+	uint64_t released;    /* stake, by events since the last settlement */
 	uint64_t aim, aim_ms; /* a block that was final then, and not handed */
 	uint64_t mark; /* blocks below hold nothing that is not settled */
 	uint64_t mark_ms;
@@ -317,9 +320,12 @@ bool proxy_check_holds(const struct chain_task *t, uint64_t since_ms);
 /* --- foreign.c --- */
 
 void foreign_look(struct chain_client *c);
-/* The gateway took another chain batch under that nonce than the state has. */
-void foreign_note(struct chain_client *c, uint64_t nonce);
-/* True until the validators have other addresses. */
+/* The gateway took a chain batch or an anchor that the state has not. */
+void foreign_note(struct chain_client *c, enum chain_seen kind,
+		  uint64_t number);
+/* Would the state know by now what was final at that time of the day? */
+bool foreign_is_sure(const struct chain_client *c, uint64_t seen_ms);
+/* True while the keys of then are enough for a certificate. */
 bool foreign_problem(const struct chain_client *c, struct err_text *text);
 /* Why ours has failed when one with this digest took its nonce. */
 struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
@@ -432,6 +438,8 @@ void relay_look(struct chain_task *t);
 bool relay_is_met(const struct chain_task *t);
 /* Does no other chain batch have to be settled before it? */
 bool relay_has_turn(const struct chain_task *t);
+/* Does the chain refuse what this node has to send, or ask too much for it? */
+bool relay_problem(const struct chain_client *c, struct err_text *text);
 void relay_drop(struct chain_task *t);
 /* Try now, whatever the rank. */
 void relay_now(struct chain_task *t);

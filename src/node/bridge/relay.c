@@ -19,9 +19,9 @@
 #include <inttypes.h>
 
 #define CALL_BYTES   (512u * 1024u)
-#define REFUSALS_MAX 3u	 /* turns that a chain batch waits which would fail */
-#define AHEAD_MAX    64u /* nonces that an emergency overtakes */
-#define RETRY_TURNS  8u	 /* times stagger_ms, between two tries at most */
+#define REFUSALS_MAX 3u	   /* turns that a chain batch waits which would fail */
+#define AHEAD_MAX    1024u /* nonces that an emergency overtakes */
+#define RETRY_TURNS  8u	   /* times stagger_ms, between two tries at most */
 
 const char *relay_state_name(enum relay_state state)
 {
@@ -197,6 +197,9 @@ static void on_call(void *context, enum err e, const json_t *result,
 		return;
 	}
 	t->accepted = e == ERR_OK;
+	/* On another chain no signature fits. */
+	if (e == ERR_CHAIN_REVERTED)
+		chain_rpc_doubt(t->client->rpc);
 	if (e == ERR_CHAIN_REVERTED)
 		dry_run_describe(&t->problem, data);
 	else
@@ -257,7 +260,7 @@ static void watch(struct chain_task *t)
 			error_info(info.error)->sentence,
 			info.text.text[0] ? ": " : "", info.text.text);
 		/* It has begun to fail since it was checked. */
-		if (t->kind == CHAIN_BATCH && info.error == ERR_CHAIN_REVERTED)
+		if (info.error == ERR_CHAIN_REVERTED)
 			break;
 		return;
 	case CHAIN_SENT_MINED: /* The gateway was asked before that. */
@@ -285,6 +288,24 @@ static void stop_sending(struct chain_task *t)
 		chain_send_drop(t->client->sender, &t->goal);
 	t->problem.text[0] = '\0';
 	set_state(t, RELAY_DONE);
+}
+
+bool relay_problem(const struct chain_client *c, struct err_text *text)
+{
+	struct chain_sent_info info;
+
+	for (const struct chain_task *t = c->tasks; t; t = t->next) {
+		if (t->state != RELAY_SENDING ||
+		    !chain_sent_info(c->sender, &t->goal, &info) ||
+		    info.state != CHAIN_SENT_STUCK ||
+		    (info.error != ERR_CHAIN_REFUSED &&
+		     info.error != ERR_CHAIN_FEE_CAP))
+			continue;
+		err_set(text, info.error, "a transaction is not sent: %.200s",
+			t->problem.text);
+		return true;
+	}
+	return false;
 }
 
 void relay_drop(struct chain_task *t)

@@ -29,7 +29,9 @@ struct sighting {
 	struct payload_chain_report report; /* its reason lends from below */
 	uint8_t reason[CHAIN_REASON_BYTES];
 	struct hash
-		digest; /* of a chain batch, until it is compared; or zeros */
+		digest; /* of a chain batch, until it is found ours; or zeros */
+	uint64_t released;	  /* stake, by that chain batch */
+	uint64_t seen_ms;	  /* time of the day */
 	struct failures failures; /* to get its receipt */
 	bool complete;
 	bool asking;
@@ -74,6 +76,7 @@ static bool take_event(struct payload_chain_report *r, uint8_t *reason,
 	switch (event->kind) {
 	case CHAIN_EVENT_NONE:
 	case CHAIN_EVENT_HELD:
+	case CHAIN_EVENT_RELEASED:
 		return false;
 	case CHAIN_EVENT_SETTLED:
 		r->kind = SEEN_BATCH;
@@ -98,23 +101,40 @@ static bool take_event(struct payload_chain_report *r, uint8_t *reason,
 	return false;
 }
 
-/* The gateway's event is of a nonce; was it our chain batch that had it? Not
- * known before the state has given the nonce out. */
-static void compare_digest(struct sighting *s)
+/* The gateway's event is of a nonce; was it our chain batch that had it? One of
+ * the first release names no digest. */
+static bool is_ours(struct sighting *s)
 {
 	static const struct hash NONE;
 	const struct governance *g = client_governance(s->client);
-	struct payload_chain_report *r = &s->report;
-	const struct chain_batch *b = governance_batch(g, r->chain, r->number);
+	const struct chain_batch *b =
+		governance_batch(g, s->report.chain, s->report.number);
 
-	if (!b || hash_equal(&s->digest, &NONE))
-		return;
-	if (!b->foreign && !governance_batch_is(g, b, &s->digest)) {
-		foreign_note(s->client, r->number);
-		r->outcome = CHAIN_FAILED;
-		r->reason = foreign_reason(s->reason, &s->digest);
-	}
+	if (!b || b->foreign ||
+	    (!hash_equal(&s->digest, &NONE) &&
+	     !governance_batch_is(g, b, &s->digest)))
+		return false;
 	s->digest = NONE;
+	return true;
+}
+
+/* What counts of events that are not reported themselves. */
+static void note_event(struct sighting *s, const struct chain_event *event)
+{
+	struct chain_client *c = s->client;
+
+	if (event->kind == CHAIN_EVENT_RELEASED && client_is_main(c))
+		c->released += event->amount;
+	if (event->kind != CHAIN_EVENT_SETTLED &&
+	    event->kind != CHAIN_EVENT_HELD)
+		return;
+	s->digest = event->digest;
+	s->released = c->released;
+	c->released = 0;
+	if (event->number >= c->foreign.used) {
+		c->foreign.used = event->number + 1;
+		c->foreign.used_ms = s->seen_ms;
+	}
 }
 
 /* A gateway tells each settlement in two forms, first with the digest. */
@@ -131,7 +151,7 @@ static void read_back(struct sighting *s, const struct chain_log *log)
 {
 	struct chain_client *c = s->client;
 
-	if (s->report.outcome != CHAIN_EXECUTED ||
+	if (s->report.outcome != CHAIN_EXECUTED || !is_ours(s) ||
 	    log->block < c->read_back.block ||
 	    (log->block == c->read_back.block &&
 	     log->index <= c->read_back.index))
@@ -148,12 +168,9 @@ static void on_log(void *context, const struct chain_log *log)
 	struct chain_event event;
 
 	chain_event_decode(&event, log);
-	if ((event.kind == CHAIN_EVENT_SETTLED ||
-	     event.kind == CHAIN_EVENT_HELD) &&
-	    event.number >= c->foreign.used)
-		c->foreign.used = event.number + 1;
-	s->digest = event.digest;
 	s->client = c;
+	s->seen_ms = clock_wall_ms();
+	note_event(s, &event);
 	s->since_ms = clock_mono_ms();
 	s->report.chain = c->config->chain_id;
 	s->report.block = log->block;
@@ -167,7 +184,6 @@ static void on_log(void *context, const struct chain_log *log)
 	/* A deposit's sender stands in the event, and nobody repays its fee. */
 	s->complete = s->report.kind == SEEN_DEPOSIT;
 	DL_APPEND(c->sightings, s);
-	compare_digest(s);
 	read_back(s, log);
 	mainchain_look(c->main);
 }
@@ -217,7 +233,7 @@ static bool read_fee(struct u256 *out, const json_t *receipt)
 	unsigned __int128 fee;
 
 	if (!json_read_quantity(&gas, json_object_get(receipt, "gasUsed")) ||
-	    (paid && !json_read_quantity(&price, paid)))
+	    (paid && !json_is_null(paid) && !json_read_quantity(&price, paid)))
 		return false;
 	fee = (unsigned __int128)gas * price;
 	memset(out, 0, sizeof(*out));
@@ -369,16 +385,50 @@ static bool is_event_expected(const struct chain_client *c)
 	return c->reading.state == READING_TAKEN && !c->reading.calm;
 }
 
-static void report(struct sighting *s)
+/* Ours has failed then, and what the other released is written off: behind the
+ * deposits that it came from. False: that cannot be said yet. */
+static bool mark_foreign(struct sighting *s)
 {
+	struct chain_client *c = s->client;
+	struct payload_chain_report *r = &s->report;
+	const struct chain_batch *b =
+		governance_batch(client_governance(c), r->chain, r->number);
+
+	if (!b || (!b->foreign && !foreign_is_sure(c, s->seen_ms)))
+		return false;
+	if (!b->foreign) {
+		foreign_note(c, SEEN_BATCH, r->number);
+		r->outcome = CHAIN_FAILED;
+		r->reason = foreign_reason(s->reason, &s->digest);
+	}
+	r->amount = s->released;
+	return r->amount == 0 ||
+	       (mainchain_protocol(c->main) >= PROTOCOL_CANCELLATION &&
+		reports_open(c, SEEN_DEPOSIT, r->block) == 0);
+}
+
+/* False when the state would not take it; such must not keep others waiting. */
+static bool report(struct sighting *s)
+{
+	struct chain_client *c = s->client;
 	struct payload p = {.kind = PAYLOAD_CHAIN_REPORT};
 
-	if (s->report.kind == SEEN_BATCH &&
-	    s->report.number >= client_state(s->client)->next_nonce)
-		return;
-	compare_digest(s);
+	if (s->report.kind == SEEN_ANCHOR &&
+	    !governance_anchor(client_governance(c), s->report.number)) {
+		if (foreign_is_sure(c, s->seen_ms)) {
+			foreign_note(c, SEEN_ANCHOR, s->report.number);
+			forget(c, s);
+		}
+		return false;
+	}
+	if (s->report.kind == SEEN_BATCH && !is_ours(s) && !mark_foreign(s))
+		return false;
 	p.chain_report = s->report;
-	reports_say(s->client, &p);
+	if (s->complete)
+		reports_say(c, &p);
+	else
+		ask_receipt(s);
+	return true;
 }
 
 void reports_look(struct chain_client *c)
@@ -394,14 +444,12 @@ void reports_look(struct chain_client *c)
 	}
 	DL_FOREACH_SAFE(c->sightings, s, next)
 	{
-		if (count++ == AT_ONCE)
+		if (count == AT_ONCE)
 			break;
 		if (is_settled(c, &s->report))
 			forget(c, s);
-		else if (s->complete)
-			report(s);
 		else
-			ask_receipt(s);
+			count += report(s);
 	}
 	if (!c->follower)
 		return;

@@ -27,12 +27,30 @@ static uint64_t total_at(const struct chain_client *c, uint64_t block)
 	return total;
 }
 
+/* The state does not keep how much it has written off, and when. */
+static bool may_have_lost_since(const struct chain_client *c, uint64_t block)
+{
+	const struct chain_state *state = client_state(c);
+
+	for (uint64_t n = 0; n < state->next_nonce; n++) {
+		const struct chain_batch *b =
+			governance_batch(client_governance(c), state->id, n);
+
+		if (b->settled.block > block &&
+		    (b->foreign || b->settled.outcome == CHAIN_FAILED))
+			return true;
+	}
+	return false;
+}
+
 bool vault_check_compare(struct chain_client *c, const struct reading *r)
 {
 	struct vault_check *v = &c->vault;
 	uint64_t wanted = total_at(c, r->block);
 	bool differed = v->known && !v->equal;
 
+	if (r->total != wanted && may_have_lost_since(c, r->block))
+		return false;
 	v->total = r->total;
 	v->equal = r->total == wanted;
 	v->known = true;
