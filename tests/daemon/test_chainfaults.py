@@ -550,9 +550,11 @@ def test_chainfaults_misconduct(context):
         liar.cli("tx", "submit", raw.hex())
         return net.nodes[0].rpc("alert.list",
                                 kind="main-chain-misconduct")["alerts"]
+    # Who is slow does not sign what is certified already.
+    signed = execution(net, number)["signed"]
     alert, = wait_until("it is told", 30, submit)
     expect("whom the alert names", alert["accounts"], [liar.node_id])
-    expect("signatures", execution(net, number)["signed"]["weight"], "400")
+    expect("signatures", execution(net, number)["signed"], signed)
     blocks_again(pay)
     pay.done(number)
     invariants.same_state_root(net.nodes)

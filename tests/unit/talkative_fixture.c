@@ -544,7 +544,7 @@ static void found_world(void)
 	c->threshold_delayed = 1;
 	c->members[0] = in_order ? a : b;
 	c->members[1] = in_order ? b : a;
-	w->genesis.protocol = PROTOCOL_CANCELLATION;
+	w->genesis.protocol = PROTOCOL_VALIDATORS;
 	genesis_hash(&w->hash, &w->genesis);
 	assert_int_equal(ledger_new(&w->l, &w->genesis, &w->sink, NULL),
 			 ERR_OK);
@@ -579,7 +579,6 @@ static void settle_what_the_chain_did(void)
 	call.call.gas = 1;
 	call.call.data = words("selector");
 	memset(&call.call.target, 9, sizeof(call.call.target));
-	call.call.implementation = call.call.target;
 	propose(TYPE_TREASURY, &call, 1);
 }
 

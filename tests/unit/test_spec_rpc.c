@@ -345,6 +345,7 @@ static void check_actions(void)
 	json_t *value;
 
 	action_samples(samples);
+	samples[ACTION_CALL - 1].call.implementation.b[0] = 1;
 	value = actions_value(&list);
 	check("actions", rpc_answer_fields(RPC_PROPOSAL_GET), "actions", value);
 	json_decref(value);
