@@ -707,6 +707,11 @@ static const struct cli_option LINK_OPTIONS[] = {
 		"gateway", "ADDRESS", false,                                   \
 			"with --endpoint, in the place of a node"              \
 	}
+#define OPTION_FEE_CAP                                                         \
+	{                                                                      \
+		"fee-cap-gwei", "N", false,                                    \
+			"most that a unit of gas may cost; absent: 500"        \
+	}
 #define OPTION_RETRY                                                           \
 	{                                                                      \
 		"retry", "TIME", false,                                        \
@@ -751,6 +756,7 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	 "blocks after which one is final, where the chain does not tell"},
 	{"config", "FILE", false,
 	 "where the chain is added; config.yaml in the data directory"},
+	OPTION_FEE_CAP,
 	OPTIONS_END};
 static const struct cli_option CHAIN_DOCTOR_OPTIONS[] = {OPTION_ENDPOINT,
 							 OPTIONS_END};
@@ -762,6 +768,7 @@ static const struct cli_option CHAIN_UPGRADE_OPTIONS[] = {
 	OPTION_RECOVERY,
 	OPTION_SILENCE,
 	OPTION_NOTICE,
+	OPTION_FEE_CAP,
 	OPTIONS_END};
 static const struct cli_option CHAIN_TERMS_OPTIONS[] = {
 	OPTION_ENDPOINT,
@@ -784,6 +791,7 @@ static const struct cli_option CHAIN_STOP_OPTIONS[] = {
 	OPTION_CHAIN,
 	OPTION_GATEWAY,
 	{"from", "KEY", false, "the guard's EVM key, with coins for gas"},
+	OPTION_FEE_CAP,
 	OPTIONS_END};
 static const struct cli_option CHAIN_RECOVER_OPTIONS[] = {
 	OPTION_ENDPOINT,
@@ -797,6 +805,7 @@ static const struct cli_option CHAIN_RECOVER_OPTIONS[] = {
 	{"epoch", "N", false,
 	 "theirs at the gateway; absent: the network's, or with --members the "
 	 "next"},
+	OPTION_FEE_CAP,
 	OPTIONS_END};
 static const struct cli_option EXECUTIONS_OPTIONS[] = {
 	{"proposal", "NUMBER", false, "only those of this proposal"},
@@ -820,6 +829,7 @@ static const struct cli_option PROVE_OPTIONS[] = {
 static const struct cli_option DEPOSIT_OPTIONS[] = {
 	{"from", "EVM-KEY", false, "whose address has the tokens, and pays"},
 	OPTION_ENDPOINT,
+	OPTION_FEE_CAP,
 	OPTIONS_END};
 static const struct cli_option PASSWD_OPTIONS[] = {
 	{"new-passphrase-file", "FILE", false, "read the new one there"},

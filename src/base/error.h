@@ -281,8 +281,9 @@
 	  "the payer's account cannot pay for the transaction",                \
 	  "send coins to it; what waits goes on by itself")                    \
 	X(CHAIN_FEE_CAP, 607, "fee_above_cap",                                 \
-	  "gas costs more than the configuration allows",                      \
-	  "wait, or raise fee_cap_gwei")                                       \
+	  "gas costs more than the cap allows",                                \
+	  "wait, or raise a node's fee_cap_gwei or a command's "               \
+	  "--fee-cap-gwei")                                                    \
 	X(CHAIN_CONTRACTS, 608, "chain_contracts",                             \
 	  "the contracts on the chain are not those expected",                 \
 	  "chain doctor names what differs")                                   \

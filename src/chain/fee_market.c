@@ -261,6 +261,15 @@ enum err fee_market_offer(const struct fee_market *m, struct fees *out,
 		       cap_gwei);
 }
 
+bool fee_market_has_passed(const struct fee_market *m, const struct fees *fees,
+			   uint64_t cap_gwei)
+{
+	uint64_t tip = tip_below(m, cap_gwei * GWEI);
+
+	return fees->tip < tip || fees->cap < m->base ||
+	       fees->cap - m->base < tip;
+}
+
 bool fee_market_raise(const struct fee_market *m, struct fees *out,
 		      const struct fees *before, uint64_t cap_gwei)
 {
@@ -349,6 +358,9 @@ static enum fee_refusal kind_of(const char *said)
 		{"nonce too low", FEE_REFUSAL_NONCE_USED},
 		{"OldNonce", FEE_REFUSAL_NONCE_USED},
 		{"underpriced", FEE_REFUSAL_CHEAP},
+		{"fee too low", FEE_REFUSAL_CHEAP},
+		{"FeeTooLow", FEE_REFUSAL_CHEAP},
+		{"price too low", FEE_REFUSAL_CHEAP},
 		{"gas limit too high", FEE_REFUSAL_GAS},
 		{"gas too high", FEE_REFUSAL_GAS},
 	};

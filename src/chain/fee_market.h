@@ -58,6 +58,9 @@ bool fee_market_is_low(const struct fee_market *m, const struct u256 *balance);
 /* The fees of a transaction that replaces none. ERR_CHAIN_FEE_CAP. */
 enum err fee_market_offer(const struct fee_market *m, struct fees *out,
 			  uint64_t cap_gwei, struct err_text *text) MUST_USE;
+/* Whether these are less than what the chain asks now. */
+bool fee_market_has_passed(const struct fee_market *m, const struct fees *fees,
+			   uint64_t cap_gwei);
 /* Those that replace `before`; false when the cap leaves no room for that. */
 bool fee_market_raise(const struct fee_market *m, struct fees *out,
 		      const struct fees *before, uint64_t cap_gwei);

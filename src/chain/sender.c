@@ -20,6 +20,7 @@
 #define IDLE_TIMES  10u
 #define LOW_TIMES   2u
 #define MINED_TIMES 5u
+#define STILL_TIMES 5u
 /* One idle look in so many asks for prices, too. */
 #define LOOKS_PRICED 12u
 /* A tip that a refusal named counts for so many times `resend_ms`. */
@@ -48,12 +49,17 @@ struct goal {
 	bool explained;		       /* why it was reverted */
 	bool fills;		       /* a gap; see fill_gap */
 	bool looked;		       /* the look of this turn asks for it */
-	bool priced;		       /* in this turn */
-	bool displaced;		       /* somebody else has used its nonce */
-	struct doubt no_receipt;       /* though its nonce is used */
+	uint32_t older;		 /* attempts before the last that it asks for */
+	bool taken;		 /* the last, ever: some pool may have it */
+	bool turned_away;	 /* the last, and not for its price */
+	bool priced;		 /* in this turn */
+	bool displaced;		 /* somebody else has used its nonce */
+	struct doubt no_receipt; /* though its nonce is used */
 	uint64_t mined_ms, look_ms; /* when it was found; the next look at it */
 	uint64_t sent_ms;	    /* the last attempt */
 	uint64_t sent_block;
+	uint64_t sent_gas;	/* 0: an earlier run sent it */
+	uint64_t again_ms;	/* what was refused is not sent before */
 	uint64_t rest_until_ms; /* the chain refuses it now */
 };
 
@@ -65,8 +71,10 @@ struct chain_sender {
 	struct goal *goals; /* in the order they came */
 	ev_timer timer;
 	bool asking;
-	bool changed; /* goals went while the chain was asked */
+	bool fresh_goal; /* one came since the last look began */
+	bool changed;	 /* goals went while the chain was asked */
 	uint64_t opened_ms;
+	uint64_t moved_ms; /* when something last went forward */
 	struct hash current;
 	/* As last seen. */
 	uint64_t nonce, block;
@@ -80,6 +88,7 @@ struct chain_sender {
 	bool sent_any;
 	uint64_t last_nonce;
 	struct fees last_fees;
+	bool last_turned_away; /* then there is nothing to outbid */
 };
 
 static chain_rpc_done on_idle, on_look, on_estimate, on_sent, on_reason;
@@ -145,7 +154,9 @@ static void add_attempt(struct chain_sender *s, struct goal *g,
 		g->info.lost++;
 	g->info.tx = a->tx;
 	g->info.nonce = a->nonce;
-	g->known = false;
+	g->known = g->taken = false;
+	g->turned_away = s->last_turned_away = false;
+	g->again_ms = 0;
 	g->displaced = false;
 	g->no_receipt.looks = 0;
 	g->sent_ms = clock_mono_ms();
@@ -231,22 +242,35 @@ static uint64_t idle_ms(const struct chain_sender *s)
 			      resends_ms(s, low ? LOW_TIMES : IDLE_TIMES));
 }
 
+/* What has stood still for long is unlikely to move in the next moment. */
+static uint64_t unmined_ms(const struct chain_sender *s, const struct goal *g)
+{
+	uint64_t still = clock_mono_ms() - s->moved_ms, ms = poll_ms(s);
+	uint64_t slow = within(0, still / 8, resends_ms(s, STILL_TIMES));
+
+	if (!g->info.asked || is_too_dear(g))
+		ms *= 8;
+	else if (still < s->config.resend_ms)
+		return ms;
+	return chain_rpc_pace(s->rpc, slow > ms ? slow : ms);
+}
+
 /* Often while something is to happen, seldom to see whether it stays. */
 static uint64_t pause_ms(const struct chain_sender *s, const struct goal *g)
 {
-	uint64_t now = clock_mono_ms(), poll = poll_ms(s);
-	uint64_t until = is_mined(g) ? g->look_ms : g->rest_until_ms;
+	uint64_t now = clock_mono_ms(), poll = poll_ms(s), ms;
 
-	if (until > now + poll)
-		return until - now;
-	if (!g->info.asked || is_too_dear(g))
-		return chain_rpc_pace(s->rpc, 8 * poll);
-	return is_mined(g) ? 4 * poll : poll;
+	if (is_mined(g))
+		return g->look_ms > now + poll
+			       ? g->look_ms - now
+			       : chain_rpc_pace(s->rpc, 4 * poll);
+	ms = unmined_ms(s, g);
+	return g->rest_until_ms > now + ms ? g->rest_until_ms - now : ms;
 }
 
 static void rest(struct chain_sender *s)
 {
-	uint64_t ms = idle_ms(s);
+	uint64_t ms = s->fresh_goal && s->goals ? poll_ms(s) : idle_ms(s);
 	const struct goal *g;
 
 	DL_FOREACH (s->goals, g)
@@ -269,13 +293,31 @@ static json_t *payer_question(const struct chain_sender *s, const char *method)
 
 enum look { BALANCE, NONCE, HEAD, GOALS };
 
-/* The receipts of its attempts, and the last one itself. */
-static void ask_goal(json_t *all, const struct goal *g)
+/* How many attempts before the last may be in a block: their nonce is used. */
+static uint32_t count_older(const struct chain_sender *s, const struct goal *g)
 {
-	for (uint32_t i = 0; i < g->info.attempts; i++)
+	uint32_t count = g->info.attempts - 1;
+
+	while (count > 0 && !is_mined(g) &&
+	       g->attempt[count - 1].nonce >= s->nonce)
+		count--;
+	return count;
+}
+
+static const struct chain_attempt *asked_attempt(const struct goal *g,
+						 uint32_t i)
+{
+	return i < g->older ? &g->attempt[i] : last_attempt(g);
+}
+
+/* The receipts of those and of the last, and the last one itself. */
+static void ask_goal(const struct chain_sender *s, json_t *all, struct goal *g)
+{
+	g->older = count_older(s, g);
+	for (uint32_t i = 0; i <= g->older; i++)
 		json_array_append_new(all,
 				      hash_question("eth_getTransactionReceipt",
-						    &g->attempt[i].tx));
+						    &asked_attempt(g, i)->tx));
 	json_array_append_new(all, hash_question("eth_getTransactionByHash",
 						 &last_attempt(g)->tx));
 }
@@ -294,9 +336,9 @@ static void look(struct chain_sender *s)
 		g->looked = g->info.attempts > 0 &&
 			    (!is_mined(g) || g->look_ms <= soon);
 		if (g->looked)
-			ask_goal(all, g);
+			ask_goal(s, all, g);
 	}
-	s->changed = false;
+	s->changed = s->fresh_goal = false;
 	chain_rpc_each(s->rpc, all, on_look, s);
 }
 
@@ -382,6 +424,8 @@ static enum err read_payer(struct chain_sender *s, bool *lags,
 		return ERR_OK;
 	s->shorter.looks = 0;
 	s->balance = balance;
+	if (nonce != s->nonce)
+		s->moved_ms = clock_mono_ms();
 	s->nonce = nonce;
 	s->block = block;
 	return ERR_OK;
@@ -437,15 +481,15 @@ static void set_unmined(struct goal *g)
 static void take_goal(const struct chain_sender *s, struct goal *g,
 		      const json_t *results, size_t at)
 {
-	const json_t *last = json_array_get(results, at + g->info.attempts);
+	const json_t *last = json_array_get(results, at + g->older + 1);
 	struct err_text text;
 	bool untold = false;
 
 	g->displaced = false;
-	for (uint32_t i = 0; i < g->info.attempts; i++) {
+	for (uint32_t i = 0; i <= g->older; i++) {
 		const json_t *receipt = json_array_get(results, at + i);
 
-		if (take_receipt(g, &g->attempt[i], receipt)) {
+		if (take_receipt(g, asked_attempt(g, i), receipt)) {
 			plan_look(s, g);
 			return;
 		}
@@ -469,7 +513,8 @@ static void take_goal(const struct chain_sender *s, struct goal *g,
 	}
 }
 
-/* False when one that was not asked for seems to be in no block any more. */
+/* False when one that was not asked for may have come into a block, or left it.
+ */
 static bool take_goals(const struct chain_sender *s, const json_t *results)
 {
 	size_t at = GOALS;
@@ -480,7 +525,9 @@ static bool take_goals(const struct chain_sender *s, const json_t *results)
 		look_anew(g);
 		if (g->looked) {
 			take_goal(s, g, results, at);
-			at += g->info.attempts + 1;
+			at += g->older + 2;
+			if (!is_mined(g) && count_older(s, g) > g->older)
+				whole = false;
 		} else if (is_mined(g) && s->nonce <= g->info.nonce) {
 			g->look_ms = 0;
 			whole = false;
@@ -508,7 +555,7 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 	}
 	if (is_too_dear(g))
 		set_waiting(g);
-	if (s->sent_any && s->last_nonce == s->nonce) {
+	if (s->sent_any && s->last_nonce == s->nonce && !s->last_turned_away) {
 		if (fee_market_raise(&s->market, &more, &s->last_fees,
 				     cap_gwei)) {
 			*fees = more;
@@ -570,6 +617,19 @@ static void send_last(struct chain_sender *s, const struct goal *g)
 		       on_sent, s);
 }
 
+/* Whether a new attempt would only be turned away like the last. */
+static bool is_futile(const struct chain_sender *s, const struct goal *g,
+		      uint64_t gas)
+{
+	uint64_t was = g->sent_gas;
+	bool same_gas = gas == within(was - was / 8, gas, was + was / 8) &&
+			(gas > FEES_GAS_MAX) == (was > FEES_GAS_MAX);
+
+	return g->turned_away && g->info.nonce == s->nonce && same_gas &&
+	       !fee_market_has_passed(&s->market, &last_attempt(g)->fees,
+				      s->config.fee_cap_gwei);
+}
+
 /* The journal first: after a crash the chain has nothing we do not know. */
 static bool attempt(struct chain_sender *s, struct goal *g, uint64_t gas)
 {
@@ -584,6 +644,10 @@ static bool attempt(struct chain_sender *s, struct goal *g, uint64_t gas)
 	struct err_text text;
 	enum err e;
 
+	if (is_futile(s, g, gas)) {
+		g->sent_ms = clock_mono_ms();
+		return false;
+	}
 	if (!can_pay(s, g, gas, &a.fees))
 		return false;
 	chain_attempt_sign(&a, s->config.payer, s->config.chain, gas,
@@ -594,8 +658,12 @@ static bool attempt(struct chain_sender *s, struct goal *g, uint64_t gas)
 		set_stuck(g, e, &text);
 		return false;
 	}
-	set_waiting(g);
+	if (g->info.error != ERR_CHAIN_REFUSED) {
+		set_waiting(g);
+		s->moved_ms = clock_mono_ms();
+	}
 	add_attempt(s, g, &a);
+	g->sent_gas = gas;
 	send_last(s, g);
 	return true;
 }
@@ -647,6 +715,14 @@ static void on_estimate(void *context, enum err e, const json_t *results,
 	rest(s);
 }
 
+static void set_turned_away(struct chain_sender *s, struct goal *g, bool is)
+{
+	g->taken |= g->known;
+	g->turned_away = is && !g->taken;
+	if (g->info.nonce == s->last_nonce)
+		s->last_turned_away = g->turned_away;
+}
+
 static void take_refusal(struct chain_sender *s, struct goal *g,
 			 struct err_text said)
 {
@@ -661,13 +737,32 @@ static void take_refusal(struct chain_sender *s, struct goal *g,
 		return;
 	case FEE_REFUSAL_GAS:
 		set_aside(s, g);
+		set_turned_away(s, g, true);
+		break;
+	case FEE_REFUSAL_OTHER:
+		set_turned_away(s, g, true);
 		break;
 	case FEE_REFUSAL_CHEAP:
-	case FEE_REFUSAL_OTHER:
 		break;
 	}
+	g->again_ms = clock_mono_ms() + s->config.resend_ms;
 	if (!is_too_dear(g))
 		set_stuck(g, ERR_CHAIN_REFUSED, &said);
+}
+
+static void take_sent(struct chain_sender *s, struct goal *g, enum err e,
+		      const struct err_text *text)
+{
+	g->taken |= e == ERR_OK;
+	set_turned_away(s, g, e != ERR_OK && e != ERR_CHAIN_REFUSED);
+	if (e == ERR_CHAIN_REFUSED) {
+		take_refusal(s, g, *text);
+	} else if (e != ERR_OK) {
+		set_stuck(g, e, text);
+	} else if (g->info.error == ERR_CHAIN_REFUSED) {
+		set_waiting(g);
+		s->moved_ms = clock_mono_ms();
+	}
 }
 
 /* A refusal says little: the next look tells whether the chain has it. */
@@ -681,10 +776,8 @@ static void on_sent(void *context, enum err e, const json_t *result,
 	(void)data;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
-	if (g && g->info.attempts > 0 && e == ERR_CHAIN_REFUSED)
-		take_refusal(s, g, *text);
-	else if (g && e != ERR_OK)
-		set_stuck(g, e, text);
+	if (g && g->info.attempts > 0)
+		take_sent(s, g, e, text);
 	rest(s);
 }
 
@@ -764,6 +857,8 @@ static bool push(struct chain_sender *s, struct goal *g)
 
 	if (s->nonce > g->info.nonce)
 		return g->displaced && estimate(s, g);
+	if (g->known)
+		set_turned_away(s, g, false);
 	if (s->nonce == g->info.nonce && !g->known &&
 	    last_attempt(g)->fees.tip < s->market.limits.least_tip &&
 	    estimate(s, g))
@@ -772,9 +867,10 @@ static bool push(struct chain_sender *s, struct goal *g)
 	if (late && s->block > g->sent_block &&
 	    (s->nonce < g->info.nonce ? fill_gap(s) : estimate(s, g)))
 		return true;
-	if (!g->known)
-		send_last(s, g);
-	return !g->known;
+	if (g->known || now < g->again_ms)
+		return false;
+	send_last(s, g);
+	return true;
 }
 
 static bool begin_next(struct chain_sender *s)
@@ -848,6 +944,16 @@ static void on_look(void *context, enum err e, const json_t *results,
 
 /* ---- for the owner */
 
+static bool is_any_stuck(const struct chain_sender *s)
+{
+	const struct goal *g;
+
+	DL_FOREACH (s->goals, g)
+		if (g->info.state == CHAIN_SENT_STUCK)
+			return true;
+	return false;
+}
+
 void chain_send(struct chain_sender *s, const struct hash *goal,
 		const struct evm_address *to, const struct u256 *value,
 		struct bytes data, uint64_t gas)
@@ -861,6 +967,9 @@ void chain_send(struct chain_sender *s, const struct hash *goal,
 	if (!g)
 		g = add_goal(s, goal, to ? to : &NOBODY, value, data, gas);
 	g->info.asked = true;
+	if (!is_any_stuck(s))
+		s->moved_ms = clock_mono_ms();
+	s->fresh_goal = true;
 	if (!s->asking)
 		next_turn(s, 0);
 }
@@ -955,7 +1064,7 @@ enum err chain_sender_open(struct chain_sender **out, struct ev_loop *loop,
 	s->rpc = rpc;
 	s->config = *config;
 	s->config.journal = NULL; /* The journal has its own copy. */
-	s->opened_ms = clock_mono_ms();
+	s->opened_ms = s->moved_ms = clock_mono_ms();
 	ev_timer_init(&s->timer, on_timer, 0., 0.);
 	s->timer.data = s;
 	e = journal_open(&s->journal, config->journal, config->chain,

@@ -5,6 +5,8 @@
  * journal, synced before it is sent; after a crash what was sent is found
  * again, and sent again when the chain lost it. Fees are the chain's
  * (chain/fee_market.h), capped, raised by at least 12.5% when nothing happens.
+ * What is refused for another reason than its price is stuck with
+ * ERR_CHAIN_REFUSED, and sent again as it is, at most once in `resend_ms`.
  *
  * One transaction is under way at a time, with the first nonce that is free, so
  * none waits behind a gap. One process owns a payer's nonces. When another used
@@ -16,10 +18,10 @@
  * loses it, it waits again. When the chain loses one whose goal is dropped, a
  * transfer of nothing takes its nonce, and those behind it go on.
  *
- * Questions cost money. The longer a transaction is mined the less often it is
- * looked at, down to once in 5 times `resend_ms`. Without goals only the
- * balance is asked, once in 10 times `resend_ms`, or 2 times while it is low.
- */
+ * Questions cost money. The longer a transaction is mined, or nothing moves,
+ * the less often the chain is looked at, down to once in 5 times `resend_ms`.
+ * Without goals only the balance is asked, once in 10 times `resend_ms`, or 2
+ * times while it is low. */
 #ifndef BCAI_CHAIN_SENDER_H
 #define BCAI_CHAIN_SENDER_H
 

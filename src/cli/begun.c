@@ -105,6 +105,11 @@ void begun_close(struct begun **owned, bool told)
 	free(b);
 }
 
+const char *begun_path(const struct begun *b)
+{
+	return b->path;
+}
+
 const struct chain_attempt *
 begun_attempt(const struct begun *b, const struct hash *goal, unsigned index)
 {

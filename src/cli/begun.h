@@ -16,6 +16,8 @@ enum err begun_open(struct begun **out, const char *path, uint64_t chain,
 /* Free and null. The file goes when the result was `told`, or nothing is in it.
  */
 void begun_close(struct begun **b, bool told);
+/* Lent. */
+const char *begun_path(const struct begun *b);
 
 /* The attempts for a goal, oldest first, without their `data`; NULL behind the
  * last. Lent until the next change. */

@@ -20,6 +20,9 @@
 #define LAG_LOOK_MS 250u
 #define LAG_MS_MOST 60000u
 
+#define FEE_CAP_GWEI	 500u
+#define FEE_CAP_GWEI_MAX 1000000u /* as the configuration takes it */
+
 struct chain_client {
 	struct ev_loop *loop;
 	struct chain_rpc *rpc;
@@ -27,6 +30,7 @@ struct chain_client {
 	uint64_t reached; /* no older state is read */
 	uint64_t head;	  /* at the last fresh answer */
 	struct fee_market market;
+	uint64_t fee_cap_gwei;
 };
 
 struct answer {
@@ -179,6 +183,7 @@ enum err chain_client_open(struct chain_client **out, const char *url,
 	json_t *result;
 	enum err e;
 
+	c->fee_cap_gwei = FEE_CAP_GWEI;
 	c->loop = ev_loop_new(EVFLAG_AUTO);
 	open_rpc(c, url, chain);
 	e = chain_client_ask(c, &result, "eth_chainId", json_array(), text);
@@ -196,24 +201,42 @@ enum err chain_client_open(struct chain_client **out, const char *url,
 	return e;
 }
 
+enum err chain_client_take_options(struct chain_client *c,
+				   const struct cli *cli, struct err_text *text)
+{
+	if (!cli_takes(cli, "fee-cap-gwei"))
+		return ERR_OK;
+	return cli_number(cli, "fee-cap-gwei", FEE_CAP_GWEI_MAX,
+			  &c->fee_cap_gwei, text);
+}
+
+uint64_t chain_client_fee_cap_gwei(const struct chain_client *c)
+{
+	return c->fee_cap_gwei;
+}
+
 enum err chain_client_open_known(struct chain_client **out, struct cli *cli,
 				 const json_t *chain, struct err_text *text)
 {
 	const char *given = cli_option(cli, "endpoint");
 	uint64_t id = json_get_number(chain, "chain");
 	char path[FILE_PATH_BYTES], url[2048] = "";
+	enum err e;
 
 	*out = NULL;
-	if (given)
-		return chain_client_open(out, given, id, text);
-	if (file_path(path, cli->data_dir, "config.yaml") ||
-	    !chain_config_end_point(url, sizeof(url), path, id))
+	if (!given && (file_path(path, cli->data_dir, "config.yaml") ||
+		       !chain_config_end_point(url, sizeof(url), path, id)))
 		snprintf(url, sizeof(url), "%s",
 			 json_get_text(chain, "endpoint"));
-	if (!url[0])
+	if (!given && !url[0])
 		return err_set(text, ERR_CHAIN_UNREACHABLE,
 			       "this node has none; name one with --endpoint");
-	return chain_client_open(out, url, id, text);
+	e = chain_client_open(out, given ? given : url, id, text);
+	if (!e)
+		e = chain_client_take_options(*out, cli, text);
+	if (e)
+		chain_client_close(out);
+	return e;
 }
 
 const json_t *chain_client_main(const json_t *chains)

@@ -35,6 +35,13 @@ const json_t *chain_client_main(const json_t *chains);
 enum err chain_client_open_known(struct chain_client **out, struct cli *cli,
 				 const json_t *chain,
 				 struct err_text *text) MUST_USE;
+/* --fee-cap-gwei, where the command has it; chain_client_open_known does this
+ * itself. ERR_USAGE. */
+enum err chain_client_take_options(struct chain_client *c,
+				   const struct cli *cli,
+				   struct err_text *text) MUST_USE;
+/* Most that a unit of gas may cost. */
+uint64_t chain_client_fee_cap_gwei(const struct chain_client *c);
 /* Free and null. */
 void chain_client_close(struct chain_client **c);
 uint64_t chain_client_id(const struct chain_client *c);
@@ -143,11 +150,14 @@ struct chain_paid {
  * ERR_CHAIN_REVERTED   it would, or did; `text` has the reason
  * ERR_CHAIN_REFUSED    also when another transaction has used its nonce
  * ERR_CHAIN_PAYER_LOW
- * ERR_CHAIN_FEE_CAP    gas costs more than anybody should pay unasked
- * ERR_TIMEOUT          `text` names it: it may still get into a block */
+ * ERR_CHAIN_FEE_CAP    gas costs more than chain_client_fee_cap_gwei()
+ * ERR_TIMEOUT          `text` names it: it may still get into a block, or be in
+ *                      one without a receipt; it stays in `begun` */
 enum err chain_client_send(struct chain_client *c, struct chain_paid *out,
 			   const struct chain_order *order,
 			   struct err_text *text) MUST_USE;
+/* The nonce that it has in `order->begun`; false when it is not there. */
+bool chain_order_begun(const struct chain_order *order, uint64_t *nonce);
 /* Take it out of `order->begun`: the same order is a new one then. */
 void chain_order_forget(const struct chain_order *order);
 

@@ -64,7 +64,8 @@ static void check_end_point(struct doctor *d, const char *url,
 
 static void check_end_points(struct doctor *d)
 {
-	struct end_point_use use = {.gateway = d->contracts.gateway};
+	struct end_point_use use = {.gateway = d->contracts.gateway,
+				    .sends = d->validates};
 	bool given = cli_option(d->cli, "endpoint") != NULL;
 	struct config_set *set = config_new();
 	const struct config_chain *config = NULL;
@@ -74,6 +75,7 @@ static void check_end_points(struct doctor *d)
 		config = chain_config_read(set, path,
 					   json_get_number(d->chain, "chain"));
 	if (config) {
+		use.start_block = config->start_block;
 		use.finality_depth = config->finality_depth;
 		use.fee_cap_gwei = d->validates ? config->fee_cap_gwei : 0;
 	} else if (!given && json_get_number(d->chain, "final")) {

@@ -13,7 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define FEE_MOST_GWEI 500u
 #define LOOK_MS_LEAST 200u
 #define LOOK_MS_MOST  4000u
 #define AGAIN_MS      2000u /* until what the chain has not taken is sent again */
@@ -21,9 +20,8 @@
 #define RAISE_MS      20000u
 #define ATTEMPTS_MAX  16u /* of one run */
 #define TRIES	      4u
-/* Receipts may come after the nonce. That counts as somebody else's when so
- * many looks over so long find none; longer, where a mistake would pay twice.
- */
+/* Receipts may come after the nonce. The wait ends when so many looks over so
+ * long find none; longer, when the chain may have our bytes. */
 #define LOOKS_SURE   3u
 #define SURE_MS	     1000u
 #define VERY_SURE_MS 60000u
@@ -46,8 +44,11 @@ struct sending {
 	struct hash *attempt;	   /* owned; those of runs before, too */
 	unsigned attempts, made;   /* in all, and in this run */
 	bool taken;		   /* the chain has said that it has the last */
-	enum fee_refusal refusal;  /* of the last */
-	bool displaced;		   /* another transaction has used the nonce */
+	bool handed;		   /* it may have any of them */
+	struct hash seen;	  /* the one that a block has, receipt or not */
+	uint64_t seen_block;	  /* 0: none */
+	enum fee_refusal refusal; /* of the last */
+	bool displaced;		  /* another transaction has used the nonce */
 	unsigned unfound;    /* looks in a row: nonce used, but no receipt */
 	uint64_t unfound_ms; /* the first of them */
 };
@@ -74,6 +75,17 @@ void chain_order_forget(const struct chain_order *order)
 	goal_of(&goal, order);
 	if (order->begun)
 		(void)!begun_forget(order->begun, &goal, &unused);
+}
+
+bool chain_order_begun(const struct chain_order *order, uint64_t *nonce)
+{
+	const struct chain_attempt *a;
+	struct hash goal;
+
+	goal_of(&goal, order);
+	a = order->begun ? begun_attempt(order->begun, &goal, 0) : NULL;
+	*nonce = a ? a->nonce : 0;
+	return a != NULL;
 }
 
 static void add_attempt(struct sending *s, const struct chain_attempt *a)
@@ -121,6 +133,7 @@ static enum err price(struct sending *s, struct fees *fees,
 	const struct chain_order *o = s->order;
 	const struct evm_address *payer = evm_key_address(o->key);
 	char address[EVM_ADDRESS_TEXT_BYTES], gwei[U256_DECIMAL_BYTES];
+	uint64_t cap = chain_client_fee_cap_gwei(s->client);
 	struct u256 cost, balance;
 	enum err e = chain_client_ask_prices(s->client, o->data, text);
 
@@ -129,12 +142,13 @@ static enum err price(struct sending *s, struct fees *fees,
 	if (e)
 		return e;
 	fee_market_format_gwei(gwei, fee_market_price(m));
-	if (fee_market_offer(m, fees, FEE_MOST_GWEI, text) ||
-	    (s->attempts &&
-	     !fee_market_raise(m, fees, &s->last.fees, FEE_MOST_GWEI)))
-		return err_set(text, ERR_CHAIN_FEE_CAP,
-			       "%s gwei a unit; this command pays up to %u",
-			       gwei, FEE_MOST_GWEI);
+	if (fee_market_offer(m, fees, cap, text) ||
+	    (s->attempts && !fee_market_raise(m, fees, &s->last.fees, cap)))
+		return err_set(
+			text, ERR_CHAIN_FEE_CAP,
+			"%s gwei a unit; this command pays up to %" PRIu64
+			" unless --fee-cap-gwei allows more",
+			gwei, cap);
 	e = chain_client_balance(s->client, &balance, payer, text);
 	fee_market_need(m, &cost, s->gas, fees, o->data.size, &o->value);
 	evm_address_format(address, payer);
@@ -175,11 +189,13 @@ static enum err send_last(struct sending *s, struct err_text *text)
 
 	json_decref(result);
 	s->taken = !e;
+	s->handed |= e != ERR_CHAIN_REFUSED;
 	s->refusal = FEE_REFUSAL_OTHER;
 	if (e != ERR_CHAIN_REFUSED)
 		return e == ERR_CHAIN_REVERTED ? e : ERR_OK;
 	s->refusal = fee_market_refused(chain_client_market(s->client), text,
 					&s->last.fees);
+	s->handed |= s->refusal == FEE_REFUSAL_KNOWN;
 	s->taken = s->refusal == FEE_REFUSAL_KNOWN ||
 		   s->refusal == FEE_REFUSAL_NONCE_USED;
 	return s->taken || s->refusal == FEE_REFUSAL_CHEAP ? ERR_OK : e;
@@ -197,6 +213,21 @@ static enum err offer(struct sending *s, struct err_text *text)
 		e = send_last(s, text);
 	} while (s->refusal == FEE_REFUSAL_LEAST_TIP && s->made < ATTEMPTS_MAX);
 	return e;
+}
+
+/* More money does not help what was refused for another reason. */
+static enum err offer_more(struct sending *s, struct err_text *text)
+{
+	struct chain_client *c = s->client;
+	enum err e;
+
+	if (s->taken || s->refusal != FEE_REFUSAL_OTHER)
+		return offer(s, text);
+	e = chain_client_ask_prices(c, s->order->data, text);
+	if (!e && fee_market_has_passed(chain_client_market(c), &s->last.fees,
+					chain_client_fee_cap_gwei(c)))
+		return offer(s, text);
+	return send_last(s, text);
 }
 
 /* ---- Waiting ---- */
@@ -258,19 +289,49 @@ static enum err look(struct sending *s, struct chain_paid *out, bool *found,
 			s->unfound_ms = clock_mono_ms();
 	} else if (results) {
 		s->unfound = 0;
+		s->seen_block = 0;
 	}
 	json_decref(results);
 	return e;
 }
 
-static bool is_displaced(const struct sending *s)
+/* A node may know a transaction's block before it has the receipt. */
+static void look_by_hash(struct sending *s)
+{
+	json_t *all = json_array(), *results;
+	struct err_text unused;
+	uint64_t block;
+
+	for (unsigned i = 0; i < s->attempts; i++)
+		json_array_append_new(
+			all, json_pack("[s[o]]", "eth_getTransactionByHash",
+				       json_data(s->attempt[i].b, HASH_BYTES)));
+	if (chain_client_each(s->client, &results, all, &unused))
+		return;
+	for (unsigned i = 0; i < s->attempts; i++)
+		if (json_read_quantity(
+			    &block, json_object_get(json_array_get(results, i),
+						    "blockNumber"))) {
+			s->seen_block = block;
+			s->seen = s->attempt[i];
+		}
+	json_decref(results);
+}
+
+/* Its journal is all that keeps a next run from paying again. */
+static bool must_be_kept(const struct chain_order *o)
+{
+	return o->begun && !o->repeatable;
+}
+
+static bool stays_unfound(const struct sending *s)
 {
 	const struct chain_order *o = s->order;
-	uint64_t ms = o->begun && !o->repeatable ? VERY_SURE_MS : SURE_MS;
+	uint64_t ms = s->handed || must_be_kept(o) ? VERY_SURE_MS : SURE_MS;
 
 	if (ms > o->timeout_ms / 2)
 		ms = o->timeout_ms / 2;
-	return s->unfound >= LOOKS_SURE &&
+	return !s->seen_block && s->unfound >= LOOKS_SURE &&
 	       clock_mono_ms() - s->unfound_ms >= ms;
 }
 
@@ -282,15 +343,55 @@ static enum err displaced(struct sending *s, struct err_text *text)
 		       "what that did before you try again");
 }
 
-static void tell(const struct sending *s, const char *what)
+static void tell(const struct sending *s, const char *what,
+		 const struct hash *id)
 {
 	const struct chain_teller *teller = &s->order->teller;
 	char tx[HASH_HEX_BYTES], said[160];
 
-	hash_hex(tx, &s->last.tx);
+	hash_hex(tx, id);
 	snprintf(said, sizeof(said), "%s transaction 0x%s", what, tx);
 	if (teller->tell)
 		teller->tell(teller->context, said);
+}
+
+/* An index that lags or is pruned looks just like another's transaction. */
+static enum err no_receipt(const struct sending *s, struct err_text *text)
+{
+	const char *path =
+		must_be_kept(s->order) ? begun_path(s->order->begun) : "";
+	const char *slash = strrchr(path, '/');
+	char tx[HASH_HEX_BYTES];
+
+	hash_hex(tx, s->seen_block ? &s->seen : &s->last.tx);
+	if (s->seen_block)
+		return err_set(text, ERR_TIMEOUT,
+			       "transaction 0x%s is in block %" PRIu64
+			       ", but the end point has no receipt of it",
+			       tx, s->seen_block);
+	for (unsigned i = 0; i + 1 < s->attempts; i++)
+		tell(s, "it was also sent as", &s->attempt[i]);
+	if (!path[0])
+		return err_set(
+			text, ERR_TIMEOUT,
+			"no receipt of transaction 0x%s, but its nonce is "
+			"used: it may be done, or another took its place",
+			tx);
+	return err_set(
+		text, ERR_TIMEOUT,
+		"no receipt of 0x%s, but its nonce is used: it may be paid. "
+		"Only if another took its place, remove %s beside the key",
+		tx, slash ? slash + 1 : path);
+}
+
+/* Absence counts as displacement only where a mistake does no harm. */
+static enum err give_up(struct sending *s, struct err_text *text)
+{
+	const struct chain_order *o = s->order;
+
+	if (must_be_kept(o) || (s->handed && !o->repeatable && !o->no_later))
+		return no_receipt(s, text);
+	return displaced(s, text);
 }
 
 static enum err not_mined(const struct sending *s, const char *problem,
@@ -298,6 +399,8 @@ static enum err not_mined(const struct sending *s, const char *problem,
 {
 	char tx[HASH_HEX_BYTES];
 
+	if (s->unfound)
+		return no_receipt(s, text);
 	hash_hex(tx, &s->last.tx);
 	return err_set(text, ERR_TIMEOUT,
 		       "transaction 0x%s is in no block yet, but may still get "
@@ -341,19 +444,21 @@ static enum err wait_mined(struct sending *s, struct chain_paid *out,
 			*text = problem;
 			return e;
 		}
-		if (!e && is_displaced(s))
-			return displaced(s, text);
+		if (s->unfound && !s->seen_block)
+			look_by_hash(s);
+		if (!e && stays_unfound(s))
+			return give_up(s, text);
 		/* Who breaks off now may have to look for it. */
 		if (!told && clock_mono_ms() - since_ms > TELL_MS) {
 			told = true;
-			tell(s, "waiting for");
+			tell(s, "waiting for", &s->last.tx);
 		}
 		if (clock_mono_ms() > deadline_ms)
 			return not_mined(
 				s, refused ? refusal.text : problem.text, text);
 		if (!s->unfound && s->made < ATTEMPTS_MAX &&
 		    is_due(&raised_ms, RAISE_MS))
-			refused = offer(s, &refusal);
+			refused = offer_more(s, &refusal);
 		else if (!s->unfound && !s->taken && is_due(&sent_ms, AGAIN_MS))
 			refused = send_last(s, &refusal);
 		pause_after(clock_mono_ms() - since_ms);
@@ -376,9 +481,10 @@ static bool resume(struct sending *s)
 		add_attempt(s, a);
 	if (s->attempts == 0)
 		return false;
-	tell(s, "an earlier run broke off; going on with its");
+	tell(s, "an earlier run broke off; going on with its", &s->last.tx);
+	s->handed = true;
 	if (send_last(s, &unused))
-		(void)!offer(s, &unused);
+		(void)!offer_more(s, &unused);
 	return true;
 }
 

@@ -1,6 +1,5 @@
 #include "cli/deploy.h"
 
-#include "admin/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "chain/contracts.h"
@@ -13,17 +12,18 @@
 #include <string.h>
 
 /* Of a payer's transactions, how many are looked at for what it began. */
-#define LOOK_BACK    16u
-#define LOG_BLOCKS   9999u /* what most end points give at once */
-#define MICRO_TOKEN  UINT64_C(1000000000000) /* its least units */
-#define TOKEN_MICRO  UINT64_C(1000000)
-#define MEMBER_BYTES 32u
-#define CODE_BYTES   (256u << 10)
-#define CALL_BYTES   4096u
-#define TRIES	     3
+#define LOOK_BACK     16u
+#define LOG_BLOCKS    9999u /* what most end points give at once */
+#define SECOND_BLOCKS 16u   /* at most so many are taken to share a timestamp */
+#define MICRO_TOKEN   UINT64_C(1000000000000) /* its least units */
+#define TOKEN_MICRO   UINT64_C(1000000)
+#define MEMBER_BYTES  32u
+#define CODE_BYTES    (256u << 10)
+#define CALL_BYTES    4096u
+#define TRIES	      3
 /* What a dry run reckons with: contracts/README.md. */
-#define TOKEN_GAS      UINT64_C(1900000)
-#define DEPLOYMENT_GAS UINT64_C(6900000)
+#define TOKEN_GAS      UINT64_C(1780000)
+#define DEPLOYMENT_GAS UINT64_C(7100000)
 #define MEMBER_GAS     UINT64_C(600)
 
 struct work {
@@ -157,39 +157,157 @@ static enum err find(const struct work *w, bool *found,
 	return e;
 }
 
-/* Where the logs of contracts that were there already begin; 0, which is never
- * wrong, when they are old, or the end point gives fewer at once. */
+/* ---- Since when it is there ---- */
+
+/* Three guesses, for end points with different limits. A guess counts only when
+ * the log of the gateway's first initialisation stands there. */
+struct search {
+	struct chain_client *client;
+	const struct evm_address *gateway;
+	uint64_t head, heard_s, found;
+	enum err error; /* after one nothing more is asked */
+	struct err_text *text;
+};
+
+/* NULL when it is refused. */
+static json_t *ask(struct search *s, const char *method, json_t *params)
+{
+	json_t *result = NULL;
+
+	if (s->error)
+		json_decref(params);
+	else
+		s->error = chain_client_ask(s->client, &result, method, params,
+					    s->text);
+	if (s->error == ERR_CHAIN_REFUSED)
+		s->error = ERR_OK;
+	return result;
+}
+
+static json_t *gateway_data(const struct search *s)
+{
+	return json_data(s->gateway->b, EVM_ADDRESS_BYTES);
+}
+
+static void look_in(struct search *s, uint64_t from, uint64_t to)
+{
+	static const char EVENT[] = "Initialized(uint64)";
+	static const struct hash FIRST = {.b = {[HASH_BYTES - 1] = 1}};
+	struct hash topic, version;
+	json_t *logs, *log;
+	uint64_t block;
+
+	keccak256(&topic, EVENT, strlen(EVENT));
+	logs = ask(s, "eth_getLogs",
+		   json_pack("[{sos[o]soso}]", "address", gateway_data(s),
+			     "topics", json_data(topic.b, HASH_BYTES),
+			     "fromBlock", json_quantity(from), "toBlock",
+			     json_quantity(to)));
+	log = json_array_get(logs, 0);
+	if (json_read_data(version.b, HASH_BYTES,
+			   json_object_get(log, "data")) &&
+	    hash_equal(&version, &FIRST) &&
+	    json_read_quantity(&block, json_object_get(log, "blockNumber")))
+		s->found = block;
+	json_decref(logs);
+}
+
+static uint64_t first_that(struct search *s,
+			   bool (*holds)(struct search *s, uint64_t block))
+{
+	uint64_t low = 0, high = s->head;
+
+	while (low < high) {
+		uint64_t middle = low + (high - low) / 2;
+
+		if (holds(s, middle))
+			high = middle;
+		else
+			low = middle + 1;
+	}
+	return low;
+}
+
+static bool has_code(struct search *s, uint64_t block)
+{
+	json_t *code =
+		ask(s, "eth_getCode",
+		    json_pack("[oo]", gateway_data(s), json_quantity(block)));
+	bool has = json_string_length(code) > strlen("0x");
+
+	json_decref(code);
+	return has;
+}
+
+static bool is_since_heard(struct search *s, uint64_t block)
+{
+	json_t *header = ask(s, "eth_getBlockByNumber",
+			     json_pack("[ob]", json_quantity(block), 0));
+	uint64_t time_s;
+	bool is = json_read_quantity(&time_s,
+				     json_object_get(header, "timestamp")) &&
+		  time_s >= s->heard_s;
+
+	json_decref(header);
+	return is;
+}
+
+/* Where the state of that time is kept. */
+static void look_by_code(struct search *s)
+{
+	uint64_t block = first_that(s, has_code);
+
+	look_in(s, block, block);
+}
+
+/* Until its first certificate, a gateway's heard() is when it was made. */
+static void look_by_time(struct search *s)
+{
+	struct err_text unused;
+	struct hash word;
+	uint64_t block;
+
+	if (chain_client_word(s->client, &word, s->gateway, "heard()", &unused))
+		return;
+	for (size_t i = HASH_BYTES - sizeof(s->heard_s); i < HASH_BYTES; i++)
+		s->heard_s = s->heard_s << 8 | word.b[i];
+	block = first_that(s, is_since_heard);
+	for (unsigned i = 0;
+	     !s->found && i < SECOND_BLOCKS && i <= s->head - block; i++)
+		look_in(s, block + i, block + i);
+}
+
+/* *block is 0, which is never too late, when the end point does not tell. */
+static enum err search_block(uint64_t *block, struct chain_client *c,
+			     const struct evm_address *gateway,
+			     struct err_text *text)
+{
+	struct search s = {.client = c, .gateway = gateway, .text = text};
+	json_t *head = NULL;
+
+	s.error = chain_client_ask_fresh(c, &head, "eth_blockNumber",
+					 json_array(), text);
+	if (!s.error && !json_read_quantity(&s.head, head))
+		s.error = err_set(text, ERR_CHAIN_ANSWER, "to eth_blockNumber");
+	json_decref(head);
+	look_in(&s, s.head > LOG_BLOCKS ? s.head - LOG_BLOCKS : 0, s.head);
+	if (!s.error && !s.found)
+		look_by_code(&s);
+	if (!s.error && !s.found)
+		look_by_time(&s);
+	*block = s.found;
+	return s.error;
+}
+
 static enum err find_block(const struct work *w)
 {
-	json_t *filter = json_object(), *result = NULL;
-	char address[EVM_ADDRESS_TEXT_BYTES];
-	uint64_t head = 0;
-	enum err e = chain_client_ask(w->client, &result, "eth_blockNumber",
-				      json_array(), w->text);
+	enum err e = search_block(&w->out->block, w->client,
+				  &w->out->contracts.gateway, w->text);
 
-	if (!e && !json_read_quantity(&head, result))
-		e = err_set(w->text, ERR_CHAIN_ANSWER, "to eth_blockNumber");
-	json_decref(result);
-	result = NULL;
-	evm_address_format(address, &w->out->contracts.gateway);
-	json_put(filter, "address", json_string(address));
-	json_put(filter, "fromBlock",
-		 json_quantity(head > LOG_BLOCKS ? head - LOG_BLOCKS : 0));
-	if (!e)
-		e = chain_client_ask(w->client, &result, "eth_getLogs",
-				     json_pack("[O]", filter), w->text);
-	if (e == ERR_CHAIN_REFUSED)
-		e = ERR_OK;
-	if (!json_read_quantity(
-		    &w->out->block,
-		    json_object_get(json_array_get(result, 0), "blockNumber")))
-		w->out->block = 0;
 	if (!e && w->out->block == 0)
 		tell(w, "the end point does not tell since when: take "
 			"start_block from whoever deployed them, or the node "
 			"reads the whole chain");
-	json_decref(filter);
-	json_decref(result);
 	return e;
 }
 
@@ -356,10 +474,26 @@ static enum err approve_and_pay(struct chain_paid *out, struct chain_client *c,
 				struct chain_order *payment,
 				struct err_text *text)
 {
+	uint64_t nonce, next = 0;
+	bool begun = chain_order_begun(payment, &nonce);
+	enum err e =
+		begun ? chain_client_nonce(c, &next,
+					   evm_key_address(payment->key), text)
+		      : ERR_OK;
+
+	if (e)
+		return e;
+	/* The approval is behind it then, whether or not a receipt is left. */
+	if (begun && next >= nonce) {
+		e = chain_client_send(c, out, payment, text);
+		if (e != ERR_CHAIN_REVERTED)
+			return e;
+		chain_order_forget(approval);
+	}
 	for (int tries = 1;; tries++) {
 		struct chain_paid approved;
-		enum err e = chain_client_send(c, &approved, approval, text);
 
+		e = chain_client_send(c, &approved, approval, text);
 		if (e)
 			return e;
 		payment->least_nonce = approved.nonce + 1;

@@ -23,10 +23,21 @@
 /* Creation codes: STOP; and TSTORE and MCOPY of nothing before it. */
 #define PLAIN_CODE  "0x00"
 #define CANCUN_CODE "0x5f5f5d5f5f5f5e00"
+/* An empty list: no node can take it for a transaction. */
+#define NO_TRANSACTION "0xc0"
+#define NO_CONTRACT    "0x000000000000000000000000000000000000dead"
 
 static bool is_refusal(enum err e)
 {
 	return e == ERR_CHAIN_REFUSED || e == ERR_CHAIN_REVERTED;
+}
+
+static bool says(const struct err_text *said, const char *const *phrases)
+{
+	for (; *phrases; phrases++)
+		if (strcasestr(said->text, *phrases))
+			return true;
+	return false;
 }
 
 /* Only whether it is answered. */
@@ -92,7 +103,8 @@ struct trial {
 	json_t *findings;
 	struct chain_client *client;
 	const struct end_point_use *use;
-	uint64_t head;
+	uint64_t head, final; /* 0: none is final */
+	bool no_logs;
 	struct hash tx; /* one of the newest block; zeros when it has none */
 	struct err_text said;
 };
@@ -169,6 +181,7 @@ static enum err try_finality(struct trial *t)
 			  depth);
 	if (depth)
 		final = back(t->head, depth);
+	t->final = final;
 	return e || final < FIRST_BLOCKS ? e : try_state(t, final);
 }
 
@@ -201,7 +214,8 @@ static enum err try_logs(struct trial *t)
 		else
 			return e;
 	}
-	if (taken == 0)
+	t->no_logs = taken == 0;
+	if (t->no_logs)
 		return found(t, "logs", false,
 			     "none (%.100s), so neither deposits nor results "
 			     "are seen; use another end point",
@@ -209,6 +223,33 @@ static enum err try_logs(struct trial *t)
 	return found(t, "logs", true,
 		     "of %s at once: catching up takes more calls",
 		     show_some(taken, "block"));
+}
+
+/* Some keep the logs of the newest blocks only. */
+static enum err try_old_logs(struct trial *t)
+{
+	uint64_t start = t->use->start_block, near = back(t->head, LAG_BLOCKS);
+	enum err e = ERR_OK;
+
+	if (t->no_logs)
+		return ERR_OK;
+	if (t->final && t->final < near)
+		e = ask_logs(t, t->final, 1);
+	if (is_refusal(e))
+		return found(t, "old logs", false,
+			     "none at the final block, %" PRIu64
+			     " back (%.100s), so neither deposits nor results "
+			     "count; use another end point",
+			     t->head - t->final, t->said.text);
+	if (!e && start && start < near)
+		e = ask_logs(t, start, 1);
+	if (!is_refusal(e))
+		return e;
+	return found(t, "old logs", true,
+		     "none at start_block %" PRIu64
+		     " (%.100s): a node that has to read that far back, as a "
+		     "new one may, needs another end point to catch up",
+		     start, t->said.text);
 }
 
 static enum err try_batches(struct trial *t)
@@ -311,21 +352,93 @@ static enum err try_simulation(struct trial *t)
 		     "without what each call would change");
 }
 
-static bool tells_of_quota(const char *said)
+static enum err try_storage(struct trial *t)
 {
-	static const char *const WORDS[] = {"status 402", "payment required",
-					    "quota", "daily", "monthly"};
+	struct evm_address code;
+	enum err e = chain_client_behind_proxy(t->client, &code,
+					       &t->use->gateway, &t->said);
 
-	for (size_t i = 0; i < sizeof(WORDS) / sizeof(WORDS[0]); i++)
-		if (strcasestr(said, WORDS[i]))
-			return true;
-	return false;
+	if (!is_refusal(e))
+		return e;
+	return found(t, "storage", true,
+		     "no eth_getStorageAt (%.100s): the code behind a proxy "
+		     "cannot be checked, upgraded or read back through it",
+		     t->said.text);
+}
+
+static enum err cannot_send(struct trial *t, const char *method)
+{
+	return found(t, "sending", !t->use->sends,
+		     "no %s (%.100s), so nothing can be sent; %s", method,
+		     t->said.text,
+		     t->use->sends ? "use another end point"
+				   : "only a validator has to");
+}
+
+/* Some gateways bar a method with nothing but a status. */
+static bool is_barred(enum err e, const struct err_text *said)
+{
+	static const char *const STATUS[] = {"status 401", "status 403",
+					     "status 405", NULL};
+
+	return e == ERR_CHAIN_UNREACHABLE && says(said, STATUS);
+}
+
+static enum err try_estimate(struct trial *t)
+{
+	static const char *const OF_THE_CALL[] = {"funds", "balance", "sender",
+						  NULL};
+	enum err e = ask(t->client, "eth_estimateGas",
+			 json_pack("[{ssss}s]", "from", NO_CONTRACT, "to",
+				   NO_CONTRACT, "latest"),
+			 &t->said);
+
+	if (is_barred(e, &t->said) ||
+	    (e == ERR_CHAIN_REFUSED && !says(&t->said, OF_THE_CALL)))
+		return cannot_send(t, "eth_estimateGas");
+	return is_refusal(e) ? ERR_OK : e;
+}
+
+/* Who complains of the bytes has read them. */
+static enum err try_sending(struct trial *t)
+{
+	static const char *const OF_THE_BYTES[] = {"rlp",
+						   "decod",
+						   "pars",
+						   "param",
+						   "unmarshal",
+						   "too short",
+						   "invalid transaction",
+						   NULL};
+	static const char *const OF_THE_METHOD[] = {
+		"method",   "allow",	 "support",   "whitelist",
+		"disabled", "forbidden", "available", "authori",
+		"denied",   "read-only", "read only", NULL};
+	enum err e = ask(t->client, "eth_sendRawTransaction",
+			 json_pack("[s]", NO_TRANSACTION), &t->said);
+
+	if (is_barred(e, &t->said))
+		return cannot_send(t, "eth_sendRawTransaction");
+	if (!is_refusal(e))
+		return e;
+	if (says(&t->said, OF_THE_BYTES))
+		return ERR_OK;
+	if (says(&t->said, OF_THE_METHOD))
+		return cannot_send(t, "eth_sendRawTransaction");
+	return found(t, "sending", true,
+		     "not known to work: to bytes that are no transaction it "
+		     "says \"%.100s\"",
+		     t->said.text);
 }
 
 void end_point_add_failure(json_t *findings, const char *prefix, enum err e,
 			   const struct err_text *text)
 {
-	if (e == ERR_CHAIN_UNREACHABLE && tells_of_quota(text->text))
+	static const char *const QUOTA[] = {"status 402", "payment required",
+					    "quota",	  "daily",
+					    "monthly",	  NULL};
+
+	if (e == ERR_CHAIN_UNREACHABLE && says(text, QUOTA))
 		add_finding(findings, "quota", false,
 			    "used up (%s); wait for the next period, take a "
 			    "larger plan "
@@ -341,8 +454,9 @@ bool end_point_try(json_t *findings, struct chain_client *c,
 		   const struct end_point_use *use)
 {
 	static enum err (*const STEPS[])(struct trial *) = {
-		try_head, try_finality, try_logs,	   try_batches,
-		try_fees, try_receipts, try_creation_call, try_simulation,
+		try_head,	try_finality, try_logs,	    try_old_logs,
+		try_batches,	try_fees,     try_receipts, try_creation_call,
+		try_simulation, try_storage,  try_estimate, try_sending,
 	};
 	struct trial t = {.findings = findings, .client = c, .use = use};
 	size_t before = json_array_size(findings);

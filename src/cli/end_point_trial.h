@@ -1,5 +1,5 @@
-/* What an end point and its chain can do, found out by trying it. Nothing is
- * sent to the chain. */
+/* What an end point and its chain can do, found out by trying it. No
+ * transaction is sent. */
 #ifndef BCAI_CLI_END_POINT_TRIAL_H
 #define BCAI_CLI_END_POINT_TRIAL_H
 
@@ -19,6 +19,8 @@ struct end_point_use {
 	struct evm_address gateway;
 	uint64_t finality_depth; /* 0: it asks for "finalized" */
 	uint64_t fee_cap_gwei;	 /* 0: not known */
+	uint64_t start_block;	 /* 0: not known */
+	bool sends;		 /* it relays */
 };
 
 /* Add a finding for each limit: a good one where the node copes with it, a bad

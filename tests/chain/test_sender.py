@@ -671,6 +671,51 @@ def test_words_of_refusals(ctx):
         tool.kill()
 
 
+def test_sending_is_refused(ctx):
+    """What is refused, but not for its price, is sent again as it is and ever
+    less often; the next goal does not outbid it"""
+    chain = ctx.anvil(block_s=None)
+    point, offers = provider(ctx, chain, tip=GWEI), []
+
+    def refuse(params, _head):
+        offers.append((time.monotonic(), params[0]))
+        chain.mine()
+        raise endpoint.Refusal("own", -32601, "method not allowed")
+    point.own_eth_sendRawTransaction = refuse
+    tool = payer(ctx, point.url, resend=300)
+    transfer(tool)
+    transfer(tool, SECOND)
+    wait_until("it is sent again and again", 30, lambda: len(offers) > 7)
+    point.count_anew()
+    time.sleep(1)
+    assert point.seen["eth_blockNumber"] <= \
+        2 + 4 * (time.monotonic() - point.since), point.seen
+    tool.wait(GOAL, "stuck", error="chain_refused", attempts=1)
+    for (before, old), (after, new) in zip(offers, offers[1:]):
+        assert old == new and after - before > 0.29, offers
+    tool.ask("drop", GOAL)
+    tool.wait(SECOND, "stuck", error="chain_refused")
+    del point.own_eth_sendRawTransaction
+    assert fees(chain, pooled(chain, tool, SECOND)["tx"])[0] == GWEI
+
+
+def test_cheap_is_raised(ctx):
+    """What is refused as cheap is raised; while the nonce is free only the last
+    attempt's receipt is asked for"""
+    chain = ctx.anvil(block_s=None)
+    point = provider(ctx, chain, tip=GWEI)
+
+    def refuse(params, _head):
+        if endpoint.tip_of(bytes.fromhex(params[0][2:])) < 1.5 * GWEI:
+            chain.mine()
+            raise endpoint.Refusal("own", -32000, "transaction underpriced")
+    point.own_eth_sendRawTransaction = refuse
+    tool = payer(ctx, point.url, resend=100)
+    transfer(tool)
+    pooled(chain, tool, attempts=5)
+    assert point.seen[OF_A_TRANSACTION[0]] <= point.seen["eth_blockNumber"]
+
+
 def test_lagging_balancer(ctx):
     """A node that has not got the block yet does not take a transaction out of
     it"""

@@ -8,6 +8,7 @@ import pathlib
 import re
 import subprocess
 import threading
+import time
 
 from endpoint import GWEI, PROFILES, EndPoint, Refusal
 from lib.decisions import PARAMS, expect, open_chains
@@ -162,6 +163,79 @@ def held(node, chain, key, stage):
             gone.set()
 
 
+def unsure(node, words):
+    """What a deposit says that cannot tell what became of it."""
+    done = node.cli(*words, "--timeout", "3")
+    expect("the error", done.data["error"]["name"], "timeout")
+    return done.out
+
+
+def hide(point, field, seconds):
+    """Objects with this field are null for so long after they first came."""
+    since = {}
+
+    def lie(value):
+        if field not in value:
+            return value
+        tx, now = value.get("transactionHash"), time.monotonic()
+        return value if now - since.setdefault(tx, now) > seconds else None
+    point.lie = lie
+
+
+def test_providers_cli_gaps(context):
+    """Receipts that come late or never make nobody pay twice; dear gas is paid
+    when that is allowed; the block of a deployment is found with few logs"""
+    node, chain = start(context)
+
+    def pruned(key, point):
+        with held(node, chain, key, ("after", RECEIPT, 2)):
+            chain.rpc("anvil_mine", 1)
+        for field, says in (("transactionIndex", ".journal"),
+                            ("cumulativeGasUsed", "is in block")):
+            hide(point, field, 3600)
+            expect(says, says in unsure(node, deposit(key, point.url)), True)
+        node.cli(*deposit(key, chain.url), expect=0)
+
+    def late(key, point):
+        hide(point, "transactionIndex", 2.5)
+        point.own_eth_getTransactionByHash = refuse("no such method")
+        node.cli(*deposit(key, point.url), expect=0)
+
+    def dear(key, point):
+        point.profile.tip = 600 * GWEI
+        words = deposit(key, point.url)
+        refuses(node.cli, [(words, 1, "500 unless --fee-cap-gwei"),
+                           ([*words, "--fee-cap-gwei", "x"], 3, "a number")])
+        node.cli(*words, "--fee-cap-gwei", "700", expect=0)
+
+    def narrow(key, point):
+        words = deploy(key, point.url, pathlib.Path(context.folder, "n.yaml"))
+        plan = node.cli(*words, "--dry-run", expect=0).data
+        made = node.cli(*words, expect=0).data
+        expect(f"that {plan['gas']} gas is about {made['gas']}",
+               0.97 < int(plan["gas"]) / int(made["gas"]) < 1.03, True)
+        chain.rpc("anvil_mine", 6)
+        point.profile.range = 5
+        for lacks in ("own_eth_getCode", "own_eth_getBlockByNumber"):
+            def newest_only(params, _head):
+                if not {"latest", "finalized"} & set(params):
+                    raise Refusal("own", -32000, "pruned")
+            setattr(point, lacks, newest_only)
+            expect(f"the block without {lacks}",
+                   node.cli(*words, expect=0).data["start_block"],
+                   made["start_block"])
+            delattr(point, lacks)
+    cases = {case.__name__: case for case in (pruned, late, dear, narrow)}
+    payers = fund(node, chain, cases)
+
+    def run(key):
+        with EndPoint(chain.url, tip=GWEI) as point:
+            cases[key](key, point)
+        expect(f"paid by {key}", paid(chain, payers[key]),
+               (0 if key == "narrow" else 7, 2))
+    at_once(run, cases)
+
+
 def test_providers_cli_killed(context):
     """A deposit that is killed at any stage and run again is paid once, and
     says so; one that was told is paid anew; what the payer did meanwhile does
@@ -193,8 +267,9 @@ def test_providers_cli_killed(context):
             pass
         node.cli(*deposit(key, chain.url, 1), expect=0)
         if lost:
-            refuses(node.cli, [([*words, "--timeout", "8"], 1,
-                                "took its place")])
+            said = unsure(node, words)
+            os.remove(os.path.join(node.network.keys, re.search(
+                r"remove (\S+) beside the key", said)[1]))
         node.cli(*words, expect=0)
         expect(f"paid by {key}", paid(chain, payers[key]), (8, 5))
     at_once(lambda key: (run_again if key in stages else after_another)(key),
@@ -252,7 +327,26 @@ def test_providers_cli_doctor(context):
         ("plain", "eth_getLogs", "", ("logs", False, "another end point")),
         ("plain", RECEIPT.decode(), "", ("receipts", False, "no such method")),
         ("plain", "eth_simulateV1", "", ("simulation", True, "as a whole")),
+        ("plain", "eth_estimateGas", "", ("sending", False, "eth_estimateGas")),
+        ("plain", SEND.decode(), "", ("sending", False, SEND.decode())),
     ])
+
+    def keeps(blocks):
+        def own(params, head):
+            if int(params[0]["fromBlock"], 16) < head - blocks:
+                raise Refusal("own", -32000, "history has been pruned")
+        return own
+    chain.rpc("anvil_mine", 130)
+    with EndPoint(chain.url, finality=8) as long, \
+            EndPoint(chain.url, finality=120) as short:
+        long.own_eth_getLogs = short.own_eth_getLogs = keeps(100)
+        short.own_eth_getStorageAt = refuse("no such method")
+        rows = doctor(context, node, [long, short])
+    expect("of what is pruned",
+           [(row["name"], row["ok"], "start_block" in row["text"])
+            for row in rows if row["name"] in ("old logs", "storage")],
+           [("old logs", True, True), ("old logs", False, False),
+            ("storage", True, False)])
     with EndPoint(chain.url, quota=1) as spent, \
             EndPoint(chain.url, l1_fee=COIN) as dear, \
             EndPoint(chain.url, final=False) as last:

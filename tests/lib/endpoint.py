@@ -425,6 +425,8 @@ class EndPoint:
 
     def own_eth_sendRawTransaction(self, params, _head):
         raw = bytes.fromhex(params[0][2:])
+        if len(raw) < 64:  # Not even a signature: the chain will say so.
+            return
         if not self.profile.fees and raw[0] < 0x80:
             raise Refusal("fees", -32000, "transaction type not supported")
         if tip_of(raw) < self.profile.least_tip:
