@@ -244,6 +244,8 @@ static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
 	d->spec.members = d->members.list;
 	d->spec.member_count = d->members.count;
 	if (!e)
+		e = chain_client_take_options(d->client, cli, text);
+	if (!e)
 		e = end_point_check_cancun(d->client, text);
 	if (!e)
 		e = check_finality(d, text);

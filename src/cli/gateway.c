@@ -42,6 +42,8 @@ static enum err open_named(struct gateway *g, const char *address,
 			"--gateway takes an address, and needs --endpoint");
 	e = chain_client_open(&g->client, url, chain, &g->text);
 	if (!e)
+		e = chain_client_take_options(g->client, g->cli, &g->text);
+	if (!e)
 		e = read_address(g, &c->vault, &c->gateway, "vault()");
 	return e ? e : read_address(g, &c->token, &c->vault, "token()");
 }

@@ -41,7 +41,7 @@ def test_released_contracts_are_upgraded(context):
     open_chains(net)
     made = node.cli("chain", "upgrade", "--payer", "faucet", "--retry", "5s",
                     "--recovery", FRIEND, "--silence", "60d", "--notice", "9d",
-                    expect=0).data
+                    "--fee-cap-gwei", "50", expect=0).data
     anchors_go_on(main)
     before = inside(main)
     anchor = before.pop("anchor")

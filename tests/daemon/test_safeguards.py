@@ -10,7 +10,7 @@ from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, \
 from lib.evm import COIN, IMPLEMENTATION
 from lib.network import Failure, refuses, wait_until
 from lib.providers import use
-from test_chainfaults import EXECUTE, node_secret
+from test_chainfaults import EXECUTE, GWEI, node_secret
 from test_clock import Clock
 from test_commands import plain
 from test_relay import pay, status, wait_batch
@@ -257,7 +257,9 @@ def test_safeguards_stolen_keys(context):
              "--chain", str(main.id)]
     expect("held", net.cli("chain", "terms", *alone, expect=0).data["held"],
            "1")
-    net.cli("chain", "stop", "all", "--from", "guard", *alone, expect=0)
+    main.rpc("anvil_setNextBlockBaseFeePerGas", hex(2000 * GWEI))
+    net.cli("chain", "stop", "all", "--from", "guard", "--fee-cap-gwei", "5000",
+            *alone, expect=0)
     later(main, DAY_S)
     main.send(main.gateway, f"executeQueued({BATCH})", batch)
     expect("what he has", main.balance(THIEF), 6)
@@ -317,7 +319,7 @@ def test_safeguards_lost_keys(context):
     refuses(node.cli, [(["chain", "recover", "--from", "bank"], 1,
                         "notice lasts until")])
     later(main, 7 * DAY_S)
-    expect("state", recover("faucet"), "recovered")
+    expect("state", recover("faucet", "--fee-cap-gwei", "50"), "recovered")
     net.wait_state(number, "executed", seconds=90)
     expect("what was paid", main.balance(FRIEND), 7)
     expect("what is left to say", status(node)["problem"], "")
@@ -380,7 +382,7 @@ def test_safeguards_deployed(context):
               os.path.join(context.folder, "config.yaml")]
     made = node.cli(*deploy, "--recovery", f"threshold=2 {FRIEND};{OTHER}",
                     "--silence", "90d", "--notice", "10d", "--retry", "2h",
-                    expect=0).data["contracts"]
+                    "--fee-cap-gwei", "50", expect=0).data["contracts"]
     terms = main.cast("call", made["gateway"], "terms()((uint32,uint32,uint32,"
                       "uint32,address[],uint8,address[],uint8))").lower()
     for words in ("(7200, 0, 7776000", " 864000", f"[{OTHER}, {FRIEND}], 2)"):
