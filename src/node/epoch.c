@@ -337,9 +337,29 @@ void epoch_look(struct node *n)
 			      n->epoch.origin_count);
 }
 
+/* The state makes no further set before the first block of an epoch. */
+static bool waits_for_first_block(const struct node *n)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct validator_plan *plan = &governance_settings(g)->validators;
+
+	if (n->voters.epoch <= governance_running_epoch(g))
+		return false;
+	for (uint32_t i = 0; i < plan->count; i++) {
+		int at = electorate_find(&n->voters, &plan->list[i].key);
+
+		if (plan->list[i].weight !=
+		    (at < 0 ? 0 : n->voters.voters[at].weight))
+			return true;
+	}
+	return plan->count < n->voters.count;
+}
+
 /* Who is up and has not proposed by then does not sign. */
 bool epoch_wants_blocks(const struct node *n)
 {
+	if (waits_for_first_block(n))
+		return true;
 	return lacks_proposers(n) &&
 	       ledger_last_block(n->ledger)->height <
 		       n->epoch.lacks_from + LACKS_ROUNDS * n->voters.count;

@@ -98,7 +98,8 @@ const char *epoch_waits_for(const struct node *n);
  * that is decided on validators counts before it, or before it lapses. */
 bool epoch_is_stuck(const struct node *n);
 /* Does a set, or who is to be taken out, wait for validators to be seen, who
- * are there? They are when they propose. */
+ * are there? They are when they propose. Or was more decided while the last set
+ * waited for its turn? */
 bool epoch_wants_blocks(const struct node *n);
 /* It may propose now. */
 void epoch_on_peer_up(struct node *n);

@@ -61,8 +61,11 @@ class Changing:
         self.wait_epoch(target)
 
     def is_settled(self):
-        rows = self.net.alive[0].rpc("validator.list")["validators"]
-        return all(row["weight"] == row["pending_weight"] for row in rows)
+        shown = self.net.alive[0].rpc("validator.list")
+        if any(row["weight"] != row["pending_weight"]
+               for row in shown["validators"]):
+            raise Failure(f"{shown}, {[n.status() for n in self.net.alive]}")
+        return True
 
     def check(self, acknowledged=None):
         """All is there everywhere, and nobody is blamed for anything."""

@@ -629,6 +629,20 @@ static void blocks_show_who_is_there(void **state)
 	scene_free(s);
 }
 
+/* The plan is not that of the set which begins: more was decided meanwhile. */
+static void what_was_decided_during_a_turn_gets_a_block(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	struct hash named;
+
+	(void)state;
+	name_next(s, &named);
+	assert_false(epoch_wants_blocks(s->node));
+	assert_true(epoch_enter_next(s->node));
+	assert_true(epoch_wants_blocks(s->node));
+	scene_free(s);
+}
+
 /* --- Turns --- */
 
 static void make_one_final(struct scene *s)
@@ -812,6 +826,7 @@ int main(void)
 		cmocka_unit_test(who_leaves_hands_on_what_was_not_final),
 		cmocka_unit_test(who_leaves_says_nothing_before_it_is_on_disk),
 		cmocka_unit_test(a_damaged_sign_log_is_said_when_it_matters),
+		cmocka_unit_test(what_was_decided_during_a_turn_gets_a_block),
 		cmocka_unit_test(blocks_show_who_is_there),
 		cmocka_unit_test(a_network_turns_and_goes_on),
 		cmocka_unit_test(who_is_behind_votes_in_no_epoch),
