@@ -1,22 +1,17 @@
 """Networks that fall apart and grow together, through the fault proxy."""
 
 import os
-import socket
 import time
 
 from lib import invariants
 from lib.faultproxy import FaultProxy
+from lib.founders import free_ports
 from lib.load import Load
 from lib.network import Failure, wait_until
 
 PARAMS = ["standard.voting_ms=7000000"]
 VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(60)] + \
     [("proposer", 1000000, 10), ("witness", 5000, 5)]
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        return probe.getsockname()[1]
 
 
 class Cables:
@@ -28,7 +23,7 @@ class Cables:
         self.proxy = proxy
         for node in net.nodes:
             node.stop()
-        ports = [free_port() for _ in net.nodes]
+        ports = free_ports(len(net.nodes))
         for near in net.nodes:
             peers = []
             for far in net.nodes:

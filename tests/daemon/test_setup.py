@@ -4,9 +4,9 @@ that a node runs on it as it says."""
 import os
 
 from lib.decisions import expect
+from lib.founders import free_ports
 from lib.network import CommandLine, refuses, wait_until
 from test_join import Daemon
-from test_partition import free_port
 
 PASSPHRASE = "a long word"
 
@@ -36,7 +36,7 @@ def test_setup_by_hand(context):
                      "ann,90000,5\nbob,2000.5,0\n")
     first, second, third = (os.path.join(context.folder, name)
                             for name in ("first", "second", "third"))
-    places = [f"127.0.0.1:{free_port()}" for _ in range(3)]
+    places = [f"127.0.0.1:{port}" for port in free_ports(3)]
     made = here.cli(
         "--data-dir", first, "init", "--chain-id", "by-hand", "--accounts",
         accounts, "--param", "standard.quorum_bp=1500", "--param",

@@ -91,7 +91,7 @@ static void what_people_write_is_what_they_read_again(void **state)
 		{"call 1 " A40 " 0x gas=5 code=" K64
 		 " value=0 implementation=" A40,
 		 "call " E40 " on chain 1: selector none, 0 bytes, 0 coins, "
-			     "gas 5, only with the implementation " E40},
+		 "gas 5, only with the implementation " E40},
 		{"override 12", "bring back proposal #12, which was vetoed"},
 	};
 

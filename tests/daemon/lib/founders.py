@@ -3,17 +3,22 @@ folder, a key and an entry of its own."""
 
 import contextlib
 import os
+import random
 import socket
 
 from lib.network import Failure, Node, Nodes, wait_until
 
 
 def free_ports(count):
-    with contextlib.ExitStack() as stack:
-        sockets = [stack.enter_context(socket.socket()) for _ in range(count)]
-        for each in sockets:
-            each.bind(("127.0.0.1", 0))
-        return [each.getsockname()[1] for each in sockets]
+    """Below those that the system hands to connections and to port 0, and those
+    of `testnet up`: one of these may be gone before its node listens."""
+    ports = set()
+    while len(ports) < count:
+        port = random.SystemRandom().randrange(2000, 10000)
+        with contextlib.suppress(OSError), socket.socket() as probe:
+            probe.bind(("127.0.0.1", port))
+            ports.add(port)
+    return list(ports)
 
 
 class Founders(Nodes):
