@@ -503,7 +503,7 @@ static const struct event_form {
 	{CHAIN_EVENT_DEPOSITED, "Deposited(uint64,bytes32,address,uint64)", 3},
 	{CHAIN_EVENT_SETTLED, "Settled(uint64,bytes32,uint8,bytes)", 3},
 	{CHAIN_EVENT_HELD, "Held(uint64,bytes32,uint64)", 3},
-	{CHAIN_EVENT_RELEASED, "Released(address,uint64)", 2},
+	{CHAIN_EVENT_ANCHOR_DROPPED, "AnchorDropped(uint64)", 2},
 };
 
 static void topic_of(struct hash *out, const struct event_form *form)
@@ -545,10 +545,7 @@ void chain_event_decode(struct chain_event *out, const struct chain_log *log)
 		return;
 	reader_init(&r, log->data.data, log->data.size);
 	out->kind = kind;
-	if (kind == CHAIN_EVENT_RELEASED)
-		out->amount = word_read_u64(&r);
-	else
-		out->number = topic_u64(&r, &log->topic[1]);
+	out->number = topic_u64(&r, &log->topic[1]);
 	if (kind == CHAIN_EVENT_SETTLED)
 		read_settled(out, &r);
 	else if (kind == CHAIN_EVENT_ANCHORED)

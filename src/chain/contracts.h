@@ -97,7 +97,7 @@ enum chain_event_kind {
 	CHAIN_EVENT_ANCHORED,
 	CHAIN_EVENT_DEPOSITED,
 	CHAIN_EVENT_HELD,
-	CHAIN_EVENT_RELEASED, /* has an amount alone */
+	CHAIN_EVENT_ANCHOR_DROPPED,
 };
 struct chain_event {
 	enum chain_event_kind kind;

@@ -360,7 +360,7 @@ static enum err try_storage(struct trial *t)
 
 	if (!is_refusal(e))
 		return e;
-	return found(t, "storage", true,
+	return found(t, "storage", !t->use->sends,
 		     "no eth_getStorageAt (%.100s): the code behind a proxy "
 		     "cannot be checked, upgraded or read back through it",
 		     t->said.text);

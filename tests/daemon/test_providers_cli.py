@@ -346,7 +346,7 @@ def test_providers_cli_doctor(context):
            [(row["name"], row["ok"], "start_block" in row["text"])
             for row in rows if row["name"] in ("old logs", "storage")],
            [("old logs", True, True), ("old logs", False, False),
-            ("storage", True, False)])
+            ("storage", False, False)])
     with EndPoint(chain.url, quota=1) as spent, \
             EndPoint(chain.url, l1_fee=COIN) as dear, \
             EndPoint(chain.url, final=False) as last:

@@ -224,14 +224,11 @@ def test_safeguards_stolen_keys(context):
     decide(net, [new_terms(node, "--limit", "coin=10", "--delay", "1d",
                            "--retry", "1h", "--guards", guard,
                            "--limit", "stake=9e18")])
-    forge_anchor(net, 10 ** 9)
     steal(net, COIN)
     wait_until("it is cancelled", 90, lambda: [
         row["state"] for row in node.rpc("execution.list")["executions"]
         if row["foreign"]] == ["cancelled"], 0.5)
     expect_in("are stolen", status(node)["problem"])
-    wait_until("the anchor is told of", 30,
-               lambda: f"took anchor {10 ** 9}" in node.log(), 0.5)
     expect("health", node.rpc("node.health")["healthy"], False)
 
     main.rpc("anvil_setCode", FRIEND, REFUSING)
@@ -263,6 +260,34 @@ def test_safeguards_stolen_keys(context):
     later(main, DAY_S)
     main.send(main.gateway, f"executeQueued({BATCH})", batch)
     expect("what he has", main.balance(THIEF), 6)
+
+
+def test_safeguards_forged_anchors(context):
+    """Anchors of a thief, at the height of ours or beyond all, are not confirmed
+    and are told of, also after a start, until a vote drops them"""
+    net, node, main = network(context, validators=1)
+    payer = status(node)["payer"]["address"]
+    main.rpc("anvil_setBalance", payer, "0x0")
+    decide(net, [("technical", "Something to anchor", [])], "passed")
+    ours, = wait_until("there is an anchor", 60,
+                       lambda: node.rpc("anchor.list")["anchors"], 0.5)
+    heights = (int(ours["height"]), 10 ** 9)
+    for height in heights:
+        forge_anchor(net, height)
+    wait_until("both are told of", 60, lambda: all(
+        f"took anchor {height}," in node.log() for height in heights), 0.5)
+    expect("where ours is said to stand", node.rpc("anchor.status")["block"],
+           None)
+    main.rpc("anvil_setBalance", payer, hex(COIN))
+    use(node)
+    wait_until("it is told again", 60,
+               lambda: "dropAnchor" in status(node)["problem"], 0.5)
+    number, = decide(net, [("constitutional", "Drop", [
+        call(main, main.gateway, "dropAnchor(uint64,uint64)", height, 0)
+        for height in heights])])
+    expect("what is left to say", status(node)["problem"], "")
+    wait_until("anchors go on", 90, lambda: node.cli(
+        "anchor", "prove", str(number)).code == 0, 1)
 
 
 def test_safeguards_lost_keys(context):

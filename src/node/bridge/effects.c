@@ -303,6 +303,25 @@ bool effect_in_logs(struct u256 *value, const struct effect *e,
 	return found;
 }
 
+uint64_t effects_released(const json_t *logs, const struct evm_address *vault)
+{
+	uint8_t word[EVM_WORD_BYTES];
+	uint64_t released = 0;
+	struct reader r;
+
+	for (size_t i = 0; i < json_array_size(logs); i++) {
+		const json_t *log = json_array_get(logs, i);
+
+		if (!is_event(log, vault, "Released(address,uint64)") ||
+		    !json_read_data(word, sizeof(word),
+				    json_object_get(log, "data")))
+			continue;
+		reader_init(&r, word, sizeof(word));
+		released += word_read_u64(&r);
+	}
+	return released;
+}
+
 /* --- Judging it --- */
 
 bool effect_is_expected(const struct effect *e, const struct u256 *before,

@@ -49,6 +49,9 @@ json_t *effect_call(const struct effect *e);
 bool effect_in_logs(struct u256 *value, const struct effect *e,
 		    const json_t *logs, const struct chain_contracts *ours);
 
+/* The stake that left this vault by them, in micro-tokens. */
+uint64_t effects_released(const json_t *logs, const struct evm_address *vault);
+
 /* Is it as the call says, when nothing else touched it between the two? */
 bool effect_is_expected(const struct effect *e, const struct u256 *before,
 			const struct u256 *after);

@@ -4,6 +4,7 @@
  * 5. */
 #include "node/bridge/mainchain.h"
 
+#include "base/clock.h"
 #include "base/log.h"
 #include "chain/abi.h"
 
@@ -11,6 +12,7 @@
 #include <string.h>
 
 #define NONCE_TAKEN "NonceTaken(bytes32)"
+#define CUT_OFF_MS  60000u /* Silent links are given up long before. */
 
 struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
 			    const struct hash *digest)
@@ -46,25 +48,22 @@ bool foreign_problem(const struct chain_client *c, struct err_text *text)
 	if (c->foreign.epoch == 0 || !keys_still_count(c))
 		return false;
 	err_set(text, ERR_CHAIN_CONTRACTS,
-		"the gateway took %s %" PRIu64
+		"the gateway took batch %" PRIu64
 		", which this network did not decide: the validators' keys "
 		"\"chain\" are stolen; guards run \"chain stop all\", and each "
 		"validator takes a new key",
-		c->foreign.kind == SEEN_ANCHOR ? "anchor" : "batch",
-		c->foreign.number);
+		c->foreign.nonce);
 	return true;
 }
 
-static void note(struct chain_client *c, enum chain_seen kind, uint64_t number,
-		 uint64_t epoch)
+static void note(struct chain_client *c, uint64_t nonce, uint64_t epoch)
 {
 	struct foreign *f = &c->foreign;
 	struct err_text text;
 
-	if (f->epoch != 0 && f->kind == kind && number <= f->number)
+	if (f->epoch != 0 && nonce <= f->nonce)
 		return;
-	f->kind = kind;
-	f->number = number;
+	f->nonce = nonce;
 	f->epoch = epoch;
 	if (!foreign_problem(c, &text))
 		return;
@@ -72,15 +71,16 @@ static void note(struct chain_client *c, enum chain_seen kind, uint64_t number,
 	client_alert(c, "keys-stolen", 0);
 }
 
-void foreign_note(struct chain_client *c, enum chain_seen kind, uint64_t number)
+void foreign_note(struct chain_client *c, uint64_t nonce)
 {
-	note(c, kind, number, client_state(c)->epoch);
+	note(c, nonce, client_state(c)->epoch);
 }
 
 /* A node that is cut off takes itself for current for some seconds. */
 bool foreign_is_sure(const struct chain_client *c, uint64_t seen_ms)
 {
-	return ledger_last_block(c->main->node->ledger)->time_ms >= seen_ms;
+	return ledger_last_block(c->main->node->ledger)->time_ms >= seen_ms ||
+	       clock_wall_ms() >= seen_ms + CUT_OFF_MS;
 }
 
 void foreign_look(struct chain_client *c)
@@ -99,13 +99,13 @@ void foreign_look(struct chain_client *c)
 			client_governance(c), state->id, f->looked);
 
 		if (b->foreign)
-			note(c, SEEN_BATCH, b->nonce,
+			note(c, b->nonce,
 			     governance_chain_epoch_at(client_governance(c),
 						       b->chain,
 						       b->made_height));
 	}
 	if (f->used > state->next_nonce && foreign_is_sure(c, f->used_ms))
-		foreign_note(c, SEEN_BATCH, f->used - 1);
+		foreign_note(c, f->used - 1);
 	/* Finality is not waited for: should the block go, a nonce that nobody
 	 * needed is cancelled. */
 	if (mainchain_protocol(c->main) >= PROTOCOL_CANCELLATION &&

@@ -31,7 +31,7 @@ static void tell(struct chain_task *t)
 
 	if (t->hold.epoch == 0) {
 		t->objects = true;
-		foreign_note(t->client, SEEN_BATCH, t->number);
+		foreign_note(t->client, t->number);
 	} else if (!t->hold.told) {
 		log_info(CHAIN, "%s, batch %" PRIu64 ": held there for %s",
 			 t->client->name, t->number,

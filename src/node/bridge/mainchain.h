@@ -80,14 +80,13 @@ struct vault_check {
 	uint64_t total; /* what the contract said last */
 };
 
-/* What the gateway took though the network did not decide it. */
+/* Chain batches that the network did not decide. */
 struct foreign {
-	uint64_t used;	      /* final events name nonces below, */
-	uint64_t used_ms;     /* since that time of the day */
-	uint64_t looked;      /* at the state's chain batches below */
-	enum chain_seen kind; /* of the latest, */
-	uint64_t number;      /* its nonce or height, */
-	uint64_t epoch;	      /* and whose keys signed it; 0: there is none */
+	uint64_t used;	  /* final events name nonces below, */
+	uint64_t used_ms; /* since that time of the day */
+	uint64_t looked;  /* at the state's chain batches below */
+	uint64_t nonce;	  /* of the latest, */
+	uint64_t epoch;	  /* and whose keys signed it; 0: there is none */
 };
 
 /* A nonce that the gateway has taken. */
@@ -196,7 +195,6 @@ struct chain_client {
 	struct sighting *sightings;
 	unsigned simulations; /* under way */
 	uint64_t handed;      /* all events up to this final block are known */
-	uint64_t released;    /* stake, by events since the last settlement */
 	uint64_t aim, aim_ms; /* a block that was final then, and not handed */
 	uint64_t mark; /* blocks below hold nothing that is not settled */
 	uint64_t mark_ms;
@@ -320,9 +318,8 @@ bool proxy_check_holds(const struct chain_task *t, uint64_t since_ms);
 /* --- foreign.c --- */
 
 void foreign_look(struct chain_client *c);
-/* The gateway took a chain batch or an anchor that the state has not. */
-void foreign_note(struct chain_client *c, enum chain_seen kind,
-		  uint64_t number);
+/* The gateway took another chain batch under that nonce than the state has. */
+void foreign_note(struct chain_client *c, uint64_t nonce);
 /* Would the state know by now what was final at that time of the day? */
 bool foreign_is_sure(const struct chain_client *c, uint64_t seen_ms);
 /* True while the keys of then are enough for a certificate. */

@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "chain/values.h"
+#include "node/bridge/effects.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -30,9 +31,11 @@ struct sighting {
 	uint8_t reason[CHAIN_REASON_BYTES];
 	struct hash
 		digest; /* of a chain batch, until it is found ours; or zeros */
-	uint64_t released;	  /* stake, by that chain batch */
-	uint64_t seen_ms;	  /* time of the day */
-	struct failures failures; /* to get its receipt */
+	uint64_t released;		 /* stake, by that chain batch */
+	uint64_t seen_ms;		 /* time of the day */
+	struct failures failures;	 /* to get its receipt */
+	struct chain_anchor_data anchor; /* its three hashes */
+	bool forged; /* that anchor; it stays here until the gateway drops it */
 	bool complete;
 	bool asking;
 	uint64_t again_ms;
@@ -76,7 +79,7 @@ static bool take_event(struct payload_chain_report *r, uint8_t *reason,
 	switch (event->kind) {
 	case CHAIN_EVENT_NONE:
 	case CHAIN_EVENT_HELD:
-	case CHAIN_EVENT_RELEASED:
+	case CHAIN_EVENT_ANCHOR_DROPPED:
 		return false;
 	case CHAIN_EVENT_SETTLED:
 		r->kind = SEEN_BATCH;
@@ -118,19 +121,41 @@ static bool is_ours(struct sighting *s)
 	return true;
 }
 
+static bool is_our_anchor(const struct sighting *s)
+{
+	const struct chain_anchor *a = governance_anchor(
+		client_governance(s->client), s->report.number);
+
+	return a && hash_equal(&a->data.checkpoint, &s->anchor.checkpoint) &&
+	       hash_equal(&a->data.state_root, &s->anchor.state_root) &&
+	       hash_equal(&a->data.outcome_root, &s->anchor.outcome_root);
+}
+
+static void forget_anchor(struct chain_client *c, uint64_t height)
+{
+	struct sighting *s, *next;
+
+	DL_FOREACH_SAFE(c->sightings, s, next)
+	{
+		if (s->report.kind == SEEN_ANCHOR && s->report.number == height)
+			forget(c, s);
+	}
+}
+
 /* What counts of events that are not reported themselves. */
 static void note_event(struct sighting *s, const struct chain_event *event)
 {
 	struct chain_client *c = s->client;
 
-	if (event->kind == CHAIN_EVENT_RELEASED && client_is_main(c))
-		c->released += event->amount;
+	s->anchor.checkpoint = event->checkpoint;
+	s->anchor.state_root = event->state_root;
+	s->anchor.outcome_root = event->outcome_root;
+	if (event->kind == CHAIN_EVENT_ANCHOR_DROPPED)
+		forget_anchor(c, event->number);
 	if (event->kind != CHAIN_EVENT_SETTLED &&
 	    event->kind != CHAIN_EVENT_HELD)
 		return;
 	s->digest = event->digest;
-	s->released = c->released;
-	c->released = 0;
 	if (event->number >= c->foreign.used) {
 		c->foreign.used = event->number + 1;
 		c->foreign.used_ms = s->seen_ms;
@@ -260,6 +285,10 @@ static void on_receipt(void *context, enum err e, const json_t *receipt,
 		block == r->block &&
 		json_read_data(r->address.b, EVM_ADDRESS_BYTES,
 			       json_object_get(receipt, "from"));
+	if (client_is_main(s->client))
+		s->released =
+			effects_released(json_object_get(receipt, "logs"),
+					 &s->client->config->contracts.vault);
 	s->again_ms = clock_mono_ms() +
 		      client_interval_ms(s->client, s->since_ms, ASK_AGAIN_MS,
 					 ASK_SELDOM_MS);
@@ -385,8 +414,8 @@ static bool is_event_expected(const struct chain_client *c)
 	return c->reading.state == READING_TAKEN && !c->reading.calm;
 }
 
-/* Ours has failed then, and what the other released is written off: behind the
- * deposits that it came from. False: that cannot be said yet. */
+/* Ours has failed then, and what the other released is written off. False: that
+ * cannot be said yet. */
 static bool mark_foreign(struct sighting *s)
 {
 	struct chain_client *c = s->client;
@@ -397,14 +426,37 @@ static bool mark_foreign(struct sighting *s)
 	if (!b || (!b->foreign && !foreign_is_sure(c, s->seen_ms)))
 		return false;
 	if (!b->foreign) {
-		foreign_note(c, SEEN_BATCH, r->number);
+		foreign_note(c, r->number);
 		r->outcome = CHAIN_FAILED;
 		r->reason = foreign_reason(s->reason, &s->digest);
 	}
 	r->amount = s->released;
 	return r->amount == 0 ||
-	       (mainchain_protocol(c->main) >= PROTOCOL_CANCELLATION &&
-		reports_open(c, SEEN_DEPOSIT, r->block) == 0);
+	       mainchain_protocol(c->main) >= PROTOCOL_CANCELLATION;
+}
+
+static void say_forged(struct err_text *out, const struct sighting *s)
+{
+	err_set(out, ERR_CHAIN_CONTRACTS,
+		"the gateway took anchor %" PRIu64
+		", which this network did not make: the validators' keys "
+		"\"chain\" of then are stolen; a constitutional call of "
+		"dropAnchor removes it",
+		s->report.number);
+}
+
+/* Not while events are still being read: it may have been dropped long ago. */
+static void mark_forged(struct sighting *s)
+{
+	struct chain_client *c = s->client;
+	struct err_text text;
+
+	if (s->forged || !foreign_is_sure(c, s->seen_ms) || c->handed < c->aim)
+		return;
+	s->forged = true;
+	say_forged(&text, s);
+	log_error(CHAIN, "ALARM: %s: %s", c->name, text.text);
+	client_alert(c, "keys-stolen", 0);
 }
 
 /* False when the state would not take it; such must not keep others waiting. */
@@ -413,15 +465,14 @@ static bool report(struct sighting *s)
 	struct chain_client *c = s->client;
 	struct payload p = {.kind = PAYLOAD_CHAIN_REPORT};
 
-	if (s->report.kind == SEEN_ANCHOR &&
-	    !governance_anchor(client_governance(c), s->report.number)) {
-		if (foreign_is_sure(c, s->seen_ms)) {
-			foreign_note(c, SEEN_ANCHOR, s->report.number);
-			forget(c, s);
-		}
+	if (s->report.kind == SEEN_ANCHOR && !is_our_anchor(s)) {
+		mark_forged(s);
 		return false;
 	}
 	if (s->report.kind == SEEN_BATCH && !is_ours(s) && !mark_foreign(s))
+		return false;
+	/* Stake leaves behind the deposits that it came from. */
+	if (s->released > 0 && reports_open(c, SEEN_DEPOSIT, s->report.block))
 		return false;
 	p.chain_report = s->report;
 	if (s->complete)
@@ -473,6 +524,10 @@ bool reports_problem(const struct chain_client *c, struct err_text *text)
 	const struct sighting *s;
 
 	DL_FOREACH (c->sightings, s) {
+		if (s->forged) {
+			say_forged(text, s);
+			return true;
+		}
 		if (!s->complete &&
 		    failures_last(&s->failures,
 				  "a final transaction has no receipt", text))
