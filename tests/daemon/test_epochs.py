@@ -61,11 +61,8 @@ class Changing:
         self.wait_epoch(target)
 
     def is_settled(self):
-        shown = self.net.alive[0].rpc("validator.list")
-        if any(row["weight"] != row["pending_weight"]
-               for row in shown["validators"]):
-            raise Failure(f"{shown}, {[n.status() for n in self.net.alive]}")
-        return True
+        rows = self.net.alive[0].rpc("validator.list")["validators"]
+        return all(row["weight"] == row["pending_weight"] for row in rows)
 
     def check(self, acknowledged=None):
         """All is there everywhere, and nobody is blamed for anything."""

@@ -87,7 +87,9 @@ def freeze(net, work, node, seconds):
 def test_fault_load_command(context):
     """The load command outlives the nodes that it sends to: what one did not
     answer becomes final through another"""
-    net = context.network(voters=VOTERS, params=PARAMS)
+    # So many that a ballot is sent again before its voter casts the next.
+    more = [(f"voter{i}", 1000, 1) for i in range(120, 620)]
+    net = context.network(voters=VOTERS + more, params=PARAMS)
     words = [os.path.join(context.build, "bcai-gov"), "-o", "json", "load",
              "--network", net.folder, "--rate", "150", "--seconds", "12"]
     work = subprocess.Popen(words, stdin=subprocess.DEVNULL, text=True,
