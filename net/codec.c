@@ -181,6 +181,7 @@ enum err wire_decode_hello(struct wire_hello *out, struct arena *a,
 	out->height = m->height;
 	out->answer = m->answer;
 	out->recalls = m->recalls;
+	out->first = m->first;
 	if (!take_bytes(&out->version, WIRE_VERSION_BYTES_MAX, &m->version) ||
 	    !is_printable(out->version))
 		return malformed(text, "hello: version");
@@ -207,6 +208,7 @@ struct bytes wire_encode_hello(struct arena *a, const struct wire_hello *in)
 	m.height = in->height;
 	m.answer = in->answer;
 	m.recalls = in->recalls;
+	m.first = in->first;
 	m.seen = give_bytes(in->seen);
 	return pack(a, &m.base);
 }
@@ -219,8 +221,8 @@ enum err wire_decode_ping(struct wire_ping *out, struct arena *a,
 
 	if (!m)
 		return malformed(text, "no ping");
-	*out = (struct wire_ping){m->height, m->token, m->answer, m->time_ms,
-				  m->trip_us};
+	*out = (struct wire_ping){m->height,  m->token,	  m->answer,
+				  m->time_ms, m->trip_us, m->first};
 	return ERR_OK;
 }
 
@@ -229,6 +231,7 @@ struct bytes wire_encode_ping(struct arena *a, const struct wire_ping *in)
 	Bcai__Wire__Ping m = BCAI__WIRE__PING__INIT;
 
 	m.height = in->height;
+	m.first = in->first;
 	m.token = in->token;
 	m.answer = in->answer;
 	m.time_ms = in->time_ms;

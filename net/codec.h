@@ -50,6 +50,8 @@ enum net_class { NET_CONSENSUS, NET_CONTROL, NET_BATCH, NET_SYNC };
 	X(CHECKPOINT_VOTE, 51, "checkpoint_vote", CONTROL, RAW)                \
 	X(CHECKPOINT_REQUEST, 52, "checkpoint_request", CONTROL, RAW)          \
 	X(CHECKPOINT, 53, "checkpoint", CONTROL, RAW)                          \
+	X(SNAPSHOT_REQUEST, 54, "snapshot_request", CONTROL, RAW)              \
+	X(SNAPSHOT, 55, "snapshot", SYNC, RAW)                                 \
 	X(TX_FORWARD, 64, "tx_forward", BATCH, RAW)                            \
 	X(TX_RESULT, 65, "tx_result", CONTROL, PROTO)
 
@@ -93,8 +95,9 @@ struct wire_hello {
 	uint64_t height;
 	bool answer;
 	struct bytes
-		seen; /* where the sender sees the receiver; may be empty */
-	bool recalls; /* the sender answers RECALL */
+		seen;	/* where the sender sees the receiver; may be empty */
+	bool recalls;	/* the sender answers RECALL */
+	uint64_t first; /* the lowest block it holds; 0: it does not tell */
 };
 
 struct wire_ping {
@@ -103,6 +106,7 @@ struct wire_ping {
 	bool answer;
 	uint64_t time_ms; /* the sender's clock; 0: it does not tell */
 	uint32_t trip_us; /* there and back, as it measured last; 0: not yet */
+	uint64_t first;	  /* as in HELLO */
 };
 
 struct wire_addresses {

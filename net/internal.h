@@ -130,6 +130,7 @@ struct peer {
 	struct peer *prev, *next;
 	char version[NET_VERSION_BYTES];
 	uint64_t height;
+	uint64_t first;
 	uint32_t latency_us;
 	uint64_t connected_ms; /* wall */
 	uint64_t messages_in, messages_out, bytes_in, bytes_out, dropped;
@@ -190,6 +191,7 @@ struct net {
 	struct net_limits limits;
 	struct net_callbacks callbacks;
 	uint64_t height;
+	uint64_t first;
 
 	void *context;
 	struct zap *zap;

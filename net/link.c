@@ -186,6 +186,7 @@ static struct bytes make_hello(struct net *n, bool answer, const char *seen)
 			       .genesis = n->genesis,
 			       .key = n->self,
 			       .height = n->height,
+			       .first = n->first,
 			       .recalls = true,
 			       .answer = answer};
 
@@ -209,6 +210,7 @@ static void dealer_greet(struct net *n, struct dealer *d)
 static void dealer_ping(struct net *n, struct dealer *d, uint64_t now_ms)
 {
 	const struct wire_ping ping = {.height = n->height,
+				       .first = n->first,
 				       .token = clock_mono_us(),
 				       .time_ms = clock_wall_ms(),
 				       .trip_us = d->peer->latency_us};
@@ -229,6 +231,7 @@ static void on_ping(struct net *n, struct peer *p, struct route *r,
 		return;
 	}
 	p->height = ping.height;
+	p->first = ping.first;
 	if (ping.answer) {
 		uint64_t took_us = now_us - ping.token;
 
@@ -243,6 +246,7 @@ static void on_ping(struct net *n, struct peer *p, struct route *r,
 	clock_pinged(p, &ping, now_us);
 	ping.answer = true;
 	ping.height = n->height;
+	ping.first = n->first;
 	ping.time_ms = clock_wall_ms();
 	router_write(n, r->id, r->id_size, WIRE_PING,
 		     wire_encode_ping(&n->arena, &ping));
@@ -293,6 +297,7 @@ static void note_hello(struct net *n, struct peer *p,
 	if (h->version.size > 0)
 		copy_version(p->version, h->version);
 	p->height = h->height;
+	p->first = h->first;
 	p->recalls = h->recalls;
 	seen_told(n, p, h->seen);
 	gossip_learn(n, &h->address, &p->key);
@@ -680,7 +685,8 @@ void dealer_receive(struct sock *s)
 /* A ROUTER is not told that a connection ended; sending on it tells. */
 static void route_probe(struct net *n, struct route *r)
 {
-	const struct wire_ping ping = {.height = n->height, .answer = true};
+	const struct wire_ping ping = {
+		.height = n->height, .first = n->first, .answer = true};
 
 	arena_reset(&n->arena);
 	if (router_write(n, r->id, r->id_size, WIRE_PING,

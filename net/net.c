@@ -365,6 +365,11 @@ const char *net_listen_address(const struct net *net)
 	return net->listen;
 }
 
+void net_set_first(struct net *net, uint64_t height)
+{
+	net->first = height;
+}
+
 void net_set_height(struct net *net, uint64_t height)
 {
 	net->height = height;
@@ -507,6 +512,13 @@ uint64_t net_peer_height(const struct net *net, const struct public_key *peer)
 	const struct peer *p = peer_find(net, peer);
 
 	return p ? p->height : 0;
+}
+
+uint64_t net_peer_first(const struct net *net, const struct public_key *peer)
+{
+	const struct peer *p = peer_find(net, peer);
+
+	return p ? p->first : 0;
 }
 
 bool net_peer_recalls(const struct net *net, const struct public_key *peer)

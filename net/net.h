@@ -98,6 +98,7 @@ const char *net_listen_address(const struct net *net);
 
 /* What HELLO and PING tell others. */
 void net_set_height(struct net *net, uint64_t height);
+void net_set_first(struct net *net, uint64_t height);
 /* A new epoch's validators; borrowed for the call. */
 void net_set_validators(struct net *net, const struct public_key *keys,
 			size_t count);
@@ -135,6 +136,9 @@ size_t net_send_links(struct net *net, const struct public_key *peer,
 bool net_peer_is_up(const struct net *net, const struct public_key *peer);
 /* As it last told; 0: it is no peer. */
 uint64_t net_peer_height(const struct net *net, const struct public_key *peer);
+/* The lowest block that it holds, as it last told. 0: it does not tell, as
+ * releases do that keep all blocks and know no snapshots. */
+uint64_t net_peer_first(const struct net *net, const struct public_key *peer);
 /* Does it answer RECALL? Older versions do not. */
 bool net_peer_recalls(const struct net *net, const struct public_key *peer);
 /* What waits in that queue to be sent to the peer. */
@@ -194,6 +198,7 @@ struct net_peer_info {
 	bool inbound;  /* its link to us is accepted */
 	char version[NET_VERSION_BYTES];
 	uint64_t height;	  /* as last told */
+	uint64_t first;		  /* see net_peer_first() */
 	uint32_t latency_us;	  /* round trip; 0: not measured */
 	uint64_t connected_ms;	  /* wall clock of coming up; 0: down */
 	uint64_t banned_until_ms; /* wall clock; UINT64_MAX: for ever */

@@ -230,6 +230,7 @@ static void describe_peer(const struct peer *p, struct net_peer_info *out)
 	out->inbound = p->route != NULL;
 	memcpy(out->version, p->version, sizeof(out->version));
 	out->height = p->height;
+	out->first = p->first;
 	out->latency_us = p->latency_us;
 	out->connected_ms = p->connected_ms;
 	out->messages_in = p->messages_in;

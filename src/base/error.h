@@ -334,6 +334,9 @@
 	X(DATA_OLDER, 708, "data_older",                                       \
 	  "the data was written by an older version, in records of its own",   \
 	  "move db away and start again: the node fetches all from its peers") \
+	X(PRUNED, 709, "pruned", "this node does not keep what is that old",   \
+	  "ask a node with keep: all, or connect to one; peers shows what "    \
+	  "each keeps")                                                        \
 	/* Audit. */                                                           \
 	X(AUDIT_DAMAGED, 800, "audit_damaged",                                 \
 	  "a log's chain of hashes is broken",                                 \

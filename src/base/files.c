@@ -6,6 +6,7 @@
 #include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <linux/posix_acl.h>
 #include <linux/posix_acl_xattr.h>
 #include <linux/xattr.h>
@@ -323,4 +324,44 @@ enum err file_create(const char *path, const void *data, size_t size,
 		e = file_fail(text, errno, "create", path);
 	unlink(temporary);
 	return e == ERR_OK ? file_sync_folder(path, text) : e;
+}
+
+enum err file_move(const char *from, const char *to, struct err_text *text)
+{
+	if (rename(from, to) != 0)
+		return file_fail(text, errno, "rename to", to);
+	return file_sync_folder(to, text);
+}
+
+enum err file_make_folder(char out[FILE_PATH_BYTES], const char *dir,
+			  const char *name, struct err_text *text)
+{
+	if (file_path(out, dir, name) != ERR_OK)
+		return err_set(text, ERR_IO, "path too long");
+	if (mkdir(out, 0750) == 0)
+		return file_sync_folder(out, text);
+	return errno == EEXIST ? ERR_OK
+			       : file_fail(text, errno, "make folder", out);
+}
+
+static int remove_entry(const char *path, const struct stat *st, int kind,
+			struct FTW *place)
+{
+	(void)st;
+	(void)kind;
+	(void)place;
+	return remove(path);
+}
+
+enum err file_remove_tree(const char *dir, const char *name,
+			  struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+
+	if (file_path(path, dir, name) != ERR_OK)
+		return err_set(text, ERR_IO, "path too long");
+	if (nftw(path, remove_entry, 8, FTW_DEPTH | FTW_PHYS) == 0)
+		return file_sync_folder(path, text);
+	return errno == ENOENT ? ERR_OK
+			       : file_fail(text, errno, "remove", path);
 }

@@ -68,6 +68,17 @@ enum err file_create(const char *path, const void *data, size_t size,
 /* Make a rename or creation in the folder of `path` durable. */
 enum err file_sync_folder(const char *path, struct err_text *text) MUST_USE;
 
+/* Rename, durably. */
+enum err file_move(const char *from, const char *to,
+		   struct err_text *text) MUST_USE;
+/* The folder "dir/name" into `out`; made, durably, unless it is there. */
+enum err file_make_folder(char out[FILE_PATH_BYTES], const char *dir,
+			  const char *name, struct err_text *text) MUST_USE;
+/* Remove "dir/name" with all that is in it; links are not followed. That it is
+ * not there is fine. */
+enum err file_remove_tree(const char *dir, const char *name,
+			  struct err_text *text) MUST_USE;
+
 /* Write all of it, however many calls it takes; false with errno set. */
 bool file_write_all(int fd, const void *data, size_t size);
 

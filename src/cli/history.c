@@ -4,6 +4,7 @@
 #include "consensus/certificate.h"
 #include "ledger/epochs.h"
 #include "node/blockstore.h"
+#include "node/stored_state.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -290,46 +291,23 @@ static enum err check_finalization(struct history *h)
 	return e ? e : h->error;
 }
 
-struct load {
-	struct ledger *ledger;
-	struct err_text *text;
-	enum err error;
-};
-
-static bool load_record(void *context, struct bytes key, struct bytes value)
-{
-	struct load *l = context;
-
-	l->error = ledger_load(l->ledger,
-			       (struct bytes){key.data + 1, key.size - 1},
-			       value, l->text);
-	return l->error == ERR_OK;
-}
-
 /* The stored records are the state that the blocks make. */
 static enum err check_state(struct history *h, const struct genesis *genesis)
 {
-	struct load l = {.ledger = ledger_open(&h->genesis, genesis),
-			 .text = h->text};
+	struct ledger *loaded = ledger_open(&h->genesis, genesis);
 	struct hash stored;
-	enum err e = store_scan(
-		h->store, (struct bytes){(const uint8_t *)"s", 1},
-		(struct bytes){NULL, 0}, 0, load_record, &l, h->text);
+	enum err e = stored_state_load(h->store, loaded, h->text);
 
-	if (!e)
-		e = l.error;
-	if (!e)
-		e = ledger_load_finish(l.ledger, h->text);
 	ledger_root(h->ledger, &h->sum->state_root);
 	if (!e) {
-		ledger_root(l.ledger, &stored);
+		ledger_root(loaded, &stored);
 		if (!hash_equal(&stored, &h->sum->state_root))
 			e = err_set(h->text, ERR_DATA_DAMAGED,
 				    "the stored state is not the one that the "
 				    "%" PRIu64 " blocks make",
 				    h->sum->blocks);
 	}
-	ledger_free(&l.ledger);
+	ledger_free(&loaded);
 	return e;
 }
 

@@ -15,8 +15,10 @@ libledger_a_SOURCES = \
 	src/ledger/network_params.c src/ledger/network_params.h \
 	src/ledger/receipt.c src/ledger/receipt.h \
 	src/ledger/receipt_make.c \
+	src/ledger/snapshot.c src/ledger/snapshot.h \
 	src/ledger/statetree.c src/ledger/statetree.h \
 	src/ledger/stored.c src/ledger/stored.h \
+	src/ledger/treestream.c src/ledger/treestream.h \
 	src/ledger/tx.c src/ledger/tx.h
 libledger_a_CFLAGS = $(AM_CFLAGS) $(COVERAGE_CFLAGS)
 

@@ -8,6 +8,7 @@ libnode_a_SOURCES = \
 	src/node/blockstore.c src/node/blockstore.h \
 	src/node/candidate.c \
 	src/node/checkpoints.c src/node/checkpoints.h \
+	src/node/chore.c src/node/chore.h \
 	src/node/claims.c src/node/claims.h \
 	src/node/clocks.c \
 	src/node/commit.c \
@@ -33,6 +34,7 @@ libnode_a_SOURCES = \
 	src/node/serve.c \
 	src/node/spoken.c \
 	src/node/state.h \
+	src/node/stored_state.c src/node/stored_state.h \
 	src/node/sync.c \
 	src/node/timing.c src/node/timing.h \
 	src/node/turn.c \

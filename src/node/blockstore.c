@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "governance/records.h"
 #include "proto/codec_tx.h"
+#include "storage/datadir.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -46,6 +47,11 @@ struct store_key key_finalization(uint64_t height)
 struct store_key key_checkpoint(uint64_t height)
 {
 	return number_key('k', height);
+}
+
+struct store_key key_term_proof(uint64_t height)
+{
+	return number_key('q', height);
 }
 
 struct store_key key_missing_checkpoint(uint64_t height)
@@ -142,7 +148,7 @@ void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 	blockstore_put(to, &key, "", 0);
 }
 
-static bool has(struct store *s, const struct store_key *key)
+bool blockstore_has(struct store *s, const struct store_key *key)
 {
 	uint8_t *value;
 	size_t size;
@@ -157,7 +163,7 @@ bool blockstore_has_batch(struct store *s, const struct batch_ref *ref)
 {
 	struct store_key key = key_present(ref);
 
-	return has(s, &key);
+	return blockstore_has(s, &key);
 }
 
 void blockstore_put_tx(struct store_batch *to, const struct hash *id,
@@ -277,7 +283,7 @@ bool blockstore_has_evidence(struct store *s, const struct evidence *e)
 {
 	struct store_key key = key_evidence(e);
 
-	return has(s, &key);
+	return blockstore_has(s, &key);
 }
 
 enum err blockstore_get(struct store *s, const struct store_key *key,
@@ -346,6 +352,59 @@ void loaded_block_fini(struct loaded_block *b)
 {
 	arena_fini(&b->arena);
 	free(b->raw);
+}
+
+static const struct store_key KEY_BASE = {"!base", 5};
+
+void blockstore_put_base(struct store_batch *to, const struct hash *genesis,
+			 const struct block_header *header)
+{
+	uint8_t raw[BLOCK_HEADER_BYTES];
+	struct writer w;
+
+	writer_init(&w, raw, sizeof(raw));
+	block_header_write(&w, header);
+	blockstore_put(to, &KEY_BASE, raw, w.size);
+	store_put_schema(to, STORE_SCHEMA_VERSION, genesis);
+}
+
+static enum err read_base(struct store *s, struct block_header *out)
+{
+	struct reader r;
+	uint8_t *raw;
+	size_t size;
+	enum err e = blockstore_get(s, &KEY_BASE, &raw, &size);
+
+	if (e != ERR_OK)
+		return e;
+	reader_init(&r, raw, size);
+	block_header_read(&r, out);
+	free(raw);
+	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
+}
+
+enum err blockstore_base(struct store *s, uint64_t *height)
+{
+	struct block_header header;
+	enum err e = read_base(s, &header);
+
+	*height = e == ERR_OK ? header.height : 0;
+	return e == ERR_NOT_FOUND ? ERR_OK : e;
+}
+
+enum err blockstore_header(struct store *s, struct block_header *out,
+			   uint64_t height)
+{
+	struct loaded_block b;
+	enum err e = blockstore_load(s, &b, height);
+
+	if (e == ERR_OK) {
+		*out = b.block.header;
+		loaded_block_fini(&b);
+	} else if (e == ERR_NOT_FOUND) {
+		e = read_base(s, out);
+	}
+	return e == ERR_OK && out->height != height ? ERR_NOT_FOUND : e;
 }
 
 enum err blockstore_load_seal(struct store *s, struct loaded_seal **out,

@@ -1,5 +1,6 @@
 /* Where the node keeps blocks and what belongs to them in the store.
  *
+ *	!base                           header of the last block not held
  *	h height(8)                     block: ledger/stored.h
  *	f height(8)                     finalization of just that block
  *	b origin(4) sequence(8) digest(32)  batch
@@ -9,6 +10,7 @@
  *	c view(8) digest(32)            block not final yet: header, payload
  *	z epoch(4)                      what ended that epoch: epoch_seal.h
  *	k height(8)                     checkpoint certificate
+ *	q height(8)                     proof of who validated, under its root
  *	w height(8)                     it is missing: digest of the checkpoint
  *	                                as computed here, zeros when not known
  *	w 0(8)                          all that are missing are noted so
@@ -44,6 +46,7 @@ struct store_key key_tx(const struct hash *id);
 struct store_key key_candidate(uint64_t view, const struct hash *digest);
 struct store_key key_seal(uint32_t epoch);
 struct store_key key_checkpoint(uint64_t height);
+struct store_key key_term_proof(uint64_t height);
 struct store_key key_missing_checkpoint(uint64_t height);
 struct store_key key_state(struct bytes key);
 
@@ -79,6 +82,7 @@ bool blockstore_has_batch(struct store *s, const struct batch_ref *ref);
 
 bool blockstore_has_evidence(struct store *s, const struct evidence *e);
 
+bool blockstore_has(struct store *s, const struct store_key *key);
 /* Copies; free *value. ERR_NOT_FOUND and those of store_get. */
 enum err blockstore_get(struct store *s, const struct store_key *key,
 			uint8_t **value, size_t *size) MUST_USE;
@@ -112,6 +116,15 @@ struct loaded_block {
 enum err blockstore_load(struct store *s, struct loaded_block *out,
 			 uint64_t height) MUST_USE;
 void loaded_block_fini(struct loaded_block *b);
+
+/* A store that was pruned, or began with a snapshot, has the blocks above its
+ * base; 0: all. Older programs refuse it by its schema. */
+void blockstore_put_base(struct store_batch *to, const struct hash *genesis,
+			 const struct block_header *header);
+enum err blockstore_base(struct store *s, uint64_t *height) MUST_USE;
+/* Of a block that is held, or of the base. ERR_NOT_FOUND, ERR_DATA_DAMAGED. */
+enum err blockstore_header(struct store *s, struct block_header *out,
+			   uint64_t height) MUST_USE;
 
 /* What ended an epoch, and behind it the memory it lives in. */
 struct loaded_seal {

@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/snapshot/snapshots.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -285,6 +286,7 @@ void checkpoints_after_block(struct node *n)
 
 	if (!ledger_checkpoint(n->ledger, &own))
 		return;
+	snapshots_on_checkpoint(n, &own);
 	s = make_slot(n, &own);
 	if (own.height <= n->commit.durable_height)
 		open_vote(n, s);

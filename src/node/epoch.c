@@ -431,21 +431,20 @@ void epoch_is_over(struct node *n, const struct block_header *h)
 static enum err find_epoch(const struct node *n, uint32_t *epoch)
 {
 	const struct ledger_block *last = ledger_last_block(n->ledger);
-	struct loaded_block b;
+	struct block_header header;
 	enum err e;
 
 	*epoch = last->epoch;
 	if (last->height == 0)
 		return ERR_OK;
-	e = blockstore_load(n->store, &b, last->height);
+	e = blockstore_header(n->store, &header, last->height);
 	if (e != ERR_OK)
 		return e;
-	if (block_seals(&b.block.header)) {
+	if (block_seals(&header)) {
 		++*epoch;
-		if (!are_named(n, &b.block.header))
+		if (!are_named(n, &header))
 			e = ERR_DATA_DAMAGED;
 	}
-	loaded_block_fini(&b);
 	return e;
 }
 

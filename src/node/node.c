@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/snapshot/snapshots.h"
 
 #include <stdarg.h>
 #include <stdlib.h>
@@ -176,6 +177,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	txpool_expire(n->txpool, n->commit.durable_time_ms);
 	forward_stale(n);
 	checkpoints_on_second(n);
+	snapshots_on_second(n);
 	drive_compact(n);
 	clocks_on_second(n);
 	evidence_judge(n);

@@ -8,6 +8,8 @@
 #include "base/log.h"
 #include "crypto/keystore.h"
 #include "node/bridge/bridge.h"
+#include "node/snapshot/snapshots.h"
+#include "node/stored_state.h"
 #include "node/upgrade.h"
 
 #include <config.h>
@@ -19,7 +21,6 @@
 #define GENESIS_FILE  "genesis.json"
 #define WORKERS_BYTES (64u * 1024u * 1024u)
 #define ORIGIN_BYTES  (32u * 1024u * 1024u)
-#define STATE_READY   "m" /* there once the first state is complete */
 #define STATE_PIECE   65536u
 
 /* --- Genesis and key --- */
@@ -196,7 +197,7 @@ static enum err make_state(struct node *n, struct err_text *text)
 	log_info(NODE, "new data: writing the state of the genesis");
 	store_batch_init(&f.batch);
 	e = ledger_new(&n->ledger, n->genesis, &sink, text);
-	store_batch_put(&f.batch, STATE_READY, 1, "1", 1);
+	store_batch_put(&f.batch, STORED_STATE_READY, 1, "1", 1);
 	if (e == ERR_OK) {
 		write_piece(&f);
 		e = f.error;
@@ -205,36 +206,14 @@ static enum err make_state(struct node *n, struct err_text *text)
 	return e;
 }
 
-struct load_state {
-	struct ledger *ledger;
-	enum err error;
-	struct err_text *text;
-};
-
-static bool load_record(void *context, struct bytes key, struct bytes value)
-{
-	struct load_state *l = context;
-	struct bytes bare = {key.data + 1, key.size - 1};
-
-	l->error = ledger_load(l->ledger, bare, value, l->text);
-	return l->error == ERR_OK;
-}
-
 static enum err load_state(struct node *n, struct err_text *text)
 {
-	struct load_state l = {.text = text};
 	enum err e = blockstore_check_version(n->store, upgrade_spoken(), text);
 
 	if (e != ERR_OK)
 		return e;
 	n->ledger = ledger_open(&n->genesis_hash, n->genesis);
-	l.ledger = n->ledger;
-	e = store_scan(n->store, (struct bytes){(const uint8_t *)"s", 1},
-		       (struct bytes){NULL, 0}, 0, load_record, &l, text);
-	if (e == ERR_OK)
-		e = l.error;
-	if (e == ERR_OK)
-		e = ledger_load_finish(n->ledger, text);
+	e = stored_state_load(n->store, n->ledger, text);
 	/* What had to wait for its place left holes. */
 	malloc_trim(0);
 	return e;
@@ -250,7 +229,7 @@ static enum err read_state(struct node *n, struct err_text *text)
 		e = store_claim(n->store, &n->genesis_hash, text);
 	if (e != ERR_OK)
 		return e;
-	e = store_get(n->store, &value, &size, STATE_READY, 1, text);
+	e = store_get(n->store, &value, &size, STORED_STATE_READY, 1, text);
 	if (e == ERR_NOT_FOUND)
 		return make_state(n, text);
 	if (e != ERR_OK)
@@ -262,19 +241,20 @@ static enum err read_state(struct node *n, struct err_text *text)
 static enum err check_last_block(struct node *n, struct err_text *text)
 {
 	const struct ledger_block *last = ledger_last_block(n->ledger);
-	struct loaded_block b;
+	struct block_header header;
 	struct hash digest;
 	enum err e;
 
 	if (last->height == 0)
 		return ERR_OK;
-	e = blockstore_load(n->store, &b, last->height);
+	e = blockstore_base(n->store, &n->commit.base);
+	if (e == ERR_OK)
+		e = blockstore_header(n->store, &header, last->height);
 	if (e != ERR_OK)
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "block %llu, which the state is of, is missing",
 			       (unsigned long long)last->height);
-	block_digest(&digest, &n->genesis_hash, &b.block.header);
-	loaded_block_fini(&b);
+	block_digest(&digest, &n->genesis_hash, &header);
 	if (!hash_equal(&digest, &last->digest))
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "block %llu is not the one the state is of",
@@ -643,6 +623,7 @@ static enum err open_all(struct node *n, struct err_text *text)
 	drive_init(n);
 	commit_init(n);
 	checkpoints_init(n);
+	snapshots_open(n);
 	backend_init(n);
 	node_watch(n);
 	e = open_writer(n, text);
@@ -685,6 +666,7 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 	sync_init(n);
 	serve_init(n);
 	recall_init(n);
+	net_set_first(n->net, n->commit.base + 1);
 	net_set_height(n->net, ledger_last_block(n->ledger)->height);
 	log_info(NODE, "%s of %s at height %llu, listening on %s",
 		 node_is_validator(n) ? "validator" : "observer",
@@ -727,6 +709,7 @@ void node_free(struct node **pn)
 		checkpoints_fini(n);
 		backend_fini(n);
 	}
+	snapshots_close(n);
 	batchpool_free(&n->batches);
 	blockpool_free(&n->blocks);
 	consensus_free(&n->consensus);

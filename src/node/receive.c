@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/snapshot/snapshots.h"
 #include "node/upgrade.h"
 
 #include <stdlib.h>
@@ -496,6 +497,9 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		break;
 	case WIRE_CHECKPOINT:
 		checkpoints_on_certificate(n, peer, body);
+		break;
+	case WIRE_SNAPSHOT_REQUEST:
+		snapshots_on_request(n, peer, body);
 		break;
 	case WIRE_TX_FORWARD:
 		forward_on_tx(n, peer, body);

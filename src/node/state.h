@@ -96,6 +96,7 @@ struct drive_state {
 struct commit_state {
 	struct commit_item *queue, **tail;
 	size_t queued;
+	uint64_t base;		 /* blocks above it are held */
 	uint64_t durable_height; /* answered up to here */
 	struct hash durable_digest;
 	uint64_t durable_time_ms;
@@ -287,6 +288,7 @@ struct node {
 	struct anchors_state anchors;
 	struct clocks_state clocks;
 	struct checkpoints_state *checkpoints;
+	struct snapshots *snapshots;
 	struct backend_state *backend;
 	struct own_txs *own_txs;
 	struct mainchain *mainchain; /* NULL: none is configured */

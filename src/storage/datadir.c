@@ -107,15 +107,26 @@ static bool note_any(void *context, struct bytes key, struct bytes value)
 	return false;
 }
 
+void store_put_schema(struct store_batch *to, uint32_t version,
+		      const struct hash *genesis)
+{
+	uint8_t value[MARK_BYTES];
+	struct writer w;
+
+	writer_init(&w, value, sizeof(value));
+	write_u32(&w, version);
+	write_bytes(&w, genesis->b, HASH_BYTES);
+	store_batch_put(to, STORE_SCHEMA_KEY, strlen(STORE_SCHEMA_KEY), value,
+			w.size);
+}
+
 /* Write the mark into a store that is empty. */
 static enum err mark(struct store *s, const struct hash *genesis,
 		     struct err_text *text)
 {
-	uint8_t value[MARK_BYTES];
 	const struct bytes all = {NULL, 0};
 	const struct store_batch *batches[1];
 	struct store_batch batch;
-	struct writer w;
 	bool any = false;
 	enum err e = store_scan(s, all, all, 1, note_any, &any, text);
 
@@ -124,12 +135,8 @@ static enum err mark(struct store *s, const struct hash *genesis,
 	if (any)
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "there is data but no schema record");
-	writer_init(&w, value, sizeof(value));
-	write_u32(&w, STORE_SCHEMA_VERSION);
-	write_bytes(&w, genesis->b, HASH_BYTES);
 	store_batch_init(&batch);
-	store_batch_put(&batch, STORE_SCHEMA_KEY, strlen(STORE_SCHEMA_KEY),
-			value, w.size);
+	store_put_schema(&batch, STORE_SCHEMA_WHOLE, genesis);
 	batches[0] = &batch;
 	e = store_write(s, batches, 1, true, text);
 	store_batch_fini(&batch);
@@ -149,10 +156,10 @@ static enum err check_mark(const uint8_t *value, size_t size,
 		return err_set(text, ERR_DATA_NEWER,
 			       "schema %u; this program knows %u", version,
 			       STORE_SCHEMA_VERSION);
-	if (version > 0 && version < STORE_SCHEMA_VERSION)
+	if (version > 0 && version < STORE_SCHEMA_WHOLE)
 		return err_set(text, ERR_DATA_OLDER,
 			       "schema %u; this program writes %u", version,
-			       STORE_SCHEMA_VERSION);
+			       STORE_SCHEMA_WHOLE);
 	read_copy(&r, stored.b, HASH_BYTES);
 	if (!reader_done(&r) || version == 0)
 		return err_set(text, ERR_DATA_DAMAGED,

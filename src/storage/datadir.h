@@ -8,8 +8,10 @@
 
 #include <stdbool.h>
 
-/* The version of keys and records this program reads and writes. */
-#define STORE_SCHEMA_VERSION 3u
+/* The versions of keys and records that this program reads and writes: a store
+ * has the first as long as it holds all blocks. */
+#define STORE_SCHEMA_WHOLE   3u
+#define STORE_SCHEMA_VERSION 4u
 /* Reserved key; state keys are behind other prefixes. */
 #define STORE_SCHEMA_KEY "!schema"
 
@@ -36,6 +38,10 @@ void data_lock_release(struct data_lock **lock);
  * ERR_DISK_FULL, ERR_IO */
 enum err store_claim(struct store *s, const struct hash *genesis,
 		     struct err_text *text) MUST_USE;
+
+/* The mark of that version, to be written together with what needs it. */
+void store_put_schema(struct store_batch *to, uint32_t version,
+		      const struct hash *genesis);
 
 /* Is there room for what a node writes until somebody has looked? `text` says
  * how much, or what is too little. */

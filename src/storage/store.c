@@ -110,6 +110,11 @@ int store_compare(struct bytes a, struct bytes b)
 	return a.size < b.size ? -1 : a.size > b.size;
 }
 
+struct store *store_view(struct store *s)
+{
+	return s->methods->view(s);
+}
+
 void store_close(struct store **s)
 {
 	if (*s)

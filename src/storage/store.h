@@ -48,6 +48,9 @@ enum err store_open(struct store **out, const char *path,
 		    struct err_text *text) MUST_USE;
 /* A store that lives as long as its handle. */
 struct store *store_new_memory(void);
+/* The store as it is now, for reading, whatever is written later. Close it
+ * before the store. Until then no space is given back of what it sees. */
+struct store *store_view(struct store *s);
 /* Close and null; no call may be in progress. */
 void store_close(struct store **s);
 

@@ -22,6 +22,7 @@ int store_compare(struct bytes a, struct bytes b);
 
 struct store_methods {
 	void (*close)(struct store *s);
+	struct store *(*view)(struct store *s);
 	enum err (*get)(struct store *s, uint8_t **value, size_t *size,
 			struct bytes key, struct err_text *text);
 	enum err (*write)(struct store *s,

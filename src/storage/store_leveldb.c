@@ -24,6 +24,8 @@ struct ldb {
 	struct store store;
 	char path[FILE_PATH_BYTES];
 	leveldb_t *db;
+	/* Of a view, which borrows `db` and has options for reading alone. */
+	const leveldb_snapshot_t *snapshot;
 	leveldb_options_t *options;
 	leveldb_cache_t *cache;
 	leveldb_filterpolicy_t *bloom;
@@ -105,14 +107,30 @@ static enum err refuse_headless(const char *path, struct err_text *text)
 	return ERR_OK;
 }
 
+static void make_read_options(struct ldb *l)
+{
+	l->get_options = leveldb_readoptions_create();
+	leveldb_readoptions_set_verify_checksums(l->get_options, 1);
+	l->scan_options = leveldb_readoptions_create();
+	leveldb_readoptions_set_verify_checksums(l->scan_options, 1);
+	leveldb_readoptions_set_fill_cache(l->scan_options, 0);
+	leveldb_readoptions_set_snapshot(l->get_options, l->snapshot);
+	leveldb_readoptions_set_snapshot(l->scan_options, l->snapshot);
+}
+
+static void free_read_options(struct ldb *l)
+{
+	leveldb_readoptions_destroy(l->scan_options);
+	leveldb_readoptions_destroy(l->get_options);
+}
+
 static void ldb_free(struct ldb *l)
 {
 	if (l->db)
 		leveldb_close(l->db);
 	for (unsigned i = 0; i < 2; i++)
 		leveldb_writeoptions_destroy(l->write_options[i]);
-	leveldb_readoptions_destroy(l->scan_options);
-	leveldb_readoptions_destroy(l->get_options);
+	free_read_options(l);
 	leveldb_options_destroy(l->options);
 	leveldb_filterpolicy_destroy(l->bloom);
 	leveldb_cache_destroy(l->cache);
@@ -122,7 +140,28 @@ static void ldb_free(struct ldb *l)
 
 static void ldb_close(struct store *s)
 {
-	ldb_free(ldb_of(s));
+	struct ldb *l = ldb_of(s);
+
+	if (!l->snapshot) {
+		ldb_free(l);
+		return;
+	}
+	free_read_options(l);
+	leveldb_release_snapshot(l->db, l->snapshot);
+	free(l);
+}
+
+static struct store *ldb_view(struct store *s)
+{
+	struct ldb *l = ldb_of(s), *view = mem_alloc(sizeof(*view));
+
+	assert(!l->snapshot);
+	view->store = l->store;
+	strcpy(view->path, l->path);
+	view->db = l->db;
+	view->snapshot = leveldb_create_snapshot(l->db);
+	make_read_options(view);
+	return &view->store;
 }
 
 static enum err ldb_get(struct store *s, uint8_t **value, size_t *size,
@@ -165,6 +204,7 @@ static enum err ldb_write(struct store *s,
 	char *message = NULL;
 	enum err e;
 
+	assert(!l->snapshot);
 	for (size_t i = 0; i < count; i++)
 		add_changes(all, batches[i]);
 	pthread_mutex_lock(&l->write_lock);
@@ -317,6 +357,7 @@ static uint64_t ldb_size(struct store *s)
 
 static const struct store_methods LEVELDB_METHODS = {
 	.close = ldb_close,
+	.view = ldb_view,
 	.get = ldb_get,
 	.write = ldb_write,
 	.scan = ldb_scan,
@@ -344,11 +385,7 @@ static struct ldb *ldb_new(void)
 	leveldb_options_set_filter_policy(l->options, l->bloom);
 	/* Keys, hashes and signatures do not shrink. */
 	leveldb_options_set_compression(l->options, leveldb_no_compression);
-	l->get_options = leveldb_readoptions_create();
-	leveldb_readoptions_set_verify_checksums(l->get_options, 1);
-	l->scan_options = leveldb_readoptions_create();
-	leveldb_readoptions_set_verify_checksums(l->scan_options, 1);
-	leveldb_readoptions_set_fill_cache(l->scan_options, 0);
+	make_read_options(l);
 	for (unsigned i = 0; i < 2; i++) {
 		l->write_options[i] = leveldb_writeoptions_create();
 		leveldb_writeoptions_set_sync(l->write_options[i], (uint8_t)i);

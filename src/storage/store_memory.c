@@ -245,8 +245,29 @@ static uint64_t memory_size(struct store *s)
 	return bytes;
 }
 
+static bool copy_record(void *context, struct bytes key, struct bytes value)
+{
+	store_batch_put(context, key.data, key.size, value.data, value.size);
+	return true;
+}
+
+static struct store *memory_view(struct store *s)
+{
+	const struct bytes all = {NULL, 0};
+	struct store *copy = store_new_memory();
+	struct store_batch batch;
+	const struct store_batch *list = &batch;
+
+	store_batch_init(&batch);
+	memory_scan(s, all, all, 0, copy_record, &batch, NULL);
+	memory_write(copy, &list, 1, false, NULL);
+	store_batch_fini(&batch);
+	return copy;
+}
+
 static const struct store_methods MEMORY_METHODS = {
 	.close = memory_close,
+	.view = memory_view,
 	.get = memory_get,
 	.write = memory_write,
 	.scan = memory_scan,

@@ -44,6 +44,7 @@ struct group {
 	bool sync;
 	bool compacts;
 	struct writer_cut cut;
+	struct store **view;
 	uint64_t last_sequence;
 	uint64_t store_us;
 	uint64_t signlog_us;
@@ -91,6 +92,7 @@ static void group_add(struct group *g, struct write_job *job)
 	g->jobs++;
 	g->bytes += write_job_bytes(job);
 	g->last_sequence = job->sequence;
+	g->view = job->view;
 	if (job->changes.count > 0) {
 		g->changes[g->change_count++] = &job->changes;
 		/* A vote never vouches for what a power cut may take. */
@@ -105,14 +107,15 @@ static void group_add(struct group *g, struct write_job *job)
 }
 
 /* Move jobs from the queue's front into the group. With the lock. A compaction
- * ends it: the cut was chosen without the records that came later. */
+ * ends it: the cut was chosen without the records that came later. So does a
+ * view. */
 static void group_take(struct group *g, struct store_writer *w)
 {
 	struct write_job **end = &g->first;
 
 	memset(g, 0, sizeof(*g));
-	while (w->first && !g->compacts && g->jobs < GROUP_JOBS_MAX &&
-	       g->bytes < GROUP_BYTES_MAX) {
+	while (w->first && !g->compacts && !g->view &&
+	       g->jobs < GROUP_JOBS_MAX && g->bytes < GROUP_BYTES_MAX) {
 		struct write_job *job = w->first;
 
 		w->first = job->next;
@@ -159,6 +162,8 @@ static enum err group_write(struct store_writer *w, struct group *g,
 	if (g->change_count > 0)
 		e = store_write(w->options.store, g->changes, g->change_count,
 				g->sync, text);
+	if (e == ERR_OK && g->view)
+		*g->view = store_view(w->options.store);
 	middle = clock_mono_us();
 	if (e == ERR_OK && g->record_count > 0)
 		e = signlog_append(w->options.signlog, g->records,

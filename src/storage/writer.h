@@ -35,8 +35,10 @@ struct write_job {
 	bool sync;		      /* Changes must be on the disk. */
 	bool compacts;		      /* The sign log, behind all else. */
 	struct writer_cut cut;	      /* If so. */
-	struct write_job *next;	      /* The queue's. */
-	uint64_t sequence;	      /* The queue's. */
+	/* Gets a view of the store as this job leaves it; may be NULL. */
+	struct store **view;
+	struct write_job *next; /* The queue's. */
+	uint64_t sequence;	/* The queue's. */
 };
 
 /* Empty, with `sync` set. Sign log records are synced always; `sync` is about
