@@ -31,6 +31,7 @@ include src/storage/Makefile.inc
 include net/Makefile.inc
 include src/admin/Makefile.inc
 include src/node/Makefile.inc
+include src/node/join/Makefile.inc
 include src/node/snapshot/Makefile.inc
 include src/cli/Makefile.inc
 include tests/Makefile.inc

@@ -13,6 +13,8 @@
 #define GIVE_BYTES_PER_S  (UINT64_C(32) * 1024 * 1024)
 #define WINDOW_CHUNKS	  8u
 #define STALL_MS	  500u
+/* What comes faster than this does not use up the time. */
+#define SLOWEST_BYTES_PER_MS 100u
 
 struct bytes genesis_answer(struct net *n, struct bytes body)
 {
@@ -191,6 +193,7 @@ static enum err run(struct fetch *f, const char *address, uint64_t timeout_ms,
 			return err_set(why, ERR_PEER_BANNED,
 				       "%.160s has banned this key", address);
 		if (f->have > before) {
+			deadline += (f->have - before) / SLOWEST_BYTES_PER_MS;
 			before = f->have;
 			moved_ms = now;
 		} else if (now > moved_ms + STALL_MS) {

@@ -501,6 +501,11 @@ static const struct cli_option INIT_OPTIONS[] = {
 	OPTIONS_END};
 static const struct cli_option JOIN_OPTIONS[] = {
 	{"genesis-hash", "HASH", false, "what the genesis must hash to"},
+	{"anchor", "GATEWAY@ENDPOINT", false,
+	 "compare with the newest anchor on the main chain"},
+	{"trust", "HEIGHT:HASH", false,
+	 "compare with this checkpoint or block"},
+	{"full", NULL, false, "take no snapshot: the node replays all blocks"},
 	OPTION_LISTEN,
 	OPTION_ADVERTISE,
 	OPTION_ENCRYPT,

@@ -221,7 +221,7 @@ enum cli_group {
 	X(INIT, "init", SETUP, 0, 0, "",                                       \
 	  "make a data directory: node key, genesis and configuration")        \
 	X(JOIN, "join", SETUP, 1, CLI_MANY, "PUBKEY@HOST:PORT…",               \
-	  "fetch the genesis from peers, check it, make a data directory")     \
+	  "make a data directory of the genesis and a snapshot, from peers")   \
 	X(GENESIS_ENTRY, "genesis entry", SETUP, 0, 0, "",                     \
 	  "sign what the other founders of a network need of this node")       \
 	X(GENESIS_MAKE, "genesis make", SETUP, 1, CLI_MANY, "ENTRIES…",        \

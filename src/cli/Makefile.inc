@@ -46,6 +46,7 @@ libcli_a_SOURCES = \
 	src/cli/init.c \
 	src/cli/input.c src/cli/input.h \
 	src/cli/join.c \
+	src/cli/join_witness.c src/cli/join_witness.h \
 	src/cli/key.c \
 	src/cli/lab.c src/cli/lab.h \
 	src/cli/limit.c src/cli/limit.h \

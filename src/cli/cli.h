@@ -152,6 +152,7 @@ int cli_show_numbered(struct cli *cli, const char *method, const char *name,
  * #7, 1,234. ERR_USAGE. */
 enum err cli_word_number(const struct cli *cli, int index, uint64_t *out,
 			 struct err_text *text) MUST_USE;
+bool cli_shown_number(const char *word, uint64_t *out);
 /* The same for what counts from 1, as proposals do; `things` begin the sentence
  * that says so. */
 enum err cli_word_ordinal(const struct cli *cli, int index, const char *things,

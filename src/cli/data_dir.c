@@ -4,10 +4,13 @@
 #include "base/arena.h"
 #include "cli/setup.h"
 #include "crypto/keystore.h"
+#include "node/config.h"
 #include "storage/signlog.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum err data_dir_key(struct cli *cli, struct public_key *out, bool *made,
@@ -89,6 +92,17 @@ static void put_setting(FILE *f, const char *key, const char *value)
 		fprintf(f, "%s: \"%s\"\n", key, value);
 }
 
+static void put_settings(FILE *f, const struct data_dir_settings *settings)
+{
+	put_setting(f, "listen", settings->listen);
+	put_setting(f, "advertise", settings->advertise);
+	put_setting(f, "role", settings->role);
+	if (settings->peer_count > 0)
+		fputs("bootstrap:\n", f);
+	for (int i = 0; i < settings->peer_count; i++)
+		fprintf(f, "  - \"%s\"\n", settings->peers[i]);
+}
+
 enum err data_dir_config(const struct cli *cli,
 			 const struct data_dir_settings *settings,
 			 struct err_text *text)
@@ -101,18 +115,74 @@ enum err data_dir_config(const struct cli *cli,
 	if (!f)
 		return ERR_NO_MEMORY;
 	fputs("# bcai-govd --print-config shows every key.\n", f);
-	put_setting(f, "listen", settings->listen);
-	put_setting(f, "advertise", settings->advertise);
-	put_setting(f, "role", settings->role);
-	if (settings->peer_count > 0)
-		fputs("bootstrap:\n", f);
-	for (int i = 0; i < settings->peer_count; i++)
-		fprintf(f, "  - \"%s\"\n", settings->peers[i]);
+	put_settings(f, settings);
 	fclose(f);
 	if (!e)
 		e = file_create(path, data, size, 0640, text);
 	free(data);
 	return e;
+}
+
+static bool sets(const char *yaml, const char *key)
+{
+	for (const char *at = yaml; (at = strstr(at, key)); at++) {
+		if ((at == yaml || at[-1] == '\n') && at[strlen(key)] == ':')
+			return true;
+	}
+	return false;
+}
+
+/* Not all YAML can be added to at its end. */
+static enum err replace_config(const char *path, struct bytes yaml,
+			       struct err_text *text)
+{
+	char trial[FILE_PATH_BYTES + 8];
+	struct config_set *set = config_new();
+	struct err_text unused;
+	struct stat st;
+	enum err e;
+
+	snprintf(trial, sizeof(trial), "%s.new", path);
+	e = file_replace(trial, yaml.data, yaml.size,
+			 stat(path, &st) == 0 ? st.st_mode & 0777 : 0600, text);
+	if (!e && config_load_file(set, trial, &unused))
+		e = err_set(
+			text, ERR_CONFIG,
+			"%.160s cannot be added to; write its keys one a line",
+			path);
+	if (!e)
+		e = file_move(trial, path, text);
+	unlink(trial);
+	config_free(&set);
+	return e;
+}
+
+enum err data_dir_config_add(const struct cli *cli,
+			     const struct data_dir_settings *settings,
+			     struct err_text *text)
+{
+	struct data_dir_settings rest = *settings;
+	char path[FILE_PATH_BYTES], *old = NULL, *data = NULL;
+	size_t size = 0;
+	FILE *f;
+	enum err e = file_path(path, cli->data_dir, "config.yaml");
+
+	if (!e)
+		e = file_read((uint8_t **)&old, &size, path, SIZE_MAX, text);
+	f = e ? NULL : open_memstream(&data, &size);
+	if (f) {
+		rest.listen = sets(old, "listen") ? NULL : rest.listen;
+		rest.advertise = sets(old, "advertise") ? NULL : rest.advertise;
+		rest.peer_count = sets(old, "bootstrap") ? 0 : rest.peer_count;
+		fprintf(f, "%s\n", old);
+		put_settings(f, &rest);
+		fclose(f);
+		if (size > strlen(old) + 1)
+			e = replace_config(path, cli_bytes(data), text);
+	}
+	free(old);
+	free(data);
+	return e || f ? e : ERR_NO_MEMORY;
 }
 
 enum err data_dir_genesis(const struct cli *cli, struct hash *out,
@@ -171,7 +241,7 @@ static void show_made(struct cli *cli, const json_t *o)
 }
 
 int data_dir_emit(struct cli *cli, const struct public_key *node,
-		  const struct genesis *genesis)
+		  const struct genesis *genesis, json_t *more)
 {
 	json_t *o = json_object();
 	struct hash hash;
@@ -184,5 +254,7 @@ int data_dir_emit(struct cli *cli, const struct public_key *node,
 							    : "observer"));
 	json_put(o, "chain_id", json_string(genesis->chain_id));
 	json_put(o, "genesis_hash", json_hash(&hash));
+	if (more)
+		json_object_update_new(o, more);
 	return cli_emit(cli, o, show_made);
 }

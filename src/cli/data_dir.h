@@ -37,13 +37,17 @@ struct data_dir_settings {
 enum err data_dir_config(const struct cli *cli,
 			 const struct data_dir_settings *settings,
 			 struct err_text *text) MUST_USE;
+/* The same into the one that is there: what it does not set yet. */
+enum err data_dir_config_add(const struct cli *cli,
+			     const struct data_dir_settings *settings,
+			     struct err_text *text) MUST_USE;
 /* The genesis; from then on the key's sign log is of that network. A validator
  * whose key has no log, or one of another network, is told so. */
 enum err data_dir_finish(struct cli *cli, const struct genesis *genesis,
 			 const struct public_key *key,
 			 struct err_text *text) MUST_USE;
-/* Show what was made; the exit code. */
+/* Show what was made; the exit code. `more` members are stolen; may be NULL. */
 int data_dir_emit(struct cli *cli, const struct public_key *node,
-		  const struct genesis *genesis);
+		  const struct genesis *genesis, json_t *more);
 
 #endif

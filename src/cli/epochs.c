@@ -103,7 +103,6 @@ enum err epochs_founders(struct cli *cli, struct electorate *out,
 {
 	const char *given = cli_option(cli, "genesis");
 	struct genesis *g = mem_alloc(sizeof(*g));
-	struct voter voters[LIMIT_VALIDATORS];
 	char path[FILE_PATH_BYTES] = "";
 	enum err e = ERR_OK;
 
@@ -112,12 +111,9 @@ enum err epochs_founders(struct cli *cli, struct electorate *out,
 		e = file_path(path, cli->data_dir, "genesis.json");
 	if (!e)
 		e = genesis_json_read(g, given ? given : path, text);
-	for (uint32_t i = 0; !e && i < g->validator_count; i++)
-		voters[i] = (struct voter){g->validators[i].key,
-					   g->validators[i].weight};
 	if (!e) {
 		genesis_hash(genesis, g);
-		e = electorate_init(out, 0, voters, g->validator_count);
+		e = epochs_first(out, g);
 	}
 	genesis_fini(g);
 	free(g);

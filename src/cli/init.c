@@ -167,7 +167,7 @@ int cmd_INIT(struct cli *cli)
 	genesis_init(genesis);
 	e = init(cli, genesis, founders, &node, &text);
 	code = e ? cli_fail_code(cli, e, text.text)
-		 : data_dir_emit(cli, &node, genesis);
+		 : data_dir_emit(cli, &node, genesis, NULL);
 	genesis_fini(genesis);
 	free(genesis);
 	free(founders);

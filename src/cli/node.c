@@ -170,7 +170,7 @@ int cli_show(struct cli *cli, const char *method, json_t *params,
 }
 
 /* "#7", "1,234,567": as such numbers are shown. */
-static bool parse_shown(const char *word, uint64_t *out)
+bool cli_shown_number(const char *word, uint64_t *out)
 {
 	char digits[32];
 	size_t used = 0;
@@ -192,7 +192,7 @@ enum err cli_word_number(const struct cli *cli, int index, uint64_t *out,
 {
 	const struct cli_command *c = cli_command(cli->command);
 
-	if (!parse_shown(cli->words[index], out))
+	if (!cli_shown_number(cli->words[index], out))
 		return err_set(text, ERR_USAGE,
 			       "\"%.64s\" is not a number; usage: bcai-gov %s "
 			       "%s",

@@ -563,7 +563,7 @@ void progress_begin(struct progress *p, const struct cli *cli, const char *what,
 static void progress_show(struct progress *p, uint64_t done, uint64_t now)
 {
 	uint64_t spent = now - p->started_ms;
-	uint64_t rate = spent ? done * 1000 / spent : 0;
+	uint64_t rate = spent ? (done - p->had) * 1000 / spent : 0;
 	char part[24], whole[24], left[48] = "";
 
 	snprintf(part, sizeof(part), "%" PRIu64, done);
@@ -577,8 +577,9 @@ static void progress_show(struct progress *p, uint64_t done, uint64_t now)
 			show_thousands(part), p->unit, show_count(rate),
 			p->cli->progress ? "\033[K" : "\n");
 	else if (!p->cli->progress)
-		fprintf(stderr, "%s %s / %s\n", p->what, show_thousands(part),
-			show_thousands(whole));
+		fprintf(stderr, "%s %s / %s  %s %s/s%s\n", p->what,
+			show_thousands(part), show_thousands(whole),
+			show_count(rate), p->unit, left);
 	else
 		fprintf(stderr, "\r%s  %s  %s / %s  %s %s/s%s\033[K", p->what,
 			show_bar(part, whole), show_thousands(part),

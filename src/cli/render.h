@@ -102,6 +102,7 @@ struct progress {
 	const char *what;
 	const char *unit;
 	uint64_t total; /* 0: unknown */
+	uint64_t had;	/* was done before it began */
 	uint64_t started_ms;
 	uint64_t shown_ms;
 	uint64_t shown;

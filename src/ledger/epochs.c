@@ -24,6 +24,17 @@ enum err epochs_electorate(struct electorate *out,
 	return electorate_init(out, s->epoch, voters, s->count);
 }
 
+enum err epochs_first(struct electorate *out, const struct genesis *g)
+{
+	struct voter voters[LIMIT_VALIDATORS];
+
+	for (uint32_t i = 0; i < g->validator_count; i++) {
+		voters[i].key = g->validators[i].key;
+		voters[i].weight = g->validators[i].weight;
+	}
+	return electorate_init(out, 0, voters, g->validator_count);
+}
+
 static struct bytes set_bytes(uint8_t raw[VALIDATOR_SET_BYTES_MAX],
 			      const struct validator_set *s)
 {

@@ -11,6 +11,7 @@
 #include "consensus/electorate.h"
 #include "governance/validators.h"
 #include "ledger/epoch_seal.h"
+#include "ledger/genesis.h"
 
 /* Those of epoch 1, 2 and so on. */
 struct epoch_proofs {
@@ -21,6 +22,8 @@ struct epoch_proofs {
 /* ERR_OK, or what electorate_init has against it. */
 enum err epochs_electorate(struct electorate *out,
 			   const struct validator_set *s) MUST_USE;
+/* The same of epoch 0. */
+enum err epochs_first(struct electorate *out, const struct genesis *g) MUST_USE;
 
 size_t epoch_proof_size(const struct validator_set *s, struct bytes seal);
 void epoch_proof_write(struct writer *w, const struct validator_set *s,

@@ -7,7 +7,9 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "crypto/keystore.h"
+#include "ledger/epochs.h"
 #include "node/bridge/bridge.h"
+#include "node/join/join.h"
 #include "node/snapshot/snapshots.h"
 #include "node/stored_state.h"
 #include "node/upgrade.h"
@@ -27,7 +29,6 @@
 
 static enum err open_genesis(struct node *n, struct err_text *text)
 {
-	struct voter voters[LIMIT_VALIDATORS];
 	uint8_t *data;
 	size_t size;
 	enum err e = file_read(&data, &size, node_path(n, GENESIS_FILE),
@@ -47,13 +48,8 @@ static enum err open_genesis(struct node *n, struct err_text *text)
 	if (e != ERR_OK)
 		return e;
 	genesis_hash(&n->genesis_hash, n->genesis);
-	for (uint32_t i = 0; i < n->genesis->validator_count; i++) {
-		voters[i].key = n->genesis->validators[i].key;
-		voters[i].weight = n->genesis->validators[i].weight;
-	}
 	/* Until the state tells who came behind them. */
-	if (electorate_init(&n->voters, 0, voters,
-			    n->genesis->validator_count) != ERR_OK)
+	if (epochs_first(&n->voters, n->genesis) != ERR_OK)
 		return err_set(text, ERR_GENESIS, "the validators' weights");
 	return ERR_OK;
 }
@@ -611,6 +607,8 @@ static enum err open_all(struct node *n, struct err_text *text)
 		e = open_key(n, text);
 	if (e == ERR_OK)
 		e = open_signlog(n, text);
+	if (e == ERR_OK)
+		e = join_at_start(n, text);
 	if (e == ERR_OK)
 		e = open_state(n, text);
 	if (e == ERR_OK)

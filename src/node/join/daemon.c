@@ -1,0 +1,122 @@
+/* A daemon joins by itself where nothing is lost by it: behind `db wipe`, and
+ * when it has no block yet and its peers have pruned the one that it needs. */
+#include "node/join/steps.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/span.h"
+#include "node/state.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define PATIENCE_MS 10000u
+#define TELL_MS	    5000u
+/* Seconds in a row without a peer that has the next block. */
+#define STRANDED_S 3u
+
+struct pace {
+	uint64_t began_ms, told_ms;
+};
+
+static void log_note(void *context, const char *sentence)
+{
+	(void)context;
+	log_warn(NODE, "join: %s", sentence);
+}
+
+static void log_progress(void *context, uint64_t had, uint64_t have,
+			 uint64_t total)
+{
+	struct pace *p = context;
+	uint64_t now = clock_mono_ms(), rate;
+	char left[SPAN_BYTES];
+
+	if (p->began_ms == 0)
+		p->began_ms = p->told_ms = now;
+	if (now < p->told_ms + TELL_MS)
+		return;
+	p->told_ms = now;
+	rate = 1 + (have - had) / (now - p->began_ms);
+	log_info(NODE,
+		 "join: %" PRIu64 " of %" PRIu64 " kB, %" PRIu64
+		 " kB/s, %s left",
+		 have / 1000, total / 1000, rate,
+		 span_text(left, (total - have) / rate));
+}
+
+static enum err add_anchor(struct join_order *order, const struct config *c,
+			   struct err_text *text)
+{
+	enum err e = ERR_NOT_FOUND;
+
+	if (c->main_chain_count > 0)
+		e = join_ask_anchor(order->witnesses, c->main_chain[0], text);
+	order->witness_count = e == ERR_OK;
+	return e == ERR_NOT_FOUND ? ERR_OK : e;
+}
+
+static enum err run(struct node *n, uint64_t above, struct err_text *text)
+{
+	struct join_result *result = mem_alloc(sizeof(*result));
+	struct pace pace = {0, 0};
+	struct join_order order = {
+		.data_dir = n->config->data_dir,
+		.genesis = n->genesis,
+		.genesis_hash = n->genesis_hash,
+		.key = n->key,
+		.peers = (const char *const *)n->config->bootstrap,
+		.peer_count = n->config->bootstrap_count,
+		.book_path = node_path(n, "peers.json"),
+		.above = above,
+		.patience_ms = PATIENCE_MS,
+		.teller = {&pace, log_note, log_progress},
+	};
+	enum err e = add_anchor(&order, n->config, text);
+
+	log_info(NODE, "asking peers for a snapshot");
+	if (!e)
+		e = join_run(result, &order, text);
+	if (!e && result->checkpoint.height > 0) {
+		log_info(NODE, "joined by the snapshot of height %" PRIu64 "%s",
+			 result->checkpoint.height,
+			 order.witness_count ? "; the anchor agrees" : "");
+	} else if (!e || e == ERR_TIMEOUT) {
+		/* Peers may all be down, or know this node only by dialling. */
+		log_warn(NODE, "no peer gives a snapshot: asking for blocks");
+		e = ERR_OK;
+	}
+	free(result);
+	return e;
+}
+
+/* Such a store is worth no more than a newer snapshot. */
+static bool has_no_block(struct node *n, uint64_t *base)
+{
+	struct block_header header;
+	struct store *store = NULL;
+	bool none =
+		!store_open(&store, node_path(n, "db"), NULL) &&
+		!store_claim(store, &n->genesis_hash, NULL) &&
+		!blockstore_base(store, base) &&
+		blockstore_header(store, &header, *base + 1) == ERR_NOT_FOUND;
+
+	store_close(&store);
+	return none;
+}
+
+enum err join_at_start(struct node *n, struct err_text *text)
+{
+	const char *dir = n->config->data_dir;
+	enum join_stage stage;
+	uint64_t base = 0;
+	enum err e = join_look(&stage, dir, text);
+
+	if (e || !file_is_there(dir, JOIN_FOLDER))
+		return e;
+	if (!file_is_there(dir, JOIN_FULL_MARK) &&
+	    (stage == JOIN_WANTED ||
+	     (stage == JOIN_HAS_STORE && has_no_block(n, &base))))
+		e = run(n, base, text);
+	return e ? e : join_end(dir, text);
+}

@@ -1,0 +1,79 @@
+/* How far a join has come, by marks in the data directory. The store is written
+ * in its place, which may be on another disk; a mark says that it is not whole.
+ * SPEC snapshots 4.3. */
+#include "node/join/steps.h"
+
+#include <string.h>
+
+#define INSTALLING JOIN_FOLDER "/installing"
+#define INSTALLED  JOIN_FOLDER "/installed"
+
+static enum err put_mark(const char *data_dir, const char *name,
+			 const char *words, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, data_dir, name);
+
+	return e ? e : file_replace(path, words, strlen(words), 0640, text);
+}
+
+static enum err remove_store(const char *data_dir, struct err_text *text)
+{
+	enum err e = file_remove_tree(data_dir, INSTALLED, text);
+
+	if (!e)
+		e = file_empty_folder(data_dir, "db", text);
+	return e ? e : file_empty_folder(data_dir, SNAPSHOT_FOLDER, text);
+}
+
+enum err stage_begin_store(const char *data_dir, struct err_text *text)
+{
+	enum err e = put_mark(data_dir, INSTALLING, "", text);
+
+	return e ? e : remove_store(data_dir, text);
+}
+
+enum err stage_end_store(const char *data_dir, struct err_text *text)
+{
+	enum err e = put_mark(data_dir, INSTALLED, "", text);
+
+	return e ? e : file_remove_tree(data_dir, INSTALLING, text);
+}
+
+enum err join_undo(const char *data_dir, struct err_text *text)
+{
+	enum err e = stage_begin_store(data_dir, text);
+
+	return e ? e : file_remove_tree(data_dir, INSTALLING, text);
+}
+
+enum err join_look(enum join_stage *out, const char *data_dir,
+		   struct err_text *text)
+{
+	enum err e = ERR_OK;
+
+	if (file_is_there(data_dir, INSTALLING))
+		e = join_undo(data_dir, text);
+	if (file_folder_has_files(data_dir, "db"))
+		*out = file_is_there(data_dir, INSTALLED) ? JOIN_INSTALLED
+							  : JOIN_HAS_STORE;
+	else
+		*out = file_is_there(data_dir, JOIN_FOLDER) ? JOIN_WANTED
+							    : JOIN_NO_STORE;
+	return e;
+}
+
+enum err join_end(const char *data_dir, struct err_text *text)
+{
+	return file_remove_tree(data_dir, JOIN_FOLDER, text);
+}
+
+enum err join_mark_full(const char *data_dir, bool full, struct err_text *text)
+{
+	if (!full)
+		return file_remove_tree(data_dir, JOIN_FULL_MARK, text);
+	return put_mark(data_dir, JOIN_FULL_MARK,
+			"This node replays all blocks, and takes no snapshot "
+			"from peers.\n",
+			text);
+}
