@@ -1,6 +1,7 @@
 EXTRA_DIST += doc/alerts.md \
 	doc/architecture.md \
 	doc/end-points.md \
+	doc/guide/join.md \
 	doc/guide/main-chain.md \
 	doc/guide/operator.md \
 	doc/guide/safeguards.md \
@@ -19,7 +20,8 @@ EXTRA_DIST += doc/alerts.md \
 	doc/adr/0011-thresholds-from-recorded-votes.md \
 	doc/adr/0012-views-that-last.md \
 	doc/adr/0013-others-remember-what-a-key-signed.md \
-	doc/adr/0014-an-epoch-ends-with-the-first-block-that-says-so.md
+	doc/adr/0014-an-epoch-ends-with-the-first-block-that-says-so.md \
+	doc/adr/0016-snapshots-are-subtrees-made-on-request.md
 
 # What the pages say in tables is what the code says.
 if HAVE_CMOCKA

@@ -349,7 +349,7 @@ static void send_selection(struct net *n, const struct selection *s,
 	struct bytes body;
 	struct peer *p;
 
-	if (s->count == 0)
+	if (s->count == 0 || n->guest)
 		return;
 	arena_init(&arena, LIMIT_DECODE_BYTES);
 	body = wire_encode_addresses(&arena, &m);

@@ -184,6 +184,7 @@ struct net {
 	struct hash genesis;
 	char version[NET_VERSION_BYTES];
 	char listen[NET_ADDRESS_BYTES];
+	bool guest;
 	bool admit_strangers;
 	bool is_validator;
 	bool is_neighbour;

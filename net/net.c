@@ -234,6 +234,7 @@ static void take_config(struct net *n, const struct net_config *c)
 	n->genesis = c->genesis;
 	n->genesis_file = c->genesis_file;
 	n->admit_strangers = c->admit_strangers;
+	n->guest = c->guest;
 	n->limits = c->limits;
 	n->callbacks = c->callbacks;
 	snprintf(n->version, sizeof(n->version), "%s", c->version);

@@ -77,6 +77,7 @@ struct net_config {
 	size_t validator_count;
 	bool admit_strangers; /* as observers; else only validators, bootstrap
 			       * peers and those the operator added */
+	bool guest;	      /* learns addresses, and passes none on */
 	struct bytes genesis_file; /* served to those who join; may be empty */
 	struct net_limits limits;
 	struct net_callbacks callbacks;

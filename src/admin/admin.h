@@ -151,6 +151,7 @@ struct admin_location {
 };
 
 struct admin_checkpoint {
+	struct hash digest;
 	struct hash block_hash;
 	struct hash state_root;
 	struct hash outcome_root;

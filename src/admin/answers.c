@@ -515,6 +515,8 @@ static const struct rpc_field CHECKPOINT_GET[] = {
 	{"state_root", "hash", "after that block"},
 	{"outcome_root", "hash",
 	 "of the results since the checkpoint before (ledger.md 6)"},
+	{"digest", "hash",
+	 "what validators sign, anchors hold and join --trust takes"},
 	{"epoch", "decimal", "of consensus, whose validators sign it"},
 	{"certified", "boolean", "whether a quorum has signed it"},
 	{"weight.signed", "decimal", ""},

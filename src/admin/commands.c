@@ -859,7 +859,7 @@ static const struct cli_option REPLAY_OPTIONS[] = {
 	OPTIONS_END};
 static const struct cli_option LOAD_OPTIONS[] = {
 	{"network", "DIR", false,
-	 "use the running network of testnet up; absent: start one"},
+	 "use the running network of testnet up or load; absent: start one"},
 	{"validators", "N", false, "validators of the started network; 4"},
 	{"dir", "DIR", false,
 	 "start the network there, and leave it running; absent: it is "

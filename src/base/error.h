@@ -91,6 +91,9 @@
 	  "64 hex digits, @, a host and a port")                               \
 	X(PEER_DOWN, 207, "peer_down", "the peer is not connected",            \
 	  "peers tells why")                                                   \
+	X(NO_SOURCE, 208, "no_source", "no peer gives a whole snapshot",       \
+	  "try again, with more peers: what was fetched is kept; --full "      \
+	  "needs no snapshot")                                                 \
 	/* Consensus. */                                                       \
 	X(NOT_VALIDATOR, 300, "not_validator",                                 \
 	  "the signer is not a validator of this epoch",                       \

@@ -15,6 +15,7 @@ static void show_checkpoint(struct cli *cli, const json_t *c)
 	printf("block         %s\n", json_get_text(c, "block_hash"));
 	printf("state root    %s\n", json_get_text(c, "state_root"));
 	printf("outcome root  %s\n", json_get_text(c, "outcome_root"));
+	printf("digest        %s\n", json_get_text(c, "digest"));
 	epochs_show_signed(c, 14);
 }
 

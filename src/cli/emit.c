@@ -229,6 +229,7 @@ static const struct {
 	{ERR_CONFIG, CLI_EXIT_CHECK_FAILED},
 	{ERR_GENESIS, CLI_EXIT_CHECK_FAILED},
 	{ERR_TIMEOUT, CLI_EXIT_TIMEOUT},
+	{ERR_NO_SOURCE, CLI_EXIT_TIMEOUT},
 };
 
 enum cli_exit cli_exit_of(enum err code)

@@ -17,6 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define CHAIN_ID       "load-1"
 #define VOTING_MS      (30 * MS_DAY)
 #define VALID_MS       (6 * MS_HOUR)
 #define ANSWER_MS      60000u
@@ -124,7 +125,7 @@ static enum err add_accounts(struct load *l, struct genesis *genesis)
 
 static enum err make_genesis(struct load *l, struct genesis *genesis)
 {
-	enum err e = setup_genesis(genesis, "load-1", false, &l->text);
+	enum err e = setup_genesis(genesis, CHAIN_ID, false, &l->text);
 
 	if (!e)
 		e = genesis_param_set(genesis, "standard.delay_ms", 0,
@@ -203,7 +204,8 @@ static enum err open_lab(struct load *l)
 			     cli_option(l->cli, "dir"), genesis, &l->text);
 	genesis_fini(genesis);
 	free(genesis);
-	if (!e && network) {
+	/* One that an earlier run has left has keys that follow from names. */
+	if (!e && network && strcmp(l->lab.net->chain_id, CHAIN_ID) != 0) {
 		e = keystore_list(l->lab.net->keys, add_name, l, &l->text);
 		if (!e)
 			e = keep_voters(l);
@@ -227,7 +229,7 @@ static enum err next_nonce(struct load *l, const struct secret_key *key,
 	enum err e;
 
 	*nonce = 0;
-	if (!l->names)
+	if (l->lab.own)
 		return ERR_OK;
 	params = json_object();
 	json_put(params, "account", json_key(secret_key_public(key)));
@@ -407,7 +409,7 @@ static enum err sign_all(struct load *l)
 			return e;
 		/* The first client's proposals took nonces before. */
 		e = next_nonce(l, key, &nonce);
-		if (!l->names && c == 0)
+		if (l->lab.own && c == 0)
 			nonce = l->proposal_count;
 		for (uint64_t n = 0; !e && n * l->clients + c < l->total; n++) {
 			struct bulk_item *item;

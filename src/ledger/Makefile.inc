@@ -108,6 +108,12 @@ test_statetree_SOURCES = tests/unit/test_statetree.c
 test_statetree_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_statetree_LDADD = libledger.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
+check_PROGRAMS += test_snapshot
+TESTS += test_snapshot
+test_snapshot_SOURCES = tests/unit/test_snapshot.c
+test_snapshot_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_snapshot_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
+
 check_PROGRAMS += test_batch_fault
 TESTS += test_batch_fault
 test_batch_fault_SOURCES = tests/unit/test_batch_fault.c

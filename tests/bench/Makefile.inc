@@ -1,4 +1,4 @@
-EXTRA_DIST += tests/bench/run
+EXTRA_DIST += tests/bench/run tests/bench/history.py
 
 check_PROGRAMS += tests/bench/lists
 tests_bench_lists_SOURCES = tests/bench/lists.c
@@ -9,5 +9,6 @@ tests_bench_lists_LDADD = libadmin.a $(GENESIS_LIBS) $(STORAGE_LIBS) \
 # make bench, or make bench FIGURES="limit idle"
 .PHONY: bench
 bench: all tests/bench/bench_governance$(EXEEXT) \
-	tests/bench/bench_storage$(EXEEXT) tests/bench/lists$(EXEEXT)
+	tests/bench/bench_storage$(EXEEXT) tests/bench/lists$(EXEEXT) \
+	tests/daemon/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)

@@ -9,6 +9,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/gateway.py \
 	tests/daemon/lib/genesis.py \
 	tests/daemon/lib/invariants.py \
+	tests/daemon/lib/joining.py \
 	tests/daemon/lib/load.py \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
@@ -70,13 +71,15 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_safeguards.py \
 	tests/daemon/test_setup.py \
 	tests/daemon/test_signlog.py \
+	tests/daemon/test_snapshots.py \
 	tests/daemon/test_spec.py \
 	tests/daemon/test_spec_epochs.py \
 	tests/daemon/test_strangers.py \
 	tests/daemon/test_sync.py \
 	tests/daemon/test_testnet.py \
 	tests/daemon/test_upgrade.py \
-	tests/daemon/test_vote.py
+	tests/daemon/test_vote.py \
+	tests/daemon/test_witnesses.py
 
 check_PROGRAMS += tests/daemon/liar
 tests_daemon_liar_SOURCES = tests/daemon/liar.c
@@ -93,6 +96,12 @@ check_PROGRAMS += tests/daemon/later
 tests_daemon_later_SOURCES = tests/daemon/later.c src/node/main.c
 tests_daemon_later_CFLAGS = $(AM_CFLAGS)
 tests_daemon_later_LDADD = $(bcai_govd_LDADD)
+
+check_PROGRAMS += tests/daemon/bad-source
+tests_daemon_bad_source_SOURCES = tests/daemon/bad_source.c src/node/main.c
+tests_daemon_bad_source_CFLAGS = $(AM_CFLAGS)
+tests_daemon_bad_source_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=net_send
+tests_daemon_bad_source_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/daemon/later-gov
 tests_daemon_later_gov_SOURCES = tests/daemon/later.c src/cli/main.c

@@ -122,6 +122,11 @@ def test_guide_tour(context):
     follow(context, "doc/guide/tour.md")
 
 
+def test_guide_join(context):
+    """The page about joining prints what it shows"""
+    follow(context, "doc/guide/join.md", pause=0)
+
+
 def follow_with_chain(context, page):
     find_program("anvil")
     tools = os.path.dirname(find_program("cast"))

@@ -16,19 +16,22 @@ class Daemon:
     """A bcai-govd of our own beside a test network. It ends when it is told
     to, with exit code 0, or as the test says by `codes`."""
 
+    program = "bcai-govd"
+    environment = {}
+
     def __init__(self, context, folder, *settings, codes=(0,),
                  listen="127.0.0.1:0"):
         self.codes = codes
         self.folder = folder
         self.socket = os.path.join(folder, "admin.sock")
         self.log = open(folder + ".log", "w+")
-        words = [os.path.join(context.build, "bcai-govd"), "--data-dir",
+        words = [os.path.join(context.build, self.program), "--data-dir",
                  folder]
         for setting in [f"listen={listen}"] * bool(listen) + [*settings]:
             words += ["--set", setting]
         self.process = subprocess.Popen(
             words, stdin=subprocess.DEVNULL, stdout=self.log,
-            stderr=self.log)
+            stderr=self.log, env={**os.environ, **self.environment})
 
     def __enter__(self):
         return self

@@ -21,6 +21,11 @@ tests_fuzz_replay_receipt_SOURCES = \
 	tests/fuzz/fuzz_receipt.c tests/fuzz/replay.c
 tests_fuzz_replay_receipt_LDADD = $(LEDGER_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_snapshot
+tests_fuzz_replay_snapshot_SOURCES = \
+	tests/fuzz/fuzz_snapshot.c tests/fuzz/replay.c
+tests_fuzz_replay_snapshot_LDADD = libnode.a $(LEDGER_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_signlog
 tests_fuzz_replay_signlog_SOURCES = \
 	tests/fuzz/fuzz_signlog.c tests/fuzz/replay.c
@@ -90,7 +95,10 @@ noinst_PROGRAMS += tests/fuzz/fuzz_tx tests/fuzz/fuzz_batch \
 	tests/fuzz/fuzz_genesis tests/fuzz/fuzz_receipt \
 	tests/fuzz/fuzz_signlog tests/fuzz/fuzz_jsonrpc \
 	tests/fuzz/fuzz_actions tests/fuzz/fuzz_records \
-	tests/fuzz/fuzz_export
+	tests/fuzz/fuzz_export tests/fuzz/fuzz_snapshot
+tests_fuzz_fuzz_snapshot_SOURCES = tests/fuzz/fuzz_snapshot.c
+tests_fuzz_fuzz_snapshot_LDADD = $(tests_fuzz_replay_snapshot_LDADD)
+tests_fuzz_fuzz_snapshot_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_export_SOURCES = tests/fuzz/fuzz_export.c
 tests_fuzz_fuzz_export_LDADD = $(STORAGE_LIBS)
 tests_fuzz_fuzz_export_LDFLAGS = $(LIBFUZZER_LINK)

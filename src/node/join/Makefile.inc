@@ -10,3 +10,11 @@ libnode_a_SOURCES += \
 	src/node/join/stage.c src/node/join/steps.h \
 	src/node/join/witness.c
 EXTRA_DIST += src/node/join/README.md
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_lineage
+TESTS += test_lineage
+test_lineage_SOURCES = tests/unit/test_lineage.c $(EPOCHS_FIXTURE)
+test_lineage_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_lineage_LDADD = libnode.a $(LEDGER_LIBS) $(CMOCKA_LIBS)
+endif

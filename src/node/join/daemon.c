@@ -81,7 +81,8 @@ static enum err run(struct node *n, uint64_t above, struct err_text *text)
 		log_info(NODE, "joined by the snapshot of height %" PRIu64 "%s",
 			 result->checkpoint.height,
 			 order.witness_count ? "; the anchor agrees" : "");
-	} else if (!e || e == ERR_TIMEOUT) {
+	} else if (!e || (e == ERR_NO_SOURCE &&
+			  !file_is_there(order.data_dir, JOIN_SNAPSHOT))) {
 		/* Peers may all be down, or know this node only by dialling. */
 		log_warn(NODE, "no peer gives a snapshot: asking for blocks");
 		e = ERR_OK;

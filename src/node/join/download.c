@@ -205,7 +205,7 @@ static enum err take_chunk(struct download *d, struct source *p,
 		source_name(d->sources, p, "stopped serving in the middle");
 		source_forget(p);
 		if (++p->broken_offers >= BROKEN_OFFERS_MAX)
-			source_drop(d->sources, p, "withholds chunk %u", chunk);
+			source_drop(d->sources, p, "stopped serving again");
 		return ERR_OK;
 	}
 	if (!snapshot_chunk_holds(&head->chunks[chunk], ask->answer)) {
@@ -288,7 +288,7 @@ static enum err fetch(struct download *d)
 				hoped_ms = clock_mono_ms();
 		}
 		if (!e && clock_mono_ms() > hoped_ms + DESERTED_MS)
-			e = ERR_TIMEOUT;
+			e = ERR_NO_SOURCE;
 	}
 	return e;
 }

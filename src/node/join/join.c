@@ -4,7 +4,7 @@
 #include <fcntl.h>
 #include <string.h>
 
-/* ERR_TIMEOUT: another round may bring it. */
+/* ERR_NO_SOURCE: another round may bring it. */
 static enum err take(struct sources *s, struct snapshot_file **file,
 		     struct source *by, struct err_text *text)
 {
@@ -15,7 +15,7 @@ static enum err take(struct sources *s, struct snapshot_file **file,
 	lineage_validators(&by->lineage, &validators, by->lineage.last);
 	sources_prefer(s, &validators);
 	e = download(s, file, by, text);
-	if (e == ERR_TIMEOUT && ++by->broken_offers >= BROKEN_OFFERS_MAX)
+	if (e == ERR_NO_SOURCE && ++by->broken_offers >= BROKEN_OFFERS_MAX)
 		source_drop(s, by, "does not give what it offers");
 	if (e)
 		return e;
@@ -23,7 +23,7 @@ static enum err take(struct sources *s, struct snapshot_file **file,
 	/* Behind the last block of an epoch the node begins in the next. */
 	if (!offers_prove(s, by,
 			  head->header.epoch + block_seals(&head->header)))
-		return ERR_TIMEOUT;
+		return ERR_NO_SOURCE;
 	s->result->checkpoint = head->certificate.checkpoint;
 	s->result->bytes = head->bytes;
 	s->result->chunks = head->count;
@@ -34,39 +34,35 @@ static enum err take(struct sources *s, struct snapshot_file **file,
 static enum err without_offer(const struct sources *s, bool begun,
 			      struct err_text *text)
 {
-	const struct source *named = NULL;
+	const struct source *faulty = NULL;
 	bool reached = false;
+	enum err e = ERR_NO_SOURCE;
 
 	for (size_t i = s->count; i-- > 0;) {
 		const struct source *p = &s->list[i];
 
 		reached |= p->up && !p->dropped;
 		if (p->peer->fault.text[0])
-			named = p;
+			faulty = p;
 	}
-	if (!begun && !named && reached)
-		return s->order->witness_count == 0
-			       ? ERR_OK
-			       : err_set(text, ERR_CHECK_FAILED,
-					 "no peer has a snapshot whose history "
-					 "could be compared");
-	if (!named)
-		return err_set(text, ERR_TIMEOUT,
-			       "no peer answers with a snapshot; what was "
-			       "fetched is kept for the next try");
-	return err_set(text,
-		       begun || !named->offer.height ? ERR_TIMEOUT
-						     : ERR_CHECK_FAILED,
-		       "no peer is left; %s %.170s", named->name,
-		       named->peer->fault.text);
+	if (reached && !begun)
+		e = s->order->witness_count > 0 ? ERR_CHECK_FAILED : ERR_OK;
+	if (e && faulty)
+		return err_set(text, e, "peer %s %.180s", faulty->name,
+			       faulty->peer->fault.text);
+	if (e == ERR_CHECK_FAILED)
+		return err_set(text, e,
+			       "no peer has a snapshot whose history could be "
+			       "compared");
+	return e ? err_set(text, e, "none answers") : ERR_OK;
 }
 
 static enum err run_rounds(struct sources *s, struct snapshot_file **file,
 			   struct err_text *text)
 {
-	enum err e = ERR_TIMEOUT;
+	enum err e = ERR_NO_SOURCE;
 
-	for (bool begun = false; e == ERR_TIMEOUT; begun = true) {
+	for (bool begun = false; e == ERR_NO_SOURCE; begun = true) {
 		struct source *by = NULL;
 
 		e = offers_choose(

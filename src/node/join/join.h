@@ -70,7 +70,7 @@ struct join_result {
  *
  * ERR_CHECK_FAILED  peers contradict a witness or each other, or cannot be
  *                   compared with it; `text` says whom not to believe
- * ERR_TIMEOUT       no peer is left that gives the rest
+ * ERR_NO_SOURCE     no peer is left that gives the rest
  * ERR_PEER_ADDRESS, ERR_DISK_FULL, ERR_IO */
 enum err join_run(struct join_result *out, const struct join_order *order,
 		  struct err_text *text) MUST_USE;

@@ -279,6 +279,7 @@ static enum err open_net(struct sources *s, struct err_text *text)
 		.validators = founders,
 		.validator_count = order->genesis->validator_count,
 		.admit_strangers = true, /* to learn of them; nobody dials in */
+		.guest = true,
 		.callbacks = {.context = s,
 			      .on_message = on_message,
 			      .on_peer_up = on_up,

@@ -21,7 +21,7 @@ enum err witness_compare(struct sources *s, struct source *p,
 			 struct err_text *text) MUST_USE;
 
 /* The snapshot that `by` offered, from all who have it, into JOIN_SNAPSHOT.
- * *file is what was there, or NULL. ERR_TIMEOUT: nobody gives the rest. */
+ * *file is what was there, or NULL. ERR_NO_SOURCE: nobody gives the rest. */
 enum err download(struct sources *s, struct snapshot_file **file,
 		  const struct source *by, struct err_text *text) MUST_USE;
 

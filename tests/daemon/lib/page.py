@@ -31,6 +31,9 @@ VOLATILE = [
     (r"\bheight NUMBER of [\d,]+", "height NUMBER"),
     (r"\bpeers at [\d,]+", "peers at NUMBER"),
     (r"\b\d+ MiB are free", "SOME MiB are free"),
+    (r"(?m)^snapshot \d+ / \d+", "snapshot ALL"),
+    # What a terminal says of a job.
+    (r"(?m)^\[\d+\] \d+$\n?", ""),
     (r"\b\d+ bytes wait\b", "SOME bytes wait"),
     (r"\b0\.\d+ coins", "FEE coins"),
     (r"[\d,]+ gas\b", "GAS gas"),

@@ -1,0 +1,181 @@
+"""Figures of networks with a past: joining, memory, disk, backups, and what
+that work costs those who vote meanwhile. Days pass by a clock that is moved."""
+
+import contextlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import socket
+import statistics
+import struct
+import subprocess
+import threading
+import time
+
+ROUNDS = 3
+DAY_MS = 86400000
+# BENCH_ACCOUNTS=10000 tries the same in a few minutes.
+ACCOUNTS = int(os.environ.get("BENCH_ACCOUNTS", "1000000"))
+
+
+def call(folder, method, **params):
+    """The result; None while there is none."""
+    with contextlib.suppress(OSError, ValueError), \
+            socket.socket(socket.AF_UNIX) as link:
+        link.connect(os.path.join(folder, "admin.sock"))
+        link.sendall(json.dumps({"jsonrpc": "2.0", "id": 1, "method": method,
+                                 "params": params}).encode() + b"\n")
+        return json.loads(link.makefile().readline()).get("result")
+    return None
+
+
+def wait(what, test, seconds=600):
+    end = time.monotonic() + seconds
+    while not test():
+        if time.monotonic() > end:
+            raise SystemExit(f"bench: in {seconds} s not: {what}")
+        time.sleep(0.05)
+
+
+def timed(work, *words):
+    began = time.monotonic()
+    work(*words)
+    return time.monotonic() - began
+
+
+class Past:
+    """A network made by `load`, on a clock of its own."""
+
+    def __init__(self, bench, validators, clients):
+        self.bench = bench
+        self.folder = os.path.join(bench.work, "past")
+        self.first = os.path.join(self.folder, "node0")
+        self.clock = pathlib.Path(bench.work, "clock")
+        self.clock.write_bytes(bytes(8))
+        self.days = 0
+        self.clients = clients
+        bench.environment = {
+            **os.environ, "BCAI_CLOCK_FILE": str(self.clock),
+            "LD_PRELOAD": os.path.join(bench.build, "tests/daemon/clockstep.so")}
+        bench.gov("load", "--dir", self.folder, "--validators", str(validators),
+                  "--clients", "1", "--bystanders", str(ACCOUNTS - 1), "--txs", "1")
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.bench.gov("testnet", "down", "--dir", self.folder)
+        self.bench.environment = None
+        shutil.rmtree(self.folder)
+
+    def nodes(self):
+        return json.loads(pathlib.Path(self.folder, "testnet.json").read_text())["nodes"]
+
+    def gov(self, *words):
+        return self.bench.gov("--data-dir", self.first, *words)
+
+    def load(self, *words):
+        run = self.bench.gov("load", "--network", self.folder, "--clients",
+                             str(self.clients), *words, timeout=3600)
+        if run["refused"]:
+            raise SystemExit(f"bench: refused: {run['refusals']}")
+        return run
+
+    def move_on(self, days):
+        self.days += days
+        with self.clock.open("r+b") as file:
+            file.write(struct.pack("=q", self.days * DAY_MS))
+
+    def month(self, txs, ballots):
+        """Votes are opened, get so many ballots, and end."""
+        self.load("--txs", str(txs), "--ballots-per-tx", str(ballots),
+                  "--seconds", "3600", "--in-flight", "1024")
+        self.move_on(31)
+        wait("the votes end", lambda: not self.gov("proposal", "list", "--open"))
+        now_ms = time.time() * 1000 + (self.days - 1) * DAY_MS
+        wait("a checkpoint", lambda: int(self.gov("checkpoint")["time_ms"]) > now_ms)
+
+    def restart(self, setting=""):
+        for i, node in enumerate(self.nodes()):
+            self.bench.gov("testnet", "kill", str(i), "--dir", self.folder)
+            with open(os.path.join(self.folder, node["name"], "config.yaml"), "a",
+                      encoding="utf-8") as file:
+                file.write(setting)
+            self.bench.gov("testnet", "start", str(i), "--dir", self.folder,
+                           "--timeout", "600")
+
+    def memory_mb(self, kind):
+        status = pathlib.Path(f"/proc/{self.nodes()[0]['pid']}/status").read_text()
+        return int(re.search(rf"{kind}:\s+(\d+) kB", status)[1]) / 1024
+
+    def join_words(self):
+        guest = os.path.join(self.bench.work, "guest")
+        shutil.rmtree(guest, ignore_errors=True)
+        return ["--data-dir", guest, "join",
+                *(f"{node['node_id']}@{node['p2p']}" for node in self.nodes()),
+                "--listen", "127.0.0.1:0", "--genesis-hash",
+                call(self.first, "node.status")["genesis_hash"]]
+
+    def join_s(self):
+        """From an empty folder to a node that is ready; the peer has to make the
+        snapshot first, for its state has just changed."""
+        time.sleep(ACCOUNTS / 25000)  # Its rest behind the last one.
+        self.load("--clients", "1", "--txs", "1")
+        time.sleep(6)
+        words = self.join_words()
+        began = time.monotonic()
+        if not self.bench.gov(*words)["snapshot"]:
+            raise SystemExit("bench: the join took no snapshot")
+        with subprocess.Popen([os.path.join(self.bench.build, "bcai-govd"), *words[:2]],
+                              stderr=subprocess.DEVNULL, env=self.bench.environment) as node:
+            try:
+                wait("the guest is ready", lambda: call(words[1], "node.ready"))
+                return time.monotonic() - began
+            finally:
+                node.terminate()
+
+
+def backups(past, show):
+    file, copy, restored = (os.path.join(past.bench.work, name)
+                            for name in ("backup", "copy", "restored"))
+
+    def plain():
+        shutil.copyfile(file, copy)
+        with open(copy, "rb") as written:
+            os.fsync(written.fileno())
+
+    seconds = {"backup": timed(past.gov, "backup", "create", file),
+               "copy": timed(plain),
+               "restore": timed(past.bench.gov, "--data-dir", restored, "restore", file)}
+    size = os.path.getsize(file) / 1e6
+    show("backup_mb", size, "MB")
+    for name, took in seconds.items():
+        show(f"{name}_mb_per_s", size / took, "MB/s")
+    os.remove(file)
+    os.remove(copy)
+    shutil.rmtree(restored)
+
+
+def years(bench, show):
+    """A tenth of the accounts vote on 100 proposals a month; one month, and ten."""
+    seen = []
+    with Past(bench, 1, ACCOUNTS // 10) as past:
+        for months, name in ((1, ""), (9, "_10x")):
+            for _ in range(months):
+                past.month(past.clients, 100)
+            figures = {"join": statistics.median(past.join_s() for _ in range(ROUNDS)),
+                       "memory": past.memory_mb("RssAnon")}
+            show(f"history{name}_ballots", int(past.gov("stats")["ballots"]), "ballots")
+            show(f"mapped{name}_mb", past.memory_mb("RssFile"), "MiB")
+            if not seen:
+                backups(past, show)
+            past.restart()
+            figures["memory_restarted"] = past.memory_mb("RssAnon")
+            for figure, value in figures.items():
+                ending, unit = ("s", "s") if figure == "join" else ("mb", "MiB")
+                show(f"{figure}{name}_{ending}", value, unit, 1)
+            seen.append(figures)
+    for figure, value in seen[0].items():
+        show(f"{figure}_10x_ratio", seen[1][figure] / value, "times", 3)

@@ -1,0 +1,71 @@
+/* bcai-govd as a joiner must not rely on: linked with --wrap=net_send, it does
+ * to its answers what the file named by BCAI_BAD_SOURCE says at that moment.
+ *
+ *	chunk, head, offer, epochs   changes a bit in those
+ *	silent, exit, none           behind two chunks: no answer, no process,
+ *"none" slow                         a chunk takes 30 ms
+ */
+#include "base/clock.h"
+#include "base/files.h"
+#include "net/net.h"
+#include "node/snapshot/message.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define GOOD_CHUNKS 2u
+#define BODY_AT	    (SNAPSHOT_QUESTION_BYTES + 1)
+
+typedef enum err sender(struct net *net, const struct public_key *peer,
+			enum net_class class_, uint8_t kind, const void *data,
+			size_t size);
+sender real_send __asm__("__real_net_send");
+sender bad_send __asm__("__wrap_net_send");
+
+/* What is left of the answer; 0: nothing is sent. */
+static size_t spoil(const char *how, uint8_t *answer, size_t size)
+{
+	static const char *const TOPICS[] = {"", "offer", "epochs", "head",
+					     "chunk"};
+	static unsigned chunks;
+	const uint8_t topic = answer[0];
+
+	if (topic <= SNAPSHOT_CHUNK && strcmp(how, TOPICS[topic]) == 0)
+		answer[topic == SNAPSHOT_HEAD ? BODY_AT + 20 : size - 1] ^= 1;
+	if (topic == SNAPSHOT_OFFER)
+		chunks = 0;
+	if (topic != SNAPSHOT_CHUNK)
+		return size;
+	if (strcmp(how, "slow") == 0)
+		clock_sleep_ms(30);
+	if (++chunks <= GOOD_CHUNKS)
+		return size;
+	if (strcmp(how, "exit") == 0)
+		_exit(EXIT_FAILURE);
+	if (strcmp(how, "none") == 0) {
+		answer[SNAPSHOT_QUESTION_BYTES] = SNAPSHOT_NONE;
+		return BODY_AT;
+	}
+	return strcmp(how, "silent") == 0 ? 0 : size;
+}
+
+enum err bad_send(struct net *net, const struct public_key *peer,
+		  enum net_class class_, uint8_t kind, const void *data,
+		  size_t size)
+{
+	uint8_t *how, *answer;
+	size_t how_size;
+	enum err e = ERR_OK;
+
+	if (kind != WIRE_SNAPSHOT || size <= BODY_AT ||
+	    file_read(&how, &how_size, getenv("BCAI_BAD_SOURCE"), 16, NULL))
+		return real_send(net, peer, class_, kind, data, size);
+	answer = mem_copy(data, size);
+	size = spoil((const char *)how, answer, size);
+	if (size > 0)
+		e = real_send(net, peer, class_, kind, answer, size);
+	free(answer);
+	free(how);
+	return e;
+}

@@ -1,0 +1,112 @@
+"""What the tests of joins share: a state of many chunks, the command, and nodes
+that serve a joiner well or badly."""
+
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+
+from test_join import Daemon
+
+from lib.network import CommandLine, Failure, Network, Node, Nodes, wait_until
+
+
+class Large(Network):
+    """One validator and a state of some megabytes, made by `load`."""
+
+    def __init__(self, context, accounts=20000):
+        Nodes.__init__(self, context.build, os.path.join(context.folder, "large"))
+        self.load("--dir", self.folder, "--validators", "1", "--bystanders", str(accounts))
+        rows = json.loads(pathlib.Path(self.folder, "testnet.json").read_text())["nodes"]
+        self.nodes = [Node(self, 0, rows[0])]
+        context.networks.append(self)
+
+    def load(self, *words):
+        self.cli("load", "--clients", "20", "--txs", "20", *words, expect=0, timeout=200)
+
+
+def certified(node):
+    """A checkpoint that covers all transactions so far."""
+    last = node.height()
+    while last > 1 and not node.rpc("block.get", height=last)["txs"]:
+        last -= 1
+    wait_until("a checkpoint", 30, lambda: int(node.rpc("checkpoint.get")["height"]) >= last)
+    return node.rpc("checkpoint.get")
+
+
+def address(node):
+    return f"{node.node_id}@{node.p2p.rpartition('@')[2]}"
+
+
+class Joiner:
+    def __init__(self, context, node):
+        self.context = context
+        self.genesis = node.status()["genesis_hash"]
+
+    def folder(self, name):
+        return os.path.join(self.context.folder, name)
+
+    def words(self, name, peers, *options):
+        return ["--data-dir", self.folder(name), "join", *map(address, peers),
+                "--genesis-hash", self.genesis, *options]
+
+    def join(self, name, peers, *options, expect=0):
+        return CommandLine(self.context.build).cli(
+            *self.words(name, peers, *options), expect=expect, timeout=120)
+
+    def begin(self, name, peers):
+        return subprocess.Popen(
+            [os.path.join(self.context.build, "bcai-gov"), *self.words(name, peers)],
+            stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+    def is_refused(self, peers, options, code, *says):
+        """And nothing is left that a daemon would start on."""
+        message = self.join("refused", peers, *options, expect=code).data["error"]["message"]
+        if not all(part in message for part in says):
+            raise Failure(f"{options}: {message!r} does not say {says}")
+        left = set(os.listdir(self.folder("refused"))) & {"genesis.json", "db"}
+        if left:
+            raise Failure(f"a refused join left {left}")
+
+
+def cut_off(folder):
+    """The node will know of no peer."""
+    for name in ("config.yaml", "peers.json"):
+        pathlib.Path(folder, name).unlink(missing_ok=True)
+
+
+def copy_node(folder, to):
+    shutil.copytree(folder, to, ignore=shutil.ignore_patterns("*.sock"))
+    cut_off(to)
+    return to
+
+
+class Source(Daemon):
+    """A daemon that does to joiners what `behave` says: see bad_source.c."""
+
+    program = "tests/daemon/bad-source"
+
+    def __init__(self, context, folder, *settings, alone=True, **options):
+        if alone:
+            cut_off(folder)
+        self.name = os.path.basename(folder)
+        self.build = context.build
+        self.how = pathlib.Path(folder + ".how")
+        self.environment = {"BCAI_BAD_SOURCE": str(self.how)}
+        super().__init__(context, folder, *settings, **options)
+        self.node_id = wait_until(f"{self.name} answers", 60, self.status)["node_id"]
+        self.p2p = re.findall(r"listening on (\S+)", self.text())[-1]
+
+    def behave(self, how):
+        self.how.write_text(how)
+
+    def cli(self, *words, **options):
+        return CommandLine(self.build).cli("--data-dir", self.folder, *words, **options)
+
+    def status(self):
+        return self.rpc("node.status")
+
+    def height(self):
+        return int(self.status()["height"])

@@ -1,0 +1,123 @@
+"""A join against a second witness, when validators have signed two histories."""
+
+import os
+import pathlib
+
+from lib import invariants
+from lib.decisions import VOTERS, expect, open_chains
+from lib.joining import Joiner, Source, certified, copy_node
+from lib.network import wait_until
+from test_snapshots import is_named
+
+MOSTLY_WAITS = True
+PARAMS = ["checkpoint.blocks=1", "proposal.max_open=100", "constitutional.voting_ms=6000",
+          "constitutional.delay_ms=0", "constitutional.timelock_ms=0",
+          "standard.delay_ms=7000000"]
+PEOPLE = [(name, 1000000, 100) for name in VOTERS[:3]]
+
+
+def propose(net, node, title, *words):
+    return node.cli("--keys", net.keys, "proposal", "submit", "--as", VOTERS[0], "--title", title,
+                    *(words or ("--type", "standard")), expect=0).data["proposal"]
+
+
+def turn(net, node, weight):
+    """The only validator goes on with another weight."""
+    number = propose(net, node, "A weight", "--type", "constitutional", "--action",
+                     f"validators add {node.node_id} {weight}")
+    wait_until("the vote opens", 30,
+               lambda: node.rpc("proposal.get", proposal=number)["state"] == "voting")
+    for name, _, _ in PEOPLE:
+        node.cli("--keys", net.keys, "vote", str(number), "for", "--as", name, expect=0)
+    wait_until("the next epoch", 60, lambda: int(node.status()["epoch"]) == 1)
+
+
+def second_history(context, net):
+    """The validator's folder as it is now, for somebody who has its key."""
+    first = net.nodes[0]
+    first.stop()
+    folder = copy_node(first.folder, os.path.join(context.folder, "twin"))
+    first.start()
+    return folder
+
+
+def test_witnesses_by_hand(context):
+    """Of two lines of validators from one genesis, --trust tells the true one and
+    names who shows the other; without it the join stops, too"""
+    net = context.network(validators=1, voters=PEOPLE, params=PARAMS)
+    first = net.nodes[0]
+    joiner = Joiner(context, first)
+    with Source(context, second_history(context, net)) as twin:
+        turn(net, twin, 7)
+        turn(net, first, 9)
+        propose(net, first, "True")
+        true = certified(first)
+        propose(net, first, "Later")
+        while int(certified(twin)["height"]) <= int(certified(first)["height"]):
+            propose(net, twin, "Made up")
+        forged = joiner.join("forged", [twin], "--full").data["dir"]
+        with Source(context, forged, alone=False) as copy:
+            invariants.same_state_root([twin, copy])
+            certified(copy)
+            joiner.join("warm", [copy])
+    trust = f"{true['height']}:{true['digest']}"
+    block = f"{true['height']}:0X{true['block_hash'].upper()}"
+    with Source(context, forged) as liar:
+        joiner.is_refused([first, liar], [], 6, "two certified histories", liar.node_id)
+        for options in (["--trust", trust], ["--trust", block], ["--full", "--trust", trust]):
+            joiner.is_refused([first, liar], options, 6, f"do not believe peer {liar.node_id}")
+        liar.behave("epochs")
+        is_named(joiner.join("past-a-lie", [first, liar]), liar, "the proof of epoch 1")
+    for given, code, says in (
+            (true["digest"], 3, "HEIGHT:HASH"), (trust[:-1], 3, "64 hex digits"),
+            (f"0:{true['digest']}", 3, "from 1 on"),
+            (f"9,000:{true['digest']}", 6, "cannot be compared"),
+            (f"{true['height']}:{true['state_root']}", 6, "trust the checkpoint's digest")):
+        joiner.is_refused([first], ["--trust", given], code, says)
+    joiner.join("by-block", [first], "--trust", block)
+    made = joiner.join("heir", [first], "--trust", trust).data
+    expect("the epoch", made["snapshot"]["epoch"], "1")
+    with Source(context, made["dir"]) as heir:
+        joiner.join("next", [heir], "--trust", trust)
+        joiner.is_refused([heir], ["--trust", block], 6, "it lacks the blocks")
+    with Source(context, joiner.folder("by-block"), alone=False) as follower:
+        propose(net, first, "And on")
+        invariants.same_state_root([first, follower])
+
+
+def test_witnesses_on_the_main_chain(context):
+    """The newest anchor is fetched and compared, by --anchor or by the
+    configuration; a peer with another history is not believed"""
+    net = context.network(validators=1, voters=PEOPLE, chains=1,
+                          params=[*PARAMS, "anchor.ms=1000"])
+    first, chain = net.nodes[0], net.chains[0]
+    open_chains(net)
+    joiner = Joiner(context, first)
+    anchor = ["--anchor", f"{chain.gateway}@{chain.url}"]
+
+    def anchored():
+        return chain.call(chain.gateway, "lastAnchor()(uint64)")
+
+    with Source(context, second_history(context, net)) as twin:
+        forked = first.height()
+        wait_until("an anchor of the true history", 90,
+                   lambda: anchored() > forked or not propose(net, first, "True"), 2)
+        chain.rpc("evm_setIntervalMining", 0)
+        chain.rpc("evm_setAutomine", False)
+        while twin.height() <= anchored():
+            propose(net, twin, "Made up")
+        certified(twin)
+        joiner.is_refused([twin], anchor, 6, twin.node_id, "the main chain's anchor")
+        settings = pathlib.Path(first.folder, "config.yaml").read_text()
+        settings = settings[settings.index("main_chain:"):]
+        pathlib.Path(joiner.folder("refused"), "config.yaml").write_text(settings)
+        joiner.is_refused([twin], [], 6, twin.node_id, "the main chain's anchor")
+    joiner.is_refused([first], ["--anchor", chain.url], 3, "GATEWAY@ENDPOINT")
+    joiner.is_refused([first], ["--anchor", f"0x{'12' * 20}@{chain.url}"], 1, "no gateway")
+    made = joiner.join("refused", [first]).data
+    expect("the witness", [(w["kind"], int(w["height"])) for w in made["witnesses"]],
+           [("anchor", anchored())])
+    kept = pathlib.Path(made["dir"], "config.yaml").read_text()
+    expect("the configuration", (kept.startswith(settings), first.node_id in kept), (True, True))
+    with Source(context, joiner.join("unasked", [first]).data["dir"]) as heir:
+        joiner.join("next", [heir], *anchor)
