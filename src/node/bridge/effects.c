@@ -322,6 +322,27 @@ uint64_t effects_released(const json_t *logs, const struct evm_address *vault)
 	return released;
 }
 
+bool effects_settled(struct hash *digest, const json_t *logs,
+		     const struct evm_address *gateway, uint64_t nonce)
+{
+	uint8_t word[EVM_WORD_BYTES];
+	struct writer w;
+
+	writer_init(&w, word, sizeof(word));
+	word_write_u64(&w, nonce);
+	for (size_t i = 0; i < json_array_size(logs); i++) {
+		const json_t *log = json_array_get(logs, i);
+		const json_t *topics = json_object_get(log, "topics");
+
+		if (is_event(log, gateway,
+			     "Settled(uint64,bytes32,uint8,bytes)") &&
+		    has_topic(log, 1, word))
+			return json_read_data(digest->b, HASH_BYTES,
+					      json_array_get(topics, 2));
+	}
+	return false;
+}
+
 /* --- Judging it --- */
 
 bool effect_is_expected(const struct effect *e, const struct u256 *before,

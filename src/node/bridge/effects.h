@@ -51,6 +51,10 @@ bool effect_in_logs(struct u256 *value, const struct effect *e,
 
 /* The stake that left this vault by them, in micro-tokens. */
 uint64_t effects_released(const json_t *logs, const struct evm_address *vault);
+/* The digest of what this gateway settled under that nonce; false: none of them
+ * names it. */
+bool effects_settled(struct hash *digest, const json_t *logs,
+		     const struct evm_address *gateway, uint64_t nonce);
 
 /* Is it as the call says, when nothing else touched it between the two? */
 bool effect_is_expected(const struct effect *e, const struct u256 *before,

@@ -203,9 +203,10 @@ struct chain_client {
 	uint64_t again_ms; /* when they may be read again */
 	struct {
 		uint64_t block, index;
-	} read_back;	     /* effects up to this log are looked at */
-	bool undone;	     /* the gateway has settled less than the state */
-	bool lost;	     /* chain batches that were final are not there */
+	} read_back;	   /* effects up to this log are looked at */
+	uint64_t upgraded; /* the last block that changed the gateway's code */
+	bool undone;	   /* the gateway has settled less than the state */
+	bool lost;	   /* chain batches that were final are not there */
 	uint64_t lost_nonce; /* the first of them */
 	uint64_t trouble_ms; /* since when; 0: all is well */
 	enum client_trouble { TROUBLE_NONE, TROUBLE_MONEY, TROUBLE_CHAIN } told;

@@ -24,6 +24,7 @@
 #define BEHIND_TURNS  40u /* times stagger_ms, to read what is final */
 #define AT_ONCE	      64u /* the oldest are settled first */
 #define READ_AGAIN_MS 30000u
+#define DIGEST_TOPICS 3u /* of a Settled that names one */
 
 struct sighting {
 	struct chain_client *client;
@@ -31,6 +32,8 @@ struct sighting {
 	uint8_t reason[CHAIN_REASON_BYTES];
 	struct hash
 		digest; /* of a chain batch, until it is found ours; or zeros */
+	bool nameless;	/* its event has no digest, and none is known yet */
+	uint64_t index; /* of that event, in its block */
 	uint64_t released;		 /* stake, by that chain batch */
 	uint64_t seen_ms;		 /* time of the day */
 	struct failures failures;	 /* to get its receipt */
@@ -104,8 +107,17 @@ static bool take_event(struct payload_chain_report *r, uint8_t *reason,
 	return false;
 }
 
-/* The gateway's event is of a nonce; was it our chain batch that had it? One of
- * the first release names no digest. */
+/* Only code of the first release names no digest: the gateway has it still, or
+ * got other code no earlier than this. Otherwise the end point hides it. */
+static bool may_lack_digest(const struct sighting *s)
+{
+	struct chain_client *c = s->client;
+
+	return (head_is_seen(c, 1) && !c->head.at.has_terms) ||
+	       s->report.block <= c->upgraded;
+}
+
+/* The gateway's event is of a nonce; was it our chain batch that had it? */
 static bool is_ours(struct sighting *s)
 {
 	static const struct hash NONE;
@@ -113,7 +125,7 @@ static bool is_ours(struct sighting *s)
 	const struct chain_batch *b =
 		governance_batch(g, s->report.chain, s->report.number);
 
-	if (!b || b->foreign ||
+	if (!b || b->foreign || s->nameless ||
 	    (!hash_equal(&s->digest, &NONE) &&
 	     !governance_batch_is(g, b, &s->digest)))
 		return false;
@@ -172,18 +184,29 @@ static bool is_repeated(const struct chain_client *c,
 	       last->report.number == r->number;
 }
 
-static void read_back(struct sighting *s, const struct chain_log *log)
+static void read_back(struct sighting *s)
 {
 	struct chain_client *c = s->client;
 
 	if (s->report.outcome != CHAIN_EXECUTED || !is_ours(s) ||
-	    log->block < c->read_back.block ||
-	    (log->block == c->read_back.block &&
-	     log->index <= c->read_back.index))
+	    s->report.block < c->read_back.block ||
+	    (s->report.block == c->read_back.block &&
+	     s->index <= c->read_back.index))
 		return;
-	c->read_back.block = log->block;
-	c->read_back.index = log->index;
+	c->read_back.block = s->report.block;
+	c->read_back.index = s->index;
 	effect_check_begin(c, &s->report);
+}
+
+static bool is_upgrade(const struct chain_client *c,
+		       const struct chain_log *log)
+{
+	static const char UPGRADED[] = "Upgraded(address)";
+	struct hash topic;
+
+	keccak256(&topic, UPGRADED, strlen(UPGRADED));
+	return log->topic_count > 0 && hash_equal(&log->topic[0], &topic) &&
+	       evm_address_equal(&log->address, &c->config->contracts.gateway);
 }
 
 static void on_log(void *context, const struct chain_log *log)
@@ -200,6 +223,9 @@ static void on_log(void *context, const struct chain_log *log)
 	s->report.chain = c->config->chain_id;
 	s->report.block = log->block;
 	s->report.tx = log->tx;
+	s->index = log->index;
+	if (is_upgrade(c, log))
+		c->upgraded = log->block;
 	if (!take_event(&s->report, s->reason, &event) ||
 	    (s->report.kind != SEEN_BATCH && !client_is_main(c)) ||
 	    is_repeated(c, &s->report) || is_settled(c, &s->report)) {
@@ -208,8 +234,10 @@ static void on_log(void *context, const struct chain_log *log)
 	}
 	/* A deposit's sender stands in the event, and nobody repays its fee. */
 	s->complete = s->report.kind == SEEN_DEPOSIT;
+	s->nameless = s->report.kind == SEEN_BATCH &&
+		      log->topic_count < DIGEST_TOPICS && !may_lack_digest(s);
 	DL_APPEND(c->sightings, s);
-	read_back(s, log);
+	read_back(s);
 	mainchain_look(c->main);
 }
 
@@ -241,6 +269,8 @@ static void on_reorg(void *context, uint64_t block)
 	take_back(c, block);
 	c->read_back.block = 0;
 	c->foreign.used = 0;
+	if (c->upgraded >= block)
+		c->upgraded = 0;
 	c->aim = 0;
 	c->reading.calm = false;
 	if (c->whole > block)
@@ -267,9 +297,24 @@ static bool read_fee(struct u256 *out, const json_t *receipt)
 	return true;
 }
 
+static bool take_digest(struct sighting *s, const json_t *receipt)
+{
+	if (!effects_settled(&s->digest, json_object_get(receipt, "logs"),
+			     &s->client->config->contracts.gateway,
+			     s->report.number) &&
+	    !may_lack_digest(s))
+		return false;
+	s->nameless = false;
+	read_back(s);
+	return true;
+}
+
 static void on_receipt(void *context, enum err e, const json_t *receipt,
 		       const char *data, const struct err_text *text)
 {
+	static const struct err_text HIDDEN = {
+		"the end point leaves out the event that says which batch was "
+		"settled"};
 	struct sighting *s = context;
 	struct payload_chain_report *r = &s->report;
 	uint64_t block;
@@ -285,6 +330,11 @@ static void on_receipt(void *context, enum err e, const json_t *receipt,
 		block == r->block &&
 		json_read_data(r->address.b, EVM_ADDRESS_BYTES,
 			       json_object_get(receipt, "from"));
+	if (s->complete && s->nameless && !take_digest(s, receipt)) {
+		s->complete = false;
+		e = ERR_CHAIN_CONTRACTS;
+		text = &HIDDEN;
+	}
 	if (client_is_main(s->client))
 		s->released =
 			effects_released(json_object_get(receipt, "logs"),
@@ -415,11 +465,12 @@ static bool is_event_expected(const struct chain_client *c)
 }
 
 /* Ours has failed then, and what the other released is written off. False: that
- * cannot be said yet. */
-static bool mark_foreign(struct sighting *s)
+ * cannot be said yet. `r` is a copy: the sighting stays what the chain said. */
+static bool mark_foreign(struct payload_chain_report *r,
+			 uint8_t reason[CHAIN_REASON_BYTES],
+			 const struct sighting *s)
 {
 	struct chain_client *c = s->client;
-	struct payload_chain_report *r = &s->report;
 	const struct chain_batch *b =
 		governance_batch(client_governance(c), r->chain, r->number);
 
@@ -428,7 +479,7 @@ static bool mark_foreign(struct sighting *s)
 	if (!b->foreign) {
 		foreign_note(c, r->number);
 		r->outcome = CHAIN_FAILED;
-		r->reason = foreign_reason(s->reason, &s->digest);
+		r->reason = foreign_reason(reason, &s->digest);
 	}
 	r->amount = s->released;
 	return r->amount == 0 ||
@@ -463,18 +514,24 @@ static void mark_forged(struct sighting *s)
 static bool report(struct sighting *s)
 {
 	struct chain_client *c = s->client;
-	struct payload p = {.kind = PAYLOAD_CHAIN_REPORT};
+	struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
+			    .chain_report = s->report};
+	uint8_t reason[CHAIN_REASON_BYTES];
 
+	if (s->nameless) {
+		ask_receipt(s);
+		return true;
+	}
 	if (s->report.kind == SEEN_ANCHOR && !is_our_anchor(s)) {
 		mark_forged(s);
 		return false;
 	}
-	if (s->report.kind == SEEN_BATCH && !is_ours(s) && !mark_foreign(s))
+	if (s->report.kind == SEEN_BATCH && !is_ours(s) &&
+	    !mark_foreign(&p.chain_report, reason, s))
 		return false;
 	/* Stake leaves behind the deposits that it came from. */
 	if (s->released > 0 && reports_open(c, SEEN_DEPOSIT, s->report.block))
 		return false;
-	p.chain_report = s->report;
 	if (s->complete)
 		reports_say(c, &p);
 	else
