@@ -12,17 +12,31 @@ static bool is_settled_by(const struct chain_batch *b, uint64_t block)
 	       b->settled.block <= block;
 }
 
+static void pass_bygone(struct chain_client *c, uint64_t block)
+{
+	const struct governance *g = client_governance(c);
+	struct bygone *b = &c->bygone;
+
+	if (block < b->block) /* The chain has lost blocks. */
+		*b = (struct bygone){0};
+	b->block = block;
+	while (is_settled_by(governance_batch(g, c->config->chain_id, b->nonce),
+			     block))
+		b->nonce++;
+}
+
 /* Not by nonce: emergencies overtake, and what is held falls behind. */
-static uint64_t count_settled(const struct chain_client *c, uint64_t block)
+static uint64_t count_settled(struct chain_client *c, uint64_t block)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_state *state = client_state(c);
 	uint64_t count = 0;
 
-	for (uint64_t n = 0; n < state->next_nonce; n++)
+	pass_bygone(c, block);
+	for (uint64_t n = c->bygone.nonce; n < state->next_nonce; n++)
 		count +=
 			is_settled_by(governance_batch(g, state->id, n), block);
-	return count;
+	return c->bygone.nonce + count;
 }
 
 static uint64_t lower(uint64_t a, uint64_t b)

@@ -74,6 +74,13 @@ struct reading {
 	struct failures failures;
 };
 
+/* What had ended by a block that was read: later readings begin behind it. */
+struct bygone {
+	uint64_t block;
+	uint64_t nonce;	      /* chain batches below were settled */
+	uint32_t withdrawals; /* the first so many were released or returned */
+};
+
 struct vault_check {
 	bool known; /* the main chain's: `equal` and `total` say something */
 	bool equal;
@@ -189,6 +196,7 @@ struct chain_client {
 	struct contract_check contract_check;
 	struct gateway_head head;
 	struct reading reading;
+	struct bygone bygone;
 	struct foreign foreign;
 	struct vault_check vault;
 	struct chain_task *tasks;

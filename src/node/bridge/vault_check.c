@@ -6,21 +6,52 @@
 
 #include <inttypes.h>
 
+static bool has_released_since(const struct chain_client *c, uint64_t block)
+{
+	const struct chain_state *state = client_state(c);
+
+	for (uint64_t n = c->bygone.nonce; n < state->next_nonce; n++) {
+		const struct chain_batch *b =
+			governance_batch(client_governance(c), state->id, n);
+
+		if (b->settled.block > block && b->proposal == 0)
+			return true;
+	}
+	return false;
+}
+
+static uint64_t released_since(struct chain_client *c, uint64_t block)
+{
+	const struct governance *g = client_governance(c);
+	uint32_t *bygone = &c->bygone.withdrawals;
+	uint64_t sum = 0;
+
+	for (uint32_t i = *bygone + 1; i <= governance_withdrawal_count(g);
+	     i++) {
+		const struct chain_withdrawal *w = governance_withdrawal(g, i);
+		bool released = w->state == WITHDRAWAL_RELEASED;
+
+		if (released &&
+		    governance_batch(g, c->config->chain_id, w->nonce)
+				    ->settled.block > block)
+			sum += w->amount;
+		else if (i == *bygone + 1 &&
+			 (released || w->state == WITHDRAWAL_RETURNED))
+			*bygone = i;
+	}
+	return sum;
+}
+
 /* The state may have settled what came later. */
-static uint64_t total_at(const struct chain_client *c, uint64_t block)
+static uint64_t total_at(struct chain_client *c, uint64_t block)
 {
 	const struct governance *g = client_governance(c);
 	const struct chain_state *state = client_state(c);
 	uint64_t total = state->vault;
 
-	for (uint32_t i = 1; i <= governance_withdrawal_count(g); i++) {
-		const struct chain_withdrawal *w = governance_withdrawal(g, i);
-
-		if (w->state == WITHDRAWAL_RELEASED &&
-		    governance_batch(g, state->id, w->nonce)->settled.block >
-			    block)
-			total += w->amount;
-	}
+	/* Asked first, since one withdrawal may stay open for years. */
+	if (has_released_since(c, block))
+		total += released_since(c, block);
 	for (uint64_t n = state->next_deposit;
 	     n > 0 && governance_chain_deposit(g, n - 1)->block > block; n--)
 		total -= governance_chain_deposit(g, n - 1)->amount;
@@ -32,7 +63,7 @@ static bool may_have_lost_since(const struct chain_client *c, uint64_t block)
 {
 	const struct chain_state *state = client_state(c);
 
-	for (uint64_t n = 0; n < state->next_nonce; n++) {
+	for (uint64_t n = c->bygone.nonce; n < state->next_nonce; n++) {
 		const struct chain_batch *b =
 			governance_batch(client_governance(c), state->id, n);
 
