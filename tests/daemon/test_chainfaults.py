@@ -401,7 +401,8 @@ def without_events(chain, *events):
             return value
         return {**value, "result": [
             log for log in logs
-            if not isinstance(log, dict) or topics.isdisjoint(log["topics"])]}
+            if not isinstance(log, dict)
+            or topics.isdisjoint(log.get("topics", []))]}
     return lie
 
 

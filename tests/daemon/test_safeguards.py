@@ -9,8 +9,9 @@ from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, \
     expect, open_chains, propose, vote_for
 from lib.evm import COIN, IMPLEMENTATION
 from lib.network import Failure, refuses, wait_until
-from lib.providers import use
-from test_chainfaults import EXECUTE, GWEI, node_secret
+from lib.providers import behind, use
+from test_chainfaults import EXECUTE, GWEI, SETTLED, node_secret, \
+    without_events
 from test_clock import Clock
 from test_commands import plain
 from test_relay import pay, status, wait_batch
@@ -260,6 +261,36 @@ def test_safeguards_stolen_keys(context):
     later(main, DAY_S)
     main.send(main.gateway, f"executeQueued({BATCH})", batch)
     expect("what he has", main.balance(THIEF), 6)
+
+
+def test_safeguards_hidden_digest(context):
+    """End points that leave out which batch was settled do not make a thief's
+    pass for ours: nothing is reported until a receipt names it"""
+    net, node, main = network(context, validators=1)
+    point, = behind(net, "plain")
+    in_logs = without_events(main, SETTLED[1])
+
+    def in_receipts_too(value):
+        receipt = value.get("result")
+        if not isinstance(receipt, dict) or "logs" not in receipt:
+            return in_logs(value)
+        logs = in_logs({"result": receipt["logs"]})["result"]
+        return {**value, "result": {**receipt, "logs": logs}}
+
+    point.lie = in_logs
+    decide(net, [new_terms(node, "--retry", "1h")])
+    main.rpc("anvil_setCode", FRIEND, REFUSING)
+    ours, = passed(net, [pay(main, FRIEND, 1)])
+    wait_problem(net, ours, "it fails now")
+    point.lie = in_receipts_too
+    steal(net, 6)
+    wait_until("it is said what the end point does", 60, lambda: "which batch "
+               "was settled" in (status(node)["problem"] or ""), 0.5)
+    expect("its state", node.rpc("proposal.get", proposal=ours)["state"],
+           "queued")
+    point.lie = in_logs
+    expect_in("NonceTaken", net.wait_state(ours, "execution-failed",
+                                           seconds=90)["reason"])
 
 
 def test_safeguards_forged_anchors(context):
