@@ -197,6 +197,8 @@ static json_t *event_value(const struct admin_event *e)
 		json_put(o, "epoch", json_u64(e->amount));
 		break;
 	}
+	if (e->told_by)
+		json_put(o, "told_by", json_key(e->told_by));
 	if (e->has_tx)
 		json_put(o, "tx", json_hash(&e->hash));
 	return o;
@@ -297,6 +299,8 @@ void admin_publish_block(struct admin_server *server, uint64_t height,
 		}
 	}
 	server->height = height;
+	/* It may have the transaction that peers are asked for. */
+	older_resume(server);
 }
 
 void admin_publish_later(struct admin_server *server, uint64_t height)
@@ -360,10 +364,20 @@ static void replay_block(struct admin_conn *c, struct subscription *sub)
 {
 	struct admin_server *s = c->server;
 	struct replay r = {c, sub};
+	const struct admin_need need = {.kind = ADMIN_NEED_BLOCK,
+					.height = sub->next_height};
+	struct err_text text = {"the events of that block are not held"};
+	struct admin_fetched got;
 	char line[1024];
-	enum err e;
+	enum err e = older_fetch(s, &got, &need, &text);
 
-	e = s->backend->events_at(s->ctx, sub->next_height, replay_event, &r);
+	if (e == ERR_BUSY) {
+		sub->rests_until = s->older.resumed + 1;
+		return;
+	}
+	if (!e)
+		e = s->backend->events_at(s->ctx, sub->next_height,
+					  replay_event, &r);
 	if (c->closing || c->dead)
 		return;
 	if (!e) {
@@ -372,15 +386,15 @@ static void replay_block(struct admin_conn *c, struct subscription *sub)
 	}
 	drop(c, sub);
 	conn_write(c, line,
-		   rpc_error_line(line, sizeof(line), e,
-				  "the events of that block are not held", 0));
+		   rpc_error_line(line, sizeof(line), e, text.text, 0));
 }
 
 /* It has past blocks to be told, and its reader takes them. */
 static bool is_hungry(const struct admin_conn *c,
 		      const struct subscription *sub)
 {
-	return sub->next_height <= c->server->height && !c->dead &&
+	return sub->next_height <= c->server->height &&
+	       sub->rests_until <= c->server->older.resumed && !c->dead &&
 	       !c->closing && c->out_size - c->out_start <= ADMIN_PAUSE_BYTES;
 }
 

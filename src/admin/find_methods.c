@@ -4,6 +4,7 @@
 #include "admin/json.h"
 #include "base/hex.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 struct search {
@@ -15,11 +16,11 @@ struct search {
 	bool looked; /* at one id at least: every page gets further */
 	bool more;   /* from `next` on */
 	struct hash next;
+	struct admin_fetched older; /* ids yet to be taken, descending */
 };
 
-static bool take(void *arg, const struct hash *id)
+static bool take(struct search *s, const struct hash *id)
 {
-	struct search *s = arg;
 	char hex[HASH_HEX_BYTES];
 	json_t *row;
 
@@ -39,6 +40,47 @@ static bool take(void *arg, const struct hash *id)
 		json_push(s->rows, row);
 	}
 	return true;
+}
+
+/* Those of older blocks up to this id; NULL: all that are left. */
+static void take_older(struct search *s, const struct hash *until)
+{
+	for (; s->older.id_count > 0 && !s->more; s->older.id_count--) {
+		const struct hash *id = &s->older.ids[s->older.id_count - 1];
+		int order = until ? hash_compare(id, until) : -1;
+
+		if (order > 0)
+			return;
+		if (order < 0)
+			take(s, id);
+	}
+}
+
+static bool take_stored(void *arg, const struct hash *id)
+{
+	struct search *s = arg;
+
+	take_older(s, id);
+	return !s->more && take(s, id);
+}
+
+static int descending(const void *a, const void *b)
+{
+	return hash_compare(b, a);
+}
+
+static enum err fetch_older(struct search *s, const struct hash *from)
+{
+	const struct admin_need need = {
+		.kind = ADMIN_NEED_IDS, .begins = s->begins, .ends = s->ends};
+	struct admin_fetched *o = &s->older;
+	enum err e = call_fetch(s->call, o, &need);
+
+	qsort(o->ids, o->id_count, sizeof(o->ids[0]), descending);
+	while (o->id_count > 0 &&
+	       hash_compare(&o->ids[o->id_count - 1], from) < 0)
+		o->id_count--;
+	return e;
 }
 
 /* The digits of a parameter, "" when it is absent. */
@@ -90,10 +132,13 @@ static enum err find(struct rpc_call *call,
 		e = call_limit(call, &s.limit);
 	if (!e)
 		e = take_from(call, s.begins, &from);
+	if (!e && call->method == rpc_method(RPC_TX_FIND))
+		e = fetch_older(&s, &from);
 	if (e)
 		return e;
 	s.rows = json_array();
-	e = each(call->server->ctx, &from, take, &s);
+	e = each(call->server->ctx, &from, take_stored, &s);
+	take_older(&s, NULL);
 	if (!e && !s.more && json_array_size(s.rows) == 0)
 		e = call->server->backend->whole(call->server->ctx,
 						 &call->text);
@@ -101,6 +146,9 @@ static enum err find(struct rpc_call *call,
 	json_put(call->result, list, s.rows);
 	json_put(call->result, "cursor",
 		 s.more ? json_hash(&s.next) : json_null());
+	if (s.older.searched_from > 1)
+		json_put(call->result, "searched_from",
+			 json_u64(s.older.searched_from));
 	return e;
 }
 

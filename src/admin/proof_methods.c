@@ -5,6 +5,24 @@
 
 #include <stdlib.h>
 
+static enum err fetch_tx(struct rpc_call *call, struct admin_fetched *got,
+			 struct hash *id)
+{
+	call_hash(call, "tx", id);
+	return call_fetch(
+		call, got,
+		&(struct admin_need){.kind = ADMIN_NEED_TX, .tx = *id});
+}
+
+static enum err fetch_height(struct rpc_call *call, enum admin_need_kind kind,
+			     uint64_t height)
+{
+	const struct admin_need need = {.kind = kind, .height = height};
+	struct admin_fetched got;
+
+	return call_fetch(call, &got, &need);
+}
+
 enum err rpc_TX_GET_handler(struct rpc_call *call)
 {
 	struct admin_server *s = call->server;
@@ -12,10 +30,11 @@ enum err rpc_TX_GET_handler(struct rpc_call *call)
 	struct admin_bytes raw = {NULL, 0};
 	struct hash id;
 	json_t *o;
-	enum err e;
+	struct admin_fetched got;
+	enum err e = fetch_tx(call, &got, &id);
 
-	call_hash(call, "tx", &id);
-	e = s->backend->tx_location(s->ctx, &id, &at);
+	if (!e)
+		e = s->backend->tx_location(s->ctx, &id, &at);
 	if (e)
 		return e;
 	o = json_object();
@@ -25,6 +44,8 @@ enum err rpc_TX_GET_handler(struct rpc_call *call)
 	json_put(o, "result", json_outcome(at.code));
 	json_put(o, "proposal",
 		 at.proposal ? json_count(at.proposal) : json_null());
+	if (got.is_told)
+		json_put(o, "told_by", json_key(&got.told_by));
 	e = s->backend->tx_raw(s->ctx, &id, &raw);
 	json_put(o, "raw", e ? json_null() : json_hex(raw.data, raw.size));
 	free(raw.data);
@@ -37,10 +58,11 @@ enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
 	struct admin_server *s = call->server;
 	struct admin_bytes receipt = {NULL, 0};
 	struct hash id;
-	enum err e;
+	struct admin_fetched got;
+	enum err e = fetch_tx(call, &got, &id);
 
-	call_hash(call, "tx", &id);
-	e = s->backend->receipt(s->ctx, &id, &receipt);
+	if (!e)
+		e = s->backend->receipt(s->ctx, &id, &receipt);
 	if (e)
 		return e;
 	call->result = json_object();
@@ -104,9 +126,13 @@ enum err rpc_BLOCK_GET_handler(struct rpc_call *call)
 	struct admin_server *s = call->server;
 	uint64_t height = call_number(call, "height", 0);
 	struct admin_block block = {.txs = NULL};
-	enum err e =
-		s->backend->block(s->ctx, height ? height : s->height, &block);
+	enum err e;
 
+	if (height == 0)
+		height = s->height;
+	e = fetch_height(call, ADMIN_NEED_BLOCK, height);
+	if (!e)
+		e = s->backend->block(s->ctx, height, &block);
 	if (!e)
 		call->result = block_value(&block);
 	free(block.txs);
@@ -118,10 +144,12 @@ enum err rpc_CHECKPOINT_GET_handler(struct rpc_call *call)
 {
 	struct admin_server *s = call->server;
 	struct admin_checkpoint c = {.signatures = NULL};
-	enum err e = s->backend->checkpoint(s->ctx,
-					    call_number(call, "height", 0), &c);
+	uint64_t height = call_number(call, "height", 0);
+	enum err e = fetch_height(call, ADMIN_NEED_CHECKPOINT, height);
 	json_t *o;
 
+	if (!e)
+		e = s->backend->checkpoint(s->ctx, height, &c);
 	if (e) {
 		free(c.signatures);
 		return e;

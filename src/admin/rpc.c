@@ -278,6 +278,15 @@ enum err server_judge_unknown(const struct admin_server *s, enum err e,
 	return whole;
 }
 
+enum err rpc_handle(struct rpc_call *call, enum rpc_method_id method)
+{
+	enum err e = HANDLERS[method](call);
+
+	return method == RPC_EVENTS_UNSUBSCRIBE
+		       ? e
+		       : server_judge_unknown(call->server, e, &call->text);
+}
+
 static void call_method(struct rpc_call *call, enum rpc_method_id method)
 {
 	enum err e;
@@ -288,9 +297,9 @@ static void call_method(struct rpc_call *call, enum rpc_method_id method)
 	} else {
 		e = check_params(call);
 		if (!e)
-			e = HANDLERS[method](call);
-		if (method != RPC_EVENTS_UNSUBSCRIBE)
-			e = server_judge_unknown(call->server, e, &call->text);
+			e = rpc_handle(call, method);
+		if (call->fetching)
+			e = older_put_off(call, method);
 	}
 	if (call->method->audited)
 		audit(call, e);

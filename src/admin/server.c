@@ -190,6 +190,7 @@ enum err admin_server_new(struct admin_server **out, struct ev_loop *loop,
 	s->readers = (struct admin_listener){
 		.server = s, .fd = -1, .most = RPC_READ};
 	submit_init(s);
+	older_init(s);
 	events_init(s);
 	ev_prepare_init(&s->prepare, on_turn_end);
 	s->prepare.data = s;
@@ -220,6 +221,7 @@ void admin_server_free(struct admin_server **server)
 	conn_reap(s);
 	ev_prepare_stop(s->loop, &s->prepare);
 	events_fini(s);
+	older_fini(s);
 	submit_fini(s);
 	free(s);
 }

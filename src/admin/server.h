@@ -2,12 +2,14 @@
  *
  * server.c listens and accepts; conn.c moves bytes and splits lines; rpc.c
  * turns a line into a call and a result into a line; submit.c keeps the
- * transactions that wait; events.c the subscriptions; *_methods.c answer. */
+ * transactions that wait; events.c the subscriptions; older.c the calls that
+ * wait for peers; *_methods.c answer. */
 #ifndef BCAI_ADMIN_SERVER_H
 #define BCAI_ADMIN_SERVER_H
 
 #include "admin/admin.h"
 #include "admin/commands.h"
+#include "admin/older.h"
 #include "base/lasting.h"
 
 #include <ev.h>
@@ -36,8 +38,9 @@ struct subscription {
 	uint64_t id;
 	uint64_t seq;
 	uint64_t next_height;
-	uint64_t skip;	/* events of that block, told before */
-	uint32_t types; /* bit a type */
+	uint64_t skip;	      /* events of that block, told before */
+	uint64_t rests_until; /* older.resumed: its block is being fetched */
+	uint32_t types;	      /* bit a type */
 };
 
 struct admin_conn {
@@ -86,6 +89,15 @@ struct pending {
 	uint32_t prev, next; /* of its connection, or the free list */
 	bool submitted;	     /* a transaction; else another call that waits */
 	bool finalized;
+	bool fetching; /* It waits in older.c. */
+};
+
+struct older_calls {
+	struct put_off *calls;
+	uint32_t count;
+	uint32_t due;	  /* so many of the first are to be tried again */
+	uint64_t resumed; /* how often the node has asked for that */
+	ev_timer timer;
 };
 
 struct admin_server {
@@ -102,6 +114,7 @@ struct admin_server {
 	ev_prepare prepare; /* writes what the turn produced */
 	ev_timer sweep;	    /* submissions that wait too long */
 	ev_timer replay;    /* subscriptions that catch up */
+	struct older_calls older;
 	struct pending *pending;
 	uint32_t pending_capacity, pending_free;
 	uint64_t height; /* of the last published block */
@@ -136,6 +149,7 @@ struct rpc_call {
 	struct rpc_id id;
 	json_t *result; /* set by the handler; stolen */
 	bool later;	/* the answer comes from elsewhere */
+	bool fetching;	/* it failed for now, and is made again */
 	uint32_t retry_after_ms;
 	uint64_t began_us;
 	struct err_text text;
@@ -150,6 +164,8 @@ RPC_METHODS(RPC_DECLARE)
 
 /* One request, without its newline. */
 void rpc_line(struct admin_conn *c, const char *line, size_t size);
+/* Run the handler of a checked call. */
+enum err rpc_handle(struct rpc_call *call, enum rpc_method_id method) MUST_USE;
 void rpc_answer(struct admin_conn *c, const struct rpc_id *id, json_t *result);
 void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 	      const char *text, uint32_t retry_after_ms);
@@ -186,8 +202,30 @@ void submit_forget(struct admin_conn *c);
  * ERR_TIMEOUT comes. ERR_BUSY. */
 enum err call_later(struct rpc_call *call, uint32_t timeout_ms,
 		    uint64_t *ticket) MUST_USE;
+/* NULL: it has left, or was answered. */
+struct pending *submit_waiting(const struct admin_server *server,
+			       uint64_t ticket);
 void submit_init(struct admin_server *server);
 void submit_fini(struct admin_server *server);
+
+/* --- older.c --- */
+void older_init(struct admin_server *server);
+void older_fini(struct admin_server *server);
+/* The backend's `fetch`. */
+enum err older_fetch(const struct admin_server *s, struct admin_fetched *out,
+		     const struct admin_need *need,
+		     struct err_text *text) MUST_USE;
+/* The same for a handler, which returns the error and may be run again. */
+enum err call_fetch(struct rpc_call *call, struct admin_fetched *out,
+		    const struct admin_need *need) MUST_USE;
+/* ERR_BUSY: too many wait. */
+enum err older_put_off(struct rpc_call *call,
+		       enum rpc_method_id method) MUST_USE;
+/* Refuse it once it is known whether it is final in an older block. False: the
+ * caller has to answer. */
+bool older_take_replay(struct admin_server *s, uint64_t ticket,
+		       const struct admin_submit_result *result);
+void older_resume(struct admin_server *server);
 
 /* --- events.c --- */
 void events_init(struct admin_server *server);

@@ -63,6 +63,7 @@ static uint32_t slot_take(struct admin_conn *c)
 	p = &s->pending[slot];
 	s->pending_free = p->next;
 	p->conn = c;
+	p->fetching = false;
 	p->prev = PENDING_NONE;
 	p->next = c->pending;
 	if (p->next != PENDING_NONE)
@@ -100,11 +101,24 @@ void submit_forget(struct admin_conn *c)
 		slot_give(c->server, c->pending);
 }
 
+static void fail_late(const struct admin_server *s, const struct pending *p)
+{
+	struct err_text text = {""};
+	enum err e = ERR_TIMEOUT;
+
+	if (p->fetching)
+		e = err_set(
+			&text, p->submitted ? ERR_REPLAY : ERR_TIMEOUT,
+			"peers that keep older blocks are still being asked");
+	else if (p->submitted)
+		s->backend->why_late(s->ctx, &text);
+	rpc_fail(p->conn, &p->id, e, text.text, 0);
+}
+
 static void on_sweep(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct admin_server *s = w->data;
 	uint64_t now = clock_mono_ms();
-	struct err_text text;
 
 	(void)events;
 	for (uint32_t i = 0; i < s->pending_capacity; i++) {
@@ -112,10 +126,7 @@ static void on_sweep(struct ev_loop *loop, ev_timer *w, int events)
 
 		if (!p->conn || p->deadline_ms > now)
 			continue;
-		text.text[0] = '\0';
-		if (p->submitted)
-			s->backend->why_late(s->ctx, &text);
-		rpc_fail(p->conn, &p->id, ERR_TIMEOUT, text.text, 0);
+		fail_late(s, p);
 		if (p->conn)
 			slot_give(s, i);
 	}
@@ -138,18 +149,27 @@ void submit_fini(struct admin_server *server)
 
 /* --- Answers --- */
 
+struct pending *submit_waiting(const struct admin_server *server,
+			       uint64_t ticket)
+{
+	struct pending *p;
+
+	if ((uint32_t)ticket >= server->pending_capacity)
+		return NULL;
+	p = &server->pending[(uint32_t)ticket];
+	return p->conn && p->generation == (uint32_t)(ticket >> 32) ? p : NULL;
+}
+
 /* Whose it is, which then waits no more; false when it has left. */
 static bool take_waiting(struct admin_server *server, uint64_t ticket,
 			 struct pending *out)
 {
-	uint32_t slot = (uint32_t)ticket;
+	const struct pending *p = submit_waiting(server, ticket);
 
-	if (slot >= server->pending_capacity)
+	if (!p)
 		return false;
-	*out = server->pending[slot];
-	if (!out->conn || out->generation != (uint32_t)(ticket >> 32))
-		return false;
-	slot_give(server, slot);
+	*out = *p;
+	slot_give(server, (uint32_t)ticket);
 	return true;
 }
 
@@ -192,6 +212,9 @@ void admin_submit_done(struct admin_server *server, uint64_t ticket,
 	struct pending done;
 	enum err refused;
 
+	if (result->refused == ERR_REPLAY &&
+	    older_take_replay(server, ticket, result))
+		return;
 	if (!take_waiting(server, ticket, &done))
 		return;
 	refused = server_judge_unknown(server, result->refused, &text);

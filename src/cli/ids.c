@@ -1,13 +1,16 @@
 #include "cli/ids.h"
 
+#include "base/clock.h"
 #include "base/hex.h"
 #include "cli/sign.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#define DIGITS "0123456789abcdefABCDEF"
-#define FEW    4u /* how many are looked for, and one less named */
+#define DIGITS	 "0123456789abcdefABCDEF"
+#define FEW	 4u    /* how many are looked for, and one less named */
+#define OLDER_MS 5000u /* for blocks that the node has to fetch */
 
 static const struct {
 	const char *what;   /* the word should have been */
@@ -137,7 +140,7 @@ static void add_fitting(json_t *found, enum id_kind kind,
 
 static enum err collect(struct cli *cli, enum id_kind kind,
 			const struct id_part *part, json_t *found,
-			struct admin_error *error)
+			uint64_t *searched_from, struct admin_error *error)
 {
 	json_t *params = json_object(), *page, *row, *cursor;
 	bool more = true;
@@ -157,6 +160,7 @@ static enum err collect(struct cli *cli, enum id_kind kind,
 		json_array_foreach (json_object_get(page, KINDS[kind].list), i,
 				    row)
 			add_fitting(found, kind, part, row);
+		*searched_from = json_get_number(page, "searched_from");
 		cursor = json_object_get(page, "cursor");
 		more = json_is_string(cursor) && json_array_size(found) < FEW;
 		if (more)
@@ -167,10 +171,29 @@ static enum err collect(struct cli *cli, enum id_kind kind,
 	return e;
 }
 
-/* Nothing finds a block by its hash, so the newest are looked at. */
-static enum err collect_blocks(struct cli *cli, const struct id_part *part,
-			       json_t *found, struct admin_error *error)
+/* Of the oldest block that the node holds itself; 0: it does not tell. */
+static uint64_t first_height(struct cli *cli)
 {
+	struct admin_error error;
+	uint64_t first;
+	json_t *status;
+
+	if (cli_ask(cli, "node.status", NULL, &status, &error))
+		return 0;
+	first = json_get_number(status, "first_height");
+	json_decref(status);
+	return first;
+}
+
+/* Nothing finds a block by its hash, so the newest are looked at. Those that
+ * peers have to send take long: they are looked at until one fits, for some
+ * seconds. */
+static enum err collect_blocks(struct cli *cli, const struct id_part *part,
+			       json_t *found, uint64_t *searched_from,
+			       struct admin_error *error)
+{
+	const uint64_t first = first_height(cli);
+	const uint64_t until_ms = clock_mono_ms() + OLDER_MS;
 	uint64_t height = 0; /* the latest */
 	enum err e = ERR_OK;
 
@@ -187,18 +210,40 @@ static enum err collect_blocks(struct cli *cli, const struct id_part *part,
 		if (--height == 0 || json_array_size(found) == FEW ||
 		    (is_whole(part) && json_array_size(found) == 1))
 			break;
+		if (height < first && (json_array_size(found) > 0 ||
+				       clock_mono_ms() >= until_ms)) {
+			e = ERR_PRUNED;
+			break;
+		}
 	}
+	if (e == ERR_PRUNED)
+		*searched_from = height ? height + 1 : first;
 	/* A network without blocks, or a node that has not got older ones. */
-	return e == ERR_NOT_FOUND ? ERR_OK : e;
+	return e == ERR_NOT_FOUND || e == ERR_PRUNED ? ERR_OK : e;
 }
 
-/* Without telling. */
+/* The word may mean something older than was looked at. */
+static void add_searched(struct err_text *text, enum id_kind kind,
+			 uint64_t from)
+{
+	size_t used = strlen(text->text);
+
+	snprintf(text->text + used, sizeof(text->text) - used,
+		 "%sonly heights from %" PRIu64
+		 " on were searched; an older one takes %s",
+		 used ? ": " : "", from,
+		 kind == ID_BLOCK ? "its height"
+				  : "a peer that keeps it, or more digits");
+}
+
+/* Without telling a failure. */
 static enum err find(struct cli *cli, enum id_kind kind, const char *word,
 		     json_t **row, struct admin_error *error)
 {
 	struct err_text text = {""};
 	struct id_part part;
 	const json_t *chosen;
+	uint64_t from = 0;
 	json_t *found;
 	enum err e = id_part_read(&part, kind, word, &text);
 
@@ -209,10 +254,14 @@ static enum err find(struct cli *cli, enum id_kind kind, const char *word,
 		return ERR_OK;
 	}
 	found = json_array();
-	e = kind == ID_BLOCK ? collect_blocks(cli, &part, found, error)
-			     : collect(cli, kind, &part, found, error);
+	e = kind == ID_BLOCK ? collect_blocks(cli, &part, found, &from, error)
+			     : collect(cli, kind, &part, found, &from, error);
 	if (!e) {
 		e = id_choose(&chosen, kind, word, found, &text);
+		if (from > 1 && e != ERR_USAGE)
+			add_searched(&text, kind, from);
+		if (from > 1 && !e && kind == ID_TX)
+			cli_note(cli, "%s", text.text);
 		if (e)
 			cli_error_set(error, e, text.text);
 		else

@@ -158,6 +158,10 @@ static void show_tx(struct cli *cli, const json_t *o)
 	show_words("serials", json_object_get(o, "serials"));
 	if (json_is_object(outcome))
 		printf("%-12s %s\n", "outcome", json_get_text(outcome, "name"));
+	if (json_object_get(o, "told_by"))
+		printf("%-12s peer %s: the proposal's number is its word "
+		       "alone\n",
+		       "told by", show_short(json_get_text(o, "told_by")));
 	if (json_is_boolean(valid))
 		printf("%-12s %s\n", "signature",
 		       json_is_true(valid) ? "good ✓" : "WRONG ✗");

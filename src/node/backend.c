@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "ledger/receipt.h"
+#include "node/archive/archive.h"
 #include "node/bridge/bridge.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
@@ -310,14 +311,14 @@ void backend_answer(void *context, uint64_t ticket,
 
 /* --- Stored blocks and transactions --- */
 
-static enum err find_result(struct node *n, const struct hash *id,
+static enum err find_result(struct store *s, const struct hash *id,
 			    struct loaded_block *b, uint32_t *index)
 {
 	uint64_t height;
-	enum err e = blockstore_find_tx(n->store, id, &height, index);
+	enum err e = blockstore_find_tx(s, id, &height, index);
 
 	if (e == ERR_OK)
-		e = blockstore_load(n->store, b, height);
+		e = blockstore_load(s, b, height);
 	if (e != ERR_OK)
 		return e;
 	if (*index < b->block.result_count &&
@@ -327,13 +328,13 @@ static enum err find_result(struct node *n, const struct hash *id,
 	return ERR_NOT_FOUND;
 }
 
-static bool find_outcome(struct node *n, const struct hash *id,
+static bool find_outcome(struct store *s, const struct hash *id,
 			 struct txpool_outcome *out)
 {
 	struct loaded_block b;
 	uint32_t index;
 
-	if (find_result(n, id, &b, &index) != ERR_OK)
+	if (find_result(s, id, &b, &index) != ERR_OK)
 		return false;
 	memset(out, 0, sizeof(*out));
 	out->id = *id;
@@ -350,15 +351,19 @@ bool backend_find_final(void *context, uint64_t ticket, const struct hash *id,
 {
 	/* A whole block is read for it: not for whoever forwards. */
 	return ticket != 0 && !forward_is_ticket(ticket) &&
-	       find_outcome(context, id, out);
+	       find_outcome(((struct node *)context)->store, id, out);
 }
 
 static enum err get_tx_location(void *ctx, const struct hash *id,
 				struct admin_location *out)
 {
 	struct txpool_outcome o;
+	struct shelf shelf;
+	enum err e = archive_tx(ctx, &shelf, id, NULL);
 
-	if (!find_outcome(ctx, id, &o))
+	if (e != ERR_OK)
+		return e;
+	if (!find_outcome(shelf.store, id, &o))
 		return ERR_NOT_FOUND;
 	*out = (struct admin_location){.height = o.height,
 				       .index = o.index,
@@ -381,7 +386,7 @@ static enum err each_account(void *ctx, const struct hash *from,
 }
 
 /* The batch of a result, whole. */
-static enum err load_batch(struct node *n, const struct loaded_block *b,
+static enum err load_batch(struct store *s, const struct loaded_block *b,
 			   const struct tx_place *place, uint8_t **raw,
 			   size_t *size)
 {
@@ -390,25 +395,28 @@ static enum err load_batch(struct node *n, const struct loaded_block *b,
 	if (place->batch >= b->block.ref_count)
 		return ERR_DATA_DAMAGED;
 	key = key_batch(&b->block.refs[place->batch]);
-	return blockstore_get(n->store, &key, raw, size);
+	return blockstore_get(s, &key, raw, size);
 }
 
 static enum err get_tx_raw(void *ctx, const struct hash *id,
 			   struct admin_bytes *out)
 {
-	struct node *n = ctx;
+	struct shelf shelf;
 	struct loaded_block b;
 	struct arena arena;
 	struct batch batch;
 	uint32_t index;
 	uint8_t *raw = NULL;
 	size_t size;
-	enum err e = find_result(n, id, &b, &index);
+	enum err e = archive_tx(ctx, &shelf, id, NULL);
 
+	if (e == ERR_OK)
+		e = find_result(shelf.store, id, &b, &index);
 	if (e != ERR_OK)
 		return e;
 	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
-	e = load_batch(n, &b, &b.block.results[index].place, &raw, &size);
+	e = load_batch(shelf.store, &b, &b.block.results[index].place, &raw,
+		       &size);
 	if (e == ERR_OK)
 		e = batch_parse(&batch, &arena, (struct bytes){raw, size},
 				NULL);
@@ -473,22 +481,21 @@ static void put_certificate(struct node *n, struct admin_block *out,
 
 /* Who made it final: the first finalization from there on, or what ended the
  * epoch. */
-static void put_finality(struct node *n, struct admin_block *out)
+static void put_finality(struct node *n, struct admin_block *out,
+			 struct store *s)
 {
 	struct loaded_seal *seal;
 	struct certificate c;
-	uint64_t height;
-	uint8_t *raw;
+	struct next_record f;
 	struct reader r;
-	size_t size;
 
-	if (!serve_find_finalization(n, out->height, &height, &raw, &size)) {
-		reader_init(&r, raw, size);
+	if (!records_next(s, &f, key_finalization(out->height))) {
+		reader_init(&r, f.data, f.size);
 		certificate_read(&r, &c);
 		if (reader_done(&r) && c.what.epoch == out->epoch)
-			put_certificate(n, out, &c, height);
-		free(raw);
+			put_certificate(n, out, &c, f.height);
 	}
+	free(f.data);
 	if (out->final_height > 0 ||
 	    blockstore_load_seal(n->store, &seal, (uint32_t)out->epoch))
 		return;
@@ -502,11 +509,14 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	struct node *n = ctx;
 	struct loaded_block b;
 	const struct block_header *h;
+	struct shelf shelf;
 	enum err e;
 
 	if (height > n->commit.durable_height)
 		return ERR_NOT_FOUND;
-	e = blockstore_load(n->store, &b, height);
+	e = archive_block(n, &shelf, height, NULL);
+	if (e == ERR_OK)
+		e = blockstore_load(shelf.store, &b, height);
 	if (e != ERR_OK)
 		return e;
 	memset(out, 0, sizeof(*out));
@@ -529,7 +539,7 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 		out->txs[i].code = (uint32_t)b.block.results[i].code;
 	}
 	loaded_block_fini(&b);
-	put_finality(n, out);
+	put_finality(n, out, shelf.store);
 	return ERR_OK;
 }
 
@@ -542,6 +552,7 @@ static enum err get_checkpoint(void *ctx, uint64_t height,
 	const struct electorate *voters;
 	struct electorate room;
 	struct checkpoint_certificate c;
+	struct shelf shelf;
 	struct store_key key;
 	struct reader r;
 	uint8_t *raw;
@@ -551,7 +562,9 @@ static enum err get_checkpoint(void *ctx, uint64_t height,
 	if (height == 0)
 		height = checkpoints_certified_height(n);
 	key = key_checkpoint(height);
-	e = blockstore_get(n->store, &key, &raw, &size);
+	e = archive_checkpoint(n, &shelf, height, NULL);
+	if (e == ERR_OK)
+		e = blockstore_get(shelf.store, &key, &raw, &size);
 	if (e != ERR_OK)
 		return e;
 	reader_init(&r, raw, size);
@@ -722,6 +735,7 @@ const struct admin_backend NODE_BACKEND = {
 	.submit = submit,
 	.why_late = why_late,
 	.state_record = get_state_record,
+	.fetch = archive_fetch,
 	.block = get_block,
 	.tx_location = get_tx_location,
 	.tx_raw = get_tx_raw,

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "governance/mainchain.h"
+#include "node/archive/archive.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -15,6 +16,7 @@ struct telling {
 	struct node *n;
 	admin_event_sink *sink;
 	void *arg;
+	struct shelf shelf;
 	const struct loaded_block *block;
 	struct stored_event *changes; /* Owned. */
 	size_t change_count;
@@ -35,6 +37,7 @@ static struct admin_event event_of(const struct telling *t,
 static void tell(struct telling *t, struct admin_event *ev)
 {
 	ev->position = t->position++;
+	ev->told_by = t->shelf.told_by;
 	t->sink(t->arg, ev);
 }
 
@@ -207,20 +210,23 @@ enum err backend_events_at(void *ctx, uint64_t height, admin_event_sink *sink,
 {
 	struct telling t = {.n = ctx, .sink = sink, .arg = arg};
 	struct loaded_block b;
-	enum err e = blockstore_load(t.n->store, &b, height);
+	enum err e = archive_block(t.n, &t.shelf, height, NULL);
 
+	if (e == ERR_OK)
+		e = blockstore_load(t.shelf.store, &b, height);
 	if (e != ERR_OK)
 		return e;
 	t.block = &b;
 	arena_init(&t.arena, CODEC_TX_ARENA_BYTES);
-	e = blockstore_get_events(t.n->store, height, &t.changes,
+	e = blockstore_get_events(t.shelf.store, height, &t.changes,
 				  &t.change_count);
 	if (e == ERR_OK) {
 		tell_block(&t);
 		tell_changes(&t, EVENT_BY_TIME);
 	}
 	if (e == ERR_OK)
-		e = blockstore_each_tx(t.n->store, &b.block, tell_result, &t);
+		e = blockstore_each_tx(t.shelf.store, &b.block, tell_result,
+				       &t);
 	free(t.changes);
 	arena_fini(&t.arena);
 	loaded_block_fini(&b);

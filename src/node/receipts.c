@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "ledger/receipt.h"
+#include "node/archive/archive.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -16,12 +17,14 @@
 
 struct making {
 	struct node *n;
+	struct shelf shelf;
 	struct receipt receipt;
 	struct arena arena;
 	struct loaded_block block;
 	uint32_t index; /* among the block's results */
 	struct block_header headers[RECEIPT_HEADERS_MAX];
-	uint8_t *batch_raw, *certificate_raw, *checkpoint_raw;
+	uint8_t *batch_raw;
+	struct next_record finalization, checkpoint;
 	struct loaded_seal *seal;
 };
 
@@ -38,7 +41,7 @@ static enum err add_transaction(struct making *m)
 		return ERR_DATA_DAMAGED;
 	ref = &m->block.block.refs[place.batch];
 	key = key_batch(ref);
-	e = blockstore_get(m->n->store, &key, &m->batch_raw, &size);
+	e = blockstore_get(m->shelf.store, &key, &m->batch_raw, &size);
 	if (e == ERR_OK)
 		e = batch_parse(&batch, &m->arena,
 				(struct bytes){m->batch_raw, size}, NULL);
@@ -61,7 +64,7 @@ static enum err add_headers(struct making *m, uint64_t last)
 
 		if (m->receipt.header_count == RECEIPT_HEADERS_MAX)
 			return ERR_NOT_FOUND;
-		e = blockstore_load(m->n->store, &b, h);
+		e = blockstore_load(m->shelf.store, &b, h);
 		if (e != ERR_OK)
 			return e;
 		m->headers[m->receipt.header_count++] = b.block.header;
@@ -94,57 +97,33 @@ static enum err close_with_seal(struct making *m)
 static enum err add_finality(struct making *m)
 {
 	const struct block_header *own = &m->block.block.header;
-	uint64_t certified;
 	struct reader r;
-	size_t size;
-	enum err e = serve_find_finalization(m->n, own->height, &certified,
-					     &m->certificate_raw, &size);
+	enum err e = records_next(m->shelf.store, &m->finalization,
+				  key_finalization(own->height));
 
 	m->receipt.headers = m->headers;
 	if (e != ERR_OK && e != ERR_NOT_FOUND)
 		return e;
 	if (e == ERR_NOT_FOUND)
 		return close_with_seal(m);
-	reader_init(&r, m->certificate_raw, size);
+	reader_init(&r, m->finalization.data, m->finalization.size);
 	certificate_read(&r, &m->receipt.certificate);
 	if (!reader_done(&r))
 		return ERR_DATA_DAMAGED;
 	return m->receipt.certificate.what.epoch == own->epoch
-		       ? add_headers(m, certified)
+		       ? add_headers(m, m->finalization.height)
 		       : close_with_seal(m);
-}
-
-struct first_checkpoint {
-	uint8_t *raw;
-	size_t size;
-};
-
-static bool take_checkpoint(void *context, struct bytes key, struct bytes value)
-{
-	struct first_checkpoint *f = context;
-
-	(void)key;
-	f->raw = mem_copy(value.data, value.size);
-	f->size = value.size;
-	return false;
 }
 
 static enum err find_checkpoint(struct making *m, uint64_t height)
 {
-	struct store_key from = key_checkpoint(height);
-	struct first_checkpoint f = {NULL, 0};
 	struct reader r;
-	enum err e =
-		store_scan(m->n->store, (struct bytes){(const uint8_t *)"k", 1},
-			   (struct bytes){from.data, from.size}, 1,
-			   take_checkpoint, &f, NULL);
+	enum err e = records_next(m->shelf.store, &m->checkpoint,
+				  key_checkpoint(height));
 
-	m->checkpoint_raw = f.raw;
 	if (e != ERR_OK)
 		return e;
-	if (!f.raw)
-		return ERR_NOT_FOUND;
-	reader_init(&r, f.raw, f.size);
+	reader_init(&r, m->checkpoint.data, m->checkpoint.size);
 	checkpoint_certificate_read(&r, &m->receipt.checkpoint);
 	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
 }
@@ -154,9 +133,9 @@ static enum err find_checkpoint(struct making *m, uint64_t height)
 static enum err add_outcome(struct making *m)
 {
 	uint64_t height = m->block.block.header.height;
-	struct receipt_outcome *list = NULL;
+	const struct outcome_list *outcomes = m->shelf.outcomes;
+	struct outcome_list read = {0};
 	const struct checkpoint *c;
-	size_t count = 0;
 	enum err e = find_checkpoint(m, height);
 
 	if (e != ERR_OK)
@@ -164,25 +143,16 @@ static enum err add_outcome(struct making *m)
 	c = &m->receipt.checkpoint.checkpoint;
 	if (c->previous >= height)
 		return ERR_OK;
-	list = mem_alloc((size_t)(c->height - c->previous) * sizeof(*list));
-	for (uint64_t h = c->previous + 1; e == ERR_OK && h <= c->height; h++) {
-		struct loaded_block b;
-
-		e = blockstore_load(m->n->store, &b, h);
-		if (e != ERR_OK)
-			break;
-		if (b.block.result_count > 0) {
-			list[count].height = h;
-			stored_results_root(&list[count++].results_root,
-					    &b.block);
-		}
-		loaded_block_fini(&b);
+	if (!outcomes) {
+		e = records_outcomes(m->shelf.store, &read, c, NULL);
+		outcomes = &read;
 	}
 	if (e == ERR_OK)
 		e = receipt_set_outcome(&m->receipt, &m->arena,
 					&m->block.block.results[m->index].id,
-					&m->block.block, list, count);
-	free(list);
+					&m->block.block, outcomes->list,
+					outcomes->count);
+	free(read.list);
 	return e;
 }
 
@@ -211,14 +181,18 @@ enum err backend_receipt(void *ctx, const struct hash *id,
 	uint64_t height;
 	uint32_t index;
 	struct node *n = ctx;
-	enum err e = blockstore_find_tx(n->store, id, &height, &index);
+	struct shelf shelf;
+	enum err e = archive_tx(n, &shelf, id, NULL);
 
+	if (e == ERR_OK)
+		e = blockstore_find_tx(shelf.store, id, &height, &index);
 	if (e != ERR_OK)
 		return e;
 	m = mem_alloc(sizeof(*m));
 	m->n = n;
 	m->index = index;
-	e = blockstore_load(n->store, &m->block, height);
+	m->shelf = shelf;
+	e = blockstore_load(shelf.store, &m->block, height);
 	if (e != ERR_OK) {
 		free(m);
 		return e;
@@ -237,8 +211,8 @@ enum err backend_receipt(void *ctx, const struct hash *id,
 	loaded_block_fini(&m->block);
 	arena_fini(&m->arena);
 	free(m->batch_raw);
-	free(m->certificate_raw);
-	free(m->checkpoint_raw);
+	free(m->finalization.data);
+	free(m->checkpoint.data);
 	free(m->seal);
 	free(m);
 	return e;

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "node/archive/archive.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -17,7 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TURN_MS 20u /* the node has other things to do, too */
+#define TURN_MS	     20u   /* the node has other things to do, too */
+#define ASK_AGAIN_MS 5000u /* for blocks that no peer gave */
 
 struct lost_batch *lost_batch_begin(const struct node *n,
 				    const struct chain_batch *b,
@@ -92,6 +94,7 @@ void lost_batch_seek(struct chain_task *t, uint64_t epoch)
 	l->height = governance_batch(client_governance(t->client),
 				     t->client->config->chain_id, t->number)
 			    ->made_height;
+	l->older = l->older_end = 0;
 	l->unread = 0;
 	l->found = false;
 	s->count = 0;
@@ -164,9 +167,9 @@ static void on_tx(void *context, uint32_t result, struct bytes raw)
 }
 
 /* ERR_NOT_FOUND and others: not all of the block is here. */
-static enum err search_block(struct chain_task *t, uint64_t height)
+static enum err search_block(struct chain_task *t, struct store *store,
+			     uint64_t height)
 {
-	struct store *store = t->client->main->node->store;
 	struct search s = {.task = t};
 	struct loaded_block b;
 	enum err e = blockstore_load(store, &b, height);
@@ -215,7 +218,7 @@ bool lost_batch_is_nowhere(const struct chain_task *t)
 {
 	const struct lost_batch *l = t->lost;
 
-	return !l->found && l->unread == 0 &&
+	return !l->found && l->unread == 0 && l->older == l->older_end &&
 	       l->height > t->client->main->node->commit.durable_height;
 }
 
@@ -236,23 +239,63 @@ static void tell_missing(struct chain_task *t)
 			l->epoch);
 }
 
+static void tell_pruned(struct chain_task *t, const struct err_text *why)
+{
+	err_set(&t->problem, ERR_PRUNED, "this node lacks its signatures: %s",
+		why->text);
+	mainchain_look_at(t->client->main, clock_mono_ms() + ASK_AGAIN_MS);
+}
+
+/* The blocks that this node does not keep. ERR_BUSY: there are more to read.
+ * ERR_PRUNED: no peer gives the next one now. */
+static enum err search_older(struct chain_task *t, uint64_t end_ms,
+			     struct err_text *text)
+{
+	struct node *n = t->client->main->node;
+	struct lost_batch *l = t->lost;
+
+	if (l->height <= n->commit.base) {
+		if (l->older == l->older_end)
+			l->older = l->height;
+		l->height = l->older_end = n->commit.base + 1;
+	}
+	while (!l->found && l->older < l->older_end) {
+		struct shelf shelf;
+		enum err e = archive_block(n, &shelf, l->older, text);
+
+		if (e)
+			return e;
+		l->unread += search_block(t, shelf.store, l->older++) != ERR_OK;
+		if (clock_mono_ms() >= end_ms)
+			return ERR_BUSY;
+	}
+	return ERR_OK;
+}
+
 void lost_batch_look(struct chain_task *t)
 {
 	struct node *n = t->client->main->node;
 	struct lost_batch *l = t->lost;
 	uint64_t last = n->commit.durable_height;
 	uint64_t end = clock_mono_ms() + TURN_MS;
+	struct err_text why = {""};
+	enum err older;
 
 	if (head_is_seen(t->client, 1) && l->epoch != t->client->head.at.epoch)
 		lost_batch_seek(t, t->client->head.at.epoch);
 	if (l->found)
 		return;
+	older = search_older(t, end, &why);
 	while (!l->found && l->height <= last && clock_mono_ms() < end)
-		l->unread += search_block(t, l->height++) != ERR_OK;
+		l->unread += search_block(t, n->store, l->height++) != ERR_OK;
 	if (l->found)
 		t->problem.text[0] = '\0';
 	else if (l->height <= last)
 		mainchain_look(t->client->main);
+	else if (older == ERR_BUSY)
+		mainchain_look_at(t->client->main, clock_mono_ms() + TURN_MS);
+	else if (older)
+		tell_pruned(t, &why);
 	else
 		tell_missing(t);
 }

@@ -154,8 +154,10 @@ struct lost_batch {
 	uint64_t epoch; /* of the gateway, whose members are to have signed */
 	struct chain_signatures signatures; /* theirs, as far as found */
 	bool found;			    /* enough of them */
-	uint64_t height;  /* of the block that is looked at next */
-	uint64_t unread;  /* blocks that are not here */
+	uint64_t height; /* of the block that is looked at next */
+	uint64_t unread; /* blocks that are not here */
+	/* Blocks from the one to before the other are to come from peers. */
+	uint64_t older, older_end;
 	uint8_t *actions; /* Owned; the proposal's record. */
 	size_t actions_size;
 	uint64_t pay_gas;

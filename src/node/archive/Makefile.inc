@@ -1,0 +1,41 @@
+libnode_a_SOURCES += \
+	src/node/archive/archive.c src/node/archive/archive.h \
+	src/node/archive/document.c src/node/archive/document.h \
+	src/node/archive/excerpt.c src/node/archive/excerpt.h \
+	src/node/archive/fetch.c \
+	src/node/archive/message.c src/node/archive/message.h \
+	src/node/archive/orders.c \
+	src/node/archive/records.c src/node/archive/records.h \
+	src/node/archive/room.h \
+	src/node/archive/search.c \
+	src/node/archive/sources.c \
+	src/node/archive/transfer.c \
+	src/node/archive/wants.c \
+	src/node/archive/witnesses.c
+EXTRA_DIST += src/node/archive/README.md doc/spec/archive.md \
+	tests/daemon/test_archive.py
+
+check_PROGRAMS += test_excerpt
+TESTS += test_excerpt
+test_excerpt_SOURCES = tests/unit/test_excerpt.c $(NODE_FIXTURE)
+test_excerpt_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_excerpt_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+
+check_PROGRAMS += tests/daemon/bad-archive
+tests_daemon_bad_archive_SOURCES = tests/daemon/bad_archive.c src/node/main.c
+tests_daemon_bad_archive_CFLAGS = $(AM_CFLAGS)
+tests_daemon_bad_archive_LDFLAGS = $(AM_LDFLAGS) \
+	-Wl,--wrap=document_make -Wl,--wrap=store_get
+tests_daemon_bad_archive_LDADD = $(bcai_govd_LDADD)
+
+check_PROGRAMS += tests/fuzz/replay_archive
+tests_fuzz_replay_archive_SOURCES = \
+	tests/fuzz/fuzz_archive.c tests/fuzz/replay.c
+tests_fuzz_replay_archive_LDADD = $(bcai_govd_LDADD)
+
+if LIBFUZZER
+noinst_PROGRAMS += tests/fuzz/fuzz_archive
+tests_fuzz_fuzz_archive_SOURCES = tests/fuzz/fuzz_archive.c
+tests_fuzz_fuzz_archive_LDADD = $(bcai_govd_LDADD)
+tests_fuzz_fuzz_archive_LDFLAGS = $(LIBFUZZER_LINK)
+endif

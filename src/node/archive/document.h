@@ -1,0 +1,22 @@
+/* The whole answer to a question, made from a store: SPEC archive 2. That may
+ * take long, so it is not for the loop. */
+#ifndef BCAI_NODE_ARCHIVE_DOCUMENT_H
+#define BCAI_NODE_ARCHIVE_DOCUMENT_H
+
+#include "node/archive/message.h"
+#include "storage/store.h"
+
+#include <stdatomic.h>
+
+struct document {
+	struct writer w; /* Its data is owned, also after a failure. */
+	size_t cost;	 /* of the reading, in bytes of a peer's share */
+};
+
+/* ERR_NOT_FOUND: not all that it takes is stored. ERR_TOO_LARGE, and those of
+ * the store. `stop` may be NULL. */
+enum err document_make(struct document *out, struct store *s,
+		       const struct archive_question *q,
+		       const atomic_bool *stop) MUST_USE;
+
+#endif

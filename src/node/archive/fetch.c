@@ -1,0 +1,173 @@
+/* An excerpt or a checkpoint: asked of one peer after the other, checked in a
+ * thread, and confirmed by validators where no root covers it. */
+#include "node/archive/room.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+/* On to the next peer. `lie`: what this one is blamed for, or NULL. */
+static void reject(struct archive *a, const char *lie)
+{
+	struct fetch *f = &a->fetch;
+
+	if (lie)
+		sources_blame(a, &f->want->source, f->want->question.height,
+			      lie);
+	excerpt_fini(&f->want->excerpt);
+	f->state = FETCH_CHOOSING;
+	archive_stir(a);
+}
+
+static void end(struct archive *a, enum err result)
+{
+	struct fetch *f = &a->fetch;
+
+	f->state = FETCH_CHOOSING;
+	f->asked.count = 0;
+	wants_end(a, &f->want, result);
+}
+
+static void choose(struct archive *a)
+{
+	struct fetch *f = &a->fetch;
+	struct want *w = f->want;
+	enum err e = transfer_begin(a, &f->transfer, &f->asked, &w->question);
+
+	if (!e) {
+		w->source = f->transfer.peer;
+		f->state = FETCH_ASKING;
+	} else if (e != ERR_BUSY) {
+		err_set(&w->why, ERR_PRUNED,
+			"it has heights from %" PRIu64
+			" on, and no connected peer gave height %" PRIu64,
+			a->node->commit.base + 1, w->question.height);
+		sources_suggest(a, &w->why, w->question.height);
+		end(a, ERR_PRUNED);
+	}
+}
+
+/* --- Checking --- */
+
+static enum err check(void *context, const atomic_bool *stop,
+		      struct err_text *text)
+{
+	struct fetch *f = &((struct archive *)context)->fetch;
+	const struct bytes raw = {f->transfer.data, f->transfer.size};
+	struct want *w = f->want;
+
+	(void)stop; /* A document is bounded. */
+	if (w->question.topic == ARCHIVE_CHECKPOINT)
+		return excerpt_check_checkpoint(&w->excerpt, &f->trust, raw,
+						text);
+	return excerpt_check(&w->excerpt, &f->trust, &w->question, raw, text);
+}
+
+/* An account keeps its index and its key for ever. */
+static bool take_signers(const struct node *n, struct excerpt *x)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+
+	for (; x->signer_count > 0; x->signer_count--) {
+		const struct excerpt_signer *s =
+			&x->signers[x->signer_count - 1];
+		const struct governance_account *account =
+			governance_account(g, s->account);
+
+		if (!account || !public_key_equal(&account->key, &s->key))
+			return false;
+	}
+	free(x->signers);
+	x->signers = NULL;
+	return true;
+}
+
+static void on_checked(void *context, enum err e, const char *text)
+{
+	struct archive *a = context;
+	struct fetch *f = &a->fetch;
+	const struct archive_question *q = &f->want->question;
+	struct excerpt *x = &f->want->excerpt;
+
+	transfer_end(&f->transfer);
+	if (e || q->height < x->first || q->height > x->last) {
+		reject(a, e == ERR_CHECK_FAILED ? text : NULL);
+	} else if (q->topic == ARCHIVE_CHECKPOINT) {
+		end(a, ERR_OK);
+	} else if (!take_signers(a->node, x)) {
+		reject(a, "a result of another account than signed");
+	} else {
+		witnesses_begin(a, &f->witnesses, x, &f->want->source);
+		f->state = FETCH_CONFIRMING;
+		archive_stir(a);
+	}
+}
+
+static void begin_check(struct archive *a)
+{
+	struct node *n = a->node;
+	struct fetch *f = &a->fetch;
+	uint32_t of_blocks, of_checkpoint;
+
+	excerpt_epochs(&of_blocks, &of_checkpoint,
+		       (struct bytes){f->transfer.data, f->transfer.size});
+	if (f->want->question.topic == ARCHIVE_CHECKPOINT)
+		of_checkpoint = of_blocks; /* It begins with its epoch, too. */
+	/* Those who are still to begin have signed nothing. */
+	if (of_blocks > n->voters.epoch || of_checkpoint > n->voters.epoch ||
+	    ledger_electorate(n->ledger, &f->trust.of_blocks, of_blocks) ||
+	    ledger_electorate(n->ledger, &f->trust.of_checkpoint,
+			      of_checkpoint)) {
+		sources_shun(a, &f->want->source);
+		reject(a, NULL);
+		return;
+	}
+	f->trust.genesis = n->genesis_hash;
+	f->trust.seals = n->store;
+	f->trust.verify = drive_verify;
+	f->state = FETCH_CHECKING;
+	chore_start(&f->chore, n->loop, check, on_checked, a);
+}
+
+static void confirm(struct archive *a)
+{
+	struct want *w = a->fetch.want;
+	enum err e = witnesses_look(a, &a->fetch.witnesses);
+
+	if (e == ERR_BUSY)
+		return;
+	w->confirmed = e == ERR_OK;
+	if (e == ERR_CHECK_FAILED)
+		reject(a, "other events or results than validators have");
+	else if (w->confirmed || w->excerpt.certified)
+		end(a, ERR_OK);
+	else /* Results are never taken on one peer's word. */
+		reject(a, NULL);
+}
+
+void fetch_look(struct archive *a)
+{
+	struct fetch *f = &a->fetch;
+	enum err e;
+
+	if (!f->want)
+		f->want = wants_next(a, false);
+	if (!f->want)
+		return;
+	switch (f->state) {
+	case FETCH_CHOOSING:
+		choose(a);
+		break;
+	case FETCH_ASKING:
+		e = transfer_look(a, &f->transfer);
+		if (!e)
+			begin_check(a);
+		else if (e != ERR_BUSY)
+			reject(a, NULL);
+		break;
+	case FETCH_CHECKING:
+		break;
+	case FETCH_CONFIRMING:
+		confirm(a);
+		break;
+	}
+}

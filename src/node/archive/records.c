@@ -1,0 +1,106 @@
+#include "node/archive/records.h"
+
+#include "node/archive/message.h"
+
+#include <stdlib.h>
+
+static bool take_next(void *context, struct bytes key, struct bytes value)
+{
+	struct next_record *out = context;
+	struct reader r;
+
+	reader_init(&r, key.data + 1, key.size - 1);
+	out->height = read_u64(&r);
+	out->data = mem_copy(value.data, value.size);
+	out->size = value.size;
+	return false;
+}
+
+enum err records_next(struct store *s, struct next_record *out,
+		      struct store_key from)
+{
+	enum err e;
+
+	*out = (struct next_record){0};
+	e = store_scan(s, (struct bytes){from.data, 1},
+		       (struct bytes){from.data, from.size}, 1, take_next, out,
+		       NULL);
+	return !e && !out->data ? ERR_NOT_FOUND : e;
+}
+
+enum err records_outcomes(struct store *s, struct outcome_list *out,
+			  const struct checkpoint *c, const atomic_bool *stop)
+{
+	*out = (struct outcome_list){0};
+	out->list = mem_alloc((size_t)(c->height - c->previous) *
+			      sizeof(*out->list));
+	for (uint64_t h = c->previous + 1; h <= c->height; h++) {
+		struct receipt_outcome *o = &out->list[out->count];
+		struct loaded_block b;
+		enum err e = stop && *stop ? ERR_SHUTTING_DOWN
+					   : blockstore_load(s, &b, h);
+
+		if (e)
+			return e;
+		if (b.block.result_count > 0) {
+			o->height = h;
+			stored_results_root(&o->results_root, &b.block);
+			out->count++;
+		}
+		out->read_bytes += stored_block_size(&b.block);
+		loaded_block_fini(&b);
+	}
+	return ERR_OK;
+}
+
+/* One that is not there counts as empty. */
+static enum err hash_record(struct store *s, struct hasher *h, size_t *bytes,
+			    struct store_key key)
+{
+	uint8_t *raw = NULL, length[4];
+	size_t size = 0;
+	struct writer w;
+	enum err e = blockstore_get(s, &key, &raw, &size);
+
+	writer_init(&w, length, sizeof(length));
+	write_u32(&w, (uint32_t)size);
+	hasher_add(h, length, sizeof(length));
+	if (!e)
+		hasher_add(h, raw, size);
+	free(raw);
+	*bytes += size;
+	return e;
+}
+
+enum err records_witness(struct store *s, struct hash *out, size_t *bytes,
+			 uint64_t first, uint64_t count)
+{
+	const size_t most = *bytes + ARCHIVE_DOCUMENT_BYTES;
+	struct hasher h;
+
+	hasher_init(&h, "bcai-gov/archive-witness/1");
+	for (uint64_t height = first; height < first + count; height++) {
+		enum err e = hash_record(s, &h, bytes, key_block(height));
+
+		if (e)
+			return e;
+		e = hash_record(s, &h, bytes, key_events(height));
+		if (e && e != ERR_NOT_FOUND)
+			return e;
+		if (*bytes > most)
+			return ERR_TOO_LARGE;
+	}
+	hasher_final(&h, out);
+	return ERR_OK;
+}
+
+bool records_batch_counts(const struct stored_block *b, size_t *next,
+			  size_t batch)
+{
+	const size_t first = *next;
+
+	while (*next < b->result_count &&
+	       b->results[*next].place.batch == batch)
+		++*next;
+	return *next > first;
+}

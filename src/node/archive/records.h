@@ -1,0 +1,45 @@
+/* The records around a block, read from the node's store or from an excerpt
+ * alike. Any thread may call these. */
+#ifndef BCAI_NODE_ARCHIVE_RECORDS_H
+#define BCAI_NODE_ARCHIVE_RECORDS_H
+
+#include "ledger/receipt.h"
+#include "node/blockstore.h"
+
+#include <stdatomic.h>
+
+struct next_record {
+	uint64_t height;
+	uint8_t *data; /* Owned; NULL: there is none. */
+	size_t size;
+};
+
+/* The first of its kind at the key's height or above: a finalization, or a
+ * checkpoint's certificate. ERR_NOT_FOUND and those of store_scan. */
+enum err records_next(struct store *s, struct next_record *out,
+		      struct store_key from) MUST_USE;
+
+/* The leaves under a checkpoint's outcome root. */
+struct outcome_list {
+	struct receipt_outcome *list; /* Owned, also after a failure. */
+	size_t count;
+	size_t read_bytes; /* to learn them */
+};
+
+/* Reads all blocks since the checkpoint before. `stop` may be NULL. Those of
+ * blockstore_load, and ERR_SHUTTING_DOWN. */
+enum err records_outcomes(struct store *s, struct outcome_list *out,
+			  const struct checkpoint *c,
+			  const atomic_bool *stop) MUST_USE;
+
+/* The digest of these blocks' results and events, SPEC archive 4; adds what was
+ * read to *bytes. Those of blockstore_get, and ERR_TOO_LARGE. */
+enum err records_witness(struct store *s, struct hash *out, size_t *bytes,
+			 uint64_t first, uint64_t count) MUST_USE;
+
+/* Has a transaction of that batch a result? Only then is the batch ever read.
+ * Ask in ascending order; *next is 0 at first. */
+bool records_batch_counts(const struct stored_block *b, size_t *next,
+			  size_t batch);
+
+#endif

@@ -1,0 +1,105 @@
+/* One document from one peer, piece by piece, in a limited time. */
+#include "node/archive/room.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define PATIENCE_MS 10000u /* with one that says "later", */
+#define PIECE_MS    1000u  /* and so much more for each piece */
+
+void transfer_send(struct archive *a, const struct public_key *peer,
+		   const struct archive_question *q, uint32_t offset)
+{
+	const struct archive_message m = {.question = *q, .offset = offset};
+	uint8_t raw[ARCHIVE_HEAD_BYTES];
+	struct writer w;
+
+	writer_init(&w, raw, sizeof(raw));
+	archive_request_write(&w, &m);
+	if (net_send(a->node->net, peer, wire_kind_class(WIRE_ARCHIVE_REQUEST),
+		     WIRE_ARCHIVE_REQUEST, raw, w.size) != ERR_OK)
+		log_debug(NET, "a question for older blocks could not be sent");
+}
+
+/* Until the peer has said "later", a repeat would have it send all twice. */
+static void ask(struct archive *a, struct transfer *t)
+{
+	t->asked_ms = clock_mono_ms();
+	t->heard_ms = 0;
+	transfer_send(a, &t->peer, &t->question, t->size);
+}
+
+enum err transfer_begin(struct archive *a, struct transfer *t,
+			struct asked *asked, const struct archive_question *q)
+{
+	enum err e;
+
+	transfer_end(t);
+	e = sources_next(a, &t->peer, asked, q->height);
+	if (e)
+		return e;
+	t->question = *q;
+	t->until_ms = clock_mono_ms() + PATIENCE_MS;
+	ask(a, t);
+	return ERR_OK;
+}
+
+static bool is_whole(const struct transfer *t)
+{
+	return t->data && t->size == t->total;
+}
+
+void transfer_take(struct archive *a, struct transfer *t,
+		   const struct public_key *peer,
+		   const struct archive_message *m)
+{
+	if (t->refused || is_whole(t) || m->offset != t->size ||
+	    !public_key_equal(peer, &t->peer) ||
+	    !archive_question_equal(&m->question, &t->question))
+		return;
+	t->heard_ms = clock_mono_ms();
+	if (m->status == ARCHIVE_LATER)
+		return;
+	t->refused = m->status == ARCHIVE_NONE ||
+		     (t->data && m->total != t->total) ||
+		     (m->total > ARCHIVE_PIECE_BYTES &&
+		      t->question.topic != ARCHIVE_EXCERPT);
+	if (t->refused)
+		return;
+	t->total = m->total;
+	if (!t->data)
+		t->data = mem_resize(NULL, (size_t)t->total + 1);
+	if (m->piece.size > 0)
+		memcpy(t->data + t->size, m->piece.data, m->piece.size);
+	t->size += (uint32_t)m->piece.size;
+	t->until_ms += PIECE_MS;
+	if (!is_whole(t))
+		ask(a, t);
+}
+
+enum err transfer_look(struct archive *a, struct transfer *t)
+{
+	const uint64_t now = clock_mono_ms();
+
+	if (is_whole(t))
+		return ERR_OK;
+	if (now >= t->until_ms ||
+	    (!t->heard_ms && now >= t->asked_ms + SILENCE_MS)) {
+		sources_shun(a, &t->peer);
+		return ERR_NOT_FOUND;
+	}
+	if (t->refused || !net_peer_is_up(a->node->net, &t->peer))
+		return ERR_NOT_FOUND;
+	if (t->heard_ms && now >= t->heard_ms + ASK_AGAIN_MS)
+		ask(a, t);
+	return ERR_BUSY;
+}
+
+void transfer_end(struct transfer *t)
+{
+	free(t->data);
+	memset(t, 0, sizeof(*t));
+}

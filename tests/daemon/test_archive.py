@@ -1,0 +1,234 @@
+"""Nodes that lack older blocks, and the peers that they ask for them."""
+
+import os
+import pathlib
+import shutil
+import signal
+
+from test_chainfaults import Payments
+from test_chainfaults import network as chain_network
+from test_join import Daemon
+from test_safeguards import expect_in
+
+from lib.decisions import expect
+from lib.joining import Joiner, address, certified
+from lib.network import CommandLine, Rpc, refuses, wait_until
+
+MOSTLY_WAITS = True
+
+PARAMS = ["standard.voting_ms=600000"]
+REFUSED, NOT_FOUND = 1, 5
+NO_ID = "ab" * 32
+OF_BLOCKS = ["block", "tx", "proposal", "ballot", "deposit"]
+
+
+class Guest(Daemon):
+    """A node that joined by a snapshot."""
+
+    def __init__(self, context, folder):
+        super().__init__(context, folder)
+        self.line = CommandLine(context.build)
+
+    def cli(self, *words, **options):
+        return self.line.cli("--socket", self.socket, *words, **options)
+
+    def meet(self, count):
+        wait_until(f"{count} peers", 60, lambda: self.rpc("node.status")["peers"] == count)
+
+
+class Liar(Daemon):
+    """In the place of a node that is stopped: see bad_archive.c."""
+
+    program = "tests/daemon/bad-archive"
+
+    def __init__(self, context, node):
+        self.how = pathlib.Path(node.folder + ".how")
+        self.environment = {"BCAI_BAD_ARCHIVE": str(self.how)}
+        super().__init__(context, node.folder, listen=None)
+
+
+def history(net):
+    """Some transactions; the first made a proposal."""
+    node = net.nodes[0]
+    made = node.cli("proposal", "submit", "--as", "henry_dao", "--title", "Old", expect=0).data
+    net.wait_state(made["proposal"], "voting")
+    votes = net.vote([str(made["proposal"]), "for"], ["bob_dev", "alice_whale", "eve_researcher"])
+    last = max(int(vote.data["height"]) for vote in votes)
+    for each in net.nodes:
+        wait_until("all is certified", 60, lambda each=each: int(
+            each.rpc("checkpoint.get")["height"]) >= last)
+    return [node.rpc("tx.get", tx=row["tx"]) for row in [made, *(vote.data for vote in votes)]]
+
+
+def join(context, nodes):
+    """Its folder and its base."""
+    joiner = Joiner(context, nodes[0])
+    base = int(certified(nodes[0])["height"])
+    joiner.join("guest", nodes)
+    return joiner.folder("guest"), base
+
+
+def events(node, first, last):
+    """Up to the first event of block `last`."""
+    told = []
+    with Rpc(node.socket) as connection:
+        connection.call("events.subscribe", from_height=first, types=OF_BLOCKS)
+        while not told or int(told[-1]["height"]) < last:
+            told.append(connection.read_line()["params"]["event"])
+    return told
+
+
+def alike(guest, node, *words):
+    expect(" ".join(words), guest.cli(*words)[:2], node.cli(*words)[:2])
+
+
+def test_archive_answers_alike(context):
+    """A node that joined by a snapshot tells of older blocks, transactions,
+    receipts, checkpoints and events just what a node with all blocks does"""
+    net = context.network(validators=1, params=PARAMS)
+    node, = net.nodes
+    txs = history(net)
+    folder, base = join(context, net.nodes)
+    fresh = node.cli("vote", "1", "for", "--as", "henry_dao", expect=0).data
+    last = int(fresh["height"])
+    with Guest(context, folder) as guest:
+        wait_until("it follows", 60, lambda: guest.rpc("tx.get", tx=fresh["tx"]))
+        alike(guest, node, "tx", "submit", txs[1]["raw"])
+        heights = [{"height": height} for height in range(last, 0, -1)] * 8
+        with Rpc(guest.socket) as one, Rpc(node.socket) as other:
+            expect("blocks, asked for at once", one.call_many("block.get", heights),
+                   other.call_many("block.get", heights))
+        for tx in [row["tx"] for row in txs] + [NO_ID, txs[0]["tx"][:32] + NO_ID[32:]]:
+            alike(guest, node, "tx", "show", tx)
+            alike(guest, node, "receipt", "get", f"{tx[:6]}…{tx[-4:]}")
+        for digit in "0123456789abcdef":
+            expect("ids", pages(guest, digit), pages(node, digit))
+        for height in range(1, base + 1):
+            alike(guest, node, "checkpoint", str(height))
+        alike(guest, node, "block", node.rpc("block.get", height=1)["hash"][:12] + "…")
+    with Guest(context, folder) as guest:
+        guest.meet(1)
+        expect("events", events(guest, 1, last), events(node, 1, last))
+        alike(guest, node, "watch", *OF_BLOCKS, "--from", "1.1", "--count", "5")
+
+
+def pages(node, begins):
+    found, more = [], {}
+    while more.get("cursor", True):
+        page = node.rpc("tx.find", begins=begins, limit=1, **more)
+        found += page["txs"]
+        more = {"cursor": page["cursor"]}
+    return found
+
+
+def test_archive_nobody(context):
+    """With its only archive silent a node says what it keeps, what it has searched
+    and who might have more, and answers again when the archive does"""
+    net = context.network(validators=1, params=PARAMS)
+    node, = net.nodes
+    old = history(net)[0]
+    folder, base = join(context, net.nodes)
+    who = f"might have it: {node.node_id[:8]} at {address(node).partition('@')[2]}"
+    searched = f"only heights from {base + 1} on were searched"
+    with Guest(context, folder) as guest:
+        guest.meet(1)
+        wait_until("it is ready", 60, lambda: guest.rpc("node.ready")["ready"])
+        node.signal(signal.SIGSTOP)
+        with Rpc(guest.socket) as connection:
+            for _ in range(257):
+                connection.send("block.get", height=1)
+            expect("one too many", connection.read_line()["error"]["data"]["name"], "busy")
+            expect_in(who, connection.read_line()["error"]["message"])
+        node.kill()
+        guest.meet(0)
+        refuses(guest.cli, [
+            (["block", "1"], NOT_FOUND, f"has heights from {base + 1} on"),
+            (["checkpoint", "1"], NOT_FOUND, who),
+            (["watch", "--from", "1"], NOT_FOUND, who),
+            (["tx", "show", old["tx"]], NOT_FOUND, searched),
+            (["receipt", "get", old["tx"][:8]], NOT_FOUND, searched),
+            (["block", NO_ID], NOT_FOUND, "no recent block"),
+            (["tx", "submit", old["raw"]], REFUSED, searched)])
+        node.start()
+        expect("with the archive", wait_until(
+            "it is found", 60, lambda: guest.rpc("tx.get", tx=old["tx"]), 0.2), old)
+
+
+def test_archive_liar(context):
+    """A validator that lies about older blocks is named, and the answer comes from
+    the next"""
+    net = context.network(params=PARAMS)
+    old = history(net)[0]
+    folder, _ = join(context, net.nodes)
+    with Guest(context, folder) as guest:
+        guest.meet(4)
+        own = int(guest.rpc("node.status")["node_id"], 16)
+    first, second, *_ = sorted(net.nodes, key=lambda node: int(node.node_id, 16) ^ own)
+    first.stop()
+    with Liar(context, first) as liar:
+        for lie, blame in [("code", "results that their checkpoint does not have"),
+                           ("uncertified", "than validators have"),
+                           ("account", "a result of another account"),
+                           ("proposal", "than validators have"),
+                           ("events", "than validators have"),
+                           ("batch", "a batch that its block does not list"),
+                           ("place", "a transaction that is not there"),
+                           ("checkpoint", "a checkpoint that no quorum signed"),
+                           ("denial", None)]:
+            liar.how.write_text(lie)
+            with Guest(context, folder) as guest:
+                guest.meet(4)
+                expect(lie, guest.rpc("tx.get", tx=old["tx"]), old)
+                alike(guest, second, "checkpoint", "1")
+                named = [line for line in guest.text().splitlines() if "lied" in line]
+                expect(f"liars of {lie}", len(named), int(bool(blame)))
+                for line in named:
+                    expect_in(first.node_id[:8], line)
+                    expect_in(blame, line)
+
+
+def test_archive_one_source(context):
+    """What no root covers and too few validators confirm is marked with who told
+    it; results are never taken that way"""
+    net = context.network(validators=1, observers=1, params=PARAMS)
+    validator, source = net.nodes
+    old = history(net)[0]
+    folder, base = join(context, net.nodes)
+    mark = {"told_by": source.node_id}
+    validator.stop()
+    with Guest(context, folder) as guest:
+        guest.meet(1)
+        expect("marked", guest.rpc("tx.get", tx=old["tx"]), old | mark)
+        expect_in("its word alone", guest.cli("-o", "table", "tx", "show", old["tx"]).out)
+        expect("events", events(guest, 1, base), [row | mark for row in events(source, 1, base)])
+        alike(guest, source, "receipt", "get", old["tx"])
+    source.stop()
+    with Liar(context, source) as liar, Guest(context, folder) as guest:
+        liar.how.write_text("uncertified")
+        guest.meet(1)
+        refuses(guest.cli, [(["block", old["height"]], NOT_FOUND, "no connected peer gave")])
+
+
+def test_archive_retry(context):
+    """A validator that began again from a snapshot finds the signatures of a batch
+    that the chain has lost, and an older anchor's checkpoint, at its peers"""
+    net = chain_network(context)
+    pay = Payments(net)
+    other, node = net.nodes[:2]
+    first = pay.main.rpc("eth_blockNumber")
+    pay.done(pay.queued())
+    folder, _ = join(context, [other])
+    node.stop()
+    for name in ("db", "snapshots"):
+        shutil.rmtree(os.path.join(node.folder, name), ignore_errors=True)
+        shutil.move(os.path.join(folder, name), node.folder)
+    node.start()
+    pay.main.rpc("anvil_reorg", int(pay.main.rpc("eth_blockNumber"), 16) - int(first, 16), [])
+    wait_until("the loss is told", 90, lambda: "lost batches that were final" in (
+        node.rpc("chain.status")[0]["problem"] or ""), 0.5)
+    node.cli("execution", "retry", str(pay.main.id), "0", expect=0)
+    pay.done(pay.queued())
+    anchor = min(int(row["height"]) for row in node.rpc("anchor.list")["anchors"])
+    expect("the anchor's checkpoint",
+           node.cli("anchor", "get", str(anchor), expect=0).data["checkpoint"]["state_root"],
+           other.rpc("checkpoint.get", height=anchor)["state_root"])

@@ -1,0 +1,89 @@
+/* Any bytes as the messages about older blocks, and behind a genesis hash as an
+ * excerpt of a network whose one validator signs whatever it is shown. What is
+ * taken can be served again, and is then taken as the same. */
+#include "base/assert.h"
+#include "node/archive/document.h"
+#include "node/archive/excerpt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static const struct archive_question FROM_ONE = {
+	.topic = ARCHIVE_EXCERPT, .height = 1, .count = ARCHIVE_BLOCKS_MAX};
+
+static bool always(void *context, const struct public_key *key,
+		   const void *bytes, size_t size,
+		   const struct signature *signature)
+{
+	(void)context;
+	(void)key;
+	(void)bytes;
+	(void)size;
+	(void)signature;
+	return true;
+}
+
+static void message(struct bytes raw)
+{
+	struct archive_places places;
+	struct archive_message m;
+	struct writer w;
+
+	writer_init(&w, mem_alloc(raw.size + 1), raw.size);
+	if (archive_request_read(&m, raw)) {
+		archive_request_write(&w, &m);
+	} else if (archive_answer_read(&m, raw)) {
+		archive_answer_write(&w, &m);
+		if (archive_places_read(&places, &m.question, m.piece))
+			assert(m.piece.size ==
+			       (size_t)places.count * (HASH_BYTES + 8));
+	}
+	assert(!w.bad &&
+	       (w.size == 0 || memcmp(w.data, raw.data, raw.size) == 0));
+	free(w.data);
+}
+
+static void serve_again(const struct excerpt *x,
+			const struct excerpt_trust *trust)
+{
+	struct archive_question q = FROM_ONE;
+	struct excerpt again;
+	struct document d;
+
+	q.count = (uint8_t)x->last;
+	assert(document_make(&d, x->store, &q, NULL) == ERR_OK);
+	assert(excerpt_check(&again, trust, &q,
+			     (struct bytes){d.w.data, d.w.size},
+			     NULL) == ERR_OK);
+	assert(again.last < x->last || hash_equal(&again.witness, &x->witness));
+	excerpt_fini(&again);
+	free(d.w.data);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	const struct voter founder = {.key = {{5}}, .weight = 1};
+	struct excerpt_trust trust = {.verify = always};
+	struct excerpt x;
+	struct bytes raw;
+
+	message((struct bytes){data, size});
+	if (size < HASH_BYTES)
+		return 0;
+	memcpy(trust.genesis.b, data, HASH_BYTES);
+	raw = (struct bytes){data + HASH_BYTES, size - HASH_BYTES};
+	assert(electorate_init(&trust.of_blocks, 0, &founder, 1) == ERR_OK);
+	trust.of_checkpoint = trust.of_blocks;
+	trust.seals = store_new_memory();
+	/* With a checkpoint it would take all blocks under that. */
+	if (!excerpt_check(&x, &trust, &FROM_ONE, raw, NULL) && !x.certified)
+		serve_again(&x, &trust);
+	excerpt_fini(&x);
+	if (!excerpt_check_checkpoint(&x, &trust, raw, NULL))
+		assert(raw.size <= CHECKPOINT_CERTIFICATE_BYTES_MAX);
+	excerpt_fini(&x);
+	store_close(&trust.seals);
+	return 0;
+}
