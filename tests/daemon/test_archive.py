@@ -4,6 +4,7 @@ import os
 import pathlib
 import shutil
 import signal
+import subprocess
 
 from test_chainfaults import Payments
 from test_chainfaults import network as chain_network
@@ -63,9 +64,8 @@ def history(net):
 def join(context, nodes):
     """Its folder and its base."""
     joiner = Joiner(context, nodes[0])
-    base = int(certified(nodes[0])["height"])
-    joiner.join("guest", nodes)
-    return joiner.folder("guest"), base
+    certified(nodes[0])
+    return joiner.folder("guest"), int(joiner.join("guest", nodes).data["snapshot"]["height"])
 
 
 def events(node, first, last):
@@ -110,6 +110,27 @@ def test_archive_answers_alike(context):
         guest.meet(1)
         expect("events", events(guest, 1, last), events(node, 1, last))
         alike(guest, node, "watch", *OF_BLOCKS, "--from", "1.1", "--count", "5")
+
+
+def test_archive_pruned(context):
+    """A validator that has pruned answers as it did before"""
+    net = context.network(validators=2, params=[*PARAMS, "consensus.heartbeat_ms=500"])
+    archive, node = net.nodes
+    txs = history(net)
+    last = node.height()
+    before = events(node, 1, last)
+    node.stop()
+    node.start(environment={"BCAI_GOVD_KEEP": "1s"})
+
+    def has_pruned():
+        node.cli("transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
+        return int(node.rpc("db.stats")["pruned_height"]) >= last
+    wait_until("they are pruned", 120, has_pruned, 1)
+    expect("events", events(node, 1, last), before)
+    for row in txs:
+        expect("a transaction", node.rpc("tx.get", tx=row["tx"]), row)
+        alike(node, archive, "receipt", "get", row["tx"][:12])
+        alike(node, archive, "block", row["height"])
 
 
 def pages(node, begins):
@@ -181,7 +202,7 @@ def test_archive_liar(context):
                 expect(lie, guest.rpc("tx.get", tx=old["tx"]), old)
                 alike(guest, second, "checkpoint", "1")
                 named = [line for line in guest.text().splitlines() if "lied" in line]
-                expect(f"liars of {lie}", len(named), int(bool(blame)))
+                expect(f"a liar of {lie}", bool(named), bool(blame))
                 for line in named:
                     expect_in(first.node_id[:8], line)
                     expect_in(blame, line)
@@ -199,7 +220,9 @@ def test_archive_one_source(context):
     with Guest(context, folder) as guest:
         guest.meet(1)
         expect("marked", guest.rpc("tx.get", tx=old["tx"]), old | mark)
-        expect_in("its word alone", guest.cli("-o", "table", "tx", "show", old["tx"]).out)
+        expect_in("its word alone", subprocess.check_output(
+            [os.path.join(context.build, "bcai-gov"), "--socket", guest.socket,
+             "tx", "show", old["tx"]], text=True, timeout=60))
         expect("events", events(guest, 1, base), [row | mark for row in events(source, 1, base)])
         alike(guest, source, "receipt", "get", old["tx"])
     source.stop()

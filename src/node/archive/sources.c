@@ -145,7 +145,8 @@ void sources_suggest(const struct archive *a, struct err_text *text,
 
 	/* Those that told so, then those that told nothing. */
 	for (size_t i = 0; i < 2 * count && named < NAMED_MAX; i++) {
-		const struct net_peer_info *p = &list[i % count];
+		const struct net_peer_info *p =
+			&list[i < count ? i : i - count];
 
 		if (p->state != NET_PEER_BANNED &&
 		    p->state != NET_PEER_REFUSED && p->first <= height &&
