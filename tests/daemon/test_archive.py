@@ -123,7 +123,7 @@ def test_archive_pruned(context):
     node.start(environment={"BCAI_GOVD_KEEP": "1s"})
 
     def has_pruned():
-        node.cli("transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
+        node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
         return int(node.rpc("db.stats")["pruned_height"]) >= last
     wait_until("they are pruned", 120, has_pruned, 1)
     expect("events", events(node, 1, last), before)
