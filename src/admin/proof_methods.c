@@ -162,6 +162,7 @@ enum err rpc_CHECKPOINT_GET_handler(struct rpc_call *call)
 	json_put(o, "state_root", json_hash(&c.state_root));
 	json_put(o, "outcome_root", json_hash(&c.outcome_root));
 	json_put(o, "epoch", json_u64(c.epoch));
+	json_put(o, "digest", json_hash(&c.digest));
 	json_put(o, "certified", json_boolean(c.certified));
 	put_signed(o, c.weight_signed, c.weight_total, c.signatures,
 		   c.signature_count);

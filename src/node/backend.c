@@ -575,6 +575,7 @@ static enum err get_checkpoint(void *ctx, uint64_t height,
 		return ERR_DATA_DAMAGED;
 	}
 	memset(out, 0, sizeof(*out));
+	checkpoint_digest(&out->digest, &n->genesis_hash, &c.checkpoint);
 	out->block_hash = c.checkpoint.block;
 	out->state_root = c.checkpoint.state_root;
 	out->outcome_root = c.checkpoint.outcome_root;
