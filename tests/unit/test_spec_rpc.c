@@ -384,6 +384,8 @@ static void answers_have_the_members_that_are_documented(void **state)
 /* One with all that it can have. */
 static struct admin_event event_of(enum admin_event_type type)
 {
+	static const struct public_key PEER = {.b = {2}};
+
 	return (struct admin_event){
 		.type = type,
 		.height = 11,
@@ -395,6 +397,7 @@ static struct admin_event event_of(enum admin_event_type type)
 		.choice = CHOICE_FOR,
 		.has_tx = true,
 		.reason = "made",
+		.told_by = &PEER,
 	};
 }
 
