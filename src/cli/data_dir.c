@@ -132,6 +132,19 @@ static bool sets(const char *yaml, const char *key)
 	return false;
 }
 
+bool data_dir_config_sets(const struct cli *cli, const char *key)
+{
+	char path[FILE_PATH_BYTES];
+	uint8_t *yaml = NULL;
+	size_t size;
+	bool found = !file_path(path, cli->data_dir, "config.yaml") &&
+		     !file_read(&yaml, &size, path, SIZE_MAX, NULL) &&
+		     sets((const char *)yaml, key);
+
+	free(yaml);
+	return found;
+}
+
 /* Not all YAML can be added to at its end. */
 static enum err replace_config(const char *path, struct bytes yaml,
 			       struct err_text *text)

@@ -37,7 +37,8 @@ struct data_dir_settings {
 enum err data_dir_config(const struct cli *cli,
 			 const struct data_dir_settings *settings,
 			 struct err_text *text) MUST_USE;
-/* The same into the one that is there: what it does not set yet. */
+bool data_dir_config_sets(const struct cli *cli, const char *key);
+/* Write into the one that is there: what it does not set yet. */
 enum err data_dir_config_add(const struct cli *cli,
 			     const struct data_dir_settings *settings,
 			     struct err_text *text) MUST_USE;

@@ -69,12 +69,12 @@ static enum err fetch(struct cli *cli, struct genesis *genesis,
 /* ---- The folder ---- */
 
 static enum err check_setting(struct joining *j, const char *key,
-			      const char *found, const char *otherwise)
+			      const char *found)
 {
 	const char *given = cli_option(j->cli, key);
 
 	if (!given || strcmp(given, found) == 0 ||
-	    strcmp(found, otherwise) == 0)
+	    !data_dir_config_sets(j->cli, key))
 		return ERR_OK;
 	return err_set(&j->text, ERR_FILE_EXISTS,
 		       "config.yaml has %s: %.100s; change it there, or leave "
@@ -84,20 +84,16 @@ static enum err check_setting(struct joining *j, const char *key,
 
 static enum err read_config(struct joining *j)
 {
-	struct config_set *defaults = config_new();
-	const struct config *found = config_get(j->config),
-			    *plain = config_get(defaults);
+	const struct config *found = config_get(j->config);
 	char path[FILE_PATH_BYTES];
 	enum err e = file_path(path, j->cli->data_dir, "config.yaml");
 
 	if (!e && file_is_there(j->cli->data_dir, "config.yaml"))
 		e = config_load_file(j->config, path, &j->text);
 	if (!e)
-		e = check_setting(j, "listen", found->listen, plain->listen);
+		e = check_setting(j, "listen", found->listen);
 	if (!e)
-		e = check_setting(j, "advertise", found->advertise,
-				  plain->advertise);
-	config_free(&defaults);
+		e = check_setting(j, "advertise", found->advertise);
 	return e;
 }
 
@@ -220,11 +216,10 @@ static void tell_outcome(const struct joining *j)
 	else if (!j->order.compare_only)
 		cli_note(j->cli, "no peer has a snapshot yet: the node starts "
 				 "from the genesis");
-	if (c->epoch > 0 && j->order.witness_count == 0)
-		cli_note(j->cli,
-			 "validators have changed since the genesis; only "
-			 "--anchor or --trust shows that former ones have not "
-			 "made this history up");
+	if (c->height > 0 && j->order.witness_count == 0)
+		cli_note(j->cli, "no second witness was asked: validators who "
+				 "have left could make up a history, which "
+				 "--anchor or --trust rules out");
 }
 
 static enum err take_snapshot(struct joining *j)

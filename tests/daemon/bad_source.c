@@ -2,8 +2,9 @@
  * to its answers what the file named by BCAI_BAD_SOURCE says at that moment.
  *
  *	chunk, head, offer, epochs   changes a bit in those
- *	silent, exit, none           behind two chunks: no answer, no process,
- *"none" slow                         a chunk takes 30 ms
+ *	size                         lists another size for the first chunk
+ *	silent, exit, none           what comes behind two good chunks
+ *	slow                         a chunk takes 30 ms
  */
 #include "base/clock.h"
 #include "base/files.h"
@@ -33,6 +34,8 @@ static size_t spoil(const char *how, uint8_t *answer, size_t size)
 
 	if (topic <= SNAPSHOT_CHUNK && strcmp(how, TOPICS[topic]) == 0)
 		answer[topic == SNAPSHOT_HEAD ? BODY_AT + 20 : size - 1] ^= 1;
+	if (topic == SNAPSHOT_HEAD && strcmp(how, "size") == 0)
+		answer[BODY_AT + 9] ^= 1;
 	if (topic == SNAPSHOT_OFFER)
 		chunks = 0;
 	if (topic != SNAPSHOT_CHUNK)

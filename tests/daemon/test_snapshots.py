@@ -60,6 +60,9 @@ def test_snapshots_from_bad_peers(context):
             raise Failure(f"two good peers gave {gave}")
         bad.behave("chunk")
         joiner.is_refused([bad], ["--timeout", "3"], 7, bad.node_id, "false chunk")
+        bad.behave("size")
+        joiner.join("size", [bad, good], "--timeout", "5")
+        holds(context, joiner.folder("size"), newest)
         for how, says in (("chunk", "sent a false chunk"), ("head", "sent a false snapshot"),
                           ("offer", "no quorum signed"), ("none", "stopped serving"),
                           ("silent", "stopped answering"), ("exit", "went away")):

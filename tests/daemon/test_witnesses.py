@@ -32,6 +32,13 @@ def turn(net, node, weight):
     wait_until("the next epoch", 60, lambda: int(node.status()["epoch"]) == 1)
 
 
+def checkpoints(node):
+    height = int(certified(node)["height"])
+    while height:
+        yield height
+        height = int(node.rpc("checkpoint.get", height=height)["previous"])
+
+
 def second_history(context, net):
     """The validator's folder as it is now, for somebody who has its key."""
     first = net.nodes[0]
@@ -58,7 +65,8 @@ def test_witnesses_by_hand(context):
         forged = joiner.join("forged", [twin], "--full").data["dir"]
         with Source(context, forged, alone=False) as copy:
             invariants.same_state_root([twin, copy])
-            certified(copy)
+            wait_until("it has all certificates", 60, lambda: all(
+                copy.rpc("checkpoint.get", height=height) for height in checkpoints(twin)))
             joiner.join("warm", [copy])
     trust = f"{true['height']}:{true['digest']}"
     block = f"{true['height']}:0X{true['block_hash'].upper()}"

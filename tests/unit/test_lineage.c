@@ -72,6 +72,21 @@ static void who_has_left_names_no_further_epoch(void **state)
 	assert_int_equal(lineage_fork(&w->lines[0], &w->lines[1]), 1);
 }
 
+static void an_epoch_has_no_checkpoint_behind_its_end(void **state)
+{
+	const struct world *w = *state;
+	struct checkpoint c = {.epoch = 0};
+	struct block_header end;
+
+	lineage_end(&w->lines[0], &end, 0);
+	c.height = end.height;
+	assert_false(lineage_is_past(&w->lines[0], &c));
+	c.height++;
+	assert_true(lineage_is_past(&w->lines[0], &c));
+	c.epoch++;
+	assert_false(lineage_is_past(&w->lines[0], &c));
+}
+
 /* A checkpoint of a state that has this set. */
 static struct shown_checkpoint show(struct world *w,
 				    const struct validator_set *set)
@@ -118,6 +133,7 @@ static void a_true_checkpoint_does_not_cover_a_made_up_line(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_epoch_has_no_checkpoint_behind_its_end),
 		cmocka_unit_test(who_has_left_names_no_further_epoch),
 		cmocka_unit_test(
 			a_true_checkpoint_does_not_cover_a_made_up_line),

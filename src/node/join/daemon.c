@@ -68,6 +68,7 @@ static enum err run(struct node *n, uint64_t above, struct err_text *text)
 		.peers = (const char *const *)n->config->bootstrap,
 		.peer_count = n->config->bootstrap_count,
 		.book_path = node_path(n, "peers.json"),
+		.may_replay = true,
 		.above = above,
 		.patience_ms = PATIENCE_MS,
 		.teller = {&pace, log_note, log_progress},

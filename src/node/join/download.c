@@ -24,6 +24,8 @@ struct download {
 	uint32_t fresh;		    /* all below it were asked for */
 	uint32_t missing;
 	uint64_t had, have; /* bytes */
+	uint64_t moved_ms;  /* when `have` last grew by a full chunk, to: */
+	uint64_t moved_to;
 	struct err_text *text;
 };
 
@@ -62,7 +64,8 @@ static void take_stock(struct download *d)
 			note_here(d, i);
 	}
 	free(room);
-	d->had = d->have;
+	d->had = d->moved_to = d->have;
+	d->moved_ms = clock_mono_ms();
 	d->sources->result->resumed = head->count - d->missing;
 }
 
@@ -109,7 +112,32 @@ static enum err begin_file(struct download *d, const struct snapshot_head *head)
 	return e;
 }
 
-/* A true state can be cut in a way that nobody else serves: most peers win. */
+static bool is_stalled(const struct download *d, uint64_t times)
+{
+	return clock_mono_ms() >
+	       d->moved_ms + times * d->sources->order->patience_ms;
+}
+
+/* A true state can be cut in a way that nobody else serves. Most peers win, as
+ * long as nothing is lost by that; later on whoever does not deliver loses. */
+static bool takes_over(struct download *d, const struct snapshot_head *head)
+{
+	struct sources *s = d->sources;
+
+	if (!d->file || hash_equal(&head->cut, &d->file->head->cut))
+		return !d->file;
+	if (!is_stalled(d, 1))
+		return d->have == 0 &&
+		       support(s, head) > support(s, d->file->head);
+	for (size_t i = 0; i < s->count; i++) {
+		if (serves(d, &s->list[i]))
+			source_drop(s, &s->list[i],
+				    "lists other chunks than other peers, and "
+				    "does not give them");
+	}
+	return true;
+}
+
 static enum err take_head(struct download *d, struct source *p,
 			  struct bytes raw)
 {
@@ -126,7 +154,7 @@ static enum err take_head(struct download *d, struct source *p,
 	} else {
 		p->has_head = true;
 		p->cut = head->cut;
-		if (!d->file || support(s, head) > support(s, d->file->head))
+		if (takes_over(d, head))
 			e = begin_file(d, head);
 	}
 	snapshot_head_free(&head);
@@ -193,6 +221,23 @@ static bool pick(struct download *d, const struct source *p, uint32_t *chunk)
 	return *chunk < count;
 }
 
+/* On a slow link one at a time, or each would be overdue. */
+static void note_pace(struct download *d, struct source *p,
+		      const struct ask *ask)
+{
+	const uint64_t now = clock_mono_ms();
+
+	d->sources->chunk_ms = now;
+	if (now > ask->sent_ms + OVERDUE_MS)
+		p->window = 0;
+	else if (p->window + 1 < SOURCE_ASKS)
+		p->window++;
+	if (d->have >= d->moved_to + SNAPSHOT_CHUNK_BYTES_MAX) {
+		d->moved_to = d->have;
+		d->moved_ms = now;
+	}
+}
+
 static enum err take_chunk(struct download *d, struct source *p,
 			   const struct ask *ask)
 {
@@ -213,6 +258,7 @@ static enum err take_chunk(struct download *d, struct source *p,
 			    chunk);
 		return ERR_OK;
 	}
+	note_pace(d, p, ask);
 	if (d->asked_ms[chunk] == HERE)
 		return ERR_OK;
 	e = snapshot_file_write(d->file, chunk, ask->answer.data, d->text);
@@ -235,7 +281,7 @@ static enum err ask_chunks(struct download *d, struct source *p)
 		if (ask->question.topic == SNAPSHOT_CHUNK)
 			e = take_chunk(d, p, ask);
 		ask_clear(ask);
-		if (serves(d, p) && pick(d, p, &q.index))
+		if (i <= p->window && serves(d, p) && pick(d, p, &q.index))
 			source_ask(d->sources, p, ask, q);
 	}
 	return e;
@@ -260,11 +306,11 @@ static void name_idle(const struct download *d, struct source *p)
 }
 
 /* "None" comes within a trip; who says so again and again gives no hope. */
-static bool gives_hope(const struct download *d, const struct source *p)
+static bool gives_hope(const struct source *p)
 {
 	const struct ask *ask = &p->asks[0];
 
-	return serves(d, p) ||
+	return p->has_head ||
 	       (ask_is_open(ask) &&
 		(!p->lacked_head || p->heard_ms > ask->began_ms));
 }
@@ -284,7 +330,10 @@ static enum err fetch(struct download *d)
 				continue;
 			p->lacked_head |= p->asks[0].state == ASK_NONE;
 			e = serves(d, p) ? ask_chunks(d, p) : ask_head(d, p);
-			if (gives_hope(d, p))
+			if (gives_hope(p) && is_stalled(d, MAKING_PATIENCE))
+				source_drop(s, p,
+					    "does not give what it offers");
+			if (gives_hope(p))
 				hoped_ms = clock_mono_ms();
 		}
 		if (!e && clock_mono_ms() > hoped_ms + DESERTED_MS)
@@ -296,8 +345,11 @@ static enum err fetch(struct download *d)
 enum err download(struct sources *s, struct snapshot_file **file,
 		  const struct source *by, struct err_text *text)
 {
-	struct download d = {
-		.sources = s, .by = by, .file = *file, .text = text};
+	struct download d = {.sources = s,
+			     .by = by,
+			     .file = *file,
+			     .moved_ms = clock_mono_ms(),
+			     .text = text};
 	enum err e;
 
 	sources_forget(s);

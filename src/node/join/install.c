@@ -37,14 +37,29 @@ static enum err write_piece(struct installing *in)
 	return e;
 }
 
+/* False: it names other validators for an epoch than were proven. */
+static bool look_at(struct installing *in, struct bytes key,
+		    struct bytes record)
+{
+	struct reader r;
+	uint32_t epoch;
+
+	reader_init(&r, key.data + 1, key.size - 1);
+	if (key.data[0] == RECORD_ANCHOR)
+		in->anchors[in->anchor_count++ % ANCHORS_KEPT] = read_u64(&r);
+	epoch = key.data[0] == RECORD_TERM ? read_u32(&r) : 0;
+	return epoch == 0 || epoch > in->head->header.epoch ||
+	       lineage_has_term(in->lineage, epoch, record);
+}
+
 static bool put_record(void *context, struct bytes key, struct bytes record)
 {
 	struct installing *in = context;
-	struct reader r;
 
-	reader_init(&r, key.data, key.size);
-	if (read_u8(&r) == RECORD_ANCHOR)
-		in->anchors[in->anchor_count++ % ANCHORS_KEPT] = read_u64(&r);
+	if (!look_at(in, key, record)) {
+		in->error = ERR_NO_SOURCE;
+		return false;
+	}
 	put(in, key_state(key), record);
 	if (in->batch.size >= PIECE_BYTES) {
 		in->error = write_piece(in);
@@ -59,7 +74,7 @@ static bool put_checkpoint_of(struct installing *in, struct source *p,
 	struct shown_checkpoint shown;
 	struct bytes answer;
 
-	if (p->peer->fault.text[0] ||
+	if ((p->peer->fault.text[0] && &p->lineage != in->lineage) ||
 	    !source_call(in->sources, p, &answer, SNAPSHOT_CHECKPOINT,
 			 height) ||
 	    !shown_checkpoint_read(&shown, answer) ||
@@ -121,11 +136,11 @@ static enum err fill_store(struct installing *in, const struct snapshot_file *f)
 }
 
 enum err install(struct sources *s, const struct snapshot_file *file,
-		 const struct lineage *lineage, struct err_text *text)
+		 struct source *by, struct err_text *text)
 {
 	const char *dir = s->order->data_dir;
 	struct installing in = {.sources = s,
-				.lineage = lineage,
+				.lineage = &by->lineage,
 				.head = file->head,
 				.text = text};
 	char path[FILE_PATH_BYTES];
@@ -138,6 +153,10 @@ enum err install(struct sources *s, const struct snapshot_file *file,
 		e = store_open(&in.store, path, text);
 	if (!e)
 		e = fill_store(&in, file);
+	if (e == ERR_NO_SOURCE)
+		source_drop(s, by,
+			    "showed former validators that the state does not "
+			    "name");
 	store_close(&in.store);
 	store_batch_fini(&in.batch);
 	if (!e)

@@ -8,6 +8,7 @@
 static enum err take(struct sources *s, struct snapshot_file **file,
 		     struct source *by, struct err_text *text)
 {
+	const uint32_t gave = by->peer->chunks;
 	const struct snapshot_head *head;
 	struct electorate validators;
 	enum err e;
@@ -15,7 +16,8 @@ static enum err take(struct sources *s, struct snapshot_file **file,
 	lineage_validators(&by->lineage, &validators, by->lineage.last);
 	sources_prefer(s, &validators);
 	e = download(s, file, by, text);
-	if (e == ERR_NO_SOURCE && ++by->broken_offers >= BROKEN_OFFERS_MAX)
+	if (e == ERR_NO_SOURCE && by->peer->chunks == gave &&
+	    ++by->broken_offers >= BROKEN_OFFERS_MAX)
 		source_drop(s, by, "does not give what it offers");
 	if (e)
 		return e;
@@ -27,7 +29,7 @@ static enum err take(struct sources *s, struct snapshot_file **file,
 	s->result->checkpoint = head->certificate.checkpoint;
 	s->result->bytes = head->bytes;
 	s->result->chunks = head->count;
-	return install(s, *file, &by->lineage, text);
+	return install(s, *file, by, text);
 }
 
 /* That is no failure where nobody ever had one, as in a network that is new. */
@@ -46,7 +48,10 @@ static enum err without_offer(const struct sources *s, bool begun,
 			faulty = p;
 	}
 	if (reached && !begun)
-		e = s->order->witness_count > 0 ? ERR_CHECK_FAILED : ERR_OK;
+		e = s->order->witness_count > 0 &&
+				    (faulty || !s->order->may_replay)
+			    ? ERR_CHECK_FAILED
+			    : ERR_OK;
 	if (e && faulty)
 		return err_set(text, e, "peer %s %.180s", faulty->name,
 			       faulty->peer->fault.text);

@@ -20,7 +20,7 @@
 /* What somebody other than the peers says of a height. */
 struct join_witness {
 	uint64_t height;
-	/* A checkpoint's digest; by hand also its state root, or a block's. */
+	/* A checkpoint's digest; by hand also a block's. */
 	struct hash hash;
 	bool anchor;
 };
@@ -45,6 +45,7 @@ struct join_order {
 	struct join_witness witnesses[JOIN_WITNESSES_MAX];
 	size_t witness_count;
 	bool compare_only;    /* with the witnesses; nothing is fetched */
+	bool may_replay;      /* uncompared, when no peer has a snapshot */
 	uint64_t above;	      /* no snapshot up to this height is of use */
 	uint64_t patience_ms; /* with a peer that says nothing */
 	struct join_teller teller;

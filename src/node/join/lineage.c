@@ -91,12 +91,28 @@ static bool begins_with(struct bytes all, struct bytes set)
 
 uint32_t lineage_fork(const struct lineage *a, const struct lineage *b)
 {
-	for (uint32_t epoch = 1; epoch <= a->last && epoch <= b->last;
-	     epoch++) {
+	for (uint32_t epoch = a->last < b->last ? a->last : b->last; epoch > 0;
+	     epoch--) {
 		if (!begins_with(set_of(a, epoch), set_of(b, epoch)))
 			return epoch;
 	}
 	return 0;
+}
+
+bool lineage_is_past(const struct lineage *l, const struct checkpoint *c)
+{
+	struct block_header end;
+
+	if (c->epoch >= l->last)
+		return false;
+	lineage_end(l, &end, c->epoch);
+	return c->height > end.height;
+}
+
+bool lineage_has_term(const struct lineage *l, uint32_t epoch,
+		      struct bytes record)
+{
+	return begins_with(record, set_of(l, epoch));
 }
 
 bool lineage_certifies(const struct lineage *l,
@@ -150,7 +166,7 @@ bool lineage_is_in_state(const struct lineage *l,
 				(struct bytes){key.data, key.size},
 				&proven) == STATETREE_PRESENT &&
 	       statetree_value_equal(&proven, &told) &&
-	       begins_with(shown->term, set_of(l, c->epoch));
+	       lineage_has_term(l, c->epoch, shown->term);
 	arena_fini(&arena);
 	return good;
 }

@@ -26,8 +26,13 @@ void lineage_validators(const struct lineage *l, struct electorate *out,
 struct bytes lineage_seal(const struct lineage *l, uint32_t epoch);
 void lineage_end(const struct lineage *l, struct block_header *out,
 		 uint32_t epoch);
-/* The first epoch that both know with other validators; 0: there is none. */
+/* The last epoch that both know with other validators; 0: there is none. */
 uint32_t lineage_fork(const struct lineage *a, const struct lineage *b);
+/* Is it of an epoch that had ended below its height? */
+bool lineage_is_past(const struct lineage *l, const struct checkpoint *c);
+/* Does the state's record of an epoch, from 1 to the last, say the same? */
+bool lineage_has_term(const struct lineage *l, uint32_t epoch,
+		      struct bytes record);
 
 /* By a quorum of the validators of its epoch. */
 bool lineage_certifies(const struct lineage *l,

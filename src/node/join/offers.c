@@ -9,6 +9,8 @@
 
 /* For the others, once one peer has answered. */
 #define GRACE_MS 1500u
+/* Older offers may no longer stand. */
+#define FRESH_MS 3000u
 
 bool offers_prove(struct sources *s, struct source *p, uint32_t epoch)
 {
@@ -19,8 +21,9 @@ bool offers_prove(struct sources *s, struct source *p, uint32_t epoch)
 
 	while (l->last < epoch) {
 		if (!source_call(s, p, &answer, SNAPSHOT_EPOCHS, l->last + 1)) {
-			source_drop(s, p, "has no proof of epoch %u",
-				    l->last + 1);
+			if (p->up)
+				source_drop(s, p, "has no proof of epoch %u",
+					    l->last + 1);
 			return false;
 		}
 		reader_init(&r, answer.data, answer.size);
@@ -72,7 +75,8 @@ static void gather(struct sources *s, uint64_t begun)
 			awaited |= (p->up || p->named) && !p->dropped &&
 				   !has_told(s, p);
 		}
-		if (told && until_ms > clock_mono_ms() + GRACE_MS)
+		if ((offered || (told && !awaited)) &&
+		    until_ms > clock_mono_ms() + GRACE_MS)
 			until_ms = clock_mono_ms() + GRACE_MS;
 		done = offered && !awaited;
 	}
@@ -91,7 +95,7 @@ static void take_offer(struct sources *s, struct source *p, struct bytes answer)
 	if (reader_done(&r) && offers_prove(s, p, c.checkpoint.epoch) &&
 	    lineage_certifies(&p->lineage, &c))
 		p->offer = c.checkpoint;
-	else
+	else if (p->up)
 		source_drop(s, p, "offered a checkpoint that no quorum signed");
 }
 
@@ -102,9 +106,12 @@ static enum err confirm(struct sources *s, struct source *p,
 	struct err_text why = {""};
 	enum err e = ERR_OK;
 
+	p->confirmed = p->vouched && p->offer.epoch >= p->vouched_epoch;
+	if (p->confirmed)
+		return ERR_OK;
 	for (size_t i = 0; !e && i < s->order->witness_count; i++)
 		e = witness_compare(s, p, &s->order->witnesses[i], &why);
-	p->confirmed = e == ERR_OK;
+	p->confirmed = p->vouched = e == ERR_OK;
 	if (e == ERR_NOT_FOUND)
 		source_name(s, p, "%s", why.text);
 	if (e != ERR_CHECK_FAILED)
@@ -130,9 +137,12 @@ static enum err examine(struct sources *s, struct source *p,
 	return p->offer.height > 0 ? confirm(s, p, text) : ERR_OK;
 }
 
+/* Of epochs before a witness the state itself tells, when it is installed. */
 static bool contradict(const struct source *a, const struct source *b)
 {
-	return lineage_fork(&a->lineage, &b->lineage) > 0 ||
+	return lineage_fork(&a->lineage, &b->lineage) > a->vouched_epoch ||
+	       lineage_is_past(&a->lineage, &b->offer) ||
+	       lineage_is_past(&b->lineage, &a->offer) ||
 	       (a->offer.height == b->offer.height &&
 		!hash_equal(&a->offer.state_root, &b->offer.state_root));
 }
@@ -145,17 +155,39 @@ static bool is_better(const struct source *p, const struct source *best,
 	return p->offer.height == begun || p->offer.height > best->offer.height;
 }
 
+/* *again: it took long, or a false offer has cut the wait for others short. */
+static enum err examine_all(struct sources *s, bool *again,
+			    struct err_text *text)
+{
+	const uint64_t began_ms = clock_mono_ms();
+	bool dropped = false, confirmed = false;
+	enum err e = ERR_OK;
+
+	for (size_t i = 0; !e && i < s->count; i++) {
+		struct source *p = &s->list[i];
+		bool before = p->dropped;
+
+		e = examine(s, p, text);
+		dropped |= p->dropped && !before;
+		confirmed |= p->confirmed;
+	}
+	*again = confirmed ? clock_mono_ms() > began_ms + FRESH_MS : dropped;
+	return e;
+}
+
 enum err offers_choose(struct sources *s, struct source **out, uint64_t begun,
 		       struct err_text *text)
 {
 	struct source *best = NULL;
 	enum err e = ERR_OK;
 
-	gather(s, begun);
+	for (bool again = true; !e && again;) {
+		gather(s, begun);
+		e = examine_all(s, &again, text);
+	}
 	for (size_t i = 0; !e && i < s->count; i++) {
 		struct source *p = &s->list[i];
 
-		e = examine(s, p, text);
 		if (p->confirmed && p->offer.height > s->order->above &&
 		    is_better(p, best, begun))
 			best = p;

@@ -10,9 +10,9 @@
 #define TICK_S 0.02
 /* After "later", and after nothing at all. */
 #define AGAIN_MS 40u
-#define LOST_MS	 3000u
-/* Making a snapshot takes that much more patience than any other answer. */
-#define MAKING_PATIENCE 8u
+#define LOST_MS	 7000u
+/* For all proofs of one peer together: the others wait meanwhile. */
+#define PROVING_PATIENCE 4u
 
 bool ask_is_open(const struct ask *ask)
 {
@@ -149,6 +149,7 @@ static void on_message(void *context, const struct public_key *key,
 	if (!ask)
 		return;
 	p->heard_ms = clock_mono_ms();
+	p->answered_ms = ask->sent_ms;
 	ask->state = status == SNAPSHOT_LATER ? ASK_PUT_OFF : ASK_NONE;
 	if (status != SNAPSHOT_HERE || reader_left(&r) == 0)
 		return;
@@ -189,20 +190,35 @@ void source_ask(struct sources *s, struct source *p, struct ask *ask,
 	send_ask(s, p, ask);
 }
 
+/* Answers keep their order. A chunk that is only slow must not come twice. */
+static bool is_due_again(const struct source *p, const struct ask *ask,
+			 uint64_t quiet_ms)
+{
+	const uint64_t waited_ms = clock_mono_ms() - ask->sent_ms;
+
+	if (ask->state == ASK_PUT_OFF)
+		return waited_ms > AGAIN_MS;
+	return p->answered_ms > ask->sent_ms ||
+	       (waited_ms > LOST_MS && quiet_ms > LOST_MS);
+}
+
 static void follow_up(struct sources *s, struct source *p, struct ask *ask)
 {
 	const uint64_t now = clock_mono_ms(), patience = s->order->patience_ms;
-	const uint64_t quiet = now - p->heard_ms, age = now - ask->began_ms;
+	const uint64_t age = now - ask->began_ms;
 	const bool heavy = ask->question.topic == SNAPSHOT_HEAD ||
 			   ask->question.topic == SNAPSHOT_CHUNK;
+	/* While others' chunks come, it may be our link that is full. */
+	const uint64_t quiet =
+		now - (s->chunk_ms > p->heard_ms ? s->chunk_ms : p->heard_ms);
 
-	if (age > patience && quiet > patience)
-		source_drop(s, p, "stopped answering");
-	else if (age > patience * (heavy ? MAKING_PATIENCE : 1))
-		source_drop(s, p, "kept putting its answer off");
-	else if (now > ask->sent_ms + (ask->state == ASK_SENT
-					       ? LOST_MS + age / 2
-					       : AGAIN_MS))
+	if (age > patience &&
+	    (quiet > patience || !heavy || age > patience * MAKING_PATIENCE))
+		source_drop(s, p,
+			    p->heard_ms + patience > now
+				    ? "kept putting its answer off"
+				    : "stopped answering");
+	else if (is_due_again(p, ask, quiet))
 		send_ask(s, p, ask);
 }
 
@@ -222,6 +238,7 @@ void sources_turn(struct sources *s)
 bool source_call(struct sources *s, struct source *p, struct bytes *answer,
 		 enum snapshot_topic topic, uint64_t number)
 {
+	const uint64_t began_ms = clock_mono_ms();
 	struct ask *ask = &p->asks[0];
 
 	if (!source_is_usable(s, p))
@@ -230,6 +247,9 @@ bool source_call(struct sources *s, struct source *p, struct bytes *answer,
 		   (struct snapshot_question){(uint8_t)topic, number, 0});
 	while (ask_is_open(ask))
 		sources_turn(s);
+	p->called_ms += clock_mono_ms() - began_ms;
+	if (p->called_ms > PROVING_PATIENCE * s->order->patience_ms)
+		source_drop(s, p, "takes too long with its proofs");
 	*answer = ask->answer;
 	return ask->state == ASK_HERE;
 }

@@ -13,6 +13,8 @@
 #define SOURCE_ASKS 4u
 /* A correct peer may lose what it has offered, but not again and again. */
 #define BROKEN_OFFERS_MAX 3u
+/* Making a snapshot takes that much more patience than any other answer. */
+#define MAKING_PATIENCE 8u
 
 enum ask_state { ASK_FREE, ASK_SENT, ASK_PUT_OFF, ASK_HERE, ASK_NONE };
 
@@ -31,11 +33,16 @@ struct source {
 	bool up;
 	bool dropped;
 	uint64_t heard_ms;
+	uint64_t answered_ms; /* when what it answered last was sent */
+	uint64_t called_ms;   /* all that was waited for it alone */
+	size_t window;	      /* chunks to ask for at once, beside the first */
 	struct ask asks[SOURCE_ASKS];
 
 	struct lineage lineage;	 /* as it has proven it */
 	struct checkpoint offer; /* certified; of height 0: none */
 	bool confirmed;		 /* by all witnesses */
+	bool vouched;		 /* its lineage was, up to this epoch: */
+	uint32_t vouched_epoch;
 	uint32_t broken_offers;
 	bool lacked_head; /* when it was asked before */
 	bool has_head;
@@ -50,6 +57,7 @@ struct sources {
 	struct net *net;
 	struct source list[JOIN_PEERS_MAX];
 	size_t count;
+	uint64_t chunk_ms; /* when the last one came, from anybody */
 };
 
 enum err sources_open(struct sources **out, struct join_result *result,

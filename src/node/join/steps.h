@@ -25,9 +25,10 @@ enum err witness_compare(struct sources *s, struct source *p,
 enum err download(struct sources *s, struct snapshot_file **file,
 		  const struct source *by, struct err_text *text) MUST_USE;
 
-/* Make the store of a whole snapshot, and give that its name. */
+/* Make the store of a whole snapshot, and give that its name. ERR_NO_SOURCE:
+ * the state refutes the epochs that `by` has proven. */
 enum err install(struct sources *s, const struct snapshot_file *file,
-		 const struct lineage *lineage, struct err_text *text) MUST_USE;
+		 struct source *by, struct err_text *text) MUST_USE;
 
 /* Around the writing of the store, which is empty behind the first. */
 enum err stage_begin_store(const char *data_dir,

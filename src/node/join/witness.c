@@ -14,6 +14,7 @@ struct comparison {
 	const struct join_witness *witness;
 	const char *says; /* who */
 	struct err_text *text;
+	bool unsure; /* the hash may be of a checkpoint that it cannot show */
 };
 
 static enum err differs(const struct comparison *c, const char *what)
@@ -33,6 +34,8 @@ static enum err cannot(const struct comparison *c, const char *why)
 /* Those of an earlier epoch may have left, and sign anything. */
 static enum err check_epoch(const struct comparison *c, uint32_t epoch)
 {
+	if (epoch > c->peer->vouched_epoch)
+		c->peer->vouched_epoch = epoch;
 	return c->peer->offer.epoch >= epoch
 		       ? ERR_OK
 		       : cannot(c, "its snapshot is of earlier validators");
@@ -74,7 +77,8 @@ static enum err step_down(const struct comparison *c, struct walk *w,
 
 	block_digest(&digest, &c->sources->order->genesis_hash, h);
 	if (!hash_equal(&digest, &w->digest) || h->height != w->height)
-		return differs(c, "another history");
+		return c->unsure ? cannot(c, "it lacks the certificate so far")
+				 : differs(c, "another history");
 	if (w->height == c->witness->height) {
 		e = begin_walk(c, w, h->epoch);
 	} else if (w->height == w->end.height) {
@@ -117,11 +121,21 @@ static bool has_digest(const struct comparison *c, const struct checkpoint *k)
 	return hash_equal(&digest, &c->witness->hash);
 }
 
-static bool is_witnessed(const struct comparison *c, const struct checkpoint *k)
+static enum err check_record(const struct comparison *c,
+			     const struct checkpoint *k)
 {
-	return has_digest(c, k) ||
-	       hash_equal(&k->state_root, &c->witness->hash) ||
-	       hash_equal(&k->block, &c->witness->hash);
+	const struct join_witness *w = c->witness;
+
+	/* SPEC snapshots 5.4. */
+	if (!w->anchor && hash_equal(&k->state_root, &w->hash))
+		return cannot(
+			c,
+			"that is a state root; trust the checkpoint's digest");
+	if (k->height == w->height &&
+	    (has_digest(c, k) ||
+	     (!w->anchor && hash_equal(&k->block, &w->hash))))
+		return ERR_OK;
+	return differs(c, "another checkpoint");
 }
 
 /* SPEC snapshots 5.2. */
@@ -130,21 +144,14 @@ static enum err by_checkpoint(const struct comparison *c,
 {
 	const struct checkpoint *k = &shown->certificate.checkpoint;
 	const struct lineage *lineage = &c->peer->lineage;
-	enum err e = check_epoch(c, k->epoch);
+	enum err e = check_record(c, k);
 
-	if (k->height != c->witness->height || !is_witnessed(c, k))
-		return differs(c, "another checkpoint");
+	if (!e)
+		e = check_epoch(c, k->epoch);
 	if (e)
 		return e;
 	if (!lineage_certifies(lineage, &shown->certificate))
 		return differs(c, "other validators");
-	/* It does not say of which epoch it is, as a digest does. */
-	if (hash_equal(&k->state_root, &c->witness->hash))
-		return hash_equal(&k->state_root, &c->peer->offer.state_root)
-			       ? ERR_OK
-			       : cannot(c, "a state root vouches for no later "
-					   "snapshot; trust the checkpoint's "
-					   "digest");
 	/* A block vouches for no state, and earlier releases kept no proofs. */
 	if (!has_digest(c, k) || (k->epoch > 0 && shown->proof.size == 0))
 		return by_headers(c, k->block);
@@ -156,17 +163,22 @@ static enum err by_checkpoint(const struct comparison *c,
 enum err witness_compare(struct sources *s, struct source *p,
 			 const struct join_witness *w, struct err_text *text)
 {
-	const struct comparison c = {
-		s, p, w, w->anchor ? "the main chain's anchor" : "--trust",
-		text};
+	struct comparison c = {
+		s,    p,
+		w,    w->anchor ? "the main chain's anchor" : "--trust",
+		text, false};
 	struct shown_checkpoint shown;
 	struct bytes answer;
+	enum err e = p->offer.height == w->height ? check_record(&c, &p->offer)
+						  : ERR_OK;
 
-	if (p->offer.height == w->height && !is_witnessed(&c, &p->offer))
-		return differs(&c, "another checkpoint");
-	if (source_call(s, p, &answer, SNAPSHOT_CHECKPOINT, w->height) &&
-	    shown_checkpoint_read(&shown, answer))
-		return by_checkpoint(&c, &shown);
+	if (e)
+		return e;
+	if (source_call(s, p, &answer, SNAPSHOT_CHECKPOINT, w->height)) {
+		if (shown_checkpoint_read(&shown, answer))
+			return by_checkpoint(&c, &shown);
+		c.unsure = true;
+	}
 	return w->anchor ? cannot(&c, "it has no checkpoint there")
 			 : by_headers(&c, w->hash);
 }

@@ -81,6 +81,15 @@ static enum err put_headers(const struct node *n, struct writer *w,
 	return height < highest ? ERR_OK : ERR_NOT_FOUND;
 }
 
+static bool may_be_missing(const struct node *n, uint64_t height)
+{
+	const struct store_key note = key_missing_checkpoint(height);
+
+	return blockstore_has(n->store, &note) ||
+	       (height >= checkpoints_certified_height(n) &&
+		height <= ledger_checkpoint_height(n->ledger));
+}
+
 static enum err put_checkpoint(const struct node *n, struct writer *w,
 			       uint64_t height)
 {
@@ -91,7 +100,7 @@ static enum err put_checkpoint(const struct node *n, struct writer *w,
 	enum err e = put_stored(n, w, key_checkpoint(height));
 
 	if (e)
-		return e;
+		return may_be_missing(n, height) ? ERR_OK : e;
 	reader_init(&r, w->data + start, w->size - start);
 	checkpoint_read(&r, &c);
 	governance_key_term(&term, c.epoch);
