@@ -81,6 +81,9 @@ enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 	json_put(o, "state_height", json_u64(st.state_height));
 	json_put(o, "synced", json_boolean(st.synced));
 	json_put(o, "sync_target", json_u64(st.sync_target));
+	json_put(o, "first_height", json_u64(st.first_height));
+	json_put(o, "keep", word(st.keep));
+	json_put(o, "stranded", json_boolean(st.stranded));
 	json_put(o, "peers", json_count(st.peers));
 	json_put(o, "validators", json_count(st.validators));
 	json_put(o, "voters", json_count(st.voters));
@@ -165,6 +168,10 @@ static json_t *peer_value(const struct admin_peer *p)
 	json_put(o, "role", word(p->role));
 	json_put(o, "version", word(p->version));
 	json_put(o, "height", json_u64(p->height));
+	/* Who does not tell keeps all. */
+	json_put(o, "first_height",
+		 p->connected ? json_u64(p->first ? p->first : 1)
+			      : json_null());
 	json_put(o, "connected_ms", json_u64(p->connected_ms));
 	json_put(o, "latency_us", json_count(p->latency_us));
 	json_put(o, "banned_until_ms", json_u64(p->banned_until_ms));
@@ -295,6 +302,14 @@ enum err rpc_DB_STATS_handler(struct rpc_call *call)
 	json_put(o, "admin_slow_readers", json_u64(c.slow_readers));
 	json_put(o, "admin_pending", json_u64(c.pending));
 	call->result = o;
+	return ERR_OK;
+}
+
+enum err rpc_DB_COMPACT_handler(struct rpc_call *call)
+{
+	call->server->backend->db_compact(call->server->ctx);
+	call->result = json_object();
+	json_put(call->result, "compacting", json_true());
 	return ERR_OK;
 }
 

@@ -31,6 +31,71 @@ static void show_figures(struct cli *cli, const json_t *o)
 	table_print(&t, stdout);
 }
 
+static const char *bytes_of(const json_t *o, const char *name)
+{
+	return show_bytes(json_get_number(o, name));
+}
+
+static const char *time_of(const json_t *o, const char *name)
+{
+	return show_duration(json_get_number(o, name));
+}
+
+static void show_sizes(const json_t *o)
+{
+	static const char *const KINDS[] = {"state",	"ballots", "blocks",
+					    "indexes",	"proofs",  "unsorted",
+					    "snapshots"};
+	uint64_t total = 0;
+	char name[32];
+
+	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++) {
+		snprintf(name, sizeof(name), "%s_bytes", KINDS[i]);
+		printf("%-10s %10s\n", KINDS[i], bytes_of(o, name));
+		total += json_get_number(o, name);
+	}
+	printf("total      %10s\n", show_bytes(total));
+	printf("free       %10s\n", bytes_of(o, "free_bytes"));
+}
+
+static void show_growth(const json_t *o)
+{
+	if (!json_get_number(o, "growth_measured_ms")) {
+		puts("growth     not known yet: it takes ten minutes to "
+		     "measure");
+		return;
+	}
+	printf("growth     %s a day, by the last %s",
+	       bytes_of(o, "growth_bytes_per_day"),
+	       time_of(o, "growth_measured_ms"));
+	if (json_get_number(o, "level_in_ms"))
+		printf("; blocks level off in %s, then %s a day",
+		       time_of(o, "level_in_ms"),
+		       bytes_of(o, "lasting_bytes_per_day"));
+	else if (json_object_get(o, "level_in_ms"))
+		printf("; blocks have levelled off");
+	if (json_object_get(o, "full_in_ms"))
+		printf("\nfull       in %s\n", time_of(o, "full_in_ms"));
+	else
+		puts("\nfull       not at this rate");
+}
+
+static void show_stats(struct cli *cli, const json_t *o)
+{
+	/* A node of an older release has the plain figures alone. */
+	if (json_object_get(o, "first_height")) {
+		show_sizes(o);
+		printf("keeps      %s; holds %s, from height %s on\n",
+		       json_get_number(o, "keep_ms") ? time_of(o, "keep_ms")
+						     : "all",
+		       time_of(o, "held_ms"),
+		       show_count(json_get_number(o, "first_height")));
+		show_growth(o);
+		putchar('\n');
+	}
+	show_figures(cli, o);
+}
+
 static void show_sound(struct cli *cli, const json_t *o)
 {
 	(void)cli;
@@ -55,7 +120,7 @@ static void show_sound(struct cli *cli, const json_t *o)
 
 int cmd_DB_STATS(struct cli *cli)
 {
-	return cli_show(cli, "db.stats", NULL, show_figures);
+	return cli_show(cli, "db.stats", NULL, show_stats);
 }
 
 struct findings {

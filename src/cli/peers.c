@@ -26,6 +26,16 @@ static const char *latency_text(struct cli *cli, const json_t *row)
 	return us ? text : "";
 }
 
+static const char *keeps_text(struct cli *cli, const json_t *row)
+{
+	static char text[40];
+	uint64_t first = json_get_number(row, "first_height");
+
+	(void)cli;
+	snprintf(text, sizeof(text), "from %s", show_count(first));
+	return first > 1 ? text : first == 1 ? "all" : "";
+}
+
 /* Why those that are down are. */
 static void show_reasons(struct cli *cli, const json_t *list)
 {
@@ -54,6 +64,7 @@ static void show_peers(struct cli *cli, const json_t *list)
 		{"HEIGHT", "height", CELL_NUMBER, NULL},
 		{"RTT", NULL, CELL_NUMBER, latency_text},
 		{"VERSION", "version", CELL_TEXT, NULL},
+		{"KEEPS", NULL, CELL_TEXT, keeps_text},
 	};
 
 	SHOW_ROWS(cli, list, COLUMNS);

@@ -34,7 +34,11 @@ static void show_sync(const json_t *s)
 	const char *height = json_get_text(s, "height");
 	const char *target = json_get_text(s, "sync_target");
 
-	if (json_get_flag(s, "synced"))
+	if (json_get_flag(s, "stranded"))
+		printf("sync      stuck at height %s of %s: no peer keeps the "
+		       "next block; see bcai-gov doctor\n",
+		       show_thousands(height), show_thousands(target));
+	else if (json_get_flag(s, "synced"))
 		printf("sync      level with the network at height %s\n",
 		       show_thousands(height));
 	else if (json_get_number(s, "sync_target") <=
@@ -61,6 +65,17 @@ static void show_final(const json_t *s)
 	       show_thousands(json_get_text(s, "height")),
 	       show_short(json_get_text(s, "state_root")),
 	       show_thousands(json_get_text(s, "state_height")));
+}
+
+/* Only of a node that does not keep all. */
+static void show_kept(const json_t *s)
+{
+	const char *keep = json_get_text(s, "keep");
+	uint64_t first = json_get_number(s, "first_height");
+
+	if (first > 1 || (keep[0] && strcmp(keep, "all") != 0))
+		printf("keeps     blocks from height %s on (keep: %s)\n",
+		       show_count(first), keep);
 }
 
 /* "2 proposals; you have not voted on 1: #41 (closes in 5 h 12 min)" */
@@ -174,6 +189,7 @@ static void show_status(struct cli *cli, const json_t *s)
 	       json_get_text(s, "chain_id"));
 	show_sync(s);
 	show_final(s);
+	show_kept(s);
 	printf("peers     %" PRIu64 " (%" PRIu64 " out, %" PRIu64
 	       " in)   quorum reachable: %s (%s of %s online)\n",
 	       json_get_number(s, "peers"), json_get_number(s, "peers_out"),

@@ -124,6 +124,14 @@ struct store_key key_state(struct bytes state)
 	return end(&key, &w);
 }
 
+uint64_t key_height(struct bytes key)
+{
+	struct reader r;
+
+	reader_init(&r, key.data + 1, key.size - 1);
+	return read_u64(&r);
+}
+
 void blockstore_put(struct store_batch *to, const struct store_key *key,
 		    const void *value, size_t size)
 {
@@ -479,6 +487,107 @@ enum err blockstore_each_tx(struct store *s, const struct stored_block *b,
 	return e;
 }
 
+/* --- Pruning --- */
+
+void blockstore_put_needed(struct store_batch *to, const struct batch_ref *ref,
+			   uint64_t height)
+{
+	const struct store_key key = key_present(ref);
+	uint8_t value[8];
+	struct writer w;
+
+	writer_init(&w, value, sizeof(value));
+	write_u64(&w, height);
+	blockstore_put(to, &key, value, w.size);
+}
+
+static uint64_t read_needed(struct bytes value)
+{
+	struct reader r;
+
+	reader_init(&r, value.data, value.size);
+	return value.size ? read_u64(&r) : 0;
+}
+
+uint64_t blockstore_needed(struct store *s, const struct batch_ref *ref)
+{
+	const struct store_key key = key_present(ref);
+	uint64_t height;
+	uint8_t *value;
+	size_t size;
+
+	if (blockstore_get(s, &key, &value, &size) != ERR_OK)
+		return 0;
+	height = read_needed((struct bytes){value, size});
+	free(value);
+	return height;
+}
+
+struct batch_telling {
+	blockstore_batch *tell;
+	void *context;
+};
+
+static bool tell_batch(void *context, struct bytes key, struct bytes value)
+{
+	const struct batch_telling *t = context;
+	struct batch_ref ref;
+	struct reader r;
+
+	reader_init(&r, key.data + 1, key.size - 1);
+	ref.origin = read_u32(&r);
+	ref.sequence = read_u64(&r);
+	read_copy(&r, ref.digest.b, HASH_BYTES);
+	return t->tell(t->context, &ref, read_needed(value));
+}
+
+enum err blockstore_each_batch(struct store *s, const struct batch_ref *from,
+			       blockstore_batch *tell, void *context,
+			       struct err_text *text)
+{
+	const struct store_key key = key_present(from);
+	struct batch_telling t = {tell, context};
+
+	return store_scan(s, (struct bytes){key.data, 1},
+			  (struct bytes){key.data, key.size}, 0, tell_batch, &t,
+			  text);
+}
+
+static void drop(struct store_batch *to, struct store_key key)
+{
+	store_batch_delete(to, key.data, key.size);
+}
+
+void blockstore_delete_block(struct store_batch *to,
+			     const struct stored_block *b)
+{
+	drop(to, key_block(b->header.height));
+	drop(to, key_finalization(b->header.height));
+	drop(to, number_key('v', b->header.height));
+	for (size_t i = 0; i < b->result_count; i++)
+		drop(to, key_tx(&b->results[i].id));
+}
+
+void blockstore_delete_batch(struct store_batch *to,
+			     const struct batch_ref *ref)
+{
+	drop(to, key_batch(ref));
+	drop(to, key_present(ref));
+	drop(to, key_unfinished(ref));
+}
+
+void blockstore_delete_checkpoint(struct store_batch *to, uint64_t height)
+{
+	drop(to, key_checkpoint(height));
+	drop(to, key_term_proof(height));
+}
+
+void blockstore_put_fences(struct store_batch *to)
+{
+	store_batch_put(to, "f", 1, "", 0);
+	store_batch_put(to, "g", 1, "", 0);
+}
+
 /* --- Ids in their order --- */
 
 struct first {
@@ -511,8 +620,11 @@ static enum err whole_id(struct store *s, const struct first *f,
 	enum err e =
 		f->good ? blockstore_load(s, &b, f->height) : ERR_DATA_DAMAGED;
 
+	if (e == ERR_NOT_FOUND) /* It may have gone since its id was read. */
+		return blockstore_has(s, &f->key) ? ERR_DATA_DAMAGED
+						  : ERR_PRUNED;
 	if (e != ERR_OK)
-		return e == ERR_NOT_FOUND ? ERR_DATA_DAMAGED : e;
+		return e;
 	if (f->index < b.block.result_count)
 		*out = b.block.results[f->index].id;
 	else
@@ -538,6 +650,8 @@ enum err blockstore_each_id(struct store *s, const struct hash *from,
 		if (e != ERR_OK || f.key.size == 0)
 			return e;
 		e = whole_id(s, &f, &id);
+		if (e == ERR_PRUNED)
+			continue;
 		if (e != ERR_OK)
 			return e;
 		if (hash_compare(&id, from) >= 0 && !tell(context, &id))

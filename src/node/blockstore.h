@@ -1,10 +1,13 @@
 /* Where the node keeps blocks and what belongs to them in the store.
  *
  *	!base                           header of the last block not held
+ *	!pruned, !growth                see keep/prune.h, keep/forecast.h
+ *	f, g                            empty: see blockstore_put_fences
  *	h height(8)                     block: ledger/stored.h
  *	f height(8)                     finalization of just that block
  *	b origin(4) sequence(8) digest(32)  batch
- *	p origin sequence digest        the batch is here; empty
+ *	p origin sequence digest        the batch is here; empty, or height(8)
+ *	                                of the last block that needs it
  *	u origin sequence digest        the batch is not final yet; empty
  *	t id(16)                        height(8) index(4)
  *	c view(8) digest(32)            block not final yet: header, payload
@@ -49,6 +52,8 @@ struct store_key key_checkpoint(uint64_t height);
 struct store_key key_term_proof(uint64_t height);
 struct store_key key_missing_checkpoint(uint64_t height);
 struct store_key key_state(struct bytes key);
+/* Of a key that is a letter and a height. */
+uint64_t key_height(struct bytes key);
 
 void blockstore_put(struct store_batch *to, const struct store_key *key,
 		    const void *value, size_t size);
@@ -79,6 +84,30 @@ void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 			  struct bytes raw);
 /* Without reading half a megabyte to know. */
 bool blockstore_has_batch(struct store *s, const struct batch_ref *ref);
+
+/* Up to which height a stored batch is needed, as pruning notes it; 0: that is
+ * not known. */
+void blockstore_put_needed(struct store_batch *to, const struct batch_ref *ref,
+			   uint64_t height);
+uint64_t blockstore_needed(struct store *s, const struct batch_ref *ref);
+/* Returns false to end it. */
+typedef bool blockstore_batch(void *context, const struct batch_ref *ref,
+			      uint64_t needed);
+/* In the order of their keys. Errors of store_scan. */
+enum err blockstore_each_batch(struct store *s, const struct batch_ref *from,
+			       blockstore_batch *tell, void *context,
+			       struct err_text *text) MUST_USE;
+
+/* With its finalization, events and ids; not its batches. */
+void blockstore_delete_block(struct store_batch *to,
+			     const struct stored_block *b);
+void blockstore_delete_batch(struct store_batch *to,
+			     const struct batch_ref *ref);
+void blockstore_delete_checkpoint(struct store_batch *to, uint64_t height);
+/* A scan ends at the first record behind its prefix, and steps over all that
+ * are deleted and not yet compacted to find it. These end scans of `e` and `f`
+ * in front of pruned finalizations and blocks. */
+void blockstore_put_fences(struct store_batch *to);
 
 bool blockstore_has_evidence(struct store *s, const struct evidence *e);
 

@@ -107,7 +107,8 @@ static void note_missing(struct node *n, uint64_t height,
 
 static void note_slot(struct node *n, struct slot *s)
 {
-	if (!s->votes.has_own || s->certified || s->noted)
+	if (!s->votes.has_own || s->certified || s->noted ||
+	    s->votes.height <= n->commit.base)
 		return;
 	s->noted = true;
 	note_missing(n, s->votes.height, &s->votes.own_digest);
@@ -120,7 +121,7 @@ static bool note_if_missing(struct node *n, uint64_t height)
 	const struct hash unknown = {{0}};
 	uint64_t own = n->checkpoints->first_own;
 
-	if (height == 0 || (own > 0 && height >= own) ||
+	if (height <= n->commit.base || (own > 0 && height >= own) ||
 	    is_stored(n, key_checkpoint(height)) ||
 	    is_stored(n, key_missing_checkpoint(height)))
 		return false;
@@ -199,7 +200,7 @@ static void look(struct node *n, struct slot *s)
 	struct electorate room;
 	const struct electorate *voters = epoch_voters(n, epoch_of(s), &room);
 
-	if (s->certified || !voters)
+	if (s->certified || !voters || s->votes.height < n->commit.base)
 		return;
 	switch (checkpoint_votes_status(&s->votes, voters)) {
 	case CHECKPOINT_OPEN:
@@ -363,8 +364,12 @@ static size_t request(struct node *n, uint64_t height, size_t turn)
 	uint8_t raw[8];
 	struct writer w;
 
-	for (size_t i = 0; i < count && i < 32; i++)
-		up += peers[i].state == NET_PEER_UP;
+	for (size_t i = 0; i < count && i < 32; i++) {
+		/* That of its base a peer has, too. */
+		if (peers[i].state == NET_PEER_UP &&
+		    peers[i].first <= height + 1)
+			peers[up++].key = peers[i].key;
+	}
 	if (up == 0)
 		return 0;
 	writer_init(&w, raw, sizeof(raw));
@@ -442,7 +447,8 @@ static void want_next(struct node *n)
 {
 	struct checkpoints_state *c = n->checkpoints;
 	const uint64_t last = c->wanted.height;
-	struct store_key from = key_missing_checkpoint(last + 1);
+	struct store_key from = key_missing_checkpoint(
+		(last > n->commit.base ? last : n->commit.base) + 1);
 
 	memset(&c->wanted, 0, sizeof(c->wanted));
 	if (store_scan(n->store, (struct bytes){(const uint8_t *)"w", 1},
@@ -462,12 +468,15 @@ static void want_next(struct node *n)
 static void ask_for_wanted(struct node *n)
 {
 	struct wanted *w = &n->checkpoints->wanted;
+	struct net_counters counters;
 
 	if (w->height == 0)
 		return;
 	w->asked_ms = clock_mono_ms();
 	w->peers = request(n, w->height, n->checkpoints->turn);
-	w->asked += w->peers > 0;
+	/* What no peer keeps must not hold up those behind it. */
+	net_counters(n->net, &counters);
+	w->asked += counters.peers_up > 0;
 }
 
 /* Nobody is asked before the one before had its time. */
@@ -494,6 +503,7 @@ void checkpoints_on_second(struct node *n)
 		struct slot *s = &n->checkpoints->slots[i];
 
 		if (!s->votes.has_own || s->certified ||
+		    s->votes.height < n->commit.base ||
 		    now < s->asked_ms + ASK_AFTER_MS)
 			continue;
 		s->asked_ms = now;
@@ -528,7 +538,7 @@ void checkpoints_on_request(struct node *n, const struct public_key *peer,
 static enum err compare(struct node *n, const struct checkpoint *c,
 			const struct hash *own)
 {
-	struct loaded_block b;
+	struct block_header header;
 	struct hash digest;
 	enum err e;
 
@@ -536,11 +546,10 @@ static enum err compare(struct node *n, const struct checkpoint *c,
 		checkpoint_digest(&digest, &n->genesis_hash, c);
 		return hash_equal(&digest, own) ? ERR_OK : ERR_ROOT_DIVERGED;
 	}
-	e = blockstore_load(n->store, &b, c->height);
+	e = blockstore_header(n->store, &header, c->height);
 	if (e != ERR_OK)
 		return e;
-	block_digest(&digest, &n->genesis_hash, &b.block.header);
-	loaded_block_fini(&b);
+	block_digest(&digest, &n->genesis_hash, &header);
 	return hash_equal(&digest, &c->block) ? ERR_OK : ERR_ROOT_DIVERGED;
 }
 
@@ -570,7 +579,8 @@ void checkpoints_on_certificate(struct node *n, const struct public_key *peer,
 
 	reader_init(&r, body.data, body.size);
 	checkpoint_certificate_read(&r, &c);
-	if (!reader_done(&r) || c.checkpoint.height == 0)
+	if (!reader_done(&r) || c.checkpoint.height == 0 ||
+	    c.checkpoint.height < n->commit.base)
 		return;
 	s = find_slot(n, c.checkpoint.height);
 	if (s ? !s->votes.has_own || s->certified

@@ -9,6 +9,7 @@
 struct claim {
 	struct public_key key;
 	uint64_t height;
+	uint64_t first;
 	uint64_t silent_until_ms;
 	bool answered;
 	UT_hash_handle hh;
@@ -68,6 +69,15 @@ void claims_note_at_least(struct claims *c, const struct public_key *peer,
 
 	if (height > claim->height)
 		claim->height = height;
+}
+
+void claims_note_first(struct claims *c, const struct public_key *peer,
+		       uint64_t first)
+{
+	struct claim *claim = find(c, peer);
+
+	if (claim)
+		claim->first = first;
 }
 
 void claims_drop(struct claims *c, const struct public_key *peer)
@@ -178,6 +188,11 @@ static enum rank rank_of(const struct claims *c, const struct claim *claim,
 		       : RANK_STRANGER;
 }
 
+static bool holds_next(const struct claim *claim, uint64_t above)
+{
+	return claim->height > above && claim->first <= above + 1;
+}
+
 static void count_ranks(const struct claims *c, uint32_t counts[RANKS],
 			uint64_t above, uint64_t now_ms)
 {
@@ -185,7 +200,7 @@ static void count_ranks(const struct claims *c, uint32_t counts[RANKS],
 
 	memset(counts, 0, RANKS * sizeof(counts[0]));
 	for (claim = c->by_key; claim; claim = claim->hh.next) {
-		if (claim->height > above)
+		if (holds_next(claim, above))
 			counts[rank_of(c, claim, now_ms)]++;
 	}
 }
@@ -203,7 +218,7 @@ const struct public_key *claims_pick(struct claims *c, uint64_t above,
 		return NULL;
 	at = c->turn++ % counts[best];
 	for (claim = c->by_key; claim; claim = claim->hh.next) {
-		if (claim->height > above &&
+		if (holds_next(claim, above) &&
 		    rank_of(c, claim, now_ms) == best && at-- == 0)
 			break;
 	}
@@ -223,4 +238,18 @@ bool claims_has_better(const struct claims *c, const struct public_key *peer,
 			return true;
 	}
 	return false;
+}
+
+enum claims_source claims_source(const struct claims *c, uint64_t above,
+				 uint64_t now_ms)
+{
+	const struct claim *claim = c->by_key;
+	uint32_t counts[RANKS];
+
+	while (claim && (claim->height <= above || holds_next(claim, above)))
+		claim = claim->hh.next;
+	count_ranks(c, counts, above, now_ms);
+	if (!claim || counts[RANK_TRUSTED] + counts[RANK_STRANGER] > 0)
+		return CLAIMS_NOT_PRUNED;
+	return counts[RANK_SILENT] > 0 ? CLAIMS_SILENT : CLAIMS_PRUNED;
 }

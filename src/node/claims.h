@@ -36,6 +36,9 @@ void claims_note(struct claims *c, const struct public_key *peer,
 /* The same for word of unknown age: only what is higher. */
 void claims_note_at_least(struct claims *c, const struct public_key *peer,
 			  uint64_t height);
+/* The lowest block that it holds. A peer that is not known is ignored. */
+void claims_note_first(struct claims *c, const struct public_key *peer,
+		       uint64_t first);
 /* It is not connected any more. */
 void claims_drop(struct claims *c, const struct public_key *peer);
 /* It did not answer; until then (monotonic ms) others are asked first, and
@@ -58,12 +61,23 @@ uint64_t claims_believed(const struct claims *c);
 /* The weight of the validators that made a claim, however high. */
 uint64_t claims_weight(const struct claims *c);
 
-/* Another peer each time, of the best there are, that claims to be above this
- * height; NULL: nobody claims it. Borrowed until the claims change. */
+/* Another peer each time, of the best there are, that claims to hold the block
+ * above this height; NULL: nobody claims it. Borrowed until the claims change.
+ */
 const struct public_key *claims_pick(struct claims *c, uint64_t above,
 				     uint64_t now_ms);
 /* Would claims_pick answer a better one than this? */
 bool claims_has_better(const struct claims *c, const struct public_key *peer,
 		       uint64_t above, uint64_t now_ms);
+
+enum claims_source {
+	CLAIMS_NOT_PRUNED, /* one that may answer has it, or nobody ever had */
+	CLAIMS_SILENT,	   /* some have pruned it, the others do not answer */
+	CLAIMS_PRUNED,	   /* by all who are ahead */
+};
+
+/* What has become of the block above this height? */
+enum claims_source claims_source(const struct claims *c, uint64_t above,
+				 uint64_t now_ms);
 
 #endif

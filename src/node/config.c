@@ -5,6 +5,7 @@
 #include "base/files.h"
 #include "base/log.h"
 #include "base/nearest.h"
+#include "base/span.h"
 #include "net/address.h"
 #include "net/net.h"
 
@@ -33,6 +34,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(bootstrap, LIST, "", 0, 0, "")                                       \
 	X(role, TEXT, "auto", 0, 0, "auto observer")                           \
 	X(strangers, TEXT, "allow", 0, 0, "allow refuse")                      \
+	X(keep, TEXT, "all", 0, 0, "")                                         \
 	X(log_level, TEXT, "info", 0, 0, "")                                   \
 	X(log_format, TEXT, "text", 0, 0, "text json")                         \
 	X(log_file, TEXT, "", 0, 0, "")                                        \
@@ -133,6 +135,14 @@ static char *copy_text(const char *value)
 	return mem_copy(value, strlen(value) + 1);
 }
 
+static bool parse_keep(uint64_t *ms, const char *value)
+{
+	if (strcmp(value, "all") != 0)
+		return span_parse(ms, value);
+	*ms = 0;
+	return true;
+}
+
 static enum err set_text(struct config_set *set, enum config_key key,
 			 const char *value, struct err_text *text)
 {
@@ -141,6 +151,11 @@ static enum err set_text(struct config_set *set, enum config_key key,
 	if (ROWS[key].words[0] && !is_one_of(value, ROWS[key].words))
 		return err_set(text, ERR_CONFIG, "%s: \"%s\" is none of: %s",
 			       ROWS[key].key, value, ROWS[key].words);
+	if (key == KEY_keep && !parse_keep(&set->config.keep_ms, value))
+		return err_set(text, ERR_CONFIG,
+			       "keep: \"%.32s\" is neither all nor a time like "
+			       "90d (days), 12h, 30m (minutes) or 45s",
+			       value);
 	free(*to);
 	*to = copy_text(value);
 	return ERR_OK;

@@ -30,6 +30,8 @@ struct config {
 	char *socket_ro;       /* empty = none */
 	char *socket_group;    /* empty = the process's */
 	char *passphrase_file; /* empty = environment or terminal */
+	char *keep;	       /* all, or a time like 90d */
+	uint64_t keep_ms;      /* the same; 0 = all */
 	uint64_t workers;      /* 0 = one per core */
 	uint64_t batch_age_ms;
 	uint64_t batch_bytes;

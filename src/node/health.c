@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/span.h"
 #include "net/address.h"
+#include "node/keep/keep.h"
 #include "node/upgrade.h"
 
 #include <string.h>
@@ -118,13 +119,11 @@ static void check_signing(struct admin_check *out, const struct node *n)
 static const char *span_since(char out[SPAN_BYTES], const struct node *n,
 			      uint64_t height)
 {
-	struct loaded_block b;
+	struct block_header header;
 
-	if (blockstore_load(n->store, &b, height) != ERR_OK)
+	if (blockstore_header(n->store, &header, height) != ERR_OK)
 		return "some time";
-	span_text(out, clock_span_ms(b.block.header.time_ms, clock_wall_ms()));
-	loaded_block_fini(&b);
-	return out;
+	return span_text(out, clock_span_ms(header.time_ms, clock_wall_ms()));
 }
 
 /* Nobody loses a seat by absence, so somebody has to be told of it. */
@@ -293,15 +292,31 @@ static bool check_evidence(struct admin_check *out, const struct node *n)
 	return false;
 }
 
+static void check_synced(struct admin_check *out, const struct node *n)
+{
+	bool synced = health_is_synced(n);
+	struct err_text why;
+
+	check_row(out, "synced", synced && !sync_is_stranded(n),
+		  synced || n->sync.target > 0
+			  ? "at height %llu, peers at %llu"
+			  : "at height %llu; too few peers have told theirs",
+		  n->commit.durable_height, n->sync.target);
+	if (!sync_is_stranded(n))
+		return;
+	sync_why_stranded(n, &why);
+	snprintf(out->text, sizeof(out->text), "%s", why.text);
+}
+
 size_t health_look(struct node *n, struct admin_check *out, size_t max)
 {
 	struct admin_check rows[16];
 	uint64_t online = health_weight_online(n);
 	uint64_t quorum = electorate_quorum(&n->voters);
-	bool synced = health_is_synced(n);
 	size_t count = 0;
 
 	check_disk(&rows[count++], n);
+	count += keep_health(n, &rows[count]);
 	check_row(&rows[count++], "storage",
 		  store_writer_error(n->writer, NULL) == ERR_OK,
 		  "%llu bytes wait to be written, at most %llu may",
@@ -309,11 +324,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	check_row(&rows[count++], "quorum", online >= quorum,
 		  "weight %llu is reachable, a quorum is %llu", online, quorum);
 	check_validators(&rows[count++], n);
-	check_row(&rows[count++], "synced", synced,
-		  synced || n->sync.target > 0
-			  ? "at height %llu, peers at %llu"
-			  : "at height %llu; too few peers have told theirs",
-		  n->commit.durable_height, n->sync.target);
+	check_synced(&rows[count++], n);
 	check_signing(&rows[count++], n);
 	check_finality(&rows[count++], n);
 	check_row(&rows[count++], "pool",
@@ -351,6 +362,10 @@ enum err health_is_whole(const struct node *n, struct err_text *text)
 
 enum err health_is_ready(const struct node *n, struct err_text *text)
 {
+	if (sync_is_stranded(n)) {
+		sync_why_stranded(n, text);
+		return ERR_NOT_READY;
+	}
 	if (health_weight_online(n) < electorate_quorum(&n->voters))
 		return err_set(
 			text, ERR_NOT_READY,

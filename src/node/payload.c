@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/keep/keep.h"
 #include "node/upgrade.h"
 
 #include <stdlib.h>
@@ -66,20 +67,23 @@ static uint32_t voter_of_origin(const struct node *n, uint32_t origin)
 }
 
 /* First from who sent the block that lists it, then from its origin, then from
- * the others. */
+ * the others. Of an old block the validators may have kept nothing. */
 static void request_batch(struct node *n, const struct batch_ref *ref,
-			  uint32_t from, uint32_t attempt)
+			  const struct pooled_block *b)
 {
 	const struct wire_batch_request m = {.origin = ref->origin,
 					     .sequence = ref->sequence,
 					     .digest = ref->digest};
 	struct bytes body = wire_encode_batch_request(node_arena(n, 0), &m);
+	const struct public_key *peer =
+		b->attempts == 0 ? peer_for(n, b->from, 0)
+				 : peer_for(n, voter_of_origin(n, ref->origin),
+					    b->attempts - 1);
 
-	ask_peer(n,
-		 attempt == 0 ? peer_for(n, from, 0)
-			      : peer_for(n, voter_of_origin(n, ref->origin),
-					 attempt - 1),
-		 WIRE_BATCH_REQUEST, body);
+	if (!peer || net_peer_first(n->net, peer) > b->header.height)
+		peer = claims_pick(&n->sync.claims, b->header.height - 1,
+				   clock_mono_ms());
+	ask_peer(n, peer, WIRE_BATCH_REQUEST, body);
 }
 
 /* --- Batches that their origin should not have sent --- */
@@ -170,11 +174,11 @@ bool payload_complete(struct node *n, struct pooled_block *b)
 			continue;
 		/* Final already, or from before a restart. Whoever lists what
 		 * does not exist makes nobody look at every turn. */
-		if (!batch && ask && blockstore_has_batch(n->store, ref))
+		if (!batch && ask && keep_has_batch(n, ref))
 			continue;
 		complete = false;
 		if (!batch && ask)
-			request_batch(n, ref, b->from, b->attempts);
+			request_batch(n, ref, b);
 	}
 	if (!complete && ask) {
 		b->asked_ms = now;
@@ -317,7 +321,7 @@ bool payload_had_batch(void *context, const struct batch_ref *ref)
 {
 	const struct node *n = context;
 
-	return blockstore_has_batch(n->store, ref);
+	return keep_has_batch(n, ref);
 }
 
 static void answer_payload(struct node *n, const struct consensus_ask *ask)

@@ -171,13 +171,16 @@ static bool take_sequence(void *context, struct bytes key, struct bytes value)
 }
 
 /* Above all used before: the clock's time when the data was lost, the store's
- * when the clock was set back. */
+ * when the clock was set back, and the last block's when the store holds none
+ * of this validator's batches any more. */
 static enum err choose_sequence(struct node *n, struct err_text *text)
 {
 	uint64_t last = 0, now = clock_wall_ms() * 1000;
 	struct store_key key = key_batches_of(n->epoch.origin);
 	enum err e = ERR_NOT_FOUND;
 
+	if (now < n->commit.durable_time_ms * 1000)
+		now = n->commit.durable_time_ms * 1000;
 	if (node_is_validator(n))
 		e = store_last(n->store, (struct bytes){key.data, key.size},
 			       take_sequence, &last, text);

@@ -206,19 +206,11 @@ struct found_certificate {
 	size_t size;
 };
 
-static uint64_t height_of(struct bytes key)
-{
-	struct reader r;
-
-	reader_init(&r, key.data + 1, key.size - 1);
-	return read_u64(&r);
-}
-
 static bool take_first(void *context, struct bytes key, struct bytes value)
 {
 	struct found_certificate *f = context;
 
-	f->height = height_of(key);
+	f->height = key_height(key);
 	f->data = mem_copy(value.data, value.size);
 	f->size = value.size;
 	return false;
@@ -229,7 +221,7 @@ static bool take_last(void *context, struct bytes key, struct bytes value)
 {
 	struct found_certificate *f = context;
 
-	if (height_of(key) > f->limit)
+	if (key_height(key) > f->limit)
 		return false;
 	free(f->data);
 	take_first(f, key, value);
@@ -359,7 +351,7 @@ static void answer(struct node *n, struct served *s)
 	struct answer *a;
 
 	s->waiting.from_height = 0;
-	if (height > last)
+	if (height > last || height <= n->commit.base)
 		return;
 	a = mem_alloc(sizeof(*a));
 	a->n = n;

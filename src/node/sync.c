@@ -29,6 +29,9 @@
 #define TELL_INTERVAL_S 0.05
 /* So far behind is behind. */
 #define BEHIND_BLOCKS 2
+/* A peer that has the next block gets so long to connect, or to answer. */
+#define STRANDED_MS	   3000
+#define STRANDED_SILENT_MS 30000
 
 /* --- Telling --- */
 
@@ -111,9 +114,12 @@ static void look_at_peers(struct node *n)
 	peers = mem_alloc(LOOK_MAX * sizeof(*peers));
 	count = net_peers(n->net, peers, LOOK_MAX);
 	for (size_t i = 0; i < count && i < LOOK_MAX; i++) {
-		if (peers[i].state == NET_PEER_UP)
-			claims_note_at_least(&n->sync.claims, &peers[i].key,
-					     peers[i].height);
+		if (peers[i].state != NET_PEER_UP)
+			continue;
+		claims_note_at_least(&n->sync.claims, &peers[i].key,
+				     peers[i].height);
+		claims_note_first(&n->sync.claims, &peers[i].key,
+				  peers[i].first);
 	}
 	free(peers);
 }
@@ -164,6 +170,44 @@ static void tell_behind(struct node *n)
 	else if (!n->sync.syncing && lasting_is_over(behind))
 		log_info(NODE, "caught up at height %llu",
 			 (unsigned long long)n->commit.final_height);
+}
+
+bool sync_is_stranded(const struct node *n)
+{
+	return n->sync.stranded;
+}
+
+void sync_why_stranded(const struct node *n, struct err_text *text)
+{
+	err_set(text, ERR_PRUNED,
+		"peers are at height %llu, and none gives block %llu any more: "
+		"add a peer with keep: all, or stop this node and run "
+		"\"bcai-gov db wipe\" to start from a snapshot",
+		(unsigned long long)n->sync.target,
+		(unsigned long long)n->commit.durable_height + 1);
+}
+
+/* By what is applied: a block may be final here and lack its batches. */
+static void look_for_source(struct node *n)
+{
+	const uint64_t now = clock_mono_ms(), height = n->commit.durable_height;
+	struct sync_state *s = &n->sync;
+	enum claims_source source = claims_source(&s->claims, height, now);
+	uint64_t patience_ms =
+		source == CLAIMS_PRUNED ? STRANDED_MS : STRANDED_SILENT_MS;
+	struct err_text why;
+
+	if (source == CLAIMS_NOT_PRUNED || s->target <= height)
+		s->sourced_ms = now;
+	s->stranded = now >= s->sourced_ms + patience_ms &&
+		      now >= n->commit.applied_ms + patience_ms;
+	if (s->stranded && lasting_is_due(&s->no_source, now)) {
+		sync_why_stranded(n, &why);
+		log_warn(NODE, "cannot catch up: %s", why.text);
+	} else if (n->commit.applied_ms + STRANDED_MS > now &&
+		   lasting_is_over(&s->no_source)) {
+		log_info(NODE, "blocks come again");
+	}
 }
 
 static void tell_consensus(struct node *n)
@@ -222,6 +266,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 	else if (still || !node_is_validator(n))
 		set_syncing(n, true);
 	tell_behind(n);
+	look_for_source(n);
 	if (should_ask(n) || still || (lacks && n->sync.lacked))
 		ask_if_free(n);
 	n->sync.seen_height = n->commit.final_height;
@@ -232,6 +277,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 void sync_init(struct node *n)
 {
 	claims_init(&n->sync.claims, &n->voters);
+	n->sync.sourced_ms = clock_mono_ms();
 	ev_timer_init(&n->sync.tell, on_tell, 0, 0);
 	n->sync.tell.data = n;
 	ev_timer_init(&n->sync.tick, on_tick, TICK_S, TICK_S);
@@ -250,6 +296,7 @@ void sync_fini(struct node *n)
 void sync_on_tip(struct node *n, const struct public_key *peer, uint64_t height)
 {
 	claims_note(&n->sync.claims, peer, height);
+	claims_note_first(&n->sync.claims, peer, net_peer_first(n->net, peer));
 	if (height > n->sync.target)
 		set_target(n);
 	if (!node_is_validator(n) && height > n->commit.final_height)

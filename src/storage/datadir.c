@@ -191,7 +191,7 @@ enum err store_claim(struct store *s, const struct hash *genesis,
 	return e;
 }
 
-bool data_dir_has_room(const char *dir, struct err_text *text)
+static bool has_room(const char *dir, struct err_text *text)
 {
 	struct statvfs disk;
 	unsigned long long free_mib;
@@ -212,4 +212,25 @@ bool data_dir_has_room(const char *dir, struct err_text *text)
 	err_set(text, ERR_OK, "%llu MiB are free; under %u MiB is too little",
 		free_mib, FREE_MIB_MIN);
 	return free_mib >= FREE_MIB_MIN;
+}
+
+/* The store may be on another disk. */
+bool data_dir_has_room(const char *dir, struct err_text *text)
+{
+	char db[FILE_PATH_BYTES];
+
+	if (!has_room(dir, text))
+		return false;
+	return file_path(db, dir, "db") != ERR_OK || access(db, F_OK) != 0 ||
+	       has_room(db, text);
+}
+
+uint64_t data_dir_free_bytes(const char *dir)
+{
+	char db[FILE_PATH_BYTES];
+	struct statvfs disk;
+
+	if (file_path(db, dir, "db") != ERR_OK || statvfs(db, &disk) != 0)
+		return 0;
+	return (uint64_t)disk.f_bavail * disk.f_frsize;
 }

@@ -46,5 +46,8 @@ void store_put_schema(struct store_batch *to, uint32_t version,
 /* Is there room for what a node writes until somebody has looked? `text` says
  * how much, or what is too little. */
 bool data_dir_has_room(const char *dir, struct err_text *text);
+/* On the disk of its store, which may be another one; 0 when it does not tell.
+ */
+uint64_t data_dir_free_bytes(const char *dir);
 
 #endif

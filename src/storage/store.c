@@ -5,10 +5,16 @@
 #include "base/assert.h"
 #include "storage/store_impl.h"
 
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utlist.h>
 
 #define BATCH_FIRST_BYTES 512
+/* No record has a key of this size. */
+#define NO_KEY_BYTES (STORE_KEY_BYTES_MAX + 1)
+
+static pthread_mutex_t views_lock = PTHREAD_MUTEX_INITIALIZER;
 
 enum change_kind { CHANGE_PUT = 1, CHANGE_DELETE = 2 };
 
@@ -36,7 +42,6 @@ static void add_change(struct store_batch *b, enum change_kind kind,
 	size_t need = b->size + 1 + 4 + key.size + 4 + value.size;
 	struct writer w;
 
-	assert(key.size > 0 && key.size <= STORE_KEY_BYTES_MAX);
 	assert(value.size <= UINT32_MAX);
 	if (need > b->capacity) {
 		size_t capacity = b->capacity ? b->capacity : BATCH_FIRST_BYTES;
@@ -62,6 +67,7 @@ void store_batch_put(struct store_batch *b, const void *key, size_t key_size,
 	struct bytes k = {key, key_size};
 	struct bytes v = {value, value_size};
 
+	assert(key_size > 0 && key_size <= STORE_KEY_BYTES_MAX);
 	add_change(b, CHANGE_PUT, k, v);
 }
 
@@ -70,6 +76,7 @@ void store_batch_delete(struct store_batch *b, const void *key, size_t key_size)
 	struct bytes k = {key, key_size};
 	struct bytes none = {NULL, 0};
 
+	assert(key_size > 0 && key_size <= NO_KEY_BYTES);
 	add_change(b, CHANGE_DELETE, k, none);
 }
 
@@ -83,7 +90,7 @@ bool store_batch_next(const struct store_batch *b, size_t *offset,
 		return false;
 	reader_init(&r, b->data + *offset, b->size - *offset);
 	kind = read_u8(&r);
-	out->key = read_blob(&r, STORE_KEY_BYTES_MAX);
+	out->key = read_blob(&r, NO_KEY_BYTES);
 	out->value.data = NULL;
 	out->value.size = 0;
 	if (kind == CHANGE_PUT)
@@ -112,11 +119,43 @@ int store_compare(struct bytes a, struct bytes b)
 
 struct store *store_view(struct store *s)
 {
-	return s->methods->view(s);
+	struct store *view = s->methods->view(s);
+
+	pthread_mutex_lock(&views_lock);
+	view->of = s;
+	view->number = ++s->views_made;
+	DL_APPEND(s->views, view);
+	pthread_mutex_unlock(&views_lock);
+	return view;
+}
+
+uint64_t store_views_made(struct store *s)
+{
+	uint64_t made;
+
+	pthread_mutex_lock(&views_lock);
+	made = s->views_made;
+	pthread_mutex_unlock(&views_lock);
+	return made;
+}
+
+bool store_has_view_among(struct store *s, uint64_t made)
+{
+	bool has;
+
+	pthread_mutex_lock(&views_lock);
+	has = s->views && s->views->number <= made;
+	pthread_mutex_unlock(&views_lock);
+	return has;
 }
 
 void store_close(struct store **s)
 {
+	if (*s && (*s)->of) {
+		pthread_mutex_lock(&views_lock);
+		DL_DELETE((*s)->of->views, *s);
+		pthread_mutex_unlock(&views_lock);
+	}
 	if (*s)
 		(*s)->methods->close(*s);
 	*s = NULL;
@@ -161,6 +200,42 @@ enum err store_check(struct store *s, struct store_stats *stats,
 void store_compact(struct store *s, struct bytes from, struct bytes to)
 {
 	s->methods->compact(s, from, to);
+}
+
+static void delete_nothing(struct store_batch *b, struct bytes beside)
+{
+	uint8_t key[NO_KEY_BYTES] = {0};
+
+	assert(beside.size > 0 && beside.size < sizeof(key));
+	memcpy(key, beside.data, beside.size);
+	store_batch_delete(b, key, sizeof(key));
+}
+
+/* LevelDB writes its lowest level anew only where something comes down onto it.
+ * A deletion at either end makes a table that spans the range. */
+enum err store_reclaim(struct store *s, struct bytes from, struct bytes to,
+		       struct err_text *text)
+{
+	struct store_batch ends;
+	const struct store_batch *list = &ends;
+	enum err e;
+
+	store_batch_init(&ends);
+	delete_nothing(&ends, from);
+	delete_nothing(&ends, to);
+	e = store_write(s, &list, 1, true, text);
+	if (e == ERR_OK) {
+		store_compact(s, from, to);
+		/* That it failed is told only to the next write. */
+		e = store_write(s, &list, 0, true, text);
+	}
+	store_batch_fini(&ends);
+	return e;
+}
+
+uint64_t store_range_size(struct store *s, struct bytes from, struct bytes to)
+{
+	return s->methods->range_size(s, from, to);
 }
 
 uint64_t store_size(struct store *s)

@@ -51,6 +51,10 @@ struct store *store_new_memory(void);
 /* The store as it is now, for reading, whatever is written later. Close it
  * before the store. Until then no space is given back of what it sees. */
 struct store *store_view(struct store *s);
+/* How many views were made of it so far; and is one of the first so many still
+ * open? */
+uint64_t store_views_made(struct store *s);
+bool store_has_view_among(struct store *s, uint64_t made);
 /* Close and null; no call may be in progress. */
 void store_close(struct store **s);
 
@@ -104,6 +108,15 @@ enum err store_check(struct store *s, struct store_stats *stats,
 /* Give the space of deleted keys in [from, to] back; empty means the end of
  * the range. Takes long: run it in slices and off the loop. */
 void store_compact(struct store *s, struct bytes from, struct bytes to);
+/* The same, and also for what an earlier compaction had to leave for a view.
+ * It writes, from any thread; both ends are keys of STORE_KEY_BYTES_MAX at
+ * most. Errors of store_write. */
+enum err store_reclaim(struct store *s, struct bytes from, struct bytes to,
+		       struct err_text *text) MUST_USE;
+
+/* About how many bytes the keys in [from, to) take, deleted ones included,
+ * without what was written last and is only in LevelDB's log. */
+uint64_t store_range_size(struct store *s, struct bytes from, struct bytes to);
 
 /* Bytes on disk (or in memory), for a metric. */
 uint64_t store_size(struct store *s);

@@ -38,11 +38,18 @@ struct store_methods {
 			  struct err_text *text);
 	void (*compact)(struct store *s, struct bytes from, struct bytes to);
 	uint64_t (*size)(struct store *s);
+	uint64_t (*range_size)(struct store *s, struct bytes from,
+			       struct bytes to);
 };
 
 /* First member of each implementation. */
 struct store {
 	const struct store_methods *methods;
+	/* The rest is store.c's. */
+	struct store *views; /* that are open, oldest first */
+	uint64_t views_made;
+	struct store *of, *prev, *next; /* in a view */
+	uint64_t number;		/* of a view, from 1 */
 };
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "storage/store_impl.h"
 #include "storage/store_tail.h"
+#include "storage/store_wipe.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -156,7 +157,7 @@ static struct store *ldb_view(struct store *s)
 	struct ldb *l = ldb_of(s), *view = mem_alloc(sizeof(*view));
 
 	assert(!l->snapshot);
-	view->store = l->store;
+	view->store.methods = s->methods;
 	strcpy(view->path, l->path);
 	view->db = l->db;
 	view->snapshot = leveldb_create_snapshot(l->db);
@@ -355,6 +356,18 @@ static uint64_t ldb_size(struct store *s)
 	return total;
 }
 
+static uint64_t ldb_range_size(struct store *s, struct bytes from,
+			       struct bytes to)
+{
+	const char *start = from.size ? (const char *)from.data : "";
+	const char *limit = (const char *)to.data;
+	uint64_t bytes;
+
+	leveldb_approximate_sizes(ldb_of(s)->db, 1, &start, &from.size, &limit,
+				  &to.size, &bytes);
+	return bytes;
+}
+
 static const struct store_methods LEVELDB_METHODS = {
 	.close = ldb_close,
 	.view = ldb_view,
@@ -365,6 +378,7 @@ static const struct store_methods LEVELDB_METHODS = {
 	.check = ldb_check,
 	.compact = ldb_compact,
 	.size = ldb_size,
+	.range_size = ldb_range_size,
 };
 
 static struct ldb *ldb_new(void)
@@ -399,9 +413,11 @@ enum err store_open(struct store **out, const char *path, struct err_text *text)
 	char *message = NULL, current[FILE_PATH_BYTES];
 	struct ldb *l;
 	size_t cut_bytes;
-	enum err e = refuse_headless(path, text);
+	enum err e = store_wipe_finish(path, text);
 
 	*out = NULL;
+	if (e == ERR_OK)
+		e = refuse_headless(path, text);
 	if (e == ERR_OK)
 		e = store_tail_mend(&cut_bytes, path, text);
 	if (e != ERR_OK)

@@ -245,6 +245,20 @@ static uint64_t memory_size(struct store *s)
 	return bytes;
 }
 
+static uint64_t memory_range_size(struct store *s, struct bytes from,
+				  struct bytes to)
+{
+	struct memory *m = memory_of(s);
+	uint64_t bytes = 0;
+
+	pthread_rwlock_rdlock(&m->lock);
+	for (struct node *n = find(m, from, NULL);
+	     n && store_compare(n->key, to) < 0; n = n->next[0])
+		bytes += n->key.size + n->value.size;
+	pthread_rwlock_unlock(&m->lock);
+	return bytes;
+}
+
 static bool copy_record(void *context, struct bytes key, struct bytes value)
 {
 	store_batch_put(context, key.data, key.size, value.data, value.size);
@@ -275,6 +289,7 @@ static const struct store_methods MEMORY_METHODS = {
 	.check = memory_check,
 	.compact = memory_compact,
 	.size = memory_size,
+	.range_size = memory_range_size,
 };
 
 struct store *store_new_memory(void)
