@@ -9,18 +9,29 @@
 #include <stdio.h>
 #include <unistd.h>
 
+static enum err plan_start(const char *dir, bool full, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	enum err e = join_end(dir, text);
+
+	if (!e)
+		e = join_mark_full(dir, full, text);
+	return e || full ? e : file_make_folder(path, dir, JOIN_FOLDER, text);
+}
+
 /* What the next start is to do is settled before the store goes, and the store
  * goes before the snapshots, of which a pruned one needs the newest. */
 static enum err wipe(const char *dir, bool full, struct err_text *text)
 {
-	char db[FILE_PATH_BYTES], joining[FILE_PATH_BYTES];
+	char db[FILE_PATH_BYTES];
+	enum join_stage stage;
 	enum err unmade = ERR_OK, e = file_path(db, dir, "db");
 
+	if (!e) /* What a join left half written goes before its marks do. */
+		e = join_look(&stage, dir, text);
 	if (!e)
-		e = file_remove_tree(dir, JOIN_FOLDER, text);
-	if (!e && !full)
-		unmade = file_make_folder(joining, dir, JOIN_FOLDER, text);
-	/* On a full disk it is made when there is room. */
+		unmade = plan_start(dir, full, text);
+	/* On a full disk that is done when there is room. */
 	if (unmade && unmade != ERR_DISK_FULL)
 		return unmade;
 	if (!e)
@@ -30,7 +41,7 @@ static enum err wipe(const char *dir, bool full, struct err_text *text)
 	if (!e)
 		e = store_wipe_finish(db, text);
 	if (!e && unmade)
-		e = file_make_folder(joining, dir, JOIN_FOLDER, text);
+		e = plan_start(dir, full, text);
 	if (!e) /* A link or a mount point stays. */
 		(void)rmdir(db);
 	return e;

@@ -234,6 +234,31 @@ static void one_that_answered_is_asked_before_strangers(void **state)
 	claims_fini(&c);
 }
 
+static void who_has_pruned_a_block_is_not_asked_for_it(void **state)
+{
+	struct public_key pruned = key_of(0), archive = key_of(9);
+	struct electorate e;
+	struct claims c;
+
+	(void)state;
+	init_voters(&e, ONE_EACH, 4);
+	claims_init(&c, &e);
+	note(&c, 0, 100);
+	claims_note_first(&c, &pruned, 51);
+	assert_int_equal(ask(&c, 50, 0), 0);
+	assert_null(claims_pick(&c, 49, 0));
+	assert_int_equal(claims_source(&c, 49, 0), CLAIMS_PRUNED);
+	assert_int_equal(claims_source(&c, 50, 0), CLAIMS_NOT_PRUNED);
+	assert_int_equal(claims_source(&c, 100, 0), CLAIMS_NOT_PRUNED);
+	note(&c, 9, 100);
+	assert_int_equal(ask(&c, 49, 0), 9);
+	assert_false(claims_has_better(&c, &archive, 49, 0));
+	assert_int_equal(claims_source(&c, 49, 0), CLAIMS_NOT_PRUNED);
+	claims_silent(&c, &archive, 500);
+	assert_int_equal(claims_source(&c, 49, 0), CLAIMS_SILENT);
+	claims_fini(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -245,6 +270,7 @@ int main(void)
 		cmocka_unit_test(peers_are_asked_in_turn_and_silent_ones_last),
 		cmocka_unit_test(
 			strangers_do_not_slow_down_who_asks_validators),
+		cmocka_unit_test(who_has_pruned_a_block_is_not_asked_for_it),
 		cmocka_unit_test(one_that_answered_is_asked_before_strangers),
 	};
 

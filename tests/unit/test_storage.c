@@ -628,7 +628,8 @@ static void a_mark_that_is_not_ours_is_refused(void **state)
 		enum err expected;
 	} ROWS[] = {
 		{"ours", 3, 36, ERR_OK},
-		{"newer", 4, 36, ERR_DATA_NEWER},
+		{"pruned", 4, 36, ERR_OK},
+		{"newer", 5, 36, ERR_DATA_NEWER},
 		{"newer and longer", 7, 60, ERR_DATA_NEWER},
 		{"older", 2, 36, ERR_DATA_OLDER},
 		{"version zero", 0, 36, ERR_DATA_DAMAGED},

@@ -7,3 +7,17 @@ libnode_a_SOURCES += \
 	src/node/keep/reclaim.c \
 	src/node/keep/usage.c
 EXTRA_DIST += src/node/keep/README.md
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_forecast test_prune test_compaction
+TESTS += test_forecast test_prune test_compaction
+test_forecast_SOURCES = tests/unit/test_forecast.c
+test_forecast_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_forecast_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+test_prune_SOURCES = tests/unit/test_prune.c $(NODE_FIXTURE)
+test_prune_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_prune_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+test_compaction_SOURCES = tests/unit/test_compaction.c
+test_compaction_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_compaction_LDADD = $(test_blockstore_LDADD)
+endif

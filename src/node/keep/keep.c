@@ -308,6 +308,7 @@ void keep_close(struct node *n)
 	ev_timer_stop(n->loop, &k->pruning.timer);
 	chore_cancel(&k->pruning.chore);
 	chore_cancel(&k->reclaim.chore);
+	chore_cancel(&k->sampling);
 	prune_step_fini(&k->pruning.step);
 	free(k->pruning.relisted);
 	free(k);

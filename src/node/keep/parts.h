@@ -41,6 +41,8 @@ struct keep {
 	struct pruning pruning;
 	struct reclaim reclaim;
 	struct growth growth;
+	struct chore *sampling;
+	struct growth_sample sample; /* what that finds */
 };
 
 /* Pruning has come to a halt: is there enough to give back? */

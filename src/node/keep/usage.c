@@ -2,6 +2,7 @@
 #include "node/keep/parts.h"
 
 #include "base/clock.h"
+#include "node/chore.h"
 #include "node/snapshot/snapshots.h"
 
 #include <stdlib.h>
@@ -10,7 +11,7 @@
 static const struct store_key KEY_GROWTH = {"!growth", 7};
 
 struct sizes {
-	uint64_t state, ballots, blocks, indexes, proofs, snapshots;
+	uint64_t state, ballots, blocks, indexes, proofs;
 	uint64_t unsorted; /* LevelDB's log, mostly */
 };
 
@@ -34,23 +35,23 @@ static uint64_t of_letters(struct store *s, const char *letters)
 	return bytes;
 }
 
-static struct growth_sample measure(const struct node *n, struct sizes *z)
+/* Without snapshots. `all` is the size of its files. */
+static struct growth_sample measure(struct store *s, struct sizes *z,
+				    uint64_t all)
 {
-	struct store *s = n->store;
-	uint64_t all = store_size(s), sorted;
+	uint64_t sorted;
 
 	z->state = between(s, "s", "sB") + between(s, "sC", "t");
 	z->ballots = between(s, "sB", "sC") + of_letters(s, "ijl");
 	z->blocks = of_letters(s, "bcfhv");
 	z->indexes = of_letters(s, "ptu");
 	z->proofs = of_letters(s, "ekqwz");
-	z->snapshots = snapshots_bytes(n);
 	sorted = z->state + z->ballots + z->blocks + z->indexes + z->proofs;
 	z->unsorted = all > sorted ? all - sorted : 0;
 	return (struct growth_sample){
 		.time_ms = clock_wall_ms(),
 		.history = z->blocks + z->indexes + z->unsorted,
-		.lasting = z->state + z->ballots + z->proofs + z->snapshots};
+		.lasting = z->state + z->ballots + z->proofs};
 }
 
 enum err usage_open(struct node *n, struct err_text *text)
@@ -67,25 +68,46 @@ enum err usage_open(struct node *n, struct err_text *text)
 	return ERR_OK;
 }
 
-void usage_on_second(struct node *n)
+/* A large store has too many files for the loop to count. */
+static enum err take_sample(void *context, const atomic_bool *stop,
+			    struct err_text *text)
 {
-	struct growth *g = &n->keep->growth;
-	uint8_t raw[GROWTH_BYTES];
-	struct growth_sample now;
-	struct write_job *job;
+	struct node *n = context;
 	struct sizes sizes;
+
+	(void)stop;
+	(void)text;
+	n->keep->sample = measure(n->store, &sizes, store_size(n->store));
+	return ERR_OK;
+}
+
+static void on_sample(void *context, enum err e, const char *text)
+{
+	struct node *n = context;
+	uint8_t raw[GROWTH_BYTES];
+	struct write_job *job;
 	struct writer w;
 
-	/* Who catches up grows by years in a day. */
-	if (!growth_is_due(g, clock_wall_ms()) || !health_is_synced(n))
-		return;
-	now = measure(n, &sizes);
-	growth_add(g, &now);
+	(void)text;
+	if (e)
+		return; /* It is still due. */
+	n->keep->sample.lasting += snapshots_bytes(n);
+	growth_add(&n->keep->growth, &n->keep->sample);
 	writer_init(&w, raw, sizeof(raw));
-	growth_write(&w, g);
+	growth_write(&w, &n->keep->growth);
 	job = write_job_new();
 	blockstore_put(&job->changes, &KEY_GROWTH, raw, w.size);
 	drive_write(n, &job, NULL, NULL, NULL);
+}
+
+void usage_on_second(struct node *n)
+{
+	struct keep *k = n->keep;
+
+	/* Who catches up grows by years in a day. */
+	if (!k->sampling && growth_is_due(&k->growth, clock_wall_ms()) &&
+	    health_is_synced(n))
+		chore_start(&k->sampling, n->loop, take_sample, on_sample, n);
 }
 
 /* From the oldest block that is held to the newest. */
@@ -108,16 +130,18 @@ static uint64_t level_in_ms(const struct node *n, uint64_t held)
 	return held >= keep - keep / 100 ? 0 : keep - held;
 }
 
-size_t keep_figures(struct node *n, struct admin_figure *out, size_t max)
+size_t keep_figures(struct node *n, struct admin_figure *out, size_t max,
+		    uint64_t store_bytes)
 {
 	const struct keep *k = n->keep;
 	const uint64_t held = held_ms(n), level = level_in_ms(n, held);
 	const uint64_t room = data_dir_free_bytes(n->config->data_dir);
 	struct forecast f = {0, FORECAST_NEVER, FORECAST_NEVER, FORECAST_NEVER};
 	struct sizes z;
-	const struct growth_sample now = measure(n, &z);
+	struct growth_sample now = measure(n->store, &z, store_bytes);
 	size_t count = 0;
 
+	now.lasting += snapshots_bytes(n);
 	(void)forecast_make(&f, &k->growth, &now, level, room);
 	const struct admin_figure rows[] = {
 		{"state_bytes", z.state},
@@ -126,7 +150,7 @@ size_t keep_figures(struct node *n, struct admin_figure *out, size_t max)
 		{"indexes_bytes", z.indexes},
 		{"proofs_bytes", z.proofs},
 		{"unsorted_bytes", z.unsorted},
-		{"snapshots_bytes", z.snapshots},
+		{"snapshots_bytes", snapshots_bytes(n)},
 		{"free_bytes", room},
 		{"keep_ms", n->config->keep_ms},
 		{"first_height", n->commit.base + 1},

@@ -1,0 +1,307 @@
+"""Nodes that delete old blocks, and the commands for their disks."""
+
+import json
+import os
+import pathlib
+import random
+import shutil
+import subprocess
+import time
+
+from lib import invariants
+from lib.decisions import expect
+from lib.network import Node, Nodes, Rpc, RpcError, refuses, wait_until
+from lib.recorded import RecordedNetwork
+from test_clock import Clock, finding
+from test_faults import PARAMS, VOTERS
+from test_guide import follow
+
+BRISK = PARAMS + ["checkpoint.blocks=1", "consensus.heartbeat_ms=500",
+                  "anchor.checkpoints=8"]
+PEOPLE = VOTERS[-2:]
+DAY_S = 86400
+
+
+def keep(span):
+    return {"BCAI_GOVD_KEEP": span}
+
+
+def stats(node):
+    return {name: int(value) for name, value in node.rpc("db.stats").items()}
+
+
+def first(node):
+    return int(node.status()["first_height"])
+
+
+def restart(node, span):
+    node.stop()
+    node.start(environment=keep(span))
+
+
+def db(node, *words, expect=0):
+    return node.network.cli("db", *words, "--data-dir", node.folder,
+                            expect=expect)
+
+
+def wait_pruned(node, height):
+    wait_until(f"{node.name} has pruned block {height}", 90,
+               lambda: stats(node)["pruned_height"] >= height, 0.2)
+
+
+def votes(net, count):
+    """A proposal and so many ballots, each with a checkpoint."""
+    number = net.propose("proposer")
+    net.wait_state(number, "voting")
+    return number, [invariants.vote(net.alive[0], "witness", number, "for")
+                    for _ in range(count)]
+
+
+class Loaded(Nodes):
+    """One validator with a history that `load` made."""
+
+    def __init__(self, context, txs):
+        super().__init__(context.build, os.path.join(context.folder, "net"))
+        context.networks.append(self)
+        self.cli("load", "--validators", "1", "--clients", "200", "--txs",
+                 str(txs), "--in-flight", "200", "--seconds", "120", "--dir",
+                 self.folder, expect=0, timeout=200)
+        book = json.loads(pathlib.Path(self.folder, "testnet.json").read_text())
+        self.nodes = [Node(self, 0, book["nodes"][0])]
+
+    start_node = RecordedNetwork.start_node
+
+
+def killed_in_a_step(context, node, chance):
+    """Run it until it hands a step to its writer, and a moment longer. The
+    height that the step prunes up to."""
+    with subprocess.Popen(
+            [os.path.join(context.build, "bcai-govd"), "--data-dir", node.folder],
+            env={**os.environ, **keep("1s"), "BCAI_GOVD_LOG_FILE": "",
+                 "BCAI_GOVD_LOG_LEVEL": "storage=debug"},
+            stderr=subprocess.PIPE, text=True) as daemon:
+        try:
+            line = next(line for line in daemon.stderr if "pruning up to" in line)
+            time.sleep(chance.uniform(0, 0.002))
+        finally:
+            daemon.kill()
+    return int(line.split()[-1])
+
+
+def is_whole(node):
+    """All that it says it holds is there, each block behind its parent."""
+    heights = range(first(node), node.height() + 1)
+    with Rpc(node.socket) as connection:
+        blocks = connection.call_many("block.get",
+                                      [{"height": h} for h in heights])
+        ids = [{"tx": tx["tx"]} for block in blocks for tx in block["txs"][:1]]
+        connection.call_many("receipt.get", ids[:20])
+        connection.call_many("tx.get", ids)
+    expect("parents", [block["parent"] for block in blocks[1:]],
+           [block["hash"] for block in blocks[:-1]])
+
+
+def test_keep_killed(context):
+    """Killed 50 times while it prunes, a node goes on where it was; and then
+    its disk shrinks by itself"""
+    node = Loaded(context, 30000).nodes[0]
+    top, tally = node.height(), node.cli("tally", "1", expect=0).data["choices"]
+    wait_until("a checkpoint covers all, and is old", 60, lambda: (
+        top - 1 <= int(node.rpc("checkpoint.get")["height"]) < node.height() - 1))
+    before = int(db(node, "compact").data["after_bytes"])
+    node.stop()
+    chance, reached = random.Random(1), 0
+    copy = shutil.copytree(node.folder, os.path.join(context.folder, "copy"))
+    for _ in range(50):
+        if reached > top * 2 / 3:  # Too little is left to be killed in.
+            shutil.rmtree(node.folder)
+            shutil.copytree(copy, node.folder)
+            reached = 0
+        last, reached = reached, killed_in_a_step(context, node, chance)
+        expect(f"that it goes on from {last}", reached >= last, True)
+    db(node, "check")
+    node.start()
+    is_whole(node)
+    restart(node, "1s")
+    wait_pruned(node, top - 1)
+    wait_until(f"a store of {before} bytes has shrunk", 90,
+               lambda: stats(node)["store_bytes"] < before / 8, 0.3)
+    expect("the tally", node.cli("tally", "1", expect=0).data["choices"], tally)
+    node.stop()
+    db(node, "check")
+
+
+def test_keep_away_too_long(context):
+    """All validators prune. One that was away says what it needs, catches up
+    from an archive, and after db wipe from a snapshot"""
+    net = context.network(voters=PEOPLE, params=BRISK, observers=1,
+                          settings=["keep=2s"])
+    one, away, archive = net.nodes[0], net.nodes[3], net.nodes[4]
+    restart(archive, "all")
+    votes(net, 1)
+    away.stop()
+    number, cast = votes(net, 4)
+    invariants.height_everywhere(net.alive)
+    for node in net.nodes[:3]:
+        wait_pruned(node, int(cast[-1]["height"]))
+    archive.stop()
+    away.start(ready=False)
+    wait_until("it is stranded", 60, lambda: away.status()["stranded"])
+    row = finding(away.rpc("node.health")["checks"], "synced")
+    expect("the advice", (row["ok"], "db wipe" in row["text"],
+                          "db wipe" in away.log()), (False, True, True))
+    expect("what peers keep", {peer["first_height"] for peer in away.cli(
+        "peers", expect=0).data if peer["connected"]}, {str(first(one))})
+    archive.start(environment=keep("all"))
+    away.cli("peer", "add", f"{archive.node_id}@{archive.p2p}", expect=0)
+    away.wait_ready(60)
+    archive.stop()
+
+    away.stop()
+    db(away, "wipe", "--yes")
+    away.start()
+    one.stop()  # Now nothing is final without the one that was wiped.
+    invariants.vote(away, "witness", number, "against")
+    invariants.same_state_root(net.alive)
+
+
+def has_checkpoint(node, height):
+    try:
+        return bool(node.rpc("checkpoint.get", height=height))
+    except RpcError:
+        return False
+
+
+def test_keep_changes(context):
+    """A young network and a clock that jumps lose nothing; keep is lowered and
+    raised; anchors keep their certificates; growth outlasts a restart"""
+    net = context.network(validators=1, voters=PEOPLE, params=BRISK,
+                          settings=["keep=90d"], clock=Clock(context))
+    node = net.nodes[0]
+    _, cast = votes(net, 12)
+    heights = [int(row["height"]) for row in cast]
+    expect("a forecast", "growth_bytes_per_day" in stats(node), False)
+    db(node, "compact")  # There is a snapshot now, so blocks could go.
+    net.move_on(365 * DAY_S)
+    wait_until("block time has jumped", 30,
+               lambda: stats(node)["held_ms"] > 364000 * DAY_S)
+    restart(node, "90d")
+    votes(net, 3)
+    expect("the first block", first(node), 1)
+    expect("days measured", stats(node)["growth_measured_ms"] // (1000 * DAY_S),
+           365)
+
+    restart(node, "1s")
+    wait_pruned(node, heights[-1])
+    anchors = {int(row["height"]) for row in node.rpc("anchor.list")["anchors"]}
+    expect("that there are anchors", bool(anchors & set(heights[:-1])), True)
+    expect("certificates", {h for h in heights[:-1] if has_checkpoint(node, h)},
+           anchors & set(heights[:-1]))
+    doctor = net.cli("doctor", "--data-dir", node.folder).data
+    expect("a warning", "short" in finding(doctor, "keep")["text"], True)
+
+    restart(node, "all")
+    held = first(node)
+    votes(net, 3)
+    is_whole(node)
+    expect("the first block", first(node), held)
+    for word in ("90", "0d", "-1d", "1.5d", "90 days", "1y", "", "none",
+                 "99999999999999999999d"):
+        done = subprocess.run(
+            [os.path.join(context.build, "bcai-govd"), "--check-config",
+             "--data-dir", node.folder], env={**os.environ, **keep(word)},
+            check=False, capture_output=True, text=True)
+        expect(f"keep: {word}", (done.returncode > 0, "like 90d" in done.stderr),
+               (True, True))
+
+
+def files(folder):
+    return {str(path.relative_to(folder)): path.read_bytes()
+            for path in folder.rglob("*")
+            if path.is_file() and path.name != "LOCK"}
+
+
+def test_keep_wipe(context):
+    """db wipe takes store and snapshots and nothing else, also behind a link;
+    one that was cut short is finished by the next start"""
+    net = context.network(validators=1, observers=1, voters=PEOPLE, params=BRISK)
+    node = net.nodes[1]
+    folder, disk = pathlib.Path(node.folder), pathlib.Path(context.folder, "disk")
+    votes(net, 1)
+    wait_until("there is a snapshot", 30, lambda: stats(node)["snapshots_bytes"])
+    expect("a running node", db(node, "wipe", "--yes", expect=None)
+           .data["error"]["name"], "data_locked")
+    node.stop()
+    (folder / "db").rename(disk)
+    (folder / "db").symlink_to(disk)
+    (disk / "notes").write_text("not the store's")
+    db(node, "compact")
+    before, stored = files(folder), files(disk)
+    refuses(lambda *words, **options: net.cli(
+        "db", "wipe", *words, environment={"HOME": context.folder}, **options), [
+        (["--data-dir", node.folder], 3, "--yes"),
+        (["--socket", node.socket, "--yes"], 3, "--data-dir"),
+        (["--data-dir", context.folder, "--yes"], None, "genesis.json")])
+    db(node, "wipe", "--yes", "--dry-run")
+    expect("that all is there", (files(folder), files(disk)) == (before, stored),
+           True)
+
+    db(node, "wipe", "--yes")
+    expect("that the rest stays", files(folder) == {
+        name: data for name, data in before.items()
+        if not name.startswith("snapshots/")}, True)
+    expect("what is left", (os.listdir(folder / "db"),
+                            os.listdir(folder / "joining")), (["notes"], []))
+    db(node, "wipe", "--yes", "--full")
+    expect("joining", (folder / "joining").exists(), False)
+    del stored["CURRENT"]
+    for name, data in {**stored, "WIPED": b""}.items():
+        (disk / name).write_bytes(data)
+    node.start()
+    invariants.same_history(net.nodes)
+    expect("the first block", first(node), 1)
+
+
+def prune_recorded(context, version):
+    net = RecordedNetwork(context, version)
+    invariants.height_everywhere(net.nodes)
+    node = net.nodes[0]
+    anchors = [int(row["height"]) for row in node.rpc("anchor.list")["anchors"]]
+    anchors = [height for height in anchors if has_checkpoint(node, height)]
+    ballots = node.cli("vote", "list", "1", expect=0).data
+    top = node.height()
+    net.propose("alice_whale")
+    wait_until("a snapshot, and blocks behind it", 60, lambda: (
+        stats(node)["snapshots_bytes"] and node.height() > top + 3))
+    node.stop()
+    killed_in_a_step(context, node, random.Random(version))
+    db(node, "check")
+    node.start(environment=keep("1s"))
+    wait_pruned(node, top)
+    invariants.same_state_root(net.nodes)
+    for other in net.nodes[1:]:
+        other.stop()
+    expect("anchors", {has_checkpoint(node, h) for h in anchors}, {True})
+    expect("ballots", node.cli("vote", "list", "1", expect=0).data, ballots)
+    node.stop()
+    db(node, "check")
+
+
+def test_keep_recorded_4e0cb6f(context):
+    """Data of an earlier release is pruned, and the node killed meanwhile"""
+    prune_recorded(context, "4e0cb6f")
+
+
+def test_keep_recorded_b154755(context):
+    """So is that of another"""
+    prune_recorded(context, "b154755")
+
+
+def test_keep_recorded_fd88bfd(context):
+    """And that of a third"""
+    prune_recorded(context, "fd88bfd")
+
+
+def test_keep_guide(context):
+    """The page about the disk prints what it shows"""
+    follow(context, "doc/guide/disk.md")
