@@ -474,6 +474,8 @@ static const struct rpc_field TX_GET[] = {
 	 "its place among the results of that block, from 0"},
 	{"result", "outcome", "what came of it"},
 	{"proposal", "number or null", "the one that it made or acted upon"},
+	{"told_by", "hash or absent",
+	 "the peer on whose word alone proposal rests (archive.md 4)"},
 	{"raw", "hex or null", "the SignedTx"},
 	FIELDS_END};
 
@@ -663,6 +665,8 @@ static const struct rpc_field VOTER_FIND[] = {
 
 static const struct rpc_field TX_FIND[] = {
 	{"txs[].tx", "hash", "the whole id"},
+	{"searched_from", "decimal or absent",
+	 "lower heights may have more: no peer told, or too many fit"},
 	{"cursor", "hash or null", "for the next page"},
 	FIELDS_END};
 

@@ -8,6 +8,7 @@
 #include "base/log.h"
 #include "crypto/keystore.h"
 #include "ledger/epochs.h"
+#include "node/archive/archive.h"
 #include "node/bridge/bridge.h"
 #include "node/join/join.h"
 #include "node/snapshot/snapshots.h"
@@ -623,6 +624,7 @@ static enum err open_all(struct node *n, struct err_text *text)
 	checkpoints_init(n);
 	snapshots_open(n);
 	backend_init(n);
+	archive_open(n);
 	node_watch(n);
 	e = open_writer(n, text);
 	if (e != ERR_OK)
@@ -698,6 +700,7 @@ void node_free(struct node **pn)
 	mainchain_free(n);
 	own_txs_free(&n->own_txs);
 	admin_server_free(&n->admin);
+	archive_close(n);
 	net_free(&n->net);
 	if (n->writer && store_writer_stop(&n->writer, &text) != ERR_OK)
 		log_error(NODE, "the last writes failed: %s", text.text);

@@ -290,6 +290,7 @@ struct node {
 	struct checkpoints_state *checkpoints;
 	struct snapshots *snapshots;
 	struct backend_state *backend;
+	struct archive *archive;
 	struct own_txs *own_txs;
 	struct mainchain *mainchain; /* NULL: none is configured */
 
@@ -564,11 +565,6 @@ void serve_charge(struct node *n, const struct public_key *peer, size_t bytes);
 /* What limits the peer's transactions; borrowed until it is down. */
 struct bucket *serve_submissions(struct node *n, const struct public_key *peer);
 void serve_forget(struct node *n, const struct public_key *peer);
-/* The finalization at this height or the next one that has one; the caller
- * frees. ERR_NOT_FOUND. */
-enum err serve_find_finalization(struct node *n, uint64_t height,
-				 uint64_t *certified, uint8_t **data,
-				 size_t *size) MUST_USE;
 
 /* --- forward.c --- */
 

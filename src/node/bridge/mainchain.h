@@ -74,6 +74,13 @@ struct reading {
 	struct failures failures;
 };
 
+/* What had ended by a block that was read: later readings begin behind it. */
+struct bygone {
+	uint64_t block;
+	uint64_t nonce;	      /* chain batches below were settled */
+	uint32_t withdrawals; /* the first so many were released or returned */
+};
+
 struct vault_check {
 	bool known; /* the main chain's: `equal` and `total` say something */
 	bool equal;
@@ -147,8 +154,10 @@ struct lost_batch {
 	uint64_t epoch; /* of the gateway, whose members are to have signed */
 	struct chain_signatures signatures; /* theirs, as far as found */
 	bool found;			    /* enough of them */
-	uint64_t height;  /* of the block that is looked at next */
-	uint64_t unread;  /* blocks that are not here */
+	uint64_t height; /* of the block that is looked at next */
+	uint64_t unread; /* blocks that are not here */
+	/* Blocks from the one to before the other are to come from peers. */
+	uint64_t older, older_end;
 	uint8_t *actions; /* Owned; the proposal's record. */
 	size_t actions_size;
 	uint64_t pay_gas;
@@ -189,6 +198,7 @@ struct chain_client {
 	struct contract_check contract_check;
 	struct gateway_head head;
 	struct reading reading;
+	struct bygone bygone;
 	struct foreign foreign;
 	struct vault_check vault;
 	struct chain_task *tasks;
@@ -203,9 +213,10 @@ struct chain_client {
 	uint64_t again_ms; /* when they may be read again */
 	struct {
 		uint64_t block, index;
-	} read_back;	     /* effects up to this log are looked at */
-	bool undone;	     /* the gateway has settled less than the state */
-	bool lost;	     /* chain batches that were final are not there */
+	} read_back;	   /* effects up to this log are looked at */
+	uint64_t upgraded; /* the last block that changed the gateway's code */
+	bool undone;	   /* the gateway has settled less than the state */
+	bool lost;	   /* chain batches that were final are not there */
 	uint64_t lost_nonce; /* the first of them */
 	uint64_t trouble_ms; /* since when; 0: all is well */
 	enum client_trouble { TROUBLE_NONE, TROUBLE_MONEY, TROUBLE_CHAIN } told;
