@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/files.h"
+#include "storage/store_gaps.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -37,6 +38,7 @@ enum piece { PIECE_GOOD, PIECE_SHORT, PIECE_BAD };
 struct log_file {
 	char name[NAME_BYTES];
 	uint64_t number;
+	bool is_manifest;
 	size_t size;
 	size_t good_bytes; /* up to the end of the last whole record */
 };
@@ -103,15 +105,27 @@ static bool is_torn(const uint8_t *data, size_t start, size_t size,
 	return true;
 }
 
-/* Find the end of the last whole record. Pieces in a wrong order are left to
- * LevelDB: it says so. */
-static enum err look(struct log_file *log, const uint8_t *data,
-		     struct err_text *text)
+static enum err take_record(struct store_gaps *gaps, const struct log_file *log,
+			    struct bytes record, struct err_text *text)
 {
-	size_t at = 0, end = 0;
+	if (!log->is_manifest)
+		return store_gaps_check_write(gaps, log->number, record, text);
+	store_gaps_note_edit(gaps, record);
+	return ERR_OK;
+}
 
-	while (at < log->size) {
+/* Find the end of the last whole record. Pieces in a wrong order are left to
+ * LevelDB: it says so. Each record is put together at the beginning of `data`,
+ * over what has been read. */
+static enum err look(struct log_file *log, struct store_gaps *gaps,
+		     uint8_t *data, struct err_text *text)
+{
+	size_t at = 0, end = 0, joined = 0;
+	enum err e = ERR_OK;
+
+	while (e == ERR_OK && at < log->size) {
 		enum piece piece;
+		bool is_last;
 
 		if (left_of_block(at) < HEAD_BYTES) {
 			at += left_of_block(at);
@@ -124,26 +138,35 @@ static enum err look(struct log_file *log, const uint8_t *data,
 			return err_set(text, ERR_DATA_DAMAGED, "%s, byte %zu",
 				       log->name, at);
 		}
-		if (data[at + 6] == TYPE_WHOLE || data[at + 6] == TYPE_LAST)
+		is_last =
+			data[at + 6] == TYPE_WHOLE || data[at + 6] == TYPE_LAST;
+		at += HEAD_BYTES;
+		memmove(data + joined, data + at, end - at);
+		joined += end - at;
+		if (is_last) {
 			log->good_bytes = end;
+			e = take_record(gaps, log, (struct bytes){data, joined},
+					text);
+			joined = 0;
+		}
 		at = end;
 	}
-	return ERR_OK;
+	return e;
 }
 
-static enum err read_and_look(struct log_file *log, const char *folder,
+static enum err read_and_look(struct log_file *log, struct store_gaps *gaps,
 			      struct err_text *text)
 {
 	char path[FILE_PATH_BYTES];
 	uint8_t *data;
-	enum err e = file_path(path, folder, log->name);
+	enum err e = file_path(path, gaps->folder, log->name);
 
 	if (e != ERR_OK)
 		return err_set(text, e, "path too long");
 	e = file_read(&data, &log->size, path, SIZE_MAX, text);
 	if (e != ERR_OK)
 		return e;
-	e = look(log, data, text);
+	e = look(log, gaps, data, text);
 	free(data);
 	return e;
 }
@@ -207,13 +230,14 @@ static enum err list_logs(struct log_file **out, size_t *count,
 }
 
 static enum err look_at_all(struct log_file *logs, size_t count,
-			    const char *folder, struct err_text *text)
+			    struct store_gaps *gaps, struct err_text *text)
 {
 	const struct log_file *torn = NULL;
 	enum err e = ERR_OK;
 
 	for (size_t i = 0; e == ERR_OK && i < count; i++) {
-		e = read_and_look(&logs[i], folder, text);
+		store_gaps_note_log(gaps, logs[i].number);
+		e = read_and_look(&logs[i], gaps, text);
 		if (e == ERR_OK && torn && logs[i].good_bytes > 0)
 			e = err_set(text, ERR_DATA_DAMAGED,
 				    "%s ends at byte %zu, and there is one "
@@ -226,15 +250,15 @@ static enum err look_at_all(struct log_file *logs, size_t count,
 }
 
 /* The manifest in use; its name stays empty in a new database. */
-static enum err look_at_manifest(struct log_file *out, const char *folder,
+static enum err look_at_manifest(struct log_file *out, struct store_gaps *gaps,
 				 struct err_text *text)
 {
 	char path[FILE_PATH_BYTES];
 	uint8_t *name;
 	size_t size;
-	enum err e = file_path(path, folder, "CURRENT");
+	enum err e = file_path(path, gaps->folder, "CURRENT");
 
-	*out = (struct log_file){.size = 0};
+	*out = (struct log_file){.is_manifest = true};
 	if (e != ERR_OK)
 		return err_set(text, e, "path too long");
 	e = file_read(&name, &size, path, NAME_BYTES, text);
@@ -246,21 +270,25 @@ static enum err look_at_manifest(struct log_file *out, const char *folder,
 	if (size > 1 && name[size - 1] == '\n')
 		memcpy(out->name, name, size - 1);
 	free(name);
-	e = out->name[0] ? read_and_look(out, folder, text) : ERR_OK;
+	e = out->name[0] ? read_and_look(out, gaps, text) : ERR_OK;
 	return e == ERR_NOT_FOUND ? ERR_OK : e;
 }
 
 static enum err mend(size_t *cut_bytes, const char *folder,
 		     struct err_text *text)
 {
+	struct store_gaps gaps = {.folder = folder};
 	struct log_file manifest, *logs;
 	size_t count;
 	enum err e = list_logs(&logs, &count, folder, text);
 
 	if (e == ERR_OK)
-		e = look_at_all(logs, count, folder, text);
+		e = look_at_manifest(&manifest, &gaps, text);
 	if (e == ERR_OK)
-		e = look_at_manifest(&manifest, folder, text);
+		e = store_gaps_check_tables(&gaps, text);
+	if (e == ERR_OK)
+		e = look_at_all(logs, count, &gaps, text);
+	store_gaps_fini(&gaps);
 	if (e == ERR_OK)
 		e = cut(cut_bytes, folder, &manifest, text);
 	for (size_t i = 0; e == ERR_OK && i < count; i++)

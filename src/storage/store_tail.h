@@ -18,7 +18,8 @@
  * is how much that was. Without such a folder there is nothing to do.
  *
  * ERR_DATA_DAMAGED  a record that is none has good ones behind it, or does not
- *                   look like one that was being written; nothing is changed
+ *                   look like one that was being written; or the files do not
+ *                   belong together (store_gaps.h). Nothing is changed
  * ERR_DATA_LOCKED   another handle or process has the database open
  * ERR_IO */
 enum err store_tail_mend(size_t *cut_bytes, const char *folder,

@@ -319,12 +319,119 @@ static void the_log_of_an_open_database_is_left_alone(void **state)
 	store_close(&s);
 }
 
+/* --- Copies whose files are of different moments --- */
+
+/* LevelDB began a new log behind write 5; the copy has so many of the old. */
+static void put_two_logs(unsigned writes)
+{
+	char later[FILE_PATH_BYTES];
+
+	put_log(whole, writes ? ends[writes - 1] : 0);
+	assert_int_equal(file_path(later, db_path, LATER_LOG), ERR_OK);
+	assert_int_equal(file_replace(later, whole + ends[4], ends[7] - ends[4],
+				      0644, NULL),
+			 ERR_OK);
+}
+
+static void writes_missing_between_two_logs_are_damage(void **state)
+{
+	struct store *s;
+
+	(void)state;
+	put_two_logs(5);
+	assert_kept(8, "two logs", 5);
+	for (unsigned writes = 0; writes < 5; writes++) {
+		put_two_logs(writes);
+		assert_damaged("a log that was copied early");
+	}
+	assert_int_equal(unlink(log_path), 0);
+	assert_int_equal(store_open(&s, db_path, NULL), ERR_DATA_DAMAGED);
+	/* A compaction begins a new log also when the old one is empty. */
+	put_log(whole, 0);
+	run("cp saved/*.log db/" LATER_LOG);
+	assert_kept(SMALL + 1, "an empty log", 0);
+}
+
+static void a_table_copied_before_it_was_whole_is_damage(void **state)
+{
+	struct err_text text = {""};
+	struct store *s;
+
+	(void)state;
+	assert_int_equal(store_open(&s, db_path, NULL), ERR_OK);
+	put(s, 0, SMALL_BYTES);
+	run("cp db/*.ldb . && truncate -s 100 *.ldb");
+	store_compact(s, (struct bytes){NULL, 0}, (struct bytes){NULL, 0});
+	store_close(&s);
+	run("cp *.ldb db");
+	assert_kept(SMALL + 1, "a table that is no longer used", 0);
+	run("truncate -s -1 db/*.ldb");
+	assert_int_equal(store_open(&s, db_path, &text), ERR_DATA_DAMAGED);
+	assert_non_null(strstr(text.text, ".ldb is not whole"));
+}
+
+static bool count_in_order(void *context, struct bytes key, struct bytes value)
+{
+	unsigned *count = context;
+
+	(void)key;
+	assert_int_equal(value.data[0], 'a' + (*count)++);
+	return true;
+}
+
+/* Manifest, tables and two listings of logs, each of any of four moments. */
+static void a_slow_copy_is_an_earlier_state_or_refused(void **state)
+{
+	const struct bytes all = {NULL, 0};
+	unsigned opened = 0, refused = 0;
+	char words[256];
+	struct store *s;
+
+	(void)state;
+	assert_int_equal(store_open(&s, db_path, NULL), ERR_OK);
+	for (unsigned i = 0; i < 4; i++) {
+		if (i >= 2)
+			store_compact(s, all, all);
+		put(s, SMALL + 1 + i, SMALL_BYTES);
+		snprintf(words, sizeof(words), "cp -r db %u", i);
+		run(words);
+	}
+	store_close(&s);
+	for (unsigned i = 0; i < 256; i++) {
+		unsigned count = 0;
+		enum err e;
+
+		if ((i >> 4 & 3) > i >> 6)
+			continue;
+		snprintf(words, sizeof(words),
+			 "rm db/* && cp %u/[CM]* %u/*.ldb %u/*.log db && cp "
+			 "%u/*.log db",
+			 i & 3, i >> 2 & 3, i >> 4 & 3, i >> 6);
+		run(words);
+		e = store_open(&s, db_path, NULL);
+		refused += e == ERR_DATA_DAMAGED;
+		if (e == ERR_DATA_DAMAGED)
+			continue;
+		assert_int_equal(e, ERR_OK);
+		assert_int_equal(store_scan(s, all, all, 0, count_in_order,
+					    &count, NULL),
+				 ERR_OK);
+		assert_true(count > SMALL);
+		store_close(&s);
+		opened++;
+	}
+	assert_true(opened > 4 && refused > 4);
+}
+
 int main(void)
 {
 #define ON_FILES(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 	const struct CMUnitTest tests[] = {
 		ON_FILES(a_last_write_torn_at_any_sector_is_as_if_it_never_was),
 		ON_FILES(a_head_cut_short_is_cut_off),
+		ON_FILES(writes_missing_between_two_logs_are_damage),
+		ON_FILES(a_table_copied_before_it_was_whole_is_damage),
+		ON_FILES(a_slow_copy_is_an_earlier_state_or_refused),
 		ON_FILES(what_has_good_records_behind_it_is_damage),
 		ON_FILES(a_changed_bit_in_the_last_write_is_damage),
 		ON_FILES(an_end_is_torn_only_in_the_newest_log_with_records),
