@@ -8,7 +8,9 @@
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
+#include <fcntl.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,6 +24,7 @@ struct history {
 	struct arena batch_arena, tx_arena;
 	struct hash last; /* digest of the block before */
 	uint64_t height;
+	bool is_old; /* the snapshot has this block: it is not applied */
 	struct history_summary *sum;
 	struct err_text *text;
 	enum err error; /* of a visit */
@@ -57,7 +60,7 @@ static enum err apply_batch(struct history *h, const struct batch_ref *ref,
 		e = batch_digest(&digest, &h->genesis, &batch, h->text);
 	if (e != ERR_OK || !hash_equal(&digest, &ref->digest))
 		return damaged(h, "a batch is not the one it names");
-	for (uint32_t i = 0; i < batch.count; i++) {
+	for (uint32_t i = 0; !h->is_old && i < batch.count; i++) {
 		const struct tx_place place = {.batch = number, .index = i};
 		struct tx tx;
 
@@ -92,22 +95,28 @@ static enum err apply_batches(struct history *h, const struct stored_block *b)
 	return e;
 }
 
+static enum err check_payload(struct history *h, const struct stored_block *b)
+{
+	struct hash root = {{0}};
+
+	if (b->ref_count > 0)
+		payload_root(&root, b->refs, b->ref_count);
+	if (!hash_equal(&root, &b->header.payload))
+		return damaged(h, "its header names other batches");
+	return ERR_OK;
+}
+
 static enum err check_header(struct history *h, const struct stored_block *b)
 {
 	const struct block_header *header = &b->header;
 	const struct ledger_block *before = ledger_last_block(h->ledger);
-	struct hash root = {{0}};
 
 	if (header->height != h->height ||
 	    !hash_equal(&header->parent, &h->last) ||
 	    header->epoch != before->epoch + h->sealed ||
 	    header->time_ms < before->time_ms)
 		return damaged(h, "it does not follow from the one before");
-	if (b->ref_count > 0)
-		payload_root(&root, b->refs, b->ref_count);
-	if (!hash_equal(&root, &header->payload))
-		return damaged(h, "its header names other batches");
-	return ERR_OK;
+	return check_payload(h, b);
 }
 
 static enum err check_results(struct history *h, const struct stored_block *b)
@@ -150,6 +159,7 @@ static enum err check_checkpoint(struct history *h)
 		e = err_set(h->text, ERR_BAD_CERTIFICATE,
 			    "the checkpoint of block %" PRIu64, h->height);
 	h->sum->checkpoints++;
+	h->sum->final_height = h->height;
 	free(raw);
 	return e;
 }
@@ -222,7 +232,7 @@ static enum err check_blocks(struct history *h, struct progress *progress)
 {
 	enum err e = ERR_OK;
 
-	for (h->height = 1; !e; h->height++) {
+	for (h->height = h->sum->snapshot + 1; !e; h->height++) {
 		struct loaded_block b;
 
 		e = blockstore_load(h->store, &b, h->height);
@@ -232,9 +242,164 @@ static enum err check_blocks(struct history *h, struct progress *progress)
 			return damaged(h, "it cannot be read");
 		e = check_block(h, &b.block);
 		loaded_block_fini(&b);
-		progress_step(progress, h->height);
+		progress_step(progress, h->sum->old_blocks + h->sum->blocks);
 	}
 	return e;
+}
+
+/* --- Up to a snapshot --- */
+
+static bool load_record(void *context, struct bytes key, struct bytes record)
+{
+	struct history *h = context;
+
+	h->error = ledger_load(h->ledger, key, record, h->text);
+	return !h->error;
+}
+
+/* The state is not believed yet: it lends the sets that the seals name. */
+static enum err enter_next_epoch(struct history *h)
+{
+	const uint32_t epoch = h->voters.epoch;
+	struct block_header last;
+	struct loaded_seal *l;
+	enum err e = blockstore_load_seal(h->store, &l, epoch);
+
+	if (e)
+		return err_set(
+			h->text, ERR_DATA_DAMAGED,
+			"what ended epoch %u is missing or cannot be read",
+			epoch);
+	last = l->seal.headers[0];
+	free(l);
+	h->height = last.height;
+	block_digest(&h->last, &h->genesis, &last);
+	e = last.epoch == epoch ? check_seal(h, &last)
+				: damaged(h, "it ends another epoch");
+	if (!e && ledger_electorate(h->ledger, &h->voters, epoch + 1))
+		e = damaged(h, "it names validators that cannot be");
+	return e;
+}
+
+static enum err check_snapshot(struct history *h,
+			       const struct snapshot_head *head)
+{
+	enum err e = ERR_OK;
+
+	while (!e && h->voters.epoch < head->header.epoch)
+		e = enter_next_epoch(h);
+	if (e)
+		return e;
+	h->height = head->header.height;
+	if (checkpoint_certificate_verify(&head->certificate, &h->voters,
+					  &h->genesis, epochs_check_signature,
+					  NULL))
+		return err_set(h->text, ERR_BAD_CERTIFICATE,
+			       "the snapshot of block %" PRIu64, h->height);
+	if (ledger_last_block(h->ledger)->height != h->height)
+		return damaged(h, "its snapshot has another block's state");
+	h->last = head->certificate.checkpoint.block;
+	h->sealed = block_seals(&head->header);
+	h->sum->snapshot = h->sum->final_height = h->height;
+	h->sum->checkpoints++;
+	return h->sealed ? check_seal(h, &head->header) : ERR_OK;
+}
+
+static bool has_header(struct store *store, const struct hash *genesis,
+		       uint64_t height, const struct hash *digest)
+{
+	struct block_header header;
+	struct hash stored;
+
+	if (blockstore_header(store, &header, height))
+		return false;
+	block_digest(&stored, genesis, &header);
+	return hash_equal(&stored, digest);
+}
+
+static enum err open_snapshot(struct history *h,
+			      const struct history_order *order)
+{
+	enum err e;
+
+	h->ledger = ledger_open(&h->genesis, order->genesis);
+	e = snapshot_file_each(order->snapshot, load_record, h, h->text);
+	if (!e)
+		e = h->error ? h->error
+			     : ledger_load_finish(h->ledger, h->text);
+	if (!e)
+		e = check_snapshot(h, order->snapshot->head);
+	if (!e && (h->height < h->sum->base ||
+		   !has_header(h->store, &h->genesis, h->height, &h->last)))
+		e = damaged(h, "the snapshot is of a block that is not stored");
+	return e;
+}
+
+/* Moves *wanted on to its parent. */
+static enum err check_old_block(struct history *h, struct hash *wanted)
+{
+	struct loaded_block b;
+	struct hash digest;
+	enum err e = blockstore_load(h->store, &b, h->height);
+
+	if (e)
+		return damaged(h, e == ERR_NOT_FOUND ? "it is missing"
+						     : "it cannot be read");
+	block_digest(&digest, &h->genesis, &b.block.header);
+	e = hash_equal(&digest, wanted)
+		    ? check_payload(h, &b.block)
+		    : damaged(h, "the next one does not follow from it");
+	if (!e)
+		e = apply_batches(h, &b.block);
+	*wanted = b.block.header.parent;
+	loaded_block_fini(&b);
+	return e;
+}
+
+/* Downwards, from the block that is certified. */
+static enum err check_old_blocks(struct history *h, struct progress *progress)
+{
+	struct hash wanted = h->last;
+	enum err e = ERR_OK;
+
+	h->is_old = true;
+	for (h->height = h->sum->snapshot; !e && h->height > h->sum->base;
+	     h->height--) {
+		e = check_old_block(h, &wanted);
+		progress_step(progress, ++h->sum->old_blocks);
+	}
+	h->is_old = false;
+	if (!e && h->height > 0 &&
+	    !has_header(h->store, &h->genesis, h->height, &wanted))
+		e = damaged(h, "the next one does not follow from it");
+	return e;
+}
+
+enum err history_find_snapshot(struct snapshot_file **out, struct store *store,
+			       const char *data_dir, const struct hash *genesis,
+			       struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	uint64_t base, height = UINT64_MAX;
+	enum err e = blockstore_base(store, &base);
+
+	*out = NULL;
+	while (!e && (height = snapshot_newest(data_dir, height - 1)) > 0 &&
+	       height >= base) {
+		if (!snapshot_path(path, data_dir, height) &&
+		    !snapshot_file_open(out, path, O_RDONLY, genesis, NULL) &&
+		    has_header(store, genesis, height,
+			       &(*out)->head->certificate.checkpoint.block))
+			return ERR_OK;
+		snapshot_file_close(out);
+	}
+	if (e || base == 0)
+		return e;
+	return err_set(text, ERR_DATA_DAMAGED,
+		       "the blocks begin behind height %" PRIu64
+		       ", and no snapshot proves the state; a node that runs "
+		       "makes one at its next checkpoint",
+		       base);
 }
 
 /* --- What all of it ends in --- */
@@ -251,6 +416,8 @@ static bool take_finalization(void *context, struct bytes key,
 
 	reader_init(&r, key.data + 1, key.size - 1);
 	h->height = read_u64(&r);
+	if (h->height <= h->sum->base) /* The snapshot covers it. */
+		return false;
 	reader_init(&r, value.data, value.size);
 	certificate_read(&r, &c);
 	if (reader_done(&r) &&
@@ -274,6 +441,8 @@ static bool take_finalization(void *context, struct bytes key,
 	if (!hash_equal(&digest, &c.what.digest))
 		h->error = damaged(h, "another block is final there");
 	loaded_block_fini(&b);
+	if (h->height > h->sum->snapshot + h->sum->blocks && !h->error)
+		h->error = damaged(h, "a block before it is missing");
 	if (h->height > h->sum->final_height)
 		h->sum->final_height = h->height;
 	return false;
@@ -291,64 +460,140 @@ static enum err check_finalization(struct history *h)
 	return e ? e : h->error;
 }
 
-/* The stored records are the state that the blocks make. */
-static enum err check_state(struct history *h, const struct genesis *genesis)
+struct summing {
+	struct treestream tree;
+	bool good;
+};
+
+static bool sum_record(void *context, struct bytes key, struct bytes record)
 {
-	struct ledger *loaded = ledger_open(&h->genesis, genesis);
-	struct hash stored;
-	enum err e = stored_state_load(h->store, loaded, h->text);
+	struct summing *s = context;
+
+	s->good = treestream_add(&s->tree, key, record, 0);
+	return s->good;
+}
+
+/* The stored records are the state that the blocks make. */
+static enum err check_state(struct history *h)
+{
+	struct summing *s = mem_alloc(sizeof(*s));
+	struct hash stored = {{0}};
+	enum err e = stored_state_each(h->store, sum_record, s, h->text);
 
 	ledger_root(h->ledger, &h->sum->state_root);
-	if (!e) {
-		ledger_root(loaded, &stored);
-		if (!hash_equal(&stored, &h->sum->state_root))
-			e = err_set(h->text, ERR_DATA_DAMAGED,
-				    "the stored state is not the one that the "
-				    "%" PRIu64 " blocks make",
-				    h->sum->blocks);
-	}
-	ledger_free(&loaded);
-	return e;
+	if (s->good)
+		treestream_root(&s->tree, &stored);
+	free(s);
+	if (e || hash_equal(&stored, &h->sum->state_root))
+		return e;
+	return err_set(h->text, ERR_DATA_DAMAGED,
+		       "the stored state is not the one that the %" PRIu64
+		       " blocks%s make",
+		       h->sum->blocks,
+		       h->sum->snapshot ? " behind the snapshot" : "");
 }
 
-static enum err open_history(struct history *h, const struct genesis *genesis)
+static enum err open_history(struct history *h,
+			     const struct history_order *order)
 {
 	struct block_header header;
-	enum err e;
+	enum err e = blockstore_base(h->store, &h->sum->base);
 
-	genesis_hash(&h->genesis, genesis);
-	block_genesis(&header, &h->last, &h->genesis, genesis->time_ms);
-	e = ledger_new(&h->ledger, genesis, &NOWHERE, h->text);
-	if (!e && ledger_electorate(h->ledger, &h->voters, 0))
-		e = err_set(h->text, ERR_GENESIS, "the validators' weights");
-	return e;
+	if (e)
+		return err_set(h->text, e,
+			       "where the blocks begin cannot be read");
+	genesis_hash(&h->genesis, order->genesis);
+	if (epochs_first(&h->voters, order->genesis))
+		return err_set(h->text, ERR_GENESIS, "the validators' weights");
+	if (order->snapshot)
+		return open_snapshot(h, order);
+	if (h->sum->base > 0)
+		return err_set(h->text, ERR_DATA_DAMAGED,
+			       "there is neither block 1 nor a snapshot");
+	block_genesis(&header, &h->last, &h->genesis, order->genesis->time_ms);
+	return ledger_new(&h->ledger, order->genesis, &NOWHERE, h->text);
 }
 
-enum err history_check(struct history_summary *out, struct store *store,
-		       const struct genesis *genesis, struct progress *progress,
-		       struct err_text *text)
+enum err history_check(struct history_summary *out,
+		       const struct history_order *order,
+		       struct progress *progress, struct err_text *text)
 {
 	struct history *h = mem_alloc(sizeof(*h));
 	enum err e;
 
 	memset(out, 0, sizeof(*out));
-	h->store = store;
+	h->store = order->store;
 	h->sum = out;
 	h->text = text;
 	arena_init(&h->batch_arena, CODEC_BATCH_ARENA_BYTES);
 	arena_init(&h->tx_arena, CODEC_TX_ARENA_BYTES);
-	e = open_history(h, genesis);
+	e = blockstore_check_version(h->store, upgrade_spoken(), text);
 	if (!e)
-		e = blockstore_check_version(store, upgrade_spoken(), text);
+		e = open_history(h, order);
+	if (!e && order->with_old)
+		e = check_old_blocks(h, progress);
 	if (!e)
 		e = check_blocks(h, progress);
 	if (!e)
 		e = check_finalization(h);
 	if (!e)
-		e = check_state(h, genesis);
+		e = check_state(h);
 	ledger_free(&h->ledger);
 	arena_fini(&h->batch_arena);
 	arena_fini(&h->tx_arena);
 	free(h);
 	return e;
+}
+
+/* --- What was checked --- */
+
+void history_put(json_t *o, const struct history_summary *sum)
+{
+	json_put(o, "blocks", json_u64(sum->blocks));
+	json_put(o, "transactions", json_u64(sum->transactions));
+	json_put(o, "checkpoints", json_u64(sum->checkpoints));
+	json_put(o, "epochs", json_u64(sum->epochs));
+	json_put(o, "final_height", json_u64(sum->final_height));
+	json_put(o, "state_root", json_hash(&sum->state_root));
+	json_put(o, "height", json_u64(sum->snapshot + sum->blocks));
+	json_put(o, "first_height", json_u64(sum->base + 1));
+	json_put(o, "snapshot_height", json_u64(sum->snapshot));
+	json_put(o, "linked_blocks", json_u64(sum->old_blocks));
+}
+
+static const char *figure(const json_t *o, const char *name)
+{
+	return show_count(json_get_number(o, name));
+}
+
+void history_show(const json_t *o)
+{
+	const bool by_snapshot = json_get_number(o, "snapshot_height") > 0;
+	const uint64_t unsigned_blocks = json_get_number(o, "height") -
+					 json_get_number(o, "final_height");
+	const char *good = show_mark(true);
+
+	if (by_snapshot)
+		printf("the snapshot of height %s is the state that its "
+		       "validators certified %s\n",
+		       figure(o, "snapshot_height"), good);
+	if (json_get_number(o, "linked_blocks"))
+		printf("%s blocks from height %s lead to it, with their "
+		       "batches; they were not replayed %s\n",
+		       figure(o, "linked_blocks"), figure(o, "first_height"),
+		       good);
+	printf("%s blocks and %s transactions from the %s on make the stored "
+	       "state %s\n",
+	       figure(o, "blocks"), figure(o, "transactions"),
+	       by_snapshot ? "snapshot" : "genesis", good);
+	printf("final up to height %s by a quorum's signatures, %s checkpoints "
+	       "agree %s\n",
+	       figure(o, "final_height"), figure(o, "checkpoints"), good);
+	if (unsigned_blocks)
+		printf("no certificate here covers the %s behind that\n",
+		       show_some(unsigned_blocks, "block"));
+	if (json_get_number(o, "epochs"))
+		printf("%s ended as their validators signed %s\n",
+		       show_some(json_get_number(o, "epochs"), "epoch"), good);
+	printf("root %s\n", json_get_text(o, "state_root"));
 }

@@ -1,4 +1,5 @@
-/* The history that a node stored, gone through again from the genesis.
+/* The history that a node stored, gone through again from the genesis, or from
+ * a snapshot that the validators of its epoch have certified. SPEC backup 4.
  *
  * Every block must follow from the one before, every batch must be the one its
  * block names, every transaction must have the stored outcome when it is
@@ -12,10 +13,14 @@
 
 #include "cli/render.h"
 #include "ledger/genesis.h"
+#include "node/snapshot/file.h"
 #include "storage/store.h"
 
 struct history_summary {
-	uint64_t blocks;
+	uint64_t base;
+	uint64_t snapshot;     /* its height; 0: from the genesis */
+	uint64_t old_blocks;   /* up to it, by their links and batches */
+	uint64_t blocks;       /* behind it, applied anew */
 	uint64_t transactions; /* with an outcome */
 	uint64_t checkpoints;
 	uint64_t epochs;       /* that have ended */
@@ -23,11 +28,30 @@ struct history_summary {
 	struct hash state_root;
 };
 
+/* All borrowed. */
+struct history_order {
+	struct store *store;
+	const struct genesis *genesis;
+	const struct snapshot_file *snapshot; /* NULL: from the genesis */
+	bool with_old; /* also what the state no longer depends on */
+};
+
 /* ERR_DATA_DAMAGED     what does not follow, and where
  * ERR_BAD_CERTIFICATE  a certificate is not a quorum's
  * and those of the store. `progress` counts blocks. */
-enum err history_check(struct history_summary *out, struct store *store,
-		       const struct genesis *genesis, struct progress *progress,
+enum err history_check(struct history_summary *out,
+		       const struct history_order *order,
+		       struct progress *progress,
 		       struct err_text *text) MUST_USE;
+
+/* The newest in a data directory whose block the store has, or NULL. Errors of
+ * the store; ERR_DATA_DAMAGED when it has a base and there is none. */
+enum err history_find_snapshot(struct snapshot_file **out, struct store *store,
+			       const char *data_dir, const struct hash *genesis,
+			       struct err_text *text) MUST_USE;
+
+/* What was checked: into an answer, and from that for people. */
+void history_put(json_t *o, const struct history_summary *sum);
+void history_show(const json_t *o);
 
 #endif

@@ -1,6 +1,7 @@
 #include "crypto/keystore.h"
 
 #include "base/assert.h"
+#include "crypto/envelope.h"
 #include "crypto/key_file.h"
 
 #include <dirent.h>
@@ -61,24 +62,6 @@ static enum err key_file_load(struct key_file *f, char path[FILE_PATH_BYTES],
 	return e;
 }
 
-/* The secretbox key, in guarded memory; NULL when Argon2id had no memory. */
-static unsigned char *derive(const struct key_file *f,
-			     const struct passphrase *passphrase)
-{
-	unsigned char *key = sodium_malloc(crypto_secretbox_KEYBYTES);
-	size_t size;
-	const char *bytes = passphrase_bytes(passphrase, &size);
-
-	assert(key);
-	if (crypto_pwhash(key, crypto_secretbox_KEYBYTES, bytes, size, f->salt,
-			  f->passes, (size_t)f->memory_kib * 1024,
-			  crypto_pwhash_ALG_ARGON2ID13) != 0) {
-		sodium_free(key);
-		return NULL;
-	}
-	return key;
-}
-
 static enum err unseal(uint8_t seed[SEED_BYTES], const struct key_file *f,
 		       const struct passphrase *passphrase)
 {
@@ -91,7 +74,7 @@ static enum err unseal(uint8_t seed[SEED_BYTES], const struct key_file *f,
 	}
 	if (!passphrase)
 		return ERR_KEY_NO_PASSPHRASE;
-	key = derive(f, passphrase);
+	key = envelope_key(passphrase, f->salt, f->passes, f->memory_kib);
 	if (!key)
 		return ERR_NO_MEMORY;
 	refused = crypto_secretbox_open_easy(seed, f->sealed, SEALED_BYTES,
@@ -120,7 +103,7 @@ static enum err seal(struct key_file *f, const uint8_t seed[SEED_BYTES],
 			1024;
 	randombytes_buf(f->salt, sizeof(f->salt));
 	randombytes_buf(f->nonce, sizeof(f->nonce));
-	box_key = derive(f, passphrase);
+	box_key = envelope_key(passphrase, f->salt, f->passes, f->memory_kib);
 	if (!box_key)
 		return ERR_NO_MEMORY;
 	crypto_secretbox_easy(f->sealed, seed, SEED_BYTES, f->nonce, box_key);

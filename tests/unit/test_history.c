@@ -15,6 +15,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -49,6 +50,7 @@ struct world {
 	struct batch_ref refs[BLOCKS + 1];
 	struct block_header headers[BLOCKS + 1];
 	struct hash digests[BLOCKS + 1];
+	struct snapshot_file *snapshot;
 };
 
 static void put_state(void *context, struct bytes key, struct bytes value)
@@ -169,7 +171,7 @@ static void put_checkpoint(struct world *w, uint32_t h,
 	struct checkpoint_certificate c = {
 		.checkpoint = {.height = h,
 			       .epoch = w->headers[h].epoch,
-			       .time_ms = START_MS},
+			       .time_ms = TIMES[h]},
 		.count = 1};
 	struct writer out;
 
@@ -233,7 +235,34 @@ static void make_block(struct world *w, uint32_t h)
 	put_block(w, h, refs, w->up.results, w->up.result_count);
 }
 
-static struct world *world_new(void)
+/* Of the state as it is stored now. The file lives on as a descriptor. */
+static void make_snapshot(struct world *w, uint32_t h)
+{
+	const struct store_key key = key_checkpoint(h);
+	char dir[] = "/tmp/bcai-history-XXXXXX";
+	struct snapshot_order order = {
+		mkdtemp(dir), &w->hash, w->store, w->headers[h], {NULL, 0}};
+	atomic_bool stop = false;
+	struct hash root;
+	uint8_t *raw;
+
+	ledger_root(w->ledger, &root);
+	put_checkpoint(w, h, &root);
+	flush(w);
+	assert_int_equal(
+		blockstore_get(w->store, &key, &raw, &order.certificate.size),
+		ERR_OK);
+	order.certificate.data = raw;
+	snapshot_file_close(&w->snapshot);
+	assert_int_equal(snapshot_file_make(&w->snapshot, &order, &stop, NULL),
+			 ERR_OK);
+	assert_int_equal(file_remove_tree(dir, SNAPSHOT_FOLDER, NULL), ERR_OK);
+	rmdir(dir);
+	free(raw);
+}
+
+/* With a snapshot of that height, unless 0. */
+static struct world *world_new(uint32_t snapshot)
 {
 	struct world *w = mem_alloc(sizeof(*w));
 	const struct ledger_sink sink = {put_state, w};
@@ -264,6 +293,8 @@ static struct world *world_new(void)
 	for (uint32_t h = 1; h <= BLOCKS; h++) {
 		make_block(w, h);
 		flush(w);
+		if (h == snapshot)
+			make_snapshot(w, h);
 	}
 	ledger_root(w->ledger, &root);
 	put_checkpoint(w, BLOCKS, &root);
@@ -275,6 +306,7 @@ static struct world *world_new(void)
 
 static void world_free(struct world *w)
 {
+	snapshot_file_close(&w->snapshot);
 	ledger_free(&w->ledger);
 	store_batch_fini(&w->batch);
 	arena_fini(&w->arena);
@@ -290,10 +322,12 @@ static enum err check(struct world *w, struct history_summary *sum,
 		      struct err_text *text)
 {
 	const struct cli cli = {.progress = false};
+	const struct history_order order = {w->store, w->genesis, w->snapshot,
+					    true};
 	struct progress progress;
 
 	progress_begin(&progress, &cli, "", "", 0);
-	return history_check(sum, w->store, w->genesis, &progress, text);
+	return history_check(sum, &order, &progress, text);
 }
 
 /* --- Faults --- */
@@ -419,7 +453,7 @@ static void go_on_in_the_old_epoch(struct world *w)
 
 static void a_sound_history_is_counted(void **state)
 {
-	struct world *w = world_new();
+	struct world *w = world_new(0);
 	struct history_summary sum;
 	struct err_text text = {""};
 	struct hash root;
@@ -485,7 +519,7 @@ static void what_does_not_follow_is_named(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
-		struct world *w = world_new();
+		struct world *w = world_new(0);
 		struct history_summary sum;
 		struct err_text text = {""};
 		enum err e;
@@ -500,11 +534,113 @@ static void what_does_not_follow_is_named(void **state)
 	}
 }
 
+/* --- From a snapshot --- */
+
+static void prune(struct world *w, uint32_t base)
+{
+	for (uint32_t h = 1; h <= base; h++) {
+		remove_key(w, key_block(h));
+		remove_key(w, key_batch(&w->refs[h]));
+		blockstore_put_base(&w->batch, &w->hash, &w->headers[h]);
+	}
+	flush(w);
+}
+
+static void every_snapshot_and_base_lead_to_one_root(void **state)
+{
+	(void)state;
+	for (uint32_t at = 1; at <= BLOCKS; at++) {
+		struct world *w = world_new(at);
+		struct history_summary sum;
+		struct err_text text = {""};
+		struct hash root;
+
+		ledger_root(w->ledger, &root);
+		for (uint32_t base = 0; base <= at; base++) {
+			prune(w, base);
+			if (check(w, &sum, &text))
+				fail_msg("%u, %u: %s", at, base, text.text);
+			assert_int_equal(sum.old_blocks, at - base);
+			assert_int_equal(sum.blocks, BLOCKS - at);
+			assert_int_equal(sum.epochs, 1);
+			assert_int_equal(sum.final_height, BLOCKS);
+			assert_true(hash_equal(&root, &sum.state_root));
+		}
+		world_free(w);
+	}
+}
+
+static void snapshot_by_a_stranger(struct world *w)
+{
+	struct secret_key *validator = w->validator;
+
+	w->validator = w->voter;
+	make_snapshot(w, BLOCKS);
+	w->validator = validator;
+}
+
+static void seal_for_other_validators(struct world *w)
+{
+	w->headers[SEALING].set_change.b[0] ^= 1;
+	put_seal(w, w->validator);
+}
+
+static void change_the_base(struct world *w)
+{
+	w->headers[1].time_ms++;
+	prune(w, 1);
+}
+
+static void lose_the_snapshot(struct world *w)
+{
+	snapshot_file_close(&w->snapshot);
+}
+
+static void a_snapshot_is_believed_as_far_as_it_is_proven(void **state)
+{
+	static const struct {
+		uint32_t snapshot;
+		void (*fault)(struct world *w);
+		const char *says;
+	} CASES[] = {
+		{6, snapshot_by_a_stranger, "the snapshot of block 6"},
+		{6, lose_the_end_of_an_epoch, "what ended epoch 0 is missing"},
+		{6, end_an_epoch_as_a_stranger, "the end of epoch 0"},
+		{6, seal_for_other_validators, "it names other validators"},
+		{5, end_an_epoch_elsewhere, "another block ended its epoch"},
+		{6, lose_the_last_block, "a block that is not stored"},
+		{6, change_the_state, "the stored state is not"},
+		{3, lose_a_block_below, "block 2: it is missing"},
+		{3, lose_a_batch, "block 2: a batch is missing"},
+		{3, cut_the_chain, "block 2: the next one does not follow"},
+		{3, change_the_base, "block 1: the next one does not follow"},
+		{3, finalization_by_a_stranger, "the finalization of block 6"},
+		{3, lose_the_snapshot, "neither block 1 nor a snapshot"},
+		{1, cut_the_chain, "block 2: it does not follow"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct world *w = world_new(CASES[i].snapshot);
+		struct history_summary sum;
+		struct err_text text = {""};
+
+		prune(w, 1);
+		CASES[i].fault(w);
+		flush(w);
+		if (!check(w, &sum, &text) || !strstr(text.text, CASES[i].says))
+			fail_msg("not \"%s\": %s", CASES[i].says, text.text);
+		world_free(w);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_sound_history_is_counted),
 		cmocka_unit_test(what_does_not_follow_is_named),
+		cmocka_unit_test(every_snapshot_and_base_lead_to_one_root),
+		cmocka_unit_test(a_snapshot_is_believed_as_far_as_it_is_proven),
 	};
 
 	if (crypto_init())

@@ -1,0 +1,18 @@
+/* What a running node does for a backup. All calls are the loop's. */
+#ifndef BCAI_NODE_BACKUP_BACKUP_H
+#define BCAI_NODE_BACKUP_BACKUP_H
+
+#include "base/error.h"
+
+struct node;
+
+/* `backup` of struct admin_backend. */
+enum err backup_begin(void *node, int fd, struct err_text *text) MUST_USE;
+/* Breaks off the one under way; before the store's end. */
+void backup_close(struct node *n);
+
+/* Before a data directory is used. ERR_DATA_DAMAGED: a restore has replaced a
+ * part of it, and has to be run again. */
+enum err backup_check_restored(const char *dir, struct err_text *text) MUST_USE;
+
+#endif

@@ -1,0 +1,82 @@
+/* The bytes of a backup: words for people, then frames. doc/spec/backup.md.
+ * No I/O. */
+#ifndef BCAI_NODE_BACKUP_FORMAT_H
+#define BCAI_NODE_BACKUP_FORMAT_H
+
+#include "base/bytes.h"
+#include "base/error.h"
+#include "crypto/hash.h"
+#include "crypto/sign.h"
+
+#define BACKUP_TITLE		 "bcai-gov backup "
+#define BACKUP_VERSION		 1u
+#define BACKUP_DOMAIN		 "bcai-gov/backup/1"
+#define BACKUP_WORDS_BYTES	 4096u /* with the title and the NUL */
+#define BACKUP_FRAME_BYTES	 9u
+#define BACKUP_CONFIG_BYTES_MAX	 ((size_t)1 << 20)
+#define BACKUP_ABOUT_BYTES_MAX	 (BACKUP_CONFIG_BYTES_MAX + 256)
+#define BACKUP_SECRETS_BYTES_MAX ((size_t)16 << 20)
+/* A page ends with the record that fills it; the largest is a block's. */
+#define BACKUP_PAGE_BYTES     ((size_t)64 << 10)
+#define BACKUP_PAGE_BYTES_MAX ((size_t)256 << 20)
+
+/* In the order in which they stand. */
+enum backup_kind {
+	BACKUP_ABOUT = 1,
+	BACKUP_SECRETS,
+	BACKUP_GENESIS,
+	BACKUP_PEERS,
+	BACKUP_AUDIT,
+	BACKUP_ANCHORS,
+	BACKUP_SNAPSHOT,
+	BACKUP_PAGE,
+	BACKUP_END,
+};
+
+struct backup_frame {
+	enum backup_kind kind;
+	uint64_t size; /* of its body */
+};
+
+void backup_frame_write(uint8_t out[BACKUP_FRAME_BYTES], enum backup_kind kind,
+			uint64_t size);
+/* False: there is no such kind, or none of that size. */
+bool backup_frame_read(struct backup_frame *out,
+		       const uint8_t raw[BACKUP_FRAME_BYTES]) MUST_USE;
+/* In a data directory; from BACKUP_GENESIS to BACKUP_ANCHORS. */
+const char *backup_file_name(enum backup_kind kind);
+
+/* Where the frames begin, from the first bytes of a file. ERR_CHECK_FAILED,
+ * ERR_DATA_NEWER. */
+enum err backup_words_end(size_t *end, struct bytes front,
+			  struct err_text *text) MUST_USE;
+
+struct backup_about {
+	struct hash genesis;
+	struct public_key node; /* zeros: the folder had no key */
+	uint64_t made_ms;
+	uint64_t height, base;
+	uint64_t snapshot; /* its height; 0: there is none */
+	uint32_t urls_cut;
+	struct bytes config; /* empty: there is none */
+};
+
+void backup_about_write(struct writer *w, const struct backup_about *a);
+/* The configuration is lent by `raw`. */
+bool backup_about_read(struct backup_about *out, struct bytes raw) MUST_USE;
+
+/* Records of a page, and files among the secrets. */
+#define BACKUP_RECORD_EXTRA ((size_t)2 * VARINT_BYTES_MAX)
+void backup_record_write(struct writer *w, struct bytes key,
+			 struct bytes value);
+/* False at the end, or with a reader that has turned bad. */
+bool backup_record_read(struct reader *r, struct bytes *key,
+			struct bytes *value);
+/* The beginning of a record is enough for this. */
+struct bytes backup_record_key(struct reader *r);
+
+/* Takes the bytes of a backup as they are made. */
+typedef enum err backup_sink(void *context, struct bytes data,
+			     struct err_text *text);
+
+#endif

@@ -1,0 +1,111 @@
+#include "node/backup/redact.h"
+
+#include "base/arena.h"
+#include "base/files.h"
+#include "chain/rpc.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define BLANKS	" \t\r\n"
+#define NO_HOST "https://removed.invalid"
+
+/* JSON, which is YAML too, may have a backslash before each slash. */
+static bool is_url(const char *at)
+{
+	if (strncasecmp(at, "http", 4) != 0)
+		return false;
+	at += at[4] == 's' || at[4] == 'S' ? 5 : 4;
+	return at[0] == ':' && (at[1] == '/' || at[1] == '\\');
+}
+
+static size_t quoted_size(const char *url, char quote)
+{
+	size_t n = 0;
+
+	while (url[n] && !strchr(BLANKS, url[n])) {
+		if (quote == '"' && url[n] == '\\' && url[n + 1]) {
+			size_t folded = strspn(url + n + 1, BLANKS);
+
+			n += 1 + (folded ? folded : 1);
+		} else if (quote == '\'' && strncmp(url + n, "''", 2) == 0) {
+			n += 2;
+		} else if (url[n] == quote) {
+			break;
+		} else {
+			n++;
+		}
+	}
+	return n;
+}
+
+/* A comma ends a URL between brackets; elsewhere it may be a password's. */
+static size_t url_size(const char *url, char before, bool in_list)
+{
+	if (before == '"' || before == '\'')
+		return quoted_size(url, before);
+	return strcspn(url, in_list ? BLANKS ",]}" : BLANKS);
+}
+
+static bool write_url(struct writer *w, const char *at, size_t size)
+{
+	char shown[512], *url = mem_alloc(size + 1);
+	size_t kept;
+	bool is_bare;
+
+	memcpy(url, at, size);
+	chain_url_redact(shown, sizeof(shown), url);
+	if (!is_url(shown))
+		memcpy(shown, NO_HOST, sizeof(NO_HOST));
+	kept = strlen(shown);
+	is_bare = strncasecmp(url, shown, kept) == 0 &&
+		  (!url[kept] || strcmp(url + kept, "/") == 0);
+	write_bytes(w, is_bare ? url : shown, is_bare ? size : kept);
+	free(url);
+	return !is_bare;
+}
+
+uint32_t backup_redact(struct writer *w, const char *config)
+{
+	bool in_list = false, in_comment = false;
+	char before = '\n';
+	uint32_t cut = 0;
+
+	for (const char *at = config; *at; before = at[-1]) {
+		if (is_url(at)) {
+			size_t size =
+				url_size(at, before, in_list && !in_comment);
+
+			cut += write_url(w, at, size);
+			at += size;
+			continue;
+		}
+		if (*at == '\n' || (*at == '#' && strchr(BLANKS, before)))
+			in_comment = *at == '#';
+		if (!in_comment && (*at == '[' || *at == ']'))
+			in_list = *at == '[';
+		write_u8(w, (uint8_t)*at++);
+	}
+	return cut;
+}
+
+enum err backup_redact_file(struct backup_about *about, const char *path,
+			    struct err_text *text)
+{
+	/* What is no URL grows when NO_HOST takes its place. */
+	const size_t growth = 4;
+	struct writer w;
+	uint8_t *raw;
+	size_t size;
+	enum err e = file_read(&raw, &size, path,
+			       BACKUP_CONFIG_BYTES_MAX / growth, text);
+
+	if (e)
+		return e;
+	writer_init(&w, mem_alloc(growth * size + 1), growth * size);
+	about->urls_cut = backup_redact(&w, (const char *)raw);
+	about->config = (struct bytes){w.data, w.size};
+	free(raw);
+	return ERR_OK;
+}

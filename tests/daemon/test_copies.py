@@ -1,0 +1,68 @@
+"""A running validator's folder, copied slowly: each part is of another moment.
+All orders of LevelDB's own files are in tests/unit/test_store_tail.c."""
+
+import pathlib
+import shutil
+import subprocess
+
+from lib.network import wait_until
+from test_backup import at, expect, wait_snapshot
+from test_faults import load, settle, start
+from test_lostdb import NOT_THERE
+from test_recall import copy, nobody_contradicts, put_back, signs
+
+
+def mix(first, second, patterns):
+    """Files of `second` go into `first`."""
+    for pattern in patterns:
+        for path in second.glob(pattern):
+            target = first / path.relative_to(second)
+            target.parent.mkdir(exist_ok=True)
+            shutil.copy(path, target)
+
+
+def test_copies_of_two_moments(context):
+    """With sign log, snapshots or store newer than the rest a copy is a true
+    earlier state, catches up and signs nothing twice; one that lacks a run of
+    writes is refused, and the remedy works"""
+    net, numbers = start(context, proposals=6, validators=3)
+    node = net.nodes[2]
+    early, late = (pathlib.Path(context.folder, name) for name in "ab")
+
+    def two_moments(between):
+        copy(node, early)
+        between()
+        work.wait_acknowledged(10)
+        shutil.rmtree(late, ignore_errors=True)
+        copy(node, late)
+        work.wait_acknowledged(5)
+        node.kill()
+
+    def goes_on():
+        put_back(node, early)
+        wait_until("it signs again", 60, lambda: signs(node))
+        work.wait_acknowledged(10)
+
+    def new_log():
+        work.wait_acknowledged(10)
+        node.kill()
+        node.start()
+
+    with load(net, numbers, excused=NOT_THERE) as work:
+        for newer in [["snapshots/*", "*.log"], ["keys/sign.log"],
+                      ["db/*"]] * context.rounds(1, 10):
+            two_moments(lambda: wait_snapshot(node.folder))
+            mix(early, late, newer)
+            at(net, early)("db", "check")
+            goes_on()
+        two_moments(new_log)
+        mix(early, late, ["db/*.log"])
+        done = subprocess.run(
+            [f"{context.build}/bcai-govd", "--data-dir", early],
+            capture_output=True, text=True, timeout=30, check=False)
+        expect(done.returncode == 21 and ".log" in done.stderr and
+               "sign log" in done.stderr, done)
+        shutil.rmtree(early / "db")
+        goes_on()
+    settle(net, numbers, work.acknowledged)
+    nobody_contradicts(net)

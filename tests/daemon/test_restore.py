@@ -1,0 +1,187 @@
+"""Nodes made of backups: what they serve, what they sign, and kills on the way."""
+
+import itertools
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+
+from lib.founders import free_ports
+from lib.network import refuses, wait_until
+from test_backup import at, expect, wait_snapshot
+from test_faults import load, settle, start
+from test_join import Daemon, peer_address
+from test_recall import nobody_contradicts, signs
+
+
+def wait_level(follower, source):
+    def state(node):
+        status = node.rpc("node.status")
+        return status["height"], status["state_height"], status["state_root"]
+    wait_until("the states are equal", 60,
+               lambda: state(follower) == state(source))
+
+
+def lose_all_but_the_key(node):
+    key = pathlib.Path(node.folder, "keys", "node.key")
+    key.rename(node.folder + ".key")
+    shutil.rmtree(node.folder)
+    key.parent.mkdir(parents=True)
+    os.rename(node.folder + ".key", key)
+
+
+def test_restore_validator(context):
+    """A validator that every vote needs is restored under load: with its sign
+    log it goes on, without it only after key recall; nobody signs twice"""
+    net, numbers = start(context, proposals=6, validators=3)
+    node, file = net.nodes[1], os.path.join(context.folder, "backup")
+    own, folder = at(net, node.folder), pathlib.Path(node.folder)
+    with load(net, numbers) as work:
+        work.wait_acknowledged(10)
+        own("backup", "create", file)
+        work.wait_acknowledged(10)
+        node.kill()
+        for name in "chain-1.mark", "chain-1.0x12345678.journal":
+            (folder / name).write_text("7\n")
+        log = (folder / "keys/sign.log").read_bytes()
+        refuses(own, [(["restore", file], 1, "--replace")])
+        own("restore", file, "--replace")
+        refuses(own, [(["restore", file, "--replace"], 1, "before-restore")])
+        expect((folder / "keys/sign.log").read_bytes() == log, "another log")
+        left = [path.suffix for path in folder.glob("chain-*")]
+        expect(left == [".journal"], left)
+        node.start()
+        work.wait_acknowledged(10)
+
+        node.kill()
+        lose_all_but_the_key(node)
+        own("restore", file)
+        node.start(ready=False)
+        wait_level(node, net.nodes[0])
+        expect(not signs(node), "it signs without a log")
+        node.stop()
+        own("key", "recall", "--yes")
+        node.start()
+        work.wait_acknowledged(10)
+    settle(net, numbers, work.acknowledged)
+    nobody_contradicts(net)
+
+
+def test_restore_all(context):
+    """A network of one, and one of four with backups of different ages, go on
+    from the newest once key recall was said"""
+    for validators in 1, 4:
+        net, numbers = start(context, validators=validators)
+        for node in net.nodes:
+            newest = node.cli("backup", "create", node.folder + ".backup",
+                              expect=0).data["height"]
+            block = node.rpc("block.get", height=newest)["hash"]
+            net.vote([str(numbers[0]), "for"], [f"voter{node.index}"])
+        for node in net.nodes:
+            node.kill()
+        for node in reversed(net.nodes):
+            lose_all_but_the_key(node)
+            at(net, node.folder)("restore", node.folder + ".backup")
+            at(net, node.folder)("key", "recall", "--yes")
+            node.start(ready=False)
+        settle(net, numbers, None)
+        nobody_contradicts(net)
+        expect(net.nodes[0].rpc("block.get", height=newest)["hash"] == block,
+               "the newest backup's block is lost")
+
+
+def test_restore_is_a_source(context):
+    """A node that joined by a snapshot is checked, backed up and restored, and
+    is then all that the next one joins from"""
+    net, numbers = start(context, validators=1)
+    node = net.nodes[0]
+    first, second, third, file = (os.path.join(context.folder, name)
+                                  for name in ("1", "2", "3", "backup"))
+    genesis = ["--genesis-hash", node.status()["genesis_hash"]]
+    wait_snapshot(node.folder)
+    at(net, first)("join", peer_address(node), *genesis)
+    bare = at(net, first)("backup", "create", file + ".bare").data
+    expect(bare["blocks"] == "0" != bare["height"], bare)
+    with Daemon(context, first) as joined:
+        net.vote([str(numbers[0]), "for"], ["voter0", "voter1"])
+        wait_level(joined, node)
+        made = at(net, first)("backup", "create", file).data
+    votes = node.rpc("vote.list", proposal=numbers[0])
+    node.stop()
+    restored = at(net, second)("restore", file, *genesis).data
+    for found in (at(net, second)("db", "check").data,
+                  net.cli("backup", "verify", file, "--full", expect=0).data):
+        expect(found["state_root"] == made["state_root"] and
+               int(found["linked_blocks"]) + int(found["blocks"]) ==
+               int(made["height"]) - int(bare["height"]) > 0, found)
+    address = f"127.0.0.1:{free_ports(1)[0]}"
+    with Daemon(context, second, listen=address) as source:
+        wait_until("it runs", 30, lambda: source.rpc("node.status"))
+        at(net, third)("join", f"{restored['node_id']}@{address}", *genesis)
+        with Daemon(context, third) as last:
+            wait_level(last, source)
+            expect(last.rpc("vote.list", proposal=numbers[0]) == votes, votes)
+    shutil.rmtree(os.path.join(first, "snapshots"))
+    refuses(at(net, first), [(["db", "check"], 6, "no snapshot proves")])
+
+
+def killed_at(context, step, folder, *words):
+    """False when it came to its end before."""
+    done = subprocess.run(
+        [f"{context.build}/bcai-gov", "--data-dir", folder, *words],
+        env={**os.environ, "BCAI_KILL_AT": str(step),
+             "LD_PRELOAD": f"{context.build}/tests/daemon/killstep.so"},
+        capture_output=True, check=False)
+    expect(done.returncode in (0, -signal.SIGKILL), done)
+    return done.returncode != 0
+
+
+def root_unless_half(context, net, folder):
+    checked = at(net, folder)("db", "check", expect=None)
+    if checked.code == 0:
+        return checked.data["state_root"]
+    done = subprocess.run([f"{context.build}/bcai-govd", "--data-dir", folder],
+                          capture_output=True, text=True, timeout=30,
+                          check=False)
+    expect("restore again" in done.stderr or
+           "genesis.json is missing" in done.stderr, done)
+    return None
+
+
+def test_restore_killed(context):
+    """Killed at each of its steps, over 50 in all, a restore leaves the old
+    node, the new one, or nothing that starts; the next run completes it"""
+    net, numbers = start(context, validators=1)
+    node, here = net.nodes[0], pathlib.Path(context.folder)
+    file, folder, disk = str(here / "backup"), here / "target", here / "disk"
+    wait_snapshot(node.folder)
+    expect(killed_at(context, 1, node.folder, "backup", "create", file) and
+           not os.path.exists(file), "a killed backup has its name")
+    new = node.cli("backup", "create", file, expect=0).data["state_root"]
+    net.vote([str(numbers[0]), "for"], ["witness"])
+    node.stop()
+    kills = 0
+    for old in None, root_unless_half(context, net, node.folder):
+        words, seen = ["restore", file, *["--replace"] * bool(old)], set()
+        for step in itertools.count(1):
+            for path in folder, disk:
+                shutil.rmtree(path, ignore_errors=True)
+            if old:
+                shutil.copytree(node.folder, folder)
+                (folder / "db").rename(disk)
+                (folder / "db").symlink_to(disk)
+            if not killed_at(context, step, folder, *words):
+                break
+            kills += 1
+            root = root_unless_half(context, net, folder)
+            seen.add(root)
+            if root != new:
+                killed_at(context, 0, folder, *words)
+                expect(root_unless_half(context, net, folder) == new, step)
+            for name in ["keys/node.key", "keys/sign.log", "config.yaml",
+                         "snapshots/[0-9]*",
+                         *["../disk/before-restore/CURRENT"] * bool(old)]:
+                expect(list(folder.glob(name)), f"step {step}: no {name}")
+        expect(seen == {old, None, new}, seen)
+    expect(kills >= 50, kills)
