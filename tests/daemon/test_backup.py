@@ -69,7 +69,15 @@ def test_backup_refused(context):
     node, here = net.nodes[0], pathlib.Path(context.folder)
     good, bad, target = str(here / "good"), here / "bad", here / "target"
     wait_snapshot(node.folder)
-    at(net, node.folder)("backup", "create", good)
+    net.propose("proposer")
+    height = node.height()
+
+    def is_fresh():
+        pathlib.Path(good).unlink(missing_ok=True)
+        made = at(net, node.folder)("backup", "create", good).data
+        return int(made["snapshot_height"]) >= height
+    # Unasked, the node makes the next one after a minute.
+    wait_until("a backup has a new snapshot", 40, is_fresh, 0.5)
     data = pathlib.Path(good).read_bytes()
     expect(rewritten(data, lambda _, body: body) == data, "not as specified")
     for content, says in [

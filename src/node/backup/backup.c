@@ -18,10 +18,13 @@
 /* While its view is held, the store gives no space back. */
 #define STALLED_MS     300000u
 #define UNCERTIFIED_MS 20000u
-#define AGAIN_US       10000u
+#define SNAPSHOT_MS    120000u
+#define AGAIN_MS       10u
 #define LOOK_MS	       100
 
 struct backup {
+	uint64_t snapshot, asked_ms; /* the height that it waits for */
+	ev_timer timer;
 	struct chore *chore;
 	struct backup_source *source;
 	int fd;
@@ -70,7 +73,7 @@ static enum err work(void *context, const atomic_bool *stop,
 
 	while (e == ERR_NOT_READY && !atomic_load(stop) &&
 	       clock_mono_ms() < until_ms) {
-		usleep(AGAIN_US);
+		usleep(AGAIN_MS * 1000);
 		e = backup_source_about(b->source, &about, text);
 	}
 	b->stop = stop;
@@ -99,40 +102,73 @@ static void on_done(void *context, enum err e, const char *text)
 	backup_close(n);
 }
 
-enum err backup_begin(void *node, int fd, struct err_text *text)
+static enum err start(struct node *n, const struct snapshot_file *snapshot,
+		      struct err_text *text)
 {
-	struct node *n = node;
 	const struct backup_order order = {
 		.data_dir = n->config->data_dir,
 		.genesis = n->genesis_hash,
 		.node = *secret_key_public(n->key),
 		.store = n->store,
-		.snapshot = snapshots_newest(n),
+		.snapshot = snapshot,
 		.base = n->commit.base,
 	};
-	const struct snapshot_file *lent;
-	struct backup_source *source;
+	struct backup *b = n->backup;
+	enum err e = backup_source_open(&b->source, &order, text);
+
+	if (!e)
+		chore_start(&b->chore, n->loop, work, on_done, n);
+	return e;
+}
+
+/* It asks for the newest snapshot as a joiner does: every verification replays
+ * the blocks behind it. */
+static enum err start_or_wait(struct node *n, struct err_text *text)
+{
+	struct backup *b = n->backup;
+	const struct snapshot_file *fresh = NULL;
+	enum err e = snapshots_lend(n, &fresh, b->snapshot);
+	const uint64_t now = clock_mono_ms();
+
+	if (e != ERR_NOT_READY || now > b->asked_ms + SNAPSHOT_MS)
+		return start(n, e ? snapshots_newest(n) : fresh, text);
+	node_arm(n, &b->timer, now + AGAIN_MS);
+	return ERR_OK;
+}
+
+static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct err_text text = {""};
+	enum err e = start_or_wait(w->data, &text);
+
+	(void)loop;
+	(void)events;
+	if (e)
+		on_done(w->data, e, text.text);
+}
+
+enum err backup_begin(void *node, int fd, struct err_text *text)
+{
+	struct node *n = node;
+	struct backup *b;
 	enum err e;
 
 	if (n->stopping)
 		return ERR_SHUTTING_DOWN;
 	if (n->backup)
 		return err_set(text, ERR_BUSY, "another backup is being made");
-	/* So the blocks behind it are not pruned before the view is taken. */
-	e = order.snapshot ? snapshots_lend(n, &lent,
-					    order.snapshot->head->header.height)
-			   : ERR_OK;
-	if (!e)
-		e = backup_source_open(&source, &order, text);
-	if (e == ERR_NOT_READY)
-		snapshots_hurry(n);
-	if (e)
-		return e;
-	n->backup = mem_alloc(sizeof(*n->backup));
-	n->backup->source = source;
-	n->backup->fd = fd;
-	chore_start(&n->backup->chore, n->loop, work, on_done, n);
-	return ERR_OK;
+	b = n->backup = mem_alloc(sizeof(*b));
+	b->fd = fd;
+	b->snapshot = snapshots_offer(n);
+	b->asked_ms = clock_mono_ms();
+	ev_timer_init(&b->timer, on_timer, 0, 0);
+	b->timer.data = n;
+	e = start_or_wait(n, text);
+	if (e) {
+		free(b);
+		n->backup = NULL;
+	}
+	return e;
 }
 
 void backup_close(struct node *n)
@@ -141,6 +177,7 @@ void backup_close(struct node *n)
 
 	if (!b)
 		return;
+	ev_timer_stop(n->loop, &b->timer);
 	chore_cancel(&b->chore);
 	backup_source_close(&b->source);
 	close(b->fd);
