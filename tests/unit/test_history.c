@@ -212,7 +212,7 @@ static struct block_header make_header(const struct world *w, uint32_t h)
 
 static void make_block(struct world *w, uint32_t h)
 {
-	const struct ledger_sink sink = {put_state, w};
+	const struct ledger_sink sink = {.put = put_state, .context = w};
 	struct block_header *header = &w->headers[h];
 	struct ledger_block block = {.height = h, .time_ms = TIMES[h]};
 	size_t refs = h <= BATCHES;
@@ -265,7 +265,7 @@ static void make_snapshot(struct world *w, uint32_t h)
 static struct world *world_new(uint32_t snapshot)
 {
 	struct world *w = mem_alloc(sizeof(*w));
-	const struct ledger_sink sink = {put_state, w};
+	const struct ledger_sink sink = {.put = put_state, .context = w};
 	struct hash root;
 
 	w->genesis = mem_alloc(sizeof(*w->genesis));

@@ -368,12 +368,20 @@ enum err backup_check_restored(const char *dir, struct err_text *text)
 		dir);
 }
 
+static bool has_new_files(const char *dir, const char *name)
+{
+	char place[FILE_PATH_BYTES];
+
+	return !file_path(place, dir, name) &&
+	       (file_is_there(place, UNPACK_FOLDER) ||
+		file_is_there(place, COMING));
+}
+
 /* Not when it is done, or somebody has wiped the store meanwhile. */
 static bool can_finish(const char *dir)
 {
 	return file_is_there(dir, UNPACK_FOLDER "/" GENESIS) &&
-	       (file_is_there(dir, "db/" UNPACK_FOLDER) ||
-		file_is_there(dir, "db/" COMING));
+	       has_new_files(dir, "db") && has_new_files(dir, SNAPSHOT_FOLDER);
 }
 
 enum err unpack_recover(const char *dir, struct hash *finished,
