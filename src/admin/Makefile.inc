@@ -24,6 +24,7 @@ libadmin_a_SOURCES = \
 	src/admin/list_methods.c \
 	src/admin/names.c src/admin/names.h \
 	src/admin/node_methods.c \
+	src/admin/older.c src/admin/older.h \
 	src/admin/peercred.c src/admin/peercred.h \
 	src/admin/proof_methods.c \
 	src/admin/rows.c src/admin/rows.h \

@@ -11,6 +11,7 @@
 #ifndef BCAI_ADMIN_ADMIN_H
 #define BCAI_ADMIN_ADMIN_H
 
+#include "admin/older.h"
 #include "base/bucket.h"
 #include "base/bytes.h"
 #include "base/error.h"
@@ -310,6 +311,8 @@ struct admin_event {
 	uint32_t choice;    /* enum choice */
 	bool has_tx;	    /* a transaction did it, not time */
 	const char *reason; /* borrowed; NULL for none */
+	/* Borrowed; the peer on whose word alone it rests, or NULL. */
+	const struct public_key *told_by;
 };
 
 /* True when somebody listens: building events may be skipped otherwise. */
@@ -339,7 +342,7 @@ struct admin_audit {
 typedef void admin_event_sink(void *arg, const struct admin_event *event);
 typedef bool admin_id_sink(void *arg, const struct hash *id);
 
-/* All members are required. Lists are written to `out`, at most `max`; the
+/* All but `fetch` are required. Lists are written to `out`, at most `max`; the
  * result is how many there are. `text` may be written on failure. */
 struct admin_backend {
 	void (*status)(void *ctx, struct admin_status *out);
@@ -381,6 +384,11 @@ struct admin_backend {
 	 * table in doc/architecture.md names them. ERR_NOT_FOUND. */
 	enum err (*state_record)(void *ctx, struct bytes key,
 				 struct admin_bytes *out);
+	/* Have at hand what the next calls will read; NULL: all always is.
+	 * ERR_BUSY: peers are being asked, and admin_resume() follows.
+	 * ERR_PRUNED, ERR_NOT_FOUND. */
+	enum err (*fetch)(void *ctx, struct admin_fetched *out,
+			  const struct admin_need *need, struct err_text *text);
 	/* ERR_NOT_FOUND for heights not held. */
 	enum err (*block)(void *ctx, uint64_t height, struct admin_block *out);
 	enum err (*tx_location)(void *ctx, const struct hash *id,

@@ -248,13 +248,17 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err PEER_ERRORS[] = {ERR_PEER_UNKNOWN, ERR_OK};
 	static const enum err ADDRESS_ERRORS[] = {ERR_PEER_ADDRESS,
 						  ERR_PEER_BANNED, ERR_OK};
-	static const enum err STORED_ERRORS[] = {ERR_NOT_FOUND, ERR_NOT_READY,
-						 ERR_DATA_DAMAGED, ERR_OK};
+	static const enum err STORED_ERRORS[] = {
+		ERR_NOT_FOUND, ERR_PRUNED,	 ERR_BUSY, ERR_TIMEOUT,
+		ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_OK};
+	static const enum err TX_FIND_ERRORS[] = {
+		ERR_BUSY, ERR_TIMEOUT, ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_OK};
 	static const enum err FIND_ERRORS[] = {ERR_NOT_READY, ERR_DATA_DAMAGED,
 					       ERR_OK};
 	static const enum err HISTORY_ERRORS[] = {ERR_DATA_DAMAGED, ERR_OK};
-	static const enum err RECEIPT_ERRORS[] = {ERR_NOT_FOUND, ERR_NOT_READY,
-						  ERR_DATA_DAMAGED, ERR_OK};
+	static const enum err RECEIPT_ERRORS[] = {
+		ERR_NOT_FOUND, ERR_PRUNED,	 ERR_BUSY, ERR_TIMEOUT,
+		ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_OK};
 	static const enum err BATCH_ERRORS[] = {ERR_UNKNOWN_BATCH,
 						ERR_NOT_READY, ERR_OK};
 	static const enum err RETRY_ERRORS[] = {
@@ -280,7 +284,7 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err AUDIT_ERRORS[] = {ERR_AUDIT_DAMAGED, ERR_IO,
 						ERR_OK};
 	static const enum err SUBSCRIBE_ERRORS[] = {
-		ERR_BUSY, ERR_RPC_SLOW_READER, ERR_OK};
+		ERR_BUSY, ERR_RPC_SLOW_READER, ERR_PRUNED, ERR_OK};
 	static const enum err SUBSCRIPTION_ERRORS[] = {ERR_NOT_FOUND, ERR_OK};
 	static const enum err *const ERRORS[RPC_METHOD_COUNT] = {
 		[RPC_PEER_ADD] = ADDRESS_ERRORS,
@@ -300,7 +304,7 @@ static const enum err *method_errors(enum rpc_method_id id)
 		[RPC_DELEGATION_LIST] = ACCOUNT_ERRORS,
 		[RPC_TX_SUBMIT] = SUBMIT_ERRORS,
 		[RPC_TX_GET] = STORED_ERRORS,
-		[RPC_TX_FIND] = FIND_ERRORS,
+		[RPC_TX_FIND] = TX_FIND_ERRORS,
 		[RPC_VOTER_FIND] = FIND_ERRORS,
 		[RPC_RECEIPT_GET] = RECEIPT_ERRORS,
 		[RPC_BLOCK_GET] = STORED_ERRORS,

@@ -38,6 +38,7 @@ struct store_key {
 
 struct store_key key_block(uint64_t height);
 struct store_key key_finalization(uint64_t height);
+struct store_key key_events(uint64_t height);
 struct store_key key_batch(const struct batch_ref *ref);
 /* All batches of an origin start with it. */
 struct store_key key_batches_of(uint32_t origin);

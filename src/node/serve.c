@@ -247,21 +247,6 @@ static enum err scan_finalizations(struct node *n, uint64_t from, size_t most,
 			  NULL);
 }
 
-enum err serve_find_finalization(struct node *n, uint64_t height,
-				 uint64_t *certified, uint8_t **data,
-				 size_t *size)
-{
-	struct found_certificate f = {0};
-	enum err e = scan_finalizations(n, height, 1, take_first, &f);
-
-	if (e == ERR_OK && !f.data)
-		e = ERR_NOT_FOUND;
-	*certified = f.height;
-	*data = f.data;
-	*size = f.size;
-	return e;
-}
-
 /* Headers behind the last block, up to the one that is certified. */
 static bool add_headers(struct answer *a, uint64_t last, uint64_t certified)
 {
