@@ -2,6 +2,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/architecture.md \
 	doc/end-points.md \
 	doc/guide/join.md \
+	doc/guide/disk.md \
 	doc/guide/main-chain.md \
 	doc/guide/operator.md \
 	doc/guide/safeguards.md \

@@ -9,6 +9,7 @@ libadmin_a_SOURCES = \
 	src/admin/answer_events.c \
 	src/admin/answer_objects.c \
 	src/admin/answers.c src/admin/answers.h \
+	src/admin/backup_methods.c \
 	src/admin/chain_methods.c \
 	src/admin/client.c src/admin/client.h \
 	src/admin/commands.c src/admin/commands.h \

@@ -50,6 +50,9 @@ struct admin_status {
 	bool clock_compared;	/* with that of a quorum of validators */
 	int64_t clock_ahead_ms; /* of their median; below 0: behind */
 	uint64_t sync_target;
+	bool stranded;	       /* no peer has the next block any more */
+	uint64_t first_height; /* of the blocks that it holds */
+	const char *keep;      /* as configured */
 	uint64_t voters;
 	uint64_t mempool; /* transactions waiting for a block */
 	uint64_t weight;  /* of this validator; 0 for an observer */
@@ -81,6 +84,7 @@ struct admin_peer {
 	char version[ADMIN_VERSION_BYTES]; /* "" when unknown */
 	const char *role;		   /* "validator", "observer" or "" */
 	uint64_t height;
+	uint64_t first;	       /* block that it holds; 0: it does not tell */
 	uint64_t connected_ms; /* wall clock of coming up; 0 when down */
 	uint64_t banned_until_ms;
 	uint64_t bytes_in;
@@ -424,8 +428,12 @@ struct admin_backend {
 	 * who asks for what it does not know: the network may. */
 	enum err (*whole)(void *ctx, struct err_text *text);
 	size_t (*db_stats)(void *ctx, struct admin_figure *out, size_t max);
+	/* Begin to compact the store; returns at once. */
+	void (*db_compact)(void *ctx);
 	enum err (*log_level)(void *ctx, const char *spec,
 			      struct err_text *text);
+	/* Begin to write a backup to this socket, which ERR_OK takes. */
+	enum err (*backup)(void *ctx, int fd, struct err_text *text);
 	/* Begin an orderly stop; returns at once. */
 	void (*stop)(void *ctx);
 

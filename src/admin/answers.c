@@ -23,6 +23,9 @@ static const struct rpc_field NODE_STATUS[] = {
 	{"state_height", "decimal", "may be behind height"},
 	{"synced", "boolean", "whether it is level with the network"},
 	{"sync_target", "decimal", "the height that peers have"},
+	{"stranded", "boolean", "no peer keeps the block that it needs next"},
+	{"first_height", "decimal", "of the oldest block that it holds"},
+	{"keep", "string", "as configured: all, or a time like 90d"},
 	{"signing", "boolean", "whether it takes part in consensus now"},
 	{"note", "string", "why not, where there is a reason to tell"},
 	{"now_ms", "time", "the node's clock"},
@@ -71,6 +74,9 @@ static const struct rpc_field NODE_READY[] = {
 static const struct rpc_field NODE_STOP[] = {{"stopping", "boolean", "true"},
 					     FIELDS_END};
 
+static const struct rpc_field BACKUP_STREAM[] = {
+	{"streaming", "boolean", "true"}, FIELDS_END};
+
 static const struct rpc_field LOG_LEVEL[] = {
 	{"level", "string", "as it was given"}, FIELDS_END};
 
@@ -85,6 +91,8 @@ static const struct rpc_field PEER_LIST[] = {
 	 "of its program; empty when it is not known"},
 	{"peers[].height", "decimal", "that it told"},
 	{"peers[].connected_ms", "time", "since when; 0: it is not"},
+	{"peers[].first_height", "decimal or null",
+	 "of the oldest block that it holds; null: not connected"},
 	{"peers[].latency_us", "number", "to it and back; 0: not measured"},
 	{"peers[].banned_until_ms", "time", "0: it is not"},
 	{"peers[].bytes_in", "decimal", ""},
@@ -672,6 +680,9 @@ static const struct rpc_field TX_FIND[] = {
 
 /* --- Figures, events, this table --- */
 
+static const struct rpc_field DB_COMPACT[] = {{"compacting", "boolean", "true"},
+					      FIELDS_END};
+
 static const struct rpc_field DB_STATS[] = {
 	{"{}", "decimal",
 	 "figures by name; those of the socket begin with admin_"},
@@ -698,6 +709,7 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_NODE_HEALTH] = NODE_HEALTH,
 		[RPC_NODE_READY] = NODE_READY,
 		[RPC_NODE_STOP] = NODE_STOP,
+		[RPC_BACKUP_STREAM] = BACKUP_STREAM,
 		[RPC_LOG_LEVEL] = LOG_LEVEL,
 		[RPC_PEER_LIST] = PEER_LIST,
 		[RPC_VALIDATOR_LIST] = VALIDATOR_LIST,
@@ -735,6 +747,7 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_ANCHOR_STATUS] = ANCHOR_STATUS,
 		[RPC_OUTCOME_PROOF] = OUTCOME_PROOF,
 		[RPC_ACTION_SIMULATE] = ACTION_SIMULATE,
+		[RPC_DB_COMPACT] = DB_COMPACT,
 		[RPC_DB_STATS] = DB_STATS,
 		[RPC_AUDIT_TAIL] = AUDIT_TAIL,
 		[RPC_EVENTS_SUBSCRIBE] = EVENTS_SUBSCRIBE,

@@ -245,6 +245,8 @@ static const enum err *method_errors(enum rpc_method_id id)
 						  ERR_NOT_READY, ERR_OK};
 	static const enum err ACT_ERRORS[] = {ERR_UNKNOWN_ACT, ERR_NOT_READY,
 					      ERR_OK};
+	static const enum err BACKUP_ERRORS[] = {
+		ERR_BUSY, ERR_NOT_READY, ERR_SHUTTING_DOWN, ERR_IO, ERR_OK};
 	static const enum err PEER_ERRORS[] = {ERR_PEER_UNKNOWN, ERR_OK};
 	static const enum err ADDRESS_ERRORS[] = {ERR_PEER_ADDRESS,
 						  ERR_PEER_BANNED, ERR_OK};
@@ -287,6 +289,7 @@ static const enum err *method_errors(enum rpc_method_id id)
 		ERR_BUSY, ERR_RPC_SLOW_READER, ERR_PRUNED, ERR_OK};
 	static const enum err SUBSCRIPTION_ERRORS[] = {ERR_NOT_FOUND, ERR_OK};
 	static const enum err *const ERRORS[RPC_METHOD_COUNT] = {
+		[RPC_BACKUP_STREAM] = BACKUP_ERRORS,
 		[RPC_PEER_ADD] = ADDRESS_ERRORS,
 		[RPC_PEER_REMOVE] = PEER_ERRORS,
 		[RPC_PEER_BAN] = PEER_ERRORS,
@@ -840,10 +843,35 @@ static const struct cli_option DEPOSIT_OPTIONS[] = {
 	OPTION_ENDPOINT,
 	OPTION_FEE_CAP,
 	OPTIONS_END};
+static const struct cli_option BACKUP_OPTIONS[] = {
+	{"with-keys", NULL, false,
+	 "add the data directory's keys and the credentials in its "
+	 "configuration, encrypted with a passphrase"},
+	{"config", "FILE", false,
+	 "the node's configuration; config.yaml in the data directory"},
+	OPTIONS_END};
+static const struct cli_option BACKUP_VERIFY_OPTIONS[] = {
+	{"genesis-hash", "HASH", false, "the network that it must be of"},
+	{"with-keys", NULL, false, "also that the passphrase opens its keys"},
+	{"full", NULL, false,
+	 "also the history before its snapshot, as db check does"},
+	OPTIONS_END};
+static const struct cli_option RESTORE_OPTIONS[] = {
+	{"genesis-hash", "HASH", false, "the network that it must be of"},
+	{"without-keys", NULL, false, "do not take the keys that it holds"},
+	{"replace", NULL, false,
+	 "put a store that is there aside, into db/before-restore"},
+	OPTION_ENCRYPT,
+	OPTIONS_END};
 static const struct cli_option PASSWD_OPTIONS[] = {
 	{"new-passphrase-file", "FILE", false, "read the new one there"},
 	{"remove", NULL, false, "leave the key without a passphrase"},
 	OPTIONS_END};
+static const struct cli_option DB_WIPE_OPTIONS[] = {
+	{"full", NULL, false,
+	 "the next start replays all blocks, and takes no snapshot"},
+	OPTIONS_END};
+
 static const struct cli_option WATCH_OPTIONS[] = {
 	{"from", "HEIGHT[.POSITION]", false,
 	 "begin with that block, or with that event of it"},
@@ -928,6 +956,9 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_AUDIT_TAIL] = TAIL_OPTIONS,
 	[CLI_EVIDENCE] = LIST_OPTIONS,
 	[CLI_KEY_NEW] = KEY_OPTIONS,
+	[CLI_BACKUP_CREATE] = BACKUP_OPTIONS,
+	[CLI_BACKUP_VERIFY] = BACKUP_VERIFY_OPTIONS,
+	[CLI_RESTORE] = RESTORE_OPTIONS,
 	[CLI_KEY_PASSWD] = PASSWD_OPTIONS,
 	[CLI_KEY_LINK] = LINK_OPTIONS,
 	[CLI_CHAIN_DEPLOY] = DEPLOY_OPTIONS,
@@ -943,6 +974,7 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_EXECUTION_LIST] = EXECUTIONS_OPTIONS,
 	[CLI_STAKE_DEPOSIT] = DEPOSIT_OPTIONS,
 	[CLI_STAKE_WITHDRAW] = SIGN_OPTIONS,
+	[CLI_DB_WIPE] = DB_WIPE_OPTIONS,
 	[CLI_WATCH] = WATCH_OPTIONS,
 	[CLI_REPLAY] = REPLAY_OPTIONS,
 	[CLI_LOAD] = LOAD_OPTIONS,

@@ -29,6 +29,9 @@ enum rpc_role {
 	X(NODE_READY, "node.ready", RPC_READ, false,                           \
 	  "Whether it can serve: synced, and in touch with a quorum.")         \
 	X(NODE_STOP, "node.stop", RPC_OPERATE, true, "Begin an orderly stop.") \
+	X(BACKUP_STREAM, "backup.stream", RPC_OPERATE, true,                   \
+	  "Pass the caller a descriptor from which it reads a backup without " \
+	  "keys (doc/spec/backup.md).")                                        \
 	X(LOG_LEVEL, "log.level", RPC_OPERATE, true,                           \
 	  "Change what is logged until the next start.")                       \
 	X(PEER_LIST, "peer.list", RPC_READ, false,                             \
@@ -120,6 +123,8 @@ enum rpc_role {
 	  "How a proposal ended, with the proof that a contract can check.")   \
 	X(ACTION_SIMULATE, "action.simulate", RPC_READ, false,                 \
 	  "What actions for a chain would do there now.")                      \
+	X(DB_COMPACT, "db.compact", RPC_OPERATE, true,                         \
+	  "Begin to compact the store; db.stats tells how far it is.")         \
 	X(DB_STATS, "db.stats", RPC_READ, false,                               \
 	  "Figures of the store and of this socket.")                          \
 	X(AUDIT_TAIL, "audit.tail", RPC_OPERATE, false,                        \
@@ -415,9 +420,24 @@ enum cli_group {
 	  "be withdrawn")                                                      \
 	X(STAKE_WITHDRAW, "stake withdraw", CHAIN, 2, 2, "ADDRESS TOKENS",     \
 	  "take mature stake out, to an address of the main chain")            \
+	X(BACKUP_CREATE, "backup create", DATA, 1, 1, "FILE",                  \
+	  "write what a start needs into a new file and verify it; the node "  \
+	  "may run")                                                           \
+	X(BACKUP_VERIFY, "backup verify", DATA, 1, 1, "FILE",                  \
+	  "check a backup against the validators' certificates; offline; "     \
+	  "exit 6 when it does not hold")                                      \
+	X(RESTORE, "restore", DATA, 1, 1, "FILE",                              \
+	  "make a data directory of a backup; keys and sign log that are "     \
+	  "there stay")                                                        \
 	X(DB_CHECK, "db check", DATA, 0, 0, "",                                \
-	  "replay all stored data from the genesis on; the node must not run") \
-	X(DB_STATS, "db stats", DATA, 0, 0, "", "figures of the store")        \
+	  "replay the stored blocks from the genesis on, or from a snapshot "  \
+	  "where old ones are not kept; the node must not run")                \
+	X(DB_STATS, "db stats", DATA, 0, 0, "",                                \
+	  "sizes, growth, and when the disk will be full")                     \
+	X(DB_COMPACT, "db compact", DATA, 0, 0, "",                            \
+	  "give the space of deleted data back; the node may run")             \
+	X(DB_WIPE, "db wipe", DATA, 0, 0, "",                                  \
+	  "delete the store of a stopped node; keys and sign log stay")        \
 	X(WATCH, "watch", STREAM, 0, CLI_MANY, "[TYPE…]",                      \
 	  "print events as they happen")                                       \
 	X(COMPLETION, "completion bash", STREAM, 0, 0, "",                     \

@@ -316,7 +316,7 @@
 	  "the message names it: check permissions, the disk, who has the "    \
 	  "port")                                                              \
 	X(DATA_DAMAGED, 701, "data_damaged", "stored data is damaged",         \
-	  "db: move it away and start again, the rest is fetched from "        \
+	  "db: db wipe and start again, the rest is fetched from "             \
 	  "peers, if there are any; keys/sign.log: key recall begins it anew") \
 	X(DATA_NEWER, 702, "data_newer",                                       \
 	  "the data was written by a newer version",                           \

@@ -2,6 +2,10 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SECONDS_MAX (UINT64_C(36500) * 86400)
 
 const char *span_text(char out[SPAN_BYTES], uint64_t ms)
 {
@@ -22,4 +26,23 @@ const char *span_text(char out[SPAN_BYTES], uint64_t ms)
 		snprintf(out, SPAN_BYTES, "%" PRIu64 " d %" PRIu64 " h",
 			 s / 86400, s % 86400 / 3600);
 	return out;
+}
+
+bool span_parse(uint64_t *ms, const char *text)
+{
+	static const struct {
+		const char *name;
+		uint64_t seconds;
+	} UNITS[] = {{"s", 1}, {"m", 60}, {"h", 3600}, {"d", 86400}};
+	const char *unit = text + strspn(text, "0123456789");
+	uint64_t count = strtoull(text, NULL, 10);
+
+	for (size_t i = 0; i < sizeof(UNITS) / sizeof(UNITS[0]); i++) {
+		if (strcmp(unit, UNITS[i].name) == 0 && count > 0 &&
+		    count <= SECONDS_MAX / UNITS[i].seconds) {
+			*ms = count * UNITS[i].seconds * 1000;
+			return true;
+		}
+	}
+	return false;
 }

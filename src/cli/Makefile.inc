@@ -7,6 +7,9 @@ libcli_a_SOURCES = \
 	src/cli/anchor_verify.c \
 	src/cli/args.c \
 	src/cli/audit.c \
+	src/cli/backup_create.c \
+	src/cli/backup_stream.c src/cli/backup_stream.h \
+	src/cli/backup_verify.c src/cli/backup_verify.h \
 	src/cli/begun.c src/cli/begun.h \
 	src/cli/block.c \
 	src/cli/bulk.c src/cli/bulk.h \
@@ -28,6 +31,9 @@ libcli_a_SOURCES = \
 	src/cli/daemon.c src/cli/daemon.h \
 	src/cli/data_dir.c src/cli/data_dir.h \
 	src/cli/db.c \
+	src/cli/db_compact.c \
+	src/cli/db_wipe.c \
+	src/cli/db_check.c src/cli/db_check.h \
 	src/cli/delegate.c \
 	src/cli/deploy.c src/cli/deploy.h \
 	src/cli/doctor.c src/cli/doctor.h \
@@ -72,6 +78,7 @@ libcli_a_SOURCES = \
 	src/cli/render.c src/cli/render.h \
 	src/cli/replay.c src/cli/replay.h \
 	src/cli/replay_history.c \
+	src/cli/restore.c \
 	src/cli/setup.c src/cli/setup.h \
 	src/cli/sign.c src/cli/sign.h \
 	src/cli/stake.c \

@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/nearest.h"
+#include "base/span.h"
 #include "crypto/passphrase.h"
 
 #include <stdio.h>
@@ -326,6 +327,12 @@ static const char *from(const struct cli *cli, const char *option,
 	return value ? value : getenv(variable);
 }
 
+bool cli_names_socket_alone(const struct cli *cli)
+{
+	return from(cli, "socket", "BCAI_GOV_SOCKET") &&
+	       !from(cli, "data-dir", "BCAI_GOV_DATA_DIR");
+}
+
 static enum err take_places(struct cli *cli, struct err_text *text)
 {
 	const char *home = getenv("HOME");
@@ -445,29 +452,8 @@ enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
 
 enum err cli_duration(const char *given, uint64_t *ms, struct err_text *text)
 {
-	static const struct {
-		char unit;
-		uint64_t ms;
-	} UNITS[] = {
-		{'s', MS_SECOND},
-		{'m', 60 * MS_SECOND},
-		{'h', MS_HOUR},
-		{'d', MS_DAY},
-	};
-	size_t size = strlen(given);
-	char digits[16] = "";
-	uint64_t count;
-
-	if (size > 1 && size < sizeof(digits))
-		memcpy(digits, given, size - 1);
-	for (size_t i = 0; i < sizeof(UNITS) / sizeof(UNITS[0]); i++) {
-		if (parse_u64(digits, &count) && count > 0 &&
-		    count <= 36500 * MS_DAY / UNITS[i].ms &&
-		    given[size - 1] == UNITS[i].unit) {
-			*ms = count * UNITS[i].ms;
-			return ERR_OK;
-		}
-	}
+	if (span_parse(ms, given))
+		return ERR_OK;
 	return err_set(text, ERR_USAGE,
 		       "\"%.32s\" is not a time like 30d, 12h, 90m or 45s",
 		       given);

@@ -62,6 +62,8 @@ CLI_COMMANDS(CLI_DECLARE)
 enum err cli_parse(struct cli *cli, int argc, char **argv,
 		   struct err_text *text) MUST_USE;
 void cli_free(struct cli *cli);
+/* Then the default data directory may be another node's. */
+bool cli_names_socket_alone(const struct cli *cli);
 /* Does the command know an option of that name? */
 bool cli_takes(const struct cli *cli, const char *name);
 /* The option's last value, or NULL. The name must stand in the table. */

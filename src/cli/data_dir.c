@@ -5,6 +5,7 @@
 #include "cli/setup.h"
 #include "crypto/keystore.h"
 #include "node/config.h"
+#include "node/backup/backup.h"
 #include "storage/signlog.h"
 
 #include <stdio.h>
@@ -239,6 +240,8 @@ enum err data_dir_begin(struct cli *cli, struct err_text *text)
 	if (!e && access(path, F_OK) == 0)
 		e = err_set(text, ERR_FILE_EXISTS, "%s is set up already",
 			    cli->data_dir);
+	if (!e)
+		e = backup_check_restored(cli->data_dir, text);
 	return e ? e : setup_folder(cli->data_dir, text);
 }
 

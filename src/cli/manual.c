@@ -169,6 +169,7 @@ static const struct {
 	 "all machines, a node leaves itself out"},
 	{"role", "auto (validator when the genesis says so) or observer"},
 	{"strangers", "allow or refuse peers that are no validators"},
+	{"keep", "how long blocks are kept: all, or a time like 90d"},
 	{"log_level", "error, warn, info or debug; or subsystem=level,…"},
 	{"log_format", "text or json"},
 	{"log_file", "where the log goes instead of to standard error"},

@@ -96,6 +96,18 @@ const char *show_duration(uint64_t ms)
 	return span_text(next_text(), ms);
 }
 
+const char *show_bytes(uint64_t bytes)
+{
+	const char *unit = "KMGTPE";
+	double size = (double)bytes / 1024;
+	char *text = next_text();
+
+	for (; size >= 1024; unit++)
+		size /= 1024;
+	snprintf(text, TEXT_BYTES, "%.1f %ciB", size, *unit);
+	return text;
+}
+
 const char *show_time(uint64_t ms)
 {
 	time_t s = (time_t)(ms / 1000);

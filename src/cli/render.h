@@ -20,6 +20,7 @@ const char *show_some(uint64_t n, const char *thing); /* "2 proposals" */
 const char *show_decimal(const char *digits, unsigned places);
 #define WEI_PLACES 18u			 /* of a chain's coins */
 const char *show_duration(uint64_t ms);	 /* "5 h 12 min" */
+const char *show_bytes(uint64_t bytes);	 /* "3.2 GiB" */
 const char *show_time(uint64_t ms);	 /* "2026-11-24 13:00 UTC" */
 const char *show_short(const char *hex); /* "9f3c…e1" */
 /* part / whole in percent with one digit, from decimal strings of up to 128

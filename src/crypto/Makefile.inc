@@ -1,5 +1,6 @@
 noinst_LIBRARIES += libcrypto.a
 libcrypto_a_SOURCES = \
+	src/crypto/envelope.c src/crypto/envelope.h \
 	src/crypto/evm.c src/crypto/evm.h \
 	src/crypto/evm_word.c src/crypto/evm_word.h \
 	src/crypto/hash.c src/crypto/hash.h \

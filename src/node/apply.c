@@ -4,6 +4,7 @@
 #include "node/apply.h"
 
 #include "node/bridge/bridge.h"
+#include "node/keep/keep.h"
 #include "node/state.h"
 #include "node/upgrade.h"
 
@@ -334,6 +335,7 @@ static void end(struct apply *a, const struct ledger_sink *sink)
 	add_results(a, &up);
 	for (uint32_t i = 0; i < a->ref_count; i++)
 		batchpool_remove(n->batches, &a->refs[i].digest);
+	keep_on_block(n, a->refs, a->ref_count);
 	/* What stands behind the last block of an epoch only helped it. */
 	blockpool_prune(n->blocks, up.block.epoch,
 			seals ? UINT64_MAX : up.block.view, forget_candidate,

@@ -6,7 +6,9 @@
 #include "base/log.h"
 #include "ledger/receipt.h"
 #include "node/archive/archive.h"
+#include "node/backup/backup.h"
 #include "node/bridge/bridge.h"
+#include "node/keep/keep.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -87,6 +89,9 @@ static void get_status(void *ctx, struct admin_status *out)
 	out->clock_compared = clocks_ahead_ms(n, &out->clock_ahead_ms);
 	out->sync_target =
 		n->sync.target > last->height ? n->sync.target : last->height;
+	out->first_height = n->commit.base + 1;
+	out->keep = n->config->keep;
+	out->stranded = sync_is_stranded(n);
 	out->voters = governance_account_count(g);
 	out->mempool = txpool_count(n->txpool);
 	out->weight = node_is_validator(n) ? n->voters.voters[n->me].weight : 0;
@@ -171,6 +176,7 @@ static size_t get_peers(void *ctx, struct admin_peer *out, size_t max)
 		o->role = p->validator ? "validator" : "observer";
 		o->height = told > p->height ? told : p->height;
 		snprintf(o->version, sizeof(o->version), "%.63s", p->version);
+		o->first = p->first;
 		o->connected_ms = p->connected_ms;
 		o->latency_us = p->latency_us;
 		o->banned_until_ms = p->banned_until_ms;
@@ -615,12 +621,13 @@ static enum err get_whole(void *ctx, struct err_text *text)
 static size_t get_db_stats(void *ctx, struct admin_figure *out, size_t max)
 {
 	struct node *n = ctx;
+	const uint64_t store_bytes = store_size(n->store);
 	struct store_writer_stats w;
 	size_t count = 0;
 
 	store_writer_stats(n->writer, &w);
 	const struct admin_figure rows[] = {
-		{"store_bytes", store_size(n->store)},
+		{"store_bytes", store_bytes},
 		{"write_groups", w.groups},
 		{"write_jobs", w.jobs},
 		{"store_us", w.store_us},
@@ -636,7 +643,7 @@ static size_t get_db_stats(void *ctx, struct admin_figure *out, size_t max)
 
 	for (; count < sizeof(rows) / sizeof(rows[0]) && count < max; count++)
 		out[count] = rows[count];
-	return sizeof(rows) / sizeof(rows[0]);
+	return count + keep_figures(n, &out[count], max - count, store_bytes);
 }
 
 static enum err set_log_level(void *ctx, const char *spec,
@@ -749,7 +756,9 @@ const struct admin_backend NODE_BACKEND = {
 	.ready = get_ready,
 	.whole = get_whole,
 	.db_stats = get_db_stats,
+	.db_compact = keep_compact,
 	.log_level = set_log_level,
+	.backup = backup_begin,
 	.stop = stop,
 	.audit = audit,
 	.audit_tail = audit_tail,

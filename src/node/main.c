@@ -228,6 +228,7 @@ struct daemon {
 	struct arguments *arguments;
 	struct config_set *started; /* what the node runs with */
 	struct config_set *latest;  /* what the log follows; may be `started` */
+	bool again; /* another node follows the one that ended */
 };
 
 static void take_over(struct daemon *d, struct config_set *set)
@@ -306,7 +307,15 @@ static int run(struct daemon *daemon)
 	/* It may have found at once why it must not run. */
 	if (node_stopped_by(node) == ERR_OK)
 		ev_run(loop, 0);
-	signal(SIGHUP, SIG_IGN);
+	daemon->again = node_starts_over(node);
+	if (daemon->again) { /* As before the first. */
+		hold_hup(SIG_BLOCK);
+		ev_signal_stop(loop, &term);
+		ev_signal_stop(loop, &interrupt);
+		ev_signal_stop(loop, &hup);
+	} else {
+		signal(SIGHUP, SIG_IGN);
+	}
 	e = node_stopped_by(node);
 	node_free(&node);
 	ev_loop_destroy(loop);
@@ -343,7 +352,10 @@ int main(int argc, char **argv)
 		fprintf(stderr, "bcai-govd: %s\n", text.text);
 		code = exit_code(e);
 	} else {
-		code = run(&(struct daemon){&arguments, set, set});
+		struct daemon daemon = {&arguments, set, set, true};
+
+		while (daemon.again && code == EXIT_SUCCESS)
+			code = run(&daemon);
 	}
 	config_free(&set);
 	return code;

@@ -6,6 +6,8 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/join/join.h"
+#include "node/keep/keep.h"
 #include "node/snapshot/snapshots.h"
 
 #include <stdarg.h>
@@ -38,7 +40,13 @@ void node_fail(struct node *n, enum err e, const char *format, ...)
 void node_stop(struct node *n)
 {
 	n->stopping = true;
+	n->starts_over = false;
 	ev_break(n->loop, EVBREAK_ALL);
+}
+
+bool node_starts_over(const struct node *n)
+{
+	return n->starts_over;
 }
 
 enum err node_stopped_by(const struct node *n)
@@ -178,11 +186,13 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	forward_stale(n);
 	checkpoints_on_second(n);
 	snapshots_on_second(n);
+	keep_on_second(n);
 	drive_compact(n);
 	clocks_on_second(n);
 	evidence_judge(n);
 	candidate_look(n);
 	accuse_look(n);
+	join_on_second(n);
 }
 
 static void on_stop_soon(struct ev_loop *loop, ev_timer *w, int events)

@@ -29,6 +29,8 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 void node_stop(struct node *node);
 /* After the loop ended: ERR_OK, or why the node had to stop. */
 enum err node_stopped_by(const struct node *node);
+/* It ended to be made anew, from a snapshot. */
+bool node_starts_over(const struct node *node);
 void node_free(struct node **node);
 
 #endif

@@ -9,8 +9,10 @@
 #include "crypto/keystore.h"
 #include "ledger/epochs.h"
 #include "node/archive/archive.h"
+#include "node/backup/backup.h"
 #include "node/bridge/bridge.h"
 #include "node/join/join.h"
+#include "node/keep/keep.h"
 #include "node/snapshot/snapshots.h"
 #include "node/stored_state.h"
 #include "node/upgrade.h"
@@ -603,6 +605,8 @@ static enum err open_all(struct node *n, struct err_text *text)
 	enum err e = data_lock_take(&n->lock, n->config->data_dir, text);
 
 	if (e == ERR_OK)
+		e = backup_check_restored(n->config->data_dir, text);
+	if (e == ERR_OK)
 		e = open_genesis(n, text);
 	if (e == ERR_OK)
 		e = open_key(n, text);
@@ -634,6 +638,8 @@ static enum err open_all(struct node *n, struct err_text *text)
 	e = seal_open(n, text);
 	if (e == ERR_OK)
 		e = open_consensus(n, text);
+	if (e == ERR_OK)
+		e = keep_open(n, text);
 	if (e == ERR_OK)
 		e = restore_pools(n, text);
 	if (e == ERR_OK)
@@ -710,6 +716,8 @@ void node_free(struct node **pn)
 		checkpoints_fini(n);
 		backend_fini(n);
 	}
+	keep_close(n);
+	backup_close(n);
 	snapshots_close(n);
 	batchpool_free(&n->batches);
 	blockpool_free(&n->blocks);

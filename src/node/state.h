@@ -138,6 +138,9 @@ struct sync_state {
 	bool lacked;		 /* a body, at the last tick */
 	bool syncing;
 	struct lasting behind;
+	uint64_t sourced_ms; /* monotonic; the next block could last be had */
+	bool stranded;
+	struct lasting no_source;
 	/* The finalization of a block that headers led to: kept until the
 	 * block is imported. Data owned; NULL: none. */
 	struct hash ahead;
@@ -288,9 +291,11 @@ struct node {
 	struct anchors_state anchors;
 	struct clocks_state clocks;
 	struct checkpoints_state *checkpoints;
+	struct keep *keep;
 	struct snapshots *snapshots;
 	struct backend_state *backend;
 	struct archive *archive;
+	struct backup *backup; /* NULL: none is being made */
 	struct own_txs *own_txs;
 	struct mainchain *mainchain; /* NULL: none is configured */
 
@@ -308,13 +313,16 @@ struct node {
 			second_process;
 	} troubles;
 	bool stopping;
+	bool starts_over;
+	uint64_t join_again_ms; /* monotonic; not before */
 	enum err stopped_by;
 };
 
 /* What to do about a store that is of no use any more. */
 #define NODE_RENEW_STORE                                                       \
-	"move db away and start again: keys and sign log stay, the rest is "   \
-	"fetched from peers; where there are none, only a copy of db has it"
+	"\"db wipe\", or move db away and start again: keys and sign log "     \
+	"stay, the rest is "                                                   \
+	"fetched from peers; without any, restore a backup"
 
 /* Why a process stops when there is a second one. */
 #define NODE_KEY_ELSEWHERE                                                     \
@@ -542,6 +550,10 @@ bool sync_is_current(const struct node *n);
 /* Is all here that was final when this node came? What it does not know then
  * the network does not know either, up to a block or two. */
 bool sync_is_whole(const struct node *n);
+/* Peers are ahead, and for a while none has had the next block any more. */
+bool sync_is_stranded(const struct node *n);
+/* That in words, with what to do. */
+void sync_why_stranded(const struct node *n, struct err_text *text);
 void sync_on_peer_down(struct node *n, const struct public_key *peer);
 /* A finalization names this height; 0: not known. */
 void sync_behind(struct node *n, uint64_t height);

@@ -11,7 +11,9 @@ libstorage_a_SOURCES = \
 	src/storage/store_impl.h \
 	src/storage/store_leveldb.c \
 	src/storage/store_memory.c \
+	src/storage/store_gaps.c src/storage/store_gaps.h \
 	src/storage/store_tail.c src/storage/store_tail.h \
+	src/storage/store_wipe.c src/storage/store_wipe.h \
 	src/storage/writer.c src/storage/writer.h
 STORAGE_LIBS = libstorage.a $(CRYPTO_LIBS) $(LEVELDB_LIBS) $(PTHREAD_LIBS)
 EXTRA_DIST += src/storage/README.md

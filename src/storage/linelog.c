@@ -363,6 +363,38 @@ enum err linelog_tail(struct linelog *log, size_t count,
 	return e;
 }
 
+enum err linelog_follow(const char *path, const struct linelog_kind *kind,
+			uint64_t *offset,
+			void (*visit)(void *context,
+				      const struct linelog_line *line),
+			void *context, struct err_text *text)
+{
+	FILE *file = fopen(path, "re");
+	char line[LINE_BYTES_MAX + 2];
+	enum err e = ERR_OK;
+	struct parsed p;
+
+	if (!file)
+		return file_fail(text, errno, "open", path);
+	if (*offset == 0)
+		*offset = title_size(kind);
+	if (fseeko(file, (off_t)*offset, SEEK_SET) != 0)
+		e = file_fail(text, errno, "read", path);
+	while (!e && fgets(line, sizeof(line), file) && !feof(file)) {
+		if (!parse_line(&p, kind, line, strcspn(line, "\n"))) {
+			e = err_set(text, ERR_AUDIT_DAMAGED,
+				    "%s has a line that is no record", path);
+			break;
+		}
+		visit(context, &p.line);
+		*offset += strlen(line);
+	}
+	if (!e && ferror(file))
+		e = file_fail(text, errno, "read", path);
+	fclose(file);
+	return e;
+}
+
 /* Check the line after out->entries good ones. */
 static bool line_follows(struct linelog_summary *out,
 			 const struct linelog_kind *kind, const char *line,

@@ -63,6 +63,15 @@ enum err linelog_tail(struct linelog *log, size_t count,
 				    const struct linelog_line *line),
 		      void *context, struct err_text *text) MUST_USE;
 
+/* Visit the whole lines of a file, also of one in use, from *offset on, which
+ * is 0 at first and moves behind them. The chain is not checked.
+ * ERR_NOT_FOUND, ERR_AUDIT_DAMAGED, ERR_IO. */
+enum err linelog_follow(const char *path, const struct linelog_kind *kind,
+			uint64_t *offset,
+			void (*visit)(void *context,
+				      const struct linelog_line *line),
+			void *context, struct err_text *text) MUST_USE;
+
 struct linelog_summary {
 	uint64_t entries; /* Good ones. */
 	uint64_t broken;  /* Number of the first that is not; 0: none. */

@@ -23,6 +23,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_actions.py \
 	tests/daemon/test_addresses.py \
 	tests/daemon/test_alerts.py \
+	tests/daemon/test_backup.py \
 	tests/daemon/test_bounds.py \
 	tests/daemon/test_byzantine.py \
 	tests/daemon/test_chainfaults.py \
@@ -30,6 +31,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_checkpoints.py \
 	tests/daemon/test_clock.py \
 	tests/daemon/test_commands.py \
+	tests/daemon/test_copies.py \
 	tests/daemon/test_council.py \
 	tests/daemon/test_delegation.py \
 	tests/daemon/test_disk.py \
@@ -44,6 +46,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_guide_operator.py \
 	tests/daemon/test_input.py \
 	tests/daemon/test_join.py \
+	tests/daemon/test_keep.py \
 	tests/daemon/test_keys.py \
 	tests/daemon/test_lists.py \
 	tests/daemon/test_load.py \
@@ -65,6 +68,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_released.py \
 	tests/daemon/test_relay.py \
 	tests/daemon/test_replay.py \
+	tests/daemon/test_restore.py \
 	tests/daemon/test_roots.py \
 	tests/daemon/test_rotations.py \
 	tests/daemon/test_rounds.py \
@@ -115,3 +119,10 @@ EXTRA_DIST += tests/daemon/clockstep.c
 tests/daemon/clockstep.so: tests/daemon/clockstep.c
 	$(AM_V_CCLD)$(MKDIR_P) tests/daemon && \
 		$(CC) -O2 -shared -fPIC -o $@ $(srcdir)/tests/daemon/clockstep.c
+
+check_DATA += tests/daemon/killstep.so
+CLEANFILES += tests/daemon/killstep.so
+EXTRA_DIST += tests/daemon/killstep.c
+tests/daemon/killstep.so: tests/daemon/killstep.c
+	$(AM_V_CCLD)$(MKDIR_P) tests/daemon && \
+		$(CC) -O2 -shared -fPIC -o $@ $(srcdir)/tests/daemon/killstep.c

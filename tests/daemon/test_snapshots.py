@@ -1,14 +1,16 @@
 """Joining by snapshot: from peers that fail, and when the joiner does."""
 
+import contextlib
 import os
 import random
 import shutil
 import time
 
 from lib import invariants
-from lib.decisions import expect
-from lib.joining import Joiner, Large, Source, certified
+from lib.decisions import VOTERS, expect
+from lib.joining import Joiner, Large, Source, address, certified
 from lib.network import Failure, wait_until
+from test_clock import Clock
 
 
 
@@ -40,13 +42,8 @@ def test_snapshots_from_bad_peers(context):
     joiner.join("old", [first])
     net.load("--network", net.folder)
     newest = certified(first)
-
-    def has_newest(name):
-        shutil.rmtree(joiner.folder(name), ignore_errors=True)
-        return joiner.join(name, [first]).data["snapshot"]["height"] == newest["height"]
-
     for name in ("good", "bad"):
-        wait_until("the newest checkpoint is offered", 90, lambda name=name: has_newest(name), 1)
+        joiner.join_at(name, [first], newest)
     first.stop()
     with Source(context, joiner.folder("good")) as good, \
             Source(context, joiner.folder("old")) as old, \
@@ -122,3 +119,98 @@ def test_snapshots_of_a_new_network(context):
     net.propose("henry_dao")
     with Source(context, joiner.folder("early"), alone=False) as early:
         invariants.same_state_root([early, *net.nodes])
+
+
+def readings(net, node, txs):
+    """What commands say of the ledger; not who else signed, which each node
+    collects by itself."""
+    def read(*words):
+        data = node.cli("--keys", net.keys, *words, expect=0).data
+        for name in ("signatures", "weight", "final_height", "now_ms") * isinstance(data, dict):
+            data.pop(name, None)
+        return data
+
+    commands = [("proposal", "list"), ("params",), ("stats",), ("alerts",),
+                ("council", "list"), ("execution", "list"), ("block", "1"), ("checkpoint",),
+                *((*words, number) for number in "12" for words in (
+                    ("proposal", "show"), ("tally",), ("vote", "list"))),
+                *(("voter", word, name) for word in ("show", "ballots") for name in VOTERS[:3]),
+                *(("tx", "show", tx) for tx in txs)]
+    return {words: read(*words) for words in commands}
+
+
+def test_snapshots_three_ways(context):
+    """Nodes from a snapshot, from the genesis and from a backup have one state,
+    answer alike, and can each be the only source of the next joiner"""
+    net = context.network(clock=Clock(context), params=[
+        "standard.voting_ms=600000", "consensus.heartbeat_ms=0", "checkpoint.blocks=1"])
+    first, txs = net.nodes[0], []
+    joiner = Joiner(context, first)
+    first.cli("delegate", VOTERS[1], "--as", VOTERS[2], expect=0)
+    for ends in (True, False):
+        number = net.propose("henry_dao")
+        net.wait_state(number, "voting")
+        txs += [first.cli("vote", str(number), "for", "--as", name, expect=0).data["tx"]
+                for name in VOTERS[:2]]
+        if ends:
+            net.end_vote(number)
+    last = certified(first)
+    joiner.join_at("joined", [first], last)
+    joiner.join("replayed", [first], "--full")
+    first.cli("backup", "create", joiner.folder("file"), expect=0)
+    net.cli("--data-dir", joiner.folder("restored"), "restore", joiner.folder("file"), expect=0)
+    wanted = readings(net, first, txs)
+    names = ("joined", "replayed", "restored")
+    with contextlib.ExitStack() as stack:
+        nodes = [stack.enter_context(Source(context, joiner.folder(name),
+                                            f"bootstrap={address(first)}")) for name in names]
+        invariants.same_state_root([first, *nodes])
+        expect("the first blocks held", [int(node.status()["first_height"]) for node in nodes],
+               [int(last["height"]) + 1, 1, 1])
+        for node in nodes:
+            wait_until("it has the certificate", 30, lambda node=node: node.rpc(
+                "checkpoint.get")["height"] == last["height"])
+            for words, got in readings(net, node, txs).items():
+                expect(f"{words} on {node.name}", got, wanted[words])
+    for node in net.nodes:
+        node.stop()
+    for name in names:
+        with Source(context, joiner.folder(name)) as source:
+            joiner.join_at(f"of-{name}", [source], last)
+            with Source(context, joiner.folder(f"of-{name}"), alone=False) as heir:
+                invariants.same_state_root([source, heir])
+                expect("an ended vote's ballots", heir.cli("vote", "list", "1", expect=0).data,
+                       wanted["vote", "list", "1"])
+        net.cli("--data-dir", heir.folder, "db", "check", expect=0)
+
+
+def test_snapshots_by_the_daemon(context):
+    """Where all peers have pruned, a validator that lost its store takes a snapshot
+    by itself and signs again; a node that is to replay, or has blocks, takes none"""
+    net = context.network(settings=["keep=2s"], params=[
+        "checkpoint.blocks=1", "proposal.max_open=100", "standard.voting_ms=7000000"])
+    first, lost = net.nodes[0], net.nodes[3]
+    joiner = Joiner(context, first)
+    for name in ("auditor", "late"):
+        joiner.join(name, [first], "--full")
+    os.remove(joiner.folder("late/from-genesis"))
+    with Source(context, joiner.folder("late"), alone=False) as late:
+        number = net.propose("henry_dao")
+        had = wait_until("it has blocks", 30, late.height)
+    beyond = first.height() + 1
+    wait_until("all have pruned", 120, lambda: net.propose(random.choice(VOTERS[:2])) and all(
+        int(node.status()["first_height"]) > beyond for node in net.nodes), 2)
+    lost.stop()
+    shutil.rmtree(os.path.join(lost.folder, "db"))
+    with Source(context, joiner.folder("auditor"), alone=False) as auditor, \
+            Source(context, joiner.folder("late"), alone=False) as late:
+        lost.start(ready=False)
+        wait_until("it has joined", 90, lambda: "joined by the snapshot" in lost.log())
+        wait_until("it signs", 60, lambda: lost.status()["signing"])
+        net.nodes[1].stop()
+        invariants.vote(lost, VOTERS[0], number, "for")
+        invariants.same_state_root(net.alive)
+        for node in (auditor, late):
+            wait_until("it says why it stands", 60, lambda node=node: node.status()["stranded"])
+            expect("it started over", "starting over" in node.text(), False)
+        expect("their heights", (auditor.height(), had <= late.height() < beyond), (0, True))

@@ -26,6 +26,11 @@ tests_fuzz_replay_snapshot_SOURCES = \
 	tests/fuzz/fuzz_snapshot.c tests/fuzz/replay.c
 tests_fuzz_replay_snapshot_LDADD = libnode.a $(LEDGER_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_backup
+tests_fuzz_replay_backup_SOURCES = \
+	tests/fuzz/fuzz_backup.c tests/fuzz/replay.c
+tests_fuzz_replay_backup_LDADD = $(bcai_govd_LDADD)
+
 check_PROGRAMS += tests/fuzz/replay_signlog
 tests_fuzz_replay_signlog_SOURCES = \
 	tests/fuzz/fuzz_signlog.c tests/fuzz/replay.c
@@ -102,6 +107,10 @@ tests_fuzz_fuzz_snapshot_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_export_SOURCES = tests/fuzz/fuzz_export.c
 tests_fuzz_fuzz_export_LDADD = $(STORAGE_LIBS)
 tests_fuzz_fuzz_export_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_backup
+tests_fuzz_fuzz_backup_SOURCES = tests/fuzz/fuzz_backup.c
+tests_fuzz_fuzz_backup_LDADD = $(bcai_govd_LDADD)
+tests_fuzz_fuzz_backup_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_records_SOURCES = tests/fuzz/fuzz_records.c
 tests_fuzz_fuzz_records_LDADD = $(GOVERNANCE_LIBS)
 tests_fuzz_fuzz_records_LDFLAGS = $(LIBFUZZER_LINK)

@@ -218,6 +218,14 @@ static void back_why_late(void *ctx, struct err_text *text)
 	(void)err_set(text, ERR_TIMEOUT, "late");
 }
 
+static enum err back_backup(void *ctx, int fd, struct err_text *text)
+{
+	(void)ctx;
+	(void)fd;
+	(void)text;
+	return ERR_BUSY;
+}
+
 static void back_stop(void *ctx)
 {
 	(void)ctx;
@@ -274,7 +282,9 @@ static const struct admin_backend BACKEND = {
 	.ready = back_ready,
 	.whole = back_ready,
 	.db_stats = back_stats,
+	.db_compact = back_stop,
 	.log_level = back_log_level,
+	.backup = back_backup,
 	.stop = back_stop,
 	.audit = back_audit,
 	.audit_tail = back_audit_tail,

@@ -4,6 +4,8 @@
 
 #include "governance/mainchain.h"
 
+#include <unistd.h>
+
 #define CHAIN TALKATIVE_CHAIN
 
 /* --- A node that has everything to tell --- */
@@ -196,6 +198,14 @@ static enum err ban_peer(void *ctx, const struct public_key *id,
 	return forget_peer(ctx, id, text);
 }
 
+static enum err backup(void *ctx, int fd, struct err_text *text)
+{
+	(void)ctx;
+	(void)text;
+	close(fd);
+	return ERR_OK;
+}
+
 static void stop(void *ctx)
 {
 	(void)ctx;
@@ -317,7 +327,9 @@ const struct admin_backend TALKATIVE = {
 	.ready = get_ready,
 	.whole = get_ready,
 	.db_stats = get_figures,
+	.db_compact = stop,
 	.log_level = set_level,
+	.backup = backup,
 	.stop = stop,
 	.audit = audit,
 	.chains = get_chains,

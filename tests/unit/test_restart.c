@@ -24,6 +24,11 @@ uint64_t clock_mono_ms(void)
 	return clock_mono_us() / 1000;
 }
 
+void clock_sleep_ms(uint64_t ms)
+{
+	fail_msg("a node sleeps for %llu ms", (unsigned long long)ms);
+}
+
 uint64_t clock_wall_ms(void)
 {
 	return (uint64_t)time(NULL) * 1000 - back_ms;

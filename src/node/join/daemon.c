@@ -12,8 +12,8 @@
 
 #define PATIENCE_MS 10000u
 #define TELL_MS	    5000u
-/* Seconds in a row without a peer that has the next block. */
-#define STRANDED_S 3u
+/* Behind a try in vain: the node answers nobody while it joins. */
+#define AGAIN_MS 60000u
 
 struct pace {
 	uint64_t began_ms, told_ms;
@@ -86,6 +86,7 @@ static enum err run(struct node *n, uint64_t above, struct err_text *text)
 			  !file_is_there(order.data_dir, JOIN_SNAPSHOT))) {
 		/* Peers may all be down, or know this node only by dialling. */
 		log_warn(NODE, "no peer gives a snapshot: asking for blocks");
+		n->join_again_ms = clock_mono_ms() + AGAIN_MS;
 		e = ERR_OK;
 	}
 	free(result);
@@ -121,4 +122,20 @@ enum err join_at_start(struct node *n, struct err_text *text)
 	     (stage == JOIN_HAS_STORE && has_no_block(n, &base))))
 		e = run(n, base, text);
 	return e ? e : join_end(dir, text);
+}
+
+void join_on_second(struct node *n)
+{
+	const char *dir = n->config->data_dir;
+	char path[FILE_PATH_BYTES];
+
+	if (ledger_last_block(n->ledger)->height > n->commit.base ||
+	    !sync_is_stranded(n) || clock_mono_ms() < n->join_again_ms ||
+	    file_is_there(dir, JOIN_FULL_MARK) ||
+	    file_make_folder(path, dir, JOIN_FOLDER, NULL) != ERR_OK)
+		return;
+	log_info(NODE, "no peer keeps block %" PRIu64 ": starting over",
+		 n->commit.base + 1);
+	node_stop(n);
+	n->starts_over = true;
 }

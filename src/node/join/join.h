@@ -101,7 +101,7 @@ enum err join_ask_anchor(struct join_witness *out,
 struct node;
 
 /* A daemon's, before it opens its store: when a join is wanted there, or the
- * node before this one has ended for it (node_wants_snapshot). */
+ * node before this one has ended for it (node_starts_over). */
 enum err join_at_start(struct node *n, struct err_text *text) MUST_USE;
 /* Once a second: no peer has the next block, and the store has none to lose? */
 void join_on_second(struct node *n);

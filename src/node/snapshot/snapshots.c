@@ -445,6 +445,15 @@ static enum err adopt(struct node *n, uint64_t height, struct err_text *text)
 				       text);
 	if (!e && f->head->header.height != height)
 		e = err_set(text, ERR_DATA_DAMAGED, "it is of another height");
+	if (!e) {
+		struct hash digest;
+
+		block_digest(&digest, &n->genesis_hash, &header);
+		if (!hash_equal(&digest,
+				&f->head->certificate.checkpoint.block))
+			e = err_set(text, ERR_DATA_DAMAGED,
+				    "it is of another block");
+	}
 	if (e)
 		snapshot_file_close(&f);
 	else

@@ -56,6 +56,15 @@ class Joiner:
         return CommandLine(self.context.build).cli(
             *self.words(name, peers, *options), expect=expect, timeout=120)
 
+    def join_at(self, name, peers, checkpoint):
+        """Behind a snapshot a peer rests, and offers that one meanwhile."""
+        def attempt():
+            shutil.rmtree(self.folder(name), ignore_errors=True)
+            snapshot = self.join(name, peers).data["snapshot"]
+            return snapshot and snapshot["height"] == checkpoint["height"]
+
+        wait_until("the newest checkpoint is offered", 90, attempt, 1)
+
     def begin(self, name, peers):
         return subprocess.Popen(
             [os.path.join(self.context.build, "bcai-gov"), *self.words(name, peers)],

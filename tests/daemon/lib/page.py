@@ -34,6 +34,7 @@ VOLATILE = [
     (r"(?m)^snapshot \d+ / \d+", "snapshot ALL"),
     # What a terminal says of a job.
     (r"(?m)^\[\d+\] \d+$\n?", ""),
+    (r"\b\d+\.\d [KMGTP]iB", "SIZE"),
     (r"\b\d+ bytes wait\b", "SOME bytes wait"),
     (r"\b0\.\d+ coins", "FEE coins"),
     (r"[\d,]+ gas\b", "GAS gas"),

@@ -1,5 +1,6 @@
 """A network that an earlier version left on disk, with its chain."""
 
+import fcntl
 import json
 import os
 import tarfile
@@ -14,6 +15,9 @@ class RecordedNetwork(Nodes):
     def __init__(self, context, version):
         evm.find_program("anvil")
         evm.find_program("cast")
+        # Its ports are recorded too: one test at a time, until that has ended.
+        fcntl.flock(os.open(os.path.join(context.source, "tests", "compat",
+                                         version), os.O_RDONLY), fcntl.LOCK_EX)
         folder = os.path.join(context.folder, "net")
         with tarfile.open(os.path.join(context.source, "tests", "compat",
                                        version, "net.tar.xz")) as tar:
