@@ -5,8 +5,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-_Static_assert(sizeof(struct governance_ballot) == 32,
-	       "a million ballots are meant to fit in 32 MB and a table");
+_Static_assert(sizeof(struct governance_ballot) == 24,
+	       "a million ballots are meant to fit in 24 MB and a table");
+_Static_assert(LIMIT_ACCOUNTS <= 1u << 24 && CHOICES < 4 &&
+		       LIMIT_BALLOT_CHANGES < 64,
+	       "account, choice and changes share 32 bits");
+
+void ballot_set(struct governance_ballot *b, uint32_t account, uint32_t choice,
+		uint32_t changes)
+{
+	b->account = account & 0xffffffu;
+	b->choice = choice & 3u;
+	b->changes = changes & 63u;
+}
 
 void ballots_fini(struct ballots *b)
 {

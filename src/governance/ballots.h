@@ -14,6 +14,10 @@ struct ballots {
 	uint32_t slot_count; /* a power of two, or 0 */
 };
 
+/* The fields that share a word; each must be within its limit. */
+void ballot_set(struct governance_ballot *b, uint32_t account, uint32_t choice,
+		uint32_t changes);
+
 /* All zeros is an empty one. */
 void ballots_fini(struct ballots *b);
 /* Have room for so many, not fewer than there are. */

@@ -90,7 +90,7 @@ static void replace(struct entry *e, struct governance_ballot *held,
 	tally_add(t, choice, power);
 	tally_carry(t, &e->p.rules, &e->p.total.power, choice, &nothing,
 		    burden);
-	held->changes++;
+	ballot_set(held, held->account, choice, held->changes + 1u);
 }
 
 /* True when a walk has to say first what comes along. */
@@ -134,14 +134,13 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	if (held) {
 		replace(e, held, choice, &power);
 	} else {
-		const struct governance_ballot first = {.account =
-								ctx->account};
+		struct governance_ballot first = {0};
 
+		ballot_set(&first, ctx->account, choice, 0);
 		held = ballots_add(&e->ballots, &first);
-		ballot_enlist(g, e, held);
+		ballot_enlist(g, ctx->account);
 		walks = add_first(g, e, held, choice, &power);
 	}
-	held->choice = (uint8_t)choice;
 	held->nonce = ctx->nonce;
 	held->height = ctx->height;
 	pending_ballot(g, e, held, &power, ballot->reason);

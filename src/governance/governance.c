@@ -34,6 +34,7 @@ struct governance *governance_new(const struct hash *genesis,
 static void entry_fini(struct entry *e)
 {
 	ballots_fini(&e->ballots);
+	closed_free(&e->closed);
 	contents_drop(e);
 	free(e->watching.watch);
 	carry_fini(&e->carry);
@@ -49,6 +50,7 @@ void governance_free(struct governance **g)
 		return;
 	load_fini(old);
 	pending_fini(old);
+	closing_fini(&old->closing);
 	accounts_fini(&old->accounts);
 	edges_fini(&old->edges);
 	for (uint32_t i = 0; i < old->entry_count; i++)
@@ -405,6 +407,8 @@ uint32_t governance_ballot_count(const struct governance *g, uint32_t number)
 {
 	const struct entry *e = entry_of(g, number);
 
+	if (e && e->closed)
+		return e->closed->vote.ballots;
 	return e ? e->ballots.count : 0;
 }
 

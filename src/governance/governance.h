@@ -12,8 +12,9 @@
  * host that must not stand still for long calls governance_work between them,
  * in slices; each of them finishes what the one before has left.
  * Memory comes from base/arena mem_*; it grows with accounts, proposals and
- * ballots (under 64 bytes a ballot). Texts and reasons leave with the records
- * of the block that brought them and are not kept.
+ * the ballots of votes that are not closed (closed.h; about 32 bytes each).
+ * Texts and reasons leave with the records of the block that brought them and
+ * are not kept.
  *
  * Not thread-safe. The rules: doc/spec/governance.md. */
 #ifndef BCAI_GOVERNANCE_GOVERNANCE_H
@@ -62,7 +63,6 @@ struct governance_account {
 	uint8_t drafts;	     /* its drafts */
 	uint16_t open;	     /* its proposals submitted or in voting */
 	uint32_t voted;	     /* proposals it has a ballot on */
-	uint32_t last_voted; /* one of them; governance_ballot.before goes on */
 	uint32_t first_vote; /* lowest number it has a ballot on; 0: none */
 	uint32_t funder; /* who sent its first stake; NO_ACCOUNT at genesis */
 	uint32_t last_made; /* its latest proposal; 0: none */
@@ -272,11 +272,10 @@ void governance_evaluate(const struct governance *g, struct tally_result *out,
 struct governance_ballot {
 	uint64_t nonce;	 /* of the transaction that carried it */
 	uint64_t height; /* of the block that holds that */
-	uint32_t account;
-	uint8_t choice;	  /* enum choice */
-	uint8_t changes;  /* how often it was replaced */
+	uint32_t account : 24;
+	uint32_t choice : 2;  /* enum choice */
+	uint32_t changes : 6; /* how often it was replaced */
 	uint32_t pending; /* this folder's: 1 + index of its record to write */
-	uint32_t before;  /* its account's proposal before; 0: none */
 };
 
 /* Proposals in many orders, up to date until the next change. */
@@ -289,16 +288,12 @@ void governance_largest(const struct governance *g, struct largest_walk *out,
 
 /* Of all proposals together. */
 uint64_t governance_ballot_total(const struct governance *g);
-/* Numbers of the proposals on which the account has a ballot, in descending
- * order, below `below` (0: all of them), at most `max`. Costs a look-up for
- * each ballot the account ever cast. */
-uint32_t governance_voted_on(const struct governance *g, uint32_t account,
-			     uint32_t below, uint32_t *out, uint32_t max);
 
 /* Ballots in order of each account's first one, which never changes: the
  * position is a stable cursor. 0 for an unknown proposal. */
 uint32_t governance_ballot_count(const struct governance *g, uint32_t number);
-/* Lent until the next change; NULL when there is none. */
+/* Lent until the next change; NULL when there is none, or its vote is closed
+ * and released. */
 const struct governance_ballot *governance_ballot_at(const struct governance *g,
 						     uint32_t number,
 						     uint32_t position);
@@ -309,17 +304,20 @@ const struct governance_ballot *governance_ballot_of(const struct governance *g,
 						     uint32_t *position);
 /* What an account carries for others, before any cap. The places of those
  * who carry run from 0, in no order that means anything, and stay while the
- * process runs. False for a place or an account that has none. */
+ * process runs. False for a place or an account that has none, and in a
+ * closed vote. */
 bool governance_carried_at(const struct governance *g, uint32_t number,
 			   uint32_t place, uint32_t *account,
 			   struct power *power);
 bool governance_carried_by(const struct governance *g, uint32_t number,
 			   uint32_t account, struct power *power);
 /* Those who carry most, before any cap, at most `max`: in the mechanism's unit,
- * in hybrid votes in tokens. Ones that carry nothing any more may be last. */
+ * in hybrid votes in tokens. Ones that carry nothing any more may be last.
+ * Of a closed vote at most CLOSED_CARRIERS. */
 struct governance_carrier {
 	struct power power;
 	uint32_t account;
+	enum choice choice;
 };
 uint32_t governance_carriers(const struct governance *g, uint32_t number,
 			     struct governance_carrier *out, uint32_t max);
@@ -419,7 +417,7 @@ uint32_t governance_vetoes(const struct governance *g, uint32_t number,
 /* ---- Records ---- */
 
 /* Emit every record that changed since the last flush once, in an order that
- * depends on the history only. Nothing is ever removed. Call it after the
+ * depends on the history only. Only closing removes any. Call it after the
  * genesis accounts, too. The sink is called once for each record; key and
  * value are lent for that call. */
 void governance_flush(struct governance *g,

@@ -7,6 +7,7 @@
 #include "governance/ballots.h"
 #include "governance/candidates.h"
 #include "governance/chains.h"
+#include "governance/closing.h"
 #include "governance/contents.h"
 #include "governance/council.h"
 #include "governance/carry.h"
@@ -23,7 +24,8 @@ struct entry {
 	struct proposal p;
 	uint32_t made_before; /* by its proposer; 0: none */
 	struct ballots ballots;
-	uint8_t *actions; /* Owned; their layout; NULL: none, or no use */
+	struct closed *closed; /* Owned; NULL unless its vote is closed */
+	uint8_t *actions;      /* Owned; their layout; NULL: none, or no use */
 	size_t actions_size;
 	struct carry carry;
 	struct largest carriers; /* places in carry.list; for readers */
@@ -231,6 +233,7 @@ struct governance {
 
 	struct edges edges;
 	struct casting casting;
+	struct closing closing;
 
 	struct entry *entries; /* Owned; number n stands at [n - 1]. */
 	uint32_t entry_count;
@@ -335,9 +338,12 @@ void entrust_change(void *governance, uint32_t account, uint64_t before,
 		    uint64_t now);
 /* What it carries is another power than before. */
 void carrier_changed(struct entry *e, const struct carried *held);
-/* An account's first ballot on the proposal. */
-void ballot_enlist(struct governance *g, const struct entry *e,
-		   struct governance_ballot *ballot);
+/* What carriers of this proposal are ranked by. */
+uint64_t carried_rank(const struct proposal *p, const struct power *carried);
+struct governance_carrier carrier_of(const struct entry *e,
+				     const struct carried *held);
+/* An account's first ballot on a proposal. */
+void ballot_enlist(struct governance *g, uint32_t account);
 
 /* The least height an open vote's snapshot has; UINT64_MAX when none is open.
  */

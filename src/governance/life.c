@@ -62,6 +62,7 @@ void set_state(struct governance *g, struct entry *e, enum proposal_state to)
 	if (e->p.state == STATE_VOTING) {
 		watch_ended(g, e, to == STATE_PASSED || to == STATE_REJECTED);
 		voters_fini(&e->carry.voters);
+		closing_note(g, e->p.number);
 		accounts_release(&g->accounts, e->p.snapshot_height);
 	}
 	entry_delist(g, e);

@@ -12,10 +12,10 @@
  * delegations, globals, public keys, proposals, reasons, texts. Ballots wait
  * here for their proposal. */
 struct loaded_ballot {
+	/* All open ballots wait at once: `pending` holds the position. */
 	struct governance_ballot ballot;
 	uint64_t tokens;
 	uint64_t reputation;
-	uint32_t position;
 };
 
 struct loaded_carried {
@@ -81,14 +81,13 @@ static enum err load_ballot(struct governance *g, struct reader *key,
 		return damaged(text, "a ballot's record is damaged");
 	b = runs_add(&g->load->ballots, number, sizeof(*b));
 	memset(b, 0, sizeof(*b));
-	b->position = record.position;
+	b->ballot.pending = record.position;
 	b->tokens = record.tokens;
 	b->reputation = record.reputation;
-	b->ballot.account = account;
-	b->ballot.choice = (uint8_t)record.choice;
-	b->ballot.changes = record.changes;
+	ballot_set(&b->ballot, account, record.choice, record.changes);
 	b->ballot.nonce = record.nonce;
 	b->ballot.height = record.height;
+	ballot_enlist(g, account);
 	if (g->accounts.list[account].first_vote == 0)
 		g->accounts.list[account].first_vote = number;
 	return ERR_OK;
@@ -239,7 +238,8 @@ static int compare_position(const void *a, const void *b)
 {
 	const struct loaded_ballot *x = a, *y = b;
 
-	return (x->position > y->position) - (x->position < y->position);
+	return (x->ballot.pending > y->ballot.pending) -
+	       (x->ballot.pending < y->ballot.pending);
 }
 
 static bool is_same_tally(const struct tally *a, const struct tally *b)
@@ -285,10 +285,9 @@ static bool take_ballots(struct governance *g, struct entry *e,
 		const struct governance_ballot *b = &list[i].ballot;
 		struct power power;
 
-		if (list[i].position != i ||
-		    !take_power(g, &power, &list[i], &e->p))
+		if (b->pending != i || !take_power(g, &power, &list[i], &e->p))
 			return false;
-		ballot_enlist(g, e, ballots_add(&e->ballots, b));
+		ballots_add(&e->ballots, b)->pending = 0;
 		if (e->p.state == STATE_VOTING)
 			voters_add(&e->carry.voters, b->account);
 		tally_add(sum, b->choice, &power);
@@ -335,6 +334,17 @@ static bool is_part_of(const struct tally *t, const struct power_sum *total)
 	       cast.voters <= total->voters;
 }
 
+/* Its tally has voters whose ballots are not here. closed_are_whole sees to it
+ * that the record which says why has come. */
+static bool seems_closed(const struct entry *e)
+{
+	bool voted = false;
+
+	for (size_t i = 0; i < CHOICES; i++)
+		voted |= e->p.tally.choice[i].voters > 0;
+	return voted && e->ballots.count == 0;
+}
+
 /* See that ballots and what is carried add up to its tally. */
 static bool take_tally(struct governance *g, struct entry *e)
 {
@@ -343,8 +353,8 @@ static bool take_tally(struct governance *g, struct entry *e)
 	struct tally sum = {0};
 	bool good = take_ballots(g, e, &ballots, &sum) &&
 		    take_carried(e, &carried, &sum) &&
-		    is_same_tally(&sum, &e->p.tally) &&
-		    is_part_of(&sum, &e->p.total);
+		    (seems_closed(e) || is_same_tally(&sum, &e->p.tally)) &&
+		    is_part_of(&e->p.tally, &e->p.total);
 
 	free(ballots.list);
 	free(carried.list);
@@ -526,6 +536,27 @@ static enum err load_watch(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static enum err load_closed(struct governance *g, struct reader *key,
+			    struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+
+	if (!reader_done(key) || !e || !closed_record_load(g, e, value))
+		return damaged(text, "the record of a closed vote is damaged");
+	return ERR_OK;
+}
+
+static enum err load_voters(struct governance *g, struct reader *key,
+			    struct bytes value, struct err_text *text)
+{
+	struct entry *e = entry_of(g, read_u32(key));
+	uint32_t page = read_u32(key);
+
+	if (!reader_done(key) || !e || !voters_record_load(g, e, page, value))
+		return damaged(text, "the voters of a closed vote are damaged");
+	return ERR_OK;
+}
+
 static enum err load_replays(struct governance *g, struct reader *key,
 			     struct bytes value, struct err_text *text)
 {
@@ -626,6 +657,8 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_ACCOUNT] = load_account,
 		[RECORD_BALLOT] = load_ballot,
 		[RECORD_CARRIED] = load_carried,
+		[RECORD_CLOSED] = load_closed,
+		[RECORD_VOTERS] = load_voters,
 		[RECORD_EDGES] = load_edges,
 		[RECORD_PARAMS] = load_params,
 		[RECORD_GLOBALS] = load_globals,
@@ -710,7 +743,9 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 		return damaged(text, "which validators were seen is missing");
 	if (runs_left(&l->ballots) > 0 || runs_left(&l->carried) > 0)
 		return damaged(text, "ballots are left over");
-	g->watchers.alerts_flushed = g->watchers.alert_count;
+	if (!closed_are_whole(g))
+		return damaged(text, "ballots do not add up to their tally");
+	watchers_resume(g);
 	g->keys_flushed = g->accounts.count;
 	g->globals_pending = false;
 	g->params_pending = false;

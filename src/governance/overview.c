@@ -6,14 +6,9 @@
 
 #include <stdlib.h>
 
-void ballot_enlist(struct governance *g, const struct entry *e,
-		   struct governance_ballot *ballot)
+void ballot_enlist(struct governance *g, uint32_t account)
 {
-	struct governance_account *a = &g->accounts.list[ballot->account];
-
-	ballot->before = a->last_voted;
-	a->last_voted = e->p.number;
-	a->voted++;
+	g->accounts.list[account].voted++;
 	g->ballots++;
 }
 
@@ -113,21 +108,35 @@ uint64_t governance_received_stake(const struct governance *g, uint32_t account)
 
 /* ---- Who carries most ---- */
 
-static uint64_t carried_value(const void *context, uint32_t place)
+uint64_t carried_rank(const struct proposal *p, const struct power *carried)
 {
-	const struct entry *e = context;
-	const struct power *p = &e->carry.list[place].power;
-
-	switch (e->p.rules.mechanism) {
+	switch (p->rules.mechanism) {
 	case MECHANISM_QUADRATIC:
-		return p->quadratic;
+		return carried->quadratic;
 	case MECHANISM_REPUTATION:
-		return p->reputation;
+		return carried->reputation;
 	case MECHANISM_TOKEN:
 	case MECHANISM_HYBRID:
 		break;
 	}
-	return p->tokens;
+	return carried->tokens;
+}
+
+static uint64_t carried_value(const void *context, uint32_t place)
+{
+	const struct entry *e = context;
+
+	return carried_rank(&e->p, &e->carry.list[place].power);
+}
+
+struct governance_carrier carrier_of(const struct entry *e,
+				     const struct carried *held)
+{
+	return (struct governance_carrier){
+		.power = held->power,
+		.account = held->account,
+		.choice = ballots_find(&e->ballots, held->account)->choice,
+	};
 }
 
 void carrier_changed(struct entry *e, const struct carried *held)
@@ -150,17 +159,20 @@ uint32_t governance_carriers(const struct governance *g, uint32_t number,
 	struct largest_walk *w;
 	uint32_t count = 0, place;
 
+	if (e && e->closed) {
+		const struct closed_vote *v = &e->closed->vote;
+
+		for (; count < max && count < v->carrier_count; count++)
+			out[count] = v->carriers[count];
+		return count;
+	}
 	if (!e || e->carriers.count == 0)
 		return 0;
 	e->carriers.context = e;
 	w = mem_alloc(sizeof(*w));
 	largest_begin(w, &e->carriers);
-	while (count < max && largest_next(w, &place)) {
-		const struct carried *c = &e->carry.list[place];
-
-		out[count].account = c->account;
-		out[count++].power = c->power;
-	}
+	while (count < max && largest_next(w, &place))
+		out[count++] = carrier_of(e, &e->carry.list[place]);
 	free(w);
 	return count;
 }
@@ -204,31 +216,4 @@ void governance_largest(const struct governance *g, struct largest_walk *out,
 uint64_t governance_ballot_total(const struct governance *g)
 {
 	return g->ballots;
-}
-
-/* The chain of an account's ballots is in the order in which they were cast,
- * or read back: a set of bits sorts it. */
-uint32_t governance_voted_on(const struct governance *g, uint32_t account,
-			     uint32_t below, uint32_t *out, uint32_t max)
-{
-	uint64_t *set = mem_alloc((g->entry_count / 64 + 1) * sizeof(*set));
-	uint32_t number = g->accounts.list[account].last_voted, count = 0;
-
-	while (number > 0) {
-		set[number / 64] |= UINT64_C(1) << number % 64;
-		number = ballots_find(&entry_of(g, number)->ballots, account)
-				 ->before;
-	}
-	number = below > 0 && below <= g->entry_count ? below - 1
-						      : g->entry_count;
-	while (number > 0 && count < max) {
-		uint64_t word = set[number / 64];
-		uint32_t step = word == 0 ? number % 64 + 1 : 1;
-
-		if (word >> number % 64 & 1)
-			out[count++] = number;
-		number -= step < number ? step : number;
-	}
-	free(set);
-	return count;
 }

@@ -8,7 +8,7 @@
 
 bool governance_owns_key(struct bytes key)
 {
-	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZdeopr";
+	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZbdehopr";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;
@@ -58,6 +58,23 @@ void governance_key_carried(struct governance_key *out, uint32_t proposal,
 			    uint32_t account)
 {
 	key_of_voter(out, RECORD_CARRIED, proposal, account);
+}
+
+void governance_key_vote(struct governance_key *out,
+			 enum governance_record kind, uint32_t proposal)
+{
+	key_of_number(out, kind, proposal);
+}
+
+void governance_key_closed(struct governance_key *out, uint32_t proposal)
+{
+	key_of_number(out, RECORD_CLOSED, proposal);
+}
+
+void governance_key_voters(struct governance_key *out, uint32_t proposal,
+			   uint32_t page)
+{
+	key_of_voter(out, RECORD_VOTERS, proposal, page);
 }
 
 void governance_key_edges(struct governance_key *out, uint32_t account)

@@ -41,8 +41,10 @@ enum governance_record {
 	RECORD_TEXTS = 'X',	/* number(4) */
 	RECORD_ACTIONS = 'Y',	/* number(4): when it has any */
 	RECORD_ALERT = 'Z',	/* alert(4) */
+	RECORD_CLOSED = 'b',	/* number(4): in place of its ballots */
 	RECORD_CANDIDATE = 'd', /* index(4): what that node said of itself */
 	RECORD_TERM = 'e',     /* epoch(4): its validators; of 0: the genesis */
+	RECORD_VOTERS = 'h',   /* number(4) page(4): of a closed vote */
 	RECORD_OFFENCE = 'o',  /* index(4): how it contradicted itself */
 	RECORD_PRESENCE = 'p', /* -: which validators were seen, and when */
 	RECORD_ROTATION = 'r', /* chain(8) epoch(8): its next members */
@@ -61,6 +63,12 @@ void governance_key_ballot(struct governance_key *out, uint32_t proposal,
 			   uint32_t account);
 void governance_key_carried(struct governance_key *out, uint32_t proposal,
 			    uint32_t account);
+/* What the keys of a vote's records of that kind begin with. */
+void governance_key_vote(struct governance_key *out,
+			 enum governance_record kind, uint32_t proposal);
+void governance_key_closed(struct governance_key *out, uint32_t proposal);
+void governance_key_voters(struct governance_key *out, uint32_t proposal,
+			   uint32_t page);
 void governance_key_edges(struct governance_key *out, uint32_t account);
 /* Of a record that there is once: globals, parameters, settings. */
 void governance_key_single(struct governance_key *out,

@@ -28,3 +28,14 @@ void voters_add(struct voters *v, uint32_t account)
 		v->page[page] = mem_alloc(VOTERS_PAGE_ACCOUNTS / 8);
 	v->page[page][bit / 64] |= UINT64_C(1) << bit % 64;
 }
+
+uint32_t voters_count(const struct voters *v)
+{
+	int count = 0;
+
+	for (uint32_t i = 0; i < v->pages; i++)
+		for (uint32_t k = 0;
+		     v->page[i] && k < VOTERS_PAGE_ACCOUNTS / 64; k++)
+			count += __builtin_popcountll(v->page[i][k]);
+	return (uint32_t)count;
+}

@@ -5,6 +5,7 @@
 #include "governance/mainchain.h"
 #include "ledger/globals.h"
 #include "ledger/judge.h"
+#include "ledger/vote_cut.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +13,7 @@
 #define RESULT_DOMAIN	   "bcai-gov/result/1"
 #define KEY_NONCES	   'N'
 #define KEY_GLOBALS	   'L'
-#define NONCE_RECORD_BYTES 16
+#define VOTER_RECORD_BYTES 24 /* a nonce window, and what it voted on */
 
 struct ledger {
 	struct hash genesis;
@@ -27,6 +28,11 @@ struct ledger {
 	uint32_t *changed; /* Owned; accounts, as they changed. */
 	uint32_t changed_count;
 	uint32_t changed_room;
+
+	bool voters_written; /* their windows' records say what they voted on */
+	uint32_t next_voter; /* until then */
+	struct vote_cut cut;
+	bool holds_ballots;
 
 	bool in_block;
 	struct ledger_block block;     /* while in it */
@@ -124,34 +130,97 @@ static void make_windows(struct ledger *l)
 /* ---- Records out ---- */
 
 struct outlet {
-	struct statetree *tree;
+	struct ledger *l;
 	const struct ledger_sink *sink;
 };
 
 static void emit(void *context, struct bytes key, struct bytes value)
 {
 	const struct outlet *o = context;
-	enum err err = statetree_put(o->tree, key, value);
+	enum err err = statetree_put(o->l->tree, key, value);
 
 	assert(!err);
 	o->sink->put(o->sink->context, key, value);
 }
 
+static void remove_record(void *context, struct bytes key)
+{
+	const struct outlet *o = context;
+	uint32_t budget = UINT32_MAX;
+	struct hash leaf;
+	bool gone = statetree_cut(o->l->tree, key) &&
+		    statetree_drop_some(o->l->tree, &leaf, &budget);
+
+	assert(gone);
+	if (o->sink->remove)
+		o->sink->remove(o->sink->context, key);
+}
+
+static bool cut_vote(void *context, struct hash *root, uint32_t number,
+		     uint32_t *budget)
+{
+	const struct outlet *o = context;
+
+	return vote_cut_some(&o->l->cut, root, o->l->tree, number, budget);
+}
+
+static bool close_votes(struct outlet *o, uint32_t budget)
+{
+	const struct closing_host host = {emit, remove_record, cut_vote, o};
+
+	return governance_close_some(o->l->governance, &host, budget);
+}
+
+/* What closed ballots no longer tell of an account stands here, in the record
+ * that each of its ballots changes anyway. */
+static void emit_window(struct outlet *o, uint32_t account)
+{
+	const struct governance *g = o->l->governance;
+	const struct governance_account *a = governance_account(g, account);
+	uint8_t key[LEDGER_KEY_BYTES];
+	uint8_t record[VOTER_RECORD_BYTES];
+	struct writer w;
+
+	writer_init(&w, record, sizeof(record));
+	write_u64(&w, o->l->windows[account].base);
+	write_u64(&w, o->l->windows[account].used);
+	if (governance_closes(g) && a->voted > 0) {
+		write_u32(&w, a->voted);
+		write_u32(&w, a->first_vote);
+	}
+	emit(o, (struct bytes){key, ledger_key_nonces(key, account)},
+	     (struct bytes){record, w.size});
+}
+
+/* The first block that closes votes writes the record of everybody who ever
+ * voted; true when none is left. */
+static bool emit_voters(struct ledger *l, struct outlet *o, uint32_t budget)
+{
+	const struct governance *g = l->governance;
+
+	if (l->voters_written || !governance_closes(g))
+		return true;
+	for (; l->next_voter < governance_account_count(g); l->next_voter++) {
+		if (budget == 0)
+			return false;
+		budget--;
+		if (governance_account(g, l->next_voter)->voted > 0 &&
+		    !l->window_changed[l->next_voter])
+			emit_window(o, l->next_voter);
+	}
+	l->voters_written = true;
+	return true;
+}
+
 /* The last ones first; true when none is left. */
 static bool emit_windows(struct ledger *l, struct outlet *o, uint32_t budget)
 {
+	if (!emit_voters(l, o, budget))
+		return false;
 	for (; l->changed_count > 0 && budget > 0; budget--) {
 		uint32_t account = l->changed[--l->changed_count];
-		const struct nonce_window *window = &l->windows[account];
-		uint8_t key[LEDGER_KEY_BYTES];
-		uint8_t record[NONCE_RECORD_BYTES];
-		struct writer w;
 
-		writer_init(&w, record, sizeof(record));
-		write_u64(&w, window->base);
-		write_u64(&w, window->used);
-		emit(o, (struct bytes){key, ledger_key_nonces(key, account)},
-		     (struct bytes){record, w.size});
+		emit_window(o, account);
 		l->window_changed[account] = false;
 	}
 	return l->changed_count == 0;
@@ -159,13 +228,15 @@ static bool emit_windows(struct ledger *l, struct outlet *o, uint32_t budget)
 
 static void emit_all(struct ledger *l, const struct ledger_sink *sink)
 {
-	struct outlet o = {l->tree, sink};
+	struct outlet o = {l, sink};
 	uint8_t key[LEDGER_KEY_BYTES];
 	uint8_t record[GLOBALS_BYTES_MAX];
 	struct writer w;
 
 	emit_windows(l, &o, UINT32_MAX);
 	governance_flush(l->governance, emit, &o);
+	while (!close_votes(&o, UINT32_MAX))
+		continue;
 	writer_init(&w, record, sizeof(record));
 	globals_write(&w, &l->globals);
 	assert(!w.bad);
@@ -242,7 +313,8 @@ static enum err load_window(struct ledger *l, struct bytes key,
 	struct reader k;
 	struct reader v;
 	struct nonce_window window;
-	uint32_t account;
+	uint32_t account, voted, first_vote;
+	bool is_voter = value.size == VOTER_RECORD_BYTES;
 
 	make_windows(l);
 	reader_init(&k, key.data + 1, key.size - 1);
@@ -250,9 +322,13 @@ static enum err load_window(struct ledger *l, struct bytes key,
 	reader_init(&v, value.data, value.size);
 	window.base = read_u64(&v);
 	window.used = read_u64(&v);
+	voted = is_voter ? read_u32(&v) : 0;
+	first_vote = is_voter ? read_u32(&v) : 0;
 	if (!reader_done(&k) || !reader_done(&v) ||
 	    account >= governance_account_count(l->governance) ||
-	    (window.used & 1 && window.base < UINT64_MAX))
+	    (window.used & 1 && window.base < UINT64_MAX) ||
+	    (is_voter &&
+	     !governance_load_voter(l->governance, account, voted, first_vote)))
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "the record of a nonce window is damaged");
 	l->windows[account] = window;
@@ -347,6 +423,11 @@ enum err ledger_load_finish(struct ledger *l, struct err_text *text)
 			       "the records of the last block and of its "
 			       "validators do not fit together");
 	governance_resume(l->governance, g->last.height, g->last.time_ms);
+	if (!governance_resume_closing(l->governance))
+		return err_set(text, ERR_DATA_DAMAGED,
+			       "the records of ended votes and of their voters "
+			       "do not fit together");
+	l->voters_written = governance_closes(l->governance);
 	make_windows(l);
 	l->checkpoint_due =
 		g->last.height > 0 && g->checkpoint_height == g->last.height;
@@ -434,6 +515,8 @@ void ledger_block_begin(struct ledger *l, const struct ledger_block *block)
 		l->checkpoint_rooted = true;
 	}
 	note_checkpoint(l);
+	while (!l->holds_ballots && governance_release(l->governance))
+		continue;
 	l->in_block = true;
 	l->block = *block;
 	l->result_count = 0;
@@ -550,12 +633,13 @@ enum err ledger_apply_tx(struct ledger *l, enum err *code, const struct tx *tx,
 bool ledger_block_flush_some(struct ledger *l, const struct ledger_sink *sink,
 			     uint32_t budget)
 {
-	struct outlet o = {l->tree, sink};
+	struct outlet o = {l, sink};
 
 	assert(l->in_block);
 	end_last(l);
 	return emit_windows(l, &o, budget) &&
-	       governance_flush_some(l->governance, emit, &o, budget);
+	       governance_flush_some(l->governance, emit, &o, budget) &&
+	       close_votes(&o, budget);
 }
 
 void ledger_block_end(struct ledger *l, struct ledger_update *up,
@@ -577,6 +661,16 @@ void ledger_block_end(struct ledger *l, struct ledger_update *up,
 		l->checkpoint_rooted = false;
 	}
 	emit_all(l, sink);
+}
+
+void ledger_hold_ballots(struct ledger *l)
+{
+	l->holds_ballots = true;
+}
+
+void ledger_release_ballots(struct ledger *l)
+{
+	governance_release(l->governance);
 }
 
 /* ---- State root and checkpoints ---- */

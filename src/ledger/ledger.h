@@ -6,7 +6,7 @@
  *
  *	ledger_block_begin	the header; what time brings
  *	ledger_apply_tx		each transaction, in the block's order
- *	ledger_block_flush_some	changed records, in slices
+ *	ledger_block_flush_some	changed records and closed votes, in slices
  *	ledger_block_end	the rest of them, results, events
  *
  * The host may spread the calls of one block over many turns, and call
@@ -17,6 +17,7 @@
 #define BCAI_LEDGER_LEDGER_H
 
 #include "consensus/electorate.h"
+#include "governance/closed.h"
 #include "governance/governance.h"
 #include "ledger/checkpoint.h"
 #include "ledger/genesis.h"
@@ -29,6 +30,10 @@ struct ledger;
 struct ledger_sink {
 	void (*put)(void *context, struct bytes key, struct bytes value);
 	void *context;
+	/* NULL will do for a sink that keeps nothing, or only gets a genesis.
+	 * Not called for the records of a closed vote: they leave the state,
+	 * but are meant to stay in storage. */
+	void (*remove)(void *context, struct bytes key);
 };
 
 /* The state of height 0: every account of the genesis. All its records go to
@@ -138,6 +143,12 @@ bool ledger_block_flush_some(struct ledger *l, const struct ledger_sink *sink,
  * with the block in one write keeps state and height together. */
 void ledger_block_end(struct ledger *l, struct ledger_update *up,
 		      const struct ledger_sink *sink);
+
+/* The ballots of votes that a block closed are freed when the next one begins.
+ * A host whose readers need them until it has stored the block says so once,
+ * and frees them itself, a vote with each call (governance_unreleased). */
+void ledger_hold_ballots(struct ledger *l);
+void ledger_release_ballots(struct ledger *l);
 
 /* A result's leaf: H("bcai-gov/result/1", tx id || code u32). */
 void ledger_result_leaf(struct hash *out, const struct hash *tx, enum err code);

@@ -8,8 +8,8 @@
 
 #define VALUE_DOMAIN "bcai-gov/state-value/1"
 
-/* A child is a node with more than LEAVES_MAX leaves below it, or, when the
- * highest bit is set, all the leaves there. */
+/* A child is a node, made when more than LEAVES_MAX leaves were below it, or,
+ * when the highest bit is set, all the leaves there. */
 #define REF_LEAVES UINT32_C(0x80000000)
 #define REF_NONE   UINT32_MAX
 
@@ -17,6 +17,21 @@ struct node {
 	uint32_t child[2];
 	uint16_t bit;
 	bool dirty; /* Its hash is stale; then all above are, too. */
+};
+
+/* Places in an array that were given up; used again before it grows. */
+struct spares {
+	uint32_t *list; /* Owned. */
+	uint32_t count;
+	uint32_t capacity;
+};
+
+/* A subtree that was cut out. */
+struct cutting {
+	uint32_t left[STATETREE_DEPTH_MAX + 1]; /* its parts still to free */
+	uint32_t count;
+	bool hashed;
+	struct hash root;
 };
 
 /* Hashes stand apart from nodes: a search reads none. */
@@ -31,6 +46,9 @@ struct statetree {
 	size_t leaves_memory;
 	uint32_t root;
 	uint32_t count;
+	struct spares spare_nodes;
+	struct spares spare_leaves; /* NULL stands there. */
+	struct cutting cutting;
 };
 
 struct statetree *statetree_new(void)
@@ -60,6 +78,8 @@ void statetree_free(struct statetree **t)
 	free((*t)->leaves);
 	free((*t)->nodes);
 	free((*t)->hashes);
+	free((*t)->spare_nodes.list);
+	free((*t)->spare_leaves.list);
 	free(*t);
 	*t = NULL;
 }
@@ -145,23 +165,41 @@ static void make_room(struct statetree *t)
 	}
 }
 
+/* A spare place, or the one behind the `*used` that there are. */
+static uint32_t take_place(struct spares *s, uint32_t *used)
+{
+	return s->count > 0 ? s->list[--s->count] : (*used)++;
+}
+
+static void give_place(struct spares *s, uint32_t place)
+{
+	if (s->count == s->capacity) {
+		s->capacity = 2 * s->capacity + 64;
+		s->list = mem_resize(s->list, s->capacity * sizeof(*s->list));
+	}
+	s->list[s->count++] = place;
+}
+
 static uint32_t make_leaves(struct statetree *t, const struct leaf *list,
 			    uint32_t count)
 {
 	struct leaves *l = leaves_make(list, count);
+	uint32_t place = take_place(&t->spare_leaves, &t->leaves_count);
 
-	assert(t->leaves_count < REF_LEAVES - 1u);
-	t->leaves[t->leaves_count] = l;
+	assert(place < REF_LEAVES - 1u);
+	t->leaves[place] = l;
 	t->leaves_memory += weight_of(l);
-	return t->leaves_count++ | REF_LEAVES;
+	return place | REF_LEAVES;
 }
 
 static uint32_t make_node(struct statetree *t, uint32_t bit, uint32_t left,
 			  uint32_t right)
 {
-	t->nodes[t->node_count] = (struct node){
+	uint32_t place = take_place(&t->spare_nodes, &t->node_count);
+
+	t->nodes[place] = (struct node){
 		.child = {left, right}, .bit = (uint16_t)bit, .dirty = true};
-	return t->node_count++;
+	return place;
 }
 
 /* As many leaves as may be and one more become a node and two of them. */
@@ -310,13 +348,13 @@ static uint32_t hash_one(struct statetree *t, uint32_t ref)
 	return 1;
 }
 
-bool statetree_hash_some(struct statetree *t, uint32_t budget)
+static bool hash_below(struct statetree *t, uint32_t top, uint32_t *budget)
 {
 	uint32_t stack[STATETREE_DEPTH_MAX + 1];
 	uint32_t depth = 0;
 
-	if (t->root != REF_NONE && is_dirty(t, t->root))
-		stack[depth++] = t->root;
+	if (is_dirty(t, top))
+		stack[depth++] = top;
 	while (depth > 0) {
 		uint32_t ref = stack[depth - 1];
 		uint32_t below = dirty_child(t, ref);
@@ -326,13 +364,18 @@ bool statetree_hash_some(struct statetree *t, uint32_t budget)
 			stack[depth++] = below;
 			continue;
 		}
-		if (budget == 0)
+		if (*budget == 0)
 			return false;
 		done = hash_one(t, ref);
-		budget -= done < budget ? done : budget;
+		*budget -= done < *budget ? done : *budget;
 		depth--;
 	}
 	return true;
+}
+
+bool statetree_hash_some(struct statetree *t, uint32_t budget)
+{
+	return t->root == REF_NONE || hash_below(t, t->root, &budget);
 }
 
 void statetree_root(struct statetree *t, struct hash *out)
@@ -344,6 +387,103 @@ void statetree_root(struct statetree *t, struct hash *out)
 		hash_plain(out, NULL, 0);
 	else
 		*out = *hash_of(t, t->root);
+}
+
+/* ---- Cutting ---- */
+
+static void free_leaves(struct statetree *t, uint32_t ref)
+{
+	struct leaves **l = leaves_at(t, ref);
+
+	t->leaves_memory -= weight_of(*l);
+	free(*l);
+	*l = NULL;
+	give_place(&t->spare_leaves, ref & ~REF_LEAVES);
+}
+
+/* Take out the child that a search for `key` passes; its sibling takes their
+ * parent's place. */
+static void unlink_child(struct statetree *t, uint32_t child, struct bytes key)
+{
+	uint32_t *at = &t->root;
+
+	while (*at != child) {
+		struct node *n = &t->nodes[*at];
+		unsigned int side = key_bit(key, n->bit);
+
+		if (n->child[side] == child) {
+			give_place(&t->spare_nodes, *at);
+			*at = n->child[!side];
+			return;
+		}
+		at = &n->child[side];
+	}
+	t->root = REF_NONE;
+}
+
+/* Keys with one beginning are a whole child, or a part of one run of leaves. */
+bool statetree_cut(struct statetree *t, struct bytes prefix)
+{
+	struct leaf list[LEAVES_MAX], going[LEAVES_MAX];
+	uint32_t count, goes = 0, stays = 0, ref;
+	uint32_t *at;
+
+	assert(t->cutting.count == 0);
+	if (t->root == REF_NONE)
+		return false;
+	count = leaves_list(*leaves_at(t, search(t, prefix)), list);
+	for (uint32_t i = 0; i < count; i++) {
+		if (list[i].key.size >= prefix.size &&
+		    memcmp(list[i].key.data, prefix.data, prefix.size) == 0)
+			going[goes++] = list[i];
+		else
+			list[stays++] = list[i];
+	}
+	if (goes == 0)
+		return false;
+	make_room(t);
+	at = descend_dirty(t, prefix, (uint32_t)prefix.size * 8);
+	ref = *at;
+	if (stays == 0) {
+		unlink_child(t, ref, prefix);
+		t->cutting.left[0] = ref;
+	} else {
+		*at = make_leaves(t, list, stays);
+		make_room(t);
+		t->cutting.left[0] = make_leaves(t, going, goes);
+		free_leaves(t, ref);
+	}
+	t->cutting.count = 1;
+	t->cutting.hashed = false;
+	return true;
+}
+
+bool statetree_drop_some(struct statetree *t, struct hash *root,
+			 uint32_t *budget)
+{
+	struct cutting *c = &t->cutting;
+
+	assert(c->count > 0);
+	if (!c->hashed) {
+		if (!hash_below(t, c->left[0], budget))
+			return false;
+		c->root = *hash_of(t, c->left[0]);
+		c->hashed = true;
+	}
+	for (; c->count > 0 && *budget > 0; --*budget) {
+		uint32_t ref = c->left[--c->count];
+
+		if (is_leaves(ref)) {
+			t->count -= (*leaves_at(t, ref))->count;
+			free_leaves(t, ref);
+		} else {
+			c->left[c->count++] = t->nodes[ref].child[0];
+			c->left[c->count++] = t->nodes[ref].child[1];
+			give_place(&t->spare_nodes, ref);
+		}
+	}
+	*root = c->root;
+	return c->count == 0;
 }
 
 /* ---- Proofs ---- */

@@ -15,7 +15,7 @@
  * Hashes of inner nodes are computed when the root is asked for, and only
  * those above what changed. Of a record only the value is kept, and the hashes
  * of small subtrees are not (leaves.h): about 20 bytes a key besides key and
- * value. Records are replaced, never removed. */
+ * value. What is cut out leaves its room to later records. */
 #ifndef BCAI_LEDGER_STATETREE_H
 #define BCAI_LEDGER_STATETREE_H
 
@@ -50,6 +50,16 @@ void statetree_free(struct statetree **t);
  *                   of two keys is the beginning of the other */
 enum err statetree_put(struct statetree *t, struct bytes key,
 		       struct bytes record) MUST_USE;
+
+/* Take every record whose key begins with `prefix` out of the tree; false when
+ * there is none. After true, statetree_drop_some must be called to its end
+ * before the next cut. */
+bool statetree_cut(struct statetree *t, struct bytes prefix) MUST_USE;
+/* Hash and free what was cut, spending *budget, a unit for each inner node.
+ * True when all is gone: `root` is then that of a tree of those records alone.
+ */
+bool statetree_drop_some(struct statetree *t, struct hash *root,
+			 uint32_t *budget);
 
 uint32_t statetree_count(const struct statetree *t);
 size_t statetree_memory(const struct statetree *t);

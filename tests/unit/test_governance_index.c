@@ -158,24 +158,17 @@ static void assert_sums(const struct governance *g)
 
 static void assert_histories(const struct governance *g)
 {
-	uint32_t slow[ROWS_MAX], fast[ROWS_MAX];
-
 	for (uint32_t a = 0; a < WORLD_ACCOUNTS; a++) {
-		uint32_t count = 0, below = 0, row = 0, got;
+		uint32_t count = 0, first = 0;
 
 		for (uint32_t n = governance_proposal_count(g); n > 0; n--) {
-			if (governance_ballot_of(g, n, a, NULL))
-				slow[count++] = n;
+			if (!governance_ballot_of(g, n, a, NULL))
+				continue;
+			count++;
+			first = n;
 		}
-		do {
-			got = governance_voted_on(g, a, below, fast, 3);
-			for (uint32_t i = 0; i < got; i++)
-				assert_int_equal(fast[i], slow[row++]);
-			below = got ? fast[got - 1] : 0;
-		} while (got == 3);
-		assert_int_equal(row, count);
-		assert_int_equal(governance_voted_on(g, a, 0, fast, ROWS_MAX),
-				 governance_account(g, a)->voted);
+		assert_int_equal(governance_account(g, a)->voted, count);
+		assert_int_equal(governance_account(g, a)->first_vote, first);
 	}
 }
 

@@ -152,6 +152,35 @@ static void assert_root(struct statetree *t, struct model *m)
 	assert_memory_equal(&root, &want, sizeof(root));
 }
 
+/* What is cut out has the root of the definition, too. */
+static void cut_some(struct statetree *t, struct model *m, unsigned int *seed)
+{
+	struct model *gone = mem_alloc(sizeof(*gone));
+	size_t size, kept = 0;
+	struct hash want, root;
+	uint32_t budget = 0;
+	struct pair p;
+
+	random_key(&p, seed);
+	size = (size_t)rand_r(seed) % (p.size < 5 ? 2 : 6);
+	for (size_t i = 0; i < m->count; i++) {
+		if (memcmp(m->pairs[i].key, p.key, size) == 0)
+			gone->pairs[gone->count++] = m->pairs[i];
+		else
+			m->pairs[kept++] = m->pairs[i];
+	}
+	m->count = kept;
+	assert_int_equal(statetree_cut(t, (struct bytes){p.key, size}),
+			 gone->count > 0);
+	if (gone->count > 0) {
+		while (!statetree_drop_some(t, &root, &budget))
+			budget = 2;
+		want = slow_root(gone);
+		assert_memory_equal(&root, &want, sizeof(root));
+	}
+	free(gone);
+}
+
 static void random_changes_give_the_root_of_the_definition(void **state)
 {
 	unsigned int seed = seed_of_run();
@@ -160,7 +189,7 @@ static void random_changes_give_the_root_of_the_definition(void **state)
 
 	(void)state;
 	assert_root(t, m);
-	for (int step = 0; step < 4000; step++) {
+	for (int step = 0; step < 12000; step++) {
 		struct pair p;
 		size_t at;
 
@@ -173,6 +202,8 @@ static void random_changes_give_the_root_of_the_definition(void **state)
 			m->pairs[at] = p;
 			m->count += at == m->count;
 		}
+		if (step > 4000 && rand_r(&seed) % 32 == 0)
+			cut_some(t, m, &seed);
 		assert_int_equal(statetree_count(t), m->count);
 		if (rand_r(&seed) % 2)
 			statetree_hash_some(t, (uint32_t)rand_r(&seed) % 4);

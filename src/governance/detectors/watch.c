@@ -32,6 +32,47 @@ static void limits_from_params(struct detect_limits *out,
 	out->sybil_share_bp = limit(g, PARAM_DETECT_SYBIL_SHARE);
 }
 
+/* One of the votes that had just ended at the opening; 0 is the latest. */
+static struct entry *history_at(const struct governance *g,
+				const struct watch *w, uint32_t i)
+{
+	return entry_of(g, g->watchers.ended[w->ended - 1 - i]);
+}
+
+static void history_hold(struct governance *g, const struct watch *w)
+{
+	for (uint32_t i = 0; i < w->history; i++)
+		history_at(g, w, i)->watching.readers++;
+}
+
+static void history_release(struct governance *g, const struct watch *w)
+{
+	for (uint32_t i = 0; i < w->history; i++) {
+		struct entry *past = history_at(g, w, i);
+
+		if (--past->watching.readers == 0)
+			closing_note(g, past->p.number);
+	}
+}
+
+/* WATCH_PAST rather than detect.history, which a vote may raise that far. */
+bool watch_reaches(const struct governance *g, const struct entry *e)
+{
+	const struct watching *w = &e->watching;
+
+	return w->readers > 0 ||
+	       (w->ended > 0 &&
+		g->watchers.ended_count - w->ended < WATCH_PAST);
+}
+
+void watchers_resume(struct governance *g)
+{
+	g->watchers.alerts_flushed = g->watchers.alert_count;
+	for (uint32_t i = 0; i < g->entry_count; i++)
+		if (g->entries[i].watching.watch)
+			history_hold(g, g->entries[i].watching.watch);
+}
+
 void watch_open(struct governance *g, struct entry *e)
 {
 	struct watch *w = mem_alloc(sizeof(*w));
@@ -41,6 +82,7 @@ void watch_open(struct governance *g, struct entry *e)
 	if (w->history > w->ended)
 		w->history = (uint8_t)w->ended;
 	e->watching.watch = w;
+	history_hold(g, w);
 	pending_watch(g, e);
 }
 
@@ -50,9 +92,11 @@ static bool has_history(const struct governance *g, const struct watch *w,
 			uint32_t account)
 {
 	for (uint32_t i = 0; i < w->history; i++) {
-		uint32_t number = g->watchers.ended[w->ended - 1 - i];
+		const struct entry *past = history_at(g, w, i);
 
-		if (ballots_find(&entry_of(g, number)->ballots, account))
+		if (past->closed
+			    ? voters_has(&past->closed->voters, account)
+			    : ballots_find(&past->ballots, account) != NULL)
 			return true;
 	}
 	return false;
@@ -333,11 +377,16 @@ void watch_ended(struct governance *g, struct entry *e, bool has_result)
 
 	w->fired = w->watch->fired;
 	w->delayed = w->watch->delayed;
+	history_release(g, w->watch);
 	free(w->watch);
 	w->watch = NULL;
 	if (has_result && e->ballots.count > 0) {
 		ended_add(&g->watchers, e->p.number);
 		w->ended = g->watchers.ended_count;
+		if (w->ended > WATCH_PAST)
+			closing_note(
+				g,
+				g->watchers.ended[w->ended - WATCH_PAST - 1]);
 	}
 	pending_watch(g, e);
 }

@@ -18,6 +18,7 @@ struct entry;
 struct watching {
 	struct watch *watch; /* Owned; NULL unless it is in voting */
 	uint32_t ended;	     /* its place among the ended, from 1; 0: none */
+	uint32_t readers;    /* running votes whose history it is part of */
 	uint16_t fired;	     /* bit number: that detector has fired */
 	bool delayed;
 	uint32_t pending;  /* 1 + index in `pending`; 0: none */
@@ -68,6 +69,8 @@ void watch_power(const struct governance *g, const struct entry *e,
 		 unsigned __int128 *weight);
 /* It ended; one that came to a result counts as history from now on. */
 void watch_ended(struct governance *g, struct entry *e, bool has_result);
+/* Can a vote that runs, or one that opens later, ask who voted in this one? */
+bool watch_reaches(const struct governance *g, const struct entry *e);
 
 /* Record it, with number, height and time of this block. */
 void watch_raise(struct governance *g, uint32_t proposal, struct alert *a);
@@ -111,5 +114,7 @@ void watchers_add_alert(struct watchers *w, const struct alert *a);
 void watchers_add_submitted(struct watchers *w, const struct entry *e);
 /* Every ended vote has its place, and none is missing. */
 bool watchers_are_whole(const struct governance *g);
+/* Then: what follows from the records. */
+void watchers_resume(struct governance *g);
 
 #endif

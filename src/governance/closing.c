@@ -1,0 +1,252 @@
+/* A vote that has ended is closed, in slices. SPEC governance 17. */
+#include "governance/internal.h"
+
+#include "base/arena.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Ballots or carriers that are looked at for one unit of a budget. */
+#define LOOKS_A_UNIT 32u
+/* What writing or removing a record takes off it. */
+#define RECORD_UNITS 4u
+
+static void queue_push(struct number_queue *q, uint32_t number)
+{
+	if (q->end == q->room) {
+		q->room = 2 * q->room + 16;
+		q->list = mem_resize(q->list, q->room * sizeof(*q->list));
+	}
+	q->list[q->end++] = number;
+}
+
+/* 0 when it is empty. */
+static uint32_t queue_pop(struct number_queue *q)
+{
+	uint32_t number = q->first < q->end ? q->list[q->first++] : 0;
+
+	if (q->first == q->end)
+		q->first = q->end = 0;
+	return number;
+}
+
+void closed_free(struct closed **c)
+{
+	if (*c)
+		voters_fini(&(*c)->voters);
+	free(*c);
+	*c = NULL;
+}
+
+void closing_fini(struct closing *c)
+{
+	free(c->due.list);
+	free(c->unreleased.list);
+	closed_free(&c->made);
+}
+
+void closing_note(struct governance *g, uint32_t number)
+{
+	if (g->closing.begun)
+		queue_push(&g->closing.due, number);
+}
+
+bool governance_closes(const struct governance *g)
+{
+	return governance_protocol(g, g->advance.height) >=
+	       PROTOCOL_CLOSED_VOTES;
+}
+
+const struct closed_vote *governance_closed(const struct governance *g,
+					    uint32_t number)
+{
+	const struct entry *e = entry_of(g, number);
+
+	return e && e->closed ? &e->closed->vote : NULL;
+}
+
+static void go_to(struct closing *c, enum closing_step step)
+{
+	c->step = step;
+	c->at = 0;
+}
+
+/* False when no proposal is left to look at. */
+static bool take_next(struct governance *g)
+{
+	struct closing *c = &g->closing;
+	const struct entry *e;
+
+	c->begun |= c->swept == g->entry_count;
+	c->number = c->begun ? queue_pop(&c->due) : ++c->swept;
+	e = entry_of(g, c->number);
+	if (!e)
+		return false;
+	if (e->closed) {
+		if (!watch_reaches(g, e))
+			go_to(c, CLOSING_FORGET);
+	} else if (e->p.state != STATE_VOTING && e->ballots.count > 0) {
+		c->made = mem_alloc(sizeof(*c->made));
+		c->made->vote.ballots = e->ballots.count;
+		c->made->vote.carried = e->carry.count;
+		go_to(c, CLOSING_CUT);
+	}
+	return true;
+}
+
+/* The readers' heap will not do here: its order of equals depends on when the
+ * node was started. */
+static bool ranks_before(const struct entry *e, const struct carried *one,
+			 const struct governance_carrier *other)
+{
+	uint64_t a = carried_rank(&e->p, &one->power);
+	uint64_t b = carried_rank(&e->p, &other->power);
+
+	return a != b ? a > b : one->account < other->account;
+}
+
+static void rank(struct closed_vote *v, const struct entry *e,
+		 const struct carried *one)
+{
+	uint32_t at = v->carrier_count;
+
+	while (at > 0 && ranks_before(e, one, &v->carriers[at - 1]))
+		at--;
+	if (at == CLOSED_CARRIERS || power_is_zero(&one->power))
+		return;
+	if (v->carrier_count < CLOSED_CARRIERS)
+		v->carrier_count++;
+	memmove(v->carriers + at + 1, v->carriers + at,
+		(v->carrier_count - 1 - at) * sizeof(*v->carriers));
+	v->carriers[at] = carrier_of(e, one);
+}
+
+static void rank_some(struct governance *g, const struct entry *e)
+{
+	struct closing *c = &g->closing;
+
+	for (uint32_t i = 0; i < LOOKS_A_UNIT && c->at < e->carry.count; i++)
+		rank(&c->made->vote, e, &e->carry.list[c->at++]);
+	if (c->at == e->carry.count)
+		go_to(c, watch_reaches(g, e) ? CLOSING_COLLECT : CLOSING_WRITE);
+}
+
+static void collect_some(struct closing *c, const struct entry *e)
+{
+	for (uint32_t i = 0; i < LOOKS_A_UNIT && c->at < e->ballots.count; i++)
+		voters_add(&c->made->voters, e->ballots.list[c->at++].account);
+	if (c->at == e->ballots.count)
+		go_to(c, CLOSING_WRITE);
+}
+
+/* Move on to a page that somebody voted in; false when none is left. */
+static bool find_page(struct closing *c, const struct voters *v)
+{
+	while (c->at < v->pages && !v->page[c->at])
+		c->at++;
+	return c->at < v->pages;
+}
+
+static void finish(struct closing *c, struct entry *e)
+{
+	e->closed = c->made;
+	c->made = NULL;
+	carry_fini(&e->carry);
+	largest_fini(&e->carriers);
+	queue_push(&c->unreleased, c->number);
+	go_to(c, CLOSING_NEXT);
+}
+
+/* The pages of its voters, then the vote's own record, which is smaller. */
+static void write_one(struct closing *c, struct entry *e,
+		      const struct closing_host *host)
+{
+	uint8_t value[VOTERS_PAGE_ACCOUNTS / 8];
+	struct governance_key key;
+	struct writer w;
+
+	writer_init(&w, value, sizeof(value));
+	if (find_page(c, &c->made->voters)) {
+		governance_key_voters(&key, c->number, c->at);
+		voters_record_write(&w, c->made->voters.page[c->at++]);
+	} else {
+		governance_key_closed(&key, c->number);
+		closed_record_write(&w, &c->made->vote);
+		finish(c, e);
+	}
+	assert(!w.bad);
+	host->put(host->context, (struct bytes){key.data, key.size},
+		  (struct bytes){value, w.size});
+}
+
+static void forget_one(struct closing *c, struct voters *voters,
+		       const struct closing_host *host)
+{
+	struct governance_key key;
+
+	if (find_page(c, voters)) {
+		governance_key_voters(&key, c->number, c->at++);
+		host->remove(host->context, (struct bytes){key.data, key.size});
+	} else {
+		voters_fini(voters);
+		go_to(c, CLOSING_NEXT);
+	}
+}
+
+bool governance_close_some(struct governance *g,
+			   const struct closing_host *host, uint32_t budget)
+{
+	struct closing *c = &g->closing;
+
+	if (!governance_closes(g))
+		return true;
+	assert(g->pending_count == 0);
+	while (budget > 0) {
+		struct entry *e = entry_of(g, c->number);
+		uint32_t units = 1;
+
+		switch (c->step) {
+		case CLOSING_NEXT:
+			if (!take_next(g))
+				return true;
+			break;
+		case CLOSING_CUT:
+			if (host->cut(host->context, &c->made->vote.root,
+				      c->number, &budget))
+				go_to(c, CLOSING_RANK);
+			break;
+		case CLOSING_RANK:
+			rank_some(g, e);
+			break;
+		case CLOSING_COLLECT:
+			collect_some(c, e);
+			break;
+		case CLOSING_WRITE:
+			write_one(c, e, host);
+			units = RECORD_UNITS;
+			break;
+		case CLOSING_FORGET:
+			forget_one(c, &e->closed->voters, host);
+			units = RECORD_UNITS;
+			break;
+		}
+		budget -= units < budget ? units : budget;
+	}
+	return false;
+}
+
+uint32_t governance_unreleased(const struct governance *g, uint32_t index)
+{
+	const struct number_queue *q = &g->closing.unreleased;
+
+	return index < q->end - q->first ? q->list[q->first + index] : 0;
+}
+
+bool governance_release(struct governance *g)
+{
+	struct entry *e = entry_of(g, queue_pop(&g->closing.unreleased));
+
+	if (e)
+		ballots_fini(&e->ballots);
+	return e != NULL;
+}
