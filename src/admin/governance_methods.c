@@ -13,7 +13,7 @@
 #include <string.h>
 
 #define NOT_VOTED_ROWS	     5u
-#define CARRIER_ROWS	     5u
+#define CARRIER_ROWS	     CLOSED_CARRIERS
 #define NOT_VOTED_CANDIDATES 256u
 
 const struct governance *call_governance(const struct rpc_call *call)
@@ -330,8 +330,6 @@ static json_t *carriers_value(const struct governance *g,
 	json_t *rows = json_array();
 
 	for (uint32_t i = 0; i < count; i++) {
-		const struct governance_ballot *ballot = governance_ballot_of(
-			g, p->number, list[i].account, NULL);
 		unsigned __int128 carried =
 			tally_weight(&p->rules, total, &list[i].power);
 		struct power counted;
@@ -344,7 +342,7 @@ static json_t *carriers_value(const struct governance *g,
 		json_put(
 			row, "account",
 			json_key(&governance_account(g, list[i].account)->key));
-		json_put(row, "choice", json_word(choice_name(ballot->choice)));
+		json_put(row, "choice", json_word(choice_name(list[i].choice)));
 		json_put(row, "carried", json_u128(carried));
 		json_put(row, "counted",
 			 json_u128(tally_weight(&p->rules, total, &counted)));

@@ -3,7 +3,7 @@
 #include "admin/rows.h"
 #include "admin/values.h"
 
-#include "base/arena.h"
+#include "governance/closed.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -197,22 +197,56 @@ enum err rpc_PROPOSAL_LIST_handler(struct rpc_call *call)
 
 /* --- Ballots --- */
 
-/* The ballot's record, zeros when it is not stored yet; `raw` is to be freed.
- */
-static void find_record(struct rpc_call *call, struct ballot_record *out,
-			struct admin_bytes *raw, uint32_t number,
-			uint32_t account)
+/* A page of an account's ballots looks at so many proposals at most. */
+#define VOTES_LOOK     8192u
+#define FETCH_RETRY_MS 50u
+
+static enum err closed_ready(struct rpc_call *call, uint32_t number)
 {
+	const struct admin_server *s = call->server;
+	enum err e =
+		governance_closed(call_governance(call), number)
+			? s->backend->closed_ready(s->ctx, number, &call->text)
+			: ERR_OK;
+
+	if (e)
+		call->retry_after_ms = FETCH_RETRY_MS;
+	return e;
+}
+
+/* A ballot in memory may be newer than its record, or have none yet: what only
+ * that tells is zero then. `raw` is to be freed, also after an error. */
+static enum err find_ballot(struct rpc_call *call, struct ballot_record *out,
+			    struct admin_bytes *raw, uint32_t number,
+			    uint32_t account)
+{
+	const struct governance *g = call_governance(call);
+	const struct admin_server *s = call->server;
+	const struct governance_ballot *held;
 	struct governance_key key;
+	enum err e;
 
 	memset(raw, 0, sizeof(*raw));
-	memset(out, 0, sizeof(*out));
 	governance_key_ballot(&key, number, account);
-	if (call->server->backend->state_record(
-		    call->server->ctx, (struct bytes){key.data, key.size},
-		    raw) ||
-	    ballot_record_read(out, (struct bytes){raw->data, raw->size}))
+	e = s->backend->state_record(s->ctx, (struct bytes){key.data, key.size},
+				     raw);
+	if (!e)
+		e = ballot_record_read(out,
+				       (struct bytes){raw->data, raw->size});
+	if (e)
 		memset(out, 0, sizeof(*out));
+	held = governance_ballot_of(g, number, account, &out->position);
+	if (held) {
+		out->choice = held->choice;
+		out->changes = held->changes;
+		out->nonce = held->nonce;
+		out->height = held->height;
+	} else if (e || !governance_account(g, account)) {
+		return err_set(&call->text, e == ERR_IO ? e : ERR_DATA_DAMAGED,
+			       "a ballot on proposal %u cannot be read",
+			       number);
+	}
+	return ERR_OK;
 }
 
 /* While the vote is open the register says what a ballot weighs, and for good
@@ -230,37 +264,69 @@ static json_t *weight_value(const struct governance *g,
 	return json_u128(tally_weight(&p->rules, &p->total.power, &power));
 }
 
-static json_t *ballot_value(struct rpc_call *call, const struct proposal *p,
-			    const struct governance_ballot *b)
+typedef json_t *ballot_row(const struct governance *g, const struct proposal *p,
+			   uint32_t account, const struct ballot_record *b);
+
+static enum err push_ballot(struct rpc_call *call, json_t *list,
+			    ballot_row *row, uint32_t number, uint32_t account)
 {
 	const struct governance *g = call_governance(call);
-	const struct governance_account *a = governance_account(g, b->account);
-	struct admin_bytes record;
-	struct ballot_record stored;
+	struct admin_bytes raw;
+	struct ballot_record b;
+	enum err e = find_ballot(call, &b, &raw, number, account);
+
+	if (!e)
+		json_push(list,
+			  row(g, governance_proposal(g, number), account, &b));
+	free(raw.data);
+	return e;
+}
+
+static json_t *ballot_value(const struct governance *g,
+			    const struct proposal *p, uint32_t account,
+			    const struct ballot_record *b)
+{
 	json_t *o = json_object();
 
-	find_record(call, &stored, &record, p->number, b->account);
-	json_put(o, "account", json_key(&a->key));
+	json_put(o, "account", json_key(&governance_account(g, account)->key));
 	json_put(o, "choice", json_word(choice_name(b->choice)));
-	json_put(o, "weight", weight_value(g, p, b->account, &stored));
-	json_put(o, "stake", json_u64(stored.tokens));
-	json_put(o, "reputation", json_u64(stored.reputation));
+	json_put(o, "weight", weight_value(g, p, account, b));
+	json_put(o, "stake", json_u64(b->tokens));
+	json_put(o, "reputation", json_u64(b->reputation));
 	json_put(o, "height", json_u64(b->height));
-	json_put(o, "position", json_count(stored.position));
+	json_put(o, "position", json_count(b->position));
 	json_put(o, "nonce", json_u64(b->nonce));
 	json_put(o, "changes", json_count(b->changes));
-	json_put(o, "reason",
-		 json_text(stored.reason.data, stored.reason.size));
-	free(record.data);
+	json_put(o, "reason", json_text(b->reason.data, b->reason.size));
 	return o;
+}
+
+/* Whose ballots stand at these positions: from memory while they are there. */
+static enum err find_voters(struct rpc_call *call, uint32_t *out,
+			    uint32_t number, uint32_t position, uint32_t count)
+{
+	const struct governance *g = call_governance(call);
+	const struct admin_server *s = call->server;
+	enum err e;
+
+	if (count == 0 || governance_ballot_at(g, number, position)) {
+		for (uint32_t i = 0; i < count; i++)
+			out[i] = governance_ballot_at(g, number, position + i)
+					 ->account;
+		return ERR_OK;
+	}
+	e = closed_ready(call, number);
+	return e ? e
+		 : s->backend->closed_voters(s->ctx, out, number, position,
+					     count);
 }
 
 enum err rpc_VOTE_LIST_handler(struct rpc_call *call)
 {
-	const struct governance *g = call_governance(call);
 	const struct proposal *p;
+	uint32_t accounts[ADMIN_PAGE_MAX];
 	uint32_t limit, count;
-	uint64_t at;
+	uint64_t at, left;
 	json_t *list;
 	enum err e = call_proposal(call, &p);
 
@@ -268,55 +334,93 @@ enum err rpc_VOTE_LIST_handler(struct rpc_call *call)
 		e = call_page(call, &limit, &at);
 	if (e)
 		return e;
-	count = governance_ballot_count(g, p->number);
+	count = governance_ballot_count(call_governance(call), p->number);
+	left = at < count ? count - at : 0;
+	if (limit > left)
+		limit = (uint32_t)left;
+	e = find_voters(call, accounts, p->number, (uint32_t)at, limit);
 	rows_begin();
 	list = json_array();
-	for (; at < count && has_room(call, list, limit); at++)
-		json_push(list,
-			  ballot_value(call, p,
-				       governance_ballot_at(g, p->number,
-							    (uint32_t)at)));
+	for (uint32_t i = 0; !e && i < limit && has_room(call, list, limit);
+	     i++, at++)
+		e = push_ballot(call, list, ballot_value, p->number,
+				accounts[i]);
 	rows_end();
 	call->result = json_object();
 	json_put(call->result, "votes", list);
 	json_put(call->result, "cursor",
 		 at < count ? json_u64(at) : json_null());
-	return ERR_OK;
+	return e;
 }
 
-static json_t *cast_value(struct rpc_call *call, uint32_t number,
-			  uint32_t account)
+static json_t *cast_value(const struct governance *g, const struct proposal *p,
+			  uint32_t account, const struct ballot_record *b)
 {
-	const struct governance *g = call_governance(call);
-	const struct proposal *p = governance_proposal(g, number);
-	const struct governance_ballot *b =
-		governance_ballot_of(g, number, account, NULL);
-	struct admin_bytes record;
-	struct ballot_record stored;
 	json_t *o = json_object();
 
-	find_record(call, &stored, &record, number, account);
-	free(record.data);
-	json_put(o, "proposal", json_count(number));
+	json_put(o, "proposal", json_count(p->number));
 	json_put(o, "type", json_word(proposal_type_name(p->type)));
 	json_put(o, "state", json_word(proposal_state_name(p->state)));
 	json_put(o, "choice", json_word(choice_name(b->choice)));
-	json_put(o, "weight", weight_value(g, p, account, &stored));
+	json_put(o, "weight", weight_value(g, p, account, b));
 	json_put(o, "height", json_u64(b->height));
 	json_put(o, "changes", json_count(b->changes));
 	return o;
 }
 
-/* The cursor is the number of the last proposal shown. */
-enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
+/* Those in memory and those that are stored, in one order. A vote that this
+ * node lacks fails the page, unless the page is full before it. */
+static enum err find_votes(struct rpc_call *call, struct admin_votes *v)
 {
 	const struct governance *g = call_governance(call);
-	uint32_t account, limit, count, row = 0;
-	uint32_t *numbers;
+	const struct admin_server *s = call->server;
+	uint32_t numbers[ADMIN_PAGE_MAX], next = 0;
+	struct admin_votes stored = *v;
+	enum err e = ERR_OK;
+
+	stored.numbers = numbers;
+	if (governance_closes(g))
+		e = s->backend->closed_votes(s->ctx, &stored);
+	for (uint32_t n = v->most; !e && n >= v->least && v->count < v->room;
+	     n--) {
+		bool is_stored = next < stored.count && numbers[next] == n;
+
+		next += is_stored;
+		if (is_stored || governance_ballot_of(g, n, v->account, NULL))
+			v->numbers[v->count++] = n;
+		else
+			e = closed_ready(call, n);
+	}
+	return e;
+}
+
+/* Where one page looks. True when that leaves older proposals to the next. */
+static bool set_range(struct admin_votes *v, const struct governance *g,
+		      uint64_t below, uint32_t limit)
+{
+	const struct governance_account *a = governance_account(g, v->account);
+
+	v->room = a->voted < limit ? a->voted : limit;
+	v->most = governance_proposal_count(g);
+	if (below > 0 && below <= v->most)
+		v->most = (uint32_t)below - 1;
+	v->least = a->first_vote;
+	if (v->most < VOTES_LOOK || v->most - VOTES_LOOK < v->least)
+		return false;
+	v->least = v->most - VOTES_LOOK + 1;
+	return true;
+}
+
+/* The cursor is the number of the last proposal shown, or looked at. */
+enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
+{
+	uint32_t numbers[ADMIN_PAGE_MAX];
+	struct admin_votes v = {.numbers = numbers};
+	uint32_t limit, row = 0, cursor = 0;
 	uint64_t below;
 	json_t *list;
-	bool given;
-	enum err e = take_account(call, "account", &account, &given);
+	bool given, has_older;
+	enum err e = take_account(call, "account", &v.account, &given);
 
 	if (!e)
 		e = call_page(call, &limit, &below);
@@ -325,20 +429,22 @@ enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
 			    "\"cursor\" is not one this node gave");
 	if (e)
 		return e;
-	numbers = mem_alloc(limit * sizeof(*numbers));
-	count = governance_voted_on(g, account, (uint32_t)below, numbers,
-				    limit);
+	has_older = set_range(&v, call_governance(call), below, limit);
+	if (v.room > 0)
+		e = find_votes(call, &v);
 	rows_begin();
 	list = json_array();
-	for (; row < count && has_room(call, list, limit); row++)
-		json_push(list, cast_value(call, numbers[row], account));
+	for (; !e && row < v.count && has_room(call, list, limit); row++)
+		e = push_ballot(call, list, cast_value, numbers[row],
+				v.account);
 	rows_end();
+	if (row > 0 && (row < v.count || v.count == limit))
+		cursor = numbers[row - 1];
+	else if (has_older && v.count < v.room)
+		cursor = v.least;
 	call->result = json_object();
 	json_put(call->result, "ballots", list);
 	json_put(call->result, "cursor",
-		 row > 0 && (row < count || count == limit)
-			 ? json_u64(numbers[row - 1])
-			 : json_null());
-	free(numbers);
-	return ERR_OK;
+		 cursor ? json_u64(cursor) : json_null());
+	return e;
 }

@@ -3,6 +3,7 @@
  * then, in one write, everything. */
 #include "node/apply.h"
 
+#include "node/ballots/ballots.h"
 #include "node/bridge/bridge.h"
 #include "node/state.h"
 #include "node/upgrade.h"
@@ -32,6 +33,7 @@ struct applied {
 	uint32_t epoch;
 	uint64_t view;
 	uint64_t time_ms;
+	uint32_t closed_votes;
 	struct outcomes results;
 	/* Told after the results: one block may carry a transaction twice, and
 	 * its second copy is refused. */
@@ -59,6 +61,20 @@ static void put_state(void *context, struct bytes key, struct bytes value)
 	struct store_key k = key_state(key);
 
 	blockstore_put(&a->job->changes, &k, value.data, value.size);
+}
+
+static void remove_state(void *context, struct bytes key)
+{
+	struct apply *a = context;
+	struct store_key k = key_state(key);
+
+	store_batch_delete(&a->job->changes, k.data, k.size);
+}
+
+static bool index_some(struct apply *a)
+{
+	return closed_ballots_index_some(a->n, &a->job->changes,
+					 &a->applied->closed_votes);
 }
 
 static struct txpool_outcome *add_outcome(struct outcomes *o)
@@ -304,6 +320,7 @@ static void block_is_durable(struct node *n, struct pending_write *w)
 	net_set_height(n->net, applied->height);
 	sync_tell(n);
 	checkpoints_on_durable(n, applied->height);
+	closed_ballots_on_durable(n, applied->closed_votes);
 	upgrade_remind(n);
 	tell(n, &applied->results);
 	tell(n, &applied->refusals);
@@ -330,6 +347,8 @@ static void end(struct apply *a, const struct ledger_sink *sink)
 	struct ledger_update up;
 
 	ledger_block_end(n->ledger, &up, sink);
+	while (!index_some(a)) /* Should the end itself have closed one. */
+		continue;
 	put_block(a, &up);
 	add_results(a, &up);
 	for (uint32_t i = 0; i < a->ref_count; i++)
@@ -349,7 +368,7 @@ static void end(struct apply *a, const struct ledger_sink *sink)
 
 bool apply_some(struct apply *a, uint64_t until_us)
 {
-	const struct ledger_sink sink = {put_state, a};
+	const struct ledger_sink sink = {put_state, a, remove_state};
 
 	do {
 		while (!ledger_work_some(a->n->ledger, WORK_UNITS)) {
@@ -362,6 +381,10 @@ bool apply_some(struct apply *a, uint64_t until_us)
 	if (a->n->stopping)
 		return false;
 	while (!ledger_block_flush_some(a->n->ledger, &sink, FLUSH_RECORDS)) {
+		if (clock_mono_us() >= until_us)
+			return false;
+	}
+	while (!index_some(a)) {
 		if (clock_mono_us() >= until_us)
 			return false;
 	}

@@ -1,25 +1,118 @@
 #include "node/stored_state.h"
 
+#include "base/arena.h"
+#include "node/blockstore.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+uint32_t vote_numbers_below(const struct vote_numbers *v, uint32_t number)
+{
+	uint32_t low = 0, high = v->count;
+
+	while (low < high) {
+		uint32_t middle = low + (high - low) / 2;
+
+		if (v->list[middle] < number)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+bool vote_numbers_has(const struct vote_numbers *v, uint32_t number)
+{
+	uint32_t at = vote_numbers_below(v, number);
+
+	return at < v->count && v->list[at] == number;
+}
+
+void vote_numbers_remove(struct vote_numbers *v, uint32_t number)
+{
+	uint32_t at = vote_numbers_below(v, number);
+
+	v->count--;
+	memmove(v->list + at, v->list + at + 1,
+		(v->count - at) * sizeof(*v->list));
+}
+
+/* A key that names no proposal is for whoever loads the state to refuse. */
+static bool add_closed(void *context, struct bytes key, struct bytes value)
+{
+	struct vote_numbers *v = context;
+	struct reader r;
+	uint32_t number;
+
+	(void)value;
+	reader_init(&r, key.data + 2, key.size - 2);
+	number = read_u32(&r);
+	if (!reader_done(&r) || number == 0 || number == UINT32_MAX)
+		return true;
+	if ((v->count & (v->count - 1)) == 0) /* Full at each power of two. */
+		v->list = mem_resize(v->list,
+				     sizeof(*v->list) * 2 * (v->count + 1));
+	v->list[v->count++] = number;
+	return true;
+}
+
+enum err stored_state_closed(struct store *s, struct vote_numbers *out,
+			     struct err_text *text)
+{
+	static const uint8_t PREFIX[] = {'s', RECORD_CLOSED};
+
+	*out = (struct vote_numbers){NULL, 0};
+	return store_scan(s, (struct bytes){PREFIX, sizeof(PREFIX)},
+			  (struct bytes){NULL, 0}, 0, add_closed, out, text);
+}
+
 struct walk {
 	store_visit visit;
 	void *context;
+	struct vote_numbers closed;
+	struct store_key next; /* where to scan from; size 0: nowhere */
 };
 
+/* At a record of a closed vote the scan ends, and the next begins behind all
+ * closed votes that follow without a gap. */
 static bool visit_bare(void *context, struct bytes key, struct bytes value)
 {
-	const struct walk *w = context;
+	const struct bytes bare = {key.data + 1, key.size - 1};
+	struct walk *w = context;
+	struct governance_key behind;
+	struct reader r;
+	uint32_t number;
+	uint8_t kind;
 
-	return w->visit(w->context, (struct bytes){key.data + 1, key.size - 1},
-			value);
+	reader_init(&r, bare.data, bare.size);
+	kind = read_u8(&r);
+	number = read_u32(&r);
+	if ((kind != RECORD_BALLOT && kind != RECORD_CARRIED) ||
+	    !vote_numbers_has(&w->closed, number))
+		return w->visit(w->context, bare, value);
+	while (vote_numbers_has(&w->closed, number))
+		number++;
+	governance_key_vote(&behind, kind, number);
+	w->next = key_state((struct bytes){behind.data, behind.size});
+	return false;
 }
 
 enum err stored_state_each(struct store *s, store_visit visit, void *context,
 			   struct err_text *text)
 {
-	struct walk w = {visit, context};
+	struct walk w = {.visit = visit, .context = context, .next = {"s", 1}};
+	enum err e = stored_state_closed(s, &w.closed, text);
 
-	return store_scan(s, (struct bytes){(const uint8_t *)"s", 1},
-			  (struct bytes){NULL, 0}, 0, visit_bare, &w, text);
+	while (!e && w.next.size > 0) {
+		const struct store_key from = w.next;
+
+		w.next.size = 0;
+		e = store_scan(s, (struct bytes){from.data, 1},
+			       (struct bytes){from.data, from.size}, 0,
+			       visit_bare, &w, text);
+	}
+	free(w.closed.list);
+	return e;
 }
 
 struct loading {

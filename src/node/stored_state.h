@@ -8,11 +8,29 @@
 /* The key that is there once the first state is complete. */
 #define STORED_STATE_READY "m"
 
-/* All of them, ascending, by their keys in the state. Those of store_scan. */
+/* All of them, ascending, by their keys in the state. The records of closed
+ * votes are stored among them but are no part of the state, and are skipped
+ * unread. That takes several scans: `s` is a view, or nobody writes to it.
+ * Errors of store_scan. */
 enum err stored_state_each(struct store *s, store_visit visit, void *context,
 			   struct err_text *text) MUST_USE;
 /* Into a ledger fresh from ledger_open, with ledger_load_finish. */
 enum err stored_state_load(struct store *s, struct ledger *ledger,
 			   struct err_text *text) MUST_USE;
+
+/* Numbers of proposals, ascending. */
+struct vote_numbers {
+	uint32_t *list; /* Owned. */
+	uint32_t count;
+};
+
+/* The closed votes. The list is the caller's to free, also after an error. */
+enum err stored_state_closed(struct store *s, struct vote_numbers *out,
+			     struct err_text *text) MUST_USE;
+/* How many are lower. */
+uint32_t vote_numbers_below(const struct vote_numbers *v, uint32_t number);
+bool vote_numbers_has(const struct vote_numbers *v, uint32_t number);
+/* It must be there. */
+void vote_numbers_remove(struct vote_numbers *v, uint32_t number);
 
 #endif

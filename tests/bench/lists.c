@@ -14,6 +14,7 @@
 #include "base/hex.h"
 #include "governance/params.h"
 #include "ledger/ledger.h"
+#include "node/ballots/shelf.h"
 #include "storage/store.h"
 
 #include <ev.h>
@@ -29,7 +30,9 @@
 #define WAVE	     900u /* proposals that end */
 #define OPEN	     100u
 #define DELEGATING   300000u
-#define READER	     5000u /* has voted on all but the last */
+#define READER	     5000u	  /* has voted on all but the last */
+#define SELDOM	     (READER + 1) /* on the first, and then not for long */
+#define STRIDE	     7919u	  /* a prime: voters come in no order */
 #define DELEGATE     1u
 #define START_MS     UINT64_C(1767225600000)
 #define RUNS	     21u
@@ -101,6 +104,7 @@ static void make_network(struct bench *b)
 	genesis_init(&b->genesis);
 	snprintf(b->genesis.chain_id, sizeof(b->genesis.chain_id), "bench");
 	b->genesis.time_ms = b->time_ms = START_MS;
+	b->genesis.protocol = PROTOCOL_VERSION;
 	genesis_params_fast(&b->genesis);
 	must(genesis_add_validator(&b->genesis, &key, 1, "v", &text), "genesis",
 	     &text);
@@ -112,7 +116,7 @@ static void make_network(struct bench *b)
 					 i % 3 * POINT, "", &text),
 		     "genesis", &text);
 	}
-	b->sink = (struct ledger_sink){store_record, b};
+	b->sink = (struct ledger_sink){.put = store_record, .context = b};
 	must(ledger_new(&b->l, &b->genesis, &b->sink, &text), "ledger", &text);
 	b->nonces = mem_alloc(ACCOUNTS * sizeof(*b->nonces));
 }
@@ -146,9 +150,17 @@ static void apply(struct bench *b, uint32_t account, struct payload payload)
 
 static void end(struct bench *b)
 {
+	const struct governance *g = ledger_governance(b->l);
 	struct ledger_update up;
 
 	ledger_block_end(b->l, &up, &b->sink);
+	for (uint32_t i = 0; governance_unreleased(g, i); i++) {
+		struct shelving x;
+
+		shelving_init(&x, g, governance_unreleased(g, i));
+		while (!shelving_some(&x, shelf_put_batch, &b->batch))
+			continue;
+	}
 	write_batch(b);
 }
 
@@ -201,6 +213,9 @@ static void make_history(struct bench *b)
 		uint32_t first = submit_many(b, WAVE);
 
 		begin(b, 5000);
+		/* On the very first everybody votes. */
+		for (uint64_t i = 0; wave == 0 && i < ACCOUNTS; i++)
+			vote(b, (uint32_t)(i * STRIDE % ACCOUNTS), first, 1);
 		for (uint32_t at = 0; at < WAVE; at += BALLOTS_A_TX) {
 			vote(b, READER, first + at, BALLOTS_A_TX);
 			for (uint32_t i = 0; i < 20; i++)
@@ -235,7 +250,7 @@ static void make_open(struct bench *b)
 
 	begin(b, 5000);
 	for (uint32_t i = 0; i < RICH; i++) {
-		if (i != READER)
+		if (i != READER && i != SELDOM)
 			vote(b, i, first, OPEN);
 	}
 	end(b);
@@ -256,6 +271,27 @@ static enum err get_record(void *ctx, struct bytes key, struct admin_bytes *out)
 			 NULL);
 }
 
+/* Nothing is lacking where every block was applied. */
+static enum err get_ready(void *ctx, uint32_t number, struct err_text *text)
+{
+	(void)ctx;
+	(void)number;
+	(void)text;
+	return ERR_OK;
+}
+
+static enum err get_voters(void *ctx, uint32_t *out, uint32_t number,
+			   uint32_t position, uint32_t count)
+{
+	return shelf_voters(((struct bench *)ctx)->store, out, number, position,
+			    count);
+}
+
+static enum err get_votes(void *ctx, struct admin_votes *votes)
+{
+	return shelf_votes(((struct bench *)ctx)->store, votes);
+}
+
 static size_t get_evidence(void *ctx, struct admin_evidence *out, size_t max)
 {
 	(void)ctx;
@@ -265,6 +301,9 @@ static size_t get_evidence(void *ctx, struct admin_evidence *out, size_t max)
 }
 
 static const struct admin_backend BACKEND = {
+	.closed_ready = get_ready,
+	.closed_voters = get_voters,
+	.closed_votes = get_votes,
 	.evidence = get_evidence,
 	.ledger = get_ledger,
 	.state_record = get_record,
@@ -393,9 +432,13 @@ static const struct query QUERIES[] = {
 	{"proposal", "proposal.get", "\"proposal\":10000", 0, false},
 	{"tally", "tally.get", "\"proposal\":10000", 0, false},
 	{"ballots", "vote.list", "\"proposal\":10000", 0, true},
+	{"ballots_closed", "vote.list", "\"proposal\":1", 0, true},
+	{"tally_closed", "tally.get", "\"proposal\":1", 0, false},
 	{"voter", "voter.get", "\"account\":\"%s\"", READER, false},
 	{"voter_delegate", "voter.get", "\"account\":\"%s\"", DELEGATE, false},
 	{"voter_ballots", "voter.ballots", "\"account\":\"%s\"", READER, true},
+	{"voter_ballots_seldom", "voter.ballots", "\"account\":\"%s\"", SELDOM,
+	 true},
 	{"received", "delegation.list", "\"received\":true,\"account\":\"%s\"",
 	 DELEGATE, true},
 	{"delegations", "delegation.list", "\"account\":\"%s\"", ACCOUNTS - 1,

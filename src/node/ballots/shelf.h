@@ -1,0 +1,72 @@
+/* Closed votes in the store. Their records stay where the state had them. These
+ * keys, written together, are the node's own and in no root:
+ *
+ *	i number(4) page(4)	the accounts (u32) of 1,024 positions
+ *	j page(4) ~number(4)	which of 256 accounts voted: four u64
+ *	l number(4)		empty; the vote is whole here
+ *
+ * Without `l`, records of a closed vote are unchecked, and nobody is given
+ *them. Every reader here fails as store_scan does. */
+#ifndef BCAI_NODE_BALLOTS_SHELF_H
+#define BCAI_NODE_BALLOTS_SHELF_H
+
+#include "admin/admin.h"
+#include "governance/records.h"
+#include "governance/voters.h"
+#include "storage/store.h"
+
+enum shelf_key { SHELF_POSITIONS = 'i', SHELF_VOTERS = 'j', SHELF_WHOLE = 'l' };
+
+/* Names a record of a vote. Ballots come first, then what was carried. */
+struct vote_place {
+	uint32_t number;
+	uint8_t kind; /* RECORD_BALLOT or RECORD_CARRIED */
+	uint32_t account;
+};
+
+struct vote_place vote_place_first(uint32_t number);
+/* Its key in the state. */
+struct bytes vote_place_key(struct governance_key *room,
+			    const struct vote_place *place);
+
+/* False ends the visit. */
+typedef bool vote_visit(void *context, const struct vote_place *place,
+			struct bytes value);
+
+/* The vote's records from that place on, whole or not. */
+enum err shelf_each(struct store *s, struct vote_place from, vote_visit *visit,
+		    void *context) MUST_USE;
+/* ERR_NOT_FOUND unless the vote is whole here. */
+enum err shelf_has(struct store *s, uint32_t number) MUST_USE;
+/* As closed_voters and closed_votes of struct admin_backend. */
+enum err shelf_voters(struct store *s, uint32_t *out, uint32_t number,
+		      uint32_t position, uint32_t count) MUST_USE;
+enum err shelf_votes(struct store *s, struct admin_votes *votes) MUST_USE;
+
+/* The keys of one vote being made. Set the first four; the rest is zero. */
+struct shelving {
+	uint32_t number;
+	uint32_t ballots;
+	uint32_t (*account_at)(const void *source, uint32_t number,
+			       uint32_t position);
+	const void *source;
+
+	uint32_t position;
+	uint32_t page; /* of `voters` */
+	struct voters voters;
+};
+
+typedef void shelf_put(void *context, struct bytes key, struct bytes value);
+/* One whose context is a struct store_batch. */
+shelf_put shelf_put_batch;
+
+/* From a vote that the governance has closed and not released. */
+struct governance;
+void shelving_init(struct shelving *x, const struct governance *g,
+		   uint32_t number);
+/* A few keys; true behind the last one, and all zeros again. */
+bool shelving_some(struct shelving *x, shelf_put *put, void *context);
+/* Give up. */
+void shelving_fini(struct shelving *x);
+
+#endif

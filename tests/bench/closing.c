@@ -1,0 +1,197 @@
+/* What votes cost a ledger in memory while they are open and when they are
+ * closed, and how long closing takes.
+ *
+ * usage: closing [VOTERS [VOTES]]; 100,000 and 100. Everybody votes on each,
+ * one vote after the other. Prints one line a figure, "name value unit". Memory
+ * is what the process has resident, time the thread's own. */
+#include "ledger/ledger.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#define STRIDE	    7919u /* a prime: voters come in no order */
+#define BLOCK_TXS   2000u
+#define SLICE_UNITS 512u /* as a node has it */
+#define SMALL_VOTES 20000u
+#define OPEN_VOTES  20u
+#define MIB	    1048576.
+
+struct bench {
+	struct genesis genesis;
+	struct ledger *l;
+	struct ledger_block block;
+	double close_ms, slice_ms; /* of the last vote */
+};
+
+static void drop(void *context, struct bytes key, struct bytes value)
+{
+	(void)context;
+	(void)key;
+	(void)value;
+}
+
+static const struct ledger_sink NOWHERE = {.put = drop};
+
+static void must(enum err e)
+{
+	if (e == ERR_OK)
+		return;
+	fprintf(stderr, "closing: %s\n", error_info(e)->sentence);
+	exit(1);
+}
+
+static double resident_bytes(void)
+{
+	FILE *file = fopen("/proc/self/statm", "r");
+	char line[128] = "", *second;
+
+	must(file && fgets(line, sizeof(line), file) ? ERR_OK : ERR_IO);
+	fclose(file);
+	second = line + strcspn(line, " ");
+	return strtod(second, NULL) * (double)sysconf(_SC_PAGESIZE);
+}
+
+static double spent_ms(void)
+{
+	struct timespec t;
+
+	must(clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t) ? ERR_IO : ERR_OK);
+	return (double)t.tv_sec * 1e3 + (double)t.tv_nsec / 1e6;
+}
+
+static void make_ledger(struct bench *b, uint32_t voters)
+{
+	struct public_key key;
+	struct hash h;
+
+	genesis_init(&b->genesis);
+	b->genesis.protocol = PROTOCOL_VERSION;
+	b->genesis.time_ms = b->block.time_ms = UINT64_C(1767225600000);
+	must(genesis_param_set(&b->genesis, "proposal.deposit", 0, NULL));
+	must(genesis_param_set(&b->genesis, "standard.delay_ms", 0, NULL));
+	must(genesis_param_set(&b->genesis, "standard.voting_ms", 2000, NULL));
+	for (uint32_t i = 0; i < voters; i++) {
+		hash_bytes(&h, "bench/account", &i, sizeof(i));
+		memcpy(key.b, h.b, sizeof(key.b));
+		must(genesis_add_account(&b->genesis, &key, 20000 * TOKEN,
+					 POINT, "", NULL));
+	}
+	must(genesis_add_validator(&b->genesis, &key, 1, "v", NULL));
+	must(ledger_new(&b->l, &b->genesis, &NOWHERE, NULL));
+}
+
+static void begin(struct bench *b, uint64_t later_ms)
+{
+	b->block.height++;
+	b->block.time_ms += later_ms;
+	ledger_block_begin(b->l, &b->block);
+}
+
+static void end(struct bench *b)
+{
+	struct ledger_update up;
+
+	ledger_block_end(b->l, &up, &NOWHERE);
+}
+
+static void apply(struct bench *b, uint64_t turn, struct payload payload)
+{
+	uint32_t account = (uint32_t)(turn * STRIDE % b->genesis.account_count);
+	const struct tx tx = {.account = b->genesis.accounts[account].key,
+			      .nonce = ledger_nonces(b->l, account).base,
+			      .valid_until_ms = b->block.time_ms,
+			      .payload = payload};
+	enum err code;
+
+	must(ledger_apply_tx(b->l, &code, &tx, (struct tx_place){0, 0}, NULL));
+	must(code);
+}
+
+static void open_vote(struct bench *b, uint32_t voters)
+{
+	const struct ballot ballot = {
+		.proposal =
+			governance_proposal_count(ledger_governance(b->l)) + 1,
+		.choice = CHOICE_FOR};
+
+	begin(b, 0);
+	apply(b, ballot.proposal,
+	      (struct payload){
+		      .kind = PAYLOAD_SUBMIT,
+		      .submit = {.type = TYPE_STANDARD,
+				 .title = {(const uint8_t *)"It", 2}}});
+	for (uint32_t i = 0; i < voters; i++) {
+		if (i % BLOCK_TXS == 0) {
+			end(b);
+			begin(b, 0);
+		}
+		apply(b, i,
+		      (struct payload){
+			      .kind = PAYLOAD_VOTE,
+			      .vote = {.ballots = &ballot, .count = 1}});
+	}
+	end(b);
+}
+
+static void close_vote(struct bench *b)
+{
+	b->close_ms = b->slice_ms = 0;
+	while (governance_open_count(ledger_governance(b->l)) > 0) {
+		bool done = false;
+
+		begin(b, 2000);
+		while (!done) {
+			double began = spent_ms(), took;
+
+			done = ledger_block_flush_some(b->l, &NOWHERE,
+						       SLICE_UNITS);
+			took = spent_ms() - began;
+			b->close_ms += took;
+			b->slice_ms = took > b->slice_ms ? took : b->slice_ms;
+		}
+		end(b);
+	}
+}
+
+/* Returns the memory behind them. */
+static double hold_votes(struct bench *b, uint32_t votes, uint32_t voters)
+{
+	for (uint32_t i = 0; i < votes; i++) {
+		open_vote(b, voters);
+		close_vote(b);
+	}
+	return resident_bytes();
+}
+
+int main(int argc, char **argv)
+{
+	static struct bench b;
+	uint32_t voters =
+		argc > 1 ? (uint32_t)strtoul(argv[1], NULL, 10) : 100000;
+	uint32_t votes = argc > 2 ? (uint32_t)strtoul(argv[2], NULL, 10) : 100;
+	double before, after;
+
+	must(voters >= 1000 && votes >= 10 ? crypto_init() : ERR_USAGE);
+	make_ledger(&b, voters);
+	before = hold_votes(&b, votes / 10, voters);
+	after = hold_votes(&b, votes - votes / 10, voters);
+	printf("closed_rss_mb %.1f MiB\nclosed_10x_rss_mb %.1f MiB\n"
+	       "closed_10x_rss_ratio %.3f ratio\n",
+	       before / MIB, after / MIB, after / before);
+	printf("close_vote_ms %.1f ms\nclose_slice_ms %.2f ms\n", b.close_ms,
+	       b.slice_ms);
+	printf("ended_proposal_bytes %.0f bytes\n",
+	       (hold_votes(&b, SMALL_VOTES, 1) - after) / SMALL_VOTES);
+	open_vote(&b, voters); /* It fills the room that the others left. */
+	before = resident_bytes();
+	for (uint32_t i = 0; i < OPEN_VOTES; i++)
+		open_vote(&b, voters);
+	printf("open_ballot_bytes %.1f bytes\n",
+	       (resident_bytes() - before) / OPEN_VOTES / voters);
+	ledger_free(&b.l);
+	genesis_fini(&b.genesis);
+	return 0;
+}

@@ -1,0 +1,216 @@
+"""Ballots leave the state when their vote ends, and readers notice nothing."""
+
+import os
+import random
+import shutil
+import threading
+import time
+
+from lib import closed, invariants, stores
+from lib.decisions import expect
+from lib.network import Failure, Rpc, wait_until
+from lib.states import state_root
+from test_clock import Clock
+
+MOSTLY_WAITS = True
+
+PEOPLE = [(f"p{i}", 20000 + 2 ** i % 9973, 10) for i in range(40)]
+NAMES = [name for name, _, _ in PEOPLE]
+VOTERS = NAMES[:32]
+PARAMS = ["standard.delay_ms=0", "standard.voting_ms=600000",
+          "technical.delay_ms=0", "technical.voting_ms=600000",
+          "technical.timelock_ms=0", "proposal.deposit=0",
+          "consensus.heartbeat_ms=100"]
+FETCHED = "the ballots of all closed votes are here"
+
+
+def network(context, *params, **options):
+    return context.network(voters=PEOPLE, clock=Clock(context),
+                           params=[*PARAMS, *params], **options)
+
+
+def open_votes(net, count):
+    """The first has more ballots than go into one message."""
+    node = net.nodes[0]
+    for i, name in enumerate(NAMES[len(VOTERS):]):
+        node.cli("delegate", "set", VOTERS[i % 7], "--as", name, expect=0)
+    numbers = [net.propose(name) for name in NAMES[:count]]
+    net.wait_state(numbers[-1], "voting")
+    net.vote([str(numbers[0]), "for", "--reason", "why " * 249 + "not"], VOTERS)
+    for step, choice in (1, "for"), (2, "against"), (3, "abstain"):
+        net.vote([word for number in numbers[1::step]
+                  for word in (str(number), choice)], VOTERS[:9:step])
+    invariants.height_everywhere(net.alive)
+    return numbers
+
+
+def end_votes(net, numbers):
+    for number in reversed(numbers):
+        net.end_vote(number)
+    invariants.height_everywhere(net.alive)
+
+
+def answers(node, numbers):
+    """What is told of these votes, but for their state."""
+    def cli(*words):
+        return node.cli(*words, expect=0).data
+
+    return {
+        "lists": [cli("vote", "list", str(number)) for number in numbers],
+        "carriers": [node.rpc("tally.get", proposal=number)["carriers"]
+                     for number in numbers],
+        "voters": [[{**row, "state": None}
+                    for row in cli("voter", "ballots", name)]
+                   for name in NAMES[::6]],
+        "voted": [cli("voter", "show", name)["participation"]["voted"]
+                  for name in NAMES[::6]],
+        "ballots": cli("stats")["ballots"],
+    }
+
+
+def follows_spec(node):
+    """Stops the node; answers how many records of closing its state has."""
+    mechanisms = {row["proposal"]: row["mechanism"] for row in
+                  node.cli("proposal", "list", expect=0).data}
+    node.stop()
+    state = closed.state_of(
+        {key[1:]: value for key, value in stores.read(node.folder).items()
+         if key[:1] == b"s"}, mechanisms)
+    expect("the state root", check(node)["state_root"], state_root(state).hex())
+    return [sum(key[:1] == kind for key in state) for kind in (b"b", b"h")]
+
+
+def check(node):
+    return node.network.cli("--data-dir", node.folder, "db", "check",
+                            expect=0).data
+
+
+def test_closed_answers(context):
+    """Readers are told the same before, while and after votes close, and after
+    a restart; the state is the one that the specification says"""
+    net = network(context, validators=1)
+    node = net.nodes[0]
+    numbers = open_votes(net, 18)
+    before = answers(node, numbers)
+    expect("carriers", len(before["carriers"][0]), 5)
+    ending = threading.Thread(target=end_votes, args=(net, numbers))
+    ending.start()
+    with Rpc(node.socket) as rpc:
+        while ending.is_alive():
+            page = rpc.call("vote.list", proposal=1, limit=1, cursor="31")
+            expect("meanwhile", page["votes"], before["lists"][0][31:])
+    expect("closed", answers(node, numbers), before)
+    expect("records", follows_spec(node), [18, 16])
+    node.start()
+    expect("after a restart", answers(node, numbers), before)
+    still_open = net.propose(NAMES[0])
+    net.wait_state(still_open, "voting")
+    net.vote([str(still_open), "for"], NAMES[:1])
+    params = {"account": node.cli("key", "show", NAMES[0]).data["public_key"]}
+    seen = []
+    while params.get("cursor", True):
+        page = node.rpc("voter.ballots", limit=2, **params)
+        seen += [row["proposal"] for row in page["ballots"]]
+        params["cursor"] = page["cursor"]
+    expect("page by page", seen, [still_open, *reversed(numbers)])
+
+
+def test_closed_migration(context):
+    """The first block of version 5 closes all votes that ended before, or none,
+    whenever a node is killed"""
+    seed = int(os.environ.get("DAEMON_SEED", random.randrange(1 << 30)))
+    print(f"DAEMON_SEED={seed}")
+    dice = random.Random(seed)
+    net = network(context, "protocol=4", validators=2, observers=1)
+    first, second, late = net.nodes
+    numbers = open_votes(net, 4)
+    end_votes(net, numbers)
+    numbers.append(first.cli(
+        "proposal", "submit", "--as", NAMES[0], "--type", "technical",
+        "--title", "Version 5", "--action",
+        f"upgrade 5 {'ab' * 32} {first.height() + 120}",
+        expect=0).data["proposal"])
+    net.wait_state(numbers[-1], "voting")
+    net.vote([str(numbers[-1]), "for"], VOTERS[:20])
+    invariants.height_everywhere(net.nodes)
+    before = answers(first, numbers)
+    late.stop()
+    store, old = os.path.join(late.folder, "db"), net.folder + ".db"
+    shutil.copytree(store, old)
+    net.end_vote(numbers[-1])
+    wait_until("version 5 has begun", 90,
+               lambda: second.status()["epoch"] == "1", 0.01)
+    second.kill()
+    second.start()
+    # The moment of the kill closes in on the one in which the block is written.
+    pause, outcomes = 0.02, []
+    for _ in range(context.rounds(10, 50)):
+        late.start(ready=False)
+        time.sleep(pause * dice.uniform(0.8, 1.2))
+        late.kill()
+        check(late)
+        kept = [key for key in stores.read(late.folder)
+                if key.startswith((b"sb", b"l"))]
+        if len(kept) not in (0, 2 * len(numbers)):
+            raise Failure(f"half of it is there: {kept}")
+        outcomes.append(bool(kept))
+        pause = pause / 2 if kept else min(pause * 2, 2)
+        if kept:
+            shutil.rmtree(store)
+            shutil.copytree(old, store)
+    print(f"{sum(outcomes)} of {len(outcomes)} kills came behind the block")
+    late.start()
+    invariants.height_everywhere(net.nodes)
+    for node in net.nodes:
+        expect(f"what {node.name} tells", answers(node, numbers), before)
+    expect("records", follows_spec(late), [5, 5])
+
+
+def ballots_of(node):
+    return {key: value for key, value in stores.read(node.folder).items()
+            if key.startswith((b"sB", b"sC", b"i", b"j", b"l"))}
+
+
+def test_closed_fetched(context):
+    """A node that has the state alone says what it lacks, names a peer with
+    other ballots, and gets the right ones from another, killed or not"""
+    net = network(context, validators=1, observers=2)
+    liar, honest, new = net.nodes
+    numbers = open_votes(net, 4)
+    end_votes(net, numbers)
+    before = answers(honest, numbers)
+    for node in net.nodes:
+        node.stop()
+    whole = ballots_of(new)
+    stores.write(new.folder, dict.fromkeys(whole))
+    # The last ballot of the first vote, as that of somebody else.
+    key = max(key for key in whole if key.startswith(b"sB\0\0\0\1"))
+    stores.write(liar.folder, {key: None, key[:-1] + b"\x27": whole[key]})
+    liar.start()
+    new.start()
+    wait_until("the liar is named", 60, lambda: (
+        f"peer {liar.node_id} sent ballots of proposal 1 " in new.log()))
+    expect("another vote", new.cli("vote", "list", "2", expect=0).data,
+           before["lists"][1])
+    expect("its tally", new.cli("tally", "1", expect=0).data["carriers"],
+           before["carriers"][0])
+    for words in ["vote", "list", "1"], ["voter", "ballots", NAMES[0]]:
+        error = new.cli("--timeout", "1", *words, expect=6).data["error"]
+        if "proposal 1 are still to be fetched" not in error["message"]:
+            raise Failure(f"{words}: {error}")
+    new.kill()
+    # What an attempt may leave behind that no later one writes over.
+    stores.write(new.folder, {key[:-1] + b"\x26": whole[key]})
+    honest.start()
+    new.start()
+    new.cli("peer", "add", f"{honest.node_id}@{honest.p2p}", expect=0)
+    wait_until("all is fetched", 60, lambda: FETCHED in new.log())
+    expect("what it tells", answers(new, numbers), before)
+    for node in net.nodes:
+        node.stop()
+    expect("what it stores", ballots_of(new), whole)
+    # Ballots without their indexes need no peer.
+    stores.write(new.folder, {key: None for key in whole if key[:1] != b"s"})
+    new.start(ready=False)
+    expect("alone", new.cli("vote", "list", "1", expect=0).data,
+           before["lists"][0])
