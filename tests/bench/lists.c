@@ -487,6 +487,30 @@ static double measure(struct bench *b, const struct query *q, uint32_t limit)
 	return later > first ? later : first;
 }
 
+/* Pages of an account's ballots may be short or empty, but none may be lost. */
+static void check_pages(struct bench *b, uint32_t account)
+{
+	const struct query q = {.params = "\"account\":\"%s\"",
+				.account = account};
+	char first[512], params[768];
+	uint64_t cursor = 0;
+	size_t rows = 0;
+
+	make_params(b, &q, first, 0);
+	do {
+		json_t *page;
+
+		snprintf(params, sizeof(params), "%s,\"cursor\":\"%llu\"",
+			 first, (unsigned long long)cursor);
+		page = ask(b, "voter.ballots", params);
+		rows += json_array_size(json_object_get(page, "ballots"));
+		cursor = json_get_number(page, "cursor");
+		json_decref(page);
+	} while (cursor > 0);
+	if (rows != governance_account(ledger_governance(b->l), account)->voted)
+		must(ERR_NOT_FOUND, "a ballot of a voter", NULL);
+}
+
 static void show(const char *name, double ms)
 {
 	printf("list_%s_ms %.3f ms\n", name, ms);
@@ -539,6 +563,8 @@ int main(void)
 	make_delegations(b);
 	make_open(b);
 	open_socket(b);
+	check_pages(b, READER);
+	check_pages(b, SELDOM);
 	measure_all(b);
 	admin_client_close(&b->client);
 	admin_server_free(&b->server);

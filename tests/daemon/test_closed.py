@@ -1,5 +1,6 @@
 """Ballots leave the state when their vote ends, and readers notice nothing."""
 
+import functools
 import os
 import random
 import shutil
@@ -11,8 +12,7 @@ from lib.decisions import expect
 from lib.network import Failure, Rpc, wait_until
 from lib.states import state_root
 from test_clock import Clock
-
-MOSTLY_WAITS = True
+from test_join import Daemon, peer_address
 
 PEOPLE = [(f"p{i}", 20000 + 2 ** i % 9973, 10) for i in range(40)]
 NAMES = [name for name, _, _ in PEOPLE]
@@ -214,3 +214,27 @@ def test_closed_fetched(context):
     new.start(ready=False)
     expect("alone", new.cli("vote", "list", "1", expect=0).data,
            before["lists"][0])
+
+
+def test_closed_joined(context):
+    """A node that joined by snapshot tells of votes that were closed or open
+    then as the others do"""
+    net = network(context, "checkpoint.blocks=1", validators=1)
+    node = net.nodes[0]
+    numbers = open_votes(net, 3)
+    end_votes(net, numbers)
+    numbers.append(net.propose(NAMES[0]))
+    net.wait_state(numbers[-1], "voting")
+    cast = net.vote([str(numbers[-1]), "for"], NAMES[:1])[0].data
+    wait_until("that is certified", 30, lambda: int(
+        node.rpc("checkpoint.get")["height"]) >= int(cast["height"]))
+    folder = os.path.join(context.folder, "guest")
+    net.cli("--data-dir", folder, "join", peer_address(node), "--genesis-hash",
+            node.status()["genesis_hash"], expect=0)
+    end_votes(net, numbers)
+    with Daemon(context, folder) as guest:
+        guest.cli = functools.partial(net.cli, "--socket", guest.socket)
+        wait_until("all is fetched", 60, lambda: FETCHED in guest.text())
+        wait_until("the last vote has ended there", 30, lambda: guest.rpc(
+            "proposal.get", proposal=numbers[-1])["ended_ms"])
+        expect("what it tells", answers(guest, numbers), answers(node, numbers))
