@@ -52,6 +52,8 @@ enum net_class { NET_CONSENSUS, NET_CONTROL, NET_BATCH, NET_SYNC };
 	X(CHECKPOINT, 53, "checkpoint", CONTROL, RAW)                          \
 	X(SNAPSHOT_REQUEST, 54, "snapshot_request", CONTROL, RAW)              \
 	X(SNAPSHOT, 55, "snapshot", SYNC, RAW)                                 \
+	X(ARCHIVE_REQUEST, 58, "archive_request", CONTROL, RAW)                \
+	X(ARCHIVE, 59, "archive", SYNC, RAW)                                   \
 	X(TX_FORWARD, 64, "tx_forward", BATCH, RAW)                            \
 	X(TX_RESULT, 65, "tx_result", CONTROL, PROTO)
 

@@ -230,6 +230,9 @@ static const struct rpc_field EVENT[] = {
 	 "once"},
 	{"tx", "hash or absent",
 	 "the transaction that did it; absent: time did"},
+	{"told_by", "hash or absent",
+	 "the peer on whose word alone the events of its block rest "
+	 "(archive.md 4)"},
 	FIELDS_END};
 
 const struct rpc_object *rpc_objects(void)

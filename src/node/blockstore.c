@@ -44,6 +44,11 @@ struct store_key key_finalization(uint64_t height)
 	return number_key('f', height);
 }
 
+struct store_key key_events(uint64_t height)
+{
+	return number_key('v', height);
+}
+
 struct store_key key_checkpoint(uint64_t height)
 {
 	return number_key('k', height);
@@ -212,7 +217,7 @@ static void read_event(struct reader *r, struct stored_event *out)
 void blockstore_put_events(struct store_batch *to, uint64_t height,
 			   const struct ledger_update *up)
 {
-	struct store_key key = number_key('v', height);
+	struct store_key key = key_events(height);
 	uint8_t *raw = mem_alloc(up->event_count * EVENT_BYTES);
 	uint32_t next = 0; /* the first result that begins behind the event */
 	struct writer w;
@@ -238,7 +243,7 @@ void blockstore_put_events(struct store_batch *to, uint64_t height,
 enum err blockstore_get_events(struct store *s, uint64_t height,
 			       struct stored_event **out, size_t *count)
 {
-	struct store_key key = number_key('v', height);
+	struct store_key key = key_events(height);
 	struct reader r;
 	uint8_t *raw;
 	size_t size;

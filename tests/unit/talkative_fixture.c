@@ -95,6 +95,16 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	return ERR_OK;
 }
 
+static enum err fetch(void *ctx, struct admin_fetched *out,
+		      const struct admin_need *need, struct err_text *text)
+{
+	(void)ctx;
+	(void)need;
+	(void)text;
+	*out = (struct admin_fetched){.is_told = true, .searched_from = 2};
+	return ERR_OK;
+}
+
 static enum err get_location(void *ctx, const struct hash *id,
 			     struct admin_location *out)
 {
@@ -281,6 +291,7 @@ static enum err each_id(void *ctx, const struct hash *from, admin_id_sink *sink,
 }
 
 const struct admin_backend TALKATIVE = {
+	.fetch = fetch,
 	.each_tx = each_id,
 	.each_account = each_id,
 	.status = get_status,
