@@ -35,6 +35,7 @@ include src/node/archive/Makefile.inc
 include src/node/join/Makefile.inc
 include src/node/keep/Makefile.inc
 include src/node/backup/Makefile.inc
+include src/node/ballots/Makefile.inc
 include src/node/snapshot/Makefile.inc
 include src/cli/Makefile.inc
 include tests/Makefile.inc

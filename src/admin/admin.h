@@ -335,6 +335,15 @@ void admin_publish(struct admin_server *server,
 
 /* --- What the node does for the server --- */
 
+/* Which of the proposals from `most` down to `least` did an account vote on? */
+struct admin_votes {
+	uint32_t account;
+	uint32_t most, least;
+	uint32_t *numbers; /* Borrowed; descending. */
+	uint32_t room;	   /* at least 1 */
+	uint32_t count;	   /* 0 at first */
+};
+
 struct admin_audit {
 	uid_t uid;
 	pid_t pid;
@@ -383,6 +392,16 @@ struct admin_backend {
 
 	/* Where a submission may be whose answer does not come in time. */
 	void (*why_late)(void *ctx, struct err_text *text);
+
+	/* Called only where votes are closed (governance/closed.h). Are the
+	 * ballots of this one here? ERR_NOT_READY: they are fetched next. */
+	enum err (*closed_ready)(void *ctx, uint32_t number,
+				 struct err_text *text);
+	/* The accounts at so many of its positions, which must exist. */
+	enum err (*closed_voters)(void *ctx, uint32_t *out, uint32_t number,
+				  uint32_t position, uint32_t count);
+	/* Of all closed votes that are stored here. */
+	enum err (*closed_votes)(void *ctx, struct admin_votes *votes);
 
 	/* A record of the replicated state by its key ("X" number, …), as the
 	 * table in doc/architecture.md names them. ERR_NOT_FOUND. */

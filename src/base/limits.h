@@ -10,7 +10,7 @@
 
 /* The version of the protocol that this program speaks. A proposal may name
  * the one that will be needed (doc/spec/governance.md, 11). */
-#define PROTOCOL_VERSION 4u
+#define PROTOCOL_VERSION 5u
 /* That of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 /* From this one on, what the network's own contracts take from the gateway
@@ -23,6 +23,9 @@
  * and a call may name the implementation behind its target
  * (doc/spec/main-chain.md, 5). */
 #define PROTOCOL_CANCELLATION 4u
+/* From this one on, the ballots of a vote leave the state when it ends
+ * (doc/spec/governance.md, 17). */
+#define PROTOCOL_CLOSED_VOTES 5u
 
 /* Protocol. */
 #define LIMIT_VALIDATORS	 128u

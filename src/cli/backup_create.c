@@ -99,20 +99,12 @@ static enum err open_stopped(struct creating *c, struct err_text *text)
 	return backup_source_open(&c->source, &order, text);
 }
 
-static bool is_named(const struct cli *cli, const char *option,
-		     const char *variable)
-{
-	return cli_option(cli, option) || getenv(variable);
-}
-
 /* Who names a socket alone does not mean the node in the default folder. */
 static enum err connect_if_running(struct cli *cli, struct err_text *text)
 {
 	enum err e = admin_client_open(&cli->client, cli->socket, text);
 
-	if (e != ERR_UNREACHABLE ||
-	    (is_named(cli, "socket", "BCAI_GOV_SOCKET") &&
-	     !is_named(cli, "data-dir", "BCAI_GOV_DATA_DIR")))
+	if (e != ERR_UNREACHABLE || cli_names_socket_alone(cli))
 		return e;
 	text->text[0] = '\0';
 	return ERR_OK;

@@ -141,16 +141,12 @@ static int add_recent(struct cli *cli, json_t *voter, const char *method,
 {
 	json_t *params =
 		cli_params_text(parameter, json_get_text(voter, "account"));
-	json_t *page;
-	int failed;
+	json_t *rows;
+	int failed = cli_call_pages(cli, method, params, member, RECENT, &rows);
 
-	json_put(params, "limit", json_count(RECENT));
-	failed = cli_call(cli, method, params, &page);
-	if (failed)
-		return failed;
-	json_object_set(voter, member, json_object_get(page, member));
-	json_decref(page);
-	return CLI_EXIT_OK;
+	if (!failed)
+		json_put(voter, member, rows);
+	return failed;
 }
 
 /* {name: the key that the first word names}; NULL when the error was told. */

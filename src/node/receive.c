@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "net/codec.h"
 #include "node/archive/archive.h"
+#include "node/ballots/ballots.h"
 #include "node/snapshot/snapshots.h"
 #include "node/upgrade.h"
 
@@ -484,6 +485,12 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		break;
 	case WIRE_SYNC_BLOCKS:
 		sync_on_blocks(n, peer, body);
+		break;
+	case WIRE_BALLOTS_REQUEST:
+		closed_ballots_on_request(n, peer, body);
+		break;
+	case WIRE_BALLOTS:
+		closed_ballots_on_piece(n, peer, body);
 		break;
 	case WIRE_BATCH_REQUEST:
 		on_batch_request(n, peer, body);

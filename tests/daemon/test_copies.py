@@ -62,7 +62,7 @@ def test_copies_of_two_moments(context):
             capture_output=True, text=True, timeout=30, check=False)
         expect(done.returncode == 21 and ".log" in done.stderr and
                "sign log" in done.stderr, done)
-        shutil.rmtree(early / "db")
+        at(net, early)("db", "wipe", "--full", "--yes")
         goes_on()
     settle(net, numbers, work.acknowledged)
     nobody_contradicts(net)

@@ -7,11 +7,13 @@ import shutil
 import signal
 import subprocess
 
+import test_closed
 from lib.founders import free_ports
 from lib.network import refuses, wait_until
 from test_backup import at, expect, wait_snapshot
 from test_faults import load, settle, start
 from test_join import Daemon, peer_address
+from test_keep import wait_pruned
 from test_recall import nobody_contradicts, signs
 
 
@@ -124,6 +126,27 @@ def test_restore_is_a_source(context):
             expect(last.rpc("vote.list", proposal=numbers[0]) == votes, votes)
     shutil.rmtree(os.path.join(first, "snapshots"))
     refuses(at(net, first), [(["db", "check"], 6, "no snapshot proves")])
+
+
+def test_restore_pruned(context):
+    """A node is backed up while it prunes; restored, it has the ballots of
+    closed votes whose blocks are gone"""
+    net = test_closed.network(context, "checkpoint.blocks=1", validators=1,
+                              settings=["keep=1s"])
+    node, file = net.nodes[0], os.path.join(context.folder, "backup")
+    numbers = test_closed.open_votes(net, 2)
+    voted = node.height()
+    test_closed.end_votes(net, numbers)
+    before = test_closed.answers(node, numbers)
+    wait_pruned(node, voted)
+    node.cli("backup", "create", file, expect=0)
+    found = net.cli("backup", "verify", file, "--full", expect=0).data
+    expect(found["closed_votes"] == "2" and found["first_height"] != "1", found)
+    node.stop()
+    lose_all_but_the_key(node)
+    at(net, node.folder)("restore", file)
+    node.start(ready=False)
+    expect(test_closed.answers(node, numbers) == before, "other answers")
 
 
 def killed_at(context, step, folder, *words):

@@ -131,7 +131,9 @@ def readings(net, node, txs):
         return data
 
     commands = [("proposal", "list"), ("params",), ("stats",), ("alerts",),
-                ("council", "list"), ("execution", "list"), ("block", "1"), ("checkpoint",),
+                ("voter", "list"), ("council", "show"), ("council", "list"),
+                ("delegate", "list", VOTERS[2]), ("evidence",),
+                ("execution", "list"), ("block", "1"), ("checkpoint",),
                 *((*words, number) for number in "12" for words in (
                     ("proposal", "show"), ("tally",), ("vote", "list"))),
                 *(("voter", word, name) for word in ("show", "ballots") for name in VOTERS[:3]),
@@ -146,7 +148,7 @@ def test_snapshots_three_ways(context):
         "standard.voting_ms=600000", "consensus.heartbeat_ms=0", "checkpoint.blocks=1"])
     first, txs = net.nodes[0], []
     joiner = Joiner(context, first)
-    first.cli("delegate", VOTERS[1], "--as", VOTERS[2], expect=0)
+    first.cli("delegate", "set", VOTERS[1], "--as", VOTERS[2], expect=0)
     for ends in (True, False):
         number = net.propose("henry_dao")
         net.wait_state(number, "voting")
@@ -202,15 +204,15 @@ def test_snapshots_by_the_daemon(context):
         int(node.status()["first_height"]) > beyond for node in net.nodes), 2)
     lost.stop()
     shutil.rmtree(os.path.join(lost.folder, "db"))
-    with Source(context, joiner.folder("auditor"), alone=False) as auditor, \
-            Source(context, joiner.folder("late"), alone=False) as late:
-        lost.start(ready=False)
-        wait_until("it has joined", 90, lambda: "joined by the snapshot" in lost.log())
-        wait_until("it signs", 60, lambda: lost.status()["signing"])
-        net.nodes[1].stop()
-        invariants.vote(lost, VOTERS[0], number, "for")
-        invariants.same_state_root(net.alive)
-        for node in (auditor, late):
+    lost.start(ready=False)
+    wait_until("it has joined", 90, lambda: "joined by the snapshot" in lost.log())
+    wait_until("it signs", 60, lambda: lost.status()["signing"])
+    net.nodes[1].stop()
+    invariants.vote(lost, VOTERS[0], number, "for")
+    invariants.same_state_root(net.alive)
+    for name, heights in (("auditor", [0]), ("late", range(had, beyond))):
+        with Source(context, joiner.folder(name), alone=False) as node:
             wait_until("it says why it stands", 60, lambda node=node: node.status()["stranded"])
-            expect("it started over", "starting over" in node.text(), False)
-        expect("their heights", (auditor.height(), had <= late.height() < beyond), (0, True))
+            time.sleep(2)
+            expect(f"{name} started over, and kept its blocks",
+                   ("starting over" in node.text(), node.height() in heights), (False, True))

@@ -121,7 +121,8 @@ enum err join_at_start(struct node *n, struct err_text *text)
 	    (stage == JOIN_WANTED ||
 	     (stage == JOIN_HAS_STORE && has_no_block(n, &base))))
 		e = run(n, base, text);
-	return e ? e : join_end(dir, text);
+	/* The next start tries again, unless blocks have come by then. */
+	return e || n->join_again_ms > 0 ? e : join_end(dir, text);
 }
 
 void join_on_second(struct node *n)

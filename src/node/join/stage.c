@@ -3,6 +3,8 @@
  * SPEC snapshots 4.3. */
 #include "node/join/steps.h"
 
+#include "storage/store_wipe.h"
+
 #include <string.h>
 
 #define INSTALLING JOIN_FOLDER "/installing"
@@ -19,11 +21,16 @@ static enum err put_mark(const char *data_dir, const char *name,
 
 static enum err remove_store(const char *data_dir, struct err_text *text)
 {
+	char db[FILE_PATH_BYTES];
 	enum err e = file_remove_tree(data_dir, INSTALLED, text);
 
 	if (!e)
-		e = file_empty_folder(data_dir, "db", text);
-	return e ? e : file_empty_folder(data_dir, SNAPSHOT_FOLDER, text);
+		e = file_path(db, data_dir, "db");
+	if (!e)
+		e = store_wipe_begin(db, text);
+	if (!e)
+		e = store_wipe_finish(db, text);
+	return e ? e : snapshot_remove_all(data_dir, text);
 }
 
 enum err stage_begin_store(const char *data_dir, struct err_text *text)
@@ -50,11 +57,12 @@ enum err join_undo(const char *data_dir, struct err_text *text)
 enum err join_look(enum join_stage *out, const char *data_dir,
 		   struct err_text *text)
 {
-	enum err e = ERR_OK;
+	char db[FILE_PATH_BYTES];
+	enum err e = file_path(db, data_dir, "db");
 
-	if (file_is_there(data_dir, INSTALLING))
+	if (!e && file_is_there(data_dir, INSTALLING))
 		e = join_undo(data_dir, text);
-	if (file_folder_has_files(data_dir, "db"))
+	if (!e && store_exists(db))
 		*out = file_is_there(data_dir, INSTALLED) ? JOIN_INSTALLED
 							  : JOIN_HAS_STORE;
 	else

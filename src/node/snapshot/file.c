@@ -53,6 +53,22 @@ uint64_t snapshot_newest(const char *data_dir, uint64_t most)
 	return newest;
 }
 
+enum err snapshot_remove_all(const char *data_dir, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	uint64_t height = UINT64_MAX;
+	enum err e = file_remove_tree(data_dir, UNFINISHED, text);
+
+	while (!e && (height = snapshot_newest(data_dir, height - 1)) > 0) {
+		e = snapshot_path(path, data_dir, height);
+		if (!e && unlink(path) != 0 && errno != ENOENT)
+			e = file_fail(text, errno, "remove", path);
+	}
+	if (!e && file_path(path, data_dir, SNAPSHOT_FOLDER) == ERR_OK)
+		(void)rmdir(path);
+	return e;
+}
+
 /* ---- Reading ---- */
 
 static enum err read_at(const struct snapshot_file *f, uint8_t *out,

@@ -22,6 +22,9 @@ enum err snapshot_path(char out[FILE_PATH_BYTES], const char *data_dir,
 		       uint64_t height) MUST_USE;
 /* The greatest height up to `most` that has a file; 0: none has. */
 uint64_t snapshot_newest(const char *data_dir, uint64_t most);
+/* Other files stay, and so does a folder that is a link or a mount point. */
+enum err snapshot_remove_all(const char *data_dir,
+			     struct err_text *text) MUST_USE;
 
 /* The head is checked as by snapshot_head_read; chunks are not read. `flags`
  * are open()'s. ERR_NOT_FOUND, ERR_DATA_DAMAGED, ERR_DATA_NEWER, ERR_IO. */
