@@ -4,7 +4,6 @@
 #include "base/arena.h"
 
 #include <endian.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
@@ -367,53 +366,9 @@ enum err file_remove_tree(const char *dir, const char *name,
 			       : file_fail(text, errno, "remove", path);
 }
 
-static const char *next_entry(DIR *d)
-{
-	const struct dirent *e;
-
-	while ((e = readdir(d))) {
-		if (strcmp(e->d_name, ".") != 0 &&
-		    strcmp(e->d_name, "..") != 0 &&
-		    strcmp(e->d_name, "lost+found") != 0)
-			return e->d_name;
-	}
-	return NULL;
-}
-
-enum err file_empty_folder(const char *dir, const char *name,
-			   struct err_text *text)
-{
-	char path[FILE_PATH_BYTES];
-	const char *entry;
-	enum err e = ERR_OK;
-	DIR *d;
-
-	if (file_path(path, dir, name) != ERR_OK)
-		return err_set(text, ERR_IO, "path too long");
-	d = opendir(path);
-	if (!d)
-		return errno == ENOENT ? ERR_OK
-				       : file_fail(text, errno, "open", path);
-	while (!e && (entry = next_entry(d)))
-		e = file_remove_tree(path, entry, text);
-	closedir(d);
-	return e;
-}
-
 bool file_is_there(const char *dir, const char *name)
 {
 	char path[FILE_PATH_BYTES];
 
 	return file_path(path, dir, name) == ERR_OK && access(path, F_OK) == 0;
-}
-
-bool file_folder_has_files(const char *dir, const char *name)
-{
-	char path[FILE_PATH_BYTES];
-	DIR *d = file_path(path, dir, name) ? NULL : opendir(path);
-	bool has = d && next_entry(d);
-
-	if (d)
-		closedir(d);
-	return has;
 }

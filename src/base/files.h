@@ -78,12 +78,7 @@ enum err file_make_folder(char out[FILE_PATH_BYTES], const char *dir,
  * not there is fine. */
 enum err file_remove_tree(const char *dir, const char *name,
 			  struct err_text *text) MUST_USE;
-/* The same, but the folder stays; it may be a link, or a disk of its own. */
-enum err file_empty_folder(const char *dir, const char *name,
-			   struct err_text *text) MUST_USE;
 bool file_is_there(const char *dir, const char *name);
-/* Something that file_empty_folder would remove. */
-bool file_folder_has_files(const char *dir, const char *name);
 
 /* Write all of it, however many calls it takes; false with errno set. */
 bool file_write_all(int fd, const void *data, size_t size);

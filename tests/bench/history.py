@@ -11,11 +11,12 @@ import socket
 import statistics
 import struct
 import subprocess
-import threading
 import time
 
 ROUNDS = 3
 DAY_MS = 86400000
+# About a tenth of what four validators finalise on two cores.
+RATE = 600
 # BENCH_ACCOUNTS=10000 tries the same in a few minutes.
 ACCOUNTS = int(os.environ.get("BENCH_ACCOUNTS", "1000000"))
 
@@ -31,12 +32,12 @@ def call(folder, method, **params):
     return None
 
 
-def wait(what, test, seconds=600):
+def wait(what, test, seconds=600, pause=0.05):
     end = time.monotonic() + seconds
     while not test():
         if time.monotonic() > end:
             raise SystemExit(f"bench: in {seconds} s not: {what}")
-        time.sleep(0.05)
+        time.sleep(pause)
 
 
 def timed(work, *words):
@@ -48,7 +49,7 @@ def timed(work, *words):
 class Past:
     """A network made by `load`, on a clock of its own."""
 
-    def __init__(self, bench, validators, clients):
+    def __init__(self, bench, validators, clients, accounts=ACCOUNTS):
         self.bench = bench
         self.folder = os.path.join(bench.work, "past")
         self.first = os.path.join(self.folder, "node0")
@@ -60,7 +61,7 @@ class Past:
             **os.environ, "BCAI_CLOCK_FILE": str(self.clock),
             "LD_PRELOAD": os.path.join(bench.build, "tests/daemon/clockstep.so")}
         bench.gov("load", "--dir", self.folder, "--validators", str(validators),
-                  "--clients", "1", "--bystanders", str(ACCOUNTS - 1), "--txs", "1")
+                  "--clients", "1", "--bystanders", str(accounts - 1), "--txs", "1")
 
     def __enter__(self):
         return self
@@ -88,23 +89,35 @@ class Past:
         with self.clock.open("r+b") as file:
             file.write(struct.pack("=q", self.days * DAY_MS))
 
-    def month(self, txs, ballots):
+    def month(self, txs, ballots, rate="0"):
         """Votes are opened, get so many ballots, and end."""
         self.load("--txs", str(txs), "--ballots-per-tx", str(ballots),
-                  "--seconds", "3600", "--in-flight", "1024")
+                  "--seconds", "3600", "--rate", rate, "--in-flight", "1024")
         self.move_on(31)
         wait("the votes end", lambda: not self.gov("proposal", "list", "--open"))
         now_ms = time.time() * 1000 + (self.days - 1) * DAY_MS
         wait("a checkpoint", lambda: int(self.gov("checkpoint")["time_ms"]) > now_ms)
 
-    def restart(self, setting=""):
-        for i, node in enumerate(self.nodes()):
-            self.bench.gov("testnet", "kill", str(i), "--dir", self.folder)
-            with open(os.path.join(self.folder, node["name"], "config.yaml"), "a",
-                      encoding="utf-8") as file:
-                file.write(setting)
-            self.bench.gov("testnet", "start", str(i), "--dir", self.folder,
-                           "--timeout", "600")
+    def restart(self, keep="all"):
+        self.bench.gov("testnet", "down", "--dir", self.folder)
+        self.bench.environment["BCAI_GOVD_KEEP"] = keep
+        self.bench.gov("testnet", "start", "--dir", self.folder, "--timeout", "600")
+        wait("it is ready", lambda: call(self.first, "node.ready"))
+
+    def figure(self, name):
+        return int(self.gov("db", "stats")[name])
+
+    def p99_ms(self, seconds):
+        return self.load("--clients", "1000", "--rate", str(RATE),
+                         "--seconds", str(seconds))["latency_ms"]["p99"]
+
+    def longest_answer_ms(self, goes_on):
+        """No turn of the loop was longer while that was so."""
+        longest = 0
+        while goes_on():
+            longest = max(longest, timed(call, self.first, "node.ready"))
+            time.sleep(0.0005)
+        return 1000 * longest
 
     def memory_mb(self, kind):
         status = pathlib.Path(f"/proc/{self.nodes()[0]['pid']}/status").read_text()
@@ -158,6 +171,19 @@ def backups(past, show):
     shutil.rmtree(restored)
 
 
+def pauses(past, show):
+    """A node that has just started makes a snapshot of its next checkpoint."""
+    unfinished = pathlib.Path(past.first, "snapshots", "unfinished")
+    past.load("--clients", "1", "--txs", "1")
+    wait("a snapshot is begun", unfinished.exists, 60, pause=0.001)
+    began = time.monotonic()
+    show("snapshot_pause_ms", past.longest_answer_ms(unfinished.exists), "ms", 1)
+    took = time.monotonic() - began
+    show("snapshot_s", took, "s", 1)
+    show("idle_pause_ms", past.longest_answer_ms(
+        lambda: time.monotonic() < began + 2 * took), "ms", 1)
+
+
 def years(bench, show):
     """A tenth of the accounts vote on 100 proposals a month; one month, and ten."""
     seen = []
@@ -171,11 +197,86 @@ def years(bench, show):
             show(f"mapped{name}_mb", past.memory_mb("RssFile"), "MiB")
             if not seen:
                 backups(past, show)
-            past.restart()
-            figures["memory_restarted"] = past.memory_mb("RssAnon")
             for figure, value in figures.items():
                 ending, unit = ("s", "s") if figure == "join" else ("mb", "MiB")
                 show(f"{figure}{name}_{ending}", value, unit, 1)
             seen.append(figures)
+        past.restart()
+        show("memory_10x_restarted_mb", past.memory_mb("RssAnon"), "MiB", 1)
+        pauses(past, show)
     for figure, value in seen[0].items():
         show(f"{figure}_10x_ratio", seen[1][figure] / value, "times", 3)
+
+
+def show_pairs(show, name, pairs):
+    show(f"p99_{name}_ms", statistics.median(busy for _, busy in pairs), "ms", 1)
+    show(f"p99_{name}_ratio", statistics.median(busy / calm for calm, busy in pairs), "times", 2)
+    show(f"p99_{name}_ratio_max", max(busy / calm for calm, busy in pairs), "times", 2)
+
+
+def while_serving(bench, show):
+    """All four make a snapshot and serve it. The joiner stands for another
+    machine, so it gets only the processor time that is left."""
+    pairs = []
+    with Past(bench, 4, 1000) as past:
+        for _ in range(ROUNDS):
+            time.sleep(ACCOUNTS / 12000)  # Their rest behind the last one.
+            calm = past.p99_ms(15)
+            words = past.join_words()
+            with subprocess.Popen(["chrt", "--idle", "0", os.path.join(bench.build, "bcai-gov"), *words],
+                                  stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
+                                  env=bench.environment) as join:
+                wait("it has the genesis", pathlib.Path(words[1], "keys").exists)
+                pairs.append((calm, past.p99_ms(15)))
+            if join.returncode != 0:
+                raise SystemExit("bench: the join has failed")
+    show_pairs(show, "snapshot", pairs)
+
+
+def while_pruning(bench, show):
+    """Blocks that came at the full rate grow too old, on all four at once."""
+    txs, pairs = ACCOUNTS // 10, []
+    with Past(bench, 4, txs // 10, txs // 10) as past:
+        for _ in range(ROUNDS):
+            past.restart()
+            run = past.load("--txs", str(txs), "--seconds", "600", "--in-flight", "512")
+            began = time.monotonic() - run["seconds"]
+            past.restart()
+            calm = past.p99_ms(20)
+            pruned = past.figure("pruned_height")
+            past.restart(f"{time.monotonic() - began + 3:.0f}s")
+            pairs.append((calm, past.p99_ms(20)))
+            if past.figure("pruned_height") == pruned or not (
+                    past.figure("compactions") + past.figure("compacting")):
+                raise SystemExit("bench: nothing was pruned and compacted meanwhile")
+    show_pairs(show, "pruning", pairs)
+
+
+def disk(bench, show):
+    """One new ballot in each transaction. At 100 a second nearly each has a
+    block and a certificate of its own."""
+    with Past(bench, 4, 3000, 3000) as past:
+        def compacted():
+            past.gov("db", "compact")
+            return past.figure("store_bytes")
+
+        def pruned():
+            last = int(past.gov("checkpoint")["height"])
+            past.restart("1s")
+            past.load("--clients", "1", "--txs", "1")
+            wait("all is pruned", lambda: past.figure("pruned_height") >= last)
+            past.restart()
+            return compacted()
+
+        past.month(past.clients, 1)  # From here on each account has a nonce.
+        for rate, name in (("100", "_at_100"), ("0", "_at_limit")):
+            before = pruned()
+            past.month(past.clients, 1, rate)
+            show(f"disk_bytes_per_tx{name}", (compacted() - before) / past.clients, "bytes")
+        show("disk_bytes_per_tx_pruned", (pruned() - before) / past.clients, "bytes")
+
+
+def upkeep(bench, show):
+    disk(bench, show)
+    while_pruning(bench, show)
+    while_serving(bench, show)
