@@ -2,6 +2,7 @@
 #include "cli/cli.h"
 
 #include "cli/render.h"
+#include "governance/params.h"
 
 #include <stdio.h>
 
@@ -49,16 +50,32 @@ static void show_sizes(const json_t *o)
 	printf("free       %10s\n", bytes_of(o, "free_bytes"));
 }
 
+static void show_delays(const json_t *o)
+{
+	if (json_get_number(o, "pruning_blocked"))
+		puts("pruning    blocked: `bcai-gov doctor` says why");
+	else if (json_get_number(o, "overdue_ms"))
+		printf("pruning    %s behind\n", time_of(o, "overdue_ms"));
+	if (json_get_number(o, "ageing_lag_ms") >= MS_HOUR)
+		printf("ageing     %s late, after a stop or a jump of the "
+		       "clock\n",
+		       time_of(o, "ageing_lag_ms"));
+	if (json_get_number(o, "votes_lacking"))
+		printf("lacks      the ballots of %s of the ended votes\n",
+		       show_count(json_get_number(o, "votes_lacking")));
+}
+
 static void show_growth(const json_t *o)
 {
-	if (!json_get_number(o, "growth_measured_ms")) {
-		puts("growth     not known yet: it takes ten minutes to "
-		     "measure");
+	if (!json_object_get(o, "growth_bytes_per_day")) {
+		puts("growth     not known yet: too few blocks");
 		return;
 	}
-	printf("growth     %s a day, by the last %s",
-	       bytes_of(o, "growth_bytes_per_day"),
-	       time_of(o, "growth_measured_ms"));
+	printf("growth     %s a day, ", bytes_of(o, "growth_bytes_per_day"));
+	if (json_get_number(o, "growth_measured_ms"))
+		printf("by the last %s", time_of(o, "growth_measured_ms"));
+	else
+		printf("a first estimate");
 	if (json_get_number(o, "level_in_ms"))
 		printf("; blocks level off in %s, then %s a day",
 		       time_of(o, "level_in_ms"),
@@ -81,6 +98,7 @@ static void show_stats(struct cli *cli, const json_t *o)
 						     : "all",
 		       time_of(o, "held_ms"),
 		       show_count(json_get_number(o, "first_height")));
+		show_delays(o);
 		show_growth(o);
 		putchar('\n');
 	}

@@ -40,6 +40,30 @@ static void tell(void *context, uint64_t done_bytes)
 	progress_step(p, done < p->total ? done : p->total);
 }
 
+/* The node learns that nothing is dead, or it would compact again. */
+static enum err compact_all(struct compaction *c, struct err_text *text)
+{
+	struct store_batch changes;
+	const struct store_batch *list = &changes;
+	struct prune_mark mark;
+	uint64_t base;
+	enum err e = blockstore_base(c->store, &base);
+
+	if (!e)
+		e = prune_mark_read(&mark, c->store, base, text);
+	if (e)
+		return e;
+	c->dead_bytes = mark.dead_bytes;
+	e = compaction_run(c, NULL, text);
+	if (e)
+		return e;
+	store_batch_init(&changes);
+	compaction_finish(c, &mark, &changes);
+	e = store_write(c->store, &list, 1, true, text);
+	store_batch_fini(&changes);
+	return e;
+}
+
 static int compact_stopped(struct cli *cli)
 {
 	struct progress progress;
@@ -63,7 +87,7 @@ static int compact_stopped(struct cli *cli)
 	if (!e && !cli->dry_run) {
 		progress_begin(&progress, cli, "compacting", "MiB",
 			       before >> 20);
-		e = compaction_run(&c, NULL, &text);
+		e = compact_all(&c, &text);
 		progress_end(&progress, e ? c.done_bytes >> 20 : before >> 20);
 		after = store_size(c.store);
 	}

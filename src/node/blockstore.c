@@ -151,6 +151,14 @@ static struct store_key key_present(const struct batch_ref *ref)
 	return key;
 }
 
+struct store_key key_present_of(uint32_t origin)
+{
+	struct store_key key = key_batches_of(origin);
+
+	key.data[0] = 'p';
+	return key;
+}
+
 void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 			  struct bytes raw)
 {

@@ -2,6 +2,8 @@
  *
  *	!base                           header of the last block not held
  *	!pruned, !growth                see keep/prune.h, keep/forecast.h
+ *	!compacting                     see keep/compaction.c
+ *	!gone origin(4)                 highest sequence(8) that was pruned
  *	f, g                            empty: see blockstore_put_fences
  *	h height(8)                     block: ledger/stored.h
  *	f height(8)                     finalization of just that block
@@ -45,6 +47,9 @@ struct store_key key_events(uint64_t height);
 struct store_key key_batch(const struct batch_ref *ref);
 /* All batches of an origin start with it. */
 struct store_key key_batches_of(uint32_t origin);
+/* And their records `p` with this. Search those: a search reads all deleted
+ * records in its way, and deleted batches may be gigabytes. */
+struct store_key key_present_of(uint32_t origin);
 struct store_key key_unfinished(const struct batch_ref *ref);
 struct store_key key_tx(const struct hash *id);
 struct store_key key_candidate(uint64_t view, const struct hash *digest);

@@ -135,12 +135,24 @@ static char *copy_text(const char *value)
 	return mem_copy(value, strlen(value) + 1);
 }
 
-static bool parse_keep(uint64_t *ms, const char *value)
+static enum err parse_keep(uint64_t *out, const char *value,
+			   struct err_text *text)
 {
-	if (strcmp(value, "all") != 0)
-		return span_parse(ms, value);
-	*ms = 0;
-	return true;
+	uint64_t ms = 0;
+
+	if (strcmp(value, "all") != 0 && !span_parse(&ms, value))
+		return err_set(text, ERR_CONFIG,
+			       "keep: \"%.32s\" is neither all nor a time like "
+			       "90d (days), 12h or 45s",
+			       value);
+	/* Months read as minutes would cost nearly all history. */
+	if (strchr(value, 'm'))
+		return err_set(text, ERR_CONFIG,
+			       "keep: \"%.32s\" is ambiguous: write %llud for "
+			       "months, or %llus for minutes",
+			       value, ms / 60000 * 30ull, ms / 1000ull);
+	*out = ms;
+	return ERR_OK;
 }
 
 static enum err set_text(struct config_set *set, enum config_key key,
@@ -151,11 +163,8 @@ static enum err set_text(struct config_set *set, enum config_key key,
 	if (ROWS[key].words[0] && !is_one_of(value, ROWS[key].words))
 		return err_set(text, ERR_CONFIG, "%s: \"%s\" is none of: %s",
 			       ROWS[key].key, value, ROWS[key].words);
-	if (key == KEY_keep && !parse_keep(&set->config.keep_ms, value))
-		return err_set(text, ERR_CONFIG,
-			       "keep: \"%.32s\" is neither all nor a time like "
-			       "90d (days), 12h, 30m (minutes) or 45s",
-			       value);
+	if (key == KEY_keep && parse_keep(&set->config.keep_ms, value, text))
+		return ERR_CONFIG;
 	free(*to);
 	*to = copy_text(value);
 	return ERR_OK;

@@ -176,7 +176,7 @@ static bool take_sequence(void *context, struct bytes key, struct bytes value)
 static enum err choose_sequence(struct node *n, struct err_text *text)
 {
 	uint64_t last = 0, now = clock_wall_ms() * 1000;
-	struct store_key key = key_batches_of(n->epoch.origin);
+	struct store_key key = key_present_of(n->epoch.origin);
 	enum err e = ERR_NOT_FOUND;
 
 	if (now < n->commit.durable_time_ms * 1000)

@@ -30,6 +30,10 @@ def stats(node):
     return {name: int(value) for name, value in node.rpc("db.stats").items()}
 
 
+def health(node):
+    return finding(node.rpc("node.health")["checks"], "keep")
+
+
 def first(node):
     return int(node.status()["first_height"])
 
@@ -180,7 +184,8 @@ def test_keep_changes(context):
     node = net.nodes[0]
     _, cast = votes(net, 12)
     heights = [int(row["height"]) for row in cast]
-    expect("a forecast", "growth_bytes_per_day" in stats(node), False)
+    expect("a first estimate", (stats(node)["growth_measured_ms"],
+                                stats(node)["growth_bytes_per_day"] > 0), (0, True))
     db(node, "compact")  # There is a snapshot now, so blocks could go.
     net.move_on(365 * DAY_S)
     wait_until("block time has jumped", 30,
@@ -190,6 +195,8 @@ def test_keep_changes(context):
     expect("the first block", first(node), 1)
     expect("days measured", stats(node)["growth_measured_ms"] // (1000 * DAY_S),
            365)
+    expect("days of lag", round(stats(node)["ageing_lag_ms"] / (1000 * DAY_S)), 365)
+    expect("that it is told", " late" in health(node)["text"], True)
 
     restart(node, "1s")
     wait_pruned(node, heights[-1])
@@ -205,14 +212,42 @@ def test_keep_changes(context):
     votes(net, 3)
     is_whole(node)
     expect("the first block", first(node), held)
-    for word in ("90", "0d", "-1d", "1.5d", "90 days", "1y", "", "none",
-                 "99999999999999999999d"):
+    restart(node, "90d")
+    expect("lag after keep: all", stats(node)["ageing_lag_ms"] < 60000, True)
+    wrong = ("90", "0d", "-1d", "1.5d", "90 days", "1y", "", "none", "6M",
+             "99999999999999999999d")
+    for word, advice in {**dict.fromkeys(wrong, "like 90d"),
+                         "6m": "180d for months, or 360s for minutes"}.items():
         done = subprocess.run(
             [os.path.join(context.build, "bcai-govd"), "--check-config",
              "--data-dir", node.folder], env={**os.environ, **keep(word)},
             check=False, capture_output=True, text=True)
-        expect(f"keep: {word}", (done.returncode > 0, "like 90d" in done.stderr),
+        expect(f"keep: {word}", (done.returncode > 0, advice in done.stderr),
                (True, True))
+
+
+def test_keep_blocked(context):
+    """Without a snapshot nothing is pruned, and the node says so; db compact on
+    the stopped node leaves nothing dead"""
+    net = context.network(validators=1, voters=PEOPLE, params=BRISK)
+    node = net.nodes[0]
+    node.stop()
+    in_the_way = pathlib.Path(node.folder, "snapshots")
+    shutil.rmtree(in_the_way, ignore_errors=True)
+    in_the_way.touch()
+    node.start(environment=keep("1s"))
+    _, cast = votes(net, 2)
+    wait_until("it is blocked", 60, lambda: stats(node)["pruning_blocked"], 0.3)
+    expect("the finding", (health(node)["ok"], "no snapshot" in health(node)["text"],
+                           "level_in_ms" in stats(node)), (False, True, False))
+    in_the_way.unlink()
+    wait_pruned(node, int(cast[-1]["height"]))
+    expect("health, and dead bytes",
+           (health(node)["ok"], stats(node)["dead_bytes"] > 0), (True, True))
+    node.stop()
+    db(node, "compact")
+    node.start()
+    expect("dead bytes", stats(node)["dead_bytes"], 0)
 
 
 def files(folder):

@@ -28,16 +28,16 @@ static void remove_store(struct compaction *c)
 }
 
 /* A block, a batch and an id for each height. */
-static void change(struct store *s, uint64_t count, bool put)
+static void change(struct store *s, uint64_t from, uint64_t to, bool put)
 {
 	static const uint8_t VALUE[VALUE_BYTES];
 	struct store_batch b;
 	const struct store_batch *list = &b;
 
 	store_batch_init(&b);
-	for (uint64_t h = 1; h <= count; h++) {
-		const struct batch_ref ref = {.origin = (uint32_t)(h % 3),
-					      .sequence = h};
+	for (uint64_t h = from; h <= to; h++) {
+		struct batch_ref ref = {.origin = (uint32_t)(h % 3),
+					.sequence = h};
 		const struct hash id = {{(uint8_t)h, (uint8_t)(h >> 8)}};
 		const struct store_key keys[] = {key_block(h), key_tx(&id)};
 
@@ -47,6 +47,8 @@ static void change(struct store *s, uint64_t count, bool put)
 			blockstore_put(&b, &keys[0], VALUE, VALUE_BYTES);
 			blockstore_put(&b, &keys[1], VALUE, VALUE_BYTES);
 		} else {
+			assert_int_equal(prune_gone_put(s, &b, &ref, 1, NULL),
+					 ERR_OK);
 			blockstore_delete_batch(&b, &ref);
 			store_batch_delete(&b, keys[0].data, keys[0].size);
 			store_batch_delete(&b, keys[1].data, keys[1].size);
@@ -58,6 +60,7 @@ static void change(struct store *s, uint64_t count, bool put)
 
 static void expect_heights(struct compaction *c, uint64_t count)
 {
+	c->cursor = 0;
 	c->done_bytes = 0;
 	assert_int_equal(compaction_run(c, NULL, NULL), ERR_OK);
 	assert_in_range(store_size(c->store), count * HEIGHT_BYTES,
@@ -71,12 +74,79 @@ static void pruned_ranges_shrink_and_the_rest_is_left_alone(void **state)
 
 	(void)state;
 	open_store(&c, folder);
-	change(c.store, 6000, true);
+	change(c.store, 1, 6000, true);
 	expect_heights(&c, 6000);
 	c.swept = 1500;
-	change(c.store, c.swept, false);
+	change(c.store, 1, c.swept, false);
 	expect_heights(&c, 4500);
 	assert_true(c.done_bytes < 4000 * HEIGHT_BYTES);
+	remove_store(&c);
+}
+
+struct reach {
+	const struct compaction *of;
+	uint64_t sequence[3]; /* by origin, where its last slice ended */
+};
+
+static void note_reach(void *context, uint64_t done_bytes)
+{
+	struct reach *r = context;
+	const unsigned __int128 key = r->of->cursor - 1;
+
+	(void)done_bytes;
+	if (key >> 120 == 'b')
+		r->sequence[(uint32_t)(key >> 88) % 3] = (uint64_t)(key >> 24);
+}
+
+/* By the cursor: in so small a store, other slices take the batches along. */
+static void batches_go_behind_any_number_that_stay(void **state)
+{
+	char folder[] = "/tmp/bcai-compaction-XXXXXX";
+	struct compaction c = {.swept = 1802, .tell = note_reach};
+	struct reach reach = {.of = &c};
+
+	(void)state;
+	c.context = &reach;
+	open_store(&c, folder);
+	change(c.store, 1, 4000, true);
+	change(c.store, 1200, c.swept, false);
+	assert_int_equal(compaction_run(&c, NULL, NULL), ERR_OK);
+	for (size_t origin = 0; origin < 3; origin++)
+		assert_int_equal(reach.sequence[origin], 1800 + origin);
+	remove_store(&c);
+}
+
+static void stop_behind_a_slice(void *stop, uint64_t done_bytes)
+{
+	atomic_store((atomic_bool *)stop, done_bytes > 0);
+}
+
+static void one_that_is_stopped_again_and_again_ends(void **state)
+{
+	char folder[] = "/tmp/bcai-compaction-XXXXXX";
+	atomic_bool stop = false;
+	struct compaction c = {
+		.dead_bytes = 5, .tell = stop_behind_a_slice, .context = &stop};
+	struct prune_mark mark = {.dead_bytes = 7};
+	struct store_batch b = {0};
+	const struct store_batch *list = &b;
+	unsigned stops = 0;
+
+	(void)state;
+	open_store(&c, folder);
+	change(c.store, 1, 3000, true);
+	while (stops < 9 && compaction_run(&c, &stop, NULL) != ERR_OK) {
+		stops++;
+		c.cursor = c.dead_bytes = 0;
+		c.done_bytes = 0;
+		assert_true(compaction_resume(&c));
+	}
+	assert_in_range(stops, 2, 8);
+	compaction_finish(&c, &mark, &b);
+	assert_int_equal(store_write(c.store, &list, 1, false, NULL), ERR_OK);
+	assert_int_equal(mark.dead_bytes, 2);
+	assert_false(compaction_resume(&c));
+	store_batch_fini(&b);
 	remove_store(&c);
 }
 
@@ -88,9 +158,9 @@ static void what_a_view_held_goes_the_next_time(void **state)
 
 	(void)state;
 	open_store(&c, folder);
-	change(c.store, 300, true);
+	change(c.store, 1, 300, true);
 	view = store_view(c.store);
-	change(c.store, 200, false);
+	change(c.store, 1, 200, false);
 	assert_int_equal(store_views_made(c.store), 1);
 	later = store_view(c.store);
 	expect_heights(&c, 300);
@@ -107,6 +177,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			pruned_ranges_shrink_and_the_rest_is_left_alone),
+		cmocka_unit_test(batches_go_behind_any_number_that_stay),
+		cmocka_unit_test(one_that_is_stopped_again_and_again_ends),
 		cmocka_unit_test(what_a_view_held_goes_the_next_time),
 	};
 

@@ -222,6 +222,24 @@ static void local_anchors_keep_their_certificates(void **state)
 	end(&s);
 }
 
+static void the_highest_batch_that_went_is_recorded(void **state)
+{
+	struct batch_ref last, early = ref_of(2);
+	struct prune_step s;
+
+	(void)state;
+	begin(&s);
+	prune(&s, 20);
+	assert_int_equal(prune_gone_put(s.store, &s.changes, &early, 1, NULL),
+			 ERR_OK);
+	store(s.store, &s.changes);
+	assert_int_equal(prune_gone_next(s.store, &last, 0, NULL), ERR_OK);
+	assert_int_equal(last.sequence, 20);
+	assert_int_equal(prune_gone_next(s.store, &last, 1, NULL),
+			 ERR_NOT_FOUND);
+	end(&s);
+}
+
 /* ---- In a node ---- */
 
 static bool has_two_blocks(struct scene *s, void *context)
@@ -291,10 +309,58 @@ static void a_batch_stays_for_a_block_in_flight(void **state)
 	scene_free(s);
 }
 
+static void noting_does_not_pile_up_listed_batches(void **state)
+{
+	static const struct batch_ref MANY[5000];
+	struct made_block b[2];
+	struct scene *s = killed_while_pruning(b);
+	const struct pruning *p = &s->node->keep->pruning;
+
+	(void)state;
+	while (!p->in_round)
+		ev_run(s->node->loop, EVRUN_ONCE);
+	keep_on_block(s->node, MANY, 5000);
+	while (p->relisted_count > 0)
+		ev_run(s->node->loop, EVRUN_ONCE);
+	assert_int_equal(p->mark.swept, 0);
+	scene_wait(s, is_swept, NULL);
+	scene_free(s);
+}
+
+static uint64_t store_bytes(struct scene *s)
+{
+	struct admin_figure first;
+
+	assert_int_equal(keep_figures(s->node, &first, 1), 1);
+	return first.value;
+}
+
+static bool is_small(struct scene *s, void *context)
+{
+	(void)context;
+	return store_bytes(s) < UINT32_MAX;
+}
+
+static void a_large_store_is_measured_beside_the_loop(void **state)
+{
+	struct made_block b[2];
+	struct scene *s = killed_while_pruning(b);
+
+	(void)state;
+	s->node->keep->sizes = (struct sizes){.files = UINT32_MAX};
+	assert_int_equal(store_bytes(s), UINT32_MAX);
+	usage_on_second(s->node);
+	scene_wait(s, is_small, NULL);
+	scene_free(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_batch_stays_for_a_block_in_flight),
+		cmocka_unit_test(noting_does_not_pile_up_listed_batches),
+		cmocka_unit_test(a_large_store_is_measured_beside_the_loop),
+		cmocka_unit_test(the_highest_batch_that_went_is_recorded),
 		cmocka_unit_test(all_of_a_height_goes_up_to_a_checkpoint),
 		cmocka_unit_test(
 			a_batch_goes_with_the_last_block_that_lists_it),

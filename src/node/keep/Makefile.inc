@@ -1,5 +1,6 @@
 libnode_a_SOURCES += \
 	src/node/keep/compaction.c src/node/keep/compaction.h \
+	src/node/keep/delay.c \
 	src/node/keep/forecast.c src/node/keep/forecast.h \
 	src/node/keep/keep.c src/node/keep/keep.h \
 	src/node/keep/parts.h \

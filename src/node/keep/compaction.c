@@ -5,6 +5,7 @@
 #include "storage/datadir.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* LevelDB has one thread for this and for the merging that writes wait for. */
@@ -12,12 +13,13 @@
 /* A slice is written anew with the tables that it overlaps. */
 #define ROOM_BYTES (8 * SLICE_BYTES)
 #define NAP_MS	   20u
-/* Of an origin's oldest batches, so many may have outlived later ones. */
-#define STRAGGLERS 256u
 
 /* A place among the keys is their first bytes as a number, to be halved. */
 #define PLACE_BYTES 16u
 #define PLACE_LAST  (~(unsigned __int128)0)
+
+/* swept(8) dead_bytes(8) cursor(16), from the first slice to the finish. */
+static const struct store_key KEY_CURSOR = {"!compacting", 11};
 
 struct run {
 	struct compaction *order;
@@ -97,6 +99,56 @@ static enum err rest_until(const struct run *r, uint64_t until_ms)
 	return ERR_SHUTTING_DOWN;
 }
 
+static enum err move_cursor(const struct run *r, unsigned __int128 to)
+{
+	struct compaction *c = r->order;
+	struct store_batch changes;
+	const struct store_batch *list = &changes;
+	uint8_t raw[2 * 8 + PLACE_BYTES];
+	struct writer w;
+	enum err e;
+
+	c->cursor = to;
+	writer_init(&w, raw, sizeof(raw));
+	write_u64(&w, c->swept);
+	write_u64(&w, c->dead_bytes);
+	write_u64(&w, (uint64_t)(to >> 64));
+	write_u64(&w, (uint64_t)to);
+	store_batch_init(&changes);
+	blockstore_put(&changes, &KEY_CURSOR, raw, w.size);
+	e = store_write(c->store, &list, 1, true, r->text);
+	store_batch_fini(&changes);
+	return e;
+}
+
+bool compaction_resume(struct compaction *c)
+{
+	struct reader r;
+	uint8_t *raw;
+	size_t size;
+
+	if (blockstore_get(c->store, &KEY_CURSOR, &raw, &size) != ERR_OK)
+		return false;
+	reader_init(&r, raw, size);
+	c->swept = read_u64(&r);
+	c->dead_bytes = read_u64(&r);
+	c->cursor = read_u64(&r);
+	c->cursor = c->cursor << 64 | read_u64(&r);
+	free(raw);
+	return reader_done(&r);
+}
+
+void compaction_finish(const struct compaction *c, struct prune_mark *mark,
+		       struct store_batch *to)
+{
+	store_batch_delete(to, KEY_CURSOR.data, KEY_CURSOR.size);
+	if (c->dead_bytes == 0)
+		return;
+	mark->dead_bytes -= c->dead_bytes < mark->dead_bytes ? c->dead_bytes
+							     : mark->dead_bytes;
+	prune_mark_put(to, mark);
+}
+
 static enum err compact_slice(const struct run *r, unsigned __int128 from,
 			      unsigned __int128 to)
 {
@@ -109,6 +161,8 @@ static enum err compact_slice(const struct run *r, unsigned __int128 from,
 	if (!e)
 		e = store_reclaim(c->store, key_at(a, from), key_at(b, to),
 				  r->text);
+	if (!e && to > c->cursor)
+		e = move_cursor(r, to);
 	if (e)
 		return e;
 	c->done_bytes += bytes;
@@ -118,11 +172,14 @@ static enum err compact_slice(const struct run *r, unsigned __int128 from,
 						(clock_mono_ms() - began_ms));
 }
 
+/* The ranges of a run ascend, so that one cursor tells what is done. */
 static enum err compact(const struct run *r, unsigned __int128 from,
 			unsigned __int128 to)
 {
 	enum err e = ERR_OK;
 
+	if (from < r->order->cursor)
+		from = r->order->cursor;
 	while (!e && from < to) {
 		unsigned __int128 end = slice_end(r->order->store, from, to);
 
@@ -132,40 +189,21 @@ static enum err compact(const struct run *r, unsigned __int128 from,
 	return e;
 }
 
-struct oldest {
-	struct batch_ref last;
-	size_t count;
-};
-
-static bool take_oldest(void *context, const struct batch_ref *ref,
-			uint64_t needed)
-{
-	struct oldest *o = context;
-
-	(void)needed;
-	o->last = *ref;
-	return ++o->count < STRAGGLERS;
-}
-
-/* Sequences rise, so what is gone of an origin lies before what is held. */
 static enum err compact_batches(const struct run *r)
 {
-	struct batch_ref from = {0};
+	struct batch_ref last;
 
-	for (;;) {
-		const unsigned __int128 start = place_of(key_batch(&from));
-		struct oldest o = {.count = 0};
-		enum err e = blockstore_each_batch(r->order->store, &from,
-						   take_oldest, &o, r->text);
+	for (uint32_t origin = 0;; origin = last.origin + 1) {
+		enum err e = prune_gone_next(r->order->store, &last, origin,
+					     r->text);
 
 		if (e)
+			return e == ERR_NOT_FOUND ? ERR_OK : e;
+		memset(last.digest.b, 0xff, HASH_BYTES);
+		e = compact(r, place_of(key_batches_of(last.origin)),
+			    place_of(key_batch(&last)) + 1);
+		if (e || last.origin == UINT32_MAX)
 			return e;
-		if (o.count < STRAGGLERS || o.last.origin == UINT32_MAX)
-			return compact(r, start, place_of_letter('b' + 1));
-		e = compact(r, start, place_of(key_batch(&o.last)));
-		if (e)
-			return e;
-		from.origin = o.last.origin + 1;
 	}
 }
 
@@ -176,13 +214,14 @@ static enum err compact_pruned(const struct run *r)
 	struct store_key end = key_block(r->order->swept + 1);
 	enum err e = compact_batches(r);
 
-	for (const char *letter = "fhkqv"; !e && *letter; letter++) {
+	for (const char *letter = "fhkpqtuv"; !e && *letter; letter++) {
+		const bool by_height = strchr("fhkqv", *letter) != NULL;
+
 		end.data[0] = (uint8_t)*letter;
-		e = compact(r, place_of_letter(*letter), place_of(end));
-	}
-	for (const char *letter = "ptu"; !e && *letter; letter++)
 		e = compact(r, place_of_letter(*letter),
-			    place_of_letter(*letter + 1));
+			    by_height ? place_of(end)
+				      : place_of_letter(*letter + 1));
+	}
 	return e;
 }
 

@@ -3,7 +3,7 @@
 #ifndef BCAI_NODE_KEEP_COMPACTION_H
 #define BCAI_NODE_KEEP_COMPACTION_H
 
-#include "storage/store.h"
+#include "node/keep/prune.h"
 
 #include <stdatomic.h>
 
@@ -12,6 +12,8 @@ struct compaction {
 	const char *data_dir;
 	/* Only where blocks up to this height were; 0: all of the store. */
 	uint64_t swept;
+	uint64_t dead_bytes;	  /* of the mark's, those that it gives back */
+	unsigned __int128 cursor; /* keys below it are done; 0 at first */
 	/* Behind a slice, in multiples of the time that it took. */
 	unsigned rest;
 	/* Of the slices that are done, as large as they were before. */
@@ -25,5 +27,10 @@ struct compaction {
  * work in; those of store_scan and store_write. */
 enum err compaction_run(struct compaction *c, const atomic_bool *stop,
 			struct err_text *text) MUST_USE;
+/* Behind a run that succeeded: the changes that record its end. */
+void compaction_finish(const struct compaction *c, struct prune_mark *mark,
+		       struct store_batch *to);
+/* Fill in the one that was begun in c->store and not finished. False: none. */
+bool compaction_resume(struct compaction *c);
 
 #endif

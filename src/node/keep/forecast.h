@@ -14,10 +14,11 @@ struct growth_sample {
 	uint64_t time_ms;
 	uint64_t history; /* bytes that `keep` bounds */
 	uint64_t lasting; /* all others */
+	uint64_t held_ms; /* the time that the history spans */
 };
 
 #define GROWTH_SAMPLES 168u /* one an hour, for a week */
-#define GROWTH_BYTES   (GROWTH_SAMPLES * 24u)
+#define GROWTH_BYTES   (GROWTH_SAMPLES * 32u)
 
 struct growth {
 	struct growth_sample samples[GROWTH_SAMPLES]; /* oldest first */
@@ -33,16 +34,23 @@ void growth_read(struct growth *out, struct bytes raw);
 #define FORECAST_NEVER UINT64_MAX
 
 struct forecast {
-	uint64_t measured_ms;
+	uint64_t measured_ms;		/* 0: a first estimate */
 	uint64_t bytes_per_day;		/* from now on */
 	uint64_t lasting_bytes_per_day; /* when it has levelled off */
+	uint64_t level_in_ms;		/* history grows for so long */
 	uint64_t full_in_ms;		/* never: not in a hundred years */
 };
 
-/* History grows for `level_in_ms` more, which may be never. False: it has not
- * been watched for long enough. */
+struct forecast_terms {
+	uint64_t keep_ms; /* 0: nothing is pruned */
+	uint64_t age_ms;  /* in which the lasting bytes came together */
+	uint64_t free_bytes;
+};
+
+/* Until `g` spans ten minutes, it is estimated from `now` alone. False: that
+ * spans no time either. */
 bool forecast_make(struct forecast *out, const struct growth *g,
-		   const struct growth_sample *now, uint64_t level_in_ms,
-		   uint64_t free_bytes);
+		   const struct growth_sample *now,
+		   const struct forecast_terms *terms);
 
 #endif

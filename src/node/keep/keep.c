@@ -19,8 +19,6 @@
 #define ROUND_REST_MS_MAX 60000u
 /* With more a new round begins: the loop looks at each in every step. */
 #define RELISTED_MAX 4096u
-/* A weekend and a few days of repair. */
-#define SHORT_MS (7 * MS_DAY)
 
 static void end_round(struct node *n, bool more)
 {
@@ -45,9 +43,8 @@ static void on_written(struct node *n, struct pending_write *w)
 	if (w->dropped)
 		return;
 	p->deleting = false;
-	/* Noting goes on in its round, or it might never be done. */
-	if (p->step.more &&
-	    (p->relisted_count < RELISTED_MAX || p->step.bytes == 0))
+	reclaim_consider(n);
+	if (p->step.more && p->relisted_count < RELISTED_MAX)
 		node_arm(n, &p->timer, clock_mono_ms() + STEP_REST_MS);
 	else
 		end_round(n, p->step.more);
@@ -126,6 +123,16 @@ static void tell_trouble(struct pruning *p, enum err e, const char *text)
 		log_info(STORAGE, "pruning goes on");
 }
 
+static void note_waiting(const struct node *n, struct pruning *p)
+{
+	const struct snapshot_file *newest = snapshots_newest(n);
+
+	if (p->step.wanted <= (newest ? newest->head->header.height : 0))
+		p->waits_since_ms = 0;
+	else if (p->waits_since_ms == 0 || p->step.base > n->commit.base)
+		p->waits_since_ms = clock_mono_ms();
+}
+
 static void on_planned(void *context, enum err e, const char *text)
 {
 	struct node *n = context;
@@ -136,6 +143,8 @@ static void on_planned(void *context, enum err e, const char *text)
 	uint64_t allowed =
 		snapshots_allow_pruning(n, s->wanted ? s->wanted : s->base);
 
+	if (!e && !notes)
+		note_waiting(n, p);
 	if (e || !notes)
 		tell_trouble(p, e, text);
 	if (e || (s->base > n->commit.base && s->base > allowed) ||
@@ -234,28 +243,6 @@ bool keep_has_batch(const struct node *n, const struct batch_ref *ref)
 	return blockstore_has_batch(n->store, ref);
 }
 
-bool keep_health(const struct node *n, struct admin_check *out)
-{
-	const char *trouble = n->keep->pruning.trouble.text;
-	const uint64_t keep = n->config->keep_ms;
-
-	out->name = "keep";
-	out->ok = !trouble[0];
-	if (trouble[0])
-		snprintf(out->text, sizeof(out->text),
-			 "nothing is pruned: %.200s", trouble);
-	else
-		snprintf(out->text, sizeof(out->text),
-			 "%s, blocks from height %" PRIu64 " on%s",
-			 n->config->keep, n->commit.base + 1,
-			 keep == 0 || keep >= SHORT_MS
-				 ? ""
-				 : "; that is short: a peer that is away for "
-				   "longer cannot catch up from this node; 7d "
-				   "or more is safer");
-	return keep > 0 || n->commit.base > 0;
-}
-
 void keep_on_second(struct node *n)
 {
 	reclaim_on_second(n);
@@ -292,11 +279,14 @@ enum err keep_open(struct node *n, struct err_text *text)
 	p->step.genesis = &n->genesis_hash;
 	strcpy(p->step.journal, node_path(n, "anchors.log"));
 	e = prune_mark_read(&p->mark, n->store, n->commit.base, text);
+	if (!e)
+		e = usage_open(n, text);
 	if (e)
 		return e;
 	set_clock(n, p);
+	reclaim_open(n);
 	end_round(n, true);
-	return usage_open(n, text);
+	return ERR_OK;
 }
 
 void keep_close(struct node *n)

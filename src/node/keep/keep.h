@@ -21,9 +21,8 @@ bool keep_has_batch(const struct node *n, const struct batch_ref *ref);
 
 /* Compact the whole store, beside the loop. `context` is the node. */
 void keep_compact(void *context);
-/* Fill in rows for db.stats; how many. `store_bytes` is store_size(). */
-size_t keep_figures(struct node *n, struct admin_figure *out, size_t max,
-		    uint64_t store_bytes);
+/* Fill in rows for db.stats; how many. */
+size_t keep_figures(struct node *n, struct admin_figure *out, size_t max);
 /* The row of `health`; false when all is kept, and there is nothing to say. */
 bool keep_health(const struct node *n, struct admin_check *out);
 

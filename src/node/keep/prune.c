@@ -15,6 +15,7 @@
 #define STRAYS_LEAST 64u
 
 static const struct store_key KEY_MARK = {"!pruned", 7};
+static const struct store_key KEY_GONE = {"!gone", 5};
 
 enum err prune_mark_read(struct prune_mark *out, struct store *s, uint64_t base,
 			 struct err_text *text)
@@ -182,6 +183,86 @@ void prune_step_spare_batch(struct prune_step *s, const struct hash *digest)
 	s->batch_count--;
 	memmove(ref, ref + 1,
 		(s->batch_count - (size_t)(ref - s->batches)) * sizeof(*ref));
+}
+
+/* ---- Where batches were ---- */
+
+static struct store_key key_gone(uint32_t origin)
+{
+	struct store_key key = KEY_GONE;
+	struct writer w;
+
+	writer_init(&w, key.data + key.size, sizeof(origin));
+	write_u32(&w, origin);
+	key.size += w.size;
+	return key;
+}
+
+struct gone {
+	struct batch_ref last;
+	bool found;
+};
+
+static bool take_gone(void *context, struct bytes key, struct bytes value)
+{
+	struct gone *g = context;
+	struct reader r;
+
+	reader_init(&r, key.data + KEY_GONE.size, key.size - KEY_GONE.size);
+	g->last.origin = read_u32(&r);
+	g->found = reader_done(&r);
+	reader_init(&r, value.data, value.size);
+	g->last.sequence = read_u64(&r);
+	return false;
+}
+
+enum err prune_gone_next(struct store *s, struct batch_ref *out,
+			 uint32_t origin, struct err_text *text)
+{
+	const struct store_key from = key_gone(origin);
+	struct gone g = {.found = false};
+	enum err e = store_scan(s, (struct bytes){from.data, KEY_GONE.size},
+				(struct bytes){from.data, from.size}, 1,
+				take_gone, &g, text);
+
+	*out = g.last;
+	return e || g.found ? e : ERR_NOT_FOUND;
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+	const struct store_key x = key_batch(a), y = key_batch(b);
+
+	return memcmp(x.data, y.data, x.size);
+}
+
+enum err prune_gone_put(struct store *s, struct store_batch *to,
+			struct batch_ref *batches, size_t count,
+			struct err_text *text)
+{
+	if (count > 0)
+		qsort(batches, count, sizeof(*batches), compare_keys);
+	for (size_t i = 0; i < count; i++) {
+		const struct batch_ref *ref = &batches[i];
+		const struct store_key key = key_gone(ref->origin);
+		struct batch_ref known;
+		uint8_t raw[8];
+		struct writer w;
+		enum err e;
+
+		if (i + 1 < count && ref[1].origin == ref->origin)
+			continue;
+		e = prune_gone_next(s, &known, ref->origin, text);
+		if (e && e != ERR_NOT_FOUND)
+			return e;
+		if (!e && known.origin == ref->origin &&
+		    known.sequence >= ref->sequence)
+			continue;
+		writer_init(&w, raw, sizeof(raw));
+		write_u64(&w, ref->sequence);
+		blockstore_put(to, &key, raw, w.size);
+	}
+	return ERR_OK;
 }
 
 /* ---- Checkpoints ---- */
@@ -356,6 +437,9 @@ enum err prune_step_plan(struct prune_step *s, struct err_text *text)
 	e = find_checkpoints(s, swept ? swept : 1, text);
 	if (!e)
 		e = find_strays(s, swept, text);
+	if (!e)
+		e = prune_gone_put(s->store, &s->changes, s->batches,
+				   s->batch_count, text);
 	if (s->batch_count > 0)
 		qsort(s->batches, s->batch_count, sizeof(s->batches[0]),
 		      compare_digests);

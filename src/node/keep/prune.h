@@ -24,6 +24,16 @@ enum err prune_mark_read(struct prune_mark *out, struct store *s, uint64_t base,
 			 struct err_text *text) MUST_USE;
 void prune_mark_put(struct store_batch *to, const struct prune_mark *mark);
 
+/* Record how far each origin's batches are deleted, for compaction. What is
+ * left does not tell: any number may outlive later ones. Sorts `batches`. */
+enum err prune_gone_put(struct store *s, struct store_batch *to,
+			struct batch_ref *batches, size_t count,
+			struct err_text *text) MUST_USE;
+/* The first origin from `origin` on that has lost batches, and the highest
+ * sequence of those. ERR_NOT_FOUND; errors of store_scan. */
+enum err prune_gone_next(struct store *s, struct batch_ref *out,
+			 uint32_t origin, struct err_text *text) MUST_USE;
+
 struct heights {
 	uint64_t *list; /* Owned. */
 	size_t count, room;

@@ -30,7 +30,8 @@ static void prepare(struct node *n, struct reclaim *r)
 	r->order.swept = r->asked ? 0 : mark->swept;
 	r->order.rest = SLICE_REST;
 	r->order.done_bytes = 0;
-	r->dead_bytes = mark->dead_bytes;
+	r->order.cursor = 0;
+	r->order.dead_bytes = mark->dead_bytes;
 	r->hurried = false;
 	r->views = store_views_made(n->store);
 	set_state(r, RECLAIM_WAITING);
@@ -40,17 +41,20 @@ static enum err work(void *context, const atomic_bool *stop,
 		     struct err_text *text)
 {
 	struct node *n = context;
+	struct reclaim *r = &n->keep->reclaim;
+	enum err e = compaction_run(&r->order, stop, text);
 
-	return compaction_run(&n->keep->reclaim.order, stop, text);
+	if (!e)
+		r->after = usage_measure(n->store);
+	return e;
 }
 
-static void forget_dead(struct node *n, uint64_t bytes)
+static void finish(struct node *n, const struct reclaim *r)
 {
-	struct prune_mark *mark = &n->keep->pruning.mark;
 	struct write_job *job = write_job_new();
 
-	mark->dead_bytes -= bytes;
-	prune_mark_put(&job->changes, mark);
+	n->keep->sizes = r->after;
+	compaction_finish(&r->order, &n->keep->pruning.mark, &job->changes);
 	drive_write(n, &job, NULL, NULL, NULL);
 }
 
@@ -66,8 +70,8 @@ static void on_done(void *context, enum err e, const char *text)
 			  error_info(e)->sentence, text);
 	else if (!e && lasting_is_over(&r->failing))
 		log_info(STORAGE, "the store is compacted again");
-	if (!e && r->dead_bytes > 0)
-		forget_dead(n, r->dead_bytes);
+	if (!e)
+		finish(n, r);
 	set_state(r, RECLAIM_IDLE);
 	if (r->asked)
 		prepare(n, r);
@@ -89,22 +93,33 @@ void reclaim_on_second(struct node *n)
 		}
 		if (!r->asked || !is_late)
 			return;
-		r->dead_bytes = 0;
+		r->order.dead_bytes = 0;
 	}
 	r->asked = false;
 	set_state(r, RECLAIM_RUNNING);
 	chore_start(&r->chore, n->loop, work, on_done, n);
 }
 
+void reclaim_open(struct node *n)
+{
+	struct reclaim *r = &n->keep->reclaim;
+
+	prepare(n, r);
+	if (compaction_resume(&r->order))
+		r->views = 0; /* None has seen what was deleted before. */
+	else
+		*r = (struct reclaim){.state = RECLAIM_IDLE};
+}
+
 void reclaim_consider(struct node *n)
 {
-	const struct bytes first = {NULL, 0}, last = {(const uint8_t *)"~", 1};
+	const struct sizes *z = &n->keep->sizes;
 	const uint64_t dead = n->keep->pruning.mark.dead_bytes;
 	struct reclaim *r = &n->keep->reclaim;
 
 	if (r->state == RECLAIM_IDLE && dead >= DEAD_BYTES_MIN &&
 	    clock_mono_ms() >= r->since_ms + PAUSE_MS &&
-	    dead >= store_range_size(n->store, first, last) / DEAD_PART)
+	    dead >= (z->files - z->unsorted) / DEAD_PART)
 		prepare(n, r);
 }
 

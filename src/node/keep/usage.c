@@ -1,19 +1,19 @@
-/* What the store holds, by kind; measured every hour, and when asked. */
+/* What the store holds, by kind, and how it grows. */
 #include "node/keep/parts.h"
 
 #include "base/clock.h"
+#include "node/ballots/ballots.h"
 #include "node/chore.h"
 #include "node/snapshot/snapshots.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-static const struct store_key KEY_GROWTH = {"!growth", 7};
+/* Up to this size, some thirty files, the loop measures when it is asked. */
+#define SMALL_BYTES (UINT64_C(256) << 20)
+#define MEASURE_MS  30000u
 
-struct sizes {
-	uint64_t state, ballots, blocks, indexes, proofs;
-	uint64_t unsorted; /* LevelDB's log, mostly */
-};
+static const struct store_key KEY_GROWTH = {"!growth", 7};
 
 static uint64_t between(struct store *s, const char *from, const char *to)
 {
@@ -35,23 +35,35 @@ static uint64_t of_letters(struct store *s, const char *letters)
 	return bytes;
 }
 
-/* Without snapshots. `all` is the size of its files. */
-static struct growth_sample measure(struct store *s, struct sizes *z,
-				    uint64_t all)
+struct sizes usage_measure(struct store *s)
 {
+	struct sizes z = {.mono_ms = clock_mono_ms()};
 	uint64_t sorted;
 
-	z->state = between(s, "s", "sB") + between(s, "sC", "t");
-	z->ballots = between(s, "sB", "sC") + of_letters(s, "ijl");
-	z->blocks = of_letters(s, "bcfhv");
-	z->indexes = of_letters(s, "ptu");
-	z->proofs = of_letters(s, "ekqwz");
-	sorted = z->state + z->ballots + z->blocks + z->indexes + z->proofs;
-	z->unsorted = all > sorted ? all - sorted : 0;
+	z.files = store_size(s);
+	z.state = between(s, "s", "sB") + between(s, "sC", "t");
+	z.ballots = between(s, "sB", "sC") + of_letters(s, "ijl");
+	z.blocks = of_letters(s, "bcfhv");
+	z.indexes = of_letters(s, "ptu");
+	z.proofs = of_letters(s, "ekqwz");
+	sorted = z.state + z.ballots + z.blocks + z.indexes + z.proofs;
+	z.unsorted = z.files > sorted ? z.files - sorted : 0;
+	return z;
+}
+
+/* Dead records and snapshots come and go, which is no growth. But there is
+ * always one snapshot, and it grows with the state. */
+static struct growth_sample sample_of(const struct keep *k, uint64_t held_ms)
+{
+	const struct sizes *z = &k->sizes;
+	const uint64_t history = z->blocks + z->indexes + z->unsorted;
+	const uint64_t dead = k->pruning.mark.dead_bytes;
+
 	return (struct growth_sample){
 		.time_ms = clock_wall_ms(),
-		.history = z->blocks + z->indexes + z->unsorted,
-		.lasting = z->state + z->ballots + z->proofs};
+		.history = history > dead ? history - dead : 0,
+		.lasting = 2 * z->state + z->ballots + z->proofs,
+		.held_ms = held_ms};
 }
 
 enum err usage_open(struct node *n, struct err_text *text)
@@ -61,6 +73,7 @@ enum err usage_open(struct node *n, struct err_text *text)
 	enum err e = store_get(n->store, &raw, &size, KEY_GROWTH.data,
 			       KEY_GROWTH.size, text);
 
+	n->keep->sizes = usage_measure(n->store);
 	if (e)
 		return e == ERR_NOT_FOUND ? ERR_OK : e;
 	growth_read(&n->keep->growth, (struct bytes){raw, size});
@@ -68,31 +81,26 @@ enum err usage_open(struct node *n, struct err_text *text)
 	return ERR_OK;
 }
 
-/* A large store has too many files for the loop to count. */
 static enum err take_sample(void *context, const atomic_bool *stop,
 			    struct err_text *text)
 {
 	struct node *n = context;
-	struct sizes sizes;
 
 	(void)stop;
 	(void)text;
-	n->keep->sample = measure(n->store, &sizes, store_size(n->store));
+	n->keep->sampled = usage_measure(n->store);
 	return ERR_OK;
 }
 
-static void on_sample(void *context, enum err e, const char *text)
+static void record_growth(struct node *n)
 {
-	struct node *n = context;
+	const struct growth_sample now =
+		sample_of(n->keep, delay_of(n).held_ms);
 	uint8_t raw[GROWTH_BYTES];
 	struct write_job *job;
 	struct writer w;
 
-	(void)text;
-	if (e)
-		return; /* It is still due. */
-	n->keep->sample.lasting += snapshots_bytes(n);
-	growth_add(&n->keep->growth, &n->keep->sample);
+	growth_add(&n->keep->growth, &now);
 	writer_init(&w, raw, sizeof(raw));
 	growth_write(&w, &n->keep->growth);
 	job = write_job_new();
@@ -100,50 +108,72 @@ static void on_sample(void *context, enum err e, const char *text)
 	drive_write(n, &job, NULL, NULL, NULL);
 }
 
+/* Who catches up grows by years in a day. */
+static bool is_record_due(struct node *n)
+{
+	return growth_is_due(&n->keep->growth, clock_wall_ms()) &&
+	       health_is_synced(n);
+}
+
+static void on_sample(void *context, enum err e, const char *text)
+{
+	struct node *n = context;
+	struct keep *k = n->keep;
+
+	(void)text;
+	if (e)
+		return; /* It is still due. */
+	/* A compaction may have ended meanwhile. */
+	if (k->sampled.mono_ms > k->sizes.mono_ms)
+		k->sizes = k->sampled;
+	if (is_record_due(n))
+		record_growth(n);
+}
+
 void usage_on_second(struct node *n)
 {
 	struct keep *k = n->keep;
 
-	/* Who catches up grows by years in a day. */
-	if (!k->sampling && growth_is_due(&k->growth, clock_wall_ms()) &&
-	    health_is_synced(n))
+	if (!k->sampling && (clock_mono_ms() >= k->sizes.mono_ms + MEASURE_MS ||
+			     is_record_due(n)))
 		chore_start(&k->sampling, n->loop, take_sample, on_sample, n);
 }
 
-/* From the oldest block that is held to the newest. */
-static uint64_t held_ms(const struct node *n)
+static struct sizes present_sizes(struct node *n)
 {
-	struct block_header first;
-
-	if (blockstore_header(n->store, &first, n->commit.base + 1) != ERR_OK)
-		return 0;
-	return clock_span_ms(first.time_ms, n->commit.durable_time_ms);
+	if (n->keep->sizes.files <= SMALL_BYTES)
+		n->keep->sizes = usage_measure(n->store);
+	return n->keep->sizes;
 }
 
-static uint64_t level_in_ms(const struct node *n, uint64_t held)
+static struct forecast forecast_of(const struct node *n, const struct delay *d,
+				   uint64_t room)
 {
-	const uint64_t keep = n->config->keep_ms;
+	const struct growth_sample now = sample_of(n->keep, d->held_ms);
+	struct forecast_terms terms = {n->config->keep_ms, d->held_ms, room};
+	struct forecast f = {0, FORECAST_NEVER, FORECAST_NEVER, FORECAST_NEVER,
+			     FORECAST_NEVER};
 
-	if (keep == 0 || n->keep->pruning.trouble.text[0])
-		return FORECAST_NEVER;
-	/* Right behind a round a little less may be held. */
-	return held >= keep - keep / 100 ? 0 : keep - held;
+	if (d->blocked || d->overdue_ms > 0)
+		terms.keep_ms = 0;
+	if (n->commit.base > 0)
+		terms.age_ms = clock_span_ms(n->genesis->time_ms,
+					     n->commit.durable_time_ms);
+	(void)forecast_make(&f, &n->keep->growth, &now, &terms);
+	return f;
 }
 
-size_t keep_figures(struct node *n, struct admin_figure *out, size_t max,
-		    uint64_t store_bytes)
+size_t keep_figures(struct node *n, struct admin_figure *out, size_t max)
 {
 	const struct keep *k = n->keep;
-	const uint64_t held = held_ms(n), level = level_in_ms(n, held);
 	const uint64_t room = data_dir_free_bytes(n->config->data_dir);
-	struct forecast f = {0, FORECAST_NEVER, FORECAST_NEVER, FORECAST_NEVER};
-	struct sizes z;
-	struct growth_sample now = measure(n->store, &z, store_bytes);
+	const uint64_t lacking = closed_ballots_lacking(n);
+	const struct sizes z = present_sizes(n);
+	const struct delay d = delay_of(n);
+	const struct forecast f = forecast_of(n, &d, room);
 	size_t count = 0;
-
-	now.lasting += snapshots_bytes(n);
-	(void)forecast_make(&f, &k->growth, &now, level, room);
 	const struct admin_figure rows[] = {
+		{"store_bytes", z.files},
 		{"state_bytes", z.state},
 		{"ballots_bytes", z.ballots},
 		{"blocks_bytes", z.blocks},
@@ -154,11 +184,14 @@ size_t keep_figures(struct node *n, struct admin_figure *out, size_t max,
 		{"free_bytes", room},
 		{"keep_ms", n->config->keep_ms},
 		{"first_height", n->commit.base + 1},
-		{"held_ms", held},
+		{"held_ms", d.held_ms},
+		{"ageing_lag_ms", d.lag_ms},
+		{"overdue_ms", d.overdue_ms},
+		{"pruning_blocked", d.blocked != NULL},
 		{"growth_measured_ms", f.measured_ms},
 		{"growth_bytes_per_day", f.bytes_per_day},
 		{"lasting_bytes_per_day", f.lasting_bytes_per_day},
-		{"level_in_ms", level},
+		{"level_in_ms", f.level_in_ms},
 		{"full_in_ms", f.full_in_ms},
 		{"pruned_height", k->pruning.mark.swept},
 		{"dead_bytes", k->pruning.mark.dead_bytes},
@@ -166,6 +199,7 @@ size_t keep_figures(struct node *n, struct admin_figure *out, size_t max,
 		{"compacted_bytes", k->reclaim.order.done_bytes},
 		{"compactions", k->reclaim.done},
 		{"compactions_failed", k->reclaim.failed},
+		{"votes_lacking", lacking ? lacking : FORECAST_NEVER},
 	};
 
 	/* What is not known, or will not happen, is left out. */
