@@ -77,9 +77,9 @@ class Past:
     def gov(self, *words):
         return self.bench.gov("--data-dir", self.first, *words)
 
-    def load(self, *words):
+    def load(self, *words, clients=None):
         run = self.bench.gov("load", "--network", self.folder, "--clients",
-                             str(self.clients), *words, timeout=3600)
+                             str(clients or self.clients), *words, timeout=3600)
         if run["refused"]:
             raise SystemExit(f"bench: refused: {run['refusals']}")
         return run
@@ -108,8 +108,8 @@ class Past:
         return int(self.gov("db", "stats")[name])
 
     def p99_ms(self, seconds):
-        return self.load("--clients", "1000", "--rate", str(RATE),
-                         "--seconds", str(seconds))["latency_ms"]["p99"]
+        return self.load("--rate", str(RATE), "--seconds", str(seconds),
+                         clients=min(self.clients, 1000))["latency_ms"]["p99"]
 
     def longest_answer_ms(self, goes_on):
         """No turn of the loop was longer while that was so."""
@@ -135,7 +135,7 @@ class Past:
         """From an empty folder to a node that is ready; the peer has to make the
         snapshot first, for its state has just changed."""
         time.sleep(ACCOUNTS / 25000)  # Its rest behind the last one.
-        self.load("--clients", "1", "--txs", "1")
+        self.load("--txs", "1", clients=1)
         time.sleep(6)
         words = self.join_words()
         began = time.monotonic()
@@ -174,7 +174,7 @@ def backups(past, show):
 def pauses(past, show):
     """A node that has just started makes a snapshot of its next checkpoint."""
     unfinished = pathlib.Path(past.first, "snapshots", "unfinished")
-    past.load("--clients", "1", "--txs", "1")
+    past.load("--txs", "1", clients=1)
     wait("a snapshot is begun", unfinished.exists, 60, pause=0.001)
     began = time.monotonic()
     show("snapshot_pause_ms", past.longest_answer_ms(unfinished.exists), "ms", 1)
@@ -263,7 +263,7 @@ def disk(bench, show):
         def pruned():
             last = int(past.gov("checkpoint")["height"])
             past.restart("1s")
-            past.load("--clients", "1", "--txs", "1")
+            past.load("--txs", "1", clients=1)
             wait("all is pruned", lambda: past.figure("pruned_height") >= last)
             past.restart()
             return compacted()
