@@ -164,6 +164,21 @@ static enum err write_all(struct creating *c, struct err_text *text)
 	return e ? e : backup_output_end(&c->output, text);
 }
 
+/* The backup has the node's file byte for byte. */
+static bool blames_snapshot(const struct backup_file *f, struct err_text *text)
+{
+	const struct backup_span *part = &f->parts[BACKUP_SNAPSHOT];
+	struct snapshot_file *snapshot = NULL;
+	const bool blames =
+		part->size > 0 &&
+		!snapshot_file_open_at(&snapshot, f->fd, part->start,
+				       part->size, &f->about.genesis, NULL) &&
+		history_check_chunks(snapshot, text) == ERR_CHECK_FAILED;
+
+	snapshot_file_close(&snapshot);
+	return blames;
+}
+
 static enum err verify(struct creating *c, struct err_text *text)
 {
 	struct err_text why = {""};
@@ -175,6 +190,9 @@ static enum err verify(struct creating *c, struct err_text *text)
 					c->passphrase, &why);
 	if (!e)
 		e = checked_backup_prove(c->checked, c->cli, false, &why);
+	if (e == ERR_CHECK_FAILED && c->checked &&
+	    blames_snapshot(c->checked->file, text))
+		return e;
 	return e ? err_set(text, e,
 			   "%.180s; no backup was kept, and db check looks at "
 			   "the node's data",

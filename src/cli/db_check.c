@@ -119,6 +119,8 @@ int cmd_DB_CHECK(struct cli *cli)
 
 	if (!e)
 		e = store_check(n->store, &stats, &text);
+	if (!e && n->snapshot)
+		e = history_check_chunks(n->snapshot, &text);
 	if (!e)
 		e = replay(cli, &sum, n, &text);
 	stopped_node_close(&n);

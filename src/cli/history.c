@@ -127,7 +127,11 @@ static enum err check_results(struct history *h, const struct stored_block *b)
 		const struct ledger_result *was = &b->results[i];
 		const struct ledger_result *is = &h->update.results[i];
 
-		if (!hash_equal(&was->id, &is->id) || was->code != is->code)
+		if (!hash_equal(&was->id, &is->id) || was->code != is->code ||
+		    was->account != is->account || was->nonce != is->nonce ||
+		    was->proposal != is->proposal ||
+		    was->place.batch != is->place.batch ||
+		    was->place.index != is->place.index)
 			return damaged(h, "a transaction has another outcome");
 	}
 	return ERR_OK;
@@ -299,6 +303,7 @@ static enum err check_snapshot(struct history *h,
 	if (ledger_last_block(h->ledger)->height != h->height)
 		return damaged(h, "its snapshot has another block's state");
 	h->last = head->certificate.checkpoint.block;
+	h->sum->state_root = head->certificate.checkpoint.state_root;
 	h->sealed = block_seals(&head->header);
 	h->sum->snapshot = h->sum->final_height = h->height;
 	h->sum->checkpoints++;
@@ -395,56 +400,79 @@ enum err history_find_snapshot(struct snapshot_file **out, struct store *store,
 	}
 	if (e || base == 0)
 		return e;
-	return err_set(text, ERR_DATA_DAMAGED,
+	/* Not as damage, whose hint would have the last copy wiped. */
+	return err_set(text, ERR_CHECK_FAILED,
 		       "the blocks begin behind height %" PRIu64
-		       ", and no snapshot proves the state; a node that runs "
-		       "makes one at its next checkpoint",
+		       ", and no snapshot proves the state. The node starts "
+		       "without one and makes one at its next checkpoint; "
+		       "if its network is lost, copy db to the validators",
 		       base);
 }
 
+static bool pass_record(void *context, struct bytes key, struct bytes record)
+{
+	drop_record(context, key, record);
+	return true;
+}
+
+enum err history_check_chunks(const struct snapshot_file *f,
+			      struct err_text *text)
+{
+	enum err e = snapshot_file_each(f, pass_record, NULL, text);
+
+	if (e != ERR_DATA_DAMAGED)
+		return e;
+	return err_set(
+		text, ERR_CHECK_FAILED,
+		"the node's file " SNAPSHOT_FOLDER "/%" PRIu64
+		" is damaged: stop the node, remove that file and keep db; "
+		"it makes another at its next checkpoint",
+		f->head->header.height);
+}
+
 /* --- What all of it ends in --- */
+
+/* The block says whose signatures count, never the certificate: the state also
+ * has retired sets, and a next one that unproven blocks may have voted in. */
+static enum err check_final_block(struct history *h, struct bytes raw)
+{
+	struct electorate voters = h->voters;
+	struct block_header header;
+	struct certificate c;
+	struct hash digest;
+	struct reader r;
+
+	if (blockstore_header(h->store, &header, h->height))
+		return damaged(h, "it is final, but missing");
+	if (h->height > h->sum->snapshot + h->sum->blocks)
+		return damaged(h, "a block before it is missing");
+	if (header.epoch < voters.epoch &&
+	    ledger_electorate(h->ledger, &voters, header.epoch))
+		return damaged(h, "the validators of its epoch are unknown");
+	reader_init(&r, raw.data, raw.size);
+	certificate_read(&r, &c);
+	if (!reader_done(&r) || c.what.kind != VOTE_FINALIZE ||
+	    c.what.epoch != header.epoch ||
+	    certificate_verify(&c, &voters, &h->genesis, epochs_check_signature,
+			       NULL))
+		return err_set(h->text, ERR_BAD_CERTIFICATE,
+			       "the finalization of block %" PRIu64, h->height);
+	block_digest(&digest, &h->genesis, &header);
+	if (!hash_equal(&digest, &c.what.digest))
+		return damaged(h, "another block is final there");
+	if (h->height > h->sum->final_height)
+		h->sum->final_height = h->height;
+	return ERR_OK;
+}
 
 static bool take_finalization(void *context, struct bytes key,
 			      struct bytes value)
 {
 	struct history *h = context;
-	struct certificate c;
-	struct electorate voters;
-	struct loaded_block b;
-	struct hash digest;
-	struct reader r;
 
-	reader_init(&r, key.data + 1, key.size - 1);
-	h->height = read_u64(&r);
-	if (h->height <= h->sum->base) /* The snapshot covers it. */
-		return false;
-	reader_init(&r, value.data, value.size);
-	certificate_read(&r, &c);
-	if (reader_done(&r) &&
-	    ledger_electorate(h->ledger, &voters, c.what.epoch)) {
-		h->error = damaged(h, "no block before it begins its epoch");
-		return false;
-	}
-	if (!reader_done(&r) || c.what.kind != VOTE_FINALIZE ||
-	    certificate_verify(&c, &voters, &h->genesis, epochs_check_signature,
-			       NULL)) {
-		h->error = err_set(h->text, ERR_BAD_CERTIFICATE,
-				   "the finalization of block %" PRIu64,
-				   h->height);
-		return false;
-	}
-	if (blockstore_load(h->store, &b, h->height)) {
-		h->error = damaged(h, "it is final, but missing");
-		return false;
-	}
-	block_digest(&digest, &h->genesis, &b.block.header);
-	if (!hash_equal(&digest, &c.what.digest))
-		h->error = damaged(h, "another block is final there");
-	loaded_block_fini(&b);
-	if (h->height > h->sum->snapshot + h->sum->blocks && !h->error)
-		h->error = damaged(h, "a block before it is missing");
-	if (h->height > h->sum->final_height)
-		h->sum->final_height = h->height;
+	h->height = key_height(key);
+	if (h->height > h->sum->base) /* The snapshot covers the others. */
+		h->error = check_final_block(h, value);
 	return false;
 }
 
@@ -457,6 +485,33 @@ static enum err check_finalization(struct history *h)
 	/* A node may have none yet. */
 	if (e == ERR_NOT_FOUND)
 		return ERR_OK;
+	return e ? e : h->error;
+}
+
+static bool refuse_record(void *context, struct bytes key, struct bytes value)
+{
+	struct history *h = context;
+
+	(void)value;
+	h->error = err_set(h->text, ERR_DATA_DAMAGED,
+			   "a record of kind '%c' lies beyond the last block",
+			   key.data[0]);
+	return false;
+}
+
+/* No replay comes by these, and a node would take them for its own. */
+static enum err check_nothing_beyond(struct history *h)
+{
+	const uint64_t next = h->sum->snapshot + h->sum->blocks + 1;
+	const struct store_key from[] = {key_block(next), key_checkpoint(next),
+					 key_term_proof(next), key_events(next),
+					 key_seal(h->voters.epoch + h->sealed)};
+	enum err e = ERR_OK;
+
+	for (size_t i = 0; !e && i < sizeof(from) / sizeof(from[0]); i++)
+		e = store_scan(h->store, (struct bytes){from[i].data, 1},
+			       (struct bytes){from[i].data, from[i].size}, 1,
+			       refuse_record, h, h->text);
 	return e ? e : h->error;
 }
 
@@ -480,7 +535,9 @@ static enum err check_state(struct history *h)
 	struct hash stored = {{0}};
 	enum err e = stored_state_each(h->store, sum_record, s, h->text);
 
-	ledger_root(h->ledger, &h->sum->state_root);
+	/* Otherwise it is the certified one, which the chunks have made. */
+	if (h->sum->blocks > 0 || h->sum->snapshot == 0)
+		ledger_root(h->ledger, &h->sum->state_root);
 	if (s->good)
 		treestream_root(&s->tree, &stored);
 	free(s);
@@ -538,6 +595,8 @@ enum err history_check(struct history_summary *out,
 		e = check_finalization(h);
 	if (!e)
 		e = check_state(h);
+	if (!e)
+		e = check_nothing_beyond(h);
 	if (!e && order->with_old)
 		e = closed_ballots_check(&out->closed, h->store, text);
 	ledger_free(&h->ledger);

@@ -47,10 +47,13 @@ enum err history_check(struct history_summary *out,
 		       struct err_text *text) MUST_USE;
 
 /* The newest in a data directory whose block the store has, or NULL. Errors of
- * the store; ERR_DATA_DAMAGED when it has a base and there is none. */
+ * the store; ERR_CHECK_FAILED when it has a base and there is none. */
 enum err history_find_snapshot(struct snapshot_file **out, struct store *store,
 			       const char *data_dir, const struct hash *genesis,
 			       struct err_text *text) MUST_USE;
+/* Of a node's own snapshot. ERR_CHECK_FAILED names file and remedy; ERR_IO. */
+enum err history_check_chunks(const struct snapshot_file *f,
+			      struct err_text *text) MUST_USE;
 
 /* What was checked: into an answer, and from that for people. */
 void history_put(json_t *o, const struct history_summary *sum);

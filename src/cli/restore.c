@@ -7,9 +7,11 @@
 #include "cli/db_check.h"
 #include "cli/setup.h"
 #include "crypto/key_file.h"
+#include "node/backup/backup.h"
 #include "node/backup/secrets.h"
 #include "node/backup/unpack.h"
 
+#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -57,6 +59,21 @@ static enum err check_room(const struct cli *cli, struct err_text *text)
 			" has the store that an earlier restore put aside",
 			dir);
 	return ERR_OK;
+}
+
+/* What can be refused before a large file is read. It makes no folder, and is
+ * asked again under the lock that the restore holds. */
+static enum err check_early(const struct cli *cli, struct err_text *text)
+{
+	struct data_lock *lock = NULL;
+	enum err e;
+
+	if (!file_is_there(cli->data_dir, "db") ||
+	    backup_check_restored(cli->data_dir, NULL))
+		return ERR_OK;
+	e = data_lock_take(&lock, cli->data_dir, text);
+	data_lock_release(&lock);
+	return e ? e : check_room(cli, text);
 }
 
 /* Under any passphrase. */
@@ -176,31 +193,79 @@ static enum err make_key(const char *stage, const struct passphrase *passphrase,
 	return e;
 }
 
-static enum err unpack(struct cli *cli, const struct checked_backup *b,
+/* A thread writes the data aside while the backup is being proven. */
+struct fill {
+	const char *dir;
+	const struct backup_file *file;
+	char stage[FILE_PATH_BYTES];
+	atomic_bool proven, refuted;
+	struct progress progress; /* shown once that of the proof has ended */
+	enum err error;
+	struct err_text text;
+};
+
+static enum err watch_fill(void *context, const struct backup_piece *piece,
+			   struct err_text *text)
+{
+	struct fill *f = context;
+
+	if (atomic_load(&f->proven))
+		return backup_progress(&f->progress, piece, text);
+	return atomic_load(&f->refuted) ? ERR_CHECK_FAILED : ERR_OK;
+}
+
+static void *run_fill(void *context)
+{
+	struct fill *f = context;
+
+	f->error =
+		unpack_fill(f->stage, f->dir, f->file, watch_fill, f, &f->text);
+	return NULL;
+}
+
+static enum err prove_and_fill(const struct cli *cli, struct checked_backup *b,
+			       struct fill *f, struct err_text *text)
+{
+	struct progress *p = &f->progress;
+	pthread_t thread;
+	enum err e;
+
+	progress_begin(p, cli, "restoring", "MB", b->file->size / BACKUP_MB);
+	if (pthread_create(&thread, NULL, run_fill, f) != 0)
+		return err_set(text, ERR_NO_MEMORY, "no thread could be made");
+	e = checked_backup_prove(b, cli, false, text);
+	atomic_store(e ? &f->refuted : &f->proven, true);
+	pthread_join(thread, NULL);
+	backup_progress_end(p, f->error ? p->shown : p->total);
+	if (!e && f->error)
+		e = err_set(text, f->error, "%s", f->text.text);
+	return e;
+}
+
+static enum err unpack(struct cli *cli, struct checked_backup *b,
 		       struct err_text *text)
 {
 	const char *dir = cli->data_dir;
 	const bool needs_key =
 		b->secrets.size == 0 && !file_is_there(dir, NODE_KEY);
 	struct passphrase *passphrase = NULL;
-	char stage[FILE_PATH_BYTES];
-	struct progress progress;
+	struct fill fill = {.dir = dir, .file = b->file};
 	enum err e = ERR_OK;
 
 	if (needs_key)
 		e = setup_passphrase(cli, &passphrase,
 				     "Passphrase for the node's key: ", text);
-	progress_begin(&progress, cli, "restoring", "MB",
-		       b->file->size / BACKUP_MB);
 	if (!e)
-		e = unpack_fill(stage, dir, b->file, b->secrets,
-				backup_progress, &progress, text);
-	backup_progress_end(&progress, e ? progress.shown : progress.total);
+		e = prove_and_fill(cli, b, &fill, text);
+	if (!e)
+		e = unpack_settings(fill.stage, b->file->about.config,
+				    b->secrets, text);
 	if (!e && needs_key)
-		e = make_key(stage, passphrase, text);
+		e = make_key(fill.stage, passphrase, text);
 	passphrase_free(&passphrase);
 	if (e && unpack_drop(dir, NULL))
-		cli_note(cli, "what was written stays until the next restore");
+		cli_note(cli, "what was written stays until the next start or "
+			      "restore");
 	return e ? e : unpack_commit(dir, &b->file->hash, text);
 }
 
@@ -222,9 +287,8 @@ static enum err restore(struct cli *cli, struct checked_backup *b,
 	if (!e && !is_done)
 		e = check_place(cli, b, text);
 	if (!e)
-		e = checked_backup_prove(b, cli, false, text);
-	if (!e && !is_done)
-		e = unpack(cli, b, text);
+		e = is_done ? checked_backup_prove(b, cli, false, text)
+			    : unpack(cli, b, text);
 	data_lock_release(&lock);
 	return e;
 }
@@ -290,6 +354,8 @@ int cmd_RESTORE(struct cli *cli)
 	enum err e = stopped_node_check_user(dir, &text);
 
 	signal(SIGXFSZ, SIG_IGN);
+	if (!e)
+		e = check_early(cli, &text);
 	if (!e)
 		e = checked_backup_open(&b, cli, cli->words[0], -1, &text);
 	if (!e)

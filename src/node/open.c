@@ -363,13 +363,15 @@ static bool restore_batch(void *context, struct bytes key, struct bytes value)
 	struct node *n = restoring->n;
 	struct store_key k = {.size = key.size};
 	struct err_text text = {""};
+	struct writer w;
 	uint8_t *raw;
 	size_t size;
 
 	(void)value;
-	memcpy(k.data, key.data, key.size);
-	k.data[0] = 'b';
-	if (blockstore_get(n->store, &k, &raw, &size) != ERR_OK) {
+	writer_init(&w, k.data, sizeof(k.data));
+	write_u8(&w, 'b');
+	write_bytes(&w, key.data + 1, key.size - 1);
+	if (w.bad || blockstore_get(n->store, &k, &raw, &size) != ERR_OK) {
 		raw = NULL;
 		err_set(&text, ERR_NOT_FOUND, "it is not there");
 	} else {
@@ -608,7 +610,7 @@ static enum err open_all(struct node *n, struct err_text *text)
 	enum err e = data_lock_take(&n->lock, n->config->data_dir, text);
 
 	if (e == ERR_OK)
-		e = backup_check_restored(n->config->data_dir, text);
+		e = backup_at_start(n->config->data_dir, text);
 	if (e == ERR_OK)
 		e = open_genesis(n, text);
 	if (e == ERR_OK)

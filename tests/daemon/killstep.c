@@ -1,7 +1,9 @@
-/* For LD_PRELOAD: the process is killed at the sync that BCAI_KILL_AT numbers.
- * What is done durably is synced, so counting up reaches every step. No disk is
- * waited for: a kill loses nothing that was written. */
+/* For LD_PRELOAD: the process is killed at the sync or rename that BCAI_KILL_AT
+ * numbers. What is done durably is synced, so counting up reaches every step.
+ * No disk is waited for: a kill loses nothing that was written. */
+#include <fcntl.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 
@@ -20,4 +22,9 @@ int fsync(int fd)
 int fdatasync(int fd)
 {
 	return fsync(fd);
+}
+
+int rename(const char *old, const char *new)
+{
+	return fsync(-1) ? -1 : renameat(AT_FDCWD, old, AT_FDCWD, new);
 }

@@ -59,7 +59,7 @@ def uncertified(kind, body):
     if kind != PAGE:
         return body
     return body.replace(b"\tf" + bytes(7), b"\tg" + bytes(7)).replace(
-        b"\tk" + bytes(7), b"\tk\1" + bytes(6))
+        b"\tk" + bytes(7), b"\tj" + bytes(7))
 
 
 def test_backup_refused(context):
@@ -89,6 +89,8 @@ def test_backup_refused(context):
             (rewritten(data, lambda k, b: b * (1 + (k == PAGE))), "damaged"),
             (rewritten(data, lambda k, b: b[:99] + bytes([b[99] ^ 1]) + b[100:]
                        if k == SNAPSHOT else b), "chunk 0"),
+            (rewritten(data, lambda k, b: b + b"\x64" + b"z" * 100 + b"\0"
+                       if k == PAGE else b), "damaged from byte"),
             (rewritten(data, retitled), "is not the one")]:
         bad.write_bytes(content)
         refuses(at(net, target), [(["backup", "verify", str(bad)], 6, says),
@@ -102,8 +104,8 @@ def test_backup_refused(context):
         (["backup", "verify", node.folder], 3, "is a folder"),
         (["backup", "verify", good, *other], 6, "genesis"),
         (["backup", "verify", good, "--with-keys"], 6, "holds no keys"),
-        (["restore", good, *other], 6, "genesis"),
-        (["restore", good, "--replace"], 1, "held by process")])
+        (["restore", str(here / "unread"), "--replace"], 1, "held by process")])
+    refuses(at(net, target), [(["restore", good, *other], 6, "genesis")])
     for folder, words in [(node.folder, ["backup", "create", target / "b"]),
                           (target, ["restore", good])]:
         done = subprocess.run(
@@ -188,11 +190,21 @@ def test_backup_stalled_reader(context):
 
 
 def test_backup_without_snapshot(context):
-    """The data of a stopped node without a snapshot is proven from the genesis"""
+    """A damaged snapshot is named; without it the data of a stopped node is
+    proven from the genesis"""
     net, _ = start(context, validators=1)
     node, here = net.nodes[0], pathlib.Path(context.folder)
+    wait_snapshot(node.folder)
     node.stop()
-    for snapshot in pathlib.Path(node.folder).glob("snapshots/*"):
+    for snapshot in sorted(pathlib.Path(node.folder).glob("snapshots/[0-9]*"),
+                           key=lambda path: -int(path.name)):
+        data = bytearray(snapshot.read_bytes())
+        data[99] ^= 1
+        snapshot.write_bytes(data)
+        says = f"snapshots/{snapshot.name} is damaged"
+        refuses(at(net, node.folder),
+                [(["db", "check"], 6, says),
+                 (["backup", "create", str(here / "b")], 6, says)])
         snapshot.unlink()
     made = at(net, node.folder)("backup", "create", str(here / "b")).data
     expect(made["snapshot_height"] == "0" != made["blocks"], made)

@@ -1,5 +1,7 @@
 """Nodes made of backups: what they serve, what they sign, and kills on the way."""
 
+import ctypes
+import ctypes.util
 import itertools
 import os
 import pathlib
@@ -91,6 +93,62 @@ def test_restore_all(context):
         nobody_contradicts(net)
         expect(net.nodes[0].rpc("block.get", height=newest)["hash"] == block,
                "the newest backup's block is lost")
+
+
+def change_store(folder, delete, put):
+    """In the LevelDB of a stopped node; what is put has an empty value."""
+    lib = ctypes.CDLL(ctypes.util.find_library("leveldb"))
+    error, size = ctypes.c_char_p(), ctypes.c_size_t
+
+    def call(name, *arguments):
+        function = getattr(lib, "leveldb_" + name)
+        function.restype = ctypes.c_void_p
+        result = ctypes.c_void_p(function(*arguments))
+        expect(not error.value, error.value)
+        return result
+
+    fails, how = ctypes.byref(error), call("writeoptions_create")
+    db = call("open", call("options_create"), f"{folder}/db".encode(), fails)
+    for key in delete:
+        call("delete", db, how, key, size(len(key)), fails)
+    for key in put:
+        call("put", db, how, key, size(len(key)), b"", size(0), fails)
+    call("close", db)
+
+
+def test_restore_unproven_survivor(context):
+    """A network goes on from copies of a pruned store that has neither a
+    snapshot nor the certificate of its last block, and a key too long"""
+    net = test_closed.network(context, "checkpoint.blocks=1", validators=3,
+                              settings=["keep=1s"])
+    node, file = net.nodes[0], os.path.join(context.folder, "backup")
+    own = at(net, node.folder)
+    net.propose(test_closed.NAMES[0])
+    first = node.height()
+    for name in test_closed.NAMES[1:4]:
+        net.propose(name)
+    wait_pruned(node, first)
+    for each in net.nodes:
+        each.stop()
+    last = int(own("db", "check").data["height"])
+    change_store(node.folder, put=[b"u" * 1024], delete=[
+        kind + last.to_bytes(8, "big") for kind in (b"f", b"k")])
+    shutil.rmtree(f"{node.folder}/snapshots")
+    refuses(own, [(["backup", "create", file], 6, "copy db")])
+    for each in net.nodes[1:]:
+        shutil.rmtree(f"{each.folder}/db")
+        shutil.rmtree(f"{each.folder}/snapshots", ignore_errors=True)
+        shutil.copytree(f"{node.folder}/db", f"{each.folder}/db")
+    for each in net.nodes:
+        os.remove(f"{each.folder}/keys/sign.log")
+        at(net, each.folder)("key", "recall", "--yes")
+        each.start(ready=False)
+    wait_until("all sign", 60, lambda: all(map(signs, net.nodes)))
+    net.propose(test_closed.NAMES[4])
+    wait_snapshot(node.folder)
+    made = own("backup", "create", file).data
+    expect(int(made["height"]) > last, made)
+    nobody_contradicts(net)
 
 
 def test_restore_is_a_source(context):
@@ -206,5 +264,13 @@ def test_restore_killed(context):
                          "snapshots/[0-9]*",
                          *["../disk/before-restore/CURRENT"] * bool(old)]:
                 expect(list(folder.glob(name)), f"step {step}: no {name}")
+            expect(not list(folder.glob("keys/*.key.*")), "a stray key")
         expect(seen == {old, None, new}, seen)
     expect(kills >= 50, kills)
+    own = pathlib.Path(node.folder)
+    for step in itertools.count(1):
+        expect(killed_at(context, step, own, *words), "it came to its end")
+        if (own / "restoring/keys").exists():
+            break
+    node.start()
+    expect(not list(own.rglob("restoring")), "a start leaves a restore's files")

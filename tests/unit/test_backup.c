@@ -163,6 +163,33 @@ static void any_changed_byte_and_any_other_length_is_refused(void **state)
 	store_close(&s);
 }
 
+static void keys_have_the_sizes_that_a_node_gives_them(void **state)
+{
+	const struct batch_ref ref = {0};
+	const struct store_key keys[] = {key_batch(&ref),
+					 key_unfinished(&ref),
+					 key_block(1),
+					 key_finalization(1),
+					 key_events(1),
+					 key_checkpoint(1),
+					 key_term_proof(1),
+					 key_missing_checkpoint(1),
+					 key_seal(1),
+					 key_tx(&ref.digest),
+					 key_candidate(1, &ref.digest),
+					 {"f", 1},
+					 {"s", BLOCKSTORE_KEY_BYTES - 1}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+		struct bytes key = {keys[i].data, keys[i].size};
+
+		assert_true(backup_key_is_possible(key));
+		key.size++;
+		assert_false(backup_key_is_possible(key));
+	}
+}
+
 static void a_name_that_was_taken_meanwhile_is_left_alone(void **state)
 {
 	struct backup_output first, second;
@@ -260,6 +287,7 @@ int main(void)
 		cmocka_unit_test(pages_answer_as_the_store_did),
 		cmocka_unit_test(
 			any_changed_byte_and_any_other_length_is_refused),
+		cmocka_unit_test(keys_have_the_sizes_that_a_node_gives_them),
 		cmocka_unit_test(a_name_that_was_taken_meanwhile_is_left_alone),
 		cmocka_unit_test(
 			urls_lose_their_credentials_however_they_are_written),

@@ -422,6 +422,19 @@ static void finalization_of_another_block(struct world *w)
 	put_finalization(w, BLOCKS, w->validator);
 }
 
+static void finalization_by_a_retired_set(struct world *w)
+{
+	w->headers[BLOCKS].epoch = 0;
+	put_finalization(w, BLOCKS, w->validator);
+}
+
+static void finalization_by_the_next_set(struct world *w)
+{
+	remove_key(w, key_finalization(BLOCKS));
+	w->headers[SEALING - 1].epoch = 1;
+	put_finalization(w, SEALING - 1, w->validator);
+}
+
 static void lose_the_end_of_an_epoch(struct world *w)
 {
 	remove_key(w, key_seal(0));
@@ -492,7 +505,7 @@ static void what_does_not_follow_is_named(void **state)
 		{"a payload is another", change_the_payload, ERR_DATA_DAMAGED,
 		 "block 2: its header names other batches"},
 		{"a block is lost", lose_a_block_below, ERR_DATA_DAMAGED,
-		 "block 6: no block before it begins its epoch"},
+		 "block 6: a block before it is missing"},
 		{"the last block is lost", lose_the_last_block,
 		 ERR_DATA_DAMAGED, "block 6: it is final, but missing"},
 		{"the state is another", change_the_state, ERR_DATA_DAMAGED,
@@ -502,6 +515,10 @@ static void what_does_not_follow_is_named(void **state)
 		 "block 6: its checkpoint is of another state"},
 		{"a finalization is a stranger's", finalization_by_a_stranger,
 		 ERR_BAD_CERTIFICATE, "the finalization of block 6"},
+		{"a retired set finalizes", finalization_by_a_retired_set,
+		 ERR_BAD_CERTIFICATE, "the finalization of block 6"},
+		{"the next set finalizes", finalization_by_the_next_set,
+		 ERR_BAD_CERTIFICATE, "the finalization of block 4"},
 		{"another block is final", finalization_of_another_block,
 		 ERR_DATA_DAMAGED, "block 6: another block is final"},
 		{"the end of an epoch is lost", lose_the_end_of_an_epoch,
@@ -531,6 +548,53 @@ static void what_does_not_follow_is_named(void **state)
 			fail_msg("%s: %s: %s", CASES[i].name, error_name(e),
 				 text.text);
 		world_free(w);
+	}
+}
+
+/* Frees the world. */
+static void expect_damage(struct world *w, const char *says)
+{
+	struct history_summary sum;
+	struct err_text text = {""};
+
+	flush(w);
+	assert_int_equal(check(w, &sum, &text), ERR_DATA_DAMAGED);
+	assert_non_null(strstr(text.text, says));
+	world_free(w);
+}
+
+static void every_field_of_a_result_is_compared(void **state)
+{
+	const struct store_key key = key_block(1);
+
+	(void)state;
+	for (size_t back = 1; back < STORED_RESULT_BYTES; back += 4) {
+		struct world *w = world_new(0);
+		uint8_t *raw;
+		size_t size;
+
+		assert_int_equal(blockstore_get(w->store, &key, &raw, &size),
+				 ERR_OK);
+		raw[size - back] ^= 1;
+		put(w, key, raw, size);
+		free(raw);
+		expect_damage(w, "another outcome");
+	}
+}
+
+static void nothing_lies_beyond_the_last_block(void **state)
+{
+	const struct store_key keys[] = {key_block(BLOCKS + 2),
+					 key_checkpoint(BLOCKS + 1),
+					 key_term_proof(BLOCKS + 1),
+					 key_events(BLOCKS + 1), key_seal(1)};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+		struct world *w = world_new(0);
+
+		put(w, keys[i], "x", 1);
+		expect_damage(w, "beyond the last block");
 	}
 }
 
@@ -639,6 +703,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_sound_history_is_counted),
 		cmocka_unit_test(what_does_not_follow_is_named),
+		cmocka_unit_test(every_field_of_a_result_is_compared),
+		cmocka_unit_test(nothing_lies_beyond_the_last_block),
 		cmocka_unit_test(every_snapshot_and_base_lead_to_one_root),
 		cmocka_unit_test(a_snapshot_is_believed_as_far_as_it_is_proven),
 	};

@@ -14,5 +14,8 @@ void backup_close(struct node *n);
 /* Before a data directory is used. ERR_DATA_DAMAGED: a restore has replaced a
  * part of it, and has to be run again. */
 enum err backup_check_restored(const char *dir, struct err_text *text) MUST_USE;
+/* The same under the directory's lock; it also removes what a killed restore
+ * left beside the node's files, keys among it. */
+enum err backup_at_start(const char *dir, struct err_text *text) MUST_USE;
 
 #endif

@@ -109,7 +109,8 @@ static bool page_follows(struct walk *w, struct bytes page)
 
 	reader_init(&r, page.data, page.size);
 	while (backup_record_read(&r, &key, &value)) {
-		if (store_compare(last, key) >= 0)
+		if (store_compare(last, key) >= 0 ||
+		    !backup_key_is_possible(key))
 			return false;
 		last = key;
 	}

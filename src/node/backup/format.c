@@ -1,7 +1,7 @@
 #include "node/backup/format.h"
 
 #include "base/assert.h"
-#include "storage/store.h"
+#include "node/blockstore.h"
 
 #include <string.h>
 
@@ -146,6 +146,21 @@ struct bytes backup_record_key(struct reader *r)
 	key.data = read_lend(r, key.size);
 	r->bad |= key.size == 0;
 	return key;
+}
+
+/* SPEC backup 2 */
+bool backup_key_is_possible(struct bytes key)
+{
+	static const uint8_t SIZES[UINT8_MAX + 1] = {
+		['b'] = 45, ['c'] = 41, ['f'] = 9, ['h'] = 9,
+		['k'] = 9,  ['p'] = 45, ['q'] = 9, ['t'] = 17,
+		['u'] = 45, ['v'] = 9,	['w'] = 9, ['z'] = 5,
+	};
+	const size_t size = SIZES[key.data[0]];
+	const bool is_fence = key.size == 1 && key.data[0] == 'f';
+
+	return size ? key.size == size || is_fence
+		    : key.size < BLOCKSTORE_KEY_BYTES;
 }
 
 bool backup_record_read(struct reader *r, struct bytes *key,

@@ -74,6 +74,8 @@ bool backup_record_read(struct reader *r, struct bytes *key,
 			struct bytes *value);
 /* The beginning of a record is enough for this. */
 struct bytes backup_record_key(struct reader *r);
+/* Could a node have stored a record under this key, which is not empty? */
+bool backup_key_is_possible(struct bytes key);
 
 /* Takes the bytes of a backup as they are made. */
 typedef enum err backup_sink(void *context, struct bytes data,

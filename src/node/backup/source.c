@@ -9,8 +9,12 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+/* A scan keeps all tables on the disk that the store had when it began. */
+#define SLICE_BYTES ((size_t)4 << 20)
 
 /* Files are replaced or appended to, so these bytes stay as they are. */
 struct held_file {
@@ -108,11 +112,9 @@ void backup_source_close(struct backup_source **s)
 static bool take_height(void *context, struct bytes key, struct bytes value)
 {
 	uint64_t *height = context;
-	struct reader r;
 
 	(void)value;
-	reader_init(&r, key.data + 1, key.size - 1);
-	*height = read_u64(&r);
+	*height = key_height(key);
 	return false;
 }
 
@@ -151,7 +153,9 @@ static enum err take_view(struct backup_source *s, struct err_text *text)
 	if (!ends_certified(s->view, a))
 		return err_set(text, ERR_NOT_READY,
 			       "the certificate of its last block has yet to "
-			       "come: let it run until it has caught up");
+			       "come: let it run until it has caught up; if "
+			       "its network is lost, stop it and copy db and "
+			       "snapshots to the validators");
 	return ERR_OK;
 }
 
@@ -209,6 +213,9 @@ struct writing {
 	backup_sink *sink;
 	void *context;
 	struct writer page; /* owns its room, which files use too */
+	size_t scanned;	    /* bytes of this slice */
+	uint8_t next[STORE_KEY_BYTES_MAX]; /* where the next one begins */
+	size_t next_size;		   /* 0: this is the last */
 	enum err error;
 	struct err_text *text;
 };
@@ -253,6 +260,12 @@ static bool put_record(void *context, struct bytes key, struct bytes value)
 	const size_t room =
 		BACKUP_PAGE_BYTES + key.size + value.size + BACKUP_RECORD_EXTRA;
 
+	if (w->scanned >= SLICE_BYTES && key.size <= sizeof(w->next)) {
+		memcpy(w->next, key.data, key.size);
+		w->next_size = key.size;
+		return false;
+	}
+	w->scanned += key.size + value.size;
 	if (room > w->page.capacity) {
 		w->page.data = mem_resize(w->page.data, room);
 		w->page.capacity = room;
@@ -263,10 +276,25 @@ static bool put_record(void *context, struct bytes key, struct bytes value)
 	return !w->error;
 }
 
+static enum err put_records(struct writing *w, struct store *view)
+{
+	uint8_t room[STORE_KEY_BYTES_MAX];
+	enum err e;
+
+	do {
+		const struct bytes from = {room, w->next_size};
+
+		memcpy(room, w->next, from.size);
+		w->scanned = w->next_size = 0;
+		e = store_scan(view, (struct bytes){NULL, 0}, from, 0,
+			       put_record, w, w->text);
+	} while (!e && w->next_size > 0);
+	return e;
+}
+
 enum err backup_source_write(struct backup_source *s, backup_sink *sink,
 			     void *context, struct err_text *text)
 {
-	const struct bytes all = {NULL, 0};
 	struct writing w = {.sink = sink, .context = context, .text = text};
 	enum err e = ERR_OK;
 
@@ -278,7 +306,7 @@ enum err backup_source_write(struct backup_source *s, backup_sink *sink,
 			e = put_file(&w, k, &s->files[k]);
 	}
 	if (!e)
-		e = store_scan(s->view, all, all, 0, put_record, &w, text);
+		e = put_records(&w, s->view);
 	if (!e)
 		e = w.error ? w.error : put_page(&w);
 	free(w.page.data);

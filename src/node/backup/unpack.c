@@ -3,6 +3,7 @@
  * snapshots wait within their own folders, which may be on other disks. */
 #include "node/backup/unpack.h"
 
+#include "base/log.h"
 #include "node/backup/backup.h"
 #include "node/backup/secrets.h"
 #include "node/join/join.h"
@@ -22,7 +23,7 @@
 #define GENESIS	    "genesis.json"
 #define WHOLE	    UNPACK_FOLDER "/whole"
 #define COMING	    "restored"
-#define WRITE_BYTES ((size_t)4 << 20)
+#define WRITE_BYTES ((size_t)256 << 10)
 
 static enum err make_keys_folder(char out[FILE_PATH_BYTES], const char *dir,
 				 struct err_text *text)
@@ -32,6 +33,23 @@ static enum err make_keys_folder(char out[FILE_PATH_BYTES], const char *dir,
 	if (mkdir(out, 0700) != 0 && errno != EEXIST)
 		return file_fail(text, errno, "make folder", out);
 	return file_sync_folder(out, text);
+}
+
+static enum err sync_entry(const char *dir, const char *name,
+			   struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, dir, name);
+	int fd;
+
+	if (e)
+		return e;
+	fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd < 0 || fsync(fd) != 0)
+		e = file_fail(text, errno, "sync", path);
+	if (fd >= 0)
+		close(fd);
+	return e;
 }
 
 /* --- Filling --- */
@@ -47,11 +65,11 @@ struct filling {
 	void *context;
 };
 
-/* Each is synced: LevelDB does not sync a log that it leaves for the next. */
+/* Not synced: most logs are gone again before the disk has seen them. */
 static enum err write_records(struct filling *f, struct err_text *text)
 {
 	const struct store_batch *batch = &f->batch;
-	enum err e = store_write(f->store, &batch, 1, true, text);
+	enum err e = store_write(f->store, &batch, 1, false, text);
 
 	store_batch_clear(&f->batch);
 	return e;
@@ -115,8 +133,8 @@ static enum err put_private(const char *dir, const char *name,
 		 : file_replace(path, content.data, content.size, 0600, text);
 }
 
-static enum err put_settings(const char *stage, struct bytes config,
-			     struct bytes secrets, struct err_text *text)
+enum err unpack_settings(const char *stage, struct bytes config,
+			 struct bytes secrets, struct err_text *text)
 {
 	char name[FILE_PATH_BYTES];
 	struct bytes path, content;
@@ -152,9 +170,25 @@ static enum err open_places(struct filling *f, const char *dir,
 	return e ? e : store_open(&f->store, f->path, text);
 }
 
+/* Of a closed store. LevelDB has synced its tables, but none of its logs. */
+static enum err sync_logs(const char *store, struct err_text *text)
+{
+	enum err e = ERR_OK;
+	DIR *d = opendir(store);
+
+	if (!d)
+		return file_fail(text, errno, "open folder", store);
+	for (struct dirent *f = readdir(d); f && !e; f = readdir(d)) {
+		if (fnmatch("*.log", f->d_name, 0) == 0)
+			e = sync_entry(store, f->d_name, text);
+	}
+	closedir(d);
+	return e ? e : sync_entry(store, ".", text);
+}
+
 enum err unpack_fill(char stage[FILE_PATH_BYTES], const char *dir,
-		     const struct backup_file *f, struct bytes secrets,
-		     backup_visit *watch, void *context, struct err_text *text)
+		     const struct backup_file *f, backup_visit *watch,
+		     void *context, struct err_text *text)
 {
 	struct filling to = {
 		.stage = stage, .fd = -1, .watch = watch, .context = context};
@@ -171,24 +205,31 @@ enum err unpack_fill(char stage[FILE_PATH_BYTES], const char *dir,
 	store_batch_fini(&to.batch);
 	if (to.fd >= 0)
 		close(to.fd);
-	/* The name of LevelDB's last log. */
 	if (!e)
-		e = file_path(to.path, dir, "db/" UNPACK_FOLDER "/CURRENT");
-	if (!e)
-		e = file_sync_folder(to.path, text);
-	return e ? e : put_settings(stage, f->about.config, secrets, text);
+		e = file_path(to.path, dir, "db/" UNPACK_FOLDER);
+	return e ? e : sync_logs(to.path, text);
 }
 
 /* --- Into place; each step may be taken again --- */
 
-static enum err move(const char *from, const char *to, const char *name,
-		     struct err_text *text)
+static enum err move_unsynced(const char *from, const char *to,
+			      const char *name, struct err_text *text)
 {
 	char before[FILE_PATH_BYTES], after[FILE_PATH_BYTES];
 
 	if (file_path(before, from, name) || file_path(after, to, name))
 		return err_set(text, ERR_IO, "path too long");
-	return file_move(before, after, text);
+	return rename(before, after) == 0
+		       ? ERR_OK
+		       : file_fail(text, errno, "rename to", after);
+}
+
+static enum err move(const char *from, const char *to, const char *name,
+		     struct err_text *text)
+{
+	enum err e = move_unsynced(from, to, name, text);
+
+	return e ? e : sync_entry(to, ".", text);
 }
 
 static bool is_folder(DIR *d, const char *name)
@@ -214,10 +255,13 @@ static enum err move_files(const char *from, const char *parent,
 		if (!to[0])
 			e = file_make_folder(to, parent, name, text);
 		if (!e)
-			e = move(from, to, f->d_name, text);
+			e = move_unsynced(from, to, f->d_name, text);
 	}
 	closedir(d);
-	return e;
+	/* Also for what a killed run has moved. */
+	return e || !file_is_there(parent, name)
+		       ? e
+		       : sync_entry(parent, name, text);
 }
 
 /* The name of the new files' folder tells whose the files beside it are. */
@@ -240,7 +284,8 @@ static enum err replace(const char *dir, const char *name,
 	return e ? e : move_files(coming, dir, name, text);
 }
 
-/* By a copy: the folder of keys may be on a disk of its own. */
+/* By a copy: the folder of keys may be on a disk of its own. It is made where
+ * unpack_drop finds what a kill leaves of it. */
 static enum err add_key(const char *from, const char *to, const char *name,
 			struct err_text *text)
 {
@@ -256,9 +301,11 @@ static enum err add_key(const char *from, const char *to, const char *name,
 	if (e)
 		return e;
 	content.data = data;
-	e = put_private(to, name, content, text);
+	e = file_make_folder(path, to, UNPACK_FOLDER, text);
+	if (!e)
+		e = put_private(path, name, content, text);
 	backup_secrets_forget(&content);
-	return e;
+	return e ? e : move(path, to, name, text);
 }
 
 static enum err add_keys(const char *stage, const char *dir,
@@ -345,11 +392,12 @@ enum err unpack_drop(const char *dir, struct err_text *text)
 {
 	static const char *const LEFT[] = {
 		WHOLE,
+		UNPACK_FOLDER,
+		"keys/" UNPACK_FOLDER,
 		"db/" UNPACK_FOLDER,
 		"db/" COMING,
 		SNAPSHOT_FOLDER "/" UNPACK_FOLDER,
 		SNAPSHOT_FOLDER "/" COMING,
-		UNPACK_FOLDER,
 	};
 	enum err e = ERR_OK;
 
@@ -366,6 +414,17 @@ enum err backup_check_restored(const char *dir, struct err_text *text)
 		text, ERR_DATA_DAMAGED,
 		"a restore into %.150s broke off: run bcai-gov restore again",
 		dir);
+}
+
+enum err backup_at_start(const char *dir, struct err_text *text)
+{
+	struct err_text why = {""};
+	enum err e = backup_check_restored(dir, text);
+
+	if (!e && unpack_drop(dir, &why))
+		log_warn(STORAGE, "files of a restore may be left: %s",
+			 why.text);
+	return e;
 }
 
 static bool has_new_files(const char *dir, const char *name)

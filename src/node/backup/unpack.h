@@ -15,12 +15,14 @@
 enum err unpack_recover(const char *dir, struct hash *finished,
 			struct err_text *text) MUST_USE;
 
-/* Writes all beside what `dir` has; `stage` gets the small files, with the
- * `secrets` of backup_secrets_open, if any. `watch` sees the pieces go by. */
+/* Writes the data beside what `dir` has; `stage` gets the small files. `watch`
+ * sees the pieces go by, and may end it with an error. */
 enum err unpack_fill(char stage[FILE_PATH_BYTES], const char *dir,
-		     const struct backup_file *f, struct bytes secrets,
-		     backup_visit *watch, void *context,
-		     struct err_text *text) MUST_USE;
+		     const struct backup_file *f, backup_visit *watch,
+		     void *context, struct err_text *text) MUST_USE;
+/* Adds the configuration and the `secrets` of backup_secrets_open, if any. */
+enum err unpack_settings(const char *stage, struct bytes config,
+			 struct bytes secrets, struct err_text *text) MUST_USE;
 /* Store, snapshots and genesis take the place of those in `dir`; all else is
  * put where nothing is. */
 enum err unpack_commit(const char *dir, const struct hash *backup,
