@@ -149,6 +149,8 @@ static enum err find(struct rpc_call *call,
 	if (s.older.searched_from > 1)
 		json_put(call->result, "searched_from",
 			 json_u64(s.older.searched_from));
+	if (s.older.is_told)
+		json_put(call->result, "told_by", json_key(&s.older.told_by));
 	return e;
 }
 

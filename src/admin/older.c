@@ -12,7 +12,8 @@
 
 #define PUT_OFF_MAX    256u
 #define WAIT_MS	       25000u /* less than the command line waits */
-#define REPLAY_WAIT_MS 5000u
+#define REPLAYS_MAX    8u     /* beside those calls */
+#define REPLAY_WAIT_MS 750u
 #define BUSY_RETRY_MS  100u
 #define SLICE_US       2000u
 
@@ -56,6 +57,7 @@ static void forget(struct admin_server *s, struct put_off *p)
 {
 	DL_DELETE(s->older.calls, p);
 	s->older.count--;
+	s->older.replays -= !p->params;
 	json_decref(p->params);
 	free(p);
 }
@@ -66,7 +68,7 @@ enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
 	struct put_off *p;
 	uint64_t ticket;
 
-	if (s->older.count == PUT_OFF_MAX ||
+	if (s->older.count - s->older.replays == PUT_OFF_MAX ||
 	    call_later(call, WAIT_MS, &ticket)) {
 		call->retry_after_ms = BUSY_RETRY_MS;
 		return err_set(&call->text, ERR_BUSY,
@@ -75,7 +77,7 @@ enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
 	submit_waiting(s, ticket)->fetching = true;
 	p = add(s, ticket);
 	p->method = method;
-	p->params = json_deep_copy(call->params);
+	p->params = call->params ? json_deep_copy(call->params) : json_object();
 	return ERR_OK;
 }
 
@@ -111,12 +113,13 @@ bool older_take_replay(struct admin_server *s, uint64_t ticket,
 	struct pending *waiting = submit_waiting(s, ticket);
 	struct put_off *p;
 
-	if (!waiting || s->older.count == PUT_OFF_MAX)
+	if (!waiting || s->older.replays == REPLAYS_MAX)
 		return false;
 	waiting->fetching = true;
 	if (waiting->deadline_ms > until_ms)
 		waiting->deadline_ms = until_ms;
 	p = add(s, ticket);
+	s->older.replays++;
 	p->tx = result->tx;
 	err_set(&p->text, ERR_REPLAY, "%s", result->text ? result->text : "");
 	if (refuse_replay(s, p))
@@ -136,10 +139,12 @@ static bool try_again(struct admin_server *s, const struct put_off *p)
 				.began_us = clock_mono_us()};
 	enum err e;
 
-	if (!waiting)
-		return true;
+	/* Answered or not, it counts until its search has ended: readers wait
+	 * behind that. */
 	if (!p->params)
 		return refuse_replay(s, p);
+	if (!waiting)
+		return true;
 	call.conn = waiting->conn;
 	e = rpc_handle(&call, p->method);
 	if (e)

@@ -95,6 +95,7 @@ struct pending {
 struct older_calls {
 	struct put_off *calls;
 	uint32_t count;
+	uint32_t replays; /* so many of them are refused submissions */
 	uint32_t due;	  /* so many of the first are to be tried again */
 	uint64_t resumed; /* how often the node has asked for that */
 	ev_timer timer;

@@ -140,7 +140,8 @@ static void add_fitting(json_t *found, enum id_kind kind,
 
 static enum err collect(struct cli *cli, enum id_kind kind,
 			const struct id_part *part, json_t *found,
-			uint64_t *searched_from, struct admin_error *error)
+			uint64_t *searched_from, struct err_text *doubt,
+			struct admin_error *error)
 {
 	json_t *params = json_object(), *page, *row, *cursor;
 	bool more = true;
@@ -165,6 +166,11 @@ static enum err collect(struct cli *cli, enum id_kind kind,
 		more = json_is_string(cursor) && json_array_size(found) < FEW;
 		if (more)
 			json_object_set(params, "cursor", cursor);
+		else if (json_object_get(page, "told_by"))
+			err_set(doubt, ERR_NOT_FOUND,
+				"for older heights the node has only the word "
+				"of peer %.8s",
+				json_get_text(page, "told_by"));
 		json_decref(page);
 	}
 	json_decref(params);
@@ -236,11 +242,18 @@ static void add_searched(struct err_text *text, enum id_kind kind,
 				  : "a peer that keeps it, or more digits");
 }
 
+static void add_doubt(struct err_text *text, const struct err_text *doubt)
+{
+	const struct err_text said = *text;
+
+	err_set(text, ERR_NOT_FOUND, "%s: %s", said.text, doubt->text);
+}
+
 /* Without telling a failure. */
 static enum err find(struct cli *cli, enum id_kind kind, const char *word,
 		     json_t **row, struct admin_error *error)
 {
-	struct err_text text = {""};
+	struct err_text text = {""}, doubt = {""};
 	struct id_part part;
 	const json_t *chosen;
 	uint64_t from = 0;
@@ -254,12 +267,15 @@ static enum err find(struct cli *cli, enum id_kind kind, const char *word,
 		return ERR_OK;
 	}
 	found = json_array();
-	e = kind == ID_BLOCK ? collect_blocks(cli, &part, found, &from, error)
-			     : collect(cli, kind, &part, found, &from, error);
+	e = kind == ID_BLOCK
+		    ? collect_blocks(cli, &part, found, &from, error)
+		    : collect(cli, kind, &part, found, &from, &doubt, error);
 	if (!e) {
 		e = id_choose(&chosen, kind, word, found, &text);
 		if (from > 1 && e != ERR_USAGE)
 			add_searched(&text, kind, from);
+		if (doubt.text[0] && e == ERR_NOT_FOUND)
+			add_doubt(&text, &doubt);
 		if (from > 1 && !e && kind == ID_TX)
 			cli_note(cli, "%s", text.text);
 		if (e)

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define COPIES	    40000u /* of an event: they take several pieces */
 #define EVENT_BYTES ((size_t)33)
@@ -68,8 +69,26 @@ static void drop_outcomes(struct writer *w)
 	w->size = 8 + reader_left(&r);
 }
 
+static bool refuses(const struct archive_question *q, const atomic_bool *stop)
+{
+	static uint64_t gap; /* the height that was asked for first */
+
+	if (is("slow") && q->topic != ARCHIVE_WITNESS) {
+		(void)fputs("stalling\n", stderr);
+		for (int i = 0; i < 35 && !*stop; i++)
+			usleep(100000);
+		return true;
+	}
+	if (q->topic != ARCHIVE_EXCERPT)
+		return false;
+	if (!gap)
+		gap = q->height;
+	return is("witness") || (is("gap") && q->height == gap);
+}
+
 enum err bad_make(struct document *out, struct store *s,
-		  const struct archive_question *q, const atomic_bool *stop)
+		  const struct archive_question *q, struct outcome_list *kept,
+		  const atomic_bool *stop)
 {
 	const char *path = getenv("BCAI_BAD_ARCHIVE");
 	FILE *file = path ? fopen(path, "r") : NULL;
@@ -79,10 +98,13 @@ enum err bad_make(struct document *out, struct store *s,
 		lie[0] = '\0';
 	if (file)
 		(void)fclose(file);
-	e = real_make(out, s, q, stop);
+	(void)kept; /* One lie would last into the next. */
+	e = real_make(out, s, q, NULL, stop);
+	if (refuses(q, stop))
+		return ERR_NOT_FOUND;
 	if (e || out->w.size == 0)
 		return e;
-	if (q->topic == ARCHIVE_EXCERPT && is("uncertified"))
+	if (q->topic == ARCHIVE_EXCERPT && (is("uncertified") || is("bare")))
 		drop_outcomes(&out->w);
 	if (q->topic == ARCHIVE_CHECKPOINT && is("checkpoint"))
 		out->w.data[CHECKPOINT_BYTES - 1] ^= 1;

@@ -1,5 +1,6 @@
 """Nodes that lack older blocks, and the peers that they ask for them."""
 
+import contextlib
 import os
 import pathlib
 import shutil
@@ -42,8 +43,9 @@ class Liar(Daemon):
 
     program = "tests/daemon/bad-archive"
 
-    def __init__(self, context, node):
+    def __init__(self, context, node, lie=""):
         self.how = pathlib.Path(node.folder + ".how")
+        self.how.write_text(lie)
         self.environment = {"BCAI_BAD_ARCHIVE": str(self.how)}
         super().__init__(context, node.folder, listen=None)
 
@@ -82,6 +84,19 @@ def alike(guest, node, *words):
     expect(" ".join(words), guest.cli(*words)[:2], node.cli(*words)[:2])
 
 
+def found(node, tx):
+    """A second opinion may come too late at first."""
+    return wait_until("it is found", 60, lambda: node.rpc("tx.get", tx=tx), 0.2)
+
+
+def proves_outcome(node, tx):
+    file = pathlib.Path(node.folder + ".receipt")
+    file.write_bytes(bytes.fromhex(node.rpc("receipt.get", tx=tx)["receipt"]))
+    genesis = os.path.join(node.folder, "genesis.json")
+    return node.cli("receipt", "verify", str(file), "--genesis", genesis,
+                    expect=0).data["result"] is not None
+
+
 def test_archive_answers_alike(context):
     """A node that joined by a snapshot tells of older blocks, transactions,
     receipts, checkpoints and events just what a node with all blocks does"""
@@ -93,7 +108,9 @@ def test_archive_answers_alike(context):
     last = int(fresh["height"])
     with Guest(context, folder) as guest:
         wait_until("it follows", 60, lambda: guest.rpc("tx.get", tx=fresh["tx"]))
-        alike(guest, node, "tx", "submit", txs[1]["raw"])
+        again = ["tx", "submit", txs[1]["raw"]]
+        wait_until("a refusal names the block", 60,
+                   lambda: guest.cli(*again)[:2] == node.cli(*again)[:2], 0.2)
         heights = [{"height": height} for height in range(last, 0, -1)] * 8
         with Rpc(guest.socket) as one, Rpc(node.socket) as other:
             expect("blocks, asked for at once", one.call_many("block.get", heights),
@@ -156,9 +173,13 @@ def test_archive_nobody(context):
         wait_until("it is ready", 60, lambda: guest.rpc("node.ready")["ready"])
         node.signal(signal.SIGSTOP)
         with Rpc(guest.socket) as connection:
+            for _ in range(20):
+                connection.send("tx.submit", tx=old["raw"])
             for _ in range(257):
                 connection.send("block.get", height=1)
-            expect("one too many", connection.read_line()["error"]["data"]["name"], "busy")
+            expect("refusals take no reader's place, and do not wait for the archive",
+                   sorted(connection.read_line()["error"]["data"]["name"] for _ in range(21)),
+                   ["busy"] + ["replay"] * 20)
             expect_in(who, connection.read_line()["error"]["message"])
         node.kill()
         guest.meet(0)
@@ -171,8 +192,11 @@ def test_archive_nobody(context):
             (["block", NO_ID], NOT_FOUND, "no recent block"),
             (["tx", "submit", old["raw"]], REFUSED, searched)])
         node.start()
-        expect("with the archive", wait_until(
-            "it is found", 60, lambda: guest.rpc("tx.get", tx=old["tx"]), 0.2), old)
+        expect("with the archive", found(guest, old["tx"]), old)
+    node.stop()
+    with Liar(context, node, "bare"), Guest(context, folder) as guest:
+        guest.meet(1)
+        expect("when nobody has the checkpoint", proves_outcome(guest, old["tx"]), False)
 
 
 def test_archive_liar(context):
@@ -195,17 +219,39 @@ def test_archive_liar(context):
                            ("batch", "a batch that its block does not list"),
                            ("place", "a transaction that is not there"),
                            ("checkpoint", "a checkpoint that no quorum signed"),
+                           ("bare", None),
+                           ("slow", None),
                            ("denial", None)]:
             liar.how.write_text(lie)
             with Guest(context, folder) as guest:
                 guest.meet(4)
-                expect(lie, guest.rpc("tx.get", tx=old["tx"]), old)
+                expect(lie, found(guest, old["tx"]), old)
+                expect(f"the receipt after {lie}", proves_outcome(guest, old["tx"]), True)
                 alike(guest, second, "checkpoint", "1")
                 named = [line for line in guest.text().splitlines() if "lied" in line]
                 expect(f"a liar of {lie}", bool(named), bool(blame))
                 for line in named:
                     expect_in(first.node_id[:8], line)
                     expect_in(blame, line)
+        expect("questions to one that was slow", liar.text().count("stalling"), 1)
+
+
+def test_archive_dissent(context):
+    """A stranger's word does not count against a validator's"""
+    net = context.network(observers=1, params=PARAMS)
+    old = history(net)[0]
+    validator, *_, stranger = net.nodes
+    folder, _ = join(context, net.nodes)
+    for node in net.nodes:
+        node.stop()
+    with Liar(context, validator, "witness"), Liar(context, stranger, "proposal") as liar:
+        def is_refused():
+            with Guest(context, folder) as guest:
+                guest.meet(2)
+                return guest.cli("block", old["height"])[0] == NOT_FOUND
+        wait_until("the validator is heard in time", 30, is_refused)
+        liar.how.write_text("")
+        expect("refused when they agree", is_refused(), False)
 
 
 def test_archive_one_source(context):
@@ -225,16 +271,22 @@ def test_archive_one_source(context):
              "tx", "show", old["tx"]], text=True, timeout=60))
         expect("events", events(guest, 1, base), [row | mark for row in events(source, 1, base)])
         alike(guest, source, "receipt", "get", old["tx"])
+        refuses(guest.cli, [(["tx", "show", tx], NOT_FOUND, f"word of peer {source.node_id[:8]}")
+                            for tx in (NO_ID, NO_ID[:12])])
     source.stop()
-    with Liar(context, source) as liar, Guest(context, folder) as guest:
-        liar.how.write_text("uncertified")
-        guest.meet(1)
-        refuses(guest.cli, [(["block", old["height"]], NOT_FOUND, "no connected peer gave")])
+    with Liar(context, source) as liar:
+        for lie in ("uncertified", "events"):
+            liar.how.write_text(lie)
+            with Guest(context, folder) as guest:
+                guest.meet(1)
+                refuses(guest.cli,
+                        [(["block", old["height"]], NOT_FOUND, "no connected peer gave")])
 
 
 def test_archive_retry(context):
     """A validator that began again from a snapshot finds the signatures of a batch
-    that the chain has lost, and an older anchor's checkpoint, at its peers"""
+    that the chain has lost, and an older anchor's checkpoint, at its peers. It
+    says who might have them, and reads on behind a block that nobody gives"""
     net = chain_network(context)
     pay = Payments(net)
     other, node = net.nodes[:2]
@@ -249,7 +301,25 @@ def test_archive_retry(context):
     pay.main.rpc("anvil_reorg", int(pay.main.rpc("eth_blockNumber"), 16) - int(first, 16), [])
     wait_until("the loss is told", 90, lambda: "lost batches that were final" in (
         node.rpc("chain.status")[0]["problem"] or ""), 0.5)
-    node.cli("execution", "retry", str(pay.main.id), "0", expect=0)
+    batch = [str(pay.main.id), "0"]
+
+    def lacks():
+        return "these might have it" in str(node.cli("execution", "show", *batch, expect=0).data)
+    others = [each for each in net.nodes if each is not node]
+    for each in others:
+        each.stop()
+    with contextlib.ExitStack() as stack:
+        liars = [stack.enter_context(Liar(context, each, "witness")) for each in others]
+        for liar in liars:
+            wait_until("it is back", 60, lambda liar=liar: liar.rpc("node.status")["peers"] == 3)
+        node.cli("execution", "retry", *batch, expect=0)
+        wait_until("it says who might have them", 60, lacks, 0.2)
+        liars[0].how.write_text("gap")
+        wait_until("it has the signatures", 60, lambda: not lacks(), 0.2)
+    for each in others:
+        each.start(ready=False)
+    for each in net.nodes:
+        each.wait_ready()
     pay.done(pay.queued())
     anchor = min(int(row["height"]) for row in node.rpc("anchor.list")["anchors"])
     expect("the anchor's checkpoint",

@@ -53,7 +53,7 @@ static void serve_again(const struct excerpt *x,
 	struct document d;
 
 	q.count = (uint8_t)x->last;
-	assert(document_make(&d, x->store, &q, NULL) == ERR_OK);
+	assert(document_make(&d, x->store, &q, NULL, NULL) == ERR_OK);
 	assert(excerpt_check(&again, trust, &q,
 			     (struct bytes){d.w.data, d.w.size},
 			     NULL) == ERR_OK);

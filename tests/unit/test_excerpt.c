@@ -43,7 +43,8 @@ static struct writer make(struct scene *s, const struct archive_question *q)
 {
 	struct document d;
 
-	assert_int_equal(document_make(&d, s->node->store, q, NULL), ERR_OK);
+	assert_int_equal(document_make(&d, s->node->store, q, NULL, NULL),
+			 ERR_OK);
 	return d.w;
 }
 
@@ -120,6 +121,17 @@ static void no_byte_changes_unnoticed(void **state)
 	scene_free(s);
 }
 
+/* Up to the finalization of its only block. */
+static void begin_excerpt(struct writer *w, const struct stored_block *b)
+{
+	write_u32(w, 0); /* the epoch */
+	write_u32(w, 0); /* no checkpoint */
+	write_u8(w, EXCERPT_BLOCK);
+	write_u32(w, (uint32_t)stored_block_size(b));
+	stored_block_write(w, b);
+	write_u32(w, 0); /* no events */
+}
+
 /* Of one empty block, which the validator of epoch 0 has signed so. */
 static enum err check_signed(struct scene *s, const struct block_header *h,
 			     enum vote_kind kind)
@@ -135,12 +147,7 @@ static enum err check_signed(struct scene *s, const struct block_header *h,
 	block_digest(&digest, &s->genesis, h);
 	certificate = scene_certificate(s, kind, h->view, &digest, 1);
 	writer_init(&w, raw, sizeof(raw));
-	write_u32(&w, 0); /* the epoch */
-	write_u32(&w, 0); /* no checkpoint */
-	write_u8(&w, EXCERPT_BLOCK);
-	write_u32(&w, (uint32_t)stored_block_size(&b));
-	stored_block_write(&w, &b);
-	write_u32(&w, 0); /* no events */
+	begin_excerpt(&w, &b);
 	write_blob(&w, certificate.data, certificate.size);
 	return check(s, &digest, &q, w);
 }
@@ -190,6 +197,95 @@ static void a_seal_ends_its_epoch_and_nothing_behind_it_counts(void **state)
 	scene_free(s);
 }
 
+static void outcomes_are_read_and_charged_once(void **state)
+{
+	struct scene *s = scene_new(ALONE, 1, 0);
+	const struct archive_question asked[] = {transact(s), transact(s)};
+	struct outcome_list kept = {0};
+	struct document d[2];
+	struct hash witness;
+
+	(void)state;
+	for (const struct archive_question *q = asked; q < asked + 2; q++) {
+		for (size_t i = 0; i < 2; i++) {
+			assert_int_equal(document_make(&d[i], s->node->store, q,
+						       &kept, NULL),
+					 ERR_OK);
+			assert_int_equal(check(s, &witness, q, d[i].w), ERR_OK);
+			free(d[i].w.data);
+		}
+		assert_true(d[1].cost + kept.read_bytes < d[0].cost);
+	}
+	free(kept.list);
+	scene_free(s);
+}
+
+static void making_ends_when_it_is_told_to(void **state)
+{
+	struct scene *s = scene_new(ALONE, 1, 0);
+	struct archive_question q = transact(s);
+	const uint8_t topics[] = {ARCHIVE_EXCERPT, ARCHIVE_PLACES};
+	const atomic_bool stop = true;
+	struct document d;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(topics); i++) {
+		q.topic = topics[i];
+		assert_int_equal(
+			document_make(&d, s->node->store, &q, NULL, &stop),
+			ERR_SHUTTING_DOWN);
+		free(d.w.data);
+	}
+	scene_free(s);
+}
+
+/* Of an empty block whose finalization is that of so many headers. */
+static bool is_far(struct scene *s, uint32_t headers)
+{
+	const struct archive_question q = {
+		.topic = ARCHIVE_EXCERPT, .height = 1, .count = 1};
+	struct excerpt_trust trust = {.genesis = s->genesis,
+				      .of_blocks = s->node->voters,
+				      .verify = drive_verify};
+	struct stored_block b = {.header = {.height = 1, .view = 1}};
+	const size_t size = 1024 + (size_t)headers * (5 + BLOCK_HEADER_BYTES);
+	struct bytes certificate;
+	struct hash digest;
+	struct excerpt x;
+	struct writer w;
+	bool far;
+
+	writer_init(&w, mem_alloc(size), size);
+	begin_excerpt(&w, &b);
+	block_digest(&digest, &s->genesis, &b.header);
+	while (b.header.height++ < headers) {
+		b.header.parent = digest;
+		write_u32(&w, 0); /* no finalization */
+		write_u8(&w, EXCERPT_HEADER);
+		block_header_write(&w, &b.header);
+		block_digest(&digest, &s->genesis, &b.header);
+	}
+	certificate = scene_certificate(s, VOTE_FINALIZE, 1, &digest, 1);
+	write_blob(&w, certificate.data, certificate.size);
+	assert_int_equal(excerpt_check(&x, &trust, &q,
+				       (struct bytes){w.data, w.size}, NULL),
+			 ERR_OK);
+	far = x.far_from_final;
+	excerpt_fini(&x);
+	free(w.data);
+	return far;
+}
+
+static void too_many_headers_for_a_receipt_are_noticed(void **state)
+{
+	struct scene *s = scene_new(ALONE, 1, 0);
+
+	(void)state;
+	assert_false(is_far(s, RECEIPT_HEADERS_MAX));
+	assert_true(is_far(s, RECEIPT_HEADERS_MAX + 1));
+	scene_free(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -197,6 +293,9 @@ int main(void)
 		cmocka_unit_test(a_notarized_block_is_not_final),
 		cmocka_unit_test(
 			a_seal_ends_its_epoch_and_nothing_behind_it_counts),
+		cmocka_unit_test(outcomes_are_read_and_charged_once),
+		cmocka_unit_test(making_ends_when_it_is_told_to),
+		cmocka_unit_test(too_many_headers_for_a_receipt_are_noticed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -51,6 +51,7 @@ void archive_close(struct node *n)
 	chore_cancel(&a->fetch.chore);
 	transfer_end(&a->fetch.transfer);
 	transfer_end(&a->search.transfer);
+	excerpt_fini(&a->fetch.fallback.excerpt);
 	wants_free(a);
 	orders_free(a);
 	free(a);
@@ -109,6 +110,13 @@ enum err archive_block(struct node *n, struct shelf *out, uint64_t height,
 	};
 
 	return borrow(n, out, &q, text);
+}
+
+uint64_t archive_next_height(const struct node *n, uint64_t height)
+{
+	const uint64_t next = sources_next_height(n->archive, height);
+
+	return next <= n->commit.base ? next : n->commit.base + 1;
 }
 
 enum err archive_checkpoint(struct node *n, struct shelf *out, uint64_t height,
@@ -183,7 +191,11 @@ static enum err fetch_ids(struct node *n, struct admin_fetched *out,
 	e = wants_get(n->archive, &w, &q, NULL);
 	if (e)
 		return e;
-	out->searched_from = w->searched_from;
+	/* Nobody has looked at what was pruned since the search began. */
+	out->searched_from =
+		w->question.height < q.height ? q.height + 1 : w->searched_from;
+	out->is_told = out->searched_from == 1 && !w->confirmed;
+	out->told_by = w->source;
 	out->id_count = w->places.count;
 	for (uint32_t i = 0; i < w->places.count; i++)
 		out->ids[i] = w->places.list[i].id;

@@ -34,12 +34,14 @@ struct shelf {
 enum err archive_block(struct node *n, struct shelf *out, uint64_t height,
 		       struct err_text *text) MUST_USE;
 /* The same of a transaction's block. ERR_NOT_FOUND; `text` says so when not all
- * heights were searched. */
+ * heights were searched, or too few validators did. */
 enum err archive_tx(struct node *n, struct shelf *out, const struct hash *id,
 		    struct err_text *text) MUST_USE;
 /* Where the certificate is, if that height has a checkpoint. */
 enum err archive_checkpoint(struct node *n, struct shelf *out, uint64_t height,
 			    struct err_text *text) MUST_USE;
+/* Where to go on when no peer gave that block: at most the node's own first. */
+uint64_t archive_next_height(const struct node *n, uint64_t height);
 /* The `fetch` of struct admin_backend. */
 enum err archive_fetch(void *ctx, struct admin_fetched *out,
 		       const struct admin_need *need,

@@ -7,18 +7,23 @@
 
 /* An excerpt takes no further block once its blocks have so much. */
 #define RUN_BYTES ((size_t)256 * 1024)
-#define READ_COST ((size_t)1024)      /* of a record, beside its bytes */
-#define ID_COST	  ((size_t)32 * 1024) /* a block is read for each */
+#define READ_COST ((size_t)1024) /* of a record, beside its bytes */
 #define IDS_MAX	  256u
 
 struct making {
 	struct document *d;
 	struct store *store;
 	const struct archive_question *q;
+	struct outcome_list *outcomes;
 	const atomic_bool *stop;
 	uint32_t looked; /* at so many ids */
 	enum err error;	 /* with one of them */
 };
+
+static bool is_stopped(const struct making *m)
+{
+	return m->stop && *m->stop;
+}
 
 /* With room for so much more, unless the document gets too large. */
 static struct writer *room(struct making *m, size_t more)
@@ -48,6 +53,8 @@ static enum err put_record(struct making *m, struct store_key key, bool needed)
 
 	put_blob(m, raw, size);
 	free(raw);
+	if (is_stopped(m))
+		return ERR_SHUTTING_DOWN;
 	if (m->d->w.bad)
 		return ERR_TOO_LARGE;
 	return e == ERR_NOT_FOUND && !needed ? ERR_OK : e;
@@ -55,11 +62,24 @@ static enum err put_record(struct making *m, struct store_key key, bool needed)
 
 /* --- Excerpts --- */
 
+static enum err read_outcomes(struct making *m, const struct checkpoint *c)
+{
+	struct outcome_list *o = m->outcomes;
+	enum err e;
+
+	if (o->height == c->height)
+		return ERR_OK;
+	free(o->list);
+	e = records_outcomes(m->store, o, c, m->stop);
+	m->d->cost += o->read_bytes + o->read_blocks * READ_COST;
+	return e;
+}
+
 /* Left empty when the certificate or a block under it is not here. Lowers *last
  * to where another checkpoint takes over. */
 static void put_outcomes(struct making *m, uint64_t *last)
 {
-	struct outcome_list o = {0};
+	const struct outcome_list *o = m->outcomes;
 	struct next_record k;
 	struct checkpoint c;
 	struct reader r;
@@ -74,19 +94,17 @@ static void put_outcomes(struct making *m, uint64_t *last)
 		end = covers ? c.height : c.previous;
 		if (end < *last)
 			*last = end;
-		covers = covers && !records_outcomes(m->store, &o, &c, m->stop);
+		covers = covers && !read_outcomes(m, &c);
 	}
-	m->d->cost += o.read_bytes + o.count * READ_COST;
 	put_blob(m, k.data, covers ? k.size : 0);
 	if (covers)
-		write_u32(room(m, 4), (uint32_t)o.count);
-	for (size_t i = 0; covers && i < o.count; i++) {
+		write_u32(room(m, 4), (uint32_t)o->count);
+	for (size_t i = 0; covers && i < o->count; i++) {
 		struct writer *w = room(m, EXCERPT_OUTCOME_BYTES);
 
-		write_u64(w, o.list[i].height);
-		write_bytes(w, o.list[i].results_root.b, HASH_BYTES);
+		write_u64(w, o->list[i].height);
+		write_bytes(w, o->list[i].results_root.b, HASH_BYTES);
 	}
-	free(o.list);
 	free(k.data);
 }
 
@@ -178,6 +196,18 @@ static enum err put_checkpoint(struct making *m)
 	return e;
 }
 
+/* The index has a part of each id: its block was read for the whole. */
+static void charge_block(struct making *m, uint64_t height)
+{
+	const struct store_key key = key_block(height);
+	uint8_t *raw = NULL;
+	size_t size = 0;
+
+	if (!blockstore_get(m->store, &key, &raw, &size))
+		m->d->cost += 4 * READ_COST + size;
+	free(raw);
+}
+
 static bool put_place(void *context, const struct hash *id)
 {
 	const size_t size = HASH_BYTES + 8;
@@ -185,11 +215,15 @@ static bool put_place(void *context, const struct hash *id)
 	uint64_t height;
 	uint32_t index;
 
-	m->d->cost += ID_COST;
+	m->error = is_stopped(m)
+			   ? ERR_SHUTTING_DOWN
+			   : blockstore_find_tx(m->store, id, &height, &index);
+	if (m->error)
+		return false;
+	charge_block(m, height);
 	if (!archive_id_begins(m->q, id))
 		return false;
-	m->error = blockstore_find_tx(m->store, id, &height, &index);
-	if (!m->error && height <= m->q->height && archive_id_fits(m->q, id)) {
+	if (height <= m->q->height && archive_id_fits(m->q, id)) {
 		write_bytes(room(m, size), id->b, HASH_BYTES);
 		write_u64(&m->d->w, height);
 	}
@@ -223,13 +257,16 @@ static enum err put_topic(struct making *m)
 
 enum err document_make(struct document *out, struct store *s,
 		       const struct archive_question *q,
-		       const atomic_bool *stop)
+		       struct outcome_list *kept, const atomic_bool *stop)
 {
 	struct making m = {.d = out, .store = s, .q = q, .stop = stop};
+	struct outcome_list once = {0};
 	enum err e;
 
+	m.outcomes = kept ? kept : &once;
 	memset(out, 0, sizeof(*out));
 	room(&m, HASH_BYTES);
 	e = put_topic(&m);
+	free(once.list);
 	return !e && out->w.bad ? ERR_TOO_LARGE : e;
 }

@@ -4,7 +4,7 @@
 #define BCAI_NODE_ARCHIVE_DOCUMENT_H
 
 #include "node/archive/message.h"
-#include "storage/store.h"
+#include "node/archive/records.h"
 
 #include <stdatomic.h>
 
@@ -14,9 +14,11 @@ struct document {
 };
 
 /* ERR_NOT_FOUND: not all that it takes is stored. ERR_TOO_LARGE, and those of
- * the store. `stop` may be NULL. */
+ * the store. ERR_SHUTTING_DOWN. `kept`, all zero at first, saves the next call
+ * from reading the same outcomes again. It and `stop` may be NULL. */
 enum err document_make(struct document *out, struct store *s,
 		       const struct archive_question *q,
+		       struct outcome_list *kept,
 		       const atomic_bool *stop) MUST_USE;
 
 #endif

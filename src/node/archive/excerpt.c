@@ -7,6 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Readers walk the events of a block in one turn of the loop. */
+#define EVENTS_OF_A_BLOCK  4096u
+#define EVENTS_OF_A_RESULT 4u
+
 struct checking {
 	struct excerpt *x;
 	const struct excerpt_trust *trust;
@@ -20,7 +24,8 @@ struct checking {
 	bool txs_fit;
 	struct block_header header; /* the last one read, */
 	struct hash digest;
-	bool final; /* and whether it has a finalization */
+	bool final;   /* and whether it has a finalization */
+	uint32_t run; /* headers up to it since the finalization before */
 };
 
 static enum err wrong(struct checking *c, const char *what)
@@ -115,6 +120,7 @@ static enum err follow(struct checking *c, const struct block_header *h)
 	    h->epoch != c->trust->of_blocks.epoch ||
 	    (h->height != c->x->first && !hash_equal(&h->parent, &c->digest)))
 		return wrong(c, "a block that does not follow");
+	c->run = c->final ? 1 : c->run + 1;
 	c->header = *h;
 	block_digest(&c->digest, &c->trust->genesis, h);
 	return ERR_OK;
@@ -170,6 +176,8 @@ static enum err check_end(struct checking *c)
 	if (e)
 		return e;
 	block_digest(&last, &c->trust->genesis, &l->seal.headers[0]);
+	if (!c->final)
+		c->run += l->seal.count - 1;
 	free(l);
 	return hash_equal(&last, &c->digest)
 		       ? ERR_OK
@@ -236,7 +244,7 @@ static enum err take_txs(struct checking *c, const struct stored_block *b)
 		       : ERR_OK;
 }
 
-static enum err take_events(struct checking *c)
+static enum err take_events(struct checking *c, size_t results)
 {
 	struct stored_event *list;
 	size_t count;
@@ -245,6 +253,8 @@ static enum err take_events(struct checking *c)
 	     read_blob(&c->r, ARCHIVE_DOCUMENT_BYTES));
 	if (blockstore_get_events(c->x->store, c->header.height, &list, &count))
 		return wrong(c, "events that cannot be read");
+	if (count > EVENTS_OF_A_BLOCK + results * EVENTS_OF_A_RESULT)
+		c->x->many_events = true;
 	free(list);
 	return ERR_OK;
 }
@@ -263,7 +273,8 @@ static enum err take_block(struct checking *c)
 		return wrong(c, "batches that their header does not name");
 	if (c->x->certified && !results_are_certified(c, &b))
 		return wrong(c, "results that their checkpoint does not have");
-	if (follow(c, &b.header) || take_events(c) || take_txs(c, &b))
+	if (follow(c, &b.header) || take_events(c, b.result_count) ||
+	    take_txs(c, &b))
 		return ERR_CHECK_FAILED;
 	keep(c, key_block(b.header.height), raw);
 	c->x->last = b.header.height;
@@ -323,6 +334,7 @@ enum err excerpt_check(struct excerpt *out, const struct excerpt_trust *trust,
 		e = take_entry(&c, q);
 	if (!e)
 		e = check_end(&c);
+	out->far_from_final = c.run > RECEIPT_HEADERS_MAX;
 	if (!e)
 		e = records_witness(out->store, &out->witness, &bytes,
 				    out->first, out->last + 1 - out->first);

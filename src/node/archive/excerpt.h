@@ -23,6 +23,8 @@ struct excerpt {
 	uint64_t first, last; /* blocks above have their headers alone */
 	bool certified;	      /* a checkpoint vouches for the results, */
 	struct outcome_list outcomes; /* by these */
+	bool far_from_final; /* more headers than a receipt has room for */
+	bool many_events;    /* in a block: too many to take on a peer's word */
 	/* Left for the caller to compare: with the state, with validators. */
 	struct excerpt_signer *signers;
 	size_t signer_count;

@@ -2,6 +2,8 @@
  * thread, and confirmed by validators where no root covers it. */
 #include "node/archive/room.h"
 
+#include "base/clock.h"
+
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -24,18 +26,48 @@ static void end(struct archive *a, enum err result)
 
 	f->state = FETCH_CHOOSING;
 	f->asked.count = 0;
+	f->fallback.until_ms = 0;
+	excerpt_fini(&f->fallback.excerpt);
 	wants_end(a, &f->want, result);
+}
+
+static void keep_fallback(struct fetch *f)
+{
+	struct want *w = f->want;
+
+	/* A receipt without its outcome is better than none. */
+	if (!f->fallback.until_ms)
+		f->fallback.until_ms = clock_mono_ms() + SILENCE_MS;
+	else if (w->excerpt.far_from_final)
+		return;
+	excerpt_fini(&f->fallback.excerpt);
+	f->fallback.excerpt = w->excerpt;
+	f->fallback.confirmed = w->confirmed;
+	f->fallback.source = w->source;
+	w->excerpt = (struct excerpt){0};
+}
+
+static void take_fallback(struct fetch *f)
+{
+	f->want->excerpt = f->fallback.excerpt;
+	f->want->confirmed = f->fallback.confirmed;
+	f->want->source = f->fallback.source;
+	f->fallback.excerpt = (struct excerpt){0};
 }
 
 static void choose(struct archive *a)
 {
 	struct fetch *f = &a->fetch;
 	struct want *w = f->want;
-	enum err e = transfer_begin(a, &f->transfer, &f->asked, &w->question);
+	enum err e = transfer_begin(a, &f->transfer, &f->asked, &w->question,
+				    f->fallback.until_ms);
 
 	if (!e) {
 		w->source = f->transfer.peer;
 		f->state = FETCH_ASKING;
+	} else if (f->fallback.until_ms) {
+		take_fallback(f);
+		end(a, ERR_OK);
 	} else if (e != ERR_BUSY) {
 		err_set(&w->why, ERR_PRUNED,
 			"it has heights from %" PRIu64
@@ -128,6 +160,15 @@ static void begin_check(struct archive *a)
 	chore_start(&f->chore, n->loop, check, on_checked, a);
 }
 
+/* Results are never taken on one peer's word, and events not always. */
+static bool may_be_told(const struct fetch *f)
+{
+	const struct excerpt *x = &f->want->excerpt;
+
+	return x->certified && !x->many_events &&
+	       f->witnesses.unlike <= f->witnesses.alike;
+}
+
 static void confirm(struct archive *a)
 {
 	struct want *w = a->fetch.want;
@@ -136,12 +177,17 @@ static void confirm(struct archive *a)
 	if (e == ERR_BUSY)
 		return;
 	w->confirmed = e == ERR_OK;
-	if (e == ERR_CHECK_FAILED)
+	if (e == ERR_CHECK_FAILED) {
 		reject(a, "other events or results than validators have");
-	else if (w->confirmed || w->excerpt.certified)
-		end(a, ERR_OK);
-	else /* Results are never taken on one peer's word. */
+	} else if (!w->confirmed && !may_be_told(&a->fetch)) {
+		sources_shun(a, &w->source);
 		reject(a, NULL);
+	} else if (!w->excerpt.certified || w->excerpt.far_from_final) {
+		keep_fallback(&a->fetch);
+		reject(a, NULL);
+	} else {
+		end(a, ERR_OK);
+	}
 }
 
 void fetch_look(struct archive *a)

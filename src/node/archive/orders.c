@@ -14,6 +14,7 @@
 #define ORDERS_OF_A_PEER 3u
 #define THREAD_COST	 ((size_t)16 * 1024)
 #define LATER_MS	 500u /* A peer is told by then that it has to wait. */
+#define YIELD_MS	 1000u
 
 struct order {
 	enum order_state { ORDER_WAITING, ORDER_MAKING, ORDER_MADE } state;
@@ -21,8 +22,10 @@ struct order {
 	struct public_key peer;
 	struct archive_question question;
 	struct document document;
-	uint32_t sent;	   /* bytes of it */
-	uint64_t since_ms; /* monotonic; when it came, or the last piece went */
+	uint32_t sent; /* bytes of it */
+	bool of_validator;
+	uint64_t came_ms;  /* monotonic */
+	uint64_t since_ms; /* when it was asked for last, or a piece went */
 	bool told;	   /* to wait */
 	struct order *prev, *next;
 };
@@ -81,7 +84,8 @@ static enum err make(void *context, const atomic_bool *stop,
 {
 	struct order *o = context;
 	struct store *view = store_view(o->archive->node->store);
-	enum err e = document_make(&o->document, view, &o->question, stop);
+	enum err e = document_make(&o->document, view, &o->question,
+				   &o->archive->outcomes, stop);
 
 	(void)text;
 	store_close(&view);
@@ -106,25 +110,62 @@ static void on_made(void *context, enum err e, const char *text)
 	archive_stir(a);
 }
 
+/* Only an excerpt has several pieces, and stays for as long as its peer takes.
+ * Validators have a room of their own for these. */
+static bool has_room(const struct archive *a, const struct order *wanted)
+{
+	const struct order *o;
+	size_t held = 0;
+
+	if (wanted->question.topic != ARCHIVE_EXCERPT)
+		return true;
+	DL_FOREACH (a->orders, o) {
+		if (o->state != ORDER_MADE)
+			continue;
+		if (public_key_equal(&o->peer, &wanted->peer))
+			return false;
+		if (o->of_validator == wanted->of_validator)
+			held += o->document.w.size;
+	}
+	return held < ARCHIVE_DOCUMENT_BYTES;
+}
+
+/* Witnesses go first, then validators; only by so much, or they could keep all
+ * others out. */
+static uint64_t turn_ms(const struct order *o)
+{
+	return o->came_ms + (o->of_validator ? 0 : YIELD_MS) +
+	       (o->question.topic == ARCHIVE_WITNESS ? 0 : 2 * YIELD_MS);
+}
+
+static void make_next(struct archive *a)
+{
+	struct order *o, *first = NULL;
+
+	DL_FOREACH (a->orders, o)
+		if (o->state == ORDER_WAITING &&
+		    (!first || turn_ms(o) < turn_ms(first)) && has_room(a, o))
+			first = o;
+	if (!first)
+		return;
+	first->state = ORDER_MAKING;
+	chore_start(&a->making, a->node->loop, make, on_made, first);
+}
+
 void orders_look(struct archive *a)
 {
 	const uint64_t now = clock_mono_ms();
 	struct order *o, *next;
-	size_t held = 0;
 
-	/* Those that are made stand before those that wait. */
+	if (!a->making)
+		make_next(a);
 	DL_FOREACH_SAFE(a->orders, o, next)
 	{
 		if (o->state != ORDER_MAKING &&
 		    now >= o->since_ms + SILENCE_MS) {
 			forget(a, o);
-		} else if (o->state == ORDER_MADE) {
-			held += o->document.w.size;
-		} else if (!a->making && held < ARCHIVE_DOCUMENT_BYTES) {
-			o->state = ORDER_MAKING;
-			chore_start(&a->making, a->node->loop, make, on_made,
-				    o);
-		} else if (!o->told && now >= o->since_ms + LATER_MS) {
+		} else if (o->state != ORDER_MADE && !o->told &&
+			   now >= o->came_ms + LATER_MS) {
 			o->told = true;
 			send_status(o, ARCHIVE_LATER);
 		}
@@ -134,6 +175,7 @@ void orders_look(struct archive *a)
 void orders_free(struct archive *a)
 {
 	chore_cancel(&a->making);
+	free(a->outcomes.list);
 	while (a->orders)
 		forget(a, a->orders);
 }
@@ -156,6 +198,7 @@ static struct order *find(const struct archive *a,
 static bool enter(struct archive *a, const struct public_key *peer,
 		  const struct archive_question *q)
 {
+	const bool of_validator = electorate_find(&a->node->voters, peer) >= 0;
 	uint32_t all = 0, own = 0;
 	struct order *o;
 
@@ -163,14 +206,14 @@ static bool enter(struct archive *a, const struct public_key *peer,
 		all++;
 		own += public_key_equal(&o->peer, peer);
 	}
-	if (own >= ORDERS_OF_A_PEER ||
-	    (all >= ORDERS_MAX && electorate_find(&a->node->voters, peer) < 0))
+	if (own >= ORDERS_OF_A_PEER || (all >= ORDERS_MAX && !of_validator))
 		return false;
 	o = mem_alloc(sizeof(*o));
 	o->archive = a;
 	o->peer = *peer;
 	o->question = *q;
-	o->since_ms = clock_mono_ms();
+	o->of_validator = of_validator;
+	o->came_ms = o->since_ms = clock_mono_ms();
 	DL_APPEND(a->orders, o);
 	archive_stir(a);
 	return true;
@@ -196,6 +239,8 @@ static bool take_request(struct node *n, const struct public_key *peer,
 	struct order *o = find(n->archive, peer, &m->question);
 
 	m->status = ARCHIVE_LATER;
+	if (o && o->state == ORDER_WAITING)
+		o->since_ms = clock_mono_ms();
 	if (!serve_may_read(n, peer))
 		return true;
 	if (o && o->state == ORDER_MADE && m->offset == o->sent) {

@@ -47,9 +47,11 @@ enum err records_outcomes(struct store *s, struct outcome_list *out,
 			stored_results_root(&o->results_root, &b.block);
 			out->count++;
 		}
+		out->read_blocks++;
 		out->read_bytes += stored_block_size(&b.block);
 		loaded_block_fini(&b);
 	}
+	out->height = c->height;
 	return ERR_OK;
 }
 

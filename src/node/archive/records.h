@@ -23,7 +23,8 @@ enum err records_next(struct store *s, struct next_record *out,
 struct outcome_list {
 	struct receipt_outcome *list; /* Owned, also after a failure. */
 	size_t count;
-	size_t read_bytes; /* to learn them */
+	uint64_t height; /* of the checkpoint, once all are read */
+	size_t read_blocks, read_bytes; /* to learn them */
 };
 
 /* Reads all blocks since the checkpoint before. `stop` may be NULL. Those of

@@ -11,6 +11,7 @@
 #define PEERS_SHUNNED	64u
 #define ASK_AGAIN_MS	250u
 #define SILENCE_MS	3000u
+#define OPINIONS_MS	1000u /* for all who might contradict an answer */
 
 /* Something that was asked for here, and for a while what came of it. */
 struct want {
@@ -32,7 +33,7 @@ struct transfer {
 	struct archive_question question;
 	uint8_t *data; /* Owned. */
 	uint32_t size, total;
-	uint64_t asked_ms, until_ms;
+	uint64_t began_ms, asked_ms, until_ms;
 	uint64_t heard_ms; /* 0: not since it was asked */
 	bool refused;
 };
@@ -50,7 +51,7 @@ struct witnesses {
 	struct hash digest;
 	struct voter_set asked, answered;
 	uint64_t alike, unlike, open; /* weights */
-	uint64_t asked_ms, until_ms;
+	uint64_t began_ms, asked_ms;
 };
 
 /* Fetches excerpts and checkpoints, one at a time. */
@@ -67,6 +68,13 @@ struct fetch {
 	struct excerpt_trust trust;
 	struct chore *chore;
 	struct witnesses witnesses;
+	/* Right, but short of what receipts need: taken if no better comes. */
+	struct {
+		struct excerpt excerpt;
+		bool confirmed;
+		struct public_key source;
+		uint64_t until_ms; /* 0: there is none */
+	} fallback;
 };
 
 /* Looks for transactions, for one id at a time. */
@@ -80,7 +88,8 @@ struct search {
 	struct asked asked;
 	struct transfer transfer;
 	struct archive_places claimed; /* by that peer, and not proven yet */
-	uint64_t weight; /* of validators that have searched all heights */
+	uint64_t weight;   /* of validators that have searched all heights */
+	uint64_t until_ms; /* 0: no peer has searched them all yet */
 };
 
 struct archive {
@@ -95,8 +104,9 @@ struct archive {
 		uint64_t until_ms;
 	} shunned[PEERS_SHUNNED];
 	uint32_t shunned_next;
-	struct order *orders; /* of peers, oldest first */
-	struct chore *making; /* the document of one of them */
+	struct order *orders;	      /* of peers, oldest first */
+	struct chore *making;	      /* the document of one of them */
+	struct outcome_list outcomes; /* read last; that chore's */
 };
 
 /* --- archive.c --- */
@@ -130,6 +140,9 @@ void sources_blame(struct archive *a, const struct public_key *peer,
 		   uint64_t height, const char *what);
 bool sources_holds(const struct archive *a, const struct public_key *peer,
 		   uint64_t first, uint64_t last);
+/* The next height that is worth asking for when nobody gave this one;
+ * UINT64_MAX: none. */
+uint64_t sources_next_height(const struct archive *a, uint64_t height);
 /* Append who might have that height. */
 void sources_suggest(const struct archive *a, struct err_text *text,
 		     uint64_t height);
@@ -138,10 +151,11 @@ void sources_suggest(const struct archive *a, struct err_text *text,
 
 void transfer_send(struct archive *a, const struct public_key *peer,
 		   const struct archive_question *q, uint32_t offset);
-/* With the next peer; fails as sources_next(). */
+/* With the next peer; fails as sources_next(). Unless `until_ms` is 0, the
+ * first piece has to come by then. */
 enum err transfer_begin(struct archive *a, struct transfer *t,
-			struct asked *asked,
-			const struct archive_question *q) MUST_USE;
+			struct asked *asked, const struct archive_question *q,
+			uint64_t until_ms) MUST_USE;
 void transfer_take(struct archive *a, struct transfer *t,
 		   const struct public_key *peer,
 		   const struct archive_message *m);

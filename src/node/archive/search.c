@@ -3,29 +3,15 @@
  * be proven, so further peers are asked. SPEC archive 5. */
 #include "node/archive/room.h"
 
+#include "base/clock.h"
+#include "base/hex.h"
+
 #include <inttypes.h>
 
 static void ask_next(struct archive *a)
 {
 	a->search.state = SEARCH_CHOOSING;
 	archive_stir(a);
-}
-
-static void end(struct archive *a)
-{
-	struct search *s = &a->search;
-	struct want *w = s->want;
-
-	if (w->searched_from > 1) {
-		err_set(&w->why, ERR_NOT_FOUND,
-			"only heights from %" PRIu64 " on were searched",
-			w->searched_from);
-		sources_suggest(a, &w->why, w->searched_from - 1);
-	}
-	transfer_end(&s->transfer);
-	s->asked.count = 0;
-	s->weight = 0;
-	wants_end(a, &s->want, ERR_OK);
 }
 
 static bool knows_enough(const struct archive *a)
@@ -36,19 +22,44 @@ static bool knows_enough(const struct archive *a)
 	       a->search.weight > electorate_faulty(&a->node->voters);
 }
 
+static void end(struct archive *a)
+{
+	struct search *s = &a->search;
+	struct want *w = s->want;
+
+	w->confirmed = knows_enough(a);
+	if (w->searched_from > 1) {
+		err_set(&w->why, ERR_NOT_FOUND,
+			"only heights from %" PRIu64 " on were searched",
+			w->searched_from);
+		sources_suggest(a, &w->why, w->searched_from - 1);
+	} else if (!w->confirmed) {
+		char key[9];
+
+		hex_encode(key, w->source.b, 4);
+		err_set(&w->why, ERR_NOT_FOUND,
+			"for heights up to %" PRIu64
+			" this node has only the word of peer %s",
+			w->question.height, key);
+	}
+	transfer_end(&s->transfer);
+	s->asked.count = 0;
+	s->weight = s->until_ms = 0;
+	wants_end(a, &s->want, ERR_OK);
+}
+
 static void choose(struct archive *a)
 {
 	struct search *s = &a->search;
 	enum err e = knows_enough(a)
 			     ? ERR_NOT_FOUND
 			     : transfer_begin(a, &s->transfer, &s->asked,
-					      &s->want->question);
+					      &s->want->question, s->until_ms);
 
 	if (e == ERR_BUSY)
 		return;
-	/* Nobody waits for the second opinion of one that was silent. */
-	if (e || (s->want->searched_from == 1 &&
-		  sources_is_shunned(a, &s->transfer.peer)))
+	/* One that was slow is heard only where no validator has answered. */
+	if (e || (s->weight > 0 && sources_is_shunned(a, &s->transfer.peer)))
 		end(a);
 	else
 		s->state = SEARCH_ASKING;
@@ -94,6 +105,10 @@ static void count_peer(struct archive *a)
 
 	if (first != 0 && first < s->want->searched_from)
 		s->want->searched_from = first;
+	if (first == 1 && !s->until_ms) {
+		s->want->source = s->transfer.peer;
+		s->until_ms = clock_mono_ms() + OPINIONS_MS;
+	}
 	if (first == 1 && voter >= 0)
 		s->weight += n->voters.voters[voter].weight;
 }

@@ -115,6 +115,24 @@ enum err sources_next(struct archive *a, struct public_key *out,
 	return ERR_OK;
 }
 
+uint64_t sources_next_height(const struct archive *a, uint64_t height)
+{
+	uint64_t next = UINT64_MAX;
+	size_t count;
+	struct net_peer_info *list = list_peers(a, &count);
+
+	for (const struct net_peer_info *p = list; p < list + count; p++) {
+		const uint64_t from = p->first > height ? p->first : height + 1;
+
+		/* One that is silent would be waited for at every height. */
+		if (from < next && sources_holds(a, &p->key, from, from) &&
+		    (p->first > height || !sources_is_shunned(a, &p->key)))
+			next = from;
+	}
+	free(list);
+	return next;
+}
+
 /* False when there is no room for it. */
 static bool name_peer(struct err_text *text, const struct net_peer_info *p,
 		      bool first)

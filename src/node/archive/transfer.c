@@ -33,16 +33,21 @@ static void ask(struct archive *a, struct transfer *t)
 }
 
 enum err transfer_begin(struct archive *a, struct transfer *t,
-			struct asked *asked, const struct archive_question *q)
+			struct asked *asked, const struct archive_question *q,
+			uint64_t until_ms)
 {
+	const uint64_t now = clock_mono_ms();
 	enum err e;
 
 	transfer_end(t);
+	if (until_ms && now >= until_ms)
+		return ERR_NOT_FOUND;
 	e = sources_next(a, &t->peer, asked, q->height);
 	if (e)
 		return e;
 	t->question = *q;
-	t->until_ms = clock_mono_ms() + PATIENCE_MS;
+	t->began_ms = now;
+	t->until_ms = until_ms ? until_ms : now + PATIENCE_MS;
 	ask(a, t);
 	return ERR_OK;
 }
@@ -80,19 +85,28 @@ void transfer_take(struct archive *a, struct transfer *t,
 		ask(a, t);
 }
 
+static enum err conclude(struct archive *a, const struct transfer *t,
+			 bool wasted_time)
+{
+	if (wasted_time)
+		sources_shun(a, &t->peer);
+	return is_whole(t) ? ERR_OK : ERR_NOT_FOUND;
+}
+
 enum err transfer_look(struct archive *a, struct transfer *t)
 {
-	const uint64_t now = clock_mono_ms();
+	const uint64_t now = clock_mono_ms(), took_ms = now - t->began_ms;
+	const uint64_t pieces = t->size / ARCHIVE_PIECE_BYTES;
+	const bool slow = took_ms >= SILENCE_MS + pieces * PIECE_MS;
 
 	if (is_whole(t))
-		return ERR_OK;
-	if (now >= t->until_ms ||
-	    (!t->heard_ms && now >= t->asked_ms + SILENCE_MS)) {
-		sources_shun(a, &t->peer);
-		return ERR_NOT_FOUND;
-	}
+		return conclude(a, t, slow);
 	if (t->refused || !net_peer_is_up(a->node->net, &t->peer))
-		return ERR_NOT_FOUND;
+		return conclude(a, t, slow || pieces > 0);
+	/* Those before it may have left it next to no time. */
+	if (now >= t->until_ms ||
+	    (!t->heard_ms && now >= t->asked_ms + SILENCE_MS))
+		return conclude(a, t, took_ms >= OPINIONS_MS / 2);
 	if (t->heard_ms && now >= t->heard_ms + ASK_AGAIN_MS)
 		ask(a, t);
 	return ERR_BUSY;

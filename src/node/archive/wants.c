@@ -32,8 +32,9 @@ static bool answers(const struct want *w, const struct archive_question *q)
 		return own->height == q->height ||
 		       (w->result == ERR_OK && w->excerpt.first <= q->height &&
 			q->height <= w->excerpt.last);
-	/* The base may move on all the while. Whoever asked first has looked at
-	 * the blocks that went since. */
+	/* The base may move on faster than a search ends. Whoever asked first
+	 * for a whole id has missed it in the blocks that went since; for fewer
+	 * digits see fetch_ids(). */
 	same.height = own->height;
 	return archive_question_equal(own, &same);
 }
@@ -124,7 +125,9 @@ static void make_room(struct archive *a, const struct want *fresh)
 void wants_end(struct archive *a, struct want **w, enum err result)
 {
 	struct want *ended = *w;
-	bool lasts = ended->excerpt.store || ended->places.count > 0;
+	bool lasts = ended->excerpt.store ||
+		     (ended->places.count > 0 &&
+		      ended->question.begins == ARCHIVE_DIGITS);
 
 	*w = NULL;
 	ended->result = result;

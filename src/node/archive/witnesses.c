@@ -16,7 +16,7 @@ void witnesses_begin(struct archive *a, struct witnesses *w,
 	w->question.height = x->first;
 	w->question.count = (uint8_t)(x->last + 1 - x->first);
 	w->digest = x->witness;
-	w->until_ms = clock_mono_ms() + SILENCE_MS;
+	w->began_ms = clock_mono_ms();
 	for (uint32_t i = 0; i < w->voters.count; i++) {
 		const struct voter *v = &w->voters.voters[i];
 
@@ -60,13 +60,16 @@ enum err witnesses_look(struct archive *a, struct witnesses *w)
 {
 	const uint64_t faulty = electorate_faulty(&w->voters);
 	const uint64_t now = clock_mono_ms();
+	const bool may_decide =
+		w->alike + w->open > faulty || w->unlike + w->open > faulty;
+	const bool may_outweigh = w->open > 0 && w->unlike + w->open > w->alike;
 
 	if (w->unlike > faulty)
 		return ERR_CHECK_FAILED;
 	if (w->alike > faulty)
 		return ERR_OK;
-	if (now >= w->until_ms ||
-	    (w->alike + w->open <= faulty && w->unlike + w->open <= faulty))
+	if ((!may_decide && !may_outweigh) ||
+	    now >= w->began_ms + (may_decide ? SILENCE_MS : OPINIONS_MS))
 		return ERR_NOT_FOUND;
 	if (now < w->asked_ms + ASK_AGAIN_MS)
 		return ERR_BUSY;

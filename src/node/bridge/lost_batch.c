@@ -94,7 +94,7 @@ void lost_batch_seek(struct chain_task *t, uint64_t epoch)
 	l->height = governance_batch(client_governance(t->client),
 				     t->client->config->chain_id, t->number)
 			    ->made_height;
-	l->older = l->older_end = 0;
+	l->older = l->older_end = l->missed = l->missed_end = 0;
 	l->unread = 0;
 	l->found = false;
 	s->count = 0;
@@ -219,6 +219,7 @@ bool lost_batch_is_nowhere(const struct chain_task *t)
 	const struct lost_batch *l = t->lost;
 
 	return !l->found && l->unread == 0 && l->older == l->older_end &&
+	       !l->missed_end &&
 	       l->height > t->client->main->node->commit.durable_height;
 }
 
@@ -239,37 +240,55 @@ static void tell_missing(struct chain_task *t)
 			l->epoch);
 }
 
-static void tell_pruned(struct chain_task *t, const struct err_text *why)
+/* Later blocks may have the signatures all the same. */
+static void skip_older(struct chain_task *t, const struct err_text *why)
 {
-	err_set(&t->problem, ERR_PRUNED, "this node lacks its signatures: %s",
-		why->text);
-	mainchain_look_at(t->client->main, clock_mono_ms() + ASK_AGAIN_MS);
+	struct lost_batch *l = t->lost;
+	uint64_t next = archive_next_height(t->client->main->node, l->older);
+
+	if (!l->missed_end) {
+		l->missed = l->older;
+		err_set(&t->problem, ERR_PRUNED,
+			"this node lacks its signatures: %s", why->text);
+	}
+	l->missed_end = l->older = next < l->older_end ? next : l->older_end;
+	l->again_ms = clock_mono_ms() + ASK_AGAIN_MS;
 }
 
 /* The blocks that this node does not keep. ERR_BUSY: there are more to read.
- * ERR_PRUNED: no peer gives the next one now. */
-static enum err search_older(struct chain_task *t, uint64_t end_ms,
-			     struct err_text *text)
+ * ERR_PRUNED: no peer gave some of them. */
+static enum err search_older(struct chain_task *t, uint64_t end_ms)
 {
 	struct node *n = t->client->main->node;
 	struct lost_batch *l = t->lost;
 
+	if (l->older == l->older_end && l->missed_end &&
+	    clock_mono_ms() >= l->again_ms) {
+		l->older = l->missed;
+		l->older_end = l->missed_end;
+		l->missed_end = 0;
+	}
 	if (l->height <= n->commit.base) {
 		if (l->older == l->older_end)
 			l->older = l->height;
 		l->height = l->older_end = n->commit.base + 1;
 	}
 	while (!l->found && l->older < l->older_end) {
+		struct err_text why = {""};
 		struct shelf shelf;
-		enum err e = archive_block(n, &shelf, l->older, text);
+		enum err e = archive_block(n, &shelf, l->older, &why);
 
-		if (e)
+		if (e == ERR_BUSY)
 			return e;
-		l->unread += search_block(t, shelf.store, l->older++) != ERR_OK;
+		if (e)
+			skip_older(t, &why);
+		else
+			l->unread += search_block(t, shelf.store, l->older++) !=
+				     ERR_OK;
 		if (clock_mono_ms() >= end_ms)
 			return ERR_BUSY;
 	}
-	return ERR_OK;
+	return l->missed_end ? ERR_PRUNED : ERR_OK;
 }
 
 void lost_batch_look(struct chain_task *t)
@@ -278,14 +297,13 @@ void lost_batch_look(struct chain_task *t)
 	struct lost_batch *l = t->lost;
 	uint64_t last = n->commit.durable_height;
 	uint64_t end = clock_mono_ms() + TURN_MS;
-	struct err_text why = {""};
 	enum err older;
 
 	if (head_is_seen(t->client, 1) && l->epoch != t->client->head.at.epoch)
 		lost_batch_seek(t, t->client->head.at.epoch);
 	if (l->found)
 		return;
-	older = search_older(t, end, &why);
+	older = search_older(t, end);
 	while (!l->found && l->height <= last && clock_mono_ms() < end)
 		l->unread += search_block(t, n->store, l->height++) != ERR_OK;
 	if (l->found)
@@ -295,7 +313,7 @@ void lost_batch_look(struct chain_task *t)
 	else if (older == ERR_BUSY)
 		mainchain_look_at(t->client->main, clock_mono_ms() + TURN_MS);
 	else if (older)
-		tell_pruned(t, &why);
+		mainchain_look_at(t->client->main, l->again_ms);
 	else
 		tell_missing(t);
 }

@@ -158,6 +158,8 @@ struct lost_batch {
 	uint64_t unread; /* blocks that are not here */
 	/* Blocks from the one to before the other are to come from peers. */
 	uint64_t older, older_end;
+	/* Among these are some that no peer gave, to be asked for again. */
+	uint64_t missed, missed_end, again_ms;
 	uint8_t *actions; /* Owned; the proposal's record. */
 	size_t actions_size;
 	uint64_t pay_gas;
