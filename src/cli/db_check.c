@@ -5,6 +5,7 @@
 #include "cli/history.h"
 #include "node/backup/backup.h"
 #include "node/blockstore.h"
+#include "storage/store_wipe.h"
 
 #include <pwd.h>
 #include <stdio.h>
@@ -33,7 +34,7 @@ static enum err open_store(struct stopped_node *n, const char *dir,
 	enum err e = file_path(path, dir, "db");
 
 	genesis_hash(&n->hash, &n->genesis);
-	if (!e && !file_folder_has_files(dir, "db"))
+	if (!e && !store_exists(path))
 		e = err_set(text, ERR_NOT_FOUND,
 			    "%s: the node has not stored anything yet", path);
 	if (!e)

@@ -37,7 +37,7 @@ static enum err wipe(const char *dir, bool full, struct err_text *text)
 	if (!e)
 		e = store_wipe_begin(db, text);
 	if (!e)
-		e = file_remove_tree(dir, SNAPSHOT_FOLDER, text);
+		e = snapshot_remove_all(dir, text);
 	if (!e)
 		e = store_wipe_finish(db, text);
 	if (!e && unmade)

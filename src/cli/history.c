@@ -538,6 +538,8 @@ enum err history_check(struct history_summary *out,
 		e = check_finalization(h);
 	if (!e)
 		e = check_state(h);
+	if (!e && order->with_old)
+		e = closed_ballots_check(&out->closed, h->store, text);
 	ledger_free(&h->ledger);
 	arena_fini(&h->batch_arena);
 	arena_fini(&h->tx_arena);
@@ -559,6 +561,9 @@ void history_put(json_t *o, const struct history_summary *sum)
 	json_put(o, "first_height", json_u64(sum->base + 1));
 	json_put(o, "snapshot_height", json_u64(sum->snapshot));
 	json_put(o, "linked_blocks", json_u64(sum->old_blocks));
+	json_put(o, "closed_votes", json_u64(sum->closed.votes));
+	json_put(o, "closed_ballots", json_u64(sum->closed.ballots));
+	json_put(o, "lacking_votes", json_u64(sum->closed.lacking));
 }
 
 static const char *figure(const json_t *o, const char *name)
@@ -595,5 +600,15 @@ void history_show(const json_t *o)
 	if (json_get_number(o, "epochs"))
 		printf("%s ended as their validators signed %s\n",
 		       show_some(json_get_number(o, "epochs"), "epoch"), good);
+	if (json_get_number(o, "closed_votes"))
+		printf("%s ballots of %s are those that were counted %s\n",
+		       figure(o, "closed_ballots"),
+		       show_some(json_get_number(o, "closed_votes"),
+				 "closed vote"),
+		       good);
+	if (json_get_number(o, "lacking_votes"))
+		printf("the ballots of %s are still to be fetched from peers\n",
+		       show_some(json_get_number(o, "lacking_votes"),
+				 "closed vote"));
 	printf("root %s\n", json_get_text(o, "state_root"));
 }

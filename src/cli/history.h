@@ -13,6 +13,7 @@
 
 #include "cli/render.h"
 #include "ledger/genesis.h"
+#include "node/ballots/ballots.h"
 #include "node/snapshot/file.h"
 #include "storage/store.h"
 
@@ -26,6 +27,7 @@ struct history_summary {
 	uint64_t epochs;       /* that have ended */
 	uint64_t final_height; /* the highest with a quorum's certificate */
 	struct hash state_root;
+	struct closed_ballots_summary closed; /* only `with_old` */
 };
 
 /* All borrowed. */

@@ -1,12 +1,14 @@
 #include "cli/cli.h"
 
+#include "base/clock.h"
 #include "cli/render.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PAGE 200u /* the most rows a node gives at once */
+#define FETCH_WAIT_MS 5000u
+#define PAGE	      200u /* the most rows a node gives at once */
 
 enum err cli_ask(struct cli *cli, const char *method, json_t *params,
 		 json_t **result, struct admin_error *error)
@@ -68,6 +70,24 @@ json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params)
 	return result;
 }
 
+/* Rows that the node is still fetching are waited for, a little. */
+static int call_page(struct cli *cli, const char *method, json_t *params,
+		     json_t **result)
+{
+	uint64_t until = clock_mono_ms() + (cli->timeout_ms < FETCH_WAIT_MS
+						    ? cli->timeout_ms
+						    : FETCH_WAIT_MS);
+	struct admin_error error;
+
+	while (cli_ask(cli, method, json_copy(params), result, &error)) {
+		if (error.code != ERR_NOT_READY || error.retry_after_ms == 0 ||
+		    clock_mono_ms() + error.retry_after_ms > until)
+			return cli_fail(cli, &error);
+		clock_sleep_ms(error.retry_after_ms);
+	}
+	return CLI_EXIT_OK;
+}
+
 int cli_call_pages(struct cli *cli, const char *method, json_t *params,
 		   const char *member, uint64_t limit, json_t **list)
 {
@@ -82,7 +102,7 @@ int cli_call_pages(struct cli *cli, const char *method, json_t *params,
 
 		json_put(params, "limit",
 			 json_count(left < PAGE ? left : PAGE));
-		failed = cli_call(cli, method, json_copy(params), &result);
+		failed = call_page(cli, method, params, &result);
 		if (failed)
 			break;
 		json_array_extend(all, json_object_get(result, member));

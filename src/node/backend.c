@@ -7,6 +7,7 @@
 #include "ledger/receipt.h"
 #include "node/archive/archive.h"
 #include "node/backup/backup.h"
+#include "node/ballots/ballots.h"
 #include "node/bridge/bridge.h"
 #include "node/keep/keep.h"
 #include "node/upgrade.h"
@@ -742,6 +743,9 @@ const struct admin_backend NODE_BACKEND = {
 	.evidence = get_evidence,
 	.submit = submit,
 	.why_late = why_late,
+	.closed_ready = backend_closed_ready,
+	.closed_voters = backend_closed_voters,
+	.closed_votes = backend_closed_votes,
 	.state_record = get_state_record,
 	.fetch = archive_fetch,
 	.block = get_block,

@@ -10,6 +10,7 @@
 #include "ledger/epochs.h"
 #include "node/archive/archive.h"
 #include "node/backup/backup.h"
+#include "node/ballots/ballots.h"
 #include "node/bridge/bridge.h"
 #include "node/join/join.h"
 #include "node/keep/keep.h"
@@ -190,7 +191,7 @@ static void put_first(void *context, struct bytes key, struct bytes value)
 static enum err make_state(struct node *n, struct err_text *text)
 {
 	struct first_state f = {.n = n, .text = text};
-	const struct ledger_sink sink = {put_first, &f};
+	const struct ledger_sink sink = {.put = put_first, .context = &f};
 	enum err e;
 
 	log_info(NODE, "new data: writing the state of the genesis");
@@ -267,6 +268,8 @@ static enum err open_state(struct node *n, struct err_text *text)
 
 	if (e == ERR_OK)
 		e = check_last_block(n, text);
+	if (e == ERR_OK)
+		e = closed_ballots_open(n, text);
 	return advise(e, text, NODE_RENEW_STORE);
 }
 
@@ -723,6 +726,7 @@ void node_free(struct node **pn)
 	blockpool_free(&n->blocks);
 	consensus_free(&n->consensus);
 	node_forget_records(n);
+	closed_ballots_free(n);
 	ledger_free(&n->ledger);
 	signlog_close(&n->signlog);
 	store_close(&n->store);

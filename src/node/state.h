@@ -270,6 +270,7 @@ struct node {
 	struct store_writer *writer;
 	struct auditlog *audit;
 	struct ledger *ledger;
+	struct closed_ballots *closed_ballots;
 	struct workers *workers;
 	struct txpool *txpool;
 	struct batchpool *batches;

@@ -1,6 +1,7 @@
 EXTRA_DIST += tests/compat
 EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/basics.py \
+	tests/daemon/lib/closed.py \
 	tests/daemon/lib/decisions.py \
 	tests/daemon/lib/electorates.py \
 	tests/daemon/lib/evm.py \
@@ -18,6 +19,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/receipts.py \
 	tests/daemon/lib/recorded.py \
 	tests/daemon/lib/states.py \
+	tests/daemon/lib/stores.py \
 	tests/daemon/lib/usage.py \
 	tests/daemon/lib/wallet.py \
 	tests/daemon/test_actions.py \
@@ -30,6 +32,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_chaos.py \
 	tests/daemon/test_checkpoints.py \
 	tests/daemon/test_clock.py \
+	tests/daemon/test_closed.py \
 	tests/daemon/test_commands.py \
 	tests/daemon/test_copies.py \
 	tests/daemon/test_council.py \

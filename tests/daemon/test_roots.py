@@ -1,10 +1,9 @@
 """One state root, however a node came by its state."""
 
-import ctypes
 import os
 import random
 
-from lib import invariants
+from lib import invariants, stores
 from lib.network import Failure, wait_until
 
 VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
@@ -79,34 +78,11 @@ def test_roots_of_every_way(context):
 def change_record(folder, prefix, change):
     """What a fault in the program would do: another value in the first record
     with that prefix, stored well. The node must not run."""
-    level = ctypes.CDLL("libleveldb.so.1d")
-    pointer, size = ctypes.c_void_p, ctypes.c_size_t
-
-    def call(name, *words):
-        function = getattr(level, "leveldb_" + name)
-        function.restype = pointer
-        return pointer(function(*words))
-
-    def text(name, record):
-        length = size()
-        at = call(name, record, ctypes.byref(length))
-        return ctypes.string_at(at, length.value)
-
-    error = ctypes.c_char_p()
-    store = call("open", call("options_create"),
-                 os.path.join(folder, "db").encode(), ctypes.byref(error))
-    if error.value:
-        raise Failure(error.value.decode())
-    record = call("create_iterator", store, call("readoptions_create"))
-    call("iter_seek", record, prefix, size(len(prefix)))
-    key, value = text("iter_key", record), text("iter_value", record)
-    call("iter_destroy", record)
-    changed = change(value)
-    if not key.startswith(prefix) or changed == value:
+    key, value = next(row for row in stores.read(folder).items()
+                      if row[0].startswith(prefix))
+    if change(value) == value:
         raise Failure(f"no such record: {key} {value}")
-    call("put", store, call("writeoptions_create"), key, size(len(key)),
-         changed, size(len(changed)), ctypes.byref(error))
-    call("close", store)
+    stores.write(folder, {key: change(value)})
 
 
 def test_roots_differ(context):
