@@ -2,7 +2,6 @@
 
 #include "base/arena.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 _Static_assert(sizeof(struct governance_ballot) == 24,
@@ -21,8 +20,8 @@ void ballot_set(struct governance_ballot *b, uint32_t account, uint32_t choice,
 
 void ballots_fini(struct ballots *b)
 {
-	free(b->list);
-	free(b->slots);
+	mem_release(b->list, b->capacity * sizeof(*b->list));
+	mem_release(b->slots, b->slot_count * sizeof(*b->slots));
 	memset(b, 0, sizeof(*b));
 }
 
@@ -50,7 +49,7 @@ static void make_room(struct ballots *b)
 		ballots_reserve(b, b->count ? 2 * b->count : 16);
 	if (b->count + 1 <= b->slot_count / 4 * 3)
 		return;
-	free(b->slots);
+	mem_release(b->slots, b->slot_count * sizeof(*b->slots));
 	b->slot_count = b->slot_count ? 2 * b->slot_count : 32;
 	b->slots = mem_alloc(b->slot_count * sizeof(*b->slots));
 	for (uint32_t i = 0; i < b->count; i++)

@@ -1,6 +1,5 @@
 #include "ledger/leaves.h"
 
-#include "base/arena.h"
 #include "base/assert.h"
 
 #include <string.h>
@@ -9,8 +8,9 @@
 #define LEAF_PREFIX 0
 #define NODE_PREFIX 1
 
-_Static_assert((LEAVES_MAX + 1u) * (2u + STATETREE_KEY_BYTES + HASH_BYTES) <=
-		       UINT16_MAX,
+_Static_assert(sizeof(struct leaves) + LEAVES_MAX * (2u + STATETREE_KEY_BYTES +
+						     HASH_BYTES) <=
+		       POOL_PIECE_BYTES_MAX,
 	       "the size of a few leaves fits");
 
 static uint8_t *put(uint8_t *to, struct bytes what)
@@ -38,34 +38,71 @@ static struct leaf leaf_at(const uint8_t *from)
 			     .value = {from + 2 + from[0], from[1]}};
 }
 
-struct leaves *leaves_make(const struct leaf *list, uint32_t count)
+static struct bytes rest_of(struct bytes key, uint32_t shared)
 {
+	return (struct bytes){key.data + shared, key.size - shared};
+}
+
+struct leaves *leaves_make(struct pool *pool, const struct leaf *list,
+			   uint32_t count)
+{
+	uint32_t bit, shared, size;
 	struct leaves *l;
-	uint32_t size = 0;
 	uint8_t *to;
 
 	assert(count >= 1 && count <= LEAVES_MAX);
+	shared = key_difference(&bit, list[0].key, list[count - 1].key)
+			 ? bit / 8
+			 : (uint32_t)list[0].key.size - 1;
+	size = shared;
 	for (uint32_t i = 0; i < count; i++)
-		size += leaf_size(&list[i]);
-	l = mem_resize(NULL, sizeof(*l) + size);
-	l->size = (uint16_t)size;
-	l->count = (uint8_t)count;
-	l->dirty = true;
-	to = l->b;
+		size += leaf_size(&list[i]) - shared;
+	l = pool_take(pool, sizeof(*l) + size);
+	*l = (struct leaves){.size = (uint16_t)size,
+			     .count = (uint8_t)count,
+			     .shared = shared & 127u,
+			     .dirty = true};
+	to = put(l->b, (struct bytes){list[0].key.data, shared});
 	for (uint32_t i = 0; i < count; i++)
-		to = put_leaf(to, &list[i]);
+		to = put_leaf(to, &(struct leaf){rest_of(list[i].key, shared),
+						 list[i].value});
 	return l;
 }
 
-uint32_t leaves_list(const struct leaves *l, struct leaf list[LEAVES_MAX])
+bool leaves_free(struct pool *pool, struct leaves *l)
 {
-	const uint8_t *from = l->b;
+	return pool_give(pool, l, sizeof(*l) + l->size);
+}
+
+uint32_t leaves_list(const struct leaves *l, struct leaf list[LEAVES_MAX],
+		     struct leaves_keys *keys)
+{
+	const struct bytes shared = {l->b, l->shared};
+	const uint8_t *from = l->b + shared.size;
 
 	for (uint32_t i = 0; i < l->count; i++) {
-		list[i] = leaf_at(from);
-		from += leaf_size(&list[i]);
+		const struct leaf kept = leaf_at(from);
+
+		put(put(keys->b[i], shared), kept.key);
+		list[i] = (struct leaf){
+			{keys->b[i], shared.size + kept.key.size}, kept.value};
+		from += leaf_size(&kept);
 	}
 	return l->count;
+}
+
+uint32_t leaves_list_with(const struct leaves *l,
+			  struct leaf list[LEAVES_MAX + 1u],
+			  struct leaves_keys *keys,
+			  const struct leaves_place *place,
+			  const struct leaf *leaf)
+{
+	uint32_t count = leaves_list(l, list, keys);
+
+	memmove(list + place->index + 1, list + place->index,
+		(count - place->index) * sizeof(*list));
+	list[place->index] = *leaf;
+	return count + 1;
 }
 
 static int compare(struct bytes a, struct bytes b)
@@ -87,14 +124,15 @@ static bool is_apart(uint32_t *bit, struct bytes key, const struct leaf *leaf)
 	return true;
 }
 
-bool leaves_find(const struct leaves *l, struct leaves_place *out,
-		 struct bytes key)
+/* Key and bit are counted from behind the shared bytes. */
+static bool find_rest(const struct leaves *l, struct leaves_place *out,
+		      struct bytes key)
 {
 	struct leaf before = {0};
 	struct leaf here;
 	int order = 1;
 
-	memset(out, 0, sizeof(*out));
+	out->offset = l->shared;
 	for (; out->index < l->count; out->index++) {
 		here = leaf_at(l->b + out->offset);
 		order = compare(here.key, key);
@@ -110,22 +148,54 @@ bool leaves_find(const struct leaves *l, struct leaves_place *out,
 		(out->index == l->count || is_apart(&out->bit, key, &here)));
 }
 
-void leaves_put(struct leaves **l, const struct leaves_place *place,
-		const struct leaf *leaf)
+bool leaves_find(const struct leaves *l, struct leaves_place *out,
+		 struct bytes key)
 {
-	uint32_t size = leaf_size(leaf);
-	struct leaves *x = *l;
-	uint32_t behind = x->size - place->offset - place->size;
+	const uint32_t shared = l->shared;
 
-	if (size > place->size)
-		x = mem_resize(x, sizeof(*x) + x->size + size - place->size);
-	memmove(x->b + place->offset + size, x->b + place->offset + place->size,
-		behind);
-	put_leaf(x->b + place->offset, leaf);
-	x->size = (uint16_t)(place->offset + size + behind);
-	x->count = (uint8_t)(x->count + (place->size == 0));
+	memset(out, 0, sizeof(*out));
+	if (key_difference(&out->bit, key, (struct bytes){l->b, shared})) {
+		out->index = key_bit(key, out->bit) ? l->count : 0;
+		return true;
+	}
+	if (key.size <= shared || !find_rest(l, out, rest_of(key, shared)))
+		return false;
+	out->bit += shared * 8;
+	return true;
+}
+
+static struct leaves *put_rest(struct pool *pool, struct leaves *l,
+			       const struct leaves_place *place,
+			       const struct leaf *leaf)
+{
+	const struct leaf kept = {rest_of(leaf->key, l->shared), leaf->value};
+	uint32_t size = l->size - place->size + leaf_size(&kept);
+	uint32_t behind = l->size - place->offset - place->size;
+	struct leaves *x = l;
+
+	if (size != l->size) {
+		x = pool_take(pool, sizeof(*x) + size);
+		memcpy(x, l, sizeof(*x) + place->offset);
+		memcpy(x->b + size - behind, l->b + l->size - behind, behind);
+		x->size = (uint16_t)size;
+		x->count = (uint8_t)(x->count + (place->size == 0));
+	}
+	put_leaf(x->b + place->offset, &kept);
 	x->dirty = true;
-	*l = x;
+	return x;
+}
+
+struct leaves *leaves_put(struct pool *pool, struct leaves *l,
+			  const struct leaves_place *place,
+			  const struct leaf *leaf)
+{
+	struct leaf list[LEAVES_MAX + 1u];
+	struct leaves_keys keys;
+
+	if (place->offset >= l->shared)
+		return put_rest(pool, l, place, leaf);
+	return leaves_make(pool, list,
+			   leaves_list_with(l, list, &keys, place, leaf));
 }
 
 bool key_difference(uint32_t *bit, struct bytes a, struct bytes b)

@@ -4,6 +4,7 @@
 #ifndef BCAI_LEDGER_LEAVES_H
 #define BCAI_LEDGER_LEAVES_H
 
+#include "ledger/pool.h"
 #include "ledger/statetree.h"
 
 /* Subtrees of at most so many leaves are kept so. More would save a byte or
@@ -17,21 +18,34 @@ struct leaf {
 
 struct leaves {
 	struct hash hash; /* Stale while dirty. */
-	uint16_t size;	  /* of what is behind */
+	uint32_t place;	  /* The tree's: where it points to this piece. */
+	uint16_t size;	  /* of `b` */
 	uint8_t count;
-	bool dirty;
-	uint8_t b[]; /* per leaf: u8 key size, u8 value size, key, value */
+	uint8_t shared : 7; /* bytes that all keys begin with; each has more */
+	bool dirty : 1;
+	/* Those bytes. Then for each leaf: u8 size of the rest of its key, u8
+	 * value size, that rest, value. */
+	uint8_t b[];
 };
 
-/* 1 to LEAVES_MAX leaves, copied; dirty. The caller's, to free. */
-struct leaves *leaves_make(const struct leaf *list, uint32_t count);
-/* Borrowed views, valid as long as `l`; how many. */
-uint32_t leaves_list(const struct leaves *l, struct leaf list[LEAVES_MAX]);
+/* Room for whole keys. */
+struct leaves_keys {
+	uint8_t b[LEAVES_MAX][STATETREE_KEY_BYTES];
+};
+
+/* 1 to LEAVES_MAX leaves, copied; dirty. */
+struct leaves *leaves_make(struct pool *pool, const struct leaf *list,
+			   uint32_t count);
+/* As pool_give: true when other leaves stand at `l` now. */
+bool leaves_free(struct pool *pool, struct leaves *l) MUST_USE;
+/* Views into `keys` and `l`, valid until any leaves are freed; how many. */
+uint32_t leaves_list(const struct leaves *l, struct leaf list[LEAVES_MAX],
+		     struct leaves_keys *keys);
 
 /* Where a key stands among leaves, or would. */
 struct leaves_place {
 	uint32_t index;
-	uint32_t offset; /* in bytes */
+	uint32_t offset; /* in `b`; 0 when it lacks the shared bytes */
 	uint32_t size;	 /* of what stands there with this key; 0: nothing */
 	uint32_t bit;	 /* then: the first that differs from the nearest */
 };
@@ -40,9 +54,17 @@ struct leaves_place {
 bool leaves_find(const struct leaves *l, struct leaves_place *out,
 		 struct bytes key);
 /* Put the leaf in the place that was found for it. Fewer than LEAVES_MAX
- * stand there, or one with its key; `*l` may move. */
-void leaves_put(struct leaves **l, const struct leaves_place *place,
-		const struct leaf *leaf);
+ * stand there, or one with its key; returns `l`, or new leaves that
+ * replace it: the caller frees `l` then. */
+struct leaves *leaves_put(struct pool *pool, struct leaves *l,
+			  const struct leaves_place *place,
+			  const struct leaf *leaf);
+/* As leaves_list, with a leaf of a new key in the place found for it. */
+uint32_t leaves_list_with(const struct leaves *l,
+			  struct leaf list[LEAVES_MAX + 1u],
+			  struct leaves_keys *keys,
+			  const struct leaves_place *place,
+			  const struct leaf *leaf);
 
 /* The first bit in which two different keys differ; false when one is the
  * beginning of the other. */

@@ -40,10 +40,10 @@ struct statetree {
 	struct hash *hashes; /* Owned; of the nodes. */
 	uint32_t node_count;
 	uint32_t node_capacity;
-	struct leaves **leaves; /* Owned, with each of them. */
+	struct leaves **leaves; /* Owned; they stand in the pool. */
 	uint32_t leaves_count;
 	uint32_t leaves_capacity;
-	size_t leaves_memory;
+	struct pool pool;
 	uint32_t root;
 	uint32_t count;
 	struct spares spare_nodes;
@@ -73,8 +73,7 @@ void statetree_free(struct statetree **t)
 {
 	if (!*t)
 		return;
-	for (uint32_t i = 0; i < (*t)->leaves_count; i++)
-		free((*t)->leaves[i]);
+	pool_fini(&(*t)->pool);
 	free((*t)->leaves);
 	free((*t)->nodes);
 	free((*t)->hashes);
@@ -142,10 +141,18 @@ bool statetree_value_equal(const struct statetree_value *a,
 	return a->size == b->size && memcmp(a->b, b->b, a->size) == 0;
 }
 
-/* What one piece takes, with what malloc adds to it. */
-static size_t weight_of(const struct leaves *l)
+/* Frees what stood there, so any other leaves may move. `l` may be NULL. */
+static void set_leaves(struct statetree *t, uint32_t ref, struct leaves *l)
 {
-	return sizeof(*l) + l->size + sizeof(size_t);
+	struct leaves *old = *leaves_at(t, ref);
+
+	if (l == old)
+		return;
+	*leaves_at(t, ref) = l;
+	if (l)
+		l->place = ref & ~REF_LEAVES;
+	if (leaves_free(&t->pool, old))
+		t->leaves[old->place] = old;
 }
 
 /* For one more of each; what stood there may move. */
@@ -183,12 +190,12 @@ static void give_place(struct spares *s, uint32_t place)
 static uint32_t make_leaves(struct statetree *t, const struct leaf *list,
 			    uint32_t count)
 {
-	struct leaves *l = leaves_make(list, count);
+	struct leaves *l = leaves_make(&t->pool, list, count);
 	uint32_t place = take_place(&t->spare_leaves, &t->leaves_count);
 
 	assert(place < REF_LEAVES - 1u);
 	t->leaves[place] = l;
-	t->leaves_memory += weight_of(l);
+	l->place = place;
 	return place | REF_LEAVES;
 }
 
@@ -208,32 +215,22 @@ static void split_leaves(struct statetree *t, uint32_t *at,
 			 const struct leaf *leaf)
 {
 	struct leaf list[LEAVES_MAX + 1u];
-	struct leaves *old = *leaves_at(t, *at);
-	uint32_t count = leaves_list(old, list);
-	uint32_t right;
-	uint32_t left;
+	struct leaves_keys keys;
+	uint32_t count =
+		leaves_list_with(*leaves_at(t, *at), list, &keys, place, leaf);
 	uint32_t bit;
+	uint32_t left = leaves_split(list, count, &bit);
+	uint32_t right = make_leaves(t, list + left, count - left);
 
-	memmove(list + place->index + 1, list + place->index,
-		(count - place->index) * sizeof(*list));
-	list[place->index] = *leaf;
-	left = leaves_split(list, count + 1, &bit);
-	right = make_leaves(t, list + left, count + 1 - left);
-	*leaves_at(t, *at) = leaves_make(list, left);
-	t->leaves_memory += weight_of(*leaves_at(t, *at));
-	t->leaves_memory -= weight_of(old);
-	free(old);
+	set_leaves(t, *at, leaves_make(&t->pool, list, left));
 	*at = make_node(t, bit, *at, right);
 }
 
 static void put_leaf(struct statetree *t, uint32_t ref,
 		     const struct leaves_place *place, const struct leaf *leaf)
 {
-	struct leaves **l = leaves_at(t, ref);
-
-	t->leaves_memory -= weight_of(*l);
-	leaves_put(l, place, leaf);
-	t->leaves_memory += weight_of(*l);
+	set_leaves(t, ref,
+		   leaves_put(&t->pool, *leaves_at(t, ref), place, leaf));
 }
 
 static void insert(struct statetree *t, const struct leaves_place *place,
@@ -296,7 +293,7 @@ size_t statetree_memory(const struct statetree *t)
 {
 	return sizeof(*t) +
 	       t->node_count * (sizeof(*t->nodes) + sizeof(*t->hashes)) +
-	       t->leaves_count * sizeof(*t->leaves) + t->leaves_memory;
+	       t->leaves_count * sizeof(*t->leaves) + t->pool.used;
 }
 
 /* ---- Hashes ---- */
@@ -332,12 +329,13 @@ static uint32_t dirty_child(const struct statetree *t, uint32_t ref)
 static uint32_t hash_one(struct statetree *t, uint32_t ref)
 {
 	struct leaf list[LEAVES_MAX];
+	struct leaves_keys keys;
 	struct leaves *l;
 	struct node *n;
 
 	if (is_leaves(ref)) {
 		l = *leaves_at(t, ref);
-		hash_leaves(&l->hash, list, leaves_list(l, list));
+		hash_leaves(&l->hash, list, leaves_list(l, list, &keys));
 		l->dirty = false;
 		return l->count - 1u;
 	}
@@ -393,11 +391,7 @@ void statetree_root(struct statetree *t, struct hash *out)
 
 static void free_leaves(struct statetree *t, uint32_t ref)
 {
-	struct leaves **l = leaves_at(t, ref);
-
-	t->leaves_memory -= weight_of(*l);
-	free(*l);
-	*l = NULL;
+	set_leaves(t, ref, NULL);
 	give_place(&t->spare_leaves, ref & ~REF_LEAVES);
 }
 
@@ -425,13 +419,14 @@ static void unlink_child(struct statetree *t, uint32_t child, struct bytes key)
 bool statetree_cut(struct statetree *t, struct bytes prefix)
 {
 	struct leaf list[LEAVES_MAX], going[LEAVES_MAX];
+	struct leaves_keys keys;
 	uint32_t count, goes = 0, stays = 0, ref;
 	uint32_t *at;
 
 	assert(t->cutting.count == 0);
 	if (t->root == REF_NONE)
 		return false;
-	count = leaves_list(*leaves_at(t, search(t, prefix)), list);
+	count = leaves_list(*leaves_at(t, search(t, prefix)), list, &keys);
 	for (uint32_t i = 0; i < count; i++) {
 		if (list[i].key.size >= prefix.size &&
 		    memcmp(list[i].key.data, prefix.data, prefix.size) == 0)
@@ -490,7 +485,8 @@ bool statetree_drop_some(struct statetree *t, struct hash *root,
 
 /* Fill the path, or only count it when `path` is NULL; the leaf it ends at. */
 static struct leaf trace(const struct statetree *t, struct statetree_step *path,
-			 uint32_t *size, struct bytes key)
+			 uint32_t *size, struct leaves_keys *keys,
+			 struct bytes key)
 {
 	struct leaf list[LEAVES_MAX];
 	const struct leaf *from = list;
@@ -508,7 +504,7 @@ static struct leaf trace(const struct statetree *t, struct statetree_step *path,
 		(*size)++;
 		ref = n->child[side];
 	}
-	count = leaves_list(*leaves_at(t, ref), list);
+	count = leaves_list(*leaves_at(t, ref), list, keys);
 	while (count > 1) {
 		uint32_t bit;
 		uint32_t left = leaves_split(from, count, &bit);
@@ -532,6 +528,7 @@ enum err statetree_prove(struct statetree *t, struct statetree_proof *out,
 			 struct arena *arena, struct bytes key)
 {
 	struct statetree_step *path;
+	struct leaves_keys keys;
 	struct leaf found;
 	uint32_t size;
 
@@ -540,11 +537,11 @@ enum err statetree_prove(struct statetree *t, struct statetree_proof *out,
 	out->empty = t->root == REF_NONE;
 	if (out->empty)
 		return ERR_OK;
-	found = trace(t, NULL, &size, key);
+	found = trace(t, NULL, &size, &keys, key);
 	path = arena_alloc(arena, size * sizeof(*path));
 	if (!path)
 		return ERR_NO_MEMORY;
-	trace(t, path, &out->size, key);
+	trace(t, path, &out->size, &keys, key);
 	out->path = path;
 	out->leaf_size = (uint8_t)found.key.size;
 	memcpy(out->leaf, found.key.data, found.key.size);

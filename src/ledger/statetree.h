@@ -14,8 +14,9 @@
  * P is BLAKE2b-256 without a key (doc/adr/0006), H has its domain as key.
  * Hashes of inner nodes are computed when the root is asked for, and only
  * those above what changed. Of a record only the value is kept, and the hashes
- * of small subtrees are not (leaves.h): about 20 bytes a key besides key and
- * value. What is cut out leaves its room to later records. */
+ * of small subtrees are not (leaves.h): about 20 bytes a key besides its
+ * value. Leaves that are cut out go back to the system; inner nodes leave their
+ * room to later ones. */
 #ifndef BCAI_LEDGER_STATETREE_H
 #define BCAI_LEDGER_STATETREE_H
 

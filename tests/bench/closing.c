@@ -189,8 +189,14 @@ int main(int argc, char **argv)
 	before = resident_bytes();
 	for (uint32_t i = 0; i < OPEN_VOTES; i++)
 		open_vote(&b, voters);
+	after = resident_bytes();
 	printf("open_ballot_bytes %.1f bytes\n",
-	       (resident_bytes() - before) / OPEN_VOTES / voters);
+	       (after - before) / OPEN_VOTES / voters);
+	close_vote(&b);
+	begin(&b, 0); /* It frees what the last block closed. */
+	end(&b);
+	printf("returned_ballot_bytes %.1f bytes\n",
+	       (after - resident_bytes()) / (OPEN_VOTES + 1) / voters);
 	ledger_free(&b.l);
 	genesis_fini(&b.genesis);
 	return 0;

@@ -6,8 +6,10 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -610,13 +612,58 @@ static void a_large_state_is_compact_and_quick(void **state)
 	print_message("%u keys: %llu ms, %zu bytes a key\n", statetree_count(t),
 		      (unsigned long long)took / 1000,
 		      statetree_memory(t) / statetree_count(t));
-	assert_true(statetree_memory(t) / statetree_count(t) < 75);
+	assert_true(statetree_memory(t) / statetree_count(t) < 52);
 	/* A change costs a path, not the tree. */
 	put_number(t, 'N', 5, 0);
 	assert_true(statetree_hash_some(t, 40));
 	statetree_root(t, &b);
 	assert_memory_not_equal(&a, &b, sizeof(a));
 	statetree_free(&t);
+}
+
+static size_t resident_bytes(void)
+{
+	FILE *file = fopen("/proc/self/statm", "r");
+	char line[128] = "";
+
+	assert_non_null(file);
+	assert_non_null(fgets(line, sizeof(line), file));
+	fclose(file);
+	return strtoul(line + strcspn(line, " "), NULL, 10) *
+	       (size_t)sysconf(_SC_PAGESIZE);
+}
+
+static void
+what_is_cut_from_between_others_goes_back_to_the_system(void **state)
+{
+	enum { ACCOUNTS = 200000 };
+	static const uint8_t FIRST[] = {'B', 0, 0, 0, 1};
+	struct statetree *t = statetree_new(), *alone = statetree_new();
+	uint32_t budget = UINT32_MAX;
+	struct hash a, b;
+	size_t before;
+
+	(void)state;
+	for (uint32_t i = 0; i < ACCOUNTS; i++) {
+		put_number(t, 'B', 1, i);
+		if (i % 4 == 0) {
+			put_number(t, 'B', 2, i);
+			put_number(alone, 'B', 2, i);
+		}
+	}
+	statetree_root(t, &a);
+	before = resident_bytes();
+	assert_true(statetree_cut(t, (struct bytes){FIRST, sizeof(FIRST)}));
+	assert_true(statetree_drop_some(t, &a, &budget));
+	assert_true(resident_bytes() + (size_t)ACCOUNTS * 16 < before);
+	/* What moved meanwhile is found and hashed again. */
+	for (uint32_t i = 0; i < ACCOUNTS; i += 32)
+		put_number(t, 'B', 2, i);
+	statetree_root(t, &a);
+	statetree_root(alone, &b);
+	assert_memory_equal(&a, &b, sizeof(a));
+	statetree_free(&t);
+	statetree_free(&alone);
 }
 
 int main(void)
@@ -636,6 +683,8 @@ int main(void)
 		cmocka_unit_test(an_empty_tree_proves_absence_of_everything),
 		cmocka_unit_test(a_full_arena_is_said_to_be_full),
 		cmocka_unit_test(a_large_state_is_compact_and_quick),
+		cmocka_unit_test(
+			what_is_cut_from_between_others_goes_back_to_the_system),
 	};
 
 	if (crypto_init())
