@@ -369,8 +369,9 @@ static json_t *cast_value(const struct governance *g, const struct proposal *p,
 }
 
 /* Those in memory and those that are stored, in one order. A vote that this
- * node lacks fails the page, unless the page is full before it. */
-static enum err find_votes(struct rpc_call *call, struct admin_votes *v)
+ * node lacks ends the page before it, and fails one that has no row yet. */
+static enum err find_votes(struct rpc_call *call, struct admin_votes *v,
+			   bool *is_cut)
 {
 	const struct governance *g = call_governance(call);
 	const struct admin_server *s = call->server;
@@ -391,7 +392,8 @@ static enum err find_votes(struct rpc_call *call, struct admin_votes *v)
 		else
 			e = closed_ready(call, n);
 	}
-	return e;
+	*is_cut = e == ERR_NOT_READY && v->count > 0;
+	return *is_cut ? ERR_OK : e;
 }
 
 /* Where one page looks. True when that leaves older proposals to the next. */
@@ -419,7 +421,7 @@ enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
 	uint32_t limit, row = 0, cursor = 0;
 	uint64_t below;
 	json_t *list;
-	bool given, has_older;
+	bool given, has_older, is_cut = false;
 	enum err e = take_account(call, "account", &v.account, &given);
 
 	if (!e)
@@ -431,14 +433,14 @@ enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
 		return e;
 	has_older = set_range(&v, call_governance(call), below, limit);
 	if (v.room > 0)
-		e = find_votes(call, &v);
+		e = find_votes(call, &v, &is_cut);
 	rows_begin();
 	list = json_array();
 	for (; !e && row < v.count && has_room(call, list, limit); row++)
 		e = push_ballot(call, list, cast_value, numbers[row],
 				v.account);
 	rows_end();
-	if (row > 0 && (row < v.count || v.count == limit))
+	if (row > 0 && (row < v.count || v.count == limit || is_cut))
 		cursor = numbers[row - 1];
 	else if (has_older && v.count < v.room)
 		cursor = v.least;

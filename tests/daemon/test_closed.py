@@ -2,17 +2,21 @@
 
 import functools
 import os
+import pathlib
 import random
 import shutil
+import subprocess
 import threading
 import time
 
 from lib import closed, invariants, stores
 from lib.decisions import expect
+from lib.faultproxy import FaultProxy
 from lib.network import Failure, Rpc, wait_until
 from lib.states import state_root
 from test_clock import Clock
 from test_join import Daemon, peer_address
+from test_partition import Cables
 
 PEOPLE = [(f"p{i}", 20000 + 2 ** i % 9973, 10) for i in range(40)]
 NAMES = [name for name, _, _ in PEOPLE]
@@ -171,6 +175,25 @@ def ballots_of(node):
             if key.startswith((b"sB", b"sC", b"i", b"j", b"l"))}
 
 
+def shows_what_it_has(node, numbers, lacking):
+    def in_words(verb):
+        return subprocess.run(
+            [os.path.join(node.network.build, "bcai-gov"), "-o", "table",
+             "--socket", node.socket, "--timeout", "2", "voter", verb,
+             voter["account"]], capture_output=True, text=True, timeout=60)
+
+    voter = node.cli("voter", "show", NAMES[0], expect=0).data
+    expect("its ballots", [row["proposal"] for row in voter["ballots"]], numbers)
+    expect("what is lacking", lacking in voter["lacking"], True)
+    expect("in words", lacking in in_words("show").stdout, True)
+    listed = in_words("ballots")
+    expect("exit code", listed.returncode, 6)
+    expect("rows", len(listed.stdout.splitlines()[1:]), len(numbers))
+    expect("the hint", f"--limit {len(numbers)} " in listed.stderr, True)
+    expect("as it hints", node.cli("voter", "ballots", NAMES[0], "--limit", str(
+        len(numbers)), expect=0).data, voter["ballots"])
+
+
 def test_closed_fetched(context):
     """A node that has the state alone says what it lacks, names a peer with
     other ballots, and gets the right ones from another, killed or not"""
@@ -198,6 +221,7 @@ def test_closed_fetched(context):
         error = new.cli("--timeout", "1", *words, expect=6).data["error"]
         if "proposal 1 are still to be fetched" not in error["message"]:
             raise Failure(f"{words}: {error}")
+    shows_what_it_has(new, [4, 3, 2], "proposal 1 are still to be fetched")
     new.kill()
     # What an attempt may leave behind that no later one writes over.
     stores.write(new.folder, {key[:-1] + b"\x26": whole[key]})
@@ -214,6 +238,30 @@ def test_closed_fetched(context):
     new.start(ready=False)
     expect("alone", new.cli("vote", "list", "1", expect=0).data,
            before["lists"][0])
+
+
+def test_closed_slow_peer(context):
+    """A peer that gives ballots slowly, but in time, is not asked for all"""
+    net = network(context, validators=1, observers=2)
+    *peers, new = net.nodes
+    end_votes(net, open_votes(net, 18))
+    proxy = FaultProxy()
+    cables = Cables(net, proxy)
+    for node in net.nodes:  # Whoever dials what it tells is slowed as well.
+        link = proxy.links[new.index if node in peers else 0, node.index]
+        config = pathlib.Path(node.folder, "config.yaml")
+        config.write_text(config.read_text().replace(
+            "127.0.0.1:9\n", f"127.0.0.1:{link.port}\n"))
+    stores.write(new.folder, dict.fromkeys(ballots_of(new)))
+    proxy.delay(cables.between([new.index], [0, 1]), 0.1)
+    with proxy:
+        for node in peers:
+            node.start()
+        new.start(environment={"BCAI_GOVD_LOG_LEVEL": "node=debug"})
+        wait_until("all is fetched", 60, lambda: FETCHED in new.log())
+        for node in peers:
+            expect(f"{node.name} gave some",
+                   f"peer {node.node_id} gave the ballots" in new.log(), True)
 
 
 def test_closed_joined(context):

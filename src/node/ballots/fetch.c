@@ -19,13 +19,17 @@
 #define IDLE_MS	 250u  /* while nothing can be done */
 #define AGAIN_MS 500u  /* until a request is repeated */
 /* A peer has so long for a piece, and an eighth of that on average. It doubles
- * when all were too slow: then this node's own link is. */
+ * when all were too slow: then this node's own link is. It halves behind a vote
+ * that came with time to spare. */
 #define PATIENCE_MS	2000u
 #define PATIENCE_MS_MAX 64000u
-#define SLICE_US	1000u
-#define WIPE_RECORDS	1024u
-#define PEERS_MAX	256u
-#define LIAR_POINTS	100u
+/* A peer that takes longer for a piece on average leaves the next vote to
+ * another. */
+#define BRISK_MS     100u
+#define SLICE_US     1000u
+#define WIPE_RECORDS 1024u
+#define PEERS_MAX    256u
+#define LIAR_POINTS  100u
 
 enum fetch_step {
 	FETCH_CHOOSE,
@@ -50,14 +54,20 @@ struct vote_fetch {
 	struct gather *gather; /* Owned, as is the job. */
 	struct write_job *job;
 	struct vote_place wiped; /* up to here */
+	/* The store walks over what was removed, and the loop waits for it: so
+	 * no scan looks for records where none can be. */
+	uint32_t stored;       /* of this vote at most */
+	struct voters emptied; /* numbers of votes that were left without any */
+	bool gives_up;	       /* on this vote, once it is wiped */
 	struct shelving shelving;
 
-	struct public_key peer; /* kept for as long as it serves */
+	struct public_key peer; /* kept for as long as it serves briskly */
 	bool has_peer;
 	uint32_t turn, peers;
 	uint32_t failures; /* with this vote */
 	bool timed_out;	   /* one of them */
 	uint64_t patience_ms, credit_ms, asked_ms;
+	uint64_t waited_ms, pieces; /* in this attempt */
 	struct lasting unserved;
 };
 
@@ -93,6 +103,7 @@ static void begin_anew(struct vote_fetch *f)
 	f->gather = gather_new(f->number, governance_closed(g, f->number));
 	f->wiped = vote_place_first(f->number);
 	f->credit_ms = f->patience_ms;
+	f->waited_ms = f->pieces = 0;
 	store_batch_clear(&f->job->changes);
 }
 
@@ -113,8 +124,10 @@ static void choose(struct vote_fetch *f)
 	f->wanted = 0;
 	f->failures = 0;
 	f->timed_out = false;
+	f->gives_up = false;
+	f->stored = voters_has(&f->emptied, f->number) ? 0 : UINT32_MAX;
 	begin_anew(f);
-	go_on(f, FETCH_LOCAL, 0);
+	go_on(f, f->stored > 0 ? FETCH_LOCAL : FETCH_ASK, 0);
 }
 
 /* --- What the store has of it --- */
@@ -160,19 +173,26 @@ static bool wipe_record(void *context, const struct vote_place *place,
 	(void)value;
 	store_batch_delete(&f->job->changes, key.data, key.size);
 	f->wiped = *place;
-	return f->job->changes.count < WIPE_RECORDS;
+	return --f->stored > 0 && f->job->changes.count < WIPE_RECORDS;
 }
 
 static void wipe(struct vote_fetch *f)
 {
-	enum err e = shelf_each(f->n->store, f->wiped, wipe_record, f);
+	enum err e = ERR_OK;
 
-	if (e)
+	if (f->stored > 0)
+		e = shelf_each(f->n->store, f->wiped, wipe_record, f);
+	if (e) {
 		fail_to_read(f, e);
-	else if (f->job->changes.count > 0)
+	} else if (f->job->changes.count > 0) {
 		write_then(f, FETCH_WIPE);
-	else
+	} else if (f->gives_up) {
+		voters_add(&f->emptied, f->number);
+		go_on(f, FETCH_CHOOSE, IDLE_MS);
+	} else {
+		f->stored = 0;
 		go_on(f, FETCH_ASK, 0);
+	}
 }
 
 /* --- Peers --- */
@@ -198,10 +218,9 @@ static void leave_peer(struct vote_fetch *f)
 {
 	f->has_peer = false;
 	begin_anew(f);
-	if (++f->failures < f->peers) {
-		go_on(f, FETCH_WIPE, 0);
+	go_on(f, FETCH_WIPE, 0);
+	if (++f->failures < f->peers)
 		return;
-	}
 	if (lasting_is_due(&f->unserved, clock_mono_ms()))
 		log_warn(NODE,
 			 "no peer has given the ballots of proposal %u; asking "
@@ -210,7 +229,7 @@ static void leave_peer(struct vote_fetch *f)
 	if (f->timed_out && f->patience_ms < PATIENCE_MS_MAX)
 		f->patience_ms *= 2;
 	f->below = f->number;
-	go_on(f, FETCH_CHOOSE, IDLE_MS);
+	f->gives_up = true;
 }
 
 static void send_request(struct vote_fetch *f)
@@ -247,8 +266,25 @@ static bool is_in_time(struct vote_fetch *f)
 		return false;
 	}
 	f->asked_ms += waited_ms;
+	f->waited_ms += waited_ms;
 	f->credit_ms -= waited_ms;
 	return true;
+}
+
+/* Behind a whole vote. A peer that is always just in time must not set the pace
+ * of all the others. */
+static void judge_pace(struct vote_fetch *f)
+{
+	uint64_t piece_ms =
+		(f->waited_ms + clock_mono_ms() - f->asked_ms) / f->pieces;
+	char name[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(name, f->peer.b, PUBLIC_KEY_BYTES);
+	log_debug(NODE, "peer %s gave the ballots of proposal %u", name,
+		  f->number);
+	f->has_peer = piece_ms <= BRISK_MS;
+	if (f->patience_ms > PATIENCE_MS && piece_ms < f->patience_ms / 32)
+		f->patience_ms /= 2;
 }
 
 static void blame(struct vote_fetch *f)
@@ -296,6 +332,7 @@ void vote_fetch_on_piece(struct vote_fetch *f, const struct public_key *peer,
 {
 	if (!is_awaited(f, peer, piece))
 		return;
+	f->pieces++;
 	if (piece.size == PIECE_PLACE_BYTES) { /* It lacks them, too. */
 		leave_peer(f);
 	} else if (!piece_each(piece, keep_record, f) ||
@@ -303,11 +340,13 @@ void vote_fetch_on_piece(struct vote_fetch *f, const struct public_key *peer,
 		    piece.size < PIECE_BYTES_FULL)) {
 		blame(f);
 	} else if (f->gather->state == GATHER_WHOLE) {
+		judge_pace(f);
 		go_on(f, FETCH_INDEX, 0);
 	} else if (is_in_time(f)) {
 		f->credit_ms += f->patience_ms / 8;
 		if (f->credit_ms > f->patience_ms)
 			f->credit_ms = f->patience_ms;
+		f->stored = f->gather->taken;
 		write_then(f, FETCH_ASK);
 	}
 }
@@ -422,6 +461,7 @@ void vote_fetch_free(struct vote_fetch **f)
 	shelving_fini(&old->shelving);
 	gather_free(&old->gather);
 	write_job_free(&old->job);
+	voters_fini(&old->emptied);
 	free(old->lacking.list);
 	free(old);
 }
