@@ -675,6 +675,8 @@ static const struct rpc_field TX_FIND[] = {
 	{"txs[].tx", "hash", "the whole id"},
 	{"searched_from", "decimal or absent",
 	 "lower heights may have more: no peer told, or too many fit"},
+	{"told_by", "hash or absent",
+	 "the peer on whose word older blocks have no more"},
 	{"cursor", "hash or null", "for the next page"},
 	FIELDS_END};
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <unistd.h>
 
 #define CHUNK_BYTES 16384u
 /* From here on memory comes from pages of its own. */
@@ -116,4 +117,28 @@ void *mem_copy(const void *data, size_t size)
 	if (size > 0)
 		memcpy(piece, data, size);
 	return piece;
+}
+
+void mem_release(void *piece, size_t size)
+{
+	const uintptr_t page = (uintptr_t)sysconf(_SC_PAGESIZE);
+	uintptr_t start = ((uintptr_t)piece + page - 1) / page * page;
+	uintptr_t end = ((uintptr_t)piece + size) / page * page;
+
+	if (start < end)
+		(void)madvise((void *)start, end - start, MADV_DONTNEED);
+	free(piece);
+}
+
+void *mem_map(size_t size)
+{
+	void *pages = mmap(NULL, size, PROT_READ | PROT_WRITE,
+			   MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+
+	return need(pages == MAP_FAILED ? NULL : pages);
+}
+
+void mem_unmap(void *pages, size_t size)
+{
+	(void)munmap(pages, size);
 }

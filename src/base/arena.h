@@ -31,5 +31,11 @@ void *arena_alloc(struct arena *a, size_t size);
 void *mem_alloc(size_t size);		  /* cleared */
 void *mem_resize(void *old, size_t size); /* not cleared */
 void *mem_copy(const void *data, size_t size);
+/* As free(), which may keep the piece's pages; here the system gets them. */
+void mem_release(void *piece, size_t size);
+
+/* Cleared pages straight from the system, never NULL, and back to it. */
+void *mem_map(size_t size);
+void mem_unmap(void *pages, size_t size);
 
 #endif

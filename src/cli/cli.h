@@ -135,7 +135,13 @@ json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params);
 /* All pages of a list, at most `limit` rows (0: all). */
 int cli_call_pages(struct cli *cli, const char *method, json_t *params,
 		   const char *member, uint64_t limit, json_t **list);
-/* The same, shown, as many rows as --limit says. */
+/* The same, but rows that the node is still fetching are waited for only
+ * `wait_ms` in all, and are no failure: *list has those before them, and
+ * `lacking` says why. Its code is ERR_OK for a whole list. */
+int cli_call_pages_held(struct cli *cli, const char *method, json_t *params,
+			const char *member, uint64_t limit, uint64_t wait_ms,
+			json_t **list, struct admin_error *lacking);
+/* A list, shown, as many rows as --limit says. */
 int cli_list(struct cli *cli, const char *method, json_t *params,
 	     const char *member,
 	     void (*table)(struct cli *cli, const json_t *value));

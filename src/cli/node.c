@@ -70,30 +70,36 @@ json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params)
 	return result;
 }
 
-/* Rows that the node is still fetching are waited for, a little. */
+/* Rows that the node is still fetching are waited for, spending *wait_ms. */
 static int call_page(struct cli *cli, const char *method, json_t *params,
-		     json_t **result)
+		     uint64_t *wait_ms, json_t **result,
+		     struct admin_error *lacking)
 {
-	uint64_t until = clock_mono_ms() + (cli->timeout_ms < FETCH_WAIT_MS
-						    ? cli->timeout_ms
-						    : FETCH_WAIT_MS);
 	struct admin_error error;
 
 	while (cli_ask(cli, method, json_copy(params), result, &error)) {
-		if (error.code != ERR_NOT_READY || error.retry_after_ms == 0 ||
-		    clock_mono_ms() + error.retry_after_ms > until)
+		if (error.code != ERR_NOT_READY || error.retry_after_ms == 0)
 			return cli_fail(cli, &error);
+		if (error.retry_after_ms > *wait_ms) {
+			*lacking = error;
+			break;
+		}
+		*wait_ms -= error.retry_after_ms;
 		clock_sleep_ms(error.retry_after_ms);
 	}
 	return CLI_EXIT_OK;
 }
 
-int cli_call_pages(struct cli *cli, const char *method, json_t *params,
-		   const char *member, uint64_t limit, json_t **list)
+int cli_call_pages_held(struct cli *cli, const char *method, json_t *params,
+			const char *member, uint64_t limit, uint64_t wait_ms,
+			json_t **list, struct admin_error *lacking)
 {
 	json_t *all = json_array(), *result = NULL;
 	int failed = 0;
 
+	lacking->code = ERR_OK;
+	if (wait_ms > cli->timeout_ms)
+		wait_ms = cli->timeout_ms;
 	if (!params)
 		params = json_object();
 	for (;;) {
@@ -102,8 +108,9 @@ int cli_call_pages(struct cli *cli, const char *method, json_t *params,
 
 		json_put(params, "limit",
 			 json_count(left < PAGE ? left : PAGE));
-		failed = call_page(cli, method, params, &result);
-		if (failed)
+		failed = call_page(cli, method, params, &wait_ms, &result,
+				   lacking);
+		if (failed || lacking->code)
 			break;
 		json_array_extend(all, json_object_get(result, member));
 		cursor = json_object_get(result, "cursor");
@@ -124,11 +131,37 @@ int cli_call_pages(struct cli *cli, const char *method, json_t *params,
 	return failed;
 }
 
+/* Takes the rows that came before the lacking ones. */
+static int fail_short(struct cli *cli, json_t **rows,
+		      struct admin_error *lacking)
+{
+	if (json_array_size(*rows) > 0) {
+		lacking->retry_after_ms = 0; /* The rest may take hours. */
+		snprintf(lacking->hint, sizeof(lacking->hint),
+			 "--limit %zu asks only for the rows that are here",
+			 json_array_size(*rows));
+	}
+	json_decref(*rows);
+	*rows = NULL;
+	return cli_fail(cli, lacking);
+}
+
+int cli_call_pages(struct cli *cli, const char *method, json_t *params,
+		   const char *member, uint64_t limit, json_t **list)
+{
+	struct admin_error lacking;
+	int failed = cli_call_pages_held(cli, method, params, member, limit,
+					 FETCH_WAIT_MS, list, &lacking);
+
+	return lacking.code ? fail_short(cli, list, &lacking) : failed;
+}
+
 int cli_list(struct cli *cli, const char *method, json_t *params,
 	     const char *member,
 	     void (*table)(struct cli *cli, const json_t *value))
 {
 	struct err_text text = {""};
+	struct admin_error lacking;
 	uint64_t limit = 0;
 	json_t *rows;
 	int failed;
@@ -137,8 +170,17 @@ int cli_list(struct cli *cli, const char *method, json_t *params,
 		json_decref(params);
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	}
-	failed = cli_call_pages(cli, method, params, member, limit, &rows);
-	return failed ? failed : cli_emit(cli, rows, table);
+	failed = cli_call_pages_held(cli, method, params, member, limit,
+				     FETCH_WAIT_MS, &rows, &lacking);
+	if (!lacking.code)
+		return failed ? failed : cli_emit(cli, rows, table);
+	/* A program might take a part for the whole: it gets the error alone.
+	 */
+	if (cli->format == FORMAT_TABLE && json_array_size(rows) > 0) {
+		table(cli, rows);
+		fflush(stdout);
+	}
+	return fail_short(cli, &rows, &lacking);
 }
 
 int cli_list_whole(struct cli *cli, const char *method, json_t *params,

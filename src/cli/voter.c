@@ -8,7 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define RECENT 10u
+#define RECENT	       10u
+#define RECENT_WAIT_MS 500u
 
 /* --- One account --- */
 
@@ -131,19 +132,27 @@ static void show_voter(struct cli *cli, const json_t *v)
 	       json_get_number(part, "eligible"));
 	show_delegating(cli, v);
 	show_recent_ballots(json_object_get(v, "ballots"));
+	if (json_object_get(v, "lacking"))
+		printf("lacking     %s\n", json_get_text(v, "lacking"));
 	show_recent_proposals(json_object_get(v, "proposals"));
 	printf("nonce       %s\n", json_get_text(v, "nonce"));
 }
 
-/* Its newest rows of a list, as a member of `voter`. */
+/* Its newest rows of a list, as a member of `voter`; "lacking" says why
+ * when the node cannot give them all yet. */
 static int add_recent(struct cli *cli, json_t *voter, const char *method,
 		      const char *parameter, const char *member)
 {
 	json_t *params =
 		cli_params_text(parameter, json_get_text(voter, "account"));
+	struct admin_error lacking;
 	json_t *rows;
-	int failed = cli_call_pages(cli, method, params, member, RECENT, &rows);
+	int failed = cli_call_pages_held(cli, method, params, member, RECENT,
+					 RECENT_WAIT_MS, &rows, &lacking);
 
+	if (lacking.code)
+		json_put(voter, "lacking",
+			 json_text(lacking.message, strlen(lacking.message)));
 	if (!failed)
 		json_put(voter, member, rows);
 	return failed;

@@ -622,13 +622,11 @@ static enum err get_whole(void *ctx, struct err_text *text)
 static size_t get_db_stats(void *ctx, struct admin_figure *out, size_t max)
 {
 	struct node *n = ctx;
-	const uint64_t store_bytes = store_size(n->store);
 	struct store_writer_stats w;
 	size_t count = 0;
 
 	store_writer_stats(n->writer, &w);
 	const struct admin_figure rows[] = {
-		{"store_bytes", store_bytes},
 		{"write_groups", w.groups},
 		{"write_jobs", w.jobs},
 		{"store_us", w.store_us},
@@ -644,7 +642,7 @@ static size_t get_db_stats(void *ctx, struct admin_figure *out, size_t max)
 
 	for (; count < sizeof(rows) / sizeof(rows[0]) && count < max; count++)
 		out[count] = rows[count];
-	return count + keep_figures(n, &out[count], max - count, store_bytes);
+	return count + keep_figures(n, &out[count], max - count);
 }
 
 static enum err set_log_level(void *ctx, const char *spec,

@@ -151,6 +151,14 @@ static struct store_key key_present(const struct batch_ref *ref)
 	return key;
 }
 
+struct store_key key_present_of(uint32_t origin)
+{
+	struct store_key key = key_batches_of(origin);
+
+	key.data[0] = 'p';
+	return key;
+}
+
 void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 			  struct bytes raw)
 {
@@ -614,7 +622,7 @@ static bool take_first(void *context, struct bytes key, struct bytes value)
 	reader_init(&r, value.data, value.size);
 	f->height = read_u64(&r);
 	f->index = read_u32(&r);
-	f->good = !w.bad && reader_done(&r);
+	f->good = key.size < sizeof(f->key.data) && reader_done(&r);
 	return false;
 }
 
