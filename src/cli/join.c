@@ -9,6 +9,7 @@
 #include "cli/data_dir.h"
 #include "cli/join_witness.h"
 #include "cli/render.h"
+#include "node/backup/backup.h"
 #include "storage/datadir.h"
 
 #include <stdlib.h>
@@ -102,6 +103,7 @@ static enum err open_folder(struct joining *j)
 {
 	const char *dir = j->cli->data_dir;
 	enum join_stage stage = JOIN_NO_STORE;
+	struct join_base base;
 	enum err e = ERR_OK;
 
 	j->set_up = file_is_there(dir, "genesis.json");
@@ -110,12 +112,22 @@ static enum err open_folder(struct joining *j)
 	if (!e)
 		e = data_lock_take(&j->lock, dir, &j->text);
 	if (!e)
+		e = backup_check_restored(dir, &j->text);
+	if (!e)
 		e = join_look(&stage, dir, &j->text);
 	/* It may not have been compared with this run's witnesses. */
 	if (!e && stage == JOIN_INSTALLED)
 		e = join_undo(dir, &j->text);
+	/* A daemon has tried in vain since the wipe. */
+	if (!e && stage == JOIN_HAS_STORE &&
+	    join_store_has_no_block(&base, dir, &j->order.genesis_hash) &&
+	    base.height == 0)
+		stage = JOIN_WANTED;
 	if (!e && stage == JOIN_HAS_STORE)
-		cli_note(j->cli, "%s/db is kept as it is", dir);
+		cli_note(j->cli,
+			 "%s/db is kept as it is, and not compared with a "
+			 "witness",
+			 dir);
 	j->order.compare_only =
 		stage == JOIN_HAS_STORE || cli_flag(j->cli, "full");
 	return e ? e : read_config(j);
@@ -233,6 +245,12 @@ static enum err take_snapshot(struct joining *j)
 	j->order.key = throw_away;
 	e = join_run(&j->result, &j->order, &j->text);
 	secret_key_free(&throw_away);
+	if (!e && j->order.witness_count > 0 && !j->result.compared) {
+		cli_note(j->cli,
+			 "no peer can be compared with the anchor: run "
+			 "\"anchor verify\" when the node has caught up");
+		j->order.witness_count = 0;
+	}
 	if (!e)
 		tell_outcome(j);
 	return e;
@@ -303,6 +321,8 @@ static enum err join(struct joining *j)
 	if (!e)
 		e = join_take_witnesses(&j->order, j->cli,
 					config_get(j->config), &j->text);
+	if (!e && j->set_up && !j->order.may_replay)
+		e = join_mark_witnessed(j->cli->data_dir, &j->text);
 	if (!e)
 		e = take_genesis(j);
 	if (!e)

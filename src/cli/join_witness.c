@@ -79,6 +79,7 @@ enum err join_take_witnesses(struct join_order *order, struct cli *cli,
 		next--;
 		e = ERR_OK;
 	}
+	order->may_replay = !trust && !anchor;
 	order->witness_count = (size_t)(next - order->witnesses);
 	return e;
 }

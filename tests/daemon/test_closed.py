@@ -148,7 +148,7 @@ def test_closed_migration(context):
     second.start()
     # The moment of the kill closes in on the one in which the block is written.
     pause, outcomes = 0.02, []
-    for _ in range(context.rounds(10, 50)):
+    for _ in range(context.rounds(50, 200)):
         late.start(ready=False)
         time.sleep(pause * dice.uniform(0.8, 1.2))
         late.kill()

@@ -251,7 +251,7 @@ def test_outlives_its_founders(context):
     genesis = net.nodes[0].status()["genesis_hash"]
     elections = [number for number, in (
         propose(net, [("standard", f"Election {i}", [])])
-        for i in range(context.rounds(2, 20)))]
+        for i in range(context.rounds(4, 20)))]
     pay.wait_paid(pay.begin())
     anchor(founders[0])
     with Load(net, [name for name, *_ in CROWD], elections) as work:

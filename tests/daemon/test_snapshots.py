@@ -170,6 +170,9 @@ def test_snapshots_three_ways(context):
         expect("the first blocks held", [int(node.status()["first_height"]) for node in nodes],
                [int(last["height"]) + 1, 1, 1])
         for node in nodes:
+            wait_until("it reaches all who can confirm old blocks", 30, lambda node=node: sum(
+                row["connected"] and row["role"] == "validator"
+                for row in node.rpc("peer.list")["peers"]) == 4)
             wait_until("it has the certificate", 30, lambda node=node: node.rpc(
                 "checkpoint.get")["height"] == last["height"])
             for words, got in readings(net, node, txs).items():

@@ -105,7 +105,7 @@ class Stranger:
             shown = self.follower.node.rpc("validator.list")
             height = int(shown["checkpoint_height"])
             digest = bytes.fromhex(shown["checkpoint"])
-        self.send(wallet.declare(4, height, digest))
+        self.send(wallet.declare(5, height, digest))
 
     def replace(self, old, owner):
         """From then on it is the owner's."""

@@ -7,6 +7,7 @@ from lib import invariants
 from lib.decisions import VOTERS, expect, open_chains
 from lib.joining import Joiner, Source, certified, copy_node
 from lib.network import wait_until
+from test_join import Daemon
 from test_snapshots import is_named
 
 MOSTLY_WAITS = True
@@ -91,12 +92,18 @@ def test_witnesses_by_hand(context):
     with Source(context, joiner.folder("by-block"), alone=False) as follower:
         propose(net, first, "And on")
         invariants.same_state_root([first, follower])
+    follower.cli("db", "wipe", "--yes", expect=0)
+    joiner.join("by-block", [first], "--trust", f"{true['height']}:{'ab' * 32}", expect=6)
+    with Daemon(context, follower.folder, codes=(78,)) as unwitnessed:
+        unwitnessed.process.wait(30)
+    expect("its key", joiner.join("by-block", [first], "--trust", trust).data["node_id"],
+           follower.node_id)
 
 
 def test_witnesses_on_the_main_chain(context):
     """The newest anchor is fetched and compared, by --anchor or by the
     configuration; a peer with another history is not believed"""
-    net = context.network(validators=1, voters=PEOPLE, chains=1,
+    net = context.network(validators=1, observers=1, voters=PEOPLE, chains=1,
                           params=[*PARAMS, "anchor.ms=1000"])
     first, chain = net.nodes[0], net.chains[0]
     open_chains(net)
@@ -129,3 +136,12 @@ def test_witnesses_on_the_main_chain(context):
     expect("the configuration", (kept.startswith(settings), first.node_id in kept), (True, True))
     with Source(context, joiner.join("unasked", [first]).data["dir"]) as heir:
         joiner.join("next", [heir], *anchor)
+    invariants.same_state_root(net.nodes)
+    first.stop()
+    net.cli("--data-dir", first.folder, "db", "wipe", "--yes", expect=0)
+    first.start()
+    expect("the daemon has compared", "the anchor agrees" in first.log(), True)
+    chain.rpc("evm_setIntervalMining", 1)
+    wiped = first.height()
+    wait_until("the validator anchors again", 90,
+               lambda: anchored() > wiped or not propose(net, first, "On"), 2)

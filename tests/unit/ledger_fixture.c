@@ -224,6 +224,20 @@ void assert_root(struct world *w)
 	assert_memory_equal(&root, &want, sizeof(root));
 }
 
+/* The ballots of a closed vote stay on the disk, and are no part of the state.
+ */
+static bool is_of_closed(const struct disk *d, const struct record *r)
+{
+	if (r->key[0] != RECORD_BALLOT && r->key[0] != RECORD_CARRIED)
+		return false;
+	for (size_t i = 0; i < d->count; i++) {
+		if (d->records[i].key[0] == RECORD_CLOSED &&
+		    memcmp(d->records[i].key + 1, r->key + 1, 4) == 0)
+			return true;
+	}
+	return false;
+}
+
 struct ledger *reload(struct world *w)
 {
 	struct ledger *l = ledger_open(&w->hash, &w->genesis);
@@ -231,11 +245,14 @@ struct ledger *reload(struct world *w)
 
 	qsort(w->disk.records, w->disk.count, sizeof(w->disk.records[0]),
 	      record_compare);
-	for (size_t i = 0; i < w->disk.count; i++)
+	for (size_t i = 0; i < w->disk.count; i++) {
+		if (is_of_closed(&w->disk, &w->disk.records[i]))
+			continue;
 		assert_int_equal(ledger_load(l, key_of(&w->disk.records[i]),
 					     value_of(&w->disk.records[i]),
 					     &why),
 				 ERR_OK);
+	}
 	assert_int_equal(ledger_load_finish(l, &why), ERR_OK);
 	return l;
 }

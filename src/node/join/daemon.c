@@ -9,6 +9,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define PATIENCE_MS 10000u
 #define TELL_MS	    5000u
@@ -56,7 +57,8 @@ static enum err add_anchor(struct join_order *order, const struct config *c,
 	return e == ERR_NOT_FOUND ? ERR_OK : e;
 }
 
-static enum err run(struct node *n, uint64_t above, struct err_text *text)
+static enum err run(struct node *n, const struct join_base *base,
+		    struct err_text *text)
 {
 	struct join_result *result = mem_alloc(sizeof(*result));
 	struct pace pace = {0, 0};
@@ -69,7 +71,8 @@ static enum err run(struct node *n, uint64_t above, struct err_text *text)
 		.peer_count = n->config->bootstrap_count,
 		.book_path = node_path(n, "peers.json"),
 		.may_replay = true,
-		.above = above,
+		.no_strangers = strcmp(n->config->strangers, "allow") != 0,
+		.base = *base,
 		.patience_ms = PATIENCE_MS,
 		.teller = {&pace, log_note, log_progress},
 	};
@@ -81,7 +84,8 @@ static enum err run(struct node *n, uint64_t above, struct err_text *text)
 	if (!e && result->checkpoint.height > 0) {
 		log_info(NODE, "joined by the snapshot of height %" PRIu64 "%s",
 			 result->checkpoint.height,
-			 order.witness_count ? "; the anchor agrees" : "");
+			 order.witness_count ? "; the anchor agrees"
+					     : "; no second witness was asked");
 	} else if (!e || (e == ERR_NO_SOURCE &&
 			  !file_is_there(order.data_dir, JOIN_SNAPSHOT))) {
 		/* Peers may all be down, or know this node only by dialling. */
@@ -93,34 +97,25 @@ static enum err run(struct node *n, uint64_t above, struct err_text *text)
 	return e;
 }
 
-/* Such a store is worth no more than a newer snapshot. */
-static bool has_no_block(struct node *n, uint64_t *base)
-{
-	struct block_header header;
-	struct store *store = NULL;
-	bool none =
-		!store_open(&store, node_path(n, "db"), NULL) &&
-		!store_claim(store, &n->genesis_hash, NULL) &&
-		!blockstore_base(store, base) &&
-		blockstore_header(store, &header, *base + 1) == ERR_NOT_FOUND;
-
-	store_close(&store);
-	return none;
-}
-
 enum err join_at_start(struct node *n, struct err_text *text)
 {
 	const char *dir = n->config->data_dir;
 	enum join_stage stage;
-	uint64_t base = 0;
+	struct join_base base = {.height = 0};
 	enum err e = join_look(&stage, dir, text);
 
 	if (e || !file_is_there(dir, JOIN_FOLDER))
 		return e;
+	if (stage != JOIN_INSTALLED && file_is_there(dir, JOIN_WITNESSED))
+		return err_set(
+			text, ERR_CONFIG,
+			"a join with --anchor or --trust is not finished: run "
+			"it again, or \"bcai-gov db wipe\" to do without");
 	if (!file_is_there(dir, JOIN_FULL_MARK) &&
 	    (stage == JOIN_WANTED ||
-	     (stage == JOIN_HAS_STORE && has_no_block(n, &base))))
-		e = run(n, base, text);
+	     (stage == JOIN_HAS_STORE &&
+	      join_store_has_no_block(&base, dir, &n->genesis_hash))))
+		e = run(n, &base, text);
 	/* The next start tries again, unless blocks have come by then. */
 	return e || n->join_again_ms > 0 ? e : join_end(dir, text);
 }

@@ -37,19 +37,20 @@ static enum err without_offer(const struct sources *s, bool begun,
 			      struct err_text *text)
 {
 	const struct source *faulty = NULL;
-	bool reached = false;
+	bool reached = false, doubted = false;
 	enum err e = ERR_NO_SOURCE;
 
 	for (size_t i = s->count; i-- > 0;) {
 		const struct source *p = &s->list[i];
 
 		reached |= p->up && !p->dropped;
+		doubted |= p->named && p->offer.height > 0 && !p->confirmed;
 		if (p->peer->fault.text[0])
 			faulty = p;
 	}
 	if (reached && !begun)
 		e = s->order->witness_count > 0 &&
-				    (faulty || !s->order->may_replay)
+				    (doubted || !s->order->may_replay)
 			    ? ERR_CHECK_FAILED
 			    : ERR_OK;
 	if (e && faulty)
@@ -74,6 +75,7 @@ static enum err run_rounds(struct sources *s, struct snapshot_file **file,
 			s, &by, *file ? (*file)->head->header.height : 0, text);
 		if (!e && !by)
 			return without_offer(s, begun, text);
+		s->result->compared = e == ERR_OK;
 		if (e || s->order->compare_only)
 			return e;
 		e = take(s, file, by, text);

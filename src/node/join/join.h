@@ -33,6 +33,14 @@ struct join_teller {
 			 uint64_t total);
 };
 
+/* What a store without blocks knows. It may have been compared with a witness,
+ * so what replaces it must descend from its validators. */
+struct join_base {
+	uint64_t height;
+	uint32_t epoch;
+	struct hash validators; /* as the end of the epoch before names them */
+};
+
 /* All borrowed. */
 struct join_order {
 	const char *data_dir;
@@ -44,10 +52,11 @@ struct join_order {
 	const char *book_path; /* may be NULL */
 	struct join_witness witnesses[JOIN_WITNESSES_MAX];
 	size_t witness_count;
-	bool compare_only;    /* with the witnesses; nothing is fetched */
-	bool may_replay;      /* uncompared, when no peer has a snapshot */
-	uint64_t above;	      /* no snapshot up to this height is of use */
-	uint64_t patience_ms; /* with a peer that says nothing */
+	bool compare_only;     /* with the witnesses; nothing is fetched */
+	bool may_replay;       /* uncompared, when no peer has a snapshot */
+	bool no_strangers;     /* only validators and `peers` are dialled */
+	struct join_base base; /* of a store that is replaced; or zeros */
+	uint64_t patience_ms;  /* with a peer that says nothing */
 	struct join_teller teller;
 };
 
@@ -59,6 +68,7 @@ struct join_peer {
 
 struct join_result {
 	struct checkpoint checkpoint; /* of height 0: no peer has a snapshot */
+	bool compared;		      /* with all witnesses */
 	uint64_t bytes;
 	uint32_t chunks;
 	uint32_t resumed; /* of them were here from a run before */
@@ -85,6 +95,12 @@ enum join_stage {
 /* First of all. A store that a join has left half written is removed. */
 enum err join_look(enum join_stage *out, const char *data_dir,
 		   struct err_text *text) MUST_USE;
+/* Such a store is worth no more than a newer snapshot. */
+bool join_store_has_no_block(struct join_base *out, const char *data_dir,
+			     const struct hash *genesis);
+/* Until join_end(), no daemon finishes this join without its witnesses. */
+enum err join_mark_witnessed(const char *data_dir,
+			     struct err_text *text) MUST_USE;
 /* Remove the store of JOIN_INSTALLED. */
 enum err join_undo(const char *data_dir, struct err_text *text) MUST_USE;
 enum err join_end(const char *data_dir, struct err_text *text) MUST_USE;

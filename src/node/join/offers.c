@@ -147,6 +147,18 @@ static bool contradict(const struct source *a, const struct source *b)
 		!hash_equal(&a->offer.state_root, &b->offer.state_root));
 }
 
+static bool follows_base(const struct source *p, const struct join_base *base)
+{
+	struct block_header end;
+
+	if (p->offer.height <= base->height || p->offer.epoch < base->epoch)
+		return false;
+	if (base->epoch == 0)
+		return true;
+	lineage_end(&p->lineage, &end, base->epoch - 1);
+	return hash_equal(&end.set_change, &base->validators);
+}
+
 static bool is_better(const struct source *p, const struct source *best,
 		      uint64_t begun)
 {
@@ -188,7 +200,7 @@ enum err offers_choose(struct sources *s, struct source **out, uint64_t begun,
 	for (size_t i = 0; !e && i < s->count; i++) {
 		struct source *p = &s->list[i];
 
-		if (p->confirmed && p->offer.height > s->order->above &&
+		if (p->confirmed && follows_base(p, &s->order->base) &&
 		    is_better(p, best, begun))
 			best = p;
 	}

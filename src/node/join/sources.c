@@ -298,7 +298,7 @@ static enum err open_net(struct sources *s, struct err_text *text)
 		.book_path = order->book_path,
 		.validators = founders,
 		.validator_count = order->genesis->validator_count,
-		.admit_strangers = true, /* to learn of them; nobody dials in */
+		.admit_strangers = !order->no_strangers,
 		.guest = true,
 		.callbacks = {.context = s,
 			      .on_message = on_message,

@@ -3,8 +3,11 @@
  * SPEC snapshots 4.3. */
 #include "node/join/steps.h"
 
+#include "node/blockstore.h"
+#include "storage/datadir.h"
 #include "storage/store_wipe.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define INSTALLING JOIN_FOLDER "/installing"
@@ -69,6 +72,47 @@ enum err join_look(enum join_stage *out, const char *data_dir,
 		*out = file_is_there(data_dir, JOIN_FOLDER) ? JOIN_WANTED
 							    : JOIN_NO_STORE;
 	return e;
+}
+
+static enum err read_base(struct join_base *out, struct store *store)
+{
+	struct block_header header = {.epoch = 0};
+	struct loaded_seal *seal;
+	enum err e = blockstore_base(store, &out->height);
+
+	if (!e && out->height > 0)
+		e = blockstore_header(store, &header, out->height);
+	out->epoch = header.epoch;
+	if (e || out->epoch == 0)
+		return e;
+	e = blockstore_load_seal(store, &seal, out->epoch - 1);
+	if (!e) {
+		out->validators = seal->seal.headers[0].set_change;
+		free(seal);
+	}
+	return e;
+}
+
+bool join_store_has_no_block(struct join_base *out, const char *data_dir,
+			     const struct hash *genesis)
+{
+	char db[FILE_PATH_BYTES];
+	struct block_header header;
+	struct store *store = NULL;
+	bool none = !file_path(db, data_dir, "db") &&
+		    !store_open(&store, db, NULL) &&
+		    !store_claim(store, genesis, NULL) &&
+		    !read_base(out, store) &&
+		    blockstore_header(store, &header, out->height + 1) ==
+			    ERR_NOT_FOUND;
+
+	store_close(&store);
+	return none;
+}
+
+enum err join_mark_witnessed(const char *data_dir, struct err_text *text)
+{
+	return put_mark(data_dir, JOIN_WITNESSED, "", text);
 }
 
 enum err join_end(const char *data_dir, struct err_text *text)

@@ -5,7 +5,8 @@
 #include "node/join/sources.h"
 #include "node/snapshot/file.h"
 
-#define JOIN_SNAPSHOT JOIN_FOLDER "/snapshot"
+#define JOIN_SNAPSHOT  JOIN_FOLDER "/snapshot"
+#define JOIN_WITNESSED JOIN_FOLDER "/witnessed"
 
 /* Have it prove the epochs up to this one; false: it is dropped, or gone. */
 bool offers_prove(struct sources *s, struct source *p, uint32_t epoch);
