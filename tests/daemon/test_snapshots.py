@@ -1,6 +1,7 @@
 """Joining by snapshot: from peers that fail, and when the joiner does."""
 
 import contextlib
+import json
 import os
 import random
 import shutil
@@ -9,7 +10,7 @@ import time
 from lib import invariants
 from lib.decisions import VOTERS, expect
 from lib.joining import Joiner, Large, Source, address, certified
-from lib.network import Failure, wait_until
+from lib.network import CommandLine, Failure, wait_until
 from test_clock import Clock
 
 
@@ -219,3 +220,21 @@ def test_snapshots_by_the_daemon(context):
             time.sleep(2)
             expect(f"{name} started over, and kept its blocks",
                    ("starting over" in node.text(), node.height() in heights), (False, True))
+
+
+def test_snapshots_recorded(context):
+    """The backup, the pruned store and the snapshot of earlier versions open"""
+    records = sorted(context.source.glob("tests/compat/*/pruned"))
+    expect("that there are some", bool(records), True)
+    for record in records:
+        folder = os.path.join(context.folder, record.parent.name)
+        CommandLine(context.build).cli(
+            "--data-dir", folder, "restore", str(record / "node.backup"), expect=0,
+            environment={"BCAI_GOV_PASSPHRASE": "of the backup"})
+        with Source(context, folder) as node:
+            expect("that it has pruned", int(node.status()["first_height"]) > 1, True)
+            wanted = json.loads((record / "votes.json").read_text())
+            expect("the ballots", [{name: row[name] for name in wanted[0]}
+                                   for row in node.cli("vote", "list", "1", expect=0).data], wanted)
+            made = Joiner(context, node).join(f"of-{node.name}", [node]).data
+        holds(context, made["dir"], made["snapshot"])
