@@ -150,6 +150,16 @@ static struct slot *make_slot(struct node *n, const struct checkpoint *own)
 	return lowest;
 }
 
+/* Not earlier: who asks for the latest reads it from the store. */
+static void on_stored(struct node *n, struct pending_write *w)
+{
+	uint64_t *height = w->subject;
+
+	if (!w->dropped && *height > n->checkpoints->certified_height)
+		n->checkpoints->certified_height = *height;
+	free(height);
+}
+
 static void store_certificate(struct node *n,
 			      const struct checkpoint_certificate *c,
 			      bool noted)
@@ -168,10 +178,9 @@ static void store_certificate(struct node *n,
 		key = key_missing_checkpoint(c->checkpoint.height);
 		store_batch_delete(&job->changes, key.data, key.size);
 	}
-	drive_write(n, &job, NULL, NULL, NULL);
+	drive_write(n, &job, on_stored,
+		    mem_copy(&c->checkpoint.height, sizeof(uint64_t)), NULL);
 	free(raw);
-	if (c->checkpoint.height > n->checkpoints->certified_height)
-		n->checkpoints->certified_height = c->checkpoint.height;
 	local_anchors_keep(n, &c->checkpoint);
 }
 

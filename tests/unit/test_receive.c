@@ -213,6 +213,12 @@ static void keep_votes(struct host *h, const struct public_key *peer,
 	votes[v.height] = v;
 }
 
+static bool has_written(struct scene *s, void *context)
+{
+	(void)context;
+	return !s->node->drive.writes;
+}
+
 static bool has_all_votes(struct scene *s, void *context)
 {
 	const struct checkpoint_vote *votes = context;
@@ -245,6 +251,7 @@ static void a_checkpoint_is_certified_when_later_ones_are_there(void **state)
 	for (uint32_t i = 0; i < 2; i++) {
 		struct writer w;
 
+		scene_wait(s, has_written, NULL);
 		assert_int_equal(checkpoints_certified_height(s->node), 0);
 		votes[1].voter = i;
 		sign_message(&votes[1].signature, s->b.hosts[i].key, bytes,
@@ -254,6 +261,9 @@ static void a_checkpoint_is_certified_when_later_ones_are_there(void **state)
 		scene_say(s, i, WIRE_CHECKPOINT_VOTE,
 			  (struct bytes){raw, w.size});
 	}
+	/* It is the latest only once it can be read. */
+	assert_int_equal(checkpoints_certified_height(s->node), 0);
+	scene_wait(s, has_written, NULL);
 	assert_int_equal(checkpoints_certified_height(s->node), 1);
 	scene_free(s);
 }

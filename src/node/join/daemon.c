@@ -38,7 +38,7 @@ static void log_progress(void *context, uint64_t had, uint64_t have,
 	if (now < p->told_ms + TELL_MS)
 		return;
 	p->told_ms = now;
-	rate = 1 + (have - had) / (now - p->began_ms);
+	rate = 1 + (have - had) / (1 + now - p->began_ms);
 	log_info(NODE,
 		 "join: %" PRIu64 " of %" PRIu64 " kB, %" PRIu64
 		 " kB/s, %s left",

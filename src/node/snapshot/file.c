@@ -386,7 +386,7 @@ enum err snapshot_file_make(struct snapshot_file **out,
 	if (!e)
 		e = snapshot_file_open(out, path, O_RDONLY, order->genesis,
 				       text);
-	if (!e)
+	if (*out)
 		e = snapshot_file_publish(*out, path, dir, text);
 	if (e) {
 		snapshot_file_close(out);
