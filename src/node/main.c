@@ -10,6 +10,7 @@
 #include <argp.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <malloc.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -323,6 +324,14 @@ static int run(struct daemon *daemon)
 	return exit_code(e);
 }
 
+/* Left to itself, glibc raises both thresholds as large blocks are freed, up to
+ * 32 and 64 MiB, and then keeps the tables of votes that have ended. */
+static void return_freed_memory(void)
+{
+	mallopt(M_MMAP_THRESHOLD, 512 * 1024);
+	mallopt(M_TRIM_THRESHOLD, 4 * 1024 * 1024);
+}
+
 int main(int argc, char **argv)
 {
 	struct arguments arguments = {0};
@@ -332,6 +341,7 @@ int main(int argc, char **argv)
 	enum err e;
 
 	hold_hup(SIG_BLOCK);
+	return_freed_memory();
 	argp_err_exit_status = EXIT_CONFIG;
 	argp_parse(&ARGP, argc, argv, 0, NULL, &arguments);
 	signal(SIGPIPE, SIG_IGN);

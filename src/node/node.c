@@ -148,6 +148,22 @@ static void on_retry(struct ev_loop *loop, ev_timer *w, int events)
 
 /* --- Turns --- */
 
+static void on_wake(struct ev_loop *loop)
+{
+	struct node *n = ev_userdata(loop);
+
+	n->woke_us = clock_mono_us();
+}
+
+static void on_sleep(struct ev_loop *loop)
+{
+	struct node *n = ev_userdata(loop);
+	const uint64_t took_us = clock_mono_us() - n->woke_us;
+
+	if (took_us > n->longest_turn_us)
+		n->longest_turn_us = took_us;
+}
+
 static void on_prepare(struct ev_loop *loop, ev_prepare *w, int events)
 {
 	struct node *n = w->data;
@@ -204,6 +220,9 @@ static void on_stop_soon(struct ev_loop *loop, ev_timer *w, int events)
 
 void node_watch(struct node *n)
 {
+	ev_set_userdata(n->loop, n);
+	ev_set_loop_release_cb(n->loop, on_sleep, on_wake);
+	on_wake(n->loop);
 	ev_prepare_init(&n->prepare, on_prepare);
 	/* Before the network's own: what is said here leaves in this turn. */
 	ev_set_priority(&n->prepare, EV_MAXPRI);
@@ -225,6 +244,7 @@ void node_watch(struct node *n)
 
 void node_unwatch(struct node *n)
 {
+	ev_set_loop_release_cb(n->loop, NULL, NULL);
 	ev_prepare_stop(n->loop, &n->prepare);
 	ev_async_stop(n->loop, &n->written);
 	ev_timer_stop(n->loop, &n->deadline);

@@ -300,6 +300,8 @@ struct node {
 	struct own_txs *own_txs;
 	struct mainchain *mainchain; /* NULL: none is configured */
 
+	uint64_t woke_us;	  /* when this turn of the loop began */
+	uint64_t longest_turn_us; /* since a snapshot was last begun */
 	struct ev_prepare prepare;
 	struct ev_async written; /* from the writer's thread */
 	struct ev_timer deadline;

@@ -15,7 +15,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#define WRITE_BUFFER_BYTES (32u * 1024u * 1024u)
+#define WRITE_BUFFER_BYTES (16u * 1024u * 1024u)
 #define CACHE_BYTES	   (16u * 1024u * 1024u)
 #define TABLE_FILE_BYTES   (8u * 1024u * 1024u)
 #define OPEN_FILES_MAX	   256

@@ -111,14 +111,6 @@ class Past:
         return self.load("--rate", str(RATE), "--seconds", str(seconds),
                          clients=min(self.clients, 1000))["latency_ms"]["p99"]
 
-    def longest_answer_ms(self, goes_on):
-        """No turn of the loop was longer while that was so."""
-        longest = 0
-        while goes_on():
-            longest = max(longest, timed(call, self.first, "node.ready"))
-            time.sleep(0.0005)
-        return 1000 * longest
-
     def memory_mb(self, kind):
         status = pathlib.Path(f"/proc/{self.nodes()[0]['pid']}/status").read_text()
         return int(re.search(rf"{kind}:\s+(\d+) kB", status)[1]) / 1024
@@ -138,9 +130,11 @@ class Past:
         self.load("--txs", "1", clients=1)
         time.sleep(6)
         words = self.join_words()
+        self.gov("log", "level", "storage=debug")
         began = time.monotonic()
         if not self.bench.gov(*words)["snapshot"]:
             raise SystemExit("bench: the join took no snapshot")
+        self.gov("log", "level", "info")
         with subprocess.Popen([os.path.join(self.bench.build, "bcai-govd"), *words[:2]],
                               stderr=subprocess.DEVNULL, env=self.bench.environment) as node:
             try:
@@ -172,16 +166,14 @@ def backups(past, show):
 
 
 def pauses(past, show):
-    """A node that has just started makes a snapshot of its next checkpoint."""
-    unfinished = pathlib.Path(past.first, "snapshots", "unfinished")
-    past.load("--txs", "1", clients=1)
-    wait("a snapshot is begun", unfinished.exists, 60, pause=0.001)
-    began = time.monotonic()
-    show("snapshot_pause_ms", past.longest_answer_ms(unfinished.exists), "ms", 1)
-    took = time.monotonic() - began
-    show("snapshot_s", took, "s", 1)
-    show("idle_pause_ms", past.longest_answer_ms(
-        lambda: time.monotonic() < began + 2 * took), "ms", 1)
+    """As the node has timed them, for the snapshots that joiners asked for."""
+    log = pathlib.Path(past.first, "log").read_text()
+    made = [(int(ms) / 1000, int(us) / 1000) for ms, us in
+            re.findall(r"bytes in (\d+) ms, longest turn (\d+) us", log)]
+    show("snapshots", len(made), "snapshots")
+    show("snapshot_s", statistics.median(took for took, _ in made), "s", 1)
+    show("snapshot_pause_ms", statistics.median(turn for _, turn in made), "ms", 1)
+    show("snapshot_pause_ms_max", max(turn for _, turn in made), "ms", 1)
 
 
 def years(bench, show):
@@ -201,9 +193,9 @@ def years(bench, show):
                 ending, unit = ("s", "s") if figure == "join" else ("mb", "MiB")
                 show(f"{figure}{name}_{ending}", value, unit, 1)
             seen.append(figures)
+        pauses(past, show)
         past.restart()
         show("memory_10x_restarted_mb", past.memory_mb("RssAnon"), "MiB", 1)
-        pauses(past, show)
     for figure, value in seen[0].items():
         show(f"{figure}_10x_ratio", seen[1][figure] / value, "times", 3)
 

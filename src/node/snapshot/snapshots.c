@@ -286,8 +286,8 @@ static void on_made(void *context, enum err e, const char *text)
 		log_info(STORAGE, "snapshots are made again");
 	log_debug(STORAGE,
 		  "snapshot of height %" PRIu64 ": %" PRIu64
-		  " bytes in %" PRIu64 " ms",
-		  height, s->made->size, now - s->began_ms);
+		  " bytes in %" PRIu64 " ms, longest turn %" PRIu64 " us",
+		  height, s->made->size, now - s->began_ms, n->longest_turn_us);
 	if (s->file_count > 0)
 		s->files[s->file_count - 1].outdated_ms = now;
 	s->files[s->file_count++] = (struct kept){.file = s->made};
@@ -313,6 +313,7 @@ static void make(struct node *n, struct pin *pin)
 		drop_pin(s, 0);
 	s->hurried = false;
 	s->began_ms = clock_mono_ms();
+	n->longest_turn_us = 0;
 	chore_start(&s->chore, n->loop, make_work, on_made, n);
 }
 
