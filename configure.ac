@@ -23,6 +23,8 @@ PKG_CHECK_MODULES([SECP256K1], [libsecp256k1 >= 0.2.0])
 PKG_CHECK_MODULES([CURL], [libcurl >= 7.88])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.14])
 PKG_CHECK_MODULES([LIBCYAML], [libcyaml >= 1.3])
+PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.75 gnutls >= 3.7])
+PKG_CHECK_MODULES([UTF8PROC], [libutf8proc >= 2.6])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes],
 	[have_cmocka=no])
 AM_CONDITIONAL([HAVE_CMOCKA], [test "x$have_cmocka" = xyes])
@@ -37,6 +39,9 @@ AC_CHECK_HEADER([uthash.h], [],
 AC_CHECK_LIB([leveldb], [leveldb_open], [LEVELDB_LIBS=-lleveldb],
 	[AC_MSG_ERROR([libleveldb not found; install libleveldb-dev])])
 AC_SUBST([LEVELDB_LIBS])
+AC_CHECK_LIB([csv], [csv_parse], [CSV_LIBS=-lcsv],
+	[AC_MSG_ERROR([libcsv not found; install libcsv-dev])])
+AC_SUBST([CSV_LIBS])
 AC_CHECK_LIB([pthread], [pthread_create], [PTHREAD_LIBS=-lpthread])
 AC_SUBST([PTHREAD_LIBS])
 AC_CHECK_LIB([m], [sqrt], [M_LIBS=-lm])

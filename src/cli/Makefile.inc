@@ -101,7 +101,7 @@ libcli_a_SOURCES = \
 libcli_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(LIBCYAML_CFLAGS)
 CLI_LIBS = libcli.a libnode.a libadmin.a $(CHAIN_LIBS) $(NET_LIBS) $(GENESIS_LIBS) $(STORAGE_LIBS) \
 	$(PROTO_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(LIBCYAML_LIBS) $(M_LIBS) \
-	$(PTHREAD_LIBS)
+	$(PTHREAD_LIBS) $(CSV_LIBS)
 
 bin_PROGRAMS += bcai-gov
 bcai_gov_SOURCES = src/cli/main.c
