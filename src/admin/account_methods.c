@@ -15,8 +15,8 @@
 
 _Static_assert(ADMIN_PAGE_MAX <= LARGEST_READ_MAX, "a page can be filled");
 
-static json_t *participation_value(const struct governance *g,
-				   const struct governance_account *a)
+json_t *participation_value(const struct governance *g,
+			    const struct governance_account *a)
 {
 	json_t *o = json_object();
 
@@ -30,7 +30,7 @@ static json_t *participation_value(const struct governance *g,
 	return o;
 }
 
-static json_t *lots_value(const struct governance *g, uint32_t account)
+json_t *lots_value(const struct governance *g, uint32_t account)
 {
 	uint32_t count;
 	const struct stake_lot *lots = governance_lots(g, account, &count);

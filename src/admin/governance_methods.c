@@ -47,13 +47,12 @@ static json_t *tally_choice(const struct tally_result *r,
 	return o;
 }
 
-static json_t *tally_value(const struct governance *g, const struct proposal *p)
+json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 {
-	const struct power_sum *total = total_of(g, p);
 	json_t *o = json_object(), *part;
 	struct tally_result r;
 
-	governance_evaluate(g, &r, p);
+	tally_evaluate(&r, &p->tally, &p->rules, &total->power);
 	json_put(o, "proposal", json_count(p->number));
 	json_put(o, "state", json_word(proposal_state_name(p->state)));
 	json_put(o, "mechanism", json_word(mechanism_name(p->rules.mechanism)));
@@ -90,8 +89,13 @@ static json_t *tally_value(const struct governance *g, const struct proposal *p)
 	return o;
 }
 
-static void put_title(struct rpc_call *call, json_t *o,
-		      const struct proposal *p, bool with_description)
+static json_t *tally_value(const struct governance *g, const struct proposal *p)
+{
+	return tally_value_of(p, total_of(g, p));
+}
+
+void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
+	       bool with_description)
 {
 	struct admin_bytes record = {NULL, 0};
 	struct bytes title = {NULL, 0}, description = {NULL, 0};

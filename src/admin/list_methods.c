@@ -68,9 +68,8 @@ static enum err take_order(struct rpc_call *call, struct index_query *query)
 	return ERR_OK;
 }
 
-/* The account a parameter names; *given says whether there is one. */
-static enum err take_account(struct rpc_call *call, const char *name,
-			     uint32_t *account, bool *given)
+enum err call_account(struct rpc_call *call, const char *name,
+		      uint32_t *account, bool *given)
 {
 	struct public_key key;
 
@@ -83,7 +82,7 @@ static enum err take_account(struct rpc_call *call, const char *name,
 		       : ERR_UNKNOWN_ACCOUNT;
 }
 
-static enum err take_place(struct rpc_call *call, struct index_place *place)
+enum err call_place(struct rpc_call *call, struct index_place *place)
 {
 	const char *text = call_text(call, "cursor");
 	int end = 0;
@@ -110,11 +109,11 @@ static enum err take_listing(struct rpc_call *call, struct listing *l)
 	if (!e)
 		e = take_order(call, q);
 	if (!e)
-		e = take_place(call, &l->place);
+		e = call_place(call, &l->place);
 	if (!e)
-		e = take_account(call, "not_voted_by", &l->voter, &l->by_voter);
+		e = call_account(call, "not_voted_by", &l->voter, &l->by_voter);
 	if (!e)
-		e = take_account(call, "proposer", &q->proposer, &by_proposer);
+		e = call_account(call, "proposer", &q->proposer, &by_proposer);
 	if (e || !by_proposer)
 		return e;
 	if (q->order != ORDER_NUMBER)
@@ -139,16 +138,15 @@ static bool is_without_votes(uint32_t states)
 	return states != 0 && !(states >> STATE_VOTING & 1);
 }
 
-/* For another row: a page has one at least, and ends when it takes long. */
-static bool has_room(const struct rpc_call *call, const json_t *list,
-		     uint32_t limit)
+bool page_has_room(const struct rpc_call *call, const json_t *list,
+		   uint32_t limit)
 {
 	size_t size = json_array_size(list);
 
 	return size < limit && (size == 0 || !call_is_late(call));
 }
 
-static json_t *place_value(const struct index_place *place)
+json_t *place_value(const struct index_place *place)
 {
 	char text[48];
 
@@ -180,7 +178,8 @@ enum err rpc_PROPOSAL_LIST_handler(struct rpc_call *call)
 	list = json_array();
 	index_begin(&w, governance_index(g), &l.query, &l.place);
 	at = l.place;
-	while ((more = index_next(&w, &at)) && has_room(call, list, l.limit)) {
+	while ((more = index_next(&w, &at)) &&
+	       page_has_room(call, list, l.limit)) {
 		l.place = at;
 		if (l.by_voter && !waits_for(g, at.number, l.voter))
 			continue;
@@ -341,8 +340,8 @@ enum err rpc_VOTE_LIST_handler(struct rpc_call *call)
 	e = find_voters(call, accounts, p->number, (uint32_t)at, limit);
 	rows_begin();
 	list = json_array();
-	for (uint32_t i = 0; !e && i < limit && has_room(call, list, limit);
-	     i++, at++)
+	for (uint32_t i = 0;
+	     !e && i < limit && page_has_room(call, list, limit); i++, at++)
 		e = push_ballot(call, list, ballot_value, p->number,
 				accounts[i]);
 	rows_end();
@@ -422,7 +421,7 @@ enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
 	uint64_t below;
 	json_t *list;
 	bool given, has_older, is_cut = false;
-	enum err e = take_account(call, "account", &v.account, &given);
+	enum err e = call_account(call, "account", &v.account, &given);
 
 	if (!e)
 		e = call_page(call, &limit, &below);
@@ -436,7 +435,7 @@ enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
 		e = find_votes(call, &v, &is_cut);
 	rows_begin();
 	list = json_array();
-	for (; !e && row < v.count && has_room(call, list, limit); row++)
+	for (; !e && row < v.count && page_has_room(call, list, limit); row++)
 		e = push_ballot(call, list, cast_value, numbers[row],
 				v.account);
 	rows_end();

@@ -3,6 +3,7 @@
 #include "admin/genesis_json.h"
 #include "admin/json.h"
 #include "base/hex.h"
+#include "cli/ids.h"
 #include "cli/sign.h"
 #include "base/nearest.h"
 
@@ -17,6 +18,7 @@
 struct spec {
 	struct arena *arena;
 	const char *keys;
+	struct cli *cli;	/* NULL: no node is asked for names */
 	char *words[WORDS_MAX]; /* in the arena; the first is the kind */
 	int count;
 	const char *form; /* what the kind takes, for errors */
@@ -30,6 +32,21 @@ static enum err bad(const struct spec *s, const char *what, const char *word)
 		       what, word, s->form);
 }
 
+/* strsep, but a name in double quotes stays whole. */
+static char *next_word(char **rest, const char *separators)
+{
+	char *word = *rest, *at = word;
+	bool is_quoted = false;
+
+	if (!word)
+		return NULL;
+	for (; *at && (is_quoted || !strchr(separators, *at)); at++)
+		is_quoted ^= *at == '"';
+	*rest = *at ? at + 1 : NULL;
+	*at = '\0';
+	return word;
+}
+
 static enum err split(struct spec *s, const char *line)
 {
 	size_t size = strlen(line);
@@ -38,7 +55,7 @@ static enum err split(struct spec *s, const char *line)
 	if (!copy)
 		return ERR_NO_MEMORY;
 	memcpy(copy, line, size + 1);
-	while ((word = strsep(&rest, " \t")) != NULL) {
+	while ((word = next_word(&rest, " \t")) != NULL) {
 		if (word[0] == '\0')
 			continue;
 		if (s->count == WORDS_MAX)
@@ -60,10 +77,17 @@ static enum err take_number(const struct spec *s, const char *word,
 	return ERR_OK;
 }
 
-static enum err take_key(const struct spec *s, const char *word,
-			 struct public_key *out)
+static enum err take_account(const struct spec *s, char *word,
+			     struct public_key *out)
 {
-	return cli_find_key(out, s->keys, word, s->text);
+	size_t size = strlen(word);
+
+	if (size > 1 && word[0] == '"' && word[size - 1] == '"') {
+		word[size - 1] = '\0';
+		word++;
+	}
+	return s->cli ? id_resolve(s->cli, out, word, s->text)
+		      : cli_find_key(out, s->keys, word, s->text);
 }
 
 static enum err take_hash(const struct spec *s, const char *word,
@@ -162,7 +186,7 @@ static enum err read_parameter(struct spec *s, struct action *a)
 
 static enum err read_reputation(struct spec *s, struct action *a)
 {
-	enum err e = take_key(s, s->words[1], &a->reputation.account);
+	enum err e = take_account(s, s->words[1], &a->reputation.account);
 
 	a->reputation.kind = contribution_from_name(s->words[2]);
 	if (!e && a->reputation.kind == 0)
@@ -185,7 +209,7 @@ static enum err read_validators(struct spec *s, struct action *a)
 		return bad(s, "neither add nor remove:", s->words[1]);
 	if (s->count != (adds ? 4 : 3))
 		return bad(s, "a word too few or too many behind", s->words[1]);
-	e = take_key(s, s->words[2], &a->validators.key);
+	e = cli_find_key(&a->validators.key, s->keys, s->words[2], s->text);
 	if (!e && adds)
 		e = take_number(s, s->words[3], LIMIT_VALIDATOR_WEIGHT,
 				&a->validators.weight);
@@ -208,12 +232,12 @@ static enum err read_members(struct spec *s, struct action_council *c,
 
 	if (!members)
 		return ERR_NO_MEMORY;
-	while ((word = strsep(&rest, ",")) != NULL) {
+	while ((word = next_word(&rest, ",")) != NULL) {
 		enum err e;
 
 		if (c->count == LIMIT_COUNCIL)
 			return bad(s, "more than 32 members, from", word);
-		e = take_key(s, word, &members[c->count]);
+		e = take_account(s, word, &members[c->count]);
 		if (e)
 			return e;
 		c->count++;
@@ -395,34 +419,41 @@ static enum err read_kind(struct spec *s, struct action *out)
 	return ERR_USAGE;
 }
 
-enum err action_spec_read(struct action *out, struct arena *arena,
-			  const char *keys, const char *spec,
-			  struct err_text *text)
+static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 {
-	struct spec s = {.arena = arena, .keys = keys, .text = text};
 	enum err e;
 
 	memset(out, 0, sizeof(*out));
 	spec += strspn(spec, " \t");
 	if (strncmp(spec, "text", 4) == 0 && strchr(" \t", spec[4])) {
 		out->kind = ACTION_TEXT;
-		return read_text(&s, out, spec);
+		return read_text(s, out, spec);
 	}
 	if (strlen(spec) > LINE_MAX)
-		return err_set(text, ERR_TOO_LARGE,
+		return err_set(s->text, ERR_TOO_LARGE,
 			       "--action: longer than an action may be");
-	e = split(&s, spec);
+	e = split(s, spec);
 	if (e)
 		return e;
-	if (s.count > 0)
-		out->kind = (enum action_kind)action_kind_from_name(s.words[0]);
-	if (s.count == 0 || out->kind == 0)
-		return err_set(text, ERR_USAGE,
+	if (s->count > 0)
+		out->kind =
+			(enum action_kind)action_kind_from_name(s->words[0]);
+	if (s->count == 0 || out->kind == 0)
+		return err_set(s->text, ERR_USAGE,
 			       "--action '%.40s': an action is text, "
 			       "parameter, reputation, validators, council, "
 			       "upgrade, transfer, call or override",
 			       spec);
-	return read_kind(&s, out);
+	return read_kind(s, out);
+}
+
+enum err action_spec_read(struct action *out, struct arena *arena,
+			  const char *keys, const char *spec,
+			  struct err_text *text)
+{
+	struct spec s = {.arena = arena, .keys = keys, .text = text};
+
+	return read_spec(&s, out, spec);
 }
 
 enum err action_specs_take(struct cli *cli, const char *option,
@@ -438,14 +469,17 @@ enum err action_specs_take(struct cli *cli, const char *option,
 	if (!list)
 		return ERR_NO_MEMORY;
 	while ((spec = cli_option_next(cli, option, &at)) != NULL) {
+		struct spec s = {.arena = arena,
+				 .keys = cli->keys,
+				 .cli = cli,
+				 .text = text};
 		enum err e;
 
 		if (out->count == LIMIT_ACTIONS)
 			return err_set(text, ERR_TOO_LARGE,
 				       "a proposal has at most %u actions",
 				       LIMIT_ACTIONS);
-		e = action_spec_read(&list[out->count], arena, cli->keys, spec,
-				     text);
+		e = read_spec(&s, &list[out->count], spec);
 		if (e)
 			return e;
 		out->count++;

@@ -95,7 +95,7 @@ int cmd_DELEGATE_SET(struct cli *cli)
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (d->has_target)
-		failed = cli_public_key(cli, cli->words[0], &d->target);
+		failed = id_whole_account(cli, cli->words[0], &d->target);
 	if (!failed)
 		failed = take_expiry(cli, d, lasts_ms);
 	return failed ? failed : cli_transact_show(cli, &payload);

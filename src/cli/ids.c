@@ -313,17 +313,131 @@ json_t *id_params(struct cli *cli, enum id_kind kind, const char *word,
 	return params;
 }
 
+/* --- Accounts by name --- */
+
+static const char *behind(const char *word, const char *prefix)
+{
+	return strncmp(word, prefix, strlen(prefix)) == 0
+		       ? word + strlen(prefix)
+		       : NULL;
+}
+
+/* Today's key of the member that `params` (stolen) mean. */
+static enum err ask_member(struct cli *cli, struct public_key *out,
+			   json_t *params, struct err_text *text)
+{
+	struct admin_error error;
+	json_t *member;
+	enum err e = cli_ask(cli, "member.get", params, &member, &error);
+
+	if (e) {
+		/* Whoever tells the error puts its sentence first again. */
+		const char *cause =
+			behind(error.message, error_info(e)->sentence);
+
+		return err_set(text, e, "%s",
+			       cause ? cause + strspn(cause, ": ")
+				     : error.message);
+	}
+	if (!json_get_key(json_object_get(member, "account"), out))
+		e = err_set(text, ERR_RPC_PARSE, "a member without a key");
+	json_decref(member);
+	return e;
+}
+
+json_t *id_params_account(const struct public_key *key)
+{
+	json_t *params = json_object();
+
+	json_put(params, "account", json_key(key));
+	return params;
+}
+
+/* A key file that is left over from before a recovery means the same member. */
+static enum err check_clash(struct cli *cli, const struct public_key *local,
+			    const struct public_key *member, const char *word,
+			    struct err_text *text)
+{
+	struct public_key today;
+
+	if (public_key_equal(local, member) ||
+	    (!ask_member(cli, &today, id_params_account(local), NULL) &&
+	     public_key_equal(&today, member)))
+		return ERR_OK;
+	return err_set(text, ERR_USAGE,
+		       "\"%s\" names both a key of yours and another member: "
+		       "write key:%s or member:%s",
+		       word, word, word);
+}
+
+/* No node, one that is older than names, or one that is still catching up. */
+static bool is_without_register(enum err e)
+{
+	return e == ERR_UNREACHABLE || e == ERR_RPC_METHOD ||
+	       e == ERR_NOT_READY;
+}
+
+static enum err resolve_name(struct cli *cli, struct public_key *out,
+			     const char *word, struct err_text *text)
+{
+	struct err_text said = {""}, heard = {""};
+	struct public_key local;
+	enum err of_key = cli_find_key(&local, cli->keys, word, &said), e;
+
+	if (of_key && of_key != ERR_KEY_UNKNOWN && of_key != ERR_KEY_NAME)
+		return err_set(text, of_key, "%s", said.text);
+	e = ask_member(cli, out, cli_params_text("name", word), &heard);
+	if (!e)
+		return of_key ? ERR_OK
+			      : check_clash(cli, &local, out, word, text);
+	if (of_key == ERR_KEY_NAME ||
+	    (e != ERR_UNKNOWN_ACCOUNT && !is_without_register(e)))
+		return err_set(text, e, "%s", heard.text);
+	if (of_key)
+		return err_set(
+			text, of_key, "%s; %s", said.text,
+			e == ERR_UNKNOWN_ACCOUNT
+				? "no member has that name either"
+				: "members' names cannot be looked up now");
+	*out = local;
+	return ERR_OK;
+}
+
+enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
+		    struct err_text *text)
+{
+	const char *key = behind(word, "key:"), *name = behind(word, "member:");
+
+	if (hex_decode(out->b, PUBLIC_KEY_BYTES, word, strlen(word)))
+		return ERR_OK;
+	if (key)
+		return cli_find_key(out, cli->keys, key, text);
+	if (name)
+		return ask_member(cli, out, cli_params_text("name", name),
+				  text);
+	return resolve_name(cli, out, word, text);
+}
+
+int id_whole_account(struct cli *cli, const char *word, struct public_key *out)
+{
+	struct err_text text = {""};
+	enum err e = id_resolve(cli, out, word, &text);
+
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
 int id_account(struct cli *cli, const char *word, struct public_key *out)
 {
 	struct err_text text = {""};
 	struct admin_error error;
 	struct id_part part;
 	json_t *row = NULL;
-	enum err e = cli_find_key(out, cli->keys, word, &text);
+	enum err e = id_resolve(cli, out, word, &text);
 
 	if (!e)
 		return CLI_EXIT_OK;
-	if (id_part_read(&part, ID_ACCOUNT, word, NULL))
+	if (id_part_read(&part, ID_ACCOUNT, word, NULL) ||
+	    (e != ERR_KEY_UNKNOWN && !id_is_shortened(word)))
 		return cli_fail_code(cli, e, text.text);
 	if (!find(cli, ID_ACCOUNT, word, &row, &error)) {
 		json_get_key(json_object_get(row, "account"), out);
@@ -334,4 +448,16 @@ int id_account(struct cli *cli, const char *word, struct public_key *out)
 	if (!id_is_shortened(word) && error.code != ERR_USAGE)
 		return cli_fail_code(cli, e, text.text);
 	return cli_fail(cli, &error);
+}
+
+int id_put_account(struct cli *cli, json_t *params, const char *option,
+		   const char *name)
+{
+	const char *value = cli_option(cli, option);
+	struct public_key key;
+	int failed = value ? id_account(cli, value, &key) : CLI_EXIT_OK;
+
+	if (value && !failed)
+		json_put(params, name, json_key(&key));
+	return failed;
 }

@@ -43,8 +43,20 @@ int id_find(struct cli *cli, enum id_kind kind, const char *word, json_t **row);
 /* The same as a parameter of that name. NULL when the error was told. */
 json_t *id_params(struct cli *cli, enum id_kind kind, const char *word,
 		  int *failed);
-/* An account that is looked at: a key's name or public key. What is signed
- * names accounts whole: see cli_public_key. */
+
+/* An account in what is signed: a whole public key, a key's name or a member's.
+ * ERR_USAGE when a key and another member share the name; "key:NAME" and
+ * "member:NAME" say which is meant. */
+enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
+		    struct err_text *text) MUST_USE;
+/* The same. The error was told; the return is the exit code. */
+int id_whole_account(struct cli *cli, const char *word, struct public_key *out);
+/* An account that is only looked at may be shortened, too. */
 int id_account(struct cli *cli, const char *word, struct public_key *out);
+/* The same for an option, if it is given, as the parameter `name`. */
+int id_put_account(struct cli *cli, json_t *params, const char *option,
+		   const char *name);
+/* {"account": key} */
+json_t *id_params_account(const struct public_key *key);
 
 #endif

@@ -311,19 +311,6 @@ static void put_state(struct cli *cli, json_t *params)
 		put_option(cli, params, "state", "state");
 }
 
-/* The same for an option that names a key. */
-static int put_account(struct cli *cli, json_t *params, const char *option,
-		       const char *name)
-{
-	const char *value = cli_option(cli, option);
-	struct public_key key;
-	int failed = value ? id_account(cli, value, &key) : CLI_EXIT_OK;
-
-	if (value && !failed)
-		json_put(params, name, json_key(&key));
-	return failed;
-}
-
 int cmd_PROPOSAL_LIST(struct cli *cli)
 {
 	json_t *params;
@@ -340,9 +327,9 @@ int cmd_PROPOSAL_LIST(struct cli *cli)
 		json_put(params, "state", json_string("open"));
 	if (cli_flag(cli, "ascending"))
 		json_put(params, "ascending", json_true());
-	failed = put_account(cli, params, "not-voted", "not_voted_by");
+	failed = id_put_account(cli, params, "not-voted", "not_voted_by");
 	if (!failed)
-		failed = put_account(cli, params, "proposer", "proposer");
+		failed = id_put_account(cli, params, "proposer", "proposer");
 	if (failed) {
 		json_decref(params);
 		return failed;

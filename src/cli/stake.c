@@ -3,6 +3,7 @@
 
 #include "cli/begun.h"
 #include "cli/deploy.h"
+#include "cli/ids.h"
 #include "cli/render.h"
 
 #include <stdio.h>
@@ -19,7 +20,7 @@ int cmd_STAKE_TRANSFER(struct cli *cli)
 
 	if (cli_tokens(cli->words[1], &payload.transfer.amount, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
-	failed = cli_public_key(cli, cli->words[0], &payload.transfer.to);
+	failed = id_whole_account(cli, cli->words[0], &payload.transfer.to);
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
@@ -83,7 +84,7 @@ static int take_deposit(struct cli *cli, struct deposit *d)
 	d->is_backing = strcmp(cli->words[0], "none") == 0;
 	failed = d->is_backing
 			 ? CLI_EXIT_OK
-			 : cli_public_key(cli, cli->words[0], &d->account);
+			 : id_whole_account(cli, cli->words[0], &d->account);
 	if (!failed)
 		failed = open_chain(cli, d);
 	if (!failed)

@@ -1,4 +1,4 @@
-#include "cli/members.h"
+#include "cli/chain_members.h"
 
 #include "cli/render.h"
 
