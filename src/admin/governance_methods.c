@@ -89,7 +89,7 @@ json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
 	return o;
 }
 
-static json_t *tally_value(const struct governance *g, const struct proposal *p)
+json_t *tally_value(const struct governance *g, const struct proposal *p)
 {
 	return tally_value_of(p, total_of(g, p));
 }

@@ -1,6 +1,7 @@
 #include "cli/date.h"
 
 #include <ctype.h>
+#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 #include <time.h>
