@@ -1,100 +1,28 @@
 #include "cli/election.h"
 
 #include "base/arena.h"
-#include "base/bytes.h"
-#include "base/files.h"
-#include "admin/genesis_json.h"
+#include "cli/input.h"
+#include "governance/prose.h"
 #include "governance/types.h"
 
-#include <stdbool.h>
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <uthash.h>
 
-#define FILE_MAX    (1u << 30)
-#define FIELDS_MAX  16
-#define PLACES_MAX  6u
-#define NAME_BYTES  64u
-#define TITLE_BYTES 200u
+#define PLACES_MAX	 6u
+#define NAME_BYTES	 64u
+#define TITLE_BYTES	 200u
+#define ADDRESS_DIGITS	 40u
+#define PROPOSAL_HEADERS "bip|proposal|proposalid"
 
-/* Found by name; `index` into the proposals, or a ballot that is there. */
+/* Found by name; `index` into the proposals. */
 struct entry {
 	UT_hash_handle hh;
 	uint32_t index;
 	char name[];
 };
-
-struct csv {
-	const char *path;
-	char *at; /* the rest of the file */
-	unsigned line;
-	char *fields[FIELDS_MAX];
-	int count;
-	struct err_text *text;
-};
-
-/* --- CSV --- */
-
-/* One field in place; quotes are taken off. Returns what follows it. */
-static char *take_field(char *at, char **field, bool *last)
-{
-	char *to = at;
-	bool quoted = *at == '"';
-
-	*field = at;
-	if (quoted)
-		at++;
-	while (*at && (quoted || (*at != ',' && *at != '\n'))) {
-		if (quoted && *at == '"' && at[1] != '"') {
-			quoted = false;
-			at++;
-			continue;
-		}
-		if (quoted && *at == '"')
-			at++;
-		*to++ = *at++;
-	}
-	*last = *at != ',';
-	if (*at)
-		at++;
-	if (to > *field && to[-1] == '\r')
-		to--;
-	*to = '\0';
-	return at;
-}
-
-/* The next line that is not empty; false at the end. */
-static bool next_line(struct csv *c)
-{
-	while (*c->at == '\n' || *c->at == '\r') {
-		c->line += *c->at == '\n';
-		c->at++;
-	}
-	if (!*c->at)
-		return false;
-	c->line++;
-	c->count = 0;
-	for (bool last = false; !last && c->count < FIELDS_MAX; c->count++)
-		c->at = take_field(c->at, &c->fields[c->count], &last);
-	return true;
-}
-
-static enum err find_column(struct csv *c, const char *name, int *column)
-{
-	for (*column = 0; *column < c->count; (*column)++) {
-		if (strcmp(c->fields[*column], name) == 0)
-			return ERR_OK;
-	}
-	return err_set(c->text, ERR_MALFORMED, "%s has no column \"%s\"",
-		       c->path, name);
-}
-
-static enum err bad_line(const struct csv *c, const char *why)
-{
-	return err_set(c->text, ERR_MALFORMED, "%s:%u: %s", c->path, c->line,
-		       why);
-}
 
 /* --- Names --- */
 
@@ -128,20 +56,45 @@ static void forget(struct entry **table)
 
 /* --- Ballots --- */
 
+enum { VOTER, PROPOSAL, CHOICE, POWER, COLUMN_COUNT };
+static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
+	[VOTER] = {"voter|account|address|name", SHEET_REQUIRED | SHEET_FILLED},
+	[PROPOSAL] = {PROPOSAL_HEADERS, SHEET_REQUIRED | SHEET_FILLED},
+	[CHOICE] = {"choice|vote", SHEET_REQUIRED | SHEET_FILLED},
+	[POWER] = {"vp|votingpower|power|weight",
+		   SHEET_REQUIRED | SHEET_FILLED | SHEET_NUMBERS},
+};
+
 struct reading {
-	struct csv csv;
+	struct sheet *sheet;
 	struct election *election;
 	struct entry *proposals;
-	struct entry *pairs; /* "bip/voter" */
-	int bip, voter, choice, vp;
-	uint32_t ballot_room, proposal_room;
+	uint32_t proposal_room;
 };
 
 static uint32_t take_choice(const char *word)
 {
 	if (strlen(word) == 1 && *word >= '1' && *word <= '3')
 		return (uint32_t)(*word - '0');
-	return choice_from_name(word);
+	if (strcasecmp(word, "yes") == 0)
+		return CHOICE_FOR;
+	if (strcasecmp(word, "no") == 0)
+		return CHOICE_AGAINST;
+	return cli_named(word, choice_name);
+}
+
+/* An address or a key is the same voter in either case. The caller frees. */
+static char *take_voter(const char *cell)
+{
+	char *name = mem_copy(cell, strlen(cell) + 1);
+	const char *digits = name + (strncasecmp(name, "0x", 2) == 0 ? 2 : 0);
+	size_t size = strspn(digits, "0123456789abcdefABCDEF");
+
+	if (size < ADDRESS_DIGITS || digits[size])
+		return name;
+	for (char *c = name; *c; c++)
+		*c = (char)tolower((unsigned char)*c);
+	return name;
 }
 
 static uint32_t take_proposal(struct reading *r, const char *name)
@@ -167,104 +120,62 @@ static uint32_t take_proposal(struct reading *r, const char *name)
 	return e->proposal_count++;
 }
 
-static enum err take_ballot(struct reading *r)
+static enum err take_ballot(struct reading *r, size_t row,
+			    struct err_text *text)
 {
-	struct csv *c = &r->csv;
 	struct election *e = r->election;
-	char pair[2 * NAME_BYTES + 2];
-	struct election_ballot *b;
-	const char *vp;
-	struct bytes digits;
+	const char *proposal = sheet_cell(r->sheet, row, PROPOSAL);
+	const char *choice = sheet_cell(r->sheet, row, CHOICE);
+	struct election_ballot *b = &e->ballots[e->ballot_count++];
+	struct election_sums *sums;
+	char pair[2 * NAME_BYTES];
 
-	if (c->count <= r->bip || c->count <= r->voter ||
-	    c->count <= r->choice || c->count <= r->vp)
-		return bad_line(c, "a field is missing");
-	if (strlen(c->fields[r->bip]) > NAME_BYTES ||
-	    strlen(c->fields[r->voter]) > NAME_BYTES || !*c->fields[r->voter])
-		return bad_line(c, "a name is empty or longer than 64 bytes");
-	snprintf(pair, sizeof(pair), "%s/%s", c->fields[r->bip],
-		 c->fields[r->voter]);
-	if (find(r->pairs, pair))
-		return bad_line(c, "the voter has a ballot on it already");
-	insert(&r->pairs, pair, 0);
-	if (e->ballot_count == r->ballot_room) {
-		r->ballot_room = r->ballot_room ? 2 * r->ballot_room : 1024;
-		e->ballots = mem_resize(e->ballots,
-					r->ballot_room * sizeof(*e->ballots));
-	}
-	b = &e->ballots[e->ballot_count];
-	vp = c->fields[r->vp];
-	digits = (struct bytes){(const uint8_t *)vp, strlen(vp)};
-	b->choice = take_choice(c->fields[r->choice]);
+	b->voter = take_voter(sheet_cell(r->sheet, row, VOTER));
+	b->choice = take_choice(choice);
+	if (strlen(proposal) > NAME_BYTES || strlen(b->voter) > NAME_BYTES)
+		return sheet_fail(r->sheet, row, text,
+				  "a name is longer than %u bytes", NAME_BYTES);
 	if (b->choice == 0)
-		return bad_line(c, "choice is 1 (for), 2 (against) or 3 "
-				   "(abstain)");
-	if (!decimal_parse(&b->power, digits, e->places))
-		return bad_line(c, "vp is not a number with at most 6 "
-				   "decimals, or too large");
-	b->proposal = take_proposal(r, c->fields[r->bip]);
-	b->voter =
-		mem_copy(c->fields[r->voter], strlen(c->fields[r->voter]) + 1);
-	e->ballot_count++;
-	e->proposals[b->proposal].sums.ballots++;
-	e->proposals[b->proposal].sums.power[b->choice - 1] += b->power;
+		return sheet_fail(r->sheet, row, text,
+				  "choice is 1 (for), 2 (against) or 3 "
+				  "(abstain), not \"%.40s\"",
+				  choice);
+	b->proposal = take_proposal(r, proposal);
+	snprintf(pair, sizeof(pair), "%u/%s", b->proposal, b->voter);
+	if (sheet_once(r->sheet, row, VOTER, cli_bytes(pair), text) ||
+	    sheet_number(r->sheet, &b->power, row, POWER, e->places, text))
+		return ERR_MALFORMED;
+	sums = &e->proposals[b->proposal].sums;
+	if (b->power > UINT64_MAX - sums->power[b->choice - 1])
+		return sheet_fail(r->sheet, row, text,
+				  "the sum of the powers is too large");
+	sums->ballots++;
+	sums->power[b->choice - 1] += b->power;
 	return ERR_OK;
 }
 
-/* The most decimals that any number in the file has. */
-static unsigned count_places(const char *data)
-{
-	unsigned most = 0;
-
-	for (const char *dot = strchr(data, '.'); dot;
-	     dot = strchr(dot + 1, '.')) {
-		size_t digits = strspn(dot + 1, "0123456789");
-
-		if (strchr(",\r\n", dot[1 + digits]) && digits > most)
-			most = (unsigned)digits;
-	}
-	return most > PLACES_MAX ? PLACES_MAX : most;
-}
-
-static enum err read_rows(struct reading *r)
-{
-	struct csv *c = &r->csv;
-	enum err e;
-
-	if (!next_line(c))
-		return bad_line(c, "the file is empty");
-	e = find_column(c, "bip", &r->bip);
-	if (!e)
-		e = find_column(c, "voter", &r->voter);
-	if (!e)
-		e = find_column(c, "choice", &r->choice);
-	if (!e)
-		e = find_column(c, "vp", &r->vp);
-	while (!e && next_line(c))
-		e = take_ballot(r);
-	return e;
-}
-
-enum err election_read(struct election *out, const char *path,
+enum err election_load(struct cli *cli, struct election *out, const char *path,
 		       struct err_text *text)
 {
-	struct reading r = {.csv = {.path = path, .text = text},
-			    .election = out};
-	uint8_t *data;
-	size_t size;
-	enum err e = file_read_once(&data, &size, path, FILE_MAX, text);
+	struct reading r = {.election = out};
+	enum err e =
+		input_sheet(cli, &r.sheet, path, COLUMNS, COLUMN_COUNT, text);
 
 	memset(out, 0, sizeof(*out));
 	if (e)
 		return e;
-	r.csv.at = (char *)data;
-	out->places = count_places(r.csv.at);
-	e = read_rows(&r);
-	free(data);
-	forget(&r.proposals);
-	forget(&r.pairs);
-	if (!e && out->ballot_count == 0)
+	out->places = sheet_places(r.sheet, POWER);
+	if (out->places > PLACES_MAX)
+		out->places = PLACES_MAX;
+	if (sheet_rows(r.sheet) == 0)
 		e = err_set(text, ERR_MALFORMED, "%s has no ballots", path);
+	else
+		out->ballots =
+			mem_alloc(sheet_rows(r.sheet) * sizeof(*out->ballots));
+	for (size_t row = 0; !e && row < sheet_rows(r.sheet); row++)
+		e = take_ballot(&r, row, text);
+	sheet_free(&r.sheet);
+	forget(&r.proposals);
 	if (e)
 		election_free(out);
 	return e;
@@ -282,32 +193,23 @@ static void set_title(struct election *e, const char *name, const char *title)
 			continue;
 		free(p->title);
 		p->title = mem_copy(title, strlen(title) + 1);
+		prose_fold(p->title);
 	}
 }
 
-enum err election_read_titles(struct election *e, const char *path,
-			      struct err_text *text)
+enum err election_load_titles(struct cli *cli, struct election *e,
+			      const char *path, struct err_text *text)
 {
-	struct csv c = {.path = path, .text = text};
-	int bip, title;
-	uint8_t *data;
-	size_t size;
-	enum err err = file_read_once(&data, &size, path, FILE_MAX, text);
+	static const struct sheet_column TITLES[] = {
+		{PROPOSAL_HEADERS, SHEET_REQUIRED},
+		{"title", SHEET_REQUIRED},
+	};
+	struct sheet *s;
+	enum err err = input_sheet(cli, &s, path, TITLES, 2, text);
 
-	if (err)
-		return err;
-	c.at = (char *)data;
-	if (!next_line(&c))
-		err = bad_line(&c, "the file is empty");
-	if (!err)
-		err = find_column(&c, "bip", &bip);
-	if (!err)
-		err = find_column(&c, "title", &title);
-	while (!err && next_line(&c)) {
-		if (c.count > bip && c.count > title)
-			set_title(e, c.fields[bip], c.fields[title]);
-	}
-	free(data);
+	for (size_t row = 0; !err && row < sheet_rows(s); row++)
+		set_title(e, sheet_cell(s, row, 0), sheet_cell(s, row, 1));
+	sheet_free(&s);
 	return err;
 }
 

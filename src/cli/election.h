@@ -1,12 +1,13 @@
 /* A recorded election: ballots of a CSV file with the columns bip, voter,
- * choice (1 for, 2 against, 3 abstain, or the words) and vp, in any order.
+ * choice (1 for, 2 against, 3 abstain, or the words) and vp, in any order;
+ * or of what `vote list -o csv` wrote.
  *
  * Powers are kept as integers: of the file's own unit, or of its smallest
  * decimal when it has decimals. */
 #ifndef BCAI_CLI_ELECTION_H
 #define BCAI_CLI_ELECTION_H
 
-#include "base/error.h"
+#include "cli/cli.h"
 
 #include <stdint.h>
 
@@ -38,11 +39,13 @@ struct election {
 };
 
 /* ERR_MALFORMED names the line. A voter has one ballot a proposal. */
-enum err election_read(struct election *out, const char *path,
+enum err election_load(struct cli *cli, struct election *out, const char *path,
 		       struct err_text *text) MUST_USE;
 /* Titles from a file with the columns bip and title; others stay. */
-enum err election_read_titles(struct election *e, const char *path,
-			      struct err_text *text) MUST_USE;
+enum err election_load_titles(struct cli *cli, struct election *e,
+			      const char *path, struct err_text *text) MUST_USE;
+#define election_read(...)	  election_load(NULL, __VA_ARGS__)
+#define election_read_titles(...) election_load_titles(NULL, __VA_ARGS__)
 void election_free(struct election *e);
 
 #endif

@@ -1,6 +1,12 @@
 #include "cli/cli.h"
 
+#include "base/arena.h"
+#include "base/numeral.h"
+#include "base/sheet.h"
+#include "cli/csv.h"
+#include "cli/names.h"
 #include "cli/render.h"
+#include "governance/prose.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -36,6 +42,16 @@ static void print_lines(const json_t *value)
 	}
 }
 
+/* A spreadsheet would run it, or take its quote for the start of a cell. */
+static bool needs_backslash(const char *field)
+{
+	struct numeral n;
+
+	return field[0] == '"' ||
+	       (sheet_is_formula(field) && !strchr("\t\n", field[0]) &&
+		!(field[0] == '-' && numeral_read(&n, field + 1, '.')));
+}
+
 /* Tabs, newlines and backslashes are escaped, so a field stays a field. */
 static void print_field(const json_t *value)
 {
@@ -49,6 +65,8 @@ static void print_field(const json_t *value)
 		free(text);
 		return;
 	}
+	if (needs_backslash(json_string_value(value)))
+		putchar('\\');
 	for (const char *at = json_string_value(value); *at; at++) {
 		if (*at == '\t')
 			fputs("\\t", stdout);
@@ -122,9 +140,34 @@ static void print_tsv(const json_t *value)
 	}
 }
 
+/* The network takes no control characters in texts, but a peer's version, a
+ * contract's reason or a node that lies may bring them. */
+static void disarm(json_t *value)
+{
+	const char *name, *text = json_string_value(value);
+	json_t *item;
+	size_t i;
+
+	json_array_foreach (value, i, item)
+		disarm(item);
+	json_object_foreach (value, name, item)
+		disarm(item);
+	if (text && !prose_is_text(cli_bytes(text))) {
+		char *copy = mem_copy(text, strlen(text) + 1);
+
+		make_harmless(copy);
+		json_string_set(value, copy);
+		free(copy);
+	}
+}
+
 int cli_emit(struct cli *cli, json_t *value,
 	     void (*table)(struct cli *cli, const json_t *value))
 {
+	if (cli->format != FORMAT_JSON && cli->format != FORMAT_NDJSON) {
+		disarm(value);
+		names_learn(value);
+	}
 	switch (cli->format) {
 	case FORMAT_TABLE:
 		table(cli, value);
@@ -134,6 +177,9 @@ int cli_emit(struct cli *cli, json_t *value,
 		break;
 	case FORMAT_NDJSON:
 		print_lines(value);
+		break;
+	case FORMAT_CSV:
+		csv_print(cli, value);
 		break;
 	case FORMAT_TSV:
 		print_tsv(value);
@@ -310,6 +356,8 @@ enum err cli_error_set(struct admin_error *error, enum err code,
 	/* Which words are off says it all. */
 	if (code == ERR_USAGE && context && context[0])
 		snprintf(error->message, sizeof(error->message), "%s", context);
+	/* It may quote a file, and be cut within a letter. */
+	make_harmless(error->message);
 	return code;
 }
 
@@ -318,6 +366,14 @@ int cli_fail_code(const struct cli *cli, enum err code, const char *context)
 	struct admin_error error;
 
 	cli_error_set(&error, code, context);
+	/* In JSON too, a fault of a file is none of a transaction's. */
+	if (code == ERR_MALFORMED && is_of_programs(cli, code) && context &&
+	    context[0]) {
+		snprintf(error.message, sizeof(error.message), "%s", context);
+		snprintf(error.hint, sizeof(error.hint), "%s",
+			 error_info(ERR_USAGE)->hint);
+		make_harmless(error.message);
+	}
 	return cli_fail(cli, &error);
 }
 
@@ -335,13 +391,18 @@ int cli_refused(const struct cli *cli, const struct admin_error *error)
 void cli_note(const struct cli *cli, const char *format, ...)
 {
 	va_list args;
+	char *line;
+	int size;
 
 	(void)cli;
-	fputs("bcai-gov: ", stderr);
 	va_start(args, format);
-	vfprintf(stderr, format, args);
+	size = vasprintf(&line, format, args);
 	va_end(args);
-	fputc('\n', stderr);
+	if (size < 0)
+		return;
+	make_harmless(line);
+	fprintf(stderr, "bcai-gov: %s\n", line);
+	free(line);
 }
 
 bool cli_confirm(const struct cli *cli, const char *question)

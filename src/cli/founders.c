@@ -3,7 +3,7 @@
 #include "base/assert.h"
 #include "base/bytes.h"
 #include "base/hex.h"
-#include "cli/input.h"
+#include "base/text.h"
 #include "cli/setup.h"
 
 #include <inttypes.h>
@@ -229,14 +229,15 @@ static enum err read_all(struct founders *f, const char *path, const char *data,
 enum err founders_read(struct founders *f, const char *path,
 		       struct err_text *text)
 {
-	uint8_t *data;
-	size_t size;
-	enum err e = input_read(path, &data, &size, BYTES_MAX, text);
+	char *plain;
+	enum err e = text_read_once(&plain, path, BYTES_MAX, NULL, text);
 
 	if (e)
-		return e;
-	e = read_all(f, path, (const char *)data, size, text);
-	free(data);
+		return e == ERR_MALFORMED ? ERR_GENESIS : e;
+	e = plain[0]
+		    ? read_all(f, text_origin(path), plain, strlen(plain), text)
+		    : err_set(text, ERR_MALFORMED, "%s is empty", path);
+	free(plain);
 	return e;
 }
 

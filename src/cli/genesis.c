@@ -4,11 +4,13 @@
 
 #include "admin/genesis_json.h"
 #include "base/arena.h"
+#include "cli/accounts.h"
 #include "cli/founders.h"
 #include "cli/render.h"
 #include "cli/setup.h"
 #include "cli/sign.h"
 #include "consensus/electorate.h"
+#include "node/preflight.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -434,11 +436,13 @@ static enum err make(struct cli *cli, struct genesis *genesis,
 	if (!e)
 		e = setup_params(cli, genesis, text);
 	if (!e)
-		e = setup_accounts(cli, genesis, text);
+		e = accounts_for_genesis(cli, genesis, text);
 	if (!e)
 		e = setup_council(cli, genesis, cli->keys, text);
 	if (!e)
 		e = genesis_check(genesis, text);
+	if (!e)
+		e = preflight_genesis(genesis, text);
 	return e ? e : genesis_json_write(genesis, file, text);
 }
 
@@ -448,6 +452,8 @@ static enum err read_given(struct cli *cli, struct genesis *genesis,
 	const char *entries = cli_option(cli, "entries");
 	enum err e = genesis_json_read(genesis, cli->words[0], text);
 
+	if (!e)
+		e = preflight_genesis(genesis, text);
 	if (!e && entries)
 		e = founders_read(founders, entries, text);
 	return e ? e : founders_check(founders, genesis, text);

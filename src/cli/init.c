@@ -4,10 +4,12 @@
 #include "admin/genesis_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "cli/accounts.h"
 #include "cli/data_dir.h"
 #include "cli/founders.h"
 #include "cli/setup.h"
 #include "node/config.h"
+#include "node/preflight.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -46,7 +48,7 @@ static enum err new_network(struct cli *cli, struct genesis *genesis,
 	if (!e && genesis->validator_count == 0)
 		e = genesis_add_validator(genesis, node, NODE_WEIGHT, "", text);
 	if (!e)
-		e = setup_accounts(cli, genesis, text);
+		e = accounts_for_genesis(cli, genesis, text);
 	if (!e)
 		e = setup_council(cli, genesis, cli->keys, text);
 	return e ? e : genesis_check(genesis, text);
@@ -146,6 +148,8 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 		e = cli_option(cli, "genesis")
 			    ? given_network(cli, genesis, founders, text)
 			    : new_network(cli, genesis, node, text);
+	if (!e)
+		e = preflight_genesis(genesis, text);
 	if (!e)
 		e = configure(cli, founders, node, text);
 	if (!e)

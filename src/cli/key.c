@@ -1,11 +1,11 @@
 /* The keys of people and nodes, on disk. */
-#include "cli/sign.h"
+#include "cli/key.h"
 
 #include "cli/input.h"
 #include "cli/recall.h"
 #include "cli/render.h"
 #include "cli/setup.h"
-#include "crypto/keystore.h"
+#include "cli/sign.h"
 #include "governance/mainchain.h"
 
 #include <stdio.h>
@@ -51,7 +51,7 @@ static enum err any_info(struct cli *cli, struct key_info *out,
 	return e == ERR_KEY_KIND ? ERR_OK : e;
 }
 
-static int show_info(struct cli *cli, const char *name)
+int key_emit(struct cli *cli, const char *name)
 {
 	struct err_text text = {""};
 	struct key_info info;
@@ -86,15 +86,19 @@ static enum err make_key(struct cli *cli, const struct passphrase *passphrase,
 	return e;
 }
 
+enum err key_prepare_folder(const struct cli *cli, struct err_text *text)
+{
+	if (strncmp(cli->keys, cli->data_dir, strlen(cli->data_dir)) != 0)
+		return ERR_OK;
+	return setup_folder(cli->data_dir, text);
+}
+
 int cmd_KEY_NEW(struct cli *cli)
 {
 	struct passphrase *passphrase = NULL;
 	struct err_text text = {""};
-	enum err e = ERR_OK;
+	enum err e = key_prepare_folder(cli, &text);
 
-	/* The key folder of a data directory that is not there yet. */
-	if (strncmp(cli->keys, cli->data_dir, strlen(cli->data_dir)) == 0)
-		e = setup_folder(cli->data_dir, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	e = setup_passphrase(cli, &passphrase,
@@ -104,12 +108,12 @@ int cmd_KEY_NEW(struct cli *cli)
 	passphrase_free(&passphrase);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
-	return show_info(cli, cli->words[0]);
+	return key_emit(cli, cli->words[0]);
 }
 
 int cmd_KEY_SHOW(struct cli *cli)
 {
-	return show_info(cli, cli->words[0]);
+	return key_emit(cli, cli->words[0]);
 }
 
 static void add_key(void *context, enum err outcome,
@@ -180,6 +184,8 @@ int cmd_KEY_PASSWD(struct cli *cli)
 		e = file ? passphrase_from_pipe(&fresh, file, &text)
 			 : passphrase_obtain(&fresh, NULL,
 					     "New passphrase: ", true, &text);
+	if (fresh)
+		e = input_check_new_passphrase(cli, &fresh, &text);
 	if (!e)
 		e = keystore_passwd(cli->keys, name, old, fresh,
 				    KEY_COST_MODERATE, &text);
@@ -187,7 +193,7 @@ int cmd_KEY_PASSWD(struct cli *cli)
 	passphrase_free(&fresh);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
-	return show_info(cli, name);
+	return key_emit(cli, name);
 }
 
 static void show_log(struct cli *cli, const json_t *o)

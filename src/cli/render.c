@@ -2,10 +2,9 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/hex.h"
 #include "base/span.h"
+#include "cli/names.h"
 #include "cli/outlook.h"
-#include "crypto/keystore.h"
 #include "governance/prose.h"
 
 #include <inttypes.h>
@@ -14,9 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <utf8proc.h>
 
 #define RING	   16
-#define TEXT_BYTES 128
+#define TEXT_BYTES 256
 #define DIGITS_MAX 78u /* of 256 bits */
 
 static char *next_text(void)
@@ -149,16 +149,57 @@ const char *show_bp(uint64_t bp)
 {
 	char *out = next_text();
 
-	snprintf(out, TEXT_BYTES, "%" PRIu64 ".%" PRIu64 "%%", bp / 100,
-		 bp % 100 / 10);
+	snprintf(out, TEXT_BYTES, "%" PRIu64 ".%0*" PRIu64 "%%", bp / 100,
+		 bp % 10 ? 2 : 1, bp % 10 ? bp % 100 : bp % 100 / 10);
 	return out;
+}
+
+/* Long division. Digits are cut, never rounded, so a share below the rule
+ * shows below it; one above gets digits until it shows above. */
+static const char *share_text(unsigned __int128 part, unsigned __int128 whole,
+			      uint64_t rule_bp)
+{
+	char *out = next_text();
+	unsigned __int128 rest;
+	uint64_t bp;
+	bool alike;
+	int size;
+
+	if (whole == 0)
+		return "–";
+	for (; whole >> 112; whole >>= 1)
+		part >>= 1;
+	bp = (uint64_t)(part * 10000 / whole);
+	rest = part * 10000 % whole;
+	if (bp / 10 != rule_bp / 10 && bp >= 10)
+		return show_bp(bp - bp % 10);
+	alike = rest != 0 && (bp == rule_bp || bp == 0);
+	if (!alike)
+		return show_bp(bp);
+	size = snprintf(out, TEXT_BYTES, "%" PRIu64 ".%02" PRIu64, bp / 100,
+			bp % 100);
+	for (; alike; rest = rest * 10 % whole) {
+		out[size] = (char)('0' + rest * 10 / whole);
+		alike = out[size++] == '0';
+	}
+	strcpy(out + size, "%");
+	return out;
+}
+
+const char *show_percent_beside(const char *part, const char *whole,
+				uint64_t rule_bp)
+{
+	return share_text(parse_u128(part), parse_u128(whole), rule_bp);
 }
 
 const char *show_percent(const char *part, const char *whole)
 {
-	if (parse_u128(whole) == 0)
-		return "–";
-	return show_bp(ratio_bp(part, whole));
+	return show_percent_beside(part, whole, 0);
+}
+
+const char *show_ppm(uint64_t ppm)
+{
+	return share_text(ppm, 1000000, 0);
 }
 
 const char *show_bar(const char *part, const char *whole)
@@ -318,17 +359,44 @@ void put_folded(const char *text)
 	free(copy);
 }
 
+void make_harmless(char *text)
+{
+	char *to = text;
+
+	while (*text) {
+		size_t size = strcspn(text, "\n\t"), kept;
+		char end = text[size];
+
+		text[size] = '\0';
+		prose_fold(text);
+		kept = strlen(text);
+		memmove(to, text, kept);
+		to += kept;
+		if (end)
+			*to++ = end;
+		text += size + (end != '\0');
+	}
+	*to = '\0';
+}
+
 void put_indented(const char *text, int columns)
 {
-	for (; *text; text++) {
-		putchar(*text);
-		if (*text == '\n')
+	char *copy = mem_copy(text, strlen(text) + 1);
+
+	if (!prose_is_text(cli_bytes(copy)))
+		make_harmless(copy);
+	for (const char *at = copy; *at; at++) {
+		putchar(*at);
+		if (*at == '\n')
 			printf("%*s", columns, "");
 	}
 	putchar('\n');
+	free(copy);
 }
 
 /* --- Tables --- */
+
+#define LEFT_TO_RIGHT_MARK "\xe2\x80\x8e"
 
 struct table {
 	int columns;
@@ -338,12 +406,32 @@ struct table {
 	size_t count, capacity;
 };
 
-static size_t cells_of(const char *text)
+/* Hebrew or Arabic, which a terminal may reorder with the numbers beside it. */
+static bool runs_leftwards(const utf8proc_property_t *letter)
 {
+	return letter->bidi_class == UTF8PROC_BIDI_CLASS_R ||
+	       letter->bidi_class == UTF8PROC_BIDI_CLASS_AL;
+}
+
+/* The width of well-formed UTF-8 on a terminal, which gives a spacing mark of
+ * Indic scripts a cell where utf8proc gives it none. */
+static size_t cells_of(const char *text, bool *leftwards)
+{
+	const utf8proc_uint8_t *at = (const utf8proc_uint8_t *)text;
+	utf8proc_ssize_t step;
+	utf8proc_int32_t code;
 	size_t n = 0;
 
-	for (; *text; text++)
-		n += ((unsigned char)*text & 0xc0) != 0x80;
+	for (; *at && (step = utf8proc_iterate(at, -1, &code)) > 0;
+	     at += step) {
+		const utf8proc_property_t *letter = utf8proc_get_property(code);
+
+		n += letter->category == UTF8PROC_CATEGORY_MC
+			     ? 1u
+			     : letter->charwidth;
+		if (leftwards && runs_leftwards(letter))
+			*leftwards = true;
+	}
 	return n;
 }
 
@@ -374,7 +462,7 @@ void table_cell(struct table *t, const char *text)
 	}
 	prose_fold(cell);
 	t->cells[t->count++] = cell;
-	width = cells_of(cell);
+	width = cells_of(cell, NULL);
 	if (width > t->width[column])
 		t->width[column] = width;
 }
@@ -400,12 +488,15 @@ static bool is_last(const struct table *t, size_t i)
 static void print_cell(const struct table *t, size_t i, FILE *out)
 {
 	size_t column = i % (size_t)t->columns;
-	size_t pad = t->width[column] - cells_of(t->cells[i]);
+	bool leftwards = false;
+	size_t pad = t->width[column] - cells_of(t->cells[i], &leftwards);
 	bool last = is_last(t, i), blank = last && !t->cells[i][0];
 
 	for (size_t k = 0; !blank && t->right[column] && k < pad; k++)
 		fputc(' ', out);
 	fputs(t->cells[i], out);
+	if (leftwards && !last)
+		fputs(LEFT_TO_RIGHT_MARK, out);
 	for (size_t k = 0; !last && !t->right[column] && k < pad; k++)
 		fputc(' ', out);
 	if (!last)
@@ -463,7 +554,7 @@ static const char *cell_text(struct cli *cli, const json_t *row,
 	case CELL_POINTS:
 		return show_decimal(text ? text : "", 3);
 	case CELL_PPM:
-		return show_bp((json_get_number(row, c->member) + 50) / 100);
+		return show_ppm(json_get_number(row, c->member));
 	case CELL_TIME:
 		return show_time(json_get_number(row, c->member));
 	case CELL_ACCOUNT:
@@ -504,55 +595,16 @@ void show_rows(struct cli *cli, const json_t *list,
 
 /* --- Names of keys --- */
 
-struct names {
-	bool read;
-	size_t count, capacity;
-	struct key_info *rows;
-};
-
-static void remember(void *context, enum err outcome,
-		     const struct key_info *info)
-{
-	struct names *n = context;
-
-	if (outcome)
-		return;
-	if (n->count == n->capacity) {
-		n->capacity = n->capacity ? n->capacity * 2 : 64;
-		n->rows = mem_resize(n->rows, n->capacity * sizeof(*n->rows));
-	}
-	n->rows[n->count++] = *info;
-}
-
-static int by_key(const void *a, const void *b)
-{
-	return public_key_compare(&((const struct key_info *)a)->public_key,
-				  &((const struct key_info *)b)->public_key);
-}
-
 const char *show_account(struct cli *cli, const char *public_key)
 {
-	static struct names names;
-	const struct key_info *found = NULL;
-	struct key_info wanted;
+	const char *name = names_find(cli, public_key);
 	char *out;
 
-	if (!names.read) {
-		names.read = true;
-		if (keystore_list(cli->keys, remember, &names, NULL))
-			names.count = 0;
-		if (names.count)
-			qsort(names.rows, names.count, sizeof(*names.rows),
-			      by_key);
-	}
-	if (names.count && hex_decode(wanted.public_key.b, PUBLIC_KEY_BYTES,
-				      public_key, strlen(public_key)))
-		found = bsearch(&wanted, names.rows, names.count,
-				sizeof(*names.rows), by_key);
-	if (!found)
+	if (!name)
 		return show_short(public_key);
 	out = next_text();
-	snprintf(out, TEXT_BYTES, "%s", found->name);
+	snprintf(out, TEXT_BYTES, "%s", name);
+	prose_fold(out);
 	return out;
 }
 

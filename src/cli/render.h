@@ -1,6 +1,6 @@
 /* What people see: aligned columns, bars, numbers they can read.
  *
- * Widths count terminal cells of UTF-8 text without combining marks. Colour
+ * Widths count terminal cells of text in any script. Colour
  * is used only where cli->color says so. */
 #ifndef BCAI_CLI_RENDER_H
 #define BCAI_CLI_RENDER_H
@@ -23,10 +23,14 @@ const char *show_duration(uint64_t ms);	 /* "5 h 12 min" */
 const char *show_bytes(uint64_t bytes);	 /* "3.2 GiB" */
 const char *show_time(uint64_t ms);	 /* "2026-11-24 13:00 UTC" */
 const char *show_short(const char *hex); /* "9f3c…e1" */
-/* part / whole in percent with one digit, from decimal strings of up to 128
- * bits; "–" when the whole is 0. */
+/* part / whole in percent, from decimal strings of up to 128 bits; "–" when the
+ * whole is 0. One decimal, or as many as tell it from 0. */
 const char *show_percent(const char *part, const char *whole);
-const char *show_bp(uint64_t bp); /* "82.9%" */
+/* And as many as tell it from a rule: 66.66% beside 66.67%. */
+const char *show_percent_beside(const char *part, const char *whole,
+				uint64_t rule_bp);
+const char *show_ppm(uint64_t ppm);
+const char *show_bp(uint64_t bp); /* exact: "82.9%", "66.67%" */
 /* Twenty cells, filled as far as part / whole. */
 const char *show_bar(const char *part, const char *whole);
 const char *show_mark(bool good); /* "✓" or "✗" */
@@ -35,6 +39,9 @@ const char *show_mark(bool good); /* "✓" or "✗" */
  * all lines but the first so far from the margin, and a line's end. */
 void put_folded(const char *text);
 void put_indented(const char *text, int columns);
+/* A blank for all that a terminal would obey or cannot show; lines and tabs
+ * stay. */
+void make_harmless(char *text);
 
 /* One more of the rows that show_findings() shows. */
 void add_finding(json_t *rows, const char *name, bool ok, const char *format,
@@ -93,7 +100,7 @@ void show_rows(struct cli *cli, const json_t *list,
 #define SHOW_ROWS(cli, list, columns)                                          \
 	show_rows(cli, list, columns, sizeof(columns) / sizeof((columns)[0]))
 
-/* The name of a key in cli->keys, or its short form. Valid until eight more
+/* An account's name (names.h), or its key's short form. Valid until eight more
  * were asked for. */
 const char *show_account(struct cli *cli, const char *public_key);
 

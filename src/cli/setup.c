@@ -1,7 +1,6 @@
 #include "cli/setup.h"
 
 #include "base/arena.h"
-#include "admin/genesis_json.h"
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/action_spec.h"
@@ -78,24 +77,6 @@ enum err setup_genesis(struct genesis *genesis, const char *chain_id, bool fast,
 	if (fast)
 		genesis_params_fast(genesis);
 	return ERR_OK;
-}
-
-/* An account's key: hex itself, or that of a key in the folder of keys. */
-static enum err account_key(void *context, struct public_key *out,
-			    const char *name, struct err_text *text)
-{
-	const struct cli *cli = context;
-
-	return cli_find_key(out, cli->keys, name, text);
-}
-
-enum err setup_accounts(struct cli *cli, struct genesis *genesis,
-			struct err_text *text)
-{
-	const struct genesis_keys keys = {account_key, cli};
-	const char *file = cli_option(cli, "accounts");
-
-	return file ? genesis_csv_read(genesis, file, &keys, text) : ERR_OK;
 }
 
 const struct genesis_validator *setup_validator(const struct genesis *genesis,

@@ -13,10 +13,6 @@
  * desk, short periods. ERR_GENESIS when it is no name. */
 enum err setup_genesis(struct genesis *genesis, const char *chain_id, bool fast,
 		       struct err_text *text) MUST_USE;
-/* Apply --accounts FILE.csv, if given: names are those of keys in cli->keys.
- * The errors are those of genesis_csv_read and of the keystore. */
-enum err setup_accounts(struct cli *cli, struct genesis *genesis,
-			struct err_text *text) MUST_USE;
 /* The validator with this key, or NULL. */
 const struct genesis_validator *setup_validator(const struct genesis *genesis,
 						const struct public_key *key);

@@ -88,14 +88,17 @@ static void show_rules(struct cli *cli, const json_t *tally)
 	const char *yes = choice_weight(tally, "for", "weight");
 	const char *cast =
 		sum_text(yes, choice_weight(tally, "against", "weight"));
-	char share[16];
+	char share[64];
 
-	snprintf(share, sizeof(share), "%s", show_percent(yes, cast));
+	snprintf(share, sizeof(share), "%s",
+		 show_percent_beside(
+			 yes, cast, json_get_number(approval, "threshold_bp")));
 	printf("turnout  %s    quorum %s, needs %s ",
 	       show_percent(sum_text(cast,
 				     choice_weight(tally, "abstain", "weight")),
 			    base),
-	       show_percent(json_get_text(quorum, "reached"), base),
+	       show_percent_beside(json_get_text(quorum, "reached"), base,
+				   json_get_number(quorum, "bp")),
 	       show_rule(json_get_number(quorum, "bp")));
 	show_verdict(cli, is(tally, "quorum", "met"));
 	printf("    approval %s of for+against, needs %s%s ", share,

@@ -26,7 +26,7 @@
 
 #include <string.h>
 
-#define KEY_MAGIC	"bcai-gov key\n"
+#define KEY_MAGIC	KEY_FILE_TITLE "\n"
 #define KEY_MAGIC_BYTES 14
 #define VERSION_ED25519 1
 #define VERSION_KINDS	2

@@ -9,8 +9,9 @@
 
 #include <sodium.h>
 
-#define KEY_FILE_MAX 256u
-#define SEALED_BYTES (SEED_BYTES + crypto_secretbox_MACBYTES)
+#define KEY_FILE_TITLE "bcai-gov key"
+#define KEY_FILE_MAX   256u
+#define SEALED_BYTES   (SEED_BYTES + crypto_secretbox_MACBYTES)
 
 enum key_form { KEY_FORM_CLEAR = 1, KEY_FORM_SEALED = 2 };
 

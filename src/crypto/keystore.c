@@ -10,18 +10,47 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <utf8proc.h>
 
 #define KEY_SUFFIX ".key"
 
+/* The categories from LU to ND are the letters, marks and digits. */
+static bool is_for_name(utf8proc_int32_t code, bool first)
+{
+	utf8proc_category_t category = utf8proc_category(code);
+
+	return code == '_' || (!first && (code == '.' || code == '-')) ||
+	       (category >= UTF8PROC_CATEGORY_LU &&
+		category <= UTF8PROC_CATEGORY_ND);
+}
+
+void keystore_name_for(char out[KEY_NAME_BYTES], const char *member)
+{
+	size_t size = 0;
+
+	while (*member) {
+		utf8proc_int32_t code;
+		utf8proc_ssize_t step = utf8proc_iterate(
+			(const utf8proc_uint8_t *)member,
+			(utf8proc_ssize_t)strnlen(member, 4), &code);
+		bool stays = step > 0 && is_for_name(code, size == 0);
+		size_t taken = stays ? (size_t)step : 1;
+
+		if (size + taken >= KEY_NAME_BYTES)
+			break;
+		memcpy(out + size, stays ? member : "_", taken);
+		size += taken;
+		member += step > 0 ? step : 1;
+	}
+	out[size] = '\0';
+}
+
 bool keystore_name_valid(const char *name)
 {
-	static const char ALLOWED[] = "abcdefghijklmnopqrstuvwxyz"
-				      "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				      "0123456789_.-";
-	size_t size = strlen(name);
+	char fitting[KEY_NAME_BYTES];
 
-	return size > 0 && size < KEY_NAME_BYTES && name[0] != '.' &&
-	       name[0] != '-' && strspn(name, ALLOWED) == size;
+	keystore_name_for(fitting, name);
+	return name[0] && strcmp(fitting, name) == 0;
 }
 
 enum err keystore_path(char out[FILE_PATH_BYTES], const char *dir,
@@ -80,6 +109,8 @@ static enum err unseal(uint8_t seed[SEED_BYTES], const struct key_file *f,
 	refused = crypto_secretbox_open_easy(seed, f->sealed, SEALED_BYTES,
 					     f->nonce, key);
 	sodium_free(key);
+	if (refused && passphrase_next(passphrase))
+		return unseal(seed, f, passphrase_next(passphrase));
 	return refused ? ERR_KEY_PASSPHRASE : ERR_OK;
 }
 
@@ -125,14 +156,14 @@ static uint8_t *seed_new(void)
 typedef enum err file_writer(const char *path, const void *data, size_t size,
 			     unsigned permissions, struct err_text *text);
 
-/* Seal, write, and wipe *f. */
+/* Seal, write, and wipe *f. Without a seed, *f is sealed already. */
 static enum err store(struct key_file *f, const uint8_t *seed,
 		      const struct passphrase *passphrase, enum key_cost cost,
 		      file_writer *write, const char *path,
 		      struct err_text *text)
 {
 	uint8_t data[KEY_FILE_MAX];
-	enum err e = seal(f, seed, passphrase, cost);
+	enum err e = seed ? seal(f, seed, passphrase, cost) : ERR_OK;
 
 	if (e == ERR_OK) {
 		size_t size = key_file_encode(data, f);
@@ -295,7 +326,51 @@ enum err keystore_passwd(const char *dir, const char *name,
 	return e;
 }
 
+enum err keystore_import(const char *dir, const char *name, struct bytes file,
+			 const struct passphrase *passphrase,
+			 enum key_cost cost, struct err_text *text)
+{
+	uint8_t *seed = NULL;
+	struct key_file f;
+	enum err e = key_file_decode(&f, file.data, file.size);
+
+	if (e == ERR_OK && f.form == KEY_FORM_CLEAR) {
+		seed = seed_new();
+		e = open_seed(seed, &f, NULL, name, text);
+	}
+	if (e == ERR_OK)
+		e = create(dir, name, &f, seed, passphrase, cost, text);
+	secret_wipe(&f, sizeof(f));
+	sodium_free(seed);
+	return e;
+}
+
 /* ---- The public part ---- */
+
+static void describe(struct key_info *out, const struct key_file *f)
+{
+	out->kind = f->kind;
+	out->public_key = f->public_key;
+	out->address = f->address;
+	out->encrypted = f->form == KEY_FORM_SEALED;
+}
+
+bool keystore_is_file(struct bytes file)
+{
+	return file.size >= strlen(KEY_FILE_TITLE) &&
+	       memcmp(file.data, KEY_FILE_TITLE, strlen(KEY_FILE_TITLE)) == 0;
+}
+
+enum err keystore_inspect(struct key_info *out, struct bytes file)
+{
+	struct key_file f;
+	enum err e = key_file_decode(&f, file.data, file.size);
+
+	memset(out, 0, sizeof(*out));
+	describe(out, &f);
+	secret_wipe(&f, sizeof(f));
+	return e;
+}
 
 static enum err info_of_kind(struct key_info *out, enum key_kind kind,
 			     const char *dir, const char *name,
@@ -309,10 +384,7 @@ static enum err info_of_kind(struct key_info *out, enum key_kind kind,
 	if (e != ERR_KEY_NAME)
 		strcpy(out->name, name);
 	if (e == ERR_OK) {
-		out->kind = f.kind;
-		out->public_key = f.public_key;
-		out->address = f.address;
-		out->encrypted = f.form == KEY_FORM_SEALED;
+		describe(out, &f);
 		if (f.kind != kind)
 			e = err_set(text, ERR_KEY_KIND, "%s", path);
 	}

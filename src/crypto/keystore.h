@@ -13,6 +13,7 @@
 #ifndef BCAI_CRYPTO_KEYSTORE_H
 #define BCAI_CRYPTO_KEYSTORE_H
 
+#include "base/bytes.h"
 #include "base/error.h"
 #include "base/files.h"
 #include "crypto/evm.h"
@@ -38,9 +39,11 @@ struct key_info {
 	bool encrypted;
 };
 
-/* 1 to 63 letters, digits, '.', '-', '_'; the first is a letter, digit or
- * '_'. */
+/* 1 to 63 bytes of letters and digits in any script, '.', '-' and '_'; the
+ * first is neither '.' nor '-'. */
 bool keystore_name_valid(const char *name);
+/* What the key of a member is called: "Zoë_O_Neill" for "Zoë O'Neill". */
+void keystore_name_for(char out[KEY_NAME_BYTES], const char *member);
 
 /* DIR/NAME.key. ERR_KEY_NAME; ERR_IO when too long. */
 enum err keystore_path(char out[FILE_PATH_BYTES], const char *dir,
@@ -60,6 +63,16 @@ enum err keystore_create_evm(const char *dir, const char *name,
 			     const struct passphrase *passphrase,
 			     enum key_cost cost,
 			     struct err_text *text) MUST_USE;
+
+/* Whether bytes from elsewhere begin as a key file does. */
+bool keystore_is_file(struct bytes file);
+/* Their public part, without a name. ERR_KEY_DAMAGED, ERR_DATA_NEWER. */
+enum err keystore_inspect(struct key_info *out, struct bytes file) MUST_USE;
+/* Store them as a new key. A sealed file stays as it is; one in clear is sealed
+ * if there is a `passphrase`. Errors as inspect and create. */
+enum err keystore_import(const char *dir, const char *name, struct bytes file,
+			 const struct passphrase *passphrase,
+			 enum key_cost cost, struct err_text *text) MUST_USE;
 
 /* Open a key; *out is the caller's. `passphrase` is ignored for a key kept in
  * clear.

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/files.h"
+#include "base/text.h"
 #include "crypto/sign.h"
 
 #include <errno.h>
@@ -12,12 +13,14 @@
 #include <string.h>
 #include <termios.h>
 #include <unistd.h>
+#include <utf8proc.h>
 
 #define CONTROL_C 3
 
 struct passphrase {
 	size_t size;
-	char *guarded; /* PASSPHRASE_BYTES_MAX, sodium_malloc */
+	char *guarded;		 /* PASSPHRASE_BYTES_MAX, sodium_malloc */
+	struct passphrase *next; /* Owned. */
 };
 
 static struct passphrase *passphrase_new(void)
@@ -33,6 +36,7 @@ void passphrase_free(struct passphrase **passphrase)
 {
 	if (!*passphrase)
 		return;
+	passphrase_free(&(*passphrase)->next);
 	sodium_free((*passphrase)->guarded);
 	free(*passphrase);
 	*passphrase = NULL;
@@ -44,15 +48,99 @@ const char *passphrase_bytes(const struct passphrase *passphrase, size_t *size)
 	return passphrase->guarded;
 }
 
+const struct passphrase *passphrase_next(const struct passphrase *passphrase)
+{
+	return passphrase->next;
+}
+
+/* Unless it is there already, or cannot be a passphrase. */
+static void add_spelling(struct passphrase **list, const void *bytes,
+			 size_t size)
+{
+	if (size == 0 || size > PASSPHRASE_BYTES_MAX)
+		return;
+	for (; *list; list = &(*list)->next) {
+		if ((*list)->size == size &&
+		    secret_equal((*list)->guarded, bytes, size))
+			return;
+	}
+	*list = passphrase_new();
+	memcpy((*list)->guarded, bytes, size);
+	(*list)->size = size;
+}
+
+/* In room of our own: utf8proc_map would leave copies on the heap. */
+static void add_normalised(struct passphrase **list, const void *bytes,
+			   size_t size, utf8proc_option_t form)
+{
+	const utf8proc_ssize_t room = 2 * PASSPHRASE_BYTES_MAX;
+	utf8proc_int32_t *codes =
+		sodium_allocarray((size_t)room, sizeof(*codes));
+	utf8proc_ssize_t n;
+
+	assert(codes);
+	form |= UTF8PROC_STABLE;
+	n = utf8proc_decompose(bytes, (utf8proc_ssize_t)size, codes, room,
+			       form);
+	n = n > 0 && n < room ? utf8proc_reencode(codes, n, form) : 0;
+	if (n > 0)
+		add_spelling(list, codes, (size_t)n);
+	sodium_free(codes);
+}
+
+struct passphrase *passphrase_copy(const struct passphrase *passphrase)
+{
+	struct passphrase *copy = NULL;
+
+	for (; passphrase; passphrase = passphrase->next)
+		add_spelling(&copy, passphrase->guarded, passphrase->size);
+	return copy;
+}
+
 enum err passphrase_from_bytes(struct passphrase **out, const void *bytes,
 			       size_t size)
 {
 	if (size == 0 || size > PASSPHRASE_BYTES_MAX)
 		return ERR_KEY_NO_PASSPHRASE;
-	*out = passphrase_new();
-	memcpy((*out)->guarded, bytes, size);
-	(*out)->size = size;
+	*out = NULL;
+	add_normalised(out, bytes, size, UTF8PROC_COMPOSE);
+	add_spelling(out, bytes, size);
+	add_normalised(out, bytes, size, UTF8PROC_DECOMPOSE);
 	return ERR_OK;
+}
+
+/* The first line as text; then the bytes before the first LF as they stand. */
+static enum err from_first_line(struct passphrase **out, struct bytes file)
+{
+	const uint8_t *end = memchr(file.data, '\n', file.size);
+	size_t size = end ? (size_t)(end - file.data) : file.size;
+	char *plain;
+	enum err e;
+
+	if (text_decode(&plain, file, "", NULL, NULL) != ERR_OK)
+		return passphrase_from_bytes(out, file.data, size);
+	e = passphrase_from_bytes(out, plain, strcspn(plain, "\n"));
+	secret_wipe(plain, strlen(plain));
+	free(plain);
+	if (e != ERR_OK)
+		return passphrase_from_bytes(out, file.data, size);
+	add_spelling(out, file.data, size);
+	return ERR_OK;
+}
+
+bool passphrase_is_blank(const struct passphrase *passphrase)
+{
+	struct bytes bytes = {(const uint8_t *)passphrase->guarded,
+			      passphrase->size};
+	char *plain;
+	bool blank;
+
+	if (text_decode(&plain, bytes, "", NULL, NULL) != ERR_OK)
+		return false;
+	blank = strcspn(plain, "\n") == 0;
+	secret_wipe(plain, strlen(plain));
+	free(plain);
+	return blank;
 }
 
 static enum err from_file(struct passphrase **out, const char *path,
@@ -63,7 +151,6 @@ static enum err from_file(struct passphrase **out, const char *path,
 {
 	uint8_t *data;
 	size_t size;
-	uint8_t *end;
 	enum err e =
 		read_all(&data, &size, path, 2 * PASSPHRASE_BYTES_MAX, text);
 
@@ -72,8 +159,7 @@ static enum err from_file(struct passphrase **out, const char *path,
 			       "%s is too long for a passphrase", path);
 	if (e != ERR_OK)
 		return e;
-	end = memchr(data, '\n', size);
-	e = passphrase_from_bytes(out, data, end ? (size_t)(end - data) : size);
+	e = from_first_line(out, (struct bytes){data, size});
 	if (e != ERR_OK)
 		err_set(text, e, "the first line of %s is empty or too long",
 			path);
@@ -167,9 +253,8 @@ static enum err ask_terminal(struct passphrase **out, const char *prompt,
 		e = ask_again(p, fd, text);
 	close(fd);
 	if (e == ERR_OK)
-		*out = p;
-	else
-		passphrase_free(&p);
+		e = passphrase_from_bytes(out, p->guarded, p->size);
+	passphrase_free(&p);
 	return e;
 }
 

@@ -274,11 +274,12 @@ static void names_that_could_leave_the_folder_are_refused(void **state)
 		const char *name;
 		bool valid;
 	} NAMES[] = {
-		{"alice", true},     {"val-3", true},	  {"a.b_c-D9", true},
-		{"_x", true},	     {"", false},	  {".", false},
-		{"..", false},	     {".hidden", false},  {"a/b", false},
-		{"../alice", false}, {"-rf", false},	  {"a b", false},
-		{"a\n", false},	     {"\xc3\xa9", false},
+		{"alice", true},     {"val-3", true},	 {"a.b_c-D9", true},
+		{"_x", true},	     {"", false},	 {".", false},
+		{"..", false},	     {".hidden", false}, {"a/b", false},
+		{"../alice", false}, {"-rf", false},	 {"a b", false},
+		{"a\n", false},	     {"Zoë_李", true},	 {"\xc3", false},
+		{"a\u2215b", false},
 	};
 	char longest[KEY_NAME_BYTES + 1];
 

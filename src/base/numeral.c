@@ -1,0 +1,71 @@
+#include "base/numeral.h"
+
+#include "base/text.h"
+
+#include <string.h>
+
+/* Append a run of digits; how many. It ends early rather than overflow. */
+static unsigned take_digits(struct numeral *n, const char **at)
+{
+	unsigned count = 0;
+
+	for (; **at >= '0' && **at <= '9' && !(n->digits >> 124); ++*at) {
+		n->digits = n->digits * 10 + (unsigned)(**at - '0');
+		count++;
+	}
+	return count;
+}
+
+static size_t separator_size(const char *at, char decimal)
+{
+	if (*at == (decimal == '.' ? ',' : '.') || *at == '\'')
+		return 1;
+	if (strncmp(at, "’", strlen("’")) == 0)
+		return strlen("’");
+	return *at == '\n' || *at == '\t' ? 0 : text_blank_size(at);
+}
+
+/* Groups of three, all behind the same separator. India has groups of two
+ * before the last: 12,34,567. */
+static bool take_groups(struct numeral *n, const char **at, size_t size)
+{
+	const char *separator = *at;
+	unsigned count = 0;
+
+	while (strncmp(*at, separator, size) == 0) {
+		*at += size;
+		count = take_digits(n, at);
+		if (count != 3 && (count != 2 || *separator != ','))
+			return false;
+	}
+	return count == 3;
+}
+
+bool numeral_read(struct numeral *out, const char *word, char decimal)
+{
+	const char *start = word + (*word == '+'), *at = start;
+	unsigned first;
+	size_t separator;
+
+	*out = (struct numeral){0, 0};
+	first = take_digits(out, &at);
+	separator = separator_size(at, decimal);
+	if (separator && (first == 0 || first > 3 || *start == '0' ||
+			  !take_groups(out, &at, separator)))
+		return false;
+	if (*at != decimal)
+		return first > 0 && !*at;
+	at++;
+	out->places = take_digits(out, &at);
+	return out->places > 0 && !*at;
+}
+
+bool numeral_scale(uint64_t *out, struct numeral n, unsigned places)
+{
+	for (; n.places > places && n.digits % 10 == 0; n.places--)
+		n.digits /= 10;
+	for (; n.places < places && n.digits <= UINT64_MAX; n.places++)
+		n.digits *= 10;
+	*out = (uint64_t)n.digits;
+	return n.places == places && n.digits <= UINT64_MAX;
+}

@@ -1,0 +1,667 @@
+#include "base/sheet.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+#include "base/numeral.h"
+#include "base/rows.h"
+#include "base/text.h"
+
+#include <stdarg.h>
+#include <string.h>
+#include <strings.h>
+#include <utf8proc.h>
+#include <uthash.h>
+
+/* Of equally good ones the first is taken. So a list of one column is split at
+ * tabs, and "Lee, Ann" stays one cell. */
+#define SEPARATORS     "\t,;|"
+#define TITLE_ROWS_MAX 20u
+#define WORD_BYTES     48u
+#define TOTALS	       "total|totals|grandtotal|sum|summe|gesamt|somme|suma"
+
+struct seen {
+	UT_hash_handle hh;
+	unsigned line;
+	uint8_t identity[];
+};
+
+/* A row, tried as the header. */
+struct header {
+	char separator;
+	unsigned line; /* 0: the file has no header */
+	unsigned width;
+	unsigned found;
+	struct {
+		unsigned rank; /* among the column's headers, from 1; 0: absent
+				*/
+		unsigned cell;
+		bool twice;
+		char name[WORD_BYTES];
+	} columns[SHEET_COLUMNS_MAX];
+};
+
+struct row {
+	unsigned line;
+	unsigned count;
+	char *cells; /* Owned: each behind the other's NUL. */
+};
+
+struct sheet {
+	const char *origin;
+	struct sheet_format format;
+	struct header header;
+	struct row head;
+	struct row *rows;
+	size_t count, room;
+	unsigned first_width;  /* cells of the first row */
+	unsigned decimal_line; /* that settled format.decimal, or 0 */
+	struct seen *seen[SHEET_COLUMNS_MAX];
+};
+
+/* --- Messages --- */
+
+__attribute__((format(printf, 4, 0))) static void
+say(const struct sheet *s, unsigned line, struct err_text *text,
+    const char *format, va_list args)
+{
+	char cause[ERR_TEXT_BYTES];
+
+	vsnprintf(cause, sizeof(cause), format, args);
+	err_set(text, ERR_MALFORMED, "%s:%u: %s", s->origin, line, cause);
+}
+
+__attribute__((format(printf, 4, 5))) static enum err
+fail(const struct sheet *s, unsigned line, struct err_text *text,
+     const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	say(s, line, text, format, args);
+	va_end(args);
+	return ERR_MALFORMED;
+}
+
+enum err sheet_fail(const struct sheet *s, size_t row, struct err_text *text,
+		    const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	say(s, sheet_line(s, row), text, format, args);
+	va_end(args);
+	return ERR_MALFORMED;
+}
+
+__attribute__((format(printf, 3, 4))) static void
+note(const struct sheet *s, unsigned line, const char *format, ...)
+{
+	struct err_text sentence;
+	va_list args;
+
+	va_start(args, format);
+	say(s, line, &sentence, format, args);
+	va_end(args);
+	if (s->format.note)
+		s->format.note(sentence.text);
+}
+
+/* --- Text that stays text --- */
+
+bool sheet_is_formula(const char *cell)
+{
+	while (text_blank_size(cell))
+		cell += text_blank_size(cell);
+	return cell[0] && strchr("=+-@", cell[0]);
+}
+
+bool sheet_needs_guard(const char *cell)
+{
+	cell += strspn(cell, "'");
+	return sheet_is_formula(cell) || strcasecmp(cell, "true") == 0 ||
+	       strcasecmp(cell, "false") == 0 ||
+	       (!cell[strspn(cell, "0123456789 .,:/+-%$()eE")] &&
+		strpbrk(cell, "0123456789"));
+}
+
+/* Our tsv guards with a backslash, as it escapes all else. */
+static const char *without_guard(const struct sheet *s, const char *cell)
+{
+	if (cell[0] == '\\' && s->header.separator == '\t')
+		return cell + (cell[1] == '"' || sheet_is_formula(cell + 1));
+	return cell + (cell[0] == '\'' && sheet_needs_guard(cell));
+}
+
+/* --- The header --- */
+
+/* "Public Key" as "publickey"; "" for what is too long to be a header. */
+static void fold(char out[WORD_BYTES], const char *cell)
+{
+	utf8proc_uint8_t *folded = NULL;
+	size_t size = 0;
+
+	if (strlen(cell) < WORD_BYTES)
+		utf8proc_map((const utf8proc_uint8_t *)cell, 0, &folded,
+			     UTF8PROC_NULLTERM | UTF8PROC_DECOMPOSE |
+				     UTF8PROC_COMPAT | UTF8PROC_CASEFOLD |
+				     UTF8PROC_STRIPMARK | UTF8PROC_IGNORE);
+	for (const uint8_t *c = folded; c && *c && size + 1 < WORD_BYTES; c++) {
+		if (!strchr(" \n_-.:*#", *c))
+			out[size++] = (char)*c;
+	}
+	out[size] = '\0';
+	free(folded);
+}
+
+/* Which of "a|b|c" the word is, from 1; 0: none. */
+static unsigned rank_in(const char *words, const char *word)
+{
+	for (unsigned rank = 1; *words; rank++) {
+		size_t size = strcspn(words, "|");
+
+		if (size == strlen(word) && memcmp(words, word, size) == 0)
+			return rank;
+		words += size + (words[size] == '|');
+	}
+	return 0;
+}
+
+static void match_cell(struct header *h, const struct sheet_format *f,
+		       const char *cell, unsigned index)
+{
+	char word[WORD_BYTES];
+
+	fold(word, cell);
+	for (unsigned c = 0; c < f->column_count; c++) {
+		unsigned rank = rank_in(f->columns[c].headers, word);
+		unsigned had = h->columns[c].rank;
+
+		if (rank == 0 || (had && had < rank))
+			continue;
+		h->found += had == 0;
+		h->columns[c].twice = had == rank;
+		h->columns[c].rank = rank;
+		h->columns[c].cell = index;
+		snprintf(h->columns[c].name, WORD_BYTES, "%s", cell);
+	}
+}
+
+static void take_by_place(struct sheet *s, char separator)
+{
+	struct header *h = &s->header;
+
+	h->separator = separator;
+	h->width = s->format.column_count;
+	for (unsigned c = 0; c < h->width; c++) {
+		const char *words = s->format.columns[c].headers;
+
+		h->columns[c].rank = 1;
+		h->columns[c].cell = c;
+		snprintf(h->columns[c].name, WORD_BYTES, "%.*s",
+			 (int)strcspn(words, "|"), words);
+	}
+}
+
+/* The header is the earliest row that names most of the wanted columns. */
+static void try_separator(struct sheet *s, const char *plain, char separator)
+{
+	const struct header *best = &s->header;
+	struct rows r;
+
+	rows_init(&r, plain, separator);
+	for (unsigned n = 0; n <= TITLE_ROWS_MAX && rows_next(&r); n++) {
+		struct header h = {.separator = separator,
+				   .line = r.line,
+				   .width = r.count};
+
+		for (unsigned i = 0; i < r.filled; i++)
+			match_cell(&h, &s->format, r.cells[i], i);
+		if (h.found > best->found ||
+		    (h.found == best->found && h.line < best->line))
+			s->header = h;
+		else if (s->format.header_optional && !best->separator &&
+			 r.filled == s->format.column_count)
+			take_by_place(s, separator);
+	}
+	rows_fini(&r);
+}
+
+/* Excel's first line "sep=;" names the separator; 0 when there is none. */
+static char declared_separator(const char *plain)
+{
+	plain += *plain == '"';
+	if (strncasecmp(plain, "sep=", 4) != 0 ||
+	    (unsigned char)plain[4] >= 0x80 || strchr("\"\n", plain[4]))
+		return '\0';
+	return plain[4];
+}
+
+static enum err check_header(const struct sheet *s, struct err_text *text)
+{
+	const struct header *h = &s->header;
+
+	for (unsigned c = 0; c < s->format.column_count; c++) {
+		const struct sheet_column *wanted = &s->format.columns[c];
+		int size = (int)strcspn(wanted->headers, "|");
+
+		if (!h->separator)
+			return fail(s, 1, text,
+				    "no header: a first row must name the "
+				    "columns, such as \"%.*s\", between "
+				    "commas, semicolons or tabs",
+				    size, wanted->headers);
+		if (h->columns[c].twice)
+			return fail(s, h->line, text,
+				    "two columns are named \"%s\"",
+				    h->columns[c].name);
+		if (wanted->flags & SHEET_REQUIRED && !sheet_has(s, c))
+			return fail(s, h->line, text,
+				    "the header has no column \"%.*s\"", size,
+				    wanted->headers);
+	}
+	return ERR_OK;
+}
+
+static bool is_wanted(const struct sheet *s, unsigned cell)
+{
+	for (unsigned c = 0; c < s->format.column_count; c++) {
+		if (sheet_has(s, c) && s->header.columns[c].cell == cell)
+			return true;
+	}
+	return false;
+}
+
+/* One of them may be a wanted column under another name. */
+static void note_unused(const struct sheet *s, const struct rows *r)
+{
+	char list[ERR_TEXT_BYTES] = "";
+
+	for (unsigned i = 0; i < r->filled; i++) {
+		size_t used = strlen(list);
+
+		if (r->cells[i][0] && !is_wanted(s, i))
+			snprintf(list + used, sizeof(list) - used, "%s%s",
+				 used ? ", " : "", r->cells[i]);
+	}
+	if (list[0] && s->header.found < s->format.column_count)
+		note(s, r->line, "columns that are not used: %s", list);
+}
+
+/* --- Rows --- */
+
+static const char *cell_in(const struct sheet *s, const struct rows *r,
+			   unsigned column)
+{
+	unsigned cell = s->header.columns[column].cell;
+
+	return sheet_has(s, column) && cell < r->count
+		       ? without_guard(s, r->cells[cell])
+		       : "";
+}
+
+/* As in two lists that were joined. */
+static bool repeats_header(const struct sheet *s, const struct rows *r)
+{
+	for (unsigned c = 0; c < s->format.column_count; c++) {
+		if (strcmp(cell_in(s, r, c), s->header.columns[c].name) != 0)
+			return false;
+	}
+	return true;
+}
+
+/* A separator too many shifts the cells behind it. So even empty cells beyond
+ * the header pass only where every row has them. */
+static enum err check_row(const struct sheet *s, const struct rows *r,
+			  struct err_text *text)
+{
+	const struct header *h = &s->header;
+	bool early = s->first_width > h->width && s->first_width > r->count;
+
+	if (early || r->filled > h->width ||
+	    (r->count > h->width && r->count != s->first_width))
+		return fail(s, early ? sheet_line(s, 0) : r->line, text,
+			    "%u cells for %u columns; a cell with a separator "
+			    "in it needs quotes",
+			    early ? s->first_width : r->count, h->width);
+	for (unsigned c = 0; c < s->format.column_count; c++) {
+		if (!sheet_has(s, c))
+			continue;
+		if (h->columns[c].cell >= r->count)
+			return fail(s, r->line, text,
+				    "the row ends before the column \"%s\"",
+				    h->columns[c].name);
+		if (s->format.columns[c].flags & SHEET_FILLED &&
+		    !cell_in(s, r, c)[0])
+			return fail(s, r->line, text, "%s is empty",
+				    h->columns[c].name);
+	}
+	return ERR_OK;
+}
+
+static struct row copy_row(const struct sheet *s, const struct rows *r)
+{
+	struct row row = {r->line, r->filled, NULL};
+	size_t size = 0;
+	char *at;
+
+	for (unsigned i = 0; i < row.count; i++)
+		size += strlen(r->cells[i]) + 1;
+	at = row.cells = mem_alloc(size);
+	for (unsigned i = 0; i < row.count; i++)
+		at = stpcpy(at, without_guard(s, r->cells[i])) + 1;
+	return row;
+}
+
+static const char *field_of(const struct row *row, unsigned index)
+{
+	const char *cell = row->cells;
+
+	if (index >= row->count)
+		return "";
+	for (; index > 0; index--)
+		cell += strlen(cell) + 1;
+	return cell;
+}
+
+static void keep_row(struct sheet *s, const struct rows *r)
+{
+	if (s->count == s->room) {
+		s->room = s->room ? 2 * s->room : 64;
+		s->rows = mem_resize(s->rows, s->room * sizeof(*s->rows));
+	}
+	s->rows[s->count++] = copy_row(s, r);
+}
+
+static enum err take_row(struct sheet *s, const struct rows *r,
+			 struct err_text *text)
+{
+	enum err e;
+
+	if (r->line < s->header.line)
+		note(s, r->line, "passed over, as it stands above the header");
+	if (r->line == s->header.line) {
+		s->head = copy_row(s, r);
+		note_unused(s, r);
+	}
+	if (r->line <= s->header.line || repeats_header(s, r))
+		return ERR_OK;
+	if (s->count == 0)
+		s->first_width = r->count;
+	e = check_row(s, r, text);
+	if (!e)
+		keep_row(s, r);
+	return e;
+}
+
+/* It would pass for a member who holds as much as all the others. */
+static enum err refuse_total(const struct sheet *s, struct err_text *text)
+{
+	for (unsigned c = 0; s->count > 1 && c < s->format.column_count; c++) {
+		const char *cell = sheet_cell(s, s->count - 1, c);
+		char word[WORD_BYTES];
+
+		fold(word, cell);
+		if (rank_in(TOTALS, word))
+			return sheet_fail(s, s->count - 1, text,
+					  "\"%s\" looks like a row of sums: "
+					  "delete it, or move it up if it is "
+					  "none",
+					  cell);
+	}
+	return ERR_OK;
+}
+
+static enum err read_rows(struct sheet *s, const char *plain,
+			  struct err_text *text)
+{
+	const char declared[] = {declared_separator(plain), '\0'};
+	struct rows r;
+	enum err e;
+
+	if (declared[0])
+		plain += strcspn(plain, "\n");
+	for (const char *c = declared[0] ? declared : SEPARATORS; *c; c++)
+		try_separator(s, plain, *c);
+	if (!s->header.separator && (plain[0] == '[' || plain[0] == '{'))
+		return fail(s, 1, text,
+			    "this is JSON, not a table; -o csv writes one");
+	e = check_header(s, text);
+	if (e)
+		return e;
+	rows_init(&r, plain, s->header.separator);
+	while (!e && rows_next(&r))
+		e = take_row(s, &r, text);
+	if (r.fault)
+		e = fail(s, r.line, text, "%s", r.fault);
+	rows_fini(&r);
+	return e ? e : refuse_total(s, text);
+}
+
+/* --- Numbers --- */
+
+/* The first number that has only one reading tells the decimal mark of the
+ * file. Where none does, a file with commas between its cells has points. */
+static void settle_decimal(struct sheet *s)
+{
+	const char *open = NULL;
+	unsigned open_line = 0;
+
+	for (size_t i = 0; i < s->count * s->format.column_count; i++) {
+		size_t row = i / s->format.column_count;
+		unsigned column = (unsigned)(i % s->format.column_count);
+		const char *cell = sheet_cell(s, row, column);
+		struct numeral n;
+		bool point;
+
+		if (!(s->format.columns[column].flags & SHEET_NUMBERS))
+			continue;
+		point = numeral_read(&n, cell, '.');
+		if (point != numeral_read(&n, cell, ',')) {
+			s->format.decimal = point ? '.' : ',';
+			s->decimal_line = sheet_line(s, row);
+			return;
+		}
+		if (!open && point && strchr(cell, '.')) {
+			open = cell;
+			open_line = sheet_line(s, row);
+		}
+	}
+	if (open && s->header.separator == ',')
+		note(s, open_line,
+		     "the point in %s is read as a decimal point; if it "
+		     "separates thousands, give --decimal comma",
+		     open);
+}
+
+static bool read_numeral(const struct sheet *s, struct numeral *out,
+			 const char *cell)
+{
+	if (s->format.decimal)
+		return numeral_read(out, cell, s->format.decimal);
+	return !strpbrk(cell, s->header.separator == ',' ? "," : ".,") &&
+	       numeral_read(out, cell, '.');
+}
+
+static enum err refuse_numeral(const struct sheet *s, size_t row,
+			       unsigned column, struct err_text *text)
+{
+	const char *name = s->header.columns[column].name;
+	const char *cell = sheet_cell(s, row, column);
+	const char *mark = s->format.decimal == ',' ? "comma" : "point";
+	struct numeral n;
+
+	if (!numeral_read(&n, cell, '.') && !numeral_read(&n, cell, ','))
+		return sheet_fail(
+			s, row, text,
+			"%s \"%.40s\" is not a number such as 1234.5, "
+			"without a sign, unit or exponent",
+			name, cell);
+	if (!s->format.decimal)
+		return sheet_fail(s, row, text,
+				  "%s %s may have decimals or thousands: give "
+				  "--decimal point or --decimal comma",
+				  name, cell);
+	if (!s->decimal_line)
+		return sheet_fail(s, row, text,
+				  "%s %s does not go with --decimal %s", name,
+				  cell, mark);
+	return sheet_fail(s, row, text,
+			  "%s %s does not go with line %u, by which the "
+			  "decimal mark is a %s",
+			  name, cell, s->decimal_line, mark);
+}
+
+enum err sheet_number(const struct sheet *s, uint64_t *out, size_t row,
+		      unsigned column, unsigned places, struct err_text *text)
+{
+	const char *cell = sheet_cell(s, row, column);
+	struct numeral n = {0, 0};
+
+	assert(s->format.columns[column].flags & SHEET_NUMBERS);
+	if (cell[0] && !read_numeral(s, &n, cell))
+		return refuse_numeral(s, row, column, text);
+	if (numeral_scale(out, n, places))
+		return ERR_OK;
+	if (n.places > places)
+		return sheet_fail(s, row, text,
+				  "%s %s has more than %u decimals",
+				  s->header.columns[column].name, cell, places);
+	return sheet_fail(s, row, text, "%s %s is too large",
+			  s->header.columns[column].name, cell);
+}
+
+unsigned sheet_places(const struct sheet *s, unsigned column)
+{
+	unsigned most = 0;
+
+	for (size_t row = 0; row < s->count; row++) {
+		struct numeral n;
+
+		if (read_numeral(s, &n, sheet_cell(s, row, column)) &&
+		    n.places > most)
+			most = n.places;
+	}
+	return most;
+}
+
+/* --- The sheet --- */
+
+enum err sheet_parse(struct sheet **out, struct bytes raw, const char *origin,
+		     const struct sheet_format *format, struct err_text *text)
+{
+	struct sheet *s;
+	char *plain;
+	enum err e = text_decode(&plain, raw, origin, format->encoding, text);
+
+	assert(format->column_count > 0 &&
+	       format->column_count <= SHEET_COLUMNS_MAX);
+	*out = NULL;
+	if (e)
+		return e;
+	s = mem_alloc(sizeof(*s));
+	s->origin = text_origin(origin);
+	s->format = *format;
+	e = plain[strspn(plain, " \t\n")]
+		    ? read_rows(s, plain, text)
+		    : err_set(text, ERR_MALFORMED, "%s is empty", s->origin);
+	free(plain);
+	if (e)
+		sheet_free(&s);
+	else if (!format->decimal)
+		settle_decimal(s);
+	*out = s;
+	return e;
+}
+
+static void forget(struct seen *table)
+{
+	struct seen *at = table, *next;
+
+	HASH_CLEAR(hh, table);
+	for (; at; at = next) {
+		next = at->hh.next;
+		free(at);
+	}
+}
+
+void sheet_free(struct sheet **sheet)
+{
+	struct sheet *s = *sheet;
+
+	if (!s)
+		return;
+	for (unsigned c = 0; c < SHEET_COLUMNS_MAX; c++)
+		forget(s->seen[c]);
+	for (size_t row = 0; row < s->count; row++)
+		free(s->rows[row].cells);
+	free(s->head.cells);
+	free(s->rows);
+	free(s);
+	*sheet = NULL;
+}
+
+size_t sheet_rows(const struct sheet *s)
+{
+	return s->count;
+}
+
+bool sheet_has(const struct sheet *s, unsigned column)
+{
+	return s->header.columns[column].rank > 0;
+}
+
+unsigned sheet_line(const struct sheet *s, size_t row)
+{
+	assert(row < s->count);
+	return s->rows[row].line;
+}
+
+const char *sheet_cell(const struct sheet *s, size_t row, unsigned column)
+{
+	assert(column < s->format.column_count);
+	return sheet_has(s, column)
+		       ? sheet_field(s, row, s->header.columns[column].cell)
+		       : "";
+}
+
+unsigned sheet_width(const struct sheet *s)
+{
+	return s->header.width;
+}
+
+const char *sheet_header(const struct sheet *s, unsigned index)
+{
+	return field_of(&s->head, index);
+}
+
+const char *sheet_field(const struct sheet *s, size_t row, unsigned index)
+{
+	assert(row < s->count);
+	return field_of(&s->rows[row], index);
+}
+
+enum err sheet_once(struct sheet *s, size_t row, unsigned column,
+		    struct bytes identity, struct err_text *text)
+{
+	const char *headers = s->format.columns[column].headers;
+	unsigned size = (unsigned)identity.size;
+	struct seen *seen;
+
+	HASH_FIND(hh, s->seen[column], identity.data, size, seen);
+	if (seen && !sheet_cell(s, row, column)[0])
+		return sheet_fail(
+			s, row, text,
+			"the same %.*s is there twice, first on line %u",
+			(int)strcspn(headers, "|"), headers, seen->line);
+	if (seen)
+		return sheet_fail(s, row, text,
+				  "the %s \"%.70s\" is there twice, first on "
+				  "line %u",
+				  s->header.columns[column].name,
+				  sheet_cell(s, row, column), seen->line);
+	seen = mem_alloc(sizeof(*seen) + size);
+	seen->line = sheet_line(s, row);
+	memcpy(seen->identity, identity.data, size);
+	HASH_ADD_KEYPTR(hh, s->seen[column], seen->identity, size, seen);
+	return ERR_OK;
+}

@@ -1,0 +1,44 @@
+/* Text files as editors save them, turned into plain text: well-formed UTF-8
+ * without a byte order mark or a NUL, whose lines end in LF.
+ *
+ * UTF-8, UTF-16 and UTF-32 are recognised, with or without a mark. A legacy
+ * code page is never guessed: the caller names it, or the file is refused. */
+#ifndef BCAI_BASE_TEXT_H
+#define BCAI_BASE_TEXT_H
+
+#include "base/bytes.h"
+#include "base/error.h"
+
+/* As `encoding`: none was named, but the command takes --encoding, and a
+ * refusal says so. */
+#define TEXT_ENCODING_UNNAMED ""
+
+/* *out is the caller's and ends in a NUL; it is NULL after an error. `origin`
+ * names the file in messages. `encoding` is iconv's name of the code page for
+ * a file that is not Unicode, or NULL. No other copy of the text stays on the
+ * heap, so it may be a secret.
+ *
+ * ERR_MALFORMED  names the line, or the kind of file (.xlsx, PDF, …)
+ * ERR_USAGE      iconv does not know `encoding` */
+enum err text_decode(char **out, struct bytes raw, const char *origin,
+		     const char *encoding, struct err_text *text) MUST_USE;
+
+/* Whether text_decode would change nothing, so a large file needs no copy. */
+bool text_is_plain(struct bytes raw);
+
+/* file_read, then text_decode without a code page; the errors of both. */
+enum err text_read(char **out, const char *path, size_t max,
+		   struct err_text *text) MUST_USE;
+/* The same through file_read_once, which takes pipes and "-". */
+enum err text_read_once(char **out, const char *path, size_t max,
+			const char *encoding, struct err_text *text) MUST_USE;
+
+/* The bytes of the blank that `at` begins with, or 0. No-break and zero-width
+ * spaces count, which come along when text is pasted. */
+size_t text_blank_size(const char *at);
+/* Cut the blanks off both ends, in place. */
+char *text_trim(char *string);
+/* The end of a long path, so that a message has room for its cause. */
+const char *text_origin(const char *path);
+
+#endif
