@@ -15,6 +15,7 @@ libchain_a_SOURCES += src/chain/http.c src/chain/http.h
 libchain_a_SOURCES += src/chain/journal.c src/chain/journal.h
 libchain_a_SOURCES += src/chain/limit.c src/chain/limit.h
 libchain_a_SOURCES += src/chain/rlp.c src/chain/rlp.h
+libchain_a_SOURCES += src/chain/blocking.c src/chain/blocking.h
 libchain_a_SOURCES += src/chain/rpc.c src/chain/rpc.h
 libchain_a_SOURCES += src/chain/sender.c src/chain/sender.h
 libchain_a_SOURCES += src/chain/throttle.c src/chain/throttle.h

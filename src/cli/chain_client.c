@@ -4,7 +4,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/abi.h"
-#include "chain/rpc.h"
+#include "chain/blocking.h"
 #include "chain/values.h"
 #include "cli/chain_config.h"
 
@@ -13,10 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TRIES 4u
-#define RETRY_MS                                                               \
-	1100u /* chain/rpc leaves what has failed alone for a second           \
-	       */
 #define LAG_LOOK_MS 250u
 #define LAG_MS_MOST 60000u
 
@@ -24,74 +20,27 @@
 #define FEE_CAP_GWEI_MAX 1000000u /* as the configuration takes it */
 
 struct chain_client {
-	struct ev_loop *loop;
-	struct chain_rpc *rpc;
-	bool answered;	  /* ever */
+	struct chain_blocking link;
 	uint64_t reached; /* no older state is read */
 	uint64_t head;	  /* at the last fresh answer */
 	struct fee_market market;
 	uint64_t fee_cap_gwei;
 };
 
-struct answer {
-	bool done;
-	enum err error;
-	json_t *result;
-	struct err_text text;
-};
-
 /* ---- Questions ---- */
 
-static void take_answer(void *context, enum err e, const json_t *result,
-			const char *data, const struct err_text *text)
-{
-	struct answer *a = context;
-
-	a->done = true;
-	a->error = e;
-	a->result = json_deep_copy(result);
-	(void)data; /* `text` has it in words. */
-	if (text)
-		a->text = *text;
-}
-
-/* `method` NULL: `params` are questions for chain_rpc_each(). */
 enum err chain_client_ask_once(struct chain_client *c, json_t **result,
 			       const char *method, json_t *params,
 			       struct err_text *text)
 {
-	struct answer a = {.done = false};
-
-	ev_now_update(c->loop);
-	if (method)
-		chain_rpc_call(c->rpc, method, params, take_answer, &a);
-	else
-		chain_rpc_each(c->rpc, params, take_answer, &a);
-	while (!a.done)
-		ev_run(c->loop, EVRUN_ONCE);
-	c->answered |= a.error != ERR_CHAIN_UNREACHABLE;
-	*result = a.result;
-	return a.error ? err_set(text, a.error, "%s", a.text.text) : ERR_OK;
+	return chain_ask_once(&c->link, result, method, params, text);
 }
 
 enum err chain_client_ask(struct chain_client *c, json_t **result,
 			  const char *method, json_t *params,
 			  struct err_text *text)
 {
-	struct err_text said;
-	enum err e;
-
-	for (unsigned tries = 1;; tries++) {
-		e = chain_client_ask_once(c, result, method,
-					  json_deep_copy(params), &said);
-		/* Where nobody has ever answered, the URL is likely wrong. */
-		if (e != ERR_CHAIN_UNREACHABLE || !c->answered ||
-		    tries == TRIES)
-			break;
-		clock_sleep_ms(RETRY_MS);
-	}
-	json_decref(params);
-	return e ? err_set(text, e, "%s", said.text) : ERR_OK;
+	return chain_ask(&c->link, result, method, params, text);
 }
 
 enum err chain_client_each(struct chain_client *c, json_t **results,
@@ -163,7 +112,7 @@ unsigned chain_client_batch_max(const struct chain_client *c)
 {
 	struct chain_rpc_status status;
 
-	chain_rpc_status(c->rpc, &status);
+	chain_rpc_status(c->link.rpc, &status);
 	return status.batch_max;
 }
 
@@ -172,7 +121,7 @@ static void open_rpc(struct chain_client *c, const char *url, uint64_t chain)
 	struct chain_rpc_config config = {
 		.chain = chain, .url = {url}, .url_count = 1};
 
-	c->rpc = chain_rpc_new(c->loop, &config);
+	c->link.rpc = chain_rpc_new(c->link.loop, &config);
 }
 
 enum err chain_client_open(struct chain_client **out, const char *url,
@@ -184,14 +133,14 @@ enum err chain_client_open(struct chain_client **out, const char *url,
 	enum err e;
 
 	c->fee_cap_gwei = FEE_CAP_GWEI;
-	c->loop = ev_loop_new(EVFLAG_AUTO);
+	c->link.loop = ev_loop_new(EVFLAG_AUTO);
 	open_rpc(c, url, chain);
 	e = chain_client_ask(c, &result, "eth_chainId", json_array(), text);
 	json_decref(result);
 	if (e == ERR_CHAIN_WRONG_ID && chain == 0) {
 		/* No chain has the id 0: now we know which this is. */
-		chain_rpc_status(c->rpc, &status);
-		chain_rpc_free(&c->rpc);
+		chain_rpc_status(c->link.rpc, &status);
+		chain_rpc_free(&c->link.rpc);
 		open_rpc(c, url, status.seen_id);
 		e = ERR_OK;
 	}
@@ -256,15 +205,15 @@ void chain_client_close(struct chain_client **pc)
 
 	if (!c)
 		return;
-	chain_rpc_free(&c->rpc);
-	ev_loop_destroy(c->loop);
+	chain_rpc_free(&c->link.rpc);
+	ev_loop_destroy(c->link.loop);
 	free(c);
 	*pc = NULL;
 }
 
 uint64_t chain_client_id(const struct chain_client *c)
 {
-	return chain_rpc_chain(c->rpc);
+	return chain_rpc_chain(c->link.rpc);
 }
 
 /* ---- Reading ---- */

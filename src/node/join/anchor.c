@@ -1,57 +1,45 @@
 /* The newest anchor, asked of the main chain without any peer's help. */
 #include "node/join/join.h"
 
+#include "chain/blocking.h"
 #include "chain/contracts.h"
-#include "chain/rpc.h"
 #include "chain/values.h"
 #include "crypto/evm_word.h"
 
 struct reading {
-	struct ev_loop *loop;
-	struct chain_rpc *rpc;
+	struct chain_blocking link;
 	const struct evm_address *gateway;
 	struct hash words[3];
-	size_t count; /* of those that the answer must have */
-	bool done;
-	enum err error;
 	struct err_text *text;
 };
 
-static void on_answer(void *context, enum err e, const json_t *result,
-		      const char *data, const struct err_text *text)
-{
-	struct reading *r = context;
-
-	(void)data;
-	r->done = true;
-	if (e)
-		r->error = err_set(r->text, e, "asked for the anchor: %.200s",
-				   text->text);
-	else if (!json_read_data(r->words, r->count * HASH_BYTES, result))
-		r->error = err_set(r->text, ERR_CHAIN_CONTRACTS,
-				   "there is no gateway at that address");
-}
-
+/* The answer must have `count` words. */
 static enum err ask(struct reading *r, const char *signature,
 		    const struct hash *argument, size_t count)
 {
+	struct err_text said;
 	struct arena arena;
 	struct bytes call;
+	json_t *result;
+	enum err e;
 
 	arena_init(&arena, 4096);
 	call = chain_encode_call(&arena, signature, argument, argument != NULL);
-	r->count = count;
-	r->done = false;
-	chain_rpc_call(r->rpc, "eth_call",
-		       json_pack("[{soso}s]", "to",
-				 json_data(r->gateway, sizeof(*r->gateway)),
-				 "data", json_data(call.data, call.size),
-				 "latest"),
-		       on_answer, r);
+	e = chain_ask(&r->link, &result, "eth_call",
+		      json_pack("[{soso}s]", "to",
+				json_data(r->gateway, sizeof(*r->gateway)),
+				"data", json_data(call.data, call.size),
+				"latest"),
+		      &said);
 	arena_fini(&arena);
-	while (!r->done)
-		ev_run(r->loop, EVRUN_ONCE);
-	return r->error;
+	if (e)
+		e = err_set(r->text, e, "asked for the anchor: %.200s",
+			    said.text);
+	else if (!json_read_data(r->words, count * HASH_BYTES, result))
+		e = err_set(r->text, ERR_CHAIN_CONTRACTS,
+			    "there is no gateway at that address");
+	json_decref(result);
+	return e;
 }
 
 static enum err read_anchor(struct reading *r, struct join_witness *out)
@@ -81,16 +69,16 @@ enum err join_ask_anchor(struct join_witness *out,
 {
 	struct chain_rpc_config config = {.chain = chain->chain_id,
 					  .url_count = chain->endpoint_count};
-	struct reading r = {.loop = ev_loop_new(EVFLAG_AUTO),
+	struct reading r = {.link.loop = ev_loop_new(EVFLAG_AUTO),
 			    .gateway = &chain->contracts.gateway,
 			    .text = text};
 	enum err e;
 
 	for (unsigned i = 0; i < chain->endpoint_count; i++)
 		config.url[i] = chain->endpoints[i];
-	r.rpc = chain_rpc_new(r.loop, &config);
+	r.link.rpc = chain_rpc_new(r.link.loop, &config);
 	e = read_anchor(&r, out);
-	chain_rpc_free(&r.rpc);
-	ev_loop_destroy(r.loop);
+	chain_rpc_free(&r.link.rpc);
+	ev_loop_destroy(r.link.loop);
 	return e;
 }
