@@ -29,6 +29,7 @@ include src/ledger/Makefile.inc
 include proto/Makefile.inc
 include src/storage/Makefile.inc
 include net/Makefile.inc
+include src/web/Makefile.inc
 include src/admin/Makefile.inc
 include src/node/Makefile.inc
 include src/node/archive/Makefile.inc
