@@ -11,6 +11,7 @@ import socket
 import statistics
 import struct
 import subprocess
+import tempfile
 import time
 
 ROUNDS = 3
@@ -115,8 +116,8 @@ class Past:
         status = pathlib.Path(f"/proc/{self.nodes()[0]['pid']}/status").read_text()
         return int(re.search(rf"{kind}:\s+(\d+) kB", status)[1]) / 1024
 
-    def join_words(self):
-        guest = os.path.join(self.bench.work, "guest")
+    def join_words(self, folder=None):
+        guest = os.path.join(folder or self.bench.work, "guest")
         shutil.rmtree(guest, ignore_errors=True)
         return ["--data-dir", guest, "join",
                 *(f"{node['node_id']}@{node['p2p']}" for node in self.nodes()),
@@ -201,25 +202,35 @@ def years(bench, show):
 
 
 def show_pairs(show, name, pairs):
+    show(f"p99_without_{name}_ms", statistics.median(calm for calm, _ in pairs), "ms", 1)
     show(f"p99_{name}_ms", statistics.median(busy for _, busy in pairs), "ms", 1)
     show(f"p99_{name}_ratio", statistics.median(busy / calm for calm, busy in pairs), "times", 2)
     show(f"p99_{name}_ratio_max", max(busy / calm for calm, busy in pairs), "times", 2)
 
 
+def stand_back():
+    """Linux weighs sessions against each other first, and only then the
+    processes within each."""
+    os.setsid()
+    with contextlib.suppress(FileNotFoundError):
+        pathlib.Path("/proc/self/autogroup").write_text("19")
+    os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
+
+
 def while_serving(bench, show):
     """All four make a snapshot and serve it. The joiner stands for another
-    machine, so it gets only the processor time that is left."""
+    machine, so it gets only the processor time that is left, and not their disk."""
     pairs = []
-    with Past(bench, 4, 1000) as past:
+    with Past(bench, 4, 1000) as past, tempfile.TemporaryDirectory(dir="/dev/shm") as memory:
         for _ in range(ROUNDS):
             time.sleep(ACCOUNTS / 12000)  # Their rest behind the last one.
-            calm = past.p99_ms(15)
-            words = past.join_words()
-            with subprocess.Popen(["chrt", "--idle", "0", os.path.join(bench.build, "bcai-gov"), *words],
+            calm = past.p99_ms(20)
+            words = past.join_words(memory)
+            with subprocess.Popen([os.path.join(bench.build, "bcai-gov"), *words],
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-                                  env=bench.environment) as join:
+                                  env=bench.environment, preexec_fn=stand_back) as join:
                 wait("it has the genesis", pathlib.Path(words[1], "keys").exists)
-                pairs.append((calm, past.p99_ms(15)))
+                pairs.append((calm, past.p99_ms(20)))
             if join.returncode != 0:
                 raise SystemExit("bench: the join has failed")
     show_pairs(show, "snapshot", pairs)

@@ -1,5 +1,6 @@
 #include "node/snapshot/file.h"
 
+#include "base/clock.h"
 #include "node/stored_state.h"
 
 #include <dirent.h>
@@ -21,6 +22,11 @@
 #define UNFINISHED   SNAPSHOT_FOLDER "/unfinished"
 /* Left to the store, whose failure stops the node. */
 #define SPARE_BYTES (UINT64_C(128) << 20)
+/* About half a millisecond of work, then a pause. */
+#define STRIDE_RECORDS 512u
+#define PAUSE_MS       2u
+/* Well within what a joiner waits for. */
+#define PAUSED_MS_MAX 15000u
 
 /* ---- Names ---- */
 
@@ -290,6 +296,8 @@ struct making {
 	int fd;
 	struct snapshot_cutter *cutter;
 	uint64_t written; /* of chunks */
+	uint64_t records;
+	struct snapshot_pace *pace;
 	const atomic_bool *stop;
 	enum err error;
 	struct err_text *text;
@@ -320,10 +328,20 @@ static enum err flush(struct making *m)
 	return e;
 }
 
+static void give_way(struct snapshot_pace *pace)
+{
+	if (!atomic_load(&pace->busy) || pace->paused_ms >= PAUSED_MS_MAX)
+		return;
+	clock_sleep_ms(PAUSE_MS);
+	pace->paused_ms += PAUSE_MS;
+}
+
 static bool add_record(void *context, struct bytes key, struct bytes record)
 {
 	struct making *m = context;
 
+	if (m->pace && ++m->records % STRIDE_RECORDS == 0)
+		give_way(m->pace);
 	if (!snapshot_cutter_add(m->cutter, &m->w, key, record))
 		m->error = err_set(m->text, ERR_DATA_DAMAGED,
 				   "a stored record is impossible");
@@ -357,6 +375,7 @@ static enum err write_file(const char *path, const struct snapshot_order *order,
 
 	if (!e) {
 		m->cutter = snapshot_cutter_new(SNAPSHOT_CHUNK_BYTES_MAX);
+		m->pace = order->pace;
 		m->stop = stop;
 		m->text = text;
 		writer_init(&m->w, m->room, sizeof(m->room));

@@ -60,12 +60,20 @@ enum err snapshot_file_publish(const struct snapshot_file *f, const char *path,
 			       const char *data_dir,
 			       struct err_text *text) MUST_USE;
 
+/* While people vote, making a snapshot takes a fifth of a core: a low priority
+ * alone does not keep it out of the way of other processes and of the disk. */
+struct snapshot_pace {
+	atomic_bool busy;   /* set by the loop */
+	uint64_t paused_ms; /* added up by the maker */
+};
+
 struct snapshot_order {
 	const char *data_dir;
 	const struct hash *genesis;
 	struct store *view; /* as it was behind the checkpoint's block */
 	struct block_header header;
 	struct bytes certificate;
+	struct snapshot_pace *pace; /* NULL: at full speed */
 };
 
 /* ERR_DATA_DAMAGED: the stored state is not the certified one. ERR_DISK_FULL

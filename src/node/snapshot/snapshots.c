@@ -57,6 +57,8 @@ struct snapshots {
 
 	struct chore *chore; /* NULL: nothing is being made or removed */
 	struct snapshot_order order; /* owns view and certificate */
+	struct snapshot_pace pace;
+	uint64_t results; /* of the ledger, a second ago */
 	struct snapshot_file *made;
 	struct snapshot_file *removed;
 	uint64_t began_ms;
@@ -267,7 +269,8 @@ static void on_made(void *context, enum err e, const char *text)
 	struct snapshots *s = n->snapshots;
 	const uint64_t now = clock_mono_ms(), height = making_height(s);
 
-	rest(s, now - s->began_ms, e != ERR_OK);
+	rest(s, clock_span_ms(s->began_ms + s->pace.paused_ms, now),
+	     e != ERR_OK);
 	/* An idle network may not have another checkpoint for long. */
 	if (e && s->pin_count == 0) {
 		s->pins[s->pin_count++] =
@@ -308,6 +311,8 @@ static void make(struct node *n, struct pin *pin)
 		return;
 	s->order.certificate = (struct bytes){raw, size};
 	s->order.view = pin->view;
+	s->order.pace = &s->pace;
+	s->pace.paused_ms = 0;
 	pin->view = NULL;
 	while (s->pin_count > 0 && s->pins[0].height <= height)
 		drop_pin(s, 0);
@@ -345,7 +350,10 @@ static void go_on(struct node *n)
 void snapshots_on_second(struct node *n)
 {
 	struct snapshots *s = n->snapshots;
+	const uint64_t results = ledger_result_count(n->ledger);
 
+	atomic_store(&s->pace.busy, results != s->results);
+	s->results = results;
 	while (s->pin_count > 1 &&
 	       clock_mono_ms() > s->pins[0].outdated_ms + PIN_MS)
 		drop_pin(s, 0);
