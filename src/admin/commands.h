@@ -370,6 +370,8 @@ enum cli_group {
 	  "node's key; asks first")                                            \
 	X(KEY_EXPORT, "key export", KEYS, 1, 1, "NAME",                        \
 	  "write a key's secret seed to stdout; asks first")                   \
+	X(KEY_IMPORT, "key import", KEYS, 1, 2, "NAME [FILE]",                 \
+	  "take a key from its seed or a key file; stdin without FILE")        \
 	X(KEY_LINK, "key link", KEYS, 1, 1, "NAME",                            \
 	  "link an address of the main chain to an account, by both "          \
 	  "signatures")                                                        \

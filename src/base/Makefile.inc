@@ -12,7 +12,11 @@ libbase_a_SOURCES = \
 	src/base/limits.h \
 	src/base/log.c src/base/log.h \
 	src/base/nearest.c src/base/nearest.h \
+	src/base/numeral.c src/base/numeral.h \
+	src/base/rows.c src/base/rows.h \
+	src/base/sheet.c src/base/sheet.h \
 	src/base/span.c src/base/span.h \
+	src/base/text.c src/base/text.h \
 	src/base/u128.c src/base/u128.h \
 	src/base/u256.c src/base/u256.h
 EXTRA_DIST += src/base/README.md

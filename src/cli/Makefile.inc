@@ -1,6 +1,7 @@
 # Everything but main, so that tests can call commands and pages.
 noinst_LIBRARIES += libcli.a
 libcli_a_SOURCES = \
+	src/cli/accounts.c src/cli/accounts.h \
 	src/cli/action_spec.c src/cli/action_spec.h \
 	src/cli/alerts.c \
 	src/cli/anchor.c src/cli/anchor.h \
@@ -28,6 +29,7 @@ libcli_a_SOURCES = \
 	src/cli/config.c \
 	src/cli/contract_code.c src/cli/contract_code.h \
 	src/cli/council.c \
+	src/cli/csv.c src/cli/csv.h \
 	src/cli/daemon.c src/cli/daemon.h \
 	src/cli/data_dir.c src/cli/data_dir.h \
 	src/cli/db.c \
@@ -53,13 +55,15 @@ libcli_a_SOURCES = \
 	src/cli/input.c src/cli/input.h \
 	src/cli/join.c \
 	src/cli/join_witness.c src/cli/join_witness.h \
-	src/cli/key.c \
+	src/cli/key.c src/cli/key.h \
+	src/cli/key_import.c \
 	src/cli/lab.c src/cli/lab.h \
 	src/cli/limit.c src/cli/limit.h \
 	src/cli/load.c \
 	src/cli/log.c \
 	src/cli/manual.c src/cli/manual.h \
 	src/cli/members.c src/cli/members.h \
+	src/cli/names.c src/cli/names.h \
 	src/cli/network.c src/cli/network.h \
 	src/cli/node.c \
 	src/cli/outlook.c src/cli/outlook.h \

@@ -286,19 +286,33 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 
 static enum err take_format(struct cli *cli, struct err_text *text)
 {
-	static const char *const NAMES[] = {"table", "json", "ndjson", "tsv"};
+	static const char *const NAMES[] = {"table", "json", "ndjson", "tsv",
+					    "csv"};
 	const char *name = cli_option(cli, "output");
 
 	if (!name)
 		return ERR_OK;
-	for (int i = 0; i < 4; i++) {
+	for (int i = 0; i <= FORMAT_CSV; i++) {
 		if (strcmp(NAMES[i], name) == 0) {
 			cli->format = (enum cli_format)i;
 			return ERR_OK;
 		}
 	}
 	return err_set(text, ERR_USAGE,
-		       "-o is table, json, ndjson or tsv, not \"%.32s\"", name);
+		       "-o is table, json, ndjson, tsv or csv, not \"%.32s\"",
+		       name);
+}
+
+static enum err take_decimal(struct cli *cli, struct err_text *text)
+{
+	const char *mark = cli_option(cli, "decimal");
+
+	if (!mark)
+		return ERR_OK;
+	if (strcmp(mark, "point") != 0 && strcmp(mark, "comma") != 0)
+		return err_set(text, ERR_USAGE, "--decimal is point or comma");
+	cli->decimal = strcmp(mark, "comma") == 0 ? ',' : '.';
+	return ERR_OK;
 }
 
 static enum err take_wait(struct cli *cli, struct err_text *text)
@@ -381,6 +395,8 @@ enum err cli_parse(struct cli *cli, int argc, char **argv,
 		e = ERR_USAGE;
 	cli->yes = cli_flag(cli, "yes");
 	cli->dry_run = cli_flag(cli, "dry-run");
+	if (!e)
+		e = take_decimal(cli, text);
 	if (!e)
 		e = take_wait(cli, text);
 	if (!e)

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/files.h"
+#include "base/text.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -175,8 +176,7 @@ static enum err read_old(char **old, const char *path,
 			 struct err_text *text)
 {
 	const char *list;
-	size_t size;
-	enum err e = file_read((uint8_t **)old, &size, path, FILE_MAX, text);
+	enum err e = text_read(old, path, FILE_MAX, text);
 
 	*there = false;
 	if (e == ERR_NOT_FOUND) {

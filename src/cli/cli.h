@@ -17,7 +17,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum cli_format { FORMAT_TABLE, FORMAT_JSON, FORMAT_NDJSON, FORMAT_TSV };
+enum cli_format {
+	FORMAT_TABLE,
+	FORMAT_JSON,
+	FORMAT_NDJSON,
+	FORMAT_TSV,
+	FORMAT_CSV
+};
 
 struct cli_given {
 	const char *name;
@@ -33,6 +39,7 @@ struct cli {
 	int given_count;
 
 	enum cli_format format;
+	char decimal;	/* '.' or ',' by --decimal, else 0 */
 	bool color;	/* of stdout */
 	bool terminal;	/* stdout is one */
 	bool progress;	/* stderr is a terminal */

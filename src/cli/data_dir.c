@@ -2,6 +2,7 @@
 
 #include "admin/genesis_json.h"
 #include "base/arena.h"
+#include "base/text.h"
 #include "cli/setup.h"
 #include "crypto/keystore.h"
 #include "node/config.h"
@@ -136,11 +137,9 @@ static bool sets(const char *yaml, const char *key)
 bool data_dir_config_sets(const struct cli *cli, const char *key)
 {
 	char path[FILE_PATH_BYTES];
-	uint8_t *yaml = NULL;
-	size_t size;
+	char *yaml = NULL;
 	bool found = !file_path(path, cli->data_dir, "config.yaml") &&
-		     !file_read(&yaml, &size, path, SIZE_MAX, NULL) &&
-		     sets((const char *)yaml, key);
+		     !text_read(&yaml, path, SIZE_MAX, NULL) && sets(yaml, key);
 
 	free(yaml);
 	return found;
@@ -182,7 +181,7 @@ enum err data_dir_config_add(const struct cli *cli,
 	enum err e = file_path(path, cli->data_dir, "config.yaml");
 
 	if (!e)
-		e = file_read((uint8_t **)&old, &size, path, SIZE_MAX, text);
+		e = text_read(&old, path, SIZE_MAX, text);
 	f = e ? NULL : open_memstream(&data, &size);
 	if (f) {
 		rest.listen = sets(old, "listen") ? NULL : rest.listen;

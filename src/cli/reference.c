@@ -341,7 +341,7 @@ static void write_completion_head(FILE *out)
 	      "\tdone\n"
 	      "\tcase $prev in\n"
 	      "\t-o|--output) COMPREPLY=($(compgen -W \"table json ndjson "
-	      "tsv\" -- \"$cur\")); return ;;\n"
+	      "tsv csv\" -- \"$cur\")); return ;;\n"
 	      "\t--wait) COMPREPLY=($(compgen -W \"accepted finalized\" -- "
 	      "\"$cur\")); return ;;\n"
 	      "\t--type) COMPREPLY=($(compgen -W \"standard technical "

@@ -5,12 +5,6 @@
 
 #include <stdio.h>
 
-/* "1.2%" of millionths. */
-static const char *show_ppm(uint64_t ppm)
-{
-	return show_bp((ppm + 50) / 100);
-}
-
 /* Whatever became of it then. */
 static uint64_t passed_in(const json_t *states)
 {

@@ -58,5 +58,7 @@ enum err envelope_open(uint8_t *out, struct bytes sealed,
 					     sealed.size - BOX_AT,
 					     sealed.data + NONCE_AT, key);
 	sodium_free(key);
+	if (refused && passphrase_next(passphrase))
+		return envelope_open(out, sealed, passphrase_next(passphrase));
 	return refused ? ERR_KEY_PASSPHRASE : ERR_OK;
 }

@@ -23,6 +23,7 @@ libnode_a_SOURCES = \
 	src/node/health.c \
 	src/node/local_anchors.c \
 	src/node/node.c src/node/node.h \
+	src/node/preflight.c src/node/preflight.h \
 	src/node/open.c \
 	src/node/own_txs.c src/node/own_txs.h \
 	src/node/payload.c \

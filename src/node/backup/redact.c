@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/files.h"
+#include "base/text.h"
 #include "chain/rpc.h"
 
 #include <stdlib.h>
@@ -96,15 +97,16 @@ enum err backup_redact_file(struct backup_about *about, const char *path,
 	/* What is no URL grows when NO_HOST takes its place. */
 	const size_t growth = 4;
 	struct writer w;
-	uint8_t *raw;
+	char *raw;
 	size_t size;
-	enum err e = file_read(&raw, &size, path,
-			       BACKUP_CONFIG_BYTES_MAX / growth, text);
+	enum err e =
+		text_read(&raw, path, BACKUP_CONFIG_BYTES_MAX / growth, text);
 
 	if (e)
 		return e;
+	size = strlen(raw);
 	writer_init(&w, mem_alloc(growth * size + 1), growth * size);
-	about->urls_cut = backup_redact(&w, (const char *)raw);
+	about->urls_cut = backup_redact(&w, raw);
 	about->config = (struct bytes){w.data, w.size};
 	free(raw);
 	return ERR_OK;
