@@ -1,0 +1,226 @@
+// The page that checks a receipt offline.
+import { CheckFailed, demand } from "../protocol/errors.js";
+import { fingerprint } from "../protocol/network.js";
+import { proposalId } from "../protocol/proposal.js";
+import { checkReceipt, decodeTextFile, FILE_MAX, parseReceiptFile }
+	from "../protocol/receipt.js";
+import { enclosureOf, parseEnclosure } from "./enclosure.js";
+import { WORDS } from "./words.js";
+
+/** @import { Content } from "../protocol/proposal.js" */
+/** @import { Proven } from "../protocol/receipt.js" */
+/** @import { Ballot } from "../protocol/tx.js" */
+/** @import { Enclosure } from "./enclosure.js" */
+
+/**
+ * It is under way while it has neither `proven` nor `error`.
+ * @typedef {{steps: string[], proposals: Content[], proven?: Proven,
+ *   error?: unknown}} Check
+ */
+
+const FINGERPRINT_DIGITS = 32;
+
+/** @type {Check | null} */
+let current = null;
+
+/** @param {string} id */
+const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+/** @param {string} id */
+const field = (id) => /** @type {HTMLInputElement} */ (byId(id));
+/** @param {string} key */
+const word = (key) => WORDS[field("language").value][key];
+
+/** @param {string} tag @param {string} text @param {object} [properties] */
+function element(tag, text, properties) {
+	return Object.assign(document.createElement(tag), { textContent: text },
+		properties);
+}
+
+/** @param {string} id @param {string} key @param {string} [tone] */
+function say(id, key, tone = "") {
+	const text = key && word(key);
+	// A screen reader repeats a status whenever it is written.
+	if (byId(id).textContent !== text)
+		byId(id).textContent = text;
+	byId(id).className = tone;
+}
+
+/** @param {Record<string, unknown>} values By word; empty ones are left out. */
+function rows(values) {
+	return Object.entries(values).filter(([, value]) => value)
+		.flatMap(([key, value]) => [element("dt", word(key)),
+			element("dd", String(value), { dir: "auto" })]);
+}
+
+/** @param {Content} content @param {string} genesisHash */
+function idOrNothing(content, genesisHash) {
+	try {
+		return proposalId(content, genesisHash);
+	} catch {
+		return "";
+	}
+}
+
+/** @param {Ballot} ballot @param {Map<unknown, Content>} proposals By id. */
+function describeBallot({ proposal, choice, reason, id }, proposals) {
+	const content = proposals.get(id);
+	const list = element("dl", "");
+	list.append(...rows({ proposal, subject: content?.title,
+		choice: word(choice), reason, proposalId: content ? "" : id }));
+	if (!content?.description)
+		return [list];
+	const text = element("details", "");
+	text.append(element("summary", word("text")),
+		element("p", content.description, { dir: "auto" }));
+	return [list, text];
+}
+
+/** @param {Proven} proven @param {Content[]} enclosed */
+function describePayload({ payload, genesisHash }, enclosed) {
+	if (!payload)
+		return [element("p", word("unknownPayload"))];
+	if (!payload.vote) {
+		const json = JSON.stringify(payload, (_, value) =>
+			typeof value === "bigint" ? String(value) : value, 2);
+		return [element("p", word("noBallot")), element("pre", json)];
+	}
+	const proposals = new Map(enclosed.map((content) =>
+		[idOrNothing(content, genesisHash), content]));
+	return [
+		...payload.vote.ballots.flatMap((ballot) =>
+			describeBallot(ballot, proposals)),
+		element("p", word("replaceable")),
+	];
+}
+
+/** @param {Proven} proven @param {Content[]} proposals */
+function showProven(proven, proposals) {
+	byId("content").replaceChildren(...describePayload(proven, proposals));
+	byId("fingerprint").textContent = fingerprint(proven.genesisHash);
+	byId("details").replaceChildren(...rows({
+		time: new Date(proven.time_ms).toLocaleString(field("language").value,
+			{ dateStyle: "long", timeStyle: "long" }),
+		errorCode: proven.code,
+		account: proven.account,
+		chainId: proven.chainId,
+		signers: `${proven.signers} / ${proven.validators}`,
+		height: proven.height,
+		tx: proven.tx,
+	}));
+}
+
+/** @param {string} genesisHash @returns {[word: string, tone?: string]} */
+function compareFingerprint(genesisHash) {
+	const typed = field("expected").value.toLowerCase()
+		.replace(/[\s:-]/g, "").replace(/^0x/, "");
+	if (!genesisHash.startsWith(typed))
+		return ["otherNetwork", "bad"];
+	if (typed.length >= FINGERPRINT_DIGITS)
+		return ["sameNetwork", "good"];
+	return [typed && "incomplete"];
+}
+
+/** @param {Check} check @returns {[word: string, tone?: string]} */
+function verdictOf({ proven, error }) {
+	if (error)
+		return [error instanceof CheckFailed ? "invalid" : "unreadable", "bad"];
+	if (!proven)
+		return ["checking"];
+	if (compareFingerprint(proven.genesisHash)[0] === "otherNetwork")
+		return ["otherNetwork", "bad"];
+	if (proven.code === null)
+		return ["recorded"];
+	if (proven.code)
+		return ["refused", "bad"];
+	return [proven.payload?.vote ? "counted" : "accepted", "good"];
+}
+
+/** @param {Check} check */
+function showSteps({ steps, error }) {
+	const items = steps.map((step) => element("li", `${word(step)} ✓`));
+	if (error instanceof Error) {
+		const what = error instanceof CheckFailed ?
+			`${word("failed")} ${word(error.step)}` : word("unreadable");
+		const item = element("li", what, { className: "bad" });
+		item.append(element("p", error.message, { lang: "en" }));
+		items.push(item);
+	}
+	byId("steps").replaceChildren(...items);
+	byId("checked").hidden = !items.length;
+}
+
+function render() {
+	document.documentElement.lang = field("language").value;
+	document.title = word("title");
+	for (const node of document.querySelectorAll("[data-word]"))
+		node.textContent = word(node.getAttribute("data-word") ?? "");
+	if (!current)
+		return;
+	say("verdict", ...verdictOf(current));
+	showSteps(current);
+	byId("proven").hidden = !current.proven;
+	if (current.proven) {
+		showProven(current.proven, current.proposals);
+		say("match", ...compareFingerprint(current.proven.genesisHash));
+	}
+}
+
+/** @param {readonly unknown[]} wishes Language tags, the best first. */
+function chooseLanguage(wishes) {
+	field("language").value = wishes.map((tag) => String(tag).slice(0, 2))
+		.find((lang) => lang in WORDS) ?? "en";
+}
+
+/** @param {() => Enclosure | Promise<Enclosure>} load */
+async function examine(load) {
+	/** @type {Check} */
+	const check = { steps: [], proposals: [] };
+	current = check;
+	render();
+	scrollTo(0, 0);
+	try {
+		const { file, proposals = [] } = await load();
+		check.proposals = proposals;
+		check.proven = await checkReceipt(file, null,
+			(step) => check.steps.push(step));
+	} catch (error) {
+		check.error = error;
+	}
+	render();
+}
+
+/** @param {Blob} file @returns {Promise<Enclosure>} */
+async function readFile(file) {
+	demand(file.size <= FILE_MAX, "the file is too large for a receipt");
+	const bytes = new Uint8Array(await file.arrayBuffer());
+	return enclosureOf(decodeTextFile(bytes)) ??
+		{ file: parseReceiptFile(bytes) };
+}
+
+function start() {
+	chooseLanguage(navigator.languages);
+	field("language").onchange = render;
+	field("expected").oninput = render;
+	field("file").onchange = () => {
+		const file = field("file").files?.[0];
+		if (file)
+			examine(() => readFile(file));
+	};
+	field("pasted").oninput = () => {
+		const text = field("pasted").value;
+		if (text)
+			examine(() => readFile(new Blob([text])));
+	};
+	render();
+	byId("inert").hidden = true;
+	byId("checker").hidden = false;
+	const enclosed = byId("enclosed").textContent;
+	if (enclosed)
+		examine(() => {
+			const enclosure = parseEnclosure(enclosed);
+			chooseLanguage([enclosure.lang, ...navigator.languages]);
+			return enclosure;
+		});
+}
+
+start();

@@ -1,0 +1,168 @@
+// What a proposal does, in its two encodings: the message that is signed (SPEC
+// transactions 3) and the layout that is hashed (SPEC governance 11).
+import { blob, concat, fixed, fromHex, Reader, toHex, toInteger }
+	from "./bytes.js";
+import { demand } from "./errors.js";
+import * as pb from "./protobuf.js";
+
+/**
+ * Members as in doc/rpc.md, "action".
+ * @typedef {{kind: string, [member: string]: any}} Action
+ */
+
+/**
+ * A field of the message that also knows its part of the layout.
+ * @typedef {pb.Kind & {write(value: any): ArrayLike<number>,
+ *   read(reader: Reader): unknown}} Field
+ */
+
+const ACTIONS_MAX = 16;
+const SEATS_MAX = 32;
+// In the layout, the number of a call that names an implementation.
+const BOUND_CALL = 136;
+export const CONTRIBUTIONS = ["code_commit", "bug_report", "security_audit",
+	"documentation", "community_support", "research", "governance_proposal"];
+
+/** @param {pb.Kind} kind @param {number} size @returns {Field} */
+function integer(kind, size) {
+	return {
+		...kind,
+		write: (value) => fixed(kind.encode(value), size),
+		read: (reader) => kind.decode(toInteger(reader.take(size))),
+	};
+}
+
+/** @param {pb.Kind} kind @returns {Field} */
+function sized(kind) {
+	return {
+		...kind,
+		write: (value) => blob(kind.encode(value)),
+		read: (reader) => kind.decode(reader.blob()),
+	};
+}
+
+/** @param {number} size @returns {Field} */
+function bytes(size, prefix = "") {
+	return {
+		...pb.required(pb.hex(size, prefix)),
+		write: (value) => fromHex(value),
+		read: (reader) => prefix + reader.hex(size),
+	};
+}
+
+const u8 = integer(pb.u32, 1);
+const u32 = integer(pb.u32, 4);
+const u64 = integer(pb.u64, 8);
+const positive = integer(pb.required(pb.u64), 8);
+const key = bytes(32);
+const address = bytes(20, "0x");
+/** @type {Field} */
+const amount = {
+	...pb.amount,
+	write: (value) => fixed(value, 32),
+	read: (reader) => toInteger(reader.take(32)),
+};
+/** @type {Field} */
+const token = {
+	...pb.hex(20, "0x"),
+	write: (value) => value ? concat([1], fromHex(value)) : [0],
+	read: (reader) => reader.flag() ? address.read(reader) : null,
+};
+/** Whether it is there depends on the action's number. @type {Field} */
+const implementation = {
+	...pb.hex(20, "0x"),
+	write: (value) => fromHex(value ?? ""),
+	read: () => null,
+};
+/** @type {Field} */
+const members = {
+	...pb.keySet(SEATS_MAX),
+	write: (keys) => concat([keys.length], fromHex(keys.join(""))),
+	read: (reader) => reader.list(reader.u8(), SEATS_MAX, () => reader.hex(32)),
+};
+
+/**
+ * Kinds, and the fields of each, are numbered from 1 in this order.
+ * @type {Record<string, Record<string, Field>>}
+ */
+const FIELDS = {
+	text: { text: sized(pb.required(pb.text(1024))) },
+	parameter: {
+		key: sized(pb.required(pb.text(47, /[^a-z0-9._]/u))),
+		value: u64,
+	},
+	reputation: {
+		account: key,
+		contribution: integer(pb.named(CONTRIBUTIONS), 1),
+		points: positive,
+	},
+	validators: { node_id: key, weight: u64 },
+	council: { members, threshold: u8, threshold_delayed: u8 },
+	upgrade: { version: u32, build: key, height: positive },
+	transfer: {
+		chain: positive, token, to: address,
+		amount: { ...amount, isRequired: true },
+	},
+	call: {
+		chain: positive, target: address, value: amount,
+		data: sized(pb.data(8192)), gas: positive, code_hash: key,
+		implementation,
+	},
+	override: { proposal: u32 },
+	registrars: { members, threshold: u8 },
+	appeal: { act: u32 },
+};
+const KINDS = Object.keys(FIELDS);
+
+const oneof = pb.inOrder(Object.fromEntries(
+	KINDS.map((kind) => [kind, pb.inOrder(FIELDS[kind])])));
+
+/** The field of a transaction that holds actions. */
+export const actionList = pb.repeated({
+	isMessage: true,
+	encode: ({ kind, ...fields }) => oneof.encode({ [kind]: fields }),
+	decode(wire) {
+		const [kind, fields] = pb.chosen(oneof.decode(wire));
+		return { kind, ...fields };
+	},
+}, ACTIONS_MAX);
+
+/** @param {Action} given */
+function writeAction(given) {
+	// By way of the message, so that the layout says exactly what is signed.
+	const action = actionList.decode(actionList.encode(given));
+	const number = action.implementation ? BOUND_CALL :
+		KINDS.indexOf(action.kind) + 1;
+	return concat([number], ...Object.entries(FIELDS[action.kind])
+		.map(([name, field]) => field.write(action[name])));
+}
+
+/** @param {Reader} reader */
+function readAction(reader) {
+	const number = reader.u8();
+	const kind = number === BOUND_CALL ? "call" : KINDS[number - 1];
+	demand(kind, `there is no action with the number ${number}`);
+	/** @type {Action} */
+	const action = { kind };
+	for (const [name, field] of Object.entries(FIELDS[kind]))
+		action[name] = field.read(reader);
+	if (number === BOUND_CALL)
+		action.implementation = address.read(reader);
+	return action;
+}
+
+/** The layout, in hex. @param {Action[]} actions */
+export function encodeActions(actions) {
+	pb.atMost(actions, ACTIONS_MAX, "actions");
+	return toHex(concat([actions.length], ...actions.map(writeAction)));
+}
+
+/** @param {string} layout In hex; empty for none. */
+export function decodeActions(layout) {
+	const reader = new Reader(fromHex(layout || "00"));
+	const actions = reader.list(reader.u8(), ACTIONS_MAX,
+		() => readAction(reader));
+	demand(encodeActions(actions) === toHex(reader.bytes),
+		"the layout of actions is not canonical");
+	return actions;
+}

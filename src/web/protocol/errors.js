@@ -1,0 +1,65 @@
+// What this folder throws. Messages are English, for logs and details; pages
+// choose their own words by `name`.
+
+/** Named as in doc/errors.md, or `unreachable`. */
+export class Refusal extends Error {
+	/**
+	 * @param {string} name
+	 * @param {string} message
+	 * @param {{hint?: string, retryAfterMs?: number, field?: string,
+	 *   tx?: string}} [details]
+	 */
+	constructor(name, message, details = {}) {
+		super(message);
+		this.name = name;
+		this.hint = details.hint;
+		this.retryAfterMs = details.retryAfterMs;
+		this.field = details.field;
+		this.tx = details.tx;
+	}
+}
+
+/** A proof, an id or a receipt does not hold. */
+export class CheckFailed extends Refusal {
+	/** @param {string} step @param {string} reason */
+	constructor(step, reason) {
+		super("check_failed", `${step}: ${reason}`);
+		this.step = step;
+	}
+}
+
+/**
+ * @param {unknown} condition
+ * @param {string} reason What is wrong otherwise.
+ * @returns {asserts condition}
+ */
+export function demand(condition, reason) {
+	if (!condition)
+		throw new Refusal("malformed", reason);
+}
+
+/**
+ * @param {unknown} error
+ * @param {...string} names
+ * @returns {error is Refusal}
+ */
+export function isRefusal(error, ...names) {
+	return error instanceof Refusal && names.includes(error.name);
+}
+
+/**
+ * Run one step of a check. Bytes that it cannot accept fail that step.
+ * @template T
+ * @param {string} step
+ * @param {() => T | Promise<T>} work
+ * @returns {Promise<T>}
+ */
+export async function checking(step, work) {
+	try {
+		return await work();
+	} catch (error) {
+		if (isRefusal(error, "malformed", "too_large"))
+			throw new CheckFailed(step, error.message);
+		throw error;
+	}
+}

@@ -1,0 +1,65 @@
+// A node's events, resumed after the last one when the stream breaks.
+import { backoffMs } from "./http.js";
+
+/** @typedef {{types?: string[], account?: string, proposal?: number}} Filter */
+
+/** @param {Filter} filter @param {string} lastId HEIGHT:POSITION, or empty. */
+function queryOf(filter, lastId) {
+	const query = new URLSearchParams();
+	for (const [name, value] of Object.entries(filter))
+		if (value)
+			query.set(name, String(value));
+	if (lastId) {
+		const [height, position] = lastId.split(":");
+		query.set("from_height", height);
+		query.set("from_position", String(Number(position) + 1));
+	}
+	return query;
+}
+
+/**
+ * @param {string} base
+ * @param {Filter} filter
+ * @param {(event: any) => void} onEvent
+ * @param {(live: boolean) => void} [onState] Tallies are not repeated, nor is
+ *   what the node no longer keeps: read again whenever it becomes live.
+ * @returns {() => void} Ends it.
+ */
+export function listen(base, filter, onEvent, onState) {
+	/** @type {EventSource} */
+	let source;
+	let lastId = "";
+	let failures = 0;
+	let timer = 0;
+
+	function reopen() {
+		source.close();
+		timer = setTimeout(open, backoffMs(failures++, 1000));
+		onState?.(false);
+	}
+
+	function open() {
+		source = new EventSource(
+			`${base}/api/events?${queryOf(filter, lastId)}`);
+		source.onopen = () => onState?.(true);
+		source.onmessage = ({ data, lastEventId }) => {
+			failures = 0;
+			lastId = lastEventId || lastId;
+			onEvent(JSON.parse(data));
+		};
+		source.addEventListener("refused", ({ data }) => {
+			if (JSON.parse(data).error?.data?.name === "pruned")
+				lastId = "";
+			reopen();
+		});
+		// Browsers mend a lost connection, but give up after a status like 503.
+		source.onerror = () => source.readyState === EventSource.CLOSED ?
+			reopen() : onState?.(false);
+	}
+
+	open();
+	return () => {
+		clearTimeout(timer);
+		source.close();
+	};
+}

@@ -1,0 +1,69 @@
+// Proofs in Merkle lists (SPEC ledger 1) and in the state tree (SPEC ledger 5).
+import { equal, fixed, Reader } from "./bytes.js";
+import { demand } from "./errors.js";
+import { hash, treeHash } from "./hash.js";
+
+/** @import { Bytes } from "./bytes.js" */
+
+// One inner node for each bit of the longest key that a proof can name.
+const DEPTH_MAX = 8 * 255;
+
+/**
+ * Reads a proof and gives the list to which it leads from `leaf`.
+ * @param {Reader} reader
+ * @param {Bytes} leaf
+ */
+export function climbList(reader, leaf) {
+	const index = reader.u64();
+	const count = reader.u64();
+	const siblings = new Reader(reader.take(32 * reader.u8()));
+	demand(index < count, "a leaf lies outside its list");
+	let top = leaf;
+	for (let i = index, n = count; n > 1n; i /= 2n, n = (n + 1n) / 2n) {
+		if (i % 2n)
+			top = hash("bcai-gov/merkle-node/1", siblings.take(32), top);
+		else if (i + 1n < n)
+			top = hash("bcai-gov/merkle-node/1", top, siblings.take(32));
+	}
+	siblings.end();
+	const root = hash("bcai-gov/merkle-root/1", fixed(count, 8), top);
+	return { count, root };
+}
+
+/** @param {Bytes} key @param {number} bit */
+function bitOf(key, bit) {
+	return (key[bit >> 3] ?? 0) >> (7 - bit % 8) & 1;
+}
+
+/** @param {Bytes} record */
+function leafValue(record) {
+	return record.length < 32 ? record : hash("bcai-gov/state-value/1", record);
+}
+
+/**
+ * Throws unless the state with this root has `record` under `key`.
+ * @param {Bytes} root
+ * @param {Bytes} key
+ * @param {Bytes | null} record Null: the key is absent.
+ * @param {Bytes} proof
+ */
+export function checkRecord(root, key, record, proof) {
+	const reader = new Reader(proof);
+	demand(!reader.flag(), "a network's state is never empty");
+	const path = reader.list(reader.u16(), DEPTH_MAX,
+		() => ({ bit: reader.u16(), sibling: reader.take(32) }));
+	const leafKey = reader.short();
+	const value = reader.short();
+	reader.end();
+	demand(path.every(({ bit }, i) => (i === 0 || bit > path[i - 1].bit) &&
+		bitOf(key, bit) === bitOf(leafKey, bit)), "the path is another key's");
+	let top = treeHash([0, leafKey.length], leafKey, value);
+	for (const { bit, sibling } of path.reverse()) {
+		const children = bitOf(key, bit) ? [sibling, top] : [top, sibling];
+		top = treeHash([1], fixed(bit, 2), ...children);
+	}
+	demand(equal(top, root), "the path does not lead to the state root");
+	const isPresent = equal(key, leafKey);
+	demand(record ? isPresent && equal(value, leafValue(record)) : !isPresent,
+		"the state has something else under this key");
+}

@@ -1,0 +1,95 @@
+// What a genesis hash stands for: the head of the genesis (SPEC ledger 9) and
+// the validators of each epoch (SPEC ledger 7.8 and 7.9).
+import { equal, fromHex, fromUtf8, isZero, Reader } from "./bytes.js";
+import { checkAncestry, checkFinalization, readHeaders }
+	from "./certificates.js";
+import { demand } from "./errors.js";
+import { hash } from "./hash.js";
+
+/** @import { Bytes } from "./bytes.js" */
+/** @import { Header, Validator } from "./certificates.js" */
+
+const VALIDATORS_MAX = 128;
+
+/** The first 128 bits, for people to compare. @param {string} genesisHash */
+export function fingerprint(genesisHash) {
+	return genesisHash.slice(0, 32).replace(/.{4}(?!$)/g, "$& ");
+}
+
+/** @param {Reader} reader @param {boolean} hasNames @returns {Validator[]} */
+function readValidators(reader, hasNames) {
+	return reader.list(reader.u32(), VALIDATORS_MAX, () => {
+		const validator = { key: reader.take(32), weight: reader.u64() };
+		if (hasNames)
+			reader.short();
+		return validator;
+	});
+}
+
+/** SPEC ledger 7.8. @param {Header[]} headers @param {number} epoch */
+function checkSealHeaders(headers, epoch) {
+	const [first, ...later] = headers;
+	checkAncestry(headers);
+	demand(headers.every((header) => header.epoch === epoch),
+		"the seal is of another epoch");
+	demand(later.every((header, i) =>
+		header.height === headers[i].height + 1n &&
+		header.view > headers[i].view &&
+		equal(header.setChange, first.setChange) &&
+		isZero(header.payload) && isZero(header.evidence)),
+	"a block of the seal does more than repeat the first");
+}
+
+export class Network {
+	/**
+	 * The caller compares `genesis` with the hash that it trusts.
+	 * @param {Bytes} head
+	 * @param {Bytes} accountsHash
+	 */
+	constructor(head, accountsHash) {
+		this.genesis = hash("bcai-gov/genesis/1",
+			hash("bcai-gov/genesis-head/1", head), accountsHash);
+		const reader = new Reader(head);
+		const layout = reader.u8();
+		demand(layout === 1 || layout === 2, "an unknown kind of genesis");
+		/** The version that it was founded with. */
+		this.protocol = layout === 2 ? reader.u32() : 1;
+		this.chainId = fromUtf8(reader.short());
+		demand(/^[\w.-]{1,64}$/.test(this.chainId), "not a network's name");
+		reader.time();
+		reader.take(8 * reader.u16()); // Parameters of the network.
+		reader.take(8 * reader.u16()); // Parameters of governance.
+		/** By epoch, as far as they are proven. */
+		this.sets = [readValidators(reader, true)];
+	}
+
+	/** @param {number} epoch */
+	validators(epoch) {
+		demand(epoch < this.sets.length,
+			`the proof of epoch ${this.sets.length} is missing`);
+		return this.sets[epoch];
+	}
+
+	/**
+	 * Learn who validates in an epoch from those of the one before.
+	 * @param {number} epoch
+	 * @param {string} proof
+	 */
+	async prove(epoch, proof) {
+		const reader = new Reader(fromHex(proof));
+		const set = new Reader(reader.blob());
+		demand(set.u32() === epoch, `not the proof of epoch ${epoch}`);
+		set.u32(); // The version of the protocol.
+		const validators = readValidators(set, false);
+		set.end();
+		demand(reader.u8() === 1, "an unknown kind of seal");
+		const headers = readHeaders(reader, this.genesis);
+		demand(equal(headers[0].setChange,
+			hash("bcai-gov/validators/1", this.genesis, set.bytes)),
+		"the seal names other validators");
+		checkSealHeaders(headers, epoch - 1);
+		await checkFinalization(reader, headers, this);
+		reader.end();
+		this.sets[epoch] = validators;
+	}
+}

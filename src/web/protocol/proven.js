@@ -1,0 +1,87 @@
+// What pages show, read from proven records alone. Each function gives the
+// height and time of the checkpoint, and a `value` that is null when the thing
+// is proven absent. Before the first checkpoint they throw `not_proven`.
+import { decodeActions } from "./actions.js";
+import { concat, fromHex, Reader, toHex } from "./bytes.js";
+import { Refusal } from "./errors.js";
+import { decodeAccount, decodeBallot, decodeProposal, decodeText, recordKey }
+	from "./records.js";
+import { tallyOf } from "./tally.js";
+
+/** @import { Integer } from "./bytes.js" */
+/** @import { Client } from "./client.js" */
+
+/**
+ * Its `tally` is null until voting opens.
+ * @param {Client} client
+ * @param {number} number
+ * @param {Integer} [minHeight]
+ */
+export async function provenProposal(client, number, minHeight) {
+	const { records: [record], ...asOf } =
+		await client.state.read([recordKey("P", number)], minHeight);
+	if (!record)
+		return { ...asOf, value: null };
+	const proposal = decodeProposal(record);
+	const tally = proposal.snapshot_height ? tallyOf(proposal) : null;
+	return { ...asOf, value: { ...proposal, tally } };
+}
+
+/**
+ * @param {Client} client
+ * @param {number} number
+ * @param {Integer} [minHeight]
+ */
+export async function provenText(client, number, minHeight) {
+	// The text comes last, since a long one ends the node's answer.
+	const { records: [layout, text], ...asOf } = await client.state.read(
+		[recordKey("Y", number), recordKey("X", number)], minHeight);
+	const actions = layout ? decodeActions(toHex(layout)) : [];
+	return { ...asOf, value: text && { ...decodeText(text), actions } };
+}
+
+/**
+ * An index never changes, so it holds under later checkpoints, too.
+ * @param {Client} client
+ * @param {string} account
+ * @param {Integer} [minHeight]
+ */
+async function provenIndex(client, account, minHeight) {
+	const { records: [record], ...asOf } = await client.state.read(
+		[concat(recordKey("K"), fromHex(account, 32))], minHeight);
+	return { ...asOf, index: record && new Reader(record).u32() };
+}
+
+/**
+ * A former key finds it, too; `value.account` is the present one.
+ * @param {Client} client
+ * @param {string} account
+ * @param {Integer} [minHeight]
+ */
+export async function provenAccount(client, account, minHeight) {
+	const { index, ...then } = await provenIndex(client, account, minHeight);
+	if (index === null)
+		return { ...then, value: null };
+	const { records: [record], ...asOf } =
+		await client.state.read([recordKey("A", index)]);
+	return { ...asOf, value: record && { index, ...decodeAccount(record) } };
+}
+
+/**
+ * Throws `not_proven` once the vote is closed: SPEC proofs 5.
+ * @param {Client} client
+ * @param {number} number
+ * @param {string} account
+ * @param {Integer} [minHeight]
+ */
+export async function provenBallot(client, number, account, minHeight) {
+	const { index, ...then } = await provenIndex(client, account, minHeight);
+	if (index === null)
+		return { ...then, value: null };
+	const { records: [record, closed], ...asOf } = await client.state.read(
+		[recordKey("B", number, index), recordKey("b", number)]);
+	if (closed)
+		throw new Refusal("not_proven",
+			"the vote is closed: only its receipt proves a ballot");
+	return { ...asOf, value: record && decodeBallot(record) };
+}

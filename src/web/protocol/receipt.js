@@ -1,0 +1,190 @@
+// Receipts, checked from the genesis hash alone: SPEC ledger 7.
+import { equal, fixed, fromHex, Reader, toHex } from "./bytes.js";
+import { checkAncestry, checkCheckpoint, checkFinalization, readCheckpoint,
+	readHeaders } from "./certificates.js";
+import { CheckFailed, checking, demand, isRefusal, Refusal }
+	from "./errors.js";
+import { hash } from "./hash.js";
+import { climbList } from "./merkle.js";
+import { Network } from "./network.js";
+import { checkSignedTx, decodeBody } from "./tx.js";
+
+/** @import { Bytes } from "./bytes.js" */
+/** @import { Payload } from "./tx.js" */
+/** @typedef {{tx?: string, receipt: string, epochs?: string[]}} ReceiptFile */
+/** @typedef {typeof STEPS[number]} Step */
+
+/**
+ * @typedef {object} Proven
+ * @property {string} tx
+ * @property {string} account
+ * @property {Payload | null} payload Null: a validator's, or a later version's.
+ * @property {bigint} height
+ * @property {number} time_ms
+ * @property {number | null} code 0: it took effect. Null: not proven yet.
+ * @property {number} signers
+ * @property {number} validators
+ * @property {string} chainId
+ * @property {string} genesisHash
+ * @property {Step[]} steps Those that held.
+ */
+
+export const STEPS = /** @type {const} */ (["genesis", "transaction", "block",
+	"headers", "epochs", "certificate", "result", "checkpoint"]);
+export const FILE_MAX = 16 << 20;
+const RECEIPT_MAX = 524288;
+const VERSION = 1;
+
+/** Editors and shells on Windows save UTF-16. @param {Uint8Array} bytes */
+export function decodeTextFile(bytes) {
+	const mark = toHex(bytes.subarray(0, 2));
+	const encoding = { fffe: "utf-16le", feff: "utf-16be" }[mark] ?? "utf-8";
+	return new TextDecoder(encoding).decode(bytes);
+}
+
+/** @param {string} text @returns {ReceiptFile} */
+function parseJson(text) {
+	let file;
+	try {
+		file = JSON.parse(text);
+	} catch {
+		throw new Refusal("malformed", "the file is not complete JSON");
+	}
+	demand(typeof file.receipt === "string" &&
+		Array.isArray(file.epochs ?? []), "the file holds no receipt");
+	return file;
+}
+
+/**
+ * From the JSON file, the hex digits or the bytes of a receipt. Mail may have
+ * broken the lines of the first two.
+ * @param {Uint8Array | string} content
+ * @returns {ReceiptFile}
+ */
+export function parseReceiptFile(content) {
+	demand(content.length <= FILE_MAX, "the file is too large for a receipt");
+	if (typeof content !== "string")
+		return content[0] === VERSION ? { receipt: toHex(content) } :
+			parseReceiptFile(decodeTextFile(content));
+	const text = content.replace(/\s/g, "");
+	demand(text, "the file is empty");
+	return text[0] === "{" ? parseJson(text) :
+		{ receipt: toHex(fromHex(text)) };
+}
+
+/** SPEC ledger 7.1. @param {ReceiptFile} file @param {string | null} trusted */
+function checkGenesis(file, trusted) {
+	const reader = new Reader(fromHex(file.receipt));
+	demand(reader.left <= RECEIPT_MAX, "it is too large for a receipt");
+	demand(reader.u8() === VERSION, "no receipt, or one of a later version");
+	const network = new Network(reader.blob(), reader.take(32));
+	if (trusted !== null && !equal(network.genesis, fromHex(trusted)))
+		throw new CheckFailed("network", "the receipt is of another network");
+	return { reader, network };
+}
+
+/**
+ * SPEC ledger 7.3.
+ * @param {Reader} reader
+ * @param {Bytes} genesis
+ * @param {{id: Bytes, signature: Bytes}} tx
+ */
+function checkBlock(reader, genesis, { id, signature }) {
+	const originAndSequence = reader.take(12);
+	const batch = climbList(reader, hash("bcai-gov/tx-leaf/1", id, signature));
+	const digest = hash("bcai-gov/batch/1", genesis, originAndSequence,
+		fixed(batch.count, 4), batch.root);
+	const payload = climbList(reader,
+		hash("bcai-gov/batch-ref/1", originAndSequence, digest));
+	const headers = readHeaders(reader, genesis);
+	demand(equal(payload.root, headers[0].payload),
+		"the transaction is not in this block");
+	return headers;
+}
+
+/**
+ * SPEC ledger 7.6.
+ * @param {Reader} reader
+ * @param {Bytes} id
+ * @param {bigint} height
+ */
+function checkResult(reader, id, height) {
+	demand(reader.flag(), "there are bytes after the end");
+	const code = reader.u32();
+	const results = climbList(reader,
+		hash("bcai-gov/result/1", id, fixed(code, 4)));
+	const outcomes = climbList(reader,
+		hash("bcai-gov/outcome/1", fixed(height, 8), results.root));
+	const checkpoint = readCheckpoint(reader);
+	demand(equal(outcomes.root, checkpoint.outcomeRoot),
+		"the checkpoint has another result");
+	return { code, checkpoint };
+}
+
+/** @param {Bytes} body */
+function knownPayload(body) {
+	try {
+		return decodeBody(body).payload;
+	} catch (error) {
+		if (isRefusal(error, "malformed", "too_large"))
+			return null;
+		throw error;
+	}
+}
+
+/**
+ * Throws CheckFailed with the step that does not hold.
+ * @param {ReceiptFile} file
+ * @param {string | null} genesisHash Null accepts any network, and anybody can
+ *   found one: the reader then has to compare the hash in the answer.
+ * @param {(step: Step) => void} [onStep] Called after each step that held.
+ * @param {(epoch: number) => Promise<Network>} [reach] For a file that lacks
+ *   its `epochs`: gives the same network, proven up to that epoch.
+ * @returns {Promise<Proven>}
+ */
+export async function checkReceipt(file, genesisHash, onStep, reach) {
+	/** @type {Step[]} */
+	const steps = [];
+	/** @template T @param {Step} name @param {() => T | Promise<T>} work */
+	async function step(name, work) {
+		const value = await checking(name, work);
+		steps.push(name);
+		onStep?.(name);
+		return value;
+	}
+
+	const { reader, network } = await step("genesis",
+		() => checkGenesis(file, genesisHash));
+	const tx = await step("transaction", async () => {
+		const signed = await checkSignedTx(reader.blob(), network.genesis);
+		demand(file.tx === undefined || file.tx === toHex(signed.id),
+			"the file names another transaction");
+		return signed;
+	});
+	const headers = await step("block",
+		() => checkBlock(reader, network.genesis, tx));
+	await step("headers", () => checkAncestry(headers));
+	const known = await step("epochs", async () => {
+		for (const [i, proof] of (file.epochs ?? []).entries())
+			await network.prove(i + 1, proof);
+		return reach?.(headers[headers.length - 1].epoch) ?? network;
+	});
+	const quorum = await step("certificate",
+		() => checkFinalization(reader, headers, known));
+	const { height, time_ms } = headers[0];
+	const proven = {
+		tx: toHex(tx.id), account: tx.account, payload: knownPayload(tx.body),
+		height, time_ms, ...quorum, steps,
+		chainId: network.chainId, genesisHash: toHex(network.genesis),
+	};
+	if (reader.left === 1 && reader.u8() === 0)
+		return { ...proven, code: null };
+	const { code, checkpoint } = await step("result",
+		() => checkResult(reader, tx.id, height));
+	await step("checkpoint", async () => {
+		await checkCheckpoint(reader, checkpoint,
+			await reach?.(checkpoint.epoch) ?? network);
+		reader.end();
+	});
+	return { ...proven, code };
+}

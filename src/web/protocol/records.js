@@ -1,0 +1,170 @@
+// The records that pages show: SPEC governance 9 and SPEC members 10. Records
+// grow at their end (SPEC ledger 11.1), so bytes that are left are no fault.
+import { concat, fixed, fromUtf8, Reader, utf8 } from "./bytes.js";
+import { demand } from "./errors.js";
+import { CHOICES, TYPES } from "./proposal.js";
+
+/** @import { Bytes } from "./bytes.js" */
+/** @typedef {ReturnType<typeof readPower>} Power */
+/** @typedef {ReturnType<typeof decodeProposal>} ProposalRecord */
+
+const STATES = ["draft", "submitted", "voting", "passed", "rejected",
+	"cancelled", "expired", "queued", "executed", "execution-failed"];
+const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
+	"hybrid", "one-member-one-vote"];
+const STANDINGS = ["none", "invited", "excluded", "left", "withdrawn"];
+const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32 };
+
+/** @param {string} letter @param {...number} numbers */
+export function recordKey(letter, ...numbers) {
+	return concat(utf8(letter), ...numbers.map((number) => fixed(number, 4)));
+}
+
+/** @param {readonly string[]} names @param {number} number From 1. */
+function nameOf(names, number) {
+	demand(names[number - 1], `${number} is none of ${names.join(", ")}`);
+	return names[number - 1];
+}
+
+/** @param {Reader} reader */
+function readPower(reader) {
+	return {
+		stake: reader.u64(), quadratic: reader.u64(), reputation: reader.u64(),
+	};
+}
+
+/** @param {Reader} reader */
+function readSum(reader) {
+	return { ...readPower(reader), voters: reader.u32() };
+}
+
+/** @template T @param {() => T} read */
+function byChoice(read) {
+	return { for: read(), against: read(), abstain: read() };
+}
+
+/** @param {Reader} reader */
+function readRules(reader) {
+	const [mechanism, weight_tokens, weight_reputation, flags] = reader.take(4);
+	return {
+		mechanism: nameOf(MECHANISMS, mechanism),
+		weight_tokens,
+		weight_reputation,
+		counts_abstain: Boolean(flags & 1),
+		strict: Boolean(flags & 2),
+		quorum_bp: reader.u16(),
+		approval_bp: reader.u16(),
+		floor_bp: reader.u16(),
+		carry_cap_bp: reader.u16(),
+		depth: reader.u8(),
+		delay_ms: reader.time(),
+		voting_ms: reader.time(),
+		late_window_ms: reader.time(),
+		timelock_ms: reader.time(),
+		min_stake: reader.u64(),
+	};
+}
+
+/** `P`. What does not apply is 0. @param {Bytes} record */
+export function decodeProposal(record) {
+	const reader = new Reader(record);
+	demand(reader.u8() === 4, "a proposal in an unknown layout");
+	return {
+		id: reader.hex(32),
+		text_hash: reader.hex(32),
+		actions_hash: reader.hex(32),
+		action_count: reader.u8(),
+		proposer_index: reader.u32(),
+		nonce: reader.u64(),
+		type: nameOf(TYPES, reader.u8()),
+		state: nameOf(STATES, reader.u8()),
+		reason_code: reader.u8(),
+		rules: readRules(reader),
+		created_ms: reader.time(),
+		expires_ms: reader.time(),
+		submitted_ms: reader.time(),
+		voting_start_ms: reader.time(),
+		voting_end_ms: reader.time(),
+		ended_ms: reader.time(),
+		deposit: reader.u64(),
+		burnt: reader.u64(),
+		proposer_min_stake: reader.u64(),
+		ratifies: reader.u32(),
+		overridden: reader.flag(),
+		execute_after_ms: reader.time(),
+		waits_for_chain: reader.flag(),
+		error: reader.u32(),
+		snapshot_height: reader.u64(),
+		snapshot_epoch: reader.u32(),
+		electorate: readSum(reader),
+		own: byChoice(() => readSum(reader)),
+		carried: byChoice(() => readPower(reader)),
+		starts_ms: reader.left && reader.time(),
+		ends_ms: reader.left && reader.time(),
+		appeals: reader.left && reader.u32(),
+	};
+}
+
+/** `X`. @param {Bytes} record */
+export function decodeText(record) {
+	const reader = new Reader(record);
+	return {
+		title: fromUtf8(reader.blob()), description: fromUtf8(reader.blob()),
+	};
+}
+
+/** `B`. @param {Bytes} record */
+export function decodeBallot(record) {
+	const reader = new Reader(record);
+	return {
+		choice: nameOf(CHOICES, reader.u8()),
+		changes: reader.u8(),
+		position: Number(reader.varint()),
+		nonce: reader.varint(),
+		height: reader.varint(),
+		stake: reader.varint(),
+		reputation: reader.varint(),
+		reason: fromUtf8(reader.sized()),
+	};
+}
+
+/** @param {Reader} reader @param {number | bigint} count */
+function skipVarints(reader, count) {
+	for (let i = 0; i < count; i++)
+		reader.varint();
+}
+
+/** @param {Reader} reader */
+function readFormerKeys(reader) {
+	return reader.list(reader.u8(), 255, () => {
+		const key = reader.hex(32);
+		skipVarints(reader, 2);
+		return key;
+	});
+}
+
+/**
+ * `A`. The names of a genesis before version 6 are in no record.
+ * @param {Bytes} record
+ */
+export function decodeAccount(record) {
+	const reader = new Reader(record);
+	const account = reader.hex(32);
+	const flags = reader.u8();
+	skipVarints(reader, 3); // Its making, its funder, its first snapshot.
+	const stake_mature = reader.varint();
+	skipVarints(reader, 2); // Reputation, which has decayed since.
+	const lots = reader.list(reader.varint(), 1024, () =>
+		({ mature_ms: Number(reader.varint()), amount: reader.varint() }));
+	skipVarints(reader, 4n * reader.varint()); // Versions, for open votes.
+	return {
+		account,
+		stake: lots.reduce((sum, lot) => sum + lot.amount, stake_mature),
+		stake_mature,
+		lots,
+		excluded: Boolean(flags & FLAG.excluded),
+		standing: nameOf(STANDINGS, 1 + (flags & FLAG.standing) / 2),
+		name: flags & FLAG.name ? fromUtf8(reader.short()) || null : null,
+		former_keys: flags & FLAG.formerKeys ? readFormerKeys(reader) : [],
+	};
+}

@@ -1,0 +1,132 @@
+// Gets one key's transactions into the ledger, each at most once: SPEC
+// transactions 4 and 5.
+//
+// When an answer is lost, the same bytes go again. Only ballots are ever signed
+// a second time, because a second ballot replaces the first. For anything else
+// a node could answer "replay" to have it done twice.
+import { isRefusal, Refusal } from "./errors.js";
+import { PASSING, persist, request } from "./http.js";
+import { checkPayload, signTx } from "./tx.js";
+
+/** @import { Client } from "./client.js" */
+/** @import { Key } from "./keys.js" */
+/** @import { Payload } from "./tx.js" */
+/** @typedef {{id: string, raw: string, nonce: bigint}} Signed */
+/** @typedef {{tx: string, height: string, [member: string]: any}} Sent */
+
+const VALID_MS = 600000;
+const FINALITY_MS = 20000;
+const VERSION_WITH_IDS = 6;
+
+/** @param {Payload} payload @param {number} protocol @returns {Payload} */
+function fitToVersion(payload, protocol) {
+	if (!payload.vote)
+		return payload;
+	const { ballots } = payload.vote;
+	if (protocol < VERSION_WITH_IDS)
+		return { vote: { ballots: ballots.map((b) => ({ ...b, id: null })) } };
+	if (!ballots.every(({ id }) => id))
+		throw new Refusal("malformed", "a ballot names no id", { field: "id" });
+	return payload;
+}
+
+export class Sender {
+	/** @param {Client} client @param {Key} key */
+	constructor(client, key) {
+		this.client = client;
+		this.key = key;
+		/** @type {Promise<unknown>} */
+		this.queue = Promise.resolve();
+		/** Behind a balancer the next node may not know yet. @type {Set<bigint>} */
+		this.spent = new Set();
+		/**
+		 * The last one, while its fate is unknown. A member who tries the same
+		 * again sends these bytes again.
+		 * @type {{wish: string, signed: Signed} | null}
+		 */
+		this.unsettled = null;
+	}
+
+	/** In the order of the calls. @param {Payload} payload */
+	send(payload) {
+		const sent = this.queue.then(() => this.attempt(payload, false))
+			.catch((error) => {
+				if (payload.vote &&
+					isRefusal(error, "replay", "older_ballot", "expired"))
+					return this.attempt(payload, true);
+				throw error;
+			});
+		this.queue = sent.catch(() => null);
+		return sent;
+	}
+
+	/**
+	 * The lowest free one, since a gap would hold the window back for ever.
+	 * @param {boolean} highest Above all used ones instead, to replace a ballot.
+	 */
+	async freeNonce(highest) {
+		const voter = await this.client.call("voter.get",
+			{ account: this.key.account });
+		let nonce = BigInt(voter.nonce);
+		let used = BigInt(voter.nonces_used);
+		for (; (highest ? used : used & 1n) || this.spent.has(nonce); nonce++)
+			used >>= 1n;
+		return nonce;
+	}
+
+	/** @param {Payload} payload @param {boolean} highest */
+	async sign(payload, highest) {
+		const { client } = this;
+		const [nonce] = await Promise.all(
+			[this.freeNonce(highest), client.refresh()]);
+		const signed = await signTx(this.key, client.genesisHash, {
+			nonce, valid_until_ms: client.now() + VALID_MS,
+			payload: fitToVersion(payload, client.protocol),
+		});
+		return { ...signed, nonce };
+	}
+
+	/** @param {Signed} signed */
+	async submit({ id, raw }) {
+		const { base } = this.client;
+		try {
+			return await request(base, "tx.submit",
+				{ tx: raw, timeout_ms: FINALITY_MS });
+		} catch (refusal) {
+			// So is a transaction refused that became final before.
+			if (!isRefusal(refusal, "replay", "expired", "key_replaced"))
+				throw refusal;
+			return request(base, "tx.get", { tx: id }).catch((error) => {
+				throw isRefusal(error, ...PASSING) ? error : refusal;
+			});
+		}
+	}
+
+	/**
+	 * @param {Payload} payload
+	 * @param {boolean} highest
+	 * @returns {Promise<Sent>}
+	 */
+	async attempt(payload, highest) {
+		const wish = checkPayload(payload);
+		const signed = this.unsettled?.wish === wish ? this.unsettled.signed :
+			await this.sign(payload, highest);
+		const tx = signed.id;
+		this.unsettled = null;
+		const answer = await persist(this.client.patienceMs,
+			() => this.submit(signed)).catch((error) => {
+			if (isRefusal(error, "replay"))
+				this.spent.add(signed.nonce);
+			if (!isRefusal(error, ...PASSING))
+				throw error;
+			this.unsettled = { wish, signed };
+			throw new Refusal("timeout",
+				`${error.message}; it may still become final`, { tx });
+		});
+		this.spent.add(signed.nonce);
+		if (answer.result.code)
+			throw new Refusal(answer.result.name,
+				`it was refused in block ${answer.height}`, { tx });
+		return { ...answer, tx };
+	}
+}

@@ -1,0 +1,86 @@
+// Records of the state, proven under a certified checkpoint: SPEC proofs 2.
+import { fromHex, Reader, toHex } from "./bytes.js";
+import { checkCheckpoint, readCheckpoint } from "./certificates.js";
+import { checking, demand, Refusal } from "./errors.js";
+import { persist, request } from "./http.js";
+import { checkRecord } from "./merkle.js";
+
+/** @import { Bytes, Integer } from "./bytes.js" */
+/** @import { Checkpoint } from "./certificates.js" */
+/** @import { Client } from "./client.js" */
+
+export class StateReader {
+	/** @param {Client} client */
+	constructor(client) {
+		this.client = client;
+		/** @type {{certificate: string, checkpoint: Checkpoint} | null} */
+		this.highest = null;
+	}
+
+	get height() {
+		return this.highest?.checkpoint.height ?? 0n;
+	}
+
+	/** @param {string} certificate */
+	async certified(certificate) {
+		if (this.highest && certificate === this.highest.certificate)
+			return this.highest.checkpoint;
+		const reader = new Reader(fromHex(certificate));
+		const checkpoint = readCheckpoint(reader);
+		await this.client.reachEpoch(checkpoint.epoch);
+		await checkCheckpoint(reader, checkpoint, this.client.network);
+		reader.end();
+		if (checkpoint.height > this.height)
+			this.highest = { certificate, checkpoint };
+		return checkpoint;
+	}
+
+	/**
+	 * The records of the first keys, at least one.
+	 * @param {Bytes[]} keys
+	 * @param {Integer} minHeight
+	 */
+	async readSome(keys, minHeight) {
+		const seen = this.height;
+		const answer = await request(this.client.base, "state.proof", {
+			keys: keys.map((key) => toHex(key)),
+			min_height: Math.max(Number(minHeight), Number(seen)),
+		});
+		if (answer.certificate === null && !seen)
+			throw new Refusal("not_proven", "there is no checkpoint yet");
+		const checkpoint = await this.certified(answer.certificate);
+		demand(checkpoint.height >= seen, "a newer checkpoint was seen before");
+		demand(answer.records?.length, "no record is proven");
+		const records = keys.slice(0, answer.records.length).map((key, i) => {
+			const { value, proof } = answer.records[i] ?? {};
+			const record = value === null ? null : fromHex(value);
+			checkRecord(checkpoint.stateRoot, key, record, fromHex(proof));
+			return record;
+		});
+		return { checkpoint, records };
+	}
+
+	/** @param {Bytes[]} keys @param {Integer} minHeight */
+	async readAll(keys, minHeight) {
+		const { checkpoint, records } = await this.readSome(keys, minHeight);
+		while (records.length < keys.length) {
+			const more = await this.readSome(keys.slice(records.length), 0);
+			if (more.checkpoint.height !== checkpoint.height)
+				throw new Refusal("busy", "the state changed while it was read");
+			records.push(...more.records);
+		}
+		const { height, time_ms } = checkpoint;
+		return { height, time_ms, records };
+	}
+
+	/**
+	 * All under one checkpoint; a record that is proven absent is null.
+	 * @param {Bytes[]} keys
+	 * @param {Integer} minHeight Wait until the node says that this block is
+	 *   covered: SPEC proofs 2.4.
+	 */
+	read(keys, minHeight = 0) {
+		return checking("state", () => persist(this.client.patienceMs,
+			() => this.readAll(keys, minHeight)));
+	}
+}

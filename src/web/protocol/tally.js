@@ -1,0 +1,78 @@
+// What the sums in a proposal's record come to: SPEC governance 6 and SPEC
+// members 7.1. Members are named as in doc/rpc.md, "tally".
+
+/** @import { Power, ProposalRecord } from "./records.js" */
+
+const WHOLE_BP = 10000n;
+const TWO_THIRDS_BP = 6667;
+const WITH_FLOOR = ["quadratic", "reputation-weighted"];
+
+/** @param {ProposalRecord} proposal @param {Power} power */
+function weigh({ rules, electorate }, { stake, quadratic, reputation }) {
+	if (rules.mechanism === "quadratic")
+		return quadratic;
+	if (rules.mechanism === "reputation-weighted")
+		return reputation;
+	if (rules.mechanism !== "hybrid" || !electorate.reputation)
+		return stake;
+	if (!electorate.stake)
+		return reputation;
+	return BigInt(rules.weight_tokens) * stake * electorate.reputation +
+		BigInt(rules.weight_reputation) * reputation * electorate.stake;
+}
+
+/**
+ * @param {ProposalRecord} proposal
+ * @param {keyof ProposalRecord["own"]} choice
+ */
+function countChoice(proposal, choice) {
+	const own = proposal.own[choice];
+	const carried = proposal.carried[choice];
+	const direct = weigh(proposal, own);
+	const delegated = weigh(proposal, carried);
+	return { weight: direct + delegated, direct, delegated,
+		voters: own.voters, stake: own.stake + carried.stake };
+}
+
+/** @param {bigint} reached @param {number} bp @param {bigint} base */
+function hurdle(reached, bp, base) {
+	const required = (BigInt(bp) * base + WHOLE_BP - 1n) / WHOLE_BP;
+	return { required, reached, met: reached >= required };
+}
+
+/**
+ * @param {ProposalRecord["rules"]} rules
+ * @param {bigint} yes
+ * @param {bigint} no
+ */
+function isApproved({ mechanism, approval_bp, strict }, yes, no) {
+	const margin =
+		mechanism === "one-member-one-vote" && approval_bp === TWO_THIRDS_BP ?
+			3n * yes - 2n * (yes + no) :
+			WHOLE_BP * yes - BigInt(approval_bp) * (yes + no);
+	return yes > no && (strict ? margin > 0n : margin >= 0n);
+}
+
+/** @param {ProposalRecord} proposal One whose voting has opened. */
+export function tallyOf(proposal) {
+	const { rules, electorate } = proposal;
+	const { mechanism, counts_abstain, strict } = rules;
+	const yes = countChoice(proposal, "for");
+	const against = countChoice(proposal, "against");
+	const abstain = countChoice(proposal, "abstain");
+	const base = weigh(proposal, electorate);
+	const quorum = hurdle(yes.weight + (counts_abstain ? abstain.weight : 0n),
+		rules.quorum_bp, base);
+	const floor = hurdle(yes.stake + abstain.stake,
+		WITH_FLOOR.includes(mechanism) ? rules.floor_bp : 0, electorate.stake);
+	const met = isApproved(rules, yes.weight, against.weight);
+	return {
+		mechanism,
+		choices: { for: yes, against, abstain },
+		eligible: { weight: base, voters: electorate.voters },
+		quorum: { ...quorum, bp: rules.quorum_bp, counts_abstain },
+		floor,
+		approval: { threshold_bp: rules.approval_bp, strict, met },
+		would_pass: base > 0n && quorum.met && floor.met && met,
+	};
+}

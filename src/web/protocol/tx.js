@@ -1,0 +1,158 @@
+// The transactions that members, registrars and the council sign: SPEC
+// transactions and SPEC members 1.
+import { actionList as actions } from "./actions.js";
+import { concat, equal, fromHex, Reader, toHex, varint } from "./bytes.js";
+import { demand } from "./errors.js";
+import { hash } from "./hash.js";
+import { sign, verify } from "./keys.js";
+import { CHOICES, TYPES } from "./proposal.js";
+import * as pb from "./protobuf.js";
+
+/** @import { Bytes, Integer } from "./bytes.js" */
+/** @import { Key } from "./keys.js" */
+
+/**
+ * @typedef {{proposal: number, choice: string, reason?: string,
+ *   id?: string | null}} Ballot
+ */
+/**
+ * One member, named as in BODY below. Defaults may be left out.
+ * @typedef {{vote?: {ballots: Ballot[]}, [kind: string]: any}} Payload
+ */
+/**
+ * @typedef {{account: string, nonce: Integer, valid_until_ms: Integer,
+ *   payload: Payload}} Body
+ */
+
+const TX_MAX = 327680;
+const { inOrder, required, u32 } = pb;
+
+const key = pb.hex(32);
+const signature = pb.hex(64);
+const address = required(pb.hex(20, "0x"));
+const amount = required(pb.u64);
+const type = pb.named(TYPES);
+const title = required(pb.line(200));
+const reason = pb.text(1024);
+const name = pb.line(96);
+const content = {
+	title, description: pb.text(262144), actions,
+	starts_ms: pb.time, ends_ms: pb.time,
+};
+const ballot = inOrder({
+	proposal: u32, choice: pb.named(CHOICES), reason, id: pb.hex(32),
+});
+
+const BODY = pb.message({
+	account: [1, required(key)],
+	nonce: [2, pb.u64],
+	valid_until_ms: [3, pb.time],
+	submit: [10, inOrder({ type, draft: pb.flag, ...content })],
+	publish: [11, inOrder({ proposal: u32 })],
+	amend: [12, inOrder({ proposal: u32, ...content })],
+	cancel: [13, inOrder({ proposal: u32, reason })],
+	vote: [14, inOrder({ ballots: required(pb.repeated(ballot, 128)) })],
+	delegate: [15, inOrder({
+		kind: pb.named(["full", "conditional", "limited"]),
+		target: key, types: pb.packed(type, TYPES.length),
+		amount: pb.u64, expires_ms: pb.time,
+	})],
+	undelegate: [16, inOrder({ serials: pb.packed(u32, 16) })],
+	transfer: [17, inOrder({ to: required(key), amount })],
+	veto: [18, inOrder({ proposal: u32, reason: required(reason) })],
+	council_act: [19, inOrder({
+		title, actions: required(actions), revert: required(actions),
+	})],
+	council_approve: [20, inOrder({ act: u32 })],
+	link: [21, inOrder({ address, signature: required(signature) })],
+	withdraw: [25, inOrder({ to: address, amount })],
+	set_name: [30, inOrder({ name })],
+	accept: [31, inOrder({
+		key: required(key), proof: required(signature), name,
+	})],
+	guardians: [32, inOrder({ keys: pb.keySet(8), threshold: u32 })],
+	register_act: [33, inOrder({
+		kind: pb.named(["invite", "withdraw", "replace", "exclude"]),
+		keys: pb.keySet(1000), expires_ms: pb.time,
+		member: key, key, proof: signature, ground: reason,
+	})],
+	register_approve: [34, inOrder({ act: u32 })],
+	register_object: [35, inOrder({ act: u32 })],
+	resign: [36, inOrder({})],
+});
+
+/** @param {Body} body @returns {Bytes} */
+export function encodeBody({ payload, ...envelope }) {
+	pb.chosen(payload);
+	return BODY.encode({ ...payload, ...envelope });
+}
+
+/** @param {Bytes} bytes @returns {Body} */
+export function decodeBody(bytes) {
+	const { account, nonce, valid_until_ms, ...payload } =
+		pb.decodeCanonical(BODY, pb.atMost(bytes, TX_MAX, "bytes"));
+	pb.chosen(payload);
+	return { account, nonce, valid_until_ms, payload };
+}
+
+/**
+ * Throws what signing it would, with the `field` at fault.
+ * @param {Payload} payload
+ * @returns {string} The same for payloads that say the same.
+ */
+export function checkPayload(payload) {
+	return toHex(encodeBody({
+		account: "00".repeat(32), nonce: 0, valid_until_ms: 0, payload,
+	}));
+}
+
+/**
+ * @param {Key} signer
+ * @param {string} genesisHash
+ * @param {Omit<Body, "account">} fields
+ * @returns {Promise<{id: string, raw: string}>} `raw` is the SignedTx.
+ */
+export async function signTx(signer, genesisHash, fields) {
+	const body = encodeBody({ ...fields, account: signer.account });
+	const id = hash("bcai-gov/tx/1", fromHex(genesisHash, 32), body);
+	const raw = concat([0x0a], varint(body.length), body, [0x12, 0x40],
+		await sign(signer, id));
+	return { id: toHex(id), raw: toHex(raw) };
+}
+
+/**
+ * SPEC ledger 7.2. It holds for payloads that this file does not know, too.
+ * @param {Bytes} raw
+ * @param {Bytes} genesis
+ */
+export async function checkSignedTx(raw, genesis) {
+	const reader = new Reader(pb.atMost(raw, TX_MAX, "bytes"));
+	demand(reader.u8() === 0x0a, "it is no transaction");
+	const body = reader.sized();
+	demand(reader.u16() === 0x1240, "it has no signature");
+	const signature = reader.take(64);
+	reader.end();
+	demand(equal(body.subarray(0, 2), concat([0x0a, 0x20])),
+		"it names no account");
+	const account = body.subarray(2, 34);
+	const id = hash("bcai-gov/tx/1", genesis, body);
+	demand(await verify(account, id, signature), "its signature is wrong");
+	return { id, body, signature, account: toHex(account) };
+}
+
+/** @param {string} genesisHash @param {string} old @param {string} fresh */
+function succession(genesisHash, old, fresh) {
+	return hash("bcai-gov/member-key/1", fromHex(genesisHash, 32),
+		fromHex(old, 32), fromHex(fresh, 32));
+}
+
+/**
+ * The `proof` of an acceptance or a replacement: SPEC members 1.2.
+ * @param {Key} newKey
+ * @param {string} oldAccount The invitation's key, or the lost one.
+ * @param {string} genesisHash
+ */
+export async function possessionProof(newKey, oldAccount, genesisHash) {
+	return toHex(await sign(newKey,
+		succession(genesisHash, oldAccount, newKey.account)));
+}
