@@ -47,7 +47,7 @@ export PATH="$work/bin:$PATH"
 tree=$work/tree
 mkdir -p "$tree/scripts" "$tree/src/base" "$tree/build/src/.deps"
 cp -r "$scripts/lint" "$scripts/lint.h" "$scripts/sources" "$scripts/ruff" \
-	"$tree/scripts"
+	"$scripts/npm-packages" "$scripts/web" "$tree/scripts"
 cp "$scripts/../.clang-tidy" "$tree"
 : >"$tree/configure.ac"
 echo 'enum err { ERR_OK };' >"$tree/src/base/error.h"
@@ -68,10 +68,10 @@ echo 'src/old.o: ../src/old.c' >"$tree/build/src/.deps/old.Po"
 printf '#!/bin/sh\nread name\n' >"$tree/src/old.sh"
 printf '/build\n' >"$tree/.gitignore"
 printf '%s\n' scripts/lint scripts/lint.h scripts/sources src/base/error.h \
-	src/old.c src/old.sh >"$tree/scripts/lint-older"
+	src/old.c src/old.sh scripts/npm-packages >"$tree/scripts/lint-older"
 git -C "$tree" init -q && commit first
 
-lint && [ "$(grep -c '^ok: .*, 0 files$' "$work/out")" = 4 ]
+lint && [ "$(grep -c '^ok: .*, 0 files$' "$work/out")" = 7 ]
 result $? "older files are left in peace"
 
 cp "$tree/src/old.c" "$tree/src/new.c"
@@ -92,7 +92,14 @@ result $? "new files are looked at, each by its linter, tests not by mypy"
 grep -qx 'ok: ruff, 2 files # SKIP npm cannot get ruff: ENOTFOUND' "$work/out"
 result $? "without the registry it says that it skips ruff"
 
-rm -r "$tree/tests" "$tree/src/new."*
+mkdir -p "$tree/src/web/vendor"
+touch "$tree/src/web/ours.js" "$tree/src/web/vendor/theirs.js"
+lint "$tree/src/web/ours.js" "$tree/src/web/vendor/theirs.js" &&
+	grep -q '^ok: eslint, 1 files # SKIP npm cannot get' "$work/out" &&
+	grep -q '^ok: tsc, 1 files # SKIP npm cannot get' "$work/out"
+result $? "and eslint and tsc, which are for the web app's own modules"
+
+rm -r "$tree/src/web" "$tree/tests" "$tree/src/new."*
 mkdir "$tree/src/room"
 mv "$tree/src/old.c" "$tree/src/room/moved.c"
 lint
@@ -105,6 +112,7 @@ printf '#!/bin/sh\necho "nobody ever wrote these words before"\n' \
 lint --older && [ "$(cat "$work/out")" = "came src/room/moved.c
 gone src/old.c" ] && [ "$(cat "$tree/scripts/lint-older")" = "scripts/lint
 scripts/lint.h
+scripts/npm-packages
 scripts/sources
 src/base/error.h
 src/old.sh

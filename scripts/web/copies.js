@@ -1,0 +1,56 @@
+// Name the files of src/web that differ from what they are made of, or write
+// them: vendor/ from the pinned packages, receipt.html from offline/. They are
+// committed so that building the project needs no npm.
+//
+// usage: NODE_PATH=PACKAGES node copies.js [--write]
+const { createHash } = require("crypto");
+const fs = require("fs");
+const { dirname } = require("path");
+const esbuild = require("esbuild-wasm");
+
+const read = (path) => fs.readFileSync(path, "utf8");
+
+function settle(path, content) {
+	if (fs.existsSync(path) && read(path) === content)
+		return;
+	if (process.argv.includes("--write")) {
+		fs.mkdirSync(dirname(path), { recursive: true });
+		fs.writeFileSync(path, content);
+		return;
+	}
+	console.log(`${path} differs from its source: scripts/lint --web-copies`);
+	process.exitCode = 1;
+}
+
+function policySource(text) {
+	return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+}
+
+async function receiptPage() {
+	// Not minified, so that whoever gets the file can read what it checks.
+	// ES2020 is the first edition with BigInt.
+	const { outputFiles: [{ text: script }] } = await esbuild.build({
+		entryPoints: ["src/web/offline/page.js"], bundle: true, write: false,
+		format: "iife", target: "es2020", legalComments: "none",
+	});
+	if (/<!--|<\/?script/i.test(script))
+		throw new Error("the script would end its element early");
+	const style = read("src/web/offline/page.css");
+	const parts = {
+		script,
+		style,
+		policy: "default-src 'none'; base-uri 'none'; img-src data:; " +
+			`script-src ${policySource(script)}; ` +
+			`style-src ${policySource(style)}`,
+		licences: ["hashes", "ed25519"].map((name) => `@noble/${name}\n` +
+			read(`src/web/vendor/${name}/LICENSE`)).join("\n\n"),
+	};
+	return read("src/web/offline/page.html")
+		.replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);
+}
+
+const vendored = read("src/web/vendor/Makefile.inc")
+	.matchAll(/src\/web\/vendor\/(\w+\/\S+)/g);
+for (const [path, name] of vendored)
+	settle(path, read(`${process.env.NODE_PATH}/@noble/${name}`));
+receiptPage().then((page) => settle("src/web/receipt.html", page));

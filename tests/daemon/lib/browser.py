@@ -1,0 +1,306 @@
+"""A headless Chromium with a profile of its own, driven through selenium.
+
+Leaving the `with` block fails the test when a page logged an error, broke its
+content security policy, or asked any origin but those that the test opened."""
+
+import base64
+import functools
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import urllib.parse
+
+from lib import processes
+from lib.basics import Failure, Skip, wait_until
+
+PHONE = (375, 740)
+DESKTOP = (1280, 800)
+# Resolves to loopback, but is no secure context as localhost is.
+PLAIN_HOST = "vote.test"
+WAIT_S = 60
+# Where Debian installs selenium; the python3 in PATH may not look there.
+DEBIAN_PACKAGES = "/usr/lib/python3/dist-packages"
+FLAGS = [
+    "--headless", "--disable-gpu", "--disable-quic", "--no-first-run",
+    "--disable-background-networking", "--disable-component-update",
+    "--disable-sync", "--disable-extensions", "--disable-dev-shm-usage",
+    "--no-proxy-server", "--hide-scrollbars",
+    f"--host-resolver-rules=MAP {PLAIN_HOST} 127.0.0.1, MAP * ~NOTFOUND, "
+    "EXCLUDE 127.0.0.1, EXCLUDE localhost"]
+# Chromium logs each refusal of a node, which pages expect and handle.
+REFUSAL = r"/api/\S+ - Failed to load resource: .* status of (?!500)"
+RUN = """const args = [...arguments], done = args.pop();
+(async () => { %s })().then(
+    (value) => done(JSON.stringify({ value }, (_, each) =>
+        typeof each === "bigint" ? String(each) : each)),
+    (error) => done(JSON.stringify({ error: `${error}\\n${error.stack}` })));"""
+
+
+def import_selenium():
+    if DEBIAN_PACKAGES not in sys.path:
+        sys.path.append(DEBIAN_PACKAGES)
+    try:
+        import selenium.webdriver
+    except ImportError as error:
+        raise Skip(f"{error}; scripts/bootstrap --tests installs it") from None
+    return selenium
+
+
+def find_program(name):
+    path = shutil.which(name)
+    if not path:
+        raise Skip(f"{name} is missing; scripts/bootstrap --tests installs it")
+    return path
+
+
+@functools.cache
+def axe_source(project):
+    """None when it cannot be had; the reason is printed once."""
+    done = subprocess.run([project / "scripts/npm-packages", "axe"],
+                          capture_output=True, text=True)
+    if done.returncode:
+        print(f"axe is skipped: {done.stderr.strip()}")
+        return None
+    return pathlib.Path(done.stdout.strip(),
+                        "axe-core/axe.min.js").read_text("utf-8")
+
+
+def origin_of(url):
+    parts = urllib.parse.urlsplit(url)
+    return f"{parts.scheme}://{parts.netloc}"
+
+
+class Browser:
+    running = 0
+
+    def __init__(self, context, size=PHONE, dark=False, lang="en"):
+        self.context = context
+        self.selenium = import_selenium()
+        self.folder = pathlib.Path(
+            tempfile.mkdtemp(prefix="browser", dir=context.folder))
+        self.downloads = self.folder / "downloads"
+        self.downloads.mkdir()
+        self.origins = set()
+        self.allowed = [REFUSAL]
+        self.driver = self.start()
+        Browser.running += 1
+        self.driver.set_script_timeout(3 * WAIT_S)
+        self.devtools("Browser.setDownloadBehavior", behavior="allow",
+                      downloadPath=str(self.downloads))
+        self.resize(size)
+        self.media(dark=dark)
+        self.language(lang)
+
+    def start(self):
+        webdriver = self.selenium.webdriver
+        options = webdriver.ChromeOptions()
+        options.binary_location = find_program("chromium")
+        options.accept_insecure_certs = True
+        options.ignore_local_proxy_environment_variables()
+        for flag in [*FLAGS, f"--user-data-dir={self.folder}/profile"]:
+            options.add_argument(flag)
+        if os.geteuid() == 0:
+            options.add_argument("--no-sandbox")
+        options.set_capability("goog:loggingPrefs",
+                               {"browser": "ALL", "performance": "ALL"})
+        # By the path of its log the runner knows it as this test's process.
+        service = webdriver.chrome.service.Service(
+            find_program("chromedriver"), service_args=[
+                f"--log-path={self.folder}/driver.log", "--log-level=WARNING"],
+            env={**os.environ, "XDG_CONFIG_HOME": str(self.folder)})
+        return webdriver.Chrome(service=service, options=options)
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, _kind, error, _traceback):
+        try:
+            if not error:
+                self.check()
+            elif not isinstance(error, Skip):
+                print(*self.complaints(), sep="\n")
+                print(self.screenshot(f"failed-{self.folder.name}"))
+        finally:
+            self.close()
+
+    def close(self):
+        """Chromium's helpers outlive it by a moment and become this process's
+        children. How they end says nothing about the project."""
+        self.driver.quit()
+        Browser.running -= 1
+        if not Browser.running:
+            wait_until("the browser has ended", WAIT_S, lambda: not [
+                process for process in processes.left_behind()
+                if process.name.startswith("chrom") and process.runs()])
+
+    def devtools(self, command, **params):
+        return self.driver.execute_cdp_cmd(command, params)
+
+    # --- The device
+
+    def resize(self, size):
+        self.devtools("Emulation.setDeviceMetricsOverride", width=size[0],
+                      height=size[1], deviceScaleFactor=1, mobile=size[0] < 600)
+
+    def media(self, dark=False, printed=False):
+        self.devtools(
+            "Emulation.setEmulatedMedia", media="print" if printed else "",
+            features=[{"name": "prefers-color-scheme",
+                       "value": "dark" if dark else "light"}])
+
+    def language(self, lang):
+        agent = self.devtools("Browser.getVersion")["userAgent"]
+        self.devtools("Emulation.setUserAgentOverride", userAgent=agent,
+                      acceptLanguage=lang)
+
+    def timezone(self, name):
+        self.devtools("Emulation.setTimezoneOverride", timezoneId=name)
+
+    def before_pages(self, script):
+        """Runs first in every page that is opened from now on."""
+        self.devtools("Page.addScriptToEvaluateOnNewDocument", source=script)
+
+    def wipe(self):
+        """Leave the page and forget all that pages stored."""
+        self.run("sessionStorage.clear()")
+        self.driver.get("about:blank")
+        for origin in self.origins:
+            self.devtools("Storage.clearDataForOrigin", origin=origin,
+                          storageTypes="all")
+
+    # --- What a person does
+
+    def open(self, url):
+        self.origins.add(origin_of(url))
+        self.driver.get(url)
+
+    def wait(self, what, test):
+        """Pages replace their elements at any time: that counts as not yet."""
+        errors = self.selenium.common.exceptions
+
+        def attempt():
+            try:
+                return test()
+            except (errors.StaleElementReferenceException,
+                    errors.ElementClickInterceptedException,
+                    errors.ElementNotInteractableException) as error:
+                raise Failure(error.msg) from None
+        return wait_until(what, WAIT_S, attempt, 0.1)
+
+    def shown(self, css):
+        for element in self.driver.find_elements("css selector", css):
+            if element.is_displayed():
+                return element
+        raise Failure(f"{css} is not shown")
+
+    def find(self, css):
+        return self.wait(f"{css} is shown", lambda: self.shown(css))
+
+    def click(self, css):
+        def clicked():
+            element = self.shown(css)
+            if not element.is_enabled():
+                return False
+            element.click()
+            return True
+        self.wait(f"{css} can be clicked", clicked)
+
+    def type(self, css, text):
+        """In place of what the field holds; for a file field, a path."""
+        field = self.find(css)
+        if field.get_dom_attribute("type") == "file":
+            field.send_keys(str(text))
+            return
+        field.clear()
+        # send_keys cannot type characters beyond U+FFFF.
+        self.run("args[0].focus()", field)
+        self.devtools("Input.insertText", text=text)
+
+    def text(self, css="body"):
+        return self.run("return args[0].innerText", self.find(css))
+
+    def wait_text(self, text, css="body"):
+        def says():
+            found = self.run("""return [...document.querySelectorAll(args[0])]
+                .map((element) => element.innerText).join("\\n")""", css)
+            if text not in found:
+                raise Failure(f"it says {found!r}")
+            return found
+        return self.wait(f"{css} says {text!r}", says)
+
+    def run(self, body, *args):
+        """The body of an async function of `args`, in the page. Its value comes
+        back as JSON does, a bigint as a string."""
+        answer = json.loads(self.driver.execute_async_script(RUN % body, *args))
+        if "error" in answer:
+            raise Failure(f"in the browser: {answer['error']}")
+        return answer.get("value")
+
+    def download(self, suffix):
+        """The next file that a page saves, moved to a folder of its own."""
+        path = self.wait(f"a {suffix} file is saved", lambda: next(
+            (path for path in self.downloads.glob(f"*{suffix}")
+             if path.stat().st_size), None))
+        return path.rename(
+            pathlib.Path(tempfile.mkdtemp(dir=self.folder), path.name))
+
+    # --- What is looked at
+
+    def screenshot(self, name):
+        """Of the whole page, kept in the build folder."""
+        path = pathlib.Path(self.context.build, "screenshots", f"{name}.png")
+        path.parent.mkdir(exist_ok=True)
+        page = self.devtools("Page.getLayoutMetrics")["cssContentSize"]
+        path.write_bytes(base64.b64decode(self.devtools(
+            "Page.captureScreenshot", captureBeyondViewport=True,
+            clip={**page, "scale": 1})["data"]))
+        return path
+
+    def axe(self):
+        """Fails when axe finds anything on the page as it is now."""
+        source = axe_source(self.context.source)
+        if not source:
+            return
+        if not self.run("return 'axe' in window"):
+            self.devtools("Runtime.evaluate", expression=source)
+        found = self.run("""
+            const { violations } = await axe.run({ preload: false,
+                resultTypes: ["violations"],
+                rules: { "target-size": { enabled: true } } });
+            return violations.flatMap(({ id, nodes }) => nodes.map((node) =>
+                `${id}: ${node.html}: ${node.failureSummary}`));""")
+        if found:
+            raise Failure("\n".join([f"axe, at {self.driver.current_url}:",
+                                     *found]))
+
+    def allow(self, pattern):
+        """Console errors that match are expected from now on."""
+        self.allowed.append(pattern)
+
+    def requests(self):
+        for entry in self.driver.get_log("performance"):
+            event = json.loads(entry["message"])["message"]
+            if event["method"] == "Network.requestWillBeSent":
+                yield event["params"]["request"]["url"]
+            elif event["method"] == "Network.webSocketCreated":
+                yield event["params"]["url"]
+
+    def complaints(self):
+        """Since the last call. A violated policy is an error on the console."""
+        errors = [entry["message"] for entry in self.driver.get_log("browser")
+                  if entry["level"] == "SEVERE"]
+        return [f"console: {error}" for error in errors if not any(
+            re.search(pattern, error) for pattern in self.allowed)] + \
+            [f"foreign request: {url}" for url in self.requests()
+             if url.startswith(("http", "ws")) and
+             origin_of(url) not in self.origins]
+
+    def check(self):
+        complaints = self.complaints()
+        if complaints:
+            raise Failure("\n".join(complaints))
