@@ -30,6 +30,9 @@ include proto/Makefile.inc
 include src/storage/Makefile.inc
 include net/Makefile.inc
 include src/web/Makefile.inc
+include src/web/offline/Makefile.inc
+include src/web/protocol/Makefile.inc
+include src/web/vendor/Makefile.inc
 include src/admin/Makefile.inc
 include src/node/Makefile.inc
 include src/node/archive/Makefile.inc

@@ -1,5 +1,8 @@
 EXTRA_DIST += .ci/run \
 	scripts/README.md \
+	scripts/axe/.npmrc \
+	scripts/axe/package-lock.json \
+	scripts/axe/package.json \
 	scripts/bootstrap \
 	scripts/check \
 	scripts/check-layers \
@@ -11,12 +14,19 @@ EXTRA_DIST += .ci/run \
 	scripts/lint-older \
 	scripts/lint.h \
 	scripts/mutants \
+	scripts/npm-packages \
 	scripts/ruff/.npmrc \
 	scripts/ruff/check.js \
 	scripts/ruff/package-lock.json \
 	scripts/ruff/package.json \
 	scripts/sample-election \
 	scripts/soak \
-	scripts/sources
+	scripts/sources \
+	scripts/web/.npmrc \
+	scripts/web/copies.js \
+	scripts/web/eslint.js \
+	scripts/web/package-lock.json \
+	scripts/web/package.json \
+	scripts/web/tsc.js
 
 TESTS += scripts/check-layers scripts/check-readmes

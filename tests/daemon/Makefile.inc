@@ -1,6 +1,7 @@
 EXTRA_DIST += tests/compat
 EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/basics.py \
+	tests/daemon/lib/browser.py \
 	tests/daemon/lib/closed.py \
 	tests/daemon/lib/decisions.py \
 	tests/daemon/lib/electorates.py \
