@@ -34,6 +34,7 @@ include src/web/offline/Makefile.inc
 include src/web/protocol/Makefile.inc
 include src/web/vendor/Makefile.inc
 include src/admin/Makefile.inc
+include src/http/Makefile.inc
 include src/node/Makefile.inc
 include src/node/archive/Makefile.inc
 include src/node/join/Makefile.inc

@@ -17,6 +17,7 @@ libadmin_a_SOURCES = \
 	src/admin/council_methods.c \
 	src/admin/delegation_methods.c \
 	src/admin/epoch_methods.c \
+	src/admin/event_pages.c \
 	src/admin/events.c \
 	src/admin/find_methods.c \
 	src/admin/genesis_json.h \
@@ -28,6 +29,7 @@ libadmin_a_SOURCES = \
 	src/admin/older.c src/admin/older.h \
 	src/admin/peercred.c src/admin/peercred.h \
 	src/admin/proof_methods.c \
+	src/admin/public.c src/admin/public.h \
 	src/admin/rows.c src/admin/rows.h \
 	src/admin/rpc.c \
 	src/admin/server.c src/admin/server.h \

@@ -560,6 +560,7 @@ static const struct cli_option UP_OPTIONS[] = {
 	 "start an EVM chain too (anvil), put the contracts on it and wait "
 	 "until it is open"},
 	{"second-chain", NULL, false, "and another one"},
+	{"tls", NULL, false, "serve HTTPS, with a self-signed certificate"},
 	{"set", "KEY=VALUE", true, "a line for each node's configuration"},
 	OPTIONS_END};
 static const struct cli_option STATUS_OPTIONS[] = {

@@ -3,6 +3,7 @@
 #include "admin/peercred.h"
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/clock.h"
 #include "base/limits.h"
 
 #include <errno.h>
@@ -10,6 +11,8 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
+
+#define PUBLIC_SLICE_US 1500u
 
 void conn_touch(struct admin_conn *c)
 {
@@ -59,8 +62,9 @@ void conn_write(struct admin_conn *c, const char *data, size_t size)
 
 	if (c->dead || c->closing)
 		return;
-	if (size <= c->server->output_bytes - waiting(c) &&
-	    waiting(c) <= c->server->output_bytes) {
+	/* The listener always reads, and gets little but what it asked for. */
+	if (c->is_public || (size <= c->server->output_bytes - waiting(c) &&
+			     waiting(c) <= c->server->output_bytes)) {
 		append(c, data, size);
 		return;
 	}
@@ -78,6 +82,8 @@ void conn_kill(struct admin_conn *c)
 	if (c->dead)
 		return;
 	c->dead = true;
+	if (c->is_public)
+		c->server->public_conn = NULL;
 	submit_forget(c);
 	events_forget(c);
 	ev_io_stop(loop, &c->read_io);
@@ -157,6 +163,7 @@ static void on_writable(struct ev_loop *loop, ev_io *w, int events)
  * for the next turn, so that one client cannot hold the loop. */
 static bool take_lines(struct admin_conn *c)
 {
+	const uint64_t until_us = clock_mono_us() + PUBLIC_SLICE_US;
 	size_t start = 0;
 	unsigned lines = 0;
 
@@ -179,7 +186,12 @@ static bool take_lines(struct admin_conn *c)
 		start += size + 1;
 		c->in_scanned = start;
 		lines++;
+		if (c->is_public && clock_mono_us() >= until_us)
+			break;
 	}
+	if (c->is_public && lines > 0)
+		rpc_notify(c, PUBLIC_TAKEN,
+			   json_pack("{s:i}", "lines", (int)lines));
 	if (start > 0) {
 		memmove(c->in, c->in + start, c->in_size - start);
 		c->in_size -= start;
@@ -271,7 +283,7 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int events)
 	digest(c);
 }
 
-void conn_new(struct admin_listener *listener, int fd)
+struct admin_conn *conn_new(struct admin_listener *listener, int fd)
 {
 	struct admin_server *server = listener->server;
 	struct admin_conn *c = mem_alloc(sizeof(*c));
@@ -301,6 +313,7 @@ void conn_new(struct admin_listener *listener, int fd)
 	ev_timer_init(&c->timer, on_more, 0., 0.);
 	c->read_io.data = c->write_io.data = c->timer.data = c;
 	ev_io_start(server->loop, &c->read_io);
+	return c;
 }
 
 static void conn_free(struct admin_conn *c)

@@ -26,7 +26,7 @@ static const char *const TYPE_NAMES[ADMIN_EVENT_TYPES] = {
 #undef TYPE_NAME
 };
 
-static const char *type_name(uint32_t type)
+const char *admin_event_name(uint32_t type)
 {
 	return type < ADMIN_EVENT_TYPES ? TYPE_NAMES[type] : NULL;
 }
@@ -101,7 +101,7 @@ static const char *param_name(struct governance_param_info *info,
 	return info->name;
 }
 
-static json_t *event_value(const struct admin_event *e)
+json_t *event_value(const struct admin_event *e)
 {
 	struct governance_param_info info;
 	json_t *o = json_object();
@@ -299,6 +299,7 @@ void admin_publish_block(struct admin_server *server, uint64_t height,
 		}
 	}
 	server->height = height;
+	public_changed(server);
 	/* It may have the transaction that peers are asked for. */
 	older_resume(server);
 }
@@ -306,6 +307,7 @@ void admin_publish_block(struct admin_server *server, uint64_t height,
 void admin_publish_later(struct admin_server *server, uint64_t height)
 {
 	server->height = height;
+	public_changed(server);
 	events_resume(server);
 }
 
@@ -313,6 +315,10 @@ void admin_publish(struct admin_server *server, const struct admin_event *event)
 {
 	if (server->subscriptions)
 		broadcast(server, event, 0);
+	public_changed(server);
+	if (server->public_conn && event->type != ADMIN_EVENT_PEER)
+		rpc_notify(server->public_conn, PUBLIC_NOTICE,
+			   event_value(event));
 }
 
 uint64_t events_resume_height(const struct admin_conn *c)
@@ -483,7 +489,8 @@ static enum err take_types(struct rpc_call *call, uint32_t *types)
 			t++;
 		if (t == ADMIN_EVENT_TYPES)
 			return names_unknown(&call->text, ERR_RPC_PARAMS,
-					     "type of event", name, type_name);
+					     "type of event", name,
+					     admin_event_name);
 		*types |= UINT32_C(1) << t;
 	}
 	return ERR_OK;

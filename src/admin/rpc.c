@@ -11,6 +11,9 @@
 
 #define CALL_US 3000u /* of the 5 ms that nothing may hold the loop */
 
+#define PUBLIC_PUT_OFF_MAX 192u /* the other places are the operator's */
+#define PUBLIC_RETRY_MS	   1000u
+
 static rpc_handler *const HANDLERS[RPC_METHOD_COUNT] = {
 #define RPC_HANDLER(symbol, name, role, audited, doc)                          \
 	[RPC_##symbol] = rpc_##symbol##_handler,
@@ -58,8 +61,19 @@ void rpc_answer(struct admin_conn *c, const struct rpc_id *id, json_t *result)
 	json_decref(line);
 }
 
-static json_t *error_value(enum err code, const char *text,
-			   uint32_t retry_after_ms, uint64_t from_height)
+void rpc_notify(struct admin_conn *c, const char *method, json_t *params)
+{
+	json_t *line = json_object();
+
+	json_put(line, "jsonrpc", json_string("2.0"));
+	json_put(line, "method", json_string(method));
+	json_put(line, "params", params);
+	write_json(c, line);
+	json_decref(line);
+}
+
+json_t *rpc_error_value(enum err code, const char *text,
+			uint32_t retry_after_ms, uint64_t from_height)
 {
 	const struct error_info *info = error_info(code);
 	json_t *error = json_object(), *data = json_object();
@@ -95,7 +109,7 @@ size_t rpc_error_line(char *out, size_t capacity, enum err code,
 		      const char *text, uint64_t from_height)
 {
 	json_t *line =
-		error_object(NULL, error_value(code, text, 0, from_height));
+		error_object(NULL, rpc_error_value(code, text, 0, from_height));
 	size_t size = json_dumpb(line, out, capacity - 1, JSON_COMPACT);
 
 	json_decref(line);
@@ -113,7 +127,9 @@ void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 	c->server->counters.errors++;
 	if (!id->present)
 		return;
-	line = error_object(id, error_value(code, text, retry_after_ms, 0));
+	if (c->is_public && !public_may_explain(code))
+		text = NULL;
+	line = error_object(id, rpc_error_value(code, text, retry_after_ms, 0));
 	write_json(c, line);
 	json_decref(line);
 }
@@ -282,27 +298,15 @@ enum err rpc_handle(struct rpc_call *call, enum rpc_method_id method)
 {
 	enum err e = HANDLERS[method](call);
 
+	if (!e && call->conn->is_public)
+		public_redact(call->result, method);
 	return method == RPC_EVENTS_UNSUBSCRIBE
 		       ? e
 		       : server_judge_unknown(call->server, e, &call->text);
 }
 
-static void call_method(struct rpc_call *call, enum rpc_method_id method)
+static void conclude(struct rpc_call *call, enum err e)
 {
-	enum err e;
-
-	if (call->method->role == RPC_OPERATE &&
-	    call->conn->role != RPC_OPERATE) {
-		e = ERR_RPC_FORBIDDEN;
-	} else {
-		e = check_params(call);
-		if (!e)
-			e = rpc_handle(call, method);
-		if (call->fetching)
-			e = older_put_off(call, method);
-	}
-	if (call->method->audited)
-		audit(call, e);
 	if (e) {
 		json_decref(call->result);
 		rpc_fail(call->conn, &call->id, e, call->text.text,
@@ -310,6 +314,45 @@ static void call_method(struct rpc_call *call, enum rpc_method_id method)
 	} else if (!call->later) {
 		rpc_answer(call->conn, &call->id, call->result);
 	}
+}
+
+static enum err check_role(struct rpc_call *call, enum rpc_method_id method)
+{
+	if (call->conn->is_public)
+		return public_may_call(method)
+			       ? ERR_OK
+			       : err_set(&call->text, ERR_RPC_FORBIDDEN,
+					 "%s is not public",
+					 call->method->name);
+	return call->method->role == RPC_OPERATE &&
+			       call->conn->role != RPC_OPERATE
+		       ? ERR_RPC_FORBIDDEN
+		       : ERR_OK;
+}
+
+static enum err put_off(struct rpc_call *call, enum rpc_method_id method)
+{
+	if (!call->conn->is_public ||
+	    call->server->older.count < PUBLIC_PUT_OFF_MAX)
+		return older_put_off(call, method);
+	call->retry_after_ms = PUBLIC_RETRY_MS;
+	return ERR_BUSY;
+}
+
+static void call_method(struct rpc_call *call, enum rpc_method_id method)
+{
+	enum err e = check_role(call, method);
+
+	if (!e)
+		e = check_params(call);
+	if (!e)
+		e = rpc_handle(call, method);
+	if (call->fetching)
+		e = put_off(call, method);
+	/* Strangers must not be able to fill the audit log. */
+	if (call->method->audited && !call->conn->is_public)
+		audit(call, e);
+	conclude(call, e);
 }
 
 /* SPEC JSON-RPC 2.0, 4: a string, a number without fraction, or null. */
@@ -352,13 +395,13 @@ static enum err take_request(struct rpc_call *call, const json_t *line,
 	if (params && !json_is_object(params))
 		return err_set(&call->text, ERR_RPC_PARAMS,
 			       "params must be an object");
+	call->params = params ? params : no_params;
 	*method = rpc_method_find(json_string_value(name),
 				  json_string_length(name));
 	if (*method == RPC_METHOD_COUNT)
 		return err_set(&call->text, ERR_RPC_METHOD, "\"%.64s\"",
 			       json_string_value(name));
 	call->method = rpc_method(*method);
-	call->params = params ? params : no_params;
 	return ERR_OK;
 }
 
@@ -368,6 +411,7 @@ void rpc_line(struct admin_conn *c, const char *text, size_t size)
 		.server = c->server, .conn = c, .began_us = clock_mono_us()};
 	enum rpc_method_id method = RPC_METHOD_COUNT;
 	json_t *line, *no_params;
+	rpc_handler *extra = NULL;
 	json_error_t why;
 	enum err e;
 
@@ -387,7 +431,12 @@ void rpc_line(struct admin_conn *c, const char *text, size_t size)
 	}
 	no_params = json_object();
 	e = take_request(&call, line, &method, no_params);
-	if (e) {
+	if (e == ERR_RPC_METHOD && c->is_public)
+		extra = public_handler(json_get_text(line, "method"));
+	if (extra) {
+		call.text.text[0] = '\0';
+		conclude(&call, extra(&call));
+	} else if (e) {
 		/* An object without an id may be a notification; one that is
 		 * no request at all is answered with id null. */
 		if (e == ERR_RPC_REQUEST && !call.id.present)

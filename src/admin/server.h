@@ -3,13 +3,15 @@
  * server.c listens and accepts; conn.c moves bytes and splits lines; rpc.c
  * turns a line into a call and a result into a line; submit.c keeps the
  * transactions that wait; events.c the subscriptions; older.c the calls that
- * wait for peers; *_methods.c answer. */
+ * wait for peers; public.c and event_pages.c serve the HTTP listener;
+ * *_methods.c answer. */
 #ifndef BCAI_ADMIN_SERVER_H
 #define BCAI_ADMIN_SERVER_H
 
 #include "admin/admin.h"
 #include "admin/commands.h"
 #include "admin/older.h"
+#include "admin/public.h"
 #include "base/lasting.h"
 
 #include <ev.h>
@@ -54,6 +56,7 @@ struct admin_conn {
 	uid_t uid;
 	pid_t pid;
 	enum rpc_role role;
+	bool is_public; /* the HTTP listener's: anybody may be asking */
 	char *in;
 	size_t in_size, in_capacity, in_scanned;
 	char *out;
@@ -101,11 +104,23 @@ struct older_calls {
 	ev_timer timer;
 };
 
+/* The events of one block, by position. */
+struct block_events {
+	uint64_t height; /* 0: none */
+	struct admin_event *list;
+	size_t count, capacity;
+	struct public_key told_by;
+};
+
 struct admin_server {
 	struct ev_loop *loop;
 	const struct admin_backend *backend;
 	void *ctx;
-	struct admin_listener operator_, readers;
+	struct admin_listener operator_, readers, public_;
+	struct admin_conn *public_conn; /* NULL: none */
+	admin_changed *changed;
+	void *changed_arg;
+	struct block_events paged;
 	uid_t owner;
 	gid_t group;
 	bool has_group;
@@ -128,7 +143,7 @@ struct admin_server {
 #define PENDING_NONE UINT32_MAX
 
 /* --- conn.c --- */
-void conn_new(struct admin_listener *listener, int fd);
+struct admin_conn *conn_new(struct admin_listener *listener, int fd);
 /* Queue bytes; beyond the bound the connection gets ERR_RPC_SLOW_READER and
  * is closed. `resume_height` goes into that error, 0 for none. */
 void conn_write(struct admin_conn *c, const char *data, size_t size);
@@ -168,6 +183,8 @@ void rpc_line(struct admin_conn *c, const char *line, size_t size);
 /* Run the handler of a checked call. */
 enum err rpc_handle(struct rpc_call *call, enum rpc_method_id method) MUST_USE;
 void rpc_answer(struct admin_conn *c, const struct rpc_id *id, json_t *result);
+/* Steals `params`. */
+void rpc_notify(struct admin_conn *c, const char *method, json_t *params);
 void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 	      const char *text, uint32_t retry_after_ms);
 /* The line of an error without an id; `from_height` 0 for none. Returns its
@@ -228,7 +245,19 @@ bool older_take_replay(struct admin_server *s, uint64_t ticket,
 		       const struct admin_submit_result *result);
 void older_resume(struct admin_server *server);
 
+/* --- public.c, event_pages.c --- */
+/* Of the methods that only the public connection has; NULL for others. */
+rpc_handler *public_handler(const char *method);
+/* Empty what is for the operator alone. */
+void public_redact(json_t *result, enum rpc_method_id method);
+/* Whether the public may see the context of this error. */
+bool public_may_explain(enum err code);
+void public_changed(const struct admin_server *server);
+rpc_handler event_page_handler;
+void event_pages_fini(struct admin_server *server);
+
 /* --- events.c --- */
+json_t *event_value(const struct admin_event *e);
 void events_init(struct admin_server *server);
 void events_fini(struct admin_server *server);
 void events_forget(struct admin_conn *c);

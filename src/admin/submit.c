@@ -284,8 +284,10 @@ static enum err submit(struct admin_conn *c, const struct submission *sub,
 	p->submitted = true;
 	p->finalized = sub->wait == ADMIN_WAIT_FINALIZED;
 	p->deadline_ms = clock_mono_ms() + sub->timeout_ms;
+	/* The listener limits each of its clients instead. */
 	s->backend->submit(s->ctx, bytes, sub->wait,
-			   (uint64_t)p->generation << 32 | slot, &c->submitted);
+			   (uint64_t)p->generation << 32 | slot,
+			   c->is_public ? NULL : &c->submitted);
 	return ERR_OK;
 }
 
@@ -371,7 +373,8 @@ bool submit_fast(struct admin_conn *c, const char *line, size_t size)
 	uint64_t id;
 	enum err e;
 
-	if (c->role != RPC_OPERATE || !SCAN(&s, "{\"jsonrpc\":\"2.0\",\"id\":"))
+	if ((c->role != RPC_OPERATE && !c->is_public) ||
+	    !SCAN(&s, "{\"jsonrpc\":\"2.0\",\"id\":"))
 		return false;
 	if (!scan_number(&s, &id) ||
 	    !SCAN(&s, ",\"method\":\"tx.submit\",\"params\":{\"tx\":\""))

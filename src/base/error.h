@@ -69,6 +69,17 @@
 	X(PROTOCOL_OLD, 110, "protocol_old",                                   \
 	  "the network has a version of the protocol that this program lacks", \
 	  "install a program that has it and start again; the data stays")     \
+	X(HTTP_REQUEST, 111, "bad_request", "the HTTP request is malformed",   \
+	  "the message says how")                                              \
+	X(HTTP_HOST, 112, "wrong_host",                                        \
+	  "this node does not serve that host name",                           \
+	  "its operator lists the names in http.hosts")                        \
+	X(HTTP_VERB, 113, "method_not_allowed",                                \
+	  "this path does not take that HTTP method",                          \
+	  "/api/openapi.json describes each path")                             \
+	X(HTTP_LIMIT, 114, "too_many_requests",                                \
+	  "this client or its network is over its limit",                      \
+	  "try again after retry_after_ms")                                    \
 	/* Peers. */                                                           \
 	X(PEER_MALFORMED, 200, "peer_malformed",                               \
 	  "a peer sent something that is not a message",                       \

@@ -21,6 +21,7 @@ enum log_level { LOG_ERROR, LOG_WARN, LOG_INFO, LOG_DEBUG };
 	X(STORAGE, "storage")                                                  \
 	X(CHAIN, "chain")                                                      \
 	X(ADMIN, "admin")                                                      \
+	X(HTTP, "http")                                                        \
 	X(CLI, "cli")
 
 enum log_subsystem {

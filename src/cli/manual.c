@@ -190,6 +190,28 @@ static const struct {
 			    "one peer (50000)"},
 	{"write_bytes", "what may wait to be written; above a quarter of it "
 			"nothing new is taken on"},
+	{"http.listen",
+	 "address:port of the HTTP listener, which serves the web app and the "
+	 "public API; empty: none. The keys http.KEY may also stand in a "
+	 "mapping http; in the environment they are BCAI_GOVD_HTTP_KEY"},
+	{"http.cert",
+	 "its certificate chain (PEM), for HTTPS; SIGHUP reads it again"},
+	{"http.key", "the certificate's key (PEM, not encrypted)"},
+	{"http.hosts", "a list of host names that it serves, besides "
+		       "addresses, localhost and the names in the certificate"},
+	{"http.trusted_proxies",
+	 "a list of addresses or ranges whose X-Forwarded-For is believed"},
+	{"http.web_root", "a folder to serve instead of the built-in web app"},
+	{"http.connections", "connections in all (30000)"},
+	{"http.timeout_ms",
+	 "how long a client may take to send or to read, or stay idle (15000)"},
+	{"http.client_connections",
+	 "connections of one IPv4 address or IPv6 /64 (8192); here and in the "
+	 "next four, 0 is no limit"},
+	{"http.prefix_connections", "connections of one /24 or /48 (16384)"},
+	{"http.client_rate", "requests a second of one client (2000)"},
+	{"http.prefix_rate", "requests a second of one prefix (4000)"},
+	{"http.submit_rate", "transactions a second of one client (300)"},
 	{"main_chain",
 	 "EVM chains, the main chain first, a list of mappings: chain_id; "
 	 "endpoints, a list of URLs; "

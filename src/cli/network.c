@@ -11,6 +11,7 @@
 #include "cli/render.h"
 #include "cli/setup.h"
 #include "crypto/keystore.h"
+#include "http/tls.h"
 
 #include <errno.h>
 #include <ftw.h>
@@ -23,6 +24,8 @@
 #include <unistd.h>
 
 #define STATE_FILE	 "testnet.json"
+#define TLS_CERT_FILE	 "cert.pem"
+#define TLS_KEY_FILE	 "key.pem"
 #define READY_TIMEOUT_MS 120000u
 #define KILL_TIMEOUT_MS	 10000u
 #define POLL_MS		 20u
@@ -43,6 +46,7 @@ static json_t *node_value(const struct network_node *n)
 	json_put(o, "socket", json_string(n->socket));
 	json_put(o, "pid", json_integer(n->pid));
 	json_put(o, "p2p", json_string(n->p2p));
+	json_put(o, "http", json_string(n->http));
 	json_put(o, "node_id", json_string(n->node_id));
 	return o;
 }
@@ -66,6 +70,8 @@ json_t *network_value(const struct network *net)
 	json_put(o, "chain_id", json_string(net->chain_id));
 	json_put(o, "nodes", list);
 	json_put(o, "keys", json_string(net->keys));
+	if (net->certificate[0])
+		json_put(o, "certificate", json_string(net->certificate));
 	if (net->chain_count > 0)
 		json_put(o, "chains", chains_value(net));
 	return o;
@@ -132,6 +138,7 @@ enum err network_load(struct network *net, const char *dir,
 	free(data);
 	copy_text(net->dir, sizeof(net->dir), o, "dir");
 	copy_text(net->keys, sizeof(net->keys), o, "keys");
+	copy_text(net->certificate, sizeof(net->certificate), o, "certificate");
 	copy_text(net->chain_id, sizeof(net->chain_id), o, "chain_id");
 	json_array_foreach (json_object_get(o, "nodes"), i, row) {
 		struct network_node *n = &net->nodes[net->count];
@@ -145,6 +152,7 @@ enum err network_load(struct network *net, const char *dir,
 		copy_text(n->dir, sizeof(n->dir), row, "dir");
 		copy_text(n->socket, sizeof(n->socket), row, "socket");
 		copy_text(n->p2p, sizeof(n->p2p), row, "p2p");
+		copy_text(n->http, sizeof(n->http), row, "http");
 		copy_text(n->node_id, sizeof(n->node_id), row, "node_id");
 		n->pid = (pid_t)json_get_number(row, "pid");
 		n->started = json_get_number(row, "started");
@@ -448,26 +456,73 @@ static enum err make_node(struct network *net, uint32_t index,
 	return e;
 }
 
-/* One port a node. All are held until every node has one. */
-static enum err take_ports(struct network *net, struct err_text *text)
+static enum err make_certificate(struct network *net, struct err_text *text)
 {
-	int held[NETWORK_NODES_MAX];
+	char key[FILE_PATH_BYTES];
+	enum err e = file_path(net->certificate, net->dir, TLS_CERT_FILE);
+
+	if (!e)
+		e = file_path(key, net->dir, TLS_KEY_FILE);
+	return e ? e : tls_make_local(net->certificate, key, text);
+}
+
+static bool has_setting(const struct network_spec *spec, const char *key)
+{
+	return spec->settings && strstr(spec->settings, key);
+}
+
+static void set_url(struct network_node *n, bool is_first,
+		    const struct network_spec *spec, unsigned port)
+{
+	const char *scheme =
+		spec->tls || has_setting(spec, "http.cert:") ? "https" : "http";
+
+	if (spec->http_listen && !spec->http_listen[0])
+		return;
+	if (spec->http_listen && is_first)
+		snprintf(n->http, sizeof(n->http), "%s://%s", scheme,
+			 spec->http_listen);
+	else
+		snprintf(n->http, sizeof(n->http), "%s://127.0.0.1:%u", scheme,
+			 port);
+}
+
+/* Two ports a node. All are held until every node has its own. */
+static enum err take_ports(struct network *net, const struct network_spec *spec,
+			   struct err_text *text)
+{
+	int held[2 * NETWORK_NODES_MAX];
 	uint32_t taken = 0;
 	enum err e = ERR_OK;
 
-	while (taken < net->count) {
+	while (taken < 2 * net->count) {
+		struct network_node *n = &net->nodes[taken / 2];
 		uint16_t port;
 
 		e = process_free_port(&port, &held[taken], text);
 		if (e)
 			break;
-		snprintf(net->nodes[taken].p2p, sizeof(net->nodes[taken].p2p),
-			 "127.0.0.1:%u", (unsigned)port);
-		taken++;
+		if (taken++ % 2)
+			set_url(n, n == net->nodes, spec, port);
+		else
+			snprintf(n->p2p, sizeof(n->p2p), "127.0.0.1:%u",
+				 (unsigned)port);
 	}
 	for (uint32_t i = 0; i < taken; i++)
 		close(held[i]);
 	return e;
+}
+
+static void write_http(FILE *f, const struct network *net,
+		       const struct network_node *n)
+{
+	if (n->http[0])
+		fprintf(f, "http.listen: \"%s\"\n", strrchr(n->http, '/') + 1);
+	if (net->certificate[0])
+		fprintf(f,
+			"http.cert: \"%s\"\nhttp.key: \"%s/" TLS_KEY_FILE
+			"\"\n",
+			net->certificate, net->dir);
 }
 
 static void write_chains(FILE *f, const struct network *net)
@@ -503,7 +558,8 @@ static enum err write_config(const struct network *net, uint32_t index,
 
 	assert(f);
 	fprintf(f, "node_name: %s\nlisten: \"%s\"\n", n->name, n->p2p);
-	if (!spec->settings || !strstr(spec->settings, "workers:"))
+	write_http(f, net, n);
+	if (!has_setting(spec, "workers:"))
 		fprintf(f, "workers: %ld\n", workers < 1 ? 1 : workers);
 	if (spec->settings)
 		fputs(spec->settings, f);
@@ -699,7 +755,7 @@ static enum err start_somewhere(struct network *net, const struct cli *cli,
 	enum err e = ERR_OK;
 
 	for (int i = 0; i < ADDRESS_TRIES; i++) {
-		e = take_ports(net, text);
+		e = take_ports(net, spec, text);
 		for (uint32_t n = 0; !e && n < net->count; n++)
 			e = write_config(net, n, spec, text);
 		if (!e)
@@ -742,6 +798,8 @@ enum err network_up(struct network *net, const struct cli *cli,
 		e = make_folder(net->keys, text);
 	if (!e)
 		e = make_all(net, spec, text);
+	if (!e && spec->tls)
+		e = make_certificate(net, text);
 	if (!e && spec->chains)
 		e = make_chains(net, spec, cli, text);
 	if (!e)

@@ -23,6 +23,7 @@ struct network_node {
 	char dir[FILE_PATH_BYTES];
 	char socket[FILE_PATH_BYTES];
 	char p2p[64];
+	char http[64]; /* URL; "" for none */
 	char node_id[2 * PUBLIC_KEY_BYTES + 1];
 	pid_t pid;
 	uint64_t started; /* in clock ticks since boot; 0: not running */
@@ -33,6 +34,7 @@ struct network_node {
 struct network {
 	char dir[FILE_PATH_BYTES];
 	char keys[FILE_PATH_BYTES];
+	char certificate[FILE_PATH_BYTES]; /* of all nodes; "" without TLS */
 	char chain_id[LIMIT_CHAIN_ID_BYTES + 1];
 	uint32_t count;
 	struct network_node nodes[NETWORK_NODES_MAX];
@@ -45,6 +47,9 @@ struct network_spec {
 	uint32_t validators;
 	uint32_t observers;
 	uint32_t chains; /* EVM chains beside the nodes */
+	bool tls;	 /* HTTPS, with a self-signed certificate */
+	/* Of the first node. NULL: any free port; "": no node listens. */
+	const char *http_listen;
 	/* Its accounts, parameters and chain id; the validators are added. */
 	struct genesis *genesis;
 	/* More lines for each config.yaml, "key: value\n"…; NULL for none. */

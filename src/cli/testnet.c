@@ -83,7 +83,7 @@ static enum err take_voters(struct cli *cli, struct genesis *genesis,
 
 /* --set KEY=VALUE… as lines of YAML; the caller frees. */
 static enum err take_settings(struct cli *cli, char **out,
-			      struct err_text *text)
+			      const char **http_listen, struct err_text *text)
 {
 	const char *pair;
 	size_t size = 0;
@@ -101,8 +101,11 @@ static enum err take_settings(struct cli *cli, char **out,
 				       "--set takes KEY=VALUE, not \"%.64s\"",
 				       pair);
 		}
-		fprintf(f, "%.*s: \"%s\"\n", (int)(equals - pair), pair,
-			equals + 1);
+		if (strncmp(pair, "http.listen=", strlen("http.listen=")) == 0)
+			*http_listen = equals + 1;
+		else
+			fprintf(f, "%.*s: \"%s\"\n", (int)(equals - pair), pair,
+				equals + 1);
 	}
 	fclose(f);
 	return ERR_OK;
@@ -133,6 +136,10 @@ static void show_network(struct cli *cli, const json_t *o)
 	printf("\ntry: export BCAI_GOV_DATA_DIR=%s/node0 BCAI_GOV_KEYS=%s\n"
 	       "     bcai-gov status\n",
 	       json_get_text(o, "dir"), json_get_text(o, "keys"));
+	row = json_array_get(json_object_get(o, "nodes"), 0);
+	if (json_get_text(row, "http")[0])
+		printf("     or open %s in a browser\n",
+		       json_get_text(row, "http"));
 }
 
 static int by_key(const void *a, const void *b)
@@ -177,6 +184,7 @@ static enum err up(struct cli *cli, struct network *net,
 {
 	const char *dir = cli_option(cli, "dir");
 	const char *name = cli_option(cli, "chain-id");
+	const char *http_listen = NULL;
 	uint64_t validators = 4, observers = 0;
 	char keys[FILE_PATH_BYTES], *settings = NULL;
 	enum err e;
@@ -201,7 +209,7 @@ static enum err up(struct cli *cli, struct network *net,
 	if (!e)
 		e = setup_council(cli, genesis, keys, text);
 	if (!e)
-		e = take_settings(cli, &settings, text);
+		e = take_settings(cli, &settings, &http_listen, text);
 	if (!e && take_chains(cli))
 		e = testchain_check(text);
 	if (!e) {
@@ -210,6 +218,8 @@ static enum err up(struct cli *cli, struct network *net,
 			.validators = (uint32_t)validators,
 			.observers = (uint32_t)observers,
 			.chains = take_chains(cli),
+			.tls = cli_flag(cli, "tls"),
+			.http_listen = http_listen,
 			.genesis = genesis,
 			.settings = settings,
 		};

@@ -53,11 +53,31 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(write_bytes, NUMBER, "268435456", 65536, 4294967296, "")             \
 	X(main_chain, CHAINS, "", 0, 0, "")
 
+/* The keys "http.KEY"; a file may also have them in a mapping `http`. */
+#define HTTP_PREFIX "http."
+#define HTTP_TABLE(X)                                                          \
+	X(listen, TEXT, "", 0, 0, "")                                          \
+	X(cert, TEXT, "", 0, 0, "")                                            \
+	X(key, TEXT, "", 0, 0, "")                                             \
+	X(hosts, TEXT, "", 0, 0, "")                                           \
+	X(trusted_proxies, TEXT, "", 0, 0, "")                                 \
+	X(web_root, TEXT, "", 0, 0, "")                                        \
+	X(connections, NUMBER, "30000", 1, 1000000, "")                        \
+	X(timeout_ms, NUMBER, "15000", 100, 600000, "")                        \
+	X(client_connections, NUMBER, "8192", 0, 1000000, "")                  \
+	X(prefix_connections, NUMBER, "16384", 0, 1000000, "")                 \
+	X(client_rate, NUMBER, "2000", 0, 1000000, "")                         \
+	X(prefix_rate, NUMBER, "4000", 0, 1000000, "")                         \
+	X(submit_rate, NUMBER, "300", 0, 1000000, "")
+
 enum config_key {
 #define CONFIG_ENUM(key, ...) KEY_##key,
 	CONFIG_TABLE(CONFIG_ENUM)
 #undef CONFIG_ENUM
-		KEY_COUNT
+#define HTTP_ENUM(key, ...) KEY_http_##key,
+		HTTP_TABLE(HTTP_ENUM)
+#undef HTTP_ENUM
+			KEY_COUNT
 };
 
 struct config_row {
@@ -72,6 +92,9 @@ static const struct config_row ROWS[KEY_COUNT] = {
 #define CONFIG_ROW(key, kind, value, least, most, words)                       \
 	{#key, KIND_##kind, value, UINT64_C(least), UINT64_C(most), words},
 	CONFIG_TABLE(CONFIG_ROW)
+#define HTTP_ROW(key, ...) CONFIG_ROW(http.key, __VA_ARGS__)
+		HTTP_TABLE(HTTP_ROW)
+#undef HTTP_ROW
 #undef CONFIG_ROW
 };
 
@@ -89,6 +112,9 @@ static void *field(struct config *c, enum config_key key)
 #define CONFIG_FIELD(name, ...) [KEY_##name] = &c->name,
 		CONFIG_TABLE(CONFIG_FIELD)
 #undef CONFIG_FIELD
+#define HTTP_FIELD(name, ...) [KEY_http_##name] = &c->http.name,
+			HTTP_TABLE(HTTP_FIELD)
+#undef HTTP_FIELD
 	};
 
 	return fields[key];
@@ -99,9 +125,15 @@ static bool is_scalar(enum config_key key)
 	return ROWS[key].kind == KIND_TEXT || ROWS[key].kind == KIND_NUMBER;
 }
 
+static const char *http_member(int key)
+{
+	return ROWS[key].key + strlen(HTTP_PREFIX);
+}
+
 static const char *nearest_key(const char *word)
 {
 	const char *best = ROWS[0].key;
+	size_t least;
 
 	for (int i = 1; i < KEY_COUNT; i++) {
 		if (nearest_distance(word, ROWS[i].key) <
@@ -113,7 +145,14 @@ static const char *nearest_key(const char *word)
 		    nearest_distance(word, best))
 			best = config_chain_member(i);
 	}
-	return best;
+	least = nearest_distance(word, best);
+	for (int i = KEY_http_listen; i < KEY_COUNT; i++) {
+		if (nearest_distance(word, http_member(i)) < least) {
+			least = nearest_distance(word, http_member(i));
+			best = ROWS[i].key;
+		}
+	}
+	return nearest_distance(word, "http") < least ? "http" : best;
 }
 
 static bool is_one_of(const char *value, const char *words)
@@ -324,15 +363,43 @@ struct file_config {
 	unsigned bootstrap_count;
 	struct config_chain_file *chains;
 	unsigned chain_count;
+	struct file_member {
+		char *value;
+		char **list;
+		unsigned count;
+	} http[KEY_COUNT];
 };
 
 static const cyaml_schema_value_t LIST_ENTRY = {
 	CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 1, 256),
 };
 
-static void fill_schema(cyaml_schema_field_t fields[KEY_COUNT + 1])
+static void fill_http_schema(cyaml_schema_field_t *mapping,
+			     cyaml_schema_field_t *members)
 {
-	memset(fields, 0, (KEY_COUNT + 1) * sizeof(fields[0]));
+	static const cyaml_schema_field_t TEXT = CYAML_FIELD_STRING_PTR(
+		"", CYAML_FLAG_OPTIONAL, struct file_member, value, 0, 4096);
+	static const cyaml_schema_field_t LIST = CYAML_FIELD_SEQUENCE_COUNT(
+		"", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
+		struct file_member, list, count, &LIST_ENTRY, 0, 64);
+
+	*mapping = (cyaml_schema_field_t)CYAML_FIELD_MAPPING(
+		"http", CYAML_FLAG_OPTIONAL, struct file_config, http, members);
+	for (int i = KEY_http_listen; i < KEY_COUNT; i++, members++) {
+		const uint32_t at =
+			(uint32_t)((size_t)i * sizeof(struct file_member));
+
+		*members = i == KEY_http_hosts || i == KEY_http_trusted_proxies
+				   ? LIST
+				   : TEXT;
+		members->key = http_member(i);
+		members->data_offset += at;
+		members->count_offset += at;
+	}
+}
+
+static void fill_schema(cyaml_schema_field_t fields[KEY_COUNT])
+{
 	for (int i = 0; i < KEY_COUNT; i++) {
 		cyaml_schema_field_t *f = &fields[i];
 
@@ -498,6 +565,35 @@ static enum err file_chain(struct config_set *set, const char *path,
 	return e ? key_problem(text, path, "main_chain", all.text) : ERR_OK;
 }
 
+/* A list becomes one text with commas, as a flag would give it. */
+static enum err file_http(struct config_set *set, const char *path,
+			  const struct file_config *file, int key,
+			  struct err_text *text)
+{
+	const struct file_member *m = &file->http[key];
+	struct err_text problem;
+	char *value = NULL;
+	size_t size;
+	FILE *f;
+	enum err e;
+
+	if (!m->value && !m->count)
+		return ERR_OK;
+	if (file->value[key])
+		return key_problem(text, path, ROWS[key].key,
+				   "the key is given below http: as well");
+	f = open_memstream(&value, &size);
+	assert(f);
+	fputs(m->value ? m->value : "", f);
+	for (unsigned i = 0; i < m->count; i++)
+		fprintf(f, "%s%s", i ? "," : "", m->list[i]);
+	fclose(f);
+	e = config_set_value(set, ROWS[key].key, value, CONFIG_FILE, &problem);
+	free(value);
+	return e ? key_problem(text, path, http_member(key), problem.text)
+		 : ERR_OK;
+}
+
 static enum err apply_file(struct config_set *set, const char *path,
 			   const struct file_config *file,
 			   struct err_text *text)
@@ -514,13 +610,15 @@ static enum err apply_file(struct config_set *set, const char *path,
 			       text);
 	for (unsigned i = 0; e == ERR_OK && i < file->chain_count; i++)
 		e = file_chain(set, path, &file->chains[i], text);
+	for (int i = KEY_http_listen; e == ERR_OK && i < KEY_COUNT; i++)
+		e = file_http(set, path, file, i, text);
 	return e;
 }
 
 enum err config_load_file(struct config_set *set, const char *path,
 			  struct err_text *text)
 {
-	cyaml_schema_field_t fields[KEY_COUNT + 1];
+	cyaml_schema_field_t fields[KEY_COUNT + 2] = {0}, http[KEY_COUNT] = {0};
 	const cyaml_schema_value_t top = {
 		CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct file_config,
 				    fields),
@@ -537,6 +635,7 @@ enum err config_load_file(struct config_set *set, const char *path,
 	enum err e;
 
 	fill_schema(fields);
+	fill_http_schema(&fields[KEY_COUNT], http);
 	errno = 0;
 	failed =
 		cyaml_load_file(path, &how, &top, (cyaml_data_t **)&file, NULL);
@@ -566,6 +665,8 @@ static bool key_of_variable(char *key, size_t room, const char *name,
 				 ? (char)(name[i] - 'A' + 'a')
 				 : name[i];
 	key[size] = '\0';
+	if (strncmp(key, "http_", strlen(HTTP_PREFIX)) == 0)
+		key[strlen("http")] = '.';
 	return true;
 }
 

@@ -6,6 +6,7 @@
 #define BCAI_NODE_CONFIG_H
 
 #include "base/error.h"
+#include "http/settings.h"
 #include "node/config_chain.h"
 
 #include <stdbool.h>
@@ -42,6 +43,7 @@ struct config {
 	uint64_t write_bytes;	  /* waiting to be written to the disk */
 	struct config_chain *main_chain[CONFIG_CHAINS_MAX];
 	unsigned main_chain_count;
+	struct http_settings http;
 };
 
 enum config_source {

@@ -4,6 +4,7 @@
 #include "base/files.h"
 #include "base/log.h"
 #include "crypto/sign.h"
+#include "http/http.h"
 #include "node/config.h"
 #include "node/node.h"
 
@@ -229,7 +230,8 @@ struct daemon {
 	struct arguments *arguments;
 	struct config_set *started; /* what the node runs with */
 	struct config_set *latest;  /* what the log follows; may be `started` */
-	bool again; /* another node follows the one that ended */
+	bool again;	   /* another node follows the one that ended */
+	struct http *http; /* NULL: none */
 };
 
 static void take_over(struct daemon *d, struct config_set *set)
@@ -239,8 +241,17 @@ static void take_over(struct daemon *d, struct config_set *set)
 	d->latest = set;
 }
 
+static void renew_certificate(const struct daemon *d)
+{
+	struct err_text text = {""};
+
+	if (d->http && http_renew(d->http, &text) != ERR_OK)
+		log_error(HTTP, "keeping the old certificate: %s", text.text);
+}
+
 /* Read everything again. What concerns the log is taken over and its file
- * opened anew; for the rest the node must start again. */
+ * opened anew, as is the certificate; for the rest the node must start again.
+ */
 static void on_hup(struct ev_loop *loop, ev_signal *w, int events)
 {
 	struct daemon *d = w->data;
@@ -250,6 +261,7 @@ static void on_hup(struct ev_loop *loop, ev_signal *w, int events)
 
 	(void)loop;
 	(void)events;
+	renew_certificate(d);
 	if (e == ERR_OK)
 		e = set_up_log(config_get(set), &text);
 	if (e != ERR_OK) {
@@ -288,7 +300,10 @@ static int run(struct daemon *daemon)
 	struct node *node = NULL;
 	enum err e = node_new(&node, loop, config, &text);
 
+	if (e == ERR_OK)
+		e = node_serve_http(node, &daemon->http, &text);
 	if (e != ERR_OK) {
+		node_free(&node);
 		log_error(NODE, "cannot start: %s (%d): %s",
 			  error_info(e)->sentence, (int)e, text.text);
 		if (config->log_file[0])
@@ -324,6 +339,18 @@ static int run(struct daemon *daemon)
 	return exit_code(e);
 }
 
+static int check(const struct config *config)
+{
+	struct err_text text = {""};
+	enum err e = http_check(&config->http, &text);
+
+	if (e == ERR_OK)
+		puts("the configuration is good");
+	else
+		fprintf(stderr, "bcai-govd: %s\n", text.text);
+	return exit_code(e);
+}
+
 /* Left to itself, glibc raises both thresholds as large blocks are freed, up to
  * 32 and 64 MiB, and then keeps the tables of votes that have ended. */
 static void return_freed_memory(void)
@@ -356,7 +383,7 @@ int main(int argc, char **argv)
 		fprintf(stderr, "bcai-govd: %s\n", text.text);
 		code = exit_code(e);
 	} else if (arguments.check) {
-		puts("the configuration is good");
+		code = check(config_get(set));
 	} else if ((e = crypto_init()) != ERR_OK) {
 		crypto_explain(&text, e);
 		fprintf(stderr, "bcai-govd: %s\n", text.text);
@@ -366,6 +393,7 @@ int main(int argc, char **argv)
 
 		while (daemon.again && code == EXIT_SUCCESS)
 			code = run(&daemon);
+		http_free(&daemon.http);
 	}
 	config_free(&set);
 	return code;

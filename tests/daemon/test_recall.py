@@ -89,7 +89,7 @@ def test_recall_second_process(context):
         copy(original, twin)
         done = subprocess.run(
             [os.path.join(context.build, "bcai-govd"), "--data-dir", twin,
-             "--set", "listen=127.0.0.1:0"],
+             "--set", "listen=127.0.0.1:0", "--set", "http.listen="],
             stdin=subprocess.DEVNULL, capture_output=True, text=True,
             timeout=30)
         if done.returncode != 20 or "another process" not in done.stderr:
