@@ -1,0 +1,150 @@
+/* The web app: built in, or from the folder http.web_root (SPEC http 7). */
+#include "http/assets.h"
+
+#include "base/arena.h"
+#include "base/files.h"
+#include "http/server.h"
+
+#include <gnutls/crypto.h>
+
+#define FILE_BYTES   (4u << 20)
+#define OFFLINE_PAGE "/receipt.html"
+#define POLICY_BASE                                                            \
+	"default-src 'none'; base-uri 'none'; form-action 'none'; "            \
+	"frame-ancestors 'none'; img-src 'self' data:"
+#define POLICY_APP                                                             \
+	POLICY_BASE                                                            \
+	"; script-src 'self'; style-src 'self'; connect-src 'self'; "          \
+	"worker-src 'self'; manifest-src 'self'; font-src 'self'"
+
+static const struct {
+	const char *ending, *type;
+} TYPES[] = {
+	{".html", "text/html; charset=utf-8"},
+	{".js", "text/javascript; charset=utf-8"},
+	{".mjs", "text/javascript; charset=utf-8"},
+	{".css", "text/css; charset=utf-8"},
+	{".json", TYPE_JSON},
+	{".webmanifest", "application/manifest+json"},
+	{".svg", "image/svg+xml"},
+	{".png", "image/png"},
+	{".jpg", "image/jpeg"},
+	{".ico", "image/x-icon"},
+	{".woff2", "font/woff2"},
+	{".pdf", "application/pdf"},
+};
+
+static const char *media_type(const char *path)
+{
+	const char *dot = strrchr(path, '.');
+
+	for (size_t i = 0; dot && i < sizeof(TYPES) / sizeof(TYPES[0]); i++) {
+		if (strcmp(dot, TYPES[i].ending) == 0)
+			return TYPES[i].type;
+	}
+	return "text/plain; charset=utf-8";
+}
+
+static struct buffer *built_in(struct http_server *s, const char *path)
+{
+	for (size_t i = 0; i < WEB_ASSET_COUNT; i++) {
+		const struct asset *a = &WEB_ASSETS[i];
+
+		if (strcmp(a->path, path) != 0)
+			continue;
+		if (!s->assets)
+			s->assets = mem_alloc(WEB_ASSET_COUNT *
+					      sizeof(struct buffer *));
+		if (!s->assets[i])
+			s->assets[i] = buffer_new(a->data, a->size);
+		return buffer_share(s->assets[i]);
+	}
+	return NULL;
+}
+
+void assets_free(struct http_server *s)
+{
+	for (size_t i = 0; s->assets && i < WEB_ASSET_COUNT; i++)
+		buffer_drop(&s->assets[i]);
+	free(s->assets);
+}
+
+static struct buffer *from_folder(const char *root, const char *path)
+{
+	char full[FILE_PATH_BYTES];
+	struct buffer *file;
+	uint8_t *data;
+	size_t size;
+
+	/* Neither ".." nor hidden files. */
+	if (path[0] != '/' || strstr(path, "/.") ||
+	    file_path(full, root, path + 1) ||
+	    file_read(&data, &size, full, FILE_BYTES, NULL))
+		return NULL;
+	file = buffer_new(data, size);
+	free(data);
+	return file;
+}
+
+static void allow_hash(struct buffer *policy, const char *text, size_t size)
+{
+	unsigned char hash[32];
+	const gnutls_datum_t raw = {hash, sizeof(hash)};
+	gnutls_datum_t base64;
+
+	if (gnutls_hash_fast(GNUTLS_DIG_SHA256, text, size, hash) ||
+	    gnutls_base64_encode2(&raw, &base64))
+		return;
+	buffer_print(policy, " 'sha256-%.*s'", (int)base64.size, base64.data);
+	gnutls_free(base64.data);
+}
+
+/* Allow the page's own inline elements of this name, and no others. */
+static void allow_inline(struct buffer *policy, const char *page,
+			 const char *element)
+{
+	char start[16], end[16];
+
+	snprintf(start, sizeof(start), "<%s", element);
+	snprintf(end, sizeof(end), "</%s>", element);
+	buffer_print(policy, "; %s-src", element);
+	while ((page = strstr(page, start)) && (page = strchr(page, '>'))) {
+		const char *text = page + 1;
+
+		page = strstr(text, end);
+		if (!page)
+			return;
+		allow_hash(policy, text, (size_t)(page - text));
+	}
+}
+
+static void set_offline_policy(struct request *r, const char *page)
+{
+	struct buffer *policy = buffer_new(POLICY_BASE, strlen(POLICY_BASE));
+
+	allow_inline(policy, page, "script");
+	allow_inline(policy, page, "style");
+	reply_header(r, "Content-Security-Policy", policy->data);
+	buffer_drop(&policy);
+}
+
+enum err assets_serve(struct request *r, struct err_text *text)
+{
+	struct http_server *s = r->connection->server;
+	const char *root = s->settings->web_root;
+	const char *path = strcmp(r->path, "/") == 0 ? "/index.html" : r->path;
+	struct buffer *file =
+		root[0] ? from_folder(root, path) : built_in(s, path);
+
+	if (!file)
+		return err_set(text, ERR_NOT_FOUND, "%.64s", path);
+	reply_body(r, MHD_HTTP_OK, media_type(path), file);
+	reply_header(r, "Referrer-Policy", "no-referrer");
+	reply_header(r, "Cross-Origin-Opener-Policy", "same-origin");
+	if (strcmp(path, OFFLINE_PAGE) == 0)
+		set_offline_policy(r, file->data);
+	else
+		reply_header(r, "Content-Security-Policy", POLICY_APP);
+	buffer_drop(&file);
+	return ERR_OK;
+}

@@ -1,0 +1,31 @@
+/* Bytes that grow, and that many connections may share. One thread only. */
+#ifndef BCAI_HTTP_BUFFER_H
+#define BCAI_HTTP_BUFFER_H
+
+#include <jansson.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct buffer {
+	char *data; /* followed by a NUL */
+	size_t size, capacity;
+	uint32_t references;
+	uint32_t holders; /* connections that answer for its memory */
+	char etag[35];	  /* empty until it is asked for */
+};
+
+struct buffer *buffer_new(const void *data, size_t size);
+struct buffer *buffer_share(struct buffer *b);
+/* Give up one reference, if there is one, and null it. */
+void buffer_drop(struct buffer **b);
+
+void buffer_add(struct buffer *b, const void *data, size_t size);
+void buffer_print(struct buffer *b, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+void buffer_add_json(struct buffer *b, const json_t *value);
+/* Remove the first `size` bytes. */
+void buffer_consume(struct buffer *b, size_t size);
+/* With its quotes. The buffer must not change afterwards. */
+const char *buffer_etag(struct buffer *b);
+
+#endif

@@ -1,0 +1,54 @@
+/* What one client and one network prefix may take (SPEC http 6).
+ *
+ * No I/O; the time is the caller's. */
+#ifndef BCAI_HTTP_CLIENTS_H
+#define BCAI_HTTP_CLIENTS_H
+
+#include "base/bucket.h"
+#include "http/ip.h"
+#include "http/settings.h"
+
+#include <uthash.h>
+
+/* Rates count in tenths of a request. */
+#define COST_FILE    1u
+#define COST_REQUEST 10u
+
+struct client {
+	struct client_key {
+		uint8_t salt[15]; /* so that nobody can aim at one hash bucket
+				   */
+		bool is_prefix;
+		struct ip ip;
+	} key;
+	struct client *prefix; /* valid while it has connections */
+	uint32_t connections;
+	struct bucket requests, submissions;
+	uint64_t round; /* of its last call to the node (calls.h) */
+	uint64_t idle_since_ms;
+	struct client *prev, *next; /* among those without connections */
+	UT_hash_handle hh;
+};
+
+struct clients {
+	const struct http_settings *settings; /* Borrowed. */
+	struct client_key salted;
+	struct client *by_key, *idle;
+	uint32_t idle_count;
+};
+
+void clients_init(struct clients *all, const struct http_settings *settings);
+/* After all have left. */
+void clients_fini(struct clients *all);
+
+/* Count a connection; NULL when the client or its prefix has too many. */
+struct client *client_enter(struct clients *all, struct ip ip, uint64_t now_ms);
+void client_leave(struct clients *all, struct client **client, uint64_t now_ms);
+
+/* 0, or the milliseconds to wait; then nothing was taken. */
+uint32_t client_spend(const struct clients *all, struct client *client,
+		      uint64_t cost, uint64_t now_ms);
+uint32_t client_submit(const struct clients *all, struct client *client,
+		       uint64_t now_ms);
+
+#endif

@@ -1,0 +1,175 @@
+#include "http/event.h"
+
+#include "admin/json.h"
+#include "admin/names.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define PAGE_EVENTS 128u
+
+const struct rpc_param STREAM_PARAMS[] = {
+	{"types", RPC_STRINGS, false, "absent: all but tally"},
+	{"account", RPC_HASH, false,
+	 "leave out events that name only other accounts"},
+	{"proposal", RPC_NUMBER, false,
+	 "leave out events that name another proposal"},
+	{"from_height", RPC_NUMBER, false,
+	 "begin with that block; absent: with the next one"},
+	{"from_position", RPC_NUMBER, false,
+	 "and in it with the event at that position"},
+	{NULL, RPC_STRING, false, NULL},
+};
+
+bool place_is_before(struct place a, struct place b)
+{
+	return a.height != b.height ? a.height < b.height
+				    : a.position < b.position;
+}
+
+struct place place_after(struct place p)
+{
+	return (struct place){p.height + (p.position == UINT32_MAX),
+			      p.position + 1};
+}
+
+void place_write_id(struct buffer *out, struct place next)
+{
+	buffer_print(out, "id: %" PRIu64 ":%" PRIu32 "\n",
+		     next.height - (next.position == 0), next.position - 1);
+}
+
+static bool parse_id(struct place *out, const char *id)
+{
+	uint64_t height, position;
+	char copy[48], *colon;
+
+	if (snprintf(copy, sizeof(copy), "%s", id) >= (int)sizeof(copy))
+		return false;
+	colon = strchr(copy, ':');
+	if (!colon)
+		return false;
+	*colon = '\0';
+	if (!parse_u64(copy, &height) || !parse_u64(colon + 1, &position) ||
+	    height == UINT64_MAX || position > UINT32_MAX)
+		return false;
+	*out = place_after((struct place){height, (uint32_t)position});
+	return true;
+}
+
+enum err place_parse(struct place *out, const json_t *params,
+		     const char *last_id, struct err_text *text)
+{
+	const uint64_t position = json_get_number(params, "from_position");
+	const bool has_height = json_object_get(params, "from_height") != NULL;
+	const bool has_id = last_id && last_id[0];
+
+	if (position > UINT32_MAX || (position > 0 && !has_height))
+		return err_set(text, ERR_RPC_PARAMS,
+			       "\"from_position\" needs \"from_height\" and is "
+			       "below 2^32");
+	*out = (struct place){json_get_number(params, "from_height"),
+			      (uint32_t)position};
+	/* A browser reconnects with the same query, so the header wins. */
+	if (has_id && !parse_id(out, last_id))
+		return err_set(text, ERR_RPC_PARAMS,
+			       "Last-Event-ID is not HEIGHT:POSITION");
+	if (out->height == 0 && (has_height || has_id))
+		*out = (struct place){1, 0};
+	return ERR_OK;
+}
+
+static const char *type_name(uint32_t type)
+{
+	return type == EVENT_TALLY ? "tally" : admin_event_name(type);
+}
+
+/* Above EVENT_TALLY when there is none. */
+static uint32_t type_of(const char *name)
+{
+	uint32_t type = 0;
+
+	while (type <= EVENT_TALLY && strcmp(type_name(type), name) != 0)
+		type++;
+	return type;
+}
+
+enum err filter_parse(struct filter *out, const json_t *params,
+		      struct err_text *text)
+{
+	const json_t *types = json_object_get(params, "types"), *item;
+	size_t i;
+
+	memset(out, 0, sizeof(*out));
+	out->types = json_array_size(types) ? 0 : EVENT_STORED_TYPES;
+	out->proposal = json_get_number(params, "proposal");
+	out->has_account =
+		json_get_key(json_object_get(params, "account"), &out->account);
+	json_array_foreach (types, i, item) {
+		const char *name = json_string_value(item);
+		const uint32_t type = type_of(name);
+
+		if (type > EVENT_TALLY)
+			return names_unknown(text, ERR_RPC_PARAMS,
+					     "type of event", name, type_name);
+		if (type == ADMIN_EVENT_PEER)
+			return err_set(text, ERR_RPC_PARAMS,
+				       "events about peers are not public");
+		out->types |= UINT64_C(1) << type;
+	}
+	return ERR_OK;
+}
+
+bool filter_passes(const struct filter *filter, const struct event *event)
+{
+	if (!(filter->types >> event->type & 1) ||
+	    (filter->proposal && event->proposal &&
+	     filter->proposal != event->proposal))
+		return false;
+	for (uint32_t i = 0; i < event->account_count; i++) {
+		if (public_key_equal(&filter->account, &event->accounts[i]))
+			return true;
+	}
+	return !filter->has_account || event->account_count == 0;
+}
+
+void event_init(struct event *event, const json_t *value)
+{
+	static const char *const ACCOUNTS[EVENT_ACCOUNTS] = {
+		"account", "to", "author", "signer"};
+
+	memset(event, 0, sizeof(*event));
+	event->type = type_of(json_get_text(value, "type"));
+	event->proposal = json_get_number(value, "proposal");
+	for (size_t i = 0; i < EVENT_ACCOUNTS; i++)
+		event->account_count +=
+			json_get_key(json_object_get(value, ACCOUNTS[i]),
+				     &event->accounts[event->account_count]);
+	event->text = buffer_new("", 0);
+	if (json_object_get(value, "position")) {
+		event->place = place_of(value);
+		place_write_id(event->text, place_after(event->place));
+	}
+	buffer_print(event->text, "data: ");
+	buffer_add_json(event->text, value);
+	buffer_print(event->text, "\n\n");
+}
+
+json_t *page_params(const struct filter *filter, struct place from)
+{
+	json_t *o = json_object();
+
+	json_put(o, "from_height", json_u64(from.height));
+	json_put(o, "from_position", json_u64(from.position));
+	json_put(o, "types", json_u64(filter->types));
+	json_put(o, "proposal", json_u64(filter->proposal));
+	json_put(o, "account", json_key(&filter->account));
+	json_put(o, "limit", json_u64(PAGE_EVENTS));
+	return o;
+}
+
+struct place place_of(const json_t *value)
+{
+	return (struct place){json_get_number(value, "height"),
+			      (uint32_t)json_get_number(value, "position")};
+}

@@ -1,0 +1,274 @@
+/* The listener's thread, and all that crosses to it from the node's. */
+#include "http/http.h"
+
+#include "admin/public.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/files.h"
+#include "base/log.h"
+#include "http/head.h"
+#include "http/server.h"
+#include "http/streams.h"
+
+#include <errno.h>
+#include <netdb.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <unistd.h>
+
+struct http {
+	struct http_server server;
+	pthread_t thread;
+	bool is_running;
+	/* The node's thread writes these, then sends `mail`. */
+	ev_async mail;
+	_Atomic uint64_t height;
+	_Atomic int new_link; /* -1: none */
+	struct tls *_Atomic new_tls;
+	_Atomic bool must_stop;
+};
+
+/* --- Settings --- */
+
+static enum err check_hosts(const char *list, struct err_text *text)
+{
+	char name[HTTP_HOST_BYTES];
+
+	for (size_t size; (size = list_word(&list)); list += size) {
+		if (!host_name(name, list, size))
+			return err_set(text, ERR_CONFIG,
+				       "http.hosts: \"%.*s\" is not a host "
+				       "name like vote.example.org",
+				       (int)size, list);
+	}
+	return ERR_OK;
+}
+
+static enum err take_settings(struct http_server *s, struct err_text *text)
+{
+	const struct http_settings *c = s->settings;
+	enum err e = ip_ranges_parse(&s->proxies, c->trusted_proxies, text);
+
+	if (!e)
+		e = check_hosts(c->hosts, text);
+	if (!e && c->web_root[0] && !file_is_there(c->web_root, "index.html"))
+		e = err_set(text, ERR_CONFIG,
+			    "http.web_root: there is no index.html in %s",
+			    c->web_root);
+	if (!e && (c->cert[0] || c->key[0]))
+		e = tls_load(&s->tls, c->cert, c->key, text);
+	return e;
+}
+
+enum err http_check(const struct http_settings *settings, struct err_text *text)
+{
+	struct http_server s = {.settings = settings};
+	struct addrinfo *address;
+	enum err e;
+
+	if (!settings->listen[0])
+		return ERR_OK;
+	e = accept_resolve(&address, settings->listen, text);
+	if (e)
+		return e;
+	freeaddrinfo(address);
+	e = take_settings(&s, text);
+	if (!e && s.tls)
+		e = tls_check_dates(s.tls, clock_wall_ms(), text);
+	tls_free(&s.tls);
+	return e;
+}
+
+/* --- The listener's thread --- */
+
+static void on_mail(struct ev_loop *loop, ev_async *w, int events)
+{
+	struct http *h = w->data;
+	struct http_server *s = &h->server;
+	struct tls *tls = atomic_exchange(&h->new_tls, NULL);
+	const int fd = atomic_exchange(&h->new_link, -1);
+
+	(void)events;
+	if (tls) {
+		shards_retire(s);
+		tls_free(&s->tls);
+		s->tls = tls;
+	}
+	if (fd >= 0)
+		calls_attach(s->calls, fd);
+	streams_advance(s->streams);
+	if (h->must_stop)
+		ev_break(loop, EVBREAK_ALL);
+}
+
+static void on_notice(void *arg, const json_t *event)
+{
+	const struct http_server *s = arg;
+
+	streams_notice(s->streams, event);
+}
+
+static void on_detached(void *arg)
+{
+	const struct http_server *s = arg;
+
+	streams_end(s->streams, NULL);
+}
+
+static void *run(void *loop)
+{
+	pthread_setname_np(pthread_self(), "http");
+	ev_run(loop, 0);
+	return NULL;
+}
+
+/* --- The node's thread --- */
+
+static enum err start_thread(struct http *h, struct err_text *text)
+{
+	sigset_t all, before;
+	int failed;
+
+	/* The table fills its rows on first use; from now on it is only read.
+	 */
+	for (int i = 0; i < RPC_METHOD_COUNT; i++)
+		rpc_method((enum rpc_method_id)i);
+	sigfillset(&all);
+	pthread_sigmask(SIG_SETMASK, &all, &before);
+	failed = pthread_create(&h->thread, NULL, run, h->server.loop);
+	pthread_sigmask(SIG_SETMASK, &before, NULL);
+	h->is_running = !failed;
+	return failed ? file_fail(text, failed, "start", "the HTTP thread")
+		      : ERR_OK;
+}
+
+static struct http *assemble(struct ev_loop *loop,
+			     const struct http_settings *settings)
+{
+	struct http *h = mem_alloc(sizeof(*h));
+	struct http_server *s = &h->server;
+	const struct calls_hooks hooks = {on_notice, on_detached, s};
+
+	s->loop = loop;
+	s->settings = settings;
+	clients_init(&s->clients, settings);
+	s->calls = calls_new(loop, &hooks);
+	s->streams = streams_new(loop, s->calls, &h->height);
+	h->new_link = -1;
+	ev_async_init(&h->mail, on_mail);
+	ev_set_priority(&h->mail, EV_MAXPRI);
+	h->mail.data = h;
+	ev_async_start(loop, &h->mail);
+	return h;
+}
+
+enum err http_new(struct http **out, const struct http_settings *settings,
+		  struct err_text *text)
+{
+	struct ev_loop *loop = ev_loop_new(EVBACKEND_EPOLL);
+	struct err_text dates;
+	struct http *h;
+	enum err e;
+
+	if (!loop)
+		return file_fail(text, errno, "make", "the HTTP loop");
+	h = assemble(loop, settings);
+	e = take_settings(&h->server, text);
+	/* An expired certificate must not keep a validator from starting. */
+	if (!e && h->server.tls &&
+	    tls_check_dates(h->server.tls, clock_wall_ms(), &dates))
+		log_warn(HTTP, "%s", dates.text);
+	if (!e)
+		e = accept_open(&h->server, text);
+	if (e)
+		http_free(&h);
+	*out = h;
+	return e;
+}
+
+static void on_changed(void *arg, uint64_t height)
+{
+	struct http *h = arg;
+
+	calls_invalidate(h->server.calls);
+	h->height = height;
+	ev_async_send(h->server.loop, &h->mail);
+}
+
+static void offer_link(struct http *h, int fd)
+{
+	const int unused = atomic_exchange(&h->new_link, fd);
+
+	if (unused >= 0)
+		close(unused);
+}
+
+static void offer_tls(struct http *h, struct tls *tls)
+{
+	struct tls *unused = atomic_exchange(&h->new_tls, tls);
+
+	tls_free(&unused);
+}
+
+enum err http_attach(struct http *h, struct admin_server *server,
+		     struct err_text *text)
+{
+	int pair[2];
+
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0,
+		       pair) != 0)
+		return file_fail(text, errno, "connect", "the HTTP listener");
+	admin_public_open(server, pair[0], on_changed, h);
+	offer_link(h, pair[1]);
+	ev_async_send(h->server.loop, &h->mail);
+	return h->is_running ? ERR_OK : start_thread(h, text);
+}
+
+enum err http_renew(struct http *h, struct err_text *text)
+{
+	const struct http_settings *c = h->server.settings;
+	struct tls *tls;
+	enum err e;
+
+	if (!c->cert[0])
+		return ERR_OK;
+	e = tls_load(&tls, c->cert, c->key, text);
+	if (!e)
+		e = tls_check_dates(tls, clock_wall_ms(), text);
+	if (e) {
+		tls_free(&tls);
+		return e;
+	}
+	offer_tls(h, tls);
+	ev_async_send(h->server.loop, &h->mail);
+	return ERR_OK;
+}
+
+static void close_server(struct http_server *s)
+{
+	accept_close(s);
+	calls_attach(s->calls, -1);
+	shards_close(s);
+	streams_free(&s->streams);
+	calls_free(&s->calls);
+	clients_fini(&s->clients);
+	assets_free(s);
+	buffer_drop(&s->openapi);
+	tls_free(&s->tls);
+	ev_loop_destroy(s->loop);
+}
+
+void http_free(struct http **h)
+{
+	if (!*h)
+		return;
+	(*h)->must_stop = true;
+	ev_async_send((*h)->server.loop, &(*h)->mail);
+	if ((*h)->is_running)
+		pthread_join((*h)->thread, NULL);
+	offer_link(*h, -1);
+	offer_tls(*h, NULL);
+	close_server(&(*h)->server);
+	free(*h);
+	*h = NULL;
+}

@@ -1,0 +1,42 @@
+/* Addresses of clients and proxies. No I/O. */
+#ifndef BCAI_HTTP_IP_H
+#define BCAI_HTTP_IP_H
+
+#include "base/error.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/socket.h>
+
+#define IP_RANGES_MAX 64u
+
+struct ip {
+	uint8_t b[16]; /* IPv4 as ::ffff:a.b.c.d */
+};
+
+struct ip_ranges {
+	struct ip first[IP_RANGES_MAX];
+	unsigned bits[IP_RANGES_MAX];
+	unsigned count;
+};
+
+/* An address, in brackets or not; a port behind it is ignored. */
+bool ip_parse(struct ip *out, const char *text, size_t size);
+struct ip ip_of_socket(const struct sockaddr_storage *address);
+/* The first bits alone, as many as are given for its family. */
+struct ip ip_prefix(struct ip ip, unsigned v4_bits, unsigned v6_bits);
+
+/* "10.0.0.0/8, ::1"; ERR_CONFIG. */
+enum err ip_ranges_parse(struct ip_ranges *out, const char *list,
+			 struct err_text *text) MUST_USE;
+bool ip_ranges_have(const struct ip_ranges *ranges, struct ip ip);
+/* Apply one X-Forwarded-For line of a trusted proxy to *client; lines go in
+ * their order. */
+void ip_forwarded(struct ip *client, struct ip proxy,
+		  const struct ip_ranges *trusted, const char *line);
+
+/* Skip commas and blanks at *list; the length of the word there, 0 at the end.
+ */
+size_t list_word(const char **list);
+
+#endif

@@ -1,0 +1,127 @@
+/* Replies: their status and the headers that all of them carry. */
+#include "http/server.h"
+
+#include "base/assert.h"
+
+static const struct {
+	enum err code;
+	unsigned status;
+} STATUSES[] = {
+	{ERR_OK, 200},
+	{ERR_RPC_PARSE, 400},
+	{ERR_RPC_REQUEST, 400},
+	{ERR_RPC_PARAMS, 400},
+	{ERR_HTTP_REQUEST, 400},
+	{ERR_MALFORMED, 400},
+	{ERR_RPC_FORBIDDEN, 403},
+	{ERR_NOT_FOUND, 404},
+	{ERR_HTTP_VERB, 405},
+	{ERR_PRUNED, 410},
+	{ERR_RPC_TOO_LARGE, 413},
+	{ERR_TOO_LARGE, 413},
+	{ERR_HTTP_HOST, 421},
+	{ERR_HTTP_LIMIT, 429},
+	{ERR_RATE_LIMITED, 429},
+	{ERR_RPC_INTERNAL, 500},
+	{ERR_DATA_DAMAGED, 500},
+	{ERR_IO, 500},
+	{ERR_CHAIN_UNREACHABLE, 502},
+	{ERR_CHAIN_WRONG_ID, 502},
+	{ERR_CHAIN_ANSWER, 502},
+	{ERR_CHAIN_REFUSED, 502},
+	{ERR_NOT_READY, 503},
+	{ERR_SHUTTING_DOWN, 503},
+	{ERR_BUSY, 503},
+	{ERR_RPC_BUSY, 503},
+	{ERR_TIMEOUT, 504},
+};
+
+/* SPEC http 2 */
+unsigned reply_status(enum err code)
+{
+	static const char UNKNOWN[] = "unknown_";
+
+	for (size_t i = 0; i < sizeof(STATUSES) / sizeof(STATUSES[0]); i++) {
+		if (STATUSES[i].code == code)
+			return STATUSES[i].status;
+	}
+	return strncmp(error_name(code), UNKNOWN, strlen(UNKNOWN)) == 0 ? 404
+									: 422;
+}
+
+void reply_header(struct request *r, const char *name, const char *value)
+{
+	const char *old = MHD_get_response_header(r->response, name);
+
+	if (old)
+		MHD_del_response_header(r->response, name, old);
+	MHD_add_response_header(r->response, name, value);
+}
+
+void reply_with(struct request *r, unsigned status, const char *type,
+		struct MHD_Response *response)
+{
+	assert(response && !r->response);
+	r->status = status;
+	r->response = response;
+	reply_header(r, "Content-Type", type);
+	reply_header(r, "Cache-Control", "no-cache");
+	reply_header(r, "X-Content-Type-Options", "nosniff");
+	reply_header(r, "Content-Security-Policy",
+		     "default-src 'none'; frame-ancestors 'none'");
+	if (r->connection->server->tls)
+		reply_header(r, "Strict-Transport-Security",
+			     "max-age=31536000");
+	/* There are no cookies and no sessions: only signatures authorise. */
+	if (r->route->class != ROUTE_FILE)
+		reply_header(r, "Access-Control-Allow-Origin", "*");
+	connection_resume(r->connection);
+}
+
+static void drop_body(void *arg)
+{
+	struct buffer *body = arg;
+
+	buffer_drop(&body);
+}
+
+void reply_body(struct request *r, unsigned status, const char *type,
+		struct buffer *body)
+{
+	const bool has_etag =
+		status == MHD_HTTP_OK && strcmp(r->verb, "POST") != 0;
+	const char *known = request_header(r, "If-None-Match");
+
+	if (has_etag && known &&
+	    (strstr(known, buffer_etag(body)) || strcmp(known, "*") == 0))
+		status = MHD_HTTP_NOT_MODIFIED;
+	reply_with(
+		r, status, type,
+		MHD_create_response_from_buffer_with_free_callback_cls(
+			body->size, body->data, drop_body, buffer_share(body)));
+	if (has_etag)
+		reply_header(r, "ETag", buffer_etag(body));
+	connection_allow(r->connection, body->size);
+	connection_hold(r->connection, body);
+}
+
+void reply_answer(void *r, const struct answer *answer)
+{
+	char seconds[16];
+
+	reply_body(r, reply_status(answer->code), TYPE_JSON, answer->body);
+	if (answer->retry_after_ms == 0)
+		return;
+	snprintf(seconds, sizeof(seconds), "%u",
+		 (answer->retry_after_ms + 999) / 1000);
+	reply_header(r, "Retry-After", seconds);
+}
+
+void reply_error(struct request *r, enum err code, const char *text,
+		 uint32_t retry_after_ms)
+{
+	struct answer a = answer_of_error(code, text, retry_after_ms);
+
+	reply_answer(r, &a);
+	buffer_drop(&a.body);
+}

@@ -1,0 +1,235 @@
+/* One request, from its head to its end. The library calls request_on_data for
+ * the head, for each piece of the body, and then until it gets a reply. */
+#include "http/server.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "http/head.h"
+#include "http/params.h"
+
+#define CROWDED_RETRY_MS 5000u
+
+const char *request_header(const struct request *r, const char *name)
+{
+	return MHD_lookup_connection_value(r->connection->mhd, MHD_HEADER_KIND,
+					   name);
+}
+
+/* --- The head --- */
+
+struct head_reading {
+	const struct connection *connection;
+	struct head head;
+	struct ip client;
+};
+
+static enum MHD_Result on_header(void *arg, enum MHD_ValueKind kind,
+				 const char *name, const char *value)
+{
+	struct head_reading *h = arg;
+	const struct connection *c = h->connection;
+
+	(void)kind;
+	head_add(&h->head, name, value);
+	/* 0.9.75 appends a folded line to the header's name, which could forge
+	 * or hide a Content-Length. That moves the name behind its value. */
+	if ((uintptr_t)name > (uintptr_t)value)
+		h->head.fault = "a header is folded over several lines";
+	if (c->is_proxy && strcasecmp(name, "X-Forwarded-For") == 0)
+		ip_forwarded(&h->client, c->peer, &c->server->proxies, value);
+	return MHD_YES;
+}
+
+static bool is_our_host(const struct http_server *s, const char *host)
+{
+	char name[HTTP_HOST_BYTES];
+
+	return host_name(name, host, strlen(host)) &&
+	       (host_is_listed(name, s->settings->hosts) ||
+		(s->tls && tls_has_name(s->tls, name)));
+}
+
+static enum err take_head(struct request *r, struct err_text *text)
+{
+	struct connection *c = r->connection;
+	struct head_reading h = {.connection = c, .client = c->peer};
+	enum err e;
+
+	MHD_get_connection_values(c->mhd, MHD_HEADER_KIND, on_header, &h);
+	e = head_check(&h.head, strcmp(r->verb, "POST") == 0, text);
+	if (e)
+		return e;
+	if (!is_our_host(c->server, h.head.host))
+		return err_set(text, ERR_HTTP_HOST, "\"%.64s\"", h.head.host);
+	if (c->is_proxy)
+		c->client = client_enter(&c->server->clients, h.client,
+					 clock_mono_ms());
+	return c->client
+		       ? ERR_OK
+		       : err_set(text, ERR_HTTP_LIMIT, "too many connections");
+}
+
+static struct request *begin(struct MHD_Connection *mhd, const char *verb,
+			     const char *path)
+{
+	struct request *r = mem_alloc(sizeof(*r));
+	struct err_text text = {""};
+	enum err e;
+
+	r->connection =
+		MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_SOCKET_CONTEXT)
+			->socket_context;
+	r->verb = verb;
+	r->path = path;
+	r->route = route_find(path);
+	connection_set_idle(r->connection, false);
+	connection_allow(r->connection, 0);
+	e = take_head(r, &text);
+	if (e) {
+		reply_error(r, e, text.text,
+			    e == ERR_HTTP_LIMIT ? CROWDED_RETRY_MS : 0);
+		/* Where its body ends is not known. */
+		reply_header(r, "Connection", "close");
+	}
+	return r;
+}
+
+/* --- Parameters --- */
+
+struct query_reading {
+	json_t *params;
+	const struct rpc_param *known;
+	struct err_text *text;
+	enum err error;
+};
+
+static enum MHD_Result on_argument(void *arg, enum MHD_ValueKind kind,
+				   const char *name, size_t name_size,
+				   const char *value, size_t value_size)
+{
+	struct query_reading *q = arg;
+
+	(void)kind;
+	if (strlen(name) != name_size || (value && strlen(value) != value_size))
+		q->error =
+			err_set(q->text, ERR_RPC_PARAMS, "the query has a NUL");
+	else if (name[0] && !value)
+		q->error = err_set(q->text, ERR_RPC_PARAMS,
+				   "\"%.64s\" has no value", name);
+	else if (value)
+		q->error =
+			params_add(q->params, q->known, name, value, q->text);
+	return q->error ? MHD_NO : MHD_YES;
+}
+
+enum err request_params(const struct request *r, json_t **out,
+			const struct rpc_param *known, struct err_text *text)
+{
+	struct query_reading q = {json_object(), known, text, ERR_OK};
+	const struct buffer *body = r->connection->held;
+
+	MHD_get_connection_values_n(r->connection->mhd, MHD_GET_ARGUMENT_KIND,
+				    on_argument, &q);
+	if (!q.error && body)
+		q.error =
+			params_add_body(q.params, body->data, body->size, text);
+	if (q.error)
+		json_decref(q.params);
+	else
+		*out = q.params;
+	return q.error;
+}
+
+void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
+		 void (*done)(void *r, const struct answer *answer))
+{
+	const struct question question = {
+		.method = rpc_method(method)->name,
+		.params = params,
+		.is_shared = method != RPC_TX_SUBMIT,
+		/* By prefix: with IPv6 one household has many clients. */
+		.round = &r->connection->client->prefix->round,
+	};
+
+	r->waiter = (struct waiter){.done = done, .arg = r};
+	calls_ask(r->connection->server->calls, &r->waiter, &question);
+}
+
+/* --- The library's calls --- */
+
+/* The library takes no reply in the middle of a body, so one that is too long
+ * is read to its end, within reason. */
+static enum MHD_Result take_body(struct request *r, const char *data,
+				 size_t *size)
+{
+	r->body_size += *size;
+	if (r->body_size <= HTTP_BODY_BYTES) {
+		connection_extend(r->connection, *size);
+		connection_hold_more(r->connection, data, *size);
+	}
+	*size = 0;
+	return r->body_size / 2 <= HTTP_BODY_BYTES ? MHD_YES : MHD_NO;
+}
+
+static enum MHD_Result send_reply(struct request *r)
+{
+	enum MHD_Result queued =
+		MHD_queue_response(r->connection->mhd, r->status, r->response);
+
+	log_debug(HTTP, "%s: %u", r->route->path, r->status);
+	MHD_destroy_response(r->response);
+	r->response = NULL;
+	return queued;
+}
+
+enum MHD_Result request_on_data(void *arg, struct MHD_Connection *mhd,
+				const char *path, const char *verb,
+				const char *version, const char *data,
+				size_t *size, void **state)
+{
+	struct request *r = *state;
+
+	(void)arg;
+	(void)version;
+	if (!r) {
+		r = *state = begin(mhd, verb, path);
+		return r->response ? send_reply(r) : MHD_YES;
+	}
+	if (r->connection->is_dropped)
+		return MHD_NO;
+	if (*size > 0)
+		return take_body(r, data, size);
+	if (!r->is_served)
+		route_serve(r);
+	r->is_served = true;
+	if (r->response)
+		return send_reply(r);
+	connection_suspend(r->connection);
+	return MHD_YES;
+}
+
+void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
+		    enum MHD_RequestTerminationCode why)
+{
+	struct request *r = *state;
+	struct connection *c;
+
+	(void)arg;
+	(void)mhd;
+	(void)why;
+	if (!r)
+		return;
+	c = r->connection;
+	calls_cancel(c->server->calls, &r->waiter);
+	if (r->release)
+		r->release(r->state);
+	if (r->response)
+		MHD_destroy_response(r->response);
+	if (c->is_proxy)
+		client_leave(&c->server->clients, &c->client, clock_mono_ms());
+	connection_hold(c, NULL);
+	connection_set_idle(c, true);
+	free(r);
+	*state = NULL;
+}

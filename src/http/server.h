@@ -1,0 +1,162 @@
+/* Connections and requests: what the files of this folder share. Everything
+ * here belongs to the listener's thread. */
+#ifndef BCAI_HTTP_SERVER_H
+#define BCAI_HTTP_SERVER_H
+
+#include "admin/commands.h"
+#include "base/lasting.h"
+#include "http/calls.h"
+#include "http/clients.h"
+#include "http/tls.h"
+
+#include <microhttpd.h>
+
+#define TYPE_JSON "application/json"
+
+struct http_server {
+	struct ev_loop *loop;
+	const struct http_settings *settings; /* Borrowed. */
+	struct tls *tls;		      /* NULL: plain HTTP */
+	struct ip_ranges proxies;
+	struct clients clients;
+	struct calls *calls;
+	struct streams *streams;
+	struct shard *shards;
+	struct buffer **assets; /* by their place in WEB_ASSETS, once used */
+	struct buffer *openapi; /* once used */
+
+	ev_io acceptable;
+	ev_timer accept_again;
+	struct lasting full;
+	uint64_t connection_count, connections_max;
+	struct connection *connections;
+	struct connection *idle;    /* between requests, the longest first */
+	struct connection *holding; /* with `held`, the longest first */
+	size_t held_bytes;
+};
+
+struct connection {
+	struct http_server *server;
+	struct shard *shard;
+	struct MHD_Connection *mhd;
+	int fd;
+	struct ip peer;
+	bool is_proxy, is_idle, is_suspended, is_dropped;
+	struct client *client; /* behind a proxy: of the running request */
+	struct buffer *held;
+	ev_timer deadline;
+	struct connection *prev, *next;
+	struct connection *prev_idle, *next_idle;
+	struct connection *prev_holding, *next_holding;
+};
+
+enum route_class {
+	ROUTE_FILE,
+	ROUTE_READ,
+	ROUTE_SUBMIT,
+	ROUTE_SIMULATE,
+	ROUTE_EVENTS,
+	ROUTE_CALENDAR,
+	ROUTE_READY,
+};
+
+struct request {
+	struct connection *connection;
+	const char *verb, *path; /* Borrowed. */
+	const struct route *route;
+	size_t body_size; /* the body itself is the connection's `held` */
+	bool is_served;	  /* the route has seen it */
+	struct waiter waiter;
+	unsigned status;
+	struct MHD_Response *response; /* until the library has it */
+	/* The route's own, released when the request ends. */
+	void *state;
+	void (*release)(void *state);
+};
+
+/* Reply now or later, or return the error to reply with. */
+typedef enum err route_handler(struct request *r, struct err_text *text);
+
+struct route {
+	const char *path; /* with a slash at its end: all below it */
+	enum route_class class;
+	const char *verbs;
+	route_handler *serve;
+};
+
+/* --- accept.c --- */
+/* ERR_CONFIG; the caller frees with freeaddrinfo(). */
+struct addrinfo;
+enum err accept_resolve(struct addrinfo **out, const char *address,
+			struct err_text *text) MUST_USE;
+enum err accept_open(struct http_server *s, struct err_text *text) MUST_USE;
+void accept_close(struct http_server *s);
+
+/* --- shards.c --- */
+/* Hand a connection to the library; it is freed when that fails. */
+void shards_add(struct connection *c, const struct sockaddr *address,
+		socklen_t size);
+/* Let the library work in the next turn. */
+void shard_wake(struct shard *shard);
+/* Later connections go to new shards, which use the current certificate. */
+void shards_retire(struct http_server *s);
+void shards_close(struct http_server *s);
+
+/* --- connection.c --- */
+/* NULL: its client has too many. */
+struct connection *connection_new(struct http_server *s, int fd,
+				  struct ip peer);
+void connection_free(struct connection *c);
+void connection_set_idle(struct connection *c, bool is_idle);
+/* Drop it unless so many bytes move in their time. */
+void connection_allow(struct connection *c, uint64_t bytes);
+/* Bytes that have arrived earn their time. */
+void connection_extend(struct connection *c, uint64_t bytes);
+/* It waits for us, without a deadline. Only inside the library's callbacks. */
+void connection_suspend(struct connection *c);
+void connection_resume(struct connection *c);
+/* Close it; it is freed in a later turn. */
+void connection_drop(struct connection *c);
+/* Count `b` (NULL: nothing) as the memory that this connection pins. When all
+ * pin too much, those that have done so longest are dropped. */
+void connection_hold(struct connection *c, struct buffer *b);
+void connection_hold_more(struct connection *c, const char *data, size_t size);
+
+/* --- request.c --- */
+enum MHD_Result request_on_data(void *arg, struct MHD_Connection *mhd,
+				const char *path, const char *verb,
+				const char *version, const char *data,
+				size_t *size, void **state);
+void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
+		    enum MHD_RequestTerminationCode why);
+/* NULL when it is absent. */
+const char *request_header(const struct request *r, const char *name);
+/* Query and body as a new object. */
+enum err request_params(const struct request *r, json_t **out,
+			const struct rpc_param *known,
+			struct err_text *text) MUST_USE;
+/* Call the node in this client's turn; steals `params`. `done` gets `r`. */
+void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
+		 void (*done)(void *r, const struct answer *answer));
+
+/* --- reply.c: one of the first four for each request --- */
+/* Takes the response. */
+void reply_with(struct request *r, unsigned status, const char *type,
+		struct MHD_Response *response);
+void reply_body(struct request *r, unsigned status, const char *type,
+		struct buffer *body);
+void reply_answer(void *r, const struct answer *answer);
+void reply_error(struct request *r, enum err code, const char *text,
+		 uint32_t retry_after_ms);
+/* Set a header of the reply just made. */
+void reply_header(struct request *r, const char *name, const char *value);
+unsigned reply_status(enum err code);
+
+/* --- routes.c, and the handlers --- */
+const struct route *route_find(const char *path);
+void route_serve(struct request *r);
+
+route_handler api_serve, ready_serve, assets_serve, stream_serve;
+void assets_free(struct http_server *s);
+
+#endif

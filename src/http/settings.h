@@ -1,0 +1,21 @@
+/* The keys below `http:` in the configuration (doc/guide/http.md). */
+#ifndef BCAI_HTTP_SETTINGS_H
+#define BCAI_HTTP_SETTINGS_H
+
+#include <stdint.h>
+
+/* No text is NULL; lists are separated by commas or spaces. */
+struct http_settings {
+	char *listen; /* empty: no listener */
+	char *cert, *key;
+	char *hosts;
+	char *trusted_proxies;
+	char *web_root;
+	uint64_t connections;
+	uint64_t timeout_ms;
+	/* 0: no limit. */
+	uint64_t client_connections, prefix_connections;
+	uint64_t client_rate, prefix_rate, submit_rate;
+};
+
+#endif

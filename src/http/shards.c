@@ -1,0 +1,182 @@
+/* Instances of libmicrohttpd, each with a share of the connections.
+ *
+ * To resume one connection the library walks all that are suspended, and every
+ * idle event stream is. Small instances keep that walk short. They also let a
+ * new certificate serve while connections with the old one go on. */
+#include "http/server.h"
+
+#include "base/arena.h"
+
+#include <unistd.h>
+#include <utlist.h>
+
+#define SHARD_CONNECTIONS 256u
+#define CONNECTION_BYTES  8192 /* for the heads of a request and its reply */
+#define TLS_PRIORITIES	  "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-RSA"
+
+struct shard {
+	struct http_server *server;
+	struct MHD_Daemon *daemon;
+	ev_io readable;
+	ev_timer again;
+	struct connection *arriving;
+	uint32_t count;
+	bool is_retired;
+	struct shard *prev, *next;
+};
+
+static void shard_free(struct shard *shard)
+{
+	struct http_server *s = shard->server;
+
+	ev_io_stop(s->loop, &shard->readable);
+	MHD_stop_daemon(shard->daemon);
+	ev_timer_stop(s->loop, &shard->again);
+	DL_DELETE(s->shards, shard);
+	free(shard);
+}
+
+void shard_wake(struct shard *shard)
+{
+	if (ev_is_active(&shard->again))
+		return;
+	ev_timer_set(&shard->again, 0., 0.);
+	ev_timer_start(shard->server->loop, &shard->again);
+}
+
+static void run(struct shard *shard)
+{
+	MHD_UNSIGNED_LONG_LONG wait_ms;
+
+	ev_timer_stop(shard->server->loop, &shard->again);
+	ev_clear_pending(shard->server->loop, &shard->readable);
+	MHD_run(shard->daemon);
+	if (shard->is_retired && shard->count == 0)
+		shard_free(shard);
+	/* It has no time-outs of its own, so any wait means work left. */
+	else if (MHD_get_timeout(shard->daemon, &wait_ms) == MHD_YES)
+		shard_wake(shard);
+}
+
+static void on_readable(struct ev_loop *loop, ev_io *w, int events)
+{
+	(void)loop;
+	(void)events;
+	run(w->data);
+}
+
+static void on_again(struct ev_loop *loop, ev_timer *w, int events)
+{
+	(void)loop;
+	(void)events;
+	run(w->data);
+}
+
+static void on_connection(void *arg, struct MHD_Connection *mhd, void **context,
+			  enum MHD_ConnectionNotificationCode what)
+{
+	struct shard *shard = arg;
+
+	if (what == MHD_CONNECTION_NOTIFY_STARTED) {
+		shard->arriving->mhd = mhd;
+		*context = shard->arriving;
+		shard->arriving = NULL;
+		shard->count++;
+	} else {
+		connection_free(*context);
+		shard->count--;
+	}
+}
+
+static struct MHD_Daemon *start_daemon(struct shard *shard,
+				       const struct tls *tls)
+{
+	struct MHD_OptionItem secure[] = {
+		{MHD_OPTION_HTTPS_MEM_CERT, 0, tls ? tls->cert : NULL},
+		{MHD_OPTION_HTTPS_MEM_KEY, 0, tls ? tls->key : NULL},
+		{MHD_OPTION_HTTPS_PRIORITIES, 0, TLS_PRIORITIES},
+		{MHD_OPTION_END, 0, NULL},
+	};
+	struct MHD_OptionItem plain[] = {{MHD_OPTION_END, 0, NULL}};
+
+	return MHD_start_daemon(
+		MHD_USE_EPOLL | MHD_USE_NO_LISTEN_SOCKET |
+			MHD_ALLOW_SUSPEND_RESUME | (tls ? MHD_USE_TLS : 0),
+		0, NULL, NULL, request_on_data, NULL,
+		MHD_OPTION_NOTIFY_COMPLETED, request_on_end, NULL,
+		MHD_OPTION_NOTIFY_CONNECTION, on_connection, shard,
+		MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)CONNECTION_BYTES,
+		MHD_OPTION_SIGPIPE_HANDLED_BY_APP, 1, MHD_OPTION_ARRAY,
+		tls ? secure : plain, MHD_OPTION_END);
+}
+
+static struct shard *shard_new(struct http_server *s)
+{
+	struct shard *shard = mem_alloc(sizeof(*shard));
+	const union MHD_DaemonInfo *info;
+
+	shard->server = s;
+	shard->daemon = start_daemon(shard, s->tls);
+	if (!shard->daemon) {
+		free(shard);
+		return NULL;
+	}
+	info = MHD_get_daemon_info(shard->daemon, MHD_DAEMON_INFO_EPOLL_FD);
+	ev_io_init(&shard->readable, on_readable, info->epoll_fd, EV_READ);
+	ev_timer_init(&shard->again, on_again, 0., 0.);
+	shard->readable.data = shard->again.data = shard;
+	ev_io_start(s->loop, &shard->readable);
+	DL_APPEND(s->shards, shard);
+	return shard;
+}
+
+void shards_add(struct connection *c, const struct sockaddr *address,
+		socklen_t size)
+{
+	struct shard *shard = c->server->shards;
+
+	while (shard &&
+	       (shard->is_retired || shard->count == SHARD_CONNECTIONS))
+		shard = shard->next;
+	if (!shard)
+		shard = shard_new(c->server);
+	if (!shard) {
+		close(c->fd);
+		connection_free(c);
+		return;
+	}
+	c->shard = shard;
+	shard->arriving = c;
+	MHD_add_connection(shard->daemon, c->fd, address, size);
+	if (shard->arriving) /* The library has closed the socket. */
+		connection_free(c);
+	shard->arriving = NULL;
+	shard_wake(shard);
+}
+
+void shards_retire(struct http_server *s)
+{
+	for (struct shard *shard = s->shards; shard; shard = shard->next) {
+		shard->is_retired = true;
+		shard_wake(shard);
+	}
+}
+
+void shards_close(struct http_server *s)
+{
+	struct shard *shard, *next;
+
+	/* A last chance for replies that are ready: one run takes them, the
+	 * other writes. */
+	for (shard = s->shards; shard; shard = shard->next) {
+		MHD_run(shard->daemon);
+		MHD_run(shard->daemon);
+	}
+	/* The library aborts when it stops with a suspended connection. */
+	for (struct connection *c = s->connections; c; c = c->next)
+		connection_drop(c);
+	for (shard = s->shards; shard; shard = next) {
+		next = shard->next;
+		shard_free(shard);
+	}
+}

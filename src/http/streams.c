@@ -1,0 +1,442 @@
+/* A stream is a cursor. It reads from the feed, or from the node's store while
+ * the feed lacks its place, and only when its socket takes bytes: nothing piles
+ * up for a slow reader. */
+#include "http/streams.h"
+
+#include "base/arena.h"
+#include "http/audience.h"
+#include "http/server.h"
+#include "http/tallies.h"
+
+#include <utlist.h>
+
+#define SLICE_STREAMS	24u
+#define SLICE_PAUSE_S	0.002
+#define KEEP_ALIVE_MS	20000u /* to half as much again */
+#define RETRY_MS	1000u
+#define RETRY_SPREAD_MS 4000u /* and one more for each open stream */
+#define FETCH_AGAIN_S	0.25
+#define BLOCK_BYTES	256u /* the library's buffer; only HTTP/1.0 uses it */
+
+enum stream_state {
+	STREAM_WRITING,	  /* the library has it */
+	STREAM_LISTENING, /* at the feed's end, in the audience */
+	STREAM_DUE,	  /* has more to write, and waits for its slice */
+	STREAM_BEHIND,	  /* waits for its turn at the store */
+	STREAM_FETCHING,
+	STREAM_RESTING, /* while the node asks its peers for a block */
+	STREAM_STATES,
+};
+
+struct stream {
+	struct streams *all;
+	struct connection *connection; /* whose `held` is being written */
+	size_t written;
+	enum stream_state state;
+	struct listener listener;
+	struct cursor cursor;
+	bool owes_id;
+	bool has_ended;
+	struct buffer *error; /* to tell before the end */
+	ev_timer timer;
+	ev_io hang_up;
+	struct stream *prev, *next; /* of the same state */
+};
+
+struct streams {
+	struct ev_loop *loop;
+	struct calls *calls;
+	const _Atomic uint64_t *height;
+	struct feed *feed; /* NULL while nobody listens */
+	struct tallies *tallies;
+	struct audience audience;
+	struct stream *in[STREAM_STATES];
+	uint32_t count, tally_listeners;
+	struct waiter page; /* of the one stream that is fetching */
+	uint64_t page_round;
+	ev_timer slice;
+};
+
+static uint32_t random_below(uint32_t bound)
+{
+	uint32_t value;
+
+	random_bytes(&value, sizeof(value));
+	return value % bound;
+}
+
+/* --- States --- */
+
+static void leave_state(struct stream *s)
+{
+	struct streams *all = s->all;
+
+	DL_DELETE(all->in[s->state], s);
+	if (s->state == STREAM_FETCHING)
+		calls_cancel(all->calls, &all->page);
+	if (s->state == STREAM_LISTENING) {
+		/* Nothing that came meanwhile concerned it. */
+		const struct cursor end = feed_end(all->feed);
+
+		audience_leave(&all->audience, &s->listener);
+		s->cursor.next_notice = end.next_notice;
+		if (place_is_before(s->cursor.next, end.next))
+			s->cursor.next = end.next;
+	}
+}
+
+static void set_state(struct stream *s, enum stream_state state)
+{
+	struct streams *all = s->all;
+
+	leave_state(s);
+	s->state = state;
+	DL_APPEND(all->in[state], s);
+	if (state == STREAM_WRITING)
+		connection_resume(s->connection);
+	else if (state == STREAM_LISTENING)
+		audience_join(&all->audience, &s->listener);
+	else if (!ev_is_active(&all->slice))
+		ev_timer_again(all->loop, &all->slice);
+}
+
+static void wake(void *arg, bool is_personal)
+{
+	struct stream *s = arg;
+
+	set_state(s, STREAM_DUE);
+	if (is_personal) {
+		DL_DELETE(s->all->in[STREAM_DUE], s);
+		DL_PREPEND(s->all->in[STREAM_DUE], s);
+	}
+}
+
+static void end_stream(struct stream *s, const struct answer *why)
+{
+	if (why && !s->has_ended)
+		s->error = buffer_share(why->body);
+	s->has_ended = true;
+	if (s->state != STREAM_WRITING)
+		set_state(s, STREAM_WRITING);
+}
+
+/* Takes the text. */
+static void set_output(struct stream *s, struct buffer *text)
+{
+	s->written = 0;
+	connection_hold(s->connection, text->size > 0 ? text : NULL);
+	buffer_drop(&text);
+}
+
+/* --- The past --- */
+
+static void take_page(struct stream *s, const json_t *page)
+{
+	struct buffer *text = buffer_new("", 0);
+	const json_t *value;
+	size_t i;
+
+	json_array_foreach (json_object_get(page, "events"), i, value) {
+		struct event event;
+
+		event_init(&event, value);
+		if (filter_passes(&s->listener.filter, &event))
+			buffer_add(text, event.text->data, event.text->size);
+		buffer_drop(&event.text);
+	}
+	s->cursor.next = place_of(page);
+	set_output(s, text);
+	set_state(s, STREAM_WRITING);
+}
+
+static void on_page(void *arg, const struct answer *answer)
+{
+	struct streams *all = arg;
+	struct stream *s = all->in[STREAM_FETCHING];
+	json_t *page = answer_result(answer);
+
+	if (page) {
+		take_page(s, page);
+	} else if (answer->code == ERR_BUSY) {
+		set_state(s, STREAM_RESTING);
+		ev_timer_stop(all->loop, &s->timer);
+		ev_timer_set(&s->timer, FETCH_AGAIN_S, s->timer.repeat);
+		ev_timer_start(all->loop, &s->timer);
+	} else {
+		end_stream(s, answer);
+	}
+	json_decref(page);
+}
+
+static void fetch_page(struct stream *s)
+{
+	const struct question q = {
+		.method = PUBLIC_EVENTS,
+		.params = page_params(&s->listener.filter, s->cursor.next),
+		.is_shared = true,
+		.round = &s->all->page_round,
+	};
+
+	set_state(s, STREAM_FETCHING);
+	calls_ask(s->all->calls, &s->all->page, &q);
+}
+
+/* --- Writing --- */
+
+/* The pause between slices leaves the processor to requests and consensus. */
+static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct streams *all = w->data;
+
+	(void)events;
+	for (unsigned i = 0; i < SLICE_STREAMS && all->in[STREAM_DUE]; i++)
+		set_state(all->in[STREAM_DUE], STREAM_WRITING);
+	if (all->in[STREAM_BEHIND] && !all->in[STREAM_FETCHING])
+		fetch_page(all->in[STREAM_BEHIND]);
+	if (all->in[STREAM_DUE] || all->in[STREAM_BEHIND])
+		ev_timer_again(loop, w);
+	else
+		ev_timer_stop(loop, w);
+}
+
+static void gather(struct stream *s)
+{
+	struct buffer *text = buffer_new("", 0);
+
+	if (s->owes_id || s->error) {
+		buffer_print(text, ": keep-alive\n");
+		place_write_id(text, s->cursor.next);
+		buffer_print(text, "\n");
+	}
+	if (s->error)
+		buffer_print(text, "event: refused\ndata: %s\n\n",
+			     s->error->data);
+	else if (!s->has_ended && feed_has(s->all->feed, s->cursor.next))
+		feed_read(s->all->feed, text, &s->cursor, &s->listener.filter);
+	s->owes_id = false;
+	buffer_drop(&s->error);
+	set_output(s, text);
+}
+
+static ssize_t copy_output(struct stream *s, char *out, size_t room)
+{
+	const struct buffer *text = s->connection->held;
+	const size_t left = text->size - s->written;
+	const size_t size = left < room ? left : room;
+
+	memcpy(out, text->data + s->written, size);
+	s->written += size;
+	connection_allow(s->connection, 0);
+	return (ssize_t)size;
+}
+
+/* The socket has taken all so far. */
+static ssize_t on_writable(void *arg, uint64_t offset, char *out, size_t room)
+{
+	struct stream *s = arg;
+	struct connection *c = s->connection;
+	const bool has_had_turn = c->held && s->written == c->held->size;
+
+	(void)offset;
+	if (!c->is_dropped && (!c->held || has_had_turn))
+		gather(s);
+	if (c->is_dropped)
+		return MHD_CONTENT_READER_END_WITH_ERROR;
+	if (c->held && (!has_had_turn || s->has_ended))
+		return copy_output(s, out, room);
+	if (s->has_ended)
+		return MHD_CONTENT_READER_END_OF_STREAM;
+	if (c->held)
+		set_state(s, STREAM_DUE);
+	else if (feed_has(s->all->feed, s->cursor.next))
+		set_state(s, STREAM_LISTENING);
+	else
+		set_state(s, STREAM_BEHIND);
+	connection_suspend(c);
+	return 0;
+}
+
+static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct stream *s = w->data;
+
+	(void)loop;
+	(void)events;
+	s->owes_id = true;
+	if (s->state == STREAM_LISTENING || s->state == STREAM_RESTING)
+		set_state(s, STREAM_DUE);
+}
+
+/* The library does not watch a suspended connection. */
+static void on_hang_up(struct ev_loop *loop, ev_io *w, int events)
+{
+	struct stream *s = w->data;
+
+	(void)events;
+	ev_io_stop(loop, w);
+	connection_drop(s->connection);
+}
+
+/* --- The feed --- */
+
+static void on_event(void *arg, const struct event *event)
+{
+	struct streams *all = arg;
+
+	tallies_note(all->tallies, event, all->tally_listeners);
+	audience_tell(&all->audience, event, wake);
+}
+
+static void on_feed_failed(void *all, const struct answer *answer)
+{
+	streams_end(all, answer);
+}
+
+static void open_feed(struct streams *all)
+{
+	const struct feed_hooks hooks = {on_event, on_feed_failed, all};
+
+	all->feed = feed_new(all->calls, *all->height, &hooks);
+	all->tallies = tallies_new(all->loop, all->calls, all->feed);
+}
+
+void streams_end(struct streams *streams, const struct answer *why)
+{
+	for (int state = 0; state < STREAM_STATES; state++) {
+		for (struct stream *s = streams->in[state], *next; s;
+		     s = next) {
+			next = s->next;
+			end_stream(s, why);
+		}
+	}
+	tallies_free(&streams->tallies);
+	feed_free(&streams->feed);
+}
+
+void streams_advance(struct streams *streams)
+{
+	if (streams->count == 0)
+		streams_end(streams, NULL);
+	else if (streams->feed)
+		feed_advance(streams->feed, *streams->height);
+}
+
+void streams_notice(struct streams *streams, const json_t *event)
+{
+	if (streams->feed)
+		feed_add_notice(streams->feed, event);
+}
+
+/* --- Coming and going --- */
+
+static bool wants_tallies(const struct stream *s)
+{
+	return s->listener.filter.types >> EVENT_TALLY & 1;
+}
+
+static void stream_free(void *arg)
+{
+	struct stream *s = arg;
+	struct streams *all = s->all;
+
+	leave_state(s);
+	ev_timer_stop(all->loop, &s->timer);
+	ev_io_stop(all->loop, &s->hang_up);
+	all->count--;
+	all->tally_listeners -= wants_tallies(s);
+	buffer_drop(&s->error);
+	free(s);
+}
+
+/* With the id, a client that reconnects before its first event misses none. */
+static void greet(struct stream *s)
+{
+	struct buffer *text = buffer_new("", 0);
+
+	buffer_print(text, "retry: %u\n",
+		     RETRY_MS + random_below(RETRY_SPREAD_MS + s->all->count));
+	place_write_id(text, s->cursor.next);
+	buffer_print(text, "\n");
+	set_output(s, text);
+}
+
+static struct stream *stream_new(struct connection *c,
+				 const struct filter *filter, struct place from)
+{
+	const double alive_s =
+		(KEEP_ALIVE_MS + random_below(KEEP_ALIVE_MS / 2)) / 1000.;
+	struct streams *all = c->server->streams;
+	struct stream *s = mem_alloc(sizeof(*s));
+
+	if (!all->feed)
+		open_feed(all);
+	s->all = all;
+	s->connection = c;
+	s->listener = (struct listener){.filter = *filter, .arg = s};
+	s->cursor = feed_end(all->feed);
+	s->cursor.next =
+		from.height ? from : (struct place){*all->height + 1, 0};
+	DL_APPEND(all->in[STREAM_WRITING], s);
+	all->count++;
+	all->tally_listeners += wants_tallies(s);
+	ev_timer_init(&s->timer, on_timer, alive_s, alive_s);
+	ev_io_init(&s->hang_up, on_hang_up, c->fd, EV_READ);
+	s->timer.data = s->hang_up.data = s;
+	ev_timer_start(all->loop, &s->timer);
+	ev_io_start(all->loop, &s->hang_up);
+	greet(s);
+	return s;
+}
+
+enum err stream_serve(struct request *r, struct err_text *text)
+{
+	json_t *params = NULL;
+	struct filter filter;
+	struct place from;
+	enum err e = request_params(r, &params, STREAM_PARAMS, text);
+
+	if (!e)
+		e = filter_parse(&filter, params, text);
+	if (!e)
+		e = place_parse(&from, params,
+				request_header(r, "Last-Event-ID"), text);
+	json_decref(params);
+	if (e)
+		return e;
+	r->state = stream_new(r->connection, &filter, from);
+	r->release = stream_free;
+	/* A browser tries again after an empty stream, but never after a 503.
+	 */
+	if (!calls_is_attached(r->connection->server->calls))
+		streams_end(r->connection->server->streams, NULL);
+	reply_with(r, MHD_HTTP_OK, "text/event-stream",
+		   MHD_create_response_from_callback(MHD_SIZE_UNKNOWN,
+						     BLOCK_BYTES, on_writable,
+						     r->state, NULL));
+	reply_header(r, "Cache-Control", "no-store");
+	reply_header(r, "X-Accel-Buffering", "no");
+	reply_header(r, "Connection", "close");
+	return ERR_OK;
+}
+
+struct streams *streams_new(struct ev_loop *loop, struct calls *calls,
+			    const _Atomic uint64_t *height)
+{
+	struct streams *all = mem_alloc(sizeof(*all));
+
+	all->loop = loop;
+	all->calls = calls;
+	all->height = height;
+	all->page = (struct waiter){.done = on_page, .arg = all};
+	ev_timer_init(&all->slice, on_slice, 0., SLICE_PAUSE_S);
+	all->slice.data = all;
+	return all;
+}
+
+void streams_free(struct streams **streams)
+{
+	streams_end(*streams, NULL);
+	ev_timer_stop((*streams)->loop, &(*streams)->slice);
+	free(*streams);
+	*streams = NULL;
+}

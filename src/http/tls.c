@@ -1,0 +1,182 @@
+#include "http/tls.h"
+
+#include "base/arena.h"
+#include "base/files.h"
+#include "crypto/sign.h"
+
+#include <gnutls/x509.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PEM_BYTES  (256u << 10)
+#define DAY_S	   ((time_t)86400)
+#define LOCAL_DAYS 365
+
+static gnutls_datum_t datum(char *pem)
+{
+	return (gnutls_datum_t){(unsigned char *)pem, (unsigned)strlen(pem)};
+}
+
+static enum err read_pem(char **out, const char *setting, const char *path,
+			 struct err_text *text)
+{
+	struct err_text why = {""};
+	uint8_t *data;
+	size_t size;
+
+	if (!path[0])
+		return err_set(
+			text, ERR_CONFIG,
+			"%s is missing: TLS needs a certificate and its key",
+			setting);
+	if (file_read(&data, &size, path, PEM_BYTES, &why))
+		return err_set(text, ERR_CONFIG, "%s: %s", setting, why.text);
+	*out = (char *)data;
+	return ERR_OK;
+}
+
+static enum err read_leaf(struct tls *t, const char *path,
+			  struct err_text *text)
+{
+	const gnutls_datum_t cert = datum(t->cert);
+
+	if (gnutls_x509_crt_init(&t->leaf) ||
+	    gnutls_x509_crt_import(t->leaf, &cert, GNUTLS_X509_FMT_PEM))
+		return err_set(text, ERR_CONFIG,
+			       "http.cert: %s holds no certificate in PEM form",
+			       path);
+	t->from_ms =
+		(uint64_t)gnutls_x509_crt_get_activation_time(t->leaf) * 1000;
+	t->until_ms =
+		(uint64_t)gnutls_x509_crt_get_expiration_time(t->leaf) * 1000;
+	return ERR_OK;
+}
+
+static enum err check_pair(const struct tls *t, const char *path,
+			   struct err_text *text)
+{
+	const gnutls_datum_t cert = datum(t->cert), key = datum(t->key);
+	gnutls_certificate_credentials_t pair;
+	int code;
+
+	if (gnutls_certificate_allocate_credentials(&pair))
+		return ERR_NO_MEMORY;
+	code = gnutls_certificate_set_x509_key_mem(pair, &cert, &key,
+						   GNUTLS_X509_FMT_PEM);
+	gnutls_certificate_free_credentials(pair);
+	if (code == GNUTLS_E_CERTIFICATE_KEY_MISMATCH)
+		return err_set(text, ERR_CONFIG,
+			       "http.key: %s is not the key of the first "
+			       "certificate in http.cert",
+			       path);
+	if (code < 0)
+		return err_set(text, ERR_CONFIG,
+			       "http.key: %s holds no unencrypted key in PEM "
+			       "form, or the chain in http.cert is damaged: %s",
+			       path, gnutls_strerror(code));
+	return ERR_OK;
+}
+
+enum err tls_load(struct tls **out, const char *cert_path, const char *key_path,
+		  struct err_text *text)
+{
+	struct tls *t = mem_alloc(sizeof(*t));
+	enum err e = read_pem(&t->cert, "http.cert", cert_path, text);
+
+	if (!e)
+		e = read_pem(&t->key, "http.key", key_path, text);
+	if (!e)
+		e = read_leaf(t, cert_path, text);
+	if (!e)
+		e = check_pair(t, key_path, text);
+	if (e)
+		tls_free(&t);
+	*out = t;
+	return e;
+}
+
+void tls_free(struct tls **tls)
+{
+	struct tls *t = *tls;
+
+	if (!t)
+		return;
+	if (t->key)
+		secret_wipe(t->key, strlen(t->key));
+	gnutls_x509_crt_deinit(t->leaf);
+	free(t->key);
+	free(t->cert);
+	free(t);
+	*tls = NULL;
+}
+
+enum err tls_check_dates(const struct tls *tls, uint64_t now_ms,
+			 struct err_text *text)
+{
+	const bool is_early = now_ms < tls->from_ms;
+	const time_t at =
+		(time_t)((is_early ? tls->from_ms : tls->until_ms) / 1000);
+	char date[32];
+	struct tm tm;
+
+	if (!is_early && now_ms <= tls->until_ms)
+		return ERR_OK;
+	strftime(date, sizeof(date), "%Y-%m-%d %H:%M UTC", gmtime_r(&at, &tm));
+	return err_set(text, ERR_CONFIG, "http.cert: the certificate %s %s",
+		       is_early ? "is not valid before" : "expired on", date);
+}
+
+bool tls_has_name(const struct tls *tls, const char *name)
+{
+	return gnutls_x509_crt_check_hostname(tls->leaf, name) != 0;
+}
+
+static bool sign_local(gnutls_x509_crt_t cert, gnutls_x509_privkey_t key)
+{
+	static const uint8_t LOOPBACK[] = {127, 0, 0, 1};
+	const time_t now = time(NULL);
+	uint8_t serial[16] = {1};
+
+	random_bytes(serial + 1, sizeof(serial) - 1);
+	return !gnutls_x509_crt_set_version(cert, 3) &&
+	       !gnutls_x509_crt_set_serial(cert, serial, sizeof(serial)) &&
+	       !gnutls_x509_crt_set_dn(cert, "CN=bcai-gov testnet", NULL) &&
+	       !gnutls_x509_crt_set_activation_time(cert, now - DAY_S) &&
+	       !gnutls_x509_crt_set_expiration_time(cert,
+						    now + LOCAL_DAYS * DAY_S) &&
+	       !gnutls_x509_crt_set_subject_alt_name(
+		       cert, GNUTLS_SAN_DNSNAME, "localhost",
+		       strlen("localhost"), GNUTLS_FSAN_APPEND) &&
+	       !gnutls_x509_crt_set_subject_alt_name(cert, GNUTLS_SAN_IPADDRESS,
+						     LOOPBACK, sizeof(LOOPBACK),
+						     GNUTLS_FSAN_APPEND) &&
+	       !gnutls_x509_crt_set_key(cert, key) &&
+	       !gnutls_x509_crt_sign2(cert, cert, key, GNUTLS_DIG_SHA256, 0);
+}
+
+enum err tls_make_local(const char *cert_path, const char *key_path,
+			struct err_text *text)
+{
+	gnutls_datum_t cert_pem = {NULL, 0}, key_pem = {NULL, 0};
+	gnutls_x509_privkey_t key = NULL;
+	gnutls_x509_crt_t cert = NULL;
+	enum err e = ERR_OK;
+
+	if (gnutls_x509_privkey_init(&key) || gnutls_x509_crt_init(&cert) ||
+	    gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA, 256, 0) ||
+	    !sign_local(cert, key) ||
+	    gnutls_x509_crt_export2(cert, GNUTLS_X509_FMT_PEM, &cert_pem) ||
+	    gnutls_x509_privkey_export2(key, GNUTLS_X509_FMT_PEM, &key_pem))
+		e = err_set(text, ERR_IO, "GnuTLS cannot make a certificate");
+	if (!e)
+		e = file_replace(key_path, key_pem.data, key_pem.size, 0600,
+				 text);
+	if (!e)
+		e = file_replace(cert_path, cert_pem.data, cert_pem.size, 0644,
+				 text);
+	gnutls_free(cert_pem.data);
+	gnutls_free(key_pem.data);
+	gnutls_x509_crt_deinit(cert);
+	gnutls_x509_privkey_deinit(key);
+	return e;
+}

@@ -1,0 +1,29 @@
+/* The listener's certificate and key. */
+#ifndef BCAI_HTTP_TLS_H
+#define BCAI_HTTP_TLS_H
+
+#include "base/error.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct tls {
+	char *cert, *key; /* PEM */
+	uint64_t from_ms, until_ms;
+	struct gnutls_x509_crt_int *leaf;
+};
+
+/* ERR_CONFIG names the setting, the file and the fault. */
+enum err tls_load(struct tls **out, const char *cert_path, const char *key_path,
+		  struct err_text *text) MUST_USE;
+void tls_free(struct tls **tls);
+/* ERR_CONFIG when it has expired or is not valid yet. */
+enum err tls_check_dates(const struct tls *tls, uint64_t now_ms,
+			 struct err_text *text) MUST_USE;
+bool tls_has_name(const struct tls *tls, const char *name);
+
+/* Write a new key and a self-signed certificate for localhost and 127.0.0.1. */
+enum err tls_make_local(const char *cert_path, const char *key_path,
+			struct err_text *text) MUST_USE;
+
+#endif
