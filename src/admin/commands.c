@@ -483,7 +483,12 @@ static const struct cli_option GLOBAL_OPTIONS[] = {
 	{"data-dir", "DIR", false, "the node's data directory; ~/.bcai-gov"},
 	{"keys", "DIR", false,
 	 "the folder of keys; keys in the data directory"},
-	{"output", "FORMAT", false, "table, json, ndjson or tsv; -o for short"},
+	{"output", "FORMAT", false,
+	 "table, json, ndjson, tsv or csv; -o for short"},
+	{"decimal", "MARK", false,
+	 "in CSV: point, or comma (-o csv then writes semicolons)"},
+	{"encoding", "NAME", false,
+	 "of a list or description that is not Unicode: windows-1252, …"},
 	{"wait", "WHAT", false,
 	 "for transactions: accepted or finalized (the default)"},
 	{"timeout", "SECONDS", false, "give up after that long; 30"},
@@ -555,6 +560,7 @@ static const struct cli_option UP_OPTIONS[] = {
 	 "start an EVM chain too (anvil), put the contracts on it and wait "
 	 "until it is open"},
 	{"second-chain", NULL, false, "and another one"},
+	{"tls", NULL, false, "serve HTTPS, with a self-signed certificate"},
 	{"set", "KEY=VALUE", true, "a line for each node's configuration"},
 	OPTIONS_END};
 static const struct cli_option STATUS_OPTIONS[] = {
@@ -962,6 +968,7 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_AUDIT_TAIL] = TAIL_OPTIONS,
 	[CLI_EVIDENCE] = LIST_OPTIONS,
 	[CLI_KEY_NEW] = KEY_OPTIONS,
+	[CLI_KEY_IMPORT] = KEY_OPTIONS,
 	[CLI_BACKUP_CREATE] = BACKUP_OPTIONS,
 	[CLI_BACKUP_VERIFY] = BACKUP_VERIFY_OPTIONS,
 	[CLI_RESTORE] = RESTORE_OPTIONS,
