@@ -31,6 +31,27 @@ enum err call_proposal(struct rpc_call *call,
 		       const struct proposal **out) MUST_USE;
 /* A row of proposal.list. */
 json_t *proposal_value(struct rpc_call *call, const struct proposal *p);
+void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
+	       bool with_description);
+json_t *tally_value(const struct governance *g, const struct proposal *p);
+/* The same from the proposal's record alone. */
+json_t *tally_value_of(const struct proposal *p, const struct power_sum *total);
+
+/* --- list_methods.c --- */
+/* The account a parameter names; *given says whether there is one. */
+enum err call_account(struct rpc_call *call, const char *name,
+		      uint32_t *account, bool *given) MUST_USE;
+/* The parameter `cursor` of a list of proposals, and the way back. */
+enum err call_place(struct rpc_call *call, struct index_place *place) MUST_USE;
+json_t *place_value(const struct index_place *place);
+/* For another row: a page has one at least, and ends when it takes long. */
+bool page_has_room(const struct rpc_call *call, const json_t *list,
+		   uint32_t limit);
+
+/* --- account_methods.c --- */
+json_t *lots_value(const struct governance *g, uint32_t account);
+json_t *participation_value(const struct governance *g,
+			    const struct governance_account *a);
 
 /* --- council_methods.c --- */
 /* Who vetoed the proposal, and why, and which act it ratifies. */

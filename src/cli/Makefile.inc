@@ -18,6 +18,7 @@ libcli_a_SOURCES = \
 	src/cli/chain_client.c src/cli/chain_client.h \
 	src/cli/chain_config.c src/cli/chain_config.h \
 	src/cli/chain_doctor.c \
+	src/cli/chain_members.c src/cli/chain_members.h \
 	src/cli/chain_order.c \
 	src/cli/chain_recover.c \
 	src/cli/chain_stop.c \
@@ -32,6 +33,7 @@ libcli_a_SOURCES = \
 	src/cli/csv.c src/cli/csv.h \
 	src/cli/daemon.c src/cli/daemon.h \
 	src/cli/data_dir.c src/cli/data_dir.h \
+	src/cli/date.c src/cli/date.h \
 	src/cli/db.c \
 	src/cli/db_compact.c \
 	src/cli/db_wipe.c \
@@ -62,8 +64,8 @@ libcli_a_SOURCES = \
 	src/cli/load.c \
 	src/cli/log.c \
 	src/cli/manual.c src/cli/manual.h \
-	src/cli/members.c src/cli/members.h \
 	src/cli/names.c src/cli/names.h \
+	src/cli/members.h \
 	src/cli/network.c src/cli/network.h \
 	src/cli/node.c \
 	src/cli/outlook.c src/cli/outlook.h \

@@ -6,7 +6,7 @@
 #include "cli/deploy.h"
 #include "cli/end_point_trial.h"
 #include "cli/gateway.h"
-#include "cli/members.h"
+#include "cli/chain_members.h"
 #include "cli/render.h"
 #include "cli/sign.h"
 #include "cli/terms_spec.h"

@@ -1,7 +1,7 @@
 /* The way out when a third of the validators' keys is lost: SPEC main-chain 3.
  * One command for each step, for the gateway knows which is due. */
 #include "cli/gateway.h"
-#include "cli/members.h"
+#include "cli/chain_members.h"
 #include "cli/render.h"
 #include "cli/terms_spec.h"
 

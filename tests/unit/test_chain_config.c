@@ -2,7 +2,7 @@
  * doctor knows a contract. */
 #include "cli/chain_config.h"
 #include "cli/contract_code.h"
-#include "cli/members.h"
+#include "cli/chain_members.h"
 
 #include "base/files.h"
 
