@@ -186,6 +186,17 @@ json_t *event_value(const struct admin_event *e)
 		if (e->proposal > 0)
 			json_put(o, "ratification", json_count(e->proposal));
 		break;
+	case ADMIN_EVENT_REGISTER:
+		json_put(o, "act", json_count(e->index));
+		put_reason(o, "state", e->reason);
+		json_put(o, "account", json_key(&e->account));
+		break;
+	case ADMIN_EVENT_MEMBER:
+		json_put(o, "account", json_key(&e->account));
+		put_reason(o, "step", e->reason);
+		if (e->index > 0)
+			json_put(o, "act", json_count(e->index));
+		break;
 	case ADMIN_EVENT_CHAIN:
 		put_chain(o, e);
 		break;

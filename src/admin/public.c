@@ -61,11 +61,21 @@ bool public_may_explain(enum err code)
 	return !names_end_point && !names_path;
 }
 
+static enum err tally_handler(struct rpc_call *call)
+{
+	const struct proposal *proposal;
+	enum err e = call_proposal(call, &proposal);
+
+	if (!e)
+		call->result = tally_value(call_governance(call), proposal);
+	return e;
+}
+
 rpc_handler *public_handler(const char *method)
 {
 	if (strcmp(method, PUBLIC_EVENTS) == 0)
 		return event_page_handler;
-	return strcmp(method, PUBLIC_TALLY) == 0 ? rpc_TALLY_GET_handler : NULL;
+	return strcmp(method, PUBLIC_TALLY) == 0 ? tally_handler : NULL;
 }
 
 void public_changed(const struct admin_server *server)

@@ -7,6 +7,8 @@
 #include "cli/daemon.h"
 #include "cli/render.h"
 #include "crypto/keystore.h"
+#include "http/tls.h"
+#include "node/preflight.h"
 #include "storage/datadir.h"
 #include "storage/lastword.h"
 #include "storage/signlog.h"
@@ -19,6 +21,7 @@
 #include <unistd.h>
 
 #define CLOCK_MOST_MS 500u
+#define RENEW_MS      (UINT64_C(14) * 86400000)
 #define BLOCK_OLD_MS  60000u
 
 static void check_folder(struct cli *cli, json_t *list)
@@ -95,6 +98,8 @@ static void check_genesis(struct cli *cli, json_t *list, struct owner *owner)
 	genesis_init(g);
 	if (!e)
 		e = genesis_json_read(g, path, &text);
+	if (!e)
+		e = preflight_genesis(g, &text);
 	good = g->protocol <= PROTOCOL_VERSION;
 	if (e) {
 		add_finding(list, "genesis", false, "%s: %s; get it with join",
@@ -139,6 +144,45 @@ static void check_sign_log(struct cli *cli, json_t *list,
 			    text.text, error_info(e)->hint);
 	else
 		add_finding(list, "sign log", true, "beside the key");
+}
+
+/* Renewal is overdue in the last two weeks, or the last sixth of a short life.
+ */
+static void check_certificate(json_t *list, const struct tls *tls)
+{
+	const uint64_t left_ms = clock_span_ms(clock_wall_ms(), tls->until_ms);
+	const bool good = left_ms > RENEW_MS ||
+			  left_ms > (tls->until_ms - tls->from_ms) / 6;
+
+	add_finding(list, "certificate", good, "valid until %s%s",
+		    show_time(tls->until_ms),
+		    good ? "" : "; renew it and send the node SIGHUP");
+}
+
+/* The value of a text key in what --print-config says; "" when it is unset. */
+static void printed_path(char out[FILE_PATH_BYTES], const char *printed,
+			 const char *start)
+{
+	const char *at = strstr(printed, start);
+
+	at = at ? at + strlen(start) : "";
+	snprintf(out, FILE_PATH_BYTES, "%.*s", (int)strcspn(at, "\""), at);
+}
+
+/* What keeps it from being loaded is a finding of check_config. */
+static void check_tls(struct cli *cli, json_t *list)
+{
+	char printed[65536], cert[FILE_PATH_BYTES], key[FILE_PATH_BYTES];
+	struct err_text text;
+	struct tls *tls;
+
+	if (daemon_ask(cli, "--print-config", printed, sizeof(printed), &text))
+		return;
+	printed_path(cert, printed, "\nhttp.cert: \"");
+	printed_path(key, printed, "\nhttp.key: \"");
+	if (tls_load(&tls, cert, key, &text) == ERR_OK)
+		check_certificate(list, tls);
+	tls_free(&tls);
 }
 
 static void check_config(struct cli *cli, json_t *list)
@@ -286,6 +330,7 @@ int cmd_DOCTOR(struct cli *cli)
 	check_genesis(cli, list, &owner);
 	check_sign_log(cli, list, &owner);
 	check_config(cli, list);
+	check_tls(cli, list);
 	check_running(cli, list);
 	well = are_findings_good(list);
 	code = cli_emit(cli, list, show_list);

@@ -6,7 +6,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/chain_config.h"
-#include "cli/members.h"
+#include "cli/chain_members.h"
 #include "cli/process.h"
 #include "cli/render.h"
 #include "cli/setup.h"

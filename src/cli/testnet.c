@@ -5,10 +5,10 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/values.h"
+#include "cli/accounts.h"
 #include "cli/chain_client.h"
 #include "cli/render.h"
 #include "cli/setup.h"
-#include "crypto/keystore.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -19,67 +19,7 @@
 
 #define DEFAULT_DIR "testnet"
 
-/* The electorate of the demo this network replaces, and two small accounts:
- * one that only watches, one that has just come. */
-static const char DEMO_VOTERS[] = "name,stake,reputation\n"
-				  "alice_whale,5000000,0\n"
-				  "bob_dev,100000,85\n"
-				  "charlie_user,50000,0\n"
-				  "diana_validator,200000,78\n"
-				  "eve_researcher,75000,92\n"
-				  "frank_community,25000,0\n"
-				  "grace_investor,1000000,0\n"
-				  "henry_dao,150000,65\n"
-				  "ivy_observer,0,0\n"
-				  "jack_newcomer,10,0\n";
-
 /* --- Up --- */
-
-struct new_keys {
-	const char *dir;
-	struct progress progress;
-	uint64_t made;
-};
-
-/* The key of a voter: the one that is there, or a new one. */
-static enum err voter_key(void *context, struct public_key *out,
-			  const char *name, struct err_text *text)
-{
-	struct new_keys *k = context;
-	struct key_info info;
-	struct secret_key *key;
-	enum err e = keystore_info(&info, k->dir, name, text);
-
-	if (!e) {
-		*out = info.public_key;
-		return ERR_OK;
-	}
-	if (e != ERR_KEY_UNKNOWN)
-		return e;
-	key = secret_key_new();
-	*out = *secret_key_public(key);
-	e = keystore_create(k->dir, name, key, NULL, KEY_COST_INTERACTIVE,
-			    text);
-	secret_key_free(&key);
-	progress_step(&k->progress, ++k->made);
-	return e;
-}
-
-static enum err take_voters(struct cli *cli, struct genesis *genesis,
-			    const char *keys, struct err_text *text)
-{
-	const char *file = cli_option(cli, "voters");
-	struct bytes demo = {(const uint8_t *)DEMO_VOTERS,
-			     sizeof(DEMO_VOTERS) - 1};
-	struct new_keys context = {.dir = keys};
-	struct genesis_keys source = {voter_key, &context};
-
-	progress_begin(&context.progress, cli, "making voters' keys", "keys",
-		       0);
-	if (file)
-		return genesis_csv_read(genesis, file, &source, text);
-	return genesis_csv_parse(genesis, demo, "demo", &source, text);
-}
 
 /* --set KEY=VALUE… as lines of YAML; the caller frees. */
 static enum err take_settings(struct cli *cli, char **out,
@@ -142,36 +82,6 @@ static void show_network(struct cli *cli, const json_t *o)
 		       json_get_text(row, "http"));
 }
 
-static int by_key(const void *a, const void *b)
-{
-	return public_key_compare(a, b);
-}
-
-/* Two lines with one name have one key, and an account stands once. */
-static enum err check_distinct(const struct genesis *g, struct err_text *text)
-{
-	struct public_key *keys =
-		mem_alloc((g->account_count + 1u) * sizeof(*keys));
-	enum err e = ERR_OK;
-
-	for (uint32_t i = 0; i < g->account_count; i++)
-		keys[i] = g->accounts[i].key;
-	qsort(keys, g->account_count, sizeof(*keys), by_key);
-	for (uint32_t i = 1; !e && i < g->account_count; i++) {
-		if (!public_key_equal(&keys[i - 1], &keys[i]))
-			continue;
-		for (uint32_t k = 0; k < g->account_count; k++) {
-			if (public_key_equal(&g->accounts[k].key, &keys[i]))
-				e = err_set(text, ERR_GENESIS,
-					    "the voter \"%s\" stands there "
-					    "twice",
-					    g->names + g->accounts[k].name);
-		}
-	}
-	free(keys);
-	return e;
-}
-
 static uint32_t take_chains(const struct cli *cli)
 {
 	return cli_flag(cli, "second-chain") ? 2u
@@ -203,9 +113,7 @@ static enum err up(struct cli *cli, struct network *net,
 	if (!e)
 		e = setup_folder(dir, text);
 	if (!e)
-		e = take_voters(cli, genesis, keys, text);
-	if (!e)
-		e = check_distinct(genesis, text);
+		e = accounts_for_testnet(cli, genesis, keys, text);
 	if (!e)
 		e = setup_council(cli, genesis, keys, text);
 	if (!e)

@@ -5,6 +5,7 @@ libhttp_a_SOURCES = \
 	src/http/assets.c src/http/assets.h \
 	src/http/audience.c src/http/audience.h \
 	src/http/buffer.c src/http/buffer.h \
+	src/http/calendar.c \
 	src/http/calls.c src/http/calls.h \
 	src/http/clients.c src/http/clients.h \
 	src/http/connection.c \
@@ -12,12 +13,15 @@ libhttp_a_SOURCES = \
 	src/http/feed.c src/http/feed.h \
 	src/http/head.c src/http/head.h \
 	src/http/http.c src/http/http.h \
+	src/http/ical.c src/http/ical.h \
 	src/http/ip.c src/http/ip.h \
 	src/http/link.c src/http/link.h \
+	src/http/openapi.c \
 	src/http/params.c src/http/params.h \
 	src/http/reply.c \
 	src/http/request.c \
 	src/http/routes.c \
+	src/http/schema.c src/http/schema.h \
 	src/http/server.h \
 	src/http/settings.h \
 	src/http/shards.c \

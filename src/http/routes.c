@@ -15,6 +15,8 @@ static const struct route ROUTES[] = {
 	{"/api/tx.submit", ROUTE_SUBMIT, POST, api_serve},
 	{"/api/action.simulate", ROUTE_SIMULATE, ANY, api_serve},
 	{"/api/events", ROUTE_EVENTS, GET, stream_serve},
+	{"/api/calendar.ics", ROUTE_CALENDAR, GET, calendar_serve},
+	{"/api/openapi.json", ROUTE_READ, GET, openapi_serve},
 	{"/api/", ROUTE_READ, ANY, api_serve},
 	{"/ready", ROUTE_READY, GET, ready_serve},
 	{"/", ROUTE_FILE, GET, assets_serve},

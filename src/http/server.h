@@ -156,7 +156,9 @@ unsigned reply_status(enum err code);
 const struct route *route_find(const char *path);
 void route_serve(struct request *r);
 
-route_handler api_serve, ready_serve, assets_serve, stream_serve;
+route_handler api_serve, ready_serve, assets_serve, stream_serve,
+	calendar_serve, openapi_serve;
+extern const struct rpc_param CALENDAR_PARAMS[];
 void assets_free(struct http_server *s);
 
 #endif

@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "base/nearest.h"
 #include "base/span.h"
+#include "base/text.h"
 #include "net/address.h"
 #include "net/net.h"
 
@@ -19,6 +20,7 @@
 #include <unistd.h>
 
 #define ENVIRONMENT_PREFIX "BCAI_GOVD_"
+#define CONFIG_FILE_BYTES  (1u << 20)
 #define NODE_NAME_MAX	   31u /* as much as a line of the log shows */
 #define NODE_NAME_LETTERS                                                      \
 	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
@@ -447,40 +449,38 @@ static void gather(cyaml_log_t level, void *ctx, const char *format,
 }
 
 /* libcyaml names the mapping's place, not the key's: find the key itself. */
-static bool find_in_file(const char *path, const char *key, unsigned *line,
+static bool find_in_file(const char *yaml, const char *key, unsigned *line,
 			 unsigned *column)
 {
-	FILE *f = fopen(path, "r");
-	char *text = NULL;
-	size_t room = 0, size = strlen(key);
-	bool found = false;
+	const size_t size = strlen(key);
 
-	*line = 0;
-	while (f && !found && getline(&text, &room, f) >= 0) {
-		size_t indent = strspn(text, " ");
+	for (*line = 1; *yaml; (*line)++) {
+		const char *word = yaml + strspn(yaml, " ");
 
-		(*line)++;
-		*column = (unsigned)indent + 1;
-		found = strncmp(text + indent, key, size) == 0 &&
-			text[indent + size +
-			     strspn(text + indent + size, " ")] == ':';
+		*column = (unsigned)(word - yaml) + 1;
+		if (strncmp(word, key, size) == 0 &&
+		    word[size + strspn(word + size, " ")] == ':')
+			return true;
+		yaml += strcspn(yaml, "\n");
+		yaml += *yaml == '\n';
 	}
-	free(text);
-	if (f)
-		fclose(f);
-	return found;
+	return false;
 }
 
+struct source {
+	const char *path, *yaml;
+};
+
 /* Where in the file `key` stands, in front of what is wrong with it. */
-static enum err key_problem(struct err_text *text, const char *path,
+static enum err key_problem(struct err_text *text, const struct source *from,
 			    const char *key, const char *problem)
 {
 	unsigned line, column;
 
-	if (!find_in_file(path, key, &line, &column))
-		return err_set(text, ERR_CONFIG, "%s: %s", path, problem);
-	return err_set(text, ERR_CONFIG, "%s: line %u, column %u: %s", path,
-		       line, column, problem);
+	if (!find_in_file(from->yaml, key, &line, &column))
+		return err_set(text, ERR_CONFIG, "%s: %s", from->path, problem);
+	return err_set(text, ERR_CONFIG, "%s: line %u, column %u: %s",
+		       from->path, line, column, problem);
 }
 
 #define LIBYAML "libyaml: "
@@ -496,12 +496,11 @@ static const struct {
 	{"STRING length", "the value is too long"},
 	{"Excessive entries", "the list is too long"},
 	{LIBYAML, "this is not YAML: "},
-	{"Could not open file", "it cannot be opened"},
 };
 
 /* "Load: REASON" and, lower down, "in mapping field 'KEY' (line: 2, column:
  * 10)". */
-static enum err file_problem(struct err_text *text, const char *path,
+static enum err file_problem(struct err_text *text, const struct source *from,
 			     char *said)
 {
 	static const char UNEXPECTED[] = "Unexpected key: ";
@@ -521,7 +520,7 @@ static enum err file_problem(struct err_text *text, const char *path,
 		err_set(&problem, ERR_CONFIG,
 			"unknown key \"%.64s\"; did you mean \"%s\"?", key,
 			nearest_key(key));
-		return key_problem(text, path, key, problem.text);
+		return key_problem(text, from, key, problem.text);
 	}
 	while (i < n && !strstr(said, MEANINGS[i].said))
 		i++;
@@ -532,23 +531,23 @@ static enum err file_problem(struct err_text *text, const char *path,
 		where = "after line";
 	}
 	if (line == 0)
-		return err_set(text, ERR_CONFIG, "%s: %s%s", path, means,
+		return err_set(text, ERR_CONFIG, "%s: %s%s", from->path, means,
 			       detail);
-	return err_set(text, ERR_CONFIG, "%s: %s %u, column %u: %s%s", path,
-		       where, line, column, means, detail);
+	return err_set(text, ERR_CONFIG, "%s: %s %u, column %u: %s%s",
+		       from->path, where, line, column, means, detail);
 }
 
-static enum err file_value(struct config_set *set, const char *path,
+static enum err file_value(struct config_set *set, const struct source *from,
 			   const char *key, const char *value,
 			   struct err_text *text)
 {
 	struct err_text problem;
 	enum err e = config_set_value(set, key, value, CONFIG_FILE, &problem);
 
-	return e ? key_problem(text, path, key, problem.text) : ERR_OK;
+	return e ? key_problem(text, from, key, problem.text) : ERR_OK;
 }
 
-static enum err file_chain(struct config_set *set, const char *path,
+static enum err file_chain(struct config_set *set, const struct source *from,
 			   const struct config_chain_file *entry,
 			   struct err_text *text)
 {
@@ -562,11 +561,11 @@ static enum err file_chain(struct config_set *set, const char *path,
 	else
 		e = add_chain(set, chain, &all);
 	set->source[KEY_main_chain] = CONFIG_FILE;
-	return e ? key_problem(text, path, "main_chain", all.text) : ERR_OK;
+	return e ? key_problem(text, from, "main_chain", all.text) : ERR_OK;
 }
 
 /* A list becomes one text with commas, as a flag would give it. */
-static enum err file_http(struct config_set *set, const char *path,
+static enum err file_http(struct config_set *set, const struct source *from,
 			  const struct file_config *file, int key,
 			  struct err_text *text)
 {
@@ -580,7 +579,7 @@ static enum err file_http(struct config_set *set, const char *path,
 	if (!m->value && !m->count)
 		return ERR_OK;
 	if (file->value[key])
-		return key_problem(text, path, ROWS[key].key,
+		return key_problem(text, from, ROWS[key].key,
 				   "the key is given below http: as well");
 	f = open_memstream(&value, &size);
 	assert(f);
@@ -590,11 +589,11 @@ static enum err file_http(struct config_set *set, const char *path,
 	fclose(f);
 	e = config_set_value(set, ROWS[key].key, value, CONFIG_FILE, &problem);
 	free(value);
-	return e ? key_problem(text, path, http_member(key), problem.text)
+	return e ? key_problem(text, from, http_member(key), problem.text)
 		 : ERR_OK;
 }
 
-static enum err apply_file(struct config_set *set, const char *path,
+static enum err apply_file(struct config_set *set, const struct source *from,
 			   const struct file_config *file,
 			   struct err_text *text)
 {
@@ -602,20 +601,20 @@ static enum err apply_file(struct config_set *set, const char *path,
 
 	for (int i = 0; e == ERR_OK && i < KEY_COUNT; i++) {
 		if (is_scalar((enum config_key)i) && file->value[i])
-			e = file_value(set, path, ROWS[i].key, file->value[i],
+			e = file_value(set, from, ROWS[i].key, file->value[i],
 				       text);
 	}
 	for (unsigned i = 0; e == ERR_OK && i < file->bootstrap_count; i++)
-		e = file_value(set, path, "bootstrap", file->bootstrap[i],
+		e = file_value(set, from, "bootstrap", file->bootstrap[i],
 			       text);
 	for (unsigned i = 0; e == ERR_OK && i < file->chain_count; i++)
-		e = file_chain(set, path, &file->chains[i], text);
+		e = file_chain(set, from, &file->chains[i], text);
 	for (int i = KEY_http_listen; e == ERR_OK && i < KEY_COUNT; i++)
-		e = file_http(set, path, file, i, text);
+		e = file_http(set, from, file, i, text);
 	return e;
 }
 
-enum err config_load_file(struct config_set *set, const char *path,
+static enum err load_yaml(struct config_set *set, const struct source *from,
 			  struct err_text *text)
 {
 	cyaml_schema_field_t fields[KEY_COUNT + 2] = {0}, http[KEY_COUNT] = {0};
@@ -636,21 +635,39 @@ enum err config_load_file(struct config_set *set, const char *path,
 
 	fill_schema(fields);
 	fill_http_schema(&fields[KEY_COUNT], http);
-	errno = 0;
 	failed =
-		cyaml_load_file(path, &how, &top, (cyaml_data_t **)&file, NULL);
-	if (failed == CYAML_ERR_FILE_OPEN && file_error_passes(errno))
-		return config_refused(text, errno, "config", path);
+		cyaml_load_data((const uint8_t *)from->yaml, strlen(from->yaml),
+				&how, &top, (cyaml_data_t **)&file, NULL);
 	if (failed != CYAML_OK) {
 		if (!said.text[0])
 			err_set(&said, ERR_CONFIG, "%s",
 				cyaml_strerror(failed));
-		return file_problem(text, path, said.text);
+		return file_problem(text, from, said.text);
 	}
 	if (!file)
 		return ERR_OK; /* An empty file says nothing. */
-	e = apply_file(set, path, file, text);
+	e = apply_file(set, from, file, text);
 	cyaml_free(&how, &top, file, 0);
+	return e;
+}
+
+enum err config_load_file(struct config_set *set, const char *path,
+			  struct err_text *text)
+{
+	char *yaml;
+	enum err e;
+
+	errno = 0;
+	e = text_read_once(&yaml, path, CONFIG_FILE_BYTES, NULL, text);
+	if (e && file_error_passes(errno))
+		return config_refused(text, errno, "config", path);
+	if (e == ERR_NOT_FOUND)
+		return err_set(text, ERR_CONFIG, "%s: it cannot be opened",
+			       path);
+	if (e)
+		return ERR_CONFIG;
+	e = load_yaml(set, &(struct source){path, yaml}, text);
+	free(yaml);
 	return e;
 }
 

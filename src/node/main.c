@@ -7,6 +7,7 @@
 #include "http/http.h"
 #include "node/config.h"
 #include "node/node.h"
+#include "node/preflight.h"
 
 #include <argp.h>
 #include <errno.h>
@@ -345,6 +346,8 @@ static int check(const struct config *config)
 	enum err e = http_check(&config->http, &text);
 
 	if (e == ERR_OK)
+		e = preflight_check(config, &text);
+	if (e == ERR_OK)
 		puts("the configuration is good");
 	else
 		fprintf(stderr, "bcai-govd: %s\n", text.text);
@@ -382,12 +385,12 @@ int main(int argc, char **argv)
 		    (e = set_up_log(config_get(set), &text)) != ERR_OK)) {
 		fprintf(stderr, "bcai-govd: %s\n", text.text);
 		code = exit_code(e);
-	} else if (arguments.check) {
-		code = check(config_get(set));
 	} else if ((e = crypto_init()) != ERR_OK) {
 		crypto_explain(&text, e);
 		fprintf(stderr, "bcai-govd: %s\n", text.text);
 		code = exit_code(e);
+	} else if (arguments.check) {
+		code = check(config_get(set));
 	} else {
 		struct daemon daemon = {&arguments, set, set, true};
 

@@ -1,0 +1,186 @@
+/* /api/openapi.json: OpenAPI 3.1, from the tables of methods and answers. */
+#include <config.h>
+
+#include "http/server.h"
+
+#include "admin/json.h"
+#include "http/event.h"
+#include "http/schema.h"
+
+static const struct rpc_field REFUSAL[] = {
+	{"error.code", "number", "its number in doc/errors.md"},
+	{"error.message", "string", ""},
+	{"error.data.name", "string", ""},
+	{"error.data.hint", "string", "what to do"},
+	{"error.data.retry_after_ms", "number", "0: not known"},
+	FIELDS_END};
+
+static const struct rpc_field TALLY_EVENT[] = {{"type", "string", "tally"},
+					       {"proposal", "number", ""},
+					       {"tally", "tally", ""},
+					       FIELDS_END};
+
+static json_t *content(const char *doc, const char *type, json_t *schema)
+{
+	return json_pack("{s:s, s:{s:{s:o}}}", "description", doc, "content",
+			 type, "schema", schema);
+}
+
+static json_t *refusal(const char *doc)
+{
+	return content(doc, TYPE_JSON, schema_of_word("refusal"));
+}
+
+static json_t *operation(const char *id, const char *doc, const char *type,
+			 json_t *schema)
+{
+	return json_pack("{s:s, s:s, s:{s:o, s:o}}", "operationId", id,
+			 "summary", doc, "responses", "200",
+			 content("the answer", type, schema), "default",
+			 refusal("any other error"));
+}
+
+static void add_errors(json_t *op, const enum err *errors)
+{
+	json_t *responses = json_object_get(op, "responses");
+
+	for (; *errors != ERR_OK; errors++) {
+		const char *before;
+		char status[16];
+		json_t *names;
+
+		snprintf(status, sizeof(status), "%u", reply_status(*errors));
+		before = json_get_text(json_object_get(responses, status),
+				       "description");
+		names = json_sprintf("%s%s%s", before, before[0] ? ", " : "",
+				     error_name(*errors));
+		json_put(responses, status, refusal(json_string_value(names)));
+		json_decref(names);
+	}
+}
+
+/* `p` may be NULL. */
+static json_t *get_path(json_t *op, const struct rpc_param *p)
+{
+	json_t *list = json_array();
+
+	for (; p && p->name; p++)
+		json_push(list, json_pack("{s:s, s:s, s:b, s:b, s:o}", "name",
+					  p->name, "in", "query", "required",
+					  p->required, "explode", false,
+					  "schema", schema_of_param(p)));
+	json_put(op, "parameters", list);
+	return json_pack("{s:o}", "get", op);
+}
+
+static json_t *post_path(json_t *op, const struct rpc_param *p)
+{
+	json_t *properties = json_object(), *required = json_array(), *body;
+
+	for (; p->name; p++) {
+		json_put(properties, p->name, schema_of_param(p));
+		if (p->required)
+			json_push(required, json_string(p->name));
+	}
+	body = content("the parameters", TYPE_JSON,
+		       json_pack("{s:s, s:o, s:o}", "type", "object",
+				 "properties", properties, "required",
+				 required));
+	json_put(body, "required", json_true());
+	json_put(op, "requestBody", body);
+	return json_pack("{s:o}", "post", op);
+}
+
+static void add_method(json_t *paths, enum rpc_method_id id)
+{
+	const struct rpc_method *m = rpc_method(id);
+	json_t *op = operation(m->name, m->doc, TYPE_JSON,
+			       schema_of_fields(rpc_answer_fields(id)));
+	char path[64];
+
+	add_errors(op, m->errors);
+	snprintf(path, sizeof(path), "/api/%s", m->name);
+	json_put(paths, path,
+		 id == RPC_TX_SUBMIT ? post_path(op, m->params)
+				     : get_path(op, m->params));
+}
+
+static json_t *paths_value(void)
+{
+	static const struct {
+		const char *path, *type, *word, *doc;
+		const struct rpc_param *params;
+	} OWN[] = {
+		{"/api/events", "text/event-stream", "string",
+		 "Server-sent events; the data of each has the schema "
+		 "event.TYPE. The header Last-Event-ID resumes a stream.",
+		 STREAM_PARAMS},
+		{"/api/calendar.ics", "text/calendar", "string",
+		 "The deadlines of open and coming votes.", CALENDAR_PARAMS},
+		{"/api/openapi.json", TYPE_JSON, "object", "This document.",
+		 NULL},
+		{"/ready", TYPE_JSON, "object",
+		 "For balancers: 200 when the node can serve, else 503.", NULL},
+	};
+	json_t *paths = json_object();
+
+	for (enum rpc_method_id id = 0; id < RPC_METHOD_COUNT; id++) {
+		if (public_may_call(id))
+			add_method(paths, id);
+	}
+	for (size_t i = 0; i < sizeof(OWN) / sizeof(OWN[0]); i++) {
+		json_t *op =
+			operation(strrchr(OWN[i].path, '/') + 1, OWN[i].doc,
+				  OWN[i].type, schema_of_word(OWN[i].word));
+
+		json_put(paths, OWN[i].path, get_path(op, OWN[i].params));
+	}
+	return paths;
+}
+
+static json_t *schemas_value(void)
+{
+	json_t *schemas = json_object();
+	char name[64];
+
+	for (const struct rpc_object *o = rpc_objects(); o->name; o++)
+		json_put(schemas, o->name, schema_of_fields(o->fields));
+	for (uint32_t type = 0; type < ADMIN_EVENT_TYPES; type++) {
+		snprintf(name, sizeof(name), "event.%s",
+			 admin_event_name(type));
+		if (type != ADMIN_EVENT_PEER)
+			json_put(schemas, name,
+				 schema_of_fields(rpc_event_fields(type)));
+	}
+	json_put(schemas, "event.tally", schema_of_fields(TALLY_EVENT));
+	json_put(schemas, "refusal", schema_of_fields(REFUSAL));
+	return schemas;
+}
+
+static struct buffer *document(void)
+{
+	struct buffer *text = buffer_new("", 0);
+	json_t *info = json_pack(
+		"{s:s, s:s, s:s}", "title", "bcai-gov", "version",
+		PACKAGE_VERSION, "description",
+		"The public methods of a node. Each also takes POST with its "
+		"parameters as a JSON object. Answers may gain members.");
+	json_t *all = json_pack("{s:s, s:o, s:o, s:{s:o}}", "openapi", "3.1.0",
+				"info", info, "paths", paths_value(),
+				"components", "schemas", schemas_value());
+
+	buffer_add_json(text, all);
+	json_decref(all);
+	return text;
+}
+
+enum err openapi_serve(struct request *r, struct err_text *text)
+{
+	struct http_server *s = r->connection->server;
+
+	(void)text;
+	if (!s->openapi)
+		s->openapi = document();
+	reply_body(r, MHD_HTTP_OK, TYPE_JSON, s->openapi);
+	return ERR_OK;
+}
