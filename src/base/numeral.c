@@ -41,6 +41,31 @@ static bool take_groups(struct numeral *n, const char **at, size_t size)
 	return count == 3;
 }
 
+/* R and Python write 1e+05 for exactly that. A spreadsheet writes 1.23E+11 for
+ * what did not fit its column, and the digits that are not shown are lost. */
+static bool take_exponent(struct numeral *n, const char *at)
+{
+	bool rounded = *at == 'E', negative = at[1] == '-';
+	struct numeral exponent = {0, 0};
+	unsigned count;
+
+	at += negative || at[1] == '+' ? 2 : 1;
+	count = take_digits(&exponent, &at);
+	if (count == 0 || count > 3 || *at)
+		return false;
+	for (; exponent.digits > 0; exponent.digits--) {
+		if (negative)
+			n->places++;
+		else if (n->places > 0)
+			n->places--;
+		else if (rounded || n->digits >> 124)
+			return false;
+		else
+			n->digits *= 10;
+	}
+	return true;
+}
+
 bool numeral_read(struct numeral *out, const char *word, char decimal)
 {
 	const char *start = word + (*word == '+'), *at = start;
@@ -53,11 +78,17 @@ bool numeral_read(struct numeral *out, const char *word, char decimal)
 	if (separator && (first == 0 || first > 3 || *start == '0' ||
 			  !take_groups(out, &at, separator)))
 		return false;
-	if (*at != decimal)
-		return first > 0 && !*at;
-	at++;
-	out->places = take_digits(out, &at);
-	return out->places > 0 && !*at;
+	if (*at == decimal) {
+		at++;
+		out->places = take_digits(out, &at);
+		if (out->places == 0)
+			return false;
+	}
+	if (at == start)
+		return false;
+	if (!separator && (*at == 'e' || *at == 'E'))
+		return take_exponent(out, at);
+	return !*at;
 }
 
 bool numeral_scale(uint64_t *out, struct numeral n, unsigned places)

@@ -1,8 +1,7 @@
 /* Numbers as people write them: 1,234.5 or 1.234,5 or 1 234,5 or 1'234.5.
  *
  * Exact and never negative. Which mark is the decimal one is the caller's to
- * know. Exponents are refused, since a spreadsheet that writes one has rounded.
- */
+ * know. An exponent that may stand for lost digits is refused. */
 #ifndef BCAI_BASE_NUMERAL_H
 #define BCAI_BASE_NUMERAL_H
 

@@ -494,7 +494,7 @@ static enum err refuse_numeral(const struct sheet *s, size_t row,
 		return sheet_fail(
 			s, row, text,
 			"%s \"%.40s\" is not a number such as 1234.5, "
-			"without a sign, unit or exponent",
+			"with all its digits and no sign or unit",
 			name, cell);
 	if (!s->format.decimal)
 		return sheet_fail(s, row, text,

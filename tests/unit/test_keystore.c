@@ -2,6 +2,7 @@
 #define _GNU_SOURCE /* memmem, the pseudo-terminal */
 #include "base/hex.h"
 #include "crypto/hash.h"
+#include "crypto/key_file.h"
 #include "crypto/keystore.h"
 
 #include <errno.h>
@@ -610,6 +611,63 @@ static void a_passphrase_file_gives_its_first_line(void **state)
 			 ERR_KEY_PERMISSIONS);
 }
 
+/* A key file under exactly these bytes, as earlier releases wrote it. */
+static void seal_under(const char *bytes, size_t size)
+{
+	struct key_file f = {.form = KEY_FORM_SEALED,
+			     .kind = KEY_ED25519,
+			     .public_key = *secret_key_public(key),
+			     .passes = 1,
+			     .memory_kib = 8};
+	uint8_t box_key[crypto_secretbox_KEYBYTES], file[KEY_FILE_MAX];
+	char path[FILE_PATH_BYTES];
+
+	secret_key_seed(key, f.seed);
+	assert_int_equal(crypto_pwhash(box_key, sizeof(box_key), bytes, size,
+				       f.salt, 1, 8192,
+				       crypto_pwhash_ALG_ARGON2ID13),
+			 0);
+	crypto_secretbox_easy(f.sealed, f.seed, SEED_BYTES, f.nonce, box_key);
+	assert_int_equal(keystore_path(path, folder, "alice"), ERR_OK);
+	assert_int_equal(
+		file_replace(path, file, key_file_encode(file, &f), 0600, NULL),
+		ERR_OK);
+}
+
+static void a_passphrase_seals_as_text_and_opens_as_bytes_too(void **state)
+{
+	static const struct {
+		const char *file;
+		size_t size, before_lf;
+		const char *seals_as;
+	} CASES[] = {
+		{"Zoë\r\n", 6, 5, "Zoë"},
+		{"\xef\xbb\xbfZoë", 7, 7, "Zoë"},
+		{"Zoe\u0308\n", 6, 5, "Zoë"},
+		{"\xff\xfeZ\0o\0\xeb\0\r\0\n\0", 12, 10, "Zoë"},
+		{"Z\r\x90\n", 4, 3, "Z\r\x90"},
+	};
+	char path[FILE_PATH_BYTES];
+
+	(void)state;
+	assert_int_equal(file_path(path, folder, "pass"), ERR_OK);
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct passphrase *p, *copy;
+
+		assert_int_equal(file_replace(path, CASES[i].file,
+					      CASES[i].size, 0600, NULL),
+				 ERR_OK);
+		assert_int_equal(passphrase_from_file(&p, path, NULL), ERR_OK);
+		copy = passphrase_copy(p);
+		assert_passphrase(&p, CASES[i].seals_as);
+		seal_under(CASES[i].file, CASES[i].before_lf);
+		assert_opens(copy);
+		seal_under("Zoe", 3);
+		assert_refused(copy, ERR_KEY_PASSPHRASE);
+		passphrase_free(&copy);
+	}
+}
+
 static void the_environment_gives_a_passphrase_when_no_file_does(void **state)
 {
 	struct passphrase *p = NULL;
@@ -749,6 +807,7 @@ int main(void)
 		WITH_CHAIN(the_list_has_the_address_of_a_chain_key),
 		WITH_CHAIN(a_damaged_or_forged_chain_key_is_refused),
 		IN_FOLDER(files_of_the_first_version_open),
+		IN_FOLDER(a_passphrase_seals_as_text_and_opens_as_bytes_too),
 		IN_FOLDER(a_passphrase_file_gives_its_first_line),
 		cmocka_unit_test(
 			the_environment_gives_a_passphrase_when_no_file_does),

@@ -1,0 +1,198 @@
+"""Each kind of file that people hand in, as their editors and spreadsheets save
+it: the same result, or a message that names the file and the line."""
+
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import textwrap
+
+from lib.decisions import expect
+from lib.network import Failure, refuses
+from test_setup import people
+
+
+def save(context, content, name="given"):
+    path = pathlib.Path(tempfile.mkdtemp(dir=context.folder), name)
+    path.write_bytes(content.encode() if isinstance(content, str) else content)
+    path.chmod(0o600)
+    return str(path)
+
+
+def spellings(context, text):
+    """Files with this text as Notepad, PowerShell and others save it."""
+    return [save(context, text.replace("\n", end).encode(encoding))
+            for encoding, end in [("utf-8-sig", "\r\n"), ("utf-8", "\r"),
+                                  ("utf-16", "\r\n"), ("utf-16-be", "\n"),
+                                  ("utf-32", "\n")]]
+
+
+def init_words(context, *words):
+    return ["--data-dir", tempfile.mkdtemp(dir=context.folder), "init",
+            "--chain-id", "coop", *words]
+
+
+def genesis_of(context, here, *words):
+    words = init_words(context, *words)
+    here.cli(*words, expect=0)
+    return json.loads(pathlib.Path(words[1], "genesis.json").read_bytes())
+
+
+def accounts_of(context, here, path, *words):
+    return [(row["name"], row["key"], row["stake"], row["reputation"])
+            for row in genesis_of(context, here, "--accounts", path,
+                                  *words)["accounts"]]
+
+
+def key_of(here, name):
+    return here.cli("key", "show", name, expect=0).data["public_key"]
+
+
+def test_files_accounts(context):
+    """A list of members gives the same accounts however it was saved; what is
+    missing, doubled or open to two readings is named by its line"""
+    here = people(context, "Zoë_Müller", "bo")
+    zoe, bo = key_of(here, "Zoë_Müller"), key_of(here, "bo")
+    wanted = [("Zoë Müller", zoe, "1200000000", "500"),
+              ("bo", bo, "7000000", "0")]
+    german = "Points;Town;Name;Tokens\n0,5;Ulm;Zoë Müller;1.200\n;;;\n;;bo;7\n"
+    legacy = save(context, german.encode("cp1252"))
+    for words in [*zip(spellings(context, german)),
+                  [legacy, "--encoding", "windows-1252"],
+                  [save(context, '"Public key","name","stake","reputation"\n'
+                        f'0x{zoe.upper()},"Zoë Müller","1,200",.5\n,bo,7,0')]]:
+        expect(words[0], accounts_of(context, here, *words), wanted)
+    expect("thousands", accounts_of(
+        context, here, save(context, f"name;stake\n{bo};1.200\n"),
+        "--decimal", "comma"), [("", bo, "1200000000", "0")])
+    refuses(here.cli, [
+        (init_words(context, "--accounts", save(context, content)), code, says)
+        for content, code, says in [
+            (german.encode("cp1252"), 6, "given:2: a byte is not UTF-8"),
+            ("name,stake\nbo,\n", 6, "given:2: stake is empty"),
+            ("name,stake\n,1\n", 6, "given:2: the name is empty"),
+            ("name;stake\nbo;1.200\n", 6, "--decimal"),
+            ("name\nbo\n", 6, 'no column "stake"'),
+            ("name,stake\nbo,1\nBO,1\n", 6, 'given:3: the name "BO" is there'),
+            (f"name,stake\nbo,1\n\n{bo},1\n", 6, "twice, first on line 2"),
+            (f"key,stake\n{bo[1:]},1\n", 6, "is no public key"),
+            ("name,stake\nbo,1\nnobody,1\n", 5, "given:3: no nobody.key"),
+            (f"name,stake\nbo,x{'李' * 30}\n", 6, "is not a number"),
+            (b"PK\3\4\0xl/workbook.xml", 6, ".xlsx")]])
+
+
+def test_files_of_a_node(context):
+    """Genesis, founders' entries and configuration are read in every spelling,
+    and what would stop the daemon is found before it starts"""
+    here = people(context, "bo")
+    words = init_words(context, "--accounts", save(context, "name,stake\nbo,1"))
+    made, node = here.cli(*words, expect=0).data, words[:2]
+    genesis = pathlib.Path(node[1], "genesis.json")
+    for path in spellings(context, genesis.read_text()):
+        expect(path, here.cli("genesis", "show", path, expect=0)
+               .data["genesis_hash"], made["genesis_hash"])
+    entry = here.cli(*node, "genesis", "entry", "--chain-id", "coop", "--name",
+                     "one", "--address", "127.0.0.1:1", expect=0).data
+    for path in spellings(context, json.dumps(entry, indent=1)):
+        expect(path, here.cli("genesis", "make", path, "--file", path + ".json",
+                              expect=0).data["validators"][0]["key"],
+               made["node_id"])
+    for path in spellings(context, "# für Zoë\nlog_level: debug\n"):
+        rows = here.cli(*node, "config", "show", path, expect=0).data
+        expect(path, [row["value"] for row in rows
+                      if row["key"] == "log_level"], ["debug"])
+
+    doubled = json.loads(genesis.read_text())
+    doubled["accounts"].append({**doubled["accounts"][0], "name": "again"})
+    genesis.write_text(json.dumps(doubled))
+    refuses(here.cli, [
+        ([*init_words(context)[:3], "--genesis", str(genesis)], 6, "account"),
+        ([*node, "config", "check"], 6, "genesis.json")])
+    expect("doctor", [row["ok"] for row in here.cli(*node, "doctor").data
+                      if row["name"] == "genesis"], [False])
+
+
+def test_files_passphrase(context):
+    """A passphrase file from Windows or a Mac opens the key, and
+    --check-config tells one that does not"""
+    here = people(context)
+    words = init_words(context, "--passphrase-file", save(context, "Zoë\n"))
+    here.cli(*words, expect=0)
+    for content, code in [("Zoe\u0308\r\n".encode("utf-16"), 0), ("Zoe", 78)]:
+        expect("--check-config", subprocess.run(
+            [os.path.join(context.build, "bcai-govd"), *words[:2], "--set",
+             f"passphrase_file={save(context, content)}", "--check-config"],
+            capture_output=True, check=False).returncode, code)
+    refuses(here.cli, [(["key", "new", "x", "--passphrase-file",
+                         save(context, "\ufeff\r\n")], 4, "is empty")])
+
+
+def test_files_key_import(context):
+    """What key export wrote, a seed typed from paper and a key file all give
+    the same key again"""
+    here = people(context, "ann")
+    here.cli("key", "new", "payer", "--evm", expect=0)
+    ann, payer = (here.cli("key", "export", name, "--yes", expect=0).data
+                  for name in ("ann", "payer"))
+    paper = textwrap.fill(" ".join(textwrap.wrap(ann["seed"].upper(), 4)), 20)
+    file = pathlib.Path(here.keys, "ann.key").read_bytes()
+    for number, path in enumerate([
+            *spellings(context, paper), save(context, json.dumps(ann)),
+            save(context, file)]):
+        os.chmod(path, 0o644)  # As a browser saves it.
+        expect(path, here.cli("key", "import", f"k{number}", path, expect=0)
+               .data["public_key"], ann["public_key"])
+    for words, given in [(["a"], json.dumps(payer)),
+                         (["b", "--evm"], "0x" + payer["seed"])]:
+        expect("address", here.cli("key", "import", *words, stdin=given,
+                                   expect=0).data["address"], payer["address"])
+    secret = {"BCAI_GOV_PASSPHRASE": "a long word"}
+    here.cli("key", "import", "sealed", save(context, file), "--encrypt",
+             environment=secret, expect=0)
+    here.cli("key", "import", "copy", os.path.join(here.keys, "sealed.key"),
+             expect=0)
+    copy = here.cli("key", "export", "copy", "--yes", environment=secret,
+                    expect=0).data
+    expect("the copy", [copy["encrypted"], copy["seed"]], [True, ann["seed"]])
+    refuses(here.cli, [
+        (["key", "import", name, save(context, content)], code, says)
+        for name, content, code, says in [
+            ("ann", payer["seed"], 1, "ann.key"),
+            ("x", ann["seed"][2:], 1, "62 hex digits"),
+            ("x", paper[:-1] + "O", 1, "given:4: after 63"),
+            ("x", json.dumps({**ann, "seed": payer["seed"]}), 6, "not give"),
+            ("x", file[:-1], 6, "given")]] + [
+        (["key", "import", "x", ann["seed"]], 3, "in a file or on stdin")])
+
+
+def test_files_texts_and_receipts(context):
+    """A description is published whole and with plain line ends, or not at all;
+    transactions and receipts survive mail and Windows"""
+    node = context.network(validators=1).nodes[0]
+    submit = ["proposal", "submit", "--as", "henry_dao", "--title", "Roof",
+              "--dry-run", "--description-file"]
+    text = "A new roof.\n\nIt costs 900 €.\n"
+    for words in [*zip(spellings(context, text)),
+                  [save(context, text.encode("cp1252")), "--encoding=cp1252"]]:
+        raw = node.cli(*submit, *words, expect=0).data["raw"]
+        expect(words[0], node.cli("tx", "decode", raw, expect=0)
+               .data["description"], text)
+    for content in "A roof.\nAnd\0 a door.", "A roof.\n\x1b[2J":
+        error = node.cli(*submit, save(context, content),
+                         expect=1).data["error"]
+        if "given:2: " not in error["message"] or "transaction" in str(error):
+            raise Failure(f"{error}")
+    for path in [*spellings(context, "\n 0x" + textwrap.fill(raw, 71)),
+                 save(context, bytes.fromhex(raw))]:
+        expect(path, node.cli("tx", "decode", path, expect=0)
+               .data["description"], text)
+    sent = node.cli("tx", "submit", raw, expect=0).data
+    receipt = json.dumps(node.cli("receipt", "get", sent["tx"], expect=0).data,
+                         indent=1)
+    verify = ["--data-dir", node.folder, "receipt", "verify"]
+    for path in spellings(context, "\n" + receipt):
+        expect(path, node.cli(*verify, path, expect=0).data["tx"], sent["tx"])
+    cut = node.cli(*verify, save(context, receipt[:20]))
+    if "given:2: " not in cut.data["error"]["message"]:
+        raise Failure(f"{cut}")

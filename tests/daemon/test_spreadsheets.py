@@ -1,0 +1,157 @@
+"""What the command line writes for spreadsheets and terminals, that its other
+commands read it again, and networks made of a list of members."""
+
+import csv
+import io
+import time
+import unicodedata
+
+import test_guide
+from lib.decisions import expect
+from lib.network import Failure, refuses
+from test_files import accounts_of, genesis_of, init_words, key_of, save
+from test_setup import people
+
+VOTERS = [("Zoë Müller", "1234.567", 1), ("李明", "1234.567", 0),
+          ("=1+1", "1234.567", 0), ("007", "2.125", 0)]
+RULES = ["proposal.deposit=0", "proposal.min_stake=0", "standard.delay_ms=0",
+         "standard.approval_bp=6667", "standard.voting_ms=3600000"]
+REASON = '=SUM(A1;"x"),\nsays 李'
+
+
+def printed(node, form, *words):
+    return node.cli(*words, "-o", form, expect=0,
+                    environment={"TZ": "XYZ-5:30"}).out
+
+
+def rows_of(text, delimiter=","):
+    expect("the mark for Excel", text[0], "\ufeff")
+    return list(csv.DictReader(io.StringIO(text[1:]), delimiter=delimiter))
+
+
+def with_tokens(context):
+    return context.network(validators=1, voters=VOTERS, params=RULES)
+
+
+def two_of_three(net):
+    """A node on which proposal 1 has two ballots for it and one against."""
+    node = net.nodes[0]
+    node.cli("proposal", "submit", "--as", "李明", "--title", "@all", expect=0)
+    net.wait_state(1, "voting")
+    for key, choice in ("Zoë_Müller", "for"), ("李明", "for"), \
+            ("_1_1", "against"):
+        node.cli("vote", "1", choice, "--as", key, "--reason", REASON, expect=0)
+    return node
+
+
+def test_spreadsheets_lists(context):
+    """Lists have names, tokens and local times; text stays text; columns line
+    up; and a share is told from the rule that it misses"""
+    node = two_of_three(with_tokens(context))
+    for words, delimiter, stake in [([], ",", "1234.5670"),
+                                    (["--decimal", "comma"], ";", "1234,5670")]:
+        rows = rows_of(printed(node, "csv", "vote", "list", "1", *words),
+                       delimiter)
+        expect("ballots", [(row["name"], row["stake"], row["reason"])
+                           for row in rows],
+               [(name, stake, "'" + REASON)
+                for name in ("Zoë Müller", "李明", "'=1+1")])
+    [row] = rows_of(printed(node, "csv", "proposal", "list"))
+    end = int(node.rpc("proposal.get", proposal=1)["voting_end_ms"]) // 1000
+    expect("the proposal",
+           [row["title"], row["proposer_name"], row["voting_end"]],
+           ["'@all", "李明",
+            time.strftime("%F %T", time.gmtime(end + 330 * 60))])
+    fields = {row["field"]: row["value"]
+              for row in rows_of(printed(node, "csv", "tally", "1"))}
+    expect("the tally", [fields["choices.for.voters"],
+                         fields["approval.threshold_percent"]], ["2", "66.67"])
+    expect("formulas in tsv", printed(node, "tsv", "vote", "list", "1")
+           .count("\t\\="), 4)
+    expect("widths", len({
+        sum(1 + (unicodedata.east_asian_width(c) == "W") for c in line)
+        for line in printed(node, "table", "voter", "list").splitlines()}), 1)
+    tally = printed(node, "table", "tally", "1")
+    if "66.66% of for+against" not in tally or "66.67% ✗" not in tally:
+        raise Failure(tally)
+
+
+def test_spreadsheets_read_again(context):
+    """voter list gives the accounts of another network, and vote list an
+    election with the same sums"""
+    node, here = two_of_three(with_tokens(context)), people(context)
+    wanted = [(row["name"] or "", row["account"], row["stake"],
+               row["reputation"])
+              for row in node.cli("voter", "list", expect=0).data]
+    for form in ["csv"], ["csv", "--decimal", "comma"], ["tsv"]:
+        path = save(context, printed(node, *form, "voter", "list"))
+        expect(f"{form}", accounts_of(context, here, path), wanted)
+    ballots = save(context, printed(node, "csv", "vote", "list", "1"))
+    titles = save(context, printed(node, "csv", "proposal", "list"))
+    [replayed] = here.cli("replay", ballots, "--titles", titles, "--validators",
+                          "1", "--independent", expect=0).data["proposals"]
+    choices = node.rpc("tally.get", proposal=1)["choices"]
+    expect("the replay", [replayed["title"],
+                          *(replayed["network"][each] for each in choices)],
+           ["@all", *(each["weight"] for each in choices.values())])
+
+
+def test_spreadsheets_members(context):
+    """With --preset members a list needs no stake, registrars are named as the
+    list names them, and --param has the last word"""
+    here = people(context, "a", "b")
+    lee, ming = key_of(here, "a"), key_of(here, "b")
+    members = ["--preset", "members", "--accounts", save(
+        context, f"Name;Key;State\nLee, Ann;{lee};Ohio\n李明;{ming};\n"
+        f"Gone;{'1' * 64};left\n")]
+    genesis = genesis_of(context, here, *members, "--registrars",
+                         'threshold=1 "lee, ann", 李明', "--council",
+                         "threshold=1 李明", "--param",
+                         "constitutional.approval_bp=7500")
+    expect("the genesis", [
+        [(row["name"], row["stake"]) for row in genesis["accounts"]],
+        genesis["registrars"], genesis["council"]["members"],
+        genesis["parameters"]["constitutional.approval_bp"]],
+        [[("Lee, Ann", "1"), ("李明", "1")],
+         {"members": sorted([lee, ming]), "threshold": "1"}, [ming], "7500"])
+    node = init_words(context)
+    here.cli(*node, expect=0)
+    entry = save(context, here.cli(
+        *node[:2], "genesis", "entry", "--chain-id", "coop", "--name", "one",
+        "--address", "127.0.0.1:1", expect=0).out)
+    shown = printed(here, "table", "genesis", "make", entry, "--file",
+                    entry + ".json", *members, "--registrars", "a,b")
+    if "2 members with one vote each" not in shown or \
+            "Registrars: 2 of 2" not in shown:
+        raise Failure(shown)
+    refuses(here.cli, [
+        (init_words(context, "--preset", "member"), 3, "members"),
+        (init_words(context, *members, "--registrars", "Nemo X"), 5, "Nemo X"),
+        (init_words(context, *members, "--registrars", "b,李明"), 3, "twice"),
+        (init_words(context, *members, "--registrars", "threshold=2 a"), 6,
+         "of 1"),
+        ([*init_words(context)[:3], "--genesis", entry + ".json", *members], 3,
+         "--chain-id")])
+
+
+def test_spreadsheets_heads(context):
+    """Where heads count, a tally speaks of members and lists of no tokens; the
+    members of one network found another"""
+    net = context.network(validators=1, voters=VOTERS, params=[
+        "members.equal=1", "vote.min_stake=1", *RULES])
+    node, here = two_of_three(net), people(context)
+    tally = printed(node, "table", "tally", "1")
+    if "turnout  3 of 4 members" not in tally or \
+            "2 of 3 for+against, needs >2/3 ✗" not in tally:
+        raise Failure(tally)
+    wanted = sorted((name, "1") for name, _, _ in VOTERS)
+    for command in "voter", "members":
+        text = printed(node, "csv", command, "list")
+        expect("a column of stake", "stake" in rows_of(text)[0], False)
+        expect(command, sorted(row[::2] for row in accounts_of(
+            context, here, save(context, text), "--preset", "members")), wanted)
+
+
+def test_spreadsheets_guide(context):
+    """The page about files prints what it shows"""
+    test_guide.follow(context, "doc/guide/files.md", pause=0)

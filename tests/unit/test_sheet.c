@@ -1,0 +1,253 @@
+/* Text files and tables in the spellings that people bring: each gives the
+ * right value, or a message with its line. */
+#include "base/numeral.h"
+#include "base/sheet.h"
+#include "base/text.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define RAW(s)	    ((struct bytes){(const uint8_t *)(s), sizeof(s) - 1})
+#define COUNT(list) (sizeof(list) / sizeof((list)[0]))
+
+static void every_form_of_unicode_gives_the_same_text(void **state)
+{
+	const struct bytes FORMS[] = {
+		RAW("Zoë\n"),
+		RAW("Zoë\r\n"),
+		RAW("Zoë\r"),
+		RAW("Zoë\r\r\n"),
+		RAW("Zoë\n\x1a"),
+		RAW("\xef\xbb\xbfZoë\n"),
+		RAW("Zoë\n\xef\xbb\xbf"),
+		RAW("\xff\xfeZ\0o\0\xeb\0\r\0\n\0"),
+		RAW("\xfe\xff\0Z\0o\0\xeb\0\n"),
+		RAW("Z\0o\0\xeb\0\n\0"),
+		RAW("\0Z\0o\0\xeb\0\n"),
+		RAW("\xff\xfe\0\0Z\0\0\0o\0\0\0\xeb\0\0\0\n\0\0\0"),
+		RAW("\0\0\xfe\xff\0\0\0Z\0\0\0o\0\0\0\xeb\0\0\0\n"),
+		RAW("Z\0\0\0o\0\0\0\xeb\0\0\0\n\0\0\0"),
+		RAW("\0\0\0Z\0\0\0o\0\0\0\xeb\0\0\0\n"),
+	};
+
+	(void)state;
+	for (size_t i = 0; i < 2 * COUNT(FORMS); i++) {
+		char *plain;
+
+		/* A code page that is named does not spoil Unicode. */
+		if (text_decode(&plain, FORMS[i / 2], "f",
+				i % 2 ? "windows-1252" : NULL, NULL))
+			fail_msg("form %zu is refused", i / 2);
+		assert_string_equal(plain, "Zoë\n");
+		assert_int_equal(text_is_plain(FORMS[i / 2]), i < 2);
+		free(plain);
+	}
+}
+
+static void other_bytes_are_converted_by_name_or_refused(void **state)
+{
+	const struct {
+		struct bytes raw;
+		const char *encoding, *want;
+	} CASES[] = {
+		{RAW("Zo\xeb \x80"), "windows-1252", "Zoë €"},
+		{RAW("Zo\x91"), "macintosh", "Zoë"},
+		{RAW("\xe3\xef"), "windows-1255", "דן"},
+		{RAW("\x14\x04\x30\x04"), NULL, "Да"},
+		{RAW("a\rZo\xeb\r"), NULL, "f:2: a byte is not UTF-8"},
+		{RAW("Zo\xeb"), TEXT_ENCODING_UNNAMED, "--encoding"},
+		{RAW("Zo\xeb"), "klingon", "no encoding \"klingon\""},
+		{RAW("one\ntwo\0three"), NULL, "f:2: a NUL"},
+		{RAW("\xff\xfeZ\0\n\0o"), NULL, "f:2: a byte is not UTF-16LE"},
+		{RAW("\xed\xa0\x80"), NULL, "f:1: a byte"},
+		{RAW("PK\3\4\0xl/workbook.xml"), NULL, ".xlsx"},
+		{RAW("PK\3\4\0opendocument.spreadsheet"), NULL, ".ods"},
+		{RAW("%PDF-1.7"), NULL, "a PDF"},
+		{RAW("{\\rtf1 words}"), NULL, ".rtf"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(CASES); i++) {
+		struct err_text why;
+		char *plain;
+
+		if (!text_decode(&plain, CASES[i].raw, "f", CASES[i].encoding,
+				 &why))
+			assert_string_equal(plain, CASES[i].want);
+		else if (!strstr(why.text, CASES[i].want))
+			fail_msg("%s, not %s", why.text, CASES[i].want);
+		free(plain);
+	}
+}
+
+static void numbers_are_exact_or_refused(void **state)
+{
+	static const struct {
+		const char *word;
+		uint64_t point, comma; /* thousandths; 0: refused */
+	} CASES[] = {
+		{"+007", 7000, 7000},
+		{"1.234", 1234, 1234000},
+		{"1,234", 1234000, 1234},
+		{"0.234", 234, 0},
+		{"1234,567", 0, 1234567},
+		{"1.234,5", 0, 1234500},
+		{"1\u202f234,5", 0, 1234500},
+		{"1’234.50000", 1234500, 0},
+		{"12,34,567", 1234567000, 0},
+		{".5", 500, 0},
+		{"18446744073709551.615", UINT64_MAX, 0},
+		{"18446744073709551.617", 0, 0},
+		{"340282366920938463463374607431768211457", 0, 0},
+		{"1.0001", 0, 0},
+		{"1.02.2026", 0, 0},
+		{"1 2", 0, 0},
+		{"1.2E+11", 0, 0},
+		{"1e+05", 100000000, 100000000},
+		{"1,25E+01", 0, 12500},
+		{"5e-03", 5, 5},
+		{"-1", 0, 0},
+		{"5%", 0, 0},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < 2 * COUNT(CASES); i++) {
+		struct numeral n;
+		uint64_t value;
+
+		if (!numeral_read(&n, CASES[i / 2].word, i % 2 ? ',' : '.') ||
+		    !numeral_scale(&value, n, 3))
+			value = 0;
+		if (value != (i % 2 ? CASES[i / 2].comma : CASES[i / 2].point))
+			fail_msg("%s", CASES[i / 2].word);
+	}
+}
+
+/* The rows as "name=thousandths ", or the refusal. */
+static const char *outcome(const char *file, char decimal, bool header_optional)
+{
+	static const struct sheet_column COLUMNS[] = {
+		{"name|fullname", SHEET_REQUIRED | SHEET_FILLED},
+		{"stake", SHEET_FILLED | SHEET_NUMBERS},
+	};
+	const struct sheet_format format = {COLUMNS, 2,	      header_optional,
+					    NULL,    decimal, NULL};
+	const struct bytes raw = {(const uint8_t *)file, strlen(file)};
+	static struct err_text said;
+	char *at = said.text;
+	struct sheet *s;
+
+	*at = '\0';
+	if (sheet_parse(&s, raw, "f", &format, &said))
+		return said.text;
+	for (size_t row = 0; row < sheet_rows(s); row++) {
+		const char *name = sheet_cell(s, row, 0);
+		struct bytes identity = {(const uint8_t *)name, strlen(name)};
+		uint64_t stake;
+
+		if (sheet_number(s, &stake, row, 1, 3, &said) ||
+		    sheet_once(s, row, 0, identity, &said))
+			break;
+		at += sprintf(at, "%s=%llu ", name, (unsigned long long)stake);
+	}
+	sheet_free(&s);
+	return said.text;
+}
+
+static void every_spelling_of_a_table_gives_the_same_rows(void **state)
+{
+	static const char *const FILES[] = {
+		"name,stake\nann,1200\nbo,2.5",
+		"name;stake\r\nann;1.200\r\nbo;2,5\r\n",
+		"name\tstake\nann\t1,200\nbo\t2.5\n",
+		"name|stake\nann|1 200\nbo|2,50\n",
+		"sep=:\nname:stake\nann:1200\nbo:2.5\n",
+		"\"name\",\"stake\"\n\"ann\",\"1.200\"\n\"bo\",\"2,5\"",
+		" STAKE , Full Name \n 1200 , \"ann\" \n2.5,bo\u00a0\n",
+		",name,note,stake\n1,ann,\"a;b,\n\"\"c\"\"\",1200\n2,bo,,2.5\n",
+		"Members, 2026;\n;\nname;stake\nann;1200\n\n;\nbo;2,5\n;\n",
+		"name,stake\nann,1200,\nbo,2.5,\n",
+		"name,stake,note\nann,1200\nbo,2.5,5\" disk\n",
+		"name,stake\nann,1200\n\xef\xbb\xbfname,stake\nbo,2.5\n",
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(FILES); i++)
+		assert_string_equal(outcome(FILES[i], 0, false),
+				    "ann=1200000 bo=2500 ");
+	assert_string_equal(outcome("ann;1\nbo;2\n", 0, true),
+			    "ann=1000 bo=2000 ");
+	assert_string_equal(outcome("name\nLee, Ann\n", 0, false),
+			    "Lee, Ann=0 ");
+	assert_string_equal(
+		outcome("name\n'=1\n'007\n't Hart\n''+\n", 0, false),
+		"=1=0 007=0 't Hart=0 '+=0 ");
+}
+
+static void the_decimal_mark_is_told_or_asked_for(void **state)
+{
+	static const char OPEN[] = "name;stake\na;1.200\n";
+
+	(void)state;
+	assert_non_null(
+		strstr(outcome(OPEN, 0, false), "f:2: stake 1.200 may"));
+	assert_string_equal(outcome(OPEN, '.', false), "a=1200 ");
+	assert_string_equal(outcome(OPEN, ',', false), "a=1200000 ");
+	assert_string_equal(outcome("name,stake\na,1.200\n", 0, false),
+			    "a=1200 ");
+}
+
+static void a_faulty_table_names_its_line(void **state)
+{
+	static const struct {
+		const char *file, *want;
+	} CASES[] = {
+		{"\n \n", "f is empty"},
+		{"ann,1\n", "f:1: no header"},
+		{"[{\"name\": \"a\"}]", "f:1: this is JSON"},
+		{"\nwho,stake\n", "f:2: the header has no column \"name\""},
+		{"name,stake,Stake\n", "f:1: two columns"},
+		{"sep=;\nname;stake\na;\n", "f:3: stake is empty"},
+		{"name,stake\n\"a\nb\",1\n,2\n", "f:4: name is empty"},
+		{"name,stake\na\n", "f:2: the row ends before"},
+		{"name,stake\na,1,5\n", "f:2: 3 cells for 2"},
+		{"name,stake,note\na,1,\nb,1,5,\n", "f:3: 4 cells for 3"},
+		{"name,stake,note\na,1,5,\nb,1,\n", "f:2: 4 cells for 3"},
+		{"name,stake\n\"a,1\nb,2\n", "f:2: a quote"},
+		{"name,stake\n\"a,1\n\"b\",2\n", "f:2: a quote"},
+		{"name,stake\na,1\n\na,2\n",
+		 "f:4: the name \"a\" is there twice, first on line 2"},
+		{"name,stake\na,\"1,200\"\n", "f:2: stake 1,200 may"},
+		{"name;stake\na;1,5\nb;2.5\n",
+		 "f:3: stake 2.5 does not go with line 2"},
+		{"name,stake\na,1E+11\n", "f:2: stake \"1E+11\" is not"},
+		{"name,stake\na,0.0001\n", "f:2: stake 0.0001 has more than 3"},
+		{"name,stake\na,1\nTotal:,1\n", "f:3: \"Total:\" looks like"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(CASES); i++) {
+		const char *said = outcome(CASES[i].file, 0, false);
+
+		if (strncmp(said, CASES[i].want, strlen(CASES[i].want)) != 0)
+			fail_msg("%s, not %s", said, CASES[i].want);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(every_form_of_unicode_gives_the_same_text),
+		cmocka_unit_test(other_bytes_are_converted_by_name_or_refused),
+		cmocka_unit_test(numbers_are_exact_or_refused),
+		cmocka_unit_test(every_spelling_of_a_table_gives_the_same_rows),
+		cmocka_unit_test(the_decimal_mark_is_told_or_asked_for),
+		cmocka_unit_test(a_faulty_table_names_its_line),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
