@@ -106,7 +106,7 @@ def test_spreadsheets_members(context):
         f"Gone;{'1' * 64};left\n")]
     genesis = genesis_of(context, here, *members, "--registrars",
                          'threshold=1 "lee, ann", 李明', "--council",
-                         "threshold=1 李明", "--param",
+                         "李明 threshold=1", "--param",
                          "constitutional.approval_bp=7500")
     expect("the genesis", [
         [(row["name"], row["stake"]) for row in genesis["accounts"]],
