@@ -5,7 +5,7 @@
 
 int cmd_VOTE(struct cli *cli)
 {
-	struct ballot ballots[LIMIT_TX_BALLOTS];
+	struct ballot ballots[LIMIT_TX_BALLOTS] = {0};
 	struct payload payload = {.kind = PAYLOAD_VOTE};
 	struct bytes reason = cli_bytes(cli_option(cli, "reason"));
 	struct err_text text = {""};
