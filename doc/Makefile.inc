@@ -6,6 +6,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/guide/main-chain.md \
 	doc/guide/operator.md \
 	doc/guide/safeguards.md \
+	doc/guide/files.md \
 	doc/guide/tour.md \
 	doc/adr/README.md \
 	doc/adr/0001-state-root-at-checkpoints.md \

@@ -19,15 +19,19 @@ libbase_a_SOURCES = \
 	src/base/text.c src/base/text.h \
 	src/base/u128.c src/base/u128.h \
 	src/base/u256.c src/base/u256.h
+SHEET_LIBS = libbase.a $(CSV_LIBS) $(UTF8PROC_LIBS)
 EXTRA_DIST += src/base/README.md
 
 if HAVE_CMOCKA
-check_PROGRAMS += test_base test_files
-TESTS += test_base test_files
+check_PROGRAMS += test_base test_files test_sheet
+TESTS += test_base test_files test_sheet
 test_base_SOURCES = tests/unit/test_base.c
 test_base_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_base_LDADD = libbase.a $(CMOCKA_LIBS)
 test_files_SOURCES = tests/unit/test_files.c
 test_files_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_files_LDADD = libbase.a $(CMOCKA_LIBS)
+test_sheet_SOURCES = tests/unit/test_sheet.c
+test_sheet_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_sheet_LDADD = $(SHEET_LIBS) $(CMOCKA_LIBS)
 endif

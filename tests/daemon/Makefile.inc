@@ -78,6 +78,8 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_rounds.py \
 	tests/daemon/test_safeguards.py \
 	tests/daemon/test_setup.py \
+	tests/daemon/test_files.py \
+	tests/daemon/test_spreadsheets.py \
 	tests/daemon/test_signlog.py \
 	tests/daemon/test_snapshots.py \
 	tests/daemon/test_spec.py \

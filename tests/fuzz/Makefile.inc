@@ -11,6 +11,14 @@ check_PROGRAMS += tests/fuzz/replay_batch
 tests_fuzz_replay_batch_SOURCES = tests/fuzz/fuzz_batch.c tests/fuzz/replay.c
 tests_fuzz_replay_batch_LDADD = $(LEDGER_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_text
+tests_fuzz_replay_text_SOURCES = tests/fuzz/fuzz_text.c tests/fuzz/replay.c
+tests_fuzz_replay_text_LDADD = $(SHEET_LIBS)
+
+check_PROGRAMS += tests/fuzz/replay_sheet
+tests_fuzz_replay_sheet_SOURCES = tests/fuzz/fuzz_sheet.c tests/fuzz/replay.c
+tests_fuzz_replay_sheet_LDADD = $(SHEET_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_genesis
 tests_fuzz_replay_genesis_SOURCES = \
 	tests/fuzz/fuzz_genesis.c tests/fuzz/replay.c
@@ -124,6 +132,14 @@ tests_fuzz_fuzz_tx_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_batch_SOURCES = tests/fuzz/fuzz_batch.c
 tests_fuzz_fuzz_batch_LDADD = $(LEDGER_LIBS)
 tests_fuzz_fuzz_batch_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_text
+tests_fuzz_fuzz_text_SOURCES = tests/fuzz/fuzz_text.c
+tests_fuzz_fuzz_text_LDADD = $(SHEET_LIBS)
+tests_fuzz_fuzz_text_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_sheet
+tests_fuzz_fuzz_sheet_SOURCES = tests/fuzz/fuzz_sheet.c
+tests_fuzz_fuzz_sheet_LDADD = $(SHEET_LIBS)
+tests_fuzz_fuzz_sheet_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_genesis_SOURCES = tests/fuzz/fuzz_genesis.c
 tests_fuzz_fuzz_genesis_LDADD = $(GENESIS_LIBS)
 tests_fuzz_fuzz_genesis_LDFLAGS = $(LIBFUZZER_LINK)

@@ -424,6 +424,15 @@ static void numbers_are_shown_so_that_they_can_be_read(void **state)
 	assert_string_equal(show_percent("1", "3"), "33.3%");
 	assert_string_equal(show_percent("0", "0"), "–");
 	assert_string_equal(show_percent(MAX, MAX), "100.0%");
+	assert_string_equal(show_percent("1", "3000"), "0.03%");
+	assert_string_equal(show_percent("2999", "3000"), "99.9%");
+	assert_string_equal(show_ppm(1), "0.0001%");
+	assert_string_equal(show_percent_beside("2", "3", 6667), "66.66%");
+	assert_string_equal(show_percent_beside("2", "3", 6666), "66.666%");
+	assert_string_equal(show_percent_beside("1", "2", 5000), "50.0%");
+	assert_string_equal(show_percent_beside("500001", "1000000", 5000),
+			    "50.0001%");
+	assert_string_equal(show_bp(6667), "66.67%");
 	assert_string_equal(show_bp(6700), "67.0%");
 	assert_string_equal(show_short("9f3c0000000000e1"), "9f3c00…00e1");
 	assert_string_equal(show_bar("58", "100"), "████████████░░░░░░░░");
@@ -580,7 +589,7 @@ static void an_election_is_read_with_its_sums(void **state)
 			 "\"al, ice\",10.5,1,7\r\n"
 			 "bob,2,against,7\n\n"
 			 "bob,1.25,3,8\n");
-	assert_int_equal(election_read(&e, path, &text), ERR_OK);
+	assert_int_equal(election_load(NULL, &e, path, &text), ERR_OK);
 	assert_int_equal(e.places, 2);
 	assert_int_equal(e.proposal_count, 2);
 	assert_int_equal(e.ballot_count, 3);
@@ -590,7 +599,7 @@ static void an_election_is_read_with_its_sums(void **state)
 	assert_int_equal(e.proposals[0].sums.ballots, 2);
 	assert_int_equal(e.proposals[1].sums.power[2], 125);
 	write_file(path, "bip,title\n8,\"The \"\"eighth\"\", at last\"\n");
-	assert_int_equal(election_read_titles(&e, path, &text), ERR_OK);
+	assert_int_equal(election_load_titles(NULL, &e, path, &text), ERR_OK);
 	assert_string_equal(e.proposals[0].title, "Proposal 7");
 	assert_string_equal(e.proposals[1].title, "The \"eighth\", at last");
 	election_free(&e);
@@ -625,7 +634,7 @@ static void a_faulty_election_names_its_line(void **state)
 		struct election e;
 
 		write_file(path, ROWS[i].data);
-		if (election_read(&e, path, &text) != ERR_MALFORMED ||
+		if (election_load(NULL, &e, path, &text) != ERR_MALFORMED ||
 		    !strstr(text.text, ROWS[i].message))
 			fail_msg("%s: %s", ROWS[i].name, text.text);
 	}
@@ -647,7 +656,7 @@ static void the_recorded_election_adds_up(void **state)
 		print_message("skipped: %s is not here\n", file);
 		skip();
 	}
-	assert_int_equal(election_read(&e, file, &text), ERR_OK);
+	assert_int_equal(election_load(NULL, &e, file, &text), ERR_OK);
 	assert_int_equal(e.proposal_count, 20);
 	assert_int_equal(e.ballot_count, 1296);
 	for (uint32_t i = 0; i < e.proposal_count; i++)
