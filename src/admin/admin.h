@@ -294,8 +294,10 @@ enum admin_event_type {
 	ADMIN_EVENT_ACT,   /* index: number, account, reason: state, proposal */
 	ADMIN_EVENT_CHAIN, /* index: enum governance_event_kind, amount: its
 			    * number, reason: step, proposal, account */
+	ADMIN_EVENT_REGISTER, /* index: act, account, reason: state */
+	ADMIN_EVENT_MEMBER,   /* account, reason: step, index: act or 0 */
 };
-#define ADMIN_EVENT_TYPES	 19
+#define ADMIN_EVENT_TYPES	 21
 #define ADMIN_ALERT_EQUIVOCATION "equivocation"
 
 struct admin_event {

@@ -73,6 +73,23 @@ static const struct rpc_field ACT_EVENT[] = {
 	 "the proposal with which the voters decide on it"},
 	FIELDS_END};
 
+static const struct rpc_field REGISTER_EVENT[] = {
+	{"", "event", ""},
+	{"act", "number", "of the register"},
+	{"state", "string",
+	 "open, delayed, done, failed, expired, objected, retracted or "
+	 "overturned"},
+	{"account", "hash", "whom the act concerns, or else its author"},
+	FIELDS_END};
+
+static const struct rpc_field MEMBER_EVENT[] = {
+	{"", "event", ""},
+	{"account", "hash", ""},
+	{"step", "string",
+	 "joined, named, guardians, key, excluded, left or restored"},
+	{"act", "number or absent", "the act of the register that did it"},
+	FIELDS_END};
+
 static const struct rpc_field CHAIN_EVENT[] = {
 	{"", "event", ""},
 	{"what", "string",
@@ -156,6 +173,10 @@ static const struct {
 			      VETO_EVENT},
 	[ADMIN_EVENT_ACT] = {"an act of the council came to another state",
 			     ACT_EVENT},
+	[ADMIN_EVENT_REGISTER] =
+		{"an act of the register came to another state",
+		 REGISTER_EVENT},
+	[ADMIN_EVENT_MEMBER] = {"a member's entry changed", MEMBER_EVENT},
 	[ADMIN_EVENT_CHAIN] = {"what concerns an EVM chain", CHAIN_EVENT},
 	[ADMIN_EVENT_EPOCH] = {"an epoch of governance began", EPOCH_EVENT},
 	[ADMIN_EVENT_PARAMETER] = {"a parameter got another value",

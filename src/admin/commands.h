@@ -149,6 +149,8 @@ enum rpc_role {
 	X(DEPOSIT, "deposit")                                                  \
 	X(VETO, "veto")                                                        \
 	X(ACT, "act")                                                          \
+	X(REGISTER, "register")                                                \
+	X(MEMBER, "member")                                                    \
 	X(CHAIN, "chain")                                                      \
 	X(EPOCH, "epoch")                                                      \
 	X(PARAMETER, "parameter")                                              \
