@@ -1,6 +1,79 @@
 # What the daemon serves, each file under its path below src/web. The rooms
 # below add theirs.
 WEB_FILES = \
+	src/web/app.css \
+	src/web/app.js \
 	src/web/icon.svg \
-	src/web/index.html
-EXTRA_DIST += $(WEB_FILES) src/web/README.md
+	src/web/index.html \
+	src/web/lang/de.js \
+	src/web/lang/en.js \
+	src/web/lang/es.js \
+	src/web/lang/fr.js \
+	src/web/lib/csv.js \
+	src/web/lib/dom.js \
+	src/web/lib/format.js \
+	src/web/lib/invitations.js \
+	src/web/lib/keyring.js \
+	src/web/lib/live.js \
+	src/web/lib/mistake.js \
+	src/web/lib/route.js \
+	src/web/lib/session.js \
+	src/web/lib/storage.js \
+	src/web/lib/units.js \
+	src/web/lib/voting.js \
+	src/web/lib/words.js \
+	src/web/pages/account.js \
+	src/web/pages/act.js \
+	src/web/pages/ballots.js \
+	src/web/pages/calendar.js \
+	src/web/pages/council.js \
+	src/web/pages/delegate.js \
+	src/web/pages/delegates.js \
+	src/web/pages/guardians.js \
+	src/web/pages/home.js \
+	src/web/pages/join.js \
+	src/web/pages/key.js \
+	src/web/pages/lost.js \
+	src/web/pages/member.js \
+	src/web/pages/members.js \
+	src/web/pages/missing.js \
+	src/web/pages/more.js \
+	src/web/pages/power.js \
+	src/web/pages/proposal.js \
+	src/web/pages/proposals.js \
+	src/web/pages/propose.js \
+	src/web/pages/receipt.js \
+	src/web/pages/recover.js \
+	src/web/pages/register.js \
+	src/web/pages/registrar.js \
+	src/web/pages/together.js \
+	src/web/pages/treasury.js \
+	src/web/pages/voters.js \
+	src/web/parts/acts.js \
+	src/web/parts/alarms.js \
+	src/web/parts/assets.js \
+	src/web/parts/ballot.js \
+	src/web/parts/basics.js \
+	src/web/parts/composer.js \
+	src/web/parts/countdown.js \
+	src/web/parts/deposit.js \
+	src/web/parts/editor.js \
+	src/web/parts/effects.js \
+	src/web/parts/filter.js \
+	src/web/parts/form.js \
+	src/web/parts/frame.js \
+	src/web/parts/gate.js \
+	src/web/parts/history.js \
+	src/web/parts/invited.js \
+	src/web/parts/keyfile.js \
+	src/web/parts/list.js \
+	src/web/parts/name.js \
+	src/web/parts/page.js \
+	src/web/parts/picker.js \
+	src/web/parts/problem.js \
+	src/web/parts/prose.js \
+	src/web/parts/share.js \
+	src/web/parts/summary.js \
+	src/web/parts/tally.js \
+	src/web/parts/warnings.js
+EXTRA_DIST += $(WEB_FILES) src/web/README.md src/web/lib/answers.js

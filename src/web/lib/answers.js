@@ -1,0 +1,105 @@
+// What the app reads of the node's answers (doc/rpc.md). Types only.
+
+/** @typedef {string | null} Maybe */
+/** @typedef {{cursor: Maybe}} Paged */
+/** @typedef {{account: string, name: Maybe}} Who */
+/** @typedef {{voted: number, eligible: number}} Participation */
+/** @typedef {import("../protocol/actions.js").Action} Action */
+/** @typedef {{proposal: number, id: string, type: string, state: string,
+ *	reason: string, title: string, proposer: string, proposer_name: Maybe,
+ *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
+ *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
+ *	turnout_ppm: number | null}} Row */
+/** @typedef {{required: string, reached: string, met: boolean}} Hurdle */
+/** @typedef {{weight: string, voters: number}} Sum */
+/** @typedef {{proposal: number, state: string, mechanism: string,
+ *	choices: Record<string, Sum>, eligible: Sum, floor: Hurdle,
+ *	quorum: Hurdle & {counts_abstain: boolean}, would_pass: boolean,
+ *	approval: {threshold_bp: number, strict: boolean, met: boolean}}} Tally */
+/** @typedef {Row & {description: string, actions: Action[], tally: Tally,
+ *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
+ *	appeals: number | null, vetoes: {accounts: string[],
+ *	accounts_names: Maybe[], reasons: string[], of_members: number,
+ *	needed: number, overridden: boolean}}} Proposal */
+/** @typedef {{why: string, until_ms: Maybe, stake: Maybe}} Obstacle */
+/** @typedef {{choice: string, reason: string, weight: string}} Ballot */
+/** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null,
+ *	own: {weight: string} | null, borrowed: {counted: string} | null,
+ *	ballot: Ballot & {changes_left: number} | null,
+ *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,
+ *	carrier_name: Maybe, choice: Maybe}[]}} Standing */
+/** @typedef {{serial: number, kind: string, principal: string,
+ *	principal_name: Maybe, target: Maybe, target_name: Maybe, types: string[],
+ *	amount: Maybe, expires_ms: Maybe, expired: boolean}} Delegation */
+/** @typedef {Who & {state: string, joined_ms: Maybe, expires_ms: Maybe,
+ *	invited_by: Maybe, invited_by_name: Maybe, invited_act: number | null,
+ *	removed_act: number | null}} Member */
+/** @typedef {{act: number, state: string, author: string, author_name: Maybe,
+ *	created_ms: string, due_ms: string, approvals: string[],
+ *	approvals_names: Maybe[], failure: Maybe}} AnyAct */
+/** @typedef {{approved: number, needed: number}} Say */
+/** @typedef {AnyAct & {kind: string, pending: boolean, account: Maybe,
+ *	name: Maybe, count: number, expires_ms: Maybe, old_key: Maybe,
+ *	new_key: Maybe, ground: string, registrars: Say, guardians: Say,
+ *	appeal: number | null, appeal_state: Maybe, may_appeal: boolean,
+ *	member_may_appeal: boolean}} Act */
+/** @typedef {AnyAct & {title: string, ratification: number | null,
+ *	ratification_state: Maybe}} CouncilAct */
+/** @typedef {{members: string[], members_names: Maybe[],
+ *	threshold: number}} Body */
+/** @typedef {{name: string, value: string, unit: string, min: string,
+ *	max: string, class: string}} Parameter */
+/** @typedef {{when: string, before: Maybe, after: Maybe, unit: Maybe,
+ *	call: {contract: Maybe, function: Maybe,
+ *	arguments: {type: string, value: string}[]} | null}} Effect */
+/** @typedef {{kind: string, contract: Maybe, holder: Maybe, key: Maybe,
+ *	decimals: number | null, before: string, after: string}} Change */
+/** @typedef {{token: Maybe, symbol: Maybe, decimals: number | null,
+ *	amount: string, read_ms: string}} Balance */
+/** @typedef {{chain: string, address: string, problem: Maybe,
+ *	balances: Balance[]}} Chain */
+
+/**
+ * @typedef {{
+ * "action.simulate": {ok: boolean, reason: string, held: boolean,
+ *	changes: Change[], treasury: Change[], binds: boolean,
+ *	calls: {implementation: Maybe}[]},
+ * "alert.list": Paged & {alerts: {kind: string, says: string}[]},
+ * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
+ * "council.acts": Paged & {acts: CouncilAct[]},
+ * "council.get": Body & {threshold_delayed: number},
+ * "delegate.list": Paged & {votes: {proposal: number, title: string}[],
+ *	delegates: (Who & {principals: number, stake: string,
+ *	participation: Participation,
+ *	ballots: {proposal: number, choice: Maybe, reason: string}[]})[]},
+ * "delegation.list": Paged & {delegations: Delegation[]},
+ * "member.get": Member & {former_key: boolean, registrar: boolean,
+ *	guardians: Who[], guardians_threshold: number, acts: Act[]},
+ * "member.list": Paged & {members: Member[]},
+ * "params.list": {params: Parameter[]},
+ * "proposal.list": Paged & {proposals: Row[]},
+ * "proposal.preview": {effects: Effect[],
+ *	error: {name: string, message: string} | null},
+ * "register.act": Act & {invitations: (Who & {state: string})[]},
+ * "register.acts": Paged & {acts: Act[]},
+ * "registrars.get": Body,
+ * "stats.get": {deposit_next: string},
+ * "tally.get": Tally,
+ * "treasury.get": Paged & {ledger: string, deposits: string, chains: Chain[],
+ *	payments: {proposal: number, title: string, chain: string, token: Maybe,
+ *	to: string, amount: string, made_ms: string, state: string}[]},
+ * "vote.get": Ballot & {tx: string},
+ * "vote.list": Paged & {votes: (Who & Ballot)[]},
+ * "voter.agenda": Paged & {votes: Standing[]},
+ * "voter.ballots": Paged & {ballots: (Ballot & {proposal: number,
+ *	title: string, state: string})[]},
+ * "voter.get": {participation: Participation, stake_mature: string,
+ *	stake_locked: string, delegations_received: {weight: string}},
+ * "voter.power": {obstacle: Obstacle | null, eligible: boolean, stake: string,
+ *	reputation: string, locked: string,
+ *	maturing: {amount: string, mature_ms: string}[],
+ *	lent: (Delegation & {stake: string})[],
+ *	borrowed: {principals: number, stake: string}},
+ * }} Answers
+ */
+export {};

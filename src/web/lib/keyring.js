@@ -1,0 +1,74 @@
+// The keys on this device. There may be several, since families share phones
+// and a new key must never overwrite another.
+import { keyFromSeed, newSeed } from "../protocol/keys.js";
+import { Mistake } from "./mistake.js";
+
+/** @import { Key } from "../protocol/keys.js" */
+
+/**
+ * @typedef {object} Entry
+ * @property {string} account
+ * @property {Key} key
+ * @property {string} [seed] kept only until there is a key file
+ * @property {Uint8Array} [file] the encrypted key file
+ * @property {string} [invitation] the invitation that it was made for
+ * @property {string} [replaces] the lost key that it was made for
+ */
+
+/** @returns {Promise<IDBDatabase>} */
+const openDatabase = () => new Promise((resolve, reject) => {
+	const request = indexedDB.open("bcai-gov", 1);
+	request.onupgradeneeded = () =>
+		request.result.createObjectStore("keys", { keyPath: "account" });
+	request.onsuccess = () => resolve(request.result);
+	request.onerror = () => reject(request.error);
+});
+
+/** Resolves once the change is on disk.
+ * @param {IDBTransactionMode} mode
+ * @param {(keys: IDBObjectStore) => IDBRequest} work */
+async function transact(mode, work) {
+	const database = await openDatabase();
+	return new Promise((resolve, reject) => {
+		const change = database.transaction("keys", mode,
+			{ durability: "strict" });
+		const request = work(change.objectStore("keys"));
+		change.oncomplete = () => resolve(request.result);
+		change.onabort = () => reject(change.error);
+	}).finally(() => database.close());
+}
+
+/** @returns {Promise<Entry[]>} */
+export const listKeys = () =>
+	transact("readonly", (keys) => keys.getAll()).catch(() => []);
+
+/** Stores the entry and reads it back: some browsers take a key and lose it.
+ * @param {Entry} entry @returns {Promise<Entry>} */
+export async function keepKey(entry) {
+	const kept = await transact("readwrite", (keys) => keys.put(entry))
+		.then(() => transact("readonly", (keys) => keys.get(entry.account)))
+		.catch(() => null);
+	if (!kept?.key)
+		throw new Mistake("key.notKept");
+	navigator.storage?.persist?.();
+	return kept;
+}
+
+/** @param {Partial<Entry>} [purpose] */
+export async function newKey(purpose) {
+	const seed = newSeed();
+	const key = await keyFromSeed(seed);
+	return keepKey({ account: key.account, key, seed, ...purpose });
+}
+
+/** The key for this purpose. A second attempt gets the key of the first,
+ * which the network may have heard of.
+ * @param {"invitation" | "replaces"} purpose @param {string} account */
+export async function keyFor(purpose, account) {
+	const made = (await listKeys()).find((each) => each[purpose] === account);
+	return made ?? newKey({ [purpose]: account });
+}
+
+/** @param {string} account */
+export const dropKey = (account) =>
+	transact("readwrite", (keys) => keys.delete(account));

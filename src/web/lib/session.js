@@ -1,0 +1,130 @@
+// Which network this is and who uses the page.
+import { connect } from "../protocol/client.js";
+import { CheckFailed, isRefusal } from "../protocol/errors.js";
+import { listKeys } from "./keyring.js";
+import { Mistake } from "./mistake.js";
+import { isKey } from "./route.js";
+import { recall, remember } from "./storage.js";
+
+/** @import { Payload } from "../protocol/tx.js" */
+/** @import { Answers, Standing } from "./answers.js" */
+/** @import { Entry } from "./keyring.js" */
+
+/** @typedef {Awaited<ReturnType<typeof connect>>} Client */
+
+/** The version with names, the register, dates and ballots that name ids. */
+const PROTOCOL_MEMBERS = 6;
+
+export const session = {
+	/** Set before any page is shown. */
+	client: /** @type {Client} */ (/** @type {unknown} */ (undefined)),
+	/** The key in use. @type {Entry | undefined} */
+	entry: undefined,
+	/** Its account. @type {Answers["member.get"] | null} */
+	me: null,
+	/** The account that it had until another key took its place.
+	 * @type {Answers["member.get"] | null} */
+	replaced: null,
+	oneVoteEach: false,
+	voters: 0,
+};
+
+export const hasRegister = () => session.client.protocol >= PROTOCOL_MEMBERS;
+
+/** The node's word, unchecked.
+ * @template {keyof Answers} Method
+ * @param {Method} method @param {Record<string, any>} [params]
+ * @returns {Promise<Answers[Method]>} */
+export const ask = (method, params) => session.client.call(method, params);
+
+/** For `catch`: these refusals mean that there is none.
+ * @param {string[]} names */
+export const noneIf = (...names) => (/** @type {unknown} */ error) => {
+	if (isRefusal(error, ...names))
+		return null;
+	throw error;
+};
+
+/** @param {string} account */
+export const findMember = (account) =>
+	ask("member.get", { account }).catch(noneIf("unknown_account"));
+
+/** Every page of a list.
+ * @template {keyof Answers} Method
+ * @param {Method} method @param {Record<string, any>} params */
+export async function askAll(method, params) {
+	/** @type {Answers[Method][]} */
+	const pages = [];
+	let cursor;
+	do {
+		/** @type {any} */
+		const page = await ask(method, { ...params, limit: 200, cursor });
+		pages.push(page);
+		cursor = page.cursor;
+	} while (cursor);
+	return pages;
+}
+
+/** The open and coming votes as they stand for the member. */
+export async function agenda() {
+	const pages = await askAll("voter.agenda", { account: session.me?.account });
+	return pages.flatMap((page) => page.votes);
+}
+
+/** @param {Standing} vote */
+export const waitsForMe = (vote) => vote.may_vote && !vote.ballot;
+
+/** The first visit pins the network, and later ones must find the same. */
+async function start() {
+	const client = await connect({ genesisHash: recall("network") ?? undefined });
+	remember("network", client.genesisHash);
+	const [registrars, status] = await Promise.all([
+		client.call("registrars.get"), client.call("node.status")]);
+	session.oneVoteEach = registrars.one_member_one_vote;
+	session.voters = status.voters;
+	session.client = client;
+}
+
+/** A tab keeps its key, whichever another tab chooses. */
+let chosen = recall("account");
+
+/** @param {string} account */
+export function useKey(account) {
+	chosen = account;
+	remember("account", account);
+}
+
+export async function refreshSession() {
+	if (!session.client)
+		await start();
+	const keys = isSecureContext ? await listKeys() : [];
+	const entry = keys.find((each) => each.account === chosen) ?? keys[0];
+	const member = entry && await findMember(entry.account);
+	chosen = entry?.account;
+	session.entry = entry;
+	session.replaced = member?.former_key ? member : null;
+	session.me = member && !member.former_key ? member : null;
+}
+
+/** Signs with the key in use, and resolves once the transaction is final.
+ * @param {Payload} payload */
+export function send(payload) {
+	if (!session.entry)
+		throw new Mistake("gate.noKey");
+	return session.client.send(session.entry.key, payload);
+}
+
+/** The parameters in force, by name. */
+export async function parameters() {
+	const { params } = await ask("params.list");
+	return Object.fromEntries(params.map((each) => [each.name, each]));
+}
+
+/** Refuses a link that was cut short, or made for another network.
+ * @param {string | undefined} genesisHash @param {boolean} whole the rest */
+export function checkLink(genesisHash, whole) {
+	if (!whole || !isKey(genesisHash))
+		throw new Mistake("error.link");
+	if (genesisHash !== session.client.genesisHash)
+		throw new CheckFailed("network", "the link names another network");
+}

@@ -1,0 +1,49 @@
+// The member's language. In a phrase, {name} is a value, and "one|many" is
+// chosen by the value `count`.
+import { recall, remember } from "./storage.js";
+
+/** @typedef {typeof import("../lang/en.js").default} Phrases */
+/** @typedef {keyof Phrases} Phrase */
+
+export const LANGUAGES = {
+	de: "Deutsch", en: "English", es: "Español", fr: "Français",
+};
+
+/** @type {Record<string, string>} */
+let phrases = {};
+export let language = "en";
+/** The language with the browser's region, for numbers and dates. */
+export let locale = "en";
+
+/** @param {string} [chosen] else the last choice, or the browser's */
+export async function loadLanguage(chosen) {
+	const base = (/** @type {string} */ tag) => tag.split("-")[0];
+	const wanted = [chosen, recall("language"), ...navigator.languages.map(base)]
+		.find((code) => Object.keys(LANGUAGES).includes(code)) ?? "en";
+	phrases = (await import(`../lang/${wanted}.js`)).default;
+	language = document.documentElement.lang = wanted;
+	locale = navigator.languages.find((tag) =>
+		base(tag) === wanted && /^\w\w-[A-Z]{2}$/.test(tag)) ?? wanted;
+	if (chosen)
+		remember("language", chosen);
+}
+
+/** A phrase whose values may be elements.
+ * @param {Phrase} key @param {Record<string, Node | string | number>} values */
+export function rich(key, values) {
+	const [one, many] = phrases[key].split("|");
+	const plural = many &&
+		new Intl.PluralRules(locale).select(Number(values.count)) !== "one";
+	return (plural ? many : one).split(/\{(\w+)\}/).map((part, i) => {
+		const value = i % 2 ? values[part] : part;
+		return typeof value === "number" ? value.toLocaleString(locale) : value;
+	});
+}
+
+/** @param {Phrase} key @param {Record<string, string | number>} values */
+export const t = (key, values = {}) => rich(key, values).join("");
+
+/** The phrase for a word of the node; a newer node may know more words.
+ * @param {string} group @param {string} word */
+export const term = (group, word, otherwise = word) =>
+	phrases[`${group}.${word}`] ?? otherwise;

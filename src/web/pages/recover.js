@@ -1,0 +1,54 @@
+// A request for a new key, as a guardian or registrar gets it:
+// #/recover/OLD_KEY/NEW_KEY/GENESIS_HASH/PROOF.
+import { h } from "../lib/dom.js";
+import { go, isKey } from "../lib/route.js";
+import { ask, checkLink, send, session } from "../lib/session.js";
+import { rich, t } from "../lib/words.js";
+import { actCard, keyCode, showOwnAct, vouching } from "../parts/acts.js";
+import { nameOf, notice } from "../parts/basics.js";
+import { form, submit } from "../parts/form.js";
+import { gate } from "../parts/gate.js";
+
+/** @import { Answers } from "../lib/answers.js" */
+/** @import { Route } from "../lib/route.js" */
+
+/** @param {Answers["member.get"]} member
+ * @param {string} key */
+const actFor = (member, key) => member.acts.find((act) => act.new_key === key);
+
+/** The first helper proposes the act and the others approve it, whichever
+ * opened the link first.
+ * @param {string} member @param {string} key @param {string} proof */
+async function confirmKey(member, key, proof) {
+	const act = actFor(await ask("member.get", { account: member }), key)?.act;
+	if (act) {
+		await send({ register_approve: { act } });
+		go(`/act/${act}`, t("saved"));
+	} else {
+		await send({ register_act: { kind: "replace", member, key, proof } });
+		await showOwnAct();
+	}
+}
+
+/** @param {Route} route */
+export default async function recover({ args: [old, key, network, proof] }) {
+	checkLink(network, isKey(old) && isKey(key) && /^[0-9a-f]{128}$/.test(proof));
+	const member = await ask("member.get", { account: old });
+	const { me } = session;
+	const act = actFor(member, key);
+	const heading = h("h1", "", rich("act.replace", { name: nameOf(old, member.name) }));
+	if (member.former_key)
+		return [heading, notice("info", t("error.key_replaced"))];
+	if (!me)
+		return [heading, gate()];
+	if (act && (act.state !== "open" || act.approvals.includes(me.account)))
+		return [heading, h("h2", "", t("filter.state")), actCard(act)];
+	if (!me.registrar && !member.guardians.some((who) => who.account === me.account))
+		return [heading, notice("warn", t("recover.notYou"))];
+	const vouch = vouching();
+	return [heading, h("div", "card", h("p", "", t("recover.what")), keyCode(key),
+		form("approve", vouch.element, submit(t("act.approve")), () => {
+			vouch.demand();
+			return confirmKey(old, key, proof);
+		}))];
+}

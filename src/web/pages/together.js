@@ -1,0 +1,44 @@
+// Several votes with one signature. Each text is shown, as each is signed.
+import { fill, h } from "../lib/dom.js";
+import { agenda, session, waitsForMe } from "../lib/session.js";
+import { readProposal } from "../lib/voting.js";
+import { t } from "../lib/words.js";
+import { ballotForm, ballotPaper } from "../parts/ballot.js";
+import { button, card, notice, quiet, row, said } from "../parts/basics.js";
+import { proposalEffects } from "../parts/effects.js";
+import { gate } from "../parts/gate.js";
+import { prose } from "../parts/prose.js";
+import { deadline, labels, lentNotices } from "../parts/summary.js";
+import { warnings } from "../parts/warnings.js";
+
+/** @import { Standing } from "../lib/answers.js" */
+
+const AT_ONCE = 20;
+
+/** @param {Standing} vote */
+async function item(vote) {
+	const shown = await readProposal(vote.proposal);
+	const paper = ballotPaper(shown);
+	return {
+		read: paper.read,
+		element: card(`proposal-${shown.proposal}`, said(shown.title),
+			labels(shown), deadline(shown), await warnings(shown),
+			prose(shown.description), await proposalEffects(shown),
+			lentNotices(vote), paper.element,
+			row(button(t("together.skip"), paper.clear))),
+	};
+}
+
+export default async function together() {
+	const heading = h("h1", "", t("together.title"));
+	if (!session.me)
+		return [heading, gate()];
+	const items = await Promise.all(
+		(await agenda()).filter(waitsForMe).slice(0, AT_ONCE).map(item));
+	if (!items.length)
+		return [heading, notice("good", t("home.done"))];
+	const place = h("div", "stack");
+	return [heading, fill(place, quiet(t("together.hint")),
+		ballotForm(place, items.map((each) => each.element),
+			() => items.flatMap((each) => each.read())))];
+}

@@ -1,0 +1,73 @@
+// Acts of the register at a glance.
+import { h } from "../lib/dom.js";
+import { moment } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
+import { go } from "../lib/route.js";
+import { ask, hasRegister, session } from "../lib/session.js";
+import { rich, t, term } from "../lib/words.js";
+import { fingerprint } from "../protocol/network.js";
+import { badge, link, nameOf, notice, person, quiet, row } from "./basics.js";
+import { tick } from "./form.js";
+
+/** @import { Act, AnyAct } from "../lib/answers.js" */
+
+/** @type {Record<string, string>} */
+const TONES = { open: "info", delayed: "warn", done: "good", failed: "bad" };
+
+/** Says so if the network is too old for a register; else false. */
+export const noRegister = () =>
+	!hasRegister() && notice("info", t("register.none"));
+
+/** @param {Act} act */
+export const actTitle = ({ kind, count, account, name }) =>
+	rich(/** @type {"act.invite"} */ (`act.${kind}`),
+		{ count, name: nameOf(account ?? "", name) });
+
+/** @param {AnyAct} act */
+export const actLabels = ({ act, state }) => row(
+	badge(TONES[state] ?? "plain", term("actState", state)),
+	h("span", "quiet", t("act.number", { number: act })));
+
+/** @param {AnyAct} act */
+export const actByline = (act) => quiet(rich("act.by",
+	{ name: person(act.author, act.author_name), time: moment(act.created_ms) }));
+
+/** @param {AnyAct} act */
+export const actDue = (act) =>
+	[term("due", act.state, t("due.past")), moment(act.due_ms)];
+
+/** @param {Act} act */
+export const actCard = (act) => h("article", { id: `act-${act.act}`, class: "card" },
+	actLabels(act), h("h3", "", link(`/act/${act.act}`, actTitle(act))),
+	actByline(act));
+
+/** The acts that wait for the member as a registrar or a guardian. */
+export async function actsToApprove() {
+	const acts = hasRegister() ?
+		(await ask("register.acts", { approver: session.me?.account })).acts : [];
+	return acts.length > 0 && h("section", { id: "approvals", class: "stack" },
+		h("h2", "", t("register.waiting")), acts.map(actCard));
+}
+
+/** Both devices show it, to be compared by voice. @param {string} key */
+export const keyCode = (key) => h("p", "change", h("small", "", t("lost.code")),
+	h("strong", "", h("code", { id: "key-code" }, fingerprint(key))));
+
+/** Anybody can ask for anybody's account, so the helper has to vouch. */
+export function vouching() {
+	const box = h("input", { type: "checkbox", name: "vouch" });
+	return {
+		element: h("div", "field", tick(box, t("recover.vouch"))),
+		demand() {
+			if (!box.checked)
+				throw new Mistake("recover.askFirst", {}, box);
+		},
+	};
+}
+
+/** Goes to the act that the member has just proposed. */
+export async function showOwnAct() {
+	const page = await ask("register.acts").catch(() => null);
+	const own = page?.acts.find((act) => act.author === session.me?.account);
+	go(own ? `/act/${own.act}` : "/register", t("saved"));
+}

@@ -1,0 +1,30 @@
+// Coins, tokens and addresses of EVM chains.
+import { h } from "../lib/dom.js";
+import { COIN_PLACES, decimal } from "../lib/format.js";
+import { t } from "../lib/words.js";
+import { checksumAddress } from "../protocol/evm.js";
+import { said } from "./basics.js";
+
+/** @import { Chain } from "../lib/answers.js" */
+/** @import { Integer } from "../lib/format.js" */
+
+/** Whole, since forged addresses share their ends with real ones.
+ * @param {string} text */
+export const address = (text) => h("code", "", checksumAddress(text));
+
+/** How to count a token, or with none the chain's coin.
+ * @param {Chain[]} chains
+ * @param {Integer} chain @param {string | null | undefined} token */
+export function asset(chains, chain, token) {
+	const known = chains.find((each) => each.chain === `${chain}`)?.balances
+		.find((each) => each.token?.toLowerCase() === token?.toLowerCase());
+	if (!token)
+		return { places: COIN_PLACES, symbol: known?.symbol ?? t("asset.coins") };
+	if (typeof known?.decimals !== "number")
+		return { places: 0, symbol: t("asset.units") };
+	return { places: known.decimals, symbol: known.symbol ?? t("asset.tokens") };
+}
+
+/** @param {Integer} amount @param {ReturnType<typeof asset>} of */
+export const money = (amount, { places, symbol }) =>
+	h("span", "", decimal(amount, places), " ", said(symbol));

@@ -1,0 +1,82 @@
+// The small shapes that every page is made of.
+import { h } from "../lib/dom.js";
+import { shortKey } from "../lib/format.js";
+import { t, term } from "../lib/words.js";
+
+/** @import { Child } from "../lib/dom.js" */
+
+/** @param {Child[]} children */
+export const row = (...children) => h("div", "row", ...children);
+
+/** @param {Child[]} children */
+export const quiet = (...children) => h("p", "quiet", ...children);
+
+/** @param {string} id @param {Child} title @param {Child[]} children */
+export const card = (id, title, ...children) =>
+	h("section", { id, class: "card", "data-merge": true },
+		h("h2", "", title), ...children);
+
+/** @param {string} tone @param {Child[]} children */
+export const notice = (tone, ...children) =>
+	h("div", `notice ${tone}`, ...children);
+
+/** @param {string} tone @param {string} text */
+export const badge = (tone, text) => h("span", `badge ${tone}`, text);
+
+/** @param {string | null} choice */
+export const choiceBadge = (choice) => choice ?
+	badge(choice, term("choice", choice)) : badge("plain", t("choice.none"));
+
+/** @param {string} title @param {Child[]} children */
+export const fold = (title, ...children) => h("details", "",
+	h("summary", "", title), h("div", "stack", ...children));
+
+/** @param {string} path @param {Child[]} children */
+export const link = (path, ...children) =>
+	h("a", { href: `#${path}` }, ...children);
+
+/** @param {string} path @param {Child} label */
+export const linkButton = (path, label, style = "") =>
+	h("a", { href: `#${path}`, class: `button ${style}` }, h("span", "", label));
+
+/** @param {Child} label @param {() => unknown} onclick */
+export const button = (label, onclick, style = "") =>
+	h("button", { type: "button", class: style, onclick }, label);
+
+/** Somebody's words within a line. Marks that override the direction go: an
+ * unpaired one could end the isolation. @param {string} text */
+export const said = (text) => h("bdi", "", withoutOverrides(text));
+
+/** @param {string} text */
+export const withoutOverrides = (text) =>
+	text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "");
+
+/** @param {string | null | undefined} text */
+export const quote = (text) =>
+	text && h("blockquote", { dir: "auto" }, withoutOverrides(text));
+
+/** @param {string} account @param {string | null} [name] */
+export const nameOf = (account, name) =>
+	name ? said(name) : h("code", "", shortKey(account));
+
+/** @param {string} account @param {string | null} [name] */
+export const person = (account, name) =>
+	link(`/member/${account}`, nameOf(account, name));
+
+/** @param {string[]} accounts @param {(string | null)[]} [names] */
+export const people = (accounts, names = []) => h("span", "",
+	accounts.map((account, i) => [i > 0 && ", ", person(account, names[i])]));
+
+/** @param {{proposal: number, title: string}} about */
+export const proposalLink = ({ proposal, title }) =>
+	link(`/proposal/${proposal}`, said(title));
+
+/** Pairs of a label and a value; those without a value are left out.
+ * @param {Child[][]} pairs */
+export const facts = (...pairs) => h("dl", "lines",
+	pairs.map(([label, value]) =>
+		value && h("div", "", h("dt", "", label), h("dd", "", value))));
+
+/** @param {Child} start @param {Child} end */
+export const split = (start, end) =>
+	h("div", "split", h("span", "", start), end);

@@ -1,0 +1,17 @@
+import { ask, session } from "../lib/session.js";
+import { tokens } from "../lib/units.js";
+import { t } from "../lib/words.js";
+import { notice, quiet } from "./basics.js";
+
+/** What a proposal would lock, and whether the member has that much. */
+export async function depositNote() {
+	if (session.oneVoteEach)
+		return null;
+	const [{ deposit_next }, voter] = await Promise.all([
+		ask("stats.get"), ask("voter.get", { account: session.me?.account })]);
+	const free = BigInt(voter.stake_mature) - BigInt(voter.stake_locked);
+	const words = t("propose.deposit", { amount: tokens(deposit_next) });
+	if (free < BigInt(deposit_next))
+		return notice("warn", words, " ", t("error.below_minimum_stake"));
+	return BigInt(deposit_next) > 0n && quiet(words);
+}

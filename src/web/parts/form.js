@@ -1,0 +1,141 @@
+// Labelled controls, and forms that tell what came of sending them.
+import { fill, h } from "../lib/dom.js";
+import { parseDecimal } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
+import { t } from "../lib/words.js";
+import { quiet, row } from "./basics.js";
+import { problem } from "./problem.js";
+
+/** @import { Attributes, Child } from "../lib/dom.js" */
+
+/** @typedef {HTMLInputElement | HTMLTextAreaElement} TextControl */
+/** Gets the button's value and a way to show progress; its result is shown.
+ * @typedef {(sent: {value: string, progress: (shown: Child) => void}) =>
+ *	Promise<Child | void> | Child | void} Work */
+
+let serial = 0;
+
+/** @param {string} name @param {Attributes} [more] */
+export const input = (name, more) =>
+	h("input", { name, type: "text", dir: "auto", autocomplete: "off", ...more });
+
+/** @param {string} name @param {number} rows */
+export const textarea = (name, rows, value = "") =>
+	h("textarea", { name, rows, dir: "auto" }, value);
+
+/** @param {string} name @param {string[][]} options values with their labels
+ * @param {string | null} [chosen] */
+export const select = (name, options, chosen) =>
+	h("select", { name }, options.map(([value, label]) =>
+		h("option", { value, selected: value === chosen }, label)));
+
+/** @param {Child} label @param {HTMLElement} control @param {Child} [hint] */
+export function field(label, control, hint) {
+	const id = control.id = `field-${++serial}`;
+	if (hint)
+		control.setAttribute("aria-describedby", `${id}-hint`);
+	return h("div", "field", h("label", { for: id }, label), control,
+		hint && h("small", { id: `${id}-hint` }, hint));
+}
+
+/** @param {HTMLInputElement} box @param {Child} label */
+export const tick = (box, label, tone = "") =>
+	h("label", `tick ${tone}`, box, h("span", "", label));
+
+/** @param {string} label */
+export const submit = (label, style = "primary", value = "") =>
+	h("button", { class: style, value }, label);
+
+/** What was typed or pasted, without the characters that the ledger refuses.
+ * @param {TextControl} control @param {number} maxBytes */
+export function readText(control, maxBytes, required = false) {
+	const refused = control instanceof HTMLInputElement ?
+		/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu : /(?![\n\t])\p{Cc}/gu;
+	const text = control.value.replace(refused, " ").trim();
+	const { read = 0 } =
+		new TextEncoder().encodeInto(text, new Uint8Array(maxBytes));
+	if (required && !text)
+		throw new Mistake("form.empty", {}, control);
+	if (read < text.length)
+		throw new Mistake("form.tooLong",
+			{ count: [...text.slice(read)].length }, control);
+	return text;
+}
+
+/** @param {HTMLInputElement} control @param {number} places */
+export function readAmount(control, places) {
+	const amount = parseDecimal(control.value, places);
+	if (amount === null)
+		throw new Mistake(places ? "form.number" : "form.whole", {}, control);
+	return amount;
+}
+
+/** A local time in the future, or 0 for none. A day lasts until its end.
+ * @param {HTMLInputElement} control @param {number} now */
+export function readTime(control, now) {
+	if (!control.value && !control.validity.badInput)
+		return 0;
+	const ms = Date.parse(control.value +
+		(control.type === "date" ? "T23:59:59" : ""));
+	if (!(ms > now))
+		throw new Mistake("form.future", {}, control);
+	return ms;
+}
+
+/** Puts the message at the field, where a phone has room to show both.
+ * @param {HTMLElement} control @param {string} message */
+function pointAt(control, message) {
+	control.closest("details")?.setAttribute("open", "");
+	control.setAttribute("aria-invalid", "true");
+	control.closest(".field, fieldset")?.append(
+		h("p", { class: "notice bad mistake", role: "alert" }, message));
+	control.focus();
+}
+
+/** @param {HTMLFormElement} element @param {HTMLElement} status
+ * @param {Work} work @param {string} value */
+async function run(element, status, work, value) {
+	element.setAttribute("aria-busy", "true");
+	element.querySelectorAll(".mistake").forEach((each) => each.remove());
+	element.querySelectorAll("[aria-invalid]").forEach((each) =>
+		each.removeAttribute("aria-invalid"));
+	const progress = (/** @type {Child} */ shown) => {
+		fill(status, shown);
+	};
+	progress(quiet(t("form.working")));
+	try {
+		progress(await work({ value, progress }) ?? null);
+	} catch (error) {
+		const control = error instanceof Mistake && error.control;
+		progress(!control && problem(error));
+		if (control)
+			pointAt(control, error.message);
+	}
+	element.removeAttribute("aria-busy");
+	if (status.firstChild)
+		status.scrollIntoView({ block: "nearest" });
+}
+
+/** It runs once at a time. Buttons are not disabled, which would drop the focus.
+ * @param {string} name @param {Child} fields @param {Child} buttons
+ * @param {Work} work */
+export function form(name, fields, buttons, work) {
+	const status = h("div", { class: "stack", role: "status" });
+	const element = h("form", { name, novalidate: true }, fields, row(buttons),
+		status);
+	const touch = () => element.setAttribute("data-touched", "");
+	element.addEventListener("input", touch);
+	element.addEventListener("submit", (event) => {
+		event.preventDefault();
+		touch();
+		if (!element.hasAttribute("aria-busy"))
+			run(element, status, work,
+				event.submitter?.getAttribute("value") ?? "");
+	});
+	return element;
+}
+
+/** A form that is one button.
+ * @param {string} name @param {string} label @param {Work} work */
+export const action = (name, label, work, style = "") =>
+	form(name, null, submit(label, style), work);

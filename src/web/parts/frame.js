@@ -1,0 +1,67 @@
+// What surrounds every page: the network's name, the tabs, the language.
+import { byId, fill, focusOn, h } from "../lib/dom.js";
+import { reload } from "../lib/route.js";
+import { session } from "../lib/session.js";
+import { LANGUAGES, language, loadLanguage, t } from "../lib/words.js";
+import { fingerprint } from "../protocol/network.js";
+import { button, nameOf, notice, quiet, said } from "./basics.js";
+import { select } from "./form.js";
+
+/** @import { Route } from "../lib/route.js" */
+
+const ICONS = {
+	home: "M4 14v6h16v-6M8 10l3 3 6-8",
+	proposals: "M6 3h9l4 4v14H6zM10 12h5M10 16h5",
+	power: "M5 20v-7M12 20V4M19 20V9",
+	more: "M4 6h16M4 12h16M4 18h16",
+	me: "M12 12a4 4 0 1 0 0-8 4 4 0 0 0 0 8M4 21c1-7 15-7 16 0",
+};
+
+/** @param {keyof typeof ICONS} name */
+function icon(name) {
+	const [svg, path] = ["svg", "path"].map((tag) =>
+		document.createElementNS("http://www.w3.org/2000/svg", tag));
+	svg.setAttribute("viewBox", "0 0 24 24");
+	svg.setAttribute("aria-hidden", "true");
+	path.setAttribute("d", ICONS[name]);
+	return fill(svg, path);
+}
+
+/** @param {string} current */
+function tabs(current) {
+	const names = /** @type {const} */ (["home", "proposals", "power", "more"]);
+	return h("nav", { id: "tabs", "aria-label": t("tab.label") },
+		names.map((name) => h("a", {
+			href: name === "home" ? "#/" : `#/${name}`,
+			"aria-current": name === current && "true",
+		}, icon(name), t(`tab.${name}`))));
+}
+
+function languageChoice() {
+	const choice = select("language", Object.entries(LANGUAGES), language);
+	choice.setAttribute("aria-label", t("language"));
+	choice.onchange = () => loadLanguage(choice.value).then(() => reload());
+	return choice;
+}
+
+/** @param {Route} route */
+export function showFrame(route) {
+	const { client, entry, me } = session;
+	fill(byId("header"),
+		button(t("skip"), () => focusOn(byId("main")), "skip"),
+		h("div", "masthead",
+			h("a", { id: "brand", href: "#/" },
+				h("img", { src: "icon.svg", alt: "", width: 28, height: 28 }),
+				said(client?.chainId ?? location.host)),
+			tabs(route.tab),
+			h("a", { id: "me", href: entry ? "#/account" : "#/key" }, icon("me"),
+				entry ? nameOf(entry.account, me?.name) :
+					h("span", "", t("signIn")))));
+	fill(byId("footer"), client && quiet(t("fingerprint"), h("br"),
+		h("code", "", fingerprint(client.genesisHash))), languageChoice());
+}
+
+/** @param {boolean} offline */
+export function showOffline(offline) {
+	fill(byId("offline"), offline && notice("warn", t("offline")));
+}

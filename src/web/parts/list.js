@@ -1,0 +1,44 @@
+import { focusOn, h } from "../lib/dom.js";
+import { ask } from "../lib/session.js";
+import { t } from "../lib/words.js";
+import { quiet } from "./basics.js";
+import { action } from "./form.js";
+
+/** @import { Answers } from "../lib/answers.js" */
+
+/**
+ * A paged list of the node, with a button for more.
+ * @template {keyof Answers} Method
+ * @param {Method} method @param {Record<string, unknown>} params
+ * @param {(page: Answers[Method]) => HTMLElement[]} draw
+ * @param {string} empty what to say if there is nothing
+ */
+export async function pagedList(method, params, draw, empty, style = "stack") {
+	/** @type {string | undefined} */
+	let cursor;
+	// A page that takes the node too long ends early, even empty.
+	async function next() {
+		for (;;) {
+			const page = await ask(method, { limit: 25, ...params, cursor });
+			const rows = draw(page);
+			cursor = /** @type {{cursor?: string}} */ (page).cursor;
+			if (rows.length || !cursor)
+				return rows;
+		}
+	}
+	const list = h("div", { class: style, "data-merge": true }, await next());
+	if (!list.firstChild)
+		return quiet(empty);
+	const whole = h("div", { class: "stack", "data-merge": !cursor }, list);
+	const more = action("more", t("showMore"), async () => {
+		// A refresh would cut the list back to its first page.
+		whole.setAttribute("data-touched", "");
+		const rows = await next();
+		list.append(...rows);
+		more.hidden = !cursor;
+		focusOn(rows[0] ?? list);
+	});
+	if (cursor)
+		whole.append(more);
+	return whole;
+}

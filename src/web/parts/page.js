@@ -1,0 +1,55 @@
+import { fill, h, merge } from "../lib/dom.js";
+import { reload } from "../lib/route.js";
+import { CheckFailed } from "../protocol/errors.js";
+import { problemPage } from "./problem.js";
+
+/** @import { Child } from "../lib/dom.js" */
+/** @import { Interest } from "../lib/live.js" */
+/** @import { Route } from "../lib/route.js" */
+
+/** A file of pages/. With `live`, it is drawn again when there is news.
+ * @typedef {{default: (route: Route) => Promise<Child>,
+ *	live?: (route: Route) => Interest}} View */
+
+/** @param {Element} page */
+const proposalId = (page) => page.querySelector("h1")?.dataset.id;
+
+export class Page extends HTMLElement {
+	/** @param {Route} route */
+	constructor(route) {
+		super();
+		this.route = route;
+		this.dataset.name = route.name;
+	}
+
+	/** @param {View} view */
+	async show(view) {
+		fill(this, await view.default(this.route));
+		this.view = view;
+	}
+
+	async refresh() {
+		if (!this.view?.live)
+			return;
+		try {
+			const fresh = h("div", "", await this.view.default(this.route));
+			// Merging could leave one text beside the ballot for another.
+			if (proposalId(fresh) === proposalId(this))
+				merge(this, fresh);
+			else if (this.isConnected)
+				reload();
+		} catch (error) {
+			if (!(error instanceof CheckFailed))
+				throw error;
+			this.fail(error);
+		}
+	}
+
+	/** After a failed proof nothing of the page can be believed, or signed.
+	 * @param {CheckFailed} error */
+	fail(error) {
+		this.view = undefined;
+		fill(this, problemPage(error));
+	}
+}
+customElements.define("gov-page", Page);

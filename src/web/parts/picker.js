@@ -1,0 +1,100 @@
+import { fill, h } from "../lib/dom.js";
+import { shortKey } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
+import { isKey } from "../lib/route.js";
+import { ask, findMember } from "../lib/session.js";
+import { t } from "../lib/words.js";
+import { button, quiet, said } from "./basics.js";
+import { field, input } from "./form.js";
+import { problem } from "./problem.js";
+
+/** @import { Answers, Who } from "../lib/answers.js" */
+
+const PAUSE_MS = 250;
+const MATCHES = 6;
+
+/** @param {string} text part of a name, or a key @returns {Promise<Who[]>} */
+async function search(text) {
+	if (isKey(text.toLowerCase())) {
+		const member = await findMember(text.toLowerCase());
+		return member ? [member] : [];
+	}
+	const found = [];
+	let cursor;
+	do {
+		/** @type {Answers["member.list"]} */
+		const page = await ask("member.list",
+			{ search: text, state: "member", limit: MATCHES, cursor });
+		found.push(...page.members);
+		cursor = page.cursor;
+	} while (cursor && found.length < MATCHES);
+	return found;
+}
+
+/** The key is what gets signed, so it is shown too. @param {Who} who */
+const describe = ({ account, name }) =>
+	[name && said(name), " ", h("code", "quiet", shortKey(account))];
+
+/** Chooses up to `most` members by name or key. */
+export class Picker extends HTMLElement {
+	timer = 0;
+	box = input("who", { type: "search" });
+	found = h("div", { class: "stack matches", "aria-live": "polite" });
+	shown = h("div", { class: "stack", "aria-live": "polite" });
+
+	/** @param {string} label @param {Who[]} chosen */
+	constructor(label, chosen = [], most = 1) {
+		super();
+		this.className = "stack";
+		this.most = most;
+		this.chosen = chosen;
+		this.box.placeholder = t("picker.hint");
+		this.box.oninput = () => {
+			clearTimeout(this.timer);
+			this.timer = setTimeout(() => this.suggest(), PAUSE_MS);
+		};
+		// Enter in a search box must not sign the form around it.
+		this.box.onkeydown = (event) => event.key !== "Enter";
+		fill(this, field(label, this.box), this.found, this.shown);
+		this.draw();
+	}
+
+	async suggest() {
+		const text = this.box.value.trim();
+		const shown = text && await search(text).then((found) => found.length ?
+			found.map((who) => button(describe(who), () =>
+				this.choose([...this.without(who), who]), "entry")) :
+			quiet(t("picker.none")), problem);
+		if (text === this.box.value.trim())
+			fill(this.found, shown);
+	}
+
+	/** @param {Who} who */
+	without(who) {
+		return this.chosen.filter((each) => each.account !== who.account);
+	}
+
+	/** @param {Who[]} chosen */
+	choose(chosen) {
+		this.chosen = chosen.slice(-this.most);
+		this.box.value = "";
+		this.box.focus();
+		this.draw();
+		this.dispatchEvent(new Event("input", { bubbles: true }));
+	}
+
+	draw() {
+		fill(this.found);
+		fill(this.shown, this.chosen.map((who) => h("div", "row spread change",
+			h("strong", "", describe(who)),
+			button(t("remove"), () => this.choose(this.without(who))))));
+	}
+
+	/** The chosen keys, ascending as the ledger wants them. */
+	read(least = 1) {
+		if (this.chosen.length < least || this.box.value.trim())
+			throw new Mistake("picker.choose", {}, this.box);
+		return this.chosen.map((who) => who.account).sort();
+	}
+}
+customElements.define("gov-picker", Picker);

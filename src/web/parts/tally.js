@@ -1,0 +1,177 @@
+import { fill, h } from "../lib/dom.js";
+import { moment, percent, share } from "../lib/format.js";
+import { lastTally, markStale, news, staggered } from "../lib/live.js";
+import { session } from "../lib/session.js";
+import { CHOICES, tokens, weight } from "../lib/units.js";
+import { t, term } from "../lib/words.js";
+import { CheckFailed } from "../protocol/errors.js";
+import { provenProposal } from "../protocol/proven.js";
+import { badge, quiet, split } from "./basics.js";
+import { Page } from "./page.js";
+
+/** @import { Proposal } from "../lib/answers.js" */
+
+/** @typedef {import("../lib/answers.js").Tally} Figures */
+
+/** Proofs lag behind the live count by a checkpoint. */
+const PROOF_LAG_MS = 3000;
+const UNDECIDED = ["draft", "submitted", "voting"];
+
+/** The words beside it say the same. @param {string} tone @param {number} part */
+function meter(tone, part) {
+	const bar = h("div");
+	bar.style.width = `${Math.min(part, 1) * 100}%`;
+	return h("div", `meter ${tone}`, bar);
+}
+
+/** @param {Figures} tally */
+function bars(tally) {
+	const cast = CHOICES.reduce((sum, choice) =>
+		sum + BigInt(tally.choices[choice].weight), 0n);
+	return CHOICES.map((choice) => {
+		const given = tally.choices[choice].weight;
+		return h("div", { "data-choice": choice },
+			split([h("strong", "", t(`choice.${choice}`)), " ",
+				h("span", "quiet", weight(given, tally))],
+			h("strong", "whole", percent(given, cast))),
+			meter(choice, share(given, cast)));
+	});
+}
+
+/** @param {string} name @param {boolean} met @param {string} words */
+const condition = (name, met, words) => h("li", "",
+	split(h("strong", "", name), met ? badge("good", t("tally.met")) :
+		badge("warn", t("tally.unmet"))), quiet(words));
+
+/** @param {Figures} tally */
+function conditions(tally) {
+	const { quorum, approval, floor, choices } = tally;
+	const decisive = BigInt(choices.for.weight) + BigInt(choices.against.weight);
+	return h("ul", "lines change",
+		condition(t("tally.quorum"), quorum.met,
+			t(quorum.counts_abstain ? "tally.quorumAbstain" : "tally.quorumFor", {
+				needed: weight(quorum.required, tally),
+				reached: weight(quorum.reached, tally),
+			})),
+		condition(t("tally.majority"), approval.met,
+			t(approval.strict ? "tally.moreThan" : "tally.atLeast", {
+				needed: session.oneVoteEach && approval.threshold_bp === 6667 ?
+					t("tally.twoThirds") : percent(approval.threshold_bp),
+				reached: percent(choices.for.weight, decisive),
+			})),
+		BigInt(floor.required) > 0n && condition(t("tally.floor"), floor.met,
+			t("tally.quorumAbstain", {
+				needed: tokens(floor.required), reached: tokens(floor.reached),
+			})));
+}
+
+/** @typedef {NonNullable<Awaited<ReturnType<typeof provenProposal>>["value"]>}
+ *	Proven */
+
+/** What a proof and the node's word must agree on.
+ * @param {Figures | NonNullable<Proven["tally"]>} tally */
+const essence = ({ choices, eligible, quorum, would_pass }) => [
+	...CHOICES.flatMap((each) => [choices[each].weight, choices[each].voters]),
+	eligible.weight, eligible.voters, quorum.required, quorum.met, would_pass,
+].join();
+
+/** The live count, and how much of it the validators' signatures confirm. */
+export class Tally extends HTMLElement {
+	/** @type {{time_ms: number, value: Proven | null} | undefined} */
+	proven;
+	proveLater = staggered(() =>
+		this.isConnected && !document.hidden && this.prove(), PROOF_LAG_MS);
+
+	/** @param {Proposal} proposal */
+	constructor(proposal) {
+		super();
+		this.className = "stack";
+		this.proposal = proposal;
+		this.tally = proposal.tally;
+		this.draw();
+	}
+
+	connectedCallback() {
+		news.addEventListener("tally", this);
+		this.handleEvent();
+		this.prove();
+	}
+
+	disconnectedCallback() {
+		news.removeEventListener("tally", this);
+	}
+
+	handleEvent() {
+		const tally = lastTally;
+		if (tally?.proposal !== this.proposal.proposal ||
+			this.proposal.state !== "voting")
+			return;
+		if (tally.state !== this.proposal.state)
+			markStale();
+		this.tally = tally;
+		this.draw();
+		if (!this.confirmed())
+			this.proveLater();
+	}
+
+	async prove() {
+		try {
+			this.proven =
+				await provenProposal(session.client, this.proposal.proposal);
+			this.compare(this.proven.value);
+		} catch (error) {
+			// Without an answer the count stays marked as unconfirmed.
+			const page = this.closest("gov-page");
+			if (error instanceof CheckFailed && page instanceof Page)
+				page.fail(error);
+		}
+		this.draw();
+		if (!this.confirmed())
+			this.proveLater();
+	}
+
+	/** Throws on a difference that no lag explains. @param {Proven | null} proven */
+	compare(proven) {
+		if (!proven || proven.state === "draft")
+			return;
+		if (proven.id !== this.proposal.id)
+			throw new CheckFailed("proposal", "the ledger has another text");
+		const states = [proven.state, this.proposal.state];
+		if (proven.tally && !states.some((state) => UNDECIDED.includes(state)) &&
+			(essence(proven.tally) !== essence(this.tally) ||
+				(states.includes("rejected") && states[0] !== states[1])))
+			throw new CheckFailed("tally", "the ledger has another result");
+	}
+
+	confirmed() {
+		const proven = this.proven?.value;
+		return proven?.state === this.proposal.state && proven.tally &&
+			essence(proven.tally) === essence(this.tally);
+	}
+
+	proofLine() {
+		const proven = this.proven;
+		if (!proven?.value?.tally)
+			return t("tally.unproven");
+		const time = moment(proven.time_ms);
+		const { choices } = proven.value.tally;
+		return this.confirmed() ? t("tally.proven", { time }) :
+			t("tally.provenEarlier", {
+				time, for: weight(choices.for.weight, this.tally),
+				against: weight(choices.against.weight, this.tally),
+			});
+	}
+
+	draw() {
+		const { tally } = this;
+		const count = CHOICES.reduce((sum, choice) =>
+			sum + tally.choices[choice].voters, 0);
+		fill(this,
+			h("p", "", t("tally.voters", { count, all: tally.eligible.voters }), " ",
+				tally.state === "voting" && count > 0 &&
+					t(tally.would_pass ? "tally.wouldPass" : "tally.wouldFail")),
+			bars(tally), conditions(tally),
+			quiet(term("counting", tally.mechanism), " ", this.proofLine()));
+	}
+}
+customElements.define("gov-tally", Tally);

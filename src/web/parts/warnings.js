@@ -1,0 +1,22 @@
+import { h } from "../lib/dom.js";
+import { ask } from "../lib/session.js";
+import { t, term } from "../lib/words.js";
+import { notice, person, quote } from "./basics.js";
+
+/** @import { Proposal } from "../lib/answers.js" */
+
+/** Vetoes, and what the detectors found.
+ * @param {Proposal} shown */
+export async function warnings({ proposal, vetoes }) {
+	const { alerts } = await ask("alert.list", { proposal });
+	const findings = new Set(alerts.map(({ kind, says }) => term("alert", kind, says)));
+	return [
+		findings.size > 0 && notice("warn", h("strong", "", t("alert.title")),
+			[...findings].map((finding) => h("p", "", finding))),
+		vetoes.accounts.length > 0 && notice("bad",
+			h("strong", "", vetoes.overridden ? t("veto.overridden") :
+				t("veto.count", { count: vetoes.of_members, needed: vetoes.needed })),
+			vetoes.accounts.map((account, i) => [
+				person(account, vetoes.accounts_names[i]), quote(vetoes.reasons[i])])),
+	];
+}
