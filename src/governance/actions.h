@@ -21,8 +21,10 @@ enum action_kind {
 	ACTION_TRANSFER = 7,
 	ACTION_CALL = 8,
 	ACTION_OVERRIDE = 9,
+	ACTION_REGISTRARS = 10,
+	ACTION_APPEAL = 11,
 };
-#define ACTION_KINDS 9
+#define ACTION_KINDS 11
 
 /* What reputation is given for. */
 enum contribution {
@@ -92,6 +94,15 @@ struct action_override {
 	uint32_t proposal; /* the one that was vetoed */
 };
 
+struct action_registrars {
+	struct key_list members; /* none: no registrars */
+	uint32_t threshold;
+};
+
+struct action_appeal {
+	uint32_t act; /* of the register; executed, it is overturned */
+};
+
 struct action {
 	enum action_kind kind;
 	union {
@@ -104,6 +115,8 @@ struct action {
 		struct action_transfer transfer;
 		struct action_call call;
 		struct action_override override;
+		struct action_registrars registrars;
+		struct action_appeal appeal;
 	};
 };
 

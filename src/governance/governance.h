@@ -49,6 +49,7 @@ struct stake_lot {
 	uint64_t amount; /* micro-tokens */
 };
 struct stake_lots;
+struct member_profile;
 
 struct governance_account {
 	/* What a vote reads of it stands together. */
@@ -62,16 +63,23 @@ struct governance_account {
 	bool changed;	     /* this folder's: its record is to be written */
 	uint8_t drafts;	     /* its drafts */
 	uint16_t open;	     /* its proposals submitted or in voting */
-	uint32_t voted;	     /* proposals it has a ballot on */
+	uint8_t standing;    /* enum member_state, as stored; above 0 it is
+				`excluded` */
+	bool named : 1;	  /* this folder's: its record says what its name is */
+	bool rekeyed : 1; /* this folder's: its keys' records are to be written
+			   */
+	uint32_t voted;	  /* proposals it has a ballot on */
 	uint32_t first_vote; /* lowest number it has a ballot on; 0: none */
 	uint32_t funder; /* who sent its first stake; NO_ACCOUNT at genesis */
 	uint32_t last_made; /* its latest proposal; 0: none */
-	uint64_t birth;	    /* the block that made it; 0 at genesis */
+	uint32_t former; /* this folder's: 1 + its latest former key; 0: none */
+	uint64_t birth;	 /* the block that made it; 0 at genesis */
 	struct public_key key;
 	uint64_t maturing; /* micro-tokens that do not count yet */
 	uint64_t locked;   /* micro-tokens of both that cannot leave */
 	struct account_history *history; /* Owned; NULL: nothing is needed */
 	struct stake_lots *lots;	 /* Owned; NULL: never had one */
+	struct member_profile *profile;	 /* Owned; NULL: nothing to keep */
 };
 
 /* At genesis, before the first advance or apply: the next account, with index
@@ -92,7 +100,7 @@ void governance_exclude_account(struct governance *g, uint32_t account);
 const struct stake_lot *governance_lots(const struct governance *g,
 					uint32_t account, uint32_t *count);
 
-/* False when the network has no such account. */
+/* By its key, or a former one. False when the network has no such account. */
 bool governance_find_account(const struct governance *g, uint32_t *account,
 			     const struct public_key *key);
 uint32_t governance_account_count(const struct governance *g);
@@ -132,6 +140,7 @@ struct governance_context {
 	/* At admission nobody has checked who sent it: what validators signed
 	 * for a chain, which costs as much to check, is left for the block. */
 	bool admits;
+	bool former_key; /* signed by a key that the account has no more */
 };
 
 /* Would governance_apply accept this now? Changes nothing. Exact refusals,
@@ -203,6 +212,10 @@ enum governance_event_kind {
 	EVENT_SETTING = 22, /* `from`: enum action_kind; what it names is set */
 	EVENT_VALIDATORS = 23, /* of epoch `amount`; `from`: enum
 				  validators_step */
+	EVENT_REGISTER = 24, /* act `from` of the register is in state `amount`;
+				`account` is its member, or else its author */
+	EVENT_MEMBER =
+		25, /* `from`: enum member_step; `amount`: by which act, or 0 */
 };
 
 enum validators_step {
@@ -326,7 +339,8 @@ uint32_t governance_carriers(const struct governance *g, uint32_t number,
 unsigned __int128 governance_left_weight(const struct governance *g,
 					 const struct proposal *p,
 					 uint32_t account);
-/* It is in voting, and the account could vote when that began. */
+/* It is in voting, and the account could vote when that began, with the key
+ * that it has now. */
 bool governance_may_vote(const struct governance *g, const struct proposal *p,
 			 uint32_t account);
 /* What the account weighs, in the proposal's mechanism; before and while it is

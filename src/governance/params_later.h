@@ -8,11 +8,13 @@
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
+#include "governance/members/parameters.h"
+
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
  * step, class: as in struct governance_param_info
  * since: the version of the protocol from which on it may be another value
  * One for each type of proposal is seven lines, "standard.NAME" first. */
-#define PARAM_LATER_TABLE(X)
+#define PARAM_LATER_TABLE(X) PARAM_MEMBERS_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

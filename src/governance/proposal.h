@@ -54,6 +54,9 @@ struct proposal {
 	bool on_chain; /* queued: a chain batch of its chain carries it out */
 	enum err failure; /* why it could not be executed */
 
+	uint64_t starts_ms, ends_ms; /* the dates it asked for; 0: none */
+	uint32_t appeals; /* against this act of the register; 0: none */
+
 	/* Frozen by the block that opened voting; zeros before. */
 	uint64_t snapshot_height;
 	uint32_t snapshot_epoch;

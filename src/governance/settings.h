@@ -22,6 +22,12 @@ struct council {
 	uint32_t threshold_delayed; /* to act after a delay */
 };
 
+struct registrars {
+	uint32_t count;				     /* 0: there are none */
+	struct public_key members[LIMIT_REGISTRARS]; /* ascending */
+	uint32_t threshold;
+};
+
 /* The validators that are to be: those of the genesis, as changed since. */
 struct validator_plan {
 	uint32_t count;
@@ -47,6 +53,7 @@ uint64_t upgrade_plan_from(const struct upgrade_plan *plan);
 struct settings {
 	struct param_change change[PARAM_COUNT];
 	struct council council;
+	struct registrars registrars; /* in a record of their own */
 	struct validator_plan validators;
 	struct upgrade_plan upgrade;
 	uint64_t awarded[CONTRIBUTIONS]; /* milli-points, in that epoch */
@@ -93,6 +100,14 @@ enum err council_check(const struct council *c, struct err_text *text) MUST_USE;
 void council_write(struct writer *w, const struct council *c);
 /* False when it is not a council whose form is good. */
 bool council_read(struct reader *r, struct council *c);
+
+/* The same for registrars: u8 members, each, u8 threshold. */
+void registrars_set(struct registrars *out,
+		    const struct action_registrars *from);
+enum err registrars_check(const struct registrars *all,
+			  struct err_text *text) MUST_USE;
+void registrars_write(struct writer *w, const struct registrars *all);
+bool registrars_read(struct reader *r, struct registrars *all);
 
 /* The record of the parameters: their values, and the changes. Read it over the
  * values of the genesis: those that never changed must be the same. False when

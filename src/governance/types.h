@@ -34,6 +34,7 @@ enum mechanism {
 	MECHANISM_QUADRATIC = 2,
 	MECHANISM_REPUTATION = 3,
 	MECHANISM_HYBRID = 4,
+	MECHANISM_HEADS = 5, /* by members.equal; no type chooses it */
 };
 
 enum proposal_state {
@@ -86,8 +87,15 @@ enum payload_kind {
 	PAYLOAD_LEAVE = 27,
 	PAYLOAD_REPLACE = 28,
 	PAYLOAD_EVIDENCE = 29,
+	PAYLOAD_SET_NAME = 30,
+	PAYLOAD_ACCEPT = 31,
+	PAYLOAD_GUARDIANS = 32,
+	PAYLOAD_REGISTER_ACT = 33,
+	PAYLOAD_REGISTER_APPROVE = 34,
+	PAYLOAD_REGISTER_OBJECT = 35,
+	PAYLOAD_RESIGN = 36,
 };
-#define PAYLOAD_LAST PAYLOAD_EVIDENCE
+#define PAYLOAD_LAST PAYLOAD_RESIGN
 
 struct action; /* actions.h */
 struct action_list {
@@ -101,17 +109,19 @@ struct payload_submit {
 	struct bytes title;
 	struct bytes description;
 	struct action_list actions;
+	uint64_t starts_ms, ends_ms; /* of voting; 0: as the type has it */
 };
 
 struct payload_publish {
 	uint32_t proposal;
 };
 
-struct payload_amend { /* replaces all three */
+struct payload_amend { /* replaces texts, actions and dates */
 	uint32_t proposal;
 	struct bytes title;
 	struct bytes description;
 	struct action_list actions;
+	uint64_t starts_ms, ends_ms; /* of voting; 0: as the type has it */
 };
 
 struct payload_cancel {
@@ -123,6 +133,8 @@ struct ballot {
 	uint32_t proposal;
 	uint32_t choice; /* enum choice, unchecked */
 	struct bytes reason;
+	bool has_id;
+	struct hash id; /* of the proposal that the voter read */
 };
 
 struct payload_vote {
@@ -256,6 +268,49 @@ struct payload_evidence {
 	struct bytes raw;
 };
 
+/* What the payloads about members say: doc/spec/members.md. */
+struct key_list {
+	const struct public_key *list; /* Borrowed; ascending. */
+	uint32_t count;
+};
+
+struct payload_set_name {
+	struct bytes name; /* empty: remove it */
+};
+
+struct payload_accept {
+	struct public_key key;
+	struct signature proof; /* by that key, of member_key_digest */
+	struct bytes name;	/* may be empty */
+};
+
+struct payload_guardians {
+	struct key_list keys;
+	uint32_t threshold;
+};
+
+enum register_kind {
+	REGISTER_INVITE = 1,
+	REGISTER_WITHDRAW = 2,
+	REGISTER_REPLACE = 3,
+	REGISTER_EXCLUDE = 4,
+	REGISTER_LEAVE = 5, /* made by PAYLOAD_RESIGN alone */
+};
+
+struct payload_register_act {
+	uint32_t kind;		  /* enum register_kind, unchecked */
+	struct key_list keys;	  /* invite, withdraw */
+	uint64_t expires_ms;	  /* invite; 0: as late as may be */
+	struct public_key member; /* replace, exclude */
+	struct public_key key;	  /* replace: the new one */
+	struct signature proof;	  /* by that key, of member_key_digest */
+	struct bytes ground;	  /* an exclusion needs one */
+};
+
+struct payload_register_answer {
+	uint32_t act;
+};
+
 struct payload {
 	enum payload_kind kind;
 	union {
@@ -278,12 +333,21 @@ struct payload {
 		struct payload_declare declare;
 		struct payload_replace replace;
 		struct payload_evidence evidence;
+		struct payload_set_name set_name;
+		struct payload_accept accept;
+		struct payload_guardians guardians;
+		struct payload_register_act register_act;
+		struct payload_register_answer register_approve;
+		struct payload_register_answer register_object;
 	};
 };
 
 /* The version of the protocol that brought it; in blocks of an earlier one it
  * is malformed. */
 uint32_t payload_since(const struct payload *p);
+
+/* Has it a description of more than LIMIT_SHORT_DESCRIPTION_BYTES? */
+bool payload_is_long(const struct payload *p);
 
 /* "standard", "token-weighted", "voting", "for", "full"; NULL for a number that
  * is none. The other way: 0 for an unknown word. */

@@ -41,7 +41,8 @@ struct genesis {
 	struct governance_params governance;
 	uint32_t validator_count;
 	struct genesis_validator validators[LIMIT_VALIDATORS];
-	struct council council; /* members ascend; none: no council */
+	struct council council;	      /* members ascend; none: no council */
+	struct registrars registrars; /* from version 6 on */
 	uint32_t account_count;
 	uint32_t account_room;
 	struct genesis_account *accounts; /* Owned; the order is the index. */
@@ -54,7 +55,9 @@ struct genesis {
 void genesis_init(struct genesis *g);
 void genesis_fini(struct genesis *g);
 
-/* `name` may be "". ERR_GENESIS: too many, or not a name. */
+/* `name` may be "". That of an account may be a member's (members/name.h);
+ * genesis_check says whether the version allows it. ERR_GENESIS: too many, or
+ * not a name. */
 enum err genesis_add_validator(struct genesis *g, const struct public_key *key,
 			       uint64_t weight, const char *name,
 			       struct err_text *text) MUST_USE;
@@ -78,6 +81,14 @@ enum err genesis_param_set(struct genesis *g, const char *name, uint64_t value,
 			   struct err_text *text) MUST_USE;
 /* Short periods, for a network on one desk. */
 void genesis_params_fast(struct genesis *g);
+
+/* The same for the delays of the register, which need version 6. */
+void genesis_register_fast(struct genesis *g);
+
+/* One member, one vote (SPEC members 7): sets the parameters, and gives each
+ * account that is not excluded one vote in place of its stake and reputation.
+ * Call it behind genesis_params_fast and the last account. */
+void genesis_preset_members(struct genesis *g);
 
 /* Everything that can be said without a ledger: names, at least one validator,
  * none twice, weights, sums. A key with two accounts is found by ledger_new.

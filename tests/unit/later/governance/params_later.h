@@ -3,7 +3,10 @@
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
+#include "governance/members/parameters.h"
+
 #define PARAM_LATER_TABLE(X)                                                   \
+	PARAM_MEMBERS_TABLE(X)                                                 \
 	X(LATER_SAMPLE, "later.sample", "ms", 0, 100, 7, 50, PARAM_EMERGENCY,  \
 	  1000, "what nobody thought of before")
 
