@@ -11,24 +11,45 @@ static bool take_amount(struct u256 *out, ProtobufCBinaryData data)
 	return u256_from_minimal(out, (struct bytes){data.data, data.len});
 }
 
+enum err codec_take_keys(struct key_list *out, struct arena *arena,
+			 const ProtobufCBinaryData *list, size_t count,
+			 size_t max)
+{
+	struct public_key *keys;
+
+	if (count > max)
+		return ERR_TOO_LARGE;
+	keys = arena_alloc(arena, count * sizeof(*keys) + 1);
+	if (!keys)
+		return ERR_NO_MEMORY;
+	for (size_t i = 0; i < count; i++)
+		if (!data_take(keys[i].b, PUBLIC_KEY_BYTES, list[i]))
+			return ERR_MALFORMED;
+	*out = (struct key_list){keys, (uint32_t)count};
+	return ERR_OK;
+}
+
 static enum err take_council(struct action_council *out, struct arena *arena,
 			     const Bcai__Tx__CouncilAction *pb)
 {
-	struct public_key *members;
+	struct key_list keys = {0};
+	enum err err = codec_take_keys(&keys, arena, pb->members, pb->n_members,
+				       LIMIT_COUNCIL);
 
-	if (pb->n_members > LIMIT_COUNCIL)
-		return ERR_TOO_LARGE;
-	members = arena_alloc(arena, pb->n_members * sizeof(*members) + 1);
-	if (!members)
-		return ERR_NO_MEMORY;
-	for (size_t i = 0; i < pb->n_members; i++)
-		if (!data_take(members[i].b, PUBLIC_KEY_BYTES, pb->members[i]))
-			return ERR_MALFORMED;
-	out->members = members;
-	out->count = (uint32_t)pb->n_members;
+	out->members = keys.list;
+	out->count = keys.count;
 	out->threshold = pb->threshold;
 	out->threshold_delayed = pb->threshold_delayed;
-	return ERR_OK;
+	return err;
+}
+
+static enum err take_registrars(struct action_registrars *out,
+				struct arena *arena,
+				const Bcai__Tx__RegistrarsAction *pb)
+{
+	out->threshold = pb->threshold;
+	return codec_take_keys(&out->members, arena, pb->members, pb->n_members,
+			       LIMIT_REGISTRARS);
 }
 
 static bool take_transfer(struct action_transfer *out,
@@ -89,6 +110,10 @@ static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 	case ACTION_OVERRIDE:
 		out->override.proposal = pb->override->proposal;
 		return true;
+	case ACTION_APPEAL:
+		out->appeal.act = pb->appeal->act;
+		return true;
+	case ACTION_REGISTRARS:
 	case ACTION_COUNCIL:
 	case ACTION_TRANSFER:
 	case ACTION_CALL:
@@ -111,6 +136,8 @@ static enum err take_action(struct action *out, struct arena *arena,
 	out->kind = (enum action_kind)pb->kind_case;
 	if (out->kind == ACTION_COUNCIL)
 		return take_council(&out->council, arena, pb->council);
+	if (out->kind == ACTION_REGISTRARS)
+		return take_registrars(&out->registrars, arena, pb->registrars);
 	if (out->kind == ACTION_TRANSFER)
 		good = take_transfer(&out->transfer, pb->transfer);
 	else if (out->kind == ACTION_CALL)
@@ -159,6 +186,16 @@ char *codec_string(struct arena *arena, struct bytes text)
 	return copy;
 }
 
+ProtobufCBinaryData *codec_give_keys(struct arena *arena, struct key_list keys)
+{
+	ProtobufCBinaryData *list =
+		arena_alloc(arena, keys.count * sizeof(*list) + 1);
+
+	for (uint32_t i = 0; list && i < keys.count; i++)
+		list[i] = data_lend(keys.list[i].b, PUBLIC_KEY_BYTES);
+	return list;
+}
+
 static ProtobufCBinaryData amount_of(const struct u256 *amount)
 {
 	struct bytes minimal = u256_minimal(amount);
@@ -178,6 +215,8 @@ union part {
 	Bcai__Tx__TransferAction transfer;
 	Bcai__Tx__CallAction call;
 	Bcai__Tx__OverrideAction override;
+	Bcai__Tx__RegistrarsAction registrars;
+	Bcai__Tx__AppealAction appeal;
 };
 
 static bool give_council(Bcai__Tx__CouncilAction *pb, struct arena *arena,
@@ -185,14 +224,21 @@ static bool give_council(Bcai__Tx__CouncilAction *pb, struct arena *arena,
 {
 	bcai__tx__council_action__init(pb);
 	pb->n_members = c->count;
-	pb->members = arena_alloc(arena, c->count * sizeof(*pb->members) + 1);
-	if (!pb->members)
-		return false;
-	for (uint32_t i = 0; i < c->count; i++)
-		pb->members[i] = data_lend(c->members[i].b, PUBLIC_KEY_BYTES);
+	pb->members =
+		codec_give_keys(arena, (struct key_list){c->members, c->count});
 	pb->threshold = c->threshold;
 	pb->threshold_delayed = c->threshold_delayed;
-	return true;
+	return pb->members != NULL;
+}
+
+static bool give_registrars(Bcai__Tx__RegistrarsAction *pb, struct arena *arena,
+			    const struct action_registrars *all)
+{
+	bcai__tx__registrars_action__init(pb);
+	pb->n_members = all->members.count;
+	pb->members = codec_give_keys(arena, all->members);
+	pb->threshold = all->threshold;
+	return pb->members != NULL;
 }
 
 static void give_transfer(Bcai__Tx__TransferAction *pb,
@@ -263,6 +309,12 @@ static bool give_part(union part *p, struct arena *arena,
 	case ACTION_OVERRIDE:
 		bcai__tx__override_action__init(&p->override);
 		p->override.proposal = a->override.proposal;
+		return true;
+	case ACTION_REGISTRARS:
+		return give_registrars(&p->registrars, arena, &a->registrars);
+	case ACTION_APPEAL:
+		bcai__tx__appeal_action__init(&p->appeal);
+		p->appeal.act = a->appeal.act;
 		return true;
 	}
 	return false;

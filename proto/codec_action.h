@@ -1,4 +1,4 @@
-/* Actions between protobuf and our structs, for codec_tx.c alone. */
+/* Actions between protobuf and our structs, for this folder alone. */
 #ifndef BCAI_PROTO_CODEC_ACTION_H
 #define BCAI_PROTO_CODEC_ACTION_H
 
@@ -17,6 +17,12 @@ enum err codec_take_actions(struct action_list *out, struct arena *arena,
  * `actions`. NULL when the arena is full. */
 Bcai__Tx__Action **codec_give_actions(struct arena *arena,
 				      const struct action_list *actions);
+
+/* The same for a list of at most `max` keys. */
+enum err codec_take_keys(struct key_list *out, struct arena *arena,
+			 const ProtobufCBinaryData *list, size_t count,
+			 size_t max) MUST_USE;
+ProtobufCBinaryData *codec_give_keys(struct arena *arena, struct key_list keys);
 
 /* A copy with a NUL at its end; NULL when the arena is full. */
 char *codec_string(struct arena *arena, struct bytes text);

@@ -1,9 +1,11 @@
 #include "proto/codec_tx.h"
 
 #include "base/assert.h"
+#include "governance/members/form.h"
 #include "governance/prose.h"
 #include "proto/codec_action.h"
 #include "proto/codec_chain.h"
+#include "proto/codec_members.h"
 #include "proto/codec_validators.h"
 #include "proto/data.h"
 
@@ -223,6 +225,14 @@ enum err codec_tx_check_payload(const struct payload *payload,
 	case PAYLOAD_REPLACE:
 	case PAYLOAD_EVIDENCE:
 		return codec_check_validators(payload, text);
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		return member_check_form(payload, text);
 	}
 	return err_set(text, ERR_MALFORMED, "body: no payload");
 }
@@ -249,9 +259,15 @@ static enum err take_ballots(struct payload *out, struct budget *b,
 
 		if (!is_known(&ballot->base))
 			return ERR_MALFORMED;
-		ballots[i].proposal = ballot->proposal;
-		ballots[i].choice = ballot->choice;
-		ballots[i].reason = data_text(ballot->reason);
+		ballots[i] = (struct ballot){
+			.proposal = ballot->proposal,
+			.choice = ballot->choice,
+			.reason = data_text(ballot->reason),
+			.has_id = ballot->id.len > 0,
+		};
+		if (ballots[i].has_id &&
+		    !data_take(ballots[i].id.b, HASH_BYTES, ballot->id))
+			return ERR_MALFORMED;
 	}
 	out->vote.ballots = ballots;
 	out->vote.count = (uint32_t)pb->n_ballots;
@@ -333,6 +349,8 @@ static enum err take_payload(struct payload *out, struct budget *b,
 		out->submit.draft = pb->submit->draft != 0;
 		out->submit.title = data_text(pb->submit->title);
 		out->submit.description = data_text(pb->submit->description);
+		out->submit.starts_ms = pb->submit->starts_ms;
+		out->submit.ends_ms = pb->submit->ends_ms;
 		err = codec_take_actions(&out->submit.actions, b->arena,
 					 pb->submit->actions,
 					 pb->submit->n_actions);
@@ -346,6 +364,8 @@ static enum err take_payload(struct payload *out, struct budget *b,
 		out->amend.proposal = pb->amend->proposal;
 		out->amend.title = data_text(pb->amend->title);
 		out->amend.description = data_text(pb->amend->description);
+		out->amend.starts_ms = pb->amend->starts_ms;
+		out->amend.ends_ms = pb->amend->ends_ms;
 		err = codec_take_actions(&out->amend.actions, b->arena,
 					 pb->amend->actions,
 					 pb->amend->n_actions);
@@ -401,6 +421,16 @@ static enum err take_payload(struct payload *out, struct budget *b,
 		part = &pb->declare->base; /* or another's, as above */
 		err = codec_take_validators(out, pb) ? ERR_OK : ERR_MALFORMED;
 		break;
+	case BCAI__TX__TX_BODY__PAYLOAD_SET_NAME:
+	case BCAI__TX__TX_BODY__PAYLOAD_ACCEPT:
+	case BCAI__TX__TX_BODY__PAYLOAD_GUARDIANS:
+	case BCAI__TX__TX_BODY__PAYLOAD_REGISTER_ACT:
+	case BCAI__TX__TX_BODY__PAYLOAD_REGISTER_APPROVE:
+	case BCAI__TX__TX_BODY__PAYLOAD_REGISTER_OBJECT:
+	case BCAI__TX__TX_BODY__PAYLOAD_RESIGN:
+		part = &pb->set_name->base; /* or another's, as above */
+		err = codec_take_members(out, b->arena, pb);
+		break;
 	case BCAI__TX__TX_BODY__PAYLOAD__NOT_SET:
 	case _BCAI__TX__TX_BODY__PAYLOAD__CASE_IS_INT_SIZE:
 		return ERR_MALFORMED;
@@ -442,10 +472,17 @@ static bool is_canonical(const Bcai__Tx__TxBody *pb, struct bytes body)
 	return !c.differs && c.offset == body.size;
 }
 
+/* SPEC members 9. */
+static size_t size_max(const struct payload *payload)
+{
+	return payload_is_long(payload) ? LIMIT_TX_BYTES : LIMIT_SHORT_TX_BYTES;
+}
+
 static enum err decode_body(struct tx *out, struct arena *arena,
 			    uint32_t version, struct err_text *text)
 {
-	struct budget budget = {arena, LIMIT_DECODE_BYTES, false};
+	struct budget budget = {arena, LIMIT_DECODE_BYTES + out->body.size,
+				false};
 	ProtobufCAllocator allocator = {budget_alloc, budget_free, &budget};
 	Bcai__Tx__TxBody *pb = bcai__tx__tx_body__unpack(
 		&allocator, out->body.size, out->body.data);
@@ -468,6 +505,10 @@ static enum err decode_body(struct tx *out, struct arena *arena,
 		return err_set(text, err,
 			       "payload: missing, too long a list, a field of "
 			       "a wrong size, or unknown fields");
+	if (out->raw.size > size_max(&out->payload))
+		return err_set(text, ERR_TOO_LARGE,
+			       "transaction: %zu bytes, at most %zu",
+			       out->raw.size, size_max(&out->payload));
 	if (!is_canonical(pb, out->body))
 		return err_set(text, ERR_MALFORMED,
 			       "body: not in the one encoding it has");
@@ -513,6 +554,7 @@ struct parts {
 		Bcai__Tx__CouncilApprove council_approve;
 		union codec_chain_part chain;
 		union codec_validators_part validators;
+		union codec_members_part members;
 	};
 	uint32_t types[PROPOSAL_TYPES];
 };
@@ -527,6 +569,8 @@ static bool give_submit(struct parts *p, struct arena *arena,
 	p->submit.description = codec_string(arena, submit->description);
 	p->submit.n_actions = submit->actions.count;
 	p->submit.actions = codec_give_actions(arena, &submit->actions);
+	p->submit.starts_ms = submit->starts_ms;
+	p->submit.ends_ms = submit->ends_ms;
 	p->body.submit = &p->submit;
 	return p->submit.title && p->submit.description && p->submit.actions;
 }
@@ -540,6 +584,8 @@ static bool give_amend(struct parts *p, struct arena *arena,
 	p->amend.description = codec_string(arena, amend->description);
 	p->amend.n_actions = amend->actions.count;
 	p->amend.actions = codec_give_actions(arena, &amend->actions);
+	p->amend.starts_ms = amend->starts_ms;
+	p->amend.ends_ms = amend->ends_ms;
 	p->body.amend = &p->amend;
 	return p->amend.title && p->amend.description && p->amend.actions;
 }
@@ -560,6 +606,9 @@ static bool give_vote(struct parts *p, struct arena *arena,
 		bcai__tx__ballot__init(&ballots[i]);
 		ballots[i].proposal = vote->ballots[i].proposal;
 		ballots[i].choice = vote->ballots[i].choice;
+		if (vote->ballots[i].has_id)
+			ballots[i].id =
+				data_lend(vote->ballots[i].id.b, HASH_BYTES);
 		ballots[i].reason =
 			codec_string(arena, vote->ballots[i].reason);
 		if (!ballots[i].reason)
@@ -666,6 +715,15 @@ static bool give_payload(struct parts *p, struct arena *arena,
 	case PAYLOAD_EVIDENCE:
 		return codec_give_validators(&p->body, &p->validators, arena,
 					     payload);
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		return codec_give_members(&p->body, &p->members, arena,
+					  payload);
 	}
 	return false;
 }
@@ -690,12 +748,11 @@ enum err codec_tx_encode_body(struct bytes *out, struct arena *arena,
 	if (!give_payload(&p, arena, payload))
 		return err_set(text, ERR_NO_MEMORY, "transaction: no room");
 	out->size = bcai__tx__tx_body__get_packed_size(&p.body);
-	if (out->size > LIMIT_TX_BYTES - TX_ENVELOPE_BYTES)
+	if (out->size > size_max(payload) - TX_ENVELOPE_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "transaction: a body of %zu bytes, at most %u",
+			       "transaction: a body of %zu bytes, at most %zu",
 			       out->size,
-			       LIMIT_TX_BYTES -
-				       (unsigned int)TX_ENVELOPE_BYTES);
+			       size_max(payload) - TX_ENVELOPE_BYTES);
 	data = arena_alloc(arena, out->size);
 	if (!data)
 		return err_set(text, ERR_NO_MEMORY, "transaction: no room");

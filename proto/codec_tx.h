@@ -15,7 +15,7 @@
 /* An arena with this limit holds whatever one transaction unfolds into; the
  * second one holds all transactions of a batch at once. Reset and use the
  * same arena again: then nothing is allocated per transaction. */
-#define CODEC_TX_ARENA_BYTES	(2u * LIMIT_DECODE_BYTES)
+#define CODEC_TX_ARENA_BYTES	(2u * (LIMIT_DECODE_BYTES + LIMIT_TX_BYTES))
 #define CODEC_BATCH_ARENA_BYTES (64u * LIMIT_BATCH_BYTES)
 
 /* Decode one SignedTx. `out` borrows from `raw` and from the arena.

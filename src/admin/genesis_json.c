@@ -9,8 +9,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utf8proc.h>
 
-#define WORD_BYTES 128 /* the longest string a genesis has any use for */
+#define UTF8_BYTES_MAX 4   /* of one character */
+#define WORD_BYTES     128 /* the longest string a genesis has any use for */
 
 /* ---- A pull parser with a sticky error ---- */
 
@@ -72,28 +74,37 @@ static void expect(struct parser *p, char c)
 		fail(p, "'%c' expected", c);
 }
 
-/* What stands behind a backslash, at p->at; only ASCII has a use here. */
-static char read_escape(struct parser *p)
+/* "\uXXXX" at p->at; 0 for anything else. */
+static int32_t read_unit(struct parser *p)
 {
-	uint8_t point[2];
+	uint8_t unit[2];
 
-	if (p->at == p->end)
-		return '\0';
-	switch (*p->at) {
-	case '"':
-	case '\\':
-	case '/':
-		return *p->at++;
-	case 'u':
-		if (p->end - p->at > 4 && hex_decode(point, 2, p->at + 1, 4) &&
-		    point[0] == 0 && point[1] >= 0x20 && point[1] < 0x7f) {
-			p->at += 5;
-			return (char)point[1];
-		}
-		break;
+	if (p->end - p->at < 6 || memcmp(p->at, "\\u", 2) != 0 ||
+	    !hex_decode(unit, 2, p->at + 2, 4))
+		return 0;
+	p->at += 6;
+	return unit[0] << 8 | unit[1];
+}
+
+/* The code point of the escape at p->at. */
+static int32_t read_escape(struct parser *p)
+{
+	int32_t code;
+
+	if (p->end - p->at > 1 && memchr("\"\\/", p->at[1], 3)) {
+		p->at += 2;
+		return p->at[-1];
 	}
-	fail(p, "no text here needs that escape");
-	return '\0';
+	code = read_unit(p);
+	if (code >= 0xd800 && code < 0xdc00) {
+		int32_t low = read_unit(p) - 0xdc00;
+
+		if (low >= 0 && low < 0x400)
+			return 0x10000 + ((code - 0xd800) << 10) + low;
+	}
+	if (code < 0x20 || !utf8proc_codepoint_valid(code))
+		fail(p, "no text here needs that escape");
+	return code;
 }
 
 static void read_string(struct parser *p, char out[WORD_BYTES])
@@ -102,16 +113,15 @@ static void read_string(struct parser *p, char out[WORD_BYTES])
 
 	expect(p, '"');
 	while (!p->err && p->at < p->end && *p->at != '"') {
-		char c = *p->at++;
-
-		if (c == '\\')
-			c = read_escape(p);
-		else if ((unsigned char)c < 0x20)
-			fail(p, "a control character in a text");
-		if (size + 1 == WORD_BYTES)
+		if (size + UTF8_BYTES_MAX >= WORD_BYTES)
 			fail(p, "a text longer than anything here may be");
+		else if ((unsigned char)*p->at < 0x20)
+			fail(p, "a control character in a text");
+		else if (*p->at == '\\')
+			size += (size_t)utf8proc_encode_char(
+				read_escape(p), (uint8_t *)out + size);
 		else
-			out[size++] = c;
+			out[size++] = *p->at++;
 	}
 	out[size] = '\0';
 	if (!p->err && p->at == p->end)
@@ -308,23 +318,43 @@ static int by_bytes(const void *a, const void *b)
 	return memcmp(a, b, PUBLIC_KEY_BYTES);
 }
 
-static void read_members(struct parser *p, struct council *c)
+/* In any order; returns how many. */
+static uint32_t read_members(struct parser *p, const char *what,
+			     struct public_key *out, uint32_t max)
 {
+	uint32_t count = 0;
 	bool first = true;
 
 	while (next_element(p, &first)) {
-		if (c->count == LIMIT_COUNCIL) {
-			fail(p, "a council has at most %u members",
-			     LIMIT_COUNCIL);
-			return;
-		}
-		read_key(p, &c->members[c->count]);
-		if (p->err)
-			return;
-		c->count++;
+		if (count == max)
+			fail(p, "%s has at most %u members", what, max);
+		else
+			read_key(p, &out[count++]);
 	}
-	if (c->count > 0)
-		qsort(c->members, c->count, sizeof(c->members[0]), by_bytes);
+	qsort(out, count, sizeof(*out), by_bytes);
+	return count;
+}
+
+static void read_registrars(struct parser *p, struct registrars *all)
+{
+	static const char *const WORDS[] = {"members", "threshold"};
+	uint64_t threshold = 0;
+	char word[WORD_BYTES];
+	unsigned int seen = 0;
+	bool first = true;
+
+	while (next_member(p, &first, word)) {
+		if (find_member(p, &seen, WORDS, 2, word) == 0)
+			all->count =
+				read_members(p, "the list of registrars",
+					     all->members, LIMIT_REGISTRARS);
+		else
+			threshold = read_number(p);
+	}
+	require(p, seen, WORDS, 2);
+	if (threshold > LIMIT_REGISTRARS)
+		fail(p, "registrars: a threshold above %u", LIMIT_REGISTRARS);
+	all->threshold = (uint32_t)threshold;
 }
 
 static void read_council(struct parser *p, struct genesis *g)
@@ -342,7 +372,9 @@ static void read_council(struct parser *p, struct genesis *g)
 		if (p->err)
 			return;
 		if (i == 0)
-			read_members(p, &g->council);
+			g->council.count =
+				read_members(p, "a council", g->council.members,
+					     LIMIT_COUNCIL);
 		else
 			number[i - 1] = read_number(p);
 	}
@@ -405,13 +437,13 @@ static void read_genesis(struct parser *p, struct genesis *g)
 {
 	static const char *const WORDS[] = {
 		"chain_id",   "time_ms", "validators", "accounts",
-		"parameters", "council", "protocol"};
+		"parameters", "council", "protocol",   "registrars"};
 	char word[WORD_BYTES];
 	unsigned int seen = 0;
 	bool first = true;
 
 	while (next_member(p, &first, word)) {
-		switch (find_member(p, &seen, WORDS, 7, word)) {
+		switch (find_member(p, &seen, WORDS, 8, word)) {
 		case 0:
 			read_chain_id(p, g);
 			break;
@@ -432,6 +464,9 @@ static void read_genesis(struct parser *p, struct genesis *g)
 			break;
 		case 6:
 			read_protocol(p, g);
+			break;
+		case 7:
+			read_registrars(p, &g->registrars);
 			break;
 		}
 	}
@@ -535,22 +570,47 @@ static void put_validators(struct page *page, const struct genesis *g)
 	put(page, "],\n");
 }
 
+static void put_members(struct page *page, const char *body,
+			const struct public_key *keys, uint32_t count)
+{
+	put(page, "\"%s\": {\"members\": [", body);
+	for (uint32_t i = 0; i < count; i++) {
+		char key[2 * PUBLIC_KEY_BYTES + 1];
+
+		hex_encode(key, keys[i].b, PUBLIC_KEY_BYTES);
+		put(page, "%s\n \"%s\"", comma(i), key);
+	}
+}
+
 /* A network without a council says nothing of it. */
 static void put_council(struct page *page, const struct council *c)
 {
 	if (c->count == 0)
 		return;
-	put(page, "\"council\": {\"members\": [");
-	for (uint32_t i = 0; i < c->count; i++) {
-		char key[2 * PUBLIC_KEY_BYTES + 1];
-
-		hex_encode(key, c->members[i].b, PUBLIC_KEY_BYTES);
-		put(page, "%s\n \"%s\"", comma(i), key);
-	}
+	put_members(page, "council", c->members, c->count);
 	put(page,
 	    "],\n \"threshold\": \"%u\", "
 	    "\"threshold_delayed\": \"%u\"},\n",
 	    c->threshold, c->threshold_delayed);
+}
+
+static void put_registrars(struct page *page, const struct registrars *all)
+{
+	if (all->count == 0)
+		return;
+	put_members(page, "registrars", all->members, all->count);
+	put(page, "],\n \"threshold\": \"%u\"},\n", all->threshold);
+}
+
+/* Names have no control characters. */
+static void escape_name(char *out, const char *name)
+{
+	for (; *name; name++) {
+		if (*name == '"' || *name == '\\')
+			*out++ = '\\';
+		*out++ = *name;
+	}
+	*out = '\0';
 }
 
 static void put_accounts(struct page *page, const struct genesis *g)
@@ -558,15 +618,17 @@ static void put_accounts(struct page *page, const struct genesis *g)
 	put(page, "\"accounts\": [");
 	for (uint32_t i = 0; i < g->account_count; i++) {
 		const struct genesis_account *a = &g->accounts[i];
+		char name[2 * LIMIT_NAME_BYTES + 1];
 		char key[2 * PUBLIC_KEY_BYTES + 1];
 
+		escape_name(name, genesis_account_name(g, i));
 		hex_encode(key, a->key.b, PUBLIC_KEY_BYTES);
 		put(page,
 		    "%s\n {\"name\": \"%s\", \"key\": \"%s\", "
 		    "\"stake\": \"%" PRIu64 "\", \"reputation\": \"%" PRIu64
 		    "\"%s}",
-		    comma(i), genesis_account_name(g, i), key, a->stake,
-		    a->reputation, a->excluded ? ", \"excluded\": 1" : "");
+		    comma(i), name, key, a->stake, a->reputation,
+		    a->excluded ? ", \"excluded\": 1" : "");
 	}
 	put(page, "]");
 }
@@ -584,6 +646,7 @@ enum err genesis_json_write(const struct genesis *g, const char *path,
 	put_parameters(&page, g);
 	put_validators(&page, g);
 	put_council(&page, &g->council);
+	put_registrars(&page, &g->registrars);
 	put_accounts(&page, g);
 	put(&page, "}\n");
 	err = file_replace(path, page.data, page.size, 0644, text);

@@ -3,11 +3,32 @@
 #include "governance/account_record.h"
 
 #include "base/arena.h"
+#include "governance/members/records.h"
 #include "governance/stake.h"
 
 #include <string.h>
 
-#define FLAG_EXCLUDED 1u
+#define FLAG_EXCLUDED  1u
+#define FLAGS_STANDING 14u
+
+static uint8_t flags_of(const struct governance_account *x)
+{
+	unsigned outside = x->standing ? 2u * x->standing : x->excluded;
+
+	return (uint8_t)(outside | member_parts_of(x));
+}
+
+/* Returns those that say which parts end the record. */
+static unsigned read_flags(struct reader *r, struct governance_account *x)
+{
+	unsigned flags = read_u8(r);
+
+	x->standing = (uint8_t)((flags & FLAGS_STANDING) / 2);
+	x->excluded = (flags & (FLAG_EXCLUDED | FLAGS_STANDING)) != 0;
+	if (x->standing > (flags & FLAG_EXCLUDED ? 0 : MEMBER_WITHDRAWN))
+		r->bad = true;
+	return flags & ~(FLAG_EXCLUDED | FLAGS_STANDING);
+}
 
 void account_record_write(struct writer *w, const struct governance_account *x)
 {
@@ -17,7 +38,7 @@ void account_record_write(struct writer *w, const struct governance_account *x)
 	uint32_t lot_count = lots ? lots->count : 0;
 
 	write_bytes(w, x->key.b, sizeof(x->key.b));
-	write_u8(w, x->excluded ? FLAG_EXCLUDED : 0);
+	write_u8(w, flags_of(x));
 	write_varint(w, x->birth);
 	write_varint(w, x->funder == NO_ACCOUNT ? 0 : UINT64_C(1) + x->funder);
 	write_varint(w, x->from);
@@ -80,12 +101,11 @@ enum err account_record_load(struct accounts *a, struct bytes value)
 	struct governance_account new = {0}, *x;
 	struct reader r;
 	uint32_t account;
+	unsigned parts;
 
 	reader_init(&r, value.data, value.size);
 	read_copy(&r, new.key.b, sizeof(new.key.b));
-	new.excluded = read_u8(&r) == FLAG_EXCLUDED;
-	if (value.size > 32 && value.data[32] > FLAG_EXCLUDED)
-		r.bad = true;
+	parts = read_flags(&r, &new);
 	new.birth = read_varint(&r);
 	new.funder = (uint32_t)read_varint_max(&r, a->count) - 1;
 	new.from = read_varint(&r);
@@ -99,5 +119,6 @@ enum err account_record_load(struct accounts *a, struct bytes value)
 	x = &a->list[account];
 	read_lots(&r, a, account);
 	read_history(&r, x);
+	member_parts_read(&r, a, account, parts);
 	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
 }

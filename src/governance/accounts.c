@@ -33,10 +33,13 @@ void accounts_fini(struct accounts *a)
 	for (uint32_t i = 0; i < a->count; i++) {
 		free(a->list[i].history);
 		free(a->list[i].lots);
+		free(a->list[i].profile);
 	}
 	free(a->list);
 	free(a->slots);
 	free(a->snapshots);
+	free(a->formers);
+	directory_fini(&a->names);
 	free(a->changed);
 	deadlines_fini(&a->maturities);
 	largest_fini(&a->by_stake);
@@ -59,15 +62,47 @@ static uint32_t first_slot(const struct accounts *a,
 	       (a->slot_count - 1);
 }
 
+/* In a slot: the rest is 1 + the index of a former key, not of an account. */
+#define SLOT_FORMER (1u << 31)
+
+static const struct public_key *key_in(const struct accounts *a, uint32_t slot)
+{
+	return slot & SLOT_FORMER ? &a->formers[slot - SLOT_FORMER - 1].key
+				  : &a->list[slot - 1].key;
+}
+
 /* The slot that holds the key, or the free one where it belongs. */
 static uint32_t *seek(const struct accounts *a, const struct public_key *key)
 {
 	uint32_t at = first_slot(a, key);
 
 	while (a->slots[at] != 0 &&
-	       !public_key_equal(&a->list[a->slots[at] - 1].key, key))
+	       !public_key_equal(key_in(a, a->slots[at]), key))
 		at = (at + 1) & (a->slot_count - 1);
 	return &a->slots[at];
+}
+
+static void enter(struct accounts *a, uint32_t slot)
+{
+	uint32_t *at = seek(a, key_in(a, slot));
+
+	a->key_count += *at == 0;
+	*at = slot;
+}
+
+/* For one more key. One that came back has the slot of its latest use. */
+static void make_slot(struct accounts *a)
+{
+	if (a->key_count + 1 <= a->slot_count / 4 * 3)
+		return;
+	free(a->slots);
+	a->slot_count = a->slot_count ? 2 * a->slot_count : 128;
+	a->slots = mem_alloc(a->slot_count * sizeof(*a->slots));
+	a->key_count = 0;
+	for (uint32_t i = 0; i < a->former_count; i++)
+		enter(a, SLOT_FORMER + i + 1);
+	for (uint32_t i = 0; i < a->count; i++)
+		enter(a, i + 1);
 }
 
 static void make_room(struct accounts *a)
@@ -76,13 +111,7 @@ static void make_room(struct accounts *a)
 		a->capacity = a->capacity ? 2 * a->capacity : 64;
 		a->list = mem_resize(a->list, a->capacity * sizeof(*a->list));
 	}
-	if (a->count + 1 <= a->slot_count / 4 * 3)
-		return;
-	free(a->slots);
-	a->slot_count = a->slot_count ? 2 * a->slot_count : 128;
-	a->slots = mem_alloc(a->slot_count * sizeof(*a->slots));
-	for (uint32_t i = 0; i < a->count; i++)
-		*seek(a, &a->list[i].key) = i + 1;
+	make_slot(a);
 }
 
 uint32_t accounts_add(struct accounts *a,
@@ -93,7 +122,7 @@ uint32_t accounts_add(struct accounts *a,
 	make_room(a);
 	index = a->count++;
 	a->list[index] = *account;
-	*seek(a, &account->key) = index + 1;
+	enter(a, index + 1);
 	largest_add(&a->by_stake);
 	largest_add(&a->by_reputation);
 	return index;
@@ -109,8 +138,19 @@ bool accounts_find(const struct accounts *a, uint32_t *account,
 	held = *seek(a, key);
 	if (held == 0)
 		return false;
-	*account = held - 1;
+	*account = held & SLOT_FORMER
+			   ? a->formers[held - SLOT_FORMER - 1].account
+			   : held - 1;
 	return true;
+}
+
+uint32_t accounts_index(const struct accounts *a, const struct public_key *key)
+{
+	uint32_t account = NO_ACCOUNT;
+	bool found = accounts_find(a, &account, key);
+
+	assert(found);
+	return account;
 }
 
 void accounts_mark(struct accounts *a, uint32_t account)
@@ -124,6 +164,65 @@ void accounts_mark(struct accounts *a, uint32_t account)
 					a->changed_room * sizeof(uint32_t));
 	}
 	a->changed[a->changed_count++] = account;
+}
+
+/* ---- Former keys ---- */
+
+static void add_former(struct accounts *a, const struct former_key *f)
+{
+	struct governance_account *x = &a->list[f->account];
+
+	make_slot(a);
+	if (a->former_count == a->former_room) {
+		a->former_room = 2 * a->former_room + 64;
+		a->formers =
+			mem_resize(a->formers, a->former_room * sizeof(*f));
+	}
+	a->formers[a->former_count] = *f;
+	a->formers[a->former_count].previous = x->former;
+	x->former = ++a->former_count;
+	enter(a, SLOT_FORMER + x->former);
+}
+
+void accounts_add_former(struct accounts *a, const struct former_key *f)
+{
+	add_former(a, f);
+	enter(a, f->account + 1); /* It may be the present key again. */
+}
+
+void accounts_rekey(struct accounts *a, uint32_t account,
+		    const struct public_key *key, uint64_t height,
+		    uint32_t proposals)
+{
+	struct governance_account *x = &a->list[account];
+	const struct former_key f = {x->key, height, proposals, account, 0};
+
+	add_former(a, &f);
+	x->key = *key;
+	x->rekeyed = true;
+	enter(a, account + 1);
+	accounts_mark(a, account);
+}
+
+const struct former_key *accounts_former(const struct accounts *a,
+					 uint32_t link)
+{
+	return link > 0 ? &a->formers[link - 1] : NULL;
+}
+
+uint32_t accounts_former_count(const struct accounts *a, uint32_t account)
+{
+	uint32_t count = 0;
+
+	for (uint32_t at = a->list[account].former; at > 0; count++)
+		at = a->formers[at - 1].previous;
+	return count;
+}
+
+bool accounts_former_returned(const struct accounts *a,
+			      const struct former_key *f)
+{
+	return key_in(a, *seek(a, &f->key)) != &f->key;
 }
 
 /* ---- Reputation ---- */
@@ -206,8 +305,10 @@ void accounts_settle(struct accounts *a, struct governance_account *x)
 static void keep_version(struct accounts *a, struct governance_account *x,
 			 uint64_t from)
 {
-	const struct account_version v = {x->from, x->power.tokens, x->base,
-					  x->base_epoch};
+	/* Who was no member had nothing that counted. */
+	const struct account_version v = {
+		x->from, x->standing ? 0 : x->power.tokens,
+		x->standing ? 0 : x->base, x->base_epoch};
 	struct account_history *h;
 	uint32_t count;
 
@@ -241,7 +342,8 @@ bool accounts_power_at(const struct accounts *a, uint32_t account,
 	const struct account_version *v = NULL;
 
 	memset(out, 0, sizeof(*out));
-	if (x->excluded)
+	/* The genesis excludes for all time, the register from `from` on. */
+	if (x->excluded && (!x->standing || x->from <= s->height))
 		return false;
 	if (x->from <= s->height) {
 		*out = x->power;
@@ -346,6 +448,18 @@ void accounts_set(struct accounts *a, uint32_t account, uint64_t from,
 	largest_changed(&a->by_reputation, account);
 	prune(a, x);
 	accounts_mark(a, account);
+}
+
+void accounts_set_standing(struct accounts *a, uint32_t account, uint64_t from,
+			   uint8_t standing, uint64_t stake)
+{
+	struct governance_account *x = &a->list[account];
+
+	/* First what open votes see is kept, under the standing that it had. */
+	accounts_set(a, account, from, x->power.tokens, x->power.reputation);
+	x->standing = standing;
+	x->excluded = standing != 0;
+	accounts_set(a, account, from, stake, x->power.reputation);
 }
 
 /* ---- Epochs ---- */

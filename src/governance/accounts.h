@@ -10,6 +10,7 @@
 #include "governance/deadlines.h"
 #include "governance/governance.h"
 #include "governance/largest.h"
+#include "governance/members/directory.h"
 #include "governance/snapshot.h"
 
 /* An account of before, from one snapshot on until the next version, or until
@@ -32,12 +33,25 @@ struct open_snapshot {
 	uint32_t epoch;
 };
 
+/* A key that an account had. It names that account for ever. */
+struct former_key {
+	struct public_key key;
+	uint64_t height;    /* of the block that replaced it */
+	uint32_t proposals; /* how many the network had then */
+	uint32_t account;
+	uint32_t previous; /* 1 + the account's key before this one; 0: none */
+};
+
 struct accounts {
 	struct governance_account *list; /* Owned; by index. */
 	uint32_t count;
 	uint32_t capacity;
 	uint32_t *slots;     /* Owned; 1 + index, open addressing; 0: free */
 	uint32_t slot_count; /* a power of two, or 0 */
+	struct former_key *formers; /* Owned; they have slots, too. */
+	uint32_t former_count, former_room;
+	uint32_t key_count; /* different ones, present and former */
+	struct directory names;
 
 	uint64_t vote_min_stake; /* in force */
 	uint64_t kept_bp;	 /* of a reputation, by the turn of an epoch */
@@ -84,6 +98,27 @@ uint32_t accounts_add(struct accounts *a,
 		      const struct governance_account *account);
 bool accounts_find(const struct accounts *a, uint32_t *account,
 		   const struct public_key *key);
+/* Of a key that is known to have an account. */
+uint32_t accounts_index(const struct accounts *a, const struct public_key *key);
+
+/* The account gets a key that no other has or had, in the block of that height
+ * and behind so many proposals. */
+void accounts_rekey(struct accounts *a, uint32_t account,
+		    const struct public_key *key, uint64_t height,
+		    uint32_t proposals);
+
+/* As it was stored: the account's latest former key. */
+void accounts_add_former(struct accounts *a, const struct former_key *f);
+
+/* By an account's `former` or a key's `previous`; NULL for 0. */
+const struct former_key *accounts_former(const struct accounts *a,
+					 uint32_t link);
+uint32_t accounts_former_count(const struct accounts *a, uint32_t account);
+
+/* Did the account have this key again later? */
+bool accounts_former_returned(const struct accounts *a,
+			      const struct former_key *f);
+
 /* Have the account's record written at the next flush. */
 void accounts_mark(struct accounts *a, uint32_t account);
 
@@ -103,6 +138,11 @@ void accounts_release(struct accounts *a, uint64_t height);
 /* From snapshot `from` on the account has this mature stake and reputation. */
 void accounts_set(struct accounts *a, uint32_t account, uint64_t from,
 		  uint64_t stake, uint64_t reputation);
+
+/* From snapshot `from` on it has this standing (enum member_state) and mature
+ * stake. */
+void accounts_set_standing(struct accounts *a, uint32_t account, uint64_t from,
+			   uint8_t standing, uint64_t stake);
 
 /* The reputation after that many epochs: each leaves floor(r * kept_bp / 10^4).
  */

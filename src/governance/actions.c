@@ -1,6 +1,7 @@
 #include "governance/actions.h"
 
 #include "base/assert.h"
+#include "governance/members/form.h"
 #include "governance/prose.h"
 
 #include <stdio.h>
@@ -16,6 +17,8 @@ static const char *const kind_names[] = {
 	[ACTION_TRANSFER] = "transfer",
 	[ACTION_CALL] = "call",
 	[ACTION_OVERRIDE] = "override",
+	[ACTION_REGISTRARS] = "registrars",
+	[ACTION_APPEAL] = "appeal",
 };
 
 static const char *const contribution_names[] = {
@@ -62,6 +65,13 @@ uint32_t contribution_from_name(const char *name)
 	(OF(STANDARD) | OF(TECHNICAL) | OF(CONSTITUTIONAL) | OF(TREASURY) |    \
 	 OF(PARAMETER) | OF(CROSSCHAIN))
 
+/* They bind the registrars, whom only a constitutional proposal names. */
+static bool is_rule_of_register(size_t index)
+{
+	return index >= PARAM_REGISTER_REPLACE_DELAY_MS &&
+	       index <= PARAM_INVITATION_MAX_PER_EPOCH;
+}
+
 /* The rules of constitutional proposals are changed by those alone: a lower
  * bar must not lower the higher one. */
 static unsigned parameter_types(const struct action_parameter *p,
@@ -73,7 +83,7 @@ static unsigned parameter_types(const struct action_parameter *p,
 	if (index == PARAM_COUNT)
 		return OF(PARAMETER);
 	governance_param_info(&info, index);
-	if (info.type == TYPE_CONSTITUTIONAL)
+	if (info.type == TYPE_CONSTITUTIONAL || is_rule_of_register(index))
 		return OF(CONSTITUTIONAL);
 	if (info.type)
 		return OF(CONSTITUTIONAL) | OF(PARAMETER);
@@ -104,8 +114,11 @@ static unsigned types_of(const struct action *a, uint32_t protocol)
 		return parameter_types(&a->parameter, protocol);
 	case ACTION_VALIDATORS:
 	case ACTION_COUNCIL:
+	case ACTION_REGISTRARS:
 	case ACTION_OVERRIDE:
 		return OF(CONSTITUTIONAL);
+	case ACTION_APPEAL:
+		return OF(STANDARD);
 	case ACTION_UPGRADE:
 		return OF(TECHNICAL);
 	case ACTION_TRANSFER:
@@ -245,6 +258,11 @@ static enum err check_one(const struct action *a, struct err_text *text)
 		return ERR_OK;
 	case ACTION_CALL:
 		return check_call(&a->call, text);
+	case ACTION_REGISTRARS:
+		return member_check_body("registrars", &a->registrars.members,
+					 LIMIT_REGISTRARS,
+					 a->registrars.threshold, text);
+	case ACTION_APPEAL:
 	case ACTION_OVERRIDE:
 		return ERR_OK;
 	}
@@ -264,6 +282,7 @@ static bool is_same_thing(const struct action *a, const struct action *b)
 	case ACTION_VALIDATORS:
 		return public_key_equal(&a->validators.key, &b->validators.key);
 	case ACTION_COUNCIL:
+	case ACTION_REGISTRARS:
 	case ACTION_UPGRADE:
 		return true;
 	case ACTION_OVERRIDE:
@@ -271,6 +290,7 @@ static bool is_same_thing(const struct action *a, const struct action *b)
 	case ACTION_TEXT:
 	case ACTION_REPUTATION:
 	case ACTION_TRANSFER:
+	case ACTION_APPEAL:
 	case ACTION_CALL:
 		break;
 	}
@@ -307,6 +327,10 @@ static bool names_implementation(const struct action *a)
 uint32_t actions_since(const struct action_list *actions)
 {
 	for (uint32_t i = 0; i < actions->count; i++)
+		if (actions->list[i].kind == ACTION_REGISTRARS ||
+		    actions->list[i].kind == ACTION_APPEAL)
+			return PROTOCOL_MEMBERS;
+	for (uint32_t i = 0; i < actions->count; i++)
 		if (names_implementation(&actions->list[i]))
 			return PROTOCOL_CANCELLATION;
 	return PROTOCOL_VERSION_FIRST;
@@ -328,6 +352,16 @@ enum err actions_check(const struct action_list *actions,
 				       "that needs version %u of the protocol, "
 				       "and the network has version %u",
 				       i + 1, PROTOCOL_CANCELLATION, protocol);
+		if (a->kind >= ACTION_REGISTRARS && protocol < PROTOCOL_MEMBERS)
+			return err_set(text, ERR_MALFORMED,
+				       "action %u (%s) needs version %u of the "
+				       "protocol; the network has version %u",
+				       i + 1, action_kind_name(a->kind),
+				       PROTOCOL_MEMBERS, protocol);
+		if (a->kind == ACTION_APPEAL && actions->count > 1)
+			return err_set(
+				text, ERR_ACTION_NOT_ALLOWED,
+				"an appeal is the only action of its proposal");
 		if (action_is_allowed(type, a, protocol))
 			continue;
 		action_allowed_types(types, a, protocol);
@@ -353,6 +387,15 @@ static void write_council(struct writer *w, const struct action_council *c)
 		write_bytes(w, c->members[i].b, PUBLIC_KEY_BYTES);
 	write_u8(w, (uint8_t)c->threshold);
 	write_u8(w, (uint8_t)c->threshold_delayed);
+}
+
+static void write_registrars(struct writer *w,
+			     const struct action_registrars *all)
+{
+	write_u8(w, (uint8_t)all->members.count);
+	for (uint32_t i = 0; i < all->members.count; i++)
+		write_bytes(w, all->members.list[i].b, PUBLIC_KEY_BYTES);
+	write_u8(w, (uint8_t)all->threshold);
 }
 
 static void write_transfer(struct writer *w, const struct action_transfer *t)
@@ -415,6 +458,12 @@ static void write_one(struct writer *w, const struct action *a)
 	case ACTION_OVERRIDE:
 		write_u32(w, a->override.proposal);
 		break;
+	case ACTION_REGISTRARS:
+		write_registrars(w, &a->registrars);
+		break;
+	case ACTION_APPEAL:
+		write_u32(w, a->appeal.act);
+		break;
 	}
 }
 
@@ -473,6 +522,14 @@ static void read_council(struct reader *r, struct action_council *c)
 		r, (size_t)c->count * PUBLIC_KEY_BYTES);
 	c->threshold = read_u8(r);
 	c->threshold_delayed = read_u8(r);
+}
+
+static void read_registrars(struct reader *r, struct action_registrars *all)
+{
+	all->members.count = read_u8(r);
+	all->members.list = (const void *)read_lend(
+		r, (size_t)all->members.count * PUBLIC_KEY_BYTES);
+	all->threshold = read_u8(r);
 }
 
 static void read_transfer(struct reader *r, struct action_transfer *t)
@@ -549,6 +606,12 @@ static void read_one(struct reader *r, struct action *a)
 		return;
 	case ACTION_OVERRIDE:
 		a->override.proposal = read_u32(r);
+		return;
+	case ACTION_REGISTRARS:
+		read_registrars(r, &a->registrars);
+		return;
+	case ACTION_APPEAL:
+		a->appeal.act = read_u32(r);
 		return;
 	}
 	r->bad = true;

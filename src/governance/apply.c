@@ -12,8 +12,12 @@ static uint32_t apply_submit(struct governance *g,
 	e->p.nonce = ctx->nonce;
 	e->p.type = (enum proposal_type)s->type;
 	e->p.created_ms = ctx->time_ms;
+	e->p.starts_ms = s->starts_ms;
+	e->p.ends_ms = s->ends_ms;
 	entry_made(g, e);
 	contents_set(g, e, s->title, s->description, &s->actions);
+	if (e->p.appeals > 0)
+		appeal_lodge(g, ctx, &e->p);
 	if (!s->draft) {
 		plan_voting(g, e, ctx->time_ms);
 		return e->p.number;
@@ -36,6 +40,8 @@ static void apply_amend(struct governance *g, const struct payload_amend *a)
 		.state = e->p.state,
 	};
 
+	e->p.starts_ms = a->starts_ms;
+	e->p.ends_ms = a->ends_ms;
 	contents_set(g, e, a->title, a->description, &a->actions);
 	pending_proposal(g, e);
 	event_add(g, &event);
@@ -122,6 +128,29 @@ static uint32_t apply_checked(struct governance *g,
 	case PAYLOAD_EVIDENCE:
 		evidence_apply(g, ctx, &payload->evidence);
 		break;
+	case PAYLOAD_SET_NAME:
+		naming_apply(g, ctx->account, payload->set_name.name);
+		break;
+	case PAYLOAD_ACCEPT:
+		accept_apply(g, ctx->account, &payload->accept);
+		break;
+	case PAYLOAD_GUARDIANS:
+		guardians_apply(g, ctx->account, &payload->guardians);
+		break;
+	case PAYLOAD_REGISTER_ACT:
+		register_act_apply(g, ctx, &payload->register_act);
+		break;
+	case PAYLOAD_REGISTER_APPROVE:
+		register_approve_apply(g, ctx->account,
+				       payload->register_approve.act);
+		break;
+	case PAYLOAD_REGISTER_OBJECT:
+		register_object_apply(g, ctx->account,
+				      payload->register_object.act);
+		break;
+	case PAYLOAD_RESIGN:
+		resign_apply(g, ctx);
+		break;
 	}
 	return 0;
 }
@@ -139,6 +168,8 @@ enum err governance_apply(struct governance *g, uint32_t *number,
 		evidence_heard(g, ctx->account);
 	if (err != ERR_OK)
 		return err;
+	if (payload_is_long(payload))
+		member_quota_use(g, ctx->account, QUOTA_LONG_TEXTS, 1);
 	touched = apply_checked(g, ctx, payload);
 	if (number)
 		*number = touched;

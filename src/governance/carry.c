@@ -219,7 +219,6 @@ void carry_walk_begin(struct carry_walk *w, const struct carry *c,
 	const struct edge_owner own = edges_owner(g->edges, voter);
 	uint32_t first;
 
-	assert(voters_has(&c->voters, voter));
 	w->voter = voter;
 	w->carrier = EDGE_NONE;
 	w->move_count = 0;
@@ -261,7 +260,8 @@ static void look_at(struct carry_walk *w, const struct carry *c,
 
 	__builtin_prefetch(&g->accounts->list[edge->principal]);
 	if (!edge_is_seen(edge, &g->at) ||
-	    voters_has(&c->voters, edge->principal))
+	    voters_has(&c->voters, edge->principal) ||
+	    edge->principal == w->voter)
 		return;
 	if (edge->kind == DELEGATION_LIMITED) {
 		take(w, g, index, level);

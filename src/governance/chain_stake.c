@@ -203,10 +203,10 @@ static uint32_t receiver(struct governance *g,
 {
 	uint32_t account;
 
-	if (is_for_nobody(d))
+	if (is_for_nobody(d) || governance_counts_heads(g))
 		return NO_ACCOUNT;
 	if (accounts_find(&g->accounts, &account, &d->account))
-		return account;
+		return member_is_invitation(g, account) ? NO_ACCOUNT : account;
 	if (d->amount < governance_param_global(&g->params,
 						PARAM_ACCOUNT_MIN_STAKE) ||
 	    g->accounts.count >= LIMIT_ACCOUNTS)

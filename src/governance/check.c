@@ -1,3 +1,4 @@
+#include "governance/dates.h"
 #include "governance/delegate.h"
 
 #include <inttypes.h>
@@ -25,15 +26,21 @@ enum err check_title(struct bytes title, struct err_text *text)
 	return check_text("title", title, LIMIT_TITLE_BYTES, true, text);
 }
 
-static enum err check_texts(struct bytes title, struct bytes description,
+static enum err check_texts(const struct governance *g, uint32_t account,
+			    struct bytes title, struct bytes description,
 			    struct err_text *text)
 {
+	uint64_t max = governance_param_global(&g->params,
+					       PARAM_PROPOSAL_LONG_PER_EPOCH);
 	enum err err = check_title(title, text);
 
-	if (err != ERR_OK)
-		return err;
-	return check_text("description", description, LIMIT_DESCRIPTION_BYTES,
-			  false, text);
+	if (err == ERR_OK)
+		err = check_text("description", description,
+				 LIMIT_DESCRIPTION_BYTES, false, text);
+	if (err == ERR_OK && description.size > LIMIT_SHORT_DESCRIPTION_BYTES)
+		err = member_quota_check(g, account, QUOTA_LONG_TEXTS, 1, max,
+					 text);
+	return err;
 }
 
 enum err check_reason(struct bytes reason, struct err_text *text)
@@ -49,7 +56,7 @@ static enum err check_stake(const struct governance *g, uint32_t account,
 	const struct governance_account *x = &g->accounts.list[account];
 	uint64_t stake = x->power.tokens;
 
-	if (x->excluded)
+	if (governance_member_state(g, account) != MEMBER_ACTIVE)
 		return err_set(text, ERR_NOT_ELIGIBLE,
 			       "the account is outside of governance");
 	if (stake >= min)
@@ -58,6 +65,16 @@ static enum err check_stake(const struct governance *g, uint32_t account,
 		       "the stake is %" PRIu64 " micro-tokens; a proposal "
 		       "needs %" PRIu64,
 		       stake, min);
+}
+
+static enum err check_network_room(const struct governance *g,
+				   struct err_text *text)
+{
+	if (g->open < LIMIT_PROPOSALS_OPEN)
+		return ERR_OK;
+	return err_set(text, ERR_TOO_MANY_OPEN,
+		       "the network has %u open proposals, as many as it may",
+		       g->open);
 }
 
 static enum err check_room(const struct governance *g, uint32_t account,
@@ -76,12 +93,7 @@ static enum err check_room(const struct governance *g, uint32_t account,
 			       "the account has %u open proposals, as many as "
 			       "it may",
 			       (unsigned)a->open);
-	if (!draft && g->open >= LIMIT_PROPOSALS_OPEN)
-		return err_set(text, ERR_TOO_MANY_OPEN,
-			       "the network has %u open proposals, as many as "
-			       "it may",
-			       g->open);
-	return ERR_OK;
+	return draft ? ERR_OK : check_network_room(g, text);
 }
 
 /* What is made stays on record, also when it is cancelled at once. */
@@ -136,9 +148,16 @@ static enum err check_submit(const struct governance *g,
 	if (!proposal_type_name(s->type))
 		return err_set(text, ERR_MALFORMED, "there is no type %u",
 			       s->type);
-	err = check_texts(s->title, s->description, text);
+	err = check_texts(g, ctx->account, s->title, s->description, text);
 	if (err == ERR_OK)
 		err = contents_check(g, ctx, &s->actions, s->type, text);
+	if (err == ERR_OK)
+		err = appeal_check(g, ctx, s, text);
+	if (err == ERR_OK && appeal_is_own(g, ctx, appeal_of(&s->actions)))
+		return check_network_room(g, text);
+	if (err == ERR_OK)
+		err = dates_check(&g->params, s->type, expected_ms(ctx),
+				  s->starts_ms, s->ends_ms, text);
 	if (err == ERR_OK)
 		err = check_stake(g, ctx->account, text);
 	if (err == ERR_OK)
@@ -156,14 +175,17 @@ static enum err check_publish(const struct governance *g,
 			      struct err_text *text)
 {
 	enum err err = check_own(g, ctx, p->proposal, 1u << STATE_DRAFT, text);
+	const struct entry *e = entry_of(g, p->proposal);
 	struct action room[LIMIT_ACTIONS];
 	struct action_list actions;
 
 	if (err != ERR_OK)
 		return err;
-	contents_actions(entry_of(g, p->proposal), &actions, room);
-	err = contents_check(g, ctx, &actions, entry_of(g, p->proposal)->p.type,
-			     text);
+	contents_actions(e, &actions, room);
+	err = contents_check(g, ctx, &actions, e->p.type, text);
+	if (err == ERR_OK)
+		err = dates_check(&g->params, e->p.type, expected_ms(ctx),
+				  e->p.starts_ms, e->p.ends_ms, text);
 	if (err == ERR_OK)
 		err = check_stake(g, ctx->account, text);
 	if (err == ERR_OK)
@@ -178,7 +200,8 @@ static enum err check_amend(const struct governance *g,
 			    const struct payload_amend *a,
 			    struct err_text *text)
 {
-	enum err err = check_texts(a->title, a->description, text);
+	enum err err =
+		check_texts(g, ctx->account, a->title, a->description, text);
 
 	if (err == ERR_OK)
 		err = actions_check_form(&a->actions, text);
@@ -187,6 +210,13 @@ static enum err check_amend(const struct governance *g,
 	if (err == ERR_OK)
 		err = contents_check(g, ctx, &a->actions,
 				     entry_of(g, a->proposal)->p.type, text);
+	if (err == ERR_OK && appeal_of(&a->actions) > 0)
+		err = err_set(text, ERR_ACTION_NOT_ALLOWED,
+			      "an appeal cannot be a draft");
+	if (err == ERR_OK)
+		err = dates_check(&g->params, entry_of(g, a->proposal)->p.type,
+				  expected_ms(ctx), a->starts_ms, a->ends_ms,
+				  text);
 	return err;
 }
 
@@ -223,6 +253,11 @@ static enum err check_cancel(const struct governance *g,
 			       "proposal %u ratifies an act of the council: "
 			       "only its voters end it",
 			       c->proposal);
+	if (e && e->p.appeals > 0)
+		return err_set(
+			text, ERR_UNAUTHORISED,
+			"proposal %u is an appeal: only its voters end it",
+			c->proposal);
 	if (e && e->p.proposer != ctx->account)
 		return check_cancel_other(g, e, text);
 	return check_own(g, ctx, c->proposal,
@@ -257,29 +292,52 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 	return ERR_OK;
 }
 
+static enum err check_voter(const struct governance *g, uint32_t account,
+			    const struct proposal *p, struct err_text *text)
+{
+	struct power power;
+
+	if (governance_may_vote(g, p, account))
+		return ERR_OK;
+	if (accounts_power_in(&g->accounts, account, p, &power))
+		return err_set(text, ERR_KEY_TOO_NEW, "proposal %u", p->number);
+	if (governance_counts_heads(g) || g->accounts.list[account].standing)
+		return err_set(
+			text, ERR_NOT_ELIGIBLE,
+			"it was not a member when voting on proposal %u opened",
+			p->number);
+	return err_set(text, ERR_NOT_ELIGIBLE,
+		       "when voting on proposal %u opened it had no reputation "
+		       "and less than %" PRIu64 " micro-tokens that count",
+		       p->number, p->rules.vote_min_stake);
+}
+
 static enum err check_ballot(const struct governance *g,
 			     const struct governance_context *ctx,
-			     uint32_t number, struct err_text *text)
+			     const struct ballot *b, struct err_text *text)
 {
+	const uint32_t number = b->proposal;
 	const struct entry *e = entry_of(g, number);
 	const struct governance_ballot *standing;
-	struct power power;
+	enum err err;
 
 	if (!e)
 		return err_set(text, ERR_UNKNOWN_PROPOSAL, "proposal %u",
 			       number);
+	if (b->has_id && !hash_equal(&b->id, &e->p.id))
+		return err_set(
+			text, ERR_OTHER_PROPOSAL,
+			"proposal %u has another id than the ballot names",
+			number);
 	if (e->p.state != STATE_VOTING)
 		return err_set(text, ERR_NOT_VOTING, "proposal %u is %s",
 			       number, proposal_state_name(e->p.state));
 	if (ctx->time_ms >= e->p.voting_end_ms)
 		return err_set(text, ERR_NOT_VOTING,
 			       "voting on proposal %u has ended", number);
-	if (!accounts_power_in(&g->accounts, ctx->account, &e->p, &power))
-		return err_set(text, ERR_NOT_ELIGIBLE,
-			       "when voting on proposal %u opened it had no "
-			       "reputation and less than %" PRIu64
-			       " micro-tokens that count",
-			       number, e->p.rules.vote_min_stake);
+	err = check_voter(g, ctx->account, &e->p, text);
+	if (err)
+		return err;
 	standing = ballots_find(&e->ballots, ctx->account);
 	if (!standing)
 		return ERR_OK;
@@ -302,22 +360,15 @@ static enum err check_vote(const struct governance *g,
 	if (err != ERR_OK)
 		return err;
 	for (uint32_t i = 0; err == ERR_OK && i < v->count; i++)
-		err = check_ballot(g, ctx, v->ballots[i].proposal, text);
+		err = check_ballot(g, ctx, &v->ballots[i], text);
 	return err;
 }
 
-enum err governance_check(const struct governance *g,
-			  const struct governance_context *ctx,
-			  const struct payload *payload, struct err_text *text)
+static enum err check_payload(const struct governance *g,
+			      const struct governance_context *ctx,
+			      const struct payload *payload,
+			      struct err_text *text)
 {
-	assert(ctx->account < g->accounts.count);
-	assert(ctx->time_ms > 0);
-	if (payload_since(payload) > governance_protocol(g, ctx->height))
-		return err_set(text, ERR_MALFORMED,
-			       "payload %u, or something in it, needs version "
-			       "%u of the protocol; the network has version %u",
-			       (unsigned)payload->kind, payload_since(payload),
-			       governance_protocol(g, ctx->height));
 	switch (payload->kind) {
 	case PAYLOAD_SUBMIT:
 		return check_submit(g, ctx, &payload->submit, text);
@@ -360,7 +411,45 @@ enum err governance_check(const struct governance *g,
 		return replace_check(g, ctx, &payload->replace, text);
 	case PAYLOAD_EVIDENCE:
 		return evidence_check(g, ctx, &payload->evidence, text);
+	case PAYLOAD_SET_NAME:
+		return naming_check(g, ctx->account, payload->set_name.name,
+				    text);
+	case PAYLOAD_ACCEPT:
+		return accept_check(g, ctx->account, &payload->accept, text);
+	case PAYLOAD_GUARDIANS:
+		return guardians_check(g, ctx->account, &payload->guardians,
+				       text);
+	case PAYLOAD_REGISTER_ACT:
+		return register_act_check(g, ctx, &payload->register_act, text);
+	case PAYLOAD_REGISTER_APPROVE:
+		return register_approve_check(
+			g, ctx->account, payload->register_approve.act, text);
+	case PAYLOAD_REGISTER_OBJECT:
+		return register_object_check(
+			g, ctx->account, payload->register_object.act, text);
+	case PAYLOAD_RESIGN:
+		return resign_check(g, ctx, text);
 	}
 	return err_set(text, ERR_MALFORMED, "there is no payload %u",
 		       (unsigned)payload->kind);
+}
+
+enum err governance_check(const struct governance *g,
+			  const struct governance_context *ctx,
+			  const struct payload *payload, struct err_text *text)
+{
+	enum err err;
+
+	assert(ctx->account < g->accounts.count);
+	assert(ctx->time_ms > 0);
+	if (payload_since(payload) > governance_protocol(g, ctx->height))
+		return err_set(text, ERR_MALFORMED,
+			       "payload %u, or something in it, needs version "
+			       "%u of the protocol; the network has version %u",
+			       (unsigned)payload->kind, payload_since(payload),
+			       governance_protocol(g, ctx->height));
+	err = member_check_form(payload, text);
+	if (!err)
+		err = member_check_signer(g, ctx->account, payload, text);
+	return err ? err : check_payload(g, ctx, payload, text);
 }

@@ -62,6 +62,7 @@ static void set_actions(struct governance *g, struct entry *e,
 
 	contents_drop(e);
 	e->p.action_count = actions->count;
+	e->p.appeals = appeal_of(actions);
 	actions_hash(&e->p.actions_hash, actions);
 	if (actions->count == 0 && !had)
 		return;
@@ -77,7 +78,7 @@ void contents_set(struct governance *g, struct entry *e, struct bytes title,
 	set_actions(g, e, actions);
 	watch_payload(g, e, title, description, actions);
 	proposal_compute_id(&e->p.id, &g->genesis,
-			    &g->accounts.list[e->p.proposer].key, &e->p);
+			    governance_proposer_key(g, &e->p), &e->p);
 	pending_texts(g, e, title, description);
 }
 
@@ -99,7 +100,7 @@ bool contents_load(struct entry *e, struct bytes actions)
 		return false;
 	actions_hash(&hash, &list);
 	if (!hash_equal(&hash, &e->p.actions_hash) ||
-	    list.count != e->p.action_count)
+	    list.count != e->p.action_count || appeal_of(&list) != e->p.appeals)
 		return false;
 	if (proposal_needs_actions(&e->p)) {
 		e->actions = mem_copy(actions.data, actions.size);

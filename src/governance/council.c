@@ -37,11 +37,10 @@ static enum err check_member(const struct governance *g, uint32_t account,
 static uint32_t members_among(const struct governance *g,
 			      const uint32_t *accounts, uint32_t count)
 {
-	uint32_t members = 0;
+	const struct council *c = &g->settings.council;
 
-	for (uint32_t i = 0; i < count; i++)
-		members += is_member(g, accounts[i]);
-	return members;
+	return member_count_seated(g, (struct key_list){c->members, c->count},
+				   accounts, count);
 }
 
 static bool is_among(uint32_t account, const uint32_t *accounts, uint32_t count)
@@ -79,6 +78,10 @@ static enum err check_vetoable(const struct entry *e, struct err_text *text)
 	if (e->p.overridden)
 		return err_set(text, ERR_WRONG_STATE,
 			       "a veto of proposal %u was overridden",
+			       e->p.number);
+	if (e->p.appeals > 0)
+		return err_set(text, ERR_WRONG_STATE,
+			       "proposal %u is an appeal to the voters",
 			       e->p.number);
 	if (e->p.ratifies > 0 || contains_override(e))
 		return err_set(text, ERR_WRONG_STATE,

@@ -139,7 +139,8 @@ static enum err edge_of(struct edge *out, const struct governance *g,
 	if (out->target == ctx->account)
 		return err_set(text, ERR_MALFORMED,
 			       "an account cannot delegate to itself");
-	return ERR_OK;
+	return d->has_target ? member_check_standing(g, out->target, text)
+			     : ERR_OK;
 }
 
 /* Changes it made in the epoch under way. */

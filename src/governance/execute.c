@@ -29,6 +29,8 @@ struct stage {
 	uint32_t newborn_count;
 	bool params_changed;
 	bool settings_changed;
+	bool registrars_changed;
+	uint32_t overturned; /* an act of the register; 0: none */
 };
 
 static uint32_t epoch_of(const struct governance *g)
@@ -143,6 +145,9 @@ static enum err stage_award(struct stage *s, enum contribution kind,
 	uint64_t given = settings_awarded(&s->settings, kind, epoch_of(s->g));
 	uint64_t room = LIMIT_REPUTATION_TOTAL - s->g->accounts.reputation;
 
+	if (governance_counts_heads(s->g))
+		return err_set(text, ERR_EQUAL_VOTES,
+			       "members have no reputation");
 	if (points > cap || given > cap - points)
 		return err_set(text, ERR_AWARD_CAP,
 			       "%s: %" PRIu64 " of %" PRIu64
@@ -203,7 +208,7 @@ static enum err stage_newborn(struct stage *s, const struct public_key *key,
 
 	if (!validators_turn(s) ||
 	    accounts_find(&s->g->accounts, &account, key))
-		return ERR_OK;
+		return member_check_node_key(s->g, key, text);
 	if (s->g->accounts.count + s->newborn_count >= LIMIT_ACCOUNTS)
 		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
 			       s->g->accounts.count);
@@ -369,6 +374,56 @@ static enum err stage_override(struct stage *s, struct change *out,
 	return ERR_OK;
 }
 
+/* ---- The register: SPEC members 3 ---- */
+
+static void describe_registrars(char text[CHANGE_TEXT_BYTES],
+				const struct registrars *all)
+{
+	if (all->count == 0)
+		snprintf(text, CHANGE_TEXT_BYTES, "none");
+	else
+		snprintf(text, CHANGE_TEXT_BYTES, "%u, of whom %u must approve",
+			 all->count, all->threshold);
+}
+
+/* Once it is decided, a key that was replaced since does not make it fail: else
+ * registrars could keep their seats by replacing a successor's key. */
+static enum err stage_registrars(struct stage *s, struct change *out,
+				 const struct action_registrars *all,
+				 struct err_text *text)
+{
+	enum err err = ERR_OK;
+
+	if (!s->x->decided)
+		err = registrars_check_accounts(s->g, &all->members, text);
+	if (err)
+		return err;
+	*out = (struct change){.what = "registrars", .when = "at once"};
+	describe_registrars(out->from, &s->settings.registrars);
+	registrars_set(&s->settings.registrars, all);
+	describe_registrars(out->to, &s->settings.registrars);
+	s->registrars_changed = true;
+	return ERR_OK;
+}
+
+static enum err stage_appeal(struct stage *s, struct change *out,
+			     const struct action_appeal *appeal,
+			     struct err_text *text)
+{
+	const struct register_act *a = register_act_of(s->g, appeal->act);
+	enum err err = overturn_check(s->g, appeal->act, text);
+
+	if (err)
+		return err;
+	s->overturned = a->number;
+	*out = (struct change){.to = "overturned", .when = "at once"};
+	snprintf(out->what, sizeof(out->what), "act %u of the register (%s)",
+		 a->number, register_kind_name(a->kind));
+	snprintf(out->from, sizeof(out->from), "%s",
+		 register_state_name(a->state));
+	return ERR_OK;
+}
+
 /* ---- What a chain does: SPEC main-chain 5 ---- */
 
 static void stage_transfer(struct change *out, const struct action_transfer *t)
@@ -431,6 +486,10 @@ static enum err stage_one(struct stage *s, struct change *out,
 		return ERR_OK;
 	case ACTION_OVERRIDE:
 		return stage_override(s, out, &a->override, text);
+	case ACTION_REGISTRARS:
+		return stage_registrars(s, out, &a->registrars, text);
+	case ACTION_APPEAL:
+		return stage_appeal(s, out, &a->appeal, text);
 	}
 	return err_set(text, ERR_ACTION_NOT_ALLOWED, "%s has no rule",
 		       action_kind_name(a->kind));
@@ -533,6 +592,7 @@ static void tell_settings(struct governance *g, const struct execution *x,
 
 		if (actions->list[i].kind == ACTION_VALIDATORS ||
 		    actions->list[i].kind == ACTION_COUNCIL ||
+		    actions->list[i].kind == ACTION_REGISTRARS ||
 		    actions->list[i].kind == ACTION_UPGRADE)
 			event_add(g, &event);
 	}
@@ -567,6 +627,10 @@ static void commit(struct governance *g, const struct stage *s)
 	tell_params(g, &before);
 	for (uint32_t i = 0; i < s->override_count; i++)
 		override_apply(g, s->overrides[i], s->x->height, s->x->time_ms);
+	if (s->registrars_changed)
+		registrars_changed(g);
+	if (s->overturned > 0)
+		overturn_apply(g, s->overturned);
 }
 
 enum err execute_actions(struct governance *g, const struct execution *x,

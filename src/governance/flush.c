@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "governance/account_record.h"
+#include "governance/members/records.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -116,6 +117,14 @@ void pending_act(struct governance *g, struct act_entry *a)
 	p->number = a->act.number;
 }
 
+void pending_register(struct governance *g, uint32_t act)
+{
+	struct pending *p = pending_at(g, &g->roll.list[act - 1]->pending);
+
+	p->kind = PENDING_REGISTER;
+	p->number = act;
+}
+
 void pending_carried(struct governance *g, const struct entry *e,
 		     struct carried *carried)
 {
@@ -205,6 +214,26 @@ static void emit(struct output *out)
 	writer_init(&out->w, out->value, sizeof(out->value));
 }
 
+static void flush_key(struct output *out, const struct public_key *key,
+		      uint32_t index)
+{
+	governance_key_public_key(&out->key, key);
+	write_u32(&out->w, index);
+	emit(out);
+}
+
+/* Former ones too, each once: a key may come and go within one block. */
+static void flush_keys(const struct accounts *a, struct output *out,
+		       uint32_t index)
+{
+	const struct former_key *f = accounts_former(a, a->list[index].former);
+
+	flush_key(out, &a->list[index].key, index);
+	for (; f; f = accounts_former(a, f->previous))
+		if (!accounts_former_returned(a, f))
+			flush_key(out, &f->key, index);
+}
+
 static void flush_account(struct governance *g, struct output *out,
 			  uint32_t index)
 {
@@ -214,12 +243,11 @@ static void flush_account(struct governance *g, struct output *out,
 	accounts_settle(&g->accounts, x);
 	governance_key_account(&out->key, index);
 	account_record_write(&out->w, x);
+	member_parts_write(&out->w, &g->accounts, index);
 	emit(out);
-	if (index < g->keys_flushed)
-		return;
-	governance_key_public_key(&out->key, &x->key);
-	write_u32(&out->w, index);
-	emit(out);
+	if (index >= g->keys_flushed || x->rekeyed)
+		flush_keys(&g->accounts, out, index);
+	x->rekeyed = false;
 }
 
 /* In the order in which they changed first; true when none is left. */
@@ -294,6 +322,14 @@ static void flush_act(struct output *out, struct act_entry *a)
 	a->pending = 0;
 	governance_key_act(&out->key, a->act.number);
 	act_record_write(&out->w, a);
+	emit(out);
+}
+
+static void flush_register(struct output *out, struct register_entry *e)
+{
+	e->pending = 0;
+	governance_key_register_act(&out->key, e->act.number);
+	register_act_record_write(&out->w, &e->act);
 	emit(out);
 }
 
@@ -439,6 +475,9 @@ static void flush_pending(struct governance *g, struct output *out,
 	case PENDING_ACT:
 		flush_act(out, g->acts.list[p->number - 1]);
 		break;
+	case PENDING_REGISTER:
+		flush_register(out, g->roll.list[p->number - 1]);
+		break;
 	case PENDING_CANDIDATE:
 		flush_candidate(out, candidate_of(&g->candidates, p->account));
 		break;
@@ -511,6 +550,11 @@ static void flush_single(struct governance *g, struct output *out)
 		settings_record_write(&out->w, &g->settings);
 		emit(out);
 	}
+	if (g->roll.registrars_pending) {
+		governance_key_single(&out->key, RECORD_REGISTRARS);
+		registrars_write(&out->w, &g->settings.registrars);
+		emit(out);
+	}
 	if (g->globals_pending) {
 		governance_key_single(&out->key, RECORD_GLOBALS);
 		globals_record_write(&out->w, g);
@@ -518,6 +562,7 @@ static void flush_single(struct governance *g, struct output *out)
 	}
 	g->params_pending = false;
 	g->settings_pending = false;
+	g->roll.registrars_pending = false;
 	g->globals_pending = false;
 }
 

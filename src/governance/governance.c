@@ -59,6 +59,8 @@ void governance_free(struct governance **g)
 	free(old->entries);
 	deadlines_fini(&old->deadlines);
 	acts_fini(&old->acts);
+	register_fini(&old->roll);
+	delegates_fini(&old->delegates);
 	chains_fini(&old->chains);
 	validators_fini(&old->validators);
 	candidates_fini(&old->candidates);
@@ -225,7 +227,7 @@ uint64_t governance_next_deadline_ms(const struct governance *g)
 {
 	const struct deadlines *const all[] = {
 		&g->deadlines, &g->accounts.maturities, &g->acts.deadlines,
-		&g->chains.due};
+		&g->chains.due, &g->roll.deadlines};
 	uint64_t next = chain_batches_next_ms(g);
 
 	if (members_next_ms(g) < next)
@@ -285,6 +287,8 @@ const char *governance_event_name(uint32_t kind)
 		[EVENT_STAKE_IN] = "stake_in",
 		[EVENT_STAKE_OUT] = "stake_out",
 		[EVENT_VALIDATORS] = "validators",
+		[EVENT_REGISTER] = "register",
+		[EVENT_MEMBER] = "member",
 	};
 
 	return kind < sizeof(names) / sizeof(names[0]) ? names[kind] : NULL;
@@ -466,6 +470,7 @@ bool governance_may_vote(const struct governance *g, const struct proposal *p,
 	struct power power;
 
 	return p->state == STATE_VOTING &&
+	       governance_key_height(g, account) < p->snapshot_height &&
 	       accounts_power_in(&g->accounts, account, p, &power);
 }
 

@@ -140,7 +140,8 @@ struct governance_context {
 	/* At admission nobody has checked who sent it: what validators signed
 	 * for a chain, which costs as much to check, is left for the block. */
 	bool admits;
-	bool former_key; /* signed by a key that the account has no more */
+	uint64_t clock_ms; /* at admission, the node's; else 0 */
+	bool former_key;   /* signed by a key that the account has no more */
 };
 
 /* Would governance_apply accept this now? Changes nothing. Exact refusals,

@@ -12,8 +12,10 @@
 #include "governance/council.h"
 #include "governance/carry.h"
 #include "governance/deadlines.h"
+#include "governance/delegates.h"
 #include "governance/edges.h"
 #include "governance/governance.h"
+#include "governance/members/register.h"
 #include "governance/offences.h"
 #include "governance/prose.h"
 #include "governance/settings.h"
@@ -62,6 +64,7 @@ enum pending_kind {
 	PENDING_CANDIDATE, /* of an account */
 	PENDING_OFFENCE,
 	PENDING_ROTATION,
+	PENDING_REGISTER, /* an act */
 };
 
 /* A record to write at the next flush. Content is taken from the state then,
@@ -244,6 +247,7 @@ struct governance {
 	struct deadlines deadlines;
 	struct watchers watchers;
 	struct acts acts;
+	struct member_register roll;
 	struct chains chains;
 	struct validators validators;
 	struct candidates candidates;
@@ -257,6 +261,7 @@ struct governance {
 	} advance;
 
 	/* For readers alone. */
+	struct delegates delegates;
 	struct proposal_index *index; /* Owned. */
 	uint64_t ballots;
 
@@ -298,6 +303,7 @@ void pending_veto(struct governance *g, const struct entry *e, uint32_t account,
 		  struct bytes reason);
 void pending_vetoes(struct governance *g, struct entry *e);
 void pending_act(struct governance *g, struct act_entry *a);
+void pending_register(struct governance *g, uint32_t act);
 void pending_carried(struct governance *g, const struct entry *e,
 		     struct carried *carried);
 void pending_edges(struct governance *g, uint32_t account);
@@ -307,10 +313,10 @@ void pending_chain(struct governance *g, enum pending_kind kind,
 		   uint32_t number, uint32_t nonce, uint32_t *slot);
 void pending_fini(struct governance *g);
 
-/* The record of counters and totals. */
+/* The record of counters and totals, at its longest. */
 #define GLOBALS_RECORD_BYTES                                                   \
 	(1 + HASH_BYTES + 4 + 28 + 8 + 8 + 4 + 8 + 4 +                         \
-	 (8 + 2 * HASH_BYTES + 4) + 14 * 4)
+	 (8 + 2 * HASH_BYTES + 4) + 15 * 4)
 void globals_record_write(struct writer *w, const struct governance *g);
 /* What stands nowhere else: treasury, epoch, the latest checkpoint. */
 void globals_record_take(struct reader *r, struct governance *g);
@@ -361,6 +367,10 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms);
 /* Block times are far from the end of 64 bits; a hostile one must not wrap. */
 uint64_t later(uint64_t time_ms, uint64_t by_ms);
+
+/* What dates are measured from: the block's time, or at admission the likely
+ * time of the next block. An idle network's last block may be old. */
+uint64_t expected_ms(const struct governance_context *ctx);
 
 /* A title, which must be there; a reason, which may be empty. */
 enum err check_title(struct bytes title, struct err_text *text);

@@ -1,5 +1,6 @@
 /* The life of a proposal, and what time brings. */
 #include "governance/cast.h"
+#include "governance/dates.h"
 #include "governance/detectors/watch.h"
 
 #include "governance/execute.h"
@@ -8,6 +9,11 @@
 uint64_t later(uint64_t time_ms, uint64_t by_ms)
 {
 	return time_ms > UINT64_MAX - by_ms ? UINT64_MAX : time_ms + by_ms;
+}
+
+uint64_t expected_ms(const struct governance_context *ctx)
+{
+	return ctx->clock_ms > ctx->time_ms ? ctx->clock_ms : ctx->time_ms;
 }
 
 void entry_made(struct governance *g, struct entry *e)
@@ -84,6 +90,8 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 	outcome_add(g, e);
 	if (e->p.ratifies > 0)
 		act_decided(g, e->p.ratifies);
+	if (e->p.appeals > 0)
+		register_arm(g, register_act_of(g, e->p.appeals));
 }
 
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
@@ -94,8 +102,9 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	e->p.submitted_ms = time_ms;
 	e->p.voting_start_ms =
 		later(time_ms, e->p.ratifies > 0 ? 0 : e->p.rules.delay_ms);
-	e->p.voting_end_ms = later(e->p.voting_start_ms, e->p.rules.voting_ms);
-	if (e->p.ratifies == 0)
+	dates_schedule(&e->p, &g->params,
+		       e->p.starts_ms ? e->p.starts_ms : e->p.voting_start_ms);
+	if (e->p.ratifies == 0 && !appeal_is_free(g, &e->p))
 		deposit_lock(g, e);
 	set_state(g, e, STATE_SUBMITTED);
 	watch_submitted(g, e);
@@ -107,8 +116,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 			uint64_t time_ms)
 {
 	rules_from_params(&e->p.rules, &g->params, e->p.type);
-	e->p.voting_start_ms = time_ms;
-	e->p.voting_end_ms = later(time_ms, e->p.rules.voting_ms);
+	dates_schedule(&e->p, &g->params, time_ms);
 	e->p.snapshot_height = height;
 	e->p.snapshot_epoch = g->accounts.epoch;
 	e->p.total = g->opening;
@@ -336,6 +344,7 @@ static void advance_one(struct governance *g)
 		if (do_next_due(g) ||
 		    acts_do_next_due(g, g->advance.height,
 				     g->advance.time_ms) ||
+		    register_do_next_due(g) ||
 		    members_do_next_due(g, g->advance.time_ms) ||
 		    withdrawals_do_next_due(g, g->advance.time_ms) ||
 		    chain_batches_do_next_due(g, g->advance.time_ms))

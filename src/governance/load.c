@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "governance/account_record.h"
+#include "governance/members/records.h"
 #include "governance/runs.h"
 #include "governance/stake.h"
 
@@ -27,6 +28,7 @@ struct load {
 	struct runs ballots; /* of struct loaded_ballot */
 	struct runs carried; /* of struct loaded_carried */
 	uint8_t globals[GLOBALS_RECORD_BYTES];
+	size_t globals_size;
 	bool has_globals;
 	bool has_params;
 	bool has_settings;
@@ -178,9 +180,12 @@ static enum err load_globals(struct governance *g, struct reader *key,
 {
 	struct reader r;
 
-	if (!reader_done(key) || value.size != sizeof(g->load->globals))
+	if (!reader_done(key) ||
+	    (value.size != GLOBALS_RECORD_BYTES &&
+	     value.size != GLOBALS_RECORD_BYTES - sizeof(g->roll.count)))
 		return damaged(text, "the globals' record is damaged");
 	memcpy(g->load->globals, value.data, value.size);
+	g->load->globals_size = value.size;
 	g->load->has_globals = true;
 	reader_init(&r, value.data, value.size);
 	globals_record_take(&r, g);
@@ -365,8 +370,7 @@ static bool is_consistent(const struct governance *g, const struct proposal *p)
 {
 	struct hash id;
 
-	proposal_compute_id(&id, &g->genesis,
-			    &g->accounts.list[p->proposer].key, p);
+	proposal_compute_id(&id, &g->genesis, governance_proposer_key(g, p), p);
 	if (!hash_equal(&id, &p->id) || !contents_is_consistent(p))
 		return false;
 	if (p->on_chain && p->state != STATE_QUEUED)
@@ -459,6 +463,24 @@ static enum err load_act(struct governance *g, struct reader *key,
 		return damaged(text, "an act of the council is missing");
 	if (!act_record_load(g, value))
 		return damaged(text, "an act of the council is damaged");
+	return ERR_OK;
+}
+
+static enum err load_register_act(struct governance *g, struct reader *key,
+				  struct bytes value, struct err_text *text)
+{
+	if (read_u32(key) != g->roll.count + 1 || !reader_done(key))
+		return damaged(text, "an act of the register is missing");
+	if (!register_load_act(g, value))
+		return damaged(text, "an act of the register is damaged");
+	return ERR_OK;
+}
+
+static enum err load_registrars(struct governance *g, struct reader *key,
+				struct bytes value, struct err_text *text)
+{
+	if (!reader_done(key) || !register_load_registrars(g, value))
+		return damaged(text, "the registrars' record is damaged");
 	return ERR_OK;
 }
 
@@ -665,6 +687,8 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_PUBLIC_KEY] = load_public_key,
 		[RECORD_PROPOSAL] = load_proposal,
 		[RECORD_ACT] = load_act,
+		[RECORD_REGISTER_ACT] = load_register_act,
+		[RECORD_REGISTRARS] = load_registrars,
 		[RECORD_REASON] = load_reason,
 		[RECORD_SETTINGS] = load_settings,
 		[RECORD_REPLAYS] = load_replays,
@@ -715,15 +739,16 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 
 	writer_init(&w, globals, sizeof(globals));
 	globals_record_write(&w, g);
-	assert(!w.bad && w.size == sizeof(globals));
+	assert(!w.bad);
 	if (!l || !l->has_globals)
 		return damaged(text, "the globals are missing");
-	if (memcmp(l->globals, globals, sizeof(globals)) != 0)
+	if (l->globals_size != w.size ||
+	    memcmp(l->globals, globals, w.size) != 0)
 		return damaged(text, "the globals are not those of the records "
 				     "or of this network");
 	if (!l->has_params || !l->has_settings)
 		return damaged(text, "parameters or settings are missing");
-	if (l->public_keys != g->accounts.count)
+	if (l->public_keys != g->accounts.key_count)
 		return damaged(text, "a public key is missing");
 	if (l->watches != g->opened || !watchers_are_whole(g))
 		return damaged(text, "what is kept of a vote is missing");
@@ -745,6 +770,9 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 		return damaged(text, "ballots are left over");
 	if (!closed_are_whole(g))
 		return damaged(text, "ballots do not add up to their tally");
+	if (!register_is_whole(g))
+		return damaged(text,
+			       "records about members do not fit together");
 	watchers_resume(g);
 	g->keys_flushed = g->accounts.count;
 	g->globals_pending = false;

@@ -1,6 +1,7 @@
 #include "governance/types.h"
 
 #include "governance/actions.h"
+#include "governance/members/members.h"
 
 #include <string.h>
 
@@ -19,6 +20,7 @@ static const char *const mechanism_names[] = {
 	[MECHANISM_QUADRATIC] = "quadratic",
 	[MECHANISM_REPUTATION] = "reputation-weighted",
 	[MECHANISM_HYBRID] = "hybrid",
+	[MECHANISM_HEADS] = "one-member-one-vote",
 };
 
 static const char *const state_names[] = {
@@ -44,6 +46,37 @@ static const char *const delegation_names[] = {
 	[DELEGATION_FULL] = "full",
 	[DELEGATION_CONDITIONAL] = "conditional",
 	[DELEGATION_LIMITED] = "limited",
+};
+
+static const char *const member_state_names[] = {
+	[MEMBER_ACTIVE] = "member",	  [MEMBER_INVITED] = "invited",
+	[MEMBER_EXCLUDED] = "excluded",	  [MEMBER_LEFT] = "left",
+	[MEMBER_WITHDRAWN] = "withdrawn", [MEMBER_EXPIRED] = "expired",
+	[MEMBER_OUTSIDE] = "outside",
+};
+
+static const char *const member_step_names[] = {
+	[MEMBER_STEP_JOINED] = "joined",       [MEMBER_STEP_NAMED] = "named",
+	[MEMBER_STEP_GUARDIANS] = "guardians", [MEMBER_STEP_KEY] = "key",
+	[MEMBER_STEP_EXCLUDED] = "excluded",   [MEMBER_STEP_LEFT] = "left",
+	[MEMBER_STEP_RESTORED] = "restored",
+};
+
+static const char *const register_kind_names[] = {
+	[REGISTER_INVITE] = "invite",	[REGISTER_WITHDRAW] = "withdraw",
+	[REGISTER_REPLACE] = "replace", [REGISTER_EXCLUDE] = "exclude",
+	[REGISTER_LEAVE] = "leave",
+};
+
+static const char *const register_state_names[] = {
+	[REGISTER_OPEN] = "open",
+	[REGISTER_DELAYED] = "delayed",
+	[REGISTER_DONE] = "done",
+	[REGISTER_FAILED] = "failed",
+	[REGISTER_EXPIRED] = "expired",
+	[REGISTER_OBJECTED] = "objected",
+	[REGISTER_RETRACTED] = "retracted",
+	[REGISTER_OVERTURNED] = "overturned",
 };
 
 #define COUNT(names) ((uint32_t)(sizeof(names) / sizeof((names)[0])))
@@ -103,6 +136,27 @@ uint32_t delegation_kind_from_name(const char *name)
 	return number_of(delegation_names, COUNT(delegation_names), name);
 }
 
+const char *member_state_name(uint32_t state)
+{
+	return name_of(member_state_names, COUNT(member_state_names), state);
+}
+
+const char *member_step_name(uint32_t step)
+{
+	return name_of(member_step_names, COUNT(member_step_names), step);
+}
+
+const char *register_kind_name(uint32_t kind)
+{
+	return name_of(register_kind_names, COUNT(register_kind_names), kind);
+}
+
+const char *register_state_name(uint32_t state)
+{
+	return name_of(register_state_names, COUNT(register_state_names),
+		       state);
+}
+
 static uint32_t act_since(const struct payload_council_act *a)
 {
 	uint32_t actions = actions_since(&a->actions);
@@ -111,8 +165,38 @@ static uint32_t act_since(const struct payload_council_act *a)
 	return actions > revert ? actions : revert;
 }
 
+bool payload_is_long(const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SUBMIT)
+		return p->submit.description.size >
+		       LIMIT_SHORT_DESCRIPTION_BYTES;
+	return p->kind == PAYLOAD_AMEND &&
+	       p->amend.description.size > LIMIT_SHORT_DESCRIPTION_BYTES;
+}
+
+static bool has_dates(const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SUBMIT)
+		return p->submit.starts_ms > 0 || p->submit.ends_ms > 0;
+	return p->kind == PAYLOAD_AMEND &&
+	       (p->amend.starts_ms > 0 || p->amend.ends_ms > 0);
+}
+
+static bool has_ballot_id(const struct payload *p)
+{
+	if (p->kind != PAYLOAD_VOTE || p->vote.count > LIMIT_TX_BALLOTS)
+		return false;
+	for (uint32_t i = 0; i < p->vote.count; i++)
+		if (p->vote.ballots[i].has_id)
+			return true;
+	return false;
+}
+
 uint32_t payload_since(const struct payload *p)
 {
+	if (p->kind >= PAYLOAD_SET_NAME || payload_is_long(p) || has_dates(p) ||
+	    has_ballot_id(p))
+		return PROTOCOL_MEMBERS;
 	if (p->kind == PAYLOAD_SUBMIT)
 		return actions_since(&p->submit.actions);
 	if (p->kind == PAYLOAD_AMEND)

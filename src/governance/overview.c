@@ -79,8 +79,11 @@ static void entrust(struct governance *g, uint32_t account, uint64_t stake,
 	struct trusted to;
 
 	trusted_of(&to, &g->edges, account, stake);
-	for (uint32_t i = 0; i < to.count; i++)
+	for (uint32_t i = 0; i < to.count; i++) {
 		g->edges.owner[to.account[i]].entrusted += sign * to.tokens[i];
+		delegates_entrust(&g->delegates, to.account[i], to.tokens[i],
+				  sign == 1);
+	}
 }
 
 void entrust_undo(struct governance *g, uint32_t account)
@@ -116,6 +119,7 @@ uint64_t carried_rank(const struct proposal *p, const struct power *carried)
 	case MECHANISM_REPUTATION:
 		return carried->reputation;
 	case MECHANISM_TOKEN:
+	case MECHANISM_HEADS:
 	case MECHANISM_HYBRID:
 		break;
 	}
@@ -216,4 +220,9 @@ void governance_largest(const struct governance *g, struct largest_walk *out,
 uint64_t governance_ballot_total(const struct governance *g)
 {
 	return g->ballots;
+}
+
+const struct delegates *governance_delegates(const struct governance *g)
+{
+	return &g->delegates;
 }

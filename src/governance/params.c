@@ -1,6 +1,7 @@
 #include "governance/params.h"
 
 #include "base/assert.h"
+#include "governance/tally.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -125,13 +126,23 @@ static const struct change *change_of(size_t index)
 		       : &type_changes[(index - PARAM_GLOBALS) % PARAM_TYPES];
 }
 
+/* Whose bound of dates it is; 0 for any other parameter. */
+static uint32_t dates_type(size_t index)
+{
+	if (index < PARAM_STANDARD_DELAY_MAX_MS ||
+	    index > PARAM_CROSSCHAIN_VOTING_MAX_MS)
+		return 0;
+	return 1 +
+	       (uint32_t)(index - PARAM_STANDARD_DELAY_MAX_MS) / PARAM_DATES;
+}
+
 void governance_param_info(struct governance_param_info *out, size_t index)
 {
 	uint32_t type;
 	const struct row *row = row_of(index, &type);
 	const struct change *change = change_of(index);
 
-	out->type = type;
+	out->type = type ? type : dates_type(index);
 	out->class = change->class;
 	out->step = change->step;
 	out->since = index < PARAM_ALWAYS
@@ -242,6 +253,25 @@ void governance_params_fast(struct governance_params *p)
 	}
 }
 
+void governance_params_members(struct governance_params *p)
+{
+	p->value[PARAM_MEMBERS_EQUAL] = 1;
+	p->value[PARAM_VOTE_MIN_STAKE] = 1;
+	p->value[PARAM_PROPOSAL_MIN_STAKE] = 0;
+	p->value[PARAM_PROPOSAL_DEPOSIT] = 0;
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++) {
+		size_t shortest =
+			PARAM_STANDARD_VOTING_MIN_MS + (t - 1) * PARAM_DATES;
+
+		p->value[type_index(t, PARAM_TYPE_CARRY_CAP_BP)] = BP_ONE;
+		p->value[shortest] =
+			(t == TYPE_CONSTITUTIONAL ? 7 : 3) * MS_DAY;
+		if (t == TYPE_CONSTITUTIONAL || t == TYPE_EMERGENCY)
+			p->value[type_index(t, PARAM_TYPE_APPROVAL_BP)] =
+				BP_TWO_THIRDS;
+	}
+}
+
 uint64_t governance_param_global(const struct governance_params *p,
 				 enum param_global which)
 {
@@ -270,6 +300,21 @@ bool governance_param_is_default(size_t index, uint64_t value)
 	return value == row->value[type ? type - 1 : 0];
 }
 
+/* SPEC members 7.3. */
+static enum err check_equal(const struct governance_params *p,
+			    struct err_text *text)
+{
+	if (p->value[PARAM_MEMBERS_EQUAL] &&
+	    (p->value[PARAM_VOTE_MIN_STAKE] != 1 ||
+	     p->value[PARAM_PROPOSAL_MIN_STAKE] != 0 ||
+	     p->value[PARAM_PROPOSAL_DEPOSIT] != 0))
+		return err_set(
+			text, ERR_PARAMETER_BOUNDS,
+			"with one vote for each member, vote.min_stake is 1, "
+			"and proposal.min_stake and proposal.deposit are 0");
+	return ERR_OK;
+}
+
 /* Pairs of which the first may not be above the second. */
 static const size_t orders[][2] = {
 	{PARAM_DETECT_HISTORY_MIN, PARAM_DETECT_HISTORY},
@@ -292,7 +337,7 @@ enum err governance_params_check(const struct governance_params *p,
 			       "%" PRIu64,
 			       low.name, p->value[a], high.name, p->value[b]);
 	}
-	return ERR_OK;
+	return check_equal(p, text);
 }
 
 static enum err check_bounds(size_t index, uint64_t value,

@@ -239,6 +239,9 @@ void governance_params_default(struct governance_params *p);
  * delay and timelock 1 s, voting 20 s, drafts 10 min, for every type. */
 void governance_params_fast(struct governance_params *p);
 
+/* Change those that the preset "members" sets (SPEC members 7). */
+void governance_params_members(struct governance_params *p);
+
 /* The row of parameter `index` < PARAM_COUNT. */
 void governance_param_info(struct governance_param_info *out, size_t index);
 /* The index of a name, or PARAM_COUNT. */

@@ -5,15 +5,21 @@
 #define END UINT32_MAX
 #define BAD (UINT32_MAX - 1)
 
+/* read_u8 without a call for each byte of a long description. */
+static inline uint8_t next_byte(struct reader *r)
+{
+	return r->offset < r->size ? r->data[r->offset++] : 0;
+}
+
 /* The next code point of well-formed UTF-8 (RFC 3629), END or BAD. */
-static uint32_t next_code(struct reader *r)
+static inline uint32_t next_code(struct reader *r)
 {
 	static const uint32_t least[] = {0, 0x80, 0x800, 0x10000};
 	uint32_t code, tails;
 
-	if (reader_left(r) == 0)
+	if (r->offset == r->size)
 		return END;
-	code = read_u8(r);
+	code = next_byte(r);
 	if (code < 0x80)
 		return code;
 	if (code < 0xc0 || code > 0xf7)
@@ -21,7 +27,7 @@ static uint32_t next_code(struct reader *r)
 	tails = code < 0xe0 ? 1 : code < 0xf0 ? 2 : 3;
 	code &= 0x3fu >> tails;
 	for (uint32_t i = 0; i < tails; i++) {
-		uint8_t tail = read_u8(r);
+		uint8_t tail = next_byte(r);
 
 		if ((tail & 0xc0) != 0x80)
 			return BAD;

@@ -8,7 +8,7 @@
 
 bool governance_owns_key(struct bytes key)
 {
-	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZbdehopr";
+	static const char kinds[] = "ABCDEFGHIJKMOPQRSTUVWXYZabdeghopr";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;
@@ -114,6 +114,11 @@ void governance_key_reason(struct governance_key *out, uint32_t proposal)
 void governance_key_act(struct governance_key *out, uint32_t act)
 {
 	key_of_number(out, RECORD_ACT, act);
+}
+
+void governance_key_register_act(struct governance_key *out, uint32_t act)
+{
+	key_of_number(out, RECORD_REGISTER_ACT, act);
 }
 
 void governance_key_veto(struct governance_key *out, uint32_t proposal,
@@ -435,7 +440,7 @@ static void read_rules(struct reader *r, struct rules *rules)
 {
 	uint32_t flags;
 
-	rules->mechanism = (enum mechanism)read_u8_max(r, MECHANISM_HYBRID);
+	rules->mechanism = (enum mechanism)read_u8_max(r, MECHANISM_HEADS);
 	rules->weight_tokens = (uint8_t)read_u8_max(r, 100);
 	rules->weight_reputation = (uint8_t)read_u8_max(r, 100);
 	flags = read_u8_max(r, FLAG_ABSTAIN | FLAG_STRICT);
@@ -454,6 +459,12 @@ static void read_rules(struct reader *r, struct rules *rules)
 	if (rules->mechanism == 0 || rules->depth == 0 ||
 	    rules->late_window_ms > rules->voting_ms)
 		r->bad = true;
+}
+
+/* SPEC members 10. */
+static bool has_tail(const struct proposal *p)
+{
+	return p->starts_ms > 0 || p->ends_ms > 0 || p->appeals > 0;
 }
 
 void proposal_record_write(struct writer *w, const struct proposal *p)
@@ -487,6 +498,11 @@ void proposal_record_write(struct writer *w, const struct proposal *p)
 	write_u32(w, p->snapshot_epoch);
 	write_sum(w, &p->total);
 	tally_write(w, &p->tally);
+	if (has_tail(p)) {
+		write_u64(w, p->starts_ms);
+		write_u64(w, p->ends_ms);
+		write_u32(w, p->appeals);
+	}
 }
 
 enum err proposal_record_read(struct proposal *out, uint32_t number,
@@ -527,6 +543,12 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 	out->snapshot_epoch = read_u32(&r);
 	read_sum(&r, &out->total);
 	tally_read(&r, &out->tally);
+	if (reader_left(&r) > 0) {
+		out->starts_ms = read_u64(&r);
+		out->ends_ms = read_u64(&r);
+		out->appeals = read_u32(&r);
+		r.bad |= !has_tail(out);
+	}
 	if (out->type == 0 || out->state == 0)
 		return ERR_DATA_DAMAGED;
 	return result_of(&r);
@@ -561,6 +583,8 @@ void globals_record_write(struct writer *w, const struct governance *g)
 	write_u32(w, g->chains.deposit_count);
 	write_u32(w, g->chains.withdrawal_count);
 	write_u32(w, g->chains.outcomes.count);
+	if (g->roll.begun)
+		write_u32(w, g->roll.count);
 }
 
 void globals_record_take(struct reader *r, struct governance *g)

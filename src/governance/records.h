@@ -14,7 +14,10 @@
 #define GOVERNANCE_KEY_BYTES_MAX 33
 /* An account with a version for each of the most votes that may be open, or a
  * proposal's texts or actions. */
-#define GOVERNANCE_RECORD_BYTES_MAX ACTIONS_BYTES_MAX
+#define GOVERNANCE_RECORD_BYTES_MAX                                            \
+	(8u + LIMIT_TITLE_BYTES + LIMIT_DESCRIPTION_BYTES)
+_Static_assert(ACTIONS_BYTES_MAX <= GOVERNANCE_RECORD_BYTES_MAX,
+	       "texts are the longest");
 
 enum governance_record {
 	RECORD_ACCOUNT = 'A',	    /* index(4) */
@@ -37,17 +40,19 @@ enum governance_record {
 	RECORD_CHAIN_DEPOSIT = 'T', /* chain(8) sequence(8) */
 	RECORD_REPLAYS = 'U',	    /* -: used nonces that came again */
 	RECORD_VETO = 'V',	    /* number(4) index(4) */
-	RECORD_WATCH = 'W',	/* number(4): what detectors keep of a vote */
-	RECORD_TEXTS = 'X',	/* number(4) */
-	RECORD_ACTIONS = 'Y',	/* number(4): when it has any */
-	RECORD_ALERT = 'Z',	/* alert(4) */
-	RECORD_CLOSED = 'b',	/* number(4): in place of its ballots */
-	RECORD_CANDIDATE = 'd', /* index(4): what that node said of itself */
-	RECORD_TERM = 'e',     /* epoch(4): its validators; of 0: the genesis */
-	RECORD_VOTERS = 'h',   /* number(4) page(4): of a closed vote */
-	RECORD_OFFENCE = 'o',  /* index(4): how it contradicted itself */
-	RECORD_PRESENCE = 'p', /* -: which validators were seen, and when */
-	RECORD_ROTATION = 'r', /* chain(8) epoch(8): its next members */
+	RECORD_WATCH = 'W',   /* number(4): what detectors keep of a vote */
+	RECORD_TEXTS = 'X',   /* number(4) */
+	RECORD_ACTIONS = 'Y', /* number(4): when it has any */
+	RECORD_ALERT = 'Z',   /* alert(4) */
+	RECORD_REGISTER_ACT = 'a', /* act(4) */
+	RECORD_CLOSED = 'b',	   /* number(4): in place of its ballots */
+	RECORD_CANDIDATE = 'd',	   /* index(4): what that node said of itself */
+	RECORD_TERM = 'e', /* epoch(4): its validators; of 0: the genesis */
+	RECORD_REGISTRARS = 'g', /* - */
+	RECORD_VOTERS = 'h',	 /* number(4) page(4): of a closed vote */
+	RECORD_OFFENCE = 'o',	 /* index(4): how it contradicted itself */
+	RECORD_PRESENCE = 'p',	 /* -: which validators were seen, and when */
+	RECORD_ROTATION = 'r',	 /* chain(8) epoch(8): its next members */
 };
 
 struct governance_key {
@@ -78,6 +83,7 @@ void governance_key_public_key(struct governance_key *out,
 void governance_key_proposal(struct governance_key *out, uint32_t proposal);
 void governance_key_reason(struct governance_key *out, uint32_t proposal);
 void governance_key_act(struct governance_key *out, uint32_t act);
+void governance_key_register_act(struct governance_key *out, uint32_t act);
 void governance_key_veto(struct governance_key *out, uint32_t proposal,
 			 uint32_t account);
 void governance_key_texts(struct governance_key *out, uint32_t proposal);

@@ -1,5 +1,7 @@
 #include "governance/settings.h"
 
+#include "governance/members/form.h"
+
 #include <string.h>
 
 #define RECORD_VERSION 1
@@ -168,6 +170,42 @@ bool council_read(struct reader *r, struct council *c)
 	c->threshold = read_u8(r);
 	c->threshold_delayed = read_u8(r);
 	return council_check(c, NULL) == ERR_OK;
+}
+
+void registrars_set(struct registrars *out,
+		    const struct action_registrars *from)
+{
+	memset(out, 0, sizeof(*out));
+	out->count = from->members.count;
+	for (uint32_t i = 0; i < out->count; i++)
+		out->members[i] = from->members.list[i];
+	out->threshold = from->threshold;
+}
+
+enum err registrars_check(const struct registrars *all, struct err_text *text)
+{
+	const struct key_list keys = {all->members, all->count};
+
+	return member_check_body("registrars", &keys, LIMIT_REGISTRARS,
+				 all->threshold, text);
+}
+
+void registrars_write(struct writer *w, const struct registrars *all)
+{
+	write_u8(w, (uint8_t)all->count);
+	write_bytes(w, all->members, all->count * sizeof(all->members[0]));
+	write_u8(w, (uint8_t)all->threshold);
+}
+
+bool registrars_read(struct reader *r, struct registrars *all)
+{
+	memset(all, 0, sizeof(*all));
+	all->count = read_u8(r);
+	if (all->count > LIMIT_REGISTRARS)
+		return false;
+	read_copy(r, all->members, all->count * sizeof(all->members[0]));
+	all->threshold = read_u8(r);
+	return registrars_check(all, NULL) == ERR_OK;
 }
 
 /* ---- Records ---- */

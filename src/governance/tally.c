@@ -28,6 +28,8 @@ void rules_from_params(struct rules *out,
 	out->vote_min_stake =
 		governance_param_global(params, PARAM_VOTE_MIN_STAKE);
 #undef VALUE
+	if (governance_param_global(params, PARAM_MEMBERS_EQUAL))
+		out->mechanism = MECHANISM_HEADS;
 	out->floor_bp = 0;
 	/* k accounts gain the square root of k, and reputation costs nothing
 	 * to hold: both need some stake behind them. */
@@ -155,6 +157,7 @@ unsigned __int128 tally_weight(const struct rules *rules,
 {
 	switch (rules->mechanism) {
 	case MECHANISM_TOKEN:
+	case MECHANISM_HEADS:
 		return p->tokens;
 	case MECHANISM_QUADRATIC:
 		return p->quadratic;
@@ -199,6 +202,11 @@ static bool meets_floor(const struct standing *s, const struct rules *rules)
 
 static bool meets_approval(const struct standing *s, const struct rules *rules)
 {
+	/* SPEC members 7.1. */
+	if (rules->mechanism == MECHANISM_HEADS &&
+	    rules->approval_bp == BP_TWO_THIRDS)
+		return s->yes > 0 &&
+		       s->yes >= 2 * s->no + rules->approval_strict;
 	return s->yes > 0 && s->yes > s->no &&
 	       reaches(s->yes, s->yes + s->no, rules->approval_bp,
 		       rules->approval_strict);

@@ -26,6 +26,9 @@ struct tally {
 	struct power carried[CHOICES];	  /* what they carry, as it counts */
 };
 
+/* Where heads count, an approval of so much is exactly two thirds. */
+#define BP_TWO_THIRDS 6667u
+
 /* A type's rules, as a proposal keeps them. */
 struct rules {
 	enum mechanism mechanism;

@@ -34,10 +34,11 @@ enum err transfer_check(const struct governance *g,
 	uint64_t least =
 		governance_param_global(&g->params, PARAM_ACCOUNT_MIN_STAKE);
 	uint32_t to;
+	bool exists = accounts_find(&g->accounts, &to, &t->to);
 
 	if (t->amount == 0)
 		return err_set(text, ERR_MALFORMED, "there is no amount");
-	if (public_key_equal(&t->to, &x->key))
+	if (exists && to == ctx->account)
 		return err_set(text, ERR_MALFORMED,
 			       "the account would send to itself");
 	if (t->amount > stake_free(x, least))
@@ -45,7 +46,9 @@ enum err transfer_check(const struct governance *g,
 			       "%" PRIu64 " micro-tokens of %" PRIu64
 			       " may leave",
 			       stake_free(x, least), stake_held(x));
-	if (accounts_find(&g->accounts, &to, &t->to))
+	if (exists && member_is_invitation(g, to))
+		return member_check_joined(g, to, text);
+	if (exists)
 		return check_room(g, ctx, to, text);
 	if (g->accounts.count >= LIMIT_ACCOUNTS)
 		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "governance/members/directory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -13,13 +14,16 @@
 #define DOMAIN_ACCOUNTS	 "bcai-gov/genesis-accounts/1"
 
 #define ACCOUNT_BYTES_MIN (PUBLIC_KEY_BYTES + 8 + 8 + 1 + 1)
-#define ACCOUNT_BYTES_MAX (ACCOUNT_BYTES_MIN + GENESIS_NAME_BYTES)
+#define ACCOUNT_BYTES_MAX (ACCOUNT_BYTES_MIN + LIMIT_NAME_BYTES)
 #define VALIDATOR_BYTES	  (PUBLIC_KEY_BYTES + 8 + 1 + GENESIS_NAME_BYTES)
 
 _Static_assert(GENESIS_NAME_BYTES == LIMIT_CHAIN_ID_BYTES, "one rule of names");
 _Static_assert(1 + 4 + 1 + LIMIT_CHAIN_ID_BYTES + 8 + NETWORK_PARAMS_BYTES_MAX +
 			       GOVERNANCE_PARAMS_BYTES_MAX + 4 +
-			       LIMIT_VALIDATORS * VALIDATOR_BYTES + 4 <=
+			       LIMIT_VALIDATORS * VALIDATOR_BYTES +
+			       (LIMIT_COUNCIL + LIMIT_REGISTRARS) *
+				       PUBLIC_KEY_BYTES +
+			       5 + 4 <=
 		       GENESIS_HEAD_BYTES_MAX,
 	       "every head fits");
 
@@ -57,6 +61,11 @@ static bool is_name(const char *name)
 	       is_name_byte(name[size]))
 		size++;
 	return name[size] == '\0' && size <= GENESIS_NAME_BYTES;
+}
+
+static struct bytes bytes_of(const char *name)
+{
+	return (struct bytes){(const uint8_t *)name, strlen(name)};
 }
 
 enum err genesis_add_validator(struct genesis *g, const struct public_key *key,
@@ -101,15 +110,14 @@ enum err genesis_add_account(struct genesis *g, const struct public_key *key,
 			     const char *name, struct err_text *text)
 {
 	struct genesis_account *a;
+	struct err_text why;
 
 	if (g->account_count == LIMIT_ACCOUNTS)
 		return err_set(text, ERR_GENESIS, "more than %u accounts",
 			       LIMIT_ACCOUNTS);
-	if (!is_name(name))
-		return err_set(text, ERR_GENESIS,
-			       "account %u: a name is at most %u letters, "
-			       "digits, '.', '-' and '_'",
-			       g->account_count, GENESIS_NAME_BYTES);
+	if (!is_name(name) && name_check(bytes_of(name), &why))
+		return err_set(text, ERR_GENESIS, "account %u: %.200s",
+			       g->account_count, why.text);
 	if (g->account_count == g->account_room) {
 		g->account_room = g->account_room * 2 + 64;
 		g->accounts =
@@ -192,6 +200,21 @@ void genesis_params_fast(struct genesis *g)
 	g->network.value[NETWORK_CONSENSUS_HEARTBEAT_MS] = 2 * MS_SECOND;
 }
 
+void genesis_register_fast(struct genesis *g)
+{
+	g->governance.value[PARAM_REGISTER_REPLACE_DELAY_MS] = 3 * MS_SECOND;
+	g->governance.value[PARAM_REGISTER_EXCLUDE_DELAY_MS] = 3 * MS_SECOND;
+}
+
+void genesis_preset_members(struct genesis *g)
+{
+	governance_params_members(&g->governance);
+	for (uint32_t i = 0; i < g->account_count; i++) {
+		g->accounts[i].stake = !g->accounts[i].excluded;
+		g->accounts[i].reputation = 0;
+	}
+}
+
 /* ---- Validity ---- */
 
 static enum err check_validators(const struct genesis *g, struct err_text *text)
@@ -243,6 +266,79 @@ static enum err check_council(const struct genesis *g, struct err_text *text)
 		       : ERR_OK;
 }
 
+static enum err check_registrars(const struct genesis *g, struct err_text *text)
+{
+	if (g->registrars.count > 0 && g->protocol < PROTOCOL_MEMBERS)
+		return err_set(text, ERR_GENESIS,
+			       "registrars came with version %u of the "
+			       "protocol; this names %u",
+			       PROTOCOL_MEMBERS, g->protocol);
+	return registrars_check(&g->registrars, text) ? ERR_GENESIS : ERR_OK;
+}
+
+static enum err check_plain_name(const char *name, uint32_t account,
+				 struct err_text *text)
+{
+	if (is_name(name))
+		return ERR_OK;
+	return err_set(text, ERR_GENESIS,
+		       "account %u: a name is at most %u letters, digits, '.', "
+		       "'-' and '_' before version %u of the protocol",
+		       account, GENESIS_NAME_BYTES, PROTOCOL_MEMBERS);
+}
+
+static enum err check_member_name(struct directory *seen, const char *name,
+				  uint32_t account, struct err_text *text)
+{
+	struct err_text why;
+	uint32_t namesake;
+
+	if (name_check(bytes_of(name), &why))
+		return err_set(text, ERR_GENESIS, "account %u: %.200s", account,
+			       why.text);
+	directory_set(seen, account, bytes_of(name));
+	namesake = directory_next(seen, account);
+	if (namesake != NO_ACCOUNT)
+		return err_set(text, ERR_GENESIS,
+			       "accounts %u and %u have the same name, \"%s\"",
+			       namesake, account, name);
+	return ERR_OK;
+}
+
+/* SPEC members 2.4. */
+static enum err check_names(const struct genesis *g, struct err_text *text)
+{
+	struct directory seen = {0};
+	enum err err = ERR_OK;
+
+	for (uint32_t i = 0; !err && i < g->account_count; i++) {
+		const char *name = genesis_account_name(g, i);
+
+		if (g->protocol < PROTOCOL_MEMBERS)
+			err = check_plain_name(name, i, text);
+		else if (*name)
+			err = check_member_name(&seen, name, i, text);
+	}
+	directory_fini(&seen);
+	return err;
+}
+
+/* SPEC members 7. */
+static enum err check_equal(const struct genesis *g, struct err_text *text)
+{
+	for (uint32_t i = 0; i < g->account_count; i++) {
+		const struct genesis_account *a = &g->accounts[i];
+
+		if (a->stake > (a->excluded ? 0 : 1) || a->reputation > 0)
+			return err_set(text, ERR_GENESIS,
+				       "account %u: with members.equal a "
+				       "member has the stake 1, any other "
+				       "account 0, and nobody has reputation",
+				       i);
+	}
+	return ERR_OK;
+}
+
 static enum err check_sums(const struct genesis *g, struct err_text *text)
 {
 	uint64_t stake = 0;
@@ -285,6 +381,12 @@ enum err genesis_check(const struct genesis *g, struct err_text *text)
 		err = check_later(g, text);
 	if (!err)
 		err = check_council(g, text);
+	if (!err)
+		err = check_registrars(g, text);
+	if (!err)
+		err = check_names(g, text);
+	if (!err && g->governance.value[PARAM_MEMBERS_EQUAL])
+		err = check_equal(g, text);
 	return err ? err : check_sums(g, text);
 }
 
@@ -322,6 +424,8 @@ void genesis_write_head(struct writer *w, const struct genesis *g)
 		write_name(w, g->validators[i].name);
 	}
 	council_write(w, &g->council);
+	if (g->protocol >= PROTOCOL_MEMBERS)
+		registrars_write(w, &g->registrars);
 	write_u32(w, g->account_count);
 }
 
@@ -354,6 +458,8 @@ size_t genesis_head_size(const struct genesis *g)
 	for (uint32_t i = 0; i < g->validator_count; i++)
 		size += PUBLIC_KEY_BYTES + 8 + 1 +
 			strlen(g->validators[i].name);
+	if (g->protocol >= PROTOCOL_MEMBERS)
+		size += 2 + g->registrars.count * PUBLIC_KEY_BYTES;
 	return size;
 }
 
@@ -463,6 +569,11 @@ static enum err read_head(struct genesis *g, uint32_t *accounts,
 		return err_set(text, ERR_GENESIS,
 			       "no council: members ascend, "
 			       "thresholds fit them");
+	if (g->protocol >= PROTOCOL_MEMBERS &&
+	    !registrars_read(r, &g->registrars))
+		return err_set(text, ERR_GENESIS,
+			       "the registrars do not ascend, or their "
+			       "threshold does not fit");
 	*accounts = read_u32(r);
 	if (r->bad)
 		return err_set(text, ERR_GENESIS, "cut off in its head");
@@ -501,7 +612,7 @@ enum err genesis_read(struct genesis *g, struct bytes raw,
 	if (count > reader_left(&r) / ACCOUNT_BYTES_MIN)
 		return err_set(text, ERR_GENESIS, "cut off in its accounts");
 	for (uint32_t i = 0; i < count; i++) {
-		char name[GENESIS_NAME_BYTES + 1];
+		char name[LIMIT_NAME_BYTES + 1];
 		struct public_key key;
 		uint64_t stake;
 		uint64_t reputation;
@@ -511,7 +622,7 @@ enum err genesis_read(struct genesis *g, struct bytes raw,
 		stake = read_u64(&r);
 		reputation = read_u64(&r);
 		excluded = read_u8(&r);
-		read_name(&r, name, GENESIS_NAME_BYTES);
+		read_name(&r, name, LIMIT_NAME_BYTES);
 		if (r.bad || excluded > 1)
 			return err_set(text, ERR_GENESIS,
 				       "account %u is cut off, or neither "

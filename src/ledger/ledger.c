@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "governance/mainchain.h"
+#include "governance/members/members.h"
 #include "ledger/globals.h"
 #include "ledger/judge.h"
 #include "ledger/vote_cut.h"
@@ -82,15 +83,26 @@ static struct ledger *make(const struct hash *genesis_hash,
 	return l;
 }
 
-struct ledger *ledger_open(const struct hash *genesis_hash,
-			   const struct genesis *head)
+/* SPEC members 2.4. */
+static void add_names(struct governance *g, const struct genesis *genesis)
 {
-	struct ledger *l = make(genesis_hash, head);
+	for (uint32_t i = 0; i < genesis->account_count; i++)
+		governance_found_name(g, i, genesis_account_name(genesis, i),
+				      genesis->protocol >= PROTOCOL_MEMBERS);
+}
 
-	for (uint32_t i = 0; i < head->validator_count; i++)
-		governance_add_founder(l->governance, &head->validators[i].key,
-				       head->validators[i].weight);
-	governance_founded_with(l->governance, head->protocol);
+struct ledger *ledger_open(const struct hash *genesis_hash,
+			   const struct genesis *genesis)
+{
+	struct ledger *l = make(genesis_hash, genesis);
+
+	for (uint32_t i = 0; i < genesis->validator_count; i++)
+		governance_add_founder(l->governance,
+				       &genesis->validators[i].key,
+				       genesis->validators[i].weight);
+	governance_founded_with(l->governance, genesis->protocol);
+	if (genesis->protocol < PROTOCOL_MEMBERS)
+		add_names(l->governance, genesis);
 	return l;
 }
 
@@ -260,6 +272,7 @@ static enum err add_accounts(struct governance *g,
 		if (a->excluded)
 			governance_exclude_account(g, i);
 	}
+	add_names(g, genesis);
 	return ERR_OK;
 }
 
@@ -294,6 +307,9 @@ enum err ledger_new(struct ledger **out, const struct genesis *genesis,
 	err = add_accounts(l->governance, genesis, text);
 	if (!err)
 		err = add_settings(l->governance, genesis, text);
+	if (!err)
+		err = governance_found_registrars(l->governance,
+						  &genesis->registrars, text);
 	if (err) {
 		ledger_free(&l);
 		*out = NULL;
@@ -436,20 +452,45 @@ enum err ledger_load_finish(struct ledger *l, struct err_text *text)
 
 /* ---- Admission ---- */
 
-static enum err find_signer(const struct ledger *l, uint32_t *account,
-			    const struct tx *tx, struct err_text *text)
+/* SPEC members 6.2. An appeal that would fail uses no nonce either: the nonces
+ * are the new key's. */
+static enum err check_key(const struct governance *g,
+			  struct governance_context *ctx, const struct tx *tx,
+			  struct err_text *text)
+{
+	const struct governance_account *a =
+		governance_account(g, ctx->account);
+
+	ctx->former_key = !public_key_equal(&a->key, &tx->account);
+	if (!ctx->former_key)
+		return ERR_OK;
+	if (!governance_is_key_appeal(g, &tx->account, &tx->payload))
+		return err_set(text, ERR_KEY_REPLACED,
+			       "the key that signed was replaced, or is that "
+			       "of an invitation that was used");
+	return governance_check(g, ctx, &tx->payload, text) ? ERR_KEY_REPLACED
+							    : ERR_OK;
+}
+
+static enum err find_signer(const struct ledger *l,
+			    struct governance_context *ctx, const struct tx *tx,
+			    struct err_text *text)
 {
 	enum err err;
 
-	if (!governance_find_account(l->governance, account, &tx->account))
+	if (!governance_find_account(l->governance, &ctx->account,
+				     &tx->account))
 		return err_set(text, ERR_UNKNOWN_ACCOUNT,
 			       "the signer has no account");
-	err = nonce_check(&l->windows[*account], tx->nonce);
+	err = check_key(l->governance, ctx, tx, text);
 	if (err)
-		return err_set(text, err,
-			       "nonce %llu; the next free one is %llu",
-			       (unsigned long long)tx->nonce,
-			       (unsigned long long)l->windows[*account].base);
+		return err;
+	err = nonce_check(&l->windows[ctx->account], tx->nonce);
+	if (err)
+		return err_set(
+			text, err, "nonce %llu; the next free one is %llu",
+			(unsigned long long)tx->nonce,
+			(unsigned long long)l->windows[ctx->account].base);
 	return ERR_OK;
 }
 
@@ -465,6 +506,7 @@ enum err ledger_admit(const struct ledger *l, uint32_t *account,
 		.height = last->height,
 		.time_ms = last->time_ms,
 		.admits = true,
+		.clock_ms = now_ms,
 	};
 	enum err err;
 
@@ -477,7 +519,7 @@ enum err ledger_admit(const struct ledger *l, uint32_t *account,
 			       "valid until %llu, now %llu",
 			       (unsigned long long)tx->valid_until_ms,
 			       (unsigned long long)later);
-	err = find_signer(l, &ctx.account, tx, text);
+	err = find_signer(l, &ctx, tx, text);
 	if (err)
 		return err;
 	if (account)
@@ -611,7 +653,7 @@ enum err ledger_apply_tx(struct ledger *l, enum err *code, const struct tx *tx,
 			       "valid until %llu, block time %llu",
 			       (unsigned long long)tx->valid_until_ms,
 			       (unsigned long long)l->block.time_ms);
-	err = find_signer(l, &ctx.account, tx, text);
+	err = find_signer(l, &ctx, tx, text);
 	if (err == ERR_REPLAY)
 		governance_note_replay(l->governance, ctx.account);
 	if (err)
@@ -762,4 +804,17 @@ size_t ledger_memory(const struct ledger *l)
 		       (sizeof(*l->windows) + sizeof(*l->window_changed)) +
 	       l->changed_room * sizeof(*l->changed) +
 	       l->result_room * sizeof(*l->results);
+}
+
+struct statetree *ledger_tree(struct ledger *l)
+{
+	return l->tree;
+}
+
+uint64_t ledger_checkpoint_deadline_ms(const struct ledger *l)
+{
+	if (l->globals.fresh_blocks == 0)
+		return 0;
+	return l->globals.checkpoint_time_ms +
+	       l->params.value[NETWORK_CHECKPOINT_MS];
 }

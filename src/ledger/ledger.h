@@ -43,11 +43,12 @@ enum err ledger_new(struct ledger **out, const struct genesis *genesis,
 		    struct err_text *text) MUST_USE;
 
 /* Or from stored records: open, load each one in ascending order of keys,
- * finish. Of the genesis only the head is used (see genesis_read_head).
- * ERR_DATA_DAMAGED: not a record, out of order, missing, or contradicting
- * another; the ledger may then only be freed. */
+ * finish. Of the genesis the head is used, and before version 6 the names of
+ * its accounts, which are in no record. ERR_DATA_DAMAGED: not a record, out of
+ * order, missing, or contradicting another; the ledger may then only be freed.
+ */
 struct ledger *ledger_open(const struct hash *genesis_hash,
-			   const struct genesis *head);
+			   const struct genesis *genesis);
 /* Before the first record is loaded: may a program that speaks that version of
  * the protocol read the state whose records `L` and `S` these are?
  * ERR_DATA_NEWER. Damage is found when they are loaded. */
@@ -206,5 +207,12 @@ bool ledger_origin_of(const struct ledger *l, const struct public_key *key,
 #define LEDGER_KEY_BYTES 5u
 size_t ledger_key_nonces(uint8_t out[LEDGER_KEY_BYTES], uint32_t account);
 size_t ledger_key_globals(uint8_t out[LEDGER_KEY_BYTES]);
+
+/* For who keeps versions of it; its records must stay the ledger's. */
+struct statetree *ledger_tree(struct ledger *l);
+
+/* The block time from which on a block makes a checkpoint of what is fresh; 0:
+ * nothing is. */
+uint64_t ledger_checkpoint_deadline_ms(const struct ledger *l);
 
 #endif

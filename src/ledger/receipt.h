@@ -23,7 +23,7 @@
 
 /* As many as an epoch may end with. */
 #define RECEIPT_HEADERS_MAX EPOCH_SEAL_HEADERS_MAX
-#define RECEIPT_BYTES_MAX   (256u * 1024u)
+#define RECEIPT_BYTES_MAX   (512u * 1024u)
 
 struct receipt {
 	struct bytes genesis_head; /* see genesis.h */

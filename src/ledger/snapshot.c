@@ -141,6 +141,12 @@ struct snapshot_cutter {
 	size_t chunk_bytes;
 	struct subtree *chunks; /* Owned; as they were found. */
 	size_t count, room;
+	/* Records above chunk_bytes that have no parent yet, in order: at most
+	 * one for each level of the tree. */
+	struct {
+		uint64_t offset, size;
+	} large[8 * STATETREE_KEY_BYTES + 1];
+	size_t large_count;
 };
 
 static void add_chunk(struct snapshot_cutter *c, const struct subtree *chunk)
@@ -152,6 +158,17 @@ static void add_chunk(struct snapshot_cutter *c, const struct subtree *chunk)
 	c->chunks[c->count++] = *chunk;
 }
 
+/* Is the subtree just the latest of the large records? It has a parent now. */
+static bool take_large(struct snapshot_cutter *c, const struct subtree *s)
+{
+	if (c->large_count == 0 ||
+	    c->large[c->large_count - 1].offset != s->offset ||
+	    c->large[c->large_count - 1].size != s->size)
+		return false;
+	c->large_count--;
+	return true;
+}
+
 /* SPEC snapshots 1.2: a subtree that fits, under a node that does not. */
 static void cut_below(void *context, const struct subtree children[2])
 {
@@ -159,8 +176,9 @@ static void cut_below(void *context, const struct subtree children[2])
 
 	if (children[0].size + children[1].size <= c->chunk_bytes)
 		return;
-	for (int i = 0; i < 2; i++) {
-		if (children[i].size <= c->chunk_bytes)
+	for (int i = 1; i >= 0; i--) {
+		if (children[i].size <= c->chunk_bytes ||
+		    take_large(c, &children[i]))
 			add_chunk(c, &children[i]);
 	}
 }
@@ -186,14 +204,21 @@ void snapshot_cutter_free(struct snapshot_cutter **c)
 bool snapshot_cutter_add(struct snapshot_cutter *c, struct writer *w,
 			 struct bytes key, struct bytes record)
 {
-	size_t before = w->size;
+	size_t before = w->size, size;
 
 	write_u8(w, (uint8_t)key.size);
 	write_bytes(w, key.data, key.size);
 	write_varint(w, record.size);
 	write_bytes(w, record.data, record.size);
-	return !w->bad && w->size - before <= c->chunk_bytes &&
-	       treestream_add(&c->tree, key, record, w->size - before);
+	size = w->size - before;
+	if (w->bad || size > SNAPSHOT_CHUNK_BYTES_MAX ||
+	    !treestream_add(&c->tree, key, record, size))
+		return false;
+	if (size > c->chunk_bytes) {
+		c->large[c->large_count].offset = c->tree.size - size;
+		c->large[c->large_count++].size = size;
+	}
+	return true;
 }
 
 static int by_offset(const void *a, const void *b)

@@ -9,7 +9,9 @@
 #include "ledger/checkpoint.h"
 #include "ledger/treestream.h"
 
-#define SNAPSHOT_CHUNK_BYTES_MAX ((size_t)256 * 1024)
+/* Where chunks are cut; a single record that is larger is a chunk by itself. */
+#define SNAPSHOT_CUT_BYTES	 ((size_t)256 * 1024)
+#define SNAPSHOT_CHUNK_BYTES_MAX (SNAPSHOT_CUT_BYTES + 1024)
 /* The head is one message. */
 #define SNAPSHOT_CHUNKS_MAX  27000u
 #define SNAPSHOT_ENTRY_BYTES ((size_t)2 + 4 + HASH_BYTES)

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "governance/mainchain.h"
+#include "governance/members/members.h"
 
 #include <string.h>
 
@@ -113,6 +114,7 @@ bool tx_is_signed(const struct tx *tx, const struct hash *genesis)
 {
 	return sign_verify(&tx->account, tx->id.b, HASH_BYTES,
 			   &tx->signature) &&
+	       member_key_is_proven(&tx->payload, genesis, &tx->account) &&
 	       (tx->payload.kind != PAYLOAD_LINK ||
 		chain_link_is_signed(&tx->payload.link, genesis, &tx->account));
 }

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "governance/mainchain.h"
+#include "governance/members/members.h"
 #include "node/archive/archive.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
@@ -41,13 +42,28 @@ static void tell(struct telling *t, struct admin_event *ev)
 	t->sink(t->arg, ev);
 }
 
-static struct public_key account_key(const struct node *n, uint32_t account)
+/* SPEC members 6.7: a later key must not change what an old block tells. */
+static struct public_key account_key(const struct telling *t, uint32_t account)
 {
-	const struct governance_account *a =
-		governance_account(ledger_governance(n->ledger), account);
+	const struct governance *g = ledger_governance(t->n->ledger);
 	static const struct public_key NOBODY;
 
-	return a ? a->key : NOBODY;
+	if (!governance_account(g, account))
+		return NOBODY;
+	return *governance_key_at(g, account, t->block->block.header.height);
+}
+
+static struct public_key signer_key(const struct telling *t, struct bytes raw,
+				    uint32_t account)
+{
+	struct signature signature;
+	struct public_key key;
+	struct bytes body;
+
+	if (tx_split(&body, &signature, raw, NULL) ||
+	    !tx_body_account(&key, body))
+		return account_key(t, account);
+	return key;
 }
 
 static void tell_block(struct telling *t)
@@ -82,7 +98,7 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	const struct stored_block *b = &t->block->block;
 	struct admin_event ev = event_of(t, ADMIN_EVENT_PROPOSAL);
 
-	ev.account = account_key(t->n, e->account);
+	ev.account = account_key(t, e->account);
 	ev.proposal = e->proposal;
 	ev.state = e->state;
 	ev.amount = e->amount;
@@ -102,7 +118,7 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 		break;
 	case EVENT_TRANSFER:
 		ev.type = ADMIN_EVENT_TRANSFER;
-		ev.other = account_key(t->n, e->other);
+		ev.other = account_key(t, e->other);
 		break;
 	case EVENT_MATURED:
 		ev.type = ADMIN_EVENT_MATURITY;
@@ -137,6 +153,16 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 		ev.type = ADMIN_EVENT_ACT;
 		ev.index = e->from;
 		ev.reason = act_state_name((uint32_t)e->amount);
+		break;
+	case EVENT_REGISTER:
+		ev.type = ADMIN_EVENT_REGISTER;
+		ev.index = e->from;
+		ev.reason = register_state_name((uint32_t)e->amount);
+		break;
+	case EVENT_MEMBER:
+		ev.type = ADMIN_EVENT_MEMBER;
+		ev.index = (uint32_t)e->amount;
+		ev.reason = member_step_name(e->from);
 		break;
 	case EVENT_CHAIN:
 	case EVENT_BATCH:
@@ -193,12 +219,12 @@ static void tell_result(void *context, uint32_t index, struct bytes raw)
 	struct admin_event ev = event_of(t, ADMIN_EVENT_TX);
 
 	ev.hash = r->id;
-	ev.account = account_key(t->n, r->account);
+	ev.account = signer_key(t, raw, r->account);
 	ev.index = index;
 	ev.code = (uint32_t)r->code;
 	ev.proposal = r->proposal;
 	tell(t, &ev);
-	if (r->code == ERR_OK)
+	if (r->code == ERR_OK && r->proposal == 0) /* as that of a vote is */
 		tell_ballots(t, raw, r);
 	tell_changes(t, index);
 	/* What followed without a result, such as an alert about replays. */

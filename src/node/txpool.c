@@ -403,6 +403,20 @@ static bool join_known(struct txpool *pool, const struct tx *tx,
 	return true;
 }
 
+/* Signatures inside the payload are still to be checked. What points into the
+ * arena does not last. */
+static void keep_signed_part(struct payload *p)
+{
+	if (p->kind == PAYLOAD_ACCEPT) {
+		p->accept.name = (struct bytes){NULL, 0};
+	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
+		p->register_act.keys = (struct key_list){NULL, 0};
+		p->register_act.ground = (struct bytes){NULL, 0};
+	} else if (p->kind != PAYLOAD_LINK) {
+		memset(p, 0, sizeof(*p));
+	}
+}
+
 static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 		 uint64_t ticket)
 {
@@ -411,9 +425,7 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	memcpy(p->raw, tx->raw.data, tx->raw.size);
 	p->tx = *tx;
 	p->tx.raw.data = p->raw;
-	/* A link points nowhere, and is a part of what will be checked. */
-	if (tx->payload.kind != PAYLOAD_LINK)
-		memset(&p->tx.payload, 0, sizeof(p->tx.payload));
+	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
 	p->since_ms = clock_mono_ms();
 	p->slot = (struct slot){tx->account, tx->nonce};
@@ -470,9 +482,11 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 	if (join_known(pool, &tx, until_final, ticket))
 		return;
 	e = pool->config.admit(context, &tx, &text);
-	if (e == ERR_REPLAY &&
+	/* An acceptance that comes again meets the key that it has brought. */
+	if ((e == ERR_REPLAY || e == ERR_KEY_REPLACED) &&
 	    pool->config.find_final(context, ticket, &tx.id, &final))
-		err_set(&text, e,
+		e = err_set(
+			&text, ERR_REPLAY,
 			"this very transaction is final, in block %llu with "
 			"result %s",
 			(unsigned long long) final.height,

@@ -107,6 +107,11 @@ static void names_of(struct names *n, const struct action *a)
 		for (uint32_t i = 0; i < a->council.count; i++)
 			names_add(n, a->council.members[i].b, PUBLIC_KEY_BYTES);
 		break;
+	case ACTION_REGISTRARS:
+		for (uint32_t i = 0; i < a->registrars.members.count; i++)
+			names_add(n, a->registrars.members.list[i].b,
+				  PUBLIC_KEY_BYTES);
+		break;
 	case ACTION_TRANSFER:
 		names_add(n, a->transfer.to.b, EVM_ADDRESS_BYTES);
 		break;
@@ -117,6 +122,7 @@ static void names_of(struct names *n, const struct action *a)
 	case ACTION_PARAMETER:
 	case ACTION_UPGRADE:
 	case ACTION_OVERRIDE:
+	case ACTION_APPEAL:
 		break;
 	}
 }
@@ -200,7 +206,10 @@ static void read_text(struct text_names *t, struct bytes text)
 {
 	size_t start = 0;
 
-	for (size_t i = 0; i <= text.size; i++) {
+	/* SPEC members 9: a long text costs a block no more than a short one.
+	 */
+	for (size_t i = 0; i <= text.size && i <= LIMIT_SHORT_DESCRIPTION_BYTES;
+	     i++) {
 		if (i < text.size && is_word_byte(text.data[i]))
 			continue;
 		if (i > start)

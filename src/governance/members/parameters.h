@@ -2,6 +2,8 @@
 #ifndef BCAI_GOVERNANCE_MEMBERS_PARAMETERS_H
 #define BCAI_GOVERNANCE_MEMBERS_PARAMETERS_H
 
+#define PARAM_DATES 3 /* rows for each type */
+
 /* SPEC members 8. X as below. */
 #define PARAM_DATES_TABLE(X, TYPE, type, most)                                 \
 	X(TYPE##_DELAY_MAX_MS, type ".delay_max_ms", "ms", 0, 365 * MS_DAY,    \

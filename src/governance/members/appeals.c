@@ -1,0 +1,141 @@
+/* Acts of the register that are taken to a vote. SPEC members 5. */
+#include "governance/internal.h"
+
+uint32_t appeal_of(const struct action_list *actions)
+{
+	return actions->count == 1 && actions->list[0].kind == ACTION_APPEAL
+		       ? actions->list[0].appeal.act
+		       : 0;
+}
+
+static bool is_running(const struct governance *g, uint32_t proposal)
+{
+	return proposal > 0 && entry_of(g, proposal)->p.ended_ms == 0;
+}
+
+uint32_t governance_open_appeal(const struct governance *g,
+				const struct register_act *a)
+{
+	if (is_running(g, a->own_appeal))
+		return a->own_appeal;
+	return is_running(g, a->appeal) ? a->appeal : 0;
+}
+
+static bool has_replaced(const struct register_act *a)
+{
+	return a->kind == REGISTER_REPLACE && a->state == REGISTER_DONE;
+}
+
+/* Who took over an account must not use up the appeal of who lost it. */
+bool appeal_is_own(const struct governance *g,
+		   const struct governance_context *ctx, uint32_t number)
+{
+	const struct register_act *a = register_act_of(g, number);
+
+	return a && a->member == ctx->account &&
+	       has_replaced(a) == ctx->former_key;
+}
+
+bool appeal_is_free(const struct governance *g, const struct proposal *p)
+{
+	return p->appeals > 0 &&
+	       register_act_of(g, p->appeals)->own_appeal == p->number;
+}
+
+bool governance_is_key_appeal(const struct governance *g,
+			      const struct public_key *signer,
+			      const struct payload *payload)
+{
+	const struct register_act *a;
+
+	if (payload->kind != PAYLOAD_SUBMIT)
+		return false;
+	a = register_act_of(g, appeal_of(&payload->submit.actions));
+	return a && has_replaced(a) && public_key_equal(&a->old_key, signer);
+}
+
+/* SPEC members 5.1. Two appeals at most, so an act is not stayed for ever. */
+static enum err check_turn(const struct governance *g,
+			   const struct register_act *a, bool own,
+			   uint64_t time_ms, struct err_text *text)
+{
+	uint64_t window_ms =
+		governance_param_global(&g->params, PARAM_REGISTER_APPEAL_MS);
+	uint32_t earlier = own ? a->own_appeal : a->appeal;
+
+	if (earlier == 0)
+		earlier = governance_open_appeal(g, a);
+	if (earlier > 0)
+		return err_set(text, ERR_NO_APPEAL,
+			       "proposal %u has taken act %u to a vote",
+			       earlier, a->number);
+	if (a->state == REGISTER_DONE && time_ms >= later(a->due_ms, window_ms))
+		return err_set(text, ERR_NO_APPEAL,
+			       "the time for appeals against act %u is over",
+			       a->number);
+	return ERR_OK;
+}
+
+bool governance_may_appeal(const struct governance *g,
+			   const struct register_act *a, bool own)
+{
+	return (!own || a->member != NO_ACCOUNT) &&
+	       check_turn(g, a, own, g->advance.time_ms, NULL) == ERR_OK &&
+	       overturn_check(g, a->number, NULL) == ERR_OK;
+}
+
+enum err appeal_check(const struct governance *g,
+		      const struct governance_context *ctx,
+		      const struct payload_submit *s, struct err_text *text)
+{
+	uint32_t number = appeal_of(&s->actions);
+
+	if (number == 0)
+		return ERR_OK;
+	if (s->draft || s->starts_ms > 0 || s->ends_ms > 0)
+		return err_set(text, ERR_ACTION_NOT_ALLOWED,
+			       "an appeal cannot be a draft or have dates");
+	return check_turn(g, register_act_of(g, number),
+			  appeal_is_own(g, ctx, number), ctx->time_ms, text);
+}
+
+void appeal_lodge(struct governance *g, const struct governance_context *ctx,
+		  const struct proposal *p)
+{
+	struct register_act *a = register_act_of(g, p->appeals);
+
+	if (appeal_is_own(g, ctx, a->number))
+		a->own_appeal = p->number;
+	else
+		a->appeal = p->number;
+	register_arm(g, a);
+	pending_register(g, a->number);
+}
+
+/* SPEC members 5.3. */
+enum err overturn_check(const struct governance *g, uint32_t number,
+			struct err_text *text)
+{
+	const struct register_act *a = register_act_of(g, number);
+
+	if (!a)
+		return err_set(text, ERR_UNKNOWN_ACT, "act %u of the register",
+			       number);
+	if (register_act_is_pending(a))
+		return ERR_OK;
+	if (a->state != REGISTER_DONE)
+		return err_set(text, ERR_NO_APPEAL, "act %u is %s", number,
+			       register_state_name(a->state));
+	if (a->kind == REGISTER_INVITE)
+		return removal_check_rest(g, a->first_account, a->count, text);
+	return ERR_OK;
+}
+
+void overturn_apply(struct governance *g, uint32_t number)
+{
+	struct register_act *a = register_act_of(g, number);
+
+	if (a->state == REGISTER_DONE)
+		register_effect_of(a)->undo(g, a);
+	register_become(g, a, REGISTER_OVERTURNED, g->advance.time_ms);
+}

@@ -1,0 +1,94 @@
+#include "governance/members/form.h"
+
+#include "governance/prose.h"
+
+#include <string.h>
+
+bool register_kind_has_keys(uint32_t kind)
+{
+	return kind == REGISTER_INVITE || kind == REGISTER_WITHDRAW;
+}
+
+/* They ascend, so that a set has one encoding and no key twice. */
+static enum err check_keys(const char *what, const struct key_list *keys,
+			   uint32_t max, struct err_text *text)
+{
+	if (keys->count > max)
+		return err_set(text, ERR_TOO_LARGE, "%u %s; there may be %u",
+			       keys->count, what, max);
+	for (uint32_t i = 1; i < keys->count; i++)
+		if (memcmp(keys->list[i].b, keys->list[i - 1].b,
+			   PUBLIC_KEY_BYTES) <= 0)
+			return err_set(text, ERR_MALFORMED,
+				       "%s: a key is there twice, or they do "
+				       "not ascend",
+				       what);
+	return ERR_OK;
+}
+
+enum err member_check_body(const char *what, const struct key_list *keys,
+			   uint32_t max, uint32_t threshold,
+			   struct err_text *text)
+{
+	enum err err = check_keys(what, keys, max, text);
+
+	if (!err &&
+	    (threshold > keys->count || (threshold == 0 && keys->count > 0)))
+		return err_set(text, ERR_MALFORMED,
+			       "a threshold of %u does not fit %u %s",
+			       threshold, keys->count, what);
+	return err;
+}
+
+static enum err check_text(const char *what, struct bytes words, size_t max,
+			   struct err_text *text)
+{
+	if (words.size > max)
+		return err_set(text, ERR_TOO_LARGE,
+			       "the %s has %zu bytes; it may have %zu", what,
+			       words.size, max);
+	if (!prose_is_text(words))
+		return err_set(text, ERR_MALFORMED, "the %s is not plain UTF-8",
+			       what);
+	return ERR_OK;
+}
+
+static enum err check_act(const struct payload_register_act *a,
+			  struct err_text *text)
+{
+	enum err err;
+
+	if (a->kind < REGISTER_INVITE || a->kind > REGISTER_EXCLUDE)
+		return err_set(text, ERR_MALFORMED,
+			       "there is no act of kind %u", a->kind);
+	if (register_kind_has_keys(a->kind) != (a->keys.count > 0))
+		return err_set(text, ERR_MALFORMED,
+			       "an act lists invitations if, and only if, it "
+			       "makes or withdraws them");
+	if (a->expires_ms > 0 && a->kind != REGISTER_INVITE)
+		return err_set(text, ERR_MALFORMED,
+			       "only new invitations have an expiry");
+	if (a->kind == REGISTER_EXCLUDE && a->ground.size == 0)
+		return err_set(text, ERR_MALFORMED,
+			       "an exclusion must state its ground");
+	err = check_keys("invitations", &a->keys, LIMIT_INVITATIONS, text);
+	return err ? err
+		   : check_text("ground", a->ground, LIMIT_REASON_BYTES, text);
+}
+
+enum err member_check_form(const struct payload *p, struct err_text *text)
+{
+	if (p->kind == PAYLOAD_SET_NAME)
+		return check_text("name", p->set_name.name, LIMIT_NAME_BYTES,
+				  text);
+	if (p->kind == PAYLOAD_ACCEPT)
+		return check_text("name", p->accept.name, LIMIT_NAME_BYTES,
+				  text);
+	if (p->kind == PAYLOAD_GUARDIANS)
+		return member_check_body("guardians", &p->guardians.keys,
+					 LIMIT_GUARDIANS,
+					 p->guardians.threshold, text);
+	if (p->kind == PAYLOAD_REGISTER_ACT)
+		return check_act(&p->register_act, text);
+	return ERR_OK;
+}

@@ -1,0 +1,22 @@
+/* What can be said of members' transactions without the state. The codec and
+ * the rules ask the same here. Each: ERR_TOO_LARGE or ERR_MALFORMED. */
+#ifndef BCAI_GOVERNANCE_MEMBERS_FORM_H
+#define BCAI_GOVERNANCE_MEMBERS_FORM_H
+
+#include "base/error.h"
+#include "governance/types.h"
+
+/* Of a payload from set_name to resign. */
+enum err member_check_form(const struct payload *p,
+			   struct err_text *text) MUST_USE;
+
+/* Registrars or guardians: at most `max` keys that ascend, and a threshold that
+ * they can reach. */
+enum err member_check_body(const char *what, const struct key_list *keys,
+			   uint32_t max, uint32_t threshold,
+			   struct err_text *text) MUST_USE;
+
+/* Is an act of this kind about invitations, and not about one member? */
+bool register_kind_has_keys(uint32_t kind);
+
+#endif

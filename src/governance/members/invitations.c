@@ -1,0 +1,162 @@
+/* Invitations: made, accepted, withdrawn. */
+#include "base/span.h"
+#include "governance/internal.h"
+
+/* ---- Inviting: SPEC members 4.1 ---- */
+
+static enum err check_expiry(const struct governance *g,
+			     const struct register_act *a, uint64_t time_ms,
+			     struct err_text *text)
+{
+	uint64_t max =
+		governance_param_global(&g->params, PARAM_INVITATION_EXPIRY_MS);
+	char span[SPAN_BYTES];
+
+	if (a->expires_ms <= time_ms)
+		return err_set(text, ERR_BAD_DATES,
+			       "the invitations would have expired already");
+	if (a->number == 0 && a->expires_ms - time_ms > max)
+		return err_set(text, ERR_BAD_DATES,
+			       "an invitation lasts at most %s",
+			       span_text(span, max));
+	return ERR_OK;
+}
+
+static enum err check_invite(const struct governance *g,
+			     const struct register_act *a, uint64_t time_ms,
+			     struct err_text *text)
+{
+	enum err err = check_expiry(g, a, time_ms, text);
+
+	if (!err && a->count > LIMIT_ACCOUNTS - g->accounts.count)
+		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
+			       g->accounts.count);
+	for (uint32_t i = 0; !err && i < a->count; i++)
+		err = member_check_new_key(g, &a->keys[i], text);
+	return err;
+}
+
+static void invite(struct governance *g, struct register_act *a)
+{
+	a->first_account = g->accounts.count;
+	for (uint32_t i = 0; i < a->count; i++) {
+		uint32_t account = account_make(g, &a->keys[i],
+						g->advance.height, NO_ACCOUNT);
+
+		member_profile(g, account)->invited_by = a->number;
+		member_set_standing(g, account, MEMBER_INVITED, 0);
+	}
+}
+
+/* One that another act withdrew becomes this one's, so that undoing the other
+ * does not bring it back. */
+static void uninvite(struct governance *g, const struct register_act *a)
+{
+	for (uint32_t i = 0; i < a->count; i++) {
+		uint32_t account = a->first_account + i;
+
+		if (member_is_invitation(g, account)) {
+			member_set_standing(g, account, MEMBER_WITHDRAWN,
+					    a->number);
+		} else if (g->accounts.list[account].standing ==
+			   MEMBER_ACTIVE) {
+			member_set_standing(g, account, MEMBER_EXCLUDED,
+					    a->number);
+			member_tell(g, account, MEMBER_STEP_EXCLUDED,
+				    a->number);
+		}
+	}
+}
+
+const struct register_effect INVITE_EFFECT = {check_invite, invite, uninvite};
+
+/* ---- Accepting ---- */
+
+static enum err check_open(const struct governance *g, uint32_t account,
+			   struct err_text *text)
+{
+	enum member_state state = governance_member_state(g, account);
+
+	if (state == MEMBER_INVITED)
+		return ERR_OK;
+	if (member_is_invitation(g, account))
+		return err_set(text, ERR_INVITATION_VOID,
+			       "the invitation is %s",
+			       member_state_name(state));
+	return err_set(text, ERR_INVITATION_VOID,
+		       "the key is not that of an invitation");
+}
+
+enum err accept_check(const struct governance *g, uint32_t account,
+		      const struct payload_accept *p, struct err_text *text)
+{
+	enum err err = check_open(g, account, text);
+
+	if (!err)
+		err = member_check_new_key(g, &p->key, text);
+	if (!err && p->name.size > 0)
+		err = naming_check_free(g, account, p->name, text);
+	return err;
+}
+
+void accept_apply(struct governance *g, uint32_t account,
+		  const struct payload_accept *p)
+{
+	struct member_profile *profile = member_profile(g, account);
+
+	profile->joined_ms = g->advance.time_ms;
+	member_set_key(g, account, &p->key);
+	member_set_standing(g, account, MEMBER_ACTIVE, 0);
+	member_tell(g, account, MEMBER_STEP_JOINED, profile->invited_by);
+	if (p->name.size > 0)
+		naming_apply(g, account, p->name);
+}
+
+/* ---- Withdrawing: SPEC members 4.2 ---- */
+
+static bool find_invited(const struct governance *g, uint32_t *account,
+			 const struct public_key *key)
+{
+	return accounts_find(&g->accounts, account, key) &&
+	       g->accounts.list[*account].standing == MEMBER_INVITED;
+}
+
+/* Once it is proposed, one who accepts must not save the other invitations. */
+static enum err check_withdraw(const struct governance *g,
+			       const struct register_act *a, uint64_t time_ms,
+			       struct err_text *text)
+{
+	uint32_t account;
+
+	(void)time_ms;
+	for (uint32_t i = 0; a->number == 0 && i < a->count; i++)
+		if (!find_invited(g, &account, &a->keys[i]))
+			return err_set(text, ERR_INVITATION_VOID,
+				       "key %u of %u is no invitation, or was "
+				       "accepted or withdrawn",
+				       i + 1, a->count);
+	return ERR_OK;
+}
+
+static void withdraw(struct governance *g, struct register_act *a)
+{
+	uint32_t account;
+
+	for (uint32_t i = 0; i < a->count; i++)
+		if (find_invited(g, &account, &a->keys[i]))
+			member_set_standing(g, account, MEMBER_WITHDRAWN,
+					    a->number);
+}
+
+static void reinstate(struct governance *g, const struct register_act *a)
+{
+	uint32_t account;
+
+	for (uint32_t i = 0; i < a->count; i++)
+		if (accounts_find(&g->accounts, &account, &a->keys[i]) &&
+		    governance_profile(g, account)->removed_by == a->number)
+			member_set_standing(g, account, MEMBER_INVITED, 0);
+}
+
+const struct register_effect WITHDRAW_EFFECT = {check_withdraw, withdraw,
+						reinstate};

@@ -1,0 +1,149 @@
+/* The parts that end an account's record: name, former keys, profile. */
+#include "base/arena.h"
+#include "governance/accounts.h"
+#include "governance/members/records.h"
+
+#include <string.h>
+
+/* Each replacement can be taken back once. */
+#define FORMER_KEYS_MAX (2 * LIMIT_FORMER_KEYS)
+
+static bool has_stored_fields(const struct member_profile *p)
+{
+	uint32_t any = p->invited_by | p->removed_by | p->guardian_count;
+
+	for (size_t i = 0; i < MEMBER_QUOTAS; i++)
+		any |= p->used[i];
+	return any != 0;
+}
+
+unsigned member_parts_of(const struct governance_account *x)
+{
+	return (x->named ? MEMBER_PART_NAME : 0) |
+	       (x->former ? MEMBER_PART_KEYS : 0) |
+	       (x->profile && has_stored_fields(x->profile)
+			? MEMBER_PART_PROFILE
+			: 0);
+}
+
+static void write_keys(struct writer *w, const struct accounts *a,
+		       uint32_t account)
+{
+	const struct former_key *all[FORMER_KEYS_MAX];
+	const struct former_key *f =
+		accounts_former(a, a->list[account].former);
+	uint8_t count = 0;
+
+	for (; f && count < FORMER_KEYS_MAX;
+	     f = accounts_former(a, f->previous))
+		all[count++] = f;
+	w->bad |= f != NULL;
+	write_u8(w, count);
+	while (count > 0) {
+		f = all[--count];
+		write_bytes(w, f->key.b, PUBLIC_KEY_BYTES);
+		write_varint(w, f->height);
+		write_varint(w, f->proposals);
+	}
+}
+
+static void write_profile(struct writer *w, const struct member_profile *p)
+{
+	write_varint(w, p->invited_by);
+	write_varint(w, p->removed_by);
+	write_varint(w, p->joined_ms);
+	write_u8(w, p->guardian_count);
+	write_u8(w, p->guardian_threshold);
+	for (uint32_t i = 0; i < p->guardian_count; i++)
+		write_varint(w, p->guardians[i]);
+	write_varint(w, p->quota_epoch);
+	for (size_t i = 0; i < MEMBER_QUOTAS; i++)
+		write_varint(w, p->used[i]);
+}
+
+void member_parts_write(struct writer *w, const struct accounts *a,
+			uint32_t account)
+{
+	unsigned parts = member_parts_of(&a->list[account]);
+
+	if (parts & MEMBER_PART_NAME) {
+		const char *name = directory_name(&a->names, account);
+
+		write_u8(w, (uint8_t)strlen(name));
+		write_bytes(w, name, strlen(name));
+	}
+	if (parts & MEMBER_PART_KEYS)
+		write_keys(w, a, account);
+	if (parts & MEMBER_PART_PROFILE)
+		write_profile(w, a->list[account].profile);
+}
+
+static void read_name(struct reader *r, struct accounts *a, uint32_t account)
+{
+	struct bytes name;
+
+	name.size = read_u8(r);
+	name.data = read_lend(r, name.size);
+	r->bad = r->bad || (name.size > 0 && name_check(name, NULL));
+	if (r->bad)
+		return;
+	directory_set(&a->names, account, name);
+	a->list[account].named = true;
+}
+
+static void read_keys(struct reader *r, struct accounts *a, uint32_t account)
+{
+	struct former_key last = {0};
+	uint8_t count = read_u8(r);
+
+	r->bad |= count > FORMER_KEYS_MAX;
+	for (uint8_t i = 0; i < count && !r->bad; i++) {
+		struct former_key f = {.account = account};
+		uint32_t holder;
+
+		read_copy(r, f.key.b, PUBLIC_KEY_BYTES);
+		f.height = read_varint(r);
+		f.proposals = (uint32_t)read_varint_max(r, UINT32_MAX);
+		r->bad |= f.height < last.height ||
+			  f.proposals < last.proposals ||
+			  (accounts_find(a, &holder, &f.key) &&
+			   holder != account);
+		if (!r->bad)
+			accounts_add_former(a, &f);
+		last = f;
+	}
+}
+
+static void read_profile(struct reader *r, struct member_profile *p)
+{
+	p->invited_by = (uint32_t)read_varint_max(r, UINT32_MAX);
+	p->removed_by = (uint32_t)read_varint_max(r, UINT32_MAX);
+	p->joined_ms = read_varint(r);
+	p->guardian_count = read_u8(r);
+	p->guardian_threshold = read_u8(r);
+	r->bad |= p->guardian_count > LIMIT_GUARDIANS ||
+		  p->guardian_threshold > p->guardian_count ||
+		  (p->guardian_threshold == 0 && p->guardian_count > 0);
+	for (uint32_t i = 0; i < p->guardian_count && !r->bad; i++)
+		p->guardians[i] =
+			(uint32_t)read_varint_max(r, LIMIT_ACCOUNTS - 1);
+	p->quota_epoch = (uint32_t)read_varint_max(r, UINT32_MAX);
+	for (size_t i = 0; i < MEMBER_QUOTAS; i++)
+		p->used[i] = (uint32_t)read_varint_max(r, UINT32_MAX);
+}
+
+void member_parts_read(struct reader *r, struct accounts *a, uint32_t account,
+		       unsigned parts)
+{
+	struct governance_account *x = &a->list[account];
+
+	if (parts & MEMBER_PART_NAME)
+		read_name(r, a, account);
+	if (parts & MEMBER_PART_KEYS)
+		read_keys(r, a, account);
+	if (parts & MEMBER_PART_PROFILE) {
+		x->profile = mem_alloc(sizeof(*x->profile));
+		read_profile(r, x->profile);
+	}
+	r->bad |= parts != member_parts_of(x);
+}

@@ -1,0 +1,200 @@
+/* An account as a member: its standing, what that lets it do and how often, and
+ * its guardians. */
+#include "base/arena.h"
+#include "governance/internal.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+bool governance_counts_heads(const struct governance *g)
+{
+	return governance_param_global(&g->params, PARAM_MEMBERS_EQUAL) != 0;
+}
+
+const struct member_profile *governance_profile(const struct governance *g,
+						uint32_t account)
+{
+	static const struct member_profile NONE;
+	const struct member_profile *p = g->accounts.list[account].profile;
+
+	return p ? p : &NONE;
+}
+
+struct member_profile *member_profile(struct governance *g, uint32_t account)
+{
+	struct governance_account *x = &g->accounts.list[account];
+
+	if (!x->profile)
+		x->profile = mem_alloc(sizeof(*x->profile));
+	return x->profile;
+}
+
+void member_tell(struct governance *g, uint32_t account, enum member_step step,
+		 uint32_t act)
+{
+	const struct governance_event event = {
+		.kind = EVENT_MEMBER,
+		.account = account,
+		.from = step,
+		.amount = act,
+	};
+
+	event_add(g, &event);
+}
+
+/* ---- Quotas ---- */
+
+enum err member_quota_check(const struct governance *g, uint32_t account,
+			    enum member_quota quota, uint32_t count,
+			    uint64_t max, struct err_text *text)
+{
+	static const char *const WHAT[MEMBER_QUOTAS] = {
+		[QUOTA_NAMES] = "new names",
+		[QUOTA_LONG_TEXTS] = "descriptions above 16 KiB",
+		[QUOTA_ACTS] = "acts of the register",
+		[QUOTA_INVITATIONS] = "invitations",
+	};
+	const struct member_profile *p = governance_profile(g, account);
+	uint64_t used =
+		p->quota_epoch == g->accounts.epoch ? p->used[quota] : 0;
+
+	if (used + count <= max)
+		return ERR_OK;
+	return err_set(text, ERR_MEMBER_RATE,
+		       "that would be %" PRIu64
+		       " %s in this epoch; the limit is %" PRIu64,
+		       used + count, WHAT[quota], max);
+}
+
+void member_quota_use(struct governance *g, uint32_t account,
+		      enum member_quota quota, uint32_t count)
+{
+	struct member_profile *p = member_profile(g, account);
+
+	if (p->quota_epoch != g->accounts.epoch)
+		memset(p->used, 0, sizeof(p->used));
+	p->quota_epoch = g->accounts.epoch;
+	p->used[quota] += count;
+	accounts_mark(&g->accounts, account);
+}
+
+/* ---- Standing ---- */
+
+enum member_state governance_member_state(const struct governance *g,
+					  uint32_t account)
+{
+	const struct governance_account *x = &g->accounts.list[account];
+
+	if (x->standing == MEMBER_INVITED &&
+	    register_act_of(g, x->profile->invited_by)->expires_ms <=
+		    g->advance.time_ms)
+		return MEMBER_EXPIRED;
+	if (x->standing == MEMBER_ACTIVE &&
+	    (x->excluded || (governance_counts_heads(g) && !x->eligible)))
+		return MEMBER_OUTSIDE;
+	return (enum member_state)x->standing;
+}
+
+void member_set_standing(struct governance *g, uint32_t account,
+			 enum member_state standing, uint32_t removed_by)
+{
+	uint64_t had = g->accounts.list[account].power.tokens, stake = had;
+
+	if (governance_counts_heads(g))
+		stake = standing == MEMBER_ACTIVE;
+	accounts_set_standing(&g->accounts, account, g->advance.height + 1,
+			      (uint8_t)standing, stake);
+	member_profile(g, account)->removed_by = removed_by;
+	g->stake = g->stake - had + stake;
+	g->globals_pending = true;
+}
+
+bool member_is_invitation(const struct governance *g, uint32_t account)
+{
+	uint8_t standing = g->accounts.list[account].standing;
+
+	return standing == MEMBER_INVITED || standing == MEMBER_WITHDRAWN;
+}
+
+enum err member_check_joined(const struct governance *g, uint32_t account,
+			     struct err_text *text)
+{
+	if (member_is_invitation(g, account))
+		return err_set(text, ERR_NOT_MEMBER,
+			       "the key is that of an invitation that nobody "
+			       "has accepted");
+	return ERR_OK;
+}
+
+enum err member_check_standing(const struct governance *g, uint32_t account,
+			       struct err_text *text)
+{
+	const struct governance_account *x = &g->accounts.list[account];
+
+	if (x->standing == MEMBER_EXCLUDED || x->standing == MEMBER_LEFT)
+		return err_set(
+			text, ERR_NOT_MEMBER,
+			"the membership ended with act %u of the register",
+			x->profile->removed_by);
+	return member_check_joined(g, account, text);
+}
+
+static bool moves_stake(const struct payload *p)
+{
+	return p->kind == PAYLOAD_TRANSFER || p->kind == PAYLOAD_WITHDRAW ||
+	       (p->kind == PAYLOAD_DELEGATE &&
+		p->delegate.kind == DELEGATION_LIMITED);
+}
+
+enum err member_check_signer(const struct governance *g, uint32_t account,
+			     const struct payload *p, struct err_text *text)
+{
+	if (member_is_invitation(g, account) && p->kind != PAYLOAD_ACCEPT)
+		return member_check_joined(g, account, text);
+	if (moves_stake(p) && governance_counts_heads(g))
+		return err_set(
+			text, ERR_EQUAL_VOTES,
+			"a member's vote cannot be sent away or divided");
+	if (p->kind == PAYLOAD_DELEGATE)
+		return member_check_standing(g, account, text);
+	if (p->kind == PAYLOAD_DECLARE)
+		return member_check_node_key(g, &g->accounts.list[account].key,
+					     text);
+	return ERR_OK;
+}
+
+/* ---- Guardians: SPEC members 4.3 ---- */
+
+enum err guardians_check(const struct governance *g, uint32_t account,
+			 const struct payload_guardians *p,
+			 struct err_text *text)
+{
+	for (uint32_t i = 0; i < p->keys.count; i++) {
+		uint32_t guardian;
+		enum err err = member_find_signing(g, &guardian,
+						   &p->keys.list[i], text);
+
+		if (!err)
+			err = member_check_standing(g, guardian, text);
+		if (err)
+			return err;
+		if (guardian == account)
+			return err_set(text, ERR_MALFORMED,
+				       "an account cannot be its own guardian");
+	}
+	return ERR_OK;
+}
+
+void guardians_apply(struct governance *g, uint32_t account,
+		     const struct payload_guardians *p)
+{
+	struct member_profile *profile = member_profile(g, account);
+
+	profile->guardian_count = (uint8_t)p->keys.count;
+	profile->guardian_threshold = (uint8_t)p->threshold;
+	for (uint32_t i = 0; i < p->keys.count; i++)
+		profile->guardians[i] =
+			accounts_index(&g->accounts, &p->keys.list[i]);
+	accounts_mark(&g->accounts, account);
+	member_tell(g, account, MEMBER_STEP_GUARDIANS, 0);
+}

@@ -1,0 +1,94 @@
+/* Who has which name, and who may take one. SPEC members 2. */
+#include "governance/internal.h"
+
+#include <string.h>
+
+/* An old genesis may give one name to any number of accounts. */
+#define NAMESAKES_MAX 256
+
+const char *governance_name(const struct governance *g, uint32_t account)
+{
+	return directory_name(&g->accounts.names, account);
+}
+
+static bool is_spelt(const char *held, struct bytes name)
+{
+	return strlen(held) == name.size &&
+	       memcmp(held, name.data, name.size) == 0;
+}
+
+/* SPEC members 2.4. */
+enum err governance_find_name(const struct governance *g, uint32_t *account,
+			      struct bytes name)
+{
+	const struct directory *d = &g->accounts.names;
+	uint32_t at = directory_first(d, name), count = 0, exact = 0;
+
+	if (at == NO_ACCOUNT)
+		return ERR_UNKNOWN_ACCOUNT;
+	*account = at;
+	for (; at != NO_ACCOUNT; at = directory_next(d, at)) {
+		if (++count > NAMESAKES_MAX)
+			return ERR_NAME_AMBIGUOUS;
+		if (is_spelt(directory_name(d, at), name)) {
+			*account = at;
+			exact++;
+		}
+	}
+	return count == 1 || exact == 1 ? ERR_OK : ERR_NAME_AMBIGUOUS;
+}
+
+void governance_found_name(struct governance *g, uint32_t account,
+			   const char *name, bool stored)
+{
+	directory_set(&g->accounts.names, account,
+		      (struct bytes){(const uint8_t *)name, strlen(name)});
+	if (stored && *name)
+		g->accounts.list[account].named = true;
+}
+
+enum err naming_check_free(const struct governance *g, uint32_t account,
+			   struct bytes name, struct err_text *text)
+{
+	const struct directory *d = &g->accounts.names;
+	enum err err = name_check(name, text);
+	uint32_t holder;
+
+	if (err)
+		return err;
+	holder = directory_first(d, name);
+	if (holder == account)
+		holder = directory_next(d, account);
+	if (holder != NO_ACCOUNT)
+		return err_set(text, ERR_NAME_TAKEN,
+			       "somebody is called \"%s\"",
+			       directory_name(d, holder));
+	return ERR_OK;
+}
+
+/* SPEC members 2.3. Nothing keeps anybody from removing a name. */
+enum err naming_check(const struct governance *g, uint32_t account,
+		      struct bytes name, struct err_text *text)
+{
+	uint64_t max =
+		governance_param_global(&g->params, PARAM_NAME_MAX_PER_EPOCH);
+	enum err err;
+
+	if (name.size == 0)
+		return ERR_OK;
+	err = member_check_standing(g, account, text);
+	if (!err)
+		err = naming_check_free(g, account, name, text);
+	return err ? err
+		   : member_quota_check(g, account, QUOTA_NAMES, 1, max, text);
+}
+
+void naming_apply(struct governance *g, uint32_t account, struct bytes name)
+{
+	directory_set(&g->accounts.names, account, name);
+	g->accounts.list[account].named = true;
+	accounts_mark(&g->accounts, account);
+	if (name.size > 0)
+		member_quota_use(g, account, QUOTA_NAMES, 1);
+	member_tell(g, account, MEMBER_STEP_NAMED, 0);
+}

@@ -1,0 +1,232 @@
+/* The transactions that propose, approve and stop acts. SPEC members 3.3. */
+#include "base/arena.h"
+#include "governance/internal.h"
+#include "governance/members/records.h"
+
+/* Anybody can be made a guardian, and acts stay on record. */
+#define GUARDIAN_ACTS_PER_EPOCH 4
+
+/* The act as it would be, for register_add or register_act_fini. */
+static struct register_act draft_act(const struct governance *g,
+				     const struct governance_context *ctx,
+				     const struct payload_register_act *p)
+{
+	uint64_t lasts_ms =
+		governance_param_global(&g->params, PARAM_INVITATION_EXPIRY_MS);
+	struct register_act a = {
+		.kind = (enum register_kind)p->kind,
+		.state = REGISTER_OPEN,
+		.author = ctx->account,
+		.nonce = ctx->nonce,
+		.created_ms = ctx->time_ms,
+		.approval_count = 1,
+		.approvals = {ctx->account},
+		.count = p->keys.count,
+		.first_account = NO_ACCOUNT,
+		.member = NO_ACCOUNT,
+	};
+
+	register_act_keep(&a, p->ground, p->keys.list);
+	if (a.kind == REGISTER_INVITE)
+		a.expires_ms = p->expires_ms
+				       ? p->expires_ms
+				       : later(expected_ms(ctx), lasts_ms);
+	if (!register_kind_has_keys(a.kind))
+		a.member = accounts_index(&g->accounts, &p->member);
+	if (a.kind == REGISTER_REPLACE) {
+		a.old_key = p->member;
+		a.new_key = p->key;
+	}
+	return a;
+}
+
+/* A second exclusion would get around the stay of the first. Replacements may
+ * be several, or one guardian could block the others. */
+static enum err check_room(const struct governance *g,
+			   const struct register_act *a, struct err_text *text)
+{
+	const struct register_act *other = register_act_of(
+		g, governance_profile(g, a->member)->last_pending);
+	uint32_t count = 0;
+
+	for (; other; other = register_act_of(g, other->previous_pending)) {
+		if (other->kind == a->kind &&
+		    (a->kind == REGISTER_EXCLUDE || other->author == a->author))
+			return err_set(
+				text, ERR_TOO_MANY_OPEN,
+				"act %u about this member is still pending",
+				other->number);
+		count++;
+	}
+	if (count >= LIMIT_GUARDIANS && !governance_is_registrar(g, a->author))
+		return err_set(text, ERR_TOO_MANY_OPEN,
+			       "%u acts about this member are pending", count);
+	return ERR_OK;
+}
+
+static enum err check_pace(const struct governance *g,
+			   const struct register_act *a, struct err_text *text)
+{
+	uint64_t acts = governance_param_global(&g->params,
+						PARAM_REGISTER_MAX_PER_EPOCH);
+	uint64_t invitations = governance_param_global(
+		&g->params, PARAM_INVITATION_MAX_PER_EPOCH);
+	enum err err;
+
+	if (!governance_is_registrar(g, a->author))
+		acts = GUARDIAN_ACTS_PER_EPOCH;
+	err = member_quota_check(g, a->author, QUOTA_ACTS, 1, acts, text);
+	if (err || a->kind != REGISTER_INVITE)
+		return err;
+	return member_quota_check(g, a->author, QUOTA_INVITATIONS, a->count,
+				  invitations, text);
+}
+
+enum err register_act_check(const struct governance *g,
+			    const struct governance_context *ctx,
+			    const struct payload_register_act *p,
+			    struct err_text *text)
+{
+	struct register_act a;
+	uint32_t member;
+	enum err err;
+
+	if (!register_kind_has_keys(p->kind) &&
+	    !accounts_find(&g->accounts, &member, &p->member))
+		return err_set(text, ERR_UNKNOWN_ACCOUNT,
+			       "the member has no account");
+	a = draft_act(g, ctx, p);
+	err = register_check_say(g, &a, ctx->account, text);
+	if (!err)
+		err = register_effect_of(&a)->check(g, &a, expected_ms(ctx),
+						    text);
+	if (!err && a.member != NO_ACCOUNT)
+		err = check_room(g, &a, text);
+	if (!err)
+		err = check_pace(g, &a, text);
+	register_act_fini(&a);
+	return err;
+}
+
+void register_act_apply(struct governance *g,
+			const struct governance_context *ctx,
+			const struct payload_register_act *p)
+{
+	const struct register_act draft = draft_act(g, ctx, p);
+	struct register_act *a = register_add(g, &draft);
+	uint64_t expiry_ms =
+		governance_param_global(&g->params, PARAM_REGISTER_EXPIRY_MS);
+
+	if (!g->roll.begun)
+		registrars_changed(g);
+	g->globals_pending = true;
+	member_quota_use(g, a->author, QUOTA_ACTS, 1);
+	if (a->kind == REGISTER_INVITE)
+		member_quota_use(g, a->author, QUOTA_INVITATIONS, a->count);
+	register_become(g, a, REGISTER_OPEN, later(ctx->time_ms, expiry_ms));
+	register_consider(g, a);
+}
+
+/* ---- Leaving ---- */
+
+enum err resign_check(const struct governance *g,
+		      const struct governance_context *ctx,
+		      struct err_text *text)
+{
+	const struct register_act a = {.kind = REGISTER_LEAVE,
+				       .member = ctx->account};
+
+	return REMOVE_EFFECT.check(g, &a, ctx->time_ms, text);
+}
+
+void resign_apply(struct governance *g, const struct governance_context *ctx)
+{
+	const struct payload_register_act leave = {
+		.kind = REGISTER_LEAVE,
+		.member = g->accounts.list[ctx->account].key,
+	};
+
+	register_act_apply(g, ctx, &leave);
+}
+
+/* ---- Approving and objecting ---- */
+
+static enum err refuse_state(const struct register_act *a,
+			     struct err_text *text)
+{
+	return err_set(text, ERR_WRONG_STATE, "act %u is %s", a->number,
+		       register_state_name(a->state));
+}
+
+enum err register_approve_check(const struct governance *g, uint32_t account,
+				uint32_t number, struct err_text *text)
+{
+	const struct register_act *a = register_act_of(g, number);
+	enum err err;
+
+	if (!a)
+		return err_set(text, ERR_UNKNOWN_ACT, "act %u of the register",
+			       number);
+	err = register_check_say(g, a, account, text);
+	if (err)
+		return err;
+	if (a->state != REGISTER_OPEN)
+		return refuse_state(a, text);
+	for (uint32_t i = 0; i < a->approval_count; i++)
+		if (a->approvals[i] == account)
+			return err_set(text, ERR_WRONG_STATE,
+				       "the account has approved act %u",
+				       number);
+	if (a->approval_count == REGISTER_APPROVALS)
+		return err_set(text, ERR_WRONG_STATE,
+			       "act %u has been approved %u times", number,
+			       REGISTER_APPROVALS);
+	return ERR_OK;
+}
+
+bool governance_may_approve(const struct governance *g,
+			    const struct register_act *a, uint32_t account)
+{
+	return register_approve_check(g, account, a->number, NULL) == ERR_OK;
+}
+
+void register_approve_apply(struct governance *g, uint32_t account,
+			    uint32_t number)
+{
+	struct register_act *a = register_act_of(g, number);
+
+	a->approvals[a->approval_count++] = account;
+	pending_register(g, number);
+	register_consider(g, a);
+}
+
+static bool replaces_key_of(const struct register_act *a, uint32_t account)
+{
+	return a->kind == REGISTER_REPLACE && a->member == account;
+}
+
+enum err register_object_check(const struct governance *g, uint32_t account,
+			       uint32_t number, struct err_text *text)
+{
+	const struct register_act *a = register_act_of(g, number);
+
+	if (!a)
+		return err_set(text, ERR_UNKNOWN_ACT, "act %u of the register",
+			       number);
+	if (!replaces_key_of(a, account) && a->author != account)
+		return err_set(text, ERR_UNAUTHORISED,
+			       "an act is stopped by its author, or by the key "
+			       "that it would replace; others can appeal");
+	return register_act_is_pending(a) ? ERR_OK : refuse_state(a, text);
+}
+
+void register_object_apply(struct governance *g, uint32_t account,
+			   uint32_t number)
+{
+	struct register_act *a = register_act_of(g, number);
+
+	register_become(g, a,
+			replaces_key_of(a, account) ? REGISTER_OBJECTED
+						    : REGISTER_RETRACTED,
+			g->advance.time_ms);
+}
