@@ -97,6 +97,16 @@ static void council_words(char *out, const struct action_council *c)
 			 c->count, c->threshold, c->threshold_delayed);
 }
 
+static void registrars_words(char *out, const struct action_registrars *r)
+{
+	if (r->members.count == 0)
+		snprintf(out, ACTION_WORDS_BYTES, "have no registrars");
+	else
+		snprintf(out, ACTION_WORDS_BYTES,
+			 "name the registrars: %u of %u must approve an act",
+			 r->threshold, r->members.count);
+}
+
 static void upgrade_words(char *out, const struct action_upgrade *u)
 {
 	char build[2 * HASH_BYTES + 1];
@@ -164,6 +174,13 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 	case ACTION_COUNCIL:
 		council_words(out, &a->council);
 		return;
+	case ACTION_REGISTRARS:
+		registrars_words(out, &a->registrars);
+		return;
+	case ACTION_APPEAL:
+		snprintf(out, ACTION_WORDS_BYTES,
+			 "overturn act #%u of the register", a->appeal.act);
+		return;
 	case ACTION_UPGRADE:
 		upgrade_words(out, &a->upgrade);
 		return;
@@ -184,6 +201,15 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 
 /* ---- JSON ---- */
 
+json_t *keys_value(struct key_list keys)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < keys.count; i++)
+		json_push(list, json_key(&keys.list[i]));
+	return list;
+}
+
 static void put_reputation(json_t *o, const struct action_reputation *r)
 {
 	const char *kind = contribution_name(r->kind);
@@ -196,11 +222,8 @@ static void put_reputation(json_t *o, const struct action_reputation *r)
 
 static void put_council(json_t *o, const struct action_council *c)
 {
-	json_t *members = json_array();
-
-	for (uint32_t i = 0; i < c->count; i++)
-		json_push(members, json_key(&c->members[i]));
-	json_put(o, "members", members);
+	json_put(o, "members",
+		 keys_value((struct key_list){c->members, c->count}));
 	json_put(o, "threshold", json_count(c->threshold));
 	json_put(o, "threshold_delayed", json_count(c->threshold_delayed));
 }
@@ -248,6 +271,13 @@ static void put_action(json_t *o, const struct action *a)
 		break;
 	case ACTION_COUNCIL:
 		put_council(o, &a->council);
+		break;
+	case ACTION_REGISTRARS:
+		json_put(o, "members", keys_value(a->registrars.members));
+		json_put(o, "threshold", json_count(a->registrars.threshold));
+		break;
+	case ACTION_APPEAL:
+		json_put(o, "act", json_count(a->appeal.act));
 		break;
 	case ACTION_UPGRADE:
 		json_put(o, "version", json_count(a->upgrade.version));

@@ -8,6 +8,7 @@
 /* {"kind":"parameter","key":…,"value":…,"words":"set … to …"} */
 json_t *action_value(const struct action *a);
 json_t *actions_value(const struct action_list *actions);
+json_t *keys_value(struct key_list keys);
 
 /* One line; keys in hex, tokens and points with their decimals. Cut to fit. */
 #define ACTION_WORDS_BYTES 512

@@ -4,6 +4,7 @@
 #include "admin/json.h"
 #include "base/hex.h"
 #include "cli/ids.h"
+#include "cli/payload.h"
 #include "cli/sign.h"
 #include "base/nearest.h"
 
@@ -218,38 +219,36 @@ static enum err read_validators(struct spec *s, struct action *a)
 	return e;
 }
 
-static int by_bytes(const void *a, const void *b)
-{
-	return memcmp(a, b, PUBLIC_KEY_BYTES);
-}
+_Static_assert(LIMIT_COUNCIL == LIMIT_REGISTRARS, "one reader serves both");
 
-static enum err read_members(struct spec *s, struct action_council *c,
-			     char *list)
+static enum err read_members(struct spec *s, struct key_list *out, char *list)
 {
 	struct public_key *members =
 		arena_alloc(s->arena, LIMIT_COUNCIL * sizeof(*members));
 	char *rest = list, *word;
+	uint32_t count = 0;
 
 	if (!members)
 		return ERR_NO_MEMORY;
+	if (out->count > 0)
+		return bad(s, "members twice, from", list);
 	while ((word = next_word(&rest, ",")) != NULL) {
 		enum err e;
 
-		if (c->count == LIMIT_COUNCIL)
+		if (count == LIMIT_COUNCIL)
 			return bad(s, "more than 32 members, from", word);
-		e = take_account(s, word, &members[c->count]);
+		e = take_account(s, word, &members[count++]);
 		if (e)
 			return e;
-		c->count++;
 	}
-	qsort(members, c->count, sizeof(*members), by_bytes);
-	c->members = members;
+	*out = payload_key_list(members, count);
 	return ERR_OK;
 }
 
 /* Without `delayed`, more than half may act with a delay. */
 static enum err read_council(struct spec *s, struct action *a)
 {
+	struct key_list members = {NULL, 0};
 	uint64_t at_once = 0, delayed = 0;
 	enum err e = ERR_OK;
 
@@ -262,21 +261,53 @@ static enum err read_council(struct spec *s, struct action *a)
 			e = take_number(s, word + 10, LIMIT_COUNCIL, &at_once);
 		else if (strncmp(word, "delayed=", 8) == 0)
 			e = take_number(s, word + 8, LIMIT_COUNCIL, &delayed);
-		else if (a->council.count > 0)
-			e = bad(s, "members twice, from", word);
 		else
-			e = read_members(s, &a->council, word);
+			e = read_members(s, &members, word);
 	}
 	if (e)
 		return e;
 	if (at_once == 0)
 		return bad(s, "no threshold=N in", s->words[1]);
+	a->council.members = members.list;
+	a->council.count = members.count;
 	if (delayed == 0)
 		delayed = a->council.count / 2 + 1;
 	a->council.threshold = (uint32_t)at_once;
 	a->council.threshold_delayed =
 		(uint32_t)(delayed < at_once ? delayed : at_once);
 	return ERR_OK;
+}
+
+static enum err read_registrars(struct spec *s, struct action *a)
+{
+	uint64_t threshold = 0;
+	enum err e = ERR_OK;
+
+	if (s->count == 2 && strcmp(s->words[1], "none") == 0)
+		return ERR_OK;
+	for (int i = 1; !e && i < s->count; i++) {
+		char *word = s->words[i];
+
+		if (strncmp(word, "threshold=", 10) == 0)
+			e = take_number(s, word + 10, LIMIT_REGISTRARS,
+					&threshold);
+		else
+			e = read_members(s, &a->registrars.members, word);
+	}
+	if (!e && threshold == 0)
+		return bad(s, "no threshold=N in", s->words[1]);
+	a->registrars.threshold = (uint32_t)threshold;
+	return e;
+}
+
+static enum err read_appeal(struct spec *s, struct action *a)
+{
+	uint64_t number;
+	enum err e = take_number(s, s->words[1], UINT32_MAX, &number);
+
+	if (!e)
+		a->appeal.act = (uint32_t)number;
+	return e;
 }
 
 static enum err read_upgrade(struct spec *s, struct action *a)
@@ -394,6 +425,10 @@ static const struct {
 	{ACTION_COUNCIL, 2, 4,
 	 "council threshold=N [delayed=M] KEY,KEY,…, or council none",
 	 read_council},
+	{ACTION_REGISTRARS, 2, 3,
+	 "registrars threshold=N KEY,\"A NAME\",…, or registrars none",
+	 read_registrars},
+	{ACTION_APPEAL, 2, 2, "appeal ACT", read_appeal},
 	{ACTION_UPGRADE, 4, 4, "upgrade VERSION BUILD HEIGHT", read_upgrade},
 	{ACTION_TRANSFER, 5, 5,
 	 "transfer CHAIN TOKEN|coin TO AMOUNT, in least units: 1.5e18",
@@ -442,7 +477,8 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 		return err_set(s->text, ERR_USAGE,
 			       "--action '%.40s': an action is text, "
 			       "parameter, reputation, validators, council, "
-			       "upgrade, transfer, call or override",
+			       "registrars, appeal, upgrade, transfer, call or "
+			       "override",
 			       spec);
 	return read_kind(s, out);
 }

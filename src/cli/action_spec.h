@@ -5,11 +5,14 @@
  *	reputation KEY|PUBKEY CONTRIBUTION POINTS
  *	validators add NODE WEIGHT | remove NODE
  *	council threshold=N [delayed=M] KEY,… | none
+ *	registrars threshold=N KEY,… | none
+ *	appeal ACT
  *	upgrade VERSION BUILD HEIGHT
  *	transfer CHAIN TOKEN|coin TO AMOUNT
  *	call CHAIN TARGET DATA gas=N code=HASH [value=N]
  *[implementation=ADDRESS] override NUMBER
  *
+ * A name with blanks or commas stands in double quotes.
  * What it cannot read it explains, with the form that it would take. */
 #ifndef BCAI_CLI_ACTION_SPEC_H
 #define BCAI_CLI_ACTION_SPEC_H

@@ -3,14 +3,52 @@
 #include "admin/action_json.h"
 #include "base/hex.h"
 #include "cli/render.h"
+#include "governance/members/members.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
+
+static int by_key(const void *a, const void *b)
+{
+	return public_key_compare(a, b);
+}
+
+struct key_list payload_key_list(struct public_key *keys, uint32_t count)
+{
+	qsort(keys, count, sizeof(*keys), by_key);
+	return (struct key_list){keys, count};
+}
 
 /* --- In words --- */
 
 static void tell_bytes(FILE *out, struct bytes text)
 {
 	fprintf(out, "%.*s", (int)text.size, (const char *)text.data);
+}
+
+static void tell_key(FILE *out, const struct public_key *key)
+{
+	char digits[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(digits, key->b, PUBLIC_KEY_BYTES);
+	fputs(digits, out);
+}
+
+static void tell_keys(FILE *out, struct key_list keys)
+{
+	for (uint32_t i = 0; i < keys.count; i++) {
+		fputs("     ", out);
+		tell_key(out, &keys.list[i]);
+		fputc('\n', out);
+	}
+}
+
+static void tell_dates(FILE *out, uint64_t starts_ms, uint64_t ends_ms)
+{
+	if (starts_ms)
+		fprintf(out, "  voting opens %s\n", show_time(starts_ms));
+	if (ends_ms)
+		fprintf(out, "  voting closes %s\n", show_time(ends_ms));
 }
 
 static void tell_actions(FILE *out, const struct action_list *actions)
@@ -20,6 +58,8 @@ static void tell_actions(FILE *out, const struct action_list *actions)
 	for (uint32_t i = 0; i < actions->count; i++) {
 		action_words(words, &actions->list[i]);
 		fprintf(out, "  %u. %s\n", i + 1, words);
+		if (actions->list[i].kind == ACTION_REGISTRARS)
+			tell_keys(out, actions->list[i].registrars.members);
 	}
 }
 
@@ -31,20 +71,18 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 
 		fprintf(out, "vote %s on proposal #%" PRIu32,
 			choice ? choice : "?", b->proposal);
+		if (b->has_id) {
+			char id[HASH_HEX_BYTES];
+
+			hash_hex(id, &b->id);
+			fprintf(out, " with id %s", id);
+		}
 		if (b->reason.size > 0) {
 			fputs(", saying: ", out);
 			tell_bytes(out, b->reason);
 		}
 		fputc('\n', out);
 	}
-}
-
-static void tell_key(FILE *out, const struct public_key *key)
-{
-	char digits[2 * PUBLIC_KEY_BYTES + 1];
-
-	hex_encode(digits, key->b, PUBLIC_KEY_BYTES);
-	fputs(digits, out);
 }
 
 static void tell_tokens(FILE *out, uint64_t micro)
@@ -179,6 +217,79 @@ static void tell_validator(FILE *out, const struct payload *p)
 	fputc('\n', out);
 }
 
+static void tell_register_act(FILE *out, const struct payload_register_act *a)
+{
+	if (a->kind == REGISTER_REPLACE) {
+		fputs("replace the key ", out);
+		tell_key(out, &a->member);
+		fputs(" with ", out);
+		tell_key(out, &a->key);
+	} else if (a->kind == REGISTER_EXCLUDE) {
+		fputs("exclude ", out);
+		tell_key(out, &a->member);
+	} else if (a->kind == REGISTER_INVITE || a->kind == REGISTER_WITHDRAW) {
+		fprintf(out, "%s %s",
+			a->kind == REGISTER_INVITE ? "make" : "withdraw",
+			show_some(a->keys.count, "invitation"));
+	} else {
+		fputs("propose an unknown act of the register", out);
+	}
+	if (a->expires_ms)
+		fprintf(out, ", valid until %s", show_time(a->expires_ms));
+	if (a->ground.size > 0) {
+		fputs(", saying: ", out);
+		tell_bytes(out, a->ground);
+	}
+	fputc('\n', out);
+}
+
+static void tell_name(FILE *out, struct bytes name)
+{
+	if (name.size == 0) {
+		fputs("have no name on record\n", out);
+		return;
+	}
+	fputs("take the name \"", out);
+	tell_bytes(out, name);
+	fputs("\"\n", out);
+}
+
+static void tell_guardians(FILE *out, const struct payload_guardians *g)
+{
+	if (g->keys.count == 0)
+		fputs("have no guardians\n", out);
+	else
+		fprintf(out,
+			"let %" PRIu32
+			" of these guardians replace this key:\n",
+			g->threshold);
+	tell_keys(out, g->keys);
+}
+
+static void tell_members(FILE *out, const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SET_NAME) {
+		tell_name(out, p->set_name.name);
+	} else if (p->kind == PAYLOAD_ACCEPT) {
+		fputs("join with the key ", out);
+		tell_key(out, &p->accept.key);
+		fputs(", and ", out);
+		tell_name(out, p->accept.name);
+	} else if (p->kind == PAYLOAD_GUARDIANS) {
+		tell_guardians(out, &p->guardians);
+	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
+		tell_register_act(out, &p->register_act);
+	} else if (p->kind == PAYLOAD_REGISTER_APPROVE) {
+		fprintf(out, "approve act #%" PRIu32 " of the register\n",
+			p->register_approve.act);
+	} else if (p->kind == PAYLOAD_REGISTER_OBJECT) {
+		fprintf(out, "stop act #%" PRIu32 " of the register\n",
+			p->register_object.act);
+	} else {
+		fputs("give up the membership\n", out);
+	}
+}
+
 void payload_tell(FILE *out, const struct payload *p)
 {
 	const char *type;
@@ -192,6 +303,7 @@ void payload_tell(FILE *out, const struct payload *p)
 		tell_bytes(out, p->submit.title);
 		fputs("\"\n", out);
 		tell_actions(out, &p->submit.actions);
+		tell_dates(out, p->submit.starts_ms, p->submit.ends_ms);
 		break;
 	case PAYLOAD_PUBLISH:
 		fprintf(out, "publish proposal #%" PRIu32 "\n",
@@ -203,6 +315,7 @@ void payload_tell(FILE *out, const struct payload *p)
 		tell_bytes(out, p->amend.title);
 		fputs("\"\n", out);
 		tell_actions(out, &p->amend.actions);
+		tell_dates(out, p->amend.starts_ms, p->amend.ends_ms);
 		break;
 	case PAYLOAD_CANCEL:
 		fprintf(out, "cancel proposal #%" PRIu32 "\n",
@@ -250,6 +363,15 @@ void payload_tell(FILE *out, const struct payload *p)
 	case PAYLOAD_EVIDENCE:
 		tell_validator(out, p);
 		break;
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		tell_members(out, p);
+		break;
 	}
 }
 
@@ -273,6 +395,8 @@ static json_t *ballots_value(const struct payload_vote *vote)
 		json_put(row, "choice",
 			 choice ? json_string(choice) : json_count(b->choice));
 		json_put(row, "reason", bytes_text(b->reason));
+		if (b->has_id)
+			json_put(row, "id", json_hash(&b->id));
 		json_push(list, row);
 	}
 	return list;
@@ -369,6 +493,54 @@ static void put_owner(json_t *o, const struct public_key *owner)
 						  : json_key(owner));
 }
 
+static void put_date(json_t *o, const char *name, uint64_t ms)
+{
+	json_put(o, name, ms ? json_u64(ms) : json_null());
+}
+
+static void put_register_act(json_t *o, const struct payload_register_act *a)
+{
+	const char *kind = register_kind_name(a->kind);
+
+	json_put(o, "of", kind ? json_string(kind) : json_count(a->kind));
+	if (a->kind == REGISTER_INVITE || a->kind == REGISTER_WITHDRAW)
+		json_put(o, "keys", keys_value(a->keys));
+	else
+		json_put(o, "member", json_key(&a->member));
+	if (a->kind == REGISTER_INVITE)
+		put_date(o, "expires_ms", a->expires_ms);
+	if (a->kind == REGISTER_REPLACE)
+		json_put(o, "new_key", json_key(&a->key));
+	json_put(o, "ground", bytes_text(a->ground));
+}
+
+static void put_members(json_t *o, const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SET_NAME) {
+		json_put(o, "kind", json_string("members name"));
+		json_put(o, "new_name", bytes_text(p->set_name.name));
+	} else if (p->kind == PAYLOAD_ACCEPT) {
+		json_put(o, "kind", json_string("members accept"));
+		json_put(o, "new_key", json_key(&p->accept.key));
+		json_put(o, "new_name", bytes_text(p->accept.name));
+	} else if (p->kind == PAYLOAD_GUARDIANS) {
+		json_put(o, "kind", json_string("members guardians"));
+		json_put(o, "guardians", keys_value(p->guardians.keys));
+		json_put(o, "threshold", json_count(p->guardians.threshold));
+	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
+		json_put(o, "kind", json_string("register act"));
+		put_register_act(o, &p->register_act);
+	} else if (p->kind == PAYLOAD_REGISTER_APPROVE) {
+		json_put(o, "kind", json_string("members approve"));
+		json_put(o, "act", json_count(p->register_approve.act));
+	} else if (p->kind == PAYLOAD_REGISTER_OBJECT) {
+		json_put(o, "kind", json_string("members object"));
+		json_put(o, "act", json_count(p->register_object.act));
+	} else {
+		json_put(o, "kind", json_string("members leave"));
+	}
+}
+
 void payload_put(json_t *o, const struct payload *p)
 {
 	const char *type;
@@ -383,6 +555,8 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "title", bytes_text(p->submit.title));
 		json_put(o, "description", bytes_text(p->submit.description));
 		json_put(o, "actions", actions_value(&p->submit.actions));
+		put_date(o, "starts_ms", p->submit.starts_ms);
+		put_date(o, "ends_ms", p->submit.ends_ms);
 		break;
 	case PAYLOAD_PUBLISH:
 		json_put(o, "kind", json_string("proposal publish"));
@@ -394,6 +568,8 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "title", bytes_text(p->amend.title));
 		json_put(o, "description", bytes_text(p->amend.description));
 		json_put(o, "actions", actions_value(&p->amend.actions));
+		put_date(o, "starts_ms", p->amend.starts_ms);
+		put_date(o, "ends_ms", p->amend.ends_ms);
 		break;
 	case PAYLOAD_CANCEL:
 		json_put(o, "kind", json_string("proposal cancel"));
@@ -456,6 +632,15 @@ void payload_put(json_t *o, const struct payload *p)
 		break;
 	case PAYLOAD_EVIDENCE:
 		json_put(o, "kind", json_string("evidence"));
+		break;
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		put_members(o, p);
 		break;
 	}
 }

@@ -17,4 +17,7 @@ void payload_tell(FILE *out, const struct payload *p);
 /* The members that say what it does: "kind", then what the kind has. */
 void payload_put(json_t *o, const struct payload *p);
 
+/* Sort the keys, as every list in a payload must be. */
+struct key_list payload_key_list(struct public_key *keys, uint32_t count);
+
 #endif
