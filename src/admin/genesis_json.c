@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/files.h"
 #include "base/hex.h"
+#include "base/text.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -475,7 +476,7 @@ static void read_genesis(struct parser *p, struct genesis *g)
 		fail(p, "something behind the end");
 }
 
-enum err genesis_json_parse(struct genesis *g, struct bytes json,
+static enum err parse_plain(struct genesis *g, struct bytes json,
 			    const char *origin, struct err_text *text)
 {
 	struct err_text why;
@@ -490,6 +491,23 @@ enum err genesis_json_parse(struct genesis *g, struct bytes json,
 	if (err)
 		return err_set(text, err, "%s: %.200s", origin, why.text);
 	return ERR_OK;
+}
+
+enum err genesis_json_parse(struct genesis *g, struct bytes json,
+			    const char *origin, struct err_text *text)
+{
+	char *plain;
+	enum err err;
+
+	if (text_is_plain(json))
+		return parse_plain(g, json, origin, text);
+	if (text_decode(&plain, json, origin, NULL, text))
+		return ERR_GENESIS;
+	err = parse_plain(g,
+			  (struct bytes){(const uint8_t *)plain, strlen(plain)},
+			  origin, text);
+	free(plain);
+	return err;
 }
 
 enum err genesis_json_read(struct genesis *g, const char *path,

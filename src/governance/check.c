@@ -434,6 +434,19 @@ static enum err check_payload(const struct governance *g,
 		       (unsigned)payload->kind);
 }
 
+enum err governance_check_version(const struct governance *g, uint64_t height,
+				  const struct payload *payload,
+				  struct err_text *text)
+{
+	if (payload_since(payload) > governance_protocol(g, height))
+		return err_set(text, ERR_MALFORMED,
+			       "payload %u, or something in it, needs version "
+			       "%u of the protocol; the network has version %u",
+			       (unsigned)payload->kind, payload_since(payload),
+			       governance_protocol(g, height));
+	return ERR_OK;
+}
+
 enum err governance_check(const struct governance *g,
 			  const struct governance_context *ctx,
 			  const struct payload *payload, struct err_text *text)
@@ -442,13 +455,9 @@ enum err governance_check(const struct governance *g,
 
 	assert(ctx->account < g->accounts.count);
 	assert(ctx->time_ms > 0);
-	if (payload_since(payload) > governance_protocol(g, ctx->height))
-		return err_set(text, ERR_MALFORMED,
-			       "payload %u, or something in it, needs version "
-			       "%u of the protocol; the network has version %u",
-			       (unsigned)payload->kind, payload_since(payload),
-			       governance_protocol(g, ctx->height));
-	err = member_check_form(payload, text);
+	err = governance_check_version(g, ctx->height, payload, text);
+	if (!err)
+		err = member_check_form(payload, text);
 	if (!err)
 		err = member_check_signer(g, ctx->account, payload, text);
 	return err ? err : check_payload(g, ctx, payload, text);

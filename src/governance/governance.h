@@ -160,6 +160,12 @@ enum err governance_check(const struct governance *g,
 			  const struct payload *payload,
 			  struct err_text *text) MUST_USE;
 
+/* The first of those checks alone. ERR_MALFORMED: the payload needs a later
+ * version than the block of that height has. */
+enum err governance_check_version(const struct governance *g, uint64_t height,
+				  const struct payload *payload,
+				  struct err_text *text) MUST_USE;
+
 /* Check, then do it: all or nothing. `number` (may be NULL) gets the proposal
  * it created or acted upon, 0 for a vote. Errors as of governance_check;
  * nothing changed then. The payload is borrowed for the call only. */

@@ -519,7 +519,11 @@ enum err ledger_admit(const struct ledger *l, uint32_t *account,
 			       "valid until %llu, now %llu",
 			       (unsigned long long)tx->valid_until_ms,
 			       (unsigned long long)later);
-	err = find_signer(l, &ctx, tx, text);
+	/* Before the nonce: a node may seal what seems to come again. */
+	err = governance_check_version(l->governance, ctx.height, &tx->payload,
+				       text);
+	if (!err)
+		err = find_signer(l, &ctx, tx, text);
 	if (err)
 		return err;
 	if (account)

@@ -19,6 +19,12 @@
 #define SLOT_RETRY_MS 1000u
 #define SLOT_TEXT     "another transaction of the account with this nonce waits"
 
+/* Long descriptions pass a node one by one, each a pause behind the end of the
+ * last. So ballots never queue behind many, and each meets a state that has
+ * counted those before it. */
+#define LONG_PAUSE_MS 250u
+#define LONG_TEXT     "another long description is on its way"
+
 enum pooled_state { POOLED_CHECKING, POOLED_READY, POOLED_SENT };
 
 struct waiter {
@@ -42,6 +48,7 @@ struct pooled {
 	struct tx_way way;
 	uint64_t batch; /* it was popped into; 0: none yet */
 	bool accepting; /* in that list */
+	bool is_long;
 	struct slot slot;
 	size_t expiry;		       /* place in the heap */
 	struct pooled *prev, *next;    /* in `ready` or `sent` */
@@ -72,6 +79,7 @@ struct txpool {
 	size_t expiring_room;
 	struct quotas quotas;
 	struct check_job *filling;
+	uint64_t next_long_ms; /* UINT64_MAX while one is on its way */
 };
 
 static size_t cost_of(const struct pooled *p)
@@ -196,6 +204,8 @@ static void forget(struct txpool *pool, struct pooled *p, bool counts)
 	no_longer_accepting(pool, p);
 	if (p->state != POOLED_CHECKING)
 		HASH_DELETE(by_slot, pool->by_slot, p);
+	if (p->state != POOLED_CHECKING && p->is_long)
+		pool->next_long_ms = clock_mono_ms() + LONG_PAUSE_MS;
 	expiry_remove(pool, p);
 	HASH_DEL(pool->by_id, p);
 	pool->bytes -= cost_of(p);
@@ -276,6 +286,8 @@ static void queue(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 static void now_ready(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 {
 	HASH_ADD(by_slot, pool->by_slot, slot, sizeof(p->slot), p);
+	if (p->is_long)
+		pool->next_long_ms = UINT64_MAX;
 	queue(pool, p, now_ms);
 }
 
@@ -295,6 +307,10 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 					      .refused = ERR_RATE_LIMITED,
 					      .retry_after_ms = SLOT_RETRY_MS,
 					      .text = SLOT_TEXT};
+	const struct txpool_outcome busy = {.id = p->tx.id,
+					    .refused = ERR_BUSY,
+					    .retry_after_ms = LONG_PAUSE_MS,
+					    .text = LONG_TEXT};
 
 	if (p->decided)
 		refused_at_last(pool, p, p->decided);
@@ -302,6 +318,8 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 		refused_at_last(pool, p, &bad);
 	else if (is_slot_taken(pool, &p->slot))
 		refused_at_last(pool, p, &second);
+	else if (p->is_long && now_ms < pool->next_long_ms)
+		refused_at_last(pool, p, &busy);
 	else
 		now_ready(pool, p, now_ms);
 }
@@ -425,6 +443,7 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	memcpy(p->raw, tx->raw.data, tx->raw.size);
 	p->tx = *tx;
 	p->tx.raw.data = p->raw;
+	p->is_long = payload_is_long(&tx->payload);
 	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
 	p->since_ms = clock_mono_ms();
