@@ -23,6 +23,7 @@ man_MANS =
 include src/base/Makefile.inc
 include src/crypto/Makefile.inc
 include src/governance/Makefile.inc
+include src/governance/members/Makefile.inc
 include src/chain/Makefile.inc
 include consensus/Makefile.inc
 include src/ledger/Makefile.inc

@@ -19,12 +19,13 @@ libpb_a_CFLAGS = $(AM_CFLAGS) $(PROTOBUF_C_CFLAGS) -w
 noinst_LIBRARIES += libproto.a
 libproto_a_SOURCES = proto/codec_action.c proto/codec_action.h \
 	proto/codec_chain.c proto/codec_chain.h proto/codec_tx.c proto/codec_tx.h \
-	proto/codec_tx_now.c \
+	proto/codec_members.c proto/codec_members.h proto/codec_tx_now.c \
 	proto/codec_validators.c proto/codec_validators.h proto/data.h
 libproto_a_CFLAGS = $(AM_CFLAGS) $(PROTOBUF_C_CFLAGS)
 proto/libproto_a-codec_tx.$(OBJEXT): proto/tx.pb-c.h
 proto/libproto_a-codec_action.$(OBJEXT): proto/tx.pb-c.h
 proto/libproto_a-codec_chain.$(OBJEXT): proto/tx.pb-c.h
+proto/libproto_a-codec_members.$(OBJEXT): proto/tx.pb-c.h
 proto/libproto_a-codec_validators.$(OBJEXT): proto/tx.pb-c.h
 
 PROTO_LIBS = libproto.a libpb.a $(LEDGER_LIBS) $(PROTOBUF_C_LIBS)

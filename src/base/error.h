@@ -248,6 +248,47 @@
 	X(UPGRADE, 442, "upgrade_not_possible",                                \
 	  "the version is not a later one, or its height has passed",          \
 	  "status tells the version and the height")                           \
+	X(OTHER_PROPOSAL, 443, "other_proposal",                               \
+	  "the ballot is for another text than that proposal has",             \
+	  "read the proposal again, from another node if in doubt")            \
+	X(BAD_NAME, 444, "bad_name", "that cannot be a name",                  \
+	  "use up to 96 bytes of visible characters, in any script")           \
+	X(NAME_TAKEN, 445, "name_taken", "another account has that name",      \
+	  "add something to it; case and spacing make no difference")          \
+	X(NAME_AMBIGUOUS, 446, "name_ambiguous",                               \
+	  "several accounts have that name", "give the key instead")           \
+	X(MEMBER_RATE, 447, "member_rate_limited",                             \
+	  "the account has done that as often as an epoch allows",             \
+	  "try again in the next epoch; params lists the limits")              \
+	X(NOT_MEMBER, 448, "not_member", "the account is not a member",        \
+	  "an invitation must be accepted first; an exclusion can be "         \
+	  "appealed")                                                          \
+	X(INVITATION_VOID, 449, "invitation_void",                             \
+	  "that is no invitation that can be accepted",                        \
+	  "ask a registrar for a new one")                                     \
+	X(KEY_IN_USE, 450, "key_in_use",                                       \
+	  "the key is or was that of an account", "make a new key")            \
+	X(KEY_REPLACED, 451, "key_replaced",                                   \
+	  "the account has another key by now",                                \
+	  "use the new key; an invitation works only once")                    \
+	X(KEY_TOO_NEW, 452, "key_too_new",                                     \
+	  "the vote opened before the account got this key",                   \
+	  "a ballot of the old key stands; the new key votes in later votes")  \
+	X(KEY_FIXED, 453, "key_fixed",                                         \
+	  "the key of that account cannot change, or cannot be a node's",      \
+	  "nodes have accounts of their own, and validator replace changes "   \
+	  "their keys")                                                        \
+	X(LAST_MEMBER, 454, "last_member", "nobody would be left to vote",     \
+	  "invite another member first")                                       \
+	X(NO_APPEAL, 455, "no_appeal", "the act cannot be taken to a vote",    \
+	  "it is over, too old, or has been appealed already")                 \
+	X(EQUAL_VOTES, 456, "equal_votes",                                     \
+	  "every member of this network has one vote",                         \
+	  "there is no stake or reputation to move; a whole vote can be "      \
+	  "delegated")                                                         \
+	X(BAD_DATES, 457, "bad_dates",                                         \
+	  "the dates are outside what the rules allow",                        \
+	  "params lists the delays and periods")                               \
 	/* Keys. */                                                            \
 	X(KEY_UNKNOWN, 500, "key_unknown", "there is no key with that name",   \
 	  "key list shows them; --keys names another folder")                  \

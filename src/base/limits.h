@@ -10,7 +10,7 @@
 
 /* The version of the protocol that this program speaks. A proposal may name
  * the one that will be needed (doc/spec/governance.md, 11). */
-#define PROTOCOL_VERSION 5u
+#define PROTOCOL_VERSION 6u
 /* That of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 /* From this one on, what the network's own contracts take from the gateway
@@ -26,6 +26,9 @@
 /* From this one on, the ballots of a vote leave the state when it ends
  * (doc/spec/governance.md, 17). */
 #define PROTOCOL_CLOSED_VOTES 5u
+/* From this one on there are names, a register of members, votes with dates and
+ * long descriptions (doc/spec/members.md). */
+#define PROTOCOL_MEMBERS 6u
 
 /* Protocol. */
 #define LIMIT_VALIDATORS	 128u
@@ -36,16 +39,21 @@
 #define LIMIT_PROPOSALS_OPEN	 1024u
 #define LIMIT_DRAFTS_PER_ACCOUNT 3u
 #define LIMIT_TITLE_BYTES	 200u
-#define LIMIT_DESCRIPTION_BYTES	 (16u * 1024u)
+#define LIMIT_DESCRIPTION_BYTES	 (256u * 1024u)
 #define LIMIT_REASON_BYTES	 1024u
 #define LIMIT_ACTIONS		 16u
 #define LIMIT_CALL_BYTES	 (8u * 1024u)
 #define LIMIT_ACTION_TEXT_BYTES	 1024u
 #define LIMIT_COUNCIL		 32u
-#define LIMIT_ACTS_OF_MEMBER	 2u /* not over, or not ratified yet */
+#define LIMIT_REGISTRARS	 32u
+#define LIMIT_GUARDIANS		 8u
+#define LIMIT_NAME_BYTES	 96u
+#define LIMIT_INVITATIONS	 1000u /* in one act */
+#define LIMIT_FORMER_KEYS	 32u   /* and as many that appeals took back */
+#define LIMIT_ACTS_OF_MEMBER	 2u    /* not over, or not ratified yet */
 #define LIMIT_ACTS_OPEN		 (LIMIT_ACTS_OF_MEMBER * LIMIT_COUNCIL)
 #define LIMIT_VOTES_OPEN	 (LIMIT_PROPOSALS_OPEN + LIMIT_ACTS_OPEN)
-#define LIMIT_TX_BYTES		 (64u * 1024u)
+#define LIMIT_TX_BYTES		 (320u * 1024u)
 #define LIMIT_TX_BALLOTS	 128u
 #define LIMIT_BALLOT_CHANGES	 16u
 #define LIMIT_DELEGATIONS	 16u   /* of one account at a time */
@@ -59,6 +67,10 @@
 #define LIMIT_HOST_BYTES	 253u
 #define LIMIT_EVIDENCE_BYTES	 4096u /* in a transaction */
 #define LIMIT_VALIDITY_MS	 (UINT64_C(24) * 3600 * 1000)
+
+/* Only a transaction with a longer description than this may be larger. */
+#define LIMIT_SHORT_DESCRIPTION_BYTES (16u * 1024u)
+#define LIMIT_SHORT_TX_BYTES	      (64u * 1024u)
 
 /* Local. */
 #define LIMIT_MESSAGE_BYTES  (1024u * 1024u) /* one frame between nodes */

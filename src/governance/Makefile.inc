@@ -26,7 +26,9 @@ libgovernance_a_SOURCES = \
 	src/governance/closing.c src/governance/closing.h \
 	src/governance/contents.c src/governance/contents.h \
 	src/governance/council.c src/governance/council.h \
+	src/governance/dates.c src/governance/dates.h \
 	src/governance/deadlines.c src/governance/deadlines.h \
+	src/governance/delegates.c src/governance/delegates.h \
 	src/governance/delegate.c src/governance/delegate.h \
 	src/governance/delegations.c \
 	src/governance/deposit.c \

@@ -295,9 +295,12 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 		return err_set(text, ERR_BUSY, "the disk is behind");
 	e = ledger_admit(n->ledger, NULL, tx, clock_wall_ms(), text);
 	/* It may be this very transaction that used the nonce: the block
-	 * tells, or else the next one refuses it. */
-	if (e == ERR_REPLAY)
-		return is_deciding(n) ? ERR_OK : e;
+	 * tells, or else the next one refuses it. A long one would get around
+	 * its quota that way. */
+	if (e == ERR_REPLAY ||
+	    (e == ERR_KEY_REPLACED && tx->payload.kind == PAYLOAD_ACCEPT))
+		return is_deciding(n) && !payload_is_long(&tx->payload) ? ERR_OK
+									: e;
 	/* What an old state refuses may be right by now. */
 	if (e != ERR_OK && !sync_is_current(n))
 		e = err_set(text, ERR_NOT_READY, "at height %llu of %llu",

@@ -136,6 +136,13 @@ static struct subject subject_of(const struct payload *p)
 	case PAYLOAD_WITHDRAW:
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_REPLACE:
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
 		break;
 	}
 	assert(!"a payload that people sign");

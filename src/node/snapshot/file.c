@@ -374,7 +374,7 @@ static enum err write_file(const char *path, const struct snapshot_order *order,
 	enum err e = create(&m->fd, path, text);
 
 	if (!e) {
-		m->cutter = snapshot_cutter_new(SNAPSHOT_CHUNK_BYTES_MAX);
+		m->cutter = snapshot_cutter_new(SNAPSHOT_CUT_BYTES);
 		m->pace = order->pace;
 		m->stop = stop;
 		m->text = text;
