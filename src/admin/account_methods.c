@@ -103,7 +103,7 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 		return ERR_UNKNOWN_ACCOUNT;
 	a = governance_account(g, account);
 	o = json_object();
-	json_put(o, "account", json_key(&a->key));
+	put_account(o, "account", g, account);
 	json_put(o, "index", json_count(account));
 	json_put(o, "stake", json_u64(a->power.tokens + a->maturing));
 	json_put(o, "stake_mature", json_u64(a->power.tokens));
@@ -112,6 +112,11 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 	json_put(o, "reputation_decay", decay_value(g, a));
 	json_put(o, "eligible", json_boolean(a->eligible));
 	json_put(o, "excluded", json_boolean(a->excluded));
+	json_put(o, "state",
+		 json_word(member_state_name(
+			 governance_member_state(g, account))));
+	json_put(o, "one_member_one_vote",
+		 json_boolean(governance_counts_heads(g)));
 	json_put(o, "stake_locked", json_u64(a->locked));
 	json_put(o, "lots", lots_value(g, account));
 	json_put(o, "withdrawals", withdrawals_value(g, account));
@@ -136,7 +141,7 @@ static json_t *holder_value(const struct governance *g, uint32_t account)
 	const struct governance_account *a = governance_account(g, account);
 	json_t *o = json_object();
 
-	json_put(o, "account", json_key(&a->key));
+	put_account(o, "account", g, account);
 	json_put(o, "stake", json_u64(a->power.tokens));
 	json_put(o, "reputation", json_u64(a->power.reputation));
 	json_put(o, "eligible", json_boolean(a->eligible));
@@ -144,31 +149,66 @@ static json_t *holder_value(const struct governance *g, uint32_t account)
 	return o;
 }
 
+/* Returns the rank behind the last row. */
+static uint64_t push_largest(json_t *list, const struct governance *g,
+			     enum governance_unit unit, uint64_t first,
+			     uint32_t limit)
+{
+	struct largest_walk *w = mem_alloc(sizeof(*w));
+	uint32_t rank = 0, account;
+
+	governance_largest(g, w, unit);
+	for (; rank < first + limit && largest_next(w, &account); rank++) {
+		if (rank >= first)
+			json_push(list, holder_value(g, account));
+	}
+	free(w);
+	return rank;
+}
+
+static uint64_t push_by_index(json_t *list, const struct governance *g,
+			      uint64_t at, uint32_t limit)
+{
+	for (;
+	     at < governance_account_count(g) && json_array_size(list) < limit;
+	     at++)
+		json_push(list, holder_value(g, (uint32_t)at));
+	return at;
+}
+
 enum err rpc_VOTER_LIST_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
 	const char *by = call_text(call, "by");
-	struct largest_walk *w;
+	const bool by_index = by && strcmp(by, "index") == 0;
+	const bool by_reputation = by && strcmp(by, "reputation") == 0;
+	uint32_t limit;
+	uint64_t at;
 	json_t *list;
-	uint32_t limit, account;
-	enum err e = call_limit(call, &limit);
+	enum err e = call_page(call, &limit, &at);
 
 	if (e)
 		return e;
-	if (by && strcmp(by, "stake") != 0 && strcmp(by, "reputation") != 0)
+	if (by && !by_index && !by_reputation && strcmp(by, "stake") != 0)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"by\" is stake or reputation");
+			       "\"by\" is stake or reputation, or index");
+	if (!by_index && at >= LARGEST_READ_MAX)
+		return err_set(&call->text, ERR_RPC_PARAMS,
+			       "only the largest %u are ranked; \"by\": "
+			       "\"index\" lists all",
+			       LARGEST_READ_MAX);
 	list = json_array();
-	w = mem_alloc(sizeof(*w));
-	governance_largest(g, w,
-			   by && by[0] == 'r' ? UNIT_REPUTATION : UNIT_STAKE);
 	rows_begin();
-	while (json_array_size(list) < limit && largest_next(w, &account))
-		json_push(list, holder_value(g, account));
+	at = by_index ? push_by_index(list, g, at, limit)
+		      : push_largest(list, g,
+				     by_reputation ? UNIT_REPUTATION
+						   : UNIT_STAKE,
+				     at, limit);
 	rows_end();
-	free(w);
 	call->result = json_object();
 	json_put(call->result, "voters", list);
+	json_put(call->result, "cursor",
+		 at < governance_account_count(g) ? json_u64(at) : json_null());
 	return ERR_OK;
 }
 
@@ -198,7 +238,10 @@ static json_t *types_value(const struct governance *g)
 
 	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++) {
 		uint64_t mechanism =
-			governance_param_type(params, t, PARAM_TYPE_MECHANISM);
+			governance_counts_heads(g)
+				? MECHANISM_HEADS
+				: governance_param_type(params, t,
+							PARAM_TYPE_MECHANISM);
 		uint64_t sum = 0;
 		json_t *o = json_object();
 

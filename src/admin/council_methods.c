@@ -5,35 +5,21 @@
 #include "admin/values.h"
 #include "ledger/ledger.h"
 
-static json_t *account_value(const struct governance *g, uint32_t index)
-{
-	const struct governance_account *a = governance_account(g, index);
-
-	return a ? json_key(&a->key) : json_null();
-}
-
-static json_t *accounts_value(const struct governance *g, const uint32_t *list,
-			      uint32_t count)
-{
-	json_t *accounts = json_array();
-
-	for (uint32_t i = 0; i < count; i++)
-		json_push(accounts, account_value(g, list[i]));
-	return accounts;
-}
-
 /* Those among the accounts that sit in the council now: they alone count. */
 static uint32_t members_among(const struct governance *g, const uint32_t *list,
 			      uint32_t count)
 {
 	const struct council *c = &governance_settings(g)->council;
-	uint32_t members = 0;
+	uint32_t members = 0, seated;
 
-	for (uint32_t i = 0; i < count; i++)
-		for (uint32_t k = 0; k < c->count; k++)
-			members += public_key_equal(
-				&c->members[k],
-				&governance_account(g, list[i])->key);
+	/* By account, since its key may have been replaced: SPEC members 6.5.
+	 */
+	for (uint32_t k = 0; k < c->count; k++) {
+		if (!governance_find_account(g, &seated, &c->members[k]))
+			continue;
+		for (uint32_t i = 0; i < count; i++)
+			members += list[i] == seated;
+	}
 	return members;
 }
 
@@ -47,6 +33,7 @@ enum err rpc_COUNCIL_GET_handler(struct rpc_call *call)
 		json_push(members, json_key(&c->members[i]));
 	call->result = json_object();
 	json_put(call->result, "members", members);
+	put_name(call->result, "members", g);
 	json_put(call->result, "threshold", json_count(c->threshold));
 	json_put(call->result, "threshold_delayed",
 		 json_count(c->threshold_delayed));
@@ -78,12 +65,11 @@ static json_t *act_value(const struct governance *g,
 	json_put(o, "act", json_count(a->number));
 	json_put(o, "title", json_text(a->title, a->title_size));
 	json_put(o, "state", json_word(act_state_name(a->state)));
-	json_put(o, "author", account_value(g, a->author));
+	put_account(o, "author", g, a->author);
 	json_put(o, "nonce", json_u64(a->nonce));
 	json_put(o, "created_ms", json_time(a->created_ms));
 	json_put(o, "due_ms", json_time(a->due_ms));
-	json_put(o, "approvals",
-		 accounts_value(g, a->approvals, a->approval_count));
+	put_accounts(o, "approvals", g, a->approvals, a->approval_count);
 	json_put(o, "approvals_of_members",
 		 json_count(members_among(g, a->approvals, a->approval_count)));
 	json_put(o, "failure",
@@ -129,8 +115,8 @@ enum err rpc_COUNCIL_ACT_handler(struct rpc_call *call)
 		return ERR_UNKNOWN_ACT;
 	governance_act_actions(g, a->number, &actions, &revert, room);
 	call->result = act_value(g, a);
-	json_put(call->result, "actions", actions_value(&actions));
-	json_put(call->result, "revert", actions_value(&revert));
+	json_put(call->result, "actions", named_actions_value(g, &actions));
+	json_put(call->result, "revert", named_actions_value(g, &revert));
 	return ERR_OK;
 }
 
@@ -167,7 +153,7 @@ void put_council(struct rpc_call *call, json_t *o, const struct proposal *p)
 
 	for (uint32_t i = 0; i < count; i++)
 		json_push(reasons, veto_reason(call, p->number, accounts[i]));
-	json_put(vetoes, "accounts", accounts_value(g, accounts, count));
+	put_accounts(vetoes, "accounts", g, accounts, count);
 	json_put(vetoes, "of_members",
 		 json_count(members_among(g, accounts, count)));
 	json_put(vetoes, "needed",

@@ -7,13 +7,6 @@
 
 #include <stdlib.h>
 
-static json_t *key_value(const struct governance *g, uint32_t account)
-{
-	const struct governance_account *a = governance_account(g, account);
-
-	return a ? json_key(&a->key) : json_null();
-}
-
 static json_t *delegation_value(const struct governance *g,
 				const struct governance_delegation *d,
 				uint64_t now_ms)
@@ -26,8 +19,8 @@ static json_t *delegation_value(const struct governance *g,
 	}
 	json_put(o, "serial", json_count(d->serial));
 	json_put(o, "kind", json_word(delegation_kind_name(d->kind)));
-	json_put(o, "principal", key_value(g, d->principal));
-	json_put(o, "target", key_value(g, d->target));
+	put_account(o, "principal", g, d->principal);
+	put_account(o, "target", g, d->target);
 	json_put(o, "types", types);
 	json_put(o, "amount", d->amount ? json_u64(d->amount) : json_null());
 	json_put(o, "expires_ms", json_time(d->expires_ms));

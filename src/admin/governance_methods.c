@@ -94,29 +94,6 @@ json_t *tally_value(const struct governance *g, const struct proposal *p)
 	return tally_value_of(p, total_of(g, p));
 }
 
-void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
-	       bool with_description)
-{
-	struct admin_bytes record = {NULL, 0};
-	struct bytes title = {NULL, 0}, description = {NULL, 0};
-	struct governance_key key;
-	enum err e;
-
-	governance_key_texts(&key, p->number);
-	e = call->server->backend->state_record(
-		call->server->ctx, (struct bytes){key.data, key.size}, &record);
-	if (!e)
-		e = texts_record_read(&title, &description,
-				      (struct bytes){record.data, record.size});
-	if (e)
-		title = description = (struct bytes){NULL, 0};
-	json_put(o, "title", json_text(title.data, title.size));
-	if (with_description)
-		json_put(o, "description",
-			 json_text(description.data, description.size));
-	free(record.data);
-}
-
 /* Read from the record: proposals that ended keep none in memory. */
 static void put_actions(struct rpc_call *call, json_t *o,
 			const struct proposal *p)
@@ -134,7 +111,8 @@ static void put_actions(struct rpc_call *call, json_t *o,
 	    !actions_read(&list, room,
 			  (struct bytes){record.data, record.size}))
 		list.count = 0;
-	json_put(o, "actions", actions_value(&list));
+	json_put(o, "actions",
+		 named_actions_value(call_governance(call), &list));
 	json_put(o, "actions_layout",
 		 list.count > 0 ? json_hex(record.data, record.size)
 				: json_string(""));
@@ -196,7 +174,6 @@ static void put_reason(struct rpc_call *call, json_t *o,
 json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
 {
 	const struct governance *g = call_governance(call);
-	const struct governance_account *a = governance_account(g, p->proposer);
 	json_t *o = json_object();
 
 	json_put(o, "proposal", json_count(p->number));
@@ -206,7 +183,7 @@ json_t *proposal_value(struct rpc_call *call, const struct proposal *p)
 	json_put(o, "state", json_word(proposal_state_name(p->state)));
 	put_reason(call, o, p);
 	put_title(call, o, p, false);
-	json_put(o, "proposer", a ? json_key(&a->key) : json_null());
+	put_account(o, "proposer", g, p->proposer);
 	json_put(o, "submitted_ms", json_time(p->submitted_ms));
 	json_put(o, "voting_start_ms", json_time(p->voting_start_ms));
 	json_put(o, "voting_end_ms", json_time(p->voting_end_ms));
@@ -242,6 +219,12 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 	if (e)
 		return e;
 	call->result = proposal_value(call, p);
+	json_put(call->result, "proposer_key",
+		 json_key(governance_proposer_key(call_governance(call), p)));
+	json_put(call->result, "nonce", json_u64(p->nonce));
+	json_put(call->result, "starts_ms", json_time(p->starts_ms));
+	json_put(call->result, "ends_ms", json_time(p->ends_ms));
+	json_put(call->result, "appeals", json_ordinal(p->appeals));
 	put_council(call, call->result, p);
 	put_title(call, call->result, p, true);
 	put_actions(call, call->result, p);
@@ -316,8 +299,7 @@ static json_t *not_voted(const struct governance *g, const struct proposal *p)
 		const struct absent *one = &absents.best[i];
 		json_t *row = json_object();
 
-		json_put(row, "account",
-			 json_key(&governance_account(g, one->account)->key));
+		put_account(row, "account", g, one->account);
 		json_put(row, "weight", json_u128(one->weight));
 		json_push(list, row);
 	}
@@ -343,9 +325,7 @@ static json_t *carriers_value(const struct governance *g,
 			break;
 		tally_counted(&counted, &p->rules, total, &list[i].power);
 		row = json_object();
-		json_put(
-			row, "account",
-			json_key(&governance_account(g, list[i].account)->key));
+		put_account(row, "account", g, list[i].account);
 		json_put(row, "choice", json_word(choice_name(list[i].choice)));
 		json_put(row, "carried", json_u128(carried));
 		json_put(row, "counted",

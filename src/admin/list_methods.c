@@ -124,9 +124,8 @@ static enum err take_listing(struct rpc_call *call, struct listing *l)
 	return ERR_OK;
 }
 
-/* Whether the account could still say something for the first time. */
-static bool waits_for(const struct governance *g, uint32_t number,
-		      uint32_t account)
+bool vote_waits_for(const struct governance *g, uint32_t number,
+		    uint32_t account)
 {
 	return governance_may_vote(g, governance_proposal(g, number),
 				   account) &&
@@ -181,7 +180,7 @@ enum err rpc_PROPOSAL_LIST_handler(struct rpc_call *call)
 	while ((more = index_next(&w, &at)) &&
 	       page_has_room(call, list, l.limit)) {
 		l.place = at;
-		if (l.by_voter && !waits_for(g, at.number, l.voter))
+		if (l.by_voter && !vote_waits_for(g, at.number, l.voter))
 			continue;
 		json_push(list, proposal_value(call, governance_proposal(
 							     g, at.number)));
@@ -263,7 +262,7 @@ static json_t *weight_value(const struct governance *g,
 	return json_u128(tally_weight(&p->rules, &p->total.power, &power));
 }
 
-typedef json_t *ballot_row(const struct governance *g, const struct proposal *p,
+typedef json_t *ballot_row(struct rpc_call *call, const struct proposal *p,
 			   uint32_t account, const struct ballot_record *b);
 
 static enum err push_ballot(struct rpc_call *call, json_t *list,
@@ -275,19 +274,19 @@ static enum err push_ballot(struct rpc_call *call, json_t *list,
 	enum err e = find_ballot(call, &b, &raw, number, account);
 
 	if (!e)
-		json_push(list,
-			  row(g, governance_proposal(g, number), account, &b));
+		json_push(list, row(call, governance_proposal(g, number),
+				    account, &b));
 	free(raw.data);
 	return e;
 }
 
-static json_t *ballot_value(const struct governance *g,
-			    const struct proposal *p, uint32_t account,
-			    const struct ballot_record *b)
+static json_t *ballot_value(struct rpc_call *call, const struct proposal *p,
+			    uint32_t account, const struct ballot_record *b)
 {
+	const struct governance *g = call_governance(call);
 	json_t *o = json_object();
 
-	json_put(o, "account", json_key(&governance_account(g, account)->key));
+	put_account(o, "account", g, account);
 	json_put(o, "choice", json_word(choice_name(b->choice)));
 	json_put(o, "weight", weight_value(g, p, account, b));
 	json_put(o, "stake", json_u64(b->tokens));
@@ -297,6 +296,7 @@ static json_t *ballot_value(const struct governance *g,
 	json_put(o, "nonce", json_u64(b->nonce));
 	json_put(o, "changes", json_count(b->changes));
 	json_put(o, "reason", json_text(b->reason.data, b->reason.size));
+	json_put(o, "proposal", json_count(p->number));
 	return o;
 }
 
@@ -352,9 +352,10 @@ enum err rpc_VOTE_LIST_handler(struct rpc_call *call)
 	return e;
 }
 
-static json_t *cast_value(const struct governance *g, const struct proposal *p,
+static json_t *cast_value(struct rpc_call *call, const struct proposal *p,
 			  uint32_t account, const struct ballot_record *b)
 {
+	const struct governance *g = call_governance(call);
 	json_t *o = json_object();
 
 	json_put(o, "proposal", json_count(p->number));
@@ -364,6 +365,9 @@ static json_t *cast_value(const struct governance *g, const struct proposal *p,
 	json_put(o, "weight", weight_value(g, p, account, b));
 	json_put(o, "height", json_u64(b->height));
 	json_put(o, "changes", json_count(b->changes));
+	json_put(o, "nonce", json_u64(b->nonce));
+	json_put(o, "reason", json_text(b->reason.data, b->reason.size));
+	put_title(call, o, p, false);
 	return o;
 }
 

@@ -1,5 +1,6 @@
 #include "cli/chain_members.h"
 
+#include "base/sheet.h"
 #include "cli/render.h"
 
 #include <inttypes.h>
@@ -36,44 +37,56 @@ enum err members_add(struct members *m, const struct evm_address *address,
 	return ERR_OK;
 }
 
+enum { ADDRESS, WEIGHT, COLUMN_COUNT };
+
+static enum err read_row(struct members *m, const struct sheet *sheet,
+			 size_t row, struct err_text *text)
+{
+	struct evm_address address;
+	struct err_text why;
+	uint64_t weight;
+	enum err e = sheet_number(sheet, &weight, row, WEIGHT, 0, text);
+
+	if (e)
+		return e;
+	if (!evm_address_parse(&address, sheet_cell(sheet, row, ADDRESS)))
+		return sheet_fail(sheet, row, text,
+				  "an address is 0x and 40 hex digits, in the "
+				  "right mixture of cases or in one");
+	if (members_add(m, &address, weight, &why))
+		return sheet_fail(sheet, row, text, "%s", why.text);
+	return ERR_OK;
+}
+
 enum err members_read(struct members *m, const char *path,
 		      struct err_text *text)
 {
-	char *data, *rest, *line;
-	struct err_text why;
-	unsigned number = 0;
+	static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
+		[ADDRESS] = {"address", SHEET_REQUIRED | SHEET_FILLED},
+		[WEIGHT] = {"weight",
+			    SHEET_REQUIRED | SHEET_FILLED | SHEET_NUMBERS},
+	};
+	static const struct sheet_format FORMAT = {.columns = COLUMNS,
+						   .column_count = COLUMN_COUNT,
+						   .header_optional = true};
+	struct sheet *sheet;
+	uint8_t *data;
 	size_t size;
-	enum err e =
-		file_read_once((uint8_t **)&data, &size, path, FILE_MAX, text);
+	enum err e = file_read_once(&data, &size, path, FILE_MAX, text);
 
 	m->count = 0;
+	m->missing = 0;
 	if (e)
 		return e;
-	rest = data;
-	while (!e && (line = strsep(&rest, "\r\n")) != NULL) {
-		char *comma = strchr(line, ',');
-		struct evm_address address;
-		uint64_t weight;
-
-		number++;
-		line += strspn(line, " \t");
-		if (line[0] == '\0' || strcmp(line, "address,weight") == 0)
-			continue;
-		if (comma)
-			*comma = '\0';
-		if (!comma || !evm_address_parse(&address, line) ||
-		    !parse_u64(comma + 1, &weight))
-			e = err_set(text, ERR_USAGE,
-				    "%s: line %u is not ADDRESS,WEIGHT", path,
-				    number);
-		else if (members_add(m, &address, weight, &why))
-			e = err_set(text, ERR_USAGE, "%s: line %u: %s", path,
-				    number, why.text);
-	}
+	e = sheet_parse(&sheet, (struct bytes){data, size}, path, &FORMAT,
+			text);
+	for (size_t row = 0; !e && row < sheet_rows(sheet); row++)
+		e = read_row(m, sheet, row, text);
+	sheet_free(&sheet);
 	free(data);
 	if (!e && m->count == 0)
-		e = err_set(text, ERR_USAGE, "%s names no validator", path);
-	return e;
+		return err_set(text, ERR_USAGE, "%s names no validator", path);
+	return e ? ERR_USAGE : ERR_OK;
 }
 
 /* Whom the network waits for, and until when. */

@@ -1,21 +1,21 @@
 /* Proposals: listed, shown, and what is signed to bring them on their way. */
-#include "cli/sign.h"
+#include "cli/proposal.h"
 
 #include "admin/names.h"
 #include "base/hex.h"
 #include "cli/action_spec.h"
+#include "cli/date.h"
 #include "cli/ids.h"
 #include "cli/input.h"
 #include "cli/outlook.h"
 #include "cli/render.h"
+#include "cli/sign.h"
 #include "cli/tally.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define DESCRIPTION_READ_MAX (1u << 20)
 
 /* --- Texts --- */
 
@@ -25,9 +25,6 @@ static enum err take_description(struct cli *cli, char **out,
 {
 	const char *file = cli_option(cli, "description-file");
 	const char *given = cli_option(cli, "description");
-	uint8_t *data;
-	size_t size;
-	enum err e;
 
 	*out = NULL;
 	if (file && given)
@@ -39,8 +36,35 @@ static enum err take_description(struct cli *cli, char **out,
 	}
 	if (!file)
 		return ERR_OK;
-	e = input_read(file, &data, &size, DESCRIPTION_READ_MAX, text);
-	*out = e ? NULL : (char *)data;
+	return input_text(cli, out, file, LIMIT_DESCRIPTION_BYTES, text);
+}
+
+/* --- Dates --- */
+
+/* Without the option *ms stays as it is. */
+static enum err take_date(struct cli *cli, const char *option,
+			  enum date_edge edge, uint64_t *ms,
+			  struct err_text *text)
+{
+	const char *given = cli_option(cli, option);
+
+	if (given && strcmp(given, "none") != 0)
+		return date_parse(ms, given, edge, text);
+	if (given)
+		*ms = 0;
+	return ERR_OK;
+}
+
+static enum err take_dates(struct cli *cli, uint64_t *starts_ms,
+			   uint64_t *ends_ms, struct err_text *text)
+{
+	enum err e = take_date(cli, "from", DATE_DAY_START, starts_ms, text);
+
+	if (!e)
+		e = take_date(cli, "until", DATE_DAY_END, ends_ms, text);
+	if (!e && *ends_ms && *ends_ms <= *starts_ms)
+		e = err_set(text, ERR_USAGE,
+			    "--until must be later than --from");
 	return e;
 }
 
@@ -90,6 +114,14 @@ static int emit_submitted(struct cli *cli, json_t *result)
 	return cli_emit(cli, o, show_submitted);
 }
 
+int proposal_send(struct cli *cli, const struct payload *payload)
+{
+	json_t *result;
+	int failed = cli_transact(cli, payload, &result);
+
+	return failed || !result ? failed : emit_submitted(cli, result);
+}
+
 /* What can be said of the words alone. */
 static enum err read_submit(struct cli *cli, struct payload_submit *s,
 			    char **description, struct arena *arena,
@@ -110,6 +142,8 @@ static enum err read_submit(struct cli *cli, struct payload_submit *s,
 		e = actions_check(&s->actions, s->type, PROTOCOL_VERSION, text);
 	if (!e)
 		e = take_description(cli, description, text);
+	if (!e)
+		e = take_dates(cli, &s->starts_ms, &s->ends_ms, text);
 	s->draft = cli_flag(cli, "draft");
 	s->title = cli_bytes(title);
 	s->description = cli_bytes(*description);
@@ -121,7 +155,6 @@ int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};
 	struct err_text text = {""};
 	char *description = NULL;
-	json_t *result = NULL;
 	struct arena arena;
 	enum err e;
 	int failed;
@@ -129,10 +162,10 @@ int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
 	e = read_submit(cli, &payload.submit, &description, &arena, &text);
 	failed = e ? cli_fail_code(cli, e, text.text)
-		   : cli_transact(cli, &payload, &result);
+		   : proposal_send(cli, &payload);
 	free(description);
 	arena_fini(&arena);
-	return failed || !result ? failed : emit_submitted(cli, result);
+	return failed;
 }
 
 /* --- What becomes of it --- */
@@ -159,9 +192,8 @@ static int current_contents(struct cli *cli, uint32_t number, json_t **out)
 	return CLI_EXIT_OK;
 }
 
-/* Actions as they are, from "actions_layout"; parts live in the arena. */
-static enum err current_actions(const json_t *shown, struct action_list *out,
-				struct arena *arena, struct err_text *text)
+enum err proposal_actions(const json_t *shown, struct action_list *out,
+			  struct arena *arena, struct err_text *text)
 {
 	const char *digits = json_get_text(shown, "actions_layout");
 	size_t size = strlen(digits) / 2;
@@ -178,7 +210,7 @@ static enum err current_actions(const json_t *shown, struct action_list *out,
 	return ERR_OK;
 }
 
-/* Title, description and actions from the words, the rest from the draft. */
+/* Texts, actions and dates from the words, the rest from the draft. */
 static int fill_amend(struct cli *cli, struct payload_amend *a,
 		      const char *description, json_t **shown,
 		      struct arena *arena)
@@ -193,7 +225,11 @@ static int fill_amend(struct cli *cli, struct payload_amend *a,
 	if (failed)
 		return failed;
 	if (a->actions.count == 0 && !cli_flag(cli, "no-actions"))
-		e = current_actions(*shown, &a->actions, arena, &text);
+		e = proposal_actions(*shown, &a->actions, arena, &text);
+	a->starts_ms = json_get_number(*shown, "starts_ms");
+	a->ends_ms = json_get_number(*shown, "ends_ms");
+	if (!e)
+		e = take_dates(cli, &a->starts_ms, &a->ends_ms, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	a->title = cli_bytes(title ? title : json_get_text(*shown, "title"));
@@ -218,6 +254,7 @@ static enum err read_amend(struct cli *cli, struct payload_amend *a,
 	if (!e && cli_flag(cli, "no-actions") && a->actions.count > 0)
 		e = err_set(text, ERR_USAGE, "either --action or --no-actions");
 	if (!e && !cli_option(cli, "title") && !*description &&
+	    !cli_option(cli, "from") && !cli_option(cli, "until") &&
 	    a->actions.count == 0 && !cli_flag(cli, "no-actions"))
 		e = err_set(text, ERR_USAGE, "nothing to change was given");
 	return e;
@@ -415,6 +452,29 @@ static void show_vetoes(struct cli *cli, const json_t *vetoes)
 		puts("          overridden by a constitutional proposal");
 }
 
+static void show_asked_dates(const json_t *p)
+{
+	if (json_get_number(p, "starts_ms"))
+		printf("to open   %s\n",
+		       show_time(json_get_number(p, "starts_ms")));
+	if (json_get_number(p, "ends_ms"))
+		printf("to close  %s\n",
+		       show_time(json_get_number(p, "ends_ms")));
+}
+
+/* An action's words only count them. */
+static void show_seats(struct cli *cli, const json_t *actions)
+{
+	const json_t *action, *key;
+	size_t i, k;
+
+	json_array_foreach (actions, i, action) {
+		json_array_foreach (json_object_get(action, "members"), k, key)
+			printf("  %s: %s\n", json_get_text(action, "kind"),
+			       show_account(cli, json_string_value(key)));
+	}
+}
+
 static void show_proposal(struct cli *cli, const json_t *p)
 {
 	bool tallied = json_get_number(p, "voting_start_ms") > 0;
@@ -440,6 +500,12 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		       show_time(json_get_number(p, "expires_ms")));
 	if (ratifies)
 		printf("ratifies  act #%" PRIu64 " of the council\n", ratifies);
+	if (!tallied)
+		show_asked_dates(p);
+	if (json_get_number(p, "appeals"))
+		printf("appeals   against an act: members acts %" PRIu64
+		       " shows it\n",
+		       json_get_number(p, "appeals"));
 	show_vetoes(cli, json_object_get(p, "vetoes"));
 	printf("id        %s\n", json_get_text(p, "id"));
 	if (json_get_text(p, "description")[0]) {
@@ -450,6 +516,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		putchar('\n');
 	show_actions(ratifies ? "if rejected" : "action",
 		     json_object_get(p, "actions"));
+	show_seats(cli, json_object_get(p, "actions"));
 	if (!ratifies)
 		show_preview(cli, p);
 	if (strcmp(json_get_text(p, "state"), "executed") == 0)

@@ -1,15 +1,18 @@
 /* An account: what it has, what it voted, and who has most. */
 #include "cli/cli.h"
 
+#include "base/arena.h"
 #include "cli/ids.h"
 #include "cli/render.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define RECENT	       10u
 #define RECENT_WAIT_MS 500u
+#define PAGE_ROWS      200u
 
 /* --- One account --- */
 
@@ -109,12 +112,8 @@ static void show_decay(const json_t *decay)
 	putchar('\n');
 }
 
-static void show_voter(struct cli *cli, const json_t *v)
+static void show_holdings(const json_t *v)
 {
-	const json_t *part = json_object_get(v, "participation");
-
-	printf("account     %s (%s)\n", json_get_text(v, "account"),
-	       show_account(cli, json_get_text(v, "account")));
 	printf("stake       %s tokens (%s mature)\n",
 	       show_decimal(json_get_text(v, "stake"), 6),
 	       show_decimal(json_get_text(v, "stake_mature"), 6));
@@ -123,10 +122,34 @@ static void show_voter(struct cli *cli, const json_t *v)
 	printf("reputation  %s points",
 	       show_decimal(json_get_text(v, "reputation"), 3));
 	show_decay(json_object_get(v, "reputation_decay"));
-	printf("may vote    %s\n", json_get_flag(v, "eligible") ? "yes"
-				   : json_get_flag(v, "excluded")
-					   ? "no: excluded"
-					   : "no");
+}
+
+static void show_right(const json_t *v)
+{
+	const char *state = json_get_text(v, "state");
+
+	fputs("may vote    ", stdout);
+	if (json_get_flag(v, "eligible"))
+		puts(json_get_flag(v, "one_member_one_vote")
+			     ? "yes: one vote, as each member has"
+			     : "yes");
+	else if (json_get_flag(v, "excluded"))
+		printf("no: %s\n", state[0] && strcmp(state, "outside") != 0
+					   ? state
+					   : "excluded");
+	else
+		puts("no");
+}
+
+static void show_voter(struct cli *cli, const json_t *v)
+{
+	const json_t *part = json_object_get(v, "participation");
+
+	printf("account     %s (%s)\n", json_get_text(v, "account"),
+	       show_account(cli, json_get_text(v, "account")));
+	if (!json_get_flag(v, "one_member_one_vote"))
+		show_holdings(v);
+	show_right(v);
 	printf("voted on    %" PRIu64 " of %" PRIu64 " proposals\n",
 	       json_get_number(part, "voted"),
 	       json_get_number(part, "eligible"));
@@ -162,14 +185,9 @@ static int add_recent(struct cli *cli, json_t *voter, const char *method,
 static json_t *params_account(struct cli *cli, int *failed)
 {
 	struct public_key key;
-	json_t *params = NULL;
 
 	*failed = id_account(cli, cli->words[0], &key);
-	if (!*failed) {
-		params = json_object();
-		json_put(params, "account", json_key(&key));
-	}
-	return params;
+	return *failed ? NULL : id_params_account(&key);
 }
 
 int cmd_VOTER_SHOW(struct cli *cli)
@@ -226,6 +244,17 @@ static const char *voted_text(struct cli *cli, const json_t *row)
 					  "voted"));
 }
 
+static bool counts_heads(struct cli *cli)
+{
+	struct admin_error error;
+	json_t *o;
+	bool heads = !cli_ask(cli, "registrars.get", NULL, &o, &error) &&
+		     json_get_flag(o, "one_member_one_vote");
+
+	json_decref(o);
+	return heads;
+}
+
 static void show_voters(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
@@ -234,8 +263,57 @@ static void show_voters(struct cli *cli, const json_t *list)
 		{"POINTS", "reputation", CELL_POINTS, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 	};
+	static const struct column OF_MEMBERS[] = {
+		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
+		{"VOTES", "stake", CELL_NUMBER, NULL},
+		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
+	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	if (counts_heads(cli))
+		SHOW_ROWS(cli, list, OF_MEMBERS);
+	else
+		SHOW_ROWS(cli, list, COLUMNS);
+}
+
+struct rank {
+	uint64_t value;
+	size_t row;
+};
+
+static int largest_first(const void *left, const void *right)
+{
+	const struct rank *a = left, *b = right;
+
+	if (a->value != b->value)
+		return a->value < b->value ? 1 : -1;
+	return (a->row > b->row) - (a->row < b->row);
+}
+
+/* Ranks shift between pages, and would lose or repeat an account. So more than
+ * a page is fetched in the order of the register, and sorted here. */
+static int list_many(struct cli *cli, const char *by, uint64_t limit)
+{
+	json_t *all, *sorted;
+	struct rank *ranks;
+	size_t count;
+	int failed = cli_call_pages(cli, "voter.list",
+				    cli_params_text("by", "index"), "voters", 0,
+				    &all);
+
+	if (failed)
+		return failed;
+	count = json_array_size(all);
+	ranks = mem_alloc((count + 1) * sizeof(*ranks));
+	for (size_t i = 0; i < count; i++)
+		ranks[i] = (struct rank){
+			json_get_number(json_array_get(all, i), by), i};
+	qsort(ranks, count, sizeof(*ranks), largest_first);
+	sorted = json_array();
+	for (size_t i = 0; i < count && (limit == 0 || i < limit); i++)
+		json_array_append(sorted, json_array_get(all, ranks[i].row));
+	free(ranks);
+	json_decref(all);
+	return cli_emit(cli, sorted, show_voters);
 }
 
 int cmd_VOTER_LIST(struct cli *cli)
@@ -245,8 +323,13 @@ int cmd_VOTER_LIST(struct cli *cli)
 	uint64_t limit = 100;
 	json_t *params;
 
-	if (cli_number(cli, "limit", 200, &limit, &text))
+	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
+	if (by && strcmp(by, "stake") != 0 && strcmp(by, "reputation") != 0)
+		return cli_fail_code(cli, ERR_RPC_PARAMS,
+				     "--by is stake or reputation");
+	if (limit == 0 || limit > PAGE_ROWS)
+		return list_many(cli, by ? by : "stake", limit);
 	params = cli_params_number("limit", limit);
 	if (by)
 		json_put(params, "by", json_text(by, strlen(by)));

@@ -4,6 +4,9 @@
 #include "cli/cli.h"
 
 #include "base/clock.h"
+#include "cli/csv.h"
+#include "cli/event_names.h"
+#include "cli/names.h"
 #include "cli/render.h"
 
 #include <stdio.h>
@@ -11,6 +14,38 @@
 
 #define WAIT_MS	 60000u
 #define AGAIN_MS 500u
+
+static bool ends_with(const char *name, const char *end)
+{
+	return strlen(name) >= strlen(end) &&
+	       strcmp(name + strlen(name) - strlen(end), end) == 0;
+}
+
+static void show_text(struct cli *cli, const char *name, const char *text)
+{
+	uint64_t ms;
+
+	if (strcmp(name, "account") == 0) {
+		printf("  %s", show_account(cli, text));
+	} else if (strcmp(name, "title") == 0) {
+		fputs("  \"", stdout);
+		put_folded(text);
+		putchar('"');
+	} else if (strcmp(name, "closes_ms") == 0 && parse_u64(text, &ms)) {
+		printf("  closes %s", show_time(ms));
+	} else {
+		printf("  %s ", name);
+		put_folded(strlen(text) == 64 ? show_account(cli, text) : text);
+	}
+}
+
+/* A name is shown in the place of its key. */
+static bool is_shown_elsewhere(const json_t *e, const char *name)
+{
+	return strcmp(name, "type") == 0 || strcmp(name, "height") == 0 ||
+	       strcmp(name, "time_ms") == 0 || ends_with(name, "_name") ||
+	       (strcmp(name, "name") == 0 && json_object_get(e, "account"));
+}
 
 static void show_event(struct cli *cli, const json_t *e)
 {
@@ -23,18 +58,10 @@ static void show_event(struct cli *cli, const json_t *e)
 	printf("  %-10s height %s", type,
 	       show_thousands(json_get_text(e, "height")));
 	json_object_foreach ((json_t *)(uintptr_t)e, name, value) {
-		if (strcmp(name, "type") == 0 || strcmp(name, "height") == 0 ||
-		    strcmp(name, "time_ms") == 0)
+		if (is_shown_elsewhere(e, name))
 			continue;
-		if (strcmp(name, "account") == 0 && json_is_string(value))
-			printf("  %s",
-			       show_account(cli, json_string_value(value)));
-		else if (json_is_string(value) &&
-			 json_string_length(value) == 64)
-			printf("  %s %s", name,
-			       show_short(json_string_value(value)));
-		else if (json_is_string(value))
-			printf("  %s %s", name, json_string_value(value));
+		if (json_is_string(value))
+			show_text(cli, name, json_string_value(value));
 		else if (json_is_integer(value))
 			printf("  %s %lld", name,
 			       (long long)json_integer_value(value));
@@ -51,14 +78,20 @@ struct stream {
 	uint64_t seq;  /* of what was shown, however often it broke */
 	uint64_t left; /* events to show */
 	bool counted;
+	struct event_names names;
 	uint64_t until_ms; /* by the monotonic clock; with --timeout */
 };
 
 static void emit_event(struct stream *s, json_t *event)
 {
 	s->seq++;
+	if (!cli_flag(s->cli, "no-names"))
+		event_names_add(&s->names, s->cli, event);
+	names_learn(event);
 	if (s->cli->format == FORMAT_TABLE) {
 		show_event(s->cli, event);
+	} else if (s->cli->format == FORMAT_CSV) {
+		csv_print_event(s->cli, event);
 	} else {
 		json_put(event, "seq", json_count(s->seq));
 		json_dumpf(event, stdout, JSON_COMPACT);
@@ -176,6 +209,7 @@ int cmd_WATCH(struct cli *cli)
 		if (!e) {
 			begun = true;
 			e = follow(&s, &error);
+			event_names_fini(&s.names);
 		}
 		if (!e)
 			return CLI_EXIT_OK;
