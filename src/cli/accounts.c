@@ -4,7 +4,9 @@
 #include "base/text.h"
 #include "cli/input.h"
 #include "cli/render.h"
+#include "cli/setup.h"
 #include "crypto/keystore.h"
+#include "governance/members/name.h"
 
 #include <string.h>
 
@@ -116,6 +118,15 @@ static enum err key_of_name(struct list *l, struct public_key *out, size_t row)
 
 static enum err check_name(struct list *l, size_t row, const char *name)
 {
+	char folded[NAME_FOLDED_BYTES];
+	struct err_text why;
+
+	if (l->genesis->protocol >= PROTOCOL_MEMBERS) {
+		if (name_check(cli_bytes(name), &why))
+			return at_row(l, row, ERR_GENESIS, &why);
+		if (name_fold(folded, cli_bytes(name)))
+			name = folded;
+	}
 	return sheet_once(l->sheet, row, NAME, cli_bytes(name), l->text);
 }
 
@@ -213,6 +224,7 @@ static enum err take_list(struct list *l, const char *path)
 	struct sheet_format format = {.columns = COLUMNS};
 	enum err e;
 
+	l->heads = setup_counts_heads(l->genesis);
 	format.column_count = l->heads ? STAKE : COLUMN_COUNT;
 	e = path ? input_sheet(l->cli, &l->sheet, path, COLUMNS,
 			       format.column_count, l->text)

@@ -317,6 +317,22 @@ static void print_row(const struct cli *cli, json_t *columns, const json_t *row)
 			   --left == 0);
 }
 
+/* Where heads count, the stake is how the ledger keeps a vote: no tokens. */
+static void drop_stake_of_heads(struct cli *cli, json_t *columns)
+{
+	struct admin_error unused;
+	json_t *answer;
+
+	if (!json_object_get(columns, "stake") || !cli->client ||
+	    cli_ask(cli, "registrars.get", NULL, &answer, &unused))
+		return;
+	if (json_get_flag(answer, "one_member_one_vote")) {
+		json_object_del(columns, "stake");
+		json_object_del(columns, "reputation");
+	}
+	json_decref(answer);
+}
+
 /* Each row is made twice, rather than hold a second copy of a long list. */
 static void print_list(struct cli *cli, const json_t *list)
 {
@@ -325,6 +341,7 @@ static void print_list(struct cli *cli, const json_t *list)
 
 	json_array_foreach (list, i, item)
 		json_object_update_missing_new(columns, row_of(cli, item));
+	drop_stake_of_heads(cli, columns);
 	print_row(cli, columns, NULL);
 	json_array_foreach (list, i, item) {
 		json_t *row = row_of(cli, item);

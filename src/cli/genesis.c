@@ -198,39 +198,58 @@ static const char *name_of_account(const struct genesis *g,
 	return "";
 }
 
-struct member {
+struct seat {
 	const char *name;
 	const struct public_key *key;
 };
 
 static int by_name(const void *a, const void *b)
 {
-	const struct member *x = a, *y = b;
+	const struct seat *x = a, *y = b;
 
 	return strcmp(x->name, y->name);
 }
 
-static json_t *council_value(const struct genesis *g)
+static json_t *seats_value(const struct genesis *g,
+			   const struct public_key *keys, uint32_t count)
 {
-	json_t *o = json_object(), *list = json_array();
-	struct member members[LIMIT_COUNCIL];
+	struct seat members[LIMIT_COUNCIL + LIMIT_REGISTRARS];
+	json_t *list = json_array();
 
-	for (uint32_t i = 0; i < g->council.count; i++) {
-		members[i].key = &g->council.members[i];
+	for (uint32_t i = 0; i < count; i++) {
+		members[i].key = &keys[i];
 		members[i].name = name_of_account(g, members[i].key);
 	}
-	qsort(members, g->council.count, sizeof(members[0]), by_name);
-	for (uint32_t i = 0; i < g->council.count; i++) {
+	qsort(members, count, sizeof(members[0]), by_name);
+	for (uint32_t i = 0; i < count; i++) {
 		json_t *row = json_object();
 
 		json_put(row, "name", json_string(members[i].name));
 		json_put(row, "key", json_key(members[i].key));
 		json_push(list, row);
 	}
+	return list;
+}
+
+static json_t *council_value(const struct genesis *g)
+{
+	json_t *o = json_object();
+
 	json_put(o, "threshold", json_count(g->council.threshold));
 	json_put(o, "threshold_delayed",
 		 json_count(g->council.threshold_delayed));
-	json_put(o, "members", list);
+	json_put(o, "members",
+		 seats_value(g, g->council.members, g->council.count));
+	return o;
+}
+
+static json_t *registrars_value(const struct genesis *g)
+{
+	json_t *o = json_object();
+
+	json_put(o, "threshold", json_count(g->registrars.threshold));
+	json_put(o, "members",
+		 seats_value(g, g->registrars.members, g->registrars.count));
 	return o;
 }
 
@@ -254,6 +273,8 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 	json_put(o, "accounts", accounts_value(g));
 	json_put(o, "parameters", parameters_value(g));
 	json_put(o, "council", council_value(g));
+	json_put(o, "registrars", registrars_value(g));
+	json_put(o, "one_member_one_vote", json_boolean(setup_counts_heads(g)));
 	return o;
 }
 
@@ -267,7 +288,9 @@ static const char *name_text(struct cli *cli, const json_t *row)
 	(void)cli;
 	if (!name[0])
 		name = json_get_text(row, "key");
-	return strlen(name) == 2 * PUBLIC_KEY_BYTES ? show_short(name) : name;
+	return strspn(name, "0123456789abcdefABCDEF") == 2 * PUBLIC_KEY_BYTES
+		       ? show_short(name)
+		       : name;
 }
 
 static const char *key_text(struct cli *cli, const json_t *row)
@@ -369,10 +392,19 @@ static void show_parameters(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
+static void show_seats(struct cli *cli, const json_t *members)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (members, i, row)
+		printf("%s %s", i ? "," : "", name_text(cli, row));
+	putchar('\n');
+}
+
 static void show_council(struct cli *cli, const json_t *council)
 {
-	const json_t *members = json_object_get(council, "members"), *row;
-	size_t i;
+	const json_t *members = json_object_get(council, "members");
 
 	if (json_array_size(members) == 0) {
 		puts("\nThere is no emergency council.");
@@ -382,9 +414,31 @@ static void show_council(struct cli *cli, const json_t *council)
 	       " with a delay:",
 	       json_get_number(council, "threshold"), json_array_size(members),
 	       json_get_number(council, "threshold_delayed"));
-	json_array_foreach (members, i, row)
-		printf("%s %s", i ? "," : "", name_text(cli, row));
-	putchar('\n');
+	show_seats(cli, members);
+}
+
+static void show_register(struct cli *cli, const json_t *o)
+{
+	const json_t *registrars = json_object_get(o, "registrars");
+	const json_t *members = json_object_get(registrars, "members");
+	const json_t *accounts = json_object_get(o, "accounts");
+	bool heads = json_get_flag(o, "one_member_one_vote");
+
+	/* SPEC members 7: a member's stake is 1. */
+	if (heads)
+		printf("\n%s with one vote each.\n",
+		       show_some(json_get_number(accounts, "stake"), "member"));
+	else
+		show_accounts(cli, accounts);
+	if (json_array_size(members) > 0) {
+		printf("\nRegistrars: %" PRIu64 " of %zu must agree:",
+		       json_get_number(registrars, "threshold"),
+		       json_array_size(members));
+		show_seats(cli, members);
+	} else if (heads) {
+		puts("\nThere are no registrars: nobody can be invited until a "
+		     "vote names some.");
+	}
 }
 
 static void show_genesis(struct cli *cli, const json_t *o)
@@ -399,7 +453,7 @@ static void show_genesis(struct cli *cli, const json_t *o)
 		       " of the protocol; this program has %u.\n",
 		       protocol, PROTOCOL_VERSION);
 	show_validators(cli, o);
-	show_accounts(cli, json_object_get(o, "accounts"));
+	show_register(cli, o);
 	show_parameters(cli, json_object_get(o, "parameters"));
 	show_council(cli, json_object_get(o, "council"));
 	printf("\nshort hash  %s\n"

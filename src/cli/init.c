@@ -51,6 +51,10 @@ static enum err new_network(struct cli *cli, struct genesis *genesis,
 		e = accounts_for_genesis(cli, genesis, text);
 	if (!e)
 		e = setup_council(cli, genesis, cli->keys, text);
+	if (!e && setup_counts_heads(genesis) && genesis->account_count == 0 &&
+	    genesis->registrars.count == 0)
+		cli_note(cli, "without --accounts or --registrars, nobody can "
+			      "ever become a member of this network");
 	return e ? e : genesis_check(genesis, text);
 }
 
@@ -125,6 +129,13 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 		return err_set(text, ERR_USAGE,
 			       "--genesis FILE for a network there is, or "
 			       "--chain-id ID for a new one");
+	if (given &&
+	    (cli_option(cli, "preset") || cli_option(cli, "registrars")))
+		return err_set(
+			text, ERR_USAGE,
+			"--preset and --registrars go with --chain-id ID");
+	if (given && cli_option(cli, "accounts"))
+		cli_note(cli, "--accounts is not read: the genesis has them");
 	if (!given &&
 	    (cli_option(cli, "genesis-hash") || cli_option(cli, "entries")))
 		return err_set(text, ERR_USAGE,

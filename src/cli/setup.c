@@ -3,9 +3,8 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hex.h"
-#include "cli/action_spec.h"
 #include "cli/input.h"
-#include "cli/sign.h"
+#include "cli/seats.h"
 #include "crypto/keystore.h"
 #include "storage/signlog.h"
 
@@ -128,24 +127,13 @@ enum err setup_check_hash(const char *given, const struct hash *hash,
 enum err setup_council(struct cli *cli, struct genesis *genesis,
 		       const char *keys, struct err_text *text)
 {
-	const char *given = cli_option(cli, "council");
-	struct arena arena;
-	struct action a;
-	size_t size;
-	char *spec;
-	enum err e;
+	const char *council = cli_option(cli, "council");
+	const char *registrars = cli_option(cli, "registrars");
+	enum err e =
+		council ? seats_council(genesis, keys, council, text) : ERR_OK;
 
-	if (!given)
-		return ERR_OK;
-	size = strlen(given) + sizeof("council ");
-	spec = mem_alloc(size);
-	snprintf(spec, size, "council %s", given);
-	arena_init(&arena, 4 * size + 4096);
-	e = action_spec_read(&a, &arena, keys, spec, text);
-	if (!e)
-		council_set(&genesis->council, &a.council);
-	arena_fini(&arena);
-	free(spec);
+	if (!e && registrars)
+		e = seats_registrars(genesis, keys, registrars, text);
 	return e;
 }
 
@@ -165,11 +153,33 @@ static enum err set_param(struct genesis *genesis, const char *name,
 	return ERR_OK;
 }
 
+static enum err take_preset(struct cli *cli, struct genesis *genesis,
+			    struct err_text *text)
+{
+	const char *preset = cli_option(cli, "preset");
+
+	if (preset && strcmp(preset, "members") != 0)
+		return err_set(text, ERR_USAGE,
+			       "the only --preset is members, not \"%.32s\"",
+			       preset);
+	if (preset)
+		genesis_preset_members(genesis);
+	if ((preset || cli_option(cli, "registrars")) &&
+	    cli_takes(cli, "fast") && cli_flag(cli, "fast"))
+		genesis_register_fast(genesis);
+	return ERR_OK;
+}
+
+bool setup_counts_heads(const struct genesis *genesis)
+{
+	return genesis->governance.value[PARAM_MEMBERS_EQUAL] != 0;
+}
+
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text)
 {
 	const char *pair;
-	enum err e = ERR_OK;
+	enum err e = take_preset(cli, genesis, text);
 	int at = 0;
 
 	while (!e && (pair = cli_option_next(cli, "param", &at))) {

@@ -30,11 +30,14 @@ void setup_short_hash(char out[SETUP_SHORT_BYTES], const struct hash *hash);
 enum err setup_check_hash(const char *given, const struct hash *hash,
 			  struct err_text *text) MUST_USE;
 
-/* Apply --param KEY=VALUE…. ERR_USAGE, ERR_PARAMETER_BOUNDS. */
+/* One member, one vote. */
+bool setup_counts_heads(const struct genesis *genesis);
+
+/* Apply --preset, then --param KEY=VALUE…, before there are accounts.
+ * ERR_USAGE, ERR_PARAMETER_BOUNDS. */
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text) MUST_USE;
-/* Apply --council "threshold=N [delayed=M] KEY,…", if given; names of keys are
- * looked up in `keys`. ERR_USAGE, and what the keystore says. */
+/* Apply --council and --registrars (seats.h), behind the last account. */
 enum err setup_council(struct cli *cli, struct genesis *genesis,
 		       const char *keys, struct err_text *text) MUST_USE;
 /* The passphrase of a new key: when --encrypt asks for one, or a file or the

@@ -26,6 +26,26 @@ static bool is(const json_t *o, const char *a, const char *b)
 	return json_is_true(member(o, a, b));
 }
 
+/* SPEC members 7.1: every weight is then a number of members. */
+static bool counts_heads(const json_t *tally)
+{
+	return strcmp(json_get_text(tally, "mechanism"),
+		      "one-member-one-vote") == 0;
+}
+
+static void show_heads(const json_t *tally, const char *choice,
+		       const char *base)
+{
+	const json_t *sum = member(tally, "choices", choice);
+
+	printf("  %6s   %s", show_percent(json_get_text(sum, "weight"), base),
+	       show_some(json_get_number(sum, "weight"), "member"));
+	if (json_get_number(sum, "delegated") > 0)
+		printf(" (%s through a delegate)",
+		       show_count(json_get_number(sum, "delegated")));
+	putchar('\n');
+}
+
 static void show_choice(struct cli *cli, const json_t *tally,
 			const char *choice, enum color color)
 {
@@ -37,6 +57,10 @@ static void show_choice(struct cli *cli, const json_t *tally,
 	color_begin(cli, color);
 	fputs(show_bar(weight, base), stdout);
 	color_end(cli);
+	if (counts_heads(tally)) {
+		show_heads(tally, choice, base);
+		return;
+	}
 	printf("  %6s   %s", show_percent(weight, base),
 	       show_some(json_get_number(member(tally, "choices", choice),
 					 "voters"),
@@ -114,6 +138,42 @@ static void show_rules(struct cli *cli, const json_t *tally)
 	putchar('\n');
 }
 
+static uint64_t heads_of(const json_t *tally, const char *choice)
+{
+	return json_get_number(member(tally, "choices", choice), "weight");
+}
+
+/* The same in members, whose counts need no digits to tell them apart. */
+static void show_rules_in_heads(struct cli *cli, const json_t *tally)
+{
+	const json_t *quorum = json_object_get(tally, "quorum");
+	const json_t *floor = json_object_get(tally, "floor");
+	const json_t *approval = json_object_get(tally, "approval");
+	uint64_t bp = json_get_number(approval, "threshold_bp");
+	uint64_t cast = heads_of(tally, "for") + heads_of(tally, "against");
+
+	printf("turnout  %s of %s    quorum %s, needs %s ",
+	       show_count(cast + heads_of(tally, "abstain")),
+	       show_some(json_get_number(json_object_get(tally, "eligible"),
+					 "weight"),
+			 "member"),
+	       show_count(json_get_number(quorum, "reached")),
+	       show_count(json_get_number(quorum, "required")));
+	show_verdict(cli, is(tally, "quorum", "met"));
+	printf("    approval %s of %s for+against, needs %s%s ",
+	       show_count(heads_of(tally, "for")), show_count(cast),
+	       json_get_flag(approval, "strict") ? ">" : "≥",
+	       bp == BP_TWO_THIRDS ? "2/3" : show_rule(bp));
+	show_verdict(cli, is(tally, "approval", "met"));
+	if (json_get_number(floor, "required") > 0) {
+		printf("\nfloor    %s for and abstain, needs %s ",
+		       show_some(json_get_number(floor, "reached"), "member"),
+		       show_count(json_get_number(floor, "required")));
+		show_verdict(cli, is(tally, "floor", "met"));
+	}
+	putchar('\n');
+}
+
 /* What the percentages are of. */
 static void show_base(const json_t *tally)
 {
@@ -139,6 +199,8 @@ static void show_base(const json_t *tally)
 			       show_some(json_get_number(eligible, "voters"),
 					 "voter"));
 	}
+	if (counts_heads(tally))
+		puts("weight   each member has one vote");
 	printf("quorum   counts for%s: %s of %s, needs %s\n",
 	       abstain ? " and abstain" : " alone",
 	       show_thousands(json_get_text(json_object_get(tally, "quorum"),
@@ -250,7 +312,10 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 	show_choice(cli, tally, "for", COLOR_GREEN);
 	show_choice(cli, tally, "against", COLOR_RED);
 	show_choice(cli, tally, "abstain", COLOR_DIM);
-	show_rules(cli, tally);
+	if (counts_heads(tally))
+		show_rules_in_heads(cli, tally);
+	else
+		show_rules(cli, tally);
 	if (explain)
 		show_base(tally);
 	if (explain)
