@@ -1,4 +1,4 @@
-/* Genesis files: JSON to read and write, and accounts from CSV.
+/* Genesis files: JSON to read and write.
  *
  * The JSON is read by a pull parser of its own, because a million accounts as
  * a tree of JSON values would take more memory than the node. It accepts
@@ -34,24 +34,6 @@ enum err genesis_json_parse(struct genesis *g, struct bytes json,
  * before. ERR_IO, ERR_DISK_FULL */
 enum err genesis_json_write(const struct genesis *g, const char *path,
 			    struct err_text *text) MUST_USE;
-
-/* Where the key of a name comes from: made new, or found in a key folder. */
-struct genesis_keys {
-	enum err (*get)(void *context, struct public_key *out, const char *name,
-			struct err_text *text);
-	void *context;
-};
-
-/* Append the accounts of a CSV file: a header line `name,stake,reputation`
- * (in this order), then tokens with at most 6 and points with at most 3
- * digits behind the point; an empty number is 0. ERR_GENESIS, ERR_IO, and
- * whatever keys->get returns. */
-enum err genesis_csv_read(struct genesis *g, const char *path,
-			  const struct genesis_keys *keys,
-			  struct err_text *text) MUST_USE;
-enum err genesis_csv_parse(struct genesis *g, struct bytes csv,
-			   const char *origin, const struct genesis_keys *keys,
-			   struct err_text *text) MUST_USE;
 
 /* "12.5" with 6 places is 12500000. False: not such a number, too many
  * places, or above UINT64_MAX. */

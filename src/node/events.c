@@ -155,12 +155,12 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 		ev.reason = act_state_name((uint32_t)e->amount);
 		break;
 	case EVENT_REGISTER:
-		ev.type = ADMIN_EVENT_SETTING;
+		ev.type = ADMIN_EVENT_REGISTER;
 		ev.index = e->from;
 		ev.reason = register_state_name((uint32_t)e->amount);
 		break;
 	case EVENT_MEMBER:
-		ev.type = ADMIN_EVENT_SETTING;
+		ev.type = ADMIN_EVENT_MEMBER;
 		ev.index = (uint32_t)e->amount;
 		ev.reason = member_step_name(e->from);
 		break;

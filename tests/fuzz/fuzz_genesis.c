@@ -1,4 +1,4 @@
-/* Any bytes as canonical genesis, as JSON and as CSV: what is accepted is
+/* Any bytes as canonical genesis and as JSON: what is accepted is
  * written as canonical bytes that are read as the same genesis. */
 #include "admin/genesis_json.h"
 #include "base/arena.h"
@@ -34,18 +34,9 @@ static void again(const struct genesis *g)
 	free(bytes);
 }
 
-static enum err get_key(void *context, struct public_key *out, const char *name,
-			struct err_text *text)
-{
-	(void)context;
-	(void)text;
-	memset(out, name[0], sizeof(*out));
-	return ERR_OK;
-}
-
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	const struct genesis_keys keys = {get_key, NULL};
+
 	struct genesis *g = mem_alloc(sizeof(*g));
 	struct bytes raw = {data, size};
 	struct err_text why;
@@ -62,10 +53,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	genesis_init(g);
 	if (genesis_json_parse(g, raw, "input", &why) == ERR_OK)
 		again(g);
-	genesis_fini(g);
-	genesis_init(g);
-	if (genesis_csv_parse(g, raw, "input", &keys, &why) == ERR_OK)
-		assert(g->account_count <= size);
 	genesis_fini(g);
 	free(g);
 	return 0;

@@ -45,4 +45,7 @@ void action_samples(struct action out[ACTION_KINDS])
 		.code_hash = {{0xdd}},
 	};
 	out[ACTION_OVERRIDE - 1].override.proposal = 12;
+	out[ACTION_REGISTRARS - 1].registrars =
+		(struct action_registrars){{MEMBERS, 3}, 2};
+	out[ACTION_APPEAL - 1].appeal.act = 300;
 }

@@ -278,12 +278,13 @@ static void random_council(struct random_tx *tx, struct chance *c,
 /* Drawn beside the payloads' own numbers: more of one, and what is none. */
 #define SUBMIT_AGAIN (PAYLOAD_SUBMIT + 20)
 #define NO_PAYLOAD   (PAYLOAD_SUBMIT + 21)
-_Static_assert(SUBMIT_AGAIN > PAYLOAD_LAST, "every payload is drawn");
+_Static_assert(SUBMIT_AGAIN > PAYLOAD_EVIDENCE,
+	       "every payload is drawn but those of test_register.c");
 
 /* One of a later version than that of these worlds. */
 static bool is_refused(enum payload_kind kind)
 {
-	return kind >= PAYLOAD_DECLARE && kind <= PAYLOAD_LAST;
+	return kind >= PAYLOAD_DECLARE && kind <= PAYLOAD_EVIDENCE;
 }
 
 static void random_payload(struct random_tx *tx, struct chance *c,
@@ -324,7 +325,9 @@ static void random_payload(struct random_tx *tx, struct chance *c,
 		random_council(tx, c, g);
 	} else if (p->kind >= PAYLOAD_LINK && p->kind <= PAYLOAD_WITHDRAW) {
 		random_chain(tx, c, g);
-	} else if (p->kind != NO_PAYLOAD && !is_refused(p->kind)) {
+	} else if (p->kind == NO_PAYLOAD) {
+		p->kind = PAYLOAD_LAST + 1;
+	} else if (!is_refused(p->kind)) {
 		random_vote(tx, c, g);
 	}
 }

@@ -107,7 +107,14 @@ static struct payload one_of(enum payload_kind kind)
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_REPLACE:
 	case PAYLOAD_EVIDENCE:
-		break; /* test_codec_validators.c */
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		break; /* test_codec_validators.c, test_codec_members.c */
 	}
 	return p;
 }
@@ -260,6 +267,13 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 	case PAYLOAD_LEAVE:
 	case PAYLOAD_REPLACE:
 	case PAYLOAD_EVIDENCE:
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
 		fail();
 		break;
 	}

@@ -539,15 +539,12 @@ static void a_missing_file_is_named(void **state)
 {
 	struct genesis *g = empty();
 	struct err_text why = {""};
-	struct genesis_keys keys = {NULL, NULL};
 
 	(void)state;
 	assert_true(genesis_json_read(g, "/nonexistent/g.json", &why) !=
 		    ERR_OK);
 	assert_non_null(strstr(why.text, "/nonexistent/g.json"));
 	assert_true(genesis_json_write(g, "/nonexistent/g.json", &why) !=
-		    ERR_OK);
-	assert_true(genesis_csv_read(g, "/nonexistent/v.csv", &keys, &why) !=
 		    ERR_OK);
 	drop(g);
 }
@@ -691,89 +688,6 @@ static void an_excluded_account_is_in_every_form(void **state)
 	drop(copy);
 }
 
-static enum err key_of_name(void *context, struct public_key *out,
-			    const char *name, struct err_text *text)
-{
-	uint32_t *asked = context;
-
-	if (strcmp(name, "nobody") == 0)
-		return err_set(text, ERR_KEY_UNKNOWN, "no key %s", name);
-	*out = key_of((*asked)++);
-	return ERR_OK;
-}
-
-static void csv_is_read_exactly(void **state)
-{
-	static const char CSV[] = "name,stake,reputation\r\n"
-				  "alice,5000000,\n"
-				  "\n"
-				  "bob,0.000001,85.5\r\n"
-				  "carol,,0.001";
-	uint32_t asked = 0;
-	struct genesis_keys keys = {key_of_name, &asked};
-	struct genesis *g = make(1, 0);
-	struct err_text why = {""};
-
-	(void)state;
-	assert_int_equal(file_replace(path, CSV, strlen(CSV), 0600, &why),
-			 ERR_OK);
-	assert_int_equal(genesis_csv_read(g, path, &keys, &why), ERR_OK);
-	assert_int_equal(g->account_count, 3);
-	assert_int_equal(asked, 3);
-	assert_string_equal(genesis_account_name(g, 0), "alice");
-	assert_true(g->accounts[0].stake == UINT64_C(5000000000000));
-	assert_true(g->accounts[0].reputation == 0);
-	assert_true(g->accounts[1].stake == 1);
-	assert_true(g->accounts[1].reputation == 85500);
-	assert_true(g->accounts[2].stake == 0);
-	assert_true(g->accounts[2].reputation == 1);
-	drop(g);
-}
-
-static void csv_that_is_wrong_is_named_by_its_line(void **state)
-{
-	static const struct {
-		const char *name;
-		const char *csv;
-		const char *want;
-		enum err err;
-	} CASES[] = {
-		{"empty", "", "v:1: the first line", ERR_GENESIS},
-		{"no header", "a,1,2\n", "v:1: the first line", ERR_GENESIS},
-		{"two fields", "a,1\n", "v:2: three fields", ERR_GENESIS},
-		{"four fields", "a,1,2,3\n", "v:2: three fields", ERR_GENESIS},
-		{"no name", "\n,1,2\n", "v:3: a name", ERR_GENESIS},
-		{"a bad name", "a b,1,2\n", "v:2: account 0", ERR_GENESIS},
-		{"a long name", "a" KEY1 ",1,2\n", "v:2: a name", ERR_GENESIS},
-		{"too exact", "a,0.0000001,2\n", "v:2: stake", ERR_GENESIS},
-		{"too exact points", "a,1,0.0001\n", "v:2: reputation",
-		 ERR_GENESIS},
-		{"no number", "a,1e5,2\n", "v:2: stake", ERR_GENESIS},
-		{"an unknown key", "nobody,1,2\n", "no key nobody",
-		 ERR_KEY_UNKNOWN},
-	};
-
-	(void)state;
-	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
-		uint32_t asked = 0;
-		struct genesis_keys keys = {key_of_name, &asked};
-		struct genesis *g = make(1, 0);
-		struct err_text why = {""};
-		char csv[256] = "";
-
-		if (i > 1)
-			strcpy(csv, "name,stake,reputation\n");
-		strcat(csv, CASES[i].csv);
-		assert_int_equal(
-			genesis_csv_parse(
-				g, (struct bytes){(uint8_t *)csv, strlen(csv)},
-				"v", &keys, &why),
-			CASES[i].err);
-		assert_non_null(strstr(why.text, CASES[i].want));
-		drop(g);
-	}
-}
-
 static void decimals_are_exact_or_refused(void **state)
 {
 	static const struct {
@@ -865,9 +779,6 @@ int main(void)
 		cmocka_unit_test(a_missing_file_is_named),
 		cmocka_unit_test(an_excluded_account_is_in_every_form),
 		cmocka_unit_test(json_is_read_strictly),
-		cmocka_unit_test_setup_teardown(csv_is_read_exactly, make_path,
-						remove_path),
-		cmocka_unit_test(csv_that_is_wrong_is_named_by_its_line),
 		cmocka_unit_test(decimals_are_exact_or_refused),
 		cmocka_unit_test_setup_teardown(many_accounts_load_quickly,
 						make_path, remove_path),

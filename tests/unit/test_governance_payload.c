@@ -239,7 +239,7 @@ static void a_text_full_of_addresses_is_read_to_its_bound(void **state)
 {
 	const struct action a = {.kind = ACTION_TRANSFER,
 				 .transfer = {.to = {{0xbb}}}};
-	static char text[LIMIT_DESCRIPTION_BYTES];
+	static char text[LIMIT_SHORT_DESCRIPTION_BYTES];
 	size_t used = 0;
 
 	(void)state;
