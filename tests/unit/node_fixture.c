@@ -204,7 +204,7 @@ void scene_wait(struct scene *s, bool (*done)(struct scene *s, void *context),
 
 struct bytes scene_tx(struct scene *s, struct hash *id)
 {
-	static char text[LIMIT_DESCRIPTION_BYTES];
+	static char text[LIMIT_SHORT_DESCRIPTION_BYTES];
 	struct secret_key *author = author_key();
 	const struct payload payload = {
 		.kind = PAYLOAD_SUBMIT,

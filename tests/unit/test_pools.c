@@ -190,7 +190,7 @@ static struct bytes make_large_batch(struct world *w, uint64_t sequence,
 				     struct hash *digest)
 {
 	uint8_t *buffer = arena_alloc(&w->arena, LIMIT_BATCH_BYTES);
-	char text[LIMIT_DESCRIPTION_BYTES];
+	char text[LIMIT_SHORT_DESCRIPTION_BYTES];
 	const struct payload payload = {
 		.kind = PAYLOAD_SUBMIT,
 		.submit = {.type = TYPE_STANDARD,

@@ -230,7 +230,7 @@ static void a_block_of_any_size_is_told(void **state)
 	bool answered = false;
 
 	(void)state;
-	s->text_bytes = LIMIT_DESCRIPTION_BYTES;
+	s->text_bytes = LIMIT_SHORT_DESCRIPTION_BYTES;
 	s->txs = 31;
 	scene_block(s, &b, NULL);
 	assert_true(MADE_BATCHES * b.batches[0].size > LIMIT_MESSAGE_BYTES);
