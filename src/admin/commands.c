@@ -407,6 +407,17 @@ const char *rpc_kind_name(enum rpc_kind kind)
 			"who gives this node's key the stake of an account, "  \
 			"if it has none"                                       \
 	}
+#define OPTION_PRESET                                                          \
+	{                                                                      \
+		"preset", "NAME", false,                                       \
+			"members: one member, one vote; the list needs no "    \
+			"stake"                                                \
+	}
+#define OPTION_REGISTRARS                                                      \
+	{                                                                      \
+		"registrars", "SPEC", false,                                   \
+			"who lets members in: [threshold=N] NAME,…"          \
+	}
 #define OPTION_COUNCIL                                                           \
 	{                                                                        \
 		"council", "SPEC", false,                                        \
@@ -469,7 +480,7 @@ const char *rpc_kind_name(enum rpc_kind kind)
 #define OPTION_ACCOUNTS                                                        \
 	{                                                                      \
 		"accounts", "FILE.csv", false,                                 \
-			"its accounts: name or public key, stake, reputation"  \
+			"its accounts: columns name, key, stake, reputation"   \
 	}
 #define OPTION_ENTRIES                                                         \
 	{                                                                      \
@@ -510,6 +521,8 @@ static const struct cli_option INIT_OPTIONS[] = {
 	{"validator", "PUBKEY=WEIGHT", true,
 	 "its validators; none: this node alone"},
 	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
 	OPTION_COUNCIL,
 	OPTION_LISTEN,
 	OPTION_ADVERTISE,
@@ -538,6 +551,8 @@ static const struct cli_option MAKE_OPTIONS[] = {
 	{"file", "FILE", false, "where the genesis is written"},
 	OPTION_ACCOUNTS,
 	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
 	OPTION_COUNCIL,
 	OPTIONS_END};
 static const struct cli_option SHOW_OPTIONS[] = {OPTION_ENTRIES, OPTIONS_END};
@@ -555,6 +570,8 @@ static const struct cli_option UP_OPTIONS[] = {
 	{"fast", NULL, false,
 	 "voting delay, period and timelock in seconds, not days"},
 	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
 	OPTION_COUNCIL,
 	{"main-chain", NULL, false,
 	 "start an EVM chain too (anvil), put the contracts on it and wait "

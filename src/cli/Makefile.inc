@@ -85,6 +85,7 @@ libcli_a_SOURCES = \
 	src/cli/replay.c src/cli/replay.h \
 	src/cli/replay_history.c \
 	src/cli/restore.c \
+	src/cli/seats.c src/cli/seats.h \
 	src/cli/setup.c src/cli/setup.h \
 	src/cli/sign.c src/cli/sign.h \
 	src/cli/stake.c \

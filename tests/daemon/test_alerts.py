@@ -60,7 +60,7 @@ def test_alerts_surge(context):
          "--socket", node.socket, "-o", "table", "alerts"],
         stdin=subprocess.DEVNULL, capture_output=True, text=True,
         timeout=20, check=True).stdout
-    for word in ("power-surge", "bob_dev", "share 33.3%"):
+    for word in ("power-surge", "bob_dev", "share 33.33%"):
         if word not in table:
             raise Failure(f"no {word} in: {table}")
     told = node.cli("watch", "alert", "--from", "1",
