@@ -24,16 +24,20 @@ libadmin_a_SOURCES = \
 	src/admin/governance_methods.c \
 	src/admin/json.c src/admin/json.h \
 	src/admin/list_methods.c \
+	src/admin/member_methods.c \
+	src/admin/member_names.c \
 	src/admin/names.c src/admin/names.h \
 	src/admin/node_methods.c \
 	src/admin/older.c src/admin/older.h \
 	src/admin/peercred.c src/admin/peercred.h \
 	src/admin/proof_methods.c \
 	src/admin/public.c src/admin/public.h \
+	src/admin/register_methods.c \
 	src/admin/rows.c src/admin/rows.h \
 	src/admin/rpc.c \
 	src/admin/server.c src/admin/server.h \
 	src/admin/submit.c \
+	src/admin/titles.c \
 	src/admin/validator_methods.c \
 	src/admin/values.h
 libadmin_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)

@@ -192,6 +192,13 @@ static const struct rpc_field PROPOSAL_LIST[] = {
 static const struct rpc_field PROPOSAL_GET[] = {
 	{"", "proposal", ""},
 	{"description", "string", ""},
+	{"proposer_key", "hash",
+	 "the key that went into the id; the proposer may have another by now"},
+	{"nonce", "decimal", "of the transaction that made it; part of the id"},
+	{"starts_ms", "time or null", "the start that the proposer asked for"},
+	{"ends_ms", "time or null", "the end that the proposer asked for"},
+	{"appeals", "number or null",
+	 "the act of the register that it would overturn"},
 	{"actions[]", "action", ""},
 	{"actions_layout", "hex",
 	 "the same as they are hashed (governance.md 11); empty for none"},
@@ -213,6 +220,7 @@ static const struct rpc_field PROPOSAL_GET[] = {
 	 "whether something else was decided before it held"},
 	{"tally", "tally", ""},
 	{"vetoes.accounts[]", "hash", "who vetoed it"},
+	{"vetoes.accounts_names[]", "string or null", ""},
 	{"vetoes.reasons[]", "string", "why, in the same order"},
 	{"vetoes.last_reason", "string or null", "the last of them"},
 	{"vetoes.of_members", "number",
@@ -277,8 +285,10 @@ static const struct rpc_field TALLY_GET[] = {
 	{"not_voted[]", "object or absent",
 	 "in voting alone: at most five of the largest for whom nobody votes"},
 	{"not_voted[].account", "hash", ""},
+	{"not_voted[].name", "string or null", ""},
 	{"not_voted[].weight", "decimal", "that the vote misses"},
 	{"carriers[].account", "hash", "at most five who carry most"},
+	{"carriers[].name", "string or null", ""},
 	{"carriers[].choice", "string", "for, against or abstain"},
 	{"carriers[].carried", "decimal", "what it carries for others"},
 	{"carriers[].counted", "decimal", "and what of that counts"},
@@ -286,6 +296,7 @@ static const struct rpc_field TALLY_GET[] = {
 
 static const struct rpc_field VOTE_LIST[] = {
 	{"votes[].account", "hash", "who voted"},
+	{"votes[].name", "string or null", ""},
 	{"votes[].choice", "string", "for, against or abstain"},
 	{"votes[].weight", "decimal",
 	 "the account's own, in the proposal's mechanism"},
@@ -297,11 +308,16 @@ static const struct rpc_field VOTE_LIST[] = {
 	{"votes[].nonce", "decimal", "of its transaction"},
 	{"votes[].changes", "number", "how often it was replaced"},
 	{"votes[].reason", "string", ""},
+	{"votes[].proposal", "number", ""},
 	{"cursor", "decimal or null", "for the next page"},
 	FIELDS_END};
 
 static const struct rpc_field VOTER_GET[] = {
 	{"account", "hash", "its public key"},
+	{"name", "string or null", ""},
+	{"state", "string", "as of a member"},
+	{"one_member_one_vote", "boolean",
+	 "whether the network counts heads: a stake of 1 is then a vote"},
 	{"index", "number", "its place in the register"},
 	{"stake", "decimal",
 	 "micro-tokens, those that do not count yet included"},
@@ -325,7 +341,7 @@ static const struct rpc_field VOTER_GET[] = {
 	 "milli-points that this one will have"},
 	{"eligible", "boolean", "whether it may vote"},
 	{"excluded", "boolean",
-	 "whether the genesis keeps it out of governance"},
+	 "whether the genesis or the register keeps it out of governance"},
 	{"eth_address", "address or null", "that it has linked"},
 	{"nonce", "decimal", "the next free one"},
 	{"nonces_used", "decimal",
@@ -348,6 +364,9 @@ static const struct rpc_field VOTER_BALLOTS[] = {
 	{"ballots[].height", "decimal",
 	 "of the block with the ballot that counts"},
 	{"ballots[].changes", "number", "how often it was replaced"},
+	{"ballots[].nonce", "decimal", "of its transaction"},
+	{"ballots[].reason", "string", ""},
+	{"ballots[].title", "string", "of the proposal"},
 	{"cursor", "decimal or null", "for the next page"},
 	FIELDS_END};
 
@@ -358,10 +377,12 @@ static const struct rpc_field DELEGATION_LIST[] = {
 
 static const struct rpc_field VOTER_LIST[] = {
 	{"voters[].account", "hash", "its public key"},
+	{"voters[].name", "string or null", ""},
 	{"voters[].stake", "decimal", "micro-tokens that count"},
 	{"voters[].reputation", "decimal", "milli-points"},
 	{"voters[].eligible", "boolean", "whether it may vote"},
 	{"voters[].participation", "participation", ""},
+	{"cursor", "decimal or null", "for the next page"},
 	FIELDS_END};
 
 static const struct rpc_field PARAMS_LIST[] = {
@@ -383,8 +404,48 @@ static const struct rpc_field PARAMS_LIST[] = {
 	{"params[].doc", "string", "what it is"},
 	FIELDS_END};
 
+static const struct rpc_field MEMBER_LIST[] = {
+	{"members[]", "member", ""},
+	{"cursor", "decimal or null", "for the next page"},
+	FIELDS_END};
+
+static const struct rpc_field MEMBER_GET[] = {
+	{"", "member", ""},
+	{"former_key", "boolean",
+	 "whether the key asked for is a replaced one, or a used invitation"},
+	{"registrar", "boolean", ""},
+	{"guardians[].account", "hash", "who may replace its key"},
+	{"guardians[].name", "string or null", ""},
+	{"guardians_threshold", "number", "how many of them it takes"},
+	{"acts[]", "register_act", "pending ones about it, newest first"},
+	FIELDS_END};
+
+static const struct rpc_field REGISTRARS_GET[] = {
+	{"members[]", "hash", "the keys that were voted in"},
+	{"members_names[]", "string or null", ""},
+	{"threshold", "number", "approvals that an act needs"},
+	{"acts", "number", "how many there are"},
+	{"one_member_one_vote", "boolean", "whether the network counts heads"},
+	FIELDS_END};
+
+static const struct rpc_field REGISTER_ACTS[] = {
+	{"acts[]", "register_act", ""},
+	{"cursor", "decimal or null", "for the next page"},
+	FIELDS_END};
+
+static const struct rpc_field REGISTER_ACT[] = {
+	{"", "register_act", ""},
+	{"invitations[].invitation", "hash",
+	 "its public key; an invite that ended without being done lists none"},
+	{"invitations[].account", "hash or null",
+	 "today's key of its account; null: it has none yet"},
+	{"invitations[].name", "string or null", ""},
+	{"invitations[].state", "string or null", "as of a member"},
+	FIELDS_END};
+
 static const struct rpc_field COUNCIL_GET[] = {
 	{"members[]", "hash", "accounts"},
+	{"members_names[]", "string or null", ""},
 	{"threshold", "number", "approvals that act at once"},
 	{"threshold_delayed", "number",
 	 "approvals that act after a delay, and vetoes that cancel"},
@@ -728,6 +789,11 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_VOTER_LIST] = VOTER_LIST,
 		[RPC_VOTER_FIND] = VOTER_FIND,
 		[RPC_PARAMS_LIST] = PARAMS_LIST,
+		[RPC_MEMBER_LIST] = MEMBER_LIST,
+		[RPC_MEMBER_GET] = MEMBER_GET,
+		[RPC_REGISTRARS_GET] = REGISTRARS_GET,
+		[RPC_REGISTER_ACTS] = REGISTER_ACTS,
+		[RPC_REGISTER_ACT] = REGISTER_ACT,
 		[RPC_COUNCIL_GET] = COUNCIL_GET,
 		[RPC_COUNCIL_ACTS] = COUNCIL_ACTS,
 		[RPC_COUNCIL_ACT] = COUNCIL_ACT,

@@ -81,8 +81,37 @@ static const struct rpc_param DELEGATIONS_PARAMS[] = {
 	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
 static const struct rpc_param VOTERS_PARAMS[] = {
-	{"by", RPC_STRING, false, "stake (the default) or reputation"},
+	{"by", RPC_STRING, false,
+	 "stake (the default) or reputation: the largest 4,096, whose ranks "
+	 "may shift between pages; index: all, in the order of the register"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAMS_END};
+static const struct rpc_param MEMBERS_PARAMS[] = {
+	{"state", RPC_STRING, false,
+	 "only those in this state; absent: all but outside"},
+	{"prefix", RPC_STRING, false, "only names that begin so, in any case"},
+	{"search", RPC_STRING, false, "only names that contain this"},
+	{"not_voted", RPC_NUMBER, false,
+	 "only those who may vote on this open proposal and have not"},
+	{"invited_by", RPC_HASH, false,
+	 "only those whose invitation this registrar made or approved"},
+	{"guarded_by", RPC_HASH, false, "only those who have this guardian"},
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAMS_END};
+static const struct rpc_param MEMBER_PARAMS[] = {
+	{"account", RPC_HASH, false,
+	 "its public key, a former one, or that of its invitation"},
+	{"name", RPC_STRING, false, "or its name, in any case"},
+	PARAMS_END};
+static const struct rpc_param REGISTER_PARAMS[] = {
+	{"account", RPC_HASH, false, "only those that concern this account"},
+	{"approver", RPC_HASH, false,
+	 "only those that wait for this registrar or guardian"},
+	{"pending", RPC_BOOL, false, "only open and delayed ones"},
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
 #define ALERT_KIND(symbol, number, name, ...) name ", "
 static const struct rpc_param ALERTS_PARAMS[] = {
@@ -166,6 +195,10 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_DELEGATION_LIST] = DELEGATIONS_PARAMS,
 	[RPC_VOTER_LIST] = VOTERS_PARAMS,
 	[RPC_ALERT_LIST] = ALERTS_PARAMS,
+	[RPC_MEMBER_LIST] = MEMBERS_PARAMS,
+	[RPC_MEMBER_GET] = MEMBER_PARAMS,
+	[RPC_REGISTER_ACTS] = REGISTER_PARAMS,
+	[RPC_REGISTER_ACT] = ACT_PARAMS,
 	[RPC_COUNCIL_ACTS] = PAGE_PARAMS,
 	[RPC_COUNCIL_ACT] = ACT_PARAMS,
 	[RPC_TX_SUBMIT] = SUBMIT_PARAMS,
@@ -249,6 +282,11 @@ static const enum err *method_errors(enum rpc_method_id id)
 		ERR_OK};
 	static const enum err ACCOUNT_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
 						  ERR_NOT_READY, ERR_OK};
+	static const enum err MEMBERS_ERRORS[] = {
+		ERR_UNKNOWN_ACCOUNT, ERR_UNKNOWN_PROPOSAL, ERR_NOT_VOTING,
+		ERR_NOT_READY, ERR_OK};
+	static const enum err MEMBER_ERRORS[] = {
+		ERR_UNKNOWN_ACCOUNT, ERR_NAME_AMBIGUOUS, ERR_NOT_READY, ERR_OK};
 	static const enum err ACT_ERRORS[] = {ERR_UNKNOWN_ACT, ERR_NOT_READY,
 					      ERR_OK};
 	static const enum err BACKUP_ERRORS[] = {
@@ -307,6 +345,10 @@ static const enum err *method_errors(enum rpc_method_id id)
 		[RPC_TALLY_GET] = PROPOSAL_ERRORS,
 		[RPC_VOTE_LIST] = VOTES_ERRORS,
 		[RPC_ALERT_LIST] = PROPOSAL_ERRORS,
+		[RPC_MEMBER_LIST] = MEMBERS_ERRORS,
+		[RPC_MEMBER_GET] = MEMBER_ERRORS,
+		[RPC_REGISTER_ACTS] = ACCOUNT_ERRORS,
+		[RPC_REGISTER_ACT] = ACT_ERRORS,
 		[RPC_COUNCIL_ACT] = ACT_ERRORS,
 		[RPC_VOTER_GET] = ACCOUNT_ERRORS,
 		[RPC_VOTER_BALLOTS] = BALLOTS_ERRORS,
@@ -428,7 +470,8 @@ const char *rpc_kind_name(enum rpc_kind kind)
 		"action", "SPEC", true,                                        \
 			"what it does when executed: text, parameter, "        \
 			"reputation, validators, council, upgrade, transfer, " \
-			"call or override, and their words; man bcai-gov, "    \
+			"call, override or registrars, and their words; man "  \
+			"bcai-gov, "                                           \
 			"ACTIONS"                                              \
 	}
 #define OPTION_VALID                                                           \
@@ -632,7 +675,7 @@ static const struct cli_option DELEGATIONS_OPTIONS[] = {
 	OPTIONS_END};
 static const struct cli_option VOTERS_OPTIONS[] = {
 	{"by", "WHAT", false, "stake (the default) or reputation"},
-	{"limit", "N", false, "show at most N entries, up to 200; 100"},
+	{"limit", "N", false, "show at most N entries; 100, and 0: all"},
 	OPTIONS_END};
 static const struct cli_option PROPOSE_OPTIONS[] = {
 	OPTION_AS,
@@ -642,6 +685,11 @@ static const struct cli_option PROPOSE_OPTIONS[] = {
 	{"title", "TEXT", false, "one line, at most 200 bytes"},
 	{"description", "TEXT", false, "what it is about"},
 	{"description-file", "FILE", false, "the same from a file; - is stdin"},
+	{"from", "DATE", false,
+	 "when voting opens, in local time: 2027-03-01, or \"1 March 2027 "
+	 "18:00\"; none: as its type has it"},
+	{"until", "DATE", false,
+	 "when it closes; a day without a time counts to its end"},
 	{"draft", NULL, false, "keep it as a draft until published"},
 	OPTION_ACTION,
 	OPTION_VALID,
@@ -653,6 +701,11 @@ static const struct cli_option AMEND_OPTIONS[] = {
 	{"description", "TEXT", false, "what it is about"},
 	{"description-file", "FILE", false, "the same from a file; - is stdin"},
 	OPTION_ACTION,
+	{"from", "DATE", false,
+	 "when voting opens, in local time: 2027-03-01, or \"1 March 2027 "
+	 "18:00\"; none: as its type has it"},
+	{"until", "DATE", false,
+	 "when it closes; a day without a time counts to its end"},
 	{"no-actions", NULL, false, "take all actions out"},
 	OPTION_VALID,
 	OPTION_NONCE,
@@ -905,6 +958,8 @@ static const struct cli_option WATCH_OPTIONS[] = {
 	{"from", "HEIGHT[.POSITION]", false,
 	 "begin with that block, or with that event of it"},
 	{"count", "N", false, "end after N events"},
+	{"no-names", NULL, false,
+	 "look up no names and titles: for thousands of events a second"},
 	OPTIONS_END};
 static const struct cli_option REPLAY_OPTIONS[] = {
 	{"titles", "FILE.csv", false, "titles of the proposals, by number"},

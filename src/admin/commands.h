@@ -75,6 +75,17 @@ enum rpc_role {
 	  "keys.")                                                             \
 	X(PARAMS_LIST, "params.list", RPC_READ, false,                         \
 	  "The parameters in force.")                                          \
+	X(MEMBER_LIST, "member.list", RPC_READ, false,                         \
+	  "Members and invitations, in the order of the register. A filtered " \
+	  "page may be short or empty before the end.")                        \
+	X(MEMBER_GET, "member.get", RPC_READ, false,                           \
+	  "A member, by name or by any key that the account has had.")         \
+	X(REGISTRARS_GET, "registrars.get", RPC_READ, false,                   \
+	  "Who keeps the register of members.")                                \
+	X(REGISTER_ACTS, "register.acts", RPC_READ, false,                     \
+	  "The acts of the register, newest first.")                           \
+	X(REGISTER_ACT, "register.act", RPC_READ, false,                       \
+	  "One of them, with its invitations.")                                \
 	X(COUNCIL_GET, "council.get", RPC_READ, false,                         \
 	  "The emergency council.")                                            \
 	X(COUNCIL_ACTS, "council.acts", RPC_READ, false,                       \
@@ -495,6 +506,12 @@ const char *cli_group_title(enum cli_group group);
 	  "name the emergency council: N of it act at once, M after a delay; " \
 	  "absent: more than half")                                            \
 	X("council none", "have none")                                         \
+	X("registrars threshold=N KEY,KEY,…",                                  \
+	  "name the registrars, of whom N must approve an act; a name with "   \
+	  "blanks or commas stands in double quotes")                          \
+	X("registrars none", "have none")                                      \
+	X("appeal ACT",                                                        \
+	  "overturn an act of the register, as members appeal proposes")       \
 	X("upgrade VERSION BUILD HEIGHT",                                      \
 	  "say from which height on a version of the protocol is needed, and " \
 	  "the hash of a program that has it")                                 \

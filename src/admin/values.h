@@ -6,6 +6,7 @@
 #include "admin/server.h"
 #include "governance/execute.h"
 #include "governance/mainchain.h"
+#include "governance/members/members.h"
 
 static inline const struct ledger *call_ledger(const struct rpc_call *call)
 {
@@ -25,14 +26,41 @@ static inline json_t *json_time(uint64_t ms)
 	return ms ? json_u64(ms) : json_null();
 }
 
+/* What counts from 1; 0 is null. */
+static inline json_t *json_ordinal(uint32_t number)
+{
+	return number ? json_count(number) : json_null();
+}
+
+/* --- member_names.c ---
+ * Beside the key `account` stands `name`, beside another key X stands X_name,
+ * and beside a list of keys X_names. NO_ACCOUNT gives nulls. */
+json_t *name_value(const struct governance *g, uint32_t account);
+void put_account(json_t *o, const char *field, const struct governance *g,
+		 uint32_t account);
+void put_accounts(json_t *o, const char *field, const struct governance *g,
+		  const uint32_t *accounts, uint32_t count);
+/* For a key or a list of keys that `o` may have already. */
+void put_name(json_t *o, const char *field, const struct governance *g);
+json_t *named_actions_value(const struct governance *g,
+			    const struct action_list *actions);
+
+/* --- member_methods.c, register_methods.c --- */
+/* The key of the invitation that made the account, or null. */
+json_t *invitation_key_value(const struct governance *g, uint32_t account);
+json_t *register_act_value(const struct governance *g,
+			   const struct register_act *a);
+
+/* --- titles.c --- */
+void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
+	       bool with_description);
+
 /* --- governance_methods.c --- */
 /* The parameter `proposal`. ERR_UNKNOWN_PROPOSAL. */
 enum err call_proposal(struct rpc_call *call,
 		       const struct proposal **out) MUST_USE;
 /* A row of proposal.list. */
 json_t *proposal_value(struct rpc_call *call, const struct proposal *p);
-void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
-	       bool with_description);
 json_t *tally_value(const struct governance *g, const struct proposal *p);
 /* The same from the proposal's record alone. */
 json_t *tally_value_of(const struct proposal *p, const struct power_sum *total);
@@ -44,6 +72,9 @@ enum err call_account(struct rpc_call *call, const char *name,
 /* The parameter `cursor` of a list of proposals, and the way back. */
 enum err call_place(struct rpc_call *call, struct index_place *place) MUST_USE;
 json_t *place_value(const struct index_place *place);
+/* Whether the account could still cast its first ballot. */
+bool vote_waits_for(const struct governance *g, uint32_t number,
+		    uint32_t account);
 /* For another row: a page has one at least, and ends when it takes long. */
 bool page_has_room(const struct rpc_call *call, const json_t *list,
 		   uint32_t limit);

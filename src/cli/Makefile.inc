@@ -45,6 +45,7 @@ libcli_a_SOURCES = \
 	src/cli/emit.c \
 	src/cli/end_point_trial.c src/cli/end_point_trial.h \
 	src/cli/epochs.c src/cli/epochs.h \
+	src/cli/event_names.c src/cli/event_names.h \
 	src/cli/evidence.c \
 	src/cli/execution.c \
 	src/cli/founders.c src/cli/founders.h \
@@ -74,7 +75,7 @@ libcli_a_SOURCES = \
 	src/cli/peer.c \
 	src/cli/peers.c \
 	src/cli/process.c src/cli/process.h \
-	src/cli/proposal.c \
+	src/cli/proposal.c src/cli/proposal.h \
 	src/cli/proxies.c src/cli/proxies.h \
 	src/cli/ready.c \
 	src/cli/moving.c src/cli/moving.h \

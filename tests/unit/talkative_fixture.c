@@ -683,6 +683,36 @@ void history_turn(void)
 	idle(the_world, 10);
 }
 
+void history_of_members(void)
+{
+	const struct public_key registrar = account_key(1),
+				invited = account_key(77);
+	struct payload p = {.kind = PAYLOAD_GUARDIANS,
+			    .guardians = {{&registrar, 1}, 1}};
+	struct world *w;
+
+	history_end();
+	w = the_world = world_new();
+	memset(nonces, 0, sizeof(nonces));
+	ledger_free(&w->l);
+	w->genesis.protocol = PROTOCOL_MEMBERS;
+	w->genesis.registrars = (struct registrars){1, {registrar}, 1};
+	genesis_hash(&w->hash, &w->genesis);
+	assert_int_equal(ledger_new(&w->l, &w->genesis, &w->sink, NULL),
+			 ERR_OK);
+	act(2, p);
+	p.kind = PAYLOAD_REGISTER_ACT;
+	p.register_act = (struct payload_register_act){.kind = REGISTER_INVITE,
+						       .keys = {&invited, 1}};
+	act(1, p);
+	p.register_act = (struct payload_register_act){.kind = REGISTER_EXCLUDE,
+						       .member = account_key(2),
+						       .ground = words("Dues")};
+	act(1, p);
+	act(2, (struct payload){.kind = PAYLOAD_SET_NAME,
+				.set_name = {words("Two")}});
+}
+
 void history_end(void)
 {
 	world_free(the_world);

@@ -23,6 +23,9 @@ void history_begin(void);
 void history_go_on(void);
 /* He signs, and has it. */
 void history_turn(void);
+/* In its place another network, with a register: account 1 is its registrar,
+ * has invited one, and wants to exclude account 2, whose guardian it is. */
+void history_of_members(void);
 void history_end(void);
 
 #endif

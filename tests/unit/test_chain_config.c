@@ -161,11 +161,13 @@ static const struct {
 	const char *says; /* NULL: it is good */
 } MEMBERS[] = {
 	{"address,weight\n" LARGE ",3\r\n\n" SMALL ",4\n", NULL},
-	{SMALL "\n", "line 1"},
+	{"Weight;Address\r\n3;" LARGE "\r\n4;" SMALL, NULL},
+	{SMALL "\n", ":1:"},
 	{SMALL ",0\n", "weight 0"},
-	{SMALL ",1\n" SMALL ",2\n", "line 2"},
+	{SMALL ",1\n" SMALL ",2\n", ":2:"},
 	{"0x0000000000000000000000000000000000000000,1\n", "zero"},
-	{"\n", "no validator"},
+	{"\n", "is empty"},
+	{"address,weight\n", "no validator"},
 };
 
 static void members_stand_in_order_and_once(void **state)

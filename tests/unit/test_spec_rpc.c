@@ -9,6 +9,7 @@
 
 #include "admin/action_json.h"
 #include "admin/answers.h"
+#include "admin/values.h"
 #include "base/hex.h"
 
 /* --- Is it as documented? --- */
@@ -340,7 +341,20 @@ static void ask_by_key(struct fake *f, struct admin_client *c)
 	}
 }
 
-static void check_actions(void)
+static void ask_register(struct fake *f, struct admin_client *c)
+{
+	static const struct question QUESTIONS[] = {
+		{RPC_MEMBER_LIST, ""},
+		{RPC_MEMBER_GET, "\"name\":\"two\""},
+		{RPC_REGISTRARS_GET, ""},
+		{RPC_REGISTER_ACTS, ""},
+		{RPC_REGISTER_ACT, "\"act\":1"},
+	};
+
+	ASK_ALL(f, c, QUESTIONS);
+}
+
+static void check_actions(struct fake *f)
 {
 	struct action samples[ACTION_KINDS];
 	const struct action_list list = {samples, ACTION_KINDS};
@@ -348,7 +362,8 @@ static void check_actions(void)
 
 	action_samples(samples);
 	samples[ACTION_CALL - 1].call.implementation.b[0] = 1;
-	value = actions_value(&list);
+	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
+				    &list);
 	check("actions", rpc_answer_fields(RPC_PROPOSAL_GET), "actions", value);
 	json_decref(value);
 }
@@ -368,7 +383,9 @@ static void answers_have_the_members_that_are_documented(void **state)
 	history_turn();
 	ask(f, c, (struct question){RPC_VALIDATOR_HISTORY, ""});
 	ask(f, c, (struct question){RPC_VALIDATOR_LIST, ""});
-	check_actions();
+	history_of_members();
+	ask_register(f, c);
+	check_actions(f);
 	for (int i = 0; i < RPC_METHOD_COUNT; i++) {
 		const struct rpc_method *m = rpc_method((enum rpc_method_id)i);
 

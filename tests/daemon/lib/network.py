@@ -306,7 +306,8 @@ class Network(Nodes):
 
     def __init__(self, build, folder, validators=4, observers=0, voters=None,
                  fast=True, params=(), settings=(), council=None,
-                 chains=0, chain_id=None, clock=None):
+                 chains=0, chain_id=None, clock=None, preset=None,
+                 registrars=None):
         super().__init__(build, folder)
         self.clock = clock
         if chains:
@@ -326,6 +327,10 @@ class Network(Nodes):
             words += ["--voters", path]
         for param in params:
             words += ["--param", param]
+        if preset:
+            words += ["--preset", preset]
+        if registrars:
+            words += ["--registrars", registrars]
         if council:
             words += ["--council", council]
         for setting in settings:
