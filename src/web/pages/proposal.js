@@ -22,8 +22,10 @@ import { warnings } from "../parts/warnings.js";
 /** @import { Route } from "../lib/route.js" */
 
 /** @param {Route} route */
-export const live = ({ args }) =>
-	({ types: ["tally", "alert"], proposal: Number(args[0]) || undefined });
+export const live = ({ args }) => ({
+	types: ["tally", "alert", "veto"],
+	proposal: /^\d{1,9}$/.test(args[0]) ? Number(args[0]) : undefined,
+});
 
 /** @param {Proposal} shown */
 async function myBallot(shown) {

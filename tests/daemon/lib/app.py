@@ -1,0 +1,164 @@
+"""The web app as a member uses it: by the words on its buttons and labels."""
+
+import os
+import re
+
+from lib.basics import Failure
+from lib.browser import DESKTOP, PHONE, Browser
+
+DAY_S = 86400
+# Markup, script, a formula and right-to-left text, short enough for a name.
+HOSTILE = '=1<img src=x onerror=pwn()>"<script>pwn()</script> שלום!'
+# With marks that close an isolation and reverse all that follows.
+REVERSING = HOSTILE + "\u2069\u202e"
+NOT_FOR_MEMBERS = r"(?i)\b(micro-tokens|nonce|undefined|null|NaN)\b|\[object|\{\w+\}"
+# Votes open at once and last until the test moves the clock.
+PARAMS = [f"{kind}.{rule}" for kind in ("standard", "constitutional", "parameter",
+                                        "emergency", "technical")
+          for rule in ("delay_ms=0", "voting_ms=72000000", "timelock_ms=0")] + [
+    "proposal.max_open=16", "draft.expiry_ms=2592000000", "epoch.length_ms=86400000"]
+
+FIND = """const [css, words] = arguments;
+return document.querySelector("main[aria-busy=false]") &&
+    [...document.querySelectorAll(css)].find((each) => each.checkVisibility() &&
+        each.innerText.trim().startsWith(words));"""
+FLAWS = """const main = document.querySelector("main");
+const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+const flaws = [];
+while (walker.nextNode()) {
+    const { data, parentElement } = walker.currentNode;
+    if (!parentElement.closest("textarea") && (/[\\u202e\\u2069]/.test(data) ||
+            data.includes("שלום") && !parentElement.closest("bdi, [dir], .prose p")))
+        flaws.push(`not isolated: ${data}`);
+}
+if (main.querySelector("img, script, a[href^=javascript]"))
+    flaws.push("text became markup");
+if (document.documentElement.scrollWidth > args[0])
+    flaws.push("wider than the screen");
+return flaws;"""
+# Stands for a node that lies: `lies[METHOD]` changes its answers.
+LIAR = """window.lies = {}; window.asked = [];
+const honest = window.fetch;
+window.fetch = async (url, options) => {
+    const method = /api\\/([\\w.]+)/.exec(url)?.[1];
+    asked.push(method);
+    const response = await honest(url, options);
+    if (!lies[method] || !response.ok)
+        return response;
+    const answer = await response.json();
+    return Response.json(await lies[method](answer) ?? answer);
+};"""
+
+
+def run(net, *words, **options):
+    return net.nodes[0].cli(*map(str, words), expect=0, **options).data
+
+
+def account(net, name):
+    return run(net, "key", "show", name)["public_key"]
+
+
+def open_vote(net, author, title, *words):
+    number = run(net, "proposal", "submit", "--as", author, "--title", title,
+                 *words)["proposal"]
+    net.wait_state(number, "voting")
+    return number
+
+
+class App(Browser):
+    def __init__(self, context, net, size=PHONE):
+        super().__init__(context, size=size)
+        self.net = net
+        self.size = size
+        self.url = net.up["nodes"][-1]["http"]
+        self.timezone("Europe/Berlin")
+        self.before_pages(LIAR)
+
+    def go(self, path):
+        """To a path, or to the path of a link, on this device's server."""
+        url = f"{self.url}/#{path.split('#')[-1]}"
+        self.run("document.querySelector('gov-page')?.remove()")
+        if url == self.driver.current_url:
+            self.run("dispatchEvent(new Event('hashchange'))")
+        else:
+            self.open(url)
+        self.find("main[aria-busy=false] h1")
+
+    def named(self, css, words):
+        return self.wait(f"{css} {words!r} is shown",
+                         lambda: self.driver.execute_script(FIND, css, words))
+
+    def press(self, words, within="main"):
+        def pressed():
+            element = self.named(f"{within} :is(button, a, summary, label)", words)
+            self.run("args[0].scrollIntoView({ block: 'center' })", element)
+            element.click()
+            return True
+        self.wait(f"{words!r} is pressed", pressed)
+
+    def labelled(self, label, within="main"):
+        return "#" + self.named(f"{within} label", label).get_dom_attribute("for")
+
+    def enter(self, label, text, within="main"):
+        self.type(self.labelled(label, within), text)
+
+    def choose(self, label, value, within="main"):
+        """Lists and dates are drawn by the system, out of the driver's reach."""
+        self.run("""args[0].value = args[1];
+            for (const type of ["input", "change"])
+                args[0].dispatchEvent(new Event(type, { bubbles: true }));""",
+                 self.find(self.labelled(label, within)), value)
+
+    def pick(self, label, name, within="main"):
+        self.enter(label, name, within)
+        self.press(name, ".matches")
+
+    def value(self, css):
+        return self.find(css).get_property("value")
+
+    def says(self, *texts):
+        for text in texts:
+            self.wait_text(text, "main[aria-busy=false]")
+
+    def lacks(self, text):
+        if text in self.text("main"):
+            raise Failure(f"{self.driver.current_url} says {text!r}")
+
+    def keys(self, *keys):
+        self.selenium.webdriver.ActionChains(self.driver).send_keys(*keys).perform()
+
+    def tab_to(self, css):
+        self.find(css)
+        for _ in range(30):
+            self.keys("\t")
+            if self.run("return document.activeElement.matches(args[0])", css):
+                return
+        raise Failure(f"the keyboard does not reach {css}")
+
+    def sign_in(self, name, path=None, passphrase=""):
+        self.go("/key")
+        self.enter("Key file", path or os.path.join(self.net.keys, f"{name}.key"))
+        self.enter("Passphrase", passphrase, "#open")
+        self.press("Open key file")
+        self.wait_text(name, "#me")
+
+    def vote(self, choice):
+        self.press(choice, ".choices")
+        self.press("Cast my vote")
+
+    def look(self, name, *texts):
+        """Check and photograph the page on a light phone and a dark desktop."""
+        self.says(*texts)
+        odd = re.search(NOT_FOR_MEMBERS, self.text())
+        if odd:
+            raise Failure(f"{name} says {odd[0]!r}")
+        for device, size in (("desktop", DESKTOP), ("phone", PHONE)):
+            self.resize(size)
+            self.media(dark=size == DESKTOP)
+            flaws = self.run("scrollTo(0, 0);" + FLAWS, size[0])
+            if flaws:
+                raise Failure(f"{name} on a {device}: {flaws}")
+            if size == self.size or self.context.soak:
+                self.axe()
+            self.screenshot(f"{name}-{device}")
+        self.resize(self.size)

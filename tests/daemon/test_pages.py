@@ -1,0 +1,347 @@
+"""The web app in networks with tokens, in a real browser against real nodes.
+Screenshots are kept in the build folder."""
+
+import csv
+import datetime
+import json
+import time
+import zoneinfo
+
+from lib.app import DAY_S, HOSTILE, PARAMS, REVERSING, App, account, open_vote, run
+from lib.browser import DESKTOP, PLAIN_HOST
+from lib.decisions import FRIEND, call, expect, open_chains, vote_for
+from lib.evm import COIN
+from lib.network import Failure
+from test_clock import Clock
+
+VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 0, 0)]
+STATUTES = "".join(f"# Article {n}\n" + "The members share in the work. " * 30 + "\n\n"
+                   for n in range(1, 251))
+WARNING = "Warning: the proof does not hold"
+
+
+def network(context, *params, **options):
+    return context.network(validators=1, voters=VOTERS, clock=Clock(context),
+                           params=[*PARAMS, *params], **options)
+
+
+def in_days(days):
+    """Noon in the browser's time zone."""
+    now = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Berlin"))
+    return (now + datetime.timedelta(days)).replace(hour=12, minute=0, second=0,
+                                                    microsecond=0)
+
+
+def delegate_by_subject(app, net):
+    app.go("/delegate")
+    app.pick("To whom", "ben")
+    app.choose("For what", "conditional")
+    app.press("General")
+    app.press("Statutes")
+    app.press("Technical")
+    app.choose("Last day", f"{in_days(30):%F}")
+    app.look("delegate")
+    app.press("Delegate my vote")
+    app.look("power", "12,000 tokens", "General, Technical, Statutes", "Counts from")
+    row, = run(net, "delegate", "list", "ana")
+    expect("delegation", (row["target"], int(row["expires_ms"]) / 1000),
+           (account(net, "ben"), in_days(30).timestamp() + DAY_S / 2 - 1))
+
+
+def overrule_the_delegate(app, net):
+    number = open_vote(net, "cho", "Solar panels for the warehouse", "--description",
+                       "See https://example.org/roof. Not javascript:pwn() nor "
+                       f"https://example.org@example.net/\n\n{REVERSING}",
+                       "--action", f"text {HOSTILE}")
+    app.go(f"/proposal/{number}")
+    app.says("Your delegate ben has not voted yet")
+    expect("links", app.run("return [...document.querySelectorAll('.prose a')]"
+                            ".map((a) => a.href)"), ["https://example.org/roof"])
+    app.press("Add a reason")
+    app.enter("Reason", "It pays")
+    run(net, "vote", number, "against", "--as", "ben", "--reason", REVERSING)
+    run(net, "proposal", "veto", number, "--as", "cho", "--reason", REVERSING)
+    app.says("Your delegate ben voted Against with your 12,000 tokens. "
+             "You have 19 hours to say otherwise.", "1 of 3 members has voted",
+             "Vetoes of the council: 1")
+    app.keys(" off")
+    expect("typing goes on", app.value("[name=reason]"), "It pays off")
+    app.look("proposal")
+    app.vote("For")
+    app.says("Your vote was counted", "2 of 3 members")
+    app.press("Who voted how")
+    app.look("voters", "It pays off", HOSTILE)
+    app.press("Save as spreadsheet")
+    rows = csv.DictReader(app.download(".csv").read_text("utf-8-sig").splitlines())
+    expect("ballots", sorted((row["Name"], row["Choice"], row["Reason"]) for row in rows),
+           [("ana", "For", "It pays off"), ("ben", "Against", "'" + REVERSING)])
+
+
+def vote_together(app, net):
+    app.go("/")
+    numbers = [open_vote(net, "cho", title)
+               for title in ("Open on Saturdays", HOSTILE, "A cargo bike")]
+    run(net, "vote", numbers[0], "for", "--as", "ben")
+    app.look("home", "3 wait for your vote")
+    app.press("Vote on several at once")
+    for number, choice in zip(numbers, ("Abstain", "Against", "For")):
+        app.press(choice, f"#proposal-{number}")
+    app.press("Decide later", f"#proposal-{numbers[2]}")
+    app.look("together")
+    app.press("Cast my votes")
+    app.says("Your 2 votes were counted", "Next: A cargo bike")
+    one, two = (net.nodes[0].rpc("vote.get", proposal=number, account=account(net, "ana"))
+                for number in numbers[:2])
+    expect("ballots", (one["choice"], two["choice"], one["tx"]),
+           ("abstain", "against", two["tx"]))
+
+
+def test_pages_tokens(context):
+    """A holder of tokens reads her statement, delegates, overrules her delegate
+    while news arrive, and votes on several proposals with one signature"""
+    net = network(context, "stake.maturity_ms=86400000",
+                  council="threshold=2 delayed=2 ben,cho")
+    run(net, "stake", "transfer", "ana", "500", "--as", "cho")
+    with App(context, net) as app:
+        app.sign_in("ana")
+        delegate_by_subject(app, net)
+        overrule_the_delegate(app, net)
+        vote_together(app, net)
+        app.go("/delegates")
+        app.look("delegates", "Trusted by 1 member with 12,000 tokens", HOSTILE)
+        app.go("/proposals")
+        app.enter("Search", "SOLAR")
+        app.wait("the list is filtered", lambda: "cargo" not in app.text("main"))
+        app.look("proposals", "Solar panels")
+        app.go("/power")
+        app.press("End this delegation")
+        app.says("Saved")
+        expect("delegations", run(net, "delegate", "list", "ana"), [])
+        app.sign_in("dev")
+        for path in ("/power", "/proposal/1"):
+            app.go(path)
+            app.says("Have 1 token sent to your public key")
+            app.lacks("Cast my vote")
+
+
+def write_statutes(app, net):
+    app.go("/propose")
+    app.choose("Subject", "constitutional")
+    app.enter("Title", "x" * 203)
+    app.choose("Text", STATUTES)
+    app.driver.refresh()
+    app.press("Preview")
+    app.says("This is 3 characters too long")
+    app.enter("Title", "Statutes")
+    app.press("Choose the dates")
+    app.choose("Voting opens", f"{in_days(2):%FT%R}")
+    app.choose("Voting ends", f"{in_days(9):%FT%R}")
+    app.press("+ Change of a rule")
+    app.choose("Rule", "standard.quorum_bp")
+    app.enter("New value in per cent", "12,5")
+    app.press("+ Registrars")
+    app.pick("Members", "ana")
+    app.enter("How many must agree", "1")
+    app.look("propose")
+    app.press("Preview")
+    app.look("preview", "Sets “Quorum (General)” to 12.5%", "10%", "will be: ana")
+    app.press("Save as draft")
+    app.press("Edit", "#author")
+    app.enter("Title", "New statutes")
+    app.press("Preview")
+    app.press("Submit for a vote")
+    app.look("statutes", "Your proposal is submitted", "12:00")
+    made = net.nodes[0].rpc("proposal.get", proposal=1)
+    expect("proposal", (made["title"], made["description"] == STATUTES.strip(),
+                        made["actions"][0]["value"], made["actions"][1]["members"]),
+           ("New statutes", True, "1250", [account(net, "ana")]))
+    expect("dates", [int(made[f"voting_{end}_ms"]) / 1000 for end in ("start", "end")],
+           [in_days(2).timestamp(), in_days(9).timestamp()])
+
+
+def read_statutes(app):
+    app.lacks("Article 250")
+    app.media(printed=True)
+    app.says("Article 250")
+    app.lacks("Share")
+    app.media()
+    app.press("Contents")
+    app.press("Article 250")
+    expect("focus", app.run("return document.activeElement.matches('h3:last-of-type')"),
+           True)
+    app.press("Withdraw the proposal")
+    app.enter("Reason", HOSTILE, "#author")
+    app.press("Withdraw the proposal", "form")
+    app.says("Cancelled", HOSTILE)
+
+
+def test_pages_propose(context):
+    """Long statutes with dates and actions go from the form through a draft to
+    the ledger as they were shown; the council's acts are read and approved"""
+    net = network(context, "council.expiry_ms=86400000",
+                  council="threshold=2 delayed=2 ben,cho")
+    with App(context, net, DESKTOP) as app:
+        app.sign_in("cho")
+        write_statutes(app, net)
+        read_statutes(app)
+        run(net, "council", "act", "--as", "ben", "--title", HOSTILE,
+            "--action", "parameter proposal.max_open=2",
+            "--revert", "parameter proposal.max_open=16")
+        app.go("/council")
+        app.look("council", "Needs approval")
+        app.press(HOSTILE)
+        app.look("council-act", "Sets “Open proposals per member” to 2")
+        app.press("Approve")
+        app.press("Open", "dl")
+        app.says("If it does not pass, the following undoes it")
+        app.go(f"/proposal/{open_vote(net, 'ben', 'Sell the roof')}")
+        app.press("Veto it")
+        app.enter("Reason", "It rains", "#veto")
+        app.press("Veto it", "form")
+        app.says("Vetoes of the council: 1", "It rains")
+
+
+def test_pages_treasury(context):
+    """A payment is proposed in the browser, shows its balances before and after,
+    and is made on a real chain"""
+    net = context.network(validators=1, chains=1, voters=VOTERS, params=[
+        *PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=12000"])
+    chain, = net.chains
+    open_chains(net)
+    with App(context, net) as app:
+        app.sign_in("cho")
+        app.go("/propose")
+        app.choose("Subject", "treasury")
+        app.enter("Title", "Pay the roofer")
+        app.press("+ Payment")
+        app.enter("Amount", "1,500")
+        app.enter("Recipient", FRIEND[:-1])
+        app.press("Preview")
+        app.says("without marks between thousands")
+        app.enter("Amount", "1.5")
+        app.press("Preview")
+        app.says("incomplete or mistyped")
+        app.enter("Recipient", FRIEND)
+        app.press("Preview")
+        left = chain.balance(chain.treasury) / COIN - 1.5
+        app.look("payment", "Pays 1.5 coins", "it would work", f"{left:,} coins")
+        app.press("Submit for a vote")
+        vote_for(net, [1], ["cho"])
+        number = open_vote(net, "cho", "A setting", "--type", "technical", "--action", call(
+            chain, chain.parameters, "set(bytes32,uint256)", "0x" + "11" * 32, 77))
+        app.go(f"/proposal/{number}")
+        app.look("call", "Calls our settings contract", ", 77)", "Afterwards\n77")
+        net.wait_state(1, "executed", seconds=120)
+        expect("paid", chain.balance(FRIEND), 3 * COIN // 2)
+        app.go("/treasury")
+        app.look("treasury", "Pay the roofer", "Paid")
+
+
+def lie(app, method, change):
+    app.run(f"window.lies = {{ [args[0]]: async (answer) => {{ {change} }} }}", method)
+
+
+def flip(field):
+    """Changes the last digit of a hexadecimal field."""
+    return f"{field} = {field}.replace(/.$/, (digit) => digit === '0' ? '1' : '0')"
+
+
+def test_pages_lies(context):
+    """Answers that were changed on their way are said loudly, and nothing is
+    called counted without a receipt that holds"""
+    net = network(context)
+    for title in ("Sell the roof", "Mend the roof"):
+        open_vote(net, "cho", title)
+    with App(context, net) as app:
+        app.sign_in("ana")
+        lie(app, "proposal.get", "answer.title = 'Free cake'")
+        app.go("/proposal/1")
+        app.look("warning", WARNING)
+        app.lacks("Free cake")
+        other = json.dumps({**net.nodes[0].rpc("proposal.get", proposal=2), "proposal": 1})
+        lie(app, "proposal.get", f"return {other}")
+        app.go("/proposal/1")
+        app.says(WARNING)
+        app.lacks("Cast my vote")
+        lie(app, "receipt.get", flip("answer.receipt"))
+        app.go("/proposal/1")
+        app.vote("Against")
+        app.says(WARNING)
+        app.lacks("counted")
+        net.end_vote(1)
+        for change in ("answer.tally.choices.for.weight = '9'", "answer.state = 'passed'"):
+            lie(app, "proposal.get", change)
+            app.go("/proposal/1")
+            app.says(WARNING)
+        app.run("localStorage.network = JSON.stringify('ab'.repeat(32))")
+        app.driver.refresh()
+        app.says("belongs to another network")
+
+
+def check_languages(app):
+    expect("phrases whose values differ from the English ones", app.run(r"""
+        const [en, ...others] = await Promise.all(["en", "de", "es", "fr"].map(
+            async (code) => (await import(`/lang/${code}.js`)).default));
+        const values = (text) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
+        return others.flatMap((other) => Object.keys(en).filter((key) =>
+            values(en[key]) !== values(other[key])));"""), [])
+    for code, words in (("de", "Noch 19 Stunden"), ("es", "Quedan 19 horas"),
+                        ("fr", "Encore 19")):
+        app.click(f"footer option[value={code}]")
+        app.look(f"proposal-{code}", words)
+    app.click("footer option[value=en]")
+    app.says("19 hours left")
+
+
+def check_patience(app, net):
+    """Among 10,000 voters, with the dice fixed at the longest wait."""
+    app.go("/proposal/1")
+    app.says("This device has checked these figures")
+    app.run("""(await import("/lib/session.js")).session.voters = 10000;
+        Math.random = () => 0.999""")
+    app.driver.execute_script("asked.length = 0")
+    run(net, "vote", 1, "for", "--as", "ben")
+    run(net, "delegate", "set", "ben", "--as", "ana")
+    app.says("2 of 3 members")
+    time.sleep(1)
+    asked = app.run("return asked.filter((method) => method !== 'state.proof')")
+    if asked:
+        raise Failure(f"news made the page ask {asked} at once")
+
+
+def test_pages_visitor(context):
+    """In a network of version 5 a visitor reads, signs in and votes, in four
+    languages; without TLS, off localhost, the page reads and says why it does
+    not sign"""
+    net = network(context, "protocol=5")
+    open_vote(net, "cho", "Mend the roof")
+    with App(context, net) as app:
+        app.go("/")
+        app.look("visitor", "Mend the roof", "To take part")
+        for path, words in (("/register", "no register of members"), ("/members", "ben"),
+                            ("/proposal/99", "nothing at this address"),
+                            ("/proposal/-1", "nothing at this address"),
+                            ("/../x", "nothing at this address"),
+                            ("/treasury", "keeps no money"), ("/key", "Make a key")):
+            app.go(path)
+            app.says(words)
+        app.look("sign-in")
+        app.sign_in("ana")
+        app.press("Read and vote")
+        check_languages(app)
+        app.vote("For")
+        app.says("Your vote was counted")
+        app.press("Receipt")
+        app.says("Counted")
+        check_patience(app, net)
+        app.url = app.url.replace("127.0.0.1", PLAIN_HOST)
+        for path in ("/key", "/join/ab/cd", "/proposal/1"):
+            app.go(path)
+            app.says("This connection is not encrypted")
+            expect("fields", app.run("return document.querySelector('main input')"), None)
+        app.look("no-tls", "This device has checked these figures")
+        net.end_vote(1)
+        app.says("Passed", "Result")
+        app.resize(DESKTOP)
+        app.media(dark=True, printed=True)
+        app.screenshot("printed")

@@ -1,0 +1,255 @@
+"""The web app where each member has one vote: a member with a phone, and
+registrars at a desk."""
+
+import csv
+import json
+import urllib.request
+
+from lib.app import DAY_S, HOSTILE, PARAMS, REVERSING, App, account, open_vote, run
+from lib.browser import DESKTOP
+from lib.decisions import expect
+from test_clock import Clock
+
+NAME = "Zoë Müller"
+PASSPHRASE = "grüne Äpfel im Mai"
+ARROW_DOWN = "\ue015"
+
+
+def cooperative(context, threshold):
+    return context.network(
+        validators=1, clock=Clock(context), chain_id="riverside-coop",
+        voters=[(name, 1, 0) for name in ("ana", "ben", "cho", "dev")],
+        preset="members", registrars=f"threshold={threshold} ana,ben",
+        params=[*PARAMS, *(f"register.{act}_delay_ms={3 * DAY_S * 1000}"
+                           for act in ("replace", "exclude"))])
+
+
+def invite(desk, *labels):
+    desk.go("/registrar")
+    desk.enter("Whom", "\n".join(labels))
+    desk.press("Make invitations")
+    desk.press("Save as spreadsheet")
+    rows = csv.DictReader(desk.download(".csv").read_text("utf-8-sig").splitlines())
+    return {row["Name"]: row["Link"] for row in rows}
+
+
+def join(phone, link):
+    phone.go(link[:-9])
+    phone.says("This link is incomplete")
+    phone.open(link)
+    phone.look("join", "ana invites you")
+    expect("address", phone.driver.current_url, f"{phone.url}/#/join")
+    phone.run("IDBObjectStore.prototype.put = () => { throw new Error('full'); }")
+    phone.press("Accept")
+    phone.says("cannot keep a key, so nothing was sent")
+    expect("sent", phone.run("return asked.includes('tx.submit')"), False)
+    phone.driver.refresh()
+    phone.enter("Your name", "BEN")
+    phone.press("Accept")
+    phone.says("Another member has that name")
+    phone.enter("Your name", NAME)
+    phone.keys("\n")
+    phone.look("welcome", "You are a member now")
+    phone.enter("Passphrase", PASSPHRASE)
+    phone.keys("\t", PASSPHRASE, "\n")
+    return phone.download(".key")
+
+
+def vote_by_keyboard(phone, net):
+    open_vote(net, "ana", "Solar panels for the warehouse", "--description",
+              "The roof is due for repair. Panels would pay for it in nine years.")
+    open_vote(net, "ana", "Open on Saturdays")
+    phone.says("2 wait for your vote")
+    phone.tab_to("#proposal-1 a")
+    phone.keys("\n")
+    phone.look("ballot", "Ballots are public", "One member, one vote")
+    phone.lacks("token")
+    phone.tab_to("[type=radio]")
+    phone.keys(ARROW_DOWN)
+    phone.tab_to("[name=vote] button")
+    phone.keys("\n")
+    phone.wait_text("Your vote was counted", ":focus")
+    phone.look("counted", "Next: Open on Saturdays", "Against 1 vote")
+    phone.press("Change my vote")
+    phone.press("Add a reason")
+    phone.enter("Reason", REVERSING)
+    phone.vote("For")
+    phone.says("Your vote was counted", "For 1 vote", "Against 0 votes")
+
+
+def keep_the_receipt(phone):
+    phone.go("/ballots")
+    phone.look("ballots", HOSTILE)
+    phone.press("Receipt")
+    phone.look("receipt", "Counted", NAME, HOSTILE)
+    phone.press("Save as data")
+    data = phone.download(".json")
+    phone.press("Save the receipt")
+    phone.open(phone.download(".html").as_uri())
+    phone.wait_text("Solar panels")
+    forged = data.with_name("forged.json")
+    forged.write_text(json.dumps({**json.loads(data.read_text()), "tx": "ab" * 32}))
+    phone.go("/receipt")
+    for path, words in ((data, "Counted"), (forged, "proves nothing")):
+        phone.enter("Receipt file", path)
+        phone.press("Check a receipt")
+        phone.says(words)
+    phone.lacks("Counted")
+
+
+def prepare(phone):
+    phone.press("More", "nav")
+    phone.look("more", "Deadlines")
+    phone.press("Reminders")
+    phone.look("calendar", "drop out")
+    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    with direct.open(phone.value("[name=link]")) as answer:
+        feed = answer.read().decode()
+    expect("deadlines", ("Saturdays" in feed, "Solar" in feed), (True, False))
+    phone.go("/guardians")
+    for name in ("cho", "dev"):
+        phone.pick("Choose up to", name)
+    phone.press("Save")
+    phone.look("guardians", "Saved", "3 days to object")
+
+
+def vouch(desk, name, link):
+    desk.sign_in(name)
+    desk.go(link)
+    desk.press("I have spoken")
+    desk.press("Approve")
+    desk.says("Saved")
+
+
+def lose_the_key(phone, desk, net):
+    # Another origin has storage of its own, as another phone would.
+    old, new = phone.url, phone.url.replace("127.0.0.1", "localhost")
+    phone.url = new
+    phone.go("/lost")
+    phone.pick("Who are you", NAME)
+    phone.press("Make a new key")
+    phone.look("lost", "Nobody has approved it yet", "cho")
+    link, code = phone.value("[name=link]"), phone.text("#key-code")
+
+    phone.url = old
+    phone.go("/")
+    desk.go(link)
+    desk.press("Approve")
+    desk.look("recover", code, "Speak with the member first")
+    vouch(desk, "ben", link)
+    phone.look("alarm", "Your key is about to be replaced")
+    phone.press("That was not me")
+    phone.says("Your key stays yours")
+
+    phone.url = new
+    phone.go("/lost")
+    phone.says("Stopped by objection")
+    for guardian in ("cho", "dev"):
+        vouch(desk, guardian, link)
+    phone.says("Approved, waiting")
+    net.move_on(3 * DAY_S + 1)
+    phone.says("Your account is yours again")
+    phone.go(f"/proposal/{open_vote(net, 'ana', 'A cargo bike')}")
+    phone.vote("For")
+    phone.says("Your vote was counted")
+    phone.go("/ballots")
+    phone.press("Receipt", ".lines > :last-child")
+    phone.says("Counted", "Solar panels")
+
+    phone.url = old
+    phone.go("/")
+    phone.press("See the act, or appeal")
+    phone.press("New key for")
+    phone.press("Take it to a vote")
+    phone.press("Submit for a vote")
+    phone.says(f"overturns this act: New key for {NAME}")
+
+
+def test_pages_member(context):
+    """Invitation, key, vote, change, receipt, lost key, objection and new key,
+    all in the browser"""
+    net = cooperative(context, 1)
+    with App(context, net) as phone, App(context, net, DESKTOP) as desk:
+        desk.sign_in("ana")
+        link = invite(desk, "Zoë")["Zoë"]
+        key_file = join(phone, link)
+        desk.go(link)
+        desk.says("This invitation has been used")
+        vote_by_keyboard(phone, net)
+        keep_the_receipt(phone)
+        prepare(phone)
+        secret = key_file.with_name("passphrase")
+        secret.write_text(PASSPHRASE, "utf-8")
+        secret.chmod(0o600)
+        key_file.chmod(0o600)
+        run(net, "--keys", key_file.parent, "vote", 2, "for", "--as", key_file.stem,
+            "--passphrase-file", secret)
+        if context.soak:
+            desk.sign_in(NAME, key_file, PASSPHRASE)
+            desk.sign_in("ana")
+        lose_the_key(phone, desk, net)
+
+
+def exclude_and_appeal(desk, net):
+    desk.go("/registrar")
+    desk.pick("Member", HOSTILE)
+    desk.enter("Reason", REVERSING)
+    desk.press("Exclude a member")
+    desk.look("act", f"Exclusion of {HOSTILE}", "1 of 2 needed")
+    desk.go("/register")
+    desk.look("register", "Taken back", "2 invitations")
+    desk.go("/key")
+    desk.look("key", HOSTILE)
+    desk.run("""[...document.querySelectorAll("#keys li")].find((key) =>
+        key.innerText.includes(args[0])).id = "wanted" """, HOSTILE)
+    desk.press("Use this key", "#wanted")
+    desk.says("You are to be excluded")
+    desk.press("See the act, or appeal")
+    desk.press("Take it to a vote")
+    desk.press("Submit for a vote")
+    desk.look("appeal", "A vote in favour overturns", "Cast my vote")
+    net.vote(["1", "for"], ["cho", "dev"])
+    net.end_vote(1)
+    desk.says("Carried out")
+    desk.lacks("You are to be excluded")
+
+
+def test_pages_registrars(context):
+    """Two registrars invite and exclude; the member appeals, changes her name and
+    leaves; names and grounds stay text"""
+    net = cooperative(context, 2)
+    with App(context, net, DESKTOP) as desk:
+        desk.sign_in("ana")
+        link = invite(desk, "Zoë", HOSTILE)["Zoë"]
+        desk.look("invitations", "once enough registrars have approved")
+        desk.go(link)
+        desk.says("It may still need approval")
+        desk.sign_in("ben")
+        desk.go("/registrar")
+        desk.look("registrar", "Waiting for your approval")
+        desk.press("2 invitations")
+        desk.press("Approve")
+        desk.press("Withdraw")
+        desk.press("Take it back")
+        desk.says("Taken back")
+        desk.go(link)
+        desk.enter("Your name", HOSTILE)
+        desk.press("Accept")
+        desk.says("You are a member now")
+        desk.go("/members")
+        desk.look("members", "Invited by ana")
+        desk.press(HOSTILE)
+        desk.look("member", "Joined")
+        desk.sign_in("ana")
+        exclude_and_appeal(desk, net)
+        desk.go("/account")
+        desk.enter("Your name", "ليلى")
+        desk.press("Save")
+        desk.look("account", "Saved")
+        desk.press("End my membership")
+        desk.press("End my membership", "form")
+        desk.driver.switch_to.alert.accept()
+        desk.wait("she has left", lambda: "End my" not in desk.text("main"))
+        member = net.nodes[0].rpc("member.get", name="ليلى")
+        expect("member", (member["state"], member["invited_by"]),
+               ("left", account(net, "ana")))
