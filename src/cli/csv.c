@@ -228,12 +228,13 @@ static void put_cell(struct cli *cli, json_t *row, const char *path,
 	} else if (ends_with(path, "_ppm") || ends_with(path, "_bp")) {
 		snprintf(header, sizeof(header), "%.*s_percent", stem, path);
 		json_put(row, header, cell_of(cli, path, value, parent));
-	} else if (!json_is_null(value) || !json_object_get(row, path)) {
+	} else {
 		json_put(row, path, cell_of(cli, path, value, parent));
 	}
 }
 
-/* `name` beside `account`, and X_name beside any other key X. */
+/* `name` beside `account`, and X_name beside any other key X. Where the answer
+ * has that member, it stands: who has no name on record gets none here. */
 static void put_name(struct cli *cli, json_t *row, const char *path,
 		     const json_t *key)
 {
@@ -247,7 +248,7 @@ static void put_name(struct cli *cli, json_t *row, const char *path,
 			 (int)(strlen(path) - strlen("account")), path);
 	else
 		snprintf(header, sizeof(header), "%s_name", path);
-	if (!json_get_text(row, header)[0])
+	if (!json_object_get(row, header))
 		json_put(row, header, text_cell(name ? name : ""));
 }
 

@@ -1,6 +1,7 @@
 #include "cli/election.h"
 
 #include "base/arena.h"
+#include "base/numeral.h"
 #include "cli/input.h"
 #include "governance/prose.h"
 #include "governance/types.h"
@@ -56,13 +57,14 @@ static void forget(struct entry **table)
 
 /* --- Ballots --- */
 
-enum { VOTER, PROPOSAL, CHOICE, POWER, COLUMN_COUNT };
+enum { VOTER, PROPOSAL, CHOICE, POWER, POSITION, COLUMN_COUNT };
 static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
 	[VOTER] = {"voter|account|address|name", SHEET_REQUIRED | SHEET_FILLED},
 	[PROPOSAL] = {PROPOSAL_HEADERS, SHEET_REQUIRED | SHEET_FILLED},
 	[CHOICE] = {"choice|vote", SHEET_REQUIRED | SHEET_FILLED},
 	[POWER] = {"vp|votingpower|power|weight",
 		   SHEET_REQUIRED | SHEET_FILLED | SHEET_NUMBERS},
+	[POSITION] = {"position", 0}, /* tells a file of `vote list` */
 };
 
 struct reading {
@@ -70,6 +72,7 @@ struct reading {
 	struct election *election;
 	struct entry *proposals;
 	uint32_t proposal_room;
+	unsigned dropped; /* last digits of each power */
 };
 
 static uint32_t take_choice(const char *word)
@@ -120,6 +123,44 @@ static uint32_t take_proposal(struct reading *r, const char *name)
 	return e->proposal_count++;
 }
 
+/* A replay makes stake of each weight, and the weights of a hybrid vote exceed
+ * all the stake there may be. Half of it stays for the replay's own accounts.
+ */
+static unsigned digits_to_drop(const struct sheet *s)
+{
+	unsigned __int128 sum = 0;
+	unsigned count = 0;
+
+	for (size_t row = 0; sheet_has(s, POSITION) && row < sheet_rows(s);
+	     row++) {
+		const char *cell = sheet_cell(s, row, POWER);
+		struct numeral n;
+
+		if (cell[strspn(cell, "0123456789")] ||
+		    !numeral_read(&n, cell, '.') ||
+		    __builtin_add_overflow(sum, n.digits, &sum))
+			return 0;
+	}
+	for (; sum > LIMIT_STAKE_TOTAL / 2; sum /= 10)
+		count++;
+	return count;
+}
+
+static enum err take_power(const struct reading *r, uint64_t *out, size_t row,
+			   struct err_text *text)
+{
+	struct numeral n;
+
+	if (!r->dropped ||
+	    !numeral_read(&n, sheet_cell(r->sheet, row, POWER), '.'))
+		return sheet_number(r->sheet, out, row, POWER,
+				    r->election->places, text);
+	for (unsigned i = 0; i < r->dropped; i++)
+		n.digits /= 10;
+	*out = (uint64_t)n.digits;
+	return ERR_OK;
+}
+
 static enum err take_ballot(struct reading *r, size_t row,
 			    struct err_text *text)
 {
@@ -143,7 +184,7 @@ static enum err take_ballot(struct reading *r, size_t row,
 	b->proposal = take_proposal(r, proposal);
 	snprintf(pair, sizeof(pair), "%u/%s", b->proposal, b->voter);
 	if (sheet_once(r->sheet, row, VOTER, cli_bytes(pair), text) ||
-	    sheet_number(r->sheet, &b->power, row, POWER, e->places, text))
+	    take_power(r, &b->power, row, text))
 		return ERR_MALFORMED;
 	sums = &e->proposals[b->proposal].sums;
 	if (b->power > UINT64_MAX - sums->power[b->choice - 1])
@@ -164,6 +205,12 @@ enum err election_load(struct cli *cli, struct election *out, const char *path,
 	memset(out, 0, sizeof(*out));
 	if (e)
 		return e;
+	r.dropped = digits_to_drop(r.sheet);
+	if (r.dropped)
+		cli_note(cli,
+			 "the weights are too large for stake: each loses its "
+			 "last %u digits",
+			 r.dropped);
 	out->places = sheet_places(r.sheet, POWER);
 	if (out->places > PLACES_MAX)
 		out->places = PLACES_MAX;

@@ -3,6 +3,8 @@ commands read it again, and networks made of a list of members."""
 
 import csv
 import io
+import os
+import subprocess
 import time
 import unicodedata
 
@@ -19,9 +21,16 @@ RULES = ["proposal.deposit=0", "proposal.min_stake=0", "standard.delay_ms=0",
 REASON = '=SUM(A1;"x"),\nsays 李'
 
 
-def printed(node, form, *words):
-    return node.cli(*words, "-o", form, expect=0,
-                    environment={"TZ": "XYZ-5:30"}).out
+def printed(at, form, *words):
+    """What a command writes; `at` is a node, or a command line without one."""
+    place = ["--socket", at.socket] if hasattr(at, "socket") else \
+        ["--keys", at.keys]
+    done = subprocess.run(
+        [os.path.join(getattr(at, "network", at).build, "bcai-gov"), *place,
+         "-o", form, *words], capture_output=True, check=False, timeout=60,
+        env={**os.environ, "TZ": "XYZ-5:30"})
+    expect(f"{words}: {done.stderr}", done.returncode, 0)
+    return done.stdout.decode()
 
 
 def rows_of(text, delimiter=","):
@@ -96,6 +105,19 @@ def test_spreadsheets_read_again(context):
            ["@all", *(each["weight"] for each in choices.values())])
 
 
+def test_spreadsheets_large_weights(context):
+    """The weights of a hybrid vote, which no stake can match, are replayed in a
+    larger unit, and that is said"""
+    ballots = save(context, "proposal,account,choice,weight,position\n"
+                   f"1,a,for,'{3 * 10**20},0\n1,b,against,{10**14},1\n")
+    done = people(context).cli("replay", ballots, "--voters-file",
+                               ballots + ".csv", "--independent", expect=0)
+    with open(ballots + ".csv") as file:
+        expect("the stakes", [row["stake"] for row in csv.DictReader(file)][1:],
+               ["30000000000.000000", "10000.000000"])
+    expect(done.err, "last 4 digits" in done.err, True)
+
+
 def test_spreadsheets_members(context):
     """With --preset members a list needs no stake, registrars are named as the
     list names them, and --param has the last word"""
@@ -129,7 +151,7 @@ def test_spreadsheets_members(context):
         (init_words(context, *members, "--registrars", "Nemo X"), 5, "Nemo X"),
         (init_words(context, *members, "--registrars", "b,李明"), 3, "twice"),
         (init_words(context, *members, "--registrars", "threshold=2 a"), 6,
-         "of 1"),
+         "does not fit"),
         ([*init_words(context)[:3], "--genesis", entry + ".json", *members], 3,
          "--chain-id")])
 
@@ -154,4 +176,4 @@ def test_spreadsheets_heads(context):
 
 def test_spreadsheets_guide(context):
     """The page about files prints what it shows"""
-    test_guide.follow(context, "doc/guide/files.md", pause=0)
+    test_guide.follow(context, "doc/guide/files.md")
