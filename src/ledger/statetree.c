@@ -1,55 +1,12 @@
 #include "ledger/statetree.h"
 
 #include "base/assert.h"
-#include "ledger/leaves.h"
+#include "ledger/statetree_parts.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #define VALUE_DOMAIN "bcai-gov/state-value/1"
-
-/* A child is a node, made when more than LEAVES_MAX leaves were below it, or,
- * when the highest bit is set, all the leaves there. */
-#define REF_LEAVES UINT32_C(0x80000000)
-#define REF_NONE   UINT32_MAX
-
-struct node {
-	uint32_t child[2];
-	uint16_t bit;
-	bool dirty; /* Its hash is stale; then all above are, too. */
-};
-
-/* Places in an array that were given up; used again before it grows. */
-struct spares {
-	uint32_t *list; /* Owned. */
-	uint32_t count;
-	uint32_t capacity;
-};
-
-/* A subtree that was cut out. */
-struct cutting {
-	uint32_t left[STATETREE_DEPTH_MAX + 1]; /* its parts still to free */
-	uint32_t count;
-	bool hashed;
-	struct hash root;
-};
-
-/* Hashes stand apart from nodes: a search reads none. */
-struct statetree {
-	struct node *nodes;  /* Owned. */
-	struct hash *hashes; /* Owned; of the nodes. */
-	uint32_t node_count;
-	uint32_t node_capacity;
-	struct leaves **leaves; /* Owned; they stand in the pool. */
-	uint32_t leaves_count;
-	uint32_t leaves_capacity;
-	struct pool pool;
-	uint32_t root;
-	uint32_t count;
-	struct spares spare_nodes;
-	struct spares spare_leaves; /* NULL stands there. */
-	struct cutting cutting;
-};
 
 struct statetree *statetree_new(void)
 {
@@ -59,22 +16,14 @@ struct statetree *statetree_new(void)
 	return t;
 }
 
-static bool is_leaves(uint32_t ref)
-{
-	return (ref & REF_LEAVES) != 0;
-}
-
-static struct leaves **leaves_at(const struct statetree *t, uint32_t ref)
-{
-	return &t->leaves[ref & ~REF_LEAVES];
-}
-
 void statetree_free(struct statetree **t)
 {
 	if (!*t)
 		return;
 	pool_fini(&(*t)->pool);
+	statetree_free_pins(*t);
 	free((*t)->leaves);
+	free((*t)->leaves_born);
 	free((*t)->nodes);
 	free((*t)->hashes);
 	free((*t)->spare_nodes.list);
@@ -84,10 +33,9 @@ void statetree_free(struct statetree **t)
 }
 
 /* Where a search for the key ends; the tree is not empty. */
-static uint32_t search(const struct statetree *t, struct bytes key)
+static uint32_t search(const struct statetree *t, uint32_t ref,
+		       struct bytes key)
 {
-	uint32_t ref = t->root;
-
 	while (!is_leaves(ref)) {
 		const struct node *n = &t->nodes[ref];
 
@@ -99,24 +47,6 @@ static uint32_t search(const struct statetree *t, struct bytes key)
 static bool is_same(struct bytes a, struct bytes b)
 {
 	return a.size == b.size && memcmp(a.data, b.data, a.size) == 0;
-}
-
-/* The place of the reference at which a node for `bit` belongs, on the way to
- * the key; everything above it becomes dirty. */
-static uint32_t *descend_dirty(struct statetree *t, struct bytes key,
-			       uint32_t bit)
-{
-	uint32_t *at = &t->root;
-
-	while (!is_leaves(*at)) {
-		struct node *n = &t->nodes[*at];
-
-		if (n->bit >= bit)
-			break;
-		n->dirty = true;
-		at = &n->child[key_bit(key, n->bit)];
-	}
-	return at;
 }
 
 void statetree_value_of(struct statetree_value *out, struct bytes record)
@@ -155,16 +85,20 @@ static void set_leaves(struct statetree *t, uint32_t ref, struct leaves *l)
 		t->leaves[old->place] = old;
 }
 
-/* For one more of each; what stood there may move. */
+/* For what one change takes at most: a copy of its path, a node and three runs
+ * of leaves. What stood there may move. */
 static void make_room(struct statetree *t)
 {
-	if (t->leaves_count == t->leaves_capacity) {
+	if (t->leaves_count + 3 > t->leaves_capacity) {
 		t->leaves_capacity = 2 * t->leaves_capacity + 64;
 		t->leaves = mem_resize(t->leaves,
 				       t->leaves_capacity * sizeof(*t->leaves));
+		t->leaves_born = mem_resize(t->leaves_born,
+					    t->leaves_capacity *
+						    sizeof(*t->leaves_born));
 	}
-	if (t->node_count == t->node_capacity) {
-		t->node_capacity = 2 * t->node_capacity + 64;
+	if (t->node_count + STATETREE_DEPTH_MAX >= t->node_capacity) {
+		t->node_capacity = 2 * (t->node_capacity + STATETREE_DEPTH_MAX);
 		t->nodes = mem_resize(t->nodes,
 				      t->node_capacity * sizeof(*t->nodes));
 		t->hashes = mem_resize(t->hashes,
@@ -173,12 +107,12 @@ static void make_room(struct statetree *t)
 }
 
 /* A spare place, or the one behind the `*used` that there are. */
-static uint32_t take_place(struct spares *s, uint32_t *used)
+static uint32_t take_place(struct places *s, uint32_t *used)
 {
 	return s->count > 0 ? s->list[--s->count] : (*used)++;
 }
 
-static void give_place(struct spares *s, uint32_t place)
+void places_push(struct places *s, uint32_t place)
 {
 	if (s->count == s->capacity) {
 		s->capacity = 2 * s->capacity + 64;
@@ -187,16 +121,21 @@ static void give_place(struct spares *s, uint32_t place)
 	s->list[s->count++] = place;
 }
 
-static uint32_t make_leaves(struct statetree *t, const struct leaf *list,
-			    uint32_t count)
+static uint32_t place_leaves(struct statetree *t, struct leaves *l)
 {
-	struct leaves *l = leaves_make(&t->pool, list, count);
 	uint32_t place = take_place(&t->spare_leaves, &t->leaves_count);
 
 	assert(place < REF_LEAVES - 1u);
 	t->leaves[place] = l;
 	l->place = place;
+	t->leaves_born[place] = t->version;
 	return place | REF_LEAVES;
+}
+
+static uint32_t make_leaves(struct statetree *t, const struct leaf *list,
+			    uint32_t count)
+{
+	return place_leaves(t, leaves_make(&t->pool, list, count));
 }
 
 static uint32_t make_node(struct statetree *t, uint32_t bit, uint32_t left,
@@ -204,9 +143,77 @@ static uint32_t make_node(struct statetree *t, uint32_t bit, uint32_t left,
 {
 	uint32_t place = take_place(&t->spare_nodes, &t->node_count);
 
-	t->nodes[place] = (struct node){
-		.child = {left, right}, .bit = (uint16_t)bit, .dirty = true};
+	t->nodes[place] = (struct node){.child = {left, right},
+					.born = t->version,
+					.bit = (uint16_t)bit,
+					.dirty = true};
 	return place;
+}
+
+void statetree_free_child(struct statetree *t, uint32_t ref)
+{
+	if (is_leaves(ref)) {
+		set_leaves(t, ref, NULL);
+		places_push(&t->spare_leaves, ref & ~REF_LEAVES);
+	} else {
+		places_push(&t->spare_nodes, ref);
+	}
+}
+
+/* The live tree has no more use for it. */
+static void retire(struct statetree *t, uint32_t ref)
+{
+	if (is_shared(t, ref))
+		places_push(&t->pins->retired, ref);
+	else
+		statetree_free_child(t, ref);
+}
+
+/* Before a child is changed: pinned versions keep the old one. */
+static void unshare(struct statetree *t, uint32_t *at)
+{
+	const uint32_t ref = *at;
+
+	if (!is_shared(t, ref))
+		return;
+	if (is_leaves(ref)) {
+		const struct leaves *l = *leaves_at(t, ref);
+		const size_t size = sizeof(*l) + l->size;
+
+		*at = place_leaves(t,
+				   memcpy(pool_take(&t->pool, size), l, size));
+	} else {
+		const struct node *n = &t->nodes[ref];
+
+		*at = make_node(t, n->bit, n->child[0], n->child[1]);
+	}
+	retire(t, ref);
+}
+
+/* The place of the reference at which a node for `bit` belongs, on the way to
+ * the key. Everything above it becomes dirty; that, and leaves at the place,
+ * may be changed. */
+static uint32_t *descend_dirty(struct statetree *t, struct bytes key,
+			       uint32_t bit)
+{
+	uint32_t *at = &t->root;
+
+	make_room(t);
+	while (!is_leaves(*at)) {
+		struct node *n = &t->nodes[*at];
+
+		if (n->bit >= bit)
+			return at;
+		if (!n->dirty) { /* Nothing that is pinned is dirty. */
+			unshare(t, at);
+			n = &t->nodes[*at];
+			n->dirty = true;
+		}
+		at = &n->child[key_bit(key, n->bit)];
+	}
+	if (!(*leaves_at(t, *at))->dirty)
+		unshare(t, at);
+	return at;
 }
 
 /* As many leaves as may be and one more become a node and two of them. */
@@ -239,7 +246,6 @@ static void insert(struct statetree *t, const struct leaves_place *place,
 	uint32_t made;
 	uint32_t *at;
 
-	make_room(t);
 	t->count++;
 	at = descend_dirty(t, leaf->key, place->bit);
 	if (!is_leaves(*at)) {
@@ -258,30 +264,63 @@ enum err statetree_put(struct statetree *t, struct bytes key,
 		       struct bytes record)
 {
 	struct statetree_value value;
+
+	statetree_value_of(&value, record);
+	return statetree_put_value(t, key, &value);
+}
+
+enum err statetree_put_value(struct statetree *t, struct bytes key,
+			     const struct statetree_value *value)
+{
 	struct leaves_place place;
 	struct leaf leaf;
 	uint32_t ref;
 
 	if (key.size == 0 || key.size > STATETREE_KEY_BYTES)
 		return ERR_DATA_DAMAGED;
-	statetree_value_of(&value, record);
-	leaf = (struct leaf){key, {value.b, value.size}};
+	leaf = (struct leaf){key, {value->b, value->size}};
 	if (t->root == REF_NONE) {
 		make_room(t);
 		t->root = make_leaves(t, &leaf, 1);
 		t->count++;
 		return ERR_OK;
 	}
-	ref = search(t, key);
+	ref = search(t, t->root, key);
 	if (!leaves_find(*leaves_at(t, ref), &place, key))
 		return ERR_DATA_DAMAGED;
 	if (place.size > 0) {
-		descend_dirty(t, key, STATETREE_DEPTH_MAX);
+		ref = *descend_dirty(t, key, STATETREE_DEPTH_MAX);
 		put_leaf(t, ref, &place, &leaf);
 	} else {
 		insert(t, &place, &leaf);
 	}
 	return ERR_OK;
+}
+
+bool statetree_get_under(const struct statetree *t, struct statetree_value *out,
+			 uint32_t root, struct bytes key)
+{
+	struct leaf list[LEAVES_MAX];
+	struct leaves_keys keys;
+	uint32_t count = 0;
+
+	if (root != REF_NONE)
+		count = leaves_list(*leaves_at(t, search(t, root, key)), list,
+				    &keys);
+	for (uint32_t i = 0; i < count; i++) {
+		if (!is_same(list[i].key, key))
+			continue;
+		out->size = (uint8_t)list[i].value.size;
+		memcpy(out->b, list[i].value.data, out->size);
+		return true;
+	}
+	return false;
+}
+
+bool statetree_get(const struct statetree *t, struct statetree_value *out,
+		   struct bytes key)
+{
+	return statetree_get_under(t, out, t->root, key);
 }
 
 uint32_t statetree_count(const struct statetree *t)
@@ -293,7 +332,9 @@ size_t statetree_memory(const struct statetree *t)
 {
 	return sizeof(*t) +
 	       t->node_count * (sizeof(*t->nodes) + sizeof(*t->hashes)) +
-	       t->leaves_count * sizeof(*t->leaves) + t->pool.used;
+	       t->leaves_count *
+		       (sizeof(*t->leaves) + sizeof(*t->leaves_born)) +
+	       t->pool.used;
 }
 
 /* ---- Hashes ---- */
@@ -389,12 +430,6 @@ void statetree_root(struct statetree *t, struct hash *out)
 
 /* ---- Cutting ---- */
 
-static void free_leaves(struct statetree *t, uint32_t ref)
-{
-	set_leaves(t, ref, NULL);
-	give_place(&t->spare_leaves, ref & ~REF_LEAVES);
-}
-
 /* Take out the child that a search for `key` passes; its sibling takes their
  * parent's place. */
 static void unlink_child(struct statetree *t, uint32_t child, struct bytes key)
@@ -406,7 +441,7 @@ static void unlink_child(struct statetree *t, uint32_t child, struct bytes key)
 		unsigned int side = key_bit(key, n->bit);
 
 		if (n->child[side] == child) {
-			give_place(&t->spare_nodes, *at);
+			places_push(&t->spare_nodes, *at);
 			*at = n->child[!side];
 			return;
 		}
@@ -426,7 +461,8 @@ bool statetree_cut(struct statetree *t, struct bytes prefix)
 	assert(t->cutting.count == 0);
 	if (t->root == REF_NONE)
 		return false;
-	count = leaves_list(*leaves_at(t, search(t, prefix)), list, &keys);
+	count = leaves_list(*leaves_at(t, search(t, t->root, prefix)), list,
+			    &keys);
 	for (uint32_t i = 0; i < count; i++) {
 		if (list[i].key.size >= prefix.size &&
 		    memcmp(list[i].key.data, prefix.data, prefix.size) == 0)
@@ -436,7 +472,6 @@ bool statetree_cut(struct statetree *t, struct bytes prefix)
 	}
 	if (goes == 0)
 		return false;
-	make_room(t);
 	at = descend_dirty(t, prefix, (uint32_t)prefix.size * 8);
 	ref = *at;
 	if (stays == 0) {
@@ -444,9 +479,8 @@ bool statetree_cut(struct statetree *t, struct bytes prefix)
 		t->cutting.left[0] = ref;
 	} else {
 		*at = make_leaves(t, list, stays);
-		make_room(t);
 		t->cutting.left[0] = make_leaves(t, going, goes);
-		free_leaves(t, ref);
+		retire(t, ref);
 	}
 	t->cutting.count = 1;
 	t->cutting.hashed = false;
@@ -470,12 +504,11 @@ bool statetree_drop_some(struct statetree *t, struct hash *root,
 
 		if (is_leaves(ref)) {
 			t->count -= (*leaves_at(t, ref))->count;
-			free_leaves(t, ref);
 		} else {
 			c->left[c->count++] = t->nodes[ref].child[0];
 			c->left[c->count++] = t->nodes[ref].child[1];
-			give_place(&t->spare_nodes, ref);
 		}
+		retire(t, ref);
 	}
 	*root = c->root;
 	return c->count == 0;
@@ -485,12 +518,11 @@ bool statetree_drop_some(struct statetree *t, struct hash *root,
 
 /* Fill the path, or only count it when `path` is NULL; the leaf it ends at. */
 static struct leaf trace(const struct statetree *t, struct statetree_step *path,
-			 uint32_t *size, struct leaves_keys *keys,
+			 uint32_t *size, struct leaves_keys *keys, uint32_t ref,
 			 struct bytes key)
 {
 	struct leaf list[LEAVES_MAX];
 	const struct leaf *from = list;
-	uint32_t ref = t->root;
 	uint32_t count;
 
 	*size = 0;
@@ -527,21 +559,28 @@ static struct leaf trace(const struct statetree *t, struct statetree_step *path,
 enum err statetree_prove(struct statetree *t, struct statetree_proof *out,
 			 struct arena *arena, struct bytes key)
 {
+	statetree_hash_some(t, UINT32_MAX);
+	return statetree_prove_under(t, out, arena, t->root, key);
+}
+
+enum err statetree_prove_under(const struct statetree *t,
+			       struct statetree_proof *out, struct arena *arena,
+			       uint32_t root, struct bytes key)
+{
 	struct statetree_step *path;
 	struct leaves_keys keys;
 	struct leaf found;
 	uint32_t size;
 
 	memset(out, 0, sizeof(*out));
-	statetree_hash_some(t, UINT32_MAX);
-	out->empty = t->root == REF_NONE;
+	out->empty = root == REF_NONE;
 	if (out->empty)
 		return ERR_OK;
-	found = trace(t, NULL, &size, &keys, key);
+	found = trace(t, NULL, &size, &keys, root, key);
 	path = arena_alloc(arena, size * sizeof(*path));
 	if (!path)
 		return ERR_NO_MEMORY;
-	trace(t, path, &out->size, &keys, key);
+	trace(t, path, &out->size, &keys, root, key);
 	out->path = path;
 	out->leaf_size = (uint8_t)found.key.size;
 	memcpy(out->leaf, found.key.data, found.key.size);

@@ -51,6 +51,12 @@ void statetree_free(struct statetree **t);
  *                   of two keys is the beginning of the other */
 enum err statetree_put(struct statetree *t, struct bytes key,
 		       struct bytes record) MUST_USE;
+/* The same with what stands for the record. */
+enum err statetree_put_value(struct statetree *t, struct bytes key,
+			     const struct statetree_value *value) MUST_USE;
+/* False: the key has no record. */
+bool statetree_get(const struct statetree *t, struct statetree_value *out,
+		   struct bytes key);
 
 /* Take every record whose key begins with `prefix` out of the tree; false when
  * there is none. After true, statetree_drop_some must be called to its end
@@ -91,6 +97,28 @@ struct statetree_proof {
  * The path lives in the arena. ERR_NO_MEMORY when that is full. */
 enum err statetree_prove(struct statetree *t, struct statetree_proof *out,
 			 struct arena *arena, struct bytes key) MUST_USE;
+
+/* Keep the tree as it is now, as a version with this number; hashes what is
+ * dirty. Later changes copy their paths, so a version costs memory only for
+ * what changed since. Not while something is being cut. */
+uint32_t statetree_pin(struct statetree *t, struct hash *root);
+/* Its memory comes back with statetree_sweep_some, about `budget` pieces at a
+ * time; that is true when nothing is left. */
+void statetree_unpin(struct statetree *t, uint32_t version);
+bool statetree_sweep_some(struct statetree *t, uint32_t budget);
+/* As statetree_prove, under the root of a pinned version. */
+enum err statetree_prove_pinned(const struct statetree *t,
+				struct statetree_proof *out,
+				struct arena *arena, uint32_t version,
+				struct bytes key) MUST_USE;
+
+/* `before` is NULL where the key had no record. False ends the visit. */
+typedef bool statetree_change(void *context, struct bytes key,
+			      const struct statetree_value *before);
+/* Each key whose record differs from that of the last version made, which must
+ * still be pinned; once, in no order. False when the visit was ended. */
+bool statetree_each_change(const struct statetree *t, statetree_change *visit,
+			   void *context);
 
 enum statetree_answer {
 	STATETREE_INVALID = 0, /* the proof does not lead to the root */

@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/certified.h"
 #include "node/snapshot/snapshots.h"
 
 #include <stdlib.h>
@@ -157,6 +158,8 @@ static void on_stored(struct node *n, struct pending_write *w)
 
 	if (!w->dropped && *height > n->checkpoints->certified_height)
 		n->checkpoints->certified_height = *height;
+	if (!w->dropped)
+		certified_on_certificate(n, *height);
 	free(height);
 }
 
@@ -297,6 +300,7 @@ void checkpoints_after_block(struct node *n)
 	if (!ledger_checkpoint(n->ledger, &own))
 		return;
 	snapshots_on_checkpoint(n, &own);
+	certified_on_checkpoint(n, own.height);
 	s = make_slot(n, &own);
 	if (own.height <= n->commit.durable_height)
 		open_vote(n, s);
@@ -328,7 +332,8 @@ static bool is_wanted(struct node *n, const struct checkpoint_vote *v,
 		return !(*slot)->certified &&
 		       !voter_set_has(&(*slot)->votes.voted, v->voter);
 	ahead = &n->checkpoints->ahead[v->voter];
-	return v->height > ledger_last_block(n->ledger)->height &&
+	/* The root of the last block may still be in the making. */
+	return v->height >= ledger_last_block(n->ledger)->height &&
 	       (v->height > ahead->height || v->epoch != ahead->epoch);
 }
 
@@ -520,6 +525,7 @@ void checkpoints_on_second(struct node *n)
 		request(n, s->votes.height, n->sync.turn++);
 		vote_again(n, s);
 	}
+	certified_on_second(n);
 	look_at_some(n);
 	go_on_asking(n, now);
 }

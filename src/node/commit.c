@@ -1,6 +1,7 @@
 /* Finalised blocks, in order: each waits until all of it is there, goes through
  * apply.c, and is followed by the state root when that is due. */
 #include "node/apply.h"
+#include "node/certified.h"
 #include "node/state.h"
 #include "node/upgrade.h"
 
@@ -143,6 +144,8 @@ static bool is_ready(struct node *n, struct commit_item *item,
 		     struct pooled_block **body)
 {
 	if (item->release_after > n->drive.durable_position)
+		return false;
+	if (hash_is_zero(&item->header.payload) && certified_lacks_view(n))
 		return false;
 	*body = find_body(n, item);
 	if (!*body) {

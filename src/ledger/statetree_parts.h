@@ -1,0 +1,95 @@
+/* The inside of a state tree, for statetree.c and statetree_pins.c. */
+#ifndef BCAI_LEDGER_STATETREE_PARTS_H
+#define BCAI_LEDGER_STATETREE_PARTS_H
+
+#include "ledger/leaves.h"
+
+/* A child is a node, made when more than LEAVES_MAX leaves were below it, or,
+ * when the highest bit is set, all the leaves there. */
+#define REF_LEAVES UINT32_C(0x80000000)
+#define REF_NONE   UINT32_MAX
+
+struct node {
+	uint32_t child[2];
+	uint32_t born; /* the first version that has it */
+	uint16_t bit;
+	bool dirty; /* Its hash is stale; then all above are, too. */
+};
+
+struct places {
+	uint32_t *list; /* Owned. */
+	uint32_t count;
+	uint32_t capacity;
+};
+
+/* A subtree that was cut out. */
+struct cutting {
+	uint32_t left[STATETREE_DEPTH_MAX + 1]; /* its parts still to free */
+	uint32_t count;
+	bool hashed;
+	struct hash root;
+};
+
+struct pin {
+	uint32_t version;
+	uint32_t root;
+	struct places retired; /* children that no newer version has */
+	struct pin *next;
+};
+
+/* Hashes stand apart from nodes: a search reads none. */
+struct statetree {
+	struct node *nodes;  /* Owned. */
+	struct hash *hashes; /* Owned; of the nodes. */
+	uint32_t node_count;
+	uint32_t node_capacity;
+	struct leaves **leaves; /* Owned; they stand in the pool. */
+	uint32_t *leaves_born;	/* Owned. */
+	uint32_t leaves_count;
+	uint32_t leaves_capacity;
+	struct pool pool;
+	uint32_t root;
+	uint32_t count;
+	/* Given up; used again before the arrays grow. */
+	struct places spare_nodes;
+	struct places spare_leaves; /* NULL stands there. */
+	struct cutting cutting;
+	uint32_t version;     /* that the next pin gets */
+	struct pin *pins;     /* Owned; the newest first. */
+	struct pin *unpinned; /* Owned; still to be swept. */
+};
+
+static inline bool is_leaves(uint32_t ref)
+{
+	return (ref & REF_LEAVES) != 0;
+}
+
+static inline struct leaves **leaves_at(const struct statetree *t, uint32_t ref)
+{
+	return &t->leaves[ref & ~REF_LEAVES];
+}
+
+static inline uint32_t born_of(const struct statetree *t, uint32_t ref)
+{
+	return is_leaves(ref) ? t->leaves_born[ref & ~REF_LEAVES]
+			      : t->nodes[ref].born;
+}
+
+/* Of a child of the live tree: does a pinned version have it, too? */
+static inline bool is_shared(const struct statetree *t, uint32_t ref)
+{
+	return t->pins && born_of(t, ref) <= t->pins->version;
+}
+
+void places_push(struct places *s, uint32_t place);
+/* Without what is below it. */
+void statetree_free_child(struct statetree *t, uint32_t ref);
+/* statetree_get and statetree_prove under any root; the latter's is hashed. */
+bool statetree_get_under(const struct statetree *t, struct statetree_value *out,
+			 uint32_t root, struct bytes key);
+enum err statetree_prove_under(const struct statetree *t,
+			       struct statetree_proof *out, struct arena *arena,
+			       uint32_t root, struct bytes key) MUST_USE;
+void statetree_free_pins(struct statetree *t);
+
+#endif

@@ -1,0 +1,126 @@
+"""Proofs of the state, read as doc/spec/proofs.md says."""
+
+import hashlib
+
+from lib.decisions import expect
+from lib.joining import Joiner
+from lib.load import Load
+from lib.network import RpcError, wait_until
+from test_join import Daemon
+
+VOTERS = [(f"v{i}", 100000, 0) for i in range(40)]
+PROPOSAL = "5000000001"
+# L moves with each block, p with its proposer, P and B with ballots.
+KEYS = ["4c", "70", "47", PROPOSAL, "420000000100000003", "ff"]
+
+
+def digest(data, domain=b""):
+    return hashlib.blake2b(data, digest_size=32, key=domain).digest()
+
+
+def root_of(row):
+    key, raw = bytes.fromhex(row["key"]), bytes.fromhex(row["proof"])
+    end = 3 + 34 * int.from_bytes(raw[1:3], "big")
+    leaf, value = raw[end + 1:end + 1 + raw[end]], raw[end + 2 + raw[end]:]
+    expect(f"{row['key']} is there", row["value"] is not None, leaf == key)
+    if leaf == key:
+        record = bytes.fromhex(row["value"])
+        expect(f"the value of {row['key']}", value, record if len(record) < 32
+               else digest(record, b"bcai-gov/state-value/1"))
+    up = digest(bytes([0, len(leaf)]) + leaf + value)
+    for at in range(end - 34, 0, -34):
+        bit, other = int.from_bytes(raw[at:at + 2], "big"), raw[at + 2:at + 34]
+        right = key.ljust(40, b"\0")[bit // 8] >> (7 - bit % 8) & 1
+        up = digest(b"\1" + raw[at:at + 2] + (other + up if right else up + other))
+    return up.hex()
+
+
+def prove(node, **params):
+    """Height and records; no waiting, and all lead to the certified root."""
+    records = {}
+    while len(records) < len(KEYS):
+        proof = node.rpc("state.proof", keys=KEYS[len(records):], **params)
+        roots = {root_of(row) for row in proof["records"]}
+        if proof["certificate"]:
+            expect("the root", roots, {proof["certificate"][120:184]})
+        expect("roots", len(roots), 1)
+        records.update((row["key"], row["value"]) for row in proof["records"])
+    return int(proof["height"]), records
+
+
+def cover(node, height):
+    wait_until(f"a checkpoint covers {height}", 30,
+               lambda: node.rpc("state.proof", keys=[], min_height=height))
+    return prove(node, min_height=height)
+
+
+def refusal(node, **params):
+    try:
+        return node.rpc("state.proof", **params)
+    except RpcError as error:
+        return error.code
+
+
+def outlives_kills(node):
+    before = prove(node)
+    for _ in range(2):
+        goal = node.height() + 2
+        wait_until("heartbeats", 30, lambda: node.height() >= goal)
+        expect("on an idle network", prove(node), before)
+        node.kill()
+        node.start()
+        expect("after a kill", prove(node), before)
+    return before
+
+
+def test_certified_state_is_always_there(context):
+    """Proofs come at once: before the first checkpoint, under load, at rest,
+    after kill -9 and after a join"""
+    net = context.network(validators=2, voters=VOTERS, params=[
+        "checkpoint.ms=100", "consensus.heartbeat_ms=200",
+        "standard.delay_ms=0", "standard.voting_ms=600000"])
+    node = net.nodes[0]
+    expect("the first height", outlives_kills(node)[0], 0)
+    net.wait_state(net.propose("v0"), "voting")
+    tallies = set()
+    with Load(net, [name for name, *_ in VOTERS[:15]], [1], threads=1) as load:
+        for _ in range(12):
+            load.wait_acknowledged(1)
+            tallies.add(prove(node)[1][PROPOSAL])
+    expect("the proven tally moved", len(tallies) > 1, True)
+    last = cover(node, max(each.height() for each in net.nodes))
+    expect("at rest", outlives_kills(node), last)
+    joiner = Joiner(context, node)
+    joiner.join("late", [node])
+    late = Daemon(context, joiner.folder("late"))
+    expect("after a join", cover(late, node.height()), last)
+
+
+def test_certified_state_behind_fresh_blocks(context):
+    """What no checkpoint covers yet is not proven, also after a stop; wrong
+    keys are refused"""
+    net = context.network(validators=1, voters=VOTERS, params=[
+        "checkpoint.ms=3600000", "checkpoint.blocks=3",
+        "standard.delay_ms=600000"])
+    node = net.nodes[0]
+    for name in "v0", "v1", "v2":
+        net.propose(name, title=name)
+    before = cover(node, node.height())
+    node.cli("proposal", "cancel", "1", "--as", "v0", expect=0)
+    node.stop()
+    node.start()
+    expect("after a stop", prove(node), before)
+    expect("current", node.rpc("state.proof", keys=[])["current"], False)
+    expect("too early", refusal(node, keys=[], min_height=node.height()), 100)
+    for keys in [""], ["4"], ["zz"], ["00" * 41], ["47"] * 257:
+        expect(f"keys like {keys[0]}", refusal(node, keys=keys), -32602)
+
+
+def test_certified_without_heartbeats(context):
+    """A network without heartbeats makes the block that a checkpoint takes"""
+    net = context.network(validators=1, voters=VOTERS, params=[
+        "consensus.heartbeat_ms=0", "standard.delay_ms=600000"])
+    node = net.nodes[0]
+    net.propose("v0")
+    net.propose("v1", title="Another")
+    expect("the proposal", bool(cover(node, node.height())[1][PROPOSAL]), True)
