@@ -24,6 +24,7 @@ struct buffer {
 };
 
 struct admin_client {
+	struct admin_stream stream; /* zeros: it is the socket */
 	int fd;
 	uint64_t next_id;
 	struct buffer in, out;
@@ -103,13 +104,25 @@ enum err admin_client_open(struct admin_client **out, const char *path,
 	return ERR_OK;
 }
 
+struct admin_client *admin_client_of_stream(const struct admin_stream *stream)
+{
+	struct admin_client *c = mem_alloc(sizeof(*c));
+
+	c->stream = *stream;
+	c->fd = -1;
+	return c;
+}
+
 void admin_client_close(struct admin_client **client)
 {
 	struct admin_client *c = *client;
 
 	if (!c)
 		return;
-	close(c->fd);
+	if (c->stream.close)
+		c->stream.close(c->stream.context);
+	else
+		close(c->fd);
 	json_decref(c->waiting);
 	free(c->in.data);
 	free(c->out.data);
@@ -319,6 +332,9 @@ enum err admin_client_next(struct admin_client *client, uint64_t timeout_ms,
 	enum err e = ERR_OK;
 
 	*params = NULL;
+	if (client->stream.next)
+		return client->stream.next(client->stream.context, timeout_ms,
+					   params, error);
 	if (json_array_size(client->waiting) > 0) {
 		line = json_incref(json_array_get(client->waiting, 0));
 		json_array_remove(client->waiting, 0);

@@ -52,6 +52,17 @@ enum err admin_client_call(struct admin_client *client, const char *method,
 enum err admin_client_next(struct admin_client *client, uint64_t timeout_ms,
 			   json_t **params, struct admin_error *error) MUST_USE;
 
+/* Events that come another way than by the socket. */
+struct admin_stream {
+	void *context;
+	enum err (*next)(void *context, uint64_t timeout_ms, json_t **params,
+			 struct admin_error *error);
+	void (*close)(void *context);
+};
+
+/* A client for admin_client_next and admin_client_close alone. */
+struct admin_client *admin_client_of_stream(const struct admin_stream *stream);
+
 /* --- Many at once --- */
 
 int admin_client_fd(const struct admin_client *client);

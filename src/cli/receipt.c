@@ -201,7 +201,8 @@ int cmd_RECEIPT_VERIFY(struct cli *cli)
 		e = input_load(cli->words[0], &data, &size, &text);
 	if (!e) {
 		file = json_loadb((const char *)data, size, 0, NULL);
-		e = input_unpack(data, size, "receipt", &raw, &text);
+		e = input_unpack_from(cli->words[0], data, size, "receipt",
+				      &raw, &text);
 	}
 	if (!e)
 		e = epochs_take(&epochs, cli, file, &text);

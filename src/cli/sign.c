@@ -2,6 +2,7 @@
 
 #include "admin/action_json.h"
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/hex.h"
 #include "cli/ids.h"
 #include "cli/input.h"
@@ -23,7 +24,8 @@
 #define REPLAY_TRIES	3
 
 struct signer {
-	struct secret_key *key;
+	const struct secret_key *key;
+	struct secret_key *opened; /* Owned; NULL: the key was lent. */
 	struct hash genesis;
 	uint64_t now_ms;
 	uint64_t nonce;
@@ -143,6 +145,62 @@ bool cli_only_key(struct cli *cli, struct public_key *out)
 	return true;
 }
 
+/* --- For which network --- */
+
+bool cli_signs_offline(struct cli *cli)
+{
+	struct admin_error error;
+	json_t *status;
+	enum err e;
+
+	if (cli->offline || !cli->dry_run || !cli_takes(cli, "nonce") ||
+	    !cli_option(cli, "nonce"))
+		return cli->offline;
+	e = cli_ask(cli, "node.status", NULL, &status, &error);
+	json_decref(status);
+	cli->offline = e == ERR_UNREACHABLE;
+	if (cli->offline)
+		cli_note(cli,
+			 "no node answers: signing by this machine's clock, "
+			 "and nothing is checked against the network");
+	return cli->offline;
+}
+
+static int network_offline(struct cli *cli, struct hash *genesis,
+			   uint64_t *now_ms)
+{
+	struct err_text text = {""};
+	enum err e = input_genesis(cli, genesis, &text);
+
+	*now_ms = clock_wall_ms();
+	return e ? cli_fail_code(cli, e == ERR_NOT_FOUND ? ERR_USAGE : e,
+				 text.text)
+		 : CLI_EXIT_OK;
+}
+
+int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms)
+{
+	json_t *status;
+	int failed;
+
+	if (cli_signs_offline(cli))
+		return network_offline(cli, genesis, now_ms);
+	failed = cli_call(cli, "node.status", NULL, &status);
+	if (!failed &&
+	    !json_get_hash(json_object_get(status, "genesis_hash"), genesis))
+		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
+	*now_ms = cli_network_ms(status);
+	json_decref(status);
+	return failed;
+}
+
+int cli_network_now(struct cli *cli, uint64_t *ms)
+{
+	struct hash genesis;
+
+	return cli_network(cli, &genesis, ms);
+}
+
 /* --- Signing --- */
 
 /* The name of the key that signs; NULL: none was given. */
@@ -174,7 +232,6 @@ static int prepare(struct cli *cli, struct signer *s)
 	uint64_t seconds = VALID_DEFAULT_S, nonce = 0;
 	struct err_text text = {""};
 	const char *as = signer_name(cli);
-	json_t *status;
 	int failed;
 	enum err e = cli_number(cli, "valid", 86400, &seconds, &text);
 
@@ -187,17 +244,12 @@ static int prepare(struct cli *cli, struct signer *s)
 			    "key list shows them");
 	if (e)
 		return cli_fail_code(cli, e, text.text);
-	failed = cli_open_key(cli, as, &s->key);
+	failed = cli->signer_key ? CLI_EXIT_OK
+				 : cli_open_key(cli, as, &s->opened);
+	s->key = cli->signer_key ? cli->signer_key : s->opened;
 	if (!failed)
-		failed = cli_call(cli, "node.status", NULL, &status);
-	if (failed)
-		return failed;
-	if (!json_get_hash(json_object_get(status, "genesis_hash"),
-			   &s->genesis))
-		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
-	s->now_ms = cli_network_ms(status);
+		failed = cli_network(cli, &s->genesis, &s->now_ms);
 	s->valid_until_ms = s->now_ms + seconds * 1000;
-	json_decref(status);
 	s->nonce_given =
 		cli_takes(cli, "nonce") && cli_option(cli, "nonce") != NULL;
 	s->nonce = nonce;
@@ -335,7 +387,8 @@ static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	o = tx_value(&tx);
-	put_preview(cli, o, &tx.payload, arena);
+	if (!cli->offline)
+		put_preview(cli, o, &tx.payload, arena);
 	json_put(o, "raw", json_hex(raw.data, raw.size));
 	return cli_emit(cli, o, show_dry);
 }
@@ -480,7 +533,7 @@ static int transact(struct cli *cli, const struct payload *payload,
 	else if (!failed)
 		failed = submit(cli, &s, payload, &arena, result);
 	arena_fini(&arena);
-	secret_key_free(&s.key);
+	secret_key_free(&s.opened);
 	return failed;
 }
 

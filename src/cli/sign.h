@@ -25,6 +25,14 @@ int cli_public_key(struct cli *cli, const char *word, struct public_key *out);
  * more. */
 bool cli_only_key(struct cli *cli, struct public_key *out);
 
+/* --dry-run and --nonce are given, and no node answers: nothing can be looked
+ * up. */
+bool cli_signs_offline(struct cli *cli);
+/* The network that is signed for, and its time; also without a node. The error
+ * was told; the return is the exit code. */
+int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms);
+int cli_network_now(struct cli *cli, uint64_t *ms);
+
 /* Sign `payload` with the key of --as, tell on stderr what it does, submit,
  * wait. *result is what tx.submit answered, with an outcome of ok, and the
  * nonce that was used; NULL with
