@@ -92,8 +92,8 @@ def test_certified_state_is_always_there(context):
     expect("at rest", outlives_kills(node), last)
     joiner = Joiner(context, node)
     joiner.join("late", [node])
-    late = Daemon(context, joiner.folder("late"))
-    expect("after a join", cover(late, node.height()), last)
+    with Daemon(context, joiner.folder("late")) as late:
+        expect("after a join", cover(late, node.height()), last)
 
 
 def test_certified_state_behind_fresh_blocks(context):
