@@ -23,6 +23,7 @@ man_MANS =
 include src/base/Makefile.inc
 include src/crypto/Makefile.inc
 include src/governance/Makefile.inc
+include src/governance/members/Makefile.inc
 include src/chain/Makefile.inc
 include consensus/Makefile.inc
 include src/ledger/Makefile.inc
@@ -30,7 +31,11 @@ include proto/Makefile.inc
 include src/storage/Makefile.inc
 include net/Makefile.inc
 include src/web/Makefile.inc
+include src/web/offline/Makefile.inc
+include src/web/protocol/Makefile.inc
+include src/web/vendor/Makefile.inc
 include src/admin/Makefile.inc
+include src/http/Makefile.inc
 include src/node/Makefile.inc
 include src/node/archive/Makefile.inc
 include src/node/join/Makefile.inc

@@ -19,6 +19,12 @@
 #define SLOT_RETRY_MS 1000u
 #define SLOT_TEXT     "another transaction of the account with this nonce waits"
 
+/* Long descriptions pass a node one by one, each a pause behind the end of the
+ * last. So ballots never queue behind many, and each meets a state that has
+ * counted those before it. */
+#define LONG_PAUSE_MS 250u
+#define LONG_TEXT     "another long description is on its way"
+
 enum pooled_state { POOLED_CHECKING, POOLED_READY, POOLED_SENT };
 
 struct waiter {
@@ -42,6 +48,7 @@ struct pooled {
 	struct tx_way way;
 	uint64_t batch; /* it was popped into; 0: none yet */
 	bool accepting; /* in that list */
+	bool is_long;
 	struct slot slot;
 	size_t expiry;		       /* place in the heap */
 	struct pooled *prev, *next;    /* in `ready` or `sent` */
@@ -72,6 +79,7 @@ struct txpool {
 	size_t expiring_room;
 	struct quotas quotas;
 	struct check_job *filling;
+	uint64_t next_long_ms; /* UINT64_MAX while one is on its way */
 };
 
 static size_t cost_of(const struct pooled *p)
@@ -196,6 +204,8 @@ static void forget(struct txpool *pool, struct pooled *p, bool counts)
 	no_longer_accepting(pool, p);
 	if (p->state != POOLED_CHECKING)
 		HASH_DELETE(by_slot, pool->by_slot, p);
+	if (p->state != POOLED_CHECKING && p->is_long)
+		pool->next_long_ms = clock_mono_ms() + LONG_PAUSE_MS;
 	expiry_remove(pool, p);
 	HASH_DEL(pool->by_id, p);
 	pool->bytes -= cost_of(p);
@@ -276,6 +286,8 @@ static void queue(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 static void now_ready(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 {
 	HASH_ADD(by_slot, pool->by_slot, slot, sizeof(p->slot), p);
+	if (p->is_long)
+		pool->next_long_ms = UINT64_MAX;
 	queue(pool, p, now_ms);
 }
 
@@ -295,6 +307,10 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 					      .refused = ERR_RATE_LIMITED,
 					      .retry_after_ms = SLOT_RETRY_MS,
 					      .text = SLOT_TEXT};
+	const struct txpool_outcome busy = {.id = p->tx.id,
+					    .refused = ERR_BUSY,
+					    .retry_after_ms = LONG_PAUSE_MS,
+					    .text = LONG_TEXT};
 
 	if (p->decided)
 		refused_at_last(pool, p, p->decided);
@@ -302,6 +318,8 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 		refused_at_last(pool, p, &bad);
 	else if (is_slot_taken(pool, &p->slot))
 		refused_at_last(pool, p, &second);
+	else if (p->is_long && now_ms < pool->next_long_ms)
+		refused_at_last(pool, p, &busy);
 	else
 		now_ready(pool, p, now_ms);
 }
@@ -403,6 +421,20 @@ static bool join_known(struct txpool *pool, const struct tx *tx,
 	return true;
 }
 
+/* Signatures inside the payload are still to be checked. What points into the
+ * arena does not last. */
+static void keep_signed_part(struct payload *p)
+{
+	if (p->kind == PAYLOAD_ACCEPT) {
+		p->accept.name = (struct bytes){NULL, 0};
+	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
+		p->register_act.keys = (struct key_list){NULL, 0};
+		p->register_act.ground = (struct bytes){NULL, 0};
+	} else if (p->kind != PAYLOAD_LINK) {
+		memset(p, 0, sizeof(*p));
+	}
+}
+
 static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 		 uint64_t ticket)
 {
@@ -411,9 +443,8 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	memcpy(p->raw, tx->raw.data, tx->raw.size);
 	p->tx = *tx;
 	p->tx.raw.data = p->raw;
-	/* A link points nowhere, and is a part of what will be checked. */
-	if (tx->payload.kind != PAYLOAD_LINK)
-		memset(&p->tx.payload, 0, sizeof(p->tx.payload));
+	p->is_long = payload_is_long(&tx->payload);
+	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
 	p->since_ms = clock_mono_ms();
 	p->slot = (struct slot){tx->account, tx->nonce};
@@ -470,9 +501,11 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 	if (join_known(pool, &tx, until_final, ticket))
 		return;
 	e = pool->config.admit(context, &tx, &text);
-	if (e == ERR_REPLAY &&
+	/* An acceptance that comes again meets the key that it has brought. */
+	if ((e == ERR_REPLAY || e == ERR_KEY_REPLACED) &&
 	    pool->config.find_final(context, ticket, &tx.id, &final))
-		err_set(&text, e,
+		e = err_set(
+			&text, ERR_REPLAY,
 			"this very transaction is final, in block %llu with "
 			"result %s",
 			(unsigned long long) final.height,
