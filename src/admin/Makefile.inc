@@ -36,6 +36,7 @@ libadmin_a_SOURCES = \
 	src/admin/rows.c src/admin/rows.h \
 	src/admin/rpc.c \
 	src/admin/server.c src/admin/server.h \
+	src/admin/state_methods.c src/admin/state_methods.h \
 	src/admin/submit.c \
 	src/admin/titles.c \
 	src/admin/validator_methods.c \

@@ -189,6 +189,28 @@ struct admin_bytes {
 	size_t size;
 };
 
+/* --- Proofs (doc/spec/proofs.md); bytes are borrowed for the turn --- */
+
+struct admin_genesis {
+	const char *chain_id;
+	struct bytes head;
+	struct hash accounts_hash;
+	struct bytes file;
+};
+
+struct admin_certified {
+	uint64_t height;
+	struct bytes certificate; /* empty at height 0 */
+	uint64_t node_height;
+	bool current;
+};
+
+struct arena;
+struct statetree_proof;
+/* `place` is where a later visit would begin with it. False ends the visit. */
+typedef bool admin_record_sink(void *arg, uint64_t place, struct bytes key,
+			       struct bytes value);
+
 /* --- EVM chains --- */
 
 /* What this node sees of one that it is configured for. */
@@ -402,6 +424,9 @@ struct admin_backend {
 	/* The accounts at so many of its positions, which must exist. */
 	enum err (*closed_voters)(void *ctx, uint32_t *out, uint32_t number,
 				  uint32_t position, uint32_t count);
+	/* Its records in the order of their keys, from a place on; 0: all. */
+	enum err (*closed_records)(void *ctx, uint32_t number, uint64_t from,
+				   admin_record_sink *sink, void *arg);
 	/* Of all closed votes that are stored here. */
 	enum err (*closed_votes)(void *ctx, struct admin_votes *votes);
 
@@ -409,6 +434,16 @@ struct admin_backend {
 	 * table in doc/architecture.md names them. ERR_NOT_FOUND. */
 	enum err (*state_record)(void *ctx, struct bytes key,
 				 struct admin_bytes *out);
+	const struct admin_genesis *(*genesis)(void *ctx);
+	/* The checkpoint that `prove` goes by. ERR_NOT_READY says why there is
+	 * none. */
+	enum err (*certified)(void *ctx, struct admin_certified *out,
+			      struct err_text *text);
+	/* A record as of that checkpoint, without data when there was none, and
+	 * its path, which lives in the arena. ERR_DATA_DAMAGED, ERR_IO. */
+	enum err (*prove)(void *ctx, struct admin_bytes *record,
+			  struct statetree_proof *path, struct arena *arena,
+			  struct bytes key);
 	/* Have at hand what the next calls will read; NULL: all always is.
 	 * ERR_BUSY: peers are being asked, and admin_resume() follows.
 	 * ERR_PRUNED, ERR_NOT_FOUND. */

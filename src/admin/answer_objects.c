@@ -279,6 +279,17 @@ static const struct rpc_field PARTICIPATION[] = {
 	{"eligible", "number", "votes that have opened since it is there"},
 	FIELDS_END};
 
+static const struct rpc_field PROOF[] = {
+	{"height", "decimal", "of the checkpoint; 0: the genesis"},
+	{"certificate", "hex or null", "ledger.md 6; null at height 0"},
+	{"node_height", "decimal", "the last block applied, or being applied"},
+	{"current", "boolean", "no block since the checkpoint was fresh"},
+	{"records[]", "object", "may end early: ask state.proof for the rest"},
+	{"records[].key", "hex", ""},
+	{"records[].value", "hex or null", "null: there is no such record"},
+	{"records[].proof", "hex", "its path (ledger.md 5)"},
+	FIELDS_END};
+
 static const struct rpc_field EVENT[] = {
 	{"type", "string", "which event it is"},
 	{"height", "decimal",
@@ -300,21 +311,14 @@ static const struct rpc_field EVENT[] = {
 const struct rpc_object *rpc_objects(void)
 {
 	static const struct rpc_object OBJECTS[] = {
-		{"outcome", OUTCOME},
-		{"proposal", PROPOSAL},
-		{"tally", TALLY},
-		{"choice", CHOICE},
-		{"action", ACTION},
-		{"act", ACT},
-		{"member", MEMBER},
-		{"register_act", REGISTER_ACT},
-		{"delegation", DELEGATION},
-		{"participation", PARTICIPATION},
-		{"execution", EXECUTION},
-		{"signed", SIGNED},
-		{"anchor", ANCHOR},
-		{"event", EVENT},
-		{NULL, NULL},
+		{"outcome", OUTCOME},	    {"proposal", PROPOSAL},
+		{"tally", TALLY},	    {"choice", CHOICE},
+		{"action", ACTION},	    {"act", ACT},
+		{"member", MEMBER},	    {"register_act", REGISTER_ACT},
+		{"delegation", DELEGATION}, {"participation", PARTICIPATION},
+		{"execution", EXECUTION},   {"signed", SIGNED},
+		{"anchor", ANCHOR},	    {"proof", PROOF},
+		{"event", EVENT},	    {NULL, NULL},
 	};
 
 	return OBJECTS;

@@ -555,6 +555,26 @@ static const struct rpc_field RECEIPT_GET[] = {
 	 "validator.history"},
 	FIELDS_END};
 
+static const struct rpc_field NETWORK_GET[] = {
+	{"genesis_hash", "hash", ""},
+	{"head", "hex", "of the genesis (ledger.md 9)"},
+	{"accounts_hash", "hash", "with the head it gives the genesis hash"},
+	{"chain_id", "string", "the network's name"},
+	{"protocol", "number", "the version in force for the next block"},
+	{"now_ms", "time", "the node's clock, or the last block's if later"},
+	{"file", "hex or absent", "up to 131,072 bytes of the genesis file"},
+	{"file_size", "decimal or absent", "of all of it"},
+	FIELDS_END};
+
+static const struct rpc_field STATE_PROOF[] = {{"", "proof", ""}, FIELDS_END};
+
+static const struct rpc_field STATE_CLOSED[] = {
+	{"records[]", "object", "ascending by key"},
+	{"records[].key", "hex", ""},
+	{"records[].value", "hex", ""},
+	{"cursor", "decimal or null", "for the next page"},
+	FIELDS_END};
+
 static const struct rpc_field BLOCK_GET[] = {
 	{"height", "decimal", ""},
 	{"hash", "hash", ""},
@@ -803,6 +823,9 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_TX_GET] = TX_GET,
 		[RPC_TX_FIND] = TX_FIND,
 		[RPC_RECEIPT_GET] = RECEIPT_GET,
+		[RPC_NETWORK_GET] = NETWORK_GET,
+		[RPC_STATE_PROOF] = STATE_PROOF,
+		[RPC_STATE_CLOSED] = STATE_CLOSED,
 		[RPC_BLOCK_GET] = BLOCK_GET,
 		[RPC_CHECKPOINT_GET] = CHECKPOINT_GET,
 		[RPC_CHAIN_STATUS] = CHAIN_STATUS,

@@ -142,6 +142,19 @@ static const struct rpc_param FIND_PARAMS[] = {
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
+static const struct rpc_param NETWORK_PARAMS[] = {
+	{"file_from", RPC_NUMBER, false,
+	 "with a piece of the genesis file, from this offset on"},
+	PARAMS_END};
+static const struct rpc_param KEYS_PARAMS[] = {
+	{"keys", RPC_STRINGS, true, "of records, in hex; 256 at most"},
+	{"min_height", RPC_NUMBER, false,
+	 "not_ready until the checkpoint covers this block"},
+	PARAMS_END};
+static const struct rpc_param CLOSED_PARAMS[] = {
+	{"proposal", RPC_NUMBER, true, "its number"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAMS_END};
 static const struct rpc_param HEIGHT_PARAMS[] = {
 	{"height", RPC_NUMBER, false, "absent or 0: the latest"}, PARAMS_END};
 static const struct rpc_param COUNT_PARAMS[] = {
@@ -207,6 +220,9 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_VOTER_FIND] = FIND_PARAMS,
 	[RPC_RECEIPT_GET] = TX_PARAMS,
 	[RPC_CHAIN_STATUS] = CHAINS_PARAMS,
+	[RPC_NETWORK_GET] = NETWORK_PARAMS,
+	[RPC_STATE_PROOF] = KEYS_PARAMS,
+	[RPC_STATE_CLOSED] = CLOSED_PARAMS,
 	[RPC_BLOCK_GET] = HEIGHT_PARAMS,
 	[RPC_CHECKPOINT_GET] = HEIGHT_PARAMS,
 	[RPC_EXECUTION_LIST] = EXECUTIONS_PARAMS,
@@ -301,6 +317,11 @@ static const enum err *method_errors(enum rpc_method_id id)
 		ERR_BUSY, ERR_TIMEOUT, ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_OK};
 	static const enum err FIND_ERRORS[] = {ERR_NOT_READY, ERR_DATA_DAMAGED,
 					       ERR_OK};
+	static const enum err PROOF_ERRORS[] = {ERR_NOT_READY, ERR_DATA_DAMAGED,
+						ERR_IO, ERR_OK};
+	static const enum err CLOSED_ERRORS[] = {
+		ERR_UNKNOWN_PROPOSAL, ERR_NOT_FOUND, ERR_NOT_READY,
+		ERR_DATA_DAMAGED,     ERR_IO,	     ERR_OK};
 	static const enum err HISTORY_ERRORS[] = {ERR_DATA_DAMAGED, ERR_OK};
 	static const enum err RECEIPT_ERRORS[] = {
 		ERR_NOT_FOUND, ERR_PRUNED,	 ERR_BUSY, ERR_TIMEOUT,
@@ -358,6 +379,8 @@ static const enum err *method_errors(enum rpc_method_id id)
 		[RPC_TX_FIND] = TX_FIND_ERRORS,
 		[RPC_VOTER_FIND] = FIND_ERRORS,
 		[RPC_RECEIPT_GET] = RECEIPT_ERRORS,
+		[RPC_STATE_PROOF] = PROOF_ERRORS,
+		[RPC_STATE_CLOSED] = CLOSED_ERRORS,
 		[RPC_BLOCK_GET] = STORED_ERRORS,
 		[RPC_CHECKPOINT_GET] = STORED_ERRORS,
 		[RPC_EXECUTION_SHOW] = BATCH_ERRORS,
@@ -537,6 +560,9 @@ static const struct cli_option GLOBAL_OPTIONS[] = {
 	{"data-dir", "DIR", false, "the node's data directory; ~/.bcai-gov"},
 	{"keys", "DIR", false,
 	 "the folder of keys; keys in the data directory"},
+	{"genesis", "FILE", false,
+	 "the network to trust, or to sign for without a node"},
+	{"genesis-hash", "HASH", false, "the same by its hash"},
 	{"output", "FORMAT", false,
 	 "table, json, ndjson, tsv or csv; -o for short"},
 	{"decimal", "MARK", false,

@@ -107,6 +107,14 @@ enum rpc_role {
 	  "of ids: whole ids for those that were shown shortened.")            \
 	X(RECEIPT_GET, "receipt.get", RPC_READ, false,                         \
 	  "The proof that a transaction is final, for checking offline.")      \
+	X(NETWORK_GET, "network.get", RPC_READ, false,                         \
+	  "What shows who founded the network to a client that knows its "     \
+	  "hash.")                                                             \
+	X(STATE_PROOF, "state.proof", RPC_READ, false,                         \
+	  "Records of the state, proven under the newest certified "           \
+	  "checkpoint (doc/spec/proofs.md).")                                  \
+	X(STATE_CLOSED, "state.closed", RPC_READ, false,                       \
+	  "The records of a closed vote, whose root the state has.")           \
 	X(BLOCK_GET, "block.get", RPC_READ, false, "A final block.")           \
 	X(CHECKPOINT_GET, "checkpoint.get", RPC_READ, false,                   \
 	  "A checkpoint and who signed it.")                                   \

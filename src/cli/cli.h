@@ -46,13 +46,15 @@ struct cli {
 	bool finalized; /* --wait */
 	bool yes;
 	bool dry_run;
+	bool offline; /* see cli_signs_offline */
 	bool timeout_given;
 	uint64_t timeout_ms;
 	char data_dir[FILE_PATH_BYTES];
 	char socket[FILE_PATH_BYTES];
 	char keys[FILE_PATH_BYTES];
-	const char *signer;	       /* its key signs; NULL: that of --as */
-	struct admin_client *client;   /* NULL until first needed */
+	const char *signer; /* its key signs; NULL: that of --as */
+	const struct secret_key *signer_key; /* lent; then that is a label */
+	struct admin_client *client;	     /* NULL until first needed */
 	struct passphrase *passphrase; /* of --passphrase-file, once read */
 };
 

@@ -18,6 +18,8 @@ libledger_a_SOURCES = \
 	src/ledger/receipt_make.c \
 	src/ledger/snapshot.c src/ledger/snapshot.h \
 	src/ledger/statetree.c src/ledger/statetree.h \
+	src/ledger/statetree_parts.h src/ledger/statetree_pins.c \
+	src/ledger/statetree_undo.c src/ledger/statetree_undo.h \
 	src/ledger/stored.c src/ledger/stored.h \
 	src/ledger/treestream.c src/ledger/treestream.h \
 	src/ledger/tx.c src/ledger/tx.h \
@@ -109,6 +111,12 @@ TESTS += test_statetree
 test_statetree_SOURCES = tests/unit/test_statetree.c
 test_statetree_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_statetree_LDADD = libledger.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_statetree_pins
+TESTS += test_statetree_pins
+test_statetree_pins_SOURCES = tests/unit/test_statetree_pins.c
+test_statetree_pins_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_statetree_pins_LDADD = $(test_statetree_LDADD)
 
 check_PROGRAMS += test_snapshot
 TESTS += test_snapshot

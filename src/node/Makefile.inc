@@ -7,6 +7,7 @@ libnode_a_SOURCES = \
 	src/node/blockpool.c src/node/blockpool.h \
 	src/node/blockstore.c src/node/blockstore.h \
 	src/node/candidate.c \
+	src/node/certified.c src/node/certified.h \
 	src/node/checkpoints.c src/node/checkpoints.h \
 	src/node/chore.c src/node/chore.h \
 	src/node/claims.c src/node/claims.h \

@@ -5,6 +5,7 @@
 
 #include "node/ballots/ballots.h"
 #include "node/bridge/bridge.h"
+#include "node/certified.h"
 #include "node/keep/keep.h"
 #include "node/state.h"
 #include "node/upgrade.h"
@@ -351,6 +352,7 @@ static void end(struct apply *a, const struct ledger_sink *sink)
 	while (!index_some(a)) /* Should the end itself have closed one. */
 		continue;
 	put_block(a, &up);
+	certified_on_block(n, &a->job->changes);
 	add_results(a, &up);
 	for (uint32_t i = 0; i < a->ref_count; i++)
 		batchpool_remove(n->batches, &a->refs[i].digest);

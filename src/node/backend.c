@@ -9,6 +9,7 @@
 #include "node/backup/backup.h"
 #include "node/ballots/ballots.h"
 #include "node/bridge/bridge.h"
+#include "node/certified.h"
 #include "node/keep/keep.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
@@ -743,8 +744,12 @@ const struct admin_backend NODE_BACKEND = {
 	.why_late = why_late,
 	.closed_ready = backend_closed_ready,
 	.closed_voters = backend_closed_voters,
+	.closed_records = backend_closed_records,
 	.closed_votes = backend_closed_votes,
 	.state_record = get_state_record,
+	.genesis = backend_genesis,
+	.certified = backend_certified,
+	.prove = backend_prove,
 	.fetch = archive_fetch,
 	.block = get_block,
 	.tx_location = get_tx_location,

@@ -108,13 +108,23 @@ static void arm_deadline(struct node *n, uint64_t due_ms)
 		 clock_mono_ms() + (due_ms > wall ? due_ms - wall : 1000));
 }
 
+/* Proofs and receipts wait for a checkpoint, which takes a block. 0: none. */
+static uint64_t next_deadline_ms(const struct node *n)
+{
+	uint64_t rules =
+		governance_next_deadline_ms(ledger_governance(n->ledger));
+	uint64_t checkpoint = ledger_checkpoint_deadline_ms(n->ledger);
+
+	return checkpoint && (!rules || checkpoint < rules) ? checkpoint
+							    : rules;
+}
+
 /* SPEC consensus 10: work is an unfinished batch, a deadline that block time
  * must reach, or validators who are to change. */
 void node_update_work(struct node *n)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_WORK};
-	uint64_t due =
-		governance_next_deadline_ms(ledger_governance(n->ledger));
+	uint64_t due = next_deadline_ms(n);
 
 	batchpool_set_protocol(
 		n->batches,

@@ -12,6 +12,7 @@
 #include "node/backup/backup.h"
 #include "node/ballots/ballots.h"
 #include "node/bridge/bridge.h"
+#include "node/certified.h"
 #include "node/join/join.h"
 #include "node/keep/keep.h"
 #include "node/snapshot/snapshots.h"
@@ -634,6 +635,7 @@ static enum err open_all(struct node *n, struct err_text *text)
 	drive_init(n);
 	commit_init(n);
 	checkpoints_init(n);
+	certified_open(n);
 	snapshots_open(n);
 	backend_init(n);
 	archive_open(n);
@@ -722,6 +724,7 @@ void node_free(struct node **pn)
 		drive_fini(n);
 		commit_fini(n);
 		checkpoints_fini(n);
+		certified_close(n);
 		backend_fini(n);
 	}
 	keep_close(n);

@@ -292,6 +292,7 @@ struct node {
 	struct anchors_state anchors;
 	struct clocks_state clocks;
 	struct checkpoints_state *checkpoints;
+	struct certified *certified;
 	struct keep *keep;
 	struct snapshots *snapshots;
 	struct backend_state *backend;

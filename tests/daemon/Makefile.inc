@@ -29,6 +29,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_backup.py \
 	tests/daemon/test_bounds.py \
 	tests/daemon/test_byzantine.py \
+	tests/daemon/test_certified.py \
 	tests/daemon/test_chainfaults.py \
 	tests/daemon/test_chaos.py \
 	tests/daemon/test_checkpoints.py \

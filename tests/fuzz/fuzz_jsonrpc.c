@@ -123,6 +123,35 @@ static enum err back_record(void *ctx, struct bytes key,
 	return ERR_NOT_FOUND;
 }
 
+static const struct admin_genesis *back_genesis(void *ctx)
+{
+	static const struct admin_genesis GENESIS = {
+		.chain_id = "test",
+		.head = {(const uint8_t *)"head", 4},
+		.file = {(const uint8_t *)"{}", 2}};
+
+	(void)ctx;
+	return &GENESIS;
+}
+
+static enum err back_certified(void *ctx, struct admin_certified *out,
+			       struct err_text *text)
+{
+	(void)ctx;
+	(void)text;
+	*out = (struct admin_certified){.current = true};
+	return ERR_OK;
+}
+
+static enum err back_proof(void *ctx, struct admin_bytes *record,
+			   struct statetree_proof *path, struct arena *arena,
+			   struct bytes key)
+{
+	if (back_record(ctx, key, record))
+		*record = (struct admin_bytes){NULL, 0};
+	return ledger_prove(world.ledger, path, arena, key);
+}
+
 static enum err back_block(void *ctx, uint64_t height, struct admin_block *out)
 {
 	(void)ctx;
@@ -269,6 +298,9 @@ static const struct admin_backend BACKEND = {
 	.submit = back_submit,
 	.why_late = back_why_late,
 	.state_record = back_record,
+	.genesis = back_genesis,
+	.certified = back_certified,
+	.prove = back_proof,
 	.block = back_block,
 	.tx_location = back_location,
 	.tx_raw = back_bytes,

@@ -36,6 +36,35 @@ static enum err get_record(void *ctx, struct bytes key, struct admin_bytes *out)
 	return ERR_NOT_FOUND;
 }
 
+static const struct admin_genesis *get_genesis(void *ctx)
+{
+	static const struct admin_genesis GENESIS = {
+		.chain_id = "test",
+		.head = {(const uint8_t *)"head", 4},
+		.file = {(const uint8_t *)"{}", 2}};
+
+	(void)ctx;
+	return &GENESIS;
+}
+
+static enum err get_certified(void *ctx, struct admin_certified *out,
+			      struct err_text *text)
+{
+	(void)ctx;
+	(void)text;
+	*out = (struct admin_certified){.current = true};
+	return ERR_OK;
+}
+
+static enum err get_proof(void *ctx, struct admin_bytes *record,
+			  struct statetree_proof *path, struct arena *arena,
+			  struct bytes key)
+{
+	if (get_record(ctx, key, record))
+		*record = (struct admin_bytes){NULL, 0};
+	return ledger_prove(the_world->l, path, arena, key);
+}
+
 static void get_status(void *ctx, struct admin_status *out)
 {
 	(void)ctx;
@@ -317,6 +346,9 @@ const struct admin_backend TALKATIVE = {
 	.evidence = get_evidence,
 	.submit = submit_now,
 	.state_record = get_record,
+	.genesis = get_genesis,
+	.certified = get_certified,
+	.prove = get_proof,
 	.block = get_block,
 	.tx_location = get_location,
 	.tx_raw = get_bytes,

@@ -2,7 +2,8 @@
  * documented with its type, and every documented one comes.
  *
  * What the node itself writes as JSON is not here but in tests/daemon
- * (test_spec.py): the entries of audit.tail, and action.simulate. */
+ * (test_spec.py): the entries of audit.tail, and action.simulate; so is
+ * state.closed (test_remote.py). */
 #include "tests/unit/action_samples.h"
 #include "tests/unit/ledger_fixture.h"
 #include "tests/unit/talkative_fixture.h"
@@ -297,6 +298,8 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_ALERT_LIST, ""},
 		{RPC_BLOCK_GET, ""},
 		{RPC_CHECKPOINT_GET, ""},
+		{RPC_NETWORK_GET, "\"file_from\":0"},
+		{RPC_STATE_PROOF, "\"keys\":[\"47\",\"00\"]"},
 		{RPC_CHAIN_STATUS, ""},
 		{RPC_CHAIN_MEMBERS, ""},
 		{RPC_EXECUTION_LIST, ""},
@@ -389,7 +392,8 @@ static void answers_have_the_members_that_are_documented(void **state)
 	for (int i = 0; i < RPC_METHOD_COUNT; i++) {
 		const struct rpc_method *m = rpc_method((enum rpc_method_id)i);
 
-		if (i != RPC_AUDIT_TAIL && i != RPC_ACTION_SIMULATE)
+		if (i != RPC_STATE_CLOSED && i != RPC_AUDIT_TAIL &&
+		    i != RPC_ACTION_SIMULATE)
 			expect_seen(m->name,
 				    rpc_answer_fields((enum rpc_method_id)i));
 	}

@@ -145,6 +145,34 @@ enum err backend_closed_ready(void *ctx, uint32_t number, struct err_text *text)
 		number, closed_ballots_lacking(n));
 }
 
+struct telling {
+	admin_record_sink *sink;
+	void *arg;
+};
+
+static bool tell_record(void *context, const struct vote_place *place,
+			struct bytes value)
+{
+	const struct telling *t = context;
+	const uint64_t is_carried = place->kind == RECORD_CARRIED;
+	struct governance_key key;
+
+	return t->sink(t->arg, is_carried << 32 | place->account,
+		       vote_place_key(&key, place), value);
+}
+
+enum err backend_closed_records(void *ctx, uint32_t number, uint64_t from,
+				admin_record_sink *sink, void *arg)
+{
+	const struct node *n = ctx;
+	const struct vote_place place = {
+		number, from >> 32 ? RECORD_CARRIED : RECORD_BALLOT,
+		(uint32_t)from};
+
+	return shelf_each(n->store, place, tell_record,
+			  &(struct telling){sink, arg});
+}
+
 enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,
 			       uint32_t position, uint32_t count)
 {

@@ -32,6 +32,8 @@ enum err backend_closed_ready(void *ctx, uint32_t number,
 			      struct err_text *text) MUST_USE;
 enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,
 			       uint32_t position, uint32_t count) MUST_USE;
+enum err backend_closed_records(void *ctx, uint32_t number, uint64_t from,
+				admin_record_sink *sink, void *arg) MUST_USE;
 enum err backend_closed_votes(void *ctx, struct admin_votes *votes) MUST_USE;
 
 struct closed_ballots_summary {
