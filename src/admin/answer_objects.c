@@ -13,7 +13,8 @@ static const struct rpc_field PROPOSAL[] = {
 	 "standard, technical, emergency, constitutional, treasury, parameter "
 	 "or crosschain"},
 	{"mechanism", "string",
-	 "token-weighted, quadratic, reputation-weighted or hybrid"},
+	 "token-weighted, quadratic, reputation-weighted, hybrid or "
+	 "one-member-one-vote"},
 	{"state", "string",
 	 "draft, submitted, voting, passed, rejected, cancelled, expired, "
 	 "queued, executed or execution-failed"},
@@ -22,6 +23,7 @@ static const struct rpc_field PROPOSAL[] = {
 	 "anything; else empty"},
 	{"title", "string", ""},
 	{"proposer", "hash", "the account that made it"},
+	{"proposer_name", "string or null", ""},
 	{"submitted_ms", "time or null",
 	 "null: still a draft, or never more than that"},
 	{"voting_start_ms", "time or null",
@@ -78,24 +80,27 @@ static const struct rpc_field TALLY[] = {
 static const struct rpc_field ACTION[] = {
 	{"kind", "string",
 	 "text, parameter, reputation, validators, council, upgrade, transfer, "
-	 "call or override"},
+	 "call, override, registrars or appeal"},
 	{"words", "string", "what it does, for people"},
 	{"text", "string or absent", "text: the resolution"},
 	{"key", "string or absent", "parameter: its name"},
 	{"value", "decimal or absent",
 	 "parameter: what it is set to; call: wei that go with it"},
 	{"account", "hash or absent", "reputation: who gets it"},
+	{"name", "string or null or absent", "of that account"},
 	{"contribution", "string or absent",
 	 "reputation: code_commit, bug_report, security_audit, documentation, "
 	 "community_support, research or governance_proposal"},
 	{"points", "decimal or absent", "reputation: milli-points"},
 	{"node_id", "hash or absent", "validators: the node's key"},
 	{"weight", "decimal or absent", "validators: its weight; 0 removes it"},
-	{"members[]", "hash or absent", "council: accounts"},
+	{"members[]", "hash or absent", "council, registrars: accounts"},
+	{"members_names[]", "string or null or absent", ""},
 	{"threshold", "number or absent",
-	 "council: approvals that act at once"},
+	 "council: approvals that act at once; registrars: that an act needs"},
 	{"threshold_delayed", "number or absent",
 	 "council: approvals that act after a delay"},
+	{"act", "number or absent", "appeal: the act of the register"},
 	{"version", "number or absent", "upgrade: of the protocol"},
 	{"build", "hash or absent", "upgrade: of the program that has it"},
 	{"height", "decimal or absent", "upgrade: from which on it counts"},
@@ -119,11 +124,13 @@ static const struct rpc_field ACT[] = {
 	{"title", "string", ""},
 	{"state", "string", "open, delayed, done, failed or expired"},
 	{"author", "hash", "the member that proposed it"},
+	{"author_name", "string or null", ""},
 	{"nonce", "decimal", "of the transaction that did"},
 	{"created_ms", "time", ""},
 	{"due_ms", "time",
 	 "when it expires or is done; of one that is over, when that was"},
 	{"approvals[]", "hash", "accounts that agreed, its author first"},
+	{"approvals_names[]", "string or null", ""},
 	{"approvals_of_members", "number",
 	 "of these, who sits in the council now"},
 	{"failure", "string or null",
@@ -133,6 +140,59 @@ static const struct rpc_field ACT[] = {
 	{"ratification_state", "string or null", "as of a proposal"},
 	{"revert_failure", "string or null",
 	 "the name of the error that kept it from being undone"},
+	FIELDS_END};
+
+static const struct rpc_field MEMBER[] = {
+	{"account", "hash", "today's public key"},
+	{"name", "string or null", ""},
+	{"index", "number", "its place in the register"},
+	{"state", "string",
+	 "member, excluded or left; of an invitation: invited, withdrawn or "
+	 "expired; outside: an account that is no member's"},
+	{"eligible", "boolean", "whether it may vote"},
+	{"invitation", "hash or null",
+	 "the public key of the invitation that made it"},
+	{"invited_by", "hash or null", "the registrar who made that"},
+	{"invited_by_name", "string or null", ""},
+	{"invited_act", "number or null", "the act, which says who approved"},
+	{"expires_ms", "time or null",
+	 "of an invitation that was not accepted"},
+	{"joined_ms", "time or null", "when it was accepted"},
+	{"removed_act", "number or null", "the act by which it is out"},
+	FIELDS_END};
+
+static const struct rpc_field REGISTER_ACT[] = {
+	{"act", "number", "its number"},
+	{"kind", "string", "invite, withdraw, replace, exclude or leave"},
+	{"state", "string",
+	 "open, delayed, done, failed, expired, objected, retracted or "
+	 "overturned"},
+	{"pending", "boolean", "whether it is open or delayed"},
+	{"account", "hash or null", "replace, exclude, leave: the member"},
+	{"name", "string or null", ""},
+	{"count", "number", "invite, withdraw: how many invitations"},
+	{"expires_ms", "time or null", "invite: when they expire"},
+	{"old_key", "hash or null", "replace"},
+	{"new_key", "hash or null", "replace"},
+	{"ground", "string", "the reason that its author gave"},
+	{"author", "hash", "who proposed it"},
+	{"author_name", "string or null", ""},
+	{"nonce", "decimal", "of the transaction that did"},
+	{"created_ms", "time", ""},
+	{"due_ms", "time",
+	 "when it expires or is done; of one that is over, when that was"},
+	{"approvals[]", "hash", "accounts that agreed, its author first"},
+	{"approvals_names[]", "string or null", ""},
+	{"registrars.approved", "number", "of these, who is a registrar now"},
+	{"registrars.needed", "number", "0: registrars have no say"},
+	{"guardians.approved", "number", "the same of the member's guardians"},
+	{"guardians.needed", "number", "either body suffices"},
+	{"failure", "string or null",
+	 "the name of the error that kept it from being done"},
+	{"appeal", "number or null", "the latest proposal against it"},
+	{"appeal_state", "string or null", "as of a proposal"},
+	{"may_appeal", "boolean", "whether others can take it to a vote now"},
+	{"member_may_appeal", "boolean", "whether the member it concerns can"},
 	FIELDS_END};
 
 static const struct rpc_field SIGNED[] = {
@@ -203,7 +263,9 @@ static const struct rpc_field DELEGATION[] = {
 	{"serial", "number", "names it among those of its principal"},
 	{"kind", "string", "full, conditional or limited"},
 	{"principal", "hash", "who delegates"},
+	{"principal_name", "string or null", ""},
 	{"target", "hash or null", "to whom; null: nobody, an opt-out"},
+	{"target_name", "string or null", ""},
 	{"types[]", "string",
 	 "conditional: for proposals of these types; else none"},
 	{"amount", "decimal or null", "limited: micro-tokens"},
@@ -215,6 +277,17 @@ static const struct rpc_field DELEGATION[] = {
 static const struct rpc_field PARTICIPATION[] = {
 	{"voted", "number", "proposals on which it has a ballot"},
 	{"eligible", "number", "votes that have opened since it is there"},
+	FIELDS_END};
+
+static const struct rpc_field PROOF[] = {
+	{"height", "decimal", "of the checkpoint; 0: the genesis"},
+	{"certificate", "hex or null", "ledger.md 6; null at height 0"},
+	{"node_height", "decimal", "the last block applied, or being applied"},
+	{"current", "boolean", "no block since the checkpoint was fresh"},
+	{"records[]", "object", "may end early: ask state.proof for the rest"},
+	{"records[].key", "hex", ""},
+	{"records[].value", "hex or null", "null: there is no such record"},
+	{"records[].proof", "hex", "its path (ledger.md 5)"},
 	FIELDS_END};
 
 static const struct rpc_field EVENT[] = {
@@ -238,19 +311,14 @@ static const struct rpc_field EVENT[] = {
 const struct rpc_object *rpc_objects(void)
 {
 	static const struct rpc_object OBJECTS[] = {
-		{"outcome", OUTCOME},
-		{"proposal", PROPOSAL},
-		{"tally", TALLY},
-		{"choice", CHOICE},
-		{"action", ACTION},
-		{"act", ACT},
-		{"delegation", DELEGATION},
-		{"participation", PARTICIPATION},
-		{"execution", EXECUTION},
-		{"signed", SIGNED},
-		{"anchor", ANCHOR},
-		{"event", EVENT},
-		{NULL, NULL},
+		{"outcome", OUTCOME},	    {"proposal", PROPOSAL},
+		{"tally", TALLY},	    {"choice", CHOICE},
+		{"action", ACTION},	    {"act", ACT},
+		{"member", MEMBER},	    {"register_act", REGISTER_ACT},
+		{"delegation", DELEGATION}, {"participation", PARTICIPATION},
+		{"execution", EXECUTION},   {"signed", SIGNED},
+		{"anchor", ANCHOR},	    {"proof", PROOF},
+		{"event", EVENT},	    {NULL, NULL},
 	};
 
 	return OBJECTS;
