@@ -31,9 +31,36 @@ libhttp_a_SOURCES = \
 nodist_libhttp_a_SOURCES = web_assets.c
 libhttp_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(MICROHTTPD_CFLAGS)
 HTTP_LIBS = libhttp.a $(MICROHTTPD_LIBS)
-EXTRA_DIST += src/http/embed.sh
+EXTRA_DIST += src/http/README.md src/http/embed.sh doc/spec/http.md \
+	doc/guide/http.md \
+	doc/adr/0018-the-http-listener-is-a-client-of-the-admin-server.md
 
 CLEANFILES += web_assets.c
 web_assets.c: $(WEB_FILES) src/http/embed.sh Makefile
 	$(AM_V_GEN)$(SHELL) $(srcdir)/src/http/embed.sh $(srcdir) \
 		$(WEB_FILES) >$@.tmp && mv $@.tmp $@
+
+HTTP_TEST_LIBS = libhttp.a libadmin.a $(GENESIS_LIBS) $(PROTO_LIBS) \
+	$(JANSSON_LIBS) $(EV_LIBS)
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_http_calls
+TESTS += test_http_calls
+test_http_calls_SOURCES = tests/unit/test_http_calls.c
+test_http_calls_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
+test_http_calls_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms
+test_http_calls_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
+endif
+
+check_PROGRAMS += tests/fuzz/replay_http
+tests_fuzz_replay_http_SOURCES = tests/fuzz/fuzz_http.c tests/fuzz/replay.c
+tests_fuzz_replay_http_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
+tests_fuzz_replay_http_LDADD = $(HTTP_TEST_LIBS)
+
+if LIBFUZZER
+noinst_PROGRAMS += tests/fuzz/fuzz_http
+tests_fuzz_fuzz_http_SOURCES = tests/fuzz/fuzz_http.c
+tests_fuzz_fuzz_http_CFLAGS = $(tests_fuzz_replay_http_CFLAGS)
+tests_fuzz_fuzz_http_LDADD = $(HTTP_TEST_LIBS)
+tests_fuzz_fuzz_http_LDFLAGS = $(LIBFUZZER_LINK)
+endif

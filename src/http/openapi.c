@@ -111,7 +111,7 @@ static json_t *paths_value(void)
 		const char *path, *type, *word, *doc;
 		const struct rpc_param *params;
 	} OWN[] = {
-		{"/api/events", "text/event-stream", "string",
+		{"/api/events", TYPE_EVENTS, "string",
 		 "Server-sent events; the data of each has the schema "
 		 "event.TYPE. The header Last-Event-ID resumes a stream.",
 		 STREAM_PARAMS},

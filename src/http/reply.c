@@ -78,6 +78,11 @@ void reply_with(struct request *r, unsigned status, const char *type,
 	connection_resume(r->connection);
 }
 
+void reply_empty(struct request *r, unsigned status, const char *type)
+{
+reply_with(r, status, type, MHD_create_response_from_buffer(0, NULL, MHD_RESPMEM_PERSISTENT));
+}
+
 static void drop_body(void *arg)
 {
 	struct buffer *body = arg;

@@ -77,9 +77,7 @@ static uint32_t charge(const struct request *r)
 
 static void reply_options(struct request *r)
 {
-	reply_with(r, MHD_HTTP_NO_CONTENT, TYPE_JSON,
-		   MHD_create_response_from_buffer(0, NULL,
-						   MHD_RESPMEM_PERSISTENT));
+	reply_empty(r, MHD_HTTP_NO_CONTENT, TYPE_JSON);
 	reply_header(r, "Allow", r->route->verbs);
 	reply_header(r, "Access-Control-Allow-Methods", r->route->verbs);
 	reply_header(r, "Access-Control-Allow-Headers",

@@ -12,6 +12,7 @@
 #include <microhttpd.h>
 
 #define TYPE_JSON "application/json"
+#define TYPE_EVENTS "text/event-stream"
 
 struct http_server {
 	struct ev_loop *loop;
@@ -139,10 +140,11 @@ enum err request_params(const struct request *r, json_t **out,
 void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
 		 void (*done)(void *r, const struct answer *answer));
 
-/* --- reply.c: one of the first four for each request --- */
+/* --- reply.c: one of the first five for each request --- */
 /* Takes the response. */
 void reply_with(struct request *r, unsigned status, const char *type,
 		struct MHD_Response *response);
+void reply_empty(struct request *r, unsigned status, const char *type);
 void reply_body(struct request *r, unsigned status, const char *type,
 		struct buffer *body);
 void reply_answer(void *r, const struct answer *answer);

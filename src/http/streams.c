@@ -403,13 +403,18 @@ enum err stream_serve(struct request *r, struct err_text *text)
 	json_decref(params);
 	if (e)
 		return e;
+/* The library would end even this reply with a last chunk. */
+if (strcmp(r->verb, "HEAD") == 0) {
+reply_empty(r, MHD_HTTP_OK, TYPE_EVENTS);
+return ERR_OK;
+}
 	r->state = stream_new(r->connection, &filter, from);
 	r->release = stream_free;
 	/* A browser tries again after an empty stream, but never after a 503.
 	 */
 	if (!calls_is_attached(r->connection->server->calls))
 		streams_end(r->connection->server->streams, NULL);
-	reply_with(r, MHD_HTTP_OK, "text/event-stream",
+	reply_with(r, MHD_HTTP_OK, TYPE_EVENTS,
 		   MHD_create_response_from_callback(MHD_SIZE_UNKNOWN,
 						     BLOCK_BYTES, on_writable,
 						     r->state, NULL));

@@ -415,12 +415,48 @@ static void a_chain_that_is_none_says_what_is_wrong(void **state)
 	config_free(&set);
 }
 
+static void http_is_a_mapping_or_keys_with_a_dot(void **state)
+{
+	static const struct {
+		const char *yaml, *says;
+	} FAULTS[] = {
+		{"http:\n  cret: a\n", "did you mean \"http.cert\""},
+		{"https:\n  cert: a\n", "did you mean \"http\""},
+		{"http:\n  connections: 0\n",
+		 "line 2, column 3: http.connections"},
+		{"http:\n  key: a\nhttp.key: b\n",
+		 "line 3, column 1: the key is given below"},
+	};
+	struct config_set *set = config_new();
+	const struct http_settings *http = &config_get(set)->http;
+	struct err_text text;
+
+	(void)state;
+	assert_int_equal(load_text(set,
+				   "listen: a:1\nhttp.submit_rate: 5\nhttp:\n  "
+				   "listen: b:2\n  hosts: [c, d]\n",
+				   &text),
+			 ERR_OK);
+	assert_string_equal(config_get(set)->listen, "a:1");
+	assert_string_equal(http->listen, "b:2");
+	assert_string_equal(http->hosts, "c,d");
+	assert_int_equal(http->submit_rate, 5);
+	for (size_t i = 0; i < sizeof(FAULTS) / sizeof(FAULTS[0]); i++) {
+		assert_int_equal(load_text(set, FAULTS[i].yaml, &text),
+				 ERR_CONFIG);
+		if (!strstr(text.text, FAULTS[i].says))
+			fail_msg("%s", text.text);
+	}
+	config_free(&set);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			chains_are_read_and_shown_without_their_secrets),
 		cmocka_unit_test(a_chain_that_is_none_says_what_is_wrong),
+		cmocka_unit_test(http_is_a_mapping_or_keys_with_a_dot),
 		cmocka_unit_test(later_sources_win),
 		cmocka_unit_test(an_unknown_key_names_line_and_nearest_key),
 		cmocka_unit_test(values_outside_their_bounds_are_refused),

@@ -1,0 +1,165 @@
+"""What the HTTP listener refuses, on real sockets."""
+
+import re
+import select
+import socket
+import time
+
+from lib.listener import Listener, read_to_end
+from lib.network import Failure, Skip, wait_until
+from test_delegation import expect
+
+MOSTLY_WAITS = True
+
+POST = b"POST /api/stats.get HTTP/1.1\r\n"
+HOST = b"Host: localhost\r\n"
+LAST = b"GET /ready HTTP/1.1\r\n" + HOST + b"Connection: close\r\n\r\n"
+LENGTH, CHUNKED = b"Content-Length: 2\r\n", b"Transfer-Encoding: chunked\r\n"
+CHUNKS = b"\r\n2\r\n{}\r\n0\r\n\r\n"
+LIMITED = (429, "too_many_requests")
+
+
+def node_with(context, **settings):
+    return context.network(validators=1, settings=[
+        f"http.{key}={value}" for key, value in settings.items()]).nodes[0]
+
+
+def statuses(replies):
+    return [int(status) for status in re.findall(rb"HTTP/1.1 (\d{3}) ", replies)]
+
+
+def test_listener_framing(context):
+    """A request whose end or host is in doubt is refused, and nothing behind it is read"""
+    web = Listener(node_with(context, hosts="vote.example"))
+    for rest, wanted in [
+            (HOST + LENGTH + b"\r\n{}", [200, 200]),
+            (HOST + CHUNKED + CHUNKS, [200, 200]),
+            (b"Host: VOTE.example:443\r\nEmpty:\r\n\r\n", [200, 200]),
+            (b"Host: [::1]:80\r\nCookie: " + b"c" * 3800 + b"\r\n\r\n", [200, 200]),
+            (HOST + LENGTH + LENGTH + b"\r\n{}", [400]),
+            (HOST + LENGTH + b"content-length: 0\r\n\r\n{}", [400]),
+            (HOST + LENGTH + CHUNKED + CHUNKS, [400]),
+            (HOST + CHUNKED + CHUNKED + CHUNKS, [400]),
+            (HOST + b"Transfer-Encoding: gzip\r\n\r\n", [400]),
+            (HOST + b"Content-Length : 2\r\n\r\n{}", [400]),
+            (HOST + b"Content-Length: +2\r\n\r\n{}", [400]),
+            (HOST + b"Content-Lengt: 2\r\n h\r\n\r\n{}", [400]),
+            (HOST + HOST + b"\r\n", [400]),
+            (b"\r\n", [421]),
+            (b"Host: other.example\r\n\r\n", [421]),
+            (b"Host: localhost:1@other.example\r\n\r\n", [421]),
+            (HOST + b"Content-Length: 1048576\r\n\r\n", [413]),
+            (HOST + CHUNKED + b"\r\n100000\r\n" + b" " * 2**20 + CHUNKS, [413, 200])]:
+        expect(rest[:90], statuses(web.raw(POST + rest + LAST)), wanted)
+    expect("a long head", set(statuses(web.raw(POST + b"Cookie: " + b"c" * 9000 + LAST))), {431})
+    expect("GET with a body", web.ask("GET", "/ready", "{}").refusal, (400, "bad_request"))
+    expect("a large transaction is read", web.post("tx.submit", tx="00" * 65536).refusal,
+           (400, "malformed"))
+
+
+def test_listener_drips(context):
+    """A head or a body that comes byte by byte is cut off; a quiet stream is not"""
+    node = node_with(context, timeout_ms=1500)
+    web = Listener(node)
+    stream, silent = web.stream("types=proposal"), web.connect()
+    dripping = []
+    for start in (POST + b"Slow: ", POST + HOST + b"Content-Length: 900000\r\n\r\n",
+                  POST + HOST + b"\r\n" + POST + b"Slow: "):
+        dripping.append(web.connect())
+        dripping[-1].sendall(start)
+    end = time.monotonic() + 20
+    while dripping and time.monotonic() < end:
+        time.sleep(0.1)
+        for link in dripping[:]:
+            try:
+                link.send(b"x")
+            except OSError:
+                dripping.remove(link)
+    expect("still dripping", dripping, [])
+    expect("the silent one", read_to_end(silent), b"")
+    number = node.network.propose("henry_dao")
+    stream.until(lambda event: event["proposal"] == number)
+
+
+def test_listener_unfinished_bodies(context):
+    """Unfinished bodies share a bound; the oldest gives way, and others are served"""
+    web = Listener(node_with(context, timeout_ms=600000))
+    links = [web.connect() for _ in range(40)]
+    for link in links:
+        link.sendall(POST + HOST + b"Content-Length: 1000001\r\n\r\n" + b" " * 1000000)
+    wait_until("some are closed", 30, lambda: len(select.select(links, [], [], 0)[0]) >= 7)
+    expect("another client", web.post("stats.get").status, 200)
+
+
+def test_listener_connections(context):
+    """A client, its prefix and all together have so many connections"""
+    node = node_with(context, client_connections=2, prefix_connections=3, connections=5)
+
+    def greeting(source):
+        return statuses(Listener(node, source).raw(b""))
+
+    streams = [Listener(node, "127.0.1.1").stream() for _ in range(2)]
+    expect("the client's third", greeting("127.0.1.1"), [429])
+    streams.append(Listener(node, "127.0.1.2").stream())
+    expect("the prefix's fourth", greeting("127.0.1.3"), [429])
+    idle = Listener(node, "127.0.2.1").connect()
+    streams += [Listener(node, "127.0.3.1").stream() for _ in range(2)]
+    expect("an idle one made room", read_to_end(idle), b"")
+    expect("the sixth", greeting("127.0.4.1"), [503])
+    streams[0].close()
+    wait_until("its place is free", 10, Listener(node, "127.0.1.1").stream)
+
+
+def test_listener_proxies(context):
+    """Behind a trusted proxy the limits are those of the forwarded address, IPv6 too"""
+    node = node_with(context, client_connections=1, prefix_connections=2,
+                     trusted_proxies="127.0.9.0/25")
+    proxy = Listener(node, "127.0.9.1")
+    streams = [proxy.stream(headers={"X-Forwarded-For": client}) for client in (
+        "192.0.2.1", "2001:db8:1:1::1", "2001:db8:2:1::1", "2001:db8:2:2::1")]
+    for client, status in [
+            ("192.0.2.1:5000", 429), ("::ffff:192.0.2.1", 429), ("192.0.2.2", 200),
+            ("198.51.100.1, 192.0.2.1, 127.0.9.2", 429), ("192.0.2.1, 198.51.100.1", 200),
+            ("[2001:db8:1:1::2]:1", 429), ("2001:db8:1:2::1", 200),
+            ("2001:db8:2:3::1", 429), ("unknown", 200)]:
+        expect(client, proxy.get("/ready", {"X-Forwarded-For": client}).status, status)
+    expect("a stranger's header is ignored", Listener(node, "127.0.9.128").get(
+        "/ready", {"X-Forwarded-For": "192.0.2.1"}).status, 200)
+    for stream in streams:
+        stream.close()
+
+
+def test_listener_ipv6(context):
+    """It listens and limits on IPv6; skipped where the machine has none"""
+    try:
+        with socket.create_server(("::1", 0), family=socket.AF_INET6) as free:
+            port = free.getsockname()[1]
+    except OSError as error:
+        raise Skip(f"no IPv6: {error}") from error
+    web = Listener(node_with(context, listen=f"[::1]:{port}", client_connections=1), "::1")
+    web.address = ("::1", port)
+    stream = web.stream()
+    expect("the second", statuses(web.raw(b"")), [429])
+    stream.close()
+
+
+def count_until_limited(ask):
+    for count in range(500):
+        reply = ask(count)
+        if reply.status == 429:
+            expect("the refusal", (reply.refusal, reply.headers["Retry-After"]), (LIMITED, "1"))
+            return count
+    raise Failure("no limit was reached")
+
+
+def test_listener_rates(context):
+    """Requests and transactions are limited by client and prefix, not for all together"""
+    node = context.network(validators=1, settings=[
+        "http.client_rate=3", "http.prefix_rate=8", "http.submit_rate=1"]).nodes[0]
+    for what, rate, ask in [
+            ("a client", 3, lambda _: Listener(node, "127.0.1.1").post("stats.get")),
+            ("its neighbour", 1, lambda _: Listener(node, "127.0.1.2").post("tx.submit", tx="00")),
+            ("a prefix", 8, lambda i: Listener(node, f"127.0.2.{i % 250 + 1}").post("stats.get"))]:
+        began = time.monotonic()
+        count = count_until_limited(ask)
+        expect(f"{count} of {what}", 10 <= count / rate <= 10.1 + time.monotonic() - began, True)

@@ -1,0 +1,109 @@
+/* What the HTTP listener parses itself. Each line NAME=VALUE is tried as a
+ * header, an argument and an address; all of it as a body and as a title. */
+#include "admin/json.h"
+#include "base/assert.h"
+#include "http/event.h"
+#include "http/head.h"
+#include "http/ical.h"
+#include "http/ip.h"
+#include "http/params.h"
+
+#include <string.h>
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static void try_address(const char *value)
+{
+	char name[HTTP_HOST_BYTES];
+	struct ip_ranges ranges;
+	struct ip client = {{0}};
+
+	if (ip_ranges_parse(&ranges, value, NULL))
+		ranges.count = 0;
+	for (unsigned i = 0; i < ranges.count; i++)
+		assert(ip_ranges_have(&ranges, ranges.first[i]));
+	ip_forwarded(&client, client, &ranges, value);
+	if (host_name(name, value, strlen(value)))
+		assert(host_is_listed(name, value) && !strpbrk(value, "/@\r "));
+}
+
+/* The id that is written for a place leads back to it. */
+static void try_place(const json_t *params, const char *last_id)
+{
+	struct place place, again;
+	struct buffer *id;
+	enum err e;
+
+	if (place_parse(&place, params, last_id, NULL) || place.height == 0 ||
+	    place.height == UINT64_MAX)
+		return;
+	id = buffer_new("", 0);
+	place_write_id(id, place);
+	id->data[id->size - 1] = '\0';
+	e = place_parse(&again, NULL, id->data + strlen("id: "), NULL);
+	assert(!e && again.height == place.height &&
+	       again.position == place.position);
+	buffer_drop(&id);
+}
+
+static void try_lines(char *rest)
+{
+	json_t *params = json_object();
+	struct head head = {0};
+	struct err_text text;
+	struct filter filter;
+
+	for (char *value; (value = strsep(&rest, "\n"));) {
+		const char *name = strsep(&value, "=");
+
+		if (!value)
+			continue;
+		head_add(&head, name, value);
+		try_address(value);
+		try_place(params,
+			  params_add(params, STREAM_PARAMS, name, value, &text)
+				  ? value
+				  : NULL);
+	}
+	if (head_check(&head, true, &text) == ERR_OK)
+		assert(head.host && !(head.has_length && head.is_chunked));
+	if (filter_parse(&filter, params, &text) == ERR_OK)
+		assert(filter.types != 0);
+	json_decref(params);
+}
+
+/* The lines of an entry with this title, without their continuations. */
+static size_t calendar_lines(const void *title, size_t size)
+{
+	json_t *row = json_pack("{s:o}", "title", json_text(title, size));
+	struct buffer *out = buffer_new("", 0);
+	size_t lines = 0;
+
+	ical_add_vote(out, ical_language("es"), row, "http://localhost");
+	for (const char *at = out->data; *at; at += 2) {
+		const size_t length = strcspn(at, "\r\n");
+		json_t *as_utf8 = json_stringn(at, length);
+
+		assert(as_utf8 && length <= 75 && at[length + 1] == '\n');
+		json_decref(as_utf8);
+		lines += *at != ' ';
+		at += length;
+	}
+	buffer_drop(&out);
+	json_decref(row);
+	return lines;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	struct buffer *input = buffer_new(size ? (const char *)data : "", size);
+	json_t *params = json_object();
+
+	assert(calendar_lines(input->data, size) == calendar_lines("", 0));
+	if (params_add_body(params, input->data, size, NULL) == ERR_OK)
+		buffer_add_json(input, params);
+	try_lines(input->data);
+	json_decref(params);
+	buffer_drop(&input);
+	return 0;
+}
