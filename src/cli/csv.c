@@ -228,12 +228,13 @@ static void put_cell(struct cli *cli, json_t *row, const char *path,
 	} else if (ends_with(path, "_ppm") || ends_with(path, "_bp")) {
 		snprintf(header, sizeof(header), "%.*s_percent", stem, path);
 		json_put(row, header, cell_of(cli, path, value, parent));
-	} else if (!json_is_null(value) || !json_object_get(row, path)) {
+	} else {
 		json_put(row, path, cell_of(cli, path, value, parent));
 	}
 }
 
-/* `name` beside `account`, and X_name beside any other key X. */
+/* `name` beside `account`, and X_name beside any other key X. Where the answer
+ * has that member, it stands: who has no name on record gets none here. */
 static void put_name(struct cli *cli, json_t *row, const char *path,
 		     const json_t *key)
 {
@@ -247,7 +248,7 @@ static void put_name(struct cli *cli, json_t *row, const char *path,
 			 (int)(strlen(path) - strlen("account")), path);
 	else
 		snprintf(header, sizeof(header), "%s_name", path);
-	if (!json_get_text(row, header)[0])
+	if (!json_object_get(row, header))
 		json_put(row, header, text_cell(name ? name : ""));
 }
 
@@ -317,6 +318,22 @@ static void print_row(const struct cli *cli, json_t *columns, const json_t *row)
 			   --left == 0);
 }
 
+/* Where heads count, the stake is how the ledger keeps a vote: no tokens. */
+static void drop_stake_of_heads(struct cli *cli, json_t *columns)
+{
+	struct admin_error unused;
+	json_t *answer;
+
+	if (!json_object_get(columns, "stake") || !cli->client ||
+	    cli_ask(cli, "registrars.get", NULL, &answer, &unused))
+		return;
+	if (json_get_flag(answer, "one_member_one_vote")) {
+		json_object_del(columns, "stake");
+		json_object_del(columns, "reputation");
+	}
+	json_decref(answer);
+}
+
 /* Each row is made twice, rather than hold a second copy of a long list. */
 static void print_list(struct cli *cli, const json_t *list)
 {
@@ -325,6 +342,7 @@ static void print_list(struct cli *cli, const json_t *list)
 
 	json_array_foreach (list, i, item)
 		json_object_update_missing_new(columns, row_of(cli, item));
+	drop_stake_of_heads(cli, columns);
 	print_row(cli, columns, NULL);
 	json_array_foreach (list, i, item) {
 		json_t *row = row_of(cli, item);

@@ -36,6 +36,35 @@ static enum err get_record(void *ctx, struct bytes key, struct admin_bytes *out)
 	return ERR_NOT_FOUND;
 }
 
+static const struct admin_genesis *get_genesis(void *ctx)
+{
+	static const struct admin_genesis GENESIS = {
+		.chain_id = "test",
+		.head = {(const uint8_t *)"head", 4},
+		.file = {(const uint8_t *)"{}", 2}};
+
+	(void)ctx;
+	return &GENESIS;
+}
+
+static enum err get_certified(void *ctx, struct admin_certified *out,
+			      struct err_text *text)
+{
+	(void)ctx;
+	(void)text;
+	*out = (struct admin_certified){.current = true};
+	return ERR_OK;
+}
+
+static enum err get_proof(void *ctx, struct admin_bytes *record,
+			  struct statetree_proof *path, struct arena *arena,
+			  struct bytes key)
+{
+	if (get_record(ctx, key, record))
+		*record = (struct admin_bytes){NULL, 0};
+	return ledger_prove(the_world->l, path, arena, key);
+}
+
 static void get_status(void *ctx, struct admin_status *out)
 {
 	(void)ctx;
@@ -317,6 +346,9 @@ const struct admin_backend TALKATIVE = {
 	.evidence = get_evidence,
 	.submit = submit_now,
 	.state_record = get_record,
+	.genesis = get_genesis,
+	.certified = get_certified,
+	.prove = get_proof,
 	.block = get_block,
 	.tx_location = get_location,
 	.tx_raw = get_bytes,
@@ -681,6 +713,36 @@ void history_turn(void)
 		      ->signatures.digest);
 	the_world->epoch++;
 	idle(the_world, 10);
+}
+
+void history_of_members(void)
+{
+	const struct public_key registrar = account_key(1),
+				invited = account_key(77);
+	struct payload p = {.kind = PAYLOAD_GUARDIANS,
+			    .guardians = {{&registrar, 1}, 1}};
+	struct world *w;
+
+	history_end();
+	w = the_world = world_new();
+	memset(nonces, 0, sizeof(nonces));
+	ledger_free(&w->l);
+	w->genesis.protocol = PROTOCOL_MEMBERS;
+	w->genesis.registrars = (struct registrars){1, {registrar}, 1};
+	genesis_hash(&w->hash, &w->genesis);
+	assert_int_equal(ledger_new(&w->l, &w->genesis, &w->sink, NULL),
+			 ERR_OK);
+	act(2, p);
+	p.kind = PAYLOAD_REGISTER_ACT;
+	p.register_act = (struct payload_register_act){.kind = REGISTER_INVITE,
+						       .keys = {&invited, 1}};
+	act(1, p);
+	p.register_act = (struct payload_register_act){.kind = REGISTER_EXCLUDE,
+						       .member = account_key(2),
+						       .ground = words("Dues")};
+	act(1, p);
+	act(2, (struct payload){.kind = PAYLOAD_SET_NAME,
+				.set_name = {words("Two")}});
 }
 
 void history_end(void)

@@ -2,13 +2,15 @@
  * documented with its type, and every documented one comes.
  *
  * What the node itself writes as JSON is not here but in tests/daemon
- * (test_spec.py): the entries of audit.tail, and action.simulate. */
+ * (test_spec.py): the entries of audit.tail, and action.simulate; so is
+ * state.closed (test_remote.py). */
 #include "tests/unit/action_samples.h"
 #include "tests/unit/ledger_fixture.h"
 #include "tests/unit/talkative_fixture.h"
 
 #include "admin/action_json.h"
 #include "admin/answers.h"
+#include "admin/values.h"
 #include "base/hex.h"
 
 /* --- Is it as documented? --- */
@@ -296,6 +298,8 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_ALERT_LIST, ""},
 		{RPC_BLOCK_GET, ""},
 		{RPC_CHECKPOINT_GET, ""},
+		{RPC_NETWORK_GET, "\"file_from\":0"},
+		{RPC_STATE_PROOF, "\"keys\":[\"47\",\"00\"]"},
 		{RPC_CHAIN_STATUS, ""},
 		{RPC_CHAIN_MEMBERS, ""},
 		{RPC_EXECUTION_LIST, ""},
@@ -340,7 +344,20 @@ static void ask_by_key(struct fake *f, struct admin_client *c)
 	}
 }
 
-static void check_actions(void)
+static void ask_register(struct fake *f, struct admin_client *c)
+{
+	static const struct question QUESTIONS[] = {
+		{RPC_MEMBER_LIST, ""},
+		{RPC_MEMBER_GET, "\"name\":\"two\""},
+		{RPC_REGISTRARS_GET, ""},
+		{RPC_REGISTER_ACTS, ""},
+		{RPC_REGISTER_ACT, "\"act\":1"},
+	};
+
+	ASK_ALL(f, c, QUESTIONS);
+}
+
+static void check_actions(struct fake *f)
 {
 	struct action samples[ACTION_KINDS];
 	const struct action_list list = {samples, ACTION_KINDS};
@@ -348,7 +365,8 @@ static void check_actions(void)
 
 	action_samples(samples);
 	samples[ACTION_CALL - 1].call.implementation.b[0] = 1;
-	value = actions_value(&list);
+	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
+				    &list);
 	check("actions", rpc_answer_fields(RPC_PROPOSAL_GET), "actions", value);
 	json_decref(value);
 }
@@ -368,11 +386,14 @@ static void answers_have_the_members_that_are_documented(void **state)
 	history_turn();
 	ask(f, c, (struct question){RPC_VALIDATOR_HISTORY, ""});
 	ask(f, c, (struct question){RPC_VALIDATOR_LIST, ""});
-	check_actions();
+	history_of_members();
+	ask_register(f, c);
+	check_actions(f);
 	for (int i = 0; i < RPC_METHOD_COUNT; i++) {
 		const struct rpc_method *m = rpc_method((enum rpc_method_id)i);
 
-		if (i != RPC_AUDIT_TAIL && i != RPC_ACTION_SIMULATE)
+		if (i != RPC_STATE_CLOSED && i != RPC_AUDIT_TAIL &&
+		    i != RPC_ACTION_SIMULATE)
 			expect_seen(m->name,
 				    rpc_answer_fields((enum rpc_method_id)i));
 	}
