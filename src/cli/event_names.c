@@ -17,8 +17,8 @@ static json_t *ask(struct event_names *n, struct cli *cli, const char *method,
 
 	cli->client = n->client;
 	e = cli_ask(cli, method, params, &result, &error);
-	if (e == ERR_UNREACHABLE || e == ERR_TIMEOUT)
-		admin_client_close(&cli->client);
+	if (e == ERR_UNREACHABLE || e == ERR_TIMEOUT || e == ERR_SHUTTING_DOWN)
+		n->is_cut_off = true;
 	n->client = cli->client;
 	cli->client = stream;
 	return result;
@@ -71,7 +71,7 @@ static void add_subject(struct event_names *n, struct cli *cli, json_t *event)
 	json_decref(o);
 }
 
-void event_names_add(struct event_names *n, struct cli *cli, json_t *event)
+bool event_names_add(struct event_names *n, struct cli *cli, json_t *event)
 {
 	if (!n->known || clock_mono_ms() >= n->forget_ms ||
 	    strcmp(json_get_text(event, "type"), "member") == 0) {
@@ -83,11 +83,12 @@ void event_names_add(struct event_names *n, struct cli *cli, json_t *event)
 	add_name(n, cli, event, "to", "to_name");
 	add_name(n, cli, event, "author", "author_name");
 	add_subject(n, cli, event);
+	return !n->is_cut_off;
 }
 
 void event_names_fini(struct event_names *n)
 {
 	admin_client_close(&n->client);
 	json_decref(n->known);
-	n->known = NULL;
+	*n = (struct event_names){.known = NULL};
 }

@@ -85,8 +85,6 @@ struct stream {
 static void emit_event(struct stream *s, json_t *event)
 {
 	s->seq++;
-	if (!cli_flag(s->cli, "no-names"))
-		event_names_add(&s->names, s->cli, event);
 	names_learn(event);
 	if (s->cli->format == FORMAT_TABLE) {
 		show_event(s->cli, event);
@@ -149,6 +147,12 @@ static enum err follow(struct stream *s, struct admin_error *error)
 			continue;
 		if (e)
 			break;
+		if (!cli_flag(s->cli, "no-names") &&
+		    !event_names_add(&s->names, s->cli,
+				     json_object_get(params, "event"))) {
+			json_decref(params);
+			return admin_error_set(error, ERR_UNREACHABLE, NULL);
+		}
 		emit_event(s, json_object_get(params, "event"));
 		remember(s, json_object_get(params, "event"));
 		if (s->counted)
