@@ -12,6 +12,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/genesis.py \
 	tests/daemon/lib/invariants.py \
 	tests/daemon/lib/joining.py \
+	tests/daemon/lib/listener.py \
 	tests/daemon/lib/load.py \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
@@ -53,6 +54,9 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_join.py \
 	tests/daemon/test_keep.py \
 	tests/daemon/test_keys.py \
+	tests/daemon/test_listener.py \
+	tests/daemon/test_listener_events.py \
+	tests/daemon/test_listener_guards.py \
 	tests/daemon/test_lists.py \
 	tests/daemon/test_load.py \
 	tests/daemon/test_lostdb.py \

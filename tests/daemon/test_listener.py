@@ -119,8 +119,7 @@ def test_listener_methods(context):
 
 def test_listener_hides_end_points(context):
     """The operator sees the end point and its trouble; the public does not"""
-    net = context.network(validators=1)
-    node = net.nodes[0]
+    validator, node = context.network(validators=1, observers=1).nodes
     node.stop()
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
@@ -128,15 +127,16 @@ def test_listener_hides_end_points(context):
         chain = {"chain_id": 5, "endpoints": [f"http://{place}"], **{
             name: "0x" + str(i) * 40 for i, name in enumerate(
                 ["gateway", "treasury", "vault", "parameters", "token"], 1)}}
-        node.start(ready=False, environment={"BCAI_GOVD_MAIN_CHAIN": json.dumps(chain),
-                                             "BCAI_GOVD_ROLE": "observer"})
-        print(node.rpc("chain.status"))
+        node.start(environment={"BCAI_GOVD_MAIN_CHAIN": json.dumps(chain)})
+        wait_until("it has trouble", 30, lambda: node.rpc("chain.status")[0]["problem"])
         expect("on the socket", place in node.rpc("chain.status")[0]["endpoint"], True)
         row = Listener(node).get("/api/chain.status").data[0]
         expect("over HTTP", (row["chain"], row["endpoint"], row["problem"]), ("5", "", ""))
-        expect("the note", (bool(node.status()["note"]), Listener(node).post("node.status").data[
-            "note"]), (True, ""))
         node.stop()
+    validator.stop()
+    validator.start(ready=False, environment={"BCAI_GOVD_ROLE": "observer"})
+    expect("its note", validator.status()["note"], "configured as an observer")
+    expect("over HTTP", Listener(validator).post("node.status").data["note"], "")
 
 
 def test_listener_files(context):

@@ -67,6 +67,11 @@ def test_listener_events(context):
         expect("a keep-alive", other.stream("types=veto").block()[""], "keep-alive")
 
 
+class Busy(Large):
+    def load(self, *words):
+        self.cli("load", "--clients", "80", "--txs", "80", *words, expect=0, timeout=200)
+
+
 def is_served(web, stream):
     """Whether the listener's end of the connection is still open."""
     return (f":{web.address[1]:04X} 0100007F:{stream.port:04X} 01 "
@@ -76,25 +81,24 @@ def is_served(web, stream):
 def test_listener_slow_readers(context):
     """More events than the ring holds reach a reader who pauses; one who does not
     read is dropped, holds up nobody, and goes on from its last id"""
-    with Large(context, 0) as net:
-        node, web = net.nodes[0], Listener(net.nodes[0])
-        node.stop()
-        node.start(environment={"BCAI_GOVD_HTTP_TIMEOUT_MS": "600000"})
-        query = f"{TYPES}&from_height=1"
-        paused = [web.stream(query, window=4096) for _ in range(300)]
-        reader = web.stream(query)
-        net.cli("load", "--network", net.folder, "--clients", "20", "--txs", "80",
-                "--ballots-per-tx", "128", expect=0, timeout=200)
-        count = 80 * 128
-        ballots = itertools.count(1)
-        events = stored(node, 1, lambda e: e["type"] == "ballot" and next(ballots) == count)
-        expect("all in order", take(reader, len(events)) == events, True)
-        expect("the others still wait", is_served(web, paused[-1]), True)
+    net = Busy(context, 0)
+    node, web = net.nodes[0], Listener(net.nodes[0])
+    node.stop()
+    node.start(environment={"BCAI_GOVD_HTTP_TIMEOUT_MS": "600000"})
+    query = f"{TYPES}&from_height=1"
+    paused = [web.stream(query, window=4096) for _ in range(300)]
+    reader = web.stream(query)
+    net.load("--network", net.folder, "--ballots-per-tx", "128")
+    count = 80 * 128
+    ballots = itertools.count(1)
+    events = stored(node, 1, lambda e: e["type"] == "ballot" and next(ballots) == count)
+    expect("all in order", take(reader, len(events)) == events, True)
+    expect("the others still wait", is_served(web, paused[-1]), True)
 
-        node.stop()
-        node.start(environment={"BCAI_GOVD_HTTP_TIMEOUT_MS": "2000"})
-        slow = web.stream(query, window=4096)
-        wait_until("it is dropped", 30, lambda: not is_served(web, slow), 0.5)
-        before = list(slow)
-        after = take(web.stream(query, {"Last-Event-ID": slow.last_id}), 500)
-        expect("no gap", before + after == events[:len(before) + 500], True)
+    node.stop()
+    node.start(environment={"BCAI_GOVD_HTTP_TIMEOUT_MS": "2000"})
+    slow = web.stream(query, window=4096)
+    wait_until("it is dropped", 30, lambda: not is_served(web, slow), 0.5)
+    before = list(slow)
+    after = take(web.stream(query, {"Last-Event-ID": slow.last_id}), 500)
+    expect("no gap", before + after == events[:len(before) + 500], True)

@@ -10,6 +10,7 @@ import time
 from lib import invariants
 from lib.decisions import VOTERS, expect
 from lib.joining import Joiner, Large, Source, address, certified
+from lib.listener import Listener
 from lib.network import CommandLine, Failure, wait_until
 from test_clock import Clock
 
@@ -212,7 +213,11 @@ def test_snapshots_by_the_daemon(context):
     wait_until("it has joined", 90, lambda: "joined by the snapshot" in lost.log())
     wait_until("it signs", 60, lambda: lost.status()["signing"])
     net.nodes[1].stop()
+    ballots = Listener(lost).stream("types=ballot")
     invariants.vote(lost, VOTERS[0], number, "for")
+    ballots.until(lambda event: event["proposal"] == number)
+    expect("that one HTTP listener outlived the start-over",
+           "http: serving" in lost.log().split("starting over")[1], False)
     invariants.same_state_root(net.alive)
     for name, heights in (("auditor", [0]), ("late", range(had, beyond))):
         with Source(context, joiner.folder(name), alone=False) as node:

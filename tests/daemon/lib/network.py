@@ -307,7 +307,7 @@ class Network(Nodes):
     def __init__(self, build, folder, validators=4, observers=0, voters=None,
                  fast=True, params=(), settings=(), council=None,
                  chains=0, chain_id=None, clock=None, preset=None,
-                 registrars=None):
+                 registrars=None, tls=False):
         super().__init__(build, folder)
         self.clock = clock
         if chains:
@@ -318,6 +318,8 @@ class Network(Nodes):
                  "--observers", str(observers)]
         if fast:
             words.append("--fast")
+        if tls:
+            words.append("--tls")
         if voters:
             path = folder + ".voters.csv"
             with open(path, "w") as file:
