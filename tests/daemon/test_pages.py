@@ -313,7 +313,7 @@ def test_pages_visitor(context):
     """In a network of version 5 a visitor reads, signs in and votes, in four
     languages; without TLS, off localhost, the page reads and says why it does
     not sign"""
-    net = network(context, "protocol=5")
+    net = network(context, "protocol=5", settings=[f"http.hosts={PLAIN_HOST}"])
     open_vote(net, "cho", "Mend the roof")
     with App(context, net) as app:
         app.go("/")

@@ -35,22 +35,21 @@ const allLinks = (act, mine) => [quiet(t("registrar.links")), row(
 export function invitationList({ act, kind, pending, author, invitations }) {
 	const held = kind === "invite" && author === session.me?.account ?
 		heldInvitations() : {};
-	const mine = invitations.flatMap(({ account, state }) => {
+	const mine = invitations.flatMap(({ invitation: account, state }) => {
 		const secret = held[account];
 		return secret && (pending || state === "invited") ? [{ account, ...secret }] : [];
 	});
 	return card("invitations", t("registrar.invitations"),
 		mine.length > 0 && pending && notice("warn", t("registrar.notYet")),
 		mine.length > 0 && allLinks(act, mine),
-		h("ul", "lines", invitations.map(({ account, name, state }) => {
-			const secret = mine.find((each) => each.account === account);
-			const who = state === "member" ? person(account, name) :
-				nameOf(account, held[account]?.label ?? name);
+		h("ul", "lines", invitations.map(({ invitation, account, name, state }) => {
+			const secret = mine.find((each) => each.account === invitation);
 			return h("li", "stack",
-				split(h("strong", "", who), !pending && state &&
+				split(h("strong", "", nameOf(invitation, held[invitation]?.label)), state &&
 					badge("plain", term("standing", state))),
+				account && account !== invitation && person(account, name),
 				secret && shareBox(t("link"), secret.link),
 				kind === "invite" && state === "invited" && session.me?.registrar &&
-					withdrawal(account));
+					withdrawal(invitation));
 		})));
 }

@@ -74,6 +74,13 @@ class App(Browser):
         self.timezone("Europe/Berlin")
         self.before_pages(LIAR)
 
+    def __exit__(self, kind, error, traceback):
+        try:
+            if isinstance(error, Failure):
+                print(self.run("return document.body.textContent.slice(0, 2000)"))
+        finally:
+            super().__exit__(kind, error, traceback)
+
     def go(self, path):
         """To a path, or to the path of a link, on this device's server."""
         url = f"{self.url}/#{path.split('#')[-1]}"
