@@ -1,0 +1,110 @@
+/* What the treasury holds of the coin or of one token, at the latest block. */
+#include "node/bridge/mainchain.h"
+
+#include "admin/json.h"
+#include "base/clock.h"
+#include "chain/abi.h"
+#include "chain/values.h"
+#include "node/bridge/effects.h"
+
+#include <stdlib.h>
+
+#define SYMBOL_BYTES 16u
+#define DECIMALS_MAX 77u /* 10^78 is more than 256 bits hold */
+
+/* The coin has the first alone. */
+enum { ANSWER_AMOUNT, ANSWER_DECIMALS, ANSWER_SYMBOL, ANSWERS };
+
+static bool is_symbol(struct bytes text)
+{
+	if (text.size == 0 || text.size > SYMBOL_BYTES)
+		return false;
+	for (size_t i = 0; i < text.size; i++)
+		if (text.data[i] <= ' ' || text.data[i] > '~')
+			return false;
+	return true;
+}
+
+/* ERC-20 makes it optional, and a token may call itself anything. */
+static json_t *symbol_value(const json_t *answer)
+{
+	struct bytes data, text;
+	struct reader r;
+	json_t *value;
+
+	if (!json_read_bytes(&data, answer))
+		return json_null();
+	reader_init(&r, data.data, data.size);
+	text = abi_read_bytes(&r);
+	value = !r.bad && is_symbol(text) ? json_text(text.data, text.size)
+					  : json_null();
+	free((void *)(uintptr_t)data.data);
+	return value;
+}
+
+static json_t *decimals_value(const json_t *answer)
+{
+	uint64_t decimals;
+
+	if (!answer)
+		return json_count(U256_COIN_PLACES);
+	return answer_u64(&decimals, answer) && decimals <= DECIMALS_MAX
+		       ? json_count(decimals)
+		       : json_null();
+}
+
+static void on_answers(void *context, enum err e, const json_t *answers,
+		       const char *data, const struct err_text *text)
+{
+	struct u256 amount;
+	json_t *o;
+
+	(void)data;
+	(void)text;
+	if (e ||
+	    !effect_read(&amount, json_array_get(answers, ANSWER_AMOUNT))) {
+		inquiry_end(context, e ? e : ERR_CHAIN_ANSWER, NULL);
+		return;
+	}
+	o = json_object();
+	json_put(o, "amount", json_u256(&amount));
+	json_put(o, "decimals",
+		 decimals_value(json_array_get(answers, ANSWER_DECIMALS)));
+	json_put(o, "symbol",
+		 symbol_value(json_array_get(answers, ANSWER_SYMBOL)));
+	json_put(o, "read_ms", json_u64(clock_wall_ms()));
+	inquiry_end(context, ERR_OK, o);
+}
+
+static void ask(struct inquiry *q, const void *subject)
+{
+	const struct effect *held = subject;
+	json_t *questions = json_array();
+
+	json_push(questions, effect_question(held, NULL));
+	if (held->kind == EFFECT_TOKENS) {
+		json_push(questions,
+			  client_question_of(&held->at, "decimals()", NULL));
+		json_push(questions,
+			  client_question_of(&held->at, "symbol()", NULL));
+	}
+	chain_rpc_each(q->client->rpc, questions, on_answers, q);
+}
+
+enum err balance_get(struct chain_client *c, json_t **result,
+		     const struct evm_address *token)
+{
+	bool is_coin = evm_address_is_zero(token);
+	const struct effect held = {
+		.kind = is_coin ? EFFECT_COINS : EFFECT_TOKENS,
+		.at = *token,
+		.who = client_state(c)->contracts.treasury,
+	};
+	struct inquiry_request request = {.kind = INQUIRY_BALANCE,
+					  .calls = is_coin ? 1 : ANSWERS,
+					  .begin = ask,
+					  .subject = &held};
+
+	keccak256(&request.key, token->b, EVM_ADDRESS_BYTES);
+	return inquiry_get(c, result, &request, NULL);
+}

@@ -1,0 +1,115 @@
+#include "node/bridge/mainchain.h"
+
+#include "base/clock.h"
+
+#define FRESH_MS  60000u
+#define FAILED_MS 10000u
+/* Of the budget, and what that is taken to be where none is configured. */
+#define PUBLIC_PART    10u
+#define ASSUMED_BUDGET 300000u
+/* How far ahead the allowance may be spent. Less for what was read before, so
+ * that one page that stays in demand leaves something for new questions. */
+#define ADVANCE_NEW_MS	 (2 * MS_HOUR)
+#define ADVANCE_AGAIN_MS MS_HOUR
+
+static bool is_for(const struct inquiry *q, const struct hash *key)
+{
+	return q->client && hash_equal(&q->key, key);
+}
+
+/* That one, or else the oldest that may make room. NULL: all are asking. */
+static struct inquiry *find_place(struct inquiries *all, const struct hash *key)
+{
+	struct inquiry *oldest = NULL;
+
+	for (unsigned i = 0; i < INQUIRIES_KEPT; i++) {
+		struct inquiry *q = &all->kept[i];
+
+		if (is_for(q, key))
+			return q;
+		if (!q->asking && (!oldest || q->ended_ms < oldest->ended_ms))
+			oldest = q;
+	}
+	return oldest;
+}
+
+static bool spend(struct chain_client *c, const struct inquiry_request *request,
+		  uint64_t advance_ms)
+{
+	uint64_t *paid_ms = &c->inquiries[request->kind].paid_ms;
+	uint64_t now_ms = clock_mono_ms(), budget = c->config->calls_per_day;
+
+	if (*paid_ms > now_ms + advance_ms)
+		return false;
+	if (*paid_ms < now_ms)
+		*paid_ms = now_ms;
+	*paid_ms += (uint64_t)request->calls * MS_DAY * PUBLIC_PART *
+		    INQUIRY_KINDS / (budget ? budget : ASSUMED_BUDGET);
+	return true;
+}
+
+static bool is_fresh(const struct inquiry *q, uint64_t for_ms)
+{
+	return q->ended_ms > 0 && clock_mono_ms() - q->ended_ms < for_ms &&
+	       q->settled == client_state(q->client)->settled;
+}
+
+static void begin(struct inquiry *q, const struct inquiry_request *request)
+{
+	uint64_t settled = client_state(q->client)->settled;
+
+	if (q->settled != settled)
+		q->ended_ms = 0;
+	q->settled = settled;
+	q->asking = true;
+	request->begin(q, request->subject);
+}
+
+enum err inquiry_get(struct chain_client *c, json_t **result,
+		     const struct inquiry_request *request,
+		     struct err_text *text)
+{
+	struct inquiry *q =
+		find_place(&c->inquiries[request->kind], &request->key);
+
+	*result = NULL;
+	if (!q || !is_for(q, &request->key)) {
+		if (!q || !spend(c, request, ADVANCE_NEW_MS))
+			return err_set(text, ERR_RATE_LIMITED,
+				       "readers have used up their part of the "
+				       "calls to %s for now",
+				       c->name);
+		json_decref(q->result);
+		*q = (struct inquiry){.client = c, .key = request->key};
+		begin(q, request);
+	} else if (!q->asking && !is_fresh(q, q->code ? FAILED_MS : FRESH_MS) &&
+		   spend(c, request, ADVANCE_AGAIN_MS)) {
+		begin(q, request);
+	}
+	/* A crowd does not wait while its answer is renewed. */
+	if (q->asking && !is_fresh(q, 2 * FRESH_MS))
+		return ERR_BUSY;
+	/* The end point's own words may name it; they are for the operator. */
+	if (q->code)
+		return err_set(text, q->code, "%s cannot be read", c->name);
+	*result = json_deep_copy(q->result);
+	return ERR_OK;
+}
+
+void inquiry_end(struct inquiry *q, enum err code, json_t *result)
+{
+	json_decref(q->result);
+	q->result = result;
+	q->code = code;
+	q->asking = false;
+	q->ended_ms = clock_mono_ms();
+	if (code != ERR_SHUTTING_DOWN)
+		admin_resume(q->client->main->node->admin);
+}
+
+void inquiries_fini(struct chain_client *c)
+{
+	for (unsigned kind = 0; kind < INQUIRY_KINDS; kind++)
+		for (unsigned i = 0; i < INQUIRIES_KEPT; i++)
+			json_decref(c->inquiries[kind].kept[i].result);
+}

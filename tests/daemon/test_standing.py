@@ -1,0 +1,224 @@
+"""What members' pages read: power, agenda, delegates, ballots, the treasury."""
+
+import concurrent.futures
+import json
+import urllib.error
+import urllib.parse
+import urllib.request
+
+from lib.decisions import FRIEND, OTHER, call, expect, open_chains, propose, \
+    vote_for
+from lib.evm import COIN
+from lib.network import Failure, refuses, wait_until
+from test_clock import Clock
+
+TOKEN = 10 ** 6
+HOUR_MS = 3600_000
+LIMITED = 419
+
+
+def ask(node, *words):
+    return node.cli(*words, expect=0).data
+
+
+def says(node, words, *parts):
+    shown = node.cli(*words, "-o", "table", expect=0).out
+    for part in parts:
+        if part not in shown:
+            raise Failure(f"{' '.join(words)} lacks {part!r}: {shown}")
+
+
+def small_network(context):
+    """Its first vote is open, with ann → ben → cleo, and a part of ann's and
+    all of eve's power with dan."""
+    net = context.network(
+        validators=1, clock=Clock(context),
+        voters=[("ann", 12000, 0), ("ben", 500, 0), ("cleo", 90000, 5),
+                ("dan", 70, 0), ("eve", 8000, 0), ("finn", "0.25", 0)],
+        params=["standard.delay_ms=0", f"standard.voting_ms={3 * HOUR_MS}",
+                f"treasury.delay_ms={9 * HOUR_MS}",
+                f"stake.maturity_ms={HOUR_MS}"])
+    node = net.nodes[0]
+    ask(node, "delegate", "set", "ben", "--as", "ann")
+    ask(node, "delegate", "set", "dan", "--as", "ann", "--amount", "2000")
+    ask(node, "delegate", "set", "cleo", "--as", "ben")
+    ask(node, "delegate", "set", "dan", "--as", "eve")
+    net.wait_state(net.propose("cleo"), "voting")
+    return net, node
+
+
+def standing(node, name):
+    return ask(node, "voter", "power", name, "1")["vote"]
+
+
+def loans(vote):
+    return [(row["to_name"], int(row["stake"]) // TOKEN, row["carrier_name"],
+             row["choice"]) for row in vote["lent"]]
+
+
+def test_standing_agenda(context):
+    """A member is told who votes how with its power, as of the snapshot, and
+    finds the receipt of its own ballot without knowing the transaction"""
+    net, node = small_network(context)
+    net.propose("cleo", kind="treasury")
+    ask(node, "delegate", "set", "eve", "--as", "ann")
+    would = standing(node, "cleo")["borrowed"]["weight"]
+    ask(node, "vote", "1", "against", "--as", "cleo")
+    expect("what cleo would carry, and does", [
+        would, ask(node, "tally", "1")["choices"]["against"]["delegated"]],
+        [str(10500 * TOKEN)] * 2)
+    agenda = ask(node, "voter", "agenda", "ann")
+    expect("agenda", [(row["may_vote"], loans(row)) for row in agenda], [
+        (True, [("ben", 10000, "cleo", "against"), ("dan", 2000, None, None)]),
+        (False, [("eve", 10000, None, None), ("dan", 2000, None, None)])])
+    ann = ask(node, "voter", "power", "ann")["account"]
+    cursor = node.rpc("voter.agenda", account=ann, limit=1)["cursor"]
+    expect("second page", node.rpc("voter.agenda", account=ann, cursor=cursor),
+           {"votes": agenda[1:], "cursor": None})
+    says(node, ["voter", "agenda", "ann", "--limit", "1"],
+         "10,000 tokens to ben: cleo voted against")
+
+    ask(node, "vote", "1", "abstain", "--as", "ann")
+    tx = ask(node, "vote", "1", "for", "--as", "ann", "--reason", "Yes")["tx"]
+    expect("loans after her ballot", standing(node, "ann")["lent"], [])
+    expect("changes left", standing(node, "ann")["ballot"]["changes_left"], 15)
+    says(node, ["voter", "ballot", "ann", "1"], tx)
+    net.end_vote(1)
+    node.stop()
+    node.start()
+    ballot = ask(node, "voter", "ballot", "ann", "1")
+    expect("ballot of a closed vote", [ballot[name] for name in (
+        "tx", "choice", "reason", "weight", "changes_left")],
+        [tx, "for", "Yes", str(12000 * TOKEN), 0])
+    expect("receipt", node.rpc("receipt.get", tx=tx)["tx"], tx)
+    expect("who did not vote", standing(node, "ben")["own"], None)
+    refuses(node.cli, [(["voter", "ballot", "ben", "1"], 5, "has no ballot"),
+                       (["voter", "power", "ben", "9"], 5, "proposal"),
+                       (["voter", "power", "ben", "x"], 3, "number")])
+
+
+def test_standing_power(context):
+    """The statement adds up, and who has no say is told why and what to do"""
+    net, node = small_network(context)
+    says(node, ["voter", "power", "ann"], "own         12,000 tokens",
+         "10,000 tokens to ben", "2,000 tokens to dan")
+    says(node, ["voter", "power", "cleo"], "locked      10,000 tokens",
+         "500 tokens from 1 account")
+    says(node, ["voter", "power", "finn"], "get 0.75 more tokens")
+    ask(node, "--yes", "stake", "transfer", "finn", "3", "--as", "eve")
+    power = ask(node, "voter", "power", "finn")
+    expect("obstacle", power["obstacle"], {
+        "why": "maturing", "remedy": "wait", "stake": None,
+        "until_ms": power["maturing"][0]["mature_ms"]})
+    net.move_on(1.2 * HOUR_MS / 1000)
+    wait_until("the stake counts", 30, lambda: not ask(
+        node, "voter", "power", "finn")["obstacle"])
+    vote = standing(node, "finn")
+    expect("in the open vote", (vote["may_vote"], vote["obstacle"]["why"]),
+           (False, "came_later"))
+
+
+def test_standing_delegates(context):
+    """Delegates are ranked by what they were entrusted with, page by page,
+    after changes and after a restart"""
+    _, node = small_network(context)
+
+    def ranking():
+        rows, more = [], {}
+        while more != {"cursor": None}:
+            page = node.rpc("delegate.list", limit=1, **more)
+            rows += page["delegates"]
+            more = {"cursor": page["cursor"]}
+        return [(row["name"], int(row["stake"]) // TOKEN, row["principals"],
+                 row["ballots"][0]["choice"]) for row in rows]
+    ask(node, "vote", "1", "for", "--as", "dan")
+    expect("ranking", ranking(), [
+        ("ben", 12000, 1, None), ("dan", 10000, 2, "for"),
+        ("cleo", 500, 1, None)])
+    ask(node, "delegate", "set", "cleo", "--as", "ann")
+    changed = [("cleo", 12500, 2, None), ("dan", 10000, 2, "for")]
+    expect("ranking", ranking(), changed)
+    node.stop()
+    node.start()
+    expect("ranking after a restart", ranking(), changed)
+    says(node, ["delegates", "--limit", "2"], "12,500", "1 of 1", "#1 for")
+
+
+def get(net, method, **params):
+    url = (f"{net.up['nodes'][0]['http']}/api/{method}?"
+           f"{urllib.parse.urlencode(params)}")
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    try:
+        with opener.open(url, timeout=60) as answer:
+            return json.load(answer)
+    except urllib.error.HTTPError as refusal:
+        return json.load(refusal)
+
+
+def chain_network(context):
+    """Its first proposal pays coins by a transfer and tokens by a call."""
+    net = context.network(validators=1, chains=1, clock=Clock(context), params=[
+        "treasury.delay_ms=0", "treasury.voting_ms=60000",
+        "treasury.timelock_ms=0"])
+    chain, = net.chains
+    open_chains(net)
+    propose(net, [("treasury", "Pay both", [
+        f"transfer {chain.id} coin {FRIEND} {COIN}",
+        call(chain, chain.treasury, "sendToken(address,address,uint256)",
+             chain.token, OTHER, 7)])])
+    return net, net.nodes[0], chain
+
+
+def test_standing_treasury(context):
+    """What a proposal would do comes as values; the treasury then holds what
+    was simulated, as the chain itself says, and lists both payments"""
+    net, node, chain = chain_network(context)
+
+    def held():
+        real = [chain.balance(chain.treasury), chain.tokens(chain.treasury)]
+        told = get(net, "treasury.get")["chains"][0]["balances"]
+        expect("balances", [int(row["amount"]) for row in told], real)
+        return real
+    decoded = get(net, "proposal.preview", proposal=1)["effects"][1]["call"]
+    expect("call", [decoded["contract"], decoded["function"], *(
+        row["value"].lower() for row in decoded["arguments"])],
+        ["treasury", "sendToken", chain.token.lower(), OTHER, "7"])
+    tried = get(net, "action.simulate", proposal=1)
+    expect("changes", [(row["kind"], row["holder"].lower(), int(row["after"]))
+                       for row in tried["changes"]],
+           [("coins", FRIEND, COIN), ("tokens", OTHER, 7)])
+    expect("before", [int(row["before"]) for row in tried["treasury"]], held())
+    vote_for(net, [1])
+    net.end_vote(1)
+    net.wait_state(1, "executed", seconds=120)
+    expect("after", [int(row["after"]) for row in tried["treasury"]], held())
+    expect("payments", [
+        (row["token"], row["to"].lower(), int(row["amount"]), row["state"])
+        for row in ask(node, "treasury")["payments"]],
+        [(None, FRIEND, COIN, "executed"), (chain.token, OTHER, 7, "executed")])
+    symbol = json.loads(chain.call(chain.token, "symbol()(string)"))
+    says(node, ["treasury", "--limit", "1"], f"{symbol} ({chain.token})",
+         "1 coins")
+
+
+def test_standing_budget(context):
+    """Readers share one reading of the chain; new questions are refused beyond
+    the allowance, and take nothing from those about proposals"""
+    net, node, chain = chain_network(context)
+
+    def simulate(amount):
+        pay = (b"\7" + chain.id.to_bytes(8, "big") + b"\0" + b"\x11" * 20 +
+               amount.to_bytes(32, "big"))
+        return get(net, "action.simulate", type="treasury",
+                   actions=(b"\x08" + 8 * pay).hex())
+    with concurrent.futures.ThreadPoolExecutor(8) as pool:
+        times = {row["read_ms"] for row in pool.map(simulate, [1] * 50)}
+    expect("readings for fifty readers", len(times), 1)
+    errors = [simulate(amount).get("error") for amount in range(2, 40)]
+    expect("first and last", (errors[0], errors[-1]["code"]), (None, LIMITED))
+    expect("what was read before", simulate(1)["read_ms"] in times, True)
+    expect("a proposal", get(net, "action.simulate", proposal=1)["ok"], True)
+    chain.kill()
+    row, = ask(node, "treasury")["chains"]
+    expect("without the chain", (row["balances"], row["problem"]),
+           ([], "unreadable"))
