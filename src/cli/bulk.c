@@ -1,6 +1,7 @@
 #include "cli/bulk.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/render.h"
@@ -89,6 +90,20 @@ enum err bulk_add(struct bulk *b, const struct secret_key *key, uint64_t nonce,
 	hex_encode(item->tx, id.b, HASH_BYTES);
 	b->count++;
 	return ERR_OK;
+}
+
+struct bytes bulk_item_hex(const struct bulk_item *item)
+{
+	static const char BEFORE[] = "\"tx\":\"";
+	const char *hex =
+		memmem(item->line, item->size, BEFORE, sizeof(BEFORE) - 1);
+	const char *end;
+
+	assert(hex);
+	hex += sizeof(BEFORE) - 1;
+	end = memchr(hex, '"', item->size - (size_t)(hex - item->line));
+	assert(end);
+	return (struct bytes){(const uint8_t *)hex, (size_t)(end - hex)};
 }
 
 /* --- Sending --- */

@@ -51,6 +51,8 @@ void bulk_clear(struct bulk *b);
 enum err bulk_add(struct bulk *b, const struct secret_key *key, uint64_t nonce,
 		  const struct payload *payload,
 		  struct err_text *text) MUST_USE;
+/* Its transaction in hex, within its line. */
+struct bytes bulk_item_hex(const struct bulk_item *item);
 
 struct bulk_run {
 	const struct network *net; /* its running validators take turns */

@@ -69,6 +69,10 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 			e = err_set(text, ERR_IO, "%s cannot be made", made);
 		lab->temporary = true;
 	}
+	if (cli_takes(lab->cli, "http") && cli_flag(lab->cli, "http")) {
+		spec.observers = 1;
+		spec.tls = cli_flag(lab->cli, "tls");
+	}
 	spec.dir = dir ? dir : made;
 	if (!e)
 		e = network_up(lab->net, lab->cli, &spec, text);
@@ -102,6 +106,8 @@ void lab_close(struct lab *lab)
 		if (network_remove(lab->net->dir, &text))
 			cli_note(lab->cli, "%s", text.text);
 	}
+	free(lab->proposals);
+	lab->proposals = NULL;
 	free(lab->net);
 	lab->net = NULL;
 }
@@ -180,14 +186,61 @@ static enum err wait_vote(const struct lab *lab, uint32_t number, bool wanted,
 	}
 }
 
-enum err lab_wait_voting(const struct lab *lab, const uint32_t *numbers,
+static enum err learn_id(struct lab *lab, uint32_t number,
+			 struct err_text *text)
+{
+	json_t *p;
+	enum err e = lab_call(lab, 0, "proposal.get",
+			      cli_params_number("proposal", number), &p, text);
+
+	if (number >= lab->proposal_room) {
+		lab->proposals = mem_resize(
+			lab->proposals, (number + 1) * sizeof(*lab->proposals));
+		while (lab->proposal_room <= number)
+			lab->proposals[lab->proposal_room++].has_id = false;
+	}
+	lab->proposals[number].has_id = json_get_hash(
+		json_object_get(p, "id"), &lab->proposals[number].id);
+	json_decref(p);
+	return e;
+}
+
+/* Nodes that do not know the question do not know such ballots either. */
+static bool takes_ids(const struct lab *lab)
+{
+	struct err_text unused;
+	json_t *network;
+	bool takes =
+		!lab_call(lab, 0, "network.get", NULL, &network, &unused) &&
+		json_get_number(network, "protocol") >= PROTOCOL_MEMBERS;
+
+	json_decref(network);
+	return takes;
+}
+
+enum err lab_wait_voting(struct lab *lab, const uint32_t *numbers,
 			 uint32_t count, struct err_text *text)
 {
+	bool with_ids = takes_ids(lab);
 	enum err e = ERR_OK;
 
-	for (uint32_t i = 0; !e && i < count; i++)
+	for (uint32_t i = 0; !e && i < count; i++) {
 		e = wait_vote(lab, numbers[i], true, WAIT_MS, text);
+		if (!e && with_ids)
+			e = learn_id(lab, numbers[i], text);
+	}
 	return e ? e : wait_level(lab, text);
+}
+
+struct ballot lab_ballot(const struct lab *lab, uint32_t number,
+			 uint32_t choice)
+{
+	struct ballot b = {.proposal = number, .choice = choice};
+
+	b.has_id = number < lab->proposal_room && lab->proposals[number].has_id;
+	if (b.has_id)
+		b.id = lab->proposals[number].id;
+	return b;
 }
 
 enum err lab_wait_ended(const struct lab *lab, uint32_t number,

@@ -35,24 +35,17 @@ struct core {
 static enum err read_message(struct message *m, struct arena *arena,
 			     const struct bulk *b, const struct bulk_item *item)
 {
-	static const char BEFORE[] = "\"tx\":\"";
-	const char *hex =
-		memmem(item->line, item->size, BEFORE, sizeof(BEFORE) - 1);
-	const char *end;
+	const struct bytes hex = bulk_item_hex(item);
 	struct bytes raw;
 	struct tx tx;
 	uint8_t *data;
 	enum err e;
 
-	assert(hex);
-	hex += sizeof(BEFORE) - 1;
-	end = memchr(hex, '"', item->size - (size_t)(hex - item->line));
-	assert(end);
-	raw.size = (size_t)(end - hex) / 2;
+	raw.size = hex.size / 2;
 	data = mem_alloc(raw.size);
 	raw.data = data;
 	arena_reset(arena);
-	e = hex_decode(data, raw.size, hex, (size_t)(end - hex))
+	e = hex_decode(data, raw.size, (const char *)hex.data, hex.size)
 		    ? codec_tx_decode(&tx, arena, &b->genesis, raw, NULL)
 		    : ERR_MALFORMED;
 	free(data);

@@ -5,6 +5,7 @@
 #include "cli/bulk.h"
 #include "cli/lab.h"
 #include "cli/limit.h"
+#include "cli/load_http.h"
 #include "cli/render.h"
 #include "cli/setup.h"
 
@@ -30,6 +31,8 @@ struct load {
 	struct lab lab;
 	struct bulk bulk;
 	uint64_t clients, rate, seconds, ballots, in_flight;
+	bool http;
+	uint64_t slow_readers;
 	uint64_t bystanders, delegating; /* of these, who delegate first */
 	struct public_key *keys;	 /* owned; of a started network */
 	uint64_t total;			 /* transactions */
@@ -42,15 +45,41 @@ struct load {
 	struct err_text text;
 };
 
+static enum err take_http_options(struct load *l)
+{
+	static const char *const OTHERS[] = {"network",	  "rate",
+					     "txs",	  "ballots-per-tx",
+					     "in-flight", "limit"};
+	struct cli *cli = l->cli;
+	enum err e;
+
+	if (!l->http && (cli_flag(cli, "tls") || cli_flag(cli, "slow-readers")))
+		return err_set(&l->text, ERR_USAGE,
+			       "--tls and --slow-readers go with --http");
+	if (!l->http)
+		return ERR_OK;
+	for (size_t i = 0; i < sizeof(OTHERS) / sizeof(OTHERS[0]); i++)
+		if (cli_flag(cli, OTHERS[i]))
+			return err_set(
+				&l->text, ERR_USAGE,
+				"--%s does not go with --http: each person "
+				"votes once, on a network made for it",
+				OTHERS[i]);
+	l->total = l->clients;
+	e = cli_number(cli, "slow-readers", 40000, &l->slow_readers, &l->text);
+	return e ? e : load_http_prepare(l->clients, l->slow_readers, &l->text);
+}
+
 static enum err take_options(struct load *l)
 {
 	struct cli *cli = l->cli;
 	struct err_text *text = &l->text;
 	enum err e;
 
-	l->clients = 500;
+	l->http = cli_flag(cli, "http");
+	l->clients = l->http ? 10000 : 500;
 	l->rate = 0;
-	l->seconds = 10;
+	l->seconds = l->http ? 60 : 10;
 	l->ballots = 1;
 	l->in_flight = 4096;
 	e = cli_number(cli, "clients", 1000000, &l->clients, text);
@@ -81,7 +110,7 @@ static enum err take_options(struct load *l)
 	l->total = (l->rate ? l->rate : RATE_UNLIMITED) * l->seconds;
 	if (!e)
 		e = cli_number(cli, "txs", 100000000, &l->total, text);
-	return e;
+	return e ? e : take_http_options(l);
 }
 
 /* --- Accounts --- */
@@ -365,7 +394,7 @@ static enum err delegate_all(struct load *l)
 /* The n-th transaction of a client: the next `ballots` proposals, round and
  * round. */
 static enum err sign_one(struct load *l, const struct secret_key *key,
-			 uint64_t nonce, uint64_t n)
+			 uint64_t client, uint64_t nonce, uint64_t n)
 {
 	struct ballot ballots[LIMIT_TX_BALLOTS];
 	struct payload payload = {.kind = PAYLOAD_VOTE};
@@ -374,10 +403,12 @@ static enum err sign_one(struct load *l, const struct secret_key *key,
 	for (uint64_t i = 0; i < l->ballots; i++) {
 		uint64_t at = (first + i) % l->proposal_count;
 
-		ballots[i] = (struct ballot){
-			.proposal = l->proposals[at],
-			.choice = CHOICE_FOR + (uint32_t)((n + i) % CHOICES)};
+		ballots[i] =
+			lab_ballot(&l->lab, l->proposals[at],
+				   CHOICE_FOR + (uint32_t)((n + i) % CHOICES));
 	}
+	if (l->http)
+		ballots[0].choice = load_http_choice(client);
 	payload.vote.ballots = ballots;
 	payload.vote.count = (uint32_t)l->ballots;
 	return bulk_add(&l->bulk, key, nonce + n, &payload, &l->text);
@@ -414,7 +445,7 @@ static enum err sign_all(struct load *l)
 		for (uint64_t n = 0; !e && n * l->clients + c < l->total; n++) {
 			struct bulk_item *item;
 
-			e = sign_one(l, key, nonce, n);
+			e = sign_one(l, key, c, nonce, n);
 			if (e)
 				break;
 			item = &l->bulk.items[l->bulk.count - 1];
@@ -458,39 +489,15 @@ static void renumber(struct load *l)
 
 /* --- Figures --- */
 
-static int by_value(const void *a, const void *b)
-{
-	uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
-
-	return (x > y) - (x < y);
-}
-
-static json_t *ms_value(uint64_t us)
-{
-	return json_real((double)us / 1000.0);
-}
-
 static json_t *latency_value(const struct bulk *b)
 {
-	uint64_t *us = mem_alloc((b->count + 1) * sizeof(*us));
-	uint32_t n = 0;
-	json_t *o = json_object();
+	struct latencies all = {.us = NULL};
 
-	for (uint32_t i = 0; i < b->count; i++) {
-		const struct bulk_item *item = &b->items[i];
-
-		if (item->state == BULK_FINAL)
-			us[n++] = item->done_us > item->due_us
-					  ? item->done_us - item->due_us
-					  : 0;
-	}
-	qsort(us, n, sizeof(*us), by_value);
-	json_put(o, "p50", ms_value(n ? us[n / 2] : 0));
-	json_put(o, "p90", ms_value(n ? us[(uint64_t)n * 90 / 100] : 0));
-	json_put(o, "p99", ms_value(n ? us[(uint64_t)n * 99 / 100] : 0));
-	json_put(o, "max", ms_value(n ? us[n - 1] : 0));
-	free(us);
-	return o;
+	for (uint32_t i = 0; i < b->count; i++)
+		if (b->items[i].state == BULK_FINAL)
+			latencies_add(&all, b->items[i].due_us,
+				      b->items[i].done_us);
+	return latencies_take(&all);
 }
 
 static double real(const json_t *o, const char *name)
@@ -598,10 +605,8 @@ static void show_figures(struct cli *cli, const json_t *o)
 	json_object_foreach (json_object_get(o, "refusals"), name, count) {
 		printf("  %s %lld", name, (long long)json_integer_value(count));
 	}
-	printf("\nlatency    p50 %.1f ms  p90 %.1f ms  p99 %.1f ms  max %.1f "
-	       "ms\n",
-	       real(ms, "p50"), real(ms, "p90"), real(ms, "p99"),
-	       real(ms, "max"));
+	putchar('\n');
+	latencies_show("latency", ms);
 	if (json_get_number(o, "nodes_lost") > 0) {
 		printf("nodes      ended %" PRIu64
 		       " times meanwhile; what they had not answered went "
@@ -617,6 +622,27 @@ static void show_figures(struct cli *cli, const json_t *o)
 		printf("limit      %.0f signatures/s on this machine, %.2f of "
 		       "it reached\n",
 		       real(o, "verify_per_s"), real(o, "limit_ratio"));
+}
+
+static enum err run_crowd(struct load *l, json_t **out)
+{
+	struct crowd_plan plan = {.cli = l->cli,
+				  .proposal = l->proposals[0],
+				  .ballots = &l->bulk,
+				  .keys = l->keys,
+				  .slow_readers = (uint32_t)l->slow_readers,
+				  .seconds = l->seconds};
+
+	return load_http_run(out, &l->lab, &plan, &l->text);
+}
+
+/* The figures are told also when something is missing. */
+static int emit_crowd(struct cli *cli, json_t *value)
+{
+	bool complete = json_get_flag(value, "complete");
+	int failed = cli_emit(cli, value, load_http_show);
+
+	return failed || complete ? failed : (int)cli_exit_of(ERR_CHECK_FAILED);
 }
 
 static enum err run_load(struct load *l, json_t **out)
@@ -635,6 +661,8 @@ static enum err run_load(struct load *l, json_t **out)
 		e = sign_all(l);
 	if (e)
 		return e;
+	if (l->http)
+		return run_crowd(l, out);
 	renumber(l);
 	l->cpu_us = network_cpu_us(l->lab.net);
 	e = send(l, &run);
@@ -663,5 +691,6 @@ int cmd_LOAD(struct cli *cli)
 	free(l.keys);
 	if (e)
 		return cli_fail_code(cli, e, l.text.text);
-	return cli_emit(cli, value, show_figures);
+	return l.http ? emit_crowd(cli, value)
+		      : cli_emit(cli, value, show_figures);
 }

@@ -26,10 +26,12 @@
 enum err replay_key(const struct replay *r, const char *name,
 		    struct secret_key **out, struct err_text *text)
 {
-	char seeded[KEY_TEXT_BYTES];
+	char seeded[KEY_TEXT_BYTES], file[KEY_NAME_BYTES];
 
-	if (r->running)
-		return keystore_open(out, r->lab.net->keys, name, NULL, text);
+	if (r->running) {
+		keystore_name_for(file, name);
+		return keystore_open(out, r->lab.net->keys, file, NULL, text);
+	}
 	snprintf(seeded, sizeof(seeded), "%s/%s", r->seed, name);
 	*out = bulk_key(seeded);
 	return ERR_OK;
@@ -214,9 +216,8 @@ enum err replay_submit(struct replay *r, const struct secret_key *key,
 enum err replay_ballot(struct replay *r, const struct secret_key *key,
 		       uint64_t nonce, const struct election_ballot *b)
 {
-	struct ballot ballot = {
-		.proposal = r->election.proposals[b->proposal].number,
-		.choice = b->choice};
+	struct ballot ballot = lab_ballot(
+		&r->lab, r->election.proposals[b->proposal].number, b->choice);
 	const struct payload payload = {.kind = PAYLOAD_VOTE,
 					.vote = {&ballot, 1}};
 
@@ -490,10 +491,11 @@ static enum err write_voters(struct replay *r, const char *path)
 		return ERR_NO_MEMORY;
 	fputs("name,stake,reputation\n" REPLAY_PROPOSER ",0,0\n", f);
 	for (uint32_t i = 0; i < account_count(r); i++) {
-		char name[REPLAY_NAME_BYTES];
+		char name[REPLAY_NAME_BYTES], file[KEY_NAME_BYTES];
 		uint64_t stake = account_of(r, i, name);
 
-		fprintf(f, "%s,%" PRIu64 ".%06" PRIu64 ",0\n", name,
+		keystore_name_for(file, name);
+		fprintf(f, "%s,%" PRIu64 ".%06" PRIu64 ",0\n", file,
 			stake / TOKEN, stake % TOKEN);
 	}
 	fclose(f);
@@ -559,12 +561,12 @@ int cmd_REPLAY(struct cli *cli)
 	bool equal = true;
 	json_t *value = NULL, *shown;
 	int code;
-	enum err e = election_read(&r.election, cli->words[0], &r.text);
+	enum err e = election_load(cli, &r.election, cli->words[0], &r.text);
 
 	if (e)
 		return cli_fail_code(cli, e, r.text.text);
 	if (titles)
-		e = election_read_titles(&r.election, titles, &r.text);
+		e = election_load_titles(cli, &r.election, titles, &r.text);
 	r.independent = cli_flag(cli, "independent");
 	if (!e && !r.independent)
 		history_voters(&r);

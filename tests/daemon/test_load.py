@@ -35,6 +35,10 @@ def test_load_as_told(context):
                    ask("tally", number)["choices"].values())
                for number in ("1", "2", "3")]
     expect("that delegates carry somebody", all(carried), True)
+    cast = ask("vote", "list", "1")[0]["account"]
+    raw = ask("tx", "show", ask("voter", "ballot", cast, "1")["tx"])["raw"]
+    expect("that a ballot names what it is about",
+           ask("proposal", "show", "1")["id"] in raw, True)
     here.cli("testnet", "down", "--dir", folder, "--remove", expect=0)
 
 
@@ -55,9 +59,27 @@ def test_load_leaves_nothing(context):
          "has the accounts it has"),
         (["--network", place], 5, "no network of testnet up"),
         (["--clients", "1", "--txs", "20000"], 3, "use more --clients"),
+        (["--tls"], 3, "go with --http"),
+        (["--http", "--network", place], 3, "does not go with --http"),
         (["--clients", "2", "--validators", "0"], 3, "1 to 128 validators"),
     ])
     told = here.cli("load", "--validators", "1", "--clients", "5", "--txs",
                     "20", expect=0, environment=environment).data
     expect("finalised", told["finalised"], 20)
     expect("what is left", os.listdir(place), [])
+
+
+def test_load_http(context):
+    """A crowd listens, reads and votes over HTTP and HTTPS beside slow
+    readers: nothing is lost, and each ballot is heard, proven and counted"""
+    for scheme, words in (("http", []), ("https", ["--tls"])):
+        told = CommandLine(context.build).cli(
+            "load", "--http", "--validators", "1", "--clients", "100",
+            "--seconds", "2", "--slow-readers", "5", *words, expect=0,
+            timeout=180, environment={"TMPDIR": context.folder}).data
+        expect("scheme", told["url"].split(":")[0], scheme)
+        expect("ballots", [told[name] for name in (
+            "finalised", "heard", "receipts", "counted")], [100] * 4)
+        expect("that all was measured", min(
+            told["latency_ms"]["p50"], told["read_ms"]["p50"], told["tallies"],
+            told["peak_rss_mb"]) > 0, True)
