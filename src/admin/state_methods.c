@@ -1,6 +1,7 @@
 /* What a client needs so as not to believe this node. */
 #include "admin/state_methods.h"
 
+#include "admin/proven/proven.h"
 #include "admin/values.h"
 #include "base/clock.h"
 #include "base/hex.h"
@@ -11,11 +12,12 @@
 #include <string.h>
 
 /* SPEC proofs 2.3. */
-#define PROOF_US	 2000u
-#define PROOF_BYTES	 (256u << 10)
-#define RETRY_MS	 200u
-#define FILE_PIECE_BYTES (128u << 10)
-#define CLOSED_ROWS	 512u
+#define PROOF_US	    2000u
+#define PROOF_BYTES	    (256u << 10)
+#define BESIDE_RECORD_BYTES 8192u /* SPEC proofs 3.1 */
+#define RETRY_MS	    200u
+#define FILE_PIECE_BYTES    (128u << 10)
+#define CLOSED_ROWS	    512u
 
 static void put_file(json_t *o, struct bytes file, uint64_t from)
 {
@@ -189,6 +191,62 @@ enum err rpc_STATE_PROOF_handler(struct rpc_call *call)
 	}
 	arena_fini(&p.arena);
 	return e;
+}
+
+/* --- Beside answers --- */
+
+struct beside {
+	struct proving proving;
+	struct proven state;
+};
+
+/* What cannot be read is left out; state.proof tells why. */
+static void prove_wanted(void *context, struct bytes key)
+{
+	struct admin_bytes record = {NULL, 0};
+	struct beside *b = context;
+	struct bytes proven = {NULL, 0};
+
+	b->state.enough = !has_room(&b->proving);
+	if (b->state.enough)
+		return;
+	if (!prove(&b->proving, &record, key))
+		proven = (struct bytes){record.data, record.size};
+	records_put(b->state.records, key, proven);
+	free(record.data);
+}
+
+static bool is_wanted(const struct rpc_call *call,
+		      const struct proven_method *m)
+{
+	const json_t *asked = json_object_get(call->params, "proof");
+
+	return asked ? json_is_true(asked) : call->conn->is_public && !m->list;
+}
+
+void call_put_proof(struct rpc_call *call, enum rpc_method_id method)
+{
+	const struct proven_method *m = proven_method(method);
+	const struct admin_server *s = call->server;
+	struct err_text why = {""};
+	struct admin_certified c;
+	struct beside b;
+	json_t *proof = json_null();
+
+	if (!m || !call->result || !is_wanted(call, m))
+		return;
+	if (!s->backend->certified(s->ctx, &c, &why)) {
+		proof = proving_init(&b.proving, call, &c);
+		b.proving.record_bytes_max = BESIDE_RECORD_BYTES;
+		b.state = (struct proven){.records = json_object(),
+					  .context = &b,
+					  .want = prove_wanted};
+		json_decref(
+			proven_answer(&b.state, m, call->params, call->result));
+		json_decref(b.state.records);
+		arena_fini(&b.proving.arena);
+	}
+	json_put(call->result, "proof", proof);
 }
 
 /* --- Closed votes --- */

@@ -6,4 +6,9 @@
 
 #define PROOF_KEYS_MAX 256u
 
+struct rpc_call;
+/* Behind a handler that has answered: add the member `proof` if it is wanted.
+ */
+void call_put_proof(struct rpc_call *call, enum rpc_method_id method);
+
 #endif

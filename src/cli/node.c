@@ -1,6 +1,8 @@
 #include "cli/cli.h"
 
 #include "base/clock.h"
+#include "cli/input.h"
+#include "cli/remote/remote.h"
 #include "cli/render.h"
 
 #include <stdio.h>
@@ -10,19 +12,61 @@
 #define FETCH_WAIT_MS 5000u
 #define PAGE	      200u /* the most rows a node gives at once */
 
+/* A command with such an option of its own has its own use for it. */
+static bool names_network(const struct cli *cli)
+{
+	for (const struct cli_option *o = cli_command(cli->command)->options;
+	     o->name; o++) {
+		if (strncmp(o->name, "genesis", strlen("genesis")) == 0)
+			return false;
+	}
+	return cli_option(cli, "genesis") || cli_option(cli, "genesis-hash");
+}
+
+static enum err check_network(struct cli *cli, struct admin_error *error)
+{
+	struct hash wanted = cli->link_genesis, found;
+	struct err_text text = {""};
+	json_t *status;
+	enum err e = names_network(cli) ? input_genesis(cli, &wanted, &text)
+					: ERR_OK;
+
+	if (e)
+		return cli_error_set(error, e, text.text);
+	e = admin_client_call(cli->client, "node.status", NULL,
+			      cli->timeout_ms + 1000, &status, error);
+	if (!e &&
+	    !(json_get_hash(json_object_get(status, "genesis_hash"), &found) &&
+	      hash_equal(&found, &wanted)))
+		e = admin_error_set(error, ERR_CHECK_FAILED,
+				    "the node is of another network");
+	json_decref(status);
+	return e;
+}
+
+static enum err open_socket(struct cli *cli, struct admin_error *error)
+{
+	struct err_text text = {""};
+	enum err e = admin_client_open(&cli->client, cli->socket, &text);
+
+	if (e)
+		return admin_error_set(error, e, text.text);
+	if (names_network(cli) || !hash_is_zero(&cli->link_genesis))
+		e = check_network(cli, error);
+	if (e)
+		admin_client_close(&cli->client);
+	return e;
+}
+
 enum err cli_ask(struct cli *cli, const char *method, json_t *params,
 		 json_t **result, struct admin_error *error)
 {
-	struct err_text text = {""};
-	enum err e;
-
+	if (cli->remote)
+		return remote_ask(cli->remote, method, params, result, error);
 	*result = NULL;
-	if (!cli->client) {
-		e = admin_client_open(&cli->client, cli->socket, &text);
-		if (e) {
-			json_decref(params);
-			return admin_error_set(error, e, text.text);
-		}
+	if (!cli->client && open_socket(cli, error)) {
+		json_decref(params);
+		return error->code;
 	}
 	return admin_client_call(cli->client, method, params,
 				 cli->timeout_ms + 1000, result, error);

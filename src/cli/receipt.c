@@ -195,7 +195,7 @@ int cmd_RECEIPT_VERIFY(struct cli *cli)
 		e = err_set(&text, ERR_USAGE,
 			    "that is an id; receipt get fetches its receipt");
 	if (!e)
-		e = input_genesis(cli, &genesis, &text);
+		e = cli_known_network(cli, &genesis, &text);
 	arena_init(&arena, INPUT_ARENA_MAX);
 	if (!e)
 		e = input_load(cli->words[0], &data, &size, &text);

@@ -10,6 +10,7 @@
 #include "cli/outlook.h"
 #include "cli/payload.h"
 #include "cli/proxies.h"
+#include "cli/remote/remote.h"
 #include "cli/render.h"
 #include "crypto/keystore.h"
 #include "governance/actions.h"
@@ -147,6 +148,13 @@ bool cli_only_key(struct cli *cli, struct public_key *out)
 
 /* --- For which network --- */
 
+enum err cli_known_network(struct cli *cli, struct hash *genesis,
+			   struct err_text *text)
+{
+	return cli->remote ? remote_network(cli->remote, genesis, text)
+			   : input_genesis(cli, genesis, text);
+}
+
 bool cli_signs_offline(struct cli *cli)
 {
 	struct admin_error error;
@@ -170,7 +178,7 @@ static int network_offline(struct cli *cli, struct hash *genesis,
 			   uint64_t *now_ms)
 {
 	struct err_text text = {""};
-	enum err e = input_genesis(cli, genesis, &text);
+	enum err e = cli_known_network(cli, genesis, &text);
 
 	*now_ms = clock_wall_ms();
 	return e ? cli_fail_code(cli, e == ERR_NOT_FOUND ? ERR_USAGE : e,
@@ -185,11 +193,14 @@ int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms)
 
 	if (cli_signs_offline(cli))
 		return network_offline(cli, genesis, now_ms);
-	failed = cli_call(cli, "node.status", NULL, &status);
+	failed = cli_call(cli, cli->remote ? "network.get" : "node.status",
+			  NULL, &status);
 	if (!failed &&
 	    !json_get_hash(json_object_get(status, "genesis_hash"), genesis))
 		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
-	*now_ms = cli_network_ms(status);
+	/* A node that is not believed does not say how long a signature holds.
+	 */
+	*now_ms = cli->remote ? clock_wall_ms() : cli_network_ms(status);
 	json_decref(status);
 	return failed;
 }
@@ -461,7 +472,8 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 	return e ? e : outcome(result, error);
 }
 
-/* Another transaction of the account may have taken the nonce meanwhile. */
+/* Another transaction of the account may have taken the nonce meanwhile. A
+ * remote node could say so to get the same payment signed twice. */
 static int submit(struct cli *cli, struct signer *s,
 		  const struct payload *payload, struct arena *arena,
 		  json_t **result)
@@ -475,7 +487,7 @@ static int submit(struct cli *cli, struct signer *s,
 
 		arena_reset(arena);
 		e = attempt(cli, s, payload, arena, result, &error);
-		if (e != ERR_REPLAY || s->nonce_given)
+		if (e != ERR_REPLAY || s->nonce_given || cli->remote)
 			break;
 		failed = ask_nonce(cli, s);
 		if (failed)
@@ -507,7 +519,8 @@ static int sign_dry(struct cli *cli, const struct signer *s,
 static bool is_agreed(const struct cli *cli)
 {
 	return !cli->progress || !cli->terminal ||
-	       network_has_node(cli->socket) || cli_confirm(cli, "send it?");
+	       (!cli->remote && network_has_node(cli->socket)) ||
+	       cli_confirm(cli, "send it?");
 }
 
 static int transact(struct cli *cli, const struct payload *payload,

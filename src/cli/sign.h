@@ -25,6 +25,9 @@ int cli_public_key(struct cli *cli, const char *word, struct public_key *out);
  * more. */
 bool cli_only_key(struct cli *cli, struct public_key *out);
 
+/* As input_genesis, or the one that is pinned for --node. Asks no node. */
+enum err cli_known_network(struct cli *cli, struct hash *genesis,
+			   struct err_text *text) MUST_USE;
 /* --dry-run and --nonce are given, and no node answers: nothing can be looked
  * up. */
 bool cli_signs_offline(struct cli *cli);

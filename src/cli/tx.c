@@ -220,7 +220,7 @@ static int decode(struct cli *cli, struct bytes raw)
 	json_t *o;
 	enum err e;
 
-	known = input_genesis(cli, &genesis, &none) == ERR_OK;
+	known = cli_known_network(cli, &genesis, &none) == ERR_OK;
 	arena_init(&arena, INPUT_ARENA_MAX);
 	e = codec_tx_decode(&tx, &arena, &genesis, raw, &text);
 	if (!e) {

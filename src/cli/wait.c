@@ -10,7 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define POLL_MS 50u
+#define POLL_MS	       50u
+#define REMOTE_POLL_MS 500u
 
 static uint32_t state_number(const char *name)
 {
@@ -200,7 +201,7 @@ int cmd_WAIT(struct cli *cli)
 		if (clock_mono_ms() >= until)
 			return e ? cli_fail(cli, &error)
 				 : cli_fail_code(cli, ERR_TIMEOUT, where);
-		clock_sleep_ms(POLL_MS);
+		clock_sleep_ms(cli->remote ? REMOTE_POLL_MS : POLL_MS);
 	}
 	o = json_object();
 	for (const char *const *m = goal_members(&goal); *m; m++)

@@ -1,0 +1,137 @@
+#include "admin/proven/compare.h"
+
+#include "admin/json.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PATH_BYTES 80
+
+static bool are_like_lists(const json_t *a, const json_t *b)
+{
+	return json_is_array(a) && json_is_array(b) &&
+	       json_array_size(a) == json_array_size(b);
+}
+
+static bool tell(struct err_text *text, const char *path, const json_t *said,
+		 const json_t *expected)
+{
+	const size_t flags = JSON_ENCODE_ANY | JSON_COMPACT | JSON_ENSURE_ASCII;
+	char *theirs = json_dumps(said, flags),
+	     *ours = json_dumps(expected, flags);
+
+	err_set(text, ERR_CHECK_FAILED,
+		"%s%sthe node says %.66s, the proof %.66s", path,
+		*path ? ": " : "", theirs ? theirs : "nothing",
+		ours ? ours : "that there is no such thing");
+	free(theirs);
+	free(ours);
+	return true;
+}
+
+static bool differs(const char *path, const json_t *said,
+		    const json_t *expected, struct err_text *text)
+{
+	char below[PATH_BYTES];
+	const json_t *part;
+	const char *name;
+	size_t i;
+
+	if (!are_like_lists(said, expected) &&
+	    !(json_is_object(said) && json_is_object(expected)))
+		return !json_equal(said, expected) &&
+		       tell(text, path, said, expected);
+	json_array_foreach (expected, i, part) {
+		snprintf(below, sizeof(below), "%.50s[%zu]", path, i);
+		if (differs(below, json_array_get(said, i), part, text))
+			return true;
+	}
+	json_object_foreach ((json_t *)(uintptr_t)expected, name, part) {
+		snprintf(below, sizeof(below), "%.50s%s%.28s", path,
+			 *path ? "." : "", name);
+		/* Another release may word an action otherwise; ours is shown.
+		 */
+		if (strcmp(name, "words") != 0 &&
+		    differs(below, json_object_get(said, name), part, text))
+			return true;
+	}
+	return false;
+}
+
+bool answer_differs(const json_t *said, const json_t *expected,
+		    struct err_text *text)
+{
+	return differs("", said, expected, text);
+}
+
+/* SPEC proofs 4.2. */
+bool answer_defies_earlier(const json_t *said, const json_t *expected,
+			   struct err_text *text)
+{
+	static const char *const LASTING[] = {
+		"proposal", "type",	   "proposer_key",   "id",
+		"title",    "description", "actions_layout", NULL};
+
+	if (strcmp(json_get_text(expected, "state"), "draft") == 0)
+		return false;
+	for (const char *const *name = LASTING; *name; name++) {
+		const json_t *part = json_object_get(expected, *name);
+
+		if (part &&
+		    differs(*name, json_object_get(said, *name), part, text))
+			return true;
+	}
+	return false;
+}
+
+static uint64_t voters_of(const json_t *answer)
+{
+	const json_t *tally = json_object_get(answer, "tally"), *choice;
+	json_t *choices = json_object_get(tally ? tally : answer, "choices");
+	const char *name;
+	uint64_t sum = 0;
+
+	json_object_foreach (choices, name, choice)
+		sum += json_get_number(choice, "voters");
+	return sum;
+}
+
+/* SPEC proofs 4.3. */
+bool answer_defies_later(const json_t *said, const json_t *expected,
+			 struct err_text *text)
+{
+	if (!expected)
+		return tell(text, "", said, NULL);
+	if (voters_of(said) <= voters_of(expected))
+		return false;
+	err_set(text, ERR_CHECK_FAILED,
+		"the node counts %llu voters, a later checkpoint only %llu",
+		(unsigned long long)voters_of(said),
+		(unsigned long long)voters_of(expected));
+	return true;
+}
+
+json_t *answer_settle(json_t *said, json_t *expected, json_t *unproven)
+{
+	const char *name;
+	json_t *part;
+	size_t i;
+
+	if (!are_like_lists(said, expected) &&
+	    !(json_is_object(said) && json_is_object(expected)))
+		return json_incref(expected);
+	json_array_foreach (expected, i, part)
+		json_array_set_new(
+			said, i,
+			answer_settle(json_array_get(said, i), part, unproven));
+	json_object_foreach (said, name, part) {
+		if (!json_object_get(expected, name))
+			json_put(unproven, name, json_true());
+	}
+	json_object_foreach (expected, name, part)
+		json_put(said, name,
+			 answer_settle(json_object_get(said, name), part,
+				       unproven));
+	return json_incref(said);
+}

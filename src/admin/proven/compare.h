@@ -1,0 +1,25 @@
+/* An answer beside what proven_answer() expects of it. */
+#ifndef BCAI_ADMIN_PROVEN_COMPARE_H
+#define BCAI_ADMIN_PROVEN_COMPARE_H
+
+#include "base/error.h"
+
+#include <jansson.h>
+#include <stdbool.h>
+
+/* Is a member missing, or other than expected? `text` names the first, with
+ * both values. Members that are not expected do not count. */
+bool answer_differs(const json_t *said, const json_t *expected,
+		    struct err_text *text);
+/* The same for what lag cannot explain, when the expectation is of a checkpoint
+ * before the answer; and when it is of one after it. */
+bool answer_defies_earlier(const json_t *said, const json_t *expected,
+			   struct err_text *text);
+bool answer_defies_later(const json_t *said, const json_t *expected,
+			 struct err_text *text);
+
+/* A new reference: the answer with all that is expected put in. The names of
+ * its other members become keys of the object `unproven`. */
+json_t *answer_settle(json_t *said, json_t *expected, json_t *unproven);
+
+#endif

@@ -1,0 +1,270 @@
+/* Members, their names, and the register. */
+#include "admin/proven/parts.h"
+
+#include <string.h>
+#include <strings.h>
+
+/* After true the caller finishes `out`. */
+static bool record_act(struct proven *s, struct register_act *out,
+		       uint64_t number)
+{
+	struct bytes record = {NULL, 0};
+
+	if (number > 0)
+		record = record_numbered(s, RECORD_REGISTER_ACT, number);
+	if (!record.data ||
+	    !record_is_read(s, !register_act_record_read(out, record)))
+		return false;
+	out->number = (uint32_t)number;
+	return true;
+}
+
+static struct registrars record_registrars(struct proven *s)
+{
+	const struct bytes record = record_single(s, RECORD_REGISTRARS);
+	struct registrars all = {0};
+	struct reader r;
+
+	reader_init(&r, record.data, record.size);
+	if (record.data && !record_is_read(s, registrars_read(&r, &all)))
+		all.count = 0;
+	return all;
+}
+
+/* That an invitation has expired is a matter of the node's time. */
+static void put_state(json_t *o, struct proven *s, const struct account_view *a,
+		      const json_t *said)
+{
+	enum member_state state = a->standing;
+
+	if (state == MEMBER_INVITED &&
+	    strcmp(json_get_text(said, "state"),
+		   member_state_name(MEMBER_EXPIRED)) == 0)
+		return;
+	if (state == MEMBER_ACTIVE &&
+	    (a->excluded || (counts_heads(s) && a->stake == 0)))
+		state = MEMBER_OUTSIDE;
+	json_put(o, "state", json_word(member_state_name(state)));
+}
+
+/* --- Acts --- */
+
+static json_t *act_value(struct proven *s, const struct register_act *a)
+{
+	const bool replaces = a->kind == REGISTER_REPLACE;
+	json_t *o = json_object();
+
+	json_put(o, "act", json_count(a->number));
+	json_put(o, "kind", json_word(register_kind_name(a->kind)));
+	json_put(o, "state", json_word(register_state_name(a->state)));
+	json_put(o, "pending", json_boolean(register_act_is_pending(a)));
+	json_put(o, "account", account_key(s, a->member));
+	json_put(o, "count", json_count(a->count));
+	json_put(o, "expires_ms", json_time(a->expires_ms));
+	json_put(o, "old_key", replaces ? json_key(&a->old_key) : json_null());
+	json_put(o, "new_key", replaces ? json_key(&a->new_key) : json_null());
+	json_put(o, "ground", json_text(a->ground, strlen(a->ground)));
+	json_put(o, "author", account_key(s, a->author));
+	json_put(o, "nonce", json_u64(a->nonce));
+	json_put(o, "created_ms", json_u64(a->created_ms));
+	json_put(o, "due_ms", json_u64(a->due_ms));
+	json_put(o, "approvals",
+		 account_keys(s, a->approvals, a->approval_count));
+	json_put(o, "failure",
+		 a->failure ? json_string(error_name(a->failure))
+			    : json_null());
+	json_put(o, "appeal",
+		 json_ordinal(a->appeal > a->own_appeal ? a->appeal
+							: a->own_appeal));
+	return o;
+}
+
+static json_t *invitation_value(struct proven *s,
+				const struct register_act *act, uint32_t place,
+				const json_t *said)
+{
+	json_t *key = act->keys ? json_key(&act->keys[place]) : NULL;
+	json_t *o = json_pack("{snsn}", "account", "state");
+	struct account_view a;
+
+	if (key ? record_account_of(s, &a, key)
+		: record_account(s, &a, act->first_account + place)) {
+		json_put(o, "account", json_key(&a.key));
+		json_object_del(o, "state");
+		put_state(o, s, &a, said);
+		key = key ? key : account_key_then(&a, 0);
+	}
+	json_put(o, "invitation", key ? key : json_null());
+	return o;
+}
+
+json_t *expect_register_act(struct proven *s, const json_t *params,
+			    const json_t *said)
+{
+	const json_t *rows = json_object_get(said, "invitations");
+	struct register_act a;
+	json_t *o, *list;
+
+	if (!record_act(s, &a, json_get_number(params, "act")))
+		return NULL;
+	o = act_value(s, &a);
+	list = json_array();
+	for (uint32_t i = 0; i < a.count && !s->enough &&
+			     (a.keys || a.first_account != NO_ACCOUNT);
+	     i++)
+		json_push(list,
+			  invitation_value(s, &a, i, json_array_get(rows, i)));
+	json_put(o, "invitations", list);
+	register_act_fini(&a);
+	return o;
+}
+
+json_t *expect_register_row(struct proven *s, const json_t *params,
+			    const json_t *said)
+{
+	struct register_act a;
+	json_t *o;
+
+	(void)params;
+	if (!record_act(s, &a, json_get_number(said, "act")))
+		return NULL;
+	o = act_value(s, &a);
+	register_act_fini(&a);
+	return o;
+}
+
+json_t *expect_registrars(struct proven *s, const json_t *params,
+			  const json_t *said)
+{
+	const struct registrars all = record_registrars(s);
+	json_t *o = json_object();
+
+	(void)params;
+	(void)said;
+	json_put(o, "members",
+		 keys_value((struct key_list){all.members, all.count}));
+	json_put(o, "threshold", json_count(all.threshold));
+	json_put(o, "acts", json_count(record_totals(s).register_acts));
+	json_put(o, "one_member_one_vote", json_boolean(counts_heads(s)));
+	return o;
+}
+
+/* --- Members --- */
+
+static json_t *member_value(struct proven *s, const struct account_view *a,
+			    const json_t *said)
+{
+	const struct member_profile *p = &a->profile;
+	struct register_act act;
+	const bool invited = record_act(s, &act, p->invited_by);
+	json_t *o = json_object();
+
+	json_put(o, "account", json_key(&a->key));
+	json_put(o, "name", account_name(s, a));
+	json_put(o, "index", json_count(a->index));
+	put_state(o, s, a, said);
+	json_put(o, "eligible", json_boolean(account_is_eligible(s, a)));
+	json_put(o, "invitation",
+		 invited ? account_key_then(a, 0) : json_null());
+	json_put(o, "invited_by",
+		 account_key(s, invited ? act.author : NO_ACCOUNT));
+	json_put(o, "invited_act", json_ordinal(p->invited_by));
+	json_put(o, "expires_ms",
+		 json_time(invited && !p->joined_ms ? act.expires_ms : 0));
+	json_put(o, "joined_ms", json_time(p->joined_ms));
+	json_put(o, "removed_act", json_ordinal(p->removed_by));
+	if (invited)
+		register_act_fini(&act);
+	return o;
+}
+
+json_t *expect_member_row(struct proven *s, const json_t *params,
+			  const json_t *said)
+{
+	struct account_view a;
+
+	(void)params;
+	return record_account_of(s, &a, json_object_get(said, "account"))
+		       ? member_value(s, &a, said)
+		       : NULL;
+}
+
+static bool fold(char out[NAME_FOLDED_BYTES], const char *name)
+{
+	return name && name_fold(out, (struct bytes){(const uint8_t *)name,
+						     strlen(name)});
+}
+
+/* SPEC members 2.4. Names of such a genesis are ASCII. */
+static bool has_namesake(struct proven *s, const struct account_view *a,
+			 const char *name, const char *asked)
+{
+	const struct genesis *g = s->whole_genesis(s->context);
+	struct account_view other;
+
+	for (uint32_t i = 0; g && i < g->account_count; i++) {
+		const char *theirs = genesis_account_name(g, i);
+
+		if (i != a->index && strcasecmp(theirs, name) == 0 &&
+		    (strcmp(name, asked) != 0 || strcmp(theirs, asked) == 0) &&
+		    record_account(s, &other, i) && !other.name.data)
+			return true;
+	}
+	return false;
+}
+
+/* Names are unique, so the account that has one is the only one. */
+static bool is_named(struct proven *s, const struct account_view *a,
+		     const char *asked)
+{
+	char ours[NAME_FOLDED_BYTES], theirs[NAME_FOLDED_BYTES];
+	json_t *name = account_name(s, a);
+	bool same = fold(ours, asked) &&
+		    fold(theirs, json_string_value(name)) &&
+		    strcmp(ours, theirs) == 0 &&
+		    (a->name.data ||
+		     !has_namesake(s, a, json_string_value(name), asked));
+
+	json_decref(name);
+	return same;
+}
+
+static bool is_registrar(struct proven *s, const struct account_view *a)
+{
+	const struct registrars all = record_registrars(s);
+
+	for (uint32_t i = 0; i < all.count; i++) {
+		if (public_key_equal(&all.members[i], &a->key))
+			return true;
+	}
+	return false;
+}
+
+json_t *expect_member(struct proven *s, const json_t *params,
+		      const json_t *said)
+{
+	const char *name = json_string_value(json_object_get(params, "name"));
+	struct account_view a;
+	struct public_key asked;
+	json_t *o, *guardians;
+
+	if (!record_account_of(
+		    s, &a, json_object_get(name ? said : params, "account")) ||
+	    (name && !is_named(s, &a, name)))
+		return NULL;
+	o = member_value(s, &a, said);
+	json_put(o, "former_key",
+		 json_boolean(json_get_key(json_object_get(params, "account"),
+					   &asked) &&
+			      !public_key_equal(&asked, &a.key)));
+	json_put(o, "registrar", json_boolean(is_registrar(s, &a)));
+	guardians = json_array();
+	for (uint32_t i = 0; i < a.profile.guardian_count; i++)
+		json_push(guardians,
+			  json_pack("{so}", "account",
+				    account_key(s, a.profile.guardians[i])));
+	json_put(o, "guardians", guardians);
+	json_put(o, "guardians_threshold",
+		 json_count(a.profile.guardian_threshold));
+	return o;
+}

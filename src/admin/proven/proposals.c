@@ -1,0 +1,285 @@
+/* Proposals, their tallies and their ballots. */
+#include "admin/proven/parts.h"
+
+#include <string.h>
+
+static struct bytes text_of(const json_t *said, const char *name)
+{
+	const char *text = json_get_text(said, name);
+
+	return (struct bytes){(const uint8_t *)text, strlen(text)};
+}
+
+static bool are_its_texts(const struct proposal *p, struct bytes title,
+			  struct bytes description)
+{
+	struct hash hash;
+
+	proposal_text_hash(&hash, title, description);
+	return hash_equal(&hash, &p->text_hash);
+}
+
+/* A long description does not travel twice (SPEC proofs 3.1). */
+static void put_texts(json_t *o, struct proven *s, const struct proposal *p,
+		      const json_t *said, bool with_description)
+{
+	struct bytes title = text_of(said, "title"),
+		     description = text_of(said, "description");
+
+	if (!s->head || !are_its_texts(p, title, description)) {
+		struct bytes record =
+			record_numbered(s, RECORD_TEXTS, p->number);
+
+		if (!record.data || !s->head ||
+		    !record_is_read(s, !texts_record_read(&title, &description,
+							  record)))
+			return;
+		s->torn = s->torn || !are_its_texts(p, title, description);
+	}
+	json_put(o, "title", json_text(title.data, title.size));
+	if (with_description)
+		json_put(o, "description",
+			 json_text(description.data, description.size));
+}
+
+static void put_actions(json_t *o, struct proven *s, const struct proposal *p)
+{
+	struct action room[LIMIT_ACTIONS];
+	struct action_list list = {NULL, 0};
+	struct bytes record = {NULL, 0};
+	struct hash hash;
+
+	if (p->action_count > 0)
+		record = record_numbered(s, RECORD_ACTIONS, p->number);
+	if (record.data &&
+	    !record_is_read(s, actions_read(&list, room, record)))
+		return;
+	actions_hash(&hash, &list);
+	s->torn = s->torn || !hash_equal(&hash, &p->actions_hash);
+	json_put(o, "actions", actions_value(&list));
+	json_put(o, "actions_layout", json_hex(record.data, record.size));
+}
+
+/* Why an execution failed is worded by the node. */
+static void put_reason(json_t *o, struct proven *s, const struct proposal *p)
+{
+	struct bytes record = {NULL, 0}, said;
+
+	if (p->state == STATE_CANCELLED)
+		record = record_numbered(s, RECORD_REASON, p->number);
+	if (record.data &&
+	    record_is_read(s, !reason_record_read(&said, record)))
+		json_put(o, "reason", json_text(said.data, said.size));
+	else if (p->state != STATE_EXECUTION_FAILED)
+		json_put(o, "reason",
+			 json_word(proposal_reason_text(p->reason)));
+}
+
+static void put_identity(json_t *o, const struct proposal *p)
+{
+	json_put(o, "proposal", json_count(p->number));
+	json_put(o, "type", json_word(proposal_type_name(p->type)));
+	json_put(o, "state", json_word(proposal_state_name(p->state)));
+}
+
+static void put_course(json_t *o, struct proven *s, const struct proposal *p)
+{
+	put_identity(o, p);
+	put_reason(o, s, p);
+	json_put(o, "voting_start_ms", json_time(p->voting_start_ms));
+	json_put(o, "voting_end_ms", json_time(p->voting_end_ms));
+	json_put(o, "ended_ms", json_time(p->ended_ms));
+	json_put(o, "snapshot_height", json_u64(p->snapshot_height));
+}
+
+static json_t *tally_of(struct proven *s, const struct proposal *p)
+{
+	const struct power_sum total =
+		proposal_was_opened(p) ? p->total : record_totals(s).eligible;
+
+	return tally_value_of(p, &total);
+}
+
+static json_t *row_of(struct proven *s, const struct proposal *p)
+{
+	json_t *o = json_object();
+	struct tally_result result;
+
+	tally_evaluate(&result, &p->tally, &p->rules, &p->total.power);
+	put_course(o, s, p);
+	json_put(o, "id", json_hash(&p->id));
+	json_put(o, "mechanism", json_word(mechanism_name(p->rules.mechanism)));
+	json_put(o, "proposer", account_key(s, p->proposer));
+	json_put(o, "submitted_ms", json_time(p->submitted_ms));
+	json_put(o, "execute_after_ms", json_time(p->execute_after_ms));
+	json_put(o, "expires_ms", json_time(p->expires_ms));
+	json_put(o, "deposit", json_u64(p->deposit));
+	json_put(o, "turnout_ppm",
+		 proposal_was_opened(p) ? json_count(tally_turnout(&result))
+					: json_null());
+	json_put(o, "action_count", json_count(p->action_count));
+	return o;
+}
+
+json_t *expect_proposal_row(struct proven *s, const json_t *params,
+			    const json_t *said)
+{
+	struct proposal p;
+	json_t *o;
+
+	(void)params;
+	if (!record_proposal(s, &p, json_get_number(said, "proposal")))
+		return NULL;
+	o = row_of(s, &p);
+	put_texts(o, s, &p, said, false);
+	return o;
+}
+
+json_t *expect_proposal(struct proven *s, const json_t *params,
+			const json_t *said)
+{
+	struct account_view proposer;
+	struct proposal p;
+	json_t *o;
+
+	if (!record_proposal(s, &p, json_get_number(params, "proposal")))
+		return NULL;
+	o = row_of(s, &p);
+	put_texts(o, s, &p, said, true);
+	put_actions(o, s, &p);
+	if (record_account(s, &proposer, p.proposer))
+		json_put(o, "proposer_key",
+			 account_key_then(&proposer, p.number));
+	json_put(o, "nonce", json_u64(p.nonce));
+	json_put(o, "ratifies", json_ordinal(p.ratifies));
+	json_put(o, "appeals", json_ordinal(p.appeals));
+	json_put(o, "vetoes",
+		 json_pack("{sbsb}", "cancelled_it",
+			   p.state == STATE_CANCELLED &&
+				   p.reason == REASON_VETOED,
+			   "overridden", p.overridden));
+	json_put(o, "tally", tally_of(s, &p));
+	return o;
+}
+
+json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
+{
+	struct proposal p;
+	json_t *o;
+
+	if (!record_proposal(s, &p, json_get_number(params, "proposal")))
+		return NULL;
+	o = tally_of(s, &p);
+	put_course(o, s, &p);
+	put_texts(o, s, &p, said, false);
+	return o;
+}
+
+/* --- Ballots --- */
+
+struct cast {
+	struct proposal proposal;
+	struct account_view voter;
+	bool is_known; /* else its vote is closed, and was not fetched */
+	struct ballot_record ballot;
+};
+
+/* SPEC proofs 5. */
+static struct bytes ballot_record(struct proven *s, struct cast *c)
+{
+	const uint32_t number = c->proposal.number;
+	struct bytes closed = {NULL, 0};
+	const json_t *records = NULL;
+	struct governance_key key;
+	struct closed_vote vote;
+
+	governance_key_ballot(&key, number, c->voter.index);
+	if (c->proposal.state != STATE_VOTING)
+		closed = record_numbered(s, RECORD_CLOSED, number);
+	if (closed.data && s->head &&
+	    record_is_read(s, !closed_record_read(&vote, closed)))
+		records = s->closed_records(s->context, number, &vote);
+	c->is_known = !closed.data || records;
+	return closed.data ? records_get(records,
+					 (struct bytes){key.data, key.size})
+			   : record_at(s, &key);
+}
+
+/* What all answers say of a ballot. `of` names its proposal, `by` its account.
+ */
+static json_t *cast_value(struct proven *s, struct cast *c, const json_t *of,
+			  const json_t *by)
+{
+	const struct ballot_record *b = &c->ballot;
+	const bool has_voter =
+		record_account_of(s, &c->voter, json_object_get(by, "account"));
+	struct bytes record;
+	struct power power;
+	json_t *o;
+
+	if (!record_proposal(s, &c->proposal,
+			     json_get_number(of, "proposal")) ||
+	    !has_voter)
+		return NULL;
+	record = ballot_record(s, c);
+	if (!c->is_known)
+		return json_object();
+	if (!record.data ||
+	    !record_is_read(s, !ballot_record_read(&c->ballot, record)))
+		return NULL;
+	power = (struct power){b->tokens, power_quadratic(b->tokens),
+			       b->reputation};
+	o = json_object();
+	json_put(o, "proposal", json_count(c->proposal.number));
+	json_put(o, "choice", json_word(choice_name(b->choice)));
+	json_put(o, "weight",
+		 json_u128(tally_weight(&c->proposal.rules,
+					&c->proposal.total.power, &power)));
+	json_put(o, "height", json_u64(b->height));
+	json_put(o, "nonce", json_u64(b->nonce));
+	json_put(o, "changes", json_count(b->changes));
+	json_put(o, "reason", json_text(b->reason.data, b->reason.size));
+	return o;
+}
+
+json_t *expect_ballot(struct proven *s, const json_t *params,
+		      const json_t *said)
+{
+	struct cast c;
+	json_t *o = cast_value(s, &c, params, params);
+
+	(void)said;
+	if (o && c.is_known) {
+		json_put(o, "account", json_key(&c.voter.key));
+		json_put(o, "stake", json_u64(c.ballot.tokens));
+	}
+	return o;
+}
+
+json_t *expect_vote_row(struct proven *s, const json_t *params,
+			const json_t *said)
+{
+	struct cast c;
+	json_t *o = cast_value(s, &c, params, said);
+
+	if (o && c.is_known) {
+		json_put(o, "account", json_key(&c.voter.key));
+		json_put(o, "stake", json_u64(c.ballot.tokens));
+		json_put(o, "reputation", json_u64(c.ballot.reputation));
+		json_put(o, "position", json_count(c.ballot.position));
+	}
+	return o;
+}
+
+json_t *expect_cast_row(struct proven *s, const json_t *params,
+			const json_t *said)
+{
+	struct cast c;
+	json_t *o = cast_value(s, &c, said, params);
+
+	if (o) {
+		put_identity(o, &c.proposal);
+		put_texts(o, s, &c.proposal, said, false);
+	}
+	return o;
+}

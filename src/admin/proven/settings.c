@@ -1,0 +1,169 @@
+/* The network as a whole: its version, parameters, totals and council. */
+#include "admin/proven/parts.h"
+
+/* The version rises at a height, without any record changing. So the state
+ * proves the least that it can be, which is what signing depends on. */
+json_t *expect_network(struct proven *s, const json_t *params,
+		       const json_t *said)
+{
+	const struct bytes record = record_single(s, RECORD_SETTINGS);
+	const uint32_t least =
+		record.data ? settings_record_protocol(record, s->height + 1)
+			    : 0;
+	const uint64_t protocol = json_get_number(said, "protocol");
+	json_t *o = json_object();
+
+	(void)params;
+	json_put(o, "protocol",
+		 json_count(protocol > least && protocol <= UINT32_MAX
+				    ? protocol
+				    : least));
+	if (s->head) {
+		json_put(o, "genesis_hash", json_hash(&s->genesis_hash));
+		json_put(o, "chain_id", json_string(s->head->chain_id));
+	}
+	return o;
+}
+
+json_t *expect_param(struct proven *s, const json_t *params, const json_t *said)
+{
+	const char *name = json_get_text(said, "name");
+	struct governance_param_info info;
+	struct param_change change = {0};
+	struct governance_params now;
+	struct settings settings;
+	size_t index, ours;
+	json_t *o = json_object();
+
+	(void)params;
+	if (!record_params(s, &now, &settings))
+		return o;
+	index = genesis_param_find(name);
+	if (index == GENESIS_PARAM_COUNT) /* A later release may have it. */
+		return o;
+	genesis_param_info(&info, index);
+	ours = governance_param_find(name);
+	if (ours < PARAM_COUNT)
+		change = settings.change[ours];
+	json_put(o, "name", json_string(info.name));
+	json_put(o, "value",
+		 json_u64(ours < PARAM_COUNT
+				  ? now.value[ours]
+				  : genesis_param_get(s->head, index)));
+	json_put(o, "pending",
+		 change.pending ? json_u64(change.next) : json_null());
+	json_put(o, "changed_ms", json_time(change.changed_ms));
+	return o;
+}
+
+json_t *expect_stats(struct proven *s, const json_t *params, const json_t *said)
+{
+	const struct totals t = record_totals(s);
+	json_t *o = json_object();
+
+	(void)params;
+	(void)said;
+	json_put(o, "epoch", json_count(t.epoch));
+	json_put(o, "accounts", json_count(t.accounts));
+	json_put(o, "voters", json_count(t.eligible.voters));
+	json_put(o, "stake", json_u64(t.eligible.power.tokens));
+	json_put(o, "quadratic", json_u64(t.eligible.power.quadratic));
+	json_put(o, "reputation", json_u64(t.eligible.power.reputation));
+	json_put(o, "treasury", json_u64(t.treasury));
+	json_put(o, "proposals", json_count(t.proposals));
+	return o;
+}
+
+/* --- The council --- */
+
+json_t *expect_council(struct proven *s, const json_t *params,
+		       const json_t *said)
+{
+	const struct bytes record = record_single(s, RECORD_SETTINGS);
+	const struct totals t = record_totals(s);
+	struct settings settings = {0};
+	const struct council *c = &settings.council;
+	json_t *o;
+
+	(void)params;
+	(void)said;
+	if (!record.data ||
+	    !record_is_read(s, settings_record_read(&settings, record)))
+		return NULL;
+	o = json_object();
+	json_put(o, "members",
+		 keys_value((struct key_list){c->members, c->count}));
+	json_put(o, "threshold", json_count(c->threshold));
+	json_put(o, "threshold_delayed", json_count(c->threshold_delayed));
+	json_put(o, "acts", json_count(t.council_acts));
+	return o;
+}
+
+static json_t *read_account(struct proven *s, struct reader *r)
+{
+	return account_key(s, (uint32_t)read_varint_max(r, UINT32_MAX));
+}
+
+static json_t *read_actions(struct reader *r)
+{
+	struct action room[LIMIT_ACTIONS];
+	struct action_list list;
+
+	if (actions_read(&list, room, read_blob(r, ACTIONS_BYTES_MAX)))
+		return actions_value(&list);
+	r->bad = true;
+	return json_null();
+}
+
+/* SPEC governance 15, record `Q`. */
+static json_t *act_of(struct proven *s, uint64_t number, bool with_actions)
+{
+	const struct bytes record = record_numbered(s, RECORD_ACT, number);
+	json_t *o, *approvals;
+	struct bytes title;
+	struct reader r;
+	int failure;
+
+	if (!record.data)
+		return NULL;
+	reader_init(&r, record.data, record.size);
+	o = json_object();
+	json_put(o, "act", json_count(number));
+	json_put(o, "state", json_word(act_state_name(read_u8(&r))));
+	json_put(o, "author", read_account(s, &r));
+	json_put(o, "nonce", json_u64(read_varint(&r)));
+	json_put(o, "created_ms", json_time(read_varint(&r)));
+	json_put(o, "due_ms", json_time(read_varint(&r)));
+	failure = (int)read_varint_max(&r, INT16_MAX);
+	json_put(o, "failure",
+		 failure ? json_string(error_name(error_from_number(failure)))
+			 : json_null());
+	json_put(o, "ratification",
+		 json_ordinal((uint32_t)read_varint_max(&r, UINT32_MAX)));
+	approvals = json_array();
+	for (uint8_t left = read_u8(&r); left > 0; left--)
+		json_push(approvals, read_account(s, &r));
+	json_put(o, "approvals", approvals);
+	title = read_blob(&r, LIMIT_TITLE_BYTES);
+	json_put(o, "title", json_text(title.data, title.size));
+	if (with_actions) {
+		json_put(o, "actions", read_actions(&r));
+		json_put(o, "revert", read_actions(&r));
+	}
+	record_is_read(s, !r.bad);
+	return o;
+}
+
+json_t *expect_council_act(struct proven *s, const json_t *params,
+			   const json_t *said)
+{
+	(void)said;
+	return act_of(s, json_get_number(params, "act"), true);
+}
+
+json_t *expect_council_row(struct proven *s, const json_t *params,
+			   const json_t *said)
+{
+	(void)params;
+	return act_of(s, json_get_number(said, "act"), false);
+}

@@ -1,0 +1,347 @@
+/* Answers about what happened, checked by receipts and certificates. */
+#include "cli/remote/parts.h"
+
+#include "base/clock.h"
+#include "base/hex.h"
+#include "cli/epochs.h"
+#include "cli/input.h"
+#include "ledger/receipt.h"
+#include "proto/codec_tx.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define AGAIN_MS 200u
+
+/* --- Transactions --- */
+
+struct final {
+	struct arena arena;
+	struct hash id;
+	struct receipt receipt;
+	struct receipt_facts facts;
+};
+
+static struct final *final_new(const json_t *id)
+{
+	struct final *f = mem_alloc(sizeof(*f));
+
+	arena_init(&f->arena, INPUT_ARENA_MAX);
+	json_get_hash(id, &f->id);
+	return f;
+}
+
+static void final_free(struct final *f)
+{
+	arena_fini(&f->arena);
+	free(f);
+}
+
+static enum err verify_receipt(struct remote *r, struct final *f,
+			       const json_t *answer)
+{
+	struct err_text text = {"it is missing"};
+	struct epoch_proofs epochs;
+	struct bytes raw;
+	enum err e;
+
+	arena_reset(&f->arena);
+	raw = proof_bytes(&f->arena, answer, "receipt");
+	if (!raw.data || receipt_read(&f->receipt, &f->arena, raw, &text))
+		return remote_refute(r, "the receipt: %s", text.text);
+	e = trust_epoch(r, receipt_epoch(&f->receipt));
+	if (e)
+		return e;
+	if (epochs_read(&epochs, r->trust.epochs, &text) ||
+	    receipt_verify(&f->facts, &f->receipt, &epochs, &r->trust.hash,
+			   &text))
+		e = remote_refute(r, "the receipt: %s", text.text);
+	else if (!hash_equal(&f->facts.tx, &f->id))
+		e = remote_refute(r, "the receipt is of another transaction");
+	else if (f->facts.has_outcome &&
+		 f->facts.checkpoint_height > r->trust.height)
+		r->trust.height = f->facts.checkpoint_height;
+	epochs_free(&epochs);
+	return e;
+}
+
+/* The result is proven by the next checkpoint, and another node behind the same
+ * address may not have the block yet. */
+static enum err await_receipt(struct remote *r, struct final *f)
+{
+	json_t *params = json_pack("{so}", "tx", json_hash(&f->id)), *answer;
+	char what[160];
+	enum err e;
+
+	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
+	do {
+		e = remote_call(r, "receipt.get", params, &answer);
+		if (!e)
+			e = verify_receipt(r, f, answer);
+		if (!e && !f->facts.has_outcome)
+			e = admin_error_set(&r->error, ERR_NOT_READY,
+					    "it is final, but no checkpoint "
+					    "has its result");
+		json_decref(answer);
+	} while ((e == ERR_NOT_READY || e == ERR_NOT_FOUND ||
+		  e == ERR_UNREACHABLE) &&
+		 remote_pause(r, AGAIN_MS));
+	snprintf(what, sizeof(what),
+		 "receipt of %.64s, which it calls final; look before you "
+		 "repeat it",
+		 json_get_text(params, "tx"));
+	json_decref(params);
+	if (e == ERR_UNREACHABLE)
+		r->error.code = ERR_TIMEOUT; /* It was sent, after all. */
+	return e ? remote_lacks(r, what) : ERR_OK;
+}
+
+/* The number that a submission got is that of a proposal with its signer and
+ * nonce. */
+static enum err check_number(struct remote *r, const struct tx *tx,
+			     uint64_t number)
+{
+	json_t *params = cli_params_number("proposal", number), *proposal;
+	struct public_key key;
+	enum err e = state_ask(r, RPC_PROPOSAL_GET, params, &proposal);
+
+	if (e)
+		e = remote_lacks(r, "proposal of the number that it names");
+	else if (!json_get_key(json_object_get(proposal, "proposer_key"),
+			       &key) ||
+		 !public_key_equal(&key, &tx->account) ||
+		 json_get_number(proposal, "nonce") != tx->nonce)
+		e = remote_refute(r,
+				  "proposal %llu is not the one that the "
+				  "transaction made",
+				  (unsigned long long)number);
+	json_decref(params);
+	json_decref(proposal);
+	return e;
+}
+
+static enum err check_final(struct remote *r, const char *method,
+			    struct final *f, json_t **answer)
+{
+	json_t *number = json_object_get(*answer, "proposal"), *expected;
+	struct tx tx;
+	bool proposes;
+	enum err e = await_receipt(r, f);
+
+	if (e)
+		return e;
+	proposes = f->facts.code == ERR_OK &&
+		   !codec_tx_decode(&tx, &f->arena, &r->trust.hash,
+				    f->receipt.tx, NULL) &&
+		   tx.payload.kind == PAYLOAD_SUBMIT;
+	e = proposes
+		    ? check_number(r, &tx, json_get_number(*answer, "proposal"))
+		    : ERR_OK;
+	if (e)
+		return e;
+	/* What was read on the way here is not what is shown. */
+	json_object_del(r->unproven, "proposal.get");
+	json_object_del(r->unproven, "voter.get");
+	json_object_del(r->unproven, "network.get");
+	expected = json_object();
+	json_put(expected, "tx", json_hash(&f->id));
+	json_put(expected, "height", json_u64(f->facts.height));
+	json_put(expected, "index", json_count(f->receipt.in_results.index));
+	json_put(expected, "result", json_outcome((uint32_t)f->facts.code));
+	if (proposes || json_is_null(number))
+		json_object_set(expected, "proposal", number);
+	if (strcmp(method, "tx.get") == 0)
+		json_put(expected, "raw",
+			 json_hex(f->receipt.tx.data, f->receipt.tx.size));
+	r->has_receipt = true;
+	return remote_expect(r, method, answer, expected);
+}
+
+/* Only the id: anything more would look like a result. */
+static void take_accepted(struct remote *r, const struct hash *id,
+			  json_t **answer)
+{
+	json_object_clear(*answer);
+	json_put(*answer, "tx", json_hash(id));
+	remote_unproven(r, "tx.submit", "that it was accepted");
+}
+
+enum err history_submitted(struct remote *r, const json_t *params,
+			   json_t **answer)
+{
+	struct final *f = final_new(NULL);
+	struct err_text text = {""};
+	struct tx tx;
+	enum err e =
+		codec_tx_decode(&tx, &f->arena, &r->trust.hash,
+				proof_bytes(&f->arena, params, "tx"), &text);
+
+	if (e) {
+		e = remote_refute(r, "the node took what is no transaction: %s",
+				  text.text);
+	} else if (strcmp(json_get_text(params, "wait"), "accepted") == 0) {
+		take_accepted(r, &tx.id, answer);
+	} else {
+		f->id = tx.id;
+		e = check_final(r, "tx.submit", f, answer);
+	}
+	final_free(f);
+	return e;
+}
+
+enum err history_tx(struct remote *r, const json_t *params, json_t **answer)
+{
+	struct final *f = final_new(json_object_get(params, "tx"));
+	enum err e = check_final(r, "tx.get", f, answer);
+
+	final_free(f);
+	return e;
+}
+
+enum err history_receipt(struct remote *r, const json_t *params,
+			 json_t **answer)
+{
+	struct final *f = final_new(json_object_get(params, "tx"));
+	enum err e = verify_receipt(r, f, *answer);
+
+	r->has_receipt = !e;
+	if (!e)
+		e = remote_expect(
+			r, "receipt.get", answer,
+			json_pack("{sosO}", "tx", json_hash(&f->id), "receipt",
+				  json_object_get(*answer, "receipt")));
+	final_free(f);
+	return e;
+}
+
+/* --- Validators and checkpoints --- */
+
+static json_t *validator_value(const struct electorate *e, uint32_t index)
+{
+	return json_pack("{soso}", "node_id", json_key(&e->voters[index].key),
+			 "weight", json_u64(e->voters[index].weight));
+}
+
+static json_t *epoch_value(const struct trust *t, const json_t *params)
+{
+	json_t *list = json_array(), *o;
+
+	for (uint32_t i = 0; i < t->voters.count; i++)
+		json_push(list, validator_value(&t->voters, i));
+	o = json_pack("{soso}", "epoch", json_u64(t->voters.epoch),
+		      "validators", list);
+	if (t->voters.epoch > 0 && json_get_flag(params, "proofs"))
+		json_object_set(o, "proof",
+				json_array_get(t->epochs, t->voters.epoch - 1));
+	return o;
+}
+
+/* The oldest first, since proofs lead forwards. One that is to come has none.
+ */
+enum err history_epochs(struct remote *r, const json_t *params, json_t **answer)
+{
+	const json_t *rows = json_object_get(*answer, "epochs");
+	json_t *expected = json_array();
+
+	for (size_t i = json_array_size(rows); i-- > 0;) {
+		const json_t *row = json_array_get(rows, i);
+		bool has_begun = json_get_number(row, "first_height") > 0;
+
+		if (has_begun &&
+		    trust_epoch(r, (uint32_t)json_get_number(row, "epoch"))) {
+			json_decref(expected);
+			return r->error.code;
+		}
+		json_array_insert_new(expected, 0,
+				      has_begun ? epoch_value(&r->trust, params)
+						: json_object());
+	}
+	remote_unproven(r, "validator.history", "that no row is missing");
+	return remote_expect(r, "validator.history", answer,
+			     json_pack("{so}", "epochs", expected));
+}
+
+/* Those rows that are validators', in their order; and what they must say. */
+static json_t *take_signers(struct checkpoint_certificate *c,
+			    struct signature signatures[VOTERS_MAX],
+			    const struct electorate *e, const json_t *rows)
+{
+	json_t *list = json_array();
+	uint64_t weight = 0, total = 0;
+
+	c->signatures = signatures;
+	for (uint32_t i = 0; i < e->count; i++) {
+		const json_t *row = json_array_get(rows, c->count);
+		const char *hex = json_get_text(row, "signature");
+		struct public_key key;
+
+		total += e->voters[i].weight;
+		if (!json_get_key(json_object_get(row, "node_id"), &key) ||
+		    !public_key_equal(&key, &e->voters[i].key) ||
+		    !hex_decode(signatures[c->count].b, SIGNATURE_BYTES, hex,
+				strlen(hex)))
+			continue;
+		voter_set_add(&c->voters, i);
+		weight += e->voters[i].weight;
+		json_push(list, validator_value(e, i));
+		json_put(json_array_get(list, c->count++), "signature",
+			 json_string(hex));
+	}
+	return json_pack("{sos{soso}sb}", "signatures", list, "weight",
+			 "signed", json_u64(weight), "total", json_u64(total),
+			 "certified", true);
+}
+
+static void take_checkpoint(struct checkpoint *c, const json_t *o)
+{
+	c->epoch = (uint32_t)json_get_number(o, "epoch");
+	c->height = json_get_number(o, "height");
+	c->previous = json_get_number(o, "previous");
+	c->time_ms = json_get_number(o, "time_ms");
+	json_get_hash(json_object_get(o, "block_hash"), &c->block);
+	json_get_hash(json_object_get(o, "state_root"), &c->state_root);
+	json_get_hash(json_object_get(o, "outcome_root"), &c->outcome_root);
+}
+
+static void put_checkpoint(json_t *o, const struct checkpoint *c)
+{
+	json_put(o, "epoch", json_u64(c->epoch));
+	json_put(o, "height", json_u64(c->height));
+	json_put(o, "previous", json_u64(c->previous));
+	json_put(o, "time_ms", json_u64(c->time_ms));
+	json_put(o, "block_hash", json_hash(&c->block));
+	json_put(o, "state_root", json_hash(&c->state_root));
+	json_put(o, "outcome_root", json_hash(&c->outcome_root));
+}
+
+enum err history_checkpoint(struct remote *r, const json_t *params,
+			    json_t **answer)
+{
+	const uint64_t asked = json_get_number(params, "height");
+	struct checkpoint_certificate c = {.count = 0};
+	struct signature signatures[VOTERS_MAX];
+	struct hash root;
+	json_t *expected;
+
+	take_checkpoint(&c.checkpoint, *answer);
+	if (c.checkpoint.height == 0 ||
+	    (asked > 0 && c.checkpoint.height != asked))
+		return remote_refute(r,
+				     "checkpoint.get: it is of another height");
+	if (trust_epoch(r, c.checkpoint.epoch))
+		return r->error.code;
+	expected = take_signers(&c, signatures, &r->trust.voters,
+				json_object_get(*answer, "signatures"));
+	r->trust.certified =
+		(struct hash){{0}}; /* These signatures are shown. */
+	if (trust_root(r, &root, &c)) {
+		json_decref(expected);
+		return r->error.code;
+	}
+	put_checkpoint(expected, &c.checkpoint);
+	json_put(expected, "digest", json_hash(&r->trust.certified));
+	r->has_state = true;
+	r->state_height = c.checkpoint.height;
+	r->state_ms = c.checkpoint.time_ms;
+	return remote_expect(r, "checkpoint.get", answer, expected);
+}

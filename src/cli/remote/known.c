@@ -1,0 +1,136 @@
+/* known/nodes.json in the data directory:
+ *
+ *	{"networks": {ADDRESS: GENESIS HASH}, "heights": {GENESIS HASH: HEIGHT}}
+ */
+#include "cli/remote/parts.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define FOLDER		"known"
+#define NODES		FOLDER "/nodes.json"
+#define NODES_BYTES_MAX (1u << 20)
+
+static enum err load(const struct remote *r, json_t **out,
+		     struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	uint8_t *data;
+	size_t size;
+	enum err e = file_path(path, r->cli->data_dir, NODES);
+
+	*out = NULL;
+	if (!e)
+		e = file_read(&data, &size, path, NODES_BYTES_MAX, text);
+	if (e)
+		return e;
+	*out = json_loadb((const char *)data, size, 0, NULL);
+	free(data);
+	if (json_is_object(json_object_get(*out, "networks")) &&
+	    json_is_object(json_object_get(*out, "heights")))
+		return ERR_OK;
+	return err_set(text, ERR_CONFIG,
+		       "%.150s is damaged: remove it, and name the network "
+		       "with --genesis-hash",
+		       path);
+}
+
+enum err known_network(const struct remote *r, struct hash *out,
+		       struct err_text *text)
+{
+	json_t *file;
+	enum err e = load(r, &file, text);
+	const json_t *pin = json_object_get(json_object_get(file, "networks"),
+					    transport_url(r->transport));
+
+	if (!e && !pin)
+		e = ERR_NOT_FOUND;
+	if (!e && !json_get_hash(pin, out))
+		e = err_set(text, ERR_CONFIG,
+			    NODES
+			    " has something else than a hash for this node");
+	json_decref(file);
+	return e;
+}
+
+uint64_t known_height(const struct remote *r)
+{
+	char hash[HASH_HEX_BYTES];
+	uint64_t height = 0;
+	json_t *file;
+
+	hash_hex(hash, &r->trust.hash);
+	if (!load(r, &file, NULL))
+		height =
+			json_get_number(json_object_get(file, "heights"), hash);
+	json_decref(file);
+	return height;
+}
+
+static enum err save(const struct remote *r, json_t *file,
+		     struct err_text *text)
+{
+	json_t *heights = json_object_get(file, "heights");
+	char path[FILE_PATH_BYTES], hash[HASH_HEX_BYTES], *data;
+	enum err e = file_path(path, r->cli->data_dir, NODES);
+
+	hash_hex(hash, &r->trust.hash);
+	json_object_set_new(json_object_get(file, "networks"),
+			    transport_url(r->transport), json_string(hash));
+	if (json_get_number(heights, hash) < r->trust.height)
+		json_put(heights, hash, json_u64(r->trust.height));
+	data = json_dumps(file, JSON_INDENT(2));
+	if (!e)
+		e = data ? file_replace(path, data, strlen(data), 0600, text)
+			 : ERR_NO_MEMORY;
+	free(data);
+	return e;
+}
+
+/* Commands may run side by side. */
+static enum err update(const struct remote *r, const char *folder,
+		       struct err_text *text)
+{
+	const int lock = open(folder, O_RDONLY | O_CLOEXEC);
+	json_t *file;
+	enum err e;
+
+	if (lock >= 0)
+		flock(lock, LOCK_EX);
+	e = load(r, &file, text);
+	if (e == ERR_NOT_FOUND)
+		file = json_pack("{s{}s{}}", "networks", "heights");
+	if (!e || e == ERR_NOT_FOUND)
+		e = save(r, file, text);
+	json_decref(file);
+	if (lock >= 0)
+		close(lock);
+	return e;
+}
+
+bool known_keep(const struct remote *r)
+{
+	struct err_text text = {""};
+	char folder[FILE_PATH_BYTES];
+
+	mkdir(r->cli->data_dir, 0700); /* The next step tells a failure. */
+	if (!file_make_folder(folder, r->cli->data_dir, FOLDER, &text) &&
+	    !update(r, folder, &text))
+		return true;
+	cli_note(r->cli, "the network is not remembered for the next time: %s",
+		 text.text);
+	return false;
+}
+
+enum err known_genesis_path(const struct remote *r, char out[FILE_PATH_BYTES])
+{
+	char hash[HASH_HEX_BYTES], name[HASH_HEX_BYTES + 16];
+
+	hash_hex(hash, &r->trust.hash);
+	snprintf(name, sizeof(name), FOLDER "/%s.json", hash);
+	return file_path(out, r->cli->data_dir, name);
+}

@@ -1,0 +1,377 @@
+#include "cli/remote/parts.h"
+
+#include "admin/proven/compare.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "cli/render.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* So that the node's own time-out is heard. */
+#define GRACE_MS 1000u
+#define STALE_MS 60000u
+
+/* --- For the other files --- */
+
+bool remote_pause(const struct remote *r, uint64_t ms)
+{
+	if (clock_mono_ms() + ms > r->until_ms)
+		return false;
+	clock_sleep_ms(ms);
+	return true;
+}
+
+enum err remote_call(struct remote *r, const char *method, const json_t *params,
+		     json_t **result)
+{
+	enum err e;
+
+	do
+		e = transport_call(r->transport, method, params,
+				   r->cli->timeout_ms + GRACE_MS, result,
+				   &r->error);
+	while (e && r->error.retry_after_ms > 0 &&
+	       remote_pause(r, r->error.retry_after_ms));
+	return e;
+}
+
+enum err remote_refute(struct remote *r, const char *format, ...)
+{
+	char text[2 * ERR_TEXT_BYTES];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	admin_error_set(&r->error, ERR_CHECK_FAILED, text);
+	snprintf(
+		r->error.hint, sizeof(r->error.hint),
+		"do not rely on this node: ask another, and tell its operator");
+	r->caught = true;
+	return ERR_CHECK_FAILED;
+}
+
+enum err remote_lacks(struct remote *r, const char *what)
+{
+	if (r->caught || r->error.code == ERR_UNREACHABLE)
+		return r->error.code;
+	remote_refute(r, "the node gives no %s (%s)", what, r->error.message);
+	snprintf(r->error.hint, sizeof(r->error.hint),
+		 "it may only be behind: ask another node, or wait longer with "
+		 "--timeout");
+	return ERR_CHECK_FAILED;
+}
+
+void remote_unproven(struct remote *r, const char *method, const char *part)
+{
+	if (!json_object_get(r->unproven, method))
+		json_put(r->unproven, method, json_object());
+	if (part)
+		json_put(json_object_get(r->unproven, method), part,
+			 json_true());
+}
+
+void remote_settle(struct remote *r, const char *method, json_t **answer,
+		   json_t *expected)
+{
+	json_t *unproven = json_object(), *said = *answer, *unused;
+	const char *name;
+
+	*answer = answer_settle(said, expected, unproven);
+	json_object_del(unproven, "cursor");
+	json_object_foreach (unproven, name, unused)
+		remote_unproven(r, method, name);
+	json_decref(unproven);
+	json_decref(expected);
+	json_decref(said);
+}
+
+enum err remote_expect(struct remote *r, const char *method, json_t **answer,
+		       json_t *expected)
+{
+	struct err_text text = {""};
+
+	if (answer_differs(*answer, expected, &text)) {
+		json_decref(expected);
+		return remote_refute(r, "%s: %s", method, text.text);
+	}
+	remote_settle(r, method, answer, expected);
+	return ERR_OK;
+}
+
+/* --- Questions --- */
+
+static enum err needs_socket(struct admin_error *error, const char *what)
+{
+	admin_error_set(error, ERR_RPC_FORBIDDEN, NULL);
+	snprintf(error->message, sizeof(error->message),
+		 "%s needs the node's socket", what);
+	snprintf(error->hint, sizeof(error->hint),
+		 "run it on the node's machine, without --node and "
+		 "BCAI_GOV_NODE");
+	return ERR_RPC_FORBIDDEN;
+}
+
+/* Some commands sign for the network that the status names. */
+static enum err check_status(struct remote *r, const json_t *params,
+			     json_t **answer)
+{
+	struct hash said;
+
+	(void)params;
+	remote_unproven(r, "node.status", NULL);
+	if (json_get_hash(json_object_get(*answer, "genesis_hash"), &said) &&
+	    hash_equal(&said, &r->trust.hash))
+		return ERR_OK;
+	return remote_refute(r,
+			     "node.status: genesis_hash is of another network");
+}
+
+/* A stream that breaks before its first event goes on at `from_height`. */
+static enum err subscribe(struct remote *r, json_t *params, json_t **result)
+{
+	enum err e = ERR_OK;
+
+	if (!json_object_get(params, "from_height")) {
+		json_t *status;
+
+		e = remote_call(r, "node.status", NULL, &status);
+		json_put(params, "from_height",
+			 json_u64(json_get_number(status, "height") + 1));
+		json_decref(status);
+	}
+	admin_client_close(&r->cli->client);
+	if (!e)
+		e = transport_subscribe(r->transport, &r->cli->client, params,
+					r->cli->timeout_ms + GRACE_MS,
+					&r->error);
+	if (e)
+		return e;
+	cli_note(r->cli, "not proven: events are the node's word");
+	*result = json_incref(params);
+	return ERR_OK;
+}
+
+static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
+		    json_t **result)
+{
+	static remote_check *const CHECKS[RPC_METHOD_COUNT] = {
+		[RPC_NODE_STATUS] = check_status,
+		[RPC_TX_SUBMIT] = history_submitted,
+		[RPC_TX_GET] = history_tx,
+		[RPC_RECEIPT_GET] = history_receipt,
+		[RPC_CHECKPOINT_GET] = history_checkpoint,
+		[RPC_VALIDATOR_HISTORY] = history_epochs,
+	};
+	const char *method = rpc_method(id)->name;
+	enum err e;
+
+	if (id == RPC_EVENTS_SUBSCRIBE)
+		return subscribe(r, params, result);
+	if (proven_method(id))
+		return state_ask(r, id, params, result);
+	e = remote_call(r, method, params, result);
+	if (!e && CHECKS[id])
+		return CHECKS[id](r, params, result);
+	if (e == ERR_RPC_FORBIDDEN)
+		return needs_socket(&r->error, method);
+	if (e != ERR_UNREACHABLE)
+		remote_unproven(r, method,
+				e && CHECKS[id] ? "its refusal" : NULL);
+	return e;
+}
+
+enum err remote_ask(struct remote *r, const char *method, json_t *params,
+		    json_t **result, struct admin_error *error)
+{
+	enum err e;
+
+	*result = NULL;
+	if (!params)
+		params = json_object();
+	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
+	e = r->caught ? ERR_CHECK_FAILED : trust_begin(r);
+	if (!e)
+		e = ask(r, rpc_method_find(method, strlen(method)), params,
+			result);
+	json_decref(params);
+	if (e) {
+		json_decref(*result);
+		*result = NULL;
+		*error = r->error;
+	}
+	return e;
+}
+
+/* --- What was proven --- */
+
+/* SPEC proofs 4.5. */
+static void tell_checkpoint(const struct remote *r)
+{
+	const uint64_t now = clock_wall_ms();
+	const uint64_t age = now > r->state_ms ? now - r->state_ms : 0;
+
+	cli_note(r->cli, "proven as of %s%s, %s old%s%s",
+		 r->state_height ? "checkpoint " : "the genesis",
+		 r->state_height ? show_count(r->state_height) : "",
+		 show_duration(age),
+		 age > STALE_MS
+			 ? "; that nothing happened since is the node's word"
+			 : "",
+		 r->replaced ? "; it has other values than the node's live "
+			       "answer, and they are shown"
+			     : "");
+}
+
+static void tell_unproven(const struct remote *r)
+{
+	const char *method, *name, *before = "bcai-gov: not proven: ";
+	json_t *parts, *unused;
+
+	json_object_foreach (r->unproven, method, parts) {
+		const char *joint = " (";
+
+		fprintf(stderr, "%s%s", before, method);
+		json_object_foreach (parts, name, unused) {
+			fprintf(stderr, "%s%.*s", joint,
+				(int)strcspn(name, "\n"), name);
+			joint = ", ";
+		}
+		if (json_object_size(parts) > 0)
+			fputc(')', stderr);
+		before = "; ";
+	}
+	if (json_object_size(r->unproven) > 0)
+		fputc('\n', stderr);
+}
+
+/* A command may have gone on without an answer that did not hold. */
+static int report(const struct remote *r, int code)
+{
+	fflush(stdout);
+	if (r->caught) {
+		if (code == CLI_EXIT_OK)
+			cli_note(r->cli, "%s", r->error.message);
+		return CLI_EXIT_CHECK_FAILED;
+	}
+	if (r->has_receipt)
+		cli_note(r->cli, "the transaction is proven by its receipt");
+	else if (r->has_state)
+		tell_checkpoint(r);
+	tell_unproven(r);
+	return code;
+}
+
+/* --- Start and end --- */
+
+static enum err open_remote(struct cli *cli, const char *address,
+			    struct err_text *text)
+{
+	const char *ca_file = cli_option(cli, "ca-file");
+	struct transport *transport;
+	enum err e = transport_new(
+		&transport, address,
+		ca_file ? ca_file : getenv("BCAI_GOV_CA_FILE"), text);
+
+	if (e)
+		return e;
+	cli->remote = mem_alloc(sizeof(*cli->remote));
+	cli->remote->cli = cli;
+	cli->remote->transport = transport;
+	cli->remote->closed = json_object();
+	cli->remote->unproven = json_object();
+	return ERR_OK;
+}
+
+static void close_remote(struct cli *cli)
+{
+	struct remote *r = cli->remote;
+
+	if (r->trust.head && r->trust.height > known_height(r))
+		known_keep(r);
+	admin_client_close(&cli->client);
+	transport_free(&r->transport);
+	trust_fini(&r->trust);
+	json_decref(r->closed);
+	json_decref(r->unproven);
+	free(r);
+	cli->remote = NULL;
+}
+
+enum err remote_use(struct cli *cli, const char *url,
+		    const struct hash *genesis, struct err_text *text)
+{
+	cli->link_genesis = *genesis;
+	if (cli->remote || !url || cli_option(cli, "socket"))
+		return ERR_OK;
+	return open_remote(cli, url, text);
+}
+
+/* These act on the node of this machine, or on its files. */
+static bool operates(const struct cli *cli)
+{
+	static const enum cli_command_id COMMANDS[] = {CLI_DOCTOR,
+						       CLI_HEALTH,
+						       CLI_STOP,
+						       CLI_LOG_LEVEL,
+						       CLI_AUDIT_TAIL,
+						       CLI_VALIDATOR_STATUS,
+						       CLI_VALIDATOR_DECLARE,
+						       CLI_VALIDATOR_EXPORT,
+						       CLI_VALIDATOR_IMPORT,
+						       CLI_VALIDATOR_LEAVE,
+						       CLI_KEY_RECALL,
+						       CLI_CHAIN_DEPLOY,
+						       CLI_CHAIN_DOCTOR,
+						       CLI_CHAIN_UPGRADE,
+						       CLI_CHAIN_RECOVER,
+						       CLI_EXECUTION_RETRY,
+						       CLI_EXECUTION_CANCEL};
+	const enum cli_group group = cli_command(cli->command)->group;
+
+	for (size_t i = 0; i < sizeof(COMMANDS) / sizeof(COMMANDS[0]); i++) {
+		if (COMMANDS[i] == cli->command)
+			return true;
+	}
+	return group == CLI_GROUP_PEERS ||
+	       (group == CLI_GROUP_DATA && cli->command != CLI_BACKUP_VERIFY);
+}
+
+static int begin(struct cli *cli)
+{
+	const char *address = cli_option(cli, "node");
+	struct err_text text = {""};
+	struct admin_error error;
+
+	if (cli_option(cli, "socket"))
+		return address ? cli_fail_code(
+					 cli, ERR_USAGE,
+					 "give --node or --socket, not both")
+			       : CLI_EXIT_OK;
+	if (!address)
+		address = getenv("BCAI_GOV_NODE");
+	if (!address || !address[0])
+		return CLI_EXIT_OK;
+	if (operates(cli)) {
+		needs_socket(&error, cli_command(cli->command)->words);
+		return cli_fail(cli, &error);
+	}
+	return open_remote(cli, address, &text)
+		       ? cli_fail_code(cli, ERR_USAGE, text.text)
+		       : CLI_EXIT_OK;
+}
+
+int remote_run(struct cli *cli, cli_handler *command)
+{
+	int code = begin(cli);
+
+	if (code == CLI_EXIT_OK)
+		code = command(cli);
+	if (cli->remote) {
+		code = report(cli->remote, code);
+		close_remote(cli);
+	}
+	return code;
+}

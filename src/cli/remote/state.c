@@ -1,0 +1,337 @@
+/* Answers about the state, checked against its records (doc/spec/proofs.md 4).
+ */
+#include "cli/remote/parts.h"
+
+#include "admin/proven/compare.h"
+#include "admin/state_methods.h"
+#include "base/hex.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define MIXED_TRIES 3
+
+struct check {
+	struct remote *r;
+	const char *method;
+	const struct proven_method *rule;
+	const json_t *params;
+	json_t *answer; /* Borrowed; NULL: the node said there is none. */
+	enum err error; /* of a call from within the table */
+
+	bool own_proof; /* The first reading began with the answer's. */
+
+	/* One reading of the state. The JSON values are owned. */
+	struct proven state;
+	json_t *wanted; /* an object with the keys that are lacking */
+	json_t *expected;
+	uint64_t min_height;
+	uint32_t proofs;
+	struct checkpoint first; /* of the first of them; as are the next two */
+	uint64_t node_height;
+	bool current;
+	bool mixed; /* later ones were of other checkpoints */
+};
+
+/* --- What the table asks for --- */
+
+static void want(void *context, struct bytes key)
+{
+	struct check *c = context;
+	char hex[2 * STATETREE_KEY_BYTES + 1];
+
+	hex_encode(hex, key.data, key.size);
+	json_put(c->wanted, hex, json_true());
+}
+
+static const struct genesis *whole_genesis(void *context)
+{
+	struct check *c = context;
+
+	if (!c->error)
+		c->error = trust_whole(c->r);
+	return c->r->trust.whole;
+}
+
+static const json_t *closed_records(void *context, uint32_t number,
+				    const struct closed_vote *vote)
+{
+	const json_t *records = NULL;
+	struct check *c = context;
+
+	if (!c->error)
+		c->error = closed_fetch(c->r, &records, number, vote);
+	return records;
+}
+
+/* --- Reading --- */
+
+static void begin_reading(struct check *c, uint64_t min_height)
+{
+	json_object_clear(c->state.records);
+	c->min_height = min_height;
+	c->proofs = 0;
+	c->mixed = false;
+}
+
+static enum err take_proof(struct check *c, const json_t *proof)
+{
+	struct err_text text = {""};
+	struct proof_head head;
+	const struct checkpoint *at = &head.certificate.checkpoint;
+	struct hash root;
+	enum err e;
+
+	if (proof_read_head(&head, proof, &text))
+		return remote_refute(c->r, "%s: %s", c->method, text.text);
+	e = trust_root(c->r, &root, &head.certificate);
+	if (e)
+		return e;
+	/* SPEC proofs 4.4. */
+	if (at->height < c->r->trust.height)
+		return remote_refute(c->r,
+				     "the proof is of checkpoint %" PRIu64
+				     ", but %" PRIu64 " was seen before",
+				     at->height, c->r->trust.height);
+	if (proof_take_records(c->state.records, proof, &root, &text))
+		return remote_refute(c->r, "%s: %s", c->method, text.text);
+	if (c->proofs++ == 0) {
+		c->first = *at;
+		c->state.height = at->height;
+		c->node_height = head.node_height;
+		c->current = head.current;
+	}
+	c->mixed = c->mixed || at->height != c->first.height;
+	return ERR_OK;
+}
+
+static json_t *wanted_keys(const struct check *c)
+{
+	json_t *keys = json_array(), *unused;
+	const char *key;
+
+	json_object_foreach (c->wanted, key, unused) {
+		if (json_array_size(keys) < PROOF_KEYS_MAX)
+			json_push(keys, json_string(key));
+	}
+	return keys;
+}
+
+static enum err fetch_wanted(struct check *c)
+{
+	const uint64_t seen = c->r->trust.height;
+	const char *first = json_object_iter_key(json_object_iter(c->wanted));
+	json_t *params = cli_params_number(
+		"min_height",
+		c->min_height > seen && c->proofs == 0 ? c->min_height : seen);
+	json_t *proof;
+	enum err e;
+
+	json_put(params, "keys", wanted_keys(c));
+	e = remote_call(c->r, "state.proof", params, &proof)
+		    ? remote_lacks(c->r, "proof")
+		    : take_proof(c, proof);
+	if (!e && !json_object_get(c->state.records, first))
+		e = remote_refute(c->r, "%s: the proof lacks record %s",
+				  c->method, first);
+	json_decref(params);
+	json_decref(proof);
+	return e;
+}
+
+/* A draft was amended between two checkpoints; the answer is of neither. */
+static void read_again(struct check *c)
+{
+	begin_reading(c, c->min_height);
+	c->own_proof = false;
+}
+
+/* Records name other records, so it takes some rounds to set c->expected. */
+static enum err read_state(struct check *c)
+{
+	while (!c->error) {
+		json_object_clear(c->wanted);
+		json_decref(c->expected);
+		c->expected = c->answer
+				      ? proven_answer(&c->state, c->rule,
+						      c->params, c->answer)
+				      : json_boolean(proven_exists(
+						&c->state, c->rule, c->params));
+		if (c->state.unreadable)
+			return cli_error_set(
+				&c->r->error, ERR_DATA_NEWER,
+				"this program cannot read a proven record");
+		if (!c->error && json_object_size(c->wanted) > 0)
+			c->error = fetch_wanted(c);
+		else if (c->answer && c->state.torn && c->mixed)
+			read_again(c);
+		else
+			break;
+	}
+	return c->error;
+}
+
+/* --- Judging --- */
+
+static json_t *rows_of(const struct check *c, const json_t *answer)
+{
+	return c->rule->list ? json_object_get(answer, c->rule->list) : NULL;
+}
+
+static bool defies_later(const struct check *c, struct err_text *text)
+{
+	const json_t *rows = rows_of(c, c->expected), *row;
+	size_t i;
+
+	json_array_foreach (rows, i, row) {
+		if (json_is_null(row) && !c->rule->rows_end)
+			return answer_defies_later(
+				json_array_get(rows_of(c, c->answer), i), NULL,
+				text);
+	}
+	return answer_defies_later(c->answer, c->expected, text);
+}
+
+/* SPEC proofs 4.3. Records of two checkpoints may not fit together, which is
+ * nobody's lie. */
+static enum err judge_later(struct check *c, uint64_t height)
+{
+	const bool had_earlier = c->own_proof;
+	const uint64_t earlier = c->first.height;
+	struct err_text text = {""};
+
+	for (int i = 0; i < MIXED_TRIES; i++) {
+		enum err e;
+
+		begin_reading(c, height);
+		e = read_state(c);
+		if (e || !answer_differs(c->answer, c->expected, &text))
+			return e;
+		if (had_earlier && !c->mixed && c->first.height == earlier)
+			break;
+		c->r->replaced = true;
+		if (!defies_later(c, &text))
+			return ERR_OK;
+		if (!c->mixed)
+			break;
+	}
+	return remote_refute(c->r, "%s: %s", c->method, text.text);
+}
+
+static enum err judge(struct check *c, const json_t *proof)
+{
+	/* Behind a balancer, a node that is behind is no liar. */
+	const bool usable = !json_is_null(proof) &&
+			    (!proof || json_get_number(proof, "height") >=
+					       c->r->trust.height);
+	struct err_text text = {""};
+	enum err e = usable ? take_proof(c, proof) : ERR_OK;
+
+	c->own_proof = usable;
+	if (!e)
+		e = read_state(c);
+	if (e || !answer_differs(c->answer, c->expected, &text))
+		return e;
+	if (c->own_proof && !c->mixed &&
+	    (c->current ||
+	     answer_defies_earlier(c->answer, c->expected, &text)))
+		return remote_refute(c->r, "%s: %s", c->method, text.text);
+	return judge_later(c, c->node_height);
+}
+
+static void note_proven(const struct check *c)
+{
+	if (c->proofs == 0)
+		return;
+	c->r->has_state = true;
+	c->r->state_height = c->first.height;
+	c->r->state_ms =
+		c->first.height ? c->first.time_ms : c->state.head->time_ms;
+}
+
+static enum err check_answer(struct check *c, json_t **answer)
+{
+	json_t *proof = json_incref(json_object_get(*answer, "proof")), *rows;
+	enum err e;
+
+	json_object_del(*answer, "proof");
+	c->answer = *answer;
+	e = judge(c, proof);
+	json_decref(proof);
+	if (e)
+		return e;
+	note_proven(c);
+	if (c->rule->list)
+		remote_unproven(c->r, c->method,
+				"that no row is missing, their order");
+	remote_settle(c->r, c->method, answer, json_incref(c->expected));
+	rows = rows_of(c, *answer);
+	for (size_t i = json_array_size(rows); i-- > 0;) {
+		if (json_is_null(json_array_get(rows, i)))
+			json_array_remove(rows, i);
+	}
+	return ERR_OK;
+}
+
+static bool is_absence(enum err e)
+{
+	return e && cli_exit_of(e) == CLI_EXIT_NOT_FOUND;
+}
+
+/* SPEC proofs 3.2. What is there may have come just now, so the node is asked
+ * once more. */
+static enum err check_absence(struct check *c, json_t **answer)
+{
+	const struct admin_error said = c->r->error;
+	enum err e = read_state(c);
+
+	if (e)
+		return e;
+	if (json_is_false(c->expected)) {
+		note_proven(c);
+		if (c->proofs == 0 || c->state.undecided)
+			remote_unproven(c->r, c->method, "that there is none");
+		c->r->error = said;
+		return said.code;
+	}
+	e = remote_call(c->r, c->method, c->params, answer);
+	if (is_absence(e))
+		return remote_refute(
+			c->r,
+			"%s: the node says %s, but checkpoint %" PRIu64
+			" has what was asked for",
+			c->method, said.name, c->first.height);
+	begin_reading(c, 0);
+	return e;
+}
+
+enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
+		   json_t **result)
+{
+	struct check c = {.r = r,
+			  .method = rpc_method(method)->name,
+			  .rule = proven_method(method),
+			  .params = params,
+			  .wanted = json_object()};
+	enum err e;
+
+	c.state = (struct proven){.records = json_object(),
+				  .context = &c,
+				  .want = want,
+				  .genesis_hash = r->trust.hash,
+				  .head = r->trust.head,
+				  .whole_genesis = whole_genesis,
+				  .closed_records = closed_records};
+	json_put(params, "proof", json_true());
+	e = remote_call(r, c.method, params, result);
+	if (is_absence(e))
+		e = check_absence(&c, result);
+	else if (e && e != ERR_UNREACHABLE)
+		remote_unproven(r, c.method, "its refusal");
+	if (!e)
+		e = check_answer(&c, result);
+	json_decref(c.state.records);
+	json_decref(c.expected);
+	json_decref(c.wanted);
+	return e;
+}

@@ -1,0 +1,418 @@
+#include "cli/remote/transport.h"
+
+#include "admin/json.h"
+#include "base/arena.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "cli/remote/sse.h"
+
+#include <curl/curl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define ANSWER_BYTES_MAX (32u << 20)
+#define CONNECT_MS	 10000L
+#define POLL_MS		 1000u
+#define HTTP_OK		 200
+
+struct exchange {
+	CURL *easy;
+	char *body; /* Owned. */
+	size_t size;
+	char failure[CURL_ERROR_SIZE];
+};
+
+struct transport {
+	char *base;  /* libcurl's; with credentials for a proxy in front */
+	char *shown; /* the same without */
+	const char *ca_file;
+	struct curl_slist *headers;
+	struct exchange calls; /* keeps its connection */
+};
+
+/* --- Addresses --- */
+
+static void cut_suffix(char *text, const char *suffix)
+{
+	const size_t size = strlen(text), cut = strlen(suffix);
+
+	if (size > cut && strcmp(text + size - cut, suffix) == 0 &&
+	    text[size - cut - 1] != '/')
+		text[size - cut] = '\0';
+}
+
+static char *url_without(CURLU *url, CURLUPart one, CURLUPart other)
+{
+	char *text = NULL;
+
+	curl_url_set(url, one, NULL, 0);
+	curl_url_set(url, other, NULL, 0);
+	if (curl_url_get(url, CURLUPART_URL, &text, CURLU_NO_DEFAULT_PORT))
+		return NULL;
+	cut_suffix(text, "/");
+	cut_suffix(text, "/api");
+	return text;
+}
+
+static bool take_address(struct transport *t, const char *address)
+{
+	CURLU *url = curl_url();
+
+	if (!curl_url_set(url, CURLUPART_URL, address, CURLU_DEFAULT_SCHEME)) {
+		t->base = url_without(url, CURLUPART_QUERY, CURLUPART_FRAGMENT);
+		t->shown = url_without(url, CURLUPART_USER, CURLUPART_PASSWORD);
+	}
+	curl_url_cleanup(url);
+	return t->base && t->shown && strncmp(t->base, "http", 4) == 0;
+}
+
+/* --- One exchange --- */
+
+static size_t on_body(char *data, size_t one, size_t size, void *context)
+{
+	struct exchange *x = context;
+
+	(void)one;
+	if (size > ANSWER_BYTES_MAX - x->size)
+		return 0;
+	x->body = mem_resize(x->body, x->size + size);
+	memcpy(x->body + x->size, data, size);
+	x->size += size;
+	return size;
+}
+
+static void exchange_init(struct exchange *x, const struct transport *t)
+{
+	x->easy = curl_easy_init();
+	assert(x->easy);
+	curl_easy_setopt(x->easy, CURLOPT_PROTOCOLS_STR, "http,https");
+	curl_easy_setopt(x->easy, CURLOPT_CONNECTTIMEOUT_MS, CONNECT_MS);
+	curl_easy_setopt(x->easy, CURLOPT_TCP_KEEPALIVE, 1L);
+	curl_easy_setopt(x->easy, CURLOPT_ERRORBUFFER, x->failure);
+	curl_easy_setopt(x->easy, CURLOPT_WRITEFUNCTION, on_body);
+	curl_easy_setopt(x->easy, CURLOPT_WRITEDATA, x);
+	if (t->ca_file) {
+		curl_easy_setopt(x->easy, CURLOPT_CAINFO, t->ca_file);
+		curl_easy_setopt(x->easy, CURLOPT_CAPATH, NULL);
+	}
+}
+
+static void exchange_fini(struct exchange *x)
+{
+	curl_easy_cleanup(x->easy);
+	free(x->body);
+}
+
+static void write_query(FILE *url, const json_t *params)
+{
+	const json_t *value, *item;
+	const char *name;
+	char joint = '?';
+	size_t i;
+
+	json_object_foreach ((json_t *)(uintptr_t)params, name, value) {
+		fprintf(url, "%c%s=%s", joint, name,
+			json_get_text(params, name));
+		json_array_foreach (value, i, item) {
+			char *word = curl_easy_escape(
+				NULL, json_string_value(item), 0);
+
+			fprintf(url, "%s%s", i ? "," : "", word);
+			curl_free(word);
+		}
+		joint = '&';
+	}
+}
+
+static void aim(struct exchange *x, const struct transport *t, const char *path,
+		const json_t *query)
+{
+	char *url = NULL;
+	size_t size;
+	FILE *out = open_memstream(&url, &size);
+
+	assert(out);
+	fprintf(out, "%s/api/%s", t->base, path);
+	write_query(out, query);
+	fclose(out);
+	curl_easy_setopt(x->easy, CURLOPT_URL, url);
+	free(url);
+	x->size = 0;
+}
+
+static long status_of(const struct exchange *x)
+{
+	long status = 0;
+
+	curl_easy_getinfo(x->easy, CURLINFO_RESPONSE_CODE, &status);
+	return status;
+}
+
+static enum err unreachable(struct admin_error *error,
+			    const struct transport *t, const char *why,
+			    const char *hint)
+{
+	admin_error_set(error, ERR_UNREACHABLE, NULL);
+	snprintf(error->message, sizeof(error->message),
+		 "no node answers at %.200s: %s", t->shown, why);
+	snprintf(error->hint, sizeof(error->hint), "%s",
+		 hint ? hint
+		      : "--node takes the address of the members' pages");
+	return ERR_UNREACHABLE;
+}
+
+static enum err broke(struct admin_error *error, const struct transport *t,
+		      const struct exchange *x, CURLcode code)
+{
+	const char *why = x->failure[0] ? x->failure : curl_easy_strerror(code);
+
+	if (code == CURLE_OPERATION_TIMEDOUT)
+		return admin_error_set(error, ERR_TIMEOUT, t->shown);
+	if (code == CURLE_WRITE_ERROR)
+		return admin_error_set(
+			error, ERR_CHECK_FAILED,
+			"what the node sends is too long, or no event");
+	return unreachable(
+		error, t, why,
+		code == CURLE_PEER_FAILED_VERIFICATION ||
+				code == CURLE_SSL_CACERT_BADFILE
+			? "--ca-file names the certificate to trust, in PEM"
+			: NULL);
+}
+
+static bool has_controls(const uint8_t *text)
+{
+	for (; *text; text++) {
+		if ((*text < ' ' && !strchr("\t\n", *text)) ||
+		    (*text == 0xc2 && text[1] < 0xa0))
+			return true;
+	}
+	return false;
+}
+
+/* No text of the ledger has control characters; with them a node could redraw
+ * what the terminal shows as proven. */
+static bool is_printable(json_t *value)
+{
+	const char *name;
+	json_t *part;
+	size_t i;
+
+	json_object_foreach (value, name, part) {
+		if (has_controls((const uint8_t *)name) || !is_printable(part))
+			return false;
+	}
+	json_array_foreach (value, i, part) {
+		if (!is_printable(part))
+			return false;
+	}
+	return !json_is_string(value) ||
+	       !has_controls((const uint8_t *)json_string_value(value));
+}
+
+/* Takes `value`: the result, or else an error. */
+static enum err take_value(json_t **result, json_t *value, bool is_error,
+			   struct admin_error *error)
+{
+	enum err e = ERR_OK;
+
+	if (!is_printable(value))
+		e = admin_error_set(error, ERR_CHECK_FAILED,
+				    "the node sends control characters");
+	else if (is_error)
+		e = admin_error_take(error, json_object_get(value, "error"));
+	else
+		*result = json_incref(value);
+	json_decref(value);
+	return e;
+}
+
+static enum err take_answer(const struct transport *t, const struct exchange *x,
+			    json_t **result, struct admin_error *error)
+{
+	const long status = status_of(x);
+	json_t *body =
+		json_loadb(x->body, x->size, JSON_REJECT_DUPLICATES, NULL);
+	char why[64];
+
+	if (json_is_object(status == HTTP_OK ? body
+					     : json_object_get(body, "error")))
+		return take_value(result, body, status != HTTP_OK, error);
+	json_decref(body);
+	snprintf(why, sizeof(why), "HTTP status %ld, without a node's answer",
+		 status);
+	return unreachable(error, t, why, NULL);
+}
+
+/* --- Calls --- */
+
+enum err transport_new(struct transport **out, const char *address,
+		       const char *ca_file, struct err_text *text)
+{
+	struct transport *t = mem_alloc(sizeof(*t));
+
+	curl_global_init(CURL_GLOBAL_DEFAULT);
+	t->ca_file = ca_file;
+	t->headers = curl_slist_append(NULL, "Content-Type: application/json");
+	t->headers = curl_slist_append(t->headers, "Expect:");
+	exchange_init(&t->calls, t);
+	curl_easy_setopt(t->calls.easy, CURLOPT_HTTPHEADER, t->headers);
+	*out = t;
+	if (take_address(t, address))
+		return ERR_OK;
+	transport_free(out);
+	return err_set(text, ERR_USAGE,
+		       "a node's address is like https://vote.example.org");
+}
+
+void transport_free(struct transport **t)
+{
+	if (!*t)
+		return;
+	exchange_fini(&(*t)->calls);
+	curl_slist_free_all((*t)->headers);
+	curl_free((*t)->base);
+	curl_free((*t)->shown);
+	curl_global_cleanup();
+	free(*t);
+	*t = NULL;
+}
+
+const char *transport_url(const struct transport *t)
+{
+	return t->shown;
+}
+
+enum err transport_call(struct transport *t, const char *method,
+			const json_t *params, uint64_t timeout_ms,
+			json_t **result, struct admin_error *error)
+{
+	char *body = params ? json_dumps(params, JSON_COMPACT) : NULL;
+	struct exchange *x = &t->calls;
+	CURLcode code;
+
+	*result = NULL;
+	aim(x, t, method, NULL);
+	curl_easy_setopt(x->easy, CURLOPT_TIMEOUT_MS, (long)timeout_ms);
+	curl_easy_setopt(x->easy, CURLOPT_POSTFIELDS, body ? body : "{}");
+	code = curl_easy_perform(x->easy);
+	free(body);
+	return code ? broke(error, t, x, code)
+		    : take_answer(t, x, result, error);
+}
+
+/* --- Events --- */
+
+struct stream {
+	const struct transport *transport;
+	struct exchange exchange; /* Its body is that of a refusal. */
+	CURLM *multi;
+	struct sse sse;
+	json_t *events; /* not taken yet */
+	bool ended;
+	CURLcode code; /* with which */
+};
+
+static size_t on_events(char *data, size_t one, size_t size, void *context)
+{
+	struct stream *s = context;
+
+	if (status_of(&s->exchange) != HTTP_OK)
+		return on_body(data, one, size, &s->exchange);
+	return sse_read(&s->sse, s->events,
+			(struct bytes){(uint8_t *)data, size})
+		       ? size
+		       : 0;
+}
+
+static enum err why_ended(const struct stream *s, struct admin_error *error)
+{
+	json_t *none;
+
+	if (status_of(&s->exchange) == HTTP_OK && s->code != CURLE_WRITE_ERROR)
+		return unreachable(error, s->transport,
+				   "the connection was closed", NULL);
+	return s->code ? broke(error, s->transport, &s->exchange, s->code)
+		       : take_answer(s->transport, &s->exchange, &none, error);
+}
+
+/* Until the stream is open and has so many events. */
+static enum err await(struct stream *s, size_t events, uint64_t timeout_ms,
+		      struct admin_error *error)
+{
+	const uint64_t until_ms = clock_mono_ms() + timeout_ms;
+
+	while (status_of(&s->exchange) != HTTP_OK ||
+	       json_array_size(s->events) < events) {
+		const uint64_t now = clock_mono_ms();
+		const CURLMsg *end;
+		int count;
+
+		if (s->ended)
+			return why_ended(s, error);
+		if (now >= until_ms)
+			return admin_error_set(error, ERR_TIMEOUT, NULL);
+		curl_multi_poll(s->multi, NULL, 0,
+				(int)(until_ms - now < POLL_MS ? until_ms - now
+							       : POLL_MS),
+				NULL);
+		curl_multi_perform(s->multi, &count);
+		end = curl_multi_info_read(s->multi, &count);
+		s->ended = end != NULL;
+		s->code = end ? end->data.result : CURLE_OK;
+	}
+	return ERR_OK;
+}
+
+static enum err stream_next(void *context, uint64_t timeout_ms, json_t **params,
+			    struct admin_error *error)
+{
+	struct stream *s = context;
+	enum err e = await(s, 1, timeout_ms, error);
+	json_t *event;
+
+	if (e)
+		return e;
+	event = json_incref(json_array_get(s->events, 0));
+	json_array_remove(s->events, 0);
+	e = take_value(&event, event, !json_object_get(event, "type"), error);
+	if (!e)
+		*params = json_pack("{so}", "event", event);
+	return e;
+}
+
+static void stream_close(void *context)
+{
+	struct stream *s = context;
+
+	curl_multi_remove_handle(s->multi, s->exchange.easy);
+	exchange_fini(&s->exchange);
+	curl_multi_cleanup(s->multi);
+	json_decref(s->events);
+	free(s);
+}
+
+enum err transport_subscribe(struct transport *t, struct admin_client **out,
+			     const json_t *params, uint64_t timeout_ms,
+			     struct admin_error *error)
+{
+	struct stream *s = mem_alloc(sizeof(*s));
+	enum err e;
+
+	s->transport = t;
+	s->events = json_array();
+	s->multi = curl_multi_init();
+	exchange_init(&s->exchange, t);
+	aim(&s->exchange, t, "events", params);
+	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEFUNCTION, on_events);
+	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEDATA, s);
+	curl_multi_add_handle(s->multi, s->exchange.easy);
+	e = await(s, 0, timeout_ms, error);
+	if (e)
+		stream_close(s);
+	else
+		*out = admin_client_of_stream(
+			&(struct admin_stream){s, stream_next, stream_close});
+	return e;
+}

@@ -1,0 +1,306 @@
+"""bcai-gov --node: with honest nodes, and behind a proxy that lies."""
+
+import json
+import os
+import re
+
+from lib.decisions import expect
+from lib.liar import Liar, altered, error, paths
+from lib.load import Load
+from lib.network import CommandLine, Failure, Node, Nodes, refuses, wait_until
+from test_clock import Clock
+
+VOTERS = [("ann", 9000000, 100), ("bob", 200000, 50), ("cy", 100000, 0)]
+CROWD = [(f"v{i}", 1000, 0) for i in range(30)]
+PARAMS = ["checkpoint.ms=50", "consensus.heartbeat_ms=0",
+          "standard.delay_ms=0", "standard.voting_ms=7000000",
+          "constitutional.delay_ms=0", "constitutional.voting_ms=60000",
+          "epoch.length_ms=86400000", "stake.maturity_ms=86400000"]
+ZEROS = "00" * 32
+REPLAY, UNKNOWN_PROPOSAL = 403, 408
+
+
+class Member:
+    """A machine with keys and no node."""
+
+    def __init__(self, net, url=None, name="home", options=()):
+        self.net = net
+        self.home = os.path.join(os.path.dirname(net.folder), name)
+        self.words = ["--node", url or net.up["nodes"][0]["http"],
+                      "--data-dir", self.home, *options]
+
+    def __call__(self, *words, expect=0):
+        return self.net.cli(*self.words, *words, expect=expect,
+                            environment={"no_proxy": "*"})
+
+
+def rest(node):
+    wait_until("a checkpoint covers all", 30,
+               lambda: node.rpc("state.proof", keys=[])["current"])
+
+
+def network(context, *params):
+    return context.network(validators=1, voters=VOTERS + CROWD,
+                           params=[*PARAMS, *params], clock=Clock(context),
+                           council="threshold=2 ann,bob")
+
+
+def history(net, cli):
+    """Proposal 1 changed the validators, 2 is open, 3 cancelled; the id of a
+    ballot on 2."""
+    node = net.nodes[0]
+    cli("delegate", "set", "bob", "--as", "cy")
+    cli("stake", "transfer", "cy", "5", "--as", "ann")
+    cli("proposal", "submit", "--as", "ann", "--type", "constitutional",
+        "--title", "Weight", "--action", f"validators add {node.node_id} 101")
+    cli("proposal", "submit", "--as", "ann", "--type", "standard", "--title",
+        "Dach", "--description", "Ziegel für alle. " * 600,
+        "--action", "text Mend the roof")
+    cli("proposal", "submit", "--as", "bob", "--type", "standard", "--title",
+        "Draft", "--draft")
+    cli("proposal", "cancel", "3", "--as", "bob", "--reason", "Not now")
+    cli("wait", "proposal", "2", "voting")
+    sent = cli("vote", "1", "for", "2", "against", "--as", "bob",
+               "--reason", "Too dear")
+    cli("vote", "1", "for", "--as", "ann")
+    cli("council", "act", "--as", "ann", "--title", "Slower",
+        "--action", "parameter proposal.max_open=4",
+        "--revert", "parameter proposal.max_open=3")
+    net.end_vote(1)
+    net.move_on(60)
+    wait_until("the next epoch", 60, lambda: node.status()["epoch"] == "1")
+    cli("vote", "2", "abstain", "--as", "v0")
+    rest(node)
+    return sent.data["tx"]
+
+
+def readings(tx):
+    """(words, method, fields whose change must be caught)"""
+    return [
+        ("proposal show 2", "proposal.get",
+         "id title description type state proposer proposer_name tally "
+         "actions_layout voting_end_ms"),
+        ("tally 1", "tally.get", "choices quorum would_pass title"),
+        ("proposal list", "proposal.list", "id title state reason"),
+        ("vote list 1", "vote.list", "votes"),
+        ("vote list 2", "vote.list", "votes"),
+        ("voter show cy", "voter.get", "stake nonce lots target eligible"),
+        ("voter ballots bob", "voter.ballots", "ballots"),
+        ("voter list --limit 2", "voter.list", "account name stake"),
+        ("delegate list bob --received", "delegation.list", "principal kind"),
+        ("params", "params.list", "value pending"),
+        ("council show", "council.get", "members threshold"),
+        ("council show 1", "council.act", "title approvals key value"),
+        ("checkpoint", "checkpoint.get", "state_root signatures weight digest"),
+        ("validators --history", "validator.history", "validators"),
+        (f"tx show {tx}", "tx.get", "tx raw height index result"),
+        (f"receipt get {tx}", "receipt.get", "tx receipt")]
+
+
+def reads_alike(member, node, commands):
+    for words in commands:
+        expect(words, member(*words.split()).data,
+               node.cli(*words.split(), expect=0).data)
+
+
+def catches_every_field(liar, member, rows):
+    for words, method, must in rows:
+        liar.lies, liar.heard = {}, []
+        truth = member(*words.split())
+        told = re.search(re.escape(method) + r" \((.*?)\)", truth.err)
+        unproven = set(told[1].split(", ")) if told else set()
+        answer = next(a for m, _, a in liar.heard if m == method)
+        fields = [path for path in paths(answer)
+                  if path[0] not in ("proof", "cursor") and not unproven & set(path)]
+        expect(f"{words}: not proven", set(must.split()).difference(*fields), set())
+        for path in fields:
+            liar.lies = {method: lambda a, path=path: altered(a, path)}
+            got = member(*words.split(), expect=None)
+            if got.code == 6 or (path[-1] == "words" and got.out == truth.out):
+                continue
+            # A parameter of an unknown name is named as not proven.
+            if path != ("params", 0, "name") or "name, value" not in got.err:
+                raise Failure(f"{words}: {path} passed: {got}")
+
+
+def test_remote_reads_as_the_socket(context):
+    """Members act over HTTP, through a change of validators, and read what the
+    socket gives; also where names are only in the genesis"""
+    for params in [], ["protocol=4"]:
+        net = network(context, *params)
+        member = Member(net, name=f"home{len(params)}")
+        first = member("voter", "show", "ann")
+        expect("before any checkpoint", "as of the genesis" in first.err, True)
+        tx = history(net, member)
+        reads_alike(member, net.nodes[0], [
+            *(row[0] for row in readings(tx)), "proposal show 1",
+            "proposal show 3", "council list", "stats", "alerts", "block 1",
+            "voter list", "voter show bob"])
+        words = ["watch", "ballot", "tx", "--from", "1", "--count", "9"]
+        expect("events", member(*words).out, net.nodes[0].cli(*words).out)
+        expect("the status", "not proven: node.status" in member("status").err, True)
+        refuses(member, [
+            (["tally", "9"], 5, "proposal"),
+            (["voter", "show", ZEROS], 5, "account"),
+            (["watch", "nonsense"], 3, "nonsense"),
+            (["vote", "3", "for", "--as", "ann"], 1, "vot"),
+            (["stop"], 4, "stop needs the node's socket"),
+            (["peers"], 4, "socket"), (["db", "stats"], 4, "socket")])
+
+
+def test_remote_every_field_altered(context):
+    """Each field that is not named as unproven is altered in turn: exit 6"""
+    net = network(context)
+    tx = history(net, lambda *words: net.nodes[0].cli(*words, expect=0))
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        catches_every_field(liar, Member(net, liar.url), readings(tx))
+
+
+def changing(*path):
+    return lambda answer: altered(answer, path) if path[0] in answer else answer
+
+
+def as_lag(lie):
+    return lambda answer: altered(lie(answer), ("proof", "current"), lambda _: False)
+
+
+def test_remote_other_lies(context):
+    """Proofs that are missing, forged or old, false absence and false results
+    are caught; nothing is signed upon them"""
+    net = network(context)
+    node = net.nodes[0]
+    old = node.rpc("state.proof", keys=["5000000002"])
+    tx = history(net, lambda *words: node.cli(*words, expect=0))
+    other = node.rpc("proposal.get", proposal=1, proof=True)
+    receipt = node.rpc("receipt.get", tx=tx)
+    unknown = error(UNKNOWN_PROPOSAL, "unknown_proposal")
+    show, pay = "proposal show 2", "stake transfer cy 1 --as ann"
+    cases = [
+        (show, "no proof", {"proposal.get": lambda a: {k: a[k] for k in a if k != "proof"}}),
+        (show, "gives no proof", {"proposal.get": lambda a: {**a, "proof": None},
+                                  "state.proof": error(100, "not_ready")}),
+        (show, "lacks record", {"proposal.get": lambda a: {**a, "proof": None},
+                                "state.proof": lambda a: {**a, "records": []}}),
+        (show, "quorum", {"proposal.get": changing("proof", "certificate")}),
+        (show, "does not lead", {"proposal.get": changing("proof", "records", 0, "value")}),
+        (show, "does not lead", {"proposal.get": changing("proof", "records", 0, "proof")}),
+        (show, "does not lead", {"proposal.get": lambda a: altered(
+            a, ("proof", "records", 0, "value"), lambda _: None)}),
+        (show, "epoch 1", {"validator.history": changing("epochs", 0, "proof")}),
+        (show, "proposal: the node says 1", {"proposal.get": lambda _: other}),
+        (show, "has what was asked for", {"proposal.get": unknown}),
+        (show, "was seen before", {"proposal.get": unknown, "state.proof": lambda _: old}),
+        (show, "title", {"proposal.get": as_lag(changing("title"))}),
+        (show, "control characters", {"proposal.get": lambda a: {**a, "x": "\x1b[2J"}}),
+        ("tally 2", "for.weight", {"tally.get": as_lag(changing("choices", "for", "weight"))}),
+        ("proposal show 9", "no such thing", {"proposal.get": lambda _: other}),
+        ("vote list 1", "certified root", {"state.closed": changing("records", 0, "value")}),
+        ("vote 2 for --as cy", "id", {"proposal.get": changing("id")}),
+        ("vote 2 for --as cy", "protocol", {"network.get": lambda a: {**a, "protocol": 5}}),
+        (pay, "nonce", {"voter.get": changing("nonce")}),
+        ("status", "another network", {"node.status": changing("genesis_hash")})]
+    sent = [
+        (pay, "height", {"tx.submit": changing("height")}),
+        (pay, "result", {"tx.submit": changing("result", "code")}),
+        (pay, "another transaction", {"receipt.get": lambda _: receipt}),
+        (pay, "gives no receipt", {"receipt.get": error(108, "busy")}),
+        ("proposal submit --as ann --type standard --title T", "not the one",
+         {"tx.submit": lambda a: {**a, "proposal": 2}})]
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        member = Member(net, liar.url)
+        member(*show.split())
+        for words, says, liar.lies in cases + sent:
+            refuses(member, [(words.split(), 6, says)])
+        liar.lies = {"tx.submit": error(REPLAY, "replay")}
+        expect("a refusal", "its refusal" in member(*pay.split(), expect=1).err, True)
+        expect("submissions", [m for m, *_ in liar.heard].count("tx.submit"),
+               len(sent) + 1)
+
+
+def test_remote_during_a_busy_vote(context):
+    """While the tally moves, readers get certified values and their own ballots;
+    a lie that passes for lag is never shown"""
+    net = context.network(validators=1, voters=VOTERS + CROWD,
+                          params=[*PARAMS[1:], "checkpoint.ms=300"])
+    node = net.nodes[0]
+    net.wait_state(net.propose("ann"), "voting")
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        member = Member(net, liar.url)
+        with Load(net, [name for name, *_ in CROWD], [1], threads=1):
+            for choice in "for", "against":
+                member("vote", "1", choice, "--as", "bob")
+                rows = member("vote", "list", "1").data
+                expect("the own ballot",
+                       [r["choice"] for r in rows if r["name"] == "bob"], [choice])
+                member("tally", "1")
+
+        def before_a_checkpoint(field):
+            def lie(answer):
+                node.cli("stake", "transfer", "cy", "1", "--as", "ann", expect=0)
+                rest(node)
+                return altered(answer, ("choices", "for", field))
+            return {"tally.get": as_lag(lie)}
+
+        liar.lies = before_a_checkpoint("weight")
+        got = member("tally", "1")
+        expect("what is shown", got.data, node.cli("tally", "1").data)
+        expect("it is said", "other values" in got.err, True)
+        liar.lies = before_a_checkpoint("voters")
+        refuses(member, [(["tally", "1"], 6, "a later checkpoint only")])
+
+
+def up(context, *options):
+    """A network by options that context.network lacks."""
+    net = Nodes(context.build, os.path.join(context.folder, "net"))
+    net.up = net.cli("testnet", "up", "--dir", net.folder, "--validators", "1",
+                     "--fast", *(f"--param={p}" for p in PARAMS), *options,
+                     expect=0).data
+    net.keys, net.nodes = net.up["keys"], [Node(net, 0, net.up["nodes"][0])]
+    return net
+
+
+def test_remote_trust(context):
+    """TLS needs its certificate; the network comes from a file, a hash or the
+    first use, and another one is refused; age is told"""
+    with up(context, "--tls") as net:
+        node, url = net.nodes[0], net.up["nodes"][0]["http"]
+        ours = node.status()["genesis_hash"]
+        tls = ["--ca-file", net.up["certificate"]]
+        refuses(Member(net), [(["stats"], 2, "certificate")])
+        member = Member(net, options=tls)
+        refuses(member, [(["stats", "--genesis-hash", ZEROS], 6, "another network"),
+                         (["stats", "--genesis", "/none.json"], 1, "none.json"),
+                         (["stats", "--socket", node.socket], 3, "not both")])
+        refuses(node.cli, [(["stats", "--genesis-hash", ZEROS], 6, "another network")])
+        expect("the first use", ours in member("stats").err, True)
+        for spelling in url + "/#/proposal/7", url + "/api/", url[len("https://"):]:
+            expect(spelling, "first use" in Member(net, spelling, options=tls)("stats").err, False)
+        with open(os.path.join(member.home, "known", "nodes.json"), "w") as file:
+            json.dump({"networks": {url: "11" * 32}, "heights": {}}, file)
+        refuses(member, [(["stats"], 6, "nodes.json")])
+        member("stats", "--genesis", os.path.join(node.folder, "genesis.json"))
+        net.clock = Clock(context)
+        net.move_on(7300)
+        late = net.cli("--data-dir", member.home, "stats", expect=0, environment={
+            "BCAI_GOV_NODE": url, "BCAI_GOV_CA_FILE": tls[1], "no_proxy": "*"})
+        expect("the age", bool(re.search("2 h.* old; that nothing", late.err)), True)
+
+
+def test_remote_signed_without_a_node(context):
+    """What is signed with a genesis hash and a nonce alone is taken elsewhere"""
+    net = network(context)
+    alone = CommandLine(context.build, net.keys)
+    words = ["--data-dir", os.path.join(context.folder, "nothing"), "--dry-run",
+             "--genesis-hash", net.nodes[0].status()["genesis_hash"]]
+    new = "proposal submit --type standard --title"
+    for nonce, command in enumerate([
+            f"{new} A", f"{new} B --draft", f"{new} C --draft",
+            "proposal publish 2", "proposal cancel 3", "stake transfer bob 1",
+            "delegate set bob --expires 30d", "delegate clear 1", "vote 1 for"]):
+        signed = alone.cli(*words, *command.split(), "--as", "ann",
+                           "--nonce", str(nonce), expect=0).data
+        expect(command, Member(net)("tx", "submit", signed["raw"]).data["tx"],
+               signed["tx"])
+    vote = ["vote", "1", "for", "--as", "ann"]
+    refuses(alone.cli, [([*words, *vote], 2, "socket"),
+                        ([*words[:3], *vote, "--nonce", "0"], 3, "--genesis")])
