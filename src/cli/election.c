@@ -3,10 +3,10 @@
 #include "base/arena.h"
 #include "base/numeral.h"
 #include "cli/input.h"
+#include "governance/members/name.h"
 #include "governance/prose.h"
 #include "governance/types.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,10 +15,9 @@
 #define PLACES_MAX	 6u
 #define NAME_BYTES	 64u
 #define TITLE_BYTES	 200u
-#define ADDRESS_DIGITS	 40u
 #define PROPOSAL_HEADERS "bip|proposal|proposalid"
 
-/* Found by name; `index` into the proposals. */
+/* Found by name; `index` into the proposals, or a voter's first row. */
 struct entry {
 	UT_hash_handle hh;
 	uint32_t index;
@@ -70,7 +69,7 @@ static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
 struct reading {
 	struct sheet *sheet;
 	struct election *election;
-	struct entry *proposals;
+	struct entry *proposals, *voters;
 	uint32_t proposal_room;
 	unsigned dropped; /* last digits of each power */
 };
@@ -86,18 +85,33 @@ static uint32_t take_choice(const char *word)
 	return cli_named(word, choice_name);
 }
 
-/* An address or a key is the same voter in either case. The caller frees. */
-static char *take_voter(const char *cell)
+/* "Ann" and "ann" are one voter, and so is an address in either case. All its
+ * ballots have the spelling of the first. The caller frees. */
+static char *take_voter(struct reading *r, size_t row)
 {
-	char *name = mem_copy(cell, strlen(cell) + 1);
-	const char *digits = name + (strncasecmp(name, "0x", 2) == 0 ? 2 : 0);
-	size_t size = strspn(digits, "0123456789abcdefABCDEF");
+	const char *name = sheet_cell(r->sheet, row, VOTER);
+	char folded[NAME_FOLDED_BYTES];
+	const char *identity =
+		name_fold(folded, cli_bytes(name)) ? folded : name;
+	const struct entry *known = find(r->voters, identity);
 
-	if (size < ADDRESS_DIGITS || digits[size])
-		return name;
-	for (char *c = name; *c; c++)
-		*c = (char)tolower((unsigned char)*c);
-	return name;
+	if (known)
+		name = sheet_cell(r->sheet, known->index, VOTER);
+	else
+		insert(&r->voters, identity, (uint32_t)row);
+	return mem_copy(name, strlen(name) + 1);
+}
+
+/* "7" for "7.0", as pandas writes a whole number. */
+static const char *without_point(char room[NAME_BYTES], const char *cell)
+{
+	size_t digits = strspn(cell, "0123456789");
+
+	if (digits == 0 || digits >= NAME_BYTES ||
+	    strcmp(cell + digits, ".0") != 0)
+		return cell;
+	snprintf(room, NAME_BYTES, "%.*s", (int)digits, cell);
+	return room;
 }
 
 static uint32_t take_proposal(struct reading *r, const char *name)
@@ -165,13 +179,16 @@ static enum err take_ballot(struct reading *r, size_t row,
 			    struct err_text *text)
 {
 	struct election *e = r->election;
-	const char *proposal = sheet_cell(r->sheet, row, PROPOSAL);
-	const char *choice = sheet_cell(r->sheet, row, CHOICE);
+	char rooms[2][NAME_BYTES];
+	const char *proposal =
+		without_point(rooms[0], sheet_cell(r->sheet, row, PROPOSAL));
+	const char *choice =
+		without_point(rooms[1], sheet_cell(r->sheet, row, CHOICE));
 	struct election_ballot *b = &e->ballots[e->ballot_count++];
 	struct election_sums *sums;
 	char pair[2 * NAME_BYTES];
 
-	b->voter = take_voter(sheet_cell(r->sheet, row, VOTER));
+	b->voter = take_voter(r, row);
 	b->choice = take_choice(choice);
 	if (strlen(proposal) > NAME_BYTES || strlen(b->voter) > NAME_BYTES)
 		return sheet_fail(r->sheet, row, text,
@@ -223,6 +240,7 @@ enum err election_load(struct cli *cli, struct election *out, const char *path,
 		e = take_ballot(&r, row, text);
 	sheet_free(&r.sheet);
 	forget(&r.proposals);
+	forget(&r.voters);
 	if (e)
 		election_free(out);
 	return e;
@@ -251,11 +269,13 @@ enum err election_load_titles(struct cli *cli, struct election *e,
 		{PROPOSAL_HEADERS, SHEET_REQUIRED},
 		{"title", SHEET_REQUIRED},
 	};
+	char room[NAME_BYTES];
 	struct sheet *s;
 	enum err err = input_sheet(cli, &s, path, TITLES, 2, text);
 
 	for (size_t row = 0; !err && row < sheet_rows(s); row++)
-		set_title(e, sheet_cell(s, row, 0), sheet_cell(s, row, 1));
+		set_title(e, without_point(room, sheet_cell(s, row, 0)),
+			  sheet_cell(s, row, 1));
 	sheet_free(&s);
 	return err;
 }

@@ -333,12 +333,6 @@ enum err input_unpack_from(const char *word, uint8_t *data, size_t size,
 	return e;
 }
 
-enum err input_unpack(uint8_t *data, size_t size, const char *name,
-		      struct bytes *out, struct err_text *text)
-{
-	return input_unpack_from("the file", data, size, name, out, text);
-}
-
 enum err input_take(const char *word, const char *name, struct bytes *out,
 		    struct err_text *text)
 {

@@ -42,10 +42,8 @@ enum err input_from_text(char *data, size_t size, const char *name,
  * it. */
 enum err input_load(const char *word, uint8_t **data, size_t *size,
 		    struct err_text *text) MUST_USE;
-/* What was loaded holds it as text or as bytes. `data` is taken; out->data is
- * the caller's. ERR_MALFORMED. */
-enum err input_unpack(uint8_t *data, size_t size, const char *name,
-		      struct bytes *out, struct err_text *text) MUST_USE;
+/* What was loaded from `word` holds it as text or as bytes. `data` is taken;
+ * out->data is the caller's. ERR_MALFORMED. */
 enum err input_unpack_from(const char *word, uint8_t *data, size_t size,
 			   const char *name, struct bytes *out,
 			   struct err_text *text) MUST_USE;

@@ -293,7 +293,7 @@ int cmd_KEY_LINK(struct cli *cli)
 	struct evm_key *evm = NULL;
 	struct public_key account;
 	struct hash genesis, digest;
-	json_t *status;
+	uint64_t now_ms;
 	int failed;
 
 	if (!name)
@@ -302,12 +302,7 @@ int cmd_KEY_LINK(struct cli *cli)
 				     "key new --evm makes one");
 	failed = cli_public_key(cli, cli->words[0], &account);
 	if (!failed)
-		failed = cli_call(cli, "node.status", NULL, &status);
-	if (failed)
-		return failed;
-	if (!json_get_hash(json_object_get(status, "genesis_hash"), &genesis))
-		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
-	json_decref(status);
+		failed = cli_network(cli, &genesis, &now_ms);
 	if (!failed)
 		failed = cli_open_evm_key(cli, name, &evm);
 	if (failed)
