@@ -35,6 +35,7 @@ include src/web/offline/Makefile.inc
 include src/web/protocol/Makefile.inc
 include src/web/vendor/Makefile.inc
 include src/admin/Makefile.inc
+include src/admin/proven/Makefile.inc
 include src/http/Makefile.inc
 include src/node/Makefile.inc
 include src/node/archive/Makefile.inc
@@ -44,6 +45,7 @@ include src/node/backup/Makefile.inc
 include src/node/ballots/Makefile.inc
 include src/node/snapshot/Makefile.inc
 include src/cli/Makefile.inc
+include src/cli/remote/Makefile.inc
 include tests/Makefile.inc
 include scripts/Makefile.inc
 include contracts/Makefile.inc

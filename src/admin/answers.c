@@ -187,6 +187,7 @@ static const struct rpc_field EVIDENCE_LIST[] = {
 static const struct rpc_field PROPOSAL_LIST[] = {
 	{"proposals[]", "proposal", ""},
 	{"cursor", "string or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL_GET[] = {
@@ -230,6 +231,7 @@ static const struct rpc_field PROPOSAL_GET[] = {
 	{"vetoes.overridden", "boolean", "whether voters have overruled them"},
 	{"ratifies", "number or null",
 	 "the act of the council that it is about"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL_PREVIEW[] = {
@@ -292,6 +294,7 @@ static const struct rpc_field TALLY_GET[] = {
 	{"carriers[].choice", "string", "for, against or abstain"},
 	{"carriers[].carried", "decimal", "what it carries for others"},
 	{"carriers[].counted", "decimal", "and what of that counts"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTE_LIST[] = {
@@ -310,6 +313,7 @@ static const struct rpc_field VOTE_LIST[] = {
 	{"votes[].reason", "string", ""},
 	{"votes[].proposal", "number", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_GET[] = {
@@ -352,6 +356,7 @@ static const struct rpc_field VOTER_GET[] = {
 	{"participation", "participation", ""},
 	{"proposals_open", "number", "its own, submitted or in voting"},
 	{"drafts", "number", "its own"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_BALLOTS[] = {
@@ -368,11 +373,13 @@ static const struct rpc_field VOTER_BALLOTS[] = {
 	{"ballots[].reason", "string", ""},
 	{"ballots[].title", "string", "of the proposal"},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_LIST[] = {
 	{"delegations[]", "delegation", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_LIST[] = {
@@ -383,6 +390,7 @@ static const struct rpc_field VOTER_LIST[] = {
 	{"voters[].eligible", "boolean", "whether it may vote"},
 	{"voters[].participation", "participation", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PARAMS_LIST[] = {
@@ -402,11 +410,13 @@ static const struct rpc_field PARAMS_LIST[] = {
 	{"params[].changed_ms", "time or null",
 	 "when it was last decided; null: never"},
 	{"params[].doc", "string", "what it is"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field MEMBER_LIST[] = {
 	{"members[]", "member", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field MEMBER_GET[] = {
@@ -418,6 +428,7 @@ static const struct rpc_field MEMBER_GET[] = {
 	{"guardians[].name", "string or null", ""},
 	{"guardians_threshold", "number", "how many of them it takes"},
 	{"acts[]", "register_act", "pending ones about it, newest first"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field REGISTRARS_GET[] = {
@@ -426,11 +437,13 @@ static const struct rpc_field REGISTRARS_GET[] = {
 	{"threshold", "number", "approvals that an act needs"},
 	{"acts", "number", "how many there are"},
 	{"one_member_one_vote", "boolean", "whether the network counts heads"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field REGISTER_ACTS[] = {
 	{"acts[]", "register_act", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field REGISTER_ACT[] = {
@@ -441,6 +454,7 @@ static const struct rpc_field REGISTER_ACT[] = {
 	 "today's key of its account; null: it has none yet"},
 	{"invitations[].name", "string or null", ""},
 	{"invitations[].state", "string or null", "as of a member"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_GET[] = {
@@ -450,17 +464,20 @@ static const struct rpc_field COUNCIL_GET[] = {
 	{"threshold_delayed", "number",
 	 "approvals that act after a delay, and vetoes that cancel"},
 	{"acts", "number", "how many there are"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_ACTS[] = {
 	{"acts[]", "act", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_ACT[] = {
 	{"", "act", ""},
 	{"actions[]", "action", "what it does"},
 	{"revert[]", "action", "what undoes that"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field STATS_GET[] = {
@@ -499,6 +516,7 @@ static const struct rpc_field STATS_GET[] = {
 	{"turnout[].eligible", "number", "who could have voted"},
 	{"ballots", "decimal", "that stand, on all proposals"},
 	{"transactions", "decimal", "that took effect since the genesis"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field ALERT_LIST[] = {
@@ -564,6 +582,7 @@ static const struct rpc_field NETWORK_GET[] = {
 	{"now_ms", "time", "the node's clock, or the last block's if later"},
 	{"file", "hex or absent", "up to 131,072 bytes of the genesis file"},
 	{"file_size", "decimal or absent", "of all of it"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field STATE_PROOF[] = {{"", "proof", ""}, FIELDS_END};

@@ -25,6 +25,13 @@ struct rpc_field {
 		NULL, NULL, NULL                                               \
 	}
 
+#define FIELD_PROOF                                                            \
+	{                                                                      \
+		"proof", "proof or null or absent",                            \
+			"when asked for; null: the node has no certified "     \
+			"state now"                                            \
+	}
+
 /* What several answers contain, under a name. */
 struct rpc_object {
 	const char *name; /* NULL ends a list */

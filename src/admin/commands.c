@@ -12,6 +12,14 @@
 		NULL, RPC_STRING, false, NULL                                  \
 	}
 
+#define PARAM_PROOF                                                            \
+	{                                                                      \
+		"proof", RPC_BOOL, false,                                      \
+			"with the records behind the answer (proofs.md 3); "   \
+			"over HTTP the default, except for lists"              \
+	}
+
+static const struct rpc_param PROOF_PARAMS[] = {PARAM_PROOF, PARAMS_END};
 static const struct rpc_param NONE[] = {PARAMS_END};
 static const struct rpc_param LOG_PARAMS[] = {
 	{"level", RPC_STRING, true, "a level, or subsystem=level"}, PARAMS_END};
@@ -40,9 +48,10 @@ static const struct rpc_param PROPOSALS_PARAMS[] = {
 	{"ascending", RPC_BOOL, false, "the smallest first"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param PROPOSAL_PARAMS[] = {
-	{"proposal", RPC_NUMBER, true, "its number"}, PARAMS_END};
+	{"proposal", RPC_NUMBER, true, "its number"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param PREVIEW_PARAMS[] = {
 	{"proposal", RPC_NUMBER, false, "a proposal's own actions"},
 	{"type", RPC_STRING, false, "or those of a proposal of this type"},
@@ -68,17 +77,20 @@ static const struct rpc_param VOTES_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "its number"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param BALLOTS_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param DELEGATIONS_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"received", RPC_BOOL, false, "those that lead to it"},
 	{"limit", RPC_NUMBER, false, "most entries received, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param VOTERS_PARAMS[] = {
 	{"by", RPC_STRING, false,
@@ -86,6 +98,7 @@ static const struct rpc_param VOTERS_PARAMS[] = {
 	 "may shift between pages; index: all, in the order of the register"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param MEMBERS_PARAMS[] = {
 	{"state", RPC_STRING, false,
@@ -99,11 +112,13 @@ static const struct rpc_param MEMBERS_PARAMS[] = {
 	{"guarded_by", RPC_HASH, false, "only those who have this guardian"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param MEMBER_PARAMS[] = {
 	{"account", RPC_HASH, false,
 	 "its public key, a former one, or that of its invitation"},
 	{"name", RPC_STRING, false, "or its name, in any case"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param REGISTER_PARAMS[] = {
 	{"account", RPC_HASH, false, "only those that concern this account"},
@@ -112,6 +127,7 @@ static const struct rpc_param REGISTER_PARAMS[] = {
 	{"pending", RPC_BOOL, false, "only open and delayed ones"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 #define ALERT_KIND(symbol, number, name, ...) name ", "
 static const struct rpc_param ALERTS_PARAMS[] = {
@@ -122,10 +138,15 @@ static const struct rpc_param ALERTS_PARAMS[] = {
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
+static const struct rpc_param ACTS_PARAMS[] = {
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
+	PARAMS_END};
 static const struct rpc_param ACT_PARAMS[] = {
-	{"act", RPC_NUMBER, true, "its number"}, PARAMS_END};
+	{"act", RPC_NUMBER, true, "its number"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param ACCOUNT_PARAMS[] = {
-	{"account", RPC_HASH, true, "its public key"}, PARAMS_END};
+	{"account", RPC_HASH, true, "its public key"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param SUBMIT_PARAMS[] = {
 	{"tx", RPC_HEX, true, "the SignedTx"},
 	{"wait", RPC_STRING, false,
@@ -145,6 +166,7 @@ static const struct rpc_param FIND_PARAMS[] = {
 static const struct rpc_param NETWORK_PARAMS[] = {
 	{"file_from", RPC_NUMBER, false,
 	 "with a piece of the genesis file, from this offset on"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param KEYS_PARAMS[] = {
 	{"keys", RPC_STRINGS, true, "of records, in hex; 256 at most"},
@@ -212,7 +234,11 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_MEMBER_GET] = MEMBER_PARAMS,
 	[RPC_REGISTER_ACTS] = REGISTER_PARAMS,
 	[RPC_REGISTER_ACT] = ACT_PARAMS,
-	[RPC_COUNCIL_ACTS] = PAGE_PARAMS,
+	[RPC_PARAMS_LIST] = PROOF_PARAMS,
+	[RPC_STATS_GET] = PROOF_PARAMS,
+	[RPC_COUNCIL_GET] = PROOF_PARAMS,
+	[RPC_REGISTRARS_GET] = PROOF_PARAMS,
+	[RPC_COUNCIL_ACTS] = ACTS_PARAMS,
 	[RPC_COUNCIL_ACT] = ACT_PARAMS,
 	[RPC_TX_SUBMIT] = SUBMIT_PARAMS,
 	[RPC_TX_GET] = TX_PARAMS,
@@ -557,6 +583,11 @@ const char *rpc_kind_name(enum rpc_kind kind)
 static const struct cli_option GLOBAL_OPTIONS[] = {
 	{"socket", "PATH", false,
 	 "the daemon's socket; admin.sock in the data directory"},
+	{"node", "URL", false,
+	 "ask this node over HTTP(S) instead, and check its answers; "
+	 "BCAI_GOV_NODE"},
+	{"ca-file", "FILE", false,
+	 "trust this certificate for its TLS; BCAI_GOV_CA_FILE"},
 	{"data-dir", "DIR", false, "the node's data directory; ~/.bcai-gov"},
 	{"keys", "DIR", false,
 	 "the folder of keys; keys in the data directory"},

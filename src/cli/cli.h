@@ -54,7 +54,9 @@ struct cli {
 	char keys[FILE_PATH_BYTES];
 	const char *signer; /* its key signs; NULL: that of --as */
 	const struct secret_key *signer_key; /* lent; then that is a label */
-	struct admin_client *client;	     /* NULL until first needed */
+	struct remote *remote;	       /* NULL: the node is on the socket */
+	struct hash link_genesis;      /* that a link names; zeros: none */
+	struct admin_client *client;   /* NULL until first needed */
 	struct passphrase *passphrase; /* of --passphrase-file, once read */
 };
 

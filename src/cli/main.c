@@ -1,5 +1,6 @@
 #include "cli/cli.h"
 
+#include "cli/remote/remote.h"
 #include "crypto/sign.h"
 
 #include <locale.h>
@@ -45,7 +46,7 @@ static int run(struct cli *cli)
 	if (cli->dry_run && !has_dry_run(cli->command))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--dry-run is for what is sent to a node");
-	return HANDLERS[cli->command](cli);
+	return remote_run(cli, HANDLERS[cli->command]);
 }
 
 int main(int argc, char **argv)

@@ -13,6 +13,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/invariants.py \
 	tests/daemon/lib/joining.py \
 	tests/daemon/lib/listener.py \
+	tests/daemon/lib/liar.py \
 	tests/daemon/lib/load.py \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
@@ -76,6 +77,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_records.py \
 	tests/daemon/test_released.py \
 	tests/daemon/test_relay.py \
+	tests/daemon/test_remote.py \
 	tests/daemon/test_replay.py \
 	tests/daemon/test_restore.py \
 	tests/daemon/test_roots.py \

@@ -11,6 +11,7 @@
 #include "admin/action_json.h"
 #include "admin/answers.h"
 #include "admin/values.h"
+#include "admin/proven/proven.h"
 #include "base/hex.h"
 
 /* --- Is it as documented? --- */
@@ -211,14 +212,16 @@ struct question {
 static void ask(struct fake *f, struct admin_client *c, struct question q)
 {
 	const struct rpc_method *m = rpc_method(q.method);
+	const bool proves = proven_method(q.method);
 	const json_t *result;
 	json_t *answer;
 	char line[512];
 
 	snprintf(line, sizeof(line),
 		 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\","
-		 "\"params\":{%s}}\n",
-		 m->name, q.params);
+		 "\"params\":{%s%s%s}}\n",
+		 m->name, q.params, proves && q.params[0] ? "," : "",
+		 proves ? "\"proof\":true" : "");
 	say(c, line);
 	answer = hear(f, c);
 	result = json_object_get(answer, "result");
