@@ -15,6 +15,11 @@ libadmin_a_SOURCES = \
 	src/admin/commands.c src/admin/commands.h \
 	src/admin/conn.c \
 	src/admin/council_methods.c \
+	src/admin/ballot_lookup.c src/admin/ballot_lookup.h \
+	src/admin/delegate_methods.c \
+	src/admin/effects_json.c src/admin/effects_json.h \
+	src/admin/standing_methods.c \
+	src/admin/treasury_methods.c \
 	src/admin/delegation_methods.c \
 	src/admin/epoch_methods.c \
 	src/admin/event_pages.c \

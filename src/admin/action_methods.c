@@ -1,5 +1,6 @@
 /* What actions would change, and what executed ones have settled. */
 #include "admin/action_json.h"
+#include "admin/effects_json.h"
 #include "admin/server.h"
 
 #include "admin/values.h"
@@ -140,6 +141,7 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 			 json_boolean(refused == ERR_OK));
 		json_put(call->result, "error", refusal_value(refused, &why));
 		json_put(call->result, "changes", list);
+		json_put(call->result, "effects", effects_value(call, p));
 		json_put(call->result, "validators",
 			 refused ? json_null()
 				 : outlook_value(call, &p->actions));

@@ -118,6 +118,8 @@ struct admin_evidence {
 
 struct admin_block_tx {
 	struct hash id;
+	uint32_t account;
+	uint64_t nonce;
 	uint32_t code; /* enum err of its outcome */
 };
 
@@ -527,6 +529,20 @@ struct admin_backend {
 	 * changes: [{what, from, to}]}. */
 	void (*simulate)(void *ctx, uint64_t chain,
 			 const struct chain_batch_data *batch, uint64_t ticket);
+	/* The same from a reading that all share, and what the treasury of an
+	 * open chain holds of a token (zeros: the coin): {amount, decimals,
+	 * symbol, read_ms}. ERR_BUSY: admin_resume() follows. ERR_RATE_LIMITED,
+	 * ERR_NO_MAIN_CHAIN, and those of the chain. */
+	enum err (*simulate_shared)(void *ctx, struct json_t **out,
+				    uint64_t chain,
+				    const struct chain_batch_data *batch,
+				    bool is_proposed, struct err_text *text);
+	enum err (*balance)(void *ctx, struct json_t **out, uint64_t chain,
+			    const struct evm_address *token);
+	/* As chain_call_decode. */
+	struct json_t *(*decode_call)(const struct evm_address *target,
+				      struct bytes data,
+				      const struct chain_contracts *ours);
 	/* Newest first, from `skip` on. */
 	size_t (*local_anchors)(void *ctx, uint64_t skip,
 				struct admin_local_anchor *out, size_t max);

@@ -274,6 +274,64 @@ static const struct rpc_field DELEGATION[] = {
 	{"from_height", "decimal", "the first block whose votes see it"},
 	FIELDS_END};
 
+static const struct rpc_field OBSTACLE[] = {
+	{"why", "string",
+	 "excluded, no_member, invited, new_key or came_later (than the vote "
+	 "opened), no_reputation, maturing or too_little_stake"},
+	{"remedy", "string",
+	 "the one thing to do: ask_registrar, accept_invitation, next_vote, "
+	 "earn_reputation, wait or get_stake"},
+	{"until_ms", "time or null", "maturing: when enough stake counts"},
+	{"stake", "decimal or null",
+	 "too_little_stake: the micro-tokens that it lacks"},
+	FIELDS_END};
+
+static const struct rpc_field BALLOT[] = {
+	{"choice", "string", "for, against or abstain"},
+	{"reason", "string", ""},
+	{"stake", "decimal", "the account's own micro-tokens at the snapshot"},
+	{"weight", "decimal", "the account's own, in the proposal's mechanism"},
+	{"changes", "number", "how often it was replaced"},
+	{"changes_left", "number", "how often it still may be"},
+	{"height", "decimal", "of its block"},
+	{"nonce", "decimal", "of its transaction"},
+	FIELDS_END};
+
+static const struct rpc_field STANDING[] = {
+	{"", "proposal", ""},
+	{"may_vote", "boolean",
+	 "whether a ballot of the account would be taken now"},
+	{"obstacle", "obstacle or null",
+	 "why it has no say in this open or coming vote"},
+	{"own", "object or null",
+	 "at the snapshot; before that, as of now; null: the vote is not open, "
+	 "and it has no ballot"},
+	{"own.stake", "decimal", "micro-tokens"},
+	{"own.weight", "decimal", "in the proposal's mechanism"},
+	{"ballot", "ballot or null", "its own"},
+	{"lent[].to", "hash",
+	 "its delegate; no rows once it has voted or the vote has ended"},
+	{"lent[].to_name", "string or null", ""},
+	{"lent[].stake", "decimal", "micro-tokens"},
+	{"lent[].weight", "decimal", "before any cap"},
+	{"lent[].carrier", "hash or null",
+	 "who has voted with it: the delegate, or one of theirs"},
+	{"lent[].carrier_name", "string or null", ""},
+	{"lent[].choice", "string or null", "the carrier's"},
+	{"borrowed", "object or null",
+	 "what it carries, or would with a ballot now; null: the vote is not "
+	 "open, or thousands of delegations are counted only when it votes"},
+	{"borrowed.stake", "decimal", "micro-tokens"},
+	{"borrowed.weight", "decimal", ""},
+	{"borrowed.counted", "decimal", "of that weight, within the cap"},
+	FIELDS_END};
+
+static const struct rpc_field LOAN[] = {
+	{"", "delegation", ""},
+	{"stake", "decimal",
+	 "micro-tokens that follow it in the votes it applies to"},
+	FIELDS_END};
+
 static const struct rpc_field PARTICIPATION[] = {
 	{"voted", "number", "proposals on which it has a ballot"},
 	{"eligible", "number", "votes that have opened since it is there"},
@@ -311,14 +369,26 @@ static const struct rpc_field EVENT[] = {
 const struct rpc_object *rpc_objects(void)
 {
 	static const struct rpc_object OBJECTS[] = {
-		{"outcome", OUTCOME},	    {"proposal", PROPOSAL},
-		{"tally", TALLY},	    {"choice", CHOICE},
-		{"action", ACTION},	    {"act", ACT},
-		{"member", MEMBER},	    {"register_act", REGISTER_ACT},
-		{"delegation", DELEGATION}, {"participation", PARTICIPATION},
-		{"execution", EXECUTION},   {"signed", SIGNED},
-		{"anchor", ANCHOR},	    {"proof", PROOF},
-		{"event", EVENT},	    {NULL, NULL},
+		{"outcome", OUTCOME},
+		{"proposal", PROPOSAL},
+		{"tally", TALLY},
+		{"choice", CHOICE},
+		{"action", ACTION},
+		{"act", ACT},
+		{"member", MEMBER},
+		{"register_act", REGISTER_ACT},
+		{"delegation", DELEGATION},
+		{"obstacle", OBSTACLE},
+		{"ballot", BALLOT},
+		{"standing", STANDING},
+		{"loan", LOAN},
+		{"participation", PARTICIPATION},
+		{"execution", EXECUTION},
+		{"signed", SIGNED},
+		{"anchor", ANCHOR},
+		{"proof", PROOF},
+		{"event", EVENT},
+		{NULL, NULL},
 	};
 
 	return OBJECTS;

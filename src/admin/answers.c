@@ -245,6 +245,23 @@ static const struct rpc_field PROPOSAL_PREVIEW[] = {
 	{"changes[].from", "string", ""},
 	{"changes[].to", "string", ""},
 	{"changes[].when", "string", ""},
+	{"effects[].kind", "string",
+	 "of the action; a row for each, also when they are not executable"},
+	{"effects[].when", "string",
+	 "at_once, next_epoch, next_validators, upgrade or chain"},
+	{"effects[].before", "decimal or null",
+	 "as it is today: a parameter's value, milli-points, a validator's "
+	 "weight, seats, a version"},
+	{"effects[].after", "decimal or null", ""},
+	{"effects[].unit", "string or null", "of a parameter"},
+	{"effects[].call", "object or null", "a call, decoded"},
+	{"effects[].call.contract", "string or null",
+	 "gateway, treasury, vault, parameters or token; null: a stranger's, "
+	 "which may mean anything by a name"},
+	{"effects[].call.function", "string or null", "null: not known"},
+	{"effects[].call.arguments[].type", "string",
+	 "of the contract ABI, or terms"},
+	{"effects[].call.arguments[].value", "string", ""},
 	{"validators", "object or null",
 	 "what becomes of the validators; null: no action is about them, or "
 	 "the network's version of the protocol has one set for ever"},
@@ -374,6 +391,94 @@ static const struct rpc_field VOTER_BALLOTS[] = {
 	{"ballots[].title", "string", "of the proposal"},
 	{"cursor", "decimal or null", "for the next page"},
 	FIELD_PROOF,
+	FIELDS_END};
+
+static const struct rpc_field VOTER_POWER[] = {
+	{"account", "hash", "its public key"},
+	{"name", "string or null", ""},
+	{"eligible", "boolean",
+	 "whether it could vote in a vote that opened now"},
+	{"obstacle", "obstacle or null", "why it would have no say there"},
+	{"stake", "decimal", "micro-tokens that count"},
+	{"reputation", "decimal", "milli-points"},
+	{"locked", "decimal",
+	 "micro-tokens that its proposals lock; they still count"},
+	{"maturing[].amount", "decimal", "micro-tokens that do not count yet"},
+	{"maturing[].mature_ms", "time", "when they will"},
+	{"min_stake", "decimal",
+	 "that makes a voter of an account without reputation"},
+	{"lent[]", "loan", "its delegations"},
+	{"borrowed.principals", "number", "as in delegate.list"},
+	{"borrowed.stake", "decimal", "the same"},
+	{"vote", "standing or null", "in the proposal that was named"},
+	FIELDS_END};
+
+static const struct rpc_field VOTER_AGENDA[] = {
+	{"votes[]", "standing", ""},
+	{"cursor", "string or null", "for the next page"},
+	FIELDS_END};
+
+static const struct rpc_field VOTE_GET[] = {
+	{"", "ballot", ""},
+	{"proposal", "number", ""},
+	{"account", "hash", "its public key of today"},
+	{"name", "string or null", ""},
+	{"tx", "hash", "for tx.get and receipt.get"},
+	FIELDS_END};
+
+static const struct rpc_field DELEGATE_LIST[] = {
+	{"votes[]", "proposal",
+	 "of the votes that opened and were not cancelled, the five with the "
+	 "latest end"},
+	{"delegates[].account", "hash", ""},
+	{"delegates[].name", "string or null", ""},
+	{"delegates[].principals", "number",
+	 "accounts that delegate to it directly; an expired delegation stands "
+	 "until its principal changes any"},
+	{"delegates[].stake", "decimal", "the micro-tokens that they entrust"},
+	{"delegates[].participation", "participation", ""},
+	{"delegates[].ballots[].proposal", "number", "a row for each of votes"},
+	{"delegates[].ballots[].choice", "string or null",
+	 "null: it did not vote"},
+	{"delegates[].ballots[].reason", "string", ""},
+	{"cursor", "string or null", "for the next page"},
+	FIELDS_END};
+
+static const struct rpc_field TREASURY_GET[] = {
+	{"ledger", "decimal",
+	 "micro-tokens from deposits that were not given back"},
+	{"deposits", "decimal", "micro-tokens that proposals lock now"},
+	{"chains[].chain", "decimal", "the id of an open chain"},
+	{"chains[].address", "address", "of the treasury there"},
+	{"chains[].balances[].token", "address or null",
+	 "null: the coin; then the network's token and those of this page's "
+	 "payments, 8 in all"},
+	{"chains[].balances[].amount", "decimal",
+	 "least units, at the latest block"},
+	{"chains[].balances[].symbol", "string or null",
+	 "what the token calls itself"},
+	{"chains[].balances[].decimals", "number or null", ""},
+	{"chains[].balances[].read_ms", "time",
+	 "when this node read it (end-points.md)"},
+	{"chains[].problem", "string or null",
+	 "why a balance is missing: no_end_point, unreadable or budget"},
+	{"payments[].proposal", "number", "the newest of each chain first"},
+	{"payments[].title", "string", ""},
+	{"payments[].chain", "decimal", ""},
+	{"payments[].nonce", "decimal", "of its chain batch"},
+	{"payments[].made_ms", "time", "of that"},
+	{"payments[].token", "address or null", "null: the coin"},
+	{"payments[].to", "address", ""},
+	{"payments[].amount", "decimal", "least units"},
+	{"payments[].state", "string",
+	 "pending; or executed, failed or cancelled, as validators saw it "
+	 "there"},
+	{"payments[].block", "decimal or null",
+	 "as of an execution; so the next three"},
+	{"payments[].tx", "data or null", ""},
+	{"payments[].relayer", "address or null", ""},
+	{"payments[].fee_wei", "decimal or null", ""},
+	{"cursor", "decimal or null", "for the next page"},
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_LIST[] = {
@@ -762,6 +867,20 @@ static const struct rpc_field ACTION_SIMULATE[] = {
 	{"changes[].what", "string", "in words, as the next two"},
 	{"changes[].from", "string", ""},
 	{"changes[].to", "string", ""},
+	{"changes[].kind", "string",
+	 "coins, tokens, parameter, paused or code"},
+	{"changes[].contract", "address or null",
+	 "the token, or what is changed"},
+	{"changes[].holder", "address or null", "of coins or tokens"},
+	{"changes[].key", "string or null", "of a parameter"},
+	{"changes[].decimals", "number or null",
+	 "of the coin and the network's token"},
+	{"changes[].before", "string",
+	 "least units, a value, 0 or 1, or the address of code"},
+	{"changes[].after", "string", ""},
+	{"treasury[]", "object", "as changes: the treasury's own balances"},
+	{"read_ms", "time",
+	 "when it was tried; over HTTP all share one reading (end-points.md)"},
 	FIELDS_END};
 
 /* --- Whole ids --- */
@@ -824,6 +943,11 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_VOTE_LIST] = VOTE_LIST,
 		[RPC_VOTER_GET] = VOTER_GET,
 		[RPC_VOTER_BALLOTS] = VOTER_BALLOTS,
+		[RPC_VOTER_POWER] = VOTER_POWER,
+		[RPC_VOTER_AGENDA] = VOTER_AGENDA,
+		[RPC_VOTE_GET] = VOTE_GET,
+		[RPC_DELEGATE_LIST] = DELEGATE_LIST,
+		[RPC_TREASURY_GET] = TREASURY_GET,
 		[RPC_DELEGATION_LIST] = DELEGATION_LIST,
 		[RPC_VOTER_LIST] = VOTER_LIST,
 		[RPC_VOTER_FIND] = VOTER_FIND,

@@ -12,14 +12,6 @@
 
 #define CHAINS_MAX 8u
 
-static json_t *wei_value(const struct u256 *v)
-{
-	char text[U256_TEXT_BYTES];
-
-	u256_format(text, v);
-	return json_string(text);
-}
-
 /* As EVM chains write bytes. */
 json_t *data_value(const void *data, size_t size)
 {
@@ -64,7 +56,7 @@ static void put_seen(json_t *o, const struct admin_chain *c)
 
 	if (c && c->has_keys) {
 		json_put(payer, "address", json_address(&c->payer));
-		json_put(payer, "balance_wei", wei_value(&c->balance));
+		json_put(payer, "balance_wei", json_u256(&c->balance));
 		json_put(payer, "low", json_boolean(c->balance_low));
 	}
 	json_put(o, "configured", json_boolean(c != NULL));
@@ -309,7 +301,7 @@ void put_settled(json_t *o, const struct chain_settled *s)
 		 is_there ? data_value(s->tx.b, HASH_BYTES) : json_null());
 	json_put(o, "relayer",
 		 is_there ? json_address(&s->relayer) : json_null());
-	json_put(o, "fee_wei", is_there ? wei_value(&s->fee) : json_null());
+	json_put(o, "fee_wei", is_there ? json_u256(&s->fee) : json_null());
 }
 
 void refusal_words(struct rpc_call *call, char out[ERR_TEXT_BYTES],
@@ -513,7 +505,7 @@ static json_t *call_value(struct rpc_call *call, const struct chain_call *c,
 	call->server->backend->describe_call(call->server->ctx, words,
 					     sizeof(words), c, ours);
 	json_put(o, "target", json_address(&c->target));
-	json_put(o, "value_wei", wei_value(&c->value));
+	json_put(o, "value_wei", json_u256(&c->value));
 	json_put(o, "data", data_value(c->data.data, c->data.size));
 	json_put(o, "gas", json_u64(c->gas));
 	json_put(o, "words", json_text(words, strlen(words)));
@@ -620,6 +612,27 @@ static uint64_t chain_of(const struct action_list *actions)
 	return 0;
 }
 
+/* The sockets get a reading of their own; the public shares one. */
+static enum err ask_chain(struct rpc_call *call, uint64_t chain,
+			  const struct chain_batch_data *batch)
+{
+	const struct admin_server *s = call->server;
+	uint64_t ticket;
+	enum err e;
+
+	if (call->conn->is_public) {
+		e = s->backend->simulate_shared(
+			s->ctx, &call->result, chain, batch,
+			!call_text(call, "actions"), &call->text);
+		call->fetching = e == ERR_BUSY;
+		return e;
+	}
+	e = call_later(call, SIMULATE_MS, &ticket);
+	if (!e)
+		s->backend->simulate(s->ctx, chain, batch, ticket);
+	return e;
+}
+
 static enum err simulate(struct rpc_call *call, const struct preview *p)
 {
 	const struct chain_state *c =
@@ -628,15 +641,11 @@ static enum err simulate(struct rpc_call *call, const struct preview *p)
 	struct chain_batch_data batch = {
 		.emergency = p->x.type == TYPE_EMERGENCY, .calls = calls};
 	uint8_t *memory;
-	uint64_t ticket;
 	enum err e;
 
 	if (!c || !c->open)
 		return err_set(&call->text, ERR_NO_MAIN_CHAIN,
 			       "the actions are for no open chain");
-	e = call_later(call, SIMULATE_MS, &ticket);
-	if (e)
-		return e;
 	batch.epoch = c->epoch;
 	batch.nonce = c->next_nonce;
 	batch.call_count =
@@ -644,10 +653,9 @@ static enum err simulate(struct rpc_call *call, const struct preview *p)
 			       chain_pay_gas(governance_protocol(
 				       call_governance(call), p->x.height)),
 			       calls, &memory);
-	call->server->backend->simulate(call->server->ctx, c->id, &batch,
-					ticket);
+	e = ask_chain(call, c->id, &batch);
 	free(memory);
-	return ERR_OK;
+	return e;
 }
 
 enum err rpc_ACTION_SIMULATE_handler(struct rpc_call *call)

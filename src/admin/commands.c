@@ -79,6 +79,25 @@ static const struct rpc_param VOTES_PARAMS[] = {
 	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAM_PROOF,
 	PARAMS_END};
+static const struct rpc_param POWER_PARAMS[] = {
+	{"account", RPC_HASH, true, "its public key"},
+	{"proposal", RPC_NUMBER, false, "also its part in this vote"},
+	PARAMS_END};
+static const struct rpc_param AGENDA_PARAMS[] = {
+	{"account", RPC_HASH, true, "its public key"},
+	{"proposal", RPC_NUMBER, false, "only this one, in whatever state"},
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAMS_END};
+static const struct rpc_param BALLOT_PARAMS[] = {
+	{"proposal", RPC_NUMBER, true, "its number"},
+	{"account", RPC_HASH, true, "the voter's public key"},
+	PARAMS_END};
+static const struct rpc_param TREASURY_PARAMS[] = {
+	{"limit", RPC_NUMBER, false,
+	 "most chain batches to look at, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAMS_END};
 static const struct rpc_param BALLOTS_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
@@ -227,6 +246,11 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_VOTE_LIST] = VOTES_PARAMS,
 	[RPC_VOTER_GET] = ACCOUNT_PARAMS,
 	[RPC_VOTER_BALLOTS] = BALLOTS_PARAMS,
+	[RPC_VOTER_POWER] = POWER_PARAMS,
+	[RPC_VOTER_AGENDA] = AGENDA_PARAMS,
+	[RPC_VOTE_GET] = BALLOT_PARAMS,
+	[RPC_DELEGATE_LIST] = PAGE_PARAMS,
+	[RPC_TREASURY_GET] = TREASURY_PARAMS,
 	[RPC_DELEGATION_LIST] = DELEGATIONS_PARAMS,
 	[RPC_VOTER_LIST] = VOTERS_PARAMS,
 	[RPC_ALERT_LIST] = ALERTS_PARAMS,
@@ -322,6 +346,27 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err BALLOTS_ERRORS[] = {
 		ERR_UNKNOWN_ACCOUNT, ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO,
 		ERR_OK};
+	static const enum err STANDING_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
+						   ERR_UNKNOWN_PROPOSAL,
+						   ERR_NOT_READY,
+						   ERR_DATA_DAMAGED,
+						   ERR_IO,
+						   ERR_OK};
+	static const enum err BALLOT_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
+						 ERR_UNKNOWN_PROPOSAL,
+						 ERR_NOT_FOUND,
+						 ERR_PRUNED,
+						 ERR_BUSY,
+						 ERR_TIMEOUT,
+						 ERR_NOT_READY,
+						 ERR_DATA_DAMAGED,
+						 ERR_IO,
+						 ERR_OK};
+	static const enum err DELEGATES_ERRORS[] = {
+		ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO, ERR_OK};
+	static const enum err TREASURY_ERRORS[] = {
+		ERR_BUSY,	  ERR_TIMEOUT, ERR_NOT_READY,
+		ERR_DATA_DAMAGED, ERR_IO,      ERR_OK};
 	static const enum err ACCOUNT_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
 						  ERR_NOT_READY, ERR_OK};
 	static const enum err MEMBERS_ERRORS[] = {
@@ -363,17 +408,11 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err OUTCOME_ERRORS[] = {
 		ERR_UNKNOWN_PROPOSAL, ERR_UNKNOWN_BATCH, ERR_NOT_FOUND,
 		ERR_NOT_READY, ERR_OK};
-	static const enum err SIMULATE_ERRORS[] = {ERR_UNKNOWN_PROPOSAL,
-						   ERR_NOT_READY,
-						   ERR_DATA_DAMAGED,
-						   ERR_NO_MAIN_CHAIN,
-						   ERR_TIMEOUT,
-						   ERR_BUSY,
-						   ERR_CHAIN_UNREACHABLE,
-						   ERR_CHAIN_WRONG_ID,
-						   ERR_CHAIN_ANSWER,
-						   ERR_CHAIN_REFUSED,
-						   ERR_OK};
+	static const enum err SIMULATE_ERRORS[] = {
+		ERR_UNKNOWN_PROPOSAL, ERR_NOT_READY,	     ERR_DATA_DAMAGED,
+		ERR_NO_MAIN_CHAIN,    ERR_TIMEOUT,	     ERR_BUSY,
+		ERR_RATE_LIMITED,     ERR_CHAIN_UNREACHABLE, ERR_CHAIN_WRONG_ID,
+		ERR_CHAIN_ANSWER,     ERR_CHAIN_REFUSED,     ERR_OK};
 	static const enum err AUDIT_ERRORS[] = {ERR_AUDIT_DAMAGED, ERR_IO,
 						ERR_OK};
 	static const enum err SUBSCRIBE_ERRORS[] = {
@@ -399,6 +438,11 @@ static const enum err *method_errors(enum rpc_method_id id)
 		[RPC_COUNCIL_ACT] = ACT_ERRORS,
 		[RPC_VOTER_GET] = ACCOUNT_ERRORS,
 		[RPC_VOTER_BALLOTS] = BALLOTS_ERRORS,
+		[RPC_VOTER_POWER] = STANDING_ERRORS,
+		[RPC_VOTER_AGENDA] = STANDING_ERRORS,
+		[RPC_VOTE_GET] = BALLOT_ERRORS,
+		[RPC_DELEGATE_LIST] = DELEGATES_ERRORS,
+		[RPC_TREASURY_GET] = TREASURY_ERRORS,
 		[RPC_DELEGATION_LIST] = ACCOUNT_ERRORS,
 		[RPC_TX_SUBMIT] = SUBMIT_ERRORS,
 		[RPC_TX_GET] = STORED_ERRORS,
@@ -1046,6 +1090,14 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	{"seconds", "S", false, "for how long; 10"},
 	{"txs", "N", false, "transactions, at most; rate times seconds"},
 	{"ballots-per-tx", "K", false, "ballots in each, 1 to 128; 1"},
+	{"http", NULL, false,
+	 "the clients are people who listen, read and vote once in the web app "
+	 "of an observer, an hour pressed into --seconds; then 10,000 and 60 "
+	 "by default"},
+	{"tls", NULL, false, "with --http: over TLS"},
+	{"slow-readers", "N", false,
+	 "with --http: further streams that ask for all events and read none; "
+	 "0"},
 	{"in-flight", "N", false, "most unanswered at a time; 4096"},
 	{"limit", NULL, false,
 	 "measure also how fast this machine verifies these signatures when "
@@ -1082,6 +1134,9 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_DELEGATE_CLEAR] = CLEAR_OPTIONS,
 	[CLI_DELEGATE_LIST] = DELEGATIONS_OPTIONS,
 	[CLI_STAKE_TRANSFER] = SIGN_OPTIONS,
+	[CLI_VOTER_AGENDA] = LIST_OPTIONS,
+	[CLI_DELEGATES] = LIST_OPTIONS,
+	[CLI_TREASURY] = LIST_OPTIONS,
 	[CLI_VOTER_BALLOTS] = LIST_OPTIONS,
 	[CLI_VOTER_LIST] = VOTERS_OPTIONS,
 	[CLI_TALLY] = TALLY_OPTIONS,

@@ -66,6 +66,18 @@ enum rpc_role {
 	  "An account: its power and its next nonce.")                         \
 	X(VOTER_BALLOTS, "voter.ballots", RPC_READ, false,                     \
 	  "What an account voted, the newest proposal first.")                 \
+	X(VOTER_POWER, "voter.power", RPC_READ, false,                         \
+	  "An account's power as a statement: its own, lent and borrowed, "    \
+	  "and "                                                               \
+	  "why it has none.")                                                  \
+	X(VOTER_AGENDA, "voter.agenda", RPC_READ, false,                       \
+	  "Open and coming votes with an account's part in each, the nearest " \
+	  "end first.")                                                        \
+	X(VOTE_GET, "vote.get", RPC_READ, false,                               \
+	  "An account's ballot, and the transaction that carried it.")         \
+	X(DELEGATE_LIST, "delegate.list", RPC_READ, false,                     \
+	  "Delegates by what is entrusted to them, and how they voted "        \
+	  "lately.")                                                           \
 	X(DELEGATION_LIST, "delegation.list", RPC_READ, false,                 \
 	  "The delegations that an account made, or those that lead to it.")   \
 	X(VOTER_LIST, "voter.list", RPC_READ, false,                           \
@@ -123,6 +135,8 @@ enum rpc_role {
 	  "configured for.")                                                   \
 	X(CHAIN_MEMBERS, "chain.members", RPC_READ, false,                     \
 	  "The validators as gateways know them, by place in the genesis.")    \
+	X(TREASURY_GET, "treasury.get", RPC_READ, false,                       \
+	  "What the treasury holds, and the payments that votes decided.")     \
 	X(EXECUTION_LIST, "execution.list", RPC_READ, false,                   \
 	  "Chain batches, the newest of each chain first.")                    \
 	X(EXECUTION_SHOW, "execution.show", RPC_READ, false,                   \
@@ -321,10 +335,20 @@ enum cli_group {
 	X(TALLY, "tally", GOVERNANCE, 1, 1, "NUMBER", "how a proposal stands") \
 	X(VOTER_SHOW, "voter show", GOVERNANCE, 1, 1, "KEY|PUBKEY",            \
 	  "an account's power, nonce, participation and what it did last")     \
+	X(VOTER_POWER, "voter power", GOVERNANCE, 1, 2, "KEY|PUBKEY [N]",      \
+	  "what an account owns, lends and borrows, now or in proposal N")     \
+	X(VOTER_AGENDA, "voter agenda", GOVERNANCE, 1, 1, "KEY|PUBKEY",        \
+	  "open and coming votes, and who votes with the account's power")     \
+	X(VOTER_BALLOT, "voter ballot", GOVERNANCE, 2, 2, "KEY|PUBKEY N",      \
+	  "an account's ballot on proposal N, and its transaction")            \
 	X(VOTER_BALLOTS, "voter ballots", GOVERNANCE, 1, 1, "KEY|PUBKEY",      \
 	  "what an account voted, newest proposal first")                      \
 	X(VOTER_LIST, "voter list", GOVERNANCE, 0, 0, "",                      \
 	  "the accounts with most stake or reputation")                        \
+	X(DELEGATES, "delegates", GOVERNANCE, 0, 0, "",                        \
+	  "whom most is entrusted to, and how they voted lately")              \
+	X(TREASURY, "treasury", GOVERNANCE, 0, 0, "",                          \
+	  "what the treasury holds, and what it has paid")                     \
 	X(PARAMS, "params", GOVERNANCE, 0, 0, "",                              \
 	  "the parameters in force, with their bounds")                        \
 	X(COUNCIL_SHOW, "council show", GOVERNANCE, 0, 1, "[ACT]",             \

@@ -26,6 +26,14 @@ json_t *json_u128(unsigned __int128 v)
 	return json_string(text);
 }
 
+json_t *json_u256(const struct u256 *v)
+{
+	char text[U256_TEXT_BYTES];
+
+	u256_format(text, v);
+	return json_string(text);
+}
+
 json_t *json_count(uint64_t v)
 {
 	assert(v <= (UINT64_C(1) << 53));

@@ -14,9 +14,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-json_t *json_u64(uint64_t v);		/* a string */
-json_t *json_u128(unsigned __int128 v); /* a string */
-json_t *json_count(uint64_t v);		/* a number: what stays below 2^53 */
+json_t *json_u64(uint64_t v);		 /* a string */
+json_t *json_u128(unsigned __int128 v);	 /* a string */
+json_t *json_u256(const struct u256 *v); /* a string */
+json_t *json_count(uint64_t v);		 /* a number: what stays below 2^53 */
 json_t *json_hash(const struct hash *h);
 json_t *json_key(const struct public_key *k);
 json_t *json_hex(const void *data, size_t size);

@@ -10,7 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define BYTES_SHOWN 100 /* a selector and three words */
+#define BYTES_SHOWN   100  /* a selector and three words */
+#define DECODED_BYTES 4096 /* terms name up to 64 addresses */
 
 /* ---- Text of a bounded length ---- */
 
@@ -21,6 +22,7 @@ struct text {
 	size_t size;
 	size_t used;
 	bool full;
+	json_t *arguments; /* Borrowed; gets each of them, too. May be NULL. */
 };
 
 static void text_init(struct text *t, char *out, size_t size)
@@ -91,6 +93,16 @@ struct values {
 	bool may_be_cut;
 	bool is_dynamic; /* one of them stood behind the words */
 };
+
+/* What was written since `from` is one argument. */
+static void note_argument(struct text *t, size_t from, const char *type,
+			  size_t size)
+{
+	if (t->arguments)
+		json_array_append_new(t->arguments,
+				      json_pack("{s:s%,s:s}", "type", type,
+						size, "value", t->out + from));
+}
 
 /* As abi_read_bytes, but shows what there is of what was cut. */
 static struct bytes read_dynamic(struct values *v, bool *is_cut)
@@ -278,7 +290,10 @@ static bool put_named(struct text *t, const char *signature, struct bytes data,
 		 signature);
 	put(t, name);
 	for (size_t size = type_size(type); size > 0; size = type_size(type)) {
+		size_t from = t->used;
+
 		put_value(t, &v, type, size);
+		note_argument(t, from, type, size);
 		type += size;
 		if (*type == ')')
 			break;
@@ -303,44 +318,68 @@ static const char *find(const struct chain_selectors *s, struct bytes data)
 	return NULL;
 }
 
-static const char *name_of(const struct evm_address *a,
-			   const struct chain_contracts *ours)
-{
-	const struct {
-		const struct evm_address *address;
-		const char *name;
-	} ROWS[] = {
-		{&ours->gateway, "GovernanceGateway."},
-		{&ours->treasury, "Treasury."},
-		{&ours->vault, "StakeVault."},
-		{&ours->parameters, "SystemParameters."},
-		{&ours->token, "Token."},
-	};
+struct contract_names {
+	const char *prefix; /* of its functions, in words */
+	const char *role;   /* NULL: it is none of ours */
+};
 
-	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {
-		if (evm_address_equal(a, ROWS[i].address))
-			return ROWS[i].name;
-	}
-	return "";
+static struct contract_names names_of(const struct evm_address *a,
+				      const struct chain_contracts *ours)
+{
+	if (ours && evm_address_equal(a, &ours->gateway))
+		return (struct contract_names){"GovernanceGateway.", "gateway"};
+	if (ours && evm_address_equal(a, &ours->treasury))
+		return (struct contract_names){"Treasury.", "treasury"};
+	if (ours && evm_address_equal(a, &ours->vault))
+		return (struct contract_names){"StakeVault.", "vault"};
+	if (ours && evm_address_equal(a, &ours->parameters))
+		return (struct contract_names){"SystemParameters.",
+					       "parameters"};
+	if (ours && evm_address_equal(a, &ours->token))
+		return (struct contract_names){"Token.", "token"};
+	return (struct contract_names){"", NULL};
+}
+
+static bool put_function(struct text *t, struct bytes data)
+{
+	const char *signature = NULL;
+
+	for (size_t i = 0; i < CHAIN_ARTEFACT_COUNT && !signature &&
+			   data.size >= ABI_SELECTOR_BYTES;
+	     i++)
+		signature = find(&CHAIN_ARTEFACTS[i].functions, data);
+	return signature && put_named(t, signature, data, false);
 }
 
 void chain_call_describe(char *out, size_t size,
 			 const struct evm_address *target, struct bytes data,
 			 const struct chain_contracts *ours)
 {
-	const char *signature = NULL;
 	struct text t;
 
 	text_init(&t, out, size);
-	put(&t, ours ? name_of(target, ours) : "");
-	if (put_new_terms(&t, data))
-		return;
-	for (size_t i = 0; i < CHAIN_ARTEFACT_COUNT && !signature &&
-			   data.size >= ABI_SELECTOR_BYTES;
-	     i++)
-		signature = find(&CHAIN_ARTEFACTS[i].functions, data);
-	if (!signature || !put_named(&t, signature, data, false))
+	put(&t, names_of(target, ours).prefix);
+	if (!put_new_terms(&t, data) && !put_function(&t, data))
 		put_bytes(&t, data, false);
+}
+
+json_t *chain_call_decode(const struct evm_address *target, struct bytes data,
+			  const struct chain_contracts *ours)
+{
+	char words[DECODED_BYTES];
+	struct text t;
+
+	text_init(&t, words, sizeof(words));
+	t.arguments = json_array();
+	if (put_new_terms(&t, data))
+		note_argument(&t, strcspn(words, "("), "terms",
+			      strlen("terms"));
+	else if (!put_function(&t, data))
+		json_array_clear(t.arguments);
+	words[strcspn(words, "(")] = '\0';
+	return json_pack("{s:s?,s:s?,s:o}", "contract",
+			 names_of(target, ours).role, "function",
+			 words[0] ? words : NULL, "arguments", t.arguments);
 }
 
 /* ---- Refusals ---- */

@@ -9,11 +9,17 @@
 
 #include "governance/mainchain.h"
 
+#include <jansson.h>
+
 /* What a call does: "Treasury.sendToken(0x…, 0x…, 1000)". The contract stands
  * there when `target` is one of `ours` (may be NULL). */
 void chain_call_describe(char *out, size_t size,
 			 const struct evm_address *target, struct bytes data,
 			 const struct chain_contracts *ours);
+/* The same in parts: {contract, function, arguments: [{type, value}]}, with
+ * null for what is not known. A new reference. */
+json_t *chain_call_decode(const struct evm_address *target, struct bytes data,
+			  const struct chain_contracts *ours);
 
 /* Why a contract refused, by its revert data, which may be cut behind
  * CHAIN_REASON_BYTES: "paused", "NonceNotNext(7)". */

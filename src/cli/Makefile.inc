@@ -62,6 +62,10 @@ libcli_a_SOURCES = \
 	src/cli/key_import.c \
 	src/cli/lab.c src/cli/lab.h \
 	src/cli/limit.c src/cli/limit.h \
+	src/cli/crowd.c src/cli/crowd.h \
+	src/cli/latency.c src/cli/latency.h \
+	src/cli/load_http.c src/cli/load_http.h \
+	src/cli/web_link.c src/cli/web_link.h \
 	src/cli/load.c \
 	src/cli/log.c \
 	src/cli/manual.c src/cli/manual.h \
@@ -103,6 +107,9 @@ libcli_a_SOURCES = \
 	src/cli/validators.c \
 	src/cli/version.c \
 	src/cli/vote.c \
+	src/cli/delegates.c \
+	src/cli/standing.c \
+	src/cli/treasury.c \
 	src/cli/voter.c \
 	src/cli/wait.c \
 	src/cli/watch.c

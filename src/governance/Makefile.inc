@@ -30,6 +30,7 @@ libgovernance_a_SOURCES = \
 	src/governance/deadlines.c src/governance/deadlines.h \
 	src/governance/delegates.c src/governance/delegates.h \
 	src/governance/delegate.c src/governance/delegate.h \
+	src/governance/standing.c src/governance/standing.h \
 	src/governance/delegations.c \
 	src/governance/deposit.c \
 	src/governance/edges.c src/governance/edges.h \
@@ -110,6 +111,7 @@ governance_tests = \
 	test_governance_candidates \
 	test_governance_carry \
 	test_governance_cast \
+	test_governance_standing \
 	test_governance_council \
 	test_governance_damage \
 	test_governance_demo \
@@ -161,6 +163,10 @@ test_governance_cast_SOURCES = tests/unit/test_governance_cast.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_RECOUNT)
 test_governance_cast_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_cast_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_governance_standing_SOURCES = tests/unit/test_governance_standing.c \
+	$(GOVERNANCE_FIXTURE)
+test_governance_standing_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_governance_standing_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_council_SOURCES = tests/unit/test_governance_council.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_council_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)

@@ -65,6 +65,8 @@ libnode_a_SOURCES = \
 	src/node/bridge/reports.c \
 	src/node/bridge/key_proof.c \
 	src/node/bridge/rotations.c \
+	src/node/bridge/balances.c \
+	src/node/bridge/inquiries.c src/node/bridge/inquiries.h \
 	src/node/bridge/simulate.c \
 	src/node/bridge/turns.c src/node/bridge/turns.h \
 	src/node/bridge/vault_check.c

@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "chain/describe.h"
 #include "ledger/receipt.h"
 #include "node/archive/archive.h"
 #include "node/backup/backup.h"
@@ -544,6 +545,8 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	out->txs = mem_alloc((b.block.result_count + 1) * sizeof(*out->txs));
 	for (size_t i = 0; i < b.block.result_count; i++) {
 		out->txs[i].id = b.block.results[i].id;
+		out->txs[i].account = b.block.results[i].account;
+		out->txs[i].nonce = b.block.results[i].nonce;
 		out->txs[i].code = (uint32_t)b.block.results[i].code;
 	}
 	loaded_block_fini(&b);
@@ -777,5 +780,8 @@ const struct admin_backend NODE_BACKEND = {
 	.describe_call = backend_describe_call,
 	.describe_refusal = backend_describe_refusal,
 	.simulate = backend_simulate,
+	.simulate_shared = backend_simulate_shared,
+	.balance = backend_balance,
+	.decode_call = chain_call_decode,
 	.local_anchors = backend_local_anchors,
 };

@@ -717,6 +717,7 @@ void node_free(struct node **pn)
 	own_txs_free(&n->own_txs);
 	admin_server_free(&n->admin);
 	archive_close(n);
+	receipts_close(n);
 	net_free(&n->net);
 	if (n->writer && store_writer_stop(&n->writer, &text) != ERR_OK)
 		log_error(NODE, "the last writes failed: %s", text.text);

@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "ledger/receipt.h"
 #include "node/archive/archive.h"
+#include "node/certified.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -14,6 +15,14 @@
 
 /* Room for the lists of hashes of one batch and one block. */
 #define RECEIPT_ARENA_BYTES (64u * 1024u * 1024u)
+
+/* Those who have just voted all ask under the same few checkpoints. */
+#define SPANS_KEPT 4u
+
+struct receipt_spans {
+	struct outcome_list kept[SPANS_KEPT];
+	unsigned next; /* to be replaced */
+};
 
 struct making {
 	struct node *n;
@@ -128,13 +137,38 @@ static enum err find_checkpoint(struct making *m, uint64_t height)
 	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
 }
 
+static enum err find_outcomes(struct making *m, const struct outcome_list **out,
+			      const struct checkpoint *c)
+{
+	struct receipt_spans *spans = m->n->receipt_spans;
+	struct outcome_list *span;
+
+	if (!spans)
+		spans = m->n->receipt_spans = mem_alloc(sizeof(*spans));
+	for (unsigned i = 0; i < SPANS_KEPT; i++) {
+		*out = &spans->kept[i];
+		if (spans->kept[i].height == c->height)
+			return ERR_OK;
+	}
+	*out = span = &spans->kept[spans->next++ % SPANS_KEPT];
+	free(span->list);
+	return records_outcomes(m->shelf.store, span, c, NULL);
+}
+
+void receipts_close(struct node *n)
+{
+	for (unsigned i = 0; n->receipt_spans && i < SPANS_KEPT; i++)
+		free(n->receipt_spans->kept[i].list);
+	free(n->receipt_spans);
+	n->receipt_spans = NULL;
+}
+
 /* The outcome part, when a certificate covers the block already. A node that
  * lacks a certificate of that very span leaves it out. */
 static enum err add_outcome(struct making *m)
 {
 	uint64_t height = m->block.block.header.height;
 	const struct outcome_list *outcomes = m->shelf.outcomes;
-	struct outcome_list read = {0};
 	const struct checkpoint *c;
 	enum err e = find_checkpoint(m, height);
 
@@ -143,34 +177,28 @@ static enum err add_outcome(struct making *m)
 	c = &m->receipt.checkpoint.checkpoint;
 	if (c->previous >= height)
 		return ERR_OK;
-	if (!outcomes) {
-		e = records_outcomes(m->shelf.store, &read, c, NULL);
-		outcomes = &read;
-	}
+	if (!outcomes)
+		e = find_outcomes(m, &outcomes, c);
 	if (e == ERR_OK)
 		e = receipt_set_outcome(&m->receipt, &m->arena,
 					&m->block.block.results[m->index].id,
 					&m->block.block, outcomes->list,
 					outcomes->count);
-	free(read.list);
 	return e;
 }
 
 static enum err encode(struct making *m, struct admin_bytes *out)
 {
 	struct writer w;
-	uint8_t *head = mem_alloc(genesis_head_size(m->n->genesis));
+	const struct admin_genesis *genesis = backend_genesis(m->n);
 
-	writer_init(&w, head, genesis_head_size(m->n->genesis));
-	genesis_write_head(&w, m->n->genesis);
-	m->receipt.genesis_head = (struct bytes){head, w.size};
-	genesis_accounts_hash(&m->receipt.genesis_accounts, m->n->genesis);
+	m->receipt.genesis_head = genesis->head;
+	m->receipt.genesis_accounts = genesis->accounts_hash;
 	out->size = receipt_size(&m->receipt);
 	out->data = mem_alloc(out->size);
 	writer_init(&w, out->data, out->size);
 	receipt_write(&w, &m->receipt);
 	assert(!w.bad);
-	free(head);
 	return ERR_OK;
 }
 

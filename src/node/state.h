@@ -296,6 +296,8 @@ struct node {
 	struct keep *keep;
 	struct snapshots *snapshots;
 	struct backend_state *backend;
+	struct receipt_spans
+		*receipt_spans; /* NULL until a receipt needs one */
 	struct archive *archive;
 	struct backup *backup; /* NULL: none is being made */
 	struct own_txs *own_txs;
@@ -642,6 +644,7 @@ void backend_answer(void *context, uint64_t ticket,
 bool backend_find_final(void *context, uint64_t ticket, const struct hash *id,
 			struct txpool_outcome *out);
 /* receipts.c */
+void receipts_close(struct node *n);
 enum err backend_receipt(void *ctx, const struct hash *id,
 			 struct admin_bytes *out) MUST_USE;
 enum err backend_epoch_proof(void *ctx, uint32_t epoch,

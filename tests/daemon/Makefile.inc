@@ -91,6 +91,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_snapshots.py \
 	tests/daemon/test_spec.py \
 	tests/daemon/test_spec_epochs.py \
+	tests/daemon/test_standing.py \
 	tests/daemon/test_strangers.py \
 	tests/daemon/test_sync.py \
 	tests/daemon/test_testnet.py \

@@ -178,6 +178,8 @@ def test_actions_dry_run(context):
         "executable": True, "error": None,
         "changes": [{"what": "standard.quorum_bp (bp)", "from": "1000",
                      "to": "1500", "when": "next epoch"}],
+        "effects": [{"kind": "parameter", "when": "next_epoch", "unit": "bp",
+                     "before": "1000", "after": "1500", "call": None}],
         "validators": None})
     preview = submit(node, "parameter", "parameter standard.quorum_bp=2001",
                      words=["--dry-run"]).data["preview"]

@@ -122,6 +122,7 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	*out = (struct admin_block){
 		.height = height, .tx_count = 1, .signature_count = 1};
 	out->txs = mem_alloc(sizeof(*out->txs));
+	out->txs->account = 2; /* who casts the first ballot */
 	out->signatures = mem_alloc(sizeof(*out->signatures));
 	return ERR_OK;
 }
@@ -311,6 +312,28 @@ static void describe_refusal(void *ctx, char *out, size_t size,
 	snprintf(out, size, "no");
 }
 
+static json_t *decode_call(const struct evm_address *target, struct bytes data,
+			   const struct chain_contracts *ours)
+{
+	(void)data;
+	(void)ours;
+	return json_pack("{s:s,s:s,s:[{s:s,s:o},{s:s,s:s}]}", "contract",
+			 "treasury", "function", "sendNative", "arguments",
+			 "type", "address", "value", json_address(target),
+			 "type", "uint256", "value", "1");
+}
+
+static enum err get_balance(void *ctx, json_t **out, uint64_t chain,
+			    const struct evm_address *token)
+{
+	(void)ctx;
+	(void)chain;
+	(void)token;
+	*out = json_pack("{s:s,s:i,s:n,s:s}", "amount", "1", "decimals", 18,
+			 "symbol", "read_ms", "1");
+	return ERR_OK;
+}
+
 static size_t get_local_anchors(void *ctx, uint64_t skip,
 				struct admin_local_anchor *out, size_t max)
 {
@@ -370,6 +393,8 @@ const struct admin_backend TALKATIVE = {
 	.object = relay_now,
 	.describe_call = describe_call,
 	.describe_refusal = describe_refusal,
+	.decode_call = decode_call,
+	.balance = get_balance,
 	.local_anchors = get_local_anchors,
 };
 

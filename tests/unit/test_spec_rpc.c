@@ -306,6 +306,9 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_CHAIN_STATUS, ""},
 		{RPC_CHAIN_MEMBERS, ""},
 		{RPC_EXECUTION_LIST, ""},
+		{RPC_TREASURY_GET, ""},
+		{RPC_DELEGATE_LIST, ""},
+		{RPC_PROPOSAL_PREVIEW, "\"proposal\":4"}, /* of a call */
 		{RPC_EXECUTION_SHOW, "\"chain\":31337,\"nonce\":0"},
 		{RPC_EXECUTION_CANCEL, "\"chain\":31337,\"nonce\":1"},
 		{RPC_EXECUTION_RETRY, "\"chain\":31337,\"nonce\":1"},
@@ -327,6 +330,7 @@ static void ask_by_key(struct fake *f, struct admin_client *c)
 	} ROWS[] = {
 		{RPC_VOTER_GET, "account", 4},
 		{RPC_VOTER_GET, "account", 16},
+		{RPC_VOTER_POWER, "account", 4},
 		{RPC_VOTER_BALLOTS, "account", 2},
 		{RPC_DELEGATION_LIST, "account", 16},
 		{RPC_TX_GET, "tx", 0},
@@ -360,6 +364,19 @@ static void ask_register(struct fake *f, struct admin_client *c)
 	ASK_ALL(f, c, QUESTIONS);
 }
 
+/* In the first vote, while it is open. */
+static void ask_standing(struct fake *f, struct admin_client *c,
+			 enum rpc_method_id method, uint32_t account)
+{
+	struct public_key key = account_key(account);
+	char hex[2 * PUBLIC_KEY_BYTES + 1], params[128];
+
+	hex_encode(hex, key.b, PUBLIC_KEY_BYTES);
+	snprintf(params, sizeof(params), "\"proposal\":1,\"account\":\"%s\"",
+		 hex);
+	ask(f, c, (struct question){method, params});
+}
+
 static void check_actions(struct fake *f)
 {
 	struct action samples[ACTION_KINDS];
@@ -383,6 +400,9 @@ static void answers_have_the_members_that_are_documented(void **state)
 	history_begin();
 	c = connect_to(f, f->path);
 	ask_early(f, c);
+	ask_standing(f, c, RPC_VOTE_GET, 2);
+	ask_standing(f, c, RPC_VOTER_POWER, 16);
+	ask_standing(f, c, RPC_VOTER_AGENDA, 1000);
 	history_go_on();
 	ask_late(f, c);
 	ask_by_key(f, c);

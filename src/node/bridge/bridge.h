@@ -38,5 +38,11 @@ void backend_describe_refusal(void *ctx, char *out, size_t size,
 			      struct bytes data);
 void backend_simulate(void *ctx, uint64_t chain,
 		      const struct chain_batch_data *batch, uint64_t ticket);
+enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
+				 const struct chain_batch_data *batch,
+				 bool is_proposed,
+				 struct err_text *text) MUST_USE;
+enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,
+			 const struct evm_address *token) MUST_USE;
 
 #endif

@@ -397,3 +397,22 @@ void backend_simulate(void *ctx, uint64_t chain,
 		admin_answer(n->admin, ticket, ERR_NO_MAIN_CHAIN,
 			     "this node has no end point for the chain", NULL);
 }
+
+enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
+				 const struct chain_batch_data *batch,
+				 bool is_proposed, struct err_text *text)
+{
+	struct chain_client *c = find_client(ctx, chain);
+
+	return c ? simulate_shared(c, out, batch, is_proposed, text)
+		 : err_set(text, ERR_NO_MAIN_CHAIN,
+			   "this node has no end point for the chain");
+}
+
+enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,
+			 const struct evm_address *token)
+{
+	struct chain_client *c = find_client(ctx, chain);
+
+	return c ? balance_get(c, out, token) : ERR_NO_MAIN_CHAIN;
+}

@@ -1,5 +1,6 @@
 #include "node/bridge/effects.h"
 
+#include "admin/json.h"
 #include "base/hex.h"
 #include "chain/abi.h"
 #include "chain/values.h"
@@ -159,6 +160,31 @@ uint32_t effects_of(struct effect out[LIMIT_ACTIONS],
 			k++;
 		if (k < found && is_sum(&e))
 			e.expected = sum(&out[k].expected, &e.expected);
+		out[k] = e;
+		found += k == found;
+	}
+	return found;
+}
+
+uint32_t effects_on_treasury(struct effect out[LIMIT_ACTIONS],
+			     const struct chain_call *calls, uint32_t count,
+			     const struct chain_contracts *ours)
+{
+	uint32_t found = 0;
+
+	for (uint32_t i = 0; i < count; i++) {
+		struct effect e = {.kind = EFFECT_COINS};
+		uint32_t k = 0;
+
+		if (evm_address_equal(&calls[i].target, &ours->treasury)
+			    ? !of_treasury(&e, &calls[i])
+			    : u256_is_zero(&calls[i].value))
+			continue;
+		e.who = ours->treasury;
+		e.is_stake = e.kind == EFFECT_TOKENS &&
+			     evm_address_equal(&e.at, &ours->token);
+		while (k < found && !is_same_thing(&out[k], &e))
+			k++;
 		out[k] = e;
 		found += k == found;
 	}
@@ -357,6 +383,8 @@ bool effect_is_expected(const struct effect *e, const struct u256 *before,
 
 /* --- Words --- */
 
+#define PARAMETER_WORD "parameter "
+
 /* Most keys are short texts, filled up with zeros. */
 static void key_words(char *out, size_t size, const struct hash *key)
 {
@@ -370,10 +398,10 @@ static void key_words(char *out, size_t size, const struct hash *key)
 	}
 	hash_hex(hex, key);
 	if (used > 0)
-		snprintf(out, size, "parameter %.*s", (int)used,
+		snprintf(out, size, PARAMETER_WORD "%.*s", (int)used,
 			 (const char *)key->b);
 	else
-		snprintf(out, size, "parameter 0x%s", hex);
+		snprintf(out, size, PARAMETER_WORD "0x%s", hex);
 }
 
 void effect_words(char out[EFFECT_WORDS_BYTES], const struct effect *e)
@@ -432,4 +460,39 @@ void effect_value_words(char out[EFFECT_WORDS_BYTES], const struct effect *e,
 		evm_address_format(out, &code);
 		return;
 	}
+}
+
+json_t *effect_change(const struct effect *e, const struct u256 *before,
+		      const struct u256 *after)
+{
+	static const char *const KINDS[] = {
+		[EFFECT_COINS] = "coins",	  [EFFECT_TOKENS] = "tokens",
+		[EFFECT_PARAMETER] = "parameter", [EFFECT_PAUSED] = "paused",
+		[EFFECT_CODE] = "code",
+	};
+	char what[EFFECT_WORDS_BYTES], from[EFFECT_WORDS_BYTES];
+	char to[EFFECT_WORDS_BYTES];
+	bool is_coin = e->kind == EFFECT_COINS,
+	     is_code = e->kind == EFFECT_CODE;
+	json_t *o = json_object();
+
+	effect_words(what, e);
+	effect_value_words(from, e, before);
+	effect_value_words(to, e, after);
+	json_put(o, "what", json_text(what, strlen(what)));
+	json_put(o, "from", json_string(from));
+	json_put(o, "to", json_string(to));
+	json_put(o, "kind", json_string(KINDS[e->kind]));
+	json_put(o, "contract", is_coin ? json_null() : json_address(&e->at));
+	json_put(o, "holder", is_sum(e) ? json_address(&e->who) : json_null());
+	json_put(o, "key",
+		 e->kind == EFFECT_PARAMETER
+			 ? json_string(what + strlen(PARAMETER_WORD))
+			 : json_null());
+	json_put(o, "decimals",
+		 is_coin || e->is_stake ? json_count(U256_COIN_PLACES)
+					: json_null());
+	json_put(o, "before", is_code ? json_string(from) : json_u256(before));
+	json_put(o, "after", is_code ? json_string(to) : json_u256(after));
+	return o;
 }

@@ -31,6 +31,10 @@ struct effect {
 uint32_t effects_of(struct effect out[LIMIT_ACTIONS],
 		    const struct chain_call *calls, uint32_t count,
 		    const struct chain_contracts *ours);
+/* The treasury's own balances that pay for these calls; `expected` is void. */
+uint32_t effects_on_treasury(struct effect out[LIMIT_ACTIONS],
+			     const struct chain_call *calls, uint32_t count,
+			     const struct chain_contracts *ours);
 
 /* [method, params] that ask how it stands after a block, NULL: the latest; and
  * what the answer says. */
@@ -65,5 +69,8 @@ bool effect_is_expected(const struct effect *e, const struct u256 *before,
 void effect_words(char out[EFFECT_WORDS_BYTES], const struct effect *e);
 void effect_value_words(char out[EFFECT_WORDS_BYTES], const struct effect *e,
 			const struct u256 *value);
+/* A change of action.simulate: these words, and the values behind them. */
+json_t *effect_change(const struct effect *e, const struct u256 *before,
+		      const struct u256 *after);
 
 #endif

@@ -12,6 +12,7 @@
 #include "chain/rpc.h"
 #include "chain/sender.h"
 #include "node/bridge/bridge.h"
+#include "node/bridge/inquiries.h"
 #include "node/own_txs.h"
 #include "node/config_chain.h"
 #include "node/state.h"
@@ -205,6 +206,7 @@ struct chain_client {
 	struct vault_check vault;
 	struct chain_task *tasks;
 	struct sighting *sightings;
+	struct inquiries inquiries[INQUIRY_KINDS];
 	unsigned simulations; /* under way */
 	uint64_t handed;      /* all events up to this final block are known */
 	uint64_t aim, aim_ms; /* a block that was final then, and not handed */
@@ -440,6 +442,16 @@ bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
 /* Ends in admin_answer(ticket). */
 void simulate_begin(struct chain_client *c,
 		    const struct chain_batch_data *batch, uint64_t ticket);
+/* For the public, as inquiry_get. */
+enum err simulate_shared(struct chain_client *c, json_t **result,
+			 const struct chain_batch_data *batch, bool is_proposed,
+			 struct err_text *text) MUST_USE;
+
+/* --- balances.c --- */
+
+/* As inquiry_get. */
+enum err balance_get(struct chain_client *c, json_t **result,
+		     const struct evm_address *token) MUST_USE;
 
 /* --- relay.c --- */
 

@@ -9,6 +9,7 @@
 
 #include "admin/json.h"
 #include "base/arena.h"
+#include "base/clock.h"
 #include "chain/describe.h"
 #include "chain/values.h"
 #include "node/bridge/effects.h"
@@ -23,20 +24,24 @@
 
 /* Each reader of the socket may ask, and end points count questions. */
 #define SIMULATIONS_MAX 8u
+/* What the calls change, and what pays for that. */
+#define EFFECTS_MAX (2 * LIMIT_ACTIONS)
 
 struct simulation {
 	struct chain_client *client;
 	uint64_t ticket;
-	json_t *dry_run; /* owned questions, each asked once */
+	struct inquiry *shared; /* gets the answer instead; or NULL */
+	json_t *dry_run;	/* owned questions, each asked once */
 	json_t *simulate;
 	json_t *words;		    /* owned; of each call */
 	uint32_t at[LIMIT_ACTIONS]; /* where its result stands */
 	uint32_t call_count;
 	uint32_t reads; /* where the first result of an effect stands */
-	struct effect effects[LIMIT_ACTIONS];
-	struct u256 before[LIMIT_ACTIONS];
-	bool known[LIMIT_ACTIONS]; /* `before` is */
+	struct effect effects[EFFECTS_MAX];
+	struct u256 before[EFFECTS_MAX];
+	bool known[EFFECTS_MAX]; /* `before` is */
 	uint32_t effect_count;
+	uint32_t change_count; /* of these; the rest are the treasury's */
 	struct proxy targets[LIMIT_ACTIONS];	  /* of each call */
 	struct evm_address behind[LIMIT_ACTIONS]; /* zeros: it is no proxy */
 	struct dry_run verdict;
@@ -45,8 +50,13 @@ struct simulation {
 static void finish(struct simulation *s, enum err e, const char *text,
 		   json_t *result)
 {
-	admin_answer(s->client->main->node->admin, s->ticket, e, text, result);
-	s->client->simulations--;
+	if (s->shared) {
+		inquiry_end(s->shared, e, result);
+	} else {
+		admin_answer(s->client->main->node->admin, s->ticket, e, text,
+			     result);
+		s->client->simulations--;
+	}
 	json_decref(s->dry_run);
 	json_decref(s->simulate);
 	json_decref(s->words);
@@ -150,17 +160,14 @@ static bool find_code(struct u256 *out, const struct simulation *s,
 	return found;
 }
 
-static void put_changes(const struct simulation *s, json_t *list,
-			const json_t *results)
+static void put_changes(const struct simulation *s, json_t *changes,
+			json_t *treasury, const json_t *results)
 {
-	char what[EFFECT_WORDS_BYTES], from[EFFECT_WORDS_BYTES];
-	char to[EFFECT_WORDS_BYTES];
 	struct u256 after;
 
 	for (uint32_t i = 0; i < s->effect_count; i++) {
 		const struct effect *e = &s->effects[i];
 		const json_t *read = json_array_get(results, s->reads + i);
-		json_t *o;
 
 		if (!s->known[i])
 			continue;
@@ -169,14 +176,8 @@ static void put_changes(const struct simulation *s, json_t *list,
 			    : !effect_read(&after,
 					   json_object_get(read, "returnData")))
 			continue;
-		effect_words(what, e);
-		effect_value_words(from, e, &s->before[i]);
-		effect_value_words(to, e, &after);
-		o = json_object();
-		json_put(o, "what", json_text(what, strlen(what)));
-		json_put(o, "from", json_string(from));
-		json_put(o, "to", json_string(to));
-		json_push(list, o);
+		json_push(i < s->change_count ? changes : treasury,
+			  effect_change(e, &s->before[i], &after));
 	}
 }
 
@@ -187,7 +188,7 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 	const json_t *results =
 		e ? NULL : json_object_get(json_array_get(result, 0), "calls");
 	bool ok = s->verdict.state == DRY_RUN_GOOD;
-	json_t *o, *calls, *changes;
+	json_t *o, *calls, *changes, *treasury;
 
 	(void)data;
 	if (e == ERR_SHUTTING_DOWN) {
@@ -196,11 +197,12 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 	}
 	calls = json_array();
 	changes = json_array();
+	treasury = json_array();
 	for (uint32_t i = 0; i < s->call_count; i++)
 		json_push(calls,
 			  call_result(s, i, json_array_get(results, s->at[i])));
 	if (ok)
-		put_changes(s, changes, results);
+		put_changes(s, changes, treasury, results);
 	o = json_object();
 	json_put(o, "ok", json_boolean(ok));
 	json_put(o, "reason",
@@ -212,6 +214,8 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 			      PROTOCOL_CANCELLATION));
 	json_put(o, "calls", calls);
 	json_put(o, "changes", changes);
+	json_put(o, "treasury", treasury);
+	json_put(o, "read_ms", json_u64(clock_wall_ms()));
 	finish(s, ERR_OK, NULL, o);
 }
 
@@ -272,26 +276,23 @@ static void on_before(void *context, enum err e, const json_t *answers,
 	client_ask(s->client, json_incref(s->dry_run), on_verdict, s);
 }
 
-void simulate_begin(struct chain_client *c,
-		    const struct chain_batch_data *batch, uint64_t ticket)
+static void begin(struct chain_client *c, const struct chain_batch_data *batch,
+		  uint64_t ticket, struct inquiry *shared)
 {
 	const struct chain_contracts *ours = &c->config->contracts;
-	struct simulation *s;
-	json_t *questions;
+	struct simulation *s = mem_alloc(sizeof(*s));
+	json_t *questions = json_array();
 
-	if (c->simulations == SIMULATIONS_MAX) {
-		admin_answer(c->main->node->admin, ticket, ERR_BUSY,
-			     "others are being simulated", NULL);
-		return;
-	}
-	c->simulations++;
-	s = mem_alloc(sizeof(*s));
-	questions = json_array();
 	s->client = c;
 	s->ticket = ticket;
+	s->shared = shared;
 	s->call_count = batch->call_count;
-	s->effect_count =
+	s->change_count =
 		effects_of(s->effects, batch->calls, batch->call_count, ours);
+	s->effect_count =
+		s->change_count +
+		effects_on_treasury(s->effects + s->change_count, batch->calls,
+				    batch->call_count, ours);
 	s->dry_run = dry_run_question(batch, &ours->gateway);
 	s->simulate = simulate_params(s, batch);
 	s->words = json_array();
@@ -317,4 +318,53 @@ void simulate_begin(struct chain_client *c,
 		json_array_append_new(questions,
 				      json_pack("[s,[]]", "eth_blockNumber"));
 	chain_rpc_each(c->rpc, questions, on_before, s);
+}
+
+void simulate_begin(struct chain_client *c,
+		    const struct chain_batch_data *batch, uint64_t ticket)
+{
+	if (c->simulations == SIMULATIONS_MAX) {
+		admin_answer(c->main->node->admin, ticket, ERR_BUSY,
+			     "others are being simulated", NULL);
+		return;
+	}
+	c->simulations++;
+	begin(c, batch, ticket, NULL);
+}
+
+/* --- For the public --- */
+
+static void begin_shared(struct inquiry *q, const void *batch)
+{
+	begin(q->client, batch, 0, q);
+}
+
+/* The digest leaves out the implementations, on which the verdict depends. */
+static void name_batch(struct hash *out, const struct chain_batch_data *batch)
+{
+	struct hasher h;
+
+	chain_batch_digest(out, NULL, batch);
+	hasher_init(&h, "bcai-gov/simulation/1");
+	hasher_add(&h, out->b, HASH_BYTES);
+	for (uint32_t i = 0; i < batch->call_count; i++)
+		hasher_add(&h, batch->calls[i].implementation.b,
+			   EVM_ADDRESS_BYTES);
+	hasher_final(&h, out);
+}
+
+enum err simulate_shared(struct chain_client *c, json_t **result,
+			 const struct chain_batch_data *batch, bool is_proposed,
+			 struct err_text *text)
+{
+	struct inquiry_request request = {
+		.kind = is_proposed ? INQUIRY_PROPOSAL : INQUIRY_ACTIONS,
+		/* Two effects and a proxy a call; verdict and simulation. */
+		.calls = 3 * batch->call_count + 2,
+		.begin = begin_shared,
+		.subject = batch,
+	};
+
+	name_batch(&request.key, batch);
+	return inquiry_get(c, result, &request, text);
 }
