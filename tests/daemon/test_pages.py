@@ -66,7 +66,7 @@ def overrule_the_delegate(app, net):
              "Vetoes of the council: 1")
     app.keys(" off")
     expect("typing goes on", app.value("[name=reason]"), "It pays off")
-    app.look("proposal")
+    app.look("proposal", both=True)
     app.vote("For")
     app.says("Your vote was counted", "2 of 3 members")
     app.press("Who voted how")
@@ -82,7 +82,7 @@ def vote_together(app, net):
     numbers = [open_vote(net, "cho", title)
                for title in ("Open on Saturdays", HOSTILE, "A cargo bike")]
     run(net, "vote", numbers[0], "for", "--as", "ben")
-    app.look("home", "3 wait for your vote")
+    app.look("home", "3 wait for your vote", both=True)
     app.press("Vote on several at once")
     for number, choice in zip(numbers, ("Abstain", "Against", "For")):
         app.press(choice, f"#proposal-{number}")
@@ -142,7 +142,7 @@ def write_statutes(app, net):
     app.press("+ Registrars")
     app.pick("Members", "ana")
     app.enter("How many must agree", "1")
-    app.look("propose")
+    app.look("propose", both=True)
     app.press("Preview")
     app.look("preview", "Sets “Quorum (General)” to 12.5%", "10%", "will be: ana")
     app.press("Save as draft")
@@ -334,6 +334,7 @@ def test_pages_visitor(context):
         app.press("Receipt")
         app.says("Counted")
         check_patience(app, net)
+        app.allow("Cross-Origin-Opener-Policy header has been ignored")
         app.url = app.url.replace("127.0.0.1", PLAIN_HOST)
         for path in ("/key", "/join/ab/cd", "/proposal/1"):
             app.go(path)

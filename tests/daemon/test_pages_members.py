@@ -165,7 +165,7 @@ def lose_the_key(phone, desk, net):
     phone.says(f"overturns this act: New key for {NAME}")
 
 
-def test_pages_member(context):
+def test_pages_journey(context):
     """Invitation, key, vote, change, receipt, lost key, objection and new key,
     all in the browser"""
     net = cooperative(context, 1)

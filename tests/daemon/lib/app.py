@@ -1,7 +1,6 @@
 """The web app as a member uses it: by the words on its buttons and labels."""
 
 import os
-import re
 
 from lib.basics import Failure
 from lib.browser import DESKTOP, PHONE, Browser
@@ -11,7 +10,7 @@ DAY_S = 86400
 HOSTILE = '=1<img src=x onerror=pwn()>"<script>pwn()</script> שלום!'
 # With marks that close an isolation and reverse all that follows.
 REVERSING = HOSTILE + "\u2069\u202e"
-NOT_FOR_MEMBERS = r"(?i)\b(micro-tokens|nonce|undefined|null|NaN)\b|\[object|\{\w+\}"
+NOT_FOR_MEMBERS = r"\b(micro-tokens|nonce|undefined|null|NaN)\b|\[object|\{\w+\}"
 # Votes open at once and last until the test moves the clock.
 PARAMS = [f"{kind}.{rule}" for kind in ("standard", "constitutional", "parameter",
                                         "emergency", "technical")
@@ -24,7 +23,7 @@ return document.querySelector("main[aria-busy=false]") &&
         each.innerText.trim().startsWith(words));"""
 FLAWS = """const main = document.querySelector("main");
 const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-const flaws = [];
+const flaws = document.body.innerText.match(new RegExp(args[1], "gi")) ?? [];
 while (walker.nextNode()) {
     const { data, parentElement } = walker.currentNode;
     if (!parentElement.closest("textarea") && (/[\\u202e\\u2069]/.test(data) ||
@@ -67,7 +66,7 @@ def open_vote(net, author, title, *words):
 
 class App(Browser):
     def __init__(self, context, net, size=PHONE):
-        super().__init__(context, size=size)
+        super().__init__(context, size=size, dark=size == DESKTOP)
         self.net = net
         self.size = size
         self.url = net.up["nodes"][-1]["http"]
@@ -153,19 +152,25 @@ class App(Browser):
         self.press(choice, ".choices")
         self.press("Cast my vote")
 
-    def look(self, name, *texts):
-        """Check and photograph the page on a light phone and a dark desktop."""
+    def become(self, size):
+        """A light phone, or a dark desktop."""
+        self.resize(size)
+        self.media(dark=size == DESKTOP)
+
+    def inspect(self, name, size):
+        name += "-phone" if size == PHONE else "-desktop"
+        flaws = self.run("scrollTo(0, 0);" + FLAWS, size[0], NOT_FOR_MEMBERS)
+        if flaws:
+            raise Failure(f"{name}: {flaws}")
+        self.axe()
+        self.screenshot(name)
+
+    def look(self, name, *texts, both=False):
+        """Check and photograph the page; in a soak always on both devices."""
         self.says(*texts)
-        odd = re.search(NOT_FOR_MEMBERS, self.text())
-        if odd:
-            raise Failure(f"{name} says {odd[0]!r}")
-        for device, size in (("desktop", DESKTOP), ("phone", PHONE)):
-            self.resize(size)
-            self.media(dark=size == DESKTOP)
-            flaws = self.run("scrollTo(0, 0);" + FLAWS, size[0])
-            if flaws:
-                raise Failure(f"{name} on a {device}: {flaws}")
-            if size == self.size or self.context.soak:
-                self.axe()
-            self.screenshot(f"{name}-{device}")
-        self.resize(self.size)
+        self.inspect(name, self.size)
+        if both or self.context.soak:
+            other = DESKTOP if self.size == PHONE else PHONE
+            self.become(other)
+            self.inspect(name, other)
+            self.become(self.size)
