@@ -195,7 +195,7 @@ def exclude_and_appeal(desk, net):
     desk.pick("Member", HOSTILE)
     desk.enter("Reason", REVERSING)
     desk.press("Exclude a member")
-    desk.look("act", f"Exclusion of {HOSTILE}", "1 of 2 needed")
+    desk.look("act", f"Exclusion of {HOSTILE}", "1 of 2 approvals")
     desk.go("/register")
     desk.look("register", "Taken back", "2 invitations")
     desk.go("/key")

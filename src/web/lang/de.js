@@ -406,7 +406,7 @@ const phrases = {
 	"power.lent": "An andere übertragen",
 	"power.locked": "Davon als Pfand gebunden",
 	"power.maturing": "Zählt ab {time}",
-	"power.own": "Eigenes",
+	"power.own": "Eigenes Gewicht",
 	"power.reputation": "Ansehen",
 	"power.total": "In einer Abstimmung ab jetzt",
 
@@ -552,6 +552,7 @@ const phrases = {
 	"tally.result": "Ergebnis",
 	"tally.atLeast": "Mindestens {needed} müssen dafür sein, ohne Enthaltungen. Dafür: {reached}.",
 	"tally.moreThan": "Mehr als {needed} müssen dafür sein, ohne Enthaltungen. Dafür: {reached}.",
+	"tally.ballots": "{count} Stimmzettel",
 	"tally.floor": "Token dahinter",
 	"tally.majority": "Mehrheit",
 	"tally.met": "Erreicht",

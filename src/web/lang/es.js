@@ -406,7 +406,7 @@ const phrases = {
 	"power.lent": "Prestado a delegados",
 	"power.locked": "De ello, en depósito",
 	"power.maturing": "Cuenta desde el {time}",
-	"power.own": "Propio",
+	"power.own": "Poder propio",
 	"power.reputation": "Reputación",
 	"power.total": "En una votación que se abra ahora",
 
@@ -552,6 +552,7 @@ const phrases = {
 	"tally.result": "Resultado",
 	"tally.atLeast": "Hace falta al menos {needed} a favor, sin abstenciones. A favor: {reached}.",
 	"tally.moreThan": "Hace falta más de {needed} a favor, sin abstenciones. A favor: {reached}.",
+	"tally.ballots": "{count} papeleta|{count} papeletas",
 	"tally.floor": "Respaldo en tokens",
 	"tally.majority": "Mayoría",
 	"tally.met": "Se cumple",

@@ -552,6 +552,7 @@ const phrases = {
 	"tally.result": "Résultat",
 	"tally.atLeast": "Il faut au moins {needed} de pour, hors abstentions. Pour : {reached}.",
 	"tally.moreThan": "Il faut plus de {needed} de pour, hors abstentions. Pour : {reached}.",
+	"tally.ballots": "{count} bulletin|{count} bulletins",
 	"tally.floor": "Soutien en jetons",
 	"tally.majority": "Majorité",
 	"tally.met": "Oui",

@@ -17,21 +17,32 @@ export function forgetInvitations(accounts) {
 	remember("invitations", held);
 }
 
+/** @param {string} label */
+async function newSecret(label) {
+	const seed = newSeed();
+	const link = fullLink(`/join/${seed}/${session.client.genesisHash}`);
+	return [(await keyFromSeed(seed)).account, { label, link }];
+}
+
+/** Trying the same list again must not invite everybody twice.
+ * @type {{list: string, secrets: unknown[][]} | undefined} */
+let unsettled;
+
 /** The secrets are stored before the act is sent: nobody else has them.
  * @param {string[]} labels whom each is for; they stay on this device
  * @param {number} expires_ms */
 export async function invite(labels, expires_ms) {
-	const made = Object.fromEntries(await Promise.all(labels.map(async (label) => {
-		const seed = newSeed();
-		const link = fullLink(`/join/${seed}/${session.client.genesisHash}`);
-		return [(await keyFromSeed(seed)).account, { label, link }];
-	})));
+	const list = labels.join("\n");
+	if (unsettled?.list !== list)
+		unsettled = { list, secrets: await Promise.all(labels.map(newSecret)) };
+	const made = Object.fromEntries(unsettled.secrets);
 	const keys = Object.keys(made).sort();
 	remember("invitations", { ...heldInvitations(), ...made });
 	if (!heldInvitations()[keys[0]])
 		throw new Mistake("key.notKept");
 	try {
 		await send({ register_act: { kind: "invite", keys, expires_ms } });
+		unsettled = undefined;
 	} catch (error) {
 		// After other errors the act may still become final.
 		if (isRefusal(error, "bad_dates", "unauthorised", "member_rate_limited"))

@@ -89,7 +89,7 @@ async function reopen() {
  * @param {Interest} interest what this one needs besides */
 export async function listen({ types, proposal } = { types: [] }) {
 	const account = session.me?.account ?? session.entry?.replaces;
-	const own = account ? ["register", "member", "ballot", "delegation"] : [];
+	const own = account ? ["register", "member", "delegation"] : [];
 	const next = {
 		types: [...new Set(["proposal", ...own, ...types])], proposal, account,
 	};

@@ -128,7 +128,8 @@ export function form(name, fields, buttons, work) {
 	element.addEventListener("submit", (event) => {
 		event.preventDefault();
 		touch();
-		if (!element.hasAttribute("aria-busy"))
+		// The page is busy too, while the next one loads.
+		if (!element.closest("[aria-busy=true]"))
 			run(element, status, work,
 				event.submitter?.getAttribute("value") ?? "");
 	});

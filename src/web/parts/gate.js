@@ -1,5 +1,5 @@
 import { h } from "../lib/dom.js";
-import { session } from "../lib/session.js";
+import { hasRegister, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { linkButton, notice, row } from "./basics.js";
 
@@ -18,5 +18,5 @@ export function gate() {
 	const why = session.replaced ? "gate.replaced" : "gate.unknown";
 	return notice("info", t(session.entry ? why : "gate.noKey"),
 		row(linkButton(`/key?${back}`, t("key.open")),
-			linkButton("/lost", t("lost.title"))));
+			hasRegister() && linkButton("/lost", t("lost.title"))));
 }

@@ -1,6 +1,6 @@
 // Saving and opening the key file, the same that the command line reads.
 import { download, h } from "../lib/dom.js";
-import { keepKey } from "../lib/keyring.js";
+import { keepKey, listKeys } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { session, useKey } from "../lib/session.js";
@@ -75,6 +75,7 @@ export function openKeyCard(back) {
 		const seed = await readKeyFile(file, passphrase.value, progressBar(progress));
 		const key = await keyFromSeed(seed);
 		await keepKey({
+			...(await listKeys()).find((each) => each.account === key.account),
 			account: key.account, key,
 			file: inspectKeyFile(file).encrypted ? file : undefined,
 		});

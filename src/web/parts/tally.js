@@ -29,10 +29,13 @@ function bars(tally) {
 	const cast = CHOICES.reduce((sum, choice) =>
 		sum + BigInt(tally.choices[choice].weight), 0n);
 	return CHOICES.map((choice) => {
-		const given = tally.choices[choice].weight;
+		const { weight: given, voters: count } = tally.choices[choice];
+		// These weights are shares, and two percentages in a line confuse.
+		const amount = ["quadratic", "hybrid"].includes(tally.mechanism) ?
+			t("tally.ballots", { count }) : weight(given, tally);
 		return h("div", { "data-choice": choice },
 			split([h("strong", "", t(`choice.${choice}`)), " ",
-				h("span", "quiet", weight(given, tally))],
+				h("span", "quiet", amount)],
 			h("strong", "whole", percent(given, cast))),
 			meter(choice, share(given, cast)));
 	});
@@ -70,9 +73,11 @@ function conditions(tally) {
 
 /** What a proof and the node's word must agree on.
  * @param {Figures | NonNullable<Proven["tally"]>} tally */
-const essence = ({ choices, eligible, quorum, would_pass }) => [
+const essence = ({ choices, eligible, quorum, floor, approval, would_pass }) => [
 	...CHOICES.flatMap((each) => [choices[each].weight, choices[each].voters]),
-	eligible.weight, eligible.voters, quorum.required, quorum.met, would_pass,
+	...[quorum, floor].flatMap((each) => [each.required, each.reached, each.met]),
+	approval.threshold_bp, approval.strict, approval.met,
+	eligible.weight, eligible.voters, would_pass,
 ].join();
 
 /** The live count, and how much of it the validators' signatures confirm. */
