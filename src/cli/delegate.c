@@ -70,16 +70,15 @@ static enum err take_delegation(const struct cli *cli,
 static int take_expiry(struct cli *cli, struct payload_delegate *d,
 		       uint64_t lasts_ms)
 {
-	json_t *status;
+	uint64_t now_ms;
 	int failed;
 
 	if (lasts_ms == 0)
 		return CLI_EXIT_OK;
-	failed = cli_call(cli, "node.status", NULL, &status);
+	failed = cli_network_now(cli, &now_ms);
 	if (failed)
 		return failed;
-	d->expires_ms = cli_network_ms(status) + lasts_ms;
-	json_decref(status);
+	d->expires_ms = now_ms + lasts_ms;
 	return CLI_EXIT_OK;
 }
 

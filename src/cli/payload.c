@@ -51,7 +51,7 @@ static void tell_dates(FILE *out, uint64_t starts_ms, uint64_t ends_ms)
 		fprintf(out, "  voting closes %s\n", show_time(ends_ms));
 }
 
-static void tell_actions(FILE *out, const struct action_list *actions)
+void payload_tell_actions(FILE *out, const struct action_list *actions)
 {
 	char words[ACTION_WORDS_BYTES];
 
@@ -131,9 +131,9 @@ static void tell_council_act(FILE *out, const struct payload_council_act *act)
 	fputs("propose an act of the council: \"", out);
 	tell_bytes(out, act->title);
 	fputs("\"\n", out);
-	tell_actions(out, &act->actions);
+	payload_tell_actions(out, &act->actions);
 	fputs("and, unless a vote ratifies it:\n", out);
-	tell_actions(out, &act->revert);
+	payload_tell_actions(out, &act->revert);
 }
 
 static void tell_address(FILE *out, const struct evm_address *address)
@@ -302,7 +302,7 @@ void payload_tell(FILE *out, const struct payload *p)
 			type ? type : "?");
 		tell_bytes(out, p->submit.title);
 		fputs("\"\n", out);
-		tell_actions(out, &p->submit.actions);
+		payload_tell_actions(out, &p->submit.actions);
 		tell_dates(out, p->submit.starts_ms, p->submit.ends_ms);
 		break;
 	case PAYLOAD_PUBLISH:
@@ -314,7 +314,7 @@ void payload_tell(FILE *out, const struct payload *p)
 			p->amend.proposal);
 		tell_bytes(out, p->amend.title);
 		fputs("\"\n", out);
-		tell_actions(out, &p->amend.actions);
+		payload_tell_actions(out, &p->amend.actions);
 		tell_dates(out, p->amend.starts_ms, p->amend.ends_ms);
 		break;
 	case PAYLOAD_CANCEL:

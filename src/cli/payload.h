@@ -13,6 +13,7 @@
 
 /* One line a deed, as it follows "NAME signs: ". */
 void payload_tell(FILE *out, const struct payload *p);
+void payload_tell_actions(FILE *out, const struct action_list *actions);
 
 /* The members that say what it does: "kind", then what the kind has. */
 void payload_put(json_t *o, const struct payload *p);

@@ -220,7 +220,8 @@ static int fill_amend(struct cli *cli, struct payload_amend *a,
 	int failed = CLI_EXIT_OK;
 	enum err e = ERR_OK;
 
-	if (!title || !description || a->actions.count == 0)
+	if (!title || !description || a->actions.count == 0 ||
+	    !cli_signs_offline(cli))
 		failed = current_contents(cli, a->proposal, shown);
 	if (failed)
 		return failed;

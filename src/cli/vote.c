@@ -1,6 +1,7 @@
 /* Ballots: cast, and listed. */
 #include "cli/sign.h"
 
+#include "cli/ballot_id.h"
 #include "cli/render.h"
 
 int cmd_VOTE(struct cli *cli)
@@ -10,6 +11,7 @@ int cmd_VOTE(struct cli *cli)
 	struct bytes reason = cli_bytes(cli_option(cli, "reason"));
 	struct err_text text = {""};
 	uint32_t count = (uint32_t)cli->word_count / 2;
+	int failed = CLI_EXIT_OK;
 
 	if (cli->word_count % 2 != 0 || count > LIMIT_TX_BALLOTS)
 		return cli_fail_code(cli, ERR_USAGE,
@@ -30,7 +32,10 @@ int cmd_VOTE(struct cli *cli)
 	}
 	payload.vote.ballots = ballots;
 	payload.vote.count = count;
-	return cli_transact_show(cli, &payload);
+	/* Without a key that error comes first, and no node is asked. */
+	if (cli_option(cli, "as"))
+		failed = ballots_bind(cli, ballots, count);
+	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
 static void show_votes(struct cli *cli, const json_t *list)

@@ -244,17 +244,6 @@ static const char *voted_text(struct cli *cli, const json_t *row)
 					  "voted"));
 }
 
-static bool counts_heads(struct cli *cli)
-{
-	struct admin_error error;
-	json_t *o;
-	bool heads = !cli_ask(cli, "registrars.get", NULL, &o, &error) &&
-		     json_get_flag(o, "one_member_one_vote");
-
-	json_decref(o);
-	return heads;
-}
-
 static void show_voters(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
@@ -269,7 +258,7 @@ static void show_voters(struct cli *cli, const json_t *list)
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 	};
 
-	if (counts_heads(cli))
+	if (cli_counts_heads(cli))
 		SHOW_ROWS(cli, list, OF_MEMBERS);
 	else
 		SHOW_ROWS(cli, list, COLUMNS);

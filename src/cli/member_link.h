@@ -1,0 +1,44 @@
+/* The two links that members pass around, which the web app reads too:
+ *
+ *	URL/#/join/SEED/GENESIS_HASH
+ *	URL/#/recover/ACCOUNT/NEW_KEY/GENESIS_HASH/PROOF
+ *
+ * The parts are hex, and the URL may be missing. Blanks, line breaks and
+ * brackets that a mail program added are ignored. */
+#ifndef BCAI_CLI_MEMBER_LINK_H
+#define BCAI_CLI_MEMBER_LINK_H
+
+#include "crypto/hash.h"
+#include "crypto/sign.h"
+
+#define MEMBER_URL_BYTES  512
+#define MEMBER_LINK_BYTES 1024
+
+struct invitation {
+	uint8_t seed[SEED_BYTES]; /* secret */
+	struct hash genesis;
+};
+
+struct key_request {
+	struct public_key account, key;
+	struct hash genesis;
+	struct signature proof; /* SPEC members 1.2 */
+};
+
+/* ERR_USAGE unless a link can begin with it. */
+enum err member_link_check_url(const char *url, struct err_text *text) MUST_USE;
+
+void invitation_write(char out[MEMBER_LINK_BYTES], const char *url,
+		      const struct invitation *invitation);
+/* ERR_USAGE, which repeats no part of the link. */
+enum err invitation_read(struct invitation *out, char url[MEMBER_URL_BYTES],
+			 const char *link, struct err_text *text) MUST_USE;
+struct public_key invitation_key(const struct invitation *invitation);
+
+void key_request_write(char out[MEMBER_LINK_BYTES], const char *url,
+		       const struct key_request *request);
+/* ERR_USAGE, also when its proof does not hold. */
+enum err key_request_read(struct key_request *out, const char *link,
+			  struct err_text *text) MUST_USE;
+
+#endif

@@ -1,1 +1,0 @@
-#include "cli/chain_members.h"

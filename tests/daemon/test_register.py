@@ -1,0 +1,402 @@
+"""The register of members, as registrars and members use it from the command
+line. Nobody waits for a delay: the clock is moved."""
+
+import csv
+import json
+import os
+import pathlib
+import socket
+import subprocess
+import threading
+import time
+
+from lib.decisions import expect
+from lib.network import refuses, wait_until
+from test_clock import Clock
+from test_guide import follow
+
+MOSTLY_WAITS = True
+
+URL = "https://vote.example.org"
+BOARD = ["ana", "ben", "cho", "dev"]
+HOUR_S = 3600
+PARAMS = [f"{kind}.{name}" for kind in ("standard", "technical", "constitutional")
+          for name in ("delay_ms=0", "voting_ms=600000", "timelock_ms=0")]
+DELAYS = [f"register.{name}_ms={HOUR_S * 1000}"
+          for name in ("replace_delay", "exclude_delay")]
+
+
+class Club:
+    """One validator, and the commands of those who use it."""
+
+    def __init__(self, context, **options):
+        self.folder = pathlib.Path(context.folder)
+        self.net = context.network(validators=1, clock=Clock(context), **options)
+        self.node = self.net.nodes[0]
+
+    def run(self, *words, **options):
+        return self.node.cli(*map(str, words), expect=0, **options).data
+
+    def members(self, *words, **options):
+        return self.run("members", *words, **options)
+
+    def refusal(self, *words):
+        return self.node.cli(*map(str, words), expect=1).data["error"]["name"]
+
+    def names(self, *words):
+        return [row["name"] for row in self.members("list", *words)]
+
+    def acts(self, *words):
+        return [row["act"] for row in self.members("acts", *words)]
+
+    def invite(self, *words):
+        return self.members("invite", "--as", "ana", "--url", URL, *words)
+
+    def open_vote(self, *words):
+        number = self.run("proposal", "submit", "--as", "ana", "--title", "A roof",
+                          *words)["proposal"]
+        self.net.wait_state(number, "voting")
+        return number
+
+    def carry(self, number, voters=BOARD):
+        self.net.wait_state(number, "voting")
+        self.net.vote([str(number), "for"], voters)
+        self.net.end_vote(number)
+        self.net.wait_state(number, "executed")
+
+    def wait_done(self, act):
+        self.net.move_on(HOUR_S + 1)
+        wait_until(f"act {act} is done", 30, lambda: self.node.rpc(
+            "register.act", act=act)["state"] == "done")
+
+
+def cooperative(context, threshold=1, params=()):
+    return Club(context, voters=[(name, 1, 0) for name in BOARD],
+                params=[*PARAMS, *DELAYS, *params], preset="members",
+                registrars=f"threshold={threshold} ana,ben")
+
+
+def in_days(days):
+    return time.strftime("%F", time.gmtime(time.time() + days * 24 * HOUR_S))
+
+
+def test_register_invitation(context):
+    """A link works once, after its approval and until it expires or is withdrawn"""
+    club = cooperative(context, threshold=2)
+    made = club.invite("--reason", "paid the share", "--valid", 600)
+    link = made["link"]
+    expect("the link on disk", link in pathlib.Path(made["file"]).read_text("utf-8"), True)
+    accept = ["members", "accept", "--as", "eva"]
+    refuses(club.node.cli, [
+        ([*accept, link], 1, "not approved"),
+        ([*accept, link[:-1]], 3, "not a whole invitation"),
+        ([*accept, link[:-64] + "0" * 64], 6, "another network"),
+        (["members", "invite", "--as", "cho", "--url", URL], 1, "only a registrar"),
+        (["members", "invite", "--as", "ana"], 3, "--url")])
+    expect("who can approve", [club.acts("--waiting-for", who) for who in BOARD],
+           [[], [1], [], []])
+    club.members("approve", 1, "--as", "ben")
+    expect("a name in use", club.refusal(*accept, link, "--name", "ANA"), "name_taken")
+    joined = club.run(*accept, "-", "--name", "Éva Kovács", "--valid", 600, stdin=link)
+    expect("once more", club.run(*accept, link)["earlier"], True)
+    member = club.members("show", "éva  KOVÁCS")
+    expect("the member", (member["account"], member["invited_by_name"]),
+           (joined["account"], "ana"))
+    expect("by the invitation", club.members("show", member["invitation"]),
+           {**member, "former_key": True})
+    expect("who let her in", [club.names("--invited-by", who) for who in ("ben", "cho")],
+           [["Éva Kovács"], []])
+
+    withdrawn, expiring = club.invite()["link"], club.invite("--until", in_days(1))["link"]
+    for act in 2, 3:
+        club.members("approve", act, "--as", "ben")
+    club.members("withdraw", withdrawn, "--as", "ben", "--reason", "wrong address")
+    club.members("approve", 4, "--as", "ana")
+    club.net.move_on(72 * HOUR_S)
+    wait_until("it has expired", 30, lambda: club.names("--state", "expired"))
+    refuses(club.node.cli, [
+        (["members", "accept", void, "--as", "fay", "--encrypt"], 1, why) for void, why in
+        ((link, "used already"), (withdrawn, "withdrawn"), (expiring, "expired"))])
+    key = club.members("list", "--state", "withdrawn")[0]["account"]
+    expect("its acts", club.acts("--about", key), [4, 2])
+
+
+def test_register_list_goes_on(context):
+    """A list whose second act is refused goes on later, with the same links"""
+    club = cooperative(context, threshold=2, params=["invitation.max_per_epoch=1000"])
+    people, links = club.folder / "people.csv", club.folder / "links.csv"
+    words = ["members", "invite", "--url", URL, "--from", str(people), "--file", str(links)]
+    for text, says in (("name,email\nAl,a@x\nBo,b@x\nAL,A@x\n", ":4:"),
+                       ("name,email\nAl,a@x\n,b@x\n", ":3:")):
+        people.write_text(text)
+        refuses(club.node.cli, [([*words, "--as", "ana"], 1, says)])
+    rows = [[f"m{n}@example.org", "Müller; Jörg", "=1+1"] for n in range(1003)]
+    with open(people, "w", encoding="utf-16", newline="") as file:
+        csv.writer(file, delimiter=";").writerows([["E-Mail", "Name", "Note"], *rows])
+    expect("a dry run", (club.run(*words, "--as", "ana", "--dry-run")["invitations"],
+                         links.exists()), (1003, False))
+
+    expect("the second act", club.refusal(*words, "--as", "ana"), "member_rate_limited")
+    written = links.read_text("utf-8-sig")
+    expect("who may read it", links.stat().st_mode & 0o777, 0o600)
+    again = club.run(*words, "--as", "ben")
+    expect("the rest", (again["earlier"], [act["count"] for act in again["acts"]]),
+           (1000, [1000, 3]))
+    club.members("approve", 1, "--as", "ben")
+    club.members("approve", 2, "--as", "ana")
+    expect("a third run", club.run(*words, "--as", "ben")["earlier"], 1003)
+    expect("acts and file", (club.acts(), links.read_text("utf-8-sig")), ([2, 1], written))
+
+    merged = list(csv.reader(written.splitlines()))
+    expect("the last row", merged[-1][:3], [*rows[-1][:2], "'=1+1"])
+    club.members("accept", merged[-1][3], "--as", "jorg")
+    listed = club.members("list", "--invitations", links)
+    expect("who joined", [row["list_E-Mail"] for row in listed if row["joined_ms"]],
+           [rows[-1][0]])
+    expect("all, and no secret", (len(listed), "#/join" in json.dumps(listed)), (1007, False))
+    people.write_text("name\nSomebody else\n")
+    refuses(club.node.cli, [([*words, "--as", "ana"], 3, "another list")])
+
+
+def pages(node, method, member, **params):
+    rows = []
+    while params.get("cursor", "") is not None:
+        page = node.rpc(method, **params)
+        rows += page[member]
+        params["cursor"] = page["cursor"]
+    return rows
+
+
+def test_register_names(context):
+    """Names stand for accounts everywhere, and never for two"""
+    club = Club(context, params=PARAMS, voters=[
+        *((name, 100000, 10) for name in BOARD),
+        *((f"m{n}", 1 + n % 50, 1) for n in range(230))])
+    keys = {name: club.members("show", name)["account"] for name in BOARD}
+    club.members("name", "Ruiz, Ben", "--as", "ben")
+    club.members("name", "ben", "--as", "cho")
+    club.members("name", "--remove", "--as", "dev")
+    expect("the names", club.names("--limit", 4), ["ana", "Ruiz, Ben", "ben", None])
+    expect("a part", club.names("--search", "BEN"), ["Ruiz, Ben", "ben"])
+    expect("a prefix", len(pages(club.node, "member.list", "members", prefix="BE")), 1)
+    refuses(club.node.cli, [
+        (["stake", "transfer", "ben", "1", "--as", "ana"], 3, "key:ben or member:ben"),
+        (["voter", "show", "ben"], 3, "key:ben or member:ben"),
+        (["delegate", "set", "No Body", "--as", "ana"], 5, "No Body")])
+    for word, meant in ("key:ben", "ben"), ("member:ben", "cho"), ("ruiz, ben", "ben"):
+        expect(word, club.run("stake", "transfer", word, 1, "--as", "ana",
+                              "--dry-run")["to"], keys[meant])
+    club.run("delegate", "set", "Ruiz, Ben", "--as", "ana")
+    expect("the delegate", club.run("delegate", "list", "ana")[0]["target_name"], "Ruiz, Ben")
+    number = club.open_vote("--type", "constitutional",
+                            "--action", 'registrars threshold=1 "Ruiz, Ben",ana')
+    expect("in the action", sorted(club.run("proposal", "show", number)["actions"][0][
+        "members_names"]), ["Ruiz, Ben", "ana"])
+    watch = ["watch", "--from", 1, "--count", 1]
+    expect("in events", (club.run(*watch, "delegation")["name"],
+                         club.run(*watch, "proposal")["title"]), ("ana", "A roof"))
+    expect("without", "name" in club.run(*watch, "delegation", "--no-names"), False)
+
+    ranked = pages(club.node, "voter.list", "voters", limit=70)
+    expect("each once", len({row["account"] for row in ranked}), club.run("stats")["accounts"])
+    expect("all voters", [row["stake"] for row in club.run("voter", "list", "--limit", 0)],
+           [row["stake"] for row in ranked])
+
+
+def test_register_lost_key(context):
+    """Guardians replace a key unless it objects; an open vote stays as it is"""
+    club = cooperative(context, threshold=2)
+    club.members("guardians", "ben", "cho", "--threshold", 2, "--as", "dev")
+    guardian = club.members("show", "cho")["account"]
+    expect("whom cho guards", [row["name"] for row in pages(
+        club.node, "member.list", "members", guarded_by=guardian)], ["dev"])
+    forged = club.members("recover", "dev", "--new-key", "thief")["request"]
+    club.members("recover", forged, "--as", "ana")
+    expect("the objection",
+           club.members("object", 1, "--as", "dev")["register_act"]["state"], "objected")
+
+    number = club.run("proposal", "submit", "--as", "dev", "--title", "A roof",
+                      "--until", in_days(3))["proposal"]
+    club.net.wait_state(number, "voting")
+    club.run("vote", number, "for", "--as", "dev")
+    asked = club.members("recover", "dev", "--new-key", "phone", "--url", URL)
+    steps = [club.members("recover", asked["request"], "--as", who, "--reason", "we met")
+             for who in ("ben", "cho")]
+    expect("one act for both", [(step["act"], step["register_act"]["state"]) for step in steps],
+           [(2, "open"), (2, "delayed")])
+    event = club.run("watch", "register", "--from", 1, "--count", 1)
+    expect("what a mail script learns", (event["kind"], event["name"]), ("replace", "dev"))
+    expect("pending", club.acts("--pending"), [2])
+    club.wait_done(2)
+    expect("the account", club.members("show", "dev")["account"], asked["new_key"])
+    expect("its keys", [club.refusal("vote", number, "against", "--as", key)
+                        for key in ("dev", "phone")], ["key_replaced", "key_too_new"])
+    # The id holds the key that the proposer had then.
+    club.run("vote", number, "against", "--as", "ana")
+    expect("who is missing", club.names("--not-voted", number), ["ben", "cho"])
+    club.run("vote", club.open_vote(), "for", "--as", "phone")
+    club.members("guardians", "--remove", "--as", "phone")
+    expect("no guardians", club.members("show", "dev")["guardians"], [])
+    expect("page by page", [row["act"] for row in pages(
+        club.node, "register.acts", "acts", account=asked["account"], limit=1)], [2, 1])
+
+    secret = club.folder / "passphrase"
+    secret.touch(0o600)
+    secret.write_text("four words or more")
+    club.members("recover", "cho", "--new-key", "safe", "--encrypt", "--passphrase-file", secret)
+    expect("the new key", club.run("key", "show", "safe")["encrypted"], True)
+
+
+def test_register_exclusion(context):
+    """One leaves, one is excluded and voted back in; a restart changes nothing"""
+    club = cooperative(context)
+    club.members("exclude", "dev", "--reason", "no dues", "--as", "ana")
+    club.members("leave", "--as", "cho")
+    club.wait_done(1)
+    expect("who is left", club.names("--state", "member"), ["ana", "ben"])
+    number = club.members("appeal", 1, "--title", "I paid", "--reason", "in March",
+                          "--as", "dev")["proposal"]
+    club.carry(number, ["ana", "ben"])
+    expect("an ended vote", club.refusal("members", "list", "--not-voted", number), "not_voting")
+    expect("the act", [club.members("acts", 1)[field] for field in ("state", "appeal")],
+           ["overturned", number])
+    before = club.members("list"), club.members("acts", "--limit", 2)
+    expect("the states", [row["state"] for row in before[0]],
+           ["member", "member", "left", "member"])
+    club.node.stop()
+    club.node.start()
+    expect("after a restart", (club.members("list"), club.members("acts")), before)
+
+
+def test_register_signed_offline(context):
+    """What is signed without a node decodes to what was asked for"""
+    club = cooperative(context)
+    link = club.invite()["link"]
+    asked = club.members("recover", "dev", "--new-key", "phone")
+    invitation = club.members("acts", 1)["invitations"][0]["invitation"]
+    network = ["--genesis-hash", link[-64:]]
+    club.node.stop()
+    ballot = {"proposal": 1, "choice": "for", "reason": ""}
+    for words, field, value in (
+            (["members", "name", "安娜"], "new_name", "安娜"),
+            (["members", "guardians", "dev"], "guardians", [asked["account"]]),
+            (["members", "recover", asked["request"]], "new_key", asked["new_key"]),
+            (["members", "withdraw", link], "keys", [invitation]),
+            (["members", "exclude", "dev", "--reason", "dues"], "member", asked["account"]),
+            (["members", "approve", 7], "act", 7),
+            (["members", "object", 7], "kind", "members object"),
+            (["members", "leave"], "kind", "members leave"),
+            (["members", "appeal", 7], "title", "Overturn act #7 of the register"),
+            (["vote", 1, "for"], "ballots", [ballot]),
+            (["vote", 1, "for", "--id", "ab" * 32], "ballots", [{**ballot, "id": "ab" * 32}])):
+        signed = club.run(*words, "--as", "ana", "--dry-run", "--nonce", 5, "--valid", 60,
+                          *network)
+        expect(words, club.run("tx", "decode", signed["raw"], *network)[field], value)
+
+
+def relay_with_other_title(listener, path):
+    """Stand in for a node that shows another text, for one connection."""
+    with listener.accept()[0] as client, socket.socket(socket.AF_UNIX) as node:
+        node.connect(path)
+        with client.makefile("rb") as questions, node.makefile("rb") as answers:
+            for question in questions:
+                node.sendall(question)
+                client.sendall(answers.readline().replace(b"A roof", b"A pool"))
+
+
+def test_register_ballot_id(context):
+    """A ballot carries the id of the text that was read, however long"""
+    club = cooperative(context)
+    statutes = club.folder / "statutes.txt"
+    statutes.write_text("§ 1 We share.\r\n" * 17000, "utf-16")
+    number = str(club.open_vote("--description-file", statutes, "--action", "text Build"))
+    shown = club.run("proposal", "show", number)
+    expect("the text", shown["description"].count("§ 1 We share."), 17000)
+    for _ in "read", "remembered":
+        expect("the title", club.run("tally", number)["title"], "A roof")
+    vote = ["vote", number, "for", "--as", "ben"]
+    expect("the id", club.run(*vote, "--dry-run")["ballots"][0]["id"], shown["id"])
+    expect("another id", club.refusal(*vote, "--id", "ab" * 32), "other_proposal")
+    with socket.socket(socket.AF_UNIX) as listener:
+        listener.bind(str(club.folder / "relay"))
+        listener.listen()
+        threading.Thread(target=relay_with_other_title, daemon=True,
+                         args=(listener, club.node.socket)).start()
+        refuses(club.net.cli, [([*vote, "--socket", listener.getsockname()], 6,
+                                "does not belong")])
+    club.run(*vote, "--id", shown["id"])
+    expect("the ballots", [(row["name"], row["changes"]) for row in
+                           club.run("vote", "list", number)], [("ben", 0)])
+
+
+def test_register_dates(context):
+    """A vote runs between local dates, which a draft keeps when it is amended"""
+    club = cooperative(context)
+    first, last = in_days(3), in_days(9)
+    submit = ["proposal", "submit", "--as", "ana", "--title", "Accounts"]
+    refuses(club.node.cli, [
+        ([*submit, "--from", "3/4/2031"], 3, "day or the month"),
+        ([*submit, "--from", last, "--until", first], 3, "later than"),
+        ([*submit, "--from", in_days(400)], 1, "dates")])
+    club.run(*submit, "--draft", "--from", in_days(5), "--until", in_days(6))
+    amend = ["proposal", "amend", 1, "--as", "ana"]
+    club.run(*amend, "--from", f"{first} 18:00", "--until", last, environment={"TZ": "JST-9"})
+    club.run(*amend, "--title", "All new", "--description", "Yes", "--action", "text Yes")
+    club.run("proposal", "publish", 1, "--as", "ana")
+    shown = club.run("proposal", "show", 1)
+    expect("the dates in UTC",
+           [time.strftime("%F %R", time.gmtime(int(shown[field]) // 1000))
+            for field in ("voting_start_ms", "voting_end_ms")],
+           [f"{first} 09:00", f"{last} 15:00"])
+
+
+def test_register_after_upgrade(context):
+    """A network of version 5 knows its names, and gets the rest by two votes"""
+    club = Club(context, voters=[(name, 100000, 10) for name in BOARD],
+                params=[*PARAMS, "protocol=5", "consensus.heartbeat_ms=0"])
+    expect("the names of the genesis", club.names("--limit", 4), BOARD)
+    refuses(club.node.cli, [(["members", "invite", "--as", "ana", "--url", URL], 1, "version 6"),
+                            (["members", "name", "Ana", "--as", "ana"], 1, "version 6")])
+    height = club.node.height() + 40
+    number = club.open_vote("--type", "technical", "--action", f"upgrade 6 {'ab' * 32} {height}")
+    ballot = ["vote", number, "for", "--as", "ana", "--dry-run"]
+    expect("an id before", "id" in club.run(*ballot)["ballots"][0], False)
+    club.carry(number)
+
+    def is_upgraded():
+        club.run("stake", "transfer", "ben", 1, "--as", "cho")  # Makes a block.
+        return club.node.rpc("network.get")["protocol"] == 6
+    wait_until("version 6 holds", 90, is_upgraded)
+    expect("an id after", "id" in club.run(*ballot)["ballots"][0], True)
+    club.carry(club.open_vote("--type", "constitutional", "--action", "registrars threshold=1 ana"))
+    club.members("accept", club.invite()["link"], "--as", "eva", "--name", "Éva")
+    club.members("name", "Ana Ruiz", "--as", "ana")
+    club.node.stop()
+    club.node.start()
+    expect("old and new names", [name for name in club.names() if name],
+           ["Ana Ruiz", *BOARD[1:], "Éva"])
+
+
+def test_register_sample(context):
+    """scripts/sample-cooperative gets from the invitations to the result"""
+    clock = Clock(context)
+    size, result = (3000, "1714 for, 857 against, 429") if context.soak else \
+        (14, "8 for, 4 against, 2")
+    with subprocess.Popen(
+            [os.path.join(context.source, "scripts", "sample-cooperative"),
+             "--members", str(size), "--seconds", str(HOUR_S)],
+            env={**os.environ, **clock.environment, "TMPDIR": context.folder,
+                 "PATH": f"{context.build}:{os.environ['PATH']}"},
+            stdout=subprocess.PIPE, text=True) as script:
+        line = ""
+        for line in script.stdout:
+            print(line, end="")
+            if "all have voted" in line:
+                clock.set(HOUR_S)
+    expect("its end", (script.returncode, line.split("  ")[-1]),
+           (0, f"passed: {result} abstain\n"))
+
+
+def test_register_guide(context):
+    """The page about a cooperative's year prints what it shows"""
+    follow(context, "doc/guide/cooperative.md")
