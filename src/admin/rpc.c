@@ -1,6 +1,7 @@
 #include "admin/server.h"
 
 #include "admin/json.h"
+#include "admin/state_methods.h"
 #include "base/clock.h"
 #include "base/limits.h"
 
@@ -300,6 +301,8 @@ enum err rpc_handle(struct rpc_call *call, enum rpc_method_id method)
 
 	if (!e && call->conn->is_public)
 		public_redact(call->result, method);
+	if (!e)
+		call_put_proof(call, method);
 	return method == RPC_EVENTS_UNSUBSCRIBE
 		       ? e
 		       : server_judge_unknown(call->server, e, &call->text);
