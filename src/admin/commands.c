@@ -12,6 +12,14 @@
 		NULL, RPC_STRING, false, NULL                                  \
 	}
 
+#define PARAM_PROOF                                                            \
+	{                                                                      \
+		"proof", RPC_BOOL, false,                                      \
+			"with the records behind the answer (proofs.md 3); "   \
+			"over HTTP the default, except for lists"              \
+	}
+
+static const struct rpc_param PROOF_PARAMS[] = {PARAM_PROOF, PARAMS_END};
 static const struct rpc_param NONE[] = {PARAMS_END};
 static const struct rpc_param LOG_PARAMS[] = {
 	{"level", RPC_STRING, true, "a level, or subsystem=level"}, PARAMS_END};
@@ -40,9 +48,10 @@ static const struct rpc_param PROPOSALS_PARAMS[] = {
 	{"ascending", RPC_BOOL, false, "the smallest first"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param PROPOSAL_PARAMS[] = {
-	{"proposal", RPC_NUMBER, true, "its number"}, PARAMS_END};
+	{"proposal", RPC_NUMBER, true, "its number"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param PREVIEW_PARAMS[] = {
 	{"proposal", RPC_NUMBER, false, "a proposal's own actions"},
 	{"type", RPC_STRING, false, "or those of a proposal of this type"},
@@ -68,17 +77,39 @@ static const struct rpc_param VOTES_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "its number"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
+	PARAMS_END};
+static const struct rpc_param POWER_PARAMS[] = {
+	{"account", RPC_HASH, true, "its public key"},
+	{"proposal", RPC_NUMBER, false, "also its part in this vote"},
+	PARAMS_END};
+static const struct rpc_param AGENDA_PARAMS[] = {
+	{"account", RPC_HASH, true, "its public key"},
+	{"proposal", RPC_NUMBER, false, "only this one, in whatever state"},
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAMS_END};
+static const struct rpc_param BALLOT_PARAMS[] = {
+	{"proposal", RPC_NUMBER, true, "its number"},
+	{"account", RPC_HASH, true, "the voter's public key"},
+	PARAMS_END};
+static const struct rpc_param TREASURY_PARAMS[] = {
+	{"limit", RPC_NUMBER, false,
+	 "most chain batches to look at, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
 static const struct rpc_param BALLOTS_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param DELEGATIONS_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"received", RPC_BOOL, false, "those that lead to it"},
 	{"limit", RPC_NUMBER, false, "most entries received, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param VOTERS_PARAMS[] = {
 	{"by", RPC_STRING, false,
@@ -86,6 +117,7 @@ static const struct rpc_param VOTERS_PARAMS[] = {
 	 "may shift between pages; index: all, in the order of the register"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param MEMBERS_PARAMS[] = {
 	{"state", RPC_STRING, false,
@@ -99,11 +131,13 @@ static const struct rpc_param MEMBERS_PARAMS[] = {
 	{"guarded_by", RPC_HASH, false, "only those who have this guardian"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param MEMBER_PARAMS[] = {
 	{"account", RPC_HASH, false,
 	 "its public key, a former one, or that of its invitation"},
 	{"name", RPC_STRING, false, "or its name, in any case"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param REGISTER_PARAMS[] = {
 	{"account", RPC_HASH, false, "only those that concern this account"},
@@ -112,6 +146,7 @@ static const struct rpc_param REGISTER_PARAMS[] = {
 	{"pending", RPC_BOOL, false, "only open and delayed ones"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 #define ALERT_KIND(symbol, number, name, ...) name ", "
 static const struct rpc_param ALERTS_PARAMS[] = {
@@ -122,10 +157,15 @@ static const struct rpc_param ALERTS_PARAMS[] = {
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
+static const struct rpc_param ACTS_PARAMS[] = {
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
+	PARAMS_END};
 static const struct rpc_param ACT_PARAMS[] = {
-	{"act", RPC_NUMBER, true, "its number"}, PARAMS_END};
+	{"act", RPC_NUMBER, true, "its number"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param ACCOUNT_PARAMS[] = {
-	{"account", RPC_HASH, true, "its public key"}, PARAMS_END};
+	{"account", RPC_HASH, true, "its public key"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param SUBMIT_PARAMS[] = {
 	{"tx", RPC_HEX, true, "the SignedTx"},
 	{"wait", RPC_STRING, false,
@@ -145,6 +185,7 @@ static const struct rpc_param FIND_PARAMS[] = {
 static const struct rpc_param NETWORK_PARAMS[] = {
 	{"file_from", RPC_NUMBER, false,
 	 "with a piece of the genesis file, from this offset on"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param KEYS_PARAMS[] = {
 	{"keys", RPC_STRINGS, true, "of records, in hex; 256 at most"},
@@ -205,6 +246,11 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_VOTE_LIST] = VOTES_PARAMS,
 	[RPC_VOTER_GET] = ACCOUNT_PARAMS,
 	[RPC_VOTER_BALLOTS] = BALLOTS_PARAMS,
+	[RPC_VOTER_POWER] = POWER_PARAMS,
+	[RPC_VOTER_AGENDA] = AGENDA_PARAMS,
+	[RPC_VOTE_GET] = BALLOT_PARAMS,
+	[RPC_DELEGATE_LIST] = PAGE_PARAMS,
+	[RPC_TREASURY_GET] = TREASURY_PARAMS,
 	[RPC_DELEGATION_LIST] = DELEGATIONS_PARAMS,
 	[RPC_VOTER_LIST] = VOTERS_PARAMS,
 	[RPC_ALERT_LIST] = ALERTS_PARAMS,
@@ -212,7 +258,11 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_MEMBER_GET] = MEMBER_PARAMS,
 	[RPC_REGISTER_ACTS] = REGISTER_PARAMS,
 	[RPC_REGISTER_ACT] = ACT_PARAMS,
-	[RPC_COUNCIL_ACTS] = PAGE_PARAMS,
+	[RPC_PARAMS_LIST] = PROOF_PARAMS,
+	[RPC_STATS_GET] = PROOF_PARAMS,
+	[RPC_COUNCIL_GET] = PROOF_PARAMS,
+	[RPC_REGISTRARS_GET] = PROOF_PARAMS,
+	[RPC_COUNCIL_ACTS] = ACTS_PARAMS,
 	[RPC_COUNCIL_ACT] = ACT_PARAMS,
 	[RPC_TX_SUBMIT] = SUBMIT_PARAMS,
 	[RPC_TX_GET] = TX_PARAMS,
@@ -296,6 +346,27 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err BALLOTS_ERRORS[] = {
 		ERR_UNKNOWN_ACCOUNT, ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO,
 		ERR_OK};
+	static const enum err STANDING_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
+						   ERR_UNKNOWN_PROPOSAL,
+						   ERR_NOT_READY,
+						   ERR_DATA_DAMAGED,
+						   ERR_IO,
+						   ERR_OK};
+	static const enum err BALLOT_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
+						 ERR_UNKNOWN_PROPOSAL,
+						 ERR_NOT_FOUND,
+						 ERR_PRUNED,
+						 ERR_BUSY,
+						 ERR_TIMEOUT,
+						 ERR_NOT_READY,
+						 ERR_DATA_DAMAGED,
+						 ERR_IO,
+						 ERR_OK};
+	static const enum err DELEGATES_ERRORS[] = {
+		ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO, ERR_OK};
+	static const enum err TREASURY_ERRORS[] = {
+		ERR_BUSY,	  ERR_TIMEOUT, ERR_NOT_READY,
+		ERR_DATA_DAMAGED, ERR_IO,      ERR_OK};
 	static const enum err ACCOUNT_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
 						  ERR_NOT_READY, ERR_OK};
 	static const enum err MEMBERS_ERRORS[] = {
@@ -337,17 +408,11 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err OUTCOME_ERRORS[] = {
 		ERR_UNKNOWN_PROPOSAL, ERR_UNKNOWN_BATCH, ERR_NOT_FOUND,
 		ERR_NOT_READY, ERR_OK};
-	static const enum err SIMULATE_ERRORS[] = {ERR_UNKNOWN_PROPOSAL,
-						   ERR_NOT_READY,
-						   ERR_DATA_DAMAGED,
-						   ERR_NO_MAIN_CHAIN,
-						   ERR_TIMEOUT,
-						   ERR_BUSY,
-						   ERR_CHAIN_UNREACHABLE,
-						   ERR_CHAIN_WRONG_ID,
-						   ERR_CHAIN_ANSWER,
-						   ERR_CHAIN_REFUSED,
-						   ERR_OK};
+	static const enum err SIMULATE_ERRORS[] = {
+		ERR_UNKNOWN_PROPOSAL, ERR_NOT_READY,	     ERR_DATA_DAMAGED,
+		ERR_NO_MAIN_CHAIN,    ERR_TIMEOUT,	     ERR_BUSY,
+		ERR_RATE_LIMITED,     ERR_CHAIN_UNREACHABLE, ERR_CHAIN_WRONG_ID,
+		ERR_CHAIN_ANSWER,     ERR_CHAIN_REFUSED,     ERR_OK};
 	static const enum err AUDIT_ERRORS[] = {ERR_AUDIT_DAMAGED, ERR_IO,
 						ERR_OK};
 	static const enum err SUBSCRIBE_ERRORS[] = {
@@ -373,6 +438,11 @@ static const enum err *method_errors(enum rpc_method_id id)
 		[RPC_COUNCIL_ACT] = ACT_ERRORS,
 		[RPC_VOTER_GET] = ACCOUNT_ERRORS,
 		[RPC_VOTER_BALLOTS] = BALLOTS_ERRORS,
+		[RPC_VOTER_POWER] = STANDING_ERRORS,
+		[RPC_VOTER_AGENDA] = STANDING_ERRORS,
+		[RPC_VOTE_GET] = BALLOT_ERRORS,
+		[RPC_DELEGATE_LIST] = DELEGATES_ERRORS,
+		[RPC_TREASURY_GET] = TREASURY_ERRORS,
 		[RPC_DELEGATION_LIST] = ACCOUNT_ERRORS,
 		[RPC_TX_SUBMIT] = SUBMIT_ERRORS,
 		[RPC_TX_GET] = STORED_ERRORS,
@@ -557,6 +627,11 @@ const char *rpc_kind_name(enum rpc_kind kind)
 static const struct cli_option GLOBAL_OPTIONS[] = {
 	{"socket", "PATH", false,
 	 "the daemon's socket; admin.sock in the data directory"},
+	{"node", "URL", false,
+	 "ask this node over HTTP(S) instead, and check its answers; "
+	 "BCAI_GOV_NODE"},
+	{"ca-file", "FILE", false,
+	 "trust this certificate for its TLS; BCAI_GOV_CA_FILE"},
 	{"data-dir", "DIR", false, "the node's data directory; ~/.bcai-gov"},
 	{"keys", "DIR", false,
 	 "the folder of keys; keys in the data directory"},
@@ -1015,6 +1090,14 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	{"seconds", "S", false, "for how long; 10"},
 	{"txs", "N", false, "transactions, at most; rate times seconds"},
 	{"ballots-per-tx", "K", false, "ballots in each, 1 to 128; 1"},
+	{"http", NULL, false,
+	 "the clients are people who listen, read and vote once in the web app "
+	 "of an observer, an hour pressed into --seconds; then 10,000 and 60 "
+	 "by default"},
+	{"tls", NULL, false, "with --http: over TLS"},
+	{"slow-readers", "N", false,
+	 "with --http: further streams that ask for all events and read none; "
+	 "0"},
 	{"in-flight", "N", false, "most unanswered at a time; 4096"},
 	{"limit", NULL, false,
 	 "measure also how fast this machine verifies these signatures when "
@@ -1051,6 +1134,9 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_DELEGATE_CLEAR] = CLEAR_OPTIONS,
 	[CLI_DELEGATE_LIST] = DELEGATIONS_OPTIONS,
 	[CLI_STAKE_TRANSFER] = SIGN_OPTIONS,
+	[CLI_VOTER_AGENDA] = LIST_OPTIONS,
+	[CLI_DELEGATES] = LIST_OPTIONS,
+	[CLI_TREASURY] = LIST_OPTIONS,
 	[CLI_VOTER_BALLOTS] = LIST_OPTIONS,
 	[CLI_VOTER_LIST] = VOTERS_OPTIONS,
 	[CLI_TALLY] = TALLY_OPTIONS,
