@@ -1,4 +1,5 @@
 /* Lists of proposals and of ballots, by pages, from indexes. */
+#include "admin/ballot_lookup.h"
 #include "admin/names.h"
 #include "admin/rows.h"
 #include "admin/values.h"
@@ -196,55 +197,21 @@ enum err rpc_PROPOSAL_LIST_handler(struct rpc_call *call)
 /* --- Ballots --- */
 
 /* A page of an account's ballots looks at so many proposals at most. */
-#define VOTES_LOOK     8192u
-#define FETCH_RETRY_MS 50u
+#define VOTES_LOOK 8192u
 
-static enum err closed_ready(struct rpc_call *call, uint32_t number)
-{
-	const struct admin_server *s = call->server;
-	enum err e =
-		governance_closed(call_governance(call), number)
-			? s->backend->closed_ready(s->ctx, number, &call->text)
-			: ERR_OK;
-
-	if (e)
-		call->retry_after_ms = FETCH_RETRY_MS;
-	return e;
-}
-
-/* A ballot in memory may be newer than its record, or have none yet: what only
- * that tells is zero then. `raw` is to be freed, also after an error. */
+/* One that an index names must be there. `raw` is to be freed, also after an
+ * error. */
 static enum err find_ballot(struct rpc_call *call, struct ballot_record *out,
 			    struct admin_bytes *raw, uint32_t number,
 			    uint32_t account)
 {
-	const struct governance *g = call_governance(call);
-	const struct admin_server *s = call->server;
-	const struct governance_ballot *held;
-	struct governance_key key;
-	enum err e;
+	enum err e = call_ballot(call, out, raw, number, account);
 
-	memset(raw, 0, sizeof(*raw));
-	governance_key_ballot(&key, number, account);
-	e = s->backend->state_record(s->ctx, (struct bytes){key.data, key.size},
-				     raw);
-	if (!e)
-		e = ballot_record_read(out,
-				       (struct bytes){raw->data, raw->size});
-	if (e)
-		memset(out, 0, sizeof(*out));
-	held = governance_ballot_of(g, number, account, &out->position);
-	if (held) {
-		out->choice = held->choice;
-		out->changes = held->changes;
-		out->nonce = held->nonce;
-		out->height = held->height;
-	} else if (e || !governance_account(g, account)) {
-		return err_set(&call->text, e == ERR_IO ? e : ERR_DATA_DAMAGED,
-			       "a ballot on proposal %u cannot be read",
-			       number);
-	}
-	return ERR_OK;
+	if (e == ERR_NOT_READY ||
+	    (!e && governance_account(call_governance(call), account)))
+		return e;
+	return err_set(&call->text, e == ERR_IO ? e : ERR_DATA_DAMAGED,
+		       "a ballot on proposal %u cannot be read", number);
 }
 
 /* While the vote is open the register says what a ballot weighs, and for good
@@ -314,7 +281,7 @@ static enum err find_voters(struct rpc_call *call, uint32_t *out,
 					 ->account;
 		return ERR_OK;
 	}
-	e = closed_ready(call, number);
+	e = call_ballots_ready(call, number);
 	return e ? e
 		 : s->backend->closed_voters(s->ctx, out, number, position,
 					     count);
@@ -393,7 +360,7 @@ static enum err find_votes(struct rpc_call *call, struct admin_votes *v,
 		if (is_stored || governance_ballot_of(g, n, v->account, NULL))
 			v->numbers[v->count++] = n;
 		else
-			e = closed_ready(call, n);
+			e = call_ballots_ready(call, n);
 	}
 	*is_cut = e == ERR_NOT_READY && v->count > 0;
 	return *is_cut ? ERR_OK : e;

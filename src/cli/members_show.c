@@ -8,8 +8,7 @@
 
 static void show_registrars(struct cli *cli, const json_t *o)
 {
-	const json_t *members = json_object_get(o, "members"), *key;
-	size_t i;
+	const json_t *members = json_object_get(o, "members");
 
 	if (json_get_flag(o, "one_member_one_vote"))
 		puts("each member has one vote");
@@ -18,8 +17,7 @@ static void show_registrars(struct cli *cli, const json_t *o)
 	else
 		printf("an act needs %" PRIu64 " of these registrars\n",
 		       json_get_number(o, "threshold"));
-	json_array_foreach (members, i, key)
-		printf("  %s\n", show_account(cli, json_string_value(key)));
+	register_show_accounts(cli, "  ", members);
 }
 
 static void show_admission(struct cli *cli, const json_t *m)
@@ -56,9 +54,8 @@ static void show_member(struct cli *cli, const json_t *m)
 	if (json_get_number(m, "guardians_threshold"))
 		printf("guardians  %" PRIu64 " of these may replace the key\n",
 		       json_get_number(m, "guardians_threshold"));
-	json_array_foreach (json_object_get(m, "guardians"), i, row)
-		printf("           %s\n",
-		       show_account(cli, json_get_text(row, "account")));
+	register_show_accounts(cli, "           ",
+			       json_object_get(m, "guardians"));
 	json_array_foreach (json_object_get(m, "acts"), i, row) {
 		fputs("pending    ", stdout);
 		register_tell_act(cli, stdout, row);

@@ -8,6 +8,7 @@
 #include "cli/ids.h"
 #include "cli/input.h"
 #include "cli/outlook.h"
+#include "cli/register.h"
 #include "cli/render.h"
 #include "cli/sign.h"
 #include "cli/tally.h"
@@ -466,13 +467,16 @@ static void show_asked_dates(const json_t *p)
 /* An action's words only count them. */
 static void show_seats(struct cli *cli, const json_t *actions)
 {
-	const json_t *action, *key;
-	size_t i, k;
+	const json_t *action;
+	size_t i;
 
 	json_array_foreach (actions, i, action) {
-		json_array_foreach (json_object_get(action, "members"), k, key)
-			printf("  %s: %s\n", json_get_text(action, "kind"),
-			       show_account(cli, json_string_value(key)));
+		bool is_council =
+			strcmp(json_get_text(action, "kind"), "council") == 0;
+
+		register_show_accounts(cli,
+				       is_council ? "council   " : "registrar ",
+				       json_object_get(action, "members"));
 	}
 }
 

@@ -1,5 +1,6 @@
 #include "cli/register.h"
 
+#include "base/arena.h"
 #include "cli/member_link.h"
 #include "cli/names.h"
 #include "cli/render.h"
@@ -8,7 +9,9 @@
 #include "governance/members/members.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define WORDS_BYTES (LIMIT_NAME_BYTES + 96)
 
@@ -51,6 +54,8 @@ int register_url(struct cli *cli, const char **url)
 
 	if (!given)
 		given = cli_option(cli, "node");
+	if (!given && cli->remote)
+		given = getenv("BCAI_GOV_NODE");
 	*url = given ? given : "";
 	if (given && member_link_check_url(given, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
@@ -114,7 +119,34 @@ void register_prove_key(struct signature *out, const struct secret_key *fresh,
 	sign_message(out, fresh, digest.b, HASH_BYTES);
 }
 
-/* --- Acts in words --- */
+/* --- In words --- */
+
+static int by_text(const void *a, const void *b)
+{
+	return strcasecmp(a, b);
+}
+
+void register_show_accounts(struct cli *cli, const char *before,
+			    const json_t *list)
+{
+	const size_t count = json_array_size(list);
+	char(*names)[WORDS_BYTES] = mem_alloc((count + 1) * sizeof(*names));
+	const json_t *item;
+	size_t i;
+
+	json_array_foreach (list, i, item) {
+		const char *key = json_is_string(item)
+					  ? json_string_value(item)
+					  : json_get_text(item, "account");
+
+		snprintf(names[i], sizeof(names[i]), "%s",
+			 show_account(cli, key));
+	}
+	qsort(names, count, sizeof(*names), by_text);
+	for (i = 0; i < count; i++)
+		printf("%s%s\n", before, names[i]);
+	free(names);
+}
 
 const char *register_act_words(struct cli *cli, const json_t *act)
 {

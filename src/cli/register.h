@@ -35,4 +35,8 @@ const char *register_state_words(struct cli *cli, const json_t *act);
 /* Both on a line. */
 void register_tell_act(struct cli *cli, FILE *out, const json_t *act);
 
+/* A line for each key, or row with an account, by name. */
+void register_show_accounts(struct cli *cli, const char *before,
+			    const json_t *list);
+
 #endif
