@@ -71,7 +71,15 @@ class Follower:
             "the checkpoint is signed", 10,
             lambda: self.node.rpc("checkpoint.get", height=self.height))
         if shown["state_root"] != root.hex():
-            raise Failure(f"block {self.height} has another state root")
+            raise Failure(f"block {self.height} has another state root\n" +
+                          "\n".join(self.differences()))
+
+    def differences(self):
+        """From the node's newest checkpoint, which may be a later one."""
+        for key, record in self.state.records().items():
+            row, = self.node.rpc("state.proof", keys=[key.hex()])["records"]
+            if row["value"] != record.hex():
+                yield f"{key}: {row['value']}, not {record.hex()}"
 
 
 class Stranger:
@@ -105,7 +113,7 @@ class Stranger:
             shown = self.follower.node.rpc("validator.list")
             height = int(shown["checkpoint_height"])
             digest = bytes.fromhex(shown["checkpoint"])
-        self.send(wallet.declare(5, height, digest))
+        self.send(wallet.declare(6, height, digest))
 
     def replace(self, old, owner):
         """From then on it is the owner's."""

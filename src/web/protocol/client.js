@@ -19,7 +19,7 @@ const RESULT_PATIENCE_MS = 10000;
 const EPOCHS_A_PAGE = 50;
 // Over HTTP these bring a proof unless they are told not to.
 const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
-	"council.act", "stats.get"];
+	"council.act", "stats.get", "registrars.get", "member.get", "register.act"];
 
 export class Client {
 	/** @param {string} base @param {Network} network */

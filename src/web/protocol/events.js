@@ -3,6 +3,8 @@ import { backoffMs } from "./http.js";
 
 /** @typedef {{types?: string[], account?: string, proposal?: number}} Filter */
 
+const END_OF_BLOCK = 2 ** 32 - 1;
+
 /** @param {Filter} filter @param {string} lastId HEIGHT:POSITION, or empty. */
 function queryOf(filter, lastId) {
 	const query = new URLSearchParams();
@@ -10,9 +12,10 @@ function queryOf(filter, lastId) {
 		if (value)
 			query.set(name, String(value));
 	if (lastId) {
-		const [height, position] = lastId.split(":");
-		query.set("from_height", height);
-		query.set("from_position", String(Number(position) + 1));
+		const [height, position] = lastId.split(":").map(Number);
+		const isOver = position === END_OF_BLOCK;
+		query.set("from_height", String(isOver ? height + 1 : height));
+		query.set("from_position", String(isOver ? 0 : position + 1));
 	}
 	return query;
 }

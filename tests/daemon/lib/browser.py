@@ -29,9 +29,14 @@ FLAGS = [
     "--headless", "--disable-gpu", "--disable-quic", "--no-first-run",
     "--disable-background-networking", "--disable-component-update",
     "--disable-sync", "--disable-extensions", "--disable-dev-shm-usage",
-    "--no-proxy-server", "--hide-scrollbars",
+    "--no-proxy-server", "--hide-scrollbars", "--disable-software-rasterizer",
+    # Chromium's own pages, which take a good part of its start.
+    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,"
+    "PreloadTopChromeWebUI,InitialWebUI,SpareRendererForSitePerProcess",
     f"--host-resolver-rules=MAP {PLAIN_HOST} 127.0.0.1, MAP * ~NOTFOUND, "
     "EXCLUDE 127.0.0.1, EXCLUDE localhost"]
+START_BLANK = {"session.restore_on_startup": 4,
+               "session.startup_urls": ["about:blank"]}
 # Chromium logs each refusal of a node, which pages expect and handle.
 REFUSAL = r"/api/\S+ - Failed to load resource: .* status of (?!500)"
 RUN = """const args = [...arguments], done = args.pop();
@@ -101,6 +106,7 @@ class Browser:
         options = webdriver.ChromeOptions()
         options.binary_location = find_program("chromium")
         options.accept_insecure_certs = True
+        options.add_experimental_option("prefs", START_BLANK)
         options.ignore_local_proxy_environment_variables()
         for flag in [*FLAGS, f"--user-data-dir={self.folder}/profile"]:
             options.add_argument(flag)

@@ -32,20 +32,32 @@ def parameters(spec):
     return network, once + typed
 
 
+def later_parameters(spec, protocol):
+    """(name, default) of those that versions have added: members.md 11"""
+    return [(name, int(cells[0])) for name, cells in
+            rows(spec / "members.md")] if protocol >= 6 else []
+
+
 # --- Genesis: ledger.md 9
 
 def name_bytes(text):
-    return fixed(len(text), 1) + text.encode()
+    return fixed(len(text.encode()), 1) + text.encode()
 
 
 class Genesis:
     def __init__(self, file, spec):
         given = file.get("parameters", {})
+        self.protocol = int(file.get("protocol", 1))
         network, governance = parameters(spec)
+        later = later_parameters(spec, self.protocol)
         self.network = {name: int(given.get(name, default))
                         for name, default in network}
         self.governance = {name: int(given.get(name, default))
-                           for name, default in governance}
+                           for name, default in governance + later}
+        # Later ones are left out at the end: governance.md 12
+        while later and self.governance[later[-1][0]] == later[-1][1]:
+            later.pop()
+        self.encoded = [self.governance[name] for name, _ in governance + later]
         council = file.get("council", {"members": [], "threshold": 0,
                                        "threshold_delayed": 0})
         members = sorted(map(bytes.fromhex, council["members"]))
@@ -56,16 +68,23 @@ class Genesis:
         self.validators = [(bytes.fromhex(v["key"]), int(v["weight"]))
                            for v in file["validators"]]
         self.accounts = file["accounts"]
-        self.protocol = int(file.get("protocol", 1))
+        registrars = file.get("registrars", {"members": [], "threshold": 0})
+        self.registrars = sorted(map(bytes.fromhex, registrars["members"]))
+        self.threshold = int(registrars["threshold"])
+        self.registrars_record = fixed(len(self.registrars), 1) + \
+            b"".join(self.registrars) + fixed(self.threshold, 1)
         head = b"\1" if self.protocol == 1 else \
             b"\2" + fixed(self.protocol, 4)
         head += name_bytes(file["chain_id"]) + fixed(self.time_ms)
-        for table in (self.network, self.governance):
-            head += fixed(len(table), 2) + b"".join(map(fixed, table.values()))
+        for table in (self.network.values(), self.encoded):
+            head += fixed(len(table), 2) + b"".join(map(fixed, table))
         head += fixed(len(self.validators), 4)
         for (key, weight), row in zip(self.validators, file["validators"]):
             head += key + fixed(weight) + name_bytes(row.get("name", ""))
-        head += self.council + fixed(len(self.accounts), 4)
+        head += self.council
+        if self.protocol >= 6:
+            head += self.registrars_record
+        head += fixed(len(self.accounts), 4)
         accounts = b"".join(
             bytes.fromhex(row["key"]) + fixed(int(row["stake"])) +
             fixed(int(row["reputation"])) +

@@ -7,6 +7,7 @@ import math
 from lib import wallet
 from lib.electorates import Electorates
 from lib.receipts import fields, merkle_root, payload_of, peaks
+from lib.register import Membership, Register
 from lib.wallet import fixed, keyed
 
 
@@ -36,7 +37,7 @@ def state_root(records):
 
 class Account:
     def __init__(self, key, stake=0, reputation=0, excluded=0, height=0,
-                 funder=None):
+                 funder=None, name=None):
         self.key = key
         self.stake = stake
         self.reputation = reputation
@@ -44,12 +45,14 @@ class Account:
         self.height = height  # of the block that made it
         self.funder = funder
         self.since = height + 1 if height else 0
+        self.membership = Membership(name)
 
     def record(self):
-        return self.key + fixed(self.excluded, 1) + b"".join(
+        flags, parts = self.membership.parts()
+        return self.key + fixed(self.excluded | flags, 1) + b"".join(
             map(wallet.number,
                 [self.height, 0 if self.funder is None else 1 + self.funder,
-                 self.since, self.stake, self.reputation, 0, 0, 0]))
+                 self.since, self.stake, self.reputation, 0, 0, 0])) + parts
 
 
 class Checkpoint:
@@ -81,17 +84,19 @@ class Checkpoint:
 
 class State:
     """`known` while blocks had transfers that count at once, and what is about
-    who validates; people's votes are too much for here."""
+    who validates and the register; people's votes are too much for here."""
 
     def __init__(self, genesis):
         self.genesis = genesis
         self.accounts = []
         self.indexes = {}
         for row in genesis.accounts:
+            name = row.get("name", "") if genesis.protocol >= 6 else ""
             self.add(Account(bytes.fromhex(row["key"]), int(row["stake"]),
                              int(row["reputation"]),
-                             int(row.get("excluded", 0))))
-        for key, _ in genesis.validators:
+                             int(row.get("excluded", 0)),
+                             name=name.encode() or None))
+        for key in [key for key, _ in genesis.validators] + genesis.registrars:
             if key not in self.indexes:
                 self.add(Account(key))
         header = bytes(60) + fixed(genesis.time_ms) + bytes(100)
@@ -100,6 +105,7 @@ class State:
         self.view = 0  # Of the last block, in the epoch of the next
         self.nonces = {}
         self.electorates = Electorates(genesis)
+        self.register = Register(self)
         self.checkpoint = Checkpoint(genesis.time_ms, self.last[28:])
         self.results = self.fresh = 0
         self.outcomes = []
@@ -108,6 +114,10 @@ class State:
     def add(self, account):
         self.indexes[account.key] = len(self.accounts)
         self.accounts.append(account)
+
+    def add_empty(self, key, height):
+        self.add(Account(key, height=height))
+        return self.accounts[-1]
 
     # --- Blocks: ledger.md 3 and 6
 
@@ -126,14 +136,16 @@ class State:
         for action in decided:
             key = bytes.fromhex(action.get("node_id", ""))
             if key and key not in self.indexes:
-                self.add(Account(key, height=height))
+                self.add_empty(key, height)
             validate.decide(action)
+        fell_due = self.register.begin(height, time_ms)
         for raw, row in zip(transactions, block["txs"]):
             self.take(raw, int(row["result"]["code"]), height, time_ms)
         validate.end(height, time_ms, named, self.indexes.get)
         self.last = fixed(height) + fixed(int(block["view"])) + \
             fixed(int(block["epoch"]), 4) + fixed(time_ms) + \
             bytes.fromhex(block["hash"])
+        self.fresh += bool(transactions or fell_due)
         if transactions:
             self.count(height, block["txs"])
         return self.make_checkpoint(height, int(block["epoch"]), time_ms)
@@ -160,7 +172,6 @@ class State:
 
     def count(self, height, rows):
         self.results += len(rows)
-        self.fresh += 1
         results = merkle_root([
             keyed(b"bcai-gov/result/1", bytes.fromhex(row["tx"]) +
                   fixed(int(row["result"]["code"]), 4)) for row in rows])
@@ -185,13 +196,16 @@ class State:
     def take(self, raw, code, height, time_ms):
         key, kind, payload = payload_of(raw)
         sender = self.indexes[key]
-        self.use_nonce(sender, dict(fields(fields(raw)[0][1])).get(2, 0))
+        body = dict(fields(fields(raw)[0][1]))
+        self.use_nonce(sender, body.get(2, 0))
         if code:
             return
         if kind == 17:
             self.transfer(sender, height, payload[1], payload[2])
         elif 26 <= kind <= 29:
             self.electorates.take(kind, payload, key, sender, height, time_ms)
+        elif 30 <= kind <= 36:
+            self.register.take(kind, fields(body[kind]), sender, body.get(2, 0))
         else:
             self.known = False
 
@@ -220,9 +234,9 @@ class State:
     def once(self):
         running = self.electorates.running.validators
         return {
-            b"F": b"\1" + fixed(len(self.genesis.governance), 2) + b"".join(
+            b"F": b"\1" + fixed(len(self.genesis.encoded), 2) + b"".join(
                 fixed(value) + bytes(17)
-                for value in self.genesis.governance.values()),
+                for value in self.genesis.encoded),
             b"S": b"\1" + bytes(60) + self.genesis.council + self.plan() +
                   bytes(44) + (fixed(self.genesis.protocol, 4)
                                if self.genesis.protocol > 1 else b""),
@@ -237,6 +251,7 @@ class State:
     def globals(self):
         least = self.genesis.governance["vote.min_stake"]
         voters = [account for account in self.accounts if not account.excluded
+                  and not account.membership.standing
                   and (account.reputation or account.stake >= least)]
         return (b"\4" + self.genesis.hash + fixed(len(self.accounts), 4) +
                 fixed(sum(a.stake for a in voters)) +
@@ -247,14 +262,15 @@ class State:
                 fixed(self.genesis.time_ms) + bytes(92) +
                 fixed(len(self.electorates.alerts), 4) + bytes(8) +
                 fixed(len(self.electorates.running.validators), 4) +
-                bytes(28))
+                bytes(28) + self.register.globals())
 
     def records(self):
-        found = {**self.once(), b"G": self.globals(),
+        found = {**self.once(), b"G": self.globals(), **self.register.records(),
                  **self.electorates.records(self.indexes.get)}
         for index, account in enumerate(self.accounts):
             found[b"A" + fixed(index, 4)] = account.record()
-            found[b"K" + account.key] = fixed(index, 4)
+        for key, index in self.indexes.items():
+            found[b"K" + key] = fixed(index, 4)
         for index, window in self.nonces.items():
             found[b"N" + fixed(index, 4)] = b"".join(map(fixed, window))
         return found

@@ -86,9 +86,9 @@ def field_bytes(tag, data, always=False):
     return number(tag << 3 | 2) + number(len(data)) + data
 
 
-def ballot(proposal, choice, reason=b""):
+def ballot(proposal, choice, reason=b"", its_id=b""):
     return (field_number(1, proposal) + field_number(2, choice) +
-            field_bytes(3, reason))
+            field_bytes(3, reason) + field_bytes(4, its_id))
 
 
 def vote(ballots):
@@ -97,11 +97,33 @@ def vote(ballots):
     return field_bytes(14, inner, True)
 
 
-def proposal(kind, title, description=b"", draft=False, actions=()):
+def proposal(kind, title, description=b"", draft=False, actions=(),
+             starts_ms=0, ends_ms=0):
     return field_bytes(10, field_number(1, kind) + field_number(2, draft) +
                        field_bytes(3, title) + field_bytes(4, description) +
                        b"".join(field_bytes(5, action.message, True)
-                                for action in actions), True)
+                                for action in actions) +
+                       field_number(6, starts_ms) + field_number(7, ends_ms),
+                       True)
+
+
+def publish(number_of):
+    return field_bytes(11, field_number(1, number_of), True)
+
+
+def amend(number_of, title, description=b"", actions=(), starts_ms=0,
+          ends_ms=0):
+    return field_bytes(12, field_number(1, number_of) + field_bytes(2, title) +
+                       field_bytes(3, description) +
+                       b"".join(field_bytes(4, action.message, True)
+                                for action in actions) +
+                       field_number(5, starts_ms) + field_number(6, ends_ms),
+                       True)
+
+
+def cancel(number_of, reason=b""):
+    return field_bytes(13, field_number(1, number_of) + field_bytes(2, reason),
+                       True)
 
 
 def delegate(kind, target=b"", types=(), amount=0, expires_ms=0):
@@ -148,6 +170,10 @@ def chain_sign(chain, kind, number_of, digest, signature):
                        field_bytes(5, signature), True)
 
 
+def withdraw(to, amount):
+    return field_bytes(25, field_bytes(1, to) + field_number(2, amount), True)
+
+
 def declare(version, height, checkpoint, owner=b"", host=b"", port=0):
     return field_bytes(26, field_bytes(1, host) + field_number(2, port) +
                        field_number(3, version) + field_bytes(4, owner) +
@@ -166,6 +192,50 @@ def replace(old, signature, owner=b""):
 
 def evidence(data):
     return field_bytes(29, field_bytes(1, data), True)
+
+
+def field_keys(tag, keys):
+    return b"".join(field_bytes(tag, key) for key in sorted(keys))
+
+
+def set_name(name):
+    return field_bytes(30, field_bytes(1, name), True)
+
+
+def possession(genesis_hash, old, key):
+    """By the new Key: members.md 1.2."""
+    return key.sign(keyed(b"bcai-gov/member-key/1",
+                          genesis_hash + old + key.public))
+
+
+def accept(key, proof, name=b""):
+    return field_bytes(31, field_bytes(1, key) + field_bytes(2, proof) +
+                       field_bytes(3, name), True)
+
+
+def guardians(keys, threshold):
+    return field_bytes(32, field_keys(1, keys) + field_number(2, threshold),
+                       True)
+
+
+def register_act(kind, keys=(), expires_ms=0, member=b"", key=b"", proof=b"",
+                 ground=b""):
+    return field_bytes(33, field_number(1, kind) + field_keys(2, keys) +
+                       field_number(3, expires_ms) + field_bytes(4, member) +
+                       field_bytes(5, key) + field_bytes(6, proof) +
+                       field_bytes(7, ground), True)
+
+
+def register_approve(act):
+    return field_bytes(34, field_number(1, act), True)
+
+
+def register_object(act):
+    return field_bytes(35, field_number(1, act), True)
+
+
+def resign():
+    return field_bytes(36, b"", True)
 
 
 def amount_bytes(value):
@@ -244,6 +314,16 @@ def action_call(chain, target, value, data, gas, code_hash,
 
 def action_override(number_of):
     return Action(9, fixed(number_of, 4), field_number(1, number_of))
+
+
+def action_registrars(members, threshold):
+    return Action(10, bytes([len(members)]) + b"".join(sorted(members)) +
+                  bytes([threshold]), field_keys(1, members),
+                  field_number(2, threshold))
+
+
+def action_appeal(act):
+    return Action(11, fixed(act, 4), field_number(1, act))
 
 
 def keyed(domain, data):

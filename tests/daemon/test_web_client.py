@@ -1,0 +1,180 @@
+"""The browser's client, with a node that is honest, out of reach, or lying."""
+
+from lib.modules import modules
+from test_clock import Clock
+from test_spec import expect_equal
+
+# One of each mechanism, given the parameters below.
+TYPES = ["standard", "technical", "treasury", "crosschain"]
+PARAMS = ["checkpoint.ms=50", "proposal.max_open=9", "treasury.mechanism=1",
+          "crosschain.mechanism=3", "stake.maturity_ms=86400000",
+          *(f"{kind}.{rule}" for kind in TYPES
+            for rule in ("voting_ms=3600000", "delay_ms=0"))]
+
+
+def open_votes(browser, net):
+    """With a clock that is three days slow, and all at once."""
+    browser.run("""const now = Date.now;
+        Date.now = () => now() - 3 * 86400000;
+        await client.send(eve, { delegate: { kind: "full", target: bob.account } });
+        await Promise.all(args.map((type, i) => client.send(alice, { submit: {
+            type, title: "Dach", description: "§".repeat(i ? 1 : 131072),
+            actions: [{ kind: "text", text: "So be it" }] } })));
+        window.ballot = async (proposal, choice) => ({ vote: { ballots: [{ proposal,
+            choice, reason: "why", id: (await client.proposal(proposal)).id }] } });
+        """, *TYPES)
+    net.wait_state(len(TYPES), "voting")
+
+
+def check_tallies(browser, node):
+    for number, kind in enumerate(TYPES, 1):
+        proven = browser.run("""const [n] = args;
+            await client.send(bob, await ballot(n, "for"));
+            const { height } = await client.send(alice,
+                await ballot(n, n % 2 ? "against" : "abstain"));
+            return (await provenProposal(client, n, height)).value""", number)
+        told = node.rpc("proposal.get", proposal=number)
+        expect_equal(kind, proven["tally"],
+                     {name: told["tally"][name] for name in proven["tally"]})
+        for name in ("id", "type", "state", "voting_end_ms", "deposit"):
+            expect_equal(name, str(proven[name]), told[name])
+
+
+def check_sending(browser, node):
+    """Of these transfers to bob, each is made once or not at all."""
+    bob = browser.run("return bob.account")
+    before = int(node.rpc("voter.get", account=bob)["stake"])
+    expect_equal("outcomes", browser.run("""
+        const pay = (amount) => () =>
+            client.send(alice, { transfer: { to: bob.account, amount } });
+        const losing = (count) => async (ask) => {
+            const answer = await ask();
+            return count-- > 0 ? Promise.reject(new TypeError("lost")) : answer;
+        };
+        const denying = (name) => async (ask) =>
+            (await ask(), { error: { data: { name } } });
+        const seen = [await meddling("tx.submit", losing(1), pay(1))];
+        client.patienceMs = 0;
+        seen.push(await meddling("tx.submit", losing(1), pay(10)));
+        client.patienceMs = 30000;
+        seen.push(await outcome(pay(10)));
+        await meddling("tx.get", denying("not_found"), async () => seen.push(
+            await meddling("tx.submit", denying("replay"), pay(100))));
+        return [...seen, await outcome(pay(2n ** 55n))]"""),
+        ["ok", "timeout", "ok", "replay", "not_enough_stake"])
+    expect_equal("paid", int(node.rpc("voter.get", account=bob)["stake"]),
+                 before + 111)
+
+
+def check_records(browser, node):
+    """After a ballot from another device, which left a gap in the nonces."""
+    node.cli("vote", "2", "abstain", "--as", "bob_dev", "--nonce", "20", expect=0)
+    ballot, account, text, *absent = browser.run("""
+        const { height } = await client.send(bob, await ballot(2, "against"));
+        return [await provenBallot(client, 2, bob.account, height),
+            await provenAccount(client, bob.account), await provenText(client, 1),
+            await provenBallot(client, 2, eve.account),
+            await provenAccount(client, newSeed()),
+            await provenProposal(client, 99)].map(({ value }) => value)""")
+    expect_equal("ballot", [ballot[name] for name in (
+        "choice", "reason", "changes", "nonce")], ["against", "why", 2, "21"])
+    told = node.rpc("voter.get", account=account["account"])
+    for name in ("index", "stake", "stake_mature", "name"):
+        expect_equal(name, account[name], told[name])
+    expect_equal("text", text, {
+        "title": "Dach", "description": "§" * 131072,
+        "actions": [{"kind": "text", "text": "So be it"}]})
+    expect_equal("absent", absent, [None] * 3)
+
+
+def check_lies_about_texts(browser):
+    expect_equal("texts", browser.run("""const seen = [];
+        for (const lie of [{ title: "Keller" }, { description: "" },
+                { type: "standard" }, { actions_layout: "" }, { proposal: 3 }])
+            seen.push(await meddling("proposal.get",
+                async (ask) => ({ ...await ask(), ...lie }),
+                () => client.proposal(2)));
+        return seen"""), ["check_failed proposal"] * 5)
+    expect_equal("ids", browser.run("""return [
+        await meddling("proposal.get", async (ask) => {
+            const lie = { ...await ask(), title: "Keller" };
+            return { ...lie, id: proposalId(lie, client.genesisHash) };
+        }, async () => client.send(eve, await ballot(2, "for"))),
+        await meddling("network.get",
+            async (ask) => ({ ...await ask(), protocol: 5 }), () => client.send(
+                eve, { vote: { ballots: [{ proposal: 2, choice: "for" }] } })),
+        await outcome(() => connect({ genesisHash: newSeed() }))]"""),
+        ["other_proposal", "malformed id", "check_failed network"])
+
+
+def check_lies_about_state(browser):
+    honest, *lies = browser.run("""
+        const key = recordKey("A", 1), keys = [key, recordKey("A", 2)].map(toHex);
+        const old = await client.call("state.proof", { keys });
+        const { height } = await client.send(eve, await ballot(2, "for"));
+        await client.state.read([key], height);
+        const good = await client.call("state.proof", { keys });
+        const [record, other] = good.records;
+        const records = [other, { ...other, value: null }, { ...record, value: null },
+            ...altered(record.value).map((value) => ({ ...record, value })),
+            ...altered(record.proof).map((proof) => ({ ...record, proof }))];
+        const seen = [];
+        for (const lie of [good, old, { records: [] },
+                ...records.map((each) => ({ records: [each] })),
+                ...[null, ...altered(good.certificate)]
+                    .map((certificate) => ({ certificate }))])
+            seen.push(await meddling("state.proof", () => ({ ...good, ...lie }),
+                () => client.state.read([key])));
+        return seen""")
+    expect_equal("proofs", (honest, set(lies)), ("ok", {"check_failed state"}))
+
+
+def check_events(browser, node):
+    """Each comes once, also one of the time in which the stream was broken."""
+    def vote(number):
+        node.cli("vote", str(number), "for", "--as", "frank_community", expect=0)
+
+    def heard(numbers):
+        browser.wait(f"the ballots on {numbers} are heard",
+                     lambda: browser.run("return heard") == numbers)
+    browser.run("""window.heard = [];
+        window.EventSource = class extends EventSource {
+            constructor(url) { window.stream = super(url); }
+        };
+        await new Promise((live) => window.stopEvents = client.events(
+            { types: ["ballot"] }, (event) => heard.push(event.proposal), live))""")
+    vote(1)
+    heard([1])
+    browser.run("stream.close()")
+    vote(2)
+    browser.run("stream.dispatchEvent(new Event('error'))")
+    vote(3)
+    heard([1, 2, 3])
+    # A tally has the id of the block's end that the node sent before it.
+    browser.run("""stream.dispatchEvent(new MessageEvent("message",
+            { data: '{"proposal": 0}', lastEventId: `${args[0]}:4294967295` }));
+        stream.close();
+        stream.dispatchEvent(new Event("error"))""", node.height())
+    vote(4)
+    heard([1, 2, 3, 0, 4])
+    browser.run("stopEvents()")
+
+
+def test_web_client(context):
+    """The browser's client sends each transaction once whatever is lost, proves
+    what the node tells, and refuses what a node made up"""
+    net = context.network(validators=1, params=PARAMS, clock=Clock(context))
+    node = net.nodes[0]
+    with modules(context, net, alice="alice_whale", bob="bob_dev",
+                 eve="eve_researcher") as browser:
+        open_votes(browser, net)
+        check_tallies(browser, node)
+        check_sending(browser, node)
+        check_records(browser, node)
+        check_lies_about_texts(browser)
+        check_lies_about_state(browser)
+        check_events(browser, node)
+        net.end_vote(1)
+        expect_equal("a closed vote", browser.run(
+            "return outcome(() => provenBallot(client, 1, bob.account, args[0]))",
+            node.height()), "not_proven")

@@ -1,0 +1,155 @@
+"""Receipts in the browser, and in the one file that checks them offline."""
+
+import json
+import pathlib
+import textwrap
+
+from lib.browser import DESKTOP
+from lib.modules import WITHOUT_WEBCRYPTO, modules
+from lib.receipts import check_receipt
+from test_clock import Clock
+from test_members import submit
+from test_proofs import wait_for_epoch
+from test_spec import expect_equal
+from test_upgrade import VOTERS
+
+TITLE = "Dach </script><img src=x> $& <!--"
+REASON = "שלום <b>עולם</b> 🗳"
+COUNTED = {"de": "gezählt", "es": "fue contado", "fr": "a été compté",
+           "en": "was counted"}
+
+
+def network_in_epoch_2(context):
+    net = context.network(validators=1, clock=Clock(context), params=[
+        "checkpoint.ms=50", "constitutional.timelock_ms=0",
+        *(f"{kind}.{rule}" for kind in ("standard", "constitutional")
+          for rule in ("voting_ms=600000", "delay_ms=0"))])
+    for epoch in (1, 2):
+        number = submit(net, f"add KEY {200 + epoch}", net.nodes[0].node_id)
+        net.vote([str(number), "for"], VOTERS)
+        net.end_vote(number)
+        wait_for_epoch(net.nodes[0], epoch)
+    return net
+
+
+def vote(browser, net):
+    """The receipt's file, what it proves, and the page with it inside."""
+    number = net.propose("henry_dao", title=TITLE)
+    net.wait_state(number, "voting")
+    return browser.run("""const [proposal, reason] = args;
+        const read = await client.proposal(proposal);
+        const { tx } = await client.send(bob, { vote: { ballots: [
+            { proposal, choice: "against", reason, id: read.id }] } });
+        const { file, proven } = await client.receipt(tx);
+        return [file, proven,
+            await receiptPage(file, { lang: "de", proposals: [read] })]""",
+        number, REASON)
+
+
+def check_alterations(browser, file):
+    """Every byte of the receipt and of an epoch's proof, and their ends."""
+    expect_equal("steps that fail", set(browser.run("""const [file] = args;
+        const spoilt = (hex) => [...altered(hex), hex + "00", hex.slice(0, -2)];
+        const seen = new Set();
+        // The epochs are proven once, not again for each byte.
+        for (const receipt of spoilt(file.receipt))
+            seen.add(await outcome(() => checkReceipt({ receipt },
+                client.genesisHash, undefined, async () => client.network)));
+        for (const proof of spoilt(file.epochs[1]))
+            seen.add(await outcome(() =>
+                checking("epochs", () => client.network.prove(2, proof))));
+        for (const lie of [{ tx: newSeed() }, { epochs: [] }, { epochs: [7] },
+                { epochs: file.epochs.toReversed() }, { receipt: null }])
+            seen.add(await outcome(() => checkReceipt({ ...file, ...lie }, null)));
+        seen.delete("check_failed headers"); // Only where there are several.
+        return [...seen]""", file)), {f"check_failed {step}" for step in (
+            "genesis", "network", "transaction", "block", "epochs",
+            "certificate", "result", "checkpoint")})
+
+
+def check_spellings(browser, file):
+    digits, text = file["receipt"], json.dumps(file, indent=1)
+    for content in (
+            text.encode("utf-8-sig"), text.encode("utf-16"),
+            ("\ufeff" + text).encode("utf-16-be"), textwrap.fill(text).encode(),
+            "\r\n".join(textwrap.wrap("0x" + digits.upper())).encode(),
+            bytes.fromhex(digits)):
+        expect_equal(content[:20], browser.run(
+            "return parseReceiptFile(fromHex(args[0])).receipt", content.hex()),
+            digits)
+
+
+def check_saved_page(browser, genesis):
+    browser.wait_text(COUNTED["de"], "#verdict")
+    for text in (TITLE, REASON, "Dagegen"):
+        browser.wait_text(text, "#content")
+    browser.axe()
+    browser.screenshot("receipt-phone")
+    for lang, words in COUNTED.items():
+        browser.click(f"option[value={lang}]")
+        browser.wait_text(words, "#verdict")
+    expect_equal("fingerprint", browser.text("#fingerprint").split(),
+                 textwrap.wrap(genesis[:32], 4))
+    browser.type("#expected", genesis[::-1])
+    browser.wait_text("another network", "#verdict")
+    browser.resize(DESKTOP)
+    browser.media(dark=True)
+    browser.axe()
+    browser.screenshot("receipt-desktop-dark")
+    for typed, words in ((genesis[:31], "Enter all"), (genesis.upper(), "match")):
+        browser.type("#expected", typed)
+        browser.wait_text(words, "#match")
+
+
+def without_result(file, genesis):
+    """As a node gives it before the checkpoint."""
+    digits = file["receipt"]
+    # The flag, code 0, and the first of one result.
+    end = digits.rindex("01" + "00" * 4 + "00" * 8 + "00" * 7 + "0100")
+    early = {**file, "receipt": digits[:end] + "00"}
+    expect_equal("result", check_receipt(early, bytes.fromhex(genesis))[2], None)
+    return early
+
+
+def check_other_files(browser, file, page, genesis):
+    for i, (content, words) in enumerate((
+            (json.dumps({**file, "epochs": []}), "proves nothing"),
+            (json.dumps(without_result(file, genesis)), "too early"),
+            ("Dear member", "cannot be read"),
+            (page.replace('"title":"Dach', '"title":"Keller'), "was counted"))):
+        path = browser.folder / f"brought{i}"
+        path.write_text(content, "utf-8")
+        browser.type("#file", path)
+        browser.wait_text(words, "#verdict")
+    expect_equal("a title that was not signed", "Keller" in browser.text(), False)
+
+
+def test_web_receipts(context):
+    """The browser checks a receipt across epochs and refuses it with any byte
+    changed; one saved file does so without a node and without WebCrypto"""
+    net = network_in_epoch_2(context)
+    node = net.nodes[0]
+    genesis = node.status()["genesis_hash"]
+    path = pathlib.Path(context.folder, "receipt.json")
+    with modules(context, net, bob="bob_dev") as browser:
+        file, proven, page = vote(browser, net)
+        path.write_text(json.dumps(file))
+        shown = net.cli("receipt", "verify", str(path), "--genesis-hash",
+                        genesis, expect=0).data
+        expect_equal("proven", (proven["tx"], proven["height"], proven["code"]),
+                     (shown["tx"], shown["height"], 0))
+        check_alterations(browser, file)
+        check_spellings(browser, file)
+
+        node.cli("receipt", "get", file["tx"], "--file", str(path), expect=0)
+        browser.open(net.up["nodes"][0]["http"] + "/receipt.html")
+        browser.type("#pasted", path.read_text())
+        browser.wait_text(COUNTED["en"], "#verdict")
+
+        net.down()
+        saved = path.with_suffix(".html")
+        saved.write_text(page, "utf-8")
+        browser.before_pages(WITHOUT_WEBCRYPTO)
+        browser.open(saved.as_uri())
+        check_saved_page(browser, genesis)
+        check_other_files(browser, file, page, genesis)
