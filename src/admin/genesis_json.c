@@ -71,6 +71,10 @@ static void expect(struct parser *p, char c)
 		p->at++;
 	else if (p->at == p->end)
 		fail(p, "'%c' expected, but the file ends", c);
+	else if (*p->at == '/' || *p->at == '#')
+		fail(p, "'%c' expected; JSON has no comments", c);
+	else if (c != ',' && c != ':' && (*p->at == '}' || *p->at == ']'))
+		fail(p, "'%c' expected; is there a comma too many?", c);
 	else
 		fail(p, "'%c' expected", c);
 }

@@ -6,7 +6,7 @@
 
 #include "governance/accounts.h"
 
-/* The account must be settled. */
+/* The account must be settled. member_parts_write ends the record. */
 void account_record_write(struct writer *w, const struct governance_account *x);
 /* The next account, from its record. Who is eligible, and the sums, come with
  * accounts_recount. ERR_DATA_DAMAGED; it may be there in part then. */

@@ -208,7 +208,7 @@ static enum err stage_newborn(struct stage *s, const struct public_key *key,
 
 	if (!validators_turn(s) ||
 	    accounts_find(&s->g->accounts, &account, key))
-		return member_check_node_key(s->g, key, text);
+		return ERR_OK;
 	if (s->g->accounts.count + s->newborn_count >= LIMIT_ACCOUNTS)
 		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
 			       s->g->accounts.count);
@@ -238,8 +238,9 @@ static enum err check_gone(const struct stage *s, bool *gone,
 
 	if (weight > 0 && candidate_is_retired(s->g, whose))
 		err = ERR_KEY_RETIRED;
-	else if (weight == 0 &&
-		 validator_plan_weight(&s->settings.validators, whose) == 0)
+	else if (weight > 0)
+		err = member_check_node_key(s->g, whose, NULL);
+	else if (validator_plan_weight(&s->settings.validators, whose) == 0)
 		err = ERR_NOT_VALIDATOR;
 	*gone = err != ERR_OK;
 	return s->x->decided && validators_turn(s) ? ERR_OK : err;

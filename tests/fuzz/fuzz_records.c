@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "governance/members/records.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -29,6 +30,7 @@ static bool write_again(struct writer *w, uint8_t kind, struct bytes value)
 	struct ballot_record ballot;
 	struct edges_record edges;
 	struct proposal proposal;
+	struct register_act act;
 	struct power power;
 	struct bytes one, two;
 	uint8_t place;
@@ -47,6 +49,11 @@ static bool write_again(struct writer *w, uint8_t kind, struct bytes value)
 	} else if (kind == RECORD_PROPOSAL &&
 		   !proposal_record_read(&proposal, 1, value)) {
 		proposal_record_write(w, &proposal);
+		is_one = true;
+	} else if (kind == RECORD_REGISTER_ACT &&
+		   !register_act_record_read(&act, value)) {
+		register_act_record_write(w, &act);
+		register_act_fini(&act);
 		is_one = true;
 	} else if (kind == RECORD_TEXTS &&
 		   !texts_record_read(&one, &two, value)) {

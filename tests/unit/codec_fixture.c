@@ -1,5 +1,7 @@
 #include "codec_fixture.h"
 
+#include "base/hex.h"
+
 #include "base/assert.h"
 
 #include <setjmp.h>
@@ -105,4 +107,22 @@ struct bytes loose(Bcai__Tx__TxBody *pb)
 	data = arena_alloc(&scratch, bcai__tx__tx_body__get_packed_size(pb));
 	assert(data);
 	return seal((struct bytes){data, bcai__tx__tx_body__pack(pb, data)});
+}
+
+struct bytes body_with(uint32_t number, const char *digits)
+{
+	size_t size = strlen(digits) / 2;
+	size_t room = PUBLIC_KEY_BYTES + size + 16;
+	uint8_t *data = arena_alloc(&scratch, room);
+	struct writer w;
+
+	assert_non_null(data);
+	writer_init(&w, data, room);
+	write_u16(&w, 0x0a20);
+	write_bytes(&w, secret_key_public(alice)->b, PUBLIC_KEY_BYTES);
+	write_u16(&w, 0x1005);
+	write_varint(&w, number << 3 | 2);
+	write_varint(&w, size);
+	assert_true(hex_decode(data + w.size, size, digits, strlen(digits)));
+	return (struct bytes){data, w.size + size};
 }

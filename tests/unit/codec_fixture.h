@@ -22,6 +22,8 @@ struct bytes sign(const struct payload *payload);
 struct bytes seal(struct bytes body);
 /* A body of this payload, whether or not our checks would let it out. */
 struct bytes loose(Bcai__Tx__TxBody *pb);
+/* Behind account and nonce a payload of this number, which holds that. */
+struct bytes body_with(uint32_t number, const char *digits);
 enum err decode(struct tx *out, struct bytes raw);
 
 #endif

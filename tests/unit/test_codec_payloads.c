@@ -310,7 +310,7 @@ static void what_is_said_of_a_chain_has_one_encoding(void **state)
 		 ERR_MALFORMED},
 		{"a withdrawal", "ca01180a14" A20 "1005", ERR_OK},
 		{"of nothing", "ca01160a14" A20, ERR_MALFORMED},
-		{"a thirtieth payload", "f20100", ERR_MALFORMED},
+		{"payload 37", "aa0200", ERR_MALFORMED},
 	};
 
 	(void)state;
@@ -411,7 +411,7 @@ static void an_action_has_one_encoding(void **state)
 		{"a text", "0a030a0161", ERR_OK},
 		{"no kind", "", ERR_MALFORMED},
 		{"an empty text", "0a00", ERR_MALFORMED},
-		{"a tenth kind", "5200", ERR_MALFORMED},
+		{"a twelfth kind", "6200", ERR_MALFORMED},
 		{"two kinds", "0a030a016112050a01611001", ERR_MALFORMED},
 		{"an unknown field in it", "0a050a01617801", ERR_MALFORMED},
 		{"an unknown field behind", "0a030a01617801", ERR_MALFORMED},

@@ -22,25 +22,6 @@ static enum err read_as(struct tx *out, struct bytes raw, uint32_t version)
 	return codec_tx_decode_as(out, &scratch, &GENESIS, raw, version, &why);
 }
 
-/* Behind account and nonce a payload of this number, which holds that. */
-static struct bytes body_of(uint32_t number, const char *digits)
-{
-	size_t size = strlen(digits) / 2;
-	size_t room = PUBLIC_KEY_BYTES + size + 16;
-	uint8_t *data = arena_alloc(&scratch, room);
-	struct writer w;
-
-	assert_non_null(data);
-	writer_init(&w, data, room);
-	write_u16(&w, 0x0a20);
-	write_bytes(&w, secret_key_public(alice)->b, PUBLIC_KEY_BYTES);
-	write_u16(&w, 0x1005);
-	write_varint(&w, number << 3 | 2);
-	write_varint(&w, size);
-	assert_true(hex_decode(data + w.size, size, digits, strlen(digits)));
-	return (struct bytes){data, w.size + size};
-}
-
 #define HOST	   "0a0161"
 #define PORT	   "1001"
 #define VERSION	   "1803"
@@ -93,7 +74,7 @@ static void each_has_one_encoding(void **state)
 	(void)state;
 	for (size_t i = 0; i < CASE_COUNT; i++) {
 		struct bytes raw =
-			seal(body_of(CASES[i].number, CASES[i].digits));
+			seal(body_with(CASES[i].number, CASES[i].digits));
 		struct tx tx;
 		enum err err = read_as(&tx, raw, PROTOCOL_VALIDATORS);
 
@@ -108,7 +89,7 @@ static void an_earlier_version_knows_none_of_them(void **state)
 	(void)state;
 	for (size_t i = 0; i < CASE_COUNT; i++) {
 		struct bytes raw =
-			seal(body_of(CASES[i].number, CASES[i].digits));
+			seal(body_with(CASES[i].number, CASES[i].digits));
 		struct tx tx;
 
 		assert_int_equal(read_as(&tx, raw, PROTOCOL_VALIDATORS - 1),

@@ -173,13 +173,13 @@ static void only_a_later_version_is_named(void **state)
 
 	(void)state;
 	assert_int_equal(first.data[0], 1);
-	g->protocol = 7;
+	g->protocol = 5;
 	named = canonical(g);
 	assert_int_equal(named.size, first.size + 4);
 	assert_int_equal(named.data[0], 2);
 	assert_memory_equal(named.data + 5, first.data + 1, first.size - 1);
 	assert_int_equal(genesis_read(again, named, NULL), ERR_OK);
-	assert_int_equal(again->protocol, 7);
+	assert_int_equal(again->protocol, 5);
 	/* One network has one hash. */
 	for (uint32_t version = 0; version < 2; version++) {
 		struct writer w;
@@ -370,6 +370,22 @@ static void a_council_is_read_in_any_order(void **state)
 	}
 }
 
+/* Behind an account called Ann. */
+static enum err check_with_name(uint32_t protocol, const char *name)
+{
+	struct genesis *g = make(1, 0);
+	const struct public_key ann = key_of(1), key = key_of(2);
+	enum err err = genesis_add_account(g, &ann, 1, 1, "Ann", NULL);
+
+	g->protocol = protocol;
+	if (!err)
+		err = genesis_add_account(g, &key, 1, 1, name, NULL);
+	if (!err)
+		err = genesis_check(g, NULL);
+	drop(g);
+	return err;
+}
+
 static void names_are_plain_and_short(void **state)
 {
 	static const struct {
@@ -396,9 +412,8 @@ static void names_are_plain_and_short(void **state)
 		assert_int_equal(
 			genesis_add_validator(g, &key, 1, CASES[i].name, NULL),
 			CASES[i].want);
-		assert_int_equal(
-			genesis_add_account(g, &key, 1, 1, CASES[i].name, NULL),
-			CASES[i].want);
+		assert_int_equal(check_with_name(1, CASES[i].name),
+				 CASES[i].want);
 	}
 	drop(g);
 }
@@ -582,8 +597,10 @@ static const struct {
 	{"a member twice", HEAD "\"time_ms\": \"9\"}", "\"time_ms\" twice"},
 	{"a text without end", "{\"chain", "a text without end"},
 	{"an escape without end", "{\"chain\\", "text"},
+	{"a surrogate pair",
+	 "{\"\\ud842\\udfb7\\u00e9\":", "\"𠮷é\" has no meaning"},
 	{"a strange escape", "{\"\\n\"", "escape"},
-	{"a long unicode escape", "{\"\\u0100\"", "escape"},
+	{"half a surrogate pair", "{\"\\ud840\"", "escape"},
 	{"a control character", "{\"a\nb\"", "control character"},
 	{"a long text", "{\"" KEY1 KEY1 "x\": 1}", "longer than anything"},
 	{"no colon", "{\"chain_id\" \"c\"}", "':' expected"},
@@ -609,8 +626,10 @@ static const struct {
 	{"a bad name of an account",
 	 HEAD "\"accounts\": [{\"key\": \"" KEY1
 	      "\", \"stake\": 1, \"reputation\": 1, "
-	      "\"name\": \"\xc3\xa9\"}]",
-	 "account 0: a name"},
+	      "\"name\": \"\xc2\xad\"}]",
+	 "account 0: the name holds U+00AD"},
+	{"a comment", "{ // ours", "no comments"},
+	{"a comma at the end", "{\"time_ms\": 1,}", "a comma too many"},
 	{"an unknown member of an account", HEAD "\"accounts\": [{\"x\": 1}]",
 	 "has no meaning"},
 	{"an array without end", HEAD "\"accounts\": [",
@@ -756,9 +775,49 @@ static void many_accounts_load_quickly(void **state)
 	drop(g);
 }
 
+static void from_version_6_on_names_are_those_of_members(void **state)
+{
+	(void)state;
+	assert_int_equal(check_with_name(5, "ANN"), ERR_OK);
+	assert_int_equal(check_with_name(6, "ANN"), ERR_GENESIS);
+	assert_int_equal(check_with_name(6, "Zoë Ann"), ERR_OK);
+	assert_int_equal(check_with_name(6, "0123456789ab"), ERR_GENESIS);
+}
+
+static void a_club_is_in_every_form(void **state)
+{
+	struct genesis *g = make(1, 3), *file = empty(), *again = empty();
+	const struct public_key key = key_of(77);
+	struct bytes raw;
+
+	(void)state;
+	g->registrars = (struct registrars){1, {key}, 1};
+	assert_int_equal(genesis_check(g, NULL), ERR_GENESIS);
+	g->protocol = PROTOCOL_MEMBERS;
+	assert_int_equal(
+		genesis_add_account(g, &key, 5, 5, "李 \"Li\" \\", NULL),
+		ERR_OK);
+	genesis_preset_members(g);
+	assert_int_equal(genesis_json_write(g, path, NULL), ERR_OK);
+	assert_int_equal(genesis_json_read(file, path, NULL), ERR_OK);
+	raw = canonical(file);
+	assert_int_equal(genesis_read(again, raw, NULL), ERR_OK);
+	assert_same(g, again);
+	assert_int_equal(again->registrars.threshold, 1);
+	g->accounts[0].stake = 2;
+	assert_int_equal(genesis_check(g, NULL), ERR_GENESIS);
+	release(raw);
+	drop(again);
+	drop(file);
+	drop(g);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(a_club_is_in_every_form,
+						make_path, remove_path),
+		cmocka_unit_test(from_version_6_on_names_are_those_of_members),
 		cmocka_unit_test(canonical_bytes_are_read_back),
 		cmocka_unit_test(bytes_behind_the_end_are_refused),
 		cmocka_unit_test(only_a_later_version_is_named),

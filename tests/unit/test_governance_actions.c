@@ -268,6 +268,7 @@ static void one_thing_is_set_once(void **state)
 		bool sets = s[i].kind == ACTION_PARAMETER ||
 			    s[i].kind == ACTION_VALIDATORS ||
 			    s[i].kind == ACTION_COUNCIL ||
+			    s[i].kind == ACTION_REGISTRARS ||
 			    s[i].kind == ACTION_UPGRADE ||
 			    s[i].kind == ACTION_OVERRIDE;
 

@@ -79,6 +79,7 @@ static void every_parameter_keeps_its_bounds_to_one_unit(void **state)
 		if (info.class == PARAM_FIXED)
 			continue;
 		gov_hasty(&n);
+		governance_set_protocol(n.g, info.since);
 		n.g->params.value[i] = info.min; /* at the edge */
 		high = info.step && info.max - info.min > info.step
 			       ? info.min + info.step

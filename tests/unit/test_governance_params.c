@@ -97,7 +97,9 @@ static void the_fast_preset_votes_in_seconds_within_bounds(void **state)
 	for (size_t i = 0; i < PARAM_COUNT; i++) {
 		governance_param_info(&info, i);
 		assert_in_range(fast.value[i], info.min, info.max);
-		if (strstr(info.name, ".voting_ms"))
+		if (info.since > 0)
+			assert_int_equal(fast.value[i], normal.value[i]);
+		else if (strstr(info.name, ".voting_ms"))
 			assert_int_equal(fast.value[i], 20000);
 		else if (strstr(info.name, ".delay_ms") ||
 			 strstr(info.name, ".timelock_ms"))
@@ -178,7 +180,7 @@ static void names_and_numbers_belong_together(void **state)
 	assert_null(delegation_kind_name(0));
 	assert_null(delegation_kind_name(4));
 	assert_string_equal(mechanism_name(MECHANISM_HYBRID), "hybrid");
-	assert_null(mechanism_name(5));
+	assert_null(mechanism_name(6));
 	assert_string_equal(proposal_state_name(STATE_EXPIRED), "expired");
 	assert_null(proposal_state_name(PROPOSAL_STATES + 1));
 	assert_string_equal(proposal_reason_text(REASON_BELOW_QUORUM),

@@ -443,9 +443,26 @@ static void stake_is_neither_made_nor_lost(void **state)
 	}
 }
 
+static void where_heads_count_a_deposit_goes_back(void **state)
+{
+	struct governance_params params;
+	struct test_chain c;
+
+	(void)state;
+	gov_params(&params);
+	governance_params_members(&params);
+	chain_init_open(&c, &params);
+	governance_set_protocol(c.n.g, PROTOCOL_MEMBERS);
+	chain_deposit_of(&c, CAROL, 7 * TOKEN);
+	assert_int_equal(governance_chain_deposit(c.n.g, 0)->credited, 0);
+	assert_int_equal(leaving(&c, false), 7 * TOKEN);
+	chain_fini(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(where_heads_count_a_deposit_goes_back),
 		cmocka_unit_test(deposits_are_credited_in_sequence),
 		cmocka_unit_test(a_deposit_makes_an_account_or_backs_the_rest),
 		cmocka_unit_test(what_credits_nobody_goes_back),

@@ -40,13 +40,13 @@ static void add_records(struct snapshot_cutter *c, struct statetree *tree,
 }
 
 /* The root in its checkpoint is that of the tree in memory. */
-static struct made *make(uint32_t count)
+static struct made *make_cut(uint32_t count, size_t chunk_bytes)
 {
 	static const struct signature SIGNATURE;
 	const struct block_header header = {.height = 5, .view = 5};
 	struct checkpoint_certificate c = {
 		.checkpoint.height = 5, .count = 1, .signatures = &SIGNATURE};
-	struct snapshot_cutter *cutter = snapshot_cutter_new(CHUNK_BYTES);
+	struct snapshot_cutter *cutter = snapshot_cutter_new(chunk_bytes);
 	struct statetree *tree = statetree_new();
 	struct made *m = mem_alloc(sizeof(*m));
 	uint8_t certificate[CHECKPOINT_CERTIFICATE_BYTES_MAX];
@@ -67,6 +67,11 @@ static struct made *make(uint32_t count)
 	snapshot_cutter_free(&cutter);
 	statetree_free(&tree);
 	return m;
+}
+
+static struct made *make(uint32_t count)
+{
+	return make_cut(count, CHUNK_BYTES);
 }
 
 static bool is_whole(const struct made *m)
@@ -164,9 +169,21 @@ static void the_deepest_tree_fits_and_no_deeper_one(void **state)
 	assert_false(treestream_add_subtree(&t, &next));
 }
 
+static void a_record_above_the_cut_is_a_chunk_by_itself(void **state)
+{
+	(void)state;
+	for (uint32_t cut = 1; cut < 80; cut++) {
+		struct made *m = make_cut(3 * cut - 2, cut);
+
+		assert_true(is_whole(m));
+		free(m);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_record_above_the_cut_is_a_chunk_by_itself),
 		cmocka_unit_test(chunks_make_the_root_of_the_tree),
 		cmocka_unit_test(a_snapshot_changed_anywhere_is_refused),
 		cmocka_unit_test(keys_that_no_tree_has_are_refused),

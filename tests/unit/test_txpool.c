@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <cmocka.h>
 
 #define ANSWERS_MAX 1024u
@@ -146,6 +147,7 @@ struct want {
 	uint64_t valid_until_ms;
 	bool forged;
 	const struct payload_link *link; /* instead */
+	const struct payload *payload;	 /* instead */
 };
 
 static struct bytes sign(struct fixture *f, const struct want *want)
@@ -155,7 +157,7 @@ static struct bytes sign(struct fixture *f, const struct want *want)
 	const struct codec_tx_request request = {
 		.key = f->key,
 		.genesis = &f->genesis,
-		.payload = &payload,
+		.payload = want->payload ? want->payload : &payload,
 		.nonce = want->nonce,
 		.valid_until_ms =
 			want->valid_until_ms ? want->valid_until_ms : 1000,
@@ -486,9 +488,50 @@ static void one_in_a_worker_s_hands_expires_when_it_is_back(void **state)
 
 #define POOL_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
+static void a_new_key_without_proof_is_never_sealed(void **state)
+{
+	const struct payload accept = {.kind = PAYLOAD_ACCEPT};
+	const struct payload act = {PAYLOAD_REGISTER_ACT,
+				    .register_act = {REGISTER_REPLACE}};
+	struct fixture *f = *state;
+
+	start(f, 0, 0);
+	submit(f, 1, (struct want){.payload = &accept}, NULL);
+	submit(f, 2, (struct want){.nonce = 1, .payload = &act}, NULL);
+	settle(f);
+	assert_answer(f, 1, ERR_BAD_SIGNATURE);
+	assert_answer(f, 2, ERR_BAD_SIGNATURE);
+}
+
+static void long_descriptions_pass_one_by_one(void **state)
+{
+	static uint8_t text[LIMIT_SHORT_DESCRIPTION_BYTES + 1];
+	const struct payload p = {
+		PAYLOAD_AMEND, .amend = {1, {text, 1}, {text, sizeof(text)}}};
+	const struct timespec pause = {.tv_nsec = 260000000};
+	struct fixture *f = *state;
+
+	memset(text, 'x', sizeof(text));
+	start(f, 0, 0);
+	submit(f, 1, (struct want){.payload = &p, .forged = true}, NULL);
+	submit(f, 2, (struct want){.nonce = 1, .payload = &p}, NULL);
+	submit(f, 3, (struct want){.nonce = 2, .payload = &p}, NULL);
+	submit(f, 4, (struct want){.nonce = 3}, NULL);
+	settle(f);
+	assert_answer(f, 3, ERR_BUSY);
+	assert_int_equal(txpool_ready_count(f->pool), 2);
+	txpool_expire(f->pool, 2000);
+	nanosleep(&pause, NULL);
+	submit(f, 5, (struct want){.nonce = 2, .payload = &p}, NULL);
+	settle(f);
+	assert_int_equal(txpool_ready_count(f->pool), 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		POOL_TEST(long_descriptions_pass_one_by_one),
+		POOL_TEST(a_new_key_without_proof_is_never_sealed),
 		POOL_TEST(good_ones_are_taken_and_forged_ones_are_not),
 		POOL_TEST(a_link_is_signed_by_its_address_too),
 		POOL_TEST(accepted_is_said_when_it_would_outlast_a_crash),

@@ -126,6 +126,11 @@ enum err overturn_check(const struct governance *g, uint32_t number,
 	if (a->state != REGISTER_DONE)
 		return err_set(text, ERR_NO_APPEAL, "act %u is %s", number,
 			       register_state_name(a->state));
+	if (a->kind == REGISTER_REPLACE && member_key_was_revoked(g, a))
+		return err_set(text, ERR_NO_APPEAL,
+			       "a vote has given the account back to a key "
+			       "from before act %u",
+			       number);
 	if (a->kind == REGISTER_INVITE)
 		return removal_check_rest(g, a->first_account, a->count, text);
 	return ERR_OK;

@@ -197,6 +197,28 @@ static void replace(struct governance *g, struct register_act *a)
 	member_tell(g, a->member, MEMBER_STEP_KEY, a->number);
 }
 
+/* Back from the present key: each return to an earlier key passes over those
+ * in between. */
+bool member_key_was_revoked(const struct governance *g,
+			    const struct register_act *a)
+{
+	const struct public_key *key = &g->accounts.list[a->member].key;
+	const struct former_key *before = latest_former(g, a->member);
+
+	while (!public_key_equal(key, &a->new_key)) {
+		for (const struct former_key *f = before; f;
+		     f = accounts_former(&g->accounts, f->previous))
+			if (public_key_equal(&f->key, key))
+				before = accounts_former(&g->accounts,
+							 f->previous);
+		if (!before)
+			return true;
+		key = &before->key;
+		before = accounts_former(&g->accounts, before->previous);
+	}
+	return false;
+}
+
 /* The guardians go: they did it, or who had the account has named them. */
 static void give_back(struct governance *g, const struct register_act *a)
 {

@@ -90,6 +90,11 @@ enum err member_check_node_key(const struct governance *g,
 void member_set_key(struct governance *g, uint32_t account,
 		    const struct public_key *key);
 
+/* Of a replacement that is done: has a vote since given the account an even
+ * earlier key? */
+bool member_key_was_revoked(const struct governance *g,
+			    const struct register_act *a);
+
 /* How many of the accounts have, or had, one of these keys. */
 uint32_t member_count_seated(const struct governance *g, struct key_list seats,
 			     const uint32_t *accounts, uint32_t count);
