@@ -15,6 +15,11 @@ libadmin_a_SOURCES = \
 	src/admin/commands.c src/admin/commands.h \
 	src/admin/conn.c \
 	src/admin/council_methods.c \
+	src/admin/ballot_lookup.c src/admin/ballot_lookup.h \
+	src/admin/delegate_methods.c \
+	src/admin/effects_json.c src/admin/effects_json.h \
+	src/admin/standing_methods.c \
+	src/admin/treasury_methods.c \
 	src/admin/delegation_methods.c \
 	src/admin/epoch_methods.c \
 	src/admin/event_pages.c \
@@ -24,16 +29,21 @@ libadmin_a_SOURCES = \
 	src/admin/governance_methods.c \
 	src/admin/json.c src/admin/json.h \
 	src/admin/list_methods.c \
+	src/admin/member_methods.c \
+	src/admin/member_names.c \
 	src/admin/names.c src/admin/names.h \
 	src/admin/node_methods.c \
 	src/admin/older.c src/admin/older.h \
 	src/admin/peercred.c src/admin/peercred.h \
 	src/admin/proof_methods.c \
 	src/admin/public.c src/admin/public.h \
+	src/admin/register_methods.c \
 	src/admin/rows.c src/admin/rows.h \
 	src/admin/rpc.c \
 	src/admin/server.c src/admin/server.h \
+	src/admin/state_methods.c src/admin/state_methods.h \
 	src/admin/submit.c \
+	src/admin/titles.c \
 	src/admin/validator_methods.c \
 	src/admin/values.h
 libadmin_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)

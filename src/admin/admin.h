@@ -118,6 +118,8 @@ struct admin_evidence {
 
 struct admin_block_tx {
 	struct hash id;
+	uint32_t account;
+	uint64_t nonce;
 	uint32_t code; /* enum err of its outcome */
 };
 
@@ -188,6 +190,28 @@ struct admin_bytes {
 	uint8_t *data;
 	size_t size;
 };
+
+/* --- Proofs (doc/spec/proofs.md); bytes are borrowed for the turn --- */
+
+struct admin_genesis {
+	const char *chain_id;
+	struct bytes head;
+	struct hash accounts_hash;
+	struct bytes file;
+};
+
+struct admin_certified {
+	uint64_t height;
+	struct bytes certificate; /* empty at height 0 */
+	uint64_t node_height;
+	bool current;
+};
+
+struct arena;
+struct statetree_proof;
+/* `place` is where a later visit would begin with it. False ends the visit. */
+typedef bool admin_record_sink(void *arg, uint64_t place, struct bytes key,
+			       struct bytes value);
 
 /* --- EVM chains --- */
 
@@ -402,6 +426,9 @@ struct admin_backend {
 	/* The accounts at so many of its positions, which must exist. */
 	enum err (*closed_voters)(void *ctx, uint32_t *out, uint32_t number,
 				  uint32_t position, uint32_t count);
+	/* Its records in the order of their keys, from a place on; 0: all. */
+	enum err (*closed_records)(void *ctx, uint32_t number, uint64_t from,
+				   admin_record_sink *sink, void *arg);
 	/* Of all closed votes that are stored here. */
 	enum err (*closed_votes)(void *ctx, struct admin_votes *votes);
 
@@ -409,6 +436,16 @@ struct admin_backend {
 	 * table in doc/architecture.md names them. ERR_NOT_FOUND. */
 	enum err (*state_record)(void *ctx, struct bytes key,
 				 struct admin_bytes *out);
+	const struct admin_genesis *(*genesis)(void *ctx);
+	/* The checkpoint that `prove` goes by. ERR_NOT_READY says why there is
+	 * none. */
+	enum err (*certified)(void *ctx, struct admin_certified *out,
+			      struct err_text *text);
+	/* A record as of that checkpoint, without data when there was none, and
+	 * its path, which lives in the arena. ERR_DATA_DAMAGED, ERR_IO. */
+	enum err (*prove)(void *ctx, struct admin_bytes *record,
+			  struct statetree_proof *path, struct arena *arena,
+			  struct bytes key);
 	/* Have at hand what the next calls will read; NULL: all always is.
 	 * ERR_BUSY: peers are being asked, and admin_resume() follows.
 	 * ERR_PRUNED, ERR_NOT_FOUND. */
@@ -492,6 +529,20 @@ struct admin_backend {
 	 * changes: [{what, from, to}]}. */
 	void (*simulate)(void *ctx, uint64_t chain,
 			 const struct chain_batch_data *batch, uint64_t ticket);
+	/* The same from a reading that all share, and what the treasury of an
+	 * open chain holds of a token (zeros: the coin): {amount, decimals,
+	 * symbol, read_ms}. ERR_BUSY: admin_resume() follows. ERR_RATE_LIMITED,
+	 * ERR_NO_MAIN_CHAIN, and those of the chain. */
+	enum err (*simulate_shared)(void *ctx, struct json_t **out,
+				    uint64_t chain,
+				    const struct chain_batch_data *batch,
+				    bool is_proposed, struct err_text *text);
+	enum err (*balance)(void *ctx, struct json_t **out, uint64_t chain,
+			    const struct evm_address *token);
+	/* As chain_call_decode. */
+	struct json_t *(*decode_call)(const struct evm_address *target,
+				      struct bytes data,
+				      const struct chain_contracts *ours);
 	/* Newest first, from `skip` on. */
 	size_t (*local_anchors)(void *ctx, uint64_t skip,
 				struct admin_local_anchor *out, size_t max);

@@ -187,11 +187,19 @@ static const struct rpc_field EVIDENCE_LIST[] = {
 static const struct rpc_field PROPOSAL_LIST[] = {
 	{"proposals[]", "proposal", ""},
 	{"cursor", "string or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL_GET[] = {
 	{"", "proposal", ""},
 	{"description", "string", ""},
+	{"proposer_key", "hash",
+	 "the key that went into the id; the proposer may have another by now"},
+	{"nonce", "decimal", "of the transaction that made it; part of the id"},
+	{"starts_ms", "time or null", "the start that the proposer asked for"},
+	{"ends_ms", "time or null", "the end that the proposer asked for"},
+	{"appeals", "number or null",
+	 "the act of the register that it would overturn"},
 	{"actions[]", "action", ""},
 	{"actions_layout", "hex",
 	 "the same as they are hashed (governance.md 11); empty for none"},
@@ -213,6 +221,7 @@ static const struct rpc_field PROPOSAL_GET[] = {
 	 "whether something else was decided before it held"},
 	{"tally", "tally", ""},
 	{"vetoes.accounts[]", "hash", "who vetoed it"},
+	{"vetoes.accounts_names[]", "string or null", ""},
 	{"vetoes.reasons[]", "string", "why, in the same order"},
 	{"vetoes.last_reason", "string or null", "the last of them"},
 	{"vetoes.of_members", "number",
@@ -222,6 +231,7 @@ static const struct rpc_field PROPOSAL_GET[] = {
 	{"vetoes.overridden", "boolean", "whether voters have overruled them"},
 	{"ratifies", "number or null",
 	 "the act of the council that it is about"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL_PREVIEW[] = {
@@ -235,6 +245,23 @@ static const struct rpc_field PROPOSAL_PREVIEW[] = {
 	{"changes[].from", "string", ""},
 	{"changes[].to", "string", ""},
 	{"changes[].when", "string", ""},
+	{"effects[].kind", "string",
+	 "of the action; a row for each, also when they are not executable"},
+	{"effects[].when", "string",
+	 "at_once, next_epoch, next_validators, upgrade or chain"},
+	{"effects[].before", "decimal or null",
+	 "as it is today: a parameter's value, milli-points, a validator's "
+	 "weight, seats, a version"},
+	{"effects[].after", "decimal or null", ""},
+	{"effects[].unit", "string or null", "of a parameter"},
+	{"effects[].call", "object or null", "a call, decoded"},
+	{"effects[].call.contract", "string or null",
+	 "gateway, treasury, vault, parameters or token; null: a stranger's, "
+	 "which may mean anything by a name"},
+	{"effects[].call.function", "string or null", "null: not known"},
+	{"effects[].call.arguments[].type", "string",
+	 "of the contract ABI, or terms"},
+	{"effects[].call.arguments[].value", "string", ""},
 	{"validators", "object or null",
 	 "what becomes of the validators; null: no action is about them, or "
 	 "the network's version of the protocol has one set for ever"},
@@ -277,15 +304,19 @@ static const struct rpc_field TALLY_GET[] = {
 	{"not_voted[]", "object or absent",
 	 "in voting alone: at most five of the largest for whom nobody votes"},
 	{"not_voted[].account", "hash", ""},
+	{"not_voted[].name", "string or null", ""},
 	{"not_voted[].weight", "decimal", "that the vote misses"},
 	{"carriers[].account", "hash", "at most five who carry most"},
+	{"carriers[].name", "string or null", ""},
 	{"carriers[].choice", "string", "for, against or abstain"},
 	{"carriers[].carried", "decimal", "what it carries for others"},
 	{"carriers[].counted", "decimal", "and what of that counts"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTE_LIST[] = {
 	{"votes[].account", "hash", "who voted"},
+	{"votes[].name", "string or null", ""},
 	{"votes[].choice", "string", "for, against or abstain"},
 	{"votes[].weight", "decimal",
 	 "the account's own, in the proposal's mechanism"},
@@ -297,11 +328,17 @@ static const struct rpc_field VOTE_LIST[] = {
 	{"votes[].nonce", "decimal", "of its transaction"},
 	{"votes[].changes", "number", "how often it was replaced"},
 	{"votes[].reason", "string", ""},
+	{"votes[].proposal", "number", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_GET[] = {
 	{"account", "hash", "its public key"},
+	{"name", "string or null", ""},
+	{"state", "string", "as of a member"},
+	{"one_member_one_vote", "boolean",
+	 "whether the network counts heads: a stake of 1 is then a vote"},
 	{"index", "number", "its place in the register"},
 	{"stake", "decimal",
 	 "micro-tokens, those that do not count yet included"},
@@ -325,7 +362,7 @@ static const struct rpc_field VOTER_GET[] = {
 	 "milli-points that this one will have"},
 	{"eligible", "boolean", "whether it may vote"},
 	{"excluded", "boolean",
-	 "whether the genesis keeps it out of governance"},
+	 "whether the genesis or the register keeps it out of governance"},
 	{"eth_address", "address or null", "that it has linked"},
 	{"nonce", "decimal", "the next free one"},
 	{"nonces_used", "decimal",
@@ -336,6 +373,7 @@ static const struct rpc_field VOTER_GET[] = {
 	{"participation", "participation", ""},
 	{"proposals_open", "number", "its own, submitted or in voting"},
 	{"drafts", "number", "its own"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_BALLOTS[] = {
@@ -348,20 +386,116 @@ static const struct rpc_field VOTER_BALLOTS[] = {
 	{"ballots[].height", "decimal",
 	 "of the block with the ballot that counts"},
 	{"ballots[].changes", "number", "how often it was replaced"},
+	{"ballots[].nonce", "decimal", "of its transaction"},
+	{"ballots[].reason", "string", ""},
+	{"ballots[].title", "string", "of the proposal"},
+	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
+	FIELDS_END};
+
+static const struct rpc_field VOTER_POWER[] = {
+	{"account", "hash", "its public key"},
+	{"name", "string or null", ""},
+	{"eligible", "boolean",
+	 "whether it could vote in a vote that opened now"},
+	{"obstacle", "obstacle or null", "why it would have no say there"},
+	{"stake", "decimal", "micro-tokens that count"},
+	{"reputation", "decimal", "milli-points"},
+	{"locked", "decimal",
+	 "micro-tokens that its proposals lock; they still count"},
+	{"maturing[].amount", "decimal", "micro-tokens that do not count yet"},
+	{"maturing[].mature_ms", "time", "when they will"},
+	{"min_stake", "decimal",
+	 "that makes a voter of an account without reputation"},
+	{"lent[]", "loan", "its delegations"},
+	{"borrowed.principals", "number", "as in delegate.list"},
+	{"borrowed.stake", "decimal", "the same"},
+	{"vote", "standing or null", "in the proposal that was named"},
+	FIELDS_END};
+
+static const struct rpc_field VOTER_AGENDA[] = {
+	{"votes[]", "standing", ""},
+	{"cursor", "string or null", "for the next page"},
+	FIELDS_END};
+
+static const struct rpc_field VOTE_GET[] = {
+	{"", "ballot", ""},
+	{"proposal", "number", ""},
+	{"account", "hash", "its public key of today"},
+	{"name", "string or null", ""},
+	{"tx", "hash", "for tx.get and receipt.get"},
+	FIELDS_END};
+
+static const struct rpc_field DELEGATE_LIST[] = {
+	{"votes[]", "proposal",
+	 "of the votes that opened and were not cancelled, the five with the "
+	 "latest end"},
+	{"delegates[].account", "hash", ""},
+	{"delegates[].name", "string or null", ""},
+	{"delegates[].principals", "number",
+	 "accounts that delegate to it directly; an expired delegation stands "
+	 "until its principal changes any"},
+	{"delegates[].stake", "decimal", "the micro-tokens that they entrust"},
+	{"delegates[].participation", "participation", ""},
+	{"delegates[].ballots[].proposal", "number", "a row for each of votes"},
+	{"delegates[].ballots[].choice", "string or null",
+	 "null: it did not vote"},
+	{"delegates[].ballots[].reason", "string", ""},
+	{"cursor", "string or null", "for the next page"},
+	FIELDS_END};
+
+static const struct rpc_field TREASURY_GET[] = {
+	{"ledger", "decimal",
+	 "micro-tokens from deposits that were not given back"},
+	{"deposits", "decimal", "micro-tokens that proposals lock now"},
+	{"chains[].chain", "decimal", "the id of an open chain"},
+	{"chains[].address", "address", "of the treasury there"},
+	{"chains[].balances[].token", "address or null",
+	 "null: the coin; then the network's token and those of this page's "
+	 "payments, 8 in all"},
+	{"chains[].balances[].amount", "decimal",
+	 "least units, at the latest block"},
+	{"chains[].balances[].symbol", "string or null",
+	 "what the token calls itself"},
+	{"chains[].balances[].decimals", "number or null", ""},
+	{"chains[].balances[].read_ms", "time",
+	 "when this node read it (end-points.md)"},
+	{"chains[].problem", "string or null",
+	 "why a balance is missing: no_end_point, unreadable or budget"},
+	{"payments[].proposal", "number", "the newest of each chain first"},
+	{"payments[].title", "string", ""},
+	{"payments[].chain", "decimal", ""},
+	{"payments[].nonce", "decimal", "of its chain batch"},
+	{"payments[].made_ms", "time", "of that"},
+	{"payments[].token", "address or null", "null: the coin"},
+	{"payments[].to", "address", ""},
+	{"payments[].amount", "decimal", "least units"},
+	{"payments[].state", "string",
+	 "pending; or executed, failed or cancelled, as validators saw it "
+	 "there"},
+	{"payments[].block", "decimal or null",
+	 "as of an execution; so the next three"},
+	{"payments[].tx", "data or null", ""},
+	{"payments[].relayer", "address or null", ""},
+	{"payments[].fee_wei", "decimal or null", ""},
 	{"cursor", "decimal or null", "for the next page"},
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_LIST[] = {
 	{"delegations[]", "delegation", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_LIST[] = {
 	{"voters[].account", "hash", "its public key"},
+	{"voters[].name", "string or null", ""},
 	{"voters[].stake", "decimal", "micro-tokens that count"},
 	{"voters[].reputation", "decimal", "milli-points"},
 	{"voters[].eligible", "boolean", "whether it may vote"},
 	{"voters[].participation", "participation", ""},
+	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PARAMS_LIST[] = {
@@ -381,25 +515,74 @@ static const struct rpc_field PARAMS_LIST[] = {
 	{"params[].changed_ms", "time or null",
 	 "when it was last decided; null: never"},
 	{"params[].doc", "string", "what it is"},
+	FIELD_PROOF,
+	FIELDS_END};
+
+static const struct rpc_field MEMBER_LIST[] = {
+	{"members[]", "member", ""},
+	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
+	FIELDS_END};
+
+static const struct rpc_field MEMBER_GET[] = {
+	{"", "member", ""},
+	{"former_key", "boolean",
+	 "whether the key asked for is a replaced one, or a used invitation"},
+	{"registrar", "boolean", ""},
+	{"guardians[].account", "hash", "who may replace its key"},
+	{"guardians[].name", "string or null", ""},
+	{"guardians_threshold", "number", "how many of them it takes"},
+	{"acts[]", "register_act", "pending ones about it, newest first"},
+	FIELD_PROOF,
+	FIELDS_END};
+
+static const struct rpc_field REGISTRARS_GET[] = {
+	{"members[]", "hash", "the keys that were voted in"},
+	{"members_names[]", "string or null", ""},
+	{"threshold", "number", "approvals that an act needs"},
+	{"acts", "number", "how many there are"},
+	{"one_member_one_vote", "boolean", "whether the network counts heads"},
+	FIELD_PROOF,
+	FIELDS_END};
+
+static const struct rpc_field REGISTER_ACTS[] = {
+	{"acts[]", "register_act", ""},
+	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
+	FIELDS_END};
+
+static const struct rpc_field REGISTER_ACT[] = {
+	{"", "register_act", ""},
+	{"invitations[].invitation", "hash",
+	 "its public key; an invite that ended without being done lists none"},
+	{"invitations[].account", "hash or null",
+	 "today's key of its account; null: it has none yet"},
+	{"invitations[].name", "string or null", ""},
+	{"invitations[].state", "string or null", "as of a member"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_GET[] = {
 	{"members[]", "hash", "accounts"},
+	{"members_names[]", "string or null", ""},
 	{"threshold", "number", "approvals that act at once"},
 	{"threshold_delayed", "number",
 	 "approvals that act after a delay, and vetoes that cancel"},
 	{"acts", "number", "how many there are"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_ACTS[] = {
 	{"acts[]", "act", ""},
 	{"cursor", "decimal or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_ACT[] = {
 	{"", "act", ""},
 	{"actions[]", "action", "what it does"},
 	{"revert[]", "action", "what undoes that"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field STATS_GET[] = {
@@ -438,6 +621,7 @@ static const struct rpc_field STATS_GET[] = {
 	{"turnout[].eligible", "number", "who could have voted"},
 	{"ballots", "decimal", "that stand, on all proposals"},
 	{"transactions", "decimal", "that took effect since the genesis"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field ALERT_LIST[] = {
@@ -492,6 +676,27 @@ static const struct rpc_field RECEIPT_GET[] = {
 	{"receipt", "hex",
 	 "the proof (ledger.md 7); who validates in a later epoch proves "
 	 "validator.history"},
+	FIELDS_END};
+
+static const struct rpc_field NETWORK_GET[] = {
+	{"genesis_hash", "hash", ""},
+	{"head", "hex", "of the genesis (ledger.md 9)"},
+	{"accounts_hash", "hash", "with the head it gives the genesis hash"},
+	{"chain_id", "string", "the network's name"},
+	{"protocol", "number", "the version in force for the next block"},
+	{"now_ms", "time", "the node's clock, or the last block's if later"},
+	{"file", "hex or absent", "up to 131,072 bytes of the genesis file"},
+	{"file_size", "decimal or absent", "of all of it"},
+	FIELD_PROOF,
+	FIELDS_END};
+
+static const struct rpc_field STATE_PROOF[] = {{"", "proof", ""}, FIELDS_END};
+
+static const struct rpc_field STATE_CLOSED[] = {
+	{"records[]", "object", "ascending by key"},
+	{"records[].key", "hex", ""},
+	{"records[].value", "hex", ""},
+	{"cursor", "decimal or null", "for the next page"},
 	FIELDS_END};
 
 static const struct rpc_field BLOCK_GET[] = {
@@ -662,6 +867,20 @@ static const struct rpc_field ACTION_SIMULATE[] = {
 	{"changes[].what", "string", "in words, as the next two"},
 	{"changes[].from", "string", ""},
 	{"changes[].to", "string", ""},
+	{"changes[].kind", "string",
+	 "coins, tokens, parameter, paused or code"},
+	{"changes[].contract", "address or null",
+	 "the token, or what is changed"},
+	{"changes[].holder", "address or null", "of coins or tokens"},
+	{"changes[].key", "string or null", "of a parameter"},
+	{"changes[].decimals", "number or null",
+	 "of the coin and the network's token"},
+	{"changes[].before", "string",
+	 "least units, a value, 0 or 1, or the address of code"},
+	{"changes[].after", "string", ""},
+	{"treasury[]", "object", "as changes: the treasury's own balances"},
+	{"read_ms", "time",
+	 "when it was tried; over HTTP all share one reading (end-points.md)"},
 	FIELDS_END};
 
 /* --- Whole ids --- */
@@ -724,10 +943,20 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_VOTE_LIST] = VOTE_LIST,
 		[RPC_VOTER_GET] = VOTER_GET,
 		[RPC_VOTER_BALLOTS] = VOTER_BALLOTS,
+		[RPC_VOTER_POWER] = VOTER_POWER,
+		[RPC_VOTER_AGENDA] = VOTER_AGENDA,
+		[RPC_VOTE_GET] = VOTE_GET,
+		[RPC_DELEGATE_LIST] = DELEGATE_LIST,
+		[RPC_TREASURY_GET] = TREASURY_GET,
 		[RPC_DELEGATION_LIST] = DELEGATION_LIST,
 		[RPC_VOTER_LIST] = VOTER_LIST,
 		[RPC_VOTER_FIND] = VOTER_FIND,
 		[RPC_PARAMS_LIST] = PARAMS_LIST,
+		[RPC_MEMBER_LIST] = MEMBER_LIST,
+		[RPC_MEMBER_GET] = MEMBER_GET,
+		[RPC_REGISTRARS_GET] = REGISTRARS_GET,
+		[RPC_REGISTER_ACTS] = REGISTER_ACTS,
+		[RPC_REGISTER_ACT] = REGISTER_ACT,
 		[RPC_COUNCIL_GET] = COUNCIL_GET,
 		[RPC_COUNCIL_ACTS] = COUNCIL_ACTS,
 		[RPC_COUNCIL_ACT] = COUNCIL_ACT,
@@ -737,6 +966,9 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_TX_GET] = TX_GET,
 		[RPC_TX_FIND] = TX_FIND,
 		[RPC_RECEIPT_GET] = RECEIPT_GET,
+		[RPC_NETWORK_GET] = NETWORK_GET,
+		[RPC_STATE_PROOF] = STATE_PROOF,
+		[RPC_STATE_CLOSED] = STATE_CLOSED,
 		[RPC_BLOCK_GET] = BLOCK_GET,
 		[RPC_CHECKPOINT_GET] = CHECKPOINT_GET,
 		[RPC_CHAIN_STATUS] = CHAIN_STATUS,

@@ -12,6 +12,14 @@
 		NULL, RPC_STRING, false, NULL                                  \
 	}
 
+#define PARAM_PROOF                                                            \
+	{                                                                      \
+		"proof", RPC_BOOL, false,                                      \
+			"with the records behind the answer (proofs.md 3); "   \
+			"over HTTP the default, except for lists"              \
+	}
+
+static const struct rpc_param PROOF_PARAMS[] = {PARAM_PROOF, PARAMS_END};
 static const struct rpc_param NONE[] = {PARAMS_END};
 static const struct rpc_param LOG_PARAMS[] = {
 	{"level", RPC_STRING, true, "a level, or subsystem=level"}, PARAMS_END};
@@ -40,9 +48,10 @@ static const struct rpc_param PROPOSALS_PARAMS[] = {
 	{"ascending", RPC_BOOL, false, "the smallest first"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param PROPOSAL_PARAMS[] = {
-	{"proposal", RPC_NUMBER, true, "its number"}, PARAMS_END};
+	{"proposal", RPC_NUMBER, true, "its number"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param PREVIEW_PARAMS[] = {
 	{"proposal", RPC_NUMBER, false, "a proposal's own actions"},
 	{"type", RPC_STRING, false, "or those of a proposal of this type"},
@@ -68,21 +77,76 @@ static const struct rpc_param VOTES_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "its number"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
+	PARAMS_END};
+static const struct rpc_param POWER_PARAMS[] = {
+	{"account", RPC_HASH, true, "its public key"},
+	{"proposal", RPC_NUMBER, false, "also its part in this vote"},
+	PARAMS_END};
+static const struct rpc_param AGENDA_PARAMS[] = {
+	{"account", RPC_HASH, true, "its public key"},
+	{"proposal", RPC_NUMBER, false, "only this one, in whatever state"},
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAMS_END};
+static const struct rpc_param BALLOT_PARAMS[] = {
+	{"proposal", RPC_NUMBER, true, "its number"},
+	{"account", RPC_HASH, true, "the voter's public key"},
+	PARAMS_END};
+static const struct rpc_param TREASURY_PARAMS[] = {
+	{"limit", RPC_NUMBER, false,
+	 "most chain batches to look at, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
 static const struct rpc_param BALLOTS_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param DELEGATIONS_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"received", RPC_BOOL, false, "those that lead to it"},
 	{"limit", RPC_NUMBER, false, "most entries received, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param VOTERS_PARAMS[] = {
-	{"by", RPC_STRING, false, "stake (the default) or reputation"},
+	{"by", RPC_STRING, false,
+	 "stake (the default) or reputation: the largest 4,096, whose ranks "
+	 "may shift between pages; index: all, in the order of the register"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
+	PARAMS_END};
+static const struct rpc_param MEMBERS_PARAMS[] = {
+	{"state", RPC_STRING, false,
+	 "only those in this state; absent: all but outside"},
+	{"prefix", RPC_STRING, false, "only names that begin so, in any case"},
+	{"search", RPC_STRING, false, "only names that contain this"},
+	{"not_voted", RPC_NUMBER, false,
+	 "only those who may vote on this open proposal and have not"},
+	{"invited_by", RPC_HASH, false,
+	 "only those whose invitation this registrar made or approved"},
+	{"guarded_by", RPC_HASH, false, "only those who have this guardian"},
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
+	PARAMS_END};
+static const struct rpc_param MEMBER_PARAMS[] = {
+	{"account", RPC_HASH, false,
+	 "its public key, a former one, or that of its invitation"},
+	{"name", RPC_STRING, false, "or its name, in any case"},
+	PARAM_PROOF,
+	PARAMS_END};
+static const struct rpc_param REGISTER_PARAMS[] = {
+	{"account", RPC_HASH, false, "only those that concern this account"},
+	{"approver", RPC_HASH, false,
+	 "only those that wait for this registrar or guardian"},
+	{"pending", RPC_BOOL, false, "only open and delayed ones"},
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 #define ALERT_KIND(symbol, number, name, ...) name ", "
 static const struct rpc_param ALERTS_PARAMS[] = {
@@ -93,10 +157,15 @@ static const struct rpc_param ALERTS_PARAMS[] = {
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
+static const struct rpc_param ACTS_PARAMS[] = {
+	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
+	PARAMS_END};
 static const struct rpc_param ACT_PARAMS[] = {
-	{"act", RPC_NUMBER, true, "its number"}, PARAMS_END};
+	{"act", RPC_NUMBER, true, "its number"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param ACCOUNT_PARAMS[] = {
-	{"account", RPC_HASH, true, "its public key"}, PARAMS_END};
+	{"account", RPC_HASH, true, "its public key"}, PARAM_PROOF, PARAMS_END};
 static const struct rpc_param SUBMIT_PARAMS[] = {
 	{"tx", RPC_HEX, true, "the SignedTx"},
 	{"wait", RPC_STRING, false,
@@ -111,6 +180,20 @@ static const struct rpc_param FIND_PARAMS[] = {
 	{"begins", RPC_STRING, true, "its first hex digits, 1 to 64"},
 	{"ends", RPC_STRING, false, "its last ones"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
+	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAMS_END};
+static const struct rpc_param NETWORK_PARAMS[] = {
+	{"file_from", RPC_NUMBER, false,
+	 "with a piece of the genesis file, from this offset on"},
+	PARAM_PROOF,
+	PARAMS_END};
+static const struct rpc_param KEYS_PARAMS[] = {
+	{"keys", RPC_STRINGS, true, "of records, in hex; 256 at most"},
+	{"min_height", RPC_NUMBER, false,
+	 "not_ready until the checkpoint covers this block"},
+	PARAMS_END};
+static const struct rpc_param CLOSED_PARAMS[] = {
+	{"proposal", RPC_NUMBER, true, "its number"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
 	PARAMS_END};
 static const struct rpc_param HEIGHT_PARAMS[] = {
@@ -163,10 +246,23 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_VOTE_LIST] = VOTES_PARAMS,
 	[RPC_VOTER_GET] = ACCOUNT_PARAMS,
 	[RPC_VOTER_BALLOTS] = BALLOTS_PARAMS,
+	[RPC_VOTER_POWER] = POWER_PARAMS,
+	[RPC_VOTER_AGENDA] = AGENDA_PARAMS,
+	[RPC_VOTE_GET] = BALLOT_PARAMS,
+	[RPC_DELEGATE_LIST] = PAGE_PARAMS,
+	[RPC_TREASURY_GET] = TREASURY_PARAMS,
 	[RPC_DELEGATION_LIST] = DELEGATIONS_PARAMS,
 	[RPC_VOTER_LIST] = VOTERS_PARAMS,
 	[RPC_ALERT_LIST] = ALERTS_PARAMS,
-	[RPC_COUNCIL_ACTS] = PAGE_PARAMS,
+	[RPC_MEMBER_LIST] = MEMBERS_PARAMS,
+	[RPC_MEMBER_GET] = MEMBER_PARAMS,
+	[RPC_REGISTER_ACTS] = REGISTER_PARAMS,
+	[RPC_REGISTER_ACT] = ACT_PARAMS,
+	[RPC_PARAMS_LIST] = PROOF_PARAMS,
+	[RPC_STATS_GET] = PROOF_PARAMS,
+	[RPC_COUNCIL_GET] = PROOF_PARAMS,
+	[RPC_REGISTRARS_GET] = PROOF_PARAMS,
+	[RPC_COUNCIL_ACTS] = ACTS_PARAMS,
 	[RPC_COUNCIL_ACT] = ACT_PARAMS,
 	[RPC_TX_SUBMIT] = SUBMIT_PARAMS,
 	[RPC_TX_GET] = TX_PARAMS,
@@ -174,6 +270,9 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_VOTER_FIND] = FIND_PARAMS,
 	[RPC_RECEIPT_GET] = TX_PARAMS,
 	[RPC_CHAIN_STATUS] = CHAINS_PARAMS,
+	[RPC_NETWORK_GET] = NETWORK_PARAMS,
+	[RPC_STATE_PROOF] = KEYS_PARAMS,
+	[RPC_STATE_CLOSED] = CLOSED_PARAMS,
 	[RPC_BLOCK_GET] = HEIGHT_PARAMS,
 	[RPC_CHECKPOINT_GET] = HEIGHT_PARAMS,
 	[RPC_EXECUTION_LIST] = EXECUTIONS_PARAMS,
@@ -247,8 +346,34 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err BALLOTS_ERRORS[] = {
 		ERR_UNKNOWN_ACCOUNT, ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO,
 		ERR_OK};
+	static const enum err STANDING_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
+						   ERR_UNKNOWN_PROPOSAL,
+						   ERR_NOT_READY,
+						   ERR_DATA_DAMAGED,
+						   ERR_IO,
+						   ERR_OK};
+	static const enum err BALLOT_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
+						 ERR_UNKNOWN_PROPOSAL,
+						 ERR_NOT_FOUND,
+						 ERR_PRUNED,
+						 ERR_BUSY,
+						 ERR_TIMEOUT,
+						 ERR_NOT_READY,
+						 ERR_DATA_DAMAGED,
+						 ERR_IO,
+						 ERR_OK};
+	static const enum err DELEGATES_ERRORS[] = {
+		ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO, ERR_OK};
+	static const enum err TREASURY_ERRORS[] = {
+		ERR_BUSY,	  ERR_TIMEOUT, ERR_NOT_READY,
+		ERR_DATA_DAMAGED, ERR_IO,      ERR_OK};
 	static const enum err ACCOUNT_ERRORS[] = {ERR_UNKNOWN_ACCOUNT,
 						  ERR_NOT_READY, ERR_OK};
+	static const enum err MEMBERS_ERRORS[] = {
+		ERR_UNKNOWN_ACCOUNT, ERR_UNKNOWN_PROPOSAL, ERR_NOT_VOTING,
+		ERR_NOT_READY, ERR_OK};
+	static const enum err MEMBER_ERRORS[] = {
+		ERR_UNKNOWN_ACCOUNT, ERR_NAME_AMBIGUOUS, ERR_NOT_READY, ERR_OK};
 	static const enum err ACT_ERRORS[] = {ERR_UNKNOWN_ACT, ERR_NOT_READY,
 					      ERR_OK};
 	static const enum err BACKUP_ERRORS[] = {
@@ -263,6 +388,11 @@ static const enum err *method_errors(enum rpc_method_id id)
 		ERR_BUSY, ERR_TIMEOUT, ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_OK};
 	static const enum err FIND_ERRORS[] = {ERR_NOT_READY, ERR_DATA_DAMAGED,
 					       ERR_OK};
+	static const enum err PROOF_ERRORS[] = {ERR_NOT_READY, ERR_DATA_DAMAGED,
+						ERR_IO, ERR_OK};
+	static const enum err CLOSED_ERRORS[] = {
+		ERR_UNKNOWN_PROPOSAL, ERR_NOT_FOUND, ERR_NOT_READY,
+		ERR_DATA_DAMAGED,     ERR_IO,	     ERR_OK};
 	static const enum err HISTORY_ERRORS[] = {ERR_DATA_DAMAGED, ERR_OK};
 	static const enum err RECEIPT_ERRORS[] = {
 		ERR_NOT_FOUND, ERR_PRUNED,	 ERR_BUSY, ERR_TIMEOUT,
@@ -278,17 +408,11 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err OUTCOME_ERRORS[] = {
 		ERR_UNKNOWN_PROPOSAL, ERR_UNKNOWN_BATCH, ERR_NOT_FOUND,
 		ERR_NOT_READY, ERR_OK};
-	static const enum err SIMULATE_ERRORS[] = {ERR_UNKNOWN_PROPOSAL,
-						   ERR_NOT_READY,
-						   ERR_DATA_DAMAGED,
-						   ERR_NO_MAIN_CHAIN,
-						   ERR_TIMEOUT,
-						   ERR_BUSY,
-						   ERR_CHAIN_UNREACHABLE,
-						   ERR_CHAIN_WRONG_ID,
-						   ERR_CHAIN_ANSWER,
-						   ERR_CHAIN_REFUSED,
-						   ERR_OK};
+	static const enum err SIMULATE_ERRORS[] = {
+		ERR_UNKNOWN_PROPOSAL, ERR_NOT_READY,	     ERR_DATA_DAMAGED,
+		ERR_NO_MAIN_CHAIN,    ERR_TIMEOUT,	     ERR_BUSY,
+		ERR_RATE_LIMITED,     ERR_CHAIN_UNREACHABLE, ERR_CHAIN_WRONG_ID,
+		ERR_CHAIN_ANSWER,     ERR_CHAIN_REFUSED,     ERR_OK};
 	static const enum err AUDIT_ERRORS[] = {ERR_AUDIT_DAMAGED, ERR_IO,
 						ERR_OK};
 	static const enum err SUBSCRIBE_ERRORS[] = {
@@ -307,15 +431,26 @@ static const enum err *method_errors(enum rpc_method_id id)
 		[RPC_TALLY_GET] = PROPOSAL_ERRORS,
 		[RPC_VOTE_LIST] = VOTES_ERRORS,
 		[RPC_ALERT_LIST] = PROPOSAL_ERRORS,
+		[RPC_MEMBER_LIST] = MEMBERS_ERRORS,
+		[RPC_MEMBER_GET] = MEMBER_ERRORS,
+		[RPC_REGISTER_ACTS] = ACCOUNT_ERRORS,
+		[RPC_REGISTER_ACT] = ACT_ERRORS,
 		[RPC_COUNCIL_ACT] = ACT_ERRORS,
 		[RPC_VOTER_GET] = ACCOUNT_ERRORS,
 		[RPC_VOTER_BALLOTS] = BALLOTS_ERRORS,
+		[RPC_VOTER_POWER] = STANDING_ERRORS,
+		[RPC_VOTER_AGENDA] = STANDING_ERRORS,
+		[RPC_VOTE_GET] = BALLOT_ERRORS,
+		[RPC_DELEGATE_LIST] = DELEGATES_ERRORS,
+		[RPC_TREASURY_GET] = TREASURY_ERRORS,
 		[RPC_DELEGATION_LIST] = ACCOUNT_ERRORS,
 		[RPC_TX_SUBMIT] = SUBMIT_ERRORS,
 		[RPC_TX_GET] = STORED_ERRORS,
 		[RPC_TX_FIND] = TX_FIND_ERRORS,
 		[RPC_VOTER_FIND] = FIND_ERRORS,
 		[RPC_RECEIPT_GET] = RECEIPT_ERRORS,
+		[RPC_STATE_PROOF] = PROOF_ERRORS,
+		[RPC_STATE_CLOSED] = CLOSED_ERRORS,
 		[RPC_BLOCK_GET] = STORED_ERRORS,
 		[RPC_CHECKPOINT_GET] = STORED_ERRORS,
 		[RPC_EXECUTION_SHOW] = BATCH_ERRORS,
@@ -407,6 +542,17 @@ const char *rpc_kind_name(enum rpc_kind kind)
 			"who gives this node's key the stake of an account, "  \
 			"if it has none"                                       \
 	}
+#define OPTION_PRESET                                                          \
+	{                                                                      \
+		"preset", "NAME", false,                                       \
+			"members: one member, one vote; the list needs no "    \
+			"stake"                                                \
+	}
+#define OPTION_REGISTRARS                                                      \
+	{                                                                      \
+		"registrars", "SPEC", false,                                   \
+			"who lets members in: [threshold=N] NAME,…"          \
+	}
 #define OPTION_COUNCIL                                                           \
 	{                                                                        \
 		"council", "SPEC", false,                                        \
@@ -417,7 +563,8 @@ const char *rpc_kind_name(enum rpc_kind kind)
 		"action", "SPEC", true,                                        \
 			"what it does when executed: text, parameter, "        \
 			"reputation, validators, council, upgrade, transfer, " \
-			"call or override, and their words; man bcai-gov, "    \
+			"call, override or registrars, and their words; man "  \
+			"bcai-gov, "                                           \
 			"ACTIONS"                                              \
 	}
 #define OPTION_VALID                                                           \
@@ -469,7 +616,7 @@ const char *rpc_kind_name(enum rpc_kind kind)
 #define OPTION_ACCOUNTS                                                        \
 	{                                                                      \
 		"accounts", "FILE.csv", false,                                 \
-			"its accounts: name or public key, stake, reputation"  \
+			"its accounts: columns name, key, stake, reputation"   \
 	}
 #define OPTION_ENTRIES                                                         \
 	{                                                                      \
@@ -480,9 +627,17 @@ const char *rpc_kind_name(enum rpc_kind kind)
 static const struct cli_option GLOBAL_OPTIONS[] = {
 	{"socket", "PATH", false,
 	 "the daemon's socket; admin.sock in the data directory"},
+	{"node", "URL", false,
+	 "ask this node over HTTP(S) instead, and check its answers; "
+	 "BCAI_GOV_NODE"},
+	{"ca-file", "FILE", false,
+	 "trust this certificate for its TLS; BCAI_GOV_CA_FILE"},
 	{"data-dir", "DIR", false, "the node's data directory; ~/.bcai-gov"},
 	{"keys", "DIR", false,
 	 "the folder of keys; keys in the data directory"},
+	{"genesis", "FILE", false,
+	 "the network to trust, or to sign for without a node"},
+	{"genesis-hash", "HASH", false, "the same by its hash"},
 	{"output", "FORMAT", false,
 	 "table, json, ndjson, tsv or csv; -o for short"},
 	{"decimal", "MARK", false,
@@ -510,6 +665,8 @@ static const struct cli_option INIT_OPTIONS[] = {
 	{"validator", "PUBKEY=WEIGHT", true,
 	 "its validators; none: this node alone"},
 	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
 	OPTION_COUNCIL,
 	OPTION_LISTEN,
 	OPTION_ADVERTISE,
@@ -538,6 +695,8 @@ static const struct cli_option MAKE_OPTIONS[] = {
 	{"file", "FILE", false, "where the genesis is written"},
 	OPTION_ACCOUNTS,
 	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
 	OPTION_COUNCIL,
 	OPTIONS_END};
 static const struct cli_option SHOW_OPTIONS[] = {OPTION_ENTRIES, OPTIONS_END};
@@ -555,6 +714,8 @@ static const struct cli_option UP_OPTIONS[] = {
 	{"fast", NULL, false,
 	 "voting delay, period and timelock in seconds, not days"},
 	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
 	OPTION_COUNCIL,
 	{"main-chain", NULL, false,
 	 "start an EVM chain too (anvil), put the contracts on it and wait "
@@ -615,7 +776,7 @@ static const struct cli_option DELEGATIONS_OPTIONS[] = {
 	OPTIONS_END};
 static const struct cli_option VOTERS_OPTIONS[] = {
 	{"by", "WHAT", false, "stake (the default) or reputation"},
-	{"limit", "N", false, "show at most N entries, up to 200; 100"},
+	{"limit", "N", false, "show at most N entries; 100, and 0: all"},
 	OPTIONS_END};
 static const struct cli_option PROPOSE_OPTIONS[] = {
 	OPTION_AS,
@@ -625,6 +786,11 @@ static const struct cli_option PROPOSE_OPTIONS[] = {
 	{"title", "TEXT", false, "one line, at most 200 bytes"},
 	{"description", "TEXT", false, "what it is about"},
 	{"description-file", "FILE", false, "the same from a file; - is stdin"},
+	{"from", "DATE", false,
+	 "when voting opens, in local time: 2027-03-01, or \"1 March 2027 "
+	 "18:00\"; none: as its type has it"},
+	{"until", "DATE", false,
+	 "when it closes; a day without a time counts to its end"},
 	{"draft", NULL, false, "keep it as a draft until published"},
 	OPTION_ACTION,
 	OPTION_VALID,
@@ -636,6 +802,11 @@ static const struct cli_option AMEND_OPTIONS[] = {
 	{"description", "TEXT", false, "what it is about"},
 	{"description-file", "FILE", false, "the same from a file; - is stdin"},
 	OPTION_ACTION,
+	{"from", "DATE", false,
+	 "when voting opens, in local time: 2027-03-01, or \"1 March 2027 "
+	 "18:00\"; none: as its type has it"},
+	{"until", "DATE", false,
+	 "when it closes; a day without a time counts to its end"},
 	{"no-actions", NULL, false, "take all actions out"},
 	OPTION_VALID,
 	OPTION_NONCE,
@@ -888,6 +1059,8 @@ static const struct cli_option WATCH_OPTIONS[] = {
 	{"from", "HEIGHT[.POSITION]", false,
 	 "begin with that block, or with that event of it"},
 	{"count", "N", false, "end after N events"},
+	{"no-names", NULL, false,
+	 "look up no names and titles: for thousands of events a second"},
 	OPTIONS_END};
 static const struct cli_option REPLAY_OPTIONS[] = {
 	{"titles", "FILE.csv", false, "titles of the proposals, by number"},
@@ -917,6 +1090,14 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	{"seconds", "S", false, "for how long; 10"},
 	{"txs", "N", false, "transactions, at most; rate times seconds"},
 	{"ballots-per-tx", "K", false, "ballots in each, 1 to 128; 1"},
+	{"http", NULL, false,
+	 "the clients are people who listen, read and vote once in the web app "
+	 "of an observer, an hour pressed into --seconds; then 10,000 and 60 "
+	 "by default"},
+	{"tls", NULL, false, "with --http: over TLS"},
+	{"slow-readers", "N", false,
+	 "with --http: further streams that ask for all events and read none; "
+	 "0"},
 	{"in-flight", "N", false, "most unanswered at a time; 4096"},
 	{"limit", NULL, false,
 	 "measure also how fast this machine verifies these signatures when "
@@ -953,6 +1134,9 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_DELEGATE_CLEAR] = CLEAR_OPTIONS,
 	[CLI_DELEGATE_LIST] = DELEGATIONS_OPTIONS,
 	[CLI_STAKE_TRANSFER] = SIGN_OPTIONS,
+	[CLI_VOTER_AGENDA] = LIST_OPTIONS,
+	[CLI_DELEGATES] = LIST_OPTIONS,
+	[CLI_TREASURY] = LIST_OPTIONS,
 	[CLI_VOTER_BALLOTS] = LIST_OPTIONS,
 	[CLI_VOTER_LIST] = VOTERS_OPTIONS,
 	[CLI_TALLY] = TALLY_OPTIONS,

@@ -66,6 +66,18 @@ enum rpc_role {
 	  "An account: its power and its next nonce.")                         \
 	X(VOTER_BALLOTS, "voter.ballots", RPC_READ, false,                     \
 	  "What an account voted, the newest proposal first.")                 \
+	X(VOTER_POWER, "voter.power", RPC_READ, false,                         \
+	  "An account's power as a statement: its own, lent and borrowed, "    \
+	  "and "                                                               \
+	  "why it has none.")                                                  \
+	X(VOTER_AGENDA, "voter.agenda", RPC_READ, false,                       \
+	  "Open and coming votes with an account's part in each, the nearest " \
+	  "end first.")                                                        \
+	X(VOTE_GET, "vote.get", RPC_READ, false,                               \
+	  "An account's ballot, and the transaction that carried it.")         \
+	X(DELEGATE_LIST, "delegate.list", RPC_READ, false,                     \
+	  "Delegates by what is entrusted to them, and how they voted "        \
+	  "lately.")                                                           \
 	X(DELEGATION_LIST, "delegation.list", RPC_READ, false,                 \
 	  "The delegations that an account made, or those that lead to it.")   \
 	X(VOTER_LIST, "voter.list", RPC_READ, false,                           \
@@ -75,6 +87,17 @@ enum rpc_role {
 	  "keys.")                                                             \
 	X(PARAMS_LIST, "params.list", RPC_READ, false,                         \
 	  "The parameters in force.")                                          \
+	X(MEMBER_LIST, "member.list", RPC_READ, false,                         \
+	  "Members and invitations, in the order of the register. A filtered " \
+	  "page may be short or empty before the end.")                        \
+	X(MEMBER_GET, "member.get", RPC_READ, false,                           \
+	  "A member, by name or by any key that the account has had.")         \
+	X(REGISTRARS_GET, "registrars.get", RPC_READ, false,                   \
+	  "Who keeps the register of members.")                                \
+	X(REGISTER_ACTS, "register.acts", RPC_READ, false,                     \
+	  "The acts of the register, newest first.")                           \
+	X(REGISTER_ACT, "register.act", RPC_READ, false,                       \
+	  "One of them, with its invitations.")                                \
 	X(COUNCIL_GET, "council.get", RPC_READ, false,                         \
 	  "The emergency council.")                                            \
 	X(COUNCIL_ACTS, "council.acts", RPC_READ, false,                       \
@@ -96,6 +119,14 @@ enum rpc_role {
 	  "of ids: whole ids for those that were shown shortened.")            \
 	X(RECEIPT_GET, "receipt.get", RPC_READ, false,                         \
 	  "The proof that a transaction is final, for checking offline.")      \
+	X(NETWORK_GET, "network.get", RPC_READ, false,                         \
+	  "What shows who founded the network to a client that knows its "     \
+	  "hash.")                                                             \
+	X(STATE_PROOF, "state.proof", RPC_READ, false,                         \
+	  "Records of the state, proven under the newest certified "           \
+	  "checkpoint (doc/spec/proofs.md).")                                  \
+	X(STATE_CLOSED, "state.closed", RPC_READ, false,                       \
+	  "The records of a closed vote, whose root the state has.")           \
 	X(BLOCK_GET, "block.get", RPC_READ, false, "A final block.")           \
 	X(CHECKPOINT_GET, "checkpoint.get", RPC_READ, false,                   \
 	  "A checkpoint and who signed it.")                                   \
@@ -104,6 +135,8 @@ enum rpc_role {
 	  "configured for.")                                                   \
 	X(CHAIN_MEMBERS, "chain.members", RPC_READ, false,                     \
 	  "The validators as gateways know them, by place in the genesis.")    \
+	X(TREASURY_GET, "treasury.get", RPC_READ, false,                       \
+	  "What the treasury holds, and the payments that votes decided.")     \
 	X(EXECUTION_LIST, "execution.list", RPC_READ, false,                   \
 	  "Chain batches, the newest of each chain first.")                    \
 	X(EXECUTION_SHOW, "execution.show", RPC_READ, false,                   \
@@ -302,10 +335,20 @@ enum cli_group {
 	X(TALLY, "tally", GOVERNANCE, 1, 1, "NUMBER", "how a proposal stands") \
 	X(VOTER_SHOW, "voter show", GOVERNANCE, 1, 1, "KEY|PUBKEY",            \
 	  "an account's power, nonce, participation and what it did last")     \
+	X(VOTER_POWER, "voter power", GOVERNANCE, 1, 2, "KEY|PUBKEY [N]",      \
+	  "what an account owns, lends and borrows, now or in proposal N")     \
+	X(VOTER_AGENDA, "voter agenda", GOVERNANCE, 1, 1, "KEY|PUBKEY",        \
+	  "open and coming votes, and who votes with the account's power")     \
+	X(VOTER_BALLOT, "voter ballot", GOVERNANCE, 2, 2, "KEY|PUBKEY N",      \
+	  "an account's ballot on proposal N, and its transaction")            \
 	X(VOTER_BALLOTS, "voter ballots", GOVERNANCE, 1, 1, "KEY|PUBKEY",      \
 	  "what an account voted, newest proposal first")                      \
 	X(VOTER_LIST, "voter list", GOVERNANCE, 0, 0, "",                      \
 	  "the accounts with most stake or reputation")                        \
+	X(DELEGATES, "delegates", GOVERNANCE, 0, 0, "",                        \
+	  "whom most is entrusted to, and how they voted lately")              \
+	X(TREASURY, "treasury", GOVERNANCE, 0, 0, "",                          \
+	  "what the treasury holds, and what it has paid")                     \
 	X(PARAMS, "params", GOVERNANCE, 0, 0, "",                              \
 	  "the parameters in force, with their bounds")                        \
 	X(COUNCIL_SHOW, "council show", GOVERNANCE, 0, 1, "[ACT]",             \
@@ -495,6 +538,12 @@ const char *cli_group_title(enum cli_group group);
 	  "name the emergency council: N of it act at once, M after a delay; " \
 	  "absent: more than half")                                            \
 	X("council none", "have none")                                         \
+	X("registrars threshold=N KEY,KEY,…",                                  \
+	  "name the registrars, of whom N must approve an act; a name with "   \
+	  "blanks or commas stands in double quotes")                          \
+	X("registrars none", "have none")                                      \
+	X("appeal ACT",                                                        \
+	  "overturn an act of the register, as members appeal proposes")       \
 	X("upgrade VERSION BUILD HEIGHT",                                      \
 	  "say from which height on a version of the protocol is needed, and " \
 	  "the hash of a program that has it")                                 \

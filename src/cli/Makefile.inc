@@ -45,6 +45,7 @@ libcli_a_SOURCES = \
 	src/cli/emit.c \
 	src/cli/end_point_trial.c src/cli/end_point_trial.h \
 	src/cli/epochs.c src/cli/epochs.h \
+	src/cli/event_names.c src/cli/event_names.h \
 	src/cli/evidence.c \
 	src/cli/execution.c \
 	src/cli/founders.c src/cli/founders.h \
@@ -61,6 +62,10 @@ libcli_a_SOURCES = \
 	src/cli/key_import.c \
 	src/cli/lab.c src/cli/lab.h \
 	src/cli/limit.c src/cli/limit.h \
+	src/cli/crowd.c src/cli/crowd.h \
+	src/cli/latency.c src/cli/latency.h \
+	src/cli/load_http.c src/cli/load_http.h \
+	src/cli/web_link.c src/cli/web_link.h \
 	src/cli/load.c \
 	src/cli/log.c \
 	src/cli/manual.c src/cli/manual.h \
@@ -74,7 +79,7 @@ libcli_a_SOURCES = \
 	src/cli/peer.c \
 	src/cli/peers.c \
 	src/cli/process.c src/cli/process.h \
-	src/cli/proposal.c \
+	src/cli/proposal.c src/cli/proposal.h \
 	src/cli/proxies.c src/cli/proxies.h \
 	src/cli/ready.c \
 	src/cli/moving.c src/cli/moving.h \
@@ -85,6 +90,7 @@ libcli_a_SOURCES = \
 	src/cli/replay.c src/cli/replay.h \
 	src/cli/replay_history.c \
 	src/cli/restore.c \
+	src/cli/seats.c src/cli/seats.h \
 	src/cli/setup.c src/cli/setup.h \
 	src/cli/sign.c src/cli/sign.h \
 	src/cli/stake.c \
@@ -101,6 +107,9 @@ libcli_a_SOURCES = \
 	src/cli/validators.c \
 	src/cli/version.c \
 	src/cli/vote.c \
+	src/cli/delegates.c \
+	src/cli/standing.c \
+	src/cli/treasury.c \
 	src/cli/voter.c \
 	src/cli/wait.c \
 	src/cli/watch.c

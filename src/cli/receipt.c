@@ -195,13 +195,14 @@ int cmd_RECEIPT_VERIFY(struct cli *cli)
 		e = err_set(&text, ERR_USAGE,
 			    "that is an id; receipt get fetches its receipt");
 	if (!e)
-		e = input_genesis(cli, &genesis, &text);
+		e = cli_known_network(cli, &genesis, &text);
 	arena_init(&arena, INPUT_ARENA_MAX);
 	if (!e)
 		e = input_load(cli->words[0], &data, &size, &text);
 	if (!e) {
 		file = json_loadb((const char *)data, size, 0, NULL);
-		e = input_unpack(data, size, "receipt", &raw, &text);
+		e = input_unpack_from(cli->words[0], data, size, "receipt",
+				      &raw, &text);
 	}
 	if (!e)
 		e = epochs_take(&epochs, cli, file, &text);

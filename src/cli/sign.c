@@ -2,6 +2,7 @@
 
 #include "admin/action_json.h"
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/hex.h"
 #include "cli/ids.h"
 #include "cli/input.h"
@@ -9,6 +10,7 @@
 #include "cli/outlook.h"
 #include "cli/payload.h"
 #include "cli/proxies.h"
+#include "cli/remote/remote.h"
 #include "cli/render.h"
 #include "crypto/keystore.h"
 #include "governance/actions.h"
@@ -23,7 +25,8 @@
 #define REPLAY_TRIES	3
 
 struct signer {
-	struct secret_key *key;
+	const struct secret_key *key;
+	struct secret_key *opened; /* Owned; NULL: the key was lent. */
 	struct hash genesis;
 	uint64_t now_ms;
 	uint64_t nonce;
@@ -143,6 +146,72 @@ bool cli_only_key(struct cli *cli, struct public_key *out)
 	return true;
 }
 
+/* --- For which network --- */
+
+enum err cli_known_network(struct cli *cli, struct hash *genesis,
+			   struct err_text *text)
+{
+	return cli->remote ? remote_network(cli->remote, genesis, text)
+			   : input_genesis(cli, genesis, text);
+}
+
+bool cli_signs_offline(struct cli *cli)
+{
+	struct admin_error error;
+	json_t *status;
+	enum err e;
+
+	if (cli->offline || !cli->dry_run || !cli_takes(cli, "nonce") ||
+	    !cli_option(cli, "nonce"))
+		return cli->offline;
+	e = cli_ask(cli, "node.status", NULL, &status, &error);
+	json_decref(status);
+	cli->offline = e == ERR_UNREACHABLE;
+	if (cli->offline)
+		cli_note(cli,
+			 "no node answers: signing by this machine's clock, "
+			 "and nothing is checked against the network");
+	return cli->offline;
+}
+
+static int network_offline(struct cli *cli, struct hash *genesis,
+			   uint64_t *now_ms)
+{
+	struct err_text text = {""};
+	enum err e = cli_known_network(cli, genesis, &text);
+
+	*now_ms = clock_wall_ms();
+	return e ? cli_fail_code(cli, e == ERR_NOT_FOUND ? ERR_USAGE : e,
+				 text.text)
+		 : CLI_EXIT_OK;
+}
+
+int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms)
+{
+	json_t *status;
+	int failed;
+
+	if (cli_signs_offline(cli))
+		return network_offline(cli, genesis, now_ms);
+	failed = cli_call(cli, cli->remote ? "network.get" : "node.status",
+			  NULL, &status);
+	if (!failed &&
+	    !json_get_hash(json_object_get(status, "genesis_hash"), genesis))
+		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
+	/* A node that is not believed does not say how long a signature holds.
+	 */
+	*now_ms = cli->remote ? clock_wall_ms() : cli_network_ms(status);
+	json_decref(status);
+	return failed;
+}
+
+int cli_network_now(struct cli *cli, uint64_t *ms)
+{
+	struct hash genesis;
+
+	return cli_network(cli, &genesis, ms);
+}
+
 /* --- Signing --- */
 
 /* The name of the key that signs; NULL: none was given. */
@@ -174,7 +243,6 @@ static int prepare(struct cli *cli, struct signer *s)
 	uint64_t seconds = VALID_DEFAULT_S, nonce = 0;
 	struct err_text text = {""};
 	const char *as = signer_name(cli);
-	json_t *status;
 	int failed;
 	enum err e = cli_number(cli, "valid", 86400, &seconds, &text);
 
@@ -187,17 +255,12 @@ static int prepare(struct cli *cli, struct signer *s)
 			    "key list shows them");
 	if (e)
 		return cli_fail_code(cli, e, text.text);
-	failed = cli_open_key(cli, as, &s->key);
+	failed = cli->signer_key ? CLI_EXIT_OK
+				 : cli_open_key(cli, as, &s->opened);
+	s->key = cli->signer_key ? cli->signer_key : s->opened;
 	if (!failed)
-		failed = cli_call(cli, "node.status", NULL, &status);
-	if (failed)
-		return failed;
-	if (!json_get_hash(json_object_get(status, "genesis_hash"),
-			   &s->genesis))
-		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
-	s->now_ms = cli_network_ms(status);
+		failed = cli_network(cli, &s->genesis, &s->now_ms);
 	s->valid_until_ms = s->now_ms + seconds * 1000;
-	json_decref(status);
 	s->nonce_given =
 		cli_takes(cli, "nonce") && cli_option(cli, "nonce") != NULL;
 	s->nonce = nonce;
@@ -335,7 +398,8 @@ static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	o = tx_value(&tx);
-	put_preview(cli, o, &tx.payload, arena);
+	if (!cli->offline)
+		put_preview(cli, o, &tx.payload, arena);
 	json_put(o, "raw", json_hex(raw.data, raw.size));
 	return cli_emit(cli, o, show_dry);
 }
@@ -408,7 +472,8 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 	return e ? e : outcome(result, error);
 }
 
-/* Another transaction of the account may have taken the nonce meanwhile. */
+/* Another transaction of the account may have taken the nonce meanwhile. A
+ * remote node could say so to get the same payment signed twice. */
 static int submit(struct cli *cli, struct signer *s,
 		  const struct payload *payload, struct arena *arena,
 		  json_t **result)
@@ -422,7 +487,7 @@ static int submit(struct cli *cli, struct signer *s,
 
 		arena_reset(arena);
 		e = attempt(cli, s, payload, arena, result, &error);
-		if (e != ERR_REPLAY || s->nonce_given)
+		if (e != ERR_REPLAY || s->nonce_given || cli->remote)
 			break;
 		failed = ask_nonce(cli, s);
 		if (failed)
@@ -454,7 +519,8 @@ static int sign_dry(struct cli *cli, const struct signer *s,
 static bool is_agreed(const struct cli *cli)
 {
 	return !cli->progress || !cli->terminal ||
-	       network_has_node(cli->socket) || cli_confirm(cli, "send it?");
+	       (!cli->remote && network_has_node(cli->socket)) ||
+	       cli_confirm(cli, "send it?");
 }
 
 static int transact(struct cli *cli, const struct payload *payload,
@@ -480,7 +546,7 @@ static int transact(struct cli *cli, const struct payload *payload,
 	else if (!failed)
 		failed = submit(cli, &s, payload, &arena, result);
 	arena_fini(&arena);
-	secret_key_free(&s.key);
+	secret_key_free(&s.opened);
 	return failed;
 }
 

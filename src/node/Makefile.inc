@@ -7,6 +7,7 @@ libnode_a_SOURCES = \
 	src/node/blockpool.c src/node/blockpool.h \
 	src/node/blockstore.c src/node/blockstore.h \
 	src/node/candidate.c \
+	src/node/certified.c src/node/certified.h \
 	src/node/checkpoints.c src/node/checkpoints.h \
 	src/node/chore.c src/node/chore.h \
 	src/node/claims.c src/node/claims.h \
@@ -64,6 +65,8 @@ libnode_a_SOURCES = \
 	src/node/bridge/reports.c \
 	src/node/bridge/key_proof.c \
 	src/node/bridge/rotations.c \
+	src/node/bridge/balances.c \
+	src/node/bridge/inquiries.c src/node/bridge/inquiries.h \
 	src/node/bridge/simulate.c \
 	src/node/bridge/turns.c src/node/bridge/turns.h \
 	src/node/bridge/vault_check.c

@@ -4,11 +4,13 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "chain/describe.h"
 #include "ledger/receipt.h"
 #include "node/archive/archive.h"
 #include "node/backup/backup.h"
 #include "node/ballots/ballots.h"
 #include "node/bridge/bridge.h"
+#include "node/certified.h"
 #include "node/keep/keep.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
@@ -543,6 +545,8 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	out->txs = mem_alloc((b.block.result_count + 1) * sizeof(*out->txs));
 	for (size_t i = 0; i < b.block.result_count; i++) {
 		out->txs[i].id = b.block.results[i].id;
+		out->txs[i].account = b.block.results[i].account;
+		out->txs[i].nonce = b.block.results[i].nonce;
 		out->txs[i].code = (uint32_t)b.block.results[i].code;
 	}
 	loaded_block_fini(&b);
@@ -743,8 +747,12 @@ const struct admin_backend NODE_BACKEND = {
 	.why_late = why_late,
 	.closed_ready = backend_closed_ready,
 	.closed_voters = backend_closed_voters,
+	.closed_records = backend_closed_records,
 	.closed_votes = backend_closed_votes,
 	.state_record = get_state_record,
+	.genesis = backend_genesis,
+	.certified = backend_certified,
+	.prove = backend_prove,
 	.fetch = archive_fetch,
 	.block = get_block,
 	.tx_location = get_tx_location,
@@ -772,5 +780,8 @@ const struct admin_backend NODE_BACKEND = {
 	.describe_call = backend_describe_call,
 	.describe_refusal = backend_describe_refusal,
 	.simulate = backend_simulate,
+	.simulate_shared = backend_simulate_shared,
+	.balance = backend_balance,
+	.decode_call = chain_call_decode,
 	.local_anchors = backend_local_anchors,
 };

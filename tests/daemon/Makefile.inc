@@ -12,6 +12,8 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/genesis.py \
 	tests/daemon/lib/invariants.py \
 	tests/daemon/lib/joining.py \
+	tests/daemon/lib/listener.py \
+	tests/daemon/lib/liar.py \
 	tests/daemon/lib/load.py \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
@@ -29,6 +31,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_backup.py \
 	tests/daemon/test_bounds.py \
 	tests/daemon/test_byzantine.py \
+	tests/daemon/test_certified.py \
 	tests/daemon/test_chainfaults.py \
 	tests/daemon/test_chaos.py \
 	tests/daemon/test_checkpoints.py \
@@ -52,6 +55,9 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_join.py \
 	tests/daemon/test_keep.py \
 	tests/daemon/test_keys.py \
+	tests/daemon/test_listener.py \
+	tests/daemon/test_listener_events.py \
+	tests/daemon/test_listener_guards.py \
 	tests/daemon/test_lists.py \
 	tests/daemon/test_load.py \
 	tests/daemon/test_lostdb.py \
@@ -71,6 +77,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_records.py \
 	tests/daemon/test_released.py \
 	tests/daemon/test_relay.py \
+	tests/daemon/test_remote.py \
 	tests/daemon/test_replay.py \
 	tests/daemon/test_restore.py \
 	tests/daemon/test_roots.py \
@@ -84,6 +91,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_snapshots.py \
 	tests/daemon/test_spec.py \
 	tests/daemon/test_spec_epochs.py \
+	tests/daemon/test_standing.py \
 	tests/daemon/test_strangers.py \
 	tests/daemon/test_sync.py \
 	tests/daemon/test_testnet.py \

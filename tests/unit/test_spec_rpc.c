@@ -2,13 +2,16 @@
  * documented with its type, and every documented one comes.
  *
  * What the node itself writes as JSON is not here but in tests/daemon
- * (test_spec.py): the entries of audit.tail, and action.simulate. */
+ * (test_spec.py): the entries of audit.tail, and action.simulate; so is
+ * state.closed (test_remote.py). */
 #include "tests/unit/action_samples.h"
 #include "tests/unit/ledger_fixture.h"
 #include "tests/unit/talkative_fixture.h"
 
 #include "admin/action_json.h"
 #include "admin/answers.h"
+#include "admin/values.h"
+#include "admin/proven/proven.h"
 #include "base/hex.h"
 
 /* --- Is it as documented? --- */
@@ -209,14 +212,16 @@ struct question {
 static void ask(struct fake *f, struct admin_client *c, struct question q)
 {
 	const struct rpc_method *m = rpc_method(q.method);
+	const bool proves = proven_method(q.method);
 	const json_t *result;
 	json_t *answer;
 	char line[512];
 
 	snprintf(line, sizeof(line),
 		 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\","
-		 "\"params\":{%s}}\n",
-		 m->name, q.params);
+		 "\"params\":{%s%s%s}}\n",
+		 m->name, q.params, proves && q.params[0] ? "," : "",
+		 proves ? "\"proof\":true" : "");
 	say(c, line);
 	answer = hear(f, c);
 	result = json_object_get(answer, "result");
@@ -296,9 +301,14 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		{RPC_ALERT_LIST, ""},
 		{RPC_BLOCK_GET, ""},
 		{RPC_CHECKPOINT_GET, ""},
+		{RPC_NETWORK_GET, "\"file_from\":0"},
+		{RPC_STATE_PROOF, "\"keys\":[\"47\",\"00\"]"},
 		{RPC_CHAIN_STATUS, ""},
 		{RPC_CHAIN_MEMBERS, ""},
 		{RPC_EXECUTION_LIST, ""},
+		{RPC_TREASURY_GET, ""},
+		{RPC_DELEGATE_LIST, ""},
+		{RPC_PROPOSAL_PREVIEW, "\"proposal\":4"}, /* of a call */
 		{RPC_EXECUTION_SHOW, "\"chain\":31337,\"nonce\":0"},
 		{RPC_EXECUTION_CANCEL, "\"chain\":31337,\"nonce\":1"},
 		{RPC_EXECUTION_RETRY, "\"chain\":31337,\"nonce\":1"},
@@ -320,6 +330,7 @@ static void ask_by_key(struct fake *f, struct admin_client *c)
 	} ROWS[] = {
 		{RPC_VOTER_GET, "account", 4},
 		{RPC_VOTER_GET, "account", 16},
+		{RPC_VOTER_POWER, "account", 4},
 		{RPC_VOTER_BALLOTS, "account", 2},
 		{RPC_DELEGATION_LIST, "account", 16},
 		{RPC_TX_GET, "tx", 0},
@@ -340,7 +351,33 @@ static void ask_by_key(struct fake *f, struct admin_client *c)
 	}
 }
 
-static void check_actions(void)
+static void ask_register(struct fake *f, struct admin_client *c)
+{
+	static const struct question QUESTIONS[] = {
+		{RPC_MEMBER_LIST, ""},
+		{RPC_MEMBER_GET, "\"name\":\"two\""},
+		{RPC_REGISTRARS_GET, ""},
+		{RPC_REGISTER_ACTS, ""},
+		{RPC_REGISTER_ACT, "\"act\":1"},
+	};
+
+	ASK_ALL(f, c, QUESTIONS);
+}
+
+/* In the first vote, while it is open. */
+static void ask_standing(struct fake *f, struct admin_client *c,
+			 enum rpc_method_id method, uint32_t account)
+{
+	struct public_key key = account_key(account);
+	char hex[2 * PUBLIC_KEY_BYTES + 1], params[128];
+
+	hex_encode(hex, key.b, PUBLIC_KEY_BYTES);
+	snprintf(params, sizeof(params), "\"proposal\":1,\"account\":\"%s\"",
+		 hex);
+	ask(f, c, (struct question){method, params});
+}
+
+static void check_actions(struct fake *f)
 {
 	struct action samples[ACTION_KINDS];
 	const struct action_list list = {samples, ACTION_KINDS};
@@ -348,7 +385,8 @@ static void check_actions(void)
 
 	action_samples(samples);
 	samples[ACTION_CALL - 1].call.implementation.b[0] = 1;
-	value = actions_value(&list);
+	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
+				    &list);
 	check("actions", rpc_answer_fields(RPC_PROPOSAL_GET), "actions", value);
 	json_decref(value);
 }
@@ -362,17 +400,23 @@ static void answers_have_the_members_that_are_documented(void **state)
 	history_begin();
 	c = connect_to(f, f->path);
 	ask_early(f, c);
+	ask_standing(f, c, RPC_VOTE_GET, 2);
+	ask_standing(f, c, RPC_VOTER_POWER, 16);
+	ask_standing(f, c, RPC_VOTER_AGENDA, 1000);
 	history_go_on();
 	ask_late(f, c);
 	ask_by_key(f, c);
 	history_turn();
 	ask(f, c, (struct question){RPC_VALIDATOR_HISTORY, ""});
 	ask(f, c, (struct question){RPC_VALIDATOR_LIST, ""});
-	check_actions();
+	history_of_members();
+	ask_register(f, c);
+	check_actions(f);
 	for (int i = 0; i < RPC_METHOD_COUNT; i++) {
 		const struct rpc_method *m = rpc_method((enum rpc_method_id)i);
 
-		if (i != RPC_AUDIT_TAIL && i != RPC_ACTION_SIMULATE)
+		if (i != RPC_STATE_CLOSED && i != RPC_AUDIT_TAIL &&
+		    i != RPC_ACTION_SIMULATE)
 			expect_seen(m->name,
 				    rpc_answer_fields((enum rpc_method_id)i));
 	}
