@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/numeral.h"
 #include "base/sheet.h"
+#include "base/text.h"
 #include "cli/csv.h"
 #include "cli/names.h"
 #include "cli/render.h"
@@ -361,14 +362,27 @@ enum err cli_error_set(struct admin_error *error, enum err code,
 	return code;
 }
 
+/* Where a transaction is given in a file, a fault of the file begins with its
+ * name. */
+static bool is_of_input(const struct cli *cli, const char *context)
+{
+	const char *file =
+		cli->word_count > 0 ? text_origin(cli->words[0]) : "";
+	size_t size = strlen(file);
+
+	return is_of_programs(cli, ERR_MALFORMED) ||
+	       (strncmp(context, file, size) == 0 &&
+		strchr(": ", context[size]));
+}
+
 int cli_fail_code(const struct cli *cli, enum err code, const char *context)
 {
 	struct admin_error error;
 
 	cli_error_set(&error, code, context);
 	/* In JSON too, a fault of a file is none of a transaction's. */
-	if (code == ERR_MALFORMED && is_of_programs(cli, code) && context &&
-	    context[0]) {
+	if (code == ERR_MALFORMED && context && context[0] &&
+	    is_of_input(cli, context)) {
 		snprintf(error.message, sizeof(error.message), "%s", context);
 		snprintf(error.hint, sizeof(error.hint), "%s",
 			 error_info(ERR_USAGE)->hint);

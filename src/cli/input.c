@@ -236,10 +236,13 @@ enum err input_hex(struct bytes *out, const char *plain, const char *origin,
 	}
 	secret_wipe(raw, digits / 2);
 	free(raw);
+	if (*at && digits == 0)
+		return err_set(text, ERR_MALFORMED,
+			       "%s:%u: neither hex nor JSON", origin, line);
 	if (*at)
 		return err_set(text, ERR_MALFORMED,
 			       "%s:%u: after %zu hex digits comes something "
-			       "else than 0-9 and a-f",
+			       "other than 0-9 and a-f",
 			       origin, line, digits);
 	return err_set(text, ERR_MALFORMED,
 		       "%s has %zu hex digits: it is not whole", origin,

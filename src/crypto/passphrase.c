@@ -109,23 +109,29 @@ enum err passphrase_from_bytes(struct passphrase **out, const void *bytes,
 	return ERR_OK;
 }
 
-/* The first line as text; then the bytes before the first LF as they stand. */
+/* The first line as text; then the bytes before the first LF as they stand;
+ * then the line without the blanks that echo or an editor may have added. */
 static enum err from_first_line(struct passphrase **out, struct bytes file)
 {
 	const uint8_t *end = memchr(file.data, '\n', file.size);
-	size_t size = end ? (size_t)(end - file.data) : file.size;
+	size_t size = end ? (size_t)(end - file.data) : file.size, whole;
 	char *plain;
 	enum err e;
 
 	if (text_decode(&plain, file, "", NULL, NULL) != ERR_OK)
 		return passphrase_from_bytes(out, file.data, size);
-	e = passphrase_from_bytes(out, plain, strcspn(plain, "\n"));
-	secret_wipe(plain, strlen(plain));
+	whole = strlen(plain);
+	plain[strcspn(plain, "\n")] = '\0';
+	e = passphrase_from_bytes(out, plain, strlen(plain));
+	if (e == ERR_OK) {
+		const char *bare = text_trim(plain);
+
+		add_spelling(out, file.data, size);
+		add_normalised(out, bare, strlen(bare), UTF8PROC_COMPOSE);
+	}
+	secret_wipe(plain, whole);
 	free(plain);
-	if (e != ERR_OK)
-		return passphrase_from_bytes(out, file.data, size);
-	add_spelling(out, file.data, size);
-	return ERR_OK;
+	return e == ERR_OK ? e : passphrase_from_bytes(out, file.data, size);
 }
 
 bool passphrase_is_blank(const struct passphrase *passphrase)

@@ -82,6 +82,22 @@ def test_files_accounts(context):
             (b"PK\3\4\0xl/workbook.xml", 6, ".xlsx")]])
 
 
+def test_files_escapes(context):
+    """What a file holds, or is called, never reaches a terminal as a command"""
+    here, words = people(context), init_words(context)
+    here.cli(*words, expect=0)
+    genesis = save(context, pathlib.Path(words[1], "genesis.json").read_bytes(),
+                   "\x1b[2J")
+    accounts = save(context, "name,stake,\x1b[2J\n")
+    for words in [*(["genesis", "show", genesis, "-o", form]
+                    for form in ("table", "tsv", "csv")),
+                  init_words(context, "--accounts", accounts)]:
+        said = subprocess.check_output(
+            [os.path.join(context.build, "bcai-gov"), *words],
+            stderr=subprocess.STDOUT)
+        expect(f"{said}", [b"[2J" in said, b"\x1b" in said], [True, False])
+
+
 def test_files_of_a_node(context):
     """Genesis, founders' entries and configuration are read in every spelling,
     and what would stop the daemon is found before it starts"""
@@ -187,6 +203,8 @@ def test_files_texts_and_receipts(context):
                  save(context, bytes.fromhex(raw))]:
         expect(path, node.cli("tx", "decode", path, expect=0)
                .data["description"], text)
+    expect("half a byte", node.cli("tx", "decode", "-", stdin="0a1", expect=1)
+           .data["error"]["message"], "stdin has 3 hex digits: it is not whole")
     sent = node.cli("tx", "submit", raw, expect=0).data
     receipt = json.dumps(node.cli("receipt", "get", sent["tx"], expect=0).data,
                          indent=1)

@@ -638,11 +638,12 @@ static void a_passphrase_seals_as_text_and_opens_as_bytes_too(void **state)
 {
 	static const struct {
 		const char *file;
-		size_t size, before_lf;
+		size_t size, sealed_size;
 		const char *seals_as;
 	} CASES[] = {
 		{"Zoë\r\n", 6, 5, "Zoë"},
 		{"\xef\xbb\xbfZoë", 7, 7, "Zoë"},
+		{"Zoë \n", 6, 4, "Zoë "},
 		{"Zoe\u0308\n", 6, 5, "Zoë"},
 		{"\xff\xfeZ\0o\0\xeb\0\r\0\n\0", 12, 10, "Zoë"},
 		{"Z\r\x90\n", 4, 3, "Z\r\x90"},
@@ -660,7 +661,7 @@ static void a_passphrase_seals_as_text_and_opens_as_bytes_too(void **state)
 		assert_int_equal(passphrase_from_file(&p, path, NULL), ERR_OK);
 		copy = passphrase_copy(p);
 		assert_passphrase(&p, CASES[i].seals_as);
-		seal_under(CASES[i].file, CASES[i].before_lf);
+		seal_under(CASES[i].file, CASES[i].sealed_size);
 		assert_opens(copy);
 		seal_under("Zoe", 3);
 		assert_refused(copy, ERR_KEY_PASSPHRASE);
