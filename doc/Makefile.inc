@@ -24,6 +24,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/adr/0013-others-remember-what-a-key-signed.md \
 	doc/adr/0014-an-epoch-ends-with-the-first-block-that-says-so.md \
 	doc/adr/0015-ballots-leave-the-state.md \
+	doc/adr/0017-a-member-is-an-account.md \
 	doc/adr/0016-snapshots-are-subtrees-made-on-request.md
 
 # What the pages say in tables is what the code says.

@@ -41,6 +41,13 @@ test_codec_payloads_SOURCES = tests/unit/test_codec_payloads.c \
 	tests/unit/action_samples.c tests/unit/action_samples.h $(CODEC_FIXTURE)
 test_codec_payloads_CFLAGS = $(test_codec_tx_CFLAGS)
 test_codec_payloads_LDADD = $(test_codec_tx_LDADD)
+check_PROGRAMS += test_codec_members
+TESTS += test_codec_members
+test_codec_members_SOURCES = tests/unit/test_codec_members.c $(CODEC_FIXTURE)
+test_codec_members_CFLAGS = $(test_codec_tx_CFLAGS)
+test_codec_members_LDADD = $(test_codec_tx_LDADD)
+tests/unit/test_codec_members-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/test_codec_members-test_codec_members.$(OBJEXT): proto/tx.pb-c.h
 test_codec_validators_SOURCES = tests/unit/test_codec_validators.c \
 	$(CODEC_FIXTURE)
 test_codec_validators_CFLAGS = $(test_codec_tx_CFLAGS)

@@ -1,4 +1,4 @@
-EXTRA_DIST += tests/bench/run tests/bench/history.py
+EXTRA_DIST += tests/bench/run tests/bench/history.py tests/bench/statutes.py
 
 check_PROGRAMS += tests/bench/lists
 tests_bench_lists_SOURCES = tests/bench/lists.c

@@ -95,13 +95,12 @@ static void the_parameters_of_the_network_are_in_the_specification(void **state)
 	table_expect(&t, "ledger");
 }
 
-static void the_parameters_of_governance_are_in_the_specification(void **state)
+static void expect_parameters(const char *page, size_t first, size_t end)
 {
 	struct table t;
 
-	(void)state;
 	table_begin(&t);
-	for (size_t i = 0; i < PARAM_GLOBALS; i++) {
+	for (size_t i = first; i < end; i++) {
 		struct governance_param_info info;
 
 		governance_param_info(&info, i);
@@ -110,7 +109,14 @@ static void the_parameters_of_governance_are_in_the_specification(void **state)
 		put_bounds(t.out, &info);
 		put_change(t.out, &info);
 	}
-	table_expect(&t, "governance");
+	table_expect(&t, page);
+}
+
+static void the_parameters_of_governance_are_in_the_specification(void **state)
+{
+	(void)state;
+	expect_parameters("governance", 0, PARAM_GLOBALS);
+	expect_parameters("members", PARAM_ALWAYS, PARAM_COUNT);
 }
 
 /* One row for the parameter of all types, a column for each default. */
