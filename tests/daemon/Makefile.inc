@@ -15,12 +15,14 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/listener.py \
 	tests/daemon/lib/liar.py \
 	tests/daemon/lib/load.py \
+	tests/daemon/lib/modules.py \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
 	tests/daemon/lib/processes.py \
 	tests/daemon/lib/providers.py \
 	tests/daemon/lib/receipts.py \
 	tests/daemon/lib/recorded.py \
+	tests/daemon/lib/register.py \
 	tests/daemon/lib/states.py \
 	tests/daemon/lib/stores.py \
 	tests/daemon/lib/usage.py \
@@ -93,6 +95,10 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_spec.py \
 	tests/daemon/test_spec_epochs.py \
 	tests/daemon/test_standing.py \
+	tests/daemon/test_spec_members.py \
+	tests/daemon/test_web_client.py \
+	tests/daemon/test_web_protocol.py \
+	tests/daemon/test_web_receipts.py \
 	tests/daemon/test_strangers.py \
 	tests/daemon/test_sync.py \
 	tests/daemon/test_testnet.py \
