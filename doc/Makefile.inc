@@ -5,6 +5,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/guide/disk.md \
 	doc/guide/main-chain.md \
 	doc/guide/operator.md \
+	doc/guide/cooperative.md \
 	doc/guide/safeguards.md \
 	doc/guide/files.md \
 	doc/guide/tour.md \

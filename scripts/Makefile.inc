@@ -19,6 +19,7 @@ EXTRA_DIST += .ci/run \
 	scripts/ruff/check.js \
 	scripts/ruff/package-lock.json \
 	scripts/ruff/package.json \
+	scripts/sample-cooperative \
 	scripts/sample-election \
 	scripts/soak \
 	scripts/sources \

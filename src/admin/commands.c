@@ -819,6 +819,85 @@ static const struct cli_option REASON_OPTIONS[] = {
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
+static const struct cli_option VOTE_OPTIONS[] = {
+	OPTION_AS,
+	{"reason", "TEXT", false, "why, at most 1 KiB"},
+	{"id", "ID", true,
+	 "the id that the proposal must have, once for each ballot; absent: "
+	 "that of the text shown"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+static const struct cli_option MEMBERS_LIST_OPTIONS[] = {
+	{"not-voted", "NUMBER", false,
+	 "only those who may still vote on this proposal and have not"},
+	{"state", "STATE", false,
+	 "only member, invited, excluded, left, withdrawn, expired or outside"},
+	{"search", "TEXT", false, "only names that contain this"},
+	{"invited-by", "MEMBER", false,
+	 "only those whom this registrar let in"},
+	{"invitations", "FILE.csv", true,
+	 "add the columns of what members invite wrote, such as mail "
+	 "addresses; never the links"},
+	OPTION_LIMIT,
+	OPTIONS_END};
+static const struct cli_option MEMBERS_ACTS_OPTIONS[] = {
+	{"pending", NULL, false, "only those that have not ended"},
+	{"about", "MEMBER", false, "only those that concern this member"},
+	{"waiting-for", "MEMBER", false,
+	 "only those that this registrar or guardian can approve"},
+	OPTION_LIMIT,
+	OPTIONS_END};
+static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
+	OPTION_AS,
+	{"from", "LIST.csv", false,
+	 "the people, with a column of names; none of it is sent"},
+	{"file", "FILE.csv", false,
+	 "where the links are written; if it is there, go on with its links"},
+	{"url", "URL", false,
+	 "where members open the web app; absent: that of --node"},
+	{"until", "DATE", false,
+	 "when the links expire; absent: as late as may be"},
+	{"reason", "TEXT", false, "why, for the public record"},
+	OPTION_VALID,
+	OPTIONS_END};
+static const struct cli_option MEMBERS_ACCEPT_OPTIONS[] = {
+	{"as", "KEY", false, "your key; it is made if it is not there"},
+	{"name", "NAME", false, "your public name; absent: none"},
+	OPTION_ENCRYPT,
+	OPTION_VALID,
+	OPTIONS_END};
+static const struct cli_option MEMBERS_NAME_OPTIONS[] = {
+	OPTION_AS,
+	{"remove", NULL, false, "have none; old blocks keep it"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+static const struct cli_option MEMBERS_GUARDIANS_OPTIONS[] = {
+	OPTION_AS,
+	{"threshold", "N", false, "how many it takes; more than half"},
+	{"remove", NULL, false, "have none"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+static const struct cli_option MEMBERS_RECOVER_OPTIONS[] = {
+	{"new-key", "KEY", false,
+	 "to ask: the new key; it is made if it is not there"},
+	OPTION_ENCRYPT,
+	{"url", "URL", false,
+	 "where members open the web app; absent: that of --node"},
+	OPTION_AS,
+	{"reason", "TEXT", false, "why, for the public record"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+static const struct cli_option MEMBERS_APPEAL_OPTIONS[] = {
+	OPTION_AS,
+	{"title", "TEXT", false, "of the proposal"},
+	{"reason", "TEXT", false, "why, for the public record"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
 static const struct cli_option ALERTS_OPTIONS[] = {
 	{"kind", "KIND", false, "only this kind"},
 	{"proposal", "NUMBER", false, "only those about this proposal"},
@@ -1124,7 +1203,7 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_PROPOSAL_PUBLISH] = SIGN_OPTIONS,
 	[CLI_PROPOSAL_AMEND] = AMEND_OPTIONS,
 	[CLI_PROPOSAL_CANCEL] = REASON_OPTIONS,
-	[CLI_VOTE] = REASON_OPTIONS,
+	[CLI_VOTE] = VOTE_OPTIONS,
 	[CLI_PROPOSAL_VETO] = REASON_OPTIONS,
 	[CLI_COUNCIL_LIST] = LIST_OPTIONS,
 	[CLI_COUNCIL_ACT] = COUNCIL_ACT_OPTIONS,
@@ -1139,6 +1218,19 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_TREASURY] = LIST_OPTIONS,
 	[CLI_VOTER_BALLOTS] = LIST_OPTIONS,
 	[CLI_VOTER_LIST] = VOTERS_OPTIONS,
+	[CLI_MEMBERS_LIST] = MEMBERS_LIST_OPTIONS,
+	[CLI_MEMBERS_ACTS] = MEMBERS_ACTS_OPTIONS,
+	[CLI_MEMBERS_INVITE] = MEMBERS_INVITE_OPTIONS,
+	[CLI_MEMBERS_WITHDRAW] = REASON_OPTIONS,
+	[CLI_MEMBERS_ACCEPT] = MEMBERS_ACCEPT_OPTIONS,
+	[CLI_MEMBERS_NAME] = MEMBERS_NAME_OPTIONS,
+	[CLI_MEMBERS_GUARDIANS] = MEMBERS_GUARDIANS_OPTIONS,
+	[CLI_MEMBERS_RECOVER] = MEMBERS_RECOVER_OPTIONS,
+	[CLI_MEMBERS_APPROVE] = SIGN_OPTIONS,
+	[CLI_MEMBERS_OBJECT] = SIGN_OPTIONS,
+	[CLI_MEMBERS_EXCLUDE] = REASON_OPTIONS,
+	[CLI_MEMBERS_LEAVE] = SIGN_OPTIONS,
+	[CLI_MEMBERS_APPEAL] = MEMBERS_APPEAL_OPTIONS,
 	[CLI_TALLY] = TALLY_OPTIONS,
 	[CLI_VALIDATORS] = VALIDATORS_OPTIONS,
 	[CLI_VALIDATOR_DECLARE] = DECLARE_OPTIONS,

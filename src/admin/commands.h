@@ -240,6 +240,7 @@ const char *rpc_kind_name(enum rpc_kind kind);
 	X(NODE, "Node")                                                        \
 	X(PEERS, "Peers")                                                      \
 	X(GOVERNANCE, "Governance")                                            \
+	X(MEMBERS, "Members")                                                  \
 	X(PROOF, "Proof")                                                      \
 	X(CONSENSUS, "Consensus")                                              \
 	X(KEYS, "Keys")                                                        \
@@ -364,6 +365,36 @@ enum cli_group {
 	  "totals of accounts, proposals and ballots, and turnouts")           \
 	X(ALERTS, "alerts", GOVERNANCE, 0, 0, "",                              \
 	  "what the detectors found, newest first")                            \
+	X(MEMBERS_LIST, "members list", MEMBERS, 0, 0, "",                     \
+	  "members and invitations, with who let them in")                     \
+	X(MEMBERS_SHOW, "members show", MEMBERS, 0, 1, "[MEMBER]",             \
+	  "the registrars; or a member, by name or key")                       \
+	X(MEMBERS_ACTS, "members acts", MEMBERS, 0, 1, "[ACT]",                \
+	  "the acts of the register, newest first; or one")                    \
+	X(MEMBERS_INVITE, "members invite", MEMBERS, 0, 0, "",                 \
+	  "as a registrar, make a one-time link, or one for each row of a "    \
+	  "list")                                                              \
+	X(MEMBERS_WITHDRAW, "members withdraw", MEMBERS, 1, CLI_MANY,          \
+	  "LINK|PUBKEY…", "as a registrar, make invitations void")             \
+	X(MEMBERS_ACCEPT, "members accept", MEMBERS, 1, 1, "LINK|-",           \
+	  "become a member, with a key that is made here")                     \
+	X(MEMBERS_NAME, "members name", MEMBERS, 0, 1, "[NAME]",               \
+	  "take a name, in any script")                                        \
+	X(MEMBERS_GUARDIANS, "members guardians", MEMBERS, 0, CLI_MANY,        \
+	  "[MEMBER…]", "name who may replace your key when it is lost")        \
+	X(MEMBERS_RECOVER, "members recover", MEMBERS, 1, 1, "MEMBER|REQUEST", \
+	  "ask for a new key; as a guardian or registrar, vouch for such a "   \
+	  "request")                                                           \
+	X(MEMBERS_APPROVE, "members approve", MEMBERS, 1, 1, "ACT",            \
+	  "as a registrar or guardian, agree to an act")                       \
+	X(MEMBERS_OBJECT, "members object", MEMBERS, 1, 1, "ACT",              \
+	  "stop the replacement of your key, or an act that you proposed")     \
+	X(MEMBERS_EXCLUDE, "members exclude", MEMBERS, 1, 1, "MEMBER",         \
+	  "as a registrar, propose to exclude a member")                       \
+	X(MEMBERS_LEAVE, "members leave", MEMBERS, 0, 0, "",                   \
+	  "give up your membership")                                           \
+	X(MEMBERS_APPEAL, "members appeal", MEMBERS, 1, 1, "ACT",              \
+	  "take an act to a vote; for overturns it")                           \
 	X(RECEIPT_GET, "receipt get", PROOF, 1, 1, "TX",                       \
 	  "fetch the proof that a transaction is final, as soon as there is "  \
 	  "one")                                                               \

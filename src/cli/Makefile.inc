@@ -11,6 +11,7 @@ libcli_a_SOURCES = \
 	src/cli/backup_create.c \
 	src/cli/backup_stream.c src/cli/backup_stream.h \
 	src/cli/backup_verify.c src/cli/backup_verify.h \
+	src/cli/ballot_id.c src/cli/ballot_id.h \
 	src/cli/begun.c src/cli/begun.h \
 	src/cli/block.c \
 	src/cli/bulk.c src/cli/bulk.h \
@@ -56,6 +57,7 @@ libcli_a_SOURCES = \
 	src/cli/ids.c src/cli/ids.h \
 	src/cli/init.c \
 	src/cli/input.c src/cli/input.h \
+	src/cli/invitations.c src/cli/invitations.h \
 	src/cli/join.c \
 	src/cli/join_witness.c src/cli/join_witness.h \
 	src/cli/key.c src/cli/key.h \
@@ -70,7 +72,14 @@ libcli_a_SOURCES = \
 	src/cli/log.c \
 	src/cli/manual.c src/cli/manual.h \
 	src/cli/names.c src/cli/names.h \
-	src/cli/members.h \
+	src/cli/member_link.c src/cli/member_link.h \
+	src/cli/members.c \
+	src/cli/members_accept.c \
+	src/cli/members_acts.c \
+	src/cli/members_invite.c \
+	src/cli/members_list.c \
+	src/cli/members_recover.c \
+	src/cli/members_show.c \
 	src/cli/network.c src/cli/network.h \
 	src/cli/node.c \
 	src/cli/outlook.c src/cli/outlook.h \
@@ -86,6 +95,7 @@ libcli_a_SOURCES = \
 	src/cli/recall.c src/cli/recall.h \
 	src/cli/receipt.c \
 	src/cli/reference.c src/cli/reference.h \
+	src/cli/register.c src/cli/register.h \
 	src/cli/render.c src/cli/render.h \
 	src/cli/replay.c src/cli/replay.h \
 	src/cli/replay_history.c \
@@ -151,6 +161,12 @@ TESTS += test_action_spec
 test_action_spec_SOURCES = tests/unit/test_action_spec.c
 test_action_spec_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_action_spec_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_member_words
+TESTS += test_member_words
+test_member_words_SOURCES = tests/unit/test_member_words.c
+test_member_words_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
+test_member_words_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_chain_config
 TESTS += test_chain_config

@@ -79,6 +79,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_recall.py \
 	tests/daemon/test_records.py \
 	tests/daemon/test_released.py \
+	tests/daemon/test_register.py \
 	tests/daemon/test_relay.py \
 	tests/daemon/test_remote.py \
 	tests/daemon/test_replay.py \

@@ -62,6 +62,10 @@ tests_fuzz_replay_actions_SOURCES = \
 tests_fuzz_replay_actions_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_actions_LDADD = $(tests_fuzz_replay_jsonrpc_LDADD)
 
+check_PROGRAMS += tests/fuzz/replay_link
+tests_fuzz_replay_link_SOURCES = tests/fuzz/fuzz_link.c tests/fuzz/replay.c
+tests_fuzz_replay_link_LDADD = $(CLI_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_records
 tests_fuzz_replay_records_SOURCES = \
 	tests/fuzz/fuzz_records.c tests/fuzz/replay.c
@@ -115,6 +119,10 @@ tests_fuzz_fuzz_snapshot_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_export_SOURCES = tests/fuzz/fuzz_export.c
 tests_fuzz_fuzz_export_LDADD = $(STORAGE_LIBS)
 tests_fuzz_fuzz_export_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_link
+tests_fuzz_fuzz_link_SOURCES = tests/fuzz/fuzz_link.c
+tests_fuzz_fuzz_link_LDADD = $(CLI_LIBS)
+tests_fuzz_fuzz_link_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_backup
 tests_fuzz_fuzz_backup_SOURCES = tests/fuzz/fuzz_backup.c
 tests_fuzz_fuzz_backup_LDADD = $(bcai_govd_LDADD)
