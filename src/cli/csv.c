@@ -53,9 +53,13 @@ static bool ends_with(const char *path, const char *end)
 
 static bool is(const char *path, const char *member)
 {
-	size_t front = strlen(path) - strlen(member);
-
-	return ends_with(path, member) && (!front || path[front - 1] == '.');
+	while (strcmp(path, member) != 0) {
+		path = strchr(path, '.');
+		if (!path)
+			return false;
+		path++;
+	}
+	return true;
 }
 
 static bool is_among(const char *path, const char *const *members)

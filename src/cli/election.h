@@ -44,8 +44,6 @@ enum err election_load(struct cli *cli, struct election *out, const char *path,
 /* Titles from a file with the columns bip and title; others stay. */
 enum err election_load_titles(struct cli *cli, struct election *e,
 			      const char *path, struct err_text *text) MUST_USE;
-#define election_read(...)	  election_load(NULL, __VA_ARGS__)
-#define election_read_titles(...) election_load_titles(NULL, __VA_ARGS__)
 void election_free(struct election *e);
 
 #endif
