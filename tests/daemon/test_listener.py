@@ -12,6 +12,7 @@ import ssl
 import subprocess
 import time
 
+from lib.founders import free_ports
 from lib.listener import Listener
 from lib.network import wait_until
 from test_bounds import signed, voting
@@ -241,7 +242,6 @@ def test_listener_tls(context):
 
 def test_listener_guide(context):
     """The page about the HTTP listener prints what it shows"""
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    port = free_ports(1)[0]
     follow(context, "doc/guide/http.md", pause=0, environment={"no_proxy": "*"},
            names={"127.0.0.1:8080": f"127.0.0.1:{port}", "/home/you": context.folder})

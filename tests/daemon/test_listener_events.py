@@ -1,14 +1,16 @@
 """Server-sent events are those of the socket: none missing, none twice."""
 
 import itertools
-import pathlib
 
 from lib.joining import Large
 from lib.listener import Listener
 from lib.network import Rpc, wait_until
 from test_bounds import voting
 from test_delegation import expect
+from test_keep import BRISK, PEOPLE, restart, votes, wait_pruned
 from test_listener import key_of
+
+MOSTLY_WAITS = True
 
 TYPES = "types=block,tx,proposal,ballot"
 
@@ -72,15 +74,9 @@ class Busy(Large):
         self.cli("load", "--clients", "80", "--txs", "80", *words, expect=0, timeout=200)
 
 
-def is_served(web, stream):
-    """Whether the listener's end of the connection is still open."""
-    return (f":{web.address[1]:04X} 0100007F:{stream.port:04X} 01 "
-            in pathlib.Path("/proc/net/tcp").read_text())
-
-
 def test_listener_slow_readers(context):
-    """More events than the ring holds reach a reader who pauses; one who does not
-    read is dropped, holds up nobody, and goes on from its last id"""
+    """More events than the ring holds reach a reader beside 300 who do not read;
+    such a one is dropped in time, and goes on from its last id"""
     net = Busy(context, 0)
     node, web = net.nodes[0], Listener(net.nodes[0])
     node.stop()
@@ -93,12 +89,32 @@ def test_listener_slow_readers(context):
     ballots = itertools.count(1)
     events = stored(node, 1, lambda e: e["type"] == "ballot" and next(ballots) == count)
     expect("all in order", take(reader, len(events)) == events, True)
-    expect("the others still wait", is_served(web, paused[-1]), True)
+    expect("the others still wait", paused[-1].port in web.open_ports(), True)
 
     node.stop()
     node.start(environment={"BCAI_GOVD_HTTP_TIMEOUT_MS": "2000"})
     slow = web.stream(query, window=4096)
-    wait_until("it is dropped", 30, lambda: not is_served(web, slow), 0.5)
+    wait_until("it is dropped", 30, lambda: slow.port not in web.open_ports(), 0.5)
     before = list(slow)
     after = take(web.stream(query, {"Last-Event-ID": slow.last_id}), 500)
     expect("no gap", before + after == events[:len(before) + 500], True)
+
+
+def test_listener_pruned(context):
+    """Events of deleted blocks come from a peer; without one the stream says why it ends"""
+    net = context.network(validators=1, observers=1, voters=PEOPLE, params=BRISK)
+    archive, node = net.nodes
+    restart(node, "2s")
+    number, cast = votes(net, 4)
+    wait_pruned(node, int(cast[-1]["height"]))
+    archive.stop()
+    stream = Listener(node).stream("from_height=1")
+    expect("alone", [event["error"]["data"]["name"] for event in stream], ["pruned"])
+    archive.start()
+    events = stored(archive, 1, lambda event: event.get("proposal") == number)
+
+    def resumed():
+        told = take(Listener(node).stream(TYPES, {"Last-Event-ID": stream.last_id}), len(events))
+        return [{k: v for k, v in event.items() if k != "told_by"} for event in told] == events
+
+    wait_until("the same events", 60, resumed, 0.5)

@@ -1,5 +1,6 @@
 """What the HTTP listener refuses, on real sockets."""
 
+import random
 import re
 import select
 import socket
@@ -165,3 +166,25 @@ def test_listener_rates(context):
         began = time.monotonic()
         count = count_until_limited(ask)
         expect(f"{count} of {what}", 10 <= count / rate <= 10.1 + time.monotonic() - began, True)
+
+
+def test_listener_broken_off(context):
+    """Requests that are damaged or broken off at any point leave nothing behind"""
+    samples = [POST + HOST + CHUNKED + CHUNKS, POST + HOST + LENGTH + b"\r\n{}", *(
+        b"GET " + path + b" HTTP/1.1\r\n" + HOST + b"\r\n" for path in (
+            b"/", b"/api/events?from_height=1", b"/api/events?types=tally", b"/api/calendar.ics",
+            b"/api/openapi.json", b"/api/proposal.get?proposal=1", b"/?" + b"a&" * 200))]
+    dice = random.Random(1)
+    for tls in (False, True):
+        net = context.network(validators=1, tls=tls, settings=["http.timeout_ms=2000"])
+        net.propose("henry_dao")
+        web = Listener(net.nodes[0])
+        for _ in range(5000 if context.soak else 200):
+            data = bytearray(b"".join(dice.choices(samples, k=dice.randint(1, 3))))
+            for _ in range(dice.randrange(3)):
+                data[dice.randrange(len(data))] = dice.choice(b"\0\r\n :%&=\xff0")
+            with web.connect() as link:
+                link.sendall(data[:dice.randrange(3 * len(data)) + 1])
+                select.select([link], [], [], dice.choice([0, 0.002]))
+        wait_until("all are closed", 15, lambda web=web: not web.open_ports(), 0.3)
+        expect("afterwards", web.get("/ready").status, 200)

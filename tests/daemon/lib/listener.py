@@ -3,6 +3,7 @@
 import http.client
 import json
 import pathlib
+import re
 import socket
 import ssl
 import urllib.parse
@@ -71,6 +72,12 @@ class Listener:
         with self.connect() as link:
             link.sendall(data)
             return read_to_end(link)
+
+    def open_ports(self):
+        """Of the clients whose connections the listener has not closed."""
+        return {int(port, 16) for port in re.findall(
+            f":{self.address[1]:04X} 0100007F:(....) 0[18] ",
+            pathlib.Path("/proc/net/tcp").read_text())}
 
     def stream(self, query="", headers=None, window=None):
         return Stream(self.send("GET", f"/api/events?{query}", None, headers, window))
