@@ -91,7 +91,7 @@ void connection_drop(struct connection *c)
 
 static void make_room(struct http_server *s)
 {
-	while (s->held_bytes > HELD_BYTES)
+	while (s->holding && s->held_bytes > HELD_BYTES)
 		connection_drop(s->holding);
 }
 

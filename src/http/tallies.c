@@ -116,12 +116,13 @@ struct tallies *tallies_new(struct ev_loop *loop, struct calls *calls,
 void tallies_free(struct tallies **tallies)
 {
 	struct tallies *t = *tallies;
+	struct changed *c, *next;
 
 	if (!t)
 		return;
 	ev_timer_stop(t->loop, &t->round);
-	while (t->changed)
-		forget(t, t->changed);
+	HASH_ITER (hh, t->changed, c, next)
+		forget(t, c);
 	free(t);
 	*tallies = NULL;
 }
