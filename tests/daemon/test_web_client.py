@@ -1,6 +1,6 @@
 """The browser's client, with a node that is honest, out of reach, or lying."""
 
-from lib.modules import modules
+from lib.modules import load, modules
 from test_clock import Clock
 from test_spec import expect_equal
 
@@ -160,6 +160,55 @@ def check_events(browser, node):
     browser.run("stopEvents()")
 
 
+def check_members(browser, context):
+    """An invited member, whose acceptance is answered only the second time,
+    brings exactly two thirds."""
+    net = context.network(
+        validators=1, preset="members", registrars="threshold=1 alice_whale",
+        params=["checkpoint.ms=50", "constitutional.delay_ms=0",
+                "constitutional.voting_ms=3600000"])
+    load(browser, net, alice="alice_whale", bob="bob_dev")
+    found, invitation, member = browser.run("""
+        const invitation = await keyFromSeed(newSeed());
+        window.zoe = await keyFromSeed(newSeed());
+        await client.send(alice,
+            { register_act: { kind: "invite", keys: [invitation.account] } });
+        const accept = { key: zoe.account, name: "Zoë", proof:
+            await possessionProof(zoe, invitation.account, client.genesisHash) };
+        demand(await meddling("tx.submit", (ask) => ask().then(ask),
+            () => client.send(invitation, { accept })) === "ok", "not accepted");
+        const { height } = await client.send(zoe,
+            { submit: { type: "constitutional", title: "Statutes" } });
+        return [(await provenAccount(client, invitation.account, height)).value,
+            invitation.account, zoe.account]""")
+    expect_equal("member", [found[name] for name in (
+        "account", "former_keys", "name", "stake")],
+        [member, [invitation], "Zoë", "1"])
+    net.wait_state(1, "voting")
+    tally = browser.run("""const { id } = await client.proposal(1);
+        let sent;
+        for (const key of [zoe, alice, bob])
+            sent = await client.send(key, { vote: { ballots: [
+                { proposal: 1, id, choice: key === bob ? "against" : "for" }] } });
+        return (await provenProposal(client, 1, sent.height)).value.tally""")
+    told = net.nodes[0].rpc("tally.get", proposal=1)
+    expect_equal("heads", (tally, tally["would_pass"]),
+                 ({name: told[name] for name in tally}, True))
+
+
+def check_version_5(browser, context):
+    """There a ballot names no id."""
+    net = context.network(params=["protocol=5", *PARAMS])
+    load(browser, net, bob="bob_dev")
+    net.wait_state(net.propose("henry_dao"), "voting")
+    proven = browser.run("""const { id } = await client.proposal(1);
+        const { tx } = await client.send(bob,
+            { vote: { ballots: [{ proposal: 1, choice: "for", id }] } });
+        return (await client.receipt(tx)).proven""")
+    expect_equal("receipt", (proven["payload"]["vote"]["ballots"][0]["id"],
+                             proven["validators"]), (None, 4))
+
+
 def test_web_client(context):
     """The browser's client sends each transaction once whatever is lost, proves
     what the node tells, and refuses what a node made up"""
@@ -178,3 +227,5 @@ def test_web_client(context):
         expect_equal("a closed vote", browser.run(
             "return outcome(() => provenBallot(client, 1, bob.account, args[0]))",
             node.height()), "not_proven")
+        check_members(browser, context)
+        check_version_5(browser, context)

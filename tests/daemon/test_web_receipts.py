@@ -4,9 +4,11 @@ import json
 import pathlib
 import textwrap
 
-from lib.browser import DESKTOP
+from lib.basics import Failure
+from lib.browser import DESKTOP, axe_source
 from lib.modules import WITHOUT_WEBCRYPTO, modules
-from lib.receipts import check_receipt
+from lib.receipts import Header, check_receipt, merkle_root
+from lib.wallet import Key, fixed, keyed
 from test_clock import Clock
 from test_members import submit
 from test_proofs import wait_for_epoch
@@ -111,10 +113,69 @@ def without_result(file, genesis):
     return early
 
 
-def check_other_files(browser, file, page, genesis):
+class Validator:
+    """The network's only one. With its key the test makes the receipts that a
+    node gives only by chance."""
+
+    ALONE = b"\1" + bytes(15)
+
+    def __init__(self, node, file, genesis):
+        clear = pathlib.Path(node.folder, "keys", "node.key").read_bytes()
+        self.key, self.genesis = Key(clear[48:80]), bytes.fromhex(genesis)
+        self.file = without_result(file, genesis)
+        self.early = bytes.fromhex(self.file["receipt"])
+        self.tx, self.height, _ = check_receipt(self.file, self.genesis)
+
+    def file_of(self, receipt):
+        return json.dumps({**self.file, "receipt": receipt.hex()})
+
+    def refused(self, code):
+        results = merkle_root([
+            keyed(b"bcai-gov/result/1", self.tx + fixed(code, 4))])
+        record = bytes(92) + merkle_root([
+            keyed(b"bcai-gov/outcome/1", fixed(self.height) + results)])
+        digest = keyed(b"bcai-gov/checkpoint/1", self.genesis + record)
+        only_leaf = fixed(0) + fixed(1) + b"\0"
+        return self.file_of(
+            self.early[:-1] + b"\1" + fixed(code, 4) + 2 * only_leaf + record +
+            self.ALONE + self.key.sign(b"bcai-gov/checkpoint-sign/1" + digest))
+
+    def final_by_child(self, parent=None):
+        """One more header, and the certificate for that one."""
+        # The certificate has 125 bytes, and the flag for no result follows.
+        end = len(self.early) - 126
+        start = next(at for at in range(end - 168, 0, -168) if
+                     Header(self.early[at:], self.genesis).height == self.height)
+        last = Header(self.early[end - 168:end], self.genesis)
+        when = fixed(last.epoch, 4) + fixed(last.view + 1)
+        child = when + fixed(last.height + 1) + fixed(last.view) + \
+            (parent or last.digest) + bytes(108)
+        digest = Header(child, self.genesis).digest
+        statement = b"bcai-gov/vote/1\0" + self.genesis + when + b"\4" + digest
+        return self.file_of(
+            self.early[:start - 4] + fixed((end - start) // 168 + 1, 4) +
+            self.early[start:end] + child + b"\4" + when + digest + self.ALONE +
+            self.key.sign(statement) + b"\0")
+
+
+def check_axe_looks(browser):
+    if not axe_source(browser.context.source):
+        return
+    browser.run("document.body.replaceChildren(document.createElement('input'))")
+    try:
+        browser.axe()
+    except Failure as failure:
+        expect_equal(failure, "label: <input>" in str(failure), True)
+    else:
+        raise Failure("axe does not find a field without a label")
+
+
+def check_other_files(browser, file, page, validator):
     for i, (content, words) in enumerate((
             (json.dumps({**file, "epochs": []}), "proves nothing"),
-            (json.dumps(without_result(file, genesis)), "too early"),
+            (validator.final_by_child(), "too early"),
+            (validator.final_by_child(bytes(32)), "proves nothing"),
+            (validator.refused(409), "did not count"),
             ("Dear member", "cannot be read"),
             (page.replace('"title":"Dach', '"title":"Keller'), "was counted"))):
         path = browser.folder / f"brought{i}"
@@ -141,10 +202,14 @@ def test_web_receipts(context):
         check_alterations(browser, file)
         check_spellings(browser, file)
 
-        node.cli("receipt", "get", file["tx"], "--file", str(path), expect=0)
+        tx = browser.run("""const { tx } = await client.send(bob,
+            { set_name: { name: "Robert" } });
+            return (await client.receipt(tx)).proven.tx""")
+        node.cli("receipt", "get", tx, "--file", str(path), expect=0)
         browser.open(net.up["nodes"][0]["http"] + "/receipt.html")
         browser.type("#pasted", path.read_text())
-        browser.wait_text(COUNTED["en"], "#verdict")
+        browser.wait_text("was accepted", "#verdict")
+        browser.wait_text("Robert", "#content")
 
         net.down()
         saved = path.with_suffix(".html")
@@ -152,4 +217,5 @@ def test_web_receipts(context):
         browser.before_pages(WITHOUT_WEBCRYPTO)
         browser.open(saved.as_uri())
         check_saved_page(browser, genesis)
-        check_other_files(browser, file, page, genesis)
+        check_other_files(browser, file, page, Validator(node, file, genesis))
+        check_axe_looks(browser)

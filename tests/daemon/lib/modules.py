@@ -48,19 +48,19 @@ WITHOUT_ED25519 = """for (const name of ["generateKey", "importKey"])
 WITHOUT_WEBCRYPTO = "delete Crypto.prototype.subtle;"
 
 
-def load(browser, net):
+def load(browser, net, **keys):
+    """`keys` names globals, and the network's key that each is to hold."""
     browser.open(net.up["nodes"][0]["http"] + "/icon.svg")
     browser.run(LOAD)
+    for variable, name in keys.items():
+        browser.run("""window[args[0]] = await keyFromSeed(
+            await readKeyFile(fromHex(args[1]), ""))""", variable,
+            pathlib.Path(net.keys, f"{name}.key").read_bytes().hex())
 
 
 @contextlib.contextmanager
 def modules(context, net, **keys):
-    """`keys` names globals, and the network's key that each is to hold."""
     with Browser(context) as browser:
         browser.allow("/favicon.ico")
-        load(browser, net)
-        for variable, name in keys.items():
-            browser.run("""window[args[0]] = await keyFromSeed(
-                await readKeyFile(fromHex(args[1]), ""))""", variable,
-                pathlib.Path(net.keys, f"{name}.key").read_bytes().hex())
+        load(browser, net, **keys)
         yield browser
