@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import subprocess
 
 from lib.decisions import expect
 from lib.liar import Liar, altered, error, paths
@@ -215,6 +216,10 @@ def test_remote_other_lies(context):
         expect("a refusal", "its refusal" in member(*pay.split(), expect=1).err, True)
         expect("submissions", [m for m, *_ in liar.heard].count("tx.submit"),
                len(sent) + 1)
+    for seen, says in ({"height": 1, "epoch": 2}, "replaced"), ({"height": 999}, "seen before"):
+        with open(os.path.join(member.home, "known", "nodes.json"), "w") as file:
+            json.dump({"networks": {}, "seen": {node.status()["genesis_hash"]: seen}}, file)
+        refuses(Member(net), [(["vote", "list", "2", "--timeout", "2"], 6, says)])
 
 
 def test_remote_during_a_busy_vote(context):
@@ -249,6 +254,58 @@ def test_remote_during_a_busy_vote(context):
         refuses(member, [(["tally", "1"], 6, "a later checkpoint only")])
 
 
+def test_remote_register(context):
+    """A registrar invites and a member joins over HTTP; names and acts are
+    proven, and a name leads to no other key"""
+    net = context.network(
+        validators=1, preset="members", registrars="threshold=1 ann",
+        voters=VOTERS, params=[*PARAMS, "register.exclude_delay_ms=86400000"])
+    node, url = net.nodes[0], net.up["nodes"][0]["http"]
+    member = Member(net)
+    link = member("members", "invite", "--as", "ann", "--url", url).data["link"]
+    accept = ["--data-dir", member.home + "2", "members", "accept", "--as", "new",
+              "--name", "Zoë"]
+    direct = {"no_proxy": "*"}
+    net.cli(*accept, link[:-64] + "11" * 32, expect=6, environment=direct)
+    joined = net.cli(*accept, link, expect=0, environment=direct)
+    expect("trust by the link", "first use" in joined.err, False)
+    member("members", "guardians", "bob", "cy", "--threshold", "1", "--as", "new")
+    member("members", "exclude", "cy", "--as", "ann", "--reason", "Moved away")
+    rows = [("members show ZOË", "member.get", "account name state guardians invited_by"),
+            ("members list", "member.list", "account name state"),
+            ("members show", "registrars.get", "members threshold"),
+            ("members acts 1", "register.act", "kind author invitations"),
+            ("members acts", "register.acts", "account ground state")]
+    reads_alike(member, node, [row[0] for row in rows])
+    absent = member("members", "show", "Nobody", expect=5)
+    expect("an unknown name", "that there is none" in absent.err, True)
+    with Liar(url) as liar:
+        deceived = Member(net, liar.url)
+        catches_every_field(liar, deceived, rows)
+        bob = node.rpc("member.get", name="bob", proof=True)
+        liar.lies = {"member.get": lambda _: bob}
+        refuses(deceived, [(["delegate", "set", "Zoë", "--as", "ann"], 6, "member.get")])
+
+
+def test_remote_watch_outlives_the_node(context):
+    """watch goes on behind its last event when the node comes back"""
+    net = network(context)
+    node = net.nodes[0]
+    with subprocess.Popen(
+            [os.path.join(context.build, "bcai-gov"), *Member(net).words, "-o", "json",
+             "watch", "transfer", "--count", "3", "--timeout", "90"],
+            stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
+            env={**os.environ, "no_proxy": "*"}) as watch:
+        next(line for line in watch.stderr if "not proven" in line)
+        for end in None, node.stop, node.kill:
+            if end:
+                end()
+                node.start()
+            sent = node.cli("stake", "transfer", "cy", "1", "--as", "ann", expect=0)
+            expect("the event", json.loads(watch.stdout.readline()).get("tx"), sent.data["tx"])
+    expect("its exit code", watch.returncode, 0)
+
+
 def up(context, *options):
     """A network by options that context.network lacks."""
     net = Nodes(context.build, os.path.join(context.folder, "net"))
@@ -276,7 +333,7 @@ def test_remote_trust(context):
         for spelling in url + "/#/proposal/7", url + "/api/", url[len("https://"):]:
             expect(spelling, "first use" in Member(net, spelling, options=tls)("stats").err, False)
         with open(os.path.join(member.home, "known", "nodes.json"), "w") as file:
-            json.dump({"networks": {url: "11" * 32}, "heights": {}}, file)
+            json.dump({"networks": {url: "11" * 32}, "seen": {}}, file)
         refuses(member, [(["stats"], 6, "nodes.json")])
         member("stats", "--genesis", os.path.join(node.folder, "genesis.json"))
         net.clock = Clock(context)

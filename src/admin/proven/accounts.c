@@ -217,7 +217,6 @@ json_t *expect_voter(struct proven *s, const json_t *params, const json_t *said)
 	struct account_view a;
 	json_t *o;
 
-	(void)said;
 	if (!record_account_of(s, &a, json_object_get(params, "account")))
 		return NULL;
 	o = holder_value(s, &a);
@@ -227,6 +226,7 @@ json_t *expect_voter(struct proven *s, const json_t *params, const json_t *said)
 	json_put(o, "quadratic", json_u64(power_quadratic(a.stake)));
 	json_put(o, "excluded", json_boolean(a.excluded));
 	json_put(o, "one_member_one_vote", json_boolean(counts_heads(s)));
+	put_member_state(o, s, &a, said);
 	put_nonces(o, s, a.index);
 	json_put(o, "delegations", delegations_of(s, &a));
 	return o;

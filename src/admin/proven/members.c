@@ -32,7 +32,7 @@ static struct registrars record_registrars(struct proven *s)
 }
 
 /* That an invitation has expired is a matter of the node's time. */
-static void put_state(json_t *o, struct proven *s, const struct account_view *a,
+void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 		      const json_t *said)
 {
 	enum member_state state = a->standing;
@@ -91,7 +91,7 @@ static json_t *invitation_value(struct proven *s,
 		: record_account(s, &a, act->first_account + place)) {
 		json_put(o, "account", json_key(&a.key));
 		json_object_del(o, "state");
-		put_state(o, s, &a, said);
+		put_member_state(o, s, &a, said);
 		key = key ? key : account_key_then(&a, 0);
 	}
 	json_put(o, "invitation", key ? key : json_null());
@@ -162,7 +162,7 @@ static json_t *member_value(struct proven *s, const struct account_view *a,
 	json_put(o, "account", json_key(&a->key));
 	json_put(o, "name", account_name(s, a));
 	json_put(o, "index", json_count(a->index));
-	put_state(o, s, a, said);
+	put_member_state(o, s, a, said);
 	json_put(o, "eligible", json_boolean(account_is_eligible(s, a)));
 	json_put(o, "invitation",
 		 invited ? account_key_then(a, 0) : json_null());

@@ -64,6 +64,10 @@ json_t *account_name(struct proven *s, const struct account_view *a);
 bool account_is_eligible(struct proven *s, const struct account_view *a);
 bool counts_heads(const struct proven *s);
 
+/* --- members.c --- */
+
+void put_member_state(json_t *o, struct proven *s, const struct account_view *a, const json_t *said);
+
 /* --- The rows of the table; see struct proven_method --- */
 
 typedef json_t *expectation(struct proven *s, const json_t *params,

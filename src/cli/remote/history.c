@@ -58,9 +58,8 @@ static enum err verify_receipt(struct remote *r, struct final *f,
 		e = remote_refute(r, "the receipt: %s", text.text);
 	else if (!hash_equal(&f->facts.tx, &f->id))
 		e = remote_refute(r, "the receipt is of another transaction");
-	else if (f->facts.has_outcome &&
-		 f->facts.checkpoint_height > r->trust.height)
-		r->trust.height = f->facts.checkpoint_height;
+	else if (f->facts.has_outcome)
+		e = trust_note(r, &f->receipt.checkpoint.checkpoint);
 	epochs_free(&epochs);
 	return e;
 }
@@ -115,6 +114,7 @@ static enum err check_number(struct remote *r, const struct tx *tx,
 				  "proposal %llu is not the one that the "
 				  "transaction made",
 				  (unsigned long long)number);
+	remote_forget_lookups(r);
 	json_decref(params);
 	json_decref(proposal);
 	return e;
@@ -125,31 +125,26 @@ static enum err check_final(struct remote *r, const char *method,
 {
 	json_t *number = json_object_get(*answer, "proposal"), *expected;
 	struct tx tx;
-	bool proposes;
+	uint32_t kind = 0;
 	enum err e = await_receipt(r, f);
 
 	if (e)
 		return e;
-	proposes = f->facts.code == ERR_OK &&
-		   !codec_tx_decode(&tx, &f->arena, &r->trust.hash,
-				    f->receipt.tx, NULL) &&
-		   tx.payload.kind == PAYLOAD_SUBMIT;
-	e = proposes
-		    ? check_number(r, &tx, json_get_number(*answer, "proposal"))
-		    : ERR_OK;
+	if (!f->facts.code && !codec_tx_decode(&tx, &f->arena, &r->trust.hash, f->receipt.tx, NULL))
+		kind = tx.payload.kind;
+	if (kind == PAYLOAD_SUBMIT)
+		e = check_number(r, &tx, json_get_number(*answer, "proposal"));
 	if (e)
 		return e;
-	/* What was read on the way here is not what is shown. */
-	json_object_del(r->unproven, "proposal.get");
-	json_object_del(r->unproven, "voter.get");
-	json_object_del(r->unproven, "network.get");
 	expected = json_object();
 	json_put(expected, "tx", json_hash(&f->id));
 	json_put(expected, "height", json_u64(f->facts.height));
 	json_put(expected, "index", json_count(f->receipt.in_results.index));
 	json_put(expected, "result", json_outcome((uint32_t)f->facts.code));
-	if (proposes || json_is_null(number))
+	if (kind == PAYLOAD_SUBMIT)
 		json_object_set(expected, "proposal", number);
+	else if (number && (kind == PAYLOAD_VOTE || f->facts.code))
+		json_put(expected, "proposal", json_null());
 	if (strcmp(method, "tx.get") == 0)
 		json_put(expected, "raw",
 			 json_hex(f->receipt.tx.data, f->receipt.tx.size));
@@ -340,8 +335,6 @@ enum err history_checkpoint(struct remote *r, const json_t *params,
 	}
 	put_checkpoint(expected, &c.checkpoint);
 	json_put(expected, "digest", json_hash(&r->trust.certified));
-	r->has_state = true;
-	r->state_height = c.checkpoint.height;
-	r->state_ms = c.checkpoint.time_ms;
+	remote_proven(r, &c.checkpoint);
 	return remote_expect(r, "checkpoint.get", answer, expected);
 }

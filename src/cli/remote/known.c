@@ -1,7 +1,7 @@
 /* known/nodes.json in the data directory:
  *
- *	{"networks": {ADDRESS: GENESIS HASH}, "heights": {GENESIS HASH: HEIGHT}}
- */
+ *	{"networks": {ADDRESS: GENESIS HASH},
+ *	 "seen": {GENESIS HASH: {"height": …, "epoch": …}}} */
 #include "cli/remote/parts.h"
 
 #include <fcntl.h>
@@ -31,7 +31,7 @@ static enum err load(const struct remote *r, json_t **out,
 	*out = json_loadb((const char *)data, size, 0, NULL);
 	free(data);
 	if (json_is_object(json_object_get(*out, "networks")) &&
-	    json_is_object(json_object_get(*out, "heights")))
+	    json_is_object(json_object_get(*out, "seen")))
 		return ERR_OK;
 	return err_set(text, ERR_CONFIG,
 		       "%.150s is damaged: remove it, and name the network "
@@ -57,32 +57,31 @@ enum err known_network(const struct remote *r, struct hash *out,
 	return e;
 }
 
-uint64_t known_height(const struct remote *r)
+uint64_t known_seen(const struct remote *r, const char *what)
 {
 	char hash[HASH_HEX_BYTES];
-	uint64_t height = 0;
+	uint64_t number = 0;
 	json_t *file;
 
 	hash_hex(hash, &r->trust.hash);
 	if (!load(r, &file, NULL))
-		height =
-			json_get_number(json_object_get(file, "heights"), hash);
+		number = json_get_number(json_object_get(json_object_get(file, "seen"), hash), what);
 	json_decref(file);
-	return height;
+	return number;
 }
 
 static enum err save(const struct remote *r, json_t *file,
 		     struct err_text *text)
 {
-	json_t *heights = json_object_get(file, "heights");
+	json_t *seen = json_object_get(file, "seen");
 	char path[FILE_PATH_BYTES], hash[HASH_HEX_BYTES], *data;
 	enum err e = file_path(path, r->cli->data_dir, NODES);
 
 	hash_hex(hash, &r->trust.hash);
 	json_object_set_new(json_object_get(file, "networks"),
 			    transport_url(r->transport), json_string(hash));
-	if (json_get_number(heights, hash) < r->trust.height)
-		json_put(heights, hash, json_u64(r->trust.height));
+	if (json_get_number(json_object_get(seen, hash), "height") < r->trust.height)
+		json_put(seen, hash, json_pack("{soso}", "height", json_u64(r->trust.height), "epoch", json_u64(r->trust.epoch)));
 	data = json_dumps(file, JSON_INDENT(2));
 	if (!e)
 		e = data ? file_replace(path, data, strlen(data), 0600, text)
@@ -103,7 +102,7 @@ static enum err update(const struct remote *r, const char *folder,
 		flock(lock, LOCK_EX);
 	e = load(r, &file, text);
 	if (e == ERR_NOT_FOUND)
-		file = json_pack("{s{}s{}}", "networks", "heights");
+		file = json_pack("{s{}s{}}", "networks", "seen");
 	if (!e || e == ERR_NOT_FOUND)
 		e = save(r, file, text);
 	json_decref(file);

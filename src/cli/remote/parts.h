@@ -22,6 +22,7 @@ struct trust {
 	struct electorate voters; /* of the epoch that was needed last */
 	struct hash certified;	  /* the checkpoint that was verified last */
 	uint64_t height;	  /* the highest ever seen */
+	uint64_t epoch; /* of that one */
 };
 
 struct remote {
@@ -35,7 +36,7 @@ struct remote {
 	uint64_t closed_count; /* of all of them */
 
 	/* For the report. */
-	bool has_state; /* last as of this checkpoint: */
+	bool has_state; /* as of this checkpoint: */
 	uint64_t state_height, state_ms;
 	bool has_receipt;
 	bool replaced;	  /* live values by later certified ones */
@@ -60,15 +61,20 @@ void remote_settle(struct remote *r, const char *method, json_t **answer,
 /* The same, unless they differ. */
 enum err remote_expect(struct remote *r, const char *method, json_t **answer,
 		       json_t *expected) MUST_USE;
+/* An answer holds as of this checkpoint; zeros: as of the genesis. */
+void remote_proven(struct remote *r, const struct checkpoint *c);
 /* That part of an answer is the node's word; NULL: all of it. */
 void remote_unproven(struct remote *r, const char *method, const char *part);
+/* Signing uses only proven fields of what it looks up, and shows no others. */
+void remote_forget_lookups(struct remote *r);
 
 /* --- known.c: what is remembered between runs --- */
 
 /* The network pinned for this address. ERR_NOT_FOUND, ERR_CONFIG, ERR_IO. */
 enum err known_network(const struct remote *r, struct hash *out,
 		       struct err_text *text) MUST_USE;
-uint64_t known_height(const struct remote *r);
+/* "height" or "epoch" of the highest checkpoint seen of r->trust.hash. */
+uint64_t known_seen(const struct remote *r, const char *what);
 /* Pin r->trust; a failure is told, and no more. */
 bool known_keep(const struct remote *r);
 /* Where the node's genesis file is kept, once it was needed. */
@@ -84,6 +90,8 @@ void trust_fini(struct trust *t);
 enum err trust_whole(struct remote *r) MUST_USE;
 /* Set r->trust.voters, with the proofs that lead there in r->trust.epochs. */
 enum err trust_epoch(struct remote *r, uint32_t epoch) MUST_USE;
+/* A certified checkpoint was seen. */
+enum err trust_note(struct remote *r, const struct checkpoint *c) MUST_USE;
 /* The state root that it certifies; at height 0 that of the genesis. */
 enum err trust_root(struct remote *r, struct hash *root,
 		    const struct checkpoint_certificate *c) MUST_USE;

@@ -64,6 +64,17 @@ enum err remote_lacks(struct remote *r, const char *what)
 	return ERR_CHECK_FAILED;
 }
 
+/* The oldest is told, so that a fresh proof cannot vouch for a stale one. `wait`
+ * shows only its last answer. */
+void remote_proven(struct remote *r, const struct checkpoint *c)
+{
+	if (r->has_state && r->state_height <= c->height && r->cli->command != CLI_WAIT)
+		return;
+	r->has_state = true;
+	r->state_height = c->height;
+	r->state_ms = c->height ? c->time_ms : r->trust.head->time_ms;
+}
+
 void remote_unproven(struct remote *r, const char *method, const char *part)
 {
 	if (!json_object_get(r->unproven, method))
@@ -71,6 +82,14 @@ void remote_unproven(struct remote *r, const char *method, const char *part)
 	if (part)
 		json_put(json_object_get(r->unproven, method), part,
 			 json_true());
+}
+
+void remote_forget_lookups(struct remote *r)
+{
+	json_object_del(r->unproven, "network.get");
+	json_object_del(r->unproven, "voter.get");
+	json_object_del(r->unproven, "member.get");
+	json_object_del(r->unproven, "proposal.get");
 }
 
 void remote_settle(struct remote *r, const char *method, json_t **answer,
@@ -172,6 +191,8 @@ static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
 		return subscribe(r, params, result);
 	if (proven_method(id))
 		return state_ask(r, id, params, result);
+	if (id == RPC_TX_SUBMIT)
+		remote_forget_lookups(r);
 	e = remote_call(r, method, params, result);
 	if (!e && CHECKS[id])
 		return CHECKS[id](r, params, result);
@@ -213,14 +234,14 @@ static void tell_checkpoint(const struct remote *r)
 	const uint64_t now = clock_wall_ms();
 	const uint64_t age = now > r->state_ms ? now - r->state_ms : 0;
 
-	cli_note(r->cli, "proven as of %s%s, %s old%s%s",
-		 r->state_height ? "checkpoint " : "the genesis",
+	cli_note(r->cli, "what was read is proven as of %s%s, %s old%s%s",
+		 r->state_height ? "height " : "the genesis",
 		 r->state_height ? show_count(r->state_height) : "",
 		 show_duration(age),
 		 age > STALE_MS
 			 ? "; that nothing happened since is the node's word"
 			 : "",
-		 r->replaced ? "; it has other values than the node's live "
+		 r->replaced ? "; that has other values than the node's live "
 			       "answer, and they are shown"
 			     : "");
 }
@@ -252,14 +273,14 @@ static int report(const struct remote *r, int code)
 {
 	fflush(stdout);
 	if (r->caught) {
-		if (code == CLI_EXIT_OK)
+		if (code != CLI_EXIT_CHECK_FAILED && code != CLI_EXIT_REFUSED)
 			cli_note(r->cli, "%s", r->error.message);
 		return CLI_EXIT_CHECK_FAILED;
 	}
+	if (r->has_state)
+		tell_checkpoint(r);
 	if (r->has_receipt)
 		cli_note(r->cli, "the transaction is proven by its receipt");
-	else if (r->has_state)
-		tell_checkpoint(r);
 	tell_unproven(r);
 	return code;
 }
@@ -289,7 +310,7 @@ static void close_remote(struct cli *cli)
 {
 	struct remote *r = cli->remote;
 
-	if (r->trust.head && r->trust.height > known_height(r))
+	if (r->trust.head && r->trust.height > known_seen(r, "height"))
 		known_keep(r);
 	admin_client_close(&cli->client);
 	transport_free(&r->transport);

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #define MIXED_TRIES 3
+#define BEHIND_MS 200u
 
 struct check {
 	struct remote *r;
@@ -239,16 +240,6 @@ static enum err judge(struct check *c, const json_t *proof)
 	return judge_later(c, c->node_height);
 }
 
-static void note_proven(const struct check *c)
-{
-	if (c->proofs == 0)
-		return;
-	c->r->has_state = true;
-	c->r->state_height = c->first.height;
-	c->r->state_ms =
-		c->first.height ? c->first.time_ms : c->state.head->time_ms;
-}
-
 static enum err check_answer(struct check *c, json_t **answer)
 {
 	json_t *proof = json_incref(json_object_get(*answer, "proof")), *rows;
@@ -260,7 +251,7 @@ static enum err check_answer(struct check *c, json_t **answer)
 	json_decref(proof);
 	if (e)
 		return e;
-	note_proven(c);
+	if (c->proofs > 0) remote_proven(c->r, &c->first);
 	if (c->rule->list)
 		remote_unproven(c->r, c->method,
 				"that no row is missing, their order");
@@ -288,7 +279,7 @@ static enum err check_absence(struct check *c, json_t **answer)
 	if (e)
 		return e;
 	if (json_is_false(c->expected)) {
-		note_proven(c);
+		if (c->proofs > 0) remote_proven(c->r, &c->first);
 		if (c->proofs == 0 || c->state.undecided)
 			remote_unproven(c->r, c->method, "that there is none");
 		c->r->error = said;
@@ -303,6 +294,28 @@ static enum err check_absence(struct check *c, json_t **answer)
 			c->method, said.name, c->first.height);
 	begin_reading(c, 0);
 	return e;
+}
+
+/* SPEC proofs 4.4. A list from a node that is behind would lack own writes, and
+ * no record would show that. */
+static enum err ask_level(struct check *c, json_t **answer)
+{
+	for (;;) {
+		enum err e = remote_call(c->r, c->method, c->params, answer);
+		const json_t *proof = json_object_get(*answer, "proof");
+		const uint64_t height = json_get_number(proof, "node_height");
+		struct err_text text;
+
+		if (!json_is_object(proof) || height >= c->r->trust.height)
+			return e;
+		json_decref(*answer);
+		*answer = NULL;
+		if (remote_pause(c->r, BEHIND_MS))
+			continue;
+		err_set(&text, ERR_NOT_READY, "it is at height %" PRIu64 ", but %" PRIu64 " was seen before", height, c->r->trust.height);
+		admin_error_set(&c->r->error, ERR_NOT_READY, text.text);
+		return remote_lacks(c->r, "recent answer");
+	}
 }
 
 enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
@@ -323,7 +336,7 @@ enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 				  .whole_genesis = whole_genesis,
 				  .closed_records = closed_records};
 	json_put(params, "proof", json_true());
-	e = remote_call(r, c.method, params, result);
+	e = ask_level(&c, result);
 	if (is_absence(e))
 		e = check_absence(&c, result);
 	else if (e && e != ERR_UNREACHABLE)

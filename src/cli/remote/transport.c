@@ -211,6 +211,21 @@ static bool is_printable(json_t *value)
 	       !has_controls((const uint8_t *)json_string_value(value));
 }
 
+/* So that no line of the node's passes for one of ours. */
+static void fold_lines(char *text)
+{
+	while ((text = strchr(text, '\n')))
+		*text = ' ';
+}
+
+static enum err take_error(struct admin_error *error, const json_t *value)
+{
+	admin_error_take(error, json_object_get(value, "error"));
+	fold_lines(error->message);
+	fold_lines(error->hint);
+	return error->code;
+}
+
 /* Takes `value`: the result, or else an error. */
 static enum err take_value(json_t **result, json_t *value, bool is_error,
 			   struct admin_error *error)
@@ -221,7 +236,7 @@ static enum err take_value(json_t **result, json_t *value, bool is_error,
 		e = admin_error_set(error, ERR_CHECK_FAILED,
 				    "the node sends control characters");
 	else if (is_error)
-		e = admin_error_take(error, json_object_get(value, "error"));
+		e = take_error(error, value);
 	else
 		*result = json_incref(value);
 	json_decref(value);

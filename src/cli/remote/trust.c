@@ -152,7 +152,8 @@ enum err trust_begin(struct remote *r)
 		return e;
 	}
 	t->epochs = json_array();
-	t->height = known_height(r);
+	t->height = known_seen(r, "height");
+	t->epoch = known_seen(r, "epoch");
 	pin(r, named == ERR_NOT_FOUND);
 	return ERR_OK;
 }
@@ -358,6 +359,20 @@ static enum err verify(struct remote *r, const struct checkpoint_certificate *c)
 	return ERR_OK;
 }
 
+/* SPEC proofs 4.6. */
+enum err trust_note(struct remote *r, const struct checkpoint *c)
+{
+	struct trust *t = &r->trust;
+
+	if (c->height < t->height)
+		return ERR_OK;
+	if (c->epoch < t->epoch)
+		return remote_refute(r, "checkpoint %" PRIu64 " is signed by the validators of epoch %u, who had been replaced by then", c->height, c->epoch);
+	t->height = c->height;
+	t->epoch = c->epoch;
+	return ERR_OK;
+}
+
 enum err trust_root(struct remote *r, struct hash *root,
 		    const struct checkpoint_certificate *c)
 {
@@ -366,7 +381,5 @@ enum err trust_root(struct remote *r, struct hash *root,
 	enum err e = at->height ? verify(r, c) : find_first_root(r);
 
 	*root = at->height ? at->state_root : t->first_root;
-	if (!e && at->height > t->height)
-		t->height = at->height;
-	return e;
+	return e ? e : trust_note(r, at);
 }
