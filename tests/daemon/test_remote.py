@@ -8,8 +8,9 @@ import subprocess
 from lib.decisions import expect
 from lib.liar import Liar, altered, error, paths
 from lib.load import Load
-from lib.network import CommandLine, Failure, Node, Nodes, refuses, wait_until
+from lib.network import CommandLine, Failure, refuses, wait_until
 from test_clock import Clock
+from test_guide import follow
 
 VOTERS = [("ann", 9000000, 100), ("bob", 200000, 50), ("cy", 100000, 0)]
 CROWD = [(f"v{i}", 1000, 0) for i in range(30)]
@@ -136,7 +137,8 @@ def test_remote_reads_as_the_socket(context):
         reads_alike(member, net.nodes[0], [
             *(row[0] for row in readings(tx)), "proposal show 1",
             "proposal show 3", "council list", "stats", "alerts", "block 1",
-            "voter list", "voter show bob"])
+            "voter list", "voter show bob", "voter power cy", "voter power bob 2",
+            "voter agenda cy"])
         words = ["watch", "ballot", "tx", "--from", "1", "--count", "9"]
         expect("events", member(*words).out, net.nodes[0].cli(*words).out)
         expect("the status", "not proven: node.status" in member("status").err, True)
@@ -306,41 +308,31 @@ def test_remote_watch_outlives_the_node(context):
     expect("its exit code", watch.returncode, 0)
 
 
-def up(context, *options):
-    """A network by options that context.network lacks."""
-    net = Nodes(context.build, os.path.join(context.folder, "net"))
-    net.up = net.cli("testnet", "up", "--dir", net.folder, "--validators", "1",
-                     "--fast", *(f"--param={p}" for p in PARAMS), *options,
-                     expect=0).data
-    net.keys, net.nodes = net.up["keys"], [Node(net, 0, net.up["nodes"][0])]
-    return net
-
-
 def test_remote_trust(context):
     """TLS needs its certificate; the network comes from a file, a hash or the
     first use, and another one is refused; age is told"""
-    with up(context, "--tls") as net:
-        node, url = net.nodes[0], net.up["nodes"][0]["http"]
-        ours = node.status()["genesis_hash"]
-        tls = ["--ca-file", net.up["certificate"]]
-        refuses(Member(net), [(["stats"], 2, "certificate")])
-        member = Member(net, options=tls)
-        refuses(member, [(["stats", "--genesis-hash", ZEROS], 6, "another network"),
-                         (["stats", "--genesis", "/none.json"], 1, "none.json"),
-                         (["stats", "--socket", node.socket], 3, "not both")])
-        refuses(node.cli, [(["stats", "--genesis-hash", ZEROS], 6, "another network")])
-        expect("the first use", ours in member("stats").err, True)
-        for spelling in url + "/#/proposal/7", url + "/api/", url[len("https://"):]:
-            expect(spelling, "first use" in Member(net, spelling, options=tls)("stats").err, False)
-        with open(os.path.join(member.home, "known", "nodes.json"), "w") as file:
-            json.dump({"networks": {url: "11" * 32}, "seen": {}}, file)
-        refuses(member, [(["stats"], 6, "nodes.json")])
-        member("stats", "--genesis", os.path.join(node.folder, "genesis.json"))
-        net.clock = Clock(context)
-        net.move_on(7300)
-        late = net.cli("--data-dir", member.home, "stats", expect=0, environment={
-            "BCAI_GOV_NODE": url, "BCAI_GOV_CA_FILE": tls[1], "no_proxy": "*"})
-        expect("the age", bool(re.search("2 h.* old; that nothing", late.err)), True)
+    net = context.network(validators=1, params=PARAMS, tls=True)
+    node, url = net.nodes[0], net.up["nodes"][0]["http"]
+    ours = node.status()["genesis_hash"]
+    tls = ["--ca-file", net.up["certificate"]]
+    refuses(Member(net), [(["stats"], 2, "certificate")])
+    member = Member(net, options=tls)
+    refuses(member, [(["stats", "--genesis-hash", ZEROS], 6, "another network"),
+                     (["stats", "--genesis", "/none.json"], 1, "none.json"),
+                     (["stats", "--socket", node.socket], 3, "not both")])
+    refuses(node.cli, [(["stats", "--genesis-hash", ZEROS], 6, "another network")])
+    expect("the first use", ours in member("stats").err, True)
+    for spelling in url + "/#/proposal/7", url + "/api/", url[len("https://"):]:
+        expect(spelling, "first use" in Member(net, spelling, options=tls)("stats").err, False)
+    with open(os.path.join(member.home, "known", "nodes.json"), "w") as file:
+        json.dump({"networks": {url: "11" * 32}, "seen": {}}, file)
+    refuses(member, [(["stats"], 6, "nodes.json")])
+    member("stats", "--genesis", os.path.join(node.folder, "genesis.json"))
+    net.clock = Clock(context)
+    net.move_on(7300)
+    late = net.cli("--data-dir", member.home, "stats", expect=0, environment={
+        "BCAI_GOV_NODE": url, "BCAI_GOV_CA_FILE": tls[1], "no_proxy": "*"})
+    expect("the age", bool(re.search("2 h.* old; that nothing", late.err)), True)
 
 
 def test_remote_signed_without_a_node(context):
@@ -361,3 +353,18 @@ def test_remote_signed_without_a_node(context):
     vote = ["vote", "1", "for", "--as", "ann"]
     refuses(alone.cli, [([*words, *vote], 2, "socket"),
                         ([*words[:3], *vote, "--nonce", "0"], 3, "--genesis")])
+
+
+def test_remote_guide(context):
+    """The page about --node prints what it shows"""
+    net = context.network(validators=1, voters=VOTERS, params=PARAMS, tls=True,
+                          chain_id="our-coop")
+    node = net.nodes[0]
+    net.wait_state(net.propose("ann", title="Mend the roof"), "voting")
+    follow(context, "doc/guide/remote.md", pause=0,
+           names={"https://vote.example.org": net.up["nodes"][0]["http"]},
+           environment={
+               "HOME": context.folder, "BCAI_GOV_KEYS": net.keys, "no_proxy": "*",
+               "BCAI_GOV_CA_FILE": net.up["certificate"],
+               "GENESIS": node.status()["genesis_hash"],
+               "ID": node.rpc("proposal.get", proposal=1)["id"]})
