@@ -7,7 +7,10 @@
 
 #define CHUNK_BYTES 65536u
 /* Pieces that grow pass from size to size, which should cost no system call. */
-#define SPARES_MAX 16u
+#define SPARES_MIN 16u
+/* Nor should the copies that a large tree makes between two checkpoints. */
+#define SPARES_MAX  128u
+#define SPARES_PART 4u
 
 struct pool_chunk {
 	struct pool_chunk *next;
@@ -57,18 +60,26 @@ static void add_chunk(struct pool *p, struct pool_chunk **list)
 	*list = c;
 }
 
+static bool has_too_many_spares(const struct pool *p)
+{
+	return p->spare_count > SPARES_MAX ||
+	       (p->spare_count > SPARES_MIN &&
+		p->spare_count > p->used / SPARES_PART / CHUNK_BYTES);
+}
+
 static void drop_chunk(struct pool *p, struct pool_chunk **list)
 {
 	struct pool_chunk *c = *list;
 
 	*list = c->next;
-	if (p->spare_count == SPARES_MAX) {
-		mem_unmap(c, CHUNK_BYTES);
-		return;
-	}
 	c->next = p->spares;
 	p->spares = c;
 	p->spare_count++;
+	for (; has_too_many_spares(p); p->spare_count--) {
+		c = p->spares;
+		p->spares = c->next;
+		mem_unmap(c, CHUNK_BYTES);
+	}
 }
 
 void *pool_take(struct pool *p, size_t size)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #define VALUE_DOMAIN "bcai-gov/state-value/1"
+#define FETCH_AHEAD  16u
 
 struct statetree *statetree_new(void)
 {
@@ -143,6 +144,12 @@ static uint32_t make_node(struct statetree *t, uint32_t bit, uint32_t left,
 {
 	uint32_t place = take_place(&t->spare_nodes, &t->node_count);
 
+	/* Spare places lie all over, and a path takes one after the other. */
+	if (t->spare_nodes.count > FETCH_AHEAD)
+		__builtin_prefetch(
+			&t->nodes[t->spare_nodes.list[t->spare_nodes.count -
+						      FETCH_AHEAD]],
+			1);
 	t->nodes[place] = (struct node){.child = {left, right},
 					.born = t->version,
 					.bit = (uint16_t)bit,
@@ -286,6 +293,7 @@ enum err statetree_put_value(struct statetree *t, struct bytes key,
 		return ERR_OK;
 	}
 	ref = search(t, t->root, key);
+	__builtin_prefetch(&t->leaves_born[ref & ~REF_LEAVES]);
 	if (!leaves_find(*leaves_at(t, ref), &place, key))
 		return ERR_DATA_DAMAGED;
 	if (place.size > 0) {
