@@ -8,4 +8,4 @@ libadmin_a_SOURCES += \
 	src/admin/proven/proven.c src/admin/proven/proven.h \
 	src/admin/proven/records.c \
 	src/admin/proven/settings.c
-EXTRA_DIST += src/admin/proven/README.md
+EXTRA_DIST += src/admin/proven/README.md doc/spec/proofs.md

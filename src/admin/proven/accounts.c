@@ -7,19 +7,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-json_t *account_key(struct proven *s, uint32_t index)
+json_t *current_key(struct proven *s, uint32_t index)
 {
 	struct account_view a;
 
 	return record_account(s, &a, index) ? json_key(&a.key) : json_null();
 }
 
-json_t *account_keys(struct proven *s, const uint32_t *list, uint32_t count)
+json_t *current_keys(struct proven *s, const uint32_t *list, uint32_t count)
 {
 	json_t *keys = json_array();
 
 	for (uint32_t i = 0; i < count; i++)
-		json_push(keys, account_key(s, list[i]));
+		json_push(keys, current_key(s, list[i]));
 	return keys;
 }
 
@@ -85,7 +85,7 @@ static json_t *edge_value(struct proven *s,
 	json_put(o, "serial", json_count(e->serial));
 	json_put(o, "kind", json_word(delegation_kind_name(e->kind)));
 	json_put(o, "principal", json_key(&principal->key));
-	json_put(o, "target", account_key(s, e->target));
+	json_put(o, "target", current_key(s, e->target));
 	json_put(o, "types", types);
 	json_put(o, "amount", e->amount ? json_u64(e->amount) : json_null());
 	json_put(o, "expires_ms",

@@ -58,18 +58,18 @@ static json_t *act_value(struct proven *s, const struct register_act *a)
 	json_put(o, "kind", json_word(register_kind_name(a->kind)));
 	json_put(o, "state", json_word(register_state_name(a->state)));
 	json_put(o, "pending", json_boolean(register_act_is_pending(a)));
-	json_put(o, "account", account_key(s, a->member));
+	json_put(o, "account", current_key(s, a->member));
 	json_put(o, "count", json_count(a->count));
 	json_put(o, "expires_ms", json_time(a->expires_ms));
 	json_put(o, "old_key", replaces ? json_key(&a->old_key) : json_null());
 	json_put(o, "new_key", replaces ? json_key(&a->new_key) : json_null());
 	json_put(o, "ground", json_text(a->ground, strlen(a->ground)));
-	json_put(o, "author", account_key(s, a->author));
+	json_put(o, "author", current_key(s, a->author));
 	json_put(o, "nonce", json_u64(a->nonce));
 	json_put(o, "created_ms", json_u64(a->created_ms));
 	json_put(o, "due_ms", json_u64(a->due_ms));
 	json_put(o, "approvals",
-		 account_keys(s, a->approvals, a->approval_count));
+		 current_keys(s, a->approvals, a->approval_count));
 	json_put(o, "failure",
 		 a->failure ? json_string(error_name(a->failure))
 			    : json_null());
@@ -167,7 +167,7 @@ static json_t *member_value(struct proven *s, const struct account_view *a,
 	json_put(o, "invitation",
 		 invited ? account_key_then(a, 0) : json_null());
 	json_put(o, "invited_by",
-		 account_key(s, invited ? act.author : NO_ACCOUNT));
+		 current_key(s, invited ? act.author : NO_ACCOUNT));
 	json_put(o, "invited_act", json_ordinal(p->invited_by));
 	json_put(o, "expires_ms",
 		 json_time(invited && !p->joined_ms ? act.expires_ms : 0));
@@ -262,7 +262,7 @@ json_t *expect_member(struct proven *s, const json_t *params,
 	for (uint32_t i = 0; i < a.profile.guardian_count; i++)
 		json_push(guardians,
 			  json_pack("{so}", "account",
-				    account_key(s, a.profile.guardians[i])));
+				    current_key(s, a.profile.guardians[i])));
 	json_put(o, "guardians", guardians);
 	json_put(o, "guardians_threshold",
 		 json_count(a.profile.guardian_threshold));

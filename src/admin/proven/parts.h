@@ -58,15 +58,16 @@ json_t *account_key_then(const struct account_view *a, uint32_t proposals);
 /* --- accounts.c --- */
 
 /* Null for none. */
-json_t *account_key(struct proven *s, uint32_t index);
-json_t *account_keys(struct proven *s, const uint32_t *list, uint32_t count);
+json_t *current_key(struct proven *s, uint32_t index);
+json_t *current_keys(struct proven *s, const uint32_t *list, uint32_t count);
 json_t *account_name(struct proven *s, const struct account_view *a);
 bool account_is_eligible(struct proven *s, const struct account_view *a);
 bool counts_heads(const struct proven *s);
 
 /* --- members.c --- */
 
-void put_member_state(json_t *o, struct proven *s, const struct account_view *a, const json_t *said);
+void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
+		      const json_t *said);
 
 /* --- The rows of the table; see struct proven_method --- */
 

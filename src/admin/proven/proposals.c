@@ -109,7 +109,7 @@ static json_t *row_of(struct proven *s, const struct proposal *p)
 	put_course(o, s, p);
 	json_put(o, "id", json_hash(&p->id));
 	json_put(o, "mechanism", json_word(mechanism_name(p->rules.mechanism)));
-	json_put(o, "proposer", account_key(s, p->proposer));
+	json_put(o, "proposer", current_key(s, p->proposer));
 	json_put(o, "submitted_ms", json_time(p->submitted_ms));
 	json_put(o, "execute_after_ms", json_time(p->execute_after_ms));
 	json_put(o, "expires_ms", json_time(p->expires_ms));

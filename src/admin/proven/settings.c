@@ -101,7 +101,7 @@ json_t *expect_council(struct proven *s, const json_t *params,
 
 static json_t *read_account(struct proven *s, struct reader *r)
 {
-	return account_key(s, (uint32_t)read_varint_max(r, UINT32_MAX));
+	return current_key(s, (uint32_t)read_varint_max(r, UINT32_MAX));
 }
 
 static json_t *read_actions(struct reader *r)

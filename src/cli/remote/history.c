@@ -130,7 +130,8 @@ static enum err check_final(struct remote *r, const char *method,
 
 	if (e)
 		return e;
-	if (!f->facts.code && !codec_tx_decode(&tx, &f->arena, &r->trust.hash, f->receipt.tx, NULL))
+	if (!f->facts.code && !codec_tx_decode(&tx, &f->arena, &r->trust.hash,
+					       f->receipt.tx, NULL))
 		kind = tx.payload.kind;
 	if (kind == PAYLOAD_SUBMIT)
 		e = check_number(r, &tx, json_get_number(*answer, "proposal"));

@@ -65,7 +65,9 @@ uint64_t known_seen(const struct remote *r, const char *what)
 
 	hash_hex(hash, &r->trust.hash);
 	if (!load(r, &file, NULL))
-		number = json_get_number(json_object_get(json_object_get(file, "seen"), hash), what);
+		number = json_get_number(
+			json_object_get(json_object_get(file, "seen"), hash),
+			what);
 	json_decref(file);
 	return number;
 }
@@ -80,8 +82,12 @@ static enum err save(const struct remote *r, json_t *file,
 	hash_hex(hash, &r->trust.hash);
 	json_object_set_new(json_object_get(file, "networks"),
 			    transport_url(r->transport), json_string(hash));
-	if (json_get_number(json_object_get(seen, hash), "height") < r->trust.height)
-		json_put(seen, hash, json_pack("{soso}", "height", json_u64(r->trust.height), "epoch", json_u64(r->trust.epoch)));
+	if (json_get_number(json_object_get(seen, hash), "height") <
+	    r->trust.height)
+		json_put(seen, hash,
+			 json_pack("{soso}", "height",
+				   json_u64(r->trust.height), "epoch",
+				   json_u64(r->trust.epoch)));
 	data = json_dumps(file, JSON_INDENT(2));
 	if (!e)
 		e = data ? file_replace(path, data, strlen(data), 0600, text)

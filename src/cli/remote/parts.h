@@ -22,7 +22,7 @@ struct trust {
 	struct electorate voters; /* of the epoch that was needed last */
 	struct hash certified;	  /* the checkpoint that was verified last */
 	uint64_t height;	  /* the highest ever seen */
-	uint64_t epoch; /* of that one */
+	uint64_t epoch;		  /* of that one */
 };
 
 struct remote {

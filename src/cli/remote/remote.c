@@ -64,11 +64,12 @@ enum err remote_lacks(struct remote *r, const char *what)
 	return ERR_CHECK_FAILED;
 }
 
-/* The oldest is told, so that a fresh proof cannot vouch for a stale one. `wait`
- * shows only its last answer. */
+/* The oldest is told, so that a fresh proof cannot vouch for a stale one.
+ * `wait` shows only its last answer. */
 void remote_proven(struct remote *r, const struct checkpoint *c)
 {
-	if (r->has_state && r->state_height <= c->height && r->cli->command != CLI_WAIT)
+	if (r->has_state && r->state_height <= c->height &&
+	    r->cli->command != CLI_WAIT)
 		return;
 	r->has_state = true;
 	r->state_height = c->height;

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define MIXED_TRIES 3
-#define BEHIND_MS 200u
+#define BEHIND_MS   200u
 
 struct check {
 	struct remote *r;
@@ -251,7 +251,8 @@ static enum err check_answer(struct check *c, json_t **answer)
 	json_decref(proof);
 	if (e)
 		return e;
-	if (c->proofs > 0) remote_proven(c->r, &c->first);
+	if (c->proofs > 0)
+		remote_proven(c->r, &c->first);
 	if (c->rule->list)
 		remote_unproven(c->r, c->method,
 				"that no row is missing, their order");
@@ -279,7 +280,8 @@ static enum err check_absence(struct check *c, json_t **answer)
 	if (e)
 		return e;
 	if (json_is_false(c->expected)) {
-		if (c->proofs > 0) remote_proven(c->r, &c->first);
+		if (c->proofs > 0)
+			remote_proven(c->r, &c->first);
 		if (c->proofs == 0 || c->state.undecided)
 			remote_unproven(c->r, c->method, "that there is none");
 		c->r->error = said;
@@ -312,7 +314,10 @@ static enum err ask_level(struct check *c, json_t **answer)
 		*answer = NULL;
 		if (remote_pause(c->r, BEHIND_MS))
 			continue;
-		err_set(&text, ERR_NOT_READY, "it is at height %" PRIu64 ", but %" PRIu64 " was seen before", height, c->r->trust.height);
+		err_set(&text, ERR_NOT_READY,
+			"it is at height %" PRIu64 ", but %" PRIu64
+			" was seen before",
+			height, c->r->trust.height);
 		admin_error_set(&c->r->error, ERR_NOT_READY, text.text);
 		return remote_lacks(c->r, "recent answer");
 	}

@@ -367,7 +367,11 @@ enum err trust_note(struct remote *r, const struct checkpoint *c)
 	if (c->height < t->height)
 		return ERR_OK;
 	if (c->epoch < t->epoch)
-		return remote_refute(r, "checkpoint %" PRIu64 " is signed by the validators of epoch %u, who had been replaced by then", c->height, c->epoch);
+		return remote_refute(r,
+				     "checkpoint %" PRIu64
+				     " is signed by the validators of epoch "
+				     "%u, who had been replaced by then",
+				     c->height, c->epoch);
 	t->height = c->height;
 	t->epoch = c->epoch;
 	return ERR_OK;
