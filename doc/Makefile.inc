@@ -6,9 +6,11 @@ EXTRA_DIST += doc/alerts.md \
 	doc/guide/main-chain.md \
 	doc/guide/operator.md \
 	doc/guide/cooperative.md \
+	doc/guide/remote.md \
 	doc/guide/safeguards.md \
 	doc/guide/files.md \
 	doc/guide/tour.md \
+	doc/adr/0019-proofs-under-the-certified-checkpoint.md \
 	doc/adr/README.md \
 	doc/adr/0001-state-root-at-checkpoints.md \
 	doc/adr/0002-state-trie-keyed-by-account-index.md \

@@ -411,11 +411,13 @@ static const struct rpc_field VOTER_POWER[] = {
 	{"borrowed.principals", "number", "as in delegate.list"},
 	{"borrowed.stake", "decimal", "the same"},
 	{"vote", "standing or null", "in the proposal that was named"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_AGENDA[] = {
 	{"votes[]", "standing", ""},
 	{"cursor", "string or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTE_GET[] = {
@@ -424,6 +426,7 @@ static const struct rpc_field VOTE_GET[] = {
 	{"account", "hash", "its public key of today"},
 	{"name", "string or null", ""},
 	{"tx", "hash", "for tx.get and receipt.get"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field DELEGATE_LIST[] = {

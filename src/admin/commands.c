@@ -82,16 +82,19 @@ static const struct rpc_param VOTES_PARAMS[] = {
 static const struct rpc_param POWER_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"proposal", RPC_NUMBER, false, "also its part in this vote"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param AGENDA_PARAMS[] = {
 	{"account", RPC_HASH, true, "its public key"},
 	{"proposal", RPC_NUMBER, false, "only this one, in whatever state"},
 	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
 	{"cursor", RPC_STRING, false, "where the last page ended"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param BALLOT_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "its number"},
 	{"account", RPC_HASH, true, "the voter's public key"},
+	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param TREASURY_PARAMS[] = {
 	{"limit", RPC_NUMBER, false,

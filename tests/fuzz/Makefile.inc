@@ -66,6 +66,11 @@ check_PROGRAMS += tests/fuzz/replay_link
 tests_fuzz_replay_link_SOURCES = tests/fuzz/fuzz_link.c tests/fuzz/replay.c
 tests_fuzz_replay_link_LDADD = $(CLI_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_proof
+tests_fuzz_replay_proof_SOURCES = tests/fuzz/fuzz_proof.c tests/fuzz/replay.c
+tests_fuzz_replay_proof_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
+tests_fuzz_replay_proof_LDADD = $(CLI_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_records
 tests_fuzz_replay_records_SOURCES = \
 	tests/fuzz/fuzz_records.c tests/fuzz/replay.c
@@ -127,6 +132,11 @@ noinst_PROGRAMS += tests/fuzz/fuzz_backup
 tests_fuzz_fuzz_backup_SOURCES = tests/fuzz/fuzz_backup.c
 tests_fuzz_fuzz_backup_LDADD = $(bcai_govd_LDADD)
 tests_fuzz_fuzz_backup_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_proof
+tests_fuzz_fuzz_proof_SOURCES = tests/fuzz/fuzz_proof.c
+tests_fuzz_fuzz_proof_CFLAGS = $(tests_fuzz_replay_proof_CFLAGS)
+tests_fuzz_fuzz_proof_LDADD = $(CLI_LIBS)
+tests_fuzz_fuzz_proof_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_records_SOURCES = tests/fuzz/fuzz_records.c
 tests_fuzz_fuzz_records_LDADD = $(GOVERNANCE_LIBS)
 tests_fuzz_fuzz_records_LDFLAGS = $(LIBFUZZER_LINK)
