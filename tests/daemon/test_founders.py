@@ -196,7 +196,7 @@ def test_founders_doctor(context):
     for name, path, content, expected in [
             ("as it is", genesis, lambda text: text, (True, True)),
             ("of a later version", genesis,
-             lambda text: text.replace('"protocol": "5"', '"protocol": "99"'),
+             lambda text: text.replace('"protocol": "', '"protocol": "9'),
              (False, False)),
             ("of another network", genesis,
              lambda text: text.replace("alone", "other"), (True, False)),
