@@ -640,6 +640,28 @@ const char *sheet_field(const struct sheet *s, size_t row, unsigned index)
 	return field_of(&s->rows[row], index);
 }
 
+void sheet_leave_out(struct sheet *s, unsigned column, const char *words)
+{
+	size_t kept = 0;
+
+	if (!sheet_has(s, column))
+		return;
+	for (size_t row = 0; row < s->count; row++) {
+		const char *cell = sheet_cell(s, row, column);
+		char word[WORD_BYTES];
+
+		fold(word, cell);
+		if (!rank_in(words, word)) {
+			s->rows[kept++] = s->rows[row];
+			continue;
+		}
+		note(s, sheet_line(s, row), "left out, as %s is \"%s\"",
+		     s->header.columns[column].name, cell);
+		free(s->rows[row].cells);
+	}
+	s->count = kept;
+}
+
 enum err sheet_once(struct sheet *s, size_t row, unsigned column,
 		    struct bytes identity, struct err_text *text)
 {

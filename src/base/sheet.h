@@ -69,6 +69,10 @@ unsigned sheet_places(const struct sheet *s, unsigned column);
 enum err sheet_once(struct sheet *s, size_t row, unsigned column,
 		    struct bytes identity, struct err_text *text) MUST_USE;
 
+/* Leave out the rows whose cell is one of `words`, written like headers, with a
+ * note for each. Later rows move up. */
+void sheet_leave_out(struct sheet *s, unsigned column, const char *words);
+
 /* ERR_MALFORMED, with the file and the row's line before the sentence. */
 enum err sheet_fail(const struct sheet *s, size_t row, struct err_text *text,
 		    const char *format, ...)

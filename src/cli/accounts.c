@@ -176,24 +176,6 @@ static enum err take_amounts(struct list *l, size_t row, uint64_t *stake,
 			    least ? 0 : POINT_PLACES, l->text);
 }
 
-static bool says(const char *cell, const char *const *words)
-{
-	while (*words && strcasecmp(cell, *words) != 0)
-		words++;
-	return *words != NULL;
-}
-
-/* Our own lists also have those who are no members, or not yet. */
-static bool is_outsider(const struct list *l, size_t row)
-{
-	static const char *const STATES[] = {"invited",	  "excluded", "left",
-					     "withdrawn", "expired",  NULL};
-	static const char *const NO[] = {"no", "false", NULL};
-
-	return says(sheet_cell(l->sheet, row, STATE), STATES) ||
-	       (l->heads && says(sheet_cell(l->sheet, row, ELIGIBLE), NO));
-}
-
 static enum err take_row(struct list *l, size_t row)
 {
 	uint64_t stake = 1, reputation = 0;
@@ -202,11 +184,6 @@ static enum err take_row(struct list *l, size_t row)
 	const char *name;
 	enum err e = ERR_OK;
 
-	if (is_outsider(l, row)) {
-		note_row(l, row,
-			 "left out: the row says that this is no member");
-		return ERR_OK;
-	}
 	if (!l->heads)
 		e = take_amounts(l, row, &stake, &reputation);
 	if (!e)
@@ -234,6 +211,10 @@ static enum err take_list(struct list *l, const char *path)
 		e = err_set(l->text, ERR_GENESIS,
 			    "%s has no column \"name\" or \"key\"",
 			    text_origin(path));
+	if (!e)
+		sheet_leave_out(l->sheet, STATE, ACCOUNTS_OUTSIDE_STATES);
+	if (!e && l->heads)
+		sheet_leave_out(l->sheet, ELIGIBLE, ACCOUNTS_NOT_ELIGIBLE);
 	if (!e && sheet_rows(l->sheet) == 0)
 		cli_note(l->cli, "%s has a header, but no account",
 			 text_origin(path));

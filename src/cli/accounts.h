@@ -13,6 +13,11 @@
 #define ACCOUNTS_NAME_HEADERS                                                  \
 	"name|fullname|membername|nom|nombre|member|mitglied|membre|miembro"
 
+/* Our own lists also have those who are no members, or not yet. This is what
+ * their columns `state` and `eligible` then say, for sheet_leave_out. */
+#define ACCOUNTS_OUTSIDE_STATES "invited|withdrawn|expired|excluded|left"
+#define ACCOUNTS_NOT_ELIGIBLE	"no|false"
+
 /* Apply --accounts FILE, if given. A row without a key names one in cli->keys.
  */
 enum err accounts_for_genesis(struct cli *cli, struct genesis *genesis,

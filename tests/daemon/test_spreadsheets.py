@@ -174,6 +174,26 @@ def test_spreadsheets_heads(context):
             context, here, save(context, text), "--preset", "members")), wanted)
 
 
+def test_spreadsheets_invited_again(context):
+    """Our lists invite their members, with or without a name, and nobody else"""
+    here, folder = people(context), os.path.join(context.folder, "coop")
+    node = context.network(validators=1, voters=VOTERS).nodes[0]
+    listed = printed(node, "csv", "voter", "list") + f"{'a' * 64},,1,0,yes\r\n"
+    links = os.path.join(context.folder, "links.csv")
+    here.cli("testnet", "up", "--dir", folder, "--validators", "1", "--preset",
+             "members", "--registrars", "bob_dev", expect=0)
+    try:
+        here.cli("--data-dir", f"{folder}/node0", "--keys", f"{folder}/keys",
+                 "members", "invite", "--from", save(context, listed), "--file",
+                 links, "--as", "bob_dev", "--url", "http://127.0.0.1:1",
+                 expect=0)
+    finally:
+        here.cli("testnet", "down", "--dir", folder, expect=0)
+    with open(links, encoding="utf-8") as file:
+        expect("the invited", sorted(row["name"] for row in rows_of(file.read())),
+               ["", "'007", "'=1+1", "Zoë Müller", "李明"])
+
+
 def test_spreadsheets_guide(context):
     """The page about files prints what it shows"""
     test_guide.follow(context, "doc/guide/files.md")

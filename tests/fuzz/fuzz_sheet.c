@@ -16,6 +16,7 @@ static void walk(struct sheet *s)
 {
 	unsigned places = sheet_places(s, 1);
 
+	sheet_leave_out(s, 0, "b|c");
 	for (size_t row = 0; row < sheet_rows(s); row++) {
 		const char *name = sheet_cell(s, row, 0);
 		struct bytes identity = {(const uint8_t *)name, strlen(name)};
