@@ -5,9 +5,12 @@ EXTRA_DIST += doc/alerts.md \
 	doc/guide/disk.md \
 	doc/guide/main-chain.md \
 	doc/guide/operator.md \
+	doc/guide/cooperative.md \
+	doc/guide/remote.md \
 	doc/guide/safeguards.md \
 	doc/guide/files.md \
 	doc/guide/tour.md \
+	doc/adr/0019-proofs-under-the-certified-checkpoint.md \
 	doc/adr/README.md \
 	doc/adr/0001-state-root-at-checkpoints.md \
 	doc/adr/0002-state-trie-keyed-by-account-index.md \
@@ -24,6 +27,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/adr/0013-others-remember-what-a-key-signed.md \
 	doc/adr/0014-an-epoch-ends-with-the-first-block-that-says-so.md \
 	doc/adr/0015-ballots-leave-the-state.md \
+	doc/adr/0017-a-member-is-an-account.md \
 	doc/adr/0016-snapshots-are-subtrees-made-on-request.md
 
 # What the pages say in tables is what the code says.

@@ -1,5 +1,6 @@
 """What the HTTP listener refuses, on real sockets."""
 
+import random
 import re
 import select
 import socket
@@ -42,7 +43,6 @@ def test_listener_framing(context):
             (HOST + CHUNKED + CHUNKED + CHUNKS, [400]),
             (HOST + b"Transfer-Encoding: gzip\r\n\r\n", [400]),
             (HOST + b"Content-Length : 2\r\n\r\n{}", [400]),
-            (HOST + b"Content-Length: +2\r\n\r\n{}", [400]),
             (HOST + b"Content-Lengt: 2\r\n h\r\n\r\n{}", [400]),
             (HOST + HOST + b"\r\n", [400]),
             (b"\r\n", [421]),
@@ -51,7 +51,10 @@ def test_listener_framing(context):
             (HOST + b"Content-Length: 1048576\r\n\r\n", [413]),
             (HOST + CHUNKED + b"\r\n100000\r\n" + b" " * 2**20 + CHUNKS, [413, 200])]:
         expect(rest[:90], statuses(web.raw(POST + rest + LAST)), wanted)
-    expect("a long head", set(statuses(web.raw(POST + b"Cookie: " + b"c" * 9000 + LAST))), {431})
+    # The library refuses these itself, and 0.9.75 then sends its head twice.
+    for rest, status in [(b"Cookie: " + b"c" * 9000, 431), (b"Content-Length: +2\r\n\r\n", 400),
+                         (CHUNKED + b"\r\nzz\r\n", 400)]:
+        expect(rest[:40], set(statuses(web.raw(POST + HOST + rest + LAST))), {status})
     expect("GET with a body", web.ask("GET", "/ready", "{}").refusal, (400, "bad_request"))
     expect("a large transaction is read", web.post("tx.submit", tx="00" * 65536).refusal,
            (400, "malformed"))
@@ -163,3 +166,25 @@ def test_listener_rates(context):
         began = time.monotonic()
         count = count_until_limited(ask)
         expect(f"{count} of {what}", 10 <= count / rate <= 10.1 + time.monotonic() - began, True)
+
+
+def test_listener_broken_off(context):
+    """Requests that are damaged or broken off at any point leave nothing behind"""
+    samples = [POST + HOST + CHUNKED + CHUNKS, POST + HOST + LENGTH + b"\r\n{}", *(
+        b"GET " + path + b" HTTP/1.1\r\n" + HOST + b"\r\n" for path in (
+            b"/", b"/api/events?from_height=1", b"/api/events?types=tally", b"/api/calendar.ics",
+            b"/api/openapi.json", b"/api/proposal.get?proposal=1", b"/?" + b"a&" * 200))]
+    dice = random.Random(1)
+    for tls in (False, True):
+        net = context.network(validators=1, tls=tls, settings=["http.timeout_ms=2000"])
+        net.propose("henry_dao")
+        web = Listener(net.nodes[0])
+        for _ in range(5000 if context.soak else 200):
+            data = bytearray(b"".join(dice.choices(samples, k=dice.randint(1, 3))))
+            for _ in range(dice.randrange(3)):
+                data[dice.randrange(len(data))] = dice.choice(b"\0\r\n :%&=\xff0")
+            with web.connect() as link:
+                link.sendall(data[:dice.randrange(3 * len(data)) + 1])
+                select.select([link], [], [], dice.choice([0, 0.002]))
+        wait_until("all are closed", 15, lambda web=web: not web.open_ports(), 0.3)
+        expect("afterwards", web.get("/ready").status, 200)
