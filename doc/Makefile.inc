@@ -4,6 +4,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/guide/join.md \
 	doc/guide/disk.md \
 	doc/guide/main-chain.md \
+	doc/guide/member.md \
 	doc/guide/operator.md \
 	doc/guide/cooperative.md \
 	doc/guide/remote.md \

@@ -1,5 +1,6 @@
 EXTRA_DIST += tests/compat
 EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
+	tests/daemon/lib/app.py \
 	tests/daemon/lib/basics.py \
 	tests/daemon/lib/browser.py \
 	tests/daemon/lib/closed.py \
@@ -70,6 +71,8 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_offences.py \
 	tests/daemon/test_operator.py \
 	tests/daemon/test_outlives.py \
+	tests/daemon/test_pages.py \
+	tests/daemon/test_pages_members.py \
 	tests/daemon/test_partition.py \
 	tests/daemon/test_peers.py \
 	tests/daemon/test_powercut.py \
