@@ -19,9 +19,10 @@ let loading = Promise.resolve();
 async function load(page) {
 	try {
 		const [view] = await Promise.all([
-			import(`./pages/${page.route.name}.js`), refreshSession()]);
-		if (page === wanted)
-			await listen(view.live?.(page.route));
+			import(`./pages/${page.route.name}.js`),
+			refreshSession(),
+		]);
+		if (page === wanted) await listen(view.live?.(page.route));
 		await page.show(view);
 	} catch (error) {
 		fill(page, problemPage(error));
@@ -30,12 +31,11 @@ async function load(page) {
 
 async function navigate() {
 	const first = !wanted;
-	const page = wanted = new Page(currentRoute());
+	const page = (wanted = new Page(currentRoute()));
 	const message = takeMessage();
 	byId("main").setAttribute("aria-busy", "true");
 	await (loading = load(page));
-	if (page !== wanted)
-		return;
+	if (page !== wanted) return;
 	const heading = page.querySelector("h1");
 	const told = message ? notice("good message", message) : null;
 	showFrame(page.route);
@@ -43,9 +43,10 @@ async function navigate() {
 	fill(byId("page"), told, page);
 	byId("main").setAttribute("aria-busy", "false");
 	document.title = [heading?.textContent, session.client?.chainId]
-		.filter(Boolean).map((part) => `\u2068${part}\u2069`).join(" · ");
-	if (!first)
-		focusOn(told ?? heading);
+		.filter(Boolean)
+		.map((part) => `\u2068${part}\u2069`)
+		.join(" · ");
+	if (!first) focusOn(told ?? heading);
 	scrollTo(0, 0);
 }
 
@@ -54,6 +55,7 @@ async function refresh() {
 		await loading;
 		await refreshSession();
 		showAlarms();
+		if (wanted?.view) await listen(wanted.view.live?.(wanted.route));
 		await wanted?.refresh();
 		showOffline(false);
 	} catch {

@@ -15,13 +15,14 @@ from lib.network import Failure
 from test_clock import Clock
 
 VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 0, 0)]
-STATUTES = "".join(f"# Article {n}\n" + "The members share in the work. " * 30 + "\n\n"
-                   for n in range(1, 251))
+ARTICLE = "The members share in the work. " * 30
+HASH = "11" * 32
 WARNING = "Warning: the proof does not hold"
 
 
 def network(context, *params, **options):
     return context.network(validators=1, voters=VOTERS, clock=Clock(context),
+                           council="threshold=2 delayed=2 ben,cho",
                            params=[*PARAMS, *params], **options)
 
 
@@ -99,8 +100,7 @@ def vote_together(app, net):
 def test_pages_tokens(context):
     """A holder of tokens reads her statement, delegates, overrules her delegate
     while news arrive, and votes on several proposals with one signature"""
-    net = network(context, "stake.maturity_ms=86400000",
-                  council="threshold=2 delayed=2 ben,cho")
+    net = network(context, "stake.maturity_ms=86400000")
     run(net, "stake", "transfer", "ana", "500", "--as", "cho")
     with App(context, net) as app:
         app.sign_in("ana")
@@ -125,10 +125,12 @@ def test_pages_tokens(context):
 
 
 def write_statutes(app, net):
+    statutes = "".join(f"# Article {n + 1}\n{ARTICLE}\n\n"
+                       for n in range(275 if app.context.soak else 25))
     app.go("/propose")
     app.choose("Subject", "constitutional")
     app.enter("Title", "x" * 203)
-    app.choose("Text", STATUTES)
+    app.choose("Text", statutes)
     app.driver.refresh()
     app.press("Preview")
     app.says("This is 3 characters too long")
@@ -152,7 +154,7 @@ def write_statutes(app, net):
     app.press("Submit for a vote")
     app.look("statutes", "Your proposal is submitted", "12:00")
     made = net.nodes[0].rpc("proposal.get", proposal=1)
-    expect("proposal", (made["title"], made["description"] == STATUTES.strip(),
+    expect("proposal", (made["title"], made["description"] == statutes.strip(),
                         made["actions"][0]["value"], made["actions"][1]["members"]),
            ("New statutes", True, "1250", [account(net, "ana")]))
     expect("dates", [int(made[f"voting_{end}_ms"]) / 1000 for end in ("start", "end")],
@@ -160,15 +162,14 @@ def write_statutes(app, net):
 
 
 def read_statutes(app):
-    app.lacks("Article 250")
+    app.lacks("Article 25")
     app.media(printed=True)
-    app.says("Article 250")
+    app.says("Article 25")
     app.lacks("Share")
     app.media()
     app.press("Contents")
-    app.press("Article 250")
-    expect("focus", app.run("return document.activeElement.matches('h3:last-of-type')"),
-           True)
+    app.press("Article 25")
+    app.wait_text("Article 25", "h3:focus")
     app.press("Withdraw the proposal")
     app.enter("Reason", HOSTILE, "#author")
     app.press("Withdraw the proposal", "form")
@@ -178,8 +179,7 @@ def read_statutes(app):
 def test_pages_propose(context):
     """Long statutes with dates and actions go from the form through a draft to
     the ledger as they were shown; the council's acts are read and approved"""
-    net = network(context, "council.expiry_ms=86400000",
-                  council="threshold=2 delayed=2 ben,cho")
+    net = network(context, "council.expiry_ms=86400000")
     with App(context, net, DESKTOP) as app:
         app.sign_in("cho")
         write_statutes(app, net)
@@ -199,6 +199,21 @@ def test_pages_propose(context):
         app.enter("Reason", "It rains", "#veto")
         app.press("Veto it", "form")
         app.says("Vetoes of the council: 1", "It rains")
+
+
+def edit_without_change(app, net, kind, *actions):
+    """Each field of the editor must give back what it was given."""
+    words = [word for action in actions for word in ("--action", action)]
+    number = run(net, "proposal", "submit", "--draft", "--as", "cho", "--title", kind,
+                 "--type", kind, *words)["proposal"]
+    before = net.nodes[0].rpc("proposal.get", proposal=number)
+    app.go(f"/propose/{number}")
+    app.enter("Title", "Edited")
+    app.press("Preview")
+    app.press("Save as draft")
+    app.look(f"draft-{kind}", "Saved")
+    after = net.nodes[0].rpc("proposal.get", proposal=number)
+    expect("draft", (after["title"], after["actions"]), ("Edited", before["actions"]))
 
 
 def test_pages_treasury(context):
@@ -227,10 +242,18 @@ def test_pages_treasury(context):
         app.look("payment", "Pays 1.5 coins", "it would work", f"{left:,} coins")
         app.press("Submit for a vote")
         vote_for(net, [1], ["cho"])
-        number = open_vote(net, "cho", "A setting", "--type", "technical", "--action", call(
-            chain, chain.parameters, "set(bytes32,uint256)", "0x" + "11" * 32, 77))
-        app.go(f"/proposal/{number}")
-        app.look("call", "Calls our settings contract", ", 77)", "Afterwards\n77")
+        edit_without_change(
+            app, net, "technical", f"upgrade 99 {HASH} 1000000",
+            "reputation ben research 2.125", f"text {HOSTILE}",
+            call(chain, chain.parameters, "set(bytes32,uint256)", f"0x{HASH}", 77))
+        app.says("Calls our settings contract", ", 77)", "Afterwards\n77")
+        if context.soak:
+            edit_without_change(app, net, "treasury",
+                                f"transfer {chain.id} {chain.token} {FRIEND} {COIN + 1}")
+            edit_without_change(
+                app, net, "constitutional", "council threshold=2 delayed=1 ana,ben",
+                f"validators add {HASH} 7", "parameter standard.voting_ms=5400000",
+                "parameter standard.mechanism=1")
         net.wait_state(1, "executed", seconds=120)
         expect("paid", chain.balance(FRIEND), 3 * COIN // 2)
         app.go("/treasury")
@@ -301,7 +324,7 @@ def check_patience(app, net):
         Math.random = () => 0.999""")
     app.driver.execute_script("asked.length = 0")
     run(net, "vote", 1, "for", "--as", "ben")
-    run(net, "delegate", "set", "ben", "--as", "ana")
+    run(net, "proposal", "veto", 1, "--as", "ben", "--reason", "Too dear")
     app.says("2 of 3 members")
     time.sleep(1)
     asked = app.run("return asked.filter((method) => method !== 'state.proof')")

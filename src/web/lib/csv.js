@@ -4,7 +4,7 @@ import { decimalMark } from "./format.js";
 /** The apostrophe keeps a spreadsheet from taking text for a formula.
  * @param {string} text */
 const cell = (text) =>
-	`"${text.replace(/^\s*[=+\-@]|^[\t\r]/, "'$&").replace(/"/g, "\"\"")}"`;
+	`"${text.replace(/^\s*[=+\-@]|^[\t\r]/, "'$&").replace(/"/g, '""')}"`;
 
 /** Saves rows as a spreadsheet in the member's language expects them.
  * @param {string} name @param {string[][]} rows */

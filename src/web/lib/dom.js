@@ -17,8 +17,10 @@ const present = (children) =>
  */
 export function h(tag, attributes = {}, ...children) {
 	const element = document.createElement(tag);
-	const all = typeof attributes === "string" ?
-		{ class: attributes || undefined } : attributes;
+	const all =
+		typeof attributes === "string"
+			? { class: attributes || undefined }
+			: attributes;
 	for (const [name, value] of Object.entries(all)) {
 		if (typeof value === "function")
 			element.addEventListener(name.slice(2), value);
@@ -31,8 +33,7 @@ export function h(tag, attributes = {}, ...children) {
 /** @template {Element} E @param {E} element @param {Child[]} children */
 export function fill(element, ...children) {
 	element.replaceChildren();
-	for (const child of present(children))
-		element.append(child);
+	for (const child of present(children)) element.append(child);
 	return element;
 }
 
@@ -51,20 +52,25 @@ export function focusOn(element) {
 function isInUse(element) {
 	const touched = "[data-touched], details[open]";
 	const selection = getSelection();
-	return element.contains(document.activeElement) ||
-		element.matches(touched) || element.querySelector(touched) ||
-		(!selection?.isCollapsed && selection?.containsNode(element, true));
+	return (
+		element.contains(document.activeElement) ||
+		element.matches(touched) ||
+		element.querySelector(touched) ||
+		(!selection?.isCollapsed && selection?.containsNode(element, true))
+	);
 }
 
 /** Children by id, or by their place among their like.
  * @param {Element} parent @returns {Map<string, Element>} */
 function keyed(parent) {
 	const seen = new Map();
-	return new Map([...parent.children].map((child) => {
-		const kind = child.id || `${child.tagName}.${child.className}`;
-		seen.set(kind, (seen.get(kind) ?? 0) + 1);
-		return [`${kind} ${seen.get(kind)}`, child];
-	}));
+	return new Map(
+		[...parent.children].map((child) => {
+			const kind = child.id || `${child.tagName}.${child.className}`;
+			seen.set(kind, (seen.get(kind) ?? 0) + 1);
+			return [`${kind} ${seen.get(kind)}`, child];
+		}),
+	);
 }
 
 /**
@@ -81,8 +87,7 @@ export function merge(shown, fresh) {
 		const before = old.get(key);
 		old.delete(key);
 		if (before && isInUse(before)) {
-			if (before.hasAttribute("data-merge"))
-				merge(before, child);
+			if (before.hasAttribute("data-merge")) merge(before, child);
 			last = before;
 			continue;
 		}
@@ -90,9 +95,7 @@ export function merge(shown, fresh) {
 		shown.insertBefore(child, last ? last.nextSibling : shown.firstChild);
 		last = child;
 	}
-	for (const child of old.values())
-		if (!isInUse(child))
-			child.remove();
+	for (const child of old.values()) if (!isInUse(child)) child.remove();
 }
 
 /** @param {string} name @param {BlobPart} content @param {string} type */

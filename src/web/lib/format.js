@@ -8,7 +8,9 @@ export const POINT_PLACES = 3;
 export const COIN_PLACES = 18;
 /** @type {[Intl.RelativeTimeFormatUnit, number][]} */
 export const TIME_UNITS = [
-	["day", 86_400_000], ["hour", 3_600_000], ["minute", 60_000],
+	["day", 86_400_000],
+	["hour", 3_600_000],
+	["minute", 60_000],
 	["second", 1000],
 ];
 
@@ -17,10 +19,13 @@ export const decimalMark = () => (1.5).toLocaleString(locale)[1];
 /** Exactly `value` / 10^places. @param {Integer} value */
 export function decimal(value, places = 0, useGrouping = true) {
 	const unit = 10n ** BigInt(places);
-	const fraction = `${BigInt(value) % unit}`.padStart(places, "0")
+	const fraction = `${BigInt(value) % unit}`
+		.padStart(places, "0")
 		.replace(/0+$/, "");
-	return (BigInt(value) / unit).toLocaleString(locale, { useGrouping }) +
-		(fraction && decimalMark() + fraction);
+	return (
+		(BigInt(value) / unit).toLocaleString(locale, { useGrouping }) +
+		(fraction && decimalMark() + fraction)
+	);
 }
 
 /**
@@ -30,23 +35,30 @@ export function decimal(value, places = 0, useGrouping = true) {
  */
 export function parseDecimal(text, places) {
 	const match = /^(\d+)(?:[.,](\d+))?$/.exec(text.replace(/[\s'’]/g, ""));
-	if (!match || /^[1-9]\d{0,2}[.,]\d{3}$/.test(match[0]))
-		return null;
+	if (!match || /^[1-9]\d{0,2}[.,]\d{3}$/.test(match[0])) return null;
 	const fraction = (match[2] ?? "").replace(/0+$/, "");
-	return fraction.length > places ? null :
-		BigInt(match[1] + fraction.padEnd(places, "0"));
+	return fraction.length > places
+		? null
+		: BigInt(match[1] + fraction.padEnd(places, "0"));
 }
 
 /** Rounded down, so that a share just short of a threshold looks short.
  * @param {Integer} part @param {Integer} whole */
-export const share = (part, whole) => BigInt(whole) ?
-	Number(BigInt(part) * 10_000n / BigInt(whole)) / 10_000 : 0;
+export const share = (part, whole) =>
+	BigInt(whole)
+		? Number((BigInt(part) * 10_000n) / BigInt(whole)) / 10_000
+		: 0;
 
 /** @param {Integer} part @param {Integer} whole basis points by default */
 export function percent(part, whole = 10_000) {
 	const tiny = BigInt(part) > 0n && !share(part, whole);
-	return (tiny ? "< " : "") + (tiny ? 0.0001 : share(part, whole))
-		.toLocaleString(locale, { style: "percent", maximumFractionDigits: 2 });
+	return (
+		(tiny ? "< " : "") +
+		(tiny ? 0.0001 : share(part, whole)).toLocaleString(locale, {
+			style: "percent",
+			maximumFractionDigits: 2,
+		})
+	);
 }
 
 /** @param {number} count @param {string} unit */
@@ -72,10 +84,15 @@ export function roughly(ms) {
 }
 
 /** In the device's time zone, which it names. @param {Integer | null} ms */
-export const moment = (ms) => new Date(Number(ms)).toLocaleString(locale, {
-	year: "numeric", month: "short", day: "numeric", hour: "numeric",
-	minute: "2-digit", timeZoneName: "short",
-});
+export const moment = (ms) =>
+	new Date(Number(ms)).toLocaleString(locale, {
+		year: "numeric",
+		month: "short",
+		day: "numeric",
+		hour: "numeric",
+		minute: "2-digit",
+		timeZoneName: "short",
+	});
 
 /** @param {string} key */
 export const shortKey = (key) => `${key.slice(0, 6)}…${key.slice(-4)}`;

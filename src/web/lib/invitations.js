@@ -12,8 +12,7 @@ export const heldInvitations = () => recall("invitations") ?? {};
 /** @param {string[]} accounts */
 export function forgetInvitations(accounts) {
 	const held = heldInvitations();
-	for (const account of accounts)
-		delete held[account];
+	for (const account of accounts) delete held[account];
 	remember("invitations", held);
 }
 
@@ -38,14 +37,15 @@ export async function invite(labels, expires_ms) {
 	const made = Object.fromEntries(unsettled.secrets);
 	const keys = Object.keys(made).sort();
 	remember("invitations", { ...heldInvitations(), ...made });
-	if (!heldInvitations()[keys[0]])
-		throw new Mistake("key.notKept");
+	if (!heldInvitations()[keys[0]]) throw new Mistake("key.notKept");
 	try {
 		await send({ register_act: { kind: "invite", keys, expires_ms } });
 		unsettled = undefined;
 	} catch (error) {
 		// After other errors the act may still become final.
-		if (isRefusal(error, "bad_dates", "unauthorised", "member_rate_limited"))
+		if (
+			isRefusal(error, "bad_dates", "unauthorised", "member_rate_limited")
+		)
 			forgetInvitations(keys);
 		throw error;
 	}

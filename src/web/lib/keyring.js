@@ -16,13 +16,14 @@ import { Mistake } from "./mistake.js";
  */
 
 /** @returns {Promise<IDBDatabase>} */
-const openDatabase = () => new Promise((resolve, reject) => {
-	const request = indexedDB.open("bcai-gov", 1);
-	request.onupgradeneeded = () =>
-		request.result.createObjectStore("keys", { keyPath: "account" });
-	request.onsuccess = () => resolve(request.result);
-	request.onerror = () => reject(request.error);
-});
+const openDatabase = () =>
+	new Promise((resolve, reject) => {
+		const request = indexedDB.open("bcai-gov", 1);
+		request.onupgradeneeded = () =>
+			request.result.createObjectStore("keys", { keyPath: "account" });
+		request.onsuccess = () => resolve(request.result);
+		request.onerror = () => reject(request.error);
+	});
 
 /** Resolves once the change is on disk.
  * @param {IDBTransactionMode} mode
@@ -30,8 +31,9 @@ const openDatabase = () => new Promise((resolve, reject) => {
 async function transact(mode, work) {
 	const database = await openDatabase();
 	return new Promise((resolve, reject) => {
-		const change = database.transaction("keys", mode,
-			{ durability: "strict" });
+		const change = database.transaction("keys", mode, {
+			durability: "strict",
+		});
 		const request = work(change.objectStore("keys"));
 		change.oncomplete = () => resolve(request.result);
 		change.onabort = () => reject(change.error);
@@ -48,8 +50,7 @@ export async function keepKey(entry) {
 	const kept = await transact("readwrite", (keys) => keys.put(entry))
 		.then(() => transact("readonly", (keys) => keys.get(entry.account)))
 		.catch(() => null);
-	if (!kept?.key)
-		throw new Mistake("key.notKept");
+	if (!kept?.key) throw new Mistake("key.notKept");
 	navigator.storage?.persist?.();
 	return kept;
 }

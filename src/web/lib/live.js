@@ -5,7 +5,10 @@ import { session } from "./session.js";
 
 /** @import { Tally } from "./answers.js" */
 
-/** @typedef {{types: string[], proposal?: number}} Interest */
+/** Events that name an account are wanted of the member's own alone, unless
+ * `everybody` is set.
+ * @typedef {{types: string[], proposal?: number,
+ *	everybody?: boolean}} Interest */
 
 const SPREAD_MS_PER_VOTER = 10;
 const SPREAD_MAX_MS = 120_000;
@@ -26,12 +29,17 @@ const tell = (type) => news.dispatchEvent(new Event(type));
 export function staggered(work, leastMs = 250) {
 	let timer = 0;
 	return () => {
-		const spread =
-			Math.min(session.voters * SPREAD_MS_PER_VOTER, SPREAD_MAX_MS);
-		timer ||= setTimeout(() => {
-			timer = 0;
-			work();
-		}, leastMs + Math.random() * spread);
+		const spread = Math.min(
+			session.voters * SPREAD_MS_PER_VOTER,
+			SPREAD_MAX_MS,
+		);
+		timer ||= setTimeout(
+			() => {
+				timer = 0;
+				work();
+			},
+			leastMs + Math.random() * spread,
+		);
 	};
 }
 
@@ -41,6 +49,7 @@ export const markStale = staggered(() => document.hidden || tell("stale"));
 let filter = { types: [] };
 /** @type {(() => void) | undefined} */
 let stop;
+let allActs = false;
 let lostTimer = 0;
 /** Whether events may have passed unheard. */
 let gap = false;
@@ -53,8 +62,7 @@ function onState(live) {
 	if (live) {
 		clearTimeout(lostTimer);
 		lostTimer = 0;
-		if (gap)
-			markStale();
+		if (gap) markStale();
 		tell("open");
 	} else {
 		lastTally = undefined;
@@ -63,12 +71,22 @@ function onState(live) {
 	gap = !live;
 }
 
-/** @param {{type: string, tally?: Tally}} event */
+/** @typedef {{type: string, tally?: Tally, account?: string,
+ *	act?: number}} Told */
+
+/** @param {Told} event of the register */
+const isAboutMe = ({ account, act }) =>
+	[session.entry?.account, session.entry?.replaces].includes(account) ||
+	session.me?.acts.some((each) => each.act === act);
+
+/** @param {Told} event */
 function onEvent(event) {
-	if (event.type !== "tally")
-		return markStale();
-	lastTally = event.tally;
-	tell("tally");
+	if (event.type === "tally") {
+		lastTally = event.tally;
+		tell("tally");
+	} else if (event.type !== "register" || allActs || isAboutMe(event)) {
+		markStale();
+	}
 }
 
 /** Resolves when it is open: what is read from then on misses no change. */
@@ -76,8 +94,7 @@ async function reopen() {
 	stop?.();
 	stop = lastTally = undefined;
 	// A hidden tab has none, since a browser allows six connections to a host.
-	if (document.hidden || !filter.types.length)
-		return;
+	if (document.hidden || !filter.types.length) return;
 	stop = session.client.events(filter, onEvent, onState);
 	gap = await new Promise((resolve) => {
 		news.addEventListener("open", () => resolve(false), { once: true });
@@ -87,12 +104,16 @@ async function reopen() {
 
 /** Every page hears of proposals and of acts about the member's own key.
  * @param {Interest} interest what this one needs besides */
-export async function listen({ types, proposal } = { types: [] }) {
-	const account = session.me?.account ?? session.entry?.replaces;
-	const own = account ? ["register", "member", "delegation"] : [];
+export async function listen({ types, proposal, everybody } = { types: [] }) {
+	// The event that ends a replacement names the new key.
+	const narrow = !everybody && !session.me?.acts.length;
+	const own = session.entry ? ["register"] : [];
 	const next = {
-		types: [...new Set(["proposal", ...own, ...types])], proposal, account,
+		types: [...new Set(["proposal", ...own, ...types])],
+		proposal,
+		account: narrow ? session.me?.account : undefined,
 	};
+	allActs = types.includes("register");
 	if (JSON.stringify(next) !== JSON.stringify(filter)) {
 		filter = next;
 		await reopen();
@@ -101,7 +122,6 @@ export async function listen({ types, proposal } = { types: [] }) {
 
 document.addEventListener("visibilitychange", async () => {
 	await reopen();
-	if (!document.hidden)
-		tell("stale");
+	if (!document.hidden) tell("stale");
 });
 setInterval(markStale, POLL_MS);

@@ -9,9 +9,23 @@ const PAGES = {
 	home: ["home", "together"],
 	proposals: ["proposals", "proposal", "voters", "propose"],
 	power: ["power", "delegates", "delegate", "ballots", "receipt"],
-	more: ["more", "account", "key", "join", "guardians", "lost", "recover",
-		"members", "member", "register", "act", "registrar", "council",
-		"treasury", "calendar"],
+	more: [
+		"more",
+		"account",
+		"key",
+		"join",
+		"guardians",
+		"lost",
+		"recover",
+		"members",
+		"member",
+		"register",
+		"act",
+		"registrar",
+		"council",
+		"treasury",
+		"calendar",
+	],
 };
 
 export const navigation = new EventTarget();
@@ -30,15 +44,19 @@ export function holdInvitation(args) {
  * @returns {Route} */
 export function currentRoute() {
 	const [path, query] = location.hash.slice(1).split("?");
-	const [name = "home", ...args] = path.toLowerCase().replace(/[.,;)]+$/, "")
-		.split("/").filter(Boolean);
+	const [name = "home", ...args] = path
+		.toLowerCase()
+		.replace(/[.,;)]+$/, "")
+		.split("/")
+		.filter(Boolean);
 	if (name === "join" && args.length) {
 		holdInvitation(args);
 		history.replaceState(null, "", "#/join");
 	}
 	const tab = Object.entries(PAGES).find(([, names]) => names.includes(name));
 	return {
-		name: tab ? name : "missing", tab: tab?.[0] ?? "",
+		name: tab ? name : "missing",
+		tab: tab?.[0] ?? "",
 		args: name === "join" ? invitation : args,
 		query: new URLSearchParams(query),
 	};
@@ -46,8 +64,7 @@ export function currentRoute() {
 
 /** @param {string} path @param {string} [told] shown once, above the page */
 export function go(path, told) {
-	if (location.hash !== `#${path}`)
-		history.pushState(null, "", `#${path}`);
+	if (location.hash !== `#${path}`) history.pushState(null, "", `#${path}`);
 	reload(told);
 }
 

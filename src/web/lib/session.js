@@ -39,11 +39,12 @@ export const ask = (method, params) => session.client.call(method, params);
 
 /** For `catch`: these refusals mean that there is none.
  * @param {string[]} names */
-export const noneIf = (...names) => (/** @type {unknown} */ error) => {
-	if (isRefusal(error, ...names))
-		return null;
-	throw error;
-};
+export const noneIf =
+	(...names) =>
+	(/** @type {unknown} */ error) => {
+		if (isRefusal(error, ...names)) return null;
+		throw error;
+	};
 
 /** @param {string} account */
 export const findMember = (account) =>
@@ -67,7 +68,9 @@ export async function askAll(method, params) {
 
 /** The open and coming votes as they stand for the member. */
 export async function agenda() {
-	const pages = await askAll("voter.agenda", { account: session.me?.account });
+	const pages = await askAll("voter.agenda", {
+		account: session.me?.account,
+	});
 	return pages.flatMap((page) => page.votes);
 }
 
@@ -76,10 +79,14 @@ export const waitsForMe = (vote) => vote.may_vote && !vote.ballot;
 
 /** The first visit pins the network, and later ones must find the same. */
 async function start() {
-	const client = await connect({ genesisHash: recall("network") ?? undefined });
+	const client = await connect({
+		genesisHash: recall("network") ?? undefined,
+	});
 	remember("network", client.genesisHash);
 	const [registrars, status] = await Promise.all([
-		client.call("registrars.get"), client.call("node.status")]);
+		client.call("registrars.get"),
+		client.call("node.status"),
+	]);
 	session.oneVoteEach = registrars.one_member_one_vote;
 	session.voters = status.voters;
 	session.client = client;
@@ -95,11 +102,10 @@ export function useKey(account) {
 }
 
 export async function refreshSession() {
-	if (!session.client)
-		await start();
+	if (!session.client) await start();
 	const keys = isSecureContext ? await listKeys() : [];
 	const entry = keys.find((each) => each.account === chosen) ?? keys[0];
-	const member = entry && await findMember(entry.account);
+	const member = entry && (await findMember(entry.account));
 	chosen = entry?.account;
 	session.entry = entry;
 	session.replaced = member?.former_key ? member : null;
@@ -109,8 +115,7 @@ export async function refreshSession() {
 /** Signs with the key in use, and resolves once the transaction is final.
  * @param {Payload} payload */
 export function send(payload) {
-	if (!session.entry)
-		throw new Mistake("gate.noKey");
+	if (!session.entry) throw new Mistake("gate.noKey");
 	return session.client.send(session.entry.key, payload);
 }
 
@@ -123,8 +128,7 @@ export async function parameters() {
 /** Refuses a link that was cut short, or made for another network.
  * @param {string | undefined} genesisHash @param {boolean} whole the rest */
 export function checkLink(genesisHash, whole) {
-	if (!whole || !isKey(genesisHash))
-		throw new Mistake("error.link");
+	if (!whole || !isKey(genesisHash)) throw new Mistake("error.link");
 	if (genesisHash !== session.client.genesisHash)
 		throw new CheckFailed("network", "the link names another network");
 }

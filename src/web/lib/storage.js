@@ -16,10 +16,8 @@ export function recall(name, place = "localStorage") {
  * @param {Place} place */
 export function remember(name, value, place = "localStorage") {
 	try {
-		if (value === null)
-			window[place].removeItem(name);
-		else
-			window[place].setItem(name, JSON.stringify(value));
+		if (value === null) window[place].removeItem(name);
+		else window[place].setItem(name, JSON.stringify(value));
 	} catch {
 		// Storage is full or switched off.
 	}

@@ -1,6 +1,10 @@
 // The ledger's integers in members' words: votes or tokens, days, per cent.
 import {
-	POINT_PLACES, TOKEN_PLACES, decimal, duration, percent,
+	POINT_PLACES,
+	TOKEN_PLACES,
+	decimal,
+	duration,
+	percent,
 } from "./format.js";
 import { session } from "./session.js";
 import { t, term } from "./words.js";
@@ -9,16 +13,30 @@ import { t, term } from "./words.js";
 /** @import { Integer } from "./format.js" */
 /** @import { Phrase } from "./words.js" */
 
-export const TYPES = ["standard", "constitutional", "treasury", "parameter",
-	"technical", "crosschain", "emergency"];
+export const TYPES = [
+	"standard",
+	"constitutional",
+	"treasury",
+	"parameter",
+	"technical",
+	"crosschain",
+	"emergency",
+];
 export const CHOICES = /** @type {const} */ (["for", "against", "abstain"]);
-export const MECHANISMS =
-	["token-weighted", "quadratic", "reputation-weighted", "hybrid"];
+export const MECHANISMS = [
+	"token-weighted",
+	"quadratic",
+	"reputation-weighted",
+	"hybrid",
+];
 
 /** @param {Phrase} unit @param {Integer} value
  * @param {number} places */
-const counted = (unit, value, places) => t(unit,
-	{ amount: decimal(value, places), count: Number(value) / 10 ** places });
+const counted = (unit, value, places) =>
+	t(unit, {
+		amount: decimal(value, places),
+		count: Number(value) / 10 ** places,
+	});
 
 /** @param {Integer} value */
 export const tokens = (value) => counted("unit.tokens", value, TOKEN_PLACES);
@@ -28,36 +46,44 @@ export const points = (value) => counted("unit.points", value, POINT_PLACES);
 
 /** Where each member has one vote, stake counts heads.
  * @param {Integer} stake */
-export const power = (stake) => session.oneVoteEach ?
-	counted("unit.votes", stake, 0) : tokens(stake);
+export const power = (stake) =>
+	session.oneVoteEach ? counted("unit.votes", stake, 0) : tokens(stake);
 
 /** Quadratic and hybrid weights mean nothing to a reader but as shares.
  * @param {Integer} value @param {Tally} tally */
 export function weight(value, { eligible, mechanism }) {
 	if (mechanism === "one-member-one-vote")
 		return counted("unit.votes", value, 0);
-	if (mechanism === "token-weighted")
-		return tokens(value);
-	return mechanism === "reputation-weighted" ? points(value) :
-		t("unit.share", { share: percent(value, eligible.weight) });
+	if (mechanism === "token-weighted") return tokens(value);
+	return mechanism === "reputation-weighted"
+		? points(value)
+		: t("unit.share", { share: percent(value, eligible.weight) });
 }
 
 /** @param {string} key */
 export function parameterName(key) {
 	const [type, rule] = key.split(".");
-	return TYPES.includes(type) && term("rule", rule, "") ?
-		`${term("rule", rule)} (${term("type", type)})` : term("rule", key);
+	return TYPES.includes(type) && term("rule", rule, "")
+		? `${term("rule", rule)} (${term("type", type)})`
+		: term("rule", key);
 }
 
 /** @param {Integer} value @param {string | null | undefined} unit */
 export function parameterValue(value, unit) {
 	switch (unit) {
-	case "micro-tokens": return tokens(value);
-	case "milli-points": return points(value);
-	case "ms": return duration(value);
-	case "bp": return percent(value);
-	case "0 or 1": return t(Number(value) ? "yes" : "no");
-	case "mechanism": return term("mechanism", MECHANISMS[Number(value) - 1]);
-	default: return decimal(value);
+		case "micro-tokens":
+			return tokens(value);
+		case "milli-points":
+			return points(value);
+		case "ms":
+			return duration(value);
+		case "bp":
+			return percent(value);
+		case "0 or 1":
+			return t(Number(value) ? "yes" : "no");
+		case "mechanism":
+			return term("mechanism", MECHANISMS[Number(value) - 1]);
+		default:
+			return decimal(value);
 	}
 }

@@ -18,8 +18,11 @@ export async function readProposal(number) {
 /** An older network takes ballots without an id. There a proof has to tie the
  * number to the text. @param {Proposal} shown */
 export async function proveText(shown) {
-	const { value } = await provenProposal(session.client, shown.proposal,
-		BigInt(shown.snapshot_height));
+	const { value } = await provenProposal(
+		session.client,
+		shown.proposal,
+		BigInt(shown.snapshot_height),
+	);
 	if (value?.id !== shown.id || value.state === "draft")
 		throw new CheckFailed("proposal", "the ledger has another text");
 }
@@ -28,8 +31,12 @@ export async function proveText(shown) {
 export async function cast(marked) {
 	if (!hasRegister())
 		await Promise.all(marked.map(({ shown }) => proveText(shown)));
-	const ballots = marked.map(({ shown, choice, reason }) =>
-		({ proposal: shown.proposal, id: shown.id, choice, reason }));
+	const ballots = marked.map(({ shown, choice, reason }) => ({
+		proposal: shown.proposal,
+		id: shown.id,
+		choice,
+		reason,
+	}));
 	return (await send({ vote: { ballots } })).tx;
 }
 
@@ -38,8 +45,7 @@ export async function cast(marked) {
  * @param {string} tx of which the node has said that it succeeded */
 export async function isCounted(tx) {
 	const receipt = await session.client.receipt(tx).catch((error) => {
-		if (error instanceof CheckFailed)
-			throw error;
+		if (error instanceof CheckFailed) throw error;
 	});
 	if (receipt?.proven.code)
 		throw new CheckFailed("result", "the ledger refused the ballot");

@@ -6,7 +6,10 @@ import { recall, remember } from "./storage.js";
 /** @typedef {keyof Phrases} Phrase */
 
 export const LANGUAGES = {
-	de: "Deutsch", en: "English", es: "Español", fr: "Français",
+	de: "Deutsch",
+	en: "English",
+	es: "Español",
+	fr: "Français",
 };
 
 /** @type {Record<string, string>} */
@@ -18,21 +21,25 @@ export let locale = "en";
 /** @param {string} [chosen] else the last choice, or the browser's */
 export async function loadLanguage(chosen) {
 	const base = (/** @type {string} */ tag) => tag.split("-")[0];
-	const wanted = [chosen, recall("language"), ...navigator.languages.map(base)]
-		.find((code) => Object.keys(LANGUAGES).includes(code)) ?? "en";
+	const wanted =
+		[chosen, recall("language"), ...navigator.languages.map(base)].find(
+			(code) => Object.keys(LANGUAGES).includes(code),
+		) ?? "en";
 	phrases = (await import(`../lang/${wanted}.js`)).default;
 	language = document.documentElement.lang = wanted;
-	locale = navigator.languages.find((tag) =>
-		base(tag) === wanted && /^\w\w-[A-Z]{2}$/.test(tag)) ?? wanted;
-	if (chosen)
-		remember("language", chosen);
+	locale =
+		navigator.languages.find(
+			(tag) => base(tag) === wanted && /^\w\w-[A-Z]{2}$/.test(tag),
+		) ?? wanted;
+	if (chosen) remember("language", chosen);
 }
 
 /** A phrase whose values may be elements.
  * @param {Phrase} key @param {Record<string, Node | string | number>} values */
 export function rich(key, values) {
 	const [one, many] = phrases[key].split("|");
-	const plural = many &&
+	const plural =
+		many &&
 		new Intl.PluralRules(locale).select(Number(values.count)) !== "one";
 	return (plural ? many : one).split(/\{(\w+)\}/).map((part, i) => {
 		const value = i % 2 ? values[part] : part;

@@ -11,29 +11,66 @@ import { nameField } from "../parts/name.js";
 /** @param {string | null} current */
 function naming(current) {
 	const name = nameField(current);
-	return h("div", "card", form("name", name.element, submit(t("save")), async () => {
-		await send({ set_name: { name: name.read() } });
-		reload(t("saved"));
-	}));
+	return h(
+		"div",
+		"card",
+		form("name", name.element, submit(t("save")), async () => {
+			await send({ set_name: { name: name.read() } });
+			reload(t("saved"));
+		}),
+	);
 }
 
-const leaving = () => fold(t("account.leave"), h("p", "", t("account.leaveWhat")),
-	action("resign", t("account.leave"), async () => {
-		if (!confirm(t("account.leaveWhat")))
-			return;
-		await send({ resign: {} });
-		reload(t("saved"));
-	}, "danger"));
+const leaving = () =>
+	fold(
+		t("account.leave"),
+		h("p", "", t("account.leaveWhat")),
+		action(
+			"resign",
+			t("account.leave"),
+			async () => {
+				if (!confirm(t("account.leaveWhat"))) return;
+				await send({ resign: {} });
+				reload(t("saved"));
+			},
+			"danger",
+		),
+	);
 
 export default async function account() {
 	const { me, entry } = session;
-	return [h("h1", "", t("account.title")), gate(),
+	return [
+		h("h1", "", t("account.title")),
+		gate(),
 		me && hasRegister() && naming(me.name),
-		entry && h("div", "card menu",
-			link("/key", t("key.title"),
-				h("small", "", t(entry.seed ? "key.unsaved" : "account.keys"))),
-			me && hasRegister() && link("/guardians", t("guardians.title"),
-				h("small", "", t("account.guardians", { count: me.guardians.length }))),
-			me && link(`/member/${me.account}`, t("account.public"))),
-		me?.state === "member" && hasRegister() && leaving()];
+		entry &&
+			h(
+				"div",
+				"card menu",
+				link(
+					"/key",
+					t("key.title"),
+					h(
+						"small",
+						"",
+						t(entry.seed ? "key.unsaved" : "account.keys"),
+					),
+				),
+				me &&
+					hasRegister() &&
+					link(
+						"/guardians",
+						t("guardians.title"),
+						h(
+							"small",
+							"",
+							t("account.guardians", {
+								count: me.guardians.length,
+							}),
+						),
+					),
+				me && link(`/member/${me.account}`, t("account.public")),
+			),
+		me?.state === "member" && hasRegister() && leaving(),
+	];
 }

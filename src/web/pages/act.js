@@ -5,14 +5,31 @@ import { go, reload } from "../lib/route.js";
 import { ask, send, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import {
-	actByline, actDue, actLabels, actTitle, keyCode, vouching,
+	actByline,
+	actDue,
+	actLabels,
+	actTitle,
+	keyCode,
+	vouching,
 } from "../parts/acts.js";
 import {
-	facts, fold, link, notice, people, person, quote,
+	facts,
+	fold,
+	link,
+	notice,
+	people,
+	person,
+	quote,
 } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import {
-	action, field, form, input, readText, submit, textarea,
+	action,
+	field,
+	form,
+	input,
+	readText,
+	submit,
+	textarea,
 } from "../parts/form.js";
 import { invitationList } from "../parts/invited.js";
 import { explain } from "../parts/problem.js";
@@ -22,74 +39,138 @@ import { explain } from "../parts/problem.js";
 
 /** @typedef {Answers["register.act"]} Act */
 
-export const live = () => ({ types: ["register"] });
+export const live = () => ({ types: ["register"], everybody: true });
 
 /** @param {Say} say */
 const tallied = (say) => say.needed > 0 && t("act.approvals", say);
 
 /** @param {Act} act */
-const particulars = (act) => h("div", "card", quote(act.ground), facts(
-	[t("standing.member"), act.account && person(act.account, act.name)],
-	[t("act.approvedBy"),
-		act.approvals.length > 0 && people(act.approvals, act.approvals_names)],
-	[t("register.registrars"), act.pending && tallied(act.registrars)],
-	[t("guardians.title"), act.pending && tallied(act.guardians)],
-	actDue(act),
-	[t("registrar.expires"), act.expires_ms && moment(act.expires_ms)],
-	[t("act.appeal"), act.appeal_state &&
-		link(`/proposal/${act.appeal}`, term("state", act.appeal_state))]),
-act.new_key && keyCode(act.new_key),
-act.failure && notice("bad", explain(act.failure)));
+const particulars = (act) =>
+	h(
+		"div",
+		"card",
+		quote(act.ground),
+		facts(
+			[
+				t("standing.member"),
+				act.account && person(act.account, act.name),
+			],
+			[
+				t("act.approvedBy"),
+				act.approvals.length > 0 &&
+					people(act.approvals, act.approvals_names),
+			],
+			[t("register.registrars"), act.pending && tallied(act.registrars)],
+			[t("guardians.title"), act.pending && tallied(act.guardians)],
+			actDue(act),
+			[t("registrar.expires"), act.expires_ms && moment(act.expires_ms)],
+			[
+				t("act.appeal"),
+				act.appeal_state &&
+					link(
+						`/proposal/${act.appeal}`,
+						term("state", act.appeal_state),
+					),
+			],
+		),
+		act.new_key && keyCode(act.new_key),
+		act.failure && notice("bad", explain(act.failure)),
+	);
 
 /** @param {Act} act */
 async function approval({ act, kind, state, approvals, account }) {
 	const { me } = session;
-	if (!me || state !== "open" || approvals.includes(me.account))
-		return null;
+	if (!me || state !== "open" || approvals.includes(me.account)) return null;
 	const vouch = kind === "replace" ? vouching() : null;
-	const guards = vouch && (await ask("member.get", { account })).guardians
-		.some((who) => who.account === me.account);
-	return (me.registrar || guards) && h("div", { id: "approve" },
-		form("approve", vouch?.element, submit(t("act.approve")), async () => {
-			vouch?.demand();
-			await send({ register_approve: { act } });
-			reload(t("saved"));
-		}));
+	const guards =
+		vouch &&
+		(await ask("member.get", { account })).guardians.some(
+			(who) => who.account === me.account,
+		);
+	return (
+		(me.registrar || guards) &&
+		h(
+			"div",
+			{ id: "approve" },
+			form(
+				"approve",
+				vouch?.element,
+				submit(t("act.approve")),
+				async () => {
+					vouch?.demand();
+					await send({ register_approve: { act } });
+					reload(t("saved"));
+				},
+			),
+		)
+	);
 }
 
 /** @param {Act} act */
 const retraction = ({ act, pending, author }) =>
-	pending && author === session.me?.account &&
-	action("retract", t("act.retract"), async () => {
-		await send({ register_object: { act } });
-		reload(t("saved"));
-	}, "danger");
+	pending &&
+	author === session.me?.account &&
+	action(
+		"retract",
+		t("act.retract"),
+		async () => {
+			await send({ register_object: { act } });
+			reload(t("saved"));
+		},
+		"danger",
+	);
 
 /** SPEC members 5.1: a replaced key may still appeal against that.
  * @param {Act} act */
 async function appeal(act) {
 	const own = session.entry?.account === (act.old_key ?? act.account);
-	if (!(own ? act.member_may_appeal : act.may_appeal && session.me?.state === "member"))
+	if (
+		!(own
+			? act.member_may_appeal
+			: act.may_appeal && session.me?.state === "member")
+	)
 		return null;
-	const title = input("title", { value: t("act.appealTitle", { number: act.act }) });
+	const title = input("title", {
+		value: t("act.appealTitle", { number: act.act }),
+	});
 	const reason = textarea("reason", 4);
-	return fold(t("act.toVote"), h("p", "", t("act.appealWhat")), form("appeal", [
-		field(t("propose.heading"), title), field(t("reason"), reason),
-		!own && await depositNote(),
-	], submit(t("propose.submit")), async () => {
-		const { proposal } = await send({ submit: {
-			type: "standard", title: readText(title, 200, true),
-			description: readText(reason, 16_384),
-			actions: [{ kind: "appeal", act: act.act }],
-		} });
-		go(`/proposal/${proposal}`, t("propose.submitted"));
-	}));
+	return fold(
+		t("act.toVote"),
+		h("p", "", t("act.appealWhat")),
+		form(
+			"appeal",
+			[
+				field(t("propose.heading"), title),
+				field(t("reason"), reason),
+				!own && (await depositNote()),
+			],
+			submit(t("propose.submit")),
+			async () => {
+				const { proposal } = await send({
+					submit: {
+						type: "standard",
+						title: readText(title, 200, true),
+						description: readText(reason, 16_384),
+						actions: [{ kind: "appeal", act: act.act }],
+					},
+				});
+				go(`/proposal/${proposal}`, t("propose.submitted"));
+			},
+		),
+	);
 }
 
 /** @param {Route} route */
 export default async function actPage({ args }) {
 	const act = await ask("register.act", { act: Number(args[0]) });
-	return [actLabels(act), h("h1", "", actTitle(act)), actByline(act), particulars(act),
-		await approval(act), act.invitations.length > 0 && invitationList(act),
-		retraction(act), await appeal(act)];
+	return [
+		actLabels(act),
+		h("h1", "", actTitle(act)),
+		actByline(act),
+		particulars(act),
+		await approval(act),
+		act.invitations.length > 0 && invitationList(act),
+		retraction(act),
+		await appeal(act),
+	];
 }

@@ -7,7 +7,10 @@ import { gate } from "../parts/gate.js";
 import { ballotHistory } from "../parts/history.js";
 
 export default async function ballots() {
-	return [h("h1", "", t("ballots.title")), quiet(t("ballot.public")),
+	return [
+		h("h1", "", t("ballots.title")),
+		quiet(t("ballot.public")),
 		session.me ? await ballotHistory(session.me.account) : gate(),
-		row(linkButton("/receipt", t("receipt.check")))];
+		row(linkButton("/receipt", t("receipt.check"))),
+	];
 }

@@ -5,7 +5,13 @@ import { ask, send, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { actByline, actDue, actLabels } from "../parts/acts.js";
 import {
-	card, facts, link, notice, people, quiet, said,
+	card,
+	facts,
+	link,
+	notice,
+	people,
+	quiet,
+	said,
 } from "../parts/basics.js";
 import { effects } from "../parts/effects.js";
 import { action } from "../parts/form.js";
@@ -16,47 +22,104 @@ import { encodeActions } from "../protocol/actions.js";
 /** @import { Action, CouncilAct } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
-export const live = () => ({ types: ["act"] });
+export const live = () => ({ types: ["act"], everybody: true });
 
 /** @param {CouncilAct} act */
-const line = (act) => h("article", { id: `act-${act.act}`, class: "card" },
-	actLabels(act), h("h3", "", link(`/council/${act.act}`, said(act.title))),
-	actByline(act));
+const line = (act) =>
+	h(
+		"article",
+		{ id: `act-${act.act}`, class: "card" },
+		actLabels(act),
+		h("h3", "", link(`/council/${act.act}`, said(act.title))),
+		actByline(act),
+	);
 
 /** @param {Action[]} actions @param {boolean} ahead */
-const does = (actions, ahead) =>
-	effects(actions, { type: "emergency", actions: encodeActions(actions) }, ahead);
+function does(actions, ahead) {
+	// The node's English words are no part of an action.
+	for (const each of actions) Reflect.deleteProperty(each, "words");
+	return effects(
+		actions,
+		{ type: "emergency", actions: encodeActions(actions) },
+		ahead,
+	);
+}
 
 /** @param {number} number @param {string[]} members */
 async function oneAct(number, members) {
 	const act = await ask("council.act", { act: number });
 	const pending = ["open", "delayed"].includes(act.state);
 	const me = session.me?.account ?? "";
-	return [actLabels(act), h("h1", "", said(act.title)), actByline(act),
+	return [
+		actLabels(act),
+		h("h1", "", said(act.title)),
+		actByline(act),
 		act.failure && notice("bad", explain(act.failure)),
 		card("does", t("does.title"), await does(act.actions, pending)),
 		card("undo", t("council.undo"), await does(act.revert, false)),
-		h("div", "card", facts(
-			[t("act.approvedBy"), people(act.approvals, act.approvals_names)], actDue(act),
-			[t("council.ratification"), act.ratification_state && link(
-				`/proposal/${act.ratification}`, term("state", act.ratification_state))])),
-		pending && members.includes(me) && !act.approvals.includes(me) &&
-			action("approve", t("act.approve"), async () => {
-				await send({ council_approve: { act: number } });
-				reload(t("saved"));
-			}, "primary")];
+		h(
+			"div",
+			"card",
+			facts(
+				[
+					t("act.approvedBy"),
+					people(act.approvals, act.approvals_names),
+				],
+				actDue(act),
+				[
+					t("council.ratification"),
+					act.ratification_state &&
+						link(
+							`/proposal/${act.ratification}`,
+							term("state", act.ratification_state),
+						),
+				],
+			),
+		),
+		pending &&
+			members.includes(me) &&
+			!act.approvals.includes(me) &&
+			action(
+				"approve",
+				t("act.approve"),
+				async () => {
+					await send({ council_approve: { act: number } });
+					reload(t("saved"));
+				},
+				"primary",
+			),
+	];
 }
 
 /** @param {Route} route */
 export default async function council({ args }) {
 	const { members, members_names, threshold, threshold_delayed } =
 		await ask("council.get");
-	if (args[0])
-		return oneAct(Number(args[0]), members);
-	return [h("h1", "", t("council.title")), h("p", "", t("council.what")),
-		card("seats", t("members.title"), members.length ? [people(members, members_names),
-			quiet(t("council.rule", { now: threshold, later: threshold_delayed }))] :
-			quiet(t("vacant"))),
+	if (args[0]) return oneAct(Number(args[0]), members);
+	return [
+		h("h1", "", t("council.title")),
+		h("p", "", t("council.what")),
+		card(
+			"seats",
+			t("members.title"),
+			members.length
+				? [
+						people(members, members_names),
+						quiet(
+							t("council.rule", {
+								now: threshold,
+								later: threshold_delayed,
+							}),
+						),
+					]
+				: quiet(t("vacant")),
+		),
 		h("h2", "", t("acts")),
-		await pagedList("council.acts", {}, ({ acts }) => acts.map(line), t("noneYet"))];
+		await pagedList(
+			"council.acts",
+			{},
+			({ acts }) => acts.map(line),
+			t("noneYet"),
+		),
+	];
 }

@@ -7,7 +7,14 @@ import { ask, send, session } from "../lib/session.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import {
-	field, form, input, readAmount, readTime, select, submit, tick,
+	field,
+	form,
+	input,
+	readAmount,
+	readTime,
+	select,
+	submit,
+	tick,
 } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { Picker } from "../parts/picker.js";
@@ -16,46 +23,81 @@ import { Picker } from "../parts/picker.js";
 
 /** The choice of how much, and what it makes of the payload. */
 function extent() {
-	const kinds = ["full", "conditional", ...session.oneVoteEach ? [] : ["limited"]];
-	const kind = select("kind", kinds.map((each) => [each, term("delegate", each)]));
+	const kinds = [
+		"full",
+		"conditional",
+		...(session.oneVoteEach ? [] : ["limited"]),
+	];
+	const kind = select(
+		"kind",
+		kinds.map((each) => [each, term("delegate", each)]),
+	);
 	const boxes = TYPES.map((value) => h("input", { type: "checkbox", value }));
 	const amount = input("amount", { inputmode: "decimal" });
-	const subjects = h("fieldset", { hidden: true }, h("legend", "", t("subject")),
-		boxes.map((box) => tick(box, term("type", box.value))));
+	const subjects = h(
+		"fieldset",
+		{ hidden: true },
+		h("legend", "", t("subject")),
+		boxes.map((box) => tick(box, term("type", box.value))),
+	);
 	const part = h("div", { hidden: true }, field(t("asset.tokens"), amount));
 	kind.onchange = () => {
 		subjects.hidden = kind.value !== "conditional";
 		part.hidden = kind.value !== "limited";
 	};
 	function read() {
-		const types = boxes.filter((box) => box.checked).map((box) => box.value);
+		const types = boxes
+			.filter((box) => box.checked)
+			.map((box) => box.value);
 		if (!subjects.hidden && !types.length)
 			throw new Mistake("delegate.chooseSubject", {}, boxes[0]);
 		return {
-			kind: kind.value, types: subjects.hidden ? [] : types,
+			kind: kind.value,
+			types: subjects.hidden ? [] : types,
 			amount: part.hidden ? 0 : readAmount(amount, TOKEN_PLACES),
 		};
 	}
-	return { elements: [field(t("delegate.what"), kind), subjects, part], read };
+	return {
+		elements: [field(t("delegate.what"), kind), subjects, part],
+		read,
+	};
 }
 
 /** @param {Route} route */
 export default async function delegate({ args }) {
 	const heading = h("h1", "", t("delegate.title"));
-	if (!session.me)
-		return [heading, gate()];
-	const who = new Picker(t("delegate.to"),
-		args[0] ? [await ask("member.get", { account: args[0] })] : []);
+	if (!session.me) return [heading, gate()];
+	const who = new Picker(
+		t("delegate.to"),
+		args[0] ? [await ask("member.get", { account: args[0] })] : [],
+	);
 	const what = extent();
 	const until = input("until", { type: "date" });
-	return [heading, h("p", "", t("delegate.how")), h("div", "card", form("delegate",
-		[who, what.elements, field(t("delegate.until"), until, t("delegate.untilHint"))],
-		submit(t("delegate.title")), async () => {
-			const [target] = who.read();
-			const expires_ms = readTime(until, session.client.now());
-			if (target === session.me?.account)
-				throw new Mistake("picker.notYou", {}, who.box);
-			await send({ delegate: { target, expires_ms, ...what.read() } });
-			go("/power", t("delegate.done"));
-		}))];
+	return [
+		heading,
+		h("p", "", t("delegate.how")),
+		h(
+			"div",
+			"card",
+			form(
+				"delegate",
+				[
+					who,
+					what.elements,
+					field(t("delegate.until"), until, t("delegate.untilHint")),
+				],
+				submit(t("delegate.title")),
+				async () => {
+					const [target] = who.read();
+					const expires_ms = readTime(until, session.client.now());
+					if (target === session.me?.account)
+						throw new Mistake("picker.notYou", {}, who.box);
+					await send({
+						delegate: { target, expires_ms, ...what.read() },
+					});
+					go("/power", t("delegate.done"));
+				},
+			),
+		),
+	];
 }

@@ -4,28 +4,70 @@ import { session } from "../lib/session.js";
 import { power } from "../lib/units.js";
 import { t } from "../lib/words.js";
 import {
-	choiceBadge, linkButton, person, proposalLink, quiet, quote, row, split,
+	choiceBadge,
+	linkButton,
+	person,
+	proposalLink,
+	quiet,
+	quote,
+	row,
+	split,
 } from "../parts/basics.js";
 import { pagedList } from "../parts/list.js";
 
 /** @import { Answers } from "../lib/answers.js" */
 
 /** @param {Answers["delegate.list"]} page */
-const cards = ({ delegates, votes }) => delegates.map((delegate) => h("article", "card",
-	h("h2", "", person(delegate.account, delegate.name)),
-	quiet(t("delegates.trust",
-		{ count: delegate.principals, amount: power(delegate.stake) }), " ",
-	t("member.tookPart", delegate.participation)),
-	h("ul", "lines", votes.map((vote) => {
-		const ballot = delegate.ballots.find((each) => each.proposal === vote.proposal);
-		return ballot && h("li", "stack",
-			split(proposalLink(vote), choiceBadge(ballot.choice)), quote(ballot.reason));
-	})),
-	delegate.account !== session.me?.account &&
-		row(linkButton(`/delegate/${delegate.account}`, t("delegate.title")))));
+const cards = ({ delegates, votes }) =>
+	delegates.map((delegate) =>
+		h(
+			"article",
+			"card",
+			h("h2", "", person(delegate.account, delegate.name)),
+			quiet(
+				t("delegates.trust", {
+					count: delegate.principals,
+					amount: power(delegate.stake),
+				}),
+				" ",
+				t("member.tookPart", delegate.participation),
+			),
+			h(
+				"ul",
+				"lines",
+				votes.map((vote) => {
+					const ballot = delegate.ballots.find(
+						(each) => each.proposal === vote.proposal,
+					);
+					return (
+						ballot &&
+						h(
+							"li",
+							"stack",
+							split(
+								proposalLink(vote),
+								choiceBadge(ballot.choice),
+							),
+							quote(ballot.reason),
+						)
+					);
+				}),
+			),
+			delegate.account !== session.me?.account &&
+				row(
+					linkButton(
+						`/delegate/${delegate.account}`,
+						t("delegate.title"),
+					),
+				),
+		),
+	);
 
 export default async function directory() {
-	return [h("h1", "", t("delegates.title")), quiet(t("delegate.how")),
+	return [
+		h("h1", "", t("delegates.title")),
+		quiet(t("delegate.how")),
 		await pagedList("delegate.list", {}, cards, t("delegates.none")),
-		row(linkButton("/delegate", t("delegates.other")))];
+		row(linkButton("/delegate", t("delegates.other"))),
+	];
 }

@@ -16,29 +16,53 @@ const GUARDIANS_MAX = 8;
 
 /** @param {Answers["member.get"]} me */
 function naming(me) {
-	const who = new Picker(t("guardians.who", { count: GUARDIANS_MAX }), me.guardians,
-		GUARDIANS_MAX);
+	const who = new Picker(
+		t("guardians.who", { count: GUARDIANS_MAX }),
+		me.guardians,
+		GUARDIANS_MAX,
+	);
 	const needed = select("threshold", []);
 	/** @param {number} chosen */
-	const offer = (chosen) => fill(needed, who.chosen.map((_, i) =>
-		h("option", { selected: i + 1 === chosen }, `${i + 1}`)));
+	const offer = (chosen) =>
+		fill(
+			needed,
+			who.chosen.map((_, i) =>
+				h("option", { selected: i + 1 === chosen }, `${i + 1}`),
+			),
+		);
 	offer(me.guardians_threshold);
-	who.oninput = () => needed.length === who.chosen.length ||
+	who.oninput = () =>
+		needed.length === who.chosen.length ||
 		offer(Math.floor(who.chosen.length / 2) + 1);
-	return h("div", "card", form("guardians", [who, field(t("edit.threshold"), needed)],
-		submit(t("save")), async () => {
-			const keys = who.read(0);
-			if (keys.includes(me.account))
-				throw new Mistake("picker.notYou", {}, who.box);
-			await send({ guardians: { keys, threshold: Number(needed.value) } });
-			reload(t("saved"));
-		}));
+	return h(
+		"div",
+		"card",
+		form(
+			"guardians",
+			[who, field(t("edit.threshold"), needed)],
+			submit(t("save")),
+			async () => {
+				const keys = who.read(0);
+				if (keys.includes(me.account))
+					throw new Mistake("picker.notYou", {}, who.box);
+				await send({
+					guardians: { keys, threshold: Number(needed.value) },
+				});
+				reload(t("saved"));
+			},
+		),
+	);
 }
 
 export default async function guardians() {
 	const heading = h("h1", "", t("guardians.title"));
-	if (!session.me || !hasRegister())
-		return [heading, noRegister() || gate()];
-	const time = duration((await parameters())["register.replace_delay_ms"].value);
-	return [heading, h("p", "", t("guardians.what", { time })), naming(session.me)];
+	if (!session.me || !hasRegister()) return [heading, noRegister() || gate()];
+	const time = duration(
+		(await parameters())["register.replace_delay_ms"].value,
+	);
+	return [
+		heading,
+		h("p", "", t("guardians.what", { time })),
+		naming(session.me),
+	];
 }

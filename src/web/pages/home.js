@@ -14,14 +14,22 @@ export const live = () => ({ types: [] });
 
 /** @param {"waiting" | "voted" | "open" | "coming"} id
  * @param {Row[]} votes */
-const group = (id, votes) => votes.length > 0 &&
-	h("section", { id, class: "stack", "data-merge": true },
+const group = (id, votes) =>
+	votes.length > 0 &&
+	h(
+		"section",
+		{ id, class: "stack", "data-merge": true },
 		h("h2", "", t(`home.${id}`, { count: votes.length })),
-		votes.map((vote) => summary(vote)));
+		votes.map((vote) => summary(vote)),
+	);
 
-const openVotes = () => pagedList("proposal.list",
-	{ state: "open", sort: "closing", ascending: true },
-	({ proposals }) => proposals.map((each) => summary(each, "h2")), t("home.none"));
+const openVotes = () =>
+	pagedList(
+		"proposal.list",
+		{ state: "open", sort: "closing", ascending: true },
+		({ proposals }) => proposals.map((each) => summary(each, "h2")),
+		t("home.none"),
+	);
 
 async function myVotes() {
 	const [votes, approvals] = await Promise.all([agenda(), actsToApprove()]);
@@ -33,15 +41,30 @@ async function myVotes() {
 		session.entry?.seed &&
 			notice("warn", t("key.unsaved"), link("/key", t("key.save"))),
 		approvals,
-		group("voted", votes.filter((vote) => vote.ballot)),
-		group("open", rest.filter((vote) => vote.state === "voting")),
-		group("coming", rest.filter((vote) => vote.state !== "voting")),
+		group(
+			"voted",
+			votes.filter((vote) => vote.ballot),
+		),
+		group(
+			"open",
+			rest.filter((vote) => vote.state === "voting"),
+		),
+		group(
+			"coming",
+			rest.filter((vote) => vote.state !== "voting"),
+		),
 	];
 }
 
 export default async function home() {
-	return [h("h1", "", t("home.title")),
+	return [
+		h("h1", "", t("home.title")),
 		session.me ? await myVotes() : [gate(), await openVotes()],
-		h("p", "row", linkButton("/calendar", t("calendar.title")),
-			linkButton("/proposals", t("home.all")))];
+		h(
+			"p",
+			"row",
+			linkButton("/calendar", t("calendar.title")),
+			linkButton("/proposals", t("home.all")),
+		),
+	];
 }

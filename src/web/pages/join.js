@@ -5,7 +5,13 @@ import { holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import {
-	button, linkButton, nameOf, notice, quiet, row, said,
+	button,
+	linkButton,
+	nameOf,
+	notice,
+	quiet,
+	row,
+	said,
 } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
@@ -29,50 +35,82 @@ function enter(account) {
 async function accept(invitation, name) {
 	const { client } = session;
 	const { account, key } = await keyFor("invitation", invitation.account);
-	const proof = await possessionProof(key, invitation.account, client.genesisHash);
+	const proof = await possessionProof(
+		key,
+		invitation.account,
+		client.genesisHash,
+	);
 	// An attempt whose answer was lost may have succeeded.
-	if (!await findMember(account))
-		await client.send(invitation, { accept: { key: account, proof, name } });
+	if (!(await findMember(account)))
+		await client.send(invitation, {
+			accept: { key: account, proof, name },
+		});
 	enter(account);
 }
 
 /** @param {string} account whose invitation it was */
 async function used(account) {
 	const mine = (await listKeys()).some((entry) => entry.account === account);
-	return mine ? notice("good", t("join.yours"),
-		row(button(t("continue"), () => enter(account), "primary"))) :
-		notice("warn", t("join.used"), row(linkButton("/key", t("key.open")),
-			linkButton("/lost", t("lost.title"))));
+	return mine
+		? notice(
+				"good",
+				t("join.yours"),
+				row(button(t("continue"), () => enter(account), "primary")),
+			)
+		: notice(
+				"warn",
+				t("join.used"),
+				row(
+					linkButton("/key", t("key.open")),
+					linkButton("/lost", t("lost.title")),
+				),
+			);
 }
 
 /** @param {Key} invitation */
 async function offer(invitation) {
 	const invited = await findMember(invitation.account);
 	if (!invited)
-		return notice("warn", t("join.unknown"), row(button(t("again"), () => reload())));
-	if (invited.former_key)
-		return used(invited.account);
+		return notice(
+			"warn",
+			t("join.unknown"),
+			row(button(t("again"), () => reload())),
+		);
+	if (invited.former_key) return used(invited.account);
 	if (invited.state !== "invited")
 		return notice("warn", t("error.invitation_void"));
 	const name = nameField();
-	return h("div", "card",
-		h("p", "", rich("join.by", {
-			name: nameOf(invited.invited_by ?? "", invited.invited_by_name),
-			network: h("strong", "", said(session.client.chainId)),
-		})),
+	return h(
+		"div",
+		"card",
+		h(
+			"p",
+			"",
+			rich("join.by", {
+				name: nameOf(invited.invited_by ?? "", invited.invited_by_name),
+				network: h("strong", "", said(session.client.chainId)),
+			}),
+		),
 		session.me && notice("warn", t("join.second")),
-		form("join", [name.element, quiet(t("join.key"), " ", t("ballot.public"))],
-			submit(t("join.accept")), () => accept(invitation, name.read())));
+		form(
+			"join",
+			[name.element, quiet(t("join.key"), " ", t("ballot.public"))],
+			submit(t("join.accept")),
+			() => accept(invitation, name.read()),
+		),
+	);
 }
 
 /** @param {Route} route */
 export default async function join({ args: [seed, network] }) {
 	const heading = h("h1", "", t("join.title"));
-	if (!isSecureContext)
-		return [heading, insecure()];
+	if (!isSecureContext) return [heading, insecure()];
 	if (!seed && session.entry)
-		return [h("h1", "", t("join.last")), saveKeyCard(session.entry),
-			row(linkButton("/", t("join.later")))];
+		return [
+			h("h1", "", t("join.last")),
+			saveKeyCard(session.entry),
+			row(linkButton("/", t("join.later"))),
+		];
 	checkLink(network, isKey(seed));
 	return [heading, await offer(await keyFromSeed(seed))];
 }

@@ -6,7 +6,15 @@ import { ask, session, useKey } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { actDue, actLabels, keyCode, noRegister } from "../parts/acts.js";
 import {
-	card, facts, link, linkButton, nameOf, notice, people, quiet, row,
+	card,
+	facts,
+	link,
+	linkButton,
+	nameOf,
+	notice,
+	people,
+	quiet,
+	row,
 } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
@@ -22,36 +30,82 @@ export const live = () => ({ types: [] });
 
 function begin() {
 	const who = new Picker(t("lost.who"));
-	return [h("p", "", t("lost.how")), link("/key", t("lost.haveFile")),
-		h("div", "card", form("lost", [who, quiet(t("lost.noName"))],
-			submit(t("lost.make")), async () => {
-				useKey((await keyFor("replaces", who.read()[0])).account);
-				go("/lost");
-			}))];
+	return [
+		h("p", "", t("lost.how")),
+		link("/key", t("lost.haveFile")),
+		h(
+			"div",
+			"card",
+			form(
+				"lost",
+				[who, quiet(t("lost.noName"))],
+				submit(t("lost.make")),
+				async () => {
+					useKey((await keyFor("replaces", who.read()[0])).account);
+					go("/lost");
+				},
+			),
+		),
+	];
 }
 
 /** @param {Entry} entry @param {string} old */
 async function request({ account, key }, old) {
 	const { genesisHash } = session.client;
 	const [member, registrars, { acts }, proof] = await Promise.all([
-		ask("member.get", { account: old }), ask("registrars.get"),
-		ask("register.acts", { account: old }), possessionProof(key, old, genesisHash)]);
+		ask("member.get", { account: old }),
+		ask("registrars.get"),
+		ask("register.acts", { account: old }),
+		possessionProof(key, old, genesisHash),
+	]);
 	const act = acts.find((each) => each.new_key === account);
 	const helpers = member.guardians;
 	return [
-		card("request", rich("act.replace", { name: nameOf(old, member.name) }),
-			h("p", "", t(helpers.length + registrars.members.length ? "lost.send" :
-				"lost.nobody")),
-			facts([t("guardians.title"), helpers.length > 0 &&
-				people(helpers.map((who) => who.account), helpers.map((who) => who.name))],
-			[t("register.registrars"), registrars.members.length > 0 &&
-				people(registrars.members, registrars.members_names)]),
-			shareBox(t("lost.request"),
-				fullLink(`/recover/${old}/${account}/${genesisHash}/${proof}`)),
-			keyCode(account)),
-		card("progress", t("filter.state"), act ? [actLabels(act), facts(actDue(act))] :
-			h("p", "", t("lost.noAnswer")), quiet(t("lost.later"))),
-		row(linkButton("/key", t("key.save")), linkButton("/lost/anew", t("lost.anew"))),
+		card(
+			"request",
+			rich("act.replace", { name: nameOf(old, member.name) }),
+			h(
+				"p",
+				"",
+				t(
+					helpers.length + registrars.members.length
+						? "lost.send"
+						: "lost.nobody",
+				),
+			),
+			facts(
+				[
+					t("guardians.title"),
+					helpers.length > 0 &&
+						people(
+							helpers.map((who) => who.account),
+							helpers.map((who) => who.name),
+						),
+				],
+				[
+					t("register.registrars"),
+					registrars.members.length > 0 &&
+						people(registrars.members, registrars.members_names),
+				],
+			),
+			shareBox(
+				t("lost.request"),
+				fullLink(`/recover/${old}/${account}/${genesisHash}/${proof}`),
+			),
+			keyCode(account),
+		),
+		card(
+			"progress",
+			t("filter.state"),
+			act
+				? [actLabels(act), facts(actDue(act))]
+				: h("p", "", t("lost.noAnswer")),
+			quiet(t("lost.later")),
+		),
+		row(
+			linkButton("/key", t("key.save")),
+			linkButton("/lost/anew", t("lost.anew")),
+		),
 	];
 }
 
@@ -62,8 +116,14 @@ export default async function lost({ args }) {
 	if (!entry?.replaces || replaced || args[0] === "anew")
 		return [heading, noRegister() || insecure() || begin()];
 	if (me)
-		return [heading, notice("good", t("lost.done"), " ", t("lost.later")),
-			saveKeyCard(entry), row(linkButton("/", t("toStart")),
-				linkButton("/lost/anew", t("lost.anew")))];
+		return [
+			heading,
+			notice("good", t("lost.done"), " ", t("lost.later")),
+			saveKeyCard(entry),
+			row(
+				linkButton("/", t("toStart")),
+				linkButton("/lost/anew", t("lost.anew")),
+			),
+		];
 	return [heading, await request(entry, entry.replaces)];
 }

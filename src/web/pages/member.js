@@ -6,7 +6,13 @@ import { power } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { actCard } from "../parts/acts.js";
 import {
-	badge, facts, linkButton, nameOf, person, quiet, row,
+	badge,
+	facts,
+	linkButton,
+	nameOf,
+	person,
+	quiet,
+	row,
 } from "../parts/basics.js";
 import { ballotHistory } from "../parts/history.js";
 
@@ -16,20 +22,46 @@ import { ballotHistory } from "../parts/history.js";
 export default async function profile({ args }) {
 	const member = await ask("member.get", { account: args[0] });
 	const { account, state, invited_by } = member;
-	const [voter, ballots, { acts }] = await Promise.all([ask("voter.get", { account }),
-		ballotHistory(account), ask("register.acts", { account })]);
-	return [h("h1", "", nameOf(account, member.name)),
-		row(badge(state === "member" ? "good" : "plain", term("standing", state)),
-			member.registrar && badge("info", t("member.registrar"))),
-		h("div", "card", facts(
-			[t("member.invitedBy"), invited_by && person(invited_by, member.invited_by_name)],
-			[t("member.joined"), member.joined_ms && moment(member.joined_ms)],
-			[t("power.own"), power(voter.stake_mature)],
-			[t("power.borrowed"), power(voter.delegations_received.weight)],
-			[t("key.public"), h("code", "", account)])),
-		state === "member" && account !== session.me?.account &&
+	const [voter, ballots, { acts }] = await Promise.all([
+		ask("voter.get", { account }),
+		ballotHistory(account),
+		ask("register.acts", { account }),
+	]);
+	return [
+		h("h1", "", nameOf(account, member.name)),
+		row(
+			badge(
+				state === "member" ? "good" : "plain",
+				term("standing", state),
+			),
+			member.registrar && badge("info", t("member.registrar")),
+		),
+		h(
+			"div",
+			"card",
+			facts(
+				[
+					t("member.invitedBy"),
+					invited_by && person(invited_by, member.invited_by_name),
+				],
+				[
+					t("member.joined"),
+					member.joined_ms && moment(member.joined_ms),
+				],
+				[t("power.own"), power(voter.stake_mature)],
+				[t("power.borrowed"), power(voter.delegations_received.weight)],
+				[t("key.public"), h("code", "", account)],
+			),
+		),
+		state === "member" &&
+			account !== session.me?.account &&
 			row(linkButton(`/delegate/${account}`, t("delegate.title"))),
-		acts.length > 0 && [h("h2", "", t("register.title")), ...acts.map(actCard)],
+		acts.length > 0 && [
+			h("h2", "", t("register.title")),
+			...acts.map(actCard),
+		],
 		h("h2", "", t("member.ballots")),
-		quiet(t("member.tookPart", voter.participation)), ballots];
+		quiet(t("member.tookPart", voter.participation)),
+		ballots,
+	];
 }

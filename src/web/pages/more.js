@@ -8,12 +8,37 @@ import { link } from "../parts/basics.js";
  *	"delegates" | "register" | "registrar" | "council" | "treasury"} Name */
 
 /** @param {(Name | false | undefined)[]} names */
-const menu = (...names) => h("div", "card menu", names.map((name) => name &&
-	link(`/${name}`, t(`${name}.title`), h("small", "", t(`more.${name}`)))));
+const menu = (...names) =>
+	h(
+		"div",
+		"card menu",
+		names.map(
+			(name) =>
+				name &&
+				link(
+					`/${name}`,
+					t(`${name}.title`),
+					h("small", "", t(`more.${name}`)),
+				),
+		),
+	);
 
 export default async function more() {
-	return [h("h1", "", t("tab.more")),
-		menu(session.me?.registrar && "registrar", "account", "ballots", "calendar",
-			hasRegister() && "lost"),
-		menu("members", "delegates", hasRegister() && "register", "council", "treasury")];
+	return [
+		h("h1", "", t("tab.more")),
+		menu(
+			session.me?.registrar && "registrar",
+			"account",
+			"ballots",
+			"calendar",
+			hasRegister() && "lost",
+		),
+		menu(
+			"members",
+			"delegates",
+			hasRegister() && "register",
+			"council",
+			"treasury",
+		),
+	];
 }

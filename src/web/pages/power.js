@@ -6,7 +6,13 @@ import { ask, send, session } from "../lib/session.js";
 import { points, power, tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import {
-	card, facts, linkButton, person, quiet, row, split,
+	card,
+	facts,
+	linkButton,
+	person,
+	quiet,
+	row,
+	split,
 } from "../parts/basics.js";
 import { action } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
@@ -17,54 +23,101 @@ import { obstacle } from "../parts/summary.js";
 
 /** @typedef {Answers["voter.power"]} Statement */
 
-export const live = () => ({ types: ["transfer"] });
+export const live = () => ({ types: ["transfer", "delegation"] });
 
 /** @param {Delegation} delegation */
-const scope = ({ types, expires_ms }) => h("small", "",
-	types.map((type) => term("type", type)).join(", ") || t("delegate.all"), " · ",
-	expires_ms ? t("time.until", { end: moment(expires_ms) }) : t("delegate.noEnd"));
+const scope = ({ types, expires_ms }) =>
+	h(
+		"small",
+		"",
+		types.map((type) => term("type", type)).join(", ") || t("delegate.all"),
+		" · ",
+		expires_ms
+			? t("time.until", { end: moment(expires_ms) })
+			: t("delegate.noEnd"),
+	);
 
 /** @param {Statement} mine */
 function balance({ stake, eligible, borrowed, locked, reputation, maturing }) {
 	const total = eligible ? BigInt(stake) + BigInt(borrowed.stake) : 0n;
-	return card("statement", t("power.total"), h("p", "figure", power(total)),
-		facts([t("power.own"), power(stake)],
+	return card(
+		"statement",
+		t("power.total"),
+		h("p", "figure", power(total)),
+		facts(
+			[t("power.own"), power(stake)],
 			[t("power.locked"), BigInt(locked) > 0n && tokens(locked)],
-			[t("power.borrowed"), `+ ${power(borrowed.stake)}`],
+			[t("power.borrowed"), power(borrowed.stake)],
 			...maturing.map((lot) => [
-				t("power.maturing", { time: moment(lot.mature_ms) }), tokens(lot.amount)]),
-			[t("power.reputation"), BigInt(reputation) > 0n && points(reputation)]),
-		quiet(t("power.fixed")));
+				t("power.maturing", { time: moment(lot.mature_ms) }),
+				tokens(lot.amount),
+			]),
+			[
+				t("power.reputation"),
+				BigInt(reputation) > 0n && points(reputation),
+			],
+		),
+		quiet(t("power.fixed")),
+	);
 }
 
 /** @param {Statement["lent"][0]} lent */
-const loan = (lent) => h("li", "stack",
-	split([lent.target ? person(lent.target, lent.target_name) : t("nobody"),
-		scope(lent)], h("span", "whole", power(lent.stake))),
-	action("undelegate", t("power.end"), async () => {
-		await send({ undelegate: { serials: [lent.serial] } });
-		reload(t("delegate.done"));
-	}));
+const loan = (lent) =>
+	h(
+		"li",
+		"stack",
+		split(
+			lent.target ? person(lent.target, lent.target_name) : t("nobody"),
+			h("span", "whole", power(lent.stake)),
+		),
+		scope(lent),
+		action("undelegate", t("power.end"), async () => {
+			await send({ undelegate: { serials: [lent.serial] } });
+			reload(t("delegate.done"));
+		}),
+	);
 
 /** @param {string} account */
-const lenders = (account) => pagedList("delegation.list", { account, received: true },
-	({ delegations }) => delegations.filter((each) => !each.expired).map((each) =>
-		split([person(each.principal, each.principal_name), scope(each)],
-			each.amount && tokens(each.amount))), t("nothingFound"), "lines");
+const lenders = (account) =>
+	pagedList(
+		"delegation.list",
+		{ account, received: true },
+		({ delegations }) =>
+			delegations
+				.filter((each) => !each.expired)
+				.map((each) =>
+					split(
+						[
+							person(each.principal, each.principal_name),
+							scope(each),
+						],
+						each.amount && tokens(each.amount),
+					),
+				),
+		t("nothingFound"),
+		"lines",
+	);
 
 export default async function statement() {
 	const heading = h("h1", "", t("power.title"));
 	const directory = linkButton("/delegates", t("delegates.title"));
-	if (!session.me)
-		return [heading, gate(), row(directory)];
+	if (!session.me) return [heading, gate(), row(directory)];
 	const { account } = session.me;
 	const mine = await ask("voter.power", { account });
 	const lent = mine.lent.filter((each) => !each.expired);
-	return [heading, obstacle(mine.obstacle), balance(mine),
+	return [
+		heading,
+		obstacle(mine.obstacle),
+		balance(mine),
 		row(linkButton("/ballots", t("ballots.title"))),
-		card("lent", t("power.lent"), quiet(t("delegate.how")),
+		card(
+			"lent",
+			t("power.lent"),
+			quiet(t("delegate.how")),
 			lent.length > 0 && h("ul", "lines", lent.map(loan)),
-			row(linkButton("/delegate", t("delegate.title")), directory)),
+			row(linkButton("/delegate", t("delegate.title")), directory),
+		),
 		mine.borrowed.principals > 0 &&
-			card("borrowed", t("power.borrowed"), await lenders(account))];
+			card("borrowed", t("power.borrowed"), await lenders(account)),
+	];
 }

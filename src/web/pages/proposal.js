@@ -6,7 +6,15 @@ import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { Ballot, standingIn } from "../parts/ballot.js";
 import {
-	button, card, fold, linkButton, person, quiet, quote, row, said,
+	button,
+	card,
+	fold,
+	linkButton,
+	person,
+	quiet,
+	quote,
+	row,
+	said,
 } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
@@ -24,54 +32,90 @@ import { warnings } from "../parts/warnings.js";
 /** @param {Route} route */
 export const live = ({ args }) => ({
 	types: ["tally", "alert", "veto"],
+	everybody: true,
 	proposal: /^\d{1,9}$/.test(args[0]) ? Number(args[0]) : undefined,
 });
 
 /** @param {Proposal} shown */
 async function myBallot(shown) {
 	if (session.me && shown.state !== "draft")
-		return card("ballot", t("ballot.title"),
-			new Ballot(shown, await standingIn(shown.proposal)));
+		return card(
+			"ballot",
+			t("ballot.title"),
+			new Ballot(shown, await standingIn(shown.proposal)),
+		);
 	return shown.state === "voting" && gate();
 }
 
 /** @param {"cancel" | "veto"} kind @param {number} proposal */
 function stopForm(kind, proposal) {
 	const reason = textarea("reason", 2);
-	return fold(t(`proposal.${kind}`), form(kind, field(t("reason"), reason),
-		submit(t(`proposal.${kind}`), "danger"), async () => {
-			const why = { proposal, reason: readText(reason, 1024, kind === "veto") };
-			await send(kind === "veto" ? { veto: why } : { cancel: why });
-			reload(t("saved"));
-		}));
+	return fold(
+		t(`proposal.${kind}`),
+		form(
+			kind,
+			field(t("reason"), reason),
+			submit(t(`proposal.${kind}`), "danger"),
+			async () => {
+				const why = {
+					proposal,
+					reason: readText(reason, 1024, kind === "veto"),
+				};
+				await send(kind === "veto" ? { veto: why } : { cancel: why });
+				reload(t("saved"));
+			},
+		),
+	);
 }
 
 /** @param {Proposal} shown */
 async function authorTools({ proposal, proposer, state }) {
-	if (proposer !== session.me?.account || !["draft", "submitted"].includes(state))
+	if (
+		proposer !== session.me?.account ||
+		!["draft", "submitted"].includes(state)
+	)
 		return null;
-	return card("author", t("proposal.yours"),
-		state === "draft" && form("publish", await depositNote(), [
-			submit(t("propose.submit")), linkButton(`/propose/${proposal}`, t("edit")),
-		], async () => {
-			await send({ publish: { proposal } });
-			reload(t("propose.submitted"));
-		}), stopForm("cancel", proposal));
+	return card(
+		"author",
+		t("proposal.yours"),
+		state === "draft" &&
+			form(
+				"publish",
+				await depositNote(),
+				[
+					submit(t("propose.submit")),
+					linkButton(`/propose/${proposal}`, t("edit")),
+				],
+				async () => {
+					await send({ publish: { proposal } });
+					reload(t("propose.submitted"));
+				},
+			),
+		stopForm("cancel", proposal),
+	);
 }
 
 /** @param {Proposal} shown */
 async function councilTools({ proposal, state, vetoes }) {
 	const account = session.me?.account;
-	return account && ["submitted", "voting", "queued"].includes(state) &&
-		!vetoes.overridden && !vetoes.accounts.includes(account) &&
+	return (
+		account &&
+		["submitted", "voting", "queued"].includes(state) &&
+		!vetoes.overridden &&
+		!vetoes.accounts.includes(account) &&
 		(await ask("council.get")).members.includes(account) &&
-		card("veto", t("council.title"), stopForm("veto", proposal));
+		card("veto", t("council.title"), stopForm("veto", proposal))
+	);
 }
 
 /** @param {Proposal} shown */
 const sharing = ({ proposal, id }) => [
-	form("share", null, [submit(t("share"), ""), button(t("print"), () => print())],
-		() => pass(fullLink(`/proposal/${proposal}`))),
+	form(
+		"share",
+		null,
+		[submit(t("share"), ""), button(t("print"), () => print())],
+		() => pass(fullLink(`/proposal/${proposal}`)),
+	),
 	quiet(t("proposal.id"), " ", h("code", "", id)),
 ];
 
@@ -81,20 +125,41 @@ export default async function proposalPage({ args }) {
 	const { state, description, actions } = shown;
 	const stoppable = !shown.ratifies && !shown.appeals;
 	const [warned, does, ballot, ...tools] = await Promise.all([
-		warnings(shown), proposalEffects(shown), myBallot(shown),
-		stoppable && authorTools(shown), stoppable && councilTools(shown)]);
+		warnings(shown),
+		proposalEffects(shown),
+		myBallot(shown),
+		stoppable && authorTools(shown),
+		stoppable && councilTools(shown),
+	]);
 	return [
-		labels(shown), h("h1", { "data-id": shown.id }, said(shown.title)),
-		h("div", "field", deadline(shown), quiet(rich("proposal.by",
-			{ name: person(shown.proposer, shown.proposer_name) }))),
-		["cancelled", "execution-failed"].includes(state) && quote(shown.reason),
+		labels(shown),
+		h("h1", { "data-id": shown.id }, said(shown.title)),
+		h(
+			"div",
+			"field",
+			deadline(shown),
+			quiet(
+				rich("proposal.by", {
+					name: person(shown.proposer, shown.proposer_name),
+				}),
+			),
+		),
+		["cancelled", "execution-failed"].includes(state) &&
+			quote(shown.reason),
 		warned,
 		description && card("text", t("proposal.text"), prose(description)),
-		actions.length ? card("does", t("does.title"), does) : h("div", "", does),
-		ballot, tools,
-		shown.snapshot_height !== "0" && card("tally",
-			t(state === "voting" ? "tally.live" : "tally.result"), new Tally(shown),
-			row(linkButton(`/voters/${shown.proposal}`, t("voters.title")))),
+		actions.length
+			? card("does", t("does.title"), does)
+			: h("div", "", does),
+		ballot,
+		tools,
+		shown.snapshot_height !== "0" &&
+			card(
+				"tally",
+				t(state === "voting" ? "tally.live" : "tally.result"),
+				new Tally(shown),
+				row(linkButton(`/voters/${shown.proposal}`, t("voters.title"))),
+			),
 		sharing(shown),
 	];
 }

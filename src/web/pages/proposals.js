@@ -10,36 +10,73 @@ import { summary } from "../parts/summary.js";
 
 /** @import { Route } from "../lib/route.js" */
 
-const STATES = ["voting", "submitted", "passed", "queued", "executed",
-	"rejected", "cancelled", "expired", "execution-failed", "draft"];
+const STATES = [
+	"voting",
+	"submitted",
+	"passed",
+	"queued",
+	"executed",
+	"rejected",
+	"cancelled",
+	"expired",
+	"execution-failed",
+	"draft",
+];
 
 export const live = () => ({ types: [] });
 
 /** @param {string} text */
-const folded = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
+const folded = (text) =>
+	text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
 
 /** @param {URLSearchParams} query */
 function list(query) {
 	const words = folded(query.get("search") ?? "").trim();
-	return pagedList("proposal.list", {
-		state: query.get("state") ?? undefined, type: query.get("type") ?? undefined,
-		limit: words ? 200 : 25,
-	}, ({ proposals }) => proposals.filter(({ title }) => folded(title).includes(words))
-		.map((each) => summary(each, "h2")), t("nothingFound"));
+	return pagedList(
+		"proposal.list",
+		{
+			state: query.get("state") ?? undefined,
+			type: query.get("type") ?? undefined,
+			limit: words ? 200 : 25,
+		},
+		({ proposals }) =>
+			proposals
+				.filter(({ title }) => folded(title).includes(words))
+				.map((each) => summary(each, "h2")),
+		t("nothingFound"),
+	);
 }
 
 /** @param {Route} route */
 export default async function proposalList(route) {
 	/** @param {string} name @param {string[]} words */
-	const among = (name, words) => select(name, [["", t("all")],
-		...words.map((word) => [word, term(name, word)])], route.query.get(name));
+	const among = (name, words) =>
+		select(
+			name,
+			[["", t("all")], ...words.map((word) => [word, term(name, word)])],
+			route.query.get(name),
+		);
 	return [
-		h("div", "row spread", h("h1", "", t("tab.proposals")),
-			linkButton("/propose", t("propose.title"))),
-		await filtered(route, [
-			field(t("filter.state"), among("state", STATES)),
-			field(t("subject"), among("type", TYPES)),
-			field(t("filter.search"), input("search",
-				{ type: "search", value: route.query.get("search") ?? "" })),
-		], list)];
+		h(
+			"div",
+			"row spread",
+			h("h1", "", t("tab.proposals")),
+			linkButton("/propose", t("propose.title")),
+		),
+		await filtered(
+			route,
+			[
+				field(t("filter.state"), among("state", STATES)),
+				field(t("subject"), among("type", TYPES)),
+				field(
+					t("filter.search"),
+					input("search", {
+						type: "search",
+						value: route.query.get("search") ?? "",
+					}),
+				),
+			],
+			list,
+		),
+	];
 }

@@ -8,7 +8,13 @@ import { tokens } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
 import {
-	button, card, facts, notice, proposalLink, quiet, said,
+	button,
+	card,
+	facts,
+	notice,
+	proposalLink,
+	quiet,
+	said,
 } from "../parts/basics.js";
 import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
@@ -27,67 +33,120 @@ async function sign({ type, ...content }, proposal, draft) {
 	if (!proposal)
 		return (await send({ submit: { type, draft, ...content } })).proposal;
 	await send({ amend: { proposal, ...content } });
-	if (!draft)
-		await send({ publish: { proposal } });
+	if (!draft) await send({ publish: { proposal } });
 	return proposal;
 }
 
 /** @param {Written} written */
-async function preview({ type, title, description, actions, starts_ms, ends_ms }) {
+async function preview({
+	type,
+	title,
+	description,
+	actions,
+	starts_ms,
+	ends_ms,
+}) {
 	const layout = encodeActions(actions);
-	return card("preview", said(title), prose(description),
-		actions.length ?
-			await effects(decodeActions(layout), { type, actions: layout }, true) :
-			quiet(t("does.nothing")),
-		facts([t("subject"), term("type", type)],
+	return card(
+		"preview",
+		said(title),
+		prose(description),
+		actions.length
+			? await effects(
+					decodeActions(layout),
+					{ type, actions: layout },
+					true,
+				)
+			: quiet(t("does.nothing")),
+		facts(
+			[t("subject"), term("type", type)],
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],
-			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)]));
+			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
+		),
+	);
 }
 
 /** @param {Composer} composer @param {number} [proposal] */
 function steps(composer, proposal) {
 	const place = h("div");
-	const writing = form("write", composer, submit(t("propose.preview")), async () => {
-		const written = composer.read();
-		const shown = await preview(written);
-		fill(place, form("propose",
-			[shown, await depositNote(), quiet(t("propose.final"))], [
-				submit(t("propose.submit")), submit(t("propose.draft"), "", "draft"),
-				button(t("edit"), () => focusOn(fill(place, writing))),
-			], async ({ value }) => {
-				const number = await sign(written, proposal, value === "draft");
-				composer.forget();
-				go(`/proposal/${number}`, t(value ? "saved" : "propose.submitted"));
-			}));
-		focusOn(shown);
-	});
+	const writing = form(
+		"write",
+		composer,
+		submit(t("propose.preview")),
+		async () => {
+			const written = composer.read();
+			const shown = await preview(written);
+			fill(
+				place,
+				form(
+					"propose",
+					[shown, await depositNote(), quiet(t("propose.final"))],
+					[
+						submit(t("propose.submit")),
+						submit(t("propose.draft"), "", "draft"),
+						button(t("edit"), () => focusOn(fill(place, writing))),
+					],
+					async ({ value }) => {
+						const number = await sign(
+							written,
+							proposal,
+							value === "draft",
+						);
+						composer.forget();
+						go(
+							`/proposal/${number}`,
+							t(value ? "saved" : "propose.submitted"),
+						);
+					},
+				),
+			);
+			focusOn(shown);
+		},
+	);
 	return fill(place, writing);
 }
 
 /** @param {string} proposer */
 async function drafts(proposer) {
-	const mine = (await askAll("proposal.list", { proposer, state: "draft" }))
-		.flatMap((page) => page.proposals);
-	return mine.length > 0 && card("drafts", t("propose.drafts"), mine.map(proposalLink));
+	const mine = (
+		await askAll("proposal.list", { proposer, state: "draft" })
+	).flatMap((page) => page.proposals);
+	return (
+		mine.length > 0 &&
+		card("drafts", t("propose.drafts"), mine.map(proposalLink))
+	);
 }
 
 /** @param {Route} route */
 export default async function propose({ args }) {
 	const heading = h("h1", "", t(args[0] ? "propose.edit" : "propose.title"));
-	if (!session.me)
-		return [heading, gate()];
+	if (!session.me) return [heading, gate()];
 	const { account, state } = session.me;
 	const [rules, chains, voter, draft] = await Promise.all([
-		parameters(), knownChains(), ask("voter.get", { account }),
-		args[0] ? readProposal(args[0]) : undefined]);
+		parameters(),
+		knownChains(),
+		ask("voter.get", { account }),
+		args[0] ? readProposal(args[0]) : undefined,
+	]);
 	const least = rules["proposal.min_stake"].value;
 	if (state !== "member")
 		return [heading, notice("warn", t("why.no_member"))];
 	if (BigInt(voter.stake_mature) < BigInt(least))
-		return [heading, notice("warn", t("propose.tooLittle",
-			{ needed: tokens(least), amount: tokens(voter.stake_mature) }))];
+		return [
+			heading,
+			notice(
+				"warn",
+				t("propose.tooLittle", {
+					needed: tokens(least),
+					amount: tokens(voter.stake_mature),
+				}),
+			),
+		];
 	if (draft && (draft.state !== "draft" || draft.proposer !== account))
 		throw new Mistake("error.wrong_state");
-	return [heading, !draft && await drafts(account),
-		steps(new Composer({ rules, chains }, draft), draft?.proposal)];
+	return [
+		heading,
+		!draft && (await drafts(account)),
+		steps(new Composer({ rules, chains }, draft), draft?.proposal),
+	];
 }

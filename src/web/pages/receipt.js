@@ -8,8 +8,17 @@ import { proveText, readProposal } from "../lib/voting.js";
 import { language, t } from "../lib/words.js";
 import { receiptPage } from "../offline/save.js";
 import {
-	button, choiceBadge, facts, link, notice, person, proposalLink, quiet,
-	quote, row, split,
+	button,
+	choiceBadge,
+	facts,
+	link,
+	notice,
+	person,
+	proposalLink,
+	quiet,
+	quote,
+	row,
+	split,
 } from "../parts/basics.js";
 import { field, form, submit } from "../parts/form.js";
 import { CheckFailed } from "../protocol/errors.js";
@@ -27,10 +36,13 @@ const ballotsOf = ({ payload }) => payload?.vote?.ballots ?? [];
 /** @param {ReturnType<typeof ballotsOf>[0]} ballot
  * @param {Receipt["proven"]} proven */
 async function lookUp(ballot, { account, tx, code }) {
-	const [shown, latest] = await Promise.all([readProposal(ballot.proposal),
-		ask("vote.get", { proposal: ballot.proposal, account }).catch(() => null)]);
-	if (code === 0 && !ballot.id)
-		await proveText(shown);
+	const [shown, latest] = await Promise.all([
+		readProposal(ballot.proposal),
+		ask("vote.get", { proposal: ballot.proposal, account }).catch(
+			() => null,
+		),
+	]);
+	if (code === 0 && !ballot.id) await proveText(shown);
 	else if (code === 0 && ballot.id !== shown.id)
 		throw new CheckFailed("proposal", "the ballot is for another text");
 	return { ballot, shown, later: latest && latest.tx !== tx && latest.tx };
@@ -39,42 +51,91 @@ async function lookUp(ballot, { account, tx, code }) {
 /** @param {Receipt["proven"]} proven @param {boolean} changed */
 function verdict({ code, signers, validators }, changed) {
 	if (code === null)
-		return notice("warn", t("ballot.unchecked"), row(button(t("again"), () => reload())));
-	if (code)
-		return notice("bad loud", t("receipt.refused"));
-	return notice(changed ? "info" : "good",
+		return notice(
+			"warn",
+			t("ballot.unchecked"),
+			row(button(t("again"), () => reload())),
+		);
+	if (code) return notice("bad loud", t("receipt.refused"));
+	return notice(
+		changed ? "info" : "good",
 		h("strong", "", t(changed ? "receipt.genuine" : "receipt.counted")),
-		t("receipt.checked", { signers, validators }));
+		t("receipt.checked", { signers, validators }),
+	);
 }
 
 /** @param {Receipt} receipt @param {Proposal[]} proposals */
-const saving = ({ file, proven }, proposals) => form("save", quiet(t("receipt.offline")), [
-	submit(t("receipt.save")), submit(t("receipt.json"), "", "json"),
-	button(t("print"), () => print()),
-], async ({ value }) => {
-	const name = `receipt-${proven.tx.slice(0, 8)}`;
-	if (value === "json")
-		download(`${name}.json`, JSON.stringify(file), "application/json");
-	else
-		download(`${name}.html`,
-			await receiptPage(file, { lang: language, proposals }), "text/html");
-});
+const saving = ({ file, proven }, proposals) =>
+	form(
+		"save",
+		quiet(t("receipt.offline")),
+		[
+			submit(t("receipt.save")),
+			submit(t("receipt.json"), "", "json"),
+			button(t("print"), () => print()),
+		],
+		async ({ value }) => {
+			const name = `receipt-${proven.tx.slice(0, 8)}`;
+			if (value === "json")
+				download(
+					`${name}.json`,
+					JSON.stringify(file),
+					"application/json",
+				);
+			else
+				download(
+					`${name}.html`,
+					await receiptPage(file, { lang: language, proposals }),
+					"text/html",
+				);
+		},
+	);
 
 /** @param {Receipt} receipt */
 async function show(receipt) {
 	const { proven } = receipt;
-	const [voter, ...items] = await Promise.all([findMember(proven.account),
-		...ballotsOf(proven).map((ballot) => lookUp(ballot, proven))]);
-	if (!items.length)
-		throw new Mistake("receipt.noBallot");
-	return [verdict(proven, items.some((each) => each.later)),
-		h("ul", "card lines", items.map(({ ballot, shown, later }) => h("li", "stack",
-			split(proposalLink(shown), choiceBadge(ballot.choice)), quote(ballot.reason),
-			later && notice("warn", link(`/receipt/${later}`, t("receipt.changed")))))),
-		h("div", "card", facts([t("receipt.voter"), person(proven.account, voter?.name)],
-			[t("receipt.time"), moment(proven.time_ms)],
-			[t("receipt.id"), h("code", "", proven.tx)])),
-		saving(receipt, items.map((each) => each.shown))];
+	const [voter, ...items] = await Promise.all([
+		findMember(proven.account),
+		...ballotsOf(proven).map((ballot) => lookUp(ballot, proven)),
+	]);
+	if (!items.length) throw new Mistake("receipt.noBallot");
+	return [
+		verdict(
+			proven,
+			items.some((each) => each.later),
+		),
+		h(
+			"ul",
+			"card lines",
+			items.map(({ ballot, shown, later }) =>
+				h(
+					"li",
+					"stack",
+					split(proposalLink(shown), choiceBadge(ballot.choice)),
+					quote(ballot.reason),
+					later &&
+						notice(
+							"warn",
+							link(`/receipt/${later}`, t("receipt.changed")),
+						),
+				),
+			),
+		),
+		h(
+			"div",
+			"card",
+			facts(
+				[t("receipt.voter"), person(proven.account, voter?.name)],
+				[t("receipt.time"), moment(proven.time_ms)],
+				[t("key.public"), h("code", "", proven.account)],
+				[t("receipt.id"), h("code", "", proven.tx)],
+			),
+		),
+		saving(
+			receipt,
+			items.map((each) => each.shown),
+		),
+	];
 }
 
 /** The node names the transaction, so the receipt has to bear that out.
@@ -83,40 +144,79 @@ async function receiptOfBallot(proposal, account) {
 	const told = await ask("vote.get", { proposal, account });
 	const receipt = await session.client.receipt(told.tx);
 	const signer = receipt.proven.account;
-	const owners = signer === account ? [] : await Promise.all([signer, account].map(
-		async (key) => (await provenAccount(session.client, key)).value?.index ?? key));
-	if (owners[0] !== owners[1] || !ballotsOf(receipt.proven).some((ballot) =>
-		ballot.proposal === proposal && ballot.choice === told.choice))
-		throw new CheckFailed("transaction", "the receipt is for another ballot");
+	const owners =
+		signer === account
+			? []
+			: await Promise.all(
+					[signer, account].map(
+						async (key) =>
+							(await provenAccount(session.client, key)).value
+								?.index ?? key,
+					),
+				);
+	if (
+		owners[0] !== owners[1] ||
+		!ballotsOf(receipt.proven).some(
+			(ballot) =>
+				ballot.proposal === proposal && ballot.choice === told.choice,
+		)
+	)
+		throw new CheckFailed(
+			"transaction",
+			"the receipt is for another ballot",
+		);
 	return receipt;
 }
 
 function fromFile() {
 	const chooser = h("input", { type: "file", name: "file" });
 	const result = h("div", "stack");
-	return [form("check", field(t("receipt.file"), chooser, t("receipt.fileHint")),
-		submit(t("receipt.check")), async () => {
-			const chosen = chooser.files?.[0];
-			fill(result);
-			if (!chosen)
-				throw new Mistake("form.file", {}, chooser);
-			const bytes = new Uint8Array(await chosen.arrayBuffer());
-			const receipt = await check(bytes).catch(() => null);
-			focusOn(fill(result, receipt ? await show(receipt) :
-				notice("bad loud", h("strong", "", t("receipt.false")))));
-		}), result];
+	return [
+		form(
+			"check",
+			field(t("receipt.file"), chooser, t("receipt.fileHint")),
+			submit(t("receipt.check")),
+			async () => {
+				const chosen = chooser.files?.[0];
+				fill(result);
+				if (!chosen) throw new Mistake("form.file", {}, chooser);
+				const bytes = new Uint8Array(await chosen.arrayBuffer());
+				const receipt = await check(bytes).catch(() => null);
+				focusOn(
+					fill(
+						result,
+						receipt
+							? await show(receipt)
+							: notice(
+									"bad loud",
+									h("strong", "", t("receipt.false")),
+								),
+					),
+				);
+			},
+		),
+		result,
+	];
 }
 
 /** @param {Uint8Array} bytes */
 async function check(bytes) {
 	const file = parseReceiptFile(bytes);
-	return { file, proven: await checkReceipt(file, session.client.genesisHash) };
+	return {
+		file,
+		proven: await checkReceipt(file, session.client.genesisHash),
+	};
 }
 
 /** @param {Route} route */
 export default async function receiptView({ args: [first, account] }) {
-	if (!first)
-		return [h("h1", "", t("receipt.check")), fromFile()];
-	return [h("h1", "", t("receipt.title")), await show(await (account ?
-		receiptOfBallot(Number(first), account) : session.client.receipt(first)))];
+	if (!first) return [h("h1", "", t("receipt.check")), fromFile()];
+	return [
+		h("h1", "", t("receipt.title")),
+		await show(
+			await (account
+				? receiptOfBallot(Number(first), account)
+				: session.client.receipt(first)),
+		),
+	];
 }

@@ -32,23 +32,40 @@ async function confirmKey(member, key, proof) {
 
 /** @param {Route} route */
 export default async function recover({ args: [old, key, network, proof] }) {
-	checkLink(network, isKey(old) && isKey(key) && /^[0-9a-f]{128}$/.test(proof));
+	checkLink(
+		network,
+		isKey(old) && isKey(key) && /^[0-9a-f]{128}$/.test(proof),
+	);
 	const member = await ask("member.get", { account: old });
 	const { me } = session;
 	const act = actFor(member, key);
-	const heading = h("h1", "", rich("act.replace", { name: nameOf(old, member.name) }));
+	const heading = h(
+		"h1",
+		"",
+		rich("act.replace", { name: nameOf(old, member.name) }),
+	);
 	if (member.former_key)
 		return [heading, notice("info", t("error.key_replaced"))];
-	if (!me)
-		return [heading, gate()];
+	if (!me) return [heading, gate()];
 	if (act && (act.state !== "open" || act.approvals.includes(me.account)))
 		return [heading, h("h2", "", t("filter.state")), actCard(act)];
-	if (!me.registrar && !member.guardians.some((who) => who.account === me.account))
+	if (
+		!me.registrar &&
+		!member.guardians.some((who) => who.account === me.account)
+	)
 		return [heading, notice("warn", t("recover.notYou"))];
 	const vouch = vouching();
-	return [heading, h("div", "card", h("p", "", t("recover.what")), keyCode(key),
-		form("approve", vouch.element, submit(t("act.approve")), () => {
-			vouch.demand();
-			return confirmKey(old, key, proof);
-		}))];
+	return [
+		heading,
+		h(
+			"div",
+			"card",
+			h("p", "", t("recover.what")),
+			keyCode(key),
+			form("approve", vouch.element, submit(t("act.approve")), () => {
+				vouch.demand();
+				return confirmKey(old, key, proof);
+			}),
+		),
+	];
 }

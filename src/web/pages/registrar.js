@@ -8,54 +8,107 @@ import { t } from "../lib/words.js";
 import { actsToApprove, noRegister, showOwnAct } from "../parts/acts.js";
 import { card, linkButton, notice, quiet, row } from "../parts/basics.js";
 import {
-	field, form, input, readText, readTime, submit, textarea,
+	field,
+	form,
+	input,
+	readText,
+	readTime,
+	submit,
+	textarea,
 } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { Picker } from "../parts/picker.js";
 
 const INVITATIONS_MAX = 1000;
 
-export const live = () => ({ types: [] });
+export const live = () => ({ types: ["register"], everybody: true });
 
 function inviting() {
 	const names = textarea("labels", 4);
 	const until = input("until", { type: "date" });
-	return card("invite", t("registrar.invite"), form("invite", [
-		field(t("registrar.whom"), names, t("registrar.whomHint")),
-		field(t("registrar.expires"), until, t("optional")),
-	], submit(t("registrar.make")), async () => {
-		const lines = names.value.split("\n").map((line) => line.trim());
-		const whom = lines.filter(Boolean);
-		if (!whom.length || whom.length > INVITATIONS_MAX)
-			throw new Mistake("registrar.count", { count: INVITATIONS_MAX }, names);
-		const twice = lines.findIndex((line, i) => line && lines.indexOf(line) < i);
-		if (twice >= 0)
-			throw new Mistake("registrar.twice", { line: twice + 1 }, names);
-		await invite(whom, readTime(until, session.client.now()));
-		await showOwnAct();
-	}));
+	return card(
+		"invite",
+		t("registrar.invite"),
+		form(
+			"invite",
+			[
+				field(t("registrar.whom"), names, t("registrar.whomHint")),
+				field(t("registrar.expires"), until, t("optional")),
+			],
+			submit(t("registrar.make")),
+			async () => {
+				const lines = names.value
+					.split("\n")
+					.map((line) => line.trim());
+				const whom = lines.filter(Boolean);
+				if (!whom.length || whom.length > INVITATIONS_MAX)
+					throw new Mistake(
+						"registrar.count",
+						{ count: INVITATIONS_MAX },
+						names,
+					);
+				const twice = lines.findIndex(
+					(line, i) => line && lines.indexOf(line) < i,
+				);
+				if (twice >= 0)
+					throw new Mistake(
+						"registrar.twice",
+						{ line: twice + 1 },
+						names,
+					);
+				await invite(whom, readTime(until, session.client.now()));
+				await showOwnAct();
+			},
+		),
+	);
 }
 
 /** @param {string} time from the approval until it holds */
 function excluding(time) {
 	const who = new Picker(t("standing.member"));
 	const ground = textarea("ground", 3);
-	return card("exclude", t("registrar.exclude"), form("exclude", [
-		who, field(t("reason"), ground, t("registrar.excludeHint", { time })),
-	], submit(t("registrar.exclude"), "danger"), async () => {
-		await send({ register_act: {
-			kind: "exclude", member: who.read()[0], ground: readText(ground, 1024, true),
-		} });
-		await showOwnAct();
-	}));
+	return card(
+		"exclude",
+		t("registrar.exclude"),
+		form(
+			"exclude",
+			[
+				who,
+				field(
+					t("reason"),
+					ground,
+					t("registrar.excludeHint", { time }),
+				),
+			],
+			submit(t("registrar.exclude"), "danger"),
+			async () => {
+				await send({
+					register_act: {
+						kind: "exclude",
+						member: who.read()[0],
+						ground: readText(ground, 1024, true),
+					},
+				});
+				await showOwnAct();
+			},
+		),
+	);
 }
 
 export default async function registrar() {
 	const heading = h("h1", "", t("registrar.title"));
 	if (!session.me?.registrar)
-		return [heading, noRegister() || gate() || notice("info", t("registrar.only"))];
+		return [
+			heading,
+			noRegister() || gate() || notice("info", t("registrar.only")),
+		];
 	const [waiting, rules] = await Promise.all([actsToApprove(), parameters()]);
-	return [heading, waiting, inviting(),
+	return [
+		heading,
+		waiting,
+		inviting(),
 		excluding(duration(rules["register.exclude_delay_ms"].value)),
-		quiet(t("registrar.lost")), row(linkButton("/register", t("register.title")))];
+		quiet(t("registrar.lost")),
+		row(linkButton("/register", t("register.title"))),
+	];
 }

@@ -21,24 +21,39 @@ async function item(vote) {
 	const paper = ballotPaper(shown);
 	return {
 		read: paper.read,
-		element: card(`proposal-${shown.proposal}`, said(shown.title),
-			labels(shown), deadline(shown), await warnings(shown),
-			prose(shown.description), await proposalEffects(shown),
-			lentNotices(vote), paper.element,
-			row(button(t("together.skip"), paper.clear))),
+		element: card(
+			`proposal-${shown.proposal}`,
+			said(shown.title),
+			labels(shown),
+			deadline(shown),
+			await warnings(shown),
+			prose(shown.description),
+			await proposalEffects(shown),
+			lentNotices(vote),
+			paper.element,
+			row(button(t("together.skip"), paper.clear)),
+		),
 	};
 }
 
 export default async function together() {
 	const heading = h("h1", "", t("together.title"));
-	if (!session.me)
-		return [heading, gate()];
+	if (!session.me) return [heading, gate()];
 	const items = await Promise.all(
-		(await agenda()).filter(waitsForMe).slice(0, AT_ONCE).map(item));
-	if (!items.length)
-		return [heading, notice("good", t("home.done"))];
+		(await agenda()).filter(waitsForMe).slice(0, AT_ONCE).map(item),
+	);
+	if (!items.length) return [heading, notice("good", t("home.done"))];
 	const place = h("div", "stack");
-	return [heading, fill(place, quiet(t("together.hint")),
-		ballotForm(place, items.map((each) => each.element),
-			() => items.flatMap((each) => each.read())))];
+	return [
+		heading,
+		fill(
+			place,
+			quiet(t("together.hint")),
+			ballotForm(
+				place,
+				items.map((each) => each.element),
+				() => items.flatMap((each) => each.read()),
+			),
+		),
+	];
 }

@@ -20,38 +20,67 @@ export const noRegister = () =>
 
 /** @param {Act} act */
 export const actTitle = ({ kind, count, account, name }) =>
-	rich(/** @type {"act.invite"} */ (`act.${kind}`),
-		{ count, name: nameOf(account ?? "", name) });
+	rich(/** @type {"act.invite"} */ (`act.${kind}`), {
+		count,
+		name: nameOf(account ?? "", name),
+	});
 
 /** @param {AnyAct} act */
-export const actLabels = ({ act, state }) => row(
-	badge(TONES[state] ?? "plain", term("actState", state)),
-	h("span", "quiet", t("act.number", { number: act })));
+export const actLabels = ({ act, state }) =>
+	row(
+		badge(TONES[state] ?? "plain", term("actState", state)),
+		h("span", "quiet", t("act.number", { number: act })),
+	);
 
 /** @param {AnyAct} act */
-export const actByline = (act) => quiet(rich("act.by",
-	{ name: person(act.author, act.author_name), time: moment(act.created_ms) }));
+export const actByline = (act) =>
+	quiet(
+		rich("act.by", {
+			name: person(act.author, act.author_name),
+			time: moment(act.created_ms),
+		}),
+	);
 
 /** @param {AnyAct} act */
-export const actDue = (act) =>
-	[term("due", act.state, t("due.past")), moment(act.due_ms)];
+export const actDue = (act) => [
+	term("due", act.state, t("due.past")),
+	moment(act.due_ms),
+];
 
 /** @param {Act} act */
-export const actCard = (act) => h("article", { id: `act-${act.act}`, class: "card" },
-	actLabels(act), h("h3", "", link(`/act/${act.act}`, actTitle(act))),
-	actByline(act));
+export const actCard = (act) =>
+	h(
+		"article",
+		{ id: `act-${act.act}`, class: "card" },
+		actLabels(act),
+		h("h3", "", link(`/act/${act.act}`, actTitle(act))),
+		actByline(act),
+	);
 
 /** The acts that wait for the member as a registrar or a guardian. */
 export async function actsToApprove() {
-	const acts = hasRegister() ?
-		(await ask("register.acts", { approver: session.me?.account })).acts : [];
-	return acts.length > 0 && h("section", { id: "approvals", class: "stack" },
-		h("h2", "", t("register.waiting")), acts.map(actCard));
+	const acts = hasRegister()
+		? (await ask("register.acts", { approver: session.me?.account })).acts
+		: [];
+	return (
+		acts.length > 0 &&
+		h(
+			"section",
+			{ id: "approvals", class: "stack" },
+			h("h2", "", t("register.waiting")),
+			acts.map(actCard),
+		)
+	);
 }
 
 /** Both devices show it, to be compared by voice. @param {string} key */
-export const keyCode = (key) => h("p", "change", h("small", "", t("lost.code")),
-	h("strong", "", h("code", { id: "key-code" }, fingerprint(key))));
+export const keyCode = (key) =>
+	h(
+		"p",
+		"change",
+		h("small", "", t("lost.code")),
+		h("strong", "", h("code", { id: "key-code" }, fingerprint(key))),
+	);
 
 /** Anybody can ask for anybody's account, so the helper has to vouch. */
 export function vouching() {
@@ -59,8 +88,7 @@ export function vouching() {
 	return {
 		element: h("div", "field", tick(box, t("recover.vouch"))),
 		demand() {
-			if (!box.checked)
-				throw new Mistake("recover.askFirst", {}, box);
+			if (!box.checked) throw new Mistake("recover.askFirst", {}, box);
 		},
 	};
 }

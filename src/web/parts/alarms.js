@@ -10,22 +10,43 @@ import { action } from "./form.js";
 /** @import { Act } from "../lib/answers.js" */
 
 /** @param {Act} act */
-const due = (act) => act.state === "delayed" &&
-	t("alarm.due", { time: moment(act.due_ms) });
+const due = (act) =>
+	act.state === "delayed" && t("alarm.due", { time: moment(act.due_ms) });
 
 /** @param {Act} act */
-const replacement = (act) => notice("bad loud",
-	h("strong", "", t("alarm.replace")),
-	h("p", "", rich("alarm.replaceBy",
-		{ name: person(act.author, act.author_name) }), " ", due(act)),
-	action("object", t("alarm.object"), async () => {
-		await send({ register_object: { act: act.act } });
-		reload(t("alarm.objected"));
-	}, "danger"));
+const replacement = (act) =>
+	notice(
+		"bad loud",
+		h("strong", "", t("alarm.replace")),
+		h(
+			"p",
+			"",
+			rich("alarm.replaceBy", {
+				name: person(act.author, act.author_name),
+			}),
+			" ",
+			due(act),
+		),
+		action(
+			"object",
+			t("alarm.object"),
+			async () => {
+				await send({ register_object: { act: act.act } });
+				reload(t("alarm.objected"));
+			},
+			"danger",
+		),
+	);
 
 /** @param {Act} act */
-const exclusion = (act) => notice("bad", h("strong", "", t("alarm.exclude")),
-	quote(act.ground), due(act), link(`/act/${act.act}`, t("alarm.appeal")));
+const exclusion = (act) =>
+	notice(
+		"bad",
+		h("strong", "", t("alarm.exclude")),
+		quote(act.ground),
+		due(act),
+		link(`/act/${act.act}`, t("alarm.appeal")),
+	);
 
 let shown = "";
 
@@ -33,14 +54,30 @@ export function showAlarms() {
 	const { me, replaced } = session;
 	const excludedBy = me?.state === "excluded" ? me.removed_act : null;
 	// Drawn again, an alarm would be read out again and lose the focus.
-	const now = JSON.stringify([me?.acts, excludedBy, replaced?.account, language]);
-	if (now === shown)
-		return;
+	const now = JSON.stringify([
+		me?.acts,
+		excludedBy,
+		replaced?.account,
+		language,
+	]);
+	if (now === shown) return;
 	shown = now;
-	fill(byId("alarms"),
-		me?.acts.map((act) => (act.kind === "replace" ? replacement : exclusion)(act)),
-		excludedBy !== null && notice("bad", t("alarm.excluded"),
-			link(`/act/${excludedBy}`, t("alarm.appeal"))),
-		replaced && notice("bad", t("alarm.replaced"),
-			link(`/member/${replaced.account}`, t("alarm.appeal"))));
+	fill(
+		byId("alarms"),
+		me?.acts.map((act) =>
+			(act.kind === "replace" ? replacement : exclusion)(act),
+		),
+		excludedBy !== null &&
+			notice(
+				"bad",
+				t("alarm.excluded"),
+				link(`/act/${excludedBy}`, t("alarm.appeal")),
+			),
+		replaced &&
+			notice(
+				"bad",
+				t("alarm.replaced"),
+				link(`/member/${replaced.account}`, t("alarm.appeal")),
+			),
+	);
 }

@@ -16,13 +16,22 @@ export const address = (text) => h("code", "", checksumAddress(text));
  * @param {Chain[]} chains
  * @param {Integer} chain @param {string | null | undefined} token */
 export function asset(chains, chain, token) {
-	const known = chains.find((each) => each.chain === `${chain}`)?.balances
-		.find((each) => each.token?.toLowerCase() === token?.toLowerCase());
+	const known = chains
+		.find((each) => each.chain === `${chain}`)
+		?.balances.find(
+			(each) => each.token?.toLowerCase() === token?.toLowerCase(),
+		);
 	if (!token)
-		return { places: COIN_PLACES, symbol: known?.symbol ?? t("asset.coins") };
+		return {
+			places: COIN_PLACES,
+			symbol: known?.symbol ?? t("asset.coins"),
+		};
 	if (typeof known?.decimals !== "number")
 		return { places: 0, symbol: t("asset.units") };
-	return { places: known.decimals, symbol: known.symbol ?? t("asset.tokens") };
+	return {
+		places: known.decimals,
+		symbol: known.symbol ?? t("asset.tokens"),
+	};
 }
 
 /** @param {Integer} amount @param {ReturnType<typeof asset>} of */

@@ -13,8 +13,12 @@ export const quiet = (...children) => h("p", "quiet", ...children);
 
 /** @param {string} id @param {Child} title @param {Child[]} children */
 export const card = (id, title, ...children) =>
-	h("section", { id, class: "card", "data-merge": true },
-		h("h2", "", title), ...children);
+	h(
+		"section",
+		{ id, class: "card", "data-merge": true },
+		h("h2", "", title),
+		...children,
+	);
 
 /** @param {string} tone @param {Child[]} children */
 export const notice = (tone, ...children) =>
@@ -24,12 +28,14 @@ export const notice = (tone, ...children) =>
 export const badge = (tone, text) => h("span", `badge ${tone}`, text);
 
 /** @param {string | null} choice */
-export const choiceBadge = (choice) => choice ?
-	badge(choice, term("choice", choice)) : badge("plain", t("choice.none"));
+export const choiceBadge = (choice) =>
+	choice
+		? badge(choice, term("choice", choice))
+		: badge("plain", t("choice.none"));
 
 /** @param {string} title @param {Child[]} children */
-export const fold = (title, ...children) => h("details", "",
-	h("summary", "", title), h("div", "stack", ...children));
+export const fold = (title, ...children) =>
+	h("details", "", h("summary", "", title), h("div", "stack", ...children));
 
 /** @param {string} path @param {Child[]} children */
 export const link = (path, ...children) =>
@@ -37,7 +43,11 @@ export const link = (path, ...children) =>
 
 /** @param {string} path @param {Child} label */
 export const linkButton = (path, label, style = "") =>
-	h("a", { href: `#${path}`, class: `button ${style}` }, h("span", "", label));
+	h(
+		"a",
+		{ href: `#${path}`, class: `button ${style}` },
+		h("span", "", label),
+	);
 
 /** @param {Child} label @param {() => unknown} onclick */
 export const button = (label, onclick, style = "") =>
@@ -64,8 +74,15 @@ export const person = (account, name) =>
 	link(`/member/${account}`, nameOf(account, name));
 
 /** @param {string[]} accounts @param {(string | null)[]} [names] */
-export const people = (accounts, names = []) => h("span", "",
-	accounts.map((account, i) => [i > 0 && ", ", person(account, names[i])]));
+export const people = (accounts, names = []) =>
+	h(
+		"span",
+		"",
+		accounts.map((account, i) => [
+			i > 0 && ", ",
+			person(account, names[i]),
+		]),
+	);
 
 /** @param {{proposal: number, title: string}} about */
 export const proposalLink = ({ proposal, title }) =>
@@ -73,9 +90,15 @@ export const proposalLink = ({ proposal, title }) =>
 
 /** Pairs of a label and a value; those without a value are left out.
  * @param {Child[][]} pairs */
-export const facts = (...pairs) => h("dl", "lines",
-	pairs.map(([label, value]) =>
-		value && h("div", "", h("dt", "", label), h("dd", "", value))));
+export const facts = (...pairs) =>
+	h(
+		"dl",
+		"lines",
+		pairs.map(
+			([label, value]) =>
+				value && h("div", "", h("dt", "", label), h("dd", "", value)),
+		),
+	);
 
 /** @param {Child} start @param {Child} end */
 export const split = (start, end) =>

@@ -26,7 +26,10 @@ function localInput(ms) {
 /** The fields of a proposal. Its texts and dates outlive a closed tab. */
 export class Composer extends HTMLElement {
 	fields = {
-		type: select("type", TYPES.map((type) => [type, term("type", type)])),
+		type: select(
+			"type",
+			TYPES.map((type) => [type, term("type", type)]),
+		),
 		title: input("title"),
 		description: textarea("description", 9),
 		starts: input("starts", { type: "datetime-local" }),
@@ -45,14 +48,20 @@ export class Composer extends HTMLElement {
 		this.context = context;
 		this.kept = `unsent ${session.me?.account} ${draft?.id ?? ""}`;
 		const before = recall(this.kept) ?? {
-			type: "standard", ...draft,
-			starts: localInput(draft?.starts_ms), ends: localInput(draft?.ends_ms),
+			type: "standard",
+			...draft,
+			starts: localInput(draft?.starts_ms),
+			ends: localInput(draft?.ends_ms),
 		};
 		const named = Object.entries(this.fields);
-		for (const [name, control] of named)
-			control.value = before[name] ?? "";
-		this.oninput = () => remember(this.kept, Object.fromEntries(
-			named.map(([name, control]) => [name, control.value])));
+		for (const [name, control] of named) control.value = before[name] ?? "";
+		this.oninput = () =>
+			remember(
+				this.kept,
+				Object.fromEntries(
+					named.map(([name, control]) => [name, control.value]),
+				),
+			);
 		this.fields.type.disabled = Boolean(draft);
 		this.fields.type.onchange = () => this.showType();
 		draft?.actions.forEach((each) => this.add(each));
@@ -62,44 +71,85 @@ export class Composer extends HTMLElement {
 
 	draw() {
 		const { type, title, description, starts, ends } = this.fields;
-		fill(this, field(t("subject"), type, this.usual),
+		fill(
+			this,
+			field(t("subject"), type, this.usual),
 			field(t("propose.heading"), title),
 			field(t("proposal.text"), description, t("propose.textHint")),
-			hasRegister() && fold(t("propose.dates"), h("div", "stack",
-				field(t("propose.starts"), starts), field(t("propose.ends"), ends)),
-			this.bounds),
-			h("h2", "", t("does.title")), quiet(t("propose.actionsHint")),
-			this.editors, this.adders);
+			hasRegister() &&
+				fold(
+					t("propose.dates"),
+					h(
+						"div",
+						"stack",
+						field(t("propose.starts"), starts),
+						field(t("propose.ends"), ends),
+					),
+					this.bounds,
+				),
+			h("h2", "", t("does.title")),
+			quiet(t("propose.actionsHint")),
+			this.editors,
+			this.adders,
+		);
 	}
 
 	/** SPEC members 8. */
 	periods() {
-		const [delay, latest, usual, least, most] =
-			["delay", "delay_max", "voting", "voting_min", "voting_max"].map((rule) =>
-				Number(this.context.rules[`${this.fields.type.value}.${rule}_ms`]
-					?.value ?? 0));
+		const [delay, latest, usual, least, most] = [
+			"delay",
+			"delay_max",
+			"voting",
+			"voting_min",
+			"voting_max",
+		].map((rule) =>
+			Number(
+				this.context.rules[`${this.fields.type.value}.${rule}_ms`]
+					?.value ?? 0,
+			),
+		);
 		return {
-			delay, usual, latest: Math.max(delay, latest),
-			least: Math.min(usual, least || usual), most: Math.max(usual, most),
+			delay,
+			usual,
+			latest: Math.max(delay, latest),
+			least: Math.min(usual, least || usual),
+			most: Math.max(usual, most),
 		};
 	}
 
 	periodWords() {
-		return Object.fromEntries(Object.entries(this.periods())
-			.map(([name, ms]) => [name, duration(ms)]));
+		return Object.fromEntries(
+			Object.entries(this.periods()).map(([name, ms]) => [
+				name,
+				duration(ms),
+			]),
+		);
 	}
 
 	showType() {
-		fill(this.usual, t("propose.usual", this.periodWords()));
+		fill(
+			this.usual,
+			t(
+				this.periods().delay ? "propose.usual" : "propose.atOnce",
+				this.periodWords(),
+			),
+		);
 		fill(this.bounds, t("propose.bounds", this.periodWords()));
-		fill(this.adders, kindsFor(this.fields.type.value, this.context).map((kind) =>
-			button(`+ ${term("kind", kind)}`, () => focusOn(this.add({ kind })))));
+		fill(
+			this.adders,
+			kindsFor(this.fields.type.value, this.context).map((kind) =>
+				button(`+ ${term("kind", kind)}`, () =>
+					focusOn(this.add({ kind })),
+				),
+			),
+		);
 	}
 
 	/** @param {Record<string, any>} wanted */
 	add(wanted) {
 		return this.editors.appendChild(
-			new ActionEditor(wanted, this.context, () => focusOn(this.adders)));
+			new ActionEditor(wanted, this.context, () => focusOn(this.adders)),
+		);
 	}
 
 	readDates() {
@@ -119,10 +169,13 @@ export class Composer extends HTMLElement {
 	read() {
 		const { type, title, description } = this.fields;
 		return {
-			type: type.value, title: readText(title, TITLE_BYTES, true),
-			description: readText(description, textBytes()), ...this.readDates(),
+			type: type.value,
+			title: readText(title, TITLE_BYTES, true),
+			description: readText(description, textBytes()),
+			...this.readDates(),
 			actions: [...this.editors.children].map((editor) =>
-				/** @type {ActionEditor} */ (editor).read()),
+				/** @type {ActionEditor} */ (editor).read(),
+			),
 		};
 	}
 

@@ -16,8 +16,10 @@ export class Countdown extends HTMLElement {
 		if (this.textContent !== roughly(left))
 			this.textContent = roughly(left);
 		if (left > 0)
-			this.timer = setTimeout(() => this.connectedCallback(),
-				left < 180_000 ? 1000 : 30_000);
+			this.timer = setTimeout(
+				() => this.connectedCallback(),
+				left < 180_000 ? 1000 : 30_000,
+			);
 	}
 
 	disconnectedCallback() {

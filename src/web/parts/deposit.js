@@ -5,10 +5,11 @@ import { notice, quiet } from "./basics.js";
 
 /** What a proposal would lock, and whether the member has that much. */
 export async function depositNote() {
-	if (session.oneVoteEach)
-		return null;
+	if (session.oneVoteEach) return null;
 	const [{ deposit_next }, voter] = await Promise.all([
-		ask("stats.get"), ask("voter.get", { account: session.me?.account })]);
+		ask("stats.get"),
+		ask("voter.get", { account: session.me?.account }),
+	]);
 	const free = BigInt(voter.stake_mature) - BigInt(voter.stake_locked);
 	const words = t("propose.deposit", { amount: tokens(deposit_next) });
 	if (free < BigInt(deposit_next))

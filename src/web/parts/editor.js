@@ -1,7 +1,12 @@
 // The fields of one action of a proposal.
 import { fill, h } from "../lib/dom.js";
 import {
-	COIN_PLACES, POINT_PLACES, TIME_UNITS, TOKEN_PLACES, decimal, inUnit,
+	COIN_PLACES,
+	POINT_PLACES,
+	TIME_UNITS,
+	TOKEN_PLACES,
+	decimal,
+	inUnit,
 	unitOf,
 } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -12,7 +17,12 @@ import { checksumAddress } from "../protocol/evm.js";
 import { asset } from "./assets.js";
 import { button, row, withoutOverrides } from "./basics.js";
 import {
-	field, input, readAmount, readText, select, textarea,
+	field,
+	input,
+	readAmount,
+	readText,
+	select,
+	textarea,
 } from "./form.js";
 import { Picker } from "./picker.js";
 
@@ -24,18 +34,34 @@ import { Picker } from "./picker.js";
  * @typedef {{element: HTMLElement, read: () => Record<string, any>}} Part */
 /** @typedef {(action: Record<string, any>, context: Context) => Part} Maker */
 
-const WORK = ["community_support", "documentation", "research", "code_commit",
-	"bug_report", "security_audit", "governance_proposal"];
+const WORK = [
+	"community_support",
+	"documentation",
+	"research",
+	"code_commit",
+	"bug_report",
+	"security_audit",
+	"governance_proposal",
+];
 /** @type {Record<string, [number, string]>} */
 const SCALES = {
-	"micro-tokens": [TOKEN_PLACES, "inTokens"], bp: [2, "inPercent"],
+	"micro-tokens": [TOKEN_PLACES, "inTokens"],
+	bp: [2, "inPercent"],
 	"milli-points": [POINT_PLACES, "points"],
 };
 /** SPEC governance 11. @type {Record<string, string[]>} */
 const KINDS_BY_TYPE = {
 	standard: ["text", "reputation"],
-	constitutional: ["text", "parameter", "registrars", "council", "validators",
-		"override", "call", "reputation"],
+	constitutional: [
+		"text",
+		"parameter",
+		"registrars",
+		"council",
+		"validators",
+		"override",
+		"call",
+		"reputation",
+	],
 	treasury: ["transfer", "call", "text", "reputation"],
 	parameter: ["parameter", "text", "reputation"],
 	technical: ["upgrade", "call", "text", "reputation"],
@@ -44,19 +70,27 @@ const KINDS_BY_TYPE = {
 };
 
 /** @param {string} type @param {Context} context */
-export const kindsFor = (type, { chains }) => KINDS_BY_TYPE[type].filter((kind) =>
-	({
-		reputation: !session.oneVoteEach, registrars: hasRegister(),
-		transfer: chains.length > 0, call: chains.length > 0,
-	})[kind] ?? true);
+export const kindsFor = (type, { chains }) =>
+	KINDS_BY_TYPE[type].filter(
+		(kind) =>
+			({
+				reputation: !session.oneVoteEach,
+				registrars: hasRegister(),
+				transfer: chains.length > 0,
+				call: chains.length > 0,
+			})[kind] ?? true,
+	);
 
 /** A fourth place keeps "1.125" from being refused as ambiguous.
  * @param {string} name @param {any} value @param {number} places */
-const numberInput = (name, value, places) => input(name, {
-	inputmode: places ? "decimal" : "numeric",
-	value: value === undefined ? "" :
-		decimal(value, places, false).replace(/[.,]\d{3}$/, "$&0"),
-});
+const numberInput = (name, value, places) =>
+	input(name, {
+		inputmode: places ? "decimal" : "numeric",
+		value:
+			value === undefined
+				? ""
+				: decimal(value, places, false).replace(/[.,]\d{3}$/, "$&0"),
+	});
 
 /** @param {string} name @param {HTMLElement} control @param {() => any} read
  * @returns {Part} */
@@ -66,10 +100,12 @@ const part = (name, control, read, label = name) => ({
 });
 
 /** @param {string} name @returns {Maker} */
-const number = (name, places = 0, label = name) => (action) => {
-	const control = numberInput(name, action[name], places);
-	return part(name, control, () => readAmount(control, places), label);
-};
+const number =
+	(name, places = 0, label = name) =>
+	(action) => {
+		const control = numberInput(name, action[name], places);
+		return part(name, control, () => readAmount(control, places), label);
+	};
 
 /** @param {string} name @param {string[][]} options @returns {Maker} */
 const choice = (name, options) => (action) => {
@@ -78,36 +114,54 @@ const choice = (name, options) => (action) => {
 };
 
 /** @param {string} name @param {RegExp} form @returns {Maker} */
-const hex = (name, form = /^[0-9a-f]{64}$/) => (action) => {
-	const control = input(name, { value: action[name], spellcheck: "false" });
-	return part(name, control, () => {
-		const digits = control.value.trim().toLowerCase().replace(/^0x/, "");
-		if (!form.test(digits))
-			throw new Mistake("form.hex", {}, control);
-		return digits;
-	});
-};
+const hex =
+	(name, form = /^[0-9a-f]{64}$/) =>
+	(action) => {
+		const control = input(name, {
+			value: action[name],
+			spellcheck: "false",
+		});
+		return part(name, control, () => {
+			const digits = control.value
+				.trim()
+				.toLowerCase()
+				.replace(/^0x/, "");
+			if (!form.test(digits)) throw new Mistake("form.hex", {}, control);
+			return digits;
+		});
+	};
 
 /** @param {string} name @returns {Maker} */
-const address = (name, optional = false) => (action) => {
-	const control = input(name, { value: action[name] ?? "", spellcheck: "false" });
-	return part(name, control, () => {
-		try {
-			return optional && !control.value ? undefined :
-				checksumAddress(control.value);
-		} catch {
-			throw new Mistake("form.address", {}, control);
-		}
-	});
-};
+const address =
+	(name, optional = false) =>
+	(action) => {
+		const control = input(name, {
+			value: action[name] ?? "",
+			spellcheck: "false",
+		});
+		return part(name, control, () => {
+			try {
+				return optional && !control.value
+					? undefined
+					: checksumAddress(control.value);
+			} catch {
+				throw new Mistake("form.address", {}, control);
+			}
+		});
+	};
 
 /** @param {string} name @param {number} most @returns {Maker} */
 const members = (name, most) => (action) => {
-	const element = new Picker(term("edit", name), [action[name] ?? []].flat()
-		.map((account) => ({ account, name: null })), most);
+	const element = new Picker(
+		term("edit", name),
+		[action[name] ?? []].flat().map((account) => ({ account, name: null })),
+		most,
+	);
 	return {
 		element,
-		read: () => ({ [name]: most > 1 ? element.read(0) : element.read()[0] }),
+		read: () => ({
+			[name]: most > 1 ? element.read(0) : element.read()[0],
+		}),
 	};
 };
 
@@ -120,43 +174,71 @@ function resolution(action) {
 /** @type {Maker} */
 function period({ value }) {
 	const [, size] = unitOf(value);
-	const count = numberInput("value", BigInt(value) * 1000n / BigInt(size), 3);
-	const unit = select("unit", TIME_UNITS.map(([name, ms]) =>
-		[`${ms}`, inUnit(2, name).replace(/2\s*/, "")]), `${size}`);
+	const count = numberInput(
+		"value",
+		(BigInt(value) * 1000n) / BigInt(size),
+		3,
+	);
+	const unit = select(
+		"unit",
+		TIME_UNITS.map(([name, ms]) => [
+			`${ms}`,
+			inUnit(2, name).replace(/2\s*/, ""),
+		]),
+		`${size}`,
+	);
 	return {
-		element: h("div", "sides", field(t("edit.value"), count),
-			field(t("edit.unit"), unit)),
-		read: () => ({ value: readAmount(count, 3) * BigInt(unit.value) / 1000n }),
+		element: h(
+			"div",
+			"sides",
+			field(t("edit.value"), count),
+			field(t("edit.unit"), unit),
+		),
+		read: () => ({
+			value: (readAmount(count, 3) * BigInt(unit.value)) / 1000n,
+		}),
 	};
 }
 
 /** @param {Parameter} rule @returns {Maker} */
 function valueMaker({ unit }) {
 	/** @param {number[]} values */
-	const among = (values) => choice("value",
-		values.map((value) => [`${value}`, parameterValue(value, unit)]));
-	if (unit === "0 or 1")
-		return among([0, 1]);
-	if (unit === "mechanism")
-		return among(MECHANISMS.map((_, i) => i + 1));
-	return unit === "ms" ? period : number("value", ...SCALES[unit] ?? [0, "value"]);
+	const among = (values) =>
+		choice(
+			"value",
+			values.map((value) => [`${value}`, parameterValue(value, unit)]),
+		);
+	if (unit === "0 or 1") return among([0, 1]);
+	if (unit === "mechanism") return among(MECHANISMS.map((_, i) => i + 1));
+	return unit === "ms"
+		? period
+		: number("value", ...(SCALES[unit] ?? [0, "value"]));
 }
 
 /** Rules that have a name for members come first. @type {Maker} */
 function parameter(action, context) {
-	const all = Object.values(context.rules).filter((each) => each.class !== "fixed")
+	const all = Object.values(context.rules)
+		.filter((each) => each.class !== "fixed")
 		.map(({ name }) => [name, parameterName(name)])
-		.sort((a, b) => Number(a[0] === a[1]) - Number(b[0] === b[1]) ||
-			a[1].localeCompare(b[1]));
+		.sort(
+			(a, b) =>
+				Number(a[0] === a[1]) - Number(b[0] === b[1]) ||
+				a[1].localeCompare(b[1]),
+		);
 	const key = select("key", all, action.key);
 	const place = h("div", "field");
 	/** @param {any} [wanted] */
 	function draw(wanted) {
 		const rule = context.rules[key.value];
 		const [now, min, max] = [rule.value, rule.min, rule.max].map((each) =>
-			parameterValue(each, rule.unit));
+			parameterValue(each, rule.unit),
+		);
 		const made = valueMaker(rule)({ value: wanted ?? rule.value }, context);
-		fill(place, made.element, h("small", "", t("edit.bounds", { now, min, max })));
+		fill(
+			place,
+			made.element,
+			h("small", "", t("edit.bounds", { now, min, max })),
+		);
 		return made;
 	}
 	let value = draw(action.value);
@@ -174,21 +256,42 @@ function payment(action, { chains }) {
 	/** @param {any} chain @param {string | null} [token] */
 	const id = (chain, token) => `${chain} ${token?.toLowerCase() ?? ""}`;
 	/** @param {string} held */
-	const of = (held) => asset(chains, held.split(" ")[0], held.split(" ")[1] || null);
+	const of = (held) =>
+		asset(chains, held.split(" ")[0], held.split(" ")[1] || null);
 	const chosen = action.chain ? [id(action.chain, action.token)] : [];
-	const all = new Set([...chosen, ...chains.flatMap(({ chain, balances }) =>
-		[id(chain), ...balances.map(({ token }) => id(chain, token))])]);
-	const what = select("asset", [...all].map((held) => [held, [
-		withoutOverrides(of(held).symbol), t("chain", { chain: held.trim() }),
-	].join(" · ")]));
+	const all = new Set([
+		...chosen,
+		...chains.flatMap(({ chain, balances }) => [
+			id(chain),
+			...balances.map(({ token }) => id(chain, token)),
+		]),
+	]);
+	const what = select(
+		"asset",
+		[...all].map((held) => [
+			held,
+			[
+				withoutOverrides(of(held).symbol),
+				t("chain", { chain: held.trim() }),
+			].join(" · "),
+		]),
+	);
 	const amount = numberInput("amount", action.amount, of(what.value).places);
 	return {
-		element: h("div", "pair", field(t("edit.amount"), amount),
-			field(t("edit.asset"), what)),
+		element: h(
+			"div",
+			"pair",
+			field(t("edit.amount"), amount),
+			field(t("edit.asset"), what),
+		),
 		read() {
 			const [chain, token] = what.value.split(" ");
 			const { places } = of(what.value);
-			return { chain, token: token || null, amount: readAmount(amount, places) };
+			return {
+				chain,
+				token: token || null,
+				amount: readAmount(amount, places),
+			};
 		},
 	};
 }
@@ -197,17 +300,32 @@ function payment(action, { chains }) {
 const makers = () => ({
 	text: [resolution],
 	parameter: [parameter],
-	reputation: [members("account", 1), number("points", POINT_PLACES),
-		choice("contribution", WORK.map((work) => [work, term("work", work)]))],
+	reputation: [
+		members("account", 1),
+		number("points", POINT_PLACES),
+		choice(
+			"contribution",
+			WORK.map((work) => [work, term("work", work)]),
+		),
+	],
 	validators: [hex("node_id"), number("weight")],
-	council: [members("members", 32), number("threshold"),
-		number("threshold_delayed")],
+	council: [
+		members("members", 32),
+		number("threshold"),
+		number("threshold_delayed"),
+	],
 	registrars: [members("members", 32), number("threshold")],
 	upgrade: [number("version"), hex("build"), number("height")],
 	transfer: [payment, address("to")],
-	call: [number("chain"), address("target"), hex("data", /^([0-9a-f]{2})*$/),
-		number("value", COIN_PLACES, "coins"), number("gas"), hex("code_hash"),
-		address("implementation", true)],
+	call: [
+		number("chain"),
+		address("target"),
+		hex("data", /^([0-9a-f]{2})*$/),
+		number("value", COIN_PLACES, "coins"),
+		number("gas"),
+		hex("code_hash"),
+		address("implementation", true),
+	],
 	override: [number("proposal")],
 });
 
@@ -218,17 +336,29 @@ export class ActionEditor extends HTMLElement {
 		super();
 		this.kind = action.kind;
 		this.parts = makers()[action.kind].map((make) => make(action, context));
-		fill(this, h("fieldset", "card", h("legend", "", term("kind", action.kind)),
-			this.parts.map((each) => each.element), row(button(t("remove"), () => {
-				this.remove();
-				onRemoved();
-			}))));
+		fill(
+			this,
+			h(
+				"fieldset",
+				"card",
+				h("legend", "", term("kind", action.kind)),
+				this.parts.map((each) => each.element),
+				row(
+					button(t("remove"), () => {
+						this.remove();
+						onRemoved();
+					}),
+				),
+			),
+		);
 	}
 
 	/** @returns {Action} */
 	read() {
-		return Object.assign({ kind: this.kind },
-			...this.parts.map((each) => each.read()));
+		return Object.assign(
+			{ kind: this.kind },
+			...this.parts.map((each) => each.read()),
+		);
 	}
 }
 customElements.define("gov-action-editor", ActionEditor);

@@ -27,36 +27,67 @@ const code = (text) => h("code", "", text);
 const sentence = (...phrase) => h("p", "", rich(...phrase));
 
 /** @param {Child} before @param {Child} after */
-const change = (before, after) => h("div", "change sides",
-	h("p", "", h("small", "", t("does.before")), before),
-	h("p", "", h("small", "", t("does.after")), strong(after)));
+const change = (before, after) =>
+	h(
+		"div",
+		"change sides",
+		h("p", "", h("small", "", t("does.before")), before),
+		h("p", "", h("small", "", t("does.after")), strong(after)),
+	);
 
 /** @param {Known} known @param {(value: string) => string} show */
-const figures = ({ effect, ahead }, show) => ahead && effect?.before &&
-	effect.after && change(show(effect.before), show(effect.after));
+const figures = ({ effect, ahead }, show) =>
+	ahead &&
+	effect?.before &&
+	effect.after &&
+	change(show(effect.before), show(effect.after));
 
 /** @param {string[]} accounts */
-const named = async (accounts) => accounts.length ? people(accounts,
-	(await Promise.all(accounts.map(findMember))).map((each) =>
-		each?.name ?? null)) : t("nobody");
+const named = async (accounts) =>
+	accounts.length
+		? people(
+				accounts,
+				(await Promise.all(accounts.map(findMember))).map(
+					(each) => each?.name ?? null,
+				),
+			)
+		: t("nobody");
 
 /** @param {any} call @param {Known} known */
 function describeCall(call, { effect, chains }) {
 	const read = effect?.call;
-	const contract = read?.contract ?
-		strong(term("contract", read.contract)) : address(call.target);
+	const contract = read?.contract
+		? strong(term("contract", read.contract))
+		: address(call.target);
 	return [
 		sentence("does.call", { contract, chain: `${call.chain}` }),
-		read?.function ? h("p", "change", code([strong(read.function),
-			`(${read.arguments.map((each) => each.value).join(", ")})`])) :
-			notice("warn", t("does.unreadable")),
-		BigInt(call.value ?? 0) > 0n && sentence("does.value",
-			{ amount: money(call.value, asset(chains, call.chain, null)) }),
-		fold(t("details"), facts([t("edit.target"), address(call.target)],
-			[t("edit.data"), code(call.data)], [t("edit.gas"), decimal(call.gas)],
-			[t("edit.code_hash"), code(call.code_hash)],
-			[t("edit.implementation"),
-				call.implementation && address(call.implementation)])),
+		read?.function
+			? h(
+					"p",
+					"change",
+					code([
+						strong(read.function),
+						`(${read.arguments.map((each) => each.value).join(", ")})`,
+					]),
+				)
+			: notice("warn", t("does.unreadable")),
+		BigInt(call.value ?? 0) > 0n &&
+			sentence("does.value", {
+				amount: money(call.value, asset(chains, call.chain, null)),
+			}),
+		fold(
+			t("details"),
+			facts(
+				[t("edit.target"), address(call.target)],
+				[t("edit.data"), code(call.data)],
+				[t("edit.gas"), decimal(call.gas)],
+				[t("edit.code_hash"), code(call.code_hash)],
+				[
+					t("edit.implementation"),
+					call.implementation && address(call.implementation),
+				],
+			),
+		),
 	];
 }
 
@@ -65,41 +96,74 @@ const DESCRIBE = {
 	text: ({ text }) => [sentence("does.text", {}), quote(text)],
 	parameter: async ({ key, value }, known) => {
 		const unit = known.effect?.unit ?? (await parameters())[key]?.unit;
-		return [sentence("does.parameter", {
-			name: parameterName(key), value: strong(parameterValue(value, unit)),
-		}), figures(known, (each) => parameterValue(each, unit))];
+		return [
+			sentence("does.parameter", {
+				name: parameterName(key),
+				value: strong(parameterValue(value, unit)),
+			}),
+			figures(known, (each) => parameterValue(each, unit)),
+		];
 	},
-	reputation: async (award, known) => [sentence("does.reputation", {
-		name: await named([award.account]), amount: strong(points(award.points)),
-		work: term("work", award.contribution),
-	}), figures(known, points)],
+	reputation: async (award, known) => [
+		sentence("does.reputation", {
+			name: await named([award.account]),
+			amount: strong(points(award.points)),
+			work: term("work", award.contribution),
+		}),
+		figures(known, points),
+	],
 	validators: ({ node_id, weight }, known) => [
-		sentence(BigInt(weight) ? "does.validator" : "does.noValidator",
-			{ key: code(node_id), weight: decimal(weight) }),
-		figures(known, decimal)],
+		sentence(BigInt(weight) ? "does.validator" : "does.noValidator", {
+			key: code(node_id),
+			weight: decimal(weight),
+		}),
+		figures(known, decimal),
+	],
 	council: async ({ members, threshold, threshold_delayed }) => [
 		sentence("does.council", { names: await named(members) }),
-		quiet(t("council.rule", { now: threshold, later: threshold_delayed }))],
+		quiet(t("council.rule", { now: threshold, later: threshold_delayed })),
+	],
 	registrars: async ({ members, threshold }) => [
 		sentence("does.registrars", { names: await named(members) }),
-		quiet(t("register.rule", { count: threshold }))],
-	upgrade: ({ version, height, build }, known) => [sentence("does.upgrade",
-		{ version, height: decimal(height), build: code(build) }),
-	figures(known, decimal)],
+		quiet(t("register.rule", { count: threshold })),
+	],
+	upgrade: ({ version, height, build }, known) => [
+		sentence("does.upgrade", {
+			version,
+			height: decimal(height),
+			build: code(build),
+		}),
+		figures(known, decimal),
+	],
 	transfer: ({ chain, token, to, amount }, { chains }) => [
 		sentence("does.transfer", {
 			amount: strong(money(amount, asset(chains, chain, token))),
-			to: address(to), chain: `${chain}`,
-		}), token && quiet(rich("does.exactly",
-			{ amount: decimal(amount), token: address(token) }))],
+			to: address(to),
+			chain: `${chain}`,
+		}),
+		token &&
+			quiet(
+				rich("does.exactly", {
+					amount: decimal(amount),
+					token: address(token),
+				}),
+			),
+	],
 	call: describeCall,
-	override: ({ proposal }) => sentence("does.override", {
-		proposal: link(`/proposal/${proposal}`,
-			t("proposal.number", { number: proposal })),
-	}),
-	appeal: async ({ act }) => sentence("does.appeal", {
-		act: link(`/act/${act}`, actTitle(await ask("register.act", { act }))),
-	}),
+	override: ({ proposal }) =>
+		sentence("does.override", {
+			proposal: link(
+				`/proposal/${proposal}`,
+				t("proposal.number", { number: proposal }),
+			),
+		}),
+	appeal: async ({ act }) =>
+		sentence("does.appeal", {
+			act: link(
+				`/act/${act}`,
+				actTitle(await ask("register.act", { act })),
+			),
+		}),
 };
 
 /** @param {Change} changed
@@ -109,34 +173,58 @@ function chainChange(changed, chains, chain, label) {
 	/** @param {string} value */
 	const show = (value) => {
 		if (kind === "coins" || kind === "tokens")
-			return money(value,
-				asset(chains, chain, kind === "tokens" ? contract : null));
-		return kind === "paused" ? t(Number(value) ? "yes" : "no") : code(value);
+			return money(
+				value,
+				asset(chains, chain, kind === "tokens" ? contract : null),
+			);
+		return kind === "paused"
+			? t(Number(value) ? "yes" : "no")
+			: code(value);
 	};
-	return h("div", "field",
-		quiet(label ?? [term("trial", kind), " ", code(holder ?? key ?? contract)]),
-		change(show(changed.before), show(changed.after)));
+	return h(
+		"div",
+		"field",
+		quiet(
+			label ?? [
+				term("trial", kind),
+				" ",
+				code(holder ?? key ?? contract),
+			],
+		),
+		change(show(changed.before), show(changed.after)),
+	);
 }
 
 /** @param {Record<string, unknown>} subject
  * @param {Chain[]} chains @param {string} chain */
 function trialRun(subject, chains, chain) {
 	const place = h("div", "stack", quiet(t("form.working")));
-	ask("action.simulate", subject).then((run) => fill(place,
-		run.ok ? quiet(t("trial.ok"), " ", run.held && t("trial.held")) :
-			notice("bad", t("trial.fails"), code(run.reason)),
-		run.treasury.map((each) =>
-			chainChange(each, chains, chain, t("treasury.title"))),
-		run.changes.map((each) => chainChange(each, chains, chain))),
-	() => fill(place, quiet(t("trial.none"))));
+	ask("action.simulate", subject).then(
+		(run) =>
+			fill(
+				place,
+				run.ok
+					? quiet(t("trial.ok"), " ", run.held && t("trial.held"))
+					: notice("bad", t("trial.fails"), code(run.reason)),
+				run.treasury.map((each) =>
+					chainChange(each, chains, chain, t("treasury.title")),
+				),
+				run.changes.map((each) => chainChange(each, chains, chain)),
+			),
+		() => fill(place, quiet(t("trial.none"))),
+	);
 	return place;
 }
 
 /** @returns {Promise<Chain[]>} */
-export const knownChains = () => new Promise((resolve) => {
-	setTimeout(resolve, PATIENCE_MS, []);
-	ask("treasury.get").then(({ chains }) => resolve(chains), () => resolve([]));
-});
+export const knownChains = () =>
+	new Promise((resolve) => {
+		setTimeout(resolve, PATIENCE_MS, []);
+		ask("treasury.get").then(
+			({ chains }) => resolve(chains),
+			() => resolve([]),
+		);
+	});
 
 /**
  * @param {Action[]} actions
@@ -145,26 +233,47 @@ export const knownChains = () => new Promise((resolve) => {
  */
 export async function effects(actions, subject, ahead) {
 	const chain = actions.flatMap((each) =>
-		"chain" in each ? [`${each.chain}`] : [])[0];
+		"chain" in each ? [`${each.chain}`] : [],
+	)[0];
 	const [preview, chains] = await Promise.all([
 		ask("proposal.preview", subject).catch(() => null),
-		chain ? knownChains() : []]);
-	const items = await Promise.all(actions.map(async (action, i) =>
-		h("li", "stack", await DESCRIBE[action.kind](action,
-			{ effect: preview?.effects[i], chains, ahead }))));
-	return [h("ul", "lines", items),
-		ahead && preview?.error &&
+		chain ? knownChains() : [],
+	]);
+	const items = await Promise.all(
+		actions.map(async (action, i) =>
+			h(
+				"li",
+				"stack",
+				await DESCRIBE[action.kind](action, {
+					effect: preview?.effects[i],
+					chains,
+					ahead,
+				}),
+			),
+		),
+	);
+	return [
+		h("ul", "lines", items),
+		ahead &&
+			preview?.error &&
 			notice("warn", t("does.blocked"), " ", explain(preview.error.name)),
-		ahead && chain && trialRun(subject, chains, chain)];
+		ahead && chain && trialRun(subject, chains, chain),
+	];
 }
 
 /** @param {Proposal} shown */
 export async function proposalEffects({ proposal, actions, state, ratifies }) {
 	const ahead = ["draft", "submitted", "voting", "queued"].includes(state);
-	if (!actions.length)
-		return quiet(t("does.nothing"));
+	if (!actions.length) return quiet(t("does.nothing"));
 	// The actions of a ratification undo the act, and run if it is rejected.
-	return [ratifies !== null && sentence("does.ratify", {
-		act: link(`/council/${ratifies}`, t("act.number", { number: ratifies })),
-	}), await effects(actions, { proposal }, ahead && ratifies === null)];
+	return [
+		ratifies !== null &&
+			sentence("does.ratify", {
+				act: link(
+					`/council/${ratifies}`,
+					t("act.number", { number: ratifies }),
+				),
+			}),
+		await effects(actions, { proposal }, ahead && ratifies === null),
+	];
 }

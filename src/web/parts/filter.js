@@ -16,14 +16,15 @@ export async function filtered(route, fields, list) {
 	const controls = h("form", { class: "pair", role: "search" }, fields);
 	let timer = 0;
 	async function apply() {
-		if (!controls.isConnected)
-			return;
-		const query = route.query = new URLSearchParams([...new FormData(controls)]
-			.flatMap(([name, value]) => value ? [[name, `${value}`]] : []));
+		if (!controls.isConnected) return;
+		const query = (route.query = new URLSearchParams(
+			[...new FormData(controls)].flatMap(([name, value]) =>
+				value ? [[name, `${value}`]] : [],
+			),
+		));
 		history.replaceState(null, "", `#/${route.name}?${query}`);
 		const found = await list(query).catch(problem);
-		if (query === route.query)
-			fill(results, found);
+		if (query === route.query) fill(results, found);
 	}
 	controls.onsubmit = () => false;
 	controls.oninput = () => {

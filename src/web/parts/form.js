@@ -17,7 +17,13 @@ let serial = 0;
 
 /** @param {string} name @param {Attributes} [more] */
 export const input = (name, more) =>
-	h("input", { name, type: "text", dir: "auto", autocomplete: "off", ...more });
+	h("input", {
+		name,
+		type: "text",
+		dir: "auto",
+		autocomplete: "off",
+		...more,
+	});
 
 /** @param {string} name @param {number} rows */
 export const textarea = (name, rows, value = "") =>
@@ -26,16 +32,25 @@ export const textarea = (name, rows, value = "") =>
 /** @param {string} name @param {string[][]} options values with their labels
  * @param {string | null} [chosen] */
 export const select = (name, options, chosen) =>
-	h("select", { name }, options.map(([value, label]) =>
-		h("option", { value, selected: value === chosen }, label)));
+	h(
+		"select",
+		{ name },
+		options.map(([value, label]) =>
+			h("option", { value, selected: value === chosen }, label),
+		),
+	);
 
 /** @param {Child} label @param {HTMLElement} control @param {Child} [hint] */
 export function field(label, control, hint) {
-	const id = control.id = `field-${++serial}`;
-	if (hint)
-		control.setAttribute("aria-describedby", `${id}-hint`);
-	return h("div", "field", h("label", { for: id }, label), control,
-		hint && h("small", { id: `${id}-hint` }, hint));
+	const id = (control.id = `field-${++serial}`);
+	if (hint) control.setAttribute("aria-describedby", `${id}-hint`);
+	return h(
+		"div",
+		"field",
+		h("label", { for: id }, label),
+		control,
+		hint && h("small", { id: `${id}-hint` }, hint),
+	);
 }
 
 /** @param {HTMLInputElement} box @param {Child} label */
@@ -49,16 +64,22 @@ export const submit = (label, style = "primary", value = "") =>
 /** What was typed or pasted, without the characters that the ledger refuses.
  * @param {TextControl} control @param {number} maxBytes */
 export function readText(control, maxBytes, required = false) {
-	const refused = control instanceof HTMLInputElement ?
-		/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu : /(?![\n\t])\p{Cc}/gu;
+	const refused =
+		control instanceof HTMLInputElement
+			? /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu
+			: /(?![\n\t])\p{Cc}/gu;
 	const text = control.value.replace(refused, " ").trim();
-	const { read = 0 } =
-		new TextEncoder().encodeInto(text, new Uint8Array(maxBytes));
-	if (required && !text)
-		throw new Mistake("form.empty", {}, control);
+	const { read = 0 } = new TextEncoder().encodeInto(
+		text,
+		new Uint8Array(maxBytes),
+	);
+	if (required && !text) throw new Mistake("form.empty", {}, control);
 	if (read < text.length)
-		throw new Mistake("form.tooLong",
-			{ count: [...text.slice(read)].length }, control);
+		throw new Mistake(
+			"form.tooLong",
+			{ count: [...text.slice(read)].length },
+			control,
+		);
 	return text;
 }
 
@@ -73,12 +94,11 @@ export function readAmount(control, places) {
 /** A local time in the future, or 0 for none. A day lasts until its end.
  * @param {HTMLInputElement} control @param {number} now */
 export function readTime(control, now) {
-	if (!control.value && !control.validity.badInput)
-		return 0;
-	const ms = Date.parse(control.value +
-		(control.type === "date" ? "T23:59:59" : ""));
-	if (!(ms > now))
-		throw new Mistake("form.future", {}, control);
+	if (!control.value && !control.validity.badInput) return 0;
+	const ms = Date.parse(
+		control.value + (control.type === "date" ? "T23:59:59" : ""),
+	);
+	if (!(ms > now)) throw new Mistake("form.future", {}, control);
 	return ms;
 }
 
@@ -87,8 +107,11 @@ export function readTime(control, now) {
 function pointAt(control, message) {
 	control.closest("details")?.setAttribute("open", "");
 	control.setAttribute("aria-invalid", "true");
-	control.closest(".field, fieldset")?.append(
-		h("p", { class: "notice bad mistake", role: "alert" }, message));
+	control
+		.closest(".field, fieldset")
+		?.append(
+			h("p", { class: "notice bad mistake", role: "alert" }, message),
+		);
 	control.focus();
 }
 
@@ -96,24 +119,29 @@ function pointAt(control, message) {
  * @param {Work} work @param {string} value */
 async function run(element, status, work, value) {
 	element.setAttribute("aria-busy", "true");
-	element.querySelectorAll(".mistake").forEach((each) => each.remove());
-	element.querySelectorAll("[aria-invalid]").forEach((each) =>
-		each.removeAttribute("aria-invalid"));
 	const progress = (/** @type {Child} */ shown) => {
 		fill(status, shown);
 	};
 	progress(quiet(t("form.working")));
 	try {
-		progress(await work({ value, progress }) ?? null);
+		progress((await work({ value, progress })) ?? null);
 	} catch (error) {
 		const control = error instanceof Mistake && error.control;
 		progress(!control && problem(error));
-		if (control)
-			pointAt(control, error.message);
+		if (control) pointAt(control, error.message);
 	}
 	element.removeAttribute("aria-busy");
-	if (status.firstChild)
-		status.scrollIntoView({ block: "nearest" });
+	if (status.firstChild) status.scrollIntoView({ block: "nearest" });
+}
+
+/** The member is at work: news leave the form alone, and old complaints go.
+ * @param {HTMLFormElement} element */
+function touch(element) {
+	element.setAttribute("data-touched", "");
+	element.querySelectorAll(".mistake").forEach((each) => each.remove());
+	element
+		.querySelectorAll("[aria-invalid]")
+		.forEach((each) => each.removeAttribute("aria-invalid"));
 }
 
 /** It runs once at a time. Buttons are not disabled, which would drop the focus.
@@ -121,17 +149,25 @@ async function run(element, status, work, value) {
  * @param {Work} work */
 export function form(name, fields, buttons, work) {
 	const status = h("div", { class: "stack", role: "status" });
-	const element = h("form", { name, novalidate: true }, fields, row(buttons),
-		status);
-	const touch = () => element.setAttribute("data-touched", "");
-	element.addEventListener("input", touch);
+	const element = h(
+		"form",
+		{ name, novalidate: true },
+		fields,
+		row(buttons),
+		status,
+	);
+	element.addEventListener("input", () => touch(element));
 	element.addEventListener("submit", (event) => {
 		event.preventDefault();
-		touch();
+		touch(element);
 		// The page is busy too, while the next one loads.
 		if (!element.closest("[aria-busy=true]"))
-			run(element, status, work,
-				event.submitter?.getAttribute("value") ?? "");
+			run(
+				element,
+				status,
+				work,
+				event.submitter?.getAttribute("value") ?? "",
+			);
 	});
 	return element;
 }

@@ -20,7 +20,8 @@ const ICONS = {
 /** @param {keyof typeof ICONS} name */
 function icon(name) {
 	const [svg, path] = ["svg", "path"].map((tag) =>
-		document.createElementNS("http://www.w3.org/2000/svg", tag));
+		document.createElementNS("http://www.w3.org/2000/svg", tag),
+	);
 	svg.setAttribute("viewBox", "0 0 24 24");
 	svg.setAttribute("aria-hidden", "true");
 	path.setAttribute("d", ICONS[name]);
@@ -30,11 +31,21 @@ function icon(name) {
 /** @param {string} current */
 function tabs(current) {
 	const names = /** @type {const} */ (["home", "proposals", "power", "more"]);
-	return h("nav", { id: "tabs", "aria-label": t("tab.label") },
-		names.map((name) => h("a", {
-			href: name === "home" ? "#/" : `#/${name}`,
-			"aria-current": name === current && "true",
-		}, icon(name), t(`tab.${name}`))));
+	return h(
+		"nav",
+		{ id: "tabs", "aria-label": t("tab.label") },
+		names.map((name) =>
+			h(
+				"a",
+				{
+					href: name === "home" ? "#/" : `#/${name}`,
+					"aria-current": name === current && "true",
+				},
+				icon(name),
+				t(`tab.${name}`),
+			),
+		),
+	);
 }
 
 function languageChoice() {
@@ -47,18 +58,39 @@ function languageChoice() {
 /** @param {Route} route */
 export function showFrame(route) {
 	const { client, entry, me } = session;
-	fill(byId("header"),
+	fill(
+		byId("header"),
 		button(t("skip"), () => focusOn(byId("main")), "skip"),
-		h("div", "masthead",
-			h("a", { id: "brand", href: "#/" },
+		h(
+			"div",
+			"masthead",
+			h(
+				"a",
+				{ id: "brand", href: "#/" },
 				h("img", { src: "icon.svg", alt: "", width: 28, height: 28 }),
-				said(client?.chainId ?? location.host)),
+				said(client?.chainId ?? location.host),
+			),
 			tabs(route.tab),
-			h("a", { id: "me", href: entry ? "#/account" : "#/key" }, icon("me"),
-				entry ? nameOf(entry.account, me?.name) :
-					h("span", "", t("signIn")))));
-	fill(byId("footer"), client && quiet(t("fingerprint"), h("br"),
-		h("code", "", fingerprint(client.genesisHash))), languageChoice());
+			h(
+				"a",
+				{ id: "me", href: entry ? "#/account" : "#/key" },
+				icon("me"),
+				entry
+					? nameOf(entry.account, me?.name)
+					: h("span", "", t("signIn")),
+			),
+		),
+	);
+	fill(
+		byId("footer"),
+		client &&
+			quiet(
+				t("fingerprint"),
+				h("br"),
+				h("code", "", fingerprint(client.genesisHash)),
+			),
+		languageChoice(),
+	);
 }
 
 /** @param {boolean} offline */

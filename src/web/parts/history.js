@@ -5,10 +5,26 @@ import { pagedList } from "./list.js";
 
 /** An account's ballots, each with the way to its receipt.
  * @param {string} account */
-export const ballotHistory = (account) => pagedList("voter.ballots", { account },
-	({ ballots }) => ballots.map((ballot) => h("div", "stack",
-		split(proposalLink(ballot), choiceBadge(ballot.choice)),
-		quote(ballot.reason),
-		split(h("small", "", term("state", ballot.state)),
-			link(`/receipt/${ballot.proposal}/${account}`, t("receipt.title"))))),
-	t("ballots.none"), "card lines");
+export const ballotHistory = (account) =>
+	pagedList(
+		"voter.ballots",
+		{ account },
+		({ ballots }) =>
+			ballots.map((ballot) =>
+				h(
+					"div",
+					"stack",
+					split(proposalLink(ballot), choiceBadge(ballot.choice)),
+					quote(ballot.reason),
+					split(
+						h("small", "", term("state", ballot.state)),
+						link(
+							`/receipt/${ballot.proposal}/${account}`,
+							t("receipt.title"),
+						),
+					),
+				),
+			),
+		t("ballots.none"),
+		"card lines",
+	);

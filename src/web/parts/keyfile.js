@@ -6,7 +6,9 @@ import { go } from "../lib/route.js";
 import { session, useKey } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import {
-	inspectKeyFile, readKeyFile, writeKeyFile,
+	inspectKeyFile,
+	readKeyFile,
+	writeKeyFile,
 } from "../protocol/keyfile.js";
 import { keyFromSeed } from "../protocol/keys.js";
 import { button, card, quiet, row } from "./basics.js";
@@ -32,54 +34,100 @@ const secret = (name, autocomplete) =>
 	input(name, { type: "password", autocomplete });
 
 /** @param {string} account @param {Uint8Array} file */
-const save = (account, file) => download(
-	`${session.client.chainId}-${account.slice(0, 8)}.key`, file.slice(),
-	"application/octet-stream");
+const save = (account, file) =>
+	download(
+		`${session.client.chainId}-${account.slice(0, 8)}.key`,
+		file.slice(),
+		"application/octet-stream",
+	);
 
 /** @param {Entry} entry */
 export function saveKeyCard({ seed, ...entry }) {
 	const { account, file } = entry;
 	if (!seed)
-		return file && card("save", t("key.file"), quiet(t("key.have")),
-			row(button(t("key.again"), () => save(account, file))));
+		return (
+			file &&
+			card(
+				"save",
+				t("key.file"),
+				quiet(t("key.have")),
+				row(button(t("key.again"), () => save(account, file))),
+			)
+		);
 	const first = secret("passphrase", "new-password");
 	const second = secret("repeat", "new-password");
 	const hint = { count: PASSPHRASE_MIN };
-	return card("save", t("key.save"), h("p", "", t("key.why")), form("save", [
-		field(t("key.passphrase"), first, t("key.passphraseHint", hint)),
-		field(t("key.repeat"), second),
-	], submit(t("key.save")), async ({ progress }) => {
-		if (first.value.length < PASSPHRASE_MIN)
-			throw new Mistake("key.short", hint, first);
-		if (first.value !== second.value)
-			throw new Mistake("key.differ", {}, second);
-		const made = await writeKeyFile(seed, first.value, progressBar(progress));
-		await keepKey({ ...entry, file: made });
-		save(account, made);
-		go("/", t("key.saved"));
-	}));
+	return card(
+		"save",
+		t("key.save"),
+		h("p", "", t("key.why")),
+		form(
+			"save",
+			[
+				field(
+					t("key.passphrase"),
+					first,
+					t("key.passphraseHint", hint),
+				),
+				field(t("key.repeat"), second),
+			],
+			submit(t("key.save")),
+			async ({ progress }) => {
+				if (first.value.length < PASSPHRASE_MIN)
+					throw new Mistake("key.short", hint, first);
+				if (first.value !== second.value)
+					throw new Mistake("key.differ", {}, second);
+				const made = await writeKeyFile(
+					seed,
+					first.value,
+					progressBar(progress),
+				);
+				await keepKey({ ...entry, file: made });
+				save(account, made);
+				go("/", t("key.saved"));
+			},
+		),
+	);
 }
 
 /** @param {string} back where to go with the key */
 export function openKeyCard(back) {
 	const chooser = h("input", { type: "file", name: "file" });
 	const passphrase = secret("passphrase", "current-password");
-	return card("open", t("key.open"), quiet(t("key.stays")), form("open", [
-		field(t("key.file"), chooser), field(t("key.passphrase"), passphrase),
-	], submit(t("key.open")), async ({ progress }) => {
-		const chosen = chooser.files?.[0];
-		if (!chosen)
-			throw new Mistake("form.file", {}, chooser);
-		const file = new Uint8Array(
-			await chosen.slice(0, FILE_MAX_BYTES).arrayBuffer());
-		const seed = await readKeyFile(file, passphrase.value, progressBar(progress));
-		const key = await keyFromSeed(seed);
-		await keepKey({
-			...(await listKeys()).find((each) => each.account === key.account),
-			account: key.account, key,
-			file: inspectKeyFile(file).encrypted ? file : undefined,
-		});
-		useKey(key.account);
-		go(back);
-	}));
+	return card(
+		"open",
+		t("key.open"),
+		quiet(t("key.stays")),
+		form(
+			"open",
+			[
+				field(t("key.file"), chooser),
+				field(t("key.passphrase"), passphrase),
+			],
+			submit(t("key.open")),
+			async ({ progress }) => {
+				const chosen = chooser.files?.[0];
+				if (!chosen) throw new Mistake("form.file", {}, chooser);
+				const file = new Uint8Array(
+					await chosen.slice(0, FILE_MAX_BYTES).arrayBuffer(),
+				);
+				const seed = await readKeyFile(
+					file,
+					passphrase.value,
+					progressBar(progress),
+				);
+				const key = await keyFromSeed(seed);
+				await keepKey({
+					...(await listKeys()).find(
+						(each) => each.account === key.account,
+					),
+					account: key.account,
+					key,
+					file: inspectKeyFile(file).encrypted ? file : undefined,
+				});
+				useKey(key.account);
+				go(back);
+			},
+		),
+	);
 }

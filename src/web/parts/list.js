@@ -22,13 +22,11 @@ export async function pagedList(method, params, draw, empty, style = "stack") {
 			const page = await ask(method, { limit: 25, ...params, cursor });
 			const rows = draw(page);
 			cursor = /** @type {{cursor?: string}} */ (page).cursor;
-			if (rows.length || !cursor)
-				return rows;
+			if (rows.length || !cursor) return rows;
 		}
 	}
 	const list = h("div", { class: style, "data-merge": true }, await next());
-	if (!list.firstChild)
-		return quiet(empty);
+	if (!list.firstChild) return quiet(empty);
 	const whole = h("div", { class: "stack", "data-merge": !cursor }, list);
 	const more = action("more", t("showMore"), async () => {
 		// A refresh would cut the list back to its first page.
@@ -38,7 +36,6 @@ export async function pagedList(method, params, draw, empty, style = "stack") {
 		more.hidden = !cursor;
 		focusOn(rows[0] ?? list);
 	});
-	if (cursor)
-		whole.append(more);
+	if (cursor) whole.append(more);
 	return whole;
 }

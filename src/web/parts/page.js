@@ -29,18 +29,14 @@ export class Page extends HTMLElement {
 	}
 
 	async refresh() {
-		if (!this.view?.live)
-			return;
+		if (!this.view?.live) return;
 		try {
 			const fresh = h("div", "", await this.view.default(this.route));
 			// Merging could leave one text beside the ballot for another.
-			if (proposalId(fresh) === proposalId(this))
-				merge(this, fresh);
-			else if (this.isConnected)
-				reload();
+			if (proposalId(fresh) === proposalId(this)) merge(this, fresh);
+			else if (this.isConnected) reload();
 		} catch (error) {
-			if (!(error instanceof CheckFailed))
-				throw error;
+			if (!(error instanceof CheckFailed)) throw error;
 			this.fail(error);
 		}
 	}

@@ -23,8 +23,12 @@ async function search(text) {
 	let cursor;
 	do {
 		/** @type {Answers["member.list"]} */
-		const page = await ask("member.list",
-			{ search: text, state: "member", limit: MATCHES, cursor });
+		const page = await ask("member.list", {
+			search: text,
+			state: "member",
+			limit: MATCHES,
+			cursor,
+		});
 		found.push(...page.members);
 		cursor = page.cursor;
 	} while (cursor && found.length < MATCHES);
@@ -32,8 +36,11 @@ async function search(text) {
 }
 
 /** The key is what gets signed, so it is shown too. @param {Who} who */
-const describe = ({ account, name }) =>
-	[name && said(name), " ", h("code", "quiet", shortKey(account))];
+const describe = ({ account, name }) => [
+	name && said(name),
+	" ",
+	h("code", "quiet", shortKey(account)),
+];
 
 /** Chooses up to `most` members by name or key. */
 export class Picker extends HTMLElement {
@@ -61,12 +68,26 @@ export class Picker extends HTMLElement {
 
 	async suggest() {
 		const text = this.box.value.trim();
-		const shown = text && await search(text).then((found) => found.length ?
-			found.map((who) => button(describe(who), () =>
-				this.choose([...this.without(who), who]), "entry")) :
-			quiet(t("picker.none")), problem);
-		if (text === this.box.value.trim())
-			fill(this.found, shown);
+		const shown =
+			text &&
+			(await search(text).then(
+				(found) =>
+					found.length
+						? found.map((who) =>
+								button(
+									describe(who),
+									() =>
+										this.choose([
+											...this.without(who),
+											who,
+										]),
+									"entry",
+								),
+							)
+						: quiet(t("picker.none")),
+				problem,
+			));
+		if (text === this.box.value.trim()) fill(this.found, shown);
 	}
 
 	/** @param {Who} who */
@@ -85,9 +106,17 @@ export class Picker extends HTMLElement {
 
 	draw() {
 		fill(this.found);
-		fill(this.shown, this.chosen.map((who) => h("div", "row spread change",
-			h("strong", "", describe(who)),
-			button(t("remove"), () => this.choose(this.without(who))))));
+		fill(
+			this.shown,
+			this.chosen.map((who) =>
+				h(
+					"div",
+					"row spread change",
+					h("strong", "", describe(who)),
+					button(t("remove"), () => this.choose(this.without(who))),
+				),
+			),
+		);
 	}
 
 	/** The chosen keys, ascending as the ledger wants them. */

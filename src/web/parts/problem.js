@@ -11,16 +11,25 @@ import { button, fold, linkButton, notice, row } from "./basics.js";
  * @type {Record<string, string>} */
 const LIKE = {
 	not_proven: "busy",
-	not_ready: "busy", shutting_down: "busy", rate_limited: "busy",
-	too_many_connections: "busy", replay: "busy", nonce_too_far: "busy",
-	older_ballot: "busy", validity_too_long: "expired",
-	unknown_proposal: "not_found", unknown_act: "not_found",
-	invalid_params: "not_found", unknown_delegation: "wrong_state",
-	request_too_large: "too_large", not_enough_stake: "below_minimum_stake",
+	not_ready: "busy",
+	shutting_down: "busy",
+	rate_limited: "busy",
+	too_many_connections: "busy",
+	replay: "busy",
+	nonce_too_far: "busy",
+	older_ballot: "busy",
+	validity_too_long: "expired",
+	unknown_proposal: "not_found",
+	unknown_act: "not_found",
+	invalid_params: "not_found",
+	unknown_delegation: "wrong_state",
+	request_too_large: "too_large",
+	not_enough_stake: "below_minimum_stake",
 	delegation_rate_limited: "proposal_rate_limited",
 	member_rate_limited: "proposal_rate_limited",
 	equal_votes: "action_not_allowed",
-	key_kind: "key_damaged", data_newer: "key_damaged",
+	key_kind: "key_damaged",
+	data_newer: "key_damaged",
 	key_no_passphrase: "key_passphrase",
 };
 
@@ -30,31 +39,46 @@ export const explain = (name) =>
 
 /** @param {unknown} error */
 export function problem(error) {
-	if (error instanceof Mistake)
-		return notice("bad", error.message);
+	if (error instanceof Mistake) return notice("bad", error.message);
 	const { name, message } = /** @type {Error} */ (error);
-	const details = fold(t("details"),
-		h("code", { lang: "en" }, `${name}: ${message}`));
+	const details = fold(
+		t("details"),
+		h("code", { lang: "en" }, `${name}: ${message}`),
+	);
 	if (error instanceof CheckFailed)
-		return h("div", { class: "notice bad loud", role: "alert" },
+		return h(
+			"div",
+			{ class: "notice bad loud", role: "alert" },
 			h("strong", "", t("proof.failed")),
-			h("p", "", t(error.step === "network" ? "proof.otherNetwork" :
-				"proof.advice")), details);
+			h(
+				"p",
+				"",
+				t(
+					error.step === "network"
+						? "proof.otherNetwork"
+						: "proof.advice",
+				),
+			),
+			details,
+		);
 	return notice("bad", h("p", "", explain(name)), details);
 }
 
 function trustAnew() {
-	if (!confirm(t("proof.trustSure")))
-		return;
+	if (!confirm(t("proof.trustSure"))) return;
 	remember("network", null);
 	location.reload();
 }
 
 /** @param {unknown} error */
 export const problemPage = (error) => [
-	h("h1", "", t("error.title")), problem(error),
-	row(button(t("again"), () => location.reload()),
+	h("h1", "", t("error.title")),
+	problem(error),
+	row(
+		button(t("again"), () => location.reload()),
 		linkButton("/", t("toStart")),
-		!session.client && isRefusal(error, "check_failed") &&
-			button(t("proof.trust"), trustAnew, "danger")),
+		!session.client &&
+			isRefusal(error, "check_failed") &&
+			button(t("proof.trust"), trustAnew, "danger"),
+	),
 ];

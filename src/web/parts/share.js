@@ -9,8 +9,9 @@ import { field, form, input, submit } from "./form.js";
  * @param {string} url */
 export async function pass(url, copy = !navigator.share) {
 	try {
-		await (copy ? navigator.clipboard.writeText(url) :
-			navigator.share({ url }));
+		await (copy
+			? navigator.clipboard.writeText(url)
+			: navigator.share({ url }));
 		return copy && quiet(t("share.copied"));
 	} catch {
 		return quiet(t("share.byHand"), " ", h("code", "", url));
@@ -21,8 +22,13 @@ export async function pass(url, copy = !navigator.share) {
 export function shareBox(label, url) {
 	const shown = input("link", { value: url, readonly: true });
 	shown.onfocus = () => shown.select();
-	return form("share", field(label, shown), [
-		"share" in navigator && submit(t("share")),
-		submit(t("share.copy"), "", "copy"),
-	], ({ value }) => pass(url, value === "copy"));
+	return form(
+		"share",
+		field(label, shown),
+		[
+			"share" in navigator && submit(t("share")),
+			submit(t("share.copy"), "", "copy"),
+		],
+		({ value }) => pass(url, value === "copy"),
+	);
 }

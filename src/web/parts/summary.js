@@ -5,7 +5,13 @@ import { session } from "../lib/session.js";
 import { power, tokens } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
 import {
-	badge, choiceBadge, linkButton, notice, person, proposalLink, quiet,
+	badge,
+	choiceBadge,
+	linkButton,
+	notice,
+	person,
+	proposalLink,
+	quiet,
 	row,
 } from "./basics.js";
 import { Countdown } from "./countdown.js";
@@ -14,35 +20,61 @@ import { Countdown } from "./countdown.js";
 
 /** @type {Record<string, string>} */
 const TONES = {
-	voting: "info", submitted: "warn", passed: "good", queued: "good",
-	executed: "good", rejected: "bad", "execution-failed": "bad",
+	voting: "info",
+	submitted: "warn",
+	passed: "good",
+	queued: "good",
+	executed: "good",
+	rejected: "bad",
+	"execution-failed": "bad",
 };
 
 /** @param {Row} about */
-export const labels = ({ state, type, proposal }) => row(
-	badge(TONES[state] ?? "plain", term("state", state)),
-	h("span", "quiet",
-		`${t("proposal.number", { number: proposal })} · ${term("type", type)}`));
+export const labels = ({ state, type, proposal }) =>
+	row(
+		badge(TONES[state] ?? "plain", term("state", state)),
+		h(
+			"span",
+			"quiet",
+			`${t("proposal.number", { number: proposal })} · ${term("type", type)}`,
+		),
+	);
 
 /** @param {Row} about */
 export function deadline(about) {
 	const end = moment(about.voting_end_ms);
 	switch (about.state) {
-	case "voting":
-		return h("p", "", h("strong", "", rich("time.left",
-			{ time: new Countdown(about.voting_end_ms) })),
-		h("small", "", t("time.until", { end })));
-	case "submitted":
-		return quiet(t("time.period",
-			{ start: moment(about.voting_start_ms), end }));
-	case "draft":
-		return quiet(t("time.draft", { end: moment(about.expires_ms) }));
-	case "queued":
-		return quiet(t("time.queued", { start: moment(about.execute_after_ms) }));
-	default:
-		return quiet(t("time.ended", { end: moment(about.ended_ms) }),
-			about.turnout_ppm !== null && ` · ${t("tally.turnout",
-				{ share: percent(about.turnout_ppm, 1_000_000) })}`);
+		case "voting":
+			return h(
+				"p",
+				"",
+				h(
+					"strong",
+					"",
+					rich("time.left", {
+						time: new Countdown(about.voting_end_ms),
+					}),
+				),
+				h("small", "", t("time.until", { end })),
+			);
+		case "submitted":
+			return quiet(
+				t("time.period", { start: moment(about.voting_start_ms), end }),
+			);
+		case "draft":
+			return quiet(t("time.draft", { end: moment(about.expires_ms) }));
+		case "queued":
+			return quiet(
+				t("time.queued", { start: moment(about.execute_after_ms) }),
+			);
+		default:
+			return quiet(
+				t("time.ended", { end: moment(about.ended_ms) }),
+				about.turnout_ppm !== null &&
+					` · ${t("tally.turnout", {
+						share: percent(about.turnout_ppm, 1_000_000),
+					})}`,
+			);
 	}
 }
 
@@ -50,38 +82,71 @@ export function deadline(about) {
  * @param {Obstacle | null} why */
 export function obstacle(why) {
 	if (why?.why === "maturing")
-		return notice("warn", t("why.maturing", { time: moment(why.until_ms) }));
+		return notice(
+			"warn",
+			t("why.maturing", { time: moment(why.until_ms) }),
+		);
 	if (why?.why === "too_little_stake")
-		return notice("warn", session.oneVoteEach ? t("why.no_member") :
-			t("why.too_little_stake", { amount: tokens(why.stake ?? 0) }));
+		return notice(
+			"warn",
+			session.oneVoteEach
+				? t("why.no_member")
+				: t("why.too_little_stake", { amount: tokens(why.stake ?? 0) }),
+		);
 	return why && notice("warn", term("why", why.why, t("error.not_eligible")));
 }
 
 /** What delegates have done with the member's power. @param {Standing} vote */
-export const lentNotices = (vote) => vote.lent.map((part) => {
-	if (!part.carrier || !part.choice)
-		return quiet(rich("lent.waiting", { name: person(part.to, part.to_name) }));
-	const words = {
-		name: person(part.carrier, part.carrier_name),
-		choice: h("strong", "", term("choice", part.choice)),
-		amount: power(part.stake), time: new Countdown(vote.voting_end_ms),
-	};
-	const plain = session.oneVoteEach || !BigInt(part.stake);
-	return notice("warn", h("p", "",
-		rich(plain ? "lent.votedOne" : "lent.voted", words), " ",
-		vote.may_vote && rich("lent.override", words)));
-});
+export const lentNotices = (vote) =>
+	vote.lent.map((part) => {
+		if (!part.carrier || !part.choice)
+			return quiet(
+				rich("lent.waiting", { name: person(part.to, part.to_name) }),
+			);
+		const words = {
+			name: person(part.carrier, part.carrier_name),
+			choice: h("strong", "", term("choice", part.choice)),
+			amount: power(part.stake),
+			time: new Countdown(vote.voting_end_ms),
+		};
+		const plain = session.oneVoteEach || !BigInt(part.stake);
+		return notice(
+			"warn",
+			h(
+				"p",
+				"",
+				rich(plain ? "lent.votedOne" : "lent.voted", words),
+				" ",
+				vote.may_vote && rich("lent.override", words),
+			),
+		);
+	});
 
 /** @param {Standing} vote */
 function myPart(vote) {
 	if (vote.ballot)
 		return row(t("ballot.yours"), choiceBadge(vote.ballot.choice));
-	return [obstacle(vote.obstacle), lentNotices(vote), vote.may_vote &&
-		row(linkButton(`/proposal/${vote.proposal}`, t("home.vote"), "primary"))];
+	return [
+		obstacle(vote.obstacle),
+		lentNotices(vote),
+		vote.may_vote &&
+			row(
+				linkButton(
+					`/proposal/${vote.proposal}`,
+					t("home.vote"),
+					"primary",
+				),
+			),
+	];
 }
 
 /** @param {Row | Standing} about @param {"h2" | "h3"} heading */
 export const summary = (about, heading = "h3") =>
-	h("article", { id: `proposal-${about.proposal}`, class: "card" },
-		labels(about), h(heading, "", proposalLink(about)), deadline(about),
-		"may_vote" in about && myPart(about));
+	h(
+		"article",
+		{ id: `proposal-${about.proposal}`, class: "card" },
+		labels(about),
+		h(heading, "", proposalLink(about)),
+		deadline(about),
+		"may_vote" in about && myPart(about),
+	);

@@ -26,46 +26,88 @@ function meter(tone, part) {
 
 /** @param {Figures} tally */
 function bars(tally) {
-	const cast = CHOICES.reduce((sum, choice) =>
-		sum + BigInt(tally.choices[choice].weight), 0n);
+	const cast = CHOICES.reduce(
+		(sum, choice) => sum + BigInt(tally.choices[choice].weight),
+		0n,
+	);
 	return CHOICES.map((choice) => {
 		const { weight: given, voters: count } = tally.choices[choice];
 		// These weights are shares, and two percentages in a line confuse.
-		const amount = ["quadratic", "hybrid"].includes(tally.mechanism) ?
-			t("tally.ballots", { count }) : weight(given, tally);
-		return h("div", { "data-choice": choice },
-			split([h("strong", "", t(`choice.${choice}`)), " ",
-				h("span", "quiet", amount)],
-			h("strong", "whole", percent(given, cast))),
-			meter(choice, share(given, cast)));
+		const amount = ["quadratic", "hybrid"].includes(tally.mechanism)
+			? t("tally.ballots", { count })
+			: weight(given, tally);
+		return h(
+			"div",
+			{ "data-choice": choice },
+			split(
+				[
+					h("strong", "", t(`choice.${choice}`)),
+					" ",
+					h("span", "quiet", amount),
+				],
+				h("strong", "whole", percent(given, cast)),
+			),
+			meter(choice, share(given, cast)),
+		);
 	});
 }
 
 /** @param {string} name @param {boolean} met @param {string} words */
-const condition = (name, met, words) => h("li", "",
-	split(h("strong", "", name), met ? badge("good", t("tally.met")) :
-		badge("warn", t("tally.unmet"))), quiet(words));
+const condition = (name, met, words) =>
+	h(
+		"li",
+		"",
+		split(
+			h("strong", "", name),
+			met
+				? badge("good", t("tally.met"))
+				: badge("warn", t("tally.unmet")),
+		),
+		quiet(words),
+	);
 
 /** @param {Figures} tally */
 function conditions(tally) {
 	const { quorum, approval, floor, choices } = tally;
-	const decisive = BigInt(choices.for.weight) + BigInt(choices.against.weight);
-	return h("ul", "lines change",
-		condition(t("tally.quorum"), quorum.met,
-			t(quorum.counts_abstain ? "tally.quorumAbstain" : "tally.quorumFor", {
-				needed: weight(quorum.required, tally),
-				reached: weight(quorum.reached, tally),
-			})),
-		condition(t("tally.majority"), approval.met,
+	const decisive =
+		BigInt(choices.for.weight) + BigInt(choices.against.weight);
+	return h(
+		"ul",
+		"lines change",
+		condition(
+			t("tally.quorum"),
+			quorum.met,
+			t(
+				quorum.counts_abstain
+					? "tally.quorumAbstain"
+					: "tally.quorumFor",
+				{
+					needed: weight(quorum.required, tally),
+					reached: weight(quorum.reached, tally),
+				},
+			),
+		),
+		condition(
+			t("tally.majority"),
+			approval.met,
 			t(approval.strict ? "tally.moreThan" : "tally.atLeast", {
-				needed: session.oneVoteEach && approval.threshold_bp === 6667 ?
-					t("tally.twoThirds") : percent(approval.threshold_bp),
+				needed:
+					session.oneVoteEach && approval.threshold_bp === 6667
+						? t("tally.twoThirds")
+						: percent(approval.threshold_bp),
 				reached: percent(choices.for.weight, decisive),
-			})),
-		BigInt(floor.required) > 0n && condition(t("tally.floor"), floor.met,
-			t("tally.quorumAbstain", {
-				needed: tokens(floor.required), reached: tokens(floor.reached),
-			})));
+			}),
+		),
+		BigInt(floor.required) > 0n &&
+			condition(
+				t("tally.floor"),
+				floor.met,
+				t("tally.quorumAbstain", {
+					needed: tokens(floor.required),
+					reached: tokens(floor.reached),
+				}),
+			),
+	);
 }
 
 /** @typedef {NonNullable<Awaited<ReturnType<typeof provenProposal>>["value"]>}
@@ -73,19 +115,33 @@ function conditions(tally) {
 
 /** What a proof and the node's word must agree on.
  * @param {Figures | NonNullable<Proven["tally"]>} tally */
-const essence = ({ choices, eligible, quorum, floor, approval, would_pass }) => [
-	...CHOICES.flatMap((each) => [choices[each].weight, choices[each].voters]),
-	...[quorum, floor].flatMap((each) => [each.required, each.reached, each.met]),
-	approval.threshold_bp, approval.strict, approval.met,
-	eligible.weight, eligible.voters, would_pass,
-].join();
+const essence = ({ choices, eligible, quorum, floor, approval, would_pass }) =>
+	[
+		...CHOICES.flatMap((each) => [
+			choices[each].weight,
+			choices[each].voters,
+		]),
+		...[quorum, floor].flatMap((each) => [
+			each.required,
+			each.reached,
+			each.met,
+		]),
+		approval.threshold_bp,
+		approval.strict,
+		approval.met,
+		eligible.weight,
+		eligible.voters,
+		would_pass,
+	].join();
 
 /** The live count, and how much of it the validators' signatures confirm. */
 export class Tally extends HTMLElement {
 	/** @type {{time_ms: number, value: Proven | null} | undefined} */
 	proven;
-	proveLater = staggered(() =>
-		this.isConnected && !document.hidden && this.prove(), PROOF_LAG_MS);
+	proveLater = staggered(
+		() => this.isConnected && !document.hidden && this.prove(),
+		PROOF_LAG_MS,
+	);
 
 	/** @param {Proposal} proposal */
 	constructor(proposal) {
@@ -108,21 +164,23 @@ export class Tally extends HTMLElement {
 
 	handleEvent() {
 		const tally = lastTally;
-		if (tally?.proposal !== this.proposal.proposal ||
-			this.proposal.state !== "voting")
+		if (
+			tally?.proposal !== this.proposal.proposal ||
+			this.proposal.state !== "voting"
+		)
 			return;
-		if (tally.state !== this.proposal.state)
-			markStale();
+		if (tally.state !== this.proposal.state) markStale();
 		this.tally = tally;
 		this.draw();
-		if (!this.confirmed())
-			this.proveLater();
+		if (!this.confirmed()) this.proveLater();
 	}
 
 	async prove() {
 		try {
-			this.proven =
-				await provenProposal(session.client, this.proposal.proposal);
+			this.proven = await provenProposal(
+				session.client,
+				this.proposal.proposal,
+			);
 			this.compare(this.proven.value);
 		} catch (error) {
 			// Without an answer the count stays marked as unconfirmed.
@@ -131,52 +189,68 @@ export class Tally extends HTMLElement {
 				page.fail(error);
 		}
 		this.draw();
-		if (!this.confirmed())
-			this.proveLater();
+		if (!this.confirmed()) this.proveLater();
 	}
 
 	/** Throws on a difference that no lag explains. @param {Proven | null} proven */
 	compare(proven) {
-		if (!proven || proven.state === "draft")
-			return;
+		if (!proven || proven.state === "draft") return;
 		if (proven.id !== this.proposal.id)
 			throw new CheckFailed("proposal", "the ledger has another text");
 		const states = [proven.state, this.proposal.state];
-		if (proven.tally && !states.some((state) => UNDECIDED.includes(state)) &&
+		if (
+			proven.tally &&
+			!states.some((state) => UNDECIDED.includes(state)) &&
 			(essence(proven.tally) !== essence(this.tally) ||
-				(states.includes("rejected") && states[0] !== states[1])))
+				(states.includes("rejected") && states[0] !== states[1]))
+		)
 			throw new CheckFailed("tally", "the ledger has another result");
 	}
 
 	confirmed() {
 		const proven = this.proven?.value;
-		return proven?.state === this.proposal.state && proven.tally &&
-			essence(proven.tally) === essence(this.tally);
+		return (
+			proven?.state === this.proposal.state &&
+			proven.tally &&
+			essence(proven.tally) === essence(this.tally)
+		);
 	}
 
 	proofLine() {
 		const proven = this.proven;
-		if (!proven?.value?.tally)
-			return t("tally.unproven");
+		if (!proven?.value?.tally) return t("tally.unproven");
 		const time = moment(proven.time_ms);
 		const { choices } = proven.value.tally;
-		return this.confirmed() ? t("tally.proven", { time }) :
-			t("tally.provenEarlier", {
-				time, for: weight(choices.for.weight, this.tally),
-				against: weight(choices.against.weight, this.tally),
-			});
+		return this.confirmed()
+			? t("tally.proven", { time })
+			: t("tally.provenEarlier", {
+					time,
+					for: weight(choices.for.weight, this.tally),
+					against: weight(choices.against.weight, this.tally),
+				});
 	}
 
 	draw() {
 		const { tally } = this;
-		const count = CHOICES.reduce((sum, choice) =>
-			sum + tally.choices[choice].voters, 0);
-		fill(this,
-			h("p", "", t("tally.voters", { count, all: tally.eligible.voters }), " ",
-				tally.state === "voting" && count > 0 &&
-					t(tally.would_pass ? "tally.wouldPass" : "tally.wouldFail")),
-			bars(tally), conditions(tally),
-			quiet(term("counting", tally.mechanism), " ", this.proofLine()));
+		const count = CHOICES.reduce(
+			(sum, choice) => sum + tally.choices[choice].voters,
+			0,
+		);
+		fill(
+			this,
+			h(
+				"p",
+				"",
+				t("tally.voters", { count, all: tally.eligible.voters }),
+				" ",
+				tally.state === "voting" &&
+					count > 0 &&
+					t(tally.would_pass ? "tally.wouldPass" : "tally.wouldFail"),
+			),
+			bars(tally),
+			conditions(tally),
+			quiet(term("counting", tally.mechanism), " ", this.proofLine()),
+		);
 	}
 }
 customElements.define("gov-tally", Tally);

@@ -9,14 +9,33 @@ import { notice, person, quote } from "./basics.js";
  * @param {Proposal} shown */
 export async function warnings({ proposal, vetoes }) {
 	const { alerts } = await ask("alert.list", { proposal });
-	const findings = new Set(alerts.map(({ kind, says }) => term("alert", kind, says)));
+	const findings = new Set(
+		alerts.map(({ kind, says }) => term("alert", kind, says)),
+	);
 	return [
-		findings.size > 0 && notice("warn", h("strong", "", t("alert.title")),
-			[...findings].map((finding) => h("p", "", finding))),
-		vetoes.accounts.length > 0 && notice("bad",
-			h("strong", "", vetoes.overridden ? t("veto.overridden") :
-				t("veto.count", { count: vetoes.of_members, needed: vetoes.needed })),
-			vetoes.accounts.map((account, i) => [
-				person(account, vetoes.accounts_names[i]), quote(vetoes.reasons[i])])),
+		findings.size > 0 &&
+			notice(
+				"warn",
+				h("strong", "", t("alert.title")),
+				[...findings].map((finding) => h("p", "", finding)),
+			),
+		vetoes.accounts.length > 0 &&
+			notice(
+				"bad",
+				h(
+					"strong",
+					"",
+					vetoes.overridden
+						? t("veto.overridden")
+						: t("veto.count", {
+								count: vetoes.of_members,
+								needed: vetoes.needed,
+							}),
+				),
+				vetoes.accounts.map((account, i) => [
+					person(account, vetoes.accounts_names[i]),
+					quote(vetoes.reasons[i]),
+				]),
+			),
 	];
 }

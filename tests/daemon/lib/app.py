@@ -162,8 +162,12 @@ class App(Browser):
         flaws = self.run("scrollTo(0, 0);" + FLAWS, size[0], NOT_FOR_MEMBERS)
         if flaws:
             raise Failure(f"{name}: {flaws}")
+        # In a picture of the whole page the tabs would cover its middle.
+        self.run("tabs.style.position = args[0]; document.body.style.position = 'relative'",
+                 "absolute" if size == PHONE else "")
         self.axe()
         self.screenshot(name)
+        self.run("tabs.style.position = ''")
 
     def look(self, name, *texts, both=False):
         """Check and photograph the page; in a soak always on both devices."""
