@@ -1,7 +1,7 @@
 /* Whole ids for what people see of them: the beginning, and maybe the end. */
 #include "admin/server.h"
 
-#include "admin/json.h"
+#include "admin/values.h"
 #include "base/hex.h"
 
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 struct search {
 	struct rpc_call *call;
 	const char *begins, *ends; /* hex digits */
-	const char *name;	   /* of a row's only member */
+	const char *name;	   /* of the id in a row */
 	json_t *rows;
 	uint32_t limit;
 	bool looked; /* at one id at least: every page gets further */
@@ -37,6 +37,8 @@ static bool take(struct search *s, const struct hash *id)
 	if (hex_fits(hex, s->begins, s->ends)) {
 		row = json_object();
 		json_put(row, s->name, json_string(hex));
+		if (s->call->method == rpc_method(RPC_VOTER_FIND))
+			put_name(row, "account", call_governance(s->call));
 		json_push(s->rows, row);
 	}
 	return true;

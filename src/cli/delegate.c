@@ -186,8 +186,14 @@ static void show_delegations(struct cli *cli, const json_t *list)
 		{"TOKENS", "amount", CELL_TOKENS, NULL},
 		{"EXPIRES", NULL, CELL_TEXT, expiry_text},
 	};
+	const struct column without_tokens[] = {COLUMNS[0], COLUMNS[1],
+						COLUMNS[2], COLUMNS[3],
+						COLUMNS[4], COLUMNS[6]};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	if (cli_counts_heads(cli))
+		SHOW_ROWS(cli, list, without_tokens);
+	else
+		SHOW_ROWS(cli, list, COLUMNS);
 }
 
 int cmd_DELEGATE_LIST(struct cli *cli)

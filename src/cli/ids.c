@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/hex.h"
+#include "cli/member_link.h"
 #include "cli/sign.h"
 
 #include <inttypes.h>
@@ -403,6 +404,19 @@ static enum err resolve_name(struct cli *cli, struct public_key *out,
 	return ERR_OK;
 }
 
+/* The secret in a link must not go to the node as a name. */
+static enum err resolve_link(struct public_key *out, const char *link,
+			     struct err_text *text)
+{
+	struct invitation invitation;
+	char url[MEMBER_URL_BYTES];
+	enum err e = invitation_read(&invitation, url, link, text);
+
+	if (!e)
+		*out = invitation_key(&invitation);
+	return e;
+}
+
 enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		    struct err_text *text)
 {
@@ -415,6 +429,8 @@ enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 	if (name)
 		return ask_member(cli, out, cli_params_text("name", name),
 				  text);
+	if (strstr(word, "/join/") || strstr(word, "://"))
+		return resolve_link(out, word, text);
 	return resolve_name(cli, out, word, text);
 }
 

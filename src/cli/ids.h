@@ -44,9 +44,9 @@ int id_find(struct cli *cli, enum id_kind kind, const char *word, json_t **row);
 json_t *id_params(struct cli *cli, enum id_kind kind, const char *word,
 		  int *failed);
 
-/* An account in what is signed: a whole public key, a key's name or a member's.
- * ERR_USAGE when a key and another member share the name; "key:NAME" and
- * "member:NAME" say which is meant. */
+/* An account in what is signed: a whole public key, an invitation's link, a
+ * key's name or a member's. ERR_USAGE when a key and another member share the
+ * name; "key:NAME" and "member:NAME" say which is meant. */
 enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		    struct err_text *text) MUST_USE;
 /* The same. The error was told; the return is the exit code. */

@@ -15,7 +15,7 @@
 
 /* --- The list --- */
 
-enum { NAME, FIRST_NAME, MAIL, LINK, LIST_COLUMNS };
+enum { NAME, FIRST_NAME, MAIL, LINK, ACCOUNT, STATE, ELIGIBLE, LIST_COLUMNS };
 
 static void add_folded(struct hasher *h, const char *cell)
 {
@@ -34,6 +34,9 @@ static enum err check_person(struct sheet *list, size_t row,
 	struct hasher h;
 	struct hash person;
 
+	if (!sheet_cell(list, row, NAME)[0] &&
+	    !sheet_cell(list, row, ACCOUNT)[0])
+		return sheet_fail(list, row, text, "the name is empty");
 	hasher_init(&h, "bcai-gov/list-row/1");
 	if (sheet_cell(list, row, MAIL)[0]) {
 		for (unsigned column = NAME; column <= MAIL; column++)
@@ -70,12 +73,16 @@ enum err invitations_read_list(struct cli *cli, struct sheet **out,
 	static const struct sheet_column COLUMNS[LIST_COLUMNS] = {
 		[NAME] = {ACCOUNTS_NAME_HEADERS
 			  "|lastname|surname|familyname|nachname|apellidos",
-			  SHEET_REQUIRED | SHEET_FILLED},
+			  SHEET_REQUIRED},
 		[FIRST_NAME] = {"firstname|givenname|vorname|prenom", 0},
 		[MAIL] = {"email|mail|emailaddress|emailadresse|courriel|"
 			  "correo|correoelectronico",
 			  0},
 		[LINK] = {LINK_HEADERS, 0},
+		/* Of a list that members list or voter list wrote. */
+		[ACCOUNT] = {"account", 0},
+		[STATE] = {"state", 0},
+		[ELIGIBLE] = {"eligible", 0},
 	};
 	enum err e = input_sheet(cli, out, path, COLUMNS, LIST_COLUMNS, text);
 
@@ -86,6 +93,8 @@ enum err invitations_read_list(struct cli *cli, struct sheet **out,
 			       "%s has invitations already; give it as --file "
 			       "to go on with them",
 			       path);
+	sheet_leave_out(*out, STATE, ACCOUNTS_OUTSIDE_STATES);
+	sheet_leave_out(*out, ELIGIBLE, ACCOUNTS_NOT_ELIGIBLE);
 	if (sheet_rows(*out) == 0)
 		return err_set(text, ERR_MALFORMED, "%s lists nobody", path);
 	for (size_t row = 0; !e && row < sheet_rows(*out); row++)

@@ -2,13 +2,11 @@
 #include "cli/register.h"
 
 #include "cli/ids.h"
-#include "cli/member_link.h"
 #include "cli/payload.h"
 #include "cli/proposal.h"
 #include "governance/actions.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 /* --- Of one's own account --- */
 
@@ -86,22 +84,6 @@ int cmd_MEMBERS_EXCLUDE(struct cli *cli)
 	return failed ? failed : register_transact_show(cli, &payload);
 }
 
-/* A link that is cut short must not go to the node as a name. */
-static int take_invitation(struct cli *cli, const char *word,
-			   struct public_key *out)
-{
-	struct err_text text = {""};
-	struct invitation invitation;
-	char url[MEMBER_URL_BYTES];
-
-	if (!strchr(word, '/'))
-		return cli_public_key(cli, word, out);
-	if (invitation_read(&invitation, url, word, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
-	*out = invitation_key(&invitation);
-	return CLI_EXIT_OK;
-}
-
 _Static_assert(CLI_MANY <= LIMIT_INVITATIONS, "all words fit into one act");
 
 int cmd_MEMBERS_WITHDRAW(struct cli *cli)
@@ -115,7 +97,7 @@ int cmd_MEMBERS_WITHDRAW(struct cli *cli)
 		.kind = REGISTER_WITHDRAW,
 		.ground = cli_bytes(cli_option(cli, "reason"))};
 	for (int i = 0; !failed && i < cli->word_count; i++)
-		failed = take_invitation(cli, cli->words[i], &keys[i]);
+		failed = id_whole_account(cli, cli->words[i], &keys[i]);
 	if (!failed)
 		failed = sort_once(cli, &act->keys, keys);
 	return failed ? failed : register_transact_show(cli, &payload);

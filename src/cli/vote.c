@@ -2,6 +2,7 @@
 #include "cli/sign.h"
 
 #include "cli/ballot_id.h"
+#include "cli/ids.h"
 #include "cli/render.h"
 
 int cmd_VOTE(struct cli *cli)
@@ -40,16 +41,17 @@ int cmd_VOTE(struct cli *cli)
 
 static void show_votes(struct cli *cli, const json_t *list)
 {
-	static const struct column COLUMNS[] = {
+	const struct column columns[] = {
 		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
 		{"CHOICE", "choice", CELL_TEXT, NULL},
-		{"WEIGHT", "weight", CELL_NUMBER, NULL},
+		{cli_counts_heads(cli) ? "VOTES" : "WEIGHT", "weight",
+		 CELL_NUMBER, NULL},
 		{"HEIGHT", "height", CELL_NUMBER, NULL},
 		{"CHANGES", "changes", CELL_NUMBER, NULL},
 		{"REASON", "reason", CELL_TEXT, NULL},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS(cli, list, columns);
 }
 
 int cmd_VOTE_LIST(struct cli *cli)

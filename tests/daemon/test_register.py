@@ -102,7 +102,7 @@ def test_register_invitation(context):
     member = club.members("show", "éva  KOVÁCS")
     expect("the member", (member["account"], member["invited_by_name"]),
            (joined["account"], "ana"))
-    expect("by the invitation", club.members("show", member["invitation"]),
+    expect("by the invitation", club.members("show", link),
            {**member, "former_key": True})
     expect("who let her in", [club.names("--invited-by", who) for who in ("ben", "cho")],
            [["Éva Kovács"], []])
