@@ -166,6 +166,8 @@ enum err rpc_ALERT_LIST_handler(struct rpc_call *call)
 		at = q.evidence ? list_evidence(call, &q, list,
 						at - EVIDENCE_CURSOR, limit)
 				: 0;
+	for (size_t i = 0; i < json_array_size(list); i++)
+		put_name(json_array_get(list, i), "accounts", g);
 	rows_end();
 	call->result = json_object();
 	json_put(call->result, "alerts", list);

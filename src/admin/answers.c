@@ -639,6 +639,7 @@ static const struct rpc_field ALERT_LIST[] = {
 	{"alerts[].delayed", "boolean", "whether it prolonged the vote"},
 	{"alerts[].accounts[]", "hash",
 	 "who made it fire, at most 8, the heaviest first"},
+	{"alerts[].accounts_names[]", "string or null", ""},
 	{"alerts[].figures{}", "decimal", "what made it fire, by name"},
 	{"alerts[].finding", "string or absent",
 	 "payload: what is wrong with the action"},
@@ -890,6 +891,7 @@ static const struct rpc_field ACTION_SIMULATE[] = {
 
 static const struct rpc_field VOTER_FIND[] = {
 	{"voters[].account", "hash", "the whole key"},
+	{"voters[].name", "string or null", ""},
 	{"cursor", "hash or null", "for the next page"},
 	FIELDS_END};
 

@@ -1,6 +1,7 @@
 /* Totals of the agreed state. */
 #include "cli/cli.h"
 
+#include "cli/ids.h"
 #include "cli/render.h"
 
 #include <stdio.h>
@@ -60,6 +61,19 @@ static void show_turnouts(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
+static void show_holdings(const json_t *s)
+{
+	printf("stake         %s tokens\n",
+	       show_decimal(json_get_text(s, "stake"), 6));
+	printf("reputation    %s points\n",
+	       show_decimal(json_get_text(s, "reputation"), 3));
+	printf("deposits      %s tokens, a proposal now locks %s\n",
+	       show_decimal(json_get_text(s, "deposits"), 6),
+	       show_decimal(json_get_text(s, "deposit_next"), 6));
+	printf("treasury      %s tokens\n",
+	       show_decimal(json_get_text(s, "treasury"), 6));
+}
+
 static void show_stats(struct cli *cli, const json_t *s)
 {
 	const json_t *states = json_object_get(s, "states");
@@ -76,15 +90,10 @@ static void show_stats(struct cli *cli, const json_t *s)
 	printf("accounts      %s, of which %s may vote\n",
 	       show_count(json_get_number(s, "accounts")),
 	       show_count(json_get_number(s, "voters")));
-	printf("stake         %s tokens\n",
-	       show_decimal(json_get_text(s, "stake"), 6));
-	printf("reputation    %s points\n",
-	       show_decimal(json_get_text(s, "reputation"), 3));
-	printf("deposits      %s tokens, a proposal now locks %s\n",
-	       show_decimal(json_get_text(s, "deposits"), 6),
-	       show_decimal(json_get_text(s, "deposit_next"), 6));
-	printf("treasury      %s tokens\n",
-	       show_decimal(json_get_text(s, "treasury"), 6));
+	if (cli_counts_heads(cli))
+		puts("votes         one for each member");
+	else
+		show_holdings(s);
 	printf("transactions  %s\n",
 	       show_thousands(json_get_text(s, "transactions")));
 	printf("ballots       %s\n",
