@@ -20,8 +20,8 @@ HASH = "11" * 32
 WARNING = "Warning: the proof does not hold"
 
 
-def network(context, *params, **options):
-    return context.network(validators=1, voters=VOTERS, clock=Clock(context),
+def network(context, *params, voters=VOTERS, **options):
+    return context.network(validators=1, voters=voters, clock=Clock(context),
                            council="threshold=2 delayed=2 ben,cho",
                            params=[*PARAMS, *params], **options)
 
@@ -193,7 +193,8 @@ def test_pages_propose(context):
         app.look("council-act", "Sets “Open proposals per member” to 2")
         app.press("Approve")
         app.press("Open", "dl")
-        app.says("If it does not pass, the following undoes it")
+        app.says("If it does not pass, the following undoes it",
+                 "This device has checked these figures")
         app.go(f"/proposal/{open_vote(net, 'ben', 'Sell the roof')}")
         app.press("Veto it")
         app.enter("Reason", "It rains", "#veto")
@@ -211,7 +212,7 @@ def edit_without_change(app, net, kind, *actions):
     app.enter("Title", "Edited")
     app.press("Preview")
     app.press("Save as draft")
-    app.look(f"draft-{kind}", "Saved")
+    app.look(f"draft-{number}", "Saved")
     after = net.nodes[0].rpc("proposal.get", proposal=number)
     expect("draft", (after["title"], after["actions"]), ("Edited", before["actions"]))
 
@@ -243,11 +244,14 @@ def test_pages_treasury(context):
         app.press("Submit for a vote")
         vote_for(net, [1], ["cho"])
         edit_without_change(
-            app, net, "technical", f"upgrade 99 {HASH} 1000000",
-            "reputation ben research 2.125", f"text {HOSTILE}",
+            app, net, "technical",
             call(chain, chain.parameters, "set(bytes32,uint256)", f"0x{HASH}", 77))
         app.says("Calls our settings contract", ", 77)", "Afterwards\n77")
         if context.soak:
+            # An account has three drafts at most.
+            run(net, "proposal", "cancel", 2, "--as", "cho")
+            edit_without_change(app, net, "technical", f"upgrade 99 {HASH} 1000000",
+                                "reputation ben research 2.125", f"text {HOSTILE}")
             edit_without_change(app, net, "treasury",
                                 f"transfer {chain.id} {chain.token} {FRIEND} {COIN + 1}")
             edit_without_change(
@@ -292,7 +296,8 @@ def test_pages_lies(context):
         app.says(WARNING)
         app.lacks("counted")
         net.end_vote(1)
-        for change in ("answer.tally.choices.for.weight = '9'", "answer.state = 'passed'"):
+        for change in ("answer.tally.choices.for.weight = '9'", "answer.state = 'passed'",
+                       "answer.ratifies = 1"):
             lie(app, "proposal.get", change)
             app.go("/proposal/1")
             app.says(WARNING)
@@ -332,23 +337,52 @@ def check_patience(app, net):
         raise Failure(f"news made the page ask {asked} at once")
 
 
+def make_and_remove_a_key(app):
+    app.go("/key")
+    app.look("sign-in")
+    app.enter("Key file", __file__)
+    app.press("Open key file")
+    app.says("This is not a key file")
+    app.press("Make a key")
+    app.press("Remove from this device")
+    question = app.driver.switch_to.alert
+    expect("warned", "ONLY copy" in question.text, True)
+    question.accept()
+    app.says("No key file?")
+
+
+def outlast_the_node(app, net):
+    app.allow("net::ERR_")
+    net.nodes[0].stop()
+    app.says("No connection")
+    net.nodes[0].start()
+    net.end_vote(1)
+    app.says("Passed", "Result")
+    app.lacks("No connection")
+
+
 def test_pages_visitor(context):
     """In a network of version 5 a visitor reads, signs in and votes, in four
     languages; without TLS, off localhost, the page reads and says why it does
     not sign"""
-    net = network(context, "protocol=5", settings=[f"http.hosts={PLAIN_HOST}"])
+    net = network(context, "protocol=5", settings=[f"http.hosts={PLAIN_HOST}"],
+                  voters=VOTERS + [(f"guest{n}", 0, 0) for n in range(50)])
     open_vote(net, "cho", "Mend the roof")
     with App(context, net) as app:
         app.go("/")
         app.look("visitor", "Mend the roof", "To take part")
-        for path, words in (("/register", "no register of members"), ("/members", "ben"),
+        for path, words in (("/register", "no register of members"),
                             ("/proposal/99", "nothing at this address"),
                             ("/proposal/-1", "nothing at this address"),
                             ("/../x", "nothing at this address"),
-                            ("/treasury", "keeps no money"), ("/key", "Make a key")):
+                            ("/treasury", "keeps no money")):
             app.go(path)
             app.says(words)
-        app.look("sign-in")
+        app.go("/members")
+        app.lacks("guest49")
+        app.press("Show more")
+        app.says("ben", "guest49")
+        make_and_remove_a_key(app)
         app.sign_in("ana")
         app.press("Read and vote")
         check_languages(app)
@@ -364,8 +398,7 @@ def test_pages_visitor(context):
             app.says("This connection is not encrypted")
             expect("fields", app.run("return document.querySelector('main input')"), None)
         app.look("no-tls", "This device has checked these figures")
-        net.end_vote(1)
-        app.says("Passed", "Result")
+        outlast_the_node(app, net)
         app.resize(DESKTOP)
         app.media(dark=True, printed=True)
         app.screenshot("printed")

@@ -234,6 +234,7 @@ const phrases = {
 	"error.key_replaced": "Dieses Konto hat inzwischen einen neuen Schlüssel.",
 	"error.last_member": "Niemand könnte mehr abstimmen. Laden Sie zuerst jemanden ein.",
 	"error.malformed": "Eine Angabe ist so nicht erlaubt. Prüfen Sie Ihre Eingaben.",
+	"error.mixed_actions": "Das lässt sich nicht zusammen ausführen. Stellen Sie für jede Blockchain einen eigenen Antrag.",
 	"error.name_taken": "Dieser Name ist vergeben. Ergänzen Sie etwa Ihren Wohnort.",
 	"error.no_appeal": "Über diesen Vorgang kann nicht mehr abgestimmt werden.",
 	"error.no_memory": "Der Speicher reicht nicht. Schließen Sie andere Apps und versuchen Sie es erneut.",

@@ -232,6 +232,7 @@ const phrases = {
 	"error.key_replaced": "This account has a new key by now.",
 	"error.last_member": "Nobody would be left to vote. Invite another member first.",
 	"error.malformed": "An entry is not allowed as it is. Check what you entered.",
+	"error.mixed_actions": "These cannot be carried out together. Give what happens on each chain a proposal of its own.",
 	"error.name_taken": "Another member has that name. Add something, such as your town.",
 	"error.no_appeal": "This act can no longer be taken to a vote.",
 	"error.no_memory": "This device is short of memory. Close other apps and try again.",

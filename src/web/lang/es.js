@@ -234,6 +234,7 @@ const phrases = {
 	"error.key_replaced": "Esta cuenta ya tiene una clave nueva.",
 	"error.last_member": "No quedaría nadie para votar. Invite antes a otro miembro.",
 	"error.malformed": "Algún dato no es válido. Revise lo que escribió.",
+	"error.mixed_actions": "Esto no puede ejecutarse junto. Haga una propuesta aparte para cada cadena.",
 	"error.name_taken": "Otro miembro tiene ese nombre. Añada algo, como su localidad.",
 	"error.no_appeal": "Este acto ya no puede someterse a votación.",
 	"error.no_memory": "Falta memoria. Cierre otras aplicaciones y reinténtelo.",

@@ -234,6 +234,7 @@ const phrases = {
 	"error.key_replaced": "Ce compte a déjà une nouvelle clé.",
 	"error.last_member": "Plus personne ne pourrait voter. Invitez d’abord un autre membre.",
 	"error.malformed": "Une saisie n’est pas valable. Vérifiez vos saisies.",
+	"error.mixed_actions": "Cela ne peut pas être exécuté ensemble. Faites une proposition à part pour chaque chaîne.",
 	"error.name_taken": "Un autre membre porte ce nom. Ajoutez par exemple votre ville.",
 	"error.no_appeal": "Cet acte ne peut plus être soumis au vote.",
 	"error.no_memory": "La mémoire manque. Fermez d’autres applications et réessayez.",

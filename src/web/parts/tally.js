@@ -197,6 +197,9 @@ export class Tally extends HTMLElement {
 		if (!proven || proven.state === "draft") return;
 		if (proven.id !== this.proposal.id)
 			throw new CheckFailed("proposal", "the ledger has another text");
+		// The id does not cover this, and it reverses what the actions mean.
+		if (proven.ratifies !== (this.proposal.ratifies ?? 0))
+			throw new CheckFailed("proposal", "the ledger ratifies otherwise");
 		const states = [proven.state, this.proposal.state];
 		if (
 			proven.tally &&
