@@ -14,9 +14,10 @@ import sys
 import tempfile
 import time
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "daemon"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parent.parent / folder)
+                for folder in ("daemon", "lib")]
 
-from lib import wallet
+from lib import processes, wallet
 from lib.network import Network, Rpc
 
 ROUNDS = 8
@@ -98,6 +99,7 @@ def main():
     if len(sys.argv) != 2:
         raise SystemExit(__doc__)
     build = str(pathlib.Path(sys.argv[1]).resolve())
+    processes.adopt()
     with tempfile.TemporaryDirectory() as folder, \
             Network(build, f"{folder}/net", params=PARAMS) as net:
         measure(net)

@@ -21,8 +21,9 @@
  * network decides on. */
 #define COMING	      1000u
 #define COMING_HEIGHT 40u
-static const uint32_t spoken =
-	PARAM_COUNT > PARAM_ALWAYS ? COMING : PROTOCOL_VERSION;
+static const uint32_t spoken = PARAM_COUNT > PARAM_CROSSCHAIN_VOTING_MAX_MS + 1
+				       ? COMING
+				       : PROTOCOL_VERSION;
 
 static struct err_text why;
 
