@@ -62,6 +62,8 @@ static void admit(struct http_server *s, int fd,
 	}
 	if (is_full)
 		connection_drop(s->idle);
+	else
+		connection_shed_spare(s);
 	shards_add(c, (const struct sockaddr *)address, size);
 }
 

@@ -18,7 +18,8 @@
 #include <uthash.h>
 #include <utlist.h>
 
-#define WINDOW	      16u   /* lines that the node has not read yet */
+#define UNREAD_ROUNDS 16u   /* so also the unread lines of one client */
+#define UNREAD_MAX    128u  /* lines that the node has not read yet */
 #define ROUNDS	      4096u /* so also the most queued calls of a client */
 #define QUEUED_MAX    8192u /* beyond it, only for clients without any */
 #define KEEP_MS	      200u  /* answers also depend on clocks and peers */
@@ -42,7 +43,10 @@ struct calls {
 	struct calls_hooks hooks;
 	struct link *link;
 	struct call *rounds[ROUNDS], *by_text, *by_id, *kept;
-	uint64_t round, last_id, queued, unread;
+	uint64_t
+		round; /* that the node has reached; none before it is queued */
+	uint64_t sent_rounds[UNREAD_MAX]; /* by id */
+	uint64_t last_id, queued, unread;
 	size_t kept_bytes;
 	_Atomic uint64_t generation;
 };
@@ -171,38 +175,64 @@ static void dequeue(struct calls *all, struct call *c)
 	all->queued--;
 }
 
-static struct call *take_next(struct calls *all)
+/* The first call of the next so many rounds; NULL when they are empty. */
+static struct call *take_next(struct calls *all, uint64_t rounds)
 {
-	struct call *c;
+	struct call *c = NULL;
 
-	while (!(c = all->rounds[all->round % ROUNDS]))
-		all->round++;
+	for (uint64_t i = 0; !c && i < rounds; i++)
+		c = all->rounds[(all->round + i) % ROUNDS];
+	if (!c)
+		return NULL;
 	dequeue(all, c);
 	c->id = ++all->last_id;
 	c->generation = all->generation;
 	c->sent_ms = clock_mono_ms();
+	all->sent_rounds[c->id % UNREAD_MAX] = c->round;
 	HASH_ADD(by_id, all->by_id, id, sizeof(c->id), c);
 	return c;
 }
 
+static void advance(struct calls *all, uint64_t to_round)
+{
+	while (all->round < to_round && !all->rounds[all->round % ROUNDS])
+		all->round++;
+}
+
 static void send_queued(struct calls *all)
 {
-	for (; all->queued > 0 && all->unread < WINDOW; all->unread++) {
-		const struct call *c = take_next(all);
+	/* Cancelled calls leave empty rounds. */
+	if (all->queued > 0 && all->unread == 0)
+		advance(all, UINT64_MAX);
+	for (; all->unread < UNREAD_MAX; all->unread++) {
+		const struct call *c = take_next(all, UNREAD_ROUNDS);
 
+		if (!c)
+			return;
 		buffer_print(link_output(all->link),
 			     "{\"jsonrpc\":\"2.0\",\"id\":%" PRIu64 ",%s}\n",
 			     c->id, c->text->data);
 	}
 }
 
+static void on_taken(struct calls *all, uint64_t lines)
+{
+	assert(lines <= all->unread);
+	for (; lines > 0; lines--) {
+		const uint64_t id = all->last_id - --all->unread;
+
+		advance(all, all->sent_rounds[id % UNREAD_MAX]);
+	}
+	send_queued(all);
+}
+
 static uint64_t next_round(const struct calls *all, const struct question *q)
 {
 	if (!q->round)
 		return all->round;
-	return (all->queued > 0 && *q->round > all->round ? *q->round
-							  : all->round) +
-	       1;
+	if (all->unread == 0 || *q->round < all->round)
+		return all->round + 1;
+	return *q->round + 1;
 }
 
 static enum err admit(struct calls *all, struct call **out,
@@ -323,8 +353,7 @@ static void take_other(struct calls *all, const char *line)
 	if (error) {
 		take_answer(all, json_get_number(o, "id"), wrap_error(error));
 	} else if (strcmp(json_get_text(o, "method"), PUBLIC_TAKEN) == 0) {
-		all->unread -= json_get_number(params, "lines");
-		send_queued(all);
+		on_taken(all, json_get_number(params, "lines"));
 	} else {
 		assert(strcmp(json_get_text(o, "method"), PUBLIC_NOTICE) == 0);
 		all->hooks.notice(all->hooks.arg, params);
@@ -348,7 +377,7 @@ static void detach(struct calls *all)
 	forget_stale(all);
 	all->hooks.detached(all->hooks.arg);
 	while (all->queued > 0)
-		take_next(all);
+		take_next(all, ROUNDS);
 	while (all->by_id)
 		take_answer(all, all->by_id->id,
 			    answer_of_error(ERR_SHUTTING_DOWN, NULL,

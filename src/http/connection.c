@@ -9,6 +9,7 @@
 
 #define SLOWEST_BYTES_A_MS 8u
 #define PROXY_IDLE_MS	   120000u /* longer than balancers keep theirs */
+#define SPARE_GRACE_MS	   1000u   /* a page that loads asks again at once */
 #define HELD_BYTES	   (32u << 20)
 
 static void set_deadline(struct connection *c, uint64_t ms)
@@ -43,6 +44,11 @@ void connection_set_idle(struct connection *c, bool is_idle)
 {
 	struct http_server *s = c->server;
 
+	if (c->spare_since_ms) {
+		DL_DELETE2(s->spare, c, prev_spare, next_spare);
+		s->spare_count--;
+		c->spare_since_ms = 0;
+	}
 	if (c->is_idle)
 		DL_DELETE2(s->idle, c, prev_idle, next_idle);
 	c->is_idle = is_idle && !c->is_dropped;
@@ -50,6 +56,24 @@ void connection_set_idle(struct connection *c, bool is_idle)
 		return;
 	DL_APPEND2(s->idle, c, prev_idle, next_idle);
 	set_deadline(c, c->is_proxy ? PROXY_IDLE_MS : s->settings->timeout_ms);
+}
+
+void connection_set_spare(struct connection *c)
+{
+	connection_set_idle(c, true);
+	if (!c->is_idle || c->is_proxy)
+		return;
+	c->spare_since_ms = clock_mono_ms();
+	DL_APPEND2(c->server->spare, c, prev_spare, next_spare);
+	c->server->spare_count++;
+}
+
+/* A browser keeps up to six, and each takes as much memory as a stream. */
+void connection_shed_spare(struct http_server *s)
+{
+	if (s->spare_count > s->settings->idle_connections &&
+	    clock_mono_ms() - s->spare->spare_since_ms >= SPARE_GRACE_MS)
+		connection_drop(s->spare);
 }
 
 void connection_suspend(struct connection *c)

@@ -229,7 +229,7 @@ void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
 	if (c->is_proxy)
 		client_leave(&c->server->clients, &c->client, clock_mono_ms());
 	connection_hold(c, NULL);
-	connection_set_idle(c, true);
+	connection_set_spare(c);
 	free(r);
 	*state = NULL;
 }

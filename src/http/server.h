@@ -11,7 +11,7 @@
 
 #include <microhttpd.h>
 
-#define TYPE_JSON "application/json"
+#define TYPE_JSON   "application/json"
 #define TYPE_EVENTS "text/event-stream"
 
 struct http_server {
@@ -34,6 +34,8 @@ struct http_server {
 	struct connection *idle;    /* between requests, the longest first */
 	struct connection *holding; /* with `held`, the longest first */
 	size_t held_bytes;
+	struct connection *spare; /* idle after a reply, the longest first */
+	uint64_t spare_count;
 };
 
 struct connection {
@@ -48,6 +50,8 @@ struct connection {
 	ev_timer deadline;
 	struct connection *prev, *next;
 	struct connection *prev_idle, *next_idle;
+	uint64_t spare_since_ms; /* 0: it is not */
+	struct connection *prev_spare, *next_spare;
 	struct connection *prev_holding, *next_holding;
 };
 
@@ -109,6 +113,10 @@ struct connection *connection_new(struct http_server *s, int fd,
 				  struct ip peer);
 void connection_free(struct connection *c);
 void connection_set_idle(struct connection *c, bool is_idle);
+/* Idle after a reply: its client can do without it. */
+void connection_set_spare(struct connection *c);
+/* Drop the oldest of those, if there are too many. */
+void connection_shed_spare(struct http_server *s);
 /* Drop it unless so many bytes move in their time. */
 void connection_allow(struct connection *c, uint64_t bytes);
 /* Bytes that have arrived earn their time. */

@@ -11,7 +11,7 @@ struct http_settings {
 	char *hosts;
 	char *trusted_proxies;
 	char *web_root;
-	uint64_t connections;
+	uint64_t connections, idle_connections;
 	uint64_t timeout_ms;
 	/* 0: no limit. */
 	uint64_t client_connections, prefix_connections;

@@ -113,6 +113,20 @@ def test_listener_connections(context):
     wait_until("its place is free", 10, Listener(node, "127.0.1.1").stream)
 
 
+def test_listener_spare_connections(context):
+    """Of too many connections that are kept alive, the oldest is closed"""
+    web = Listener(node_with(context, idle_connections=1, timeout_ms=600000))
+    kept = []
+    for _ in range(2):
+        kept.append(web.send("GET", "/ready"))
+        kept[-1].getresponse().read()
+    time.sleep(1.5)
+    with web.connect():
+        expect("the older", read_to_end(kept[0].sock), b"")
+        kept[1].request("GET", "/ready")
+        expect("the newer", kept[1].getresponse().status, 200)
+
+
 def test_listener_proxies(context):
     """Behind a trusted proxy the limits are those of the forwarded address, IPv6 too"""
     node = node_with(context, client_connections=1, prefix_connections=2,

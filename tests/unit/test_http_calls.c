@@ -12,7 +12,8 @@
 #include <cmocka.h>
 
 #define ASKERS 5000
-#define WINDOW 16
+#define WINDOW 128 /* unread lines in all */
+#define SHARE  16  /* and of one client */
 
 static struct asker {
 	struct waiter waiter;
@@ -137,14 +138,20 @@ static void a_backlog_is_bounded_and_others_pass_it(void **state)
 	(void)state;
 	for (int i = 2; i < ASKERS; i++)
 		ask(i, i, &greedy);
-	assert_int_equal(hear(), WINDOW);
+	assert_int_equal(hear(), SHARE);
 	assert_int_equal(askers[ASKERS - 1].code, ERR_BUSY);
 	ask(0, 0, &modest);
 	ask(1, 3000, &echo);
-	take(3);
-	assert_int_equal(hear(), 3);
+	assert_int_equal(hear(), 2);
 	assert_non_null(strstr(heard, "[0]"));
 	assert_non_null(strstr(heard, "[3000]"));
+	take(4);
+	assert_int_equal(hear(), 3);
+	for (int i = 2; i < 4000; i++)
+		calls_cancel(calls, &askers[i].waiter);
+	take(SHARE + 1);
+	assert_int_equal(hear(), SHARE);
+	assert_non_null(strstr(heard, "[4000]"));
 }
 
 static void who_has_left_is_neither_asked_for_nor_answered(void **state)
