@@ -316,6 +316,7 @@ def test_remote_trust(context):
     ours = node.status()["genesis_hash"]
     tls = ["--ca-file", net.up["certificate"]]
     refuses(Member(net), [(["stats"], 2, "certificate")])
+    refuses(Member(net, "no address"), [(["stats"], 3, "address is like")])
     member = Member(net, options=tls)
     refuses(member, [(["stats", "--genesis-hash", ZEROS], 6, "another network"),
                      (["stats", "--genesis", "/none.json"], 1, "none.json"),
@@ -361,7 +362,7 @@ def test_remote_guide(context):
                           chain_id="our-coop")
     node = net.nodes[0]
     net.wait_state(net.propose("ann", title="Mend the roof"), "voting")
-    follow(context, "doc/guide/remote.md", pause=0,
+    follow(context, "doc/guide/remote.md", pause=1,
            names={"https://vote.example.org": net.up["nodes"][0]["http"]},
            environment={
                "HOME": context.folder, "BCAI_GOV_KEYS": net.keys, "no_proxy": "*",

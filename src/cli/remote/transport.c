@@ -274,7 +274,8 @@ enum err transport_new(struct transport **out, const char *address,
 	exchange_init(&t->calls, t);
 	curl_easy_setopt(t->calls.easy, CURLOPT_HTTPHEADER, t->headers);
 	*out = t;
-	if (take_address(t, address))
+	/* A bare word is rather the command, behind a variable that was empty. */
+	if (strpbrk(address, ".:") && take_address(t, address))
 		return ERR_OK;
 	transport_free(out);
 	return err_set(text, ERR_USAGE,
