@@ -47,8 +47,15 @@ static const struct {
 	{"chain_tx", "tx there", LINE_TEXT},
 	{"target", "target", LINE_ACCOUNT},
 	{"to", "to", LINE_ACCOUNT},
+	{"member", "member", LINE_ACCOUNT},
+	{"new_key", "new key", LINE_TEXT},
+	{"new_name", "new name", LINE_TEXT},
+	{"threshold", "threshold", LINE_COUNT},
 	{"amount", "tokens", LINE_TOKENS},
 	{"expires_ms", "expires", LINE_TIME},
+	{"starts_ms", "opens", LINE_TIME},
+	{"ends_ms", "closes", LINE_TIME},
+	{"ground", "reason", LINE_TEXT},
 	{"reason", "reason", LINE_TEXT},
 	{"description", "description", LINE_TEXT},
 };
@@ -98,16 +105,10 @@ void tx_show_ballots(const json_t *list)
 		       json_get_text(row, "reason")[0] ? ", saying: " : "");
 		put_folded(json_get_text(row, "reason"));
 		putchar('\n');
+		if (json_get_text(row, "id")[0])
+			printf("%-12s %s\n", "proposal id",
+			       json_get_text(row, "id"));
 	}
-}
-
-static void list_actions(const char *label, const json_t *list)
-{
-	const json_t *row;
-	size_t i;
-
-	json_array_foreach (list, i, row)
-		printf("%-12s %s\n", label, json_get_text(row, "words"));
 }
 
 static void show_words(const char *label, const json_t *list)
@@ -125,6 +126,17 @@ static void show_words(const char *label, const json_t *list)
 			printf(" %lld", (long long)json_integer_value(word));
 	}
 	putchar('\n');
+}
+
+static void list_actions(const char *label, const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		printf("%-12s %s\n", label, json_get_text(row, "words"));
+		show_words("", json_object_get(row, "members"));
+	}
 }
 
 void tx_show_kind(const json_t *o)
@@ -154,6 +166,8 @@ static void show_tx(struct cli *cli, const json_t *o)
 	tx_show_ballots(json_object_get(o, "ballots"));
 	list_actions("action", json_object_get(o, "actions"));
 	list_actions("way back", json_object_get(o, "revert"));
+	show_words("guardians", json_object_get(o, "guardians"));
+	show_words("invitations", json_object_get(o, "keys"));
 	show_words("types", json_object_get(o, "types"));
 	show_words("serials", json_object_get(o, "serials"));
 	if (json_is_object(outcome))

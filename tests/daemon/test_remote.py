@@ -8,7 +8,7 @@ import subprocess
 from lib.decisions import expect
 from lib.liar import Liar, altered, error, paths
 from lib.load import Load
-from lib.network import CommandLine, Failure, refuses, wait_until
+from lib.network import CommandLine, Failure, Node, Nodes, refuses, wait_until
 from test_clock import Clock
 from test_guide import follow
 
@@ -17,7 +17,8 @@ CROWD = [(f"v{i}", 1000, 0) for i in range(30)]
 PARAMS = ["checkpoint.ms=50", "consensus.heartbeat_ms=0",
           "standard.delay_ms=0", "standard.voting_ms=7000000",
           "constitutional.delay_ms=0", "constitutional.voting_ms=60000",
-          "epoch.length_ms=86400000", "stake.maturity_ms=86400000"]
+          "epoch.length_ms=86400000", "stake.maturity_ms=86400000",
+          "anchor.checkpoints=8"]
 ZEROS = "00" * 32
 REPLAY, UNKNOWN_PROPOSAL = 403, 408
 
@@ -138,10 +139,13 @@ def test_remote_reads_as_the_socket(context):
             *(row[0] for row in readings(tx)), "proposal show 1",
             "proposal show 3", "council list", "stats", "alerts", "block 1",
             "voter list", "voter show bob", "voter power cy", "voter power bob 2",
-            "voter agenda cy"])
+            "voter agenda cy", "chain status", "treasury"])
         words = ["watch", "ballot", "tx", "--from", "1", "--count", "9"]
         expect("events", member(*words).out, net.nodes[0].cli(*words).out)
         expect("the status", "not proven: node.status" in member("status").err, True)
+        member("anchor", "verify")
+        hasty = member("vote", "2", "for", "--as", "v1", "--wait", "accepted")
+        expect("without waiting", "that it was accepted" in hasty.err, True)
         refuses(member, [
             (["tally", "9"], 5, "proposal"),
             (["voter", "show", ZEROS], 5, "account"),
@@ -254,6 +258,22 @@ def test_remote_during_a_busy_vote(context):
         expect("it is said", "other values" in got.err, True)
         liar.lies = before_a_checkpoint("voters")
         refuses(member, [(["tally", "1"], 6, "a later checkpoint only")])
+
+
+def test_remote_long_lists(context):
+    """More ballots than one proof or one page holds, open and closed"""
+    with Nodes(context.build, os.path.join(context.folder, "net")) as net:
+        net.clock = Clock(context)
+        net.cli("load", "--dir", net.folder, "--validators", "1", "--clients", "530",
+                "--txs", "530", expect=0, timeout=200)
+        with open(os.path.join(net.folder, "testnet.json")) as file:
+            net.up = json.load(file)
+        node = Node(net, 0, net.up["nodes"][0])
+        net.nodes = [node]
+        reads_alike(Member(net), node, ["vote list 1"])
+        net.end_vote(1)
+        reads_alike(Member(net), node, ["vote list 1"])
+        expect("a second page", bool(node.rpc("state.closed", proposal=1)["cursor"]), True)
 
 
 def test_remote_register(context):

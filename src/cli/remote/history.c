@@ -157,8 +157,8 @@ static enum err check_final(struct remote *r, const char *method,
 static void take_accepted(struct remote *r, const struct hash *id,
 			  json_t **answer)
 {
-	json_object_clear(*answer);
-	json_put(*answer, "tx", json_hash(id));
+	json_decref(*answer);
+	*answer = json_pack("{so}", "tx", json_hash(id));
 	remote_unproven(r, "tx.submit", "that it was accepted");
 }
 

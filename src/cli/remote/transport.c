@@ -251,8 +251,8 @@ static enum err take_answer(const struct transport *t, const struct exchange *x,
 		json_loadb(x->body, x->size, JSON_REJECT_DUPLICATES, NULL);
 	char why[64];
 
-	if (json_is_object(status == HTTP_OK ? body
-					     : json_object_get(body, "error")))
+	if (status == HTTP_OK ? body != NULL
+			      : json_is_object(json_object_get(body, "error")))
 		return take_value(result, body, status != HTTP_OK, error);
 	json_decref(body);
 	snprintf(why, sizeof(why), "HTTP status %ld, without a node's answer",
@@ -274,7 +274,8 @@ enum err transport_new(struct transport **out, const char *address,
 	exchange_init(&t->calls, t);
 	curl_easy_setopt(t->calls.easy, CURLOPT_HTTPHEADER, t->headers);
 	*out = t;
-	/* A bare word is rather the command, behind a variable that was empty. */
+	/* A bare word is rather the command, behind a variable that was empty.
+	 */
 	if (strpbrk(address, ".:") && take_address(t, address))
 		return ERR_OK;
 	transport_free(out);
