@@ -9,6 +9,8 @@ from lib.network import RpcError, wait_until
 from test_join import Daemon
 
 VOTERS = [(f"v{i}", 100000, 0) for i in range(40)]
+# A turn of the epoch would make a checkpoint.
+NO_TURN = "epoch.length_ms=86400000"
 PROPOSAL = "5000000001"
 # L moves with each block, p with its proposer, P and B with ballots.
 KEYS = ["4c", "70", "47", PROPOSAL, "420000000100000003", "ff"]
@@ -65,7 +67,7 @@ def outlives_kills(node):
     before = prove(node)
     for _ in range(2):
         goal = node.height() + 2
-        wait_until("heartbeats", 30, lambda: node.height() >= goal)
+        wait_until("heartbeats", 30, lambda goal=goal: node.height() >= goal)
         expect("on an idle network", prove(node), before)
         node.kill()
         node.start()
@@ -77,6 +79,7 @@ def test_certified_state_is_always_there(context):
     """Proofs come at once: before the first checkpoint, under load, at rest,
     after kill -9 and after a join"""
     net = context.network(validators=2, voters=VOTERS, params=[
+        NO_TURN,
         "checkpoint.ms=100", "consensus.heartbeat_ms=200",
         "standard.delay_ms=0", "standard.voting_ms=600000"])
     node = net.nodes[0]
@@ -100,6 +103,7 @@ def test_certified_state_behind_fresh_blocks(context):
     """What no checkpoint covers yet is not proven, also after a stop; wrong
     keys are refused"""
     net = context.network(validators=1, voters=VOTERS, params=[
+        NO_TURN,
         "checkpoint.ms=3600000", "checkpoint.blocks=3",
         "standard.delay_ms=600000"])
     node = net.nodes[0]
@@ -119,6 +123,7 @@ def test_certified_state_behind_fresh_blocks(context):
 def test_certified_without_heartbeats(context):
     """A network without heartbeats makes the block that a checkpoint takes"""
     net = context.network(validators=1, voters=VOTERS, params=[
+        NO_TURN,
         "consensus.heartbeat_ms=0", "standard.delay_ms=600000"])
     node = net.nodes[0]
     net.propose("v0")
