@@ -266,10 +266,13 @@ static int check_journal(struct check *c, const json_t *anchors)
 	size_t i;
 	enum err e = file_path(path, c->cli->data_dir, "anchors.log");
 
-	if (!e)
+	if (!e && !c->cli->remote)
 		e = linelog_verify(&summary, path, &ANCHORLOG, &c->genesis,
 				   &text);
-	if (e) {
+	if (c->cli->remote) {
+		cli_note(c->cli, "the journal of anchors is checked only on "
+				 "the node's own machine");
+	} else if (e) {
 		add_finding(c->findings, "journal", false, "%s: %s",
 			    error_info(e)->sentence, text.text);
 	} else {
