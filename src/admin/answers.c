@@ -411,11 +411,13 @@ static const struct rpc_field VOTER_POWER[] = {
 	{"borrowed.principals", "number", "as in delegate.list"},
 	{"borrowed.stake", "decimal", "the same"},
 	{"vote", "standing or null", "in the proposal that was named"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_AGENDA[] = {
 	{"votes[]", "standing", ""},
 	{"cursor", "string or null", "for the next page"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTE_GET[] = {
@@ -424,6 +426,7 @@ static const struct rpc_field VOTE_GET[] = {
 	{"account", "hash", "its public key of today"},
 	{"name", "string or null", ""},
 	{"tx", "hash", "for tx.get and receipt.get"},
+	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field DELEGATE_LIST[] = {
@@ -636,6 +639,7 @@ static const struct rpc_field ALERT_LIST[] = {
 	{"alerts[].delayed", "boolean", "whether it prolonged the vote"},
 	{"alerts[].accounts[]", "hash",
 	 "who made it fire, at most 8, the heaviest first"},
+	{"alerts[].accounts_names[]", "string or null", ""},
 	{"alerts[].figures{}", "decimal", "what made it fire, by name"},
 	{"alerts[].finding", "string or absent",
 	 "payload: what is wrong with the action"},
@@ -887,6 +891,7 @@ static const struct rpc_field ACTION_SIMULATE[] = {
 
 static const struct rpc_field VOTER_FIND[] = {
 	{"voters[].account", "hash", "the whole key"},
+	{"voters[].name", "string or null", ""},
 	{"cursor", "hash or null", "for the next page"},
 	FIELDS_END};
 

@@ -125,6 +125,9 @@ void manual_cli(FILE *out)
 	      ".TP\n.B BCAI_GOV_SOCKET, BCAI_GOV_KEYS\n"
 	      "Socket and key folder; else admin.sock and keys in the data "
 	      "directory.\n"
+	      ".TP\n.B BCAI_GOV_NODE, BCAI_GOV_CA_FILE\n"
+	      "A node to ask over HTTP(S) unless \\-\\-socket is given, and "
+	      "the certificate to trust for it.\n"
 	      ".TP\n.B BCAI_GOV_PASSPHRASE\n"
 	      "The key's passphrase when there is no \\-\\-passphrase\\-file; "
 	      "without both, the terminal is asked.\n"
@@ -203,6 +206,8 @@ static const struct {
 	 "a list of addresses or ranges whose X-Forwarded-For is believed"},
 	{"http.web_root", "a folder to serve instead of the built-in web app"},
 	{"http.connections", "connections in all (30000)"},
+	{"http.idle_connections",
+	 "of these, how many are kept alive between requests (2048)"},
 	{"http.timeout_ms",
 	 "how long a client may take to send or to read, or stay idle (15000)"},
 	{"http.client_connections",

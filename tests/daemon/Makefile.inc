@@ -1,5 +1,6 @@
 EXTRA_DIST += tests/compat
 EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
+	tests/daemon/lib/app.py \
 	tests/daemon/lib/basics.py \
 	tests/daemon/lib/browser.py \
 	tests/daemon/lib/closed.py \
@@ -15,12 +16,14 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/listener.py \
 	tests/daemon/lib/liar.py \
 	tests/daemon/lib/load.py \
+	tests/daemon/lib/modules.py \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
 	tests/daemon/lib/processes.py \
 	tests/daemon/lib/providers.py \
 	tests/daemon/lib/receipts.py \
 	tests/daemon/lib/recorded.py \
+	tests/daemon/lib/register.py \
 	tests/daemon/lib/states.py \
 	tests/daemon/lib/stores.py \
 	tests/daemon/lib/usage.py \
@@ -68,6 +71,8 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_offences.py \
 	tests/daemon/test_operator.py \
 	tests/daemon/test_outlives.py \
+	tests/daemon/test_pages.py \
+	tests/daemon/test_pages_members.py \
 	tests/daemon/test_partition.py \
 	tests/daemon/test_peers.py \
 	tests/daemon/test_powercut.py \
@@ -77,6 +82,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_recall.py \
 	tests/daemon/test_records.py \
 	tests/daemon/test_released.py \
+	tests/daemon/test_register.py \
 	tests/daemon/test_relay.py \
 	tests/daemon/test_remote.py \
 	tests/daemon/test_replay.py \
@@ -93,6 +99,10 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_spec.py \
 	tests/daemon/test_spec_epochs.py \
 	tests/daemon/test_standing.py \
+	tests/daemon/test_spec_members.py \
+	tests/daemon/test_web_client.py \
+	tests/daemon/test_web_protocol.py \
+	tests/daemon/test_web_receipts.py \
 	tests/daemon/test_strangers.py \
 	tests/daemon/test_sync.py \
 	tests/daemon/test_testnet.py \

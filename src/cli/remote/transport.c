@@ -211,6 +211,21 @@ static bool is_printable(json_t *value)
 	       !has_controls((const uint8_t *)json_string_value(value));
 }
 
+/* So that no line of the node's passes for one of ours. */
+static void fold_lines(char *text)
+{
+	while ((text = strchr(text, '\n')))
+		*text = ' ';
+}
+
+static enum err take_error(struct admin_error *error, const json_t *value)
+{
+	admin_error_take(error, json_object_get(value, "error"));
+	fold_lines(error->message);
+	fold_lines(error->hint);
+	return error->code;
+}
+
 /* Takes `value`: the result, or else an error. */
 static enum err take_value(json_t **result, json_t *value, bool is_error,
 			   struct admin_error *error)
@@ -221,7 +236,7 @@ static enum err take_value(json_t **result, json_t *value, bool is_error,
 		e = admin_error_set(error, ERR_CHECK_FAILED,
 				    "the node sends control characters");
 	else if (is_error)
-		e = admin_error_take(error, json_object_get(value, "error"));
+		e = take_error(error, value);
 	else
 		*result = json_incref(value);
 	json_decref(value);
@@ -236,8 +251,8 @@ static enum err take_answer(const struct transport *t, const struct exchange *x,
 		json_loadb(x->body, x->size, JSON_REJECT_DUPLICATES, NULL);
 	char why[64];
 
-	if (json_is_object(status == HTTP_OK ? body
-					     : json_object_get(body, "error")))
+	if (status == HTTP_OK ? body != NULL
+			      : json_is_object(json_object_get(body, "error")))
 		return take_value(result, body, status != HTTP_OK, error);
 	json_decref(body);
 	snprintf(why, sizeof(why), "HTTP status %ld, without a node's answer",
@@ -259,7 +274,9 @@ enum err transport_new(struct transport **out, const char *address,
 	exchange_init(&t->calls, t);
 	curl_easy_setopt(t->calls.easy, CURLOPT_HTTPHEADER, t->headers);
 	*out = t;
-	if (take_address(t, address))
+	/* A bare word is rather the command, behind a variable that was empty.
+	 */
+	if (strpbrk(address, ".:") && take_address(t, address))
 		return ERR_OK;
 	transport_free(out);
 	return err_set(text, ERR_USAGE,
