@@ -310,6 +310,18 @@ static bool find_signer(const struct node *n, uint32_t origin,
 	return false;
 }
 
+/* Releases before version 6 may not read evidence of that size, and would blame
+ * who passes it on. */
+static bool is_too_long_yet(const struct node *n, const struct evidence *e)
+{
+	uint64_t height = ledger_last_block(n->ledger)->height;
+
+	return e->kind == EVIDENCE_INVALID_BATCH &&
+	       e->second.size > LIMIT_SHORT_TX_BYTES &&
+	       governance_protocol(ledger_governance(n->ledger), height) <
+		       PROTOCOL_MEMBERS;
+}
+
 enum err evidence_take(struct node *n, struct bytes body)
 {
 	struct judging judging = {.n = n};
@@ -327,7 +339,7 @@ enum err evidence_take(struct node *n, struct bytes body)
 	evidence_read(&r, &e);
 	if (!reader_done(&r))
 		return ERR_PEER_MALFORMED;
-	if (is_known(n, &e))
+	if (is_known(n, &e) || is_too_long_yet(n, &e))
 		return ERR_OK;
 	voters = epoch_voters(n, e.epoch, &room);
 	if (!voters)
@@ -361,6 +373,8 @@ void evidence_of_batch(struct node *n, struct bytes raw, uint32_t bad)
 	assert(err == ERR_OK); /* It was checked. */
 	if (!find_signer(n, batch.origin, &e)) {
 		log_debug(NODE, "a bad batch of who does not validate yet");
+	} else if (is_too_long_yet(n, &e)) {
+		log_debug(NODE, "a bad batch that is too long to show");
 	} else if (is_judged(n, &e)) {
 		evidence_keep(n, &e);
 	} else {
