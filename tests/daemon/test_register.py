@@ -289,9 +289,13 @@ def test_register_signed_offline(context):
             (["members", "appeal", 7], "title", "Overturn act #7 of the register"),
             (["vote", 1, "for"], "ballots", [ballot]),
             (["vote", 1, "for", "--id", "ab" * 32], "ballots", [{**ballot, "id": "ab" * 32}])):
+        before = int(time.time())
         signed = club.run(*words, "--as", "ana", "--dry-run", "--nonce", 5, "--valid", 60,
                           *network)
         expect(words, club.run("tx", "decode", signed["raw"], *network)[field], value)
+        expect(f"nonce and validity of {words}", (
+            signed["nonce"], before <= int(signed["valid_until_ms"]) / 1000 - 60 <= time.time()),
+            ("5", True))
 
 
 def relay_with_other_title(listener, path):
