@@ -227,9 +227,8 @@
 	X(NOT_ENOUGH_STAKE, 430, "not_enough_stake",                           \
 	  "the account has less free stake than that",                         \
 	  "voter show tells what it holds and what is locked in deposits")     \
-	X(UNKNOWN_ACT, 432, "unknown_act",                                     \
-	  "the council has no act with that number",                           \
-	  "council list shows them")                                           \
+	X(UNKNOWN_ACT, 432, "unknown_act", "there is no act with that number", \
+	  "council list and members acts show them")                           \
 	X(NO_WAY_BACK, 434, "no_way_back",                                     \
 	  "what is to undo the act does not put back what it changes",         \
 	  "for each parameter of the act, name the value it has now")          \

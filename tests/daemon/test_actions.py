@@ -204,6 +204,7 @@ def test_actions_council(context):
         council = node.cli("council", "show", expect=0).data
         names = {"alice_whale", "bob_dev", "grace_investor"}
         keys = sorted(net.cli("key", "show", name, expect=0).data["public_key"] for name in names)
+        expect("its names", set(council.pop("members_names")), names)
         expect("council", council, {"members": keys, "threshold": 3,
                                     "threshold_delayed": 2, "acts": 0})
     invariants.same_state_root(net.nodes)

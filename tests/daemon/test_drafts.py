@@ -90,7 +90,8 @@ def test_drafts_validity(context):
                                   if name in book.commands},
            {name for name, options in book.commands.items()
             if "--valid" in options and
-            not name.startswith("validator ")})  # A node signs these.
+            # A node signs the first; test_register has the others.
+            not name.startswith(("validator ", "members "))})
 
     late = sign("vote 1 for", "--valid", "1")
     wait_until("its time is over", 10, lambda: int(
