@@ -11,6 +11,7 @@ libhttp_a_SOURCES = \
 	src/http/connection.c \
 	src/http/event.c src/http/event.h \
 	src/http/feed.c src/http/feed.h \
+	src/http/handshake.c \
 	src/http/head.c src/http/head.h \
 	src/http/http.c src/http/http.h \
 	src/http/ical.c src/http/ical.h \

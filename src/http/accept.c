@@ -110,6 +110,7 @@ static uint64_t connections_max(uint64_t wanted)
 	files = limit.rlim_cur;
 	room = files > 2 * NODE_DESCRIPTORS ? files - NODE_DESCRIPTORS
 					    : files / 2;
+	room -= room / 32; /* two for each shard */
 	if (room >= wanted)
 		return wanted;
 	log_info(HTTP,

@@ -110,6 +110,7 @@ void connection_drop(struct connection *c)
 	shutdown(c->fd, SHUT_RDWR);
 	connection_set_idle(c, false);
 	release(c);
+	handshake_resume(c);
 	connection_resume(c);
 }
 

@@ -48,6 +48,8 @@ struct connection {
 	struct client *client; /* behind a proxy: of the running request */
 	struct buffer *held;
 	ev_timer deadline;
+	ev_io handshake;
+	struct connection *prev_greeting, *next_greeting; /* NULL: it is over */
 	struct connection *prev, *next;
 	struct connection *prev_idle, *next_idle;
 	uint64_t spare_since_ms; /* 0: it is not */
@@ -106,6 +108,13 @@ void shard_wake(struct shard *shard);
 /* Later connections go to new shards, which use the current certificate. */
 void shards_retire(struct http_server *s);
 void shards_close(struct http_server *s);
+
+/* --- handshake.c --- */
+void handshake_begin(struct connection *c);
+/* Between runs of the library: suspend it until its socket is ready. Its
+ * deadline goes on. False when the handshake is over. */
+bool handshake_wait(struct connection *c);
+void handshake_resume(struct connection *c);
 
 /* --- connection.c --- */
 /* NULL: its client has too many. */

@@ -10,7 +10,7 @@
 #include <unistd.h>
 #include <utlist.h>
 
-#define SHARD_CONNECTIONS 256u
+#define SHARD_CONNECTIONS 64u
 #define CONNECTION_BYTES  8192 /* for the heads of a request and its reply */
 #define TLS_PRIORITIES	  "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-RSA"
 
@@ -20,6 +20,7 @@ struct shard {
 	ev_io readable;
 	ev_timer again;
 	struct connection *arriving;
+	struct connection *greeting; /* in their TLS handshake */
 	uint32_t count;
 	bool is_retired;
 	struct shard *prev, *next;
@@ -44,6 +45,13 @@ void shard_wake(struct shard *shard)
 	ev_timer_start(shard->server->loop, &shard->again);
 }
 
+static void end_greeting(struct shard *shard, struct connection *c)
+{
+	if (c->prev_greeting)
+		DL_DELETE2(shard->greeting, c, prev_greeting, next_greeting);
+	c->prev_greeting = NULL;
+}
+
 static void run(struct shard *shard)
 {
 	MHD_UNSIGNED_LONG_LONG wait_ms;
@@ -51,6 +59,11 @@ static void run(struct shard *shard)
 	ev_timer_stop(shard->server->loop, &shard->again);
 	ev_clear_pending(shard->server->loop, &shard->readable);
 	MHD_run(shard->daemon);
+	for (struct connection *c = shard->greeting, *next; c; c = next) {
+		next = c->next_greeting;
+		if (!handshake_wait(c))
+			end_greeting(shard, c);
+	}
 	if (shard->is_retired && shard->count == 0)
 		shard_free(shard);
 	/* It has no time-outs of its own, so any wait means work left. */
@@ -79,10 +92,16 @@ static void on_connection(void *arg, struct MHD_Connection *mhd, void **context,
 
 	if (what == MHD_CONNECTION_NOTIFY_STARTED) {
 		shard->arriving->mhd = mhd;
+		if (shard->server->tls) {
+			handshake_begin(shard->arriving);
+			DL_APPEND2(shard->greeting, shard->arriving,
+				   prev_greeting, next_greeting);
+		}
 		*context = shard->arriving;
 		shard->arriving = NULL;
 		shard->count++;
 	} else {
+		end_greeting(shard, *context);
 		connection_free(*context);
 		shard->count--;
 	}

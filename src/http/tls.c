@@ -83,6 +83,7 @@ enum err tls_load(struct tls **out, const char *cert_path, const char *key_path,
 	struct tls *t = mem_alloc(sizeof(*t));
 	enum err e = read_pem(&t->cert, "http.cert", cert_path, text);
 
+	random_bytes(t->ticket_key, sizeof(t->ticket_key));
 	if (!e)
 		e = read_pem(&t->key, "http.key", key_path, text);
 	if (!e)
@@ -103,6 +104,7 @@ void tls_free(struct tls **tls)
 		return;
 	if (t->key)
 		secret_wipe(t->key, strlen(t->key));
+	secret_wipe(t->ticket_key, sizeof(t->ticket_key));
 	gnutls_x509_crt_deinit(t->leaf);
 	free(t->key);
 	free(t->cert);

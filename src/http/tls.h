@@ -7,8 +7,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#define TLS_TICKET_KEY_BYTES 64u
+
 struct tls {
-	char *cert, *key; /* PEM */
+	uint8_t ticket_key[TLS_TICKET_KEY_BYTES]; /* for resuming sessions */
+	char *cert, *key;			  /* PEM */
 	uint64_t from_ms, until_ms;
 	struct gnutls_x509_crt_int *leaf;
 };

@@ -1,5 +1,6 @@
 """What the HTTP listener refuses, on real sockets."""
 
+import pathlib
 import random
 import re
 import select
@@ -82,6 +83,31 @@ def test_listener_drips(context):
     expect("the silent one", read_to_end(silent), b"")
     number = node.network.propose("henry_dao")
     stream.until(lambda event: event["proposal"] == number)
+
+
+def test_listener_handshakes(context):
+    """A TLS handshake that stalls costs no processor and is cut off; sessions resume"""
+    node = context.network(validators=1, tls=True, settings=["http.timeout_ms=3000"]).nodes[0]
+    web = Listener(node)
+
+    def ticks():
+        return sum(map(int, pathlib.Path(f"/proc/{node.pid}/stat").read_text().split()[13:15]))
+
+    def stalled():
+        link = socket.create_connection(web.address, 30)
+        link.sendall(b"\x16\x03\x01")
+        return link
+
+    before = ticks()
+    read_to_end(stalled())
+    expect(f"{ticks() - before} ticks are few", ticks() - before < 20, True)
+    with stalled(), web.connect() as first:
+        first.sendall(LAST)
+        first.recv(1)
+        with web.tls.wrap_socket(socket.create_connection(web.address, 30),
+                                 server_hostname="localhost", session=first.session) as second:
+            expect("resumed", second.session_reused, True)
+        node.stop()
 
 
 def test_listener_unfinished_bodies(context):
