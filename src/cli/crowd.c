@@ -299,6 +299,12 @@ static void on_answer(struct web_link *link, unsigned status, const char *body)
 		ask(p); /* once more, as browsers do */
 		return;
 	}
+	/* The certificate may be stored a moment after its block. */
+	if (p->act == ACT_RECEIPT && status == 503 &&
+	    strstr(body, "not_ready")) {
+		end_act(p, body, now_us);
+		return;
+	}
 	if (status != 200 || link->state == WEB_STREAMING) {
 		web_link_close(link);
 		count_failure(p, status);

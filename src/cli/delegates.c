@@ -1,4 +1,5 @@
 /* Whom members trust, and how those voted lately. */
+#include "cli/ids.h"
 #include "cli/render.h"
 
 #include <inttypes.h>
@@ -38,15 +39,17 @@ static const char *lately_text(struct cli *cli, const json_t *row)
 
 static void show_delegates(struct cli *cli, const json_t *list)
 {
-	static const struct column COLUMNS[] = {
+	bool heads = cli_counts_heads(cli);
+	const struct column columns[] = {
 		{"DELEGATE", "account", CELL_ACCOUNT, NULL},
-		{"TOKENS", "stake", CELL_TOKENS, NULL},
+		{heads ? "VOTES" : "TOKENS", "stake",
+		 heads ? CELL_NUMBER : CELL_TOKENS, NULL},
 		{"FROM", "principals", CELL_NUMBER, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 		{"LATELY", "ballots", CELL_TEXT, lately_text},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS(cli, list, columns);
 }
 
 int cmd_DELEGATES(struct cli *cli)

@@ -11,6 +11,17 @@ static const char *tokens_of(const json_t *o, const char *member)
 	return show_decimal(json_get_text(o, member), 6);
 }
 
+/* Where heads count, the stake is how the ledger keeps a vote. */
+static const char *stake_of(const json_t *o, bool heads)
+{
+	static char text[64];
+
+	if (heads)
+		return show_some(json_get_number(o, "stake"), "vote");
+	snprintf(text, sizeof(text), "%s tokens", tokens_of(o, "stake"));
+	return text;
+}
+
 static void show_obstacle(const json_t *x)
 {
 	static const char *const SENTENCES[][2] = {
@@ -41,20 +52,20 @@ static void show_obstacle(const json_t *x)
 /* --- In one vote --- */
 
 /* The beginning of a line. */
-static void put_power(const char *label, const json_t *power)
+static void put_power(const char *label, const json_t *power, bool heads)
 {
 	const char *weight = json_get_text(power, "weight");
 
-	printf("%-12s%s tokens", label, tokens_of(power, "stake"));
+	printf("%-12s%s", label, stake_of(power, heads));
 	if (strcmp(weight, json_get_text(power, "stake")) != 0)
 		printf(" (weight %s)", show_thousands(weight));
 }
 
-static void show_loan(struct cli *cli, const json_t *loan)
+static void show_loan(struct cli *cli, const json_t *loan, bool heads)
 {
 	const char *carrier = json_get_text(loan, "carrier");
 
-	put_power("lent", loan);
+	put_power("lent", loan, heads);
 	printf(" to %s: ", show_account(cli, json_get_text(loan, "to")));
 	if (carrier[0])
 		printf("%s voted %s; a ballot of your own overrides that\n",
@@ -91,20 +102,20 @@ static void show_heading(const json_t *vote)
 		printf("state       %s\n", state);
 }
 
-static void show_borrowed(const json_t *borrowed)
+static void show_borrowed(const json_t *borrowed, bool heads)
 {
 	const char *weight = json_get_text(borrowed, "weight");
 	const char *counted = json_get_text(borrowed, "counted");
 
 	if (parse_u128(weight) == 0)
 		return;
-	put_power("borrowed", borrowed);
+	put_power("borrowed", borrowed, heads);
 	if (strcmp(weight, counted) != 0)
 		printf(", of which %s count", show_percent(counted, weight));
 	putchar('\n');
 }
 
-static void show_standing(struct cli *cli, const json_t *vote)
+static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 {
 	const json_t *own = json_object_get(vote, "own"), *loan;
 	const json_t *ballot = json_object_get(vote, "ballot");
@@ -112,12 +123,12 @@ static void show_standing(struct cli *cli, const json_t *vote)
 
 	show_heading(vote);
 	if (json_is_object(own)) {
-		put_power("own", own);
+		put_power("own", own, heads);
 		putchar('\n');
 	}
 	json_array_foreach (json_object_get(vote, "lent"), i, loan)
-		show_loan(cli, loan);
-	show_borrowed(json_object_get(vote, "borrowed"));
+		show_loan(cli, loan, heads);
+	show_borrowed(json_object_get(vote, "borrowed"), heads);
 	show_obstacle(json_object_get(vote, "obstacle"));
 	if (json_is_object(ballot))
 		show_choice(ballot);
@@ -127,6 +138,7 @@ static void show_standing(struct cli *cli, const json_t *vote)
 
 static void show_agenda(struct cli *cli, const json_t *list)
 {
+	bool heads = cli_counts_heads(cli);
 	const json_t *vote;
 	size_t i;
 
@@ -135,28 +147,27 @@ static void show_agenda(struct cli *cli, const json_t *list)
 	json_array_foreach (list, i, vote) {
 		if (i > 0)
 			putchar('\n');
-		show_standing(cli, vote);
+		show_standing(cli, vote, heads);
 	}
 }
 
 static void show_ballot(struct cli *cli, const json_t *ballot)
 {
-	(void)cli;
 	show_choice(ballot);
-	put_power("own", ballot);
+	put_power("own", ballot, cli_counts_heads(cli));
 	printf("\ntx          %s\n", json_get_text(ballot, "tx"));
 }
 
 /* --- Now --- */
 
-static void show_delegation(struct cli *cli, const json_t *d)
+static void show_delegation(struct cli *cli, const json_t *d, bool heads)
 {
 	const json_t *type;
 	size_t i;
 
 	if (!json_get_text(d, "target")[0] || json_get_flag(d, "expired"))
 		return;
-	printf("lent        %s tokens to %s", tokens_of(d, "stake"),
+	printf("lent        %s to %s", stake_of(d, heads),
 	       show_account(cli, json_get_text(d, "target")));
 	json_array_foreach (json_object_get(d, "types"), i, type)
 		printf("%s%s", i ? ", " : " for ", json_string_value(type));
@@ -169,17 +180,20 @@ static void show_delegation(struct cli *cli, const json_t *d)
 static void show_power(struct cli *cli, const json_t *v)
 {
 	const json_t *borrowed = json_object_get(v, "borrowed"), *row;
+	bool heads = cli_counts_heads(cli);
 	uint64_t principals = json_get_number(borrowed, "principals");
 	size_t i;
 
 	printf("account     %s\n",
 	       show_account(cli, json_get_text(v, "account")));
 	if (json_is_object(json_object_get(v, "vote"))) {
-		show_standing(cli, json_object_get(v, "vote"));
+		show_standing(cli, json_object_get(v, "vote"), heads);
 		return;
 	}
-	printf("own         %s tokens, %s points\n", tokens_of(v, "stake"),
-	       show_decimal(json_get_text(v, "reputation"), 3));
+	printf("own         %s\n", stake_of(v, heads));
+	if (json_get_number(v, "reputation"))
+		printf("reputation  %s points\n",
+		       show_decimal(json_get_text(v, "reputation"), 3));
 	if (json_get_number(v, "locked"))
 		printf("locked      %s tokens, which still count\n",
 		       tokens_of(v, "locked"));
@@ -188,10 +202,9 @@ static void show_power(struct cli *cli, const json_t *v)
 		       tokens_of(row, "amount"),
 		       show_time(json_get_number(row, "mature_ms")));
 	json_array_foreach (json_object_get(v, "lent"), i, row)
-		show_delegation(cli, row);
+		show_delegation(cli, row, heads);
 	if (principals > 0)
-		printf("borrowed    %s tokens from %s\n",
-		       tokens_of(borrowed, "stake"),
+		printf("borrowed    %s from %s\n", stake_of(borrowed, heads),
 		       show_some(principals, "account"));
 	show_obstacle(json_object_get(v, "obstacle"));
 }

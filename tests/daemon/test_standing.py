@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import json
+import subprocess
 import urllib.error
 import urllib.parse
 import urllib.request
@@ -11,6 +12,7 @@ from lib.decisions import FRIEND, OTHER, call, expect, open_chains, propose, \
 from lib.evm import COIN
 from lib.network import Failure, refuses, wait_until
 from test_clock import Clock
+from test_register import cooperative, in_days
 
 TOKEN = 10 ** 6
 HOUR_MS = 3600_000
@@ -22,7 +24,10 @@ def ask(node, *words):
 
 
 def says(node, words, *parts):
-    shown = node.cli(*words, "-o", "table", expect=0).out
+    shown = subprocess.run(
+        [f"{node.network.build}/bcai-gov", "--socket", node.socket, "--keys",
+         node.network.keys, *words], capture_output=True, text=True,
+        check=True, timeout=60).stdout
     for part in parts:
         if part not in shown:
             raise Failure(f"{' '.join(words)} lacks {part!r}: {shown}")
@@ -35,7 +40,8 @@ def small_network(context):
         validators=1, clock=Clock(context),
         voters=[("ann", 12000, 0), ("ben", 500, 0), ("cleo", 90000, 5),
                 ("dan", 70, 0), ("eve", 8000, 0), ("finn", "0.25", 0)],
-        params=["standard.delay_ms=0", f"standard.voting_ms={3 * HOUR_MS}",
+        params=["standard.mechanism=1", "standard.delay_ms=0",
+                f"standard.voting_ms={3 * HOUR_MS}",
                 f"treasury.delay_ms={9 * HOUR_MS}",
                 f"stake.maturity_ms={HOUR_MS}"])
     node = net.nodes[0]
@@ -118,6 +124,32 @@ def test_standing_power(context):
            (False, "came_later"))
 
 
+def test_standing_members(context):
+    """Where heads count power is told in votes; an invitation, a newcomer and
+    a new key learn why they cannot vote"""
+    club = cooperative(context)
+
+    def why(name):
+        vote = standing(club.node, name)
+        expect(f"whether {name} may vote", vote["may_vote"], False)
+        return vote["obstacle"]["why"]
+    club.run("delegate", "set", "ben", "--as", "cho")
+    club.open_vote("--until", in_days(3))
+    says(club.node, ["voter", "power", "cho"], "1 vote to ben")
+    says(club.node, ["delegates"], "VOTES")
+    link = club.invite()["link"]
+    invited, = club.members("list", "--state", "invited")
+    expect("an invitation", why(invited["account"]), "invited")
+    club.members("accept", link, "--as", "eva")
+    expect("a newcomer", why("eva"), "came_later")
+    tx = club.run("vote", 1, "for", "--as", "dev")["tx"]
+    asked = club.members("recover", "dev", "--new-key", "phone")
+    club.members("recover", asked["request"], "--as", "ana")
+    club.wait_done(2)
+    expect("a new key", why("phone"), "new_key")
+    expect("its ballot", club.run("voter", "ballot", "phone", 1)["tx"], tx)
+
+
 def test_standing_delegates(context):
     """Delegates are ranked by what they were entrusted with, page by page,
     after changes and after a restart"""
@@ -156,14 +188,14 @@ def get(net, method, **params):
 
 
 def chain_network(context):
-    """Its first proposal pays coins by a transfer and tokens by a call."""
+    """Its first proposal pays coins and tokens by calls to the treasury."""
     net = context.network(validators=1, chains=1, clock=Clock(context), params=[
-        "treasury.delay_ms=0", "treasury.voting_ms=60000",
-        "treasury.timelock_ms=0"])
+        "constitutional.delay_ms=0", "constitutional.voting_ms=60000",
+        "constitutional.timelock_ms=0"])
     chain, = net.chains
     open_chains(net)
-    propose(net, [("treasury", "Pay both", [
-        f"transfer {chain.id} coin {FRIEND} {COIN}",
+    propose(net, [("constitutional", "Pay both", [
+        call(chain, chain.treasury, "sendNative(address,uint256)", FRIEND, COIN),
         call(chain, chain.treasury, "sendToken(address,address,uint256)",
              chain.token, OTHER, 7)])])
     return net, net.nodes[0], chain

@@ -150,11 +150,17 @@ static void a_delegation_lends_until_it_expires(void **state)
 static void who_has_no_say_is_told_why(void **state)
 {
 	struct payload gift = {.kind = PAYLOAD_TRANSFER};
+	struct governance_params params;
 	struct obstacle x;
 	struct test_gov n;
 
 	(void)state;
-	gov_init_five(&n);
+	gov_params(&params);
+	params.value[governance_param_known(text_of("technical.mechanism"),
+					    1)] = MECHANISM_REPUTATION;
+	gov_init(&n, &params);
+	for (uint32_t i = ALICE; i <= ERIN; i++)
+		gov_account(&n, i == ERIN ? 0 : 10000, i == ALICE);
 	governance_exclude_account(n.g, gov_account(&n, 5, 0));
 	gov_open(&n, ALICE, TYPE_STANDARD);
 	gov_submit(&n, ALICE, TYPE_TECHNICAL, false, NULL);
