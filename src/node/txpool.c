@@ -19,11 +19,13 @@
 #define SLOT_RETRY_MS 1000u
 #define SLOT_TEXT     "another transaction of the account with this nonce waits"
 
-/* Long descriptions pass a node one by one, each a pause behind the end of the
- * last. So ballots never queue behind many, and each meets a state that has
- * counted those before it. */
-#define LONG_PAUSE_MS 250u
-#define LONG_TEXT     "another long description is on its way"
+/* Long descriptions pass a node one by one, so that each meets a state that has
+ * counted those before it; and beyond a few only with pauses, so that ballots
+ * seldom share the disk with one. */
+#define LONG_BURST    4u
+#define LONG_PAUSE_MS UINT64_C(4000)
+#define LONG_RETRY_MS 1000u
+#define LONG_TEXT     "long descriptions are taken one at a time, with pauses"
 
 enum pooled_state { POOLED_CHECKING, POOLED_READY, POOLED_SENT };
 
@@ -79,7 +81,8 @@ struct txpool {
 	size_t expiring_room;
 	struct quotas quotas;
 	struct check_job *filling;
-	uint64_t next_long_ms; /* UINT64_MAX while one is on its way */
+	bool has_long;	       /* one is on its way */
+	uint64_t long_paid_ms; /* when the pauses of all so far are over */
 };
 
 static size_t cost_of(const struct pooled *p)
@@ -205,7 +208,7 @@ static void forget(struct txpool *pool, struct pooled *p, bool counts)
 	if (p->state != POOLED_CHECKING)
 		HASH_DELETE(by_slot, pool->by_slot, p);
 	if (p->state != POOLED_CHECKING && p->is_long)
-		pool->next_long_ms = clock_mono_ms() + LONG_PAUSE_MS;
+		pool->has_long = false;
 	expiry_remove(pool, p);
 	HASH_DEL(pool->by_id, p);
 	pool->bytes -= cost_of(p);
@@ -286,8 +289,6 @@ static void queue(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 static void now_ready(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 {
 	HASH_ADD(by_slot, pool->by_slot, slot, sizeof(p->slot), p);
-	if (p->is_long)
-		pool->next_long_ms = UINT64_MAX;
 	queue(pool, p, now_ms);
 }
 
@@ -296,6 +297,18 @@ static void refused_at_last(struct txpool *pool, struct pooled *p,
 {
 	answer_all(pool, p, outcome);
 	forget(pool, p, outcome->refused != ERR_BAD_SIGNATURE);
+}
+
+static bool take_long_turn(struct txpool *pool, uint64_t now_ms)
+{
+	if (pool->long_paid_ms < now_ms)
+		pool->long_paid_ms = now_ms;
+	if (pool->has_long ||
+	    pool->long_paid_ms - now_ms > (LONG_BURST - 1) * LONG_PAUSE_MS)
+		return false;
+	pool->long_paid_ms += LONG_PAUSE_MS;
+	pool->has_long = true;
+	return true;
 }
 
 static void end_check(struct txpool *pool, struct pooled *p, bool good,
@@ -309,7 +322,7 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 					      .text = SLOT_TEXT};
 	const struct txpool_outcome busy = {.id = p->tx.id,
 					    .refused = ERR_BUSY,
-					    .retry_after_ms = LONG_PAUSE_MS,
+					    .retry_after_ms = LONG_RETRY_MS,
 					    .text = LONG_TEXT};
 
 	if (p->decided)
@@ -318,7 +331,7 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 		refused_at_last(pool, p, &bad);
 	else if (is_slot_taken(pool, &p->slot))
 		refused_at_last(pool, p, &second);
-	else if (p->is_long && now_ms < pool->next_long_ms)
+	else if (p->is_long && !take_long_turn(pool, now_ms))
 		refused_at_last(pool, p, &busy);
 	else
 		now_ready(pool, p, now_ms);

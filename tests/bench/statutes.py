@@ -4,7 +4,7 @@
 usage: tests/bench/statutes.py BUILD
 
 Ballots go one by one to four validators. In every other round another process
-sends each validator the longest descriptions as fast as it takes them.
+sends each validator the longest descriptions at the rate that it sustains.
 """
 
 import multiprocessing
@@ -20,10 +20,11 @@ sys.path[:0] = [str(pathlib.Path(__file__).resolve().parent.parent / folder)
 from lib import processes, wallet
 from lib.network import Network, Rpc
 
-ROUNDS = 8
+ROUNDS = 12
+TEXTS = 40
 VOTERS = 10
 CHANGES = 16
-PAUSE_S = 0.26  # a node's between two long descriptions, and a little
+PAUSE_S = 4  # a node's between two long descriptions
 TEXT = "§ 1 Name und Sitz der Genossenschaft.\n".encode() * 6700
 PARAMS = ["proposal.long_per_epoch=100", "proposal.deposit=0", "proposal.min_stake=0",
           "proposal.max_open=1024", "standard.voting_ms=3600000", "stake.maturity_ms=0"]
@@ -45,7 +46,7 @@ class Person:
 def send_texts(node, texts, wanted, sent):
     for text in texts:
         wanted.wait()
-        node.rpc("tx.submit", tx=text, wait="final")
+        node.rpc("tx.submit", tx=text, wait="finalized")
         with sent.get_lock():
             sent.value += 1
         time.sleep(PAUSE_S)
@@ -55,14 +56,14 @@ def finality_ms(node, ballots):
     with Rpc(node.socket) as rpc:
         for ballot in ballots:
             began = time.monotonic()
-            rpc.call("tx.submit", tx=ballot, wait="final")
+            rpc.call("tx.submit", tx=ballot, wait="finalized")
             yield 1000 * (time.monotonic() - began)
 
 
 def start_senders(net, wanted, sent):
     for node in net.nodes:
         author = Person(node)
-        texts = [author.sign(n, wallet.proposal(1, b"Statutes", TEXT)) for n in range(100)]
+        texts = [author.sign(n, wallet.proposal(1, b"Statutes", TEXT)) for n in range(TEXTS)]
         sender = multiprocessing.Process(target=send_texts, daemon=True,
                                          args=(node, texts, wanted, sent))
         sender.start()
@@ -83,10 +84,13 @@ def measure(net):
                    for n in range(CHANGES) for voter in voters]
         if turn % 2:
             wanted.set()
-        (beside if turn % 2 else quiet).extend(finality_ms(first, ballots))
+        times = list(finality_ms(first, ballots))
         wanted.clear()
-    if not all(sender.is_alive() for sender in senders):
-        raise SystemExit("statutes: a sender ended before the last round")
+        (beside if turn % 2 else quiet).extend(times)
+        if any(sender.exitcode for sender in senders):
+            raise SystemExit("statutes: a description was refused")
+        if sent.value > TEXTS * len(senders) // 2:  # before any runs out
+            break
     for sender in senders:
         sender.terminate()
     print(f"statutes_per_s {1000 * sent.value / sum(beside):.1f} descriptions/s")

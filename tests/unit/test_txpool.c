@@ -12,7 +12,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <cmocka.h>
 
 #define ANSWERS_MAX 1024u
@@ -508,7 +507,7 @@ static void long_descriptions_pass_one_by_one(void **state)
 	static uint8_t text[LIMIT_SHORT_DESCRIPTION_BYTES + 1];
 	const struct payload p = {
 		PAYLOAD_AMEND, .amend = {1, {text, 1}, {text, sizeof(text)}}};
-	const struct timespec pause = {.tv_nsec = 260000000};
+	uint64_t ticket = 4;
 	struct fixture *f = *state;
 
 	memset(text, 'x', sizeof(text));
@@ -520,11 +519,13 @@ static void long_descriptions_pass_one_by_one(void **state)
 	settle(f);
 	assert_answer(f, 3, ERR_BUSY);
 	assert_int_equal(txpool_ready_count(f->pool), 2);
-	txpool_expire(f->pool, 2000);
-	nanosleep(&pause, NULL);
-	submit(f, 5, (struct want){.nonce = 2, .payload = &p}, NULL);
-	settle(f);
-	assert_int_equal(txpool_ready_count(f->pool), 1);
+	while (txpool_ready_count(f->pool) > 0 && ticket < 20) {
+		txpool_expire(f->pool, 2000);
+		submit(f, ++ticket, (struct want){.payload = &p}, NULL);
+		settle(f);
+	}
+	assert_true(ticket >= 8);
+	assert_answer(f, ticket, ERR_BUSY);
 }
 
 int main(void)
