@@ -1,4 +1,5 @@
-/* An account's power as a statement, its agenda, and one of its ballots. */
+#include "cli/standing.h"
+
 #include "cli/ids.h"
 #include "cli/render.h"
 
@@ -136,7 +137,7 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 		puts("ballot      none yet");
 }
 
-static void show_agenda(struct cli *cli, const json_t *list)
+void standing_show_agenda(struct cli *cli, const json_t *list)
 {
 	bool heads = cli_counts_heads(cli);
 	const json_t *vote;
@@ -151,7 +152,7 @@ static void show_agenda(struct cli *cli, const json_t *list)
 	}
 }
 
-static void show_ballot(struct cli *cli, const json_t *ballot)
+void standing_show_ballot(struct cli *cli, const json_t *ballot)
 {
 	show_choice(ballot);
 	put_power("own", ballot, cli_counts_heads(cli));
@@ -177,7 +178,7 @@ static void show_delegation(struct cli *cli, const json_t *d, bool heads)
 	putchar('\n');
 }
 
-static void show_power(struct cli *cli, const json_t *v)
+void standing_show_power(struct cli *cli, const json_t *v)
 {
 	const json_t *borrowed = json_object_get(v, "borrowed"), *row;
 	bool heads = cli_counts_heads(cli);
@@ -207,54 +208,4 @@ static void show_power(struct cli *cli, const json_t *v)
 		printf("borrowed    %s from %s\n", stake_of(borrowed, heads),
 		       show_some(principals, "account"));
 	show_obstacle(json_object_get(v, "obstacle"));
-}
-
-/* --- Commands --- */
-
-/* The error was told; the return is the exit code. */
-static int take_params(struct cli *cli, json_t **params)
-{
-	struct err_text text = {""};
-	struct public_key key;
-	uint32_t number = 0;
-	int failed;
-
-	*params = NULL;
-	if (cli->word_count > 1 &&
-	    cli_word_ordinal(cli, 1, "proposals", &number, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
-	failed = id_account(cli, cli->words[0], &key);
-	if (failed)
-		return failed;
-	*params =
-		number ? cli_params_number("proposal", number) : json_object();
-	json_put(*params, "account", json_key(&key));
-	return 0;
-}
-
-int cmd_VOTER_POWER(struct cli *cli)
-{
-	json_t *params;
-	int failed = take_params(cli, &params);
-
-	return failed ? failed
-		      : cli_show(cli, "voter.power", params, show_power);
-}
-
-int cmd_VOTER_AGENDA(struct cli *cli)
-{
-	json_t *params;
-	int failed = take_params(cli, &params);
-
-	return failed ? failed
-		      : cli_list(cli, "voter.agenda", params, "votes",
-				 show_agenda);
-}
-
-int cmd_VOTER_BALLOT(struct cli *cli)
-{
-	json_t *params;
-	int failed = take_params(cli, &params);
-
-	return failed ? failed : cli_show(cli, "vote.get", params, show_ballot);
 }
