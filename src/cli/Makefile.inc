@@ -118,7 +118,7 @@ libcli_a_SOURCES = \
 	src/cli/version.c \
 	src/cli/vote.c \
 	src/cli/delegates.c \
-	src/cli/standing.c \
+	src/cli/standing.c src/cli/standing.h \
 	src/cli/treasury.c \
 	src/cli/voter.c \
 	src/cli/wait.c \

@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "cli/ids.h"
 #include "cli/render.h"
+#include "cli/standing.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -233,6 +234,58 @@ int cmd_VOTER_BALLOTS(struct cli *cli)
 	return failed ? failed
 		      : cli_list(cli, "voter.ballots", params, "ballots",
 				 show_ballots);
+}
+
+/* --- Where it stands --- */
+
+/* The error was told; the return is the exit code. */
+static int take_params(struct cli *cli, json_t **params)
+{
+	struct err_text text = {""};
+	struct public_key key;
+	uint32_t number = 0;
+	int failed;
+
+	*params = NULL;
+	if (cli->word_count > 1 &&
+	    cli_word_ordinal(cli, 1, "proposals", &number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	failed = id_account(cli, cli->words[0], &key);
+	if (failed)
+		return failed;
+	*params =
+		number ? cli_params_number("proposal", number) : json_object();
+	json_put(*params, "account", json_key(&key));
+	return 0;
+}
+
+int cmd_VOTER_POWER(struct cli *cli)
+{
+	json_t *params;
+	int failed = take_params(cli, &params);
+
+	return failed ? failed
+		      : cli_show(cli, "voter.power", params,
+				 standing_show_power);
+}
+
+int cmd_VOTER_AGENDA(struct cli *cli)
+{
+	json_t *params;
+	int failed = take_params(cli, &params);
+
+	return failed ? failed
+		      : cli_list(cli, "voter.agenda", params, "votes",
+				 standing_show_agenda);
+}
+
+int cmd_VOTER_BALLOT(struct cli *cli)
+{
+	json_t *params;
+	int failed = take_params(cli, &params);
+
+	return failed ? failed
+		      : cli_show(cli, "vote.get", params, standing_show_ballot);
 }
 
 /* --- The largest --- */
