@@ -25,18 +25,14 @@
 #define SPREAD_MAX_US	    (120 * SECOND_US)
 #define PROOF_LAG_US	    (3 * SECOND_US)
 #define BACKOFF_US	    250000u
-#define PAGE_EVENTS                                                            \
-	"events?types=proposal,register,member,ballot,delegation,tally,alert"  \
-	"&proposal=P&account=A"
-#define ALL_EVENTS "events?types=block,tx,ballot,tally"
+#define PAGE_EVENTS	    "events?types=proposal,register,tally,alert,veto&proposal=P"
+#define ALL_EVENTS	    "events?types=block,tx,ballot,tally"
 
 enum act {
 	ACT_READ,    /* opens the proposal */
 	ACT_CLICK,   /* casts the ballot */
 	ACT_NEXT,    /* the page offers the next vote, */
-	ACT_RECEIPT, /* asks until the receipt has the result, */
-	ACT_REFRESH, /* and reads all again some time later */
-	ACT_REREAD,  /* the tally, once after the stream has opened */
+	ACT_RECEIPT, /* and asks until the receipt has the result */
 	ACT_PROVE,   /* a tally that moves is proven now and then */
 	ACTS,
 };
@@ -44,7 +40,7 @@ enum act {
 /* Capitals stand for the account, the proposal, the key of its record and the
  * transaction. */
 #define SUBMIT "tx.submit"
-static const char *const PAGE[] = {"member.get?account=A",
+static const char *const PAGE[] = {"member.get?account=A&proof=false",
 				   "proposal.get?proposal=P&proof=false",
 				   "alert.list?proposal=P",
 				   "council.get?proof=false",
@@ -55,12 +51,10 @@ static const char *const CLICK[] = {"voter.get?account=A&proof=false",
 				    "network.get", SUBMIT, NULL};
 static const char *const NEXT[] = {"voter.agenda?account=A&limit=200", NULL};
 static const char *const RECEIPT[] = {"receipt.get?tx=T", NULL};
-static const char *const REREAD[] = {"tally.get?proposal=P&proof=false", NULL};
 static const char *const PROVE[] = {"state.proof?keys=K", NULL};
 static const char *const *const REQUESTS[ACTS] = {
-	[ACT_READ] = PAGE,	 [ACT_CLICK] = CLICK,  [ACT_NEXT] = NEXT,
-	[ACT_RECEIPT] = RECEIPT, [ACT_REFRESH] = PAGE, [ACT_PROVE] = PROVE,
-	[ACT_REREAD] = REREAD,
+	[ACT_READ] = PAGE,	 [ACT_CLICK] = CLICK, [ACT_NEXT] = NEXT,
+	[ACT_RECEIPT] = RECEIPT, [ACT_PROVE] = PROVE,
 };
 
 struct person {
@@ -162,7 +156,6 @@ static void plan_hour(struct person *p, uint64_t start_us)
 		      random_below(c, 2 * minute_us);
 	p->due_us[ACT_CLICK] = p->click_us;
 	p->due_us[ACT_PROVE] = staggered_us(c, start_us + PROOF_LAG_US);
-	p->due_us[ACT_REREAD] = staggered_us(c, start_us);
 	c->busy++;
 	await_next_act(p);
 }
@@ -278,7 +271,6 @@ static void end_act(struct person *p, const char *answer, uint64_t now_us)
 	} else if (p->act == ACT_CLICK) {
 		latencies_add(&c->report->finality, p->click_us, now_us);
 		p->due_us[ACT_NEXT] = p->due_us[ACT_RECEIPT] = now_us;
-		p->due_us[ACT_REFRESH] = staggered_us(c, now_us + BACKOFF_US);
 	} else if (p->act == ACT_RECEIPT && says_counted(c, answer)) {
 		latencies_add(&c->report->receipt, p->click_us, now_us);
 	} else if (p->act == ACT_RECEIPT) {
@@ -336,8 +328,10 @@ static void on_events(struct web_link *link, unsigned status, const char *text)
 		web_link_stall(link);
 		return;
 	}
-	r->tallies += strstr(text, "\"type\":\"tally\"") != NULL;
-	if (!p->has_heard && strstr(text, "\"type\":\"ballot\"")) {
+	if (!strstr(text, "\"type\":\"tally\""))
+		return;
+	r->tallies++;
+	if (!p->has_heard && p->due_us[ACT_CLICK] == NEVER) {
 		p->has_heard = true;
 		r->heard++;
 	}

@@ -29,7 +29,7 @@ struct crowd_report {
 	json_t *refusals;	   /* how many by method and status */
 	uint64_t requests, refused, lost, streams_lost;
 	uint64_t tallies; /* that streams brought */
-	uint64_t heard;	  /* people whose stream told of their ballot */
+	uint64_t heard;	  /* people who saw the tally move after their click */
 };
 
 /* ERR_UNREACHABLE when not all can connect at first; later failures are

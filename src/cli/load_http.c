@@ -179,7 +179,7 @@ void load_http_show(struct cli *cli, const json_t *figures)
 	printf("ballots    %s final, %s with a receipt, %s in the tally\n",
 	       count_of(o, "finalised"), count_of(o, "receipts"),
 	       count_of(o, "counted"));
-	printf("streams    %s own ballots and %s tallies told, %s lost\n",
+	printf("streams    %s saw the tally move, %s tallies told, %s lost\n",
 	       count_of(o, "heard"), count_of(o, "tallies"),
 	       count_of(o, "streams_lost"));
 	printf("requests   %s, %s lost, %s refused", count_of(o, "requests"),

@@ -71,7 +71,7 @@ def test_load_leaves_nothing(context):
 
 def test_load_http(context):
     """A crowd listens, reads and votes over HTTP and HTTPS beside slow
-    readers: nothing is lost, and each ballot is heard, proven and counted"""
+    readers: nothing is lost, and each ballot is proven and counted"""
     for scheme, words in (("http", []), ("https", ["--tls"])):
         told = CommandLine(context.build).cli(
             "load", "--http", "--validators", "1", "--clients", "100",
