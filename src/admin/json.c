@@ -46,7 +46,7 @@ json_t *json_hex(const void *data, size_t size)
 	json_t *value;
 
 	hex_encode(text, data, size);
-	value = json_stringn(text, 2 * size);
+	value = json_stringn_nocheck(text, 2 * size);
 	free(text);
 	return value;
 }
