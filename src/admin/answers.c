@@ -680,6 +680,9 @@ static const struct rpc_field RECEIPT_GET[] = {
 	{"receipt", "hex",
 	 "the proof (ledger.md 7); who validates in a later epoch proves "
 	 "validator.history"},
+	{"checkpoint_in_ms", "decimal or absent",
+	 "with `when`: until the next checkpoint is due, which a receipt "
+	 "without a result waits for; 0: none is, or it is overdue"},
 	FIELDS_END};
 
 static const struct rpc_field NETWORK_GET[] = {

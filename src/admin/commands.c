@@ -179,6 +179,10 @@ static const struct rpc_param SUBMIT_PARAMS[] = {
 	PARAMS_END};
 static const struct rpc_param TX_PARAMS[] = {{"tx", RPC_HASH, true, "its id"},
 					     PARAMS_END};
+static const struct rpc_param RECEIPT_PARAMS[] = {
+	{"tx", RPC_HASH, true, "its id"},
+	{"when", RPC_BOOL, false, "also tell when to ask again for the result"},
+	PARAMS_END};
 static const struct rpc_param FIND_PARAMS[] = {
 	{"begins", RPC_STRING, true, "its first hex digits, 1 to 64"},
 	{"ends", RPC_STRING, false, "its last ones"},
@@ -271,7 +275,7 @@ static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {
 	[RPC_TX_GET] = TX_PARAMS,
 	[RPC_TX_FIND] = FIND_PARAMS,
 	[RPC_VOTER_FIND] = FIND_PARAMS,
-	[RPC_RECEIPT_GET] = TX_PARAMS,
+	[RPC_RECEIPT_GET] = RECEIPT_PARAMS,
 	[RPC_CHAIN_STATUS] = CHAINS_PARAMS,
 	[RPC_NETWORK_GET] = NETWORK_PARAMS,
 	[RPC_STATE_PROOF] = KEYS_PARAMS,

@@ -2,6 +2,8 @@
 #include "admin/server.h"
 
 #include "admin/json.h"
+#include "base/clock.h"
+#include "ledger/ledger.h"
 
 #include <stdlib.h>
 
@@ -53,6 +55,13 @@ enum err rpc_TX_GET_handler(struct rpc_call *call)
 	return ERR_OK;
 }
 
+static uint64_t checkpoint_in_ms(const struct admin_server *s)
+{
+	const struct ledger *l = s->backend->ledger(s->ctx);
+
+	return clock_span_ms(clock_wall_ms(), ledger_checkpoint_deadline_ms(l));
+}
+
 enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
 {
 	struct admin_server *s = call->server;
@@ -68,6 +77,9 @@ enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
 	call->result = json_object();
 	json_put(call->result, "tx", json_hash(&id));
 	json_put(call->result, "receipt", json_hex(receipt.data, receipt.size));
+	if (json_is_true(json_object_get(call->params, "when")))
+		json_put(call->result, "checkpoint_in_ms",
+			 json_u64(checkpoint_in_ms(s)));
 	free(receipt.data);
 	return ERR_OK;
 }

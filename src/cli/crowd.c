@@ -21,12 +21,13 @@
 #define TICK_S	     0.2
 
 /* As the web app has them: lib/live.js, parts/tally.js, protocol/http.js. */
-#define SPREAD_US_PER_VOTER 10000u
-#define SPREAD_MAX_US	    (120 * SECOND_US)
-#define PROOF_LAG_US	    (3 * SECOND_US)
-#define BACKOFF_US	    250000u
-#define PAGE_EVENTS	    "events?types=proposal,register,tally,alert,veto&proposal=P"
-#define ALL_EVENTS	    "events?types=block,tx,ballot,tally"
+#define SPREAD_US_PER_VOTER    10000u
+#define SPREAD_MAX_US	       (120 * SECOND_US)
+#define PROOF_LAG_US	       (3 * SECOND_US)
+#define BACKOFF_US	       250000u
+#define CHECKPOINT_WAIT_MAX_MS 5000u
+#define PAGE_EVENTS	       "events?types=proposal,register,tally,alert,veto&proposal=P"
+#define ALL_EVENTS	       "events?types=block,tx,ballot,tally"
 
 enum act {
 	ACT_READ,    /* opens the proposal */
@@ -50,7 +51,7 @@ static const char *const PAGE[] = {"member.get?account=A&proof=false",
 static const char *const CLICK[] = {"voter.get?account=A&proof=false",
 				    "network.get", SUBMIT, NULL};
 static const char *const NEXT[] = {"voter.agenda?account=A&limit=200", NULL};
-static const char *const RECEIPT[] = {"receipt.get?tx=T", NULL};
+static const char *const RECEIPT[] = {"receipt.get?tx=T&when=true", NULL};
 static const char *const PROVE[] = {"state.proof?keys=K", NULL};
 static const char *const *const REQUESTS[ACTS] = {
 	[ACT_READ] = PAGE,	 [ACT_CLICK] = CLICK, [ACT_NEXT] = NEXT,
@@ -119,6 +120,18 @@ static uint64_t backoff_us(struct crowd *c, uint32_t attempt)
 	uint64_t us = (uint64_t)BACKOFF_US << (attempt < 2 ? attempt : 2);
 
 	return us + random_below(c, us / 2);
+}
+
+/* Until the checkpoint that the answer announces, and up to a second more. */
+static uint64_t checkpoint_wait_us(struct crowd *c, const char *answer)
+{
+	static const char BEFORE[] = "\"checkpoint_in_ms\":\"";
+	const char *at = strstr(answer, BEFORE);
+	uint64_t ms = at ? strtoull(at + strlen(BEFORE), NULL, 10) : 0;
+
+	if (ms > CHECKPOINT_WAIT_MAX_MS)
+		ms = CHECKPOINT_WAIT_MAX_MS;
+	return ms ? 1000 * ms + random_below(c, SECOND_US) : 0;
 }
 
 static void await_next_act(struct person *p)
@@ -274,8 +287,9 @@ static void end_act(struct person *p, const char *answer, uint64_t now_us)
 	} else if (p->act == ACT_RECEIPT && says_counted(c, answer)) {
 		latencies_add(&c->report->receipt, p->click_us, now_us);
 	} else if (p->act == ACT_RECEIPT) {
-		p->due_us[ACT_RECEIPT] =
-			now_us + backoff_us(c, p->receipts_asked++);
+		p->due_us[ACT_RECEIPT] = now_us +
+					 checkpoint_wait_us(c, answer) +
+					 backoff_us(c, p->receipts_asked++);
 	} else if (p->act == ACT_PROVE) {
 		p->due_us[ACT_PROVE] = staggered_us(c, now_us + PROOF_LAG_US);
 	}

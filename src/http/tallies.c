@@ -7,7 +7,7 @@
 #include <uthash.h>
 
 #define PAUSE_MIN_MS 250u
-#define WRITES_A_S   2500u /* to all listeners together */
+#define WRITES_A_S   1000u /* to all listeners together */
 
 struct changed {
 	struct tallies *tallies;

@@ -143,6 +143,29 @@ void merkle_prove(struct merkle_proof *out, const struct hash *leaves,
 }
 
 /* SPEC ledger 1. */
+void merkle_build(struct hash *nodes, size_t count)
+{
+	for (size_t n = count; n > 1; nodes += n, n = (n + 1) / 2) {
+		for (size_t i = 0; i + 1 < n; i += 2)
+			hash_two(&nodes[n + i / 2], NODE_DOMAIN, &nodes[i],
+				 &nodes[i + 1]);
+		if (n % 2 == 1)
+			nodes[n + n / 2] = nodes[n - 1];
+	}
+}
+
+void merkle_prove_built(struct merkle_proof *out, const struct hash *nodes,
+			size_t count, size_t index)
+{
+	assert(index < count && count <= LEAVES_MAX);
+	*out = (struct merkle_proof){.index = index, .count = count};
+	for (size_t n = count; n > 1; nodes += n, n = (n + 1) / 2) {
+		if ((index ^ 1) < n)
+			out->path[out->size++] = nodes[index ^ 1];
+		index /= 2;
+	}
+}
+
 bool merkle_fold(struct hash *root, const struct merkle_proof *proof,
 		 const struct hash *leaf)
 {

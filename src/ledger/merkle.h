@@ -48,6 +48,13 @@ struct merkle_proof {
 /* index < count <= 2^32. */
 void merkle_prove(struct merkle_proof *out, const struct hash *leaves,
 		  size_t count, size_t index);
+/* For many proofs of one list. `nodes` begins with the leaves and has room for
+ * MERKLE_NODES(count); the levels above are put behind them. */
+#define MERKLE_NODES(count) (2 * (count) + MERKLE_DEPTH_MAX)
+void merkle_build(struct hash *nodes, size_t count);
+void merkle_prove_built(struct merkle_proof *out, const struct hash *nodes,
+			size_t count, size_t index);
+
 /* The root under which `leaf` stands at proof->index of proof->count leaves;
  * false when no tree has such a proof. */
 bool merkle_fold(struct hash *root, const struct merkle_proof *proof,

@@ -84,13 +84,16 @@ struct receipt_outcome {
 /* Code and place of a transaction among its block's results, and of the block
  * among the `count` outcomes of its checkpoint, in order of height. The caller
  * fills `checkpoint`. ERR_NOT_FOUND when the block has no such result, or the
- * outcomes no such block. */
+ * outcomes no such block. `tree` is that of the outcomes, or NULL. */
 struct stored_block;
 enum err receipt_set_outcome(struct receipt *r, struct arena *arena,
 			     const struct hash *tx,
 			     const struct stored_block *block,
 			     const struct receipt_outcome *outcomes,
-			     size_t count) MUST_USE;
+			     size_t count, const struct hash *tree) MUST_USE;
+/* For many receipts under one checkpoint; MERKLE_NODES(count) hashes. */
+void receipt_outcome_tree(struct hash *tree,
+			  const struct receipt_outcome *outcomes, size_t count);
 
 /* ---- Bytes and proof ---- */
 

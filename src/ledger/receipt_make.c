@@ -74,30 +74,40 @@ static enum err set_result(struct receipt *r, struct arena *arena,
 	return ERR_OK;
 }
 
+void receipt_outcome_tree(struct hash *tree,
+			  const struct receipt_outcome *outcomes, size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		outcome_leaf(&tree[i], outcomes[i].height,
+			     &outcomes[i].results_root);
+	merkle_build(tree, count);
+}
+
 enum err receipt_set_outcome(struct receipt *r, struct arena *arena,
 			     const struct hash *tx,
 			     const struct stored_block *block,
 			     const struct receipt_outcome *outcomes,
-			     size_t count)
+			     size_t count, const struct hash *tree)
 {
 	size_t at = 0;
-	struct hash *leaves;
 	enum err err;
 
 	while (at < count && outcomes[at].height != block->header.height)
 		at++;
 	if (at == count)
 		return ERR_NOT_FOUND;
-	leaves = take_leaves(arena, count);
-	if (!leaves)
-		return ERR_NO_MEMORY;
-	for (size_t i = 0; i < count; i++)
-		outcome_leaf(&leaves[i], outcomes[i].height,
-			     &outcomes[i].results_root);
+	if (!tree) {
+		struct hash *made = take_leaves(arena, MERKLE_NODES(count));
+
+		if (!made)
+			return ERR_NO_MEMORY;
+		receipt_outcome_tree(made, outcomes, count);
+		tree = made;
+	}
 	err = set_result(r, arena, tx, block);
 	if (err)
 		return err;
-	merkle_prove(&r->in_outcome, leaves, count, at);
+	merkle_prove_built(&r->in_outcome, tree, count, at);
 	r->has_outcome = true;
 	return ERR_OK;
 }

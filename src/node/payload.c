@@ -369,7 +369,9 @@ static void list_ancestors(struct node *n, const struct hash *parent,
 	struct hash at = *parent;
 	const struct block_header *h;
 
-	while ((h = consensus_block(n->consensus, &at))) {
+	/* The batches of durable blocks have left the pool. */
+	while ((h = consensus_block(n->consensus, &at)) &&
+	       h->height > n->commit.durable_height) {
 		const struct pooled_block *b = blockpool_find(n->blocks, &at);
 
 		for (uint32_t i = 0; b && i < b->ref_count; i++)

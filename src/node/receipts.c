@@ -21,7 +21,8 @@
 
 struct receipt_spans {
 	struct outcome_list kept[SPANS_KEPT];
-	unsigned next; /* to be replaced */
+	struct hash *trees[SPANS_KEPT]; /* Owned; one of each. */
+	unsigned next;			/* to be replaced */
 };
 
 struct making {
@@ -32,6 +33,7 @@ struct making {
 	struct loaded_block block;
 	uint32_t index; /* among the block's results */
 	struct block_header headers[RECEIPT_HEADERS_MAX];
+	const struct hash *outcome_tree; /* NULL: none is kept */
 	uint8_t *batch_raw;
 	struct next_record finalization, checkpoint;
 	struct loaded_seal *seal;
@@ -142,23 +144,38 @@ static enum err find_outcomes(struct making *m, const struct outcome_list **out,
 {
 	struct receipt_spans *spans = m->n->receipt_spans;
 	struct outcome_list *span;
+	unsigned at;
+	enum err e;
 
 	if (!spans)
 		spans = m->n->receipt_spans = mem_alloc(sizeof(*spans));
 	for (unsigned i = 0; i < SPANS_KEPT; i++) {
 		*out = &spans->kept[i];
+		m->outcome_tree = spans->trees[i];
 		if (spans->kept[i].height == c->height)
 			return ERR_OK;
 	}
-	*out = span = &spans->kept[spans->next++ % SPANS_KEPT];
+	at = spans->next++ % SPANS_KEPT;
+	*out = span = &spans->kept[at];
 	free(span->list);
-	return records_outcomes(m->shelf.store, span, c, NULL);
+	e = records_outcomes(m->shelf.store, span, c, NULL);
+	if (e) {
+		span->height = 0;
+		return e;
+	}
+	m->outcome_tree = spans->trees[at] =
+		mem_resize(spans->trees[at],
+			   MERKLE_NODES(span->count) * sizeof(struct hash));
+	receipt_outcome_tree(spans->trees[at], span->list, span->count);
+	return ERR_OK;
 }
 
 void receipts_close(struct node *n)
 {
-	for (unsigned i = 0; n->receipt_spans && i < SPANS_KEPT; i++)
+	for (unsigned i = 0; n->receipt_spans && i < SPANS_KEPT; i++) {
 		free(n->receipt_spans->kept[i].list);
+		free(n->receipt_spans->trees[i]);
+	}
 	free(n->receipt_spans);
 	n->receipt_spans = NULL;
 }
@@ -183,7 +200,7 @@ static enum err add_outcome(struct making *m)
 		e = receipt_set_outcome(&m->receipt, &m->arena,
 					&m->block.block.results[m->index].id,
 					&m->block.block, outcomes->list,
-					outcomes->count);
+					outcomes->count, m->outcome_tree);
 	return e;
 }
 

@@ -516,6 +516,7 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		archive_on_answer(n, peer, body);
 		break;
 	case WIRE_TX_FORWARD:
+		sync_tell_eagerly(n, peer);
 		forward_on_tx(n, peer, body);
 		break;
 	default:

@@ -122,7 +122,15 @@ struct seal_state {
 	uint64_t next_sequence;
 };
 
+/* A peer whose clients wait for transactions that it has forwarded. */
+#define SYNC_EAGER_MAX 8u
+struct eager_peer {
+	struct public_key key;
+	uint64_t until_ms; /* monotonic */
+};
+
 struct sync_state {
+	struct eager_peer eager[SYNC_EAGER_MAX];
 	struct ev_timer tick;
 	struct ev_timer tell; /* one message for many blocks */
 	struct claims claims;
@@ -547,6 +555,8 @@ void sync_on_blocks(struct node *n, const struct public_key *peer,
 		    struct bytes body);
 /* A block became durable: tell peers, soon. */
 void sync_tell(struct node *n);
+/* For a moment that peer hears of each block at once. */
+void sync_tell_eagerly(struct node *n, const struct public_key *peer);
 void sync_on_peer_up(struct node *n);
 /* As far as is known, nobody has more. */
 bool sync_is_level(const struct node *n);

@@ -27,6 +27,7 @@
 #define LOOK_MS		1000
 #define LOOK_MAX	192
 #define TELL_INTERVAL_S 0.05
+#define EAGER_MS	200
 /* So far behind is behind. */
 #define BEHIND_BLOCKS 2
 /* A peer that has the next block gets so long to connect, or to answer. */
@@ -35,28 +36,60 @@
 
 /* --- Telling --- */
 
-static void tell_now(struct node *n)
+static struct bytes encode_tip(struct node *n)
 {
 	/* Only what can be served. */
 	const struct wire_tip m = {.height = n->commit.durable_height,
 				   .digest = n->commit.durable_digest,
 				   .epoch = n->commit.durable_epoch,
 				   .view = n->commit.durable_view};
-	struct bytes body = wire_encode_tip(node_arena(n, 0), &m);
 
-	net_broadcast_peers(n->net, wire_kind_class(WIRE_TIP), WIRE_TIP,
-			    body.data, body.size);
+	return wire_encode_tip(node_arena(n, 0), &m);
 }
 
 static void on_tell(struct ev_loop *loop, ev_timer *w, int events)
 {
+	struct node *n = w->data;
+	const struct bytes body = encode_tip(n);
+
 	(void)loop;
 	(void)events;
-	tell_now(w->data);
+	net_broadcast_peers(n->net, wire_kind_class(WIRE_TIP), WIRE_TIP,
+			    body.data, body.size);
+}
+
+void sync_tell_eagerly(struct node *n, const struct public_key *peer)
+{
+	struct eager_peer *list = n->sync.eager, *place = list;
+
+	for (struct eager_peer *p = list; p < list + SYNC_EAGER_MAX; p++) {
+		if (public_key_equal(&p->key, peer)) {
+			place = p;
+			break;
+		}
+		if (p->until_ms < place->until_ms)
+			place = p;
+	}
+	*place = (struct eager_peer){*peer, clock_mono_ms() + EAGER_MS};
+}
+
+static void tell_one(struct node *n, struct eager_peer *p)
+{
+	const struct bytes body = encode_tip(n);
+
+	if (net_send(n->net, &p->key, wire_kind_class(WIRE_TIP), WIRE_TIP,
+		     body.data, body.size) != ERR_OK)
+		p->until_ms = 0;
 }
 
 void sync_tell(struct node *n)
 {
+	const uint64_t now = clock_mono_ms();
+
+	for (size_t i = 0; i < SYNC_EAGER_MAX; i++) {
+		if (n->sync.eager[i].until_ms > now)
+			tell_one(n, &n->sync.eager[i]);
+	}
 	if (ev_is_active(&n->sync.tell))
 		return;
 	ev_timer_set(&n->sync.tell, TELL_INTERVAL_S, 0.);

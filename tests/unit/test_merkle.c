@@ -72,11 +72,15 @@ static void every_leaf_of_every_small_tree_is_proven(void **state)
 	for (uint32_t i = 0; i < LEAVES; i++)
 		leaves[i] = leaf_of(i);
 	for (size_t n = 1; n < LEAVES; n++) {
-		struct hash root = slow_root(n);
+		struct hash root = slow_root(n), tree[MERKLE_NODES(LEAVES)];
 
+		memcpy(tree, leaves, n * sizeof(*tree));
+		merkle_build(tree, n);
 		for (size_t i = 0; i < n; i++) {
 			struct merkle_proof p;
 
+			merkle_prove_built(&p, tree, n, i);
+			assert_true(merkle_verify(&p, &leaves[i], &root));
 			merkle_prove(&p, leaves, n, i);
 			assert_true(merkle_verify(&p, &leaves[i], &root));
 			for (size_t j = 0; j < n; j++) {

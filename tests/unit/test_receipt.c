@@ -351,15 +351,15 @@ static void a_receipt_made_from_stored_parts_is_the_same(void **state)
 	assert_memory_equal(want.data, got.data, got.size);
 	seal_outcomes(h, &made, outcomes, 2);
 	assert_int_equal(receipt_set_outcome(&made, &h->arena, &h->ids[3],
-					     &block, outcomes, 2),
+					     &block, outcomes, 2, NULL),
 			 ERR_OK);
 	assert_int_equal(verify_made(h, &made), ERR_OK);
 	assert_int_equal(made.code, ERR_NOT_VOTING);
 	assert_int_equal(receipt_set_outcome(&made, &h->arena, &h->genesis,
-					     &block, outcomes, 2),
+					     &block, outcomes, 2, NULL),
 			 ERR_NOT_FOUND);
 	assert_int_equal(receipt_set_outcome(&made, &h->arena, &h->ids[3],
-					     &block, outcomes, 1),
+					     &block, outcomes, 1, NULL),
 			 ERR_NOT_FOUND);
 	h->arena.limit = h->arena.used;
 	assert_int_equal(
@@ -368,7 +368,7 @@ static void a_receipt_made_from_stored_parts_is_the_same(void **state)
 	assert_int_equal(receipt_set_block(&made, &h->arena, refs, 3, 2),
 			 ERR_NO_MEMORY);
 	assert_int_equal(receipt_set_outcome(&made, &h->arena, &h->ids[3],
-					     &block, outcomes, 2),
+					     &block, outcomes, 2, NULL),
 			 ERR_NO_MEMORY);
 	history_free(h);
 }

@@ -335,6 +335,7 @@ static void ask_by_key(struct fake *f, struct admin_client *c)
 		{RPC_DELEGATION_LIST, "account", 16},
 		{RPC_TX_GET, "tx", 0},
 		{RPC_RECEIPT_GET, "tx", 0},
+		{RPC_RECEIPT_GET, "when\":true,\"tx", 0},
 		{RPC_PEER_REMOVE, "node_id", 0},
 		{RPC_PEER_BAN, "node_id", 0},
 		{RPC_PEER_UNBAN, "node_id", 0},
