@@ -139,7 +139,7 @@ def test_input_transactions(context):
         ("title too long",
          desk.signed(wallet.proposal(1, b"t" * 201), nonce), 407),
         ("description too long", desk.signed(wallet.proposal(
-            1, b"title", b"d" * (16 * 1024 + 1)), nonce), 407),
+            1, b"title", b"d" * (256 * 1024 + 1)), nonce), 407),
         ("reason too long", desk.signed(wallet.vote(
             [(desk.open, 1, b"r" * 1025)]), nonce), 407),
         ("129 ballots", desk.signed(wallet.vote(
