@@ -20,6 +20,9 @@ DAY_MS = 86400000
 RATE = 600
 # BENCH_ACCOUNTS=10000 tries the same in a few minutes.
 ACCOUNTS = int(os.environ.get("BENCH_ACCOUNTS", "1000000"))
+# Of the networks whose p99 is taken. One has the machine to itself, as a node
+# in service has, and no quorum hides its delays. Four fill two cores at RATE.
+VALIDATORS = int(os.environ.get("BENCH_VALIDATORS", "1"))
 
 
 def call(folder, method, **params):
@@ -218,12 +221,12 @@ def stand_back():
 
 
 def while_serving(bench, show):
-    """All four make a snapshot and serve it. The joiner stands for another
+    """A snapshot is made and served. The joiner stands for another
     machine, so it gets only the processor time that is left, and not their disk."""
     pairs = []
-    with Past(bench, 4, 1000) as past, tempfile.TemporaryDirectory(dir="/dev/shm") as memory:
+    with Past(bench, VALIDATORS, 1000) as past, tempfile.TemporaryDirectory(dir="/dev/shm") as memory:
         for _ in range(ROUNDS):
-            time.sleep(ACCOUNTS / 12000)  # Their rest behind the last one.
+            time.sleep(ACCOUNTS / 40000 * VALIDATORS)  # The rest behind the last one.
             calm = past.p99_ms(20)
             words = past.join_words(memory)
             with subprocess.Popen([os.path.join(bench.build, "bcai-gov"), *words],
@@ -237,9 +240,9 @@ def while_serving(bench, show):
 
 
 def while_pruning(bench, show):
-    """Blocks that came at the full rate grow too old, on all four at once."""
+    """Blocks that came at the full rate grow too old, on all nodes at once."""
     txs, pairs = ACCOUNTS // 10, []
-    with Past(bench, 4, txs // 10, txs // 10) as past:
+    with Past(bench, VALIDATORS, txs // 10, txs // 10) as past:
         for _ in range(ROUNDS):
             past.restart()
             run = past.load("--txs", str(txs), "--seconds", "600", "--in-flight", "512")
