@@ -346,5 +346,5 @@ def told_upgrade(node, when):
         [os.path.join(node.network.build, "bcai-gov"), "--socket",
          node.socket, "status"], capture_output=True, text=True, timeout=60,
         stdin=subprocess.DEVNULL, check=True).stdout
-    if "THIS NODE HAS 5: install build" not in shown:
+    if "THIS NODE HAS 6: install build" not in shown:
         raise Failure(f"status says: {shown}")

@@ -80,6 +80,12 @@ def events(node, first, last):
     return told
 
 
+def agreed(answer):
+    """Without its certificate: nodes may hold different ones that are valid."""
+    return {name: value for name, value in answer.items()
+            if name not in ("final_height", "weight", "signatures")}
+
+
 def alike(guest, node, *words):
     expect(" ".join(words), guest.cli(*words)[:2], node.cli(*words)[:2])
 
@@ -113,8 +119,9 @@ def test_archive_answers_alike(context):
                    lambda: guest.cli(*again)[:2] == node.cli(*again)[:2], 0.2)
         heights = [{"height": height} for height in range(last, 0, -1)] * 8
         with Rpc(guest.socket) as one, Rpc(node.socket) as other:
-            expect("blocks, asked for at once", one.call_many("block.get", heights),
-                   other.call_many("block.get", heights))
+            expect("blocks, asked for at once", *(
+                [agreed(block) for block in each.call_many("block.get", heights)]
+                for each in (one, other)))
         for tx in [row["tx"] for row in txs] + [NO_ID, txs[0]["tx"][:32] + NO_ID[32:]]:
             alike(guest, node, "tx", "show", tx)
             alike(guest, node, "receipt", "get", f"{tx[:6]}…{tx[-4:]}")
@@ -227,7 +234,8 @@ def test_archive_liar(context):
                 guest.meet(4)
                 expect(lie, found(guest, old["tx"]), old)
                 expect(f"the receipt after {lie}", proves_outcome(guest, old["tx"]), True)
-                alike(guest, second, "checkpoint", "1")
+                expect(f"the checkpoint after {lie}", *(
+                    agreed(each.cli("checkpoint", "1", expect=0).data) for each in (guest, second)))
                 named = [line for line in guest.text().splitlines() if "lied" in line]
                 expect(f"a liar of {lie}", bool(named), bool(blame))
                 for line in named:

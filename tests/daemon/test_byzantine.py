@@ -250,8 +250,11 @@ def test_byzantine_forgery(context):
     wanted = [("invalid_batch", net.nodes[3].node_id)]
     watch = subprocess.Popen(
         [os.path.join(net.build, "bcai-gov"), "--socket",
-         net.nodes[0].socket, "-o", "ndjson", "--timeout", "30", "watch",
+         net.nodes[0].socket, "-o", "ndjson", "--timeout", "60", "watch",
          "alert", "--count", "1"], stdout=subprocess.PIPE, text=True)
+    # Such an alert is told once, to those who listen by then.
+    wait_until("the watcher has come", 30, lambda: int(
+        net.nodes[0].rpc("db.stats")["admin_connections"]) > 1)
     net.nodes[2].kill()
     with Villain(context, net, net.nodes[3], "forgery", net.nodes[:2]):
         for node in net.alive:
