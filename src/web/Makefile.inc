@@ -9,6 +9,7 @@ WEB_FILES = \
 	src/web/lang/en.js \
 	src/web/lang/es.js \
 	src/web/lang/fr.js \
+	src/web/lib/checks.js \
 	src/web/lib/csv.js \
 	src/web/lib/dom.js \
 	src/web/lib/format.js \

@@ -52,8 +52,14 @@ async function navigate() {
 
 async function refresh() {
 	try {
+		const page = wanted;
 		await loading;
+		const signer = session.entry?.account;
 		await refreshSession();
+		// Another tab removed the key: a form left standing would sign as
+		// somebody else.
+		if (page === wanted && signer !== session.entry?.account)
+			await navigate();
 		showAlarms();
 		if (wanted?.view) await listen(wanted.view.live?.(wanted.route));
 		await wanted?.refresh();

@@ -7,17 +7,19 @@ import json
 import time
 import zoneinfo
 
-from lib.app import DAY_S, HOSTILE, PARAMS, REVERSING, App, account, open_vote, run
+from lib.app import DAY_S, HOSTILE, PARAMS, REVERSING, WARNING, App, account, open_vote, run
 from lib.browser import DESKTOP, PLAIN_HOST
 from lib.decisions import FRIEND, call, expect, open_chains, vote_for
 from lib.evm import COIN
 from lib.network import Failure
 from test_clock import Clock
 
+# A browser takes many times as long on a busy machine. Each wait has its own limit.
+LIMIT_S = 900
 VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 0, 0)]
 ARTICLE = "The members share in the work. " * 30
 HASH = "11" * 32
-WARNING = "Warning: the proof does not hold"
+STARTED = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Berlin"))
 
 
 def network(context, *params, voters=VOTERS, **options):
@@ -28,9 +30,8 @@ def network(context, *params, voters=VOTERS, **options):
 
 def in_days(days):
     """Noon in the browser's time zone."""
-    now = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Berlin"))
-    return (now + datetime.timedelta(days)).replace(hour=12, minute=0, second=0,
-                                                    microsecond=0)
+    return (STARTED + datetime.timedelta(days)).replace(hour=12, minute=0, second=0,
+                                                        microsecond=0)
 
 
 def delegate_by_subject(app, net):
@@ -47,6 +48,27 @@ def delegate_by_subject(app, net):
     row, = run(net, "delegate", "list", "ana")
     expect("delegation", (row["target"], int(row["expires_ms"]) / 1000),
            (account(net, "ben"), in_days(30).timestamp() + DAY_S / 2 - 1))
+
+
+def delegate_a_part(app, net):
+    cho = account(net, "cho")
+    app.lie("member.get", f"if (answer.account === '{cho}') answer.name = 'ben'")
+    app.go(f"/delegate/{cho}")
+    app.refuses("Delegate my vote")
+    app.go(f"/delegate/{cho}")
+    app.choose("For what", "limited")
+    app.enter("Amount in tokens", "1 500,25")
+    app.press("Delegate my vote")
+    app.says("1,500.25 tokens")
+    row, = run(net, "delegate", "list", "ana")
+    expect("delegation", (row["target"], row["amount"]), (cho, "1500250000"))
+
+
+def remove_the_key_elsewhere(app, net):
+    """Ana's key is the one that is left, and the page has to say so."""
+    app.run("""await (await import("/lib/keyring.js")).dropKey(args[0]);
+        document.dispatchEvent(new Event("visibilitychange"))""", account(net, "dev"))
+    app.wait_text("ana", "#me")
 
 
 def overrule_the_delegate(app, net):
@@ -117,11 +139,13 @@ def test_pages_tokens(context):
         app.press("End this delegation")
         app.says("Saved")
         expect("delegations", run(net, "delegate", "list", "ana"), [])
+        delegate_a_part(app, net)
         app.sign_in("dev")
         for path in ("/power", "/proposal/1"):
             app.go(path)
             app.says("Have 1 token sent to your public key")
             app.lacks("Cast my vote")
+        remove_the_key_elsewhere(app, net)
 
 
 def write_statutes(app, net):
@@ -189,12 +213,19 @@ def test_pages_propose(context):
             "--revert", "parameter proposal.max_open=16")
         app.go("/council")
         app.look("council", "Needs approval")
+        app.lie("council.act", "answer.actions[0].value = '9'")
         app.press(HOSTILE)
+        app.refuses("Approve")
+        app.go("/council/1")
         app.look("council-act", "Sets “Open proposals per member” to 2")
         app.press("Approve")
         app.press("Open", "dl")
         app.says("If it does not pass, the following undoes it",
                  "This device has checked these figures")
+        app.lie("proposal.get", "answer.ratifies = null")
+        app.go("/together")
+        app.press("For", ".choices")
+        app.refuses("Cast my vote")
         app.go(f"/proposal/{open_vote(net, 'ben', 'Sell the roof')}")
         app.press("Veto it")
         app.enter("Reason", "It rains", "#veto")
@@ -264,10 +295,6 @@ def test_pages_treasury(context):
         app.look("treasury", "Pay the roofer", "Paid")
 
 
-def lie(app, method, change):
-    app.run(f"window.lies = {{ [args[0]]: async (answer) => {{ {change} }} }}", method)
-
-
 def flip(field):
     """Changes the last digit of a hexadecimal field."""
     return f"{field} = {field}.replace(/.$/, (digit) => digit === '0' ? '1' : '0')"
@@ -281,24 +308,28 @@ def test_pages_lies(context):
         open_vote(net, "cho", title)
     with App(context, net) as app:
         app.sign_in("ana")
-        lie(app, "proposal.get", "answer.title = 'Free cake'")
+        app.lie("proposal.get", "answer.title = 'Free cake'")
         app.go("/proposal/1")
         app.look("warning", WARNING)
         app.lacks("Free cake")
         other = json.dumps({**net.nodes[0].rpc("proposal.get", proposal=2), "proposal": 1})
-        lie(app, "proposal.get", f"return {other}")
+        app.lie("proposal.get", f"return {other}")
         app.go("/proposal/1")
         app.says(WARNING)
         app.lacks("Cast my vote")
-        lie(app, "receipt.get", flip("answer.receipt"))
+        app.lie("receipt.get", flip("answer.receipt"))
         app.go("/proposal/1")
         app.vote("Against")
         app.says(WARNING)
         app.lacks("counted")
+        app.lie("vote.get", "throw new Error('no answer')")
+        app.press("Receipt")
+        app.says("The receipt is genuine")
+        app.lacks("Counted")
         net.end_vote(1)
         for change in ("answer.tally.choices.for.weight = '9'", "answer.state = 'passed'",
                        "answer.ratifies = 1"):
-            lie(app, "proposal.get", change)
+            app.lie("proposal.get", change)
             app.go("/proposal/1")
             app.says(WARNING)
         app.run("localStorage.network = JSON.stringify('ab'.repeat(32))")
@@ -319,6 +350,34 @@ def check_languages(app):
         app.look(f"proposal-{code}", words)
     app.click("footer option[value=en]")
     app.says("19 hours left")
+
+
+def check_amounts(app):
+    read = {"1,5": "1500", "1.5": "1500", " 1\u202f500,25 ": "1500250", "0.125": "125",
+            "1 000 000": "1000000000", "1,1250": "1125", **dict.fromkeys([
+                "1'5", "1’500", "1 5", "12 50", "1.500", "1,500", "1000.000",
+                "1.500,25", "0.0001", "-1", "1e3", ""])}
+    expect("thousandths", app.run("""const { parseDecimal } = await import("/lib/format.js");
+        return Object.fromEntries(args.map((text) => [text, parseDecimal(text, 3)]))""",
+                                  *read), read)
+    for tag, shown in (("de-DE", "12.000,5"), ("es-ES", "12.000,5"), ("es-419", "12,000.5"),
+                       ("fr-FR", "12\u202f000,5"), ("en", "12,000.5")):
+        expect(tag, app.run("""
+            Object.defineProperty(navigator, "languages", { value: args, configurable: true });
+            await (await import("/lib/words.js")).loadLanguage(args[0].slice(0, 2));
+            return (await import("/lib/format.js")).decimal(120005, 1)""", tag), shown)
+
+
+def doubt_an_old_name(app, net):
+    """The names of this genesis are in no record."""
+    ben = account(net, "ben")
+    app.go(f"/delegate/{ben}")
+    app.run("window.confirm = (text) => { window.question = text; return false; }")
+    app.refuses("Delegate my vote", "Nothing was sent")
+    expect("the key is shown", ben in app.run("return question"), True)
+    app.run("window.confirm = () => true")
+    app.press("Delegate my vote")
+    app.says("Saved")
 
 
 def check_patience(app, net):
@@ -386,11 +445,13 @@ def test_pages_visitor(context):
         app.sign_in("ana")
         app.press("Read and vote")
         check_languages(app)
+        check_amounts(app)
         app.vote("For")
         app.says("Your vote was counted")
         app.press("Receipt")
         app.says("Counted")
         check_patience(app, net)
+        doubt_an_old_name(app, net)
         app.allow("Cross-Origin-Opener-Policy header has been ignored")
         app.url = app.url.replace("127.0.0.1", PLAIN_HOST)
         for path in ("/key", "/join/ab/cd", "/proposal/1"):

@@ -10,14 +10,16 @@ from lib.browser import DESKTOP
 from lib.decisions import expect
 from test_clock import Clock
 
+# A browser takes many times as long on a busy machine. Each wait has its own limit.
+LIMIT_S = 900
 NAME = "Zoë Müller"
 PASSPHRASE = "grüne Äpfel im Mai"
 ARROW_DOWN = "\ue015"
 
 
-def cooperative(context, threshold):
+def cooperative(context, threshold, tls=False):
     return context.network(
-        validators=1, clock=Clock(context), chain_id="riverside-coop",
+        validators=1, clock=Clock(context), chain_id="riverside-coop", tls=tls,
         voters=[(name, 1, 0) for name in ("ana", "ben", "cho", "dev")],
         preset="members", registrars=f"threshold={threshold} ana,ben",
         params=[*PARAMS, *(f"register.{act}_delay_ms={3 * DAY_S * 1000}"
@@ -33,12 +35,33 @@ def invite(desk, *labels):
     return {row["Name"]: row["Link"] for row in rows}
 
 
+def invite_with_a_lost_answer(desk):
+    """The act is final. A second try, which is refused, must leave its links."""
+    desk.go("/registrar")
+    desk.enter("Whom", "Yann")
+    patience = "(await import('/lib/session.js')).session.client.patienceMs = args[0]"
+    desk.run(patience, 0)
+    desk.lie("tx.submit", "throw new Error('lost')")
+    desk.press("Make invitations")
+    desk.says("No answer came in time")
+    desk.lie()
+    desk.run(patience, 30000)
+    desk.choose("Valid until", "2999-01-01")
+    desk.press("Make invitations")
+    desk.says("do not allow this date")
+    desk.go("/register")
+    desk.press("1 invitation")
+    desk.says("Yann", "Only this device has the links")
+
+
 def join(phone, link):
     phone.go(link[:-9])
     phone.says("This link is incomplete")
     phone.open(link)
     phone.look("join", "ana invites you")
     expect("address", phone.driver.current_url, f"{phone.url}/#/join")
+    phone.press("Use another browser")
+    expect("link", phone.value("[name=link]"), link)
     phone.run("IDBObjectStore.prototype.put = () => { throw new Error('full'); }")
     phone.press("Accept")
     phone.says("cannot keep a key, so nothing was sent")
@@ -113,8 +136,7 @@ def prepare(phone):
     phone.look("guardians", "Saved", "3 days to object")
 
 
-def vouch(desk, name, link):
-    desk.sign_in(name)
+def vouch(desk, link):
     desk.go(link)
     desk.press("I have spoken")
     desk.press("Approve")
@@ -136,7 +158,7 @@ def lose_the_key(phone, desk, net):
     desk.go(link)
     desk.press("Approve")
     desk.look("recover", code, "Speak with the member first")
-    vouch(desk, "ben", link)
+    vouch(desk, link)
     phone.look("alarm", "Your key is about to be replaced")
     phone.press("That was not me")
     phone.says("Your key stays yours")
@@ -144,8 +166,14 @@ def lose_the_key(phone, desk, net):
     phone.url = new
     phone.go("/lost")
     phone.says("Stopped by objection")
-    for guardian in ("cho", "dev"):
-        vouch(desk, guardian, link)
+    desk.sign_in("cho")
+    vouch(desk, link)
+    desk.sign_in("dev")
+    desk.lie("register.act", "answer.new_key = answer.old_key")
+    desk.go("/act/3")
+    desk.press("I have spoken")
+    desk.refuses("Approve")
+    vouch(desk, link)
     phone.says("Approved, waiting")
     net.move_on(3 * DAY_S + 1)
     phone.says("Your account is yours again")
@@ -196,6 +224,11 @@ def exclude_and_appeal(desk, net):
     desk.enter("Reason", REVERSING)
     desk.press("Exclude a member")
     desk.look("act", f"Exclusion of {HOSTILE}", "1 of 2 approvals")
+    exclusion = desk.driver.current_url
+    desk.sign_in("ben")
+    desk.go(exclusion)
+    desk.press("Approve")
+    desk.says("Approved, waiting")
     desk.go("/register")
     desk.look("register", "Taken back", "2 invitations")
     desk.go("/key")
@@ -215,19 +248,23 @@ def exclude_and_appeal(desk, net):
 
 
 def test_pages_registrars(context):
-    """Two registrars invite and exclude; the member appeals, changes her name and
-    leaves; names and grounds stay text"""
-    net = cooperative(context, 2)
+    """Over HTTPS two registrars invite and exclude; the member appeals, changes her
+    name and leaves; names and grounds stay text"""
+    net = cooperative(context, 2, tls=True)
     with App(context, net, DESKTOP) as desk:
         desk.sign_in("ana")
         link = invite(desk, "Zoë", HOSTILE)["Zoë"]
+        expect("scheme", link.split(":")[0], "https")
         desk.look("invitations", "once enough registrars have approved")
         desk.go(link)
         desk.says("It may still need approval")
         desk.sign_in("ben")
         desk.go("/registrar")
         desk.look("registrar", "Waiting for your approval")
+        desk.lie("register.act", "answer.invitations.pop(); answer.count = 1")
         desk.press("2 invitations")
+        desk.refuses("Approve")
+        desk.go("/act/1")
         desk.press("Approve")
         desk.press("Withdraw")
         desk.press("Take it back")
@@ -241,6 +278,7 @@ def test_pages_registrars(context):
         desk.press(HOSTILE)
         desk.look("member", "Joined")
         desk.sign_in("ana")
+        invite_with_a_lost_answer(desk)
         exclude_and_appeal(desk, net)
         desk.go("/account")
         desk.enter("Your name", "ليلى")

@@ -87,6 +87,19 @@ def check_records(browser, node):
     expect_equal("absent", absent, [None] * 3)
 
 
+def check_withheld_ballot(browser):
+    """A node has a ballot signed with a high nonce, and sends it after the next."""
+    expect_equal("the ballot that stands", browser.run("""
+        let held;
+        await meddling("voter.get", async (ask) => ({ ...await ask(), nonce: "40" }),
+            async () => { held = await client.senders.get(alice.account)
+                .sign(await ballot(3, "for"), false); });
+        await client.send(alice, await ballot(3, "abstain"));
+        await outcome(() => client.call("tx.submit", { tx: held.raw }));
+        return (await client.call("vote.get",
+            { proposal: 3, account: alice.account })).choice"""), "abstain")
+
+
 def check_lies_about_texts(browser):
     expect_equal("texts", browser.run("""const seen = [];
         for (const lie of [{ title: "Keller" }, { description: "" },
@@ -125,6 +138,9 @@ def check_lies_about_state(browser):
                     .map((certificate) => ({ certificate }))])
             seen.push(await meddling("state.proof", () => ({ ...good, ...lie }),
                 () => client.state.read([key])));
+        client.state.highest = { checkpoint: { height: 1n, epoch: 99 } };
+        seen.push(await outcome(() => client.state.read([key])));
+        client.state.highest = null;
         return seen""")
     expect_equal("proofs", (honest, set(lies)), ("ok", {"check_failed state"}))
 
@@ -220,6 +236,7 @@ def test_web_client(context):
         check_tallies(browser, node)
         check_sending(browser, node)
         check_records(browser, node)
+        check_withheld_ballot(browser)
         check_lies_about_texts(browser)
         check_lies_about_state(browser)
         check_events(browser, node)

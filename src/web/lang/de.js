@@ -145,6 +145,7 @@ const phrases = {
 	"delegate.conditional": "Für bestimmte Themen",
 	"delegate.limited": "Für einen Teil meiner Token",
 	"delegate.all": "Alle Themen",
+	"delegate.amount": "Betrag in Token",
 	"delegate.chooseSubject": "Wählen Sie mindestens ein Thema.",
 	"delegate.done": "Gespeichert. Das gilt für Abstimmungen, die ab jetzt beginnen.",
 	"delegate.how": "Ihre Vertretung stimmt für Sie, wenn Sie es nicht tun. Ihre eigene Stimme geht immer vor.",
@@ -265,6 +266,7 @@ const phrases = {
 	"form.file": "Wählen Sie zuerst eine Datei.",
 	"form.future": "Geben Sie ein vollständiges Datum in der Zukunft an.",
 	"form.hex": "Fügen Sie den ganzen Wert aus 0–9 und a–f ein.",
+	"form.notSent": "Es wurde nichts gesendet.",
 	"form.number": "Schreiben Sie 1500 oder 1,5, ohne Tausenderzeichen. Hängen Sie an drei Nachkommastellen eine 0 an.",
 	"form.tooLong": "Das ist {count} Zeichen zu lang.",
 	"form.whole": "Geben Sie eine ganze Zahl nur aus Ziffern ein.",
@@ -294,6 +296,7 @@ const phrases = {
 	"join.title": "Sie sind eingeladen",
 	"join.accept": "Einladung annehmen",
 	"join.by": "{name} lädt Sie ein, bei {network} mitzubestimmen.",
+	"join.elsewhere": "Anderen Browser verwenden",
 	"join.key": "Ihr Schlüssel entsteht und bleibt in diesem Browser. Nehmen Sie Ihren gewohnten und kein privates Fenster.",
 	"join.last": "Ein letzter Schritt",
 	"join.later": "Später. Zu den Abstimmungen",
@@ -388,6 +391,7 @@ const phrases = {
 	"more.treasury": "Bestände und Zahlungen",
 
 	"name.hint": "Alle können ihn sehen, und in alten Einträgen bleibt er stehen.",
+	"name.unproven": "Dieses Gerät kann nicht prüfen, ob dieser Schlüssel {name} gehört: {account}. Gleichen Sie ihn zuerst mit dem Mitglied ab. Ist es der richtige Schlüssel?",
 	"name.optional": "Ihr Name (freiwillig)",
 
 	"payment.pending": "Unterwegs",

@@ -143,6 +143,7 @@ const phrases = {
 	"delegate.conditional": "For some subjects",
 	"delegate.limited": "For part of my tokens",
 	"delegate.all": "All subjects",
+	"delegate.amount": "Amount in tokens",
 	"delegate.chooseSubject": "Choose at least one subject.",
 	"delegate.done": "Saved. It holds for votes that open from now on.",
 	"delegate.how": "A delegate votes for you when you do not. Your own ballot always wins.",
@@ -263,6 +264,7 @@ const phrases = {
 	"form.file": "Choose a file first.",
 	"form.future": "Enter a complete date in the future.",
 	"form.hex": "Paste the whole value, in the digits 0–9 and a–f.",
+	"form.notSent": "Nothing was sent.",
 	"form.number": "Write it like 1500 or 1.5, without marks between thousands. After three decimals, add a 0.",
 	"form.tooLong": "This is {count} character too long.|This is {count} characters too long.",
 	"form.whole": "Enter a whole number, in digits only.",
@@ -292,6 +294,7 @@ const phrases = {
 	"join.title": "You are invited",
 	"join.accept": "Accept the invitation",
 	"join.by": "{name} invites you to vote in {network}.",
+	"join.elsewhere": "Use another browser",
 	"join.key": "Your key is made and kept in this browser, so use your usual one and no private window.",
 	"join.last": "One last step",
 	"join.later": "Later. Go to the votes",
@@ -386,6 +389,7 @@ const phrases = {
 	"more.treasury": "Balances and payments",
 
 	"name.hint": "Everybody can see it, and old records keep it.",
+	"name.unproven": "This device cannot check that this key belongs to {name}: {account}. Compare it with that member first. Is it the right key?",
 	"name.optional": "Your name (optional)",
 
 	"payment.pending": "Under way",

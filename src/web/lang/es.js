@@ -145,6 +145,7 @@ const phrases = {
 	"delegate.conditional": "Para algunos temas",
 	"delegate.limited": "Para parte de mis tokens",
 	"delegate.all": "Todos los temas",
+	"delegate.amount": "Cantidad de tokens",
 	"delegate.chooseSubject": "Elija al menos un tema.",
 	"delegate.done": "Guardado. Vale para las votaciones que se abran desde ahora.",
 	"delegate.how": "Un delegado vota por usted si usted no lo hace. Su propio voto siempre prevalece.",
@@ -265,6 +266,7 @@ const phrases = {
 	"form.file": "Elija primero un archivo.",
 	"form.future": "Indique una fecha futura completa.",
 	"form.hex": "Pegue el valor entero, con 0–9 y a–f.",
+	"form.notSent": "No se ha enviado nada.",
 	"form.number": "Escriba 1500 o 1,5, sin separar los miles. Tras tres decimales, añada un 0.",
 	"form.tooLong": "Sobra {count} carácter.|Sobran {count} caracteres.",
 	"form.whole": "Escriba un número entero, solo con cifras.",
@@ -294,6 +296,7 @@ const phrases = {
 	"join.title": "Tiene una invitación",
 	"join.accept": "Aceptar la invitación",
 	"join.by": "{name} le invita a votar en {network}.",
+	"join.elsewhere": "Usar otro navegador",
 	"join.key": "Su clave se crea y se guarda en este navegador: use el habitual y no una ventana privada.",
 	"join.last": "Un último paso",
 	"join.later": "Más tarde. Ir a las votaciones",
@@ -388,6 +391,7 @@ const phrases = {
 	"more.treasury": "Saldos y pagos",
 
 	"name.hint": "Cualquiera puede verlo y permanece en los registros antiguos.",
+	"name.unproven": "Este dispositivo no puede comprobar que esta clave sea de {name}: {account}. Confírmela primero con esa persona. ¿Es la clave correcta?",
 	"name.optional": "Su nombre (opcional)",
 
 	"payment.pending": "En curso",

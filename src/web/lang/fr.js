@@ -145,6 +145,7 @@ const phrases = {
 	"delegate.conditional": "Pour certains sujets",
 	"delegate.limited": "Pour une partie de mes jetons",
 	"delegate.all": "Tous les sujets",
+	"delegate.amount": "Montant en jetons",
 	"delegate.chooseSubject": "Choisissez au moins un sujet.",
 	"delegate.done": "Enregistré. Cela vaut pour les scrutins qui s’ouvriront désormais.",
 	"delegate.how": "Un délégué vote pour vous si vous ne votez pas. Votre propre vote prime toujours.",
@@ -265,6 +266,7 @@ const phrases = {
 	"form.file": "Choisissez d’abord un fichier.",
 	"form.future": "Indiquez une date future complète.",
 	"form.hex": "Collez la valeur entière, en 0–9 et a–f.",
+	"form.notSent": "Rien n’a été envoyé.",
 	"form.number": "Écrivez 1500 ou 1,5, sans séparateur de milliers. Après trois décimales, ajoutez un 0.",
 	"form.tooLong": "Il y a {count} caractère de trop.|Il y a {count} caractères de trop.",
 	"form.whole": "Saisissez un nombre entier, en chiffres.",
@@ -294,6 +296,7 @@ const phrases = {
 	"join.title": "Votre invitation",
 	"join.accept": "Accepter l’invitation",
 	"join.by": "{name} vous invite à voter dans {network}.",
+	"join.elsewhere": "Utiliser un autre navigateur",
 	"join.key": "Votre clé est créée et gardée dans ce navigateur : utilisez l’habituel, hors navigation privée.",
 	"join.last": "Une dernière étape",
 	"join.later": "Plus tard. Voir les scrutins",
@@ -388,6 +391,7 @@ const phrases = {
 	"more.treasury": "Soldes et paiements",
 
 	"name.hint": "Il est visible de tous et reste dans les anciens enregistrements.",
+	"name.unproven": "Cet appareil ne peut pas vérifier que cette clé appartient à {name} : {account}. Vérifiez-la d’abord auprès de ce membre. Est-ce la bonne clé ?",
 	"name.optional": "Votre nom (facultatif)",
 
 	"payment.pending": "En cours",

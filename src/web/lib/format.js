@@ -30,12 +30,14 @@ export function decimal(value, places = 0, useGrouping = true) {
 
 /**
  * What was typed, in least units; null if it is no number or could be two.
- * "1,500" is one and a half to some and fifteen hundred to others.
+ * "1,500" is one and a half to some and fifteen hundred to others, and an
+ * apostrophe marks thousands in Switzerland but decimals in Spain.
  * @param {string} text @param {number} places
  */
 export function parseDecimal(text, places) {
-	const match = /^(\d+)(?:[.,](\d+))?$/.exec(text.replace(/[\s'’]/g, ""));
-	if (!match || /^[1-9]\d{0,2}[.,]\d{3}$/.test(match[0])) return null;
+	const plain = text.trim().replace(/(\d)\s(?=\d{3}(?!\d))/g, "$1");
+	const match = /^(\d+)(?:[.,](\d+))?$/.exec(plain);
+	if (!match || /^[1-9]\d*[.,]\d{3}$/.test(match[0])) return null;
 	const fraction = (match[2] ?? "").replace(/0+$/, "");
 	return fraction.length > places
 		? null

@@ -32,21 +32,26 @@ let unsettled;
  * @param {number} expires_ms */
 export async function invite(labels, expires_ms) {
 	const list = labels.join("\n");
-	if (unsettled?.list !== list)
+	const triedBefore = unsettled?.list === list;
+	if (!unsettled || !triedBefore)
 		unsettled = { list, secrets: await Promise.all(labels.map(newSecret)) };
 	const made = Object.fromEntries(unsettled.secrets);
 	const keys = Object.keys(made).sort();
 	remember("invitations", { ...heldInvitations(), ...made });
 	if (!heldInvitations()[keys[0]]) throw new Mistake("key.notKept");
+	navigator.storage?.persist?.();
 	try {
 		await send({ register_act: { kind: "invite", keys, expires_ms } });
 		unsettled = undefined;
 	} catch (error) {
-		// After other errors the act may still become final.
+		// After other errors the act, or the one tried before, may be final.
 		if (
+			!triedBefore &&
 			isRefusal(error, "bad_dates", "unauthorised", "member_rate_limited")
-		)
+		) {
 			forgetInvitations(keys);
+			unsettled = undefined;
+		}
 		throw error;
 	}
 }

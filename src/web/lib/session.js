@@ -13,7 +13,7 @@ import { recall, remember } from "./storage.js";
 /** @typedef {Awaited<ReturnType<typeof connect>>} Client */
 
 /** The version with names, the register, dates and ballots that name ids. */
-const PROTOCOL_MEMBERS = 6;
+export const PROTOCOL_MEMBERS = 6;
 
 export const session = {
 	/** Set before any page is shown. */
@@ -101,12 +101,15 @@ export function useKey(account) {
 	remember("account", account);
 }
 
+/** @returns {Promise<void>} */
 export async function refreshSession() {
 	if (!session.client) await start();
 	const keys = isSecureContext ? await listKeys() : [];
 	const entry = keys.find((each) => each.account === chosen) ?? keys[0];
+	// A browser that fails to list its keys once must not change the choice.
+	const asked = (chosen = entry?.account ?? chosen);
 	const member = entry && (await findMember(entry.account));
-	chosen = entry?.account;
+	if (chosen !== asked) return refreshSession();
 	session.entry = entry;
 	session.replaced = member?.former_key ? member : null;
 	session.me = member && !member.former_key ? member : null;

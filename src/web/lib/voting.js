@@ -16,7 +16,8 @@ export async function readProposal(number) {
 }
 
 /** An older network takes ballots without an id. There a proof has to tie the
- * number to the text. @param {Proposal} shown */
+ * number to the text. And no id tells whether it is a ratification, whose
+ * actions run when it is rejected. @param {Proposal} shown */
 export async function proveText(shown) {
 	const { value } = await provenProposal(
 		session.client,
@@ -25,12 +26,17 @@ export async function proveText(shown) {
 	);
 	if (value?.id !== shown.id || value.state === "draft")
 		throw new CheckFailed("proposal", "the ledger has another text");
+	if ((value.ratifies || null) !== shown.ratifies)
+		throw new CheckFailed("proposal", "the ledger ratifies otherwise");
 }
 
 /** @param {Marked[]} marked @returns {Promise<string>} the transaction */
 export async function cast(marked) {
-	if (!hasRegister())
-		await Promise.all(marked.map(({ shown }) => proveText(shown)));
+	await Promise.all(
+		marked
+			.filter(({ shown }) => !hasRegister() || shown.actions.length)
+			.map(({ shown }) => proveText(shown)),
+	);
 	const ballots = marked.map(({ shown, choice, reason }) => ({
 		proposal: shown.proposal,
 		id: shown.id,

@@ -29,7 +29,7 @@ export async function loadLanguage(chosen) {
 	language = document.documentElement.lang = wanted;
 	locale =
 		navigator.languages.find(
-			(tag) => base(tag) === wanted && /^\w\w-[A-Z]{2}$/.test(tag),
+			(tag) => base(tag) === wanted && /^\w\w-([A-Z]{2}|\d{3})$/.test(tag),
 		) ?? wanted;
 	if (chosen) remember("language", chosen);
 }

@@ -1,4 +1,5 @@
 // One act of the register: approve it, take it back, or take it to a vote.
+import { checkName, checkRegisterAct, registerTerms } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { go, reload } from "../lib/route.js";
@@ -78,7 +79,20 @@ const particulars = (act) =>
 	);
 
 /** @param {Act} act */
-async function approval({ act, kind, state, approvals, account }) {
+async function approve(act) {
+	const { account, name, author, author_name } = act;
+	await checkRegisterAct(act.act, registerTerms(act));
+	// Invitations name nobody, so who made them is all there is to go by.
+	await checkName(
+		account ? { account, name } : { account: author, name: author_name },
+	);
+	await send({ register_approve: { act: act.act } });
+	reload(t("saved"));
+}
+
+/** @param {Act} act */
+async function approval(act) {
+	const { kind, state, approvals, account } = act;
 	const { me } = session;
 	if (!me || state !== "open" || approvals.includes(me.account)) return null;
 	const vouch = kind === "replace" ? vouching() : null;
@@ -98,8 +112,7 @@ async function approval({ act, kind, state, approvals, account }) {
 				submit(t("act.approve")),
 				async () => {
 					vouch?.demand();
-					await send({ register_approve: { act } });
-					reload(t("saved"));
+					await approve(act);
 				},
 			),
 		)
@@ -163,9 +176,10 @@ async function appeal(act) {
 /** @param {Route} route */
 export default async function actPage({ args }) {
 	const act = await ask("register.act", { act: Number(args[0]) });
+	const id = JSON.stringify([registerTerms(act), act.name, act.author_name]);
 	return [
 		actLabels(act),
-		h("h1", "", actTitle(act)),
+		h("h1", { "data-id": id }, actTitle(act)),
 		actByline(act),
 		particulars(act),
 		await approval(act),

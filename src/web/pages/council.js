@@ -1,4 +1,5 @@
 // The emergency council and its acts; #/council/N is one of them.
+import { checkCouncilAct, councilTerms } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { ask, send, session } from "../lib/session.js";
@@ -36,8 +37,6 @@ const line = (act) =>
 
 /** @param {Action[]} actions @param {boolean} ahead */
 function does(actions, ahead) {
-	// The node's English words are no part of an action.
-	for (const each of actions) Reflect.deleteProperty(each, "words");
 	return effects(
 		actions,
 		{ type: "emergency", actions: encodeActions(actions) },
@@ -48,11 +47,15 @@ function does(actions, ahead) {
 /** @param {number} number @param {string[]} members */
 async function oneAct(number, members) {
 	const act = await ask("council.act", { act: number });
+	// The node's English words are no part of an action.
+	for (const each of [...act.actions, ...act.revert])
+		Reflect.deleteProperty(each, "words");
+	const terms = councilTerms(act);
 	const pending = ["open", "delayed"].includes(act.state);
 	const me = session.me?.account ?? "";
 	return [
 		actLabels(act),
-		h("h1", "", said(act.title)),
+		h("h1", { "data-id": JSON.stringify(terms) }, said(act.title)),
 		actByline(act),
 		act.failure && notice("bad", explain(act.failure)),
 		card("does", t("does.title"), await does(act.actions, pending)),
@@ -83,6 +86,7 @@ async function oneAct(number, members) {
 				"approve",
 				t("act.approve"),
 				async () => {
+					await checkCouncilAct(number, terms);
 					await send({ council_approve: { act: number } });
 					reload(t("saved"));
 				},

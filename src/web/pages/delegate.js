@@ -40,7 +40,11 @@ function extent() {
 		h("legend", "", t("subject")),
 		boxes.map((box) => tick(box, term("type", box.value))),
 	);
-	const part = h("div", { hidden: true }, field(t("asset.tokens"), amount));
+	const part = h(
+		"div",
+		{ hidden: true },
+		field(t("delegate.amount"), amount),
+	);
 	kind.onchange = () => {
 		subjects.hidden = kind.value !== "conditional";
 		part.hidden = kind.value !== "limited";
@@ -92,9 +96,9 @@ export default async function delegate({ args }) {
 					const expires_ms = readTime(until, session.client.now());
 					if (target === session.me?.account)
 						throw new Mistake("picker.notYou", {}, who.box);
-					await send({
-						delegate: { target, expires_ms, ...what.read() },
-					});
+					const terms = { target, expires_ms, ...what.read() };
+					await who.checkNames();
+					await send({ delegate: terms });
 					go("/power", t("delegate.done"));
 				},
 			),

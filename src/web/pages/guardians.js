@@ -45,9 +45,9 @@ function naming(me) {
 				const keys = who.read(0);
 				if (keys.includes(me.account))
 					throw new Mistake("picker.notYou", {}, who.box);
-				await send({
-					guardians: { keys, threshold: Number(needed.value) },
-				});
+				const threshold = Number(needed.value);
+				await who.checkNames();
+				await send({ guardians: { keys, threshold } });
 				reload(t("saved"));
 			},
 		),

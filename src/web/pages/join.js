@@ -1,11 +1,12 @@
 // Accept an invitation: #/join/SEED/GENESIS_HASH.
 import { h } from "../lib/dom.js";
 import { keyFor, listKeys } from "../lib/keyring.js";
-import { holdInvitation, isKey, reload } from "../lib/route.js";
+import { fullLink, holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import {
 	button,
+	fold,
 	linkButton,
 	nameOf,
 	notice,
@@ -17,6 +18,7 @@ import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { saveKeyCard } from "../parts/keyfile.js";
 import { nameField } from "../parts/name.js";
+import { shareBox } from "../parts/share.js";
 import { keyFromSeed } from "../protocol/keys.js";
 import { possessionProof } from "../protocol/tx.js";
 
@@ -67,8 +69,20 @@ async function used(account) {
 			);
 }
 
-/** @param {Key} invitation */
-async function offer(invitation) {
+/** A mail app's "open in browser" passes on the address, which no longer has
+ * the secret. @param {string} seed */
+const elsewhere = (seed) =>
+	fold(
+		t("join.elsewhere"),
+		shareBox(
+			t("link"),
+			fullLink(`/join/${seed}/${session.client.genesisHash}`),
+		),
+	);
+
+/** @param {string} seed */
+async function offer(seed) {
+	const invitation = await keyFromSeed(seed);
 	const invited = await findMember(invitation.account);
 	if (!invited)
 		return notice(
@@ -98,6 +112,7 @@ async function offer(invitation) {
 			submit(t("join.accept")),
 			() => accept(invitation, name.read()),
 		),
+		elsewhere(seed),
 	);
 }
 
@@ -105,12 +120,12 @@ async function offer(invitation) {
 export default async function join({ args: [seed, network] }) {
 	const heading = h("h1", "", t("join.title"));
 	if (!isSecureContext) return [heading, insecure()];
-	if (!seed && session.entry)
+	if (!seed && session.entry && session.me)
 		return [
 			h("h1", "", t("join.last")),
 			saveKeyCard(session.entry),
 			row(linkButton("/", t("join.later"))),
 		];
 	checkLink(network, isKey(seed));
-	return [heading, await offer(await keyFromSeed(seed))];
+	return [heading, await offer(seed)];
 }

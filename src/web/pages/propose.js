@@ -27,6 +27,9 @@ import { decodeActions, encodeActions } from "../protocol/actions.js";
 /** @import { Route } from "../lib/route.js" */
 /** @import { Written } from "../parts/composer.js" */
 
+/** Without the chains no payment is offered, so a slow line gets its time. */
+const CHAINS_PATIENCE_MS = 15_000;
+
 /** @param {Written} written @param {number | undefined} proposal a draft's
  * @param {boolean} draft */
 async function sign({ type, ...content }, proposal, draft) {
@@ -124,7 +127,7 @@ export default async function propose({ args }) {
 	const { account, state } = session.me;
 	const [rules, chains, voter, draft] = await Promise.all([
 		parameters(),
-		knownChains(),
+		knownChains(CHAINS_PATIENCE_MS),
 		ask("voter.get", { account }),
 		args[0] ? readProposal(args[0]) : undefined,
 	]);

@@ -45,11 +45,13 @@ async function lookUp(ballot, { account, tx, code }) {
 	if (code === 0 && !ballot.id) await proveText(shown);
 	else if (code === 0 && ballot.id !== shown.id)
 		throw new CheckFailed("proposal", "the ballot is for another text");
-	return { ballot, shown, later: latest && latest.tx !== tx && latest.tx };
+	// Without an answer it may have been replaced.
+	const stands = latest?.tx === tx;
+	return { ballot, shown, stands, later: !stands && latest?.tx };
 }
 
-/** @param {Receipt["proven"]} proven @param {boolean} changed */
-function verdict({ code, signers, validators }, changed) {
+/** @param {Receipt["proven"]} proven @param {boolean} stands */
+function verdict({ code, signers, validators }, stands) {
 	if (code === null)
 		return notice(
 			"warn",
@@ -58,8 +60,8 @@ function verdict({ code, signers, validators }, changed) {
 		);
 	if (code) return notice("bad loud", t("receipt.refused"));
 	return notice(
-		changed ? "info" : "good",
-		h("strong", "", t(changed ? "receipt.genuine" : "receipt.counted")),
+		stands ? "good" : "info",
+		h("strong", "", t(stands ? "receipt.counted" : "receipt.genuine")),
 		t("receipt.checked", { signers, validators }),
 	);
 }
@@ -102,7 +104,7 @@ async function show(receipt) {
 	return [
 		verdict(
 			proven,
-			items.some((each) => each.later),
+			items.every((each) => each.stands),
 		),
 		h(
 			"ul",

@@ -1,5 +1,6 @@
 // A request for a new key, as a guardian or registrar gets it:
 // #/recover/OLD_KEY/NEW_KEY/GENESIS_HASH/PROOF.
+import { checkName, checkRegisterAct } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { go, isKey } from "../lib/route.js";
 import { ask, checkLink, send, session } from "../lib/session.js";
@@ -22,6 +23,7 @@ const actFor = (member, key) => member.acts.find((act) => act.new_key === key);
 async function confirmKey(member, key, proof) {
 	const act = actFor(await ask("member.get", { account: member }), key)?.act;
 	if (act) {
+		await checkRegisterAct(act, { old_key: member, new_key: key });
 		await send({ register_approve: { act } });
 		go(`/act/${act}`, t("saved"));
 	} else {
@@ -62,10 +64,16 @@ export default async function recover({ args: [old, key, network, proof] }) {
 			"card",
 			h("p", "", t("recover.what")),
 			keyCode(key),
-			form("approve", vouch.element, submit(t("act.approve")), () => {
-				vouch.demand();
-				return confirmKey(old, key, proof);
-			}),
+			form(
+				"approve",
+				vouch.element,
+				submit(t("act.approve")),
+				async () => {
+					vouch.demand();
+					await checkName({ account: old, name: member.name });
+					await confirmKey(old, key, proof);
+				},
+			),
 		),
 	];
 }

@@ -82,13 +82,12 @@ function excluding(time) {
 			],
 			submit(t("registrar.exclude"), "danger"),
 			async () => {
-				await send({
-					register_act: {
-						kind: "exclude",
-						member: who.read()[0],
-						ground: readText(ground, 1024, true),
-					},
-				});
+				const terms = {
+					member: who.read()[0],
+					ground: readText(ground, 1024, true),
+				};
+				await who.checkNames();
+				await send({ register_act: { kind: "exclude", ...terms } });
 				await showOwnAct();
 			},
 		),

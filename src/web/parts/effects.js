@@ -217,9 +217,9 @@ function trialRun(subject, chains, chain) {
 }
 
 /** @returns {Promise<Chain[]>} */
-export const knownChains = () =>
+export const knownChains = (patienceMs = PATIENCE_MS) =>
 	new Promise((resolve) => {
-		setTimeout(resolve, PATIENCE_MS, []);
+		setTimeout(resolve, patienceMs, []);
 		ask("treasury.get").then(
 			({ chains }) => resolve(chains),
 			() => resolve([]),

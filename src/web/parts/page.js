@@ -11,8 +11,9 @@ import { problemPage } from "./problem.js";
  * @typedef {{default: (route: Route) => Promise<Child>,
  *	live?: (route: Route) => Interest}} View */
 
-/** @param {Element} page */
-const proposalId = (page) => page.querySelector("h1")?.dataset.id;
+/** Stands for what a signature on this page agrees to.
+ * @param {Element} page */
+const subjectId = (page) => page.querySelector("h1")?.dataset.id;
 
 export class Page extends HTMLElement {
 	/** @param {Route} route */
@@ -32,8 +33,8 @@ export class Page extends HTMLElement {
 		if (!this.view?.live) return;
 		try {
 			const fresh = h("div", "", await this.view.default(this.route));
-			// Merging could leave one text beside the ballot for another.
-			if (proposalId(fresh) === proposalId(this)) merge(this, fresh);
+			// Merging could leave one text beside the form that signs another.
+			if (subjectId(fresh) === subjectId(this)) merge(this, fresh);
 			else if (this.isConnected) reload();
 		} catch (error) {
 			if (!(error instanceof CheckFailed)) throw error;

@@ -1,3 +1,4 @@
+import { checkName } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
 import { shortKey } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -124,6 +125,11 @@ export class Picker extends HTMLElement {
 		if (this.chosen.length < least || this.box.value.trim())
 			throw new Mistake("picker.choose", {}, this.box);
 		return this.chosen.map((who) => who.account).sort();
+	}
+
+	/** Call it right after `read`, before the keys are signed. */
+	async checkNames() {
+		for (const who of this.chosen) await checkName(who);
 	}
 }
 customElements.define("gov-picker", Picker);

@@ -16,6 +16,8 @@ import { StateReader } from "./state.js";
 
 const READ_PATIENCE_MS = 1500;
 const RESULT_PATIENCE_MS = 10000;
+const CHECKPOINT_WAIT_MAX_MS = 5000;
+const CROWD_SPREAD_MS = 1000;
 const EPOCHS_A_PAGE = 50;
 // Over HTTP these bring a proof unless they are told not to.
 const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
@@ -109,8 +111,8 @@ export class Client {
 
 	/** With as many proofs of epochs as it needs. @param {string} tx */
 	async receiptNow(tx) {
-		const { receipt } = await persist(READ_PATIENCE_MS,
-			() => request(this.base, "receipt.get", { tx }),
+		const { receipt, checkpoint_in_ms } = await persist(READ_PATIENCE_MS,
+			() => request(this.base, "receipt.get", { tx, when: true }),
 			[...PASSING, "not_found"]);
 		/** @type {ReceiptFile} */
 		const file = { tx, receipt };
@@ -121,7 +123,7 @@ export class Client {
 					file.epochs = this.epochProofs.slice(0, epoch);
 				return this.network;
 			});
-		return { file, proven };
+		return { file, proven, dueMs: Number(checkpoint_in_ms) || 0 };
 	}
 
 	/**
@@ -132,10 +134,13 @@ export class Client {
 	async receipt(tx) {
 		const end = performance.now() + RESULT_PATIENCE_MS;
 		for (let attempt = 0; ; attempt++) {
-			const receipt = await this.receiptNow(tx);
+			const { dueMs, ...receipt } = await this.receiptNow(tx);
 			if (receipt.proven.code !== null || performance.now() > end)
 				return receipt;
-			await pause(backoffMs(Math.min(attempt, 2)));
+			// All who have just voted wait for the same checkpoint.
+			const waitMs = dueMs > 0 ? Math.min(dueMs, CHECKPOINT_WAIT_MAX_MS) +
+				Math.random() * CROWD_SPREAD_MS : 0;
+			await pause(waitMs + backoffMs(Math.min(attempt, 2)));
 		}
 	}
 

@@ -4,8 +4,8 @@
 import { decodeActions } from "./actions.js";
 import { concat, fromHex, Reader, toHex } from "./bytes.js";
 import { Refusal } from "./errors.js";
-import { decodeAccount, decodeBallot, decodeProposal, decodeText, recordKey }
-	from "./records.js";
+import { decodeAccount, decodeBallot, decodeCouncilAct, decodeProposal,
+	decodeRegisterAct, decodeText, recordKey } from "./records.js";
 import { tallyOf } from "./tally.js";
 
 /** @import { Integer } from "./bytes.js" */
@@ -84,4 +84,35 @@ export async function provenBallot(client, number, account, minHeight) {
 		throw new Refusal("not_proven",
 			"the vote is closed: only its receipt proves a ballot");
 	return { ...asOf, value: record && decodeBallot(record) };
+}
+
+/**
+ * `author` and `account` are present keys.
+ * @param {Client} client
+ * @param {number} number
+ * @param {Integer} [minHeight]
+ */
+export async function provenRegisterAct(client, number, minHeight) {
+	const { records: [record], ...asOf } =
+		await client.state.read([recordKey("a", number)], minHeight);
+	if (!record)
+		return { ...asOf, value: null };
+	const act = decodeRegisterAct(record);
+	const { records } = await client.state.read(
+		[act.author_index, act.account_index].flatMap((index) =>
+			index === null ? [] : [recordKey("A", index)]));
+	const [author, account = null] =
+		records.map((each) => each && decodeAccount(each).account);
+	return { ...asOf, value: { ...act, author, account } };
+}
+
+/**
+ * @param {Client} client
+ * @param {number} number
+ * @param {Integer} [minHeight]
+ */
+export async function provenCouncilAct(client, number, minHeight) {
+	const { records: [record], ...asOf } =
+		await client.state.read([recordKey("Q", number)], minHeight);
+	return { ...asOf, value: record && decodeCouncilAct(record) };
 }

@@ -1,6 +1,6 @@
 // The records that pages show: SPEC governance 9 and SPEC members 10. Records
 // grow at their end (SPEC ledger 11.1), so bytes that are left are no fault.
-import { concat, fixed, fromUtf8, Reader, utf8 } from "./bytes.js";
+import { concat, fixed, fromUtf8, Reader, toHex, utf8 } from "./bytes.js";
 import { demand } from "./errors.js";
 import { CHOICES, TYPES } from "./proposal.js";
 
@@ -13,6 +13,9 @@ const STATES = ["draft", "submitted", "voting", "passed", "rejected",
 const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
 	"hybrid", "one-member-one-vote"];
 const STANDINGS = ["none", "invited", "excluded", "left", "withdrawn"];
+const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave"];
+const ACT_STATE = { open: 1, delayed: 2 };
+const INVITATIONS_MAX = 1000;
 const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32 };
 
 /** @param {string} letter @param {...number} numbers */
@@ -166,5 +169,51 @@ export function decodeAccount(record) {
 		standing: nameOf(STANDINGS, 1 + (flags & FLAG.standing) / 2),
 		name: flags & FLAG.name ? fromUtf8(reader.short()) || null : null,
 		former_keys: flags & FLAG.formerKeys ? readFormerKeys(reader) : [],
+	};
+}
+
+/** @param {Reader} reader @param {string} kind @param {boolean} pending */
+function readInvitations(reader, kind, pending) {
+	const invites = kind === "invite";
+	const expires_ms = invites ? Number(reader.varint()) : 0;
+	skipVarints(reader, invites ? 1 : 0); // The first account that it made.
+	const count = Number(reader.varint());
+	const keys = reader.list(invites && !pending ? 0 : count, INVITATIONS_MAX,
+		() => reader.hex(32));
+	return { expires_ms, count, keys };
+}
+
+/** `a`. @param {Bytes} record */
+export function decodeRegisterAct(record) {
+	const reader = new Reader(record);
+	const kind = nameOf(ACT_KINDS, reader.u8());
+	const state = reader.u8();
+	const author_index = Number(reader.varint());
+	skipVarints(reader, 6); // Nonce, two times, error, two appeals.
+	skipVarints(reader, reader.u8()); // Approvals.
+	const ofKeys = kind === "invite" || kind === "withdraw";
+	return {
+		kind,
+		open: state === ACT_STATE.open,
+		author_index,
+		ground: fromUtf8(reader.blob()),
+		account_index: ofKeys ? null : Number(reader.varint()),
+		old_key: kind === "replace" ? reader.hex(32) : null,
+		new_key: kind === "replace" ? reader.hex(32) : null,
+		...ofKeys ? readInvitations(reader, kind, state <= ACT_STATE.delayed) :
+			{ expires_ms: 0, count: 0, keys: [] },
+	};
+}
+
+/** `Q`, with the layouts of its actions. @param {Bytes} record */
+export function decodeCouncilAct(record) {
+	const reader = new Reader(record);
+	reader.u8(); // State.
+	skipVarints(reader, 6); // Author, nonce, two times, error, ratification.
+	skipVarints(reader, reader.u8()); // Approvals.
+	return {
+		title: fromUtf8(reader.blob()),
+		actions: toHex(reader.blob()),
+		revert: toHex(reader.blob()) || "00",
 	};
 }

@@ -45,6 +45,11 @@ export class Sender {
 		 * @type {{wish: string, signed: Signed} | null}
 		 */
 		this.unsettled = null;
+		/**
+		 * Of the last ballot signed. The highest nonce wins, so no later ballot
+		 * goes below it: a node could have held this one back.
+		 */
+		this.ballotNonce = 0n;
 	}
 
 	/** In the order of the calls. @param {Payload} payload */
@@ -63,12 +68,14 @@ export class Sender {
 	/**
 	 * The lowest free one, since a gap would hold the window back for ever.
 	 * @param {boolean} highest Above all used ones instead, to replace a ballot.
+	 * @param {bigint} least
 	 */
-	async freeNonce(highest) {
+	async freeNonce(highest, least) {
 		const voter = await this.client.call("voter.get",
 			{ account: this.key.account });
-		let nonce = BigInt(voter.nonce);
-		let used = BigInt(voter.nonces_used);
+		const base = BigInt(voter.nonce);
+		let nonce = base > least ? base : least;
+		let used = BigInt(voter.nonces_used) >> (nonce - base);
 		for (; (highest ? used : used & 1n) || this.spent.has(nonce); nonce++)
 			used >>= 1n;
 		return nonce;
@@ -77,12 +84,15 @@ export class Sender {
 	/** @param {Payload} payload @param {boolean} highest */
 	async sign(payload, highest) {
 		const { client } = this;
+		const least = payload.vote ? this.ballotNonce : 0n;
 		const [nonce] = await Promise.all(
-			[this.freeNonce(highest), client.refresh()]);
+			[this.freeNonce(highest, least), client.refresh()]);
 		const signed = await signTx(this.key, client.genesisHash, {
 			nonce, valid_until_ms: client.now() + VALID_MS,
 			payload: fitToVersion(payload, client.protocol),
 		});
+		if (payload.vote)
+			this.ballotNonce = nonce;
 		return { ...signed, nonce };
 	}
 

@@ -30,8 +30,12 @@ export class StateReader {
 		await this.client.reachEpoch(checkpoint.epoch);
 		await checkCheckpoint(reader, checkpoint, this.client.network);
 		reader.end();
-		if (checkpoint.height > this.height)
+		if (checkpoint.height > this.height) {
+			// SPEC proofs 4.6.
+			demand(checkpoint.epoch >= (this.highest?.checkpoint.epoch ?? 0),
+				"former validators signed it");
 			this.highest = { certificate, checkpoint };
+		}
 		return checkpoint;
 	}
 

@@ -11,11 +11,14 @@ HOSTILE = '=1<img src=x onerror=pwn()>"<script>pwn()</script> שלום!'
 # With marks that close an isolation and reverse all that follows.
 REVERSING = HOSTILE + "\u2069\u202e"
 NOT_FOR_MEMBERS = r"\b(micro-tokens|nonce|undefined|null|NaN)\b|\[object|\{\w+\}"
-# Votes open at once and last until the test moves the clock.
+WARNING = "Warning: the proof does not hold"
+# Votes open at once and last until the test moves the clock: 19.5 hours, which
+# reads as 19 however slow the machine is.
 PARAMS = [f"{kind}.{rule}" for kind in ("standard", "constitutional", "parameter",
                                         "emergency", "technical")
-          for rule in ("delay_ms=0", "voting_ms=72000000", "timelock_ms=0")] + [
-    "proposal.max_open=16", "draft.expiry_ms=2592000000", "epoch.length_ms=86400000"]
+          for rule in ("delay_ms=0", "voting_ms=70200000", "timelock_ms=0")] + [
+    "proposal.max_open=16", "draft.expiry_ms=2592000000", "epoch.length_ms=86400000",
+    "checkpoint.ms=50"]
 
 FIND = """const [css, words] = arguments;
 return document.querySelector("main[aria-busy=false]") &&
@@ -129,6 +132,19 @@ class App(Browser):
     def lacks(self, text):
         if text in self.text("main"):
             raise Failure(f"{self.driver.current_url} says {text!r}")
+
+    def lie(self, method=None, change=""):
+        """From now on, about this method alone."""
+        self.run(f"window.lies = {{ [args[0]]: async (answer) => {{ {change} }} }}", method)
+
+    def refuses(self, button, words=WARNING):
+        """Pressing it sends nothing. The node is honest afterwards."""
+        self.run("asked.length = 0")
+        self.press(button)
+        self.says(words)
+        if self.run("return asked.includes('tx.submit')"):
+            raise Failure(f"{button!r} sent a transaction")
+        self.lie()
 
     def keys(self, *keys):
         self.selenium.webdriver.ActionChains(self.driver).send_keys(*keys).perform()

@@ -1,0 +1,100 @@
+// A transaction names an act by its number and a member by a key. Before it is
+// signed, these prove that the number or key stands for what the page showed.
+import { encodeActions } from "../protocol/actions.js";
+import { CheckFailed } from "../protocol/errors.js";
+import {
+	provenAccount,
+	provenCouncilAct,
+	provenRegisterAct,
+} from "../protocol/proven.js";
+import { Mistake } from "./mistake.js";
+import { findMember, noneIf, PROTOCOL_MEMBERS, session } from "./session.js";
+import { t } from "./words.js";
+
+/** @import { Answers, Who } from "./answers.js" */
+
+/** A proof that covers this block is no older than what the page shows. */
+const nodeHeight = async () =>
+	BigInt((await session.client.call("node.status")).height);
+
+/** No record proves a name before the first checkpoint, or one from an older
+ * genesis. A node can pretend either, so the member has to know.
+ * @param {string} account @param {string} name */
+function askToCompare(account, name) {
+	if (!confirm(t("name.unproven", { name, account })))
+		throw new Mistake("form.notSent");
+}
+
+/** @param {Who} who */
+export async function checkName({ account, name }) {
+	if (!name) return;
+	const { client } = session;
+	const proven = await provenAccount(
+		client,
+		account,
+		await nodeHeight(),
+	).catch(noneIf("not_proven"));
+	const recorded = proven?.value?.name;
+	if (recorded === name) return;
+	if (
+		!proven ||
+		(recorded === null && client.network.protocol < PROTOCOL_MEMBERS)
+	)
+		askToCompare(account, name);
+	else if ((await findMember(account))?.name !== name)
+		throw new Mistake("error.wrong_state");
+	else throw new CheckFailed("name", "the key has another name");
+}
+
+/** @param {Record<string, unknown>} shown
+ * @param {Record<string, unknown> | null} proven */
+function compareAct(shown, proven) {
+	for (const [field, value] of Object.entries(shown))
+		if (!proven || JSON.stringify(proven[field]) !== JSON.stringify(value))
+			throw new CheckFailed("act", `the ledger's act differs in ${field}`);
+}
+
+/** What its approver agrees to. @param {Answers["register.act"]} act */
+export const registerTerms = (act) => ({
+	kind: act.kind,
+	author: act.author,
+	account: act.account,
+	ground: act.ground,
+	old_key: act.old_key,
+	new_key: act.new_key,
+	count: act.count,
+	expires_ms: Number(act.expires_ms),
+	keys: act.invitations.map((each) => each.invitation),
+});
+
+/** @param {number} number
+ * @param {Partial<ReturnType<typeof registerTerms>>} terms */
+export async function checkRegisterAct(number, terms) {
+	const { value } = await provenRegisterAct(
+		session.client,
+		number,
+		await nodeHeight(),
+	);
+	// Another approver was faster. The record may have dropped its keys since.
+	if (value && !value.open) throw new Mistake("error.wrong_state");
+	compareAct(terms, value);
+}
+
+/** @param {Answers["council.act"]} act */
+export function councilTerms({ title, actions, revert }) {
+	return {
+		title,
+		actions: encodeActions(actions),
+		revert: encodeActions(revert),
+	};
+}
+
+/** @param {number} number @param {ReturnType<typeof councilTerms>} terms */
+export async function checkCouncilAct(number, terms) {
+	const { value } = await provenCouncilAct(
+		session.client,
+		number,
+		await nodeHeight(),
+	);
+	compareAct(terms, value);
+}
