@@ -15,8 +15,7 @@
 
 struct page {
 	uint64_t height, position; /* of the next event */
-	uint64_t types, proposal, limit;
-	struct public_key account; /* zeros: any */
+	uint64_t types, limit;
 	json_t *events;
 };
 
@@ -28,7 +27,8 @@ static void forget_block(struct block_events *b)
 
 void event_pages_fini(struct admin_server *server)
 {
-	forget_block(&server->paged);
+	forget_block(&server->paged_live);
+	forget_block(&server->paged_past);
 }
 
 static void gather(void *arg, const struct admin_event *event)
@@ -57,19 +57,6 @@ static enum err read_block(struct rpc_call *call, struct block_events *out,
 	return e ? e : s->backend->events_at(s->ctx, height, gather, out);
 }
 
-/* The listener filters again; this only saves writing what it would drop. */
-static bool is_wanted(const struct page *p, const struct admin_event *e)
-{
-	static const struct public_key NOBODY;
-
-	if (!(p->types >> e->type & 1) ||
-	    (p->proposal && e->proposal && e->proposal != p->proposal))
-		return false;
-	return public_key_equal(&p->account, &NOBODY) ||
-	       (e->type != ADMIN_EVENT_TX && e->type != ADMIN_EVENT_BALLOT) ||
-	       public_key_equal(&p->account, &e->account);
-}
-
 /* False: the page is full before the block ends. */
 static bool add_events(struct page *p, const struct block_events *b)
 {
@@ -80,7 +67,7 @@ static bool add_events(struct page *p, const struct block_events *b)
 			return false;
 		if (event.told_by)
 			event.told_by = &b->told_by;
-		if (is_wanted(p, &event))
+		if (p->types >> event.type & 1)
 			json_push(p->events, event_value(&event));
 	}
 	p->height++;
@@ -88,10 +75,15 @@ static bool add_events(struct page *p, const struct block_events *b)
 	return true;
 }
 
-/* A block that takes several pages is kept, so that it is decoded once. */
+/* A block that takes several pages is kept, so that it is decoded once.
+ * Readers of the past do not displace the one that all live streams wait for.
+ */
 static enum err add_block(struct rpc_call *call, struct page *p)
 {
-	struct block_events *kept = &call->server->paged, block = {0};
+	struct block_events *kept = json_get_flag(call->params, "live")
+					    ? &call->server->paged_live
+					    : &call->server->paged_past;
+	struct block_events block = {0};
 	enum err e;
 
 	if (kept->height == p->height) {
@@ -116,13 +108,11 @@ enum err event_page_handler(struct rpc_call *call)
 		.height = from,
 		.position = call_number(call, "from_position", 0),
 		.types = call_number(call, "types", 0),
-		.proposal = call_number(call, "proposal", 0),
 		.limit = call_number(call, "limit", 1),
 		.events = json_array(),
 	};
 	enum err e = ERR_OK;
 
-	call_key(call, "account", &p.account);
 	while (!e && p.height <= call->server->height &&
 	       json_array_size(p.events) < p.limit) {
 		e = add_block(call, &p);

@@ -51,7 +51,7 @@ void public_redact(json_t *result, enum rpc_method_id method)
 		redact(result);
 }
 
-bool public_may_explain(enum err code)
+static bool may_explain(enum err code)
 {
 	const bool names_end_point =
 		code >= ERR_CHAIN_UNREACHABLE && code <= ERR_CHAIN_CONTRACTS;
@@ -59,6 +59,18 @@ bool public_may_explain(enum err code)
 	const bool names_path = code >= 700 && code != ERR_PRUNED;
 
 	return !names_end_point && !names_path;
+}
+
+const char *public_context(struct err_text *out, enum err code,
+			   const char *text)
+{
+	char *peers;
+
+	err_set(out, code, "%s", text && may_explain(code) ? text : "");
+	peers = strstr(out->text, PUBLIC_PEERS_FOLLOW);
+	if (peers)
+		*peers = '\0';
+	return out->text;
 }
 
 static enum err tally_handler(struct rpc_call *call)

@@ -11,8 +11,9 @@
 
 #include <jansson.h>
 
-/* {from_height, from_position, types (a bit each), account?, proposal?, limit}
- * answers {events, height, position}: stored events, and where to go on. */
+/* {from_height, from_position, types (a bit each), limit, live?} answers
+ * {events, height, position}: stored events, and where to go on. `live` marks
+ * the reader that follows the newest block. */
 #define PUBLIC_EVENTS "public.events"
 /* {proposal} answers the object `tally` alone. */
 #define PUBLIC_TALLY "public.tally"
@@ -20,6 +21,10 @@
 #define PUBLIC_TAKEN "public.taken"
 /* Notification: an event that belongs to no block. */
 #define PUBLIC_NOTICE "public.notice"
+
+/* In an error's context: peers and their addresses follow, which the public is
+ * not told. */
+#define PUBLIC_PEERS_FOLLOW "; these might have it: "
 
 /* Answers may differ from now on. Runs on the server's thread, before any
  * client can learn of the change. */

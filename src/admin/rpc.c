@@ -123,13 +123,14 @@ size_t rpc_error_line(char *out, size_t capacity, enum err code,
 void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 	      const char *text, uint32_t retry_after_ms)
 {
+	struct err_text told;
 	json_t *line;
 
 	c->server->counters.errors++;
 	if (!id->present)
 		return;
-	if (c->is_public && !public_may_explain(code))
-		text = NULL;
+	if (c->is_public)
+		text = public_context(&told, code, text);
 	line = error_object(id, rpc_error_value(code, text, retry_after_ms, 0));
 	write_json(c, line);
 	json_decref(line);

@@ -120,7 +120,7 @@ struct admin_server {
 	struct admin_conn *public_conn; /* NULL: none */
 	admin_changed *changed;
 	void *changed_arg;
-	struct block_events paged;
+	struct block_events paged_live, paged_past;
 	uid_t owner;
 	gid_t group;
 	bool has_group;
@@ -250,8 +250,9 @@ void older_resume(struct admin_server *server);
 rpc_handler *public_handler(const char *method);
 /* Empty what is for the operator alone. */
 void public_redact(json_t *result, enum rpc_method_id method);
-/* Whether the public may see the context of this error. */
-bool public_may_explain(enum err code);
+/* What the public may see of an error's context, which may be NULL. */
+const char *public_context(struct err_text *out, enum err code,
+			   const char *text);
 void public_changed(const struct admin_server *server);
 rpc_handler event_page_handler;
 void event_pages_fini(struct admin_server *server);

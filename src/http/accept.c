@@ -29,9 +29,10 @@ static void refuse(struct http_server *s, int fd, enum err code)
 
 	if (lasting_is_due(&s->full, clock_mono_ms()))
 		log_warn(HTTP, "refusing connections: %s is reached",
-			 code == ERR_RPC_BUSY ? "http.connections"
-					      : "http.client_connections or "
-						"http.prefix_connections");
+			 code == ERR_RPC_BUSY
+				 ? "http.connections"
+				 : "a limit of a client or prefix "
+				   "(http.client_*, http.prefix_*)");
 	if (!s->tls)
 		dprintf(fd,
 			"HTTP/1.1 %u %s\r\nConnection: close\r\n"

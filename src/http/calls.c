@@ -2,6 +2,7 @@
  *
  * Turns are rounds: a client's call goes into the round after its last one, so
  * a client that asks rarely passes the backlog of one that asks all the time.
+ * A large call takes the node longer, so its client then sits out some rounds.
  */
 #include "http/calls.h"
 
@@ -22,6 +23,7 @@
 #define UNREAD_MAX    128u  /* lines that the node has not read yet */
 #define ROUNDS	      4096u /* so also the most queued calls of a client */
 #define QUEUED_MAX    8192u /* beyond it, only for clients without any */
+#define ROUND_BYTES   8192u /* of a question and its answer */
 #define KEEP_MS	      200u  /* answers also depend on clocks and peers */
 #define KEPT_BYTES    (8u << 20)
 #define BUSY_RETRY_MS 1000u
@@ -138,8 +140,19 @@ void calls_invalidate(struct calls *calls)
 	calls->generation++;
 }
 
+/* Only the first who asked: the others have cost the node nothing. */
+static void charge(const struct call *c, const struct answer *a)
+{
+	const size_t rounds = (c->text->size + a->body->size) / ROUND_BYTES;
+
+	if (c->waiters && c->waiters->round)
+		*c->waiters->round +=
+			rounds < UNREAD_ROUNDS ? rounds : UNREAD_ROUNDS - 1;
+}
+
 static void finish(struct calls *all, struct call *c, const struct answer *a)
 {
+	charge(c, a);
 	if (a->code)
 		unshare_call(all, c);
 	else
@@ -283,6 +296,7 @@ void calls_ask(struct calls *calls, struct waiter *waiter,
 	buffer_drop(&text);
 	if (!e && !c->result) {
 		waiter->call = c;
+		waiter->round = question->round;
 		DL_APPEND(c->waiters, waiter);
 		send_queued(calls);
 		return;

@@ -25,6 +25,7 @@ struct waiter {
 	void (*done)(void *arg, const struct answer *answer);
 	void *arg;
 	struct call *call; /* NULL while it does not wait */
+	uint64_t *round;   /* its question's, valid while it waits */
 	struct waiter *prev, *next;
 };
 

@@ -125,3 +125,12 @@ uint32_t client_submit(const struct clients *all, struct client *client,
 	return take(&client->submissions, 1, all->settings->submit_rate,
 		    now_ms);
 }
+
+bool client_may_greet(const struct clients *all, struct client *client,
+		      uint64_t now_ms)
+{
+	const struct http_settings *s = all->settings;
+
+	return !take(&client->handshakes, 1, s->client_rate, now_ms) &&
+	       !take(&client->prefix->handshakes, 1, s->prefix_rate, now_ms);
+}

@@ -23,7 +23,7 @@ struct client {
 	} key;
 	struct client *prefix; /* valid while it has connections */
 	uint32_t connections;
-	struct bucket requests, submissions;
+	struct bucket requests, submissions, handshakes;
 	uint64_t round; /* of its last call to the node (calls.h) */
 	uint64_t idle_since_ms;
 	struct client *prev, *next; /* among those without connections */
@@ -50,5 +50,8 @@ uint32_t client_spend(const struct clients *all, struct client *client,
 		      uint64_t cost, uint64_t now_ms);
 uint32_t client_submit(const struct clients *all, struct client *client,
 		       uint64_t now_ms);
+/* Count a TLS handshake, which costs work even if no request follows. */
+bool client_may_greet(const struct clients *all, struct client *client,
+		      uint64_t now_ms);
 
 #endif

@@ -11,6 +11,7 @@
 #define PROXY_IDLE_MS	   120000u /* longer than balancers keep theirs */
 #define SPARE_GRACE_MS	   1000u   /* a page that loads asks again at once */
 #define HELD_BYTES	   (32u << 20)
+#define OWN_BYTES	   4096u /* a ballot or its answer never has to make room */
 
 static void set_deadline(struct connection *c, uint64_t ms)
 {
@@ -96,11 +97,11 @@ void connection_resume(struct connection *c)
 
 static void release(struct connection *c)
 {
-	if (!c->held)
-		return;
-	if (--c->held->holders == 0)
-		c->server->held_bytes -= c->held->size;
-	DL_DELETE2(c->server->holding, c, prev_holding, next_holding);
+	if (c->held && c->held->size >= OWN_BYTES) {
+		if (--c->held->holders == 0)
+			c->server->held_bytes -= c->held->size;
+		DL_DELETE2(c->server->holding, c, prev_holding, next_holding);
+	}
 	buffer_drop(&c->held);
 }
 
@@ -120,29 +121,35 @@ static void make_room(struct http_server *s)
 		connection_drop(s->holding);
 }
 
+static void count_held(struct connection *c)
+{
+	if (c->held->size < OWN_BYTES)
+		return;
+	if (c->held->holders++ == 0)
+		c->server->held_bytes += c->held->size;
+	DL_APPEND2(c->server->holding, c, prev_holding, next_holding);
+	make_room(c->server);
+}
+
 void connection_hold(struct connection *c, struct buffer *b)
 {
 	release(c);
 	if (!b)
 		return;
 	c->held = buffer_share(b);
-	if (b->holders++ == 0)
-		c->server->held_bytes += b->size;
-	DL_APPEND2(c->server->holding, c, prev_holding, next_holding);
-	make_room(c->server);
+	count_held(c);
 }
 
 void connection_hold_more(struct connection *c, const char *data, size_t size)
 {
-	if (c->held) {
-		buffer_add(c->held, data, size);
+	if (!c->held)
+		c->held = buffer_new("", 0);
+	buffer_add(c->held, data, size);
+	if (c->held->holders > 0) {
 		c->server->held_bytes += size;
 		make_room(c->server);
 	} else {
-		struct buffer *b = buffer_new(data, size);
-
-		connection_hold(c, b);
-		buffer_drop(&b);
+		count_held(c);
 	}
 }
 
@@ -154,6 +161,9 @@ struct connection *connection_new(struct http_server *s, int fd, struct ip peer)
 			 : client_enter(&s->clients, peer, clock_mono_ms());
 	struct connection *c;
 
+	if (client && s->tls &&
+	    !client_may_greet(&s->clients, client, clock_mono_ms()))
+		client_leave(&s->clients, &client, clock_mono_ms());
 	if (!is_proxy && !client)
 		return NULL;
 	c = mem_alloc(sizeof(*c));

@@ -6,8 +6,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define PAGE_EVENTS 128u
-
 const struct rpc_param STREAM_PARAMS[] = {
 	{"types", RPC_STRINGS, false, "absent: all but tally"},
 	{"account", RPC_HASH, false,
@@ -155,15 +153,13 @@ void event_init(struct event *event, const json_t *value)
 	buffer_print(event->text, "\n\n");
 }
 
-json_t *page_params(const struct filter *filter, struct place from)
+json_t *page_params(uint64_t types, struct place from)
 {
 	json_t *o = json_object();
 
 	json_put(o, "from_height", json_u64(from.height));
 	json_put(o, "from_position", json_u64(from.position));
-	json_put(o, "types", json_u64(filter->types));
-	json_put(o, "proposal", json_u64(filter->proposal));
-	json_put(o, "account", json_key(&filter->account));
+	json_put(o, "types", json_u64(types));
 	json_put(o, "limit", json_u64(PAGE_EVENTS));
 	return o;
 }

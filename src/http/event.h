@@ -9,6 +9,7 @@
 #define EVENT_TALLY	   ADMIN_EVENT_TYPES /* the listener's own type */
 #define EVENT_STORED_TYPES ((UINT64_C(1) << EVENT_TALLY) - 1)
 #define EVENT_ACCOUNTS	   4u
+#define PAGE_EVENTS	   128u
 
 struct place {
 	uint64_t height; /* 0: none */
@@ -50,7 +51,7 @@ bool filter_passes(const struct filter *filter, const struct event *event);
 void event_init(struct event *event, const json_t *value);
 
 /* The parameters of PUBLIC_EVENTS. */
-json_t *page_params(const struct filter *filter, struct place from);
+json_t *page_params(uint64_t types, struct place from);
 /* Of an event; or where the answer to PUBLIC_EVENTS says to go on. */
 struct place place_of(const json_t *value);
 

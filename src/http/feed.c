@@ -1,5 +1,6 @@
 #include "http/feed.h"
 
+#include "admin/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 
@@ -73,13 +74,13 @@ static void on_page(void *arg, const struct answer *answer)
 
 void feed_advance(struct feed *feed, uint64_t height)
 {
-	const struct filter all = {.types = EVENT_STORED_TYPES};
 	struct question q = {.method = PUBLIC_EVENTS};
 
 	feed->height = height;
 	if (feed->waiter.call || feed->end.next.height > height)
 		return;
-	q.params = page_params(&all, feed->end.next);
+	q.params = page_params(EVENT_STORED_TYPES, feed->end.next);
+	json_put(q.params, "live", json_true());
 	calls_ask(feed->calls, &feed->waiter, &q);
 }
 

@@ -32,7 +32,7 @@ struct http_server {
 	uint64_t connection_count, connections_max;
 	struct connection *connections;
 	struct connection *idle;    /* between requests, the longest first */
-	struct connection *holding; /* with `held`, the longest first */
+	struct connection *holding; /* much in `held`, the longest first */
 	size_t held_bytes;
 	struct connection *spare; /* idle after a reply, the longest first */
 	uint64_t spare_count;
@@ -117,7 +117,7 @@ bool handshake_wait(struct connection *c);
 void handshake_resume(struct connection *c);
 
 /* --- connection.c --- */
-/* NULL: its client has too many. */
+/* NULL: its client has too many, or opens them too fast. */
 struct connection *connection_new(struct http_server *s, int fd,
 				  struct ip peer);
 void connection_free(struct connection *c);

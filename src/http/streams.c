@@ -4,6 +4,7 @@
 #include "http/streams.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
 #include "http/audience.h"
 #include "http/server.h"
 #include "http/tallies.h"
@@ -17,6 +18,9 @@
 #define RETRY_SPREAD_MS 4000u /* and one more for each open stream */
 #define FETCH_AGAIN_S	0.25
 #define BLOCK_BYTES	256u /* the library's buffer; only HTTP/1.0 uses it */
+/* What one page may cost for other streams: events tried, and bytes copied. */
+#define SHARE_EVENTS 65536u
+#define SHARE_BYTES  (256u << 10)
 
 enum stream_state {
 	STREAM_WRITING,	  /* the library has it */
@@ -130,23 +134,73 @@ static void set_output(struct stream *s, struct buffer *text)
 
 /* --- The past --- */
 
-static void take_page(struct stream *s, const json_t *page)
+/* All events of these types between two places. */
+struct page {
+	uint64_t types;
+	struct place from, end;
+	size_t count;
+	struct event events[PAGE_EVENTS];
+};
+
+static bool page_serves(const struct page *p, const struct stream *s)
 {
-	struct buffer *text = buffer_new("", 0);
-	const json_t *value;
-	size_t i;
+	return !(s->listener.filter.types & EVENT_STORED_TYPES & ~p->types) &&
+	       !place_is_before(s->cursor.next, p->from) &&
+	       place_is_before(s->cursor.next, p->end);
+}
 
-	json_array_foreach (json_object_get(page, "events"), i, value) {
-		struct event event;
+/* Returns the bytes that the stream has to write now. */
+static size_t read_page(struct stream *s, const struct page *p)
+{
+	struct connection *c = s->connection;
 
-		event_init(&event, value);
-		if (filter_passes(&s->listener.filter, &event))
-			buffer_add(text, event.text->data, event.text->size);
-		buffer_drop(&event.text);
+	s->written = 0;
+	for (size_t i = 0; i < p->count; i++) {
+		const struct event *event = &p->events[i];
+
+		if (!place_is_before(event->place, s->cursor.next) &&
+		    filter_passes(&s->listener.filter, event))
+			connection_hold_more(c, event->text->data,
+					     event->text->size);
 	}
-	s->cursor.next = place_of(page);
-	set_output(s, text);
-	set_state(s, STREAM_WRITING);
+	s->cursor.next = p->end;
+	if (c->held || s->owes_id || feed_has(s->all->feed, p->end))
+		set_state(s, STREAM_DUE);
+	return c->held ? c->held->size : 0;
+}
+
+/* After a restart thousands are behind at once, and one by one they would never
+ * catch up. Those that share a page go on together, in the turn of each. */
+static void share_page(struct streams *all, const struct page *p)
+{
+	struct stream *s = all->in[STREAM_BEHIND], *next;
+	size_t events = 0, bytes = 0;
+
+	for (; s && events < SHARE_EVENTS && bytes < SHARE_BYTES; s = next) {
+		next = s->next;
+		if (!page_serves(p, s))
+			continue;
+		events += p->count;
+		bytes += read_page(s, p);
+	}
+}
+
+static void take_page(struct stream *s, const json_t *answer)
+{
+	const json_t *events = json_object_get(answer, "events");
+	struct page p = {.types = s->listener.filter.types,
+			 .from = s->cursor.next,
+			 .end = place_of(answer),
+			 .count = json_array_size(events)};
+
+	assert(p.count <= PAGE_EVENTS);
+	for (size_t i = 0; i < p.count; i++)
+		event_init(&p.events[i], json_array_get(events, i));
+	read_page(s, &p);
+	set_state(s, s->state == STREAM_DUE ? STREAM_WRITING : STREAM_BEHIND);
+	share_page(s->all, &p);
+	for (size_t i = 0; i < p.count; i++)
+		buffer_drop(&p.events[i].text);
 }
 
 static void on_page(void *arg, const struct answer *answer)
@@ -172,7 +226,7 @@ static void fetch_page(struct stream *s)
 {
 	const struct question q = {
 		.method = PUBLIC_EVENTS,
-		.params = page_params(&s->listener.filter, s->cursor.next),
+		.params = page_params(s->listener.filter.types, s->cursor.next),
 		.is_shared = true,
 		.round = &s->all->page_round,
 	};
@@ -403,11 +457,11 @@ enum err stream_serve(struct request *r, struct err_text *text)
 	json_decref(params);
 	if (e)
 		return e;
-/* The library would end even this reply with a last chunk. */
-if (strcmp(r->verb, "HEAD") == 0) {
-reply_empty(r, MHD_HTTP_OK, TYPE_EVENTS);
-return ERR_OK;
-}
+	/* The library would end even this reply with a last chunk. */
+	if (strcmp(r->verb, "HEAD") == 0) {
+		reply_empty(r, MHD_HTTP_OK, TYPE_EVENTS);
+		return ERR_OK;
+	}
 	r->state = stream_new(r->connection, &filter, from);
 	r->release = stream_free;
 	/* A browser tries again after an empty stream, but never after a 503.

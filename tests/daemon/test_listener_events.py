@@ -1,6 +1,7 @@
 """Server-sent events are those of the socket: none missing, none twice."""
 
 import itertools
+import time
 
 from lib.joining import Large
 from lib.listener import Listener
@@ -56,6 +57,9 @@ def test_listener_events(context):
     net.nodes[0].stop()
     expect("who had read nothing", take(other.stream("types=ballot", {
         "Last-Event-ID": unread.last_id}), 3), [e for e in events if e["type"] == "ballot"])
+    expect("the past is filtered as the present is", other.stream(
+        f"{TYPES}&from_height=1&proposal={second}").until(is_last),
+        [e for e in events if e.get("proposal", second) == second])
     retries = set()
     for i, event in enumerate(events[:-1]):
         height, position = event["height"], event["position"]
@@ -74,9 +78,26 @@ class Busy(Large):
         self.cli("load", "--clients", "80", "--txs", "80", *words, expect=0, timeout=200)
 
 
+def return_together(web, events):
+    """One by one, these streams would take over a minute of pages."""
+    ballots = [event for event in events if event["type"] == "ballot"]
+    streams = []
+    for i in range(500):
+        last, account = ballots[i], ballots[-1 if i % 25 else i]["account"]
+        proposal = ballots[i + i % 2]["proposal"]
+        streams.append((web.stream(
+            f"types=ballot&account={account}&proposal={proposal}",
+            {"Last-Event-ID": f"{last['height']}:{last['position']}"}),
+            [e for e in ballots[i + 1:] if e["proposal"] == proposal and e["account"] == account]))
+    began = time.monotonic()
+    for stream, wanted in streams:
+        expect("its own", take(stream, len(wanted)), wanted)
+    expect("they share pages", time.monotonic() - began < 40, True)
+
+
 def test_listener_slow_readers(context):
     """More events than the ring holds reach a reader beside 300 who do not read;
-    such a one is dropped in time, and goes on from its last id"""
+    such a one is dropped in time, and goes on from its last id; many catch up together"""
     net = Busy(context, 0)
     node, web = net.nodes[0], Listener(net.nodes[0])
     node.stop()
@@ -98,6 +119,7 @@ def test_listener_slow_readers(context):
     before = list(slow)
     after = take(web.stream(query, {"Last-Event-ID": slow.last_id}), 500)
     expect("no gap", before + after == events[:len(before) + 500], True)
+    return_together(web, events)
 
 
 def test_listener_pruned(context):
@@ -110,6 +132,11 @@ def test_listener_pruned(context):
     archive.stop()
     stream = Listener(node).stream("from_height=1")
     expect("alone", [event["error"]["data"]["name"] for event in stream], ["pruned"])
+    for method, params in ("block.get", {"height": 1}), ("tx.get", {"tx": cast[0]["tx"]}):
+        message = Listener(node).post(method, **params).data["error"]["message"]
+        expect(message, ("heights from" in message, "127.0.0.1" in message), (True, False))
+    expect("the operator is told of peers", "127.0.0.1" in str(node.cli("block", "1").data),
+           True)
     archive.start()
     events = stored(archive, 1, lambda event: event.get("proposal") == number)
 

@@ -1,5 +1,6 @@
 """What the HTTP listener refuses, on real sockets."""
 
+import contextlib
 import pathlib
 import random
 import re
@@ -111,12 +112,15 @@ def test_listener_handshakes(context):
 
 
 def test_listener_unfinished_bodies(context):
-    """Unfinished bodies share a bound; the oldest gives way, and others are served"""
+    """Unfinished bodies share a bound; the oldest gives way, unless it is small"""
     web = Listener(node_with(context, timeout_ms=600000))
+    small = web.send("POST", "/api/stats.get", "{", {"Content-Length": "2"})
     links = [web.connect() for _ in range(40)]
     for link in links:
         link.sendall(POST + HOST + b"Content-Length: 1000001\r\n\r\n" + b" " * 1000000)
     wait_until("some are closed", 30, lambda: len(select.select(links, [], [], 0)[0]) >= 7)
+    small.send(b"}")
+    expect("the small one", small.getresponse().status, 200)
     expect("another client", web.post("stats.get").status, 200)
 
 
@@ -206,6 +210,18 @@ def test_listener_rates(context):
         began = time.monotonic()
         count = count_until_limited(ask)
         expect(f"{count} of {what}", 10 <= count / rate <= 10.1 + time.monotonic() - began, True)
+
+
+def test_listener_handshake_rate(context):
+    """TLS handshakes are limited even if no request follows"""
+    node = context.network(validators=1, tls=True, settings=["http.client_rate=1"]).nodes[0]
+    web, count = Listener(node, "127.0.1.1"), 0
+    with contextlib.suppress(OSError):
+        while count < 200:
+            web.connect().close()
+            count += 1
+    expect(f"{count} handshakes", 10 <= count < 200, True)
+    expect("its neighbour", Listener(node, "127.0.1.2").get("/ready").status, 200)
 
 
 def test_listener_broken_off(context):

@@ -154,6 +154,21 @@ static void a_backlog_is_bounded_and_others_pass_it(void **state)
 	assert_non_null(strstr(heard, "[4000]"));
 }
 
+static void a_large_answer_costs_its_client_turns(void **state)
+{
+	uint64_t heavy = 0;
+
+	(void)state;
+	ask(0, 0, &heavy);
+	assert_int_equal(hear(), 1);
+	dprintf(node, "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":[%*s]}\n",
+		5 * 8192, "");
+	assert_int_equal(hear(), 0);
+	for (int i = 1; i < WINDOW; i++)
+		ask(i, i, &heavy);
+	assert_int_equal(hear(), SHARE - 1 - 5);
+}
+
 static void who_has_left_is_neither_asked_for_nor_answered(void **state)
 {
 	(void)state;
@@ -191,6 +206,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(equal_reads_are_asked_once_until_something_changes),
 		TEST(a_backlog_is_bounded_and_others_pass_it),
+		TEST(a_large_answer_costs_its_client_turns),
 		TEST(who_has_left_is_neither_asked_for_nor_answered),
 		TEST(a_node_that_starts_over_is_asked_again),
 	};
