@@ -167,7 +167,9 @@ def test_restore_is_a_source(context):
         net.vote([str(numbers[0]), "for"], ["voter0", "voter1"])
         wait_level(joined, node)
         made = at(net, first)("backup", "create", file).data
-    votes = node.rpc("vote.list", proposal=numbers[0])
+    # The command reads every page; on a busy machine one may end after a row.
+    listing = ["vote", "list", str(numbers[0])]
+    votes = node.cli(*listing, expect=0).data
     node.stop()
     restored = at(net, second)("restore", file, *genesis).data
     for found in (at(net, second)("db", "check").data,
@@ -181,7 +183,8 @@ def test_restore_is_a_source(context):
         at(net, third)("join", f"{restored['node_id']}@{address}", *genesis)
         with Daemon(context, third) as last:
             wait_level(last, source)
-            expect(last.rpc("vote.list", proposal=numbers[0]) == votes, votes)
+            theirs = at(net, third)(*listing).data
+            expect(len(votes) == 2 and theirs == votes, (theirs, votes))
     shutil.rmtree(os.path.join(first, "snapshots"))
     refuses(at(net, first), [(["db", "check"], 6, "no snapshot proves")])
 
