@@ -108,7 +108,7 @@ note(const struct sheet *s, unsigned line, const char *format, ...)
 
 /* --- Text that stays text --- */
 
-bool sheet_is_formula(const char *cell)
+static bool is_formula(const char *cell)
 {
 	while (text_blank_size(cell))
 		cell += text_blank_size(cell);
@@ -118,17 +118,14 @@ bool sheet_is_formula(const char *cell)
 bool sheet_needs_guard(const char *cell)
 {
 	cell += strspn(cell, "'");
-	return sheet_is_formula(cell) || strcasecmp(cell, "true") == 0 ||
+	return is_formula(cell) || strcasecmp(cell, "true") == 0 ||
 	       strcasecmp(cell, "false") == 0 ||
 	       (!cell[strspn(cell, "0123456789 .,:/+-%$()eE")] &&
 		strpbrk(cell, "0123456789"));
 }
 
-/* Our tsv guards with a backslash, as it escapes all else. */
-static const char *without_guard(const struct sheet *s, const char *cell)
+static const char *without_guard(const char *cell)
 {
-	if (cell[0] == '\\' && s->header.separator == '\t')
-		return cell + (cell[1] == '"' || sheet_is_formula(cell + 1));
 	return cell + (cell[0] == '\'' && sheet_needs_guard(cell));
 }
 
@@ -295,15 +292,18 @@ static const char *cell_in(const struct sheet *s, const struct rows *r,
 	unsigned cell = s->header.columns[column].cell;
 
 	return sheet_has(s, column) && cell < r->count
-		       ? without_guard(s, r->cells[cell])
+		       ? without_guard(r->cells[cell])
 		       : "";
 }
 
-/* As in two lists that were joined. */
-static bool repeats_header(const struct sheet *s, const struct rows *r)
+static bool looks_like_header(const struct sheet *s, const struct rows *r)
 {
+	char cell[WORD_BYTES], header[WORD_BYTES];
+
 	for (unsigned c = 0; c < s->format.column_count; c++) {
-		if (strcmp(cell_in(s, r, c), s->header.columns[c].name) != 0)
+		fold(cell, cell_in(s, r, c));
+		fold(header, s->header.columns[c].name);
+		if (strcmp(cell, header) != 0)
 			return false;
 	}
 	return true;
@@ -338,7 +338,7 @@ static enum err check_row(const struct sheet *s, const struct rows *r,
 	return ERR_OK;
 }
 
-static struct row copy_row(const struct sheet *s, const struct rows *r)
+static struct row copy_row(const struct rows *r)
 {
 	struct row row = {r->line, r->filled, NULL};
 	size_t size = 0;
@@ -348,7 +348,7 @@ static struct row copy_row(const struct sheet *s, const struct rows *r)
 		size += strlen(r->cells[i]) + 1;
 	at = row.cells = mem_alloc(size);
 	for (unsigned i = 0; i < row.count; i++)
-		at = stpcpy(at, without_guard(s, r->cells[i])) + 1;
+		at = stpcpy(at, without_guard(r->cells[i])) + 1;
 	return row;
 }
 
@@ -369,7 +369,27 @@ static void keep_row(struct sheet *s, const struct rows *r)
 		s->room = s->room ? 2 * s->room : 64;
 		s->rows = mem_resize(s->rows, s->room * sizeof(*s->rows));
 	}
-	s->rows[s->count++] = copy_row(s, r);
+	s->rows[s->count++] = copy_row(r);
+}
+
+/* Two lists that were joined have the whole header twice. With other cells
+ * beside it, the "header" may be a person whose role is "Member". */
+static enum err check_second_header(const struct sheet *s, const struct rows *r,
+				    struct err_text *text)
+{
+	const char *header = s->head.cells;
+	bool same = r->filled == s->head.count;
+
+	for (unsigned i = 0; same && i < r->filled; i++) {
+		same = strcasecmp(without_guard(r->cells[i]), header) == 0;
+		header += strlen(header) + 1;
+	}
+	if (same || !s->header.line)
+		return ERR_OK;
+	return fail(s, r->line, text,
+		    "this row and line %u both look like the header: the "
+		    "file needs one first row that names its columns",
+		    s->header.line);
 }
 
 static enum err take_row(struct sheet *s, const struct rows *r,
@@ -380,11 +400,13 @@ static enum err take_row(struct sheet *s, const struct rows *r,
 	if (r->line < s->header.line)
 		note(s, r->line, "passed over, as it stands above the header");
 	if (r->line == s->header.line) {
-		s->head = copy_row(s, r);
+		s->head = copy_row(r);
 		note_unused(s, r);
 	}
-	if (r->line <= s->header.line || repeats_header(s, r))
+	if (r->line <= s->header.line)
 		return ERR_OK;
+	if (looks_like_header(s, r))
+		return check_second_header(s, r, text);
 	if (s->count == 0)
 		s->first_width = r->count;
 	e = check_row(s, r, text);

@@ -78,10 +78,9 @@ enum err sheet_fail(const struct sheet *s, size_t row, struct err_text *text,
 		    const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 
-/* Whether a spreadsheet would run this text as a formula. */
-bool sheet_is_formula(const char *cell);
-/* Or turn it into a number, date or truth value. A writer puts an apostrophe
- * before such a text, and sheet_cell is without it again. */
+/* Whether a spreadsheet would run this text as a formula, or turn it into a
+ * number, date or truth value. A writer puts an apostrophe before such a text,
+ * and sheet_cell is without it again. */
 bool sheet_needs_guard(const char *cell);
 
 #endif

@@ -130,6 +130,41 @@ static enum err check_name(struct list *l, size_t row, const char *name)
 	return sheet_once(l->sheet, row, NAME, cli_bytes(name), l->text);
 }
 
+/* In a list of stakes without keys, a name is first of all that of a key file:
+ * "Ann" and "ann" may be two, and "202600000001" one. */
+static bool names_key_file(const struct list *l, const char *name)
+{
+	struct key_info info;
+
+	return !l->heads && !sheet_has(l->sheet, KEY) &&
+	       keystore_name_valid(name) &&
+	       (l->making || !keystore_info(&info, l->keys, name, NULL));
+}
+
+static enum err key_once(struct list *l, size_t row,
+			 const struct public_key *key)
+{
+	return sheet_once(l->sheet, row, KEY,
+			  (struct bytes){key->b, PUBLIC_KEY_BYTES}, l->text);
+}
+
+/* l->text says why the register does not take the key's name. */
+static enum err take_nameless(struct list *l, size_t row,
+			      struct public_key *key)
+{
+	const struct err_text why = *l->text;
+	enum err e = key_of_name(l, key, row);
+
+	if (e)
+		return e;
+	e = key_once(l, row, key);
+	*l->text = e ? why : (struct err_text){""};
+	if (!e)
+		cli_note(l->cli, "%s; its key gets an account without a name",
+			 why.text);
+	return e;
+}
+
 /* A key in the place of a name makes an account without a name. */
 static enum err take_identity(struct list *l, size_t row,
 			      struct public_key *key, const char **name)
@@ -150,12 +185,13 @@ static enum err take_identity(struct list *l, size_t row,
 				  given);
 	if (**name)
 		e = check_name(l, row, *name);
+	if (e && names_key_file(l, *name)) {
+		*name = "";
+		return take_nameless(l, row, key);
+	}
 	if (!e && **name && !given[0])
 		e = key_of_name(l, key, row);
-	if (e)
-		return e;
-	return sheet_once(l->sheet, row, KEY,
-			  (struct bytes){key->b, PUBLIC_KEY_BYTES}, l->text);
+	return e ? e : key_once(l, row, key);
 }
 
 static enum err take_amounts(struct list *l, size_t row, uint64_t *stake,

@@ -1,9 +1,11 @@
 #include "cli/csv.h"
 
+#include "admin/answers.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/numeral.h"
 #include "base/sheet.h"
+#include "cli/ids.h"
 #include "cli/names.h"
 #include "cli/render.h"
 #include "governance/prose.h"
@@ -38,8 +40,8 @@ static const char *const TOKENS[] = {"stake",
 				     NULL};
 static const char *const POINTS[] = {"reputation", "points",
 				     "reputation_decay.left", NULL};
-static const char *const PROSE[] = {"name",	   "title", "reason",
-				    "description", "email", NULL};
+static const char *const PROSE[] = {"name",   "title", "reason", "description",
+				    "ground", "text",  "words",	 NULL};
 static const char *const ACCOUNTS[] = {"account", "proposer", "principal",
 				       "target",  "author",   "owner",
 				       "signer",  NULL};
@@ -173,6 +175,8 @@ static const char *digits_of(char room[CELL_BYTES], const json_t *value)
 			 (long long)json_integer_value(value));
 		text = room;
 	}
+	if (text && text[0] == '0' && text[1])
+		return NULL; /* 007 is a label. */
 	return text && show_decimal(text, 0)[0] ? text : NULL;
 }
 
@@ -264,7 +268,10 @@ static void flatten(struct cli *cli, json_t *row, const char *path,
 	json_t *item;
 	size_t i;
 
-	if (json_is_object(value)) {
+	if (json_is_string(value) &&
+	    strncmp(path, CSV_LISTED_PREFIX, strlen(CSV_LISTED_PREFIX)) == 0) {
+		json_put(row, path, text_cell(json_string_value(value)));
+	} else if (json_is_object(value)) {
 		json_object_foreach ((json_t *)(uintptr_t)value, member, item) {
 			snprintf(below, sizeof(below), "%.180s%s%.64s", path,
 				 dot, member);
@@ -289,6 +296,80 @@ static json_t *row_of(struct cli *cli, const json_t *value)
 
 	flatten(cli, row, "", value, NULL);
 	return row;
+}
+
+/* --- The header of an empty list --- */
+
+static const struct rpc_field *fields_of(const char *type)
+{
+	const struct rpc_object *o = rpc_objects();
+
+	while (o->name && strcmp(o->name, type) != 0)
+		o++;
+	return o->fields;
+}
+
+/* A row of nulls, with what every row has of the fields below `prefix`. */
+static json_t *blank_row(const struct rpc_field *f, const char *prefix)
+{
+	json_t *row = json_object();
+
+	for (; f->name; f++) {
+		const struct rpc_field *inner = fields_of(f->type);
+		char member[PATH_BYTES];
+		const char *rest;
+
+		if (strncmp(f->name, prefix, strlen(prefix)) != 0)
+			continue;
+		rest = f->name + strlen(prefix);
+		rest += *rest == '.';
+		if (strstr(f->type, "absent") || strstr(f->type, "object") ||
+		    strchr(rest, '{') || strstr(rest, "[]."))
+			continue;
+		snprintf(member, sizeof(member), "%.*s",
+			 (int)strcspn(rest, "["), rest);
+		if (member[0])
+			json_put(row, member,
+				 inner ? blank_row(inner, "") : json_null());
+		else if (inner)
+			json_object_update_new(row, blank_row(inner, ""));
+	}
+	return row;
+}
+
+/* From the description of the answer that the command lists. */
+static json_t *columns_without_rows(struct cli *cli)
+{
+	static const struct {
+		enum rpc_method_id method;
+		const char *rows;
+	} LISTS[CLI_COMMAND_COUNT] = {
+		[CLI_ALERTS] = {RPC_ALERT_LIST, "alerts[]"},
+		[CLI_ANCHOR_LIST] = {RPC_ANCHOR_LIST, "anchors[]"},
+		[CLI_AUDIT_TAIL] = {RPC_AUDIT_TAIL, "entries[]"},
+		[CLI_COUNCIL_LIST] = {RPC_COUNCIL_ACTS, "acts[]"},
+		[CLI_DELEGATES] = {RPC_DELEGATE_LIST, "delegates[]"},
+		[CLI_DELEGATE_LIST] = {RPC_DELEGATION_LIST, "delegations[]"},
+		[CLI_EVIDENCE] = {RPC_EVIDENCE_LIST, "evidence[]"},
+		[CLI_EXECUTION_LIST] = {RPC_EXECUTION_LIST, "executions[]"},
+		[CLI_MEMBERS_ACTS] = {RPC_REGISTER_ACTS, "acts[]"},
+		[CLI_MEMBERS_LIST] = {RPC_MEMBER_LIST, "members[]"},
+		[CLI_PEERS] = {RPC_PEER_LIST, "peers[]"},
+		[CLI_PROPOSAL_LIST] = {RPC_PROPOSAL_LIST, "proposals[]"},
+		[CLI_VOTER_AGENDA] = {RPC_VOTER_AGENDA, "votes[]"},
+		[CLI_VOTER_BALLOTS] = {RPC_VOTER_BALLOTS, "ballots[]"},
+		[CLI_VOTER_LIST] = {RPC_VOTER_LIST, "voters[]"},
+		[CLI_VOTE_LIST] = {RPC_VOTE_LIST, "votes[]"},
+	};
+	json_t *blank, *columns;
+
+	if (!LISTS[cli->command].rows)
+		return json_object();
+	blank = blank_row(rpc_answer_fields(LISTS[cli->command].method),
+			  LISTS[cli->command].rows);
+	columns = row_of(cli, blank);
+	json_decref(blank);
+	return columns;
 }
 
 /* --- Printing --- */
@@ -325,23 +406,19 @@ static void print_row(const struct cli *cli, json_t *columns, const json_t *row)
 /* Where heads count, the stake is how the ledger keeps a vote: no tokens. */
 static void drop_stake_of_heads(struct cli *cli, json_t *columns)
 {
-	struct admin_error unused;
-	json_t *answer;
-
-	if (!json_object_get(columns, "stake") || !cli->client ||
-	    cli_ask(cli, "registrars.get", NULL, &answer, &unused))
-		return;
-	if (json_get_flag(answer, "one_member_one_vote")) {
+	if (json_object_get(columns, "stake") && cli->client &&
+	    cli_counts_heads(cli)) {
 		json_object_del(columns, "stake");
 		json_object_del(columns, "reputation");
 	}
-	json_decref(answer);
 }
 
 /* Each row is made twice, rather than hold a second copy of a long list. */
 static void print_list(struct cli *cli, const json_t *list)
 {
-	json_t *columns = json_object(), *item;
+	json_t *columns = json_array_size(list) > 0 ? json_object()
+						    : columns_without_rows(cli);
+	json_t *item;
 	size_t i;
 
 	json_array_foreach (list, i, item)
@@ -390,8 +467,9 @@ void csv_print(struct cli *cli, const json_t *value)
 void csv_print_event(struct cli *cli, const json_t *event)
 {
 	static const char *const HEADERS[] = {
-		"height", "position", "type",  "proposal", "account",
-		"name",	  "choice",   "state", "amount",   "details"};
+		"time",	  "height", "position", "type",	   "proposal",
+		"title",  "act",    "kind",	"account", "name",
+		"choice", "state",  "amount",	"closes",  "details"};
 	static bool begun;
 	char *details = json_dumps(event, JSON_COMPACT);
 	json_t *columns = json_object(), *row = row_of(cli, event);

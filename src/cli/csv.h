@@ -7,6 +7,9 @@
 
 #include "cli/cli.h"
 
+/* Members that begin so are cells of somebody's own list, and stay text. */
+#define CSV_LISTED_PREFIX "list_"
+
 /* A list as a header and a row each; anything else as rows of field and value.
  */
 void csv_print(struct cli *cli, const json_t *value);

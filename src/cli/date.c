@@ -7,6 +7,7 @@
 #include <time.h>
 
 #define DAY_S	   86400
+#define HOUR_S	   3600
 #define YEAR_FIRST 100 /* 2000: "27" is no year */
 
 struct date {
@@ -77,7 +78,8 @@ static const char *read_time(struct date *d, const char *given)
 	return given;
 }
 
-/* An offset needs a time before it: "2027-03-01-05" is more likely a slip. */
+/* An offset needs a time before it: "2027-03-01-05" is more likely a slip. And
+ * "18:00-20:00" is a span: no zone lies so far west. */
 static bool read_zone(struct date *d, const char *given)
 {
 	struct tm t = {0};
@@ -89,7 +91,8 @@ static bool read_zone(struct date *d, const char *given)
 		return true;
 	given = strptime(given, "%z ", &t);
 	d->offset = t.tm_gmtoff;
-	return d->has_time && given && given[0] == '\0';
+	return d->has_time && given && given[0] == '\0' &&
+	       d->offset >= -12 * HOUR_S && d->offset <= 14 * HOUR_S;
 }
 
 static time_t offset_at(time_t moment)

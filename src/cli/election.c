@@ -69,7 +69,7 @@ static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
 struct reading {
 	struct sheet *sheet;
 	struct election *election;
-	struct entry *proposals, *voters;
+	struct entry *proposals;
 	uint32_t proposal_room;
 	unsigned dropped; /* last digits of each power */
 };
@@ -85,21 +85,32 @@ static uint32_t take_choice(const char *word)
 	return cli_named(word, choice_name);
 }
 
-/* "Ann" and "ann" are one voter, and so is an address in either case. All its
- * ballots have the spelling of the first. The caller frees. */
-static char *take_voter(struct reading *r, size_t row)
+/* "Ann" and "ann" are two voters, since ids may differ in case alone. It may
+ * also be a slip, so the first such pair is pointed out. */
+static void note_namesakes(const struct cli *cli, const struct sheet *s)
 {
-	const char *name = sheet_cell(r->sheet, row, VOTER);
-	char folded[NAME_FOLDED_BYTES];
-	const char *identity =
-		name_fold(folded, cli_bytes(name)) ? folded : name;
-	const struct entry *known = find(r->voters, identity);
+	struct entry *voters = NULL;
+	struct err_text note = {""};
 
-	if (known)
-		name = sheet_cell(r->sheet, known->index, VOTER);
-	else
-		insert(&r->voters, identity, (uint32_t)row);
-	return mem_copy(name, strlen(name) + 1);
+	for (size_t row = 0; !note.text[0] && row < sheet_rows(s); row++) {
+		const char *name = sheet_cell(s, row, VOTER);
+		char folded[NAME_FOLDED_BYTES];
+		const struct entry *known;
+
+		if (!name_fold(folded, cli_bytes(name)))
+			continue;
+		known = find(voters, folded);
+		if (!known)
+			insert(&voters, folded, (uint32_t)row);
+		else if (strcmp(name, sheet_cell(s, known->index, VOTER)) != 0)
+			sheet_fail(s, row, &note,
+				   "\"%s\" is spelt otherwise on line %u; each "
+				   "spelling is a voter, here and below",
+				   name, sheet_line(s, known->index));
+	}
+	if (note.text[0])
+		cli_note(cli, "%s", note.text);
+	forget(&voters);
 }
 
 /* "7" for "7.0", as pandas writes a whole number. */
@@ -179,6 +190,7 @@ static enum err take_ballot(struct reading *r, size_t row,
 			    struct err_text *text)
 {
 	struct election *e = r->election;
+	const char *voter = sheet_cell(r->sheet, row, VOTER);
 	char rooms[2][NAME_BYTES];
 	const char *proposal =
 		without_point(rooms[0], sheet_cell(r->sheet, row, PROPOSAL));
@@ -188,7 +200,7 @@ static enum err take_ballot(struct reading *r, size_t row,
 	struct election_sums *sums;
 	char pair[2 * NAME_BYTES];
 
-	b->voter = take_voter(r, row);
+	b->voter = mem_copy(voter, strlen(voter) + 1);
 	b->choice = take_choice(choice);
 	if (strlen(proposal) > NAME_BYTES || strlen(b->voter) > NAME_BYTES)
 		return sheet_fail(r->sheet, row, text,
@@ -238,9 +250,10 @@ enum err election_load(struct cli *cli, struct election *out, const char *path,
 			mem_alloc(sheet_rows(r.sheet) * sizeof(*out->ballots));
 	for (size_t row = 0; !e && row < sheet_rows(r.sheet); row++)
 		e = take_ballot(&r, row, text);
+	if (!e)
+		note_namesakes(cli, r.sheet);
 	sheet_free(&r.sheet);
 	forget(&r.proposals);
-	forget(&r.voters);
 	if (e)
 		election_free(out);
 	return e;

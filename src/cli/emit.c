@@ -1,8 +1,6 @@
 #include "cli/cli.h"
 
 #include "base/arena.h"
-#include "base/numeral.h"
-#include "base/sheet.h"
 #include "base/text.h"
 #include "cli/csv.h"
 #include "cli/names.h"
@@ -43,16 +41,6 @@ static void print_lines(const json_t *value)
 	}
 }
 
-/* A spreadsheet would run it, or take its quote for the start of a cell. */
-static bool needs_backslash(const char *field)
-{
-	struct numeral n;
-
-	return field[0] == '"' ||
-	       (sheet_is_formula(field) && !strchr("\t\n", field[0]) &&
-		!(field[0] == '-' && numeral_read(&n, field + 1, '.')));
-}
-
 /* Tabs, newlines and backslashes are escaped, so a field stays a field. */
 static void print_field(const json_t *value)
 {
@@ -66,8 +54,6 @@ static void print_field(const json_t *value)
 		free(text);
 		return;
 	}
-	if (needs_backslash(json_string_value(value)))
-		putchar('\\');
 	for (const char *at = json_string_value(value); *at; at++) {
 		if (*at == '\t')
 			fputs("\\t", stdout);
@@ -95,6 +81,21 @@ static void print_row(const json_t *row, const json_t *columns)
 	putchar('\n');
 }
 
+/* Scripts count columns, so members' names stand behind all others. */
+static void move_names_last(json_t *columns)
+{
+	json_t *before = json_copy(columns), *value;
+	char beside[NAMES_MEMBER_BYTES];
+	const char *member;
+
+	json_object_foreach (before, member, value) {
+		names_beside(beside, member, value);
+		if (json_object_del(columns, beside) == 0)
+			json_put(columns, beside, json_null());
+	}
+	json_decref(before);
+}
+
 /* A header with the members of all rows, and the rows. */
 static void print_rows(const json_t *list)
 {
@@ -104,6 +105,7 @@ static void print_rows(const json_t *list)
 
 	json_array_foreach (list, i, row)
 		json_object_update_missing(columns, row);
+	move_names_last(columns);
 	json_object_foreach (columns, name, unused) {
 		(void)unused;
 		printf("%s%s", gap, name);

@@ -24,6 +24,7 @@ struct inviting {
 	bool is_resumed;
 	struct invitations file;
 	size_t unsent; /* the first so many of file.keys */
+	size_t lapsed; /* sent before, and expired or withdrawn since */
 	json_t *acts;  /* made now, or still pending from before */
 };
 
@@ -149,6 +150,22 @@ static int strike_out_pending(struct inviting *v, json_t *unsent)
 	return failed;
 }
 
+static size_t count_lapsed(const json_t *ours, const json_t *members)
+{
+	const json_t *row;
+	size_t i, count = 0;
+
+	json_array_foreach (members, i, row) {
+		const char *state = json_get_text(row, "state");
+
+		count += json_object_get(ours,
+					 json_get_text(row, "invitation")) &&
+			 (strcmp(state, "expired") == 0 ||
+			  strcmp(state, "withdrawn") == 0);
+	}
+	return count;
+}
+
 /* Pending acts first: one that is approved meanwhile is then seen twice, rather
  * than not at all. */
 static int find_unsent(struct inviting *v)
@@ -165,6 +182,7 @@ static int find_unsent(struct inviting *v)
 	if (!failed)
 		failed = cli_call_pages(v->cli, "member.list", NULL, "members",
 					0, &members);
+	v->lapsed = count_lapsed(unsent, members);
 	strike_out(unsent, members);
 	v->unsent = 0;
 	json_object_foreach (unsent, digits, key)
@@ -221,9 +239,9 @@ static int send_acts(struct inviting *v)
 	secret_key_free(&key);
 	if (failed)
 		cli_note(cli,
-			 "do not hand the links out yet; members invite --file "
-			 "%s --as %s goes on",
-			 v->path, cli_option(cli, "as"));
+			 "do not hand the links out yet; the same command with "
+			 "--file %s goes on",
+			 v->path);
 	return failed;
 }
 
@@ -249,6 +267,10 @@ static void show_invited(struct cli *cli, const json_t *o)
 	if (earlier)
 		printf(", %s sent by an earlier run", show_count(earlier));
 	puts(waits ? "; a link works once its act is approved" : "");
+	if (json_get_number(o, "void"))
+		printf("expired or withdrawn: %s; new links need another "
+		       "--file\n",
+		       show_count(json_get_number(o, "void")));
 	if (json_get_text(o, "link")[0])
 		puts(json_get_text(o, "link"));
 }
@@ -262,6 +284,7 @@ static int emit_invited(const struct inviting *v)
 
 	json_put(o, "invitations", json_count(v->file.count));
 	json_put(o, "earlier", json_count(v->file.count - v->unsent));
+	json_put(o, "void", json_count(v->lapsed));
 	json_object_set(o, "acts", v->acts);
 	json_put(o, "link",
 		 shows_link ? json_string(invitations_link(&v->file, 0))

@@ -2,14 +2,14 @@
 #include "cli/register.h"
 
 #include "base/hex.h"
+#include "cli/csv.h"
 #include "cli/ids.h"
 #include "cli/invitations.h"
 #include "cli/render.h"
 
 #include <string.h>
 
-#define LISTED_PREFIX "list_"
-#define LISTED_BYTES  128
+#define LISTED_BYTES 128
 
 /* --- The columns of --invitations --- */
 
@@ -20,9 +20,14 @@ static json_t *listed_value(const struct invitations *file, size_t row)
 
 	for (unsigned i = 0; i < sheet_width(file->sheet); i++) {
 		const char *cell = sheet_field(file->sheet, row, i);
-		json_t *name = json_sprintf(LISTED_PREFIX "%s",
-					    sheet_header(file->sheet, i));
+		const char *header = sheet_header(file->sheet, i);
+		json_t *name = json_sprintf(CSV_LISTED_PREFIX "%s", header);
 
+		if (json_object_get(o, json_string_value(name))) {
+			json_decref(name);
+			name = json_sprintf(CSV_LISTED_PREFIX "%s_%u", header,
+					    i + 1);
+		}
 		if (!strstr(cell, invitations_link(file, row)))
 			json_put(o, json_string_value(name), json_string(cell));
 		json_decref(name);
@@ -83,7 +88,8 @@ static const char *listed_text(struct cli *cli, const json_t *row)
 	json_object_foreach ((json_t *)(uintptr_t)row, name, cell) {
 		size_t used = strlen(out), size = json_string_length(cell);
 
-		if (strncmp(name, LISTED_PREFIX, strlen(LISTED_PREFIX)) == 0 &&
+		if (strncmp(name, CSV_LISTED_PREFIX,
+			    strlen(CSV_LISTED_PREFIX)) == 0 &&
 		    size > 0 && used + size + 2 < sizeof(out))
 			snprintf(out + used, sizeof(out) - used, "%s%s",
 				 used ? ", " : "", json_string_value(cell));

@@ -6,8 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define MEMBER_BYTES 80
-
 /* {key in hex: name}, for as long as the command runs. */
 static json_t *on_record, *of_files;
 /* {name: true} of those on record: no key file may pass for one of them. */
@@ -26,16 +24,24 @@ static void learn_pair(const json_t *key, json_t *name)
 		json_put(taken, json_string_value(name), json_true());
 }
 
+void names_beside(char out[NAMES_MEMBER_BYTES], const char *member,
+		  const json_t *value)
+{
+	if (strcmp(member, "account") == 0)
+		strcpy(out, "name");
+	else
+		snprintf(out, NAMES_MEMBER_BYTES, "%.64s_name%s", member,
+			 json_is_array(value) ? "s" : "");
+}
+
 static void learn_member(const json_t *o, const char *member,
 			 const json_t *value)
 {
-	char beside[MEMBER_BYTES] = "name";
+	char beside[NAMES_MEMBER_BYTES];
 	const json_t *key;
 	size_t i;
 
-	if (strcmp(member, "account") != 0)
-		snprintf(beside, sizeof(beside), "%.64s_name%s", member,
-			 json_is_array(value) ? "s" : "");
+	names_beside(beside, member, value);
 	learn_pair(value, json_object_get(o, beside));
 	json_array_foreach (value, i, key)
 		learn_pair(key, json_array_get(json_object_get(o, beside), i));

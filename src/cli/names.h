@@ -11,4 +11,10 @@ void names_learn(const json_t *value);
 /* Of a key in hex, or NULL. Valid until more are learnt. */
 const char *names_find(const struct cli *cli, const char *public_key);
 
+#define NAMES_MEMBER_BYTES 80
+
+/* The member of an answer that has the name for this key, or these keys. */
+void names_beside(char out[NAMES_MEMBER_BYTES], const char *member,
+		  const json_t *value);
+
 #endif

@@ -23,23 +23,40 @@ struct seats {
 	struct public_key keys[SEATS_MAX]; /* ascending */
 };
 
-static bool find_account(struct public_key *out, const struct genesis *g,
-			 const char *name)
+/* Returns the name as the list spells it, or NULL. */
+static const char *find_account(struct public_key *out, const struct genesis *g,
+				const char *name)
 {
 	char wanted[NAME_FOLDED_BYTES], folded[NAME_FOLDED_BYTES];
 
 	/* Before version 6, names need not differ. */
 	if (g->protocol < PROTOCOL_MEMBERS || !name[0] ||
 	    !name_fold(wanted, cli_bytes(name)))
-		return false;
+		return NULL;
 	for (uint32_t i = 0; i < g->account_count; i++) {
 		if (name_fold(folded, cli_bytes(genesis_account_name(g, i))) &&
 		    strcmp(folded, wanted) == 0) {
 			*out = g->accounts[i].key;
-			return true;
+			return genesis_account_name(g, i);
 		}
 	}
-	return false;
+	return NULL;
+}
+
+/* Where the list and a key file differ, the exact spelling decides. */
+static enum err find_seat(struct public_key *out, const struct genesis *g,
+			  const char *keys, const char *name,
+			  struct err_text *text)
+{
+	const char *listed = find_account(out, g, name);
+	struct public_key of_file;
+
+	if (!listed)
+		return cli_find_key(out, keys, name, text);
+	if (strcmp(listed, name) != 0 &&
+	    !cli_find_key(&of_file, keys, name, NULL))
+		*out = of_file;
+	return ERR_OK;
 }
 
 static enum err add_seat(struct seats *s, const struct genesis *g,
@@ -48,9 +65,7 @@ static enum err add_seat(struct seats *s, const struct genesis *g,
 {
 	struct public_key key;
 	uint32_t at = s->count;
-	enum err e = find_account(&key, g, name)
-			     ? ERR_OK
-			     : cli_find_key(&key, keys, name, text);
+	enum err e = find_seat(&key, g, keys, name, text);
 
 	if (e == ERR_KEY_NAME || e == ERR_KEY_UNKNOWN)
 		return err_set(text, ERR_KEY_UNKNOWN,

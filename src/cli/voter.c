@@ -362,7 +362,8 @@ int cmd_VOTER_LIST(struct cli *cli)
 {
 	const char *by = cli_option(cli, "by");
 	struct err_text text = {""};
-	uint64_t limit = 100;
+	/* A spreadsheet would pass the first hundred off as all. */
+	uint64_t limit = cli->format == FORMAT_CSV ? 0 : 100;
 	json_t *params;
 
 	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text))

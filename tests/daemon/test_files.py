@@ -82,6 +82,25 @@ def test_files_accounts(context):
             (b"PK\3\4\0xl/workbook.xml", 6, ".xlsx")]])
 
 
+def test_files_names_of_keys(context):
+    """A key whose name the register refuses gets its account and seat anyway"""
+    names = ["Ann", "ann", "202600000001"]
+    here = people(context, *names)
+    keys = [key_of(here, name) for name in names]
+    listed = "name,stake\n" + "".join(f"{name},1\n" for name in names)
+    genesis = genesis_of(context, here, "--accounts", save(context, listed),
+                         "--council", "threshold=1 ann")
+    expect("the accounts", [(row["name"], row["key"])
+                            for row in genesis["accounts"]],
+           list(zip(["Ann", "", ""], keys)))
+    expect("the seat", genesis["council"]["members"], [keys[1]])
+    refuses(here.cli, [
+        (init_words(context, "--accounts", save(context, listed + "Ann,1\n")),
+         6, "twice, first on line 2"),
+        (init_words(context, "--accounts", save(context, listed), "--preset",
+                    "members"), 6, "twice, first on line 2")])
+
+
 def test_files_escapes(context):
     """What a file holds, or is called, never reaches a terminal as a command"""
     here, words = people(context), init_words(context)

@@ -14,6 +14,7 @@ from lib.decisions import expect
 from lib.network import refuses, wait_until
 from test_clock import Clock
 from test_guide import follow
+from test_spreadsheets import printed, rows_of
 
 MOSTLY_WAITS = True
 
@@ -107,7 +108,8 @@ def test_register_invitation(context):
     expect("who let her in", [club.names("--invited-by", who) for who in ("ben", "cho")],
            [["Éva Kovács"], []])
 
-    withdrawn, expiring = club.invite()["link"], club.invite("--until", in_days(1))["link"]
+    withdrawn, brief = club.invite()["link"], club.invite("--until", in_days(1))
+    expiring = brief["link"]
     for act in 2, 3:
         club.members("approve", act, "--as", "ben")
     club.members("withdraw", withdrawn, "--as", "ben", "--reason", "wrong address")
@@ -117,6 +119,8 @@ def test_register_invitation(context):
     refuses(club.node.cli, [
         (["members", "accept", void, "--as", "fay", "--encrypt"], 1, why) for void, why in
         ((link, "used already"), (withdrawn, "withdrawn"), (expiring, "expired"))])
+    expect("void links in a file",
+           [club.invite("--file", each["file"])["void"] for each in (made, brief)], [0, 1])
     key = club.members("list", "--state", "withdrawn")[0]["account"]
     expect("its acts", club.acts("--about", key), [4, 2])
 
@@ -156,6 +160,18 @@ def test_register_list_goes_on(context):
     expect("all, and no secret", (len(listed), "#/join" in json.dumps(listed)), (1007, False))
     people.write_text("name\nSomebody else\n")
     refuses(club.node.cli, [([*words, "--as", "ana"], 3, "another list")])
+
+
+def test_register_list_stays_text(context):
+    """A reminder has the cells of the list, whatever their headers are"""
+    club = cooperative(context)
+    people, links = club.folder / "people.csv", str(club.folder / "links.csv")
+    people.write_text("Name;ZIP;Phone;Phone;paid.amount\nAl;01067;home;work;50\n")
+    club.invite("--from", people, "--file", links)
+    [row] = rows_of(printed(club.node, "csv", "members", "list", "--state", "invited",
+                            "--invitations", links))
+    expect("the cells", [cell for header, cell in row.items() if header.startswith("list_")],
+           ["Al", "'01067", "home", "work", "'50"])
 
 
 def pages(node, method, member, **params):
@@ -199,6 +215,7 @@ def test_register_names(context):
 
     ranked = pages(club.node, "voter.list", "voters", limit=70)
     expect("each once", len({row["account"] for row in ranked}), club.run("stats")["accounts"])
+    expect("in a spreadsheet", len(rows_of(printed(club.node, "csv", "voter", "list"))), len(ranked))
     expect("all voters", [row["stake"] for row in club.run("voter", "list", "--limit", 0)],
            [row["stake"] for row in ranked])
 
@@ -340,6 +357,7 @@ def test_register_dates(context):
     submit = ["proposal", "submit", "--as", "ana", "--title", "Accounts"]
     refuses(club.node.cli, [
         ([*submit, "--from", "3/4/2031"], 3, "day or the month"),
+        ([*submit, "--from", f"{first} 18:00-20:00"], 3, "not a date"),
         ([*submit, "--from", last, "--until", first], 3, "later than"),
         ([*submit, "--from", in_days(400)], 1, "dates")])
     club.run(*submit, "--draft", "--from", in_days(5), "--until", in_days(6))

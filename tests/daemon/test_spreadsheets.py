@@ -75,14 +75,44 @@ def test_spreadsheets_lists(context):
               for row in rows_of(printed(node, "csv", "tally", "1"))}
     expect("the tally", [fields["choices.for.voters"],
                          fields["approval.threshold_percent"]], ["2", "66.67"])
-    expect("formulas in tsv", printed(node, "tsv", "vote", "list", "1")
-           .count("\t\\="), 4)
+    first = printed(node, "tsv", "vote", "list", "1").split("\n")[1].split("\t")
+    expect("what scripts cut out of tsv", [first[1], first[9], first[-1]],
+           ["for", REASON.replace("\n", "\\n"), "Zoë Müller"])
+    watch = ["watch", "proposal", "--from", "1", "--count", "1"]
+    [event] = rows_of(printed(node, "csv", *watch))
+    expect("an event", [event["time"], event["title"]],
+           [row["submitted"], "'@all"])
     expect("widths", len({
         sum(1 + (unicodedata.east_asian_width(c) == "W") for c in line)
         for line in printed(node, "table", "voter", "list").splitlines()}), 1)
     tally = printed(node, "table", "tally", "1")
     if "66.66% of for+against" not in tally or "66.67% ✗" not in tally:
         raise Failure(tally)
+
+
+def test_spreadsheets_empty_lists(context):
+    """A list without rows has the header that it has with them"""
+    node = two_of_three(with_tokens(context))
+    node.cli("proposal", "submit", "--as", "007", "--title", "Two", expect=0)
+    for empty, full in [("vote list 2", "vote list 1"),
+                        ("voter ballots 007", "voter ballots 李明"),
+                        ("members list --state left", "members list"),
+                        ("proposal list --state draft", "proposal list")]:
+        expect(empty, printed(node, "csv", *empty.split()).splitlines(),
+               printed(node, "csv", *full.split()).splitlines()[:1])
+    for words in ("council list", "delegates", "delegate list 007", "evidence",
+                  "members acts", "peers"):
+        expect(words, rows_of(printed(node, "csv", *words.split())), [])
+
+
+def test_spreadsheets_case_of_voters(context):
+    """Ids that differ in case alone are two voters, and that is said"""
+    done = people(context).cli(
+        "replay", save(context, "bip,voter,choice,vp\n1,Ann,1,5\n1,ann,2,3\n"),
+        "--validators", "1", "--independent", expect=0)
+    counted = done.data["proposals"][0]["network"]
+    expect(done.err, [counted["for"], counted["against"],
+                      "spelt otherwise on line 2" in done.err], ["5", "3", True])
 
 
 def test_spreadsheets_read_again(context):

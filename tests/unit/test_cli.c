@@ -625,7 +625,7 @@ static void a_faulty_election_names_its_line(void **state)
 		{"too large",
 		 "bip,voter,choice,vp\n1,a,1,99999999999999999999\n", ":2: vp"},
 		{"twice, spelt otherwise",
-		 "Voter;BIP;Choice;VP\nAnn;1;Yes;1,5\nann;1.0;2.0;1\n",
+		 "Voter;BIP;Choice;VP\nAnn;1;Yes;1,5\nAnn;1.0;2.0;1\n",
 		 "twice, first on line 2"},
 		{"twice", "bip,voter,choice,vp\n1,a,1,1\n\n1,a,2,1\n",
 		 ":4: the voter"},
