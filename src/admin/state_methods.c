@@ -164,7 +164,7 @@ static enum err find_checkpoint(struct rpc_call *call,
 			    "its newest certified checkpoint, %" PRIu64
 			    ", does not cover block %" PRIu64,
 			    c->height, least);
-	if (e)
+	if (e && !c->stalled)
 		call->retry_after_ms = RETRY_MS;
 	return e;
 }
@@ -172,7 +172,7 @@ static enum err find_checkpoint(struct rpc_call *call,
 enum err rpc_STATE_PROOF_handler(struct rpc_call *call)
 {
 	const json_t *keys = json_object_get(call->params, "keys");
-	struct admin_certified c;
+	struct admin_certified c = {.stalled = false};
 	struct proving p;
 	enum err e = check_keys(call, keys);
 

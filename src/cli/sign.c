@@ -495,6 +495,12 @@ static int submit(struct cli *cli, struct signer *s,
 		if (s->nonce == used)
 			s->nonce++;
 	}
+	if (cli->remote && (e == ERR_UNREACHABLE || e == ERR_TIMEOUT) &&
+	    cli_takes(cli, "nonce"))
+		cli_note(cli,
+			 "the transaction may have arrived: repeat it with "
+			 "--nonce %" PRIu64 ", so that it counts only once",
+			 s->nonce);
 	if (!e)
 		json_put(*result, "nonce", json_u64(s->nonce));
 	return e ? cli_refused(cli, &error) : CLI_EXIT_OK;

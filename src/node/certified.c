@@ -1,5 +1,5 @@
 /* At each checkpoint the tree is pinned, for the paths, and the store is
- *viewed, for the records. Both go when a later checkpoint is certified.
+ * viewed, for the records. Both go when a later checkpoint is certified.
  *
  * Neither outlasts the process, and an idle network makes no new checkpoint. So
  * blocks that bring none nearer, and an orderly stop, write the way back:
@@ -292,6 +292,9 @@ void certified_open(struct node *n)
 	} else {
 		store_close(&p.view);
 		free(p.undo.data);
+		log_info(NODE,
+			 "readers get no proofs until the next checkpoint; "
+			 "on an idle network any transaction brings one");
 	}
 }
 
@@ -341,6 +344,9 @@ enum err backend_certified(void *ctx, struct admin_certified *out,
 	const struct past *p = &n->certified->pasts[0];
 	const bool in_block = ledger_is_in_block(n->ledger);
 
+	out->stalled = n->certified->count == 0 && !in_block &&
+		       !n->commit.root_due && sync_is_current(n) &&
+		       ledger_checkpoint_deadline_ms(n->ledger) == 0;
 	if (n->certified->count == 0)
 		return err_set(
 			text, ERR_NOT_READY,

@@ -2,11 +2,13 @@
 
 import hashlib
 
+from lib import stores
 from lib.decisions import expect
 from lib.joining import Joiner
 from lib.load import Load
-from lib.network import RpcError, wait_until
+from lib.network import RpcError, refuses, wait_until
 from test_join import Daemon
+from test_remote import Member
 
 VOTERS = [(f"v{i}", 100000, 0) for i in range(40)]
 # A turn of the epoch would make a checkpoint.
@@ -118,6 +120,35 @@ def test_certified_state_behind_fresh_blocks(context):
     expect("too early", refusal(node, keys=[], min_height=node.height()), 100)
     for keys in [""], ["4"], ["zz"], ["00" * 41], ["47"] * 257:
         expect(f"keys like {keys[0]}", refusal(node, keys=keys), -32602)
+
+
+def test_certified_state_in_the_store(context):
+    """Proofs outlast a backup and its restore. Without the way back, or with a
+    wrong one, members are told so until a transaction comes"""
+    net = context.network(validators=1, voters=VOTERS, params=[
+        NO_TURN, "checkpoint.ms=50", "consensus.heartbeat_ms=100",
+        "stake.maturity_ms=86400000"])
+    node, member = net.nodes[0], Member(net)
+
+    def pay_and_rest():
+        node.cli("stake", "transfer", "v1", "1", "--as", "v0", expect=0)
+        proven = cover(node, node.height())
+        wait_until("a heartbeat", 30, lambda: node.height() > proven[0])
+        return proven
+
+    for undo in lambda _: None, lambda stored: stored[:8]:
+        pay_and_rest()
+        node.stop()
+        stores.write(node.folder, {b"!undo": undo(stores.read(node.folder)[b"!undo"])})
+        node.start()
+        refuses(member, [(["stats", "--timeout", "600"], 6, "any transaction")])
+    before = pay_and_rest()
+    node.stop()
+    file = node.folder + ".backup"
+    for words in ["backup", "create", file], ["restore", file, "--replace"], ["db", "check"]:
+        net.cli("--data-dir", node.folder, *words, expect=0)
+    node.start()
+    expect("after a restore", prove(node), before)
 
 
 def test_certified_without_heartbeats(context):

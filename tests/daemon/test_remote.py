@@ -82,12 +82,12 @@ def readings(tx):
     return [
         ("proposal show 2", "proposal.get",
          "id title description type state proposer proposer_name tally "
-         "actions_layout voting_end_ms"),
+         "actions_layout voting_end_ms starts_ms ends_ms"),
         ("tally 1", "tally.get", "choices quorum would_pass title"),
         ("proposal list", "proposal.list", "id title state reason"),
         ("vote list 1", "vote.list", "votes"),
         ("vote list 2", "vote.list", "votes"),
-        ("voter show cy", "voter.get", "stake nonce lots target eligible"),
+        ("voter show cy", "voter.get", "stake nonce lots target eligible eth_address"),
         ("voter ballots bob", "voter.ballots", "ballots"),
         ("voter list --limit 2", "voter.list", "account name stake"),
         ("delegate list bob --received", "delegation.list", "principal kind"),
@@ -106,6 +106,13 @@ def reads_alike(member, node, commands):
                node.cli(*words.split(), expect=0).data)
 
 
+def without(value, names):
+    if isinstance(value, dict):
+        return {name: part if name == "proof" else without(part, names)
+                for name, part in value.items() if name not in names}
+    return [without(part, names) for part in value] if isinstance(value, list) else value
+
+
 def catches_every_field(liar, member, rows):
     for words, method, must in rows:
         liar.lies, liar.heard = {}, []
@@ -116,6 +123,11 @@ def catches_every_field(liar, member, rows):
         fields = [path for path in paths(answer)
                   if path[0] not in ("proof", "cursor") and not unproven & set(path)]
         expect(f"{words}: not proven", set(must.split()).difference(*fields), set())
+        liar.lies = {method: lambda a, names=unproven: without(a, names)}
+        told = member(*words.split(), expect=None)
+        if told.code != 6:
+            expect(f"{words}: left out without a word",
+                   [name for name in unproven if name not in told.err], [])
         for path in fields:
             liar.lies = {method: lambda a, path=path: altered(a, path)}
             got = member(*words.split(), expect=None)
@@ -228,6 +240,34 @@ def test_remote_other_lies(context):
         refuses(Member(net), [(["vote", "list", "2", "--timeout", "2"], 6, says)])
 
 
+def test_remote_half_truths(context):
+    """True proofs lend no credit to repeated rows, added members, false names or
+    contracts; silence is told"""
+    net = network(context)
+    node = net.nodes[0]
+    tx = history(net, lambda *words: node.cli(*words, expect=0))
+    ann = node.rpc("member.get", name="ann")["account"]
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        member = Member(net, liar.url)
+        cursors = iter(["0", None])
+        liar.lies = {
+            "vote.list": lambda a: {**a, "votes": a["votes"] * 2, "cursor": next(cursors)},
+            "tx.get": lambda a: {**a, "ballots": [{"proposal": 2, "choice": "for"}]},
+            "tally.get": changing("not_voted", 0, "name"),
+            "proposal.get": lambda a: {**a, "cursor": {"account": ann, "name": "bob"}},
+            "chain.status": lambda _: [
+                {"chain": "1", "main": True, "open": True, "endpoint": liar.url}],
+            "tx.submit": lambda _: None}
+        reads_alike(member, node, ["vote list 2", f"tx show {tx}", "tally 2"])
+        expect("a name", member("proposal", "show", "2").data["cursor"]["name"], "ann")
+        expect("a chain", member("chain", "status").data,
+               [{"chain": "1", "main": False, "open": False, "endpoint": ""}])
+        nonce = node.rpc("voter.get", account=ann)["nonce"]
+        lost = member("stake", "transfer", "cy", "1", "--as", "ann", expect=2)
+        for words in f"--nonce {nonce},", "tx.submit (it got no answer)":
+            expect(words, words in lost.err, True)
+
+
 def test_remote_during_a_busy_vote(context):
     """While the tally moves, readers get certified values and their own ballots;
     a lie that passes for lag is never shown"""
@@ -294,6 +334,7 @@ def test_remote_register(context):
     member("members", "guardians", "bob", "cy", "--threshold", "1", "--as", "new")
     member("members", "exclude", "cy", "--as", "ann", "--reason", "Moved away")
     rows = [("members show ZOË", "member.get", "account name state guardians invited_by"),
+            ("members show cy", "member.get", "acts new_key"),
             ("members list", "member.list", "account name state"),
             ("members show", "registrars.get", "members threshold"),
             ("members acts 1", "register.act", "kind author invitations"),
@@ -307,6 +348,12 @@ def test_remote_register(context):
         bob = node.rpc("member.get", name="bob", proof=True)
         liar.lies = {"member.get": lambda _: bob}
         refuses(deceived, [(["delegate", "set", "Zoë", "--as", "ann"], 6, "member.get")])
+        request = node.cli("members", "recover", "bob", "--new-key", "phone",
+                           expect=0).data["request"]
+        key = node.cli("key", "show", "phone", expect=0).data["public_key"]
+        exclusion = node.rpc("member.get", name="cy")["acts"][0]
+        liar.lies = {"member.get": lambda a: {**a, "acts": [{**exclusion, "new_key": key}]}}
+        refuses(deceived, [(["members", "recover", request, "--as", "ann"], 6, "acts")])
 
 
 def test_remote_watch_outlives_the_node(context):

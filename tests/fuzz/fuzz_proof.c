@@ -85,6 +85,9 @@ static void try_answer(const struct proven_method *m, const json_t *params,
 	if (!answer_defies_later(answer, expected, &text)) {
 		answer = answer_settle(answer, expected, unproven);
 		assert(!answer_differs(answer, expected, &text));
+		proven_names(&s, answer);
+		answer_lacks(answer, rpc_answer_fields(RPC_PROPOSAL_GET),
+			     unproven);
 		json_decref(answer);
 	}
 	json_decref(expected);
@@ -101,6 +104,9 @@ static void try_call(struct bytes raw)
 
 	if (id < RPC_METHOD_COUNT && proven_method(id))
 		try_answer(proven_method(id), json_object_get(call, "params"),
+			   json_object_get(call, "answer"));
+	if (id == RPC_CHAIN_STATUS)
+		try_answer(&PROVEN_CHAINS, NULL,
 			   json_object_get(call, "answer"));
 	json_decref(call);
 }

@@ -187,6 +187,18 @@ static void put_nonces(json_t *o, struct proven *s, uint32_t account)
 	json_put(o, "nonces_used", json_u64(read_u64(&r)));
 }
 
+static json_t *linked_address(struct proven *s, uint32_t account)
+{
+	const struct bytes record = record_numbered(s, RECORD_LINK, account);
+	struct evm_address address;
+
+	if (!record.data ||
+	    !record_is_read(s, record.size >= sizeof(address.b)))
+		return json_null();
+	memcpy(address.b, record.data, sizeof(address.b));
+	return json_address(&address);
+}
+
 json_t *expect_holder(struct proven *s, const json_t *params,
 		      const json_t *said)
 {
@@ -228,6 +240,7 @@ json_t *expect_voter(struct proven *s, const json_t *params, const json_t *said)
 	json_put(o, "one_member_one_vote", json_boolean(counts_heads(s)));
 	put_member_state(o, s, &a, said);
 	put_nonces(o, s, a.index);
+	json_put(o, "eth_address", linked_address(s, a.index));
 	json_put(o, "delegations", delegations_of(s, &a));
 	return o;
 }

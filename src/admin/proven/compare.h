@@ -2,6 +2,7 @@
 #ifndef BCAI_ADMIN_PROVEN_COMPARE_H
 #define BCAI_ADMIN_PROVEN_COMPARE_H
 
+#include "admin/answers.h"
 #include "base/error.h"
 
 #include <jansson.h>
@@ -21,5 +22,8 @@ bool answer_defies_later(const json_t *said, const json_t *expected,
 /* A new reference: the answer with all that is expected put in. The names of
  * its other members become keys of the object `unproven`. */
 json_t *answer_settle(json_t *said, json_t *expected, json_t *unproven);
+/* The same for the names of documented members that it leaves out. */
+void answer_lacks(const json_t *said, const struct rpc_field *fields,
+		  json_t *lacking);
 
 #endif

@@ -240,6 +240,25 @@ static bool is_registrar(struct proven *s, const struct account_view *a)
 	return false;
 }
 
+/* A guardian approves one of these by its number. */
+static json_t *acts_about(struct proven *s, uint32_t member, const json_t *rows)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		struct register_act a;
+
+		if (!record_act(
+			    s, &a,
+			    json_get_number(json_array_get(rows, i), "act")))
+			continue;
+		if (a.member == member)
+			json_push(list, act_value(s, &a));
+		register_act_fini(&a);
+	}
+	return list;
+}
+
 json_t *expect_member(struct proven *s, const json_t *params,
 		      const json_t *said)
 {
@@ -258,6 +277,8 @@ json_t *expect_member(struct proven *s, const json_t *params,
 					   &asked) &&
 			      !public_key_equal(&asked, &a.key)));
 	json_put(o, "registrar", json_boolean(is_registrar(s, &a)));
+	json_put(o, "acts",
+		 acts_about(s, a.index, json_object_get(said, "acts")));
 	guardians = json_array();
 	for (uint32_t i = 0; i < a.profile.guardian_count; i++)
 		json_push(guardians,

@@ -79,8 +79,8 @@ expectation expect_voter, expect_holder, expect_power, expect_delegation;
 expectation expect_proposal, expect_proposal_row, expect_tally, expect_ballot,
 	expect_vote_row, expect_cast_row;
 /* settings.c */
-expectation expect_network, expect_param, expect_stats, expect_council,
-	expect_council_act, expect_council_row;
+expectation expect_network, expect_param, expect_stats, expect_chain,
+	expect_council, expect_council_act, expect_council_row;
 /* members.c */
 expectation expect_member, expect_member_row, expect_registrars,
 	expect_register_act, expect_register_row;

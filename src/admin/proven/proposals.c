@@ -151,6 +151,8 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 		json_put(o, "proposer_key",
 			 account_key_then(&proposer, p.number));
 	json_put(o, "nonce", json_u64(p.nonce));
+	json_put(o, "starts_ms", json_time(p.starts_ms));
+	json_put(o, "ends_ms", json_time(p.ends_ms));
 	json_put(o, "ratifies", json_ordinal(p.ratifies));
 	json_put(o, "appeals", json_ordinal(p.appeals));
 	json_put(o, "vetoes",

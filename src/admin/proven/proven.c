@@ -29,6 +29,8 @@ static const struct proven_method METHODS[RPC_METHOD_COUNT] = {
 	[RPC_REGISTER_ACTS] = {expect_register_row, "acts", false},
 };
 
+const struct proven_method PROVEN_CHAINS = {expect_chain, "chains", false};
+
 const struct proven_method *proven_method(enum rpc_method_id method)
 {
 	return METHODS[method].expect ? &METHODS[method] : NULL;
@@ -64,16 +66,21 @@ static void add_names(struct proven *s, json_t *expected, const json_t *said)
 		return;
 	names = json_object();
 	json_object_foreach (expected, field, part) {
-		char beside[64] = "name";
+		char beside[80] = "name";
 
 		if (strcmp(field, "account") != 0)
-			snprintf(beside, sizeof(beside), "%s_name%s", field,
+			snprintf(beside, sizeof(beside), "%.64s_name%s", field,
 				 json_is_array(part) ? "s" : "");
 		if (json_object_get(said, beside))
 			json_put(names, beside, names_of(s, part));
 		add_names(s, part, json_object_get(said, field));
 	}
 	json_object_update_new(expected, names);
+}
+
+void proven_names(struct proven *s, json_t *answer)
+{
+	add_names(s, answer, answer);
 }
 
 static json_t *expect_named(struct proven *s, const struct proven_method *m,

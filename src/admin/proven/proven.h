@@ -47,12 +47,18 @@ struct proven_method {
 	bool rows_end;	  /* a row may be gone at a later checkpoint */
 };
 
+/* For chain.status, whose answer is a bare list with no room for a proof. */
+extern const struct proven_method PROVEN_CHAINS;
+
 /* NULL when no records stand behind its answer. */
 const struct proven_method *proven_method(enum rpc_method_id method);
 /* `expect` for a whole answer, with the names beside its keys. A row that
  * stands for nothing is null. */
 json_t *proven_answer(struct proven *s, const struct proven_method *m,
 		      const json_t *params, const json_t *answer);
+/* Set every name beside a key to that account's, also in parts of the answer
+ * that no record settles. */
+void proven_names(struct proven *s, json_t *answer);
 /* Is all there that the question names? */
 bool proven_exists(struct proven *s, const struct proven_method *m,
 		   const json_t *params);

@@ -74,6 +74,46 @@ json_t *expect_stats(struct proven *s, const json_t *params, const json_t *said)
 	return o;
 }
 
+/* --- EVM chains --- */
+
+static json_t *read_contracts(struct reader *r)
+{
+	struct chain_contracts c;
+
+	read_copy(r, c.gateway.b, EVM_ADDRESS_BYTES);
+	read_copy(r, c.treasury.b, EVM_ADDRESS_BYTES);
+	read_copy(r, c.vault.b, EVM_ADDRESS_BYTES);
+	read_copy(r, c.parameters.b, EVM_ADDRESS_BYTES);
+	read_copy(r, c.token.b, EVM_ADDRESS_BYTES);
+	return json_contracts(&c);
+}
+
+/* Record `H`. The first chain that opened is the main one. */
+json_t *expect_chain(struct proven *s, const json_t *params, const json_t *said)
+{
+	const uint64_t id = json_get_number(said, "chain");
+	struct governance_key key;
+	struct bytes record;
+	struct reader r;
+	uint64_t opened;
+	json_t *o;
+
+	(void)params;
+	if (id == 0) /* That key has another record. */
+		return NULL;
+	governance_key_chain(&key, id);
+	record = record_at(s, &key);
+	reader_init(&r, record.data, record.size);
+	read_varint(&r); /* its place */
+	opened = read_varint(&r);
+	o = json_pack("{sosbsb}", "chain", json_u64(id), "open", opened > 0,
+		      "main", opened == 1);
+	if (opened > 0)
+		json_put(o, "contracts", read_contracts(&r));
+	record_is_read(s, !record.data || !r.bad);
+	return o;
+}
+
 /* --- The council --- */
 
 json_t *expect_council(struct proven *s, const json_t *params,

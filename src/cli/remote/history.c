@@ -1,6 +1,7 @@
 /* Answers about what happened, checked by receipts and certificates. */
 #include "cli/remote/parts.h"
 
+#include "admin/answers.h"
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/epochs.h"
@@ -120,6 +121,19 @@ static enum err check_number(struct remote *r, const struct tx *tx,
 	return e;
 }
 
+/* They would be shown as the transaction's contents. */
+static void drop_strange_members(json_t *answer)
+{
+	json_t *kept = json_object();
+
+	for (const struct rpc_field *f = rpc_answer_fields(RPC_TX_GET); f->name;
+	     f++)
+		json_object_set(kept, f->name,
+				json_object_get(answer, f->name));
+	json_object_clear(answer);
+	json_object_update_new(answer, kept);
+}
+
 static enum err check_final(struct remote *r, const char *method,
 			    struct final *f, json_t **answer)
 {
@@ -150,6 +164,7 @@ static enum err check_final(struct remote *r, const char *method,
 		json_put(expected, "raw",
 			 json_hex(f->receipt.tx.data, f->receipt.tx.size));
 	r->has_receipt = true;
+	drop_strange_members(*answer);
 	return remote_expect(r, method, answer, expected);
 }
 

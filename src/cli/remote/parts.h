@@ -34,13 +34,14 @@ struct remote {
 	bool caught;	       /* a check failed: nothing more is asked */
 	json_t *closed;	       /* by proposal: its checked records */
 	uint64_t closed_count; /* of all of them */
+	json_t *listed;	       /* by method: the rows of its pages so far */
 
 	/* For the report. */
 	bool has_state; /* as of this checkpoint: */
 	uint64_t state_height, state_ms;
 	bool has_receipt;
 	bool replaced;	  /* live values by later certified ones */
-	json_t *unproven; /* by method: an object of the names of members */
+	json_t *unproven; /* by method: its members' names, or true for all */
 };
 
 /* --- remote.c --- */
@@ -100,6 +101,9 @@ enum err trust_root(struct remote *r, struct hash *root,
 
 enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 		   json_t **result) MUST_USE;
+/* What chain.status answered. */
+enum err state_chains(struct remote *r, const json_t *params,
+		      json_t **answer) MUST_USE;
 /* All records of a closed vote, checked against its root; lent. NULL when
  * they are too many to fetch for the sake of one. */
 enum err closed_fetch(struct remote *r, const json_t **records, uint32_t number,

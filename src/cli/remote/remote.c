@@ -55,12 +55,15 @@ enum err remote_refute(struct remote *r, const char *format, ...)
 
 enum err remote_lacks(struct remote *r, const char *what)
 {
+	const bool may_pass =
+		r->error.retry_after_ms > 0 || r->error.code == ERR_TIMEOUT;
+
 	if (r->caught || r->error.code == ERR_UNREACHABLE)
 		return r->error.code;
 	remote_refute(r, "the node gives no %s (%s)", what, r->error.message);
 	snprintf(r->error.hint, sizeof(r->error.hint),
-		 "it may only be behind: ask another node, or wait longer with "
-		 "--timeout");
+		 "it may only be behind: ask another node, or %s",
+		 may_pass ? "wait longer with --timeout" : "tell its operator");
 	return ERR_CHECK_FAILED;
 }
 
@@ -78,9 +81,10 @@ void remote_proven(struct remote *r, const struct checkpoint *c)
 
 void remote_unproven(struct remote *r, const char *method, const char *part)
 {
-	if (!json_object_get(r->unproven, method))
-		json_put(r->unproven, method, json_object());
-	if (part)
+	if (!part || !json_object_get(r->unproven, method))
+		json_put(r->unproven, method,
+			 part ? json_object() : json_true());
+	if (json_is_object(json_object_get(r->unproven, method)))
 		json_put(json_object_get(r->unproven, method), part,
 			 json_true());
 }
@@ -93,17 +97,25 @@ void remote_forget_lookups(struct remote *r)
 	json_object_del(r->unproven, "proposal.get");
 }
 
+/* Takes the object with their names. */
+static void note_members(struct remote *r, const char *method, json_t *members)
+{
+	const char *name;
+	json_t *unused;
+
+	json_object_del(members, "cursor");
+	json_object_foreach (members, name, unused)
+		remote_unproven(r, method, name);
+	json_decref(members);
+}
+
 void remote_settle(struct remote *r, const char *method, json_t **answer,
 		   json_t *expected)
 {
-	json_t *unproven = json_object(), *said = *answer, *unused;
-	const char *name;
+	json_t *unproven = json_object(), *said = *answer;
 
 	*answer = answer_settle(said, expected, unproven);
-	json_object_del(unproven, "cursor");
-	json_object_foreach (unproven, name, unused)
-		remote_unproven(r, method, name);
-	json_decref(unproven);
+	note_members(r, method, unproven);
 	json_decref(expected);
 	json_decref(said);
 }
@@ -179,6 +191,7 @@ static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
 {
 	static remote_check *const CHECKS[RPC_METHOD_COUNT] = {
 		[RPC_NODE_STATUS] = check_status,
+		[RPC_CHAIN_STATUS] = state_chains,
 		[RPC_TX_SUBMIT] = history_submitted,
 		[RPC_TX_GET] = history_tx,
 		[RPC_RECEIPT_GET] = history_receipt,
@@ -188,8 +201,6 @@ static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
 	const char *method = rpc_method(id)->name;
 	enum err e;
 
-	if (id == RPC_EVENTS_SUBSCRIBE)
-		return subscribe(r, params, result);
 	if (proven_method(id))
 		return state_ask(r, id, params, result);
 	if (id == RPC_TX_SUBMIT)
@@ -205,9 +216,24 @@ static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
 	return e;
 }
 
+/* Commands go on without some answers, and without members of them. */
+static void note_silence(struct remote *r, enum rpc_method_id id, enum err e,
+			 const json_t *result)
+{
+	const char *method = rpc_method(id)->name;
+	json_t *lacking = json_object();
+
+	if (!e)
+		answer_lacks(result, rpc_answer_fields(id), lacking);
+	else if (e == ERR_UNREACHABLE)
+		remote_unproven(r, method, "it got no answer");
+	note_members(r, method, lacking);
+}
+
 enum err remote_ask(struct remote *r, const char *method, json_t *params,
 		    json_t **result, struct admin_error *error)
 {
+	const enum rpc_method_id id = rpc_method_find(method, strlen(method));
 	enum err e;
 
 	*result = NULL;
@@ -215,9 +241,12 @@ enum err remote_ask(struct remote *r, const char *method, json_t *params,
 		params = json_object();
 	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
 	e = r->caught ? ERR_CHECK_FAILED : trust_begin(r);
-	if (!e)
-		e = ask(r, rpc_method_find(method, strlen(method)), params,
-			result);
+	if (!e && id == RPC_EVENTS_SUBSCRIBE) {
+		e = subscribe(r, params, result);
+	} else if (!e) {
+		e = ask(r, id, params, result);
+		note_silence(r, id, e, *result);
+	}
 	json_decref(params);
 	if (e) {
 		json_decref(*result);
@@ -303,6 +332,7 @@ static enum err open_remote(struct cli *cli, const char *address,
 	cli->remote->cli = cli;
 	cli->remote->transport = transport;
 	cli->remote->closed = json_object();
+	cli->remote->listed = json_object();
 	cli->remote->unproven = json_object();
 	return ERR_OK;
 }
@@ -317,6 +347,7 @@ static void close_remote(struct cli *cli)
 	transport_free(&r->transport);
 	trust_fini(&r->trust);
 	json_decref(r->closed);
+	json_decref(r->listed);
 	json_decref(r->unproven);
 	free(r);
 	cli->remote = NULL;

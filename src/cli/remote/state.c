@@ -240,9 +240,65 @@ static enum err judge(struct check *c, const json_t *proof)
 	return judge_later(c, c->node_height);
 }
 
+/* --- What is shown --- */
+
+/* A table takes a key's name from wherever the answer has one. */
+static enum err settle_names(struct check *c, json_t *answer)
+{
+	while (!c->error) {
+		json_object_clear(c->wanted);
+		proven_names(&c->state, answer);
+		if (c->error || json_object_size(c->wanted) == 0)
+			break;
+		c->error = fetch_wanted(c);
+	}
+	return c->error;
+}
+
+/* By the proven members that say what the row is about. */
+static bool is_repeated(json_t *listed, const json_t *row)
+{
+	char id[256];
+
+	if (json_object_size(row) == 0)
+		return false;
+	snprintf(id, sizeof(id),
+		 "%" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 " %.64s %.64s",
+		 json_get_number(row, "proposal"), json_get_number(row, "act"),
+		 json_get_number(row, "serial"), json_get_number(row, "chain"),
+		 json_get_text(row, "principal"),
+		 json_get_text(row, json_object_get(row, "account") ? "account"
+								    : "name"));
+	if (json_object_get(listed, id))
+		return true;
+	json_put(listed, id, json_true());
+	return false;
+}
+
+/* A ballot's proof holds however often it is listed. A row that moves between
+ * two pages comes twice from an honest node, too. */
+static void settle_rows(struct check *c, json_t *answer)
+{
+	json_t *kept = json_array(), *row, *listed = c->r->listed;
+	size_t i;
+
+	if (!json_object_get(c->params, "cursor") ||
+	    !json_object_get(listed, c->method))
+		json_put(listed, c->method, json_object());
+	json_array_foreach (rows_of(c, c->expected), i, row) {
+		if (!json_is_null(row) &&
+		    !is_repeated(json_object_get(listed, c->method), row))
+			json_array_append(
+				kept, json_array_get(rows_of(c, answer), i));
+	}
+	json_put(answer, c->rule->list, kept);
+	remote_unproven(c->r, c->method,
+			"which rows belong in it, their order");
+}
+
 static enum err check_answer(struct check *c, json_t **answer)
 {
-	json_t *proof = json_incref(json_object_get(*answer, "proof")), *rows;
+	json_t *proof = json_incref(json_object_get(*answer, "proof"));
 	enum err e;
 
 	json_object_del(*answer, "proof");
@@ -253,17 +309,13 @@ static enum err check_answer(struct check *c, json_t **answer)
 		return e;
 	if (c->proofs > 0)
 		remote_proven(c->r, &c->first);
-	if (c->rule->list)
-		remote_unproven(c->r, c->method,
-				"that no row is missing, their order");
 	remote_settle(c->r, c->method, answer, json_incref(c->expected));
-	rows = rows_of(c, *answer);
-	for (size_t i = json_array_size(rows); i-- > 0;) {
-		if (json_is_null(json_array_get(rows, i)))
-			json_array_remove(rows, i);
-	}
-	return ERR_OK;
+	if (c->rule->list)
+		settle_rows(c, *answer);
+	return settle_names(c, *answer);
 }
+
+/* --- Asking --- */
 
 static bool is_absence(enum err e)
 {
@@ -319,27 +371,42 @@ static enum err ask_level(struct check *c, json_t **answer)
 			" was seen before",
 			height, c->r->trust.height);
 		admin_error_set(&c->r->error, ERR_NOT_READY, text.text);
+		c->r->error.retry_after_ms = BEHIND_MS;
 		return remote_lacks(c->r, "recent answer");
 	}
+}
+
+static void check_init(struct check *c, struct remote *r,
+		       enum rpc_method_id method, const json_t *params)
+{
+	*c = (struct check){.r = r,
+			    .method = rpc_method(method)->name,
+			    .rule = proven_method(method),
+			    .params = params,
+			    .wanted = json_object()};
+	c->state = (struct proven){.records = json_object(),
+				   .context = c,
+				   .want = want,
+				   .genesis_hash = r->trust.hash,
+				   .head = r->trust.head,
+				   .whole_genesis = whole_genesis,
+				   .closed_records = closed_records};
+}
+
+static void check_fini(struct check *c)
+{
+	json_decref(c->state.records);
+	json_decref(c->expected);
+	json_decref(c->wanted);
 }
 
 enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 		   json_t **result)
 {
-	struct check c = {.r = r,
-			  .method = rpc_method(method)->name,
-			  .rule = proven_method(method),
-			  .params = params,
-			  .wanted = json_object()};
+	struct check c;
 	enum err e;
 
-	c.state = (struct proven){.records = json_object(),
-				  .context = &c,
-				  .want = want,
-				  .genesis_hash = r->trust.hash,
-				  .head = r->trust.head,
-				  .whole_genesis = whole_genesis,
-				  .closed_records = closed_records};
+	check_init(&c, r, method, params);
 	json_put(params, "proof", json_true());
 	e = ask_level(&c, result);
 	if (is_absence(e))
@@ -348,8 +415,29 @@ enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 		remote_unproven(r, c.method, "its refusal");
 	if (!e)
 		e = check_answer(&c, result);
-	json_decref(c.state.records);
-	json_decref(c.expected);
-	json_decref(c.wanted);
+	if (!e && method == RPC_MEMBER_GET)
+		remote_unproven(r, c.method, "that no pending act is missing");
+	check_fini(&c);
+	return e;
+}
+
+/* Deposits go to these contracts. An honest node names no end point to the
+ * public, and another one must not choose where this program connects. */
+enum err state_chains(struct remote *r, const json_t *params, json_t **answer)
+{
+	json_t *whole =
+		json_pack("{sosn}", PROVEN_CHAINS.list, *answer, "proof");
+	struct check c;
+	enum err e;
+
+	check_init(&c, r, RPC_CHAIN_STATUS, params);
+	c.rule = &PROVEN_CHAINS;
+	e = check_answer(&c, &whole);
+	*answer = json_incref(rows_of(&c, whole));
+	for (size_t i = 0; i < json_array_size(*answer); i++)
+		json_object_set_new(json_array_get(*answer, i), "endpoint",
+				    json_string(""));
+	json_decref(whole);
+	check_fini(&c);
 	return e;
 }

@@ -19,6 +19,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.server.heard.append((method, params, answer))
         if lie:
             answer = lie(answer)
+        if answer is None:
+            self.close_connection = True
+            return
         body = json.dumps(answer).encode()
         self.send_response(400 if list(answer) == ["error"] else 200)
         self.send_header("Content-Length", str(len(body)))
@@ -30,7 +33,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 
 class Liar(http.server.ThreadingHTTPServer):
-    """`lies` has, by method, what turns the true answer into the one to give;
+    """`lies` has, by method, what turns the true answer into the one to give,
+    or into None to hang up;
     `heard` each (method, params, true answer)."""
 
     def __init__(self, node_url):

@@ -1,0 +1,53 @@
+/* A member that is left out prints as zero or as nothing, which is the node's
+ * word as much as a value would be. */
+#include "admin/proven/compare.h"
+
+#include "admin/json.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define NAME_BYTES 64
+
+static void look_into(const json_t *value, const char *type, json_t *lacking)
+{
+	const size_t size = strcspn(type, " ");
+
+	for (const struct rpc_object *o = rpc_objects(); o->name; o++) {
+		if (strlen(o->name) == size && memcmp(o->name, type, size) == 0)
+			answer_lacks(value, o->fields, lacking);
+	}
+}
+
+static void follow(const json_t *value, const char *path, const char *type,
+		   json_t *lacking)
+{
+	char name[NAME_BYTES];
+	const json_t *part;
+	size_t i, size;
+
+	path += *path == '.';
+	size = strcspn(path, ".[{");
+	if (*path == '[')
+		json_array_foreach (value, i, part)
+			follow(part, path + strlen("[]"), type, lacking);
+	if (!json_is_object(value))
+		return;
+	if (!*path)
+		look_into(value, type, lacking);
+	if (size == 0)
+		return;
+	snprintf(name, sizeof(name), "%.*s", (int)size, path);
+	part = json_object_get(value, name);
+	if (part)
+		follow(part, path + size, type, lacking);
+	else if (!strstr(type, " or absent"))
+		json_put(lacking, name, json_true());
+}
+
+void answer_lacks(const json_t *said, const struct rpc_field *fields,
+		  json_t *lacking)
+{
+	for (; fields->name; fields++)
+		follow(said, fields->name, fields->type, lacking);
+}
