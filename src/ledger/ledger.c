@@ -494,6 +494,21 @@ static enum err find_signer(const struct ledger *l,
 	return ERR_OK;
 }
 
+/* SPEC members 9: before version 6 a long description is above the bound of a
+ * field that exists, and clients are told that. */
+static enum err admit_version(const struct governance *g, uint64_t height,
+			      const struct payload *payload,
+			      struct err_text *text)
+{
+	if (payload_is_long(payload) &&
+	    governance_protocol(g, height) < PROTOCOL_MEMBERS)
+		return err_set(text, ERR_TOO_LARGE,
+			       "description: at most %u bytes before version "
+			       "%u of the protocol",
+			       LIMIT_SHORT_DESCRIPTION_BYTES, PROTOCOL_MEMBERS);
+	return governance_check_version(g, height, payload, text);
+}
+
 /* SPEC transactions 5. */
 enum err ledger_admit(const struct ledger *l, uint32_t *account,
 		      const struct tx *tx, uint64_t now_ms,
@@ -520,8 +535,7 @@ enum err ledger_admit(const struct ledger *l, uint32_t *account,
 			       (unsigned long long)tx->valid_until_ms,
 			       (unsigned long long)later);
 	/* Before the nonce: a node may seal what seems to come again. */
-	err = governance_check_version(l->governance, ctx.height, &tx->payload,
-				       text);
+	err = admit_version(l->governance, ctx.height, &tx->payload, text);
 	if (!err)
 		err = find_signer(l, &ctx, tx, text);
 	if (err)

@@ -67,9 +67,10 @@ void ledger_free(struct ledger **l);
  * and those in its payload.
  * `now_ms` is the node's clock: it bounds the validity, and the later of it
  * and the last block's time decides expiry. `account` (may be NULL) gets the
- * signer's index when the error is none of the first four.
+ * signer's index once its key and nonce are found good.
  *
- * In this order: ERR_EXPIRED, ERR_VALIDITY_TOO_LONG, ERR_UNKNOWN_ACCOUNT,
+ * In this order: ERR_EXPIRED, ERR_VALIDITY_TOO_LONG, ERR_TOO_LARGE or
+ * ERR_MALFORMED (needs a later version), ERR_UNKNOWN_ACCOUNT, ERR_KEY_REPLACED,
  * ERR_REPLAY or ERR_NONCE_TOO_FAR, then those of governance_check. */
 enum err ledger_admit(const struct ledger *l, uint32_t *account,
 		      const struct tx *tx, uint64_t now_ms,

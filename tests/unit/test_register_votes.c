@@ -212,7 +212,7 @@ static void assert_too_early(struct payload p)
 	assert_gets(4, p, ERR_MALFORMED);
 	assert_string_equal(club->disk.kinds, "NL");
 	assert_int_equal(ledger_admit(club->l, NULL, &again, START_MS, NULL),
-			 ERR_MALFORMED);
+			 payload_is_long(&p) ? ERR_TOO_LARGE : ERR_MALFORMED);
 }
 
 static void before_its_version_all_of_it_is_malformed(void **state)

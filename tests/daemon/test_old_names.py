@@ -1,0 +1,41 @@
+"""The names of a genesis before version 6 are in no record, yet they decide which
+names are taken: every node must know them, however it came by its state."""
+
+from lib import invariants
+from lib.decisions import expect
+from lib.joining import Joiner, Source, certified
+from lib.network import wait_until
+from test_upgrade import PARAMS, decide_upgrade
+
+MOSTLY_WAITS = True
+
+
+def names(node):
+    return [row["name"] for row in node.cli("members", "list", expect=0).data]
+
+
+def test_old_names_reach_who_joins(context):
+    """A network of version 5 refuses a long description as too large; after its
+    upgrade a node that joins by snapshot has its old, changed and freed names"""
+    net = context.network(validators=1, params=[*PARAMS, "protocol=5"])
+    first = net.nodes[0]
+    refused = first.cli("proposal", "submit", "--as", "henry_dao", "--title", "Statutes",
+                        "--description", "x" * (16 * 1024 + 1), expect=1)
+    expect("a long description", refused.data["error"]["name"], "too_large")
+    changes = {"alice_whale": "Alícia", "bob_dev": "alice_whale"}
+    wanted = [changes.get(name, name) for name in names(first)]
+    decide_upgrade(net, 6, first.height() + 150)
+    wait_until("version 6 holds", 90, lambda: first.rpc("network.get")["protocol"] == 6)
+    first.cli("members", "name", "Alícia", "--as", "alice_whale", expect=0)
+
+    joiner = Joiner(context, first)
+    checkpoint = certified(first)
+    snapshot = joiner.join("joined", [first]).data["snapshot"]
+    expect("the snapshot holds it", int(snapshot["height"]) >= int(checkpoint["height"]), True)
+    with Source(context, joiner.folder("joined"), alone=False) as joined:
+        first.cli("members", "name", "alice_whale", "--as", "bob_dev", expect=0)
+        wait_until("the joiner has all names", 30, lambda: names(joined) == wanted)
+        taken = net.cli("--socket", joined.socket, "members", "name", "HENRY_DAO",
+                        "--as", "bob_dev", expect=1)
+        expect("a name of the genesis", taken.data["error"]["name"], "name_taken")
+        invariants.same_state_root([first, joined])
