@@ -164,6 +164,15 @@ static enum err stage_award(struct stage *s, enum contribution kind,
 	return ERR_OK;
 }
 
+/* SPEC members 4.4: else a receiver, by leaving, or the registrars could make
+ * a whole proposal fail that has passed. */
+static bool may_be_awarded(const struct stage *s, uint32_t account)
+{
+	const struct governance_account *a = &s->g->accounts.list[account];
+
+	return !a->excluded || (s->x->decided && a->standing != MEMBER_ACTIVE);
+}
+
 static enum err stage_reputation(struct stage *s, struct change *out,
 				 const struct action_reputation *r,
 				 struct err_text *text)
@@ -176,7 +185,7 @@ static enum err stage_reputation(struct stage *s, struct change *out,
 	hex_encode(key, r->account.b, PUBLIC_KEY_BYTES);
 	if (!accounts_find(&s->g->accounts, &account, &r->account))
 		return err_set(text, ERR_UNKNOWN_ACCOUNT, "%s", key);
-	if (s->g->accounts.list[account].excluded)
+	if (!may_be_awarded(s, account))
 		return err_set(text, ERR_NOT_ELIGIBLE, "%s is in no base", key);
 	has = s->g->accounts.list[account].power.reputation;
 	for (uint32_t i = 0; i < s->award_count; i++)

@@ -411,6 +411,43 @@ static void registrars_who_are_voted_out_finish_nothing(void **state)
 	assert_int_equal(state_of(100), MEMBER_INVITED);
 }
 
+static void free_appeals_leave_room_for_proposals(void **state)
+{
+	(void)state;
+	club_begin(0);
+	for (uint32_t i = 1; i <= 65; i++) {
+		assert_int_equal(club_apply(8, pay(100 + i, TOKEN)), ERR_OK);
+		assert_int_equal(club_apply(100 + i, resign()), ERR_OK);
+		assert_int_equal(club_apply(100 + i, appeal(i)),
+				 i <= 64 ? ERR_OK : ERR_TOO_MANY_OPEN);
+	}
+	club_end();
+	assert_does(4, guardians(5, 1, 1));
+	assert_does(5, replace(4, 204));
+	assert_gets(4, appeal(66), ERR_TOO_MANY_OPEN);
+	assert_does(6, appeal(66));
+	assert_does(6, appeal(enact(replace(6, 206))));
+	assert_does(7, appeal(enact(exclude(7))));
+}
+
+static void who_leaves_does_not_make_an_award_fail(void **state)
+{
+	const struct action award = {
+		ACTION_REPUTATION,
+		.reputation = {account_key(4), CONTRIBUTION_RESEARCH, 1}};
+
+	(void)state;
+	open_vote(0, propose(TYPE_STANDARD, award));
+	assert_does(4, resign());
+	assert_gets(0, propose(TYPE_STANDARD, award), ERR_NOT_ELIGIBLE);
+	assert_int_equal(decide(1, CHOICE_FOR), STATE_EXECUTED);
+	assert_int_equal(governance_total(gov())->power.reputation,
+			 (MEMBERS - 1) * POINT);
+	overturn(4, 1);
+	assert_int_equal(governance_total(gov())->power.reputation,
+			 MEMBERS * POINT + 1);
+}
+
 static void the_last_member_stays(void **state)
 {
 	(void)state;
@@ -444,6 +481,8 @@ int main(void)
 		HEADS(a_key_that_was_taken_wins_its_account_back),
 		HEADS(a_vote_takes_back_invitations_and_what_came_of_them),
 		HEADS(registrars_who_are_voted_out_finish_nothing),
+		TOKENS(free_appeals_leave_room_for_proposals),
+		TOKENS(who_leaves_does_not_make_an_award_fail),
 		HEADS(the_last_member_stays),
 	};
 

@@ -19,6 +19,36 @@ static uint32_t somebody(void)
 	return below(below(2) ? MEMBERS : PEOPLE);
 }
 
+/* Drafts, dates, awards and seats, while keys and standings change. */
+static struct payload any_proposal(uint32_t other)
+{
+	const struct action award = {
+		ACTION_REPUTATION,
+		.reputation = {account_key(other), CONTRIBUTION_RESEARCH, 7}};
+	const struct action seat = {ACTION_VALIDATORS,
+				    .validators = {account_key(other), 1}};
+	struct payload p = submit();
+
+	if (below(2))
+		p = below(3) ? propose(TYPE_STANDARD, award)
+			     : propose(TYPE_CONSTITUTIONAL, seat);
+	p.submit.draft = below(3) == 0;
+	p.submit.ends_ms = below(2) ? club->time_ms + 40000 : 0;
+	return p;
+}
+
+static struct payload any_change(uint32_t proposal)
+{
+	const struct payload all[] = {
+		{PAYLOAD_AMEND, .amend = {proposal, words("Again")}},
+		{PAYLOAD_PUBLISH, .publish = {proposal}},
+		{PAYLOAD_CANCEL, .cancel = {proposal}},
+		{PAYLOAD_VETO, .veto = {proposal, words("No")}},
+	};
+
+	return all[below(4)];
+}
+
 static void send_any(void)
 {
 	static const char *const NAMES[] = {"", "Ann", "ANN",
@@ -61,6 +91,10 @@ static void send_any(void)
 	case 9:
 	case 10:
 		club_apply(registrar, approve(act));
+		break;
+	case 11:
+		club_apply(who, below(3) ? any_change(proposal)
+					 : any_proposal(other));
 		break;
 	default:
 		club_apply(who, ballot(proposal,

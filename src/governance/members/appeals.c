@@ -1,6 +1,9 @@
 /* Acts of the register that are taken to a vote. SPEC members 5. */
 #include "governance/internal.h"
 
+/* Open proposals from which on check_free_room refuses. */
+#define OPEN_BEFORE_FREE_APPEAL 64u
+
 uint32_t appeal_of(const struct action_list *actions)
 {
 	return actions->count == 1 && actions->list[0].kind == ACTION_APPEAL
@@ -76,6 +79,21 @@ static enum err check_turn(const struct governance *g,
 	return ERR_OK;
 }
 
+/* Any account can resign, or have its own guardian propose a key, and then
+ * appeal for free. That must not fill the room for everybody's proposals. */
+static enum err check_free_room(const struct governance *g,
+				const struct register_act *a,
+				struct err_text *text)
+{
+	if (g->open < OPEN_BEFORE_FREE_APPEAL || a->kind == REGISTER_EXCLUDE ||
+	    governance_register_support(g, a).registrars > 0)
+		return ERR_OK;
+	return err_set(text, ERR_TOO_MANY_OPEN,
+		       "the network has %u open proposals; wait until there "
+		       "are fewer than %u, or ask another member to appeal",
+		       g->open, OPEN_BEFORE_FREE_APPEAL);
+}
+
 bool governance_may_appeal(const struct governance *g,
 			   const struct register_act *a, bool own)
 {
@@ -89,14 +107,17 @@ enum err appeal_check(const struct governance *g,
 		      const struct payload_submit *s, struct err_text *text)
 {
 	uint32_t number = appeal_of(&s->actions);
+	const struct register_act *a = register_act_of(g, number);
+	bool own = appeal_is_own(g, ctx, number);
+	enum err err;
 
-	if (number == 0)
+	if (!a)
 		return ERR_OK;
 	if (s->draft || s->starts_ms > 0 || s->ends_ms > 0)
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
 			       "an appeal cannot be a draft or have dates");
-	return check_turn(g, register_act_of(g, number),
-			  appeal_is_own(g, ctx, number), ctx->time_ms, text);
+	err = check_turn(g, a, own, ctx->time_ms, text);
+	return err || !own ? err : check_free_room(g, a, text);
 }
 
 void appeal_lodge(struct governance *g, const struct governance_context *ctx,
