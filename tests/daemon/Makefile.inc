@@ -64,6 +64,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_lists.py \
 	tests/daemon/test_load.py \
 	tests/daemon/test_long_texts.py \
+	tests/daemon/test_old_names.py \
 	tests/daemon/test_lostdb.py \
 	tests/daemon/test_mainchain.py \
 	tests/daemon/test_members.py \
