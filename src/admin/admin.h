@@ -205,6 +205,7 @@ struct admin_certified {
 	struct bytes certificate; /* empty at height 0 */
 	uint64_t node_height;
 	bool current;
+	bool stalled; /* set with an error: waiting brings no checkpoint */
 };
 
 struct arena;

@@ -55,6 +55,11 @@ void proxies_bind(struct cli *cli, struct action_list *actions,
 			 error.message);
 		return;
 	}
+	if (cli->remote)
+		cli_note(cli, "whether a proxy is called, and which code is "
+			      "behind it, "
+			      "is the node's word; implementation=ADDRESS "
+			      "binds a call yourself");
 	bind_all(cli, room, actions->count, simulation);
 	actions->list = room;
 	json_decref(simulation);

@@ -10,6 +10,7 @@ from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, \
     expect, open_chains
 from lib.evm import COIN, IMPLEMENTATION
 from lib.network import Failure, refuses, wait_until
+from test_remote import Member
 
 MOSTLY_WAITS = True
 
@@ -253,6 +254,13 @@ def test_mainchain_stake(context):
                           for row in shown["withdrawals"]],
            [("1000000000", int(OTHER, 16))])
     expect("address", shown["eth_address"], wallet["address"])
+    member = Member(net)
+    expect("proven address", member("voter", "show", "mallory").data["eth_address"],
+           wallet["address"])
+    chains = member("chain", "status")
+    expect("proven contracts",
+           (chains.data[0]["main"], chains.data[0]["contracts"], "contracts" in chains.err),
+           (True, node.rpc("chain.status")[0]["contracts"], False))
     told = node.cli("watch", "chain", "--from", "1", "--count", "2", expect=0)
     for event in map(json.loads, told.out.splitlines()):
         tx = node.cli("tx", "show", event["tx"], expect=0).data
