@@ -783,7 +783,8 @@ static const struct cli_option DELEGATIONS_OPTIONS[] = {
 	OPTIONS_END};
 static const struct cli_option VOTERS_OPTIONS[] = {
 	{"by", "WHAT", false, "stake (the default) or reputation"},
-	{"limit", "N", false, "show at most N entries; 100, and 0: all"},
+	{"limit", "N", false,
+	 "show at most N entries; 100, or all with 0 or -o csv"},
 	OPTIONS_END};
 static const struct cli_option PROPOSE_OPTIONS[] = {
 	OPTION_AS,
