@@ -1,6 +1,7 @@
 /* Whom to ask, by what peers say that they hold and by how they answered. */
 #include "node/archive/room.h"
 
+#include "admin/public.h"
 #include "base/clock.h"
 #include "base/hex.h"
 
@@ -143,7 +144,7 @@ static bool name_peer(struct err_text *text, const struct net_peer_info *p,
 
 	hex_encode(key, p->key.b, 4);
 	size = snprintf(text->text + used, room, "%s%s%s%s%s",
-			first ? "; these might have it: " : ", ", key,
+			first ? PUBLIC_PEERS_FOLLOW : ", ", key,
 			p->address[0] ? " at " : "", p->address,
 			p->state == NET_PEER_UP && p->first == 0
 				? " (an older release: ask there)"
