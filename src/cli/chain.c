@@ -125,6 +125,29 @@ static bool is_second(struct cli *cli, uint64_t chain)
 	return is;
 }
 
+static struct evm_address gateway_in_use(struct cli *cli, uint64_t chain)
+{
+	struct evm_address found = {{0}}, gateway;
+	struct admin_error error;
+	json_t *chains, *row;
+	size_t i;
+
+	if (cli_option(cli, "members") ||
+	    cli_ask(cli, "chain.status", NULL, &chains, &error))
+		return found;
+	json_array_foreach (chains, i, row) {
+		const json_t *contracts = json_object_get(row, "contracts");
+
+		if (json_get_number(row, "chain") == chain &&
+		    json_get_flag(row, "open") &&
+		    evm_address_parse(&gateway,
+				      json_get_text(contracts, "gateway")))
+			found = gateway;
+	}
+	json_decref(chains);
+	return found;
+}
+
 /* Contracts that a run before has made are as that run made them. */
 static enum err take_found(struct cli *cli, struct deploy *d,
 			   struct err_text *text)
@@ -259,6 +282,7 @@ static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
 			 "another chain is the main one, by the node or by %s: "
 			 "the vault here takes no stake",
 			 d->config);
+	d->spec.in_use = gateway_in_use(cli, chain_client_id(d->client));
 	e = plan(d, text);
 	if (!e && d->made.transactions == 0)
 		e = take_found(cli, d, text);

@@ -119,7 +119,9 @@ static enum err look_at_deployment(const struct work *w, uint64_t nonce,
 	evm_created_address(&at, evm_key_address(w->spec->payer), nonce);
 	derive_contracts(c, &at);
 	e = read_word(w, &word, &c->gateway, "membersHash()");
-	if (!e && hash_equal(&word, &w->out->members)) {
+	if (!e && (hash_equal(&word, &w->out->members) ||
+		   (!hash_is_zero(&word) &&
+		    evm_address_equal(&c->gateway, &w->spec->in_use)))) {
 		e = read_word(w, &word, &c->vault, "token()");
 		take_address(&c->token, &word);
 		*found = !e && (!token || evm_address_equal(token, &c->token));

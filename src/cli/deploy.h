@@ -24,6 +24,9 @@ struct deploy_spec {
 	uint64_t supply_tokens;		 /* of a new one, for the payer */
 	uint64_t timeout_ms;		 /* of each transaction */
 	struct chain_terms terms;
+	/* The gateway that the network uses, whose members may lag behind the
+	 * network's; zeros: none. */
+	struct evm_address in_use;
 	bool is_second; /* no stake lives there: its vault is closed */
 	bool dry_run;	/* tell what it would take, send nothing */
 	struct chain_teller teller; /* of each step, and what came of it */

@@ -316,9 +316,9 @@ def deploy_for_others(context, node, chain, payer):
         ([*words, "--supply", "much"], 3, "--supply is a number up to"),
         ([*words, "--members", "none.csv"], 5, "none.csv"),
         ([*words, "--members", write("bad.csv", f"{FRIEND},30\nme,70\n")], 3,
-         "line 2 is not ADDRESS,WEIGHT"),
+         "bad.csv:2: an address is"),
         ([*words, "--members", write("twice.csv", f"{FRIEND},30\n" * 2)], 3,
-         "line 2: 0x"),
+         "twice.csv:2: 0x"),
     ])
     made = node.cli(*words, "--members", members, "--supply", "5000",
                     expect=0).data
