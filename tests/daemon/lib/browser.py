@@ -39,6 +39,8 @@ START_BLANK = {"session.restore_on_startup": 4,
                "session.startup_urls": ["about:blank"]}
 # Chromium logs each refusal of a node, which pages expect and handle.
 REFUSAL = r"/api/\S+ - Failed to load resource: .* status of (?!500)"
+SHOWN = """return [...document.querySelectorAll(arguments[0])].find((each) =>
+    (each.closest("select") ?? each).checkVisibility({ visibilityProperty: true }));"""
 RUN = """const args = [...arguments], done = args.pop();
 (async () => { %s })().then(
     (value) => done(JSON.stringify({ value }, (_, each) =>
@@ -196,13 +198,14 @@ class Browser:
                     errors.ElementClickInterceptedException,
                     errors.ElementNotInteractableException) as error:
                 raise Failure(error.msg) from None
-        return wait_until(what, WAIT_S, attempt, 0.1)
+        return wait_until(what, WAIT_S, attempt, 0.25)
 
     def shown(self, css):
-        for element in self.driver.find_elements("css selector", css):
-            if element.is_displayed():
-                return element
-        raise Failure(f"{css} is not shown")
+        """Selenium's is_displayed would send a large script for each element."""
+        element = self.driver.execute_script(SHOWN, css)
+        if not element:
+            raise Failure(f"{css} is not shown")
+        return element
 
     def find(self, css):
         return self.wait(f"{css} is shown", lambda: self.shown(css))
@@ -263,7 +266,7 @@ class Browser:
         path.parent.mkdir(exist_ok=True)
         page = self.devtools("Page.getLayoutMetrics")["cssContentSize"]
         path.write_bytes(base64.b64decode(self.devtools(
-            "Page.captureScreenshot", captureBeyondViewport=True,
+            "Page.captureScreenshot", captureBeyondViewport=True, optimizeForSpeed=True,
             clip={**page, "scale": 1})["data"]))
         return path
 
