@@ -149,7 +149,7 @@ check_PROGRAMS += test_effects
 TESTS += test_effects
 test_effects_SOURCES = tests/unit/test_effects.c
 test_effects_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_effects_LDADD = libnode.a $(CHAIN_LIBS) $(CMOCKA_LIBS)
+test_effects_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_blockstore
 TESTS += test_blockstore

@@ -163,7 +163,10 @@ def test_founders_defaults(context):
     founders.at(0, "init", "--chain-id", "alone", expect=0)
     with open(os.path.join(founders.folders[0], "genesis.json")) as file:
         given = json.load(file)["parameters"]
-    differ = {(row["name"], row["default"]) for row in rows} ^ \
+    # SPEC governance 12: later ones stand in a genesis only when they are set.
+    later = (context.source / "doc/spec/members.md").read_text("utf-8")
+    differ = {(row["name"], row["default"]) for row in rows
+              if f"\n| `{row['name']}` |" not in later} ^ \
         set(given.items())
     if differ:
         raise Failure(f"list and genesis differ in {differ}")

@@ -27,7 +27,7 @@ class Daemon:
         self.log = open(folder + ".log", "w+")
         words = [os.path.join(context.build, self.program), "--data-dir",
                  folder]
-        for setting in [f"listen={listen}"] * bool(listen) + [*settings]:
+        for setting in [f"listen={listen}", "http.listen="] * bool(listen) + [*settings]:
             words += ["--set", setting]
         self.process = subprocess.Popen(
             words, stdin=subprocess.DEVNULL, stdout=self.log,
