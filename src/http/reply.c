@@ -80,7 +80,9 @@ void reply_with(struct request *r, unsigned status, const char *type,
 
 void reply_empty(struct request *r, unsigned status, const char *type)
 {
-reply_with(r, status, type, MHD_create_response_from_buffer(0, NULL, MHD_RESPMEM_PERSISTENT));
+	reply_with(r, status, type,
+		   MHD_create_response_from_buffer(0, NULL,
+						   MHD_RESPMEM_PERSISTENT));
 }
 
 static void drop_body(void *arg)
