@@ -216,6 +216,8 @@ def test_archive_liar(context):
         guest.meet(4)
         own = int(guest.rpc("node.status")["node_id"], 16)
     first, second, *_ = sorted(net.nodes, key=lambda node: int(node.node_id, 16) ^ own)
+    oldest = next(height for height in map(str, range(1, second.height() + 1))
+                  if second.cli("checkpoint", height).code == 0)
     first.stop()
     with Liar(context, first) as liar:
         for lie, blame in [("code", "results that their checkpoint does not have"),
@@ -235,7 +237,7 @@ def test_archive_liar(context):
                 expect(lie, found(guest, old["tx"]), old)
                 expect(f"the receipt after {lie}", proves_outcome(guest, old["tx"]), True)
                 expect(f"the checkpoint after {lie}", *(
-                    agreed(each.cli("checkpoint", "1", expect=0).data) for each in (guest, second)))
+                    agreed(each.cli("checkpoint", oldest, expect=0).data) for each in (guest, second)))
                 named = [line for line in guest.text().splitlines() if "lied" in line]
                 expect(f"a liar of {lie}", bool(named), bool(blame))
                 for line in named:

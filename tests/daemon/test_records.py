@@ -128,7 +128,7 @@ def test_records_completion(context):
     with open(script, "w") as file:
         file.write(here.cli("completion", "bash", expect=0).out)
     for words, offered in (
-            (["del"], ["delegate"]),
+            (["del"], ["delegate", "delegates"]),
             (["delegate", ""], ["set", "clear", "list"]),
             (["peer", "ban", "--f"], ["--for"]),
             (["--keys", here.keys, "vote", "1", "for", "--as", "an"],

@@ -372,6 +372,7 @@ def test_remote_watch_outlives_the_node(context):
                 node.start()
             sent = node.cli("stake", "transfer", "cy", "1", "--as", "ann", expect=0)
             expect("the event", json.loads(watch.stdout.readline()).get("tx"), sent.data["tx"])
+        watch.wait(60)
     expect("its exit code", watch.returncode, 0)
 
 
