@@ -21,7 +21,7 @@ class RecordedNetwork(Nodes):
         folder = os.path.join(context.folder, "net")
         with tarfile.open(os.path.join(context.source, "tests", "compat",
                                        version, "net.tar.xz")) as tar:
-            tar.extractall(context.folder, filter="data")
+            tar.extractall(context.folder)
         book = os.path.join(folder, "testnet.json")
         with open(book) as file:
             text = file.read()
