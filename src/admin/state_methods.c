@@ -44,7 +44,7 @@ enum err rpc_NETWORK_GET_handler(struct rpc_call *call)
 	json_put(o, "chain_id", json_string(genesis->chain_id));
 	json_put(o, "protocol",
 		 json_count(governance_protocol(call_governance(call),
-						last->height + 1)));
+						last->height)));
 	json_put(o, "now_ms",
 		 json_u64(now_ms > last->time_ms ? now_ms : last->time_ms));
 	if (json_object_get(call->params, "file_from"))
