@@ -211,13 +211,12 @@ def show_pairs(show, name, pairs):
     show(f"p99_{name}_ratio_max", max(busy / calm for calm, busy in pairs), "times", 2)
 
 
-def stand_back():
+def stand_back(pid):
     """Linux weighs sessions against each other first, and only then the
     processes within each."""
-    os.setsid()
     with contextlib.suppress(FileNotFoundError):
-        pathlib.Path("/proc/self/autogroup").write_text("19")
-    os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
+        pathlib.Path(f"/proc/{pid}/autogroup").write_text("19")
+    os.sched_setscheduler(pid, os.SCHED_IDLE, os.sched_param(0))
 
 
 def while_serving(bench, show):
@@ -231,7 +230,8 @@ def while_serving(bench, show):
             words = past.join_words(memory)
             with subprocess.Popen([os.path.join(bench.build, "bcai-gov"), *words],
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-                                  env=bench.environment, preexec_fn=stand_back) as join:
+                                  env=bench.environment, start_new_session=True) as join:
+                stand_back(join.pid)
                 wait("it has the genesis", pathlib.Path(words[1], "keys").exists)
                 pairs.append((calm, past.p99_ms(20)))
             if join.returncode != 0:

@@ -620,7 +620,7 @@ static void votes_are_bounded(void **state)
 
 static void an_encoder_refuses_what_a_decoder_would(void **state)
 {
-	struct ballot many[LIMIT_TX_BALLOTS + 1];
+	struct ballot many[LIMIT_TX_BALLOTS + 1] = {0};
 	struct payload p = {.kind = PAYLOAD_VOTE};
 	struct bytes body;
 
