@@ -9,13 +9,16 @@
 
 #define FILE_BYTES   (4u << 20)
 #define OFFLINE_PAGE "/receipt.html"
+#define FRAMED_PAGE  "/embed.html"
 #define POLICY_BASE                                                            \
 	"default-src 'none'; base-uri 'none'; form-action 'none'; "            \
-	"frame-ancestors 'none'; img-src 'self' data:"
+	"img-src 'self' data:"
+#define POLICY_UNFRAMED POLICY_BASE "; frame-ancestors 'none'"
+#define OWN_ORIGIN	"; script-src 'self'; style-src 'self'; connect-src 'self'"
+#define POLICY_FRAMED	POLICY_BASE OWN_ORIGIN
 #define POLICY_APP                                                             \
-	POLICY_BASE                                                            \
-	"; script-src 'self'; style-src 'self'; connect-src 'self'; "          \
-	"worker-src 'self'; manifest-src 'self'; font-src 'self'"
+	POLICY_UNFRAMED OWN_ORIGIN                                             \
+		"; worker-src 'self'; manifest-src 'self'; font-src 'self'"
 
 static const struct {
 	const char *ending, *type;
@@ -120,7 +123,8 @@ static void allow_inline(struct buffer *policy, const char *page,
 
 static void set_offline_policy(struct request *r, const char *page)
 {
-	struct buffer *policy = buffer_new(POLICY_BASE, strlen(POLICY_BASE));
+	struct buffer *policy =
+		buffer_new(POLICY_UNFRAMED, strlen(POLICY_UNFRAMED));
 
 	allow_inline(policy, page, "script");
 	allow_inline(policy, page, "style");
@@ -143,6 +147,8 @@ enum err assets_serve(struct request *r, struct err_text *text)
 	reply_header(r, "Cross-Origin-Opener-Policy", "same-origin");
 	if (strcmp(path, OFFLINE_PAGE) == 0)
 		set_offline_policy(r, file->data);
+	else if (strcmp(path, FRAMED_PAGE) == 0)
+		reply_header(r, "Content-Security-Policy", POLICY_FRAMED);
 	else
 		reply_header(r, "Content-Security-Policy", POLICY_APP);
 	buffer_drop(&file);

@@ -1,5 +1,6 @@
 // One proposal: what it says and does, my ballot, the count.
 import { h } from "../lib/dom.js";
+import { splitLead } from "../lib/lead.js";
 import { fullLink, reload } from "../lib/route.js";
 import { ask, send, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
@@ -16,11 +17,13 @@ import {
 	row,
 	said,
 } from "../parts/basics.js";
+import { brief } from "../parts/brief.js";
 import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { prose } from "../parts/prose.js";
+import { embedding, recordOffer } from "../parts/publish.js";
 import { pass } from "../parts/share.js";
 import { deadline, labels } from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
@@ -131,6 +134,8 @@ export default async function proposalPage({ args }) {
 		stoppable && authorTools(shown),
 		stoppable && councilTools(shown),
 	]);
+	const { lead, rest } = splitLead(description);
+	const inFull = card("does", t("does.title"), does);
 	return [
 		labels(shown),
 		h("h1", { "data-id": shown.id }, said(shown.title)),
@@ -147,10 +152,9 @@ export default async function proposalPage({ args }) {
 		["cancelled", "execution-failed"].includes(state) &&
 			quote(shown.reason),
 		warned,
-		description && card("text", t("proposal.text"), prose(description)),
-		actions.length
-			? card("does", t("does.title"), does)
-			: h("div", "", does),
+		card("brief", t("brief.title"), brief(lead, inFull)),
+		rest && card("text", t("proposal.text"), prose(rest)),
+		actions.length > 0 && inFull,
 		ballot,
 		tools,
 		shown.snapshot_height !== "0" &&
@@ -159,7 +163,9 @@ export default async function proposalPage({ args }) {
 				t(state === "voting" ? "tally.live" : "tally.result"),
 				new Tally(shown),
 				row(linkButton(`/voters/${shown.proposal}`, t("voters.title"))),
+				recordOffer(shown),
 			),
 		sharing(shown),
+		state !== "draft" && embedding(shown),
 	];
 }

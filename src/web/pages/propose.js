@@ -1,6 +1,7 @@
 // Write a proposal or change a draft, see it as voters will, and sign that.
 import { fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
+import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { ask, askAll, parameters, send, session } from "../lib/session.js";
@@ -16,6 +17,7 @@ import {
 	quiet,
 	said,
 } from "../parts/basics.js";
+import { brief } from "../parts/brief.js";
 import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
@@ -50,17 +52,24 @@ async function preview({
 	ends_ms,
 }) {
 	const layout = encodeActions(actions);
+	const { lead, rest } = splitLead(description);
+	const does = h(
+		"div",
+		"stack",
+		actions.length > 0 &&
+			(await effects(
+				decodeActions(layout),
+				{ type, actions: layout },
+				true,
+			)),
+	);
 	return card(
 		"preview",
 		said(title),
-		prose(description),
-		actions.length
-			? await effects(
-					decodeActions(layout),
-					{ type, actions: layout },
-					true,
-				)
-			: quiet(t("does.nothing")),
+		h("h3", "", t("brief.title")),
+		brief(lead, does),
+		rest && [h("h3", "", t("proposal.text")), prose(rest)],
+		actions.length > 0 && [h("h3", "", t("does.title")), does],
 		facts(
 			[t("subject"), term("type", type)],
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],

@@ -67,3 +67,42 @@ export function checkRecord(root, key, record, proof) {
 	demand(record ? isPresent && equal(value, leafValue(record)) : !isPresent,
 		"the state has something else under this key");
 }
+
+/** The root of a state from its records, of which there is at least one. Their
+ * keys ascend and are of one length. */
+export class TreeStream {
+	/** Subtrees down to the last record, each with the bit that parts it from
+	 * the one before. @type {{bit: number, top: Bytes}[]} */
+	open = [];
+	/** @type {Bytes | null} */
+	last = null;
+
+	/** @param {Bytes} key @param {Bytes} record */
+	add(key, record) {
+		let bit = 0;
+		if (this.last) {
+			while (bit < DEPTH_MAX && bitOf(key, bit) === bitOf(this.last, bit))
+				bit++;
+			demand(bitOf(key, bit), "the keys do not ascend");
+		}
+		this.joinBelow(bit);
+		this.open.push(
+			{ bit, top: treeHash([0, key.length], key, leafValue(record)) });
+		this.last = key;
+	}
+
+	/** @param {number} bit */
+	joinBelow(bit) {
+		const { open } = this;
+		while (open.length > 1 && open[open.length - 1].bit > bit) {
+			const [left, right] = open.slice(-2);
+			left.top = treeHash([1], fixed(right.bit, 2), left.top, right.top);
+			open.pop();
+		}
+	}
+
+	root() {
+		this.joinBelow(-1);
+		return this.open[0].top;
+	}
+}

@@ -47,6 +47,8 @@ export class Network {
 	 * @param {Bytes} accountsHash
 	 */
 	constructor(head, accountsHash) {
+		this.head = head;
+		this.accountsHash = accountsHash;
 		this.genesis = hash("bcai-gov/genesis/1",
 			hash("bcai-gov/genesis-head/1", head), accountsHash);
 		const reader = new Reader(head);

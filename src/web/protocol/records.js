@@ -131,6 +131,12 @@ export function decodeBallot(record) {
 	};
 }
 
+/** `b`. @param {Bytes} record */
+export function decodeClosed(record) {
+	const reader = new Reader(record);
+	return { root: reader.take(32), ballots: reader.u32(), carried: reader.u32() };
+}
+
 /** @param {Reader} reader @param {number | bigint} count */
 function skipVarints(reader, count) {
 	for (let i = 0; i < count; i++)

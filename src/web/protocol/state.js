@@ -40,7 +40,8 @@ export class StateReader {
 	}
 
 	/**
-	 * The records of the first keys, at least one.
+	 * The records of the first keys, at least one. `proof` has what was
+	 * checked of the answer, and nothing else.
 	 * @param {Bytes[]} keys
 	 * @param {Integer} minHeight
 	 */
@@ -61,20 +62,29 @@ export class StateReader {
 			checkRecord(checkpoint.stateRoot, key, record, fromHex(proof));
 			return record;
 		});
-		return { checkpoint, records };
+		const proof = {
+			height: `${checkpoint.height}`,
+			certificate: answer.certificate,
+			records: records.map((record, i) => ({ key: toHex(keys[i]),
+				value: record && toHex(record), proof: answer.records[i].proof })),
+		};
+		return { checkpoint, records, proof };
 	}
 
 	/** @param {Bytes[]} keys @param {Integer} minHeight */
 	async readAll(keys, minHeight) {
-		const { checkpoint, records } = await this.readSome(keys, minHeight);
+		const { checkpoint, records, proof } =
+			await this.readSome(keys, minHeight);
+		const proofs = [proof];
 		while (records.length < keys.length) {
 			const more = await this.readSome(keys.slice(records.length), 0);
 			if (more.checkpoint.height !== checkpoint.height)
 				throw new Refusal("busy", "the state changed while it was read");
 			records.push(...more.records);
+			proofs.push(more.proof);
 		}
 		const { height, time_ms } = checkpoint;
-		return { height, time_ms, records };
+		return { height, time_ms, records, proofs };
 	}
 
 	/**
@@ -83,8 +93,9 @@ export class StateReader {
 	 * @param {Integer} minHeight Wait until the node says that this block is
 	 *   covered: SPEC proofs 2.4.
 	 */
-	read(keys, minHeight = 0) {
-		return checking("state", () => persist(this.client.patienceMs,
-			() => this.readAll(keys, minHeight)));
+	async read(keys, minHeight = 0) {
+		const { height, time_ms, records } = await checking("state", () =>
+			persist(this.client.patienceMs, () => this.readAll(keys, minHeight)));
+		return { height, time_ms, records };
 	}
 }

@@ -1,0 +1,262 @@
+#include "admin/proven/recount.h"
+
+#include "admin/proven/parts.h"
+#include "admin/proven/proof.h"
+#include "base/arena.h"
+#include "base/hex.h"
+#include "ledger/treestream.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct recount {
+	struct proven state;
+	bool lacking; /* a record was asked for that the file does not prove */
+	struct genesis head;
+	const struct epoch_proofs *epochs;
+	struct electorate validators;
+	struct proposal proposal;
+	json_t *closed; /* the set of its B and C records */
+	struct tally tally;
+	json_t *ballots;
+	struct err_text *text;
+};
+
+static enum err refute(struct recount *c, const char *why)
+{
+	return err_set(c->text, ERR_CHECK_FAILED, "%s", why);
+}
+
+static void note_lack(void *context, struct bytes key)
+{
+	struct recount *c = context;
+
+	(void)key;
+	c->lacking = true;
+}
+
+/* --- From the genesis hash to the records --- */
+
+static enum err take_network(struct recount *c, const json_t *file)
+{
+	struct hash hash;
+	uint32_t accounts;
+
+	if (!proof_read_network(&c->head, &accounts, &hash, file, c->text) ||
+	    epochs_first(&c->validators, &c->head))
+		return refute(c, "the record's genesis cannot be read");
+	if (!hash_equal(&hash, &c->state.genesis_hash))
+		return refute(c, "the record is of another network");
+	return ERR_OK;
+}
+
+static enum err take_proof(struct recount *c, const json_t *proof)
+{
+	const struct hash *genesis = &c->state.genesis_hash;
+	struct proof_head head;
+	const struct checkpoint *at = &head.certificate.checkpoint;
+
+	if (proof_read_head(&head, proof, c->text) || at->height == 0)
+		return refute(c, "a proof has no certificate");
+	if (at->height < c->state.height || at->epoch < c->validators.epoch)
+		return refute(c, "a proof is older than the one before it");
+	if (epochs_advance(&c->validators, at->epoch, c->epochs, genesis,
+			   c->text))
+		return ERR_CHECK_FAILED;
+	if (checkpoint_certificate_verify(&head.certificate, &c->validators,
+					  genesis, epochs_check_signature,
+					  NULL))
+		return refute(c, "a certificate is not signed by a quorum of "
+				 "the validators");
+	c->state.height = at->height;
+	return proof_take_records(c->state.records, proof, &at->state_root,
+				  c->text);
+}
+
+/* SPEC proofs 6.1: no record is from before the end of the vote. */
+static enum err take_proofs(struct recount *c, const json_t *proofs,
+			    uint64_t number)
+{
+	enum err e = take_proof(c, json_array_get(proofs, 0));
+
+	if (e)
+		return e;
+	if (!record_proposal(&c->state, &c->proposal, number))
+		return refute(c, "the record is not of that proposal");
+	if (!proposal_was_opened(&c->proposal) ||
+	    c->proposal.state == STATE_VOTING)
+		return refute(c, "the record is not of an ended vote");
+	for (size_t i = 1; !e && i < json_array_size(proofs); i++)
+		e = take_proof(c, json_array_get(proofs, i));
+	return e;
+}
+
+static enum err take_closed(struct recount *c, const json_t *rows)
+{
+	const struct bytes record =
+		record_numbered(&c->state, RECORD_CLOSED, c->proposal.number);
+	struct closed_vote vote;
+	struct treestream *tree;
+	struct hash root;
+	bool good;
+
+	if (!record.data && json_array_size(rows) == 0)
+		return ERR_OK;
+	tree = mem_alloc(sizeof(*tree));
+	good = record.data && !closed_record_read(&vote, record) &&
+	       proof_take_closed(c->closed, tree, rows);
+	treestream_root(tree, &root);
+	free(tree);
+	if (!good || !hash_equal(&root, &vote.root))
+		return refute(c, "the ballots do not have the certified root: "
+				 "one is changed, added or missing");
+	return ERR_OK;
+}
+
+/* --- Counting --- */
+
+static json_t *weight_of(const struct proposal *p, const struct power *power)
+{
+	return json_u128(tally_weight(&p->rules, &p->total.power, power));
+}
+
+static json_t *voter_value(struct recount *c, uint32_t index)
+{
+	struct account_view a;
+	const bool known = record_account(&c->state, &a, index);
+	json_t *o = json_object();
+
+	json_put(o, "index", json_count(index));
+	json_put(o, "account", known ? json_key(&a.key) : json_null());
+	json_put(o, "name",
+		 known && a.name.size ? json_text(a.name.data, a.name.size)
+				      : json_null());
+	return o;
+}
+
+static bool read_carried(const struct recount *c, struct power *counted,
+			 uint32_t index)
+{
+	const struct proposal *p = &c->proposal;
+	struct power carried = {0};
+	struct governance_key key;
+	struct bytes record;
+
+	governance_key_carried(&key, p->number, index);
+	record = records_get(c->closed, (struct bytes){key.data, key.size});
+	if (record.data && carried_record_read(&carried, record))
+		return false;
+	tally_counted(counted, &p->rules, &p->total.power, &carried);
+	return true;
+}
+
+static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
+{
+	struct power own, carried;
+	struct ballot_record b;
+	json_t *o;
+
+	if (ballot_record_read(&b, record) || !read_carried(c, &carried, index))
+		return false;
+	own = (struct power){b.tokens, power_quadratic(b.tokens), b.reputation};
+	tally_add(&c->tally, b.choice, &own);
+	power_add(&c->tally.carried[b.choice - 1], &carried);
+	o = voter_value(c, index);
+	json_put(o, "choice", json_word(choice_name(b.choice)));
+	json_put(o, "weight", weight_of(&c->proposal, &own));
+	json_put(o, "delegated", weight_of(&c->proposal, &carried));
+	json_put(o, "reason", json_text(b.reason.data, b.reason.size));
+	json_push(c->ballots, o);
+	return true;
+}
+
+static bool count_record(struct recount *c, const char *hex)
+{
+	uint8_t key[1 + 2 * sizeof(uint32_t)];
+	struct reader r;
+
+	if (!hex_decode(key, sizeof(key), hex, strlen(hex)))
+		return false;
+	reader_init(&r, key, sizeof(key));
+	if (read_u8(&r) != RECORD_BALLOT)
+		return true;
+	return read_u32(&r) == c->proposal.number &&
+	       count_ballot(c, read_u32(&r),
+			    records_get(c->closed,
+					(struct bytes){key, sizeof(key)}));
+}
+
+static enum err count(struct recount *c)
+{
+	const struct tally *ours = &c->tally, *theirs = &c->proposal.tally;
+	const char *key;
+	json_t *unused;
+
+	json_object_foreach (c->closed, key, unused) {
+		if (!count_record(c, key))
+			return refute(c, "a ballot cannot be read");
+	}
+	for (unsigned i = 0; i < CHOICES; i++) {
+		if (ours->choice[i].voters != theirs->choice[i].voters ||
+		    !power_is_same(&ours->choice[i].power,
+				   &theirs->choice[i].power) ||
+		    !power_is_same(&ours->carried[i], &theirs->carried[i]))
+			return refute(c, "the ballots do not add up to the "
+					 "certified tally");
+	}
+	return ERR_OK;
+}
+
+static enum err conclude(struct recount *c, json_t **out)
+{
+	json_t *params =
+		json_pack("{so}", "proposal", json_count(c->proposal.number));
+	json_t *o = expect_tally(&c->state, params, NULL);
+	const enum err e =
+		!o || c->lacking || c->state.torn || c->state.unreadable
+			? refute(c, "a part of the proposal is missing")
+			: count(c);
+
+	json_decref(params);
+	if (e) {
+		json_decref(o);
+		return e;
+	}
+	json_put(o, "id", json_hash(&c->proposal.id));
+	json_put(o, "checkpoint_height", json_u64(c->state.height));
+	json_put(o, "ballots", json_incref(c->ballots));
+	*out = o;
+	return ERR_OK;
+}
+
+enum err recount_record(json_t **out, const json_t *file, uint64_t number,
+			const struct epoch_proofs *epochs,
+			const struct hash *genesis, struct err_text *text)
+{
+	struct recount *c = mem_alloc(sizeof(*c));
+	enum err e;
+
+	genesis_init(&c->head);
+	c->state = (struct proven){.records = json_object(),
+				   .context = c,
+				   .want = note_lack,
+				   .genesis_hash = *genesis,
+				   .head = &c->head};
+	c->epochs = epochs;
+	c->closed = json_object();
+	c->ballots = json_array();
+	c->text = text;
+	e = take_network(c, file);
+	if (!e)
+		e = take_proofs(c, json_object_get(file, "proofs"), number);
+	if (!e)
+		e = take_closed(c, json_object_get(file, "closed"));
+	if (!e)
+		e = conclude(c, out);
+	json_decref(c->state.records);
+	json_decref(c->closed);
+	json_decref(c->ballots);
+	genesis_fini(&c->head);
+	free(c);
+	return e;
+}

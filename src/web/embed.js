@@ -1,0 +1,75 @@
+// embed.html#NUMBER/GENESIS_HASH/LANGUAGE: one proposal's count, for other
+// sites to frame. They choose the address and can steer clicks, so this page
+// opens no keyring, stores nothing and has no control that changes anything.
+import { byId, fill, h } from "./lib/dom.js";
+import { listen, markStale, news } from "./lib/live.js";
+import { Mistake } from "./lib/mistake.js";
+import { isKey, navigation } from "./lib/route.js";
+import { session } from "./lib/session.js";
+import { readProposal } from "./lib/voting.js";
+import { loadLanguage, t } from "./lib/words.js";
+import { notice, row, said } from "./parts/basics.js";
+import { Page } from "./parts/page.js";
+import { problem } from "./parts/problem.js";
+import { deadline, labels } from "./parts/summary.js";
+import { Tally } from "./parts/tally.js";
+import { connect } from "./protocol/client.js";
+
+const args = location.hash.slice(1).split("/");
+const [number, genesisHash, language] = args;
+const page = new Page(
+	{ name: "embed", args, query: new URLSearchParams(), tab: "" },
+	(error) => [h("h1", "", t("error.title")), problem(error)],
+);
+const live = () => ({ types: ["tally"], proposal: Number(number) });
+let undecided = false;
+
+async function count() {
+	const shown = await readProposal(number);
+	const href = `./#/proposal/${shown.proposal}`;
+	session.oneVoteEach = shown.tally.mechanism === "one-member-one-vote";
+	session.voters = shown.tally.eligible.voters;
+	undecided = ["draft", "submitted", "voting"].includes(shown.state);
+	return [
+		labels(shown),
+		h("h1", { "data-id": shown.id }, said(shown.title)),
+		deadline(shown),
+		shown.snapshot_height !== "0" && new Tally(shown),
+		row(
+			h(
+				"a",
+				{ href, target: "_blank", class: "button" },
+				t("embed.open"),
+			),
+		),
+	];
+}
+
+/** @param {boolean} offline */
+const showOffline = (offline) =>
+	fill(byId("offline"), offline && notice("warn", t("offline")));
+
+async function start() {
+	if (!isKey(genesisHash)) throw new Mistake("error.link");
+	session.client = await connect({ genesisHash });
+	await page.show({ default: count, live });
+	// Frames stay in old articles for years, and should hold no stream there.
+	if (!undecided) return;
+	await listen(live());
+	markStale(); // For what happened before the stream was open.
+}
+
+await loadLanguage(language, false);
+addEventListener("hashchange", () => location.reload());
+navigation.addEventListener("go", () => location.reload());
+news.addEventListener("stale", () =>
+	page.refresh().then(
+		() => showOffline(false),
+		() => showOffline(true),
+	),
+);
+news.addEventListener("open", () => showOffline(false));
+news.addEventListener("lost", () => showOffline(true));
+fill(byId("page"), page);
+await start().catch((error) => page.fail(error));
+byId("main").setAttribute("aria-busy", "false");

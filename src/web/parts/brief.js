@@ -1,0 +1,35 @@
+// A proposal in short: what it does, and what its author says of it.
+import { h } from "../lib/dom.js";
+import { t } from "../lib/words.js";
+import { quiet } from "./basics.js";
+import { prose } from "./prose.js";
+
+const ACTIONS_SHOWN = 3;
+/** Of an action as effects.js shows it: all but figures and details. */
+const GIST = ":scope > :is(p:not(.quiet), .notice, blockquote)";
+const QUOTE_LENGTH = 300;
+
+/** @param {Element} part */
+const shortCopy = (part) =>
+	part.matches("blockquote, .change") &&
+	`${part.textContent}`.length > QUOTE_LENGTH
+		? quiet(t("brief.below"))
+		: part.cloneNode(true);
+
+/** @param {Element} parent */
+const gist = (parent) => [...parent.querySelectorAll(GIST)].map(shortCopy);
+
+/** Copies the sentences of the full list, so the two cannot disagree and the
+ * node is not asked again.
+ * @param {string} lead @param {Element} does the parent of that list */
+export function brief(lead, does) {
+	const actions = [...does.querySelectorAll(":scope > ul > li")];
+	const count = actions.length - ACTIONS_SHOWN;
+	return [
+		gist(does),
+		actions.slice(0, ACTIONS_SHOWN).flatMap(gist),
+		count > 0 && h("strong", "", t("brief.more", { count })),
+		!actions.length && h("p", "", t("does.nothing")),
+		lead && h("div", "field", quiet(t("brief.author")), prose(lead)),
+	];
+}

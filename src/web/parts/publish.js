@@ -1,0 +1,59 @@
+// Taking a vote elsewhere: its count in a frame, its record in a file.
+import { download, h } from "../lib/dom.js";
+import { moment } from "../lib/format.js";
+import { session } from "../lib/session.js";
+import { language, t } from "../lib/words.js";
+import { PROTOCOL_CLOSED_VOTES, voteRecord } from "../protocol/vote-record.js";
+import { fold, notice, quiet } from "./basics.js";
+import { action, field, textarea } from "./form.js";
+
+/** @import { Proposal } from "../lib/answers.js" */
+
+/** @param {Proposal} shown */
+export function embedding({ proposal }) {
+	const address = `embed.html#${proposal}/${session.client.genesisHash}/${language}`;
+	const { href } = new URL(address, location.href);
+	const title = t("embed.name", { number: proposal });
+	const snippet = textarea(
+		"snippet",
+		6,
+		`<iframe src="${href}" title="${title}" width="100%" height="900" style="border:0" loading="lazy"></iframe>`,
+	);
+	snippet.readOnly = true;
+	snippet.onfocus = () => snippet.select();
+	return fold(
+		t("embed.offer"),
+		field(t("embed.code"), snippet, t("embed.hint")),
+	);
+}
+
+/** @param {Proposal} shown */
+async function saveRecord({ proposal, id }) {
+	const { client } = session;
+	const { file, count, named, time_ms } = await voteRecord(
+		client,
+		proposal,
+		id,
+	);
+	const name = `vote-${proposal}.json`;
+	download(name, JSON.stringify(file), "application/json");
+	return h(
+		"div",
+		"stack",
+		notice("good", t("record.checked", { count, time: moment(time_ms) })),
+		quiet(t("record.limits"), " ", !named && t("record.unnamed")),
+		quiet(t("record.recount")),
+		h(
+			"code",
+			"",
+			`bcai-gov tally ${proposal} --record ${name} --genesis-hash ${client.genesisHash}`,
+		),
+	);
+}
+
+/** @param {Proposal} shown one whose voting has opened */
+export const recordOffer = (shown) =>
+	session.client.protocol >= PROTOCOL_CLOSED_VOTES &&
+	(shown.state === "voting"
+		? quiet(t("record.later"))
+		: action("record", t("record.save"), () => saveRecord(shown)));

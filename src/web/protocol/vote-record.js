@@ -1,0 +1,104 @@
+// The record of an ended vote, checked as it is fetched: SPEC proofs 6.
+import { equal, fromHex, Reader, toHex } from "./bytes.js";
+import { checking, demand, Refusal } from "./errors.js";
+import { persist, request } from "./http.js";
+import { TreeStream } from "./merkle.js";
+import { decodeClosed, decodeProposal, recordKey } from "./records.js";
+
+/** @import { Client } from "./client.js" */
+
+export const PROTOCOL_CLOSED_VOTES = 5;
+const KEYS_A_REQUEST = 256;
+/** The proof of an account is some twenty times as long as its ballot. */
+const NAMED_MAX = 10000;
+
+/**
+ * The checkpoint may lag behind the end of the vote.
+ * @param {Client} client
+ * @param {number} number
+ */
+function readEnded(client, number) {
+	const keys = [..."PbRYX"].map((letter) => recordKey(letter, number));
+	return persist(client.patienceMs, async () => {
+		const { records: [record, closed], ...read } =
+			await client.state.readAll(keys, 0);
+		const proposal = record && decodeProposal(record);
+		if (!proposal?.snapshot_height || proposal.state === "voting")
+			throw new Refusal("not_ready", "the vote's end is not certified yet");
+		return { ...read, proposal, vote: closed && decodeClosed(closed) };
+	});
+}
+
+/**
+ * SPEC proofs 5.
+ * @param {Client} client
+ * @param {number} proposal
+ * @param {ReturnType<typeof decodeClosed>} vote
+ */
+async function readClosed(client, proposal, vote) {
+	/** @type {{key: string, value: string}[]} */
+	const rows = [];
+	const tree = new TreeStream();
+	const params = { proposal, cursor: null };
+	do {
+		const page = await persist(client.patienceMs,
+			() => request(client.base, "state.closed", params));
+		demand(page.records?.length, "ballots are missing");
+		for (const { key, value } of page.records) {
+			tree.add(fromHex(key, 9), fromHex(value));
+			rows.push({ key, value });
+		}
+		params.cursor = page.cursor;
+	} while (params.cursor && rows.length < vote.ballots + vote.carried);
+	demand(equal(tree.root(), vote.root),
+		"the ballots do not have the certified root");
+	return rows;
+}
+
+/**
+ * An index never changes, so any checkpoint tells whose a ballot is.
+ * @param {Client} client
+ * @param {{key: string}[]} ballots
+ */
+async function proveVoters(client, ballots) {
+	const keys = ballots.map(({ key }) =>
+		recordKey("A", new Reader(fromHex(key.slice(-8))).u32()));
+	const proofs = [];
+	while (keys.length) {
+		const { proof } = await persist(client.patienceMs,
+			() => client.state.readSome(keys.slice(0, KEYS_A_REQUEST), 0));
+		proofs.push(proof);
+		keys.splice(0, proof.records.length);
+	}
+	return proofs;
+}
+
+/**
+ * `named`: the file proves the voters' keys and names, too.
+ * @param {Client} client
+ * @param {number} number
+ * @param {string} id Of the text that was shown.
+ */
+export function voteRecord(client, number, id) {
+	return checking("record", async () => {
+		const { proposal, vote, proofs, time_ms } =
+			await readEnded(client, number);
+		demand(proposal.id === id, "the ledger has another text");
+		const count = Object.values(proposal.own)
+			.reduce((sum, { voters }) => sum + voters, 0);
+		demand(count === (vote?.ballots ?? 0), "ballots are missing");
+		const closed = vote ? await readClosed(client, number, vote) : [];
+		const named = count <= NAMED_MAX;
+		if (named)
+			proofs.push(...await proveVoters(client, closed.slice(0, count)));
+		const file = {
+			format: "bcai-gov/vote-record/1",
+			head: toHex(client.network.head),
+			accounts_hash: toHex(client.network.accountsHash),
+			epochs: client.epochProofs,
+			proofs,
+			closed,
+		};
+		return { file, count, named, time_ms };
+	});
+}

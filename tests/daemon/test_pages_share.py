@@ -1,0 +1,166 @@
+"""A proposal in short, in another site's frame, and as a record to recount."""
+
+import contextlib
+import copy
+import http.server
+import json
+import threading
+
+from lib.app import HOSTILE, App, account, open_vote, run
+from lib.decisions import expect
+from lib.network import refuses
+from test_pages import flip, network
+
+LIMIT_S = 900
+VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 7000, 3),
+          ("eva", 500, 0), ("fay", 3000, 0)]
+LEAD = "The roof leaks. Mending it now costs less than next year."
+SPY = """window.touched = [];
+for (const [owner, name] of [[IDBFactory, "open"], [Storage, "setItem"]]) {
+    const real = owner.prototype[name];
+    owner.prototype[name] = function (...args) {
+        touched.push(name);
+        return real.apply(this, args);
+    };
+}"""
+
+
+@contextlib.contextmanager
+def other_site(html):
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_response(200)
+            self.send_header("Content-Type", "text/html; charset=utf-8")
+            self.end_headers()
+            self.wfile.write(html.encode())
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield f"http://127.0.0.1:{server.server_port}/"
+        finally:
+            server.shutdown()
+
+
+def write_a_summary(app, net):
+    actions = [word for text in (HOSTILE, "Long. " * 60, "Third", "Fourth")
+               for word in ("--action", f"text {text}")]
+    run(net, "proposal", "submit", "--draft", "--as", "cho", "--title", "Mend the roof",
+        "--description", "Old words.\n\n# Costs\nThree offers.", *actions)
+    app.go("/propose/1")
+    expect("the draft's summary", app.value("[name=lead]"), "Old words.")
+    app.enter("In short", LEAD)
+    app.press("Preview")
+    app.press("Submit for a vote")
+    app.says("Your proposal is submitted")
+    expect("signed text", net.nodes[0].rpc("proposal.get", proposal=1)["description"],
+           f"{LEAD}\n\n# Costs\nThree offers.")
+    for words in (LEAD, HOSTILE, "In full below", "Third", "1 more thing"):
+        app.wait_text(words, "#brief")
+    expect("the rest", app.text("#text .prose").split(), ["Costs", "Three", "offers."])
+    texts = {"One": ["One", ""], "a\nb\n \n  c": ["a\nb", "  c"], "a\n# H": ["a", "# H"],
+             "# H\n\na": ["", "# H\n\na"], "ä" * 301: ["", "ä" * 301]}
+    expect("leads", app.run("""const { splitLead } = await import("/lib/lead.js");
+        return args.map((text) => Object.values(splitLead(text)));""", *texts),
+           list(texts.values()))
+
+
+def watch_in_a_frame(app, net):
+    app.press("Show the count on another website")
+    snippet = app.value("[name=snippet]")
+    others = ["/", "/index.html?/embed.html", "/receipt.html"]
+    app.allow("frame-ancestors 'none'")
+    app.before_pages(SPY)
+    with other_site('<meta name="viewport" content="width=device-width">' + snippet + "".join(
+            f'<iframe src="{app.url}{path}"></iframe>' for path in others)) as url:
+        app.open(url)
+        for place, path in enumerate(others, 1):
+            app.driver.switch_to.frame(app.find(f"iframe:nth-of-type({place + 1})"))
+            expect(f"{path} in a frame", app.run("return location.protocol"), "chrome-error:")
+            app.driver.switch_to.default_content()
+        app.driver.switch_to.frame(app.find("iframe"))
+        app.says("Mend the roof", "0 of 6")
+        for name, choice in (("ana", "against"), ("ben", "for"), ("ana", "for"),
+                             ("dev", "against"), ("eva", "abstain"), ("fay", "for")):
+            run(net, "vote", 1, choice, "--as", name, "--reason", HOSTILE)
+        app.says("5 of 6", "This device has checked these figures")
+        app.screenshot("embed")
+        net.end_vote(1)
+        app.says("Ended")
+        expect("keys and storage", app.run("return touched"), [])
+    app.open(snippet.split('"')[1])
+    app.says("5 of 6")
+    app.axe()
+    app.driver.get("about:blank")
+    app.open(f"{app.url}/embed.html#1/{'ab' * 32}/en")
+    app.says("belongs to another network")
+    expect("buttons", app.run("return document.querySelectorAll('button').length"), 0)
+
+
+def save_the_record(app, number):
+    app.go(f"/proposal/{number}")
+    app.press("Download the full record")
+    app.says("no counted ballot is missing or changed")
+    path = app.download(".json")
+    words = app.text("[name=record] code").split()[1:]
+    return path, [str(path) if word == path.name else word for word in words]
+
+
+def refuse_false_records(app):
+    for change in ("answer.records.shift()", flip("answer.records[0].value"),
+                   "answer.records.reverse()"):
+        app.go("/proposal/1")
+        app.lie("state.closed", change)
+        app.refuses("Download the full record")
+    expect("saved files", list(app.downloads.iterdir()), [])
+
+
+def refuse_false_files(net, path, words):
+    def alter(row, field):
+        row[field] = row[field][:-1] + ("1" if row[field][-1] == "0" else "0")
+
+    def refused(cause, *command):
+        refuses(net.cli, [(command, 6, cause)])
+
+    refused("not of that proposal", "tally", "2", *words[2:])
+    refused("another network", *words[:-1], "ab" * 32)
+    honest = json.loads(path.read_text("utf-16"))
+    for cause, change in (
+            ("certified root", lambda file: file["closed"].pop()),
+            ("certified root", lambda file: file["closed"].clear()),
+            ("certified root", lambda file: alter(file["closed"][0], "value")),
+            ("quorum", lambda file: alter(file["proofs"][0], "certificate")),
+            ("certified state", lambda file: alter(file["proofs"][-1]["records"][0], "value")),
+            ("no certificate", lambda file: file.pop("proofs")),
+            ("not the record of a vote", lambda file: file.clear())):
+        file = copy.deepcopy(honest)
+        change(file)
+        path.write_text(json.dumps(file))
+        refused(cause, *words)
+
+
+def test_pages_share(context):
+    """The author's summary is signed and shown first, another site frames the
+    count and nothing else, and the saved record is recounted without a node"""
+    net = network(context, "standard.carry_cap_bp=2000", voters=VOTERS)
+    run(net, "delegate", "set", "ben", "--as", "cho")
+    with App(context, net) as app:
+        app.sign_in("cho")
+        write_a_summary(app, net)
+        watch_in_a_frame(app, net)
+        refuse_false_records(app)
+        path, words = save_the_record(app, 1)
+        app.look("record", "Ballots in the record: 5")
+        net.end_vote(open_vote(net, "cho", "Nobody votes"))
+        _, empty = save_the_record(app, 2)
+    told = run(net, "tally", 1)
+    path.write_text(path.read_text(), "utf-16")
+    counted = net.cli(*words, expect=0).data
+    expect("recount", counted["choices"], told["choices"])
+    ben, = (row for row in counted["ballots"] if row["name"] == "ben")
+    carrier, = told["carriers"]
+    expect("the cap applies", int(carrier["counted"]) < int(carrier["carried"]), True)
+    expect("ballot", (ben["account"], ben["choice"], ben["delegated"], ben["reason"]),
+           (account(net, "ben"), "for", carrier["counted"], HOSTILE))
+    expect("no ballots", net.cli(*empty, expect=0).data["ballots"], [])
+    refuse_false_files(net, path, words)
