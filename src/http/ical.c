@@ -7,30 +7,6 @@
 #include <time.h>
 
 #define LINE_OCTETS 75u
-#define LAST_MS	    UINT64_C(253402300799000) /* years have four digits */
-
-struct ical_words {
-	const char *tag, *calendar, *ends, *open;
-};
-
-static const struct ical_words LANGUAGES[] = {
-	{"en", "Votes", "Voting ends: ", "Read the proposal and vote: "},
-	{"de", "Abstimmungen",
-	 "Abstimmung endet: ", "Antrag lesen und abstimmen: "},
-	{"es", "Votaciones",
-	 "Fin de la votación: ", "Leer la propuesta y votar: "},
-	{"fr", "Votes", "Fin du vote : ", "Lire la proposition et voter : "},
-};
-
-const struct ical_words *ical_language(const char *tag)
-{
-	for (size_t i = 0; i < sizeof(LANGUAGES) / sizeof(LANGUAGES[0]); i++) {
-		if (!tag[0] || (strcspn(tag, "-_") == 2 &&
-				strncasecmp(tag, LANGUAGES[i].tag, 2) == 0))
-			return &LANGUAGES[i];
-	}
-	return NULL;
-}
 
 /* RFC 5545 3.1: folded, and never inside a character. Takes the line. */
 static void put_line(struct buffer *out, struct buffer *line)
@@ -49,17 +25,6 @@ static void put_line(struct buffer *out, struct buffer *line)
 	buffer_drop(&line);
 }
 
-/* The bytes of a control character, or of what some readers take for the end of
- * a line; 0 for other text. */
-static size_t control_size(const char *at)
-{
-	if (strncmp(at, "\u2028", 3) == 0 || strncmp(at, "\u2029", 3) == 0)
-		return 3;
-	if (strncmp(at, "\xc2\x85", 2) == 0)
-		return 2;
-	return (unsigned char)*at < ' ' || *at == 0x7f;
-}
-
 /* RFC 5545 3.3.11. `ours` needs no escapes. */
 static void put_text(struct buffer *out, const char *name, const char *ours,
 		     const char *text)
@@ -68,7 +33,7 @@ static void put_text(struct buffer *out, const char *name, const char *ours,
 
 	buffer_print(line, "%s:%s", name, ours);
 	while (*text) {
-		const size_t control = control_size(text);
+		const size_t control = words_control_size(text);
 
 		if (strchr("\\;,", *text))
 			buffer_add(line, "\\", 1);
@@ -80,16 +45,15 @@ static void put_text(struct buffer *out, const char *name, const char *ours,
 
 static void put_time(struct buffer *out, const char *name, uint64_t ms)
 {
-	const time_t seconds = (time_t)((ms < LAST_MS ? ms : LAST_MS) / 1000);
+	const struct tm date = words_date(ms);
 	char text[32];
-	struct tm tm;
 
-	strftime(text, sizeof(text), "%Y%m%dT%H%M%SZ", gmtime_r(&seconds, &tm));
+	strftime(text, sizeof(text), "%Y%m%dT%H%M%SZ", &date);
 	buffer_print(out, "%s:%s\r\n", name, text);
 }
 
 /* A calendar needs a component even when nothing is open: hence the zone. */
-void ical_begin(struct buffer *out, const struct ical_words *words)
+void ical_begin(struct buffer *out, const struct words *words)
 {
 	buffer_print(out,
 		     "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n"
@@ -101,11 +65,11 @@ void ical_begin(struct buffer *out, const struct ical_words *words)
 		     "DTSTART:19700101T000000\r\n"
 		     "TZOFFSETFROM:+0000\r\nTZOFFSETTO:+0000\r\n"
 		     "END:STANDARD\r\nEND:VTIMEZONE\r\n",
-		     words->calendar, words->calendar);
+		     words->votes, words->votes);
 }
 
 static void put_alarm(struct buffer *out, const char *before,
-		      const struct ical_words *words, const char *title)
+		      const struct words *words, const char *title)
 {
 	buffer_print(out, "BEGIN:VALARM\r\nACTION:DISPLAY\r\nTRIGGER:-%s\r\n",
 		     before);
@@ -113,7 +77,7 @@ static void put_alarm(struct buffer *out, const char *before,
 	buffer_print(out, "END:VALARM\r\n");
 }
 
-void ical_add_vote(struct buffer *out, const struct ical_words *words,
+void ical_add_vote(struct buffer *out, const struct words *words,
 		   const json_t *proposal, const char *origin)
 {
 	const uint64_t submitted_ms = json_get_number(proposal, "submitted_ms");
@@ -132,7 +96,7 @@ void ical_add_vote(struct buffer *out, const struct ical_words *words,
 		     (end_ms - submitted_ms) / 60000);
 	put_text(out, "SUMMARY", words->ends, title);
 	/* Some calendars show this one as HTML, so it has no user's text. */
-	put_text(out, "DESCRIPTION", words->open, url->data);
+	put_text(out, "DESCRIPTION", words->read, url->data);
 	put_text(out, "URL", url->data, "");
 	put_alarm(out, "P1D", words, title);
 	put_alarm(out, "PT2H", words, title);

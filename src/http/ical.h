@@ -3,13 +3,11 @@
 #define BCAI_HTTP_ICAL_H
 
 #include "http/buffer.h"
+#include "http/words.h"
 
-/* For a tag like "de" or "fr-CH"; English for ""; NULL for one that we lack. */
-const struct ical_words *ical_language(const char *tag);
-
-void ical_begin(struct buffer *out, const struct ical_words *words);
+void ical_begin(struct buffer *out, const struct words *words);
 /* `proposal` is a row of proposal.list; `origin` is like "https://host". */
-void ical_add_vote(struct buffer *out, const struct ical_words *words,
+void ical_add_vote(struct buffer *out, const struct words *words,
 		   const json_t *proposal, const char *origin);
 void ical_end(struct buffer *out);
 

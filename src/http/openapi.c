@@ -117,6 +117,10 @@ static json_t *paths_value(void)
 		 STREAM_PARAMS},
 		{"/api/calendar.ics", "text/calendar", "string",
 		 "The deadlines of open and coming votes.", CALENDAR_PARAMS},
+		{"/api/feed.atom", "application/atom+xml", "string",
+		 "News: votes that opened or were decided, and what concerns "
+		 "one account.",
+		 NEWS_PARAMS},
 		{"/api/openapi.json", TYPE_JSON, "object", "This document.",
 		 NULL},
 		{"/ready", TYPE_JSON, "object",

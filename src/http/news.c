@@ -1,0 +1,345 @@
+/* /api/feed.atom: what the present state has to tell (SPEC http 9). */
+#include "admin/json.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "http/atom.h"
+#include "http/digest.h"
+
+#include <inttypes.h>
+
+#define RESULTS_MAX   50u
+#define PROPOSALS_MAX 2048u /* twice as many as can be open */
+#define ACTS_MAX      20
+#define ENDING_MS     UINT64_C(86400000)
+
+const struct rpc_param NEWS_PARAMS[] = {
+	{"account", RPC_HASH, false,
+	 "add its missing ballots, its delegates' ballots, and replacements of "
+	 "its key"},
+	{"lang", RPC_STRING, false, "en (the default), de, es or fr"},
+	{NULL, RPC_STRING, false, NULL},
+};
+
+/* Where an entry stands in the text so far. */
+struct span {
+	uint64_t time_ms;
+	size_t offset, size;
+};
+
+struct news {
+	struct digest digest;
+	struct atom_feed feed;
+	json_t *status; /* holds texts of `feed` */
+	bool has_new_key;
+	uint64_t now_ms;
+	unsigned proposals, results;
+	struct buffer *spans;
+	size_t text_size;
+};
+
+static bool says(const json_t *row, const char *name, const char *word)
+{
+	return strcmp(json_get_text(row, name), word) == 0;
+}
+
+static void add_entry(struct news *n, struct buffer *out,
+		      const struct atom_entry *entry)
+{
+	const size_t before = out->size;
+	struct span span = {.time_ms = entry->time_ms, .offset = n->text_size};
+	char id[64];
+
+	snprintf(id, sizeof(id), "%s %" PRIu64, entry->kind, entry->number);
+	if (!digest_claim(&n->digest, id))
+		return;
+	atom_add_entry(out, &n->feed, entry);
+	span.size = out->size - before;
+	n->text_size += span.size;
+	buffer_add(n->spans, &span, sizeof(span));
+}
+
+/* --- The network --- */
+
+static json_t *ask_status(const struct digest *d)
+{
+	(void)d;
+	return json_object();
+}
+
+static bool take_status(struct digest *d, struct buffer *out, json_t *status)
+{
+	struct news *n = (struct news *)d;
+
+	(void)out;
+	n->status = json_incref(status);
+	n->now_ms = clock_wall_ms();
+	n->spans = buffer_new("", 0);
+	n->feed = (struct atom_feed){
+		.words = d->words,
+		.origin = d->origin,
+		.network = json_get_text(status, "genesis_hash"),
+		.name = json_get_text(status, "chain_id"),
+		.account = json_get_text(d->params, "account"),
+	};
+	return false;
+}
+
+/* --- The account's key --- */
+
+static void add_replacement(struct news *n, struct buffer *out,
+			    const json_t *act)
+{
+	const struct words *w = n->feed.words;
+	struct atom_entry entry = {
+		.page = "act",
+		.number = json_get_number(act, "act"),
+		.time_ms = json_get_number(act, "created_ms"),
+		.headline = w->replacing,
+		.title = "",
+	};
+
+	if (says(act, "state", "open")) {
+		entry.kind = "key-requested";
+		entry.body = w->object;
+	} else if (says(act, "state", "delayed")) {
+		entry.kind = "key-approved";
+		entry.body = w->object_until;
+		entry.deadline_ms = json_get_number(act, "due_ms");
+	} else if (says(act, "state", "done")) {
+		entry.kind = "key-replaced";
+		entry.headline = w->replaced;
+		entry.body = w->appeal;
+		entry.time_ms = json_get_number(act, "due_ms");
+	}
+	if (entry.kind)
+		add_entry(n, out, &entry);
+}
+
+static bool take_acts(struct digest *d, struct buffer *out, json_t *page)
+{
+	const json_t *act;
+	size_t i;
+
+	json_array_foreach (json_object_get(page, "acts"), i, act) {
+		if (says(act, "kind", "replace"))
+			add_replacement((struct news *)d, out, act);
+	}
+	return false;
+}
+
+static json_t *ask_account(const struct digest *d)
+{
+	if (!d->account)
+		return NULL;
+	return json_pack("{s:O, s:b}", "account", d->account, "proof", false);
+}
+
+static bool take_member(struct digest *d, struct buffer *out, json_t *member)
+{
+	struct news *n = (struct news *)d;
+
+	n->has_new_key = json_get_flag(member, "former_key");
+	return take_acts(d, out, member);
+}
+
+static json_t *ask_past_acts(const struct digest *d)
+{
+	const struct news *n = (const struct news *)d;
+
+	if (!n->has_new_key)
+		return NULL;
+	return json_pack("{s:O, s:i}", "account", d->account, "limit",
+			 ACTS_MAX);
+}
+
+/* --- Votes, the same for everybody --- */
+
+static struct atom_entry vote_entry(const struct news *n, const json_t *vote,
+				    const char *kind, const char *headline)
+{
+	return (struct atom_entry){
+		.page = "proposal",
+		.number = json_get_number(vote, "proposal"),
+		.kind = kind,
+		.time_ms = json_get_number(vote, "voting_start_ms"),
+		.headline = headline,
+		.title = json_get_text(vote, "title"),
+		.body = n->feed.words->ends,
+		.deadline_ms = json_get_number(vote, "voting_end_ms"),
+	};
+}
+
+/* What passed stays one entry while it is queued and carried out. */
+static struct atom_entry result_entry(const struct news *n, const json_t *vote)
+{
+	const struct words *w = n->feed.words;
+	struct atom_entry entry =
+		vote_entry(n, vote, json_get_text(vote, "state"), w->passed);
+
+	entry.time_ms = json_get_number(vote, "ended_ms");
+	if (says(vote, "state", "rejected")) {
+		entry.headline = w->rejected;
+	} else if (says(vote, "state", "cancelled")) {
+		entry.headline = w->cancelled;
+	} else if (says(vote, "state", "expired")) {
+		entry.headline = w->expired;
+	} else {
+		entry.kind = "passed";
+		entry.time_ms = entry.deadline_ms;
+	}
+	entry.body = w->see_result;
+	entry.deadline_ms = 0;
+	return entry;
+}
+
+static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
+{
+	struct atom_entry entry;
+
+	if (says(vote, "state", "voting")) {
+		entry = vote_entry(n, vote, "opened", n->feed.words->opened);
+	} else {
+		entry = result_entry(n, vote);
+		/* Those cancelled early stand among the open ones, and must
+		 * not crowd them out. */
+		n->results +=
+			json_get_number(vote, "voting_end_ms") <= n->now_ms;
+	}
+	add_entry(n, out, &entry);
+}
+
+static json_t *ask_votes(const struct digest *d)
+{
+	(void)d;
+	return json_pack("{s:s}", "sort", "closing");
+}
+
+static bool take_votes(struct digest *d, struct buffer *out, json_t *page)
+{
+	struct news *n = (struct news *)d;
+	const json_t *vote;
+	size_t i;
+
+	json_array_foreach (json_object_get(page, "proposals"), i, vote) {
+		const bool was_opened =
+			json_get_number(vote, "snapshot_height") > 0;
+
+		if (was_opened)
+			add_vote(n, out, vote);
+		if (++n->proposals == PROPOSALS_MAX ||
+		    n->results == RESULTS_MAX)
+			return false;
+	}
+	return true;
+}
+
+/* --- The account's part in them --- */
+
+static void add_ending(struct news *n, struct buffer *out, const json_t *vote)
+{
+	struct atom_entry entry =
+		vote_entry(n, vote, "ending", n->feed.words->ending);
+	const uint64_t half_ms =
+		clock_span_ms(entry.time_ms, entry.deadline_ms) / 2;
+
+	entry.account = n->feed.account;
+	entry.time_ms =
+		entry.deadline_ms - (half_ms < ENDING_MS ? half_ms : ENDING_MS);
+	if (entry.time_ms <= n->now_ms && json_get_flag(vote, "may_vote") &&
+	    !json_is_object(json_object_get(vote, "ballot")))
+		add_entry(n, out, &entry);
+}
+
+static void add_delegates(struct news *n, struct buffer *out,
+			  const json_t *vote)
+{
+	const struct words *w = n->feed.words;
+	struct atom_entry entry;
+	const json_t *part;
+	size_t i;
+
+	json_array_foreach (json_object_get(vote, "lent"), i, part) {
+		if (says(part, "choice", "for"))
+			entry = vote_entry(n, vote, "delegate-for",
+					   w->lent_for);
+		else if (says(part, "choice", "against"))
+			entry = vote_entry(n, vote, "delegate-against",
+					   w->lent_against);
+		else if (says(part, "choice", "abstain"))
+			entry = vote_entry(n, vote, "delegate-abstain",
+					   w->lent_abstain);
+		else
+			continue;
+		entry.account = n->feed.account;
+		add_entry(n, out, &entry);
+	}
+}
+
+static bool take_agenda(struct digest *d, struct buffer *out, json_t *page)
+{
+	const json_t *vote;
+	size_t i;
+
+	json_array_foreach (json_object_get(page, "votes"), i, vote) {
+		add_delegates((struct news *)d, out, vote);
+		add_ending((struct news *)d, out, vote);
+	}
+	return true;
+}
+
+/* --- The document --- */
+
+static int newest_first(const void *left, const void *right)
+{
+	const struct span *a = left, *b = right;
+
+	if (a->time_ms != b->time_ms)
+		return a->time_ms < b->time_ms ? 1 : -1;
+	return (a->offset < b->offset) - (a->offset > b->offset);
+}
+
+/* Atom demands no order, but many readers look only at the first entries. */
+static void finish(struct digest *d, struct buffer *out,
+		   const struct buffer *entries)
+{
+	const struct news *n = (const struct news *)d;
+	struct span *spans = (void *)n->spans->data;
+	const size_t count = n->spans->size / sizeof(*spans);
+
+	assert(entries->size == n->text_size);
+	qsort(spans, count, sizeof(*spans), newest_first);
+	atom_begin(out, &n->feed, count ? spans[0].time_ms : 0);
+	for (size_t i = 0; i < count; i++)
+		buffer_add(out, entries->data + spans[i].offset, spans[i].size);
+	atom_end(out);
+}
+
+static void release(struct digest *d)
+{
+	struct news *n = (struct news *)d;
+
+	json_decref(n->status);
+	buffer_drop(&n->spans);
+}
+
+enum err news_serve(struct request *r, struct err_text *text)
+{
+	static const struct digest_step STEPS[] = {
+		{RPC_NODE_STATUS, ask_status, take_status},
+		{RPC_MEMBER_GET, ask_account, take_member},
+		{RPC_REGISTER_ACTS, ask_past_acts, take_acts},
+		{RPC_PROPOSAL_LIST, ask_votes, take_votes},
+		{RPC_VOTER_AGENDA, ask_account, take_agenda},
+		{0},
+	};
+	static const struct digest_format NEWS = {
+		.type = "application/atom+xml; charset=utf-8",
+		.params = NEWS_PARAMS,
+		.state_size = sizeof(struct news),
+		.steps = STEPS,
+		.finish = finish,
+		.release = release,
+	};
+
+	return digest_serve(r, &NEWS, text);
+}
