@@ -1,19 +1,59 @@
-// The feed of deadlines.
+// Reminders: the calendar, the news feed and the browser's notifications.
 import { h } from "../lib/dom.js";
+import {
+	canNotify,
+	feedAddress,
+	isNotifying,
+	startNotifying,
+	stopNotifying,
+} from "../lib/notify.js";
+import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
-import { language, t } from "../lib/words.js";
-import { row } from "../parts/basics.js";
+import { t } from "../lib/words.js";
+import { card, notice, quiet, row } from "../parts/basics.js";
+import { action } from "../parts/form.js";
 import { shareBox } from "../parts/share.js";
 
-export default async function calendar() {
-	const feed = new URL("api/calendar.ics", location.href);
-	if (session.me) feed.searchParams.set("account", session.me.account);
-	feed.searchParams.set("lang", language);
-	const href = feed.href.replace(/^https?/, "webcal");
-	return [
-		h("h1", "", t("calendar.title")),
+function deadlines() {
+	const address = feedAddress("calendar.ics", session.me?.account ?? "");
+	const href = address.replace(/^https?/, "webcal");
+	return card(
+		"deadlines",
+		t("calendar.heading"),
 		h("p", "", t("calendar.what"), " ", session.me && t("calendar.mine")),
 		row(h("a", { href, class: "button primary" }, t("calendar.subscribe"))),
-		h("div", "card", shareBox(t("calendar.address"), feed.href)),
+		shareBox(t("calendar.address"), address),
+	);
+}
+
+const feed = () =>
+	card(
+		"feed",
+		t("feed.title"),
+		h("p", "", t("feed.what"), " ", session.me && t("feed.mine")),
+		h("p", "", t("feed.how")),
+		shareBox(t("feed.address"), feedAddress("feed.atom")),
+	);
+
+function toggle() {
+	const on = isNotifying();
+	return action("notify", t(on ? "notify.stop" : "notify.start"), async () => {
+		await (on ? stopNotifying() : startNotifying());
+		reload(t(on ? "notify.off" : "notify.on"));
+	});
+}
+
+export default async function calendar() {
+	return [
+		h("h1", "", t("calendar.title")),
+		deadlines(),
+		feed(),
+		session.me && quiet(t("feed.public")),
+		card(
+			"notifications",
+			t("notify.title"),
+			h("p", "", t("notify.what")),
+			canNotify() ? toggle() : notice("warn", t("notify.unable")),
+		),
 	];
 }

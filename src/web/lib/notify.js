@@ -1,0 +1,156 @@
+// Shows new entries of the node's feed as notifications, for those who ask.
+// It polls, since a hidden tab has no stream and no event tells of a near end.
+import { Refusal } from "../protocol/errors.js";
+import { news } from "./live.js";
+import { Mistake } from "./mistake.js";
+import { fullLink } from "./route.js";
+import { session } from "./session.js";
+import { recall, remember } from "./storage.js";
+import { language, locale, t } from "./words.js";
+
+/** @typedef {{id: string, title: string, body?: string, path: string,
+ *	urgent?: boolean}} Item */
+
+const POLL_MS = 180_000;
+const ANSWER_MS = 30_000;
+/** More at once become one notification. */
+const BURST = 4;
+/** Holds the ids that were told, by account; null while they are off. */
+const SETTING = "notified";
+
+export const canNotify = () =>
+	"Notification" in window && "serviceWorker" in navigator;
+
+export const isNotifying = () =>
+	canNotify() && Notification.permission === "granted" && !!recall(SETTING);
+
+/** A key that was replaced still hears of its account. */
+const followed = () =>
+	(session.me ?? session.replaced) ? (session.entry?.account ?? "") : "";
+
+/** @param {"calendar.ics" | "feed.atom"} name */
+export function feedAddress(name, account = followed()) {
+	const url = new URL(`api/${name}`, location.href);
+	if (account) url.searchParams.set("account", account);
+	url.searchParams.set("lang", language);
+	return url.href;
+}
+
+/** @param {string} text */
+const inLocalTime = (text) =>
+	text.replace(/(\S+) (\S+) UTC$/, (_, day, time) =>
+		new Date(`${day}T${time}Z`).toLocaleString(locale, {
+			dateStyle: "medium",
+			timeStyle: "short",
+		}),
+	);
+
+/** @param {Element} entry @returns {Item} */
+function readEntry(entry) {
+	const text = (/** @type {string} */ name) =>
+		entry.querySelector(name)?.textContent ?? "";
+	const link = entry.querySelector("link")?.getAttribute("href");
+	return {
+		id: text("id"),
+		title: text("title"),
+		body: inLocalTime(text("content")),
+		path: link?.split("#")[1] ?? "/",
+		urgent: !!entry.querySelector("category[term^=key-]"),
+	};
+}
+
+/** @param {string} account */
+async function readFeed(account) {
+	const text = await fetch(feedAddress("feed.atom", account), {
+		signal: AbortSignal.timeout(ANSWER_MS),
+	})
+		.then((response) => response.text())
+		.catch(() => "");
+	// Taken for an empty feed, an error page would make everything new again.
+	if (!text.endsWith("</feed>\n"))
+		throw new Refusal("unreachable", "the node does not answer");
+	const feed = new DOMParser().parseFromString(text, "application/xml");
+	return [...feed.querySelectorAll("entry")].map(readEntry);
+}
+
+const WORKER = new URL("notify-worker.js", import.meta.url);
+
+async function activeWorker() {
+	const registration = await navigator.serviceWorker.register(WORKER);
+	while (!registration.active) {
+		const coming = registration.installing ?? registration.waiting;
+		if (!coming) throw new Mistake("notify.unable");
+		await new Promise((resolve) => {
+			coming.addEventListener("statechange", resolve, { once: true });
+		});
+	}
+	return registration;
+}
+
+/** @param {Item} item */
+async function show({ id, title, body, path, urgent }) {
+	const registration = await activeWorker();
+	await registration.showNotification(title, {
+		body,
+		tag: id,
+		lang: language,
+		data: fullLink(path),
+		requireInteraction: urgent,
+		...{ renotify: true }, // The DOM's types lack it.
+	});
+}
+
+/** News of the key always stand alone. @param {Item[]} items */
+function condense(items) {
+	const count = items.filter((item) => !item.urgent).length;
+	if (count <= BURST) return items;
+	return [
+		{ id: "many", title: t("notify.many", { count }), path: "/" },
+		...items.filter((item) => item.urgent),
+	];
+}
+
+async function tellNews() {
+	const account = followed();
+	const items = await readFeed(account);
+	if (!isNotifying()) return;
+	const ids = items.map((item) => item.id);
+	// What an account finds at its first look is no news.
+	const told = new Set(recall(SETTING)[account] ?? ids);
+	const fresh = items.filter((item) => !told.has(item.id)).reverse();
+	for (const item of condense(fresh)) await show(item);
+	if (isNotifying()) remember(SETTING, { ...recall(SETTING), [account]: ids });
+}
+
+/** Tabs take turns, so that only one of them tells. */
+async function look() {
+	if (!session.client || !isNotifying()) return;
+	try {
+		await navigator.locks.request(SETTING, tellNews);
+	} catch {
+		// Nothing was marked as told, so the next look tries again.
+	}
+}
+
+export async function startNotifying() {
+	if ((await Notification.requestPermission()) !== "granted")
+		throw new Mistake("notify.denied");
+	const account = followed();
+	const items = await readFeed(account);
+	await activeWorker().catch(() => {
+		throw new Mistake("notify.unable");
+	});
+	remember(SETTING, { [account]: items.map((item) => item.id) });
+	if (!isNotifying()) throw new Mistake("notify.unable");
+}
+
+export async function stopNotifying() {
+	remember(SETTING, null);
+	await (await navigator.serviceWorker.getRegistration(WORKER))?.unregister();
+}
+
+export function watchFeed() {
+	news.addEventListener("stale", look);
+	setInterval(look, POLL_MS);
+	look();
+}
