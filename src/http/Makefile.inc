@@ -3,12 +3,14 @@ libhttp_a_SOURCES = \
 	src/http/accept.c \
 	src/http/api.c \
 	src/http/assets.c src/http/assets.h \
+	src/http/atom.c src/http/atom.h \
 	src/http/audience.c src/http/audience.h \
 	src/http/buffer.c src/http/buffer.h \
 	src/http/calendar.c \
 	src/http/calls.c src/http/calls.h \
 	src/http/clients.c src/http/clients.h \
 	src/http/connection.c \
+	src/http/digest.c src/http/digest.h \
 	src/http/event.c src/http/event.h \
 	src/http/feed.c src/http/feed.h \
 	src/http/handshake.c \
@@ -17,6 +19,7 @@ libhttp_a_SOURCES = \
 	src/http/ical.c src/http/ical.h \
 	src/http/ip.c src/http/ip.h \
 	src/http/link.c src/http/link.h \
+	src/http/news.c \
 	src/http/openapi.c \
 	src/http/params.c src/http/params.h \
 	src/http/reply.c \
@@ -28,7 +31,8 @@ libhttp_a_SOURCES = \
 	src/http/shards.c \
 	src/http/streams.c src/http/streams.h \
 	src/http/tallies.c src/http/tallies.h \
-	src/http/tls.c src/http/tls.h
+	src/http/tls.c src/http/tls.h \
+	src/http/words.c src/http/words.h
 nodist_libhttp_a_SOURCES = web_assets.c
 libhttp_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(MICROHTTPD_CFLAGS)
 HTTP_LIBS = libhttp.a $(MICROHTTPD_LIBS)

@@ -15,7 +15,8 @@ static const struct route ROUTES[] = {
 	{"/api/tx.submit", ROUTE_SUBMIT, POST, api_serve},
 	{"/api/action.simulate", ROUTE_SIMULATE, ANY, api_serve},
 	{"/api/events", ROUTE_EVENTS, GET, stream_serve},
-	{"/api/calendar.ics", ROUTE_CALENDAR, GET, calendar_serve},
+	{"/api/calendar.ics", ROUTE_DIGEST, GET, calendar_serve},
+	{"/api/feed.atom", ROUTE_DIGEST, GET, news_serve},
 	{"/api/openapi.json", ROUTE_READ, GET, openapi_serve},
 	{"/api/", ROUTE_READ, ANY, api_serve},
 	{"/ready", ROUTE_READY, GET, ready_serve},
@@ -26,7 +27,7 @@ static const struct route ROUTES[] = {
 static const unsigned COSTS[] = {
 	[ROUTE_FILE] = COST_FILE,      [ROUTE_READ] = COST_REQUEST,
 	[ROUTE_SUBMIT] = COST_REQUEST, [ROUTE_SIMULATE] = 5 * COST_REQUEST,
-	[ROUTE_EVENTS] = COST_REQUEST, [ROUTE_CALENDAR] = 5 * COST_REQUEST,
+	[ROUTE_EVENTS] = COST_REQUEST, [ROUTE_DIGEST] = 5 * COST_REQUEST,
 	[ROUTE_READY] = COST_FILE,
 };
 

@@ -63,7 +63,7 @@ enum route_class {
 	ROUTE_SUBMIT,
 	ROUTE_SIMULATE,
 	ROUTE_EVENTS,
-	ROUTE_CALENDAR,
+	ROUTE_DIGEST,
 	ROUTE_READY,
 };
 
@@ -176,8 +176,8 @@ const struct route *route_find(const char *path);
 void route_serve(struct request *r);
 
 route_handler api_serve, ready_serve, assets_serve, stream_serve,
-	calendar_serve, openapi_serve;
-extern const struct rpc_param CALENDAR_PARAMS[];
+	calendar_serve, news_serve, openapi_serve;
+extern const struct rpc_param CALENDAR_PARAMS[], NEWS_PARAMS[];
 void assets_free(struct http_server *s);
 
 #endif

@@ -17,6 +17,8 @@ WEB_FILES = \
 	src/web/lib/keyring.js \
 	src/web/lib/live.js \
 	src/web/lib/mistake.js \
+	src/web/lib/notify-worker.js \
+	src/web/lib/notify.js \
 	src/web/lib/route.js \
 	src/web/lib/session.js \
 	src/web/lib/storage.js \

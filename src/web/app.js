@@ -1,6 +1,7 @@
 // Starts the app and shows the page that the address names.
 import { byId, fill, focusOn } from "./lib/dom.js";
 import { listen, news } from "./lib/live.js";
+import { watchFeed } from "./lib/notify.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
 import { refreshSession, session } from "./lib/session.js";
 import { loadLanguage } from "./lib/words.js";
@@ -76,3 +77,4 @@ news.addEventListener("stale", refresh);
 news.addEventListener("open", () => showOffline(false));
 news.addEventListener("lost", () => showOffline(true));
 await navigate();
+watchFeed();

@@ -72,6 +72,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_offences.py \
 	tests/daemon/test_operator.py \
 	tests/daemon/test_outlives.py \
+	tests/daemon/test_news.py \
 	tests/daemon/test_pages.py \
 	tests/daemon/test_pages_members.py \
 	tests/daemon/test_partition.py \

@@ -2,6 +2,7 @@
  * header, an argument and an address; all of it as a body and as a title. */
 #include "admin/json.h"
 #include "base/assert.h"
+#include "http/atom.h"
 #include "http/event.h"
 #include "http/head.h"
 #include "http/ical.h"
@@ -79,7 +80,7 @@ static size_t calendar_lines(const void *title, size_t size)
 	struct buffer *out = buffer_new("", 0);
 	size_t lines = 0;
 
-	ical_add_vote(out, ical_language("es"), row, "http://localhost");
+	ical_add_vote(out, words_find("es"), row, "http://localhost");
 	for (const char *at = out->data; *at; at += 2) {
 		const size_t length = strcspn(at, "\r\n");
 		json_t *as_utf8 = json_stringn(at, length);
@@ -94,12 +95,36 @@ static size_t calendar_lines(const void *title, size_t size)
 	return lines;
 }
 
+/* The brackets and control characters of an entry with this title. */
+static size_t news_markup(const void *title, size_t size)
+{
+	json_t *text = json_text(title, size);
+	const struct atom_feed feed = {.origin = "", .network = ""};
+	const struct atom_entry entry = {.page = "",
+					 .kind = "",
+					 .headline = "",
+					 .title = json_string_value(text),
+					 .body = ""};
+	struct buffer *out = buffer_new("", 0);
+	size_t count = 0;
+
+	atom_add_entry(out, &feed, &entry);
+	for (const char *at = out->data; *at; at++) {
+		assert(*at != '&' || (at[1] == '#' && at[4] == ';'));
+		count += *at == '<' || *at == '>' || (uint8_t)*at < ' ';
+	}
+	buffer_drop(&out);
+	json_decref(text);
+	return count;
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct buffer *input = buffer_new(size ? (const char *)data : "", size);
 	json_t *params = json_object();
 
 	assert(calendar_lines(input->data, size) == calendar_lines("", 0));
+	assert(news_markup(input->data, size) == news_markup("", 0));
 	if (params_add_body(params, input->data, size, NULL) == ERR_OK)
 		buffer_add_json(input, params);
 	try_lines(input->data);
