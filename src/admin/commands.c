@@ -952,7 +952,10 @@ static const struct cli_option REPLACE_OPTIONS[] = {
 static const struct cli_option LEAVE_OPTIONS[] = {OPTION_VALID, OPTION_NONCE,
 						  OPTIONS_END};
 static const struct cli_option TALLY_OPTIONS[] = {
-	{"explain", NULL, false, "say how the outcome follows"}, OPTIONS_END};
+	{"explain", NULL, false, "say how the outcome follows"},
+	{"record", "FILE", false,
+	 "recount, without a node, a record saved from the proposal's page"},
+	OPTIONS_END};
 static const struct cli_option RECEIPT_OPTIONS[] = {
 	{"file", "FILE", false, "write it there instead of to stdout"},
 	OPTIONS_END};

@@ -1,14 +1,22 @@
 /* How a proposal stands. */
 #include "cli/tally.h"
 
+#include "admin/proven/recount.h"
 #include "base/clock.h"
+#include "base/text.h"
+#include "cli/epochs.h"
+#include "cli/input.h"
+#include "cli/sign.h"
 #include "base/u128.h"
 #include "cli/render.h"
 #include "governance/tally.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#define RECORD_BYTES_MAX (256u << 20)
 
 static const json_t *member(const json_t *o, const char *a, const char *b)
 {
@@ -334,7 +342,63 @@ static void show_tally(struct cli *cli, const json_t *tally)
 	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
 }
 
+static void show_recount(struct cli *cli, const json_t *tally)
+{
+	show_tally(cli, tally);
+	printf("recounted %s: the sums are those certified at height %s %s\n",
+	       show_some(json_array_size(json_object_get(tally, "ballots")),
+			 "ballot"),
+	       show_thousands(json_get_text(tally, "checkpoint_height")),
+	       show_mark(true));
+}
+
+static enum err read_record(json_t **file, const char *path,
+			    struct err_text *text)
+{
+	char *plain;
+	enum err e = input_check(path, text);
+
+	if (!e)
+		e = text_read_once(&plain, path, RECORD_BYTES_MAX, NULL, text);
+	if (e)
+		return e;
+	*file = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);
+	free(plain);
+	if (strcmp(json_get_text(*file, "format"), VOTE_RECORD_FORMAT) != 0)
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"%s is not the record of a vote, or is cut short",
+			text_origin(path));
+	return ERR_OK;
+}
+
+static int recount(struct cli *cli, const char *path)
+{
+	struct epoch_proofs epochs = {NULL, 0};
+	json_t *file = NULL, *tally = NULL;
+	struct err_text text = {""};
+	struct hash genesis;
+	uint64_t number;
+	enum err e = cli_word_number(cli, 0, &number, &text);
+
+	if (!e)
+		e = cli_known_network(cli, &genesis, &text);
+	if (!e)
+		e = read_record(&file, path, &text);
+	if (!e && epochs_read(&epochs, json_object_get(file, "epochs"), &text))
+		e = ERR_CHECK_FAILED;
+	if (!e)
+		e = recount_record(&tally, file, number, &epochs, &genesis,
+				   &text);
+	epochs_free(&epochs);
+	json_decref(file);
+	return e ? cli_fail_code(cli, e, text.text)
+		 : cli_emit(cli, tally, show_recount);
+}
+
 int cmd_TALLY(struct cli *cli)
 {
+	if (cli_option(cli, "record"))
+		return recount(cli, cli_option(cli, "record"));
 	return cli_show_numbered(cli, "tally.get", "proposal", show_tally);
 }

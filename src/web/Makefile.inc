@@ -3,6 +3,8 @@
 WEB_FILES = \
 	src/web/app.css \
 	src/web/app.js \
+	src/web/embed.html \
+	src/web/embed.js \
 	src/web/icon.svg \
 	src/web/index.html \
 	src/web/lang/de.js \
@@ -15,6 +17,7 @@ WEB_FILES = \
 	src/web/lib/format.js \
 	src/web/lib/invitations.js \
 	src/web/lib/keyring.js \
+	src/web/lib/lead.js \
 	src/web/lib/live.js \
 	src/web/lib/mistake.js \
 	src/web/lib/notify-worker.js \
@@ -57,6 +60,7 @@ WEB_FILES = \
 	src/web/parts/assets.js \
 	src/web/parts/ballot.js \
 	src/web/parts/basics.js \
+	src/web/parts/brief.js \
 	src/web/parts/composer.js \
 	src/web/parts/countdown.js \
 	src/web/parts/deposit.js \
@@ -75,6 +79,7 @@ WEB_FILES = \
 	src/web/parts/picker.js \
 	src/web/parts/problem.js \
 	src/web/parts/prose.js \
+	src/web/parts/publish.js \
 	src/web/parts/share.js \
 	src/web/parts/summary.js \
 	src/web/parts/tally.js \

@@ -185,6 +185,17 @@ def check_other_files(browser, file, page, validator):
     expect_equal("a title that was not signed", "Keller" in browser.text(), False)
 
 
+def check_vote_record(browser, net, genesis):
+    """It carries the proofs of epochs, as a receipt does."""
+    file = browser.run("""const { voteRecord } = await import("/protocol/vote-record.js");
+        return (await voteRecord(client, 1, (await client.proposal(1)).id)).file""")
+    words = ("tally", "1", "--record", "-", "--genesis-hash", genesis)
+    counted = net.cli(*words, stdin=json.dumps(file), expect=0).data
+    expect_equal("ballots", len(counted["ballots"]), len(VOTERS))
+    file["epochs"].pop()
+    net.cli(*words, stdin=json.dumps(file), expect=6)
+
+
 def test_web_receipts(context):
     """The browser checks a receipt across epochs and refuses it with any byte
     changed; one saved file does so without a node and without WebCrypto"""
@@ -201,6 +212,7 @@ def test_web_receipts(context):
                      (shown["tx"], shown["height"], 0))
         check_alterations(browser, file)
         check_spellings(browser, file)
+        check_vote_record(browser, net, genesis)
 
         tx = browser.run("""const { tx } = await client.send(bob,
             { set_name: { name: "Robert" } });

@@ -1,13 +1,15 @@
 /* What a client reads of a node that it does not believe, and a node of its own
  * undo list. The first byte says which:
  *
- *	{	JSON with `method`, `params`, and an `answer` that has a proof
+ *	{	JSON with `method`, `params`, and an `answer` that has a proof,
+ *		or the record of a vote
  *	s	a stream of events follows
  *	u	an undo list follows */
 #include "admin/json.h"
 #include "admin/proven/compare.h"
 #include "admin/proven/proof.h"
 #include "admin/proven/proven.h"
+#include "admin/proven/recount.h"
 #include "base/assert.h"
 #include "cli/remote/sse.h"
 #include "ledger/statetree_undo.h"
@@ -96,6 +98,22 @@ static void try_answer(const struct proven_method *m, const json_t *params,
 	genesis_fini(&genesis);
 }
 
+/* Against the network that it names itself. */
+static void try_recount(const json_t *file)
+{
+	const struct epoch_proofs epochs = {NULL, 0};
+	struct err_text text;
+	struct hash hash;
+	uint32_t accounts;
+	json_t *tally;
+
+	genesis_init(&genesis);
+	if (proof_read_network(&genesis, &accounts, &hash, file, &text) &&
+	    !recount_record(&tally, file, 1, &epochs, &hash, &text))
+		json_decref(tally);
+	genesis_fini(&genesis);
+}
+
 static void try_call(struct bytes raw)
 {
 	json_t *call = json_loadb((const char *)raw.data, raw.size, 0, NULL);
@@ -108,6 +126,8 @@ static void try_call(struct bytes raw)
 	if (id == RPC_CHAIN_STATUS)
 		try_answer(&PROVEN_CHAINS, NULL,
 			   json_object_get(call, "answer"));
+	if (json_object_get(call, "proofs"))
+		try_recount(call);
 	json_decref(call);
 }
 

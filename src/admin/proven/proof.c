@@ -4,10 +4,12 @@
 #include "admin/proven/proven.h"
 #include "base/hex.h"
 #include "ledger/statetree.h"
+#include "ledger/treestream.h"
 
 #include <string.h>
 
-#define ROW_BYTES_MAX (4u << 20)
+#define ROW_BYTES_MAX	     (4u << 20)
+#define CLOSED_ROW_BYTES_MAX (64u << 10)
 
 struct bytes proof_bytes(struct arena *arena, const json_t *o, const char *name)
 {
@@ -98,4 +100,47 @@ enum err proof_take_records(json_t *records, const json_t *proof,
 	}
 	arena_fini(&arena);
 	return e;
+}
+
+bool proof_take_closed(json_t *records, struct treestream *tree,
+		       const json_t *rows)
+{
+	bool good = json_array_size(rows) > 0;
+	struct arena arena;
+
+	arena_init(&arena, CLOSED_ROW_BYTES_MAX);
+	for (size_t i = 0; good && i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+		const struct bytes key = proof_bytes(&arena, row, "key");
+		const struct bytes record = proof_bytes(&arena, row, "value");
+
+		good = record.data && treestream_add(tree, key, record, 1);
+		if (good)
+			records_put(records, key, record);
+		arena_reset(&arena);
+	}
+	arena_fini(&arena);
+	return good;
+}
+
+/* SPEC proofs 1.1. */
+bool proof_read_network(struct genesis *head, uint32_t *accounts,
+			struct hash *hash, const json_t *network,
+			struct err_text *text)
+{
+	struct hash accounts_hash;
+	struct arena arena;
+	struct bytes raw;
+	bool good;
+
+	arena_init(&arena, 2 * GENESIS_HEAD_BYTES_MAX);
+	raw = proof_bytes(&arena, network, "head");
+	good = raw.data &&
+	       json_get_hash(json_object_get(network, "accounts_hash"),
+			     &accounts_hash) &&
+	       !genesis_read_head(head, accounts, raw, text);
+	if (good)
+		genesis_hash_of(hash, raw, &accounts_hash);
+	arena_fini(&arena);
+	return good;
 }

@@ -22,6 +22,17 @@ enum err proof_take_records(json_t *records, const json_t *proof,
 			    const struct hash *root,
 			    struct err_text *text) MUST_USE;
 
+/* Put rows of state.closed, at least one, into the set and the tree. They are
+ * proven only when the caller has compared the tree's root. */
+struct treestream;
+bool proof_take_closed(json_t *records, struct treestream *tree,
+		       const json_t *rows) MUST_USE;
+/* From `head` and `accounts_hash`. The caller compares the hash. */
+struct genesis;
+bool proof_read_network(struct genesis *head, uint32_t *accounts,
+			struct hash *hash, const json_t *network,
+			struct err_text *text) MUST_USE;
+
 /* The bytes of a member in hex, in the arena; without data when it is no such
  * string, or too long. */
 struct arena;

@@ -7,28 +7,6 @@
 
 /* Fetched by a command that shows single ballots of closed votes. */
 #define ASIDE_BALLOTS 20000u
-#define ROW_BYTES_MAX (64u << 10)
-
-static bool take_rows(json_t *records, struct treestream *tree,
-		      const json_t *rows)
-{
-	bool good = json_array_size(rows) > 0;
-	struct arena arena;
-
-	arena_init(&arena, ROW_BYTES_MAX);
-	for (size_t i = 0; good && i < json_array_size(rows); i++) {
-		const json_t *row = json_array_get(rows, i);
-		const struct bytes key = proof_bytes(&arena, row, "key");
-		const struct bytes record = proof_bytes(&arena, row, "value");
-
-		good = record.data && treestream_add(tree, key, record, 1);
-		if (good)
-			records_put(records, key, record);
-		arena_reset(&arena);
-	}
-	arena_fini(&arena);
-	return good;
-}
 
 static enum err download(struct remote *r, json_t *records, uint32_t number,
 			 const struct closed_vote *vote)
@@ -41,8 +19,8 @@ static enum err download(struct remote *r, json_t *records, uint32_t number,
 
 	while (good && tree->size < (uint64_t)vote->ballots + vote->carried) {
 		e = remote_call(r, "state.closed", params, &page);
-		good = take_rows(records, tree,
-				 json_object_get(page, "records"));
+		good = proof_take_closed(records, tree,
+					 json_object_get(page, "records"));
 		json_put(params, "cursor",
 			 json_u64(json_get_number(page, "cursor")));
 		json_decref(page);

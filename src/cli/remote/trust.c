@@ -70,26 +70,16 @@ static enum err read_head(struct remote *r, struct genesis *head,
 {
 	json_t *params = json_pack("{sb}", "proof", false), *network;
 	struct err_text text = {"it is missing"};
-	struct hash accounts;
-	struct arena arena;
-	struct bytes raw;
 	enum err e = remote_call(r, "network.get", params, &network);
 
 	json_decref(params);
 	if (e)
 		return remote_lacks(r, "genesis");
-	arena_init(&arena, 2 * GENESIS_HEAD_BYTES_MAX);
-	raw = proof_bytes(&arena, network, "head");
-	if (!raw.data ||
-	    !json_get_hash(json_object_get(network, "accounts_hash"),
-			   &accounts) ||
-	    genesis_read_head(head, &r->trust.accounts, raw, &text) ||
+	if (!proof_read_network(head, &r->trust.accounts, hash, network,
+				&text) ||
 	    epochs_first(&r->trust.voters, head))
 		e = remote_refute(r, "the head of the node's genesis: %s",
 				  text.text);
-	else
-		genesis_hash_of(hash, raw, &accounts);
-	arena_fini(&arena);
 	json_decref(network);
 	return e;
 }

@@ -19,7 +19,7 @@ export let language = "en";
 export let locale = "en";
 
 /** @param {string} [chosen] else the last choice, or the browser's */
-export async function loadLanguage(chosen) {
+export async function loadLanguage(chosen, keep = true) {
 	const base = (/** @type {string} */ tag) => tag.split("-")[0];
 	const wanted =
 		[chosen, recall("language"), ...navigator.languages.map(base)].find(
@@ -31,7 +31,7 @@ export async function loadLanguage(chosen) {
 		navigator.languages.find(
 			(tag) => base(tag) === wanted && /^\w\w-([A-Z]{2}|\d{3})$/.test(tag),
 		) ?? wanted;
-	if (chosen) remember("language", chosen);
+	if (chosen && keep) remember("language", chosen);
 }
 
 /** A phrase whose values may be elements.

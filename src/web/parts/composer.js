@@ -1,10 +1,12 @@
 import { fill, focusOn, h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
+import { LEAD_BYTES, joinLead, splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { hasRegister, session } from "../lib/session.js";
 import { recall, remember } from "../lib/storage.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
+import { utf8 } from "../protocol/bytes.js";
 import { button, fold, quiet, row } from "./basics.js";
 import { ActionEditor, kindsFor } from "./editor.js";
 import { field, input, readText, readTime, select, textarea } from "./form.js";
@@ -23,6 +25,14 @@ function localInput(ms) {
 	return ms ? new Date(Number(ms) - offset).toISOString().slice(0, 16) : "";
 }
 
+/** A draft's text stays in one field if two would not give it back unchanged. */
+function textFields(description = "") {
+	const { lead, rest } = splitLead(description);
+	return joinLead(lead.trim(), rest.trim()) === description
+		? { lead, description: rest }
+		: { description };
+}
+
 /** The fields of a proposal. Its texts and dates outlive a closed tab. */
 export class Composer extends HTMLElement {
 	fields = {
@@ -31,6 +41,7 @@ export class Composer extends HTMLElement {
 			TYPES.map((type) => [type, term("type", type)]),
 		),
 		title: input("title"),
+		lead: textarea("lead", 3),
 		description: textarea("description", 9),
 		starts: input("starts", { type: "datetime-local" }),
 		ends: input("ends", { type: "datetime-local" }),
@@ -50,6 +61,7 @@ export class Composer extends HTMLElement {
 		const before = recall(this.kept) ?? {
 			type: "standard",
 			...draft,
+			...textFields(draft?.description),
 			starts: localInput(draft?.starts_ms),
 			ends: localInput(draft?.ends_ms),
 		};
@@ -70,11 +82,12 @@ export class Composer extends HTMLElement {
 	}
 
 	draw() {
-		const { type, title, description, starts, ends } = this.fields;
+		const { type, title, lead, description, starts, ends } = this.fields;
 		fill(
 			this,
 			field(t("subject"), type, this.usual),
 			field(t("propose.heading"), title),
+			field(t("brief.title"), lead, t("brief.hint")),
 			field(t("proposal.text"), description, t("propose.textHint")),
 			hasRegister() &&
 				fold(
@@ -166,12 +179,18 @@ export class Composer extends HTMLElement {
 		return { starts_ms, ends_ms };
 	}
 
+	readDescription() {
+		const lead = readText(this.fields.lead, LEAD_BYTES);
+		const room = textBytes() - (lead ? utf8(`${lead}\n\n`).length : 0);
+		return joinLead(lead, readText(this.fields.description, room));
+	}
+
 	read() {
-		const { type, title, description } = this.fields;
+		const { type, title } = this.fields;
 		return {
 			type: type.value,
 			title: readText(title, TITLE_BYTES, true),
-			description: readText(description, textBytes()),
+			description: this.readDescription(),
 			...this.readDates(),
 			actions: [...this.editors.children].map((editor) =>
 				/** @type {ActionEditor} */ (editor).read(),

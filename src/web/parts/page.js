@@ -16,9 +16,11 @@ import { problemPage } from "./problem.js";
 const subjectId = (page) => page.querySelector("h1")?.dataset.id;
 
 export class Page extends HTMLElement {
-	/** @param {Route} route */
-	constructor(route) {
+	/** @param {Route} route
+	 * @param {(error: unknown) => Child} failure shown after a failed proof */
+	constructor(route, failure = problemPage) {
 		super();
+		this.failure = failure;
 		this.route = route;
 		this.dataset.name = route.name;
 	}
@@ -46,7 +48,7 @@ export class Page extends HTMLElement {
 	 * @param {CheckFailed} error */
 	fail(error) {
 		this.view = undefined;
-		fill(this, problemPage(error));
+		fill(this, this.failure(error));
 	}
 }
 customElements.define("gov-page", Page);

@@ -21,5 +21,6 @@ WEB_FILES += \
 	src/web/protocol/sender.js \
 	src/web/protocol/state.js \
 	src/web/protocol/tally.js \
-	src/web/protocol/tx.js
+	src/web/protocol/tx.js \
+	src/web/protocol/vote-record.js
 EXTRA_DIST += src/web/protocol/README.md doc/spec/keys.md
