@@ -261,14 +261,29 @@ static json_t *entrusted_value(const struct governance *g, uint32_t account)
 	return o;
 }
 
+/* Stake may have left since, so the lots can exceed it. */
+static uint64_t undated_stake(uint64_t stake, const struct admin_matured *lots)
+{
+	for (uint32_t i = 0; i < lots->count; i++) {
+		if (lots->list[i].amount >= stake)
+			return 0;
+		stake -= lots->list[i].amount;
+	}
+	return stake;
+}
+
 enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
 {
+	const struct admin_server *s = call->server;
 	const struct governance *g = call_governance(call);
 	const struct governance_account *a;
+	struct admin_matured matured;
 	uint32_t account;
 	json_t *o, *vote;
 	enum err e = take_account(call, &account);
 
+	if (!e)
+		e = s->backend->matured(s->ctx, account, &matured);
 	if (!e)
 		e = find_named(call, &vote, account);
 	if (e)
@@ -289,6 +304,9 @@ enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
 	json_put(o, "lent", lent_value(call, account));
 	json_put(o, "borrowed", entrusted_value(g, account));
 	json_put(o, "vote", vote);
+	json_put(o, "undated",
+		 json_u64(undated_stake(a->power.tokens, &matured)));
+	json_put(o, "matured", lot_list_value(matured.list, matured.count));
 	return ERR_OK;
 }
 

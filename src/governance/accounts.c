@@ -41,6 +41,7 @@ void accounts_fini(struct accounts *a)
 	free(a->formers);
 	directory_fini(&a->names);
 	free(a->changed);
+	free(a->matured);
 	deadlines_fini(&a->maturities);
 	largest_fini(&a->by_stake);
 	largest_fini(&a->by_reputation);

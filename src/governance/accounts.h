@@ -81,6 +81,10 @@ struct accounts {
 	uint32_t changed_flushed; /* of these */
 	uint32_t changed_room;
 
+	struct matured_lot *matured; /* Owned; in this block, for readers */
+	size_t matured_count;
+	size_t matured_room;
+
 	struct { /* a turn of the epoch under way */
 		bool active;
 		uint32_t next; /* account */

@@ -134,6 +134,13 @@ const struct stake_lot *governance_lots(const struct governance *g,
 	return lots ? lots->list : NULL;
 }
 
+const struct matured_lot *governance_matured(const struct governance *g,
+					     size_t *count)
+{
+	*count = g->accounts.matured_count;
+	return g->accounts.matured;
+}
+
 bool governance_find_account(const struct governance *g, uint32_t *account,
 			     const struct public_key *key)
 {

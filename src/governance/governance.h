@@ -43,10 +43,14 @@ void governance_free(struct governance **g);
 
 struct account_history;
 
-/* Stake that does not count yet. */
+/* Stake that counts from a time on. */
 struct stake_lot {
 	uint64_t mature_ms;
 	uint64_t amount; /* micro-tokens */
+};
+struct matured_lot {
+	uint32_t account;
+	struct stake_lot lot;
 };
 struct stake_lots;
 struct member_profile;
@@ -99,6 +103,11 @@ void governance_exclude_account(struct governance *g, uint32_t account);
  * change. */
 const struct stake_lot *governance_lots(const struct governance *g,
 					uint32_t account, uint32_t *count);
+/* Stake that began to count since governance_advance, in that order: lots that
+ * were due, and what arrived without a wait. No record keeps this. Lent until
+ * the next change. */
+const struct matured_lot *governance_matured(const struct governance *g,
+					     size_t *count);
 
 /* By its key, or a former one. False when the network has no such account. */
 bool governance_find_account(const struct governance *g, uint32_t *account,

@@ -295,6 +295,7 @@ void governance_advance(struct governance *g, uint64_t height, uint64_t time_ms)
 	g->advance.time_ms = time_ms;
 	g->advance.lots = 0;
 	g->advance.matured = 0;
+	g->accounts.matured_count = 0;
 	validators_advance(g);
 	anchors_advance(g);
 	if (time_ms > g->epoch_start_ms &&

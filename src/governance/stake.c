@@ -89,14 +89,30 @@ static void arm(struct accounts *a, uint32_t account)
 		deadlines_clear(&a->maturities, account);
 }
 
+static void mature(struct accounts *a, uint32_t account, uint64_t from,
+		   struct stake_lot lot)
+{
+	const struct power *had = &a->list[account].power;
+
+	accounts_set(a, account, from, had->tokens + lot.amount,
+		     had->reputation);
+	if (lot.amount == 0)
+		return;
+	if (a->matured_count == a->matured_room) {
+		a->matured_room = 2 * a->matured_room + 16;
+		a->matured = mem_resize(a->matured,
+					a->matured_room * sizeof(*a->matured));
+	}
+	a->matured[a->matured_count++] = (struct matured_lot){account, lot};
+}
+
 void stake_put(struct accounts *a, uint32_t account, uint64_t from,
 	       uint64_t amount, uint64_t mature_ms, uint64_t time_ms)
 {
 	struct governance_account *x = &a->list[account];
 
 	if (mature_ms <= time_ms) {
-		accounts_set(a, account, from, x->power.tokens + amount,
-			     x->power.reputation);
+		mature(a, account, from, (struct stake_lot){time_ms, amount});
 		return;
 	}
 	lot_at(x, mature_ms)->amount += amount;
@@ -147,18 +163,17 @@ uint64_t stake_mature_next(struct accounts *a, uint64_t from, uint64_t time_ms)
 {
 	struct governance_account *x;
 	struct deadline due;
-	uint64_t amount;
+	struct stake_lot lot;
 
 	if (!deadlines_first(&a->maturities, &due) || due.time_ms > time_ms)
 		return 0;
 	x = &a->list[due.number];
-	amount = x->lots->list[0].amount;
+	lot = x->lots->list[0];
 	x->lots->count--;
 	memmove(&x->lots->list[0], &x->lots->list[1],
 		x->lots->count * sizeof(x->lots->list[0]));
-	x->maturing -= amount;
+	x->maturing -= lot.amount;
 	arm(a, due.number);
-	accounts_set(a, due.number, from, x->power.tokens + amount,
-		     x->power.reputation);
-	return amount;
+	mature(a, due.number, from, lot);
+	return lot.amount;
 }

@@ -53,6 +53,7 @@ struct apply {
 	struct arena tx_arena;
 	uint32_t next_batch;
 	uint32_t next_tx;
+	size_t next_lot;    /* of those that matured */
 	struct batch batch; /* in hand when raw.data is set */
 	struct bytes raw;   /* owned: the pool may change meanwhile */
 };
@@ -73,9 +74,27 @@ static void remove_state(void *context, struct bytes key)
 	store_batch_delete(&a->job->changes, k.data, k.size);
 }
 
+/* One step; true when none was left. */
+static bool date_some(struct apply *a)
+{
+	struct node *n = a->n;
+	size_t count;
+	const struct matured_lot *lots =
+		governance_matured(ledger_governance(n->ledger), &count);
+
+	if (a->next_lot == count)
+		return !matured_release_one(&n->commit.matured,
+					    n->commit.durable_height);
+	matured_add(&n->commit.matured, &a->job->changes, n->store,
+		    a->applied->height, &lots[a->next_lot++]);
+	return false;
+}
+
+/* What the node keeps for readers beside the state; true when it is done. */
 static bool index_some(struct apply *a)
 {
-	return closed_ballots_index_some(a->n, &a->job->changes,
+	return date_some(a) &&
+	       closed_ballots_index_some(a->n, &a->job->changes,
 					 &a->applied->closed_votes);
 }
 
@@ -349,7 +368,7 @@ static void end(struct apply *a, const struct ledger_sink *sink)
 	struct ledger_update up;
 
 	ledger_block_end(n->ledger, &up, sink);
-	while (!index_some(a)) /* Should the end itself have closed one. */
+	while (!index_some(a)) /* Should the end itself have brought more. */
 		continue;
 	put_block(a, &up);
 	certified_on_block(n, &a->job->changes);

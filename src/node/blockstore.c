@@ -34,6 +34,15 @@ static struct store_key number_key(char prefix, uint64_t number)
 	return end(&key, &w);
 }
 
+static struct store_key index_key(char prefix, uint32_t index)
+{
+	struct store_key key;
+	struct writer w = begin(&key, prefix);
+
+	write_u32(&w, index);
+	return end(&key, &w);
+}
+
 struct store_key key_block(uint64_t height)
 {
 	return number_key('h', height);
@@ -66,11 +75,7 @@ struct store_key key_missing_checkpoint(uint64_t height)
 
 struct store_key key_batches_of(uint32_t origin)
 {
-	struct store_key key;
-	struct writer w = begin(&key, 'b');
-
-	write_u32(&w, origin);
-	return end(&key, &w);
+	return index_key('b', origin);
 }
 
 struct store_key key_batch(const struct batch_ref *ref)
@@ -113,11 +118,12 @@ struct store_key key_candidate(uint64_t view, const struct hash *digest)
 
 struct store_key key_seal(uint32_t epoch)
 {
-	struct store_key key;
-	struct writer w = begin(&key, 'z');
+	return index_key('z', epoch);
+}
 
-	write_u32(&w, epoch);
-	return end(&key, &w);
+struct store_key key_matured(uint32_t account)
+{
+	return index_key('r', account);
 }
 
 struct store_key key_state(struct bytes state)

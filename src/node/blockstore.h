@@ -22,6 +22,7 @@
  *	w 0(8)                          all that are missing are noted so
  *	e evidence id                   evidence
  *	v height(8)                     what changed in that block
+ *	r account(4)                    when its stake matured: matured.h
  *	s key                           record of the state
  *
  * Integers are big-endian, so that scans go upwards. This module knows keys;
@@ -58,6 +59,7 @@ struct store_key key_seal(uint32_t epoch);
 struct store_key key_checkpoint(uint64_t height);
 struct store_key key_term_proof(uint64_t height);
 struct store_key key_missing_checkpoint(uint64_t height);
+struct store_key key_matured(uint32_t account);
 struct store_key key_state(struct bytes key);
 /* Of a key that is a letter and a height. */
 uint64_t key_height(struct bytes key);

@@ -23,7 +23,7 @@ import { obstacle } from "../parts/summary.js";
 
 /** @typedef {Answers["voter.power"]} Statement */
 
-export const live = () => ({ types: ["transfer", "delegation"] });
+export const live = () => ({ types: ["transfer", "maturity", "delegation"] });
 
 /** @param {Delegation} delegation */
 const scope = ({ types, expires_ms }) =>
@@ -60,6 +60,25 @@ function balance({ stake, eligible, borrowed, locked, reputation, maturing }) {
 		quiet(t("power.fixed")),
 	);
 }
+
+/** @param {Statement} mine */
+const dates = ({ matured, undated }) =>
+	(matured.length > 0 || BigInt(undated) > 0n) &&
+	card(
+		"matured",
+		t("power.matured"),
+		facts(
+			...matured.map((lot) => [
+				moment(lot.mature_ms),
+				tokens(lot.amount),
+			]),
+			[
+				t("power.maturedUnknown"),
+				BigInt(undated) > 0n && tokens(undated),
+			],
+		),
+		quiet(t("power.maturedHow")),
+	);
 
 /** @param {Statement["lent"][0]} lent */
 const loan = (lent) =>
@@ -119,5 +138,6 @@ export default async function statement() {
 		),
 		mine.borrowed.principals > 0 &&
 			card("borrowed", t("power.borrowed"), await lenders(account)),
+		!session.oneVoteEach && dates(mine),
 	];
 }

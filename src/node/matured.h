@@ -1,0 +1,31 @@
+/* When stake began to count. The state forgets a lot as it matures, so a node
+ * notes the newest of each account, in the write of the block:
+ *
+ *	r account(4)	the newest first: u64 time, u64 amount
+ *
+ * These notes are in no root and no snapshot. They tell only of blocks that
+ * this node applied with a program that keeps them. */
+#ifndef BCAI_NODE_MATURED_H
+#define BCAI_NODE_MATURED_H
+
+#include "admin/admin.h"
+#include "storage/store.h"
+
+/* The notes of blocks that the store may not have yet. All zero at first. */
+struct matured {
+	struct matured_note *notes;    /* Owned; ascending by height. */
+	struct matured_note **buckets; /* Owned; the same by account. */
+};
+
+void matured_fini(struct matured *m);
+
+/* Errors of store_get, but for ERR_NOT_FOUND; `out` is empty then. */
+enum err matured_get(const struct matured *m, struct admin_matured *out,
+		     struct store *s, uint32_t account) MUST_USE;
+/* `to` is the write of the block at `height`. Lots of one time become one. */
+void matured_add(struct matured *m, struct store_batch *to, struct store *s,
+		 uint64_t height, const struct matured_lot *lot);
+/* Free one note that the store has by now; false when there is none. */
+bool matured_release_one(struct matured *m, uint64_t durable_height);
+
+#endif
