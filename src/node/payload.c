@@ -382,8 +382,7 @@ static void list_ancestors(struct node *n, const struct hash *parent,
 
 static bool deadline_is_due(struct node *n, uint64_t wall_ms)
 {
-	uint64_t due =
-		governance_next_deadline_ms(ledger_governance(n->ledger));
+	uint64_t due = node_next_deadline_ms(n);
 
 	return due > 0 && due <= wall_ms;
 }

@@ -73,23 +73,27 @@ void sync_tell_eagerly(struct node *n, const struct public_key *peer)
 	*place = (struct eager_peer){*peer, clock_mono_ms() + EAGER_MS};
 }
 
-static void tell_one(struct node *n, struct eager_peer *p)
+static void tell_eager_peers(struct node *n)
 {
-	const struct bytes body = encode_tip(n);
+	const uint64_t now = clock_mono_ms();
+	struct bytes tip = {NULL, 0};
 
-	if (net_send(n->net, &p->key, wire_kind_class(WIRE_TIP), WIRE_TIP,
-		     body.data, body.size) != ERR_OK)
-		p->until_ms = 0;
+	for (size_t i = 0; i < SYNC_EAGER_MAX; i++) {
+		struct eager_peer *p = &n->sync.eager[i];
+
+		if (p->until_ms <= now)
+			continue;
+		if (!tip.data)
+			tip = encode_tip(n);
+		if (net_send(n->net, &p->key, wire_kind_class(WIRE_TIP),
+			     WIRE_TIP, tip.data, tip.size) != ERR_OK)
+			p->until_ms = 0;
+	}
 }
 
 void sync_tell(struct node *n)
 {
-	const uint64_t now = clock_mono_ms();
-
-	for (size_t i = 0; i < SYNC_EAGER_MAX; i++) {
-		if (n->sync.eager[i].until_ms > now)
-			tell_one(n, &n->sync.eager[i]);
-	}
+	tell_eager_peers(n);
 	if (ev_is_active(&n->sync.tell))
 		return;
 	ev_timer_set(&n->sync.tell, TELL_INTERVAL_S, 0.);
