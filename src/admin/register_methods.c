@@ -27,6 +27,45 @@ enum err rpc_REGISTRARS_GET_handler(struct rpc_call *call)
 
 /* --- An act --- */
 
+static uint32_t latest_appeal(const struct register_act *a)
+{
+	return a->appeal > a->own_appeal ? a->appeal : a->own_appeal;
+}
+
+void put_act_status(json_t *o, const struct register_act *a)
+{
+	json_put(o, "act", json_count(a->number));
+	json_put(o, "kind", json_word(register_kind_name(a->kind)));
+	json_put(o, "state", json_word(register_state_name(a->state)));
+	json_put(o, "pending", json_boolean(register_act_is_pending(a)));
+}
+
+void put_act_terms(json_t *o, const struct register_act *a)
+{
+	const bool replaces = a->kind == REGISTER_REPLACE;
+
+	json_put(o, "count", json_count(a->count));
+	json_put(o, "expires_ms", json_time(a->expires_ms));
+	json_put(o, "old_key", replaces ? json_key(&a->old_key) : json_null());
+	json_put(o, "new_key", replaces ? json_key(&a->new_key) : json_null());
+	json_put(o, "ground", json_text(a->ground, strlen(a->ground)));
+}
+
+void put_act_timing(json_t *o, const struct register_act *a)
+{
+	json_put(o, "nonce", json_u64(a->nonce));
+	json_put(o, "created_ms", json_u64(a->created_ms));
+	json_put(o, "due_ms", json_u64(a->due_ms));
+}
+
+void put_act_outcome(json_t *o, const struct register_act *a)
+{
+	json_put(o, "failure",
+		 a->failure ? json_string(error_name(a->failure))
+			    : json_null());
+	json_put(o, "appeal", json_ordinal(latest_appeal(a)));
+}
+
 static json_t *support_value(uint32_t approved, uint32_t needed)
 {
 	json_t *o = json_object();
@@ -39,10 +78,8 @@ static json_t *support_value(uint32_t approved, uint32_t needed)
 static void put_appeal(json_t *o, const struct governance *g,
 		       const struct register_act *a)
 {
-	uint32_t latest = a->appeal > a->own_appeal ? a->appeal : a->own_appeal;
-	const struct proposal *p = governance_proposal(g, latest);
+	const struct proposal *p = governance_proposal(g, latest_appeal(a));
 
-	json_put(o, "appeal", json_ordinal(latest));
 	json_put(o, "appeal_state",
 		 p ? json_word(proposal_state_name(p->state)) : json_null());
 	json_put(o, "may_appeal",
@@ -56,31 +93,19 @@ json_t *register_act_value(const struct governance *g,
 			   const struct register_act *a)
 {
 	const struct register_support s = governance_register_support(g, a);
-	const bool replaces = a->kind == REGISTER_REPLACE;
 	json_t *o = json_object();
 
-	json_put(o, "act", json_count(a->number));
-	json_put(o, "kind", json_word(register_kind_name(a->kind)));
-	json_put(o, "state", json_word(register_state_name(a->state)));
-	json_put(o, "pending", json_boolean(register_act_is_pending(a)));
+	put_act_status(o, a);
 	put_account(o, "account", g, a->member);
-	json_put(o, "count", json_count(a->count));
-	json_put(o, "expires_ms", json_time(a->expires_ms));
-	json_put(o, "old_key", replaces ? json_key(&a->old_key) : json_null());
-	json_put(o, "new_key", replaces ? json_key(&a->new_key) : json_null());
-	json_put(o, "ground", json_text(a->ground, strlen(a->ground)));
+	put_act_terms(o, a);
 	put_account(o, "author", g, a->author);
-	json_put(o, "nonce", json_u64(a->nonce));
-	json_put(o, "created_ms", json_u64(a->created_ms));
-	json_put(o, "due_ms", json_u64(a->due_ms));
+	put_act_timing(o, a);
 	put_accounts(o, "approvals", g, a->approvals, a->approval_count);
 	json_put(o, "registrars",
 		 support_value(s.registrars, s.registrars_needed));
 	json_put(o, "guardians",
 		 support_value(s.guardians, s.guardians_needed));
-	json_put(o, "failure",
-		 a->failure ? json_string(error_name(a->failure))
-			    : json_null());
+	put_act_outcome(o, a);
 	put_appeal(o, g, a);
 	return o;
 }

@@ -142,7 +142,6 @@ void merkle_prove(struct merkle_proof *out, const struct hash *leaves,
 	out->size = depth;
 }
 
-/* SPEC ledger 1. */
 void merkle_build(struct hash *nodes, size_t count)
 {
 	for (size_t n = count; n > 1; nodes += n, n = (n + 1) / 2) {

@@ -51,31 +51,16 @@ void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 
 static json_t *act_value(struct proven *s, const struct register_act *a)
 {
-	const bool replaces = a->kind == REGISTER_REPLACE;
 	json_t *o = json_object();
 
-	json_put(o, "act", json_count(a->number));
-	json_put(o, "kind", json_word(register_kind_name(a->kind)));
-	json_put(o, "state", json_word(register_state_name(a->state)));
-	json_put(o, "pending", json_boolean(register_act_is_pending(a)));
+	put_act_status(o, a);
 	json_put(o, "account", current_key(s, a->member));
-	json_put(o, "count", json_count(a->count));
-	json_put(o, "expires_ms", json_time(a->expires_ms));
-	json_put(o, "old_key", replaces ? json_key(&a->old_key) : json_null());
-	json_put(o, "new_key", replaces ? json_key(&a->new_key) : json_null());
-	json_put(o, "ground", json_text(a->ground, strlen(a->ground)));
+	put_act_terms(o, a);
 	json_put(o, "author", current_key(s, a->author));
-	json_put(o, "nonce", json_u64(a->nonce));
-	json_put(o, "created_ms", json_u64(a->created_ms));
-	json_put(o, "due_ms", json_u64(a->due_ms));
+	put_act_timing(o, a);
 	json_put(o, "approvals",
 		 current_keys(s, a->approvals, a->approval_count));
-	json_put(o, "failure",
-		 a->failure ? json_string(error_name(a->failure))
-			    : json_null());
-	json_put(o, "appeal",
-		 json_ordinal(a->appeal > a->own_appeal ? a->appeal
-							: a->own_appeal));
+	put_act_outcome(o, a);
 	return o;
 }
 

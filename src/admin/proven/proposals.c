@@ -244,29 +244,35 @@ static json_t *cast_value(struct proven *s, struct cast *c, const json_t *of,
 	return o;
 }
 
+/* The same with who cast it. */
+static json_t *ballot_value(struct proven *s, struct cast *c, const json_t *of,
+			    const json_t *by)
+{
+	json_t *o = cast_value(s, c, of, by);
+
+	if (o && c->is_known) {
+		json_put(o, "account", json_key(&c->voter.key));
+		json_put(o, "stake", json_u64(c->ballot.tokens));
+	}
+	return o;
+}
+
 json_t *expect_ballot(struct proven *s, const json_t *params,
 		      const json_t *said)
 {
 	struct cast c;
-	json_t *o = cast_value(s, &c, params, params);
 
 	(void)said;
-	if (o && c.is_known) {
-		json_put(o, "account", json_key(&c.voter.key));
-		json_put(o, "stake", json_u64(c.ballot.tokens));
-	}
-	return o;
+	return ballot_value(s, &c, params, params);
 }
 
 json_t *expect_vote_row(struct proven *s, const json_t *params,
 			const json_t *said)
 {
 	struct cast c;
-	json_t *o = cast_value(s, &c, params, said);
+	json_t *o = ballot_value(s, &c, params, said);
 
 	if (o && c.is_known) {
-		json_put(o, "account", json_key(&c.voter.key));
-		json_put(o, "stake", json_u64(c.ballot.tokens));
 		json_put(o, "reputation", json_u64(c.ballot.reputation));
 		json_put(o, "position", json_count(c.ballot.position));
 	}
