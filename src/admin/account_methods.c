@@ -30,10 +30,8 @@ json_t *participation_value(const struct governance *g,
 	return o;
 }
 
-json_t *lots_value(const struct governance *g, uint32_t account)
+json_t *lot_list_value(const struct stake_lot *lots, uint32_t count)
 {
-	uint32_t count;
-	const struct stake_lot *lots = governance_lots(g, account, &count);
 	json_t *list = json_array();
 
 	for (uint32_t i = 0; i < count; i++) {
@@ -44,6 +42,14 @@ json_t *lots_value(const struct governance *g, uint32_t account)
 		json_push(list, row);
 	}
 	return list;
+}
+
+json_t *lots_value(const struct governance *g, uint32_t account)
+{
+	uint32_t count;
+	const struct stake_lot *lots = governance_lots(g, account, &count);
+
+	return lot_list_value(lots, count);
 }
 
 /* Its stake on the way to the main chain, newest first. */

@@ -191,6 +191,14 @@ struct admin_bytes {
 	size_t size;
 };
 
+#define ADMIN_MATURED_LOTS 8u
+
+/* The lots of an account that this node saw mature, the newest first. */
+struct admin_matured {
+	uint32_t count;
+	struct stake_lot list[ADMIN_MATURED_LOTS];
+};
+
 /* --- Proofs (doc/spec/proofs.md); bytes are borrowed for the turn --- */
 
 struct admin_genesis {
@@ -437,6 +445,9 @@ struct admin_backend {
 	 * table in doc/architecture.md names them. ERR_NOT_FOUND. */
 	enum err (*state_record)(void *ctx, struct bytes key,
 				 struct admin_bytes *out);
+	/* ERR_DATA_DAMAGED, ERR_IO. */
+	enum err (*matured)(void *ctx, uint32_t account,
+			    struct admin_matured *out);
 	const struct admin_genesis *(*genesis)(void *ctx);
 	/* The checkpoint that `prove` goes by. ERR_NOT_READY says why there is
 	 * none. */

@@ -405,6 +405,13 @@ static const struct rpc_field VOTER_POWER[] = {
 	 "micro-tokens that its proposals lock; they still count"},
 	{"maturing[].amount", "decimal", "micro-tokens that do not count yet"},
 	{"maturing[].mature_ms", "time", "when they will"},
+	{"matured[].amount", "decimal",
+	 "micro-tokens that began to count, whether or not they have left "
+	 "since: the last 8 lots that this node saw mature, the newest first"},
+	{"matured[].mature_ms", "time", "from when on they counted"},
+	{"undated", "decimal",
+	 "micro-tokens of the stake beyond those lots: from the genesis or the "
+	 "register, of older lots, or from before this node kept dates"},
 	{"min_stake", "decimal",
 	 "that makes a voter of an account without reputation"},
 	{"lent[]", "loan", "its delegations"},

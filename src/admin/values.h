@@ -50,6 +50,12 @@ json_t *named_actions_value(const struct governance *g,
 json_t *invitation_key_value(const struct governance *g, uint32_t account);
 json_t *register_act_value(const struct governance *g,
 			   const struct register_act *a);
+/* The parts of that which the act's record alone settles. Its accounts stand
+ * between them, and the order is that of the columns in CSV. */
+void put_act_status(json_t *o, const struct register_act *a);
+void put_act_terms(json_t *o, const struct register_act *a);
+void put_act_timing(json_t *o, const struct register_act *a);
+void put_act_outcome(json_t *o, const struct register_act *a);
 
 /* --- titles.c --- */
 void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
@@ -80,6 +86,7 @@ bool page_has_room(const struct rpc_call *call, const json_t *list,
 		   uint32_t limit);
 
 /* --- account_methods.c --- */
+json_t *lot_list_value(const struct stake_lot *lots, uint32_t count);
 json_t *lots_value(const struct governance *g, uint32_t account);
 json_t *participation_value(const struct governance *g,
 			    const struct governance_account *a);

@@ -78,6 +78,16 @@ static enum err take_number(const struct spec *s, const char *word,
 	return ERR_OK;
 }
 
+static enum err take_u32(const struct spec *s, const char *word, uint32_t *out)
+{
+	uint64_t number;
+	enum err e = take_number(s, word, UINT32_MAX, &number);
+
+	if (!e)
+		*out = (uint32_t)number;
+	return e;
+}
+
 static enum err take_account(const struct spec *s, char *word,
 			     struct public_key *out)
 {
@@ -302,25 +312,17 @@ static enum err read_registrars(struct spec *s, struct action *a)
 
 static enum err read_appeal(struct spec *s, struct action *a)
 {
-	uint64_t number;
-	enum err e = take_number(s, s->words[1], UINT32_MAX, &number);
-
-	if (!e)
-		a->appeal.act = (uint32_t)number;
-	return e;
+	return take_u32(s, s->words[1], &a->appeal.act);
 }
 
 static enum err read_upgrade(struct spec *s, struct action *a)
 {
-	uint64_t version;
-	enum err e = take_number(s, s->words[1], UINT32_MAX, &version);
+	enum err e = take_u32(s, s->words[1], &a->upgrade.version);
 
 	if (!e)
 		e = take_hash(s, s->words[2], &a->upgrade.build);
 	if (!e)
 		e = take_number(s, s->words[3], UINT64_MAX, &a->upgrade.height);
-	if (!e)
-		a->upgrade.version = (uint32_t)version;
 	return e;
 }
 
@@ -400,12 +402,7 @@ static enum err read_call(struct spec *s, struct action *a)
 
 static enum err read_override(struct spec *s, struct action *a)
 {
-	uint64_t number;
-	enum err e = take_number(s, s->words[1], UINT32_MAX, &number);
-
-	if (!e)
-		a->override.proposal = (uint32_t)number;
-	return e;
+	return take_u32(s, s->words[1], &a->override.proposal);
 }
 
 /* ---- The table ---- */

@@ -178,6 +178,24 @@ static void show_delegation(struct cli *cli, const json_t *d, bool heads)
 	putchar('\n');
 }
 
+/* The oldest first, so that what still matures follows. */
+static void show_matured(const json_t *v)
+{
+	const json_t *lots = json_object_get(v, "matured");
+
+	if (json_get_number(v, "undated"))
+		printf("undated     %s tokens, from the genesis or before the "
+		       "dates this node keeps\n",
+		       tokens_of(v, "undated"));
+	for (size_t i = json_array_size(lots); i > 0; i--) {
+		const json_t *lot = json_array_get(lots, i - 1);
+
+		printf("matured     %s tokens on %s\n",
+		       tokens_of(lot, "amount"),
+		       show_time(json_get_number(lot, "mature_ms")));
+	}
+}
+
 void standing_show_power(struct cli *cli, const json_t *v)
 {
 	const json_t *borrowed = json_object_get(v, "borrowed"), *row;
@@ -198,6 +216,8 @@ void standing_show_power(struct cli *cli, const json_t *v)
 	if (json_get_number(v, "locked"))
 		printf("locked      %s tokens, which still count\n",
 		       tokens_of(v, "locked"));
+	if (!heads)
+		show_matured(v);
 	json_array_foreach (json_object_get(v, "maturing"), i, row)
 		printf("matures     %s tokens from %s on\n",
 		       tokens_of(row, "amount"),

@@ -24,6 +24,7 @@ libnode_a_SOURCES = \
 	src/node/health.c \
 	src/node/listener.c \
 	src/node/local_anchors.c \
+	src/node/matured.c src/node/matured.h \
 	src/node/node.c src/node/node.h \
 	src/node/preflight.c src/node/preflight.h \
 	src/node/open.c \
@@ -157,6 +158,12 @@ test_blockstore_SOURCES = tests/unit/test_blockstore.c
 test_blockstore_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_blockstore_LDADD = libnode.a $(STORAGE_LIBS) $(LEDGER_LIBS) \
 	$(CRYPTO_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_matured
+TESTS += test_matured
+test_matured_SOURCES = tests/unit/test_matured.c
+test_matured_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_matured_LDADD = $(test_blockstore_LDADD)
 
 # With a whole node inside.
 NODE_FIXTURE = tests/unit/node_fixture.c tests/unit/node_fixture.h \

@@ -443,6 +443,14 @@ static enum err get_tx_raw(void *ctx, const struct hash *id,
 	return e;
 }
 
+static enum err get_matured(void *ctx, uint32_t account,
+			    struct admin_matured *out)
+{
+	struct node *n = ctx;
+
+	return matured_get(&n->commit.matured, out, n->store, account);
+}
+
 static enum err get_state_record(void *ctx, struct bytes key,
 				 struct admin_bytes *out)
 {
@@ -750,6 +758,7 @@ const struct admin_backend NODE_BACKEND = {
 	.closed_records = backend_closed_records,
 	.closed_votes = backend_closed_votes,
 	.state_record = get_state_record,
+	.matured = get_matured,
 	.genesis = backend_genesis,
 	.certified = backend_certified,
 	.prove = backend_prove,

@@ -69,6 +69,7 @@ void commit_fini(struct node *n)
 {
 	ev_timer_stop(n->loop, &n->commit.more);
 	apply_free(&n->commit.apply);
+	matured_fini(&n->commit.matured);
 	while (n->commit.queue)
 		pop(n);
 }

@@ -108,8 +108,8 @@ static void arm_deadline(struct node *n, uint64_t due_ms)
 		 clock_mono_ms() + (due_ms > wall ? due_ms - wall : 1000));
 }
 
-/* Proofs and receipts wait for a checkpoint, which takes a block. 0: none. */
-static uint64_t next_deadline_ms(const struct node *n)
+/* Proofs and receipts wait for a checkpoint, which takes a block. */
+uint64_t node_next_deadline_ms(const struct node *n)
 {
 	uint64_t rules =
 		governance_next_deadline_ms(ledger_governance(n->ledger));
@@ -124,7 +124,7 @@ static uint64_t next_deadline_ms(const struct node *n)
 void node_update_work(struct node *n)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_WORK};
-	uint64_t due = next_deadline_ms(n);
+	uint64_t due = node_next_deadline_ms(n);
 
 	batchpool_set_protocol(
 		n->batches,

@@ -15,6 +15,7 @@
 #include "node/checkpoints.h"
 #include "node/claims.h"
 #include "node/epoch.h"
+#include "node/matured.h"
 #include "node/node.h"
 #include "node/own_txs.h"
 #include "node/txpool.h"
@@ -113,6 +114,7 @@ struct commit_state {
 	struct apply *apply; /* the first of the queue, begun; owned */
 	bool root_due;	     /* of a checkpoint; before the next block */
 	bool root_wanted;    /* by a reader; when there is time */
+	struct matured matured;
 	struct ev_timer more;
 };
 
@@ -350,6 +352,8 @@ void node_keep_reason(struct node *n, enum err e, const char *text);
 /* Stop at once with this reason; the loop ends. Logged once. */
 void node_fail(struct node *n, enum err e, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* When time alone next calls for a block; 0: never. */
+uint64_t node_next_deadline_ms(const struct node *n);
 /* Something became held or due: is there work for consensus? */
 void node_update_work(struct node *n);
 bool node_is_validator(const struct node *n);

@@ -44,7 +44,8 @@ def delegate_by_subject(app, net):
     app.choose("Last day", f"{in_days(30):%F}")
     app.look("delegate")
     app.press("Delegate my vote")
-    app.look("power", "12,000 tokens", "General, Technical, Statutes", "Counts from")
+    app.look("power", "12,000 tokens", "General, Technical, Statutes", "Counts from",
+             "Date not known")
     row, = run(net, "delegate", "list", "ana")
     expect("delegation", (row["target"], int(row["expires_ms"]) / 1000),
            (account(net, "ben"), in_days(30).timestamp() + DAY_S / 2 - 1))
@@ -62,6 +63,13 @@ def delegate_a_part(app, net):
     app.says("1,500.25 tokens")
     row, = run(net, "delegate", "list", "ana")
     expect("delegation", (row["target"], row["amount"]), (cho, "1500250000"))
+
+
+def see_tokens_mature(app, net):
+    app.go("/power")
+    app.says("Counts from")
+    net.move_on(1.1 * DAY_S)
+    app.wait_text("500 tokens", "#matured")
 
 
 def remove_the_key_elsewhere(app, net):
@@ -146,6 +154,7 @@ def test_pages_tokens(context):
             app.says("Have 1 token sent to your public key")
             app.lacks("Cast my vote")
         remove_the_key_elsewhere(app, net)
+        see_tokens_mature(app, net)
 
 
 def write_statutes(app, net):

@@ -124,6 +124,38 @@ def test_standing_power(context):
            (False, "came_later"))
 
 
+def test_standing_matured(context):
+    """Stake keeps the date that it was promised, through a restart; stake of
+    the genesis is given none. A store with dates passes its checks"""
+    net, node = small_network(context)
+
+    def dates():
+        power = ask(node, "voter", "power", "dan")
+        return power["matured"], int(power["undated"]) // TOKEN
+
+    lots = []
+    for amount in "3", "4":
+        ask(node, "--yes", "stake", "transfer", "dan", amount, "--as", "eve")
+        expect("while it matures", dates(), (lots, 70))
+        lots = ask(node, "voter", "power", "dan")["maturing"] + lots
+        net.move_on(1.2 * HOUR_MS / 1000)
+        wait_until("the lot is dated", 30,
+                   lambda lots=lots: dates() == (lots, 70))
+        # Its result comes when all blocks before it are written.
+        ask(node, "--yes", "stake", "transfer", "ann", "1", "--as", "eve")
+        node.stop()
+        node.start()
+    says(node, ["voter", "power", "dan"], "undated     70 tokens",
+         "matured     3 tokens on 2", "matured     4 tokens on 2")
+    ask(node, "--yes", "stake", "transfer", "eve", "75", "--as", "dan")
+    expect("after most has left", dates(), (lots, 0))
+    node.stop()
+    backup = f"{node.folder}.backup"
+    for words in (["db", "check"], ["backup", "create", backup],
+                  ["backup", "verify", backup, "--full"]):
+        net.cli("--data-dir", str(node.folder), *words, expect=0)
+
+
 def test_standing_members(context):
     """Where heads count power is told in votes; an invitation, a newcomer and
     a new key learn why they cannot vote"""

@@ -114,6 +114,14 @@ static void back_submit(void *ctx, struct bytes raw, enum admin_wait wait,
 		world.late[world.late_count++] = ticket;
 }
 
+static enum err back_matured(void *ctx, uint32_t account,
+			     struct admin_matured *out)
+{
+	(void)ctx;
+	*out = (struct admin_matured){account % 2, {{1, UINT64_MAX}}};
+	return ERR_OK;
+}
+
 static enum err back_record(void *ctx, struct bytes key,
 			    struct admin_bytes *out)
 {
@@ -298,6 +306,7 @@ static const struct admin_backend BACKEND = {
 	.submit = back_submit,
 	.why_late = back_why_late,
 	.state_record = back_record,
+	.matured = back_matured,
 	.genesis = back_genesis,
 	.certified = back_certified,
 	.prove = back_proof,

@@ -352,6 +352,15 @@ static enum err each_id(void *ctx, const struct hash *from, admin_id_sink *sink,
 	return ERR_OK;
 }
 
+static enum err get_matured(void *ctx, uint32_t account,
+			    struct admin_matured *out)
+{
+	(void)ctx;
+	(void)account;
+	*out = (struct admin_matured){1, {{UINT64_C(1700000000000), 5}}};
+	return ERR_OK;
+}
+
 const struct admin_backend TALKATIVE = {
 	.fetch = fetch,
 	.each_tx = each_id,
@@ -369,6 +378,7 @@ const struct admin_backend TALKATIVE = {
 	.evidence = get_evidence,
 	.submit = submit_now,
 	.state_record = get_record,
+	.matured = get_matured,
 	.genesis = get_genesis,
 	.certified = get_certified,
 	.prove = get_proof,

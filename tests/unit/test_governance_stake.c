@@ -111,6 +111,29 @@ static void what_matures_in_a_block_is_one_event(void **state)
 	gov_fini(&n);
 }
 
+static void what_counts_at_once_has_the_time_of_its_block(void **state)
+{
+	struct governance_params p = params_with("stake.maturity_ms", 0);
+	const struct matured_lot *lots;
+	struct test_gov n;
+	size_t count;
+
+	(void)state;
+	gov_init(&n, &p);
+	gov_account(&n, 5000, 0);
+	gov_account(&n, 10, 0);
+	assert_int_equal(send_to(&n, 0, 1, 7), ERR_OK);
+	lots = governance_matured(n.g, &count);
+	assert_int_equal(count, 1);
+	assert_int_equal(lots[0].account, 1);
+	assert_int_equal(lots[0].lot.amount, 7);
+	assert_int_equal(lots[0].lot.mature_ms, n.time_ms);
+	gov_block(&n, n.time_ms + 1);
+	governance_matured(n.g, &count);
+	assert_int_equal(count, 0);
+	gov_fini(&n);
+}
+
 static void without_a_period_stake_counts_at_once(void **state)
 {
 	struct governance_params p = params_with("stake.maturity_ms", 0);
@@ -658,6 +681,7 @@ int main(void)
 			stake_that_arrives_counts_after_the_period_to_the_ms),
 		cmocka_unit_test(what_matures_in_a_block_is_one_event),
 		cmocka_unit_test(without_a_period_stake_counts_at_once),
+		cmocka_unit_test(what_counts_at_once_has_the_time_of_its_block),
 		cmocka_unit_test(the_latest_stake_leaves_first),
 		cmocka_unit_test(dust_makes_few_lots_and_delays_none),
 		cmocka_unit_test(a_period_has_at_most_31_lots),

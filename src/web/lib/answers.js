@@ -99,6 +99,7 @@
  * "voter.power": {obstacle: Obstacle | null, eligible: boolean, stake: string,
  *	reputation: string, locked: string,
  *	maturing: {amount: string, mature_ms: string}[],
+ *	matured: {amount: string, mature_ms: string}[], undated: string,
  *	lent: (Delegation & {stake: string})[],
  *	borrowed: {principals: number, stake: string}},
  * }} Answers
