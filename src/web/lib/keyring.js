@@ -3,16 +3,22 @@
 import { keyFromSeed, newSeed } from "../protocol/keys.js";
 import { Mistake } from "./mistake.js";
 
+/** @import { Bytes } from "../protocol/bytes.js" */
 /** @import { Key } from "../protocol/keys.js" */
+
+/** Without `wrapped`, the seed is derived from the passkey.
+ * @typedef {{id: Bytes, wrapped?: {nonce: Bytes, box: Uint8Array}}} Passkey */
 
 /**
  * @typedef {object} Entry
  * @property {string} account
- * @property {Key} key
+ * @property {Key} [key] unless a passkey protects it
+ * @property {Passkey} [passkey]
  * @property {string} [seed] kept only until there is a key file
  * @property {Uint8Array} [file] the encrypted key file
  * @property {string} [invitation] the invitation that it was made for
  * @property {string} [replaces] the lost key that it was made for
+ * @property {string} [proof] of possession, for either of these
  */
 
 /** @returns {Promise<IDBDatabase>} */
@@ -50,7 +56,7 @@ export async function keepKey(entry) {
 	const kept = await transact("readwrite", (keys) => keys.put(entry))
 		.then(() => transact("readonly", (keys) => keys.get(entry.account)))
 		.catch(() => null);
-	if (!kept?.key) throw new Mistake("key.notKept");
+	if (!kept?.key && !kept?.passkey) throw new Mistake("key.notKept");
 	navigator.storage?.persist?.();
 	return kept;
 }
@@ -66,7 +72,9 @@ export async function newKey(purpose) {
  * which the network may have heard of.
  * @param {"invitation" | "replaces"} purpose @param {string} account */
 export async function keyFor(purpose, account) {
-	const made = (await listKeys()).find((each) => each[purpose] === account);
+	const made = (await listKeys()).find(
+		(each) => each[purpose] === account && !each.passkey,
+	);
 	return made ?? newKey({ [purpose]: account });
 }
 

@@ -1,6 +1,7 @@
 // Accept an invitation: #/join/SEED/GENESIS_HASH.
 import { h } from "../lib/dom.js";
 import { keyFor, listKeys } from "../lib/keyring.js";
+import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { fullLink, holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
@@ -18,9 +19,9 @@ import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { saveKeyCard } from "../parts/keyfile.js";
 import { nameField } from "../parts/name.js";
+import { passkeyChoice } from "../parts/passkey.js";
 import { shareBox } from "../parts/share.js";
 import { keyFromSeed } from "../protocol/keys.js";
-import { possessionProof } from "../protocol/tx.js";
 
 /** @import { Route } from "../lib/route.js" */
 /** @import { Key } from "../protocol/keys.js" */
@@ -33,20 +34,20 @@ function enter(account) {
 }
 
 /** The key is on disk before the network hears of it.
- * @param {Key} invitation @param {string} name */
-async function accept(invitation, name) {
+ * @param {Key} invitation @param {string} name @param {boolean} withPasskey */
+async function accept(invitation, name, withPasskey) {
 	const { client } = session;
-	const { account, key } = await keyFor("invitation", invitation.account);
-	const proof = await possessionProof(
-		key,
-		invitation.account,
-		client.genesisHash,
-	);
+	const invited = invitation.account;
 	// An attempt whose answer was lost may have succeeded.
-	if (!(await findMember(account)))
-		await client.send(invitation, {
-			accept: { key: account, proof, name },
-		});
+	for (const made of await listKeys())
+		if (made.invitation === invited && (await findMember(made.account)))
+			return enter(made.account);
+	const entry = await (withPasskey
+		? derivedKeyFor(client, name, "invitation", invited)
+		: keyFor("invitation", invited));
+	const { account } = entry;
+	const proof = await proofFor(client, entry, invited);
+	await client.send(invitation, { accept: { key: account, proof, name } });
 	enter(account);
 }
 
@@ -63,7 +64,7 @@ async function used(account) {
 				"warn",
 				t("join.used"),
 				row(
-					linkButton("/key", t("key.open")),
+					linkButton("/key", t("signIn")),
 					linkButton("/lost", t("lost.title")),
 				),
 			);
@@ -94,6 +95,7 @@ async function offer(seed) {
 	if (invited.state !== "invited")
 		return notice("warn", t("error.invitation_void"));
 	const name = nameField();
+	const passkey = await passkeyChoice();
 	return h(
 		"div",
 		"card",
@@ -108,9 +110,13 @@ async function offer(seed) {
 		session.me && notice("warn", t("join.second")),
 		form(
 			"join",
-			[name.element, quiet(t("join.key"), " ", t("ballot.public"))],
+			[
+				name.element,
+				passkey.element,
+				quiet(t("join.key"), " ", t("ballot.public")),
+			],
 			submit(t("join.accept")),
-			() => accept(invitation, name.read()),
+			() => accept(invitation, name.read(), passkey.read()),
 		),
 		elsewhere(seed),
 	);

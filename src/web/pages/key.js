@@ -1,19 +1,28 @@
 // The keys on this device: save, open, change, remove.
 import { h } from "../lib/dom.js";
 import { dropKey, listKeys, newKey } from "../lib/keyring.js";
+import { newDerivedKey } from "../lib/passkey.js";
 import { go, reload } from "../lib/route.js";
 import { findMember, hasRegister, session, useKey } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { badge, card, link, nameOf, quiet, split } from "../parts/basics.js";
-import { action, form, submit } from "../parts/form.js";
+import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { openKeyCard, saveKeyCard } from "../parts/keyfile.js";
+import { passkeyCard, passkeyChoice, passkeySignIn } from "../parts/passkey.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
 /** @import { Route } from "../lib/route.js" */
 
 /** @param {Entry} entry */
-async function held({ account, seed }) {
+function removalWarning({ seed, passkey }) {
+	if (passkey && !passkey.wrapped) return t("passkey.removeSure");
+	return t(seed ? "key.removeOnly" : "key.removeSure");
+}
+
+/** @param {Entry} entry */
+async function held(entry) {
+	const { account } = entry;
 	const member = await findMember(account);
 	const current = account === session.entry?.account;
 	return h(
@@ -36,9 +45,7 @@ async function held({ account, seed }) {
 				if (value === "use") {
 					useKey(account);
 					go("/");
-				} else if (
-					confirm(t(seed ? "key.removeOnly" : "key.removeSure"))
-				) {
+				} else if (confirm(removalWarning(entry))) {
 					await dropKey(account);
 					reload();
 				}
@@ -47,13 +54,19 @@ async function held({ account, seed }) {
 	);
 }
 
-async function makeKey() {
-	useKey((await newKey()).account);
-	reload();
+async function makeKeyForm() {
+	const passkey = await passkeyChoice();
+	return form("make", passkey.element, submit(t("key.make"), ""), async () => {
+		const entry = await (passkey.read()
+			? newDerivedKey(session.client, "")
+			: newKey());
+		useKey(entry.account);
+		reload();
+	});
 }
 
 /** Where tokens make a voter, a key needs no invitation. */
-const newcomers = () =>
+const newcomers = async () =>
 	card(
 		"new",
 		t("key.none"),
@@ -63,7 +76,7 @@ const newcomers = () =>
 		],
 		!session.oneVoteEach && [
 			h("p", "", t("key.makeWhy")),
-			action("make", t("key.make"), makeKey),
+			await makeKeyForm(),
 		],
 	);
 
@@ -73,11 +86,14 @@ export default async function key({ query }) {
 	const heading = h("h1", "", t(entry ? "key.title" : "signIn"));
 	if (!isSecureContext) return [heading, insecure()];
 	const keys = await Promise.all((await listKeys()).map(held));
+	const back = query.get("back") || "/";
 	return [
 		heading,
 		entry && saveKeyCard(entry),
+		entry && (await passkeyCard(entry)),
 		entry && card("keys", t("key.held"), h("ul", "lines", keys)),
-		openKeyCard(query.get("back") || "/"),
-		!entry && newcomers(),
+		await passkeySignIn(back),
+		openKeyCard(back),
+		!entry && (await newcomers()),
 	];
 }

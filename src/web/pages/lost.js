@@ -1,6 +1,7 @@
 // A lost key: make a new one, and ask guardians or registrars to vouch for it.
 import { h } from "../lib/dom.js";
 import { keyFor } from "../lib/keyring.js";
+import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { fullLink, go } from "../lib/route.js";
 import { ask, session, useKey } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
@@ -19,44 +20,53 @@ import {
 import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { saveKeyCard } from "../parts/keyfile.js";
+import { passkeyChoice } from "../parts/passkey.js";
 import { Picker } from "../parts/picker.js";
 import { shareBox } from "../parts/share.js";
-import { possessionProof } from "../protocol/tx.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
 /** @import { Route } from "../lib/route.js" */
 
 export const live = () => ({ types: [] });
 
-function begin() {
+/** @param {string} old @param {boolean} withPasskey */
+async function makeKey(old, withPasskey) {
+	const entry = await (withPasskey
+		? derivedKeyFor(session.client, "", "replaces", old)
+		: keyFor("replaces", old));
+	useKey(entry.account);
+	go("/lost");
+}
+
+async function begin() {
+	const passkey = await passkeyChoice();
 	const who = new Picker(t("lost.who"));
 	return [
 		h("p", "", t("lost.how")),
 		link("/key", t("lost.haveFile")),
+		passkey.element && link("/key", t("passkey.have")),
 		h(
 			"div",
 			"card",
 			form(
 				"lost",
-				[who, quiet(t("lost.noName"))],
+				[who, quiet(t("lost.noName")), passkey.element],
 				submit(t("lost.make")),
-				async () => {
-					useKey((await keyFor("replaces", who.read()[0])).account);
-					go("/lost");
-				},
+				() => makeKey(who.read()[0], passkey.read()),
 			),
 		),
 	];
 }
 
 /** @param {Entry} entry @param {string} old */
-async function request({ account, key }, old) {
+async function request(entry, old) {
+	const { account } = entry;
 	const { genesisHash } = session.client;
 	const [member, registrars, { acts }, proof] = await Promise.all([
 		ask("member.get", { account: old }),
 		ask("registrars.get"),
 		ask("register.acts", { account: old }),
-		possessionProof(key, old, genesisHash),
+		proofFor(session.client, entry, old),
 	]);
 	const act = acts.find((each) => each.new_key === account);
 	const helpers = member.guardians;
@@ -114,7 +124,7 @@ export default async function lost({ args }) {
 	const { entry, me, replaced } = session;
 	const heading = h("h1", "", t("lost.title"));
 	if (!entry?.replaces || replaced || args[0] === "anew")
-		return [heading, noRegister() || insecure() || begin()];
+		return [heading, noRegister() || insecure() || (await begin())];
 	if (me)
 		return [
 			heading,

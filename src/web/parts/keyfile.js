@@ -2,6 +2,7 @@
 import { download, h } from "../lib/dom.js";
 import { keepKey, listKeys } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
+import { unlockSeed } from "../lib/passkey.js";
 import { go } from "../lib/route.js";
 import { session, useKey } from "../lib/session.js";
 import { t } from "../lib/words.js";
@@ -21,7 +22,7 @@ const PASSPHRASE_MIN = 10;
 const FILE_MAX_BYTES = 65_536;
 
 /** @param {(shown: Child) => void} progress */
-function progressBar(progress) {
+export function progressBar(progress) {
 	const bar = h("progress", { "aria-label": t("form.working") });
 	progress([quiet(t("key.slow")), bar]);
 	return (/** @type {number} */ done) => {
@@ -30,7 +31,7 @@ function progressBar(progress) {
 }
 
 /** @param {string} name @param {string} autocomplete */
-const secret = (name, autocomplete) =>
+export const secret = (name, autocomplete) =>
 	input(name, { type: "password", autocomplete });
 
 /** @param {string} account @param {Uint8Array} file */
@@ -43,8 +44,8 @@ const save = (account, file) =>
 
 /** @param {Entry} entry */
 export function saveKeyCard({ seed, ...entry }) {
-	const { account, file } = entry;
-	if (!seed)
+	const { account, file, passkey } = entry;
+	if (!seed && (file || !passkey))
 		return (
 			file &&
 			card(
@@ -60,7 +61,7 @@ export function saveKeyCard({ seed, ...entry }) {
 	return card(
 		"save",
 		t("key.save"),
-		h("p", "", t("key.why")),
+		h("p", "", t(passkey ? "passkey.fileWhy" : "key.why")),
 		form(
 			"save",
 			[
@@ -78,7 +79,7 @@ export function saveKeyCard({ seed, ...entry }) {
 				if (first.value !== second.value)
 					throw new Mistake("key.differ", {}, second);
 				const made = await writeKeyFile(
-					seed,
+					seed ?? (await unlockSeed(session.client, entry)),
 					first.value,
 					progressBar(progress),
 				);
@@ -123,6 +124,7 @@ export function openKeyCard(back) {
 					),
 					account: key.account,
 					key,
+					passkey: undefined,
 					file: inspectKeyFile(file).encrypted ? file : undefined,
 				});
 				useKey(key.account);

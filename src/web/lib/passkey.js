@@ -1,0 +1,126 @@
+// Keys that only a passkey opens. A new key is derived from the passkey's
+// secret, and so goes wherever the passkey goes. An existing key is wrapped
+// with that secret, in this browser alone.
+//
+// Members' keys depend on the PRF's input, both domains and the user handle:
+// none of them may ever change.
+import { concat, fromHex, toHex } from "../protocol/bytes.js";
+import { hash } from "../protocol/hash.js";
+import { accountOf, keyFromSeed } from "../protocol/keys.js";
+import { possessionProof } from "../protocol/tx.js";
+import { xsalsa20poly1305 } from "../vendor/ciphers/salsa.js";
+import { keepKey, listKeys } from "./keyring.js";
+import { Mistake } from "./mistake.js";
+import { askPasskey, makePasskey, randomBytes } from "./webauthn.js";
+
+/** @import { Bytes } from "../protocol/bytes.js" */
+/** @import { Entry, Passkey } from "./keyring.js" */
+
+/** @typedef {{genesisHash: string, chainId: string}} Network */
+
+// The first byte of the user handle tells another device what a passkey does.
+const DERIVES = 1;
+const WRAPS = 2;
+const NONCE_BYTES = 24;
+
+/** @param {Network} network */
+const prfInput = (network) => `bcai-gov/passkey/1/${network.genesisHash}`;
+
+/** @param {Bytes} secret */
+const derive = (secret) => toHex(hash("bcai-gov/passkey-seed/1", secret));
+
+/** @param {Bytes} secret @param {Bytes} nonce */
+const cipher = (secret, nonce) =>
+	xsalsa20poly1305(hash("bcai-gov/passkey-wrap/1", secret), nonce);
+
+/** The handle is random, since a passkey overwrites one with the same handle.
+ * Its end is in the label, so that no two look alike.
+ * @param {Network} network @param {number} kind @param {string} name */
+function make(network, kind, name) {
+	const user = concat([kind], randomBytes(16));
+	const label = [name, network.chainId, toHex(user.slice(-2))];
+	return makePasskey(
+		prfInput(network),
+		user,
+		label.filter(Boolean).join(" · "),
+	);
+}
+
+/** Stores the entry without anything that signs. The proof is made now, since
+ * the page of a lost key shows it without the member's doing.
+ * @param {Network} network @param {string} seed
+ * @param {Partial<Entry> & {passkey: Passkey}} entry */
+export async function keepLocked(network, seed, entry) {
+	const key = await keyFromSeed(seed);
+	const old = entry.invitation ?? entry.replaces;
+	return keepKey({
+		...entry,
+		account: key.account,
+		key: undefined,
+		seed: undefined,
+		proof: old && (await possessionProof(key, old, network.genesisHash)),
+	});
+}
+
+/** @param {Network} network @param {string} name the member's, or empty
+ * @param {Partial<Entry>} [purpose] */
+export async function newDerivedKey(network, name, purpose) {
+	const { id, secret } = await make(network, DERIVES, name);
+	return keepLocked(network, derive(secret), { ...purpose, passkey: { id } });
+}
+
+/** As `keyFor`, with a passkey.
+ * @param {Network} network @param {string} name
+ * @param {"invitation" | "replaces"} purpose @param {string} account */
+export async function derivedKeyFor(network, name, purpose, account) {
+	const made = (await listKeys()).find(
+		(each) => each[purpose] === account && each.passkey,
+	);
+	return made ?? newDerivedKey(network, name, { [purpose]: account });
+}
+
+/** @param {Network} network @param {string} name
+ * @param {Entry} entry @param {string} seed its own */
+export async function wrapKey(network, name, entry, seed) {
+	const { id, secret } = await make(network, WRAPS, name);
+	const nonce = randomBytes(NONCE_BYTES);
+	const box = cipher(secret, nonce).encrypt(fromHex(seed));
+	const passkey = { id, wrapped: { nonce, box } };
+	return keepLocked(network, seed, { ...entry, passkey });
+}
+
+/** Lets the member choose a passkey. No seed: it wraps a key.
+ * @param {Network} network */
+export async function choosePasskey(network) {
+	const { id, user, secret } = await askPasskey(prfInput(network));
+	return { id, seed: user[0] === WRAPS ? null : derive(secret) };
+}
+
+/** @param {Bytes} secret @param {NonNullable<Passkey["wrapped"]>} wrapped */
+function unwrap(secret, { nonce, box }) {
+	try {
+		return toHex(cipher(secret, nonce).decrypt(box));
+	} catch {
+		throw new Mistake("passkey.wrong");
+	}
+}
+
+/** @param {Network} network @param {Entry} entry one with a passkey */
+export async function unlockSeed(network, { account, passkey }) {
+	const { id, wrapped } = /** @type {Passkey} */ (passkey);
+	const { secret } = await askPasskey(prfInput(network), id);
+	const seed = wrapped ? unwrap(secret, wrapped) : derive(secret);
+	if (accountOf(seed) !== account) throw new Mistake("passkey.wrong");
+	return seed;
+}
+
+/** The key of any entry; its passkey is asked if it has one.
+ * @param {Network} network @param {Entry} entry */
+export const signingKey = async (network, entry) =>
+	entry.key ?? keyFromSeed(await unlockSeed(network, entry));
+
+/** @param {Network} network @param {Entry} entry
+ * @param {string} old the invitation or lost key that it was made for */
+export const proofFor = async (network, entry, old) =>
+	entry.proof ??
+	possessionProof(await signingKey(network, entry), old, network.genesisHash);

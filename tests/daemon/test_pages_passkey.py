@@ -1,0 +1,155 @@
+"""Keys behind a passkey, with Chromium's virtual authenticator. It cannot sync,
+so a browser that forgot all but its passkeys stands for the second device."""
+
+import hashlib
+
+from lib.app import DAY_S, App, open_vote, run
+from lib.decisions import expect
+from test_pages_members import NAME, PASSPHRASE, cooperative, invite, vouch
+
+# A browser takes many times as long on a busy machine. Each wait has its own limit.
+LIMIT_S = 900
+PROTECT = "Protect my key with a passkey"
+SIGN_IN = "Sign in with a passkey"
+STORED = """const keys = await (await import("/lib/keyring.js")).listKeys();
+return keys.map((entry) => Object.keys(entry).filter((name) => entry[name]).sort());"""
+SECRET = """const { client } = (await import("/lib/session.js")).session;
+const first = new TextEncoder().encode(`bcai-gov/passkey/1/${client.genesisHash}`);
+const answer = await navigator.credentials.get({ publicKey: { challenge: first,
+    userVerification: "required", extensions: { prf: { eval: { first } } } } });
+return [...new Uint8Array(answer.getClientExtensionResults().prf.results.first)];"""
+OTHER_SECRET = """PublicKeyCredential.prototype.getClientExtensionResults =
+    () => ({ prf: { results: { first: new ArrayBuffer(32) } } });"""
+
+
+class Phone(App):
+    authenticator = None
+
+    def new_authenticator(self, prf=True):
+        self.devtools("WebAuthn.enable")
+        if self.authenticator:
+            self.devtools("WebAuthn.removeVirtualAuthenticator", **self.authenticator)
+        self.authenticator = self.devtools("WebAuthn.addVirtualAuthenticator", options={
+            "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal",
+            "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True,
+            "hasPrf": prf})
+
+    def passkeys(self):
+        return self.devtools("WebAuthn.getCredentials", **self.authenticator)["credentials"]
+
+    def forget(self):
+        self.devtools("Storage.clearDataForOrigin", origin=self.url, storageTypes="all")
+        self.go("/key")
+        expect("stored", self.run(STORED), [])
+
+
+def join(phone, link):
+    phone.go(link)
+    phone.lacks("passkey")
+    phone.url = phone.url.replace("127.0.0.1", "localhost")
+    phone.go(link)
+    phone.press(PROTECT)
+    phone.look("passkey-join", "fingerprint")
+    phone.new_authenticator(prf=False)
+    phone.refuses("Accept", "cannot protect a key")
+    expect("stored", phone.run(STORED), [])
+    phone.new_authenticator()
+    phone.enter("Your name", "BEN")
+    phone.press("Accept")
+    phone.says("Another member has that name")
+    phone.enter("Your name", NAME)
+    phone.press("Accept")
+    phone.says("You are a member now")
+    expect("passkeys", len(phone.passkeys()), 1)
+    expect("stored", phone.run(STORED), [["account", "invitation", "passkey", "proof"]])
+
+
+def check_derivation(phone, net):
+    """Any change to it would lock members out."""
+    seed = hashlib.blake2b(bytes(phone.run(SECRET)), digest_size=32,
+                           key=b"bcai-gov/passkey-seed/1").hexdigest()
+    expect("key", net.nodes[0].rpc("member.get", name=NAME)["account"], phone.run(
+        "return (await import('/protocol/keys.js')).accountOf(args[0])", seed))
+
+
+def vote(phone, net):
+    """Each ballot asks the passkey anew, and a wrong answer signs nothing."""
+    phone.go(f"/proposal/{open_vote(net, 'ana', 'A cargo bike')}")
+    phone.vote("For")
+    phone.says("Your vote was counted")
+    phone.press("Change my vote")
+    phone.press("Against", ".choices")
+    phone.run("window.results = PublicKeyCredential.prototype.getClientExtensionResults;"
+              + OTHER_SECRET)
+    phone.refuses("Cast my vote", "did not open your key")
+    phone.run("PublicKeyCredential.prototype.getClientExtensionResults = results")
+
+
+def save_the_file(phone):
+    phone.go("/key")
+    phone.look("passkey-key", "A passkey protects your key")
+    phone.enter("Passphrase", PASSPHRASE, "#save")
+    phone.keys("\t", PASSPHRASE, "\n")
+    key_file = phone.download(".key")
+    expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
+    return key_file
+
+
+def lose_the_passkey(phone, key_file):
+    phone.new_authenticator()
+    phone.go("/account")
+    phone.refuses("Save", "The passkey was not confirmed")
+    phone.sign_in(NAME, key_file, PASSPHRASE)
+    phone.wait("the file has opened the key",
+               lambda: phone.run(STORED) == [["account", "file", "key"]])
+
+
+def wrap(phone):
+    phone.go("/key")
+    phone.enter("Passphrase", PASSPHRASE, "#passkey")
+    phone.look("passkey-lock")
+    phone.press(PROTECT)
+    phone.says("A passkey protects your key", "only in the browser")
+    expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
+
+
+def recover(phone, net):
+    phone.new_authenticator()
+    phone.go("/lost")
+    phone.pick("Who are you", NAME)
+    phone.press(PROTECT)
+    phone.press("Make a new key")
+    link = phone.value("[name=link]")
+    phone.forget()
+    phone.refuses(SIGN_IN, "has no account here")
+    phone.sign_in("ana")
+    vouch(phone, link)
+    net.move_on(3 * DAY_S + 1)
+    phone.wait("the new key is valid", lambda: run(
+        net, "members", "show", NAME)["account"] == link.split("/")[-3])
+    phone.go("/key")
+    phone.press(SIGN_IN)
+    phone.wait_text(NAME, "#me")
+
+
+def test_pages_passkey(context):
+    """A passkey makes a key and brings it to an empty browser, or wraps one from a
+    file; nothing is signed without it, and the key file outlives it"""
+    net = cooperative(context, 1)
+    with Phone(context, net) as phone:
+        phone.sign_in("ana")
+        join(phone, invite(phone, "Zoë")["Zoë"])
+        check_derivation(phone, net)
+        phone.forget()
+        phone.press(SIGN_IN)
+        phone.wait_text(NAME, "#me")
+        vote(phone, net)
+        lose_the_passkey(phone, save_the_file(phone))
+        wrap(phone)
+        vote(phone, net)
+        phone.forget()
+        phone.refuses(SIGN_IN, "only in the browser")
+        recover(phone, net)
+        phone.run("PublicKeyCredential.getClientCapabilities = async () => ({})")
+        phone.forget()
+        phone.lacks("passkey")
