@@ -101,7 +101,8 @@ def lose_the_passkey(phone, key_file):
     phone.refuses("Save", "The passkey was not confirmed")
     phone.sign_in(NAME, key_file, PASSPHRASE)
     phone.wait("the file has opened the key",
-               lambda: phone.run(STORED) == [["account", "file", "key"]])
+               lambda: phone.driver.current_url.endswith("#/"))
+    expect("stored", phone.run(STORED), [["account", "file", "key"]])
 
 
 def wrap(phone):
