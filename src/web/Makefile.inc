@@ -22,11 +22,13 @@ WEB_FILES = \
 	src/web/lib/mistake.js \
 	src/web/lib/notify-worker.js \
 	src/web/lib/notify.js \
+	src/web/lib/passkey.js \
 	src/web/lib/route.js \
 	src/web/lib/session.js \
 	src/web/lib/storage.js \
 	src/web/lib/units.js \
 	src/web/lib/voting.js \
+	src/web/lib/webauthn.js \
 	src/web/lib/words.js \
 	src/web/pages/account.js \
 	src/web/pages/act.js \
@@ -76,6 +78,7 @@ WEB_FILES = \
 	src/web/parts/list.js \
 	src/web/parts/name.js \
 	src/web/parts/page.js \
+	src/web/parts/passkey.js \
 	src/web/parts/picker.js \
 	src/web/parts/problem.js \
 	src/web/parts/prose.js \

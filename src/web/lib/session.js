@@ -3,6 +3,7 @@ import { connect } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
+import { signingKey } from "./passkey.js";
 import { isKey } from "./route.js";
 import { recall, remember } from "./storage.js";
 
@@ -117,9 +118,10 @@ export async function refreshSession() {
 
 /** Signs with the key in use, and resolves once the transaction is final.
  * @param {Payload} payload */
-export function send(payload) {
-	if (!session.entry) throw new Mistake("gate.noKey");
-	return session.client.send(session.entry.key, payload);
+export async function send(payload) {
+	const { client, entry } = session;
+	if (!entry) throw new Mistake("gate.noKey");
+	return client.send(await signingKey(client, entry), payload);
 }
 
 /** The parameters in force, by name. */

@@ -23,7 +23,7 @@ export function gate() {
 		"info",
 		t(session.entry ? why : "gate.noKey"),
 		row(
-			linkButton(`/key?${back}`, t("key.open")),
+			linkButton(`/key?${back}`, t("signIn")),
 			hasRegister() && linkButton("/lost", t("lost.title")),
 		),
 	);
