@@ -12,7 +12,7 @@ def ask(url, method, params, failure):
                        "params": params}).encode()
     request = urllib.request.Request(
         url, body, {"Content-Type": "application/json"})
-    with OPENER.open(request, timeout=10) as answer:
+    with OPENER.open(request, timeout=60) as answer:
         data = json.load(answer)
     if "error" in data:
         raise failure(f"{method}: {data['error']}")

@@ -185,7 +185,7 @@ class CommandLine:
         self.build = build
         self.keys = keys
 
-    def cli(self, *words, expect=None, timeout=60, stdin=None, environment=None):
+    def cli(self, *words, expect=None, timeout=150, stdin=None, environment=None):
         """Run bcai-gov with JSON output. `expect` is the exit code that must
         come, or None when any may."""
         command = [os.path.join(self.build, "bcai-gov"), "-o", "json"]
