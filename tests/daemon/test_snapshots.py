@@ -136,9 +136,12 @@ def readings(net, node, txs):
                 ("voter", "list"), ("council", "show"), ("council", "list"),
                 ("delegate", "list", VOTERS[2]), ("evidence",),
                 ("execution", "list"), ("block", "1"), ("checkpoint",),
+                ("delegates",), ("treasury",), ("members", "list"), ("members", "show"),
+                ("members", "acts"), ("voter", "ballot", VOTERS[0], "1"),
                 *((*words, number) for number in "12" for words in (
                     ("proposal", "show"), ("tally",), ("vote", "list"))),
-                *(("voter", word, name) for word in ("show", "ballots") for name in VOTERS[:3]),
+                *(("voter", word, name) for name in VOTERS[:3]
+                  for word in ("show", "ballots", "power", "agenda")),
                 *(("tx", "show", tx) for tx in txs)]
     return {words: read(*words) for words in commands}
 
