@@ -43,6 +43,13 @@ class Phone(App):
         expect("stored", self.run(STORED), [])
 
 
+def refuse_another_secret(phone, button):
+    phone.run("window.results = PublicKeyCredential.prototype.getClientExtensionResults;"
+              + OTHER_SECRET)
+    phone.refuses(button, "did not open your key")
+    phone.run("PublicKeyCredential.prototype.getClientExtensionResults = results")
+
+
 def join(phone, link):
     phone.go(link)
     phone.lacks("passkey")
@@ -58,6 +65,7 @@ def join(phone, link):
     phone.press("Accept")
     phone.says("Another member has that name")
     phone.enter("Your name", NAME)
+    refuse_another_secret(phone, "Accept")
     phone.press("Accept")
     phone.says("You are a member now")
     expect("passkeys", len(phone.passkeys()), 1)
@@ -79,10 +87,7 @@ def vote(phone, net):
     phone.says("Your vote was counted")
     phone.press("Change my vote")
     phone.press("Against", ".choices")
-    phone.run("window.results = PublicKeyCredential.prototype.getClientExtensionResults;"
-              + OTHER_SECRET)
-    phone.refuses("Cast my vote", "did not open your key")
-    phone.run("PublicKeyCredential.prototype.getClientExtensionResults = results")
+    refuse_another_secret(phone, "Cast my vote")
 
 
 def save_the_file(phone):

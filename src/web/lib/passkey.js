@@ -69,14 +69,17 @@ export async function newDerivedKey(network, name, purpose) {
 	return keepLocked(network, derive(secret), { ...purpose, passkey: { id } });
 }
 
-/** As `keyFor`, with a passkey.
+/** As `keyFor`, with a passkey. That of an earlier attempt is asked again: it
+ * may be gone, and the stored proof would bind the account to it all the same.
  * @param {Network} network @param {string} name
  * @param {"invitation" | "replaces"} purpose @param {string} account */
 export async function derivedKeyFor(network, name, purpose, account) {
 	const made = (await listKeys()).find(
 		(each) => each[purpose] === account && each.passkey,
 	);
-	return made ?? newDerivedKey(network, name, { [purpose]: account });
+	if (!made) return newDerivedKey(network, name, { [purpose]: account });
+	await unlockSeed(network, made);
+	return made;
 }
 
 /** @param {Network} network @param {string} name
