@@ -119,6 +119,21 @@ def wrap(phone):
     expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
 
 
+def save_in_an_old_tab(phone):
+    """Its form was drawn before the key was protected."""
+    phone.run("""const { saveKeyCard } = await import("/parts/keyfile.js");
+        const { keyFromSeed } = await import("/protocol/keys.js");
+        const { unlockSeed } = await import("/lib/passkey.js");
+        const { client, entry } = (await import("/lib/session.js")).session;
+        const seed = await unlockSeed(client, entry);
+        document.querySelector("#save").replaceWith(
+            saveKeyCard({ account: entry.account, seed, key: await keyFromSeed(seed) }));""")
+    phone.enter("Passphrase", PASSPHRASE, "#save")
+    phone.keys("\t", PASSPHRASE, "\n")
+    phone.download(".key")
+    expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
+
+
 def recover(phone, net):
     phone.new_authenticator()
     phone.go("/lost")
@@ -152,6 +167,7 @@ def test_pages_passkey(context):
         vote(phone, net)
         lose_the_passkey(phone, save_the_file(phone))
         wrap(phone)
+        save_in_an_old_tab(phone)
         vote(phone, net)
         phone.forget()
         phone.refuses(SIGN_IN, "only in the browser")

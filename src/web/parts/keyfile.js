@@ -42,6 +42,10 @@ const save = (account, file) =>
 		"application/octet-stream",
 	);
 
+/** @param {string} account */
+const stored = async (account) =>
+	(await listKeys()).find((each) => each.account === account);
+
 /** @param {Entry} entry */
 export function saveKeyCard({ seed, ...entry }) {
 	const { account, file, passkey } = entry;
@@ -83,7 +87,9 @@ export function saveKeyCard({ seed, ...entry }) {
 					first.value,
 					progressBar(progress),
 				);
-				await keepKey({ ...entry, file: made });
+				// Another tab may have protected the key since this form was drawn.
+				const now = (await stored(account)) ?? entry;
+				await keepKey({ ...now, seed: undefined, file: made });
 				save(account, made);
 				go("/", t("key.saved"));
 			},
@@ -119,9 +125,7 @@ export function openKeyCard(back) {
 				);
 				const key = await keyFromSeed(seed);
 				await keepKey({
-					...(await listKeys()).find(
-						(each) => each.account === key.account,
-					),
+					...(await stored(key.account)),
 					account: key.account,
 					key,
 					passkey: undefined,
