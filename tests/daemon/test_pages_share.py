@@ -6,7 +6,7 @@ import http.server
 import json
 import threading
 
-from lib.app import HOSTILE, App, account, open_vote, run
+from lib.app import FLAWS, HOSTILE, NOT_FOR_MEMBERS, App, account, open_vote, run
 from lib.decisions import expect
 from lib.network import refuses
 from test_pages import flip, network
@@ -14,7 +14,8 @@ from test_pages import flip, network
 LIMIT_S = 900
 VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 7000, 3),
           ("eva", 500, 0), ("fay", 3000, 0)]
-LEAD = "The roof leaks. Mending it now costs less than next year."
+TITLE = f"Mend the roof {HOSTILE}"
+LEAD = f"The roof leaks. Mending it now costs less than next year. {HOSTILE}"
 SPY = """window.touched = [];
 for (const [owner, name] of [[IDBFactory, "open"], [Storage, "setItem"]]) {
     const real = owner.prototype[name];
@@ -45,7 +46,7 @@ def other_site(html):
 def write_a_summary(app, net):
     actions = [word for text in (HOSTILE, "Long. " * 60, "Third", "Fourth")
                for word in ("--action", f"text {text}")]
-    run(net, "proposal", "submit", "--draft", "--as", "cho", "--title", "Mend the roof",
+    run(net, "proposal", "submit", "--draft", "--as", "cho", "--title", TITLE,
         "--description", "Old words.\n\n# Costs\nThree offers.", *actions)
     app.go("/propose/1")
     expect("the draft's summary", app.value("[name=lead]"), "Old words.")
@@ -79,7 +80,7 @@ def watch_in_a_frame(app, net):
             expect(f"{path} in a frame", app.run("return location.protocol"), "chrome-error:")
             app.driver.switch_to.default_content()
         app.driver.switch_to.frame(app.find("iframe"))
-        app.says("Mend the roof", "0 of 6")
+        app.says(TITLE, "0 of 6")
         for name, choice in (("ana", "against"), ("ben", "for"), ("ana", "for"),
                              ("dev", "against"), ("eva", "abstain"), ("fay", "for")):
             run(net, "vote", 1, choice, "--as", name, "--reason", HOSTILE)
@@ -90,6 +91,7 @@ def watch_in_a_frame(app, net):
         expect("keys and storage", app.run("return touched"), [])
     app.open(snippet.split('"')[1])
     app.says("5 of 6")
+    expect("flaws", app.run(FLAWS, app.size[0], NOT_FOR_MEMBERS), [])
     app.axe()
     app.driver.get("about:blank")
     app.open(f"{app.url}/embed.html#1/{'ab' * 32}/en")
