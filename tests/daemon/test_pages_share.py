@@ -60,7 +60,9 @@ def write_a_summary(app, net):
         app.wait_text(words, "#brief")
     expect("the rest", app.text("#text .prose").split(), ["Costs", "Three", "offers."])
     texts = {"One": ["One", ""], "a\nb\n \n  c": ["a\nb", "  c"], "a\n# H": ["a", "# H"],
-             "# H\n\na": ["", "# H\n\na"], "ä" * 301: ["", "ä" * 301]}
+             "# H\n\na": ["a", "# H\n\na"], "# H": ["", "# H"],
+             "# H\n## I\na\n\nb": ["a", "# H\n## I\na\n\nb"],
+             "ä" * 301: ["", "ä" * 301]}
     expect("leads", app.run("""const { splitLead } = await import("/lib/lead.js");
         return args.map((text) => Object.values(splitLead(text)));""", *texts),
            list(texts.values()))
