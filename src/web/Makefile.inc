@@ -13,6 +13,7 @@ WEB_FILES = \
 	src/web/lang/fr.js \
 	src/web/lib/checks.js \
 	src/web/lib/csv.js \
+	src/web/lib/discussion.js \
 	src/web/lib/dom.js \
 	src/web/lib/format.js \
 	src/web/lib/invitations.js \

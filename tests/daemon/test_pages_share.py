@@ -16,6 +16,7 @@ VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 700
           ("eva", 500, 0), ("fay", 3000, 0)]
 TITLE = f"Mend the roof {HOSTILE}"
 LEAD = f"The roof leaks. Mending it now costs less than next year. {HOSTILE}"
+FORUM = "https://forum.example.org/t/roof?page=2"
 SPY = """window.touched = [];
 for (const [owner, name] of [[IDBFactory, "open"], [Storage, "setItem"]]) {
     const real = owner.prototype[name];
@@ -47,15 +48,27 @@ def write_a_summary(app, net):
     actions = [word for text in (HOSTILE, "Long. " * 60, "Third", "Fourth")
                for word in ("--action", f"text {text}")]
     run(net, "proposal", "submit", "--draft", "--as", "cho", "--title", TITLE,
-        "--description", "Old words.\n\n# Costs\nThree offers.", *actions)
+        "--description", f"Old words.\n\n# Costs\nThree offers.\n\n💬 {FORUM}0", *actions)
     app.go("/propose/1")
     expect("the draft's summary", app.value("[name=lead]"), "Old words.")
+    expect("the draft's link", app.value("[name=discussion]"), f"{FORUM}0")
     app.enter("In short", LEAD)
+    app.enter("Link to the discussion", "http://forum.example.org")
+    app.refuses("Preview", "begins with https://")
+    app.enter("Link to the discussion", FORUM)
     app.press("Preview")
     app.press("Submit for a vote")
     app.says("Your proposal is submitted")
     expect("signed text", net.nodes[0].rpc("proposal.get", proposal=1)["description"],
-           f"{LEAD}\n\n# Costs\nThree offers.")
+           f"{LEAD}\n\n# Costs\nThree offers.\n\n💬 {FORUM}")
+    app.look("discussion", "Discussion · forum.example.org")
+    link = app.find(".discussion a")
+    expect("link", [link.get_dom_attribute(name) for name in ("href", "rel")],
+           [FORUM, "noopener noreferrer nofollow ugc"])
+    expect("false links", app.run("""const { splitDiscussion } = await import("/lib/discussion.js");
+        return args.filter((each) => splitDiscussion(`\\u{1f4ac} ${each}`).discussion);""",
+        "javascript:pwn()", "http://a.example", "https://a.example@b.example", "https://ä.example",
+        "https://a.example/\u202egro", "https://a.example:99999", f"{FORUM}\nMore."), [])
     for words in (LEAD, HOSTILE, "In full below", "Third", "1 more thing"):
         app.wait_text(words, "#brief")
     expect("the rest", app.text("#text .prose").split(), ["Costs", "Three", "offers."])

@@ -181,6 +181,10 @@ const phrases = {
 	"delegates.other": "Beliebiges Mitglied wählen",
 	"delegates.trust": "Vertritt {count} Mitglied mit {amount}.|Vertritt {count} Mitglieder mit {amount}.",
 
+	"discussion.hint": "Freiwillig. Er wird als letzte Zeile Ihres Textes mit signiert.",
+	"discussion.label": "Link zur Diskussion",
+	"discussion.title": "Diskussion",
+	"discussion.wrong": "Fügen Sie eine ganze Adresse ein, die mit https:// beginnt, ohne Benutzernamen und Leerzeichen.",
 	"does.title": "Was es bewirkt",
 	"does.before": "Jetzt",
 	"does.after": "Danach",

@@ -179,6 +179,10 @@ const phrases = {
 	"delegates.other": "Choose any member",
 	"delegates.trust": "Trusted by {count} member with {amount}.|Trusted by {count} members with {amount}.",
 
+	"discussion.hint": "Optional. It is signed as the last line of your text.",
+	"discussion.label": "Link to the discussion",
+	"discussion.title": "Discussion",
+	"discussion.wrong": "Paste a whole address that begins with https://, without a user name or spaces.",
 	"does.title": "What it does",
 	"does.before": "Now",
 	"does.after": "Afterwards",

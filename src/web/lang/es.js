@@ -181,6 +181,10 @@ const phrases = {
 	"delegates.other": "Elegir a cualquier miembro",
 	"delegates.trust": "Representa a {count} miembro con {amount}.|Representa a {count} miembros con {amount}.",
 
+	"discussion.hint": "Opcional. Se firma como última línea de su texto.",
+	"discussion.label": "Enlace al debate",
+	"discussion.title": "Debate",
+	"discussion.wrong": "Pegue una dirección completa que empiece por https://, sin nombre de usuario ni espacios.",
 	"does.title": "Qué hace",
 	"does.before": "Ahora",
 	"does.after": "Después",

@@ -181,6 +181,10 @@ const phrases = {
 	"delegates.other": "Choisir parmi tous les membres",
 	"delegates.trust": "Représente {count} membre avec {amount}.|Représente {count} membres avec {amount}.",
 
+	"discussion.hint": "Facultatif. Il est signé comme dernière ligne de votre texte.",
+	"discussion.label": "Lien vers la discussion",
+	"discussion.title": "Discussion",
+	"discussion.wrong": "Collez une adresse entière commençant par https://, sans nom d’utilisateur ni espaces.",
 	"does.title": "Effets",
 	"does.before": "Maintenant",
 	"does.after": "Après",

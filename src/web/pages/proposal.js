@@ -1,4 +1,5 @@
 // One proposal: what it says and does, my ballot, the count.
+import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
 import { splitLead } from "../lib/lead.js";
 import { fullLink, reload } from "../lib/route.js";
@@ -17,7 +18,7 @@ import {
 	row,
 	said,
 } from "../parts/basics.js";
-import { brief } from "../parts/brief.js";
+import { brief, discussionLink } from "../parts/brief.js";
 import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
@@ -134,7 +135,8 @@ export default async function proposalPage({ args }) {
 		stoppable && authorTools(shown),
 		stoppable && councilTools(shown),
 	]);
-	const { lead, rest } = splitLead(description);
+	const { text, discussion } = splitDiscussion(description);
+	const { lead, rest } = splitLead(text);
 	const inFull = card("does", t("does.title"), does);
 	return [
 		labels(shown),
@@ -152,7 +154,12 @@ export default async function proposalPage({ args }) {
 		["cancelled", "execution-failed"].includes(state) &&
 			quote(shown.reason),
 		warned,
-		card("brief", t("brief.title"), brief(lead, inFull)),
+		card(
+			"brief",
+			t("brief.title"),
+			brief(lead, inFull),
+			discussionLink(discussion),
+		),
 		rest && card("text", t("proposal.text"), prose(rest)),
 		actions.length > 0 && inFull,
 		ballot,

@@ -1,4 +1,5 @@
 // Write a proposal or change a draft, see it as voters will, and sign that.
+import { splitDiscussion } from "../lib/discussion.js";
 import { fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
@@ -17,7 +18,7 @@ import {
 	quiet,
 	said,
 } from "../parts/basics.js";
-import { brief } from "../parts/brief.js";
+import { brief, discussionLink } from "../parts/brief.js";
 import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
@@ -52,7 +53,8 @@ async function preview({
 	ends_ms,
 }) {
 	const layout = encodeActions(actions);
-	const { lead, rest } = splitLead(description);
+	const { text, discussion } = splitDiscussion(description);
+	const { lead, rest } = splitLead(text);
 	const does = h(
 		"div",
 		"stack",
@@ -68,6 +70,7 @@ async function preview({
 		said(title),
 		h("h3", "", t("brief.title")),
 		brief(lead, does),
+		discussionLink(discussion),
 		rest && [h("h3", "", t("proposal.text")), prose(rest)],
 		actions.length > 0 && [h("h3", "", t("does.title")), does],
 		facts(

@@ -33,3 +33,27 @@ export function brief(lead, does) {
 		lead && h("div", "field", quiet(t("brief.author")), prose(lead)),
 	];
 }
+
+/** Named by its host, which is all that says where it leads.
+ * @param {string} address from `splitDiscussion` */
+export const discussionLink = (address) =>
+	address &&
+	h(
+		"p",
+		"discussion",
+		h(
+			"a",
+			{
+				href: address,
+				class: "button",
+				target: "_blank",
+				rel: "noopener noreferrer nofollow ugc",
+			},
+			h(
+				"span",
+				"",
+				`${t("discussion.title")} · `,
+				h("bdi", { dir: "ltr" }, new URL(address).host),
+			),
+		),
+	);

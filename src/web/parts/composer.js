@@ -1,3 +1,8 @@
+import {
+	discussionAddress,
+	joinDiscussion,
+	splitDiscussion,
+} from "../lib/discussion.js";
 import { fill, focusOn, h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { LEAD_BYTES, joinLead, splitLead } from "../lib/lead.js";
@@ -17,6 +22,7 @@ import { field, input, readText, readTime, select, textarea } from "./form.js";
 /** @typedef {ReturnType<Composer["read"]>} Written */
 
 const TITLE_BYTES = 200;
+const ADDRESS_BYTES = 2000;
 const textBytes = () => (hasRegister() ? 256 : 16) * 1024;
 
 /** @param {string | null | undefined} ms */
@@ -25,12 +31,15 @@ function localInput(ms) {
 	return ms ? new Date(Number(ms) - offset).toISOString().slice(0, 16) : "";
 }
 
-/** A draft's text stays in one field if two would not give it back unchanged. */
+/** A draft's text stays in one field if more would not give it back unchanged. */
 function textFields(description = "") {
-	const { lead, rest } = splitLead(description);
-	return joinLead(lead.trim(), rest.trim()) === description
-		? { lead, description: rest }
-		: { description };
+	const { text, discussion } = splitDiscussion(description);
+	if (joinDiscussion(text, discussionAddress(discussion)) !== description)
+		return { description };
+	const { lead, rest } = splitLead(text);
+	return joinLead(lead.trim(), rest.trim()) === text
+		? { lead, description: rest, discussion }
+		: { description: text, discussion };
 }
 
 /** The fields of a proposal. Its texts and dates outlive a closed tab. */
@@ -43,6 +52,7 @@ export class Composer extends HTMLElement {
 		title: input("title"),
 		lead: textarea("lead", 3),
 		description: textarea("description", 9),
+		discussion: input("discussion", { type: "url", dir: "ltr" }),
 		starts: input("starts", { type: "datetime-local" }),
 		ends: input("ends", { type: "datetime-local" }),
 	};
@@ -82,13 +92,15 @@ export class Composer extends HTMLElement {
 	}
 
 	draw() {
-		const { type, title, lead, description, starts, ends } = this.fields;
+		const { type, title, lead, description, discussion, starts, ends } =
+			this.fields;
 		fill(
 			this,
 			field(t("subject"), type, this.usual),
 			field(t("propose.heading"), title),
 			field(t("brief.title"), lead, t("brief.hint")),
 			field(t("proposal.text"), description, t("propose.textHint")),
+			field(t("discussion.label"), discussion, t("discussion.hint")),
 			hasRegister() &&
 				fold(
 					t("propose.dates"),
@@ -179,10 +191,26 @@ export class Composer extends HTMLElement {
 		return { starts_ms, ends_ms };
 	}
 
+	readDiscussion() {
+		const { discussion } = this.fields;
+		const typed = readText(discussion, ADDRESS_BYTES);
+		const address = discussionAddress(typed);
+		if (typed && !address)
+			throw new Mistake("discussion.wrong", {}, discussion);
+		return address;
+	}
+
 	readDescription() {
+		const address = this.readDiscussion();
 		const lead = readText(this.fields.lead, LEAD_BYTES);
-		const room = textBytes() - (lead ? utf8(`${lead}\n\n`).length : 0);
-		return joinLead(lead, readText(this.fields.description, room));
+		const room = [lead, joinDiscussion("", address)]
+			.filter(Boolean)
+			.reduce(
+				(left, part) => left - utf8(`${part}\n\n`).length,
+				textBytes(),
+			);
+		const rest = readText(this.fields.description, room);
+		return joinDiscussion(joinLead(lead, rest), address);
 	}
 
 	read() {
