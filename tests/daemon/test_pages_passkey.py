@@ -90,6 +90,21 @@ def vote(phone, net):
     refuse_another_secret(phone, "Cast my vote")
 
 
+def publish_an_edited_draft(phone):
+    """Two transactions, and one question: a second could be refused half way."""
+    phone.go("/propose")
+    phone.enter("Title", "A shed")
+    phone.press("Preview")
+    phone.press("Save as draft")
+    phone.press("Edit", "#author")
+    phone.enter("Title", "A larger shed")
+    phone.press("Preview")
+    before = phone.passkeys()[0]["signCount"]
+    phone.press("Submit for a vote")
+    phone.says("Your proposal is submitted", "A larger shed")
+    expect("questions", phone.passkeys()[0]["signCount"] - before, 1)
+
+
 def save_the_file(phone):
     phone.go("/key")
     phone.look("passkey-key", "A passkey protects your key")
@@ -165,6 +180,7 @@ def test_pages_passkey(context):
         phone.press(SIGN_IN)
         phone.wait_text(NAME, "#me")
         vote(phone, net)
+        publish_an_edited_draft(phone)
         lose_the_passkey(phone, save_the_file(phone))
         wrap(phone)
         save_in_an_old_tab(phone)

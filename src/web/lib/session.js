@@ -116,13 +116,17 @@ export async function refreshSession() {
 	session.me = member && !member.former_key ? member : null;
 }
 
-/** Signs with the key in use, and resolves once the transaction is final.
- * @param {Payload} payload */
-export async function send(payload) {
+/** A `send` for the transactions of one step: the passkey is asked once, now. */
+export async function sender() {
 	const { client, entry } = session;
 	if (!entry) throw new Mistake("gate.noKey");
-	return client.send(await signingKey(client, entry), payload);
+	const key = await signingKey(client, entry);
+	return (/** @type {Payload} */ payload) => client.send(key, payload);
 }
+
+/** Signs with the key in use, and resolves once the transaction is final.
+ * @param {Payload} payload */
+export const send = async (payload) => (await sender())(payload);
 
 /** The parameters in force, by name. */
 export async function parameters() {

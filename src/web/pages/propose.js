@@ -5,7 +5,7 @@ import { moment } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { ask, askAll, parameters, send, session } from "../lib/session.js";
+import { ask, askAll, parameters, sender, session } from "../lib/session.js";
 import { tokens } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
@@ -36,6 +36,7 @@ const CHAINS_PATIENCE_MS = 15_000;
 /** @param {Written} written @param {number | undefined} proposal a draft's
  * @param {boolean} draft */
 async function sign({ type, ...content }, proposal, draft) {
+	const send = await sender();
 	if (!proposal)
 		return (await send({ submit: { type, draft, ...content } })).proposal;
 	await send({ amend: { proposal, ...content } });
