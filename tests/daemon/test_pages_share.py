@@ -7,6 +7,7 @@ import json
 import threading
 
 from lib.app import FLAWS, HOSTILE, NOT_FOR_MEMBERS, App, account, open_vote, run
+from lib.browser import DESKTOP
 from lib.decisions import expect
 from lib.network import refuses
 from test_pages import flip, network
@@ -108,6 +109,11 @@ def watch_in_a_frame(app, net):
     app.says("5 of 6")
     expect("flaws", app.run(FLAWS, app.size[0], NOT_FOR_MEMBERS), [])
     app.axe()
+    app.become(DESKTOP)
+    expect("flaws on a desktop", app.run(FLAWS, DESKTOP[0], NOT_FOR_MEMBERS), [])
+    app.axe()
+    app.screenshot("embed-desktop")
+    app.become(app.size)
     app.driver.get("about:blank")
     app.open(f"{app.url}/embed.html#1/{'ab' * 32}/en")
     app.says("belongs to another network")
@@ -163,6 +169,8 @@ def test_pages_share(context):
     run(net, "delegate", "set", "ben", "--as", "cho")
     with App(context, net) as app:
         app.sign_in("cho")
+        app.go("/nowhere")
+        app.look("missing", "Nothing")
         write_a_summary(app, net)
         watch_in_a_frame(app, net)
         refuse_false_records(app)
