@@ -63,6 +63,9 @@ def write_a_summary(app, net):
     expect("signed text", net.nodes[0].rpc("proposal.get", proposal=1)["description"],
            f"{LEAD}\n\n# Costs\nThree offers.\n\n💬 {FORUM}")
     app.look("discussion", "Discussion · forum.example.org")
+    app.media(printed=True)
+    app.says("Discussion · forum.example.org")
+    app.media()
     link = app.find(".discussion a")
     expect("link", [link.get_dom_attribute(name) for name in ("href", "rel")],
            [FORUM, "noopener noreferrer nofollow ugc"])
