@@ -43,6 +43,13 @@ class Phone(App):
         expect("stored", self.run(STORED), [])
 
 
+def refuse_another_secret(phone, button):
+    phone.run("window.results = PublicKeyCredential.prototype.getClientExtensionResults;"
+              + OTHER_SECRET)
+    phone.refuses(button, "did not open your key")
+    phone.run("PublicKeyCredential.prototype.getClientExtensionResults = results")
+
+
 def join(phone, link):
     phone.go(link)
     phone.lacks("passkey")
@@ -58,6 +65,7 @@ def join(phone, link):
     phone.press("Accept")
     phone.says("Another member has that name")
     phone.enter("Your name", NAME)
+    refuse_another_secret(phone, "Accept")
     phone.press("Accept")
     phone.says("You are a member now")
     expect("passkeys", len(phone.passkeys()), 1)
@@ -79,10 +87,22 @@ def vote(phone, net):
     phone.says("Your vote was counted")
     phone.press("Change my vote")
     phone.press("Against", ".choices")
-    phone.run("window.results = PublicKeyCredential.prototype.getClientExtensionResults;"
-              + OTHER_SECRET)
-    phone.refuses("Cast my vote", "did not open your key")
-    phone.run("PublicKeyCredential.prototype.getClientExtensionResults = results")
+    refuse_another_secret(phone, "Cast my vote")
+
+
+def publish_an_edited_draft(phone):
+    """Two transactions, and one question: a second could be refused half way."""
+    phone.go("/propose")
+    phone.enter("Title", "A shed")
+    phone.press("Preview")
+    phone.press("Save as draft")
+    phone.press("Edit", "#author")
+    phone.enter("Title", "A larger shed")
+    phone.press("Preview")
+    before = phone.passkeys()[0]["signCount"]
+    phone.press("Submit for a vote")
+    phone.says("Your proposal is submitted", "A larger shed")
+    expect("questions", phone.passkeys()[0]["signCount"] - before, 1)
 
 
 def save_the_file(phone):
@@ -111,6 +131,21 @@ def wrap(phone):
     phone.look("passkey-lock")
     phone.press(PROTECT)
     phone.says("A passkey protects your key", "only in the browser")
+    expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
+
+
+def save_in_an_old_tab(phone):
+    """Its form was drawn before the key was protected."""
+    phone.run("""const { saveKeyCard } = await import("/parts/keyfile.js");
+        const { keyFromSeed } = await import("/protocol/keys.js");
+        const { unlockSeed } = await import("/lib/passkey.js");
+        const { client, entry } = (await import("/lib/session.js")).session;
+        const seed = await unlockSeed(client, entry);
+        document.querySelector("#save").replaceWith(
+            saveKeyCard({ account: entry.account, seed, key: await keyFromSeed(seed) }));""")
+    phone.enter("Passphrase", PASSPHRASE, "#save")
+    phone.keys("\t", PASSPHRASE, "\n")
+    phone.download(".key")
     expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
 
 
@@ -145,8 +180,10 @@ def test_pages_passkey(context):
         phone.press(SIGN_IN)
         phone.wait_text(NAME, "#me")
         vote(phone, net)
+        publish_an_edited_draft(phone)
         lose_the_passkey(phone, save_the_file(phone))
         wrap(phone)
+        save_in_an_old_tab(phone)
         vote(phone, net)
         phone.forget()
         phone.refuses(SIGN_IN, "only in the browser")

@@ -6,7 +6,8 @@ import http.server
 import json
 import threading
 
-from lib.app import HOSTILE, App, account, open_vote, run
+from lib.app import FLAWS, HOSTILE, NOT_FOR_MEMBERS, App, account, open_vote, run
+from lib.browser import DESKTOP
 from lib.decisions import expect
 from lib.network import refuses
 from test_pages import flip, network
@@ -14,7 +15,9 @@ from test_pages import flip, network
 LIMIT_S = 900
 VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 7000, 3),
           ("eva", 500, 0), ("fay", 3000, 0)]
-LEAD = "The roof leaks. Mending it now costs less than next year."
+TITLE = f"Mend the roof {HOSTILE}"
+LEAD = f"The roof leaks. Mending it now costs less than next year. {HOSTILE}"
+FORUM = "https://forum.example.org/t/roof?page=2"
 SPY = """window.touched = [];
 for (const [owner, name] of [[IDBFactory, "open"], [Storage, "setItem"]]) {
     const real = owner.prototype[name];
@@ -45,21 +48,38 @@ def other_site(html):
 def write_a_summary(app, net):
     actions = [word for text in (HOSTILE, "Long. " * 60, "Third", "Fourth")
                for word in ("--action", f"text {text}")]
-    run(net, "proposal", "submit", "--draft", "--as", "cho", "--title", "Mend the roof",
-        "--description", "Old words.\n\n# Costs\nThree offers.", *actions)
+    run(net, "proposal", "submit", "--draft", "--as", "cho", "--title", TITLE,
+        "--description", f"Old words.\n\n# Costs\nThree offers.\n\n💬 {FORUM}0", *actions)
     app.go("/propose/1")
     expect("the draft's summary", app.value("[name=lead]"), "Old words.")
+    expect("the draft's link", app.value("[name=discussion]"), f"{FORUM}0")
     app.enter("In short", LEAD)
+    app.enter("Link to the discussion", "http://forum.example.org")
+    app.refuses("Preview", "begins with https://")
+    app.enter("Link to the discussion", FORUM)
     app.press("Preview")
     app.press("Submit for a vote")
     app.says("Your proposal is submitted")
     expect("signed text", net.nodes[0].rpc("proposal.get", proposal=1)["description"],
-           f"{LEAD}\n\n# Costs\nThree offers.")
+           f"{LEAD}\n\n# Costs\nThree offers.\n\n💬 {FORUM}")
+    app.look("discussion", "Discussion · forum.example.org")
+    app.media(printed=True)
+    app.says("Discussion · forum.example.org")
+    app.media()
+    link = app.find(".discussion a")
+    expect("link", [link.get_dom_attribute(name) for name in ("href", "rel")],
+           [FORUM, "noopener noreferrer nofollow ugc"])
+    expect("false links", app.run("""const { splitDiscussion } = await import("/lib/discussion.js");
+        return args.filter((each) => splitDiscussion(`\\u{1f4ac} ${each}`).discussion);""",
+        "javascript:pwn()", "http://a.example", "https://a.example@b.example", "https://ä.example",
+        "https://a.example/\u202egro", "https://a.example:99999", f"{FORUM}\nMore."), [])
     for words in (LEAD, HOSTILE, "In full below", "Third", "1 more thing"):
         app.wait_text(words, "#brief")
     expect("the rest", app.text("#text .prose").split(), ["Costs", "Three", "offers."])
     texts = {"One": ["One", ""], "a\nb\n \n  c": ["a\nb", "  c"], "a\n# H": ["a", "# H"],
-             "# H\n\na": ["", "# H\n\na"], "ä" * 301: ["", "ä" * 301]}
+             "# H\n\na": ["a", "# H\n\na"], "# H": ["", "# H"],
+             "# H\n## I\na\n\nb": ["a", "# H\n## I\na\n\nb"],
+             "ä" * 301: ["", "ä" * 301]}
     expect("leads", app.run("""const { splitLead } = await import("/lib/lead.js");
         return args.map((text) => Object.values(splitLead(text)));""", *texts),
            list(texts.values()))
@@ -79,7 +99,7 @@ def watch_in_a_frame(app, net):
             expect(f"{path} in a frame", app.run("return location.protocol"), "chrome-error:")
             app.driver.switch_to.default_content()
         app.driver.switch_to.frame(app.find("iframe"))
-        app.says("Mend the roof", "0 of 6")
+        app.says(TITLE, "0 of 6")
         for name, choice in (("ana", "against"), ("ben", "for"), ("ana", "for"),
                              ("dev", "against"), ("eva", "abstain"), ("fay", "for")):
             run(net, "vote", 1, choice, "--as", name, "--reason", HOSTILE)
@@ -90,7 +110,13 @@ def watch_in_a_frame(app, net):
         expect("keys and storage", app.run("return touched"), [])
     app.open(snippet.split('"')[1])
     app.says("5 of 6")
+    expect("flaws", app.run(FLAWS, app.size[0], NOT_FOR_MEMBERS), [])
     app.axe()
+    app.become(DESKTOP)
+    expect("flaws on a desktop", app.run(FLAWS, DESKTOP[0], NOT_FOR_MEMBERS), [])
+    app.axe()
+    app.screenshot("embed-desktop")
+    app.become(app.size)
     app.driver.get("about:blank")
     app.open(f"{app.url}/embed.html#1/{'ab' * 32}/en")
     app.says("belongs to another network")
@@ -146,6 +172,8 @@ def test_pages_share(context):
     run(net, "delegate", "set", "ben", "--as", "cho")
     with App(context, net) as app:
         app.sign_in("cho")
+        app.go("/nowhere")
+        app.look("missing", "Nothing")
         write_a_summary(app, net)
         watch_in_a_frame(app, net)
         refuse_false_records(app)

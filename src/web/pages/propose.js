@@ -1,10 +1,11 @@
 // Write a proposal or change a draft, see it as voters will, and sign that.
+import { splitDiscussion } from "../lib/discussion.js";
 import { fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { ask, askAll, parameters, send, session } from "../lib/session.js";
+import { ask, askAll, parameters, sender, session } from "../lib/session.js";
 import { tokens } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
@@ -17,7 +18,7 @@ import {
 	quiet,
 	said,
 } from "../parts/basics.js";
-import { brief } from "../parts/brief.js";
+import { brief, discussionLink } from "../parts/brief.js";
 import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
@@ -35,6 +36,7 @@ const CHAINS_PATIENCE_MS = 15_000;
 /** @param {Written} written @param {number | undefined} proposal a draft's
  * @param {boolean} draft */
 async function sign({ type, ...content }, proposal, draft) {
+	const send = await sender();
 	if (!proposal)
 		return (await send({ submit: { type, draft, ...content } })).proposal;
 	await send({ amend: { proposal, ...content } });
@@ -52,7 +54,8 @@ async function preview({
 	ends_ms,
 }) {
 	const layout = encodeActions(actions);
-	const { lead, rest } = splitLead(description);
+	const { text, discussion } = splitDiscussion(description);
+	const { lead, rest } = splitLead(text);
 	const does = h(
 		"div",
 		"stack",
@@ -68,6 +71,7 @@ async function preview({
 		said(title),
 		h("h3", "", t("brief.title")),
 		brief(lead, does),
+		discussionLink(discussion),
 		rest && [h("h3", "", t("proposal.text")), prose(rest)],
 		actions.length > 0 && [h("h3", "", t("does.title")), does],
 		facts(
