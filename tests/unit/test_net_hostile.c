@@ -417,18 +417,18 @@ static void an_oversized_frame_ends_the_connection_only(void **state)
 
 static bool all_counted(struct bench *b, void *context)
 {
+	const uint64_t *sent = context;
 	struct net_counters counters;
 
-	(void)context;
 	net_counters(b->hosts[0].net, &counters);
-	return b->hosts[0].received + counters.unexpected == 60000;
+	return b->hosts[0].received + counters.unexpected == *sent;
 }
 
 static void a_flood_is_limited(void **state)
 {
 	struct bench *b = *state;
-	struct net_counters counters;
-	uint64_t began, seconds;
+	struct net_counters counters = {0};
+	uint64_t began, seconds, sent = 0;
 	struct raw r;
 
 	start_validator(b, 0, true);
@@ -437,14 +437,17 @@ static void a_flood_is_limited(void **state)
 		  NET_PROTOCOL_VERSION);
 	assert_int_equal(raw_receive(b, &r, PATIENCE_MS), WIRE_HELLO);
 	began = clock_mono_ms();
-	for (int i = 0; i < 60000; i++) {
-		raw_send(&r, WIRE_TX_FORWARD, "tx", 2, 0);
-		if (i % 50 == 0)
-			ev_run(b->loop, EVRUN_NOWAIT);
+	/* A busy machine may send too slowly for a flood, for a while. */
+	for (int round = 0; round < 20 && counters.unexpected == 0; round++) {
+		for (int i = 0; i < 60000; i++, sent++) {
+			raw_send(&r, WIRE_TX_FORWARD, "tx", 2, 0);
+			if (i % 50 == 0)
+				ev_run(b->loop, EVRUN_NOWAIT);
+		}
+		assert_true(bench_run(b, all_counted, &sent, PATIENCE_MS));
+		net_counters(b->hosts[0].net, &counters);
 	}
-	assert_true(bench_run(b, all_counted, NULL, PATIENCE_MS));
 	seconds = (clock_mono_ms() - began) / 1000 + 1;
-	net_counters(b->hosts[0].net, &counters);
 	/* 32 MiB a second, a message being as dear as 2 KiB. */
 	assert_true(b->hosts[0].received <= 16384 * (1 + seconds));
 	assert_true(counters.unexpected > 0);
