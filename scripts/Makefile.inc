@@ -15,6 +15,7 @@ EXTRA_DIST += .ci/run \
 	scripts/lint.h \
 	scripts/mutants \
 	scripts/npm-packages \
+	scripts/prometheus \
 	scripts/ruff/.npmrc \
 	scripts/ruff/check.js \
 	scripts/ruff/package-lock.json \
