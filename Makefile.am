@@ -21,6 +21,7 @@ man_MANS =
 # One library a folder; a later one may use an earlier one, never the reverse
 # (scripts/check-layers holds the whole table).
 include src/base/Makefile.inc
+include src/monitor/Makefile.inc
 include src/crypto/Makefile.inc
 include src/governance/Makefile.inc
 include src/governance/members/Makefile.inc
@@ -41,6 +42,7 @@ include src/node/Makefile.inc
 include src/node/archive/Makefile.inc
 include src/node/join/Makefile.inc
 include src/node/keep/Makefile.inc
+include src/node/monitor/Makefile.inc
 include src/node/backup/Makefile.inc
 include src/node/ballots/Makefile.inc
 include src/node/snapshot/Makefile.inc

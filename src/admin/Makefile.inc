@@ -75,6 +75,6 @@ test_admin_chains_LDADD = $(test_admin_LDADD)
 test_spec_rpc_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_spec_rpc_LDADD = $(test_admin_LDADD)
 test_admin_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
-test_admin_LDADD = libadmin.a $(GENESIS_LIBS) $(PROTO_LIBS) $(JANSSON_LIBS) \
+test_admin_LDADD = libadmin.a libmonitor.a $(GENESIS_LIBS) $(PROTO_LIBS) $(JANSSON_LIBS) \
 	$(EV_LIBS) $(CMOCKA_LIBS)
 endif

@@ -8,6 +8,7 @@ libbase_a_SOURCES = \
 	src/base/error.c src/base/error.h \
 	src/base/files.c src/base/files.h \
 	src/base/hex.c src/base/hex.h \
+	src/base/histogram.c src/base/histogram.h \
 	src/base/lasting.c src/base/lasting.h \
 	src/base/limits.h \
 	src/base/log.c src/base/log.h \

@@ -45,7 +45,7 @@ web_assets.c: $(WEB_FILES) src/http/embed.sh Makefile
 	$(AM_V_GEN)$(SHELL) $(srcdir)/src/http/embed.sh $(srcdir) \
 		$(WEB_FILES) >$@.tmp && mv $@.tmp $@
 
-HTTP_TEST_LIBS = libhttp.a libadmin.a $(GENESIS_LIBS) $(PROTO_LIBS) \
+HTTP_TEST_LIBS = libhttp.a libadmin.a libmonitor.a $(GENESIS_LIBS) $(PROTO_LIBS) \
 	$(JANSSON_LIBS) $(EV_LIBS)
 
 if HAVE_CMOCKA

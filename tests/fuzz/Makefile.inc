@@ -53,7 +53,7 @@ check_PROGRAMS += tests/fuzz/replay_jsonrpc
 tests_fuzz_replay_jsonrpc_SOURCES = \
 	tests/fuzz/fuzz_jsonrpc.c tests/fuzz/replay.c
 tests_fuzz_replay_jsonrpc_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
-tests_fuzz_replay_jsonrpc_LDADD = libadmin.a $(PROTO_LIBS) \
+tests_fuzz_replay_jsonrpc_LDADD = libadmin.a libmonitor.a $(PROTO_LIBS) \
 	$(JANSSON_LIBS) $(EV_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_actions

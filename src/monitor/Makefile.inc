@@ -1,0 +1,5 @@
+noinst_LIBRARIES += libmonitor.a
+libmonitor_a_SOURCES = \
+	src/monitor/readings.c src/monitor/readings.h \
+	src/monitor/table.c src/monitor/table.h
+EXTRA_DIST += src/monitor/README.md

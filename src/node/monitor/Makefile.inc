@@ -1,0 +1,3 @@
+libnode_a_SOURCES += \
+	src/node/monitor/monitor.h
+EXTRA_DIST += src/node/monitor/README.md
