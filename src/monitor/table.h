@@ -173,6 +173,9 @@
 	X(VALIDATORS_OFFLINE, "bcai_validators_offline", GAUGE, NONE, NONE, \
 	  "Other validators that are not linked or do not vote. " \
 	  "Validators only.") \
+	X(OFFLINE_LONGEST, "bcai_validator_offline_longest_seconds", GAUGE, \
+	  SECONDS, NONE, "The longest that one of them has been so without a " \
+	  "break. 0 when all are online. Validators only.") \
 	X(MAY_FAIL, "bcai_validators_may_fail", GAUGE, NONE, NONE, \
 	  "How many of those online may still fail, whichever they are. " \
 	  "-1 without a quorum. Validators only.") \
