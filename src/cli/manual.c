@@ -207,7 +207,7 @@ static const struct {
 	{"http.web_root", "a folder to serve instead of the built-in web app"},
 	{"http.connections", "connections in all (30000)"},
 	{"http.idle_connections",
-	 "of these, how many are kept alive between requests (1024)"},
+	 "of these, how many are kept alive between requests (1792)"},
 	{"http.timeout_ms",
 	 "how long a client may take to send or to read, or stay idle (15000)"},
 	{"http.client_connections",

@@ -11,7 +11,7 @@
 #include <utlist.h>
 
 #define SHARD_CONNECTIONS 64u
-#define CONNECTION_BYTES  8192 /* for the heads of a request and its reply */
+#define CONNECTION_BYTES  7168 /* for the heads of a request and its reply */
 #define TLS_PRIORITIES	  "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-RSA"
 
 struct shard {

@@ -65,7 +65,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(trusted_proxies, TEXT, "", 0, 0, "")                                 \
 	X(web_root, TEXT, "", 0, 0, "")                                        \
 	X(connections, NUMBER, "30000", 1, 1000000, "")                        \
-	X(idle_connections, NUMBER, "1024", 0, 1000000, "")                    \
+	X(idle_connections, NUMBER, "1792", 0, 1000000, "")                    \
 	X(timeout_ms, NUMBER, "15000", 100, 600000, "")                        \
 	X(client_connections, NUMBER, "8192", 0, 1000000, "")                  \
 	X(prefix_connections, NUMBER, "16384", 0, 1000000, "")                 \

@@ -38,7 +38,7 @@ def test_listener_framing(context):
             (HOST + LENGTH + b"\r\n{}", [200, 200]),
             (HOST + CHUNKED + CHUNKS, [200, 200]),
             (b"Host: VOTE.example:443\r\nEmpty:\r\n\r\n", [200, 200]),
-            (b"Host: [::1]:80\r\nCookie: " + b"c" * 3800 + b"\r\n\r\n", [200, 200]),
+            (b"Host: [::1]:80\r\nCookie: " + b"c" * 2900 + b"\r\n\r\n", [200, 200]),
             (HOST + LENGTH + LENGTH + b"\r\n{}", [400]),
             (HOST + LENGTH + b"content-length: 0\r\n\r\n{}", [400]),
             (HOST + LENGTH + CHUNKED + CHUNKS, [400]),
