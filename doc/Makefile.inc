@@ -1,6 +1,7 @@
 EXTRA_DIST += doc/alerts.md \
 	doc/architecture.md \
 	doc/end-points.md \
+	doc/metrics.md \
 	doc/guide/join.md \
 	doc/guide/disk.md \
 	doc/guide/main-chain.md \

@@ -26,6 +26,7 @@
 
 struct ev_loop;
 struct ledger;
+struct readings;
 struct validator_set;
 struct admin_server;
 
@@ -504,6 +505,9 @@ struct admin_backend {
 			      struct err_text *text);
 	/* Begin to write a backup to this socket, which ERR_OK takes. */
 	enum err (*backup)(void *ctx, int fd, struct err_text *text);
+	/* The one that was sent last is in a file, and verified. */
+	enum err (*backup_verified)(void *ctx, struct err_text *text);
+	void (*metrics)(void *ctx, struct readings *out);
 	/* Begin an orderly stop; returns at once. */
 	void (*stop)(void *ctx);
 

@@ -66,6 +66,13 @@ static const struct rpc_field NODE_HEALTH[] = {
 	{"checks[].text", "string", "what was seen"},
 	FIELDS_END};
 
+static const struct rpc_field NODE_METRICS[] = {
+	{"samples[].name", "string", ""},
+	{"samples[].labels{}", "string", "one at most"},
+	{"samples[].value", "string", "a number, perhaps with a fraction"},
+	{"text", "string", "the same in the text format of Prometheus"},
+	FIELDS_END};
+
 static const struct rpc_field NODE_READY[] = {
 	{"ready", "boolean", ""},
 	{"text", "string", "why not; else empty"},
@@ -944,6 +951,7 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 	static const struct rpc_field *const FIELDS[RPC_METHOD_COUNT] = {
 		[RPC_NODE_STATUS] = NODE_STATUS,
 		[RPC_NODE_HEALTH] = NODE_HEALTH,
+		[RPC_NODE_METRICS] = NODE_METRICS,
 		[RPC_NODE_READY] = NODE_READY,
 		[RPC_NODE_STOP] = NODE_STOP,
 		[RPC_BACKUP_STREAM] = BACKUP_STREAM,

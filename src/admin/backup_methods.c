@@ -56,3 +56,10 @@ enum err rpc_BACKUP_STREAM_handler(struct rpc_call *call)
 	json_put(call->result, "streaming", json_true());
 	return e;
 }
+
+enum err rpc_BACKUP_VERIFIED_handler(struct rpc_call *call)
+{
+	call->result = json_object();
+	return call->server->backend->backup_verified(call->server->ctx,
+						      &call->text);
+}

@@ -385,6 +385,8 @@ static const enum err *method_errors(enum rpc_method_id id)
 					      ERR_OK};
 	static const enum err BACKUP_ERRORS[] = {
 		ERR_BUSY, ERR_NOT_READY, ERR_SHUTTING_DOWN, ERR_IO, ERR_OK};
+	static const enum err VERIFIED_ERRORS[] = {ERR_NOT_FOUND, ERR_DISK_FULL,
+						   ERR_IO, ERR_OK};
 	static const enum err PEER_ERRORS[] = {ERR_PEER_UNKNOWN, ERR_OK};
 	static const enum err ADDRESS_ERRORS[] = {ERR_PEER_ADDRESS,
 						  ERR_PEER_BANNED, ERR_OK};
@@ -427,6 +429,7 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err SUBSCRIPTION_ERRORS[] = {ERR_NOT_FOUND, ERR_OK};
 	static const enum err *const ERRORS[RPC_METHOD_COUNT] = {
 		[RPC_BACKUP_STREAM] = BACKUP_ERRORS,
+		[RPC_BACKUP_VERIFIED] = VERIFIED_ERRORS,
 		[RPC_PEER_ADD] = ADDRESS_ERRORS,
 		[RPC_PEER_REMOVE] = PEER_ERRORS,
 		[RPC_PEER_BAN] = PEER_ERRORS,

@@ -26,12 +26,16 @@ enum rpc_role {
 	  "The node's place in the network and how far it is.")                \
 	X(NODE_HEALTH, "node.health", RPC_READ, false,                         \
 	  "One row for each thing the node watches about itself.")             \
+	X(NODE_METRICS, "node.metrics", RPC_READ, false,                       \
+	  "The node's metrics as of now (doc/metrics.md).")                    \
 	X(NODE_READY, "node.ready", RPC_READ, false,                           \
 	  "Whether it can serve: synced, and in touch with a quorum.")         \
 	X(NODE_STOP, "node.stop", RPC_OPERATE, true, "Begin an orderly stop.") \
 	X(BACKUP_STREAM, "backup.stream", RPC_OPERATE, true,                   \
 	  "Pass the caller a descriptor from which it reads a backup without " \
 	  "keys (doc/spec/backup.md).")                                        \
+	X(BACKUP_VERIFIED, "backup.verified", RPC_OPERATE, true,               \
+	  "Tell the node that the backup it sent is written and verified.")    \
 	X(LOG_LEVEL, "log.level", RPC_OPERATE, true,                           \
 	  "Change what is logged until the next start.")                       \
 	X(PEER_LIST, "peer.list", RPC_READ, false,                             \
@@ -290,6 +294,8 @@ enum cli_group {
 	X(STATUS, "status", NODE, 0, 0, "", "where the node stands")           \
 	X(HEALTH, "health", NODE, 0, 0, "",                                    \
 	  "whether the node is well; exit 6 when not")                         \
+	X(MONITOR_METRICS, "monitor metrics", NODE, 0, 0, "",                  \
+	  "the node's metrics, as Prometheus reads them")                      \
 	X(READY, "ready", NODE, 0, 0, "",                                      \
 	  "whether the node can serve; exit 6 when not")                       \
 	X(WAIT, "wait", NODE, 1, 3,                                            \

@@ -11,7 +11,7 @@
 static const bool IS_PRIVATE[RPC_METHOD_COUNT] = {
 	[RPC_NODE_HEALTH] = true,	 [RPC_PEER_LIST] = true,
 	[RPC_DB_STATS] = true,		 [RPC_EVENTS_SUBSCRIBE] = true,
-	[RPC_EVENTS_UNSUBSCRIBE] = true,
+	[RPC_EVENTS_UNSUBSCRIBE] = true, [RPC_NODE_METRICS] = true,
 };
 
 /* Methods whose answers have members for the operator, and those members. */

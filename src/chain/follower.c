@@ -776,6 +776,11 @@ uint64_t chain_follower_head(const struct chain_follower *f)
 	return f->head;
 }
 
+uint64_t chain_follower_lag(const struct chain_follower *f)
+{
+	return f->final ? f->final + 1 - least(f->final + 1, next_block(f)) : 0;
+}
+
 uint64_t chain_follower_final(const struct chain_follower *f)
 {
 	return f->final;

@@ -67,5 +67,7 @@ enum err chain_follower_problem(const struct chain_follower *f,
  * first after three minutes. */
 uint64_t chain_follower_head(const struct chain_follower *f);
 uint64_t chain_follower_final(const struct chain_follower *f);
+/* Final blocks whose logs were not handed out yet. */
+uint64_t chain_follower_lag(const struct chain_follower *f);
 
 #endif

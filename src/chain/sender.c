@@ -1021,6 +1021,11 @@ bool chain_sent_info(const struct chain_sender *s, const struct hash *goal,
 	return g != NULL;
 }
 
+bool chain_payer_is_seen(const struct chain_sender *s)
+{
+	return s->market.known;
+}
+
 bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei)
 {
 	*wei = s->balance;

@@ -81,6 +81,8 @@ void chain_send_drop(struct chain_sender *s, const struct hash *goal);
 /* False when the goal is not known. */
 bool chain_sent_info(const struct chain_sender *s, const struct hash *goal,
 		     struct chain_sent_info *out);
+/* Has the chain told the payer's balance and its fees yet? */
+bool chain_payer_is_seen(const struct chain_sender *s);
 /* The payer's balance as last seen; true when it is low, as
  * fee_market_is_low() has it. */
 bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei);

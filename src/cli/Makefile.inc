@@ -91,6 +91,7 @@ libcli_a_SOURCES = \
 	src/cli/proposal.c src/cli/proposal.h \
 	src/cli/proxies.c src/cli/proxies.h \
 	src/cli/ready.c \
+	src/cli/monitor_metrics.c \
 	src/cli/moving.c src/cli/moving.h \
 	src/cli/recall.c src/cli/recall.h \
 	src/cli/receipt.c \

@@ -10,6 +10,7 @@
 #include "node/backup/redact.h"
 #include "node/backup/secrets.h"
 #include "node/backup/source.h"
+#include "storage/backupmark.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -238,6 +239,34 @@ static enum err create(struct creating *c, struct err_text *text)
 	return e;
 }
 
+/* The connection of the stream has an answer left unread. */
+static enum err tell_running(struct cli *cli, struct err_text *text)
+{
+	struct admin_error error;
+	json_t *result = NULL;
+	enum err e;
+
+	admin_client_close(&cli->client);
+	e = cli_ask(cli, "backup.verified", NULL, &result, &error);
+	json_decref(result);
+	/* An older node keeps no such time. */
+	return !e || e == ERR_RPC_METHOD
+		       ? ERR_OK
+		       : err_set(text, e, "%s", error_info(e)->sentence);
+}
+
+/* For the metric of the last backup. The backup is good without. */
+static void tell_node(struct cli *cli)
+{
+	struct err_text text = {""};
+
+	if (cli->client
+		    ? tell_running(cli, &text)
+		    : backup_mark_keep(cli->data_dir, clock_wall_ms(), &text))
+		cli_note(cli, "the node has not noted this backup: %s",
+			 text.text);
+}
+
 int cmd_BACKUP_CREATE(struct cli *cli)
 {
 	const uint64_t began_us = clock_mono_us();
@@ -255,6 +284,8 @@ int cmd_BACKUP_CREATE(struct cli *cli)
 	e = connect_if_running(cli, &text);
 	if (!e)
 		e = create(&c, &text);
+	if (!e)
+		tell_node(cli);
 	if (c.refusal.code)
 		code = cli_fail(cli, &c.refusal);
 	else if (e)

@@ -217,6 +217,13 @@ static const struct {
 	{"http.client_rate", "requests a second of one client (2000)"},
 	{"http.prefix_rate", "requests a second of one prefix (4000)"},
 	{"http.submit_rate", "transactions a second of one client (300)"},
+	{"metrics.listen",
+	 "address and port of a listener that serves /metrics alone, in plain "
+	 "HTTP; empty: none. The keys metrics.KEY may also stand in a mapping "
+	 "metrics"},
+	{"metrics.allow",
+	 "a list of addresses or ranges that may read /metrics besides "
+	 "loopback; empty: nobody at http.listen, all at metrics.listen"},
 	{"main_chain",
 	 "EVM chains, the main chain first, a list of mappings: chain_id; "
 	 "endpoints, a list of URLs; "
@@ -270,6 +277,8 @@ static void daemon_places(FILE *out)
 	      "checkpoint, for nodes that join and for backups\n"
 	      ".TP\n.B stopped\nwhy the node ended by itself, until it starts "
 	      "again\n"
+	      ".TP\n.B backed\\-up\nwhen a backup was last written and "
+	      "verified\n"
 	      ".TP\n.B peers.json\nthe address book\n"
 	      ".TP\n.B audit.log\n"
 	      "who changed what over the socket, each entry bound to the one "

@@ -6,6 +6,7 @@
 #include "base/error.h"
 #include "cli/manual.h"
 #include "governance/detectors/detect.h"
+#include "monitor/metrics_page.h"
 
 #include <string.h>
 
@@ -436,6 +437,7 @@ const struct reference *reference_table(void)
 	static const struct reference TABLE[] = {
 		{"errors", "doc/errors.md", write_errors},
 		{"rpc", "doc/rpc.md", write_rpc},
+		{"metrics", "doc/metrics.md", metrics_page_write},
 		{"bcai-gov.1", "doc/man/bcai-gov.1", manual_cli},
 		{"bcai-govd.8", "doc/man/bcai-govd.8", manual_daemon},
 		{"completion", "contrib/bcai-gov", reference_completion},

@@ -19,6 +19,7 @@ libhttp_a_SOURCES = \
 	src/http/ical.c src/http/ical.h \
 	src/http/ip.c src/http/ip.h \
 	src/http/link.c src/http/link.h \
+	src/http/metrics.c \
 	src/http/news.c \
 	src/http/openapi.c \
 	src/http/params.c src/http/params.h \

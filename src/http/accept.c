@@ -29,7 +29,8 @@ static void refuse(struct http_server *s, int fd, enum err code)
 
 	if (lasting_is_due(&s->full, clock_mono_ms()))
 		log_warn(HTTP, "refusing connections: %s is reached",
-			 code == ERR_RPC_BUSY
+			 s->metrics.is_alone ? "the limit of metrics.listen"
+			 : code == ERR_RPC_BUSY
 				 ? "http.connections"
 				 : "a limit of a client or prefix "
 				   "(http.client_*, http.prefix_*)");
@@ -123,7 +124,7 @@ static uint64_t connections_max(uint64_t wanted)
 }
 
 enum err accept_resolve(struct addrinfo **out, const char *address,
-			struct err_text *text)
+			const char *key, struct err_text *text)
 {
 	const struct addrinfo hints = {.ai_socktype = SOCK_STREAM,
 				       .ai_flags = AI_NUMERICHOST};
@@ -142,9 +143,9 @@ enum err accept_resolve(struct addrinfo **out, const char *address,
 			return ERR_OK;
 	}
 	err_set(text, ERR_CONFIG,
-		"http.listen: \"%.64s\" is not an address with a port, like "
+		"%s: \"%.64s\" is not an address with a port, like "
 		"127.0.0.1:8080 or [::]:443",
-		address);
+		key, address);
 	return ERR_CONFIG;
 }
 
@@ -161,7 +162,9 @@ static void log_address(const struct http_server *s, int fd, struct addrinfo *a)
 	if (getsockname(fd, a->ai_addr, &a->ai_addrlen) == 0)
 		getnameinfo(a->ai_addr, a->ai_addrlen, NULL, 0, port,
 			    sizeof(port), NI_NUMERICSERV);
-	log_info(HTTP, "serving %s://%.*s:%s", s->tls ? "https" : "http",
+	log_info(HTTP, "serving %s%s://%.*s:%s",
+		 s->metrics.is_alone ? "metrics at " : "",
+		 s->tls ? "https" : "http",
 		 (int)(strrchr(address, ':') - address), address, port);
 }
 
@@ -179,7 +182,9 @@ static bool listen_at(int fd, const struct addrinfo *a)
 enum err accept_open(struct http_server *s, struct err_text *text)
 {
 	struct addrinfo *a;
-	enum err e = accept_resolve(&a, s->settings->listen, text);
+	const char *key =
+		s->metrics.is_alone ? "metrics.listen" : "http.listen";
+	enum err e = accept_resolve(&a, s->settings->listen, key, text);
 	int fd;
 
 	if (e)
@@ -188,7 +193,7 @@ enum err accept_open(struct http_server *s, struct err_text *text)
 		    0);
 	if (fd < 0 || !listen_at(fd, a)) {
 		e = err_set(text, errno == EACCES ? ERR_CONFIG : ERR_IO,
-			    "http.listen: %s: %s", s->settings->listen,
+			    "%s: %s: %s", key, s->settings->listen,
 			    strerror(errno));
 		if (fd >= 0)
 			close(fd);

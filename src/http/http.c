@@ -20,6 +20,8 @@ struct http {
 	struct http_server server;
 	pthread_t thread;
 	bool is_running;
+	struct http_settings own; /* for metrics alone: address and limits */
+	uint64_t expires_ms;	  /* its newest certificate; 0: none */
 	/* The node's thread writes these, then sends `mail`. */
 	ev_async mail;
 	_Atomic uint64_t height;
@@ -47,7 +49,8 @@ static enum err check_hosts(const char *list, struct err_text *text)
 static enum err take_settings(struct http_server *s, struct err_text *text)
 {
 	const struct http_settings *c = s->settings;
-	enum err e = ip_ranges_parse(&s->proxies, c->trusted_proxies, text);
+	enum err e = ip_ranges_parse(&s->proxies, c->trusted_proxies,
+				     "http.trusted_proxies", text);
 
 	if (!e)
 		e = check_hosts(c->hosts, text);
@@ -60,18 +63,33 @@ static enum err take_settings(struct http_server *s, struct err_text *text)
 	return e;
 }
 
-enum err http_check(const struct http_settings *settings, struct err_text *text)
+static enum err check_address(const char *listen, const char *key,
+			      struct err_text *text)
 {
-	struct http_server s = {.settings = settings};
 	struct addrinfo *address;
 	enum err e;
 
-	if (!settings->listen[0])
+	if (!listen[0])
 		return ERR_OK;
-	e = accept_resolve(&address, settings->listen, text);
-	if (e)
+	e = accept_resolve(&address, listen, key, text);
+	if (!e)
+		freeaddrinfo(address);
+	return e;
+}
+
+enum err http_check(const struct http_settings *settings,
+		    const struct metrics_settings *metrics,
+		    struct err_text *text)
+{
+	struct http_server s = {.settings = settings};
+	enum err e = check_address(settings->listen, "http.listen", text);
+
+	if (!e)
+		e = check_address(metrics->listen, "metrics.listen", text);
+	if (!e)
+		e = metrics_take_settings(&s.metrics, metrics->allow, text);
+	if (e || !settings->listen[0])
 		return e;
-	freeaddrinfo(address);
 	e = take_settings(&s, text);
 	if (!e && s.tls)
 		e = tls_check_dates(s.tls, clock_wall_ms(), text);
@@ -124,11 +142,13 @@ static void *run(void *loop)
 
 /* --- The node's thread --- */
 
-static enum err start_thread(struct http *h, struct err_text *text)
+enum err http_start(struct http *h, struct err_text *text)
 {
 	sigset_t all, before;
 	int failed;
 
+	if (h->is_running)
+		return ERR_OK;
 	/* The table fills its rows on first use; from now on it is only read.
 	 */
 	for (int i = 0; i < RPC_METHOD_COUNT; i++)
@@ -142,15 +162,16 @@ static enum err start_thread(struct http *h, struct err_text *text)
 		      : ERR_OK;
 }
 
-static struct http *assemble(struct ev_loop *loop,
-			     const struct http_settings *settings)
+static void assemble(struct http *h, struct ev_loop *loop,
+		     const struct http_settings *settings)
 {
-	struct http *h = mem_alloc(sizeof(*h));
 	struct http_server *s = &h->server;
 	const struct calls_hooks hooks = {on_notice, on_detached, s};
 
 	s->loop = loop;
 	s->settings = settings;
+	pthread_mutex_init(&s->metrics.lock, NULL);
+	readings_init(&s->metrics.readings);
 	clients_init(&s->clients, settings);
 	s->calls = calls_new(loop, &hooks);
 	s->streams = streams_new(loop, s->calls, &h->height);
@@ -159,21 +180,30 @@ static struct http *assemble(struct ev_loop *loop,
 	ev_set_priority(&h->mail, EV_MAXPRI);
 	h->mail.data = h;
 	ev_async_start(loop, &h->mail);
-	return h;
 }
 
-enum err http_new(struct http **out, const struct http_settings *settings,
-		  struct err_text *text)
+/* Frees *out when it fails. */
+static enum err open_server(struct http **out,
+			    const struct http_settings *settings,
+			    const char *allow, struct err_text *text)
 {
 	struct ev_loop *loop = ev_loop_new(EVBACKEND_EPOLL);
 	struct err_text dates;
-	struct http *h;
+	struct http *h = *out;
 	enum err e;
 
-	if (!loop)
-		return file_fail(text, errno, "make", "the HTTP loop");
-	h = assemble(loop, settings);
-	e = take_settings(&h->server, text);
+	if (!loop) {
+		e = file_fail(text, errno, "make", "the HTTP loop");
+		free(h);
+		*out = NULL;
+		return e;
+	}
+	assemble(h, loop, settings);
+	e = metrics_take_settings(&h->server.metrics, allow, text);
+	if (!e && !h->server.metrics.is_alone)
+		e = take_settings(&h->server, text);
+	if (h->server.tls)
+		h->expires_ms = h->server.tls->until_ms;
 	/* An expired certificate must not keep a validator from starting. */
 	if (!e && h->server.tls &&
 	    tls_check_dates(h->server.tls, clock_wall_ms(), &dates))
@@ -181,9 +211,47 @@ enum err http_new(struct http **out, const struct http_settings *settings,
 	if (!e)
 		e = accept_open(&h->server, text);
 	if (e)
-		http_free(&h);
-	*out = h;
+		http_free(out);
 	return e;
+}
+
+enum err http_new(struct http **out, const struct http_settings *settings,
+		  const struct metrics_settings *metrics, struct err_text *text)
+{
+	*out = mem_alloc(sizeof(**out));
+	return open_server(out, settings, metrics->allow, text);
+}
+
+enum err http_new_metrics(struct http **out,
+			  const struct metrics_settings *metrics,
+			  struct err_text *text)
+{
+	struct http *h = *out = mem_alloc(sizeof(*h));
+
+	h->own = (struct http_settings){
+		.listen = metrics->listen,
+		.connections = 64,
+		.idle_connections = 64,
+		.timeout_ms = 75000, /* longer than between two scrapes */
+		.client_connections = 16,
+		.client_rate = 50,
+	};
+	h->server.metrics.is_alone = true;
+	return open_server(out, &h->own, metrics->allow, text);
+}
+
+void http_measure(const struct http *h, struct readings *out)
+{
+	metrics_measure(&h->server, out);
+	if (h->expires_ms > 0)
+		readings_set(out, METRIC_TLS_EXPIRES_IN,
+			     ((double)h->expires_ms - (double)clock_wall_ms()) /
+				     1000);
+}
+
+void http_publish(struct http *h, const struct readings *r)
+{
+	metrics_publish(&h->server.metrics, r);
 }
 
 static void on_changed(void *arg, uint64_t height)
@@ -221,7 +289,7 @@ enum err http_attach(struct http *h, struct admin_server *server,
 	admin_public_open(server, pair[0], on_changed, h);
 	offer_link(h, pair[1]);
 	ev_async_send(h->server.loop, &h->mail);
-	return h->is_running ? ERR_OK : start_thread(h, text);
+	return ERR_OK;
 }
 
 enum err http_renew(struct http *h, struct err_text *text)
@@ -239,6 +307,7 @@ enum err http_renew(struct http *h, struct err_text *text)
 		tls_free(&tls);
 		return e;
 	}
+	h->expires_ms = tls->until_ms;
 	offer_tls(h, tls);
 	ev_async_send(h->server.loop, &h->mail);
 	return ERR_OK;
@@ -255,6 +324,7 @@ static void close_server(struct http_server *s)
 	assets_free(s);
 	buffer_drop(&s->openapi);
 	tls_free(&s->tls);
+	pthread_mutex_destroy(&s->metrics.lock);
 	ev_loop_destroy(s->loop);
 }
 

@@ -87,20 +87,19 @@ static bool add_range(struct ip_ranges *r, const char *word, size_t size)
 }
 
 enum err ip_ranges_parse(struct ip_ranges *out, const char *list,
-			 struct err_text *text)
+			 const char *key, struct err_text *text)
 {
 	out->count = 0;
 	for (size_t size; (size = list_word(&list)); list += size) {
 		if (out->count == IP_RANGES_MAX)
-			return err_set(
-				text, ERR_CONFIG,
-				"http.trusted_proxies: more than %u entries",
-				IP_RANGES_MAX);
+			return err_set(text, ERR_CONFIG,
+				       "%s: more than %u entries", key,
+				       IP_RANGES_MAX);
 		if (!add_range(out, list, size))
 			return err_set(text, ERR_CONFIG,
-				       "http.trusted_proxies: \"%.*s\" is not "
+				       "%s: \"%.*s\" is not "
 				       "an address or a range like 10.0.0.0/8",
-				       (int)size, list);
+				       key, (int)size, list);
 	}
 	return ERR_OK;
 }

@@ -26,9 +26,9 @@ struct ip ip_of_socket(const struct sockaddr_storage *address);
 /* The first bits alone, as many as are given for its family. */
 struct ip ip_prefix(struct ip ip, unsigned v4_bits, unsigned v6_bits);
 
-/* "10.0.0.0/8, ::1"; ERR_CONFIG. */
+/* "10.0.0.0/8, ::1"; ERR_CONFIG names `key`. */
 enum err ip_ranges_parse(struct ip_ranges *out, const char *list,
-			 struct err_text *text) MUST_USE;
+			 const char *key, struct err_text *text) MUST_USE;
 bool ip_ranges_have(const struct ip_ranges *ranges, struct ip ip);
 /* Apply one X-Forwarded-For line of a trusted proxy to *client; lines go in
  * their order. */

@@ -73,7 +73,7 @@ void reply_with(struct request *r, unsigned status, const char *type,
 		reply_header(r, "Strict-Transport-Security",
 			     "max-age=31536000");
 	/* There are no cookies and no sessions: only signatures authorise. */
-	if (r->route->class != ROUTE_FILE)
+	if (r->route->class != ROUTE_FILE && r->route->class != ROUTE_METRICS)
 		reply_header(r, "Access-Control-Allow-Origin", "*");
 	connection_resume(r->connection);
 }

@@ -45,8 +45,10 @@ static bool is_our_host(const struct http_server *s, const char *host)
 {
 	char name[HTTP_HOST_BYTES];
 
+	/* Prometheus asks by whatever name its operator gave the machine. */
 	return host_name(name, host, strlen(host)) &&
-	       (host_is_listed(name, s->settings->hosts) ||
+	       (s->metrics.is_alone ||
+		host_is_listed(name, s->settings->hosts) ||
 		(s->tls && tls_has_name(s->tls, name)));
 }
 
@@ -62,6 +64,7 @@ static enum err take_head(struct request *r, struct err_text *text)
 		return e;
 	if (!is_our_host(c->server, h.head.host))
 		return err_set(text, ERR_HTTP_HOST, "\"%.64s\"", h.head.host);
+	r->client = h.client;
 	if (c->is_proxy)
 		c->client = client_enter(&c->server->clients, h.client,
 					 clock_mono_ms());
@@ -177,6 +180,7 @@ static enum MHD_Result send_reply(struct request *r)
 	enum MHD_Result queued =
 		MHD_queue_response(r->connection->mhd, r->status, r->response);
 
+	metrics_on_reply(r);
 	log_debug(HTTP, "%s: %u", r->route->path, r->status);
 	MHD_destroy_response(r->response);
 	r->response = NULL;
@@ -221,6 +225,7 @@ void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
 	if (!r)
 		return;
 	c = r->connection;
+	metrics_on_end(r);
 	calls_cancel(c->server->calls, &r->waiter);
 	if (r->release)
 		r->release(r->state);

@@ -20,6 +20,7 @@ static const struct route ROUTES[] = {
 	{"/api/openapi.json", ROUTE_READ, GET, openapi_serve},
 	{"/api/", ROUTE_READ, ANY, api_serve},
 	{"/ready", ROUTE_READY, GET, ready_serve},
+	{"/metrics", ROUTE_METRICS, GET, metrics_serve},
 	{"/", ROUTE_FILE, GET, assets_serve},
 };
 
@@ -28,7 +29,7 @@ static const unsigned COSTS[] = {
 	[ROUTE_FILE] = COST_FILE,      [ROUTE_READ] = COST_REQUEST,
 	[ROUTE_SUBMIT] = COST_REQUEST, [ROUTE_SIMULATE] = 5 * COST_REQUEST,
 	[ROUTE_EVENTS] = COST_REQUEST, [ROUTE_DIGEST] = 5 * COST_REQUEST,
-	[ROUTE_READY] = COST_FILE,
+	[ROUTE_READY] = COST_FILE,     [ROUTE_METRICS] = COST_REQUEST,
 };
 
 static bool fits(const struct route *route, const char *path)
@@ -94,6 +95,10 @@ void route_serve(struct request *r)
 
 	if (wait_ms)
 		e = ERR_HTTP_LIMIT;
+	else if (r->connection->server->metrics.is_alone &&
+		 r->route->class != ROUTE_METRICS)
+		e = err_set(&text, ERR_NOT_FOUND,
+			    "this listener serves /metrics alone");
 	else if (r->body_size > HTTP_BODY_BYTES)
 		e = ERR_RPC_TOO_LARGE;
 	else if (!takes_verb(r->route, r->verb))

@@ -8,11 +8,26 @@
 #include "http/calls.h"
 #include "http/clients.h"
 #include "http/tls.h"
+#include "monitor/readings.h"
 
 #include <microhttpd.h>
+#include <pthread.h>
 
 #define TYPE_JSON   "application/json"
 #define TYPE_EVENTS "text/event-stream"
+
+struct http_metrics {
+	bool is_alone; /* nothing else is served */
+	struct ip_ranges loopback, allowed;
+	/* The node's thread reads these, */
+	_Atomic uint64_t requests[LABEL_ROUTE_COUNT];
+	_Atomic uint64_t responses[LABEL_STATUS_COUNT];
+	_Atomic uint64_t streams;
+	/* and writes those. */
+	pthread_mutex_t lock;
+	struct readings readings;
+	uint64_t taken_ms;
+};
 
 struct http_server {
 	struct ev_loop *loop;
@@ -20,6 +35,7 @@ struct http_server {
 	struct tls *tls;		      /* NULL: plain HTTP */
 	struct ip_ranges proxies;
 	struct clients clients;
+	struct http_metrics metrics;
 	struct calls *calls;
 	struct streams *streams;
 	struct shard *shards;
@@ -29,7 +45,8 @@ struct http_server {
 	ev_io acceptable;
 	ev_timer accept_again;
 	struct lasting full;
-	uint64_t connection_count, connections_max;
+	_Atomic uint64_t connection_count; /* the node's thread reads it */
+	uint64_t connections_max;
 	struct connection *connections;
 	struct connection *idle;    /* between requests, the longest first */
 	struct connection *holding; /* much in `held`, the longest first */
@@ -65,6 +82,7 @@ enum route_class {
 	ROUTE_EVENTS,
 	ROUTE_DIGEST,
 	ROUTE_READY,
+	ROUTE_METRICS,
 };
 
 struct request {
@@ -73,6 +91,8 @@ struct request {
 	const struct route *route;
 	size_t body_size; /* the body itself is the connection's `held` */
 	bool is_served;	  /* the route has seen it */
+	bool is_stream;
+	struct ip client; /* as a trusted proxy names it, else the peer */
 	struct waiter waiter;
 	unsigned status;
 	struct MHD_Response *response; /* until the library has it */
@@ -95,7 +115,7 @@ struct route {
 /* ERR_CONFIG; the caller frees with freeaddrinfo(). */
 struct addrinfo;
 enum err accept_resolve(struct addrinfo **out, const char *address,
-			struct err_text *text) MUST_USE;
+			const char *key, struct err_text *text) MUST_USE;
 enum err accept_open(struct http_server *s, struct err_text *text) MUST_USE;
 void accept_close(struct http_server *s);
 
@@ -171,12 +191,22 @@ void reply_error(struct request *r, enum err code, const char *text,
 void reply_header(struct request *r, const char *name, const char *value);
 unsigned reply_status(enum err code);
 
+/* --- metrics.c --- */
+/* ERR_CONFIG. */
+enum err metrics_take_settings(struct http_metrics *m, const char *allow,
+			       struct err_text *text) MUST_USE;
+void metrics_on_reply(struct request *r);
+void metrics_on_end(const struct request *r);
+/* These two are for the node's thread. */
+void metrics_publish(struct http_metrics *m, const struct readings *r);
+void metrics_measure(const struct http_server *s, struct readings *out);
+
 /* --- routes.c, and the handlers --- */
 const struct route *route_find(const char *path);
 void route_serve(struct request *r);
 
 route_handler api_serve, ready_serve, assets_serve, stream_serve,
-	calendar_serve, news_serve, openapi_serve;
+	calendar_serve, news_serve, openapi_serve, metrics_serve;
 extern const struct rpc_param CALENDAR_PARAMS[], NEWS_PARAMS[];
 void assets_free(struct http_server *s);
 

@@ -18,4 +18,10 @@ struct http_settings {
 	uint64_t client_rate, prefix_rate, submit_rate;
 };
 
+/* The keys below `metrics:` (doc/metrics.md). */
+struct metrics_settings {
+	char *listen; /* empty: no listener of their own */
+	char *allow;
+};
+
 #endif

@@ -1,7 +1,18 @@
 noinst_LIBRARIES += libmonitor.a
 libmonitor_a_SOURCES = \
+	src/monitor/exposition.c src/monitor/exposition.h \
+	src/monitor/metrics_page.c src/monitor/metrics_page.h \
 	src/monitor/evaluator.c src/monitor/evaluator.h \
 	src/monitor/readings.c src/monitor/readings.h \
 	src/monitor/rules.c src/monitor/rules.h \
 	src/monitor/table.c src/monitor/table.h
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_exposition
+TESTS += test_exposition
+test_exposition_SOURCES = tests/unit/test_exposition.c
+test_exposition_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_exposition_LDADD = libmonitor.a $(GOVERNANCE_LIBS) $(CMOCKA_LIBS)
+endif
+
 EXTRA_DIST += src/monitor/README.md

@@ -45,6 +45,13 @@ void readings_set_at(struct readings *r, enum metric m, size_t series,
 	r->values[place(m, series)] = value;
 }
 
+void readings_set_counts(struct readings *r, enum metric m,
+			 const uint64_t *counts)
+{
+	for (size_t i = 0; i < metric_info(m)->series; i++)
+		readings_set_at(r, m, i, (double)counts[i]);
+}
+
 void readings_set_histogram(struct readings *r, enum metric m,
 			    const struct histogram *h)
 {

@@ -36,6 +36,9 @@ void readings_init(struct readings *r);
 void readings_set(struct readings *r, enum metric m, double value);
 void readings_set_at(struct readings *r, enum metric m, size_t series,
 		     double value);
+/* A value for each of its series. */
+void readings_set_counts(struct readings *r, enum metric m,
+			 const uint64_t *counts);
 /* Its value as a series is the number of observations. */
 void readings_set_histogram(struct readings *r, enum metric m,
 			    const struct histogram *h);

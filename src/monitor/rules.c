@@ -436,11 +436,11 @@ const char *amount_text(char out[AMOUNT_BYTES], enum metric_unit unit,
 {
 	_Static_assert(AMOUNT_BYTES >= SPAN_BYTES, "a span must fit");
 
-	if (unit == UNIT_SECONDS && value >= 1)
+	if (unit == METRIC_UNIT_SECONDS && value >= 1)
 		span_text(out, (uint64_t)(value * 1000));
-	else if (unit == UNIT_SECONDS)
+	else if (unit == METRIC_UNIT_SECONDS)
 		snprintf(out, AMOUNT_BYTES, "%.0f ms", value * 1000);
-	else if (unit == UNIT_BYTES)
+	else if (unit == METRIC_UNIT_BYTES)
 		snprintf(out, AMOUNT_BYTES, "%.0f MiB", value / MIB);
 	else
 		snprintf(out, AMOUNT_BYTES, "%.15g", value);

@@ -156,8 +156,7 @@
 	X(VIEWS_FAILED, "bcai_views_failed_total", COUNTER, NONE, FAILURE, \
 	  "Views that a final block passed over.") \
 	X(SYNCING, "bcai_syncing", GAUGE, FLAG, NONE, \
-	  "1 while the node catches up, or too few peers have told their " \
-	  "height.") \
+	  "1 while the node catches up with its peers.") \
 	X(SYNC_BEHIND, "bcai_sync_behind_blocks", GAUGE, NONE, NONE, \
 	  "Blocks that peers have and this node has not applied.") \
 	/* The validators. */ \
@@ -244,7 +243,7 @@
 	  "Proposals in each state.") \
 	X(EXECUTIONS_DUE, "bcai_governance_executions_due", GAUGE, NONE, NONE, \
 	  "Proposals that passed, whose timelock is over, and that are not " \
-	  "executed.") \
+	  "executed. Without those that a gateway holds.") \
 	X(EXECUTION_OLDEST, "bcai_governance_execution_overdue_seconds", \
 	  GAUGE, SECONDS, NONE, \
 	  "For how long the oldest of them has been due. 0 without one.") \

@@ -22,7 +22,7 @@ libnode_a_SOURCES = \
 	src/node/evidence.c \
 	src/node/forward.c \
 	src/node/health.c \
-	src/node/listener.c \
+	src/node/listener.c src/node/listener.h \
 	src/node/local_anchors.c \
 	src/node/matured.c src/node/matured.h \
 	src/node/node.c src/node/node.h \

@@ -7,6 +7,7 @@
 #include "node/bridge/bridge.h"
 #include "node/certified.h"
 #include "node/keep/keep.h"
+#include "node/monitor/hooks.h"
 #include "node/state.h"
 #include "node/upgrade.h"
 
@@ -340,6 +341,7 @@ static void block_is_durable(struct node *n, struct pending_write *w)
 	n->commit.durable_view = applied->view;
 	net_set_height(n->net, applied->height);
 	sync_tell(n);
+	monitor_on_durable(n);
 	checkpoints_on_durable(n, applied->height);
 	closed_ballots_on_durable(n, applied->closed_votes);
 	upgrade_remind(n);
@@ -373,6 +375,7 @@ static void end(struct apply *a, const struct ledger_sink *sink)
 	put_block(a, &up);
 	certified_on_block(n, &a->job->changes);
 	add_results(a, &up);
+	monitor_on_applied(n, &up, a->applied->refusals.count);
 	for (uint32_t i = 0; i < a->ref_count; i++)
 		batchpool_remove(n->batches, &a->refs[i].digest);
 	keep_on_block(n, a->refs, a->ref_count);

@@ -12,6 +12,7 @@
 #include "node/bridge/bridge.h"
 #include "node/certified.h"
 #include "node/keep/keep.h"
+#include "node/monitor/monitor.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -631,6 +632,11 @@ static enum err get_whole(void *ctx, struct err_text *text)
 	return health_is_whole(ctx, text);
 }
 
+static void get_metrics(void *ctx, struct readings *out)
+{
+	monitor_read(ctx, out);
+}
+
 static size_t get_db_stats(void *ctx, struct admin_figure *out, size_t max)
 {
 	struct node *n = ctx;
@@ -778,6 +784,8 @@ const struct admin_backend NODE_BACKEND = {
 	.db_compact = keep_compact,
 	.log_level = set_log_level,
 	.backup = backup_begin,
+	.backup_verified = backup_verified,
+	.metrics = get_metrics,
 	.stop = stop,
 	.audit = audit,
 	.audit_tail = audit_tail,

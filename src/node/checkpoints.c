@@ -15,6 +15,7 @@
 #include "base/log.h"
 #include "net/codec.h"
 #include "node/certified.h"
+#include "node/monitor/hooks.h"
 #include "node/snapshot/snapshots.h"
 
 #include <stdlib.h>
@@ -269,9 +270,22 @@ static void vote_again(struct node *n, const struct slot *s)
 	tell_vote(n, &v);
 }
 
+static bool differs(const struct slot *s, const struct checkpoint_vote *v)
+{
+	return !hash_equal(&v->digest, &s->votes.own_digest);
+}
+
 static void add_vote(struct node *n, struct slot *s,
 		     const struct checkpoint_vote *v)
 {
+	if (differs(s, v)) {
+		monitor_on_mismatch(n, v->height);
+		if (lasting_is_due(&n->troubles.other_state, clock_mono_ms()))
+			log_warn(LEDGER,
+				 "validator %u signed another state at height "
+				 "%llu than this node computed",
+				 v->voter, (unsigned long long)v->height);
+	}
 	if (checkpoint_votes_add(&s->votes, v) == ERR_EQUIVOCATION &&
 	    lasting_is_due(&n->troubles.two_checkpoints, clock_mono_ms()))
 		log_warn(LEDGER,
@@ -329,7 +343,7 @@ static bool is_wanted(struct node *n, const struct checkpoint_vote *v,
 	    v->voter == epoch_me(n, v->epoch))
 		return false; /* Ours are made here. */
 	if (*slot)
-		return !(*slot)->certified &&
+		return (!(*slot)->certified || differs(*slot, v)) &&
 		       !voter_set_has(&(*slot)->votes.voted, v->voter);
 	ahead = &n->checkpoints->ahead[v->voter];
 	/* The root of the last block may still be in the making. */

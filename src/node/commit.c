@@ -2,6 +2,7 @@
  * apply.c, and is followed by the state root when that is due. */
 #include "node/apply.h"
 #include "node/certified.h"
+#include "node/monitor/hooks.h"
 #include "node/state.h"
 #include "node/upgrade.h"
 
@@ -87,6 +88,8 @@ void commit_push(struct node *n, struct commit_item *item)
 	/* They are not for building any more. */
 	for (uint32_t i = 0; b && i < b->ref_count; i++)
 		batchpool_list(n->batches, &b->refs[i].digest, 1);
+	monitor_on_final(n, item);
+	item->came_ms = clock_mono_ms();
 	item->next = NULL;
 	*n->commit.tail = mem_copy(item, sizeof(*item));
 	n->commit.tail = &(*n->commit.tail)->next;

@@ -27,6 +27,11 @@
 
 enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 
+/* The keys "metrics.KEY", in the form of the next table. */
+#define METRICS_TABLE(X)                                                       \
+	X(listen, TEXT, "", 0, 0, "")                                          \
+	X(allow, TEXT, "", 0, 0, "")
+
 /* X(key, kind, default, least, most, words). Numbers are held to least..most;
  * texts to the words, when there are any. */
 #define CONFIG_TABLE(X)                                                        \
@@ -77,10 +82,13 @@ enum config_key {
 #define CONFIG_ENUM(key, ...) KEY_##key,
 	CONFIG_TABLE(CONFIG_ENUM)
 #undef CONFIG_ENUM
+#define METRICS_ENUM(key, ...) KEY_metrics_##key,
+		METRICS_TABLE(METRICS_ENUM)
+#undef METRICS_ENUM
 #define HTTP_ENUM(key, ...) KEY_http_##key,
-		HTTP_TABLE(HTTP_ENUM)
+			HTTP_TABLE(HTTP_ENUM)
 #undef HTTP_ENUM
-			KEY_COUNT
+				KEY_COUNT
 };
 
 struct config_row {
@@ -95,8 +103,11 @@ static const struct config_row ROWS[KEY_COUNT] = {
 #define CONFIG_ROW(key, kind, value, least, most, words)                       \
 	{#key, KIND_##kind, value, UINT64_C(least), UINT64_C(most), words},
 	CONFIG_TABLE(CONFIG_ROW)
+#define METRICS_ROW(key, ...) CONFIG_ROW(metrics.key, __VA_ARGS__)
+		METRICS_TABLE(METRICS_ROW)
+#undef METRICS_ROW
 #define HTTP_ROW(key, ...) CONFIG_ROW(http.key, __VA_ARGS__)
-		HTTP_TABLE(HTTP_ROW)
+			HTTP_TABLE(HTTP_ROW)
 #undef HTTP_ROW
 #undef CONFIG_ROW
 };
@@ -115,8 +126,11 @@ static void *field(struct config *c, enum config_key key)
 #define CONFIG_FIELD(name, ...) [KEY_##name] = &c->name,
 		CONFIG_TABLE(CONFIG_FIELD)
 #undef CONFIG_FIELD
+#define METRICS_FIELD(name, ...) [KEY_metrics_##name] = &c->metrics.name,
+			METRICS_TABLE(METRICS_FIELD)
+#undef METRICS_FIELD
 #define HTTP_FIELD(name, ...) [KEY_http_##name] = &c->http.name,
-			HTTP_TABLE(HTTP_FIELD)
+				HTTP_TABLE(HTTP_FIELD)
 #undef HTTP_FIELD
 	};
 

@@ -44,6 +44,7 @@ struct config {
 	struct config_chain *main_chain[CONFIG_CHAINS_MAX];
 	unsigned main_chain_count;
 	struct http_settings http;
+	struct metrics_settings metrics;
 };
 
 enum config_source {

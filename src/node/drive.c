@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/monitor/hooks.h"
 #include "node/timing.h"
 
 #include <stddef.h>
@@ -115,6 +116,7 @@ void drive_write(struct node *n, struct write_job **job,
 	if (n->drive.writes)
 		w->log_position = last_write(n)->log_position;
 	w->done = done;
+	w->came_ms = clock_mono_ms();
 	w->subject = subject;
 	if (digest)
 		w->digest = *digest;
@@ -469,6 +471,7 @@ void drive_event(struct node *n, struct consensus_event *ev)
 		node_forget_records(n);
 	log_judgements(&up);
 	recall_watch(n);
+	monitor_on_step(n, ev, &up);
 	carry_out(n, &up);
 }
 

@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "ledger/batch_fault.h"
 #include "net/codec.h"
+#include "node/monitor/hooks.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -133,6 +134,7 @@ void evidence_keep(struct node *n, const struct evidence *e)
 	    !epoch_key(n, e->epoch, e->signer, &event.account))
 		return;
 	remember(n, e);
+	monitor_on_evidence(n);
 	raw = encode(e);
 	log_warn(CONSENSUS, "EVIDENCE: %s (%s) in %s %llu",
 		 signer_name(name, n, e, &event.account),

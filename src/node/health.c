@@ -176,8 +176,7 @@ static bool has_work(const struct node *n)
 	return n->drive.work_told || n->forward.waits_ms > 0;
 }
 
-/* For how long work has waited for the next final block. */
-static uint64_t waited_ms(const struct node *n)
+uint64_t health_waited_ms(const struct node *n)
 {
 	uint64_t work =
 		n->drive.work_told ? n->drive.work_ms : n->forward.waits_ms;
@@ -191,16 +190,16 @@ static uint64_t waited_ms(const struct node *n)
 static void check_finality(struct admin_check *out, const struct node *n)
 {
 	check_row(
-		out, "finality", waited_ms(n) < STALLED_MS,
+		out, "finality", health_waited_ms(n) < STALLED_MS,
 		has_work(n)
 			? "work has waited for %llu s for the next final block"
 			: "nothing waits for a final block",
-		waited_ms(n) / 1000, 0);
+		health_waited_ms(n) / 1000, 0);
 }
 
 void health_why_late(const struct node *n, struct err_text *text)
 {
-	uint64_t seconds = waited_ms(n) / 1000;
+	uint64_t seconds = health_waited_ms(n) / 1000;
 	const char *where = "this validator has it";
 	char network[80] = "";
 

@@ -6,6 +6,7 @@
 #include "crypto/sign.h"
 #include "http/http.h"
 #include "node/config.h"
+#include "node/listener.h"
 #include "node/node.h"
 #include "node/preflight.h"
 
@@ -231,8 +232,8 @@ struct daemon {
 	struct arguments *arguments;
 	struct config_set *started; /* what the node runs with */
 	struct config_set *latest;  /* what the log follows; may be `started` */
-	bool again;	   /* another node follows the one that ended */
-	struct http *http; /* NULL: none */
+	bool again; /* another node follows the one that ended */
+	struct listeners listeners;
 };
 
 static void take_over(struct daemon *d, struct config_set *set)
@@ -246,7 +247,7 @@ static void renew_certificate(const struct daemon *d)
 {
 	struct err_text text = {""};
 
-	if (d->http && http_renew(d->http, &text) != ERR_OK)
+	if (d->listeners.web && http_renew(d->listeners.web, &text) != ERR_OK)
 		log_error(HTTP, "keeping the old certificate: %s", text.text);
 }
 
@@ -299,10 +300,12 @@ static int run(struct daemon *daemon)
 	ev_signal term, interrupt, hup;
 	struct err_text text = {""};
 	struct node *node = NULL;
-	enum err e = node_new(&node, loop, config, &text);
+	enum err e;
 
+	listeners_await(&daemon->listeners, config);
+	e = node_new(&node, loop, config, &text);
 	if (e == ERR_OK)
-		e = node_serve_http(node, &daemon->http, &text);
+		e = listeners_attach(&daemon->listeners, node, &text);
 	if (e != ERR_OK) {
 		node_free(&node);
 		log_error(NODE, "cannot start: %s (%d): %s",
@@ -343,7 +346,7 @@ static int run(struct daemon *daemon)
 static int check(const struct config *config)
 {
 	struct err_text text = {""};
-	enum err e = http_check(&config->http, &text);
+	enum err e = http_check(&config->http, &config->metrics, &text);
 
 	if (e == ERR_OK)
 		e = preflight_check(config, &text);
@@ -396,7 +399,7 @@ int main(int argc, char **argv)
 
 		while (daemon.again && code == EXIT_SUCCESS)
 			code = run(&daemon);
-		http_free(&daemon.http);
+		listeners_close(&daemon.listeners);
 	}
 	config_free(&set);
 	return code;

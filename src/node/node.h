@@ -25,11 +25,6 @@ struct node;
  * node's life. The error says which of the exit codes is due. */
 enum err node_new(struct node **out, struct ev_loop *loop,
 		  const struct config *config, struct err_text *text) MUST_USE;
-/* Answer the HTTP listener, if one is configured; it is made when *http is
- * NULL. The caller frees it after the last node. */
-struct http;
-enum err node_serve_http(struct node *node, struct http **http,
-			 struct err_text *text) MUST_USE;
 /* Begin an orderly stop; the loop ends when everything is flushed. */
 void node_stop(struct node *node);
 /* After the loop ended: ERR_OK, or why the node had to stop. */

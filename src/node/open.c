@@ -15,6 +15,7 @@
 #include "node/certified.h"
 #include "node/join/join.h"
 #include "node/keep/keep.h"
+#include "node/monitor/monitor.h"
 #include "node/snapshot/snapshots.h"
 #include "node/stored_state.h"
 #include "node/upgrade.h"
@@ -639,6 +640,8 @@ static enum err open_all(struct node *n, struct err_text *text)
 	snapshots_open(n);
 	backend_init(n);
 	archive_open(n);
+	backup_open(n);
+	monitor_open(n);
 	node_watch(n);
 	e = open_writer(n, text);
 	if (e != ERR_OK)
@@ -693,6 +696,7 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 	epoch_look(n);
 	drive_start(n);
 	node_update_work(n);
+	monitor_on_second(n);
 	*out = n;
 	return ERR_OK;
 }
@@ -730,6 +734,7 @@ void node_free(struct node **pn)
 	}
 	keep_close(n);
 	backup_close(n);
+	monitor_close(n);
 	snapshots_close(n);
 	batchpool_free(&n->batches);
 	blockpool_free(&n->blocks);

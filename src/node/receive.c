@@ -7,6 +7,7 @@
 #include "net/codec.h"
 #include "node/archive/archive.h"
 #include "node/ballots/ballots.h"
+#include "node/monitor/hooks.h"
 #include "node/snapshot/snapshots.h"
 #include "node/upgrade.h"
 
@@ -77,6 +78,7 @@ static void on_vote(struct node *n, const struct public_key *peer,
 	}
 	if (is_for_later(n, ev.vote.what.epoch, peer, WIRE_VOTE, body))
 		return;
+	monitor_on_vote(n, ev.from, &ev.vote);
 	if (!consensus_wants_vote(n->consensus, &ev.vote))
 		return;
 	e = check_statement(n, &ev.vote.what, ev.vote.voter,

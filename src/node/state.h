@@ -54,8 +54,9 @@ struct pending_write {
 	uint64_t sequence;     /* of the writer; UINT64_MAX: not there yet */
 	uint64_t log_position; /* of the sign log, when it is durable */
 	void (*done)(struct node *n, struct pending_write *w); /* or NULL */
-	void *subject; /* freed by `done`, which does no more if `dropped` */
-	bool dropped;  /* the node stops */
+	void *subject;	  /* freed by `done`, which does no more if `dropped` */
+	bool dropped;	  /* the node stops */
+	uint64_t came_ms; /* monotonic */
 	struct hash digest;
 	struct pending_write *next;
 };
@@ -74,6 +75,7 @@ struct commit_item {
 	uint32_t batch_count;
 	struct batch_ref *refs; /* the same */
 	bool synced;
+	uint64_t came_ms; /* monotonic */
 	struct commit_item *next;
 };
 
@@ -310,6 +312,12 @@ struct node {
 		*receipt_spans; /* NULL until a receipt needs one */
 	struct archive *archive;
 	struct backup *backup; /* NULL: none is being made */
+	struct {
+		uint64_t sent_ms; /* wall; whole, and not verified; 0: none */
+		uint64_t verified_ms; /* wall; 0: never */
+	} backed_up;
+	struct monitor *monitor;
+	const struct listeners *listeners; /* borrowed; NULL: not attached */
 	struct own_txs *own_txs;
 	struct mainchain *mainchain; /* NULL: none is configured */
 
@@ -326,7 +334,7 @@ struct node {
 	struct {
 		struct lasting full_blockpool, bad_batches, bad_answers,
 			two_checkpoints, unread_events, anchors_journal,
-			second_process;
+			second_process, other_state;
 	} troubles;
 	bool stopping;
 	bool starts_over;
@@ -639,6 +647,8 @@ bool clocks_look(const struct node *n, char *out, size_t size);
 uint64_t health_weight_online(const struct node *n);
 /* Is its state that of the others? */
 bool health_is_synced(const struct node *n);
+/* For how long work has waited for the next final block. */
+uint64_t health_waited_ms(const struct node *n);
 /* Fill in rows; how many. Those of EVM chains are the bridge's. */
 size_t health_look(struct node *n, struct admin_check *out, size_t max);
 /* What is known of a transaction whose end did not come in time. */

@@ -45,6 +45,7 @@ struct pooled {
 	struct tx tx; /* id, account, expiry, signatures and raw stay valid */
 	enum pooled_state state;
 	uint64_t since_ms; /* when it came into this state */
+	uint64_t came_ms;  /* and into the pool */
 	struct waiter *waiters;
 	struct txpool_outcome *decided; /* while in a worker's hands */
 	struct tx_way way;
@@ -459,7 +460,7 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 	p->is_long = payload_is_long(&tx->payload);
 	keep_signed_part(&p->tx.payload);
 	p->tx.body = (struct bytes){NULL, 0};
-	p->since_ms = clock_mono_ms();
+	p->came_ms = p->since_ms = clock_mono_ms();
 	p->slot = (struct slot){tx->account, tx->nonce};
 	expiry_add(pool, p);
 	HASH_ADD(hh, pool->by_id, tx.id, sizeof(p->tx.id), p);
@@ -664,6 +665,12 @@ void txpool_expire(struct txpool *pool, uint64_t block_time_ms)
 		answer_all(pool, p, &outcome);
 		forget(pool, p, true);
 	}
+}
+
+/* The table keeps the order in which they came. */
+uint64_t txpool_oldest_ms(const struct txpool *pool)
+{
+	return pool->by_id ? pool->by_id->came_ms : 0;
 }
 
 size_t txpool_count(const struct txpool *pool)

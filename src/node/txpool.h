@@ -117,6 +117,8 @@ void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome);
 /* Answer and forget what expired before `block_time_ms`. */
 void txpool_expire(struct txpool *pool, uint64_t block_time_ms);
 
+/* When the oldest of all came, by the monotonic clock; 0: there is none. */
+uint64_t txpool_oldest_ms(const struct txpool *pool);
 size_t txpool_count(const struct txpool *pool);
 size_t txpool_bytes(const struct txpool *pool);
 

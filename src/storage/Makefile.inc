@@ -4,6 +4,7 @@ libstorage_a_SOURCES = \
 	src/storage/auditlog.c src/storage/auditlog.h \
 	src/storage/exportfile.c src/storage/exportfile.h \
 	src/storage/linelog.c src/storage/linelog.h \
+	src/storage/backupmark.c src/storage/backupmark.h \
 	src/storage/datadir.c src/storage/datadir.h \
 	src/storage/lastword.c src/storage/lastword.h \
 	src/storage/signlog.c src/storage/signlog.h \

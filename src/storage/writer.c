@@ -190,6 +190,8 @@ static void group_done(struct store_writer *w, const struct group *g,
 	s->jobs += g->jobs;
 	s->store_us += g->store_us;
 	s->signlog_us += g->signlog_us;
+	if (g->sync || g->record_count > 0)
+		histogram_add(&s->synced, us);
 	if (us > s->slowest_us)
 		s->slowest_us = us;
 	if (e == ERR_OK) {

@@ -15,6 +15,7 @@
 #define BCAI_STORAGE_WRITER_H
 
 #include "base/error.h"
+#include "base/histogram.h"
 #include "storage/signlog.h"
 #include "storage/store.h"
 
@@ -94,9 +95,10 @@ enum err store_writer_error(struct store_writer *w, struct err_text *text);
 struct store_writer_stats {
 	uint64_t groups;
 	uint64_t jobs;
-	uint64_t store_us;   /* Sum of time in store writes. */
-	uint64_t signlog_us; /* Sum of time in sign log appends. */
-	uint64_t slowest_us; /* The longest group. */
+	uint64_t store_us;	 /* Sum of time in store writes. */
+	uint64_t signlog_us;	 /* Sum of time in sign log appends. */
+	uint64_t slowest_us;	 /* The longest group. */
+	struct histogram synced; /* Groups that waited for the disk. */
 };
 
 void store_writer_stats(struct store_writer *w, struct store_writer_stats *out);

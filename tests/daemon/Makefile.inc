@@ -68,6 +68,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_lostdb.py \
 	tests/daemon/test_mainchain.py \
 	tests/daemon/test_members.py \
+	tests/daemon/test_metrics.py \
 	tests/daemon/test_moving.py \
 	tests/daemon/test_offences.py \
 	tests/daemon/test_operator.py \
@@ -135,6 +136,13 @@ tests_daemon_bad_source_SOURCES = tests/daemon/bad_source.c src/node/main.c
 tests_daemon_bad_source_CFLAGS = $(AM_CFLAGS)
 tests_daemon_bad_source_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=net_send
 tests_daemon_bad_source_LDADD = $(bcai_govd_LDADD)
+
+check_PROGRAMS += tests/daemon/bad-validator
+tests_daemon_bad_validator_SOURCES = tests/daemon/bad_validator.c src/node/main.c
+tests_daemon_bad_validator_CFLAGS = $(AM_CFLAGS)
+tests_daemon_bad_validator_LDFLAGS = $(AM_LDFLAGS) \
+	-Wl,--wrap=net_broadcast_validators -Wl,--wrap=checkpoint_vote_sign
+tests_daemon_bad_validator_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/daemon/later-gov
 tests_daemon_later_gov_SOURCES = tests/daemon/later.c src/cli/main.c

@@ -19,7 +19,7 @@ static void try_address(const char *value)
 	struct ip_ranges ranges;
 	struct ip client = {{0}};
 
-	if (ip_ranges_parse(&ranges, value, NULL))
+	if (ip_ranges_parse(&ranges, value, "key", NULL))
 		ranges.count = 0;
 	for (unsigned i = 0; i < ranges.count; i++)
 		assert(ip_ranges_have(&ranges, ranges.first[i]));

@@ -9,6 +9,7 @@
 #include "base/assert.h"
 #include "ledger/genesis.h"
 #include "ledger/ledger.h"
+#include "monitor/readings.h"
 
 #include <errno.h>
 #include <ev.h>
@@ -255,6 +256,13 @@ static void back_why_late(void *ctx, struct err_text *text)
 	(void)err_set(text, ERR_TIMEOUT, "late");
 }
 
+static void back_metrics(void *ctx, struct readings *out)
+{
+	(void)ctx;
+	readings_init(out);
+	readings_set_at(out, METRIC_PEERS, DIRECTION_IN, 3);
+}
+
 static enum err back_backup(void *ctx, int fd, struct err_text *text)
 {
 	(void)ctx;
@@ -326,6 +334,8 @@ static const struct admin_backend BACKEND = {
 	.db_compact = back_stop,
 	.log_level = back_log_level,
 	.backup = back_backup,
+	.backup_verified = back_ready,
+	.metrics = back_metrics,
 	.stop = back_stop,
 	.audit = back_audit,
 	.audit_tail = back_audit_tail,

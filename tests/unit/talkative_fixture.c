@@ -3,6 +3,7 @@
 #include "tests/unit/ledger_fixture.h"
 
 #include "governance/mainchain.h"
+#include "monitor/readings.h"
 
 #include <unistd.h>
 
@@ -228,6 +229,13 @@ static enum err ban_peer(void *ctx, const struct public_key *id,
 	return forget_peer(ctx, id, text);
 }
 
+static void get_metrics(void *ctx, struct readings *out)
+{
+	(void)ctx;
+	readings_init(out);
+	readings_set_at(out, METRIC_PEERS, DIRECTION_IN, 3);
+}
+
 static enum err backup(void *ctx, int fd, struct err_text *text)
 {
 	(void)ctx;
@@ -395,6 +403,8 @@ const struct admin_backend TALKATIVE = {
 	.db_compact = stop,
 	.log_level = set_level,
 	.backup = backup,
+	.backup_verified = get_ready,
+	.metrics = get_metrics,
 	.stop = stop,
 	.audit = audit,
 	.chains = get_chains,

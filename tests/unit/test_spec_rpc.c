@@ -247,9 +247,11 @@ static void ask_early(struct fake *f, struct admin_client *c)
 	static const struct question QUESTIONS[] = {
 		{RPC_NODE_STATUS, ""},
 		{RPC_NODE_HEALTH, ""},
+		{RPC_NODE_METRICS, ""},
 		{RPC_NODE_READY, ""},
 		{RPC_NODE_STOP, ""},
 		{RPC_BACKUP_STREAM, ""},
+		{RPC_BACKUP_VERIFIED, ""},
 		{RPC_LOG_LEVEL, "\"level\":\"info\""},
 		{RPC_PEER_LIST, ""},
 		{RPC_PEER_ADD, "\"address\":\"x\""},

@@ -7,6 +7,7 @@
 #include "node/chore.h"
 #include "node/snapshot/snapshots.h"
 #include "node/state.h"
+#include "storage/backupmark.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -99,6 +100,7 @@ static void on_done(void *context, enum err e, const char *text)
 			 "sent a backup of height %" PRIu64 ", %" PRIu64
 			 " bytes",
 			 n->backup->height, n->backup->sent);
+	n->backed_up.sent_ms = e ? n->backed_up.sent_ms : clock_wall_ms();
 	backup_close(n);
 }
 
@@ -168,6 +170,28 @@ enum err backup_begin(void *node, int fd, struct err_text *text)
 		free(b);
 		n->backup = NULL;
 	}
+	return e;
+}
+
+void backup_open(struct node *n)
+{
+	n->backed_up.verified_ms = backup_mark_read(n->config->data_dir);
+}
+
+enum err backup_verified(void *node, struct err_text *text)
+{
+	struct node *n = node;
+	/* Its reader may be faster than the word that all is sent. */
+	const uint64_t time_ms =
+		n->backup ? clock_wall_ms() : n->backed_up.sent_ms;
+	enum err e;
+
+	if (time_ms == 0)
+		return err_set(text, ERR_NOT_FOUND,
+			       "this node has sent no backup since its start");
+	e = backup_mark_keep(n->config->data_dir, time_ms, text);
+	if (!e)
+		n->backed_up.verified_ms = time_ms;
 	return e;
 }
 

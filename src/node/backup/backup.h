@@ -9,6 +9,10 @@ struct node;
 /* `backup` of struct admin_backend. */
 enum err backup_begin(void *node, int fd, struct err_text *text) MUST_USE;
 /* Breaks off the one under way; before the store's end. */
+/* Its reader has written and verified it. ERR_NOT_FOUND: none was sent; and
+ * those of backup_mark_keep. */
+enum err backup_verified(void *node, struct err_text *text) MUST_USE;
+void backup_open(struct node *n);
 void backup_close(struct node *n);
 
 /* Before a data directory is used. ERR_DATA_DAMAGED: a restore has replaced a

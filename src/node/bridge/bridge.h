@@ -8,6 +8,7 @@
 #define BCAI_NODE_BRIDGE_BRIDGE_H
 
 #include "admin/admin.h"
+#include "monitor/readings.h"
 #include "node/txpool.h"
 
 struct node;
@@ -21,6 +22,12 @@ void mainchain_on_block(struct node *n);
 
 /* Something that this validator said is in the ledger, or is refused. */
 void mainchain_on_decided(struct node *n);
+
+/* The series of each chain. */
+void mainchain_measure(const struct node *n, struct readings *out);
+/* Until when a gateway holds what that proposal decided, by its chain's clock;
+ * 0: it is not known to. */
+uint64_t mainchain_held_until_ms(const struct node *n, uint32_t proposal);
 
 /* A row for each chain, and members of the backend. */
 size_t mainchain_health(struct node *n, struct admin_check *out, size_t max);

@@ -6,6 +6,7 @@
 #include "chain/describe.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define TELL_AFTER_MS 10000u /* a moment's trouble is none */
@@ -234,6 +235,65 @@ size_t mainchain_health(struct node *n, struct admin_check *out, size_t max)
 			 what ? what : "it answers as configured");
 	}
 	return count;
+}
+
+_Static_assert(CONFIG_CHAINS_MAX <= METRIC_CHAINS_MAX, "a series for each");
+
+static void measure_client(struct readings *out, size_t i,
+			   const struct chain_client *c)
+{
+	char coins[U256_DECIMAL_BYTES];
+	struct admin_chain seen;
+
+	show_client(&seen, c);
+	snprintf(out->chains[i], sizeof(out->chains[i]), "%" PRIu64,
+		 seen.chain);
+	/* Else no end point was asked yet. */
+	if (seen.reachable || seen.problem[0])
+		readings_set_at(out, METRIC_CHAIN_REACHABLE, i, seen.reachable);
+	readings_set_at(out, METRIC_CHAIN_PROBLEM, i,
+			seen.reachable &&
+				(seen.problem[0] ||
+				 (seen.vault_known && !seen.vault_equal)));
+	if (c->follower)
+		readings_set_at(out, METRIC_CHAIN_LAG, i,
+				(double)chain_follower_lag(c->follower));
+	if (!c->sender || !chain_payer_is_seen(c->sender))
+		return;
+	u256_format_decimal(coins, &seen.balance, U256_COIN_PLACES);
+	readings_set_at(out, METRIC_CHAIN_PAYER_BALANCE, i,
+			strtod(coins, NULL));
+	readings_set_at(out, METRIC_CHAIN_PAYER_LOW, i, seen.balance_low);
+}
+
+void mainchain_measure(const struct node *n, struct readings *out)
+{
+	const struct mainchain *m = n->mainchain;
+
+	for (unsigned i = 0; m && i < m->count; i++)
+		measure_client(out, i, &m->clients[i]);
+}
+
+uint64_t mainchain_held_until_ms(const struct node *n, uint32_t proposal)
+{
+	const struct mainchain *m = n->mainchain;
+
+	for (unsigned i = 0; m && i < m->count; i++) {
+		const struct chain_client *c = &m->clients[i];
+
+		for (const struct chain_task *t = c->tasks; t; t = t->next) {
+			const struct chain_batch *b =
+				t->kind == CHAIN_BATCH && t->hold.until_s > 0
+					? governance_batch(client_governance(c),
+							   c->config->chain_id,
+							   t->number)
+					: NULL;
+
+			if (b && b->proposal == proposal)
+				return t->hold.until_s * 1000;
+		}
+	}
+	return 0;
 }
 
 /* --- Relaying --- */

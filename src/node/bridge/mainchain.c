@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "crypto/keystore.h"
+#include "node/monitor/hooks.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -98,6 +99,7 @@ void client_alert(const struct chain_client *c, const char *kind,
 		.reason = kind,
 	};
 
+	monitor_on_chain_alert(c->main->node, kind);
 	admin_publish(n->admin, &ev);
 }
 

@@ -5,6 +5,7 @@
 
 #include "admin/admin.h"
 #include "ledger/batch.h"
+#include "monitor/readings.h"
 
 struct node;
 
@@ -23,6 +24,8 @@ bool keep_has_batch(const struct node *n, const struct batch_ref *ref);
 void keep_compact(void *context);
 /* Fill in rows for db.stats; how many. */
 size_t keep_figures(struct node *n, struct admin_figure *out, size_t max);
+/* Sizes as last measured, the room that is left, and for how long it lasts. */
+void keep_measure(const struct node *n, struct readings *out);
 /* The row of `health`; false when all is kept, and there is nothing to say. */
 bool keep_health(const struct node *n, struct admin_check *out);
 

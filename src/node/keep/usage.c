@@ -163,6 +163,23 @@ static struct forecast forecast_of(const struct node *n, const struct delay *d,
 	return f;
 }
 
+void keep_measure(const struct node *n, struct readings *out)
+{
+	const uint64_t room = data_dir_free_bytes(n->config->data_dir);
+	const struct delay d = delay_of(n);
+	const struct forecast f = forecast_of(n, &d, room);
+
+	readings_set_at(out, METRIC_STORAGE, STORAGE_STORE,
+			(double)n->keep->sizes.files);
+	readings_set_at(out, METRIC_STORAGE, STORAGE_SNAPSHOTS,
+			(double)snapshots_bytes(n));
+	readings_set(out, METRIC_DISK_FREE, (double)room);
+	/* A first estimate is too rough to wake anybody. */
+	if (f.measured_ms > 0 && f.full_in_ms != FORECAST_NEVER)
+		readings_set(out, METRIC_DISK_FULL_IN,
+			     (double)f.full_in_ms / 1000);
+}
+
 size_t keep_figures(struct node *n, struct admin_figure *out, size_t max)
 {
 	const struct keep *k = n->keep;

@@ -1,4 +1,19 @@
 libnode_a_SOURCES += \
 	src/node/monitor/alerts.h \
-	src/node/monitor/monitor.h
+	src/node/monitor/attendance.c src/node/monitor/attendance.h \
+	src/node/monitor/hooks.c src/node/monitor/hooks.h \
+	src/node/monitor/monitor.c src/node/monitor/monitor.h \
+	src/node/monitor/parts.h \
+	src/node/monitor/process.c \
+	src/node/monitor/proposals.c \
+	src/node/monitor/silence.c src/node/monitor/silence.h \
+	src/node/monitor/validators.c
 EXTRA_DIST += src/node/monitor/README.md
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_attendance
+TESTS += test_attendance
+test_attendance_SOURCES = tests/unit/test_attendance.c
+test_attendance_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_attendance_LDADD = libnode.a libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+endif

@@ -19,6 +19,8 @@ void monitor_on_second(struct node *n);
 void monitor_read(struct node *n, struct readings *out);
 /* As monitor_on_second took them last; borrowed, and free of cost. */
 const struct readings *monitor_latest(const struct node *n);
+/* All there is to tell while a snapshot is fetched, and no node exists. */
+void monitor_read_joining(struct readings *out);
 
 #define STRIP_BLOCKS 100u
 

@@ -1,0 +1,48 @@
+/* Which final blocks a validator signed and which it missed, as doc/metrics.md
+ * defines it. Pure: the caller says what happened, and when. */
+#ifndef BCAI_NODE_MONITOR_ATTENDANCE_H
+#define BCAI_NODE_MONITOR_ATTENDANCE_H
+
+#include "consensus/consensus.h"
+#include "node/monitor/monitor.h"
+
+/* A vote that no delay makes late. */
+#define ATTENDANCE_IN_TIME 0u
+
+struct own_vote {
+	uint64_t view;
+	uint64_t time_ms;
+	struct hash digest;
+};
+
+/* Zeroed it judges nothing yet. */
+struct attendance {
+	struct own_vote votes[CONSENSUS_DEFAULT_WINDOW]; /* by view */
+	uint64_t from_view; /* the first that is judged; 0: none */
+	uint32_t turns_unheard;
+	uint64_t signed_blocks, missed_blocks, consecutive, last_signed;
+	uint64_t turns_made, turns_failed;
+	struct strip_block strip[STRIP_BLOCKS]; /* a ring */
+};
+
+/* Judge from this view on, unless it does already. */
+void attendance_begin(struct attendance *a, uint64_t view);
+/* Views begin anew. Without a seat, judging ends. */
+void attendance_turn(struct attendance *a, bool has_seat);
+
+/* An own vote; only the first for a block counts. */
+void attendance_vote(struct attendance *a, const struct statement *s,
+		     uint64_t time_ms);
+/* A final block passed over this view, which was its own to lead. */
+void attendance_turn_failed(struct attendance *a, uint64_t view);
+/* A final block, behind the views that it passed over. */
+void attendance_block(struct attendance *a, const struct block_header *h,
+		      const struct hash *digest, bool is_own,
+		      uint64_t grace_ms);
+
+bool attendance_is_heard(const struct attendance *a);
+/* Oldest first; how many. */
+size_t attendance_strip(const struct attendance *a,
+			struct strip_block out[STRIP_BLOCKS]);
+
+#endif

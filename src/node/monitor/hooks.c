@@ -1,0 +1,152 @@
+#include "node/monitor/parts.h"
+
+#include "base/clock.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* So far from the last final view, timers begin to back off. */
+#define TROUBLED_VIEWS 4u
+#define CLOCK_SET_MS   1000
+
+static uint64_t *proposed_in(struct monitor *m, uint64_t view)
+{
+	return &m->proposed[view % CONSENSUS_DEFAULT_WINDOW];
+}
+
+static void note_own_vote(struct node *n, const struct statement *s,
+			  uint64_t now_ms)
+{
+	struct monitor *m = n->monitor;
+	const uint64_t root = consensus_root(n->consensus)->view;
+
+	if (s->view > root + TROUBLED_VIEWS)
+		now_ms = ATTENDANCE_IN_TIME;
+	/* What is sent again after a restart begins nothing. */
+	if (m->seated_ms > 0)
+		attendance_begin(&m->attendance, s->view);
+	attendance_vote(&m->attendance, s, now_ms);
+}
+
+void monitor_on_step(struct node *n, const struct consensus_event *ev,
+		     const struct consensus_update *up)
+{
+	if (ev->kind == CONSENSUS_PROPOSAL)
+		*proposed_in(n->monitor, ev->proposal.header.view) =
+			ev->proposal.header.view;
+	for (size_t i = 0; i < up->message_count; i++) {
+		const struct consensus_message *m = &up->messages[i];
+
+		if (m->kind == MESSAGE_PROPOSAL)
+			*proposed_in(n->monitor, m->proposal.header.view) =
+				m->proposal.header.view;
+		else if (m->kind == MESSAGE_VOTE && m->vote.voter == n->me)
+			note_own_vote(n, &m->vote.what, ev->wall_ms);
+	}
+}
+
+void monitor_on_vote(struct node *n, uint32_t from, const struct vote *vote)
+{
+	struct silence *s = &n->monitor->silence[from];
+
+	if (vote->voter == from && vote->what.epoch == n->voters.epoch &&
+	    vote->what.view > s->heard_view)
+		s->heard_view = vote->what.view;
+}
+
+void monitor_on_turn(struct node *n)
+{
+	struct monitor *m = n->monitor;
+
+	attendance_turn(&m->attendance, monitor_has_seat(n));
+	memset(m->silence, 0, sizeof(m->silence));
+	memset(m->offline_ms, 0, sizeof(m->offline_ms));
+	memset(m->proposed, 0, sizeof(m->proposed));
+}
+
+/* Also of a validator that may not sign. */
+static bool is_own(const struct node *n, uint32_t voter)
+{
+	return voter < n->voters.count &&
+	       public_key_equal(&n->voters.voters[voter].key,
+				secret_key_public(n->key));
+}
+
+static void note_failed(struct node *n, uint64_t view, bool was_fetched)
+{
+	struct monitor *m = n->monitor;
+	const uint32_t leader = electorate_leader(&n->voters, view);
+	size_t why = VIEW_LEADER_OFFLINE;
+
+	if (*proposed_in(m, view) == view)
+		why = VIEW_NO_QUORUM;
+	else if (was_fetched)
+		why = VIEW_UNSEEN;
+	else if (monitor_presence(n, leader) == PRESENCE_ONLINE)
+		why = VIEW_NO_PROPOSAL;
+	m->views_failed[why]++;
+	if (is_own(n, leader))
+		attendance_turn_failed(&m->attendance, view);
+}
+
+void monitor_on_final(struct node *n, const struct commit_item *item)
+{
+	const struct block_header *h = &item->header;
+	const uint64_t *params = ledger_params(n->ledger)->value;
+
+	if (!n->monitor->has_caught_up || h->epoch != n->voters.epoch)
+		return;
+	for (uint64_t view = h->parent_view + 1; view < h->view; view++)
+		note_failed(n, view, item->synced);
+	attendance_block(&n->monitor->attendance, h, &item->digest,
+			 is_own(n, h->proposer),
+			 3 * params[NETWORK_CONSENSUS_DELTA_MS] +
+				 2 * params[NETWORK_CONSENSUS_DRIFT_MS]);
+}
+
+void monitor_on_applied(struct node *n, const struct ledger_update *up,
+			size_t refused)
+{
+	uint64_t *counts = n->monitor->transactions;
+
+	for (size_t i = 0; i < up->result_count; i++)
+		counts[up->results[i].code == ERR_OK ? TX_RESULT_APPLIED
+						     : TX_RESULT_FAILED]++;
+	counts[TX_RESULT_REFUSED] += refused;
+}
+
+/* Across a setting of the clock no time can be told. */
+void monitor_on_durable(struct node *n)
+{
+	struct monitor *m = n->monitor;
+	const uint64_t now_ms = clocks_now_ms(n);
+	const int64_t before = m->clock_ms;
+
+	m->clock_ms = (int64_t)now_ms - (int64_t)clock_mono_ms();
+	if (m->has_caught_up && !n->sync.syncing &&
+	    llabs(m->clock_ms - before) < CLOCK_SET_MS)
+		histogram_add(&m->finality,
+			      1000 * clock_span_ms(n->commit.durable_time_ms,
+						   now_ms));
+}
+
+void monitor_on_evidence(struct node *n)
+{
+	n->monitor->equivocations++;
+}
+
+void monitor_on_mismatch(struct node *n, uint64_t height)
+{
+	struct monitor *m = n->monitor;
+
+	m->mismatches += height != m->mismatch_height;
+	m->mismatch_height = height;
+}
+
+void monitor_on_chain_alert(struct node *n, const char *kind)
+{
+	for (size_t i = 0; i < LABEL_CHAIN_ALERT_COUNT; i++)
+		n->monitor->chain_alerts[i] +=
+			strcmp(metric_label_value(LABEL_CHAIN_ALERT, i),
+			       kind) == 0;
+}

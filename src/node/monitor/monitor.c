@@ -1,0 +1,187 @@
+/* The readings, put together of what the node's parts know. */
+#include "node/monitor/parts.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "node/bridge/bridge.h"
+#include "node/keep/keep.h"
+#include "node/listener.h"
+#include "node/upgrade.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+/* Older kernels walk them all. */
+#define DESCRIPTORS_EVERY_S 10u
+
+void monitor_open(struct node *n)
+{
+	struct monitor *m = n->monitor = mem_alloc(sizeof(*m));
+	struct stat st;
+
+	m->began_ms = clock_mono_ms();
+	m->made_wall_ms = m->began_wall_ms = clock_wall_ms();
+	m->clock_ms = (int64_t)m->began_wall_ms - (int64_t)m->began_ms;
+	if (stat(node_path(n, "genesis.json"), &st) == 0 && st.st_mtime > 0)
+		m->made_wall_ms = (uint64_t)st.st_mtime * 1000;
+	m->alerts_seen = governance_alert_count(ledger_governance(n->ledger));
+	m->descriptors = (double)NAN;
+	readings_init(&m->latest);
+}
+
+void monitor_close(struct node *n)
+{
+	free(n->monitor);
+	n->monitor = NULL;
+}
+
+/* The place of this second holds the sums of a minute ago. */
+static double recent_mean(const struct recent *r, uint64_t second,
+			  const struct histogram *h)
+{
+	const uint64_t count = h->count - r->at[second % RECENT_SECONDS].count;
+	const uint64_t us = h->sum_us - r->at[second % RECENT_SECONDS].sum_us;
+
+	return count ? (double)us / 1e6 / (double)count : 0;
+}
+
+static void recent_note(struct recent *r, uint64_t second,
+			const struct histogram *h)
+{
+	r->at[second % RECENT_SECONDS].count = h->count;
+	r->at[second % RECENT_SECONDS].sum_us = h->sum_us;
+}
+
+static void read_node(const struct node *n, struct readings *out)
+{
+	int64_t ahead_ms;
+
+	snprintf(out->network, sizeof(out->network), "%s",
+		 n->genesis->chain_id);
+	readings_set(out, METRIC_NETWORK_INFO, 1);
+	readings_set(out, METRIC_UP_SINCE,
+		     seconds_of(n->monitor->began_wall_ms));
+	readings_set(out, METRIC_READINGS_AGE, 0);
+	readings_set(out, METRIC_JOINING, 0);
+	readings_set(out, METRIC_UPGRADE_NEEDED, upgrade_urgency(n));
+	if (!clocks_ahead_ms(n, &ahead_ms))
+		return;
+	readings_set(out, METRIC_CLOCK_OFFSET, (double)ahead_ms / 1000);
+	readings_set(out, METRIC_CLOCK_ERROR, (double)llabs(ahead_ms) / 1000);
+}
+
+static void read_finality(const struct node *n, struct readings *out)
+{
+	const struct monitor *m = n->monitor;
+	const uint64_t height = n->commit.durable_height;
+	struct consensus_status c;
+
+	consensus_status(n->consensus, &c);
+	readings_set(out, METRIC_HEIGHT, (double)height);
+	readings_set(out, METRIC_LAST_FINALISED,
+		     seconds_of(n->commit.durable_time_ms));
+	readings_set(out, METRIC_FINALITY_OVERDUE,
+		     seconds_of(monitor_overdue_ms(n)));
+	readings_set_histogram(out, METRIC_FINALITY, &m->finality);
+	readings_set(
+		out, METRIC_FINALITY_RECENT,
+		recent_mean(&m->recent_finality, m->seconds, &m->finality));
+	readings_set(out, METRIC_EPOCH, c.epoch);
+	readings_set(out, METRIC_VIEW, (double)c.view);
+	readings_set_counts(out, METRIC_VIEWS_FAILED, m->views_failed);
+	readings_set(out, METRIC_SYNCING, !sync_is_level(n));
+	readings_set(out, METRIC_SYNC_BEHIND,
+		     n->sync.target > height ? (double)(n->sync.target - height)
+					     : 0);
+	readings_set(out, METRIC_EQUIVOCATIONS, (double)m->equivocations);
+	readings_set(out, METRIC_ROOT_MISMATCHES, (double)m->mismatches);
+}
+
+static void read_peers(const struct node *n, struct readings *out)
+{
+	struct net_counters c;
+
+	net_counters(n->net, &c);
+	readings_set(out, METRIC_PEERS_CONNECTED, c.peers_up);
+	readings_set_at(out, METRIC_PEERS, DIRECTION_IN, c.peers_inbound);
+	readings_set_at(out, METRIC_PEERS, DIRECTION_OUT, c.peers_outbound);
+	readings_set_counts(out, METRIC_NETWORK_BYTES,
+			    (const uint64_t[]){[DIRECTION_IN] = c.bytes_in,
+					       [DIRECTION_OUT] = c.bytes_out});
+}
+
+static void read_queues(const struct node *n, struct readings *out)
+{
+	const uint64_t now_ms = clock_mono_ms();
+	const uint64_t since_ms[LABEL_QUEUE_COUNT] = {
+		[QUEUE_TRANSACTIONS] = txpool_oldest_ms(n->txpool),
+		[QUEUE_BLOCKS] = n->commit.queue ? n->commit.queue->came_ms : 0,
+		[QUEUE_WRITES] = n->drive.writes ? n->drive.writes->came_ms : 0,
+	};
+
+	for (size_t i = 0; i < LABEL_QUEUE_COUNT; i++)
+		readings_set_at(out, METRIC_QUEUE_OLDEST, i,
+				since_ms[i] ? seconds_of(now_ms - since_ms[i])
+					    : 0);
+	readings_set(out, METRIC_TRANSACTIONS_WAITING,
+		     (double)txpool_count(n->txpool));
+	readings_set_counts(out, METRIC_TRANSACTIONS, n->monitor->transactions);
+}
+
+static void read_disk(struct node *n, struct readings *out)
+{
+	const struct monitor *m = n->monitor;
+	const uint64_t backup_ms = n->backed_up.verified_ms;
+	struct store_writer_stats s;
+
+	store_writer_stats(n->writer, &s);
+	readings_set_histogram(out, METRIC_DISK_SYNC, &s.synced);
+	readings_set(out, METRIC_DISK_SYNC_RECENT,
+		     recent_mean(&m->recent_disk, m->seconds, &s.synced));
+	readings_set_at(out, METRIC_STORAGE, STORAGE_SIGN_LOG,
+			(double)store_writer_signlog_bytes(n->writer));
+	keep_measure(n, out);
+	readings_set(out, METRIC_BACKUP_LAST, seconds_of(backup_ms));
+	readings_set(out, METRIC_BACKUP_AGE,
+		     seconds_of(clock_span_ms(backup_ms ? backup_ms
+							: m->made_wall_ms,
+					      clock_wall_ms())));
+}
+
+void monitor_read(struct node *n, struct readings *out)
+{
+	readings_init(out);
+	monitor_look_at_alerts(n);
+	monitor_read_process(out, n->monitor->descriptors);
+	read_node(n, out);
+	read_finality(n, out);
+	monitor_read_validators(n, out);
+	read_peers(n, out);
+	read_queues(n, out);
+	read_disk(n, out);
+	monitor_read_proposals(n, out);
+	mainchain_measure(n, out);
+	readings_set_counts(out, METRIC_CHAIN_ALERTS, n->monitor->chain_alerts);
+	listeners_measure(n->listeners, out);
+}
+
+const struct readings *monitor_latest(const struct node *n)
+{
+	return &n->monitor->latest;
+}
+
+void monitor_on_second(struct node *n)
+{
+	struct monitor *m = n->monitor;
+
+	m->has_caught_up = m->has_caught_up || health_is_synced(n);
+	if (m->seconds % DESCRIPTORS_EVERY_S == 0)
+		m->descriptors = monitor_count_descriptors();
+	monitor_look_at_validators(n);
+	monitor_read(n, &m->latest);
+	recent_note(&m->recent_finality, m->seconds, &m->latest.finality);
+	recent_note(&m->recent_disk, m->seconds, &m->latest.disk_sync);
+	m->seconds++;
+	listeners_publish(n->listeners, &m->latest);
+}

@@ -1,0 +1,73 @@
+/* Proposals by state, those that wait to be executed, the detectors' alerts. */
+#include "node/monitor/parts.h"
+
+#include "base/clock.h"
+#include "base/span.h"
+#include "governance/index.h"
+#include "node/bridge/bridge.h"
+
+#define COUNT_ONE(...) +1 /* NOLINT(bugprone-macro-parentheses) */
+_Static_assert(LABEL_DETECTOR_COUNT == 0 DETECTORS(COUNT_ONE),
+	       "a label for each detector");
+_Static_assert(LABEL_STATE_COUNT == PROPOSAL_STATES, "and for each state");
+
+/* Who replays years of blocks is not woken for them. */
+void monitor_look_at_alerts(struct node *n)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	struct monitor *m = n->monitor;
+
+	while (m->alerts_seen < governance_alert_count(g)) {
+		const struct alert *a = governance_alert(g, ++m->alerts_seen);
+
+		if (clock_span_ms(a->time_ms, clock_wall_ms()) < MS_DAY)
+			m->detector_alerts[a->kind - 1]++;
+	}
+}
+
+static void read_executions(struct node *n, struct readings *out)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct index_query queued = {.states = 1u << STATE_QUEUED};
+	const uint64_t now_ms = clocks_now_ms(n);
+	struct index_place place = {0, 0};
+	struct index_walk walk;
+	uint64_t oldest_ms = now_ms;
+	uint32_t count = 0;
+
+	index_begin(&walk, governance_index(g), &queued, &place);
+	while (index_next(&walk, &place)) {
+		const struct proposal *p = governance_proposal(g, place.number);
+		const uint64_t held_ms =
+			p->on_chain ? mainchain_held_until_ms(n, p->number) : 0;
+		const uint64_t due_ms = held_ms > p->execute_after_ms
+						? held_ms
+						: p->execute_after_ms;
+
+		count += due_ms <= now_ms;
+		if (due_ms < oldest_ms)
+			oldest_ms = due_ms;
+	}
+	readings_set(out, METRIC_EXECUTIONS_DUE, count);
+	readings_set(out, METRIC_EXECUTION_OLDEST,
+		     seconds_of(now_ms - oldest_ms));
+}
+
+void monitor_read_proposals(struct node *n, struct readings *out)
+{
+	const struct proposal_index *ix =
+		governance_index(ledger_governance(n->ledger));
+
+	for (enum proposal_state s = 1; s <= PROPOSAL_STATES; s++) {
+		uint32_t count = 0;
+
+		for (enum proposal_type t = 1; t <= PROPOSAL_TYPES; t++)
+			count += index_count(ix, t, s);
+		readings_set_at(out, METRIC_PROPOSALS, s - 1, count);
+	}
+	readings_set_counts(out, METRIC_DETECTOR_ALERTS,
+			    n->monitor->detector_alerts);
+	/* An old state has long been overtaken. */
+	if (sync_is_level(n))
+		read_executions(n, out);
+}

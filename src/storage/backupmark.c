@@ -1,0 +1,39 @@
+#include "storage/backupmark.h"
+
+#include "base/files.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define NAME	  "backed-up"
+#define BYTES_MAX 24u
+
+enum err backup_mark_keep(const char *dir, uint64_t time_ms,
+			  struct err_text *text)
+{
+	char path[FILE_PATH_BYTES], data[BYTES_MAX];
+	const int size = snprintf(data, sizeof(data), "%" PRIu64 "\n", time_ms);
+	const enum err e = file_path(path, dir, NAME);
+
+	return e ? e : file_replace(path, data, (size_t)size, 0644, text);
+}
+
+uint64_t backup_mark_read(const char *dir)
+{
+	char path[FILE_PATH_BYTES];
+	const char *line;
+	uint64_t time_ms = 0;
+	uint8_t *data;
+	size_t size;
+
+	if (file_path(path, dir, NAME) != ERR_OK ||
+	    file_read(&data, &size, path, BYTES_MAX, NULL) != ERR_OK)
+		return 0;
+	line = (const char *)data;
+	if (strcmp(line + strspn(line, "0123456789"), "\n") == 0)
+		time_ms = strtoull(line, NULL, 10);
+	free(data);
+	return time_ms;
+}

@@ -1,0 +1,280 @@
+"""What nodes measure of themselves, and who may read it."""
+
+import http.client
+import os
+import pathlib
+import re
+import signal
+import subprocess
+import time
+
+from lib import decisions
+from lib.decisions import expect
+from lib.founders import free_ports
+from lib.listener import Listener
+from lib.network import Failure, RpcError, wait_until
+from test_clock import Clock
+from test_join import Daemon
+
+MOSTLY_WAITS = True
+
+SIGNED, MISSED = "validator_signed_total", "validator_missed_total"
+IN_A_ROW = "validator_missed_consecutive"
+OFFLINE, MAY_FAIL = "validators_offline", "validators_may_fail"
+
+
+def parse(text):
+    """By name without bcai_, and `name:value` with a label."""
+    return {name + (f":{label}" if label else ""): float(value)
+            for name, label, value in re.findall(
+                r'^bcai_(\w+)(?:\{\w+="(.*)"\})? (\S+)$', text, re.M)}
+
+
+def metrics(node):
+    return parse(node.rpc("node.metrics")["text"])
+
+
+def wait_for(node, what, test):
+    seen = {}
+
+    def holds():
+        seen.update(metrics(node))
+        return test(seen)
+    try:
+        wait_until(what, 90, holds, 0.3)
+    except Failure as failure:
+        raise Failure(f"{failure}: {seen}") from None
+    return seen
+
+
+def reference(context):
+    """Of doc/metrics.md: {name: (kind, whether only validators have it)}."""
+    return {name: (kind, "Validators only" in rest) for name, kind, rest in re.findall(
+        r"^\| `bcai_(\w+)` \| (\w+) \|(.*)",
+        (context.source / "doc/metrics.md").read_text(), re.M)}
+
+
+def names(values):
+    return {name.partition(":")[0] for name in values}
+
+
+class Faulty(Daemon):
+    """In the place of a node: see bad_validator.c."""
+
+    program = "tests/daemon/bad-validator"
+
+    def __init__(self, context, node):
+        node.stop()
+        self.fault = pathlib.Path(context.folder, "fault")
+        self.environment = {"BCAI_BAD_VALIDATOR": str(self.fault)}
+        super().__init__(context, node.folder, listen=None)
+
+
+def test_metrics_validators(context):
+    """Healthy validators miss nothing though certificates leave one out; a frozen
+    one does; with two gone there is no quorum; an observer tells none of this"""
+    net = context.network(observers=1, params=[
+        "consensus.heartbeat_ms=200", "consensus.delta_ms=1000",
+        "consensus.drift_ms=200"])
+    first, second, third, fourth, observer = net.nodes
+    table = reference(context)
+    counters = {name for name, (kind, _) in table.items() if kind == "counter"}
+    own = {name for name, (_, only) in table.items() if only}
+    expect("counters that are missing", counters - names(metrics(first)), set())
+    expect("a validator's series", own - names(metrics(first)), set())
+    expect("on an observer", own & names(metrics(observer)), set())
+    expect("its role", metrics(observer)["is_validator"], 0)
+
+    net.propose("henry_dao")
+    for node in net.nodes[:4]:
+        seen = wait_for(node, "it signs", lambda m: m[SIGNED] >= 20)
+        expect(node.name, [seen[name] for name in (
+            MISSED, OFFLINE, MAY_FAIL, "signing_enabled", "online_weight",
+            "transactions_total:applied", "state_root_mismatches_total")],
+            [0, 0, 1, 1, seen["validators_weight"], 1, 0])
+        if not (seen["validator_turns_made_total"] >= 3
+                and seen["finality_seconds_count"] >= 15
+                and seen["disk_sync_seconds_count"] >= 20
+                and 0 < seen["finality_recent_seconds"] < 10):
+            raise Failure(f"{node.name}: {seen}")
+
+    fourth.signal(signal.SIGSTOP)
+    height = first.height()
+    wait_for(first, "the frozen one is offline", lambda m: (
+        m[OFFLINE], m[MAY_FAIL]) == (1, 0)
+        and m["views_failed_total:leader-offline"] > 0)
+    fourth.signal(signal.SIGCONT)
+    seen = wait_for(fourth, "it signs again, and knows what it missed", lambda m: (
+        m["validator_last_signed_height"] > height + 3 and m[MISSED] > 0
+        and m[IN_A_ROW] == 0 and m["validator_turns_failed_total"] > 0))
+    expect("recently", seen["validator_missed_recent"], seen[MISSED])
+    wait_for(first, "all are online", lambda m: m[MAY_FAIL] == 1)
+
+    third.kill()
+    fourth.kill()
+    wait_for(second, "it stands still", lambda m: (m[OFFLINE], m[MAY_FAIL]) == (2, -1)
+             and m["finality_overdue_seconds"] > 1)
+    wait_for(observer, "also for an observer", lambda m: m["finality_overdue_seconds"] > 1)
+
+
+def test_metrics_refused(context):
+    """A validator that nobody hears misses blocks and is offline for the others,
+    and so is one without its sign log; another state root is counted"""
+    net = context.network(params=["consensus.heartbeat_ms=200"])
+    first, last = net.nodes[0], net.nodes[3]
+    with Faulty(context, last) as faulty:
+        wait_until("it answers", 60, last.status)
+        wait_for(last, "it signs", lambda m: m[SIGNED] > 0)
+        faulty.fault.write_text("state")
+        net.propose("henry_dao")
+        wait_for(first, "a mismatch", lambda m: m["state_root_mismatches_total"] > 0)
+        faulty.fault.write_text("mute")
+        seen = wait_for(last, "it misses", lambda m: m[IN_A_ROW] >= 8)
+        expect("the mute one", (seen["signing_enabled"], seen[MAY_FAIL]), (1, 0))
+        wait_for(first, "it is silent", lambda m: (m[OFFLINE], m["peers_connected"]) == (1, 3))
+        faulty.fault.write_text("")
+        wait_for(last, "it is heard", lambda m: (m[IN_A_ROW], m[MAY_FAIL]) == (0, 1))
+    os.remove(os.path.join(last.folder, "keys/sign.log"))
+    last.start()
+    seen = wait_for(last, "it misses", lambda m: m[IN_A_ROW] >= 2)
+    expect("without a sign log", [seen[name] for name in (
+        "is_validator", "signing_enabled", "signing_blocked:no-sign-log", SIGNED)],
+        [1, 0, 1, 0])
+    wait_for(first, "it is silent", lambda m: (m[OFFLINE], m[MAY_FAIL]) == (1, 0))
+
+
+def ask(port, path="/metrics", source="127.0.0.1", **headers):
+    link = http.client.HTTPConnection("127.0.0.1", port, 30, (source, 0))
+    try:
+        link.request("GET", path, headers=headers)
+        reply = link.getresponse()
+        return reply.status, reply.read().decode()
+    finally:
+        link.close()
+
+
+def configure(node, text):
+    with open(os.path.join(node.folder, "config.yaml"), "a") as file:
+        file.write(text)
+
+
+def test_metrics_listeners(context):
+    """/metrics is not for those behind a proxy unless they are named; a listener of
+    its own serves nothing else; both answer during a join; idle is not overdue"""
+    net = context.network(validators=1, observers=1, tls=True,
+                          params=["consensus.heartbeat_ms=0"])
+    validator, node = net.nodes
+    web = Listener(node)
+    reply = web.get("/metrics", {"Origin": "https://example.org"})
+    expect("from this machine", (reply.status, reply.headers["Content-Type"],
+                                 reply.headers["Access-Control-Allow-Origin"]),
+           (200, "text/plain; version=0.0.4; charset=utf-8", None))
+    for header in ("X-Forwarded-For", "Forwarded", "X-Real-IP", "Via"):
+        expect(header, web.get("/metrics", {header: "127.0.0.1"}).refusal,
+               (403, "forbidden"))
+    expect("the method", web.get("/api/node.metrics").refusal, (403, "forbidden"))
+    stream = web.stream()
+    seen = metrics(node)
+    expect("requests", [seen[f"http_{name}"] for name in (
+        "requests_total:metrics", "requests_total:read", "responses_total:4xx",
+        "responses_total:2xx", "streams")], [5, 1, 5, 2, 1])
+    if not seen["tls_certificate_expires_in_seconds"] > 86400:
+        raise Failure(f"the certificate: {seen}")
+    stream.close()
+
+    text = subprocess.run(
+        [os.path.join(context.build, "bcai-gov"), "--socket", node.socket, "monitor",
+         "metrics"], capture_output=True, text=True, check=True).stdout
+    rows = node.cli("monitor", "metrics", expect=0).data["samples"]
+    expect("the command", set(parse(text)), set(seen))
+    expect("as JSON", [row for row in rows if row["name"] == "bcai_network_info"], [
+        {"name": "bcai_network_info", "labels": {"network": net.chain_id}, "value": "1"}])
+
+    net.propose("henry_dao")
+    validator.signal(signal.SIGSTOP)
+    node.stop()
+    node.cli("--data-dir", node.folder, "db", "wipe", "--yes", expect=0)
+    port, = free_ports(1)
+    configure(node, f"metrics.listen: 127.0.0.1:{port}\n")
+    with Daemon(context, node.folder, "http.trusted_proxies=127.0.0.2",
+                "metrics.allow=192.0.2.0/24", listen=None):
+        text = wait_until("it listens", 60, lambda: ask(port))[1]
+        expect("during the join", parse(text)["joining"], 1)
+        expect("at http.listen", web.get("/metrics").body.decode(), text)
+        validator.signal(signal.SIGCONT)
+        wait_until("it has joined", 60, lambda: parse(ask(port)[1])["joining"] == 0)
+        expect("by any name", ask(port, Host="observer.example.org")[0], 200)
+        expect("others", [ask(port, path)[0] for path in (
+            "/", "/ready", "/api/node.status", "/api/events")], [404] * 4)
+        proxy = Listener(node, "127.0.0.2")
+        expect("through a proxy", [
+            client.get("/metrics", {"X-Forwarded-For": address}).status
+            for client, address in ((proxy, "192.0.2.7"), (proxy, "198.51.100.7"),
+                                    (proxy, "192.0.2.7, 198.51.100.7"),
+                                    (proxy, "127.0.0.1"), (web, "192.0.2.7"))],
+            [200, 403, 403, 403, 403])
+    time.sleep(2)
+    wait_for(validator, "it is idle", lambda m: m["finality_overdue_seconds"] == 0
+             and time.time() - m["last_finalised_timestamp_seconds"] > 2)
+    for setting in ("metrics.listen=9464", "metrics.allow=everybody"):
+        done = subprocess.run(
+            [os.path.join(context.build, "bcai-govd"), "--data-dir", node.folder,
+             "--check-config", "--set", setting], capture_output=True, text=True)
+        expect(setting, (done.returncode, setting.partition("=")[0] in done.stderr),
+               (78, True))
+
+
+def test_metrics_backup(context):
+    """The last backup is one that was verified, of a running or a stopped node, and
+    is known after a restart; proposals and detectors' alerts are counted"""
+    net = context.network(validators=1, clock=Clock(context))
+    node, last = net.nodes[0], "backup_last_success_timestamp_seconds"
+
+    def back_up(name):
+        done = node.cli("--data-dir", node.folder, "backup", "create",
+                        os.path.join(context.folder, name), expect=0)
+        if "not noted" in done.err:
+            raise Failure(done.err)
+
+    node.cli("proposal", "submit", "--as", "henry_dao", "--type", "parameter", "--draft",
+             "--title", "Raise treasury.quorum_bp to 12%",
+             "--action", "parameter standard.quorum_bp=1200", expect=0)
+    seen = metrics(node)
+    expect("a draft that misleads", (seen["governance_proposals:draft"],
+                                     seen["detector_alerts_total:payload"]), (1, 1))
+    try:
+        node.rpc("backup.verified")
+        raise Failure("a backup that was never sent counts")
+    except RpcError as error:
+        expect("without a backup", error.code, 103)
+    net.move_on(3600)
+    seen = wait_for(node, "the folder is old", lambda m: m["backup_age_seconds"] >= 3600)
+    expect("never", seen[last], 0)
+    back_up("running")
+    first = wait_for(node, "it is fresh", lambda m: m["backup_age_seconds"] < 600)[last]
+    node.kill()
+    node.start()
+    seen = metrics(node)
+    expect("after a restart", (seen[last], seen["detector_alerts_total:payload"]), (first, 0))
+    node.stop()
+    back_up("stopped")
+    node.start()
+    if not metrics(node)[last] > first:
+        raise Failure("the backup of the stopped node does not count")
+
+
+def test_metrics_chains(context):
+    """Each chain has its series: the payer's coins, and whether it answers"""
+    net = context.network(validators=1, chains=2)
+    node, (main, other) = net.nodes[0], net.chains
+    decisions.open_chains(net)
+    payer = node.rpc("chain.status")[0]["payer"]
+    seen = wait_for(node, "it knows the payer's balance", lambda m: abs(
+        m.get(f"chain_payer_balance:{main.id}", -1) - main.balance(payer) / 1e18) < 0.01
+        and m.get(f"chain_lag_blocks:{main.id}") == 0)
+    expect("low", seen[f"chain_payer_low:{main.id}"], 0)
+    if len(seen) >= 500:
+        raise Failure(f"{len(seen)} series")
+    other.kill()
+    wait_for(node, "one is gone", lambda m: [
+        m[f"chain_reachable:{chain.id}"] for chain in net.chains] == [1, 0])

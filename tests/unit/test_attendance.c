@@ -1,0 +1,228 @@
+/* Signed or missed, online or silent: the definitions of doc/metrics.md. */
+#include "node/monitor/attendance.h"
+#include "node/monitor/silence.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define GRACE_MS 100u
+
+/* One view for each letter: v it votes, l too late, o for another block, n
+ * nullifies, - does nothing; P its own block; F its own turn fails. */
+static void play(struct attendance *a, uint64_t view, const char *views)
+{
+	for (; *views; views++, view++) {
+		const struct block_header h = {
+			.view = view, .height = view, .time_ms = 1000 * view};
+		const struct hash digest = {{1}};
+		struct statement s = {.kind = *views == 'n' ? VOTE_NULLIFY
+							    : VOTE_NOTARIZE,
+				      .view = view,
+				      .digest = {{*views == 'o' ? 2 : 1}}};
+
+		if (*views == 'F') {
+			attendance_turn_failed(a, view);
+			continue;
+		}
+		if (*views != '-') {
+			attendance_vote(a, &s,
+					h.time_ms + GRACE_MS + (*views == 'l'));
+			/* Sent again, much later. */
+			attendance_vote(a, &s, h.time_ms + 900);
+		}
+		attendance_block(a, &h, &digest, *views == 'P', GRACE_MS);
+	}
+}
+
+static const char *strip_of(const struct attendance *a)
+{
+	static char text[STRIP_BLOCKS + 1];
+	struct strip_block strip[STRIP_BLOCKS];
+	const size_t count = attendance_strip(a, strip);
+
+	for (size_t i = 0; i < count; i++)
+		text[i] = "sPm"[strip[i].mark];
+	text[count] = '\0';
+	return text;
+}
+
+static void blocks_are_judged_by_what_the_validator_did(void **state)
+{
+	static const struct {
+		const char *name, *views, *strip;
+		uint64_t consecutive;
+	} CASES[] = {
+		{"healthy", "vvPvvvP", "ssPsssP", 0},
+		{"frozen, and signs afterwards", "vllFllv", "smmmms", 0},
+		{"cut off", "v--F--F-", "smmmmm", 5},
+		{"no vote for that block", "von", "smm", 2},
+		{"one turn fails", "vFvvPvFv", "sssPss", 0},
+		{"nobody hears it", "vFvvFvvFv", "sssmmm", 3},
+		{"it is heard again", "vFvFvPv", "ssmPs", 0},
+		{"back from being away", "-F-F-vv", "mmmss", 0},
+	};
+	static struct attendance a;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		memset(&a, 0, sizeof(a));
+		attendance_begin(&a, 1);
+		play(&a, 1, CASES[i].views);
+		if (strcmp(strip_of(&a), CASES[i].strip) != 0 ||
+		    a.consecutive != CASES[i].consecutive)
+			fail_msg("%s: %s", CASES[i].name, strip_of(&a));
+	}
+}
+
+static void nothing_counts_before_it_begins_or_without_a_seat(void **state)
+{
+	static struct attendance a;
+
+	(void)state;
+	play(&a, 1, "--F");
+	attendance_begin(&a, 6);
+	attendance_begin(&a, 9);
+	play(&a, 4, "-Fv-");
+	assert_string_equal(strip_of(&a), "sm");
+	assert_int_equal(a.turns_failed, 0);
+	assert_int_equal(a.last_signed, 6);
+	/* The vote of view 6 is not one of the next epoch. */
+	attendance_turn(&a, true);
+	play(&a, 5, "v-");
+	attendance_turn(&a, false);
+	play(&a, 1, "---");
+	assert_string_equal(strip_of(&a), "smsm");
+	assert_int_equal(a.consecutive, 0);
+}
+
+static void the_strip_holds_the_last_blocks(void **state)
+{
+	static struct attendance a;
+	struct strip_block strip[STRIP_BLOCKS];
+
+	(void)state;
+	attendance_begin(&a, 1);
+	for (uint64_t view = 1; view < 1230; view += 3)
+		play(&a, view, "vP-");
+	assert_int_equal(attendance_strip(&a, strip), STRIP_BLOCKS);
+	for (uint64_t i = 0; i < STRIP_BLOCKS; i++)
+		assert_int_equal(strip[i].height, 1131 + i);
+	assert_int_equal(a.signed_blocks, 820);
+	assert_int_equal(a.missed_blocks, 410);
+	assert_int_equal(a.turns_made, 410);
+}
+
+static bool is_silent(struct silence *s, uint64_t view, uint64_t now_ms,
+		      bool is_stalled)
+{
+	silence_look(s, true,
+		     &(struct silence_moment){view, is_stalled, now_ms});
+	return s->is_silent;
+}
+
+static void one_view_without_a_vote_says_nothing(void **state)
+{
+	struct silence s = {.heard_view = 9};
+
+	(void)state;
+	assert_false(is_silent(&s, 10, 0, false));
+	assert_false(is_silent(&s, 12, 1000, false));
+	assert_false(is_silent(&s, 12, 9000000, false));
+	assert_true(is_silent(&s, 13, 9001000, false));
+	s.heard_view = 13;
+	assert_false(is_silent(&s, 14, 9002000, false));
+}
+
+static void who_lags_for_a_moment_is_not_silent(void **state)
+{
+	struct silence s = {.heard_view = 0};
+
+	(void)state;
+	for (uint64_t second = 1; second < 20; second++) {
+		s.heard_view += 100;
+		assert_false(is_silent(&s, s.heard_view + 150, 1000 * second,
+				       false));
+	}
+	assert_true(is_silent(&s, 3000, 19000 + SILENCE_MS, false));
+}
+
+static void a_new_link_owes_nothing_unless_all_wait(void **state)
+{
+	struct silence s = {.heard_view = 1};
+
+	(void)state;
+	assert_false(is_silent(&s, 500, 1000, false));
+	assert_false(is_silent(&s, 500, 60000, false));
+	assert_true(is_silent(&s, 500, 70000, true));
+	s.heard_view = 500;
+	assert_false(is_silent(&s, 500, 80000, true));
+}
+
+/* By trying every way in which so many can fail. */
+static int may_fail(const struct electorate *e, unsigned online)
+{
+	int least = (int)e->count + 1;
+
+	for (unsigned failed = 0; failed < 1u << e->count; failed++) {
+		uint64_t left = 0;
+
+		for (uint32_t v = 0; v < e->count; v++)
+			left += (online & ~failed) >> v & 1
+					? e->voters[v].weight
+					: 0;
+		if (left < electorate_quorum(e) &&
+		    __builtin_popcount(failed) < least)
+			least = __builtin_popcount(failed);
+	}
+	return least - 1;
+}
+
+static void so_many_may_fail_whichever_they_are(void **state)
+{
+	static const uint64_t WEIGHTS[][7] = {{1},
+					      {1, 1, 1, 1},
+					      {1, 1, 1, 1, 1, 1, 1},
+					      {1, 2, 1, 3, 1, 2, 9},
+					      {1, 1, 2, 1, 1, 1, 3}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(WEIGHTS) / sizeof(WEIGHTS[0]); i++) {
+		struct voter list[7] = {0};
+		struct electorate e;
+		uint32_t count = 0;
+
+		for (; count < 7 && WEIGHTS[i][count]; count++)
+			list[count] =
+				(struct voter){.key = {{(uint8_t)count}},
+					       .weight = WEIGHTS[i][count]};
+		assert_int_equal(electorate_init(&e, 0, list, count), ERR_OK);
+		for (unsigned online = 0; online < 1u << count; online++) {
+			struct voter_set set = {0};
+
+			for (uint32_t v = 0; v < count; v++) {
+				if (online >> v & 1)
+					voter_set_add(&set, v);
+			}
+			assert_int_equal(silence_may_fail(&e, &set),
+					 may_fail(&e, online));
+		}
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(blocks_are_judged_by_what_the_validator_did),
+		cmocka_unit_test(
+			nothing_counts_before_it_begins_or_without_a_seat),
+		cmocka_unit_test(the_strip_holds_the_last_blocks),
+		cmocka_unit_test(one_view_without_a_vote_says_nothing),
+		cmocka_unit_test(who_lags_for_a_moment_is_not_silent),
+		cmocka_unit_test(a_new_link_owes_nothing_unless_all_wait),
+		cmocka_unit_test(so_many_may_fail_whichever_they_are),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
