@@ -32,6 +32,7 @@ libadmin_a_SOURCES = \
 	src/admin/member_methods.c \
 	src/admin/member_names.c \
 	src/admin/metric_methods.c \
+	src/admin/rule_methods.c \
 	src/admin/names.c src/admin/names.h \
 	src/admin/node_methods.c \
 	src/admin/older.c src/admin/older.h \

@@ -181,6 +181,17 @@ struct admin_check {
 	char text[ERR_TEXT_BYTES]; /* what was seen, and what to do */
 };
 
+/* Of an alert rule, for one value of its label. */
+struct admin_verdict {
+	const char *name, *state, *severity, *command;
+	bool is_public;
+	bool is_ok; /* then the rest is empty */
+	uint64_t since_ms;
+	double value;
+	char label[72];
+	char text[ERR_TEXT_BYTES];
+};
+
 struct admin_figure {
 	const char *name;
 	uint64_t value;
@@ -508,6 +519,7 @@ struct admin_backend {
 	/* The one that was sent last is in a file, and verified. */
 	enum err (*backup_verified)(void *ctx, struct err_text *text);
 	void (*metrics)(void *ctx, struct readings *out);
+	size_t (*verdicts)(void *ctx, struct admin_verdict *out, size_t max);
 	/* Begin an orderly stop; returns at once. */
 	void (*stop)(void *ctx);
 

@@ -73,6 +73,22 @@ static const struct rpc_field NODE_METRICS[] = {
 	{"text", "string", "the same in the text format of Prometheus"},
 	FIELDS_END};
 
+static const struct rpc_field NODE_ALERTS[] = {
+	{"alerts[].name", "string",
+	 "of the rule; it has a row for each label that is not ok, or else "
+	 "one"},
+	{"alerts[].state", "string", "ok, pending or firing"},
+	{"alerts[].severity", "string", "info, warning or critical"},
+	{"alerts[].label", "string", "a chain's id, a kind of alert, or empty"},
+	{"alerts[].since_ms", "time or null",
+	 "when its condition began to hold"},
+	{"alerts[].value", "string or null",
+	 "of its metric; of a counter, the growth since then"},
+	{"alerts[].text", "string", "for people; empty when it is ok"},
+	{"alerts[].command", "string", "what to run first"},
+	{"alerts[].public", "boolean", "whether it concerns the whole network"},
+	FIELDS_END};
+
 static const struct rpc_field NODE_READY[] = {
 	{"ready", "boolean", ""},
 	{"text", "string", "why not; else empty"},
@@ -952,6 +968,7 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_NODE_STATUS] = NODE_STATUS,
 		[RPC_NODE_HEALTH] = NODE_HEALTH,
 		[RPC_NODE_METRICS] = NODE_METRICS,
+		[RPC_NODE_ALERTS] = NODE_ALERTS,
 		[RPC_NODE_READY] = NODE_READY,
 		[RPC_NODE_STOP] = NODE_STOP,
 		[RPC_BACKUP_STREAM] = BACKUP_STREAM,

@@ -1148,6 +1148,11 @@ static const struct cli_option DB_WIPE_OPTIONS[] = {
 	 "the next start replays all blocks, and takes no snapshot"},
 	OPTIONS_END};
 
+static const struct cli_option RULES_OPTIONS[] = {
+	{"job", "NAME", false, "the job that scrapes the nodes; bcai-gov"},
+	{"runbook", "URL", false, "where the alerts' links find runbook.md"},
+	{"drill", "SECONDS", false, "to rehearse: no rule waits longer"},
+	OPTIONS_END};
 static const struct cli_option WATCH_OPTIONS[] = {
 	{"from", "HEIGHT[.POSITION]", false,
 	 "begin with that block, or with that event of it"},
@@ -1278,6 +1283,7 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_STAKE_DEPOSIT] = DEPOSIT_OPTIONS,
 	[CLI_STAKE_WITHDRAW] = SIGN_OPTIONS,
 	[CLI_DB_WIPE] = DB_WIPE_OPTIONS,
+	[CLI_MONITOR_RULES] = RULES_OPTIONS,
 	[CLI_WATCH] = WATCH_OPTIONS,
 	[CLI_REPLAY] = REPLAY_OPTIONS,
 	[CLI_LOAD] = LOAD_OPTIONS,

@@ -28,6 +28,8 @@ enum rpc_role {
 	  "One row for each thing the node watches about itself.")             \
 	X(NODE_METRICS, "node.metrics", RPC_READ, false,                       \
 	  "The node's metrics as of now (doc/metrics.md).")                    \
+	X(NODE_ALERTS, "node.alerts", RPC_READ, false,                         \
+	  "The alert rules as this node judges them (doc/runbook.md).")        \
 	X(NODE_READY, "node.ready", RPC_READ, false,                           \
 	  "Whether it can serve: synced, and in touch with a quorum.")         \
 	X(NODE_STOP, "node.stop", RPC_OPERATE, true, "Begin an orderly stop.") \
@@ -294,6 +296,12 @@ enum cli_group {
 	X(STATUS, "status", NODE, 0, 0, "", "where the node stands")           \
 	X(HEALTH, "health", NODE, 0, 0, "",                                    \
 	  "whether the node is well; exit 6 when not")                         \
+	X(MONITOR_ALERTS, "monitor alerts", NODE, 0, 0, "",                    \
+	  "the node's own alerts; exit 6 when one that is no news fires")      \
+	X(MONITOR_RULES, "monitor rules", NODE, 0, 0, "",                      \
+	  "print the alert rules for Prometheus")                              \
+	X(MONITOR_BOARD, "monitor board", NODE, 0, 0, "",                      \
+	  "print a board for Grafana")                                         \
 	X(MONITOR_METRICS, "monitor metrics", NODE, 0, 0, "",                  \
 	  "the node's metrics, as Prometheus reads them")                      \
 	X(READY, "ready", NODE, 0, 0, "",                                      \

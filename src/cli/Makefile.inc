@@ -14,6 +14,7 @@ libcli_a_SOURCES = \
 	src/cli/ballot_id.c src/cli/ballot_id.h \
 	src/cli/begun.c src/cli/begun.h \
 	src/cli/block.c \
+	src/cli/board.c src/cli/board.h \
 	src/cli/bulk.c src/cli/bulk.h \
 	src/cli/chain.c \
 	src/cli/chain_client.c src/cli/chain_client.h \
@@ -92,6 +93,7 @@ libcli_a_SOURCES = \
 	src/cli/proxies.c src/cli/proxies.h \
 	src/cli/ready.c \
 	src/cli/monitor_metrics.c \
+	src/cli/monitor.c \
 	src/cli/moving.c src/cli/moving.h \
 	src/cli/recall.c src/cli/recall.h \
 	src/cli/receipt.c \

@@ -182,6 +182,8 @@ static const struct {
 	{"socket_ro", "a second socket, for everybody, that only reads"},
 	{"socket_group", "the group whose members may operate the node"},
 	{"passphrase_file", "the passphrase of the node's key"},
+	{"alert_drill_s", "to rehearse alerts: no rule waits longer than so "
+			  "many seconds; 0: no drill"},
 	{"workers", "threads that check signatures; 0: one a core"},
 	{"batch_age_ms", "a batch is sealed when it is that old"},
 	{"batch_bytes", "or when it is that large"},

@@ -4,9 +4,12 @@
 #include "admin/answers.h"
 #include "admin/commands.h"
 #include "base/error.h"
+#include "cli/board.h"
 #include "cli/manual.h"
 #include "governance/detectors/detect.h"
+#include "monitor/alerting.h"
 #include "monitor/metrics_page.h"
+#include "monitor/runbook.h"
 
 #include <string.h>
 
@@ -438,6 +441,12 @@ const struct reference *reference_table(void)
 		{"errors", "doc/errors.md", write_errors},
 		{"rpc", "doc/rpc.md", write_rpc},
 		{"metrics", "doc/metrics.md", metrics_page_write},
+		{"runbook", "doc/runbook.md", runbook_write},
+		{"rules", "contrib/prometheus/rules.yml",
+		 alerting_write_default},
+		{"scrape", "contrib/prometheus/prometheus.yml",
+		 alerting_write_example},
+		{"board", "contrib/grafana/board.json", board_write},
 		{"bcai-gov.1", "doc/man/bcai-gov.1", manual_cli},
 		{"bcai-govd.8", "doc/man/bcai-govd.8", manual_daemon},
 		{"completion", "contrib/bcai-gov", reference_completion},

@@ -69,7 +69,7 @@ static bool judge_counter(const struct evaluator *e, struct verdict *v,
 
 /* Has it begun or ended to fire? */
 static bool judge(struct evaluator *e, enum rule_id id, size_t series,
-		  const struct readings *r, uint64_t now_ms)
+		  const struct readings *r, struct evaluator_time now)
 {
 	const struct rule *rule = rule_get(id);
 	const struct comparison *c = &rule->when;
@@ -78,7 +78,7 @@ static bool judge(struct evaluator *e, enum rule_id id, size_t series,
 	bool holds = c->test == TEST_GREW
 			     ? judge_counter(e, v, c,
 					     readings_get(r, c->metric, series),
-					     now_ms)
+					     now.mono_ms)
 			     : judge_gauge(e, v, rule, r, series);
 
 	if (!holds) {
@@ -86,8 +86,9 @@ static bool judge(struct evaluator *e, enum rule_id id, size_t series,
 		return fired;
 	}
 	if (v->state == RULE_OK)
-		v->began_ms = now_ms;
-	v->state = now_ms - v->began_ms >= rule_for_s(rule, e->drill_s) * 1000ull
+		v->began = now;
+	v->state = now.mono_ms - v->began.mono_ms >=
+				   rule_for_s(rule, e->drill_s) * 1000ull
 			   ? RULE_FIRING
 			   : RULE_PENDING;
 	return fired != (v->state == RULE_FIRING);
@@ -104,14 +105,15 @@ static bool is_judged(const struct rule *rule, size_t series)
 }
 
 void evaluator_step(struct evaluator *e, const struct readings *r,
-		    uint64_t now_ms, evaluator_changed *changed, void *arg)
+		    struct evaluator_time now, evaluator_changed *changed,
+		    void *arg)
 {
 	bool turned[RULE_COUNT][RULE_SERIES_MAX];
 
 	for (enum rule_id id = 0; id < RULE_COUNT; id++) {
 		for (size_t s = 0; s < RULE_SERIES_MAX; s++)
 			turned[id][s] = is_judged(rule_get(id), s) &&
-					judge(e, id, s, r, now_ms);
+					judge(e, id, s, r, now);
 	}
 	for (enum rule_id id = 0; id < RULE_COUNT; id++) {
 		for (size_t s = 0; s < RULE_SERIES_MAX; s++) {

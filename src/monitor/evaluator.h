@@ -14,10 +14,15 @@
 
 enum rule_state { RULE_OK, RULE_PENDING, RULE_FIRING };
 
+struct evaluator_time {
+	uint64_t mono_ms; /* never goes back; all waiting goes by it */
+	uint64_t wall_ms; /* only noted, for people */
+};
+
 /* Of one rule and one series. */
 struct verdict {
 	enum rule_state state;
-	uint64_t began_ms; /* when its condition last began to hold */
+	struct evaluator_time began; /* when its condition last began to hold */
 	/* When the condition last held. Of a counter: by how much it grew since
 	 * it began to. */
 	double value;
@@ -35,9 +40,10 @@ typedef void evaluator_changed(void *arg, enum rule_id rule, size_t series);
 
 /* Counters are taken to be 0 now. */
 void evaluator_init(struct evaluator *e, uint32_t drill_s);
-/* `now_ms` never goes back. `changed` is called when all rules are judged. */
+/* `changed` is called when all rules are judged. */
 void evaluator_step(struct evaluator *e, const struct readings *r,
-		    uint64_t now_ms, evaluator_changed *changed, void *arg);
+		    struct evaluator_time now, evaluator_changed *changed,
+		    void *arg);
 
 /* "ok", "pending", "firing". */
 const char *rule_state_name(enum rule_state state);

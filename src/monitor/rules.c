@@ -250,16 +250,13 @@ static const struct rule RULES[RULE_COUNT] = {
 [RULE_EXECUTION_STUCK] = {
 	"ExecutionStuck", SEVERITY_WARNING, .is_public = true,
 	.when = {METRIC_EXECUTION_OLDEST, TEST_WAITED, HOUR},
-	.unless = {METRIC_SYNCING, TEST_ABOVE, 0},
 	.for_s = MINUTE,
 	.summary = "A decision has been due for {value} and is not executed.",
 	.voters = "What they decided has not happened. It expires when "
 		"`execution.window_ms` is over.",
 	.command = "bcai-gov execution list",
 	.then = "`bcai-gov execution show NUMBER` says what it waits for: "
-		"signatures, a chain, a payer, or a call that fails. A payment "
-		"that the gateway [holds](guide/safeguards.md#stop-what-is-held) "
-		"needs only time.",
+		"signatures, a chain, a payer, or a call that fails.",
 	.wake = "Only for an emergency proposal, or if its window ends before "
 		"the next working day.",
 },

@@ -101,6 +101,7 @@ const char *rule_anchor(char out[RULE_ANCHOR_BYTES], const struct rule *rule);
 
 /* In a drill no rule waits longer than `drill_s`, and a counter's growth is
  * remembered for three times that; 0 is no drill. */
+#define DRILL_S_MAX 3600u
 uint32_t rule_for_s(const struct rule *rule, uint32_t drill_s);
 double comparison_threshold(const struct comparison *c, uint32_t drill_s);
 

@@ -12,6 +12,7 @@
 #include "node/bridge/bridge.h"
 #include "node/certified.h"
 #include "node/keep/keep.h"
+#include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
@@ -786,6 +787,7 @@ const struct admin_backend NODE_BACKEND = {
 	.backup = backup_begin,
 	.backup_verified = backup_verified,
 	.metrics = get_metrics,
+	.verdicts = alerts_verdicts,
 	.stop = stop,
 	.audit = audit,
 	.audit_tail = audit_tail,

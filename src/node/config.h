@@ -21,19 +21,20 @@ struct config {
 	char *advertise; /* host:port told to peers; empty = listen */
 	char *bootstrap[CONFIG_BOOTSTRAP_MAX]; /* PUBKEY@host:port */
 	unsigned bootstrap_count;
-	char *role;	       /* auto, observer */
-	char *strangers;       /* allow, refuse */
-	char *log_level;       /* level, or subsystem=level, comma separated */
-	char *log_format;      /* text, json */
-	char *log_file;	       /* empty = stderr */
-	char *node_name;       /* in front of log lines */
-	char *socket;	       /* empty = DATA_DIR/admin.sock */
-	char *socket_ro;       /* empty = none */
-	char *socket_group;    /* empty = the process's */
-	char *passphrase_file; /* empty = environment or terminal */
-	char *keep;	       /* all, or a time like 90d */
-	uint64_t keep_ms;      /* the same; 0 = all */
-	uint64_t workers;      /* 0 = one per core */
+	char *role;		/* auto, observer */
+	char *strangers;	/* allow, refuse */
+	char *log_level;	/* level, or subsystem=level, comma separated */
+	char *log_format;	/* text, json */
+	char *log_file;		/* empty = stderr */
+	char *node_name;	/* in front of log lines */
+	char *socket;		/* empty = DATA_DIR/admin.sock */
+	char *socket_ro;	/* empty = none */
+	char *socket_group;	/* empty = the process's */
+	char *passphrase_file;	/* empty = environment or terminal */
+	char *keep;		/* all, or a time like 90d */
+	uint64_t keep_ms;	/* the same; 0 = all */
+	uint64_t workers;	/* 0 = one per core */
+	uint64_t alert_drill_s; /* 0 = the rules' own times */
 	uint64_t batch_age_ms;
 	uint64_t batch_bytes;
 	uint64_t batch_txs;

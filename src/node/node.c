@@ -8,6 +8,7 @@
 #include "net/codec.h"
 #include "node/join/join.h"
 #include "node/keep/keep.h"
+#include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/snapshot/snapshots.h"
 
@@ -217,6 +218,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	drive_compact(n);
 	clocks_on_second(n);
 	monitor_on_second(n);
+	alerts_on_second(n);
 	evidence_judge(n);
 	candidate_look(n);
 	accuse_look(n);

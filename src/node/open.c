@@ -15,6 +15,7 @@
 #include "node/certified.h"
 #include "node/join/join.h"
 #include "node/keep/keep.h"
+#include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/snapshot/snapshots.h"
 #include "node/stored_state.h"
@@ -642,6 +643,7 @@ static enum err open_all(struct node *n, struct err_text *text)
 	archive_open(n);
 	backup_open(n);
 	monitor_open(n);
+	alerts_open(n);
 	node_watch(n);
 	e = open_writer(n, text);
 	if (e != ERR_OK)
@@ -734,6 +736,7 @@ void node_free(struct node **pn)
 	}
 	keep_close(n);
 	backup_close(n);
+	alerts_close(n);
 	monitor_close(n);
 	snapshots_close(n);
 	batchpool_free(&n->batches);

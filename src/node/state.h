@@ -317,6 +317,7 @@ struct node {
 		uint64_t verified_ms; /* wall; 0: never */
 	} backed_up;
 	struct monitor *monitor;
+	struct alerts *alerts;
 	const struct listeners *listeners; /* borrowed; NULL: not attached */
 	struct own_txs *own_txs;
 	struct mainchain *mainchain; /* NULL: none is configured */

@@ -20,6 +20,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
 	tests/daemon/lib/processes.py \
+	tests/daemon/lib/prometheus.py \
 	tests/daemon/lib/providers.py \
 	tests/daemon/lib/receipts.py \
 	tests/daemon/lib/recorded.py \
@@ -95,6 +96,8 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_roots.py \
 	tests/daemon/test_rotations.py \
 	tests/daemon/test_rounds.py \
+	tests/daemon/test_rules.py \
+	tests/daemon/test_rules_default.py \
 	tests/daemon/test_safeguards.py \
 	tests/daemon/test_setup.py \
 	tests/daemon/test_files.py \
@@ -156,6 +159,13 @@ EXTRA_DIST += tests/daemon/clockstep.c
 tests/daemon/clockstep.so: tests/daemon/clockstep.c
 	$(AM_V_CCLD)$(MKDIR_P) tests/daemon && \
 		$(CC) -O2 -shared -fPIC -o $@ $(srcdir)/tests/daemon/clockstep.c
+
+check_DATA += tests/daemon/slowsync.so
+CLEANFILES += tests/daemon/slowsync.so
+EXTRA_DIST += tests/daemon/slowsync.c
+tests/daemon/slowsync.so: tests/daemon/slowsync.c
+	$(AM_V_CCLD)$(MKDIR_P) tests/daemon && \
+		$(CC) -O2 -shared -fPIC -o $@ $(srcdir)/tests/daemon/slowsync.c
 
 check_DATA += tests/daemon/killstep.so
 CLEANFILES += tests/daemon/killstep.so

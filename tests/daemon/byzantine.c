@@ -243,6 +243,31 @@ static bool strike_checkpoints(struct villain *v)
 	return true;
 }
 
+/* Whatever state others sign at a height, it signs another. */
+static void hear_root(struct villain *v, const struct public_key *peer,
+		      uint8_t kind, struct bytes body)
+{
+	uint8_t raw[CHECKPOINT_VOTE_BYTES];
+	struct checkpoint_vote vote;
+	struct reader r;
+	struct writer w;
+
+	(void)peer;
+	if (kind != WIRE_CHECKPOINT_VOTE)
+		return;
+	reader_init(&r, body.data, body.size);
+	checkpoint_vote_read(&r, &vote);
+	if (r.bad)
+		return;
+	checkpoint_vote_sign(&vote, v->key, v->me, &v->genesis,
+			     &(struct checkpoint){.epoch = vote.epoch,
+						  .height = vote.height});
+	writer_init(&w, raw, sizeof(raw));
+	checkpoint_vote_write(&w, &vote);
+	assert(!w.bad);
+	tell_all(v, WIRE_CHECKPOINT_VOTE, (struct bytes){raw, w.size});
+}
+
 /* A turn begins with the first that is heard of its view. */
 static bool is_my_turn(struct villain *v, uint64_t view)
 {
@@ -577,6 +602,7 @@ static const struct attack ATTACKS[] = {
 	{.name = "confessions", .strike = strike_confessions},
 	{.name = "blocks", .strike = strike_blocks},
 	{.name = "checkpoints", .strike = strike_checkpoints},
+	{.name = "root", .strike = strike_nothing, .hear = hear_root},
 	{.name = "misname", .strike = strike_misname, .hear = hear_misname},
 	{.name = "refusals", .strike = strike_nothing, .hear = hear_refusals},
 	{.name = "questions", .strike = strike_questions, .again = true},

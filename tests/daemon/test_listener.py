@@ -22,7 +22,8 @@ from test_guide import follow
 
 MOSTLY_WAITS = True
 
-PRIVATE = {"node.health", "peer.list", "db.stats", "events.subscribe", "events.unsubscribe"}
+PRIVATE = {"node.alerts",
+           "node.health", "peer.list", "db.stats", "events.subscribe", "events.unsubscribe"}
 KINDS = {dict: "object", list: "array", str: "string", int: "integer", bool: "boolean",
          type(None): "null"}
 

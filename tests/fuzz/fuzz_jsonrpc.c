@@ -229,6 +229,14 @@ static size_t back_health(void *ctx, struct admin_check *out, size_t max)
 	return 1;
 }
 
+static size_t back_verdicts(void *ctx, struct admin_verdict *out, size_t max)
+{
+	(void)ctx;
+	assert(max > 0);
+	*out = (struct admin_verdict){"Fuzz", "firing", "info", "", .value = 1};
+	return 1;
+}
+
 static enum err back_ready(void *ctx, struct err_text *text)
 {
 	(void)ctx;
@@ -328,6 +336,7 @@ static const struct admin_backend BACKEND = {
 	.reaches = back_reaches,
 	.checkpoint = back_checkpoint,
 	.health = back_health,
+	.verdicts = back_verdicts,
 	.ready = back_ready,
 	.whole = back_ready,
 	.db_stats = back_stats,

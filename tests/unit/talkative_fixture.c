@@ -181,6 +181,17 @@ static size_t get_health(void *ctx, struct admin_check *out, size_t max)
 	return 1;
 }
 
+static size_t get_verdicts(void *ctx, struct admin_verdict *out, size_t max)
+{
+	(void)ctx;
+	(void)max;
+	out[0] = (struct admin_verdict){"ClockOff", "firing", "warning",
+					"bcai-gov health", .value = 2.5};
+	out[1] = (struct admin_verdict){"DiskSlow", "ok", "warning",
+					"bcai-gov db stats", .is_ok = true};
+	return 2;
+}
+
 static enum err get_ready(void *ctx, struct err_text *text)
 {
 	(void)ctx;
@@ -397,6 +408,7 @@ const struct admin_backend TALKATIVE = {
 	.epoch_proof = get_epoch_proof,
 	.checkpoint = get_checkpoint,
 	.health = get_health,
+	.verdicts = get_verdicts,
 	.ready = get_ready,
 	.whole = get_ready,
 	.db_stats = get_figures,

@@ -248,6 +248,7 @@ static void ask_early(struct fake *f, struct admin_client *c)
 		{RPC_NODE_STATUS, ""},
 		{RPC_NODE_HEALTH, ""},
 		{RPC_NODE_METRICS, ""},
+		{RPC_NODE_ALERTS, ""},
 		{RPC_NODE_READY, ""},
 		{RPC_NODE_STOP, ""},
 		{RPC_BACKUP_STREAM, ""},

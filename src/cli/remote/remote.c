@@ -365,16 +365,25 @@ enum err remote_use(struct cli *cli, const char *url,
 /* These act on the node of this machine, or on its files. */
 static bool operates(const struct cli *cli)
 {
-	static const enum cli_command_id COMMANDS[] = {
-		CLI_DOCTOR,	      CLI_HEALTH,
-		CLI_MONITOR_METRICS,  CLI_STOP,
-		CLI_LOG_LEVEL,	      CLI_AUDIT_TAIL,
-		CLI_VALIDATOR_STATUS, CLI_VALIDATOR_DECLARE,
-		CLI_VALIDATOR_EXPORT, CLI_VALIDATOR_IMPORT,
-		CLI_VALIDATOR_LEAVE,  CLI_KEY_RECALL,
-		CLI_CHAIN_DEPLOY,     CLI_CHAIN_DOCTOR,
-		CLI_CHAIN_UPGRADE,    CLI_CHAIN_RECOVER,
-		CLI_EXECUTION_RETRY,  CLI_EXECUTION_CANCEL};
+	static const enum cli_command_id COMMANDS[] = {CLI_DOCTOR,
+						       CLI_HEALTH,
+						       CLI_MONITOR_METRICS,
+						       CLI_MONITOR_ALERTS,
+						       CLI_STOP,
+						       CLI_LOG_LEVEL,
+						       CLI_AUDIT_TAIL,
+						       CLI_VALIDATOR_STATUS,
+						       CLI_VALIDATOR_DECLARE,
+						       CLI_VALIDATOR_EXPORT,
+						       CLI_VALIDATOR_IMPORT,
+						       CLI_VALIDATOR_LEAVE,
+						       CLI_KEY_RECALL,
+						       CLI_CHAIN_DEPLOY,
+						       CLI_CHAIN_DOCTOR,
+						       CLI_CHAIN_UPGRADE,
+						       CLI_CHAIN_RECOVER,
+						       CLI_EXECUTION_RETRY,
+						       CLI_EXECUTION_CANCEL};
 	const enum cli_group group = cli_command(cli->command)->group;
 
 	for (size_t i = 0; i < sizeof(COMMANDS) / sizeof(COMMANDS[0]); i++) {

@@ -1,5 +1,5 @@
 libnode_a_SOURCES += \
-	src/node/monitor/alerts.h \
+	src/node/monitor/alerts.c src/node/monitor/alerts.h \
 	src/node/monitor/attendance.c src/node/monitor/attendance.h \
 	src/node/monitor/hooks.c src/node/monitor/hooks.h \
 	src/node/monitor/monitor.c src/node/monitor/monitor.h \

@@ -6,6 +6,7 @@
 #include "monitor/evaluator.h"
 
 struct node;
+struct admin_verdict;
 
 /* One rule, for one value of its label. */
 struct node_alert {
@@ -31,6 +32,8 @@ void alerts_on_second(struct node *n);
  * is ok in all of them; in the order of the rules, without those that a node
  * cannot see. How many, at most `max`. */
 size_t alerts_list(const struct node *n, struct node_alert *out, size_t max);
+/* The same for the admin socket; `ctx` is the node. */
+size_t alerts_verdicts(void *ctx, struct admin_verdict *out, size_t max);
 
 /* The alert began to fire (RULE_FIRING) or has ended (RULE_OK). It is lent for
  * the call, in which alerts_list may be used. */

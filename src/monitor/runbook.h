@@ -1,0 +1,9 @@
+/* doc/runbook.md: a section for each alert rule. */
+#ifndef BCAI_MONITOR_RUNBOOK_H
+#define BCAI_MONITOR_RUNBOOK_H
+
+#include <stdio.h>
+
+void runbook_write(FILE *out);
+
+#endif

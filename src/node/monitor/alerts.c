@@ -1,0 +1,129 @@
+#include "node/monitor/alerts.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/monitor/monitor.h"
+#include "node/state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct alerts {
+	struct evaluator evaluator;
+	alerts_listener *listener; /* NULL: nobody */
+	void *arg;
+};
+
+void alerts_open(struct node *n)
+{
+	n->alerts = mem_alloc(sizeof(*n->alerts));
+	evaluator_init(&n->alerts->evaluator,
+		       (uint32_t)n->config->alert_drill_s);
+	n->alerts->listener = NULL;
+	if (n->config->alert_drill_s > 0)
+		log_warn(NODE, "alert_drill_s is set: alerts fire sooner than "
+			       "they should");
+}
+
+void alerts_close(struct node *n)
+{
+	free(n->alerts);
+	n->alerts = NULL;
+}
+
+void alerts_listen(struct node *n, alerts_listener *listener, void *arg)
+{
+	n->alerts->listener = listener;
+	n->alerts->arg = arg;
+}
+
+static void name_alert(struct node_alert *out, enum rule_id id, size_t series)
+{
+	*out = (struct node_alert){
+		.id = id, .rule = rule_get(id), .series = series};
+}
+
+static void describe(struct node_alert *out, const struct node *n,
+		     enum rule_id id, size_t series)
+{
+	const struct verdict *v = &n->alerts->evaluator.verdicts[id][series];
+	const char *label = readings_label(monitor_latest(n),
+					   rule_get(id)->when.metric, series);
+
+	name_alert(out, id, series);
+	out->state = v->state;
+	out->since_ms = v->began.wall_ms;
+	out->value = v->value;
+	snprintf(out->label, sizeof(out->label), "%s", label ? label : "");
+	rule_sentence(out->sentence, out->rule, v->value, label);
+}
+
+static void tell(void *arg, enum rule_id id, size_t series)
+{
+	const struct node *n = arg;
+	struct node_alert alert;
+
+	describe(&alert, n, id, series);
+	if (alert.state != RULE_FIRING)
+		log_info(NODE, "alert %s is over", alert.rule->name);
+	else if (alert.rule->severity >= SEVERITY_WARNING)
+		log_warn(NODE, "alert %s: %s", alert.rule->name,
+			 alert.sentence);
+	else
+		log_info(NODE, "alert %s: %s", alert.rule->name,
+			 alert.sentence);
+	if (n->alerts->listener)
+		n->alerts->listener(n->alerts->arg, &alert);
+}
+
+void alerts_on_second(struct node *n)
+{
+	struct evaluator_time now = {clock_mono_ms(), clock_wall_ms()};
+
+	evaluator_step(&n->alerts->evaluator, monitor_latest(n), now, tell, n);
+}
+
+size_t alerts_list(const struct node *n, struct node_alert *out, size_t max)
+{
+	size_t count = 0;
+
+	for (enum rule_id id = 0; id < RULE_COUNT; id++) {
+		const struct verdict *v = n->alerts->evaluator.verdicts[id];
+		size_t before = count;
+
+		for (size_t s = 0; s < RULE_SERIES_MAX && count < max; s++) {
+			if (v[s].state != RULE_OK)
+				describe(&out[count++], n, id, s);
+		}
+		if (count == before && count < max &&
+		    rule_is_local(rule_get(id)))
+			name_alert(&out[count++], id, 0);
+	}
+	return count;
+}
+
+size_t alerts_verdicts(void *ctx, struct admin_verdict *out, size_t max)
+{
+	struct node_alert *all = mem_alloc(max * sizeof(*all));
+	size_t count = alerts_list(ctx, all, max);
+
+	for (size_t i = 0; i < count; i++) {
+		const struct node_alert *a = &all[i];
+
+		out[i] = (struct admin_verdict){
+			.name = a->rule->name,
+			.severity = severity_name(a->rule->severity),
+			.state = rule_state_name(a->state),
+			.command = a->rule->command,
+			.is_public = a->rule->is_public,
+			.is_ok = a->state == RULE_OK,
+			.since_ms = a->since_ms,
+			.value = a->value,
+		};
+		snprintf(out[i].label, sizeof(out[i].label), "%s", a->label);
+		snprintf(out[i].text, sizeof(out[i].text), "%s", a->sentence);
+	}
+	free(all);
+	return count;
+}

@@ -1,0 +1,207 @@
+"""A real Prometheus on loopback that scrapes a network, and what it and the
+nodes raise while a test makes trouble."""
+
+import contextlib
+import functools
+import json
+import pathlib
+import re
+import shlex
+import subprocess
+import time
+import urllib.parse
+import urllib.request
+
+from lib.basics import Failure, Skip, wait_until
+from lib.listener import Listener
+from lib.processes import dismiss
+
+# No rule waits longer in a drill; a restart on a busy machine takes less.
+DRILL_S = 5
+DRILL = f"alert_drill_s={DRILL_S}"
+# What a node cannot see of itself.
+GONE = "NodeGone"
+DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+@functools.cache
+def program(source, name):
+    done = subprocess.run([source / "scripts" / "prometheus"], text=True,
+                          stdin=subprocess.DEVNULL, capture_output=True)
+    if done.returncode:
+        raise Skip(done.stderr.strip())
+    return str(pathlib.Path(done.stdout.strip(), name))
+
+
+def promtool(context, *words):
+    done = subprocess.run([program(context.source, "promtool"), *words],
+                          stdin=subprocess.DEVNULL, capture_output=True,
+                          text=True, timeout=150)
+    if done.returncode:
+        raise Failure(f"promtool {words}: {done.stdout}{done.stderr}")
+    return done.stdout
+
+
+class Prometheus:
+    """With the rules that `monitor rules` prints with these options. Each node
+    is the instance of its name."""
+
+    def __init__(self, context, net, options=(), every_s=1):
+        self.folder = pathlib.Path(f"{net.folder}.prometheus")
+        self.folder.mkdir()
+        self.program = program(context.source, "prometheus")
+        (self.folder / "rules.yml").write_text(
+            net.cli("monitor", "rules", *options, expect=0).out)
+        job = {"job_name": "bcai-gov", "scrape_interval": f"{every_s}s",
+               "static_configs": [
+                   {"targets": [f"localhost:{Listener(node).address[1]}"],
+                    "labels": {"instance": node.name}} for node in net.nodes]}
+        if "certificate" in net.up:
+            job |= {"scheme": "https",
+                    "tls_config": {"ca_file": net.up["certificate"]}}
+        (self.folder / "prometheus.yml").write_text(json.dumps(
+            {"rule_files": ["rules.yml"], "scrape_configs": [job]}))
+
+    def __enter__(self):
+        log = self.folder / "log"
+        with log.open("w") as file:
+            self.process = subprocess.Popen(
+                [self.program, f"--config.file={self.folder}/prometheus.yml",
+                 f"--storage.tsdb.path={self.folder}/data",
+                 "--web.listen-address=127.0.0.1:0"],
+                stdin=subprocess.DEVNULL, stdout=file, stderr=file)
+        try:
+            self.address = wait_until("Prometheus listens", 60, lambda: re.search(
+                r"Listening on\" address=(127.0.0.1:[1-9]\d*)", log.read_text()))[1]
+            wait_until("it has judged the rules", 60, lambda: self.query(
+                'ALERTS{alertname="Watchdog"} and on () up'), 0.3)
+        except Failure as failure:
+            self.process.kill()
+            self.process.wait()
+            raise Failure(f"{failure}: {log.read_text()}") from None
+        return self
+
+    def __exit__(self, *_):
+        dismiss(self.process)
+
+    def get(self, path, **params):
+        url = f"http://{self.address}/api/v1/{path}?{urllib.parse.urlencode(params)}"
+        with DIRECT.open(url, timeout=30) as answer:
+            return json.load(answer)["data"]
+
+    def query(self, query):
+        return self.get("query", query=query)["result"]
+
+    def alerts(self):
+        return [alert for alert in self.get("alerts")["alerts"]
+                if alert["labels"]["alertname"] != "Watchdog"]
+
+    def fired(self, since):
+        """(instance, name) of each that has fired since that time."""
+        seconds = max(1, int(time.time() - since))
+        return {pair(row["metric"]) for row in self.query(
+            'max_over_time(ALERTS{alertstate="firing", alertname!="Watchdog"}'
+            f"[{seconds}s])")}
+
+
+def pair(labels):
+    return labels.get("instance", ""), labels["alertname"]
+
+
+def on(nodes, *names):
+    """These alerts on each of these nodes."""
+    return {(node.name, name) for node in nodes for name in names}
+
+
+class Watch:
+    """Both judges of a network. Every moment from the first on belongs to one
+    `trouble` or `quiet`, so no alert goes unseen."""
+
+    def __init__(self, net, prometheus):
+        self.net = net
+        self.prometheus = prometheus
+        self.wait_calm()
+        self.begin()
+
+    def begin(self):
+        self.since = time.time()
+        self.read = {node: len(node.log()) for node in self.net.nodes}
+
+    def own(self):
+        """The rows of the nodes that are not ok."""
+        return [(node, row) for node in self.net.alive
+                for row in node.rpc("node.alerts")["alerts"]
+                if row["state"] != "ok"]
+
+    def logged(self):
+        """A node's log has a line for each alert that began to fire."""
+        return {(node.name, name) for node, start in self.read.items()
+                for name in re.findall(r"alert (\w+): ", node.log()[start:])}
+
+    def wait_calm(self, seconds=120):
+        def calm():
+            left = [(node.name, row["name"]) for node, row in self.own()] + \
+                [pair(alert["labels"]) for alert in self.prometheus.alerts()]
+            if left:
+                raise Failure(f"{left}")
+            return not self.prometheus.query('ALERTS{alertname!="Watchdog"}')
+        wait_until("no alert is left", seconds, calm, 0.5)
+
+    def wait_firing(self, wanted, seconds=90):
+        """Until each has fired for both; a counter's alert may be over again."""
+        def fired():
+            lacking = wanted - self.prometheus.fired(self.since), \
+                {(who, name) for who, name in wanted if name != GONE} - self.logged()
+            if any(lacking):
+                raise Failure("Prometheus lacks {}, the nodes {}".format(*lacking))
+            return True
+        wait_until("the alerts fire", seconds, fired, 0.5)
+
+    def follow_runbook(self):
+        """The first command of each alert that fires is understood."""
+        nodes = {node.name: node for node in self.net.nodes}
+        first = {alert["labels"]["alertname"]: alert
+                 for alert in self.prometheus.alerts() if alert["state"] == "firing"}
+        for name, alert in first.items():
+            node, notes = nodes[alert["labels"]["instance"]], alert["annotations"]
+            print(f"{name} on {node.name}: {notes['summary']}")
+            if re.search(r"[<>{}]|  |: \.", notes["summary"]):
+                raise Failure(f"a summary is not filled in: {notes}")
+            words = shlex.split(notes["first_command"])[1:]
+            if "FILE" not in words and (node.alive or not node.process.runs()):
+                done = self.net.cli("--data-dir", node.folder, *words)
+                if done.code not in (0, 6):
+                    raise Failure(f"{name}: {words}: {done.out} {done.err}")
+
+    def judge(self, wanted, allowed):
+        local = {(who, name) for who, name in wanted if name != GONE}
+        for who, got, want in (
+                ("Prometheus", self.prometheus.fired(self.since), wanted),
+                ("the nodes", self.logged(), local)):
+            if got - allowed != want:
+                raise Failure(f"{who}: {sorted(got)}, not {sorted(want)}")
+        self.begin()
+
+    @contextlib.contextmanager
+    def trouble(self, wanted, allowed=frozenset()):
+        """The body makes the trouble, calls what it is given, and ends the trouble.
+        Exactly `wanted` must have fired then, and be over. Whether `allowed` fire
+        too depends on how long the test's own steps take."""
+        def fires():
+            self.wait_firing(wanted)
+            self.follow_runbook()
+        yield fires
+        self.wait_calm()
+        self.judge(wanted, allowed)
+
+    def quiet(self):
+        """Nothing has fired since the last trouble."""
+        self.wait_calm()
+        self.judge(set(), set())
+
+
+@contextlib.contextmanager
+def drill(context, net):
+    """Of a network that was started with the setting DRILL."""
+    with Prometheus(context, net, ["--drill", str(DRILL_S)]) as prometheus:
+        yield Watch(net, prometheus)

@@ -1,0 +1,26 @@
+/* For LD_PRELOAD: a disk on which each sync takes 0.4 s longer, as long as the
+ * file named by BCAI_SLOW_FILE exists. */
+#include <stdlib.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#define SLOW_US 400000
+
+static int slowly(long call, int fd)
+{
+	const char *path = getenv("BCAI_SLOW_FILE");
+
+	if (path && access(path, F_OK) == 0)
+		usleep(SLOW_US);
+	return (int)syscall(call, fd);
+}
+
+int fsync(int fd)
+{
+	return slowly(SYS_fsync, fd);
+}
+
+int fdatasync(int fildes)
+{
+	return slowly(SYS_fdatasync, fildes);
+}

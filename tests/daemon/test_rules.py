@@ -1,0 +1,346 @@
+"""Real networks are broken, and a real Prometheus and the nodes' own evaluator must
+each raise exactly the right alerts, and end them. The rules are those that are
+shipped, in a drill: none waits longer than five seconds."""
+
+import json
+import os
+import pathlib
+import random
+import signal
+import subprocess
+
+from lib import invariants
+from lib.decisions import expect, open_chains
+from lib.evm import COIN
+from lib.faultproxy import FaultProxy
+from lib.network import Failure, Skip, wait_until
+from lib.prometheus import DRILL, GONE, drill, on
+from test_byzantine import Villain
+from test_chainfaults import SHORT, Payments, blocks_again, stop_blocks
+from test_clock import Clock
+from test_disk import SmallDisk, remove_sockets
+from test_offences import contradict
+from test_partition import Cables
+from test_upgrade import decide_upgrade, later_programs, replace_program
+
+MOSTLY_WAITS = True
+
+BEAT = "consensus.heartbeat_ms=500"
+DAY_S = 86400
+
+
+def network(context, *params, settings=(), **options):
+    return context.network(params=params, settings=[DRILL, *settings], **options)
+
+
+def restart(node, **environment):
+    node.stop()
+    node.start(environment=environment)
+
+
+def test_rules_validators_fail(context):
+    """One validator of four is killed, one is frozen, two are killed"""
+    net = network(context, BEAT, observers=1)
+    a, b, c, d, observer = net.nodes
+    with drill(context, net) as watch:
+        with watch.trouble(on([a, b, c], "QuorumAtRisk") | on([d], GONE)) as fires:
+            d.kill()
+            fires()
+            shown = a.cli("monitor", "alerts", expect=6).data
+            expect("the command", [(row["name"], row["severity"]) for row in shown
+                                   if row["state"] != "ok"],
+                   [("QuorumAtRisk", "critical")])
+            d.start()
+        a.cli("monitor", "alerts", expect=0)
+
+        with watch.trouble(on([a, b, d], "QuorumAtRisk") | on([c], GONE)) as fires:
+            c.signal(signal.SIGSTOP)
+            c.alive = False
+            fires()
+            c.signal(signal.SIGCONT)
+            c.alive = True
+
+        with watch.trouble(on([a, b, observer], "NetworkHalted") |
+                           on([a, b], "QuorumAtRisk") | on([c, d], GONE)) as fires:
+            c.kill()
+            d.kill()
+            fires()
+            c.start(ready=False)
+            d.start()
+
+
+def test_rules_one_to_spare(context):
+    """One of seven is killed: a warning. With a second it is critical, and the
+    warning gets no all-clear"""
+    net = network(context, "consensus.heartbeat_ms=0", validators=7)
+    *others, first, second = net.nodes
+    down = on([*others, second], "ValidatorDown") | on([first], GONE)
+    worse = on(others, "QuorumAtRisk") | on([second], GONE)
+    with drill(context, net) as watch, watch.trouble(down | worse) as fires:
+        first.kill()
+        watch.wait_firing(down)
+        expect("what has fired", watch.prometheus.fired(watch.since), down)
+        second.kill()
+        fires()
+        expect("what fires", {alert["labels"]["alertname"] for alert
+                              in watch.prometheus.alerts() if alert["state"] == "firing"},
+               {"ValidatorDown", "QuorumAtRisk", GONE})
+        expect("an all-clear", "is over" in "".join(
+            line for line in others[0].log().splitlines() if "alert " in line), False)
+        first.start(ready=False)
+        second.start()
+
+
+def test_rules_one_node(context):
+    """A validator has lost its sign log, has a wrong clock, is cut off"""
+    net = network(context, BEAT)
+    *others, victim = net.nodes
+    at_risk = on(others, "QuorumAtRisk")
+    with drill(context, net) as watch:
+        clock = Clock(context)
+        with watch.trouble(at_risk | on([victim], "SigningRefused")) as fires:
+            victim.stop()
+            os.remove(os.path.join(victim.folder, "keys", "sign.log"))
+            victim.start(ready=False)
+            fires()
+            victim.stop()
+            net.cli("--data-dir", victim.folder, "key", "recall", "--yes", expect=0)
+            victim.start(environment=clock.environment)
+
+        with watch.trouble(on([victim], "ClockOff")) as fires:
+            clock.set(-3)
+            fires()
+            clock.set(0)
+
+        with watch.trouble(at_risk | on([victim], "NodeIsolated")) as fires:
+            for other in others:
+                victim.cli("peer", "ban", other.node_id, expect=0)
+            fires()
+            for other in others:
+                victim.cli("peer", "unban", other.node_id, expect=0)
+
+
+def test_rules_liar(context):
+    """A validator's key signs another state, and two things in one view"""
+    net = network(context, "consensus.heartbeat_ms=200", "checkpoint.blocks=1")
+    *others, bad = net.nodes
+    # The villain runs in the place of the node, and does not vote.
+    away = on(others, "QuorumAtRisk") | on([bad], GONE)
+    with drill(context, net) as watch:
+        with watch.trouble(on(others, "StateDiffers"), away) as fires:
+            with Villain(context, net, bad, "root"):
+                net.propose("henry_dao")
+                fires()
+            bad.start()
+
+        # That it is taken out is news of a detector.
+        news = ("DoubleSign", "DetectorAlert")
+        with watch.trouble(on(others, *news), away | on([bad], *news)) as fires:
+            contradict(context, net, bad, others)
+            fires()
+            bad.start()
+
+
+def test_rules_slow_links(context):
+    """All that a validator sends and hears is late"""
+    net = network(context, BEAT)
+    *others, victim = net.nodes
+    with FaultProxy() as proxy:
+        cables = Cables(net, proxy)
+        for node in net.nodes:
+            node.start(ready=False)
+        with drill(context, net) as watch, watch.trouble(
+                on([victim], "ValidatorNotSigning", "FinalitySlow")) as fires:
+            proxy.delay(cables.between([0, 1, 2], [3]), 3)
+            fires()
+            proxy.heal()
+
+
+def test_rules_behind(context):
+    """An observer needs blocks that nobody keeps any more"""
+    net = network(context, "checkpoint.blocks=1", "anchor.checkpoints=2",
+                  "consensus.heartbeat_ms=100", "standard.voting_ms=7000000",
+                  validators=1, observers=1, settings=["keep=1s"])
+    validator, away = net.nodes
+    number = net.propose("henry_dao")
+    net.wait_state(number, "voting")
+    with drill(context, net) as watch, watch.trouble(
+            on([away], "NodeBehind"), on([away], GONE)) as fires:
+        height = away.height()
+        away.stop()
+        wait_until("the others are far ahead", 60,
+                   lambda: validator.height() > height + 60)
+        for _ in range(4):
+            invariants.vote(validator, "bob_dev", number, "for")
+        wait_until("its next block is deleted", 60, lambda: int(
+            validator.status()["first_height"]) > height + 50, 0.3)
+        away.start(ready=False)
+        fires()
+        away.stop()
+        net.cli("--data-dir", away.folder, "db", "wipe", "--yes", expect=0)
+        away.start()
+
+
+def write_much(context, node):
+    """Two megabytes that cannot be compressed."""
+    text = pathlib.Path(context.folder, "description")
+    for i in range(10):
+        text.write_text(random.randbytes(100000).hex())
+        node.cli("proposal", "submit", "--as", "henry_dao", "--type", "standard",
+                 "--title", f"Report {i}", "--description-file", str(text), expect=0)
+
+
+def test_rules_disk(context):
+    """A disk is nearly full, fills up, is slow"""
+    if os.geteuid() != 0:
+        raise Skip("mounting a small disk needs root")
+    net = network(context, "consensus.heartbeat_ms=200", "proposal.max_open=100",
+                  "proposal.deposit=0", "detect.flood_account=128",
+                  validators=1, clock=Clock(context))
+    node, = net.nodes
+    slow, filler = pathlib.Path(context.folder, "slow"), pathlib.Path(node.folder, "x")
+    node.stop()
+    remove_sockets(node.folder)
+    disk = SmallDisk(node.folder, 560)
+    try:
+        node.start(environment={"BCAI_SLOW_FILE": str(slow), "LD_PRELOAD": " ".join(
+            f"{context.build}/tests/daemon/{name}.so"
+            for name in ("clockstep", "slowsync"))})
+        with drill(context, net) as watch:
+            with watch.trouble(on([node], "DiskAlmostFull")) as fires:
+                filler.write_bytes(bytes(60 << 20))
+                fires()
+                filler.unlink()
+
+            with watch.trouble(on([node], "DiskFilling")) as fires:
+                write_much(context, node)
+                net.move_on(660)
+                fires()
+                subprocess.run(["mount", "-o", "remount,size=50g", node.folder],
+                               check=True)
+
+            with watch.trouble(on([node], "DiskSlow")) as fires:
+                slow.touch()
+                fires()
+                slow.unlink()
+    finally:
+        net.down()
+        disk.unmount()
+
+
+def test_rules_chores(context):
+    """A flood of proposals, a protocol that the program lacks, days without a backup,
+    a certificate near its end"""
+    net = network(context, "technical.voting_ms=60000", "proposal.max_open=100",
+                  "consensus.heartbeat_ms=1000", validators=1, tls=True,
+                  clock=Clock(context))
+    node, = net.nodes
+    with drill(context, net) as watch:
+        with watch.trouble(on([node], "DetectorAlert")) as fires:
+            for i in range(6):
+                net.propose("alice_whale", title=f"Idea {i}")
+            fires()
+            expect("the news", [
+                (alert["labels"]["severity"], alert["labels"]["kind"])
+                for alert in watch.prometheus.alerts()], [("info", "flooding")])
+            expect("the node's", [(row["severity"], row["label"]) for row in node.cli(
+                "monitor", "alerts", expect=0).data if row["state"] == "firing"],
+                [("info", "flooding")])
+
+        with watch.trouble(on([node], "BackupOld")) as fires:
+            net.move_on(3 * DAY_S)
+            fires()
+            net.cli("--data-dir", node.folder, "backup", "create",
+                    os.path.join(context.folder, "backup"), expect=0)
+
+        with watch.trouble(on([node], "CertificateExpiring")) as fires:
+            certify(net, 3 + 5)
+            fires()
+            certify(net, 90)
+
+        with watch.trouble(on([node], "UpgradeNeeded")) as fires:
+            decide_upgrade(net, node.status()["protocol"]["version"] + 1, 10 ** 6)
+            fires()
+            node.stop()
+            replace_program(net, node, later_programs(context, net))
+
+
+def certify(net, days):
+    """The same key and names, valid for so many days."""
+    shown = net.cli("--data-dir", net.nodes[0].folder, "config", "show", expect=0).data
+    cert, key = shown["http.cert"], shown["http.key"]
+    subprocess.run(["openssl", "x509", "-in", cert, "-signkey", key, "-days", str(days),
+                    "-out", f"{cert}.new"], check=True, capture_output=True)
+    os.replace(f"{cert}.new", cert)
+    net.nodes[0].signal(signal.SIGHUP)
+
+
+def chain_network(context):
+    net = network(context, *SHORT, validators=1, chains=1)
+    open_chains(net)
+    return net, net.nodes[0], net.chains[0]
+
+
+def test_rules_chain(context):
+    """A chain's end point is gone, the payer is empty, a payment gets into no block;
+    meanwhile every query of the board finds something"""
+    net, node, chain = chain_network(context)
+    with drill(context, net) as watch:
+        with watch.trouble(on([node], "ChainUnreachable")) as fires:
+            chain.kill()
+            fires()
+            chain.start()
+
+        with watch.trouble(on([node], "ExecutionStuck")) as fires:
+            pay = Payments(net)
+            stop_blocks(pay)
+            number = pay.queued()
+            fires()
+            ask_board(net, watch.prometheus)
+            blocks_again(pay)
+            pay.done(number)
+
+        with watch.trouble(on([node], "PayerPoor")) as fires:
+            payer = node.rpc("chain.status")[0]["payer"]["address"]
+            chain.rpc("anvil_setBalance", payer, "0x0")
+            fires()
+            chain.rpc("anvil_setBalance", payer, hex(100 * COIN))
+
+
+def test_rules_vault(context):
+    """The vault holds another sum than the ledger says: an alarm, and a chain that
+    cannot be used until it is right"""
+    net, node, chain = chain_network(context)
+    first = "0x" + "0" * 64
+    with drill(context, net) as watch, watch.trouble(
+            on([node], "ChainAlarm", "ChainUnusable")) as fires:
+        right = chain.rpc("eth_getStorageAt", chain.vault, "0x0", "latest")
+        chain.rpc("anvil_setStorageAt", chain.vault, first,
+                  f"0x{int(right, 16) + 1:064x}")
+        fires()
+        chain.rpc("anvil_setStorageAt", chain.vault, first, right)
+
+
+def ask_board(net, prometheus):
+    """As Grafana would, with every node chosen."""
+    board = json.loads(net.cli("monitor", "board", expect=0).out)
+    panels = [inner for panel in board["panels"]
+              for inner in [panel, *panel.get("panels", [])]]
+    expect("ids", len({panel["id"] for panel in panels}), len(panels))
+    empty = set()
+    for panel in panels:
+        for target in panel.get("targets", []):
+            expect("its source", target["datasource"]["uid"], "${datasource}")
+            query = target["expr"].replace("$__rate_interval", "1m") \
+                .replace("$job", "bcai-gov").replace("$instance", ".*")
+            if not prometheus.query(query):
+                empty.add(panel["title"])
+    expect("panels without data", empty, {
+        "backup_last_success_timestamp_seconds", "disk_full_in_seconds",
+        "tls_certificate_expires_in_seconds"})
+    for variable in board["templating"]["list"][1:]:
+        selector, label = variable["query"][len("label_values("):-1].rsplit(", ", 1)
+        if not prometheus.get(f"label/{label}/values", **{
+                "match[]": selector.replace("$job", "bcai-gov")}):
+            raise Failure(f"{variable['query']} finds nothing")
+    print(f"{len(panels)} panels")

@@ -1,0 +1,233 @@
+"""The alert rules with the waiting times that are shipped: what must fire in time,
+and what must never fire."""
+
+import json
+import pathlib
+import re
+import shlex
+import time
+
+from lib.decisions import expect
+from lib.listener import Listener
+from lib.load import Load
+from lib.network import CommandLine, Failure, refuses, wait_until
+from lib.prometheus import DRILL, DRILL_S, GONE, Prometheus, Watch, drill, on, promtool
+from test_clock import Clock
+
+MOSTLY_WAITS = True
+
+VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(60)] + [("proposer", 1000000, 10)]
+NODE = 'job="bcai-gov",instance="a"'
+FIRING = 'ALERTS{alertstate="firing",alertname!="Watchdog"}'
+
+# The alert, the seconds after which it fires, and what the node shows all the while.
+TROUBLES = [
+    ("NetworkHalted", 5, {"finality_overdue_seconds": 31, "sync_behind_blocks": 0}),
+    ("QuorumAtRisk", 5, {"validator_offline_longest_seconds": 31,
+                         "validators_may_fail": 0}),
+    ("ValidatorDown", 5, {"validator_offline_longest_seconds": 31,
+                          "validators_may_fail": 1}),
+    ("FinalitySlow", 600, {"finality_recent_seconds": 2.1}),
+    ("DoubleSign", 0, {"equivocations_total": 1}),
+    ("StateDiffers", 0, {"state_root_mismatches_total": 1}),
+    ("NodeIsolated", 30, {"peers_connected": 0, "validators_may_fail": -1,
+                          "finality_overdue_seconds": 99, "signing_enabled": 0,
+                          "validator_offline_longest_seconds": 99}),
+    ("NodeBehind", 300, {"sync_behind_blocks": 51, "finality_overdue_seconds": 99}),
+    ("SigningRefused", 60, {"signing_enabled": 0, "validator_missed_consecutive": 99}),
+    ("ValidatorNotSigning", 60, {"validator_missed_consecutive": 10, "syncing": 0}),
+    ("UpgradeNeeded", 300, {"upgrade_needed": 1}),
+    ("ClockOff", 300, {"clock_error_seconds": 3, "finality_recent_seconds": 3}),
+    ("DiskAlmostFull", 60, {"disk_free_bytes": 511 << 20, "disk_full_in_seconds": 60}),
+    ("DiskFilling", 3600, {"disk_full_in_seconds": 4 * 86400 - 1}),
+    ("DiskSlow", 600, {"disk_sync_recent_seconds": 1, "finality_recent_seconds": 3}),
+    ("BackupOld", 3600, {"backup_age_seconds": 2 * 86400 + 1, "is_validator": 1}),
+    ("CertificateExpiring", 3600, {"tls_certificate_expires_in_seconds": 6 * 86400}),
+    ("ExecutionStuck", 60, {"governance_execution_overdue_seconds": 3601}),
+    ("ChainUnreachable", 300, {'chain_reachable chain="1"': 0}),
+    ("ChainUnusable", 300, {'chain_problem chain="1"': 1}),
+    ("PayerPoor", 900, {'chain_payer_low chain="1"': 1}),
+    ("ChainAlarm", 0, {'chain_alerts_total kind="keys-stolen"': 1}),
+    ("DetectorAlert", 0, {'detector_alerts_total kind="replay"': 1}),
+    (GONE, 60, {"readings_age_seconds": 31}),
+]
+HARMLESS = [
+    {"peers_connected": 0, "validators_may_fail": 0,  # The only validator.
+     "validator_offline_longest_seconds": 0},
+    {"backup_age_seconds": 10 ** 7, "is_validator": 0},
+    {"validator_missed_consecutive": 99, "syncing": 1},
+    {'chain_alerts_total kind="batch-held"': 1},
+]
+
+
+def rules_file(context):
+    return str(context.source / "contrib" / "prometheus" / "rules.yml")
+
+
+def replay(context, tests, every):
+    """`promtool test rules` with the shipped rules, judged that often."""
+    path = pathlib.Path(context.folder, "replay.json")
+    path.write_text(json.dumps({"rule_files": [rules_file(context)],
+                                "evaluation_interval": every, "tests": tests}))
+    promtool(context, "test", "rules", str(path))
+
+
+def has_fired(seconds, *names):
+    """Up to then, exactly these."""
+    return {"expr": f"group by (alertname) (max_over_time({FIRING}[1d]))",
+            "eval_time": f"{seconds}s", "exp_samples": [
+                {"labels": f'{{alertname="{name}"}}', "value": 1} for name in names]}
+
+
+def scenario(shown, step, steps, checks):
+    """From the first step on the node shows this for so many more, then nothing."""
+    series = [{"series": f"up{{{NODE}}}", "values": "1x200"}]
+    for name, value in shown.items():
+        metric, *label = name.split()
+        first = 0 if metric.endswith("_total") else "_"
+        series.append({"series": f"bcai_{metric}{{{','.join([NODE, *label])}}}",
+                       "values": f"{first} {value}x{steps} stale"})
+    return {"interval": f"{step}s", "input_series": series, "promql_expr_test": checks}
+
+
+def fires_after(step, name, after, shown):
+    """A counter's growth is remembered for an hour."""
+    steps = (after or 3600) // step + 1
+    return scenario(shown, step, steps, [
+        has_fired(after), has_fired(after + step, name),
+        has_fired((steps + 2) * step, name),
+        {"expr": FIRING, "eval_time": f"{(steps + 2) * step}s", "exp_samples": []}])
+
+
+def test_rules_by_promtool(context):
+    """promtool takes the shipped files, and each rule fires alone, after its time and
+    not before, and ends"""
+    folder = context.source / "contrib" / "prometheus"
+    promtool(context, "check", "config", str(folder / "prometheus.yml"))
+    promtool(context, "check", "rules", rules_file(context))
+    names = re.findall(r"- alert: (\w+)", (folder / "rules.yml").read_text())
+    expect("the rules", names, [name for name, *_ in TROUBLES] + ["Watchdog"])
+    replay(context, [fires_after(5, *row) for row in TROUBLES if row[1] % 60], "5s")
+    watchdog = {"expr": 'count(ALERTS{alertname="Watchdog"})', "eval_time": "1m",
+                "exp_samples": [{"value": 1}]}
+    replay(context, [
+        *(fires_after(60, *row) for row in TROUBLES if row[1] % 60 == 0),
+        *(scenario(shown, 60, 70, [has_fired(4200)]) for shown in HARMLESS),
+        *({"interval": "1m", "input_series": up,
+           "promql_expr_test": [has_fired(0), has_fired(60, GONE), watchdog]}
+          for up in ([], [{"series": f"up{{{NODE}}}", "values": "0x5"}]))], "1m")
+
+
+def anchors(page):
+    return {re.sub(r"[^\w -]", "", head).lower().replace(" ", "-")
+            for head in re.findall(r"^#+ (.*)", page.read_text(), re.M)}
+
+
+def test_rules_runbook(context):
+    """Each rule links to its section of the runbook, whose links and commands exist"""
+    cli = CommandLine(context.build).cli
+    page = context.source / "doc" / "runbook.md"
+    url = "https://wiki.example/runbook.md"
+    rules = cli("monitor", "rules", "--job", "our-nodes", "--runbook", url, expect=0).out
+    names = re.findall(r"- alert: (\w+)", rules)
+    linked = re.findall(f'runbook_url: "{url}#(.*)"', rules)
+    expect("the links", linked, [name.lower() for name in names])
+    expect("without a section", set(linked) - anchors(page), set())
+    expect("the jobs", set(re.findall(r'job="(.*?)"', rules)), {"our-nodes"})
+    expect("the shipped rules", cli("monitor", "rules", expect=0).out,
+           pathlib.Path(rules_file(context)).read_text())
+    for path, anchor in re.findall(r"\]\(([^)#]*)#?([^)]*)\)", page.read_text()):
+        if anchor not in anchors(page.parent / path if path else page) | {""}:
+            raise Failure(f"the runbook links to {path}#{anchor}")
+    for command in set(re.findall(r"`bcai-gov ([^`]*)`", page.read_text())):
+        words = [word for word in shlex.split(command) if word.islower()]
+        shown = cli(*words, "--help", expect=0).out
+        if f"bcai-gov {' '.join(words)}" not in shown:
+            raise Failure(f"there is no command {command}: {shown}")
+    refuses(cli, [(["monitor", "rules", "--job", 'a"} or {b'], 3, "one word"),
+                  (["monitor", "rules", "--runbook", ""], 3, "one word"),
+                  (["monitor", "rules", "--drill", "soon"], 3, "--drill")])
+
+
+def record(net, count):
+    """So many scrapes of each node, a second apart, as series for promtool."""
+    series = {}
+    for at in range(count):
+        for node in net.nodes:
+            lines = Listener(node).get("/metrics").body.decode().splitlines()
+            for line in [*lines, "up 1"]:
+                if match := re.fullmatch(r"(\w+)(?:{(.*)})? (\S+)", line):
+                    labels = f'job="bcai-gov",instance="{node.name}",{match[2] or ""}'
+                    series.setdefault(f"{match[1]}{{{labels}}}",
+                                      ["_"] * count)[at] = match[3]
+        time.sleep(1)
+    return series
+
+
+def nothing_fires(context, series, hours):
+    """When the scrapes are stretched over so many hours, and each is held for some
+    steps. What a node counts only in buckets is in no rule."""
+    count = len(next(iter(series.values())))
+    held = -(-hours * 60 // count)
+    replay(context, [{"interval": "1m", "input_series": [
+        {"series": name, "values": " ".join(v for v in values for _ in range(held))}
+        for name, values in series.items() if "_bucket{" not in name],
+        "promql_expr_test": [has_fired((count * held - 1) * 60), {
+            "expr": "count(bcai_finalised_height > 0)", "eval_time": f"{hours * 59}m",
+            "exp_samples": [{"value": 5}]}]}], "1m")
+
+
+def test_rules_healthy_then_dead(context):
+    """Nothing fires on validators and an observer that are new, vote for an hour
+    (replayed fast) and are restarted one by one; a death is told within a minute"""
+    told = pathlib.Path(context.folder, "told")
+    net = context.network(observers=1, voters=VOTERS,
+                          params=["standard.voting_ms=7000000"])
+    number = net.propose("proposer")
+    net.wait_state(number, "voting")
+    *others, victim, _ = net.nodes
+    with Prometheus(context, net, every_s=15) as prometheus:
+        watch = Watch(net, prometheus)
+        with Paced(net, [name for name, *_ in VOTERS[:60]], [number], 1) as work:
+            nothing_fires(context, record(net, 12), 1)
+            # Together they are away for longer than any one may be.
+            for node in net.nodes[:4]:
+                node.stop()
+                time.sleep(10)
+                node.start()
+                work.wait_acknowledged(1)
+        watch.quiet()
+
+        wanted = on(others, "QuorumAtRisk")
+        with watch.trouble(wanted, on([victim], GONE)) as fires:
+            since = time.monotonic()
+            victim.kill()
+            wait_until("a survivor tells", 90, lambda: watch.logged() == wanted, 0.2)
+            took = time.monotonic() - since
+            fires()
+            print(f"the nodes told after {took:.0f} s, Prometheus after "
+                  f"{time.monotonic() - since:.0f} s")
+            expect("within a minute", took < 60, True)
+            victim.start()
+
+
+class Paced(Load):
+    """Two ballots a second."""
+
+    def vote(self, *what):
+        super().vote(*what)
+        time.sleep(0.5)
+
+
+def test_rules_idle_night(context):
+    """Nothing fires in a night without a ballot, with a heartbeat and without"""
+    for beat in (0, 5000) if context.soak else (0,):
+        net = context.network(observers=1, settings=[DRILL], clock=Clock(context),
+                              params=[f"consensus.heartbeat_ms={beat}"])
+        net.wait_state(net.propose("henry_dao"), "rejected", seconds=60)
+        with drill(context, net) as watch:
+            net.move_on(8 * 3600)
+            series = record(net, 4 * DRILL_S)
+            watch.quiet()
+        nothing_fires(context, series, 8)
+        net.down()
