@@ -226,7 +226,8 @@
 	X(DISK_SYNC_RECENT, "bcai_disk_sync_recent_seconds", GAUGE, SECONDS, \
 	  NONE, "The mean time of a group of writes in the last minute.") \
 	X(STORAGE, "bcai_storage_bytes", GAUGE, BYTES, PART, \
-	  "What the node keeps on its disk.") \
+	  "What the node keeps on its disk. The store is measured every " \
+	  "30 s.") \
 	X(DISK_FREE, "bcai_disk_free_bytes", GAUGE, BYTES, NONE, \
 	  "Room on the disk of the store.") \
 	X(DISK_FULL_IN, "bcai_disk_full_in_seconds", GAUGE, SECONDS, NONE, \

@@ -10,11 +10,13 @@ import time
 
 from lib import decisions
 from lib.decisions import expect
+from lib.faultproxy import FaultProxy
 from lib.founders import free_ports
 from lib.listener import Listener
 from lib.network import Failure, RpcError, wait_until
 from test_clock import Clock
 from test_join import Daemon
+from test_partition import Cables
 
 MOSTLY_WAITS = True
 
@@ -115,6 +117,35 @@ def test_metrics_validators(context):
     wait_for(second, "it stands still", lambda m: (m[OFFLINE], m[MAY_FAIL]) == (2, -1)
              and m["finality_overdue_seconds"] > 1)
     wait_for(observer, "also for an observer", lambda m: m["finality_overdue_seconds"] > 1)
+
+
+def test_metrics_cut_off(context):
+    """A validator that was cut off has missed what it then fetches; one that was
+    stopped has not"""
+    net = context.network(params=["consensus.heartbeat_ms=200", "consensus.delta_ms=1000"])
+    first, last = net.nodes[0], net.nodes[3]
+
+    def others_go_on():
+        height = first.height() + 6
+        wait_until("the others go on", 90, lambda: first.height() > height)
+        return height
+
+    with FaultProxy() as proxy:
+        cables = Cables(net, proxy)
+        for node in net.nodes:
+            node.start(ready=False)
+        wait_for(last, "it signs", lambda m: m[SIGNED] > 0)
+        cables.part([0, 1, 2], [3])
+        height = others_go_on()
+        wait_for(last, "it is alone", lambda m: m[MAY_FAIL] == -1
+                 and m["finality_overdue_seconds"] > 1)
+        proxy.heal()
+        wait_for(last, "it signs again", lambda m: m[MISSED] >= 3 and m[IN_A_ROW] == 0
+                 and m["validator_last_signed_height"] > height)
+        last.stop()
+        others_go_on()
+        last.start()
+        expect("after a stop", wait_for(last, "it signs", lambda m: m[SIGNED] >= 4)[MISSED], 0)
 
 
 def test_metrics_refused(context):
@@ -268,7 +299,7 @@ def test_metrics_chains(context):
     net = context.network(validators=1, chains=2)
     node, (main, other) = net.nodes[0], net.chains
     decisions.open_chains(net)
-    payer = node.rpc("chain.status")[0]["payer"]
+    payer = node.rpc("chain.status")[0]["payer"]["address"]
     seen = wait_for(node, "it knows the payer's balance", lambda m: abs(
         m.get(f"chain_payer_balance:{main.id}", -1) - main.balance(payer) / 1e18) < 0.01
         and m.get(f"chain_lag_blocks:{main.id}") == 0)

@@ -22,7 +22,7 @@ static void note_own_vote(struct node *n, const struct statement *s,
 
 	if (s->view > root + TROUBLED_VIEWS)
 		now_ms = ATTENDANCE_IN_TIME;
-	/* What is sent again after a restart begins nothing. */
+	/* Who votes before it has caught up is not at work yet. */
 	if (m->seated_ms > 0)
 		attendance_begin(&m->attendance, s->view);
 	attendance_vote(&m->attendance, s, now_ms);
