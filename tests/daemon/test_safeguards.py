@@ -10,6 +10,7 @@ from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, \
 from lib.evm import COIN, IMPLEMENTATION
 from lib.network import Failure, refuses, wait_until
 from lib.providers import behind, use
+from test_metrics import wait_for
 from test_chainfaults import EXECUTE, GWEI, SETTLED, node_secret, \
     without_events
 from test_clock import Clock
@@ -157,6 +158,8 @@ def test_safeguards_held(context):
     for number in (stopped, cancelled):
         net.wait_state(number, "expired", seconds=90)
     net.wait_state(small, "executed")
+    wait_for(node, "what is held is not overdue", lambda m: (
+        m["governance_proposals:queued"], m["governance_executions_due"]) == (1, 0))
     decide(net, [("constitutional", "Weight",
                   [f"validators add {node.node_id} 110"])])
     wait_until("the gateway has turned", 60,
