@@ -4,8 +4,8 @@
 
 static const struct metric_info TABLE[] = {
 #define ROW(symbol, name, kind, unit, label, help)                             \
-	{name, METRIC_##kind, METRIC_UNIT_##unit, LABEL_##label,                      \
-	 LABEL_##label##_COUNT, help},
+	{name,		METRIC_##kind,	       METRIC_UNIT_##unit,             \
+	 LABEL_##label, LABEL_##label##_COUNT, help},
 	METRICS(ROW)
 #undef ROW
 };
@@ -14,15 +14,14 @@ static const struct {
 	const char *name;
 	const char *const *values;
 	size_t count;
-} LABELS[] = {
-	[LABEL_VERSION] = {"version", NULL, 0},
-	[LABEL_NETWORK] = {"network", NULL, 0},
-	[LABEL_CHAIN] = {"chain", NULL, 0},
+} LABELS[] = {[LABEL_VERSION] = {"version", NULL, 0},
+	      [LABEL_NETWORK] = {"network", NULL, 0},
+	      [LABEL_CHAIN] = {"chain", NULL, 0},
 #define TEXT(symbol, text) text,
 #define ROW(symbol, name, values)                                              \
 	[LABEL_##symbol] = {name, (const char *const[]){values(TEXT)},         \
 			    LABEL_##symbol##_COUNT},
-	FIXED_LABELS(ROW)
+	      FIXED_LABELS(ROW)
 #undef ROW
 #undef TEXT
 };

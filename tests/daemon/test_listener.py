@@ -22,7 +22,7 @@ from test_guide import follow
 
 MOSTLY_WAITS = True
 
-PRIVATE = {"node.alerts",
+PRIVATE = {"node.alerts", "node.metrics",
            "node.health", "peer.list", "db.stats", "events.subscribe", "events.unsubscribe"}
 KINDS = {dict: "object", list: "array", str: "string", int: "integer", bool: "boolean",
          type(None): "null"}
