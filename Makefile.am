@@ -44,10 +44,12 @@ include src/node/join/Makefile.inc
 include src/node/keep/Makefile.inc
 include src/node/monitor/Makefile.inc
 include src/node/backup/Makefile.inc
+include src/node/notify/Makefile.inc
 include src/node/ballots/Makefile.inc
 include src/node/snapshot/Makefile.inc
 include src/cli/Makefile.inc
 include src/cli/remote/Makefile.inc
+include src/cli/bundle/Makefile.inc
 include tests/Makefile.inc
 include scripts/Makefile.inc
 include contracts/Makefile.inc

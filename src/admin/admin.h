@@ -291,6 +291,11 @@ struct json_t;
 void admin_answer(struct admin_server *server, uint64_t ticket, enum err code,
 		  const char *text, struct json_t *result);
 
+/* A row of alert.list, and the `title` of its proposal. */
+struct alert;
+struct json_t *admin_alert_value(struct admin_server *server,
+				 const struct alert *a);
+
 /* --- Submission --- */
 
 enum admin_wait {
@@ -520,6 +525,9 @@ struct admin_backend {
 	enum err (*backup_verified)(void *ctx, struct err_text *text);
 	void (*metrics)(void *ctx, struct readings *out);
 	size_t (*verdicts)(void *ctx, struct admin_verdict *out, size_t max);
+	/* Send a test alert; answer with admin_answer(ticket):
+	 * {receivers: [{name, ok, text}]}. */
+	void (*test_alerts)(void *ctx, uint64_t ticket);
 	/* Begin an orderly stop; returns at once. */
 	void (*stop)(void *ctx);
 

@@ -14,6 +14,8 @@
 #define EVIDENCE_CURSOR (UINT64_C(1) << 32)
 /* Alerts looked at in one call, when a filter lets few pass. */
 #define LOOKS_MAX 20000u
+/* Above the most that alerts.timeout_ms may be. */
+#define TEST_MS 125000u
 
 struct query {
 	uint32_t kind; /* 0: all */
@@ -61,6 +63,18 @@ static json_t *alert_value(const struct governance *g, const struct alert *a)
 		json_put(o, "evidence_kind",
 			 json_word(evidence_kind_name(
 				 (enum evidence_kind)a->figure[2])));
+	return o;
+}
+
+json_t *admin_alert_value(struct admin_server *server, const struct alert *a)
+{
+	struct rpc_call call = {.server = server};
+	const struct governance *g = call_governance(&call);
+	json_t *o = alert_value(g, a);
+
+	put_name(o, "accounts", g);
+	if (a->proposal)
+		put_title(&call, o, governance_proposal(g, a->proposal), false);
 	return o;
 }
 
@@ -173,4 +187,14 @@ enum err rpc_ALERT_LIST_handler(struct rpc_call *call)
 	json_put(call->result, "alerts", list);
 	json_put(call->result, "cursor", at ? json_u64(at) : json_null());
 	return ERR_OK;
+}
+
+enum err rpc_MONITOR_TEST_handler(struct rpc_call *call)
+{
+	uint64_t ticket;
+	enum err e = call_later(call, TEST_MS, &ticket);
+
+	if (!e)
+		call->server->backend->test_alerts(call->server->ctx, ticket);
+	return e;
 }

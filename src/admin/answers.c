@@ -103,6 +103,12 @@ static const struct rpc_field BACKUP_STREAM[] = {
 static const struct rpc_field LOG_LEVEL[] = {
 	{"level", "string", "as it was given"}, FIELDS_END};
 
+static const struct rpc_field MONITOR_TEST[] = {
+	{"receivers[].name", "string", "command, webhook or ping"},
+	{"receivers[].ok", "boolean", "whether it took the alert"},
+	{"receivers[].text", "string", "what came of it"},
+	FIELDS_END};
+
 static const struct rpc_field PEER_LIST[] = {
 	{"peers[].node_id", "hash", "its public key"},
 	{"peers[].address", "string", "host:port; empty when it is not known"},
@@ -973,6 +979,7 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 		[RPC_NODE_STOP] = NODE_STOP,
 		[RPC_BACKUP_STREAM] = BACKUP_STREAM,
 		[RPC_LOG_LEVEL] = LOG_LEVEL,
+		[RPC_MONITOR_TEST] = MONITOR_TEST,
 		[RPC_PEER_LIST] = PEER_LIST,
 		[RPC_VALIDATOR_LIST] = VALIDATOR_LIST,
 		[RPC_VALIDATOR_HISTORY] = VALIDATOR_HISTORY,

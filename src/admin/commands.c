@@ -387,6 +387,7 @@ static const enum err *method_errors(enum rpc_method_id id)
 		ERR_BUSY, ERR_NOT_READY, ERR_SHUTTING_DOWN, ERR_IO, ERR_OK};
 	static const enum err VERIFIED_ERRORS[] = {ERR_NOT_FOUND, ERR_DISK_FULL,
 						   ERR_IO, ERR_OK};
+	static const enum err TEST_ERRORS[] = {ERR_BUSY, ERR_TIMEOUT, ERR_OK};
 	static const enum err PEER_ERRORS[] = {ERR_PEER_UNKNOWN, ERR_OK};
 	static const enum err ADDRESS_ERRORS[] = {ERR_PEER_ADDRESS,
 						  ERR_PEER_BANNED, ERR_OK};
@@ -430,6 +431,7 @@ static const enum err *method_errors(enum rpc_method_id id)
 	static const enum err *const ERRORS[RPC_METHOD_COUNT] = {
 		[RPC_BACKUP_STREAM] = BACKUP_ERRORS,
 		[RPC_BACKUP_VERIFIED] = VERIFIED_ERRORS,
+		[RPC_MONITOR_TEST] = TEST_ERRORS,
 		[RPC_PEER_ADD] = ADDRESS_ERRORS,
 		[RPC_PEER_REMOVE] = PEER_ERRORS,
 		[RPC_PEER_BAN] = PEER_ERRORS,
@@ -1126,6 +1128,12 @@ static const struct cli_option BACKUP_OPTIONS[] = {
 	{"config", "FILE", false,
 	 "the node's configuration; config.yaml in the data directory"},
 	OPTIONS_END};
+static const struct cli_option BUNDLE_OPTIONS[] = {
+	{"config", "FILE", false,
+	 "the node's configuration; config.yaml in the data directory"},
+	{"log", "FILE", false,
+	 "the node's log; log_file, or else the service's journal"},
+	OPTIONS_END};
 static const struct cli_option BACKUP_VERIFY_OPTIONS[] = {
 	{"genesis-hash", "HASH", false, "the network that it must be of"},
 	{"with-keys", NULL, false, "also that the passphrase opens its keys"},
@@ -1265,6 +1273,7 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_KEY_NEW] = KEY_OPTIONS,
 	[CLI_KEY_IMPORT] = KEY_OPTIONS,
 	[CLI_BACKUP_CREATE] = BACKUP_OPTIONS,
+	[CLI_DEBUG_BUNDLE] = BUNDLE_OPTIONS,
 	[CLI_BACKUP_VERIFY] = BACKUP_VERIFY_OPTIONS,
 	[CLI_RESTORE] = RESTORE_OPTIONS,
 	[CLI_KEY_PASSWD] = PASSWD_OPTIONS,

@@ -40,6 +40,9 @@ enum rpc_role {
 	  "Tell the node that the backup it sent is written and verified.")    \
 	X(LOG_LEVEL, "log.level", RPC_OPERATE, true,                           \
 	  "Change what is logged until the next start.")                       \
+	X(MONITOR_TEST, "monitor.test", RPC_OPERATE, true,                     \
+	  "Send a test alert to each receiver that the configuration names, "  \
+	  "and wait for what comes of it.")                                    \
 	X(PEER_LIST, "peer.list", RPC_READ, false,                             \
 	  "The peers in the address book and their connections.")              \
 	X(PEER_ADD, "peer.add", RPC_OPERATE, true,                             \
@@ -314,6 +317,8 @@ enum cli_group {
 	X(VERSION, "version", NODE, 0, 0, "", "this program's version")        \
 	X(LOG_LEVEL, "log level", NODE, 1, 1, "LEVEL|SUBSYSTEM=LEVEL",         \
 	  "change what the node logs: error, warn, info or debug")             \
+	X(MONITOR_TEST, "monitor test", NODE, 0, 0, "",                        \
+	  "let the node send a test alert; exit 6 when it does not arrive")    \
 	X(PEERS, "peers", PEERS, 0, 0, "", "list the peers")                   \
 	X(PEER_ADD, "peer add", PEERS, 1, 1, "PUBKEY@HOST:PORT",               \
 	  "add a peer and dial it")                                            \
@@ -530,6 +535,10 @@ enum cli_group {
 	  "give the space of deleted data back; the node may run")             \
 	X(DB_WIPE, "db wipe", DATA, 0, 0, "",                                  \
 	  "delete the store of a stopped node; keys and sign log stay")        \
+	X(DEBUG_BUNDLE, "debug bundle", DATA, 0, 1, "[FILE|-]",                \
+	  "write what a maintainer needs into a tar archive, without "         \
+	  "secrets; "                                                          \
+	  "the node may run, hang or be stopped")                              \
 	X(WATCH, "watch", STREAM, 0, CLI_MANY, "[TYPE…]",                      \
 	  "print events as they happen")                                       \
 	X(COMPLETION, "completion bash", STREAM, 0, 0, "",                     \

@@ -1,6 +1,6 @@
 /* HTTP POST through libcurl, inside the caller's loop; answers are bounded.
  *
- * For rpc.c. Knows nothing of what is asked. */
+ * For rpc.c and the node's webhooks. Knows nothing of what is asked. */
 #ifndef BCAI_CHAIN_HTTP_H
 #define BCAI_CHAIN_HTTP_H
 

@@ -40,6 +40,7 @@ libcli_a_SOURCES = \
 	src/cli/db_compact.c \
 	src/cli/db_wipe.c \
 	src/cli/db_check.c src/cli/db_check.h \
+	src/cli/debug.c \
 	src/cli/delegate.c \
 	src/cli/deploy.c src/cli/deploy.h \
 	src/cli/doctor.c src/cli/doctor.h \
@@ -94,6 +95,7 @@ libcli_a_SOURCES = \
 	src/cli/ready.c \
 	src/cli/monitor_metrics.c \
 	src/cli/monitor.c \
+	src/cli/monitor_test.c \
 	src/cli/moving.c src/cli/moving.h \
 	src/cli/recall.c src/cli/recall.h \
 	src/cli/receipt.c \

@@ -226,6 +226,20 @@ static const struct {
 	{"metrics.allow",
 	 "a list of addresses or ranges that may read /metrics besides "
 	 "loopback; empty: nobody at http.listen, all at metrics.listen"},
+	{"alerts.command",
+	 "the absolute path of a program that is run for each alert, which it "
+	 "gets as JSON on stdin. The keys alerts.KEY may also stand in a "
+	 "mapping alerts; in the environment they are BCAI_GOVD_ALERTS_KEY"},
+	{"alerts.webhook", "a URL to which the same JSON is posted"},
+	{"alerts.ping", "a URL that is posted to as long as the node runs and "
+			"its alerts arrive"},
+	{"alerts.severity",
+	 "the least that is told: info, warning or critical (info)"},
+	{"alerts.omit", "a list of rules and detectors that are not told"},
+	{"alerts.repeat",
+	 "how often what still fires is told again, or never (4h)"},
+	{"alerts.ping_every", "the time between two pings (1m)"},
+	{"alerts.timeout_ms", "how long the command or a URL may take (30000)"},
 	{"main_chain",
 	 "EVM chains, the main chain first, a list of mappings: chain_id; "
 	 "endpoints, a list of URLs; "
@@ -269,6 +283,7 @@ static void daemon_places(FILE *out)
 	      "In the data directory:\n"
 	      ".TP\n.B genesis.json\nthe network\n"
 	      ".TP\n.B config.yaml\nthe configuration\n"
+	      ".TP\n.B alerts.json\nwhich alerts were told, and which wait\n"
 	      ".TP\n.B keys/node.key\nthe node's key\n"
 	      ".TP\n.B keys/chain.key, keys/payer.key\n"
 	      "with main_chain: what signs for the chain, and what pays there\n"

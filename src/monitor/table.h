@@ -25,6 +25,10 @@
 #define DIRECTIONS(V) \
 	V(DIRECTION_IN, "in") \
 	V(DIRECTION_OUT, "out")
+#define RECEIVERS(V) \
+	V(RECEIVER_COMMAND, "command") \
+	V(RECEIVER_WEBHOOK, "webhook") \
+	V(RECEIVER_PING, "ping")
 #define QUEUES(V) \
 	V(QUEUE_TRANSACTIONS, "transactions") \
 	V(QUEUE_BLOCKS, "blocks") \
@@ -98,6 +102,7 @@
 	X(STATE, "state", STATE_LABELS) \
 	X(DETECTOR, "kind", DETECTOR_LABELS) \
 	X(CHAIN_ALERT, "kind", CHAIN_ALERTS) \
+	X(RECEIVER, "receiver", RECEIVERS) \
 	X(ROUTE, "route", ROUTE_LABELS) \
 	X(STATUS, "status", STATUS_LABELS)
 
@@ -265,6 +270,11 @@
 	  "1 if the payer has too few coins for the fees of now.") \
 	X(CHAIN_ALERTS, "bcai_chain_alerts_total", COUNTER, NONE, CHAIN_ALERT, \
 	  "Alerts of this node about what it saw on any chain.") \
+	/* The receivers of `alerts:`. */ \
+	X(NOTIFICATIONS, "bcai_notifications_total", COUNTER, NONE, RECEIVER, \
+	  "Alerts and pings that this node delivered itself.") \
+	X(NOTIFICATIONS_FAILED, "bcai_notifications_failed_total", COUNTER, \
+	  NONE, RECEIVER, "Attempts to deliver one that failed.") \
 	/* The HTTP listener. */ \
 	X(HTTP_REQUESTS, "bcai_http_requests_total", COUNTER, NONE, ROUTE, \
 	  "Requests that the HTTP listener answered, by class of route.") \

@@ -14,6 +14,7 @@
 #include "node/keep/keep.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
+#include "node/notify/notify.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -788,6 +789,7 @@ const struct admin_backend NODE_BACKEND = {
 	.backup_verified = backup_verified,
 	.metrics = get_metrics,
 	.verdicts = alerts_verdicts,
+	.test_alerts = notify_test,
 	.stop = stop,
 	.audit = audit,
 	.audit_tail = audit_tail,

@@ -7,6 +7,7 @@
 #include "base/nearest.h"
 #include "base/span.h"
 #include "base/text.h"
+#include "chain/rpc.h"
 #include "net/address.h"
 #include "net/net.h"
 
@@ -62,7 +63,6 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(main_chain, CHAINS, "", 0, 0, "")
 
 /* The keys "http.KEY"; a file may also have them in a mapping `http`. */
-#define HTTP_PREFIX "http."
 #define HTTP_TABLE(X)                                                          \
 	X(listen, TEXT, "", 0, 0, "")                                          \
 	X(cert, TEXT, "", 0, 0, "")                                            \
@@ -79,6 +79,17 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(prefix_rate, NUMBER, "4000", 0, 1000000, "")                         \
 	X(submit_rate, NUMBER, "300", 0, 1000000, "")
 
+/* The same for "alerts.KEY". */
+#define ALERTS_TABLE(X)                                                        \
+	X(command, TEXT, "", 0, 0, "")                                         \
+	X(webhook, TEXT, "", 0, 0, "")                                         \
+	X(ping, TEXT, "", 0, 0, "")                                            \
+	X(severity, TEXT, "info", 0, 0, "info warning critical")               \
+	X(omit, TEXT, "", 0, 0, "")                                            \
+	X(repeat, TEXT, "4h", 0, 0, "")                                        \
+	X(ping_every, TEXT, "1m", 0, 0, "")                                    \
+	X(timeout_ms, NUMBER, "30000", 100, 120000, "")
+
 enum config_key {
 #define CONFIG_ENUM(key, ...) KEY_##key,
 	CONFIG_TABLE(CONFIG_ENUM)
@@ -89,7 +100,10 @@ enum config_key {
 #define HTTP_ENUM(key, ...) KEY_http_##key,
 			HTTP_TABLE(HTTP_ENUM)
 #undef HTTP_ENUM
-				KEY_COUNT
+#define ALERTS_ENUM(key, ...) KEY_alerts_##key,
+				ALERTS_TABLE(ALERTS_ENUM)
+#undef ALERTS_ENUM
+					KEY_COUNT
 };
 
 struct config_row {
@@ -110,8 +124,22 @@ static const struct config_row ROWS[KEY_COUNT] = {
 #define HTTP_ROW(key, ...) CONFIG_ROW(http.key, __VA_ARGS__)
 			HTTP_TABLE(HTTP_ROW)
 #undef HTTP_ROW
+#define ALERTS_ROW(key, ...) CONFIG_ROW(alerts.key, __VA_ARGS__)
+				ALERTS_TABLE(ALERTS_ROW)
+#undef ALERTS_ROW
 #undef CONFIG_ROW
 };
+
+/* The keys from `first` up to `end` may stand in a mapping of that name. */
+static const struct section {
+	const char *name;
+	int first, end;
+} SECTIONS[] = {
+	{"metrics", KEY_metrics_listen, KEY_http_listen},
+	{"http", KEY_http_listen, KEY_alerts_command},
+	{"alerts", KEY_alerts_command, KEY_COUNT},
+};
+#define SECTION_COUNT (sizeof(SECTIONS) / sizeof(SECTIONS[0]))
 
 static const char *const SOURCE_NAMES[] = {"default", "file", "environment",
 					   "flag"};
@@ -133,6 +161,9 @@ static void *field(struct config *c, enum config_key key)
 #define HTTP_FIELD(name, ...) [KEY_http_##name] = &c->http.name,
 				HTTP_TABLE(HTTP_FIELD)
 #undef HTTP_FIELD
+#define ALERTS_FIELD(name, ...) [KEY_alerts_##name] = &c->alerts.name,
+					ALERTS_TABLE(ALERTS_FIELD)
+#undef ALERTS_FIELD
 	};
 
 	return fields[key];
@@ -143,9 +174,9 @@ static bool is_scalar(enum config_key key)
 	return ROWS[key].kind == KIND_TEXT || ROWS[key].kind == KIND_NUMBER;
 }
 
-static const char *http_member(int key)
+static const char *member_name(int key)
 {
-	return ROWS[key].key + strlen(HTTP_PREFIX);
+	return strchr(ROWS[key].key, '.') + 1;
 }
 
 static const char *nearest_key(const char *word)
@@ -164,13 +195,19 @@ static const char *nearest_key(const char *word)
 			best = config_chain_member(i);
 	}
 	least = nearest_distance(word, best);
-	for (int i = KEY_http_listen; i < KEY_COUNT; i++) {
-		if (nearest_distance(word, http_member(i)) < least) {
-			least = nearest_distance(word, http_member(i));
+	for (int i = SECTIONS[0].first; i < KEY_COUNT; i++) {
+		if (nearest_distance(word, member_name(i)) < least) {
+			least = nearest_distance(word, member_name(i));
 			best = ROWS[i].key;
 		}
 	}
-	return nearest_distance(word, "http") < least ? "http" : best;
+	for (size_t i = 0; i < SECTION_COUNT; i++) {
+		if (nearest_distance(word, SECTIONS[i].name) < least) {
+			least = nearest_distance(word, SECTIONS[i].name);
+			best = SECTIONS[i].name;
+		}
+	}
+	return best;
 }
 
 static bool is_one_of(const char *value, const char *words)
@@ -212,6 +249,37 @@ static enum err parse_keep(uint64_t *out, const char *value,
 	return ERR_OK;
 }
 
+static bool is_url(enum config_key key)
+{
+	return key == KEY_alerts_webhook || key == KEY_alerts_ping;
+}
+
+/* An address may be a secret: it is not repeated. */
+static enum err check_alerts(enum config_key key, const char *value,
+			     struct err_text *text)
+{
+	const bool may_be_never = key == KEY_alerts_repeat;
+	uint64_t ms;
+
+	if (is_url(key) && value[0] && !config_is_url(value))
+		return err_set(text, ERR_CONFIG,
+			       "%s: it is not http://HOST… or https://HOST…",
+			       ROWS[key].key);
+	if (key == KEY_alerts_command && value[0] &&
+	    (value[0] != '/' || strstr(value, "://")))
+		return err_set(text, ERR_CONFIG,
+			       "alerts.command: it is not the absolute path of "
+			       "a program; a command line goes into a script");
+	if ((may_be_never || key == KEY_alerts_ping_every) &&
+	    !(may_be_never && strcmp(value, "never") == 0) &&
+	    !span_parse(&ms, value))
+		return err_set(
+			text, ERR_CONFIG,
+			"%s: \"%.32s\" is not a time like 4h, 30m or 45s%s",
+			ROWS[key].key, value, may_be_never ? ", or never" : "");
+	return ERR_OK;
+}
+
 static enum err set_text(struct config_set *set, enum config_key key,
 			 const char *value, struct err_text *text)
 {
@@ -221,6 +289,8 @@ static enum err set_text(struct config_set *set, enum config_key key,
 		return err_set(text, ERR_CONFIG, "%s: \"%s\" is none of: %s",
 			       ROWS[key].key, value, ROWS[key].words);
 	if (key == KEY_keep && parse_keep(&set->config.keep_ms, value, text))
+		return ERR_CONFIG;
+	if (check_alerts(key, value, text))
 		return ERR_CONFIG;
 	free(*to);
 	*to = copy_text(value);
@@ -385,15 +455,21 @@ struct file_config {
 		char *value;
 		char **list;
 		unsigned count;
-	} http[KEY_COUNT];
+	} members[KEY_COUNT];
 };
 
 static const cyaml_schema_value_t LIST_ENTRY = {
 	CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char, 1, 256),
 };
 
-static void fill_http_schema(cyaml_schema_field_t *mapping,
-			     cyaml_schema_field_t *members)
+static bool is_listed(int key)
+{
+	return key == KEY_metrics_allow || key == KEY_http_hosts ||
+	       key == KEY_http_trusted_proxies || key == KEY_alerts_omit;
+}
+
+static void fill_section(const struct section *s, cyaml_schema_field_t *mapping,
+			 cyaml_schema_field_t *members)
 {
 	static const cyaml_schema_field_t TEXT = CYAML_FIELD_STRING_PTR(
 		"", CYAML_FLAG_OPTIONAL, struct file_member, value, 0, 4096);
@@ -402,15 +478,14 @@ static void fill_http_schema(cyaml_schema_field_t *mapping,
 		struct file_member, list, count, &LIST_ENTRY, 0, 64);
 
 	*mapping = (cyaml_schema_field_t)CYAML_FIELD_MAPPING(
-		"http", CYAML_FLAG_OPTIONAL, struct file_config, http, members);
-	for (int i = KEY_http_listen; i < KEY_COUNT; i++, members++) {
+		s->name, CYAML_FLAG_OPTIONAL, struct file_config, members,
+		members);
+	for (int i = s->first; i < s->end; i++, members++) {
 		const uint32_t at =
 			(uint32_t)((size_t)i * sizeof(struct file_member));
 
-		*members = i == KEY_http_hosts || i == KEY_http_trusted_proxies
-				   ? LIST
-				   : TEXT;
-		members->key = http_member(i);
+		*members = is_listed(i) ? LIST : TEXT;
+		members->key = member_name(i);
 		members->data_offset += at;
 		members->count_offset += at;
 	}
@@ -581,11 +656,11 @@ static enum err file_chain(struct config_set *set, const struct source *from,
 }
 
 /* A list becomes one text with commas, as a flag would give it. */
-static enum err file_http(struct config_set *set, const struct source *from,
-			  const struct file_config *file, int key,
-			  struct err_text *text)
+static enum err file_member(struct config_set *set, const struct source *from,
+			    const struct file_config *file, int key,
+			    struct err_text *text)
 {
-	const struct file_member *m = &file->http[key];
+	const struct file_member *m = &file->members[key];
 	struct err_text problem;
 	char *value = NULL;
 	size_t size;
@@ -594,9 +669,12 @@ static enum err file_http(struct config_set *set, const struct source *from,
 
 	if (!m->value && !m->count)
 		return ERR_OK;
-	if (file->value[key])
-		return key_problem(text, from, ROWS[key].key,
-				   "the key is given below http: as well");
+	if (file->value[key]) {
+		err_set(&problem, ERR_CONFIG,
+			"the key is given below %.*s: as well",
+			(int)strcspn(ROWS[key].key, "."), ROWS[key].key);
+		return key_problem(text, from, ROWS[key].key, problem.text);
+	}
 	f = open_memstream(&value, &size);
 	assert(f);
 	fputs(m->value ? m->value : "", f);
@@ -605,7 +683,7 @@ static enum err file_http(struct config_set *set, const struct source *from,
 	fclose(f);
 	e = config_set_value(set, ROWS[key].key, value, CONFIG_FILE, &problem);
 	free(value);
-	return e ? key_problem(text, from, http_member(key), problem.text)
+	return e ? key_problem(text, from, member_name(key), problem.text)
 		 : ERR_OK;
 }
 
@@ -625,15 +703,16 @@ static enum err apply_file(struct config_set *set, const struct source *from,
 			       text);
 	for (unsigned i = 0; e == ERR_OK && i < file->chain_count; i++)
 		e = file_chain(set, from, &file->chains[i], text);
-	for (int i = KEY_http_listen; e == ERR_OK && i < KEY_COUNT; i++)
-		e = file_http(set, from, file, i, text);
+	for (int i = SECTIONS[0].first; e == ERR_OK && i < KEY_COUNT; i++)
+		e = file_member(set, from, file, i, text);
 	return e;
 }
 
 static enum err load_yaml(struct config_set *set, const struct source *from,
 			  struct err_text *text)
 {
-	cyaml_schema_field_t fields[KEY_COUNT + 2] = {0}, http[KEY_COUNT] = {0};
+	cyaml_schema_field_t fields[KEY_COUNT + SECTION_COUNT + 1] = {0};
+	cyaml_schema_field_t members[SECTION_COUNT][KEY_COUNT] = {0};
 	const cyaml_schema_value_t top = {
 		CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct file_config,
 				    fields),
@@ -650,7 +729,8 @@ static enum err load_yaml(struct config_set *set, const struct source *from,
 	enum err e;
 
 	fill_schema(fields);
-	fill_http_schema(&fields[KEY_COUNT], http);
+	for (size_t i = 0; i < SECTION_COUNT; i++)
+		fill_section(&SECTIONS[i], &fields[KEY_COUNT + i], members[i]);
 	failed =
 		cyaml_load_data((const uint8_t *)from->yaml, strlen(from->yaml),
 				&how, &top, (cyaml_data_t **)&file, NULL);
@@ -698,8 +778,12 @@ static bool key_of_variable(char *key, size_t room, const char *name,
 				 ? (char)(name[i] - 'A' + 'a')
 				 : name[i];
 	key[size] = '\0';
-	if (strncmp(key, "http_", strlen(HTTP_PREFIX)) == 0)
-		key[strlen("http")] = '.';
+	for (size_t i = 0; i < SECTION_COUNT; i++) {
+		const size_t n = strlen(SECTIONS[i].name);
+
+		if (strncmp(key, SECTIONS[i].name, n) == 0 && key[n] == '_')
+			key[n] = '.';
+	}
 	return true;
 }
 
@@ -894,6 +978,17 @@ static void print_quoted(const char *value, FILE *out)
 	fputc('"', out);
 }
 
+static void print_text(enum config_key key, const char *value, FILE *out)
+{
+	char host[256];
+
+	if (is_url(key) && value[0]) {
+		chain_url_redact(host, sizeof(host), value);
+		value = host;
+	}
+	print_quoted(value, out);
+}
+
 static void print_list(const struct config *c, const char *key,
 		       const char *source, FILE *out)
 {
@@ -924,7 +1019,7 @@ void config_print(const struct config_set *set, FILE *out)
 		switch (ROWS[i].kind) {
 		case KIND_TEXT:
 			fprintf(out, "%s: ", ROWS[i].key);
-			print_quoted(*(char *const *)at, out);
+			print_text((enum config_key)i, *(char *const *)at, out);
 			fprintf(out, "  # %s\n", source);
 			break;
 		case KIND_NUMBER:

@@ -8,6 +8,7 @@
 #include "base/error.h"
 #include "http/settings.h"
 #include "node/config_chain.h"
+#include "node/notify/settings.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -46,6 +47,7 @@ struct config {
 	unsigned main_chain_count;
 	struct http_settings http;
 	struct metrics_settings metrics;
+	struct notify_settings alerts;
 };
 
 enum config_source {

@@ -156,15 +156,21 @@ static enum err take_value(struct config_chain *c, const struct member *m,
 	return ERR_OK;
 }
 
+bool config_is_url(const char *url)
+{
+	const char *rest = strstr(url, "://");
+
+	return (strncmp(url, "http://", 7) == 0 ||
+		strncmp(url, "https://", 8) == 0) &&
+	       strspn(rest + 3, "/?#") == 0 && rest[3] &&
+	       !strpbrk(url, " \t\r\n");
+}
+
 /* A URL may hold a password: it is not repeated. */
 static enum err take_endpoint(struct config_chain *c, const char *url,
 			      struct err_text *text)
 {
-	const char *rest = strstr(url, "://");
-
-	if ((strncmp(url, "http://", 7) != 0 &&
-	     strncmp(url, "https://", 8) != 0) ||
-	    strspn(rest + 3, "/?#") > 0 || !rest[3] || strpbrk(url, " \t\r\n"))
+	if (!config_is_url(url))
 		return err_set(text, ERR_CONFIG,
 			       ENDPOINTS ": number %u is not http://HOST… or "
 					 "https://HOST…",

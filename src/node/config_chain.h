@@ -56,4 +56,7 @@ void config_chain_print(const struct config_chain *c, FILE *out);
 /* The members' names, to suggest one; NULL behind the last. */
 const char *config_chain_member(unsigned i);
 
+/* http://HOST… or https://HOST…, without a blank. */
+bool config_is_url(const char *url);
+
 #endif

@@ -7,6 +7,7 @@
 #include "base/span.h"
 #include "net/address.h"
 #include "node/keep/keep.h"
+#include "node/notify/notify.h"
 #include "node/upgrade.h"
 
 #include <string.h>
@@ -333,6 +334,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	check_upgrade(&rows[count++], n);
 	check_peers(&rows[count++], n);
 	count += check_evidence(&rows[count], n);
+	count += notify_health(n, &rows[count]);
 	rows[count].name = "clock";
 	rows[count].ok = clocks_look(n, rows[count].text, ERR_TEXT_BYTES);
 	count++;

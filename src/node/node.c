@@ -10,6 +10,7 @@
 #include "node/keep/keep.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
+#include "node/notify/notify.h"
 #include "node/snapshot/snapshots.h"
 
 #include <stdarg.h>
@@ -219,6 +220,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	clocks_on_second(n);
 	monitor_on_second(n);
 	alerts_on_second(n);
+	notify_on_second(n);
 	evidence_judge(n);
 	candidate_look(n);
 	accuse_look(n);

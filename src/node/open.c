@@ -17,6 +17,7 @@
 #include "node/keep/keep.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
+#include "node/notify/notify.h"
 #include "node/snapshot/snapshots.h"
 #include "node/stored_state.h"
 #include "node/upgrade.h"
@@ -694,6 +695,7 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 		 n->genesis->chain_id,
 		 (unsigned long long)ledger_last_block(n->ledger)->height,
 		 net_listen_address(n->net));
+	notify_open(n);
 	upgrade_remind(n);
 	epoch_look(n);
 	drive_start(n);
@@ -719,6 +721,7 @@ void node_free(struct node **pn)
 	}
 	workers_free(&n->workers);
 	txpool_free(&n->txpool);
+	notify_close(n);
 	mainchain_free(n);
 	own_txs_free(&n->own_txs);
 	admin_server_free(&n->admin);

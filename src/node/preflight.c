@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "crypto/keystore.h"
 #include "ledger/ledger.h"
+#include "node/notify/check.h"
 
 #include <stdlib.h>
 
@@ -79,5 +80,5 @@ enum err preflight_check(const struct config *config, struct err_text *text)
 		e = check_genesis(config->data_dir, text);
 	if (!e && config->passphrase_file[0])
 		e = check_passphrase(config, text);
-	return e;
+	return e ? e : notify_check(&config->alerts, text);
 }

@@ -306,6 +306,7 @@ struct node {
 	struct checkpoints_state *checkpoints;
 	struct certified *certified;
 	struct keep *keep;
+	struct notify *notify; /* NULL: `alerts:` names nobody */
 	struct snapshots *snapshots;
 	struct backend_state *backend;
 	struct receipt_spans

@@ -23,6 +23,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/prometheus.py \
 	tests/daemon/lib/providers.py \
 	tests/daemon/lib/receipts.py \
+	tests/daemon/lib/receivers.py \
 	tests/daemon/lib/recorded.py \
 	tests/daemon/lib/register.py \
 	tests/daemon/lib/states.py \
@@ -34,6 +35,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_alerts.py \
 	tests/daemon/test_backup.py \
 	tests/daemon/test_bounds.py \
+	tests/daemon/test_bundle.py \
 	tests/daemon/test_byzantine.py \
 	tests/daemon/test_certified.py \
 	tests/daemon/test_chainfaults.py \
@@ -71,6 +73,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_members.py \
 	tests/daemon/test_metrics.py \
 	tests/daemon/test_moving.py \
+	tests/daemon/test_notify.py \
 	tests/daemon/test_offences.py \
 	tests/daemon/test_operator.py \
 	tests/daemon/test_outlives.py \

@@ -251,6 +251,12 @@ static size_t back_stats(void *ctx, struct admin_figure *out, size_t max)
 	return 1;
 }
 
+static void back_test_alerts(void *ctx, uint64_t ticket)
+{
+	(void)ctx;
+	admin_answer(world.server, ticket, ERR_BUSY, "under way", NULL);
+}
+
 static enum err back_log_level(void *ctx, const char *spec,
 			       struct err_text *text)
 {
@@ -345,6 +351,7 @@ static const struct admin_backend BACKEND = {
 	.backup = back_backup,
 	.backup_verified = back_ready,
 	.metrics = back_metrics,
+	.test_alerts = back_test_alerts,
 	.stop = back_stop,
 	.audit = back_audit,
 	.audit_tail = back_audit_tail,

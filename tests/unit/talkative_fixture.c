@@ -207,6 +207,13 @@ static size_t get_figures(void *ctx, struct admin_figure *out, size_t max)
 	return 1;
 }
 
+static void test_alerts(void *ctx, uint64_t ticket)
+{
+	admin_answer(((struct fake *)ctx)->server, ticket, ERR_OK, NULL,
+		     json_pack("{s[{ss sb ss}]}", "receivers", "name",
+			       "command", "ok", 1, "text", "exit code 0"));
+}
+
 static enum err set_level(void *ctx, const char *spec, struct err_text *text)
 {
 	(void)ctx;
@@ -417,6 +424,7 @@ const struct admin_backend TALKATIVE = {
 	.backup = backup,
 	.backup_verified = get_ready,
 	.metrics = get_metrics,
+	.test_alerts = test_alerts,
 	.stop = stop,
 	.audit = audit,
 	.chains = get_chains,

@@ -240,6 +240,8 @@ static void urls_lose_their_credentials_however_they_are_written(void **state)
 		{"# [ was HTTP://a/k\n- http://b/k,k",
 		 "# [ was http://a\n- http://b"},
 		{"- \"http://a/k\\\n   k\"", "- \"https://removed.invalid\""},
+		{"a: {w: http://a/k, p: http://b/k}\nb: http://c/k,k",
+		 "a: {w: http://a, p: http://b}\nb: http://c"},
 		{"- http://[::1]:1/k", "- http://[::1]:1"},
 		{"\"http:\\/\\/a\\/k\"", "\"https://removed.invalid\""},
 	};

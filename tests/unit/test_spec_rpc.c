@@ -253,6 +253,7 @@ static void ask_early(struct fake *f, struct admin_client *c)
 		{RPC_NODE_STOP, ""},
 		{RPC_BACKUP_STREAM, ""},
 		{RPC_BACKUP_VERIFIED, ""},
+		{RPC_MONITOR_TEST, ""},
 		{RPC_LOG_LEVEL, "\"level\":\"info\""},
 		{RPC_PEER_LIST, ""},
 		{RPC_PEER_ADD, "\"address\":\"x\""},

@@ -371,6 +371,7 @@ static bool operates(const struct cli *cli)
 						       CLI_MONITOR_ALERTS,
 						       CLI_STOP,
 						       CLI_LOG_LEVEL,
+						       CLI_MONITOR_TEST,
 						       CLI_AUDIT_TAIL,
 						       CLI_VALIDATOR_STATUS,
 						       CLI_VALIDATOR_DECLARE,

@@ -11,6 +11,8 @@
 
 #define BLANKS	" \t\r\n"
 #define NO_HOST "https://removed.invalid"
+/* What is no URL grows when NO_HOST takes its place. */
+#define GROWTH 4u
 
 /* JSON, which is YAML too, may have a backslash before each slash. */
 static bool is_url(const char *at)
@@ -69,14 +71,15 @@ static bool write_url(struct writer *w, const char *at, size_t size)
 
 uint32_t backup_redact(struct writer *w, const char *config)
 {
-	bool in_list = false, in_comment = false;
+	bool in_list = false, in_mapping = false, in_comment = false;
 	char before = '\n';
 	uint32_t cut = 0;
 
 	for (const char *at = config; *at; before = at[-1]) {
 		if (is_url(at)) {
-			size_t size =
-				url_size(at, before, in_list && !in_comment);
+			size_t size = url_size(at, before,
+					       (in_list || in_mapping) &&
+						       !in_comment);
 
 			cut += write_url(w, at, size);
 			at += size;
@@ -86,26 +89,37 @@ uint32_t backup_redact(struct writer *w, const char *config)
 			in_comment = *at == '#';
 		if (!in_comment && (*at == '[' || *at == ']'))
 			in_list = *at == '[';
+		if (!in_comment &&
+		    (*at == '}' || (*at == '{' && strchr(BLANKS, before))))
+			in_mapping = *at == '{';
 		write_u8(w, (uint8_t)*at++);
 	}
 	return cut;
 }
 
+char *backup_redact_text(const char *text)
+{
+	const size_t room = GROWTH * strlen(text);
+	struct writer w;
+
+	writer_init(&w, mem_alloc(room + 1), room);
+	backup_redact(&w, text);
+	return (char *)w.data;
+}
+
 enum err backup_redact_file(struct backup_about *about, const char *path,
 			    struct err_text *text)
 {
-	/* What is no URL grows when NO_HOST takes its place. */
-	const size_t growth = 4;
 	struct writer w;
 	char *raw;
 	size_t size;
 	enum err e =
-		text_read(&raw, path, BACKUP_CONFIG_BYTES_MAX / growth, text);
+		text_read(&raw, path, BACKUP_CONFIG_BYTES_MAX / GROWTH, text);
 
 	if (e)
 		return e;
 	size = strlen(raw);
-	writer_init(&w, mem_alloc(growth * size + 1), growth * size);
+	writer_init(&w, mem_alloc(GROWTH * size + 1), GROWTH * size);
 	about->urls_cut = backup_redact(&w, raw);
 	about->config = (struct bytes){w.data, w.size};
 	free(raw);

@@ -7,6 +7,8 @@
 /* Of each http and https URL, also in comments, scheme, host and port stay;
  * all other text stays as it is. Returns how many lost something. */
 uint32_t backup_redact(struct writer *w, const char *config);
+/* The same as a string, which is the caller's. */
+char *backup_redact_text(const char *text);
 
 /* The same of a file, into about->config, whose data is the caller's to free.
  * Those of file_read. */

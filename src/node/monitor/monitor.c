@@ -6,6 +6,7 @@
 #include "node/bridge/bridge.h"
 #include "node/keep/keep.h"
 #include "node/listener.h"
+#include "node/notify/notify.h"
 #include "node/upgrade.h"
 
 #include <math.h>
@@ -164,6 +165,7 @@ void monitor_read(struct node *n, struct readings *out)
 	mainchain_measure(n, out);
 	readings_set_counts(out, METRIC_CHAIN_ALERTS, n->monitor->chain_alerts);
 	listeners_measure(n->listeners, out);
+	notify_read(n, out);
 }
 
 const struct readings *monitor_latest(const struct node *n)

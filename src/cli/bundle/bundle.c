@@ -1,0 +1,475 @@
+#include "cli/bundle/bundle.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "base/text.h"
+#include "cli/bundle/facts.h"
+#include "cli/bundle/scrub.h"
+#include "cli/bundle/tar.h"
+#include "cli/process.h"
+#include "cli/render.h"
+#include "crypto/passphrase.h"
+#include "node/notify/child.h"
+#include "storage/lastword.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define FOLDER	     "bcai-gov-debug/"
+#define OUTPUT_BYTES (16u << 20)
+#define LOG_BYTES    (2u << 20)
+#define AUDIT_BYTES  (256u << 10)
+#define CONFIG_BYTES (1u << 20)
+/* Beyond its own time limits, before a command is killed. */
+#define GRACE_MS 20000u
+
+static const char NOT_IN_IT[] =
+	"Not in it: keys, passphrases, the TLS key, the sign log, the "
+	"database,\n"
+	"invitations, the environment, the configuration file and its "
+	"comments.\n"
+	"Of URLs only scheme, host and port are left. In the log, whatever "
+	"looks\n"
+	"like a key is shortened or " SCRUB_MARK ".\n\n"
+	"In it, and not public: addresses of this node, its peers and its\n"
+	"providers, names of files, and which users operated the node.\n"
+	"Read it before you pass it on.\n";
+
+/* Parts that are the output of one of our own commands. */
+struct question {
+	const char *name, *what;
+	const char *words[3];
+	bool is_text;
+};
+
+static const struct question STATUS = {
+	"status.json", "where the node stands", {"status"}};
+static const struct question DOCTOR = {
+	"doctor.json", "what doctor finds", {"doctor"}};
+static const struct question OF_THE_NODE[] = {
+	{"health.json", "what it watches about itself", {"health"}},
+	{"metrics.txt", "its metrics", {"monitor", "metrics"}, true},
+	{"alerts.json", "the state of each alert rule", {"monitor", "alerts"}},
+	{"detectors.json",
+	 "the detectors' newest alerts",
+	 {"alerts", "--limit", "200"}},
+	{"peers.json", "its peers", {"peers"}},
+	{"validators.json", "the validators", {"validators"}},
+	{"db-stats.json", "sizes and growth of the store", {"db", "stats"}},
+	{"chain-status.json", "EVM chains", {"chain", "status"}},
+};
+
+struct bundle {
+	const struct bundle_order *order;
+	struct ev_loop *loop;
+	struct scrub scrub;
+	char program[FILE_PATH_BYTES];
+	uint64_t time_ms;
+	FILE *tar;
+	json_t *parts;
+	/* What is being written, or the last program has printed. */
+	FILE *draft;
+	char *text;
+	size_t size;
+	int code; /* its exit code; -1: it has none */
+	struct err_text how;
+};
+
+/* --- Parts --- */
+
+static FILE *begin_draft(struct bundle *b)
+{
+	free(b->text);
+	b->text = NULL;
+	b->draft = open_memstream(&b->text, &b->size);
+	assert(b->draft);
+	return b->draft;
+}
+
+static void end_draft(struct bundle *b)
+{
+	if (b->draft)
+		fclose(b->draft);
+	b->draft = NULL;
+}
+
+/* Takes `clean`. */
+static void add(struct bundle *b, const char *name, const char *what,
+		char *clean)
+{
+	char path[64];
+
+	assert(clean);
+	snprintf(path, sizeof(path), FOLDER "%s", name);
+	tar_add(b->tar, path, clean, b->time_ms);
+	add_finding(b->parts, name, true, "%s", what);
+	free(clean);
+}
+
+static void miss(struct bundle *b, const char *name, const char *why)
+{
+	char *clean = scrub_log(&b->scrub, cli_bytes(why));
+
+	end_draft(b);
+	add_finding(b->parts, name, false, "%.*s", (int)strcspn(clean, "\n"),
+		    clean);
+	free(clean);
+}
+
+static void add_draft(struct bundle *b, const char *name, const char *what)
+{
+	end_draft(b);
+	add(b, name, what, scrub_text(&b->scrub, b->text));
+}
+
+static void add_draft_as_log(struct bundle *b, const char *name,
+			     const char *what)
+{
+	end_draft(b);
+	add(b, name, what,
+	    scrub_log(&b->scrub, (struct bytes){(uint8_t *)b->text, b->size}));
+}
+
+/* --- Programs: whatever hangs, this one does not --- */
+
+static void on_end(void *context, const struct child_end *end)
+{
+	struct bundle *b = context;
+
+	fwrite(end->output, 1, end->size, b->draft);
+	b->code = end->exited ? end->code : -1;
+	err_set(&b->how, ERR_IO, "%s%s%.200s", end->how, end->size ? ": " : "",
+		end->output);
+}
+
+/* Whether it ended with exit code 0. */
+static bool run(struct bundle *b, const char *const *words)
+{
+	const struct child_order order = {
+		.words = words,
+		.environment = environ,
+		.input = "",
+		.timeout_ms = b->order->timeout_s * 1000 + GRACE_MS,
+		.output_max = OUTPUT_BYTES,
+	};
+	struct child *child = NULL;
+
+	begin_draft(b);
+	b->code = -1;
+	if (child_start(&child, b->loop, &order, on_end, b, &b->how) == ERR_OK)
+		while (child)
+			ev_run(b->loop, EVRUN_ONCE);
+	end_draft(b);
+	return b->code == 0;
+}
+
+static void run_own(struct bundle *b, const struct question *q)
+{
+	char seconds[24];
+	const char *const words[] = {b->program,
+				     "-o",
+				     q->is_text ? "table" : "json",
+				     "--data-dir",
+				     b->order->data_dir,
+				     "--socket",
+				     b->order->socket,
+				     "--timeout",
+				     seconds,
+				     q->words[0],
+				     q->words[1],
+				     q->words[2],
+				     NULL};
+
+	snprintf(seconds, sizeof(seconds), "%llu",
+		 (unsigned long long)b->order->timeout_s);
+	run(b, words);
+}
+
+/* What it printed, though it be bad news; else NULL, and b->how says why. */
+static json_t *ask(struct bundle *b, const struct question *q)
+{
+	json_t *answer, *error;
+
+	run_own(b, q);
+	answer = json_loadb(b->text, b->size, JSON_DISABLE_EOF_CHECK, NULL);
+	error = json_object_get(answer, "error");
+	if (!json_is_object(error))
+		return answer;
+	err_set(&b->how, ERR_IO, "%s", json_get_text(error, "message"));
+	json_decref(answer);
+	return NULL;
+}
+
+/* Takes `answer`. */
+static void add_answer(struct bundle *b, const struct question *q,
+		       json_t *answer)
+{
+	if (!answer) {
+		miss(b, q->name, b->how.text);
+		return;
+	}
+	scrub_json(&b->scrub, answer);
+	add(b, q->name, q->what, json_dumps(answer, JSON_INDENT(2)));
+	json_decref(answer);
+}
+
+static void add_question(struct bundle *b, const struct question *q)
+{
+	if (!q->is_text) {
+		add_answer(b, q, ask(b, q));
+		return;
+	}
+	run_own(b, q);
+	if (b->code == 0)
+		add_draft(b, q->name, q->what);
+	else
+		miss(b, q->name, b->how.text);
+}
+
+/* --- The configuration, and the secrets that it leads to --- */
+
+static const char *setting(const json_t *settings, const char *key)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (settings, i, row) {
+		if (strcmp(json_get_text(row, "key"), key) == 0)
+			return json_get_text(row, "value");
+	}
+	return "";
+}
+
+static void learn_file(struct bundle *b, const char *path,
+		       void (*learn)(struct scrub *, const char *))
+{
+	char *text;
+
+	if (!path || text_read(&text, path, CONFIG_BYTES, NULL) != ERR_OK)
+		return;
+	learn(&b->scrub, text);
+	explicit_bzero(text, strlen(text));
+	free(text);
+}
+
+/* Returns the settings; NULL when the file is refused. */
+static json_t *add_config(struct bundle *b)
+{
+	const struct question q = {
+		"config.json",
+		"the settings, without the node's flags and environment",
+		{"config", "show", b->order->config}};
+	const char *passphrase = getenv(PASSPHRASE_ENVIRONMENT);
+	json_t *settings = ask(b, &q);
+	char usual[FILE_PATH_BYTES];
+
+	if (passphrase)
+		scrub_learn(&b->scrub, passphrase);
+	for (char **at = environ; *at; at++) {
+		if (strncmp(*at, "BCAI_", strlen("BCAI_")) == 0)
+			scrub_learn_urls(&b->scrub, *at);
+	}
+	if (!file_path(usual, b->order->data_dir, "config.yaml"))
+		learn_file(b, usual, scrub_learn_urls);
+	learn_file(b, b->order->config, scrub_learn_urls);
+	learn_file(b, setting(settings, "passphrase_file"), scrub_learn);
+	add_answer(b, &q, json_deep_copy(settings));
+	return settings;
+}
+
+/* --- The node --- */
+
+static void add_process(struct bundle *b, pid_t pid)
+{
+	if (!pid) {
+		miss(b, "process.txt",
+		     "no process is seen to hold the data directory");
+		return;
+	}
+	facts_process(begin_draft(b), pid);
+	end_draft(b);
+	scrub_learn_urls(&b->scrub, b->text);
+	add_draft(b, "process.txt",
+		  "the node's command line, limits, memory and threads");
+}
+
+/* One that does not answer is asked once. Returns how it is. */
+static const char *add_node(struct bundle *b, pid_t pid)
+{
+	json_t *status = ask(b, &STATUS);
+	const bool answers = status != NULL;
+	const char *state =
+		answers					     ? "running"
+		: b->code == CLI_EXIT_TIMEOUT || b->code < 0 ? "hung"
+		: pid || b->code != CLI_EXIT_UNREACHABLE     ? "unreachable"
+							     : "stopped";
+	char why[32];
+
+	add_answer(b, &STATUS, status);
+	snprintf(why, sizeof(why), "the node is %s", state);
+	for (size_t i = 0; i < sizeof(OF_THE_NODE) / sizeof(*OF_THE_NODE);
+	     i++) {
+		if (answers)
+			add_question(b, &OF_THE_NODE[i]);
+		else
+			miss(b, OF_THE_NODE[i].name, why);
+	}
+	add_question(b, &DOCTOR);
+	return state;
+}
+
+/* --- Its files --- */
+
+static void add_log(struct bundle *b, const char *configured)
+{
+	static const char *const JOURNAL[] = {
+		"journalctl", "--unit=bcai-govd",   "--lines=10000", "--quiet",
+		"--no-pager", "--output=short-iso", "--no-hostname", NULL};
+	const char *path = b->order->log ? b->order->log : configured;
+	char beside[FILE_PATH_BYTES];
+	struct err_text text;
+
+	if (!path[0] && file_is_there(b->order->data_dir, "log") &&
+	    !file_path(beside, b->order->data_dir, "log"))
+		path = beside;
+	if (path[0] && facts_tail(begin_draft(b), path, LOG_BYTES, &text))
+		miss(b, "log.txt", text.text);
+	else if (path[0])
+		add_draft_as_log(b, "log.txt", "the end of the log");
+	else if (run(b, JOURNAL) && b->size > 0)
+		add_draft_as_log(b, "log.txt",
+				 "the end of the journal of bcai-govd.service");
+	else
+		miss(b, "log.txt",
+		     "log_file is not set and the journal shows this user "
+		     "nothing; name the log with --log");
+}
+
+static void add_audit(struct bundle *b)
+{
+	char path[FILE_PATH_BYTES];
+	struct err_text text = {"the path is too long"};
+
+	if (file_path(path, b->order->data_dir, "audit.log") ||
+	    facts_tail(begin_draft(b), path, AUDIT_BYTES, &text))
+		miss(b, "audit.txt", text.text);
+	else
+		add_draft_as_log(b, "audit.txt", "the end of the audit log");
+}
+
+static void add_last_word(struct bundle *b)
+{
+	struct last_word word;
+
+	if (last_word_read(&word, b->order->data_dir))
+		fprintf(begin_draft(b), "%s: %s (%d): %s\n",
+			show_time(word.time_ms),
+			error_info(word.code)->sentence, (int)word.code,
+			word.text.text);
+	else
+		fputs("No reason is on record: the node runs, was told to stop "
+		      "or was killed.\n",
+		      begin_draft(b));
+	add_draft_as_log(b, "stopped.txt",
+			 "why it stopped, if it did so itself");
+}
+
+/* --- The machine --- */
+
+static void add_versions(struct bundle *b)
+{
+	static const char *const PACKAGES[] = {
+		"dpkg-query",	  "--show",
+		"libc6",	  "libcurl4",
+		"libcyaml*",	  "libev4",
+		"libgnutls*",	  "libjansson*",
+		"libleveldb*",	  "libmicrohttpd*",
+		"libnettle*",	  "libsodium*",
+		"libsecp256k1*",  "libzmq*",
+		"libprotobuf-c*", NULL};
+	char daemon[FILE_PATH_BYTES], *packages, *version;
+
+	/* It fails when one is not installed, and lists the others. */
+	packages = strdup(run(b, PACKAGES) || b->code == 1 ? b->text : "");
+	process_find(daemon, sizeof(daemon), "bcai-govd");
+	version =
+		strdup(run(b, (const char *const[]){daemon, "--version", NULL})
+			       ? b->text
+			       : "bcai-govd cannot be run\n");
+	assert(packages && version);
+	fputs(version, begin_draft(b));
+	facts_versions(b->draft);
+	fprintf(b->draft, "\n%s", packages);
+	add_draft(b, "versions.txt", "of the programs and their libraries");
+	free(packages);
+	free(version);
+}
+
+static void list_parts(FILE *out, const json_t *parts, bool ok,
+		       const char *heading)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (parts, i, row) {
+		if (json_get_flag(row, "ok") != ok)
+			continue;
+		fprintf(out, "%s  %-18s %s\n", heading,
+			json_get_text(row, "name"), json_get_text(row, "text"));
+		heading = "";
+	}
+}
+
+static void add_readme(struct bundle *b, const char *state)
+{
+	FILE *out = begin_draft(b);
+
+	fprintf(out, "Made by bcai-gov debug bundle, %s. The node was %s.\n",
+		show_time(b->time_ms), state);
+	list_parts(out, b->parts, true, "\nIn it:\n");
+	list_parts(out, b->parts, false, "\nCould not be had:\n");
+	fprintf(out, "\n%s", NOT_IN_IT);
+	end_draft(b);
+	tar_add(b->tar, FOLDER "README", b->text, b->time_ms);
+}
+
+json_t *bundle_make(struct bytes *archive, const struct bundle_order *order)
+{
+	struct bundle b = {.order = order,
+			   .loop = ev_default_loop(EVFLAG_AUTO),
+			   .time_ms = clock_wall_ms(),
+			   .parts = json_array()};
+	const pid_t pid = facts_node(order->data_dir);
+	json_t *settings, *summary = json_object();
+	const char *state;
+	char *data = NULL;
+
+	b.tar = open_memstream(&data, &archive->size);
+	assert(b.tar && b.loop);
+	process_find(b.program, sizeof(b.program), "bcai-gov");
+	/* These two first: they teach what is secret. */
+	settings = add_config(&b);
+	add_process(&b, pid);
+	state = add_node(&b, pid);
+	add_log(&b, setting(settings, "log_file"));
+	add_audit(&b);
+	add_last_word(&b);
+	facts_listing(begin_draft(&b), order->data_dir);
+	add_draft(&b, "files.txt", "the data directory: names, modes, sizes");
+	add_versions(&b);
+	facts_system(begin_draft(&b), order->data_dir);
+	add_draft(&b, "system.txt", "kernel, memory, load, disk, limits");
+	add_readme(&b, state);
+	tar_end(b.tar);
+	fclose(b.tar);
+	archive->data = (uint8_t *)data;
+	json_put(summary, "node", json_string(state));
+	json_put(summary, "parts", b.parts);
+	json_decref(settings);
+	scrub_fini(&b.scrub);
+	free(b.text);
+	ev_loop_destroy(b.loop);
+	return summary;
+}

@@ -1,0 +1,12 @@
+/* Regular files written as a POSIX ustar archive, for their owner alone. */
+#ifndef BCAI_CLI_BUNDLE_TAR_H
+#define BCAI_CLI_BUNDLE_TAR_H
+
+#include <stdint.h>
+#include <stdio.h>
+
+/* `name` is shorter than 100 bytes. */
+void tar_add(FILE *out, const char *name, const char *text, uint64_t time_ms);
+void tar_end(FILE *out);
+
+#endif

@@ -1,0 +1,19 @@
+libnode_a_SOURCES += \
+	src/node/notify/channel.c src/node/notify/channel.h \
+	src/node/notify/check.c src/node/notify/check.h \
+	src/node/notify/child.c src/node/notify/child.h \
+	src/node/notify/courier.c src/node/notify/courier.h \
+	src/node/notify/diary.c src/node/notify/diary.h \
+	src/node/notify/news.c src/node/notify/news.h \
+	src/node/notify/notice.c src/node/notify/notice.h \
+	src/node/notify/notify.c src/node/notify/notify.h \
+	src/node/notify/settings.h
+EXTRA_DIST += src/node/notify/README.md doc/guide/alerts.md
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_notify
+TESTS += test_notify
+test_notify_SOURCES = tests/unit/test_notify.c
+test_notify_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
+test_notify_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+endif

@@ -1,0 +1,94 @@
+#include "node/notify/channel.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+
+#define PAUSE_DOUBLINGS	  6u /* to 64 s */
+#define RETRY_AFTER_MAX_S 300u
+
+static uint64_t least(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
+static void note_failure(struct channel *c, const struct delivery *d)
+{
+	const uint64_t now_ms = clock_mono_ms();
+
+	c->failed++;
+	c->retry_ms = now_ms + (1000u << least(c->failures++, PAUSE_DOUBLINGS));
+	c->quiet_until_ms =
+		now_ms + 1000 * least(d->retry_after_s, RETRY_AFTER_MAX_S);
+	err_set(&c->trouble, ERR_IO, "%s", d->text);
+	if (!c->is_troubled)
+		log_warn(NODE, "alerts.%s fails, and is tried again: %s",
+			 c->name, d->text);
+	c->is_troubled = true;
+	if (c->under_way)
+		diary_failed(c->under_way);
+}
+
+void channel_works(struct channel *c)
+{
+	const json_t *next = diary_next(&c->diary);
+
+	c->failures = 0;
+	c->retry_ms = 0;
+	if (!c->is_troubled || (next && diary_was_tried(next)))
+		return;
+	log_info(NODE, "alerts.%s works again", c->name);
+	c->is_troubled = false;
+}
+
+static void on_done(void *context, const struct delivery *d)
+{
+	struct channel *c = context;
+
+	if (d->ok) {
+		c->delivered++;
+		diary_delivered(&c->diary, c->under_way);
+		channel_works(c);
+	} else {
+		note_failure(c, d);
+	}
+	json_decref(c->under_way);
+	c->under_way = NULL;
+}
+
+void channel_init(struct channel *c, const char *name,
+		  const struct courier *how, json_t *stored)
+{
+	*c = (struct channel){.name = name, .courier = *how};
+	c->courier.done = on_done;
+	c->courier.context = c;
+	diary_init(&c->diary, stored, clock_wall_ms());
+}
+
+void channel_fini(struct channel *c)
+{
+	courier_cancel(&c->courier);
+	json_decref(c->under_way);
+	diary_fini(&c->diary);
+}
+
+void channel_turn(struct channel *c, const struct notice_sender *from)
+{
+	const uint64_t now_ms = clock_mono_ms();
+	const uint32_t old = diary_expire(&c->diary, clock_wall_ms());
+	json_t *notice = diary_next(&c->diary), *message;
+
+	if (old)
+		log_error(NODE,
+			  "alerts.%s: gave up %u that were not delivered in a "
+			  "day",
+			  c->name, old);
+	/* What one notice met with does not delay a new one. */
+	if (!notice || courier_is_out(&c->courier) ||
+	    now_ms < c->quiet_until_ms ||
+	    (diary_was_tried(notice) && now_ms < c->retry_ms))
+		return;
+	c->under_way = json_incref(notice);
+	message = notice_message(notice, from);
+	courier_send(&c->courier, message);
+	json_decref(message);
+}

@@ -1,0 +1,34 @@
+/* One thing to tell, as it is kept, and as receivers get it.
+ *
+ * A notice is a JSON object: name, severity, summary, status (firing or
+ * resolved), since_ms, and where they apply runbook, labels, until_ms and
+ * repeat. That of a rule has a key, that of a detector its evidence. */
+#ifndef BCAI_NODE_NOTIFY_NOTICE_H
+#define BCAI_NODE_NOTIFY_NOTICE_H
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#define NOTICE_FIRING	"firing"
+#define NOTICE_RESOLVED "resolved"
+
+struct notice_sender {
+	char node[64];
+	const char *network; /* borrowed */
+};
+
+json_t *notice_new(const char *name, const char *severity, const char *summary,
+		   uint64_t since_ms);
+bool notice_is_event(const json_t *notice);
+
+/* What a command reads and a webhook is sent (doc/guide/alerts.md). Voters'
+ * words are as they wrote them in `evidence`, and defused everywhere else. */
+json_t *notice_message(const json_t *notice, const struct notice_sender *from);
+
+/* A command's environment: BCAI_ALERT_* from that message, and of `own` what
+ * finds programs, proxies and the locale. */
+char **notice_environment(const json_t *message, char *const *own);
+void notice_environment_free(char **environment);
+
+#endif

@@ -1,0 +1,380 @@
+#include "node/notify/notify.h"
+
+#include "admin/json.h"
+#include "base/arena.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/span.h"
+#include "net/address.h"
+#include "node/chore.h"
+#include "node/notify/channel.h"
+#include "node/notify/check.h"
+#include "node/notify/news.h"
+#include "node/state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define DIARIES_FILE  "alerts.json"
+#define DIARIES_BYTES (4u << 20)
+/* After so many failures in a row a receiver counts as lost. */
+#define FAILURES_LOST 3u
+
+/* One receiver's part in `monitor test`. */
+struct trial {
+	struct notify *notify;
+	struct courier courier;
+	json_t *result;
+};
+
+struct notify {
+	struct node *n;
+	struct chain_http *http;
+	struct notice_sender from;
+	struct news *news;
+	struct channel channels[LABEL_RECEIVER_COUNT];
+	uint64_t ping_every_ms, ping_ms;
+	struct err_text misconfigured;
+
+	struct chore *storing;
+	char *stored; /* what it writes */
+	bool is_unstored;
+	struct err_text store_trouble;
+
+	struct trial trials[LABEL_RECEIVER_COUNT];
+	uint32_t trials_out;
+	uint64_t ticket;
+};
+
+static bool is_named(const struct channel *c)
+{
+	return c->courier.address[0] != '\0';
+}
+
+/* --- The diaries on disk --- */
+
+static json_t *read_diaries(struct node *n)
+{
+	struct err_text text = {"it is not JSON"};
+	json_t *all = NULL;
+	uint8_t *data;
+	size_t size;
+	enum err e = file_read(&data, &size, node_path(n, DIARIES_FILE),
+			       DIARIES_BYTES, &text);
+
+	if (e == ERR_OK) {
+		all = json_loadb((const char *)data, size, 0, NULL);
+		free(data);
+	}
+	if (!all && e != ERR_NOT_FOUND)
+		log_warn(NODE, "which alerts were told is forgotten: %s: %s",
+			 DIARIES_FILE, text.text);
+	if (json_is_string(json_object_get(all, "genesis"))) {
+		json_t *own = json_hash(&n->genesis_hash);
+
+		if (!json_equal(own, json_object_get(all, "genesis")))
+			json_object_clear(all);
+		json_decref(own);
+	}
+	return all;
+}
+
+/* False when the disk has it all. */
+static bool dump_diaries(struct notify *t)
+{
+	json_t *all = json_object();
+	bool changed = t->is_unstored;
+
+	json_put(all, "genesis", json_hash(&t->n->genesis_hash));
+	for (size_t i = 0; i < RECEIVER_PING; i++) {
+		struct channel *c = &t->channels[i];
+
+		if (!is_named(c))
+			continue;
+		json_put(all, c->name, json_incref(c->diary.all));
+		changed = changed || c->diary.changed;
+		c->diary.changed = false;
+	}
+	if (changed) {
+		free(t->stored);
+		t->stored = json_dumps(all, JSON_COMPACT);
+		assert(t->stored);
+	}
+	json_decref(all);
+	return t->is_unstored = changed;
+}
+
+static enum err write_diaries(void *context, const atomic_bool *stop,
+			      struct err_text *text)
+{
+	const struct notify *t = context;
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, t->n->config->data_dir, DIARIES_FILE);
+
+	(void)stop;
+	return e ? e
+		 : file_replace(path, t->stored, strlen(t->stored), 0640, text);
+}
+
+static void on_written(void *context, enum err e, const char *text)
+{
+	struct notify *t = context;
+
+	if (e && !t->store_trouble.text[0])
+		log_warn(NODE, "alerts may be told again after a restart: %s",
+			 text);
+	err_set(&t->store_trouble, e, "%s", e ? text : "");
+	t->is_unstored = e != ERR_OK;
+}
+
+/* --- Beginning and end --- */
+
+static void open_channel(struct notify *t, size_t i, const char *address,
+			 json_t *diaries)
+{
+	const char *name = metric_label_value(LABEL_RECEIVER, i);
+	const struct courier how = {
+		.loop = t->n->loop,
+		.http = i == RECEIVER_COMMAND ? NULL : t->http,
+		.address = address,
+		.timeout_ms = t->n->config->alerts.timeout_ms,
+	};
+
+	channel_init(&t->channels[i], name, &how,
+		     json_object_get(diaries, name));
+	t->trials[i] = (struct trial){.notify = t, .courier = how};
+}
+
+void notify_open(struct node *n)
+{
+	const struct notify_settings *s = &n->config->alerts;
+	char key[KEY_SHORT_BYTES];
+	struct notify *t;
+	json_t *diaries;
+
+	if (!s->command[0] && !s->webhook[0] && !s->ping[0])
+		return;
+	t = n->notify = mem_alloc(sizeof(*t));
+	t->n = n;
+	t->http = chain_http_new(n->loop, (uint32_t)s->timeout_ms);
+	t->news = news_new(n);
+	t->from.network = n->genesis->chain_id;
+	snprintf(t->from.node, sizeof(t->from.node), "%s",
+		 n->config->node_name[0]
+			 ? n->config->node_name
+			 : key_short(key, secret_key_public(n->key)));
+	span_parse(&t->ping_every_ms, s->ping_every);
+	diaries = read_diaries(n);
+	open_channel(t, RECEIVER_COMMAND, s->command, diaries);
+	open_channel(t, RECEIVER_WEBHOOK, s->webhook, diaries);
+	open_channel(t, RECEIVER_PING, s->ping, NULL);
+	json_decref(diaries);
+	if (notify_check(s, &t->misconfigured) != ERR_OK)
+		log_warn(NODE, "%s", t->misconfigured.text);
+}
+
+void notify_close(struct node *n)
+{
+	struct notify *t = n->notify;
+	struct err_text text = {""};
+
+	if (!t)
+		return;
+	chore_cancel(&t->storing);
+	if (dump_diaries(t))
+		on_written(t, write_diaries(t, NULL, &text), text.text);
+	for (size_t i = 0; i < LABEL_RECEIVER_COUNT; i++) {
+		channel_fini(&t->channels[i]);
+		courier_cancel(&t->trials[i].courier);
+		json_decref(t->trials[i].result);
+	}
+	chain_http_free(&t->http);
+	news_free(&t->news);
+	free(t->stored);
+	free(t);
+	n->notify = NULL;
+}
+
+/* --- Each second --- */
+
+/* A node whose alerts reach nobody is as bad as a dead one. */
+static bool is_unheard(const struct notify *t)
+{
+	bool lost = false;
+
+	for (size_t i = 0; i < RECEIVER_PING; i++) {
+		const struct channel *c = &t->channels[i];
+
+		if (is_named(c) && c->failures < FAILURES_LOST)
+			return false;
+		lost = lost || is_named(c);
+	}
+	return lost;
+}
+
+static json_t *ping_message(const struct notify *t)
+{
+	return json_pack("{ss ss ss so}", "status", "alive", "instance",
+			 t->from.node, "network", t->from.network, "height",
+			 json_u64(t->n->commit.durable_height));
+}
+
+static void ping(struct notify *t)
+{
+	struct channel *c = &t->channels[RECEIVER_PING];
+	const uint64_t now_ms = clock_mono_ms();
+	json_t *message;
+
+	if (!is_named(c) || courier_is_out(&c->courier) || is_unheard(t) ||
+	    now_ms < c->quiet_until_ms ||
+	    (now_ms < t->ping_ms && !(c->failures && now_ms >= c->retry_ms)))
+		return;
+	/* Seconds are not exactly a second apart. */
+	t->ping_ms = now_ms + t->ping_every_ms - 500;
+	message = ping_message(t);
+	courier_send(&c->courier, message);
+	json_decref(message);
+}
+
+void notify_on_second(struct node *n)
+{
+	struct notify *t = n->notify;
+
+	if (!t)
+		return;
+	news_look(t->news);
+	for (size_t i = 0; i < RECEIVER_PING; i++) {
+		if (!is_named(&t->channels[i]))
+			continue;
+		news_enter(t->news, &t->channels[i].diary);
+		channel_turn(&t->channels[i], &t->from);
+	}
+	ping(t);
+	if (!t->storing && dump_diaries(t))
+		chore_start(&t->storing, n->loop, write_diaries, on_written, t);
+}
+
+/* --- How it goes --- */
+
+bool notify_health(const struct node *n, struct admin_check *out)
+{
+	const struct notify *t = n->notify;
+	size_t used = 0;
+
+	if (!t)
+		return false;
+	*out = (struct admin_check){.name = "alerts"};
+	for (size_t i = 0; i < LABEL_RECEIVER_COUNT; i++) {
+		const struct channel *c = &t->channels[i];
+
+		if (c->is_troubled) {
+			snprintf(out->text, sizeof(out->text),
+				 "the %s fails, %zu wait: %.200s", c->name,
+				 json_array_size(c->diary.outbox),
+				 c->trouble.text);
+			return true;
+		}
+		if (is_named(c))
+			used += (size_t)snprintf(
+				out->text + used, sizeof(out->text) - used,
+				"%s%s: %llu delivered", used ? ", " : "",
+				c->name, (unsigned long long)c->delivered);
+	}
+	out->ok = !t->misconfigured.text[0];
+	if (!out->ok)
+		memcpy(out->text, t->misconfigured.text, sizeof(out->text));
+	return true;
+}
+
+void notify_read(const struct node *n, struct readings *out)
+{
+	for (size_t i = 0; i < LABEL_RECEIVER_COUNT; i++) {
+		const struct channel *c =
+			n->notify ? &n->notify->channels[i] : NULL;
+
+		readings_set_at(out, METRIC_NOTIFICATIONS, i,
+				c ? (double)c->delivered : 0);
+		readings_set_at(out, METRIC_NOTIFICATIONS_FAILED, i,
+				c ? (double)c->failed : 0);
+	}
+}
+
+/* --- monitor test --- */
+
+static void end_trial(struct notify *t)
+{
+	json_t *list;
+
+	if (--t->trials_out > 0)
+		return;
+	list = json_array();
+	for (size_t i = 0; i < LABEL_RECEIVER_COUNT; i++) {
+		if (t->trials[i].result)
+			json_push(list, t->trials[i].result);
+		t->trials[i].result = NULL;
+	}
+	admin_answer(t->n->admin, t->ticket, ERR_OK, NULL,
+		     json_pack("{so}", "receivers", list));
+}
+
+static void on_tried(void *context, const struct delivery *d)
+{
+	struct trial *trial = context;
+	struct notify *t = trial->notify;
+	struct channel *c = &t->channels[trial - t->trials];
+
+	trial->result = json_pack("{ss sb ss}", "name", c->name, "ok", d->ok,
+				  "text", d->text);
+	if (d->ok)
+		channel_works(c);
+	if (d->ok && notify_check(&t->n->config->alerts, NULL) == ERR_OK)
+		t->misconfigured.text[0] = '\0';
+	end_trial(t);
+}
+
+static json_t *test_message(const struct notify *t)
+{
+	json_t *notice = notice_new("Test", "info",
+				    "An operator is trying whether alerts "
+				    "arrive. Nothing is wrong.",
+				    clock_wall_ms());
+	json_t *message = notice_message(notice, &t->from);
+
+	json_decref(notice);
+	return message;
+}
+
+void notify_test(void *node, uint64_t ticket)
+{
+	struct node *n = node;
+	struct notify *t = n->notify;
+
+	if (!t) {
+		admin_answer(n->admin, ticket, ERR_OK, NULL,
+			     json_pack("{s[]}", "receivers"));
+		return;
+	}
+	if (t->trials_out > 0) {
+		admin_answer(n->admin, ticket, ERR_BUSY,
+			     "another test is under way", NULL);
+		return;
+	}
+	t->ticket = ticket;
+	t->trials_out = 1; /* until all are sent */
+	for (size_t i = 0; i < LABEL_RECEIVER_COUNT; i++) {
+		struct courier *courier = &t->trials[i].courier;
+		json_t *message;
+
+		if (!is_named(&t->channels[i]))
+			continue;
+		message =
+			i == RECEIVER_PING ? ping_message(t) : test_message(t);
+		courier->done = on_tried;
+		courier->context = &t->trials[i];
+		t->trials_out++;
+		courier_send(courier, message);
+		json_decref(message);
+	}
+	end_trial(t);
+}

@@ -1,0 +1,18 @@
+/* The keys below `alerts:` in the configuration (doc/guide/alerts.md). */
+#ifndef BCAI_NODE_NOTIFY_SETTINGS_H
+#define BCAI_NODE_NOTIFY_SETTINGS_H
+
+#include <stdint.h>
+
+/* No text is NULL; an empty one names nobody. */
+struct notify_settings {
+	char *command;	      /* a program's absolute path */
+	char *webhook, *ping; /* secret */
+	char *severity;	      /* the least that is told */
+	char *omit;	      /* names, separated by commas or spaces */
+	char *repeat;	      /* a time like 4h, or never */
+	char *ping_every;     /* a time */
+	uint64_t timeout_ms;
+};
+
+#endif

@@ -1,0 +1,72 @@
+"""Those whom a node tells of its alerts: a webhook and a mail server on
+loopback, and a command."""
+
+import http.server
+import json
+import pathlib
+import socketserver
+import threading
+
+
+class Webhook(http.server.HTTPServer):
+    """Keeps what it answered with 200. With `status` None it hangs up."""
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_POST(self):
+            body = self.rfile.read(int(self.headers["Content-Length"]))
+            status = self.server.status
+            if status == 200:
+                self.server.told.append(json.loads(body))
+                self.server.paths.add(self.path)
+            if status:
+                self.send_response(status)
+                self.end_headers()
+                self.wfile.write(self.path.encode())
+
+        def log_message(self, *_):
+            pass
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), self.Handler)
+        self.status, self.told, self.paths = 200, [], set()
+        self.url = f"http://127.0.0.1:{self.server_port}"
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+class Mailbox(socketserver.TCPServer):
+    class Handler(socketserver.StreamRequestHandler):
+        def handle(self):
+            self.wfile.write(b"220 here\r\n")
+            for line in self.rfile:
+                if line.startswith(b"DATA"):
+                    self.wfile.write(b"354 go on\r\n")
+                    self.server.told.append(b"".join(
+                        iter(self.rfile.readline, b".\r\n")))
+                self.wfile.write(b"250 good\r\n")
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), self.Handler)
+        self.told = []
+        self.url = f"smtp://127.0.0.1:{self.server_address[1]}"
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+class Command:
+    """A script that keeps what it reads, after doing what it is told to."""
+
+    def __init__(self, folder, name="tell me"):
+        self.path = pathlib.Path(folder, name)
+        self.kept = pathlib.Path(folder, name + ".told")
+        self.kept.touch()
+        self.does("")
+
+    def does(self, lines):
+        new = self.path.with_suffix(".new")
+        new.write_text(f'#!/bin/sh\n{lines}\ncat >> "$0.told"\n')
+        new.chmod(0o755)
+        new.rename(self.path)
+
+    @property
+    def told(self):
+        return [json.loads(line)
+                for line in self.kept.read_bytes().split(b"\n")[:-1]]

@@ -1,0 +1,308 @@
+"""What a node tells a command, a webhook and a dead man's switch."""
+
+import email
+import pathlib
+import re
+import shutil
+import signal
+import time
+
+import test_guide
+from lib.network import CommandLine, Skip, refuses, wait_until
+from lib.receivers import Command, Mailbox, Webhook
+from test_backup import at, expect
+from test_clock import Clock, finding
+
+MOSTLY_WAITS = True
+
+TOKEN = "T0ken77of88the99hook"
+HOSTILE = "@channel <!here> $(touch pwned) `id` \"'; *a* [b](http://c.invalid)"
+DRILL = "alert_drill_s=2"
+PARAMS = ["proposal.max_open=100", "detect.flood_account=128",
+          "detect.flood_all=128"]
+# Of this machine, not of the test.
+OMIT = "DiskAlmostFull,DiskFilling,DiskSlow,FinalitySlow,BackupOld"
+
+
+def configure(node, **settings):
+    """In the place of what was there."""
+    path = pathlib.Path(node.folder, "config.yaml")
+    path.write_text(path.read_text().partition("\nalerts:")[0] + "\nalerts:\n"
+                    + "".join(f"  {key}: {value}\n" for key, value in
+                              {"omit": f"[{OMIT}]", **settings}.items()))
+
+
+def restart(node, environment=None, **settings):
+    node.stop()
+    configure(node, **settings)
+    node.start(environment=environment)
+
+
+def of(receiver, name):
+    return [message for message in receiver.told
+            if message["commonLabels"]["alertname"] == name]
+
+
+def course(receiver, name):
+    return ["repeat" if message["repeat"] else message["status"]
+            for message in of(receiver, name)]
+
+
+def health(node):
+    return finding(node.rpc("node.health")["checks"], "alerts")
+
+
+def diaries(node):
+    return pathlib.Path(node.folder, "alerts.json").read_text()
+
+
+def wait_idle(node):
+    wait_until("all is delivered", 60, lambda: '"outbox":[{' not in diaries(node))
+
+
+def odd_proposal(node, title):
+    """Its title names another parameter than it sets."""
+    return node.cli("proposal", "submit", "--as", "grace_investor", "--type",
+                    "parameter", "--title", f"treasury.quorum_bp {title}",
+                    "--action", "parameter standard.quorum_bp=1200",
+                    expect=0).data["proposal"]
+
+
+def test_notify_death(context):
+    """With the default rules a killed validator reaches the command, and its
+    return brings the all-clear"""
+    command = Command(context.folder)
+    net = context.network(fast=False)
+    restart(net.nodes[0], command=command.path)
+    net.nodes[3].kill()
+    began = time.monotonic()
+    [told] = wait_until("the command is run", 180,
+                        lambda: of(command, "QuorumAtRisk"), 0.2)
+    print(f"told after {time.monotonic() - began:.1f} s")
+    [alert] = told["alerts"]
+    expect(alert["labels"] == {
+        "alertname": "QuorumAtRisk", "severity": "critical",
+        "instance": net.nodes[0].name, "network": net.chain_id}, alert)
+    expect(alert["annotations"]["runbook"].endswith("#quorumatrisk"), alert)
+    expect(told["text"].startswith("critical: QuorumAtRisk on "), told)
+    net.nodes[3].start()
+    wait_until("the all-clear", 120, lambda: len(command.told) > 1, 0.2)
+    expect(course(command, "QuorumAtRisk") == ["firing", "resolved"],
+           command.told)
+    [over] = command.told[1]["alerts"]
+    expect(over["fingerprint"] == alert["fingerprint"]
+           and over["startsAt"] == alert["startsAt"] < over["endsAt"], over)
+
+
+def test_notify_repeat_and_clear(context):
+    """What fires is repeated; a restart neither tells it anew nor clears it,
+    and what ended while the node was stopped gets its all-clear"""
+    hook, name = Webhook(), "QuorumAtRisk"
+    net = context.network(settings=[DRILL])
+    node = net.nodes[0]
+    restart(node, webhook=hook.url, repeat="2s", severity="critical")
+    net.nodes[3].kill()
+    wait_until("two repeats", 90, lambda: course(hook, name)[-3:] ==
+               ["firing", "repeat", "repeat"])
+    restart(node, webhook=hook.url, repeat="never")
+    before = len(course(hook, name))
+    wait_until("it fires again", 90, lambda: any(
+        row["name"] == name and row["state"] == "firing"
+        for row in node.rpc("node.alerts")["alerts"]), 0.2)
+    time.sleep(7)
+    expect(set(course(hook, name)[before:]) <= {"repeat"}, hook.told)
+    wait_idle(node)
+    node.kill()
+    before = len(course(hook, name))
+    net.nodes[3].start(ready=False)
+    node.start()
+    wait_until("the all-clear", 90,
+               lambda: course(hook, name)[before:] == ["resolved"])
+
+
+def test_notify_detectors(context):
+    """Each new alert of the detectors is told once, with its evidence and with
+    hostile titles as text: none of the past, none again, none lost in a stop"""
+    hook, command = Webhook(), Command(context.folder)
+    net = context.network(validators=1, observers=1, params=PARAMS,
+                          clock=Clock(context))
+    other, node = net.nodes
+    receivers = {"webhook": hook.url, "command": command.path}
+
+    def expect_told(*numbers):
+        for receiver in hook, command:
+            wait_until(f"{numbers} are told", 60, lambda: numbers == tuple(
+                message["evidence"]["proposal"]
+                for message in of(receiver, "payload")))
+        wait_idle(node)
+
+    node.stop()
+    odd_proposal(other, "of the past")
+    net.move_on(60)
+    configure(node, **receivers)
+    node.start()
+    command.does('cd "${0%/*}"; printf %s "$BCAI_ALERT_TEXT" > text')
+    first = odd_proposal(other, HOSTILE)
+    expect_told(first)
+    [told] = of(hook, "payload")
+    [row] = node.rpc("alert.list", proposal=first)["alerts"]
+    expect(told["evidence"] == {**row, "title": f"treasury.quorum_bp {HOSTILE}"}
+           and of(command, "payload") == [told], told)
+    expect("＠channel" in told["text"]
+           and not re.search(r"[@<>$`*\[]|://", told["text"]), told)
+    expect(pathlib.Path(context.folder, "text").read_text() == told["text"]
+           and not pathlib.Path(context.folder, "pwned").exists(), told)
+    node.kill()
+    second = odd_proposal(other, "during a short stop")
+    node.start()
+    expect_told(first, second)
+    node.stop()
+    odd_proposal(other, "in a long stop")
+    net.move_on(25 * 3600)
+    node.start()
+    third = odd_proposal(other, "after that")
+    expect_told(first, second, third)
+    for leaves_out in {"omit": "[PAYLOAD]"}, {"severity": "warning"}:
+        restart(node, **receivers, **leaves_out)
+        odd_proposal(other, f"without {next(iter(leaves_out))}")
+        count = other.rpc("alert.list")["alerts"][0]["alert"]
+        wait_until("it is passed over", 60, lambda: diaries(node).count(
+            f'"last_event":{count}') == 2)
+        wait_idle(node)
+        expect_told(first, second, third)
+
+
+def test_notify_troubles(context):
+    """A command that hangs and a receiver that is dead are logged once, counted
+    and shown, stop the ping and nothing else, and are told when they are back"""
+    context.codes.add(-signal.SIGKILL)  # what the command had started
+    hook, ping, command = Webhook(), Webhook(), Command(context.folder)
+    node = context.network(validators=1, params=PARAMS).nodes[0]
+    restart(node, webhook=f"{hook.url}/{TOKEN}", ping=f"{ping.url}/{TOKEN}",
+            command=command.path, ping_every="1s", timeout_ms=3000)
+    wait_until("pings come", 30, lambda: len(ping.told) > 1)
+    expect(ping.paths == {f"/{TOKEN}"} and health(node)["ok"], health(node))
+    hook.status = None
+    command.does('sleep 100 & echo $! >> "$0.pids"; wait')
+    number = odd_proposal(node, "nobody hears")
+
+    def failed(receiver):
+        text = node.rpc("node.metrics")["text"]
+        return int(re.search(r'bcai_notifications_failed_total\{receiver="'
+                             + receiver + r'"\} (\d+)', text)[1])
+    wait_until("both have failed thrice", 90, lambda: min(
+        failed("command"), failed("webhook")) >= 3, 1)
+    node.network.propose("henry_dao")
+    shown = node.cli("health", expect=6).data
+    expect("killed after 3.0 s" in finding(shown["checks"], "alerts")["text"],
+           shown)
+    pings = len(ping.told)
+    time.sleep(3)
+    expect(len(ping.told) <= pings + 1, "the ping goes on")
+    hook.status = 404
+    command.does(f"echo no way to {hook.url}/{TOKEN} >&2; exit 3")
+    tried = node.cli("monitor", "test", expect=6).data["receivers"]
+    expect([row["text"] for row in tried] == [
+        f"exit code 3: no way to {hook.url}", f"{hook.url} answers 404",
+        f"{ping.url} answers 200"], tried)
+    command.does("exec yes")
+    expect("printed more" in node.cli("monitor", "test", expect=6).out, "yes")
+    hook.status, pings = 200, len(ping.told)
+    command.does("")
+    node.cli("monitor", "test", expect=0)
+    for receiver in hook, command:
+        [told] = wait_until("it is told", 90, lambda: of(receiver, "payload"))
+        expect(told["evidence"]["proposal"] == number, told)
+    wait_until("all is well", 30,
+               lambda: health(node)["ok"] and len(ping.told) > pings + 1)
+    for pid in pathlib.Path(f"{command.path}.pids").read_text().split():
+        stat = pathlib.Path("/proc", pid, "stat")
+        expect(not stat.exists() or ") Z " in stat.read_text(), "sleep runs")
+    for line in "command fails", "webhook fails", "webhook works again":
+        expect(node.log().count(f"alerts.{line}") == 1, node.log())
+    own = at(node.network, node.folder)
+    backup = pathlib.Path(context.folder, "backup")
+    own("backup", "create", str(backup))
+    for text in (node.log(), own("config", "show").out, diaries(node),
+                 backup.read_text("latin-1")):
+        expect(TOKEN not in text, text[:2000])
+
+
+def test_notify_command(context):
+    """The command gets its variables, and none of the node's descriptors,
+    secrets or signals; it may be named by the environment"""
+    command = Command(context.folder)
+    node = context.network(validators=1).nodes[0]
+    refuses(node.cli, [(["monitor", "test"], 6, "without alerts.command")])
+    command.does('''(exec > "$0.saw"; env; grep ^Sig /proc/self/status
+                     ls /proc/self/fd | sed "s/^/fd /")''')
+    restart(node, {"BCAI_GOVD_ALERTS_COMMAND": str(command.path),
+                   "BCAI_GOV_PASSPHRASE": TOKEN, "OTHER_SECRET": TOKEN})
+    node.cli("monitor", "test", "--dry-run", expect=0)
+    expect(not command.told, command.told)
+    node.cli("monitor", "test", expect=0)
+    saw = pathlib.Path(f"{command.path}.saw").read_text()
+    for line in ("BCAI_ALERT_NAME=Test", "BCAI_ALERT_STATUS=firing",
+                 f"BCAI_ALERT_NODE={node.name}", "SigBlk:\t" + "0" * 16):
+        expect(line in saw.splitlines(), saw)
+    # The C library keeps two of its own above these.
+    expect(int(re.search(r"SigIgn:\t(\w+)", saw)[1], 16) % 2**31 == 0, saw)
+    # The last is that of ls.
+    expect(re.findall(r"(?m)^fd (\d+)", saw) == list("0123"), saw)
+    expect(TOKEN not in saw and "BCAI_GOV" not in saw, saw)
+    expect(course(command, "Test") == ["firing"], command.told)
+
+
+def test_notify_config_check(context):
+    """`config check` names what is wrong with `alerts:`, and repeats no URL"""
+    here = pathlib.Path(context.folder)
+    own = at(CommandLine(context.build), here)
+    for name, text, mode in [("plain", "#!/bin/sh\n", 0o644),
+                             ("windows", "#!/bin/sh\r\n", 0o755),
+                             ("orphan", "#!/no/shell -e\n", 0o755)]:
+        (here / name).write_bytes(text.encode())
+        (here / name).chmod(mode)
+    for line, says in [
+            (f"command: {here}/none", "none: No such file"),
+            (f"command: {here}/plain", "not executable"),
+            (f"command: {here}", "no program"),
+            (f"command: {here}/windows", "as on Windows"),
+            (f"command: {here}/orphan", "needs /no/shell"),
+            (f"command: /bin/echo {TOKEN}", "no arguments"),
+            ("command: mail", "absolute path"),
+            (f"webhook: 127.0.0.1/{TOKEN}", "line 2, column 3"),
+            (f"webhok: http://127.0.0.1/{TOKEN}", '"alerts.webhook"'),
+            ("omit: [flooding, BackupOlt]", 'did you mean "BackupOld"'),
+            ("severity: high", "info warning critical"),
+            ("repeat: 4", "or never"), ("ping_every: never", "not a time")]:
+        (here / "config.yaml").write_text(f"alerts:\n  {line}\n")
+        said = own("config", "check", expect=None).data["error"]["message"]
+        expect(says in said and TOKEN not in said, said)
+
+
+def test_notify_guide(context):
+    """The recipes of doc/guide/alerts.md deliver; skipped without curl"""
+    if not shutil.which("curl"):
+        raise Skip("there is no curl")
+    hook, ping, mailbox = Webhook(), Webhook(), Mailbox()
+    node = context.network(validators=1).nodes[0]
+    names = {"https://chat.example.org": hook.url,
+             "https://ping.example.org": ping.url,
+             "smtps://mail.example.org": mailbox.url,
+             "/srv/gov": node.folder, "/etc/bcai-gov": context.folder}
+    page = (context.source / "doc/guide/alerts.md").read_text()
+    expect(set(re.findall(r"\w+://[\w.]+", page)) <= set(names),
+           "the page names a host that is not replaced by one of the test's")
+
+    class Operator(test_guide.Shell):
+        def run(self, command):
+            if "monitor test" in command:
+                node.stop()
+                node.start()
+            return super().run(command)
+
+    test_guide.Shell = Operator
+    test_guide.follow(context, "doc/guide/alerts.md", pause=0, names=names)
+    mail = email.message_from_bytes(mailbox.told[0])
+    expect(mail["Subject"] == f"Test firing on {node.name}"
+           and hook.told[0]["text"] in mail.get_payload(), mail)

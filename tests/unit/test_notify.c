@@ -1,0 +1,180 @@
+/* What a receiver is told and in which order, and what becomes of a title. */
+#include "admin/json.h"
+#include "node/notify/diary.h"
+#include "node/notify/notice.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define NOW    UINT64_C(1800000000000)
+#define REPEAT 60000u
+
+static void fire(struct diary *d, const char *key, uint64_t now_ms)
+{
+	json_t *notice = notice_new(key, "warning", "It is so.", now_ms);
+
+	json_put(notice, "key", json_string(key));
+	diary_fire(b, notice, REPEAT, now_ms);
+}
+
+static json_t *event(const char *title)
+{
+	json_t *notice = notice_new("payload", "info", "odd", NOW);
+
+	json_put(notice, "evidence",
+		 json_pack("{si si ss}", "alert", 1, "proposal", 7, "title",
+			   title));
+	return notice;
+}
+
+static void expect_next(struct diary *d, const char *name, const char *status)
+{
+	const json_t *notice = diary_next(b);
+
+	assert_string_equal(json_get_text(notice, "name"), name);
+	assert_string_equal(json_get_text(notice, "status"), status);
+	diary_delivered(b, notice);
+}
+
+static void a_rule_is_repeated_and_cleared_once(void **state)
+{
+	struct diary b, again;
+
+	(void)state;
+	diary_init(&b, NULL, NOW);
+	fire(&b, "A", NOW);
+	expect_next(&b, "A", NOTICE_FIRING);
+	diary_init(&again, b.all, NOW + 1);
+	diary_fini(&b);
+	fire(&again, "A", NOW + REPEAT - 1);
+	assert_null(diary_next(&again));
+	fire(&again, "A", NOW + REPEAT);
+	assert_true(json_get_flag(diary_next(&again), "repeat"));
+	assert_int_equal(json_get_number(diary_next(&again), "since_ms"), NOW);
+	expect_next(&again, "A", NOTICE_FIRING);
+	fire(&again, "A", NOW - REPEAT); /* The clock was set back. */
+	assert_non_null(diary_next(&again));
+	diary_clear(&again, "A", NOW);
+	diary_clear(&again, "A", NOW);
+	expect_next(&again, "A", NOTICE_RESOLVED);
+	assert_null(diary_next(&again));
+	diary_fini(&again);
+}
+
+static void a_rule_that_flaps_fills_no_diary(void **state)
+{
+	struct diary b;
+
+	(void)state;
+	diary_init(&b, NULL, NOW);
+	for (uint64_t i = 0; i < 100; i++) {
+		fire(&b, "A", NOW + i);
+		diary_failed(diary_next(&b));
+		diary_clear(&b, "A", NOW + i);
+	}
+	expect_next(&b, "A", NOTICE_FIRING);
+	expect_next(&b, "A", NOTICE_RESOLVED);
+	assert_null(diary_next(&b));
+	diary_fini(&b);
+}
+
+static void what_fails_goes_last(void **state)
+{
+	struct diary b;
+
+	(void)state;
+	diary_init(&b, NULL, NOW);
+	diary_event(&b, event("x"), NOW);
+	fire(&b, "A", NOW);
+	fire(&b, "B", NOW);
+	diary_failed(diary_next(&b));
+	expect_next(&b, "B", NOTICE_FIRING);
+	expect_next(&b, "payload", NOTICE_FIRING);
+	assert_int_equal(diary_expire(&b, NOW + DIARY_NEWS_MS - 1), 0);
+	assert_int_equal(diary_expire(&b, NOW + DIARY_NEWS_MS), 1);
+	fire(&b, "A", NOW + DIARY_NEWS_MS);
+	assert_false(json_get_flag(diary_next(&b), "repeat"));
+	diary_fini(&b);
+}
+
+static void events_wait_for_room_and_history_is_no_news(void **state)
+{
+	struct diary b;
+
+	(void)state;
+	diary_init(&b, NULL, NOW);
+	for (uint32_t i = 1; i <= DIARY_EVENTS_MAX; i++) {
+		assert_int_equal(diary_next_event(&b), i);
+		diary_event(&b, event("x"), NOW);
+	}
+	assert_int_equal(diary_next_event(&b), 0);
+	expect_next(&b, "payload", NOTICE_FIRING);
+	assert_int_equal(diary_next_event(&b), DIARY_EVENTS_MAX + 1);
+	assert_true(diary_is_news(&b, NOW, NOW + DIARY_NEWS_MS - 1));
+	assert_false(diary_is_news(&b, NOW, NOW + DIARY_NEWS_MS));
+	assert_false(diary_is_news(&b, NOW - REPEAT, NOW));
+	diary_fini(&b);
+}
+
+static void what_is_no_diary_begins_anew(void **state)
+{
+	static const char *const STORED[] = {
+		"[]", "{\"firing\":[],\"outbox\":[]}",
+		"{\"firing\":{\"A\":1},\"outbox\":[]}",
+		"{\"firing\":{},\"outbox\":[null]}"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(STORED) / sizeof(STORED[0]); i++) {
+		json_t *stored = json_loads(STORED[i], 0, NULL);
+		struct diary b;
+
+		diary_init(&b, stored, NOW);
+		assert_ptr_not_equal(b.all, stored);
+		diary_fini(&b);
+		json_decref(stored);
+	}
+}
+
+static void a_title_stays_text(void **state)
+{
+	static const char *const CASES[][2] = {
+		{"Zoë, who pays? Nobody.", "“Zoë, who pays? Nobody.”"},
+		{"@channel <!here>", "“＠channel ＜！here＞”"},
+		{"[a](http://b.c) *d*", "“［a］（http：／／b．c） ＊d＊”"},
+		{"a\r\nb\033\xe2\x80\xae” $(c)", "“a  b  ＂ ＄（c）”"},
+	};
+	const struct notice_sender from = {"here", "net"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		json_t *notice = event(CASES[i][0]);
+		json_t *message = notice_message(notice, &from);
+
+		assert_non_null(
+			strstr(json_get_text(message, "text"), CASES[i][1]));
+		assert_string_equal(
+			json_get_text(json_object_get(message, "evidence"),
+				      "title"),
+			CASES[i][0]);
+		json_decref(message);
+		json_decref(notice);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_rule_is_repeated_and_cleared_once),
+		cmocka_unit_test(a_rule_that_flaps_fills_no_diary),
+		cmocka_unit_test(what_fails_goes_last),
+		cmocka_unit_test(events_wait_for_room_and_history_is_no_news),
+		cmocka_unit_test(what_is_no_diary_begins_anew),
+		cmocka_unit_test(a_title_stays_text),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
