@@ -1,10 +1,14 @@
 """What a node tells a command, a webhook and a dead man's switch."""
 
+import ctypes
+import ctypes.util
 import email
+import errno
 import pathlib
 import re
 import shutil
 import signal
+import subprocess
 import time
 
 import test_guide
@@ -251,6 +255,55 @@ def test_notify_command(context):
     expect(re.findall(r"(?m)^fd (\d+)", saw) == list("0123"), saw)
     expect(TOKEN not in saw and "BCAI_GOV" not in saw, saw)
     expect(course(command, "Test") == ["firing"], command.told)
+
+
+def system_calls(group):
+    if not group.startswith("@"):
+        return {group}
+    listed = subprocess.run(["systemd-analyze", "syscall-filter", group],
+                            capture_output=True, text=True, check=True).stdout
+    return set().union(*map(system_calls,
+                            re.findall(r"(?m)^ +([@\w-]+)$", listed)))
+
+
+def test_notify_service(context):
+    """Command and webhook work under the unit's filter of system calls and
+    without new privileges; skipped without systemd-analyze and libseccomp"""
+    library = ctypes.util.find_library("seccomp")
+    if not library or not shutil.which("systemd-analyze"):
+        raise Skip("there is no systemd-analyze, or no libseccomp")
+    allowed = set()
+    unit = (context.source / "contrib/bcai-govd.service").read_text()
+    for minus, groups in re.findall(r"(?m)^SystemCallFilter=(~?)(.*)", unit):
+        calls = set().union(*map(system_calls, groups.split()))
+        allowed = allowed - calls if minus else allowed | calls
+    # The actions of seccomp.h. RestrictNamespaces hides clone3.
+    allow, fail = 0x7fff0000, 0x50000
+    seccomp = ctypes.CDLL(library)
+    seccomp.seccomp_init.restype = ctypes.c_void_p
+    rules = ctypes.c_void_p(seccomp.seccomp_init(fail | errno.EPERM))
+    for call in allowed:
+        seccomp.seccomp_rule_add(
+            rules, fail | errno.ENOSYS if call == "clone3" else allow,
+            seccomp.seccomp_syscall_resolve_name(call.encode()), 0)
+    command = Command(context.folder)
+    command.does('grep -E "^(Seccomp|NoNewPrivs):" /proc/self/status > "$0.saw"')
+    node = context.network(validators=1).nodes[0]
+    node.stop()
+    hook = Webhook()
+    configure(node, command=command.path, webhook=hook.url)
+    with open(node.log_file, "ab") as log:
+        daemon = subprocess.Popen(
+            [f"{context.build}/bcai-govd", "--data-dir", node.folder],
+            stdout=log, stderr=log,
+            preexec_fn=lambda: seccomp.seccomp_load(rules))  # noqa: PLW1509
+    node.runs_as(daemon.pid)
+    node.wait_ready()
+    node.cli("monitor", "test", expect=0)
+    saw = pathlib.Path(f"{command.path}.saw").read_text()
+    expect(saw.split() == ["NoNewPrivs:", "1", "Seccomp:", "2"], saw)
+    expect(of(command, "Test") and of(hook, "Test"), "it did not arrive")
+    node.stop()
 
 
 def test_notify_config_check(context):
