@@ -72,6 +72,12 @@ def odd_proposal(node, title):
                     expect=0).data["proposal"]
 
 
+def wait_told(receiver, *proposals):
+    """Of these, and of no other."""
+    wait_until(f"{proposals} are told", 90, lambda: proposals == tuple(
+        message["evidence"]["proposal"] for message in of(receiver, "payload")))
+
+
 def test_notify_death(context):
     """With the default rules a killed validator reaches the command, and its
     return brings the all-clear"""
@@ -135,9 +141,7 @@ def test_notify_detectors(context):
 
     def expect_told(*numbers):
         for receiver in hook, command:
-            wait_until(f"{numbers} are told", 60, lambda: numbers == tuple(
-                message["evidence"]["proposal"]
-                for message in of(receiver, "payload")))
+            wait_told(receiver, *numbers)
         wait_idle(node)
 
     node.stop()
@@ -170,8 +174,8 @@ def test_notify_detectors(context):
         restart(node, **receivers, **leaves_out)
         odd_proposal(other, f"without {next(iter(leaves_out))}")
         count = other.rpc("alert.list")["alerts"][0]["alert"]
-        wait_until("it is passed over", 60, lambda: diaries(node).count(
-            f'"last_event":{count}') == 2)
+        wait_until("it is passed over", 60, lambda count=count:
+                   diaries(node).count(f'"last_event":{count}') == 2)
         wait_idle(node)
         expect_told(first, second, third)
 
@@ -215,8 +219,7 @@ def test_notify_troubles(context):
     command.does("")
     node.cli("monitor", "test", expect=0)
     for receiver in hook, command:
-        [told] = wait_until("it is told", 90, lambda: of(receiver, "payload"))
-        expect(told["evidence"]["proposal"] == number, told)
+        wait_told(receiver, number)
     wait_until("all is well", 30,
                lambda: health(node)["ok"] and len(ping.told) > pings + 1)
     for pid in pathlib.Path(f"{command.path}.pids").read_text().split():

@@ -18,7 +18,7 @@ static void fire(struct diary *d, const char *key, uint64_t now_ms)
 	json_t *notice = notice_new(key, "warning", "It is so.", now_ms);
 
 	json_put(notice, "key", json_string(key));
-	diary_fire(b, notice, REPEAT, now_ms);
+	diary_fire(d, notice, REPEAT, now_ms);
 }
 
 static json_t *event(const char *title)
@@ -33,23 +33,23 @@ static json_t *event(const char *title)
 
 static void expect_next(struct diary *d, const char *name, const char *status)
 {
-	const json_t *notice = diary_next(b);
+	const json_t *notice = diary_next(d);
 
 	assert_string_equal(json_get_text(notice, "name"), name);
 	assert_string_equal(json_get_text(notice, "status"), status);
-	diary_delivered(b, notice);
+	diary_delivered(d, notice);
 }
 
 static void a_rule_is_repeated_and_cleared_once(void **state)
 {
-	struct diary b, again;
+	struct diary d, again;
 
 	(void)state;
-	diary_init(&b, NULL, NOW);
-	fire(&b, "A", NOW);
-	expect_next(&b, "A", NOTICE_FIRING);
-	diary_init(&again, b.all, NOW + 1);
-	diary_fini(&b);
+	diary_init(&d, NULL, NOW);
+	fire(&d, "A", NOW);
+	expect_next(&d, "A", NOTICE_FIRING);
+	diary_init(&again, d.all, NOW + 1);
+	diary_fini(&d);
 	fire(&again, "A", NOW + REPEAT - 1);
 	assert_null(diary_next(&again));
 	fire(&again, "A", NOW + REPEAT);
@@ -67,57 +67,57 @@ static void a_rule_is_repeated_and_cleared_once(void **state)
 
 static void a_rule_that_flaps_fills_no_diary(void **state)
 {
-	struct diary b;
+	struct diary d;
 
 	(void)state;
-	diary_init(&b, NULL, NOW);
+	diary_init(&d, NULL, NOW);
 	for (uint64_t i = 0; i < 100; i++) {
-		fire(&b, "A", NOW + i);
-		diary_failed(diary_next(&b));
-		diary_clear(&b, "A", NOW + i);
+		fire(&d, "A", NOW + i);
+		diary_failed(diary_next(&d));
+		diary_clear(&d, "A", NOW + i);
 	}
-	expect_next(&b, "A", NOTICE_FIRING);
-	expect_next(&b, "A", NOTICE_RESOLVED);
-	assert_null(diary_next(&b));
-	diary_fini(&b);
+	expect_next(&d, "A", NOTICE_FIRING);
+	expect_next(&d, "A", NOTICE_RESOLVED);
+	assert_null(diary_next(&d));
+	diary_fini(&d);
 }
 
 static void what_fails_goes_last(void **state)
 {
-	struct diary b;
+	struct diary d;
 
 	(void)state;
-	diary_init(&b, NULL, NOW);
-	diary_event(&b, event("x"), NOW);
-	fire(&b, "A", NOW);
-	fire(&b, "B", NOW);
-	diary_failed(diary_next(&b));
-	expect_next(&b, "B", NOTICE_FIRING);
-	expect_next(&b, "payload", NOTICE_FIRING);
-	assert_int_equal(diary_expire(&b, NOW + DIARY_NEWS_MS - 1), 0);
-	assert_int_equal(diary_expire(&b, NOW + DIARY_NEWS_MS), 1);
-	fire(&b, "A", NOW + DIARY_NEWS_MS);
-	assert_false(json_get_flag(diary_next(&b), "repeat"));
-	diary_fini(&b);
+	diary_init(&d, NULL, NOW);
+	diary_event(&d, event("x"), NOW);
+	fire(&d, "A", NOW);
+	fire(&d, "B", NOW);
+	diary_failed(diary_next(&d));
+	expect_next(&d, "B", NOTICE_FIRING);
+	expect_next(&d, "payload", NOTICE_FIRING);
+	assert_int_equal(diary_expire(&d, NOW + DIARY_NEWS_MS - 1), 0);
+	assert_int_equal(diary_expire(&d, NOW + DIARY_NEWS_MS), 1);
+	fire(&d, "A", NOW + DIARY_NEWS_MS);
+	assert_false(json_get_flag(diary_next(&d), "repeat"));
+	diary_fini(&d);
 }
 
 static void events_wait_for_room_and_history_is_no_news(void **state)
 {
-	struct diary b;
+	struct diary d;
 
 	(void)state;
-	diary_init(&b, NULL, NOW);
+	diary_init(&d, NULL, NOW);
 	for (uint32_t i = 1; i <= DIARY_EVENTS_MAX; i++) {
-		assert_int_equal(diary_next_event(&b), i);
-		diary_event(&b, event("x"), NOW);
+		assert_int_equal(diary_next_event(&d), i);
+		diary_event(&d, event("x"), NOW);
 	}
-	assert_int_equal(diary_next_event(&b), 0);
-	expect_next(&b, "payload", NOTICE_FIRING);
-	assert_int_equal(diary_next_event(&b), DIARY_EVENTS_MAX + 1);
-	assert_true(diary_is_news(&b, NOW, NOW + DIARY_NEWS_MS - 1));
-	assert_false(diary_is_news(&b, NOW, NOW + DIARY_NEWS_MS));
-	assert_false(diary_is_news(&b, NOW - REPEAT, NOW));
-	diary_fini(&b);
+	assert_int_equal(diary_next_event(&d), 0);
+	expect_next(&d, "payload", NOTICE_FIRING);
+	assert_int_equal(diary_next_event(&d), DIARY_EVENTS_MAX + 1);
+	assert_true(diary_is_news(&d, NOW, NOW + DIARY_NEWS_MS - 1));
+	assert_false(diary_is_news(&d, NOW, NOW + DIARY_NEWS_MS));
+	assert_false(diary_is_news(&d, NOW - REPEAT, NOW));
+	diary_fini(&d);
 }
 
 static void what_is_no_diary_begins_anew(void **state)
@@ -130,11 +130,11 @@ static void what_is_no_diary_begins_anew(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof(STORED) / sizeof(STORED[0]); i++) {
 		json_t *stored = json_loads(STORED[i], 0, NULL);
-		struct diary b;
+		struct diary d;
 
-		diary_init(&b, stored, NOW);
-		assert_ptr_not_equal(b.all, stored);
-		diary_fini(&b);
+		diary_init(&d, stored, NOW);
+		assert_ptr_not_equal(d.all, stored);
+		diary_fini(&d);
 		json_decref(stored);
 	}
 }
