@@ -226,12 +226,13 @@ def test_metrics_listeners(context):
     node.stop()
     node.cli("--data-dir", node.folder, "db", "wipe", "--yes", expect=0)
     port, = free_ports(1)
-    configure(node, f"metrics.listen: 127.0.0.1:{port}\n")
-    with Daemon(context, node.folder, "http.trusted_proxies=127.0.0.2",
-                "metrics.allow=192.0.2.0/24", listen=None):
+    configure(node, f"metrics:\n  listen: 127.0.0.1:{port}\n  allow: [192.0.2.0/24]\n")
+    with Daemon(context, node.folder, "http.trusted_proxies=127.0.0.2", listen=None):
         text = wait_until("it listens", 60, lambda: ask(port))[1]
         expect("during the join", parse(text)["joining"], 1)
         expect("at http.listen", web.get("/metrics").body.decode(), text)
+        expect("the rest", [web.get(path).status for path in ("/", "/ready")], [200, 503])
+        expect("a stream", b"data:" in web.get("/api/events").body, False)
         validator.signal(signal.SIGCONT)
         wait_until("it has joined", 60, lambda: parse(ask(port)[1])["joining"] == 0)
         expect("by any name", ask(port, Host="observer.example.org")[0], 200)
@@ -244,7 +245,6 @@ def test_metrics_listeners(context):
                                     (proxy, "192.0.2.7, 198.51.100.7"),
                                     (proxy, "127.0.0.1"), (web, "192.0.2.7"))],
             [200, 403, 403, 403, 403])
-    time.sleep(2)
     wait_for(validator, "it is idle", lambda m: m["finality_overdue_seconds"] == 0
              and time.time() - m["last_finalised_timestamp_seconds"] > 2)
     for setting in ("metrics.listen=9464", "metrics.allow=everybody"):
