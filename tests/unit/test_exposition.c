@@ -95,6 +95,8 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_chain_payer_balance gauge chain",
 		"bcai_chain_payer_low gauge chain",
 		"bcai_chain_alerts_total counter kind",
+		"bcai_notifications_total counter receiver",
+		"bcai_notifications_failed_total counter receiver",
 		"bcai_http_requests_total counter route",
 		"bcai_http_responses_total counter status",
 		"bcai_http_connections gauge -",
