@@ -33,40 +33,56 @@ def network(context, *params, settings=(), **options):
     return context.network(params=params, settings=[DRILL, *settings], **options)
 
 
-def restart(node, **environment):
-    node.stop()
-    node.start(environment=environment)
+def late(nodes):
+    """Blocks that waited for a node count in its mean for a minute. Only a drill is
+    short enough to fire on that."""
+    return on(nodes, "FinalitySlow")
+
+
+def says(node, *parts):
+    shown = node.cli("-o", "table", "monitor", "alerts").out
+    expect(f"missing in {shown}", [part for part in parts if part not in shown], [])
 
 
 def test_rules_validators_fail(context):
-    """One validator of four is killed, one is frozen, two are killed"""
+    """One validator of four is killed; two are, and an observer sees that too"""
     net = network(context, BEAT, observers=1)
     a, b, c, d, observer = net.nodes
     with drill(context, net) as watch:
-        with watch.trouble(on([a, b, c], "QuorumAtRisk") | on([d], GONE)) as fires:
+        with watch.trouble(on([a, b, c], "QuorumAtRisk") | on([d], GONE),
+                           late([d])) as fires:
             d.kill()
             fires()
             shown = a.cli("monitor", "alerts", expect=6).data
             expect("the command", [(row["name"], row["severity"]) for row in shown
                                    if row["state"] != "ok"],
                    [("QuorumAtRisk", "critical")])
+            says(a, "firing   QuorumAtRisk (critical), since", "has been offline for",
+                 "first: bcai-gov validators", "22 other rules are ok")
             d.start()
-        a.cli("monitor", "alerts", expect=0)
-
-        with watch.trouble(on([a, b, d], "QuorumAtRisk") | on([c], GONE)) as fires:
-            c.signal(signal.SIGSTOP)
-            c.alive = False
-            fires()
-            c.signal(signal.SIGCONT)
-            c.alive = True
+        says(a, "no alert: all 23 rules are ok")
 
         with watch.trouble(on([a, b, observer], "NetworkHalted") |
-                           on([a, b], "QuorumAtRisk") | on([c, d], GONE)) as fires:
+                           on([a, b], "QuorumAtRisk") | on([c, d], GONE),
+                           late(net.nodes)) as fires:
             c.kill()
             d.kill()
             fires()
             c.start(ready=False)
             d.start()
+
+
+def test_rules_frozen(context):
+    """One validator of four is frozen"""
+    net = network(context, BEAT)
+    *others, victim = net.nodes
+    with drill(context, net) as watch, watch.trouble(
+            on(others, "QuorumAtRisk") | on([victim], GONE), late([victim])) as fires:
+        victim.signal(signal.SIGSTOP)
+        victim.alive = False
+        fires()
+        victim.signal(signal.SIGCONT)
+        victim.alive = True
 
 
 def test_rules_one_to_spare(context):
@@ -98,7 +114,8 @@ def test_rules_one_node(context):
     at_risk = on(others, "QuorumAtRisk")
     with drill(context, net) as watch:
         clock = Clock(context)
-        with watch.trouble(at_risk | on([victim], "SigningRefused")) as fires:
+        with watch.trouble(at_risk | on([victim], "SigningRefused"),
+                           late([victim])) as fires:
             victim.stop()
             os.remove(os.path.join(victim.folder, "keys", "sign.log"))
             victim.start(ready=False)
@@ -112,7 +129,8 @@ def test_rules_one_node(context):
             fires()
             clock.set(0)
 
-        with watch.trouble(at_risk | on([victim], "NodeIsolated")) as fires:
+        with watch.trouble(at_risk | on([victim], "NodeIsolated"),
+                           late([victim])) as fires:
             for other in others:
                 victim.cli("peer", "ban", other.node_id, expect=0)
             fires()
@@ -125,7 +143,7 @@ def test_rules_liar(context):
     net = network(context, "consensus.heartbeat_ms=200", "checkpoint.blocks=1")
     *others, bad = net.nodes
     # The villain runs in the place of the node, and does not vote.
-    away = on(others, "QuorumAtRisk") | on([bad], GONE)
+    away = on(others, "QuorumAtRisk") | on([bad], GONE) | late([bad])
     with drill(context, net) as watch:
         with watch.trouble(on(others, "StateDiffers"), away) as fires:
             with Villain(context, net, bad, "root"):
@@ -144,33 +162,35 @@ def test_rules_liar(context):
 def test_rules_slow_links(context):
     """All that a validator sends and hears is late"""
     net = network(context, BEAT)
-    *others, victim = net.nodes
+    victim = net.nodes[3]
     with FaultProxy() as proxy:
         cables = Cables(net, proxy)
         for node in net.nodes:
             node.start(ready=False)
+        # For some seconds a sudden delay passes for a wrong clock.
         with drill(context, net) as watch, watch.trouble(
-                on([victim], "ValidatorNotSigning", "FinalitySlow")) as fires:
-            proxy.delay(cables.between([0, 1, 2], [3]), 3)
+                on([victim], "ValidatorNotSigning", "FinalitySlow"),
+                on([victim], "ClockOff")) as fires:
+            proxy.delay(cables.between([0, 1, 2], [3]), 3.5)
             fires()
             proxy.heal()
 
 
 def test_rules_behind(context):
     """An observer needs blocks that nobody keeps any more"""
-    net = network(context, "checkpoint.blocks=1", "anchor.checkpoints=2",
+    net = network(context, "checkpoint.blocks=1", "anchor.checkpoints=8",
                   "consensus.heartbeat_ms=100", "standard.voting_ms=7000000",
                   validators=1, observers=1, settings=["keep=1s"])
     validator, away = net.nodes
     number = net.propose("henry_dao")
     net.wait_state(number, "voting")
     with drill(context, net) as watch, watch.trouble(
-            on([away], "NodeBehind"), on([away], GONE)) as fires:
+            on([away], "NodeBehind"), on([away], GONE) | late([away])) as fires:
         height = away.height()
         away.stop()
         wait_until("the others are far ahead", 60,
                    lambda: validator.height() > height + 60)
-        for _ in range(4):
+        for _ in range(9):
             invariants.vote(validator, "bob_dev", number, "for")
         wait_until("its next block is deleted", 60, lambda: int(
             validator.status()["first_height"]) > height + 50, 0.3)
@@ -186,26 +206,24 @@ def write_much(context, node):
     text = pathlib.Path(context.folder, "description")
     for i in range(10):
         text.write_text(random.randbytes(100000).hex())
-        node.cli("proposal", "submit", "--as", "henry_dao", "--type", "standard",
-                 "--title", f"Report {i}", "--description-file", str(text), expect=0)
+        wait_until("the node takes another long text", 60, lambda i=i: node.cli(
+            "proposal", "submit", "--as", "henry_dao", "--type", "standard",
+            "--title", f"Report {i}", "--description-file", str(text), expect=0), 1)
 
 
 def test_rules_disk(context):
-    """A disk is nearly full, fills up, is slow"""
+    """A disk is nearly full; one fills up"""
     if os.geteuid() != 0:
         raise Skip("mounting a small disk needs root")
-    net = network(context, "consensus.heartbeat_ms=200", "proposal.max_open=100",
-                  "proposal.deposit=0", "detect.flood_account=128",
-                  validators=1, clock=Clock(context))
+    net = network(context, BEAT, "proposal.max_open=100", "proposal.deposit=0",
+                  "detect.flood_account=128", validators=1, clock=Clock(context))
     node, = net.nodes
-    slow, filler = pathlib.Path(context.folder, "slow"), pathlib.Path(node.folder, "x")
+    filler = pathlib.Path(node.folder, "filler")
     node.stop()
     remove_sockets(node.folder)
     disk = SmallDisk(node.folder, 560)
     try:
-        node.start(environment={"BCAI_SLOW_FILE": str(slow), "LD_PRELOAD": " ".join(
-            f"{context.build}/tests/daemon/{name}.so"
-            for name in ("clockstep", "slowsync"))})
+        node.start()
         with drill(context, net) as watch:
             with watch.trouble(on([node], "DiskAlmostFull")) as fires:
                 filler.write_bytes(bytes(60 << 20))
@@ -218,20 +236,29 @@ def test_rules_disk(context):
                 fires()
                 subprocess.run(["mount", "-o", "remount,size=50g", node.folder],
                                check=True)
-
-            with watch.trouble(on([node], "DiskSlow")) as fires:
-                slow.touch()
-                fires()
-                slow.unlink()
     finally:
         net.down()
         disk.unmount()
 
 
+def test_rules_slow_disk(context):
+    """Each sync of a disk takes 0.4 s"""
+    net = network(context, "consensus.heartbeat_ms=2000", validators=1)
+    node, = net.nodes
+    slow = pathlib.Path(context.folder, "slow")
+    node.stop()
+    node.start(environment={"BCAI_SLOW_FILE": str(slow),
+                            "LD_PRELOAD": f"{context.build}/tests/daemon/slowsync.so"})
+    with drill(context, net) as watch, watch.trouble(on([node], "DiskSlow")) as fires:
+        slow.touch()
+        fires()
+        slow.unlink()
+
+
 def test_rules_chores(context):
     """A flood of proposals, a protocol that the program lacks, days without a backup,
     a certificate near its end"""
-    net = network(context, "technical.voting_ms=60000", "proposal.max_open=100",
+    net = network(context, "technical.voting_ms=15000", "proposal.max_open=100",
                   "consensus.heartbeat_ms=1000", validators=1, tls=True,
                   clock=Clock(context))
     node, = net.nodes
@@ -267,7 +294,8 @@ def test_rules_chores(context):
 
 def certify(net, days):
     """The same key and names, valid for so many days."""
-    shown = net.cli("--data-dir", net.nodes[0].folder, "config", "show", expect=0).data
+    shown = {row["key"]: row["value"] for row in net.cli(
+        "--data-dir", net.nodes[0].folder, "config", "show", expect=0).data}
     cert, key = shown["http.cert"], shown["http.key"]
     subprocess.run(["openssl", "x509", "-in", cert, "-signkey", key, "-days", str(days),
                     "-out", f"{cert}.new"], check=True, capture_output=True)

@@ -5,6 +5,7 @@ import json
 import pathlib
 import re
 import shlex
+import signal
 import time
 
 from lib.decisions import expect
@@ -177,46 +178,63 @@ def nothing_fires(context, series, hours):
             "exp_samples": [{"value": 5}]}]}], "1m")
 
 
-def test_rules_healthy_then_dead(context):
-    """Nothing fires on validators and an observer that are new, vote for an hour
-    (replayed fast) and are restarted one by one; a death is told within a minute"""
-    told = pathlib.Path(context.folder, "told")
-    net = context.network(observers=1, voters=VOTERS,
-                          params=["standard.voting_ms=7000000"])
-    number = net.propose("proposer")
-    net.wait_state(number, "voting")
-    *others, victim, _ = net.nodes
-    with Prometheus(context, net, every_s=15) as prometheus:
-        watch = Watch(net, prometheus)
-        with Paced(net, [name for name, *_ in VOTERS[:60]], [number], 1) as work:
-            nothing_fires(context, record(net, 12), 1)
-            # Together they are away for longer than any one may be.
-            for node in net.nodes[:4]:
-                node.stop()
-                time.sleep(10)
-                node.start()
-                work.wait_acknowledged(1)
-        watch.quiet()
-
-        wanted = on(others, "QuorumAtRisk")
-        with watch.trouble(wanted, on([victim], GONE)) as fires:
-            since = time.monotonic()
-            victim.kill()
-            wait_until("a survivor tells", 90, lambda: watch.logged() == wanted, 0.2)
-            took = time.monotonic() - since
-            fires()
-            print(f"the nodes told after {took:.0f} s, Prometheus after "
-                  f"{time.monotonic() - since:.0f} s")
-            expect("within a minute", took < 60, True)
-            victim.start()
-
-
 class Paced(Load):
     """Two ballots a second."""
 
     def vote(self, *what):
         super().vote(*what)
         time.sleep(0.5)
+
+
+def test_rules_healthy(context):
+    """Nothing fires on validators and an observer that are new, vote for an hour
+    (replayed fast), and are restarted one by one meanwhile"""
+    net = context.network(observers=1, voters=VOTERS,
+                          params=["standard.voting_ms=7000000"])
+    number = net.propose("proposer")
+    net.wait_state(number, "voting")
+    with Prometheus(context, net, every_s=5) as prometheus:
+        watch = Watch(net, prometheus)
+        with Paced(net, [name for name, *_ in VOTERS[:60]], [number], 1) as work:
+            series = record(net, 12)
+            # Together they are away for longer than any one may be.
+            for node in net.nodes:
+                node.stop()
+                time.sleep(10)
+                node.start()
+                work.wait_acknowledged(1)
+        watch.quiet()
+    net.down()
+    nothing_fires(context, series, 1)
+
+
+def test_rules_death(context):
+    """Within a minute of a validator's death each of the others has run its alert
+    command; Prometheus, scraping every 15 s, follows"""
+    told, command = (pathlib.Path(context.folder, name) for name in ("told", "tell"))
+    command.write_text(f'#!/bin/sh\necho "$BCAI_ALERT_NAME" >> {told}\n')
+    command.chmod(0o755)
+    told.touch()
+    net = context.network(settings=[f"alerts.command={command}"])
+    *others, victim = net.nodes
+    with Prometheus(context, net, every_s=15) as prometheus:
+        watch = Watch(net, prometheus)
+        # A machine that dies closes no connection.
+        for how in (signal.SIGSTOP, signal.SIGKILL)[:context.rounds(1, 2)]:
+            with watch.trouble(on(others, "QuorumAtRisk"), on([victim], GONE)) as fires:
+                told.write_text("")
+                since = time.monotonic()
+                victim.signal(how)
+                victim.alive = False
+                wait_until("the others tell", 60, lambda: told.read_text().split() ==
+                           ["QuorumAtRisk"] * 3, 0.2)
+                took = time.monotonic() - since
+                fires()
+                print(f"{how.name}: the commands ran after {took:.0f} s, Prometheus "
+                      f"fired after {time.monotonic() - since:.0f} s")
+                if victim.process.runs():
+                    victim.kill()
+                victim.start()
 
 
 def test_rules_idle_night(context):

@@ -185,8 +185,8 @@ class Watch:
     @contextlib.contextmanager
     def trouble(self, wanted, allowed=frozenset()):
         """The body makes the trouble, calls what it is given, and ends the trouble.
-        Exactly `wanted` must have fired then, and be over. Whether `allowed` fire
-        too depends on how long the test's own steps take."""
+        Exactly `wanted` must have fired then, and be over. `allowed` last a moment
+        only, which a drill may or may not catch."""
         def fires():
             self.wait_firing(wanted)
             self.follow_runbook()
