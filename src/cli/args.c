@@ -347,6 +347,13 @@ bool cli_names_socket_alone(const struct cli *cli)
 	       !from(cli, "data-dir", "BCAI_GOV_DATA_DIR");
 }
 
+/* The home of the service's user is its node's data directory. */
+static bool is_service_home(const char *home)
+{
+	return home && strcmp(home, "/var/lib/bcai-gov") == 0 &&
+	       !file_is_there(home, ".bcai-gov");
+}
+
 static enum err take_places(struct cli *cli, struct err_text *text)
 {
 	const char *home = getenv("HOME");
@@ -355,6 +362,8 @@ static enum err take_places(struct cli *cli, struct err_text *text)
 	const char *keys = from(cli, "keys", "BCAI_GOV_KEYS");
 	enum err e = ERR_OK;
 
+	if (!dir && is_service_home(home))
+		dir = home;
 	if (dir)
 		e = file_path(cli->data_dir, dir, "");
 	else

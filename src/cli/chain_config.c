@@ -3,12 +3,12 @@
 #include "base/arena.h"
 #include "base/files.h"
 #include "base/text.h"
+#include "node/config_file.h"
 
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define FILE_MAX (1u << 20)
@@ -207,12 +207,13 @@ enum err chain_config_check(const char *path, uint64_t chain,
 			    struct err_text *text)
 {
 	const struct chain_section unmade = {.chain = chain};
-	char *old = NULL;
+	char target[FILE_PATH_BYTES], *old = NULL;
 	bool there;
 	enum err e = read_old(&old, path, &unmade, &there, text);
 
 	free(old);
-	return e ? e : check_folder(path, text);
+	config_file_target(target, path);
+	return e ? e : check_folder(target, text);
 }
 
 /* ---- The new file ---- */
@@ -252,13 +253,6 @@ static void write_file(FILE *out, const char *old, const char *list,
 	fputs(rest, out);
 }
 
-static unsigned permissions_of(const char *path)
-{
-	struct stat st;
-
-	return stat(path, &st) == 0 ? st.st_mode & 0777 : 0600;
-}
-
 enum err chain_config_add(const char *path, const struct chain_section *s,
 			  bool *added, struct err_text *text)
 {
@@ -273,7 +267,8 @@ enum err chain_config_add(const char *path, const struct chain_section *s,
 	if (out) {
 		write_file(out, old, find_list(old), s);
 		fclose(out);
-		e = file_replace(path, data, size, permissions_of(path), text);
+		e = config_file_replace(
+			path, (struct bytes){(uint8_t *)data, size}, text);
 		*added = !e;
 	}
 	free(data);

@@ -6,6 +6,7 @@
 #include "cli/setup.h"
 #include "crypto/keystore.h"
 #include "node/config.h"
+#include "node/config_file.h"
 #include "node/backup/backup.h"
 #include "storage/signlog.h"
 
@@ -146,15 +147,16 @@ bool data_dir_config_sets(const struct cli *cli, const char *key)
 }
 
 /* Not all YAML can be added to at its end. */
-static enum err replace_config(const char *path, struct bytes yaml,
+static enum err replace_config(const char *name, struct bytes yaml,
 			       struct err_text *text)
 {
-	char trial[FILE_PATH_BYTES + 8];
+	char path[FILE_PATH_BYTES], trial[FILE_PATH_BYTES + 8];
 	struct config_set *set = config_new();
 	struct err_text unused;
 	struct stat st;
 	enum err e;
 
+	config_file_target(path, name);
 	snprintf(trial, sizeof(trial), "%s.new", path);
 	e = file_replace(trial, yaml.data, yaml.size,
 			 stat(path, &st) == 0 ? st.st_mode & 0777 : 0600, text);
@@ -186,6 +188,7 @@ enum err data_dir_config_add(const struct cli *cli,
 	if (f) {
 		rest.listen = sets(old, "listen") ? NULL : rest.listen;
 		rest.advertise = sets(old, "advertise") ? NULL : rest.advertise;
+		rest.role = sets(old, "role") ? NULL : rest.role;
 		rest.peer_count = sets(old, "bootstrap") ? 0 : rest.peer_count;
 		fprintf(f, "%s\n", old);
 		put_settings(f, &rest);

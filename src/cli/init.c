@@ -92,6 +92,25 @@ static const char *listen_for(const char *address)
 	return text;
 }
 
+/* A config.yaml that is there already, as the package's is, keeps its word. */
+static enum err add_to_config(const struct cli *cli,
+			      const struct data_dir_settings *settings,
+			      struct err_text *text)
+{
+	static const char *const KEYS[] = {"listen", "advertise", "role",
+					   "bootstrap"};
+
+	for (size_t i = 0; i < sizeof(KEYS) / sizeof(KEYS[0]); i++) {
+		if (cli_option(cli, KEYS[i]) &&
+		    data_dir_config_sets(cli, KEYS[i]))
+			return err_set(text, ERR_FILE_EXISTS,
+				       "config.yaml has %s; change it there, "
+				       "or leave --%s out",
+				       KEYS[i], KEYS[i]);
+	}
+	return data_dir_config_add(cli, settings, text);
+}
+
 static enum err configure(struct cli *cli, const struct founders *founders,
 			  const struct public_key *node, struct err_text *text)
 {
@@ -118,7 +137,9 @@ static enum err configure(struct cli *cli, const struct founders *founders,
 		settings.listen = listen_for(founder_address(own));
 	if (own && !settings.advertise)
 		settings.advertise = founder_address(own);
-	return data_dir_config(cli, &settings, text);
+	return file_is_there(cli->data_dir, "config.yaml")
+		       ? add_to_config(cli, &settings, text)
+		       : data_dir_config(cli, &settings, text);
 }
 
 static enum err check_words(const struct cli *cli, struct err_text *text)

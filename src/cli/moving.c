@@ -5,6 +5,7 @@
 #include "cli/data_dir.h"
 #include "cli/setup.h"
 #include "crypto/key_file.h"
+#include "node/config_file.h"
 #include "storage/datadir.h"
 #include "storage/exportfile.h"
 
@@ -209,6 +210,8 @@ static enum err put_part(const struct cli *cli, enum export_part part,
 		return e;
 	e = file_create(path, content.data, content.size,
 			info->is_secret ? 0600 : 0640, text);
+	if (e == ERR_FILE_EXISTS && part == EXPORT_CONFIG)
+		return config_file_fill(path, content, text);
 	if (e != ERR_FILE_EXISTS || !info->is_secret)
 		return e == ERR_FILE_EXISTS ? ERR_OK : e;
 	e = file_read(&there, &size, path, EXPORT_BYTES_MAX, text);

@@ -15,6 +15,7 @@ libnode_a_SOURCES = \
 	src/node/commit.c \
 	src/node/config.c src/node/config.h \
 	src/node/config_chain.c src/node/config_chain.h \
+	src/node/config_file.c src/node/config_file.h \
 	src/node/drive.c \
 	src/node/early.c src/node/early.h \
 	src/node/epoch.c src/node/epoch.h \

@@ -64,6 +64,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_listener.py \
 	tests/daemon/test_listener_events.py \
 	tests/daemon/test_listener_guards.py \
+	tests/daemon/test_linked_config.py \
 	tests/daemon/test_lists.py \
 	tests/daemon/test_load.py \
 	tests/daemon/test_long_texts.py \

@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "node/backup/backup.h"
 #include "node/backup/secrets.h"
+#include "node/config_file.h"
 #include "node/join/join.h"
 #include "node/snapshot/file.h"
 
@@ -353,6 +354,30 @@ static enum err add(const char *stage, const char *dir, const char *name,
 		       : ERR_OK;
 }
 
+static enum err add_config(const char *stage, const char *dir,
+			   struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	struct bytes yaml;
+	uint8_t *data;
+	enum err e = add(stage, dir, BACKUP_CONFIG_NAME, text);
+
+	if (e || !file_is_there(stage, BACKUP_CONFIG_NAME))
+		return e;
+	e = file_path(path, stage, BACKUP_CONFIG_NAME);
+	if (!e)
+		e = file_read(&data, &yaml.size, path, BACKUP_CONFIG_BYTES_MAX,
+			      text);
+	if (e)
+		return e;
+	yaml.data = data;
+	e = file_path(path, dir, BACKUP_CONFIG_NAME);
+	if (!e)
+		e = config_file_fill(path, yaml, text);
+	backup_secrets_forget(&yaml);
+	return e;
+}
+
 static enum err finish(const char *dir, struct err_text *text)
 {
 	char stage[FILE_PATH_BYTES];
@@ -371,7 +396,7 @@ static enum err finish(const char *dir, struct err_text *text)
 	if (!e)
 		e = add_keys(stage, dir, text);
 	if (!e)
-		e = add(stage, dir, BACKUP_CONFIG_NAME, text);
+		e = add_config(stage, dir, text);
 	for (enum backup_kind k = BACKUP_PEERS; !e && k <= BACKUP_ANCHORS; k++)
 		e = add(stage, dir, backup_file_name(k), text);
 	if (!e)

@@ -1,0 +1,92 @@
+"""A configuration as the Debian package lays it out: contrib/config.yaml in
+another folder, and config.yaml of the data directory a link to it."""
+
+import os
+import pathlib
+import re
+import stat
+
+from lib.decisions import expect
+from lib.network import CommandLine, Failure, refuses
+from test_join import peer_address
+
+MOSTLY_WAITS = True
+
+
+class Packaged:
+    def __init__(self, context, name, settings=""):
+        self.line = CommandLine(context.build)
+        self.folder = pathlib.Path(context.folder, name)
+        self.file = pathlib.Path(context.folder, f"etc-{name}", "config.yaml")
+        self.shipped = (context.source / "contrib/config.yaml").read_text()
+        self.folder.mkdir()
+        self.file.parent.mkdir()
+        self.file.write_text(self.shipped + settings)
+        self.file.chmod(0o640)
+        (self.folder / "config.yaml").symlink_to(self.file)
+
+    def cli(self, *words, expect=0):
+        return self.line.cli("--data-dir", str(self.folder), *words,
+                             expect=expect)
+
+    def text(self):
+        """Of the file, which is good, and still the one that is linked."""
+        self.cli("config", "check")
+        expect("the link", (self.folder / "config.yaml").resolve(),
+               self.file.resolve())
+        expect("permissions", stat.S_IMODE(self.file.stat().st_mode), 0o640)
+        expect("files", os.listdir(self.file.parent), ["config.yaml"])
+        return self.file.read_text()
+
+    def added(self):
+        text = self.text()
+        if not text.startswith(self.shipped):
+            raise Failure(f"the comments are gone: {text}")
+        return text[len(self.shipped):].split()
+
+
+def test_linked_config_examples(context):
+    """The package's configuration sets nothing, and each of its examples is
+    good"""
+    node = Packaged(context, "node")
+    expect("settings", re.findall(r"(?m)^[^#\n].*", node.text()), [])
+    examples = re.sub(r"(?m)^#(?=\w|  \w+:)", "", node.shipped)
+    node.file.write_text(examples.replace("group: bcai-gov", "group: root"))
+    expect("the last", node.text().splitlines()[-1].split()[0],
+           "trusted_proxies:")
+
+
+def test_linked_config_init(context):
+    """init adds to a configuration that is there, and contradicts none"""
+    node = Packaged(context, "node", "role: auto\n")
+    new = ["init", "--chain-id", "one", "--listen", "127.0.0.1:0"]
+    refuses(node.cli, [([*new, "--role", "observer"], 1, "leave --role out")])
+    node.cli(*new)
+    expect("added", node.added(), ["role:", "auto", "listen:", '"127.0.0.1:0"'])
+
+
+def test_linked_config_comes(context):
+    """join writes through the link; restore and import put the configuration
+    that they bring in the place of mere comments, and of nothing else"""
+    net = context.network(validators=1)
+    first = net.nodes[0]
+    net.propose("henry_dao")
+    genesis = ["--genesis-hash", first.status()["genesis_hash"]]
+    joined = Packaged(context, "joined")
+    joined.cli("join", peer_address(first), "--full", *genesis)
+    expect("joined", joined.added(),
+           ["bootstrap:", "-", f'"{peer_address(first)}"'])
+
+    first.stop()
+    own = pathlib.Path(first.folder, "config.yaml").read_text()
+    backup, export = (os.path.join(context.folder, name)
+                      for name in ("backup", "export"))
+    net.cli("--data-dir", first.folder, "backup", "create", backup, expect=0)
+    net.cli("--data-dir", first.folder, "validator", "export", export, expect=0)
+    for words in ["restore", backup, *genesis], ["validator", "import", export]:
+        blank = Packaged(context, f"blank-{words[0]}")
+        blank.cli(*words)
+        expect(words[0], blank.text(), own)
+        edited = Packaged(context, f"edited-{words[0]}", "keep: 90d\n")
+        edited.cli(*words)
+        expect(words[0], edited.added(), ["keep:", "90d"])
