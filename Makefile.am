@@ -10,7 +10,7 @@ check_PROGRAMS =
 check_LIBRARIES =
 TESTS =
 EXTRA_DIST = README.md LICENSE packages.txt packages-test.txt \
-	packages-soak.txt .clang-format .clang-tidy
+	packages-soak.txt packages-deb.txt .clang-format .clang-tidy
 BUILT_SOURCES =
 check_DATA =
 CLEANFILES =

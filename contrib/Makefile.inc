@@ -7,3 +7,19 @@ dist_prometheus_DATA = contrib/prometheus/prometheus.yml \
 grafanadir = $(pkgdatadir)/grafana
 dist_grafana_DATA = contrib/grafana/board.json
 dist_doc_DATA = doc/runbook.md
+
+EXTRA_DIST += contrib/config.yaml \
+	contrib/debian/README.md \
+	contrib/debian/changelog \
+	contrib/debian/config \
+	contrib/debian/control \
+	contrib/debian/copyright \
+	contrib/debian/dirs \
+	contrib/debian/docs \
+	contrib/debian/install \
+	contrib/debian/postinst \
+	contrib/debian/postrm \
+	contrib/debian/prerm \
+	contrib/debian/rules \
+	contrib/debian/source/format \
+	contrib/debian/templates

@@ -15,6 +15,8 @@ EXTRA_DIST += .ci/run \
 	scripts/lint.h \
 	scripts/mutants \
 	scripts/npm-packages \
+	scripts/package \
+	scripts/package-check \
 	scripts/prometheus \
 	scripts/ruff/.npmrc \
 	scripts/ruff/check.js \

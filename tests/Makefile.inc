@@ -8,5 +8,8 @@ include tests/bench/Makefile.inc
 EXTRA_DIST += tests/README.md tests/unit/test_lint.sh \
 	tests/unit/test_mutants.sh tests/unit/test_scripts.sh \
 	tests/unit/demo-election.md tests/unit/without_cmocka.sh
+EXTRA_DIST += tests/unit/test_package.sh tests/package/life \
+	tests/package/systemctl
+TESTS += tests/unit/test_package.sh
 TESTS += tests/unit/test_lint.sh tests/unit/test_mutants.sh \
 	tests/unit/test_scripts.sh
