@@ -26,6 +26,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/receivers.py \
 	tests/daemon/lib/recorded.py \
 	tests/daemon/lib/register.py \
+	tests/daemon/lib/release.py \
 	tests/daemon/lib/states.py \
 	tests/daemon/lib/stores.py \
 	tests/daemon/lib/usage.py \
@@ -97,6 +98,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_remote.py \
 	tests/daemon/test_replay.py \
 	tests/daemon/test_restore.py \
+	tests/daemon/test_rolling.py \
 	tests/daemon/test_roots.py \
 	tests/daemon/test_rotations.py \
 	tests/daemon/test_rounds.py \

@@ -1,0 +1,50 @@
+"""The programs of an earlier release, built from the repository's history."""
+
+import fcntl
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+
+from lib.basics import Failure, Skip
+
+FIRST = "f22af8d85a777e9cfc8e1f1d85f97d8cb5c64add"
+PROGRAMS = ["bcai-gov", "bcai-govd"]
+
+BUILD = """git -C "$1" archive "$2" | tar -x
+autoreconf -i
+./configure --disable-dependency-tracking CFLAGS=-O0
+make proto/tx.pb-c.h proto/wire.pb-c.h
+make -j"$(nproc)" bcai-gov bcai-govd"""
+
+
+def build(source, commit, folder):
+    if not shutil.which("git") or subprocess.run(
+            ["git", "-C", source, "cat-file", "-e", commit], check=False,
+            capture_output=True).returncode:
+        raise Skip(f"these sources come without the commit {commit[:7]}, "
+                   "as a tarball or a shallow clone does")
+    with tempfile.TemporaryDirectory(dir=folder.parent) as work:
+        done = subprocess.run(
+            ["bash", "-e", "-o", "pipefail", "-c", BUILD, "-", source, commit],
+            cwd=work, check=False, capture_output=True, text=True)
+        if done.returncode:
+            raise Failure(f"{commit[:7]} does not build: {done.stderr[-2000:]}")
+        made = pathlib.Path(work, "made")
+        made.mkdir()
+        for name in PROGRAMS:
+            shutil.copy(os.path.join(work, name), made)
+        made.rename(folder)
+
+
+def programs(context, commit=FIRST):
+    """Their folder, in the user's cache. The first call builds them."""
+    cache = os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache"
+    folder = pathlib.Path(cache, "bcai-gov", f"release-{commit}")
+    folder.parent.mkdir(parents=True, exist_ok=True)
+    with open(f"{folder}.lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not folder.exists():
+            build(context.source, commit, folder)
+    return str(folder)

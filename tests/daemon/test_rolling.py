@@ -1,0 +1,182 @@
+"""Four validators of the first release get today's programs, one by one, while
+people vote."""
+
+import contextlib
+import json
+import os
+import time
+import types
+
+from lib import invariants, release
+from lib.decisions import expect
+from lib.founders import free_ports
+from lib.load import Load
+from lib.network import CommandLine, Failure, Network, wait_until
+from lib.prometheus import Prometheus, Watch
+from test_clock import Clock
+from test_upgrade import BUILD, nobody_is_accused, replace_program
+
+MOSTLY_WAITS = True
+LIMIT_S = 1200  # The first run builds the old programs.
+
+NAMES = [f"voter{i}" for i in range(60)]
+STAKE = 1000
+PEOPLE = [*((name, STAKE, 1) for name in NAMES), ("chair", 10000000, 100)]
+PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000",
+          "technical.delay_ms=0", "technical.voting_ms=10000",
+          "technical.timelock_ms=0", "consensus.heartbeat_ms=200"]
+CHOICES = ["for", "against", "abstain"]
+
+
+class Voters(Load):
+    """At a pace that leaves ballots for the whole test."""
+
+    def vote(self, *words):
+        super().vote(*words)
+        time.sleep(0.5)
+
+
+class Monitoring(contextlib.ExitStack):
+    """The shipped rules, in Prometheus and in the nodes, over those that were
+    upgraded: the first release has neither metrics nor rules."""
+
+    def __init__(self, context, net):
+        super().__init__()
+        nodes = []
+        self.net = types.SimpleNamespace(
+            folder=net.folder, cli=CommandLine(context.build).cli, up={},
+            nodes=nodes, alive=nodes)
+        self.prometheus = Prometheus(context, self.net)
+        self.targets, self.watch = [], None
+        self.write("prometheus.yml", {
+            "rule_files": ["rules.yml"],
+            "global": {"scrape_interval": "1s"},
+            "scrape_configs": [{"job_name": "bcai-gov", "file_sd_configs": [
+                {"files": ["targets.json"]}]}]})
+
+    def write(self, name, value):
+        (self.prometheus.folder / name).write_text(json.dumps(value))
+
+    def prepare(self, node):
+        address = f"127.0.0.1:{free_ports(1)[0]}"
+        with open(os.path.join(node.folder, "config.yaml"), "a") as file:
+            file.write(f"metrics.listen: {address}\n")
+        self.targets.append({"targets": [address],
+                             "labels": {"instance": node.name}})
+
+    def add(self, node):
+        self.write("targets.json", self.targets)
+        self.net.nodes.append(node)
+        if not self.watch:
+            self.watch = Watch(self.net, self.enter_context(self.prometheus))
+        self.watch.read[node] = 0
+        wait_until(f"{node.name} is scraped", 60, lambda: self.prometheus.query(
+            f'up{{instance="{node.name}"}} == 1'), 0.5)
+        self.watch.quiet()
+
+
+def save_receipt(net, node, tx):
+    file = os.path.join(net.folder, f"{tx}.receipt")
+    node.cli("receipt", "get", tx, "--file", file, expect=0)
+    return file
+
+
+def counted(net, number, voters):
+    """The tally on which all agree. It has each voter's last ballot."""
+    invariants.height_everywhere(net.nodes)
+    keys = {net.cli("key", "show", name, expect=0).data["public_key"]: name
+            for _, name in voters.choices}
+    seen = []
+    for node in net.nodes:
+        rows = node.cli("vote", "list", str(number), expect=0).data
+        cast = {keys[row["account"]]: row["choice"] for row in rows
+                if row["account"] in keys}
+        for (_, name), possible in voters.choices.items():
+            if cast.get(name) not in possible:
+                raise Failure(f"{node.name} has {cast.get(name)} of {name}, "
+                              f"who chose {possible}")
+        tally = node.rpc("tally.get", proposal=number)
+        for choice in CHOICES:
+            expect(f"voters {choice}", tally["choices"][choice]["voters"],
+                   sum(row["choice"] == choice for row in rows))
+        seen.append(tally["choices"])
+    expect("the tallies", seen, seen[:1] * len(seen))
+    return seen[0]
+
+
+def takes_long_texts(node):
+    """As version 6 of the protocol is the first to do."""
+    return node.cli("proposal", "submit", "--as", "chair", "--title", "Long",
+                    "--description", "word " * 20000).code == 0
+
+
+def decide_version(net, version):
+    first = net.nodes[0]
+    height = first.height() + 100
+    number = first.cli(
+        "proposal", "submit", "--as", "chair", "--type", "technical", "--title",
+        "Today's version", "--action", f"upgrade {version} {BUILD} {height}",
+        expect=0).data["proposal"]
+    net.wait_state(number, "voting", first)
+    first.cli("vote", str(number), "for", "--as", "chair", expect=0)
+    net.end_vote(number)
+    net.wait_state(number, "executed", seconds=60)
+    return height
+
+
+def test_rolling_upgrade(context):
+    """Four validators go from the first release to today's programs and then to
+    today's protocol under a running vote: ballots become final all the while,
+    none is lost, all count alike, old receipts verify, and no alert fires"""
+    old = release.programs(context)
+    net = Network(old, os.path.join(context.folder, "net"), voters=PEOPLE,
+                  params=PARAMS, clock=Clock(context))
+    context.networks.append(net)
+    first = net.nodes[0]
+    expect("the old version", first.status()["protocol"]["version"], 1)
+    number = net.propose("chair")
+    net.wait_state(number, "voting")
+
+    with Voters(net, NAMES, [number], threads=2) as voters, \
+            Monitoring(context, net) as monitoring:
+        voters.wait_acknowledged(10)
+        receipts = [save_receipt(net, first, voters.acknowledged[0][0])]
+        for node in net.nodes:
+            node.stop()
+            voters.wait_acknowledged(5)
+            monitoring.prepare(node)
+            replace_program(net, node, context.build)
+            wait_until(f"{node.name} signs", 60,
+                       lambda node=node: node.status()["signing"])
+            expect("its program", os.readlink(f"/proc/{node.pid}/exe"),
+                   os.path.realpath(os.path.join(context.build, "bcai-govd")))
+            monitoring.add(node)
+            voters.wait_acknowledged(5)
+            invariants.same_history(net.nodes)
+            receipts.append(save_receipt(net, net.nodes[-1],
+                                         voters.acknowledged[-1][0]))
+        net.build = context.build
+        version = first.status()["protocol"]["version"]
+        expect("long texts before", takes_long_texts(first), False)
+        height = decide_version(net, version)
+        wait_until("the new version has begun", 120,
+                   lambda: first.height() > height)
+        expect("long texts", takes_long_texts(first), True)
+        voters.wait_acknowledged(10)
+        monitoring.watch.quiet()
+
+    before = counted(net, number, voters)
+    net.end_vote(number)
+    expect("the result", counted(net, number, voters), before)
+    later = net.propose("chair")
+    net.wait_state(later, "voting")
+    invariants.all_hold(net, "chair", later, voters.acknowledged)
+    invariants.same_state_root(net.nodes)
+    nobody_is_accused(net)
+    receipts.append(save_receipt(net, first, voters.acknowledged[1][0]))
+    genesis = os.path.join(first.folder, "genesis.json")
+    for file in receipts:
+        CommandLine(context.build).cli("receipt", "verify", file, "--genesis",
+                                       genesis, expect=0)
+    print(f"{len(voters.acknowledged)} ballots; the longest wait was "
+          f"{voters.longest_wait(voters.times[0], voters.times[-1]):.1f} s")
