@@ -4,6 +4,9 @@ EXTRA_DIST += doc/alerts.md \
 	doc/metrics.md \
 	doc/guide/join.md \
 	doc/guide/disk.md \
+	doc/guide/capacity.md \
+	doc/guide/security.md \
+	doc/guide/availability.md \
 	doc/guide/main-chain.md \
 	doc/guide/member.md \
 	doc/guide/operator.md \

@@ -127,6 +127,16 @@ def test_guide_join(context):
     follow(context, "doc/guide/join.md", pause=0)
 
 
+def test_guide_availability(context):
+    """So does that about high availability"""
+    follow(context, "doc/guide/availability.md", pause=0)
+
+
+def test_guide_capacity(context):
+    """And the formula of that about capacity"""
+    follow(context, "doc/guide/capacity.md", pause=0)
+
+
 def follow_with_chain(context, page):
     find_program("anvil")
     tools = os.path.dirname(find_program("cast"))
