@@ -32,6 +32,10 @@
 #log_level: info
 #log_format: text
 
+# Whom the node tells when something is wrong. "bcai-gov monitor test" tries it.
+#alerts.webhook: https://chat.example.org/hooks/SECRET
+#alerts.ping: https://ping.example.org/SECRET
+
 # Metrics for a Prometheus on this machine.
 #metrics.listen: 127.0.0.1:9464
 
