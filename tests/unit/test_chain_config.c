@@ -115,6 +115,26 @@ static void a_chain_is_added_and_all_else_stays(void **state)
 	}
 }
 
+static void a_link_stays_one(void **state)
+{
+	struct err_text text = {""};
+	char link[sizeof(path) + 8];
+	struct stat st;
+	bool added;
+
+	(void)state;
+	snprintf(link, sizeof(link), "%s.link", path);
+	write_text(CASES[0].before);
+	assert_int_equal(symlink(path, link), 0);
+	assert_int_equal(chain_config_add(link, &SECTION, &added, &text),
+			 ERR_OK);
+	assert_true(added);
+	assert_text(CASES[0].after);
+	assert_int_equal(lstat(link, &st), 0);
+	assert_true(S_ISLNK(st.st_mode));
+	assert_int_equal(unlink(link), 0);
+}
+
 /* Before contracts are made and paid for. */
 static void what_cannot_be_added_is_told_before(void **state)
 {
@@ -235,6 +255,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_chain_is_added_and_all_else_stays),
+		cmocka_unit_test(a_link_stays_one),
 		cmocka_unit_test(what_cannot_be_added_is_told_before),
 		cmocka_unit_test(what_was_added_is_known_again),
 		cmocka_unit_test(members_stand_in_order_and_once),
