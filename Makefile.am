@@ -48,6 +48,7 @@ include src/node/notify/Makefile.inc
 include src/node/ballots/Makefile.inc
 include src/node/snapshot/Makefile.inc
 include src/cli/Makefile.inc
+include src/cli/postgres/Makefile.inc
 include src/cli/remote/Makefile.inc
 include src/cli/bundle/Makefile.inc
 include tests/Makefile.inc

@@ -23,6 +23,7 @@ PKG_CHECK_MODULES([SECP256K1], [libsecp256k1 >= 0.2.0])
 PKG_CHECK_MODULES([CURL], [libcurl >= 7.88])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.14])
 PKG_CHECK_MODULES([LIBCYAML], [libcyaml >= 1.3])
+PKG_CHECK_MODULES([LIBPQ], [libpq >= 12])
 PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.75 gnutls >= 3.7])
 PKG_CHECK_MODULES([UTF8PROC], [libutf8proc >= 2.6])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes],

@@ -11,6 +11,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/guide/member.md \
 	doc/guide/operator.md \
 	doc/guide/cooperative.md \
+	doc/guide/postgres.md \
 	doc/guide/remote.md \
 	doc/guide/safeguards.md \
 	doc/guide/files.md \

@@ -1168,6 +1168,14 @@ static const struct cli_option WATCH_OPTIONS[] = {
 	{"no-names", NULL, false,
 	 "look up no names and titles: for thousands of events a second"},
 	OPTIONS_END};
+static const struct cli_option EXPORT_POSTGRES_OPTIONS[] = {
+	{"schema", "NAME", false, "where the tables are; bcai"},
+	{"once", NULL, false, "catch up with the node and end"},
+	{"from", "HEIGHT", false, "begin a new schema's history there; 1"},
+	{"no-contents", NULL, false,
+	 "do not ask what each transaction says: faster, above all with "
+	 "--node"},
+	OPTIONS_END};
 static const struct cli_option REPLAY_OPTIONS[] = {
 	{"titles", "FILE.csv", false, "titles of the proposals, by number"},
 	{"dir", "DIR", false, "start the network there and leave it"},
@@ -1294,6 +1302,7 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_DB_WIPE] = DB_WIPE_OPTIONS,
 	[CLI_MONITOR_RULES] = RULES_OPTIONS,
 	[CLI_WATCH] = WATCH_OPTIONS,
+	[CLI_EXPORT_POSTGRES] = EXPORT_POSTGRES_OPTIONS,
 	[CLI_REPLAY] = REPLAY_OPTIONS,
 	[CLI_LOAD] = LOAD_OPTIONS,
 };

@@ -541,6 +541,9 @@ enum cli_group {
 	  "the node may run, hang or be stopped")                              \
 	X(WATCH, "watch", STREAM, 0, CLI_MANY, "[TYPE…]",                      \
 	  "print events as they happen")                                       \
+	X(EXPORT_POSTGRES, "export postgres", STREAM, 0, 1, "[DATABASE]",      \
+	  "follow the ledger into PostgreSQL: a name, URI or conninfo; "       \
+	  "absent: as PG* variables say")                                      \
 	X(COMPLETION, "completion bash", STREAM, 0, 0, "",                     \
 	  "print the completion script for bash")                              \
 	X(REPLAY, "replay", MEASURE, 1, 1, "FILE.csv",                         \

@@ -391,6 +391,13 @@
 	X(PRUNED, 709, "pruned", "this node does not keep what is that old",   \
 	  "ask a node with keep: all, or connect to one; peers shows what "    \
 	  "each keeps")                                                        \
+	X(DATABASE, 710, "database_refuses", "the database refuses",           \
+	  "the message is PostgreSQL's; the role must own the schema, or be "  \
+	  "allowed to create it")                                              \
+	X(DATABASE_AWAY, 711, "database_unavailable",                          \
+	  "the database is not available",                                     \
+	  "check the argument, PGHOST, PGUSER and ~/.pgpass: psql takes the "  \
+	  "same")                                                              \
 	/* Audit. */                                                           \
 	X(AUDIT_DAMAGED, 800, "audit_damaged",                                 \
 	  "a log's chain of hashes is broken",                                 \

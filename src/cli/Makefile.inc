@@ -51,6 +51,7 @@ libcli_a_SOURCES = \
 	src/cli/event_names.c src/cli/event_names.h \
 	src/cli/evidence.c \
 	src/cli/execution.c \
+	src/cli/export.c \
 	src/cli/founders.c src/cli/founders.h \
 	src/cli/gateway.c src/cli/gateway.h \
 	src/cli/genesis.c \

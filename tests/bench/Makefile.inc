@@ -1,4 +1,5 @@
-EXTRA_DIST += tests/bench/run tests/bench/history.py tests/bench/statutes.py
+EXTRA_DIST += tests/bench/run tests/bench/history.py tests/bench/statutes.py \
+	tests/bench/readers.py
 
 check_PROGRAMS += tests/bench/lists
 tests_bench_lists_SOURCES = tests/bench/lists.c

@@ -19,6 +19,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/modules.py \
 	tests/daemon/lib/network.py \
 	tests/daemon/lib/page.py \
+	tests/daemon/lib/postgres.py \
 	tests/daemon/lib/processes.py \
 	tests/daemon/lib/prometheus.py \
 	tests/daemon/lib/providers.py \
@@ -86,6 +87,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_pages_passkey.py \
 	tests/daemon/test_partition.py \
 	tests/daemon/test_peers.py \
+	tests/daemon/test_postgres.py \
 	tests/daemon/test_powercut.py \
 	tests/daemon/test_proofs.py \
 	tests/daemon/test_providers.py \

@@ -256,6 +256,25 @@ enum err remote_ask(struct remote *r, const char *method, json_t *params,
 	return e;
 }
 
+enum err remote_ask_unproven(struct remote *r, const char *method,
+			     json_t *params, json_t **result,
+			     struct admin_error *error)
+{
+	enum err e;
+
+	if (!params)
+		params = json_object();
+	if (proven_method(rpc_method_find(method, strlen(method))))
+		json_put(params, "proof", json_false());
+	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
+	e = remote_call(r, method, params, result);
+	json_decref(params);
+	remote_unproven(r, method, NULL);
+	if (e)
+		*error = r->error;
+	return e;
+}
+
 /* --- What was proven --- */
 
 /* SPEC proofs 4.5. */

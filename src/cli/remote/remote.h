@@ -19,6 +19,12 @@ enum err remote_use(struct cli *cli, const char *url,
 enum err remote_ask(struct remote *r, const char *method, json_t *params,
 		    json_t **result, struct admin_error *error) MUST_USE;
 
+/* The same without proofs, for who needs the live state and more of it than
+ * can be kept for checking. */
+enum err remote_ask_unproven(struct remote *r, const char *method,
+			     json_t *params, json_t **result,
+			     struct admin_error *error) MUST_USE;
+
 /* The network that this node must be of, without asking it. ERR_NOT_FOUND when
  * nothing names one yet; else as input_genesis. */
 enum err remote_network(struct remote *r, struct hash *genesis,

@@ -100,8 +100,7 @@ def end(processes, number, seconds):
     return wrong
 
 
-def left_behind():
-    """This process' children that nobody waited for."""
+def children_of(parent):
     found = []
     for entry in filter(str.isdigit, os.listdir("/proc")):
         try:
@@ -109,9 +108,14 @@ def left_behind():
                 name, _, rest = file.read().partition("(")[2].rpartition(")")
         except OSError:
             continue
-        if int(rest.split()[1]) == os.getpid():
+        if int(rest.split()[1]) == parent:
             found.append(Process(name, int(entry)))
     return found
+
+
+def left_behind():
+    """This process' children that nobody waited for."""
+    return children_of(os.getpid())
 
 
 def dismiss(program):

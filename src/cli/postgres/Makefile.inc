@@ -1,0 +1,28 @@
+libcli_a_SOURCES += \
+	src/cli/postgres/database.c src/cli/postgres/database.h \
+	src/cli/postgres/follow.c src/cli/postgres/follow.h \
+	src/cli/postgres/lines.c src/cli/postgres/lines.h \
+	src/cli/postgres/refresh.c src/cli/postgres/refresh.h \
+	src/cli/postgres/copier.c src/cli/postgres/copier.h \
+	src/cli/postgres/schema.c src/cli/postgres/schema.h \
+	src/cli/postgres/asker.c src/cli/postgres/asker.h \
+	src/cli/postgres/steps.c src/cli/postgres/steps.h
+libcli_a_CFLAGS += $(LIBPQ_CFLAGS)
+CLI_LIBS += $(LIBPQ_LIBS)
+EXTRA_DIST += src/cli/postgres/README.md src/cli/postgres/tables.sql
+
+# The tables, as a C string.
+BUILT_SOURCES += cli/postgres/tables.inc
+CLEANFILES += cli/postgres/tables.inc
+cli/postgres/tables.inc: $(srcdir)/src/cli/postgres/tables.sql
+	$(AM_V_GEN)$(MKDIR_P) cli/postgres && \
+	sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n"/' \
+		$(srcdir)/src/cli/postgres/tables.sql > $@.new && mv $@.new $@
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_postgres_words
+TESTS += test_postgres_words
+test_postgres_words_SOURCES = tests/unit/test_postgres_words.c
+test_postgres_words_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
+test_postgres_words_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
+endif

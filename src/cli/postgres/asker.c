@@ -1,0 +1,179 @@
+#include "cli/postgres/asker.h"
+
+#include "base/clock.h"
+#include "cli/postgres/lines.h"
+#include "cli/remote/remote.h"
+
+#include <poll.h>
+#include <string.h>
+
+#define WINDOW	 32u /* questions on their way */
+#define AGAIN_MS 200u
+#define GRACE_MS 1000u /* So that the node's own time-out is heard. */
+
+enum err asker_open(struct asker *s)
+{
+	struct cli *cli = s->cli;
+	json_t *status;
+	const enum err e = cli_ask(cli, "node.status", NULL, &status, s->error);
+
+	json_decref(status);
+	s->client = cli->client; /* The stream gets another. */
+	cli->client = NULL;
+	return e;
+}
+
+void asker_close(struct asker *s)
+{
+	admin_client_close(&s->client);
+	admin_client_close(&s->cli->client);
+}
+
+static bool is_early(enum err e)
+{
+	return e == ERR_BUSY || e == ERR_NOT_READY || e == ERR_RATE_LIMITED;
+}
+
+static enum err ask_once(struct asker *s, const char *method, json_t *params,
+			 json_t **result)
+{
+	if (s->cli->remote)
+		return remote_ask_unproven(s->cli->remote, method, params,
+					   result, s->error);
+	return admin_client_call(s->client, method, params,
+				 s->cli->timeout_ms + GRACE_MS, result,
+				 s->error);
+}
+
+enum err asker_ask(struct asker *s, const char *method, json_t *params,
+		   json_t **result)
+{
+	const uint64_t until_ms = clock_mono_ms() + s->cli->timeout_ms;
+
+	for (;;) {
+		const enum err e =
+			ask_once(s, method, json_copy(params), result);
+
+		if (!is_early(e) || clock_mono_ms() >= until_ms)
+			return e;
+		clock_sleep_ms(AGAIN_MS);
+	}
+}
+
+/* --- Many at once --- */
+
+struct asking {
+	struct asker *asker;
+	const char *method;
+	const json_t *questions;
+	asker_taker *take;
+	void *context;
+	size_t sent, answered;
+	json_t *later; /* the indexes of those that were too early */
+};
+
+static enum err ask_alone(struct asking *a, size_t index)
+{
+	json_t *result;
+	enum err e = asker_ask(a->asker, a->method,
+			       json_array_get(a->questions, index), &result);
+
+	if (!e)
+		e = a->take(a->context, index, result);
+	json_decref(result);
+	return e == ERR_UNKNOWN_ACCOUNT ? ERR_OK : e;
+}
+
+static void fill_window(struct asking *a)
+{
+	struct lines out = {0};
+
+	for (; a->sent < json_array_size(a->questions) &&
+	       a->sent - a->answered < WINDOW;
+	     a->sent++) {
+		char head[128];
+
+		snprintf(head, sizeof(head),
+			 "{\"jsonrpc\":\"2.0\",\"id\":%zu,\"method\":\"%s\","
+			 "\"params\":",
+			 a->sent, a->method);
+		lines_append(&out, head, strlen(head));
+		lines_append_json(&out, json_array_get(a->questions, a->sent));
+		lines_append(&out, "}\n", 2);
+	}
+	if (out.size > 0)
+		admin_client_queue(a->asker->client, out.data, out.size);
+	lines_fini(&out);
+}
+
+static enum err take_answer(struct asking *a, const json_t *answer)
+{
+	const json_t *refusal = json_object_get(answer, "error");
+	json_t *result = json_object_get(answer, "result");
+	uint64_t index;
+	const bool is_ours =
+		json_get_u64(json_object_get(answer, "id"), &index) &&
+		index < a->sent;
+	enum err e;
+
+	a->answered++;
+	if (is_ours && result)
+		return a->take(a->context, index, result);
+	if (!refusal)
+		return admin_error_set(a->asker->error, ERR_RPC_PARSE,
+				       "the node's answer fits no question");
+	e = admin_error_take(a->asker->error, refusal);
+	if (!is_ours || !(is_early(e) || e == ERR_UNKNOWN_ACCOUNT))
+		return e;
+	if (is_early(e))
+		json_push(a->later, json_count(index));
+	return ERR_OK;
+}
+
+static enum err exchange(struct asking *a)
+{
+	const struct asker *s = a->asker;
+	struct pollfd p = {.fd = admin_client_fd(s->client), .events = POLLIN};
+	const uint64_t wait_ms = s->cli->timeout_ms + GRACE_MS;
+	struct bytes line;
+	enum err e = ERR_OK;
+
+	if (admin_client_unsent(s->client) > 0)
+		p.events |= POLLOUT;
+	if (poll(&p, 1, wait_ms < INT32_MAX ? (int)wait_ms : INT32_MAX) == 0)
+		return admin_error_set(s->error, ERR_TIMEOUT, a->method);
+	if (admin_client_pump(s->client))
+		return admin_error_set(s->error, ERR_UNREACHABLE,
+				       "the connection was closed");
+	while (!e && admin_client_line(s->client, &line)) {
+		json_t *answer = json_loadb((const char *)line.data, line.size,
+					    JSON_ALLOW_NUL, NULL);
+
+		e = take_answer(a, answer);
+		json_decref(answer);
+	}
+	return e;
+}
+
+enum err asker_ask_each(struct asker *s, const char *method,
+			const json_t *questions, asker_taker *take,
+			void *context)
+{
+	struct asking a = {s,	 method,  questions,
+			   take, context, .later = json_array()};
+	enum err e = ERR_OK;
+
+	while (!e && a.answered < json_array_size(questions)) {
+		if (s->client) {
+			fill_window(&a);
+			e = exchange(&a);
+		} else {
+			e = ask_alone(&a, a.answered++);
+		}
+	}
+	for (size_t i = 0; !e && i < json_array_size(a.later); i++)
+		e = ask_alone(&a, (size_t)json_integer_value(
+					  json_array_get(a.later, i)));
+	json_decref(a.later);
+	return e;
+}

@@ -1,0 +1,227 @@
+#include "cli/postgres/database.h"
+
+#include "base/arena.h"
+#include "cli/cli.h"
+
+#include <libpq-fe.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TYPE_TEXT  25 /* The server's number for it. */
+#define PARAMS_MAX 4
+
+struct database {
+	PGconn *conn;
+	struct admin_error *error;
+};
+
+/* --- Errors --- */
+
+/* By SQLSTATE: connection, rolled back, resources, operator, system; a standby,
+ * a session that was idle for too long, a lock. */
+static bool may_pass(const char *state)
+{
+	static const char *const BEGINNINGS[] = {
+		"08", "40", "53", "57", "58", "25006", "25P03", "55P03"};
+
+	for (size_t i = 0; i < sizeof(BEGINNINGS) / sizeof(*BEGINNINGS); i++) {
+		if (strncmp(state, BEGINNINGS[i], strlen(BEGINNINGS[i])) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Only the first line: the others quote rows and statements. */
+static enum err fail(struct database *db, const PGresult *result)
+{
+	const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+	const char *said = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
+	const bool away = PQstatus(db->conn) != CONNECTION_OK || !state ||
+			  may_pass(state);
+	char line[ERR_TEXT_BYTES + 128];
+
+	if (!said)
+		said = PQerrorMessage(db->conn);
+	snprintf(line, sizeof(line), "%.*s", (int)strcspn(said, "\n"), said);
+	return cli_error_set(db->error, away ? ERR_DATABASE_AWAY : ERR_DATABASE,
+			     line);
+}
+
+/* Takes `result`. */
+static enum err expect(struct database *db, PGresult *result,
+		       ExecStatusType wanted)
+{
+	const ExecStatusType status = PQresultStatus(result);
+	const bool good = status == wanted || status == PGRES_TUPLES_OK;
+	const enum err e = good ? ERR_OK : fail(db, result);
+
+	PQclear(result);
+	return e;
+}
+
+/* --- Connecting --- */
+
+/* An @ or / that is not escaped puts a part of the password into what follows
+ * it in a URI, and libpq would quote that. */
+static bool has_spilled(const PQconninfoOption *o)
+{
+	if (strcmp(o->keyword, "host") == 0)
+		return o->val[0] && strchr(o->val + 1, '@');
+	if (strcmp(o->keyword, "port") == 0)
+		return o->val[strspn(o->val, "0123456789, ")] != '\0';
+	return strcmp(o->keyword, "dbname") == 0 && strchr(o->val, '@');
+}
+
+enum err database_check_target(const char *target, bool *has_password,
+			       struct err_text *text)
+{
+	PQconninfoOption *options;
+	bool good;
+
+	*has_password = false;
+	if (!strpbrk(target, "=:@"))
+		return ERR_OK;
+	options = PQconninfoParse(target, NULL);
+	good = options != NULL;
+	for (const PQconninfoOption *o = options; good && o->keyword; o++) {
+		if (!o->val)
+			continue;
+		good = !strstr(target, "://") || !has_spilled(o);
+		if (strstr(o->keyword, "password"))
+			*has_password = true;
+	}
+	PQconninfoFree(options);
+	if (good)
+		return ERR_OK;
+	return err_set(
+		text, ERR_USAGE,
+		"a database is named like postgresql://USER@HOST/NAME or "
+		"'host=HOST dbname=NAME'; in a URI's password write @ "
+		"as %%40, / as %%2F and %% as %%25");
+}
+
+static void ignore_notice(void *context, const char *message)
+{
+	(void)context;
+	(void)message;
+}
+
+/* What stands before "dbname" is a default, which the target overrules. */
+static PGconn *connect_to(const char *target)
+{
+	const char *const names[] = {
+		"fallback_application_name", "connect_timeout",
+		"keepalives_idle",	     "keepalives_interval",
+		"tcp_user_timeout",	     "dbname",
+		"client_encoding",	     NULL};
+	const char *const values[] = {"bcai-gov export",
+				      getenv("PGCONNECT_TIMEOUT") ? "" : "10",
+				      "30",
+				      "10",
+				      "120000",
+				      target,
+				      "UTF8",
+				      NULL};
+
+	return PQconnectdbParams(names, values, 1);
+}
+
+static enum err check_encoding(struct database *db)
+{
+	const char *name = PQparameterStatus(db->conn, "server_encoding");
+	char line[ERR_TEXT_BYTES];
+
+	if (name && strcmp(name, "UTF8") == 0)
+		return ERR_OK;
+	snprintf(line, sizeof(line),
+		 "its encoding is %.32s, and voters' texts need UTF8",
+		 name ? name : "unknown");
+	cli_error_set(db->error, ERR_DATABASE, line);
+	snprintf(
+		db->error->hint, sizeof(db->error->hint),
+		"make one with: createdb -E UTF8 -T template0 -l C.UTF-8 NAME");
+	return ERR_DATABASE;
+}
+
+enum err database_open(struct database **out, const char *target,
+		       struct admin_error *error)
+{
+	struct database *db = mem_alloc(sizeof(*db));
+	enum err e;
+
+	db->error = error;
+	db->conn = connect_to(target);
+	PQsetNoticeProcessor(db->conn, ignore_notice, NULL);
+	e = PQstatus(db->conn) == CONNECTION_OK ? check_encoding(db)
+						: fail(db, NULL);
+	if (e)
+		database_close(&db);
+	*out = db;
+	return e;
+}
+
+void database_close(struct database **db)
+{
+	if (!*db)
+		return;
+	PQfinish((*db)->conn);
+	free(*db);
+	*db = NULL;
+}
+
+/* --- Statements --- */
+
+enum err database_run(struct database *db, const char *sql)
+{
+	return expect(db, PQexec(db->conn, sql), PGRES_COMMAND_OK);
+}
+
+static json_t *rows_of(const PGresult *result)
+{
+	json_t *rows = json_array();
+
+	for (int i = 0; i < PQntuples(result); i++) {
+		json_t *row = json_loads(PQgetvalue(result, i, 0),
+					 JSON_DECODE_ANY, NULL);
+
+		json_push(rows, row ? row : json_null());
+	}
+	return rows;
+}
+
+enum err database_ask(struct database *db, const char *sql,
+		      const char *const *params, json_t **rows)
+{
+	/* With its type named, a parameter need not be used. */
+	static const Oid TYPES[PARAMS_MAX] = {TYPE_TEXT, TYPE_TEXT, TYPE_TEXT,
+					      TYPE_TEXT};
+	PGresult *result;
+	int count = 0;
+
+	while (params && params[count] && count < PARAMS_MAX)
+		count++;
+	result = PQexecParams(db->conn, sql, count, TYPES, params, NULL, NULL,
+			      0);
+	if (rows)
+		*rows = rows_of(result);
+	return expect(db, result, PGRES_COMMAND_OK);
+}
+
+enum err database_copy(struct database *db, const char *table,
+		       struct bytes lines)
+{
+	char sql[256];
+	enum err e;
+
+	snprintf(sql, sizeof(sql), "COPY %s FROM STDIN", table);
+	e = expect(db, PQexec(db->conn, sql), PGRES_COPY_IN);
+	if (e)
+		return e;
+	if (PQputCopyData(db->conn, (const char *)lines.data,
+			  (int)lines.size) != 1 ||
+	    PQputCopyEnd(db->conn, NULL) != 1)
+		return fail(db, NULL);
+	e = expect(db, PQgetResult(db->conn), PGRES_COMMAND_OK);
+	PQclear(PQgetResult(db->conn)); /* The NULL that ends a command. */
+	return e;
+}

@@ -1,0 +1,114 @@
+"""A PostgreSQL cluster of the test's own: in its folder, on a Unix socket there.
+
+While it runs, the PG* variables of this process name it and nothing else, so no
+program that a test starts can reach the machine's own server by default."""
+
+import contextlib
+import glob
+import json
+import os
+import pathlib
+import pwd
+import shutil
+import signal
+import subprocess
+
+from lib.basics import Failure, Skip, wait_until
+from lib.processes import children_of
+
+SETTINGS = {"listen_addresses": "", "shared_buffers": "32MB", "max_connections": 20,
+            "dynamic_shared_memory_type": "mmap", "timezone": "UTC"}
+# Only the role `guarded` needs a password.
+ACCESS = "local all guarded scram-sha-256\nlocal all all trust\n"
+
+
+def find_programs():
+    """Debian keeps the server's programs out of PATH."""
+    found = shutil.which("initdb") or max(glob.glob("/usr/lib/postgresql/*/bin/initdb"),
+                                          default=None)
+    if not found:
+        raise Skip("PostgreSQL's initdb is missing; scripts/bootstrap --tests installs it")
+    return os.path.dirname(os.path.realpath(found))
+
+
+def unprivileged(folder, parent):
+    """The server refuses to run as root. Options for Popen."""
+    if os.geteuid():
+        return {}
+    user = pwd.getpwnam("nobody")
+    os.chmod(parent, os.stat(parent).st_mode | 0o001)
+    os.chown(folder, user.pw_uid, user.pw_gid)
+    return {"user": user.pw_uid, "group": user.pw_gid, "extra_groups": []}
+
+
+class Postgres:
+    """Without `durable` it does not sync: it outlasts kill -9, not a power cut."""
+
+    def __init__(self, parent, durable=False):
+        self.programs = find_programs()
+        self.folder = pathlib.Path(parent, "pg")
+        self.folder.mkdir(0o700)
+        self.data = self.folder / "data"
+        self.as_user = {"cwd": self.folder, **unprivileged(self.folder, parent)}
+        self.settings = {**SETTINGS, "unix_socket_directories": self.folder,
+                         "fsync": "on" if durable else "off"}
+        self.server = None
+
+    def __enter__(self):
+        for name in [name for name in os.environ if name.startswith("PG")]:
+            del os.environ[name]
+        os.environ.update(PGHOST=str(self.folder), PGUSER="admin", PGDATABASE="postgres",
+                          PGPASSFILE=str(self.folder / "pgpass"))
+        self.run("initdb", "-D", self.data, "-U", "admin", "-E", "UTF8", "--locale=C",
+                 "--no-sync", "--auth=trust", **self.as_user)
+        (self.data / "pg_hba.conf").write_text(ACCESS)
+        self.start()
+        return self
+
+    def __exit__(self, *_):
+        if self.server:
+            self.server.send_signal(signal.SIGINT)
+            self.server.wait(120)
+
+    def run(self, program, *words, **options):
+        done = subprocess.run([os.path.join(self.programs, program), *map(str, words)],
+                              capture_output=True, encoding="utf-8", check=False, **options)
+        if done.returncode:
+            raise Failure(f"{program}: {done.stderr}")
+        return done.stdout
+
+    def start(self):
+        with open(self.folder / "log", "a") as log:
+            self.server = subprocess.Popen(
+                [os.path.join(self.programs, "postgres"), "-D", self.data,
+                 *(f"--{name}={value}" for name, value in self.settings.items())],
+                stdout=log, stderr=log, **self.as_user)
+        wait_until("PostgreSQL is ready", 120, lambda: self.run("pg_isready"), 0.1)
+
+    def kill(self):
+        """kill -9 of the server and of each process that it has started."""
+        pid = self.server.pid
+        self.server.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, pid, os.WSTOPPED)
+        children = [child.pid for child in children_of(pid)]
+        for child in children:
+            os.kill(child, signal.SIGKILL)
+        self.server.kill()
+        self.server.wait()
+        self.server = None
+        for child in children:
+            with contextlib.suppress(ChildProcessError):
+                os.waitpid(child, 0)
+
+    def sql(self, text, schema="bcai"):
+        return self.run("psql", "-XqAt", "-v", "ON_ERROR_STOP=1", input=text, env={
+            **os.environ, "PGOPTIONS": f"-c search_path={schema}",
+            "PGCLIENTENCODING": "UTF8"}).strip()
+
+    def rows(self, query, schema="bcai"):
+        """Each as a list. Python's integers keep every digit of a numeric."""
+        return [list(row.values()) for row in json.loads(self.sql(
+            f"SELECT coalesce(json_agg(q), '[]') FROM ({query}) q", schema))]
+
+    def value(self, query, schema="bcai"):
+        return self.rows(query, schema)[0][0]
