@@ -368,7 +368,10 @@ void checkpoints_on_vote(struct node *n, const struct public_key *peer,
 		return;
 	}
 	voters = epoch_voters(n, v.epoch, &room);
-	if (!is_wanted(n, &v, voters, &s))
+	/* Height and epoch are not signed: only the voter can vouch for them.
+	 */
+	if (!is_wanted(n, &v, voters, &s) ||
+	    !public_key_equal(peer, &voters->voters[v.voter].key))
 		return;
 	if (checkpoint_vote_verify(&v, voters, drive_verify, n) != ERR_OK) {
 		net_peer_penalise(n->net, peer, 100, "bad checkpoint vote");

@@ -3,6 +3,8 @@
  * said honestly, which counts. */
 #include "tests/unit/node_fixture.h"
 
+#include "node/monitor/monitor.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <string.h>
@@ -168,25 +170,69 @@ static void only_a_quorum_s_checkpoint_stops_a_node(void **state)
 	scene_free(s);
 }
 
-static void vote_for_other(struct scene *s, uint32_t voter, size_t signer)
+static void say_vote(struct scene *s, size_t from,
+		     const struct checkpoint_vote *v)
 {
 	uint8_t raw[CHECKPOINT_VOTE_BYTES];
-	struct checkpoint_vote v;
 	struct writer w;
+
+	writer_init(&w, raw, sizeof(raw));
+	checkpoint_vote_write(&w, v);
+	scene_say(s, from, WIRE_CHECKPOINT_VOTE, (struct bytes){raw, w.size});
+}
+
+static void vote_for_other(struct scene *s, uint32_t voter, size_t signer)
+{
+	struct checkpoint_vote v;
 
 	checkpoint_vote_sign(&v, s->b.hosts[signer].key, voter, &s->genesis,
 			     &OTHER);
-	writer_init(&w, raw, sizeof(raw));
-	checkpoint_vote_write(&w, &v);
-	scene_say(s, LIAR, WIRE_CHECKPOINT_VOTE, (struct bytes){raw, w.size});
+	say_vote(s, signer, &v);
+}
+
+static double mismatches(struct scene *s)
+{
+	struct readings r;
+
+	monitor_read(s->node, &r);
+	return readings_get(&r, METRIC_ROOT_MISMATCHES, 0);
+}
+
+/* The signature covers the digest alone: whoever has heard a vote can put
+ * another height on it, for a checkpoint that is computed or yet to come. */
+static void a_checkpoint_vote_counts_only_from_its_voter(void **state)
+{
+	const struct checkpoint heard = {.height = 77};
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	struct checkpoint_vote v;
+
+	(void)state;
+	for (uint64_t height = 1; height <= HEIGHTS; height++) {
+		for (uint32_t i = 0; i < ME; i++) {
+			checkpoint_vote_sign(&v, s->b.hosts[i].key, i,
+					     &s->genesis, &heard);
+			v.height = height;
+			say_vote(s, (i + 1) % ME, &v);
+		}
+		assert_int_equal(node_stopped_by(s->node), ERR_OK);
+		if (height == 1)
+			import_blocks(s);
+	}
+	assert_true(mismatches(s) == 0);
+	vote_for_other(s, 1, 1);
+	assert_true(mismatches(s) == 1);
+	scene_free(s);
 }
 
 static void votes_for_a_checkpoint_in_others_names_count_nothing(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	const struct checkpoint_vote unsigned_vote = {.height = 1,
+						      .voter = LIAR};
 
 	(void)state;
 	import_blocks(s);
+	say_vote(s, LIAR, &unsigned_vote);
 	for (uint32_t i = 0; i < ME; i++)
 		vote_for_other(s, i, LIAR);
 	assert_int_equal(node_stopped_by(s->node), ERR_OK);
@@ -238,7 +284,7 @@ static void a_checkpoint_is_certified_when_later_ones_are_there(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	struct checkpoint_vote votes[HEIGHTS + 1] = {0};
-	uint8_t bytes[CHECKPOINT_SIGN_BYTES], raw[CHECKPOINT_VOTE_BYTES];
+	uint8_t bytes[CHECKPOINT_SIGN_BYTES];
 
 	(void)state;
 	scene_connect(s, 0);
@@ -249,17 +295,12 @@ static void a_checkpoint_is_certified_when_later_ones_are_there(void **state)
 	scene_wait(s, has_all_votes, votes);
 	checkpoint_sign_bytes(bytes, &votes[1].digest);
 	for (uint32_t i = 0; i < 2; i++) {
-		struct writer w;
-
 		scene_wait(s, has_written, NULL);
 		assert_int_equal(checkpoints_certified_height(s->node), 0);
 		votes[1].voter = i;
 		sign_message(&votes[1].signature, s->b.hosts[i].key, bytes,
 			     sizeof(bytes));
-		writer_init(&w, raw, sizeof(raw));
-		checkpoint_vote_write(&w, &votes[1]);
-		scene_say(s, i, WIRE_CHECKPOINT_VOTE,
-			  (struct bytes){raw, w.size});
+		say_vote(s, i, &votes[1]);
 	}
 	/* It is the latest only once it can be read. */
 	assert_int_equal(checkpoints_certified_height(s->node), 0);
@@ -381,13 +422,8 @@ static void say_batch_of_nobody(struct scene *s)
 
 static void say_checkpoint_vote_of_nobody(struct scene *s)
 {
-	struct checkpoint_vote v = {.height = 7, .voter = NOBODY};
-	uint8_t raw[CHECKPOINT_VOTE_BYTES];
-	struct writer w;
-
-	writer_init(&w, raw, sizeof(raw));
-	checkpoint_vote_write(&w, &v);
-	scene_say(s, LIAR, WIRE_CHECKPOINT_VOTE, (struct bytes){raw, w.size});
+	say_vote(s, LIAR,
+		 &(struct checkpoint_vote){.height = 7, .voter = NOBODY});
 }
 
 static void say_evidence_of_nobody(struct scene *s)
@@ -463,6 +499,7 @@ int main(void)
 		cmocka_unit_test(nobody_proposes_for_the_leader),
 		cmocka_unit_test(a_proposal_s_proofs_are_checked),
 		cmocka_unit_test(only_a_quorum_s_checkpoint_stops_a_node),
+		cmocka_unit_test(a_checkpoint_vote_counts_only_from_its_voter),
 		cmocka_unit_test(
 			votes_for_a_checkpoint_in_others_names_count_nothing),
 		cmocka_unit_test(
