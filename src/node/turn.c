@@ -190,7 +190,7 @@ void turn_if_due(struct node *n)
 	keep_signed_heights(n, &old);
 	forget_indexes(n);
 	recall_turn(n, &old);
-	monitor_on_turn(n);
+	monitor_on_turn(n, &old);
 	txpool_forget_ways(n->txpool);
 	if (observed && node_is_validator(n))
 		txpool_take_back(n->txpool, clock_mono_ms());

@@ -13,10 +13,11 @@ from lib.decisions import expect
 from lib.faultproxy import FaultProxy
 from lib.founders import free_ports
 from lib.listener import Listener
+from lib.load import Load
 from lib.network import Failure, RpcError, wait_until
 from test_clock import Clock
 from test_join import Daemon
-from test_partition import Cables
+from test_partition import VOTERS, Cables, boot, start
 
 MOSTLY_WAITS = True
 
@@ -146,6 +147,22 @@ def test_metrics_cut_off(context):
         others_go_on()
         last.start()
         expect("after a stop", wait_for(last, "it signs", lambda m: m[SIGNED] >= 4)[MISSED], 0)
+
+
+def test_metrics_far_away(context):
+    """Under load, a validator whose votes are in no certificate misses nothing"""
+    net, proxy, cables = start(context, ["consensus.delta_ms=2000"])
+    far = net.nodes[3]
+    with proxy:
+        number = boot(net)
+        before = wait_for(far, "it signs", lambda m: m[SIGNED] > 0)
+        proxy.delay(cables.between([3], [0, 1, 2]), 0.15)
+        with Load(net, [voter[0] for voter in VOTERS[:60]], [number], pinned=True) as work:
+            work.wait_acknowledged(60)
+        seen = metrics(far)
+        if seen[SIGNED] < before[SIGNED] + 10 or seen[MISSED] > before[MISSED]:
+            raise Failure(f"{seen[SIGNED]} signed, {seen[MISSED]} missed")
+        expect("offline", metrics(net.nodes[0])[OFFLINE], 0)
 
 
 def test_metrics_refused(context):

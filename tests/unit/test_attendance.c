@@ -10,7 +10,8 @@
 #define GRACE_MS 100u
 
 /* One view for each letter: v it votes, l too late, o for another block, n
- * nullifies, - does nothing; P its own block; F its own turn fails. */
+ * nullifies, - does nothing; P its own block; F its own turn fails,
+ * f with those of others. */
 static void play(struct attendance *a, uint64_t view, const char *views)
 {
 	for (; *views; views++, view++) {
@@ -22,8 +23,8 @@ static void play(struct attendance *a, uint64_t view, const char *views)
 				      .view = view,
 				      .digest = {{*views == 'o' ? 2 : 1}}};
 
-		if (*views == 'F') {
-			attendance_turn_failed(a, view);
+		if (*views == 'F' || *views == 'f') {
+			attendance_turn_failed(a, view, *views == 'F');
 			continue;
 		}
 		if (*views != '-') {
@@ -55,7 +56,9 @@ static void blocks_are_judged_by_what_the_validator_did(void **state)
 		uint64_t consecutive;
 	} CASES[] = {
 		{"healthy", "vvPvvvP", "ssPsssP", 0},
-		{"frozen, and signs afterwards", "vllFllv", "smmmms", 0},
+		{"frozen, and signs afterwards", "vllFllv", "ssmmms", 0},
+		{"a leader dates its blocks back", "vlPvvlvP", "ssPssssP", 0},
+		{"all views fail for a while", "vffvvfvP", "ssssP", 0},
 		{"cut off", "v--F--F-", "smmmmm", 5},
 		{"no vote for that block", "von", "smm", 2},
 		{"one turn fails", "vFvvPvFv", "sssPss", 0},

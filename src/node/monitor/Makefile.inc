@@ -16,4 +16,10 @@ TESTS += test_attendance
 test_attendance_SOURCES = tests/unit/test_attendance.c
 test_attendance_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_attendance_LDADD = libnode.a libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_monitor
+TESTS += test_monitor
+test_monitor_SOURCES = tests/unit/test_monitor.c $(NODE_FIXTURE)
+test_monitor_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_monitor_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 endif

@@ -42,12 +42,12 @@ void attendance_vote(struct attendance *a, const struct statement *s,
 	*v = (struct own_vote){s->view, time_ms, s->digest};
 }
 
-void attendance_turn_failed(struct attendance *a, uint64_t view)
+void attendance_turn_failed(struct attendance *a, uint64_t view, bool is_alone)
 {
 	if (!is_judged(a, view))
 		return;
 	a->turns_failed++;
-	if (a->turns_unheard < TURNS_UNHEARD)
+	if (is_alone && a->turns_unheard < TURNS_UNHEARD)
 		a->turns_unheard++;
 }
 
@@ -65,19 +65,21 @@ void attendance_block(struct attendance *a, const struct block_header *h,
 		      const struct hash *digest, bool is_own, uint64_t grace_ms)
 {
 	const struct own_vote *v = vote_of(a, h->view);
-	const bool voted = v->view == h->view &&
-			   hash_equal(&v->digest, digest) &&
-			   v->time_ms <= h->time_ms + grace_ms;
+	const bool voted = v->view == h->view && hash_equal(&v->digest, digest);
+	const bool in_time = voted && v->time_ms <= h->time_ms + grace_ms;
+	/* One leader may date its block back, as far as to the one before. */
+	const bool counts = in_time || (voted && !a->lagged);
 	enum strip_mark mark = STRIP_MISSED;
 
 	if (!is_judged(a, h->view))
 		return;
 	/* Who did not vote has another reason for the turns that failed. */
-	if (is_own || !voted)
+	if (is_own || !in_time)
 		a->turns_unheard = 0;
+	a->lagged = !is_own && !in_time;
 	if (is_own)
 		mark = STRIP_PROPOSED;
-	else if (voted && attendance_is_heard(a))
+	else if (counts && attendance_is_heard(a))
 		mark = STRIP_SIGNED;
 	a->strip[judged_count(a) % STRIP_BLOCKS] =
 		(struct strip_block){h->height, mark};

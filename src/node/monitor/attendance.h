@@ -20,6 +20,7 @@ struct attendance {
 	struct own_vote votes[CONSENSUS_DEFAULT_WINDOW]; /* by view */
 	uint64_t from_view; /* the first that is judged; 0: none */
 	uint32_t turns_unheard;
+	bool lagged; /* no vote in time for the last block */
 	uint64_t signed_blocks, missed_blocks, consecutive, last_signed;
 	uint64_t turns_made, turns_failed;
 	struct strip_block strip[STRIP_BLOCKS]; /* a ring */
@@ -33,8 +34,9 @@ void attendance_turn(struct attendance *a, bool has_seat);
 /* An own vote; only the first for a block counts. */
 void attendance_vote(struct attendance *a, const struct statement *s,
 		     uint64_t time_ms);
-/* A final block passed over this view, which was its own to lead. */
-void attendance_turn_failed(struct attendance *a, uint64_t view);
+/* A final block passed over this view, which was its own to lead.
+ * `is_alone`: and over none of another leader that is online. */
+void attendance_turn_failed(struct attendance *a, uint64_t view, bool is_alone);
 /* A final block, behind the views that it passed over. */
 void attendance_block(struct attendance *a, const struct block_header *h,
 		      const struct hash *digest, bool is_own,

@@ -54,13 +54,20 @@ void monitor_on_vote(struct node *n, uint32_t from, const struct vote *vote)
 		s->heard_view = vote->what.view;
 }
 
-void monitor_on_turn(struct node *n)
+void monitor_on_turn(struct node *n, const struct electorate *old)
 {
 	struct monitor *m = n->monitor;
+	uint64_t offline_ms[VOTERS_MAX] = {0};
 
+	/* Who is away stays so, under another index maybe. */
+	for (uint32_t v = 0; v < n->voters.count && monitor_has_seat(n); v++) {
+		const int was = electorate_find(old, &n->voters.voters[v].key);
+
+		offline_ms[v] = was < 0 ? 0 : m->offline_ms[was];
+	}
+	memcpy(m->offline_ms, offline_ms, sizeof(offline_ms));
 	attendance_turn(&m->attendance, monitor_has_seat(n));
 	memset(m->silence, 0, sizeof(m->silence));
-	memset(m->offline_ms, 0, sizeof(m->offline_ms));
 	memset(m->proposed, 0, sizeof(m->proposed));
 }
 
@@ -85,8 +92,27 @@ static void note_failed(struct node *n, uint64_t view, bool was_fetched)
 	else if (monitor_presence(n, leader) == PRESENCE_ONLINE)
 		why = VIEW_NO_PROPOSAL;
 	m->views_failed[why]++;
-	if (is_own(n, leader))
-		attendance_turn_failed(&m->attendance, view);
+}
+
+/* Where others that are online failed too, the trouble is the network's. */
+static void note_passed_over(struct node *n, const struct commit_item *item)
+{
+	const struct block_header *h = &item->header;
+	bool is_alone = true;
+
+	for (uint64_t view = h->parent_view + 1; view < h->view; view++) {
+		const uint32_t leader = electorate_leader(&n->voters, view);
+
+		note_failed(n, view, item->synced);
+		if (!is_own(n, leader) &&
+		    monitor_presence(n, leader) == PRESENCE_ONLINE)
+			is_alone = false;
+	}
+	for (uint64_t view = h->parent_view + 1; view < h->view; view++) {
+		if (is_own(n, electorate_leader(&n->voters, view)))
+			attendance_turn_failed(&n->monitor->attendance, view,
+					       is_alone);
+	}
 }
 
 void monitor_on_final(struct node *n, const struct commit_item *item)
@@ -96,8 +122,7 @@ void monitor_on_final(struct node *n, const struct commit_item *item)
 
 	if (!n->monitor->has_caught_up || h->epoch != n->voters.epoch)
 		return;
-	for (uint64_t view = h->parent_view + 1; view < h->view; view++)
-		note_failed(n, view, item->synced);
+	note_passed_over(n, item);
 	attendance_block(&n->monitor->attendance, h, &item->digest,
 			 is_own(n, h->proposer),
 			 3 * params[NETWORK_CONSENSUS_DELTA_MS] +

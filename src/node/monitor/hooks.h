@@ -14,7 +14,7 @@ void monitor_on_step(struct node *n, const struct consensus_event *ev,
 /* Over the link of that validator, checked or not. */
 void monitor_on_vote(struct node *n, uint32_t from, const struct vote *vote);
 /* Another epoch has begun. */
-void monitor_on_turn(struct node *n);
+void monitor_on_turn(struct node *n, const struct electorate *old);
 
 /* A block is final; applied; on the disk. */
 void monitor_on_final(struct node *n, const struct commit_item *item);
