@@ -18,6 +18,7 @@ from lib.prometheus import DRILL, GONE, drill, on
 from test_byzantine import Villain
 from test_chainfaults import SHORT, Payments, blocks_again, stop_blocks
 from test_clock import Clock
+from test_commands import plain
 from test_disk import SmallDisk, remove_sockets
 from test_offences import contradict
 from test_partition import Cables
@@ -39,8 +40,8 @@ def late(nodes):
     return on(nodes, "FinalitySlow")
 
 
-def says(node, *parts):
-    shown = node.cli("-o", "table", "monitor", "alerts").out
+def says(net, code, *parts):
+    shown = plain(net, "monitor", "alerts", code=code)
     expect(f"missing in {shown}", [part for part in parts if part not in shown], [])
 
 
@@ -57,10 +58,10 @@ def test_rules_validators_fail(context):
             expect("the command", [(row["name"], row["severity"]) for row in shown
                                    if row["state"] != "ok"],
                    [("QuorumAtRisk", "critical")])
-            says(a, "firing   QuorumAtRisk (critical), since", "has been offline for",
+            says(net, 6, "firing   QuorumAtRisk (critical), since", "has been offline for",
                  "first: bcai-gov validators", "22 other rules are ok")
             d.start()
-        says(a, "no alert: all 23 rules are ok")
+        says(net, 0, "no alert: all 23 rules are ok")
 
         with watch.trouble(on([a, b, observer], "NetworkHalted") |
                            on([a, b], "QuorumAtRisk") | on([c, d], GONE),
@@ -159,21 +160,48 @@ def test_rules_liar(context):
             bad.start()
 
 
-def test_rules_slow_links(context):
-    """All that a validator sends and hears is late"""
+def cabled(net, proxy):
+    cables = Cables(net, proxy)
+    for node in net.nodes:
+        node.start(ready=False)
+    return cables
+
+
+def test_rules_slow_link(context):
+    """All that one validator sends and hears is too late"""
     net = network(context, BEAT)
     victim = net.nodes[3]
     with FaultProxy() as proxy:
-        cables = Cables(net, proxy)
-        for node in net.nodes:
-            node.start(ready=False)
-        # For some seconds a sudden delay passes for a wrong clock.
+        cables = cabled(net, proxy)
+        # For up to a minute a sudden delay may pass for a wrong clock.
         with drill(context, net) as watch, watch.trouble(
-                on([victim], "ValidatorNotSigning", "FinalitySlow"),
-                on([victim], "ClockOff")) as fires:
-            proxy.delay(cables.between([0, 1, 2], [3]), 3.5)
+                on([victim], "ValidatorNotSigning"),
+                on([victim], "ClockOff") | late([victim])) as fires:
+            proxy.delay(cables.between([0, 1, 2], [3]), 3)
             fires()
             proxy.heal()
+
+
+def test_rules_slow_network(context):
+    """Every link is slow, and all validators are patient enough for it"""
+    net = network(context, "consensus.heartbeat_ms=0", "consensus.delta_ms=3000",
+                  "standard.voting_ms=7000000")
+
+    def vote(voter, times):
+        for _ in range(times):
+            invariants.vote(net.nodes[0], voter, number, "for")
+
+    with FaultProxy() as proxy:
+        cabled(net, proxy)
+        with drill(context, net) as watch, watch.trouble(
+                on(net.nodes, "FinalitySlow")) as fires:
+            proxy.delay(list(proxy.links), 0.85)
+            number = net.propose("henry_dao")
+            net.wait_state(number, "voting")
+            vote("bob_dev", 2)
+            fires()
+            proxy.heal()
+            vote("eve_researcher", 8)
 
 
 def test_rules_behind(context):
