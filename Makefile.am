@@ -32,6 +32,7 @@ include proto/Makefile.inc
 include src/storage/Makefile.inc
 include net/Makefile.inc
 include src/web/Makefile.inc
+include src/web/dashboard/Makefile.inc
 include src/web/offline/Makefile.inc
 include src/web/protocol/Makefile.inc
 include src/web/vendor/Makefile.inc
@@ -49,6 +50,7 @@ include src/node/ballots/Makefile.inc
 include src/node/snapshot/Makefile.inc
 include src/cli/Makefile.inc
 include src/cli/postgres/Makefile.inc
+include src/cli/fleet/Makefile.inc
 include src/cli/remote/Makefile.inc
 include src/cli/bundle/Makefile.inc
 include tests/Makefile.inc

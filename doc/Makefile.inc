@@ -3,6 +3,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/end-points.md \
 	doc/metrics.md \
 	doc/guide/join.md \
+	doc/guide/dashboard.md \
 	doc/guide/disk.md \
 	doc/guide/capacity.md \
 	doc/guide/security.md \

@@ -36,6 +36,8 @@ libadmin_a_SOURCES = \
 	src/admin/names.c src/admin/names.h \
 	src/admin/node_methods.c \
 	src/admin/older.c src/admin/older.h \
+	src/admin/overview.c src/admin/overview.h \
+	src/admin/overview_methods.c \
 	src/admin/peercred.c src/admin/peercred.h \
 	src/admin/proof_methods.c \
 	src/admin/public.c src/admin/public.h \
@@ -65,6 +67,11 @@ test_admin_lists_SOURCES = tests/unit/test_admin_lists.c $(ADMIN_FIXTURE) \
 	tests/unit/ledger_fixture.c tests/unit/ledger_fixture.h
 test_admin_lists_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_lists_LDADD = $(test_admin_LDADD)
+check_PROGRAMS += test_overview
+TESTS += test_overview
+test_overview_SOURCES = tests/unit/test_overview.c
+test_overview_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_overview_LDADD = $(test_admin_LDADD)
 test_spec_rpc_SOURCES = tests/unit/test_spec_rpc.c $(ADMIN_FIXTURE) \
 	tests/unit/talkative_fixture.c tests/unit/talkative_fixture.h \
 	tests/unit/action_samples.c tests/unit/action_samples.h \

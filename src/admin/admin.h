@@ -28,6 +28,7 @@ struct ev_loop;
 struct ledger;
 struct readings;
 struct validator_set;
+struct admin_overview;
 struct admin_server;
 
 /* What `node.status` tells. Strings are borrowed until the next call into the
@@ -411,6 +412,8 @@ typedef bool admin_id_sink(void *arg, const struct hash *id);
  * result is how many there are. `text` may be written on failure. */
 struct admin_backend {
 	void (*status)(void *ctx, struct admin_status *out);
+	/* See overview.h; `out` is zeroed. */
+	void (*overview)(void *ctx, struct admin_overview *out);
 	/* Borrowed, current, until control returns to the loop. */
 	const struct ledger *(*ledger)(void *ctx);
 

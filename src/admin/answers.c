@@ -59,6 +59,49 @@ static const struct rpc_field NODE_STATUS[] = {
 	 "planned, near, urgent or missed; null: it is ready"},
 	FIELDS_END};
 
+static const struct rpc_field NODE_OVERVIEW[] = {
+	{"name", "string", "as in node.status; so the next five"},
+	{"node_id", "hash", ""},
+	{"role", "string", ""},
+	{"version", "string", ""},
+	{"chain_id", "string", ""},
+	{"genesis_hash", "hash", ""},
+	{"access", "string",
+	 "of who asks: operator, reader or public. The public gets no alert "
+	 "about the machine, and not why a validator does not sign"},
+	{"now_ms", "time", "the node's clock"},
+	{"height", "decimal", "of the last block that is final and stored"},
+	{"peers", "number", "connected"},
+	{"lines[].topic", "string",
+	 "finality, margin, signing, attention and votes, in this order"},
+	{"lines[].question", "string", "for people, as answer and detail are"},
+	{"lines[].level", "string", "good, warning, critical or plain"},
+	{"lines[].answer", "string", "a word or two"},
+	{"lines[].detail", "string", ""},
+	{"strip", "string",
+	 "a letter for each of the last 100 blocks, the oldest first: s "
+	 "signed, p proposed, m missed; empty of an observer"},
+	{"validators[].node_id", "hash", "of this epoch"},
+	{"validators[].presence", "string",
+	 "online; silent: linked, without votes; unlinked; unknown: this node "
+	 "is an observer"},
+	{"alerts[].name", "string", "of a rule that fires; the gravest first"},
+	{"alerts[].severity", "string", "info, warning or critical"},
+	{"alerts[].summary", "string", ""},
+	{"alerts[].command", "string", "the first of its runbook page"},
+	{"alerts[].since_ms", "time", "when its condition began to hold"},
+	{"votes[].proposal", "number", "the five open votes that close next"},
+	{"votes[].title", "string", ""},
+	{"votes[].voting_end_ms", "time", ""},
+	{"votes[].turnout_ppm", "number", "as of a proposal"},
+	{"votes[].standing", "string",
+	 "would pass, would fail or no quorum yet"},
+	{"votes[].tally", "tally", ""},
+	{"roots[].height", "decimal",
+	 "of the last certified checkpoint, if any; then the state's"},
+	{"roots[].state_root", "hash", "after that block"},
+	FIELDS_END};
+
 static const struct rpc_field NODE_HEALTH[] = {
 	{"healthy", "boolean", "whether all of them are ok"},
 	{"checks[].name", "string", ""},
@@ -972,6 +1015,7 @@ const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
 {
 	static const struct rpc_field *const FIELDS[RPC_METHOD_COUNT] = {
 		[RPC_NODE_STATUS] = NODE_STATUS,
+		[RPC_NODE_OVERVIEW] = NODE_OVERVIEW,
 		[RPC_NODE_HEALTH] = NODE_HEALTH,
 		[RPC_NODE_METRICS] = NODE_METRICS,
 		[RPC_NODE_ALERTS] = NODE_ALERTS,

@@ -1161,6 +1161,8 @@ static const struct cli_option RULES_OPTIONS[] = {
 	{"runbook", "URL", false, "where the alerts' links find runbook.md"},
 	{"drill", "SECONDS", false, "to rehearse: no rule waits longer"},
 	OPTIONS_END};
+static const struct cli_option DASHBOARD_OPTIONS[] = {
+	{"port", "N", false, "of 127.0.0.1; any free one"}, OPTIONS_END};
 static const struct cli_option WATCH_OPTIONS[] = {
 	{"from", "HEIGHT[.POSITION]", false,
 	 "begin with that block, or with that event of it"},
@@ -1301,6 +1303,7 @@ static const struct cli_option *const COMMAND_OPTIONS[CLI_COMMAND_COUNT] = {
 	[CLI_STAKE_WITHDRAW] = SIGN_OPTIONS,
 	[CLI_DB_WIPE] = DB_WIPE_OPTIONS,
 	[CLI_MONITOR_RULES] = RULES_OPTIONS,
+	[CLI_DASHBOARD] = DASHBOARD_OPTIONS,
 	[CLI_WATCH] = WATCH_OPTIONS,
 	[CLI_EXPORT_POSTGRES] = EXPORT_POSTGRES_OPTIONS,
 	[CLI_REPLAY] = REPLAY_OPTIONS,

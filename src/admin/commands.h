@@ -24,6 +24,9 @@ enum rpc_role {
 #define RPC_METHODS(X)                                                         \
 	X(NODE_STATUS, "node.status", RPC_READ, false,                         \
 	  "The node's place in the network and how far it is.")                \
+	X(NODE_OVERVIEW, "node.overview", RPC_READ, false,                     \
+	  "The five lines of the dashboard, in words, and what stands behind " \
+	  "them.")                                                             \
 	X(NODE_HEALTH, "node.health", RPC_READ, false,                         \
 	  "One row for each thing the node watches about itself.")             \
 	X(NODE_METRICS, "node.metrics", RPC_READ, false,                       \
@@ -297,6 +300,12 @@ enum cli_group {
 	X(TESTNET_LOGS, "testnet logs", SETUP, 0, 1, "[N|chain]",              \
 	  "show the log of node N, or of all")                                 \
 	X(STATUS, "status", NODE, 0, 0, "", "where the node stands")           \
+	X(TOP, "top", NODE, 0, 64, "[NODE…]",                                  \
+	  "watch nodes in the terminal; a NODE is a data directory, a socket " \
+	  "or a URL")                                                          \
+	X(DASHBOARD, "dashboard", NODE, 0, 64, "[NODE…]",                      \
+	  "watch and operate them in a browser: serve the page on loopback "   \
+	  "and print its link")                                                \
 	X(HEALTH, "health", NODE, 0, 0, "",                                    \
 	  "whether the node is well; exit 6 when not")                         \
 	X(MONITOR_ALERTS, "monitor alerts", NODE, 0, 0, "",                    \

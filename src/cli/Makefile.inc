@@ -34,6 +34,7 @@ libcli_a_SOURCES = \
 	src/cli/council.c \
 	src/cli/csv.c src/cli/csv.h \
 	src/cli/daemon.c src/cli/daemon.h \
+	src/cli/dashboard.c \
 	src/cli/data_dir.c src/cli/data_dir.h \
 	src/cli/date.c src/cli/date.h \
 	src/cli/db.c \
@@ -117,6 +118,7 @@ libcli_a_SOURCES = \
 	src/cli/terms_spec.c src/cli/terms_spec.h \
 	src/cli/testchain.c src/cli/testchain.h \
 	src/cli/testnet.c \
+	src/cli/top.c \
 	src/cli/tx.c src/cli/tx.h \
 	src/cli/validator.c \
 	src/cli/validator_status.c src/cli/validator_status.h \

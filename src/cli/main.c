@@ -21,7 +21,8 @@ static bool has_dry_run(enum cli_command_id id)
 		CLI_TESTNET_UP,	   CLI_TESTNET_DOWN, CLI_TESTNET_KILL,
 		CLI_TESTNET_START, CLI_KEY_NEW,	     CLI_KEY_PASSWD,
 		CLI_BACKUP_CREATE, CLI_RESTORE,	     CLI_REPLAY,
-		CLI_LOAD,	   CLI_DEBUG_BUNDLE, CLI_EXPORT_POSTGRES};
+		CLI_LOAD,	   CLI_DEBUG_BUNDLE, CLI_EXPORT_POSTGRES,
+		CLI_DASHBOARD};
 
 	for (size_t i = 0; i < sizeof(NONE) / sizeof(NONE[0]); i++) {
 		if (NONE[i] == id)

@@ -241,6 +241,10 @@ static const struct {
 	 "how often what still fires is told again, or never (4h)"},
 	{"alerts.ping_every", "the time between two pings (1m)"},
 	{"alerts.timeout_ms", "how long the command or a URL may take (30000)"},
+	{"dashboard.nodes",
+	 "a list of other nodes' listeners, like https://HOST:PORT, that this "
+	 "node's page /dashboard shows too; it is public. The key may also "
+	 "stand in a mapping dashboard"},
 	{"main_chain",
 	 "EVM chains, the main chain first, a list of mappings: chain_id; "
 	 "endpoints, a list of URLs; "

@@ -219,19 +219,24 @@ const char *show_mark(bool good)
 	return good ? "✓" : "✗";
 }
 
-void color_begin(const struct cli *cli, enum color color)
+const char *color_code(enum color color)
 {
-	static const char *const CODES[] = {"", "\033[32m", "\033[31m",
+	static const char *const CODES[] = {"\033[0m", "\033[32m", "\033[31m",
 					    "\033[33m", "\033[2m"};
 
-	if (cli->color)
-		fputs(CODES[color], stdout);
+	return CODES[color];
+}
+
+void color_begin(const struct cli *cli, enum color color)
+{
+	if (cli->color && color != COLOR_NONE)
+		fputs(color_code(color), stdout);
 }
 
 void color_end(const struct cli *cli)
 {
 	if (cli->color)
-		fputs("\033[0m", stdout);
+		fputs(color_code(COLOR_NONE), stdout);
 }
 
 void show_changes(const json_t *preview)
@@ -415,7 +420,7 @@ static bool runs_leftwards(const utf8proc_property_t *letter)
 
 /* The width of well-formed UTF-8 on a terminal, which gives a spacing mark of
  * Indic scripts a cell where utf8proc gives it none. */
-static size_t cells_of(const char *text, bool *leftwards)
+size_t cells_of(const char *text, bool *leftwards)
 {
 	const utf8proc_uint8_t *at = (const utf8proc_uint8_t *)text;
 	utf8proc_ssize_t step;

@@ -58,8 +58,14 @@ void show_changes(const json_t *preview);
 /* What action.simulate answers, or why it did not: {"error": {"message"}}. */
 void show_simulation(FILE *out, const json_t *simulation);
 
+/* How wide a terminal shows it. *leftwards, unless NULL, is set when a letter
+ * runs from right to left. */
+size_t cells_of(const char *text, bool *leftwards);
+
 unsigned __int128 parse_u128(const char *digits);
 
+/* What turns it on; COLOR_NONE turns any off. */
+const char *color_code(enum color color);
 void color_begin(const struct cli *cli, enum color color);
 void color_end(const struct cli *cli);
 

@@ -10,6 +10,8 @@ libhttp_a_SOURCES = \
 	src/http/calls.c src/http/calls.h \
 	src/http/clients.c src/http/clients.h \
 	src/http/connection.c \
+	src/http/console.c src/http/console.h \
+	src/http/dashboard.c src/http/dashboard.h \
 	src/http/digest.c src/http/digest.h \
 	src/http/event.c src/http/event.h \
 	src/http/feed.c src/http/feed.h \

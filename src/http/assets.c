@@ -20,6 +20,8 @@
 	POLICY_UNFRAMED OWN_ORIGIN                                             \
 		"; worker-src 'self'; manifest-src 'self'; font-src 'self'"
 
+const char ASSET_POLICY_DASHBOARD[] = POLICY_UNFRAMED OWN_ORIGIN;
+
 static const struct {
 	const char *ending, *type;
 } TYPES[] = {
@@ -37,7 +39,7 @@ static const struct {
 	{".pdf", "application/pdf"},
 };
 
-static const char *media_type(const char *path)
+const char *asset_media_type(const char *path)
 {
 	const char *dot = strrchr(path, '.');
 
@@ -48,21 +50,36 @@ static const char *media_type(const char *path)
 	return "text/plain; charset=utf-8";
 }
 
+const struct asset *asset_find(const char *path)
+{
+	const struct asset *a = WEB_ASSETS;
+
+	while (a->path && strcmp(a->path, path) != 0)
+		a++;
+	return a->path ? a : NULL;
+}
+
+bool asset_is_dashboard(const char *path)
+{
+	return strcmp(path, "/dashboard") == 0 ||
+	       strcmp(path, "/dashboard/") == 0 ||
+	       strcmp(path, ASSET_DASHBOARD) == 0;
+}
+
 static struct buffer *built_in(struct http_server *s, const char *path)
 {
-	for (size_t i = 0; i < WEB_ASSET_COUNT; i++) {
-		const struct asset *a = &WEB_ASSETS[i];
+	const struct asset *a = asset_find(path);
+	struct buffer **kept;
 
-		if (strcmp(a->path, path) != 0)
-			continue;
-		if (!s->assets)
-			s->assets = mem_alloc(WEB_ASSET_COUNT *
-					      sizeof(struct buffer *));
-		if (!s->assets[i])
-			s->assets[i] = buffer_new(a->data, a->size);
-		return buffer_share(s->assets[i]);
-	}
-	return NULL;
+	if (!a)
+		return NULL;
+	if (!s->assets)
+		s->assets =
+			mem_alloc(WEB_ASSET_COUNT * sizeof(struct buffer *));
+	kept = &s->assets[a - WEB_ASSETS];
+	if (!*kept)
+		*kept = buffer_new(a->data, a->size);
+	return buffer_share(*kept);
 }
 
 void assets_free(struct http_server *s)
@@ -132,23 +149,52 @@ static void set_offline_policy(struct request *r, const char *page)
 	buffer_drop(&policy);
 }
 
+static void set_dashboard_policy(struct request *r, const json_t *origins)
+{
+	struct buffer *policy = buffer_new(ASSET_POLICY_DASHBOARD,
+					   strlen(ASSET_POLICY_DASHBOARD));
+	const json_t *origin;
+	size_t i;
+
+	json_array_foreach (origins, i, origin)
+		buffer_print(policy, " %s", json_string_value(origin));
+	reply_header(r, "Content-Security-Policy", policy->data);
+	buffer_drop(&policy);
+}
+
+static struct buffer *file_at(struct http_server *s, const char *path)
+{
+	const char *root = s->settings->web_root;
+	struct buffer *nodes;
+
+	if (strcmp(path, ASSET_DASHBOARD_NODES) != 0)
+		return root[0] ? from_folder(root, path) : built_in(s, path);
+	nodes = buffer_new("", 0);
+	buffer_print(nodes, "{\"nodes\":");
+	buffer_add_json(nodes, s->dashboard_origins);
+	buffer_print(nodes, "}");
+	return nodes;
+}
+
 enum err assets_serve(struct request *r, struct err_text *text)
 {
 	struct http_server *s = r->connection->server;
-	const char *root = s->settings->web_root;
-	const char *path = strcmp(r->path, "/") == 0 ? "/index.html" : r->path;
-	struct buffer *file =
-		root[0] ? from_folder(root, path) : built_in(s, path);
+	const char *path = strcmp(r->path, "/") == 0	 ? "/index.html"
+			   : asset_is_dashboard(r->path) ? ASSET_DASHBOARD
+							 : r->path;
+	struct buffer *file = file_at(s, path);
 
 	if (!file)
 		return err_set(text, ERR_NOT_FOUND, "%.64s", path);
-	reply_body(r, MHD_HTTP_OK, media_type(path), file);
+	reply_body(r, MHD_HTTP_OK, asset_media_type(path), file);
 	reply_header(r, "Referrer-Policy", "no-referrer");
 	reply_header(r, "Cross-Origin-Opener-Policy", "same-origin");
 	if (strcmp(path, OFFLINE_PAGE) == 0)
 		set_offline_policy(r, file->data);
 	else if (strcmp(path, FRAMED_PAGE) == 0)
 		reply_header(r, "Content-Security-Policy", POLICY_FRAMED);
+	else if (asset_is_dashboard(path))
+		set_dashboard_policy(r, s->dashboard_origins);
 	else
 		reply_header(r, "Content-Security-Policy", POLICY_APP);
 	buffer_drop(&file);

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/files.h"
 #include "base/log.h"
+#include "http/dashboard.h"
 #include "http/head.h"
 #include "http/server.h"
 #include "http/streams.h"
@@ -54,6 +55,9 @@ static enum err take_settings(struct http_server *s, struct err_text *text)
 
 	if (!e)
 		e = check_hosts(c->hosts, text);
+	if (!e)
+		e = dashboard_origins(&s->dashboard_origins, c->dashboard_nodes,
+				      text);
 	if (!e && c->web_root[0] && !file_is_there(c->web_root, "index.html"))
 		e = err_set(text, ERR_CONFIG,
 			    "http.web_root: there is no index.html in %s",
@@ -94,6 +98,7 @@ enum err http_check(const struct http_settings *settings,
 	if (!e && s.tls)
 		e = tls_check_dates(s.tls, clock_wall_ms(), text);
 	tls_free(&s.tls);
+	json_decref(s.dashboard_origins);
 	return e;
 }
 
@@ -322,6 +327,7 @@ static void close_server(struct http_server *s)
 	calls_free(&s->calls);
 	clients_fini(&s->clients);
 	assets_free(s);
+	json_decref(s->dashboard_origins);
 	buffer_drop(&s->openapi);
 	tls_free(&s->tls);
 	pthread_mutex_destroy(&s->metrics.lock);

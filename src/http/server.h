@@ -41,6 +41,7 @@ struct http_server {
 	struct shard *shards;
 	struct buffer **assets; /* by their place in WEB_ASSETS, once used */
 	struct buffer *openapi; /* once used */
+	json_t *dashboard_origins;
 
 	ev_io acceptable;
 	ev_timer accept_again;

@@ -11,6 +11,7 @@ struct http_settings {
 	char *hosts;
 	char *trusted_proxies;
 	char *web_root;
+	char *dashboard_nodes; /* the key dashboard.nodes */
 	uint64_t connections, idle_connections;
 	uint64_t timeout_ms;
 	/* 0: no limit. */

@@ -15,6 +15,7 @@
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
+#include "node/monitor/overview.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -749,6 +750,7 @@ static enum err audit_tail(void *ctx, uint32_t count, struct admin_bytes *out)
 
 const struct admin_backend NODE_BACKEND = {
 	.status = get_status,
+	.overview = monitor_overview,
 	.ledger = get_ledger,
 	.peers = get_peers,
 	.peer_add = peer_add,

@@ -103,7 +103,8 @@ enum config_key {
 #define ALERTS_ENUM(key, ...) KEY_alerts_##key,
 				ALERTS_TABLE(ALERTS_ENUM)
 #undef ALERTS_ENUM
-					KEY_COUNT
+					KEY_dashboard_nodes,
+	KEY_COUNT
 };
 
 struct config_row {
@@ -127,6 +128,8 @@ static const struct config_row ROWS[KEY_COUNT] = {
 #define ALERTS_ROW(key, ...) CONFIG_ROW(alerts.key, __VA_ARGS__)
 				ALERTS_TABLE(ALERTS_ROW)
 #undef ALERTS_ROW
+					CONFIG_ROW(dashboard.nodes, TEXT, "", 0,
+						   0, "")
 #undef CONFIG_ROW
 };
 
@@ -137,7 +140,8 @@ static const struct section {
 } SECTIONS[] = {
 	{"metrics", KEY_metrics_listen, KEY_http_listen},
 	{"http", KEY_http_listen, KEY_alerts_command},
-	{"alerts", KEY_alerts_command, KEY_COUNT},
+	{"alerts", KEY_alerts_command, KEY_dashboard_nodes},
+	{"dashboard", KEY_dashboard_nodes, KEY_COUNT},
 };
 #define SECTION_COUNT (sizeof(SECTIONS) / sizeof(SECTIONS[0]))
 
@@ -164,6 +168,8 @@ static void *field(struct config *c, enum config_key key)
 #define ALERTS_FIELD(name, ...) [KEY_alerts_##name] = &c->alerts.name,
 					ALERTS_TABLE(ALERTS_FIELD)
 #undef ALERTS_FIELD
+						[KEY_dashboard_nodes] =
+							&c->http.dashboard_nodes,
 	};
 
 	return fields[key];
@@ -465,7 +471,8 @@ static const cyaml_schema_value_t LIST_ENTRY = {
 static bool is_listed(int key)
 {
 	return key == KEY_metrics_allow || key == KEY_http_hosts ||
-	       key == KEY_http_trusted_proxies || key == KEY_alerts_omit;
+	       key == KEY_http_trusted_proxies || key == KEY_alerts_omit ||
+	       key == KEY_dashboard_nodes;
 }
 
 static void fill_section(const struct section *s, cyaml_schema_field_t *mapping,

@@ -4,6 +4,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/lib/basics.py \
 	tests/daemon/lib/browser.py \
 	tests/daemon/lib/closed.py \
+	tests/daemon/lib/dashboard.py \
 	tests/daemon/lib/decisions.py \
 	tests/daemon/lib/electorates.py \
 	tests/daemon/lib/evm.py \
@@ -48,6 +49,8 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_commands.py \
 	tests/daemon/test_copies.py \
 	tests/daemon/test_council.py \
+	tests/daemon/test_dashboard.py \
+	tests/daemon/test_dashboard_page.py \
 	tests/daemon/test_delegation.py \
 	tests/daemon/test_disk.py \
 	tests/daemon/test_drafts.py \

@@ -5,6 +5,7 @@
  * until the server has let go of it. Every line answered must be a JSON
  * object. */
 #include "admin/admin.h"
+#include "admin/overview.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "ledger/genesis.h"
@@ -221,6 +222,12 @@ static enum err back_checkpoint(void *ctx, uint64_t height,
 	return ERR_NOT_FOUND;
 }
 
+static void back_overview(void *ctx, struct admin_overview *out)
+{
+	(void)ctx;
+	readings_init(&out->readings);
+}
+
 static size_t back_health(void *ctx, struct admin_check *out, size_t max)
 {
 	(void)ctx;
@@ -341,6 +348,7 @@ static const struct admin_backend BACKEND = {
 	.epoch_proof = back_epoch_proof,
 	.reaches = back_reaches,
 	.checkpoint = back_checkpoint,
+	.overview = back_overview,
 	.health = back_health,
 	.verdicts = back_verdicts,
 	.ready = back_ready,

@@ -2,6 +2,7 @@
 
 #include "tests/unit/ledger_fixture.h"
 
+#include "admin/overview.h"
 #include "governance/mainchain.h"
 #include "monitor/readings.h"
 
@@ -171,6 +172,15 @@ static enum err get_checkpoint(void *ctx, uint64_t height,
 					 .signature_count = 1};
 	out->signatures = mem_alloc(sizeof(*out->signatures));
 	return ERR_OK;
+}
+
+static void get_overview(void *ctx, struct admin_overview *out)
+{
+	(void)ctx;
+	readings_init(&out->readings);
+	out->seats[out->seat_count++].presence = "online";
+	out->alerts[out->alert_count++] = (struct overview_alert){
+		.rule = rule_get(RULE_CLOCK_OFF), .is_firing = true};
 }
 
 static size_t get_health(void *ctx, struct admin_check *out, size_t max)
@@ -414,6 +424,7 @@ const struct admin_backend TALKATIVE = {
 	.receipt = get_bytes,
 	.epoch_proof = get_epoch_proof,
 	.checkpoint = get_checkpoint,
+	.overview = get_overview,
 	.health = get_health,
 	.verdicts = get_verdicts,
 	.ready = get_ready,

@@ -3,6 +3,7 @@ libnode_a_SOURCES += \
 	src/node/monitor/attendance.c src/node/monitor/attendance.h \
 	src/node/monitor/hooks.c src/node/monitor/hooks.h \
 	src/node/monitor/monitor.c src/node/monitor/monitor.h \
+	src/node/monitor/overview.c src/node/monitor/overview.h \
 	src/node/monitor/parts.h \
 	src/node/monitor/process.c \
 	src/node/monitor/proposals.c \

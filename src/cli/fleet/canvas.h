@@ -1,0 +1,33 @@
+/* Lines of a terminal, in memory. Whatever is put there stays text, and what
+ * does not fit the width is cut off. */
+#ifndef BCAI_CLI_FLEET_CANVAS_H
+#define BCAI_CLI_FLEET_CANVAS_H
+
+#include "cli/render.h"
+
+#include <stdio.h>
+
+struct canvas {
+	FILE *out;
+	char *text;
+	size_t size;
+	size_t width; /* cells; SIZE_MAX: any */
+	size_t column, row;
+	bool has_color;
+};
+
+void canvas_init(struct canvas *c, size_t width, bool has_color);
+/* The lines, each ended by a newline; the caller frees them. */
+char *canvas_finish(struct canvas *c);
+
+void canvas_put(struct canvas *c, enum color color, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+/* The text, cut or filled up to so many cells. */
+void canvas_cell(struct canvas *c, enum color color, size_t cells,
+		 const char *text);
+/* The words, going on below their beginning where the line is full. */
+void canvas_wrap(struct canvas *c, enum color color, const char *text);
+void canvas_move(struct canvas *c, size_t column);
+void canvas_end_line(struct canvas *c);
+
+#endif

@@ -1,0 +1,77 @@
+#include "http/dashboard.h"
+
+#include "admin/json.h"
+#include "http/head.h"
+#include "http/ip.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#define ORIGINS_MAX 64u
+
+static void cut_suffix(char *text, const char *suffix)
+{
+	const size_t size = strlen(text), cut = strlen(suffix);
+
+	if (size > cut && strcmp(text + size - cut, suffix) == 0)
+		text[size - cut] = '\0';
+}
+
+/* A policy can name neither an IPv6 address nor a host with "_". */
+static bool take_origin(char out[HTTP_HOST_BYTES], const char *word,
+			size_t size)
+{
+	char name[HTTP_HOST_BYTES];
+	const char *host;
+
+	if (size >= HTTP_HOST_BYTES)
+		return false;
+	for (size_t i = 0; i < size; i++)
+		out[i] = (char)tolower((unsigned char)word[i]);
+	out[size] = '\0';
+	cut_suffix(out, "/");
+	cut_suffix(out, "/dashboard");
+	if (strncmp(out, "https://", 8) != 0 && strncmp(out, "http://", 7) != 0)
+		return false;
+	host = strchr(out, '/') + 2;
+	return host_name(name, host, strlen(host)) && !strpbrk(name, "[_");
+}
+
+static void add_once(json_t *origins, const char *origin)
+{
+	const json_t *each;
+	size_t i;
+
+	json_array_foreach (origins, i, each) {
+		if (strcmp(json_string_value(each), origin) == 0)
+			return;
+	}
+	json_push(origins, json_string(origin));
+}
+
+enum err dashboard_origins(json_t **out, const char *list,
+			   struct err_text *text)
+{
+	char origin[HTTP_HOST_BYTES];
+	enum err e = ERR_OK;
+
+	*out = json_array();
+	for (size_t size; !e && (size = list_word(&list)); list += size) {
+		if (!take_origin(origin, list, size))
+			e = err_set(text, ERR_CONFIG,
+				    "dashboard.nodes: \"%.*s\" is not like "
+				    "https://vote.example.org:8443, with a "
+				    "name or an IPv4 address and no path",
+				    (int)(size < 64 ? size : 64), list);
+		else if (json_array_size(*out) == ORIGINS_MAX)
+			e = err_set(text, ERR_CONFIG,
+				    "dashboard.nodes: at most %u", ORIGINS_MAX);
+		else
+			add_once(*out, origin);
+	}
+	if (e) {
+		json_decref(*out);
+		*out = NULL;
+	}
+	return e;
+}

@@ -1,0 +1,185 @@
+// `#/NODE/VIEW` shows a view of one node, counted from 1; without it, all nodes.
+import { byId, focusOn, h } from "../lib/dom.js";
+import { badge, notice, quiet, said, withoutOverrides } from "../parts/basics.js";
+import { confirmAction } from "./actions.js";
+import { follow, messageOf, nodes, overviewOf, source, takeKey } from "./nodes.js";
+import { fiveLines, nodeRows } from "./overview.js";
+import { forgetPanels, showPanels } from "./panels.js";
+import { patch } from "./patch.js";
+import { disagreements } from "./roots.js";
+import { keyOf, silence, state } from "./shapes.js";
+import { VIEWS } from "./views.js";
+
+/** @import { Watched } from "./nodes.js" */
+
+const ACCESS = new Map([
+	["public", "Public view"],
+	["reader", "Read only"],
+	["operator", "Operator"],
+]);
+const PUBLIC =
+	"This is only what is public. It does not say that all is well with the machine.";
+const DISAGREEMENTS_SHOWN = 3;
+
+/** `node` is undefined on the page of all. */
+function place() {
+	const [, number, view] = location.hash.split("/");
+	const at = nodes.length === 1 ? 0 : Number(number) - 1;
+	/** @type {Watched | undefined} */
+	const node = nodes[at];
+	return { at, node, view: VIEWS.has(view) ? view : "overview" };
+}
+
+/** @param {Watched} node */
+const troubles = (node) =>
+	node.problem
+		? ["No answer"]
+		: (overviewOf(node)?.lines ?? [])
+				.filter(({ level }) => level === "critical" || level === "warning")
+				.map(({ question, answer }) => `${question} ${answer}`);
+
+function header() {
+	const { at, node, view } = place();
+	const links = node
+		? [...VIEWS.keys()].map((name) =>
+				h(
+					"a",
+					{ href: `#/${at + 1}/${name}`, "aria-current": name === view && "page" },
+					name[0].toUpperCase() + name.slice(1),
+				),
+			)
+		: [];
+	const troubled = nodes.filter((each) => troubles(each).length).length;
+	return h(
+		"div",
+		"",
+		h(
+			"div",
+			"masthead",
+			h(
+				"a",
+				{ id: "brand", href: "#/" },
+				h("img", { src: "/icon.svg", alt: "", width: 26, height: 26 }),
+				h("span", "", nodes.length > 1 ? `All ${nodes.length} nodes` : "Dashboard"),
+				nodes.length > 1 && troubled > 0 && badge("bad", `${troubled} to look at`),
+			),
+			node && h("nav", { "aria-label": "Views" }, links),
+		),
+	);
+}
+
+/** @param {Watched} node @param {string} view */
+function nodePage(node, view) {
+	const o = overviewOf(node);
+	const heading = h(
+		"div",
+		"row heading",
+		h("h1", "", said(node.name)),
+		o && [
+			quiet(said(`${o.role} of ${o.chain_id}`), " · ", keyOf(o.node_id), " · ", said(o.version)),
+			badge(o.access === "operator" ? "info" : "plain", ACCESS.get(o.access) ?? ""),
+		],
+	);
+	if (!o) {
+		forgetPanels();
+		return [
+			heading,
+			h(
+				"div",
+				"card",
+				h("p", "answer", silence(node)),
+				node.problem && h("p", "", said(node.label), ": ", said(node.problem)),
+				quiet("No figures are shown until it answers. The page goes on asking."),
+			),
+		];
+	}
+	return [
+		heading,
+		o.access === "public" && h("p", "quiet scope", PUBLIC),
+		view === "overview"
+			? fiveLines(o)
+			: h("div", "stack", showPanels(VIEWS.get(view) ?? [], node, o, changed)),
+	];
+}
+
+function fleetPage() {
+	const hasPublic = nodes.some((node) => node.overview?.access === "public");
+	return [
+		h("h1", nodes.length ? "unseen" : "", nodes.length ? "All nodes" : "Dashboard"),
+		nodes.length > 0 && h("div", "card all", nodeRows(nodes)),
+		hasPublic &&
+			quiet("Of nodes that are asked by URL only what is public is shown, and no alert about their machines."),
+	];
+}
+
+function warnings() {
+	const found = disagreements(nodes);
+	const named = (/** @type {number} */ i) => [said(nodes[i].name), ` (${i + 1})`];
+	return h(
+		"div",
+		{ id: "warnings", class: "stack" },
+		source.problem && notice("bad", state("critical", said(source.problem))),
+		found.slice(0, DISAGREEMENTS_SHOWN).map(({ a, b, what }) =>
+			notice("bad", state("critical", named(a), " and ", named(b), ` ${what}`)),
+		),
+		found.length > DISAGREEMENTS_SHOWN &&
+			state("critical", `and ${found.length - DISAGREEMENTS_SHOWN} more`),
+	);
+}
+
+function content() {
+	const { node, view } = place();
+	try {
+		return node ? nodePage(node, view) : fleetPage();
+	} catch (error) {
+		return [
+			h("h1", "", said(node?.name ?? "Dashboard")),
+			notice("bad", `Its answer cannot be read: ${messageOf(error)}`),
+		];
+	}
+}
+
+/** In the tab's title, and to a screen reader when it changes. */
+function announce() {
+	const { node } = place();
+	const news = withoutOverrides(
+		(node ? [node] : nodes)
+			.flatMap((each) => troubles(each).map((words) => `${each.name}: ${words}.`))
+			.join(" "),
+	);
+	const title = `${news && "(!) "}${withoutOverrides(node?.name ?? "All nodes")} · Dashboard`;
+	if (document.title !== title) document.title = title;
+	patch(byId("spoken"), h("div", "", news && said(news)));
+}
+
+function draw() {
+	isDue = false;
+	patch(byId("header"), header());
+	patch(byId("page"), h("div", "", warnings(), content()));
+	announce();
+}
+
+let isDue = false;
+
+/** Many nodes' answers are drawn together. */
+function changed() {
+	if (!isDue) setTimeout(draw, 100);
+	isDue = true;
+}
+
+addEventListener("hashchange", () => {
+	takeKey();
+	forgetPanels();
+	draw();
+	if (!document.activeElement?.closest("nav")) focusOn(document.querySelector("h1"));
+});
+document.addEventListener("visibilitychange", draw);
+byId("page").addEventListener("click", ({ target }) => {
+	const { method, params = "{}" } = /** @type {HTMLElement} */ (target).dataset;
+	const { node } = place();
+	if (node && method) confirmAction(node, method, JSON.parse(params));
+});
+takeKey();
+draw();
+setInterval(changed, 2000);
+follow(changed);

@@ -1,0 +1,179 @@
+// The nodes of the page, and how each is asked: through `bcai-gov dashboard`,
+// or by the browser itself.
+import { Refusal } from "../protocol/errors.js";
+import { pause } from "../protocol/http.js";
+
+/** @typedef {{topic: string, question: string, level: string, answer: string,
+ *	detail: string}} Line */
+/** @typedef {{name: string, severity: string, summary: string, command: string,
+ *	since_ms: string}} Alert */
+/** @typedef {{proposal: number, title: string, voting_end_ms: string,
+ *	turnout_ppm: number, standing: string, tally: any}} Vote */
+/** @typedef {{name: string, node_id: string, role: string, version: string,
+ *	chain_id: string, genesis_hash: string, access: string, now_ms: string,
+ *	height: string, peers: number, lines: Line[], strip: string,
+ *	validators: {node_id: string, presence: string}[], alerts: Alert[],
+ *	votes: Vote[], roots: {height: string, state_root: string}[]}} Overview */
+/** @typedef {(method: string, params?: object) => Promise<any>} Ask */
+/** @typedef {{label: string, name: string, ask: Ask, overview: Overview | null,
+ *	problem: string | null, heardAt: number}} Watched */
+
+const EVERY_MS = 1000;
+const PATIENCE_MS = 5000;
+/** The command gives up by itself, and says why. */
+const CONSOLE_PATIENCE_MS = 35_000;
+const FRESH_MS = 8000;
+const KEY = "dashboard-key";
+
+/** @type {Watched[]} */
+export const nodes = [];
+/** `problem` keeps the whole page from knowing anything. */
+export const source = { isConsole: false, problem: "" };
+
+/** Only what is fresh: a device that slept holds old answers.
+ * @param {Watched} node */
+export const overviewOf = (node) =>
+	Math.abs(Date.now() - node.heardAt) < FRESH_MS ? node.overview : null;
+
+/** @param {string} url @param {RequestInit} options @param {number} patienceMs */
+async function fetchJson(url, options, patienceMs) {
+	const signal = AbortSignal.timeout(patienceMs);
+	let response, answer;
+	try {
+		response = await fetch(url, { ...options, signal, cache: "no-store" });
+		answer = await response.json();
+	} catch {
+		const why = signal.aborted ? "no answer in time" : "it cannot be reached";
+		throw new Refusal("unreachable", why);
+	}
+	if (response.ok && answer) return answer;
+	const { message = `status ${response.status}`, data } = answer?.error ?? {};
+	throw new Refusal(data?.name ?? "unreachable", `${message}`);
+}
+
+/** @param {string} base @returns {Ask} */
+const asker =
+	(base, patienceMs = PATIENCE_MS) =>
+	(method, params = {}) =>
+		fetchJson(
+			`${base}/${method}`,
+			{
+				method: "POST",
+				body: JSON.stringify(params),
+				headers: source.isConsole
+					? { Authorization: `Bearer ${sessionStorage.getItem(KEY)}` }
+					: {},
+			},
+			patienceMs,
+		);
+
+/** Moves the link's secret out of the address, where it would be copied. */
+export function takeKey() {
+	const key = /^#key=([0-9a-f]+)$/.exec(location.hash)?.[1];
+	if (!key) return;
+	sessionStorage.setItem(KEY, key);
+	history.replaceState(null, "", location.pathname);
+}
+
+/** @param {unknown} error */
+export const messageOf = (error) =>
+	error instanceof Error ? error.message : `${error}`;
+
+/** @param {Watched} node @param {any} answer */
+function take(node, answer) {
+	const texts = (/** @type {any} */ line) =>
+		["question", "level", "answer", "detail"].every(
+			(name) => typeof line?.[name] === "string",
+		);
+	if (
+		!["lines", "validators", "alerts", "votes", "roots"].every((name) =>
+			Array.isArray(answer[name]),
+		) ||
+		answer.lines.length !== 5 ||
+		!answer.lines.every(texts) ||
+		typeof answer.strip !== "string" ||
+		!/^\d+$/.test(answer.height)
+	)
+		return silence(node, "its answer is no overview");
+	node.overview = answer;
+	node.name = `${answer.name || node.label}`;
+	node.problem = null;
+	node.heardAt = Date.now();
+}
+
+/** @param {Watched} node @param {string | null} problem */
+function silence(node, problem) {
+	node.overview = null;
+	node.problem = problem;
+}
+
+/** @param {string} label @param {Ask} ask @returns {Watched} */
+const watched = (label, ask) => ({
+	label,
+	name: label,
+	ask,
+	overview: null,
+	problem: null,
+	heardAt: Date.now(),
+});
+
+/** @param {Watched} node @param {() => void} changed */
+async function followNode(node, changed) {
+	for (;;) {
+		try {
+			take(node, { ...(await node.ask("node.overview")), access: "public" });
+		} catch (error) {
+			silence(node, messageOf(error));
+		}
+		changed();
+		await pause(2 * EVERY_MS);
+	}
+}
+
+/** One request for all: a browser has only six connections to a server.
+ * @param {() => void} changed */
+async function followConsole(changed) {
+	for (;;) {
+		try {
+			const rows = (await asker("/api")("nodes")).nodes;
+			nodes.length = Math.min(nodes.length, rows.length);
+			for (const [i, row] of rows.entries()) {
+				nodes[i] ??= watched("", asker(`/api/${i}`, CONSOLE_PATIENCE_MS));
+				Object.assign(nodes[i], { label: row.node, name: row.name });
+				if (row.overview) take(nodes[i], row.overview);
+				else {
+					silence(nodes[i], row.problem);
+					nodes[i].heardAt = Date.now() - row.silent_ms;
+				}
+			}
+			source.problem = "";
+		} catch (error) {
+			source.problem = `bcai-gov dashboard: ${messageOf(error)}`;
+			for (const node of nodes) silence(node, source.problem);
+		}
+		changed();
+		await pause(EVERY_MS);
+	}
+}
+
+/** @param {() => void} changed runs after each answer or failure */
+export async function follow(changed) {
+	let told;
+	while (!told) {
+		try {
+			told = await fetchJson("/dashboard/nodes.json", {}, PATIENCE_MS);
+		} catch (error) {
+			source.problem = `The server of this page: ${messageOf(error)}`;
+			changed();
+			await pause(EVERY_MS);
+		}
+	}
+	source.problem = "";
+	source.isConsole = told.console === true;
+	if (source.isConsole) return followConsole(changed);
+	for (const origin of new Set([location.origin, ...told.nodes])) {
+		const node = watched(origin, asker(`${origin}/api`));
+		nodes.push(node);
+		followNode(node, changed);
+	}
+}

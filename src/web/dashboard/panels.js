@@ -1,0 +1,64 @@
+// The panels of the view that is shown: asked for again and again, each alone.
+import { h } from "../lib/dom.js";
+import { notice, quiet, said } from "../parts/basics.js";
+import { messageOf, source } from "./nodes.js";
+
+/** @import { Overview, Watched } from "./nodes.js" */
+/** @import { Panel } from "./views.js" */
+
+const AGAIN_MS = 3000;
+const FRESH_MS = 12_000;
+const ACCESS = ["public", "reader", "operator"];
+
+/** @type {Map<Panel, {answer?: any, problem?: string, at: number, busy?: boolean}>} */
+let known = new Map();
+
+/** Also what is still under way. */
+export function forgetPanels() {
+	known = new Map();
+}
+
+/** @param {Panel} panel @param {Watched} node @param {() => void} changed */
+function latest(panel, node, changed) {
+	const own = known;
+	const last = own.get(panel) ?? { at: 0 };
+	const age = Math.abs(Date.now() - last.at);
+	if (age >= AGAIN_MS && !last.busy && !document.hidden) {
+		own.set(panel, { ...last, busy: true });
+		node
+			.ask(panel.method, panel.params)
+			.then(
+				(answer) => ({ answer }),
+				(error) => ({ problem: messageOf(error) }),
+			)
+			.then((came) => {
+				own.set(panel, { ...came, at: Date.now() });
+				changed();
+			});
+	}
+	return age < FRESH_MS ? last : { at: 0 };
+}
+
+/** @param {Panel} panel @param {Watched} node @param {Overview} overview
+ * @param {() => void} changed */
+function content(panel, node, overview, changed) {
+	if (ACCESS.indexOf(overview.access) < ACCESS.indexOf(panel.needs ?? "public"))
+		return quiet(
+			panel.method === "peer.list" && `Linked peers: ${overview.peers}. `,
+			overview.access === "public" ? "The details are not public. " : "",
+			source.isConsole ? "This needs the node's " : "Operators see them with ",
+			source.isConsole
+				? `${panel.needs === "operator" ? "socket for operators" : "socket"}.`
+				: [h("code", "", "bcai-gov dashboard"), "."],
+		);
+	const { answer, problem } = latest(panel, node, changed);
+	if (problem) return notice("bad", h("p", "", "Not known: ", said(problem)));
+	return answer ? panel.draw(answer, overview) : quiet("Asking…");
+}
+
+/** @param {Panel[]} panels @param {Watched} node @param {Overview} overview
+ * @param {() => void} changed */
+export const showPanels = (panels, node, overview, changed) =>
+	panels.map((panel) =>
+		h("section", "card", h("h2", "", panel.title), content(panel, node, overview, changed)),
+	);

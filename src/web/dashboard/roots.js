@@ -1,0 +1,51 @@
+// Whether the nodes are of one network, and have one state at each height.
+// They are seldom asked at the same height, so their last roots are remembered.
+
+/** @import { Watched } from "./nodes.js" */
+/** @typedef {{genesis: string, roots: Map<number, string>,
+ *	verdicts: WeakMap<Trail, {height: number, differ: boolean}>}} Trail */
+
+const KEPT = 64;
+/** @type {WeakMap<Watched, Trail>} */
+const trails = new WeakMap();
+
+/** @param {Watched} node */
+function note(node) {
+	if (!node.overview) return;
+	const genesis = node.overview.genesis_hash;
+	if (trails.get(node)?.genesis !== genesis)
+		trails.set(node, { genesis, roots: new Map(), verdicts: new WeakMap() });
+	const { roots } = /** @type {Trail} */ (trails.get(node));
+	for (const each of node.overview.roots.slice(0, KEPT))
+		if (Number(each?.height)) roots.set(Number(each.height), each.state_root);
+	for (const height of roots.keys()) if (roots.size > KEPT) roots.delete(height);
+}
+
+/** Roots that differed are told until the two agree at a later height.
+ * @param {Trail | undefined} one @param {Trail | undefined} other */
+function difference(one, other) {
+	if (!one || !other) return "";
+	if (one.genesis !== other.genesis) return "are of different networks";
+	let verdict = one.verdicts.get(other) ?? { height: 0, differ: false };
+	for (const [height, root] of one.roots)
+		if (height >= verdict.height && other.roots.has(height))
+			verdict = { height, differ: root !== other.roots.get(height) };
+	one.verdicts.set(other, verdict);
+	return verdict.differ
+		? `have different state roots at height ${verdict.height}`
+		: "";
+}
+
+/** A node that differs from an earlier one is no measure for later ones.
+ * @param {Watched[]} nodes */
+export function disagreements(nodes) {
+	/** @type {Map<number, {a: number, b: number, what: string}>} */
+	const found = new Map();
+	nodes.forEach(note);
+	for (const [b, node] of nodes.entries())
+		for (let a = 0; a < b; a++) {
+			const what = difference(trails.get(nodes[a]), trails.get(node));
+			if (what && !found.has(a) && !found.has(b)) found.set(b, { a, b, what });
+		}
+	return [...found.values()];
+}

@@ -1,0 +1,192 @@
+// What is behind the five lines: views, each of panels that ask one method.
+import { h } from "../lib/dom.js";
+import { COIN_PLACES, TOKEN_PLACES, decimal, moment, percent, roughly } from "../lib/format.js";
+import { facts, quiet, row, said } from "../parts/basics.js";
+import { actionButton } from "./actions.js";
+import { presenceOf } from "./overview.js";
+import { SECURITY } from "./security.js";
+import { keyOf, state, table } from "./shapes.js";
+
+/** @import { Child } from "../lib/dom.js" */
+/** @import { Overview } from "./nodes.js" */
+/** `needs` is the least access.
+ * @typedef {{title: string, method: string, params?: object,
+ *	needs?: "reader" | "operator",
+ *	draw: (answer: any, overview: Overview) => Child}} Panel */
+
+/** @param {Overview} o */
+const operates = (o) => o.access === "operator";
+/** @param {string} words */
+const note = (words) => words && h("small", "", said(words));
+
+/** @type {Panel["draw"]} */
+function validators({ validators: rows, epoch, may_fail, waits_for }, o) {
+	const total = rows.reduce(
+		(/** @type {bigint} */ sum, /** @type {any} */ v) => sum + BigInt(v.weight),
+		0n,
+	);
+	const seat = (/** @type {any} */ v) =>
+		o.validators.find(({ node_id }) => node_id === v.node_id);
+	return [
+		quiet(
+			`Epoch ${epoch}. With all of them online, ${may_fail} may fail.`,
+			waits_for && ` A change waits for: ${waits_for}.`,
+		),
+		table(rows, "", {
+			Validator: (v) => [keyOf(v.node_id), v.node_id === o.node_id && note("this node")],
+			State: (v) => presenceOf(seat(v)?.presence),
+			Seat: (v) => v.state,
+			Weight: (v) => `${decimal(v.weight)} (${percent(v.weight, total)})`,
+			Height: (v) => v.height && decimal(v.height),
+			"Last signed": (v) => v.last_signed_height !== "0" && decimal(v.last_signed_height),
+			Protocol: (v) => v.protocol && `${v.protocol}`,
+		}),
+	];
+}
+
+/** @type {Panel["draw"]} */
+function peers({ peers: rows, cursor }, o) {
+	const isBanned = (/** @type {any} */ p) => Number(p.banned_until_ms) > Number(o.now_ms);
+	const megabytes = (/** @type {string} */ bytes) => (Number(bytes) / 1e6).toFixed(1);
+	const link = (/** @type {any} */ p) =>
+		p.connected
+			? state("good", p.direction === "in" ? "linked, in" : "linked, out")
+			: state("warning", isBanned(p) ? "banned" : "not linked");
+	return [
+		table(rows, "The node knows no peer.", {
+			Peer: (p) => [keyOf(p.node_id), note(p.role)],
+			State: (p) => [link(p), note(p.last_error)],
+			Address: (p) => p.address && said(p.address),
+			Height: (p) => p.connected && decimal(p.height),
+			"Round trip": (p) => p.latency_us > 0 && `${(p.latency_us / 1000).toFixed(1)} ms`,
+			"MB in / out": (p) => `${megabytes(p.bytes_in)} / ${megabytes(p.bytes_out)}`,
+			Version: (p) => p.version && said(p.version),
+			Action:
+				operates(o) &&
+				((p) => actionButton(isBanned(p) ? "peer.unban" : "peer.ban", { node_id: p.node_id })),
+		}),
+		cursor && quiet("There are more: bcai-gov peers lists all."),
+		operates(o) && row(actionButton("peer.add")),
+	];
+}
+
+/** @param {any} c */
+function chainState(c) {
+	if (!c.configured) return state("", "not watched here");
+	if (!c.reachable) return state("critical", "not reached");
+	if (c.problem) return state("critical", "cannot be used");
+	return c.open ? state("good", "open") : state("warning", "not open");
+}
+
+/** @type {Panel["draw"]} */
+const chains = (rows) =>
+	table(rows, "The network uses no EVM chain.", {
+		Chain: (c) => [c.chain, c.main && note("main chain")],
+		State: (c) => [chainState(c), note(c.problem), note(c.endpoint)],
+		"Final / newest block": (c) => c.configured && `${decimal(c.final)} / ${decimal(c.head)}`,
+		"Not settled": (c) => decimal(BigInt(c.next_nonce) - BigInt(c.settled)),
+		Held: (c) => decimal(c.held),
+		Payer: (c) =>
+			c.payer &&
+			state(
+				c.payer.low ? "warning" : "good",
+				`${decimal(BigInt(c.payer.balance_wei) / 10n ** 14n, COIN_PLACES - 14)} coins`,
+				c.payer.low && ", too little",
+			),
+		Vault: (c) =>
+			c.vault &&
+			(c.vault.equal ? state("good", "as in the ledger") : state("critical", "differs from the ledger")),
+	});
+
+/** @param {string} word */
+const outcome = (word) =>
+	state(word === "executed" ? "good" : word === "failed" ? "critical" : "", word);
+
+/** @type {Panel["draw"]} */
+const executions = ({ executions: rows }, o) =>
+	table(rows, "Nothing was decided for a chain.", {
+		"Chain, nonce": (e) => `${e.chain}, ${e.nonce}`,
+		Proposal: (e) => e.proposal && `#${e.proposal}`,
+		State: (e) => [outcome(e.state), note(e.settled?.reason || e.relay?.problem || "")],
+		Deadline: (e) => !e.settled && moment(e.deadline_ms),
+		Action:
+			operates(o) &&
+			((e) => !e.settled && actionButton("execution.retry", { chain: e.chain, nonce: e.nonce })),
+	});
+
+/** A token names itself, so its address stands beside the name.
+ * @param {string} amount @param {string | null} token @param {any} [known] */
+const money = (amount, token, known) =>
+	token
+		? [
+				`${decimal(amount, known?.decimals ?? 0)} `,
+				said(known?.decimals == null ? "least units" : (known.symbol ?? "")),
+				" ",
+				keyOf(token),
+			]
+		: `${decimal(amount, COIN_PLACES)} coins`;
+
+/** @type {Panel["draw"]} */
+function treasury(t, o) {
+	/** @type {any[]} */
+	const held = t.chains.flatMap((/** @type {any} */ c) =>
+		c.balances.map((/** @type {any} */ each) => ({ ...each, chain: c.chain })),
+	);
+	return [
+		facts(
+			["Held in the ledger", `${decimal(t.ledger, TOKEN_PLACES)} tokens`],
+			["Deposits of open proposals", `${decimal(t.deposits, TOKEN_PLACES)} tokens`],
+		),
+		h("h3", "", "On chains"),
+		table(held, "No balance on a chain is known.", {
+			Chain: (b) => b.chain,
+			Balance: (b) => money(b.amount, b.token, b),
+			Read: (b) => `${roughly(Number(o.now_ms) - Number(b.read_ms))} ago`,
+		}),
+		t.chains.map(
+			(/** @type {any} */ c) =>
+				c.problem && state("warning", `Chain ${c.chain}: a balance is missing (${c.problem})`),
+		),
+		h("h3", "", "Newest payments"),
+		table(t.payments, "No payment was decided.", {
+			Proposal: (p) => [`#${p.proposal} `, said(p.title)],
+			Amount: (p) =>
+				money(p.amount, p.token, held.find((b) => b.chain === p.chain && b.token === p.token)),
+			To: (p) => keyOf(p.to),
+			Chain: (p) => p.chain,
+			State: (p) => outcome(p.state),
+		}),
+	];
+}
+
+/** @type {Panel["draw"]} */
+const health = ({ checks }, o) => [
+	table(checks, "", {
+		Check: (c) => state(c.ok ? "good" : "critical", c.name),
+		Seen: (c) => said(c.text),
+	}),
+	operates(o) && row(["log.level", "db.compact", "node.stop"].map((method) => actionButton(method))),
+];
+
+/** @type {Map<string, Panel[]>} */
+export const VIEWS = new Map([
+	["overview", []],
+	[
+		"validators",
+		[{ title: "Validators", method: "validator.list", params: { pending: true }, draw: validators }],
+	],
+	[
+		"peers",
+		[{ title: "Peers", method: "peer.list", params: { limit: 200 }, needs: "reader", draw: peers }],
+	],
+	[
+		"chains",
+		[
+			{ title: "Chains", method: "chain.status", draw: chains },
+			{ title: "Newest executions", method: "execution.list", params: { limit: 20 }, draw: executions },
+		],
+	],
+	["treasury", [{ title: "Treasury", method: "treasury.get", params: { limit: 20 }, draw: treasury }]],
+	["security", SECURITY],
+	["machine", [{ title: "What the node checks", method: "node.health", needs: "reader", draw: health }]],
+]);

@@ -1,0 +1,218 @@
+"""The dashboard in a browser: a node's public page, and the operator's."""
+
+import os
+import re
+import time
+
+from lib.app import FLAWS, HOSTILE, PARAMS, open_vote, run
+from lib.browser import DESKTOP, PHONE, Browser
+from lib.dashboard import WAIT_S, Poser, configure, console
+from lib.decisions import FRIEND, open_chains, vote_for
+from lib.network import Failure, Rpc, RpcError, wait_until
+from test_delegation import expect
+
+LIMIT_S = 900
+VIEWS = {"validators": "Epoch 0", "chains": "Newest executions", "treasury": "Newest payments",
+         "security": "Refused calls", "peers": "Peers", "machine": "What the node checks"}
+# Keeps all that the page is told.
+LISTEN = """window.heard = [];
+const real = window.fetch;
+window.fetch = async (...given) => {
+    const response = await real(...given);
+    heard.push(await response.clone().text());
+    return response;
+};"""
+
+
+class Dashboard(Browser):
+    def __init__(self, context):
+        super().__init__(context, size=DESKTOP)
+        self.allow("ERR_CONNECTION_(REFUSED|RESET)|ERR_EMPTY_RESPONSE")
+        self.before_pages(LISTEN)
+
+    def go(self, path, *texts):
+        self.run("location.hash = args[0]", path)
+        self.says(*texts)
+
+    def says(self, *texts):
+        for text in texts:
+            self.wait_text(text, "#page")
+        self.wait("all has come", lambda: "Asking…" not in self.text("#page"))
+
+    def look(self, name, size=DESKTOP, dark=False):
+        """In a soak on the other device and in the other colours, too."""
+        other = PHONE if size == DESKTOP else DESKTOP
+        for each, is_dark in [(other, not dark)] * self.context.soak + [(size, dark)]:
+            self.resize(each)
+            self.media(dark=is_dark)
+            expect(f"the flaws of {name}", self.run(FLAWS, each[0], r"undefined|null|NaN|\[object"), [])
+            self.axe()
+            self.screenshot(f"dashboard-{name}-{'phone' if each == PHONE else 'desktop'}")
+        self.resize(DESKTOP)
+
+    def keys(self, *keys):
+        self.selenium.webdriver.ActionChains(self.driver).send_keys(*keys).perform()
+
+    def act(self, method, outcome="Done.", typed=None, where=""):
+        self.click(f"[data-method='{method}']{where}")
+        if typed:
+            self.type("#field", typed)
+        self.click("dialog button:not([type])")
+        self.wait_text(outcome, "dialog")
+        self.keys("\ue00c")
+
+
+def audited(node):
+    return [(row["method"], row["result"]["name"]) for row in node.rpc("audit.tail")["entries"]]
+
+
+def make_news(net, reader):
+    """A vote, a detector's alert, an act of the council and a refused call."""
+    vote_for(net, [open_vote(net, "henry_dao", HOSTILE)], ["bob_dev", "eve_researcher"])
+    open_vote(net, "grace_investor", "Raise treasury.quorum_bp to 12%", "--type", "parameter",
+              "--action", "parameter standard.quorum_bp=1200")
+    run(net, "council", "act", "--as", "bob_dev", "--title", HOSTILE,
+        "--action", "parameter proposal.max_open=9", "--revert", "parameter proposal.max_open=16")
+    with Rpc(reader) as connection:
+        try:
+            connection.call("node.stop")
+        except RpcError:
+            return
+    raise Failure("a reader stopped the node")
+
+
+def as_the_public(page, net, urls):
+    last = net.nodes[-1]
+    page.origins.update(urls)
+    page.open(f"{urls[0]}/dashboard")
+    page.says("node0", "node1", "node3", "only what is public")
+    page.click("a[href='#/2']")
+    page.says("Public view", "does not say that all is well", "DetectorAlert", "bcai-gov alerts",
+              HOSTILE, "Validators online: 4 of 4")
+    page.wait_text("Yes", "#signing .answer")
+    page.find("#signing .strip .signed")
+    page.look("public", PHONE)
+    last.kill()
+    page.go("#/3", "No answer for")
+    expect("old figures", "Height" in page.text(), False)
+    page.go("#/1", "QuorumAtRisk", "Validators online: 3 of 4", "not reached")
+    for view, text in VIEWS.items():
+        page.go(f"#/1/{view}", text)
+        expect(f"buttons of {view}", page.run("return document.querySelector('button')"), None)
+        if view == "security":
+            page.says("not what the text names", "grace_investor", HOSTILE, "not public")
+    told = "".join(page.run("return heard.filter((text) => !text.startsWith('{\"nodes'))"))
+    private = r"BackupOld|backup|127\.0\.0\.1|\bdisk|node\.stop|" + re.escape(net.folder)
+    expect("what the public was told", (re.findall(private, told), "QuorumAtRisk" in told), ([], True))
+
+
+def with_a_chain(page, net):
+    open_chains(net)
+    number = open_vote(net, "henry_dao", HOSTILE + "1", "--type", "treasury", "--action",
+                       f"transfer {net.chains[0].id} coin {FRIEND} 1.5e18")
+    vote_for(net, [number])
+    net.wait_state(number, "queued", seconds=WAIT_S)
+    page.go("#/1/chains", "main chain")
+    page.act("execution.retry", "one")
+    expect("retried", audited(net.nodes[0])[-1][0], "execution.retry")
+    page.says("executed", "as in the ledger")
+    page.look("chains")
+    page.go("#/1/treasury", "1.5 coins", "executed")
+    page.look("treasury")
+
+
+def as_the_operator(page, net):
+    first, second, _, last = net.nodes
+    page.go("#/1", "Operator", "BackupOld", "bcai-gov backup create FILE", "QuorumAtRisk")
+    page.look("trouble", dark=True)
+    page.go("#/1/security", "node.stop", "forbidden", "payload")
+    page.look("security")
+    page.go("#/2/machine", "Read only", "storage")
+    expect("a reader's buttons", page.run("return document.querySelector('button')"), None)
+
+    page.go("#/1/peers", last.p2p)
+    before = audited(first)
+    of_last = f"[data-params*='{last.node_id}']"
+    page.run("document.querySelector(args[0]).focus()", of_last)
+    page.keys("\n")
+    page.wait_text("This is a validator", "dialog")
+    page.look("confirm")
+    page.keys("\ue00c")
+    expect("the focus", page.run("return document.activeElement.matches(args[0])", of_last), True)
+    expect("without confirmation", audited(first), before)
+    page.act("peer.ban", where=of_last)
+    page.act("peer.unban", where=of_last)
+    page.act("peer.add", "Not done", "nobody")
+    page.act("peer.add", typed=f" {second.node_id}@{second.p2p} ")
+    last.start()
+    page.go("#/1", "Validators online: 4 of 4")
+    if page.context.soak:
+        with_a_chain(page, net)
+        for view in "validators", "peers", "machine":
+            page.go(f"#/1/{view}", VIEWS[view])
+            page.look(view)
+        page.go("#/4", "Am I signing")
+        page.look("overview")
+    page.go("#/1/machine", "storage")
+    page.act("log.level", typed="warn")
+    page.act("db.compact")
+    expect("audited", [row for row in audited(first)[len(before):] if "retry" not in row[0]], [
+        ("peer.ban", "ok"), ("peer.unban", "ok"), ("peer.add", "peer_address"),
+        ("peer.add", "ok"), ("log.level", "ok"), ("db.compact", "ok")])
+    first.alive = False
+    page.act("node.stop")
+    first.wait_gone(WAIT_S, code=0)
+    page.says("No answer for")
+
+
+def test_dashboard_page(context):
+    """The public sees a killed validator and a detector's alert, and nothing
+    private; the operator sees twenty nodes, and acts through the socket"""
+    net = context.network(chains=int(context.soak), council="threshold=2 bob_dev,eve_researcher",
+                          params=[*PARAMS[:-1], "treasury.delay_ms=0", "treasury.voting_ms=12000"])
+    first, second, _, last = net.nodes
+    urls = [net.up["nodes"][i]["http"] for i in (0, 1, 3)]
+    reader = os.path.join(context.folder, "ro.sock")
+    # A data directory of some age, without a backup.
+    os.utime(os.path.join(first.folder, "genesis.json"), (time.time() - 3 * 86400,) * 2)
+    configure(first, f"socket_ro: {reader}\nalert_drill_s: 1\ndashboard.nodes: {','.join(urls)}\n")
+    make_news(net, reader)
+    real = wait_until("it has signed", WAIT_S, lambda: (
+        (each := second.rpc("node.overview"))["strip"] and each))
+    wait_until("a private alert fires", WAIT_S, lambda: "BackupOld" in str(first.rpc("node.overview")))
+
+    def posing(name, root="a", **changes):
+        return {**real, "name": name, "roots": [{"height": "1000000", "state_root": root * 64}],
+                **changes}
+    posers = [Poser(context, f"p{i}", posing(f"poser{i}")) for i in range(16)]
+    posers[0].result = posing("poser0", alerts=[], acts=[], entries=[], strip="spsmmmmsps" * 10, evidence=[{
+        "id": "e" * 64, "kind": "two_finalize", "signer": last.node_id, "epoch": "0", "view": "7",
+        "height": "9", "out_epoch": 1}])
+    posers[1].result = None
+    posers[2].result = posing(HOSTILE + "\u2069\u202e", votes=[7])
+    with Dashboard(context) as page:
+        as_the_public(page, net, urls)
+        with console(context, first.folder, reader, urls[1], last.socket,
+                     *(each.path for each in posers)) as link:
+            page.open(link._replace(fragment="").geturl())
+            page.says("open the link that bcai-gov dashboard printed")
+            page.open(link.geturl())
+            page.says("poser15", "No answer for")
+            expect("the secret in the address", "key=" in page.driver.current_url, False)
+            expect("twenty rows on the screen", page.run(
+                "return [...document.querySelectorAll('tbody tr')].filter((row) =>"
+                " row.getBoundingClientRect().bottom <= innerHeight).length"), 20)
+            page.look("all")
+            page.go("#/5/security", "two finalize", last.node_id[:6])
+            page.go("#/7", "cannot be read")
+            posers[3].result = posing("forked", "b")
+            posers[15].result = posing("foreign", genesis_hash="c" * 64)
+            page.says("poser0 (5) and forked (8) have different state roots at height 1000000",
+                      "node0 (1) and foreign (20) are of different networks")
+            for poser in posers:
+                poser.result = posing("poser", roots=[{"height": "1000001", "state_root": "d" * 64}])
+            page.wait("they agree again", lambda: "different" not in page.text())
+            as_the_operator(page, net)
+            page.go("#/5", "Height")
+        page.says("bcai-gov dashboard: it cannot be reached")
+        expect("old figures", "Height" in page.text(), False)

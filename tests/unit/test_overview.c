@@ -1,0 +1,155 @@
+/* The five lines, of nodes in every state. */
+#include "admin/overview.h"
+
+#include <math.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+static struct admin_overview node;
+static struct admin_status status;
+
+static void set(enum metric m, double value)
+{
+	readings_set(&node.readings, m, value);
+}
+
+/* One of four validators, all well. */
+static int be_well(void **state)
+{
+	(void)state;
+	node = (struct admin_overview){.strip = "ssspssspssspssspsssp"};
+	status = (struct admin_status){
+		.height = 9, .peers = 3, .synced = true, .signing = true};
+	readings_init(&node.readings);
+	set(METRIC_IS_VALIDATOR, 1);
+	set(METRIC_SIGNING_ENABLED, 1);
+	set(METRIC_MAY_FAIL, 1);
+	while (node.seat_count < 4)
+		node.seats[node.seat_count++].presence = "online";
+	return 0;
+}
+
+static const char *said(size_t line, bool is_public)
+{
+	static char text[1024];
+	struct overview_line lines[OVERVIEW_LINES];
+
+	overview_lines(lines, &node, &status, is_public);
+	snprintf(text, sizeof(text), "%s %s: %s", lines[line].level,
+		 lines[line].answer, lines[line].detail);
+	return text;
+}
+
+static void expect_line(size_t line, const char *beginning)
+{
+	if (strncmp(said(line, false), beginning, strlen(beginning)) != 0)
+		fail_msg("\"%s\", not \"%s\"", said(line, false), beginning);
+}
+
+static void add_alert(enum rule_id id, bool is_firing)
+{
+	node.alerts[node.alert_count++] = (struct overview_alert){
+		.rule = rule_get(id), .is_firing = is_firing};
+}
+
+static void finality_is_yes_only_when_the_node_can_tell(void **state)
+{
+	expect_line(0, "good Yes: Height 9");
+	set(METRIC_FINALITY_OVERDUE, 6);
+	expect_line(0, "warning Slow");
+	set(METRIC_FINALITY_OVERDUE, 31);
+	expect_line(0, "critical No");
+	be_well(state);
+	set(METRIC_MAY_FAIL, -1);
+	expect_line(0, "critical No");
+	status.peers = 0;
+	expect_line(0, "critical Unknown");
+	set(METRIC_MAY_FAIL, (double)NAN);
+	expect_line(0, "critical Unknown");
+	set(METRIC_MAY_FAIL, 0); /* It is a quorum by itself. */
+	expect_line(0, "good Yes");
+	be_well(state);
+	status.synced = false;
+	expect_line(0, "warning Unknown");
+	status.sync_target = 70;
+	expect_line(0,
+		    "warning Behind: This node is catching up. Height 9 of 70");
+	status.stranded = true;
+	expect_line(0, "critical Stuck");
+}
+
+static void the_margin_shrinks_with_each_failure(void **state)
+{
+	(void)state;
+	expect_line(1, "good 1: Validators online: 4 of 4");
+	node.seats[3].presence = "silent";
+	expect_line(1, "warning 1: Validators online: 3 of 4");
+	set(METRIC_MAY_FAIL, 0);
+	expect_line(1, "critical None: The next failure");
+	set(METRIC_MAY_FAIL, -1);
+	expect_line(1, "critical None: Too many");
+	set(METRIC_MAY_FAIL, (double)NAN);
+	expect_line(1, "plain Unknown");
+}
+
+static void signing_goes_by_the_blocks_and_the_guard(void **state)
+{
+	(void)state;
+	expect_line(2, "good Yes: Missed 0 of the last 20 blocks.");
+	set(METRIC_MISSED_RECENT, 2);
+	expect_line(2, "warning Partly: Missed 2");
+	set(METRIC_MISSED_CONSECUTIVE, 10);
+	expect_line(2, "critical No: It misses");
+	status.signing = false;
+	expect_line(2, "warning Paused");
+	set(METRIC_SIGNING_ENABLED, 0);
+	expect_line(2, "critical No: This validator may not");
+	set(METRIC_IS_VALIDATOR, 0);
+	expect_line(2, "plain Observer");
+}
+
+static void the_gravest_alert_sets_the_level(void **state)
+{
+	(void)state;
+	expect_line(3, "good Nothing:");
+	add_alert(RULE_NETWORK_HALTED, false);
+	expect_line(3, "plain Nothing yet");
+	add_alert(RULE_BACKUP_OLD, true);
+	expect_line(3, "warning 1 alert:");
+	add_alert(RULE_DOUBLE_SIGN, true);
+	expect_line(3, "critical 2 alerts:");
+}
+
+static void the_public_learns_nothing_of_the_machine(void **state)
+{
+	char before[1024];
+
+	(void)state;
+	snprintf(before, sizeof(before), "%s", said(3, true));
+	assert_non_null(strstr(before, "plain None public"));
+	add_alert(RULE_DISK_ALMOST_FULL, true);
+	add_alert(RULE_CLOCK_OFF, false);
+	status.note = "/var/lib/sign.log is missing";
+	assert_non_null(strstr(said(2, false), "/var/lib"));
+	overview_make_public(&node, &status);
+	assert_string_equal(said(3, true), before);
+	assert_null(strstr(said(2, true), "/var/lib"));
+}
+
+int main(void)
+{
+#define TEST(name) cmocka_unit_test_setup(name, be_well)
+	const struct CMUnitTest tests[] = {
+		TEST(finality_is_yes_only_when_the_node_can_tell),
+		TEST(the_margin_shrinks_with_each_failure),
+		TEST(signing_goes_by_the_blocks_and_the_guard),
+		TEST(the_gravest_alert_sets_the_level),
+		TEST(the_public_learns_nothing_of_the_machine),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
