@@ -118,7 +118,7 @@ static void tell_finality(struct overview_line *line,
 		    span_text(span,
 			      clock_span_ms(st->block_time_ms, st->now_ms)));
 	add(line, ".");
-	if (recent_s > 0)
+	if (recent_s > 0 && strcmp(line->level, CRITICAL) != 0)
 		add(line, " Blocks become final in %.0f ms.", recent_s * 1000);
 }
 
@@ -179,8 +179,10 @@ static void tell_signing(struct overview_line *line,
 		add(line, " Note: %s.", st->note);
 }
 
+/* Rules wait before they fire, and the other lines do not: `looks_bad`. */
 static void tell_attention(struct overview_line *line,
-			   const struct admin_overview *o, bool is_public)
+			   const struct admin_overview *o, bool is_public,
+			   bool looks_bad)
 {
 	enum severity gravest = SEVERITY_NONE;
 	unsigned firing = 0, pending = 0;
@@ -199,9 +201,10 @@ static void tell_attention(struct overview_line *line,
 			  firing, " alert");
 	else if (is_public)
 		say(line, PLAIN, "None public", "");
+	else if (pending > 0 || looks_bad)
+		say(line, PLAIN, "Nothing yet", "");
 	else
-		say(line, pending ? PLAIN : GOOD,
-		    pending ? "Nothing yet" : "Nothing", "");
+		say(line, GOOD, "Nothing", "");
 	add(line, "%s",
 	    gravest == SEVERITY_CRITICAL ? "Somebody has to look now."
 	    : firing > 0		 ? "None is critical."
@@ -209,6 +212,8 @@ static void tell_attention(struct overview_line *line,
 					 : "No alert fires.");
 	if (pending > 0)
 		add(line, " %u will if the trouble lasts.", pending);
+	else if (looks_bad && firing == 0)
+		add(line, " Rules wait before they do; see the lines above.");
 	if (is_public)
 		add(line, " Alerts about this machine are not shown.");
 }
@@ -243,11 +248,14 @@ void overview_lines(struct overview_line out[OVERVIEW_LINES],
 		{.topic = "attention", .question = "What needs a person?"},
 		{.topic = "votes", .question = "What is being voted on?"},
 	};
+	bool looks_bad = false;
 
 	memcpy(out, QUESTIONS, sizeof(QUESTIONS));
 	tell_finality(&out[0], o, st);
 	tell_margin(&out[1], o);
 	tell_signing(&out[2], o, st);
-	tell_attention(&out[3], o, is_public);
+	for (size_t i = 0; i < 3; i++)
+		looks_bad = looks_bad || strcmp(out[i].level, CRITICAL) == 0;
+	tell_attention(&out[3], o, is_public, looks_bad);
 	tell_votes(&out[4], o);
 }

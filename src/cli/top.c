@@ -76,6 +76,21 @@ static int run_once(struct cli *cli, struct fleet *fleet)
 
 /* --- Live --- */
 
+/* A first column of whole keys would leave no room for the others. */
+static void narrow_keys(char *line)
+{
+	const size_t whole = 2 * (size_t)PUBLIC_KEY_BYTES, head = 6, tail = 4;
+	const size_t shown = head + 1 + tail;
+
+	if (strspn(line, "0123456789abcdef") == whole) {
+		memmove(stpcpy(line + head, "…"), line + whole - tail,
+			strlen(line + whole - tail) + 1);
+	} else if (strlen(line) > whole &&
+		   strspn(line + shown, " ") >= whole - shown) {
+		memmove(line + shown, line + whole, strlen(line + whole) + 1);
+	}
+}
+
 static void draw_pane(struct canvas *c, struct top *t, const json_t *overview)
 {
 	const char *text;
@@ -87,7 +102,8 @@ static void draw_pane(struct canvas *c, struct top *t, const json_t *overview)
 	if (!text)
 		text = "Asking…";
 	rest = lines = mem_copy(text, strlen(text) + 1);
-	for (const char *line; (line = strsep(&rest, "\n"));) {
+	for (char *line; (line = strsep(&rest, "\n"));) {
+		narrow_keys(line);
 		canvas_put(c, line[0] == '$' ? COLOR_DIM : COLOR_NONE, "%s",
 			   line);
 		canvas_end_line(c);

@@ -113,6 +113,7 @@ def with_a_chain(page, net):
     vote_for(net, [number])
     net.wait_state(number, "queued", seconds=WAIT_S)
     page.go("#/1/chains", "main chain")
+    # Another validator may be faster: "Done" or "Not done".
     page.act("execution.retry", "one")
     expect("retried", audited(net.nodes[0])[-1][0], "execution.retry")
     page.says("executed", "as in the ledger")

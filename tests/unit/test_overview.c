@@ -114,8 +114,10 @@ static void signing_goes_by_the_blocks_and_the_guard(void **state)
 
 static void the_gravest_alert_sets_the_level(void **state)
 {
-	(void)state;
 	expect_line(3, "good Nothing:");
+	set(METRIC_MAY_FAIL, -1);
+	expect_line(3, "plain Nothing yet");
+	be_well(state);
 	add_alert(RULE_NETWORK_HALTED, false);
 	expect_line(3, "plain Nothing yet");
 	add_alert(RULE_BACKUP_OLD, true);

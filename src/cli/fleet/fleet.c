@@ -270,7 +270,7 @@ static enum err take_node(struct fleet *f, const char *given, bool is_url,
 	w->fleet = f;
 	w->given = given;
 	w->heard_ms = clock_mono_ms();
-	if (!given[0])
+	if (!given || !given[0])
 		return err_set(text, ERR_USAGE,
 			       "a node is a data directory, a socket or a URL");
 	return is_url ? transport_new(&w->transport, given, f->ca_file, text)
