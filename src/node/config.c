@@ -380,6 +380,22 @@ static int find_key(const char *key)
 	return -1;
 }
 
+/* A refusal quotes what it refuses, and a URL in the wrong place is a secret
+ * all the same. Returns `e`. */
+static enum err without_url(struct err_text *text, enum err e)
+{
+	char *quoted = e && text ? strchr(text->text, '"') : NULL;
+	char *url = quoted ? strstr(quoted, "://") : NULL, *end;
+
+	if (!url)
+		return e;
+	url += strlen("://");
+	end = quoted + 1 + strcspn(quoted + 1, "\"");
+	if (url < end)
+		memmove(url, end, strlen(end) + 1);
+	return e;
+}
+
 enum err config_set_value(struct config_set *set, const char *key,
 			  const char *value, enum config_source source,
 			  struct err_text *text)
@@ -387,10 +403,12 @@ enum err config_set_value(struct config_set *set, const char *key,
 	int i = find_key(key);
 	enum err e = ERR_OK;
 
-	if (i < 0)
-		return err_set(text, ERR_CONFIG,
-			       "unknown key \"%s\"; did you mean \"%s\"?", key,
-			       nearest_key(key));
+	if (i < 0) {
+		e = err_set(text, ERR_CONFIG,
+			    "unknown key \"%s\"; did you mean \"%s\"?", key,
+			    nearest_key(key));
+		return without_url(text, e);
+	}
 	switch (ROWS[i].kind) {
 	case KIND_TEXT:
 		e = set_text(set, (enum config_key)i, value, text);
@@ -407,7 +425,7 @@ enum err config_set_value(struct config_set *set, const char *key,
 	}
 	if (e == ERR_OK)
 		set->source[i] = source;
-	return e;
+	return without_url(text, e);
 }
 
 struct config_set *config_new(void)
@@ -449,6 +467,14 @@ const struct config *config_get(const struct config_set *set)
 	return &set->config;
 }
 
+struct file_section {
+	struct file_member {
+		char *value;
+		char **list;
+		unsigned count;
+	} members[KEY_COUNT];
+};
+
 /* The file as libcyaml reads it: every scalar a string, so that one setter
  * checks values wherever they come from. */
 struct file_config {
@@ -457,11 +483,8 @@ struct file_config {
 	unsigned bootstrap_count;
 	struct config_chain_file *chains;
 	unsigned chain_count;
-	struct file_member {
-		char *value;
-		char **list;
-		unsigned count;
-	} members[KEY_COUNT];
+	struct file_section
+		*sections[SECTION_COUNT]; /* NULL: absent or empty */
 };
 
 static const cyaml_schema_value_t LIST_ENTRY = {
@@ -484,9 +507,11 @@ static void fill_section(const struct section *s, cyaml_schema_field_t *mapping,
 		"", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
 		struct file_member, list, count, &LIST_ENTRY, 0, 64);
 
-	*mapping = (cyaml_schema_field_t)CYAML_FIELD_MAPPING(
-		s->name, CYAML_FLAG_OPTIONAL, struct file_config, members,
-		members);
+	*mapping = (cyaml_schema_field_t)CYAML_FIELD_MAPPING_PTR(
+		s->name, CYAML_FLAG_OPTIONAL | CYAML_FLAG_POINTER_NULL_STR,
+		struct file_config, sections[0], members);
+	mapping->data_offset +=
+		(uint32_t)((size_t)(s - SECTIONS) * sizeof(void *));
 	for (int i = s->first; i < s->end; i++, members++) {
 		const uint32_t at =
 			(uint32_t)((size_t)i * sizeof(struct file_member));
@@ -618,6 +643,7 @@ static enum err file_problem(struct err_text *text, const struct source *from,
 		err_set(&problem, ERR_CONFIG,
 			"unknown key \"%.64s\"; did you mean \"%s\"?", key,
 			nearest_key(key));
+		(void)without_url(&problem, ERR_CONFIG);
 		return key_problem(text, from, key, problem.text);
 	}
 	while (i < n && !strstr(said, MEANINGS[i].said))
@@ -664,10 +690,10 @@ static enum err file_chain(struct config_set *set, const struct source *from,
 
 /* A list becomes one text with commas, as a flag would give it. */
 static enum err file_member(struct config_set *set, const struct source *from,
-			    const struct file_config *file, int key,
+			    const struct file_config *file,
+			    const struct file_member *m, int key,
 			    struct err_text *text)
 {
-	const struct file_member *m = &file->members[key];
 	struct err_text problem;
 	char *value = NULL;
 	size_t size;
@@ -710,8 +736,14 @@ static enum err apply_file(struct config_set *set, const struct source *from,
 			       text);
 	for (unsigned i = 0; e == ERR_OK && i < file->chain_count; i++)
 		e = file_chain(set, from, &file->chains[i], text);
-	for (int i = SECTIONS[0].first; e == ERR_OK && i < KEY_COUNT; i++)
-		e = file_member(set, from, file, i, text);
+	for (size_t s = 0; s < SECTION_COUNT; s++) {
+		const struct file_section *below = file->sections[s];
+
+		for (int i = SECTIONS[s].first;
+		     below && e == ERR_OK && i < SECTIONS[s].end; i++)
+			e = file_member(set, from, file, &below->members[i], i,
+					text);
+	}
 	return e;
 }
 

@@ -166,7 +166,9 @@ def test_bundle_secrets(context):
     node.cli("monitor", "test", expect=0)
     with open(node.log_file, "ab") as file:
         file.write(b"".join(b"it is " + text + b".\n" for text in texts + seeds)
-                   + pem + b"the end\n")
+                   + pem + b"smtps://me:MailWord7@mail.invalid/MailPath8\n"
+                   b"the end\n")
+    tokens += ["MailWord7", "MailPath8"]
     secrets = [word.encode() for word in tokens] + pem.split(b"\n")[1:-2] + [
         spelling[at:at + 12] for seed in seeds for spelling in spellings(seed)
         for at in range(0, len(spelling) - 12, 4)]

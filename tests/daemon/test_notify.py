@@ -235,6 +235,21 @@ def test_notify_troubles(context):
         expect(TOKEN not in text, text[:2000])
 
 
+def test_notify_first_ping(context):
+    """The first ping waits, so that a node that keeps failing sends none; and
+    `alerts:` may have nothing below it"""
+    ping = Webhook()
+    node = context.network(validators=1).nodes[0]
+    node.stop()
+    path = pathlib.Path(node.folder, "config.yaml")
+    path.write_text(path.read_text() + "alerts:\n#  ping: none\n")
+    began = time.monotonic()
+    node.start(environment={"BCAI_GOVD_ALERTS_PING": ping.url,
+                            "BCAI_GOVD_ALERTS_PING_EVERY": "5s"})
+    wait_until("it comes", 60, lambda: ping.told)
+    expect(time.monotonic() - began >= 5, "it came at once")
+
+
 def test_notify_command(context):
     """The command gets its variables, and none of the node's descriptors,
     secrets or signals; it may be named by the environment"""
@@ -329,6 +344,9 @@ def test_notify_config_check(context):
             (f"webhook: 127.0.0.1/{TOKEN}", "line 2, column 3"),
             (f"webhok: http://127.0.0.1/{TOKEN}", '"alerts.webhook"'),
             ("omit: [flooding, BackupOlt]", 'did you mean "BackupOld"'),
+            (f"{{webhook:http://127.0.0.1/{TOKEN}}}", "unknown key"),
+            (f"ping_every: http://h/{TOKEN}", "not a time"),
+            (f"timeout_ms: http://h/{TOKEN}", "timeout_ms"),
             ("severity: high", "info warning critical"),
             ("repeat: 4", "or never"), ("ping_every: never", "not a time")]:
         (here / "config.yaml").write_text(f"alerts:\n  {line}\n")

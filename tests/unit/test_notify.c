@@ -1,6 +1,7 @@
 /* What a receiver is told and in which order, and what becomes of a title. */
 #include "admin/json.h"
 #include "node/notify/diary.h"
+#include "node/notify/doubt.h"
 #include "node/notify/notice.h"
 
 #include <setjmp.h>
@@ -93,12 +94,88 @@ static void what_fails_goes_last(void **state)
 	fire(&d, "B", NOW);
 	diary_failed(diary_next(&d));
 	expect_next(&d, "B", NOTICE_FIRING);
+	diary_failed(diary_next(&d));
+	diary_failed(diary_next(&d));
 	expect_next(&d, "payload", NOTICE_FIRING);
 	assert_int_equal(diary_expire(&d, NOW + DIARY_NEWS_MS - 1), 0);
 	assert_int_equal(diary_expire(&d, NOW + DIARY_NEWS_MS), 1);
 	fire(&d, "A", NOW + DIARY_NEWS_MS);
 	assert_false(json_get_flag(diary_next(&d), "repeat"));
 	diary_fini(&d);
+}
+
+/* The receiver is down for so many tries, and the ledger has ever more. */
+static void a_flood_of_events_passes_no_rule(void **state)
+{
+	(void)state;
+	for (uint32_t down = 0; down < 200; down++) {
+		struct diary d;
+
+		diary_init(&d, NULL, NOW);
+		while (diary_next_event(&d))
+			diary_event(&d, event("x"), NOW);
+		fire(&d, "A", NOW);
+		for (uint32_t i = 0; i < down; i++)
+			diary_failed(diary_next(&d));
+		if (notice_is_event(diary_next(&d))) {
+			expect_next(&d, "payload", NOTICE_FIRING);
+			diary_event(&d, event("x"), NOW);
+		}
+		expect_next(&d, "A", NOTICE_FIRING);
+		diary_fini(&d);
+	}
+}
+
+static void a_clock_that_was_ahead_hides_no_event(void **state)
+{
+	struct diary d, again;
+
+	(void)state;
+	diary_init(&d, NULL, 2 * NOW);
+	diary_init(&again, d.all, NOW);
+	assert_true(diary_is_news(&again, NOW, NOW));
+	diary_fini(&again);
+	diary_fini(&d);
+}
+
+static bool doubts(const struct doubt *d, enum rule_id id)
+{
+	return doubt_remains(d, rule_get(id), "", 600);
+}
+
+static void no_all_clear_for_what_is_not_known(void **state)
+{
+	static struct readings r;
+	const struct node_alert isolated = {
+		.rule = rule_get(RULE_NODE_ISOLATED), .state = RULE_PENDING};
+	struct doubt d = {
+		.up_s = DOUBT_SETTLE_S - 1, .readings = &r, .rows = &isolated};
+
+	(void)state;
+	readings_init(&r);
+	readings_set(&r, METRIC_OFFLINE_LONGEST, 0);
+	assert_true(doubts(&d, RULE_VALIDATOR_DOWN));
+	d.up_s++;
+	assert_false(doubts(&d, RULE_VALIDATOR_DOWN));
+	d.count = 1;
+	assert_true(doubts(&d, RULE_VALIDATOR_DOWN));
+	d.count = 0;
+
+	assert_true(doubts(&d, RULE_DOUBLE_SIGN));
+	assert_false(doubt_remains(&d, rule_get(RULE_DOUBLE_SIGN), "", 3600));
+
+	assert_true(doubts(&d, RULE_CLOCK_OFF));
+	readings_set(&r, METRIC_CLOCK_ERROR, 0);
+	assert_false(doubts(&d, RULE_CLOCK_OFF));
+	assert_true(doubts(&d, RULE_DISK_FILLING));
+	d.up_s += rule_get(RULE_DISK_FILLING)->for_s;
+	assert_false(doubts(&d, RULE_DISK_FILLING));
+
+	readings_set(&r, METRIC_IS_VALIDATOR, 1);
+	readings_set(&r, METRIC_SIGNED, 0);
+	assert_true(doubts(&d, RULE_NOT_SIGNING));
+	readings_set(&r, METRIC_SIGNED, 1);
+	assert_false(doubts(&d, RULE_NOT_SIGNING));
 }
 
 static void events_wait_for_room_and_history_is_no_news(void **state)
@@ -171,6 +248,9 @@ int main(void)
 		cmocka_unit_test(a_rule_is_repeated_and_cleared_once),
 		cmocka_unit_test(a_rule_that_flaps_fills_no_diary),
 		cmocka_unit_test(what_fails_goes_last),
+		cmocka_unit_test(a_flood_of_events_passes_no_rule),
+		cmocka_unit_test(a_clock_that_was_ahead_hides_no_event),
+		cmocka_unit_test(no_all_clear_for_what_is_not_known),
 		cmocka_unit_test(events_wait_for_room_and_history_is_no_news),
 		cmocka_unit_test(what_is_no_diary_begins_anew),
 		cmocka_unit_test(a_title_stays_text),

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define DIGITS "0123456789"
 #define UPPER  "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -16,6 +17,8 @@
 #define HEX    DIGITS "abcdefABCDEF"
 #define BASE64 DIGITS UPPER LOWER "+/-_"
 #define JOIN   "#/join/"
+
+#define URL_ENDS " \t\r\n\"'"
 
 #define KNOWN_BYTES_MIN 5u
 /* In a path, what is shorter and all small letters is a word: "alerts". */
@@ -68,11 +71,11 @@ void scrub_learn_urls(struct scrub *s, const char *text)
 {
 	while ((text = strstr(text, "://"))) {
 		const char *host = text + strlen("://");
-		const char *path = host + strcspn(host, "/?# \t\r\n\"'");
+		const char *path = host + strcspn(host, "/?#" URL_ENDS);
 		const char *user_end =
 			memrchr(host, '@', (size_t)(path - host));
 
-		text = path + strcspn(path, " \t\r\n\"'");
+		text = path + strcspn(path, URL_ENDS);
 		if (user_end)
 			learn_pieces(s, host, user_end, true);
 		learn_pieces(s, path, text, false);
@@ -116,10 +119,43 @@ static char *without_known(const struct scrub *s, const char *text)
 	return out;
 }
 
+static bool ends_with(const char *text, const char *end, const char *word)
+{
+	const size_t size = strlen(word);
+
+	return (size_t)(end - text) >= size &&
+	       strncasecmp(end - size, word, size) == 0;
+}
+
+/* In place, what backup_redact_text leaves: smtps, postgresql, wss. */
+static void cut_other_urls(char *text)
+{
+	const char *from = text;
+	char *to = text;
+
+	while (*from) {
+		const char *path, *user_end;
+
+		*to++ = *from++;
+		if (!ends_with(text, to, "://") ||
+		    ends_with(text, to, "http://") ||
+		    ends_with(text, to, "https://"))
+			continue;
+		path = from + strcspn(from, "/?#" URL_ENDS);
+		user_end = memrchr(from, '@', (size_t)(path - from));
+		for (from = user_end ? user_end + 1 : from; from < path;)
+			*to++ = *from++;
+		from += strcspn(from, URL_ENDS);
+	}
+	*to = '\0';
+}
+
 char *scrub_text(const struct scrub *s, const char *text)
 {
-	char *cut = backup_redact_text(text), *out = without_known(s, cut);
+	char *cut = backup_redact_text(text), *out;
 
+	cut_other_urls(cut);
+	out = without_known(s, cut);
 	free(cut);
 	return out;
 }

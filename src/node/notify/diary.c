@@ -8,6 +8,8 @@
 
 /* A block's time may be behind this machine's clock. */
 #define SKEW_MS 10000u
+/* So many failures of a rule's notice weigh as one of a detector's. */
+#define RULE_TRIES 3u
 
 static bool is_diary(const json_t *stored)
 {
@@ -33,6 +35,11 @@ void diary_init(struct diary *d, json_t *stored, uint64_t now_ms)
 		json_put(d->all, "began_ms", json_u64(now_ms));
 		json_put(d->all, "firing", json_object());
 		json_put(d->all, "outbox", json_array());
+	}
+	/* Begun under a clock that was ahead, it would find nothing new. */
+	if (json_get_number(d->all, "began_ms") > now_ms) {
+		json_put(d->all, "began_ms", json_u64(now_ms));
+		d->changed = true;
 	}
 	d->firing = json_object_get(d->all, "firing");
 	d->outbox = json_object_get(d->all, "outbox");
@@ -155,9 +162,22 @@ void diary_event(struct diary *d, json_t *notice, uint64_t now_ms)
 		post(d, notice, now_ms);
 }
 
+static uint32_t tries_of(const json_t *notice)
+{
+	const uint64_t tries = json_get_number(notice, "tries");
+
+	return tries < INT32_MAX ? (uint32_t)tries : INT32_MAX;
+}
+
+/* The least goes first. */
 static uint64_t rank(const json_t *notice)
 {
-	return 2 * json_get_number(notice, "tries") + notice_is_event(notice);
+	const uint64_t tries = tries_of(notice);
+	const uint64_t round = notice_is_event(notice)
+				       ? 2 * tries + 1
+				       : 2 * (tries / RULE_TRIES);
+
+	return round << 32 | tries;
 }
 
 json_t *diary_next(const struct diary *d)
@@ -176,24 +196,28 @@ json_t *diary_next(const struct diary *d)
 
 bool diary_was_tried(const json_t *notice)
 {
-	return json_get_number(notice, "tries") > 0;
+	return tries_of(notice) > 0;
 }
 
 void diary_delivered(struct diary *d, const json_t *notice)
 {
-	for (size_t i = 0; i < json_array_size(d->outbox); i++) {
-		if (json_array_get(d->outbox, i) != notice)
-			continue;
-		json_array_remove(d->outbox, i);
-		d->changed = true;
-		return;
+	for (size_t i = json_array_size(d->outbox); i-- > 0;) {
+		json_t *other = json_array_get(d->outbox, i);
+
+		if (other == notice) {
+			json_array_remove(d->outbox, i);
+			d->changed = true;
+		} else if (!notice_is_event(other) && diary_was_tried(other)) {
+			/* The receiver works: a rule is first again, or the
+			 * ledger's new events would pass it for ever. */
+			json_put(other, "tries", json_count(1));
+		}
 	}
 }
 
 void diary_failed(json_t *notice)
 {
-	json_put(notice, "tries",
-		 json_count(json_get_number(notice, "tries") + 1));
+	json_put(notice, "tries", json_count(tries_of(notice) + 1));
 }
 
 uint32_t diary_expire(struct diary *d, uint64_t now_ms)

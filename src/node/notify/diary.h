@@ -42,8 +42,9 @@ bool diary_is_news(const struct diary *d, uint64_t time_ms, uint64_t now_ms);
 /* Done with that number. Steals the notice, which may be NULL. */
 void diary_event(struct diary *d, json_t *notice, uint64_t now_ms);
 
-/* What to deliver now, lent, or NULL: what has failed least, rules before
- * events, and an all-clear never before its alert. */
+/* What to deliver now, lent, or NULL: what has failed least, and an all-clear
+ * never before its alert. An event passes a rule only when that has failed
+ * again and again since the last delivery. */
 json_t *diary_next(const struct diary *d);
 bool diary_was_tried(const json_t *notice);
 void diary_delivered(struct diary *d, const json_t *notice);

@@ -6,16 +6,15 @@
 #include "base/span.h"
 #include "governance/detectors/detect.h"
 #include "node/monitor/alerts.h"
+#include "node/monitor/monitor.h"
 #include "node/notify/check.h"
+#include "node/notify/doubt.h"
 #include "node/notify/notice.h"
 #include "node/state.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* After a start a rule's condition has had the time to hold again: rules ask
- * that something has waited for 30 s. */
-#define SETTLE_S  45u
 #define KEY_BYTES (RULE_ANCHOR_BYTES + READING_TEXT_BYTES)
 /* Of the past, so many alerts are passed over in one turn. */
 #define LOOKS_MAX 2000u
@@ -125,7 +124,7 @@ static const struct rule *rule_named(const char *name)
 	return NULL;
 }
 
-/* Does its condition hold: for this key or, with NULL, for any? */
+/* Does its condition hold for this key? */
 static bool holds(const struct news *news, const struct rule *rule,
 		  const char *key)
 {
@@ -135,28 +134,29 @@ static bool holds(const struct news *news, const struct rule *rule,
 		const struct node_alert *a = &news->rows[i];
 
 		if (a->rule == rule && a->state != RULE_OK &&
-		    (!key || strcmp(key, key_of(other, a)) == 0))
+		    strcmp(key, key_of(other, a)) == 0)
 			return true;
 	}
 	return false;
 }
 
-/* Every rule is ok after a start, which is no reason for an all-clear. A
- * counter begins at 0 again, so its alert lasts as long as it would have. */
 static bool may_still_hold(const struct news *news, const struct rule *rule,
-			   const json_t *told)
+			   const char *key, const json_t *told)
 {
-	const uint32_t drill_s = (uint32_t)news->n->config->alert_drill_s;
-	const uint64_t settle_s =
-		drill_s && 3 * drill_s < SETTLE_S ? 3 * drill_s : SETTLE_S;
-	const uint64_t age_s = clock_span_ms(json_get_number(told, "since_ms"),
-					     clock_wall_ms()) /
-			       1000;
+	const char *slash = strchr(key, '/');
+	const struct doubt doubt = {
+		.up_s = (clock_mono_ms() - news->began_ms) / 1000,
+		.drill_s = (uint32_t)news->n->config->alert_drill_s,
+		.is_syncing = news->n->sync.syncing,
+		.readings = monitor_latest(news->n),
+		.rows = news->rows,
+		.count = news->count,
+	};
+	const uint64_t age_ms = clock_span_ms(json_get_number(told, "since_ms"),
+					      clock_wall_ms());
 
-	return clock_mono_ms() - news->began_ms < settle_s * 1000 ||
-	       news->n->sync.syncing || holds(news, rule->yields_to, NULL) ||
-	       (rule->when.test == TEST_GREW &&
-		(double)age_s < comparison_threshold(&rule->when, drill_s));
+	return doubt_remains(&doubt, rule, slash ? slash + 1 : "",
+			     age_ms / 1000);
 }
 
 static void enter_rules(const struct news *news, struct diary *diary)
@@ -178,7 +178,7 @@ static void enter_rules(const struct news *news, struct diary *diary)
 			diary_forget(diary, key);
 		else if (!holds(news, rule, key) &&
 			 (json_object_get(news->seen, key) ||
-			  !may_still_hold(news, rule, told)))
+			  !may_still_hold(news, rule, key, told)))
 			diary_clear(diary, key, now_ms);
 	}
 	json_decref(before);

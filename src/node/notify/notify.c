@@ -20,6 +20,9 @@
 #define DIARIES_BYTES (4u << 20)
 /* After so many failures in a row a receiver counts as lost. */
 #define FAILURES_LOST 3u
+/* A node that fails soon after each start lives too briefly for any rule, so
+ * it must not say that it is alive. */
+#define FIRST_PING_MS 45000u
 
 /* One receiver's part in `monitor test`. */
 struct trial {
@@ -165,6 +168,9 @@ void notify_open(struct node *n)
 			 ? n->config->node_name
 			 : key_short(key, secret_key_public(n->key)));
 	span_parse(&t->ping_every_ms, s->ping_every);
+	t->ping_ms = clock_mono_ms() + (t->ping_every_ms < FIRST_PING_MS
+						? t->ping_every_ms
+						: FIRST_PING_MS);
 	diaries = read_diaries(n);
 	open_channel(t, RECEIVER_COMMAND, s->command, diaries);
 	open_channel(t, RECEIVER_WEBHOOK, s->webhook, diaries);
