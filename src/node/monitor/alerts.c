@@ -11,8 +11,6 @@
 
 struct alerts {
 	struct evaluator evaluator;
-	alerts_listener *listener; /* NULL: nobody */
-	void *arg;
 };
 
 void alerts_open(struct node *n)
@@ -20,7 +18,6 @@ void alerts_open(struct node *n)
 	n->alerts = mem_alloc(sizeof(*n->alerts));
 	evaluator_init(&n->alerts->evaluator,
 		       (uint32_t)n->config->alert_drill_s);
-	n->alerts->listener = NULL;
 	if (n->config->alert_drill_s > 0)
 		log_warn(NODE, "alert_drill_s is set: alerts fire sooner than "
 			       "they should");
@@ -30,12 +27,6 @@ void alerts_close(struct node *n)
 {
 	free(n->alerts);
 	n->alerts = NULL;
-}
-
-void alerts_listen(struct node *n, alerts_listener *listener, void *arg)
-{
-	n->alerts->listener = listener;
-	n->alerts->arg = arg;
 }
 
 static void name_alert(struct node_alert *out, enum rule_id id, size_t series)
@@ -73,8 +64,6 @@ static void tell(void *arg, enum rule_id id, size_t series)
 	else
 		log_info(NODE, "alert %s: %s", alert.rule->name,
 			 alert.sentence);
-	if (n->alerts->listener)
-		n->alerts->listener(n->alerts->arg, &alert);
 }
 
 void alerts_on_second(struct node *n)

@@ -35,10 +35,4 @@ size_t alerts_list(const struct node *n, struct node_alert *out, size_t max);
 /* The same for the admin socket; `ctx` is the node. */
 size_t alerts_verdicts(void *ctx, struct admin_verdict *out, size_t max);
 
-/* The alert began to fire (RULE_FIRING) or has ended (RULE_OK). It is lent for
- * the call, in which alerts_list may be used. */
-typedef void alerts_listener(void *arg, const struct node_alert *alert);
-/* One at a time; NULL: nobody. */
-void alerts_listen(struct node *n, alerts_listener *listener, void *arg);
-
 #endif
