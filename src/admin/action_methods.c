@@ -24,10 +24,10 @@ enum err stored_actions(struct rpc_call *call, uint32_t proposal,
 	governance_key_actions(&key, proposal);
 	e = call->server->backend->state_record(
 		call->server->ctx, (struct bytes){key.data, key.size}, out);
-	/* The block that made it may be on its way to the disk. */
-	return e == ERR_NOT_FOUND ? err_set(&call->text, ERR_NOT_READY,
-					    "its actions are not stored yet")
-				  : e;
+	if (e != ERR_NOT_FOUND)
+		return e;
+	call_await_store(call);
+	return older_unstored(&call->text);
 }
 
 /* The proposal's type, and its actions where none are given. */

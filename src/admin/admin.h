@@ -408,8 +408,9 @@ struct admin_audit {
 typedef void admin_event_sink(void *arg, const struct admin_event *event);
 typedef bool admin_id_sink(void *arg, const struct hash *id);
 
-/* All but `fetch` are required. Lists are written to `out`, at most `max`; the
- * result is how many there are. `text` may be written on failure. */
+/* All but `fetch` and `await_store` are required. Lists are written to `out`,
+ * at most `max`; the result is how many there are. `text` may be written on
+ * failure. */
 struct admin_backend {
 	void (*status)(void *ctx, struct admin_status *out);
 	/* See overview.h; `out` is zeroed. */
@@ -465,6 +466,9 @@ struct admin_backend {
 	 * table in doc/architecture.md names them. ERR_NOT_FOUND. */
 	enum err (*state_record)(void *ctx, struct bytes key,
 				 struct admin_bytes *out);
+	/* Is the ledger ahead of those records? Then the call is made again as
+	 * blocks are published, soon also when it is not. NULL: it never is. */
+	bool (*await_store)(void *ctx);
 	/* ERR_DATA_DAMAGED, ERR_IO. */
 	enum err (*matured)(void *ctx, uint32_t account,
 			    struct admin_matured *out);

@@ -38,9 +38,8 @@ enum err call_ballot(struct rpc_call *call, struct ballot_record *out,
 		     struct admin_bytes *raw, uint32_t number, uint32_t account)
 {
 	const struct governance *g = call_governance(call);
-	uint32_t position;
 	const struct governance_ballot *held =
-		governance_ballot_of(g, number, account, &position);
+		governance_ballot_of(g, number, account, NULL);
 	enum err e;
 
 	memset(raw, 0, sizeof(*raw));
@@ -51,14 +50,10 @@ enum err call_ballot(struct rpc_call *call, struct ballot_record *out,
 		return e ? e
 			 : read_stored(call->server, out, raw, number, account);
 	}
-	if (read_stored(call->server, out, raw, number, account))
-		memset(out, 0, sizeof(*out));
-	if (out->nonce != held->nonce)
-		out->reason.size = 0; /* It was given for an earlier choice. */
-	out->position = position;
-	out->choice = held->choice;
-	out->changes = held->changes;
-	out->nonce = held->nonce;
-	out->height = held->height;
-	return ERR_OK;
+	e = read_stored(call->server, out, raw, number, account);
+	if (e == ERR_NOT_FOUND ||
+	    (!e && (out->nonce != held->nonce || out->height != held->height)))
+		return call_await_store(call) ? ERR_NOT_READY
+					      : ERR_DATA_DAMAGED;
+	return e;
 }

@@ -7,8 +7,8 @@
 /* Are the ballots of that vote here? ERR_NOT_READY: they are being fetched. */
 enum err call_ballots_ready(struct rpc_call *call, uint32_t number) MUST_USE;
 
-/* A ballot in memory may be newer than its record, or have none yet: what only
- * that tells is zero then. `raw` is to be freed, also after an error.
+/* For a ballot that is newer than its record the call waits (ERR_NOT_READY).
+ * `raw` is to be freed, also after an error.
  * ERR_NOT_FOUND: the account has not voted. ERR_NOT_READY, ERR_IO,
  * ERR_DATA_DAMAGED. */
 enum err call_ballot(struct rpc_call *call, struct ballot_record *out,

@@ -136,8 +136,10 @@ static json_t *veto_reason(struct rpc_call *call, uint32_t number,
 		    call->server->ctx, (struct bytes){key.data, key.size},
 		    &record) ||
 	    veto_record_read(&place, &said,
-			     (struct bytes){record.data, record.size}))
+			     (struct bytes){record.data, record.size})) {
+		call_await_store(call);
 		said.size = 0;
+	}
 	text = json_text(said.data, said.size);
 	free(record.data);
 	return text;

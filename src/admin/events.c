@@ -311,7 +311,7 @@ void admin_publish_block(struct admin_server *server, uint64_t height,
 	}
 	server->height = height;
 	public_changed(server);
-	/* It may have the transaction that peers are asked for. */
+	/* It may have a record or transaction that calls wait for. */
 	older_resume(server);
 }
 
@@ -319,6 +319,7 @@ void admin_publish_later(struct admin_server *server, uint64_t height)
 {
 	server->height = height;
 	public_changed(server);
+	older_resume(server);
 	events_resume(server);
 }
 

@@ -101,13 +101,8 @@ static void put_actions(struct rpc_call *call, json_t *o,
 	struct admin_bytes record = {NULL, 0};
 	struct action room[LIMIT_ACTIONS];
 	struct action_list list = {NULL, 0};
-	struct governance_key key;
 
-	governance_key_actions(&key, p->number);
-	if (p->action_count == 0 ||
-	    call->server->backend->state_record(
-		    call->server->ctx, (struct bytes){key.data, key.size},
-		    &record) ||
+	if (p->action_count == 0 || stored_actions(call, p->number, &record) ||
 	    !actions_read(&list, room,
 			  (struct bytes){record.data, record.size}))
 		list.count = 0;
@@ -120,6 +115,26 @@ static void put_actions(struct rpc_call *call, json_t *o,
 	free(record.data);
 }
 
+/* A cancellation without words has no record of them, so only the proposal's
+ * own tells whether they may be on their way. */
+static bool is_stored_as_cancelled(const struct rpc_call *call, uint32_t number)
+{
+	const struct admin_server *s = call->server;
+	struct admin_bytes record = {NULL, 0};
+	struct governance_key key;
+	struct proposal stored;
+	bool is;
+
+	governance_key_proposal(&key, number);
+	is = !s->backend->state_record(
+		     s->ctx, (struct bytes){key.data, key.size}, &record) &&
+	     !proposal_record_read(&stored, number,
+				   (struct bytes){record.data, record.size}) &&
+	     stored.state == STATE_CANCELLED;
+	free(record.data);
+	return is;
+}
+
 /* Somebody's own words about a cancellation; NULL: none. */
 static json_t *said_value(struct rpc_call *call, uint32_t number)
 {
@@ -128,6 +143,8 @@ static json_t *said_value(struct rpc_call *call, uint32_t number)
 	struct bytes said;
 	json_t *text = NULL;
 
+	if (!is_stored_as_cancelled(call, number) && call_await_store(call))
+		return NULL;
 	governance_key_reason(&key, number);
 	if (!call->server->backend->state_record(
 		    call->server->ctx, (struct bytes){key.data, key.size},

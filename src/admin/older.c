@@ -1,5 +1,5 @@
-/* Calls that wait for what the node fetches from its peers. They change
- * nothing, so each is simply made again when something has come. */
+/* Calls that wait for what the node fetches from its peers, or has not stored
+ * yet. They change nothing, so each is made again when something has come. */
 #include "admin/server.h"
 
 #include "base/arena.h"
@@ -43,6 +43,21 @@ enum err call_fetch(struct rpc_call *call, struct admin_fetched *out,
 	return e;
 }
 
+bool call_await_store(struct rpc_call *call)
+{
+	const struct admin_server *s = call->server;
+
+	if (s->backend->await_store && s->backend->await_store(s->ctx))
+		call->unstored = true;
+	return call->unstored;
+}
+
+enum err older_unstored(struct err_text *text)
+{
+	return err_set(text, ERR_NOT_READY,
+		       "the newest block is not stored yet");
+}
+
 static struct put_off *add(struct admin_server *s, uint64_t ticket)
 {
 	struct put_off *p = mem_alloc(sizeof(*p));
@@ -75,6 +90,7 @@ enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
 			       "too many calls wait for what peers keep");
 	}
 	submit_waiting(s, ticket)->fetching = true;
+	submit_waiting(s, ticket)->unstored = call->unstored;
 	p = add(s, ticket);
 	p->method = method;
 	p->params = call->params ? json_deep_copy(call->params) : json_object();
@@ -116,6 +132,7 @@ bool older_take_replay(struct admin_server *s, uint64_t ticket,
 	if (!waiting || s->older.replays == REPLAYS_MAX)
 		return false;
 	waiting->fetching = true;
+	waiting->unstored = false;
 	if (waiting->deadline_ms > until_ms)
 		waiting->deadline_ms = until_ms;
 	p = add(s, ticket);
@@ -132,7 +149,7 @@ bool older_take_replay(struct admin_server *s, uint64_t ticket,
 /* False: it goes on waiting. */
 static bool try_again(struct admin_server *s, const struct put_off *p)
 {
-	const struct pending *waiting = submit_waiting(s, p->ticket);
+	struct pending *waiting = submit_waiting(s, p->ticket);
 	struct rpc_call call = {.server = s,
 				.method = rpc_method(p->method),
 				.params = p->params,
@@ -149,7 +166,9 @@ static bool try_again(struct admin_server *s, const struct put_off *p)
 	e = rpc_handle(&call, p->method);
 	if (e)
 		json_decref(call.result);
-	if (!call.fetching)
+	if (call.fetching)
+		waiting->unstored = call.unstored;
+	else
 		admin_answer(s, p->ticket, e, call.text.text,
 			     e ? NULL : call.result);
 	return !call.fetching;
@@ -183,6 +202,11 @@ void older_resume(struct admin_server *server)
 	server->older.due = server->older.count;
 	if (server->older.due > 0)
 		ev_timer_start(server->loop, &server->older.timer);
+}
+
+bool admin_is_resuming(const struct admin_server *server)
+{
+	return server->older.due > 0 && server->older.calls;
 }
 
 void admin_resume(struct admin_server *server)

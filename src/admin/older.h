@@ -34,5 +34,7 @@ struct admin_fetched {
 
 /* Something was fetched, or could not be: what waits is tried again. */
 void admin_resume(struct admin_server *server);
+/* Some of those calls have not had their turn yet. */
+bool admin_is_resuming(const struct admin_server *server);
 
 #endif

@@ -300,6 +300,12 @@ enum err rpc_handle(struct rpc_call *call, enum rpc_method_id method)
 {
 	enum err e = HANDLERS[method](call);
 
+	if (call->unstored) {
+		json_decref(call->result);
+		call->result = NULL;
+		call->fetching = true;
+		return ERR_BUSY;
+	}
 	if (!e && call->conn->is_public)
 		public_redact(call->result, method);
 	if (!e)
@@ -353,6 +359,8 @@ static void call_method(struct rpc_call *call, enum rpc_method_id method)
 		e = rpc_handle(call, method);
 	if (call->fetching)
 		e = put_off(call, method);
+	if (e && call->unstored) /* Too many wait. */
+		e = older_unstored(&call->text);
 	/* Strangers must not be able to fill the audit log. */
 	if (call->method->audited && !call->conn->is_public)
 		audit(call, e);

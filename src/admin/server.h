@@ -3,8 +3,8 @@
  * server.c listens and accepts; conn.c moves bytes and splits lines; rpc.c
  * turns a line into a call and a result into a line; submit.c keeps the
  * transactions that wait; events.c the subscriptions; older.c the calls that
- * wait for peers; public.c and event_pages.c serve the HTTP listener;
- * *_methods.c answer. */
+ * wait for peers or the store; public.c and event_pages.c serve the HTTP
+ * listener; *_methods.c answer. */
 #ifndef BCAI_ADMIN_SERVER_H
 #define BCAI_ADMIN_SERVER_H
 
@@ -92,7 +92,8 @@ struct pending {
 	uint32_t prev, next; /* of its connection, or the free list */
 	bool submitted;	     /* a transaction; else another call that waits */
 	bool finalized;
-	bool fetching; /* It waits in older.c. */
+	bool fetching; /* It waits in older.c, */
+	bool unstored; /* for the store. */
 };
 
 struct older_calls {
@@ -166,6 +167,7 @@ struct rpc_call {
 	json_t *result; /* set by the handler; stolen */
 	bool later;	/* the answer comes from elsewhere */
 	bool fetching;	/* it failed for now, and is made again */
+	bool unstored;	/* it is void, whatever the handler returns */
 	uint32_t retry_after_ms;
 	uint64_t began_us;
 	struct err_text text;
@@ -236,6 +238,11 @@ enum err older_fetch(const struct admin_server *s, struct admin_fetched *out,
 /* The same for a handler, which returns the error and may be run again. */
 enum err call_fetch(struct rpc_call *call, struct admin_fetched *out,
 		    const struct admin_need *need) MUST_USE;
+/* A record is missing, or older than memory. True: it may be on its way to the
+ * store; the answer is thrown away, and the handler is run again. */
+bool call_await_store(struct rpc_call *call);
+/* ERR_NOT_READY, for a call that cannot wait for that any longer. */
+enum err older_unstored(struct err_text *text);
 /* ERR_BUSY: too many wait. */
 enum err older_put_off(struct rpc_call *call,
 		       enum rpc_method_id method) MUST_USE;

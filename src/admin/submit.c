@@ -106,7 +106,9 @@ static void fail_late(const struct admin_server *s, const struct pending *p)
 	struct err_text text = {""};
 	enum err e = ERR_TIMEOUT;
 
-	if (p->fetching)
+	if (p->fetching && p->unstored)
+		e = older_unstored(&text);
+	else if (p->fetching)
 		e = err_set(
 			&text, p->submitted ? ERR_REPLAY : ERR_TIMEOUT,
 			"peers that keep older blocks are still being asked");

@@ -22,13 +22,13 @@ static struct known_title *slot_of(const struct proposal *p)
 	return &slots[p->number % (sizeof(slots) / sizeof(slots[0]))];
 }
 
-static void remember(struct known_title *slot, struct bytes title,
-		     struct bytes description)
+static void remember(struct known_title *slot, const struct hash *texts,
+		     struct bytes title, struct bytes description)
 {
 	if (description.size <= LIMIT_SHORT_DESCRIPTION_BYTES ||
 	    title.size > sizeof(slot->title))
 		return;
-	proposal_text_hash(&slot->texts, title, description);
+	slot->texts = *texts;
 	slot->size = title.size;
 	memcpy(slot->title, title.data, title.size);
 }
@@ -40,6 +40,7 @@ void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
 	struct admin_bytes record = {NULL, 0};
 	struct bytes title, description;
 	struct governance_key key;
+	struct hash texts;
 
 	if (!with_description && hash_equal(&slot->texts, &p->text_hash)) {
 		json_put(o, "title", json_text(slot->title, slot->size));
@@ -52,11 +53,14 @@ void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
 	    texts_record_read(&title, &description,
 			      (struct bytes){record.data, record.size}))
 		title = description = (struct bytes){NULL, 0};
+	proposal_text_hash(&texts, title, description);
+	if (!hash_equal(&texts, &p->text_hash))
+		call_await_store(call);
 	json_put(o, "title", json_text(title.data, title.size));
 	if (with_description)
 		json_put(o, "description",
 			 json_text(description.data, description.size));
 	else
-		remember(slot, title, description);
+		remember(slot, &texts, title, description);
 	free(record.data);
 }

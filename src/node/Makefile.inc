@@ -26,6 +26,7 @@ libnode_a_SOURCES = \
 	src/node/listener.c src/node/listener.h \
 	src/node/local_anchors.c \
 	src/node/matured.c src/node/matured.h \
+	src/node/readers.c src/node/readers.h \
 	src/node/node.c src/node/node.h \
 	src/node/preflight.c src/node/preflight.h \
 	src/node/open.c \

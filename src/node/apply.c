@@ -348,6 +348,7 @@ static void block_is_durable(struct node *n, struct pending_write *w)
 	tell(n, &applied->results);
 	tell(n, &applied->refusals);
 	backend_publish(n, applied->height);
+	readers_on_durable(n);
 	mainchain_on_block(n);
 	applied_free(applied);
 	upgrade_stop_if_due(n);

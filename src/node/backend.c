@@ -768,6 +768,7 @@ const struct admin_backend NODE_BACKEND = {
 	.closed_records = backend_closed_records,
 	.closed_votes = backend_closed_votes,
 	.state_record = get_state_record,
+	.await_store = readers_await_store,
 	.matured = get_matured,
 	.genesis = backend_genesis,
 	.certified = backend_certified,

@@ -217,7 +217,7 @@ static bool step(struct node *n, uint64_t until_us)
 	if (!n->commit.queue || drive_is_full(n) ||
 	    /* The node stops when what is before it is durable. */
 	    upgrade_is_beyond(n, n->commit.queue->header.height) ||
-	    !is_ready(n, n->commit.queue, &body))
+	    !is_ready(n, n->commit.queue, &body) || readers_hold_blocks(n))
 		return root_for_readers(n);
 	n->commit.apply = apply_begin(n, n->commit.queue, body);
 	return true;

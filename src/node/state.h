@@ -18,6 +18,7 @@
 #include "node/matured.h"
 #include "node/node.h"
 #include "node/own_txs.h"
+#include "node/readers.h"
 #include "node/txpool.h"
 #include "node/urgency.h"
 #include "node/workers.h"
@@ -117,6 +118,7 @@ struct commit_state {
 	bool root_due;	     /* of a checkpoint; before the next block */
 	bool root_wanted;    /* by a reader; when there is time */
 	struct matured matured;
+	struct readers readers;
 	struct ev_timer more;
 };
 

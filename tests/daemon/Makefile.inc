@@ -71,6 +71,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_listener_guards.py \
 	tests/daemon/test_linked_config.py \
 	tests/daemon/test_lists.py \
+	tests/daemon/test_unstored.py \
 	tests/daemon/test_load.py \
 	tests/daemon/test_long_texts.py \
 	tests/daemon/test_old_names.py \

@@ -1,0 +1,28 @@
+/* Readers who wait for records that the ledger has and the store has not.
+ *
+ * They are tried again after each stored block. While blocks keep coming the
+ * store may never be level with the ledger, so when they have waited for a
+ * while no block is begun until it is, and they have had their turn. */
+#ifndef BCAI_NODE_READERS_H
+#define BCAI_NODE_READERS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct node;
+
+/* All zero: nobody waits. */
+struct readers {
+	uint64_t since_ms; /* monotonic */
+	uint32_t turns;	   /* of a pause, since the store is level */
+	bool has_asked;	   /* somebody, since they were last tried */
+};
+
+/* The backend's await_store. */
+bool readers_await_store(void *ctx);
+/* After the block was published, which has them tried again. */
+void readers_on_durable(struct node *n);
+/* True: begin no block now; commit_run() will be called again. */
+bool readers_hold_blocks(struct node *n);
+
+#endif

@@ -1,0 +1,130 @@
+"""Answers that join memory and store, while a slow disk keeps the store behind."""
+
+import concurrent.futures
+import pathlib
+import threading
+
+from lib.decisions import expect
+from lib.network import Rpc, RpcError
+
+MOSTLY_WAITS = True
+
+PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000",
+          "proposal.deposit=0", "consensus.heartbeat_ms=3600000"]
+VOTERS = [("ana", 1000000, 100), ("ben", 1000000, 100)]
+
+
+def slow_disk(context, node):
+    """Each sync takes 0.4 s while the file exists."""
+    slow = pathlib.Path(context.folder, "slow")
+    node.stop()
+    node.start(environment={"BCAI_SLOW_FILE": str(slow),
+                            "LD_PRELOAD": f"{context.build}/tests/daemon/slowsync.so"})
+    return slow
+
+
+def taken(call, method, params, take):
+    try:
+        return take(call(method, **params))
+    except RpcError as error:
+        if error.data["name"] != "unknown_proposal":
+            raise
+        return None
+
+
+def before_or_after(node, slow, words, *questions):
+    """While the command runs each (method, parameters, what to take of its
+    answer) gives what it gave before, or what it gives afterwards."""
+    def watch(*question):
+        with Rpc(node.socket, timeout=60) as connection:
+            seen = []
+            while not done.wait(0.02):
+                seen.append(taken(connection.call, *question))
+            return seen
+
+    def ask():
+        return [taken(node.rpc, *question) for question in questions]
+    before, done = ask(), threading.Event()
+    with concurrent.futures.ThreadPoolExecutor(len(questions)) as pool:
+        watchers = [pool.submit(watch, *question) for question in questions]
+        try:
+            slow.touch()
+            node.cli(*words, expect=0)
+        finally:
+            slow.unlink()
+            done.set()
+    for (method, *_), old, new, watcher in zip(questions, before, ask(), watchers):
+        expect(f"that {method} tells of {words}", old != new, True)
+        expect(f"{method} between {old} and {new}",
+               [seen for seen in watcher.result() if seen not in (old, new)][:1], [])
+
+
+def members(*names):
+    return lambda answer: [answer[name] for name in names]
+
+
+def rows(*names):
+    return lambda answer: [members(*names)(row) for row in answer["proposals"]]
+
+
+def test_unstored_texts(context):
+    """Weights, reasons, titles and actions of a block that is not stored yet are
+    not shown as empty, or as those before"""
+    net = context.network(validators=1, params=PARAMS, voters=VOTERS,
+                          council="threshold=2 delayed=2 ana,ben")
+    node, = net.nodes
+    net.propose("ana")
+    net.wait_state(1, "voting")
+    slow = slow_disk(context, node)
+    ana = {"account": node.rpc("proposal.get", proposal=1)["proposer"]}
+
+    def during(words, *questions):
+        before_or_after(node, slow, [*words.split(), "--as", "ana"], *questions)
+    ballots = (("vote.list", {"proposal": 1}, members("votes")),
+               ("voter.ballots", ana, members("ballots")))
+    during("vote 1 for --reason First", *ballots)
+    during("vote 1 against --reason Second", *ballots,
+           ("vote.get", {"proposal": 1, **ana}, members("choice", "reason", "tx")),
+           ("voter.power", {"proposal": 1, **ana}, members("vote")))
+    during("proposal veto 1 --reason Never", ("proposal.get", {"proposal": 1}, members("vetoes")))
+    listed = "proposal.list", {}, rows("id", "state", "title", "reason")
+    shown = "proposal.get", {"proposal": 2}, members("id", "state", "title", "reason")
+    during("proposal submit --draft --title Old", listed)
+    during("proposal amend 2 --title New", listed, shown)
+    during("proposal cancel 2 --reason Mine", listed, shown)
+    before_or_after(node, slow, ["proposal", "submit", "--draft", "--title", "Less", "--as", "ana",
+                                 "--type", "parameter",
+                                 "--action", "parameter account.min_stake=10000000"],
+                    ("proposal.get", {"proposal": 3}, members("actions")))
+
+
+def test_unstored_stream(context):
+    """A reader is answered although the store never catches up by itself"""
+    net = context.network(validators=1, observers=1, params=PARAMS, voters=VOTERS)
+    source, node = net.nodes
+    slow = slow_disk(context, node)
+    node.cli("proposal", "submit", "--draft", "--title", "0", "--as", "ana", expect=0)
+    done = threading.Event()
+
+    def amend():
+        titles = {}
+        while True:
+            shown = source.rpc("proposal.get", proposal=1)
+            titles[shown["id"]] = shown["title"]
+            if done.is_set():
+                return titles
+            source.cli("proposal", "amend", "1", "--title", str(len(titles)), "--as", "ana",
+                       expect=0)
+    seen = set()
+    slow.touch()
+    with concurrent.futures.ThreadPoolExecutor(1) as pool, Rpc(node.socket, 60) as connection:
+        amending = pool.submit(amend)
+        try:
+            while len(seen) < 6 and not amending.done():
+                shown = connection.call("proposal.get", proposal=1)
+                seen.add((shown["id"], shown["title"]))
+                done.wait(0.05)
+        finally:
+            slow.unlink()
+            done.set()
+    expect("titles of another id", seen - set(amending.result().items()), set())
