@@ -40,6 +40,17 @@ struct exporter {
 
 /* --- While both are there --- */
 
+/* Somebody else's lock on a table would be waited for in silence, for ever. */
+static enum err limit_locks(const struct exporter *x)
+{
+	const uint64_t ms = x->cli->timeout_ms;
+	char sql[64];
+
+	snprintf(sql, sizeof(sql), "SET lock_timeout = %" PRIu64,
+		 ms < INT32_MAX ? ms : INT32_MAX);
+	return database_run(x->db, sql);
+}
+
 static enum err connect_both(struct exporter *x)
 {
 	json_t *status = NULL;
@@ -49,6 +60,8 @@ static enum err connect_both(struct exporter *x)
 		e = asker_ask(&x->asker, "node.status", NULL, &status);
 	if (!e)
 		e = database_open(&x->db, x->target, &x->error);
+	if (!e)
+		e = limit_locks(x);
 	if (!e)
 		e = schema_open(&x->cursor, x->db, x->schema, status, x->from,
 				&x->error);

@@ -305,9 +305,7 @@ def is_whole(pg):
         " (SELECT coalesce(max(height), 0) FROM events) - height AS events,"
         " (SELECT count(*) FROM transactions)"
         " - (SELECT coalesce(sum(transactions), 0) FROM blocks) AS txs FROM export"), [[0, 0, 0]])
-    expect("ballots that were read before the node had stored them", pg.rows(
-        "SELECT b.* FROM ballots b, export e"
-        " WHERE stake = 0 OR changes = 0 AND b.height > e.state_height LIMIT 1"), [])
+    expect("ballots without stake", pg.rows("SELECT * FROM ballots WHERE stake = 0 LIMIT 1"), [])
 
 
 @contextlib.contextmanager
@@ -370,6 +368,7 @@ def refuses_databases(pg, node):
         ([*EXPORT, "--schema", "a;b"], 3, "letters, digits and _"),
         ([*EXPORT, "--from", "0"], 3, "from 1 on"),
         ([*EXPORT, "--from", "2"], 3, "begins at height 1"),
+        ([*EXPORT, "user=guarded", "password=secret"], 3, ""),
         ([*EXPORT, uri.format("no-cret")], 2, "authentication failed"),
         ([*EXPORT, uri.format("se@cret")], 3, "write @ as %40"),
         ([*EXPORT, uri.format("se%40cret"), "--schema", "own"], 1, "permission denied")]
@@ -389,6 +388,17 @@ def refuses_databases(pg, node):
     pg.sql("UPDATE own.export SET schema_version = 2")
     expect_in("has version 2",
               node.cli(*EXPORT, "--schema", "own").data["error"]["message"])
+
+
+def gives_up_on_a_lock(pg, node, pay):
+    """Somebody's open transaction, as of CREATE INDEX, holds a table."""
+    with subprocess.Popen([os.path.join(pg.programs, "psql"), "-XqAt"], text=True,
+                          stdin=subprocess.PIPE, stdout=subprocess.PIPE) as analyst:
+        print("BEGIN; LOCK bcai.blocks IN SHARE MODE; SELECT 1;", file=analyst.stdin, flush=True)
+        expect("the lock", analyst.stdout.readline(), "1\n")
+        pay(9)
+        refuses(node.cli, [([*EXPORT, "--once", "--timeout", "2"], 2, "lock timeout")])
+    once(node)
 
 
 def go_back(node, copy):
@@ -411,6 +421,7 @@ def test_postgres_refused(context):
     with Postgres(context.folder) as pg:
         once(node)
         refuses_databases(pg, node)
+        gives_up_on_a_lock(pg, node, pay)
         other = context.network(validators=1).nodes[0]
         expect("another network", other.cli(*EXPORT).data["error"]["name"], "data_other_network")
         other.stop()

@@ -235,12 +235,6 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 " OR proposal IN (SELECT proposal FROM " NEW " e"
 	 " WHERE type = 'ballot'))",
 	 "vote.list", "votes", true, STORE_BALLOTS},
-	/* A node tells no stake and no reason of a ballot that is not on its
-	 * disk yet. Those above the cursor are left to the next round. */
-	{"ballots", " ballot ",
-	 "DELETE FROM ballots b USING (SELECT proposal, min(position) AS first"
-	 " FROM ballots WHERE height > $2::bigint AND changes = 0 GROUP BY 1) n"
-	 " WHERE b.proposal = n.proposal AND b.position >= n.first"},
 
 	{"validators", " block ",
 	 "SELECT json_build_object('epoch', epoch, 'limit', 1)"
