@@ -95,6 +95,8 @@ static json_t *vote_value(struct rpc_call *call, uint32_t number)
 	return row;
 }
 
+/* An overview must not wait for a disk that hangs. A vote whose title is not
+ * stored was not open at the height that it tells. */
 static json_t *votes_value(struct rpc_call *call)
 {
 	const struct index_query query = {.order = ORDER_CLOSING,
@@ -105,8 +107,15 @@ static json_t *votes_value(struct rpc_call *call)
 	json_t *list = json_array();
 
 	index_begin(&w, governance_index(call_governance(call)), &query, &at);
-	while (json_array_size(list) < VOTES_SHOWN && index_next(&w, &at))
-		json_push(list, vote_value(call, at.number));
+	while (json_array_size(list) < VOTES_SHOWN && index_next(&w, &at)) {
+		json_t *row = vote_value(call, at.number);
+
+		if (call->unstored)
+			json_decref(row);
+		else
+			json_push(list, row);
+		call->unstored = false;
+	}
 	return list;
 }
 

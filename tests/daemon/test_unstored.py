@@ -92,10 +92,12 @@ def test_unstored_texts(context):
     during("proposal submit --draft --title Old", listed)
     during("proposal amend 2 --title New", listed, shown)
     during("proposal cancel 2 --reason Mine", listed, shown)
+    during("proposal submit --title Open",
+           ("node.overview", {}, lambda answer: [row["title"] for row in answer["votes"]]))
     before_or_after(node, slow, ["proposal", "submit", "--draft", "--title", "Less", "--as", "ana",
                                  "--type", "parameter",
                                  "--action", "parameter account.min_stake=10000000"],
-                    ("proposal.get", {"proposal": 3}, members("actions")))
+                    ("proposal.get", {"proposal": 4}, members("actions")))
 
 
 def test_unstored_stream(context):
