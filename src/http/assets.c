@@ -162,13 +162,36 @@ static void set_dashboard_policy(struct request *r, const json_t *origins)
 	buffer_drop(&policy);
 }
 
-static struct buffer *file_at(struct http_server *s, const char *path)
+static bool is_for_dashboard(const char *path)
+{
+	static const char *const BEGINNINGS[] = {"/dashboard/", "/lib/",
+						 "/parts/",	"/protocol/",
+						 "/app.css",	"/icon.svg"};
+
+	for (size_t i = 0; i < sizeof(BEGINNINGS) / sizeof(BEGINNINGS[0]);
+	     i++) {
+		if (strncmp(path, BEGINNINGS[i], strlen(BEGINNINGS[i])) == 0)
+			return true;
+	}
+	return false;
+}
+
+static struct buffer *stored_file(struct http_server *s, const char *path)
 {
 	const char *root = s->settings->web_root;
+	struct buffer *file = root[0] ? from_folder(root, path) : NULL;
+
+	if (!file && (!root[0] || is_for_dashboard(path)))
+		return built_in(s, path);
+	return file;
+}
+
+static struct buffer *file_at(struct http_server *s, const char *path)
+{
 	struct buffer *nodes;
 
 	if (strcmp(path, ASSET_DASHBOARD_NODES) != 0)
-		return root[0] ? from_folder(root, path) : built_in(s, path);
+		return stored_file(s, path);
 	nodes = buffer_new("", 0);
 	buffer_print(nodes, "{\"nodes\":");
 	buffer_add_json(nodes, s->dashboard_origins);

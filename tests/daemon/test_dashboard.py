@@ -112,6 +112,11 @@ def test_dashboard_many(context):
         top.ends(0)
     code, text = printed(context, "top", node.socket, foreign.path, hostile.path, *PATIENT)
     expect("once", (code, "different networks" in text, "\x1b" in text), (6, True, False))
+    expect("an unknown mark as signed", "▆" in printed(context, "top", hostile.path, *PATIENT)[1], False)
+    for changes in {"lines": [None] * 5}, {"height": None}, {"votes": [{}] * 30000}:
+        odd.result = {**real, **changes}
+        code, text = printed(context, "top", odd.path, *PATIENT)
+        expect(f"with odd {list(changes)}", (code, "is no overview" in text), (2, True))
 
 
 def test_dashboard_console(context):

@@ -1,6 +1,7 @@
 """The dashboard in a browser: a node's public page, and the operator's."""
 
 import os
+import pathlib
 import re
 import time
 
@@ -8,6 +9,7 @@ from lib.app import FLAWS, HOSTILE, PARAMS, open_vote, run
 from lib.browser import DESKTOP, PHONE, Browser
 from lib.dashboard import WAIT_S, Poser, configure, console
 from lib.decisions import FRIEND, open_chains, vote_for
+from lib.listener import Listener
 from lib.network import Failure, Rpc, RpcError, wait_until
 from test_delegation import expect
 
@@ -176,7 +178,13 @@ def test_dashboard_page(context):
     reader = os.path.join(context.folder, "ro.sock")
     # A data directory of some age, without a backup.
     os.utime(os.path.join(first.folder, "genesis.json"), (time.time() - 3 * 86400,) * 2)
-    configure(first, f"socket_ro: {reader}\nalert_drill_s: 1\ndashboard.nodes: {','.join(urls)}\n")
+    site = pathlib.Path(context.folder, "site")
+    site.mkdir()
+    (site / "index.html").write_text("our own")
+    configure(first, f"socket_ro: {reader}\nalert_drill_s: 1\ndashboard.nodes: {','.join(urls)}\n"
+              f"http.web_root: {site}\n")
+    expect("the app beside a site of one's own",
+           [Listener(first).get(path).status for path in ("/", "/embed.html")], [200, 404])
     make_news(net, reader)
     real = wait_until("it has signed", WAIT_S, lambda: (
         (each := second.rpc("node.overview"))["strip"] and each))
@@ -205,6 +213,16 @@ def test_dashboard_page(context):
                 " row.getBoundingClientRect().bottom <= innerHeight).length"), 20)
             page.look("all")
             page.go("#/5/security", "two finalize", last.node_id[:6])
+            page.go("#/7", "cannot be read")
+            # No script can make a text or a number of it.
+            odd = {"toString": 1, "valueOf": 1}
+            spoilt = [{"name": odd}, {"version": odd}, {"roots": [{"height": odd}]},
+                      {"lines": [{**line, "topic": "dialog"} for line in real["lines"]]}]
+            for poser, changes in zip(posers[4:], spoilt):
+                poser.result = {**posing("spoilt"), **changes}
+            page.go("#/", "poser15")
+            page.wait("only they are without figures", lambda: "poser15" in page.text()
+                      and page.text().count("is no overview") == len(spoilt))
             page.go("#/7", "cannot be read")
             posers[3].result = posing("forked", "b")
             posers[15].result = posing("foreign", genesis_hash="c" * 64)

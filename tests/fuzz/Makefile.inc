@@ -49,6 +49,11 @@ tests_fuzz_replay_scrub_SOURCES = tests/fuzz/fuzz_scrub.c tests/fuzz/replay.c
 tests_fuzz_replay_scrub_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_fuzz_replay_scrub_LDADD = $(CLI_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_frame
+tests_fuzz_replay_frame_SOURCES = tests/fuzz/fuzz_frame.c tests/fuzz/replay.c
+tests_fuzz_replay_frame_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
+tests_fuzz_replay_frame_LDADD = $(CLI_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_signlog
 tests_fuzz_replay_signlog_SOURCES = \
 	tests/fuzz/fuzz_signlog.c tests/fuzz/replay.c
@@ -152,6 +157,11 @@ tests_fuzz_fuzz_scrub_SOURCES = tests/fuzz/fuzz_scrub.c
 tests_fuzz_fuzz_scrub_CFLAGS = $(tests_fuzz_replay_scrub_CFLAGS)
 tests_fuzz_fuzz_scrub_LDADD = $(tests_fuzz_replay_scrub_LDADD)
 tests_fuzz_fuzz_scrub_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_frame
+tests_fuzz_fuzz_frame_SOURCES = tests/fuzz/fuzz_frame.c
+tests_fuzz_fuzz_frame_CFLAGS = $(tests_fuzz_replay_frame_CFLAGS)
+tests_fuzz_fuzz_frame_LDADD = $(CLI_LIBS)
+tests_fuzz_fuzz_frame_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_proof
 tests_fuzz_fuzz_proof_SOURCES = tests/fuzz/fuzz_proof.c
 tests_fuzz_fuzz_proof_CFLAGS = $(tests_fuzz_replay_proof_CFLAGS)

@@ -98,7 +98,18 @@ static enum err ask_overview(struct watched *w, json_t **overview,
 
 static bool is_overview(const json_t *o)
 {
-	return json_array_size(json_object_get(o, "lines")) == OVERVIEW_LINES &&
+	const json_t *lines = json_object_get(o, "lines"), *line;
+	uint64_t height;
+	size_t i;
+
+	json_array_foreach (lines, i, line) {
+		if (!json_get_text(line, "question")[0] ||
+		    !json_get_text(line, "level")[0] ||
+		    !json_get_text(line, "answer")[0])
+			return false;
+	}
+	return json_array_size(lines) == OVERVIEW_LINES &&
+	       json_get_u64(json_object_get(o, "height"), &height) &&
 	       json_dumpb(o, NULL, 0, JSON_COMPACT) <= OVERVIEW_BYTES;
 }
 

@@ -63,8 +63,10 @@ static void put_strip(struct canvas *c, const json_t *overview, size_t most)
 	for (size_t i = size > most ? size - most : 0; i < size; i++) {
 		if (strip[i] == 'm')
 			canvas_put(c, COLOR_RED, "x");
-		else
+		else if (strip[i] == 'p' || strip[i] == 's')
 			canvas_put(c, COLOR_GREEN, strip[i] == 'p' ? "█" : "▆");
+		else
+			canvas_put(c, COLOR_DIM, "?");
 	}
 }
 

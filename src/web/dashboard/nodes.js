@@ -1,5 +1,6 @@
 // The nodes of the page, and how each is asked: through `bcai-gov dashboard`,
 // or by the browser itself.
+import { withoutOverrides } from "../parts/basics.js";
 import { Refusal } from "../protocol/errors.js";
 import { pause } from "../protocol/http.js";
 
@@ -24,6 +25,11 @@ const PATIENCE_MS = 5000;
 const CONSOLE_PATIENCE_MS = 35_000;
 const FRESH_MS = 8000;
 const KEY = "dashboard-key";
+const OVERVIEW_BYTES = 64 << 10;
+/** Room for the overviews of 64 nodes. */
+const ANSWER_BYTES = 5 << 20;
+const MESSAGE_LETTERS = 300;
+const TOPICS = ["finality", "margin", "signing", "attention", "votes"];
 
 /** @type {Watched[]} */
 export const nodes = [];
@@ -35,20 +41,36 @@ export const source = { isConsole: false, problem: "" };
 export const overviewOf = (node) =>
 	Math.abs(Date.now() - node.heardAt) < FRESH_MS ? node.overview : null;
 
+/** Of bounded size, and no text of it turns its neighbours round.
+ * @param {Response} response */
+async function readJson({ body }) {
+	let size = 0;
+	const bound = new TransformStream({
+		transform(piece, next) {
+			size += piece.length;
+			if (size > ANSWER_BYTES) throw new RangeError("too long");
+			next.enqueue(piece);
+		},
+	});
+	return JSON.parse(await new Response(body?.pipeThrough(bound)).text(), (_, value) =>
+		typeof value === "string" ? withoutOverrides(value) : value,
+	);
+}
+
 /** @param {string} url @param {RequestInit} options @param {number} patienceMs */
 async function fetchJson(url, options, patienceMs) {
 	const signal = AbortSignal.timeout(patienceMs);
 	let response, answer;
 	try {
 		response = await fetch(url, { ...options, signal, cache: "no-store" });
-		answer = await response.json();
+		answer = await readJson(response);
 	} catch {
-		const why = signal.aborted ? "no answer in time" : "it cannot be reached";
-		throw new Refusal("unreachable", why);
+		const why = response ? "its answer cannot be read" : "it cannot be reached";
+		throw new Refusal("unreachable", signal.aborted ? "no answer in time" : why);
 	}
 	if (response.ok && answer) return answer;
 	const { message = `status ${response.status}`, data } = answer?.error ?? {};
-	throw new Refusal(data?.name ?? "unreachable", `${message}`);
+	throw new Refusal(data?.name ?? "unreachable", `${message}`.slice(0, MESSAGE_LETTERS));
 }
 
 /** @param {string} base @returns {Ask} */
@@ -79,24 +101,31 @@ export function takeKey() {
 export const messageOf = (error) =>
 	error instanceof Error ? error.message : `${error}`;
 
+/** @param {any} value @param {string[]} names */
+const hasTexts = (value, ...names) => names.every((name) => typeof value?.[name] === "string");
+
+/** @param {any} value */
+const hasHeight = (value) => hasTexts(value, "height") && /^\d{1,20}$/.test(value.height);
+
+/** All that is shown beside other nodes, or compared with theirs: one node must
+ * not take the page from the others. @param {any} o */
+const isOverview = (o) =>
+	hasTexts(o, "name", "version", "genesis_hash", "strip") &&
+	hasHeight(o) &&
+	["lines", "validators", "alerts", "votes", "roots"].every((name) => Array.isArray(o[name])) &&
+	o.lines.length === TOPICS.length &&
+	TOPICS.every(
+		(topic, i) =>
+			hasTexts(o.lines[i], "question", "level", "answer", "detail") && o.lines[i].topic === topic,
+	) &&
+	o.roots.every((/** @type {any} */ root) => hasHeight(root) && hasTexts(root, "state_root")) &&
+	JSON.stringify(o).length <= OVERVIEW_BYTES;
+
 /** @param {Watched} node @param {any} answer */
 function take(node, answer) {
-	const texts = (/** @type {any} */ line) =>
-		["question", "level", "answer", "detail"].every(
-			(name) => typeof line?.[name] === "string",
-		);
-	if (
-		!["lines", "validators", "alerts", "votes", "roots"].every((name) =>
-			Array.isArray(answer[name]),
-		) ||
-		answer.lines.length !== 5 ||
-		!answer.lines.every(texts) ||
-		typeof answer.strip !== "string" ||
-		!/^\d+$/.test(answer.height)
-	)
-		return silence(node, "its answer is no overview");
+	if (!isOverview(answer)) return silence(node, "its answer is no overview");
 	node.overview = answer;
-	node.name = `${answer.name || node.label}`;
+	node.name = answer.name || node.label;
 	node.problem = null;
 	node.heardAt = Date.now();
 }
