@@ -8,6 +8,8 @@ import pathlib
 import re
 import shutil
 import signal
+import socket
+import struct
 import subprocess
 import time
 
@@ -286,7 +288,8 @@ def system_calls(group):
 
 def test_notify_service(context):
     """Command and webhook work under the unit's filter of system calls and
-    without new privileges; skipped without systemd-analyze and libseccomp"""
+    address families, and without new privileges; skipped without
+    systemd-analyze and libseccomp"""
     library = ctypes.util.find_library("seccomp")
     if not library or not shutil.which("systemd-analyze"):
         raise Skip("there is no systemd-analyze, or no libseccomp")
@@ -300,7 +303,15 @@ def test_notify_service(context):
     seccomp = ctypes.CDLL(library)
     seccomp.seccomp_init.restype = ctypes.c_void_p
     rules = ctypes.c_void_p(seccomp.seccomp_init(fail | errno.EPERM))
-    for call in allowed:
+    families = {getattr(socket, name) for name in re.search(
+        r"(?m)^RestrictAddressFamilies=(.*)", unit)[1].split()}
+    for family in range(64):
+        # A scmp_arg_cmp: the first argument equals it.
+        seccomp.seccomp_rule_add_array(
+            rules, allow if family in families else fail | errno.EAFNOSUPPORT,
+            seccomp.seccomp_syscall_resolve_name(b"socket"), 1,
+            struct.pack("IIQQ", 0, 4, family, 0))
+    for call in allowed - {"socket"}:
         seccomp.seccomp_rule_add(
             rules, fail | errno.ENOSYS if call == "clone3" else allow,
             seccomp.seccomp_syscall_resolve_name(call.encode()), 0)
