@@ -7,16 +7,17 @@
 #include "base/files.h"
 
 /* The name to replace so that a link stays one: where `path` leads, or `path`
- * itself. A link counts when root or the file's owner made it, so that a
- * service's user cannot have root write to other files. */
+ * itself. A link counts when it leads straight to a file, and root, the caller
+ * or the file's owner made it, so that a service's user cannot have root write
+ * to other files. */
 void config_file_target(char out[FILE_PATH_BYTES], const char *path);
 
 /* file_replace of that name; its permissions stay, and a new one gets 0600. */
 enum err config_file_replace(const char *path, struct bytes yaml,
 			     struct err_text *text) MUST_USE;
 
-/* Replace a file that has only comments, as the package leaves it. Any other
- * stays, and that is no error. Those of file_replace. */
+/* Replace a linked file that has only comments, as the package leaves it. Any
+ * other stays, and that is no error. Those of file_replace. */
 enum err config_file_fill(const char *path, struct bytes yaml,
 			  struct err_text *text) MUST_USE;
 

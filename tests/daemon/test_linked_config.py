@@ -65,9 +65,25 @@ def test_linked_config_init(context):
     expect("added", node.added(), ["role:", "auto", "listen:", '"127.0.0.1:0"'])
 
 
+def test_linked_config_links(context):
+    """A relative link is written through; one that leads to another is not"""
+    new = ["init", "--chain-id", "one", "--listen", "127.0.0.1:0"]
+    node = Packaged(context, "relative")
+    (node.folder / "config.yaml").unlink()
+    (node.folder / "config.yaml").symlink_to("../etc-relative/config.yaml")
+    node.cli(*new)
+    expect("added", node.added(), ["listen:", '"127.0.0.1:0"'])
+
+    node = Packaged(context, "twice")
+    other = node.file.rename(pathlib.Path(context.folder, "other.yaml"))
+    node.file.symlink_to(other)
+    node.cli(*new)
+    expect("the other file", other.read_text(), node.shipped)
+
+
 def test_linked_config_comes(context):
     """join writes through the link; restore and import put the configuration
-    that they bring in the place of mere comments, and of nothing else"""
+    that they bring in the place of linked comments, and of nothing else"""
     net = context.network(validators=1)
     first = net.nodes[0]
     net.propose("henry_dao")
@@ -90,3 +106,8 @@ def test_linked_config_comes(context):
         edited = Packaged(context, f"edited-{words[0]}", "keep: 90d\n")
         edited.cli(*words)
         expect(words[0], edited.added(), ["keep:", "90d"])
+        unlinked = Packaged(context, f"unlinked-{words[0]}")
+        file = unlinked.folder / "config.yaml"
+        unlinked.file.replace(file)
+        unlinked.cli(*words)
+        expect(words[0], file.read_text(), unlinked.shipped)
