@@ -116,6 +116,20 @@ purge_yes() {
 	[ "$(ls "$etc")" = tls.key ]
 }
 
+purge_broken_off() {
+	a_node
+	mkfifo "$DPKG_ROOT/answers"
+	exec 4<>"$DPKG_ROOT/answers"
+	sh "$debian/postrm" purge <&4 | {
+		read -r _
+		cp "$etc/config.yaml" "$work/at-the-question" || true
+		echo "10 no answer" >&4
+		echo 0 >&4
+		cat
+	}
+	grep -x "keep: 90d" "$work/at-the-question"
+}
+
 purge_unused() {
 	run 0 postinst configure
 	run "0 false" postrm purge
@@ -139,6 +153,7 @@ holds "a node that was set up by hand keeps its configuration" by_hand
 holds "an upgrade and a removal change nothing" upgrade_and_remove
 holds "a purge without a yes keeps the keys, and says where" purge_no
 holds "with a yes it takes the data directory, and nothing of others" purge_yes
+holds "it deletes nothing before its question" purge_broken_off
 holds "where no node ever was it asks nothing" purge_unused
 holds "version and libraries are those of the project" lists
 exit $failed
