@@ -23,7 +23,7 @@ NAMES = [f"voter{i}" for i in range(60)]
 STAKE = 1000
 PEOPLE = [*((name, STAKE, 1) for name in NAMES), ("chair", 10000000, 100)]
 PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000",
-          "technical.delay_ms=0", "technical.voting_ms=10000",
+          "technical.delay_ms=0", "technical.voting_ms=120000",
           "technical.timelock_ms=0", "consensus.heartbeat_ms=200"]
 CHOICES = ["for", "against", "abstain"]
 

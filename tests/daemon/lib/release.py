@@ -12,7 +12,8 @@ from lib.basics import Failure, Skip
 FIRST = "f22af8d85a777e9cfc8e1f1d85f97d8cb5c64add"
 PROGRAMS = ["bcai-gov", "bcai-govd"]
 
-BUILD = """git -C "$1" archive "$2" | tar -x
+# From the top: below it, as in an unpacked tarball, git takes only that folder.
+BUILD = """git -C "$(git -C "$1" rev-parse --show-toplevel)" archive "$2" | tar -x
 autoreconf -i
 ./configure --disable-dependency-tracking CFLAGS=-O0
 make proto/tx.pb-c.h proto/wire.pb-c.h
