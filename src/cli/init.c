@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define NODE_WEIGHT 100u
 
@@ -92,7 +93,16 @@ static const char *listen_for(const char *address)
 	return text;
 }
 
-/* A config.yaml that is there already, as the package's is, keeps its word. */
+static bool is_config_linked(const struct cli *cli)
+{
+	char path[FILE_PATH_BYTES];
+	struct stat st;
+
+	return file_path(path, cli->data_dir, "config.yaml") == ERR_OK &&
+	       lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+}
+
+/* A linked config.yaml, as the package's is, keeps its word. */
 static enum err add_to_config(const struct cli *cli,
 			      const struct data_dir_settings *settings,
 			      struct err_text *text)
@@ -137,9 +147,8 @@ static enum err configure(struct cli *cli, const struct founders *founders,
 		settings.listen = listen_for(founder_address(own));
 	if (own && !settings.advertise)
 		settings.advertise = founder_address(own);
-	return file_is_there(cli->data_dir, "config.yaml")
-		       ? add_to_config(cli, &settings, text)
-		       : data_dir_config(cli, &settings, text);
+	return is_config_linked(cli) ? add_to_config(cli, &settings, text)
+				     : data_dir_config(cli, &settings, text);
 }
 
 static enum err check_words(const struct cli *cli, struct err_text *text)

@@ -57,12 +57,16 @@ def test_linked_config_examples(context):
 
 
 def test_linked_config_init(context):
-    """init adds to a configuration that is there, and contradicts none"""
+    """init adds to a linked configuration and contradicts none; any other it
+    refuses"""
     node = Packaged(context, "node", "role: auto\n")
     new = ["init", "--chain-id", "one", "--listen", "127.0.0.1:0"]
     refuses(node.cli, [([*new, "--role", "observer"], 1, "leave --role out")])
     node.cli(*new)
     expect("added", node.added(), ["role:", "auto", "listen:", '"127.0.0.1:0"'])
+    unlinked = Packaged(context, "unlinked")
+    unlinked.file.replace(unlinked.folder / "config.yaml")
+    refuses(unlinked.cli, [(new, 1, "config.yaml")])
 
 
 def test_linked_config_links(context):
