@@ -8,6 +8,8 @@
 #include <string.h>
 
 #define ORIGINS_MAX 64u
+/* They stand in a reply's head, which shares its room with the request's. */
+#define LIST_BYTES 4096u
 
 static void cut_suffix(char *text, const char *suffix)
 {
@@ -56,6 +58,10 @@ enum err dashboard_origins(json_t **out, const char *list,
 	enum err e = ERR_OK;
 
 	*out = json_array();
+	if (strlen(list) > LIST_BYTES)
+		e = err_set(text, ERR_CONFIG,
+			    "dashboard.nodes: at most %u characters in all",
+			    LIST_BYTES);
 	for (size_t size; !e && (size = list_word(&list)); list += size) {
 		if (!take_origin(origin, list, size))
 			e = err_set(text, ERR_CONFIG,

@@ -183,3 +183,8 @@ def test_dashboard_console(context):
             file.write(f'http.listen: 127.0.0.1:0\ndashboard.nodes: "{wrong}"\n')
         done = net.cli("config", "check", path, "--data-dir", node.folder)
         expect(wrong, (done.code > 0, "dashboard.nodes" in done.out + done.err), (True, True))
+    with open(path, "w") as file:
+        file.write("http.listen: 127.0.0.1:0\ndashboard:\n  nodes:\n")
+        file.writelines(f"    - https://{'a' * 60}.{'b' * 60}.n{i}.example\n" for i in range(64))
+    done = net.cli("config", "check", path, "--data-dir", node.folder)
+    expect("more than a reply's head holds", "characters in all" in done.out + done.err, True)
