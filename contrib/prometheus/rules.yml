@@ -1,5 +1,5 @@
 # Alert rules for bcai-gov nodes, as `bcai-gov monitor rules` prints them.
-# A rule that names ALERTS does not begin to fire while a graver one applies.
+# A rule that looks for itself firing does not begin while a graver one applies.
 groups:
   - name: bcai-gov
     interval: 5s
@@ -52,9 +52,6 @@ groups:
       - alert: FinalitySlow
         expr: |-
           bcai_finality_recent_seconds > 2 unless on (job, instance) bcai_clock_error_seconds > 1
-          unless on (job, instance) (
-            bcai_disk_sync_recent_seconds > 0.25
-            unless on (job, instance) ALERTS{alertname="FinalitySlow", alertstate="firing"})
         for: 10m
         labels:
           severity: warning
@@ -67,6 +64,7 @@ groups:
       - alert: DoubleSign
         expr: |-
           increase(bcai_equivocations_total[1h]) > 0
+          or (bcai_equivocations_total > 0 and on (job, instance) abs(time() - bcai_up_since_timestamp_seconds) < 3600)
         for: 0s
         labels:
           severity: critical
@@ -79,6 +77,7 @@ groups:
       - alert: StateDiffers
         expr: |-
           increase(bcai_state_root_mismatches_total[1h]) > 0
+          or (bcai_state_root_mismatches_total > 0 and on (job, instance) abs(time() - bcai_up_since_timestamp_seconds) < 3600)
         for: 0s
         labels:
           severity: critical
@@ -102,7 +101,7 @@ groups:
 
       - alert: NodeBehind
         expr: |-
-          bcai_sync_behind_blocks > 50
+          bcai_sync_behind_blocks > 2
         for: 5m
         labels:
           severity: warning
@@ -280,6 +279,7 @@ groups:
       - alert: ChainAlarm
         expr: |-
           increase(bcai_chain_alerts_total{kind!="batch-held"}[1h]) > 0
+          or (bcai_chain_alerts_total{kind!="batch-held"} > 0 and on (job, instance) abs(time() - bcai_up_since_timestamp_seconds) < 3600)
         for: 0s
         labels:
           severity: critical
@@ -292,6 +292,7 @@ groups:
       - alert: DetectorAlert
         expr: |-
           increase(bcai_detector_alerts_total[1h]) > 0
+          or (bcai_detector_alerts_total > 0 and on (job, instance) abs(time() - bcai_up_since_timestamp_seconds) < 3600)
         for: 0s
         labels:
           severity: info
@@ -303,7 +304,9 @@ groups:
 
       - alert: NodeGone
         expr: |-
-          up{job="bcai-gov"} == 0 or bcai_readings_age_seconds > 30 or absent(up{job="bcai-gov"})
+          (up{job="bcai-gov"} == 0 or bcai_readings_age_seconds > 30)
+          unless on (job, instance) (last_over_time(bcai_is_validator[1h]) == 0 or ALERTS{alertname="ObserverGone"})
+          or absent(up{job="bcai-gov"})
         for: 1m
         labels:
           severity: critical
@@ -312,6 +315,19 @@ groups:
           description: "Those who use this node get no answer. If it is a validator, the others report that too."
           first_command: "bcai-gov doctor"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#nodegone"
+
+      - alert: ObserverGone
+        expr: |-
+          (up{job="bcai-gov"} == 0 or bcai_readings_age_seconds > 30)
+          and on (job, instance) (last_over_time(bcai_is_validator[1h]) == 0 or ALERTS{alertname="ObserverGone"})
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The observer cannot be scraped, or its loop stands still."
+          description: "Those who use this node get no answer. Voting goes on at the others."
+          first_command: "bcai-gov doctor"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#observergone"
 
       - alert: Watchdog
         expr: |-

@@ -25,6 +25,7 @@ static const char *const SECTIONS[METRIC_COUNT] = {
 	[METRIC_DISK_SYNC] = "The disk",
 	[METRIC_PROPOSALS] = "Governance",
 	[METRIC_CHAIN_REACHABLE] = "EVM chains",
+	[METRIC_NOTIFICATIONS] = "Alerts that nodes deliver",
 	[METRIC_HTTP_REQUESTS] = "The HTTP listener",
 };
 
@@ -152,7 +153,8 @@ static void add_alerts(struct grid *g)
 	json_put(set_unit(panel, "none"), "noValue",
 		 json_string("No alert fires."));
 	json_put(panel, "transformations",
-		 json_pack("[{ss s{s{sb sb}}}]", "id", "organize", "options",
+		 json_pack("[{ss s{s{} s{} s{sb sb}}}]", "id", "organize",
+			   "options", "indexByName", "renameByName",
 			   "excludeByName", "Time", true, "Value", true));
 }
 

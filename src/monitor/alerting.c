@@ -5,6 +5,7 @@
 #include <string.h>
 
 #define UNLESS " unless on (job, instance) "
+#define AND    " and on (job, instance) "
 
 bool alerting_is_word(const char *text)
 {
@@ -52,18 +53,47 @@ static void write_yielding(FILE *out, const struct rule *rule, uint32_t drill_s)
 		rule->name);
 }
 
-static void write_growth(FILE *out, const struct rule *rule, uint32_t drill_s)
+static void write_counter(FILE *out, const struct rule *rule)
 {
 	const struct metric_info *m = metric_info(rule->when.metric);
 
-	fprintf(out, "increase(%s", m->name);
+	fputs(m->name, out);
 	if (rule->except)
 		fprintf(out, "{%s!=\"%s\"}", metric_label_name(m->label),
 			rule->except);
+}
+
+/* increase() misses what a node counted before its first scrape. */
+static void write_growth(FILE *out, const struct rule *rule, uint32_t drill_s)
+{
+	uint32_t s = (uint32_t)comparison_threshold(&rule->when, drill_s);
+
+	fputs("increase(", out);
+	write_counter(out, rule);
 	fputc('[', out);
-	write_duration(out,
-		       (uint32_t)comparison_threshold(&rule->when, drill_s));
-	fputs("]) > 0", out);
+	write_duration(out, s);
+	fputs("]) > 0\n          or (", out);
+	write_counter(out, rule);
+	fprintf(out, " > 0" AND "abs(time() - %s) < %u)",
+		metric_info(METRIC_UP_SINCE)->name, s);
+}
+
+/* An observer is who last said so; its own alert remembers that for as long as
+ * it is gone. All that is not known to be one is NodeGone's. */
+static void write_gone(FILE *out, const struct rule *rule,
+		       const struct alerting_options *o)
+{
+	const struct rule *observer = rule_get(RULE_OBSERVER_GONE);
+
+	fprintf(out, "(up{job=\"%s\"} == 0 or ", o->job);
+	write_comparison(out, &rule->when, o->drill_s);
+	fprintf(out,
+		")\n         %s(last_over_time(%s[1h]) == 0"
+		" or ALERTS{alertname=\"%s\"})",
+		rule == observer ? AND : UNLESS,
+		metric_info(rule->unless.metric)->name, observer->name);
+	if (rule != observer)
+		fprintf(out, "\n          or absent(up{job=\"%s\"})", o->job);
 }
 
 static void write_expression(FILE *out, const struct rule *rule,
@@ -74,9 +104,7 @@ static void write_expression(FILE *out, const struct rule *rule,
 		fputs("vector(1)", out);
 		break;
 	case TEST_GONE:
-		fprintf(out, "up{job=\"%s\"} == 0 or ", o->job);
-		write_comparison(out, &rule->when, o->drill_s);
-		fprintf(out, " or absent(up{job=\"%s\"})", o->job);
+		write_gone(out, rule, o);
 		break;
 	case TEST_GREW:
 		write_growth(out, rule, o->drill_s);
@@ -141,7 +169,7 @@ void alerting_write(FILE *out, const struct alerting_options *o)
 	fprintf(out,
 		"# Alert rules for bcai-gov nodes, as `bcai-gov monitor rules` "
 		"prints them.\n"
-		"# A rule that names ALERTS does not begin to fire while a "
+		"# A rule that looks for itself firing does not begin while a "
 		"graver one applies.\n"
 		"groups:\n  - name: bcai-gov\n    interval: %s\n    rules:",
 		o->drill_s ? "1s" : "5s");

@@ -11,12 +11,15 @@
 #define DAY    (24 * HOUR)
 #define MIB    (1024.0 * 1024.0)
 
+/* Beyond this NetworkHalted is silent, so NodeBehind must speak. */
+#define BLOCKS_ON_THE_WAY 2
+
 /* clang-format off */
 static const struct rule RULES[RULE_COUNT] = {
 [RULE_NETWORK_HALTED] = {
 	"NetworkHalted", SEVERITY_CRITICAL, .is_public = true,
 	.when = {METRIC_FINALITY_OVERDUE, TEST_WAITED, 30},
-	.unless = {METRIC_SYNC_BEHIND, TEST_ABOVE, 2},
+	.unless = {METRIC_SYNC_BEHIND, TEST_ABOVE, BLOCKS_ON_THE_WAY},
 	.yields_to = &RULES[RULE_NODE_ISOLATED],
 	.for_s = 5,
 	.summary = "A final block has been overdue for {value}.",
@@ -27,7 +30,7 @@ static const struct rule RULES[RULE_COUNT] = {
 		"and `peers` names who is missing. The network goes on by "
 		"itself when validators with more than two thirds of the "
 		"weight run and reach each other. Delete no data and no sign "
-		"log to get it going.",
+		"log to get it going, and start no second copy of a validator.",
 	.wake = "At once: the operators of the missing validators.",
 },
 [RULE_QUORUM_AT_RISK] = {
@@ -64,14 +67,14 @@ static const struct rule RULES[RULE_COUNT] = {
 	"FinalitySlow", SEVERITY_WARNING, .is_public = true,
 	.when = {METRIC_FINALITY_RECENT, TEST_ABOVE, 2},
 	.unless = {METRIC_CLOCK_ERROR, TEST_ABOVE, 1},
-	.yields_to = &RULES[RULE_DISK_SLOW],
 	.for_s = 10 * MINUTE,
 	.summary = "Blocks take {value} to become final.",
 	.voters = "They wait seconds for a ballot to be confirmed.",
 	.command = "bcai-gov peers",
 	.then = "Look for slow links and overloaded machines. If every node "
 		"says so, more than a third of the validators are slow. If "
-		"only this one does, it is this machine or its link.",
+		"only this one does, it is this machine, its link or, with "
+		"DiskSlow, its disk.",
 	.wake = "Only while an important vote is about to end.",
 },
 [RULE_DOUBLE_SIGN] = {
@@ -97,9 +100,10 @@ static const struct rule RULES[RULE_COUNT] = {
 		"certified stands.",
 	.command = "bcai-gov checkpoint",
 	.then = "Compare the root and the signers with other operators. A "
-		"node that a quorum contradicts stops with exit code 21. Keep "
-		"its `db` for the maintainers, and go on as for "
-		"[a lost database](guide/operator.md#the-database).",
+		"node that a quorum contradicts stops with exit code 21. Only "
+		"there: keep its `db` for the maintainers, and go on as for "
+		"[a lost database](guide/operator.md#the-database). Leave "
+		"`keys` and the other nodes as they are.",
 	.wake = "At once. If more than one node differs, a maintainer too.",
 },
 [RULE_NODE_ISOLATED] = {
@@ -119,7 +123,7 @@ static const struct rule RULES[RULE_COUNT] = {
 },
 [RULE_NODE_BEHIND] = {
 	"NodeBehind", SEVERITY_WARNING,
-	.when = {METRIC_SYNC_BEHIND, TEST_ABOVE, 50},
+	.when = {METRIC_SYNC_BEHIND, TEST_ABOVE, BLOCKS_ON_THE_WAY},
 	.for_s = 5 * MINUTE,
 	.summary = "This node is {value} blocks behind its peers.",
 	.voters = "This node shows old results. A validator does not vote "
@@ -127,7 +131,8 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov status",
 	.then = "If the gap shrinks, wait. If no peer keeps the next block, "
 		"connect the node to an archive or [start again with an empty "
-		"store](guide/disk.md#start-again-with-an-empty-store).",
+		"store](guide/disk.md#start-again-with-an-empty-store), which gives "
+		"up this node's old blocks.",
 	.wake = "Not unless other nodes report QuorumAtRisk.",
 },
 [RULE_SIGNING_REFUSED] = {
@@ -140,8 +145,10 @@ static const struct rule RULES[RULE_COUNT] = {
 	.voters = "The network has one validator less.",
 	.command = "bcai-gov health",
 	.then = "The row `signing` says why. After a restore it waits for the "
-		"validators that it names. Without its sign log it needs "
-		"`bcai-gov key recall`, once no other machine has the key. See "
+		"validators that it names. Do not delete the sign log to end "
+		"the wait. If that is lost, make sure that no other machine "
+		"can run the key, stop the node, run `bcai-gov key recall` and "
+		"start it. See "
 		"[The machine, or its disk]"
 		"(guide/operator.md#the-machine-or-its-disk).",
 	.wake = "At once.",
@@ -325,6 +332,7 @@ static const struct rule RULES[RULE_COUNT] = {
 [RULE_NODE_GONE] = {
 	"NodeGone", SEVERITY_CRITICAL,
 	.when = {METRIC_READINGS_AGE, TEST_GONE, 30},
+	.unless = {METRIC_IS_VALIDATOR, TEST_BELOW, 1},
 	.for_s = MINUTE,
 	.summary = "The node cannot be scraped, or its loop stands still.",
 	.voters = "Those who use this node get no answer. If it is a "
@@ -332,10 +340,27 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov doctor",
 	.then = "Run it on the node's machine: it also tells why a node has "
 		"stopped. If all is well there, look at the way from Prometheus "
-		"to it. An alert without an `instance` means that the job has "
-		"no target.",
-	.wake = "At once for a validator, and for the only node that voters "
-		"use.",
+		"to it. Never start a validator's key on another machine while "
+		"the first may run or come back: it would sign twice. A node "
+		"that was not scraped in the last hour counts as a validator. "
+		"An alert without an `instance` means that the job has no "
+		"target.",
+	.wake = "At once.",
+},
+[RULE_OBSERVER_GONE] = {
+	"ObserverGone", SEVERITY_WARNING,
+	.when = {METRIC_READINGS_AGE, TEST_GONE, 30},
+	.unless = {METRIC_IS_VALIDATOR, TEST_ABOVE, 0},
+	.for_s = MINUTE,
+	.summary = "The observer cannot be scraped, or its loop stands still.",
+	.voters = "Those who use this node get no answer. Voting goes on at "
+		"the others.",
+	.command = "bcai-gov doctor",
+	.then = "Run it on the node's machine: it also tells why a node has "
+		"stopped. If all is well there, look at the way from Prometheus "
+		"to it.",
+	.wake = "Only if voters have no other node. Then route this alert to "
+		"the pager.",
 },
 [RULE_WATCHDOG] = {
 	"Watchdog", SEVERITY_NONE,

@@ -34,6 +34,7 @@ enum rule_id {
 	RULE_CHAIN_ALARM,
 	RULE_DETECTOR_ALERT,
 	RULE_NODE_GONE,
+	RULE_OBSERVER_GONE,
 	RULE_WATCHDOG,
 	RULE_COUNT
 };
@@ -72,7 +73,8 @@ struct rule {
 	/* Judged for each value of the metric's label, but for `except`. */
 	struct comparison when;
 	const char *except;
-	/* Of a metric without a label: while it holds, the rule does not. */
+	/* Of a metric without a label: while it holds, the rule does not. With
+	 * TEST_GONE it tells observers from others, by what was last seen. */
 	struct comparison unless;
 	/* While that rule's condition holds this one does not begin to fire.
 	 * Once it fires it goes on: worse trouble is no all-clear. */

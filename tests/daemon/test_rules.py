@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import random
+import re
 import signal
 import subprocess
 
@@ -14,17 +15,17 @@ from lib.decisions import expect, open_chains
 from lib.evm import COIN
 from lib.faultproxy import FaultProxy
 from lib.network import Failure, Skip, wait_until
-from lib.prometheus import DRILL, GONE, drill, on
+from lib.prometheus import DRILL, GONE, OBSERVER_GONE, drill, on
 from test_byzantine import Villain
 from test_chainfaults import SHORT, Payments, blocks_again, stop_blocks
 from test_clock import Clock
-from test_commands import plain
 from test_disk import SmallDisk, remove_sockets
 from test_offences import contradict
 from test_partition import Cables
 from test_upgrade import decide_upgrade, later_programs, replace_program
 
 MOSTLY_WAITS = True
+LIMIT_S = 900
 
 BEAT = "consensus.heartbeat_ms=500"
 DAY_S = 86400
@@ -40,13 +41,24 @@ def late(nodes):
     return on(nodes, "FinalitySlow")
 
 
-def says(net, code, *parts):
-    shown = plain(net, "monitor", "alerts", code=code)
-    expect(f"missing in {shown}", [part for part in parts if part not in shown], [])
+def says(net, watch, wanted, *parts):
+    """The first node's `monitor alerts` shows these as firing, and counts the rest."""
+    node = net.nodes[0]
+    done = subprocess.run([f"{net.build}/bcai-gov", "--data-dir", node.folder, "monitor",
+                           "alerts"], stdin=subprocess.DEVNULL, capture_output=True,
+                          text=True, timeout=60)
+    shown = done.stdout
+    rows = re.findall(r"^(firing|pending) +(\w+)", shown, re.M)
+    firing = on([node], *(name for state, name in rows if state == "firing"))
+    expect(f"firing in {shown}", watch.unexcused(firing, wanted), wanted)
+    expect("the exit code", done.returncode, 6 if firing else 0)
+    rest = f"{23 - len(rows)} other rules are ok" if rows else "no alert: all 23 rules are ok"
+    expect(f"missing in {shown}", [part for part in (*parts, rest) if part not in shown], [])
 
 
 def test_rules_validators_fail(context):
-    """One validator of four is killed; two are, and an observer sees that too"""
+    """One validator of four is killed; two are, and an observer sees that too;
+    the observer is killed"""
     net = network(context, BEAT, observers=1)
     a, b, c, d, observer = net.nodes
     with drill(context, net) as watch:
@@ -55,13 +67,14 @@ def test_rules_validators_fail(context):
             d.kill()
             fires()
             shown = a.cli("monitor", "alerts", expect=6).data
-            expect("the command", [(row["name"], row["severity"]) for row in shown
-                                   if row["state"] != "ok"],
-                   [("QuorumAtRisk", "critical")])
-            says(net, 6, "firing   QuorumAtRisk (critical), since", "has been offline for",
-                 "first: bcai-gov validators", "22 other rules are ok")
+            expect("the command", [(row["state"], row["severity"]) for row in shown
+                                   if row["name"] == "QuorumAtRisk"],
+                   [("firing", "critical")])
+            says(net, watch, on([a], "QuorumAtRisk"),
+                 "firing   QuorumAtRisk (critical), since", "has been offline for",
+                 "first: bcai-gov validators")
             d.start()
-        says(net, 0, "no alert: all 23 rules are ok")
+        says(net, watch, set())
 
         with watch.trouble(on([a, b, observer], "NetworkHalted") |
                            on([a, b], "QuorumAtRisk") | on([c, d], GONE),
@@ -71,6 +84,11 @@ def test_rules_validators_fail(context):
             fires()
             c.start(ready=False)
             d.start()
+
+        with watch.trouble(on([observer], OBSERVER_GONE), late(net.nodes)) as fires:
+            observer.kill()
+            fires()
+            observer.start()
 
 
 def test_rules_frozen(context):
@@ -96,14 +114,17 @@ def test_rules_one_to_spare(context):
     with drill(context, net) as watch, watch.trouble(down | worse) as fires:
         first.kill()
         watch.wait_firing(down)
-        expect("what has fired", watch.prometheus.fired(watch.since), down)
+        expect("what has fired",
+               watch.unexcused(watch.prometheus.fired(watch.since), down), down)
+        read = len(others[0].log())
         second.kill()
         fires()
-        expect("what fires", {alert["labels"]["alertname"] for alert
-                              in watch.prometheus.alerts() if alert["state"] == "firing"},
-               {"ValidatorDown", "QuorumAtRisk", GONE})
-        expect("an all-clear", "is over" in "".join(
-            line for line in others[0].log().splitlines() if "alert " in line), False)
+        # A scrape that fails ends an alert in Prometheus; for one node none did.
+        wait_until("Prometheus keeps the warning", 30, lambda: watch.prometheus.query(
+            'ALERTS{alertname="ValidatorDown", alertstate="firing"} and on (instance) '
+            'ALERTS{alertname="QuorumAtRisk", alertstate="firing"}')
+            or watch.stalled(down | worse), 0.5)
+        expect("an all-clear", "alert ValidatorDown is over" in others[0].log()[read:], False)
         first.start(ready=False)
         second.start()
 
@@ -116,7 +137,7 @@ def test_rules_one_node(context):
     with drill(context, net) as watch:
         clock = Clock(context)
         with watch.trouble(at_risk | on([victim], "SigningRefused"),
-                           late([victim])) as fires:
+                           on([victim], GONE) | late([victim])) as fires:
             victim.stop()
             os.remove(os.path.join(victim.folder, "keys", "sign.log"))
             victim.start(ready=False)
@@ -213,14 +234,14 @@ def test_rules_behind(context):
     number = net.propose("henry_dao")
     net.wait_state(number, "voting")
     with drill(context, net) as watch, watch.trouble(
-            on([away], "NodeBehind"), on([away], GONE) | late([away])) as fires:
+            on([away], "NodeBehind"), on([away], OBSERVER_GONE) | late([away])) as fires:
         height = away.height()
         away.stop()
-        wait_until("the others are far ahead", 60,
+        wait_until("the others are far ahead", 240,
                    lambda: validator.height() > height + 60)
         for _ in range(9):
             invariants.vote(validator, "bob_dev", number, "for")
-        wait_until("its next block is deleted", 60, lambda: int(
+        wait_until("its next block is deleted", 240, lambda: int(
             validator.status()["first_height"]) > height + 50, 0.3)
         away.start(ready=False)
         fires()
@@ -286,7 +307,7 @@ def test_rules_slow_disk(context):
 def test_rules_chores(context):
     """A flood of proposals, a protocol that the program lacks, days without a backup,
     a certificate near its end"""
-    net = network(context, "technical.voting_ms=15000", "proposal.max_open=100",
+    net = network(context, "technical.voting_ms=25000", "proposal.max_open=100",
                   "consensus.heartbeat_ms=1000", validators=1, tls=True,
                   clock=Clock(context))
     node, = net.nodes
@@ -296,11 +317,17 @@ def test_rules_chores(context):
                 net.propose("alice_whale", title=f"Idea {i}")
             fires()
             expect("the news", [
-                (alert["labels"]["severity"], alert["labels"]["kind"])
-                for alert in watch.prometheus.alerts()], [("info", "flooding")])
-            expect("the node's", [(row["severity"], row["label"]) for row in node.cli(
-                "monitor", "alerts", expect=0).data if row["state"] == "firing"],
+                (row["metric"]["severity"], row["metric"]["kind"])
+                for row in watch.prometheus.query(
+                    'max_over_time(ALERTS{alertname="DetectorAlert"}[1h])')],
                 [("info", "flooding")])
+            expect("the node's", set(re.findall(r"alert DetectorAlert: .*: ([\w-]+)\.",
+                                                node.log())), {"flooding"})
+            # News is no failure of the command; it may be over by now.
+            done = node.cli("monitor", "alerts")
+            expect("the exit code", done.code, 6 if any(
+                row["state"] == "firing" and row["name"] != "DetectorAlert"
+                for row in done.data) else 0)
 
         with watch.trouble(on([node], "BackupOld")) as fires:
             net.move_on(3 * DAY_S)
@@ -313,7 +340,7 @@ def test_rules_chores(context):
             fires()
             certify(net, 90)
 
-        with watch.trouble(on([node], "UpgradeNeeded")) as fires:
+        with watch.trouble(on([node], "UpgradeNeeded"), on([node], GONE)) as fires:
             decide_upgrade(net, node.status()["protocol"]["version"] + 1, 10 ** 6)
             fires()
             node.stop()
@@ -352,7 +379,8 @@ def test_rules_chain(context):
             stop_blocks(pay)
             number = pay.queued()
             fires()
-            ask_board(net, watch.prometheus)
+            wait_until("the board has data", 90,
+                       lambda: ask_board(net, watch.prometheus), 1)
             blocks_again(pay)
             pay.done(number)
 
@@ -383,6 +411,10 @@ def ask_board(net, prometheus):
     panels = [inner for panel in board["panels"]
               for inner in [panel, *panel.get("panels", [])]]
     expect("ids", len({panel["id"] for panel in panels}), len(panels))
+    for group in board["panels"], *(row.get("panels", []) for row in board["panels"]):
+        cells = [(at["x"] + x, at["y"] + y) for at in (panel["gridPos"] for panel in group)
+                 for x in range(at["w"]) for y in range(at["h"])]
+        expect("cells of the grid", len({c for c in cells if 0 <= c[0] < 24}), len(cells))
     empty = set()
     for panel in panels:
         for target in panel.get("targets", []):
@@ -400,3 +432,4 @@ def ask_board(net, prometheus):
                 "match[]": selector.replace("$job", "bcai-gov")}):
             raise Failure(f"{variable['query']} finds nothing")
     print(f"{len(panels)} panels")
+    return True

@@ -4,6 +4,7 @@ nodes raise while a test makes trouble."""
 import contextlib
 import functools
 import json
+import os
 import pathlib
 import re
 import shlex
@@ -21,6 +22,20 @@ DRILL_S = 5
 DRILL = f"alert_drill_s={DRILL_S}"
 # What a node cannot see of itself.
 GONE = "NodeGone"
+OBSERVER_GONE = "ObserverGone"
+# A busy machine makes these true. Each is excused on a node that showed it was.
+LATENCY = {"FinalitySlow": ("bcai_finality_recent_seconds", 2),
+           "DiskSlow": ("bcai_disk_sync_recent_seconds", 0.25),
+           "NodeBehind": ("bcai_sync_behind_blocks", 2)}
+# These follow when the machine stalls. They are excused only if a node that the
+# test did not hold up showed one of STALLS, on which none of them is built.
+AFTER_STALL = {"NetworkHalted", "QuorumAtRisk", "ValidatorDown", "ValidatorNotSigning",
+               "NodeIsolated", "ClockOff", "ExecutionStuck", "ChainUnreachable",
+               "ChainUnusable", GONE, OBSERVER_GONE}
+STALLS = [LATENCY["DiskSlow"], ('bcai_queue_oldest_seconds{queue="writes"}', 2),
+          ("bcai_readings_age_seconds", 3), ("scrape_duration_seconds", 0.9)]
+# What makes an alert fire may begin this long before it.
+LEAD_S = 15
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
@@ -36,7 +51,7 @@ def program(source, name):
 def promtool(context, *words):
     done = subprocess.run([program(context.source, "promtool"), *words],
                           stdin=subprocess.DEVNULL, capture_output=True,
-                          text=True, timeout=150)
+                          text=True, timeout=400)
     if done.returncode:
         raise Failure(f"promtool {words}: {done.stdout}{done.stderr}")
     return done.stdout
@@ -71,9 +86,9 @@ class Prometheus:
                  "--web.listen-address=127.0.0.1:0"],
                 stdin=subprocess.DEVNULL, stdout=file, stderr=file)
         try:
-            self.address = wait_until("Prometheus listens", 60, lambda: re.search(
+            self.address = wait_until("Prometheus listens", 180, lambda: re.search(
                 r"Listening on\" address=(127.0.0.1:[1-9]\d*)", log.read_text()))[1]
-            wait_until("it has judged the rules", 60, lambda: self.query(
+            wait_until("it has judged the rules", 180, lambda: self.query(
                 'ALERTS{alertname="Watchdog"} and on () up'), 0.3)
         except Failure as failure:
             self.process.kill()
@@ -103,6 +118,19 @@ class Prometheus:
             'max_over_time(ALERTS{alertstate="firing", alertname!="Watchdog"}'
             f"[{seconds}s])")}
 
+    def above(self, since, metric, limit):
+        """The instances that showed more since shortly before that time."""
+        return {row["metric"]["instance"] for row in self.query(
+            f"max_over_time({metric}[{int(time.time() - since) + LEAD_S}s]) > {limit}")}
+
+
+def local(alerts):
+    return {(who, name) for who, name in alerts if name not in (GONE, OBSERVER_GONE)}
+
+
+def overloaded():
+    return os.getloadavg()[0] > 2 * len(os.sched_getaffinity(0))
+
 
 def pair(labels):
     return labels.get("instance", ""), labels["alertname"]
@@ -126,6 +154,8 @@ class Watch:
     def begin(self):
         self.since = time.time()
         self.read = {node: len(node.log()) for node in self.net.nodes}
+        self.carried = {(node.name, row["name"]) for node, row in self.own()
+                        if row["state"] == "firing"}
 
     def own(self):
         """The rows of the nodes that are not ok."""
@@ -135,23 +165,33 @@ class Watch:
 
     def logged(self):
         """A node's log has a line for each alert that began to fire."""
-        return {(node.name, name) for node, start in self.read.items()
-                for name in re.findall(r"alert (\w+): ", node.log()[start:])}
+        return self.carried | {
+            (node.name, name) for node, start in self.read.items()
+            for name in re.findall(r"alert (\w+): ", node.log()[start:])}
 
-    def wait_calm(self, seconds=120):
+    def wait_calm(self, wanted=frozenset(), seconds=240):
+        """Latency may stay high. What the test made must end, unless the machine
+        is overloaded and keeps it up when the trouble has left the minute's mean."""
+        patient_until = time.monotonic() + 90
+
         def calm():
             left = [(node.name, row["name"]) for node, row in self.own()] + \
-                [pair(alert["labels"]) for alert in self.prometheus.alerts()]
+                [pair(alert["labels"]) for alert in self.prometheus.alerts()] + \
+                [pair(row["metric"]) for row
+                 in self.prometheus.query('ALERTS{alertname!="Watchdog"}')]
+            strict = time.monotonic() < patient_until or not overloaded()
+            left = {alert for alert in left
+                    if alert[1] not in LATENCY or (strict and alert in wanted)}
             if left:
                 raise Failure(f"{left}")
-            return not self.prometheus.query('ALERTS{alertname!="Watchdog"}')
+            return True
         wait_until("no alert is left", seconds, calm, 0.5)
 
-    def wait_firing(self, wanted, seconds=90):
+    def wait_firing(self, wanted, seconds=180):
         """Until each has fired for both; a counter's alert may be over again."""
         def fired():
             lacking = wanted - self.prometheus.fired(self.since), \
-                {(who, name) for who, name in wanted if name != GONE} - self.logged()
+                local(wanted) - self.logged()
             if any(lacking):
                 raise Failure("Prometheus lacks {}, the nodes {}".format(*lacking))
             return True
@@ -173,12 +213,30 @@ class Watch:
                 if done.code not in (0, 6):
                     raise Failure(f"{name}: {words}: {done.out} {done.err}")
 
+    def stalled(self, wanted):
+        """The nodes that showed a stall which the test did not make."""
+        return set().union(*(self.prometheus.above(self.since, *stall)
+                             for stall in STALLS)) - \
+            {who for who, name in wanted if name in (GONE, OBSERVER_GONE, "DiskSlow")}
+
+    def unexcused(self, alerts, wanted):
+        """Without those that are not wanted and that a slow machine explains."""
+        left = set(alerts)
+        for who, name in alerts - wanted:
+            if name in LATENCY:
+                slow = self.prometheus.above(self.since, *LATENCY[name]) & {who}
+            else:
+                slow = name in AFTER_STALL and self.stalled(wanted)
+            if slow:
+                print(f"{name} on {who} is excused: slowness of {sorted(slow)}")
+                left.remove((who, name))
+        return left
+
     def judge(self, wanted, allowed):
-        local = {(who, name) for who, name in wanted if name != GONE}
         for who, got, want in (
                 ("Prometheus", self.prometheus.fired(self.since), wanted),
-                ("the nodes", self.logged(), local)):
-            if got - allowed != want:
+                ("the nodes", self.logged(), local(wanted))):
+            if self.unexcused(got - allowed, wanted) != want:
                 raise Failure(f"{who}: {sorted(got)}, not {sorted(want)}")
         self.begin()
 
@@ -191,13 +249,13 @@ class Watch:
             self.wait_firing(wanted)
             self.follow_runbook()
         yield fires
-        self.wait_calm()
+        self.wait_calm(wanted)
         self.judge(wanted, allowed)
 
-    def quiet(self):
+    def quiet(self, allowed=frozenset()):
         """Nothing has fired since the last trouble."""
         self.wait_calm()
-        self.judge(set(), set())
+        self.judge(set(), allowed)
 
 
 @contextlib.contextmanager
