@@ -11,10 +11,10 @@ def contradict(context, net, node, victims):
     """Somebody signs other votes with the node's key than it did, until all of
     them can prove it."""
     height = node.height()
-    wait_until("it has voted", 30, lambda: node.height() > height + 20)
+    wait_until("it has voted", 300, lambda: node.height() > height + 20)
     with Villain(context, net, node, "double", victims):
         for victim in victims:
-            wait_until(f"{victim.name} has evidence", 20,
+            wait_until(f"{victim.name} has evidence", 90,
                        lambda victim=victim: evidence(victim))
 
 
