@@ -164,7 +164,7 @@ def test_listener_files(context):
     digest = base64.b64encode(hashlib.sha256(b"go()").digest()).decode()
     expect("inline scripts", [f"script-src 'sha256-{digest}'" in web.get(path).headers[
         "Content-Security-Policy"] for path in ("/receipt.html", "/")], [True, False])
-    for path in ("/.hidden", "/../config.yaml", "/%2e%2e/config.yaml", "/icon.svg"):
+    for path in ("/.hidden", "/../config.yaml", "/%2e%2e/config.yaml", "/app.js"):
         expect(path, web.get(path).refusal, (404, "not_found"))
 
 
