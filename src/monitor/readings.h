@@ -16,7 +16,7 @@
 /* clang-format off */
 enum {
 #define READING_COUNT(symbol, name, kind, unit, label, help) \
-	LABEL_##label##_COUNT +
+	LABEL_##label##_COUNT + /* NOLINT(bugprone-macro-parentheses): a term */
 	READING_VALUES = METRICS(READING_COUNT) 0
 #undef READING_COUNT
 };
