@@ -95,8 +95,10 @@ def test_rules_frozen(context):
     """One validator of four is frozen"""
     net = network(context, BEAT)
     *others, victim = net.nodes
+    # What it reads when it thaws is old, and may pass for a wrong clock a while.
     with drill(context, net) as watch, watch.trouble(
-            on(others, "QuorumAtRisk") | on([victim], GONE), late([victim])) as fires:
+            on(others, "QuorumAtRisk") | on([victim], GONE),
+            on([victim], "ClockOff") | late([victim])) as fires:
         victim.signal(signal.SIGSTOP)
         victim.alive = False
         fires()
