@@ -17,6 +17,8 @@ const char *evidence_kind_name(enum evidence_kind kind)
 		return "nullify_finalize";
 	case EVIDENCE_INVALID_BATCH:
 		return "invalid_batch";
+	case EVIDENCE_FALSE_VOUCH:
+		return "false_vouch";
 	}
 	return "unknown";
 }

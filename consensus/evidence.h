@@ -17,8 +17,9 @@ enum evidence_kind {
 	EVIDENCE_TWO_FINALIZE = 3,
 	EVIDENCE_NULLIFY_FINALIZE = 4,
 	EVIDENCE_INVALID_BATCH = 5,
+	EVIDENCE_FALSE_VOUCH = 6,
 };
-#define EVIDENCE_KINDS 5
+#define EVIDENCE_KINDS 6
 
 const char *evidence_kind_name(enum evidence_kind kind);
 

@@ -44,6 +44,7 @@ enum net_class { NET_CONSENSUS, NET_CONTROL, NET_BATCH, NET_SYNC };
 	X(ALIVE, 26, "alive", CONSENSUS, RAW)                                  \
 	X(BATCH, 32, "batch", BATCH, RAW)                                      \
 	X(BATCH_REQUEST, 33, "batch_request", CONTROL, PROTO)                  \
+	X(VOUCH, 34, "vouch", CONSENSUS, RAW)                                  \
 	X(SYNC_REQUEST, 48, "sync_request", CONTROL, PROTO)                    \
 	X(SYNC_BLOCKS, 49, "sync_blocks", SYNC, PROTO)                         \
 	X(TIP, 50, "tip", CONTROL, PROTO)                                      \

@@ -10,7 +10,7 @@
 
 /* The version of the protocol that this program speaks. A proposal may name
  * the one that will be needed (doc/spec/governance.md, 11). */
-#define PROTOCOL_VERSION 6u
+#define PROTOCOL_VERSION 7u
 /* That of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 /* From this one on, what the network's own contracts take from the gateway
@@ -29,6 +29,9 @@
 /* From this one on there are names, a register of members, votes with dates and
  * long descriptions (doc/spec/members.md). */
 #define PROTOCOL_MEMBERS 6u
+/* From this one on validators vouch for batches, and a false statement costs
+ * the seat (doc/spec/consensus.md, 18). */
+#define PROTOCOL_VOUCHING 7u
 
 /* Protocol. */
 #define LIMIT_VALIDATORS	 128u
@@ -71,6 +74,8 @@
 /* Only a transaction with a longer description than this may be larger. */
 #define LIMIT_SHORT_DESCRIPTION_BYTES (16u * 1024u)
 #define LIMIT_SHORT_TX_BYTES	      (64u * 1024u)
+/* Nobody vouches for a larger one: evidence would have no room for it. */
+#define LIMIT_VOUCHED_TX_BYTES 3328u
 
 /* Local. */
 #define LIMIT_MESSAGE_BYTES  (1024u * 1024u) /* one frame between nodes */

@@ -23,7 +23,8 @@ libledger_a_SOURCES = \
 	src/ledger/stored.c src/ledger/stored.h \
 	src/ledger/treestream.c src/ledger/treestream.h \
 	src/ledger/tx.c src/ledger/tx.h \
-	src/ledger/vote_cut.c src/ledger/vote_cut.h
+	src/ledger/vote_cut.c src/ledger/vote_cut.h \
+	src/ledger/vouch.c src/ledger/vouch.h
 libledger_a_CFLAGS = $(AM_CFLAGS) $(COVERAGE_CFLAGS)
 
 EXTRA_DIST += src/ledger/README.md doc/spec/ledger.md

@@ -62,31 +62,27 @@ enum err batch_fault_make(struct evidence *out, uint8_t *buffer,
 	return ERR_OK;
 }
 
-/* The digest that the second string leads to. */
-static bool read_content(struct hash *digest, struct bytes *tx,
-			 const struct evidence *e, const struct hash *genesis)
+bool batch_fault_read(struct batch_ref *batch, struct bytes *tx,
+		      struct bytes content, const struct hash *genesis)
 {
-	struct batch_ref place;
 	struct merkle_proof proof;
 	struct hash leaf, root;
 	struct reader r;
 
-	reader_init(&r, e->second.data, e->second.size);
-	place.origin = read_u32(&r);
-	place.sequence = read_u64(&r);
+	reader_init(&r, content.data, content.size);
+	batch->origin = read_u32(&r);
+	batch->sequence = read_u64(&r);
 	merkle_proof_read(&r, &proof);
 	if (r.bad)
 		return false;
 	tx->size = reader_left(&r);
 	tx->data = read_lend(&r, tx->size);
-	if (place.origin != e->signer || place.sequence != e->view ||
-	    proof.count > LIMIT_BATCH_TXS)
-		return false;
-	if (compute_leaf(&leaf, genesis, *tx) != ERR_OK ||
+	if (proof.count > LIMIT_BATCH_TXS ||
+	    compute_leaf(&leaf, genesis, *tx) != ERR_OK ||
 	    !merkle_fold(&root, &proof, &leaf))
 		return false;
-	batch_digest_of_root(digest, genesis, &place, (uint32_t)proof.count,
-			     &root);
+	batch_digest_of_root(&batch->digest, genesis, batch,
+			     (uint32_t)proof.count, &root);
 	return true;
 }
 
@@ -97,14 +93,15 @@ bool batch_fault_check(struct bytes *tx, const struct evidence *e,
 {
 	static const struct signature NONE;
 	uint8_t message[BATCH_SIGN_BYTES];
-	struct hash digest;
+	struct batch_ref batch;
 
 	if (e->kind != EVIDENCE_INVALID_BATCH ||
 	    memcmp(e->second_signature.b, NONE.b, SIGNATURE_BYTES) != 0 ||
-	    !read_content(&digest, tx, e, genesis))
+	    !batch_fault_read(&batch, tx, e->second, genesis) ||
+	    batch.origin != e->signer || batch.sequence != e->view)
 		return false;
-	batch_sign_bytes(message, &digest);
+	batch_sign_bytes(message, &batch.digest);
 	return e->first.size == sizeof(message) &&
 	       memcmp(e->first.data, message, sizeof(message)) == 0 &&
-	       batch_verify(origin, &digest, &e->first_signature);
+	       batch_verify(origin, &batch.digest, &e->first_signature);
 }

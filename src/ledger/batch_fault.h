@@ -27,6 +27,11 @@ enum err batch_fault_make(struct evidence *out, uint8_t *buffer,
 			  const struct batch *batch, uint32_t index,
 			  uint32_t epoch) MUST_USE;
 
+/* The batch that a second string leads to, and the transaction in it (borrowed
+ * from `content`). False when it leads to none. */
+bool batch_fault_read(struct batch_ref *batch, struct bytes *tx,
+		      struct bytes content, const struct hash *genesis);
+
 /* True when `e` shows that `origin`, the key of its signer, signed a batch of
  * the network that holds `*tx` (borrowed from `e`). */
 bool batch_fault_check(struct bytes *tx, const struct evidence *e,

@@ -109,14 +109,19 @@ void tx_join(struct writer *w, struct bytes body,
 	write_bytes(w, signature->b, SIGNATURE_BYTES);
 }
 
+bool tx_payload_is_signed(const struct tx *tx, const struct hash *genesis)
+{
+	return member_key_is_proven(&tx->payload, genesis, &tx->account) &&
+	       (tx->payload.kind != PAYLOAD_LINK ||
+		chain_link_is_signed(&tx->payload.link, genesis, &tx->account));
+}
+
 /* SPEC transactions 2. */
 bool tx_is_signed(const struct tx *tx, const struct hash *genesis)
 {
 	return sign_verify(&tx->account, tx->id.b, HASH_BYTES,
 			   &tx->signature) &&
-	       member_key_is_proven(&tx->payload, genesis, &tx->account) &&
-	       (tx->payload.kind != PAYLOAD_LINK ||
-		chain_link_is_signed(&tx->payload.link, genesis, &tx->account));
+	       tx_payload_is_signed(tx, genesis);
 }
 
 /* SPEC transactions 4. */
