@@ -10,6 +10,7 @@ EXTRA_DIST += .ci/run \
 	scripts/count-cases \
 	scripts/coverage \
 	scripts/demo \
+	scripts/failed-cases \
 	scripts/lint \
 	scripts/lint-older \
 	scripts/lint.h \

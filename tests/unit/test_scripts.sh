@@ -295,6 +295,61 @@ ok: two
 not ok 3 - three
 ok 4 - four # SKIP no cast' 'four: no cast'
 
+# tells NAME LOG TOLD: with two lines for each case.
+tells() {
+	printf '%s\n' "$2" >"$work/log"
+	"$scripts/failed-cases" "$work/log" 2 >"$work/out" 2>&1
+	[ "$(cat "$work/out")" = "$3" ]
+	result $? "$1"
+}
+
+tells "failed cases are named with their first lines, and no others" \
+'ok 1 - one
+# 0.1 s of a processor
+not ok 2 - two
+# test_two
+# Failure: 3, not 4
+# Traceback
+ok 3 - three
+# seed 5
+a.c:1: a finding
+not ok: the linter' 'two
+    test_two
+    Failure: 3, not 4
+the linter
+    a.c:1: a finding'
+
+tells "so are those of cmocka, and a program that crashed in one" \
+'[ RUN      ] sums
+[  ERROR   ] --- 3 != 4
+[  FAILED  ] sums
+[==========] 1 test(s) run.
+[  FAILED  ] 1 test(s), listed below:
+[  FAILED  ] sums
+==== test_b.log
+[ RUN      ] fine
+[       OK ] fine
+[ RUN      ] reads
+heap-use-after-free
+not ok: test_b.log ended without a summary' 'sums
+    [ RUN      ] sums
+    [  ERROR   ] --- 3 != 4
+test_b.log ended without a summary
+    [ RUN      ] reads
+    heap-use-after-free'
+
+tells "a build that failed shows its errors" 'CC a.o
+a.c:1:2: error: no such thing
+CC b.o
+CC c.o' 'no case says that it failed
+    a.c:1:2: error: no such thing'
+
+tells "any other step shows its end" 'one
+two
+three' 'no case says that it failed
+    two
+    three'
+
 "$scripts/sample-election" 7 3 20 >"$work/one"
 "$scripts/sample-election" 7 3 20 >"$work/two"
 "$scripts/sample-election" 8 3 20 >"$work/three"
