@@ -191,7 +191,7 @@ def test_actions_dry_run(context):
         raise Failure(f"validators: {planned}")
     protocol = node.status()["protocol"]
     expect("protocol", protocol, {
-        "version": 6, "needed": None, "build": None, "from_height": None,
+        "version": 7, "needed": None, "build": None, "from_height": None,
         "waits": False, "lacking": 0, "ready": True, "urgency": None})
     expect("proposals", node.cli("proposal", "list", expect=0).data, [])
 
@@ -296,10 +296,10 @@ def test_actions_upgrade(context):
     henry = node.cli("key", "show", "henry_dao", expect=0).data["public_key"]
     before = int(node.rpc("voter.get", account=henry)["reputation"])
     far = submit(node, "technical",
-                 f"upgrade 6 {HASH} 1000000").data["proposal"]
+                 f"upgrade 7 {HASH} 1000000").data["proposal"]
     soon = node.height() + 900
     near = submit(node, "technical",
-                  f"upgrade 7 {HASH} {soon}").data["proposal"]
+                  f"upgrade 8 {HASH} {soon}").data["proposal"]
     other = submit(node, "constitutional",
                    f"validators add {HASH} 7").data["proposal"]
     net.wait_state(other, "voting")
@@ -312,14 +312,14 @@ def test_actions_upgrade(context):
     expect("points", after - before, 20000)
     for each in net.nodes:
         protocol = wait_until("the version is known", 10, lambda: (
-            lambda p: p if p["needed"] == 7 else None)(
+            lambda p: p if p["needed"] == 8 else None)(
                 each.status()["protocol"]))
         expect("protocol", protocol, {
-            "version": 6, "needed": 7, "from_height": str(soon),
+            "version": 7, "needed": 8, "from_height": str(soon),
             "build": HASH, "waits": False, "lacking": 0, "ready": False,
             "urgency": "urgent"})
         wait_until("the log says so", 10, lambda: "UPGRADE NEEDED NOW: "
-                   f"version 7 of the protocol is needed from height {soon} "
+                   f"version 8 of the protocol is needed from height {soon} "
                    "on, in " in each.log())
         told_upgrade(each, f"from height {soon} on, in ")
     node.kill()
@@ -336,7 +336,7 @@ def test_actions_upgrade(context):
 
 def told_upgrade(node, when):
     """By health, doctor and status, whoever asks first."""
-    text = f"version 7 of the protocol is needed {when}"
+    text = f"version 8 of the protocol is needed {when}"
     for rows in (node.cli("health", expect=6).data["checks"],
                  node.cli("doctor", "--data-dir", node.folder, expect=6).data):
         row = next(row for row in rows if row["name"] == "upgrade")
@@ -346,5 +346,5 @@ def told_upgrade(node, when):
         [os.path.join(node.network.build, "bcai-gov"), "--socket",
          node.socket, "status"], capture_output=True, text=True, timeout=60,
         stdin=subprocess.DEVNULL, check=True).stdout
-    if "THIS NODE HAS 6: install build" not in shown:
+    if "THIS NODE HAS 7: install build" not in shown:
         raise Failure(f"status says: {shown}")
