@@ -1,5 +1,5 @@
 EXTRA_DIST += tests/bench/run tests/bench/history.py tests/bench/statutes.py \
-	tests/bench/readers.py
+	tests/bench/readers.py tests/bench/test_floor.sh
 
 check_PROGRAMS += tests/bench/lists
 tests_bench_lists_SOURCES = tests/bench/lists.c
@@ -7,9 +7,16 @@ tests_bench_lists_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_bench_lists_LDADD = libnode.a libadmin.a libmonitor.a $(GENESIS_LIBS) $(STORAGE_LIBS) \
 	$(PROTO_LIBS) $(JANSSON_LIBS) $(EV_LIBS)
 
+check_PROGRAMS += tests/bench/floor
+TESTS += tests/bench/test_floor.sh
+tests_bench_floor_SOURCES = tests/bench/floor.c
+tests_bench_floor_CFLAGS = $(AM_CFLAGS) $(ZMQ_CFLAGS)
+tests_bench_floor_LDADD = $(CRYPTO_LIBS) $(ZMQ_LIBS) $(PTHREAD_LIBS)
+
 # make bench, or make bench FIGURES="limit idle"
 .PHONY: bench
 bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/bench_storage$(EXEEXT) tests/bench/lists$(EXEEXT) \
-	tests/bench/closing$(EXEEXT) tests/daemon/clockstep.so
+	tests/bench/closing$(EXEEXT) tests/bench/floor$(EXEEXT) \
+	tests/daemon/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)
