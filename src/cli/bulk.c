@@ -356,6 +356,7 @@ static enum err pump_all(struct sender *s, struct err_text *text)
 		if (!s->clients[i])
 			continue;
 		e = admin_client_pump(s->clients[i]);
+		now = clock_mono_us();
 		while (admin_client_line(s->clients[i], &line)) {
 			if (!take_fast(s, line, now))
 				take_slowly(s, line, now);
@@ -379,8 +380,12 @@ static void drop_unsent(struct sender *s)
 		free(b->items[--b->count].line);
 }
 
-static void wait_some(struct sender *s, uint64_t wait_us)
+/* Linux ends a poll late by a thousandth of its time or more, which would count
+ * as latency. So this one ends early, and a short one follows. */
+static void wait_some(struct sender *s, uint64_t until_us)
 {
+	uint64_t now = clock_mono_us();
+	uint64_t wait_us = until_us > now ? (until_us - now) * 127 / 128 : 0;
 	struct timespec t = {(time_t)(wait_us / 1000000),
 			     (long)(wait_us % 1000000) * 1000};
 
@@ -425,7 +430,7 @@ static enum err send_all(struct sender *s, struct err_text *text)
 		if (run->what)
 			progress_step(&progress, done);
 		if (run->final + run->refused == done)
-			wait_some(s, wait);
+			wait_some(s, now + wait);
 	}
 	run->ended_us = clock_mono_us();
 	progress.total = s->bulk->count;

@@ -18,13 +18,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CHAIN_ID       "load-1"
-#define VOTING_MS      (30 * MS_DAY)
-#define VALID_MS       (6 * MS_HOUR)
-#define ANSWER_MS      60000u
-#define STAKE	       (1000 * TOKEN)
-#define CHANGES	       (1u + LIMIT_BALLOT_CHANGES)
-#define RATE_UNLIMITED 12000u /* transactions a second to sign ahead for */
+#define CHAIN_ID  "load-1"
+#define VOTING_MS (30 * MS_DAY)
+#define VALID_MS  (6 * MS_HOUR)
+#define ANSWER_MS 60000u
+#define STAKE	  (1000 * TOKEN)
+#define CHANGES	  (1u + LIMIT_BALLOT_CHANGES)
+/* Without a rate: transactions of one ballot a second to sign ahead for, and
+ * how many more ballots cost a node about as much as a transaction does. */
+#define RATE_UNLIMITED 24000u
+#define BALLOTS_A_TX   24u
 
 struct load {
 	struct cli *cli;
@@ -70,6 +73,13 @@ static enum err take_http_options(struct load *l)
 	return e ? e : load_http_prepare(l->clients, l->slow_readers, &l->text);
 }
 
+static uint64_t rate_to_sign_for(const struct load *l)
+{
+	return l->rate ? l->rate
+		       : RATE_UNLIMITED * BALLOTS_A_TX /
+				 (BALLOTS_A_TX + l->ballots - 1);
+}
+
 static enum err take_options(struct load *l)
 {
 	struct cli *cli = l->cli;
@@ -107,7 +117,7 @@ static enum err take_options(struct load *l)
 			    "a running network has the accounts it has");
 	if (!e && (!l->clients || !l->seconds || !l->ballots || !l->in_flight))
 		e = err_set(text, ERR_USAGE, "none of these may be 0");
-	l->total = (l->rate ? l->rate : RATE_UNLIMITED) * l->seconds;
+	l->total = rate_to_sign_for(l) * l->seconds;
 	if (!e)
 		e = cli_number(cli, "txs", 100000000, &l->total, text);
 	return e ? e : take_http_options(l);
@@ -667,6 +677,10 @@ static enum err run_load(struct load *l, json_t **out)
 	l->cpu_us = network_cpu_us(l->lab.net);
 	e = send(l, &run);
 	l->cpu_us = network_cpu_us(l->lab.net) - l->cpu_us;
+	if (!e && !l->rate && !cli_option(l->cli, "txs") &&
+	    l->bulk.count == l->total)
+		cli_note(l->cli, "all that was signed ahead went out before "
+				 "the time was up; --txs signs more");
 	if (!e && cli_flag(l->cli, "limit"))
 		e = limit_measure(&l->verify_per_s, &l->bulk, &l->text);
 	if (!e)
