@@ -186,6 +186,10 @@ static const struct {
 	{"alert_drill_s", "to rehearse alerts: no rule waits longer than so "
 			  "many seconds; 0: no drill"},
 	{"workers", "threads that check signatures; 0: one a core"},
+	{"check_signatures",
+	 "auto: under load a validator checks its share of the signatures, and "
+	 "takes the word of more than a third of the weight for the rest; all: "
+	 "it takes nobody's word; share: as under load, always"},
 	{"batch_age_ms", "a batch is sealed when it is that old"},
 	{"batch_bytes", "or when it is that large"},
 	{"batch_txs", "or when it holds that many transactions"},

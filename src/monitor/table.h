@@ -37,6 +37,9 @@
 	V(TX_RESULT_APPLIED, "applied") \
 	V(TX_RESULT_FAILED, "failed") \
 	V(TX_RESULT_REFUSED, "refused")
+#define CHECKERS(V) \
+	V(CHECKER_SELF, "self") \
+	V(CHECKER_VOUCH, "vouch")
 #define STORAGE_PARTS(V) \
 	V(STORAGE_STORE, "store") \
 	V(STORAGE_SNAPSHOTS, "snapshots") \
@@ -98,6 +101,7 @@
 	X(DIRECTION, "direction", DIRECTIONS) \
 	X(QUEUE, "queue", QUEUES) \
 	X(RESULT, "result", TX_RESULTS) \
+	X(CHECKER, "by", CHECKERS) \
 	X(PART, "part", STORAGE_PARTS) \
 	X(STATE, "state", STATE_LABELS) \
 	X(DETECTOR, "kind", DETECTOR_LABELS) \
@@ -222,6 +226,9 @@
 	  NONE, "Transactions that this node took and that are not final.") \
 	X(TRANSACTIONS, "bcai_transactions_total", COUNTER, NONE, RESULT, \
 	  "Transactions in the blocks that this node applied.") \
+	X(SIGNATURES, "bcai_signatures_total", COUNTER, NONE, CHECKER, \
+	  "Transactions in other validators' batches that this node checked " \
+	  "itself, and that it took on the word of those who vouched.") \
 	X(QUEUE_OLDEST, "bcai_queue_oldest_seconds", GAUGE, SECONDS, QUEUE, \
 	  "The age of the oldest transaction that is not final, final block " \
 	  "that is not applied, and write that is not on the disk.") \

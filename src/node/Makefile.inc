@@ -37,6 +37,8 @@ libnode_a_SOURCES = \
 	src/node/receipts.c \
 	src/node/receive.c \
 	src/node/seal.c \
+	src/node/strain.c src/node/strain.h \
+	src/node/vouching.c src/node/vouching.h \
 	src/node/serve.c \
 	src/node/spoken.c \
 	src/node/state.h \

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "ledger/vouch.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
@@ -44,6 +45,13 @@ enum check_result {
 	CHECK_BAD,    /* its origin */
 };
 
+/* Which signatures are looked at. */
+enum depth {
+	DEPTH_NONE,
+	DEPTH_UNVOUCHED,
+	DEPTH_ALL,
+};
+
 struct check_job {
 	struct job job;
 	struct batchpool *pool;
@@ -52,7 +60,9 @@ struct check_job {
 	struct hash genesis;
 	struct public_key origin;
 	struct public_key sender;
+	enum depth depth;
 	enum check_result result;
+	uint64_t took_us;
 	uint32_t since;
 	uint32_t bad; /* transaction */
 	struct bytes raw;
@@ -90,7 +100,7 @@ static struct origin *origin_of(const struct batchpool *pool,
 static bool is_workable(const struct batchpool *pool,
 			const struct pooled_batch *b)
 {
-	return b->state == BATCH_HELD && b->listed == 0 &&
+	return b->state == BATCH_HELD && b->listed == 0 && !b->withheld &&
 	       b->since <= pool->protocol && !origin_of(pool, b)->who.early;
 }
 
@@ -109,7 +119,7 @@ static void count(struct batchpool *pool, const struct pooled_batch *b,
 {
 	uint32_t workable = is_workable(pool, b);
 	uint32_t waiting = b->own && !b->proposed;
-	size_t checking = b->state == BATCH_CHECKING ? b->size : 0;
+	size_t checking = b->state == BATCH_HELD ? 0 : b->size;
 
 	if (add) {
 		origin_of(pool, b)->checking_bytes += checking;
@@ -128,6 +138,20 @@ static void set_state(struct batchpool *pool, struct pooled_batch *b,
 	count(pool, b, false);
 	b->state = state;
 	count(pool, b, true);
+}
+
+static void set_withheld(struct batchpool *pool, struct pooled_batch *b,
+			 bool withheld)
+{
+	count(pool, b, false);
+	b->withheld = withheld;
+	count(pool, b, true);
+}
+
+static void hold(struct batchpool *pool, struct pooled_batch *b)
+{
+	set_state(pool, b, BATCH_HELD);
+	pool->config.write(pool->config.context, b);
 }
 
 static void drop_bytes(struct batchpool *pool, struct pooled_batch *b)
@@ -218,11 +242,20 @@ static struct pooled_batch *add(struct batchpool *pool,
 	return b;
 }
 
-/* How many of the first transactions decode strictly and are signed by their
- * accounts, which is known of those in the store; and what version they need.
- */
+static bool is_signed(const struct tx *tx, const struct hash *genesis,
+		      enum depth depth)
+{
+	if (depth == DEPTH_NONE)
+		return true;
+	if (depth == DEPTH_UNVOUCHED && vouch_covers(tx->raw))
+		return tx_payload_is_signed(tx, genesis);
+	return tx_is_signed(tx, genesis);
+}
+
+/* How many of the first transactions decode strictly and are signed; and what
+ * version they need. */
 static uint32_t count_good(const struct batch *batch,
-			   const struct hash *genesis, bool stored,
+			   const struct hash *genesis, enum depth depth,
 			   uint32_t *since)
 {
 	struct arena arena;
@@ -236,7 +269,7 @@ static uint32_t count_good(const struct batch *batch,
 		arena_reset(&arena);
 		if (codec_tx_decode_as(&tx, &arena, genesis, batch->txs[i],
 				       upgrade_spoken(), NULL) != ERR_OK ||
-		    (!stored && !tx_is_signed(&tx, genesis)))
+		    !is_signed(&tx, genesis, depth))
 			break;
 		if (payload_since(&tx.payload) > *since)
 			*since = payload_since(&tx.payload);
@@ -248,6 +281,7 @@ static uint32_t count_good(const struct batch *batch,
 static void run_check(struct job *job)
 {
 	struct check_job *c = (struct check_job *)job;
+	const uint64_t began_us = clock_mono_us();
 	struct arena arena;
 	struct batch batch;
 
@@ -256,10 +290,11 @@ static void run_check(struct job *job)
 	    !batch_verify(&c->origin, &c->digest, &batch.signature)) {
 		c->result = CHECK_FORGED;
 	} else {
-		c->bad = count_good(&batch, &c->genesis, false, &c->since);
+		c->bad = count_good(&batch, &c->genesis, c->depth, &c->since);
 		c->result = c->bad == batch.count ? CHECK_GOOD : CHECK_BAD;
 	}
 	arena_fini(&arena);
+	c->took_us = clock_mono_us() - began_us;
 }
 
 static void forget_oldest_invalid(struct batchpool *pool)
@@ -281,9 +316,12 @@ static void is_bad(struct batchpool *pool, struct pooled_batch *b,
 
 	if (pool->invalid == BATCHPOOL_INVALID_MAX)
 		forget_oldest_invalid(pool);
-	set_state(pool, b, BATCH_INVALID);
-	pool->invalid++;
+	count(pool, b, false);
+	b->state = BATCH_INVALID;
+	b->withheld = b->deferred = false;
 	drop_bytes(pool, b);
+	count(pool, b, true);
+	pool->invalid++;
 	origin_of(pool, b)->distrusted_until_ms =
 		clock_mono_ms() + BATCHPOOL_DISTRUST_MS;
 	pool->config.invalid(pool->config.context, &ref, c->raw, c->bad);
@@ -298,6 +336,20 @@ static void is_forged(struct batchpool *pool, struct pooled_batch *b,
 	pool->config.forged(pool->config.context, &ref, &c->sender);
 }
 
+static void is_good(struct batchpool *pool, struct pooled_batch *b,
+		    const struct check_job *c)
+{
+	b->since = c->since;
+	b->checked = c->depth == DEPTH_ALL;
+	if (b->checked && pool->config.checked)
+		pool->config.checked(pool->config.context, b->count + 1,
+				     c->took_us);
+	if (b->checked || b->vouched)
+		hold(pool, b);
+	else
+		set_state(pool, b, BATCH_READ);
+}
+
 static void done_check(struct job *job)
 {
 	struct check_job *c = (struct check_job *)job;
@@ -307,9 +359,7 @@ static void done_check(struct job *job)
 	if (b && b->state == BATCH_CHECKING && b->check == c->check) {
 		switch (c->result) {
 		case CHECK_GOOD:
-			b->since = c->since;
-			set_state(pool, b, BATCH_HELD);
-			pool->config.write(pool->config.context, b);
+			is_good(pool, b, c);
 			break;
 		case CHECK_FORGED:
 			is_forged(pool, b, c);
@@ -322,8 +372,7 @@ static void done_check(struct job *job)
 	free(c);
 }
 
-static void queue_check(struct batchpool *pool, struct pooled_batch *b,
-			const struct public_key *sender)
+static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 {
 	struct check_job *c = mem_alloc(sizeof(*c) + b->size);
 
@@ -335,7 +384,8 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b,
 	c->digest = b->ref.digest;
 	c->genesis = pool->config.genesis;
 	c->origin = origin_of(pool, b)->who.key;
-	c->sender = *sender;
+	c->sender = b->sender;
+	c->depth = b->deferred ? DEPTH_UNVOUCHED : DEPTH_ALL;
 	memcpy(c->copy, b->raw, b->size);
 	c->raw = (struct bytes){c->copy, b->size};
 	if (!workers_submit(pool->config.workers, &c->job)) {
@@ -378,10 +428,22 @@ static bool is_welcome(const struct batchpool *pool,
 	return c->wanted(c->context, &ref->digest);
 }
 
+static void plan(struct batchpool *pool, struct pooled_batch *b)
+{
+	const struct batchpool_config *c = &pool->config;
+	const enum batch_plan p =
+		c->plan ? c->plan(c->context, b) : BATCH_CHECK;
+
+	b->vouched = p == BATCH_BELIEVE;
+	b->deferred = p == BATCH_BELIEVE || p == BATCH_AWAIT;
+	set_withheld(pool, b, p == BATCH_SHARE || p == BATCH_AWAIT);
+}
+
 enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 			   const struct public_key *sender,
 			   struct err_text *text)
 {
+	struct pooled_batch *b;
 	struct batch_ref ref;
 	struct batch batch;
 	enum err e = parse_ref(pool, &batch, &ref, raw, text);
@@ -395,8 +457,10 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 			       (unsigned long long)ref.sequence, ref.origin);
 	if (pool->config.is_final(pool->config.context, &ref))
 		return ERR_OK;
-	queue_check(pool, add(pool, &ref, batch.count, raw, BATCH_CHECKING),
-		    sender);
+	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
+	b->sender = *sender;
+	plan(pool, b);
+	queue_check(pool, b);
 	return ERR_OK;
 }
 
@@ -406,8 +470,9 @@ void batchpool_add_own(struct batchpool *pool, const struct batch_ref *ref,
 	struct pooled_batch *b = add(pool, ref, txs, raw, BATCH_HELD);
 
 	count(pool, b, false);
-	b->own = true;
+	b->own = b->checked = true;
 	count(pool, b, true);
+	plan(pool, b);
 	pool->config.write(pool->config.context, b);
 }
 
@@ -422,7 +487,7 @@ enum err batchpool_restore(struct batchpool *pool, struct bytes raw,
 
 	if (e != ERR_OK || batchpool_find(pool, &ref.digest))
 		return e;
-	(void)count_good(&batch, &pool->config.genesis, true, &since);
+	(void)count_good(&batch, &pool->config.genesis, DEPTH_NONE, &since);
 	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
 	b->since = since;
 	set_state(pool, b, BATCH_HELD);
@@ -436,6 +501,32 @@ struct pooled_batch *batchpool_find(const struct batchpool *pool,
 
 	HASH_FIND(hh, pool->by_digest, digest, sizeof(*digest), b);
 	return b;
+}
+
+void batchpool_vouched(struct batchpool *pool, const struct hash *digest)
+{
+	struct pooled_batch *b = batchpool_find(pool, digest);
+
+	if (!b)
+		return;
+	b->vouched = true;
+	set_withheld(pool, b, false);
+	if (b->state == BATCH_READ)
+		hold(pool, b);
+}
+
+void batchpool_step_in(struct batchpool *pool, const struct hash *digest)
+{
+	struct pooled_batch *b = batchpool_find(pool, digest);
+
+	if (!b)
+		return;
+	set_withheld(pool, b, false);
+	if (!b->deferred || b->vouched)
+		return;
+	b->deferred = false;
+	set_state(pool, b, BATCH_CHECKING);
+	queue_check(pool, b);
 }
 
 void batchpool_proposed(struct batchpool *pool, const struct hash *digest)
@@ -470,18 +561,30 @@ void batchpool_set_protocol(struct batchpool *pool, uint32_t version)
 	count_workable(pool);
 }
 
+static bool is_under_way(const struct pooled_batch *b)
+{
+	return b->listed == 0 && (b->state == BATCH_CHECKING ||
+				  b->state == BATCH_READ || b->withheld);
+}
+
 size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
 			 size_t max)
 {
+	bool *waits = mem_alloc((pool->origin_count + 1) * sizeof(*waits));
 	const struct pooled_batch *b;
 	size_t n = 0;
 
 	DL_FOREACH (pool->by_age, b) {
+		bool *origin_waits = &waits[origin_of(pool, b) - pool->origins];
+
 		if (n == max)
 			break;
-		if (is_workable(pool, b))
+		if (is_under_way(b))
+			*origin_waits = true;
+		else if (is_workable(pool, b) && !*origin_waits)
 			refs[n++] = b->ref;
 	}
+	free(waits);
 	return payload_sort(refs, n);
 }
 

@@ -4,7 +4,10 @@
  * transaction's are checked in a worker; then it is given to the writer and
  * *held*, which is what notarizing a block that lists it asks for. The vote
  * that says so is written behind it, and leaves when both are durable. A final
- * batch leaves this pool; its bytes stay in the store. */
+ * batch leaves this pool; its bytes stay in the store.
+ *
+ * Where others vouch for it, the worker only *reads* it: it checks all but what
+ * a vouch covers. Whose word counts is not known here (node/vouching.h). */
 #ifndef BCAI_NODE_BATCHPOOL_H
 #define BCAI_NODE_BATCHPOOL_H
 
@@ -16,8 +19,19 @@
 
 enum batch_state {
 	BATCH_CHECKING,
+	BATCH_READ, /* waits for vouches */
 	BATCH_HELD,
 	BATCH_INVALID, /* its origin is at fault, provably; no bytes */
+};
+
+/* What is done with one that comes. A leader lists those of the second and
+ * third kind only after batchpool_vouched or batchpool_step_in: before, all
+ * others would have to check them. */
+enum batch_plan {
+	BATCH_CHECK,
+	BATCH_SHARE,   /* checked, for others who wait for that */
+	BATCH_AWAIT,   /* read */
+	BATCH_BELIEVE, /* read; enough have vouched already */
 };
 
 /* Invalid ones whose digests are remembered, so that blocks that list them
@@ -35,8 +49,13 @@ struct pooled_batch {
 	size_t size;
 	uint32_t since; /* version of the protocol that its transactions need */
 	bool own;
+	bool checked;	 /* all of it, by this process */
+	bool deferred;	 /* no more than reading it was begun */
+	bool vouched;	 /* by enough */
+	bool withheld;	 /* from own blocks */
 	bool proposed;	 /* some block proposed lists it */
 	uint32_t listed; /* blocks one would build on that list it */
+	struct public_key sender;
 	uint64_t since_ms;
 	uint64_t check;			  /* number of the last one */
 	UT_hash_handle hh;		  /* by digest */
@@ -50,6 +69,11 @@ struct batchpool_config {
 	struct hash genesis;
 	size_t bytes_per_origin; /* bound on unfinished batches of one */
 	void *context;
+	/* Of each that comes or is sealed here; NULL: BATCH_CHECK. */
+	enum batch_plan (*plan)(void *context,
+				const struct pooled_batch *batch);
+	/* A whole check took that long; may be NULL. */
+	void (*checked)(void *context, uint32_t signatures, uint64_t took_us);
 	/* Checked and good, and held: write it before any vote. */
 	void (*write)(void *context, struct pooled_batch *batch);
 	/* Does an unfinished block list it? Others than the origin may then
@@ -101,6 +125,11 @@ enum err batchpool_restore(struct batchpool *pool, struct bytes raw,
 
 struct pooled_batch *batchpool_find(const struct batchpool *pool,
 				    const struct hash *digest);
+/* Enough have vouched for it: held once it is read. */
+void batchpool_vouched(struct batchpool *pool, const struct hash *digest);
+/* No more waiting for that: what is left of it is checked. When the workers are
+ * full it leaves the pool. */
+void batchpool_step_in(struct batchpool *pool, const struct hash *digest);
 /* A proposal lists it. */
 void batchpool_proposed(struct batchpool *pool, const struct hash *digest);
 /* A block of the chain being built on lists it (+1), or does no more (-1). */
@@ -110,10 +139,12 @@ void batchpool_list(struct batchpool *pool, const struct hash *digest,
  * later one wait. The first one before it is said. */
 void batchpool_set_protocol(struct batchpool *pool, uint32_t version);
 /* Held and unlisted batches, oldest first, at most `max`, in payload order;
- * of several of one origin and sequence one, the others are for later blocks.*/
+ * of several of one origin and sequence one, the others are for later blocks.
+ * None overtakes one of its origin that is not checked or vouched for yet: what
+ * a client sent in order is to count in order. */
 size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
 			 size_t max);
-/* Is there any that batchpool_collect would give? */
+/* Is there any that batchpool_collect would give, or soon will? */
 bool batchpool_has_work(const struct batchpool *pool);
 /* Own batches that no proposal has listed yet. */
 uint32_t batchpool_own_waiting(const struct batchpool *pool);

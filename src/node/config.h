@@ -24,6 +24,7 @@ struct config {
 	unsigned bootstrap_count;
 	char *role;		/* auto, observer */
 	char *strangers;	/* allow, refuse */
+	char *check_signatures; /* auto, all, share */
 	char *log_level;	/* level, or subsystem=level, comma separated */
 	char *log_format;	/* text, json */
 	char *log_file;		/* empty = stderr */

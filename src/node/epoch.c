@@ -159,6 +159,14 @@ const struct public_key *epoch_origin(const struct node *n, uint32_t number)
 	return o ? &o->key : NULL;
 }
 
+uint32_t epoch_voter_of(const struct node *n, uint32_t origin)
+{
+	const struct public_key *key = epoch_origin(n, origin);
+	int index = key ? electorate_find(&n->voters, key) : -1;
+
+	return index < 0 ? CONSENSUS_OBSERVER : (uint32_t)index;
+}
+
 /* --- The next one --- */
 
 static uint32_t count_next(const struct node *n, const struct public_key *peer)

@@ -67,6 +67,8 @@ uint32_t epoch_me(const struct node *n, uint32_t epoch);
 /* Whose batches a payload of the running epoch may list under that number;
  * NULL: nobody's. */
 const struct public_key *epoch_origin(const struct node *n, uint32_t number);
+/* Its index among the voters; CONSENSUS_OBSERVER: it validates no more. */
+uint32_t epoch_voter_of(const struct node *n, uint32_t origin);
 
 /* Does this peer validate in the next epoch, as far as that is decided? */
 bool epoch_is_next(const struct node *n, const struct public_key *peer);

@@ -9,6 +9,7 @@
 #include "net/codec.h"
 #include "node/monitor/hooks.h"
 #include "node/upgrade.h"
+#include "node/vouching.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -373,6 +374,7 @@ void evidence_of_batch(struct node *n, struct bytes raw, uint32_t bad)
 		err = batch_fault_make(&e, buffer, &arena, &n->genesis_hash,
 				       &batch, bad, n->voters.epoch);
 	assert(err == ERR_OK); /* It was checked. */
+	vouching_on_invalid(n, e.second);
 	if (!find_signer(n, batch.origin, &e)) {
 		log_debug(NODE, "a bad batch of who does not validate yet");
 	} else if (is_too_long_yet(n, &e)) {

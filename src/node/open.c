@@ -21,6 +21,7 @@
 #include "node/snapshot/snapshots.h"
 #include "node/stored_state.h"
 #include "node/upgrade.h"
+#include "node/vouching.h"
 
 #include <config.h>
 #include <malloc.h>
@@ -343,6 +344,8 @@ static void open_pools(struct node *n)
 		.genesis = n->genesis_hash,
 		.bytes_per_origin = ORIGIN_BYTES,
 		.context = n,
+		.plan = vouching_plan,
+		.checked = vouching_on_checked,
 		.write = seal_write_batch,
 		.invalid = payload_invalid_batch,
 		.forged = payload_forged_batch,
@@ -350,6 +353,7 @@ static void open_pools(struct node *n)
 		.is_final = payload_had_batch,
 	};
 
+	vouching_open(n, threads);
 	n->workers = workers_new(n->loop, threads, WORKERS_BYTES);
 	tx.workers = batches.workers = n->workers;
 	n->txpool = txpool_new(&tx);
@@ -742,6 +746,7 @@ void node_free(struct node **pn)
 	alerts_close(n);
 	monitor_close(n);
 	snapshots_close(n);
+	vouching_close(n);
 	batchpool_free(&n->batches);
 	blockpool_free(&n->blocks);
 	consensus_free(&n->consensus);

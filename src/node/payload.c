@@ -57,15 +57,6 @@ void payload_request_block(struct node *n, const struct hash *digest,
 		 body);
 }
 
-/* CONSENSUS_OBSERVER: it validates no more. */
-static uint32_t voter_of_origin(const struct node *n, uint32_t origin)
-{
-	const struct public_key *key = epoch_origin(n, origin);
-	int index = key ? electorate_find(&n->voters, key) : -1;
-
-	return index < 0 ? CONSENSUS_OBSERVER : (uint32_t)index;
-}
-
 /* First from who sent the block that lists it, then from its origin, then from
  * the others. Of an old block the validators may have kept nothing. */
 static void request_batch(struct node *n, const struct batch_ref *ref,
@@ -77,7 +68,7 @@ static void request_batch(struct node *n, const struct batch_ref *ref,
 	struct bytes body = wire_encode_batch_request(node_arena(n, 0), &m);
 	const struct public_key *peer =
 		b->attempts == 0 ? peer_for(n, b->from, 0)
-				 : peer_for(n, voter_of_origin(n, ref->origin),
+				 : peer_for(n, epoch_voter_of(n, ref->origin),
 					    b->attempts - 1);
 
 	if (!peer || net_peer_first(n->net, peer) > b->header.height)
@@ -177,7 +168,9 @@ bool payload_complete(struct node *n, struct pooled_block *b)
 		if (!batch && ask && keep_has_batch(n, ref))
 			continue;
 		complete = false;
-		if (!batch && ask)
+		if (batch) /* SPEC consensus 18. */
+			batchpool_step_in(n->batches, &ref->digest);
+		else if (ask)
 			request_batch(n, ref, b);
 	}
 	if (!complete && ask) {

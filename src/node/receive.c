@@ -10,6 +10,7 @@
 #include "node/monitor/hooks.h"
 #include "node/snapshot/snapshots.h"
 #include "node/upgrade.h"
+#include "node/vouching.h"
 
 #include <stdlib.h>
 
@@ -342,6 +343,16 @@ static void on_batch(struct node *n, const struct public_key *peer,
 		blame(n, peer, e, "batch", &text);
 }
 
+static void on_vouch(struct node *n, const struct public_key *peer,
+		     struct bytes body)
+{
+	const struct err_text text = {""};
+	enum err e = vouching_take(n, voter_of(n, peer), body);
+
+	if (e != ERR_OK)
+		blame(n, peer, e, "vouch", &text);
+}
+
 static void on_batch_request(struct node *n, const struct public_key *peer,
 			     struct bytes body)
 {
@@ -435,6 +446,9 @@ static void from_validator(struct node *n, const struct public_key *peer,
 		break;
 	case WIRE_BATCH:
 		on_batch(n, peer, body);
+		break;
+	case WIRE_VOUCH:
+		on_vouch(n, peer, body);
 		break;
 	case WIRE_CHECKPOINT_VOTE:
 		checkpoints_on_vote(n, peer, body);

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "node/vouching.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -110,6 +111,7 @@ void seal_write_batch(void *context, struct pooled_batch *batch)
 	blockstore_put(&job->changes, &key, "", 0);
 	drive_write(n, &job, batch->own ? own_is_durable : NULL, NULL,
 		    &batch->ref.digest);
+	vouching_on_held(n, batch);
 	if (batch->own)
 		net_broadcast_validators(n->net, wire_kind_class(WIRE_BATCH),
 					 WIRE_BATCH, batch->raw, batch->size);

@@ -9,6 +9,7 @@
 #include "ledger/epoch_seal.h"
 #include "node/monitor/hooks.h"
 #include "node/upgrade.h"
+#include "node/vouching.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -196,6 +197,7 @@ void turn_if_due(struct node *n)
 		txpool_take_back(n->txpool, clock_mono_ms());
 	batchpool_set_origins(n->batches, n->epoch.origins,
 			      n->epoch.origin_count);
+	vouching_turn(n);
 	tell_net(n);
 	log_info(NODE, "epoch %u begins behind height %llu with %u validators",
 		 n->voters.epoch, (unsigned long long)c.root.height,

@@ -77,6 +77,7 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_network_bytes_total counter direction",
 		"bcai_transactions_waiting gauge -",
 		"bcai_transactions_total counter result",
+		"bcai_signatures_total counter by",
 		"bcai_queue_oldest_seconds gauge queue",
 		"bcai_disk_sync_seconds histogram -",
 		"bcai_disk_sync_recent_seconds gauge -",

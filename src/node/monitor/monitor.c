@@ -8,6 +8,7 @@
 #include "node/listener.h"
 #include "node/notify/notify.h"
 #include "node/upgrade.h"
+#include "node/vouching.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -128,6 +129,10 @@ static void read_queues(const struct node *n, struct readings *out)
 	readings_set(out, METRIC_TRANSACTIONS_WAITING,
 		     (double)txpool_count(n->txpool));
 	readings_set_counts(out, METRIC_TRANSACTIONS, n->monitor->transactions);
+	readings_set_counts(
+		out, METRIC_SIGNATURES,
+		(const uint64_t[]){[CHECKER_SELF] = vouching_checked(n),
+				   [CHECKER_VOUCH] = vouching_believed(n)});
 }
 
 static void read_disk(struct node *n, struct readings *out)
