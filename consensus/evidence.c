@@ -58,7 +58,7 @@ void evidence_read(struct reader *r, struct evidence *e)
 	read_copy(r, e->first_signature.b, SIGNATURE_BYTES);
 	e->second = read_blob(r, EVIDENCE_SIGNED_MAX);
 	read_copy(r, e->second_signature.b, SIGNATURE_BYTES);
-	if (kind < EVIDENCE_TWO_PROPOSALS || kind > EVIDENCE_INVALID_BATCH)
+	if (kind < EVIDENCE_TWO_PROPOSALS || kind > EVIDENCE_KINDS)
 		r->bad = true;
 	e->kind = r->bad ? EVIDENCE_TWO_PROPOSALS : (enum evidence_kind)kind;
 }
@@ -129,9 +129,15 @@ enum err evidence_verify(const struct evidence *e,
 			return ERR_OK;
 		return ERR_BAD_EVIDENCE;
 	}
+	key = &voters->voters[e->signer].key;
+	if (e->kind == EVIDENCE_FALSE_VOUCH) {
+		if (checks->vouch_is_false &&
+		    checks->vouch_is_false(e, genesis, key))
+			return ERR_OK;
+		return ERR_BAD_EVIDENCE;
+	}
 	if (!is_conflict(e, genesis))
 		return ERR_BAD_EVIDENCE;
-	key = &voters->voters[e->signer].key;
 	if (!checks->verify(checks->context, key, e->first.data, e->first.size,
 			    &e->first_signature) ||
 	    !checks->verify(checks->context, key, e->second.data,

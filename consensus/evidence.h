@@ -1,6 +1,7 @@
 /* Proof that a validator broke the rules: two byte strings it signed, and
- * nothing else - no local time, no opinion. (Of an invalid batch the second
- * string is what the first is a digest of: ledger/batch_fault.h.)
+ * nothing else - no local time, no opinion. (Of an invalid batch and a false
+ * vouch the second string is what the first names by its digest:
+ * ledger/batch_fault.h, ledger/vouch.h.)
  *
  * Its identity is (signer, epoch, view, kind); a second piece with the same
  * identity says nothing new. The two strings are ordered, so that two nodes
@@ -56,6 +57,10 @@ struct evidence_checks {
 	 * evidence is refused. */
 	bool (*batch_is_invalid)(void *context, const struct evidence *e);
 	void *context;
+	/* The same of EVIDENCE_FALSE_VOUCH, which takes no more than this. */
+	bool (*vouch_is_false)(const struct evidence *e,
+			       const struct hash *genesis,
+			       const struct public_key *signer);
 };
 
 /* ERR_OK: it proves what it says.

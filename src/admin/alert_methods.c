@@ -1,4 +1,4 @@
-/* What the detectors found, and validators that contradicted themselves. */
+/* What the detectors found, and evidence against validators. */
 #include "admin/rows.h"
 #include "admin/values.h"
 
@@ -86,7 +86,7 @@ static json_t *equivocation_value(const struct admin_evidence *e)
 
 	json_put(o, "alert", json_null());
 	json_put(o, "kind", json_string(ADMIN_ALERT_EQUIVOCATION));
-	json_put(o, "says", json_string("a validator contradicted itself"));
+	json_put(o, "says", json_string("a validator signed what it must not"));
 	json_put(o, "proposal", json_null());
 	json_put(o, "height", json_u64(e->height));
 	json_put(o, "time_ms", json_null());

@@ -189,7 +189,7 @@ static const struct {
 	[ADMIN_EVENT_CHECKPOINT] = {"a checkpoint is certified",
 				    CHECKPOINT_EVENT},
 	[ADMIN_EVENT_PEER] = {"a connection came up or went down", PEER_EVENT},
-	[ADMIN_EVENT_EVIDENCE] = {"a validator contradicted itself",
+	[ADMIN_EVENT_EVIDENCE] = {"a validator signed what it must not",
 				  EVIDENCE_EVENT},
 };
 

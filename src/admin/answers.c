@@ -211,10 +211,11 @@ static const struct rpc_field VALIDATOR_LIST[] = {
 	 "voted in; seen, up: for more of those who are to go on; chain: for "
 	 "signatures that gateways need"},
 	{"offences[].node_id", "hash",
-	 "it contradicted itself, and has no weight, or will have none"},
+	 "it signed what it must not, and has no weight, or will have none"},
 	{"offences[].kind", "string", "as in evidence.list"},
 	{"offences[].epoch", "number", "in which it did"},
-	{"offences[].view", "decimal", "of that epoch"},
+	{"offences[].view", "decimal",
+	 "of that epoch; of a false vouch: the sequence of its batch"},
 	{"offences[].height", "decimal", "of the block that has the evidence"},
 	{"offences[].out_epoch", "number or null",
 	 "from which on it is out; null: the others cannot go on without it"},
@@ -243,11 +244,12 @@ static const struct rpc_field VALIDATOR_HISTORY[] = {
 static const struct rpc_field EVIDENCE_LIST[] = {
 	{"evidence[].id", "hash", ""},
 	{"evidence[].kind", "string",
-	 "two_proposals, two_notarize, two_finalize, nullify_finalize or "
-	 "invalid_batch"},
+	 "two_proposals, two_notarize, two_finalize, nullify_finalize, "
+	 "invalid_batch or false_vouch"},
 	{"evidence[].signer", "hash", "the validator"},
 	{"evidence[].epoch", "decimal", ""},
-	{"evidence[].view", "decimal", "of an invalid batch: its sequence"},
+	{"evidence[].view", "decimal",
+	 "of an invalid batch or a false vouch: the batch's sequence"},
 	{"evidence[].height", "decimal", "0: it stands in no block"},
 	{"evidence[].out_epoch", "number or null",
 	 "from which on the validator was taken out for it"},

@@ -62,7 +62,7 @@ enum rpc_role {
 	  "Who validated in which epoch of consensus, the newest first, and "  \
 	  "with `proofs` what shows it to who knows the genesis alone.")       \
 	X(EVIDENCE_LIST, "evidence.list", RPC_READ, false,                     \
-	  "Proofs that a validator contradicted itself.")                      \
+	  "Proofs that a validator signed what it must not.")                  \
 	X(PROPOSAL_LIST, "proposal.list", RPC_READ, false,                     \
 	  "Proposals by state, type, proposer or whose vote is missing; the "  \
 	  "newest first, or in another order.")                                \
@@ -120,7 +120,7 @@ enum rpc_role {
 	  "Totals over accounts, proposals and ballots.")                      \
 	X(ALERT_LIST, "alert.list", RPC_READ, false,                           \
 	  "What the detectors found, newest first; then validators that "      \
-	  "contradicted themselves, as kind equivocation.")                    \
+	  "signed what they must not, as kind equivocation.")                  \
 	X(TX_SUBMIT, "tx.submit", RPC_OPERATE, false,                          \
 	  "Hand in a signed transaction and wait for what becomes of it. "     \
 	  "Many may wait at once on one connection.")                          \
@@ -447,7 +447,7 @@ enum cli_group {
 	  "list the validators of this epoch")                                 \
 	X(VALIDATOR_STATUS, "validator status", CONSENSUS, 0, 0, "",           \
 	  "which epoch it is, how many validators may fail, what a change "    \
-	  "of them waits for, and who contradicted itself")                    \
+	  "of them waits for, and whom evidence convicts")                     \
 	X(VALIDATOR_DECLARE, "validator declare", CONSENSUS, 0, 0, "",         \
 	  "say with this node's key that it may validate and is there")        \
 	X(VALIDATOR_REPLACE_KEY, "validator replace-key", CONSENSUS, 1, 1,     \
@@ -463,7 +463,7 @@ enum cli_group {
 	  "give up this node's place among the validators; asks first when "   \
 	  "fewer may fail then")                                               \
 	X(EVIDENCE, "evidence", CONSENSUS, 0, 0, "",                           \
-	  "proofs that a validator contradicted itself")                       \
+	  "proofs that a validator signed what it must not")                   \
 	X(KEY_NEW, "key new", KEYS, 1, 1, "NAME", "make a key")                \
 	X(KEY_SHOW, "key show", KEYS, 1, 1, "NAME", "show a public key")       \
 	X(KEY_LIST, "key list", KEYS, 0, 0, "", "list the keys")               \

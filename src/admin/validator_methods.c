@@ -177,7 +177,7 @@ static void push_candidates(json_t *list, const struct rpc_call *call,
 	free(sorted);
 }
 
-/* --- Those who are out, or needed, after they contradicted themselves --- */
+/* --- Those who are out by evidence, or needed in spite of it --- */
 
 static json_t *offence_value(const struct governance *g,
 			     const struct offence *x)

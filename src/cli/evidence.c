@@ -1,4 +1,4 @@
-/* Proofs that a validator contradicted itself. */
+/* Proofs that a validator signed what it must not. */
 #include "cli/cli.h"
 
 #include "cli/render.h"

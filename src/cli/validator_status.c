@@ -2,9 +2,11 @@
 
 #include "cli/outlook.h"
 #include "cli/render.h"
+#include "consensus/evidence.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 static void tell_may_fail(uint64_t count)
 {
@@ -43,11 +45,17 @@ static void show_offences(const json_t *list)
 
 	json_array_foreach (list, i, row) {
 		uint64_t out = json_get_number(row, "out_epoch");
+		const char *kind = json_get_text(row, "kind");
+		bool vouched =
+			strcmp(kind,
+			       evidence_kind_name(EVIDENCE_FALSE_VOUCH)) == 0;
 
-		printf("%s contradicted itself (%s, view %s of epoch %" PRIu64
-		       "): ",
+		printf("%s %s (%s, %s %s of epoch %" PRIu64 "): ",
 		       json_get_text(row, "node_id"),
-		       json_get_text(row, "kind"), json_get_text(row, "view"),
+		       vouched ? "vouched for a forgery"
+			       : "contradicted itself",
+		       kind, vouched ? "batch" : "view",
+		       json_get_text(row, "view"),
 		       json_get_number(row, "epoch"));
 		if (out > 0)
 			printf("out from epoch %" PRIu64 " on\n", out);

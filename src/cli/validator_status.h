@@ -1,5 +1,5 @@
 /* What there is to say of all validators together: the epoch, how many may
- * fail, what a change waits for, who contradicted itself. Programs that read
+ * fail, what a change waits for, whom evidence convicts. Programs that read
  * the list find none of it there. */
 #ifndef BCAI_CLI_VALIDATOR_STATUS_H
 #define BCAI_CLI_VALIDATOR_STATUS_H

@@ -322,7 +322,7 @@ const char *validators_step_name(uint32_t step)
 		[VALIDATORS_MADE] = "next validators",
 		[VALIDATORS_BEGUN] = "validators",
 		[VALIDATORS_WAIT] = "validators wait",
-		[VALIDATORS_OUT] = "validator out for contradicting itself",
+		[VALIDATORS_OUT] = "validator out by evidence",
 		[VALIDATORS_LAPSED] = "next validators lapsed",
 	};
 

@@ -238,7 +238,7 @@ enum validators_step {
 	VALIDATORS_MADE = 1,   /* they are next */
 	VALIDATORS_BEGUN = 2,  /* with this block */
 	VALIDATORS_WAIT = 3,   /* for the reason that the governance names */
-	VALIDATORS_OUT = 4,    /* the account; it had contradicted itself */
+	VALIDATORS_OUT = 4,    /* the account; evidence took it out */
 	VALIDATORS_LAPSED = 5, /* no block named them in time */
 };
 const char *validators_step_name(uint32_t step);

@@ -187,7 +187,7 @@ enum err replace_check(const struct governance *g,
 void replace_apply(struct governance *g, const struct governance_context *ctx,
 		   const struct payload_replace *r);
 
-/* Validators that contradicted themselves. */
+/* Validators that signed what they must not. */
 struct offences {
 	const struct judge *judge; /* Borrowed; NULL: nothing is evidence. */
 	struct offence *list;	   /* Owned; ascending by account. */

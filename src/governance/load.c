@@ -632,8 +632,7 @@ static enum err load_offence(struct governance *g, struct reader *key,
 	uint32_t account = read_u32(key);
 
 	if (!reader_done(key) || !offence_record_load(g, account, value))
-		return damaged(text, "how a validator contradicted itself is "
-				     "damaged");
+		return damaged(text, "the offence of a validator is damaged");
 	return ERR_OK;
 }
 

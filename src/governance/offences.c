@@ -121,8 +121,7 @@ enum err governance_may_charge(const struct governance *g, uint32_t epoch,
 			       since);
 	if (o && o->out == 0)
 		return err_set(text, ERR_WRONG_STATE,
-			       "that who signed it has contradicted itself is "
-			       "on record");
+			       "evidence against who signed it is on record");
 	return ERR_OK;
 }
 
@@ -137,9 +136,10 @@ enum err evidence_check(const struct governance *g,
 	uint32_t by;
 	enum err err;
 
-	if (!judge || !judge->read(&charge, p->raw))
+	if (!judge ||
+	    !judge->read(&charge, p->raw, governance_protocol(g, ctx->height)))
 		return err_set(text, ERR_MALFORMED,
-			       "it is no evidence of two statements");
+			       "it is no evidence that takes a validator out");
 	if (!find_seat(g, &g->accounts.list[ctx->account].key, &by))
 		return err_set(text, ERR_NOT_VALIDATOR,
 			       "only validators bring evidence");
@@ -154,7 +154,7 @@ enum err evidence_check(const struct governance *g,
 			 p->raw))
 		return ERR_OK;
 	return err_set(text, ERR_BAD_EVIDENCE,
-		       "validator %u of epoch %u has not signed both",
+		       "it proves nothing of validator %u of epoch %u",
 		       charge.place, charge.epoch);
 }
 
@@ -174,7 +174,8 @@ void evidence_apply(struct governance *g, const struct governance_context *ctx,
 	struct charge charge;
 	struct offence *o;
 	uint32_t account;
-	bool good = all->judge->read(&charge, p->raw);
+	bool good = all->judge->read(&charge, p->raw,
+				     governance_protocol(g, ctx->height));
 
 	assert(good);
 	key = &governance_validators(g, charge.epoch)->list[charge.place].key;

@@ -1,5 +1,5 @@
-/* Validators that are proven to have contradicted themselves, and what comes of
- * it: they are taken out as soon as the others can go on without them.
+/* Validators that are proven to have signed what they must not, and what comes
+ * of it: they are taken out as soon as the others can go on without them.
  *
  * How it is proven is a matter of consensus, which this folder does not know:
  * the ledger brings the judge. doc/spec/governance.md, 16.9. */
@@ -25,9 +25,11 @@ struct charge {
 };
 
 struct judge {
-	/* False: it is no evidence that takes a validator out. */
-	bool (*read)(struct charge *out, struct bytes evidence);
-	/* Has it signed both, being one of this set? */
+	/* False: it is no evidence that takes a validator out in this version
+	 * of the protocol. */
+	bool (*read)(struct charge *out, struct bytes evidence,
+		     uint32_t protocol);
+	/* Has it signed that, being one of this set? */
 	bool (*holds)(const struct hash *genesis,
 		      const struct validator_set *set, struct bytes evidence);
 };

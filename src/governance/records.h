@@ -50,7 +50,7 @@ enum governance_record {
 	RECORD_TERM = 'e', /* epoch(4): its validators; of 0: the genesis */
 	RECORD_REGISTRARS = 'g', /* - */
 	RECORD_VOTERS = 'h',	 /* number(4) page(4): of a closed vote */
-	RECORD_OFFENCE = 'o',	 /* index(4): how it contradicted itself */
+	RECORD_OFFENCE = 'o',	 /* index(4): the evidence against it */
 	RECORD_PRESENCE = 'p',	 /* -: which validators were seen, and when */
 	RECORD_ROTATION = 'r',	 /* chain(8) epoch(8): its next members */
 };

@@ -77,9 +77,17 @@ test_ledger_SOURCES = tests/unit/test_ledger.c $(LEDGER_FIXTURE)
 test_ledger_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_ledger_LDADD = $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
+VOUCH_FIXTURE = tests/unit/vouch_fixture.c tests/unit/vouch_fixture.h
+
+check_PROGRAMS += test_vouch
+TESTS += test_vouch
+test_vouch_SOURCES = tests/unit/test_vouch.c $(VOUCH_FIXTURE)
+test_vouch_CFLAGS = $(test_ledger_CFLAGS)
+test_vouch_LDADD = $(test_ledger_LDADD)
+
 check_PROGRAMS += test_judge
 TESTS += test_judge
-test_judge_SOURCES = tests/unit/test_judge.c $(LEDGER_FIXTURE)
+test_judge_SOURCES = tests/unit/test_judge.c $(LEDGER_FIXTURE) $(VOUCH_FIXTURE)
 test_judge_CFLAGS = $(test_ledger_CFLAGS)
 test_judge_LDADD = $(test_ledger_LDADD)
 

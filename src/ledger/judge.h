@@ -1,5 +1,6 @@
-/* Evidence as governance takes it: what two statements of one validator say of
- * it, and whether they are its own. The bytes: doc/spec/consensus.md, 12. */
+/* Evidence as governance takes it: what two statements of one validator, or its
+ * false vouch, say of it, and whether they are its own. The bytes:
+ * doc/spec/consensus.md, 12. */
 #ifndef BCAI_LEDGER_JUDGE_H
 #define BCAI_LEDGER_JUDGE_H
 

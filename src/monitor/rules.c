@@ -87,8 +87,9 @@ static const struct rule RULES[RULE_COUNT] = {
 		"on without it.",
 	.command = "bcai-gov evidence",
 	.then = "The key runs on two machines, runs from an old copy of its "
-		"folder, or was stolen. Its operator stops every process that "
-		"has it. See [The seat, by evidence]"
+		"folder, or was stolen; false_vouch takes a stolen key or an "
+		"altered program. Its operator stops every process that "
+		"has the key. See [The seat, by evidence]"
 		"(guide/operator.md#the-seat-by-evidence).",
 	.wake = "At once: the operator whom the evidence names.",
 },

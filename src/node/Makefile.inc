@@ -204,7 +204,7 @@ test_recall_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_recall_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 check_PROGRAMS += test_receive
 TESTS += test_receive
-test_receive_SOURCES = tests/unit/test_receive.c $(NODE_FIXTURE)
+test_receive_SOURCES = tests/unit/test_receive.c $(NODE_FIXTURE) $(VOUCH_FIXTURE)
 test_receive_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_receive_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 

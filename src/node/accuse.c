@@ -1,5 +1,6 @@
-/* What proves that a validator contradicted itself is brought to the ledger by
- * the others' nodes, one after the other, until it is there.
+/* What proves that a validator contradicted itself, or vouched for a forgery,
+ * is brought to the ledger by the others' nodes, one after the other, until it
+ * is there.
  * SPEC governance 16.9. */
 #include "node/state.h"
 
@@ -14,11 +15,10 @@
 #define TURN_MS 3000u
 #define TURNS	8u /* then several at once */
 
-static bool is_of_two(const struct evidence_count *c)
+static bool costs_the_seat(const struct evidence_count *c)
 {
-	for (int kind = EVIDENCE_TWO_PROPOSALS;
-	     kind <= EVIDENCE_NULLIFY_FINALIZE; kind++)
-		if (c->kept[kind] > 0)
+	for (int kind = EVIDENCE_TWO_PROPOSALS; kind <= EVIDENCE_KINDS; kind++)
+		if (kind != EVIDENCE_INVALID_BATCH && c->kept[kind] > 0)
 			return true;
 	return false;
 }
@@ -82,7 +82,7 @@ void accuse_look(struct node *n)
 	if (!node_is_validator(n) || !sync_is_current(n) || !epoch_may_end(n))
 		return;
 	HASH_ITER (hh, n->evidence.counts, c, after) {
-		if (is_of_two(c) &&
+		if (costs_the_seat(c) &&
 		    governance_may_charge(g, c->of.epoch, c->of.signer, NULL) ==
 			    ERR_OK &&
 		    is_my_turn(n, c))

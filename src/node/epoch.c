@@ -289,7 +289,7 @@ bool epoch_is_stuck(const struct node *n)
 	       clock_wall_ms() > next->made_ms + STUCK_MS;
 }
 
-/* It contradicted itself, and was needed so far. */
+/* Evidence counts against it, and it was needed so far. */
 static bool is_to_go(const struct governance *g, const struct public_key *key)
 {
 	const struct offence *o = governance_offence(g, key);

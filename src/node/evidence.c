@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "ledger/batch_fault.h"
+#include "ledger/vouch.h"
 #include "net/codec.h"
 #include "node/monitor/hooks.h"
 #include "node/upgrade.h"
@@ -119,6 +120,49 @@ static const char *signer_name(char out[40], const struct node *n,
 	return out;
 }
 
+static bool reads_vouches_at(const struct node *n, uint64_t height)
+{
+	return governance_protocol(ledger_governance(n->ledger), height) >=
+	       PROTOCOL_VOUCHING;
+}
+
+/* A program that knows no vouches blames who tells it of a false one. It stops
+ * before the first block of that version, so a peer that has one is newer. */
+static bool can_read(const struct node *n, const struct public_key *peer,
+		     uint8_t kind)
+{
+	return kind != EVIDENCE_FALSE_VOUCH ||
+	       reads_vouches_at(n, net_peer_height(n->net, peer));
+}
+
+static bool send_to(struct node *n, const struct public_key *peer,
+		    struct bytes raw)
+{
+	return net_send(n->net, peer, wire_kind_class(WIRE_EVIDENCE),
+			WIRE_EVIDENCE, raw.data, raw.size) == ERR_OK;
+}
+
+static void spread(struct node *n, uint8_t kind, struct bytes raw)
+{
+	struct net_peer_info *peers;
+	size_t count;
+
+	if (kind != EVIDENCE_FALSE_VOUCH) {
+		net_broadcast_peers(n->net, wire_kind_class(WIRE_EVIDENCE),
+				    WIRE_EVIDENCE, raw.data, raw.size);
+		return;
+	}
+	count = net_peers(n->net, NULL, 0);
+	peers = mem_alloc((count + 1) * sizeof(*peers));
+	net_peers(n->net, peers, count);
+	for (size_t i = 0; i < count; i++) {
+		if (peers[i].state == NET_PEER_UP &&
+		    can_read(n, &peers[i].key, kind))
+			send_to(n, &peers[i].key, raw);
+	}
+	free(peers);
+}
+
 void evidence_keep(struct node *n, const struct evidence *e)
 {
 	char name[40];
@@ -140,13 +184,12 @@ void evidence_keep(struct node *n, const struct evidence *e)
 	log_warn(CONSENSUS, "EVIDENCE: %s (%s) in %s %llu",
 		 signer_name(name, n, e, &event.account),
 		 evidence_kind_name(e->kind),
-		 e->kind == EVIDENCE_INVALID_BATCH ? "batch" : "view",
+		 e->kind >= EVIDENCE_INVALID_BATCH ? "batch" : "view",
 		 (unsigned long long)e->view);
 	job = write_job_new();
 	blockstore_put_evidence(&job->changes, e, raw);
 	drive_write(n, &job, NULL, NULL, NULL);
-	net_broadcast_peers(n->net, wire_kind_class(WIRE_EVIDENCE),
-			    WIRE_EVIDENCE, raw.data, raw.size);
+	spread(n, e->kind, raw);
 	admin_publish(n->admin, &event);
 	/* alert.list has it as an alert, too. */
 	event.type = ADMIN_EVENT_ALERT;
@@ -157,8 +200,9 @@ void evidence_keep(struct node *n, const struct evidence *e)
 
 /* --- What a newer program may see otherwise --- */
 
-/* Two statements that contradict each other do so for ever. That a transaction
- * is none can be said by those alone who speak what its sender does. */
+/* Two statements that contradict each other do so for ever, and so a false
+ * vouch stays false. That a transaction is none can be said by those alone who
+ * speak what its sender does. */
 static bool is_judged(const struct node *n, const struct evidence *e)
 {
 	return e->kind != EVIDENCE_INVALID_BATCH || upgrade_may_accuse(n);
@@ -227,6 +271,9 @@ static bool tell_one(void *context, struct bytes key, struct bytes value)
 	reader_init(&r, key.data + 1, key.size - 1);
 	signer = read_u32(&r);
 	epoch = read_u32(&r);
+	read_u64(&r);
+	if (!can_read(t->n, t->peer, read_u8(&r)))
+		return true;
 	if (signer != t->signer || epoch != t->epoch)
 		t->of_signer = 0;
 	t->signer = signer;
@@ -235,8 +282,7 @@ static bool tell_one(void *context, struct bytes key, struct bytes value)
 	if (t->of_signer > value.size && t->of_signer > TELL_BYTES)
 		return true;
 	t->bytes += value.size;
-	return net_send(t->n->net, t->peer, wire_kind_class(WIRE_EVIDENCE),
-			WIRE_EVIDENCE, value.data, value.size) == ERR_OK;
+	return send_to(t->n, t->peer, value);
 }
 
 void evidence_tell(struct node *n, const struct public_key *peer)
@@ -325,13 +371,22 @@ static bool is_too_long_yet(const struct node *n, const struct evidence *e)
 		       PROTOCOL_MEMBERS;
 }
 
+/* Who tells of it may be further, and is not blamed. */
+static bool is_premature(const struct node *n, const struct evidence *e)
+{
+	return e->kind == EVIDENCE_FALSE_VOUCH &&
+	       !reads_vouches_at(n, ledger_last_block(n->ledger)->height);
+}
+
 enum err evidence_take(struct node *n, struct bytes body)
 {
 	struct judging judging = {.n = n};
-	const struct evidence_checks checks = {.verify = drive_verify,
-					       .batch_is_invalid =
-						       batch_is_invalid,
-					       .context = &judging};
+	const struct evidence_checks checks = {
+		.verify = drive_verify,
+		.batch_is_invalid = batch_is_invalid,
+		.context = &judging,
+		.vouch_is_false = vouch_fault_check,
+	};
 	const struct electorate *voters;
 	struct electorate room;
 	struct evidence e;
@@ -342,7 +397,7 @@ enum err evidence_take(struct node *n, struct bytes body)
 	evidence_read(&r, &e);
 	if (!reader_done(&r))
 		return ERR_PEER_MALFORMED;
-	if (is_known(n, &e) || is_too_long_yet(n, &e))
+	if (is_known(n, &e) || is_too_long_yet(n, &e) || is_premature(n, &e))
 		return ERR_OK;
 	voters = epoch_voters(n, e.epoch, &room);
 	if (!voters)

@@ -261,9 +261,12 @@ static void tell_offence(struct admin_check *out, const struct offence *o,
 	out->name = "evidence";
 	out->ok = false;
 	snprintf(out->text, sizeof(out->text),
-		 "%s has signed two things that contradict each other, in view "
-		 "%llu of epoch %u, and %s",
-		 who, (unsigned long long)o->charge.view, o->charge.epoch, now);
+		 "%s has %s %llu of epoch %u, and %s", who,
+		 o->charge.kind == EVIDENCE_FALSE_VOUCH
+			 ? "vouched for a forged transaction, in batch"
+			 : "signed two things that contradict each other, in "
+			   "view",
+		 (unsigned long long)o->charge.view, o->charge.epoch, now);
 }
 
 /* Is this node out for what its key signed, or is another one to go? False:

@@ -6,7 +6,7 @@ import os
 
 from lib import wallet
 from lib.decisions import open_chains
-from lib.electorates import contradiction, replace_digest
+from lib.electorates import contradiction, false_vouch, replace_digest
 from lib.gateway import compact, link_text, members, rotation_digest
 from lib.genesis import Genesis
 from lib.network import Failure, wait_until
@@ -186,6 +186,32 @@ def test_spec_epochs(context):
     if [len(each.validators) for each in sets] != [5, 5, 4, 4, 3]:
         raise Failure("other sets than those that were to be")
     check_receipts(follower, context.folder)
+
+
+def test_spec_false_vouch(context):
+    """Evidence of a false vouch, as the specification has it, takes a validator
+    out, and the root of the state follows; that of a true one is refused"""
+    net, follower, first = begin(context)
+    owner, genesis = Key(), follower.genesis.hash
+    old = give_owner(net, net.nodes[0], owner)
+    first.declare()
+    first.replace(old, owner)
+    sets = next_epoch(follower, first, 1).sets
+    place = [key for key, _ in sets[1].validators].index(first.key.public)
+    body = wallet.tx_body(owner.public, 0, wallet.leave())
+    good, forged = (wallet.signed_tx(key, genesis, body)
+                    for key in (owner, first.key))
+    try:
+        first.send(wallet.evidence(false_vouch(
+            first.key, genesis, 1, place, good, forged)))
+        raise Failure("a transaction that is signed refutes a vouch")
+    except Failure as refusal:
+        if "bad_evidence" not in str(refusal):
+            raise
+    first.send(wallet.evidence(false_vouch(
+        first.key, genesis, 1, place, forged, good)))
+    if first.key.public in dict(next_epoch(follower, first, 2).running.validators):
+        raise Failure("it keeps its seat")
 
 
 def test_spec_lapse(context):

@@ -1,8 +1,9 @@
-/* Any bytes as a batch, a payload, evidence and a stored block: what is
- * accepted lies within the input and is written as the same bytes again. */
+/* Any bytes as a batch, a payload, a vouch, evidence and a stored block: what
+ * is accepted lies within the input and is written as the same bytes again. */
 #include "base/assert.h"
 #include "ledger/batch_fault.h"
 #include "ledger/stored.h"
+#include "ledger/vouch.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -49,19 +50,42 @@ static void stored(struct arena *arena, struct bytes raw)
 		assert(stored_block_size(&b) == raw.size);
 }
 
+static void vouch(struct bytes raw)
+{
+	uint8_t again[VOUCH_BYTES];
+	struct vouch v;
+	struct reader r;
+	struct writer w;
+
+	reader_init(&r, raw.data, raw.size);
+	vouch_read(&r, &v);
+	assert(r.bad == (raw.size < VOUCH_BYTES));
+	if (r.bad)
+		return;
+	writer_init(&w, again, sizeof(again));
+	vouch_write(&w, &v);
+	assert(w.size == r.offset && memcmp(again, raw.data, w.size) == 0);
+}
+
 /* What it shows lies within the input, and no key signed it. */
 static void evidence(struct bytes raw)
 {
 	static const struct hash GENESIS = {{1}};
 	static const struct public_key NOBODY;
+	struct batch_ref named;
 	struct evidence e;
 	struct reader r;
 	struct bytes tx;
 
 	reader_init(&r, raw.data, raw.size);
 	evidence_read(&r, &e);
-	if (!r.bad)
-		assert(!batch_fault_check(&tx, &e, &GENESIS, &NOBODY));
+	if (r.bad)
+		return;
+	assert(!batch_fault_check(&tx, &e, &GENESIS, &NOBODY));
+	assert(!vouch_fault_check(&e, &GENESIS, &NOBODY));
+	/* What no input comes to behind a signature. */
+	if (batch_fault_read(&named, &tx, e.second, &GENESIS))
+		assert(vouch_is_refuted_by(tx, &GENESIS) == vouch_covers(tx));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -72,6 +96,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	arena_init(&arena, 1u << 20);
 	batch(&arena, raw);
 	payload(raw);
+	vouch(raw);
 	evidence(raw);
 	stored(&arena, raw);
 	arena_fini(&arena);

@@ -734,9 +734,11 @@ static void change_validators(void)
 	decide(TYPE_CONSTITUTIONAL, &weigh, 1);
 }
 
-static bool read_charge(struct charge *out, struct bytes evidence)
+static bool read_charge(struct charge *out, struct bytes evidence,
+			uint32_t protocol)
 {
 	(void)evidence;
+	(void)protocol;
 	*out = (struct charge){.view = 7, .kind = 2};
 	return true;
 }

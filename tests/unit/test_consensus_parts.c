@@ -297,6 +297,8 @@ static void every_kind_has_a_name(void **state)
 			    "nullify_finalize");
 	assert_string_equal(evidence_kind_name(EVIDENCE_INVALID_BATCH),
 			    "invalid_batch");
+	assert_string_equal(evidence_kind_name(EVIDENCE_FALSE_VOUCH),
+			    "false_vouch");
 	assert_string_equal(evidence_kind_name((enum evidence_kind)9),
 			    "unknown");
 }
@@ -586,8 +588,17 @@ static void evidence_rests_on_both_of_its_signatures(void **state)
 				 ERR_BAD_EVIDENCE);
 		kinds |= 1u << k->kind;
 	}
-	/* All but the invalid batch. */
+	/* All but those about batches. */
 	assert_int_equal(kinds, (1u << EVIDENCE_INVALID_BATCH) - 2);
+}
+
+static bool judge_vouch(const struct evidence *e, const struct hash *genesis,
+			const struct public_key *signer)
+{
+	(void)signer;
+	assert_int_equal(e->kind, EVIDENCE_FALSE_VOUCH);
+	assert_ptr_equal(genesis, &GENESIS);
+	return batch_verdict;
 }
 
 static void evidence_that_proves_nothing_is_refused(void **state)
@@ -639,6 +650,14 @@ static void evidence_that_proves_nothing_is_refused(void **state)
 			 ERR_BAD_EVIDENCE);
 	batch_verdict = true;
 	assert_int_equal(evidence_verify(&bad, &e, &GENESIS, &checks), ERR_OK);
+	bad.kind = EVIDENCE_FALSE_VOUCH;
+	assert_int_equal(evidence_verify(&bad, &e, &GENESIS, &checks),
+			 ERR_BAD_EVIDENCE);
+	checks.vouch_is_false = judge_vouch;
+	assert_int_equal(evidence_verify(&bad, &e, &GENESIS, &checks), ERR_OK);
+	batch_verdict = false;
+	assert_int_equal(evidence_verify(&bad, &e, &GENESIS, &checks),
+			 ERR_BAD_EVIDENCE);
 }
 
 static void evidence_is_the_same_bytes_whoever_saw_it_and_when(void **state)
@@ -681,7 +700,7 @@ static void evidence_is_the_same_bytes_whoever_saw_it_and_when(void **state)
 		one[0] = (uint8_t)kind;
 		reader_init(&r, one, w1.size);
 		evidence_read(&r, &back);
-		assert_true(r.bad == (kind < 1 || kind > 5));
+		assert_true(r.bad == (kind < 1 || kind > 6));
 	}
 }
 

@@ -17,8 +17,9 @@ struct piece {
 	bool is_forged;
 };
 
-static bool read_piece(struct charge *out, struct bytes raw)
+static bool read_piece(struct charge *out, struct bytes raw, uint32_t protocol)
 {
+	(void)protocol;
 	if (raw.size != sizeof(struct piece))
 		return false;
 	*out = ((const struct piece *)(const void *)raw.data)->charge;

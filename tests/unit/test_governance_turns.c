@@ -30,8 +30,9 @@ struct world {
 static struct evm_key *wallets[WALLETS];
 static struct secret_key *owners[3];
 
-static bool read_piece(struct charge *out, struct bytes raw)
+static bool read_piece(struct charge *out, struct bytes raw, uint32_t protocol)
 {
+	(void)protocol;
 	memcpy(out, raw.data, sizeof(*out));
 	return true;
 }

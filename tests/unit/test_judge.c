@@ -1,6 +1,7 @@
 /* Evidence in the ledger: what it says of a validator, proven by signatures,
  * and worth nothing when any part of it is another. */
 #include "ledger_fixture.h"
+#include "vouch_fixture.h"
 
 #include "consensus/evidence.h"
 #include "ledger/judge.h"
@@ -21,7 +22,7 @@ struct net {
 	uint64_t nonce;
 };
 
-static void start(struct net *t)
+static void start(struct net *t, uint32_t protocol)
 {
 	memset(t, 0, sizeof(*t));
 	t->w = world_new(); /* It has one. */
@@ -33,7 +34,7 @@ static void start(struct net *t)
 					      "", NULL),
 			ERR_OK);
 	}
-	t->w->genesis.protocol = PROTOCOL_VALIDATORS;
+	t->w->genesis.protocol = protocol;
 	ledger_free(&t->w->l);
 	while (t->w->disk.count > 0)
 		free(t->w->disk.records[--t->w->disk.count].value);
@@ -98,17 +99,26 @@ static void make_piece(struct piece *p, const struct net *t,
 	write_piece(p, &e);
 }
 
-/* In a block of its own, by another validator. */
-static enum err bring(struct net *t, struct bytes raw)
+/* By another validator, in the block that has begun. */
+static enum err bring_now(struct net *t, struct bytes raw)
 {
 	struct payload p = {.kind = PAYLOAD_EVIDENCE, .evidence.raw = raw};
 	struct tx tx = tx_of(0, t->nonce++, p);
 	enum err code = ERR_OK;
 
 	tx.account = *secret_key_public(t->key[1]);
+	assert_int_equal(apply(t->w, &code, &tx), ERR_OK);
+	return code;
+}
+
+/* In a block of its own. */
+static enum err bring(struct net *t, struct bytes raw)
+{
+	enum err code;
+
 	t->w->proposer = (t->w->proposer + 1) % VALIDATORS;
 	begin(t->w, 10);
-	assert_int_equal(apply(t->w, &code, &tx), ERR_OK);
+	code = bring_now(t, raw);
 	end(t->w);
 	return code;
 }
@@ -140,7 +150,7 @@ static void each_kind_of_contradiction_takes_a_validator_out(void **state)
 		struct piece p;
 		struct net t;
 
-		start(&t);
+		start(&t, PROTOCOL_VALIDATORS);
 		make_piece(&p, &t, CASES[i].kind, CASES[i].first,
 			   CASES[i].second);
 		assert_int_equal(bring(&t, (struct bytes){p.raw, p.size}),
@@ -161,7 +171,7 @@ static void changed_anywhere_it_takes_nobody_out(void **state)
 	struct net t;
 
 	(void)state;
-	start(&t);
+	start(&t, PROTOCOL_VALIDATORS);
 	make_piece(&p, &t, EVIDENCE_TWO_NOTARIZE, VOTE_NOTARIZE, VOTE_NOTARIZE);
 	for (size_t i = 0; i < p.size; i++) {
 		enum err code;
@@ -193,10 +203,94 @@ static void an_invalid_batch_takes_nobody_out(void **state)
 	struct net t;
 
 	(void)state;
-	start(&t);
+	start(&t, PROTOCOL_VALIDATORS);
 	write_piece(&p, &e);
 	assert_int_equal(bring(&t, (struct bytes){p.raw, p.size}),
 			 ERR_MALFORMED);
+	end_net(&t);
+}
+
+static enum err bring_vouch(struct net *t, struct vouched v)
+{
+	struct bytes raw;
+	enum err code;
+
+	v.genesis = &t->w->hash;
+	v.key = t->key[BAD];
+	raw = vouched_evidence(&v);
+	code = bring(t, raw);
+	free((void *)raw.data);
+	return code;
+}
+
+static void a_false_vouch_takes_out_who_gave_it(void **state)
+{
+	static const struct {
+		struct vouched v;
+		enum err code;
+	} CASES[] = {
+		{{.signer = BAD}, ERR_BAD_EVIDENCE},
+		{{.signer = BAD + 1, .forged = true}, ERR_BAD_EVIDENCE},
+		{{.signer = VALIDATORS, .forged = true}, ERR_NOT_VALIDATOR},
+		{{.signer = BAD, .epoch = 1, .forged = true},
+		 ERR_NOT_VALIDATOR},
+		{{.signer = BAD,
+		  .size = LIMIT_VOUCHED_TX_BYTES + 1,
+		  .forged = true},
+		 ERR_BAD_EVIDENCE},
+		{{.signer = BAD,
+		  .count = LIMIT_BATCH_TXS,
+		  .size = LIMIT_VOUCHED_TX_BYTES,
+		  .forged = true},
+		 ERR_OK},
+	};
+	const struct offence *o;
+	struct net t;
+
+	(void)state;
+	start(&t, PROTOCOL_VOUCHING);
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		assert_int_equal(bring_vouch(&t, CASES[i].v), CASES[i].code);
+		assert_int_equal(is_out(&t), CASES[i].code == ERR_OK);
+	}
+	ledger_free(&t.w->l);
+	world_start(t.w);
+	o = governance_offence(ledger_governance(t.w->l),
+			       secret_key_public(t.key[BAD]));
+	assert_true(o->charge.kind == EVIDENCE_FALSE_VOUCH &&
+		    o->charge.view == VOUCHED_SEQUENCE &&
+		    o->charge.place == BAD && o->out == 1);
+	end_net(&t);
+}
+
+/* As programs have it that know five kinds: the transaction is in the block,
+ * fails as malformed, and is its sender's one piece there. */
+static void before_its_version_a_false_vouch_cannot_be_read(void **state)
+{
+	struct payload p = {.kind = PAYLOAD_EVIDENCE};
+	struct piece two;
+	struct net t;
+
+	(void)state;
+	start(&t, PROTOCOL_VOUCHING - 1);
+	p.evidence.raw =
+		vouched_evidence(&(struct vouched){.genesis = &t.w->hash,
+						   .key = t.key[BAD],
+						   .signer = BAD,
+						   .forged = true});
+	assert_int_equal(payload_since(&p), PROTOCOL_VALIDATORS);
+	make_piece(&two, &t, EVIDENCE_TWO_NOTARIZE, VOTE_NOTARIZE,
+		   VOTE_NOTARIZE);
+	begin(t.w, 10);
+	assert_int_equal(bring_now(&t, p.evidence.raw), ERR_MALFORMED);
+	assert_int_equal(bring_now(&t, (struct bytes){two.raw, two.size}),
+			 ERR_RATE_LIMITED);
+	end(t.w);
+	assert_false(is_out(&t));
+	/* Not even so far that there is no such epoch. */
+	assert_int_equal(bring_vouch(&t, (struct vouched){.epoch = 9}),
+			 ERR_MALFORMED);
+	free((void *)p.evidence.raw.data);
 	end_net(&t);
 }
 
@@ -207,6 +301,9 @@ int main(void)
 			each_kind_of_contradiction_takes_a_validator_out),
 		cmocka_unit_test(changed_anywhere_it_takes_nobody_out),
 		cmocka_unit_test(an_invalid_batch_takes_nobody_out),
+		cmocka_unit_test(a_false_vouch_takes_out_who_gave_it),
+		cmocka_unit_test(
+			before_its_version_a_false_vouch_cannot_be_read),
 	};
 
 	if (crypto_init() != ERR_OK)

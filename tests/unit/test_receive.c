@@ -2,11 +2,14 @@
  * signatures do not hold, and nothing comes of it. Each test ends with the same
  * said honestly, which counts. */
 #include "tests/unit/node_fixture.h"
+#include "tests/unit/vouch_fixture.h"
 
 #include "node/monitor/monitor.h"
+#include "node/upgrade.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 #include <cmocka.h>
 
@@ -407,6 +410,103 @@ static void who_may_be_newer_is_not_accused(void **state)
 	scene_free(s);
 }
 
+static void set_protocol(struct scene *s, uint32_t version)
+{
+	governance_set_protocol((struct governance *)(uintptr_t)
+					ledger_governance(s->node->ledger),
+				version);
+}
+
+/* Validator 1 vouched for a batch with a forgery inside, says the liar. */
+static void accuse_of_vouch(struct scene *s, bool forged)
+{
+	struct bytes raw = vouched_evidence(&(struct vouched){
+		.genesis = &s->genesis,
+		.key = s->b.hosts[1].key,
+		.signer = 1,
+		.forged = forged,
+	});
+
+	scene_say(s, LIAR, WIRE_EVIDENCE, raw);
+	free((void *)raw.data);
+}
+
+static void a_false_vouch_is_taken_once_its_version_holds(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+
+	(void)state;
+	set_protocol(s, PROTOCOL_VOUCHING - 1);
+	accuse_of_vouch(s, true);
+	accuse_of_vouch(s, false);
+	assert_int_equal(kept(s, 1, EVIDENCE_FALSE_VOUCH), 0);
+	assert_null(strstr(scene_blame(s, LIAR), "evidence"));
+	set_protocol(s, PROTOCOL_VOUCHING);
+	accuse_of_vouch(s, false);
+	assert_int_equal(kept(s, 1, EVIDENCE_FALSE_VOUCH), 0);
+	assert_string_equal(scene_blame(s, LIAR), "evidence: bad_evidence");
+	accuse_of_vouch(s, true);
+	assert_int_equal(kept(s, 1, EVIDENCE_FALSE_VOUCH), 1);
+	scene_free(s);
+}
+
+static void count_evidence(struct host *h, const struct public_key *peer,
+			   uint8_t kind, struct bytes body)
+{
+	uint32_t *told = h->hook_context;
+
+	(void)peer;
+	if (kind == WIRE_EVIDENCE)
+		told[body.data[0]]++;
+}
+
+static bool has_three(struct scene *s, void *count)
+{
+	(void)s;
+	return *(uint32_t *)count >= 3;
+}
+
+static bool has_stored_evidence(struct scene *s, void *kind)
+{
+	const struct evidence e = {.kind = *(enum evidence_kind *)kind,
+				   .signer = 1,
+				   .view = VOUCHED_SEQUENCE};
+
+	return blockstore_has_evidence(s->node->store, &e);
+}
+
+/* The version came with block 1, and the peer has none: it may be a program
+ * that would blame this node. */
+static void a_false_vouch_is_not_told_to_who_may_not_read_it(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	enum evidence_kind kind = EVIDENCE_FALSE_VOUCH;
+	uint32_t told[EVIDENCE_KINDS + 1] = {0};
+
+	(void)state;
+	scene_connect(s, 0);
+	s->b.hosts[0].hook = count_evidence;
+	s->b.hosts[0].hook_context = told;
+	scene_wait(s, is_linked, NULL);
+	import_blocks(s);
+	*(struct upgrade_plan *)(uintptr_t)upgrade_plan(s->node) =
+		(struct upgrade_plan){.version = PROTOCOL_VOUCHING,
+				      .height = 1};
+	accuse_of_vouch(s, true);
+	accuse(s, 1);
+	scene_wait(s, has_stored_evidence, &kind);
+	scene_wait(s, has_written, NULL);
+	evidence_tell(s->node, &s->b.keys[0]);
+	evidence_tell(s->node, &s->b.keys[0]);
+	scene_wait(s, has_three, &told[EVIDENCE_TWO_NOTARIZE]);
+	assert_int_equal(told[kind], 0);
+	set_protocol(s, PROTOCOL_VOUCHING);
+	for (int i = 0; i < 3; i++)
+		evidence_tell(s->node, &s->b.keys[0]);
+	scene_wait(s, has_three, &told[kind]);
+	scene_free(s);
+}
+
 /* --- Numbers that no honest node sends --- */
 
 static const uint32_t NOBODY = UINT32_MAX - 1;
@@ -507,6 +607,9 @@ int main(void)
 		cmocka_unit_test(what_makes_no_sense_is_refused_and_survived),
 		cmocka_unit_test(evidence_needs_the_accused_s_signatures),
 		cmocka_unit_test(who_may_be_newer_is_not_accused),
+		cmocka_unit_test(a_false_vouch_is_taken_once_its_version_holds),
+		cmocka_unit_test(
+			a_false_vouch_is_not_told_to_who_may_not_read_it),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -47,12 +47,11 @@
 	  "a validator signed for a chain what nobody had decided")            \
 	X(REMOVED, 12, "validator-removed", false,                             \
 	  ("epoch", "view", "kind", "out_from", ""),                           \
-	  "a validator contradicted itself, and is out from an epoch on")      \
+	  "a validator signed what it must not, and is out from an epoch on")  \
 	X(NEEDED, 13, "validator-needed", false,                               \
 	  ("epoch", "view", "kind", "", ""),                                   \
-	  "a validator contradicted itself, and stays until the others can "   \
-	  "go "                                                                \
-	  "on without it")
+	  "a validator signed what it must not, and stays until the others "   \
+	  "can go on without it")
 
 enum detector {
 #define DETECT_ENUM(symbol, number, ...) DETECT_##symbol = (number),

@@ -1,4 +1,4 @@
-// What the detectors found, who contradicted itself, what the council did, and
+// What the detectors found, who signed what it must not, what the council did, and
 // which calls the node refused.
 import { h } from "../lib/dom.js";
 import { TOKEN_PLACES, decimal, moment, percent } from "../lib/format.js";
@@ -73,10 +73,10 @@ export const SECURITY = [
 		method: "evidence.list",
 		params: { limit: 200 },
 		draw: ({ evidence, cursor }) => [
-			table(evidence, "This node knows of no validator that contradicted itself.", {
+			table(evidence, "This node knows of no validator that signed what it must not.", {
 				Validator: (e) => state("critical", keyOf(e.signer)),
 				Kind: (e) => e.kind.replaceAll("_", " "),
-				"Epoch, view": (e) => `${e.epoch}, ${e.view}`,
+				"Epoch, view or batch": (e) => `${e.epoch}, ${e.view}`,
 				"In block": (e) => e.height !== "0" && decimal(e.height),
 				"Out from epoch": (e) => e.out_epoch && `${e.out_epoch}`,
 				Evidence: (e) => keyOf(e.id),

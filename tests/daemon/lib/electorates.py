@@ -1,8 +1,8 @@
 """A second implementation of who validates in which epoch, written from
 doc/spec/governance.md 16 alone, as wallet.py is of signing."""
 
-from lib.receipts import Reader
-from lib.wallet import blob, fixed, keyed, number
+from lib.receipts import Reader, fields, merkle_root
+from lib.wallet import blob, fixed, keyed, number, tx_id
 
 FRESH_MS = 30_000  # So long a node is there after it declared itself: 16.6
 LAPSE_MS = 600_000  # So long a block may name a set that was made: 16.11
@@ -33,6 +33,30 @@ def contradiction(key, genesis, epoch, place, view=1):
                   for digest in (b"\1", b"\2"))
     return b"\2" + fixed(epoch, 4) + fixed(view) + fixed(place, 4) + \
         b"".join(blob(each) + key.sign(each) for each in said)
+
+
+def tx_leaf(genesis, raw):
+    """ledger.md 2"""
+    signed = dict(fields(raw))
+    return keyed(b"bcai-gov/tx-leaf/1", tx_id(genesis, signed[1]) + signed[2])
+
+
+def batch_digest(genesis, origin, sequence, txs):
+    """ledger.md 2"""
+    return keyed(b"bcai-gov/batch/1", genesis + fixed(origin, 4) +
+                 fixed(sequence) + fixed(len(txs), 4) +
+                 merkle_root([tx_leaf(genesis, raw) for raw in txs]))
+
+
+def false_vouch(key, genesis, epoch, place, shown, beside, sequence=1):
+    """A validator has vouched for a batch of the transaction `shown` and one
+    `beside` it: consensus.md 18 and "Bytes"."""
+    said = b"bcai-gov/vouch/1" + fixed(epoch, 4) + \
+        batch_digest(genesis, 0, sequence, [shown, beside])
+    content = fixed(0, 4) + fixed(sequence) + fixed(0) + fixed(2) + b"\1" + \
+        tx_leaf(genesis, beside) + shown
+    return b"\6" + fixed(epoch, 4) + fixed(sequence) + fixed(place, 4) + \
+        blob(said) + key.sign(said) + blob(content) + bytes(64)
 
 
 class Declared:
