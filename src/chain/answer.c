@@ -403,7 +403,8 @@ void chain_url_redact(char *out, size_t size, const char *url)
 	char *scheme = NULL, *host = NULL, *port = NULL;
 
 	assert(u);
-	if (curl_url_set(u, CURLUPART_URL, url, 0) != CURLUE_OK ||
+	if (curl_url_set(u, CURLUPART_URL, url, CURLU_NON_SUPPORT_SCHEME) !=
+		    CURLUE_OK ||
 	    curl_url_get(u, CURLUPART_SCHEME, &scheme, 0) != CURLUE_OK ||
 	    curl_url_get(u, CURLUPART_HOST, &host, 0) != CURLUE_OK)
 		snprintf(out, size, "(no URL)");

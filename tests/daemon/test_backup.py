@@ -129,7 +129,7 @@ def test_backup_secrets(context):
     keys, config = pathlib.Path(node.folder, "keys"), here / "elsewhere.yaml"
     config.write_text(f"# {URL}\n")
     with open(os.path.join(node.folder, "config.yaml"), "a") as file:
-        file.write(f"# {URL}\n")
+        file.write(f"# {URL}\n# smtps://me:mailword@mail.invalid\n")
     own("--keys", str(keys), "key", "new", "owner")
     seed = bytes.fromhex(own("--keys", str(keys), "key", "export", "node",
                              "--yes").data["seed"])
@@ -137,7 +137,7 @@ def test_backup_secrets(context):
     words = ["backup", "create", str(keyed), "--with-keys"]
     own(*words, expect=4)
     own(*words, "--config", str(config), environment=PASSPHRASE)
-    for secret in seed, b"hunter2", b"token77":
+    for secret in seed, b"hunter2", b"token77", b"mailword":
         expect(secret not in plain.read_bytes() + keyed.read_bytes(), secret)
 
     made = at(net, here / "a")("restore", str(keyed), "--without-keys").data

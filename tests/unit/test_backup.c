@@ -231,7 +231,8 @@ static void a_view_is_taken_when_its_last_block_is_certified(void **state)
 static void urls_lose_their_credentials_however_they_are_written(void **state)
 {
 	static const char *const CASES[][2] = {
-		{"- http://a:85/\n", "- http://a:85/\n"},
+		{"- http://a:85/ # tcp://b:1 c:/d a://\n",
+		 "- http://a:85/ # tcp://b:1 c:/d a://\n"},
 		{"- https://u:p,w]@a/key # x\r\n", "- https://a # x\r\n"},
 		{"- \"https://a:1?k=\\\"y\"\n", "- \"https://a:1\"\n"},
 		{"- 'https://u:it''s@a'", "- 'https://a'"},
@@ -243,6 +244,11 @@ static void urls_lose_their_credentials_however_they_are_written(void **state)
 		{"a: {w: http://a/k, p: http://b/k}\nb: http://c/k,k",
 		 "a: {w: http://a, p: http://b}\nb: http://c"},
 		{"- http://[::1]:1/k", "- http://[::1]:1"},
+		{"# smtps://me:word@mail:465/k\n", "# smtps://mail:465\n"},
+		{"# 'postgresql://u:p@db/d?password=p'", "# 'postgresql://db'"},
+		{"[git+ssh://u:p@a/k,WSS://b?k]", "[git+ssh://a,wss://b]"},
+		{"# postgres://u:p@a:1,b:2/d", "# https://removed.invalid"},
+		{"\"amqp:\\/\\/u:p@a\"", "\"https://removed.invalid\""},
 		{"\"http:\\/\\/a\\/k\"", "\"https://removed.invalid\""},
 	};
 

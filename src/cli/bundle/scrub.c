@@ -4,12 +4,12 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/text.h"
+#include "crypto/sign.h"
 #include "node/backup/redact.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #define DIGITS "0123456789"
 #define UPPER  "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -33,7 +33,7 @@
 void scrub_fini(struct scrub *s)
 {
 	for (size_t i = 0; i < s->count; i++) {
-		explicit_bzero(s->known[i], strlen(s->known[i]));
+		secret_wipe(s->known[i], strlen(s->known[i]));
 		free(s->known[i]);
 	}
 	free(s->known);
@@ -119,43 +119,10 @@ static char *without_known(const struct scrub *s, const char *text)
 	return out;
 }
 
-static bool ends_with(const char *text, const char *end, const char *word)
-{
-	const size_t size = strlen(word);
-
-	return (size_t)(end - text) >= size &&
-	       strncasecmp(end - size, word, size) == 0;
-}
-
-/* In place, what backup_redact_text leaves: smtps, postgresql, wss. */
-static void cut_other_urls(char *text)
-{
-	const char *from = text;
-	char *to = text;
-
-	while (*from) {
-		const char *path, *user_end;
-
-		*to++ = *from++;
-		if (!ends_with(text, to, "://") ||
-		    ends_with(text, to, "http://") ||
-		    ends_with(text, to, "https://"))
-			continue;
-		path = from + strcspn(from, "/?#" URL_ENDS);
-		user_end = memrchr(from, '@', (size_t)(path - from));
-		for (from = user_end ? user_end + 1 : from; from < path;)
-			*to++ = *from++;
-		from += strcspn(from, URL_ENDS);
-	}
-	*to = '\0';
-}
-
 char *scrub_text(const struct scrub *s, const char *text)
 {
-	char *cut = backup_redact_text(text), *out;
+	char *cut = backup_redact_text(text), *out = without_known(s, cut);
 
-	cut_other_urls(cut);
-	out = without_known(s, cut);
 	free(cut);
 	return out;
 }

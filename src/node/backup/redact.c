@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "chain/rpc.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -13,14 +14,32 @@
 #define NO_HOST "https://removed.invalid"
 /* What is no URL grows when NO_HOST takes its place. */
 #define GROWTH 4u
+/* A shorter one has no room for a secret, and would grow by more. */
+#define URL_BYTES_MIN 6u
+/* Of a longer word before :// the end counts as the scheme. */
+#define SCHEME_BYTES_MAX 24u
 
-/* JSON, which is YAML too, may have a backslash before each slash. */
-static bool is_url(const char *at)
+/* To curl one slash is enough. */
+static bool is_http(const char *at)
 {
 	if (strncasecmp(at, "http", 4) != 0)
 		return false;
 	at += at[4] == 's' || at[4] == 'S' ? 5 : 4;
 	return at[0] == ':' && (at[1] == '/' || at[1] == '\\');
+}
+
+/* JSON, which is YAML too, may have a backslash before each slash. */
+static bool is_url(const char *at)
+{
+	size_t n = 1;
+
+	if (!isalpha((unsigned char)at[0]))
+		return false;
+	while (n < SCHEME_BYTES_MAX && at[n] &&
+	       (isalnum((unsigned char)at[n]) || strchr("+-.", at[n])))
+		n++;
+	return is_http(at) || strncmp(at + n, "://", 3) == 0 ||
+	       strncmp(at + n, ":\\/\\/", 5) == 0;
 }
 
 static size_t quoted_size(const char *url, char quote)
@@ -76,11 +95,11 @@ uint32_t backup_redact(struct writer *w, const char *config)
 	uint32_t cut = 0;
 
 	for (const char *at = config; *at; before = at[-1]) {
-		if (is_url(at)) {
-			size_t size = url_size(at, before,
-					       (in_list || in_mapping) &&
-						       !in_comment);
+		const bool in_flow = (in_list || in_mapping) && !in_comment;
+		const size_t size =
+			is_url(at) ? url_size(at, before, in_flow) : 0;
 
+		if (size >= URL_BYTES_MIN) {
 			cut += write_url(w, at, size);
 			at += size;
 			continue;

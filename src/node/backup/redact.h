@@ -4,8 +4,8 @@
 
 #include "node/backup/format.h"
 
-/* Of each http and https URL, also in comments, scheme, host and port stay;
- * all other text stays as it is. Returns how many lost something. */
+/* Of each URL, whatever its scheme and also in comments, scheme, host and port
+ * stay; all other text stays as it is. Returns how many lost something. */
 uint32_t backup_redact(struct writer *w, const char *config);
 /* The same as a string, which is the caller's. */
 char *backup_redact_text(const char *text);
