@@ -397,13 +397,13 @@ static bool is_late_in_window(const struct world *w)
 }
 
 /* Everything that any honest node holds becomes final at all of them. */
-static void check_liveness(struct world *w)
+static void check_liveness(struct world *w, uint64_t steps_max)
 {
 	uint64_t since_ms = w->now_ms, limit_ms = RECOVERY_MS;
 
 	while (!w->failed && w->now_ms < since_ms + limit_ms) {
 		world_run(w, w->now_ms + 250);
-		if (is_settled(w))
+		if (is_settled(w) || w->steps > steps_max)
 			return;
 		if (is_late_in_window(w))
 			limit_ms = LATE_MS;
@@ -427,7 +427,7 @@ static void check_new_work(struct world *w)
 		world_schedule(w, w->now_ms, HAPPENS_BATCH, i)->number =
 			UINT64_C(1) << WORLD_BATCHES;
 		world_run(w, w->now_ms);
-		check_liveness(w);
+		check_liveness(w, UINT64_MAX);
 		return;
 	}
 }
@@ -507,7 +507,7 @@ static void replace_one(struct world *w, uint64_t seed)
 }
 
 static void play(struct world *w, uint64_t seed, struct random *more,
-		 struct random *epochs)
+		 struct random *epochs, uint64_t steps_max)
 {
 	choose_actors(w);
 	plan_faults(w);
@@ -524,12 +524,15 @@ static void play(struct world *w, uint64_t seed, struct random *more,
 	}
 	world_run(w, w->now_ms + FAULTS_MS / 2 + 3000);
 	calm_down(w);
-	check_liveness(w);
+	check_liveness(w, steps_max);
+	if (w->steps > steps_max)
+		return;
 	check_new_work(w);
 	check_quiet(w);
 }
 
-bool seed_run(uint64_t seed, FILE *trace, struct totals *totals)
+bool seed_run(uint64_t seed, uint64_t steps_max, FILE *trace,
+	      struct totals *totals)
 {
 	static struct world w;
 	struct world_config config;
@@ -547,7 +550,7 @@ bool seed_run(uint64_t seed, FILE *trace, struct totals *totals)
 	world_init(&w, &config, seed);
 	w.trace = trace;
 	play(&w, seed, seed % 2 != 0 ? &more : NULL,
-	     seed % 3 == 2 ? &epochs : NULL);
+	     seed % 3 == 2 ? &epochs : NULL, steps_max);
 	totals->seeds++;
 	totals->steps += w.steps;
 	totals->messages += w.messages;

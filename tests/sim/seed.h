@@ -17,7 +17,10 @@ struct totals {
 };
 
 /* Adds to `totals`; tells `trace` what happens, unless it is NULL. When
- * something does not hold it prints what, and how to replay it. */
-bool seed_run(uint64_t seed, FILE *trace, struct totals *totals);
+ * something does not hold it prints what, and how to replay it. A
+ * network that has not recovered after `steps_max` is given up, and not called
+ * bad. */
+bool seed_run(uint64_t seed, uint64_t steps_max, FILE *trace,
+	      struct totals *totals);
 
 #endif

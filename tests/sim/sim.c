@@ -28,14 +28,21 @@ static const uint64_t FAILED_ONCE[] = {
 	5007886, 5024772, 50839, 2352, 112397, 222119, 275751,
 };
 
+/* In some of these a mutant goes round in circles for half a minute before that
+ * counts as a failure; other seeds find it sooner. */
+#define MUTANT_STEPS_MAX 300000u
+
 static bool run_failed_once(void)
 {
+	const uint64_t steps_max =
+		sim_mutant_name() ? MUTANT_STEPS_MAX : UINT64_MAX;
 	struct totals totals = {0};
 	bool good = true;
 
 	for (size_t k = 0; k < sizeof(FAILED_ONCE) / sizeof(FAILED_ONCE[0]);
 	     k++)
-		good = seed_run(FAILED_ONCE[k], NULL, &totals) && good;
+		good = seed_run(FAILED_ONCE[k], steps_max, NULL, &totals) &&
+		       good;
 	return good;
 }
 
@@ -46,7 +53,7 @@ static bool run_share(uint64_t first, uint64_t seeds, uint64_t jobs, int out)
 	bool good = true;
 
 	for (uint64_t s = 0; s < seeds && good; s += jobs)
-		good = seed_run(first + s, NULL, &totals);
+		good = seed_run(first + s, UINT64_MAX, NULL, &totals);
 	fflush(stdout);
 	return write(out, &totals, sizeof(totals)) == sizeof(totals) && good;
 }
@@ -127,7 +134,10 @@ int main(int argc, char **argv)
 			return fprintf(stderr, "%s: not known\n", argv[k]), 2;
 	}
 	if (seed != UINT64_MAX)
-		return seed_run(seed, trace ? stdout : NULL, &totals) ? 0 : 1;
+		return seed_run(seed, UINT64_MAX, trace ? stdout : NULL,
+				&totals)
+			       ? 0
+			       : 1;
 	return run_failed_once() && run_all(first, seeds, jobs ? jobs : 1) ? 0
 									   : 1;
 }

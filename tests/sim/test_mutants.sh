@@ -10,7 +10,7 @@ for mutant in quorum-small finalize-after-nullify nullify-after-finalize \
 	no-standstill forget-header drop-notarization impatient await-clocks \
 	log-trusted stay-in-last-view other-parent seal-last seal-content \
 	seal-signs seal-forgets; do
-	if out=$(./sim_mutants --mutant "$mutant" --seeds "$seeds"); then
+	if out=$(./sim_mutants --mutant "$mutant" --seeds "$seeds" --jobs 1); then
 		echo "not ok: $mutant survives $seeds seeds"
 		bad=1
 		continue

@@ -238,13 +238,14 @@ static void a_seed_tells_its_story_twice_alike(void **state)
 
 		for (int k = 0; k < 2; k++) {
 			trace_begin(&traces[k]);
-			assert_true(seed_run(seed, traces[k].file, &totals[k]));
+			assert_true(seed_run(seed, UINT64_MAX, traces[k].file,
+					     &totals[k]));
 			fclose(traces[k].file);
 		}
 		assert_string_equal(traces[0].text, traces[1].text);
 		assert_non_null(strstr(traces[0].text, " waits: "));
 		/* Nor does it matter whether anybody listens. */
-		assert_true(seed_run(seed, NULL, &totals[2]));
+		assert_true(seed_run(seed, UINT64_MAX, NULL, &totals[2]));
 		assert_memory_equal(&totals[0], &totals[1], sizeof(totals[0]));
 		assert_memory_equal(&totals[0], &totals[2], sizeof(totals[0]));
 		free(traces[0].text);
