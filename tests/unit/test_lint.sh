@@ -75,6 +75,7 @@ lint && [ "$(grep -c '^ok: .*, 0 files$' "$work/out")" = 7 ]
 result $? "older files are left in peace"
 
 cp "$tree/src/old.c" "$tree/src/new.c"
+echo 'extern int __of_the_library;' >>"$tree/src/new.c"
 cp "$tree/src/old.sh" "$tree/src/new.sh"
 mkdir "$tree/tests"
 echo 'x: int = "one"' >"$tree/src/new.py"
@@ -83,6 +84,7 @@ lint
 [ $? = 1 ] && ! grep -q old "$work/out" &&
 	grep -q '^src/new.c:5:.*\[clang-analyzer-core.NullDereference' \
 		"$work/out" &&
+	grep -q '^src/new.c:8:.*reserved-identifier' "$work/out" &&
 	grep -q '^src/new.sh:2:.*\[SC2162\]' "$work/out" &&
 	grep -q '^src/new.py:1: error:.*\[assignment\]' "$work/out" &&
 	! grep -q '^tests/new.py' "$work/out" &&
