@@ -120,7 +120,7 @@ def test_clock_steps(context):
     waits = []
     # A ballot that took its validity from a clock an hour behind has expired.
     with Load(net, [name for name, *_ in VOTERS[:120]], numbers, threads=4,
-              pinned=True, excused=["expired"]) as work:
+              pinned=True, excused=["expired"], every_s=context.leisure_s) as work:
         for seconds in (3600, -3600, 5, -5):
             work.wait_acknowledged(5)
             since = time.monotonic()

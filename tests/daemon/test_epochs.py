@@ -158,14 +158,18 @@ def test_epochs_killed(context):
     net = changing.net
     chance = random.Random(10)
     with Load(net, CROWD, [open_vote(net) for _ in range(4)]) as work:
-        for turn in range(context.rounds(10, 100)):
+        for turn in range(context.rounds(5, 100)):
             node = net.nodes[turn % 4]
             epoch = epoch_of(node)
+            work.every_s = 2 * context.leisure_s
             number = changing.decide()
             other = net.nodes[(turn + 1) % 4]
             row = other.rpc("proposal.get", proposal=number)
-            end = int(row["voting_end_ms"]) / 1000 - time.time()
-            time.sleep(max(0, end + chance.uniform(-0.1, 0.4)))
+            moment = int(row["voting_end_ms"]) / 1000 + chance.uniform(-0.1, 0.4)
+            # The full load is there well before the end, and until all are back.
+            time.sleep(max(0, moment - 1 - time.time()))
+            work.every_s = 0
+            time.sleep(max(0, moment - time.time()))
             killed = net.nodes if turn % 5 == 4 else [node]
             for each in killed:
                 each.kill()

@@ -119,7 +119,7 @@ def test_fault_frozen(context):
     net, numbers = start(context, proposals=40 if context.soak else 3)
     waits = []
     with Load(net, [name for name, *_ in VOTERS[:120]], numbers, threads=4,
-              pinned=True) as work:
+              pinned=True, every_s=context.leisure_s) as work:
         for turn in range(context.rounds(4, 40)):
             node = net.nodes[turn % len(net.nodes)]
             work.wait_acknowledged(3)

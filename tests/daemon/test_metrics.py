@@ -90,13 +90,14 @@ def test_metrics_validators(context):
 
     net.propose("henry_dao")
     for node in net.nodes[:4]:
-        seen = wait_for(node, "it signs", lambda m: m[SIGNED] >= 20)
+        seen = wait_for(node, "it signs", lambda m: m[SIGNED] >= 20
+                        and m["transactions_total:applied"]
+                        and m["validator_turns_made_total"] >= 3)
         expect(node.name, [seen[name] for name in (
             MISSED, OFFLINE, MAY_FAIL, "signing_enabled", "online_weight",
             "transactions_total:applied", "state_root_mismatches_total")],
             [0, 0, 1, 1, seen["validators_weight"], 1, 0])
-        if not (seen["validator_turns_made_total"] >= 3
-                and seen["finality_seconds_count"] >= 15
+        if not (seen["finality_seconds_count"] >= 15
                 and seen["disk_sync_seconds_count"] >= 20
                 and 0 < seen["finality_recent_seconds"] < 10):
             raise Failure(f"{node.name}: {seen}")
@@ -159,9 +160,8 @@ def test_metrics_far_away(context):
         proxy.delay(cables.between([3], [0, 1, 2]), 0.15)
         with Load(net, [voter[0] for voter in VOTERS[:60]], [number], pinned=True) as work:
             work.wait_acknowledged(60)
-        seen = metrics(far)
-        if seen[SIGNED] < before[SIGNED] + 10 or seen[MISSED] > before[MISSED]:
-            raise Failure(f"{seen[SIGNED]} signed, {seen[MISSED]} missed")
+            wait_for(far, "it signs on", lambda m: m[SIGNED] >= before[SIGNED] + 10)
+        expect("missed", metrics(far)[MISSED], before[MISSED])
         expect("offline", metrics(net.nodes[0])[OFFLINE], 0)
 
 
@@ -222,7 +222,8 @@ def test_metrics_listeners(context):
                (403, "forbidden"))
     expect("the method", web.get("/api/node.metrics").refusal, (403, "forbidden"))
     stream = web.stream()
-    seen = metrics(node)
+    seen = wait_for(node, "the stream is counted", lambda m: m["http_streams"]
+                    and m["http_responses_total:2xx"] >= 2)
     expect("requests", [seen[f"http_{name}"] for name in (
         "requests_total:metrics", "requests_total:read", "responses_total:4xx",
         "responses_total:2xx", "streams")], [5, 1, 5, 2, 1])
@@ -234,7 +235,9 @@ def test_metrics_listeners(context):
         [os.path.join(context.build, "bcai-gov"), "--socket", node.socket, "monitor",
          "metrics"], capture_output=True, text=True, check=True).stdout
     rows = node.cli("monitor", "metrics", expect=0).data["samples"]
-    expect("the command", set(parse(text)), set(seen))
+    # Series come as the node learns, those of the clock after about a second.
+    expect("what the command lacks", set(seen) - set(parse(text)), set())
+    expect("what it adds", set(parse(text)) - set(metrics(node)), set())
     expect("as JSON", [row for row in rows if row["name"] == "bcai_network_info"], [
         {"name": "bcai_network_info", "labels": {"network": net.chain_id}, "value": "1"}])
 

@@ -98,10 +98,11 @@ def test_notify_death(context):
     expect(alert["annotations"]["runbook"].endswith("#quorumatrisk"), alert)
     expect(told["text"].startswith("critical: QuorumAtRisk on "), told)
     net.nodes[3].start()
-    wait_until("the all-clear", 120, lambda: len(command.told) > 1, 0.2)
+    wait_until("the all-clear", 120,
+               lambda: len(of(command, "QuorumAtRisk")) > 1, 0.2)
     expect(course(command, "QuorumAtRisk") == ["firing", "resolved"],
            command.told)
-    [over] = command.told[1]["alerts"]
+    [over] = of(command, "QuorumAtRisk")[1]["alerts"]
     expect(over["fingerprint"] == alert["fingerprint"]
            and over["startsAt"] == alert["startsAt"] < over["endsAt"], over)
 

@@ -254,7 +254,8 @@ def test_outlives_its_founders(context):
         for i in range(context.rounds(4, 20)))]
     pay.wait_paid(pay.begin())
     anchor(founders[0])
-    with Load(net, [name for name, *_ in CROWD], elections) as work:
+    with Load(net, [name for name, *_ in CROWD], elections,
+              every_s=2 * context.leisure_s) as work:
         for old, new in zip(founders, others):
             if old is founders[2]:
                 meanwhile = pay.begin()

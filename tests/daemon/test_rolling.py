@@ -4,7 +4,6 @@ people vote."""
 import contextlib
 import json
 import os
-import time
 import types
 
 from lib import invariants, release
@@ -26,14 +25,6 @@ PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000",
           "technical.delay_ms=0", "technical.voting_ms=120000",
           "technical.timelock_ms=0", "consensus.heartbeat_ms=200"]
 CHOICES = ["for", "against", "abstain"]
-
-
-class Voters(Load):
-    """At a pace that leaves ballots for the whole test."""
-
-    def vote(self, *words):
-        super().vote(*words)
-        time.sleep(0.5)
 
 
 class Monitoring(contextlib.ExitStack):
@@ -137,7 +128,7 @@ def test_rolling_upgrade(context):
     number = net.propose("chair")
     net.wait_state(number, "voting")
 
-    with Voters(net, NAMES, [number], threads=2) as voters, \
+    with Load(net, NAMES, [number], threads=2, every_s=0.5) as voters, \
             Monitoring(context, net) as monitoring:
         voters.wait_acknowledged(10)
         receipts = [save_receipt(net, first, voters.acknowledged[0][0])]

@@ -215,14 +215,6 @@ def nothing_fires(context, series, hours):
             "exp_samples": [{"value": 5}]}]}], "1m")
 
 
-class Paced(Load):
-    """Two ballots a second."""
-
-    def vote(self, *what):
-        super().vote(*what)
-        time.sleep(0.5)
-
-
 def test_rules_healthy(context):
     """Nothing fires on validators and an observer that are new, vote for an hour
     (replayed fast), and are restarted one by one meanwhile"""
@@ -232,7 +224,8 @@ def test_rules_healthy(context):
     net.wait_state(number, "voting")
     with Prometheus(context, net, every_s=5) as prometheus:
         watch = Watch(net, prometheus)
-        with Paced(net, [name for name, *_ in VOTERS[:60]], [number], 1) as work:
+        with Load(net, [name for name, *_ in VOTERS[:60]], [number], 1,
+                  every_s=0.5) as work:
             series = record(net, 12)
             # Together they are away for longer than any one may be.
             longest = 0

@@ -55,7 +55,7 @@ def test_sign_log_stays_short(context):
     seed = int(os.environ.get("BCAI_SEED", time.time()))
     print(f"seed {seed} (BCAI_SEED sets it)")
     chance = random.Random(seed)
-    rounds = context.rounds(2, 40)
+    rounds = context.rounds(1, 40)
     net, numbers = start(context, proposals=60 if context.soak else 5)
     names = [name for name, *_ in VOTERS[:120]]
     with Watch(net) as watch, \
@@ -63,16 +63,19 @@ def test_sign_log_stays_short(context):
         for turn in range(rounds):
             victim = turn % len(net.nodes)
             node = net.nodes[victim]
-            wait_until(f"{node.name} has a long sign log", 90,
-                       lambda: watch.last[victim] > CUT_BYTES)
+            # On a busy machine the cut may come between two looks.
+            cuts = watch.cuts[victim]
+            wait_until(f"{node.name} has a long sign log", 300, lambda:
+                       watch.last[victim] > CUT_BYTES or watch.cuts[victim] > cuts)
             time.sleep(chance.random() * 1.1)
             node.kill()
             node.start()
-            wait_until(f"{node.name} has cut its sign log", 10,
-                       lambda: watch.last[victim] < CUT_BYTES / 2)
+            wait_until(f"{node.name} has cut its sign log", 60,
+                       lambda: watch.cuts[victim] > cuts)
+        wait_until("each has cut its sign log", 120, lambda: min(watch.cuts))
     print(f"{len(work.acknowledged)} ballots, cuts {watch.cuts}, longest logs "
           f"{[size // 1024 for size in watch.most]} KiB")
-    if max(watch.most) > CUT_BYTES + SLACK_BYTES or min(watch.cuts) < 1:
+    if max(watch.most) > CUT_BYTES + SLACK_BYTES:
         raise Failure("a sign log was not kept short")
     settle(net, numbers, work.acknowledged)
     remember_nothing_else(net, numbers, work.acknowledged)

@@ -43,8 +43,7 @@ def decide_upgrade(net, version, height):
         "proposal", "submit", "--as", "henry_dao", "--type", "technical",
         "--title", "The next version", *words, expect=0).data["proposal"]
     net.wait_state(number, "voting")
-    for voter in VOTERS:
-        net.alive[0].cli("vote", str(number), "for", "--as", voter, expect=0)
+    net.vote([str(number), "for"], VOTERS)
     net.wait_state(number, "executed", seconds=60)
 
 

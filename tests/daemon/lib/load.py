@@ -1,11 +1,15 @@
-"""Voters who vote without pause, whatever happens to the nodes, and remember
-what they were told."""
+"""Voters who vote on and on, whatever happens to the nodes, and remember what
+they were told."""
 
 import random
 import threading
 import time
 
 from lib.network import Failure, wait_until
+
+# From one ballot of a client to its next, at least: with quick blocks they would
+# take all processors, and run out of ballots before the test ends.
+EVERY_S = 0.04
 
 
 class Load:
@@ -15,10 +19,12 @@ class Load:
     a node called final, `times` when it did, `choices` which of a voter on a
     proposal may count: the last one called final, and those behind it without
     an answer. Faults delay votes, and never make a good one be refused, but for
-    the errors that are `excused`."""
+    the errors that are `excused`. A client votes at most `every_s`, which a test
+    may change meanwhile."""
 
     def __init__(self, network, voters, proposals, threads=3, pinned=False,
-                 excused=()):
+                 excused=(), every_s=0):
+        self.every_s = every_s
         self.network = network
         self.proposals = proposals
         self.pinned = pinned
@@ -55,7 +61,9 @@ class Load:
                 for voter in voters:
                     if self.ending.is_set():
                         return
+                    due = time.monotonic() + max(self.every_s, EVERY_S)
                     self.vote(voter, proposal, chance, number)
+                    self.ending.wait(due - time.monotonic())
 
     def pick(self, chance, number):
         """A live node, or None when the one of this client is not."""
