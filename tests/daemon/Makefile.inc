@@ -128,6 +128,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_testnet.py \
 	tests/daemon/test_upgrade.py \
 	tests/daemon/test_vote.py \
+	tests/daemon/test_vouching.py \
 	tests/daemon/test_witnesses.py
 
 check_PROGRAMS += tests/daemon/liar
@@ -156,7 +157,8 @@ check_PROGRAMS += tests/daemon/bad-validator
 tests_daemon_bad_validator_SOURCES = tests/daemon/bad_validator.c src/node/main.c
 tests_daemon_bad_validator_CFLAGS = $(AM_CFLAGS)
 tests_daemon_bad_validator_LDFLAGS = $(AM_LDFLAGS) \
-	-Wl,--wrap=net_broadcast_validators -Wl,--wrap=checkpoint_vote_sign
+	-Wl,--wrap=net_broadcast_validators -Wl,--wrap=checkpoint_vote_sign \
+	-Wl,--wrap=vouch_sign
 tests_daemon_bad_validator_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/daemon/later-gov

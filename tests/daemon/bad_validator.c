@@ -1,11 +1,17 @@
 /* bcai-govd with a fault that it does not know of: linked with --wrap, it does
  * what the file named by BCAI_BAD_VALIDATOR says at that moment.
  *
- *	mute    what it says to all validators is lost; its links stay up
- *	state   it signs checkpoints with another state root
+ *	mute      what it says to all validators is lost; its links stay up
+ *	state     it signs checkpoints with another state root
+ *	reticent  it vouches for nothing
+ *	noisy     with each vouch come copies, and vouches of other epochs and
+ *for batches that there are not unsigned  the signatures of its vouches do not
+ *hold
  */
 #include "base/files.h"
 #include "ledger/checkpoint.h"
+#include "ledger/vouch.h"
+#include "net/codec.h"
 #include "net/net.h"
 
 #include <stdlib.h>
@@ -22,6 +28,17 @@ typedef void signer(struct checkpoint_vote *out, const struct secret_key *key,
 signer real_sign __asm__("__real_checkpoint_vote_sign");
 signer bad_sign __asm__("__wrap_checkpoint_vote_sign");
 
+typedef void voucher(struct vouch *v, const struct secret_key *key);
+voucher real_vouch __asm__("__real_vouch_sign");
+voucher bad_vouch __asm__("__wrap_vouch_sign");
+
+/* More than a node remembers of one validator. */
+#define NOISE_VOUCHES 300u
+
+/* The last one that the node made, and its key. */
+static struct vouch vouched;
+static const struct secret_key *own_key;
+
 static bool has_fault(const char *fault)
 {
 	const char *path = getenv("BCAI_BAD_VALIDATOR");
@@ -36,9 +53,40 @@ static bool has_fault(const char *fault)
 	return has;
 }
 
+void bad_vouch(struct vouch *v, const struct secret_key *key)
+{
+	real_vouch(v, key);
+	v->signature.b[0] ^= has_fault("unsigned");
+	vouched = *v;
+	own_key = key;
+}
+
+static void make_noise(struct net *net, enum net_class class_)
+{
+	for (uint32_t i = 0; i < NOISE_VOUCHES; i++) {
+		struct vouch said = vouched;
+		uint8_t raw[VOUCH_BYTES];
+		struct writer w;
+
+		if (i < 2) {
+			said.epoch += i == 0 ? 1 : UINT32_MAX;
+			real_vouch(&said, own_key);
+		} else if (i >= 8) {
+			random_bytes(&said.digest, sizeof(said.digest));
+		}
+		writer_init(&w, raw, sizeof(raw));
+		vouch_write(&w, &said);
+		real_broadcast(net, class_, WIRE_VOUCH, raw, w.size);
+	}
+}
+
 size_t bad_broadcast(struct net *net, enum net_class class_, uint8_t kind,
 		     const void *data, size_t size)
 {
+	if (kind == WIRE_VOUCH && has_fault("reticent"))
+		return 0;
+	if (kind == WIRE_VOUCH && has_fault("noisy"))
+		make_noise(net, class_);
 	return has_fault("mute")
 		       ? 0
 		       : real_broadcast(net, class_, kind, data, size);

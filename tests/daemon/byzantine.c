@@ -1,20 +1,26 @@
 /* A validator that does not keep the rules.
  *
- * usage: byzantine ATTACK DATA-FOLDER GENESIS-HASH INDEX PUBKEY@HOST:PORT...
+ * usage: byzantine ATTACK DATA-FOLDER GENESIS-HASH INDEX/COUNT
+ * PUBKEY@HOST:PORT...
  *
- * It speaks with the key of a stopped node, validator INDEX (of an observer's
- * key: a stranger, whatever the INDEX), proves it like
+ * It speaks with the key of a stopped node, validator INDEX of COUNT (of an
+ * observer's key: a stranger, whatever the INDEX), proves it like
  * any node, waits until every peer named is up, does its worst, says "done" on
  * its output and stays connected until it is ended. The nodes it attacks are
- * real ones; each attack is one that a correct node must survive. */
+ * real ones; each attack is one that a correct node must survive.
+ *
+ * Those about vouches take a batch of the test's, from the file `batch` in the
+ * folder: the bytes of doc/spec/ledger.md 2, with any signature. */
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/files.h"
 #include "base/hex.h"
 #include "consensus/certificate.h"
 #include "crypto/keystore.h"
 #include "ledger/batch_fault.h"
 #include "ledger/checkpoint.h"
+#include "ledger/vouch.h"
 #include "net/net.h"
 #include "proto/codec_tx.h"
 
@@ -54,11 +60,12 @@ struct turn {
 
 struct villain {
 	const struct attack *attack;
+	const char *folder;
 	struct net *net;
 	struct hash genesis;
 	struct secret_key *key;
 	struct secret_key *author; /* of transactions; no account */
-	uint32_t me;
+	uint32_t me, validators;
 	uint64_t view; /* as told last; so the epoch */
 	uint32_t epoch;
 	struct public_key peers[PEERS_MAX];
@@ -273,7 +280,7 @@ static bool is_my_turn(struct villain *v, uint64_t view)
 {
 	struct turn *t = &v->turn;
 
-	if ((view + 1) % (v->peer_count + 1) != v->me || view < t->what.view)
+	if ((view + 1) % v->validators != v->me || view < t->what.view)
 		return false;
 	if (view > t->what.view) {
 		memset(t, 0, sizeof(*t));
@@ -408,6 +415,17 @@ static bool strike_double(struct villain *v)
 	return v->view > 0;
 }
 
+/* True when the view before its own is notarized by all the others, once. */
+static bool hear_turn(struct villain *v, uint8_t kind, struct bytes body)
+{
+	if (kind == WIRE_PROPOSAL)
+		hear_parent(v, body);
+	if (kind == WIRE_VOTE)
+		hear_notarize(v, body);
+	return !v->led && v->turn.has_header &&
+	       voter_set_count(&v->turn.voters) >= v->peer_count;
+}
+
 /* When its turn comes: a batch, and a block that lists it under a sequence
  * that is not its own. */
 static void hear_misname(struct villain *v, const struct public_key *peer,
@@ -420,12 +438,7 @@ static void hear_misname(struct villain *v, const struct public_key *peer,
 	enum err e;
 
 	(void)peer;
-	if (kind == WIRE_PROPOSAL)
-		hear_parent(v, body);
-	if (kind == WIRE_VOTE)
-		hear_notarize(v, body);
-	if (v->led || !v->turn.has_header ||
-	    voter_set_count(&v->turn.voters) < v->peer_count)
+	if (!hear_turn(v, kind, body))
 		return;
 	tx = make_tx(v, 1, false);
 	raw = make_batch(v, ref.sequence, &tx);
@@ -439,9 +452,87 @@ static void hear_misname(struct villain *v, const struct public_key *peer,
 	v->led = true;
 }
 
-static bool strike_misname(struct villain *v)
+static bool strike_as_leader(struct villain *v)
 {
 	return v->led;
+}
+
+/* The test's batch, signed with this key; in the arena. */
+static struct bytes read_batch(struct villain *v, struct batch_ref *ref)
+{
+	struct signature signature;
+	struct batch batch;
+	char path[4096];
+	uint8_t *file, *raw;
+	size_t size;
+	enum err e;
+
+	snprintf(path, sizeof(path), "%s/batch", v->folder);
+	e = file_read(&file, &size, path, LIMIT_BATCH_BYTES, NULL);
+	assert(e == ERR_OK);
+	raw = arena_alloc(&v->arena, size);
+	assert(raw);
+	memcpy(raw, file, size);
+	free(file);
+	e = batch_parse(&batch, &v->arena, (struct bytes){raw, size}, NULL);
+	if (e == ERR_OK)
+		e = batch_digest(&ref->digest, &v->genesis, &batch, NULL);
+	assert(e == ERR_OK);
+	ref->origin = batch.origin;
+	ref->sequence = batch.sequence;
+	batch_sign(&signature, v->key, &ref->digest);
+	memcpy(raw + size - SIGNATURE_BYTES, signature.b, SIGNATURE_BYTES);
+	return batch.raw;
+}
+
+/* For the test's batch, as often as a quorum would. */
+static bool strike_vouch(struct villain *v)
+{
+	uint8_t raw[VOUCH_BYTES];
+	struct vouch said = {0};
+	struct batch_ref ref;
+	struct writer w;
+
+	read_batch(v, &ref);
+	said.digest = ref.digest;
+	vouch_sign(&said, v->key);
+	writer_init(&w, raw, sizeof(raw));
+	vouch_write(&w, &said);
+	for (size_t i = 0; i < v->peer_count; i++)
+		tell_all(v, WIRE_VOUCH, (struct bytes){raw, w.size});
+	return true;
+}
+
+/* When its turn comes: its vouch, the batch, and a block that lists it. */
+static void hear_vouched(struct villain *v, const struct public_key *peer,
+			 uint8_t kind, struct bytes body)
+{
+	struct batch_ref ref;
+
+	(void)peer;
+	if (!hear_turn(v, kind, body))
+		return;
+	strike_vouch(v);
+	tell_all(v, WIRE_BATCH, read_batch(v, &ref));
+	lead(v, &ref);
+	v->led = true;
+}
+
+static bool strike_batch(struct villain *v)
+{
+	struct batch_ref ref;
+
+	tell_all(v, WIRE_BATCH, read_batch(v, &ref));
+	return true;
+}
+
+/* It vouches for the batch when somebody has found it invalid. */
+static void hear_late(struct villain *v, const struct public_key *peer,
+		      uint8_t kind, struct bytes body)
+{
+	(void)peer;
+	if (kind == WIRE_EVIDENCE && body.data[0] == EVIDENCE_INVALID_BATCH)
+		strike_vouch(v);
 }
 
 /* Ask the first peer for the chain. */
@@ -603,7 +694,10 @@ static const struct attack ATTACKS[] = {
 	{.name = "blocks", .strike = strike_blocks},
 	{.name = "checkpoints", .strike = strike_checkpoints},
 	{.name = "root", .strike = strike_nothing, .hear = hear_root},
-	{.name = "misname", .strike = strike_misname, .hear = hear_misname},
+	{.name = "misname", .strike = strike_as_leader, .hear = hear_misname},
+	{.name = "vouched", .strike = strike_as_leader, .hear = hear_vouched},
+	{.name = "accomplice", .strike = strike_vouch},
+	{.name = "late", .strike = strike_batch, .hear = hear_late},
 	{.name = "refusals", .strike = strike_nothing, .hear = hear_refusals},
 	{.name = "questions", .strike = strike_questions, .again = true},
 	{.name = "votes",
@@ -702,7 +796,7 @@ static enum err start(struct villain *v, struct ev_loop *loop, char **words,
 static int usage(void)
 {
 	fprintf(stderr, "usage: byzantine ATTACK DATA-FOLDER GENESIS-HASH "
-			"INDEX PUBKEY@HOST:PORT...\nattacks:");
+			"INDEX/COUNT PUBKEY@HOST:PORT...\nattacks:");
 	for (size_t i = 0; i < sizeof(ATTACKS) / sizeof(ATTACKS[0]); i++)
 		fprintf(stderr, " %s", ATTACKS[i].name);
 	fprintf(stderr, "\n");
@@ -714,7 +808,7 @@ int main(int argc, char **argv)
 	struct ev_loop *loop = ev_default_loop(0);
 	struct err_text text = {""};
 	struct villain v = {.attack = argc > 1 ? find_attack(argv[1]) : NULL};
-	char folder[4096];
+	char folder[4096], *rest;
 	ev_timer tick;
 	enum err e;
 
@@ -722,7 +816,11 @@ int main(int argc, char **argv)
 	    !hex_decode(v.genesis.b, HASH_BYTES, argv[3], strlen(argv[3])))
 		return usage();
 	snprintf(folder, sizeof(folder), "%s/keys", argv[2]);
-	v.me = (uint32_t)strtoul(argv[4], NULL, 10);
+	v.folder = argv[2];
+	v.me = (uint32_t)strtoul(argv[4], &rest, 10);
+	if (*rest != '/')
+		return usage();
+	v.validators = (uint32_t)strtoul(rest + 1, NULL, 10);
 	e = crypto_init();
 	if (e == ERR_OK)
 		e = keystore_open(&v.key, folder, "node", NULL, &text);

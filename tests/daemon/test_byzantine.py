@@ -33,7 +33,7 @@ class Villain:
         self.words = [
             os.path.join(context.build, "tests", "daemon", "byzantine"),
             attack, node.folder, victims[0].status()["genesis_hash"],
-            str(keys.index(node.node_id) if node.node_id in keys else 0)]
+            f"{keys.index(node.node_id) if node.node_id in keys else 0}/{len(keys)}"]
         self.words += [f"{v.node_id}@{v.p2p.split('@')[-1]}" for v in victims]
 
     def __enter__(self):

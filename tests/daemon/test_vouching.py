@@ -1,0 +1,202 @@
+"""Validators that share the checking of signatures, and some that lie about it
+or do not do their part. The honest ones behave as under load."""
+
+import pathlib
+
+from lib import invariants, wallet
+from lib.decisions import expect
+from lib.network import Failure, Rpc, RpcError, wait_until
+from lib.wallet import fixed
+from test_byzantine import Villain, evidence, start, vote_times
+from test_members import for_people, turn
+from test_metrics import Faulty, metrics
+from test_offences import doctor_says, wait_alert
+from test_upgrade import PARAMS, decide_upgrade, nobody_is_accused
+
+SHARE = ["check_signatures=share"]
+BEAT = ["consensus.heartbeat_ms=200"]
+SEQUENCE = 5
+BURST = 24
+SELF, VOUCH = "signatures_total:self", "signatures_total:vouch"
+
+
+def forge(net, number, origin, *others):
+    """Leaves in these nodes' folders a batch of `origin` that is large enough
+    for vouches: seven ballots that voters signed, and one in the name of the
+    witness. Answers their ids."""
+    signed = [net.nodes[0].cli("--dry-run", "vote", str(number), "against", "--as",
+                               name, expect=0).data
+              for name in [*(f"voter{i}" for i in range(7)), "witness"]]
+    txs = [bytearray.fromhex(one["raw"]) for one in signed]
+    txs[-1][-64] ^= 1
+    batch = b"\1" + fixed(net.nodes.index(origin), 4) + fixed(SEQUENCE) + \
+        fixed(len(txs), 4) + b"".join(map(wallet.blob, txs)) + bytes(64)
+    for node in origin, *others:
+        pathlib.Path(node.folder, "batch").write_bytes(batch)
+    return [one["tx"] for one in signed]
+
+
+def nothing_counts(net, number, ids):
+    """Neither the forged ballot, nor those beside it."""
+    invariants.height_everywhere(net.alive)
+    for node in net.alive:
+        expect(f"ballots on {node.name}",
+               node.cli("vote", "list", str(number), expect=0).data, [])
+        expect("taken on vouches", metrics(node)[VOUCH], 0)
+        try:
+            found = node.rpc("tx.get", tx=ids[-1])
+        except RpcError:
+            continue
+        raise Failure(f"{node.name} has the forgery: {found}")
+
+
+def lose_seats(net, liars):
+    def are_out(node):
+        listed = node.rpc("validator.list")
+        return len(listed["validators"]) == len(net.alive) and listed
+
+    for node in net.alive:
+        listed = wait_until(f"{node.name} goes on without them", 90,
+                            lambda node=node: are_out(node))
+        expect("offences", sorted((row["node_id"], row["kind"], row["view"])
+                                  for row in listed["offences"]),
+               sorted((liar.node_id, "false_vouch", str(SEQUENCE)) for liar in liars))
+
+
+def votes_go_on(net, number):
+    vote_times(net, number, 2)
+    invariants.same_history(net.alive)
+    invariants.same_state_root(net.alive)
+
+
+def test_vouching_forgery(context):
+    """A leader that vouches for its batch with a forged ballot, again and again,
+    gets none of it into a block and loses its seat; everybody is told why, also
+    an observer that was away and its operator, and votes go on"""
+    net, number = start(context, BEAT, settings=SHARE, observers=1)
+    liar, observer = net.nodes[3:]
+    observer.kill()
+    ids = forge(net, number, liar)
+    with Villain(context, net, liar, "vouched"):
+        lose_seats(net, [liar])
+    observer.start()
+    nothing_counts(net, number, ids)
+    alert = wait_alert(net, "validator-removed", liar)
+    expect("why", alert["evidence_kind"], "false_vouch")
+    for node in net.nodes[:3]:
+        rows = node.cli("evidence", expect=0).data
+        expect("evidence", sorted((row["kind"], row["out_epoch"] or 0) for row in rows
+                                  if row["kind"] in ("false_vouch", "invalid_batch")),
+               [("false_vouch", 1), ("invalid_batch", 0)])
+    if f"(false_vouch) in batch {SEQUENCE}" not in net.nodes[0].log():
+        raise Failure("the log does not say it")
+    told = for_people(observer, "validator", "status")
+    if f"vouched for a forgery (false_vouch, batch {SEQUENCE} of epoch 0): out" not in told:
+        raise Failure(f"validator status says {told}")
+    votes_go_on(net, number)
+    liar.start()
+    wait_until("its operator is told", 60,
+               lambda: "vouched for a forged transaction" in doctor_says(liar))
+
+
+def test_vouching_late(context):
+    """A batch that nobody lists is checked all the same, and a vouch that comes
+    when it was found invalid costs the seat, too"""
+    net, number = start(context, BEAT, settings=SHARE)
+    liar = net.nodes[3]
+    ids = forge(net, number, liar)
+    with Villain(context, net, liar, "late"):
+        lose_seats(net, [liar])
+    nothing_counts(net, number, ids)
+
+
+def test_vouching_accomplice(context):
+    """Of seven validators two vouch for the forged batch of one of them: that is
+    not enough, and both lose their seats"""
+    net, number = start(context, BEAT, settings=SHARE, validators=7)
+    accomplice, liar = net.nodes[2], net.nodes[5]
+    ids = forge(net, number, liar, accomplice)
+    liar.kill()
+    with Villain(context, net, accomplice, "accomplice"), \
+            Villain(context, net, liar, "vouched"):
+        lose_seats(net, [liar, accomplice])
+    nothing_counts(net, number, ids)
+    votes_go_on(net, number)
+
+
+class Payer:
+    """Who sends so much at once that there are batches to vouch for."""
+
+    def __init__(self, net):
+        self.net, self.key, self.nonce = net, wallet.Key(), 0
+        self.genesis = bytes.fromhex(net.nodes[0].status()["genesis_hash"])
+        self.to = bytes.fromhex(net.nodes[0].node_id)
+        net.nodes[0].cli("stake", "transfer", self.key.public.hex(), "10000", "--as",
+                         "alice_whale", expect=0)
+
+    def burst(self, node):
+        """All of it becomes final."""
+        invariants.height_everywhere(self.net.alive)
+        signed = [wallet.signed_tx(self.key, self.genesis, wallet.tx_body(
+            self.key.public, self.nonce + i, wallet.transfer(self.to, 10 ** 6)))
+            for i in range(BURST)]
+        self.nonce += BURST
+        with Rpc(node.socket, timeout=120) as connection:
+            told = connection.call_many("tx.submit", [{"tx": raw.hex()} for raw in signed])
+        expect("results", {one["result"]["code"] for one in told}, {0})
+
+    def until(self, what, nodes, is_so):
+        """How transactions fall into batches is a matter of time."""
+        def round_():
+            for node in nodes:
+                self.burst(node)
+            return is_so()
+        wait_until(what, 200, round_)
+
+    def until_believed(self, nodes, believers):
+        def believed():
+            return sum(metrics(node)[VOUCH] for node in believers)
+        before = believed()
+        self.until("somebody takes the others' word", nodes, lambda: believed() > before)
+
+
+def test_vouching_shared(context):
+    """Load is taken on vouches, but by who is set to check all; it becomes final
+    when a validator never vouches, buries its vouches in others, or does not sign
+    them"""
+    net = context.network(settings=SHARE)
+    strict, *trusting, odd = net.nodes
+    strict.stop()
+    config = pathlib.Path(strict.folder, "config.yaml")
+    config.write_text(config.read_text().replace("share", "all"))
+    strict.start()
+    payer = Payer(net)
+    with Faulty(context, odd) as faulty:
+        wait_until("it signs", 60, lambda: odd.status()["signing"])
+        for fault in "reticent", "noisy":
+            faulty.fault.write_text(fault)
+            payer.until_believed([odd, *trusting], trusting)
+        faulty.fault.write_text("unsigned")
+        payer.until("it is blamed", [strict, *trusting], lambda: any(
+            "vouch: bad_signature" in node.log() for node in trusting))
+        invariants.same_history(net.alive)
+        invariants.same_state_root(net.alive)
+        nobody_is_accused(net)
+    seen = metrics(strict)
+    if seen[VOUCH] > 0 or seen[SELF] == 0:
+        raise Failure(f"who checks all checked {seen[SELF]}, and took {seen[VOUCH]}")
+
+
+def test_vouching_version(context):
+    """In a network of version 6 everybody checks all; the same load is shared once
+    it has decided on version 7"""
+    net = context.network(settings=SHARE, params=["protocol=6", *PARAMS])
+    payer = Payer(net)
+    for node in net.nodes:
+        payer.burst(node)
+    expect("taken on vouches", [metrics(node)[VOUCH] for node in net.nodes], [0] * 4)
+    decide_upgrade(net, 7, net.nodes[0].height() + 150)
+    turn(net, 1)
+    payer.until_believed(net.nodes, net.nodes)
+    invariants.same_state_root(net.nodes)
+    nobody_is_accused(net)
