@@ -83,7 +83,7 @@ static void evidence(struct bytes raw)
 		return;
 	assert(!batch_fault_check(&tx, &e, &GENESIS, &NOBODY));
 	assert(!vouch_fault_check(&e, &GENESIS, &NOBODY));
-	/* What no input comes to behind a signature. */
+	/* Behind the vouch's signature. No input has a signed transaction. */
 	if (batch_fault_read(&named, &tx, e.second, &GENESIS))
 		assert(vouch_is_refuted_by(tx, &GENESIS) == vouch_covers(tx));
 }
