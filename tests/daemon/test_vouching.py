@@ -7,7 +7,7 @@ from lib import invariants, wallet
 from lib.decisions import expect
 from lib.network import Failure, Rpc, RpcError, wait_until
 from lib.wallet import fixed
-from test_byzantine import Villain, evidence, start, vote_times
+from test_byzantine import Villain, start, vote_times
 from test_members import for_people, turn
 from test_metrics import Faulty, metrics
 from test_offences import doctor_says, wait_alert
