@@ -1,5 +1,5 @@
 EXTRA_DIST += tests/bench/run tests/bench/history.py tests/bench/statutes.py \
-	tests/bench/readers.py tests/bench/test_floor.sh
+	tests/bench/readers.py tests/bench/catchup.py tests/bench/test_floor.sh
 
 check_PROGRAMS += tests/bench/lists
 tests_bench_lists_SOURCES = tests/bench/lists.c
@@ -13,10 +13,14 @@ tests_bench_floor_SOURCES = tests/bench/floor.c
 tests_bench_floor_CFLAGS = $(AM_CFLAGS) $(ZMQ_CFLAGS)
 tests_bench_floor_LDADD = $(CRYPTO_LIBS) $(ZMQ_LIBS) $(PTHREAD_LIBS)
 
+check_PROGRAMS += tests/bench/checking
+tests_bench_checking_SOURCES = tests/bench/checking.c
+tests_bench_checking_LDADD = $(tests_bench_lists_LDADD)
+
 # make bench, or make bench FIGURES="limit idle"
 .PHONY: bench
 bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/bench_storage$(EXEEXT) tests/bench/lists$(EXEEXT) \
 	tests/bench/closing$(EXEEXT) tests/bench/floor$(EXEEXT) \
-	tests/daemon/clockstep.so
+	tests/bench/checking$(EXEEXT) tests/daemon/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)

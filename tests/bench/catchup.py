@@ -1,0 +1,100 @@
+"""Catching up: blocks a second from the genesis and behind a snapshot, beside
+the rate at which one core checks the same blocks (checking.c).
+
+The time runs from the moment at which an observer answers on its socket until
+the last block is applied and on its disk. The four validators that serve it
+share its machine, and nobody votes meanwhile."""
+
+import json
+import os
+import pathlib
+import shutil
+import statistics
+import subprocess
+import time
+
+from history import ROUNDS, call, wait
+
+# What `load` is told for each half of a history; the snapshot is between them.
+HISTORIES = {"small": ("--in-flight", "4", "--txs", "12000", "--seconds", "8"),
+             "full": ("--txs", "40000", "--seconds", "600")}
+
+
+def height(folder):
+    """Of the last block that is durable; -1 while the node does not answer."""
+    return int((call(folder, "node.status") or {"height": -1})["height"])
+
+
+def make(bench, folder, words):
+    """A network, the folders of two observers that have yet to start, and the
+    height that each of them has."""
+    net = os.path.join(folder, "net")
+    first = os.path.join(net, "node0")
+
+    def join(name, *more):
+        nodes = json.loads(pathlib.Path(net, "testnet.json").read_text())["nodes"]
+        return bench.gov("--data-dir", os.path.join(folder, name), "join",
+                         *(f"{node['node_id']}@{node['p2p']}" for node in nodes),
+                         "--listen", "127.0.0.1:0", "--genesis-hash",
+                         call(first, "node.status")["genesis_hash"], *more)
+
+    bench.gov("load", "--dir", net, "--clients", "5000", *words)
+    join("genesis", "--full")
+    snapshot = join("snapshot")["snapshot"]
+    if not snapshot:
+        raise SystemExit("bench: the join took no snapshot")
+    bench.gov("load", "--network", net, "--clients", "5000", *words)
+    return {"genesis": 0, "snapshot": int(snapshot["height"])}
+
+
+def catch_up_s(bench, folder, last):
+    """By a copy of the observer in that folder."""
+    copy = folder + ".runs"
+    shutil.copytree(folder, copy)
+    with subprocess.Popen([os.path.join(bench.build, "bcai-govd"), "--data-dir", copy],
+                          stderr=subprocess.DEVNULL) as node:
+        try:
+            wait("the observer answers", lambda: height(copy) >= 0, 60, 0.002)
+            began = time.monotonic()
+            wait("it has caught up", lambda: height(copy) >= last, 600, 0.01)
+            took = time.monotonic() - began
+        finally:
+            node.terminate()
+    shutil.rmtree(copy)
+    return took
+
+
+def check(bench, folder, first, last):
+    return json.loads(subprocess.check_output(
+        [os.path.join(bench.build, "tests", "bench", "checking"), folder,
+         str(first), str(last)]))
+
+
+def measure(bench, show, kind):
+    folder = os.path.join(bench.work, kind)
+    net = os.path.join(folder, "net")
+    first = os.path.join(net, "node0")
+    os.mkdir(folder)
+    try:
+        bases = make(bench, folder, HISTORIES[kind])
+        last = height(first)
+        took = {start: statistics.median(
+            catch_up_s(bench, os.path.join(folder, start), last)
+            for _ in range(ROUNDS)) for start in bases}
+    finally:
+        bench.gov("testnet", "down", "--dir", net)
+    for start, base in bases.items():
+        checks = [check(bench, first, base + 1, last) for _ in range(ROUNDS)]
+        least = statistics.median(run["seconds"] for run in checks)
+        name, blocks = f"catchup_{kind}_{start}", last - base
+        show(f"{name}_blocks", blocks, "blocks")
+        show(f"{name}_blocks_per_s", blocks / took[start], "blocks/s")
+        show(f"{name}_tx_per_s", checks[0]["txs"] / took[start], "tx/s")
+        show(f"{name}_checked_per_s", blocks / least, "blocks/s")
+        show(f"{name}_ratio", least / took[start], "of-check-rate", 2)
+    shutil.rmtree(folder)
+
+
+def catchup(bench, show):
+    for kind in HISTORIES:
+        measure(bench, show, kind)
