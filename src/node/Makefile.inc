@@ -3,6 +3,7 @@ libnode_a_SOURCES = \
 	src/node/accuse.c \
 	src/node/apply.c src/node/apply.h \
 	src/node/backend.c \
+	src/node/batchcheck.c src/node/batchcheck.h \
 	src/node/batchpool.c src/node/batchpool.h \
 	src/node/blockpool.c src/node/blockpool.h \
 	src/node/blockstore.c src/node/blockstore.h \

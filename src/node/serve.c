@@ -16,13 +16,25 @@
 #include <string.h>
 #include <uthash.h>
 
-#define ANSWER_BYTES (640u * 1024u)
+/* An answer gets no further block from here on, and is never above the second
+ * with its blocks; headers and the certificate have the rest of a message. */
+#define ENOUGH_BYTES (320u * 1024u)
+#define ANSWER_BYTES (896u * 1024u)
+/* Around a block, a header or a batch on the wire, at most. */
+#define FRAME_BYTES 16u
 /* What reading one block or batch costs beside its bytes. */
 #define READ_BYTES     4096u
 #define SHARE_BYTES    (INT64_C(16) * 1024 * 1024) /* a second, and at once */
 #define VALIDATOR_WIDE 8
 #define STRANGERS_WIDE 4
 #define LATER_S	       0.02
+
+_Static_assert(ANSWER_BYTES +
+			       WIRE_SYNC_HEADERS_MAX *
+				       (BLOCK_HEADER_BYTES + FRAME_BYTES) +
+			       WIRE_CERTIFICATE_BYTES_MAX + 2 * FRAME_BYTES <=
+		       LIMIT_MESSAGE_BYTES,
+	       "an answer fits a message");
 
 struct served {
 	struct public_key key;
@@ -168,7 +180,7 @@ static void add_batches(struct answer *a, const struct stored_block *b,
 			return;
 		list[i] = keep(&a->arena, value, size);
 		free(value);
-		bytes += size;
+		bytes += size + FRAME_BYTES;
 		if (!list[i].data || a->bytes + bytes > ANSWER_BYTES)
 			return;
 	}
@@ -179,24 +191,31 @@ static void add_batches(struct answer *a, const struct stored_block *b,
 	out->batch_count = b->ref_count;
 }
 
+/* False: the answer ends before it. Batches that come one by one are verified
+ * transaction by transaction, so a block that has no room for them here waits
+ * to be the first of the next answer. */
 static bool add_block(struct answer *a, uint64_t height)
 {
 	struct wire_sync_block *out = &a->blocks[a->m.count];
 	struct loaded_block b;
+	bool added;
 
 	if (blockstore_load(a->n->store, &b, height) != ERR_OK)
 		return false;
 	a->reads += 1 + b.block.ref_count;
 	memset(out, 0, sizeof(*out));
-	a->epoch = b.block.header.epoch;
-	a->ends = block_seals(&b.block.header);
 	out->header = keep_header(&a->arena, &b.block.header);
 	out->payload = keep_payload(&a->arena, &b.block);
-	a->bytes += out->header.size + out->payload.size + 64;
+	a->bytes += out->header.size + out->payload.size + FRAME_BYTES;
 	add_batches(a, &b.block, out);
+	added = a->m.count == 0 || out->batch_count == b.block.ref_count;
+	if (added) {
+		a->epoch = b.block.header.epoch;
+		a->ends = block_seals(&b.block.header);
+		a->m.count++;
+	}
 	loaded_block_fini(&b);
-	a->m.count++;
-	return true;
+	return added;
 }
 
 struct found_certificate {
@@ -345,8 +364,8 @@ static void answer(struct node *n, struct served *s)
 	a->m.headers = a->headers;
 	a->m.height = last;
 	while (height <= last && !a->ends && a->m.count < m.max_blocks &&
-	       a->m.count < WIRE_SYNC_BLOCKS_MAX &&
-	       a->bytes < ANSWER_BYTES / 2 && add_block(a, height))
+	       a->m.count < WIRE_SYNC_BLOCKS_MAX && a->bytes < ENOUGH_BYTES &&
+	       add_block(a, height))
 		height++;
 	if (a->m.count > 0 && close_answer(a, m.from_height, height - 1))
 		send_answer(n, s, a);

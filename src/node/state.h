@@ -148,6 +148,7 @@ struct sync_state {
 	uint64_t seen_height;	 /* ours at the last tick */
 	struct public_key asked; /* peer of the request under way */
 	uint64_t asked_ms;	 /* monotonic; 0: none under way */
+	struct import *checking; /* the answer that workers have, or NULL */
 	uint32_t turn;		 /* rotates over peers for all else */
 	bool lacked;		 /* a body, at the last tick */
 	bool syncing;

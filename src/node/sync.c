@@ -2,7 +2,8 @@
  *
  * An answer is a hash-linked run of blocks from the one after our last, headers
  * up to one that a finalization names, and that certificate. One signature
- * check of a quorum covers them all.
+ * check of a quorum covers them all. Many batches are checked by workers, while
+ * the loop applies the answer before; nothing is imported until all hold.
  *
  * What a peer claims to have is worth a question, no more: a validator stops
  * voting only for a height that is proven, or believed (claims.h). */
@@ -14,7 +15,7 @@
 #include "base/log.h"
 #include "net/codec.h"
 #include "ledger/epoch_seal.h"
-#include "proto/codec_tx.h"
+#include "node/batchcheck.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -30,6 +31,8 @@
 #define EAGER_MS	200
 /* So far behind is behind. */
 #define BEHIND_BLOCKS 2
+/* Of batches that wait to be applied. */
+#define QUEUED_BYTES (8u * LIMIT_MESSAGE_BYTES)
 /* A peer that has the next block gets so long to connect, or to answer. */
 #define STRANDED_MS	   3000
 #define STRANDED_SILENT_MS 30000
@@ -270,10 +273,27 @@ void sync_turn(struct node *n)
 		tell_consensus(n);
 }
 
+/* Not more in memory than can be applied soon. */
+static bool has_room(const struct node *n)
+{
+	size_t bytes = 0;
+
+	if (n->commit.queued >= 2 * WIRE_SYNC_BLOCKS_MAX || drive_is_full(n))
+		return false;
+	for (const struct commit_item *item = n->commit.queue; item;
+	     item = item->next) {
+		for (size_t i = 0; item->batches && i < item->batch_count; i++)
+			bytes += item->batches[i].size;
+	}
+	return bytes < QUEUED_BYTES || commit_lacks_body(n);
+}
+
 static void ask_if_free(struct node *n)
 {
 	uint64_t now = clock_mono_ms();
 
+	if (n->sync.checking)
+		return;
 	if (n->sync.asked_ms && now < n->sync.asked_ms + ANSWER_TIMEOUT_MS &&
 	    !claims_has_better(&n->sync.claims, &n->sync.asked, needs_above(n),
 			       now))
@@ -281,8 +301,7 @@ static void ask_if_free(struct node *n)
 	if (n->sync.asked_ms)
 		claims_silent(&n->sync.claims, &n->sync.asked, now + SILENT_MS);
 	n->sync.asked_ms = 0;
-	/* Not more in memory than can be applied soon. */
-	if (n->commit.queued < 2 * WIRE_SYNC_BLOCKS_MAX && !drive_is_full(n))
+	if (has_room(n))
 		ask(n);
 }
 
@@ -346,6 +365,8 @@ void sync_on_peer_up(struct node *n)
 	n->sync.looked_ms = 0;
 	look_at_peers(n);
 	set_target(n);
+	if (should_ask(n))
+		ask_if_free(n);
 }
 
 bool sync_is_level(const struct node *n)
@@ -459,64 +480,74 @@ static enum err read_refs(struct commit_item *item, struct bytes payload,
 							: ERR_BAD_BLOCK;
 }
 
-static enum err check_batch(struct node *n, struct bytes raw,
-			    const struct batch_ref *ref, struct arena *arena,
-			    struct err_text *text)
-{
-	const struct public_key *origin = epoch_origin(n, ref->origin);
-	struct batch batch;
-	struct hash digest;
-	enum err e;
-
-	arena_reset(arena);
-	e = batch_parse(&batch, arena, raw, text);
-	if (e == ERR_OK)
-		e = batch_digest(&digest, &n->genesis_hash, &batch, text);
-	if (e == ERR_OK &&
-	    (!hash_equal(&digest, &ref->digest) ||
-	     batch.origin != ref->origin || batch.sequence != ref->sequence))
-		e = err_set(text, ERR_BAD_BLOCK, "a batch is another one");
-	/* The digest does not cover it, and it is passed on with the batch. */
-	if (e == ERR_OK &&
-	    (!origin || !batch_verify(origin, &digest, &batch.signature)))
-		e = err_set(text, ERR_BAD_BLOCK,
-			    "a batch is not signed by its origin");
-	return e;
-}
-
+/* They are not checked yet: `check` is told of them. */
 static enum err take_batches(struct node *n, struct commit_item *item,
+			     struct batchcheck *check,
 			     const struct wire_sync_block *m,
 			     struct err_text *text)
 {
-	struct arena arena;
-	enum err e = ERR_OK;
-
 	if (m->batch_count == 0 && item->batch_count > 0)
 		return ERR_OK; /* Too large to travel along. */
 	if (m->batch_count != item->batch_count)
 		return err_set(text, ERR_BAD_BLOCK, "batches are missing");
 	item->batches =
 		mem_alloc((m->batch_count + 1) * sizeof(*item->batches));
-	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
-	for (size_t i = 0; e == ERR_OK && i < m->batch_count; i++) {
-		e = check_batch(n, m->batches[i], &item->refs[i], &arena, text);
+	for (size_t i = 0; i < m->batch_count; i++) {
+		const struct batch_ref *ref = &item->refs[i];
+		const struct public_key *origin = epoch_origin(n, ref->origin);
+
+		if (!origin)
+			return err_set(text, ERR_BAD_BLOCK,
+				       "a batch is not signed by its origin");
 		item->batches[i].size = m->batches[i].size;
 		item->batches[i].data =
 			mem_copy(m->batches[i].data, m->batches[i].size);
+		batchcheck_add(check, item->batches[i], ref, origin);
 	}
-	arena_fini(&arena);
-	return e;
+	return ERR_OK;
 }
 
+/* An answer; it outlasts its message while workers check its batches. */
 struct import {
+	struct node *n;
+	struct public_key peer;
+	size_t count, header_count;
 	struct block_header
 		headers[WIRE_SYNC_BLOCKS_MAX + WIRE_SYNC_HEADERS_MAX];
 	struct hash digests[WIRE_SYNC_BLOCKS_MAX + WIRE_SYNC_HEADERS_MAX];
 	struct commit_item items[WIRE_SYNC_BLOCKS_MAX];
 	struct certificate certificate;
+	struct bytes raw_certificate;		    /* owned */
+	struct batchcheck *batches;		    /* owned */
 	struct batch_ref refs[LIMIT_BLOCK_BATCHES]; /* of one block */
 };
 
+static struct import *import_new(struct node *n, const struct public_key *peer,
+				 const struct wire_sync_blocks *m)
+{
+	struct import *im = mem_alloc(sizeof(*im));
+
+	im->n = n;
+	im->peer = *peer;
+	im->count = m->count;
+	im->header_count = m->header_count;
+	im->raw_certificate.data =
+		mem_copy(m->certificate.data, m->certificate.size);
+	im->raw_certificate.size = m->certificate.size;
+	im->batches = batchcheck_new(&n->genesis_hash);
+	return im;
+}
+
+static void import_free(struct import *im)
+{
+	for (size_t i = 0; i < im->count; i++)
+		commit_item_fini(&im->items[i]);
+	batchcheck_free(&im->batches);
+	free((void *)im->raw_certificate.data);
+	free(im);
+}
+
+/* All but the batches themselves. */
 static enum err check_answer(struct node *n, struct import *im,
 			     const struct wire_sync_blocks *m,
 			     struct err_text *text)
@@ -545,7 +576,8 @@ static enum err check_answer(struct node *n, struct import *im,
 		item->synced = true;
 		e = read_refs(item, m->blocks[i].payload, im->refs, text);
 		if (e == ERR_OK)
-			e = take_batches(n, item, &m->blocks[i], text);
+			e = take_batches(n, item, im->batches, &m->blocks[i],
+					 text);
 	}
 	return e;
 }
@@ -553,66 +585,66 @@ static enum err check_answer(struct node *n, struct import *im,
 /* This node must be able to serve and to prove what it imports, so no block may
  * be without a finalization not far behind it. One that headers led to is kept
  * until its block is imported. */
-static void keep_certificate(struct node *n, struct import *im,
-			     const struct wire_sync_blocks *m)
+static void keep_certificate(struct node *n, struct import *im)
 {
-	struct commit_item *last = &im->items[m->count - 1];
+	struct commit_item *last = &im->items[im->count - 1];
 	struct sync_state *s = &n->sync;
 
-	for (size_t i = 0; s->ahead_data && i < m->count; i++) {
+	for (size_t i = 0; s->ahead_data && i < im->count; i++) {
 		if (!hash_equal(&s->ahead, &im->digests[i]))
 			continue;
 		im->items[i].certificate = s->ahead_data;
 		im->items[i].certificate_size = s->ahead_size;
 		s->ahead_data = NULL;
 	}
-	if (m->header_count == 0) {
+	if (im->header_count == 0) {
 		free(last->certificate);
-		last->certificate =
-			mem_copy(m->certificate.data, m->certificate.size);
-		last->certificate_size = m->certificate.size;
+		last->certificate = mem_copy(im->raw_certificate.data,
+					     im->raw_certificate.size);
+		last->certificate_size = im->raw_certificate.size;
 		return;
 	}
 	free(s->ahead_data);
-	s->ahead = im->digests[m->count + m->header_count - 1];
-	s->ahead_data = mem_copy(m->certificate.data, m->certificate.size);
-	s->ahead_size = m->certificate.size;
+	s->ahead = im->digests[im->count + im->header_count - 1];
+	s->ahead_data =
+		mem_copy(im->raw_certificate.data, im->raw_certificate.size);
+	s->ahead_size = im->raw_certificate.size;
 }
 
 /* The last block ends its epoch: headers and certificate say that it is final.
  */
-static void keep_seal(struct import *im, const struct wire_sync_blocks *m)
+static void keep_seal(struct import *im)
 {
 	struct epoch_seal *s = mem_alloc(sizeof(*s));
 
-	s->count = (uint32_t)m->header_count + 1;
-	memcpy(s->headers, &im->headers[m->count - 1],
+	s->count = (uint32_t)im->header_count + 1;
+	memcpy(s->headers, &im->headers[im->count - 1],
 	       s->count * sizeof(s->headers[0]));
 	s->certificate = im->certificate;
-	turn_write_seal(&im->items[m->count - 1], s);
+	turn_write_seal(&im->items[im->count - 1], s);
 	free(s);
 }
 
-static void import_all(struct node *n, struct import *im,
-		       const struct wire_sync_blocks *m)
+static void import_all(struct node *n, struct import *im)
 {
-	const struct commit_item *last = &im->items[m->count - 1];
+	const struct commit_item *last = &im->items[im->count - 1];
 	struct consensus_event ev = {.kind = CONSENSUS_IMPORTED};
 
-	keep_certificate(n, im, m);
+	keep_certificate(n, im);
 	ev.imported.root.seals = block_seals(&last->header);
 	if (ev.imported.root.seals)
-		keep_seal(im, m);
-	if (m->header_count == 0 || ev.imported.root.seals)
+		keep_seal(im);
+	if (im->header_count == 0 || ev.imported.root.seals)
 		ev.imported.certificate = &im->certificate;
 	ev.imported.root.view = last->header.view;
 	ev.imported.root.height = last->header.height;
 	ev.imported.root.time_ms = last->header.time_ms;
 	ev.imported.root.digest = last->digest;
 	drive_note_signers(n, &im->certificate,
-			   last->header.height + m->header_count);
-	for (size_t i = 0; i < m->count; i++)
+			   last->header.height + im->header_count);
+	for (size_t i = 0; i < im->count; i++)
 		commit_push(n, &im->items[i]);
+	im->count = 0; /* They are the queue's. */
 	drive_event(n, &ev);
 	commit_run(n);
 }
@@ -622,10 +654,14 @@ static enum err fill_one(struct node *n, struct commit_item *item,
 			 struct batch_ref *refs, struct err_text *text)
 {
 	struct commit_item got = {.header = item->header};
+	struct batchcheck *check = batchcheck_new(&n->genesis_hash);
 	enum err e = read_refs(&got, m->payload, refs, text);
 
 	if (e == ERR_OK)
-		e = take_batches(n, &got, m, text);
+		e = take_batches(n, &got, check, m, text);
+	if (e == ERR_OK)
+		e = batchcheck_now(check, text);
+	batchcheck_free(&check);
 	if (e != ERR_OK) {
 		commit_item_fini(&got);
 		return e;
@@ -687,12 +723,57 @@ static void fill(struct node *n, const struct public_key *peer,
 	refuse_answer(n, peer, e, &text);
 }
 
+/* Consensus, or another answer, may have been faster than the workers. */
+static bool still_follows(const struct node *n, const struct import *im)
+{
+	return hash_equal(&im->headers[0].parent, &n->commit.final_digest) &&
+	       im->headers[0].epoch == n->voters.epoch && !is_turning(n);
+}
+
+static void on_checked(void *context, enum err e, const struct err_text *text)
+{
+	struct import *im = context;
+	struct node *n = im->n;
+
+	if (n->sync.checking == im)
+		n->sync.checking = NULL;
+	if (!n->stopping && e != ERR_OK) {
+		refuse_answer(n, &im->peer, e, text);
+	} else if (!n->stopping && still_follows(n, im)) {
+		claims_answered(&n->sync.claims, &im->peer);
+		import_all(n, im);
+	}
+	import_free(im);
+	if (!n->stopping)
+		sync_continue(n);
+}
+
+/* No question is asked while workers have an answer, so only one that was asked
+ * for goes there. */
+static void take_answer(struct node *n, const struct public_key *peer,
+			const struct wire_sync_blocks *m, bool asked_for)
+{
+	struct import *im = import_new(n, peer, m);
+	struct err_text text = {""};
+	enum err e = check_answer(n, im, m, &text);
+
+	if (e == ERR_OK && asked_for &&
+	    batchcheck_start(im->batches, n->workers, on_checked, im)) {
+		n->sync.checking = im;
+		return;
+	}
+	if (e == ERR_OK)
+		e = batchcheck_now(im->batches, &text);
+	on_checked(im, e, &text);
+}
+
 void sync_on_blocks(struct node *n, const struct public_key *peer,
 		    struct bytes body)
 {
 	struct wire_sync_blocks m;
 	struct err_text text = {""};
-	struct import *im;
+	bool asked_for =
+		n->sync.asked_ms && public_key_equal(peer, &n->sync.asked);
 	struct reader r;
 	struct block_header first;
 	enum err e = wire_decode_sync_blocks(
@@ -702,25 +783,13 @@ void sync_on_blocks(struct node *n, const struct public_key *peer,
 		net_peer_penalise(n->net, peer, 20, "malformed sync blocks");
 		return;
 	}
-	if (public_key_equal(peer, &n->sync.asked))
+	if (asked_for)
 		n->sync.asked_ms = 0;
 	reader_init(&r, m.blocks[0].header.data, m.blocks[0].header.size);
 	block_header_read(&r, &first);
 	/* Consensus was faster, or wants what is behind it. */
 	if (first.height <= n->commit.final_height && commit_lacks_body(n))
 		fill(n, peer, &m);
-	if (first.height != n->commit.final_height + 1 || is_turning(n))
-		return;
-	im = mem_alloc(sizeof(*im));
-	e = check_answer(n, im, &m, &text);
-	if (e == ERR_OK) {
-		claims_answered(&n->sync.claims, peer);
-		import_all(n, im, &m);
-	} else {
-		for (size_t i = 0; i < m.count; i++)
-			commit_item_fini(&im->items[i]);
-		refuse_answer(n, peer, e, &text);
-	}
-	free(im);
-	sync_continue(n);
+	if (first.height == n->commit.final_height + 1 && !is_turning(n))
+		take_answer(n, peer, &m, asked_for);
 }

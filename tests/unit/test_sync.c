@@ -1,6 +1,7 @@
 /* Catching up from peers that lie, and what peers get who ask for much. */
 #include "tests/unit/node_fixture.h"
 
+#include "base/clock.h"
 #include "base/log.h"
 
 #include <setjmp.h>
@@ -106,7 +107,32 @@ static void a_forged_signature(struct scene *s, struct tale *t)
 	flip_last_byte(t->certificate);
 }
 
-static void what_does_not_hold_is_not_imported(void **state)
+/* An observer's, whose batches are worth a worker. */
+static struct scene *heavy_scene(void)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+
+	s->text_bytes = LIMIT_SHORT_DESCRIPTION_BYTES;
+	s->txs = 6;
+	return s;
+}
+
+static void tell_as_asked(struct scene *s, const struct tale *t)
+{
+	s->node->sync.asked = s->b.keys[0];
+	s->node->sync.asked_ms = clock_mono_ms();
+	tell(s, t);
+}
+
+static bool is_checked(struct scene *s, void *context)
+{
+	(void)context;
+	return !s->node->sync.checking;
+}
+
+static void believes_only_the_truth(struct scene *s,
+				    void (*say)(struct scene *s,
+						const struct tale *t))
 {
 	static const struct {
 		const char *name;
@@ -123,21 +149,62 @@ static void what_does_not_hold_is_not_imported(void **state)
 		{"a finalization by two of four", signed_by_two},
 		{"a finalization with a forged signature", a_forged_signature},
 	};
-	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
 	struct tale t;
 
-	(void)state;
 	for (size_t i = 0; i < sizeof(LIES) / sizeof(LIES[0]); i++) {
 		t = truth(s);
 		LIES[i].lie(s, &t);
-		tell(s, &t);
+		say(s, &t);
+		scene_wait(s, is_checked, NULL);
 		if (s->node->commit.final_height > 0)
 			fail_msg("%s is believed", LIES[i].name);
 	}
 	assert_string_equal(scene_blame(s, 0), "sent blocks that do not hold");
 	t = truth(s);
+	say(s, &t);
+	scene_wait(s, is_checked, NULL);
+	assert_int_equal(s->node->commit.final_height, 2);
+	scene_free(s);
+}
+
+static void what_does_not_hold_is_not_imported(void **state)
+{
+	(void)state;
+	believes_only_the_truth(scene_new(WEIGHTS, VOTERS, OBSERVER), tell);
+}
+
+static void nor_is_it_when_workers_check_it(void **state)
+{
+	(void)state;
+	believes_only_the_truth(heavy_scene(), tell_as_asked);
+}
+
+static void an_answer_that_was_overtaken_is_dropped(void **state)
+{
+	struct scene *s = heavy_scene();
+	const struct tale t = truth(s);
+
+	(void)state;
+	tell_as_asked(s, &t);
+	assert_non_null(s->node->sync.checking);
+	assert_int_equal(s->node->commit.final_height, 0);
 	tell(s, &t);
 	assert_int_equal(s->node->commit.final_height, 2);
+	scene_wait(s, is_checked, NULL);
+	assert_int_equal(s->node->commit.final_height, 2);
+	scene_free(s);
+}
+
+static void a_node_may_stop_while_workers_have_an_answer(void **state)
+{
+	struct scene *s = heavy_scene();
+	const struct tale t = truth(s);
+
+	(void)state;
+	tell_as_asked(s, &t);
+	assert_non_null(s->node->sync.checking);
+	scene_restart(s);
+	assert_int_equal(s->node->commit.final_height, 0);
 	scene_free(s);
 }
 
@@ -199,13 +266,28 @@ static void what_a_final_block_lists_is_taken_from_anybody(void **state)
 	scene_free(s);
 }
 
+/* What an answer had; `blocks` 0: none has come. */
+struct served_blocks {
+	size_t blocks, batches;
+};
+
 static void note_blocks(struct host *h, const struct public_key *peer,
 			uint8_t kind, struct bytes body)
 {
+	struct served_blocks *got = h->hook_context;
+	struct wire_sync_blocks m;
+	struct arena arena;
+
 	(void)peer;
-	(void)body;
-	if (kind == WIRE_SYNC_BLOCKS)
-		*(bool *)h->hook_context = true;
+	if (kind != WIRE_SYNC_BLOCKS)
+		return;
+	arena_init(&arena, 4 * LIMIT_MESSAGE_BYTES);
+	assert_int_equal(wire_decode_sync_blocks(&m, &arena, body, NULL),
+			 ERR_OK);
+	got->blocks = m.count;
+	for (size_t i = 0; i < m.count; i++)
+		got->batches += m.blocks[i].batch_count;
+	arena_fini(&arena);
 }
 
 static bool is_linked(struct scene *s, void *context)
@@ -214,20 +296,37 @@ static bool is_linked(struct scene *s, void *context)
 	return net_peer_is_up(s->b.hosts[1].net, &s->b.keys[s->me]);
 }
 
-static bool is_true(struct scene *s, void *context)
+static bool is_answered(struct scene *s, void *context)
 {
 	(void)s;
-	return *(const bool *)context;
+	return ((const struct served_blocks *)context)->blocks > 0;
+}
+
+/* As validator 1, which is connected. */
+static struct served_blocks ask_from(struct scene *s, uint64_t height)
+{
+	const struct wire_sync_request m = {.from_height = height,
+					    .max_blocks = 9};
+	const struct bytes question = wire_encode_sync_request(&s->arena, &m);
+	struct served_blocks got = {0, 0};
+
+	s->b.hosts[1].hook = note_blocks;
+	s->b.hosts[1].hook_context = &got;
+	scene_wait(s, is_linked, NULL);
+	assert_int_equal(net_send(s->b.hosts[1].net, &s->b.keys[s->me],
+				  NET_CONTROL, WIRE_SYNC_REQUEST, question.data,
+				  question.size),
+			 ERR_OK);
+	scene_wait(s, is_answered, &got);
+	s->b.hosts[1].hook = NULL;
+	return got;
 }
 
 /* Its batches are more than a message holds. */
 static void a_block_of_any_size_is_told(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
-	const struct wire_sync_request m = {.from_height = 1, .max_blocks = 9};
 	struct made_block b;
-	struct bytes question;
-	bool answered = false;
 
 	(void)state;
 	s->text_bytes = LIMIT_SHORT_DESCRIPTION_BYTES;
@@ -241,15 +340,33 @@ static void a_block_of_any_size_is_told(void **state)
 		scene_say(s, 0, WIRE_BATCH, b.batches[i]);
 	scene_wait(s, has_first, NULL);
 	scene_connect(s, 1);
-	s->b.hosts[1].hook = note_blocks;
-	s->b.hosts[1].hook_context = &answered;
-	scene_wait(s, is_linked, NULL);
-	question = wire_encode_sync_request(&s->arena, &m);
-	assert_int_equal(net_send(s->b.hosts[1].net, &s->b.keys[s->me],
-				  NET_CONTROL, WIRE_SYNC_REQUEST, question.data,
-				  question.size),
-			 ERR_OK);
-	scene_wait(s, is_true, &answered);
+	assert_int_equal(ask_from(s, 1).blocks, 1);
+	scene_free(s);
+}
+
+/* Each fits an answer with its batches, both together do not. */
+static void a_block_waits_for_an_answer_with_room_for_its_batches(void **state)
+{
+	struct scene *s = heavy_scene();
+	struct made_block b[2];
+
+	(void)state;
+	for (size_t i = 0; i < 2; i++) {
+		s->txs = i == 0 ? 5 : 16;
+		scene_block(s, &b[i], i == 0 ? NULL : &b[0]);
+		scene_tell_blocks(s, 0, &b[i], 1, MADE_BATCHES,
+				  scene_certificate(s, VOTE_FINALIZE,
+						    b[i].header.view,
+						    &b[i].digest, 0x7));
+	}
+	scene_wait(s, has_both, NULL);
+	scene_connect(s, 1);
+	for (uint64_t height = 1; height <= 2; height++) {
+		const struct served_blocks got = ask_from(s, height);
+
+		assert_int_equal(got.blocks, 1);
+		assert_int_equal(got.batches, MADE_BATCHES);
+	}
 	scene_free(s);
 }
 
@@ -310,10 +427,15 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_does_not_hold_is_not_imported),
+		cmocka_unit_test(nor_is_it_when_workers_check_it),
+		cmocka_unit_test(an_answer_that_was_overtaken_is_dropped),
+		cmocka_unit_test(a_node_may_stop_while_workers_have_an_answer),
 		cmocka_unit_test(a_liar_that_goes_on_fills_no_log),
 		cmocka_unit_test(
 			what_a_final_block_lists_is_taken_from_anybody),
 		cmocka_unit_test(a_block_of_any_size_is_told),
+		cmocka_unit_test(
+			a_block_waits_for_an_answer_with_room_for_its_batches),
 		cmocka_unit_test(what_is_final_and_unreadable_stops_the_node),
 		cmocka_unit_test(many_strangers_leave_validators_their_share),
 	};
