@@ -20,7 +20,8 @@ noinst_LIBRARIES += libproto.a
 libproto_a_SOURCES = proto/codec_action.c proto/codec_action.h \
 	proto/codec_chain.c proto/codec_chain.h proto/codec_tx.c proto/codec_tx.h \
 	proto/codec_members.c proto/codec_members.h proto/codec_tx_now.c \
-	proto/codec_validators.c proto/codec_validators.h proto/data.h
+	proto/codec_validators.c proto/codec_validators.h proto/data.h \
+	proto/codec_vote.c proto/codec_vote.h
 libproto_a_CFLAGS = $(AM_CFLAGS) $(PROTOBUF_C_CFLAGS)
 proto/libproto_a-codec_tx.$(OBJEXT): proto/tx.pb-c.h
 proto/libproto_a-codec_action.$(OBJEXT): proto/tx.pb-c.h

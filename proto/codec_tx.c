@@ -7,6 +7,7 @@
 #include "proto/codec_chain.h"
 #include "proto/codec_members.h"
 #include "proto/codec_validators.h"
+#include "proto/codec_vote.h"
 #include "proto/data.h"
 
 #include <string.h>
@@ -519,6 +520,16 @@ static enum err decode_body(struct tx *out, struct arena *arena,
 	return codec_tx_check_payload(&out->payload, text);
 }
 
+/* Of a body that decode_body would take too. */
+static bool take_good_vote(struct tx *out, struct arena *arena,
+			   uint32_t version)
+{
+	return out->raw.size <= LIMIT_SHORT_TX_BYTES &&
+	       codec_vote_read(out, arena) &&
+	       payload_since(&out->payload) <= version &&
+	       check_ballots(&out->payload.vote, NULL) == ERR_OK;
+}
+
 enum err codec_tx_decode_as(struct tx *out, struct arena *arena,
 			    const struct hash *genesis, struct bytes raw,
 			    uint32_t version, struct err_text *text)
@@ -528,7 +539,8 @@ enum err codec_tx_decode_as(struct tx *out, struct arena *arena,
 	if (err)
 		return err;
 	out->raw = raw;
-	err = decode_body(out, arena, version, text);
+	if (!take_good_vote(out, arena, version))
+		err = decode_body(out, arena, version, text);
 	if (err)
 		return err;
 	tx_compute_id(&out->id, genesis, out->body);

@@ -75,7 +75,7 @@ bool prose_is_line(struct bytes text)
 
 bool prose_is_text(struct bytes text)
 {
-	return is_clean(text, false);
+	return text.size == 0 || is_clean(text, false);
 }
 
 void prose_fold(char *text)

@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "base/hex.h"
 #include "governance/actions.h"
+#include "proto/codec_vote.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -507,6 +508,102 @@ static void every_changed_bit_changes_the_id_or_is_refused(void **state)
 	}
 }
 
+static bool is_plain_ballot(const Bcai__Tx__Ballot *b)
+{
+	return b->base.n_unknown_fields == 0 &&
+	       (b->id.len == 0 || b->id.len == HASH_BYTES) &&
+	       protobuf_c_message_get_packed_size(&b->base) > 0;
+}
+
+/* By protobuf-c alone: a vote in the one encoding it has. */
+static bool is_plain_vote(const Bcai__Tx__TxBody *pb, struct bytes body)
+{
+	uint8_t again[512];
+
+	if (!pb || pb->payload_case != BCAI__TX__TX_BODY__PAYLOAD_VOTE ||
+	    pb->base.n_unknown_fields || pb->vote->base.n_unknown_fields ||
+	    pb->account.len != PUBLIC_KEY_BYTES || pb->vote->n_ballots == 0)
+		return false;
+	for (size_t i = 0; i < pb->vote->n_ballots; i++)
+		if (!is_plain_ballot(pb->vote->ballots[i]))
+			return false;
+	return bcai__tx__tx_body__pack(pb, again) == body.size &&
+	       memcmp(again, body.data, body.size) == 0;
+}
+
+static void assert_same_vote(const struct tx *tx, const Bcai__Tx__TxBody *pb)
+{
+	assert_memory_equal(tx->account.b, pb->account.data, PUBLIC_KEY_BYTES);
+	assert_int_equal(tx->nonce, pb->nonce);
+	assert_int_equal(tx->valid_until_ms, pb->valid_until_ms);
+	assert_int_equal(tx->payload.vote.count, pb->vote->n_ballots);
+	for (uint32_t i = 0; i < tx->payload.vote.count; i++) {
+		const struct ballot *b = &tx->payload.vote.ballots[i];
+		const Bcai__Tx__Ballot *want = pb->vote->ballots[i];
+
+		assert_int_equal(b->proposal, want->proposal);
+		assert_int_equal(b->choice, want->choice);
+		assert_text(b->reason, text(want->reason));
+		assert_int_equal(b->has_id, want->id.len > 0);
+		if (b->has_id)
+			assert_memory_equal(b->id.b, want->id.data, HASH_BYTES);
+	}
+}
+
+/* Where protobuf-c ends a text; no reason may hold it. */
+static bool has_nul(const struct payload_vote *vote)
+{
+	for (uint32_t i = 0; i < vote->count; i++)
+		if (memchr(vote->ballots[i].reason.data, 0,
+			   vote->ballots[i].reason.size))
+			return true;
+	return false;
+}
+
+/* True when it was taken. */
+static bool read_both_ways(struct bytes body)
+{
+	Bcai__Tx__TxBody *pb =
+		bcai__tx__tx_body__unpack(NULL, body.size, body.data);
+	struct tx tx = {.body = body};
+	bool taken;
+
+	arena_reset(&arena);
+	taken = codec_vote_read(&tx, &arena) && !has_nul(&tx.payload.vote);
+	assert_int_equal(taken, is_plain_vote(pb, body));
+	if (taken)
+		assert_same_vote(&tx, pb);
+	if (pb)
+		bcai__tx__tx_body__free_unpacked(pb, NULL);
+	return taken;
+}
+
+/* Every value in every byte, and every length. */
+static void a_vote_is_read_as_protobuf_reads_it(void **state)
+{
+	const struct ballot ballots[] = {
+		{1, CHOICE_FOR, text("so"), true, {{9, 8, 7}}},
+		{UINT32_MAX, CHOICE_AGAINST, text("")},
+		{0, CHOICE_ABSTAIN, text("no")},
+	};
+	const struct payload vote = {PAYLOAD_VOTE, .vote = {ballots, 3}};
+	uint8_t bytes[256];
+	struct tx good;
+
+	(void)state;
+	assert_int_equal(decode(&good, sign(&vote)), ERR_OK);
+	assert_true(read_both_ways(good.body));
+	assert(good.body.size <= sizeof(bytes));
+	for (size_t at = 0; at < good.body.size; at++) {
+		memcpy(bytes, good.body.data, good.body.size);
+		assert_false(read_both_ways((struct bytes){bytes, at}));
+		for (unsigned v = 0; v <= UINT8_MAX; v++) {
+			bytes[at] = (uint8_t)v;
+			read_both_ways((struct bytes){bytes, good.body.size});
+		}
+	}
+}
+
 static void limits_hold_in_both_directions(void **state)
 {
 	static const struct {
@@ -816,6 +913,7 @@ int main(void)
 		cmocka_unit_test(limits_hold_in_both_directions),
 		cmocka_unit_test(only_the_description_may_have_lines),
 		cmocka_unit_test(votes_are_bounded),
+		cmocka_unit_test(a_vote_is_read_as_protobuf_reads_it),
 		cmocka_unit_test(an_encoder_refuses_what_a_decoder_would),
 		cmocka_unit_test(a_full_arena_is_said_to_be_full),
 		cmocka_unit_test(the_examples_of_the_specification_hold),
