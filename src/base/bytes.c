@@ -1,5 +1,6 @@
 #include "base/bytes.h"
 
+#include <endian.h>
 #include <string.h>
 
 void reader_init(struct reader *r, const void *data, size_t size)
@@ -23,16 +24,15 @@ const uint8_t *read_lend(struct reader *r, size_t size)
 	return at;
 }
 
-static uint64_t read_number(struct reader *r, size_t size)
+static inline uint64_t read_number(struct reader *r, size_t size)
 {
 	const uint8_t *at = read_lend(r, size);
-	uint64_t v = 0;
+	uint64_t big = 0;
 
 	if (!at)
 		return 0;
-	for (size_t i = 0; i < size; i++)
-		v = v << 8 | at[i];
-	return v;
+	memcpy(&big, at, size);
+	return be64toh(big) >> (64 - 8 * size);
 }
 
 uint8_t read_u8(struct reader *r)
@@ -124,24 +124,28 @@ void writer_init(struct writer *w, void *data, size_t capacity)
 	w->bad = false;
 }
 
-void write_bytes(struct writer *w, const void *data, size_t size)
+/* Inline, so that a number becomes one store. */
+static inline void append(struct writer *w, const void *data, size_t size)
 {
 	if (w->bad || size > w->capacity - w->size) {
 		w->bad = true;
 		return;
 	}
-	if (size > 0)
-		memcpy(w->data + w->size, data, size);
 	w->size += size;
+	if (size > 0)
+		memcpy(w->data + w->size - size, data, size);
 }
 
-static void write_number(struct writer *w, uint64_t v, size_t size)
+void write_bytes(struct writer *w, const void *data, size_t size)
 {
-	uint8_t out[8];
+	append(w, data, size);
+}
 
-	for (size_t i = 0; i < size; i++)
-		out[i] = (uint8_t)(v >> (8 * (size - 1 - i)));
-	write_bytes(w, out, size);
+static inline void write_number(struct writer *w, uint64_t v, size_t size)
+{
+	const uint64_t big = htobe64(v << (64 - 8 * size));
+
+	append(w, &big, size);
 }
 
 void write_u8(struct writer *w, uint8_t v)

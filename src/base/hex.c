@@ -15,16 +15,14 @@ void hex_encode(char *out, const void *data, size_t size)
 	out[2 * size] = '\0';
 }
 
-static int digit(char c)
-{
-	if (c >= '0' && c <= '9')
-		return c - '0';
-	if (c >= 'a' && c <= 'f')
-		return c - 'a' + 10;
-	if (c >= 'A' && c <= 'F')
-		return c - 'A' + 10;
-	return -1;
-}
+/* Each digit's value with this bit; 0 for what is none. A table, since a branch
+ * on the digits of hashes and signatures is guessed wrong half of the time. */
+#define IS_DIGIT 16u
+static const uint8_t VALUE[256] = {
+	['0'] = 16, 17, 18, 19, 20, 21, 22, 23, 24, 25,
+	['A'] = 26, 27, 28, 29, 30, 31,
+	['a'] = 26, 27, 28, 29, 30, 31,
+};
 
 bool hex_decode(void *out, size_t size, const char *text, size_t text_size)
 {
@@ -33,11 +31,12 @@ bool hex_decode(void *out, size_t size, const char *text, size_t text_size)
 	if (text_size != 2 * size)
 		return false;
 	for (size_t i = 0; i < size; i++) {
-		int high = digit(text[2 * i]), low = digit(text[2 * i + 1]);
+		unsigned high = VALUE[(uint8_t)text[2 * i]];
+		unsigned low = VALUE[(uint8_t)text[2 * i + 1]];
 
-		if (high < 0 || low < 0)
+		if (!(high & low & IS_DIGIT))
 			return false;
-		to[i] = (uint8_t)(high << 4 | low);
+		to[i] = (uint8_t)(high << 4 | (low & 15));
 	}
 	return true;
 }

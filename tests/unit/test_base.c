@@ -8,6 +8,7 @@
 #include "base/nearest.h"
 #include "base/u256.h"
 
+#include <ctype.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -206,6 +207,13 @@ static void hex_is_strict(void **state)
 	assert_false(hex_decode(out, 2, "0aFg", 4));
 	assert_false(hex_decode(out, 2, "0aFf0", 5));
 	assert_false(hex_decode(out, 2, " aFf", 4));
+	for (int c = 0; c <= UINT8_MAX; c++) {
+		const char twice[] = {(char)c, (char)c, '\0'};
+
+		assert_int_equal(hex_decode(out, 1, twice, 2), !!isxdigit(c));
+		if (isxdigit(c))
+			assert_int_equal(out[0], strtol(twice, NULL, 16));
+	}
 }
 
 static void an_arena_hands_out_no_more_than_its_bound(void **state)
