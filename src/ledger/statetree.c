@@ -197,15 +197,43 @@ static void unshare(struct statetree *t, uint32_t *at)
 	retire(t, ref);
 }
 
+/* Keep of the trail what is on the way to this key, too. */
+static void trail_turn(struct statetree *t, struct bytes key)
+{
+	struct trail *trail = &t->trail;
+	const struct bytes last = {trail->key, trail->key_size};
+	uint32_t bit;
+
+	if (!key_difference(&bit, key, last))
+		trail->count = 0;
+	while (trail->count > 0 &&
+	       t->nodes[trail->nodes[trail->count - 1]].bit >= bit)
+		trail->count--;
+	memcpy(trail->key, key.data, key.size);
+	trail->key_size = key.size;
+}
+
+/* The place of the reference behind the trail, on the way to its key. */
+static uint32_t *trail_end(struct statetree *t, struct bytes key)
+{
+	struct node *n;
+
+	if (t->trail.count == 0)
+		return &t->root;
+	n = &t->nodes[t->trail.nodes[t->trail.count - 1]];
+	return &n->child[key_bit(key, n->bit)];
+}
+
 /* The place of the reference at which a node for `bit` belongs, on the way to
  * the key. Everything above it becomes dirty; that, and leaves at the place,
- * may be changed. */
+ * may be changed. Goes on from the trail, which then leads there. */
 static uint32_t *descend_dirty(struct statetree *t, struct bytes key,
 			       uint32_t bit)
 {
-	uint32_t *at = &t->root;
+	uint32_t *at;
 
 	make_room(t);
+	at = trail_end(t, key);
 	while (!is_leaves(*at)) {
 		struct node *n = &t->nodes[*at];
 
@@ -216,6 +244,7 @@ static uint32_t *descend_dirty(struct statetree *t, struct bytes key,
 			n = &t->nodes[*at];
 			n->dirty = true;
 		}
+		t->trail.nodes[t->trail.count++] = *at;
 		at = &n->child[key_bit(key, n->bit)];
 	}
 	if (!(*leaves_at(t, *at))->dirty)
@@ -292,7 +321,8 @@ enum err statetree_put_value(struct statetree *t, struct bytes key,
 		t->count++;
 		return ERR_OK;
 	}
-	ref = search(t, t->root, key);
+	trail_turn(t, key);
+	ref = search(t, *trail_end(t, key), key);
 	__builtin_prefetch(&t->leaves_born[ref & ~REF_LEAVES]);
 	if (!leaves_find(*leaves_at(t, ref), &place, key))
 		return ERR_DATA_DAMAGED;
@@ -400,6 +430,7 @@ static bool hash_below(struct statetree *t, uint32_t top, uint32_t *budget)
 	uint32_t stack[STATETREE_DEPTH_MAX + 1];
 	uint32_t depth = 0;
 
+	t->trail.count = 0;
 	if (is_dirty(t, top))
 		stack[depth++] = top;
 	while (depth > 0) {
@@ -480,7 +511,9 @@ bool statetree_cut(struct statetree *t, struct bytes prefix)
 	}
 	if (goes == 0)
 		return false;
+	t->trail.count = 0; /* It leads to another key. */
 	at = descend_dirty(t, prefix, (uint32_t)prefix.size * 8);
+	t->trail.count = 0; /* And now through a node that may go. */
 	ref = *at;
 	if (stays == 0) {
 		unlink_child(t, ref, prefix);

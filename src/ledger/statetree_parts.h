@@ -30,6 +30,15 @@ struct cutting {
 	struct hash root;
 };
 
+/* The way to the key that was put last, or its upper part: a neighbour's begins
+ * where the two keys part. Its nodes are dirty. */
+struct trail {
+	uint32_t nodes[STATETREE_DEPTH_MAX];
+	uint32_t count;
+	uint8_t key[STATETREE_KEY_BYTES];
+	size_t key_size;
+};
+
 struct pin {
 	uint32_t version;
 	uint32_t root;
@@ -54,6 +63,7 @@ struct statetree {
 	struct places spare_nodes;
 	struct places spare_leaves; /* NULL stands there. */
 	struct cutting cutting;
+	struct trail trail;
 	uint32_t version;     /* that the next pin gets */
 	struct pin *pins;     /* Owned; the newest first. */
 	struct pin *unpinned; /* Owned; still to be swept. */
