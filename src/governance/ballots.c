@@ -25,11 +25,16 @@ void ballots_fini(struct ballots *b)
 	memset(b, 0, sizeof(*b));
 }
 
+static uint32_t home_of(const struct ballots *b, uint32_t account)
+{
+	return (account * UINT32_C(0x9e3779b1) >> 7) & (b->slot_count - 1);
+}
+
 /* The slot that holds the account's ballot, or the free one for it. */
 static uint32_t *seek(const struct ballots *b, uint32_t account)
 {
 	uint32_t mask = b->slot_count - 1;
-	uint32_t at = (account * UINT32_C(0x9e3779b1) >> 7) & mask;
+	uint32_t at = home_of(b, account);
 
 	while (b->slots[at] != 0 &&
 	       b->list[b->slots[at] - 1].account != account)
@@ -74,4 +79,17 @@ struct governance_ballot *ballots_find(const struct ballots *b,
 		return NULL;
 	held = *seek(b, account);
 	return held ? &b->list[held - 1] : NULL;
+}
+
+void ballots_fetch(const struct ballots *const *each, uint32_t count,
+		   uint32_t account)
+{
+	for (uint32_t i = 0; i < count; i++)
+		__builtin_prefetch(&each[i]->slots[home_of(each[i], account)]);
+	for (uint32_t i = 0; i < count; i++) {
+		const struct ballots *b = each[i];
+		uint32_t held = b->slots[home_of(b, account)];
+
+		__builtin_prefetch(&b->list[held ? held - 1 : b->count]);
+	}
 }

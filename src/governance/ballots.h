@@ -28,5 +28,9 @@ struct governance_ballot *ballots_add(struct ballots *b,
 /* The account's ballot, or NULL. */
 struct governance_ballot *ballots_find(const struct ballots *b,
 				       uint32_t account);
+/* A hint that the account will be looked for in each, none of them empty: the
+ * processor then waits for their memory once, not for one after the other. */
+void ballots_fetch(const struct ballots *const *each, uint32_t count,
+		   uint32_t account);
 
 #endif

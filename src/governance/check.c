@@ -267,6 +267,7 @@ static enum err check_cancel(const struct governance *g,
 /* What can be said of a ballot paper without looking at the state. */
 static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 {
+	uint32_t highest = 0;
 	enum err err;
 
 	if (v->count == 0)
@@ -284,10 +285,12 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 		err = check_reason(b->reason, text);
 		if (err != ERR_OK)
 			return err;
-		for (uint32_t k = 0; k < i; k++)
+		for (uint32_t k = 0; b->proposal <= highest && k < i; k++)
 			if (v->ballots[k].proposal == b->proposal)
 				return err_set(text, ERR_DUPLICATE_BALLOT,
 					       "proposal %u", b->proposal);
+		if (b->proposal > highest)
+			highest = b->proposal;
 	}
 	return ERR_OK;
 }
@@ -351,6 +354,22 @@ static enum err check_ballot(const struct governance *g,
 	return ERR_OK;
 }
 
+static void fetch_standing(const struct governance *g, uint32_t account,
+			   const struct payload_vote *v)
+{
+	const struct ballots *each[LIMIT_TX_BALLOTS];
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < v->count; i++) {
+		const struct entry *e = entry_of(g, v->ballots[i].proposal);
+
+		if (e && e->ballots.slots)
+			each[count++] = &e->ballots;
+	}
+	if (count > 1)
+		ballots_fetch(each, count, account);
+}
+
 static enum err check_vote(const struct governance *g,
 			   const struct governance_context *ctx,
 			   const struct payload_vote *v, struct err_text *text)
@@ -359,6 +378,7 @@ static enum err check_vote(const struct governance *g,
 
 	if (err != ERR_OK)
 		return err;
+	fetch_standing(g, ctx->account, v);
 	for (uint32_t i = 0; err == ERR_OK && i < v->count; i++)
 		err = check_ballot(g, ctx, &v->ballots[i], text);
 	return err;

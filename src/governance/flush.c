@@ -1,6 +1,7 @@
 #include "governance/internal.h"
 
 #include "base/arena.h"
+#include "base/radix.h"
 #include "governance/account_record.h"
 #include "governance/members/records.h"
 
@@ -183,6 +184,7 @@ void pending_fini(struct governance *g)
 	for (uint32_t i = 0; i < g->pending_count; i++)
 		free(g->pending[i].text);
 	free(g->pending);
+	free(g->pending_order.list);
 }
 
 struct output {
@@ -500,36 +502,62 @@ static void flush_pending(struct governance *g, struct output *out,
 	p->text = NULL;
 }
 
-/* By key: neighbours in the state tree and in the store follow each other. */
-static int by_key(const void *a, const void *b)
-{
-	const struct pending *x = a, *y = b;
-
-	if (x->kind != y->kind)
-		return x->kind < y->kind ? -1 : 1;
-	if (x->number != y->number)
-		return x->number < y->number ? -1 : 1;
-	return (x->account > y->account) - (x->account < y->account);
-}
-
 /* Sorted so many at a time: a host that wants few must not wait for the order
  * of all. */
-#define SORTED_MAX 4096u
+#define PLACE_BYTES 2u
+#define SORTED_MAX  (1u << 8 * PLACE_BYTES)
+#define FETCH_AHEAD 8u
+
+/* By key, so that neighbours in the state tree and in the store follow each
+ * other. Nothing but speed hangs on it: the low bits of numbers will do. */
+static uint64_t rank_of(const struct pending *p)
+{
+	return (uint64_t)p->kind << 43 | (uint64_t)(p->number & 0x7ffff) << 24 |
+	       (p->account & 0xffffff);
+}
+
+static void sort_next(struct governance *g)
+{
+	struct pending_order *o = &g->pending_order;
+	const uint32_t left = g->pending_count - g->pending_flushed;
+
+	o->first = g->pending_flushed;
+	o->count = left < SORTED_MAX ? left : SORTED_MAX;
+	o->next = 0;
+	if (o->count > o->room) {
+		o->room = o->count;
+		o->list = mem_resize(o->list, 2 * sizeof(*o->list) * o->room);
+	}
+	for (uint32_t i = 0; i < o->count; i++)
+		o->list[i] = rank_of(&g->pending[o->first + i]) * SORTED_MAX + i;
+	radix_sort(o->list, o->list + o->count, o->count, PLACE_BYTES);
+}
+
+static struct pending *sorted_at(const struct governance *g, uint32_t at)
+{
+	const struct pending_order *o = &g->pending_order;
+
+	return &g->pending[o->first + o->list[at] % SORTED_MAX];
+}
+
+static struct pending *next_pending(struct governance *g)
+{
+	struct pending_order *o = &g->pending_order;
+
+	if (o->next == o->count)
+		sort_next(g);
+	if (o->next + FETCH_AHEAD < o->count)
+		__builtin_prefetch(sorted_at(g, o->next + FETCH_AHEAD));
+	return sorted_at(g, o->next++);
+}
 
 static bool flush_slice(struct governance *g, struct output *out,
 			uint32_t budget)
 {
 	for (; g->pending_flushed < g->pending_count; budget--) {
-		uint32_t at = g->pending_flushed;
-		uint32_t left = g->pending_count - at;
-
 		if (budget == 0)
 			return false;
-		if (at % SORTED_MAX == 0)
-			qsort(g->pending + at,
-			      left < SORTED_MAX ? left : SORTED_MAX,
-			      sizeof(*g->pending), by_key);
-		flush_pending(g, out, &g->pending[at]);
+		flush_pending(g, out, next_pending(g));
 		g->pending_flushed++;
 	}
 	g->pending_flushed = 0;

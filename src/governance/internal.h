@@ -81,6 +81,15 @@ struct pending {
 	size_t title_size;
 };
 
+/* In which order some of them go out. */
+struct pending_order {
+	uint64_t *list; /* Owned; ranks and places, and as much to sort in */
+	uint32_t room;
+	uint32_t first; /* places count from this one of `pending` */
+	uint32_t count;
+	uint32_t next;
+};
+
 /* What time brings at the beginning of a block, in this order. */
 enum advance_phase {
 	ADVANCE_DONE,
@@ -273,6 +282,7 @@ struct governance {
 	uint32_t pending_count;
 	uint32_t pending_flushed; /* of these, by governance_flush_some */
 	uint32_t pending_capacity;
+	struct pending_order pending_order;
 	bool globals_pending;
 
 	struct load *load; /* Owned; NULL unless records are being read. */

@@ -6,6 +6,7 @@
 #include "base/lasting.h"
 #include "base/log.h"
 #include "base/nearest.h"
+#include "base/radix.h"
 #include "base/u256.h"
 
 #include <ctype.h>
@@ -213,6 +214,36 @@ static void hex_is_strict(void **state)
 		assert_int_equal(hex_decode(out, 1, twice, 2), !!isxdigit(c));
 		if (isxdigit(c))
 			assert_int_equal(out[0], strtol(twice, NULL, 16));
+	}
+}
+
+static int by_value(const void *left, const void *right)
+{
+	const uint64_t *a = left, *b = right;
+
+	return (*a > *b) - (*a < *b);
+}
+
+/* The ignored byte counts down, so that sorting by it would show. */
+static void numbers_are_sorted_and_equal_ones_stay_put(void **state)
+{
+	static const uint64_t VARYING[] = {0, 0x300, 0xff00000000010000,
+					   ~UINT64_C(0xff)};
+	uint64_t list[256], want[256], spare[256], x = 1;
+
+	(void)state;
+	for (uint32_t round = 0; round <= 4 * 256 + 3; round++) {
+		const uint32_t count = round / 4;
+
+		for (uint32_t i = 0; i < count; i++) {
+			x = x * 6364136223846793005u + 1442695040888963407u;
+			want[i] = (x & VARYING[round % 4]) | i;
+			list[i] = want[i] ^ 0xff;
+		}
+		qsort(want, count, sizeof(*want), by_value);
+		radix_sort(list, spare, count, 1);
+		for (uint32_t i = 0; i < count; i++)
+			assert_int_equal(list[i] ^ 0xff, want[i]);
 	}
 }
 
@@ -454,6 +485,7 @@ int main(void)
 			a_full_writer_turns_bad_and_writes_nothing_more),
 		cmocka_unit_test(crc32c_matches_the_published_check_value),
 		cmocka_unit_test(hex_is_strict),
+		cmocka_unit_test(numbers_are_sorted_and_equal_ones_stay_put),
 		cmocka_unit_test(an_arena_hands_out_no_more_than_its_bound),
 		cmocka_unit_test(the_log_obeys_levels_and_escapes_json),
 	};
