@@ -20,6 +20,8 @@
 #define TABLE_FILE_BYTES   (8u * 1024u * 1024u)
 #define OPEN_FILES_MAX	   256
 #define BLOOM_BITS	   10
+/* Up to this the memory of a write serves the next. */
+#define KEPT_BATCH_BYTES (4u * 1024u * 1024u)
 
 struct ldb {
 	struct store store;
@@ -38,6 +40,7 @@ struct ldb {
 	 * error stays. */
 	pthread_mutex_t write_lock;
 	enum err write_error;
+	leveldb_writebatch_t *batch; /* empty between writes */
 };
 
 static struct ldb *ldb_of(struct store *s)
@@ -131,6 +134,7 @@ static void ldb_free(struct ldb *l)
 		leveldb_close(l->db);
 	for (unsigned i = 0; i < 2; i++)
 		leveldb_writeoptions_destroy(l->write_options[i]);
+	leveldb_writebatch_destroy(l->batch);
 	free_read_options(l);
 	leveldb_options_destroy(l->options);
 	leveldb_filterpolicy_destroy(l->bloom);
@@ -196,29 +200,41 @@ static void add_changes(leveldb_writebatch_t *to, const struct store_batch *b)
 	}
 }
 
+static enum err write_all(struct ldb *l,
+			  const struct store_batch *const *batches,
+			  size_t count, bool sync, struct err_text *text)
+{
+	char *message = NULL;
+	size_t bytes = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		add_changes(l->batch, batches[i]);
+		bytes += batches[i]->size;
+	}
+	leveldb_write(l->db, l->write_options[sync], l->batch, &message);
+	leveldb_writebatch_clear(l->batch);
+	if (bytes > KEPT_BATCH_BYTES) {
+		leveldb_writebatch_destroy(l->batch);
+		l->batch = leveldb_writebatch_create();
+	}
+	return take_error(message, text);
+}
+
 static enum err ldb_write(struct store *s,
 			  const struct store_batch *const *batches,
 			  size_t count, bool sync, struct err_text *text)
 {
-	leveldb_writebatch_t *all = leveldb_writebatch_create();
 	struct ldb *l = ldb_of(s);
-	char *message = NULL;
 	enum err e;
 
 	assert(!l->snapshot);
-	for (size_t i = 0; i < count; i++)
-		add_changes(all, batches[i]);
 	pthread_mutex_lock(&l->write_lock);
 	e = l->write_error;
-	if (e == ERR_OK) {
-		leveldb_write(l->db, l->write_options[sync], all, &message);
-		e = take_error(message, text);
-		l->write_error = e;
-	} else {
+	if (e == ERR_OK)
+		e = l->write_error = write_all(l, batches, count, sync, text);
+	else
 		err_set(text, e, "an earlier write failed");
-	}
 	pthread_mutex_unlock(&l->write_lock);
-	leveldb_writebatch_destroy(all);
 	return e;
 }
 
@@ -404,6 +420,7 @@ static struct ldb *ldb_new(void)
 		l->write_options[i] = leveldb_writeoptions_create();
 		leveldb_writeoptions_set_sync(l->write_options[i], (uint8_t)i);
 	}
+	l->batch = leveldb_writebatch_create();
 	pthread_mutex_init(&l->write_lock, NULL);
 	return l;
 }
