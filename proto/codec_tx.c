@@ -530,21 +530,37 @@ static bool take_good_vote(struct tx *out, struct arena *arena,
 	       check_ballots(&out->payload.vote, NULL) == ERR_OK;
 }
 
-enum err codec_tx_decode_as(struct tx *out, struct arena *arena,
-			    const struct hash *genesis, struct bytes raw,
-			    uint32_t version, struct err_text *text)
+/* All but the id. */
+static enum err decode(struct tx *out, struct arena *arena, struct bytes raw,
+		       uint32_t version, struct err_text *text)
 {
 	enum err err = tx_split(&out->body, &out->signature, raw, text);
 
 	if (err)
 		return err;
 	out->raw = raw;
-	if (!take_good_vote(out, arena, version))
-		err = decode_body(out, arena, version, text);
-	if (err)
-		return err;
-	tx_compute_id(&out->id, genesis, out->body);
-	return ERR_OK;
+	return take_good_vote(out, arena, version)
+		       ? ERR_OK
+		       : decode_body(out, arena, version, text);
+}
+
+enum err codec_tx_decode_as(struct tx *out, struct arena *arena,
+			    const struct hash *genesis, struct bytes raw,
+			    uint32_t version, struct err_text *text)
+{
+	enum err err = decode(out, arena, raw, version, text);
+
+	if (!err)
+		tx_compute_id(&out->id, genesis, out->body);
+	return err;
+}
+
+enum err codec_tx_decode_known(struct tx *out, struct arena *arena,
+			       const struct hash *id, struct bytes raw,
+			       uint32_t version, struct err_text *text)
+{
+	out->id = *id;
+	return decode(out, arena, raw, version, text);
 }
 
 /* From our structs to protobuf. */

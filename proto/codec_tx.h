@@ -33,6 +33,12 @@ enum err codec_tx_decode_as(struct tx *out, struct arena *arena,
 			    const struct hash *genesis, struct bytes raw,
 			    uint32_t version, struct err_text *text) MUST_USE;
 
+/* The same for who knows the id of these very bytes. */
+enum err codec_tx_decode_known(struct tx *out, struct arena *arena,
+			       const struct hash *id, struct bytes raw,
+			       uint32_t version,
+			       struct err_text *text) MUST_USE;
+
 /* The rules that need no state: limits, ranges, texts. ERR_MALFORMED or
  * ERR_TOO_LARGE. Both directions apply it. */
 enum err codec_tx_check_payload(const struct payload *payload,

@@ -19,9 +19,8 @@ void hex_encode(char *out, const void *data, size_t size)
  * on the digits of hashes and signatures is guessed wrong half of the time. */
 #define IS_DIGIT 16u
 static const uint8_t VALUE[256] = {
-	['0'] = 16, 17, 18, 19, 20, 21, 22, 23, 24, 25,
-	['A'] = 26, 27, 28, 29, 30, 31,
-	['a'] = 26, 27, 28, 29, 30, 31,
+	['0'] = 16, 17, 18, 19, 20, 21,		22, 23, 24, 25, ['A'] = 26,
+	27,	    28, 29, 30, 31, ['a'] = 26, 27, 28, 29, 30, 31,
 };
 
 bool hex_decode(void *out, size_t size, const char *text, size_t text_size)

@@ -529,7 +529,8 @@ static void sort_next(struct governance *g)
 		o->list = mem_resize(o->list, 2 * sizeof(*o->list) * o->room);
 	}
 	for (uint32_t i = 0; i < o->count; i++)
-		o->list[i] = rank_of(&g->pending[o->first + i]) * SORTED_MAX + i;
+		o->list[i] =
+			rank_of(&g->pending[o->first + i]) * SORTED_MAX + i;
 	radix_sort(o->list, o->list + o->count, o->count, PLACE_BYTES);
 }
 

@@ -96,6 +96,13 @@ void batch_compute_digest(struct hash *out, const struct hash *genesis,
 enum err batch_digest(struct hash *out, const struct hash *genesis,
 		      const struct batch *batch, struct err_text *text)
 {
+	return batch_digest_ids(out, NULL, genesis, batch, text);
+}
+
+enum err batch_digest_ids(struct hash *out, struct hash *ids,
+			  const struct hash *genesis, const struct batch *batch,
+			  struct err_text *text)
+{
 	struct batch_ref place = {.origin = batch->origin,
 				  .sequence = batch->sequence};
 	struct merkle leaves;
@@ -111,6 +118,8 @@ enum err batch_digest(struct hash *out, const struct hash *genesis,
 		if (err)
 			return err;
 		tx_compute_id(&leaf, genesis, body);
+		if (ids)
+			ids[i] = leaf;
 		tx_compute_leaf(&leaf, &leaf, &signature);
 		merkle_add(&leaves, &leaf);
 	}

@@ -62,6 +62,11 @@ void batch_digest_of_root(struct hash *out, const struct hash *genesis,
 enum err batch_digest(struct hash *out, const struct hash *genesis,
 		      const struct batch *batch,
 		      struct err_text *text) MUST_USE;
+/* With the id of each transaction, for who would compute them again; `ids` may
+ * be NULL. */
+enum err batch_digest_ids(struct hash *out, struct hash *ids,
+			  const struct hash *genesis, const struct batch *batch,
+			  struct err_text *text) MUST_USE;
 
 void batch_sign_bytes(uint8_t out[BATCH_SIGN_BYTES], const struct hash *digest);
 void batch_sign(struct signature *out, const struct secret_key *key,

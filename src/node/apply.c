@@ -57,6 +57,7 @@ struct apply {
 	size_t next_lot;    /* of those that matured */
 	struct batch batch; /* in hand when raw.data is set */
 	struct bytes raw;   /* owned: the pool may change meanwhile */
+	struct hash *ids;   /* owned; of its transactions, when known */
 };
 
 static void put_state(void *context, struct bytes key, struct bytes value)
@@ -161,6 +162,7 @@ void apply_free(struct apply **pa)
 	arena_fini(&a->batch_arena);
 	arena_fini(&a->tx_arena);
 	free((void *)a->raw.data);
+	free(a->ids);
 	free(a->refs);
 	free(a);
 	*pa = NULL;
@@ -168,15 +170,24 @@ void apply_free(struct apply **pa)
 
 /* --- Transactions --- */
 
-static void apply_tx(struct apply *a, struct bytes raw, struct tx_place place)
+static enum err decode(struct apply *a, struct tx *tx, uint32_t index)
+{
+	const struct bytes raw = a->batch.txs[index];
+
+	arena_reset(&a->tx_arena);
+	if (a->ids)
+		return codec_tx_decode_known(tx, &a->tx_arena, &a->ids[index],
+					     raw, upgrade_spoken(), NULL);
+	return codec_tx_decode_as(tx, &a->tx_arena, &a->n->genesis_hash, raw,
+				  upgrade_spoken(), NULL);
+}
+
+static void apply_tx(struct apply *a, struct tx_place place)
 {
 	struct node *n = a->n;
 	struct tx tx;
-	enum err e;
+	enum err e = decode(a, &tx, place.index);
 
-	arena_reset(&a->tx_arena);
-	e = codec_tx_decode_as(&tx, &a->tx_arena, &n->genesis_hash, raw,
-			       upgrade_spoken(), NULL);
 	if (e != ERR_OK) { /* A quorum checked it before it was final. */
 		upgrade_stop_at(n, a->item->header.height);
 		return;
@@ -211,6 +222,8 @@ static enum err take_batch(struct apply *a)
 	b = batchpool_find(a->n->batches, &ref->digest);
 	if (b && b->raw) {
 		a->raw = (struct bytes){mem_copy(b->raw, b->size), b->size};
+		if (b->ids)
+			a->ids = mem_copy(b->ids, b->count * sizeof(*b->ids));
 		return ERR_OK;
 	}
 	e = blockstore_get(a->n->store, &key, &value, &size);
@@ -248,13 +261,15 @@ static bool apply_next(struct apply *a)
 	}
 	if (a->next_tx < a->batch.count) {
 		const struct tx_place place = {.batch = a->next_batch,
-					       .index = a->next_tx};
+					       .index = a->next_tx++};
 
-		apply_tx(a, a->batch.txs[a->next_tx++], place);
+		apply_tx(a, place);
 		return true;
 	}
 	free((void *)a->raw.data);
 	a->raw = (struct bytes){NULL, 0};
+	free(a->ids);
+	a->ids = NULL;
 	a->next_batch++;
 	return true;
 }

@@ -25,6 +25,7 @@ struct origin {
 struct batchpool {
 	struct batchpool_config config;
 	struct arena arena;
+	struct hash ids[LIMIT_BATCH_TXS]; /* of the batch parsed last */
 	struct pooled_batch *by_digest;
 	struct pooled_batch *by_age;
 	struct origin *origins; /* owned; that of each batch is there */
@@ -64,9 +65,9 @@ struct check_job {
 	enum check_result result;
 	uint64_t took_us;
 	uint32_t since;
-	uint32_t bad; /* transaction */
-	struct bytes raw;
-	uint8_t copy[];
+	uint32_t bad;	  /* transaction */
+	struct bytes raw; /* a copy, behind the ids */
+	struct hash ids[];
 };
 
 struct batchpool *batchpool_new(const struct batchpool_config *config)
@@ -161,6 +162,8 @@ static void drop_bytes(struct batchpool *pool, struct pooled_batch *b)
 	b->size = 0;
 	free(b->raw);
 	b->raw = NULL;
+	free(b->ids);
+	b->ids = NULL;
 }
 
 static void forget(struct batchpool *pool, struct pooled_batch *b)
@@ -254,7 +257,7 @@ static bool is_signed(const struct tx *tx, const struct hash *genesis,
 
 /* How many of the first transactions decode strictly and are signed; and what
  * version they need. */
-static uint32_t count_good(const struct batch *batch,
+static uint32_t count_good(const struct batch *batch, const struct hash *ids,
 			   const struct hash *genesis, enum depth depth,
 			   uint32_t *since)
 {
@@ -267,8 +270,8 @@ static uint32_t count_good(const struct batch *batch,
 		struct tx tx;
 
 		arena_reset(&arena);
-		if (codec_tx_decode_as(&tx, &arena, genesis, batch->txs[i],
-				       upgrade_spoken(), NULL) != ERR_OK ||
+		if (codec_tx_decode_known(&tx, &arena, &ids[i], batch->txs[i],
+					  upgrade_spoken(), NULL) != ERR_OK ||
 		    !is_signed(&tx, genesis, depth))
 			break;
 		if (payload_since(&tx.payload) > *since)
@@ -290,7 +293,8 @@ static void run_check(struct job *job)
 	    !batch_verify(&c->origin, &c->digest, &batch.signature)) {
 		c->result = CHECK_FORGED;
 	} else {
-		c->bad = count_good(&batch, &c->genesis, c->depth, &c->since);
+		c->bad = count_good(&batch, c->ids, &c->genesis, c->depth,
+				    &c->since);
 		c->result = c->bad == batch.count ? CHECK_GOOD : CHECK_BAD;
 	}
 	arena_fini(&arena);
@@ -374,7 +378,8 @@ static void done_check(struct job *job)
 
 static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 {
-	struct check_job *c = mem_alloc(sizeof(*c) + b->size);
+	const size_t ids_size = b->count * sizeof(*b->ids);
+	struct check_job *c = mem_alloc(sizeof(*c) + ids_size + b->size);
 
 	c->job.run = run_check;
 	c->job.done = done_check;
@@ -386,8 +391,9 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	c->origin = origin_of(pool, b)->who.key;
 	c->sender = b->sender;
 	c->depth = b->deferred ? DEPTH_UNVOUCHED : DEPTH_ALL;
-	memcpy(c->copy, b->raw, b->size);
-	c->raw = (struct bytes){c->copy, b->size};
+	memcpy(c->ids, b->ids, ids_size);
+	c->raw.data = memcpy(c->ids + b->count, b->raw, b->size);
+	c->raw.size = b->size;
 	if (!workers_submit(pool->config.workers, &c->job)) {
 		/* Asked for again when a block lists it. */
 		forget(pool, batchpool_find(pool, &c->digest));
@@ -410,7 +416,8 @@ static enum err parse_ref(struct batchpool *pool, struct batch *batch,
 			       batch->origin);
 	ref->origin = batch->origin;
 	ref->sequence = batch->sequence;
-	return batch_digest(&ref->digest, &pool->config.genesis, batch, text);
+	return batch_digest_ids(&ref->digest, pool->ids, &pool->config.genesis,
+				batch, text);
 }
 
 static bool is_welcome(const struct batchpool *pool,
@@ -435,7 +442,7 @@ static void plan(struct batchpool *pool, struct pooled_batch *b)
 		c->plan ? c->plan(c->context, b) : BATCH_CHECK;
 
 	b->vouched = p == BATCH_BELIEVE;
-	b->deferred = p == BATCH_BELIEVE || p == BATCH_AWAIT;
+	b->deferred = !b->own && (p == BATCH_BELIEVE || p == BATCH_AWAIT);
 	set_withheld(pool, b, p == BATCH_SHARE || p == BATCH_AWAIT);
 }
 
@@ -458,6 +465,7 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 	if (pool->config.is_final(pool->config.context, &ref))
 		return ERR_OK;
 	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
+	b->ids = mem_copy(pool->ids, batch.count * sizeof(*b->ids));
 	b->sender = *sender;
 	plan(pool, b);
 	queue_check(pool, b);
@@ -487,7 +495,8 @@ enum err batchpool_restore(struct batchpool *pool, struct bytes raw,
 
 	if (e != ERR_OK || batchpool_find(pool, &ref.digest))
 		return e;
-	(void)count_good(&batch, &pool->config.genesis, DEPTH_NONE, &since);
+	(void)count_good(&batch, pool->ids, &pool->config.genesis, DEPTH_NONE,
+			 &since);
 	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
 	b->since = since;
 	set_state(pool, b, BATCH_HELD);

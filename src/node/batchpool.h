@@ -47,6 +47,8 @@ struct pooled_batch {
 	uint32_t count; /* of transactions */
 	uint8_t *raw;	/* owned; NULL when invalid */
 	size_t size;
+	struct hash
+		*ids;	/* owned; of `raw`'s transactions, if it was received */
 	uint32_t since; /* version of the protocol that its transactions need */
 	bool own;
 	bool checked;	 /* all of it, by this process */
