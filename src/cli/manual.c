@@ -190,7 +190,8 @@ static const struct {
 	 "auto: under load a validator checks its share of the signatures, and "
 	 "takes the word of more than a third of the weight for the rest; all: "
 	 "it takes nobody's word; share: as under load, always"},
-	{"batch_age_ms", "a batch is sealed when it is that old"},
+	{"batch_age_ms", "a batch is sealed when the one before is in a "
+			 "proposal, and it is that old"},
 	{"batch_bytes", "or when it is that large"},
 	{"batch_txs", "or when it holds that many transactions"},
 	{"pool_bytes", "memory for transactions that are not final yet"},

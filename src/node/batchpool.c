@@ -384,6 +384,8 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	c->job.run = run_check;
 	c->job.done = done_check;
 	c->job.bytes = b->size;
+	if (b->size <= LIMIT_VOUCHED_TX_BYTES && !b->deferred)
+		c->job.signatures = b->count + 1;
 	c->pool = pool;
 	c->check = b->check = ++pool->checks;
 	c->digest = b->ref.digest;

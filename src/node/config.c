@@ -54,7 +54,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(alert_drill_s, NUMBER, "0", 0, 3600, "")                             \
 	X(workers, NUMBER, "0", 0, 256, "")                                    \
 	X(check_signatures, TEXT, "auto", 0, 0, "auto all share")              \
-	X(batch_age_ms, NUMBER, "3", 0, 1000, "")                              \
+	X(batch_age_ms, NUMBER, "0", 0, 1000, "")                              \
 	X(batch_bytes, NUMBER, "262144", 1024, 458752, "")                     \
 	X(batch_txs, NUMBER, "1024", 1, 4096, "")                              \
 	X(pool_bytes, NUMBER, "67108864", 1048576, 4294967296, "")             \

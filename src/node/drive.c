@@ -17,6 +17,17 @@
 /* The sign log is cut down when it is longer than this, and than twice what
  * was left of it the last time. */
 #define SIGNLOG_BYTES (512u * 1024u)
+/* Longer than a batch waits for its block in a network that is well. */
+#define WRITE_LATER_MS 20u
+
+static void on_patience(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct node *n = w->data;
+
+	(void)loop;
+	(void)events;
+	n->drive.is_urgent = true;
+}
 
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
@@ -31,6 +42,8 @@ void drive_init(struct node *n)
 {
 	ev_timer_init(&n->drive.timer, on_timer, 0, 0);
 	n->drive.timer.data = n;
+	ev_timer_init(&n->drive.patience, on_patience, 0, 0);
+	n->drive.patience.data = n;
 	n->drive.held_tail = &n->drive.held;
 	n->drive.compact_at = SIGNLOG_BYTES;
 	n->drive.writes_tail = &n->drive.writes;
@@ -39,6 +52,7 @@ void drive_init(struct node *n)
 void drive_fini(struct node *n)
 {
 	ev_timer_stop(n->loop, &n->drive.timer);
+	ev_timer_stop(n->loop, &n->drive.patience);
 	while (n->drive.held) {
 		struct held_message *m = n->drive.held;
 
@@ -106,9 +120,9 @@ static void submit_unsent(struct node *n)
 		node_fail(n, e, "cannot write: %s", text.text);
 }
 
-void drive_write(struct node *n, struct write_job **job,
-		 void (*done)(struct node *n, struct pending_write *w),
-		 void *subject, const struct hash *digest)
+static void queue_write(struct node *n, struct write_job **job,
+			void (*done)(struct node *n, struct pending_write *w),
+			void *subject, const struct hash *digest)
 {
 	struct pending_write *w = mem_alloc(sizeof(*w));
 
@@ -128,6 +142,32 @@ void drive_write(struct node *n, struct write_job **job,
 	if (!n->drive.unsent)
 		n->drive.unsent = w;
 	submit_unsent(n);
+}
+
+void drive_write(struct node *n, struct write_job **job,
+		 void (*done)(struct node *n, struct pending_write *w),
+		 void *subject, const struct hash *digest)
+{
+	queue_write(n, job, done, subject, digest);
+	n->drive.is_urgent = true;
+	ev_timer_stop(n->loop, &n->drive.patience);
+}
+
+void drive_write_later(struct node *n, struct write_job **job,
+		       void (*done)(struct node *n, struct pending_write *w),
+		       const struct hash *digest)
+{
+	queue_write(n, job, done, NULL, digest);
+	if (!n->drive.is_urgent && !ev_is_active(&n->drive.patience))
+		node_arm(n, &n->drive.patience,
+			 clock_mono_ms() + WRITE_LATER_MS);
+}
+
+void drive_flush(struct node *n)
+{
+	if (n->drive.is_urgent)
+		store_writer_go(n->writer);
+	n->drive.is_urgent = false;
 }
 
 bool drive_is_full(const struct node *n)
@@ -340,6 +380,7 @@ void drive_written(struct node *n)
 			w->done(n, w);
 		free(w);
 	}
+	n->drive.is_urgent |= n->drive.unsent != NULL;
 	submit_unsent(n);
 	release(n);
 	if (e != ERR_OK) {

@@ -173,6 +173,7 @@ static void on_sleep(struct ev_loop *loop)
 	struct node *n = ev_userdata(loop);
 	const uint64_t took_us = clock_mono_us() - n->woke_us;
 
+	drive_flush(n);
 	if (took_us > n->longest_turn_us)
 		n->longest_turn_us = took_us;
 }
@@ -185,6 +186,7 @@ static void on_prepare(struct ev_loop *loop, ev_prepare *w, int events)
 	(void)events;
 	turn_if_due(n);
 	txpool_flush(n->txpool);
+	workers_run_short(n->workers);
 	drive_answer_asks(n);
 }
 

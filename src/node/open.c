@@ -518,6 +518,7 @@ static enum err open_writer(struct node *n, struct err_text *text)
 		.signlog = n->signlog,
 		.signlog_keep = keep_signed,
 		.queue_bytes = n->config->write_bytes,
+		.waits_for_go = true,
 		.notify = node_notify_written,
 		.context = n,
 	};

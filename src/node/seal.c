@@ -13,7 +13,8 @@
 #define SEAL_AT_LATEST_MS 50
 /* So much is sent to a validator that comes up. The rest it asks for when a
  * block lists it. */
-#define TELL_BYTES (1u << 20)
+#define TELL_BYTES	    (1u << 20)
+#define WRITE_AT_ONCE_BYTES (64u * 1024u)
 
 static bool seal_one(struct node *n)
 {
@@ -98,6 +99,13 @@ static void own_is_durable(struct node *n, struct pending_write *w)
 		txpool_kept(n->txpool, b->ref.sequence);
 }
 
+/* Much is better written before a vote waits for it. */
+static bool is_awaited(const struct node *n, const struct pooled_batch *batch)
+{
+	return batch->size > WRITE_AT_ONCE_BYTES ||
+	       (batch->own && txpool_awaits_keeping(n->txpool));
+}
+
 /* Nobody waits for the disk here: the writer works in order, so that a vote for
  * a block that lists the batch is durable, and leaves, only behind it. */
 void seal_write_batch(void *context, struct pooled_batch *batch)
@@ -109,8 +117,12 @@ void seal_write_batch(void *context, struct pooled_batch *batch)
 	blockstore_put_batch(&job->changes, &batch->ref,
 			     (struct bytes){batch->raw, batch->size});
 	blockstore_put(&job->changes, &key, "", 0);
-	drive_write(n, &job, batch->own ? own_is_durable : NULL, NULL,
-		    &batch->ref.digest);
+	if (is_awaited(n, batch))
+		drive_write(n, &job, batch->own ? own_is_durable : NULL, NULL,
+			    &batch->ref.digest);
+	else
+		drive_write_later(n, &job, batch->own ? own_is_durable : NULL,
+				  &batch->ref.digest);
 	vouching_on_held(n, batch);
 	if (batch->own)
 		net_broadcast_validators(n->net, wire_kind_class(WIRE_BATCH),

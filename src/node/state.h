@@ -85,6 +85,8 @@ struct drive_state {
 	struct held_message *held, **held_tail;
 	struct pending_write *writes, **writes_tail;
 	struct pending_write *unsent; /* the first the writer has not */
+	bool is_urgent;		      /* something that the writer has */
+	struct ev_timer patience;     /* of all else */
 	uint64_t durable_position;    /* of the sign log */
 	size_t compact_at;	      /* bytes of the sign log */
 	bool compacting;
@@ -407,6 +409,13 @@ void drive_answer_asks(struct node *n);
 void drive_write(struct node *n, struct write_job **job,
 		 void (*done)(struct node *n, struct pending_write *w),
 		 void *subject, const struct hash *digest);
+/* The same for what nobody waits for yet: it shares the sync of the next write,
+ * unless that is long in coming. */
+void drive_write_later(struct node *n, struct write_job **job,
+		       void (*done)(struct node *n, struct pending_write *w),
+		       const struct hash *digest);
+/* At the end of a turn: all its writes share their syncs. */
+void drive_flush(struct node *n);
 void drive_written(struct node *n);
 /* They signed the finalization of this height. */
 void drive_note_signers(struct node *n, const struct certificate *c,

@@ -357,6 +357,7 @@ void txpool_flush(struct txpool *pool)
 	if (!c)
 		return;
 	pool->filling = NULL;
+	c->job.signatures = c->count;
 	c->job.bytes = 1; /* The pool's own bound holds them back. */
 	if (workers_submit(pool->config.workers, &c->job))
 		return;
@@ -579,6 +580,11 @@ void txpool_kept(struct txpool *pool, uint64_t batch)
 		if (p->batch != 0 && p->batch <= batch)
 			now_kept(pool, p);
 	}
+}
+
+bool txpool_awaits_keeping(const struct txpool *pool)
+{
+	return pool->accepting != NULL;
 }
 
 const struct tx *txpool_find(const struct txpool *pool, const struct hash *id,

@@ -98,6 +98,8 @@ void txpool_pop(struct txpool *pool, uint64_t batch, uint64_t now_ms);
  * and only now is it said to be accepted. What was forwarded is said to be so
  * when it is final: until then it may be in no more than memory. */
 void txpool_kept(struct txpool *pool, uint64_t batch);
+/* Does anybody wait to be told just that? */
+bool txpool_awaits_keeping(const struct txpool *pool);
 /* A transaction and its way; NULL when it is not in the pool. Both borrowed
  * until it leaves the pool. */
 const struct tx *txpool_find(const struct txpool *pool, const struct hash *id,

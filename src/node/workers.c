@@ -11,6 +11,8 @@
 
 /* Below the loop, above nothing else: see doc/architecture.md, threads. */
 #define WORKER_NICE 5
+/* The loop checks no more in a turn: about half a ms. */
+#define SHORT_SIGNATURES 8u
 
 struct job_queue {
 	struct job *head;
@@ -27,6 +29,11 @@ struct workers {
 	bool stopping;
 	size_t bytes; /* the loop's: submitted and not done */
 	size_t bytes_max;
+	/* The loop's, too: what it runs itself. */
+	bool loop_helps;
+	struct job_queue short_jobs;
+	unsigned short_signatures;
+	size_t short_bytes;
 	unsigned threads;
 	pthread_t ids[];
 };
@@ -116,6 +123,7 @@ struct workers *workers_new(struct ev_loop *loop, unsigned threads,
 	w->loop = loop;
 	w->bytes_max = bytes_max;
 	queue_init(&w->todo);
+	queue_init(&w->short_jobs);
 	queue_init(&w->finished);
 	pthread_mutex_init(&w->lock, NULL);
 	pthread_cond_init(&w->work, NULL);
@@ -137,6 +145,8 @@ void workers_free(struct workers **pw)
 
 	if (!w)
 		return;
+	workers_run_short(w);
+	w->loop_helps = false;
 	pthread_mutex_lock(&w->lock);
 	w->stopping = true;
 	pthread_cond_broadcast(&w->work);
@@ -151,10 +161,38 @@ void workers_free(struct workers **pw)
 	*pw = NULL;
 }
 
+static bool is_short(const struct workers *w, const struct job *job)
+{
+	return w->loop_helps && w->bytes == w->short_bytes &&
+	       job->signatures > 0 &&
+	       w->short_signatures + job->signatures <= SHORT_SIGNATURES;
+}
+
+void workers_run_short(struct workers *w)
+{
+	struct job *job;
+
+	w->loop_helps = true;
+	while ((job = queue_pop(&w->short_jobs))) {
+		job->run(job);
+		w->bytes -= job->bytes;
+		w->short_bytes -= job->bytes;
+		job->done(job);
+	}
+	w->short_signatures = 0;
+}
+
 bool workers_submit(struct workers *w, struct job *job)
 {
 	if (w->bytes + job->bytes > w->bytes_max && w->bytes > 0)
 		return false;
+	if (is_short(w, job)) {
+		w->bytes += job->bytes;
+		w->short_bytes += job->bytes;
+		w->short_signatures += job->signatures;
+		queue_push(&w->short_jobs, job);
+		return true;
+	}
 	w->bytes += job->bytes;
 	pthread_mutex_lock(&w->lock);
 	queue_push(&w->todo, job);

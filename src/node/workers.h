@@ -14,6 +14,7 @@ struct job {
 	void (*run)(struct job *job);  /* in a worker */
 	void (*done)(struct job *job); /* on the loop; frees the job */
 	size_t bytes;		       /* counted against the bound */
+	unsigned signatures;	       /* if that is all its work; or 0 */
 	struct job *next;	       /* the pool's */
 };
 
@@ -27,6 +28,10 @@ void workers_free(struct workers **w);
 
 /* False, with the job left to the caller, when the bound is reached. */
 bool workers_submit(struct workers *w, struct job *job);
+/* A check or two take less time than their way to a thread and back. After the
+ * first call such jobs wait for the next one while the threads have none, and
+ * run in it, `done` included. So call it before the loop sleeps. */
+void workers_run_short(struct workers *w);
 /* Bytes of jobs whose `done` has not run yet. */
 size_t workers_queued_bytes(const struct workers *w);
 

@@ -26,6 +26,7 @@ struct store_writer {
 	pthread_cond_t wake;
 	struct write_job *first, *last;
 	uint64_t submitted;
+	uint64_t due; /* Up to this sequence jobs do not wait. */
 	bool stopping;
 	enum err error;
 	struct err_text error_text;
@@ -37,9 +38,7 @@ struct group {
 	struct write_job *first; /* Linked by next. */
 	size_t jobs;
 	size_t bytes;
-	const struct store_batch *changes[GROUP_JOBS_MAX];
 	size_t change_count;
-	const struct signlog_group *records[GROUP_JOBS_MAX];
 	size_t record_count;
 	bool sync;
 	bool compacts;
@@ -48,6 +47,9 @@ struct group {
 	uint64_t last_sequence;
 	uint64_t store_us;
 	uint64_t signlog_us;
+	/* Last, for they are not cleared. */
+	const struct store_batch *changes[GROUP_JOBS_MAX];
+	const struct signlog_group *records[GROUP_JOBS_MAX];
 };
 
 struct write_job *write_job_new(void)
@@ -113,7 +115,7 @@ static void group_take(struct group *g, struct store_writer *w)
 {
 	struct write_job **end = &g->first;
 
-	memset(g, 0, sizeof(*g));
+	memset(g, 0, offsetof(struct group, changes));
 	while (w->first && !g->compacts && !g->view &&
 	       g->jobs < GROUP_JOBS_MAX && g->bytes < GROUP_BYTES_MAX) {
 		struct write_job *job = w->first;
@@ -206,6 +208,11 @@ static void group_done(struct store_writer *w, const struct group *g,
 	atomic_store(&w->queued_bytes, 0);
 }
 
+static bool has_work(const struct store_writer *w)
+{
+	return w->first && w->first->sequence <= w->due;
+}
+
 static void *run(void *argument)
 {
 	struct store_writer *w = argument;
@@ -216,7 +223,7 @@ static void *run(void *argument)
 		struct err_text text = {""};
 		enum err e;
 
-		while (!w->first && !w->stopping)
+		while (!has_work(w) && !w->stopping)
 			pthread_cond_wait(&w->wake, &w->lock);
 		if (!w->first)
 			break;
@@ -316,10 +323,19 @@ uint64_t store_writer_submit(struct store_writer *w, struct write_job **job)
 		w->last = *job;
 		*job = NULL;
 		atomic_fetch_add(&w->queued_bytes, bytes);
-		pthread_cond_signal(&w->wake);
 	}
 	pthread_mutex_unlock(&w->lock);
+	if (!w->options.waits_for_go)
+		store_writer_go(w);
 	return sequence;
+}
+
+void store_writer_go(struct store_writer *w)
+{
+	pthread_mutex_lock(&w->lock);
+	w->due = w->submitted;
+	pthread_mutex_unlock(&w->lock);
+	pthread_cond_signal(&w->wake);
 }
 
 uint64_t store_writer_durable(const struct store_writer *w)

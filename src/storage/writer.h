@@ -56,6 +56,8 @@ struct store_writer_options {
 	struct store *store;	 /* Borrowed until stopped. */
 	struct signlog *signlog; /* Borrowed; NULL: jobs carry no records. */
 	size_t queue_bytes;	 /* Most bytes queued and in work. */
+	/* Jobs wait for store_writer_go, and so share their syncs. */
+	bool waits_for_go;
 	/* From the writer's thread, after each group and once on an error. */
 	void (*notify)(void *context);
 	/* Does this record stay? Pure; from the writer's thread. NULL when no
@@ -77,6 +79,9 @@ enum err store_writer_stop(struct store_writer **w, struct err_text *text);
  * 0, and the job stays the caller's, when the writer has failed or the bytes
  * queued would pass the bound (one job alone always fits). */
 uint64_t store_writer_submit(struct store_writer *w, struct write_job **job);
+
+/* Begin with what is queued. */
+void store_writer_go(struct store_writer *w);
 
 /* Every job up to this sequence is finished: written, and on the disk if it
  * asked for that. Published after the fact, read without a lock. */
