@@ -216,6 +216,12 @@ test_missing_checkpoints_SOURCES = tests/unit/test_missing_checkpoints.c \
 test_missing_checkpoints_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_missing_checkpoints_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
+check_PROGRAMS += test_vouching
+TESTS += test_vouching
+test_vouching_SOURCES = tests/unit/test_vouching.c $(NODE_FIXTURE)
+test_vouching_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_vouching_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+
 check_PROGRAMS += test_payload
 TESTS += test_payload
 test_payload_SOURCES = tests/unit/test_payload.c $(NODE_FIXTURE)

@@ -243,6 +243,9 @@ struct bytes scene_batch(struct scene *s, uint64_t sequence,
 		struct tx tx = {0};
 
 		tx.raw = scene_tx(s, &tx.id);
+		if (s->forged && i + 1 == s->txs)
+			((uint8_t *)(uintptr_t)tx.raw.data)[tx.raw.size - 1] ^=
+				1;
 		assert_int_equal(tx_split(&body, &tx.signature, tx.raw, NULL),
 				 ERR_OK);
 		if (s->newer) {
@@ -391,6 +394,13 @@ bool scene_tx_is_final(struct scene *s, void *id)
 
 	return blockstore_find_tx(s->node->store, id, &height, &index) ==
 	       ERR_OK;
+}
+
+void scene_set_protocol(const struct scene *s, uint32_t version)
+{
+	governance_set_protocol((struct governance *)(uintptr_t)
+					ledger_governance(s->node->ledger),
+				version);
 }
 
 void scene_set_weight(const struct scene *s, uint64_t weight)

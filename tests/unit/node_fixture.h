@@ -21,6 +21,7 @@ struct scene {
 	size_t text_bytes;  /* in each; 4 */
 	size_t txs;	    /* in each batch; 1 */
 	bool newer;	    /* they have a field that this program lacks */
+	bool forged;	    /* the last of a batch is not signed */
 };
 
 /* One validator a weight, `me` < count, or `count`: an observer. */
@@ -84,6 +85,8 @@ void scene_tell_blocks(struct scene *s, size_t from,
 
 /* For scene_wait: is this transaction (a hash) in a final block? */
 bool scene_tx_is_final(struct scene *s, void *id);
+/* As if the network had decided on that version. */
+void scene_set_protocol(const struct scene *s, uint32_t version);
 /* The first validator's, from the next epoch on, as if a vote had had its way.
  */
 void scene_set_weight(const struct scene *s, uint64_t weight);

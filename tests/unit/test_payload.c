@@ -118,9 +118,7 @@ static void what_a_newer_version_judges_gets_no_vote(void **state)
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 
 	(void)state;
-	governance_set_protocol((struct governance *)(uintptr_t)
-					ledger_governance(s->node->ledger),
-				PROTOCOL_VERSION + 1);
+	scene_set_protocol(s, PROTOCOL_VERSION + 1);
 	propose_held(s);
 	assert_null(s->node->drive.held);
 	scene_free(s);

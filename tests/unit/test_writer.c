@@ -193,6 +193,35 @@ static void what_waits_is_written_as_one_group(void **state)
 	assert_int_equal(calls, 2);
 }
 
+static void jobs_that_wait_for_the_word_are_one_group(void **state)
+{
+	atomic_uint calls = 0;
+	struct gate g;
+	const struct store_writer_options options = {.store = &g.store,
+						     .queue_bytes = 1 << 20,
+						     .waits_for_go = true,
+						     .notify = count_call,
+						     .context = &calls};
+	struct store_writer *w;
+
+	(void)state;
+	gate_init(&g, NULL);
+	assert_int_equal(store_writer_start(&w, &options, NULL), ERR_OK);
+	assert_int_equal(submit(w, job_of("a", NULL)), 1);
+	usleep(20000);
+	assert_int_equal(submit(w, job_of("b", NULL)), 2);
+	store_writer_go(w);
+	gate_wait_for_writer(&g);
+	assert_int_equal(submit(w, job_of("c", NULL)), 3);
+	gate_open(&g, 2);
+	usleep(20000);
+	assert_int_equal(submit(w, job_of("d", NULL)), 4);
+	assert_int_equal(store_writer_stop(&w, NULL), ERR_OK);
+	assert_int_equal(g.writes, 2);
+	assert_int_equal(g.batches[0], 2);
+	assert_int_equal(g.batches[1], 2);
+}
+
 static void changes_that_a_vote_vouches_for_are_synced(void **state)
 {
 	static const struct {
@@ -701,6 +730,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_waits_is_written_as_one_group),
+		cmocka_unit_test(jobs_that_wait_for_the_word_are_one_group),
 		IN_FOLDER(changes_that_a_vote_vouches_for_are_synced),
 		cmocka_unit_test(a_job_to_sync_is_synced_whoever_waits_with_it),
 		cmocka_unit_test(more_than_a_group_holds_waits_for_the_next),
