@@ -32,6 +32,7 @@ libnode_a_SOURCES = \
 	src/node/preflight.c src/node/preflight.h \
 	src/node/open.c \
 	src/node/own_txs.c src/node/own_txs.h \
+	src/node/cadence.c src/node/cadence.h \
 	src/node/payload.c \
 	src/node/quota.c src/node/quota.h \
 	src/node/recall.c \

@@ -381,6 +381,7 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	const size_t ids_size = b->count * sizeof(*b->ids);
 	struct check_job *c = mem_alloc(sizeof(*c) + ids_size + b->size);
 
+	c->job.lane = JOB_PEERS;
 	c->job.run = run_check;
 	c->job.done = done_check;
 	c->job.bytes = b->size;
@@ -602,6 +603,11 @@ size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
 bool batchpool_has_work(const struct batchpool *pool)
 {
 	return pool->workable > 0;
+}
+
+uint32_t batchpool_work(const struct batchpool *pool)
+{
+	return pool->workable;
 }
 
 uint32_t batchpool_own_waiting(const struct batchpool *pool)

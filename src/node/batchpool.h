@@ -148,6 +148,8 @@ size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
 			 size_t max);
 /* Is there any that batchpool_collect would give, or soon will? */
 bool batchpool_has_work(const struct batchpool *pool);
+/* How many there are of those. */
+uint32_t batchpool_work(const struct batchpool *pool);
 /* Own batches that no proposal has listed yet. */
 uint32_t batchpool_own_waiting(const struct batchpool *pool);
 /* Visit those held of one origin, oldest first. The visitor may not add or

@@ -69,6 +69,19 @@ bool clocks_ahead_ms(const struct node *n, int64_t *ahead_ms)
 	return n->clocks.known;
 }
 
+bool clocks_are_within(const struct node *n, uint32_t trip_ms)
+{
+	for (uint32_t v = 0; n->net && v < n->voters.count; v++) {
+		struct net_clock is;
+
+		/* A trip wide, and a ms at either end for rounding. */
+		if (net_peer_clock(n->net, &n->voters.voters[v].key, &is) &&
+		    is.high_ms - is.low_ms > (int64_t)trip_ms + 2)
+			return false;
+	}
+	return true;
+}
+
 #define APART_BYTES (SPAN_BYTES + 10)
 
 /* A measurement is short of the truth by up to a trip: to a tenth of a second.

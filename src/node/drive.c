@@ -29,6 +29,14 @@ static void on_patience(struct ev_loop *loop, ev_timer *w, int events)
 	n->drive.is_urgent = true;
 }
 
+/* The turn of the loop ends with drive_answer_asks. */
+static void on_build_due(struct ev_loop *loop, ev_timer *w, int events)
+{
+	(void)loop;
+	(void)w;
+	(void)events;
+}
+
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
@@ -44,6 +52,7 @@ void drive_init(struct node *n)
 	n->drive.timer.data = n;
 	ev_timer_init(&n->drive.patience, on_patience, 0, 0);
 	n->drive.patience.data = n;
+	ev_timer_init(&n->drive.build_timer, on_build_due, 0, 0);
 	n->drive.held_tail = &n->drive.held;
 	n->drive.compact_at = SIGNLOG_BYTES;
 	n->drive.writes_tail = &n->drive.writes;
@@ -53,6 +62,7 @@ void drive_fini(struct node *n)
 {
 	ev_timer_stop(n->loop, &n->drive.timer);
 	ev_timer_stop(n->loop, &n->drive.patience);
+	ev_timer_stop(n->loop, &n->drive.build_timer);
 	while (n->drive.held) {
 		struct held_message *m = n->drive.held;
 
@@ -425,6 +435,8 @@ static void queue_finalised(struct node *n, const struct consensus_update *up)
 		}
 		if (block_seals(&f->header))
 			turn_seal(n, &item, f->certificate);
+		cadence_final(&n->drive.cadence, f->header.view,
+			      clock_mono_ms());
 		commit_push(n, &item);
 	}
 	/* In its own turn: applying steps consensus again. */
@@ -453,9 +465,12 @@ static void keep_asks(struct node *n, const struct consensus_update *up)
 	const size_t room = sizeof(n->drive.asks) / sizeof(n->drive.asks[0]);
 
 	for (size_t i = 0; i < up->ask_count; i++) {
-		if (n->drive.ask_count == room)
-			break; /* They are repeated. */
-		n->drive.asks[n->drive.ask_count++] = up->asks[i];
+		if (up->asks[i].kind == ASK_BUILD) {
+			n->drive.build = up->asks[i];
+			n->drive.build_asked_ms = clock_mono_ms();
+		} else if (n->drive.ask_count < room) { /* They are repeated. */
+			n->drive.asks[n->drive.ask_count++] = up->asks[i];
+		}
 	}
 }
 
@@ -516,20 +531,49 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	carry_out(n, &up);
 }
 
+/* Arms the timer when it is not. */
+static bool is_time_to_build(struct node *n)
+{
+	struct drive_state *d = &n->drive;
+	const uint64_t at_ms = cadence_build_at(&d->cadence, d->build_asked_ms,
+						batchpool_work(n->batches));
+
+	if (at_ms > clock_mono_ms()) {
+		node_arm(n, &d->build_timer, at_ms);
+		return false;
+	}
+	ev_timer_stop(n->loop, &d->build_timer);
+	return true;
+}
+
+static bool take_ask(struct node *n, struct consensus_ask *out)
+{
+	struct drive_state *d = &n->drive;
+
+	if (d->ask_count > 0) {
+		*out = d->asks[0];
+		d->ask_count--;
+		memmove(&d->asks[0], &d->asks[1], d->ask_count * sizeof(*out));
+		return true;
+	}
+	if (d->build_asked_ms == 0 || !is_time_to_build(n))
+		return false;
+	*out = d->build;
+	d->build_asked_ms = 0;
+	return true;
+}
+
 void drive_answer_asks(struct node *n)
 {
 	/* Answers may bring new asks: those are answered next. */
-	for (unsigned round = 0; n->drive.ask_count > 0 && round < 64;
-	     round++) {
-		struct consensus_ask ask = n->drive.asks[0];
+	for (unsigned round = 0; round < 64; round++) {
+		struct consensus_ask ask;
 
-		n->drive.ask_count--;
-		memmove(&n->drive.asks[0], &n->drive.asks[1],
-			n->drive.ask_count * sizeof(ask));
+		if (!take_ask(n, &ask))
+			return;
 		payload_answer(n, &ask);
 	}
-	if (n->drive.ask_count > 0)
-		node_notify_written(n); /* The loop must not sleep on them. */
+	node_notify_written(n); /* The loop must not sleep on them. */
 }
 
 void drive_configure(struct node *n, struct consensus_config *out)

@@ -187,6 +187,7 @@ static void on_prepare(struct ev_loop *loop, ev_prepare *w, int events)
 	turn_if_due(n);
 	txpool_flush(n->txpool);
 	workers_run_short(n->workers);
+	seal_consider(n);
 	drive_answer_asks(n);
 }
 

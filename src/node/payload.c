@@ -283,6 +283,13 @@ void payload_block_known(struct node *n, struct pooled_block *b)
 {
 	for (uint32_t i = 0; i < b->ref_count; i++)
 		batchpool_proposed(n->batches, &b->refs[i].digest);
+	/* Views must be able to bear the wait. */
+	n->drive.cadence.is_near =
+		ledger_params(n->ledger)->value[NETWORK_CONSENSUS_DELTA_MS] >=
+			CADENCE_QUICK_MS &&
+		clocks_are_within(n, CADENCE_NEAR_MS);
+	cadence_proposed(&n->drive.cadence, b->header.view, b->ref_count,
+			 clock_mono_ms());
 	if (b->wanted)
 		judge(n, b);
 }
@@ -413,6 +420,7 @@ static void answer_build(struct node *n, const struct consensus_ask *ask)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_BUILT};
 
+	seal_for_own_block(n);
 	build(n, ask, &ev);
 	drive_event(n, &ev);
 }

@@ -44,14 +44,16 @@ static bool seal_one(struct node *n)
 static uint64_t seal_at(const struct node *n)
 {
 	const struct config *c = n->config;
-	uint64_t since = txpool_ready_since_ms(n->txpool);
+	const uint64_t since = txpool_ready_since_ms(n->txpool);
+	const uint64_t paced = cadence_seal_at(&n->drive.cadence, since);
 
 	if (txpool_ready_count(n->txpool) >= c->batch_txs ||
 	    txpool_ready_bytes(n->txpool) >= c->batch_bytes)
 		return 0;
-	if (batchpool_own_waiting(n->batches) == 0)
-		return since + c->batch_age_ms;
-	return since + SEAL_AT_LATEST_MS;
+	if (batchpool_own_waiting(n->batches) > 0)
+		return since + SEAL_AT_LATEST_MS;
+	return paced > since + c->batch_age_ms ? paced
+					       : since + c->batch_age_ms;
 }
 
 void seal_consider(struct node *n)
@@ -74,6 +76,14 @@ void seal_consider(struct node *n)
 		if (!seal_one(n))
 			return;
 	}
+}
+
+void seal_for_own_block(struct node *n)
+{
+	if (txpool_ready_count(n->txpool) > 0 && !drive_is_full(n) &&
+	    txpool_ready_since_ms(n->txpool) + n->config->batch_age_ms <=
+		    clock_mono_ms())
+		(void)seal_one(n);
 }
 
 void seal_on_ready(void *context)

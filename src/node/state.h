@@ -18,6 +18,7 @@
 #include "node/matured.h"
 #include "node/node.h"
 #include "node/own_txs.h"
+#include "node/cadence.h"
 #include "node/readers.h"
 #include "node/txpool.h"
 #include "node/urgency.h"
@@ -92,6 +93,11 @@ struct drive_state {
 	bool compacting;
 	struct consensus_ask asks[64];
 	size_t ask_count;
+	struct cadence cadence;
+	/* A block that is asked for, and waits for its moment. */
+	struct consensus_ask build;
+	uint64_t build_asked_ms; /* monotonic; 0: none is */
+	struct ev_timer build_timer;
 	/* What the last BUILT listed, until its proposal comes out. */
 	struct batch_ref built[LIMIT_BLOCK_BATCHES];
 	size_t built_count;
@@ -491,7 +497,9 @@ void seal_close(struct node *n);
 void seal_return(struct node *n, struct bytes raw);
 /* Something became sealable, or free: look again. */
 void seal_consider(struct node *n);
-/* The same, for the pool of transactions. */
+/* This node is about to build a block: what is ready goes into it. */
+void seal_for_own_block(struct node *n);
+/* seal_consider, for the pool of transactions. */
 void seal_on_ready(void *context);
 /* Into the store, whoever sealed it; ours to the validators, too. */
 void seal_write_batch(void *context, struct pooled_batch *batch);
@@ -651,6 +659,8 @@ uint64_t clocks_now_ms(struct node *n);
 /* How far this machine's clock is ahead of the validators' median; false: too
  * few of them tell. */
 bool clocks_ahead_ms(const struct node *n, int64_t *ahead_ms);
+/* Did the quickest ping to each validator that is measured take no longer? */
+bool clocks_are_within(const struct node *n, uint32_t trip_ms);
 void clocks_on_second(struct node *n);
 /* In words, with others that are wrong. False: this machine's is, or block time
  * is ahead of all. */

@@ -142,6 +142,8 @@ static void forget_indexes(struct node *n)
 	memset(n->epoch.told_ms, 0, sizeof(n->epoch.told_ms));
 	memset(n->clocks.of, 0, sizeof(n->clocks.of));
 	n->drive.ask_count = n->drive.built_count = 0;
+	n->drive.build_asked_ms = 0;
+	n->drive.cadence = (struct cadence){0};
 	n->drive.work_told = false;
 }
 

@@ -24,7 +24,8 @@ struct workers {
 	ev_async wake;
 	pthread_mutex_t lock;
 	pthread_cond_t work;
-	struct job_queue todo;
+	struct job_queue todo[JOB_LANES];
+	unsigned lane; /* the last job's */
 	struct job_queue finished;
 	bool stopping;
 	size_t bytes; /* the loop's: submitted and not done */
@@ -63,14 +64,24 @@ static struct job *queue_pop(struct job_queue *q)
 	return job;
 }
 
+static struct job *pop_in_turn(struct workers *w)
+{
+	struct job *job = NULL;
+
+	for (unsigned i = 0; !job && i < JOB_LANES; i++) {
+		w->lane = (w->lane + 1) % JOB_LANES;
+		job = queue_pop(&w->todo[w->lane]);
+	}
+	return job;
+}
+
 static struct job *next_job(struct workers *w)
 {
 	struct job *job;
 
 	pthread_mutex_lock(&w->lock);
-	while (!w->todo.head && !w->stopping)
+	while (!(job = pop_in_turn(w)) && !w->stopping)
 		pthread_cond_wait(&w->work, &w->lock);
-	job = queue_pop(&w->todo);
 	pthread_mutex_unlock(&w->lock);
 	return job;
 }
@@ -122,7 +133,8 @@ struct workers *workers_new(struct ev_loop *loop, unsigned threads,
 
 	w->loop = loop;
 	w->bytes_max = bytes_max;
-	queue_init(&w->todo);
+	for (unsigned i = 0; i < JOB_LANES; i++)
+		queue_init(&w->todo[i]);
 	queue_init(&w->short_jobs);
 	queue_init(&w->finished);
 	pthread_mutex_init(&w->lock, NULL);
@@ -195,7 +207,7 @@ bool workers_submit(struct workers *w, struct job *job)
 	}
 	w->bytes += job->bytes;
 	pthread_mutex_lock(&w->lock);
-	queue_push(&w->todo, job);
+	queue_push(&w->todo[job->lane], job);
 	pthread_cond_signal(&w->work);
 	pthread_mutex_unlock(&w->lock);
 	return true;

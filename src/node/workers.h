@@ -10,7 +10,12 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+/* Lanes take turns: what others wait for stands behind no flood of clients. */
+enum job_lane { JOB_CLIENTS, JOB_PEERS };
+#define JOB_LANES 2u
+
 struct job {
+	enum job_lane lane;
 	void (*run)(struct job *job);  /* in a worker */
 	void (*done)(struct job *job); /* on the loop; frees the job */
 	size_t bytes;		       /* counted against the bound */

@@ -1,0 +1,42 @@
+/* When the next batch is sealed and the next block built, while one is under
+ * way. Time is an argument: monotonic, in ms.
+ *
+ * Where validators are far apart, or blocks are large, the next block follows
+ * on the heels of the last. Where a message takes no time, two at once would
+ * only wait for the same processors and disks, and a batch for the block after
+ * next. There all seal when the block is final, and the leader gives their
+ * batches a moment to come. */
+#ifndef BCAI_NODE_CADENCE_H
+#define BCAI_NODE_CADENCE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* From proposal to finality, of a quick block; nothing waits longer. */
+#define CADENCE_QUICK_MS  40u
+#define CADENCE_GATHER_MS 2u
+/* There and back, to a validator that is near. */
+#define CADENCE_NEAR_MS 3u
+
+/* Zeroed, nothing waits. */
+struct cadence {
+	uint64_t view; /* of the latest proposal */
+	uint64_t proposed_ms;
+	uint64_t final_ms; /* 0: it is under way */
+	uint32_t batches;  /* in it */
+	bool is_quick;
+	bool is_near; /* every validator that is linked; set from outside */
+};
+
+void cadence_proposed(struct cadence *p, uint64_t view, uint32_t batches,
+		      uint64_t now_ms);
+void cadence_final(struct cadence *p, uint64_t view, uint64_t now_ms);
+
+/* When to seal what has been ready since then; 0, or what has passed: at once.
+ */
+uint64_t cadence_seal_at(const struct cadence *p, uint64_t since_ms);
+/* The same for a leader that has so many batches to list. */
+uint64_t cadence_build_at(const struct cadence *p, uint64_t since_ms,
+			  uint32_t batches);
+
+#endif
