@@ -217,6 +217,12 @@ test_missing_checkpoints_SOURCES = tests/unit/test_missing_checkpoints.c \
 test_missing_checkpoints_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_missing_checkpoints_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
+check_PROGRAMS += test_cadence
+TESTS += test_cadence
+test_cadence_SOURCES = tests/unit/test_cadence.c
+test_cadence_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_cadence_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+
 check_PROGRAMS += test_vouching
 TESTS += test_vouching
 test_vouching_SOURCES = tests/unit/test_vouching.c $(NODE_FIXTURE)

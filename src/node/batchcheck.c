@@ -148,6 +148,7 @@ static size_t submit_part(struct batchcheck *c, struct workers *workers,
 		work += work_of(&c->entries[to]);
 		p->job.bytes += c->entries[to].raw.size;
 	}
+	p->job.lane = JOB_PEERS;
 	p->job.run = run_part;
 	p->job.done = part_is_done;
 	p->of = c;

@@ -281,6 +281,18 @@ static uint32_t count_good(const struct batch *batch, const struct hash *ids,
 	return i;
 }
 
+/* Of an invalid batch: one that also refutes a vouch, if there is any. */
+static uint32_t choose_proof(const struct check_job *c,
+			     const struct batch *batch)
+{
+	for (uint32_t i = c->depth == DEPTH_ALL ? c->bad : 0; i < batch->count;
+	     i++) {
+		if (vouch_is_refuted_by(batch->txs[i], &c->genesis))
+			return i;
+	}
+	return c->bad;
+}
+
 static void run_check(struct job *job)
 {
 	struct check_job *c = (struct check_job *)job;
@@ -296,6 +308,8 @@ static void run_check(struct job *job)
 		c->bad = count_good(&batch, c->ids, &c->genesis, c->depth,
 				    &c->since);
 		c->result = c->bad == batch.count ? CHECK_GOOD : CHECK_BAD;
+		if (c->result == CHECK_BAD)
+			c->bad = choose_proof(c, &batch);
 	}
 	arena_fini(&arena);
 	c->took_us = clock_mono_us() - began_us;

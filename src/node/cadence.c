@@ -50,7 +50,7 @@ uint64_t cadence_seal_at(const struct cadence *p, uint64_t since_ms)
 uint64_t cadence_build_at(const struct cadence *p, uint64_t since_ms,
 			  uint32_t batches)
 {
-	if (waits(p) && p->final_ms > 0 && batches < p->batches)
+	if (waits(p) && p->final_ms > 0 && batches + 1 < p->batches)
 		return bounded(p->final_ms + CADENCE_GATHER_MS, since_ms);
 	return cadence_seal_at(p, since_ms);
 }

@@ -14,7 +14,7 @@
 
 /* From proposal to finality, of a quick block; nothing waits longer. */
 #define CADENCE_QUICK_MS  40u
-#define CADENCE_GATHER_MS 2u
+#define CADENCE_GATHER_MS 3u
 /* There and back, to a validator that is near. */
 #define CADENCE_NEAR_MS 3u
 
@@ -35,7 +35,8 @@ void cadence_final(struct cadence *p, uint64_t view, uint64_t now_ms);
 /* When to seal what has been ready since then; 0, or what has passed: at once.
  */
 uint64_t cadence_seal_at(const struct cadence *p, uint64_t since_ms);
-/* The same for a leader that has so many batches to list. */
+/* The same for a leader that has so many batches to list. It waits for one less
+ * than the last block had: the slowest origin holds nobody up. */
 uint64_t cadence_build_at(const struct cadence *p, uint64_t since_ms,
 			  uint32_t batches);
 

@@ -245,9 +245,40 @@ static void what_a_vouch_does_not_cover_is_checked_by_all(void **state)
 		s->text_bytes = is_long ? LIMIT_VOUCHED_TX_BYTES : 4;
 		ref = send_vouched(s, NOT_MY_SHARE);
 		assert_int_equal(fate(s, &ref), BATCH_INVALID);
-		assert_true(!is_long || convicted(s) == 0);
+		/* Of the changed ones the signature no longer holds. */
+		assert_int_equal(convicted(s), is_long ? 0 : 3);
 		scene_free(s);
 	}
+}
+
+static void a_forgery_is_found_behind_what_no_vouch_covers(void **state)
+{
+	struct scene *s = begin("share", PROTOCOL_VOUCHING);
+	uint8_t *buffer = arena_alloc(&s->arena, LIMIT_BATCH_BYTES);
+	struct batch_ref ref = {.sequence = NOT_MY_SHARE};
+	struct batch_builder b;
+	struct bytes raw, body;
+
+	(void)state;
+	batch_begin(&b, buffer, LIMIT_BATCH_BYTES, &s->genesis, 0,
+		    ref.sequence);
+	for (unsigned i = 0; i < VOUCHING_TXS_MIN; i++) {
+		struct tx tx = {0};
+
+		s->text_bytes = i == 0 ? LIMIT_VOUCHED_TX_BYTES : 4;
+		tx.raw = scene_tx(s, &tx.id);
+		((uint8_t *)(uintptr_t)tx.raw.data)[tx.raw.size - 1] ^=
+			i % 5 == 0;
+		assert_int_equal(tx_split(&body, &tx.signature, tx.raw, NULL),
+				 ERR_OK);
+		assert_true(batch_add(&b, &tx));
+	}
+	raw = batch_seal(&b, &ref.digest, s->b.hosts[0].key);
+	vouch(s, 0, &ref);
+	scene_say(s, 0, WIRE_BATCH, raw);
+	assert_int_equal(fate(s, &ref), BATCH_INVALID);
+	assert_int_equal(convicted(s), 1);
+	scene_free(s);
 }
 
 static bool has_work(struct scene *s, void *context)
@@ -353,6 +384,8 @@ int main(void)
 		cmocka_unit_test(what_a_vouch_does_not_cover_is_checked_by_all),
 		cmocka_unit_test(
 			what_nobody_vouches_for_is_checked_after_a_while),
+		cmocka_unit_test(
+			a_forgery_is_found_behind_what_no_vouch_covers),
 		cmocka_unit_test(what_a_block_lists_is_checked_at_once),
 		cmocka_unit_test(no_batch_overtakes_one_of_its_origin),
 		cmocka_unit_test(load_is_what_comes_by_what_a_check_takes),

@@ -1,0 +1,148 @@
+/* When to seal and to build, and which checks the loop does itself. */
+#include "node/cadence.h"
+#include "node/workers.h"
+
+#include <pthread.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <cmocka.h>
+
+/* Block 1 with four batches, proposed at 1000 and final after so long. */
+static struct cadence after_one(bool is_near, uint64_t took_ms)
+{
+	struct cadence c = {.is_near = is_near};
+
+	cadence_proposed(&c, 1, 4, 1000);
+	cadence_final(&c, 1, 1000 + took_ms);
+	return c;
+}
+
+static void a_lone_vote_waits_for_nothing(void **state)
+{
+	const struct cadence fresh = {.is_near = true}, c = after_one(true, 5);
+
+	(void)state;
+	assert_int_equal(cadence_seal_at(&fresh, 2000), 0);
+	assert_int_equal(cadence_build_at(&fresh, 2000, 1), 0);
+	assert_int_equal(cadence_seal_at(&c, 2000), 0);
+	assert_true(cadence_build_at(&c, 2000, 1) <= 2000);
+}
+
+static void near_validators_wait_for_the_block_under_way(void **state)
+{
+	struct cadence c = after_one(true, 5);
+
+	(void)state;
+	cadence_proposed(&c, 2, 4, 1010);
+	cadence_final(&c, 1, 1011);
+	assert_int_equal(cadence_seal_at(&c, 1012), 1010 + CADENCE_QUICK_MS);
+	assert_int_equal(cadence_build_at(&c, 1012, 4),
+			 1010 + CADENCE_QUICK_MS);
+	cadence_final(&c, 2, 1015);
+	assert_int_equal(cadence_seal_at(&c, 1012), 0);
+	assert_int_equal(cadence_build_at(&c, 1012, 2),
+			 1015 + CADENCE_GATHER_MS);
+	assert_int_equal(cadence_build_at(&c, 1012, 3), 0);
+}
+
+static void far_validators_and_slow_blocks_follow_at_once(void **state)
+{
+	struct cadence cases[] = {after_one(false, 5),
+				  after_one(true, CADENCE_QUICK_MS)};
+
+	(void)state;
+	for (size_t i = 0; i < 2; i++) {
+		assert_int_equal(cadence_build_at(&cases[i], 1040, 0), 0);
+		cadence_proposed(&cases[i], 2, 4, 1100);
+		assert_int_equal(cadence_seal_at(&cases[i], 1100), 0);
+		assert_int_equal(cadence_build_at(&cases[i], 1100, 0), 0);
+	}
+	/* Quick again, though none is final before the next is proposed. */
+	cadence_proposed(&cases[1], 3, 4, 1105);
+	assert_true(cadence_seal_at(&cases[1], 1105) > 1105);
+}
+
+static void no_run_of_proposals_holds_a_leader_up(void **state)
+{
+	struct cadence c = after_one(true, 5);
+
+	(void)state;
+	for (uint64_t view = 2; view < 100; view++) {
+		cadence_proposed(&c, view, 512, 1000 + 10 * view);
+		assert_true(cadence_build_at(&c, 1020, 0) <=
+			    1020 + CADENCE_QUICK_MS);
+		assert_true(cadence_seal_at(&c, 1020) <=
+			    1020 + CADENCE_QUICK_MS);
+	}
+}
+
+struct noted {
+	struct job job;
+	pthread_t thread;
+	unsigned *count, place;
+	pthread_mutex_t *gate;
+};
+
+static void note(struct job *job)
+{
+	struct noted *n = (struct noted *)job;
+
+	pthread_mutex_lock(n->gate);
+	n->thread = pthread_self();
+	n->place = (*n->count)++;
+	pthread_mutex_unlock(n->gate);
+}
+
+static void nothing(struct job *job)
+{
+	(void)job;
+}
+
+static void the_loop_checks_a_few_and_lanes_take_turns(void **state)
+{
+	pthread_mutex_t gate = PTHREAD_MUTEX_INITIALIZER;
+	struct ev_loop *loop = ev_loop_new(0);
+	struct workers *w = workers_new(loop, 1, 100);
+	struct noted jobs[8];
+	unsigned count = 0;
+
+	(void)state;
+	for (size_t i = 0; i < 8; i++)
+		jobs[i] = (struct noted){
+			.job = {.lane = i < 7 ? JOB_CLIENTS : JOB_PEERS,
+				.run = note,
+				.done = nothing,
+				.bytes = 1,
+				.signatures = i == 1 ? 64 : 1},
+			.count = &count,
+			.gate = &gate};
+	workers_run_short(w);
+	assert_true(workers_submit(w, &jobs[0].job));
+	workers_run_short(w);
+	assert_int_equal(workers_queued_bytes(w), 0);
+	assert_true(pthread_equal(jobs[0].thread, pthread_self()));
+	/* Behind a long one, short ones are the thread's, too. */
+	pthread_mutex_lock(&gate);
+	for (size_t i = 1; i < 8; i++)
+		assert_true(workers_submit(w, &jobs[i].job));
+	pthread_mutex_unlock(&gate);
+	workers_free(&w);
+	for (size_t i = 1; i < 8; i++)
+		assert_false(pthread_equal(jobs[i].thread, pthread_self()));
+	assert_in_range(jobs[7].place, 1, 2);
+	ev_loop_destroy(loop);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_lone_vote_waits_for_nothing),
+		cmocka_unit_test(near_validators_wait_for_the_block_under_way),
+		cmocka_unit_test(far_validators_and_slow_blocks_follow_at_once),
+		cmocka_unit_test(no_run_of_proposals_holds_a_leader_up),
+		cmocka_unit_test(the_loop_checks_a_few_and_lanes_take_turns),
+	};
+
+	return cmocka_run_group_tests_name("cadence", tests, NULL, NULL);
+}
