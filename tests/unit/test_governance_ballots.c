@@ -1,6 +1,8 @@
 /* Ballots: who may vote and when, replacement, and many in one transaction. */
 #include "governance_fixture.h"
 
+#include "governance/records.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -184,6 +186,54 @@ static void one_transaction_carries_ballots_for_128_proposals(void **state)
 	gov_fini(&n);
 }
 
+#define MANY_VOTERS 600u
+
+static void count_ballot(void *context, struct bytes key, struct bytes value)
+{
+	uint8_t(*seen)[MANY_VOTERS] = context;
+	struct reader r;
+	uint32_t number;
+
+	(void)value;
+	reader_init(&r, key.data, key.size);
+	if (read_u8(&r) != RECORD_BALLOT)
+		return;
+	number = read_u32(&r);
+	seen[number - 1][read_u32(&r)]++;
+}
+
+/* More than are sorted at a time, and the last ones while the first go out. */
+static void each_of_many_ballots_is_flushed_once(void **state)
+{
+	static uint8_t seen[LIMIT_TX_BALLOTS][MANY_VOTERS];
+	struct ballot ballots[LIMIT_TX_BALLOTS] = {0};
+	const struct payload vote = {.kind = PAYLOAD_VOTE,
+				     .vote = {ballots, LIMIT_TX_BALLOTS}};
+	struct test_gov n;
+
+	(void)state;
+	gov_init(&n, NULL);
+	for (uint32_t i = 0; i < MANY_VOTERS; i++)
+		gov_account(&n, 5000, 0);
+	gov_account(&n, 50000000, 0); /* Without it no vote is settled. */
+	for (uint32_t i = 0; i < LIMIT_TX_BALLOTS; i++) {
+		ballots[i].proposal =
+			gov_submit(&n, i, TYPE_EMERGENCY, false, NULL);
+		ballots[i].choice = CHOICE_FOR + i % CHOICES;
+	}
+	gov_sleep(&n, 1);
+	for (uint32_t i = 0; i < MANY_VOTERS; i++) {
+		assert_int_equal(gov_apply(&n, i, &vote, NULL), ERR_OK);
+		if (i == MANY_VOTERS - 10)
+			assert_false(governance_flush_some(n.g, count_ballot,
+							   seen, 70000));
+	}
+	governance_flush(n.g, count_ballot, seen);
+	for (uint32_t i = 0; i < LIMIT_TX_BALLOTS * MANY_VOTERS; i++)
+		assert_int_equal(seen[i / MANY_VOTERS][i % MANY_VOTERS], 1);
+	gov_fini(&n);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -196,6 +246,7 @@ int main(void)
 		cmocka_unit_test(an_older_nonce_does_not_replace_a_ballot),
 		cmocka_unit_test(
 			one_transaction_carries_ballots_for_128_proposals),
+		cmocka_unit_test(each_of_many_ballots_is_flushed_once),
 	};
 
 	return cmocka_run_group_tests_name("governance ballots", tests, NULL,

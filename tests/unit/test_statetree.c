@@ -218,6 +218,32 @@ static void random_changes_give_the_root_of_the_definition(void **state)
 	free(m);
 }
 
+/* Each goes on from the way to the one before, which a cut may have taken. */
+static void a_put_may_follow_a_cut_at_once(void **state)
+{
+	struct model *m = mem_alloc(sizeof(*m));
+	struct statetree *t = statetree_new();
+	uint32_t budget = UINT32_MAX;
+	struct hash root;
+
+	(void)state;
+	for (uint8_t n = 0; n <= 64; n++) {
+		const uint8_t i = n < 64 ? 63 - n : 65;
+		const struct pair p = {{'B', i / 32 % 2, i % 32}, 3, {i}, 1};
+
+		if (n == 64)
+			assert_true(statetree_cut(t, (struct bytes){p.key, 2}));
+		assert_int_equal(statetree_put(t, key_of(&p), value_of(&p)),
+				 ERR_OK);
+		if (i >= 32)
+			m->pairs[m->count++] = p;
+	}
+	assert_true(statetree_drop_some(t, &root, &budget));
+	assert_root(t, m);
+	statetree_free(&t);
+	free(m);
+}
+
 static void the_root_does_not_depend_on_the_order(void **state)
 {
 	unsigned int seed = seed_of_run();
@@ -671,6 +697,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			random_changes_give_the_root_of_the_definition),
+		cmocka_unit_test(a_put_may_follow_a_cut_at_once),
 		cmocka_unit_test(the_root_does_not_depend_on_the_order),
 		cmocka_unit_test(
 			keys_that_start_alike_or_have_no_size_are_refused),
