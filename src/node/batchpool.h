@@ -74,8 +74,9 @@ struct batchpool_config {
 	/* Of each that comes or is sealed here; NULL: BATCH_CHECK. */
 	enum batch_plan (*plan)(void *context,
 				const struct pooled_batch *batch);
-	/* A whole check took that long; may be NULL. */
-	void (*checked)(void *context, uint32_t signatures, uint64_t took_us);
+	/* A whole check took that long, after that wait; may be NULL. */
+	void (*checked)(void *context, uint32_t signatures, uint64_t took_us,
+			uint64_t waited_us);
 	/* Checked and good, and held: write it before any vote. */
 	void (*write)(void *context, struct pooled_batch *batch);
 	/* Does an unfinished block list it? Others than the origin may then

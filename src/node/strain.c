@@ -20,8 +20,12 @@ void strain_init(struct strain *s, uint32_t threads)
 			     .checks_us = FIRST_CHECKS * FIRST_CHECK_US};
 }
 
-void strain_measure(struct strain *s, uint32_t signatures, uint64_t took_us)
+void strain_measure(struct strain *s, uint32_t signatures, uint64_t took_us,
+		    uint64_t waited_us)
 {
+	s->slowest_us -= s->slowest_us / 16;
+	if (s->slowest_us < waited_us + took_us)
+		s->slowest_us = waited_us + took_us;
 	s->checks += signatures;
 	s->checks_us += took_us;
 	while (s->checks > CHECKS_REMEMBERED) {

@@ -10,13 +10,15 @@
 struct strain {
 	uint32_t threads;
 	uint64_t checks, checks_us; /* the latest; older ones fade */
-	uint64_t backlog_us;	    /* if all were checked */
+	uint64_t slowest_us; /* from a job's queueing to its end; fades */
+	uint64_t backlog_us; /* if all were checked */
 	uint64_t at_us;
 };
 
 void strain_init(struct strain *s, uint32_t threads);
-/* Checking so many signatures took that long. */
-void strain_measure(struct strain *s, uint32_t signatures, uint64_t took_us);
+/* Checking so many signatures took that long, after that wait. */
+void strain_measure(struct strain *s, uint32_t signatures, uint64_t took_us,
+		    uint64_t waited_us);
 /* What checking so many would take. */
 uint64_t strain_cost_us(const struct strain *s, uint32_t signatures);
 /* So many have come. True when there is no time for them, for all that came

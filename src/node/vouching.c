@@ -17,9 +17,9 @@
 #define REFUTED_MAX 16u
 
 /* Who is first to step in waits for a message, and for so many times what the
- * check would take here: the others have a queue, too. */
+ * check would take here, with the queue before it. */
 #define PATIENCE_MS	25u
-#define PATIENCE_CHECKS 6u
+#define PATIENCE_CHECKS 3u
 #define PATIENCE_MAX_MS 1000u
 
 struct heard {
@@ -191,8 +191,10 @@ static uint64_t patience_ms(const struct vouching *v, uint32_t txs,
 			    uint32_t turn)
 {
 	const uint64_t one_ms =
-		PATIENCE_MS +
-		PATIENCE_CHECKS * strain_cost_us(&v->strain, txs) / 1000;
+		PATIENCE_MS + PATIENCE_CHECKS *
+				      (v->strain.slowest_us +
+				       strain_cost_us(&v->strain, txs)) /
+				      1000;
 	const uint64_t all_ms = one_ms * (turn > 0 ? turn : 1);
 
 	return all_ms < PATIENCE_MAX_MS ? all_ms : PATIENCE_MAX_MS;
@@ -228,11 +230,12 @@ enum batch_plan vouching_plan(void *context, const struct pooled_batch *b)
 
 /* --- Giving one's own --- */
 
-void vouching_on_checked(void *context, uint32_t signatures, uint64_t took_us)
+void vouching_on_checked(void *context, uint32_t signatures, uint64_t took_us,
+			 uint64_t waited_us)
 {
 	struct node *n = context;
 
-	strain_measure(&n->vouching->strain, signatures, took_us);
+	strain_measure(&n->vouching->strain, signatures, took_us, waited_us);
 }
 
 /* SPEC consensus 18: never for what was taken on the others' word. */

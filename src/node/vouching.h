@@ -18,7 +18,8 @@ void vouching_close(struct node *n);
 
 /* The pool's `plan` and `checked`. */
 enum batch_plan vouching_plan(void *context, const struct pooled_batch *b);
-void vouching_on_checked(void *context, uint32_t signatures, uint64_t took_us);
+void vouching_on_checked(void *context, uint32_t signatures, uint64_t took_us,
+			 uint64_t waited_us);
 /* The batch is held now. */
 void vouching_on_held(struct node *n, const struct pooled_batch *b);
 /* It is invalid; `content` shows why (ledger/batch_fault.h). */

@@ -359,7 +359,7 @@ static void load_is_what_comes_by_what_a_check_takes(void **state)
 
 	(void)state;
 	strain_init(&s, 2);
-	strain_measure(&s, 100000, 5000000);
+	strain_measure(&s, 100000, 5000000, 0);
 	assert_int_equal(strain_cost_us(&s, 100) / 100, 50);
 	/* One burst finds a node that has time. */
 	assert_false(strain_add(&s, 4096, now_us));
@@ -369,7 +369,7 @@ static void load_is_what_comes_by_what_a_check_takes(void **state)
 	assert_true(is_too_much(&s, &now_us, 1000000));
 	assert_false(is_too_much(&s, &now_us, 1000));
 	/* Other programs take the processors. */
-	strain_measure(&s, 100000, 20000000);
+	strain_measure(&s, 100000, 20000000, 0);
 	assert_true(is_too_much(&s, &now_us, 8000));
 }
 
