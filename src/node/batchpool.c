@@ -63,7 +63,7 @@ struct check_job {
 	struct public_key sender;
 	enum depth depth;
 	enum check_result result;
-	uint64_t queued_us, waited_us, took_us;
+	uint64_t waited_us, took_us;
 	uint32_t since;
 	uint32_t bad;	  /* transaction */
 	struct bytes raw; /* a copy, behind the ids */
@@ -312,7 +312,7 @@ static void run_check(struct job *job)
 			c->bad = choose_proof(c, &batch);
 	}
 	arena_fini(&arena);
-	c->waited_us = began_us - c->queued_us;
+	c->waited_us = began_us - job->queued_us;
 	c->took_us = clock_mono_us() - began_us;
 }
 
@@ -403,7 +403,6 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	if (b->size <= LIMIT_VOUCHED_TX_BYTES && !b->deferred)
 		c->job.signatures = b->count + 1;
 	c->pool = pool;
-	c->queued_us = clock_mono_us();
 	c->check = b->check = ++pool->checks;
 	c->digest = b->ref.digest;
 	c->genesis = pool->config.genesis;

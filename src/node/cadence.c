@@ -54,3 +54,11 @@ uint64_t cadence_build_at(const struct cadence *p, uint64_t since_ms,
 		return bounded(p->final_ms + CADENCE_GATHER_MS, since_ms);
 	return cadence_seal_at(p, since_ms);
 }
+
+/* The others give a leader two delta, and more when views fail. */
+uint64_t cadence_pause_ms(uint64_t lag_ms, uint64_t delta_ms)
+{
+	const uint64_t most_ms = delta_ms * 3 / 4;
+
+	return lag_ms < most_ms ? lag_ms : most_ms;
+}

@@ -5,7 +5,10 @@
  * on the heels of the last. Where a message takes no time, two at once would
  * only wait for the same processors and disks, and a batch for the block after
  * next. There all seal when the block is final, and the leader gives their
- * batches a moment to come. */
+ * batches a moment to come.
+ *
+ * Where checks queue up, a block's own signatures and syncs are time lost to
+ * them: there are fewer and larger blocks. */
 #ifndef BCAI_NODE_CADENCE_H
 #define BCAI_NODE_CADENCE_H
 
@@ -39,5 +42,8 @@ uint64_t cadence_seal_at(const struct cadence *p, uint64_t since_ms);
  * than the last block had: the slowest origin holds nobody up. */
 uint64_t cadence_build_at(const struct cadence *p, uint64_t since_ms,
 			  uint32_t batches);
+
+/* What a batch or a block waits at least, while checks lag by so much. */
+uint64_t cadence_pause_ms(uint64_t lag_ms, uint64_t delta_ms);
 
 #endif

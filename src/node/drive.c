@@ -531,13 +531,23 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	carry_out(n, &up);
 }
 
+uint64_t drive_pause_ms(const struct node *n)
+{
+	return cadence_pause_ms(
+		workers_lag_ms(n->workers),
+		ledger_params(n->ledger)->value[NETWORK_CONSENSUS_DELTA_MS]);
+}
+
 /* Arms the timer when it is not. */
 static bool is_time_to_build(struct node *n)
 {
 	struct drive_state *d = &n->drive;
-	const uint64_t at_ms = cadence_build_at(&d->cadence, d->build_asked_ms,
-						batchpool_work(n->batches));
+	const uint64_t paused_ms = d->build_asked_ms + drive_pause_ms(n);
+	uint64_t at_ms = cadence_build_at(&d->cadence, d->build_asked_ms,
+					  batchpool_work(n->batches));
 
+	if (at_ms < paused_ms)
+		at_ms = paused_ms;
 	if (at_ms > clock_mono_ms()) {
 		node_arm(n, &d->build_timer, at_ms);
 		return false;

@@ -46,14 +46,15 @@ static uint64_t seal_at(const struct node *n)
 	const struct config *c = n->config;
 	const uint64_t since = txpool_ready_since_ms(n->txpool);
 	const uint64_t paced = cadence_seal_at(&n->drive.cadence, since);
+	uint64_t age_ms, at;
 
 	if (txpool_ready_count(n->txpool) >= c->batch_txs ||
 	    txpool_ready_bytes(n->txpool) >= c->batch_bytes)
 		return 0;
-	if (batchpool_own_waiting(n->batches) > 0)
-		return since + SEAL_AT_LATEST_MS;
-	return paced > since + c->batch_age_ms ? paced
-					       : since + c->batch_age_ms;
+	age_ms = batchpool_own_waiting(n->batches) > 0 ? SEAL_AT_LATEST_MS
+						       : c->batch_age_ms;
+	at = since + age_ms + drive_pause_ms(n);
+	return paced > at ? paced : at;
 }
 
 void seal_consider(struct node *n)
@@ -81,7 +82,8 @@ void seal_consider(struct node *n)
 void seal_for_own_block(struct node *n)
 {
 	if (txpool_ready_count(n->txpool) > 0 && !drive_is_full(n) &&
-	    txpool_ready_since_ms(n->txpool) + n->config->batch_age_ms <=
+	    txpool_ready_since_ms(n->txpool) + n->config->batch_age_ms +
+			    drive_pause_ms(n) <=
 		    clock_mono_ms())
 		(void)seal_one(n);
 }

@@ -411,6 +411,8 @@ enum err drive_begin(struct node *n,
  * in drive_answer_asks, at the end of the turn. */
 void drive_event(struct node *n, struct consensus_event *ev);
 void drive_answer_asks(struct node *n);
+/* cadence_pause_ms, as of now. */
+uint64_t drive_pause_ms(const struct node *n);
 /* Submit; `done` is called when it is durable. Takes the job. */
 void drive_write(struct node *n, struct write_job **job,
 		 void (*done)(struct node *n, struct pending_write *w),

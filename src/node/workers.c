@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/clock.h"
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -201,16 +202,34 @@ bool workers_submit(struct workers *w, struct job *job)
 	if (is_short(w, job)) {
 		w->bytes += job->bytes;
 		w->short_bytes += job->bytes;
+		job->queued_us = clock_mono_us();
 		w->short_signatures += job->signatures;
 		queue_push(&w->short_jobs, job);
 		return true;
 	}
 	w->bytes += job->bytes;
+	job->queued_us = clock_mono_us();
 	pthread_mutex_lock(&w->lock);
 	queue_push(&w->todo[job->lane], job);
 	pthread_cond_signal(&w->work);
 	pthread_mutex_unlock(&w->lock);
 	return true;
+}
+
+uint64_t workers_lag_ms(struct workers *w)
+{
+	const uint64_t now_us = clock_mono_us();
+	uint64_t oldest_us = now_us;
+
+	if (w->bytes == 0)
+		return 0;
+	pthread_mutex_lock(&w->lock);
+	for (unsigned i = 0; i < JOB_LANES; i++) {
+		if (w->todo[i].head && w->todo[i].head->queued_us < oldest_us)
+			oldest_us = w->todo[i].head->queued_us;
+	}
+	pthread_mutex_unlock(&w->lock);
+	return (now_us - oldest_us) / 1000;
 }
 
 size_t workers_queued_bytes(const struct workers *w)

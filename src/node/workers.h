@@ -9,6 +9,7 @@
 #include <ev.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 /* Lanes take turns: what others wait for stands behind no flood of clients. */
 enum job_lane { JOB_CLIENTS, JOB_PEERS };
@@ -20,6 +21,7 @@ struct job {
 	void (*done)(struct job *job); /* on the loop; frees the job */
 	size_t bytes;		       /* counted against the bound */
 	unsigned signatures;	       /* if that is all its work; or 0 */
+	uint64_t queued_us;	       /* set by the pool; monotonic */
 	struct job *next;	       /* the pool's */
 };
 
@@ -37,6 +39,8 @@ bool workers_submit(struct workers *w, struct job *job);
  * first call such jobs wait for the next one while the threads have none, and
  * run in it, `done` included. So call it before the loop sleeps. */
 void workers_run_short(struct workers *w);
+/* For how long the oldest job has waited for a thread. */
+uint64_t workers_lag_ms(struct workers *w);
 /* Bytes of jobs whose `done` has not run yet. */
 size_t workers_queued_bytes(const struct workers *w);
 

@@ -1,4 +1,5 @@
 /* When to seal and to build, and which checks the loop does itself. */
+#include "base/clock.h"
 #include "node/cadence.h"
 #include "node/workers.h"
 
@@ -77,6 +78,16 @@ static void no_run_of_proposals_holds_a_leader_up(void **state)
 	}
 }
 
+static void
+a_pause_is_as_long_as_the_lag_and_leaves_the_view_its_time(void **state)
+{
+	(void)state;
+	assert_int_equal(cadence_pause_ms(0, 200), 0);
+	assert_int_equal(cadence_pause_ms(30, 200), 30);
+	assert_int_equal(cadence_pause_ms(60000, 200), 150);
+	assert_int_equal(cadence_pause_ms(60000, 1), 0);
+}
+
 struct noted {
 	struct job job;
 	pthread_t thread;
@@ -121,11 +132,14 @@ static void the_loop_checks_a_few_and_lanes_take_turns(void **state)
 	assert_true(workers_submit(w, &jobs[0].job));
 	workers_run_short(w);
 	assert_int_equal(workers_queued_bytes(w), 0);
+	assert_int_equal(workers_lag_ms(w), 0);
 	assert_true(pthread_equal(jobs[0].thread, pthread_self()));
 	/* Behind a long one, short ones are the thread's, too. */
 	pthread_mutex_lock(&gate);
 	for (size_t i = 1; i < 8; i++)
 		assert_true(workers_submit(w, &jobs[i].job));
+	clock_sleep_ms(20);
+	assert_true(workers_lag_ms(w) >= 19);
 	pthread_mutex_unlock(&gate);
 	workers_free(&w);
 	for (size_t i = 1; i < 8; i++)
@@ -141,6 +155,8 @@ int main(void)
 		cmocka_unit_test(near_validators_wait_for_the_block_under_way),
 		cmocka_unit_test(far_validators_and_slow_blocks_follow_at_once),
 		cmocka_unit_test(no_run_of_proposals_holds_a_leader_up),
+		cmocka_unit_test(
+			a_pause_is_as_long_as_the_lag_and_leaves_the_view_its_time),
 		cmocka_unit_test(the_loop_checks_a_few_and_lanes_take_turns),
 	};
 
