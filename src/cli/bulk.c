@@ -288,12 +288,13 @@ static bool take_fast(struct sender *s, struct bytes line, uint64_t now)
 	struct bulk_item *item;
 	uint64_t id = 0, height = 0;
 
-	if (line.size < 180 || memcmp(at, HEAD, sizeof(HEAD) - 1) != 0 ||
+	if (line.size < 160 || memcmp(at, HEAD, sizeof(HEAD) - 1) != 0 ||
 	    memcmp(end - (sizeof(TAIL) - 1), TAIL, sizeof(TAIL) - 1) != 0)
 		return false;
 	for (at += sizeof(HEAD) - 1; *at >= '0' && *at <= '9'; at++)
 		id = id * 10 + (uint64_t)(*at - '0');
-	if (memcmp(at, RESULT, sizeof(RESULT) - 1) != 0 || id >= s->bulk->count)
+	if (at + sizeof(RESULT) + 2 * HASH_BYTES + sizeof(HEIGHT) > end ||
+	    memcmp(at, RESULT, sizeof(RESULT) - 1) != 0 || id >= s->bulk->count)
 		return false;
 	at += sizeof(RESULT) - 1 + 2 * HASH_BYTES;
 	if (memcmp(at, HEIGHT, sizeof(HEIGHT) - 1) != 0)

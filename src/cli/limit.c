@@ -11,7 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define MEASURE_US   2000000u
+#define MEASURE_US   1000000u
 #define MESSAGES_MAX 20000u
 #define GROUP	     64u /* between two looks at the clock */
 

@@ -4,7 +4,7 @@
 
 #include "cli/bulk.h"
 
-/* Verify the signatures of these very transactions for about two seconds, in
+/* Verify the signatures of these very transactions for about a second, in
  * a bare loop on every core; verifications a second. ERR_CHECK_FAILED when one
  * is bad. */
 enum err limit_measure(double *per_second, const struct bulk *b,

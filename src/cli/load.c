@@ -537,8 +537,8 @@ static json_t *refusals_value(const struct bulk *b)
 	return o;
 }
 
-/* Every validator verifies each signature once: their number times what was
- * finalised, against what this machine verifies. */
+/* The number of validators times what was finalised, against what this machine
+ * verifies: 1 is the most if each of them checks every signature. */
 static void put_limit(const struct load *l, json_t *o)
 {
 	uint32_t validators = 0;
@@ -634,6 +634,20 @@ static void show_figures(struct cli *cli, const json_t *o)
 		       real(o, "verify_per_s"), real(o, "limit_ratio"));
 }
 
+/* Before the run and after it. The better one counts: whatever disturbs the
+ * loop would flatter the nodes. */
+static enum err measure_limit(struct load *l)
+{
+	double per_s = 0;
+	enum err e = cli_flag(l->cli, "limit")
+			     ? limit_measure(&per_s, &l->bulk, &l->text)
+			     : ERR_OK;
+
+	if (per_s > l->verify_per_s)
+		l->verify_per_s = per_s;
+	return e;
+}
+
 static enum err run_crowd(struct load *l, json_t **out)
 {
 	struct crowd_plan plan = {.cli = l->cli,
@@ -674,6 +688,9 @@ static enum err run_load(struct load *l, json_t **out)
 	if (l->http)
 		return run_crowd(l, out);
 	renumber(l);
+	e = measure_limit(l);
+	if (e)
+		return e;
 	l->cpu_us = network_cpu_us(l->lab.net);
 	e = send(l, &run);
 	l->cpu_us = network_cpu_us(l->lab.net) - l->cpu_us;
@@ -681,8 +698,8 @@ static enum err run_load(struct load *l, json_t **out)
 	    l->bulk.count == l->total)
 		cli_note(l->cli, "all that was signed ahead went out before "
 				 "the time was up; --txs signs more");
-	if (!e && cli_flag(l->cli, "limit"))
-		e = limit_measure(&l->verify_per_s, &l->bulk, &l->text);
+	if (!e)
+		e = measure_limit(l);
 	if (!e)
 		*out = figures(l, &run);
 	return e;
