@@ -34,7 +34,8 @@ struct batchpool {
 	uint64_t checks;   /* begun */
 	size_t bytes;
 	uint32_t invalid;
-	uint32_t workable;    /* held and unlisted */
+	uint32_t workable; /* held and unlisted */
+	size_t own_withheld_bytes;
 	uint32_t own_waiting; /* own, in any state, not proposed */
 };
 
@@ -121,15 +122,18 @@ static void count(struct batchpool *pool, const struct pooled_batch *b,
 	uint32_t workable = is_workable(pool, b);
 	uint32_t waiting = b->own && !b->proposed;
 	size_t checking = b->state == BATCH_HELD ? 0 : b->size;
+	size_t withheld = b->own && b->withheld ? b->size : 0;
 
 	if (add) {
 		origin_of(pool, b)->checking_bytes += checking;
 		pool->workable += workable;
 		pool->own_waiting += waiting;
+		pool->own_withheld_bytes += withheld;
 	} else {
 		origin_of(pool, b)->checking_bytes -= checking;
 		pool->workable -= workable;
 		pool->own_waiting -= waiting;
+		pool->own_withheld_bytes -= withheld;
 	}
 }
 
@@ -628,6 +632,12 @@ uint32_t batchpool_work(const struct batchpool *pool)
 uint32_t batchpool_own_waiting(const struct batchpool *pool)
 {
 	return pool->own_waiting;
+}
+
+bool batchpool_is_ahead(const struct batchpool *pool)
+{
+	return pool->own_withheld_bytes >
+	       CHECKING_BYTES_MAX - LIMIT_BATCH_BYTES;
 }
 
 void batchpool_each_of(const struct batchpool *pool, uint32_t origin,

@@ -153,6 +153,9 @@ bool batchpool_has_work(const struct batchpool *pool);
 uint32_t batchpool_work(const struct batchpool *pool);
 /* Own batches that no proposal has listed yet. */
 uint32_t batchpool_own_waiting(const struct batchpool *pool);
+/* Do so many own ones wait for vouches that the others might leave the next one
+ * out? Those behind it would overtake it then. */
+bool batchpool_is_ahead(const struct batchpool *pool);
 /* Visit those held of one origin, oldest first. The visitor may not add or
  * remove. */
 void batchpool_each_of(const struct batchpool *pool, uint32_t origin,

@@ -16,6 +16,13 @@
 #define TELL_BYTES	    (1u << 20)
 #define WRITE_AT_ONCE_BYTES (64u * 1024u)
 
+/* Looked at again in each turn of the loop. */
+static bool may_seal(const struct node *n)
+{
+	return txpool_ready_count(n->txpool) > 0 && !drive_is_full(n) &&
+	       !batchpool_is_ahead(n->batches);
+}
+
 static bool seal_one(struct node *n)
 {
 	struct batch_builder b;
@@ -66,8 +73,7 @@ void seal_consider(struct node *n)
 		forward_ready(n);
 		return;
 	}
-	/* When it is full: looked at again when less waits for the disk. */
-	while (txpool_ready_count(n->txpool) > 0 && !drive_is_full(n)) {
+	while (may_seal(n)) {
 		uint64_t at = seal_at(n);
 
 		if (at > clock_mono_ms()) {
@@ -81,10 +87,10 @@ void seal_consider(struct node *n)
 
 void seal_for_own_block(struct node *n)
 {
-	if (txpool_ready_count(n->txpool) > 0 && !drive_is_full(n) &&
-	    txpool_ready_since_ms(n->txpool) + n->config->batch_age_ms +
-			    drive_pause_ms(n) <=
-		    clock_mono_ms())
+	if (may_seal(n) && txpool_ready_since_ms(n->txpool) +
+					   n->config->batch_age_ms +
+					   drive_pause_ms(n) <=
+				   clock_mono_ms())
 		(void)seal_one(n);
 }
 
