@@ -562,7 +562,7 @@ static enum err check_answer(struct node *n, struct import *im,
 			       m->header_count);
 	if (e == ERR_OK)
 		e = check_finalization(
-			n, &im->certificate, m->certificate,
+			n, &im->certificate, im->raw_certificate,
 			&im->digests[m->count + m->header_count - 1]);
 	for (size_t i = 0; e == ERR_OK && i < m->count; i++) {
 		struct commit_item *item = &im->items[i];

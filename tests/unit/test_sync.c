@@ -195,6 +195,33 @@ static void an_answer_that_was_overtaken_is_dropped(void **state)
 	scene_free(s);
 }
 
+/* Other messages are decoded meanwhile, where the answer was. */
+static void an_answer_keeps_its_certificate_while_workers_have_it(void **state)
+{
+	struct scene *s = heavy_scene();
+	const struct tale t = truth(s);
+	struct tale other = t;
+	const struct certificate *kept;
+
+	(void)state;
+	other.certificate =
+		scene_certificate(s, VOTE_NOTARIZE, t.blocks[1].header.view,
+				  &t.blocks[1].digest, 0x7);
+	tell_as_asked(s, &t);
+	scene_tell_blocks(s, 1, other.blocks, 2, other.batches,
+			  other.certificate);
+	assert_int_equal(s->node->commit.final_height, 0);
+	scene_wait(s, is_checked, NULL);
+	assert_int_equal(s->node->commit.final_height, 2);
+	kept = consensus_certificate(s->node->consensus, VOTE_FINALIZE,
+				     t.blocks[1].header.view);
+	assert_non_null(kept);
+	assert_int_equal(certificate_verify(kept, &s->node->voters, &s->genesis,
+					    drive_verify, s->node),
+			 ERR_OK);
+	scene_free(s);
+}
+
 static void a_node_may_stop_while_workers_have_an_answer(void **state)
 {
 	struct scene *s = heavy_scene();
@@ -429,6 +456,8 @@ int main(void)
 		cmocka_unit_test(what_does_not_hold_is_not_imported),
 		cmocka_unit_test(nor_is_it_when_workers_check_it),
 		cmocka_unit_test(an_answer_that_was_overtaken_is_dropped),
+		cmocka_unit_test(
+			an_answer_keeps_its_certificate_while_workers_have_it),
 		cmocka_unit_test(a_node_may_stop_while_workers_have_an_answer),
 		cmocka_unit_test(a_liar_that_goes_on_fills_no_log),
 		cmocka_unit_test(
