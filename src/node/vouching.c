@@ -221,6 +221,10 @@ enum batch_plan vouching_plan(void *context, const struct pooled_batch *b)
 		free(a);
 		return BATCH_BELIEVE;
 	}
+	if (payload_wants_batch(n, &b->ref.digest)) { /* A vote waits. */
+		free(a);
+		return BATCH_CHECK;
+	}
 	turn = my_turn(n, &b->ref);
 	a->due_ms = clock_mono_ms() + patience_ms(v, b->count, turn);
 	HASH_ADD(hh, v->awaited, digest, sizeof(a->digest), a);

@@ -33,7 +33,8 @@ struct workers *workers_new(struct ev_loop *loop, unsigned threads,
 /* Finish what is queued, stop the threads, call every outstanding `done`. */
 void workers_free(struct workers **w);
 
-/* False, with the job left to the caller, when the bound is reached. */
+/* False, with the job left to the caller, when the bound is reached or the pool
+ * is being freed. */
 bool workers_submit(struct workers *w, struct job *job);
 /* A check or two take less time than their way to a thread and back. After the
  * first call such jobs wait for the next one while the threads have none, and

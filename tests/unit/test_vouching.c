@@ -325,6 +325,23 @@ static void what_a_block_lists_is_checked_at_once(void **state)
 	scene_free(s);
 }
 
+static void so_is_what_comes_behind_its_block(void **state)
+{
+	struct scene *s = begin("share", PROTOCOL_VOUCHING);
+	struct made_block b;
+
+	(void)state;
+	scene_recall(s);
+	scene_block(s, &b, NULL);
+	scene_propose(s, b.header.proposer, &b, b.header.proposer, NULL);
+	drive_answer_asks(s->node);
+	for (size_t i = 0; i < MADE_BATCHES; i++) {
+		scene_say(s, 0, WIRE_BATCH, b.batches[i]);
+		assert_false(find(s, &b.refs[i])->deferred);
+	}
+	scene_free(s);
+}
+
 static void no_batch_overtakes_one_of_its_origin(void **state)
 {
 	struct scene *s = begin("share", PROTOCOL_VOUCHING);
@@ -387,6 +404,7 @@ int main(void)
 		cmocka_unit_test(
 			a_forgery_is_found_behind_what_no_vouch_covers),
 		cmocka_unit_test(what_a_block_lists_is_checked_at_once),
+		cmocka_unit_test(so_is_what_comes_behind_its_block),
 		cmocka_unit_test(no_batch_overtakes_one_of_its_origin),
 		cmocka_unit_test(load_is_what_comes_by_what_a_check_takes),
 	};
