@@ -62,12 +62,32 @@ static size_t quoted_size(const char *url, char quote)
 	return n;
 }
 
-/* A comma ends a URL between brackets; elsewhere it may be a password's. */
+/* A comma ends a URL between brackets, unless the @ of its credentials is still
+ * to come. */
+static size_t listed_size(const char *url)
+{
+	size_t n = strcspn(url, BLANKS ",]}"), end = n;
+
+	while (url[n] == ',' && !is_url(url + n + 1)) {
+		const size_t more = strcspn(url + n + 1, BLANKS ",]}\"'");
+
+		if (memchr(url + n + 1, '@', more))
+			end = n + 1 + more;
+		n += 1 + more;
+	}
+	return end;
+}
+
+/* Elsewhere a comma may be a password's. A quote at the end is that of a text
+ * which has the URL as its last word. */
 static size_t url_size(const char *url, char before, bool in_list)
 {
+	size_t n;
+
 	if (before == '"' || before == '\'')
 		return quoted_size(url, before);
-	return strcspn(url, in_list ? BLANKS ",]}" : BLANKS);
+	n = in_list ? listed_size(url) : strcspn(url, BLANKS);
+	return n - (url[n - 1] == '"' || url[n - 1] == '\'');
 }
 
 static bool write_url(struct writer *w, const char *at, size_t size)
