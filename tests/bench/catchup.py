@@ -48,14 +48,14 @@ def make(bench, folder, words):
 
 
 def catch_up_s(bench, folder, last):
-    """By a copy of the observer in that folder."""
+    """By a copy of the observer in that folder, from the start of its process:
+    it asks for blocks before it answers anybody."""
     copy = folder + ".runs"
     shutil.copytree(folder, copy)
+    began = time.monotonic()
     with subprocess.Popen([os.path.join(bench.build, "bcai-govd"), "--data-dir", copy],
                           stderr=subprocess.DEVNULL) as node:
         try:
-            wait("the observer answers", lambda: height(copy) >= 0, 60, 0.002)
-            began = time.monotonic()
             wait("it has caught up", lambda: height(copy) >= last, 600, 0.01)
             took = time.monotonic() - began
         finally:
