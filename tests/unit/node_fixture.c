@@ -396,6 +396,20 @@ bool scene_tx_is_final(struct scene *s, void *id)
 	       ERR_OK;
 }
 
+bool scene_batches_are_held(struct scene *s, void *block)
+{
+	const struct made_block *b = block;
+
+	for (size_t i = 0; i < MADE_BATCHES; i++) {
+		const struct pooled_batch *batch =
+			batchpool_find(s->node->batches, &b->refs[i].digest);
+
+		if (!batch || batch->state != BATCH_HELD)
+			return false;
+	}
+	return true;
+}
+
 void scene_set_protocol(const struct scene *s, uint32_t version)
 {
 	governance_set_protocol((struct governance *)(uintptr_t)

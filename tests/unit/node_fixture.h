@@ -85,6 +85,8 @@ void scene_tell_blocks(struct scene *s, size_t from,
 
 /* For scene_wait: is this transaction (a hash) in a final block? */
 bool scene_tx_is_final(struct scene *s, void *id);
+/* The same: does the node hold all that this made_block lists? */
+bool scene_batches_are_held(struct scene *s, void *block);
 /* As if the network had decided on that version. */
 void scene_set_protocol(const struct scene *s, uint32_t version);
 /* The first validator's, from the next epoch on, as if a vote had had its way.

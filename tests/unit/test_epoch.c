@@ -562,9 +562,10 @@ static void who_leaves_says_nothing_before_it_is_on_disk(void **state)
 	scene_block(s, &b, NULL);
 	for (size_t i = 0; i < MADE_BATCHES; i++)
 		scene_say(s, 0, WIRE_BATCH, b.batches[i]);
+	scene_wait(s, scene_batches_are_held, &b);
 	scene_propose(s, b.header.proposer, &b, b.header.proposer, NULL);
-	while (!drive->held)
-		ev_run(s->b.loop, EVRUN_ONCE);
+	drive_answer_asks(s->node);
+	assert_non_null(drive->held);
 	name_next(s, &named);
 	assert_true(epoch_enter_next(s->node));
 	assert_false(node_is_validator(s->node));

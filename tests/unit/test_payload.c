@@ -59,20 +59,6 @@ static void each_is_asked_for_a_batch_that_does_not_come(void **state)
 	scene_free(s);
 }
 
-static bool are_held(struct scene *s, void *context)
-{
-	const struct made_block *b = context;
-
-	for (size_t i = 0; i < MADE_BATCHES; i++) {
-		const struct pooled_batch *batch =
-			batchpool_find(s->node->batches, &b->refs[i].digest);
-
-		if (!batch || batch->state != BATCH_HELD)
-			return false;
-	}
-	return true;
-}
-
 static bool has_left(struct scene *s, void *context)
 {
 	(void)context;
@@ -88,7 +74,7 @@ static struct made_block propose_held(struct scene *s)
 	scene_block(s, &b, NULL);
 	for (size_t i = 0; i < MADE_BATCHES; i++)
 		scene_say(s, 0, WIRE_BATCH, b.batches[i]);
-	scene_wait(s, are_held, &b);
+	scene_wait(s, scene_batches_are_held, &b);
 	scene_wait(s, has_left, NULL);
 	scene_propose(s, b.header.proposer, &b, b.header.proposer, NULL);
 	drive_answer_asks(s->node);
