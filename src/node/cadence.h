@@ -19,7 +19,7 @@
 #define CADENCE_QUICK_MS  40u
 #define CADENCE_GATHER_MS 3u
 /* There and back, to a validator that is near. */
-#define CADENCE_NEAR_MS 3u
+#define CADENCE_NEAR_MS 8u
 
 /* Zeroed, nothing waits. */
 struct cadence {
