@@ -64,6 +64,7 @@ class Prometheus:
     def __init__(self, context, net, options=(), every_s=1):
         self.folder = pathlib.Path(f"{net.folder}.prometheus")
         self.folder.mkdir()
+        self.nodes = net.nodes
         self.program = program(context.source, "prometheus")
         (self.folder / "rules.yml").write_text(
             net.cli("monitor", "rules", *options, expect=0).out)
@@ -88,8 +89,10 @@ class Prometheus:
         try:
             self.address = wait_until("Prometheus listens", 180, lambda: re.search(
                 r"Listening on\" address=(127.0.0.1:[1-9]\d*)", log.read_text()))[1]
-            wait_until("it has judged the rules", 180, lambda: self.query(
-                'ALERTS{alertname="Watchdog"} and on () up'), 0.3)
+            # Of a node that it has never scraped it knows no role and no counter.
+            wait_until("it has tried each node and judged the rules", 180, lambda: self.query(
+                'ALERTS{alertname="Watchdog"} and on () '
+                f"count(up) == {len(self.nodes)}"), 0.3)
         except Failure as failure:
             self.process.kill()
             self.process.wait()
