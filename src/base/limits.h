@@ -10,7 +10,7 @@
 
 /* The version of the protocol that this program speaks. A proposal may name
  * the one that will be needed (doc/spec/governance.md, 11). */
-#define PROTOCOL_VERSION 7u
+#define PROTOCOL_VERSION 8u
 /* That of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 /* From this one on, what the network's own contracts take from the gateway
@@ -32,6 +32,10 @@
 /* From this one on validators vouch for batches, and a false statement costs
  * the seat (doc/spec/consensus.md, 18). */
 #define PROTOCOL_VOUCHING 7u
+/* From this one on a vote may name its proposals by one hash. A node then
+ * stores what older programs do not read: ballots in runs (ADR 0021), payloads
+ * in its sign log (ADR 0022). */
+#define PROTOCOL_PAPERS 8u
 
 /* Protocol. */
 #define LIMIT_VALIDATORS	 128u
