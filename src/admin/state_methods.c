@@ -290,6 +290,10 @@ enum err rpc_STATE_CLOSED_handler(struct rpc_call *call)
 		call->retry_after_ms = RETRY_MS;
 		return e;
 	}
+	/* The block that has closed it may not be written yet. */
+	if (governance_ballot_at(call_governance(call), p->number, 0) &&
+	    call_await_store(call))
+		return ERR_NOT_READY;
 	call->result = json_object();
 	json_put(call->result, "records", json_array());
 	json_put(call->result, "cursor", json_null());

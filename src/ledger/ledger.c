@@ -173,7 +173,9 @@ static bool cut_vote(void *context, struct hash *root, uint32_t number,
 {
 	const struct outlet *o = context;
 
-	return vote_cut_some(&o->l->cut, root, o->l->tree, number, budget);
+	return vote_cut_some(
+		&o->l->cut, root, o->l->tree, number, budget,
+		(struct vote_witness){o->sink->closed, o->sink->context});
 }
 
 static bool close_votes(struct outlet *o, uint32_t budget)

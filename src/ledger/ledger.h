@@ -34,6 +34,9 @@ struct ledger_sink {
 	 * Not called for the records of a closed vote: they leave the state,
 	 * but are meant to stay in storage. */
 	void (*remove)(void *context, struct bytes key);
+	/* May be NULL. Each ballot of a vote that closes, ascending, with what
+	 * stood for its record in the state tree. */
+	statetree_leaf *closed;
 };
 
 /* The state of height 0: every account of the genesis. All its records go to

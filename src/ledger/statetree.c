@@ -528,8 +528,25 @@ bool statetree_cut(struct statetree *t, struct bytes prefix)
 	return true;
 }
 
+static void tell_leaves(const struct leaves *l, statetree_leaf *tell,
+			void *context)
+{
+	struct leaf list[LEAVES_MAX];
+	struct leaves_keys keys;
+	const uint32_t count = leaves_list(l, list, &keys);
+
+	for (uint32_t i = 0; i < count; i++)
+		tell(context, list[i].key, list[i].value);
+}
+
 bool statetree_drop_some(struct statetree *t, struct hash *root,
 			 uint32_t *budget)
+{
+	return statetree_give_some(t, root, budget, NULL, NULL);
+}
+
+bool statetree_give_some(struct statetree *t, struct hash *root,
+			 uint32_t *budget, statetree_leaf *tell, void *context)
 {
 	struct cutting *c = &t->cutting;
 
@@ -545,9 +562,11 @@ bool statetree_drop_some(struct statetree *t, struct hash *root,
 
 		if (is_leaves(ref)) {
 			t->count -= (*leaves_at(t, ref))->count;
+			if (tell)
+				tell_leaves(*leaves_at(t, ref), tell, context);
 		} else {
-			c->left[c->count++] = t->nodes[ref].child[0];
 			c->left[c->count++] = t->nodes[ref].child[1];
+			c->left[c->count++] = t->nodes[ref].child[0];
 		}
 		retire(t, ref);
 	}

@@ -67,6 +67,12 @@ bool statetree_cut(struct statetree *t, struct bytes prefix) MUST_USE;
  */
 bool statetree_drop_some(struct statetree *t, struct hash *root,
 			 uint32_t *budget);
+/* The same, and each key that goes is told, ascending, with the bytes of what
+ * stands for its record; `tell` may be NULL. */
+typedef void statetree_leaf(void *context, struct bytes key,
+			    struct bytes value);
+bool statetree_give_some(struct statetree *t, struct hash *root,
+			 uint32_t *budget, statetree_leaf *tell, void *context);
 
 uint32_t statetree_count(const struct statetree *t);
 size_t statetree_memory(const struct statetree *t);

@@ -19,7 +19,8 @@ static bool cut(struct statetree *tree, enum governance_record kind,
 }
 
 bool vote_cut_some(struct vote_cut *c, struct hash *root,
-		   struct statetree *tree, uint32_t number, uint32_t *budget)
+		   struct statetree *tree, uint32_t number, uint32_t *budget,
+		   struct vote_witness witness)
 {
 	if (c->step == VOTE_CUT_IDLE) {
 		bool has_ballots = cut(tree, RECORD_BALLOT, number);
@@ -27,7 +28,10 @@ bool vote_cut_some(struct vote_cut *c, struct hash *root,
 		assert(has_ballots);
 		c->step = VOTE_CUT_BALLOTS;
 	}
-	if (!statetree_drop_some(tree, root, budget))
+	if (!statetree_give_some(tree, root, budget,
+				 c->step == VOTE_CUT_BALLOTS ? witness.tell
+							     : NULL,
+				 witness.context))
 		return false;
 	if (c->step == VOTE_CUT_CARRIED) {
 		hash_node(root, KIND_BIT, &c->ballots, root);

@@ -11,9 +11,16 @@ struct vote_cut {
 	struct hash ballots;
 };
 
+/* Who is told of the ballots as they go; `tell` may be NULL. */
+struct vote_witness {
+	statetree_leaf *tell;
+	void *context;
+};
+
 /* Spends *budget; true when it is done and `root` is set. The vote must have a
  * ballot. */
 bool vote_cut_some(struct vote_cut *c, struct hash *root,
-		   struct statetree *tree, uint32_t number, uint32_t *budget);
+		   struct statetree *tree, uint32_t number, uint32_t *budget,
+		   struct vote_witness witness);
 
 #endif

@@ -4,6 +4,7 @@
 #include "node/apply.h"
 
 #include "node/ballots/ballots.h"
+#include "node/ballots/packing.h"
 #include "node/bridge/bridge.h"
 #include "node/certified.h"
 #include "node/keep/keep.h"
@@ -49,6 +50,7 @@ struct apply {
 	struct batch_ref *refs;	  /* owned */
 	uint32_t ref_count;
 	struct write_job *job;
+	struct ledger_sink sink; /* into that */
 	struct applied *applied;
 	struct arena batch_arena;
 	struct arena tx_arena;
@@ -59,22 +61,6 @@ struct apply {
 	struct bytes raw;   /* owned: the pool may change meanwhile */
 	struct hash *ids;   /* owned; of its transactions, when known */
 };
-
-static void put_state(void *context, struct bytes key, struct bytes value)
-{
-	struct apply *a = context;
-	struct store_key k = key_state(key);
-
-	blockstore_put(&a->job->changes, &k, value.data, value.size);
-}
-
-static void remove_state(void *context, struct bytes key)
-{
-	struct apply *a = context;
-	struct store_key k = key_state(key);
-
-	store_batch_delete(&a->job->changes, k.data, k.size);
-}
 
 /* One step; true when none was left. */
 static bool date_some(struct apply *a)
@@ -146,6 +132,7 @@ struct apply *apply_begin(struct node *n, struct commit_item *item,
 	arena_init(&a->batch_arena, CODEC_BATCH_ARENA_BYTES);
 	arena_init(&a->tx_arena, CODEC_TX_ARENA_BYTES);
 	ledger_block_begin(n->ledger, &block);
+	a->sink = packing_begin(n->packing, &a->job->changes);
 	return a;
 }
 
@@ -379,13 +366,14 @@ static void forget_candidate(void *context, const struct pooled_block *block)
 		store_batch_delete(&job->changes, key.data, key.size);
 }
 
-static void end(struct apply *a, const struct ledger_sink *sink)
+static void end(struct apply *a)
 {
 	struct node *n = a->n;
 	bool seals = block_seals(&a->item->header);
 	struct ledger_update up;
 
-	ledger_block_end(n->ledger, &up, sink);
+	ledger_block_end(n->ledger, &up, &a->sink);
+	packing_end(n->packing);
 	while (!index_some(a)) /* Should the end itself have brought more. */
 		continue;
 	put_block(a, &up);
@@ -410,8 +398,6 @@ static void end(struct apply *a, const struct ledger_sink *sink)
 
 bool apply_some(struct apply *a, uint64_t until_us)
 {
-	const struct ledger_sink sink = {put_state, a, remove_state};
-
 	do {
 		while (!ledger_work_some(a->n->ledger, WORK_UNITS)) {
 			if (clock_mono_us() >= until_us)
@@ -422,7 +408,8 @@ bool apply_some(struct apply *a, uint64_t until_us)
 	} while (apply_next(a));
 	if (a->n->stopping)
 		return false;
-	while (!ledger_block_flush_some(a->n->ledger, &sink, FLUSH_RECORDS)) {
+	while (!ledger_block_flush_some(a->n->ledger, &a->sink,
+					FLUSH_RECORDS)) {
 		if (clock_mono_us() >= until_us)
 			return false;
 	}
@@ -430,6 +417,6 @@ bool apply_some(struct apply *a, uint64_t until_us)
 		if (clock_mono_us() >= until_us)
 			return false;
 	}
-	end(a, &sink);
+	end(a);
 	return true;
 }

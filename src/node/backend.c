@@ -9,6 +9,7 @@
 #include "node/archive/archive.h"
 #include "node/backup/backup.h"
 #include "node/ballots/ballots.h"
+#include "node/ballots/packing.h"
 #include "node/bridge/bridge.h"
 #include "node/certified.h"
 #include "node/keep/keep.h"
@@ -459,9 +460,8 @@ static enum err get_state_record(void *ctx, struct bytes key,
 				 struct admin_bytes *out)
 {
 	struct node *n = ctx;
-	struct store_key k = key_state(key);
 
-	return blockstore_get(n->store, &k, &out->data, &out->size);
+	return packing_get(n->packing, n->store, &out->data, &out->size, key);
 }
 
 /* The caller frees them. */

@@ -135,6 +135,27 @@ struct store_key key_state(struct bytes state)
 	return end(&key, &w);
 }
 
+struct store_key key_numbered(uint8_t letter, uint32_t first, uint32_t second)
+{
+	struct store_key key;
+	struct writer w = begin(&key, (char)letter);
+
+	write_u32(&w, first);
+	write_u32(&w, second);
+	return end(&key, &w);
+}
+
+bool key_numbered_read(struct bytes key, uint32_t *first, uint32_t *second)
+{
+	struct reader r;
+
+	reader_init(&r, key.data, key.size);
+	read_u8(&r);
+	*first = read_u32(&r);
+	*second = read_u32(&r);
+	return reader_done(&r);
+}
+
 uint64_t key_height(struct bytes key)
 {
 	struct reader r;

@@ -24,6 +24,7 @@
  *	v height(8)                     what changed in that block
  *	r account(4)                    when its stake matured: matured.h
  *	s key                           record of the state
+ *	i, j, l, n, o                   ballots: ballots/shelf.h, packed.h
  *
  * Integers are big-endian, so that scans go upwards. This module knows keys;
  * values are encoded by their own modules. */
@@ -61,6 +62,9 @@ struct store_key key_term_proof(uint64_t height);
 struct store_key key_missing_checkpoint(uint64_t height);
 struct store_key key_matured(uint32_t account);
 struct store_key key_state(struct bytes key);
+/* A letter and two numbers; and back, which is false for another size. */
+struct store_key key_numbered(uint8_t letter, uint32_t first, uint32_t second);
+bool key_numbered_read(struct bytes key, uint32_t *first, uint32_t *second);
 /* Of a key that is a letter and a height. */
 uint64_t key_height(struct bytes key);
 

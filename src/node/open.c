@@ -11,6 +11,7 @@
 #include "node/archive/archive.h"
 #include "node/backup/backup.h"
 #include "node/ballots/ballots.h"
+#include "node/ballots/packing.h"
 #include "node/bridge/bridge.h"
 #include "node/certified.h"
 #include "node/join/join.h"
@@ -273,6 +274,8 @@ static enum err open_state(struct node *n, struct err_text *text)
 
 	if (e == ERR_OK)
 		e = check_last_block(n, text);
+	if (e == ERR_OK)
+		e = packing_new(&n->packing, n->ledger, n->store, text);
 	if (e == ERR_OK)
 		e = closed_ballots_open(n, text);
 	return advise(e, text, NODE_RENEW_STORE);
@@ -753,6 +756,7 @@ void node_free(struct node **pn)
 	consensus_free(&n->consensus);
 	node_forget_records(n);
 	closed_ballots_free(n);
+	packing_free(&n->packing);
 	ledger_free(&n->ledger);
 	signlog_close(&n->signlog);
 	store_close(&n->store);

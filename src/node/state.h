@@ -294,6 +294,7 @@ struct node {
 	struct auditlog *audit;
 	struct ledger *ledger;
 	struct closed_ballots *closed_ballots;
+	struct packing *packing;
 	struct workers *workers;
 	struct txpool *txpool;
 	struct batchpool *batches;

@@ -1,7 +1,8 @@
 #include "node/stored_state.h"
 
 #include "base/arena.h"
-#include "node/blockstore.h"
+#include "node/ballots/packed.h"
+#include "node/ballots/run_counts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -71,7 +72,36 @@ struct walk {
 	void *context;
 	struct vote_numbers closed;
 	struct store_key next; /* where to scan from; size 0: nowhere */
+	struct run_counts runs;
+	uint32_t merged;       /* of those votes */
+	struct store_key stop; /* where the next of them stands; size 0: none */
+	bool is_at_stop;
 };
+
+static struct store_key key_of_vote(uint8_t kind, uint32_t number)
+{
+	struct governance_key key;
+
+	governance_key_vote(&key, kind, number);
+	return key_state((struct bytes){key.data, key.size});
+}
+
+static void set_stop(struct walk *w)
+{
+	w->is_at_stop = false;
+	w->stop.size = 0;
+	if (w->merged < w->runs.count)
+		w->stop = key_of_vote(RECORD_BALLOT,
+				      w->runs.list[w->merged].number);
+}
+
+static bool reaches(struct bytes key, const struct store_key *stop)
+{
+	const size_t least = key.size < stop->size ? key.size : stop->size;
+	const int order = memcmp(key.data, stop->data, least);
+
+	return order > 0 || (order == 0 && key.size >= stop->size);
+}
 
 /* At a record of a closed vote the scan ends, and the next begins behind all
  * closed votes that follow without a gap. */
@@ -79,11 +109,13 @@ static bool visit_bare(void *context, struct bytes key, struct bytes value)
 {
 	const struct bytes bare = {key.data + 1, key.size - 1};
 	struct walk *w = context;
-	struct governance_key behind;
 	struct reader r;
 	uint32_t number;
 	uint8_t kind;
 
+	w->is_at_stop = w->stop.size > 0 && reaches(key, &w->stop);
+	if (w->is_at_stop)
+		return false;
 	reader_init(&r, bare.data, bare.size);
 	kind = read_u8(&r);
 	number = read_u32(&r);
@@ -92,9 +124,39 @@ static bool visit_bare(void *context, struct bytes key, struct bytes value)
 		return w->visit(w->context, bare, value);
 	while (vote_numbers_has(&w->closed, number))
 		number++;
-	governance_key_vote(&behind, kind, number);
-	w->next = key_state((struct bytes){behind.data, behind.size});
+	w->next = key_of_vote(kind, number);
 	return false;
+}
+
+static bool visit_ballot(void *context, uint32_t account, struct bytes record)
+{
+	struct walk *w = context;
+	struct governance_key key;
+
+	governance_key_ballot(&key, w->runs.list[w->merged].number, account);
+	if (w->visit(w->context, (struct bytes){key.data, key.size}, record))
+		return true;
+	w->next.size = 0;
+	return false;
+}
+
+/* The ballots of the vote at which the scan has stopped. */
+static enum err visit_runs(struct walk *w, struct store *s,
+			   struct err_text *text)
+{
+	const uint32_t number = w->runs.list[w->merged].number;
+	enum err e = ERR_DATA_DAMAGED;
+
+	w->next = key_of_vote(RECORD_BALLOT, number + 1);
+	if (!vote_numbers_has(&w->closed, number))
+		e = packed_each_open(s, number, visit_ballot, w);
+	if (e)
+		return err_set(text, e,
+			       "the ballots of proposal %u cannot be read",
+			       number);
+	w->merged++;
+	set_stop(w);
+	return ERR_OK;
 }
 
 enum err stored_state_each(struct store *s, store_visit visit, void *context,
@@ -103,6 +165,9 @@ enum err stored_state_each(struct store *s, store_visit visit, void *context,
 	struct walk w = {.visit = visit, .context = context, .next = {"s", 1}};
 	enum err e = stored_state_closed(s, &w.closed, text);
 
+	if (!e)
+		e = run_counts_read(&w.runs, s, text);
+	set_stop(&w);
 	while (!e && w.next.size > 0) {
 		const struct store_key from = w.next;
 
@@ -110,7 +175,10 @@ enum err stored_state_each(struct store *s, store_visit visit, void *context,
 		e = store_scan(s, (struct bytes){from.data, 1},
 			       (struct bytes){from.data, from.size}, 0,
 			       visit_bare, &w, text);
+		if (!e && w.is_at_stop)
+			e = visit_runs(&w, s, text);
 	}
+	free(w.runs.list);
 	free(w.closed.list);
 	return e;
 }

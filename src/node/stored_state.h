@@ -11,7 +11,7 @@
 /* All of them, ascending, by their keys in the state. The records of closed
  * votes are stored among them but are no part of the state, and are skipped
  * unread. That takes several scans: `s` is a view, or nobody writes to it.
- * Errors of store_scan. */
+ * Errors of store_scan and of packed_each_open. */
 enum err stored_state_each(struct store *s, store_visit visit, void *context,
 			   struct err_text *text) MUST_USE;
 /* Into a ledger fresh from ledger_open, with ledger_load_finish. */

@@ -5,6 +5,7 @@ import os
 import pathlib
 import random
 import shutil
+import signal
 import subprocess
 import threading
 import time
@@ -26,6 +27,8 @@ PARAMS = ["standard.delay_ms=0", "standard.voting_ms=600000",
           "technical.timelock_ms=0", "proposal.deposit=0",
           "consensus.heartbeat_ms=100"]
 FETCHED = "the ballots of all closed votes are here"
+# For tests that change single ballots in a store: there each has its own key.
+NO_RUNS = "protocol=7"
 
 
 def network(context, *params, **options):
@@ -77,9 +80,7 @@ def follows_spec(node):
     mechanisms = {row["proposal"]: row["mechanism"] for row in
                   node.cli("proposal", "list", expect=0).data}
     node.stop()
-    state = closed.state_of(
-        {key[1:]: value for key, value in stores.read(node.folder).items()
-         if key[:1] == b"s"}, mechanisms)
+    state = closed.state_of(closed.records_of(stores.read(node.folder)), mechanisms)
     expect("the state root", check(node)["state_root"], state_root(state).hex())
     return [sum(key[:1] == kind for key in state) for kind in (b"b", b"h")]
 
@@ -197,7 +198,7 @@ def shows_what_it_has(node, numbers, lacking):
 def test_closed_fetched(context):
     """A node that has the state alone says what it lacks, names a peer with
     other ballots, and gets the right ones from another, killed or not"""
-    net = network(context, validators=1, observers=2)
+    net = network(context, NO_RUNS, validators=1, observers=2)
     liar, honest, new = net.nodes
     numbers = open_votes(net, 4)
     end_votes(net, numbers)
@@ -242,7 +243,7 @@ def test_closed_fetched(context):
 
 def test_closed_slow_peer(context):
     """A peer that gives ballots slowly, but in time, is not asked for all"""
-    net = network(context, validators=1, observers=2)
+    net = network(context, NO_RUNS, validators=1, observers=2)
     *peers, new = net.nodes
     end_votes(net, open_votes(net, 18))
     proxy = FaultProxy()
@@ -286,3 +287,55 @@ def test_closed_joined(context):
         wait_until("the last vote has ended there", 30, lambda: guest.rpc(
             "proposal.get", proposal=numbers[-1])["ended_ms"])
         expect("what it tells", answers(guest, numbers), answers(node, numbers))
+
+
+def vote_in_a_crowd(net, words):
+    """While no block can be made, so that few blocks have all of them."""
+    first, second = net.nodes
+    second.signal(signal.SIGSTOP)
+    try:
+        for voter in VOTERS:
+            first.cli("--wait", "accepted", "vote", *words, "--as", voter, expect=0)
+    finally:
+        second.signal(signal.SIGCONT)
+    wait_until("all have voted", 60, lambda: len(
+        first.cli("vote", "list", words[0], expect=0).data) == len(VOTERS))
+
+
+def kinds_in(node):
+    return {key[:1] for key in stores.read(node.folder)} & {b"n", b"o"}
+
+
+def test_closed_crowd(context):
+    """Ballots that came in a crowd are stored in runs, then in pages; readers, a
+    restart, a backup and a joiner are given them like any others"""
+    net = network(context, "checkpoint.blocks=1", validators=2)
+    node, other = net.nodes
+    numbers = [net.propose(NAMES[0])]
+    net.wait_state(1, "voting")
+    vote_in_a_crowd(net, ["1", "for"])
+    node.cli("vote", "1", "against", "--as", VOTERS[0], expect=0)
+    node.cli("vote", "1", "abstain", "--reason", "why " * 20 + "not", "--as",
+             VOTERS[1], expect=0)
+    invariants.height_everywhere(net.nodes)
+    before = answers(node, numbers)
+    expect("choices", sorted(row["choice"] for row in before["lists"][0]),
+           ["abstain", "against"] + ["for"] * (len(VOTERS) - 2))
+    file = os.path.join(context.folder, "backup")
+    node.cli("backup", "create", file, expect=0)
+    net.cli("backup", "verify", file, "--full", expect=0)
+    follows_spec(node)
+    expect("while it is open", kinds_in(node), {b"o"})
+    node.start()
+    expect("after a restart", answers(node, numbers), before)
+    end_votes(net, numbers)
+    expect("closed", answers(node, numbers), before)
+    folder = os.path.join(context.folder, "guest")
+    net.cli("--data-dir", folder, "join", peer_address(other), "--genesis-hash",
+            node.status()["genesis_hash"], expect=0)
+    with Daemon(context, folder) as guest:
+        guest.cli = functools.partial(net.cli, "--socket", guest.socket)
+        wait_until("it is there", 60, lambda: guest.cli(
+            "vote", "list", "1").data == before["lists"][0])
+    expect("records", follows_spec(node), [1, 1])
+    expect("when it is closed", kinds_in(node), {b"n"})

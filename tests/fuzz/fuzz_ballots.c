@@ -1,12 +1,46 @@
 /* Any bytes as the record of a closed vote, which is written as it was read,
- * and as a piece of a vote's ballots, which never has a root of zeros. */
+ * and as a piece of a vote's ballots, which never has a root of zeros; and as a
+ * run and a page, whose ballots ascend. */
 #include "base/assert.h"
 #include "node/ballots/gather.h"
+#include "node/ballots/packed.h"
 #include "node/ballots/piece.h"
 
 #include <string.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static bool ascends(void *context, uint32_t account, struct bytes record)
+{
+	uint32_t *least = context;
+
+	assert(account >= *least && record.size <= PACKED_RECORD_BYTES_MAX);
+	*least = account + 1;
+	return true;
+}
+
+static void read_packed(struct bytes value)
+{
+	const struct store_key keys[] = {
+		key_numbered(PACKED_RUN, 1, 0),
+		key_numbered(PACKED_PAGE, 2, PACKED_END)};
+	struct store *s = store_new_memory();
+	struct store_batch batch;
+	const struct store_batch *list[] = {&batch};
+	uint32_t least[2] = {0};
+	enum err e;
+
+	store_batch_init(&batch);
+	for (size_t i = 0; i < 2; i++)
+		blockstore_put(&batch, &keys[i], value.data, value.size);
+	e = store_write(s, list, 1, false, NULL);
+	assert(e == ERR_OK);
+	e = packed_each_open(s, 1, ascends, &least[0]);
+	assert(e == packed_each(s, 2, 0, ascends, &least[1]));
+	assert(least[0] == least[1]);
+	store_batch_fini(&batch);
+	store_close(&s);
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -19,6 +53,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (piece_each(input, gather_add, g))
 		assert(g->state == GATHER_MORE);
 	gather_free(&g);
+	if (size > 0)
+		read_packed(input);
 	if (closed_record_read(&vote, input) != ERR_OK)
 		return 0;
 	writer_init(&w, again, sizeof(again));

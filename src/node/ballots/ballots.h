@@ -1,6 +1,6 @@
 /* The ballots of closed votes: indexed on disk when a vote closes, read from
- * there, and fetched from peers when a snapshot did not bring them. This is all
- * that the rest of the program sees of the folder. */
+ * there, and fetched from peers when a snapshot did not bring them. How
+ * ballots get into the store is for packing.h. */
 #ifndef BCAI_NODE_BALLOTS_BALLOTS_H
 #define BCAI_NODE_BALLOTS_BALLOTS_H
 

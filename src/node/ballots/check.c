@@ -2,7 +2,7 @@
 #include "node/ballots/ballots.h"
 
 #include "node/ballots/gather.h"
-#include "node/blockstore.h"
+#include "node/ballots/packed.h"
 #include "node/stored_state.h"
 
 #include <stdlib.h>
@@ -124,6 +124,38 @@ static enum err check_no_more(const struct check *c)
 		       "there");
 }
 
+struct owners {
+	const struct vote_numbers *closed;
+	bool is_stray;
+};
+
+static bool has_owner(void *context, struct bytes key, struct bytes value)
+{
+	struct owners *o = context;
+	uint32_t number, last;
+
+	(void)value;
+	o->is_stray = !key_numbered_read(key, &number, &last) ||
+		      !vote_numbers_has(o->closed, number);
+	return !o->is_stray;
+}
+
+/* They would be taken for the vote's own when it closes. */
+static enum err check_no_stray_pages(const struct check *c,
+				     const struct vote_numbers *closed)
+{
+	static const uint8_t PREFIX[] = {PACKED_PAGE};
+	struct owners o = {.closed = closed};
+	enum err e =
+		store_scan(c->store, (struct bytes){PREFIX, 1},
+			   (struct bytes){NULL, 0}, 0, has_owner, &o, c->text);
+
+	if (e || !o.is_stray)
+		return e;
+	return err_set(c->text, ERR_DATA_DAMAGED,
+		       "a page of ballots is of no closed vote");
+}
+
 enum err closed_ballots_check(struct closed_ballots_summary *out,
 			      struct store *s, struct err_text *text)
 {
@@ -134,6 +166,8 @@ enum err closed_ballots_check(struct closed_ballots_summary *out,
 	memset(out, 0, sizeof(*out));
 	for (uint32_t i = 0; !e && i < closed.count; i++)
 		e = check_vote(&c, closed.list[i]);
+	if (!e)
+		e = check_no_stray_pages(&c, &closed);
 	free(closed.list);
 	return e ? e : check_no_more(&c);
 }

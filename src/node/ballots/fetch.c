@@ -9,6 +9,7 @@
 #include "base/hex.h"
 #include "base/log.h"
 #include "node/ballots/gather.h"
+#include "node/ballots/packed.h"
 #include "node/ballots/piece.h"
 #include "node/stored_state.h"
 
@@ -181,6 +182,8 @@ static void wipe(struct vote_fetch *f)
 	enum err e = ERR_OK;
 
 	if (f->stored > 0)
+		e = packed_drop_pages(f->n->store, &f->job->changes, f->number);
+	if (!e && f->stored > 0 && f->job->changes.count == 0)
 		e = shelf_each(f->n->store, f->wiped, wipe_record, f);
 	if (e) {
 		fail_to_read(f, e);

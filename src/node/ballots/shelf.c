@@ -1,7 +1,7 @@
 #include "node/ballots/shelf.h"
 
 #include "governance/governance.h"
-#include "node/blockstore.h"
+#include "node/ballots/packed.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,18 +12,11 @@
 /* Of a key here: its letter and its first number. */
 #define PREFIX_BYTES 5u
 
-static struct store_key key_of(enum shelf_key letter, uint32_t first,
-			       uint32_t second)
+static struct store_key key_whole(uint32_t number)
 {
-	struct store_key key;
-	struct writer w;
+	struct store_key key = key_numbered(SHELF_WHOLE, number, 0);
 
-	writer_init(&w, key.data, sizeof(key.data));
-	write_u8(&w, (uint8_t)letter);
-	write_u32(&w, first);
-	if (letter != SHELF_WHOLE)
-		write_u32(&w, second);
-	key.size = w.size;
+	key.size = PREFIX_BYTES;
 	return key;
 }
 
@@ -51,34 +44,44 @@ struct walk {
 	bool ended, damaged;
 };
 
-static bool visit_record(void *context, struct bytes key, struct bytes value)
+static bool visit_account(void *context, uint32_t account, struct bytes value)
 {
 	struct walk *w = context;
-	struct reader r;
 
-	reader_init(&r, key.data, key.size);
-	read_lend(&r, 1 + PREFIX_BYTES);
-	w->at.account = read_u32(&r);
-	w->damaged = !reader_done(&r);
-	w->ended = w->damaged || !w->visit(w->context, &w->at, value);
+	w->at.account = account;
+	w->ended = !w->visit(w->context, &w->at, value);
 	return !w->ended;
+}
+
+static bool visit_carried(void *context, struct bytes key, struct bytes value)
+{
+	struct walk *w = context;
+	uint32_t number, account;
+
+	w->damaged = !key_numbered_read(
+		(struct bytes){key.data + 1, key.size - 1}, &number, &account);
+	return !w->damaged && visit_account(w, account, value);
 }
 
 enum err shelf_each(struct store *s, struct vote_place from, vote_visit *visit,
 		    void *context)
 {
 	struct walk w = {.at = from, .visit = visit, .context = context};
-	enum err e = ERR_OK;
+	struct governance_key room;
+	struct store_key key;
+	enum err e;
 
-	for (; !e && !w.ended && w.at.kind <= RECORD_CARRIED; w.at.kind++) {
-		struct governance_key room;
-		struct store_key key = key_state(vote_place_key(&room, &w.at));
-
-		e = store_scan(s, (struct bytes){key.data, 1 + PREFIX_BYTES},
-			       (struct bytes){key.data, key.size}, 0,
-			       visit_record, &w, NULL);
-		w.at.account = 0;
+	if (from.kind == RECORD_BALLOT) {
+		e = packed_each(s, from.number, from.account, visit_account,
+				&w);
+		if (e || w.ended)
+			return e;
+		w.at = (struct vote_place){from.number, RECORD_CARRIED, 0};
 	}
+	key = key_state(vote_place_key(&room, &w.at));
+	e = store_scan(s, (struct bytes){key.data, 1 + PREFIX_BYTES},
+		       (struct bytes){key.data, key.size}, 0, visit_carried, &w,
+		       NULL);
 	return w.damaged ? ERR_DATA_DAMAGED : e;
 }
 
@@ -86,7 +89,7 @@ enum err shelf_each(struct store *s, struct vote_place from, vote_visit *visit,
 
 enum err shelf_has(struct store *s, uint32_t number)
 {
-	const struct store_key key = key_of(SHELF_WHOLE, number, 0);
+	const struct store_key key = key_whole(number);
 	uint8_t *value = NULL;
 	size_t size;
 	enum err e = blockstore_get(s, &key, &value, &size);
@@ -101,8 +104,8 @@ enum err shelf_voters(struct store *s, uint32_t *out, uint32_t number,
 	const uint32_t end = position + count;
 
 	while (position < end) {
-		const struct store_key key = key_of(SHELF_POSITIONS, number,
-						    position / PAGE_POSITIONS);
+		const struct store_key key = key_numbered(
+			SHELF_POSITIONS, number, position / PAGE_POSITIONS);
 		struct reader r;
 		uint8_t *page;
 		size_t size;
@@ -149,7 +152,7 @@ static bool visit_voters(void *context, struct bytes key, struct bytes value)
 
 enum err shelf_votes(struct store *s, struct admin_votes *votes)
 {
-	const struct store_key key = key_of(
+	const struct store_key key = key_numbered(
 		SHELF_VOTERS, votes->account / PAGE_ACCOUNTS, ~votes->most);
 	struct search search = {.votes = votes};
 	enum err e = store_scan(s, (struct bytes){key.data, PREFIX_BYTES},
@@ -189,8 +192,8 @@ void shelving_fini(struct shelving *x)
 
 static void put_positions(struct shelving *x, shelf_put *put, void *context)
 {
-	const struct store_key key = key_of(SHELF_POSITIONS, x->number,
-					    x->position / PAGE_POSITIONS);
+	const struct store_key key = key_numbered(SHELF_POSITIONS, x->number,
+						  x->position / PAGE_POSITIONS);
 	uint8_t page[PAGE_POSITIONS * sizeof(uint32_t)];
 	struct writer w;
 
@@ -214,8 +217,8 @@ static void put_voters(struct shelving *x, shelf_put *put, void *context)
 	const uint64_t *word = x->voters.page[x->page];
 
 	for (uint32_t i = 0; word && i < parts; i++) {
-		const struct store_key key =
-			key_of(SHELF_VOTERS, x->page * parts + i, ~x->number);
+		const struct store_key key = key_numbered(
+			SHELF_VOTERS, x->page * parts + i, ~x->number);
 		uint8_t page[PAGE_ACCOUNTS / 8];
 		uint64_t any = 0;
 		struct writer w;
@@ -244,7 +247,7 @@ bool shelving_some(struct shelving *x, shelf_put *put, void *context)
 		put_voters(x, put, context);
 		return false;
 	}
-	key = key_of(SHELF_WHOLE, x->number, 0);
+	key = key_whole(x->number);
 	put(context, (struct bytes){key.data, key.size},
 	    (struct bytes){(const uint8_t *)"", 0});
 	shelving_fini(x);

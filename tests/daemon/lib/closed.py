@@ -24,6 +24,19 @@ def varints(data):
     return found
 
 
+def records_of(store):
+    """The records of the state and of closed votes, by their keys there:
+    ledger.md 13."""
+    records = {key[1:]: value for key, value in store.items() if key[:1] == b"s"}
+    for key, entries in store.items():
+        while key[:1] in (b"n", b"o") and entries:
+            name, end = b"B" + key[1:5] + b"\0" + entries[:3], 4 + entries[3]
+            record, entries = entries[4:end], entries[end:]
+            if name not in records or varints(records[name])[4] < varints(record)[4]:
+                records[name] = record
+    return dict(sorted(records.items()))
+
+
 def closed_record(records, mechanism):
     carried = {key[1:]: varints(value) for key, value in records.items()
                if key[:1] == b"C"}
