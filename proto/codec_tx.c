@@ -105,6 +105,9 @@ static enum err check_ballots(const struct payload_vote *vote,
 			return err_set(text, ERR_MALFORMED,
 				       "ballot %u: choice %u is none", i,
 				       vote->ballots[i].choice);
+		if (vote->ballots[i].has_id && vote->has_ids_hash)
+			return err_set(text, ERR_MALFORMED,
+				       "ballot %u: an id beside ids_hash", i);
 		err = check_reason(vote->ballots[i].reason, text);
 		if (err)
 			return err;
@@ -270,8 +273,14 @@ static enum err take_ballots(struct payload *out, struct budget *b,
 		    !data_take(ballots[i].id.b, HASH_BYTES, ballot->id))
 			return ERR_MALFORMED;
 	}
-	out->vote.ballots = ballots;
-	out->vote.count = (uint32_t)pb->n_ballots;
+	out->vote = (struct payload_vote){
+		.ballots = ballots,
+		.count = (uint32_t)pb->n_ballots,
+		.has_ids_hash = pb->ids_hash.len > 0,
+	};
+	if (out->vote.has_ids_hash &&
+	    !data_take(out->vote.ids_hash.b, HASH_BYTES, pb->ids_hash))
+		return ERR_MALFORMED;
 	return ERR_OK;
 }
 
@@ -643,6 +652,8 @@ static bool give_vote(struct parts *p, struct arena *arena,
 			return false;
 		p->vote.ballots[i] = &ballots[i];
 	}
+	if (vote->has_ids_hash)
+		p->vote.ids_hash = data_lend(vote->ids_hash.b, HASH_BYTES);
 	p->body.vote = &p->vote;
 	return true;
 }

@@ -14,6 +14,7 @@ enum tag {
 	BODY_VALID_UNTIL = NUMBER(3),
 	BODY_VOTE = BYTES(PAYLOAD_VOTE),
 	VOTE_BALLOT = BYTES(1),
+	VOTE_IDS_HASH = BYTES(2),
 	BALLOT_PROPOSAL = NUMBER(1),
 	BALLOT_CHOICE = NUMBER(2),
 	BALLOT_REASON = BYTES(3),
@@ -57,21 +58,29 @@ static inline struct bytes take_bytes(struct reader *r, enum tag tag)
 	return data ? (struct bytes){data, size} : (struct bytes){r->data, 0};
 }
 
+/* False, and zeros, when it is left out. */
+static inline bool take_hash(struct hash *out, struct reader *r, enum tag tag)
+{
+	struct bytes hash = take_bytes(r, tag);
+
+	if (hash.size == HASH_BYTES) {
+		memcpy(out->b, hash.data, HASH_BYTES);
+		return true;
+	}
+	memset(out->b, 0, HASH_BYTES);
+	r->bad = r->bad || hash.size > 0;
+	return false;
+}
+
 static bool take_ballot(struct ballot *out, struct bytes raw)
 {
 	struct reader r = {.data = raw.data, .size = raw.size};
-	struct bytes id;
 
 	out->proposal = (uint32_t)take_number(&r, BALLOT_PROPOSAL, UINT32_MAX);
 	out->choice = (uint32_t)take_number(&r, BALLOT_CHOICE, UINT32_MAX);
 	out->reason = take_bytes(&r, BALLOT_REASON);
-	id = take_bytes(&r, BALLOT_ID);
-	out->has_id = id.size == HASH_BYTES;
-	if (out->has_id)
-		memcpy(out->id.b, id.data, HASH_BYTES);
-	else
-		memset(out->id.b, 0, HASH_BYTES);
-	return reader_done(&r) && (out->has_id || id.size == 0);
+	out->has_id = take_hash(&out->id, &r, BALLOT_ID);
+	return reader_done(&r);
 }
 
 static bool take_ballots(struct payload_vote *out, struct arena *arena,
@@ -83,11 +92,13 @@ static bool take_ballots(struct payload_vote *out, struct arena *arena,
 	uint32_t count = 0;
 
 	reader_init(&r, raw.data, raw.size);
-	while (r.offset < r.size && count < LIMIT_TX_BALLOTS) {
+	while (r.offset < r.size && r.data[r.offset] == VOTE_BALLOT &&
+	       count < LIMIT_TX_BALLOTS) {
 		each[count] = take_bytes(&r, VOTE_BALLOT);
 		if (each[count++].size == 0)
 			return false;
 	}
+	out->has_ids_hash = take_hash(&out->ids_hash, &r, VOTE_IDS_HASH);
 	if (count == 0 || !reader_done(&r))
 		return false;
 	ballots = arena_alloc(arena, count * sizeof(*ballots));
@@ -96,7 +107,8 @@ static bool take_ballots(struct payload_vote *out, struct arena *arena,
 	for (uint32_t i = 0; i < count; i++)
 		if (!take_ballot(&ballots[i], each[i]))
 			return false;
-	*out = (struct payload_vote){ballots, count};
+	out->ballots = ballots;
+	out->count = count;
 	return true;
 }
 

@@ -11,7 +11,8 @@
 #include "ledger/tx.h"
 
 /* From tx->body into its account, nonce, validity and payload, which borrows
- * from the body and the arena. Choices and reasons are not judged.
+ * from the body and the arena. Choices and reasons are not judged, nor whether
+ * ids stand beside their hash.
  *
  * False, and those fields mean nothing, when the body is not the encoding of 1
  * to LIMIT_TX_BALLOTS ballots, or the arena is full. */

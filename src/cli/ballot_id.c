@@ -1,8 +1,10 @@
 #include "cli/ballot_id.h"
 
+#include "base/assert.h"
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/action_spec.h"
+#include "cli/input.h"
 #include "cli/payload.h"
 #include "cli/proposal.h"
 #include "cli/render.h"
@@ -16,6 +18,8 @@
 /* A node reads texts from its store, which is a moment behind its state. */
 #define READ_TRIES    20
 #define READ_AGAIN_MS 100u
+/* Fewer ballots keep their ids: each can then be checked without the others. */
+#define HASHED_BALLOTS_MIN 8u
 
 static enum err take_pins(struct cli *cli, struct ballot *ballots,
 			  uint32_t count, struct err_text *text)
@@ -157,7 +161,17 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 	return failed;
 }
 
-int ballots_bind(struct cli *cli, struct ballot *ballots, uint32_t count)
+/* A network's version never falls below that of its genesis. With a remote
+ * node the data directory may hold that of another network. */
+static uint32_t protocol_offline(struct cli *cli)
+{
+	return cli->remote && !cli_option(cli, "genesis")
+		       ? 0
+		       : input_first_protocol(cli);
+}
+
+int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
+		 uint32_t count)
 {
 	struct err_text text = {""};
 	struct admin_error error;
@@ -165,6 +179,7 @@ int ballots_bind(struct cli *cli, struct ballot *ballots, uint32_t count)
 	int failed;
 	enum err e = take_pins(cli, ballots, count, &text);
 
+	*protocol = 0;
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (cli_signs_offline(cli)) {
@@ -173,6 +188,8 @@ int ballots_bind(struct cli *cli, struct ballot *ballots, uint32_t count)
 				cli,
 				"without a node the ballot names only the "
 				"proposal's number; --id binds it to the text");
+		else if (count >= HASHED_BALLOTS_MIN)
+			*protocol = protocol_offline(cli);
 		return CLI_EXIT_OK;
 	}
 	e = cli_ask(cli, "network.get", NULL, &network, &error);
@@ -181,7 +198,29 @@ int ballots_bind(struct cli *cli, struct ballot *ballots, uint32_t count)
 		return CLI_EXIT_OK;
 	if (e)
 		return cli_fail(cli, &error);
+	*protocol = (uint32_t)json_get_number(network, "protocol");
 	failed = bind_all(cli, ballots, count, network);
 	json_decref(network);
 	return failed;
+}
+
+struct payload_vote ballots_paper(struct ballot *ballots, uint32_t count,
+				  uint32_t protocol)
+{
+	struct payload_vote vote = {.ballots = ballots, .count = count};
+	struct hash ids[LIMIT_TX_BALLOTS];
+
+	assert(count <= LIMIT_TX_BALLOTS);
+	if (count < HASHED_BALLOTS_MIN || protocol < PROTOCOL_PAPERS)
+		return vote;
+	for (uint32_t i = 0; i < count; i++) {
+		if (!ballots[i].has_id)
+			return vote;
+		ids[i] = ballots[i].id;
+	}
+	for (uint32_t i = 0; i < count; i++)
+		ballots[i].has_id = false;
+	vote.has_ids_hash = true;
+	proposal_ids_hash(&vote.ids_hash, ids, count);
+	return vote;
 }

@@ -8,8 +8,17 @@
 
 #include "cli/cli.h"
 
+#include "governance/types.h"
+
 /* Show each ballot's proposal and give the ballot its id, which must be that of
- * --id where that is given. The error was told; the return is the exit code. */
-int ballots_bind(struct cli *cli, struct ballot *ballots, uint32_t count);
+ * --id where that is given. *protocol is the version that the network has at
+ * least; 0: unknown. The error was told; the return is the exit code. */
+int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
+		 uint32_t count);
+
+/* The vote of these ballots, which it borrows. Where they are many, each has an
+ * id and that version allows it, one hash takes the place of their ids. */
+struct payload_vote ballots_paper(struct ballot *ballots, uint32_t count,
+				  uint32_t protocol);
 
 #endif

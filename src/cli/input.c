@@ -19,7 +19,9 @@
 /* A line end takes eight bytes as CR LF in UTF-32. */
 #define TEXT_SHRINKS 8u
 
-enum err input_genesis(struct cli *cli, struct hash *out, struct err_text *text)
+/* *protocol stays as it is where the hash alone is given. */
+static enum err read_genesis(struct cli *cli, struct hash *out,
+			     uint32_t *protocol, struct err_text *text)
 {
 	const char *given = cli_option(cli, "genesis-hash");
 	const char *file = cli_option(cli, "genesis");
@@ -41,8 +43,10 @@ enum err input_genesis(struct cli *cli, struct hash *out, struct err_text *text)
 	g = mem_alloc(sizeof(*g));
 	genesis_init(g);
 	e = genesis_json_read(g, file ? file : path, text);
-	if (!e)
+	if (!e) {
 		genesis_hash(out, g);
+		*protocol = g->protocol;
+	}
 	genesis_fini(g);
 	free(g);
 	if (e == ERR_NOT_FOUND && !file)
@@ -54,6 +58,26 @@ enum err input_genesis(struct cli *cli, struct hash *out, struct err_text *text)
 		e = err_set(text, ERR_CHECK_FAILED,
 			    "the genesis has another hash than was given");
 	return e;
+}
+
+enum err input_genesis(struct cli *cli, struct hash *out, struct err_text *text)
+{
+	uint32_t protocol;
+
+	return read_genesis(cli, out, &protocol, text);
+}
+
+uint32_t input_first_protocol(struct cli *cli)
+{
+	const char *file = cli_option(cli, "genesis");
+	uint32_t protocol = 0;
+	struct hash hash;
+	struct stat st;
+
+	if (file && (strcmp(file, "-") == 0 || stat(file, &st) != 0 ||
+		     !S_ISREG(st.st_mode)))
+		return 0;
+	return read_genesis(cli, &hash, &protocol, NULL) ? 0 : protocol;
 }
 
 enum err input_check(const char *path, struct err_text *text)

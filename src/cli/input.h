@@ -64,5 +64,8 @@ enum err input_check_new_passphrase(const struct cli *cli,
  * directory; both must agree when both are given. */
 enum err input_genesis(struct cli *cli, struct hash *out,
 		       struct err_text *text) MUST_USE;
+/* The version of the protocol in that genesis; 0 where only its hash is given,
+ * where input_genesis fails, and for a pipe, which is left for that to read. */
+uint32_t input_first_protocol(struct cli *cli);
 
 #endif

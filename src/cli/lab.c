@@ -205,28 +205,29 @@ static enum err learn_id(struct lab *lab, uint32_t number,
 	return e;
 }
 
-/* Nodes that do not know the question do not know such ballots either. */
-static bool takes_ids(const struct lab *lab)
+/* Nodes that do not know the question know no ids in ballots either. */
+static uint32_t ask_protocol(const struct lab *lab)
 {
 	struct err_text unused;
 	json_t *network;
-	bool takes =
-		!lab_call(lab, 0, "network.get", NULL, &network, &unused) &&
-		json_get_number(network, "protocol") >= PROTOCOL_MEMBERS;
+	uint64_t protocol =
+		lab_call(lab, 0, "network.get", NULL, &network, &unused)
+			? 0
+			: json_get_number(network, "protocol");
 
 	json_decref(network);
-	return takes;
+	return (uint32_t)protocol;
 }
 
 enum err lab_wait_voting(struct lab *lab, const uint32_t *numbers,
 			 uint32_t count, struct err_text *text)
 {
-	bool with_ids = takes_ids(lab);
 	enum err e = ERR_OK;
 
+	lab->protocol = ask_protocol(lab);
 	for (uint32_t i = 0; !e && i < count; i++) {
 		e = wait_vote(lab, numbers[i], true, WAIT_MS, text);
-		if (!e && with_ids)
+		if (!e && lab->protocol >= PROTOCOL_MEMBERS)
 			e = learn_id(lab, numbers[i], text);
 	}
 	return e ? e : wait_level(lab, text);

@@ -20,6 +20,7 @@ struct lab {
 	uint64_t now_ms;		/* the network's time at the start */
 	struct lab_proposal *proposals; /* Owned; by number. */
 	uint32_t proposal_room;
+	uint32_t protocol; /* since proposals were waited for; 0: unknown */
 };
 
 /* Use the network in folder `running`, or else start one with `genesis`

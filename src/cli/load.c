@@ -2,6 +2,7 @@
  * each takes. Arrivals follow the clock, not the answers, and latency counts
  * from the moment a transaction was due, so a network that stalls cannot hide
  * it. */
+#include "cli/ballot_id.h"
 #include "cli/bulk.h"
 #include "cli/lab.h"
 #include "cli/limit.h"
@@ -419,8 +420,8 @@ static enum err sign_one(struct load *l, const struct secret_key *key,
 	}
 	if (l->http)
 		ballots[0].choice = load_http_choice(client);
-	payload.vote.ballots = ballots;
-	payload.vote.count = (uint32_t)l->ballots;
+	payload.vote =
+		ballots_paper(ballots, (uint32_t)l->ballots, l->lab.protocol);
 	return bulk_add(&l->bulk, key, nonce + n, &payload, &l->text);
 }
 

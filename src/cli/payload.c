@@ -83,6 +83,13 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 		}
 		fputc('\n', out);
 	}
+	if (vote->has_ids_hash) {
+		char hash[HASH_HEX_BYTES];
+
+		hash_hex(hash, &vote->ids_hash);
+		fprintf(out, "the ids of these proposals have the hash %s\n",
+			hash);
+	}
 }
 
 static void tell_tokens(FILE *out, uint64_t micro)
@@ -579,6 +586,8 @@ void payload_put(json_t *o, const struct payload *p)
 	case PAYLOAD_VOTE:
 		json_put(o, "kind", json_string("vote"));
 		json_put(o, "ballots", ballots_value(&p->vote));
+		if (p->vote.has_ids_hash)
+			json_put(o, "ids_hash", json_hash(&p->vote.ids_hash));
 		break;
 	case PAYLOAD_DELEGATE:
 		json_put(o, "kind", json_string("delegate set"));

@@ -148,8 +148,7 @@ static void show_facts(struct cli *cli, const json_t *o)
 	else
 		printf("outcome      not covered by a checkpoint yet\n");
 	tx_show_kind(json_object_get(o, "content"));
-	tx_show_ballots(
-		json_object_get(json_object_get(o, "content"), "ballots"));
+	tx_show_ballots(json_object_get(o, "content"));
 }
 
 /* A receipt's file names its transaction in the clear: it must be the one that

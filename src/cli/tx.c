@@ -93,9 +93,9 @@ static void show_line(struct cli *cli, size_t i, const json_t *value)
 	}
 }
 
-void tx_show_ballots(const json_t *list)
+void tx_show_ballots(const json_t *o)
 {
-	const json_t *row;
+	const json_t *list = json_object_get(o, "ballots"), *row;
 	size_t i;
 
 	json_array_foreach (list, i, row) {
@@ -109,6 +109,9 @@ void tx_show_ballots(const json_t *list)
 			printf("%-12s %s\n", "proposal id",
 			       json_get_text(row, "id"));
 	}
+	if (json_get_text(o, "ids_hash")[0])
+		printf("%-12s %s\n", "hash of ids",
+		       json_get_text(o, "ids_hash"));
 }
 
 static void show_words(const char *label, const json_t *list)
@@ -163,7 +166,7 @@ static void show_tx(struct cli *cli, const json_t *o)
 		    (json_is_string(value) && json_string_length(value) > 0))
 			show_line(cli, i, value);
 	}
-	tx_show_ballots(json_object_get(o, "ballots"));
+	tx_show_ballots(o);
 	list_actions("action", json_object_get(o, "actions"));
 	list_actions("way back", json_object_get(o, "revert"));
 	show_words("guardians", json_object_get(o, "guardians"));

@@ -7,6 +7,6 @@
 
 /* Of tx_value: its kind, type and title on a line. */
 void tx_show_kind(const json_t *o);
-void tx_show_ballots(const json_t *list);
+void tx_show_ballots(const json_t *o);
 
 #endif

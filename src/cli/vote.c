@@ -11,7 +11,7 @@ int cmd_VOTE(struct cli *cli)
 	struct payload payload = {.kind = PAYLOAD_VOTE};
 	struct bytes reason = cli_bytes(cli_option(cli, "reason"));
 	struct err_text text = {""};
-	uint32_t count = (uint32_t)cli->word_count / 2;
+	uint32_t count = (uint32_t)cli->word_count / 2, protocol = 0;
 	int failed = CLI_EXIT_OK;
 
 	if (cli->word_count % 2 != 0 || count > LIMIT_TX_BALLOTS)
@@ -31,11 +31,10 @@ int cmd_VOTE(struct cli *cli)
 				cli, ERR_USAGE,
 				"a choice is for, against or abstain");
 	}
-	payload.vote.ballots = ballots;
-	payload.vote.count = count;
 	/* Without a key that error comes first, and no node is asked. */
 	if (cli_option(cli, "as"))
-		failed = ballots_bind(cli, ballots, count);
+		failed = ballots_bind(cli, &protocol, ballots, count);
+	payload.vote = ballots_paper(ballots, count, protocol);
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 

@@ -194,6 +194,8 @@ static bool has_ballot_id(const struct payload *p)
 
 uint32_t payload_since(const struct payload *p)
 {
+	if (p->kind == PAYLOAD_VOTE && p->vote.has_ids_hash)
+		return PROTOCOL_PAPERS;
 	if (p->kind >= PAYLOAD_SET_NAME || payload_is_long(p) || has_dates(p) ||
 	    has_ballot_id(p))
 		return PROTOCOL_MEMBERS;

@@ -60,6 +60,12 @@ void proposal_compute_id(struct hash *out, const struct hash *genesis,
 	hash_bytes(out, "bcai-gov/proposal/1", bytes, w.size);
 }
 
+void proposal_ids_hash(struct hash *out, const struct hash *ids, uint32_t count)
+{
+	_Static_assert(sizeof(*ids) == HASH_BYTES, "nothing lies between ids");
+	hash_bytes(out, "bcai-gov/proposal-ids/1", ids, count * sizeof(*ids));
+}
+
 void proposal_snapshot(struct snapshot *out, const struct proposal *p)
 {
 	out->height = p->snapshot_height;

@@ -76,6 +76,9 @@ void proposal_text_hash(struct hash *out, struct bytes title,
 void proposal_compute_id(struct hash *out, const struct hash *genesis,
 			 const struct public_key *proposer,
 			 const struct proposal *p);
+/* H("bcai-gov/proposal-ids/1", the ids one behind the other). */
+void proposal_ids_hash(struct hash *out, const struct hash *ids,
+		       uint32_t count);
 
 /* The snapshot of a proposal that was opened. */
 void proposal_snapshot(struct snapshot *out, const struct proposal *p);

@@ -140,6 +140,8 @@ struct ballot {
 struct payload_vote {
 	const struct ballot *ballots; /* Borrowed. */
 	uint32_t count;
+	bool has_ids_hash;    /* then no ballot has an id */
+	struct hash ids_hash; /* proposal_ids_hash of what the voter read */
 };
 
 struct payload_delegate {

@@ -1,5 +1,5 @@
-/* What version 6 adds to transactions: one encoding each, none before that
- * version, and new keys that prove possession. */
+/* What versions 6 and 8 add to transactions: one encoding each, none before
+ * that version, and new keys that prove possession. */
 #include "codec_fixture.h"
 
 #include "governance/members/members.h"
@@ -85,6 +85,47 @@ static void each_has_one_encoding_from_its_version_on(void **state)
 	}
 }
 
+#define BALLOT "0a0408071001"
+
+static void a_hash_stands_for_all_ids_from_its_version_on(void **state)
+{
+	static const struct {
+		const char *name;
+		const char *digits;
+	} BAD[] = {
+		{"no ballot", "1220" TWO},
+		{"a short hash", BALLOT "120102"},
+		{"a long hash", BALLOT "1221" TWO "02"},
+		{"an empty hash", BALLOT "1200"},
+		{"two hashes", BALLOT "1220" TWO "1220" TWO},
+		{"the hash first", "1220" TWO BALLOT},
+		{"a ballot behind it", BALLOT "1220" TWO BALLOT},
+		{"an id beside it", BALLOT "0a26080810012220" ONE "1220" TWO},
+	};
+	struct bytes body, again;
+	struct tx tx;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(BAD) / sizeof(BAD[0]); i++)
+		if (decode(&tx, seal(body_with(PAYLOAD_VOTE, BAD[i].digits))) !=
+		    ERR_MALFORMED)
+			fail_msg("%s", BAD[i].name);
+	body = body_with(PAYLOAD_VOTE, BALLOT "1220" TWO);
+	assert_int_equal(codec_tx_decode_as(&tx, &scratch, &GENESIS, seal(body),
+					    PROTOCOL_PAPERS - 1, NULL),
+			 ERR_MALFORMED);
+	assert_int_equal(decode(&tx, seal(body)), ERR_OK);
+	assert_int_equal(payload_since(&tx.payload), PROTOCOL_PAPERS);
+	assert_int_equal(codec_tx_encode_body(&again, &scratch, &tx.payload,
+					      &tx.account, tx.nonce, 0, NULL),
+			 ERR_OK);
+	assert_int_equal(again.size, body.size);
+	assert_memory_equal(again.data, body.data, body.size);
+	assert_int_equal(decode(&tx, seal(body_with(PAYLOAD_VOTE, BALLOT))),
+			 ERR_OK);
+	assert_false(tx.payload.vote.has_ids_hash);
+}
+
 static bool is_signed(const struct payload *p)
 {
 	struct tx tx;
@@ -149,6 +190,9 @@ int main(void)
 		cmocka_unit_test_setup_teardown(
 			each_has_one_encoding_from_its_version_on, codec_set_up,
 			codec_tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_hash_stands_for_all_ids_from_its_version_on,
+			codec_set_up, codec_tear_down),
 		cmocka_unit_test_setup_teardown(a_new_key_signs_for_one_account,
 						codec_set_up, codec_tear_down),
 		cmocka_unit_test_setup_teardown(

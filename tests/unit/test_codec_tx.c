@@ -522,7 +522,9 @@ static bool is_plain_vote(const Bcai__Tx__TxBody *pb, struct bytes body)
 
 	if (!pb || pb->payload_case != BCAI__TX__TX_BODY__PAYLOAD_VOTE ||
 	    pb->base.n_unknown_fields || pb->vote->base.n_unknown_fields ||
-	    pb->account.len != PUBLIC_KEY_BYTES || pb->vote->n_ballots == 0)
+	    pb->account.len != PUBLIC_KEY_BYTES || pb->vote->n_ballots == 0 ||
+	    (pb->vote->ids_hash.len != 0 &&
+	     pb->vote->ids_hash.len != HASH_BYTES))
 		return false;
 	for (size_t i = 0; i < pb->vote->n_ballots; i++)
 		if (!is_plain_ballot(pb->vote->ballots[i]))
@@ -537,6 +539,11 @@ static void assert_same_vote(const struct tx *tx, const Bcai__Tx__TxBody *pb)
 	assert_int_equal(tx->nonce, pb->nonce);
 	assert_int_equal(tx->valid_until_ms, pb->valid_until_ms);
 	assert_int_equal(tx->payload.vote.count, pb->vote->n_ballots);
+	assert_int_equal(tx->payload.vote.has_ids_hash,
+			 pb->vote->ids_hash.len > 0);
+	if (tx->payload.vote.has_ids_hash)
+		assert_memory_equal(tx->payload.vote.ids_hash.b,
+				    pb->vote->ids_hash.data, HASH_BYTES);
 	for (uint32_t i = 0; i < tx->payload.vote.count; i++) {
 		const struct ballot *b = &tx->payload.vote.ballots[i];
 		const Bcai__Tx__Ballot *want = pb->vote->ballots[i];
@@ -579,18 +586,12 @@ static bool read_both_ways(struct bytes body)
 }
 
 /* Every value in every byte, and every length. */
-static void a_vote_is_read_as_protobuf_reads_it(void **state)
+static void read_all_changes(struct payload_vote paper)
 {
-	const struct ballot ballots[] = {
-		{1, CHOICE_FOR, text("so"), true, {{9, 8, 7}}},
-		{UINT32_MAX, CHOICE_AGAINST, text("")},
-		{0, CHOICE_ABSTAIN, text("no")},
-	};
-	const struct payload vote = {PAYLOAD_VOTE, .vote = {ballots, 3}};
+	const struct payload vote = {PAYLOAD_VOTE, .vote = paper};
 	uint8_t bytes[256];
 	struct tx good;
 
-	(void)state;
 	assert_int_equal(decode(&good, sign(&vote)), ERR_OK);
 	assert_true(read_both_ways(good.body));
 	assert(good.body.size <= sizeof(bytes));
@@ -602,6 +603,19 @@ static void a_vote_is_read_as_protobuf_reads_it(void **state)
 			read_both_ways((struct bytes){bytes, good.body.size});
 		}
 	}
+}
+
+static void a_vote_is_read_as_protobuf_reads_it(void **state)
+{
+	const struct ballot ballots[] = {
+		{1, CHOICE_FOR, text("so"), true, {{9, 8, 7}}},
+		{UINT32_MAX, CHOICE_AGAINST, text("")},
+		{0, CHOICE_ABSTAIN, text("no")},
+	};
+
+	(void)state;
+	read_all_changes((struct payload_vote){ballots, 3});
+	read_all_changes((struct payload_vote){ballots + 1, 2, true, {{6, 5}}});
 }
 
 static void limits_hold_in_both_directions(void **state)

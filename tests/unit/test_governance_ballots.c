@@ -132,6 +132,81 @@ static void an_older_nonce_does_not_replace_a_ballot(void **state)
 	gov_fini(&n);
 }
 
+/* Bob's paper on `voted`, with the hash of the ids of `read`. */
+static enum err cast_paper(struct test_gov *n, const uint32_t voted[2],
+			   const uint32_t read[2], bool with_id)
+{
+	struct ballot ballots[2] = {{voted[0], CHOICE_FOR},
+				    {voted[1], CHOICE_AGAINST}};
+	struct payload p = {PAYLOAD_VOTE, .vote = {ballots, 2, true}};
+
+	hash_two(&p.vote.ids_hash, "bcai-gov/proposal-ids/1",
+		 &gov_see(n, read[0])->id, &gov_see(n, read[1])->id);
+	ballots[1].has_id = with_id;
+	ballots[1].id = gov_see(n, read[1])->id;
+	return gov_apply(n, BOB, &p, NULL);
+}
+
+static void one_hash_names_what_was_read(void **state)
+{
+	static const struct {
+		const char *name;
+		uint32_t protocol, voted[2], read[2];
+		enum err want;
+		bool with_id;
+	} CASES[] = {
+		{"the right hash", PROTOCOL_PAPERS, {1, 2}, {1, 2}, ERR_OK},
+		{"in any order", PROTOCOL_PAPERS, {2, 1}, {2, 1}, ERR_OK},
+		{"another text",
+		 PROTOCOL_PAPERS,
+		 {1, 2},
+		 {1, 3},
+		 ERR_OTHER_PROPOSAL},
+		{"another order",
+		 PROTOCOL_PAPERS,
+		 {1, 2},
+		 {2, 1},
+		 ERR_OTHER_PROPOSAL},
+		{"no such proposal",
+		 PROTOCOL_PAPERS,
+		 {1, 4},
+		 {1, 2},
+		 ERR_UNKNOWN_PROPOSAL},
+		{"a draft", PROTOCOL_PAPERS, {1, 3}, {1, 3}, ERR_NOT_VOTING},
+		{"an id beside it",
+		 PROTOCOL_PAPERS,
+		 {1, 2},
+		 {1, 2},
+		 ERR_MALFORMED,
+		 true},
+		{"too early",
+		 PROTOCOL_PAPERS - 1,
+		 {1, 2},
+		 {1, 2},
+		 ERR_MALFORMED},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct test_gov n;
+
+		gov_init(&n, NULL);
+		governance_set_protocol(n.g, CASES[i].protocol);
+		gov_account(&n, 5000, 0);
+		gov_account(&n, 5000, 0);
+		gov_open(&n, ALICE, TYPE_STANDARD);
+		gov_open(&n, ALICE, TYPE_STANDARD);
+		gov_submit(&n, ALICE, TYPE_STANDARD, true, NULL);
+		if (cast_paper(&n, CASES[i].voted, CASES[i].read,
+			       CASES[i].with_id) != CASES[i].want)
+			fail_msg("%s: %s", CASES[i].name, n.text.text);
+		for (uint32_t number = 1; number <= 2; number++)
+			assert_int_equal(governance_ballot_count(n.g, number),
+					 CASES[i].want == ERR_OK);
+		gov_fini(&n);
+	}
+}
+
 static void one_transaction_carries_ballots_for_128_proposals(void **state)
 {
 	struct ballot ballots[LIMIT_TX_BALLOTS + 1] = {0};
@@ -244,6 +319,7 @@ int main(void)
 		cmocka_unit_test(a_later_ballot_replaces_the_earlier_one),
 		cmocka_unit_test(a_ballot_is_replaced_at_most_16_times),
 		cmocka_unit_test(an_older_nonce_does_not_replace_a_ballot),
+		cmocka_unit_test(one_hash_names_what_was_read),
 		cmocka_unit_test(
 			one_transaction_carries_ballots_for_128_proposals),
 		cmocka_unit_test(each_of_many_ballots_is_flushed_once),
