@@ -170,9 +170,18 @@ void write_u64(struct writer *w, uint64_t v)
 
 void write_varint(struct writer *w, uint64_t v)
 {
+	const size_t size = (size_t)(70 - __builtin_clzll(v | 1)) / 7;
+	uint8_t *to;
+
+	if (w->bad || size > w->capacity - w->size) {
+		w->bad = true;
+		return;
+	}
+	to = w->data + w->size;
+	w->size += size;
 	for (; v >= 0x80; v >>= 7)
-		write_u8(w, (uint8_t)(v | 0x80));
-	write_u8(w, (uint8_t)v);
+		*to++ = (uint8_t)(v | 0x80);
+	*to = (uint8_t)v;
 }
 
 void write_blob(struct writer *w, const void *data, size_t size)

@@ -25,9 +25,12 @@ void ballots_fini(struct ballots *b)
 	memset(b, 0, sizeof(*b));
 }
 
+/* Fibonacci hashing: its highest bits spread consecutive accounts evenly. */
 static uint32_t home_of(const struct ballots *b, uint32_t account)
 {
-	return (account * UINT32_C(0x9e3779b1) >> 7) & (b->slot_count - 1);
+	const uint32_t mixed = account * UINT32_C(0x9e3779b1);
+
+	return (uint32_t)((uint64_t)mixed * b->slot_count >> 32);
 }
 
 /* The slot that holds the account's ballot, or the free one for it. */

@@ -541,14 +541,28 @@ static struct pending *sorted_at(const struct governance *g, uint32_t at)
 	return &g->pending[o->first + o->list[at] % SORTED_MAX];
 }
 
+/* Behind the pending itself, which was asked for earlier. */
+static void fetch_ballot(const struct governance *g, const struct pending *p)
+{
+	if (p->kind == PENDING_BALLOT)
+		__builtin_prefetch(
+			&entry_of(g, p->number)->ballots.list[p->position], 1);
+}
+
 static struct pending *next_pending(struct governance *g)
 {
 	struct pending_order *o = &g->pending_order;
 
 	if (o->next == o->count)
 		sort_next(g);
-	if (o->next + FETCH_AHEAD < o->count)
-		__builtin_prefetch(sorted_at(g, o->next + FETCH_AHEAD));
+	if (o->next + 2 * FETCH_AHEAD < o->count) {
+		const struct pending *p =
+			sorted_at(g, o->next + 2 * FETCH_AHEAD);
+
+		__builtin_prefetch(p);
+		__builtin_prefetch(&p->title_size); /* It may span two lines. */
+		fetch_ballot(g, sorted_at(g, o->next + FETCH_AHEAD));
+	}
 	return sorted_at(g, o->next++);
 }
 
