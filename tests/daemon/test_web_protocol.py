@@ -51,6 +51,8 @@ PAYLOADS = [
         dict(proposal=7, choice="for"),
         dict(proposal=300, choice="abstain", reason=TEXT, id=A.hex())]),
      wallet.vote([(7, 1), (300, 3, TEXT.encode(), A)])),
+    ("vote", dict(ballots=[dict(proposal=7, choice="for")], ids_hash=B.hex()),
+     wallet.vote([(7, 1)], B)),
     ("delegate", dict(kind="conditional", types=["treasury", "standard"],
                       expires_ms=str(MOST)),
      wallet.delegate(2, types=[1, 5], expires_ms=MOST)),
@@ -85,6 +87,9 @@ REFUSED = [
     (r'cancel: {reason: "\ud800"}', "malformed reason"),
     ('cancel: {reasons: "misspelt"}', "malformed cancel"),
     ('vote: {ballots: [{proposal: 1, choice: "yes"}]}', "malformed choice"),
+    ('vote: {ballots: [{choice: "for"}], ids_hash: "abcd"}', "malformed ids_hash"),
+    ('vote: {ballots: [{choice: "for", id: newSeed()}], ids_hash: newSeed()}',
+     "malformed"),
     ('delegate: {kind: "limited", amount: 2 ** 53}', "malformed amount"),
     ('delegate: {kind: "limited", amount: "1.5"}', "malformed amount"),
     ('delegate: {kind: "full", target: "abcd"}', "malformed target"),
@@ -99,6 +104,8 @@ def check_signing(browser, payloads):
                 { nonce: 5, valid_until_ms: 9, payload: args[2] })).raw""",
             KEY.seed.hex(), GENESIS.hex(), {kind: fields}), wallet.signed_tx(
                 KEY, GENESIS, wallet.tx_body(KEY.public, 5, payload, 9)).hex())
+    expect_equal("hash of ids", browser.run("return idsHash(args)", B.hex(), A.hex()),
+                 wallet.ids_hash([B, A]).hex())
     expect_equal("possession", browser.run(
         "return possessionProof(await keyFromSeed(args[0]), args[1], args[2])",
         KEY.seed.hex(), A.hex(), GENESIS.hex()),

@@ -1,7 +1,7 @@
 // The page that checks a receipt offline.
 import { CheckFailed, demand } from "../protocol/errors.js";
 import { fingerprint } from "../protocol/network.js";
-import { proposalId } from "../protocol/proposal.js";
+import { idsHash, proposalId } from "../protocol/proposal.js";
 import { checkReceipt, decodeTextFile, FILE_MAX, parseReceiptFile }
 	from "../protocol/receipt.js";
 import { enclosureOf, parseEnclosure } from "./enclosure.js";
@@ -9,7 +9,7 @@ import { WORDS } from "./words.js";
 
 /** @import { Content } from "../protocol/proposal.js" */
 /** @import { Proven } from "../protocol/receipt.js" */
-/** @import { Ballot } from "../protocol/tx.js" */
+/** @import { Ballot, Vote } from "../protocol/tx.js" */
 /** @import { Enclosure } from "./enclosure.js" */
 
 /**
@@ -75,6 +75,24 @@ function describeBallot({ proposal, choice, reason, id }, proposals) {
 	return [list, text];
 }
 
+/**
+ * A hash of ids names the enclosed texts all together, or none of them.
+ * @param {Vote} vote @param {Content[]} enclosed @param {string} genesisHash
+ */
+function describeVote({ ballots, ids_hash }, enclosed, genesisHash) {
+	const ids = enclosed.map((content) => idOrNothing(content, genesisHash));
+	const proposals = new Map(ids.map((id, i) => [id, enclosed[i]]));
+	const areNamed = ids.length === ballots.length && ids.every(Boolean) &&
+		idsHash(ids) === ids_hash;
+	const parts = ballots.flatMap((ballot, i) =>
+		describeBallot(areNamed ? { ...ballot, id: ids[i] } : ballot, proposals));
+	if (!ids_hash || areNamed)
+		return parts;
+	const list = element("dl", "");
+	list.append(...rows({ idsHash: ids_hash }));
+	return [...parts, list];
+}
+
 /** @param {Proven} proven @param {Content[]} enclosed */
 function describePayload({ payload, genesisHash }, enclosed) {
 	if (!payload)
@@ -84,11 +102,8 @@ function describePayload({ payload, genesisHash }, enclosed) {
 			typeof value === "bigint" ? String(value) : value, 2);
 		return [element("p", word("noBallot")), element("pre", json)];
 	}
-	const proposals = new Map(enclosed.map((content) =>
-		[idOrNothing(content, genesisHash), content]));
 	return [
-		...payload.vote.ballots.flatMap((ballot) =>
-			describeBallot(ballot, proposals)),
+		...describeVote(payload.vote, enclosed, genesisHash),
 		element("p", word("replaceable")),
 	];
 }

@@ -9,7 +9,8 @@ import { enclose } from "./enclosure.js";
  * @param {ReceiptFile} file
  * @param {{lang?: string, proposals?: any[]}} [options] The proposals are
  *   answers of Client.proposal. The page shows the text of those whose id a
- *   ballot names.
+ *   ballot names; where one hash names them all, they come in the ballots'
+ *   order.
  * @returns {Promise<string>}
  */
 export async function receiptPage(file, { lang, proposals = [] } = {}) {

@@ -22,6 +22,7 @@ import {
 } from "../parts/basics.js";
 import { field, form, submit } from "../parts/form.js";
 import { CheckFailed } from "../protocol/errors.js";
+import { idsHash } from "../protocol/proposal.js";
 import { provenAccount } from "../protocol/proven.js";
 import { checkReceipt, parseReceiptFile } from "../protocol/receipt.js";
 
@@ -35,19 +36,28 @@ const ballotsOf = ({ payload }) => payload?.vote?.ballots ?? [];
 
 /** @param {ReturnType<typeof ballotsOf>[0]} ballot
  * @param {Receipt["proven"]} proven */
-async function lookUp(ballot, { account, tx, code }) {
+async function lookUp(ballot, { account, tx, code, payload }) {
 	const [shown, latest] = await Promise.all([
 		readProposal(ballot.proposal),
 		ask("vote.get", { proposal: ballot.proposal, account }).catch(
 			() => null,
 		),
 	]);
-	if (code === 0 && !ballot.id) await proveText(shown);
-	else if (code === 0 && ballot.id !== shown.id)
+	const checksOne = code === 0 && !payload?.vote?.ids_hash;
+	if (checksOne && !ballot.id) await proveText(shown);
+	else if (checksOne && ballot.id !== shown.id)
 		throw new CheckFailed("proposal", "the ballot is for another text");
 	// Without an answer it may have been replaced.
 	const stands = latest?.tx === tx;
 	return { ballot, shown, stands, later: !stands && latest?.tx };
+}
+
+/** One hash names all texts, so none can be checked without the others.
+ * @param {Receipt["proven"]} proven @param {Proposal[]} shown */
+function checkTexts({ code, payload }, shown) {
+	const named = payload?.vote?.ids_hash;
+	if (code === 0 && named && named !== idsHash(shown.map(({ id }) => id)))
+		throw new CheckFailed("proposal", "a ballot is for another text");
 }
 
 /** @param {Receipt["proven"]} proven @param {boolean} stands */
@@ -101,6 +111,8 @@ async function show(receipt) {
 		...ballotsOf(proven).map((ballot) => lookUp(ballot, proven)),
 	]);
 	if (!items.length) throw new Mistake("receipt.noBallot");
+	const proposals = items.map((each) => each.shown);
+	checkTexts(proven, proposals);
 	return [
 		verdict(
 			proven,
@@ -133,10 +145,7 @@ async function show(receipt) {
 				[t("receipt.id"), h("code", "", proven.tx)],
 			),
 		),
-		saving(
-			receipt,
-			items.map((each) => each.shown),
-		),
+		saving(receipt, proposals),
 	];
 }
 

@@ -39,6 +39,15 @@ export function proposalId(content, genesisHash) {
 }
 
 /**
+ * What a vote may carry in place of its ballots' ids: SPEC members 1.1.
+ * @param {string[]} ids In the ballots' order.
+ */
+export function idsHash(ids) {
+	return toHex(hash("bcai-gov/proposal-ids/1",
+		...ids.map((id) => fromHex(id, 32))));
+}
+
+/**
  * A node may still make up a text together with its id. A ballot that names
  * this id is then refused by the network, rather than counted for another text.
  * @param {any} answer Of proposal.get.

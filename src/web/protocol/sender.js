@@ -6,6 +6,7 @@
 // a node could answer "replay" to have it done twice.
 import { isRefusal, Refusal } from "./errors.js";
 import { PASSING, persist, request } from "./http.js";
+import { idsHash } from "./proposal.js";
 import { checkPayload, signTx } from "./tx.js";
 
 /** @import { Client } from "./client.js" */
@@ -17,17 +18,24 @@ import { checkPayload, signTx } from "./tx.js";
 const VALID_MS = 600000;
 const FINALITY_MS = 20000;
 const VERSION_WITH_IDS = 6;
+const VERSION_WITH_IDS_HASH = 8;
+// Fewer ballots keep their ids: each can then be checked without the others.
+const HASHED_BALLOTS_MIN = 8;
 
 /** @param {Payload} payload @param {number} protocol @returns {Payload} */
 function fitToVersion(payload, protocol) {
 	if (!payload.vote)
 		return payload;
 	const { ballots } = payload.vote;
+	const bare = ballots.map((ballot) => ({ ...ballot, id: null }));
 	if (protocol < VERSION_WITH_IDS)
-		return { vote: { ballots: ballots.map((b) => ({ ...b, id: null })) } };
-	if (!ballots.every(({ id }) => id))
+		return { vote: { ballots: bare } };
+	const ids = ballots.map(({ id }) => id ?? "");
+	if (!ids.every(Boolean))
 		throw new Refusal("malformed", "a ballot names no id", { field: "id" });
-	return payload;
+	if (protocol < VERSION_WITH_IDS_HASH || ids.length < HASHED_BALLOTS_MIN)
+		return payload;
+	return { vote: { ballots: bare, ids_hash: idsHash(ids) } };
 }
 
 export class Sender {

@@ -15,9 +15,10 @@ import * as pb from "./protobuf.js";
  * @typedef {{proposal: number, choice: string, reason?: string,
  *   id?: string | null}} Ballot
  */
+/** @typedef {{ballots: Ballot[], ids_hash?: string | null}} Vote */
 /**
  * One member, named as in BODY below. Defaults may be left out.
- * @typedef {{vote?: {ballots: Ballot[]}, [kind: string]: any}} Payload
+ * @typedef {{vote?: Vote, [kind: string]: any}} Payload
  */
 /**
  * @typedef {{account: string, nonce: Integer, valid_until_ms: Integer,
@@ -51,7 +52,9 @@ const BODY = pb.message({
 	publish: [11, inOrder({ proposal: u32 })],
 	amend: [12, inOrder({ proposal: u32, ...content })],
 	cancel: [13, inOrder({ proposal: u32, reason })],
-	vote: [14, inOrder({ ballots: required(pb.repeated(ballot, 128)) })],
+	vote: [14, inOrder({
+		ballots: required(pb.repeated(ballot, 128)), ids_hash: pb.hex(32),
+	})],
 	delegate: [15, inOrder({
 		kind: pb.named(["full", "conditional", "limited"]),
 		target: key, types: pb.packed(type, TYPES.length),
@@ -81,10 +84,18 @@ const BODY = pb.message({
 	resign: [36, inOrder({})],
 });
 
+/** @param {Payload} payload One whose fields keep their bounds. */
+function checkIds({ vote }) {
+	demand(!vote?.ids_hash || !vote.ballots.some(({ id }) => id),
+		"a ballot has an id beside the hash of all ids");
+}
+
 /** @param {Body} body @returns {Bytes} */
 export function encodeBody({ payload, ...envelope }) {
 	pb.chosen(payload);
-	return BODY.encode({ ...payload, ...envelope });
+	const bytes = BODY.encode({ ...payload, ...envelope });
+	checkIds(payload);
+	return bytes;
 }
 
 /** @param {Bytes} bytes @returns {Body} */
@@ -92,6 +103,7 @@ export function decodeBody(bytes) {
 	const { account, nonce, valid_until_ms, ...payload } =
 		pb.decodeCanonical(BODY, pb.atMost(bytes, TX_MAX, "bytes"));
 	pb.chosen(payload);
+	checkIds(payload);
 	return { account, nonce, valid_until_ms, payload };
 }
 

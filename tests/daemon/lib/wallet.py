@@ -91,10 +91,10 @@ def ballot(proposal, choice, reason=b"", its_id=b""):
             field_bytes(3, reason) + field_bytes(4, its_id))
 
 
-def vote(ballots):
+def vote(ballots, its_ids_hash=b""):
     """The payload field of a vote; ballots are (proposal, choice) pairs."""
     inner = b"".join(field_bytes(1, ballot(*b), True) for b in ballots)
-    return field_bytes(14, inner, True)
+    return field_bytes(14, inner + field_bytes(2, its_ids_hash), True)
 
 
 def proposal(kind, title, description=b"", draft=False, actions=(),
@@ -338,6 +338,11 @@ def proposal_id(genesis_hash, proposer, nonce, kind, title, description=b"",
     text = keyed(b"bcai-gov/text/1", blob(title) + blob(description))
     return keyed(b"bcai-gov/proposal/1", genesis_hash + proposer +
                  fixed(nonce) + bytes([kind]) + done + text)
+
+
+def ids_hash(ids):
+    """doc/spec/members.md, 1.1."""
+    return keyed(b"bcai-gov/proposal-ids/1", b"".join(ids))
 
 
 def tx_body(account, nonce, payload, valid_until_ms=None):
