@@ -89,6 +89,7 @@ EXTRA_DIST += tests/daemon/README.md tests/daemon/run \
 	tests/daemon/test_pages_members.py \
 	tests/daemon/test_pages_share.py \
 	tests/daemon/test_pages_passkey.py \
+	tests/daemon/test_papers.py \
 	tests/daemon/test_partition.py \
 	tests/daemon/test_peers.py \
 	tests/daemon/test_postgres.py \
