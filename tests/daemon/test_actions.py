@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import time
 
@@ -18,6 +19,11 @@ ADDRESS = "0x" + "cd" * 20
 def expect(what, got, want):
     if got != want:
         raise Failure(f"{what}: {got}, not {want}")
+
+
+def newest_version(context):
+    limits = (context.source / "src/base/limits.h").read_text()
+    return int(re.search(r"#define PROTOCOL_VERSION (\d+)", limits)[1])
 
 
 def submit(node, kind, *actions, words=(), expect=0):
@@ -191,8 +197,9 @@ def test_actions_dry_run(context):
         raise Failure(f"validators: {planned}")
     protocol = node.status()["protocol"]
     expect("protocol", protocol, {
-        "version": 7, "needed": None, "build": None, "from_height": None,
-        "waits": False, "lacking": 0, "ready": True, "urgency": None})
+        "version": newest_version(context), "needed": None, "build": None,
+        "from_height": None, "waits": False, "lacking": 0, "ready": True,
+        "urgency": None})
     expect("proposals", node.cli("proposal", "list", expect=0).data, [])
 
 
@@ -295,11 +302,12 @@ def test_actions_upgrade(context):
     node = net.nodes[2]
     henry = node.cli("key", "show", "henry_dao", expect=0).data["public_key"]
     before = int(node.rpc("voter.get", account=henry)["reputation"])
+    spoken = newest_version(context)
     far = submit(node, "technical",
-                 f"upgrade 7 {HASH} 1000000").data["proposal"]
+                 f"upgrade {spoken} {HASH} 1000000").data["proposal"]
     soon = node.height() + 900
     near = submit(node, "technical",
-                  f"upgrade 8 {HASH} {soon}").data["proposal"]
+                  f"upgrade {spoken + 1} {HASH} {soon}").data["proposal"]
     other = submit(node, "constitutional",
                    f"validators add {HASH} 7").data["proposal"]
     net.wait_state(other, "voting")
@@ -312,16 +320,16 @@ def test_actions_upgrade(context):
     expect("points", after - before, 20000)
     for each in net.nodes:
         protocol = wait_until("the version is known", 10, lambda: (
-            lambda p: p if p["needed"] == 8 else None)(
+            lambda p: p if p["needed"] == spoken + 1 else None)(
                 each.status()["protocol"]))
         expect("protocol", protocol, {
-            "version": 7, "needed": 8, "from_height": str(soon),
+            "version": spoken, "needed": spoken + 1, "from_height": str(soon),
             "build": HASH, "waits": False, "lacking": 0, "ready": False,
             "urgency": "urgent"})
         wait_until("the log says so", 10, lambda: "UPGRADE NEEDED NOW: "
-                   f"version 8 of the protocol is needed from height {soon} "
-                   "on, in " in each.log())
-        told_upgrade(each, f"from height {soon} on, in ")
+                   f"version {spoken + 1} of the protocol is needed from height "
+                   f"{soon} on, in " in each.log())
+        told_upgrade(each, spoken, f"from height {soon} on, in ")
     node.kill()
     node.start()
     wait_until("the new process says so, too", 10,
@@ -334,9 +342,9 @@ def test_actions_upgrade(context):
     invariants.same_state_root(net.nodes)
 
 
-def told_upgrade(node, when):
+def told_upgrade(node, spoken, when):
     """By health, doctor and status, whoever asks first."""
-    text = f"version 8 of the protocol is needed {when}"
+    text = f"version {spoken + 1} of the protocol is needed {when}"
     for rows in (node.cli("health", expect=6).data["checks"],
                  node.cli("doctor", "--data-dir", node.folder, expect=6).data):
         row = next(row for row in rows if row["name"] == "upgrade")
@@ -346,5 +354,5 @@ def told_upgrade(node, when):
         [os.path.join(node.network.build, "bcai-gov"), "--socket",
          node.socket, "status"], capture_output=True, text=True, timeout=60,
         stdin=subprocess.DEVNULL, check=True).stdout
-    if "THIS NODE HAS 7: install build" not in shown:
+    if f"THIS NODE HAS {spoken}: install build" not in shown:
         raise Failure(f"status says: {shown}")
