@@ -967,6 +967,8 @@ static const struct cli_option RECEIPT_OPTIONS[] = {
 static const struct cli_option VERIFY_OPTIONS[] = {
 	{"epochs", "FILE", false,
 	 "a later receipt, which proves the validators for this one, too"},
+	{"id", "ID", true,
+	 "the id that the proposal must have, once for each ballot of a vote"},
 	OPTION_GENESIS,
 	{"genesis-hash", "HASH", false,
 	 "the hash the genesis must have; without --genesis, that of the "

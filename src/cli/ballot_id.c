@@ -224,3 +224,38 @@ struct payload_vote ballots_paper(struct ballot *ballots, uint32_t count,
 	proposal_ids_hash(&vote.ids_hash, ids, count);
 	return vote;
 }
+
+static bool names_pins(const struct payload_vote *v, const struct ballot *pins)
+{
+	struct hash ids[LIMIT_TX_BALLOTS], hash;
+	bool named = true;
+
+	for (uint32_t i = 0; i < v->count; i++) {
+		ids[i] = pins[i].id;
+		named = named && v->ballots[i].has_id &&
+			hash_equal(&v->ballots[i].id, &ids[i]);
+	}
+	if (!v->has_ids_hash)
+		return named;
+	proposal_ids_hash(&hash, ids, v->count);
+	return hash_equal(&hash, &v->ids_hash);
+}
+
+enum err ballots_check_pins(struct cli *cli, const struct payload *payload,
+			    struct err_text *text)
+{
+	struct ballot pins[LIMIT_TX_BALLOTS] = {0};
+	enum err e;
+
+	if (!cli_option(cli, "id"))
+		return ERR_OK;
+	if (payload->kind != PAYLOAD_VOTE)
+		return err_set(text, ERR_CHECK_FAILED,
+			       "--id is for votes, and this is none");
+	assert(payload->vote.count <= LIMIT_TX_BALLOTS);
+	e = take_pins(cli, pins, payload->vote.count, text);
+	if (e || names_pins(&payload->vote, pins))
+		return e;
+	return err_set(text, ERR_CHECK_FAILED,
+		       "the vote does not name the ids of --id, in that order");
+}

@@ -21,4 +21,9 @@ int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
 struct payload_vote ballots_paper(struct ballot *ballots, uint32_t count,
 				  uint32_t protocol);
 
+/* Does the transaction vote on the proposals of --id, where that is given?
+ * ERR_CHECK_FAILED, ERR_USAGE. */
+enum err ballots_check_pins(struct cli *cli, const struct payload *payload,
+			    struct err_text *text) MUST_USE;
+
 #endif

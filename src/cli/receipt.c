@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "cli/ballot_id.h"
 #include "cli/epochs.h"
 #include "cli/ids.h"
 #include "cli/input.h"
@@ -91,13 +92,17 @@ int cmd_RECEIPT_GET(struct cli *cli)
 	return cli_emit_file(cli, o, show_saved);
 }
 
-static void put_content(json_t *o, struct arena *arena,
-			const struct hash *genesis, struct bytes raw)
+/* What this program cannot read is left out, unless --id asks about it. */
+static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
+			    const struct hash *genesis, struct bytes raw,
+			    struct err_text *text)
 {
 	struct tx tx;
 
-	if (!codec_tx_decode(&tx, arena, genesis, raw, NULL))
-		json_put(o, "content", tx_value(&tx));
+	if (codec_tx_decode(&tx, arena, genesis, raw, text))
+		return cli_option(cli, "id") ? ERR_CHECK_FAILED : ERR_OK;
+	json_put(o, "content", tx_value(&tx));
+	return ballots_check_pins(cli, &tx.payload, text);
 }
 
 static json_t *facts_value(const struct receipt_facts *f)
@@ -217,14 +222,15 @@ int cmd_RECEIPT_VERIFY(struct cli *cli)
 	}
 	if (!e) {
 		o = facts_value(&facts);
-		put_content(o, &arena, &genesis, receipt->tx);
+		e = put_content(cli, o, &arena, &genesis, receipt->tx, &text);
 	}
 	arena_fini(&arena);
 	epochs_free(&epochs);
 	free((void *)(uintptr_t)raw.data);
 	json_decref(file);
 	free(receipt);
-	if (e)
-		return cli_fail_code(cli, e, text.text);
-	return cli_emit(cli, o, show_facts);
+	if (!e)
+		return cli_emit(cli, o, show_facts);
+	json_decref(o);
+	return cli_fail_code(cli, e, text.text);
 }

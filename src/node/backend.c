@@ -461,7 +461,8 @@ static enum err get_state_record(void *ctx, struct bytes key,
 {
 	struct node *n = ctx;
 
-	return packing_get(n->packing, n->store, &out->data, &out->size, key);
+	return packing_get(n->packing, n->store, &out->data, &out->size, key,
+			   n->commit.durable_height);
 }
 
 /* The caller frees them. */

@@ -292,10 +292,13 @@ def test_closed_joined(context):
 def vote_in_a_crowd(net, words):
     """While no block can be made, so that few blocks have all of them."""
     first, second = net.nodes
+    signed = [first.cli("vote", *words, "--as", voter, "--dry-run", expect=0).data["raw"]
+              for voter in VOTERS]
     second.signal(signal.SIGSTOP)
     try:
-        for voter in VOTERS:
-            first.cli("--wait", "accepted", "vote", *words, "--as", voter, expect=0)
+        with Rpc(first.socket) as rpc:
+            for raw in signed:
+                rpc.call("tx.submit", tx=raw, wait="accepted")
     finally:
         second.signal(signal.SIGCONT)
     wait_until("all have voted", 60, lambda: len(
@@ -339,3 +342,11 @@ def test_closed_crowd(context):
             "vote", "list", "1").data == before["lists"][0])
     expect("records", follows_spec(node), [1, 1])
     expect("when it is closed", kinds_in(node), {b"n"})
+    # A page that has lost ballots goes before the vote is fetched anew.
+    key, page = next(row for row in stores.read(node.folder).items() if row[0][:1] == b"n")
+    stores.write(node.folder, {key: page[:4 + page[3]], b"l\0\0\0\1": None})
+    node.start()
+    wait_until("it is fetched", 60, lambda: FETCHED in node.log())
+    expect("fetched", answers(node, numbers), before)
+    expect("records then", follows_spec(node), [1, 1])
+    expect("and pages", kinds_in(node), set())

@@ -42,9 +42,13 @@ def named(content):
         ballot["id"] for ballot in content["ballots"] if ballot.get("id")]
 
 
+def pinned(ids):
+    return [word for each in ids for word in ("--id", each)]
+
+
 def sign_offline(net, ids, *network):
-    return net.cli(*paper(), *(word for each in ids for word in ("--id", each)),
-                   "--dry-run", "--nonce", "40", *network, "--socket",
+    return net.cli(*paper(), *pinned(ids), "--dry-run",
+                   "--nonce", "40", *network, "--socket",
                    str(pathlib.Path(net.folder, "nobody")), expect=0).data
 
 
@@ -76,6 +80,9 @@ def test_papers_hash(context):
     wait_until("a checkpoint has the result", 120, certified)
     proven = run(net, "receipt", "verify", path, "--genesis-hash", genesis)
     expect_equal("the receipt", named(proven["content"]), hashed)
+    for pins, code in (ids, 0), (ids[::-1], 6), (ids[:7], 3):
+        net.cli("receipt", "verify", str(path), "--genesis-hash", genesis,
+                *pinned(pins), expect=code)
     expect_equal("by HTTP", named(net.cli(
         *paper(), "--dry-run", "--node", net.up["nodes"][0]["http"],
         *genesis_of(net), expect=0).data), hashed)

@@ -289,7 +289,7 @@ static void assert_same_ballot(struct pair *p, uint32_t number,
 
 	assert_int_equal(
 		packing_get(p->packing, p->packed.store, &packed, &packed_size,
-			    key),
+			    key, p->block.height),
 		blockstore_get(p->plain.store, &stored, &plain, &plain_size));
 	assert_int_equal(plain_size, packed_size);
 	if (plain)
@@ -441,6 +441,44 @@ static void a_vote_may_close_in_the_block_of_its_first_run(void **state)
 	pair_free(p);
 }
 
+static void a_ballot_is_not_told_before_its_block_is_written(void **state)
+{
+	struct pair *p = open_vote(*state, PROTOCOL_PAPERS);
+	struct governance_key key;
+	uint8_t *record;
+	size_t size;
+
+	first_vote_by(p, PACKING_CROWD, false);
+	governance_key_ballot(&key, 1, 0);
+	assert_int_equal(packing_get(p->packing, p->packed.store, &record,
+				     &size, (struct bytes){key.data, key.size},
+				     p->block.height - 1),
+			 ERR_NOT_FOUND);
+	pair_free(p);
+}
+
+/* As when the network takes up version 8 while the vote is open. */
+static void runs_may_follow_single_records(void **state)
+{
+	struct pair *p = open_vote(*state, PROTOCOL_PAPERS - 1);
+
+	first_vote_by(p, PEOPLE, false);
+	governance_set_protocol(
+		(struct governance *)ledger_governance(p->plain.l),
+		PROTOCOL_PAPERS);
+	governance_set_protocol(
+		(struct governance *)ledger_governance(p->packed.l),
+		PROTOCOL_PAPERS);
+	first_vote_by(p, PEOPLE / 2, false);
+	assert_true(records(p, "o") > 0);
+	assert_int_equal(restart(p), ERR_OK);
+	assert_same(p);
+	close_all(p);
+	assert_same(p);
+	assert_int_equal(check(p), ERR_OK);
+	pair_free(p);
+}
+
 enum harm { LOSE, SHORTEN, LENGTHEN_KEY, COPY_TO_NEXT_VOTE, HARMS };
 
 struct damage {
@@ -533,6 +571,9 @@ int main(void)
 			runs_go_though_no_ballot_is_left_for_a_page, &c),
 		cmocka_unit_test_prestate(
 			a_vote_may_close_in_the_block_of_its_first_run, &c),
+		cmocka_unit_test_prestate(
+			a_ballot_is_not_told_before_its_block_is_written, &c),
+		cmocka_unit_test_prestate(runs_may_follow_single_records, &c),
 		cmocka_unit_test_prestate(damage_to_a_run_is_found_at_the_start,
 					  &c),
 		cmocka_unit_test_prestate(

@@ -11,7 +11,7 @@
 #define OFFSET_BYTES 5u
 #define OFFSET_BITS  (8u * OFFSET_BYTES)
 
-_Static_assert(LIMIT_ACCOUNTS <= 1u << 24, "an account fits three bytes");
+_Static_assert((LIMIT_ACCOUNTS - 1u) >> 24 == 0, "an account fits three bytes");
 
 void packed_entry_write(struct writer *w, uint32_t account, struct bytes record)
 {
@@ -182,7 +182,7 @@ struct merge {
 	uint32_t next; /* of those */
 	packed_visit *visit;
 	void *context;
-	bool ended, damaged;
+	bool is_of_runs, ended, damaged;
 };
 
 static bool give(struct merge *m, uint32_t account, struct bytes record)
@@ -217,9 +217,12 @@ static bool merge_single(void *context, struct bytes key, struct bytes record)
 	}
 	if (account > m->entries.last || !give_below(m, account))
 		return false;
-	if (is_below(m, (uint64_t)account + 1))
-		record = later_of(record,
-				  entries_record(&m->entries, m->next++));
+	if (is_below(m, (uint64_t)account + 1)) {
+		const struct bytes entry =
+			entries_record(&m->entries, m->next++);
+
+		record = m->is_of_runs ? later_of(record, entry) : entry;
+	}
 	return give(m, account, record);
 }
 
@@ -242,7 +245,8 @@ static enum err merge(struct merge *m, struct store *s, uint32_t number,
 enum err packed_each_open(struct store *s, uint32_t number, packed_visit *visit,
 			  void *context)
 {
-	struct merge m = {.visit = visit, .context = context};
+	struct merge m = {
+		.visit = visit, .context = context, .is_of_runs = true};
 	enum err e = scan_vote(s, key_numbered(PACKED_RUN, number, 0), 0,
 			       entries_add, &m.entries);
 
@@ -280,18 +284,27 @@ enum err packed_each(struct store *s, uint32_t number, uint32_t from,
 
 struct finding {
 	uint32_t account;
-	uint8_t *record; /* Owned. */
-	size_t size;
+	uint8_t record[PACKED_RECORD_BYTES_MAX];
+	size_t size; /* 0: not found */
+	bool damaged;
 };
 
-static bool find_first(void *context, uint32_t account, struct bytes record)
+static bool find_in_page(void *context, struct bytes key, struct bytes page)
 {
 	struct finding *f = context;
+	struct bytes record;
+	struct reader r;
+	uint32_t account;
 
-	if (account == f->account) {
-		f->record = mem_copy(record.data, record.size);
+	(void)key;
+	reader_init(&r, page.data, page.size);
+	while (f->size == 0 && packed_entry_read(&r, &account, &record)) {
+		if (account != f->account)
+			continue;
+		memcpy(f->record, record.data, record.size);
 		f->size = record.size;
 	}
+	f->damaged = r.bad;
 	return false;
 }
 
@@ -302,13 +315,18 @@ enum err packed_get(struct store *s, uint8_t **record, size_t *size,
 	struct finding f = {.account = account};
 	enum err e = has_pages(s, number);
 
-	if (e == ERR_NOT_FOUND)
-		return blockstore_get(s, &key, record, size);
 	if (!e)
-		e = packed_each(s, number, account, find_first, &f);
-	*record = f.record;
+		e = scan_vote(s, key_numbered(PACKED_PAGE, number, account), 1,
+			      find_in_page, &f);
+	if (f.damaged)
+		return ERR_DATA_DAMAGED;
+	if (e && e != ERR_NOT_FOUND)
+		return e;
+	if (f.size == 0)
+		return blockstore_get(s, &key, record, size);
+	*record = mem_copy(f.record, f.size);
 	*size = f.size;
-	return e || f.record ? e : ERR_NOT_FOUND;
+	return ERR_OK;
 }
 
 static bool drop_record(void *to, struct bytes key, struct bytes value)

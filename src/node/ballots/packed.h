@@ -6,8 +6,8 @@
  *				that account; its last page has PACKED_END
  *
  * Both hold entries of account(3) size(1) record. Of two records of one ballot
- * that of the greater height counts. Every reader here fails as store_scan
- * does, and with ERR_DATA_DAMAGED. */
+ * a page's counts, else that of the greater height. Every reader here fails as
+ *store_scan does, and with ERR_DATA_DAMAGED. */
 #ifndef BCAI_NODE_BALLOTS_PACKED_H
 #define BCAI_NODE_BALLOTS_PACKED_H
 

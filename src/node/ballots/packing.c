@@ -179,10 +179,11 @@ void packing_end(struct packing *p)
 }
 
 enum err packing_get(const struct packing *p, struct store *s, uint8_t **record,
-		     size_t *size, struct bytes key)
+		     size_t *size, struct bytes key, uint64_t written_height)
 {
 	const struct store_key stored = key_state(key);
 	struct statetree_value value;
+	struct ballot_record ballot;
 	uint32_t number, account;
 
 	if (!is_ballot(key, &number, &account))
@@ -191,6 +192,9 @@ enum err packing_get(const struct packing *p, struct store *s, uint8_t **record,
 	    !statetree_get(ledger_tree(p->ledger), &value, key) ||
 	    value.size > PACKED_RECORD_BYTES_MAX)
 		return packed_get(s, record, size, number, account);
+	if (ballot_record_read(&ballot, (struct bytes){value.b, value.size}) ||
+	    ballot.height > written_height)
+		return ERR_NOT_FOUND;
 	*record = mem_copy(value.b, value.size);
 	*size = value.size;
 	return ERR_OK;

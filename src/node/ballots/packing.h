@@ -24,9 +24,11 @@ struct ledger_sink packing_begin(struct packing *p, struct store_batch *to);
 /* Behind ledger_block_end, before `to` is written. */
 void packing_end(struct packing *p);
 
-/* A record of the state or a ballot of a closed vote; free *record. It may be
- * behind the ledger while a block is not written. Errors of packed_get. */
+/* A record of the state or a ballot of a closed vote; free *record. While
+ * blocks are not written it may be an older one than the ledger has, or none.
+ * Errors of packed_get. */
 enum err packing_get(const struct packing *p, struct store *s, uint8_t **record,
-		     size_t *size, struct bytes key) MUST_USE;
+		     size_t *size, struct bytes key,
+		     uint64_t written_height) MUST_USE;
 
 #endif

@@ -42,7 +42,7 @@ struct sizes usage_measure(struct store *s)
 
 	z.files = store_size(s);
 	z.state = between(s, "s", "sB") + between(s, "sC", "t");
-	z.ballots = between(s, "sB", "sC") + of_letters(s, "ijl");
+	z.ballots = between(s, "sB", "sC") + of_letters(s, "ijlno");
 	z.blocks = of_letters(s, "bcfhv");
 	z.indexes = of_letters(s, "ptu");
 	z.proofs = of_letters(s, "ekqwz");

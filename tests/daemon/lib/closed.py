@@ -32,7 +32,8 @@ def records_of(store):
         while key[:1] in (b"n", b"o") and entries:
             name, end = b"B" + key[1:5] + b"\0" + entries[:3], 4 + entries[3]
             record, entries = entries[4:end], entries[end:]
-            if name not in records or varints(records[name])[4] < varints(record)[4]:
+            if (key[:1] == b"n" or name not in records
+                    or varints(records[name])[4] < varints(record)[4]):
                 records[name] = record
     return dict(sorted(records.items()))
 
