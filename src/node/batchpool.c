@@ -19,6 +19,7 @@ struct origin {
 	struct batch_origin who;
 	size_t bytes;
 	size_t checking_bytes;
+	uint32_t workable; /* held and unlisted */
 	uint64_t distrusted_until_ms;
 };
 
@@ -34,7 +35,6 @@ struct batchpool {
 	uint64_t checks;   /* begun */
 	size_t bytes;
 	uint32_t invalid;
-	uint32_t workable; /* held and unlisted */
 	size_t own_withheld_bytes;
 	uint32_t own_waiting; /* own, in any state, not proposed */
 };
@@ -110,9 +110,10 @@ static void count_workable(struct batchpool *pool)
 {
 	const struct pooled_batch *b;
 
-	pool->workable = 0;
+	for (uint32_t i = 0; i < pool->origin_count; i++)
+		pool->origins[i].workable = 0;
 	DL_FOREACH (pool->by_age, b)
-		pool->workable += is_workable(pool, b);
+		origin_of(pool, b)->workable += is_workable(pool, b);
 }
 
 /* Counters follow every change of state and listing. */
@@ -126,12 +127,12 @@ static void count(struct batchpool *pool, const struct pooled_batch *b,
 
 	if (add) {
 		origin_of(pool, b)->checking_bytes += checking;
-		pool->workable += workable;
+		origin_of(pool, b)->workable += workable;
 		pool->own_waiting += waiting;
 		pool->own_withheld_bytes += withheld;
 	} else {
 		origin_of(pool, b)->checking_bytes -= checking;
-		pool->workable -= workable;
+		origin_of(pool, b)->workable -= workable;
 		pool->own_waiting -= waiting;
 		pool->own_withheld_bytes -= withheld;
 	}
@@ -621,12 +622,16 @@ size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
 
 bool batchpool_has_work(const struct batchpool *pool)
 {
-	return pool->workable > 0;
+	return batchpool_busy_origins(pool) > 0;
 }
 
-uint32_t batchpool_work(const struct batchpool *pool)
+uint32_t batchpool_busy_origins(const struct batchpool *pool)
 {
-	return pool->workable;
+	uint32_t busy = 0;
+
+	for (uint32_t i = 0; i < pool->origin_count; i++)
+		busy += pool->origins[i].workable > 0;
+	return busy;
 }
 
 uint32_t batchpool_own_waiting(const struct batchpool *pool)

@@ -5,7 +5,7 @@ static bool is_under_way(const struct cadence *p)
 	return p->proposed_ms > 0 && p->final_ms == 0;
 }
 
-void cadence_proposed(struct cadence *p, uint64_t view, uint32_t batches,
+void cadence_proposed(struct cadence *p, uint64_t view, uint32_t origins,
 		      uint64_t now_ms)
 {
 	if (view <= p->view)
@@ -15,7 +15,7 @@ void cadence_proposed(struct cadence *p, uint64_t view, uint32_t batches,
 	*p = (struct cadence){.is_near = p->is_near,
 			      .view = view,
 			      .proposed_ms = now_ms,
-			      .batches = batches,
+			      .origins = origins,
 			      .is_quick = p->is_quick};
 }
 
@@ -48,9 +48,9 @@ uint64_t cadence_seal_at(const struct cadence *p, uint64_t since_ms)
 }
 
 uint64_t cadence_build_at(const struct cadence *p, uint64_t since_ms,
-			  uint32_t batches)
+			  uint32_t origins)
 {
-	if (waits(p) && p->final_ms > 0 && batches + 1 < p->batches)
+	if (waits(p) && p->final_ms > 0 && origins < p->origins)
 		return bounded(p->final_ms + CADENCE_GATHER_MS, since_ms);
 	return cadence_seal_at(p, since_ms);
 }

@@ -17,7 +17,7 @@
 
 /* From proposal to finality, of a quick block; nothing waits longer. */
 #define CADENCE_QUICK_MS  40u
-#define CADENCE_GATHER_MS 3u
+#define CADENCE_GATHER_MS 6u
 /* There and back, to a validator that is near. */
 #define CADENCE_NEAR_MS 8u
 
@@ -26,22 +26,23 @@ struct cadence {
 	uint64_t view; /* of the latest proposal */
 	uint64_t proposed_ms;
 	uint64_t final_ms; /* 0: it is under way */
-	uint32_t batches;  /* in it */
+	uint32_t origins;  /* of the batches in it */
 	bool is_quick;
 	bool is_near; /* every validator that is linked; set from outside */
 };
 
-void cadence_proposed(struct cadence *p, uint64_t view, uint32_t batches,
+void cadence_proposed(struct cadence *p, uint64_t view, uint32_t origins,
 		      uint64_t now_ms);
 void cadence_final(struct cadence *p, uint64_t view, uint64_t now_ms);
 
 /* When to seal what has been ready since then; 0, or what has passed: at once.
  */
 uint64_t cadence_seal_at(const struct cadence *p, uint64_t since_ms);
-/* The same for a leader that has so many batches to list. It waits for one less
- * than the last block had: the slowest origin holds nobody up. */
+/* The same for a leader that has batches of so many origins to list. It waits
+ * for as many as the last block had: a batch that just misses a block waits for
+ * a whole one more. */
 uint64_t cadence_build_at(const struct cadence *p, uint64_t since_ms,
-			  uint32_t batches);
+			  uint32_t origins);
 
 /* What a batch or a block waits at least, while checks lag by so much. */
 uint64_t cadence_pause_ms(uint64_t lag_ms, uint64_t delta_ms);

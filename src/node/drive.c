@@ -544,7 +544,7 @@ static bool is_time_to_build(struct node *n)
 	struct drive_state *d = &n->drive;
 	const uint64_t paused_ms = d->build_asked_ms + drive_pause_ms(n);
 	uint64_t at_ms = cadence_build_at(&d->cadence, d->build_asked_ms,
-					  batchpool_work(n->batches));
+					  batchpool_busy_origins(n->batches));
 
 	if (at_ms < paused_ms)
 		at_ms = paused_ms;

@@ -279,6 +279,16 @@ void payload_batch_changed(struct node *n)
 	node_update_work(n);
 }
 
+/* References ascend by origin. */
+static uint32_t count_origins(const struct pooled_block *b)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < b->ref_count; i++)
+		count += i == 0 || b->refs[i].origin != b->refs[i - 1].origin;
+	return count;
+}
+
 void payload_block_known(struct node *n, struct pooled_block *b)
 {
 	for (uint32_t i = 0; i < b->ref_count; i++)
@@ -288,7 +298,7 @@ void payload_block_known(struct node *n, struct pooled_block *b)
 		ledger_params(n->ledger)->value[NETWORK_CONSENSUS_DELTA_MS] >=
 			CADENCE_QUICK_MS &&
 		clocks_are_within(n, CADENCE_NEAR_MS);
-	cadence_proposed(&n->drive.cadence, b->header.view, b->ref_count,
+	cadence_proposed(&n->drive.cadence, b->header.view, count_origins(b),
 			 clock_mono_ms());
 	if (b->wanted)
 		judge(n, b);

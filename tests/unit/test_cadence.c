@@ -9,7 +9,8 @@
 #include <stddef.h>
 #include <cmocka.h>
 
-/* Block 1 with four batches, proposed at 1000 and final after so long. */
+/* Block 1 with batches of four origins, proposed at 1000 and final after so
+ * long. */
 static struct cadence after_one(bool is_near, uint64_t took_ms)
 {
 	struct cadence c = {.is_near = is_near};
@@ -30,6 +31,18 @@ static void a_lone_vote_waits_for_nothing(void **state)
 	assert_true(cadence_build_at(&c, 2000, 1) <= 2000);
 }
 
+/* As from one who votes again when the vote before is final. */
+static void one_busy_origin_waits_for_no_other(void **state)
+{
+	struct cadence c = after_one(true, 5);
+
+	(void)state;
+	cadence_proposed(&c, 2, 1, 1010);
+	cadence_final(&c, 2, 1015);
+	assert_int_equal(cadence_seal_at(&c, 1015), 0);
+	assert_int_equal(cadence_build_at(&c, 1015, 1), 0);
+}
+
 static void near_validators_wait_for_the_block_under_way(void **state)
 {
 	struct cadence c = after_one(true, 5);
@@ -42,9 +55,9 @@ static void near_validators_wait_for_the_block_under_way(void **state)
 			 1010 + CADENCE_QUICK_MS);
 	cadence_final(&c, 2, 1015);
 	assert_int_equal(cadence_seal_at(&c, 1012), 0);
-	assert_int_equal(cadence_build_at(&c, 1012, 2),
+	assert_int_equal(cadence_build_at(&c, 1012, 3),
 			 1015 + CADENCE_GATHER_MS);
-	assert_int_equal(cadence_build_at(&c, 1012, 3), 0);
+	assert_int_equal(cadence_build_at(&c, 1012, 4), 0);
 }
 
 static void far_validators_and_slow_blocks_follow_at_once(void **state)
@@ -152,6 +165,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_lone_vote_waits_for_nothing),
+		cmocka_unit_test(one_busy_origin_waits_for_no_other),
 		cmocka_unit_test(near_validators_wait_for_the_block_under_way),
 		cmocka_unit_test(far_validators_and_slow_blocks_follow_at_once),
 		cmocka_unit_test(no_run_of_proposals_holds_a_leader_up),

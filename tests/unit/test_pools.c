@@ -491,6 +491,27 @@ static void an_origin_has_so_much_checked_and_held_at_a_time(void **state)
 	world_free(w);
 }
 
+static void an_origin_is_busy_once_however_many_batches_it_has(void **state)
+{
+	struct world *w = world_new();
+	struct hash first, other;
+
+	(void)state;
+	assert_int_equal(batchpool_busy_origins(w->pool), 0);
+	assert_int_equal(receive(w, make_batch(w, 0, 1, 1, false, &first), 0),
+			 ERR_OK);
+	assert_int_equal(receive(w, make_batch(w, 0, 2, 1, false, &other), 0),
+			 ERR_OK);
+	assert_int_equal(batchpool_busy_origins(w->pool), 1);
+	assert_int_equal(receive(w, make_batch(w, 1, 1, 1, false, &other), 1),
+			 ERR_OK);
+	batchpool_remove(w->pool, &first);
+	assert_int_equal(batchpool_busy_origins(w->pool), 2);
+	batchpool_list(w->pool, &other, 1);
+	assert_int_equal(batchpool_busy_origins(w->pool), 1);
+	world_free(w);
+}
+
 /* --- Blocks --- */
 
 /* Validator 0 sealed a bad one, 1 a good one. */
@@ -731,6 +752,8 @@ int main(void)
 			origins_come_and_go_and_who_stays_keeps_his_figures),
 		cmocka_unit_test(
 			who_validates_from_the_next_epoch_on_waits_for_it),
+		cmocka_unit_test(
+			an_origin_is_busy_once_however_many_batches_it_has),
 		cmocka_unit_test(a_check_may_end_behind_its_origin),
 		cmocka_unit_test(what_a_later_version_brings_waits_for_it),
 		cmocka_unit_test(a_block_is_expected_until_it_is_there),
