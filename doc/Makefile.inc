@@ -19,6 +19,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/guide/tour.md \
 	doc/adr/0019-proofs-under-the-certified-checkpoint.md \
 	doc/adr/0020-a-third-of-the-weight-vouches.md \
+	doc/adr/0022-small-payloads-go-into-the-sign-log.md \
 	doc/adr/README.md \
 	doc/adr/0001-state-root-at-checkpoints.md \
 	doc/adr/0002-state-trie-keyed-by-account-index.md \

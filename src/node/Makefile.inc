@@ -34,6 +34,7 @@ libnode_a_SOURCES = \
 	src/node/own_txs.c src/node/own_txs.h \
 	src/node/cadence.c src/node/cadence.h \
 	src/node/payload.c \
+	src/node/payload_record.c src/node/payload_record.h \
 	src/node/quota.c src/node/quota.h \
 	src/node/recall.c \
 	src/node/receipts.c \
@@ -52,6 +53,7 @@ libnode_a_SOURCES = \
 	src/node/upgrade.c src/node/upgrade.h \
 	src/node/urgency.c src/node/urgency.h \
 	src/node/workers.c src/node/workers.h \
+	src/node/writeahead.c src/node/writeahead.h \
 	src/node/bridge/bridge.h \
 	src/node/bridge/chain_answers.c \
 	src/node/bridge/chain_tasks.c \
@@ -240,6 +242,12 @@ TESTS += test_health
 test_health_SOURCES = tests/unit/test_health.c $(NODE_FIXTURE)
 test_health_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_health_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_writeahead
+TESTS += test_writeahead
+test_writeahead_SOURCES = tests/unit/test_writeahead.c $(NODE_FIXTURE)
+test_writeahead_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_writeahead_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_restart
 TESTS += test_restart

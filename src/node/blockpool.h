@@ -18,7 +18,7 @@ struct pooled_block {
 	struct batch_ref *refs; /* owned */
 	uint32_t ref_count;
 	bool wanted;	   /* consensus asked for its payload */
-	bool stored;	   /* a write of it was submitted */
+	bool stored;	   /* a write of it is on its way */
 	uint32_t from;	   /* who sent it, and so holds its batches */
 	uint64_t asked_ms; /* for its batches */
 	uint32_t attempts;

@@ -175,6 +175,15 @@ void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 	blockstore_put(to, &key, "", 0);
 }
 
+void blockstore_put_unfinished(struct store_batch *to,
+			       const struct batch_ref *ref, struct bytes raw)
+{
+	const struct store_key key = key_unfinished(ref);
+
+	blockstore_put_batch(to, ref, raw);
+	blockstore_put(to, &key, "", 0);
+}
+
 bool blockstore_has(struct store *s, const struct store_key *key)
 {
 	uint8_t *value;

@@ -91,6 +91,9 @@ enum err blockstore_get_events(struct store *s, uint64_t height,
 
 void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 			  struct bytes raw);
+/* The same, with the mark that it is not final yet. */
+void blockstore_put_unfinished(struct store_batch *to,
+			       const struct batch_ref *ref, struct bytes raw);
 /* Without reading half a megabyte to know. */
 bool blockstore_has_batch(struct store *s, const struct batch_ref *ref);
 

@@ -22,11 +22,9 @@
 
 static void on_patience(struct ev_loop *loop, ev_timer *w, int events)
 {
-	struct node *n = w->data;
-
 	(void)loop;
 	(void)events;
-	n->drive.is_urgent = true;
+	drive_hurry(w->data);
 }
 
 /* The turn of the loop ends with drive_answer_asks. */
@@ -154,19 +152,26 @@ static void queue_write(struct node *n, struct write_job **job,
 	submit_unsent(n);
 }
 
+void drive_hurry(struct node *n)
+{
+	n->drive.is_urgent = true;
+	ev_timer_stop(n->loop, &n->drive.patience);
+}
+
 void drive_write(struct node *n, struct write_job **job,
 		 void (*done)(struct node *n, struct pending_write *w),
 		 void *subject, const struct hash *digest)
 {
+	writeahead_release(n);
 	queue_write(n, job, done, subject, digest);
-	n->drive.is_urgent = true;
-	ev_timer_stop(n->loop, &n->drive.patience);
+	drive_hurry(n);
 }
 
 void drive_write_later(struct node *n, struct write_job **job,
 		       void (*done)(struct node *n, struct pending_write *w),
 		       const struct hash *digest)
 {
+	writeahead_release(n);
 	queue_write(n, job, done, NULL, digest);
 	if (!n->drive.is_urgent && !ev_is_active(&n->drive.patience))
 		node_arm(n, &n->drive.patience,
@@ -201,10 +206,12 @@ static void persist(struct node *n, const struct consensus_update *up)
 		return;
 	}
 	job = write_job_new();
+	writeahead_take_records(n, &job->records);
 	for (size_t i = 0; i < up->record_count; i++)
 		signlog_group_add(&job->records, up->records[i].data,
 				  up->records[i].size);
-	drive_write(n, &job, NULL, NULL, NULL);
+	queue_write(n, &job, NULL, NULL, NULL);
+	drive_hurry(n);
 	last_write(n)->log_position = up->log_position;
 }
 
@@ -397,6 +404,10 @@ void drive_written(struct node *n)
 		node_fail(n, e, "storage: %s", text.text);
 		return;
 	}
+	/* Payloads can fill the log many times in a second. */
+	if (store_writer_signlog_bytes(n->writer) >
+	    n->drive.compact_at + SIGNLOG_BYTES / 4)
+		drive_compact(n);
 	commit_run(n);
 	seal_consider(n); /* There may be room again. */
 }
@@ -483,7 +494,7 @@ static bool is_own_proposal(const struct node *n,
 
 static void carry_out(struct node *n, const struct consensus_update *up)
 {
-	/* Its body goes to the store before the vote for it. */
+	/* Its body goes to the disk before the vote for it. */
 	for (size_t i = 0; i < up->message_count; i++) {
 		if (is_own_proposal(n, &up->messages[i]))
 			payload_keep_own(n, &up->messages[i].proposal.header);

@@ -18,6 +18,7 @@
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
+#include "node/payload_record.h"
 #include "node/snapshot/snapshots.h"
 #include "node/stored_state.h"
 #include "node/upgrade.h"
@@ -107,8 +108,11 @@ static enum err advise(enum err e, struct err_text *text, const char *what)
 
 static enum err keep_record(void *context, struct bytes payload)
 {
-	struct sign_records *r = context;
+	struct node *n = context;
+	struct sign_records *r = &n->signed_before;
 
+	if (writeahead_note(&n->ahead, payload))
+		return ERR_OK;
 	if (r->count == r->room) {
 		r->room = 2 * r->room + 256;
 		r->list = mem_resize(r->list, r->room * sizeof(*r->list));
@@ -145,7 +149,7 @@ static enum err open_signlog(struct node *n, struct err_text *text)
 	e = signlog_bind(node_path(n, "keys/sign.log"), &identity, text);
 	if (e == ERR_OK)
 		e = signlog_open(&n->signlog, &summary, n->path, &identity,
-				 keep_record, &n->signed_before, text);
+				 keep_record, n, text);
 	if (e == ERR_NOT_FOUND)
 		return ERR_OK;
 	if (e != ERR_OK && electorate_find(&n->voters, &identity.key) < 0) {
@@ -506,9 +510,11 @@ static enum err open_consensus(struct node *n, struct err_text *text)
 
 /* --- Adapters --- */
 
+/* The store has every payload by now: drive_write. */
 static bool keep_signed(struct writer_cut cut, struct bytes record)
 {
-	return consensus_record_reaches(record, (uint32_t)cut.epoch, cut.view);
+	return !payload_record_is(record) &&
+	       consensus_record_reaches(record, (uint32_t)cut.epoch, cut.view);
 }
 
 static enum err open_writer(struct node *n, struct err_text *text)
@@ -638,6 +644,8 @@ static enum err open_all(struct node *n, struct err_text *text)
 	if (e == ERR_OK)
 		e = upgrade_check(n, ledger_last_block(n->ledger)->height,
 				  text);
+	if (e == ERR_OK)
+		e = writeahead_restore(n, text);
 	if (e != ERR_OK)
 		return e;
 	drive_init(n);
@@ -733,6 +741,8 @@ void node_free(struct node **pn)
 	archive_close(n);
 	receipts_close(n);
 	net_free(&n->net);
+	writeahead_release(n);
+	writeahead_close(n);
 	if (n->writer && store_writer_stop(&n->writer, &text) != ERR_OK)
 		log_error(NODE, "the last writes failed: %s", text.text);
 	if (n->checkpoints) {

@@ -1,7 +1,8 @@
 /* Payloads: building one, judging one, fetching what is missing.
  *
  * A payload is good when every batch it lists is held: checked, and written
- * to the store before the vote's record is (SPEC consensus 3). */
+ * to the store or the sign log before the vote's record is (SPEC consensus 3).
+ */
 #include "node/state.h"
 
 #include "base/arena.h"
@@ -133,7 +134,7 @@ static void store_candidate(struct node *n, struct pooled_block *b)
 	uint8_t *value;
 	size_t room;
 
-	if (b->stored)
+	if (b->stored && !writeahead_withholds(n, b))
 		return;
 	b->stored = true;
 	payload = blockpool_payload(b);
@@ -145,7 +146,8 @@ static void store_candidate(struct node *n, struct pooled_block *b)
 	assert(!w.bad);
 	job = write_job_new();
 	blockstore_put(&job->changes, &key, value, w.size);
-	drive_write(n, &job, NULL, NULL, NULL);
+	if (!writeahead_block(n, &job, b, (struct bytes){value, w.size}))
+		drive_write(n, &job, NULL, NULL, NULL);
 	free(value);
 	free((void *)payload.data);
 }
@@ -489,6 +491,7 @@ void payload_keep_own(struct node *n, const struct block_header *header)
 		store_candidate(n, b);
 		payload_block_known(n, b);
 	} else if (e == ERR_BUSY) {
+		writeahead_release(n); /* The vote for it leaves. */
 		payload_left_out(n, "an own block", &text);
 	}
 	free((void *)payload.data);

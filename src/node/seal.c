@@ -125,22 +125,21 @@ static bool is_awaited(const struct node *n, const struct pooled_batch *batch)
 }
 
 /* Nobody waits for the disk here: the writer works in order, so that a vote for
- * a block that lists the batch is durable, and leaves, only behind it. */
+ * a block that lists the batch is durable, and leaves, only behind it, or
+ * behind its copy in the sign log. */
 void seal_write_batch(void *context, struct pooled_batch *batch)
 {
 	struct node *n = context;
 	struct write_job *job = write_job_new();
-	struct store_key key = key_unfinished(&batch->ref);
+	void (*done)(struct node *, struct pending_write *) =
+		batch->own ? own_is_durable : NULL;
 
-	blockstore_put_batch(&job->changes, &batch->ref,
-			     (struct bytes){batch->raw, batch->size});
-	blockstore_put(&job->changes, &key, "", 0);
+	blockstore_put_unfinished(&job->changes, &batch->ref,
+				  (struct bytes){batch->raw, batch->size});
 	if (is_awaited(n, batch))
-		drive_write(n, &job, batch->own ? own_is_durable : NULL, NULL,
-			    &batch->ref.digest);
-	else
-		drive_write_later(n, &job, batch->own ? own_is_durable : NULL,
-				  &batch->ref.digest);
+		drive_write(n, &job, done, NULL, &batch->ref.digest);
+	else if (!writeahead_batch(n, &job, done, batch))
+		drive_write_later(n, &job, done, &batch->ref.digest);
 	vouching_on_held(n, batch);
 	if (batch->own)
 		net_broadcast_validators(n->net, wire_kind_class(WIRE_BATCH),

@@ -23,6 +23,7 @@
 #include "node/txpool.h"
 #include "node/urgency.h"
 #include "node/workers.h"
+#include "node/writeahead.h"
 #include "storage/auditlog.h"
 #include "storage/datadir.h"
 #include "storage/lastword.h"
@@ -304,6 +305,7 @@ struct node {
 	struct admin_server *admin;
 
 	struct drive_state drive;
+	struct writeahead ahead;
 	struct commit_state commit;
 	struct seal_state seal;
 	struct urgency_told upgrade;
@@ -413,7 +415,8 @@ void drive_event(struct node *n, struct consensus_event *ev);
 void drive_answer_asks(struct node *n);
 /* cadence_pause_ms, as of now. */
 uint64_t drive_pause_ms(const struct node *n);
-/* Submit; `done` is called when it is durable. Takes the job. */
+/* Submit, behind what waits in writeahead.c; `done` is called when it is
+ * durable. Takes the job. */
 void drive_write(struct node *n, struct write_job **job,
 		 void (*done)(struct node *n, struct pending_write *w),
 		 void *subject, const struct hash *digest);
@@ -422,6 +425,8 @@ void drive_write(struct node *n, struct write_job **job,
 void drive_write_later(struct node *n, struct write_job **job,
 		       void (*done)(struct node *n, struct pending_write *w),
 		       const struct hash *digest);
+/* What was left for later is written at the end of this turn. */
+void drive_hurry(struct node *n);
 /* At the end of a turn: all its writes share their syncs. */
 void drive_flush(struct node *n);
 void drive_written(struct node *n);
@@ -430,7 +435,7 @@ void drive_note_signers(struct node *n, const struct certificate *c,
 			uint64_t height);
 /* So much waits for the disk that nothing new should be taken on. */
 bool drive_is_full(const struct node *n);
-/* Once a second: keep the sign log short. */
+/* Once a second, or when it grows fast: keep the sign log short. */
 void drive_compact(struct node *n);
 void drive_sign(void *context, const void *bytes, size_t size,
 		struct signature *out);

@@ -8,8 +8,9 @@
  * a crash, or ending in sectors of zeros) was never acknowledged and is cut
  * off; everything else that does not check out is damage.
  *
- * What the payloads mean is the consensus's business. Used from one thread at
- * a time. Layout: signlog.c. */
+ * What the payloads mean is the caller's business; bytes that strangers choose
+ * it must mask, or they could pass for a record behind a torn one. Used from
+ * one thread at a time. Layout: signlog.c. */
 #ifndef BCAI_STORAGE_SIGNLOG_H
 #define BCAI_STORAGE_SIGNLOG_H
 

@@ -57,7 +57,7 @@ tests_fuzz_replay_frame_LDADD = $(CLI_LIBS)
 check_PROGRAMS += tests/fuzz/replay_signlog
 tests_fuzz_replay_signlog_SOURCES = \
 	tests/fuzz/fuzz_signlog.c tests/fuzz/replay.c
-tests_fuzz_replay_signlog_LDADD = $(STORAGE_LIBS)
+tests_fuzz_replay_signlog_LDADD = libnode.a $(STORAGE_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_export
 tests_fuzz_replay_export_SOURCES = \
@@ -195,7 +195,7 @@ tests_fuzz_fuzz_receipt_SOURCES = tests/fuzz/fuzz_receipt.c
 tests_fuzz_fuzz_receipt_LDADD = $(LEDGER_LIBS)
 tests_fuzz_fuzz_receipt_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_signlog_SOURCES = tests/fuzz/fuzz_signlog.c
-tests_fuzz_fuzz_signlog_LDADD = $(STORAGE_LIBS)
+tests_fuzz_fuzz_signlog_LDADD = $(tests_fuzz_replay_signlog_LDADD)
 tests_fuzz_fuzz_signlog_LDFLAGS = $(LIBFUZZER_LINK)
 tests_fuzz_fuzz_jsonrpc_SOURCES = tests/fuzz/fuzz_jsonrpc.c
 tests_fuzz_fuzz_jsonrpc_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)

@@ -1,8 +1,10 @@
 /* Any bytes as a sign log: no crash, and what is accepted obeys the rules.
  *
- * Half of the inputs get a good header, so that records are reached. */
+ * Half of the inputs get a good header, so that records are reached. Each is
+ * read as the record of a payload, too. */
 #include "base/arena.h"
 #include "base/assert.h"
+#include "node/payload_record.h"
 #include "storage/signlog.h"
 
 #include <stdlib.h>
@@ -16,6 +18,17 @@ struct tally {
 	size_t bytes;
 	uint64_t records;
 };
+
+static void read_payload(struct bytes record)
+{
+	uint8_t room[SIGNLOG_PAYLOAD_MAX], again[SIGNLOG_PAYLOAD_MAX];
+	struct payload_record p;
+
+	if (!payload_record_read(&p, room, record))
+		return;
+	assert(payload_record_write(again, &p) == record.size);
+	assert(memcmp(again, record.data, record.size) == 0);
+}
 
 static enum err count(void *context, struct bytes payload)
 {
@@ -62,6 +75,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	static const struct signlog_identity ME = {{{1, 2, 3}}, {{4, 5, 6}}};
 	uint8_t *log;
 
+	read_payload((struct bytes){data, size});
 	parse(data, size, &ME);
 	log = mem_alloc(HEADER_BYTES + size);
 	write_header(log, &ME);
