@@ -311,6 +311,13 @@ bool consensus_wants_vote(struct consensus *c, const struct vote *v);
 bool consensus_wants_certificate(struct consensus *c,
 				 const struct certificate *cert);
 
+/* Would a vote that is wanted change nothing for now, be it true or forged? It
+ * is another's, a certificate for just that is held, it contradicts nothing
+ * that is held, and its voter is not about to count as unheard. The host may
+ * keep it unchecked until that changes, something contradicts it, or its voter
+ * says RECALL. */
+bool consensus_vote_is_surplus(const struct consensus *c, const struct vote *v);
+
 /* Is an answer to a RECALL of use? */
 bool consensus_wants_records(const struct consensus *c);
 

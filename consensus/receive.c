@@ -409,6 +409,34 @@ bool consensus_wants_vote(struct consensus *c, const struct vote *v)
 	return is_wanted(c, why);
 }
 
+/* SPEC consensus 9: with two views to spare, for one step may pass several. */
+static bool is_sign_of_life(const struct consensus *c, const struct vote *v)
+{
+	const uint64_t seen = c->seen[v->voter];
+
+	return v->what.view > seen && c->view > seen + SKIP_VIEWS - 2;
+}
+
+/* SPEC consensus 12. */
+bool consensus_vote_is_surplus(const struct consensus *c, const struct vote *v)
+{
+	const enum vote_kind kind = v->what.kind;
+	const struct slot *s = views_peek(&c->views, v->what.view);
+	const struct certificate *held;
+
+	if (refuse_vote(c, v) != WHY_NONE || kind == VOTE_NULLIFY ||
+	    v->voter == c->config.me)
+		return false;
+	held = slot_certificate(s, kind);
+	if (!held || !hash_equal(&held->what.digest, &v->what.digest))
+		return false;
+	if (slot_has_voted(s, v->voter, kind) ||
+	    (kind == VOTE_FINALIZE &&
+	     slot_has_voted(s, v->voter, VOTE_NULLIFY)))
+		return false;
+	return !is_sign_of_life(c, v);
+}
+
 static enum consensus_reason refuse_certificate(const struct consensus *c,
 						const struct certificate *cert)
 {

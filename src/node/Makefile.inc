@@ -46,6 +46,7 @@ libnode_a_SOURCES = \
 	src/node/spoken.c \
 	src/node/state.h \
 	src/node/stored_state.c src/node/stored_state.h \
+	src/node/surplus.c src/node/surplus.h \
 	src/node/sync.c \
 	src/node/timing.c src/node/timing.h \
 	src/node/turn.c \
@@ -224,6 +225,12 @@ TESTS += test_cadence
 test_cadence_SOURCES = tests/unit/test_cadence.c
 test_cadence_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_cadence_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_surplus
+TESTS += test_surplus
+test_surplus_SOURCES = tests/unit/test_surplus.c $(NODE_FIXTURE)
+test_surplus_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_surplus_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_vouching
 TESTS += test_vouching

@@ -185,6 +185,7 @@ static void on_prepare(struct ev_loop *loop, ev_prepare *w, int events)
 	(void)loop;
 	(void)events;
 	turn_if_due(n);
+	surplus_look(n);
 	txpool_flush(n->txpool);
 	workers_run_short(n->workers);
 	seal_consider(n);

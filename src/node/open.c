@@ -760,6 +760,7 @@ void node_free(struct node **pn)
 	vouching_close(n);
 	batchpool_free(&n->batches);
 	blockpool_free(&n->blocks);
+	surplus_clear(&n->surplus);
 	consensus_free(&n->consensus);
 	node_forget_records(n);
 	closed_ballots_free(n);

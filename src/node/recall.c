@@ -230,8 +230,10 @@ void recall_on_question(struct node *n, const struct public_key *peer,
 		return;
 	keep_call(n, peer, (uint32_t)now, WIRE_RECALL, body);
 	ev.from = (uint32_t)now;
-	if (!early)
-		drive_event(n, &ev);
+	if (early)
+		return;
+	surplus_check_voter(n, ev.from);
+	drive_event(n, &ev);
 }
 
 void recall_on_alive(struct node *n, const struct public_key *peer,

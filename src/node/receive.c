@@ -62,32 +62,49 @@ static enum err check_statement(struct node *n, const struct statement *s,
 				&n->genesis_hash, drive_verify, n);
 }
 
+void receive_check_vote(struct node *n, uint32_t from, const struct vote *v)
+{
+	struct consensus_event ev = {
+		.kind = CONSENSUS_VOTE, .from = from, .vote = *v};
+	const struct err_text text = {""};
+	enum err e = check_statement(n, &v->what, v->voter, &v->signature);
+
+	if (e == ERR_OK)
+		drive_event(n, &ev);
+	else
+		blame(n, &n->voters.voters[from].key, e, "vote", &text);
+}
+
 static void on_vote(struct node *n, const struct public_key *peer,
 		    struct bytes body)
 {
-	struct consensus_event ev = {.kind = CONSENSUS_VOTE,
-				     .from = voter_of(n, peer)};
-	struct err_text text = {""};
+	const uint32_t from = voter_of(n, peer);
+	const struct err_text text = {""};
 	struct reader r;
-	enum err e;
+	struct vote v;
 
 	reader_init(&r, body.data, body.size);
-	vote_read(&r, &ev.vote);
+	vote_read(&r, &v);
 	if (!reader_done(&r)) {
 		blame(n, peer, ERR_PEER_MALFORMED, "vote", &text);
 		return;
 	}
-	if (is_for_later(n, ev.vote.what.epoch, peer, WIRE_VOTE, body))
+	if (is_for_later(n, v.what.epoch, peer, WIRE_VOTE, body))
 		return;
-	monitor_on_vote(n, ev.from, &ev.vote);
-	if (!consensus_wants_vote(n->consensus, &ev.vote))
-		return;
-	e = check_statement(n, &ev.vote.what, ev.vote.voter,
-			    &ev.vote.signature);
+	monitor_on_vote(n, from, &v);
+	if (consensus_wants_vote(n->consensus, &v) &&
+	    !surplus_keep(n, from, &v))
+		receive_check_vote(n, from, &v);
+}
+
+static enum err check_certificate(struct node *n, const struct certificate *c)
+{
+	enum err e = certificate_verify(c, &n->voters, &n->genesis_hash,
+					drive_verify, n);
+
 	if (e == ERR_OK)
-		drive_event(n, &ev);
-	else
-		blame(n, peer, e, "vote", &text);
+		surplus_check_against(n, c);
+	return e;
 }
 
 static void on_certificate(struct node *n, const struct public_key *peer,
@@ -110,8 +127,7 @@ static void on_certificate(struct node *n, const struct public_key *peer,
 		return;
 	if (!consensus_wants_certificate(n->consensus, &ev.certificate))
 		return;
-	e = certificate_verify(&ev.certificate, &n->voters, &n->genesis_hash,
-			       drive_verify, n);
+	e = check_certificate(n, &ev.certificate);
 	if (e == ERR_OK)
 		drive_event(n, &ev);
 	else
@@ -134,8 +150,7 @@ static enum err read_proofs(struct node *n, const struct wire_proposal *m,
 			return ERR_PEER_MALFORMED;
 		if (!consensus_wants_certificate(n->consensus, c))
 			continue;
-		e = certificate_verify(c, &n->voters, &n->genesis_hash,
-				       drive_verify, n);
+		e = check_certificate(n, c);
 		if (e != ERR_OK)
 			return e;
 		(*count)++;

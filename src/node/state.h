@@ -20,6 +20,7 @@
 #include "node/own_txs.h"
 #include "node/cadence.h"
 #include "node/readers.h"
+#include "node/surplus.h"
 #include "node/txpool.h"
 #include "node/urgency.h"
 #include "node/workers.h"
@@ -308,6 +309,7 @@ struct node {
 	struct writeahead ahead;
 	struct commit_state commit;
 	struct seal_state seal;
+	struct surplus surplus;
 	struct urgency_told upgrade;
 	struct sync_state sync;
 	struct serve_state serve;
@@ -567,6 +569,9 @@ void evidence_fini(struct node *n);
 
 void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		     struct bytes body);
+/* One that validator `from` sent: into consensus if its signature holds, else
+ * against the sender. */
+void receive_check_vote(struct node *n, uint32_t from, const struct vote *v);
 void receive_peer_up(void *context, const struct public_key *peer);
 void receive_peer_again(void *context, const struct public_key *peer);
 void receive_peer_down(void *context, const struct public_key *peer);

@@ -145,6 +145,7 @@ static void forget_indexes(struct node *n)
 	n->drive.build_asked_ms = 0;
 	n->drive.cadence = (struct cadence){0};
 	n->drive.work_told = false;
+	surplus_clear(&n->surplus);
 }
 
 static void tell_net(struct node *n)

@@ -401,6 +401,62 @@ static void of_the_root_only_its_finalization_is_lent(void **state)
 	bench_fini(&b);
 }
 
+/* --- What the host need not check at once --- */
+
+static bool is_surplus(const struct bench *b, uint32_t voter,
+		       enum vote_kind kind, uint64_t view,
+		       const struct hash *digest)
+{
+	const struct vote v = {.what = {.kind = kind,
+					.epoch = b->voters.epoch,
+					.view = view,
+					.digest = *digest},
+			       .voter = voter};
+
+	return consensus_vote_is_surplus(b->core, &v);
+}
+
+static void only_a_vote_that_changes_nothing_is_surplus(void **state)
+{
+	const struct hash one = {{1}}, other = {{2}}, none = {{0}};
+	struct bench b;
+
+	(void)state;
+	bench_init(&b, CONSENSUS_OBSERVER);
+	bench_start(&b);
+	assert_false(is_surplus(&b, 3, VOTE_NOTARIZE, 1, &one));
+	bench_certificate(&b, NOT_3, VOTE_NOTARIZE, 1, &one);
+	assert_true(is_surplus(&b, 3, VOTE_NOTARIZE, 1, &one));
+	assert_false(is_surplus(&b, 3, VOTE_NOTARIZE, 1, &other));
+	assert_false(is_surplus(&b, 4, VOTE_NOTARIZE, 1, &one));
+	assert_false(is_surplus(&b, 3, VOTE_FINALIZE, 1, &one));
+	bench_certificate(&b, NOT_3, VOTE_FINALIZE, 1, &one);
+	assert_true(is_surplus(&b, 3, VOTE_FINALIZE, 1, &one));
+	/* With these it would be evidence. */
+	bench_vote(&b, 3, VOTE_NULLIFY, 1, NULL);
+	assert_false(is_surplus(&b, 3, VOTE_FINALIZE, 1, &one));
+	assert_true(is_surplus(&b, 3, VOTE_NOTARIZE, 1, &one));
+	bench_vote(&b, 3, VOTE_NOTARIZE, 1, &other);
+	assert_false(is_surplus(&b, 3, VOTE_NOTARIZE, 1, &one));
+	bench_certificate(&b, NOT_3, VOTE_NULLIFY, 2, NULL);
+	assert_false(is_surplus(&b, 3, VOTE_NULLIFY, 2, &none));
+	/* Its voter was last heard in view 1. */
+	bench_certificate(&b, NOT_3, VOTE_NOTARIZE, 3, &one);
+	assert_true(is_surplus(&b, 3, VOTE_NOTARIZE, 3, &one));
+	bench_certificate(&b, NOT_3, VOTE_NOTARIZE, 4, &one);
+	assert_false(is_surplus(&b, 3, VOTE_NOTARIZE, 3, &one));
+	bench_vote(&b, 3, VOTE_NOTARIZE, 4, &one);
+	bench_certificate(&b, NOT_3, VOTE_NOTARIZE, 9, &one);
+	assert_true(is_surplus(&b, 3, VOTE_NOTARIZE, 3, &one));
+	bench_fini(&b);
+	/* The own key may be in use elsewhere. */
+	bench_init(&b, 3);
+	bench_start(&b);
+	bench_certificate(&b, NOT_3, VOTE_NOTARIZE, 1, &one);
+	assert_false(is_surplus(&b, 3, VOTE_NOTARIZE, 1, &one));
+	bench_fini(&b);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -419,6 +475,7 @@ int main(void)
 		cmocka_unit_test(a_node_goes_on_where_its_log_ends_once_it_can),
 		cmocka_unit_test(the_status_is_the_state),
 		cmocka_unit_test(of_the_root_only_its_finalization_is_lent),
+		cmocka_unit_test(only_a_vote_that_changes_nothing_is_surplus),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
