@@ -164,9 +164,10 @@ static void what_is_final_does_not_come_back_from_the_log(void **state)
 	(void)state;
 	finalise(s, &b);
 	crash(s);
-	assert_int_equal(payloads_logged(s), 1);
+	/* The node leads next, and may have logged a block of its own. */
+	assert_true(payloads_logged(s) >= 1);
 	assert_int_equal(parts_stored(s, &b), MADE_BATCHES);
-	assert_int_equal(batchpool_count(s->node->batches), 0);
+	assert_null(batchpool_find(s->node->batches, &b.refs[0].digest));
 	scene_free(s);
 }
 
