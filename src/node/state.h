@@ -20,9 +20,11 @@
 #include "node/own_txs.h"
 #include "node/cadence.h"
 #include "node/readers.h"
+#include "node/surplus.h"
 #include "node/txpool.h"
 #include "node/urgency.h"
 #include "node/workers.h"
+#include "node/writeahead.h"
 #include "storage/auditlog.h"
 #include "storage/datadir.h"
 #include "storage/lastword.h"
@@ -305,8 +307,10 @@ struct node {
 	struct admin_server *admin;
 
 	struct drive_state drive;
+	struct writeahead ahead;
 	struct commit_state commit;
 	struct seal_state seal;
+	struct surplus surplus;
 	struct urgency_told upgrade;
 	struct sync_state sync;
 	struct serve_state serve;
@@ -414,7 +418,8 @@ void drive_event(struct node *n, struct consensus_event *ev);
 void drive_answer_asks(struct node *n);
 /* cadence_pause_ms, as of now. */
 uint64_t drive_pause_ms(const struct node *n);
-/* Submit; `done` is called when it is durable. Takes the job. */
+/* Submit, behind what waits in writeahead.c; `done` is called when it is
+ * durable. Takes the job. */
 void drive_write(struct node *n, struct write_job **job,
 		 void (*done)(struct node *n, struct pending_write *w),
 		 void *subject, const struct hash *digest);
@@ -423,6 +428,8 @@ void drive_write(struct node *n, struct write_job **job,
 void drive_write_later(struct node *n, struct write_job **job,
 		       void (*done)(struct node *n, struct pending_write *w),
 		       const struct hash *digest);
+/* What was left for later is written at the end of this turn. */
+void drive_hurry(struct node *n);
 /* At the end of a turn: all its writes share their syncs. */
 void drive_flush(struct node *n);
 void drive_written(struct node *n);
@@ -431,7 +438,7 @@ void drive_note_signers(struct node *n, const struct certificate *c,
 			uint64_t height);
 /* So much waits for the disk that nothing new should be taken on. */
 bool drive_is_full(const struct node *n);
-/* Once a second: keep the sign log short. */
+/* Once a second, or when it grows fast: keep the sign log short. */
 void drive_compact(struct node *n);
 void drive_sign(void *context, const void *bytes, size_t size,
 		struct signature *out);
@@ -563,6 +570,9 @@ void evidence_fini(struct node *n);
 
 void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		     struct bytes body);
+/* One that validator `from` sent: into consensus if its signature holds, else
+ * against the sender. */
+void receive_check_vote(struct node *n, uint32_t from, const struct vote *v);
 void receive_peer_up(void *context, const struct public_key *peer);
 void receive_peer_again(void *context, const struct public_key *peer);
 void receive_peer_down(void *context, const struct public_key *peer);
