@@ -25,7 +25,10 @@ def slow_disk(context, node):
 
 def taken(call, method, params, take):
     try:
-        return take(call(method, **params))
+        answer = call(method, **params)
+        while answer.get("cursor"):  # On a busy machine a page ends early.
+            answer = call(method, **params)
+        return take(answer)
     except RpcError as error:
         if error.data["name"] != "unknown_proposal":
             raise
