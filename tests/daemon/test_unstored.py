@@ -26,7 +26,7 @@ def slow_disk(context, node):
 def taken(call, method, params, take):
     try:
         answer = call(method, **params)
-        while answer.get("cursor"):  # Time has cut the page short.
+        while answer.get("cursor"):  # On a busy machine a page ends early.
             answer = call(method, **params)
         return take(answer)
     except RpcError as error:
