@@ -38,6 +38,8 @@ struct applied {
 	uint64_t view;
 	uint64_t time_ms;
 	uint32_t closed_votes;
+	struct batch_ref *refs; /* owned */
+	uint32_t ref_count;
 	struct outcomes results;
 	/* Told after the results: one block may carry a transaction twice, and
 	 * its second copy is refused. */
@@ -100,6 +102,7 @@ static void applied_free(struct applied *applied)
 {
 	free(applied->results.list);
 	free(applied->refusals.list);
+	free(applied->refs);
 	free(applied);
 }
 
@@ -341,6 +344,8 @@ static void block_is_durable(struct node *n, struct pending_write *w)
 	n->commit.durable_time_ms = applied->time_ms;
 	n->commit.durable_epoch = applied->epoch;
 	n->commit.durable_view = applied->view;
+	for (uint32_t i = 0; i < applied->ref_count; i++)
+		batchpool_stored(n->batches, &applied->refs[i].digest);
 	net_set_height(n->net, applied->height);
 	sync_tell(n);
 	monitor_on_durable(n);
@@ -381,8 +386,11 @@ static void end(struct apply *a)
 	add_results(a, &up);
 	monitor_on_applied(n, &up, a->applied->refusals.count);
 	for (uint32_t i = 0; i < a->ref_count; i++)
-		batchpool_remove(n->batches, &a->refs[i].digest);
+		batchpool_retire(n->batches, &a->refs[i].digest);
 	keep_on_block(n, a->refs, a->ref_count);
+	a->applied->refs = a->refs;
+	a->applied->ref_count = a->ref_count;
+	a->refs = NULL;
 	/* What stands behind the last block of an epoch only helped it. */
 	blockpool_prune(n->blocks, up.block.epoch,
 			seals ? UINT64_MAX : up.block.view, forget_candidate,

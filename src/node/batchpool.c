@@ -23,12 +23,20 @@ struct origin {
 	uint64_t distrusted_until_ms;
 };
 
+struct retired_batch {
+	struct hash digest;
+	uint8_t *raw; /* owned */
+	size_t size;
+	UT_hash_handle hh;
+};
+
 struct batchpool {
 	struct batchpool_config config;
 	struct arena arena;
 	struct hash ids[LIMIT_BATCH_TXS]; /* of the batch parsed last */
 	struct pooled_batch *by_digest;
 	struct pooled_batch *by_age;
+	struct retired_batch *retired;
 	struct origin *origins; /* owned; that of each batch is there */
 	uint32_t origin_count;
 	uint32_t protocol; /* of the next block */
@@ -181,6 +189,22 @@ static void forget(struct batchpool *pool, struct pooled_batch *b)
 	free(b);
 }
 
+static struct retired_batch *find_retired(const struct batchpool *pool,
+					  const struct hash *digest)
+{
+	struct retired_batch *r;
+
+	HASH_FIND(hh, pool->retired, digest, sizeof(*digest), r);
+	return r;
+}
+
+static void forget_retired(struct batchpool *pool, struct retired_batch *r)
+{
+	HASH_DEL(pool->retired, r);
+	free(r->raw);
+	free(r);
+}
+
 void batchpool_free(struct batchpool **ppool)
 {
 	struct batchpool *pool = *ppool;
@@ -190,6 +214,8 @@ void batchpool_free(struct batchpool **ppool)
 		return;
 	HASH_ITER (hh, pool->by_digest, b, next)
 		forget(pool, b);
+	while (pool->retired)
+		forget_retired(pool, pool->retired);
 	arena_fini(&pool->arena);
 	free(pool->origins);
 	free(pool);
@@ -485,7 +511,8 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 	if (!is_welcome(pool, &ref, raw.size, sender))
 		return err_set(text, ERR_BUSY, "batch %llu of validator %u",
 			       (unsigned long long)ref.sequence, ref.origin);
-	if (pool->config.is_final(pool->config.context, &ref))
+	if (find_retired(pool, &ref.digest) ||
+	    pool->config.is_final(pool->config.context, &ref))
 		return ERR_OK;
 	b = add(pool, &ref, batch.count, raw, BATCH_CHECKING);
 	b->ids = mem_copy(pool->ids, batch.count * sizeof(*b->ids));
@@ -664,6 +691,41 @@ void batchpool_remove(struct batchpool *pool, const struct hash *digest)
 
 	if (b)
 		forget(pool, b);
+}
+
+void batchpool_retire(struct batchpool *pool, const struct hash *digest)
+{
+	struct pooled_batch *b = batchpool_find(pool, digest);
+
+	if (b && b->state == BATCH_HELD && !find_retired(pool, digest)) {
+		struct retired_batch *r = mem_alloc(sizeof(*r));
+
+		r->digest = *digest;
+		r->raw = b->raw;
+		r->size = b->size;
+		b->raw = NULL;
+		HASH_ADD(hh, pool->retired, digest, sizeof(r->digest), r);
+	}
+	batchpool_remove(pool, digest);
+}
+
+void batchpool_stored(struct batchpool *pool, const struct hash *digest)
+{
+	struct retired_batch *r = find_retired(pool, digest);
+
+	if (r)
+		forget_retired(pool, r);
+}
+
+struct bytes batchpool_raw(const struct batchpool *pool,
+			   const struct hash *digest)
+{
+	const struct pooled_batch *b = batchpool_find(pool, digest);
+	const struct retired_batch *r = find_retired(pool, digest);
+
+	if (b && b->state == BATCH_HELD)
+		return (struct bytes){b->raw, b->size};
+	return r ? (struct bytes){r->raw, r->size} : (struct bytes){NULL, 0};
 }
 
 size_t batchpool_count(const struct batchpool *pool)

@@ -372,9 +372,9 @@ static void on_batch_request(struct node *n, const struct public_key *peer,
 			     struct bytes body)
 {
 	struct wire_batch_request m;
-	const struct pooled_batch *b;
 	struct err_text text = {""};
 	struct batch_ref ref;
+	struct bytes raw;
 	struct store_key key;
 	uint8_t *value;
 	size_t size;
@@ -386,10 +386,10 @@ static void on_batch_request(struct node *n, const struct public_key *peer,
 	}
 	if (!serve_may_read(n, peer))
 		return;
-	b = batchpool_find(n->batches, &m.digest);
-	if (b && b->state == BATCH_HELD) {
-		serve_charge(n, peer, b->size);
-		send_body(n, peer, WIRE_BATCH, (struct bytes){b->raw, b->size});
+	raw = batchpool_raw(n->batches, &m.digest);
+	if (raw.data) {
+		serve_charge(n, peer, raw.size);
+		send_body(n, peer, WIRE_BATCH, raw);
 		return;
 	}
 	ref = (struct batch_ref){m.origin, m.sequence, m.digest};
@@ -475,6 +475,7 @@ static void from_validator(struct node *n, const struct public_key *peer,
 		log_debug(NET, "message of unknown kind %u", kind);
 		break;
 	}
+	surplus_look(n); /* One turn of the loop may pass many views. */
 }
 
 /* From one that has no say in this epoch: perhaps in the next one, or it does

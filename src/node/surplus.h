@@ -28,7 +28,8 @@ bool surplus_keep(struct node *n, uint32_t from, const struct vote *v);
 void surplus_check_against(struct node *n, const struct certificate *c);
 /* Check all of one voter, who asks what its key signed. */
 void surplus_check_voter(struct node *n, uint32_t voter);
-/* Once a turn: check the last vote of who would soon seem to be away. */
+/* When views may have passed: check the last vote of who would soon seem to be
+ * away. */
 void surplus_look(struct node *n);
 
 #endif

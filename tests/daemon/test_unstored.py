@@ -26,8 +26,9 @@ def slow_disk(context, node):
 def taken(call, method, params, take):
     try:
         answer = call(method, **params)
-        while answer.get("cursor"):  # On a busy machine a page ends early.
-            answer = call(method, **params)
+        for _ in range(50):  # On a busy machine a page ends early.
+            if answer.get("cursor"):
+                answer = call(method, **params)
         return take(answer)
     except RpcError as error:
         if error.data["name"] != "unknown_proposal":

@@ -171,6 +171,35 @@ static void what_is_final_does_not_come_back_from_the_log(void **state)
 	scene_free(s);
 }
 
+/* The writer begins only when the loop turns. */
+static void a_final_batch_is_known_before_the_store_has_it(void **state)
+{
+	struct made_block b;
+	struct scene *s = with_a_vote_ahead(&b);
+	const struct hash *digest = &b.refs[0].digest;
+	struct node *n = s->node;
+
+	(void)state;
+	scene_say(s, 0, WIRE_CERTIFICATE,
+		  scene_certificate(s, VOTE_NOTARIZE, b.header.view, &b.digest,
+				    0x7));
+	finish_writes(s);
+	scene_say(s, 0, WIRE_CERTIFICATE,
+		  scene_certificate(s, VOTE_FINALIZE, b.header.view, &b.digest,
+				    0x7));
+	for (int i = 0; i < 1000 && n->commit.queue; i++)
+		commit_run(n);
+	assert_int_equal(ledger_last_block(n->ledger)->height, b.header.height);
+	assert_int_equal(parts_stored(s, &b), 0);
+	scene_say(s, 0, WIRE_BATCH, b.batches[0]);
+	assert_null(batchpool_find(n->batches, digest));
+	assert_int_equal(batchpool_raw(n->batches, digest).size,
+			 b.batches[0].size);
+	scene_wait(s, is_at_rest_behind, &b);
+	assert_null(batchpool_raw(n->batches, digest).data);
+	scene_free(s);
+}
+
 static void a_cut_drops_a_payload_once_the_store_has_it(void **state)
 {
 	struct made_block b;
@@ -359,6 +388,8 @@ int main(void)
 		cmocka_unit_test(
 			a_payload_in_the_sign_log_alone_outlasts_a_crash),
 		cmocka_unit_test(what_is_final_does_not_come_back_from_the_log),
+		cmocka_unit_test(
+			a_final_batch_is_known_before_the_store_has_it),
 		cmocka_unit_test(a_cut_drops_a_payload_once_the_store_has_it),
 		cmocka_unit_test(a_new_store_gets_nothing_from_the_log),
 		cmocka_unit_test(
