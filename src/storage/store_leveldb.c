@@ -413,8 +413,8 @@ static struct ldb *ldb_new(void)
 	leveldb_options_set_max_open_files(l->options, OPEN_FILES_MAX);
 	leveldb_options_set_cache(l->options, l->cache);
 	leveldb_options_set_filter_policy(l->options, l->bloom);
-	/* Keys, hashes and signatures do not shrink. */
-	leveldb_options_set_compression(l->options, leveldb_no_compression);
+	/* Ballots shrink; blocks of hashes and signatures stay as they are. */
+	leveldb_options_set_compression(l->options, leveldb_snappy_compression);
 	make_read_options(l);
 	for (unsigned i = 0; i < 2; i++) {
 		l->write_options[i] = leveldb_writeoptions_create();
