@@ -30,10 +30,11 @@ static void remove_store(struct compaction *c)
 /* A block, a batch and an id for each height. */
 static void change(struct store *s, uint64_t from, uint64_t to, bool put)
 {
-	static const uint8_t VALUE[VALUE_BYTES];
+	uint8_t value[VALUE_BYTES];
 	struct store_batch b;
 	const struct store_batch *list = &b;
 
+	random_bytes(value, sizeof(value)); /* Zeros would take no room. */
 	store_batch_init(&b);
 	for (uint64_t h = from; h <= to; h++) {
 		struct batch_ref ref = {.origin = (uint32_t)(h % 3),
@@ -43,9 +44,9 @@ static void change(struct store *s, uint64_t from, uint64_t to, bool put)
 
 		if (put) {
 			blockstore_put_batch(
-				&b, &ref, (struct bytes){VALUE, VALUE_BYTES});
-			blockstore_put(&b, &keys[0], VALUE, VALUE_BYTES);
-			blockstore_put(&b, &keys[1], VALUE, VALUE_BYTES);
+				&b, &ref, (struct bytes){value, VALUE_BYTES});
+			blockstore_put(&b, &keys[0], value, VALUE_BYTES);
+			blockstore_put(&b, &keys[1], value, VALUE_BYTES);
 		} else {
 			assert_int_equal(prune_gone_put(s, &b, &ref, 1, NULL),
 					 ERR_OK);
@@ -182,5 +183,7 @@ int main(void)
 		cmocka_unit_test(what_a_view_held_goes_the_next_time),
 	};
 
+	if (crypto_init())
+		return 1;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
