@@ -113,7 +113,8 @@ class Stranger:
             shown = self.follower.node.rpc("validator.list")
             height = int(shown["checkpoint_height"])
             digest = bytes.fromhex(shown["checkpoint"])
-        self.send(wallet.declare(7, height, digest))
+        version = self.follower.node.status()["protocol"]["version"]
+        self.send(wallet.declare(version, height, digest))
 
     def replace(self, old, owner):
         """From then on it is the owner's."""
