@@ -267,7 +267,7 @@ static enum err check_cancel(const struct governance *g,
 /* What can be said of a ballot paper without looking at the state. */
 static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 {
-	uint32_t highest = 0;
+	bool seen[4 * LIMIT_TX_BALLOTS] = {false}; /* numbers that end so */
 	enum err err;
 
 	if (v->count == 0)
@@ -278,6 +278,7 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 			       LIMIT_TX_BALLOTS);
 	for (uint32_t i = 0; i < v->count; i++) {
 		const struct ballot *b = &v->ballots[i];
+		bool *may_repeat = &seen[b->proposal % sizeof(seen)];
 
 		if (!choice_name(b->choice))
 			return err_set(text, ERR_MALFORMED,
@@ -289,12 +290,11 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 		err = check_reason(b->reason, text);
 		if (err != ERR_OK)
 			return err;
-		for (uint32_t k = 0; b->proposal <= highest && k < i; k++)
+		for (uint32_t k = 0; *may_repeat && k < i; k++)
 			if (v->ballots[k].proposal == b->proposal)
 				return err_set(text, ERR_DUPLICATE_BALLOT,
 					       "proposal %u", b->proposal);
-		if (b->proposal > highest)
-			highest = b->proposal;
+		*may_repeat = true;
 	}
 	return ERR_OK;
 }

@@ -108,9 +108,13 @@ uint32_t leaves_list_with(const struct leaves *l,
 static int compare(struct bytes a, struct bytes b)
 {
 	size_t least = a.size < b.size ? a.size : b.size;
-	int order = memcmp(a.data, b.data, least);
 
-	return order != 0 ? order : (int)a.size - (int)b.size;
+	/* Mostly one byte decides, and a call would cost more. */
+	for (size_t i = 0; i < least; i++) {
+		if (a.data[i] != b.data[i])
+			return a.data[i] - b.data[i];
+	}
+	return (int)a.size - (int)b.size;
 }
 
 static bool is_apart(uint32_t *bit, struct bytes key, const struct leaf *leaf)
@@ -203,6 +207,9 @@ bool key_difference(uint32_t *bit, struct bytes a, struct bytes b)
 	size_t least = a.size < b.size ? a.size : b.size;
 	size_t i = 0;
 
+	while (i + sizeof(uint32_t) <= least &&
+	       memcmp(a.data + i, b.data + i, sizeof(uint32_t)) == 0)
+		i += sizeof(uint32_t);
 	while (i < least && a.data[i] == b.data[i])
 		i++;
 	if (i == least)

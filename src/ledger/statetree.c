@@ -296,25 +296,14 @@ static void insert(struct statetree *t, const struct leaves_place *place,
 	}
 }
 
-enum err statetree_put(struct statetree *t, struct bytes key,
-		       struct bytes record)
+static enum err put(struct statetree *t, struct bytes key, struct bytes value)
 {
-	struct statetree_value value;
-
-	statetree_value_of(&value, record);
-	return statetree_put_value(t, key, &value);
-}
-
-enum err statetree_put_value(struct statetree *t, struct bytes key,
-			     const struct statetree_value *value)
-{
+	const struct leaf leaf = {key, value};
 	struct leaves_place place;
-	struct leaf leaf;
 	uint32_t ref;
 
 	if (key.size == 0 || key.size > STATETREE_KEY_BYTES)
 		return ERR_DATA_DAMAGED;
-	leaf = (struct leaf){key, {value->b, value->size}};
 	if (t->root == REF_NONE) {
 		make_room(t);
 		t->root = make_leaves(t, &leaf, 1);
@@ -333,6 +322,23 @@ enum err statetree_put_value(struct statetree *t, struct bytes key,
 		insert(t, &place, &leaf);
 	}
 	return ERR_OK;
+}
+
+enum err statetree_put(struct statetree *t, struct bytes key,
+		       struct bytes record)
+{
+	struct statetree_value value;
+
+	if (record.size < HASH_BYTES)
+		return put(t, key, record);
+	statetree_value_of(&value, record);
+	return statetree_put_value(t, key, &value);
+}
+
+enum err statetree_put_value(struct statetree *t, struct bytes key,
+			     const struct statetree_value *value)
+{
+	return put(t, key, (struct bytes){value->b, value->size});
 }
 
 bool statetree_get_under(const struct statetree *t, struct statetree_value *out,
