@@ -20,6 +20,7 @@
 #define RAISE_MS      20000u
 #define ATTEMPTS_MAX  16u /* of one run */
 #define TRIES	      4u
+#define CATCH_UP_MS   10000u /* for a node to show a nonce that is used */
 /* Receipts may come after the nonce. The wait ends when so many looks over so
  * long find none; longer, when the chain may have our bytes. */
 #define LOOKS_SURE   3u
@@ -48,6 +49,7 @@ struct sending {
 	struct hash seen;	  /* the one that a block has, receipt or not */
 	uint64_t seen_block;	  /* 0: none */
 	enum fee_refusal refusal; /* of the last */
+	bool follows;		  /* one that was displaced */
 	bool displaced;		  /* another transaction has used the nonce */
 	unsigned unfound;    /* looks in a row: nonce used, but no receipt */
 	uint64_t unfound_ms; /* the first of them */
@@ -488,13 +490,31 @@ static bool resume(struct sending *s)
 	return true;
 }
 
+/* Gas is estimated where the nonce was read. A node that lacks the transaction
+ * before this one may name too little, as for an allowance that it has used up.
+ */
+static enum err read_nonce(struct sending *s, uint64_t *next,
+			   uint64_t least_nonce, struct err_text *text)
+{
+	const uint64_t deadline_ms = clock_mono_ms() + CATCH_UP_MS;
+
+	for (;;) {
+		enum err e = chain_client_nonce(
+			s->client, next, evm_key_address(s->order->key), text);
+
+		if (e || !s->follows || *next >= least_nonce ||
+		    clock_mono_ms() > deadline_ms)
+			return e;
+		clock_sleep_ms(LOOK_MS_LEAST);
+	}
+}
+
 static enum err begin(struct sending *s, uint64_t least_nonce,
 		      struct err_text *text)
 {
 	const struct chain_order *o = s->order;
 	uint64_t next;
-	enum err e = chain_client_nonce(s->client, &next,
-					evm_key_address(o->key), text);
+	enum err e = read_nonce(s, &next, least_nonce, text);
 
 	if (e)
 		return e;
@@ -545,7 +565,8 @@ enum err chain_client_send(struct chain_client *c, struct chain_paid *out,
 	enum err e;
 
 	for (unsigned tries = 1;; tries++) {
-		struct sending s = {.client = c, .order = order};
+		struct sending s = {
+			.client = c, .order = order, .follows = tries > 1};
 
 		e = carry_out(&s, out, least_nonce, text);
 		if (!s.displaced || !order->repeatable || tries == TRIES)

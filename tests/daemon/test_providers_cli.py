@@ -99,6 +99,29 @@ def test_providers_cli_profiles(context):
     at_once(use, kinds)
 
 
+def test_providers_cli_stale_estimate(context):
+    """A node that has not seen the last deposit yet gives a used nonce, and too
+    little gas for the approval: neither is taken"""
+    node, chain = start(context)
+    payer = fund(node, chain, ["ana"])["ana"]
+    node.cli(*deposit("ana", chain.url), expect=0, timeout=180)
+
+    def head():
+        return int(chain.rpc("eth_blockNumber"), 16)
+    approved = next(block for block in range(head(), 0, -1) if chain.rpc(
+        "eth_getTransactionCount", payer, hex(block)) == "0x1")
+    with EndPoint(chain.url, delay=None) as point:
+        answers, nonces = point.answers, []
+
+        def lagging(questions, _lag):
+            nonces.extend(one for one in questions
+                          if one["method"] == "eth_getTransactionCount")
+            return answers(questions, head() - approved if len(nonces) < 3 else 0)
+        point.answers = lagging
+        node.cli(*deposit("ana", point.url), expect=0, timeout=180)
+    expect("paid", paid(chain, payer), (14, 4))
+
+
 def test_providers_cli_refused(context):
     """Nothing is paid on a chain without finality, without Cancun or with small
     blocks, nor by who cannot afford a rollup's data, which a dry run counts"""
