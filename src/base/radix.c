@@ -23,14 +23,20 @@ static void sort_by_byte(uint64_t *to, const uint64_t *from, uint32_t count,
 void radix_sort(uint64_t *list, uint64_t *spare, uint32_t count,
 		unsigned ignored_bytes)
 {
+	uint64_t *from = list, *to = spare;
 	uint64_t differ = 0;
 
 	for (uint32_t i = 1; i < count; i++)
 		differ |= list[i] ^ list[0];
 	for (unsigned shift = 8 * ignored_bytes; shift < 64; shift += 8) {
+		uint64_t *sorted = to;
+
 		if ((differ >> shift & 0xff) == 0)
 			continue;
-		sort_by_byte(spare, list, count, shift);
-		memcpy(list, spare, count * sizeof(*list));
+		sort_by_byte(sorted, from, count, shift);
+		to = from;
+		from = sorted;
 	}
+	if (from != list)
+		memcpy(list, from, count * sizeof(*list));
 }
