@@ -84,7 +84,7 @@ static enum err check_reason(struct bytes reason, struct err_text *text)
 		return err_set(text, ERR_TOO_LARGE,
 			       "reason: %zu bytes, at most %u", reason.size,
 			       LIMIT_REASON_BYTES);
-	if (!prose_is_text(reason))
+	if (reason.size > 0 && !prose_is_text(reason))
 		return err_set(text, ERR_MALFORMED, "reason: not UTF-8 text");
 	return ERR_OK;
 }
@@ -101,7 +101,7 @@ static enum err check_ballots(const struct payload_vote *vote,
 	for (uint32_t i = 0; i < vote->count; i++) {
 		enum err err;
 
-		if (!choice_name(vote->ballots[i].choice))
+		if (!choice_is_known(vote->ballots[i].choice))
 			return err_set(text, ERR_MALFORMED,
 				       "ballot %u: choice %u is none", i,
 				       vote->ballots[i].choice);

@@ -14,6 +14,7 @@ libbase_a_SOURCES = \
 	src/base/log.c src/base/log.h \
 	src/base/nearest.c src/base/nearest.h \
 	src/base/numeral.c src/base/numeral.h \
+	src/base/prefetch.h \
 	src/base/radix.c src/base/radix.h \
 	src/base/rows.c src/base/rows.h \
 	src/base/sheet.c src/base/sheet.h \

@@ -22,6 +22,7 @@ libgovernance_a_SOURCES = \
 	src/governance/chain_stake.c \
 	src/governance/chains.h \
 	src/governance/check.c \
+	src/governance/paper.c src/governance/paper.h \
 	src/governance/closed.h src/governance/closed_records.c \
 	src/governance/closing.c src/governance/closing.h \
 	src/governance/contents.c src/governance/contents.h \

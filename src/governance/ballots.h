@@ -10,7 +10,7 @@ struct ballots {
 	struct governance_ballot *list; /* Owned; by position. */
 	uint32_t count;
 	uint32_t capacity;
-	uint32_t *slots;     /* Owned; 1 + position, open addressing; 0: free */
+	uint32_t *slots; /* Owned; tag and position, open addressing; 0: free */
 	uint32_t slot_count; /* a power of two, or 0 */
 };
 

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/prefetch.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -258,7 +259,7 @@ static void look_at(struct carry_walk *w, const struct carry *c,
 	const struct edge *edge = &g->edges->pool[index];
 	uint32_t level = w->level;
 
-	__builtin_prefetch(&g->accounts->list[edge->principal]);
+	prefetch(&g->accounts->list[edge->principal]);
 	if (!edge_is_seen(edge, &g->at) ||
 	    voters_has(&c->voters, edge->principal) ||
 	    edge->principal == w->voter)
@@ -284,7 +285,7 @@ static void look_at(struct carry_walk *w, const struct carry *c,
 static void fetch(const struct carry_graph *g, uint32_t index)
 {
 	if (index != EDGE_NONE)
-		__builtin_prefetch(&g->edges->pool[index]);
+		prefetch(&g->edges->pool[index]);
 }
 
 bool carry_walk_some(struct carry_walk *w, const struct carry *c,

@@ -81,15 +81,17 @@ static void replace(struct entry *e, struct governance_ballot *held,
 {
 	static const struct power nothing = {0};
 	const struct carried *carried = carry_of(&e->carry, held->account);
-	const struct power *burden = carried ? &carried->power : &nothing;
 	struct tally *t = &e->p.tally;
 
 	tally_remove(t, (enum choice)held->choice, power);
-	tally_carry(t, &e->p.rules, &e->p.total.power,
-		    (enum choice)held->choice, burden, &nothing);
 	tally_add(t, choice, power);
-	tally_carry(t, &e->p.rules, &e->p.total.power, choice, &nothing,
-		    burden);
+	if (carried) {
+		tally_carry(t, &e->p.rules, &e->p.total.power,
+			    (enum choice)held->choice, &carried->power,
+			    &nothing);
+		tally_carry(t, &e->p.rules, &e->p.total.power, choice, &nothing,
+			    &carried->power);
+	}
 	ballot_set(held, held->account, choice, held->changes + 1u);
 }
 

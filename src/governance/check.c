@@ -280,14 +280,15 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 		const struct ballot *b = &v->ballots[i];
 		bool *may_repeat = &seen[b->proposal % sizeof(seen)];
 
-		if (!choice_name(b->choice))
+		if (!choice_is_known(b->choice))
 			return err_set(text, ERR_MALFORMED,
 				       "there is no choice %u", b->choice);
 		if (b->has_id && v->has_ids_hash)
 			return err_set(text, ERR_MALFORMED,
 				       "a ballot has an id beside the hash of "
 				       "all ids");
-		err = check_reason(b->reason, text);
+		err = b->reason.size > 0 ? check_reason(b->reason, text)
+					 : ERR_OK;
 		if (err != ERR_OK)
 			return err;
 		for (uint32_t k = 0; *may_repeat && k < i; k++)
@@ -297,30 +298,6 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 		*may_repeat = true;
 	}
 	return ERR_OK;
-}
-
-/* SPEC members 1.1: of a paper that check_paper has taken. */
-static enum err check_ids_hash(const struct governance *g,
-			       const struct payload_vote *v,
-			       struct err_text *text)
-{
-	struct hash ids[LIMIT_TX_BALLOTS], hash;
-
-	assert(v->count > 0 && v->count <= LIMIT_TX_BALLOTS);
-	for (uint32_t i = 0; i < v->count; i++) {
-		const struct entry *e = entry_of(g, v->ballots[i].proposal);
-
-		if (!e)
-			return err_set(text, ERR_UNKNOWN_PROPOSAL,
-				       "proposal %u", v->ballots[i].proposal);
-		ids[i] = e->p.id;
-	}
-	proposal_ids_hash(&hash, ids, v->count);
-	if (hash_equal(&hash, &v->ids_hash))
-		return ERR_OK;
-	return err_set(
-		text, ERR_OTHER_PROPOSAL,
-		"one of the proposals has another id than the vote names");
 }
 
 static enum err check_voter(const struct governance *g, uint32_t account,
@@ -408,7 +385,7 @@ static enum err check_vote(const struct governance *g,
 		return err;
 	fetch_standing(g, ctx->account, v);
 	if (v->has_ids_hash)
-		err = check_ids_hash(g, v, text);
+		err = paper_check_ids(g, v, text);
 	for (uint32_t i = 0; err == ERR_OK && i < v->count; i++)
 		err = check_ballot(g, ctx, &v->ballots[i], text);
 	return err;

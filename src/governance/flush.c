@@ -1,6 +1,7 @@
 #include "governance/internal.h"
 
 #include "base/arena.h"
+#include "base/prefetch.h"
 #include "base/radix.h"
 #include "governance/account_record.h"
 #include "governance/members/records.h"
@@ -545,8 +546,7 @@ static struct pending *sorted_at(const struct governance *g, uint32_t at)
 static void fetch_ballot(const struct governance *g, const struct pending *p)
 {
 	if (p->kind == PENDING_BALLOT)
-		__builtin_prefetch(
-			&entry_of(g, p->number)->ballots.list[p->position], 1);
+		prefetch(&entry_of(g, p->number)->ballots.list[p->position]);
 }
 
 static struct pending *next_pending(struct governance *g)
@@ -559,8 +559,8 @@ static struct pending *next_pending(struct governance *g)
 		const struct pending *p =
 			sorted_at(g, o->next + 2 * FETCH_AHEAD);
 
-		__builtin_prefetch(p);
-		__builtin_prefetch(&p->title_size); /* It may span two lines. */
+		prefetch(p);
+		prefetch(&p->title_size); /* It may span two lines. */
 		fetch_ballot(g, sorted_at(g, o->next + FETCH_AHEAD));
 	}
 	return sorted_at(g, o->next++);

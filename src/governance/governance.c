@@ -356,12 +356,6 @@ uint64_t governance_treasury(const struct governance *g)
 	return g->treasury;
 }
 
-struct entry *entry_of(const struct governance *g, uint32_t number)
-{
-	return number >= 1 && number <= g->entry_count ? &g->entries[number - 1]
-						       : NULL;
-}
-
 struct entry *entry_add(struct governance *g)
 {
 	struct entry *e;

@@ -17,6 +17,7 @@
 #include "governance/governance.h"
 #include "governance/members/register.h"
 #include "governance/offences.h"
+#include "governance/paper.h"
 #include "governance/prose.h"
 #include "governance/settings.h"
 #include "governance/validators.h"
@@ -245,6 +246,7 @@ struct governance {
 
 	struct edges edges;
 	struct casting casting;
+	struct paper last_paper;
 	struct closing closing;
 
 	struct entry *entries; /* Owned; number n stands at [n - 1]. */
@@ -289,7 +291,13 @@ struct governance {
 };
 
 /* NULL for a number that is none. */
-struct entry *entry_of(const struct governance *g, uint32_t number);
+static inline struct entry *entry_of(const struct governance *g,
+				     uint32_t number)
+{
+	return number >= 1 && number <= g->entry_count ? &g->entries[number - 1]
+						       : NULL;
+}
+
 /* A new one behind the last; zeros but for its number. Moves the others. */
 struct entry *entry_add(struct governance *g);
 

@@ -58,6 +58,11 @@ enum choice {
 };
 #define CHOICES 3
 
+static inline bool choice_is_known(uint32_t choice)
+{
+	return choice >= 1 && choice <= CHOICES;
+}
+
 enum delegation_kind {
 	DELEGATION_FULL = 1,
 	DELEGATION_CONDITIONAL = 2,

@@ -1,6 +1,7 @@
 #include "ledger/statetree.h"
 
 #include "base/assert.h"
+#include "base/prefetch.h"
 #include "ledger/statetree_parts.h"
 
 #include <stdlib.h>
@@ -146,10 +147,8 @@ static uint32_t make_node(struct statetree *t, uint32_t bit, uint32_t left,
 
 	/* Spare places lie all over, and a path takes one after the other. */
 	if (t->spare_nodes.count > FETCH_AHEAD)
-		__builtin_prefetch(
-			&t->nodes[t->spare_nodes.list[t->spare_nodes.count -
-						      FETCH_AHEAD]],
-			1);
+		prefetch(&t->nodes[t->spare_nodes.list[t->spare_nodes.count -
+						       FETCH_AHEAD]]);
 	t->nodes[place] = (struct node){.child = {left, right},
 					.born = t->version,
 					.bit = (uint16_t)bit,
@@ -312,7 +311,7 @@ static enum err put(struct statetree *t, struct bytes key, struct bytes value)
 	}
 	trail_turn(t, key);
 	ref = search(t, *trail_end(t, key), key);
-	__builtin_prefetch(&t->leaves_born[ref & ~REF_LEAVES]);
+	prefetch(&t->leaves_born[ref & ~REF_LEAVES]);
 	if (!leaves_find(*leaves_at(t, ref), &place, key))
 		return ERR_DATA_DAMAGED;
 	if (place.size > 0) {

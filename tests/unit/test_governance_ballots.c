@@ -1,6 +1,7 @@
 /* Ballots: who may vote and when, replacement, and many in one transaction. */
 #include "governance_fixture.h"
 
+#include "governance/ballots.h"
 #include "governance/records.h"
 
 #include <setjmp.h>
@@ -207,6 +208,73 @@ static void one_hash_names_what_was_read(void **state)
 	}
 }
 
+static void a_hash_that_was_taken_fits_no_other_paper(void **state)
+{
+	static const uint32_t TAKEN[] = {1, 2}, TURNED[] = {2, 1},
+			      OTHER[] = {1, 3};
+	struct ballot first = {1, CHOICE_FOR};
+	struct payload shorter = {PAYLOAD_VOTE, .vote = {&first, 1, true}};
+	struct test_gov n;
+
+	(void)state;
+	gov_init(&n, NULL);
+	governance_set_protocol(n.g, PROTOCOL_PAPERS);
+	gov_account(&n, 5000, 0);
+	gov_account(&n, 5000, 0);
+	for (int i = 0; i < 3; i++)
+		gov_open(&n, ALICE, TYPE_STANDARD);
+	hash_two(&shorter.vote.ids_hash, "bcai-gov/proposal-ids/1",
+		 &gov_see(&n, 1)->id, &gov_see(&n, 2)->id);
+	/* Twice, for what was refused must not be remembered either. */
+	for (int i = 0; i < 2; i++)
+		assert_int_equal(cast_paper(&n, TAKEN, OTHER, false),
+				 ERR_OTHER_PROPOSAL);
+	assert_int_equal(cast_paper(&n, TAKEN, TAKEN, false), ERR_OK);
+	assert_int_equal(cast_paper(&n, TURNED, TAKEN, false),
+			 ERR_OTHER_PROPOSAL);
+	assert_int_equal(cast_paper(&n, OTHER, TAKEN, false),
+			 ERR_OTHER_PROPOSAL);
+	assert_int_equal(cast_paper(&n, TAKEN, OTHER, false),
+			 ERR_OTHER_PROPOSAL);
+	assert_int_equal(gov_apply(&n, BOB, &shorter, NULL),
+			 ERR_OTHER_PROPOSAL);
+	/* Without a hash nothing of a vote's field for it was checked. */
+	shorter.vote.has_ids_hash = false;
+	assert_int_equal(gov_apply(&n, BOB, &shorter, NULL), ERR_OK);
+	shorter.vote.has_ids_hash = true;
+	assert_int_equal(gov_apply(&n, BOB, &shorter, NULL),
+			 ERR_OTHER_PROPOSAL);
+	assert_int_equal(cast_paper(&n, TAKEN, TAKEN, false), ERR_OK);
+	gov_fini(&n);
+}
+
+/* Their low bits, by which slots are told apart, are all the same. */
+static void ballots_of_accounts_that_look_alike_are_found(void **state)
+{
+	enum { COUNT = 3000 };
+	struct ballots b = {0};
+	uint32_t account[2 * COUNT];
+	uint32_t x = 0;
+
+	(void)state;
+	for (uint32_t i = 0; i < 2 * COUNT; i++) {
+		account[i] = x << 8; /* No value comes again within 65,536. */
+		x = (x * 25173 + 13849) & 0xffff;
+	}
+	for (uint32_t i = 0; i < COUNT; i++) {
+		struct governance_ballot one = {0};
+
+		ballot_set(&one, account[i], CHOICE_FOR, 0);
+		assert_null(ballots_find(&b, account[i]));
+		ballots_add(&b, &one);
+	}
+	for (uint32_t i = 0; i < COUNT; i++) {
+		assert_ptr_equal(ballots_find(&b, account[i]), &b.list[i]);
+		assert_null(ballots_find(&b, account[COUNT + i]));
+	}
+	ballots_fini(&b);
+}
+
 static void one_transaction_carries_ballots_for_128_proposals(void **state)
 {
 	struct ballot ballots[LIMIT_TX_BALLOTS + 1] = {0};
@@ -320,6 +388,8 @@ int main(void)
 		cmocka_unit_test(a_ballot_is_replaced_at_most_16_times),
 		cmocka_unit_test(an_older_nonce_does_not_replace_a_ballot),
 		cmocka_unit_test(one_hash_names_what_was_read),
+		cmocka_unit_test(a_hash_that_was_taken_fits_no_other_paper),
+		cmocka_unit_test(ballots_of_accounts_that_look_alike_are_found),
 		cmocka_unit_test(
 			one_transaction_carries_ballots_for_128_proposals),
 		cmocka_unit_test(each_of_many_ballots_is_flushed_once),
