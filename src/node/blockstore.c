@@ -205,15 +205,19 @@ void blockstore_put_unfinished(struct store_batch *to,
 	blockstore_put(to, &key, "", 0);
 }
 
+enum err blockstore_look(struct store *s, const struct store_key *key)
+{
+	uint8_t *value = NULL;
+	size_t size;
+	enum err e = blockstore_get(s, key, &value, &size);
+
+	free(value);
+	return e;
+}
+
 bool blockstore_has(struct store *s, const struct store_key *key)
 {
-	uint8_t *value;
-	size_t size;
-
-	if (blockstore_get(s, key, &value, &size) != ERR_OK)
-		return false;
-	free(value);
-	return true;
+	return blockstore_look(s, key) == ERR_OK;
 }
 
 bool blockstore_has_batch(struct store *s, const struct batch_ref *ref)
@@ -270,7 +274,8 @@ void blockstore_put_events(struct store_batch *to, uint64_t height,
 			   const struct ledger_update *up)
 {
 	struct store_key key = key_events(height);
-	uint8_t *raw = mem_alloc(up->event_count * EVENT_BYTES);
+	/* Not cleared: ballots, which are most of them, take none of it. */
+	uint8_t *raw = mem_resize(NULL, up->event_count * EVENT_BYTES);
 	uint32_t next = 0; /* the first result that begins behind the event */
 	struct writer w;
 
@@ -278,13 +283,14 @@ void blockstore_put_events(struct store_batch *to, uint64_t height,
 	for (size_t i = 0; i < up->event_count; i++) {
 		bool by_time;
 
+		if (up->events[i].kind == EVENT_BALLOT)
+			continue;
 		while (next < up->result_count &&
 		       up->results[next].event_begin <= i)
 			next++;
 		by_time = next == 0 || i >= up->results[next - 1].event_end;
-		if (up->events[i].kind != EVENT_BALLOT)
-			write_event(&w, &up->events[i],
-				    by_time ? EVENT_BY_TIME : next - 1);
+		write_event(&w, &up->events[i],
+			    by_time ? EVENT_BY_TIME : next - 1);
 	}
 	assert(!w.bad);
 	if (w.size > 0)

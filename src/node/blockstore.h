@@ -127,6 +127,8 @@ void blockstore_put_fences(struct store_batch *to);
 
 bool blockstore_has_evidence(struct store *s, const struct evidence *e);
 
+/* What blockstore_get would answer. */
+enum err blockstore_look(struct store *s, const struct store_key *key) MUST_USE;
 bool blockstore_has(struct store *s, const struct store_key *key);
 /* Copies; free *value. ERR_NOT_FOUND and those of store_get. */
 enum err blockstore_get(struct store *s, const struct store_key *key,

@@ -97,10 +97,7 @@ static void set_stop(struct walk *w)
 
 static bool reaches(struct bytes key, const struct store_key *stop)
 {
-	const size_t least = key.size < stop->size ? key.size : stop->size;
-	const int order = memcmp(key.data, stop->data, least);
-
-	return order > 0 || (order == 0 && key.size >= stop->size);
+	return store_compare(key, (struct bytes){stop->data, stop->size}) >= 0;
 }
 
 /* At a record of a closed vote the scan ends, and the next begins behind all

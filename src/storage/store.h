@@ -78,6 +78,9 @@ enum err store_write(struct store *s, const struct store_batch *const *batches,
 typedef bool (*store_visit)(void *context, struct bytes key,
 			    struct bytes value);
 
+/* Order of keys: bytes, then length. */
+int store_compare(struct bytes a, struct bytes b);
+
 /* Visit from the first key >= `from` in ascending order, while keys start with
  * `prefix` (may be empty), at most `limit` (0: no limit). A `from`
  * below the prefix, such as an empty one, starts at the prefix. LevelDB visits

@@ -17,9 +17,6 @@ bool store_batch_next(const struct store_batch *b, size_t *offset,
 /* True when `key` starts with `prefix`. */
 bool store_has_prefix(struct bytes key, struct bytes prefix);
 
-/* Order of keys: bytes, then length. */
-int store_compare(struct bytes a, struct bytes b);
-
 struct store_methods {
 	void (*close)(struct store *s);
 	struct store *(*view)(struct store *s);

@@ -139,12 +139,8 @@ static enum err has_pages(struct store *s, uint32_t number)
 {
 	const struct store_key key =
 		key_numbered(PACKED_PAGE, number, PACKED_END);
-	uint8_t *value = NULL;
-	size_t size;
-	enum err e = blockstore_get(s, &key, &value, &size);
 
-	free(value);
-	return e;
+	return blockstore_look(s, &key);
 }
 
 /* The page that the account belongs in, of a vote that has pages. */

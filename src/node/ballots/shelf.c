@@ -90,12 +90,8 @@ enum err shelf_each(struct store *s, struct vote_place from, vote_visit *visit,
 enum err shelf_has(struct store *s, uint32_t number)
 {
 	const struct store_key key = key_whole(number);
-	uint8_t *value = NULL;
-	size_t size;
-	enum err e = blockstore_get(s, &key, &value, &size);
 
-	free(value);
-	return e;
+	return blockstore_look(s, &key);
 }
 
 enum err shelf_voters(struct store *s, uint32_t *out, uint32_t number,
