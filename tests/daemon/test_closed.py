@@ -120,12 +120,33 @@ def test_closed_answers(context):
     expect("page by page", seen, [still_open, *reversed(numbers)])
 
 
-def test_closed_migration(context):
-    """The first block of version 5 closes all votes that ended before, or none,
-    whenever a node is killed"""
+def kill_around_a_block(late, rounds, has_the_block):
+    """`late` is stopped and lacks a block. The moment of the kill closes in on
+    the one in which it writes that."""
     seed = int(os.environ.get("DAEMON_SEED", random.randrange(1 << 30)))
     print(f"DAEMON_SEED={seed}")
     dice = random.Random(seed)
+    store, old = os.path.join(late.folder, "db"), late.network.folder + ".db"
+    shutil.copytree(store, old)
+    pause, behind = 0.02, 0
+    for _ in range(rounds):
+        late.start(ready=False)
+        time.sleep(pause * dice.uniform(0.8, 1.2))
+        late.kill()
+        check(late)
+        if not has_the_block():
+            pause = min(pause * 2, 2)
+            continue
+        behind += 1
+        pause /= 2
+        shutil.rmtree(store)
+        shutil.copytree(old, store)
+    print(f"{behind} of {rounds} kills came behind the block")
+
+
+def test_closed_migration(context):
+    """The first block of version 5 closes all votes that ended before, or none,
+    whenever a node is killed"""
     net = network(context, "protocol=4", validators=2, observers=1)
     first, second, late = net.nodes
     numbers = open_votes(net, 4)
@@ -140,30 +161,20 @@ def test_closed_migration(context):
     invariants.height_everywhere(net.nodes)
     before = answers(first, numbers)
     late.stop()
-    store, old = os.path.join(late.folder, "db"), net.folder + ".db"
-    shutil.copytree(store, old)
     net.end_vote(numbers[-1])
     wait_until("version 5 has begun", 90,
                lambda: second.status()["epoch"] == "1", 0.01)
     second.kill()
     second.start()
-    # The moment of the kill closes in on the one in which the block is written.
-    pause, outcomes = 0.02, []
-    for _ in range(context.rounds(50, 200)):
-        late.start(ready=False)
-        time.sleep(pause * dice.uniform(0.8, 1.2))
-        late.kill()
-        check(late)
+
+    def has_the_block():
         kept = [key for key in stores.read(late.folder)
                 if key.startswith((b"sb", b"l"))]
         if len(kept) not in (0, 2 * len(numbers)):
             raise Failure(f"half of it is there: {kept}")
-        outcomes.append(bool(kept))
-        pause = pause / 2 if kept else min(pause * 2, 2)
-        if kept:
-            shutil.rmtree(store)
-            shutil.copytree(old, store)
-    print(f"{sum(outcomes)} of {len(outcomes)} kills came behind the block")
+        return bool(kept)
+
+    kill_around_a_block(late, context.rounds(50, 200), has_the_block)
     late.start()
     invariants.height_everywhere(net.nodes)
     for node in net.nodes:
@@ -291,7 +302,7 @@ def test_closed_joined(context):
 
 def vote_in_a_crowd(net, words):
     """While no block can be made, so that few blocks have all of them."""
-    first, second = net.nodes
+    first, second = net.nodes[:2]
     signed = [first.cli("vote", *words, "--as", voter, "--dry-run", expect=0).data["raw"]
               for voter in VOTERS]
     second.signal(signal.SIGSTOP)
@@ -350,3 +361,28 @@ def test_closed_crowd(context):
     expect("fetched", answers(node, numbers), before)
     expect("records then", follows_spec(node), [1, 1])
     expect("and pages", kinds_in(node), set())
+
+
+def test_closed_crowd_killed(context):
+    """Whenever a node is killed, a vote has its runs or its pages, never both"""
+    net = network(context, validators=2, observers=1)
+    late = net.nodes[2]
+    numbers = [net.propose(NAMES[0])]
+    net.wait_state(1, "voting")
+    vote_in_a_crowd(net, ["1", "for"])
+    invariants.height_everywhere(net.nodes)
+    before = answers(late, numbers)
+    late.stop()
+    end_votes(net, numbers)
+
+    def has_the_block():
+        is_closed = b"sb\0\0\0\1" in stores.read(late.folder)
+        expect("what it has", kinds_in(late), {b"n" if is_closed else b"o"})
+        return is_closed
+
+    kill_around_a_block(late, context.rounds(10, 100), has_the_block)
+    late.start()
+    invariants.height_everywhere(net.nodes)
+    expect("what it tells", answers(late, numbers), before)
+    expect("records", follows_spec(late), [1, 1])
+    expect("it has the block", has_the_block(), True)

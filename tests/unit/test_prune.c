@@ -2,6 +2,7 @@
  * node spares. */
 #include "tests/unit/node_fixture.h"
 
+#include "node/ballots/packed.h"
 #include "node/keep/parts.h"
 #include "storage/anchorlog.h"
 
@@ -354,6 +355,29 @@ static void a_large_store_is_measured_beside_the_loop(void **state)
 	scene_free(s);
 }
 
+static void runs_and_pages_count_as_ballots(void **state)
+{
+	const struct store_key keys[] = {
+		key_numbered(PACKED_RUN, 2, 0),
+		key_numbered(PACKED_PAGE, 1, PACKED_END)};
+	struct store *store = store_new_memory();
+	struct store_batch batch;
+	const struct store_batch *list = &batch;
+	uint64_t want = 0;
+
+	(void)state;
+	store_batch_init(&batch);
+	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+		blockstore_put(&batch, &keys[i], RAW.data, RAW.size);
+		assert_int_equal(store_write(store, &list, 1, false, NULL),
+				 ERR_OK);
+		want += keys[i].size + RAW.size;
+		assert_int_equal(usage_measure(store).ballots, want);
+	}
+	store_batch_fini(&batch);
+	store_close(&store);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -367,6 +391,7 @@ int main(void)
 		cmocka_unit_test(
 			a_batch_that_never_became_final_goes_in_its_time),
 		cmocka_unit_test(local_anchors_keep_their_certificates),
+		cmocka_unit_test(runs_and_pages_count_as_ballots),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
