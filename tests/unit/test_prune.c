@@ -77,9 +77,9 @@ static void put_block(struct store_batch *to, uint64_t height)
 			       : key_checkpoint(height));
 }
 
-static void begin(struct prune_step *s)
+static void begin_in(struct prune_step *s, struct store *empty)
 {
-	*s = (struct prune_step){.store = store_new_memory(),
+	*s = (struct prune_step){.store = empty,
 				 .genesis = &GENESIS,
 				 .tip = BLOCKS,
 				 .allowed = BLOCKS};
@@ -88,6 +88,11 @@ static void begin(struct prune_step *s)
 	put(&s->changes, key_missing_checkpoint(0));
 	put(&s->changes, key_seal(0));
 	store(s->store, &s->changes);
+}
+
+static void begin(struct prune_step *s)
+{
+	begin_in(s, store_new_memory());
 }
 
 static void end(struct prune_step *s)
@@ -113,6 +118,7 @@ static void prune(struct prune_step *s, uint64_t until_ms)
 		for (size_t i = 0; i < s->checkpoints.count; i++)
 			blockstore_delete_checkpoint(&s->changes,
 						     s->checkpoints.list[i]);
+		s->mark.dead_bytes += s->bytes;
 		prune_mark_put(&s->changes, &s->mark);
 		store(s->store, &s->changes);
 	} while (s->more);
@@ -355,6 +361,46 @@ static void a_large_store_is_measured_beside_the_loop(void **state)
 	scene_free(s);
 }
 
+/* What pruning calls dead when the first batch is `raw`, and in a table. */
+static uint64_t dead_with(struct bytes raw)
+{
+	char folder[] = "/tmp/bcai-prune.XXXXXX", path[FILE_PATH_BYTES];
+	const struct batch_ref ref = ref_of(1);
+	const struct store_key key = key_batch(&ref);
+	struct prune_step s;
+	struct store *disk;
+	uint64_t dead;
+
+	assert_non_null(mkdtemp(folder));
+	assert_int_equal(file_path(path, folder, "db"), ERR_OK);
+	assert_int_equal(store_open(&disk, path, NULL), ERR_OK);
+	begin_in(&s, disk);
+	blockstore_put(&s.changes, &key, raw.data, raw.size);
+	store(disk, &s.changes);
+	assert_int_equal(
+		store_reclaim(disk, (struct bytes){key.data, 1}, RAW, NULL),
+		ERR_OK);
+	prune(&s, BLOCKS);
+	dead = s.mark.dead_bytes;
+	end(&s);
+	assert_int_equal(file_remove_tree("", folder, NULL), ERR_OK);
+	return dead;
+}
+
+static void a_batch_is_dead_by_the_room_that_it_took(void **state)
+{
+	static uint8_t text[256 * 1024];
+	const struct bytes raw = {text, sizeof(text)};
+	const uint64_t least = dead_with(RAW);
+
+	(void)state;
+	memset(text, 'a', sizeof(text));
+	assert_in_range(dead_with(raw) - least, 1, sizeof(text) / 10);
+	random_bytes(text, sizeof(text));
+	assert_in_range(dead_with(raw) - least, sizeof(text) * 9 / 10,
+			sizeof(text));
+}
+
 static void runs_and_pages_count_as_ballots(void **state)
 {
 	const struct store_key keys[] = {
@@ -391,6 +437,7 @@ int main(void)
 		cmocka_unit_test(
 			a_batch_that_never_became_final_goes_in_its_time),
 		cmocka_unit_test(local_anchors_keep_their_certificates),
+		cmocka_unit_test(a_batch_is_dead_by_the_room_that_it_took),
 		cmocka_unit_test(runs_and_pages_count_as_ballots),
 	};
 

@@ -11,6 +11,8 @@
 #define READ_BYTES (4u << 20) /* in a step */
 /* What a small record and its deletion take on the disk. */
 #define RECORD_BYTES 64u
+/* From here on a value fills blocks of a table, whose size the store tells. */
+#define MEASURED_BYTES 8192u
 /* Looked at in a step, beside twice as many as batches go. */
 #define STRAYS_LEAST 64u
 
@@ -100,6 +102,21 @@ static enum err note_blocks(struct prune_step *s, struct err_text *text)
 	return ERR_OK;
 }
 
+/* Tables are compressed, and long texts shrink to a fraction there. */
+static uint64_t room_of(struct store *s, const struct batch_ref *ref,
+			size_t size)
+{
+	const struct batch_ref next = {.origin = ref->origin,
+				       .sequence = ref->sequence + 1};
+	const struct store_key from = key_batch(ref), to = key_batch(&next);
+	uint64_t room = 0;
+
+	if (size >= MEASURED_BYTES)
+		room = store_range_size(s, (struct bytes){from.data, from.size},
+					(struct bytes){to.data, to.size});
+	return room > 0 && room < size ? room : size;
+}
+
 static void add_batch(struct prune_step *s, const struct batch_ref *ref)
 {
 	const struct store_key key = key_batch(ref);
@@ -114,7 +131,8 @@ static void add_batch(struct prune_step *s, const struct batch_ref *ref)
 	s->batches[s->batch_count++] = *ref;
 	if (blockstore_get(s->store, &key, &raw, &size) != ERR_OK)
 		return;
-	s->bytes += size + 3 * RECORD_BYTES;
+	s->read_bytes += size;
+	s->bytes += room_of(s->store, ref, size) + 3 * RECORD_BYTES;
 	free(raw);
 }
 
@@ -394,6 +412,7 @@ static enum err sweep_block(struct prune_step *s, struct err_text *text)
 		if (blockstore_needed(s->store, &b.block.refs[i]) == height)
 			add_batch(s, &b.block.refs[i]);
 	}
+	s->read_bytes += stored_block_size(&b.block);
 	s->bytes += stored_block_size(&b.block) +
 		    (b.block.result_count + 6) * RECORD_BYTES;
 	loaded_block_fini(&b);
@@ -413,7 +432,7 @@ static enum err sweep(struct prune_step *s, struct err_text *text)
 			break;
 		e = sweep_block(s, text);
 		s->more =
-			s->bytes >= READ_BYTES ||
+			s->read_bytes >= READ_BYTES ||
 			s->changes.count + 3 * s->batch_count >= PRUNE_CHANGES;
 	}
 	return e;
@@ -426,7 +445,7 @@ enum err prune_step_plan(struct prune_step *s, struct err_text *text)
 
 	store_batch_clear(&s->changes);
 	s->batch_count = s->checkpoints.count = 0;
-	s->bytes = s->wanted = 0;
+	s->bytes = s->read_bytes = s->wanted = 0;
 	s->more = false;
 	if (s->mark.noted < s->tip)
 		return note_blocks(s, text);

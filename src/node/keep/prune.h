@@ -58,9 +58,10 @@ struct prune_step {
 	struct batch_ref *batches; /* Owned; ascending by digest. */
 	size_t batch_count, batch_room;
 	struct heights checkpoints;
-	uint64_t bytes;	 /* of what goes, roughly */
-	uint64_t wanted; /* a base that only `allowed` forbids; or 0 */
-	bool more;	 /* another step may find more */
+	uint64_t bytes;	     /* that what goes takes on disk, roughly */
+	uint64_t read_bytes; /* of its blocks and batches */
+	uint64_t wanted;     /* a base that only `allowed` forbids; or 0 */
+	bool more;	     /* another step may find more */
 
 	/* From one step to the next. */
 	struct heights anchors; /* of the journal, ascending */
