@@ -25,7 +25,8 @@ struct origin {
 
 struct retired_batch {
 	struct hash digest;
-	uint8_t *raw; /* owned */
+	uint8_t *
+		raw; /* owned; NULL: it was not held, as when sync brought it */
 	size_t size;
 	UT_hash_handle hh;
 };
@@ -696,15 +697,17 @@ void batchpool_remove(struct batchpool *pool, const struct hash *digest)
 void batchpool_retire(struct batchpool *pool, const struct hash *digest)
 {
 	struct pooled_batch *b = batchpool_find(pool, digest);
+	struct retired_batch *r;
 
-	if (b && b->state == BATCH_HELD && !find_retired(pool, digest)) {
-		struct retired_batch *r = mem_alloc(sizeof(*r));
-
-		r->digest = *digest;
+	if (find_retired(pool, digest)) /* The block before listed it, too. */
+		return;
+	r = mem_alloc(sizeof(*r));
+	r->digest = *digest;
+	HASH_ADD(hh, pool->retired, digest, sizeof(r->digest), r);
+	if (b && b->state == BATCH_HELD) {
 		r->raw = b->raw;
 		r->size = b->size;
 		b->raw = NULL;
-		HASH_ADD(hh, pool->retired, digest, sizeof(r->digest), r);
 	}
 	batchpool_remove(pool, digest);
 }

@@ -455,6 +455,35 @@ static void a_copy_is_judged_by_its_own_check(void **state)
 	world_free(w);
 }
 
+/* Sync brings a block with its batches, and the origin's copies may be late. */
+static void a_final_batch_is_not_taken_though_it_was_never_held(void **state)
+{
+	struct world *w = world_new();
+	struct hash digest;
+	struct bytes raw = make_batch(w, 0, 5, 1, false, &digest);
+
+	(void)state;
+	for (int is_checking = 0; is_checking < 2; is_checking++) {
+		if (is_checking)
+			assert_int_equal(batchpool_receive(w->pool, raw,
+							   &w->validators[0],
+							   NULL),
+					 ERR_OK);
+		batchpool_retire(w->pool, &digest);
+		batchpool_retire(w->pool, &digest);
+		assert_int_equal(batchpool_receive(w->pool, raw,
+						   &w->validators[0], NULL),
+				 ERR_OK);
+		assert_null(batchpool_find(w->pool, &digest));
+		assert_null(batchpool_raw(w->pool, &digest).data);
+		batchpool_stored(w->pool, &digest);
+	}
+	/* From then on the store is asked, and this one has nothing. */
+	assert_int_equal(receive(w, raw, 0), ERR_OK);
+	assert_int_equal(w->written, 1);
+	world_free(w);
+}
+
 static void an_origin_has_so_much_checked_and_held_at_a_time(void **state)
 {
 	struct world *w = world_new();
@@ -746,6 +775,8 @@ int main(void)
 			batches_of_one_sequence_go_into_different_blocks),
 		cmocka_unit_test(a_batch_of_another_is_taken_only_when_wanted),
 		cmocka_unit_test(a_copy_is_judged_by_its_own_check),
+		cmocka_unit_test(
+			a_final_batch_is_not_taken_though_it_was_never_held),
 		cmocka_unit_test(
 			an_origin_has_so_much_checked_and_held_at_a_time),
 		cmocka_unit_test(
