@@ -492,11 +492,15 @@ static bool resume(struct sending *s)
 
 /* Gas is estimated where the nonce was read. A node that lacks the transaction
  * before this one may name too little, as for an allowance that it has used up.
+ * One that does not catch up is asked all the same, with time left to be mined.
  */
 static enum err read_nonce(struct sending *s, uint64_t *next,
 			   uint64_t least_nonce, struct err_text *text)
 {
-	const uint64_t deadline_ms = clock_mono_ms() + CATCH_UP_MS;
+	const uint64_t half_ms = s->order->timeout_ms / 2;
+	const uint64_t deadline_ms =
+		clock_mono_ms() +
+		(half_ms < CATCH_UP_MS ? half_ms : CATCH_UP_MS);
 
 	for (;;) {
 		enum err e = chain_client_nonce(
