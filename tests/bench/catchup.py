@@ -1,9 +1,9 @@
 """Catching up: blocks a second from the genesis and behind a snapshot, beside
 the rate at which one core checks the same blocks (checking.c).
 
-The time runs from the moment at which an observer answers on its socket until
-the last block is applied and on its disk. The four validators that serve it
-share its machine, and nobody votes meanwhile."""
+The time runs from the start of an observer's process until the last block is
+applied and on its disk. The four validators that serve it share its machine,
+and nobody votes meanwhile."""
 
 import json
 import os

@@ -128,8 +128,11 @@ def kill_around_a_block(late, rounds, has_the_block):
     dice = random.Random(seed)
     store, old = os.path.join(late.folder, "db"), late.network.folder + ".db"
     shutil.copytree(store, old)
-    pause, behind = 0.02, 0
-    for _ in range(rounds):
+    pause, kills, behind = 0.02, 0, 0
+    while kills < rounds or not behind:
+        if kills == rounds + 20:
+            raise Failure(f"none of {kills} kills came behind the block")
+        kills += 1
         late.start(ready=False)
         time.sleep(pause * dice.uniform(0.8, 1.2))
         late.kill()
@@ -141,7 +144,7 @@ def kill_around_a_block(late, rounds, has_the_block):
         pause /= 2
         shutil.rmtree(store)
         shutil.copytree(old, store)
-    print(f"{behind} of {rounds} kills came behind the block")
+    print(f"{behind} of {kills} kills came behind the block")
 
 
 def test_closed_migration(context):
