@@ -260,7 +260,7 @@ def while_pruning(bench, show):
 
 def disk(bench, show):
     """One new ballot in each transaction. At 100 a second nearly each has a
-    block and a certificate of its own."""
+    block and a certificate of its own, and its ballot a record."""
     with Past(bench, 4, 3000, 3000) as past:
         def compacted():
             past.gov("db", "compact")
@@ -275,11 +275,14 @@ def disk(bench, show):
             return compacted()
 
         past.month(past.clients, 1)  # From here on each account has a nonce.
-        for rate, name in (("100", "_at_100"), ("0", "_at_limit")):
-            before = pruned()
+        before = pruned()
+        for rate, whole, left in (("100", "at_100", "pruned_at_100"),
+                                  ("0", "at_limit", "pruned")):
             past.month(past.clients, 1, rate)
-            show(f"disk_bytes_per_tx{name}", (compacted() - before) / past.clients, "bytes")
-        show("disk_bytes_per_tx_pruned", (pruned() - before) / past.clients, "bytes")
+            show(f"disk_bytes_per_tx_{whole}", (compacted() - before) / past.clients, "bytes")
+            after = pruned()
+            show(f"disk_bytes_per_tx_{left}", (after - before) / past.clients, "bytes")
+            before = after
 
 
 def upkeep(bench, show):
