@@ -361,12 +361,13 @@ static void a_large_store_is_measured_beside_the_loop(void **state)
 	scene_free(s);
 }
 
-/* What pruning calls dead when the first batch is `raw`, and in a table. */
+/* What pruning calls dead of a batch, when all are `raw` and in a table. With
+ * blocks of no results, so that one step takes more than it measures. */
 static uint64_t dead_with(struct bytes raw)
 {
+	enum { COUNT = 12 };
 	char folder[] = "/tmp/bcai-prune.XXXXXX", path[FILE_PATH_BYTES];
-	const struct batch_ref ref = ref_of(1);
-	const struct store_key key = key_batch(&ref);
+	const struct bytes batches = {(const uint8_t *)"b", 1};
 	struct prune_step s;
 	struct store *disk;
 	uint64_t dead;
@@ -375,13 +376,24 @@ static uint64_t dead_with(struct bytes raw)
 	assert_int_equal(file_path(path, folder, "db"), ERR_OK);
 	assert_int_equal(store_open(&disk, path, NULL), ERR_OK);
 	begin_in(&s, disk);
-	blockstore_put(&s.changes, &key, raw.data, raw.size);
+	for (uint64_t height = 1; height <= COUNT; height++) {
+		const struct batch_ref ref = ref_of(height);
+		const struct stored_block b = {
+			{.height = height, .time_ms = height}, &ref, 1};
+		struct store_key key = key_block(height);
+		uint8_t block[1024];
+		struct writer w;
+
+		writer_init(&w, block, sizeof(block));
+		stored_block_write(&w, &b);
+		blockstore_put(&s.changes, &key, block, w.size);
+		key = key_batch(&ref);
+		blockstore_put(&s.changes, &key, raw.data, raw.size);
+	}
 	store(disk, &s.changes);
-	assert_int_equal(
-		store_reclaim(disk, (struct bytes){key.data, 1}, RAW, NULL),
-		ERR_OK);
+	assert_int_equal(store_reclaim(disk, batches, RAW, NULL), ERR_OK);
 	prune(&s, BLOCKS);
-	dead = s.mark.dead_bytes;
+	dead = s.mark.dead_bytes / COUNT;
 	end(&s);
 	assert_int_equal(file_remove_tree("", folder, NULL), ERR_OK);
 	return dead;
@@ -389,7 +401,7 @@ static uint64_t dead_with(struct bytes raw)
 
 static void a_batch_is_dead_by_the_room_that_it_took(void **state)
 {
-	static uint8_t text[256 * 1024];
+	static uint8_t text[64 * 1024];
 	const struct bytes raw = {text, sizeof(text)};
 	const uint64_t least = dead_with(RAW);
 

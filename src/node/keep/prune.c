@@ -13,6 +13,9 @@
 #define RECORD_BYTES 64u
 /* From here on a value fills blocks of a table, whose size the store tells. */
 #define MEASURED_BYTES 8192u
+/* In a step; the others shrink as these did. For each LevelDB goes through its
+ * list of tables, under its lock. */
+#define MEASURED_MAX 4u
 /* Looked at in a step, beside twice as many as batches go. */
 #define STRAYS_LEAST 64u
 
@@ -102,19 +105,35 @@ static enum err note_blocks(struct prune_step *s, struct err_text *text)
 	return ERR_OK;
 }
 
-/* Tables are compressed, and long texts shrink to a fraction there. */
-static uint64_t room_of(struct store *s, const struct batch_ref *ref,
+static uint64_t measure(struct store *s, const struct batch_ref *ref,
 			size_t size)
 {
 	const struct batch_ref next = {.origin = ref->origin,
 				       .sequence = ref->sequence + 1};
 	const struct store_key from = key_batch(ref), to = key_batch(&next);
-	uint64_t room = 0;
+	const uint64_t room =
+		store_range_size(s, (struct bytes){from.data, from.size},
+				 (struct bytes){to.data, to.size});
 
-	if (size >= MEASURED_BYTES)
-		room = store_range_size(s, (struct bytes){from.data, from.size},
-					(struct bytes){to.data, to.size});
 	return room > 0 && room < size ? room : size;
+}
+
+/* Tables are compressed, and long texts shrink to a fraction there. */
+static uint64_t room_of(struct prune_step *s, const struct batch_ref *ref,
+			size_t size)
+{
+	struct prune_sample *x = &s->sample;
+	uint64_t room;
+
+	if (size < MEASURED_BYTES)
+		return size;
+	if (x->count == MEASURED_MAX)
+		return size * x->room / x->size;
+	room = measure(s->store, ref, size);
+	x->count++;
+	x->size += size;
+	x->room += room;
+	return room;
 }
 
 static void add_batch(struct prune_step *s, const struct batch_ref *ref)
@@ -132,7 +151,7 @@ static void add_batch(struct prune_step *s, const struct batch_ref *ref)
 	if (blockstore_get(s->store, &key, &raw, &size) != ERR_OK)
 		return;
 	s->read_bytes += size;
-	s->bytes += room_of(s->store, ref, size) + 3 * RECORD_BYTES;
+	s->bytes += room_of(s, ref, size) + 3 * RECORD_BYTES;
 	free(raw);
 }
 
@@ -446,6 +465,7 @@ enum err prune_step_plan(struct prune_step *s, struct err_text *text)
 	store_batch_clear(&s->changes);
 	s->batch_count = s->checkpoints.count = 0;
 	s->bytes = s->read_bytes = s->wanted = 0;
+	s->sample = (struct prune_sample){0};
 	s->more = false;
 	if (s->mark.noted < s->tip)
 		return note_blocks(s, text);

@@ -39,6 +39,12 @@ struct heights {
 	size_t count, room;
 };
 
+/* Large batches whose room on disk was looked up. */
+struct prune_sample {
+	uint32_t count;
+	uint64_t size, room;
+};
+
 struct prune_step {
 	/* Given. */
 	struct store *store;
@@ -60,8 +66,9 @@ struct prune_step {
 	struct heights checkpoints;
 	uint64_t bytes;	     /* that what goes takes on disk, roughly */
 	uint64_t read_bytes; /* of its blocks and batches */
-	uint64_t wanted;     /* a base that only `allowed` forbids; or 0 */
-	bool more;	     /* another step may find more */
+	struct prune_sample sample;
+	uint64_t wanted; /* a base that only `allowed` forbids; or 0 */
+	bool more;	 /* another step may find more */
 
 	/* From one step to the next. */
 	struct heights anchors; /* of the journal, ascending */
