@@ -697,14 +697,15 @@ void batchpool_remove(struct batchpool *pool, const struct hash *digest)
 void batchpool_retire(struct batchpool *pool, const struct hash *digest)
 {
 	struct pooled_batch *b = batchpool_find(pool, digest);
-	struct retired_batch *r;
+	/* The block before may have listed it, too. */
+	struct retired_batch *r = find_retired(pool, digest);
 
-	if (find_retired(pool, digest)) /* The block before listed it, too. */
-		return;
-	r = mem_alloc(sizeof(*r));
-	r->digest = *digest;
-	HASH_ADD(hh, pool->retired, digest, sizeof(r->digest), r);
-	if (b && b->state == BATCH_HELD) {
+	if (!r) {
+		r = mem_alloc(sizeof(*r));
+		r->digest = *digest;
+		HASH_ADD(hh, pool->retired, digest, sizeof(r->digest), r);
+	}
+	if (b && b->state == BATCH_HELD && !r->raw) {
 		r->raw = b->raw;
 		r->size = b->size;
 		b->raw = NULL;
