@@ -472,27 +472,49 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 	return e ? e : outcome(result, error);
 }
 
+/* The node signs for these accounts, too, so one of its own transactions may
+ * wait with the nonce. For others that refusal keeps a command which is
+ * repeated from paying twice. True after a pause. */
+static bool waits_for_node(const struct payload *payload,
+			   const struct admin_error *error, uint64_t until_ms)
+{
+	const bool is_of_node = payload->kind == PAYLOAD_DECLARE ||
+				payload->kind == PAYLOAD_LEAVE ||
+				payload->kind == PAYLOAD_REPLACE;
+
+	if (!is_of_node || error->code != ERR_RATE_LIMITED ||
+	    error->retry_after_ms == 0 ||
+	    clock_mono_ms() + error->retry_after_ms > until_ms)
+		return false;
+	clock_sleep_ms(error->retry_after_ms);
+	return true;
+}
+
 /* Another transaction of the account may have taken the nonce meanwhile. A
  * remote node could say so to get the same payment signed twice. */
 static int submit(struct cli *cli, struct signer *s,
 		  const struct payload *payload, struct arena *arena,
 		  json_t **result)
 {
+	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
 	struct admin_error error;
 	enum err e = ERR_OK;
 
-	for (int i = 0; i < REPLAY_TRIES; i++) {
+	for (int replays = 0; replays < REPLAY_TRIES;
+	     replays += e == ERR_REPLAY) {
 		uint64_t used = s->nonce;
 		int failed;
 
 		arena_reset(arena);
 		e = attempt(cli, s, payload, arena, result, &error);
-		if (e != ERR_REPLAY || s->nonce_given || cli->remote)
+		if (!e || s->nonce_given || cli->remote ||
+		    (e != ERR_REPLAY &&
+		     !waits_for_node(payload, &error, until_ms)))
 			break;
 		failed = ask_nonce(cli, s);
 		if (failed)
 			return failed;
-		if (s->nonce == used)
+		if (e == ERR_REPLAY && s->nonce == used)
 			s->nonce++;
 	}
 	if (cli->remote && (e == ERR_UNREACHABLE || e == ERR_TIMEOUT) &&

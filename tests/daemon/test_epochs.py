@@ -4,7 +4,9 @@ import os
 import random
 import re
 import shutil
+import signal
 import statistics
+import threading
 import time
 
 from lib import invariants
@@ -236,3 +238,22 @@ def test_epochs_missed(context):
     expect("that it is told to be away", short(away) in told_away(away), False)
     changing.check()
     invariants.same_state_root(net.nodes)
+
+
+def test_epochs_leave_behind_the_node(context):
+    """validator leave waits for a transaction of the node's account that has its
+    nonce"""
+    net = context.network(validators=5)
+    node, frozen = net.nodes[0], net.nodes[3:]
+    words = ["--data-dir", node.folder, "--keys", os.path.join(node.folder, "keys")]
+    for other in frozen:
+        other.signal(signal.SIGSTOP)
+    thaw = threading.Timer(2.5, lambda: [other.signal(signal.SIGCONT) for other in frozen])
+    try:
+        first = net.cli(*words, "members", "name", "leaver", "--as", "node", "--wait",
+                        "accepted", expect=0).data
+    finally:
+        thaw.start()
+    left = net.cli(*words, "validator", "leave", "--yes", "--timeout", "120", expect=0).data
+    thaw.join()
+    expect("its nonce is a later one", int(left["nonce"]) > int(first["nonce"]), True)
