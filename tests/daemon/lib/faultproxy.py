@@ -50,7 +50,8 @@ class FaultProxy:
     def add(self, name, target):
         """Open the link `name` to (host, port); answers its own port."""
         link = Link(target)
-        self.links[name] = link
+        # A new table: the thread may be in the old one, and seldom lets go of the lock.
+        self.links = {**self.links, name: link}
         return link.port
 
     def __enter__(self):
