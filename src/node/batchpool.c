@@ -25,8 +25,8 @@ struct origin {
 
 struct retired_batch {
 	struct hash digest;
-	uint8_t *
-		raw; /* owned; NULL: it was not held, as when sync brought it */
+	/* Owned; NULL: it was not held, as when sync brought it. */
+	uint8_t *raw;
 	size_t size;
 	UT_hash_handle hh;
 };
