@@ -1,10 +1,10 @@
-include tests/lib/Makefile.inc
 include tests/sim/Makefile.inc
 include tests/daemon/Makefile.inc
 include tests/chain/Makefile.inc
 include tests/fuzz/Makefile.inc
 include tests/bench/Makefile.inc
 
+EXTRA_DIST += tests/conftest.py tests/pytest.ini tests/lib tests/compat
 EXTRA_DIST += tests/README.md tests/unit/test_lint.sh \
 	tests/unit/test_mutants.sh tests/unit/test_scripts.sh \
 	tests/unit/demo-election.md tests/unit/without_cmocka.sh
@@ -13,3 +13,8 @@ EXTRA_DIST += tests/unit/test_package.sh tests/package/life \
 TESTS += tests/unit/test_package.sh
 TESTS += tests/unit/test_lint.sh tests/unit/test_mutants.sh \
 	tests/unit/test_scripts.sh
+
+dist-hook: remove-bytecode
+remove-bytecode:
+	find $(distdir)/tests -name __pycache__ -prune -exec rm -r {} +
+.PHONY: remove-bytecode

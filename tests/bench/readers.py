@@ -14,7 +14,7 @@ import urllib.parse
 
 from history import call, timed, wait
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "daemon"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
 from lib.postgres import Postgres
 
 SHORT = bool(os.environ.get("BENCH_SHORT"))

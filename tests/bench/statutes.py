@@ -14,8 +14,7 @@ import sys
 import tempfile
 import time
 
-sys.path[:0] = [str(pathlib.Path(__file__).resolve().parent.parent / folder)
-                for folder in ("daemon", "lib")]
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
 
 from lib import processes, wallet
 from lib.network import Network, Rpc

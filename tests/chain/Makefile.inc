@@ -1,11 +1,4 @@
-EXTRA_DIST += tests/chain/README.md tests/chain/run \
-	tests/chain/lib/chain.py \
-	tests/chain/lib/rpcproxy.py \
-	tests/chain/test_cast.py \
-	tests/chain/test_follower.py \
-	tests/chain/test_profiles.py \
-	tests/chain/test_rpc.py \
-	tests/chain/test_sender.py
+EXTRA_DIST += tests/chain/README.md $(srcdir)/tests/chain/*.py
 
 check_PROGRAMS += tests/chain/chain_tool
 tests_chain_chain_tool_SOURCES = tests/chain/chain_tool.c

@@ -6,7 +6,8 @@ import os
 import random
 import subprocess
 
-from lib.chain import ACCOUNTS, KEYS, find_program, wait_until
+from lib.anvil import ACCOUNTS, KEYS, find_program, wait_until
+from lib.cast import cast
 
 # Each starts cast once to four times; every run draws others.
 TRANSACTIONS = 150
@@ -58,14 +59,6 @@ def codec(ctx, requests):
                           input=lines, capture_output=True, text=True,
                           timeout=120, check=True)
     return [json.loads(line) for line in done.stdout.splitlines()]
-
-
-def cast(*words):
-    done = subprocess.run([find_program("cast"), *map(str, words)],
-                          capture_output=True, text=True, timeout=60,
-                          stdin=subprocess.DEVNULL, check=False)
-    assert done.returncode == 0, f"cast {words}: {done.stderr}"
-    return done.stdout.strip()
 
 
 def compare(requests, ours, ask):

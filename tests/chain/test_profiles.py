@@ -5,11 +5,10 @@ import concurrent.futures
 import json
 import time
 
-from endpoint import CREDITS, PROFILES
-from lib.chain import wait_until
+from lib.anvil import wait_until
+from lib.endpoint import CREDITS, PROFILES
+from lib.follower import CODE, CONTRACT, REVERTS, echo, expect, follow, told_up_to
 from lib.rpcproxy import Refusal
-from test_follower import CONTRACT, echo, expect, follow, told_up_to
-from test_rpc import CODE, REVERTS
 
 
 def chain_of(ctx, count):

@@ -4,15 +4,12 @@ import json
 import os
 import time
 
-from lib.chain import wait_until
+from lib.anvil import wait_until
+from lib.follower import CODE, REVERTS
 from lib.rpcproxy import Refusal
 
-# Reverts with Error("not today").
-REVERTS = "0x6064600c60003960646000fd" + \
-    "08c379a0" + f"{32:064x}" + f"{9:064x}" + b"not today".hex().ljust(64, "0")
 # Reverts with four bytes of its own.
 REVERTS_SHORT = "0x63deadbeef60e01b60005260046000fd"
-CODE = "0x00000000000000000000000000000000000c0de2"
 SECRET = "hunter2secret"
 
 

@@ -6,11 +6,13 @@ import re
 import subprocess
 import time
 
-from lib import invariants, wallet
-from lib.network import Failure, wait_until
-from test_clock import Clock
+import pytest
 
-MOSTLY_WAITS = True
+from lib import invariants, wallet
+from lib.clock import Clock
+from lib.network import Failure, wait_until
+
+pytestmark = pytest.mark.idle
 
 HASH = "ab" * 32
 ADDRESS = "0x" + "cd" * 20

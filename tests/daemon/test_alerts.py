@@ -4,10 +4,12 @@ after a restart."""
 import os
 import subprocess
 
-from lib.network import Failure, RpcError, wait_until
-from test_clock import Clock
+import pytest
 
-MOSTLY_WAITS = True
+from lib.clock import Clock
+from lib.network import Failure, RpcError, wait_until
+
+pytestmark = pytest.mark.idle
 
 PARAMS = ["emergency.voting_ms=60000", "proposal.max_open=100",
           "detect.flood_account=128", "detect.flood_all=128"]

@@ -7,16 +7,16 @@ import shutil
 import signal
 import subprocess
 
-from test_chainfaults import Payments
-from test_chainfaults import network as chain_network
-from test_join import Daemon
-from test_safeguards import expect_in
+import pytest
 
+from lib.assertions import expect_in
+from lib.daemon import Daemon
 from lib.decisions import expect
 from lib.joining import Joiner, address, certified
 from lib.network import CommandLine, Rpc, refuses, wait_until
+from lib.payments import Payments, network as chain_network
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 PARAMS = ["standard.voting_ms=600000"]
 REFUSED, NOT_FOUND = 1, 5

@@ -10,30 +10,18 @@ import socket
 import struct
 import subprocess
 
-import test_guide
 from lib import page
-from lib.network import Failure, Rpc, refuses, wait_until
-from test_faults import start
-from test_join import Daemon
+from lib.assertions import require
+from lib.backups import at, wait_snapshot
+from lib.daemon import Daemon
+from lib.faults import start
+from lib.guide import follow
+from lib.network import Rpc, refuses, wait_until
+from lib.page import Shell
 
 PASSPHRASE = {"BCAI_GOV_PASSPHRASE": "of the backup"}
 URL = "http://me:hunter2@127.0.0.1:1/v3/token77"
 SNAPSHOT, PAGE, END = 7, 8, 9
-
-
-def expect(holds, what):
-    if not holds:
-        raise Failure(str(what))
-
-
-def at(net, folder):
-    """The command line for that data directory; it must work unless told."""
-    return functools.partial(net.cli, "--data-dir", str(folder), expect=0)
-
-
-def wait_snapshot(folder):
-    wait_until("there is a snapshot", 60,
-               lambda: list(pathlib.Path(folder).glob("snapshots/[0-9]*")))
 
 
 def rewritten(data, change):
@@ -79,7 +67,7 @@ def test_backup_refused(context):
     # Unasked, the node makes the next one after a minute.
     wait_until("a backup has a new snapshot", 40, is_fresh, 0.5)
     data = pathlib.Path(good).read_bytes()
-    expect(rewritten(data, lambda _, body: body) == data, "not as specified")
+    require(rewritten(data, lambda _, body: body) == data, "not as specified")
     for content, says in [
             (b"", "empty"), (b"hello", "no backup"),
             (gzip.compress(data), "compressed"), (data[:-40], "cut short"),
@@ -112,9 +100,9 @@ def test_backup_refused(context):
             ["prlimit", "--fsize=9000", f"{context.build}/bcai-gov",
              "--data-dir", folder, *words],
             capture_output=True, text=True, check=False)
-        expect("disk is full" in done.stderr, done)
+        require("disk is full" in done.stderr, done)
     left = [path.name for path in target.rglob("*") if path.is_file()]
-    expect(left == ["LOCK"], left)
+    require(left == ["LOCK"], left)
     at(net, here / "other")("init", "--chain-id", "other")
     refuses(at(net, here / "other"),
             [(["restore", good, "--replace"], 6, "another network")])
@@ -138,10 +126,10 @@ def test_backup_secrets(context):
     own(*words, expect=4)
     own(*words, "--config", str(config), environment=PASSPHRASE)
     for secret in seed, b"hunter2", b"token77", b"mailword":
-        expect(secret not in plain.read_bytes() + keyed.read_bytes(), secret)
+        require(secret not in plain.read_bytes() + keyed.read_bytes(), secret)
 
     made = at(net, here / "a")("restore", str(keyed), "--without-keys").data
-    expect(made["lacks_credentials"] and made["node_id"] != node.node_id, made)
+    require(made["lacks_credentials"] and made["node_id"] != node.node_id, made)
     refuses(functools.partial(at(net, here / "a"), environment=PASSPHRASE),
             [(["restore", str(keyed), "--replace"], 1, "not the key in")])
     (here / "a/keys/node.key").unlink()
@@ -154,11 +142,11 @@ def test_backup_secrets(context):
     new("restore", str(keyed), expect=4,
         environment={"BCAI_GOV_PASSPHRASE": "wrong"})
     made = new("restore", str(keyed), environment=PASSPHRASE).data
-    expect(not made["lacks_credentials"] and not made["has_sign_log"], made)
+    require(not made["lacks_credentials"] and not made["has_sign_log"], made)
     for name, was in [("config.yaml", config),
                       ("keys/node.key", keys / "node.key"),
                       ("keys/owner.key", keys / "owner.key")]:
-        expect((here / "b" / name).read_bytes() == was.read_bytes(), name)
+        require((here / "b" / name).read_bytes() == was.read_bytes(), name)
     node.stop()
     own("validator", "export", str(here / "moved"), "--yes")
     refuses(own, [(["restore", str(keyed), "--replace"], 1, "has moved")])
@@ -207,14 +195,14 @@ def test_backup_without_snapshot(context):
                  (["backup", "create", str(here / "b")], 6, says)])
         snapshot.unlink()
     made = at(net, node.folder)("backup", "create", str(here / "b")).data
-    expect(made["snapshot_height"] == "0" != made["blocks"], made)
+    require(made["snapshot_height"] == "0" != made["blocks"], made)
     (here / "c").write_bytes(rewritten((here / "b").read_bytes(), uncertified))
     refuses(net.cli, [(["backup", "verify", str(here / "c")], 6,
                        "no certificate covers")])
     at(net, here / "new")("restore", str(here / "b"))
     checks = [at(net, folder)("db", "check").data
               for folder in (node.folder, here / "new")]
-    expect(checks[0] == checks[1], checks)
+    require(checks[0] == checks[1], checks)
     with Daemon(context, str(here / "new")) as new:
         wait_until("it runs", 30,
                    lambda: new.rpc("node.status")["height"] == made["height"])
@@ -229,7 +217,7 @@ def test_backup_guide(context):
         (r"(?m)^(writing|reading|checking|restoring) .*\n", ""),
         (r"[\d,]+ (bytes|blocks|transactions|checkpoints)", r"SOME \1")]
 
-    class Operator(test_guide.Shell):
+    class Operator(Shell):
         def run(self, command):
             output, code = super().run(command)
             if command.endswith(" stop"):
@@ -241,8 +229,7 @@ def test_backup_guide(context):
             super().run("kill $(jobs -p); wait")
             super().close()
 
-    test_guide.Shell = Operator
-    test_guide.follow(
-        context, "doc/guide/backup.md", pause=0,
+    follow(
+        context, "doc/guide/backup.md", shell_class=Operator, pause=0,
         names={"/srv/gov": node.folder, "our-coop": net.chain_id},
         environment={"GENESIS": node.status()["genesis_hash"]})

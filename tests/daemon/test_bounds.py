@@ -5,6 +5,7 @@ import os
 import time
 
 from lib import invariants
+from lib.ballots import signed, voting
 from lib.network import Failure, Rpc, wait_until
 
 
@@ -23,21 +24,6 @@ def test_bounds_interval(context):
     gaps = [b - a for a, b in zip(times, times[1:])]
     if not gaps or min(gaps) < 250:
         raise Failure(f"blocks at {json.dumps(times)}: {gaps}")
-
-
-
-def signed(net, number, voter, nonce, choice="for"):
-    return net.nodes[0].cli("--dry-run", "vote", str(number), choice, "--as",
-                            voter, "--nonce", str(nonce),
-                            expect=0).data["raw"]
-
-
-def voting(context, **options):
-    net = context.network(params=["standard.voting_ms=7000000"], **options)
-    number = net.propose("henry_dao")
-    for node in net.nodes:
-        net.wait_state(number, "voting", node)
-    return net, number
 
 
 def submit_together(node, raws):

@@ -8,11 +8,14 @@ import re
 import signal
 import subprocess
 
+import pytest
+
+from lib.assertions import require
+from lib.backups import at
 from lib.network import refuses
 from lib.receivers import Webhook
-from test_backup import at, expect
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 OF_THE_NODE = {"status.json", "health.json", "metrics.txt", "alerts.json",
                "detectors.json", "peers.json", "validators.json",
@@ -35,10 +38,10 @@ def bundle(context, node, name, *words, **options):
     made = at(node.network, node.folder)("debug", "bundle", str(path), *words,
                                          **options).data
     files = unpack(path)
-    expect(path.stat().st_mode & 0o777 == 0o600, "others may read it")
+    require(path.stat().st_mode & 0o777 == 0o600, "others may read it")
     had, _, missing = files["README"].partition("Could not be had")
     for part in made["parts"]:
-        expect((part["name"] in files) == part["ok"] and part["text"] in
+        require((part["name"] in files) == part["ok"] and part["text"] in
                (had if part["ok"] else missing), part)
     return made["node"], files
 
@@ -50,24 +53,24 @@ def test_bundle_states(context):
     here, folder = pathlib.Path(context.folder), pathlib.Path(node.folder)
     node.rpc("log.level", level="info")
     state, files = bundle(context, node, "running", "--timeout", "60")
-    expect(state == "running"
+    require(state == "running"
            and set(files) == ALWAYS | OF_THE_NODE | {"process.txt"},
            files["README"])
-    expect(json.loads(files["status.json"])["node_id"] == node.node_id, files)
+    require(json.loads(files["status.json"])["node_id"] == node.node_id, files)
     for name, words in [("metrics.txt", "\nbcai_build_info{"),
                         ("log.txt", "listening on"), ("audit.txt", "log.level"),
                         ("versions.txt", "libsodium"),
                         ("versions.txt", "bcai-govd "),
                         ("process.txt", "Max open files"),
                         ("system.txt", "MemTotal"), ("doctor.json", "genesis")]:
-        expect(words in files[name], f"no {words} in {files[name]}")
-    expect(re.search(r"(?m)^- 0600 .* \d+ .*/keys/node.key$",
+        require(words in files[name], f"no {words} in {files[name]}")
+    require(re.search(r"(?m)^- 0600 .* \d+ .*/keys/node.key$",
                      files["files.txt"]), files["files.txt"])
 
     node.signal(signal.SIGSTOP)
     state, files = bundle(context, node, "hung", "--timeout", "1")
     node.signal(signal.SIGCONT)
-    expect(state == "hung" and set(files) == ALWAYS | {"process.txt"}
+    require(state == "hung" and set(files) == ALWAYS | {"process.txt"}
            and "T (stopped)" in files["process.txt"], files["README"])
 
     node.stop()
@@ -78,9 +81,9 @@ def test_bundle_states(context):
     long.write_text("".join(f"line {i:0100}.\n".replace("00", "o ")
                             for i in range(30000)) + "the last")
     state, files = bundle(context, node, "stopped", "--log", str(long))
-    expect(state == "stopped" and set(files) == ALWAYS
+    require(state == "stopped" and set(files) == ALWAYS
            and "genesis" in files["stopped.txt"], files["README"])
-    expect(files["log.txt"].startswith("line ") and len(files["log.txt"]) <
+    require(files["log.txt"].startswith("line ") and len(files["log.txt"]) <
            2.1e6 and files["log.txt"].endswith("the last\n"), "the tail")
 
     (folder / "log").unlink()
@@ -90,7 +93,7 @@ def test_bundle_states(context):
     environment = {"PATH": f"{here}:{os.environ['PATH']}"}
     _, files = bundle(context, node, "service", "--config",
                       str(here / "bad.yaml"), environment=environment)
-    expect("journal of --unit=bcai-govd" in files["log.txt"]
+    require("journal of --unit=bcai-govd" in files["log.txt"]
            and 'did you mean "listen"' in files["README"], files["README"])
 
     for words in [], ["-"]:
@@ -100,7 +103,7 @@ def test_bundle_states(context):
             env={**os.environ, **environment})
     (here / "piped").write_bytes(done.stdout)
     for path in here / "piped", *here.glob("bcai-gov-debug-*.tar"):
-        expect("node.key" in unpack(path)["files.txt"], path)
+        require("node.key" in unpack(path)["files.txt"], path)
     refuses(at(node.network, folder), [
         (["debug", "bundle", str(here / "hung")], 1, "exists")])
     refuses(at(node.network, here / "none"), [
@@ -129,7 +132,7 @@ def test_bundle_secrets(context):
              for path in pathlib.Path(net.folder).rglob("*.key")
              if path.read_bytes()[:16] in (b"bcai-gov key\n\0\1\1",
                                            b"bcai-gov key\n\0\2\1")]
-    expect(len(seeds) >= 5, f"only {len(seeds)} keys are in clear")
+    require(len(seeds) >= 5, f"only {len(seeds)} keys are in clear")
     invited = node.cli("members", "invite", "--as", "ana", "--url", hook.url,
                        expect=0).out
     link = re.search(r"#/join/(\w+)/\w+", invited)
@@ -175,10 +178,10 @@ def test_bundle_secrets(context):
     for name in "running", "stopped":
         state, files = bundle(context, node, name, "--timeout", "60",
                               environment=environment)
-        expect(state == name and "the end" in files["log.txt"]
+        require(state == name and "the end" in files["log.txt"]
                and hook.url in files["config.json"], files["README"])
         for part, text in files.items():
             found = [secret for secret in secrets if secret in text.encode()]
-            expect(not found, f"{part} has {found}")
+            require(not found, f"{part} has {found}")
         if node.alive:
             node.stop()

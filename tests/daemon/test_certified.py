@@ -3,12 +3,12 @@
 import hashlib
 
 from lib import stores
+from lib.daemon import Daemon
 from lib.decisions import expect
 from lib.joining import Joiner
 from lib.load import Load
 from lib.network import RpcError, refuses, wait_until
-from test_join import Daemon
-from test_remote import Member
+from lib.remote import Member
 
 VOTERS = [(f"v{i}", 100000, 0) for i in range(40)]
 # A turn of the epoch would make a checkpoint.

@@ -8,71 +8,24 @@ import re
 import signal
 import time
 
-from endpoint import EndPoint
+import pytest
+
 from lib import invariants, wallet
-from lib.decisions import FRIEND, PARAMS, execution, expect, open_chains, \
-    propose, vote_for
+from lib.clock import Clock
+from lib.decisions import FRIEND, execution, expect
+from lib.endpoint import EndPoint
 from lib.evm import COIN
 from lib.network import Failure, wait_until
-from lib.providers import behind, use
-from test_clock import Clock
-from test_commands import plain
+from lib.output import plain
+from lib.payments import (EXECUTE, GWEI, PROFILE, SETTLED, Payments, blocks_again,
+                          network, node_secret, stop_blocks, without_events)
+from lib.providers import use
 
-MOSTLY_WAITS = True
-
-# Epochs of seconds would make an idle network anchor all the time.
-SHORT = PARAMS + ["treasury.delay_ms=1500", "treasury.voting_ms=5000",
-                  "treasury.timelock_ms=0", f"execution.window_ms={86400000}",
-                  "anchor.checkpoints=10000"]
-ENOUGH = ["alice_whale", "grace_investor", "henry_dao"]
-GWEI = 10 ** 9
-EXECUTE = "execute((uint64,uint64,uint64,bool,(address,uint256,bytes,uint64," \
-    "bytes32)[]),(bytes,uint256,bytes))"
-PROFILE = os.environ.get("CHAIN_PROFILE")
-
-
-def network(context, *params, **options):
-    net = context.network(chains=1, params=[*SHORT, *params], **options)
-    if PROFILE:
-        behind(net, PROFILE)
-    open_chains(net)
-    return net
+pytestmark = pytest.mark.idle
 
 
 def provider(net):
     return EndPoint(net.chains[0].url, PROFILE or "plain")
-
-
-class Payments:
-    """One payment after the other, and what their sum must be."""
-
-    def __init__(self, net):
-        self.net = net
-        self.main = net.chains[0]
-        self.sum = 0
-        self.count = 0
-
-    def decide(self):
-        """Up to where the chain is needed; the proposal's number."""
-        self.count += 1
-        self.sum += self.count
-        number, = propose(self.net, [(
-            "treasury", f"Payment {self.count}",
-            [f"transfer {self.main.id} coin {FRIEND} {self.count}"])])
-        vote_for(self.net, [number], ENOUGH)
-        return number
-
-    def queued(self):
-        number = self.decide()
-        self.net.wait_state(number, "queued", seconds=30)
-        return number
-
-    def done(self, number, seconds=90):
-        self.net.wait_state(number, "executed", seconds=seconds)
-        expect("what was paid in all", self.main.balance(FRIEND), self.sum)
-        expect("the gateway's nonce",
-               self.main.call(self.main.gateway, "nextNonce()(uint64)"),
-               self.count)
 
 
 def pending(chain):
@@ -81,14 +34,6 @@ def pending(chain):
     waiting = [tx for account in pool.values() for tx in account.values()]
     execute = waiting and chain.cast("sig", EXECUTE)
     return [tx for tx in waiting if tx["input"].startswith(execute)]
-
-
-def stop_blocks(pay):
-    """When no anchor is on its way: each payer would wait for that."""
-    if pay.count:
-        wait_until("the last payment is anchored", 90, lambda: pay.net.nodes[0]
-                   .cli("anchor", "prove", str(pay.count)).code == 0, 1)
-    pay.main.rpc("evm_setIntervalMining", 0)
 
 
 def without_blocks(pay):
@@ -103,10 +48,6 @@ def without_blocks(pay):
     return number, sent[0]
 
 
-def blocks_again(pay):
-    pay.main.rpc("evm_setIntervalMining", 1)
-
-
 def relayer(net, tx):
     """Whose payer sent it."""
     for node in net.nodes:
@@ -114,12 +55,6 @@ def relayer(net, tx):
         if payer.lower() == tx["from"].lower():
             return node
     raise Failure(f"nobody's payer is {tx['from']}")
-
-
-def node_secret(node, name):
-    """Of one of the node's own keys, in hex."""
-    return node.cli("--yes", "--keys", os.path.join(node.folder, "keys"),
-                    "key", "export", name, expect=0).data["seed"]
 
 
 # --- The end point
@@ -350,8 +285,6 @@ def test_chainfaults_once(context):
 
 # --- End points that lie
 
-SETTLED = ["Settled(uint64,uint8,bytes)", "Settled(uint64,bytes32,uint8,bytes)"]
-
 
 def failed_instead(chain):
     """Every batch that was executed is said to have failed."""
@@ -389,21 +322,6 @@ def test_chainfaults_liar(context):
         expect("times that what it did is told", len(re.findall(
             r"batch 1: coins of .*", net.nodes[0].log())), 1)
     invariants.same_state_root(net.nodes)
-
-
-def without_events(chain, *events):
-    """No log tells of these."""
-    topics = {chain.cast("keccak", event) for event in events}
-
-    def lie(value):
-        logs = value.get("result")
-        if not isinstance(logs, list):
-            return value
-        return {**value, "result": [
-            log for log in logs
-            if not isinstance(log, dict)
-            or topics.isdisjoint(log.get("topics", []))]}
-    return lie
 
 
 def test_chainfaults_left_out(context):

@@ -8,10 +8,10 @@ import signal
 import time
 
 from lib import invariants
+from lib.faults import STAND_S
 from lib.load import Load
 from lib.network import Failure
-from test_faults import STAND_S
-from test_partition import VOTERS, boot, finish, start
+from lib.partition import VOTERS, boot, finish, start
 
 
 class Chaos:

@@ -4,9 +4,9 @@ import os
 import shutil
 
 from lib import invariants
+from lib.faults import PARAMS, VOTERS
 from lib.load import Load
 from lib.network import Rpc, RpcError, wait_until
-from test_faults import PARAMS, VOTERS
 
 # More than a node collects votes for at a time.
 MANY = 150

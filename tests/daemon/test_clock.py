@@ -1,32 +1,13 @@
 """Clocks that jump."""
 
-import os
-import struct
 import time
 
 from lib import invariants
+from lib.clock import Clock
+from lib.faults import PARAMS, VOTERS, never_long, settle, start
 from lib.load import Load
 from lib.network import Failure, wait_until
-from test_faults import PARAMS, VOTERS, never_long, settle, start
-
-
-class Clock:
-    """The clock of the day of nodes that are started with it."""
-
-    def __init__(self, context):
-        self.path = os.path.join(context.folder, "clock")
-        self.set(0)
-        self.environment = {
-            "BCAI_CLOCK_FILE": self.path,
-            "LD_PRELOAD": os.path.join(context.build, "tests", "daemon",
-                                       "clockstep.so")}
-
-    def set(self, seconds):
-        """Jump to so many seconds beside the right time."""
-        flags = os.O_WRONLY | os.O_CREAT
-        file = os.open(self.path, flags, 0o600)
-        os.pwrite(file, struct.pack("=q", int(seconds * 1000)), 0)
-        os.close(file)
+from lib.output import finding
 
 
 def restart(net, index, clock, seconds):
@@ -36,13 +17,6 @@ def restart(net, index, clock, seconds):
     victim.stop()
     victim.start(environment=clock.environment)
     return victim
-
-
-def finding(rows, name="clock"):
-    found = [row for row in rows if row["name"] == name]
-    if len(found) != 1:
-        raise Failure(f"{len(found)} findings are about {name}: {rows}")
-    return found[0]
 
 
 def expect_finding(node, word, ok, says):

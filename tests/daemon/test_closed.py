@@ -11,68 +11,17 @@ import threading
 import time
 
 from lib import closed, invariants, stores
+from lib.daemon import Daemon, peer_address
 from lib.decisions import expect
+from lib.ended_votes import NAMES, VOTERS, answers, end_votes, network, open_votes
 from lib.faultproxy import FaultProxy
 from lib.network import Failure, Rpc, wait_until
+from lib.partition import Cables
 from lib.states import state_root
-from test_clock import Clock
-from test_join import Daemon, peer_address
-from test_partition import Cables
 
-PEOPLE = [(f"p{i}", 20000 + 2 ** i % 9973, 10) for i in range(40)]
-NAMES = [name for name, _, _ in PEOPLE]
-VOTERS = NAMES[:32]
-PARAMS = ["standard.delay_ms=0", "standard.voting_ms=600000",
-          "technical.delay_ms=0", "technical.voting_ms=600000",
-          "technical.timelock_ms=0", "proposal.deposit=0",
-          "consensus.heartbeat_ms=100"]
 FETCHED = "the ballots of all closed votes are here"
 # For tests that change single ballots in a store: there each has its own key.
 NO_RUNS = "protocol=7"
-
-
-def network(context, *params, **options):
-    return context.network(voters=PEOPLE, clock=Clock(context),
-                           params=[*PARAMS, *params], **options)
-
-
-def open_votes(net, count):
-    """The first has more ballots than go into one message."""
-    node = net.nodes[0]
-    for i, name in enumerate(NAMES[len(VOTERS):]):
-        node.cli("delegate", "set", VOTERS[i % 7], "--as", name, expect=0)
-    numbers = [net.propose(name) for name in NAMES[:count]]
-    net.wait_state(numbers[-1], "voting")
-    net.vote([str(numbers[0]), "for", "--reason", "why " * 249 + "not"], VOTERS)
-    for step, choice in (1, "for"), (2, "against"), (3, "abstain"):
-        net.vote([word for number in numbers[1::step]
-                  for word in (str(number), choice)], VOTERS[:9:step])
-    invariants.height_everywhere(net.alive)
-    return numbers
-
-
-def end_votes(net, numbers):
-    for number in reversed(numbers):
-        net.end_vote(number)
-    invariants.height_everywhere(net.alive)
-
-
-def answers(node, numbers):
-    """What is told of these votes, but for their state."""
-    def cli(*words):
-        return node.cli(*words, expect=0).data
-
-    return {
-        "lists": [cli("vote", "list", str(number)) for number in numbers],
-        "carriers": [node.rpc("tally.get", proposal=number)["carriers"]
-                     for number in numbers],
-        "voters": [[{**row, "state": None}
-                    for row in cli("voter", "ballots", name)]
-                   for name in NAMES[::6]],
-        "voted": [cli("voter", "show", name)["participation"]["voted"]
-                  for name in NAMES[::6]],
-        "ballots": cli("stats")["ballots"],
-    }
 
 
 def follows_spec(node):

@@ -3,14 +3,15 @@ tables, formats, what is shown before it is sent, and local networks."""
 
 import json
 import os
-import pty
 import signal
-import subprocess
 import time
 
-from lib.network import Failure, Rpc, Skip, wait_until
+import pytest
 
-MOSTLY_WAITS = True
+from lib.network import Failure, Rpc, wait_until
+from lib.output import plain
+
+pytestmark = pytest.mark.idle
 
 PARAMS = ["standard.voting_ms=600000", "emergency.delay_ms=600000"]
 
@@ -36,37 +37,6 @@ def is_number_in_text(what, value, members):
     for member in members.split():
         if not (isinstance(value[member], str) and value[member].isdigit()):
             raise Failure(f"{what}.{member} is {value[member]!r}")
-
-
-def plain(net, *words, code=0, terminal=False, environment=None):
-    """What a person sees: stdout as text, without or with a terminal."""
-    command = [os.path.join(net.build, "bcai-gov"), "--data-dir",
-               net.nodes[0].folder, "--keys", net.keys, *words]
-    environment = {**os.environ, **(environment or {})}
-    if not terminal:
-        done = subprocess.run(command, stdin=subprocess.DEVNULL,
-                              capture_output=True, text=True, timeout=60,
-                              env=environment)
-        if done.returncode != code:
-            raise Failure(f"{words}: exit {done.returncode}: {done.stderr}")
-        return done.stdout
-    try:
-        ours, theirs = pty.openpty()
-    except OSError as error:
-        raise Skip("no pseudo-terminal can be had here") from error
-    done = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=theirs,
-                            stderr=subprocess.DEVNULL, env=environment)
-    os.close(theirs)
-    text = b""
-    while True:
-        try:
-            text += os.read(ours, 4096)
-        except OSError:
-            break
-    os.close(ours)
-    if done.wait(20) != code:
-        raise Failure(f"{words}: exit {done.returncode}")
-    return text.decode()
 
 
 def test_commands_promised_json(context):

@@ -5,11 +5,10 @@ import pathlib
 import shutil
 import subprocess
 
+from lib.assertions import require
+from lib.backups import NOT_THERE, at, copy, put_back, wait_snapshot
+from lib.faults import load, nobody_contradicts, settle, signs, start
 from lib.network import wait_until
-from test_backup import at, expect, wait_snapshot
-from test_faults import load, settle, start
-from test_lostdb import NOT_THERE
-from test_recall import copy, nobody_contradicts, put_back, signs
 
 
 def mix(first, second, patterns):
@@ -60,7 +59,7 @@ def test_copies_of_two_moments(context):
         done = subprocess.run(
             [f"{context.build}/bcai-govd", "--data-dir", early],
             capture_output=True, text=True, timeout=30, check=False)
-        expect(done.returncode == 21 and ".log" in done.stderr and
+        require(done.returncode == 21 and ".log" in done.stderr and
                "sign log" in done.stderr, done)
         at(net, early)("db", "wipe", "--full", "--yes")
         goes_on()

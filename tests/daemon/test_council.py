@@ -4,8 +4,8 @@ overrides them."""
 import json
 
 from lib import invariants
+from lib.clock import Clock
 from lib.network import Failure, wait_until
-from test_clock import Clock
 
 VOTERS = ("alice_whale", "bob_dev", "diana_validator", "eve_researcher",
           "grace_investor", "henry_dao")

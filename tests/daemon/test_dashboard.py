@@ -7,12 +7,14 @@ import os
 import signal
 import subprocess
 
+import pytest
+
+from lib.assertions import expect
 from lib.dashboard import WAIT_S, Poser, Terminal, configure, console
 from lib.listener import Listener, Reply
 from lib.network import wait_until
-from test_delegation import expect
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000"]
 ESCAPES = "\x1b]0;owned\x07\x1b[2J\x9b31m\r\n\u202e漢字"

@@ -5,15 +5,17 @@ import pathlib
 import re
 import time
 
+import pytest
+
 from lib.app import FLAWS, HOSTILE, PARAMS, open_vote, run
+from lib.assertions import expect
 from lib.browser import DESKTOP, PHONE, Browser
 from lib.dashboard import WAIT_S, Poser, configure, console
 from lib.decisions import FRIEND, open_chains, vote_for
 from lib.listener import Listener
 from lib.network import Failure, Rpc, RpcError, wait_until
-from test_delegation import expect
 
-LIMIT_S = 900
+pytestmark = pytest.mark.timeout(900)
 VIEWS = {"validators": "Epoch 0", "chains": "Newest executions", "treasury": "Newest payments",
          "security": "Refused calls", "peers": "Peers", "machine": "What the node checks"}
 # Keeps all that the page is told.

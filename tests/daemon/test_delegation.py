@@ -7,14 +7,10 @@ import shutil
 import subprocess
 
 from lib import invariants
+from lib.assertions import expect
 from lib.network import Failure, wait_until
 
 PARAMS = ["standard.voting_ms=600000", "technical.voting_ms=600000"]
-
-
-def expect(what, value, wanted):
-    if value != wanted:
-        raise Failure(f"{what}: {value}, not {wanted}")
 
 
 def people(node, *names):

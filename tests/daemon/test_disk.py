@@ -5,59 +5,21 @@ import shutil
 import subprocess
 import time
 
+import pytest
+
 from lib import invariants
+from lib.disk import SmallDisk, remove_sockets
 from lib.load import Load
-from lib.network import Failure, Skip, wait_until
+from lib.network import Failure, wait_until
 
 VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(60)] + \
     [("proposer", 1000000, 10), ("witness", 5000, 5)]
 
 
-class SmallDisk:
-    """A tmpfs of some megabytes in place of a stopped node's folder."""
-
-    def __init__(self, folder, megabytes, files=0):
-        self.folder = folder
-        copy = folder + ".copy"
-        shutil.copytree(folder, copy, symlinks=True)
-        done = subprocess.run(
-            ["mount", "-t", "tmpfs", "-o", f"size={megabytes}m,mode=0700,"
-             f"nr_inodes={files}", "tmpfs", folder],
-            capture_output=True, text=True)
-        if done.returncode != 0:
-            shutil.rmtree(copy)
-            raise Skip(f"cannot mount a small disk: {done.stderr.strip()}")
-        shutil.copytree(copy, folder, symlinks=True, dirs_exist_ok=True)
-        shutil.rmtree(copy)
-
-    def fill(self):
-        path = os.path.join(self.folder, "filler")
-        with open(path, "wb", buffering=0) as file:
-            for size in (1 << 20, 1 << 12, 1):
-                try:
-                    while True:
-                        file.write(bytes(size))
-                except OSError:
-                    pass
-        return path
-
-    def unmount(self):
-        subprocess.run(["umount", "-l", self.folder], check=False)
-
-
-def remove_sockets(folder):
-    """They cannot be copied."""
-    for name in os.listdir(folder):
-        path = os.path.join(folder, name)
-        if not os.path.isfile(path) and not os.path.isdir(path):
-            os.remove(path)
-
-
+@pytest.mark.root
 def test_disk_room(context):
     """health and doctor say when there is little room, and when few files can
     be made, also of a node that does not run"""
-    if os.geteuid() != 0:
-        raise Skip("mounting a small disk needs root")
     net = context.network(validators=1)
     node = net.nodes[0]
     node.stop()
@@ -97,12 +59,11 @@ def test_disk_room(context):
         disk.unmount()
 
 
+@pytest.mark.root
 def test_disk_full_for_the_log(context):
     """A log_file for which there is no room is a trouble that passes, by the exit
     code, and so is a disk that is read-only. One in a folder that does not exist is
     a fault of the configuration"""
-    if os.geteuid() != 0:
-        raise Skip("mounting a small disk needs root")
     net = context.network(validators=1)
     node = net.nodes[0]
     node.stop()
@@ -130,11 +91,10 @@ def test_disk_full_for_the_log(context):
     node.start()
 
 
+@pytest.mark.root
 def test_disk_full(context):
     """A node whose disk is full stops or waits, never signs or tells what it
     could not write, and comes back when there is space"""
-    if os.geteuid() != 0:
-        raise Skip("mounting a small disk needs root")
     net = context.network(voters=VOTERS, params=["standard.voting_ms=7000000"])
     number = net.propose("proposer")
     net.wait_state(number, "voting")

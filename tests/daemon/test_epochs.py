@@ -13,7 +13,8 @@ from lib import invariants
 from lib.decisions import expect
 from lib.load import Load
 from lib.network import Failure, Rpc, wait_until
-from test_upgrade import BUILD, VOTERS, decide_upgrade, nobody_is_accused
+from lib.upgrade import BUILD, VOTERS, decide_upgrade, nobody_is_accused
+from lib.validators import epoch_of
 
 PARAMS = ["technical.voting_ms=4000", "constitutional.voting_ms=4000",
           "constitutional.delay_ms=0", "standard.voting_ms=7000000",
@@ -74,10 +75,6 @@ class Changing:
         invariants.same_history(self.net.nodes)
         if any("muted" in node.log() for node in self.net.nodes):
             raise Failure("somebody was muted")
-
-
-def epoch_of(node):
-    return int(node.status()["epoch"])
 
 
 def open_vote(net):

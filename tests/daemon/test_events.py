@@ -10,10 +10,12 @@ import subprocess
 import threading
 import time
 
+import pytest
+
 from lib.network import Failure, wait_until
 from lib.processes import how
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
           "eve_researcher", "frank_community", "grace_investor", "henry_dao"]

@@ -5,19 +5,11 @@ import json
 import os
 import pathlib
 import subprocess
-import tempfile
 import textwrap
 
 from lib.decisions import expect
+from lib.inputs import accounts_of, genesis_of, init_words, key_of, people, save
 from lib.network import Failure, refuses
-from test_setup import people
-
-
-def save(context, content, name="given"):
-    path = pathlib.Path(tempfile.mkdtemp(dir=context.folder), name)
-    path.write_bytes(content.encode() if isinstance(content, str) else content)
-    path.chmod(0o600)
-    return str(path)
 
 
 def spellings(context, text):
@@ -26,27 +18,6 @@ def spellings(context, text):
             for encoding, end in [("utf-8-sig", "\r\n"), ("utf-8", "\r"),
                                   ("utf-16", "\r\n"), ("utf-16-be", "\n"),
                                   ("utf-32", "\n")]]
-
-
-def init_words(context, *words):
-    return ["--data-dir", tempfile.mkdtemp(dir=context.folder), "init",
-            "--chain-id", "coop", *words]
-
-
-def genesis_of(context, here, *words):
-    words = init_words(context, *words)
-    here.cli(*words, expect=0)
-    return json.loads(pathlib.Path(words[1], "genesis.json").read_bytes())
-
-
-def accounts_of(context, here, path, *words):
-    return [(row["name"], row["key"], row["stake"], row["reputation"])
-            for row in genesis_of(context, here, "--accounts", path,
-                                  *words)["accounts"]]
-
-
-def key_of(here, name):
-    return here.cli("key", "show", name, expect=0).data["public_key"]
 
 
 def test_files_accounts(context):

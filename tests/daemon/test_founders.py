@@ -5,9 +5,9 @@ import json
 import os
 import shutil
 
+from lib.daemon import Daemon
 from lib.founders import Founders
 from lib.network import Failure, wait_until
-from test_join import Daemon
 
 RECORDS = os.path.join(os.path.dirname(__file__), "..", "compat")
 

@@ -8,55 +8,18 @@ for a main chain is pasted at once as well, without any pause.
 
 GUIDE_WRITE=1 writes what was printed into the page instead."""
 
-import glob
 import os
-import pathlib
-import re
 import signal
 import subprocess
 
+import pytest
+
 from lib.evm import find_program
-from lib.network import Failure, Skip
-from lib.page import Reader, Shell
+from lib.guide import READER_S, follow
+from lib.network import Skip
 from lib.processes import left_behind
-from lib.usage import RECORD
-from test_clock import Clock
 
-MOSTLY_WAITS = True
-
-READER_S = 60
-
-
-def follow(context, page, chapter=r"\A.*\Z", pause=READER_S, folder=None,
-           names=None, environment=None):
-    """Follow the part of a page that `chapter` matches. `names` has what the
-    page says, and what that is here."""
-    path = pathlib.Path(context.source, page)
-    part = re.search(chapter, path.read_text("utf-8"), re.S | re.M)[0]
-    clock = Clock(context)
-    shell = Shell(folder or context.folder, {
-        "PATH": f"{context.build}:{os.environ['PATH']}", **clock.environment,
-        "RAN": os.path.join(context.folder, RECORD), **(environment or {})})
-    reader = Reader(shell, clock, pause,
-                    names or {"/home/you": context.folder})
-    try:
-        written = reader.follow(part)
-    finally:
-        shell.close()
-        own = [net.folder for net in context.networks]
-        for file in glob.glob(os.path.join(context.folder, "*",
-                                           "testnet.json")):
-            if os.path.dirname(file) in own:
-                continue
-            subprocess.run([os.path.join(context.build, "bcai-gov"), "testnet",
-                            "down", "--dir", os.path.dirname(file)],
-                           check=False, capture_output=True)
-    if os.environ.get("GUIDE_WRITE") and pause:
-        # Another test may have written another chapter meanwhile.
-        path.write_text(path.read_text("utf-8").replace(part, written),
-                        "utf-8")
-    elif reader.wrong:
-        raise Failure("\n".join(reader.wrong))
+pytestmark = pytest.mark.idle
 
 
 def follow_readme(context, title, pause, names=None, **options):

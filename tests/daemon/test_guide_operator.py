@@ -4,9 +4,10 @@ import os
 import re
 import threading
 
-import test_guide
+from lib.clock import Clock
 from lib.founders import free_ports
-from test_clock import Clock
+from lib.guide import follow
+from lib.page import Shell
 
 DAY_S = 86400
 
@@ -51,7 +52,7 @@ def test_guide_operator(context):
 
     days = Days(Clock(context))
 
-    class Founders(test_guide.Shell):
+    class Founders(Shell):
         """The hosts of the page are ports of this machine."""
 
         def run(self, command):
@@ -84,5 +85,4 @@ def test_guide_operator(context):
             super().run("kill $(jobs -p); wait")
             super().close()
 
-    test_guide.Shell = Founders
-    test_guide.follow(context, "doc/guide/operator.md", pause=0)
+    follow(context, "doc/guide/operator.md", pause=0, shell_class=Founders)

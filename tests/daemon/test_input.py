@@ -5,10 +5,12 @@ import os
 import random
 import time
 
+import pytest
+
 from lib import invariants, wallet
 from lib.network import Failure, Rpc, RpcError, wait_until
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 VOTERS = [("proposer", 1000000, 10), ("anna", 1000, 5), ("boris", 2000, 0),
           ("poor", "0.000001", 0)]

@@ -1,6 +1,5 @@
 """Nodes that delete old blocks, and the commands for their disks."""
 
-import json
 import os
 import pathlib
 import random
@@ -9,25 +8,15 @@ import subprocess
 import time
 
 from lib import invariants
+from lib.clock import Clock
 from lib.decisions import expect
-from lib.network import Node, Nodes, Rpc, RpcError, refuses, wait_until
+from lib.guide import follow
+from lib.network import Rpc, RpcError, refuses, wait_until
+from lib.output import finding
+from lib.pruning import BRISK, PEOPLE, Loaded, keep, restart, stats, votes, wait_pruned
 from lib.recorded import RecordedNetwork
-from test_clock import Clock, finding
-from test_faults import PARAMS, VOTERS
-from test_guide import follow
 
-BRISK = PARAMS + ["checkpoint.blocks=1", "consensus.heartbeat_ms=500",
-                  "anchor.checkpoints=8"]
-PEOPLE = VOTERS[-2:]
 DAY_S = 86400
-
-
-def keep(span):
-    return {"BCAI_GOVD_KEEP": span}
-
-
-def stats(node):
-    return {name: int(value) for name, value in node.rpc("db.stats").items()}
 
 
 def health(node):
@@ -38,42 +27,9 @@ def first(node):
     return int(node.status()["first_height"])
 
 
-def restart(node, span):
-    node.stop()
-    node.start(environment=keep(span))
-
-
 def db(node, *words, expect=0):
     return node.network.cli("db", *words, "--data-dir", node.folder,
                             expect=expect)
-
-
-def wait_pruned(node, height):
-    wait_until(f"{node.name} has pruned block {height}", 90,
-               lambda: stats(node)["pruned_height"] >= height, 0.2)
-
-
-def votes(net, count):
-    """A proposal and so many ballots, each with a checkpoint."""
-    number = net.propose("proposer")
-    net.wait_state(number, "voting")
-    return number, [invariants.vote(net.alive[0], "witness", number, "for")
-                    for _ in range(count)]
-
-
-class Loaded(Nodes):
-    """One validator with a history that `load` made."""
-
-    def __init__(self, context, txs):
-        super().__init__(context.build, os.path.join(context.folder, "net"))
-        context.networks.append(self)
-        self.cli("load", "--validators", "1", "--clients", "200", "--txs",
-                 str(txs), "--in-flight", "200", "--seconds", "120", "--dir",
-                 self.folder, expect=0, timeout=200)
-        book = json.loads(pathlib.Path(self.folder, "testnet.json").read_text())
-        self.nodes = [Node(self, 0, book["nodes"][0])]
-
-    start_node = RecordedNetwork.start_node
 
 
 def killed_in_a_step(context, node, chance):

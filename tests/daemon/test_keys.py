@@ -8,15 +8,16 @@ import stat
 import subprocess
 import time
 
+import pytest
+
 from lib import invariants
 from lib.decisions import FRIEND, decide, expect, open_chains
 from lib.network import Failure, refuses, wait_until
-from test_members import decide as decide_validators, expect_role, \
-    open_network, turn
-from test_rotations import SHORT
-from test_upgrade import nobody_is_accused
+from lib.relaying import SHORT
+from lib.upgrade import nobody_is_accused
+from lib.validators import decide as decide_validators, expect_role, open_network, turn
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 
 def stands_still(net, seconds):

@@ -6,11 +6,13 @@ import pathlib
 import re
 import stat
 
+import pytest
+
+from lib.daemon import peer_address
 from lib.decisions import expect
 from lib.network import CommandLine, Failure, refuses
-from test_join import peer_address
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 
 class Packaged:

@@ -12,24 +12,23 @@ import ssl
 import subprocess
 import time
 
+import pytest
+
+from lib.assertions import expect
+from lib.ballots import signed, voting
+from lib.clock import Clock
 from lib.founders import free_ports
+from lib.guide import follow
+from lib.inputs import key_of
 from lib.listener import Listener
 from lib.network import wait_until
-from test_bounds import signed, voting
-from test_clock import Clock
-from test_delegation import expect
-from test_guide import follow
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 PRIVATE = {"node.alerts", "node.metrics",
            "node.health", "peer.list", "db.stats", "events.subscribe", "events.unsubscribe"}
 KINDS = {dict: "object", list: "array", str: "string", int: "integer", bool: "boolean",
          type(None): "null"}
-
-
-def key_of(net, name):
-    return net.cli("key", "show", name, expect=0).data["public_key"]
 
 
 def faults(value, schema, named):

@@ -3,15 +3,17 @@
 import itertools
 import time
 
+import pytest
+
+from lib.assertions import expect
+from lib.ballots import voting
+from lib.inputs import key_of
 from lib.joining import Large
 from lib.listener import Listener
 from lib.network import Rpc, wait_until
-from test_bounds import voting
-from test_delegation import expect
-from test_keep import BRISK, PEOPLE, restart, votes, wait_pruned
-from test_listener import key_of
+from lib.pruning import BRISK, PEOPLE, restart, votes, wait_pruned
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 TYPES = "types=block,tx,proposal,ballot"
 

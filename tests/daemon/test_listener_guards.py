@@ -8,11 +8,13 @@ import select
 import socket
 import time
 
+import pytest
+
+from lib.assertions import expect
 from lib.listener import Listener, read_to_end
 from lib.network import Failure, Skip, wait_until
-from test_delegation import expect
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 POST = b"POST /api/stats.get HTTP/1.1\r\n"
 HOST = b"Host: localhost\r\n"

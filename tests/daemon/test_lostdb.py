@@ -1,16 +1,11 @@
 """Databases that are gone while votes go on."""
 
-import os
-import shutil
-
+from lib.backups import NOT_THERE, lose_database
+from lib.faults import load, nobody_contradicts, settle, start
 from lib.network import wait_until
-from test_faults import load, settle, start
-from test_recall import nobody_contradicts
 
 # More than consensus keeps: what the sign log says is beyond its window.
 WINDOW = 512
-# What a node without its database says of a good vote until it has caught up.
-NOT_THERE = ["unknown_proposal"]
 
 
 def fill_window(net):
@@ -30,10 +25,6 @@ def end_all(net, victim):
                lambda: "nullify done" in victim.log())
     victim.kill()
     last.kill()
-
-
-def lose_database(node):
-    shutil.rmtree(os.path.join(node.folder, "db"))
 
 
 def test_lostdb_all_killed(context):

@@ -4,15 +4,18 @@ with `cast`. Skipped where there is no anvil."""
 import json
 import os
 
-from endpoint import EndPoint
+import pytest
+
 from lib import invariants
-from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, \
-    expect, open_chains
+from lib.decisions import (FRIEND, OTHER, PARAMS, call, decide, execution, expect,
+                           open_chains)
+from lib.endpoint import EndPoint
 from lib.evm import COIN, IMPLEMENTATION
 from lib.network import Failure, refuses, wait_until
-from test_remote import Member
+from lib.relaying import make_keys
+from lib.remote import Member
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 KEY = "0x" + "11" * 32
 
@@ -404,17 +407,6 @@ def test_mainchain_deploy(context):
         return done.code == 6 and [row["name"] for row in done.data
                                    if not row["ok"]] == ["payer"]
     wait_until("the doctor says that the payer is empty", 40, complaint, 0.5)
-
-
-def make_keys(chain, node):
-    """For a node that had none: with one it signs, the other one pays. Answers
-    the words that name their folder."""
-    keys = ["--keys", os.path.join(node.folder, "keys")]
-    for name in ("chain", "payer"):
-        node.cli(*keys, "key", "new", name, "--evm", expect=0)
-    payer = node.cli(*keys, "key", "show", "payer", expect=0).data
-    chain.rpc("anvil_setBalance", payer["address"], hex(COIN))
-    return keys
 
 
 def link(chain, node):

@@ -1,44 +1,13 @@
 """Validators that come and go by vote, in processes that run on."""
 
 import os
-import subprocess
 
 from lib import invariants
 from lib.network import Failure, wait_until
-from test_upgrade import VOTERS, nobody_is_accused
-
-
-def open_network(context, **options):
-    """In which votes on validators are short."""
-    return context.network(params=[
-        "technical.voting_ms=6000", "constitutional.voting_ms=6000",
-        "constitutional.delay_ms=0", "consensus.heartbeat_ms=100"], **options)
-
-
-def submit(net, deed, key):
-    """A proposal to "add KEY 100" or "remove KEY"."""
-    number = net.alive[0].cli(
-        "proposal", "submit", "--as", "henry_dao", "--type", "constitutional",
-        "--title", "Other validators", "--action",
-        f"validators {deed.replace('KEY', key)}", expect=0).data["proposal"]
-    net.wait_state(number, "voting")
-    return number
-
-
-def accept(net, number):
-    net.vote([str(number), "for"], VOTERS)
-    net.wait_state(number, "executed", seconds=60)
-
-
-def decide(net, deed, key):
-    accept(net, submit(net, deed, key))
-
-
-def for_people(node, *words):
-    return subprocess.run(
-        [os.path.join(node.network.build, "bcai-gov"), "--socket", node.socket,
-         "-o", "table", *words], capture_output=True, text=True,
-        timeout=60, stdin=subprocess.DEVNULL, check=True).stdout
+from lib.output import for_people
+from lib.upgrade import nobody_is_accused
+from lib.validators import (accept, decide, epoch_of, expect_role, open_network, submit,
+                            turn)
 
 
 def expect_told(node, number, words, **members):
@@ -51,21 +20,6 @@ def expect_told(node, number, words, **members):
     told = for_people(node, "proposal", "show", str(number))
     if words not in told:
         raise Failure(f"no {words!r} in {told}")
-
-
-def epoch_of(node):
-    return int(node.status()["epoch"])
-
-
-def turn(net, epoch):
-    for node in net.alive:
-        wait_until(f"{node.name} is in epoch {epoch}", 30,
-                   lambda node=node: epoch_of(node) == epoch)
-
-
-def expect_role(node, role):
-    if node.status()["role"] != role:
-        raise Failure(f"{node.name} is no {role}: {node.status()}")
 
 
 def test_member_comes_and_goes(context):

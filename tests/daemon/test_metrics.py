@@ -2,52 +2,30 @@
 
 import http.client
 import os
-import pathlib
 import re
 import signal
 import subprocess
 import time
 
+import pytest
+
 from lib import decisions
+from lib.clock import Clock
+from lib.daemon import Daemon
 from lib.decisions import expect
 from lib.faultproxy import FaultProxy
 from lib.founders import free_ports
 from lib.listener import Listener
 from lib.load import Load
+from lib.metrics import Faulty, metrics, parse, wait_for
 from lib.network import Failure, RpcError, wait_until
-from test_clock import Clock
-from test_join import Daemon
-from test_partition import VOTERS, Cables, boot, start
+from lib.partition import VOTERS, Cables, boot, start
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 SIGNED, MISSED = "validator_signed_total", "validator_missed_total"
 IN_A_ROW = "validator_missed_consecutive"
 OFFLINE, MAY_FAIL = "validators_offline", "validators_may_fail"
-
-
-def parse(text):
-    """By name without bcai_, and `name:value` with a label."""
-    return {name + (f":{label}" if label else ""): float(value)
-            for name, label, value in re.findall(
-                r'^bcai_(\w+)(?:\{\w+="(.*)"\})? (\S+)$', text, re.M)}
-
-
-def metrics(node):
-    return parse(node.rpc("node.metrics")["text"])
-
-
-def wait_for(node, what, test):
-    seen = {}
-
-    def holds():
-        seen.update(metrics(node))
-        return test(seen)
-    try:
-        wait_until(what, 90, holds, 0.3)
-    except Failure as failure:
-        raise Failure(f"{failure}: {seen}") from None
-    return seen
 
 
 def reference(context):
@@ -59,18 +37,6 @@ def reference(context):
 
 def names(values):
     return {name.partition(":")[0] for name in values}
-
-
-class Faulty(Daemon):
-    """In the place of a node: see bad_validator.c."""
-
-    program = "tests/daemon/bad-validator"
-
-    def __init__(self, context, node):
-        node.stop()
-        self.fault = pathlib.Path(context.folder, "fault")
-        self.environment = {"BCAI_BAD_VALIDATOR": str(self.fault)}
-        super().__init__(context, node.folder, listen=None)
 
 
 def test_metrics_validators(context):

@@ -3,14 +3,16 @@
 import time
 from xml.etree import ElementTree
 
+import pytest
+
 from lib.app import DAY_S, HOSTILE, PARAMS, App, account, open_vote, run
+from lib.clock import Clock
 from lib.decisions import expect
 from lib.listener import Listener
 from lib.network import wait_until
-from test_clock import Clock
-from test_pages_members import cooperative
+from lib.pages import cooperative
 
-LIMIT_S = 900
+pytestmark = pytest.mark.timeout(900)
 ATOM = {"": "http://www.w3.org/2005/Atom"}
 REPLACING = "Your key is about to be replaced"
 # The test says when the app's three minutes are over. The browser does show each

@@ -13,13 +13,18 @@ import struct
 import subprocess
 import time
 
-import test_guide
-from lib.network import CommandLine, Skip, refuses, wait_until
-from lib.receivers import Command, Mailbox, Webhook
-from test_backup import at, expect
-from test_clock import Clock, finding
+import pytest
 
-MOSTLY_WAITS = True
+from lib.assertions import require
+from lib.backups import at
+from lib.clock import Clock
+from lib.guide import follow
+from lib.network import CommandLine, Skip, refuses, wait_until
+from lib.output import finding
+from lib.page import Shell
+from lib.receivers import Command, Mailbox, Webhook
+
+pytestmark = pytest.mark.idle
 
 TOKEN = "T0ken77of88the99hook"
 HOSTILE = "@channel <!here> $(touch pwned) `id` \"'; *a* [b](http://c.invalid)"
@@ -92,18 +97,18 @@ def test_notify_death(context):
                         lambda: of(command, "QuorumAtRisk"), 0.2)
     print(f"told after {time.monotonic() - began:.1f} s")
     [alert] = told["alerts"]
-    expect(alert["labels"] == {
+    require(alert["labels"] == {
         "alertname": "QuorumAtRisk", "severity": "critical",
         "instance": net.nodes[0].name, "network": net.chain_id}, alert)
-    expect(alert["annotations"]["runbook"].endswith("#quorumatrisk"), alert)
-    expect(told["text"].startswith("critical: QuorumAtRisk on "), told)
+    require(alert["annotations"]["runbook"].endswith("#quorumatrisk"), alert)
+    require(told["text"].startswith("critical: QuorumAtRisk on "), told)
     net.nodes[3].start()
     wait_until("the all-clear", 120,
                lambda: len(of(command, "QuorumAtRisk")) > 1, 0.2)
-    expect(course(command, "QuorumAtRisk") == ["firing", "resolved"],
+    require(course(command, "QuorumAtRisk") == ["firing", "resolved"],
            command.told)
     [over] = of(command, "QuorumAtRisk")[1]["alerts"]
-    expect(over["fingerprint"] == alert["fingerprint"]
+    require(over["fingerprint"] == alert["fingerprint"]
            and over["startsAt"] == alert["startsAt"] < over["endsAt"], over)
 
 
@@ -123,7 +128,7 @@ def test_notify_repeat_and_clear(context):
         row["name"] == name and row["state"] == "firing"
         for row in node.rpc("node.alerts")["alerts"]), 0.2)
     time.sleep(7)
-    expect(set(course(hook, name)[before:]) <= {"repeat"}, hook.told)
+    require(set(course(hook, name)[before:]) <= {"repeat"}, hook.told)
     wait_idle(node)
     node.kill()
     before = len(course(hook, name))
@@ -157,11 +162,11 @@ def test_notify_detectors(context):
     expect_told(first)
     [told] = of(hook, "payload")
     [row] = node.rpc("alert.list", proposal=first)["alerts"]
-    expect(told["evidence"] == {**row, "title": f"treasury.quorum_bp {HOSTILE}"}
+    require(told["evidence"] == {**row, "title": f"treasury.quorum_bp {HOSTILE}"}
            and of(command, "payload") == [told], told)
-    expect("＠channel" in told["text"]
+    require("＠channel" in told["text"]
            and not re.search(r"[@<>$`*\[]|://", told["text"]), told)
-    expect(pathlib.Path(context.folder, "text").read_text() == told["text"]
+    require(pathlib.Path(context.folder, "text").read_text() == told["text"]
            and not pathlib.Path(context.folder, "pwned").exists(), told)
     node.kill()
     second = odd_proposal(other, "during a short stop")
@@ -192,7 +197,7 @@ def test_notify_troubles(context):
     restart(node, webhook=f"{hook.url}/{TOKEN}", ping=f"{ping.url}/{TOKEN}",
             command=command.path, ping_every="1s", timeout_ms=3000)
     wait_until("pings come", 30, lambda: len(ping.told) > 1)
-    expect(ping.paths == {f"/{TOKEN}"} and health(node)["ok"], health(node))
+    require(ping.paths == {f"/{TOKEN}"} and health(node)["ok"], health(node))
     hook.status = None
     command.does('sleep 100 & echo $! >> "$0.pids"; wait')
     number = odd_proposal(node, "nobody hears")
@@ -205,19 +210,19 @@ def test_notify_troubles(context):
         failed("command"), failed("webhook")) >= 3, 1)
     node.network.propose("henry_dao")
     shown = node.cli("health", expect=6).data
-    expect("killed after 3.0 s" in finding(shown["checks"], "alerts")["text"],
+    require("killed after 3.0 s" in finding(shown["checks"], "alerts")["text"],
            shown)
     pings = len(ping.told)
     time.sleep(3)
-    expect(len(ping.told) <= pings + 1, "the ping goes on")
+    require(len(ping.told) <= pings + 1, "the ping goes on")
     hook.status = 404
     command.does(f"echo no way to {hook.url}/{TOKEN} >&2; exit 3")
     tried = node.cli("monitor", "test", expect=6).data["receivers"]
-    expect([row["text"] for row in tried] == [
+    require([row["text"] for row in tried] == [
         f"exit code 3: no way to {hook.url}", f"{hook.url} answers 404",
         f"{ping.url} answers 200"], tried)
     command.does("exec yes")
-    expect("printed more" in node.cli("monitor", "test", expect=6).out, "yes")
+    require("printed more" in node.cli("monitor", "test", expect=6).out, "yes")
     hook.status, pings = 200, len(ping.told)
     command.does("")
     node.cli("monitor", "test", expect=0)
@@ -227,15 +232,15 @@ def test_notify_troubles(context):
                lambda: health(node)["ok"] and len(ping.told) > pings + 1)
     for pid in pathlib.Path(f"{command.path}.pids").read_text().split():
         stat = pathlib.Path("/proc", pid, "stat")
-        expect(not stat.exists() or ") Z " in stat.read_text(), "sleep runs")
+        require(not stat.exists() or ") Z " in stat.read_text(), "sleep runs")
     for line in "command fails", "webhook fails", "webhook works again":
-        expect(node.log().count(f"alerts.{line}") == 1, node.log())
+        require(node.log().count(f"alerts.{line}") == 1, node.log())
     own = at(node.network, node.folder)
     backup = pathlib.Path(context.folder, "backup")
     own("backup", "create", str(backup))
     for text in (node.log(), own("config", "show").out, diaries(node),
                  backup.read_text("latin-1")):
-        expect(TOKEN not in text, text[:2000])
+        require(TOKEN not in text, text[:2000])
 
 
 def test_notify_first_ping(context):
@@ -250,7 +255,7 @@ def test_notify_first_ping(context):
     node.start(environment={"BCAI_GOVD_ALERTS_PING": ping.url,
                             "BCAI_GOVD_ALERTS_PING_EVERY": "5s"})
     wait_until("it comes", 60, lambda: ping.told)
-    expect(time.monotonic() - began >= 5, "it came at once")
+    require(time.monotonic() - began >= 5, "it came at once")
 
 
 def test_notify_command(context):
@@ -264,18 +269,18 @@ def test_notify_command(context):
     restart(node, {"BCAI_GOVD_ALERTS_COMMAND": str(command.path),
                    "BCAI_GOV_PASSPHRASE": TOKEN, "OTHER_SECRET": TOKEN})
     node.cli("monitor", "test", "--dry-run", expect=0)
-    expect(not command.told, command.told)
+    require(not command.told, command.told)
     node.cli("monitor", "test", expect=0)
     saw = pathlib.Path(f"{command.path}.saw").read_text()
     for line in ("BCAI_ALERT_NAME=Test", "BCAI_ALERT_STATUS=firing",
                  f"BCAI_ALERT_NODE={node.name}", "SigBlk:\t" + "0" * 16):
-        expect(line in saw.splitlines(), saw)
+        require(line in saw.splitlines(), saw)
     # The C library keeps two of its own above these.
-    expect(int(re.search(r"SigIgn:\t(\w+)", saw)[1], 16) % 2**31 == 0, saw)
+    require(int(re.search(r"SigIgn:\t(\w+)", saw)[1], 16) % 2**31 == 0, saw)
     # The last is that of ls.
-    expect(re.findall(r"(?m)^fd (\d+)", saw) == list("0123"), saw)
-    expect(TOKEN not in saw and "BCAI_GOV" not in saw, saw)
-    expect(course(command, "Test") == ["firing"], command.told)
+    require(re.findall(r"(?m)^fd (\d+)", saw) == list("0123"), saw)
+    require(TOKEN not in saw and "BCAI_GOV" not in saw, saw)
+    require(course(command, "Test") == ["firing"], command.told)
 
 
 def system_calls(group):
@@ -331,8 +336,8 @@ def test_notify_service(context):
     node.wait_ready()
     node.cli("monitor", "test", expect=0)
     saw = pathlib.Path(f"{command.path}.saw").read_text()
-    expect(saw.split() == ["NoNewPrivs:", "1", "Seccomp:", "2"], saw)
-    expect(of(command, "Test") and of(hook, "Test"), "it did not arrive")
+    require(saw.split() == ["NoNewPrivs:", "1", "Seccomp:", "2"], saw)
+    require(of(command, "Test") and of(hook, "Test"), "it did not arrive")
     node.stop()
 
 
@@ -363,7 +368,7 @@ def test_notify_config_check(context):
             ("repeat: 4", "or never"), ("ping_every: never", "not a time")]:
         (here / "config.yaml").write_text(f"alerts:\n  {line}\n")
         said = own("config", "check", expect=None).data["error"]["message"]
-        expect(says in said and TOKEN not in said, said)
+        require(says in said and TOKEN not in said, said)
 
 
 def test_notify_guide(context):
@@ -377,18 +382,18 @@ def test_notify_guide(context):
              "smtps://mail.example.org": mailbox.url,
              "/srv/gov": node.folder, "/etc/bcai-gov": context.folder}
     page = (context.source / "doc/guide/alerts.md").read_text()
-    expect(set(re.findall(r"\w+://[\w.]+", page)) <= set(names),
+    require(set(re.findall(r"\w+://[\w.]+", page)) <= set(names),
            "the page names a host that is not replaced by one of the test's")
 
-    class Operator(test_guide.Shell):
+    class Operator(Shell):
         def run(self, command):
             if "monitor test" in command:
                 node.stop()
                 node.start()
             return super().run(command)
 
-    test_guide.Shell = Operator
-    test_guide.follow(context, "doc/guide/alerts.md", pause=0, names=names)
+    follow(context, "doc/guide/alerts.md", pause=0, names=names,
+           shell_class=Operator)
     mail = email.message_from_bytes(mailbox.told[0])
-    expect(mail["Subject"] == f"Test firing on {node.name}"
+    require(mail["Subject"] == f"Test firing on {node.name}"
            and hook.told[0]["text"] in mail.get_payload(), mail)

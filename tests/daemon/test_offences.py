@@ -2,42 +2,9 @@
 the others, unless they need it."""
 
 from lib import invariants
+from lib.byzantine import alerts, contradict, doctor_says, wait_alert
 from lib.network import Failure, wait_until
-from test_byzantine import Villain, evidence
-from test_members import decide, epoch_of, expect_role, open_network, turn
-
-
-def contradict(context, net, node, victims):
-    """Somebody signs other votes with the node's key than it did, until all of
-    them can prove it."""
-    height = node.height()
-    wait_until("it has voted", 300, lambda: node.height() > height + 20)
-    with Villain(context, net, node, "double", victims):
-        for victim in victims:
-            wait_until(f"{victim.name} has evidence", 90,
-                       lambda victim=victim: evidence(victim))
-
-
-def alerts(node, kind):
-    return [row for row in node.cli("alerts", "--kind", kind, expect=0).data
-            if row["kind"] == kind]
-
-
-def wait_alert(net, kind, node):
-    """Everybody is told of it, once."""
-    for one in net.alive:
-        wait_until(f"{one.name} alerts of {kind}", 30,
-                   lambda one=one: alerts(one, kind))
-        found = alerts(one, kind)
-        if [row["accounts"] for row in found] != [[node.node_id]]:
-            raise Failure(f"{one.name}: {found}")
-    return found[0]
-
-
-def doctor_says(node):
-    rows = node.cli("doctor").data
-    return "".join(row["text"] for row in rows
-                   if row["name"] == "evidence" and not row["ok"])
+from lib.validators import decide, epoch_of, expect_role, open_network, turn
 
 
 def test_offence_takes_out(context):

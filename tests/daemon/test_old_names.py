@@ -1,13 +1,15 @@
 """The names of a genesis before version 6 are in no record, yet they decide which
 names are taken: every node must know them, however it came by its state."""
 
+import pytest
+
 from lib import invariants
 from lib.decisions import expect
 from lib.joining import Joiner, Source, certified
 from lib.network import wait_until
-from test_upgrade import PARAMS, decide_upgrade
+from lib.upgrade import PARAMS, decide_upgrade
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 
 def names(node):

@@ -10,6 +10,8 @@ import struct
 import subprocess
 import time
 
+import pytest
+
 from lib.network import CommandLine, Failure, Rpc, RpcError, Skip, wait_until
 
 PARAMS = ["standard.voting_ms=600000"]
@@ -280,11 +282,10 @@ def lay_credential(path, secret, user):
         raise Skip(f"files have no access lists here: {error}") from error
 
 
+@pytest.mark.root
 def test_operator_credentials(context):
     """A service's passphrase is read as systemd lays it: of root, for one user,
     and mode 0440 to look at; not when it is laid for another"""
-    if os.geteuid() != 0:
-        raise Skip("laying a file of root needs root")
     user = 65534
     folder = os.path.join(context.folder, "node")
     CommandLine(context.build).cli(

@@ -7,14 +7,13 @@ import os
 import signal
 
 from lib import invariants
-from lib.decisions import FRIEND, PARAMS, VOTERS, decide, expect, open_chains, \
-    propose, vote_for
+from lib.daemon import Daemon, peer_address
+from lib.decisions import (FRIEND, PARAMS, VOTERS, decide, expect, open_chains, propose,
+                           vote_for)
 from lib.load import Load
 from lib.network import Failure, Node, wait_until
-from test_mainchain import make_keys
-from test_epochs import epoch_of
-from test_join import Daemon, peer_address
-from test_rotations import nobody_signed_another
+from lib.relaying import make_keys, nobody_signed_another
+from lib.validators import epoch_of
 
 SHORT = PARAMS + [f"{kind}.{name}={value}"
                   for kind in ("constitutional", "treasury")

@@ -7,25 +7,21 @@ import json
 import time
 import zoneinfo
 
-from lib.app import DAY_S, HOSTILE, PARAMS, REVERSING, WARNING, App, account, open_vote, run
+import pytest
+
+from lib.app import (DAY_S, HOSTILE, PARAMS, REVERSING, WARNING, App, account,
+                     open_vote, run)
 from lib.browser import DESKTOP, PLAIN_HOST
 from lib.decisions import FRIEND, call, expect, open_chains, vote_for
 from lib.evm import COIN
 from lib.network import Failure
-from test_clock import Clock
+from lib.pages import VOTERS, flip, network
 
 # A browser takes many times as long on a busy machine. Each wait has its own limit.
-LIMIT_S = 900
-VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 0, 0)]
+pytestmark = pytest.mark.timeout(900)
 ARTICLE = "The members share in the work. " * 30
 HASH = "11" * 32
 STARTED = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Berlin"))
-
-
-def network(context, *params, voters=VOTERS, **options):
-    return context.network(validators=1, voters=voters, clock=Clock(context),
-                           council="threshold=2 delayed=2 ben,cho",
-                           params=[*PARAMS, *params], **options)
 
 
 def in_days(days):
@@ -302,11 +298,6 @@ def test_pages_treasury(context):
         expect("paid", chain.balance(FRIEND), 3 * COIN // 2)
         app.go("/treasury")
         app.look("treasury", "Pay the roofer", "Paid")
-
-
-def flip(field):
-    """Changes the last digit of a hexadecimal field."""
-    return f"{field} = {field}.replace(/.$/, (digit) => digit === '0' ? '1' : '0')"
 
 
 def test_pages_lies(context):

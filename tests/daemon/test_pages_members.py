@@ -1,38 +1,19 @@
 """The web app where each member has one vote: a member with a phone, and
 registrars at a desk."""
 
-import csv
 import json
 import urllib.request
 
-from lib.app import DAY_S, HOSTILE, PARAMS, REVERSING, App, account, open_vote, run
+import pytest
+
+from lib.app import DAY_S, HOSTILE, REVERSING, App, account, open_vote, run
 from lib.browser import DESKTOP
 from lib.decisions import expect
-from test_clock import Clock
+from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
 
 # A browser takes many times as long on a busy machine. Each wait has its own limit.
-LIMIT_S = 900
-NAME = "Zoë Müller"
-PASSPHRASE = "grüne Äpfel im Mai"
+pytestmark = pytest.mark.timeout(900)
 ARROW_DOWN = "\ue015"
-
-
-def cooperative(context, threshold, tls=False):
-    return context.network(
-        validators=1, clock=Clock(context), chain_id="riverside-coop", tls=tls,
-        voters=[(name, 1, 0) for name in ("ana", "ben", "cho", "dev")],
-        preset="members", registrars=f"threshold={threshold} ana,ben",
-        params=[*PARAMS, *(f"register.{act}_delay_ms={3 * DAY_S * 1000}"
-                           for act in ("replace", "exclude"))])
-
-
-def invite(desk, *labels):
-    desk.go("/registrar")
-    desk.enter("Whom", "\n".join(labels))
-    desk.press("Make invitations")
-    desk.press("Save as spreadsheet")
-    rows = csv.DictReader(desk.download(".csv").read_text("utf-8-sig").splitlines())
-    return {row["Name"]: row["Link"] for row in rows}
 
 
 def invite_with_a_lost_answer(desk):
@@ -134,13 +115,6 @@ def prepare(phone):
         phone.pick("Choose up to", name)
     phone.press("Save")
     phone.look("guardians", "Saved", "3 days to object")
-
-
-def vouch(desk, link):
-    desk.go(link)
-    desk.press("I have spoken")
-    desk.press("Approve")
-    desk.says("Saved")
 
 
 def lose_the_key(phone, desk, net):

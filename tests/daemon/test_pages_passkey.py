@@ -3,12 +3,14 @@ so a browser that forgot all but its passkeys stands for the second device."""
 
 import hashlib
 
+import pytest
+
 from lib.app import DAY_S, App, open_vote, run
 from lib.decisions import expect
-from test_pages_members import NAME, PASSPHRASE, cooperative, invite, vouch
+from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
 
 # A browser takes many times as long on a busy machine. Each wait has its own limit.
-LIMIT_S = 900
+pytestmark = pytest.mark.timeout(900)
 PROTECT = "Protect my key with a passkey"
 SIGN_IN = "Sign in with a passkey"
 STORED = """const keys = await (await import("/lib/keyring.js")).listKeys();

@@ -6,13 +6,15 @@ import http.server
 import json
 import threading
 
+import pytest
+
 from lib.app import FLAWS, HOSTILE, NOT_FOR_MEMBERS, App, account, open_vote, run
 from lib.browser import DESKTOP
 from lib.decisions import expect
 from lib.network import refuses
-from test_pages import flip, network
+from lib.pages import flip, network
 
-LIMIT_S = 900
+pytestmark = pytest.mark.timeout(900)
 VOTERS = [("ana", 12000, 0), ("ben", 90000, 50), ("cho", 200000, 0), ("dev", 7000, 3),
           ("eva", 500, 0), ("fay", 3000, 0)]
 TITLE = f"Mend the roof {HOSTILE}"

@@ -3,16 +3,18 @@
 import json
 import pathlib
 
+import pytest
+
 from lib import wallet
 from lib.app import PARAMS, WARNING, App, open_vote, run
+from lib.assertions import expect_equal
 from lib.basics import wait_until
 from lib.modules import LOAD
 from lib.network import CommandLine
 from lib.receipts import check_receipt
-from test_spec import expect_equal
 
 # A browser takes many times as long on a busy machine. Each wait has its own limit.
-LIMIT_S = 900
+pytestmark = pytest.mark.timeout(900)
 # The fewest that get a hash, and not in the order of their numbers.
 NUMBERS = [8, 1, 2, 3, 4, 5, 6, 7]
 

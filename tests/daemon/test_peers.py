@@ -4,9 +4,9 @@ tells of."""
 import os
 import time
 
+from lib.daemon import Daemon, peer_address
 from lib.decisions import expect
 from lib.network import refuses, wait_until
-from test_join import Daemon, peer_address
 
 
 def row_of(node, other):

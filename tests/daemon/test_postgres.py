@@ -13,16 +13,18 @@ import signal
 import subprocess
 import time
 
+import pytest
+
 from lib import evm
+from lib.assertions import expect_in
+from lib.club import BOARD, PARAMS, Club, cooperative, in_days
 from lib.decisions import FRIEND, expect
+from lib.guide import follow
 from lib.network import Failure, refuses, wait_until
 from lib.postgres import Postgres
-from test_guide import follow
-from test_keep import Loaded, restart, stats
-from test_register import BOARD, PARAMS, Club, cooperative, in_days
-from test_safeguards import expect_in
+from lib.pruning import Loaded, restart, stats
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 HISTORY = ["blocks", "transactions", "events", "ballot_history", "transfers"]
 STATE = ["accounts", "account_keys", "register_acts", "proposals", "ballots", "delegations",

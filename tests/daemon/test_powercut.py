@@ -5,9 +5,8 @@ import os
 import struct
 import subprocess
 
+from lib.faults import load, settle, start, wait_signing
 from lib.network import Failure
-from test_faults import load, settle, start
-from test_signlog import signs
 
 BLOCK, HEAD, SECTOR = 32768, 7, 512
 
@@ -45,7 +44,7 @@ def tear(path):
 
 def votes_alone(net, victim, numbers, acknowledged):
     """With one other gone, the network needs the victim's votes."""
-    signs(victim)
+    wait_signing(victim)
     net.nodes[0].kill()
     settle(net, numbers, acknowledged)
 

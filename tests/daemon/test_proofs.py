@@ -6,14 +6,9 @@ import os
 
 from lib import invariants
 from lib.network import Failure, wait_until
+from lib.output import for_people
 from lib.receipts import check_receipt
-from test_epochs import epoch_of
-from test_members import decide, for_people, open_network, turn
-
-
-def wait_for_epoch(node, epoch):
-    wait_until(f"{node.name} is in epoch {epoch}", 30,
-               lambda: epoch_of(node) == epoch)
+from lib.validators import decide, open_network, turn, wait_for_epoch
 
 
 def transactions(node):

@@ -4,16 +4,18 @@ Faults with each of them: test_chainfaults.py."""
 import json
 import time
 
-from endpoint import CREDITS, DAY_S, PROFILES
+import pytest
+
 from lib import invariants
 from lib.decisions import FRIEND, OTHER, decide, expect, open_chains
+from lib.endpoint import CREDITS, DAY_S, PROFILES
 from lib.evm import COIN
 from lib.network import Failure, wait_until
+from lib.output import plain
+from lib.payments import SHORT, without_events
 from lib.providers import behind, use
-from test_chainfaults import SHORT, without_events
-from test_commands import plain
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 PATIENCE_S = 150
 QUICK = [*SHORT, "constitutional.delay_ms=1500",

@@ -10,12 +10,14 @@ import subprocess
 import threading
 import time
 
-from endpoint import GWEI, PROFILES, EndPoint, Refusal
+import pytest
+
+from lib.endpoint import GWEI, PROFILES, EndPoint, Refusal
 from lib.decisions import PARAMS, expect, open_chains
 from lib.evm import COIN
 from lib.network import Failure, refuses
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 SEND, RECEIPT = b"eth_sendRawTransaction", b"eth_getTransactionReceipt"
 

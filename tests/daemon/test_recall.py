@@ -3,37 +3,12 @@
 import os
 import random
 import shutil
-import signal
 import subprocess
 import time
 
+from lib.backups import copy, put_back
+from lib.faults import load, nobody_contradicts, settle, signs, start
 from lib.network import Failure, wait_until
-from test_faults import load, settle, start
-
-
-def copy(node, folder):
-    """As a snapshot of the disk has it, while the node runs."""
-    node.signal(signal.SIGSTOP)
-    subprocess.run(["cp", "-a", node.folder, folder], check=True)
-    node.signal(signal.SIGCONT)
-
-
-def signs(node):
-    rows = node.rpc("node.health")["checks"]
-    return next(row["ok"] for row in rows if row["name"] == "signing")
-
-
-def nobody_contradicts(net):
-    for node in net.nodes:
-        found = node.rpc("evidence.list")["evidence"]
-        if found:
-            raise Failure(f"{node.name} has evidence: {found}")
-
-
-def put_back(node, backup):
-    shutil.rmtree(node.folder)
-    os.rename(backup, node.folder)
-    node.start(ready=False)
 
 
 def test_recall_old_copy_of_three(context):

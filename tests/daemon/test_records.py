@@ -6,7 +6,7 @@ import subprocess
 
 from lib.decisions import expect
 from lib.network import CommandLine, Failure, refuses, wait_until
-from test_commands import plain
+from lib.output import plain
 
 
 def test_records_shown(context):

@@ -7,38 +7,18 @@ import shutil
 import signal
 import time
 
-from lib.decisions import FRIEND, OTHER, PARAMS, VOTERS, call, decide, \
-    expect, open_chains, propose, vote_for
+import pytest
+
+from lib.decisions import (FRIEND, OTHER, PARAMS, VOTERS, call, decide, expect,
+                           open_chains, propose, vote_for)
 from lib.evm import COIN
 from lib.network import Failure, wait_until
+from lib.relaying import batch, pay, status, wait_batch
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 SETTLED_S = 90
 REFUSED = 1
-
-
-def status(node):
-    return node.rpc("chain.status")[0]
-
-
-def batch(node, number):
-    return node.rpc("execution.show", proposal=number)
-
-
-def wait_batch(net, number, what, test, seconds=60):
-    def look():
-        try:
-            shown = batch(net.alive[0], number)
-        except Failure:
-            return None
-        return shown if test(shown) else None
-    return wait_until(f"the batch of proposal {number} {what}", seconds, look,
-                      0.2)
-
-
-def pay(chain, to, amount):
-    return ("treasury", "Coins", [f"transfer {chain.id} coin {to} {amount}"])
 
 
 def test_relay_cancelled(context):

@@ -1,14 +1,15 @@
 """Contracts that an earlier release deployed, with what is in them; skipped
 where there is no anvil."""
 
+import pytest
+
 from lib.decisions import FRIEND, OTHER, decide, expect, open_chains
 from lib.evm import COIN
 from lib.network import wait_until
 from lib.recorded import RecordedNetwork
-from test_epochs import epoch_of
-from test_members import decide as decide_validators
+from lib.validators import decide as decide_validators, epoch_of
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 
 def inside(chain):

@@ -5,12 +5,13 @@ import os
 import re
 import subprocess
 
+from lib.clock import Clock
 from lib.decisions import expect
+from lib.guide import follow
 from lib.liar import Liar, altered, error, paths
 from lib.load import Load
 from lib.network import CommandLine, Failure, Node, Nodes, refuses, wait_until
-from test_clock import Clock
-from test_guide import follow
+from lib.remote import Member
 
 VOTERS = [("ann", 9000000, 100), ("bob", 200000, 50), ("cy", 100000, 0)]
 CROWD = [(f"v{i}", 1000, 0) for i in range(30)]
@@ -21,20 +22,6 @@ PARAMS = ["checkpoint.ms=50", "consensus.heartbeat_ms=0",
           "anchor.checkpoints=8"]
 ZEROS = "00" * 32
 REPLAY, UNKNOWN_PROPOSAL = 403, 408
-
-
-class Member:
-    """A machine with keys and no node."""
-
-    def __init__(self, net, url=None, name="home", options=()):
-        self.net = net
-        self.home = os.path.join(os.path.dirname(net.folder), name)
-        self.words = ["--node", url or net.up["nodes"][0]["http"],
-                      "--data-dir", self.home, *options]
-
-    def __call__(self, *words, expect=0):
-        return self.net.cli(*self.words, *words, expect=expect,
-                            environment={"no_proxy": "*"})
 
 
 def rest(node):

@@ -6,10 +6,12 @@ import json
 import os
 import subprocess
 
+import pytest
+
 from lib.decisions import expect
 from lib.network import CommandLine, Failure, Skip, refuses
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 CHOICES = {"1": "for", "2": "against", "3": "abstain"}
 

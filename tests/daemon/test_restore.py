@@ -9,14 +9,14 @@ import shutil
 import signal
 import subprocess
 
-import test_closed
+from lib import ended_votes
+from lib.assertions import require
+from lib.backups import at, wait_snapshot
+from lib.daemon import Daemon, peer_address
+from lib.faults import load, nobody_contradicts, settle, signs, start
 from lib.founders import free_ports
 from lib.network import refuses, wait_until
-from test_backup import at, expect, wait_snapshot
-from test_faults import load, settle, start
-from test_join import Daemon, peer_address
-from test_keep import wait_pruned
-from test_recall import nobody_contradicts, signs
+from lib.pruning import wait_pruned
 
 
 def wait_level(follower, source):
@@ -52,9 +52,9 @@ def test_restore_validator(context):
         refuses(own, [(["restore", file], 1, "--replace")])
         own("restore", file, "--replace")
         refuses(own, [(["restore", file, "--replace"], 1, "before-restore")])
-        expect((folder / "keys/sign.log").read_bytes() == log, "another log")
+        require((folder / "keys/sign.log").read_bytes() == log, "another log")
         left = [path.suffix for path in folder.glob("chain-*")]
-        expect(left == [".journal"], left)
+        require(left == [".journal"], left)
         node.start()
         work.wait_acknowledged(10)
 
@@ -63,7 +63,7 @@ def test_restore_validator(context):
         own("restore", file)
         node.start(ready=False)
         wait_level(node, net.nodes[0])
-        expect(not signs(node), "it signs without a log")
+        require(not signs(node), "it signs without a log")
         node.stop()
         own("key", "recall", "--yes")
         node.start()
@@ -91,7 +91,7 @@ def test_restore_all(context):
             node.start(ready=False)
         settle(net, numbers, None)
         nobody_contradicts(net)
-        expect(net.nodes[0].rpc("block.get", height=newest)["hash"] == block,
+        require(net.nodes[0].rpc("block.get", height=newest)["hash"] == block,
                "the newest backup's block is lost")
 
 
@@ -104,7 +104,7 @@ def change_store(folder, delete, put):
         function = getattr(lib, "leveldb_" + name)
         function.restype = ctypes.c_void_p
         result = ctypes.c_void_p(function(*arguments))
-        expect(not error.value, error.value)
+        require(not error.value, error.value)
         return result
 
     fails, how = ctypes.byref(error), call("writeoptions_create")
@@ -119,13 +119,13 @@ def change_store(folder, delete, put):
 def test_restore_unproven_survivor(context):
     """A network goes on from copies of a pruned store that has neither a
     snapshot nor the certificate of its last block, and a key too long"""
-    net = test_closed.network(context, "checkpoint.blocks=1", validators=3,
+    net = ended_votes.network(context, "checkpoint.blocks=1", validators=3,
                               settings=["keep=1s"])
     node, file = net.nodes[0], os.path.join(context.folder, "backup")
     own = at(net, node.folder)
-    net.propose(test_closed.NAMES[0])
+    net.propose(ended_votes.NAMES[0])
     first = node.height()
-    for name in test_closed.NAMES[1:4]:
+    for name in ended_votes.NAMES[1:4]:
         net.propose(name)
     wait_pruned(node, first)
     for each in net.nodes:
@@ -144,10 +144,10 @@ def test_restore_unproven_survivor(context):
         at(net, each.folder)("key", "recall", "--yes")
         each.start(ready=False)
     wait_until("all sign", 60, lambda: all(map(signs, net.nodes)))
-    net.propose(test_closed.NAMES[4])
+    net.propose(ended_votes.NAMES[4])
     wait_snapshot(node.folder)
     made = own("backup", "create", file).data
-    expect(int(made["height"]) > last, made)
+    require(int(made["height"]) > last, made)
     nobody_contradicts(net)
 
 
@@ -162,7 +162,7 @@ def test_restore_is_a_source(context):
     wait_snapshot(node.folder)
     at(net, first)("join", peer_address(node), *genesis)
     bare = at(net, first)("backup", "create", file + ".bare").data
-    expect(bare["blocks"] == "0" != bare["height"], bare)
+    require(bare["blocks"] == "0" != bare["height"], bare)
     with Daemon(context, first) as joined:
         net.vote([str(numbers[0]), "for"], ["voter0", "voter1"])
         wait_level(joined, node)
@@ -174,7 +174,7 @@ def test_restore_is_a_source(context):
     restored = at(net, second)("restore", file, *genesis).data
     for found in (at(net, second)("db", "check").data,
                   net.cli("backup", "verify", file, "--full", expect=0).data):
-        expect(found["state_root"] == made["state_root"] and
+        require(found["state_root"] == made["state_root"] and
                int(found["linked_blocks"]) + int(found["blocks"]) ==
                int(made["height"]) - int(bare["height"]) > 0, found)
     address = f"127.0.0.1:{free_ports(1)[0]}"
@@ -184,7 +184,7 @@ def test_restore_is_a_source(context):
         with Daemon(context, third) as last:
             wait_level(last, source)
             theirs = at(net, third)(*listing).data
-            expect(len(votes) == 2 and theirs == votes, (theirs, votes))
+            require(len(votes) == 2 and theirs == votes, (theirs, votes))
     shutil.rmtree(os.path.join(first, "snapshots"))
     refuses(at(net, first), [(["db", "check"], 6, "no snapshot proves")])
 
@@ -192,22 +192,22 @@ def test_restore_is_a_source(context):
 def test_restore_pruned(context):
     """A node is backed up while it prunes; restored, it has the ballots of
     closed votes whose blocks are gone"""
-    net = test_closed.network(context, "checkpoint.blocks=1", validators=1,
+    net = ended_votes.network(context, "checkpoint.blocks=1", validators=1,
                               settings=["keep=1s"])
     node, file = net.nodes[0], os.path.join(context.folder, "backup")
-    numbers = test_closed.open_votes(net, 2)
+    numbers = ended_votes.open_votes(net, 2)
     voted = node.height()
-    test_closed.end_votes(net, numbers)
-    before = test_closed.answers(node, numbers)
+    ended_votes.end_votes(net, numbers)
+    before = ended_votes.answers(node, numbers)
     wait_pruned(node, voted)
     node.cli("backup", "create", file, expect=0)
     found = net.cli("backup", "verify", file, "--full", expect=0).data
-    expect(found["closed_votes"] == "2" and found["first_height"] != "1", found)
+    require(found["closed_votes"] == "2" and found["first_height"] != "1", found)
     node.stop()
     lose_all_but_the_key(node)
     at(net, node.folder)("restore", file)
     node.start(ready=False)
-    expect(test_closed.answers(node, numbers) == before, "other answers")
+    require(ended_votes.answers(node, numbers) == before, "other answers")
 
 
 def killed_at(context, step, folder, *words):
@@ -217,7 +217,7 @@ def killed_at(context, step, folder, *words):
         env={**os.environ, "BCAI_KILL_AT": str(step),
              "LD_PRELOAD": f"{context.build}/tests/daemon/killstep.so"},
         capture_output=True, check=False)
-    expect(done.returncode in (0, -signal.SIGKILL), done)
+    require(done.returncode in (0, -signal.SIGKILL), done)
     return done.returncode != 0
 
 
@@ -228,7 +228,7 @@ def root_unless_half(context, net, folder):
     done = subprocess.run([f"{context.build}/bcai-govd", "--data-dir", folder],
                           capture_output=True, text=True, timeout=30,
                           check=False)
-    expect("restore again" in done.stderr or
+    require("restore again" in done.stderr or
            "genesis.json is missing" in done.stderr, done)
     return None
 
@@ -240,7 +240,7 @@ def test_restore_killed(context):
     node, here = net.nodes[0], pathlib.Path(context.folder)
     file, folder, disk = str(here / "backup"), here / "target", here / "disk"
     wait_snapshot(node.folder)
-    expect(killed_at(context, 1, node.folder, "backup", "create", file) and
+    require(killed_at(context, 1, node.folder, "backup", "create", file) and
            not os.path.exists(file), "a killed backup has its name")
     new = node.cli("backup", "create", file, expect=0).data["state_root"]
     net.vote([str(numbers[0]), "for"], ["witness"])
@@ -262,18 +262,18 @@ def test_restore_killed(context):
             seen.add(root)
             if root != new:
                 killed_at(context, 0, folder, *words)
-                expect(root_unless_half(context, net, folder) == new, step)
+                require(root_unless_half(context, net, folder) == new, step)
             for name in ["keys/node.key", "keys/sign.log", "config.yaml",
                          "snapshots/[0-9]*",
                          *["../disk/before-restore/CURRENT"] * bool(old)]:
-                expect(list(folder.glob(name)), f"step {step}: no {name}")
-            expect(not list(folder.glob("keys/*.key.*")), "a stray key")
-        expect(seen == {old, None, new}, seen)
-    expect(kills >= 50, kills)
+                require(list(folder.glob(name)), f"step {step}: no {name}")
+            require(not list(folder.glob("keys/*.key.*")), "a stray key")
+        require(seen == {old, None, new}, seen)
+    require(kills >= 50, kills)
     own = pathlib.Path(node.folder)
     for step in itertools.count(1):
-        expect(killed_at(context, step, own, *words), "it came to its end")
+        require(killed_at(context, step, own, *words), "it came to its end")
         if (own / "restoring/keys").exists():
             break
     node.start()
-    expect(not list(own.rglob("restoring")), "a start leaves a restore's files")
+    require(not list(own.rglob("restoring")), "a start leaves a restore's files")

@@ -4,19 +4,21 @@ people vote."""
 import contextlib
 import json
 import os
+import pathlib
 import types
 
+import pytest
+
 from lib import invariants, release
+from lib.clock import Clock
 from lib.decisions import expect
 from lib.founders import free_ports
 from lib.load import Load
 from lib.network import CommandLine, Failure, Network, wait_until
 from lib.prometheus import Prometheus, Watch
-from test_clock import Clock
-from test_upgrade import BUILD, nobody_is_accused, replace_program
+from lib.upgrade import BUILD, nobody_is_accused, replace_program
 
-MOSTLY_WAITS = True
-LIMIT_S = 1200  # The first run builds the old programs.
+pytestmark = [pytest.mark.idle, pytest.mark.timeout(1200)]  # The first run builds the old programs.
 
 NAMES = [f"voter{i}" for i in range(60)]
 STAKE = 1000
@@ -139,7 +141,9 @@ def test_rolling_upgrade(context):
             replace_program(net, node, context.build)
             wait_until(f"{node.name} signs", 60,
                        lambda node=node: node.status()["signing"])
-            expect("its program", os.readlink(f"/proc/{node.pid}/exe"),
+            # Not /proc/PID/exe: a node is not dumpable, so only root can read that.
+            program = pathlib.Path(f"/proc/{node.pid}/cmdline").read_text().split("\0")[0]
+            expect("its program", os.path.realpath(program),
                    os.path.realpath(os.path.join(context.build, "bcai-govd")))
             monitoring.add(node)
             voters.wait_acknowledged(5)

@@ -6,21 +6,16 @@ import json
 import os
 import signal
 
-from lib import invariants
-from lib.decisions import FRIEND, PARAMS, decide, expect, open_chains, \
-    propose, vote_for
+import pytest
+
+from lib.clock import Clock
+from lib.decisions import FRIEND, decide, expect, open_chains, propose, vote_for
 from lib.network import wait_until
-from test_clock import Clock
-from test_epochs import epoch_of
-from test_members import decide as decide_validators, expect_role
-from test_upgrade import nobody_is_accused
+from lib.relaying import SHORT, known, nobody_signed_another
+from lib.validators import decide as decide_validators, epoch_of, expect_role
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
-SHORT = PARAMS + [f"{kind}.{name}={value}"
-                  for kind in ("technical", "constitutional", "treasury")
-                  for name, value in (("delay_ms", 500), ("voting_ms", 8000))
-                  ] + ["consensus.heartbeat_ms=100", "anchor.ms=1000"]
 # Where a proxy has the address of its code (ERC-1967).
 CODE = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc"
 
@@ -28,19 +23,6 @@ CODE = "0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc"
 def wait_epoch(net, epoch):
     wait_until(f"all are in epoch {epoch}", 30, lambda: all(
         epoch_of(node) == epoch for node in net.alive))
-
-
-def known(node):
-    """The addresses of those who sign for chains."""
-    return {row["address"] for row in node.rpc("chain.members")["members"]}
-
-
-def nobody_signed_another(net):
-    expect("who signed another digest", [
-        alert for alert in net.alive[0].rpc("alert.list")["alerts"]
-        if alert["kind"] == "main-chain-misconduct"], [])
-    nobody_is_accused(net)
-    invariants.same_state_root(net.alive)
 
 
 def test_rotations_of_a_chain_that_was_away(context):

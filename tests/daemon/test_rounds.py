@@ -8,11 +8,11 @@ import signal
 import time
 
 from lib import invariants
+from lib.backups import NOT_THERE, copy, lose_database
+from lib.faults import (PARAMS, VOTERS, load, nobody_contradicts, open_votes, settle,
+                        signs)
 from lib.founders import Founders
 from lib.network import Failure, wait_until
-from test_faults import PARAMS, VOTERS, load, open_votes, settle
-from test_lostdb import NOT_THERE, lose_database
-from test_recall import copy, nobody_contradicts, signs
 
 # More than two thirds of four.
 QUORUM = 3

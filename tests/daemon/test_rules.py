@@ -10,22 +10,22 @@ import re
 import signal
 import subprocess
 
+import pytest
+
 from lib import invariants
+from lib.byzantine import Villain, contradict
+from lib.clock import Clock
 from lib.decisions import expect, open_chains
+from lib.disk import SmallDisk, remove_sockets
 from lib.evm import COIN
 from lib.faultproxy import FaultProxy
 from lib.network import Failure, Skip, wait_until
+from lib.partition import Cables
+from lib.payments import SHORT, Payments, blocks_again, stop_blocks
 from lib.prometheus import DRILL, GONE, LATENCY, OBSERVER_GONE, drill, on
-from test_byzantine import Villain
-from test_chainfaults import SHORT, Payments, blocks_again, stop_blocks
-from test_clock import Clock
-from test_disk import SmallDisk, remove_sockets
-from test_offences import contradict
-from test_partition import Cables
-from test_upgrade import decide_upgrade, later_programs, replace_program
+from lib.upgrade import decide_upgrade, later_programs, replace_program
 
-MOSTLY_WAITS = True
-LIMIT_S = 900
+pytestmark = [pytest.mark.idle, pytest.mark.timeout(900)]
 
 BEAT = "consensus.heartbeat_ms=500"
 DAY_S = 86400
@@ -270,10 +270,9 @@ def write_much(context, node):
             "--title", f"Report {i}", "--description-file", str(text), expect=0), 1)
 
 
+@pytest.mark.root
 def test_rules_disk(context):
     """A disk is nearly full; one fills up"""
-    if os.geteuid() != 0:
-        raise Skip("mounting a small disk needs root")
     net = network(context, BEAT, "proposal.max_open=100", "proposal.deposit=0",
                   "detect.flood_account=128", validators=1, clock=Clock(context))
     node, = net.nodes

@@ -8,16 +8,17 @@ import shlex
 import signal
 import time
 
+import pytest
+
+from lib.clock import Clock
 from lib.decisions import expect
 from lib.listener import Listener
 from lib.load import Load
 from lib.network import CommandLine, Failure, refuses, wait_until
-from lib.prometheus import (DRILL, DRILL_S, GONE, LATENCY, OBSERVER_GONE, Prometheus, Watch,
-                            drill, on, promtool)
-from test_clock import Clock
+from lib.prometheus import (DRILL, DRILL_S, GONE, LATENCY, OBSERVER_GONE, Prometheus,
+                            Watch, drill, on, promtool)
 
-MOSTLY_WAITS = True
-LIMIT_S = 900
+pytestmark = [pytest.mark.idle, pytest.mark.timeout(900)]
 
 VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(60)] + [("proposer", 1000000, 10)]
 NODE = 'job="bcai-gov",instance="a"'

@@ -4,21 +4,22 @@ where there is no anvil."""
 import json
 import os
 
-from lib import invariants
-from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, \
-    expect, open_chains, propose, vote_for
-from lib.evm import COIN, IMPLEMENTATION
-from lib.network import Failure, refuses, wait_until
-from lib.providers import behind, use
-from test_metrics import wait_for
-from test_chainfaults import EXECUTE, GWEI, SETTLED, node_secret, \
-    without_events
-from test_clock import Clock
-from test_commands import plain
-from test_relay import pay, status, wait_batch
-from test_rotations import known
+import pytest
 
-MOSTLY_WAITS = True
+from lib import invariants
+from lib.assertions import expect_in
+from lib.clock import Clock
+from lib.decisions import (FRIEND, OTHER, PARAMS, call, decide, execution, expect,
+                           open_chains, propose, vote_for)
+from lib.evm import COIN, IMPLEMENTATION
+from lib.metrics import wait_for
+from lib.network import Failure, refuses, wait_until
+from lib.output import plain
+from lib.payments import EXECUTE, GWEI, SETTLED, node_secret, without_events
+from lib.providers import behind, use
+from lib.relaying import known, pay, status, wait_batch
+
+pytestmark = pytest.mark.idle
 
 DAY_S = 86400
 QUICK = PARAMS + [
@@ -74,11 +75,6 @@ def wait_problem(net, number, words):
 def wait_held(net, number):
     return wait_batch(net, number, "is held", lambda row: (
         row["relay"] or {}).get("held_until_ms"))
-
-
-def expect_in(words, text):
-    if words not in text:
-        raise Failure(f"no {words!r} in {text}")
 
 
 def test_safeguards_failing_for_a_while(context):

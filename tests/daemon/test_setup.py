@@ -3,10 +3,11 @@ that a node runs on it as it says."""
 
 import os
 
+from lib.daemon import Daemon
 from lib.decisions import expect
 from lib.founders import free_ports
+from lib.inputs import people
 from lib.network import CommandLine, refuses, wait_until
-from test_join import Daemon
 
 PASSPHRASE = "a long word"
 
@@ -17,14 +18,6 @@ def write(context, name, text):
         file.write(text)
     os.chmod(path, 0o600)
     return path
-
-
-def people(context, *names):
-    """A command line with keys of that name."""
-    here = CommandLine(context.build, os.path.join(context.folder, "people"))
-    for name in names:
-        here.cli("key", "new", name, expect=0)
-    return here
 
 
 def test_setup_by_hand(context):

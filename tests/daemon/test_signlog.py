@@ -7,9 +7,9 @@ import threading
 import time
 
 from lib import invariants
+from lib.faults import VOTERS, settle, start, wait_signing
 from lib.load import Load
 from lib.network import Failure, wait_until
-from test_faults import VOTERS, settle, start
 
 CUT_BYTES = 512 * 1024  # As in src/node/drive.c.
 # The cut comes within a second, and at most so much is written in one.
@@ -43,10 +43,6 @@ class Watch:
                 self.cuts[i] += size < self.last[i] / 2
                 self.most[i] = max(self.most[i], size)
                 self.last[i] = size
-
-
-def signs(node):
-    wait_until(f"{node.name} signs", 30, lambda: node.status()["signing"])
 
 
 def test_sign_log_stays_short(context):
@@ -92,6 +88,6 @@ def remember_nothing_else(net, numbers, acknowledged):
     shutil.rmtree(os.path.join(victim.folder, "db"))
     victim.start()
     invariants.height_everywhere(net.nodes)
-    signs(victim)
+    wait_signing(victim)
     net.nodes[0].kill()
     invariants.all_hold(net, "witness", numbers[1], acknowledged)

@@ -8,22 +8,11 @@ import shutil
 import time
 
 from lib import invariants
+from lib.clock import Clock
 from lib.decisions import VOTERS, expect
-from lib.joining import Joiner, Large, Source, address, certified
+from lib.joining import Joiner, Large, Source, address, certified, is_named, row_of
 from lib.listener import Listener
 from lib.network import CommandLine, Failure, wait_until
-from test_clock import Clock
-
-
-
-def row_of(result, node):
-    return next(row for row in result.data["peers"] if row["node_id"] == node.node_id)
-
-
-def is_named(result, node, says):
-    fault = row_of(result, node)["fault"] or ""
-    if says not in fault or f"{node.node_id} {fault}" not in result.err:
-        raise Failure(f"{node.name} is not named for {says!r}: {result.out} {result.err}")
 
 
 def holds(context, folder, snapshot):

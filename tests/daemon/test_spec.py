@@ -6,9 +6,10 @@ import json
 import os
 import re
 
+from lib.assertions import expect_equal
+from lib.genesis import Genesis
 from lib.network import Failure, wait_until
 from lib.receipts import check_receipt, transaction_in
-from lib.genesis import Genesis
 from lib.states import State
 from lib.wallet import Key
 
@@ -20,11 +21,6 @@ QUIET = ["consensus.heartbeat_ms=0", "stake.maturity_ms=0",
 def genesis_of(net):
     with open(os.path.join(net.nodes[0].folder, "genesis.json")) as file:
         return json.load(file)
-
-
-def expect_equal(what, found, wanted):
-    if found != wanted:
-        raise Failure(f"{what}: {found}, by the specification {wanted}")
 
 
 def test_spec_states(context):

@@ -5,81 +5,21 @@ import json
 import os
 
 from lib import wallet
+from lib.clock import Clock
 from lib.decisions import open_chains
 from lib.electorates import contradiction, false_vouch, replace_digest
 from lib.gateway import compact, link_text, members, rotation_digest
-from lib.genesis import Genesis
 from lib.network import Failure, wait_until
-from lib.receipts import check_anchor, check_receipt, payload_of, \
-    transaction_in
-from lib.states import State
+from lib.receipts import check_anchor, check_receipt
+from lib.spec_follower import Follower
+from lib.upgrade import decide_upgrade
+from lib.validators import decide, epoch_of, open_network, turn
 from lib.wallet import Key
-from test_clock import Clock
-from test_members import decide, epoch_of, open_network, turn
-from test_upgrade import decide_upgrade
 
 # There are blocks for what is sent, and where an epoch ends. Each second of
 # them has a checkpoint.
 QUIET = ["consensus.heartbeat_ms=0", "consensus.delta_ms=50",
          "stake.maturity_ms=0", "checkpoint.ms=3600000", "checkpoint.blocks=2"]
-
-
-class Follower:
-    """Makes of a node's blocks what the specification says, and compares: who
-    validates next, by each block's hash, and the state, at checkpoints."""
-
-    def __init__(self, node, spec):
-        self.node = node
-        with open(os.path.join(node.folder, "genesis.json")) as file:
-            self.genesis = Genesis(json.load(file), spec)
-        self.state = State(self.genesis)
-        self.height = 0
-        self.taken = []  # (key, kind, payload) of what had the result ok
-
-    def catch_up(self):
-        """To the last block that is final now."""
-        last = self.node.height()
-        wait_until("it is applied", 10, lambda: int(
-            self.node.status()["state_height"]) >= last)
-        decided = self.decided()
-        while self.height < last:
-            self.height += 1
-            block = self.node.rpc("block.get", height=self.height)
-            sent = [transaction_in(self.node.rpc("receipt.get", tx=row["tx"]))
-                    for row in block["txs"]]
-            self.taken += [payload_of(raw) for raw, row in
-                           zip(sent, block["txs"]) if not row["result"]["code"]]
-            due = self.state.apply(block, sent,
-                                   decided.get(block["time_ms"], ()))
-            if due and self.state.known:
-                self.compare(due.root)
-        return self.state.electorates
-
-    def decided(self):
-        """Of people's votes the node is believed: actions, by the time of the
-        block that executed them."""
-        found = {}
-        # In one answer there may be fewer than there are.
-        for row in self.node.cli("proposal", "list", "--state", "executed",
-                                 "--limit", "0", expect=0).data:
-            shown = self.node.rpc("proposal.get", proposal=row["proposal"])
-            found[shown["ended_ms"]] = shown["actions"]
-        return found
-
-    def compare(self, root):
-        shown = wait_until(
-            "the checkpoint is signed", 10,
-            lambda: self.node.rpc("checkpoint.get", height=self.height))
-        if shown["state_root"] != root.hex():
-            raise Failure(f"block {self.height} has another state root\n" +
-                          "\n".join(self.differences()))
-
-    def differences(self):
-        """From the node's newest checkpoint, which may be a later one."""
-        for key, record in self.state.records().items():
-            row, = self.node.rpc("state.proof", keys=[key.hex()])["records"]
-            if row["value"] != record.hex():
-                yield f"{key}: {row['value']}, not {record.hex()}"
 
 
 class Stranger:

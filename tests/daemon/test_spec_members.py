@@ -6,13 +6,13 @@ import os
 import time
 
 from lib import wallet
+from lib.assertions import expect_equal
+from lib.clock import Clock
 from lib.founders import Founders
 from lib.network import RpcError, wait_until
 from lib.register import EXCLUDE, INVITE, REPLACE, WITHDRAW
+from lib.spec_follower import Follower
 from lib.wallet import Key, fixed
-from test_clock import Clock
-from test_spec import expect_equal
-from test_spec_epochs import Follower
 
 DELAY_S = 600
 HOUR_MS = 3600000

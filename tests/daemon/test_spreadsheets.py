@@ -2,40 +2,21 @@
 commands read it again, and networks made of a list of members."""
 
 import csv
-import io
 import os
-import subprocess
 import time
 import unicodedata
 
-import test_guide
 from lib.decisions import expect
+from lib.guide import follow
+from lib.inputs import accounts_of, genesis_of, init_words, key_of, people, save
 from lib.network import Failure, refuses
-from test_files import accounts_of, genesis_of, init_words, key_of, save
-from test_setup import people
+from lib.output import printed, rows_of
 
 VOTERS = [("Zoë Müller", "1234.567", 1), ("李明", "1234.567", 0),
           ("=1+1", "1234.567", 0), ("007", "2.125", 0)]
 RULES = ["proposal.deposit=0", "proposal.min_stake=0", "standard.delay_ms=0",
          "standard.approval_bp=6667", "standard.voting_ms=3600000"]
 REASON = '=SUM(A1;"x"),\nsays 李'
-
-
-def printed(at, form, *words):
-    """What a command writes; `at` is a node, or a command line without one."""
-    place = ["--socket", at.socket] if hasattr(at, "socket") else \
-        ["--keys", at.keys]
-    done = subprocess.run(
-        [os.path.join(getattr(at, "network", at).build, "bcai-gov"), *place,
-         "-o", form, *words], capture_output=True, check=False, timeout=60,
-        env={**os.environ, "TZ": "XYZ-5:30"})
-    expect(f"{words}: {done.stderr}", done.returncode, 0)
-    return done.stdout.decode()
-
-
-def rows_of(text, delimiter=","):
-    expect("the mark for Excel", text[0], "\ufeff")
-    return list(csv.DictReader(io.StringIO(text[1:]), delimiter=delimiter))
 
 
 def with_tokens(context):
@@ -226,4 +207,4 @@ def test_spreadsheets_invited_again(context):
 
 def test_spreadsheets_guide(context):
     """The page about files prints what it shows"""
-    test_guide.follow(context, "doc/guide/files.md")
+    follow(context, "doc/guide/files.md")

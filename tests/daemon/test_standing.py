@@ -7,12 +7,11 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from lib.decisions import FRIEND, OTHER, call, expect, open_chains, propose, \
-    vote_for
+from lib.clock import Clock
+from lib.club import cooperative, in_days
+from lib.decisions import FRIEND, OTHER, call, expect, open_chains, propose, vote_for
 from lib.evm import COIN
 from lib.network import Failure, refuses, wait_until
-from test_clock import Clock
-from test_register import cooperative, in_days
 
 TOKEN = 10 ** 6
 HOUR_MS = 3600_000

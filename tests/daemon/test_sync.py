@@ -1,9 +1,11 @@
 """Catching up from whoever has the blocks."""
 
+import pytest
+
 from lib import invariants
 from lib.network import Failure, RpcError, wait_until
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 # Blocks without anything to decide, many a second.
 QUICK = ["consensus.heartbeat_ms=15", "consensus.interval_ms=1"]

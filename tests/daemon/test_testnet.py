@@ -6,11 +6,13 @@ import pty
 import signal
 import subprocess
 
+import pytest
+
 from lib.evm import find_program
 from lib.network import Failure
 from lib.processes import left_behind
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 # Stands still as soon as it has its contracts and nodes are about to look.
 DEAF = """#!/bin/sh

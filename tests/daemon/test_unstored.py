@@ -4,10 +4,12 @@ import concurrent.futures
 import pathlib
 import threading
 
+import pytest
+
 from lib.decisions import expect
 from lib.network import Rpc, RpcError
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
 PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000",
           "proposal.deposit=0", "consensus.heartbeat_ms=3600000"]

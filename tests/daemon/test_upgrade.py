@@ -2,56 +2,20 @@
 the daemon with one version more than the one that is tested."""
 
 import os
-import shutil
 import subprocess
+
+import pytest
 
 from lib import invariants
 from lib.network import Failure, wait_until
+from lib.upgrade import (BUILD, PARAMS, decide_upgrade, later_programs,
+                         nobody_is_accused, replace_program)
 
-MOSTLY_WAITS = True
+pytestmark = pytest.mark.idle
 
-BUILD = "ab" * 32
-VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
-          "eve_researcher", "frank_community", "grace_investor"]
 TOO_OLD = 22
-PARAMS = ["technical.voting_ms=8000", "consensus.heartbeat_ms=100"]
 # In the first versions a later one begins at its height, whoever has it.
 BY_HEIGHT = ["protocol=2"]
-
-
-def later_programs(context, net):
-    """A folder like the build's, with the later programs."""
-    folder = os.path.join(net.folder, "later")
-    os.mkdir(folder)
-    for program, name in (("later-gov", "bcai-gov"), ("later", "bcai-govd")):
-        shutil.copy(os.path.join(context.build, "tests", "daemon", program),
-                    os.path.join(folder, name))
-    return folder
-
-
-def replace_program(net, node, folder, ready=True):
-    old, net.build = net.build, folder
-    try:
-        node.start(ready)
-    finally:
-        net.build = old
-
-
-def decide_upgrade(net, version, height):
-    words = ["--action", f"upgrade {version} {BUILD} {height}"]
-    number = net.alive[0].cli(
-        "proposal", "submit", "--as", "henry_dao", "--type", "technical",
-        "--title", "The next version", *words, expect=0).data["proposal"]
-    net.wait_state(number, "voting")
-    net.vote([str(number), "for"], VOTERS)
-    net.wait_state(number, "executed", seconds=60)
-
-
-def nobody_is_accused(net):
-    for node in net.alive:
-        found = node.rpc("evidence.list", limit=10)["evidence"]
-        if found:
-            raise Failure(f"{node.name} has evidence: {found}")
 
 
 def start_alone(context, node):

@@ -4,8 +4,8 @@ import json
 import os
 
 from lib import invariants
+from lib.clock import Clock
 from lib.network import Failure, wait_until
-from test_clock import Clock
 
 LONG = ["standard.voting_ms=1500000"]
 

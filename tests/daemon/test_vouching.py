@@ -4,14 +4,14 @@ or do not do their part. The honest ones behave as under load."""
 import pathlib
 
 from lib import invariants, wallet
+from lib.byzantine import Villain, doctor_says, start, vote_times, wait_alert
 from lib.decisions import expect
+from lib.metrics import Faulty, metrics
 from lib.network import Failure, Rpc, RpcError, wait_until
+from lib.output import for_people
+from lib.upgrade import PARAMS, decide_upgrade, nobody_is_accused
+from lib.validators import turn
 from lib.wallet import fixed
-from test_byzantine import Villain, start, vote_times
-from test_members import for_people, turn
-from test_metrics import Faulty, metrics
-from test_offences import doctor_says, wait_alert
-from test_upgrade import PARAMS, decide_upgrade, nobody_is_accused
 
 SHARE = ["check_signatures=share"]
 BEAT = ["consensus.heartbeat_ms=200"]

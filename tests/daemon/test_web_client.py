@@ -1,8 +1,8 @@
 """The browser's client, with a node that is honest, out of reach, or lying."""
 
+from lib.assertions import expect_equal
+from lib.clock import Clock
 from lib.modules import load, modules
-from test_clock import Clock
-from test_spec import expect_equal
 
 # One of each mechanism, given the parameters below.
 TYPES = ["standard", "technical", "treasury", "crosschain"]

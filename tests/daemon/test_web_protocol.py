@@ -4,8 +4,8 @@ import pathlib
 import re
 
 from lib import wallet
+from lib.assertions import expect_equal
 from lib.modules import WITHOUT_ED25519, load, modules
-from test_spec import expect_equal
 
 KEY = wallet.Key(b"\x11" * 32)
 GENESIS = b"\x22" * 32

@@ -4,16 +4,15 @@ import json
 import pathlib
 import textwrap
 
+from lib.assertions import expect_equal
 from lib.basics import Failure
 from lib.browser import DESKTOP, axe_source
+from lib.clock import Clock
 from lib.modules import WITHOUT_WEBCRYPTO, modules
 from lib.receipts import Header, check_receipt, merkle_root
+from lib.upgrade import VOTERS
+from lib.validators import submit, wait_for_epoch
 from lib.wallet import Key, fixed, keyed
-from test_clock import Clock
-from test_members import submit
-from test_proofs import wait_for_epoch
-from test_spec import expect_equal
-from test_upgrade import VOTERS
 
 TITLE = "Dach </script><img src=x> $& <!--"
 REASON = "שלום <b>עולם</b> 🗳"

@@ -3,14 +3,15 @@
 import os
 import pathlib
 
-from lib import invariants
-from lib.decisions import VOTERS, expect, open_chains
-from lib.joining import Joiner, Source, certified, copy_node
-from lib.network import wait_until
-from test_join import Daemon
-from test_snapshots import is_named
+import pytest
 
-MOSTLY_WAITS = True
+from lib import invariants
+from lib.daemon import Daemon
+from lib.decisions import VOTERS, expect, open_chains
+from lib.joining import Joiner, Source, certified, copy_node, is_named
+from lib.network import wait_until
+
+pytestmark = pytest.mark.idle
 PARAMS = ["checkpoint.blocks=1", "proposal.max_open=100", "constitutional.voting_ms=6000",
           "constitutional.delay_ms=0", "constitutional.timelock_ms=0",
           "standard.delay_ms=7000000"]

@@ -7,7 +7,7 @@ import shutil
 import signal
 import subprocess
 
-from ethrpc import ask
+from lib.ethrpc import ask
 from lib.basics import Failure, Skip
 from lib.processes import Process
 

@@ -11,7 +11,6 @@ import pathlib
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import urllib.parse
 
@@ -23,8 +22,6 @@ DESKTOP = (1280, 800)
 # Resolves to loopback, but is no secure context as localhost is.
 PLAIN_HOST = "vote.test"
 WAIT_S = 60
-# Where Debian installs selenium; the python3 in PATH may not look there.
-DEBIAN_PACKAGES = "/usr/lib/python3/dist-packages"
 FLAGS = [
     "--headless", "--disable-gpu", "--disable-quic", "--no-first-run",
     "--disable-background-networking", "--disable-component-update",
@@ -49,8 +46,6 @@ RUN = """const args = [...arguments], done = args.pop();
 
 
 def import_selenium():
-    if DEBIAN_PACKAGES not in sys.path:
-        sys.path.append(DEBIAN_PACKAGES)
     try:
         import selenium.webdriver
     except ImportError as error:
@@ -116,7 +111,6 @@ class Browser:
             options.add_argument("--no-sandbox")
         options.set_capability("goog:loggingPrefs",
                                {"browser": "ALL", "performance": "ALL"})
-        # By the path of its log the runner knows it as this test's process.
         service = webdriver.chrome.service.Service(
             find_program("chromedriver"), service_args=[
                 f"--log-path={self.folder}/driver.log", "--log-level=WARNING"],

@@ -1,13 +1,14 @@
 """What every test needs: failing and waiting."""
 
 import time
+import unittest
 
 
 class Failure(AssertionError):
     """What a test found wrong, in one sentence."""
 
 
-class Skip(Exception):
+class Skip(unittest.SkipTest):
     """Why a test cannot run on this machine."""
 
 

@@ -3,7 +3,7 @@
 import os
 import re
 
-from endpoint import EndPoint
+from lib.endpoint import EndPoint
 
 
 def configure(node, url=None, **values):

@@ -8,8 +8,7 @@ import re
 import shutil
 import subprocess
 
-from test_join import Daemon
-
+from lib.daemon import Daemon
 from lib.network import CommandLine, Failure, Network, Node, Nodes, wait_until
 
 
@@ -119,3 +118,13 @@ class Source(Daemon):
 
     def height(self):
         return int(self.status()["height"])
+
+
+def row_of(result, node):
+    return next(row for row in result.data["peers"] if row["node_id"] == node.node_id)
+
+
+def is_named(result, node, says):
+    fault = row_of(result, node)["fault"] or ""
+    if says not in fault or f"{node.node_id} {fault}" not in result.err:
+        raise Failure(f"{node.name} is not named for {says!r}: {result.out} {result.err}")

@@ -4,35 +4,21 @@ A command that starts nodes ends before they do. After `adopt` this process is
 the parent of what others leave behind, so that the system tells it how each
 ended, and gives its id to nobody else before that was read."""
 
+import contextlib
 import ctypes
-import fcntl
 import os
 import signal
-import socket
-import struct
 import threading
 import time
 
 from lib.basics import Failure, wait_until
 
 SET_CHILD_SUBREAPER = 36  # prctl(2)
-CLONE_NEWNET = 0x40000000  # unshare(2)
-SIOCSIFFLAGS, IFF_UP = 0x8914, 1  # netdevice(7)
 
 
 def adopt():
     if ctypes.CDLL(None).prctl(SET_CHILD_SUBREAPER, 1, 0, 0, 0):
         raise Failure("prctl(PR_SET_CHILD_SUBREAPER) is refused")
-
-
-def own_loopback():
-    """Ports that no other test can take while a node of this one is down. False
-    where the system does not allow that, as to anybody but root."""
-    if ctypes.CDLL(None).unshare(CLONE_NEWNET):
-        return False
-    with socket.socket() as any_socket:
-        fcntl.ioctl(any_socket, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))
-    return True
 
 
 def how(code):
@@ -131,6 +117,16 @@ def children_of(parent):
 def left_behind():
     """This process' children that nobody waited for."""
     return children_of(os.getpid())
+
+
+def kill_descendants():
+    """After `adopt`, the children of each killed child become our children."""
+    while children := left_behind():
+        for child in children:
+            # Another thread may reap the child first.
+            with contextlib.suppress(ProcessLookupError, ChildProcessError):
+                os.kill(child.pid, signal.SIGKILL)
+                os.waitpid(child.pid, 0)
 
 
 def dismiss(program):

@@ -3,13 +3,14 @@
 import json
 import os
 import queue
-import shutil
 import signal
 import subprocess
 import threading
 import time
 
-from ethrpc import ask
+from lib.basics import Failure
+from lib.ethrpc import ask
+from lib.evm import find_program
 
 # anvil's first accounts, known to everybody.
 KEYS = [
@@ -25,26 +26,8 @@ ACCOUNTS = [
 CHAIN_ID = 31337
 
 
-class Failure(AssertionError):
-    """What a test found wrong, in one sentence."""
-
-
-class Skip(Exception):
-    """Why a test cannot run on this machine."""
-
-
 class RpcError(Exception):
     pass
-
-
-def find_program(name):
-    """In $BCAI_GOV_EVM_BIN, then in PATH."""
-    folder = os.environ.get("BCAI_GOV_EVM_BIN")
-    path = shutil.which(name, path=folder) if folder else shutil.which(name)
-    path = path or shutil.which(name)
-    if not path:
-        raise Skip(f"there is no {name} in BCAI_GOV_EVM_BIN or PATH")
-    return path
 
 
 def wait_until(what, seconds, test, pause=0.05):

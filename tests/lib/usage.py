@@ -4,14 +4,13 @@ Every test writes down what it ran, in its folder; `unused` compares the words
 of all with what the program's own help names."""
 
 import os
+import pathlib
 import re
+import shutil
 import subprocess
 
 RECORD = "ran"  # In a test's folder: of each run how many words, and these.
 WORDS_ARE_OFF = 3  # The exit code of who was not understood.
-
-# What no test here can run, and why: {"command --option": reason}.
-ELSEWHERE = {}
 
 
 class Recorded(subprocess.Popen):
@@ -27,20 +26,22 @@ class Recorded(subprocess.Popen):
         return code
 
 
-def write_runs(folder):
-    with open(os.path.join(folder, RECORD), "a") as file:
+def save_runs(folder, path):
+    """Move the record of the test in `folder` to `path`."""
+    record = pathlib.Path(folder, RECORD)
+    with record.open("a", errors="replace") as file:
         for words in Recorded.runs:
             file.write("\0".join([str(len(words)), *words, ""]))
+    path.parent.mkdir(parents=True, exist_ok=True)
+    shutil.move(record, path)
 
 
-def read_runs(folder):
-    """[words] of each run."""
-    path = os.path.join(folder, RECORD)
+def load_runs(directory):
+    """The arguments of each recorded run."""
     runs = []
-    if os.path.exists(path):
-        with open(path, errors="replace") as file:
-            parts = iter(file.read().split("\0")[:-1])
-        runs = [[next(parts) for _ in range(int(count))] for count in parts]
+    for path in directory.iterdir():
+        parts = iter(path.read_text(errors="replace").split("\0")[:-1])
+        runs += [[next(parts) for _ in range(int(count))] for count in parts]
     return runs
 
 
@@ -98,11 +99,6 @@ class Help:
 
 
 def unused(program, runs):
-    """Sentences: what nobody ran, and what ELSEWHERE names for nothing."""
+    """The commands and options that occur in none of the runs."""
     book = Help(program)
-    ran = set().union(*(book.used(words) for words in runs))
-    missing = book.all() - ran
-    return [f"no test or guide runs: {what}"
-            for what in sorted(missing - set(ELSEWHERE))] + \
-        [f"lib/usage.py need not name: {what}"
-         for what in sorted(set(ELSEWHERE) - missing)]
+    return sorted(book.all().difference(*(book.used(words) for words in runs)))

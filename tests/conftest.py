@@ -1,0 +1,131 @@
+"""Options and fixtures of the process tests. See tests/README.md."""
+
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import threading
+import traceback
+
+import pytest
+
+from lib import isolation, processes, reporting, usage
+from lib.basics import Failure
+from lib.context import SOURCE, Context
+
+SOAK_TIMEOUT_S = 7200
+# Time for a test to clean up after its timeout, before it is killed.
+CLEANUP_S = 120
+FAILED = pytest.StashKey[bool]()
+
+
+def pytest_addoption(parser):
+    add = parser.getgroup("bcai-gov").addoption
+    add("--build", metavar="DIR",
+        default=os.environ.get("BCAI_BUILD", SOURCE / "build"),
+        help="build directory to test (default: $BCAI_BUILD, or ./build)")
+    add("--soak", action="store_true", help="run many more rounds")
+    add("--keep", action="store_true", help="keep the directories of failed tests")
+    add("--results", metavar="FILE",
+        help="write one TAP line per test to FILE, and the log of each failed "
+        "test to a file beside it")
+    add("--runs", metavar="DIR", help="record each bcai-gov command line in DIR")
+
+
+def pytest_configure(config):
+    config.option.build = os.path.abspath(config.option.build)
+    if hasattr(config, "workerinput") or config.option.collectonly or config.option.help:
+        return
+    if not os.path.exists(os.path.join(config.option.build, "bcai-govd")):
+        raise pytest.UsageError(
+            f"{config.option.build} has no bcai-govd; build it with `make check "
+            "TESTS=`, or name another directory with --build=DIR")
+    if config.option.results:
+        config.pluginmanager.register(reporting.Results(config.option.results))
+    fetch_tools()
+
+
+def fetch_tools():
+    """Fill the user's cache now, because a test has no network but its loopback.
+    A test that needs a missing tool is skipped with the reason."""
+    def run(script, *arguments):
+        return subprocess.run([SOURCE / script, *arguments], stdin=subprocess.DEVNULL,
+                              capture_output=True, text=True, check=False).stdout.strip()
+    run("scripts/prometheus")
+    run("scripts/npm-packages", "axe")
+    if not os.environ.get("BCAI_GOV_EVM_BIN") and (evm := run("contracts/packages")):
+        os.environ["BCAI_GOV_EVM_BIN"] = os.path.join(evm, "bin")
+
+
+def pytest_report_header(config):
+    loopback = "private" if isolation.can_isolate() else \
+        "shared (this user cannot create network namespaces)"
+    return [f"build: {config.option.build}", f"loopback: {loopback}"]
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection_modifyitems(config, items):
+    for item in items:
+        if item.get_closest_marker("root"):
+            item.add_marker(pytest.mark.slow)
+            item.add_marker(pytest.mark.skipif(
+                os.geteuid() != 0, reason="needs root"))
+        if config.option.soak:
+            item.add_marker(pytest.mark.timeout(SOAK_TIMEOUT_S), append=False)
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item):
+    if (yield).get_result().failed:
+        item.stash[FAILED] = True
+
+
+@pytest.fixture
+def sandbox(request):
+    """A temporary directory, a private loopback and a session. Fails the test if
+    one of its threads raised an exception. No process survives the test."""
+    marker = request.node.get_closest_marker("timeout")
+    timeout_s = float(marker.args[0] if marker else request.config.getini("timeout"))
+    isolation.isolate()
+    # Not tmp_path: the path of a Unix socket is limited to 108 bytes.
+    folder = tempfile.mkdtemp(prefix="bcai-net-")
+    isolation.abort_when_abandoned(folder, timeout_s + CLEANUP_S)
+    errors = []
+    threading.excepthook = lambda failure: errors.append(
+        "".join(traceback.format_exception(failure.exc_value)))
+    yield folder
+    processes.kill_descendants()
+    request.node.user_properties.append(("cpu_s", round(sum(os.times()[:4]), 1)))
+    if request.config.option.keep and (errors or FAILED in request.node.stash):
+        print(f"kept: {folder}")
+    else:
+        shutil.rmtree(folder, ignore_errors=True)
+    if errors:
+        raise Failure("a thread failed: " + "\n".join(errors))
+
+
+@pytest.fixture
+def recorded_commands(request, sandbox, monkeypatch):
+    """Record the test's bcai-gov command lines for the check of option coverage."""
+    monkeypatch.setattr(subprocess, "Popen", usage.Recorded)
+    yield
+    if request.config.option.runs:
+        usage.save_runs(sandbox, pathlib.Path(
+            request.config.option.runs, reporting.file_name(request.node.nodeid)))
+
+
+@pytest.fixture
+def context(request, sandbox, recorded_commands):
+    """Networks that end with the test. Fails the test if a process exited
+    unexpectedly or is still running."""
+    context = Context(request.config.option.build, sandbox, request.config.option.soak)
+    yield context
+    try:
+        context.close()
+    except Failure:
+        request.node.stash[FAILED] = True
+        raise
+    finally:
+        if FAILED in request.node.stash:
+            context.print_logs()

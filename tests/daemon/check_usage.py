@@ -1,0 +1,24 @@
+"""Option coverage: the tests run every command and option that the help lists.
+
+The file's name keeps it out of pytest's collection, because it must run after all
+other tests: `pytest-3 tests/daemon/check_usage.py --runs=DIR`."""
+
+import os
+import pathlib
+
+import pytest
+
+from lib import usage
+
+
+@pytest.fixture
+def runs(request):
+    if not request.config.option.runs:
+        pytest.fail("needs --runs=DIR, with the command lines of a complete run")
+    return usage.load_runs(pathlib.Path(request.config.option.runs))
+
+
+def test_every_command_and_option_is_run(request, runs):
+    """A test or a guide has run every command and option, without a usage error."""
+    missing = usage.unused(os.path.join(request.config.option.build, "bcai-gov"), runs)
+    assert not missing, f"no test or guide runs: {', '.join(missing)}"

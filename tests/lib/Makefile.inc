@@ -1,1 +1,0 @@
-EXTRA_DIST += tests/lib/endpoint.py tests/lib/ethrpc.py

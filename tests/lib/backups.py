@@ -1,0 +1,40 @@
+"""Data directories: commands on them, snapshots, copies and their loss."""
+
+import functools
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+
+from lib.network import wait_until
+
+# What a node without its database says of a good vote until it has caught up.
+NOT_THERE = ["unknown_proposal"]
+
+
+def at(net, folder):
+    """The command line for that data directory; it must work unless told."""
+    return functools.partial(net.cli, "--data-dir", str(folder), expect=0)
+
+
+def wait_snapshot(folder):
+    wait_until("there is a snapshot", 60,
+               lambda: list(pathlib.Path(folder).glob("snapshots/[0-9]*")))
+
+
+def copy(node, folder):
+    """As a snapshot of the disk has it, while the node runs."""
+    node.signal(signal.SIGSTOP)
+    subprocess.run(["cp", "-a", node.folder, folder], check=True)
+    node.signal(signal.SIGCONT)
+
+
+def put_back(node, backup):
+    shutil.rmtree(node.folder)
+    os.rename(backup, node.folder)
+    node.start(ready=False)
+
+
+def lose_database(node):
+    shutil.rmtree(os.path.join(node.folder, "db"))

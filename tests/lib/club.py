@@ -1,0 +1,69 @@
+"""A one-validator network with a membership register."""
+
+import pathlib
+import time
+
+from lib.clock import Clock
+from lib.network import wait_until
+
+URL = "https://vote.example.org"
+BOARD = ["ana", "ben", "cho", "dev"]
+HOUR_S = 3600
+PARAMS = [f"{kind}.{name}" for kind in ("standard", "technical", "constitutional")
+          for name in ("delay_ms=0", "voting_ms=600000", "timelock_ms=0")]
+DELAYS = [f"register.{name}_ms={HOUR_S * 1000}"
+          for name in ("replace_delay", "exclude_delay")]
+
+
+class Club:
+    """One validator, and the commands of those who use it."""
+
+    def __init__(self, context, **options):
+        self.folder = pathlib.Path(context.folder)
+        self.net = context.network(validators=1, clock=Clock(context), **options)
+        self.node = self.net.nodes[0]
+
+    def run(self, *words, **options):
+        return self.node.cli(*map(str, words), expect=0, **options).data
+
+    def members(self, *words, **options):
+        return self.run("members", *words, **options)
+
+    def refusal(self, *words):
+        return self.node.cli(*map(str, words), expect=1).data["error"]["name"]
+
+    def names(self, *words):
+        return [row["name"] for row in self.members("list", *words)]
+
+    def acts(self, *words):
+        return [row["act"] for row in self.members("acts", *words)]
+
+    def invite(self, *words):
+        return self.members("invite", "--as", "ana", "--url", URL, *words)
+
+    def open_vote(self, *words):
+        number = self.run("proposal", "submit", "--as", "ana", "--title", "A roof",
+                          *words)["proposal"]
+        self.net.wait_state(number, "voting")
+        return number
+
+    def carry(self, number, voters=BOARD):
+        self.net.wait_state(number, "voting")
+        self.net.vote([str(number), "for"], voters)
+        self.net.end_vote(number)
+        self.net.wait_state(number, "executed")
+
+    def wait_done(self, act):
+        self.net.move_on(HOUR_S + 1)
+        wait_until(f"act {act} is done", 30, lambda: self.node.rpc(
+            "register.act", act=act)["state"] == "done")
+
+
+def cooperative(context, threshold=1, params=()):
+    return Club(context, voters=[(name, 1, 0) for name in BOARD],
+                params=[*PARAMS, *DELAYS, *params], preset="members",
+                registrars=f"threshold={threshold} ana,ben")
+
+
+def in_days(days):
+    return time.strftime("%F", time.gmtime(time.time() + days * 24 * HOUR_S))

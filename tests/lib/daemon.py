@@ -1,0 +1,60 @@
+"""A daemon that a test starts itself, outside `bcai-gov testnet`."""
+
+import os
+import subprocess
+
+from lib.network import STOP_S, Failure, Rpc
+from lib.processes import how
+
+
+class Daemon:
+    """A bcai-govd of our own beside a test network. It ends when it is told
+    to, with exit code 0, or as the test says by `codes`."""
+
+    program = "bcai-govd"
+    environment = {}
+
+    def __init__(self, context, folder, *settings, codes=(0,),
+                 listen="127.0.0.1:0"):
+        self.codes = codes
+        self.folder = folder
+        self.socket = os.path.join(folder, "admin.sock")
+        self.log = open(folder + ".log", "w+")
+        words = [os.path.join(context.build, self.program), "--data-dir",
+                 folder]
+        for setting in [f"listen={listen}", "http.listen="] * bool(listen) + [*settings]:
+            words += ["--set", setting]
+        self.process = subprocess.Popen(
+            words, stdin=subprocess.DEVNULL, stdout=self.log,
+            stderr=self.log, env={**os.environ, **self.environment})
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        early = self.process.poll()
+        try:
+            self.process.terminate()
+            self.process.wait(STOP_S)
+        finally:
+            self.process.kill()
+            self.process.wait()
+            said = self.text()
+            self.log.close()
+        if self.process.returncode not in self.codes or early == 0:
+            raise Failure(f"it ended {how(self.process.returncode)}"
+                          f"{', by itself' if early is not None else ''}: "
+                          f"{said[-800:]}")
+
+    def rpc(self, method, **params):
+        with Rpc(self.socket) as connection:
+            return connection.call(method, **params)
+
+    def text(self):
+        self.log.flush()
+        self.log.seek(0)
+        return self.log.read()
+
+
+def peer_address(node):
+    return node.p2p if "@" in node.p2p else f"{node.node_id}@{node.p2p}"

@@ -1,0 +1,72 @@
+"""Command-line output in formats other than JSON, and rows of diagnostics."""
+
+import csv
+import io
+import os
+import pty
+import subprocess
+
+from lib.decisions import expect
+from lib.network import Failure, Skip
+
+
+def plain(net, *words, code=0, terminal=False, environment=None):
+    """What a person sees: stdout as text, without or with a terminal."""
+    command = [os.path.join(net.build, "bcai-gov"), "--data-dir",
+               net.nodes[0].folder, "--keys", net.keys, *words]
+    environment = {**os.environ, **(environment or {})}
+    if not terminal:
+        done = subprocess.run(command, stdin=subprocess.DEVNULL,
+                              capture_output=True, text=True, timeout=60,
+                              env=environment)
+        if done.returncode != code:
+            raise Failure(f"{words}: exit {done.returncode}: {done.stderr}")
+        return done.stdout
+    try:
+        ours, theirs = pty.openpty()
+    except OSError as error:
+        raise Skip("no pseudo-terminal can be had here") from error
+    done = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=theirs,
+                            stderr=subprocess.DEVNULL, env=environment)
+    os.close(theirs)
+    text = b""
+    while True:
+        try:
+            text += os.read(ours, 4096)
+        except OSError:
+            break
+    os.close(ours)
+    if done.wait(20) != code:
+        raise Failure(f"{words}: exit {done.returncode}")
+    return text.decode()
+
+
+def for_people(node, *words):
+    return subprocess.run(
+        [os.path.join(node.network.build, "bcai-gov"), "--socket", node.socket,
+         "-o", "table", *words], capture_output=True, text=True,
+        timeout=60, stdin=subprocess.DEVNULL, check=True).stdout
+
+
+def printed(at, form, *words):
+    """What a command writes; `at` is a node, or a command line without one."""
+    place = ["--socket", at.socket] if hasattr(at, "socket") else \
+        ["--keys", at.keys]
+    done = subprocess.run(
+        [os.path.join(getattr(at, "network", at).build, "bcai-gov"), *place,
+         "-o", form, *words], capture_output=True, check=False, timeout=60,
+        env={**os.environ, "TZ": "XYZ-5:30"})
+    expect(f"{words}: {done.stderr}", done.returncode, 0)
+    return done.stdout.decode()
+
+
+def rows_of(text, delimiter=","):
+    expect("the mark for Excel", text[0], "\ufeff")
+    return list(csv.DictReader(io.StringIO(text[1:]), delimiter=delimiter))
+
+
+def finding(rows, name="clock"):
+    found = [row for row in rows if row["name"] == name]
+    if len(found) != 1:
+        raise Failure(f"{len(found)} findings are about {name}: {rows}")
+    return found[0]

@@ -1,0 +1,61 @@
+"""Chain batches and gateway signers, as a node reports them."""
+
+import os
+
+from lib import invariants
+from lib.decisions import PARAMS, expect
+from lib.evm import COIN
+from lib.network import Failure, wait_until
+from lib.upgrade import nobody_is_accused
+
+SHORT = PARAMS + [f"{kind}.{name}={value}"
+                  for kind in ("technical", "constitutional", "treasury")
+                  for name, value in (("delay_ms", 500), ("voting_ms", 8000))
+                  ] + ["consensus.heartbeat_ms=100", "anchor.ms=1000"]
+
+
+def status(node):
+    return node.rpc("chain.status")[0]
+
+
+def batch(node, number):
+    return node.rpc("execution.show", proposal=number)
+
+
+def wait_batch(net, number, what, test, seconds=60):
+    def look():
+        try:
+            shown = batch(net.alive[0], number)
+        except Failure:
+            return None
+        return shown if test(shown) else None
+    return wait_until(f"the batch of proposal {number} {what}", seconds, look,
+                      0.2)
+
+
+def pay(chain, to, amount):
+    return ("treasury", "Coins", [f"transfer {chain.id} coin {to} {amount}"])
+
+
+def known(node):
+    """The addresses of those who sign for chains."""
+    return {row["address"] for row in node.rpc("chain.members")["members"]}
+
+
+def nobody_signed_another(net):
+    expect("who signed another digest", [
+        alert for alert in net.alive[0].rpc("alert.list")["alerts"]
+        if alert["kind"] == "main-chain-misconduct"], [])
+    nobody_is_accused(net)
+    invariants.same_state_root(net.alive)
+
+
+def make_keys(chain, node):
+    """For a node that had none: with one it signs, the other one pays. Answers
+    the words that name their folder."""
+    keys = ["--keys", os.path.join(node.folder, "keys")]
+    for name in ("chain", "payer"):
+        node.cli(*keys, "key", "new", name, "--evm", expect=0)
+    payer = node.cli(*keys, "key", "show", "payer", expect=0).data
+    chain.rpc("anvil_setBalance", payer["address"], hex(COIN))
+    return keys

@@ -1,0 +1,50 @@
+"""Changes of the validator set by vote, and the epochs that follow."""
+
+from lib.network import Failure, wait_until
+from lib.upgrade import VOTERS
+
+
+def open_network(context, **options):
+    """In which votes on validators are short."""
+    return context.network(params=[
+        "technical.voting_ms=6000", "constitutional.voting_ms=6000",
+        "constitutional.delay_ms=0", "consensus.heartbeat_ms=100"], **options)
+
+
+def submit(net, deed, key):
+    """A proposal to "add KEY 100" or "remove KEY"."""
+    number = net.alive[0].cli(
+        "proposal", "submit", "--as", "henry_dao", "--type", "constitutional",
+        "--title", "Other validators", "--action",
+        f"validators {deed.replace('KEY', key)}", expect=0).data["proposal"]
+    net.wait_state(number, "voting")
+    return number
+
+
+def accept(net, number):
+    net.vote([str(number), "for"], VOTERS)
+    net.wait_state(number, "executed", seconds=60)
+
+
+def decide(net, deed, key):
+    accept(net, submit(net, deed, key))
+
+
+def epoch_of(node):
+    return int(node.status()["epoch"])
+
+
+def turn(net, epoch):
+    for node in net.alive:
+        wait_until(f"{node.name} is in epoch {epoch}", 30,
+                   lambda node=node: epoch_of(node) == epoch)
+
+
+def expect_role(node, role):
+    if node.status()["role"] != role:
+        raise Failure(f"{node.name} is no {role}: {node.status()}")
+
+
+def wait_for_epoch(node, epoch):
+    wait_until(f"{node.name} is in epoch {epoch}", 30,
+               lambda: epoch_of(node) == epoch)
