@@ -84,14 +84,13 @@ AS_IF([test "x$enable_sanitizers" = xyes], [
 
 AC_ARG_ENABLE([coverage],
 	[AS_HELP_STRING([--enable-coverage],
-		[gcov instrumentation of the pure folders])])
+		[gcov instrumentation, for scripts/coverage])])
 AS_IF([test "x$enable_coverage" = xyes], [
-	COVERAGE_CFLAGS=--coverage
+	OUR_CFLAGS="$OUR_CFLAGS --coverage"
 	OUR_LDFLAGS="$OUR_LDFLAGS --coverage"
 ])
 
 AC_SUBST([OUR_CFLAGS])
-AC_SUBST([COVERAGE_CFLAGS])
 AC_SUBST([OUR_LDFLAGS])
 AC_CONFIG_FILES([Makefile])
 AC_OUTPUT

@@ -19,7 +19,6 @@ CONSENSUS_SOURCES = \
 	consensus/views.c consensus/views.h \
 	consensus/votes.c consensus/votes.h
 libconsensus_a_SOURCES = $(CONSENSUS_SOURCES)
-libconsensus_a_CFLAGS = $(AM_CFLAGS) $(COVERAGE_CFLAGS)
 EXTRA_DIST += consensus/README.md doc/spec/consensus.md
 
 CONSENSUS_TEST_LIBS = tests/unit/libconsensus_bench.a libconsensus.a \

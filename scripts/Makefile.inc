@@ -3,10 +3,12 @@ EXTRA_DIST += .ci/run \
 	scripts/axe/.npmrc \
 	scripts/axe/package-lock.json \
 	scripts/axe/package.json \
+	scripts/bare-root \
 	scripts/bootstrap \
 	scripts/check \
 	scripts/check-layers \
 	scripts/check-readmes \
+	scripts/check-systems \
 	scripts/count-cases \
 	scripts/coverage \
 	scripts/demo \

@@ -28,7 +28,7 @@ def pytest_addoption(parser):
     add("--soak", action="store_true", help="run many more rounds")
     add("--keep", action="store_true", help="keep the directories of failed tests")
     add("--results", metavar="FILE",
-        help="write one TAP line per test to FILE, and the log of each failed "
+        help="append one TAP line per test to FILE, and write the log of each failed "
         "test to a file beside it")
     add("--runs", metavar="DIR", help="record each bcai-gov command line in DIR")
 

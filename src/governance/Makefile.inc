@@ -74,7 +74,6 @@ libgovernance_a_SOURCES = \
 	src/governance/detectors/submissions.c src/governance/detectors/submissions.h \
 	src/governance/detectors/watch.c src/governance/detectors/watch.h \
 	src/governance/detectors/watch_records.c
-libgovernance_a_CFLAGS = $(AM_CFLAGS) $(COVERAGE_CFLAGS)
 GOVERNANCE_LIBS = libgovernance.a $(CRYPTO_LIBS)
 EXTRA_DIST += src/governance/README.md src/governance/detectors/README.md doc/spec/detectors.md \
 	doc/spec/governance.md

@@ -25,7 +25,6 @@ libledger_a_SOURCES = \
 	src/ledger/tx.c src/ledger/tx.h \
 	src/ledger/vote_cut.c src/ledger/vote_cut.h \
 	src/ledger/vouch.c src/ledger/vouch.h
-libledger_a_CFLAGS = $(AM_CFLAGS) $(COVERAGE_CFLAGS)
 
 EXTRA_DIST += src/ledger/README.md doc/spec/ledger.md
 

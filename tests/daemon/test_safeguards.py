@@ -412,6 +412,8 @@ def test_safeguards_proxy(context):
     expect_in(FRIEND, json.dumps(node.rpc(
         "proposal.get", proposal=numbers[2])["actions"]).lower())
     wait_batch(net, numbers[1], "is signed", lambda b: b["state"] == "certified")
+    # The proposals were submitted concurrently, so this one may pass later.
+    wait_batch(net, numbers[0], "exists", lambda b: True)
     expect("the other", execution(net, numbers[0])["state"], "signing")
     point(late, THIEF)
     for each in net.nodes:

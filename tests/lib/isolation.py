@@ -53,6 +53,8 @@ def isolate():
     # shared one with all other tests would cast its ballots too late.
     os.setsid()
     processes.adopt()
+    # A shell starts background jobs with SIGINT ignored, and programs inherit that.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
     # Otherwise another test can take the port of a node that is restarting.
     if can_isolate():
         enter_private_loopback()

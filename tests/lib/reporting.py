@@ -14,7 +14,7 @@ def file_name(nodeid):
 class Results:
     def __init__(self, path):
         self.path = pathlib.Path(path).resolve()
-        self.path.write_text("")
+        self.path.touch()
         self.reports = collections.defaultdict(list)
 
     def pytest_runtest_logreport(self, report):

@@ -10,7 +10,12 @@ unset MAKEFLAGS MFLAGS MAKELEVEL
 number=0
 failed=0
 
-for tool in python3 git make clang-tidy-14 shellcheck mypy; do
+if ! command -v clang-tidy-14 >/dev/null; then
+	echo "skipped: clang-tidy-14 is not installed, and other versions report" \
+		"other findings"
+	exit 77
+fi
+for tool in python3 git make shellcheck mypy; do
 	command -v $tool >/dev/null && continue
 	echo "skipped: $tool is missing; scripts/bootstrap --tests installs it"
 	exit 77
