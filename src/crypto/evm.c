@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "base/hex.h"
 
+#include <endian.h>
 #include <nettle/sha3.h>
 #include <secp256k1.h>
 #include <secp256k1_recovery.h>
@@ -14,35 +15,60 @@
 
 /* ---- Keccak-256 ---- */
 
-/* nettle knows SHA-3, whose padding begins with 6; Keccak's begins with 1. The
- * last block is padded here and mixed in as nettle does it. */
-static void pad_and_permute(struct sha3_256_ctx *ctx)
-{
-	uint8_t *block = ctx->block;
+/* Nettle has the Keccak permutation, but its hash functions pad as SHA-3 does
+ * (0x06), and Ethereum uses the original padding (0x01). So input is absorbed
+ * and padded here, without Nettle's hash contexts, whose layout is private. */
+struct keccak { /* Zeroed at first. */
+	struct sha3_state state;
+	uint8_t block[SHA3_256_BLOCK_SIZE];
+	size_t used; /* bytes of `block`; always less than its size */
+};
 
-	memset(block + ctx->index, 0, SHA3_256_BLOCK_SIZE - ctx->index);
-	block[ctx->index] = 1;
-	block[SHA3_256_BLOCK_SIZE - 1] |= 0x80;
-	for (unsigned i = 0; i < SHA3_256_BLOCK_SIZE; i++)
-		ctx->state.a[i / 8] ^= (uint64_t)block[i] << 8 * (i % 8);
-	sha3_permute(&ctx->state);
+static void absorb_block(struct keccak *k)
+{
+	for (size_t i = 0; i < sizeof(k->block) / sizeof(uint64_t); i++) {
+		uint64_t lane;
+
+		memcpy(&lane, k->block + i * sizeof(lane), sizeof(lane));
+		k->state.a[i] ^= le64toh(lane);
+	}
+	sha3_permute(&k->state);
+	k->used = 0;
 }
 
-static void finish(struct sha3_256_ctx *ctx, struct hash *out)
+static void keccak_add(struct keccak *k, const void *data, size_t size)
 {
-	pad_and_permute(ctx);
+	const uint8_t *next = data;
+
+	while (size > 0) {
+		const size_t space = sizeof(k->block) - k->used;
+		const size_t part = size < space ? size : space;
+
+		memcpy(k->block + k->used, next, part);
+		k->used += part;
+		next += part;
+		size -= part;
+		if (k->used == sizeof(k->block))
+			absorb_block(k);
+	}
+}
+
+static void keccak_finish(struct keccak *k, struct hash *out)
+{
+	memset(k->block + k->used, 0, sizeof(k->block) - k->used);
+	k->block[k->used] = 0x01;
+	k->block[sizeof(k->block) - 1] |= 0x80;
+	absorb_block(k);
 	for (unsigned i = 0; i < HASH_BYTES; i++)
-		out->b[i] = (uint8_t)(ctx->state.a[i / 8] >> 8 * (i % 8));
+		out->b[i] = (uint8_t)(k->state.a[i / 8] >> 8 * (i % 8));
 }
 
 void keccak256(struct hash *out, const void *data, size_t size)
 {
-	struct sha3_256_ctx ctx;
+	struct keccak k = {0};
 
-	sha3_256_init(&ctx);
-	if (size > 0)
-		sha3_256_update(&ctx, size, data);
-	finish(&ctx, out);
+	keccak_add(&k, data, size);
+	keccak_finish(&k, out);
 }
 
 void keccak256_pair(struct hash *out, const struct hash *a,
@@ -200,12 +226,11 @@ void evm_personal_digest(struct hash *out, const void *text, size_t size)
 			      "\x19"
 			      "Ethereum Signed Message:\n%zu",
 			      size);
-	struct sha3_256_ctx ctx;
+	struct keccak k = {0};
 
-	sha3_256_init(&ctx);
-	sha3_256_update(&ctx, (size_t)length, (const uint8_t *)head);
-	sha3_256_update(&ctx, size, text);
-	finish(&ctx, out);
+	keccak_add(&k, head, (size_t)length);
+	keccak_add(&k, text, size);
+	keccak_finish(&k, out);
 }
 
 /* ---- Addresses ---- */
