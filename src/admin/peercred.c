@@ -5,10 +5,6 @@
 #include <stddef.h>
 #include <sys/socket.h>
 
-#ifndef SO_PEERGROUPS
-#define SO_PEERGROUPS 59
-#endif
-
 /* A kernel without SO_PEERGROUPS: what the user database says. */
 static void groups_of_user(struct peer_identity *out, gid_t gid)
 {
