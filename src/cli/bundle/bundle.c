@@ -382,8 +382,8 @@ static void add_versions(struct bundle *b)
 {
 	static const char *const PACKAGES[] = {
 		"dpkg-query",	  "--show",
-		"libc6",	  "libcurl4",
-		"libcyaml*",	  "libev4",
+		"libc6",	  "libcurl4*",
+		"libcyaml*",	  "libev4*",
 		"libgnutls*",	  "libjansson*",
 		"libleveldb*",	  "libmicrohttpd*",
 		"libnettle*",	  "libsodium*",
