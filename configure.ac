@@ -48,9 +48,27 @@ AC_SUBST([PTHREAD_LIBS])
 AC_CHECK_LIB([m], [sqrt], [M_LIBS=-lm])
 AC_SUBST([M_LIBS])
 
-AC_PATH_PROG([PROTOC_C], [protoc-c])
-AS_IF([test -z "$PROTOC_C"],
-	[AC_MSG_ERROR([protoc-c not found; install protobuf-c-compiler])])
+dnl Extensions of glibc. src/base/libc.c has a fallback for each of these.
+AC_CHECK_FUNCS([gnu_get_libc_version malloc_trim mallopt \
+	posix_spawn_file_actions_addclosefrom_np renameat2])
+
+dnl These have no fallback. musl 1.2.3 has all of them except argp.
+AC_CHECK_HEADER([argp.h], [],
+	[AC_MSG_ERROR([argp.h not found; without glibc, install argp-standalone])])
+AC_SEARCH_LIBS([argp_parse], [argp], [],
+	[AC_MSG_ERROR([libargp not found; without glibc, install argp-standalone])])
+AC_CHECK_FUNCS([explicit_bzero memfd_create pthread_setname_np qsort_r], [],
+	[AC_MSG_ERROR([the C library lacks $ac_func; use glibc, or musl 1.2.3 or later])])
+AC_CHECK_HEADER([linux/posix_acl.h], [],
+	[AC_MSG_ERROR([Linux kernel headers not found; install linux-libc-dev])])
+
+dnl protobuf-c 1.5.1 deprecates the protoc-c command in favour of the plugin.
+AC_PATH_PROG([PROTOC], [protoc])
+AS_IF([test -z "$PROTOC"],
+	[AC_MSG_ERROR([protoc not found; install protobuf-compiler])])
+AC_PATH_PROG([PROTOC_GEN_C], [protoc-gen-c])
+AS_IF([test -z "$PROTOC_GEN_C"],
+	[AC_MSG_ERROR([protoc-gen-c not found; install protobuf-c-compiler])])
 
 dnl Our own flags stand in OUR_CFLAGS; CFLAGS belongs to whoever builds.
 OUR_CFLAGS="-std=gnu11 -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum"

@@ -9,7 +9,8 @@ CLEANFILES += $(PB_SOURCES) $(PB_INCLUDES)
 
 %.pb-c.c %.pb-c.h: %.proto
 	$(AM_V_GEN)$(MKDIR_P) proto && \
-	$(PROTOC_C) --proto_path=$(srcdir) --c_out=. $<
+	$(PROTOC) --plugin=protoc-gen-c=$(PROTOC_GEN_C) \
+		--proto_path=$(srcdir) --c_out=. $<
 
 # Generated code keeps sanitizers and coverage but not our warnings.
 noinst_LIBRARIES += libpb.a

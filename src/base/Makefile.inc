@@ -10,6 +10,7 @@ libbase_a_SOURCES = \
 	src/base/hex.c src/base/hex.h \
 	src/base/histogram.c src/base/histogram.h \
 	src/base/lasting.c src/base/lasting.h \
+	src/base/libc.c src/base/libc.h \
 	src/base/limits.h \
 	src/base/log.c src/base/log.h \
 	src/base/nearest.c src/base/nearest.h \
@@ -37,4 +38,14 @@ test_files_LDADD = libbase.a $(CMOCKA_LIBS)
 test_sheet_SOURCES = tests/unit/test_sheet.c
 test_sheet_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_sheet_LDADD = $(SHEET_LIBS) $(CMOCKA_LIBS)
+
+# The second program is compiled without config.h, so it tests the fallbacks.
+check_PROGRAMS += test_libc test_libc_fallbacks
+TESTS += test_libc test_libc_fallbacks
+test_libc_SOURCES = tests/unit/test_libc.c
+test_libc_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_libc_LDADD = libbase.a $(CMOCKA_LIBS)
+test_libc_fallbacks_SOURCES = tests/unit/test_libc.c src/base/libc.c
+test_libc_fallbacks_CFLAGS = $(test_libc_CFLAGS) -UHAVE_CONFIG_H
+test_libc_fallbacks_LDADD = $(CMOCKA_LIBS)
 endif

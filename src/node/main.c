@@ -2,6 +2,7 @@
 #include <config.h>
 
 #include "base/files.h"
+#include "base/libc.h"
 #include "base/log.h"
 #include "crypto/sign.h"
 #include "http/http.h"
@@ -13,7 +14,6 @@
 #include <argp.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <malloc.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -357,14 +357,6 @@ static int check(const struct config *config)
 	return exit_code(e);
 }
 
-/* Left to itself, glibc raises both thresholds as large blocks are freed, up to
- * 32 and 64 MiB, and then keeps the tables of votes that have ended. */
-static void return_freed_memory(void)
-{
-	mallopt(M_MMAP_THRESHOLD, 512 * 1024);
-	mallopt(M_TRIM_THRESHOLD, 4 * 1024 * 1024);
-}
-
 int main(int argc, char **argv)
 {
 	struct arguments arguments = {0};
@@ -374,7 +366,7 @@ int main(int argc, char **argv)
 	enum err e;
 
 	hold_hup(SIG_BLOCK);
-	return_freed_memory();
+	libc_limit_retained_memory();
 	argp_err_exit_status = EXIT_CONFIG;
 	argp_parse(&ARGP, argc, argv, 0, NULL, &arguments);
 	signal(SIGPIPE, SIG_IGN);

@@ -5,6 +5,7 @@
 #include "admin/genesis_json.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/libc.h"
 #include "base/log.h"
 #include "crypto/keystore.h"
 #include "ledger/epochs.h"
@@ -26,7 +27,6 @@
 #include "node/vouching.h"
 
 #include <config.h>
-#include <malloc.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -225,7 +225,7 @@ static enum err load_state(struct node *n, struct err_text *text)
 	n->ledger = ledger_open(&n->genesis_hash, n->genesis);
 	e = stored_state_load(n->store, n->ledger, text);
 	/* What had to wait for its place left holes. */
-	malloc_trim(0);
+	libc_release_free_memory();
 	return e;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/files.h"
+#include "base/libc.h"
 #include "base/limits.h"
 #include "cli/render.h"
 
@@ -9,7 +10,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <gnu/libc-version.h>
 #include <link.h>
 #include <stdlib.h>
 #include <string.h>
@@ -84,7 +84,7 @@ void facts_versions(FILE *out)
 {
 	fprintf(out, "bcai-gov %s\nprotocol %u\ncompiler %s\nglibc %s\n\n",
 		PACKAGE_VERSION, PROTOCOL_VERSION, __VERSION__,
-		gnu_get_libc_version());
+		libc_glibc_version());
 	dl_iterate_phdr(put_library, out);
 }
 

@@ -1,5 +1,7 @@
 #include "node/backup/output.h"
 
+#include "base/libc.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <libgen.h>
@@ -112,8 +114,7 @@ static bool give_name(const struct backup_output *o)
 	if (o->temporary[0])
 		return link(o->temporary, o->path) == 0 ||
 		       (errno != EEXIST &&
-			renameat2(AT_FDCWD, o->temporary, AT_FDCWD, o->path,
-				  RENAME_NOREPLACE) == 0);
+			libc_rename_no_replace(o->temporary, o->path));
 	snprintf(own, sizeof(own), OWN_FILES "/%d", o->fd);
 	return linkat(AT_FDCWD, own, AT_FDCWD, o->path, AT_SYMLINK_FOLLOW) == 0;
 }

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/files.h"
+#include "base/libc.h"
 #include "base/span.h"
 
 #include <errno.h>
@@ -60,7 +61,7 @@ static int spawn(pid_t *pid, const struct child_order *order, int in, int out)
 	for (int fd = 1; !failed && fd <= 2; fd++)
 		failed = posix_spawn_file_actions_adddup2(&files, out, fd);
 	if (!failed)
-		failed = posix_spawn_file_actions_addclosefrom_np(&files, 3);
+		failed = libc_spawn_close_from(&files, 3);
 	if (!failed)
 		failed = posix_spawn(pid, "/bin/sh", &files, &how,
 				     (char *const *)(uintptr_t)argv,
