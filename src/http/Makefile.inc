@@ -22,6 +22,7 @@ libhttp_a_SOURCES = \
 	src/http/ip.c src/http/ip.h \
 	src/http/link.c src/http/link.h \
 	src/http/metrics.c \
+	src/http/mhd.c src/http/mhd.h \
 	src/http/news.c \
 	src/http/openapi.c \
 	src/http/params.c src/http/params.h \

@@ -108,7 +108,10 @@ static void release(struct connection *c)
 void connection_drop(struct connection *c)
 {
 	c->is_dropped = true;
-	shutdown(c->fd, SHUT_RDWR);
+	/* Before it starts a connection, the library may close the descriptor
+	 * without notice. shards.c repeats the drop at the start. */
+	if (c->mhd)
+		shutdown(c->fd, SHUT_RDWR);
 	connection_set_idle(c, false);
 	release(c);
 	handshake_resume(c);

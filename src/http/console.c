@@ -5,12 +5,13 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "http/assets.h"
-#include "http/head.h"
+#include "http/mhd.h"
 #include "http/params.h"
 #include "http/server.h"
 
 #include <errno.h>
 #include <netinet/in.h>
+#include <unistd.h>
 
 #define SECRET_BYTES 32u
 #define BODY_BYTES   4096u
@@ -237,8 +238,14 @@ static enum MHD_Result on_data(void *arg, struct MHD_Connection *mhd,
 
 	(void)version;
 	if (!upload) {
+		struct err_text text = {""};
+		struct head head;
+		const enum err e = mhd_check_head(&head, mhd, verb, &text);
+
 		*state = mem_alloc(sizeof(*upload));
-		return MHD_YES;
+		/* The library closes the connection after a response that is
+		 * queued before the body has been read. */
+		return e ? refuse(mhd, e, text.text) : MHD_YES;
 	}
 	if (*size == 0)
 		return serve(arg, mhd, verb, path, upload);
@@ -259,18 +266,44 @@ static void on_end(void *arg, struct MHD_Connection *mhd, void **state,
 	*state = NULL;
 }
 
-static struct MHD_Daemon *start_daemon(struct console *c, uint16_t port)
+/* Open the listening socket here, because the library does not report why it
+ * cannot. A `port` of 0 is replaced by the port that the system chose. */
+static enum err open_socket(int *out, uint16_t *port, struct err_text *text)
 {
 	struct sockaddr_in address = {
 		.sin_family = AF_INET,
-		.sin_port = htons(port),
+		.sin_port = htons(*port),
 		.sin_addr.s_addr = htonl(INADDR_LOOPBACK),
 	};
+	socklen_t size = sizeof(address);
+	const int on = 1;
+	const int fd =
+		socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 
+	if (fd < 0 ||
+	    setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on)) != 0 ||
+	    bind(fd, (struct sockaddr *)&address, size) != 0 ||
+	    listen(fd, SOMAXCONN) != 0 ||
+	    getsockname(fd, (struct sockaddr *)&address, &size) != 0) {
+		err_set(text, ERR_IO, "listening on 127.0.0.1:%u: %s", *port,
+			strerror(errno));
+		if (fd >= 0)
+			close(fd);
+		return ERR_IO;
+	}
+	*port = ntohs(address.sin_port);
+	*out = fd;
+	return ERR_OK;
+}
+
+/* The library takes ownership of `fd`. */
+static struct MHD_Daemon *start_daemon(struct console *c, int fd)
+{
 	return MHD_start_daemon(
 		MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION |
 			MHD_USE_ITC,
-		port, NULL, NULL, on_data, c, MHD_OPTION_SOCK_ADDR, &address,
+		0, NULL, NULL, on_data, c, MHD_OPTION_LISTEN_SOCKET, fd,
+		MHD_OPTION_STRICT_FOR_CLIENT, mhd_strictness(),
 		MHD_OPTION_NOTIFY_COMPLETED, on_end, NULL,
 		MHD_OPTION_CONNECTION_LIMIT, CONNECTIONS,
 		MHD_OPTION_CONNECTION_TIMEOUT, IDLE_S, MHD_OPTION_END);
@@ -279,28 +312,32 @@ static struct MHD_Daemon *start_daemon(struct console *c, uint16_t port)
 enum err console_new(struct console **out, uint16_t port,
 		     const struct console_hooks *hooks, struct err_text *text)
 {
-	struct console *c = mem_alloc(sizeof(*c));
 	uint8_t secret[SECRET_BYTES];
+	struct console *c;
+	int fd;
+	const enum err e = open_socket(&fd, &port, text);
 
+	*out = NULL;
+	if (e)
+		return e;
+	c = mem_alloc(sizeof(*c));
 	/* The table fills its rows on first use; threads only read it. */
 	for (int i = 0; i < RPC_METHOD_COUNT; i++)
 		rpc_method((enum rpc_method_id)i);
 	random_bytes(secret, sizeof(secret));
 	hex_encode(c->secret, secret, sizeof(secret));
 	c->hooks = *hooks;
-	c->daemon = start_daemon(c, port);
-	*out = c;
+	c->daemon = start_daemon(c, fd);
 	if (!c->daemon) {
-		err_set(text, ERR_IO, "listening on 127.0.0.1:%u: %s", port,
-			strerror(errno));
-		console_free(out);
-		return ERR_IO;
+		free(c);
+		return err_set(
+			text, ERR_IO,
+			"failed to start the HTTP server on 127.0.0.1:%u",
+			port);
 	}
-	snprintf(
-		c->link, sizeof(c->link),
-		"http://127.0.0.1:%u/dashboard#key=%s",
-		MHD_get_daemon_info(c->daemon, MHD_DAEMON_INFO_BIND_PORT)->port,
-		c->secret);
+	snprintf(c->link, sizeof(c->link),
+		 "http://127.0.0.1:%u/dashboard#key=%s", port, c->secret);
+	*out = c;
 	return ERR_OK;
 }
 
@@ -311,7 +348,7 @@ const char *console_link(const struct console *c)
 
 void console_free(struct console **c)
 {
-	if (*c && (*c)->daemon)
+	if (*c)
 		MHD_stop_daemon((*c)->daemon);
 	free(*c);
 	*c = NULL;

@@ -1,5 +1,5 @@
-/* The checks of a request's head that libmicrohttpd 0.9.75 lacks (SPEC http 5).
- * No I/O. */
+/* The checks of a request's head (SPEC http 5), applied whether or not
+ * libmicrohttpd has them too. No I/O. */
 #ifndef BCAI_HTTP_HEAD_H
 #define BCAI_HTTP_HEAD_H
 

@@ -5,7 +5,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "http/head.h"
+#include "http/mhd.h"
 #include "http/params.h"
 
 #define CROWDED_RETRY_MS 5000u
@@ -18,26 +18,15 @@ const char *request_header(const struct request *r, const char *name)
 
 /* --- The head --- */
 
-struct head_reading {
-	const struct connection *connection;
-	struct head head;
-	struct ip client;
-};
-
-static enum MHD_Result on_header(void *arg, enum MHD_ValueKind kind,
-				 const char *name, const char *value)
+static enum MHD_Result on_proxy_header(void *arg, enum MHD_ValueKind kind,
+				       const char *name, const char *value)
 {
-	struct head_reading *h = arg;
-	const struct connection *c = h->connection;
+	struct request *r = arg;
+	const struct connection *c = r->connection;
 
 	(void)kind;
-	head_add(&h->head, name, value);
-	/* 0.9.75 appends a folded line to the header's name, which could forge
-	 * or hide a Content-Length. That moves the name behind its value. */
-	if ((uintptr_t)name > (uintptr_t)value)
-		h->head.fault = "a header is folded over several lines";
-	if (c->is_proxy && strcasecmp(name, "X-Forwarded-For") == 0)
-		ip_forwarded(&h->client, c->peer, &c->server->proxies, value);
+	if (strcasecmp(name, "X-Forwarded-For") == 0)
+		ip_forwarded(&r->client, c->peer, &c->server->proxies, value);
 	return MHD_YES;
 }
 
@@ -55,19 +44,20 @@ static bool is_our_host(const struct http_server *s, const char *host)
 static enum err take_head(struct request *r, struct err_text *text)
 {
 	struct connection *c = r->connection;
-	struct head_reading h = {.connection = c, .client = c->peer};
-	enum err e;
+	struct head head;
+	const enum err e = mhd_check_head(&head, c->mhd, r->verb, text);
 
-	MHD_get_connection_values(c->mhd, MHD_HEADER_KIND, on_header, &h);
-	e = head_check(&h.head, strcmp(r->verb, "POST") == 0, text);
 	if (e)
 		return e;
-	if (!is_our_host(c->server, h.head.host))
-		return err_set(text, ERR_HTTP_HOST, "\"%.64s\"", h.head.host);
-	r->client = h.client;
-	if (c->is_proxy)
-		c->client = client_enter(&c->server->clients, h.client,
+	if (!is_our_host(c->server, head.host))
+		return err_set(text, ERR_HTTP_HOST, "\"%.64s\"", head.host);
+	r->client = c->peer;
+	if (c->is_proxy) {
+		MHD_get_connection_values(c->mhd, MHD_HEADER_KIND,
+					  on_proxy_header, r);
+		c->client = client_enter(&c->server->clients, r->client,
 					 clock_mono_ms());
+	}
 	return c->client
 		       ? ERR_OK
 		       : err_set(text, ERR_HTTP_LIMIT, "too many connections");

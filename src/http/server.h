@@ -59,7 +59,8 @@ struct http_server {
 struct connection {
 	struct http_server *server;
 	struct shard *shard;
-	struct MHD_Connection *mhd;
+	struct MHD_Connection *mhd; /* NULL until the library starts it */
+	struct connection *next_pending;
 	int fd;
 	struct ip peer;
 	bool is_proxy, is_idle, is_suspended, is_dropped;

@@ -2,10 +2,16 @@
  *
  * To resume one connection the library walks all that are suspended, and every
  * idle event stream is. Small instances keep that walk short. They also let a
- * new certificate serve while connections with the old one go on. */
+ * new certificate serve while connections with the old one go on.
+ *
+ * Version 0.9 starts a connection inside MHD_add_connection(), and 1.0 in a
+ * later MHD_run(). To support any order, a connection is pending until the
+ * library reports its start, and is then found by its descriptor. */
 #include "http/server.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
+#include "http/mhd.h"
 
 #include <unistd.h>
 #include <utlist.h>
@@ -19,12 +25,37 @@ struct shard {
 	struct MHD_Daemon *daemon;
 	ev_io readable;
 	ev_timer again;
-	struct connection *arriving;
+	struct connection *pending;  /* added but not started, newest first */
 	struct connection *greeting; /* in their TLS handshake */
-	uint32_t count;
+	uint32_t count;		     /* includes the pending connections */
 	bool is_retired;
 	struct shard *prev, *next;
 };
+
+/* Remove the pending connection with descriptor `fd` and return it, or NULL. */
+static struct connection *take_pending(struct shard *shard, int fd)
+{
+	struct connection *c;
+
+	LL_SEARCH_SCALAR2(shard->pending, c, fd, fd, next_pending);
+	if (c)
+		LL_DELETE2(shard->pending, c, next_pending);
+	return c;
+}
+
+static void release(struct shard *shard, struct connection *c)
+{
+	connection_free(c);
+	shard->count--;
+}
+
+/* When the library fails to start a connection, it closes the socket and calls
+ * no callback. Call this only when the library has no work left. */
+static void release_pending(struct shard *shard)
+{
+	while (shard->pending)
+		release(shard, take_pending(shard, shard->pending->fd));
+}
 
 static void shard_free(struct shard *shard)
 {
@@ -32,6 +63,7 @@ static void shard_free(struct shard *shard)
 
 	ev_io_stop(s->loop, &shard->readable);
 	MHD_stop_daemon(shard->daemon);
+	release_pending(shard);
 	ev_timer_stop(s->loop, &shard->again);
 	DL_DELETE(s->shards, shard);
 	free(shard);
@@ -64,11 +96,13 @@ static void run(struct shard *shard)
 		if (!handshake_wait(c))
 			end_greeting(shard, c);
 	}
+	/* It has no time-outs of its own, so any wait means work left. */
+	if (MHD_get_timeout(shard->daemon, &wait_ms) == MHD_YES)
+		shard_wake(shard);
+	else
+		release_pending(shard);
 	if (shard->is_retired && shard->count == 0)
 		shard_free(shard);
-	/* It has no time-outs of its own, so any wait means work left. */
-	else if (MHD_get_timeout(shard->daemon, &wait_ms) == MHD_YES)
-		shard_wake(shard);
 }
 
 static void on_readable(struct ev_loop *loop, ev_io *w, int events)
@@ -85,25 +119,34 @@ static void on_again(struct ev_loop *loop, ev_timer *w, int events)
 	run(w->data);
 }
 
+static struct connection *start_connection(struct shard *shard,
+					   struct MHD_Connection *mhd)
+{
+	const union MHD_ConnectionInfo *info =
+		MHD_get_connection_info(mhd, MHD_CONNECTION_INFO_CONNECTION_FD);
+	struct connection *c = take_pending(shard, info->connect_fd);
+
+	assert(c);
+	c->mhd = mhd;
+	if (shard->server->tls) {
+		handshake_begin(c);
+		DL_APPEND2(shard->greeting, c, prev_greeting, next_greeting);
+	}
+	if (c->is_dropped)
+		connection_drop(c);
+	return c;
+}
+
 static void on_connection(void *arg, struct MHD_Connection *mhd, void **context,
 			  enum MHD_ConnectionNotificationCode what)
 {
 	struct shard *shard = arg;
 
 	if (what == MHD_CONNECTION_NOTIFY_STARTED) {
-		shard->arriving->mhd = mhd;
-		if (shard->server->tls) {
-			handshake_begin(shard->arriving);
-			DL_APPEND2(shard->greeting, shard->arriving,
-				   prev_greeting, next_greeting);
-		}
-		*context = shard->arriving;
-		shard->arriving = NULL;
-		shard->count++;
+		*context = start_connection(shard, mhd);
 	} else {
 		end_greeting(shard, *context);
-		connection_free(*context);
-		shard->count--;
+		release(shard, *context);
 	}
 }
 
@@ -125,6 +168,7 @@ static struct MHD_Daemon *start_daemon(struct shard *shard,
 		MHD_OPTION_NOTIFY_COMPLETED, request_on_end, NULL,
 		MHD_OPTION_NOTIFY_CONNECTION, on_connection, shard,
 		MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)CONNECTION_BYTES,
+		MHD_OPTION_STRICT_FOR_CLIENT, mhd_strictness(),
 		MHD_OPTION_SIGPIPE_HANDLED_BY_APP, 1, MHD_OPTION_ARRAY,
 		tls ? secure : plain, MHD_OPTION_END);
 }
@@ -153,6 +197,7 @@ void shards_add(struct connection *c, const struct sockaddr *address,
 		socklen_t size)
 {
 	struct shard *shard = c->server->shards;
+	const int fd = c->fd;
 
 	while (shard &&
 	       (shard->is_retired || shard->count == SHARD_CONNECTIONS))
@@ -160,16 +205,19 @@ void shards_add(struct connection *c, const struct sockaddr *address,
 	if (!shard)
 		shard = shard_new(c->server);
 	if (!shard) {
-		close(c->fd);
+		close(fd);
 		connection_free(c);
 		return;
 	}
 	c->shard = shard;
-	shard->arriving = c;
-	MHD_add_connection(shard->daemon, c->fd, address, size);
-	if (shard->arriving) /* The library has closed the socket. */
-		connection_free(c);
-	shard->arriving = NULL;
+	shard->count++;
+	LL_PREPEND2(shard->pending, c, next_pending);
+	if (MHD_add_connection(shard->daemon, fd, address, size) != MHD_YES) {
+		/* The socket is closed, and a callback may have freed `c`. */
+		c = take_pending(shard, fd);
+		if (c)
+			release(shard, c);
+	}
 	shard_wake(shard);
 }
 
