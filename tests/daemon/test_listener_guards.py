@@ -5,12 +5,14 @@ import pathlib
 import random
 import re
 import select
+import signal
 import socket
 import time
 
 import pytest
 
 from lib.assertions import expect
+from lib.dashboard import console
 from lib.listener import Listener, read_to_end
 from lib.network import Failure, Skip, wait_until
 
@@ -22,6 +24,22 @@ LAST = b"GET /ready HTTP/1.1\r\n" + HOST + b"Connection: close\r\n\r\n"
 LENGTH, CHUNKED = b"Content-Length: 2\r\n", b"Transfer-Encoding: chunked\r\n"
 CHUNKS = b"\r\n2\r\n{}\r\n0\r\n\r\n"
 LIMITED = (429, "too_many_requests")
+# Where there are two statuses, the second is that of libmicrohttpd 1.0.
+MALFORMED_HEADS = [
+    (HOST + LENGTH + LENGTH + b"\r\n{}", [400]),
+    (HOST + LENGTH + b"content-length: 0\r\n\r\n{}", [400]),
+    (HOST + LENGTH + CHUNKED + CHUNKS, [400]),
+    (HOST + CHUNKED + CHUNKED + CHUNKS, [400]),
+    (HOST + b"Transfer-Encoding: gzip\r\n\r\n", [400, 501]),
+    (HOST + b"Content-Length : 2\r\n\r\n{}", [400]),
+    (HOST + b"Content-Lengt: 2\r\n h\r\n\r\n{}", [400]),
+    (b"Folded: a\r\n\tb\r\n" + HOST + b"\r\n", [400]),
+    (HOST + b": no name\r\n\r\n", [400]),
+    (HOST + b":\r\n\r\n", [400]),
+    (HOST + b"Content-Length: 2\x005\r\n\r\n{}", [400]),
+    (b"Content-Length: 2\x005\r\n" + HOST + b"\r\n{}", [400]),
+    (HOST + HOST + b"\r\n", [400]),
+    (b"\r\n", [421, 400])]
 
 
 def node_with(context, **settings):
@@ -33,6 +51,14 @@ def statuses(replies):
     return [int(status) for status in re.findall(rb"HTTP/1.1 (\d{3}) ", replies)]
 
 
+def expect_malformed_heads_refused(send):
+    """Each request gets one error response, and the request after it gets none."""
+    for rest, allowed in MALFORMED_HEADS:
+        found = statuses(send(POST + rest + LAST))
+        if len(found) != 1 or found[0] not in allowed:
+            raise Failure(f"{rest}: statuses {found}, expected one of {allowed}")
+
+
 def test_listener_framing(context):
     """A request whose end or host is in doubt is refused, and nothing behind it is read"""
     web = Listener(node_with(context, hosts="vote.example"))
@@ -41,20 +67,12 @@ def test_listener_framing(context):
             (HOST + CHUNKED + CHUNKS, [200, 200]),
             (b"Host: VOTE.example:443\r\nEmpty:\r\n\r\n", [200, 200]),
             (b"Host: [::1]:80\r\nCookie: " + b"c" * 2900 + b"\r\n\r\n", [200, 200]),
-            (HOST + LENGTH + LENGTH + b"\r\n{}", [400]),
-            (HOST + LENGTH + b"content-length: 0\r\n\r\n{}", [400]),
-            (HOST + LENGTH + CHUNKED + CHUNKS, [400]),
-            (HOST + CHUNKED + CHUNKED + CHUNKS, [400]),
-            (HOST + b"Transfer-Encoding: gzip\r\n\r\n", [400]),
-            (HOST + b"Content-Length : 2\r\n\r\n{}", [400]),
-            (HOST + b"Content-Lengt: 2\r\n h\r\n\r\n{}", [400]),
-            (HOST + HOST + b"\r\n", [400]),
-            (b"\r\n", [421]),
             (b"Host: other.example\r\n\r\n", [421]),
             (b"Host: localhost:1@other.example\r\n\r\n", [421]),
             (HOST + b"Content-Length: 1048576\r\n\r\n", [413]),
             (HOST + CHUNKED + b"\r\n100000\r\n" + b" " * 2**20 + CHUNKS, [413, 200])]:
         expect(rest[:90], statuses(web.raw(POST + rest + LAST)), wanted)
+    expect_malformed_heads_refused(web.raw)
     # The library refuses these itself, and 0.9.75 then sends its head twice.
     for rest, status in [(b"Cookie: " + b"c" * 9000, 431), (b"Content-Length: +2\r\n\r\n", 400),
                          (CHUNKED + b"\r\nzz\r\n", 400)]:
@@ -62,6 +80,57 @@ def test_listener_framing(context):
     expect("GET with a body", web.ask("GET", "/ready", "{}").refusal, (400, "bad_request"))
     expect("a large transaction is read", web.post("tx.submit", tx="00" * 65536).refusal,
            (400, "malformed"))
+
+
+def test_dashboard_framing(context):
+    """The server of `bcai-gov dashboard` rejects the same malformed heads"""
+    with console(context, node_with(context).folder) as link:
+        def send(data):
+            with socket.create_connection((link.hostname, link.port), 30) as client:
+                client.sendall(data)
+                return read_to_end(client)
+
+        expect("valid heads without the secret",
+               statuses(send(POST + HOST + LENGTH + b"\r\n{}" + LAST)), [403, 404])
+        expect_malformed_heads_refused(send)
+
+
+def test_listener_split_heads(context):
+    """Valid heads of many sizes are accepted, pipelined and split into packets"""
+    web, rng = Listener(node_with(context)), random.Random(1)
+
+    def request():
+        lines = [HOST] + [
+            b"X-%d:%s%s\r\n" % (i, rng.choice([b"", b" ", b" \t "]),
+                                b"v" * rng.choice([0, 1, rng.randrange(450), 450]))
+            for i in range(rng.randrange(11))]
+        rng.shuffle(lines)
+        return b"GET /ready HTTP/1.1\r\n" + b"".join(lines) + b"\r\n"
+
+    for _ in range(40):
+        data = request() + request() + LAST
+        cuts = [0, *sorted(rng.sample(range(1, len(data)), 8)), len(data)]
+        with web.connect() as link:
+            link.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            for start, end in zip(cuts, cuts[1:]):
+                link.sendall(data[start:end])
+                time.sleep(0.002)
+            expect(f"{len(data)} bytes cut at {cuts}", statuses(read_to_end(link)), [200] * 3)
+
+
+def test_listener_burst(context):
+    """Connections that are accepted together evict the oldest idle ones among them"""
+    node = node_with(context, connections=2, timeout_ms=600000)
+    web = Listener(node)
+    node.signal(signal.SIGSTOP)
+    try:
+        links = [web.connect() for _ in range(6)]
+    finally:
+        node.signal(signal.SIGCONT)
+    expect("the evicted connections", [read_to_end(link) for link in links[:4]], [b""] * 4)
+    for link in links[4:]:
+        link.sendall(LAST)
+        expect("a remaining connection", statuses(read_to_end(link)), [200])
 
 
 def test_listener_drips(context):

@@ -3,6 +3,8 @@
 import os
 import struct
 
+from lib.basics import Failure
+
 
 class Clock:
     """The clock of the day of nodes that are started with it."""
@@ -10,10 +12,11 @@ class Clock:
     def __init__(self, context):
         self.path = os.path.join(context.folder, "clock")
         self.set(0)
-        self.environment = {
-            "BCAI_CLOCK_FILE": self.path,
-            "LD_PRELOAD": os.path.join(context.build, "tests", "daemon",
-                                       "clockstep.so")}
+        library = os.path.join(context.build, "tests", "daemon", "clockstep.so")
+        # The loader would ignore a missing library, and the clock would not move.
+        if not os.path.exists(library):
+            raise Failure(f"{library} is missing; build it with `make check TESTS=`")
+        self.environment = {"BCAI_CLOCK_FILE": self.path, "LD_PRELOAD": library}
 
     def set(self, seconds):
         """Jump to so many seconds beside the right time."""
