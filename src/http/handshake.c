@@ -1,5 +1,10 @@
-/* Connections in their TLS handshake. libmicrohttpd 0.9.75 polls those without
- * pause while they wait for the client, so they do their waiting here. */
+/* Connections in their TLS handshake.
+ *
+ * libmicrohttpd (0.9.75 to 1.0.10) busy-polls such a connection while it waits
+ * for the client, so it is suspended here until its socket is ready. The
+ * library documents suspension only from a request's callbacks, but calls none
+ * during a handshake. Suspending between runs works because the library has no
+ * thread of its own here; test_listener_handshakes checks it. */
 #include "http/server.h"
 
 #include <gnutls/gnutls.h>
