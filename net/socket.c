@@ -9,6 +9,11 @@
 #include <string.h>
 #include <utlist.h>
 
+/* Hidden behind the draft switch in zmq.h, honoured by the library. */
+#ifndef ZMQ_ZAP_ENFORCE_DOMAIN
+#define ZMQ_ZAP_ENFORCE_DOMAIN 93
+#endif
+
 /* CURVE wraps a frame in at most this much. */
 #define CURVE_OVERHEAD 64
 
@@ -74,11 +79,7 @@ void *socket_dealer(void *context, const uint8_t secret[CURVE_KEY_BYTES],
 	return zmq;
 }
 
-/* ROUTER_HANDOVER stays off: ids are claimed, not proven.
- *
- * Without a ZAP handler libzmq would admit every key. The handler therefore
- * starts before this socket and stops after it, and link.c rejects any message
- * that lacks the user id that the handler assigns. */
+/* ROUTER_HANDOVER stays off: ids are claimed, not proven. */
 static bool set_router(const struct net *n, void *zmq, const char *host)
 {
 	return set_common(zmq) && socket_set(zmq, ZMQ_ROUTER_MANDATORY, 1) &&
@@ -88,7 +89,8 @@ static bool set_router(const struct net *n, void *zmq, const char *host)
 	       zmq_setsockopt(zmq, ZMQ_CURVE_SECRETKEY, n->curve_secret,
 			      CURVE_KEY_BYTES) == 0 &&
 	       zmq_setsockopt(zmq, ZMQ_ZAP_DOMAIN, ZAP_DOMAIN,
-			      strlen(ZAP_DOMAIN)) == 0;
+			      strlen(ZAP_DOMAIN)) == 0 &&
+	       socket_set(zmq, ZMQ_ZAP_ENFORCE_DOMAIN, 1);
 }
 
 static bool bind_router(struct net *n, void *zmq, const char *address)
