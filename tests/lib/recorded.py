@@ -3,18 +3,46 @@
 import fcntl
 import json
 import os
+import pathlib
+import re
 import tarfile
 
 from lib import evm
+from lib.basics import Skip
+from lib.context import SOURCE
 from lib.network import Node, Nodes
+
+RECORDS = SOURCE / "tests" / "compat"
+
+
+def records_with(name):
+    """The names of the record directories that contain this file."""
+    return sorted(path.parent.name for path in RECORDS.glob(f"*/{name}"))
+
+
+def remove_chains(book):
+    """Configure an unpacked network to run without its EVM chains."""
+    network = json.loads(book.read_text())
+    network["chains"] = []
+    book.write_text(json.dumps(network))
+    for node in network["nodes"]:
+        config = pathlib.Path(node["dir"], "config.yaml")
+        config.write_text(re.sub(r"^main_chain:\n( .*\n)+", "", config.read_text(), flags=re.M))
 
 
 class RecordedNetwork(Nodes):
     """Opened by the programs of now, where it is unpacked."""
 
-    def __init__(self, context, version):
-        evm.find_program("anvil")
-        evm.find_program("cast")
+    def __init__(self, context, version, needs_chain=True):
+        has_evm = True
+        try:
+            evm.find_program("anvil")
+            evm.find_program("cast")
+        except Skip as reason:
+            if needs_chain:
+                raise
+            print(f"starting without the EVM chain: {reason}")
+            has_evm = False
         # Its ports are recorded too: one test at a time, until that has ended.
         fcntl.flock(os.open(os.path.join(context.source, "tests", "compat",
                                          version), os.O_RDONLY), fcntl.LOCK_EX)
@@ -27,13 +55,15 @@ class RecordedNetwork(Nodes):
             text = file.read()
         with open(book, "w") as file:
             file.write(text.replace(json.loads(text)["dir"], folder))
+        if not has_evm:
+            remove_chains(pathlib.Path(book))
         super().__init__(context.build, folder, os.path.join(folder, "keys"))
         context.networks.append(self)
         self.cli("testnet", "start", "--dir", folder, expect=0, timeout=120)
         with open(book) as file:
             up = json.load(file)
         self.nodes = [Node(self, i, row) for i, row in enumerate(up["nodes"])]
-        self.chains = [evm.Chain(self, row) for row in up["chains"]]
+        self.chains = [evm.Chain(self, row) for row in up.get("chains", [])]
 
     def start_node(self, index, environment=None):
         return self.cli("testnet", "start", str(index), "--dir", self.folder,

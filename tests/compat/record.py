@@ -1,0 +1,147 @@
+#!/usr/bin/env python3
+"""Record the stored data or the public names of a build. See README.md."""
+
+import argparse
+import pathlib
+import sys
+import tarfile
+import tempfile
+
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+sys.path.insert(0, str(TESTS))
+
+from lib import invariants, processes, public_names  # noqa: E402
+from lib.basics import wait_until  # noqa: E402
+from lib.network import Network  # noqa: E402
+
+VOTING_MS = 8000
+COUNCIL = "threshold=2 alice_whale,bob_dev,diana_validator"
+RECIPIENT = "0x000000000000000000000000000000000000bEEF"
+# Only queries whose results can no longer change.
+QUERIES = {
+    "proposal": "proposal show 1",
+    "tally": "tally 1",
+    "votes": "vote list 1",
+    "parameter-tally": "tally 2",
+    "payment-votes": "vote list 3",
+    "ballots": "voter ballots grace_investor",
+    "delegations": "delegate list charlie_user",
+    "amount-delegations": "delegate list frank_community",
+    "council-act": "council show 1",
+    "block": "block 3",
+}
+
+
+def make_history(network: Network) -> dict[str, str]:
+    """Use each feature that stores data. Return a transaction ID for each receipt.
+    Extend this function when a protocol version stores something new."""
+    node = network.nodes[0]
+
+    def send(key: str, command: str, *arguments: str) -> str:
+        return node.cli(*command.split(), *arguments, "--as", key, expect=0).data["tx"]
+
+    def wait_for(proposal: int, state: str) -> None:
+        network.wait_state(proposal, state, seconds=120)
+
+    sent = {"delegate": send("charlie_user", "delegate set bob_dev --types parameter,technical")}
+    send("frank_community", "delegate set eve_researcher --amount 1000")
+    send("ivy_observer", "delegate set henry_dao")
+    send("ivy_observer", "delegate clear --all")
+    sent["transfer"] = send("alice_whale", "stake transfer ivy_observer 1234")
+    node.cli("stake", "deposit", "ivy_observer", "50", "--from", "faucet", expect=0)
+
+    sent["proposal"] = send("henry_dao", "proposal submit --title", "Café on the roof ☕",
+                            "--description", "First line.\nSecond line.")
+    wait_for(1, "voting")
+    sent["vote"] = send("alice_whale", "vote 1 for --reason", "It pays for itself.")
+    send("grace_investor", "vote 1 against")
+    send("grace_investor", "vote 1 for")
+    send("eve_researcher", "vote 1 abstain")
+
+    actions = {"parameter": "parameter standard.quorum_bp=1200",
+               "treasury": f"transfer {network.chains[0].id} coin {RECIPIENT} 1e18"}
+    for number, (kind, action) in enumerate(actions.items(), 2):
+        send("alice_whale", f"proposal submit --type {kind} --title", f"A {kind} proposal",
+             "--action", action)
+        wait_for(number, "voting")
+        network.vote([str(number), "for"], ["alice_whale", "bob_dev", "henry_dao"])
+
+    send("bob_dev", "proposal submit --title Vetoed")
+    wait_for(4, "voting")
+    send("diana_validator", "proposal veto 4 --reason", "Too vague.")
+    send("eve_researcher", "proposal submit --draft --title", "A draft")
+    send("alice_whale", "council act --title", "Raise the minimum stake",
+         "--action", "parameter account.min_stake=2000000",
+         "--revert", "parameter account.min_stake=1000000")
+    sent["approve"] = send("bob_dev", "council approve 1")
+    # Proposal 6 would ratify the council's act. Nobody votes, so the act is reverted.
+    for number, state in (1, "passed"), (2, "executed"), (3, "executed"), (6, "rejected"):
+        wait_for(number, state)
+    return sent
+
+
+def stored_file(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
+    if pathlib.PurePath(entry.name).name in ("log", "LOG", "LOG.old"):
+        return None
+    entry.uid = entry.gid = 0
+    entry.uname = entry.gname = ""
+    return entry
+
+
+def record_data(build: str, work: pathlib.Path, out: pathlib.Path) -> None:
+    files = {"version": public_names.run(f"{build}/bcai-gov", "version")}
+    periods = [f"{kind}.voting_ms={VOTING_MS}" for kind in ("standard", "parameter", "treasury")]
+    with Network(build, str(work / "net"), observers=1, chains=1, council=COUNCIL,
+                 params=periods) as network:
+        node = network.nodes[0]
+        sent = make_history(network)
+        files["receipts/genesis.json"] = pathlib.Path(node.folder, "genesis.json").read_text()
+        for name, tx in sent.items():
+            receipt = work / f"{name}.json"
+            wait_until(f"the receipt of {name}", 60, lambda tx=tx, receipt=receipt: node.cli(
+                "receipt", "get", tx, "--file", str(receipt), expect=0))
+            files[f"receipts/{name}.json"] = receipt.read_text()
+        queries = {**QUERIES, "tx": f"tx show {sent['vote']}"}
+        for name, query in queries.items():
+            files[f"answers/{name}.json"] = node.cli(*query.split(), expect=0).out
+        files["answers/commands.tsv"] = "".join(f"{n}\t{q}\n" for n, q in queries.items())
+        invariants.same_state_root(network.nodes)
+        # Network.down() would kill the chain before it has saved its state.
+        for process in (*network.nodes, *network.chains):
+            process.process.expected = 0
+        network.cli("testnet", "down", "--dir", network.folder, expect=0)
+    for name, text in files.items():
+        (out / name).parent.mkdir(parents=True, exist_ok=True)
+        (out / name).write_text(text, "utf-8")
+    with tarfile.open(out / "net.tar.xz", "w:xz") as archive:
+        archive.add(work / "net", "net", filter=stored_file)
+
+
+def record_names(build: str, source: pathlib.Path, work: pathlib.Path, out: pathlib.Path) -> None:
+    with Network(build, str(work / "net"), validators=1) as network:
+        names = public_names.collect(network, source)
+    out.mkdir(parents=True, exist_ok=True)
+    (out / "names.txt").write_text("".join(f"{name}\n" for name in sorted(names)), "utf-8")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("kind", choices=["data", "names"])
+    parser.add_argument("build", type=pathlib.Path, help="directory with bcai-gov and bcai-govd")
+    parser.add_argument("out", type=pathlib.Path, help="record directory: tests/compat/COMMIT")
+    parser.add_argument("--source", type=pathlib.Path, default=TESTS.parent,
+                        help="for names: the sources of that build (default: this tree)")
+    args = parser.parse_args()
+    result = args.out / ("net.tar.xz" if args.kind == "data" else "names.txt")
+    if result.exists():
+        parser.error(f"{result} exists, and a record is never replaced")
+    processes.adopt()
+    with tempfile.TemporaryDirectory(prefix="bcai-record-") as work:
+        if args.kind == "data":
+            record_data(str(args.build.resolve()), pathlib.Path(work), args.out)
+        else:
+            record_names(str(args.build.resolve()), args.source, pathlib.Path(work), args.out)
+
+
+if __name__ == "__main__":
+    main()

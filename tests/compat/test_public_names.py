@@ -1,0 +1,21 @@
+"""The public names of each release still exist."""
+
+import re
+
+from lib import public_names
+from lib.recorded import RECORDS, records_with
+
+
+def test_every_released_commit_has_data_and_names():
+    page = (RECORDS / "../../doc/releases.md").read_text("utf-8")
+    released = set(re.findall(r"^\| \d+\.\d+\.\d+[^|]*\| `(\w+)` \|", page, re.M))
+    assert released == set(records_with("names.txt"))
+    assert released <= set(records_with("net.tar.xz")) & set(records_with("receipts"))
+
+
+def test_released_names_still_exist(context):
+    names = public_names.collect(context.network(validators=1), context.source)
+    missing = [f"{record}: {name}" for record in records_with("names.txt")
+               for name in public_names.missing_from(
+                   names, (RECORDS / record / "names.txt").read_text("utf-8").splitlines())]
+    assert not missing, "\n".join(missing)

@@ -1,0 +1,75 @@
+"""Data directories and receipts that earlier versions wrote."""
+
+import json
+
+import pytest
+
+from lib import invariants
+from lib.network import CommandLine
+from lib.recorded import RECORDS, RecordedNetwork, records_with
+
+# Fields that must exist but may change: a description for people, and flags that
+# become false when the appeal period ends.
+VARIABLE_FIELDS = {"words", "may_appeal", "member_may_appeal"}
+
+
+def differences(recorded, current, path=""):
+    """The values of `recorded` that are missing or changed. New fields are allowed."""
+    if isinstance(recorded, dict) and isinstance(current, dict):
+        for key, value in recorded.items():
+            if key not in current:
+                yield f"{path}.{key} is missing"
+            elif key not in VARIABLE_FIELDS:
+                yield from differences(value, current[key], f"{path}.{key}")
+    elif isinstance(recorded, list) and isinstance(current, list) and \
+            len(recorded) == len(current):
+        for index, pair in enumerate(zip(recorded, current)):
+            yield from differences(*pair, f"{path}[{index}]")
+    elif type(recorded) is not type(current) or recorded != current:
+        yield f"{path} was {recorded!r} and is {current!r}"
+
+
+@pytest.mark.parametrize("current, count", [
+    ({"a": [{"b": 1, "new": 2}], "words": "reworded"}, 0),
+    ({"a": [{"b": 2}], "words": ""}, 1),
+    ({"a": [{"b": True}], "words": ""}, 1),
+    ({"a": [{"b": 1}, {"b": 1}], "words": ""}, 1),
+    ({"a": [{}]}, 2),
+])
+def test_comparison_allows_only_new_fields_and_new_prose(current, count):
+    assert len(list(differences({"a": [{"b": 1}], "words": "text"}, current))) == count
+
+
+@pytest.mark.idle
+@pytest.mark.parametrize("record", records_with("net.tar.xz"))
+def test_stored_network_gives_the_same_answers_and_continues(context, record):
+    network = RecordedNetwork(context, record, needs_chain=False)
+    for node in network.nodes:
+        node.wait_ready(60)
+    first = network.nodes[0]
+
+    answers = RECORDS / record / "answers"
+    queries = (answers / "commands.tsv").read_text("utf-8").splitlines()
+    assert queries
+    changed = []
+    for name, command in (line.split("\t") for line in queries):
+        recorded = json.loads((answers / f"{name}.json").read_text("utf-8"))
+        changed += differences(recorded, first.cli(*command.split(), expect=0).data, command + " ")
+    assert not changed, "\n".join(changed)
+
+    number = network.propose("henry_dao", title="After the upgrade")
+    observer = network.nodes[-1]
+    network.wait_state(number, "voting", observer)
+    observer.cli("vote", str(number), "for", "--as", "alice_whale", expect=0)
+    invariants.same_history(network.nodes)
+    invariants.same_state_root(network.nodes)
+
+
+@pytest.mark.parametrize("record", records_with("receipts"))
+def test_receipts_verify(context, record):
+    genesis = RECORDS / record / "receipts" / "genesis.json"
+    receipts = set(genesis.parent.glob("*.json")) - {genesis}
+    assert receipts
+    for receipt in sorted(receipts):
+        CommandLine(context.build).cli("receipt", "verify", str(receipt),
+                                       "--genesis", str(genesis), expect=0)
