@@ -2,6 +2,7 @@ EXTRA_DIST += doc/alerts.md \
 	doc/architecture.md \
 	doc/end-points.md \
 	doc/metrics.md \
+	doc/releases.md \
 	doc/guide/join.md \
 	doc/guide/dashboard.md \
 	doc/guide/disk.md \

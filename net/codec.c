@@ -169,6 +169,28 @@ static void give_address(Bcai__Wire__Address *out,
 	out->signature = give(in->signature.b, SIGNATURE_BYTES);
 }
 
+static bool take_range(struct version_range *out, uint32_t min, uint32_t max)
+{
+	*out = (struct version_range){min, max};
+	return min <= max && (min > 0 || max == 0);
+}
+
+/* SPEC wire 2.7 */
+static bool take_build(struct build_info *out, const Bcai__Wire__Hello *in)
+{
+	struct bytes commit;
+
+	memset(out, 0, sizeof(*out));
+	if (!take_bytes(&commit, sizeof(out->commit) - 1, &in->commit) ||
+	    !is_printable(commit))
+		return false;
+	if (commit.size > 0)
+		memcpy(out->commit, commit.data, commit.size);
+	return take_range(&out->protocols, in->protocol_min,
+			  in->protocol_max) &&
+	       take_range(&out->schemas, in->schema_min, in->schema_max);
+}
+
 enum err wire_decode_hello(struct wire_hello *out, struct arena *a,
 			   struct bytes body, struct err_text *text)
 {
@@ -191,6 +213,8 @@ enum err wire_decode_hello(struct wire_hello *out, struct arena *a,
 	if (!take_bytes(&out->seen, WIRE_HOST_BYTES_MAX, &m->seen) ||
 	    !is_printable(out->seen))
 		return malformed(text, "hello: seen");
+	if (!take_build(&out->build, m))
+		return malformed(text, "hello: commit or supported versions");
 	return ERR_OK;
 }
 
@@ -210,6 +234,12 @@ struct bytes wire_encode_hello(struct arena *a, const struct wire_hello *in)
 	m.recalls = in->recalls;
 	m.first = in->first;
 	m.seen = give_bytes(in->seen);
+	m.commit = give(in->build.commit,
+			strnlen(in->build.commit, sizeof(in->build.commit)));
+	m.protocol_min = in->build.protocols.min;
+	m.protocol_max = in->build.protocols.max;
+	m.schema_min = in->build.schemas.min;
+	m.schema_max = in->build.schemas.max;
 	return pack(a, &m.base);
 }
 

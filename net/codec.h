@@ -11,6 +11,7 @@
 #define BCAI_NET_CODEC_H
 
 #include "base/arena.h"
+#include "base/build_info.h"
 #include "base/bytes.h"
 #include "base/error.h"
 #include "base/limits.h"
@@ -103,6 +104,7 @@ struct wire_hello {
 		seen;	/* where the sender sees the receiver; may be empty */
 	bool recalls;	/* the sender answers RECALL */
 	uint64_t first; /* the lowest block it holds; 0: it does not tell */
+	struct build_info build;
 };
 
 struct wire_ping {

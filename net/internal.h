@@ -129,6 +129,7 @@ struct peer {
 	bool waiting; /* in net->waiting: the outbox is not empty */
 	struct peer *prev, *next;
 	char version[NET_VERSION_BYTES];
+	struct build_info build;
 	uint64_t height;
 	uint64_t first;
 	uint32_t latency_us;
@@ -183,6 +184,7 @@ struct net {
 	uint8_t curve_secret[CURVE_KEY_BYTES];
 	struct hash genesis;
 	char version[NET_VERSION_BYTES];
+	struct build_info build;
 	char listen[NET_ADDRESS_BYTES];
 	bool guest;
 	bool admit_strangers;

@@ -188,6 +188,7 @@ static struct bytes make_hello(struct net *n, bool answer, const char *seen)
 			       .height = n->height,
 			       .first = n->first,
 			       .recalls = true,
+			       .build = n->build,
 			       .answer = answer};
 
 	h.version.data = (const uint8_t *)n->version;
@@ -296,6 +297,7 @@ static void note_hello(struct net *n, struct peer *p,
 	p->version[0] = '\0';
 	if (h->version.size > 0)
 		copy_version(p->version, h->version);
+	p->build = h->build;
 	p->height = h->height;
 	p->first = h->first;
 	p->recalls = h->recalls;

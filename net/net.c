@@ -238,6 +238,7 @@ static void take_config(struct net *n, const struct net_config *c)
 	n->limits = c->limits;
 	n->callbacks = c->callbacks;
 	snprintf(n->version, sizeof(n->version), "%s", c->version);
+	n->build = c->build;
 	fill_limits(&n->limits);
 	curve_secret_from_sign(n->curve_secret, c->key);
 	is_point = curve_public_from_sign(n->curve_public, &n->self);

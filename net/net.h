@@ -11,6 +11,7 @@
 #ifndef BCAI_NET_NET_H
 #define BCAI_NET_NET_H
 
+#include "base/build_info.h"
 #include "base/bytes.h"
 #include "base/error.h"
 #include "crypto/hash.h"
@@ -62,12 +63,13 @@ struct net_limits {
 struct net_config {
 	struct ev_loop *loop;
 	const struct secret_key *key;
-	struct hash genesis;   /* hash of the network's genesis */
-	const char *version;   /* of the software, for people */
-	const char *listen;    /* "host:port", "[::]:port"; port 0: any free
-				* one; NULL: do not listen */
-	const char *advertise; /* "host:port" others reach us at; NULL: as
-				* bound. A wildcard: peers tell */
+	struct hash genesis;	 /* hash of the network's genesis */
+	const char *version;	 /* of the software, for people */
+	struct build_info build; /* reported to peers */
+	const char *listen;	 /* "host:port", "[::]:port"; port 0: any free
+				  * one; NULL: do not listen */
+	const char *advertise;	 /* "host:port" others reach us at; NULL: as
+				  * bound. A wildcard: peers tell */
 	const char *const *bootstrap; /* "PUBKEY@host:port"; a node leaves
 				       * itself out */
 	size_t bootstrap_count;
@@ -198,6 +200,7 @@ struct net_peer_info {
 	bool outbound; /* our link to it is accepted */
 	bool inbound;  /* its link to us is accepted */
 	char version[NET_VERSION_BYTES];
+	struct build_info build;  /* as the peer reported it */
 	uint64_t height;	  /* as last told */
 	uint64_t first;		  /* see net_peer_first() */
 	uint32_t latency_us;	  /* round trip; 0: not measured */

@@ -229,6 +229,7 @@ static void describe_peer(const struct peer *p, struct net_peer_info *out)
 	out->outbound = p->dealer && p->dealer->link.state == LINK_UP;
 	out->inbound = p->route != NULL;
 	memcpy(out->version, p->version, sizeof(out->version));
+	out->build = p->build;
 	out->height = p->height;
 	out->first = p->first;
 	out->latency_us = p->latency_us;

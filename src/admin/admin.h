@@ -13,6 +13,7 @@
 
 #include "admin/older.h"
 #include "base/bucket.h"
+#include "base/build_info.h"
 #include "base/bytes.h"
 #include "base/error.h"
 #include "crypto/hash.h"
@@ -84,6 +85,7 @@ struct admin_peer {
 	struct public_key node_id;
 	char address[ADMIN_ADDRESS_BYTES]; /* "host:port"; may be empty */
 	char version[ADMIN_VERSION_BYTES]; /* "" when unknown */
+	struct build_info build;	   /* as the peer reported it */
 	const char *role;		   /* "validator", "observer" or "" */
 	uint64_t height;
 	uint64_t first;	       /* block that it holds; 0: it does not tell */

@@ -323,7 +323,8 @@ enum cli_group {
 	  "wait until the node, or a proposal, is that far; exit 6 when it "   \
 	  "can no longer be, which a veto alone never decides")                \
 	X(STOP, "stop", NODE, 0, 0, "", "stop the node and wait for its end")  \
-	X(VERSION, "version", NODE, 0, 0, "", "this program's version")        \
+	X(VERSION, "version", NODE, 0, 0, "",                                  \
+	  "print the release, commit, protocol versions and data schemas")     \
 	X(LOG_LEVEL, "log level", NODE, 1, 1, "LEVEL|SUBSYSTEM=LEVEL",         \
 	  "change what the node logs: error, warn, info or debug")             \
 	X(MONITOR_TEST, "monitor test", NODE, 0, 0, "",                        \

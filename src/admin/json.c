@@ -193,3 +193,18 @@ bool json_get_contracts(const json_t *value, struct chain_contracts *out)
 			return false;
 	return true;
 }
+
+static void put_version(json_t *object, const char *name, uint32_t version)
+{
+	json_put(object, name, version ? json_count(version) : json_null());
+}
+
+void json_put_build(json_t *object, const struct build_info *build)
+{
+	json_put(object, "commit",
+		 build->commit[0] ? json_string(build->commit) : json_null());
+	put_version(object, "protocol_min", build->protocols.min);
+	put_version(object, "protocol_max", build->protocols.max);
+	put_version(object, "schema_min", build->schemas.min);
+	put_version(object, "schema_max", build->schemas.max);
+}

@@ -5,6 +5,7 @@
 #ifndef BCAI_ADMIN_JSON_H
 #define BCAI_ADMIN_JSON_H
 
+#include "base/build_info.h"
 #include "base/error.h"
 #include "crypto/hash.h"
 #include "crypto/sign.h"
@@ -31,6 +32,9 @@ json_t *json_outcome(uint32_t code);
 
 /* Set and steal; stops the process when out of memory. */
 void json_put(json_t *object, const char *name, json_t *value);
+/* Add commit, protocol_min, protocol_max, schema_min and schema_max; each is
+ * null if unknown. */
+void json_put_build(json_t *object, const struct build_info *build);
 void json_push(json_t *array, json_t *value);
 
 /* A number, or a decimal string; false for anything else. NULL is false. */

@@ -167,6 +167,7 @@ static json_t *peer_value(const struct admin_peer *p)
 					   : "in"));
 	json_put(o, "role", word(p->role));
 	json_put(o, "version", word(p->version));
+	json_put_build(o, &p->build);
 	json_put(o, "height", json_u64(p->height));
 	/* Who does not tell keeps all. */
 	json_put(o, "first_height",

@@ -3,6 +3,7 @@ libbase_a_SOURCES = \
 	src/base/arena.c src/base/arena.h \
 	src/base/assert.h \
 	src/base/bucket.c src/base/bucket.h \
+	src/base/build_info.h \
 	src/base/bytes.c src/base/bytes.h \
 	src/base/clock.c src/base/clock.h \
 	src/base/error.c src/base/error.h \

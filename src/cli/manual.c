@@ -1,6 +1,7 @@
 #include "cli/manual.h"
 
 #include "admin/commands.h"
+#include "node/version.h"
 
 #include <string.h>
 
@@ -76,10 +77,17 @@ static void put_actions(FILE *out)
 #undef MANUAL_ACTION
 }
 
+static void put_title(FILE *out, const char *page)
+{
+	fprintf(out,
+		".TH %s 2026-12-26 \"bcai\\-gov %s\" \"BCAI governance\"\n",
+		page, version_release());
+}
+
 void manual_cli(FILE *out)
 {
-	fputs(".TH BCAI\\-GOV 1 2026-11-23 \"bcai\\-gov\" \"BCAI governance\"\n"
-	      ".SH NAME\n"
+	put_title(out, "BCAI\\-GOV 1");
+	fputs(".SH NAME\n"
 	      "bcai\\-gov \\- propose, vote, verify and run nodes of a "
 	      "governance network\n"
 	      ".SH SYNOPSIS\n"
@@ -324,9 +332,8 @@ static void daemon_places(FILE *out)
 
 void manual_daemon(FILE *out)
 {
-	fputs(".TH BCAI\\-GOVD 8 2026-11-23 \"bcai\\-gov\" \"BCAI "
-	      "governance\"\n"
-	      ".SH NAME\n"
+	put_title(out, "BCAI\\-GOVD 8");
+	fputs(".SH NAME\n"
 	      "bcai\\-govd \\- a node of a governance network\n"
 	      ".SH SYNOPSIS\n"
 	      ".B bcai\\-govd\n"
@@ -354,7 +361,8 @@ void manual_daemon(FILE *out)
 	      ".TP\n.B \\-\\-print\\-config\n"
 	      "print each value and where it comes from, and exit\n"
 	      ".TP\n.B \\-\\-version\n"
-	      "print the version\n"
+	      "print the release, the commit if it is known, and the "
+	      "supported protocol versions and data schemas\n"
 	      ".SH SIGNALS\n"
 	      ".TP\n.B TERM, INT\n"
 	      "drain, flush and stop.\n"

@@ -36,6 +36,29 @@ static const char *keeps_text(struct cli *cli, const json_t *row)
 	return first > 1 ? text : first == 1 ? "all" : "";
 }
 
+/* Empty if the peer reported no range. */
+static const char *range_text(const json_t *row, const char *min,
+			      const char *max)
+{
+	static char text[48];
+
+	snprintf(text, sizeof(text), "%" PRIu64 "-%" PRIu64,
+		 json_get_number(row, min), json_get_number(row, max));
+	return json_get_number(row, max) ? text : "";
+}
+
+static const char *protocols_text(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return range_text(row, "protocol_min", "protocol_max");
+}
+
+static const char *schemas_text(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return range_text(row, "schema_min", "schema_max");
+}
+
 /* Why those that are down are. */
 static void show_reasons(struct cli *cli, const json_t *list)
 {
@@ -65,6 +88,9 @@ static void show_peers(struct cli *cli, const json_t *list)
 		{"RTT", NULL, CELL_NUMBER, latency_text},
 		{"VERSION", "version", CELL_TEXT, NULL},
 		{"KEEPS", NULL, CELL_TEXT, keeps_text},
+		{"PROTOCOL", "protocol_max", CELL_TEXT, protocols_text},
+		{"SCHEMA", "schema_max", CELL_TEXT, schemas_text},
+		{"COMMIT", "commit", CELL_TEXT, NULL},
 	};
 
 	SHOW_ROWS(cli, list, COLUMNS);

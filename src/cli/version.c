@@ -1,17 +1,21 @@
 #include "cli/cli.h"
 
-#include "config.h"
+#include "node/version.h"
 
 #include <stdio.h>
 
 static void show_version(struct cli *cli, const json_t *value)
 {
 	(void)cli;
-	printf("bcai-gov %s\n", json_get_text(value, "version"));
+	(void)value;
+	version_print(stdout, "bcai-gov");
 }
 
 int cmd_VERSION(struct cli *cli)
 {
-	return cli_emit(cli, cli_params_text("version", PACKAGE_VERSION),
-			show_version);
+	const struct build_info build = version_build();
+	json_t *value = cli_params_text("version", version_release());
+
+	json_put_build(value, &build);
+	return cli_emit(cli, value, show_version);
 }

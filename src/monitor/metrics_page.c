@@ -35,7 +35,7 @@ static const char FRONT[] =
 	"The listeners answer from values\n"
 	"that are taken once a second, so a scrape never waits for the "
 	"node. While a node fetches a\n"
-	"snapshot, they tell only its version and `bcai_joining`.\n"
+	"snapshot, they report only `bcai_build_*` and `bcai_joining`.\n"
 	"\n"
 	"Counters begin at 0 when the node starts. A series that does "
 	"not apply is absent: those of a\n"

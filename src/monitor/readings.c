@@ -83,6 +83,7 @@ const char *readings_label(const struct readings *r, enum metric m,
 
 	assert(series < metric_info(m)->series);
 	return label == LABEL_VERSION	? r->version
+	       : label == LABEL_COMMIT	? r->commit
 	       : label == LABEL_NETWORK ? r->network
 	       : label == LABEL_CHAIN	? r->chains[series]
 					: metric_label_value(label, series);

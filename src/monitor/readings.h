@@ -26,6 +26,7 @@ struct readings {
 	double values[READING_VALUES]; /* NAN: absent */
 	struct histogram finality, disk_sync;
 	char version[READING_TEXT_BYTES];
+	char commit[READING_TEXT_BYTES];
 	char network[READING_TEXT_BYTES];
 	char chains[METRIC_CHAINS_MAX][READING_TEXT_BYTES]; /* their ids */
 };

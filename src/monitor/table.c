@@ -15,6 +15,7 @@ static const struct {
 	const char *const *values;
 	size_t count;
 } LABELS[] = {[LABEL_VERSION] = {"version", NULL, 0},
+	      [LABEL_COMMIT] = {"commit", NULL, 0},
 	      [LABEL_NETWORK] = {"network", NULL, 0},
 	      [LABEL_CHAIN] = {"chain", NULL, 0},
 #define TEXT(symbol, text) text,

@@ -86,6 +86,9 @@
 	V(ROUTE_LABEL_DIGEST, "digest") \
 	V(ROUTE_LABEL_READY, "ready") \
 	V(ROUTE_LABEL_METRICS, "metrics")
+#define BOUNDS(V) \
+	V(BOUND_MIN, "min") \
+	V(BOUND_MAX, "max")
 #define STATUS_LABELS(V) \
 	V(STATUS_LABEL_2XX, "2xx") \
 	V(STATUS_LABEL_3XX, "3xx") \
@@ -93,8 +96,8 @@
 	V(STATUS_LABEL_429, "429") \
 	V(STATUS_LABEL_5XX, "5xx")
 
-/* X(symbol, name, values). The labels VERSION, NETWORK and CHAIN have their
- * values in the readings. */
+/* X(symbol, name, values). The labels VERSION, COMMIT, NETWORK and CHAIN have
+ * their values in the readings. */
 #define FIXED_LABELS(X) \
 	X(FAILURE, "reason", VIEW_FAILURES) \
 	X(BLOCK, "reason", SIGNING_BLOCKS) \
@@ -108,13 +111,21 @@
 	X(CHAIN_ALERT, "kind", CHAIN_ALERTS) \
 	X(RECEIVER, "receiver", RECEIVERS) \
 	X(ROUTE, "route", ROUTE_LABELS) \
-	X(STATUS, "status", STATUS_LABELS)
+	X(STATUS, "status", STATUS_LABELS) \
+	X(BOUND, "bound", BOUNDS)
 
 /* X(symbol, name, kind, unit, label, help) */
 #define METRICS(X) \
 	/* The process. */ \
 	X(BUILD_INFO, "bcai_build_info", GAUGE, NONE, VERSION, \
 	  "1, with the version of the program.") \
+	X(COMMIT_INFO, "bcai_build_commit_info", GAUGE, NONE, COMMIT, \
+	  "1, with the commit of the program. Absent if it is unknown.") \
+	X(PROTOCOLS, "bcai_build_protocol_version", GAUGE, NONE, BOUND, \
+	  "The lowest and highest protocol version that the program " \
+	  "supports.") \
+	X(SCHEMAS, "bcai_build_data_schema", GAUGE, NONE, BOUND, \
+	  "The lowest and highest data schema that the program supports.") \
 	X(NETWORK_INFO, "bcai_network_info", GAUGE, NONE, NETWORK, \
 	  "1, with the name of the network.") \
 	X(UP_SINCE, "bcai_up_since_timestamp_seconds", GAUGE, TIMESTAMP, NONE, \
@@ -306,6 +317,7 @@ FIXED_LABELS(LABEL_VALUES)
 enum {
 	LABEL_NONE_COUNT = 1,
 	LABEL_VERSION_COUNT = 1,
+	LABEL_COMMIT_COUNT = 1,
 	LABEL_NETWORK_COUNT = 1,
 	LABEL_CHAIN_COUNT = METRIC_CHAINS_MAX,
 };
@@ -313,6 +325,7 @@ enum {
 enum metric_label {
 	LABEL_NONE,
 	LABEL_VERSION,
+	LABEL_COMMIT,
 	LABEL_NETWORK,
 	LABEL_CHAIN,
 #define LABEL_ENUM(symbol, name, values) LABEL_##symbol,

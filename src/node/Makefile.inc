@@ -53,6 +53,7 @@ libnode_a_SOURCES = \
 	src/node/txpool.c src/node/txpool.h \
 	src/node/upgrade.c src/node/upgrade.h \
 	src/node/urgency.c src/node/urgency.h \
+	src/node/version.c src/node/version.h \
 	src/node/workers.c src/node/workers.h \
 	src/node/writeahead.c src/node/writeahead.h \
 	src/node/bridge/bridge.h \
@@ -81,6 +82,25 @@ libnode_a_SOURCES = \
 	src/node/bridge/turns.c src/node/bridge/turns.h \
 	src/node/bridge/vault_check.c
 libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
+
+# The commit is looked up on every run of make. The file is replaced only when
+# it changes, so an unchanged tree rebuilds nothing.
+COMMIT_ID = $(SHELL) $(srcdir)/src/node/commit-id.sh $(srcdir)
+nodist_libnode_a_SOURCES = version_commit.c
+version_commit.c: FORCE
+	@id=$$($(COMMIT_ID)) && \
+	text=$$(printf '%s\n' '#include "node/version.h"' \
+		"const char VERSION_COMMIT[BUILD_COMMIT_BYTES] = \"$$id\";") && \
+	if [ "$$text" != "$$(cat $@ 2>/dev/null)" ]; then \
+		echo "$$text" >$@.new && mv -f $@.new $@; \
+	fi
+.PHONY: FORCE record-commit
+FORCE:
+dist-hook: record-commit
+record-commit:
+	$(COMMIT_ID) $(distdir)
+CLEANFILES += version_commit.c
+EXTRA_DIST += src/node/commit-id.sh
 
 bin_PROGRAMS += bcai-govd
 bcai_govd_SOURCES = src/node/main.c

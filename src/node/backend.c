@@ -18,9 +18,9 @@
 #include "node/notify/notify.h"
 #include "node/monitor/overview.h"
 #include "node/upgrade.h"
+#include "node/version.h"
 #include "proto/codec_tx.h"
 
-#include <config.h>
 #include <inttypes.h>
 #include <jansson.h>
 #include <stdlib.h>
@@ -30,7 +30,6 @@
 #define ROOT_HASHES_MAX 8192u
 
 struct backend_state {
-	char version[64];
 	struct hash state_root; /* as last computed */
 	uint64_t state_height;
 };
@@ -38,8 +37,6 @@ struct backend_state {
 void backend_init(struct node *n)
 {
 	n->backend = mem_alloc(sizeof(*n->backend));
-	snprintf(n->backend->version, sizeof(n->backend->version), "%s",
-		 PACKAGE_VERSION);
 	ledger_root(n->ledger, &n->backend->state_root);
 	n->backend->state_height = ledger_last_block(n->ledger)->height;
 }
@@ -78,7 +75,7 @@ static void get_status(void *ctx, struct admin_status *out)
 	memset(out, 0, sizeof(*out));
 	consensus_status(n->consensus, &c);
 	net_counters(n->net, &counters);
-	out->version = n->backend->version;
+	out->version = version_release();
 	out->chain_id = n->genesis->chain_id;
 	out->role = node_is_validator(n) ? "validator" : "observer";
 	out->note = n->note;
@@ -184,6 +181,7 @@ static size_t get_peers(void *ctx, struct admin_peer *out, size_t max)
 		o->role = p->validator ? "validator" : "observer";
 		o->height = told > p->height ? told : p->height;
 		snprintf(o->version, sizeof(o->version), "%.63s", p->version);
+		o->build = p->build;
 		o->first = p->first;
 		o->connected_ms = p->connected_ms;
 		o->latency_us = p->latency_us;

@@ -1,6 +1,4 @@
 /* bcai-govd: read the configuration, run the node, turn signals into calls. */
-#include <config.h>
-
 #include "base/files.h"
 #include "base/libc.h"
 #include "base/log.h"
@@ -10,6 +8,7 @@
 #include "node/listener.h"
 #include "node/node.h"
 #include "node/preflight.h"
+#include "node/version.h"
 
 #include <argp.h>
 #include <errno.h>
@@ -19,7 +18,11 @@
 #include <string.h>
 #include <unistd.h>
 
-const char *argp_program_version = "bcai-govd " PACKAGE_VERSION;
+static void print_version(FILE *out, struct argp_state *state)
+{
+	(void)state;
+	version_print(out, "bcai-govd");
+}
 
 enum { OPTION_CHECK = 256, OPTION_PRINT, OPTION_SET };
 
@@ -367,6 +370,7 @@ int main(int argc, char **argv)
 
 	hold_hup(SIG_BLOCK);
 	libc_limit_retained_memory();
+	argp_program_version_hook = print_version;
 	argp_err_exit_status = EXIT_CONFIG;
 	argp_parse(&ARGP, argc, argv, 0, NULL, &arguments);
 	signal(SIGPIPE, SIG_IGN);

@@ -24,9 +24,9 @@
 #include "node/snapshot/snapshots.h"
 #include "node/stored_state.h"
 #include "node/upgrade.h"
+#include "node/version.h"
 #include "node/vouching.h"
 
-#include <config.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -543,7 +543,8 @@ static enum err open_net(struct node *n, struct err_text *text)
 		.loop = n->loop,
 		.key = n->key,
 		.genesis = n->genesis_hash,
-		.version = PACKAGE_VERSION,
+		.version = version_release(),
+		.build = version_build(),
 		.listen = c->listen[0] ? c->listen : NULL,
 		.advertise = c->advertise[0] ? c->advertise : NULL,
 		.bootstrap = (const char *const *)c->bootstrap,

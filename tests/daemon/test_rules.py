@@ -432,6 +432,8 @@ def ask_board(net, prometheus):
                 .replace("$job", "bcai-gov").replace("$instance", ".*")
             if not prometheus.query(query):
                 empty.add(panel["title"])
+    if not net.cli("version", expect=0).data["commit"]:
+        empty.discard("build_commit_info")
     expect("panels without data", empty, {
         "backup_last_success_timestamp_seconds", "disk_full_in_seconds",
         "tls_certificate_expires_in_seconds"})

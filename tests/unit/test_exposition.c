@@ -30,6 +30,9 @@ static void released_names_keep_their_kind_and_label(void **state)
 {
 	static const char *const RELEASED[] = {
 		"bcai_build_info gauge version",
+		"bcai_build_commit_info gauge commit",
+		"bcai_build_protocol_version gauge bound",
+		"bcai_build_data_schema gauge bound",
 		"bcai_network_info gauge network",
 		"bcai_up_since_timestamp_seconds gauge -",
 		"bcai_readings_age_seconds gauge -",

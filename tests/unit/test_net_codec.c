@@ -70,12 +70,14 @@ static void assert_address(const struct wire_address *a, uint8_t first)
 
 static void a_hello_comes_back(void **state)
 {
-	struct wire_hello in = {.protocol = 3,
-				.version = text("0.1.0-rc"),
-				.address = some_address(5),
-				.height = 12,
-				.answer = true,
-				.seen = text("192.0.2.1")};
+	struct wire_hello in = {
+		.protocol = 3,
+		.version = text("0.1.0-rc"),
+		.address = some_address(5),
+		.height = 12,
+		.answer = true,
+		.seen = text("192.0.2.1"),
+		.build = {"0123456789ab-dirty", {1, 8}, {3, 4}}};
 	struct wire_hello out;
 	struct bytes body;
 
@@ -92,6 +94,47 @@ static void a_hello_comes_back(void **state)
 	assert_int_equal(out.height, 12);
 	assert_true(out.answer);
 	assert_bytes(out.seen, "192.0.2.1");
+	assert_memory_equal(&out.build, &in.build, sizeof(in.build));
+}
+
+static void the_build_in_a_hello_is_optional_and_validated(void **state)
+{
+	static const struct {
+		struct build_info build;
+		enum err result;
+	} CASES[] = {
+		{{"", {0, 0}, {0, 0}}, ERR_OK},
+		{{"", {1, 1}, {1, UINT32_MAX}}, ERR_OK},
+		{{"0123456789012345678901234567890123456789"
+		  "01234567890123456789012"},
+		 ERR_OK},
+		{{"\033[2J"}, ERR_PEER_MALFORMED},
+		{{"\xff"}, ERR_PEER_MALFORMED},
+		{{"", {2, 1}, {3, 4}}, ERR_PEER_MALFORMED},
+		{{"", {0, 8}, {3, 4}}, ERR_PEER_MALFORMED},
+		{{"", {1, 8}, {3, 0}}, ERR_PEER_MALFORMED},
+	};
+	struct wire_hello in = {.address = some_address(5)};
+	struct wire_hello out;
+	struct bytes body;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		in.build = CASES[i].build;
+		memset(&out, 0xff, sizeof(out));
+		body = wire_encode_hello(&arena, &in);
+		assert_int_equal(wire_decode_hello(&out, &arena, body, NULL),
+				 CASES[i].result);
+		if (CASES[i].result == ERR_OK)
+			assert_memory_equal(&out.build, &in.build,
+					    sizeof(in.build));
+	}
+	/* One byte too long. */
+	in.build = CASES[0].build;
+	memset(in.build.commit, 'a', sizeof(in.build.commit));
+	body = wire_encode_hello(&arena, &in);
+	assert_int_equal(wire_decode_hello(&out, &arena, body, NULL),
+			 ERR_PEER_MALFORMED);
 }
 
 static void a_hello_with_odd_parts_is_refused(void **state)
@@ -527,6 +570,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		WIRE_TEST(a_hello_comes_back),
+		WIRE_TEST(the_build_in_a_hello_is_optional_and_validated),
 		WIRE_TEST(a_hello_with_odd_parts_is_refused),
 		WIRE_TEST(a_ping_comes_back),
 		WIRE_TEST(addresses_come_back_up_to_their_number),

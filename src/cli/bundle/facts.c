@@ -3,10 +3,9 @@
 #include "base/arena.h"
 #include "base/files.h"
 #include "base/libc.h"
-#include "base/limits.h"
 #include "cli/render.h"
+#include "node/version.h"
 
-#include <config.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -82,8 +81,8 @@ static int put_library(struct dl_phdr_info *info, size_t size, void *out)
 
 void facts_versions(FILE *out)
 {
-	fprintf(out, "bcai-gov %s\nprotocol %u\ncompiler %s\nglibc %s\n\n",
-		PACKAGE_VERSION, PROTOCOL_VERSION, __VERSION__,
+	version_print(out, "bcai-gov");
+	fprintf(out, "compiler %s\nglibc %s\n\n", __VERSION__,
 		libc_glibc_version());
 	dl_iterate_phdr(put_library, out);
 }

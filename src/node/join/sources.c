@@ -2,8 +2,8 @@
 
 #include "base/clock.h"
 #include "base/hex.h"
+#include "node/version.h"
 
-#include <config.h>
 #include <stdarg.h>
 #include <stdlib.h>
 
@@ -292,7 +292,8 @@ static enum err open_net(struct sources *s, struct err_text *text)
 		.loop = s->loop,
 		.key = order->key,
 		.genesis = order->genesis_hash,
-		.version = PACKAGE_VERSION,
+		.version = version_release(),
+		.build = version_build(),
 		.bootstrap = order->peers,
 		.bootstrap_count = order->peer_count,
 		.book_path = order->book_path,

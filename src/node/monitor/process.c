@@ -1,7 +1,6 @@
 /* What the system tells of this process. */
-#include <config.h>
-
 #include "node/monitor/parts.h"
+#include "node/version.h"
 
 #include <dirent.h>
 #include <math.h>
@@ -47,10 +46,24 @@ static void read_memory(struct readings *out)
 	fclose(f);
 }
 
+static void set_range(struct readings *out, enum metric m,
+		      struct version_range range)
+{
+	readings_set_at(out, m, BOUND_MIN, range.min);
+	readings_set_at(out, m, BOUND_MAX, range.max);
+}
+
 static void read_build(struct readings *out)
 {
-	snprintf(out->version, sizeof(out->version), "%s", PACKAGE_VERSION);
+	const struct build_info build = version_build();
+
+	snprintf(out->version, sizeof(out->version), "%s", version_release());
 	readings_set(out, METRIC_BUILD_INFO, 1);
+	snprintf(out->commit, sizeof(out->commit), "%s", build.commit);
+	if (build.commit[0])
+		readings_set(out, METRIC_COMMIT_INFO, 1);
+	set_range(out, METRIC_PROTOCOLS, build.protocols);
+	set_range(out, METRIC_SCHEMAS, build.schemas);
 }
 
 void monitor_read_process(struct readings *out, double descriptors)
