@@ -106,6 +106,20 @@ def sandbox(request):
 
 
 @pytest.fixture
+def sanitizer_reports(sandbox, monkeypatch):
+    """Fail on any sanitizer report, whatever exit code the test expected."""
+    # Tests preload libraries, which AddressSanitizer refuses by default.
+    monkeypatch.setenv("ASAN_OPTIONS",
+                       f"log_path={sandbox}/sanitizer:verify_asan_link_order=0:exitcode=99")
+    monkeypatch.setenv("UBSAN_OPTIONS", "print_stacktrace=1:exitcode=99")
+    yield
+    reports = [path.read_text(errors="replace")
+               for path in pathlib.Path(sandbox).glob("sanitizer.*")]
+    if reports:
+        raise Failure("\n".join(reports))
+
+
+@pytest.fixture
 def recorded_commands(request, sandbox, monkeypatch):
     """Record the test's bcai-gov command lines for the check of option coverage."""
     monkeypatch.setattr(subprocess, "Popen", usage.Recorded)
@@ -116,7 +130,7 @@ def recorded_commands(request, sandbox, monkeypatch):
 
 
 @pytest.fixture
-def context(request, sandbox, recorded_commands):
+def context(request, sandbox, sanitizer_reports, recorded_commands):
     """Networks that end with the test. Fails the test if a process exited
     unexpectedly or is still running."""
     context = Context(request.config.option.build, sandbox, request.config.option.soak)

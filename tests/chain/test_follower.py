@@ -2,9 +2,13 @@
 
 import time
 
+import pytest
+
 from lib.anvil import ACCOUNTS, wait_until
 from lib.follower import echo, expect, follow, logs, told_up_to
 from lib.rpcproxy import Refusal
+
+pytestmark = pytest.mark.idle
 
 
 def test_once_in_order(ctx):

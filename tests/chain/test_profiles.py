@@ -5,10 +5,14 @@ import concurrent.futures
 import json
 import time
 
+import pytest
+
 from lib.anvil import wait_until
 from lib.endpoint import CREDITS, PROFILES
 from lib.follower import CODE, CONTRACT, REVERTS, echo, expect, follow, told_up_to
 from lib.rpcproxy import Refusal
+
+pytestmark = pytest.mark.idle
 
 
 def chain_of(ctx, count):

@@ -4,9 +4,13 @@ import json
 import os
 import time
 
+import pytest
+
 from lib.anvil import wait_until
 from lib.follower import CODE, REVERTS
 from lib.rpcproxy import Refusal
+
+pytestmark = pytest.mark.idle
 
 # Reverts with four bytes of its own.
 REVERTS_SHORT = "0x63deadbeef60e01b60005260046000fd"

@@ -8,11 +8,15 @@ import shutil
 import threading
 import time
 
+import pytest
+
 from lib import endpoint
 from lib.anvil import ACCOUNTS, KEYS, Failure, wait_until
 from lib.cast import cast
 from lib.endpoint import PROFILES, EndPoint, rlp_items
 from lib.rpcproxy import Refusal
+
+pytestmark = pytest.mark.idle
 
 PAYER, TARGET = ACCOUNTS[1], "0x00000000000000000000000000000000000a11ce"
 GOAL, SECOND = "0x" + "11" * 32, "0x" + "22" * 32

@@ -103,6 +103,7 @@ def proves_outcome(node, tx):
                     expect=0).data["result"] is not None
 
 
+@pytest.mark.slow
 def test_archive_answers_alike(context):
     """A node that joined by a snapshot tells of older blocks, transactions,
     receipts, checkpoints and events just what a node with all blocks does"""
@@ -136,6 +137,7 @@ def test_archive_answers_alike(context):
         alike(guest, node, "watch", *OF_BLOCKS, "--from", "1.1", "--count", "5")
 
 
+@pytest.mark.slow
 def test_archive_pruned(context):
     """A validator that has pruned answers as it did before"""
     net = context.network(validators=2, params=[*PARAMS, "consensus.heartbeat_ms=500"])
@@ -166,6 +168,7 @@ def pages(node, begins):
     return found
 
 
+@pytest.mark.slow
 def test_archive_nobody(context):
     """With its only archive silent a node says what it keeps, what it has searched
     and who might have more, and answers again when the archive does"""
@@ -206,6 +209,7 @@ def test_archive_nobody(context):
         expect("when nobody has the checkpoint", proves_outcome(guest, old["tx"]), False)
 
 
+@pytest.mark.slow
 def test_archive_liar(context):
     """A validator that lies about older blocks is named, and the answer comes from
     the next"""
@@ -246,6 +250,7 @@ def test_archive_liar(context):
         expect("questions to one that was slow", liar.text().count("stalling"), 1)
 
 
+@pytest.mark.slow
 def test_archive_dissent(context):
     """A stranger's word does not count against a validator's"""
     net = context.network(observers=1, params=PARAMS)
@@ -293,6 +298,7 @@ def test_archive_one_source(context):
                         [(["block", old["height"]], NOT_FOUND, "no connected peer gave")])
 
 
+@pytest.mark.slow
 def test_archive_retry(context):
     """A validator that began again from a snapshot finds the signatures of a batch
     that the chain has lost, and an older anchor's checkpoint, at its peers. It

@@ -10,6 +10,8 @@ import socket
 import struct
 import subprocess
 
+import pytest
+
 from lib import page
 from lib.assertions import require
 from lib.backups import at, wait_snapshot
@@ -50,6 +52,7 @@ def uncertified(kind, body):
         b"\tk" + bytes(7), b"\tj" + bytes(7))
 
 
+@pytest.mark.slow
 def test_backup_refused(context):
     """What is no sound backup is named for what it is and restores nothing;
     no file is overwritten, and a full disk leaves none"""

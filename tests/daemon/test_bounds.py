@@ -4,6 +4,8 @@ import json
 import os
 import time
 
+import pytest
+
 from lib import invariants
 from lib.ballots import signed, voting
 from lib.network import Failure, Rpc, wait_until
@@ -36,6 +38,7 @@ def submit_together(node, raws):
     return [answer.get("error") for answer in answers]
 
 
+@pytest.mark.slow
 def test_bounds_account_rate(context):
     """An account that sends faster than it may is told when to go on, others
     do not feel it, and one nonce is waited for once"""
@@ -89,6 +92,7 @@ def test_bounds_connection_rate(context):
         "vote.list", proposal=number)["votes"]) == 5)
 
 
+@pytest.mark.slow
 def test_bounds_another_validator(context):
     """What a validator cannot take, an observer hands to another one at
     once"""
@@ -117,6 +121,7 @@ def test_bounds_another_validator(context):
         raise Failure(f"it took {took:.1f} s: the observer waited")
 
 
+@pytest.mark.slow
 def test_bounds_slow_disk(context):
     """When less may wait for the disk than one batch brings, a node takes on
     less and goes on"""

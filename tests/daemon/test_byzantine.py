@@ -10,6 +10,8 @@ import statistics
 import subprocess
 import time
 
+import pytest
+
 from lib import invariants
 from lib.byzantine import Villain, evidence, start, vote_times
 from lib.network import Failure, Rpc, wait_until
@@ -28,6 +30,7 @@ def still_well(net, number, voters=6):
     invariants.same_state_root(net.alive)
 
 
+@pytest.mark.core
 def test_byzantine_twins(context):
     """Two batches of one sequence stop no leader, not even after a restart of
     all"""
@@ -50,6 +53,7 @@ def is_told_final(error):
         "with result ok" in error["message"]
 
 
+@pytest.mark.slow
 def test_byzantine_copies(context):
     """One transaction handed to every node at once, eight of them together:
     each node tells the result, none a refusal; an alert about the copies is
@@ -92,6 +96,8 @@ def test_byzantine_copies(context):
             raise Failure(f"{event}")
 
 
+@pytest.mark.core
+@pytest.mark.slow
 def test_byzantine_poison(context):
     """A batch whose origin's signature does not hold at one node is fetched
     again there: nobody is slower for it"""
@@ -108,6 +114,7 @@ def test_byzantine_poison(context):
             raise Failure(f"no node's log says that the villain {words}")
 
 
+@pytest.mark.slow
 def test_byzantine_blocks(context):
     """2,100 blocks that nobody asked for keep no block out"""
     net, number = start(context)
@@ -120,6 +127,7 @@ def certified(node):
     return int(node.rpc("checkpoint.get")["height"])
 
 
+@pytest.mark.slow
 def test_byzantine_checkpoints(context):
     """Votes for checkpoints far ahead, forged or not, keep none from being
     certified"""
@@ -137,6 +145,8 @@ def test_byzantine_checkpoints(context):
         still_well(net, number)
 
 
+@pytest.mark.core
+@pytest.mark.slow
 def test_byzantine_mangled(context):
     """A chain told with the batches' own sequences changed is refused, and
     what is fetched from others gives receipts"""
@@ -163,6 +173,7 @@ def test_byzantine_mangled(context):
         still_well(net, number)
 
 
+@pytest.mark.slow
 def test_byzantine_misname(context):
     """A leader's block that lists a batch under another sequence does not
     become final, and whoever joins later gets the whole chain"""
@@ -179,6 +190,7 @@ def test_byzantine_misname(context):
     invariants.same_history(net.alive)
 
 
+@pytest.mark.slow
 def test_byzantine_forgery(context):
     """A batch with a forged transaction inside is evidence against its origin,
     on every node, also on one that never got the batch or was away, and after
@@ -220,6 +232,7 @@ def test_byzantine_forgery(context):
         raise Failure(f"told {log.count('EVIDENCE')} times")
 
 
+@pytest.mark.slow
 def test_byzantine_confessions(context):
     """Two hundred pieces of evidence that a validator made against itself are
     kept as far as they tell something, and harm nobody"""
@@ -242,6 +255,7 @@ def test_byzantine_confessions(context):
         raise Failure("evidence was lost with a restart")
 
 
+@pytest.mark.slow
 def test_byzantine_refusals(context):
     """A validator that invents refusals is believed neither by another one nor
     by an observer"""
@@ -288,6 +302,7 @@ def cost(node, seconds):
     return (ticks(node.pid) - before) / 100 / (time.monotonic() - since)
 
 
+@pytest.mark.slow
 def test_byzantine_questions(context):
     """A stranger that asks for the chain without end gets its share and no
     more"""
@@ -301,6 +316,7 @@ def test_byzantine_questions(context):
         still_well(net, number)
 
 
+@pytest.mark.slow
 def test_byzantine_votes(context):
     """Thousands of votes a second with bad signatures cost a validator little,
     and slow nobody down"""
@@ -313,6 +329,7 @@ def test_byzantine_votes(context):
         still_well(net, number)
 
 
+@pytest.mark.slow
 def test_byzantine_heights(context):
     """A stranger that claims the highest of heights stops no validator, and no
     observer takes it for the truth"""

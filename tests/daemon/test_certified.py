@@ -2,6 +2,8 @@
 
 import hashlib
 
+import pytest
+
 from lib import stores
 from lib.daemon import Daemon
 from lib.decisions import expect
@@ -77,6 +79,7 @@ def outlives_kills(node):
     return before
 
 
+@pytest.mark.slow
 def test_certified_state_is_always_there(context):
     """Proofs come at once: before the first checkpoint, under load, at rest,
     after kill -9 and after a join"""

@@ -7,6 +7,8 @@ import shutil
 import signal
 import time
 
+import pytest
+
 from lib import invariants
 from lib.faults import STAND_S
 from lib.load import Load
@@ -78,6 +80,7 @@ class Chaos:
             self.forgetful, self.stopped])
 
 
+@pytest.mark.slow
 def test_chaos(context):
     """Any fault after any other, one node at a time, loses nothing, and the
     three others never wait long"""

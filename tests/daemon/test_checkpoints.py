@@ -3,6 +3,8 @@
 import os
 import shutil
 
+import pytest
+
 from lib import invariants
 from lib.faults import PARAMS, VOTERS
 from lib.load import Load
@@ -29,6 +31,7 @@ def certified(node):
             return heights
 
 
+@pytest.mark.slow
 def test_checkpoints_of_a_late_node(context):
     """A node that starts from nothing, when there are many checkpoints, ends
     with every certificate, also when it is killed on the way"""

@@ -2,6 +2,8 @@
 
 import time
 
+import pytest
+
 from lib import invariants
 from lib.clock import Clock
 from lib.faults import PARAMS, VOTERS, never_long, settle, start
@@ -29,6 +31,7 @@ def expect_finding(node, word, ok, says):
         raise Failure(f"{word} of {node.name}: {row}, not {says!r}")
 
 
+@pytest.mark.slow
 def test_clock_ahead(context):
     """The blocks of a validator whose clock is 3 s ahead are accepted; it says
     that its clock is wrong, and so do the others, until it is right"""
@@ -83,6 +86,7 @@ def test_clock_behind(context):
     expect_finding(victim, "health", False, "is 10 min 0 s behind")
 
 
+@pytest.mark.slow
 def test_clock_steps(context):
     """A validator whose clock jumps ahead or back stops nobody and signs
     nothing wrong, and with the right time it counts again"""
@@ -115,6 +119,7 @@ def test_clock_steps(context):
     invariants.goes_on(net, "witness", numbers[1])
 
 
+@pytest.mark.slow
 def test_clock_idle(context):
     """A node that is an hour ahead neither moves block time nor makes an idle
     network end a vote before its time"""
@@ -140,6 +145,7 @@ def test_clock_idle(context):
                lambda: victim.rpc("node.ready")["ready"])
 
 
+@pytest.mark.slow
 def test_clock_all_ahead(context):
     """When all clocks were an hour ahead and are put right, votes become final as
     before, and every node tells that block time is ahead until it is not"""

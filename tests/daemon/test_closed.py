@@ -10,6 +10,8 @@ import subprocess
 import threading
 import time
 
+import pytest
+
 from lib import closed, invariants, stores
 from lib.daemon import Daemon, peer_address
 from lib.decisions import expect
@@ -39,6 +41,7 @@ def check(node):
                             expect=0).data
 
 
+@pytest.mark.slow
 def test_closed_answers(context):
     """Readers are told the same before, while and after votes close, and after
     a restart; the state is the one that the specification says"""
@@ -96,6 +99,7 @@ def kill_around_a_block(late, rounds, has_the_block):
     print(f"{behind} of {kills} kills came behind the block")
 
 
+@pytest.mark.slow
 def test_closed_migration(context):
     """The first block of version 5 closes all votes that ended before, or none,
     whenever a node is killed"""
@@ -158,6 +162,7 @@ def shows_what_it_has(node, numbers, lacking):
         len(numbers)), expect=0).data, voter["ballots"])
 
 
+@pytest.mark.slow
 def test_closed_fetched(context):
     """A node that has the state alone says what it lacks, names a peer with
     other ballots, and gets the right ones from another, killed or not"""
@@ -204,6 +209,7 @@ def test_closed_fetched(context):
            before["lists"][0])
 
 
+@pytest.mark.slow
 def test_closed_slow_peer(context):
     """A peer that gives ballots slowly, but in time, is not asked for all"""
     net = network(context, NO_RUNS, validators=1, observers=2)
@@ -272,6 +278,7 @@ def kinds_in(node):
     return {key[:1] for key in stores.read(node.folder)} & {b"n", b"o"}
 
 
+@pytest.mark.slow
 def test_closed_crowd(context):
     """Ballots that came in a crowd are stored in runs, then in pages; readers, a
     restart, a backup and a joiner are given them like any others"""
@@ -315,6 +322,7 @@ def test_closed_crowd(context):
     expect("and pages", kinds_in(node), set())
 
 
+@pytest.mark.slow
 def test_closed_crowd_killed(context):
     """Whenever a node is killed, a vote has its runs or its pages, never both"""
     net = network(context, validators=2, observers=1)

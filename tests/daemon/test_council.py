@@ -3,6 +3,8 @@ overrides them."""
 
 import json
 
+import pytest
+
 from lib import invariants
 from lib.clock import Clock
 from lib.network import Failure, wait_until
@@ -141,6 +143,7 @@ def test_council_acts(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.slow
 def test_council_veto(context):
     """Two of three members stop a proposal that has passed; a constitutional
     one overrides them, and it is executed; the same veto is not possible

@@ -77,6 +77,7 @@ def test_dashboard_top(context):
     net.cli("top", "ftp://127.0.0.1", expect=3)
 
 
+@pytest.mark.slow
 def test_dashboard_many(context):
     """Twenty nodes fit 24 lines; one that hangs, lies or talks nonsense is shown
     so, and holds up no other"""
@@ -121,6 +122,7 @@ def test_dashboard_many(context):
         expect(f"with odd {list(changes)}", (code, "is no overview" in text), (2, True))
 
 
+@pytest.mark.core
 def test_dashboard_console(context):
     """The local server answers only its own page, with the secret, and operates
     only through the operator's socket; a node's listener never does"""

@@ -6,6 +6,8 @@ import os
 import shutil
 import subprocess
 
+import pytest
+
 from lib import invariants
 from lib.assertions import expect
 from lib.network import Failure, wait_until
@@ -26,6 +28,7 @@ def edges(node, name, *more):
              row["amount"]) for row in rows]
 
 
+@pytest.mark.slow
 def test_delegation_commands(context):
     """Full, conditional, limited and expiring delegations, an opt-out, and
     clearing one or all: each command says what it did and every node shows
@@ -163,6 +166,7 @@ def vote(net, node, number, name, choice):
                    lambda: each.height() >= int(done["height"]))
 
 
+@pytest.mark.core
 def test_delegated_votes_count(context):
     """A delegate carries who has not voted, a ballot takes it back, what is
     delegated too late does not count, and a node that was killed in between

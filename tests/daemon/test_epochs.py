@@ -9,6 +9,8 @@ import statistics
 import threading
 import time
 
+import pytest
+
 from lib import invariants
 from lib.decisions import expect
 from lib.load import Load
@@ -97,6 +99,7 @@ def pauses(node):
                          if a["epoch"] != b["epoch"]]
 
 
+@pytest.mark.slow
 def test_epochs_of_weights(context):
     """Weights that a vote gave count from the next epoch on, on all nodes, while
     ballots become final as ever: at a turn they wait for less than a second"""
@@ -121,6 +124,7 @@ def test_epochs_of_weights(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.slow
 def test_epochs_after_an_upgrade(context):
     """In a network that was founded with version 2 of the protocol a vote on
     validators changes nobody before version 3 is in force; then it does"""
@@ -150,6 +154,7 @@ def test_epochs_after_an_upgrade(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.slow
 def test_epochs_killed(context):
     """kill -9 of each node in turn, and of all at once, at any moment around the
     end of an epoch, under load: the next one begins, and nothing is lost"""
@@ -194,6 +199,7 @@ def told_away(node):
     return re.findall(r"; (\w+) is away since height [1-9]\d*, \d.*? ago", text)
 
 
+@pytest.mark.slow
 def test_epochs_missed(context):
     """Who was away for ten epochs, who lost its database, and who comes back with
     a copy from before an epoch began: each kept its place, finds its way to the

@@ -8,6 +8,8 @@ import signal
 import subprocess
 import time
 
+import pytest
+
 from lib import invariants
 from lib.daemon import Daemon, peer_address
 from lib.faults import PARAMS, VOTERS, load, never_long, settle, start
@@ -16,6 +18,7 @@ from lib.network import Failure, RpcError, wait_until
 from lib.processes import dismiss
 
 
+@pytest.mark.core
 def test_fault_kill_each(context):
     """kill -9 of each node in turn under load loses nothing acknowledged"""
     rounds = context.rounds(10, 200)
@@ -45,6 +48,7 @@ def freeze(net, work, node, seconds):
     return longest
 
 
+@pytest.mark.slow
 def test_fault_load_command(context):
     """The load command outlives the nodes that it sends to: what one did not
     answer becomes final through another"""
@@ -74,6 +78,7 @@ def test_fault_load_command(context):
         raise Failure(out)
 
 
+@pytest.mark.slow
 def test_fault_frozen(context):
     """Each node in turn frozen with SIGSTOP under load never makes the others
     wait for more than a few seconds, and catches up when it goes on"""
@@ -92,6 +97,7 @@ def test_fault_frozen(context):
     never_long(waits)
 
 
+@pytest.mark.slow
 def test_fault_frozen_in_a_row(context):
     """A node that has just thawed counts at once: the next may freeze while
     it is still catching up"""
@@ -107,6 +113,7 @@ def test_fault_frozen_in_a_row(context):
     never_long(waits)
 
 
+@pytest.mark.slow
 def test_fault_liar(context):
     """A validator that claims blocks nobody has keeps no other from voting"""
     net, numbers = start(context)
@@ -136,6 +143,7 @@ def test_fault_liar(context):
     never_long([longest])
 
 
+@pytest.mark.slow
 def test_fault_restart_all(context):
     """All nodes killed at once come back with everything acknowledged"""
     net, numbers = start(context)
@@ -163,6 +171,7 @@ def is_final(net, tx):
         return None
 
 
+@pytest.mark.slow
 def test_fault_accepted(context):
     """What was said to be accepted becomes final, though every node is killed
     in the moment of saying so"""
@@ -191,6 +200,7 @@ def test_fault_accepted(context):
     invariants.same_history(net.nodes)
 
 
+@pytest.mark.slow
 def test_fault_stop_in_order(context):
     """Nodes stopped with TERM exit cleanly and come back where they were"""
     net, numbers = start(context)
@@ -213,6 +223,7 @@ def test_fault_stop_in_order(context):
     settle(net, numbers, work.acknowledged)
 
 
+@pytest.mark.slow
 def test_fault_data_removed(context):
     """A node whose database was removed, with key and sign log kept, fetches
     everything again from the others"""
@@ -228,6 +239,7 @@ def test_fault_data_removed(context):
     settle(net, numbers, work.acknowledged)
 
 
+@pytest.mark.slow
 def test_fault_young_data_removed(context):
     """The database is removed while the sign log still tells which blocks were
     agreed on: what was in them comes from the others"""
@@ -245,6 +257,7 @@ def test_fault_young_data_removed(context):
     settle(net, numbers, None)
 
 
+@pytest.mark.slow
 def test_fault_directory_removed(context):
     """A node whose whole data directory was removed joins anew with its key
     from a backup: it gets everything that was acknowledged, and does not
@@ -274,6 +287,7 @@ def test_fault_directory_removed(context):
         victim.alive = False
 
 
+@pytest.mark.slow
 def test_fault_one_absent(context):
     """With one of four absent for good the network goes on"""
     net, numbers = start(context)
@@ -283,6 +297,7 @@ def test_fault_one_absent(context):
     settle(net, numbers, work.acknowledged)
 
 
+@pytest.mark.slow
 def test_fault_two_absent(context):
     """With two of four absent nothing becomes final, and when one is back
     the network goes on by itself"""
@@ -306,6 +321,7 @@ def test_fault_two_absent(context):
     settle(net, numbers, None)
 
 
+@pytest.mark.slow
 def test_fault_sign_log_removed(context):
     """A node whose sign log is gone while its key is not new follows as an
     observer and says so"""

@@ -7,6 +7,8 @@ import pathlib
 import subprocess
 import textwrap
 
+import pytest
+
 from lib.decisions import expect
 from lib.inputs import accounts_of, genesis_of, init_words, key_of, people, save
 from lib.network import Failure, refuses
@@ -119,6 +121,7 @@ def test_files_of_a_node(context):
                       if row["name"] == "genesis"], [False])
 
 
+@pytest.mark.slow
 def test_files_passphrase(context):
     """A passphrase file from Windows or a Mac opens the key, and
     --check-config tells one that does not"""
@@ -172,6 +175,7 @@ def test_files_key_import(context):
         (["key", "import", "x", ann["seed"]], 3, "in a file or on stdin")])
 
 
+@pytest.mark.slow
 def test_files_texts_and_receipts(context):
     """A description is published whole and with plain line ends, or not at all;
     transactions and receipts survive mail and Windows"""

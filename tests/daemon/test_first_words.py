@@ -8,6 +8,8 @@ import socket
 import subprocess
 import threading
 
+import pytest
+
 from lib.network import Failure, wait_until
 
 PARAMS = ["standard.voting_ms=600000", "proposal.max_open=1024"]
@@ -26,6 +28,7 @@ def told(result, code, *parts):
                       f"{result.out} {result.err}")
 
 
+@pytest.mark.slow
 def test_words_shortened_tx(context):
     """A transaction is found by its id as it is shown, and one that fits
     several names them"""
@@ -209,6 +212,7 @@ def piped(context, text, *words, code=0):
 SECRET = ("--passphrase-file", "FILE")
 
 
+@pytest.mark.slow
 def test_words_pipes(context):
     """What takes a file takes a pipe, and says of a directory, an empty file
     and one without an end what is wrong with it"""
@@ -251,6 +255,7 @@ def test_words_pipes(context):
                 raise Failure(f"{words}: exit {code}: {err}")
 
 
+@pytest.mark.slow
 def test_words_pipes_signed(context):
     """A description comes through a pipe, a receipt goes into one and comes
     back, and one passphrase opens both keys that a command needs"""

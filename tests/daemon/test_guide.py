@@ -39,12 +39,14 @@ def find_packages(context):
         raise Skip(done.stderr.strip())
 
 
+@pytest.mark.core
 def test_guide_readme(context):
     """Who reads README.md, thinks and types gets through its five minutes"""
     context.codes.add(-signal.SIGKILL)  # It has a validator killed.
     follow_readme(context, "Five minutes", READER_S)
 
 
+@pytest.mark.core
 def test_guide_readme_chain(context):
     """The auditor of README.md is paid, however slowly it is typed; skipped
     where there is no anvil"""
@@ -52,6 +54,7 @@ def test_guide_readme_chain(context):
     follow_readme(context, "With a main chain", READER_S)
 
 
+@pytest.mark.slow
 def test_guide_readme_chain_pasted(context):
     """And when it is pasted at once"""
     find_packages(context)
@@ -80,11 +83,13 @@ def test_guide_readme_join(context):
             process.wait(20, 0)
 
 
+@pytest.mark.core
 def test_guide_tour(context):
     """The tour prints what its page shows"""
     follow(context, "doc/guide/tour.md")
 
 
+@pytest.mark.slow
 def test_guide_join(context):
     """The page about joining prints what it shows"""
     follow(context, "doc/guide/join.md", pause=0)
@@ -107,11 +112,13 @@ def follow_with_chain(context, page):
         "PATH": f"{context.build}:{tools}:{os.environ['PATH']}"})
 
 
+@pytest.mark.slow
 def test_guide_main_chain(context):
     """So does the page about the main chain; skipped where there is no anvil"""
     follow_with_chain(context, "doc/guide/main-chain.md")
 
 
+@pytest.mark.slow
 def test_guide_safeguards(context):
     """And that about limits and guards"""
     follow_with_chain(context, "doc/guide/safeguards.md")

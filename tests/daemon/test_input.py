@@ -97,6 +97,7 @@ def expect_code(what, got, wanted):
         raise Failure(f"{what}: error {got}, not {wanted}")
 
 
+@pytest.mark.slow
 def test_input_second_implementation(context):
     """A vote made by an independent implementation of the specification is
     accepted, counted, and verifies by its receipt"""
@@ -116,6 +117,8 @@ def test_input_second_implementation(context):
         raise Failure("tx decode does not name the account")
 
 
+@pytest.mark.core
+@pytest.mark.slow
 def test_input_transactions(context):
     """Each wrong transaction gets its own error and changes nothing"""
     desk = Desk(context)
@@ -185,6 +188,8 @@ def test_input_transactions(context):
     invariants.same_history(desk.net.nodes)
 
 
+@pytest.mark.core
+@pytest.mark.slow
 def test_input_command_line(context):
     """The command line tells refusals by exit code, number and name"""
     desk = Desk(context)
@@ -268,6 +273,7 @@ def test_input_unknown_things(context):
     desk.unchanged("what does not exist")
 
 
+@pytest.mark.core
 def test_input_socket(context):
     """Malformed lines on the socket get the standard errors and harm
     nobody else"""
@@ -327,6 +333,7 @@ def test_input_long_lines(context):
     desk.unchanged("long and half lines")
 
 
+@pytest.mark.core
 def test_input_noise(context):
     """Random bytes and random edits of good requests never stop a node"""
     desk = Desk(context)

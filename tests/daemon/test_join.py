@@ -4,6 +4,8 @@ import os
 import re
 import shutil
 
+import pytest
+
 from lib import invariants
 from lib.daemon import Daemon, peer_address
 from lib.network import Failure, wait_until
@@ -11,6 +13,7 @@ from lib.network import Failure, wait_until
 PARAMS = ["standard.voting_ms=600000"]
 
 
+@pytest.mark.core
 def test_join_and_follow(context):
     """join fetches and checks the genesis from a peer, and the new node
     follows the network from its first block"""

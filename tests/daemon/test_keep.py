@@ -7,6 +7,8 @@ import shutil
 import subprocess
 import time
 
+import pytest
+
 from lib import invariants
 from lib.clock import Clock
 from lib.decisions import expect
@@ -61,6 +63,7 @@ def is_whole(node):
            [block["hash"] for block in blocks[:-1]])
 
 
+@pytest.mark.slow
 def test_keep_killed(context):
     """Killed 50 times while it prunes, a node goes on where it was; and then
     its disk shrinks by itself"""
@@ -91,6 +94,7 @@ def test_keep_killed(context):
     db(node, "check")
 
 
+@pytest.mark.slow
 def test_keep_away_too_long(context):
     """All validators prune. One that was away says what it needs, catches up
     from an archive, and after db wipe from a snapshot"""
@@ -132,6 +136,7 @@ def has_checkpoint(node, height):
         return False
 
 
+@pytest.mark.slow
 def test_keep_changes(context):
     """A young network and a clock that jumps lose nothing; keep is lowered and
     raised; anchors keep their certificates; growth outlasts a restart"""
@@ -212,6 +217,7 @@ def files(folder):
             if path.is_file() and path.name != "LOCK"}
 
 
+@pytest.mark.core
 def test_keep_wipe(context):
     """db wipe takes store and snapshots and nothing else, also behind a link;
     one that was cut short is finished by the next start"""
@@ -278,16 +284,19 @@ def prune_recorded(context, version):
     db(node, "check")
 
 
+@pytest.mark.slow
 def test_keep_recorded_4e0cb6f(context):
     """Data of an earlier release is pruned, and the node killed meanwhile"""
     prune_recorded(context, "4e0cb6f")
 
 
+@pytest.mark.slow
 def test_keep_recorded_b154755(context):
     """So is that of another"""
     prune_recorded(context, "b154755")
 
 
+@pytest.mark.slow
 def test_keep_recorded_fd88bfd(context):
     """And that of a third"""
     prune_recorded(context, "fd88bfd")

@@ -52,6 +52,7 @@ def owner_of(node):
                 if row["node_id"] == node.node_id)
 
 
+@pytest.mark.slow
 def test_keys_stolen(context):
     """An owner puts a new node in the place of a stolen key, without a vote,
     and hands it to another owner, which its signature says, too. The old
@@ -226,6 +227,7 @@ def move(net, node):
     return old
 
 
+@pytest.mark.slow
 def test_keys_moved_with_a_chain(context):
     """A founder of a network with a main chain goes to another machine. Without
     the key that pays there it does not start, and says so; with it it signs for

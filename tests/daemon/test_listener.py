@@ -55,6 +55,7 @@ def faults(value, schema, named):
             yield from faults(member, schema.get("properties", {}).get(name, others), named)
 
 
+@pytest.mark.core
 def test_listener_methods(context):
     """An observer takes a ballot and answers as its socket does and as openapi.json
     says; nothing that operates is reachable"""
@@ -196,6 +197,7 @@ def test_listener_calendar(context):
     expect("a stranger", web.get("/api/calendar.ics?account=" + "1" * 64).status, 404)
 
 
+@pytest.mark.core
 def test_listener_tls(context):
     """A certificate is renewed while streams go on, and its faults are named"""
     net = context.network(validators=1, tls=True)
@@ -240,6 +242,7 @@ def test_listener_tls(context):
     is_refused("expired on", **clock.environment)
 
 
+@pytest.mark.slow
 def test_listener_guide(context):
     """The page about the HTTP listener prints what it shows"""
     port = free_ports(1)[0]

@@ -31,6 +31,7 @@ def take(stream, count):
     return list(itertools.islice(stream, count))
 
 
+@pytest.mark.core
 def test_listener_events(context):
     """Streams filter, tell tallies, and go on behind any event on another node"""
     net, number = voting(context, validators=1, observers=1)
@@ -97,6 +98,7 @@ def return_together(web, events):
     expect("they share pages", time.monotonic() - began < 40, True)
 
 
+@pytest.mark.slow
 def test_listener_slow_readers(context):
     """More events than the ring holds reach a reader beside 300 who do not read;
     such a one is dropped in time, and goes on from its last id; many catch up together"""

@@ -59,6 +59,7 @@ def expect_malformed_heads_refused(send):
             raise Failure(f"{rest}: statuses {found}, expected one of {allowed}")
 
 
+@pytest.mark.core
 def test_listener_framing(context):
     """A request whose end or host is in doubt is refused, and nothing behind it is read"""
     web = Listener(node_with(context, hosts="vote.example"))
@@ -295,6 +296,7 @@ def test_listener_handshake_rate(context):
     expect("its neighbour", Listener(node, "127.0.1.2").get("/ready").status, 200)
 
 
+@pytest.mark.slow
 def test_listener_broken_off(context):
     """Requests that are damaged or broken off at any point leave nothing behind"""
     samples = [POST + HOST + CHUNKED + CHUNKS, POST + HOST + LENGTH + b"\r\n{}", *(

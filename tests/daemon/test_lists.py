@@ -5,6 +5,8 @@ import json
 import os
 import subprocess
 
+import pytest
+
 from lib.network import Failure, RpcError, wait_until
 
 PARAMS = ["standard.voting_ms=600000", "technical.voting_ms=3000",
@@ -134,6 +136,7 @@ def test_lists_proposals(context):
             raise Failure(f"{wrong} was taken")
 
 
+@pytest.mark.slow
 def test_lists_accounts(context):
     """What an account voted, the accounts with most, and the totals are those
     of all ballots, also after a restart"""
@@ -192,6 +195,7 @@ def test_lists_accounts(context):
         node.start()
 
 
+@pytest.mark.slow
 def test_lists_stake(context):
     """Stake sent to another account leaves at once, counts after it matured,
     and is shown as it stands on the way; a new account is made by it"""

@@ -29,6 +29,7 @@ def new_parameters(context, chain):
         "--create", code)["contractAddress"])
 
 
+@pytest.mark.slow
 def test_mainchain_effects(context):
     """Every kind of action takes effect on the chain it names: coins and
     tokens from the treasury, a parameter, a patch of a proxy, a call of a
@@ -415,6 +416,7 @@ def link(chain, node):
                     "chain")
 
 
+@pytest.mark.slow
 def test_mainchain_joined(context):
     """A network that began without a chain gets one: validators link their
     addresses, one operator deploys, all take it into their configuration"""
@@ -448,6 +450,7 @@ def test_mainchain_joined(context):
            chain.call(chain.gateway, "nextNonce()(uint64)"), 0)
 
 
+@pytest.mark.slow
 def test_mainchain_absent(context):
     """A validator who never links an address does not keep the others from
     their main chain; when he comes at last he counts from the next epoch on"""

@@ -2,6 +2,8 @@
 
 import os
 
+import pytest
+
 from lib import invariants
 from lib.network import Failure, wait_until
 from lib.output import for_people
@@ -22,6 +24,7 @@ def expect_told(node, number, words, **members):
         raise Failure(f"no {words!r} in {told}")
 
 
+@pytest.mark.core
 def test_member_comes_and_goes(context):
     """An observer that is voted in validates without a restart, and counts when
     another one is down; a validator that is voted out goes on as an observer"""
@@ -45,6 +48,7 @@ def test_member_comes_and_goes(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.slow
 def test_member_who_is_away(context):
     """Who was voted in gets nothing while its node is down, and holds up
     nobody; when it starts it gets its seat; the proposal tells all of that"""
@@ -88,6 +92,7 @@ def signing_row(node):
                 if row["name"] == "signing")
 
 
+@pytest.mark.slow
 def test_member_configured_as_observer(context):
     """A node that is configured as an observer does not validate when it is
     voted in, and says why; without that line it gets its seat"""
@@ -121,6 +126,7 @@ def test_member_configured_as_observer(context):
     nobody_is_accused(net)
 
 
+@pytest.mark.slow
 def test_member_leaves(context):
     """A validator leaves by one command, which asks when fewer may fail then;
     it is refused while those who stay could not go on"""

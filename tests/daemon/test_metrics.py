@@ -39,6 +39,7 @@ def names(values):
     return {name.partition(":")[0] for name in values}
 
 
+@pytest.mark.slow
 def test_metrics_validators(context):
     """Healthy validators miss nothing though certificates leave one out; a frozen
     one does; with two gone there is no quorum; an observer tells none of this"""
@@ -87,6 +88,7 @@ def test_metrics_validators(context):
     wait_for(observer, "also for an observer", lambda m: m["finality_overdue_seconds"] > 1)
 
 
+@pytest.mark.slow
 def test_metrics_cut_off(context):
     """A validator that was cut off has missed what it then fetches; one that was
     stopped has not"""
@@ -116,6 +118,7 @@ def test_metrics_cut_off(context):
         expect("after a stop", wait_for(last, "it signs", lambda m: m[SIGNED] >= 4)[MISSED], 0)
 
 
+@pytest.mark.slow
 def test_metrics_far_away(context):
     """Under load, a validator whose votes are in no certificate misses nothing"""
     net, proxy, cables = start(context, ["consensus.delta_ms=2000"])
@@ -131,6 +134,7 @@ def test_metrics_far_away(context):
         expect("offline", metrics(net.nodes[0])[OFFLINE], 0)
 
 
+@pytest.mark.slow
 def test_metrics_refused(context):
     """A validator that nobody hears misses blocks and is offline for the others,
     and so is one without its sign log; another state root is counted"""
@@ -172,6 +176,7 @@ def configure(node, text):
         file.write(text)
 
 
+@pytest.mark.core
 def test_metrics_listeners(context):
     """/metrics is not for those behind a proxy unless they are named; a listener of
     its own serves nothing else; both answer during a join; idle is not overdue"""

@@ -83,6 +83,7 @@ def test_news_feed(context):
                lambda: entries(web, mine)[0] == "Your account has a new key", 0.5)
 
 
+@pytest.mark.slow
 def test_news_bounds(context):
     """Feed and calendar have all open votes, over several pages; of results the
     feed has the last 50"""
@@ -100,6 +101,7 @@ def test_news_bounds(context):
     expect("results", set(entries(web)), {f"Rejected: Item {n}" for n in range(53, 103)})
 
 
+@pytest.mark.slow
 def test_news_in_the_browser(context):
     """Notifications come only when asked for, once each, and also in a hidden tab"""
     net = cooperative(context, 1)

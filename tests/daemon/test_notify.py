@@ -112,6 +112,7 @@ def test_notify_death(context):
            and over["startsAt"] == alert["startsAt"] < over["endsAt"], over)
 
 
+@pytest.mark.slow
 def test_notify_repeat_and_clear(context):
     """What fires is repeated; a restart neither tells it anew nor clears it,
     and what ended while the node was stopped gets its all-clear"""
@@ -138,6 +139,7 @@ def test_notify_repeat_and_clear(context):
                lambda: course(hook, name)[before:] == ["resolved"])
 
 
+@pytest.mark.slow
 def test_notify_detectors(context):
     """Each new alert of the detectors is told once, with its evidence and with
     hostile titles as text: none of the past, none again, none lost in a stop"""
@@ -188,6 +190,7 @@ def test_notify_detectors(context):
         expect_told(first, second, third)
 
 
+@pytest.mark.slow
 def test_notify_troubles(context):
     """A command that hangs and a receiver that is dead are logged once, counted
     and shown, stop the ping and nothing else, and are told when they are back"""
@@ -258,6 +261,7 @@ def test_notify_first_ping(context):
     require(time.monotonic() - began >= 5, "it came at once")
 
 
+@pytest.mark.core
 def test_notify_command(context):
     """The command gets its variables, and none of the node's descriptors,
     secrets or signals; it may be named by the environment"""

@@ -1,6 +1,8 @@
 """A validator that signs two things that contradict each other is taken out by
 the others, unless they need it."""
 
+import pytest
+
 from lib import invariants
 from lib.byzantine import alerts, contradict, doctor_says, wait_alert
 from lib.network import Failure, wait_until
@@ -46,6 +48,7 @@ def test_offence_takes_out(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.slow
 def test_offence_of_who_is_needed(context):
     """Of three validators with one down none can go: the alert comes alone, and
     the one that contradicted itself is out when the other is back"""

@@ -77,6 +77,7 @@ def test_operator_configuration(context):
             raise Failure(f"the message lacks {part}: {done.stderr}")
 
 
+@pytest.mark.slow
 def test_operator_encrypted_key(context):
     """A node whose key is encrypted starts with the passphrase from a file or
     the environment, and without it says so and exits with 78"""
@@ -237,6 +238,7 @@ def hup_until(process, done, seconds=60):
     return sent
 
 
+@pytest.mark.slow
 def test_operator_hup_always(context):
     """HUP while the key and the database are opened, twice in a row, and while
     it stops: a node reloads or goes on, and ends as it was told to"""
@@ -376,6 +378,7 @@ def test_operator_stop(context):
         raise Failure(f"came back at {node.height()}, was at {height}")
 
 
+@pytest.mark.slow
 def test_operator_standstill(context):
     """While too few validators run, each node says that work waits in vain, and
     that all is well when they are back"""

@@ -6,6 +6,8 @@ import contextlib
 import os
 import signal
 
+import pytest
+
 from lib import invariants
 from lib.daemon import Daemon, peer_address
 from lib.decisions import (FRIEND, PARAMS, VOTERS, decide, expect, open_chains, propose,
@@ -233,6 +235,7 @@ def newcomer_sees_all(context, net, known, genesis, acknowledged):
             net, newcomer, context.folder), epochs)
 
 
+@pytest.mark.slow
 def test_outlives_its_founders(context):
     """Four validators are replaced one by one by four others under a running
     election: every ballot that was acknowledged counts, the treasury pays

@@ -205,6 +205,7 @@ def read_statutes(app):
     app.says("Cancelled", HOSTILE)
 
 
+@pytest.mark.slow
 def test_pages_propose(context):
     """Long statutes with dates and actions go from the form through a draft to
     the ledger as they were shown; the council's acts are read and approved"""
@@ -253,6 +254,7 @@ def edit_without_change(app, net, kind, *actions):
     expect("draft", (after["title"], after["actions"]), ("Edited", before["actions"]))
 
 
+@pytest.mark.slow
 def test_pages_treasury(context):
     """A payment is proposed in the browser, shows its balances before and after,
     and is made on a real chain"""
@@ -300,6 +302,7 @@ def test_pages_treasury(context):
         app.look("treasury", "Pay the roofer", "Paid")
 
 
+@pytest.mark.slow
 def test_pages_lies(context):
     """Answers that were changed on their way are said loudly, and nothing is
     called counted without a receipt that holds"""
@@ -420,6 +423,7 @@ def outlast_the_node(app, net):
     app.lacks("No connection")
 
 
+@pytest.mark.slow
 def test_pages_visitor(context):
     """In a network of version 5 a visitor reads, signs in and votes, in four
     languages; without TLS, off localhost, the page reads and says why it does

@@ -167,6 +167,7 @@ def lose_the_key(phone, desk, net):
     phone.says(f"overturns this act: New key for {NAME}")
 
 
+@pytest.mark.slow
 def test_pages_journey(context):
     """Invitation, key, vote, change, receipt, lost key, objection and new key,
     all in the browser"""

@@ -150,6 +150,7 @@ def send_from_browser(app, net):
     return tx, pages
 
 
+@pytest.mark.slow
 def test_papers_browser(context):
     """The browser sends that hash, and a receipt shows no texts that it does not
     name, in the app and in a saved page"""

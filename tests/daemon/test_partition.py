@@ -2,11 +2,14 @@
 
 import time
 
+import pytest
+
 from lib.load import Load
 from lib.network import Failure, wait_until
 from lib.partition import VOTERS, boot, finish, start
 
 
+@pytest.mark.slow
 def test_partition_minority(context):
     """A node cut off finalises nothing, the three others go on, and after the
     heal it has what they have"""
@@ -25,6 +28,7 @@ def test_partition_minority(context):
         finish(net, proxy, number, work.acknowledged)
 
 
+@pytest.mark.core
 def test_partition_halves(context):
     """Two halves both stand still, and the network goes on after the heal"""
     net, proxy, cables = start(context)
@@ -49,6 +53,7 @@ def test_partition_halves(context):
         finish(net, proxy, number, None)
 
 
+@pytest.mark.slow
 def test_partition_moving(context):
     """Partitions that move every few seconds under load, with slow links in
     between, lose nothing"""

@@ -4,6 +4,8 @@ tells of."""
 import os
 import time
 
+import pytest
+
 from lib.daemon import Daemon, peer_address
 from lib.decisions import expect
 from lib.network import refuses, wait_until
@@ -19,6 +21,7 @@ def connected(node, other):
                lambda: row_of(node, other)["connected"])
 
 
+@pytest.mark.slow
 def test_peers_banned(context):
     """A banned peer is cut off until its time is over or the ban is lifted,
     also when the node starts again meanwhile"""
@@ -81,6 +84,7 @@ def declare(node):
         "--address", address).code == 0, 0.5)
 
 
+@pytest.mark.slow
 def test_peers_declared(context):
     """Who knows one node, which is gone for good, and has lost its book of
     addresses finds the validators where they said in the ledger that they are"""

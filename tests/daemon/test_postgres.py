@@ -235,6 +235,7 @@ def test_postgres_tables(context):
         expect("with a late beginning", differences(pg, "bcai", "late", STATE), [])
 
 
+@pytest.mark.slow
 def test_postgres_members(context):
     """Invitations that are taken, withdrawn or expire; a replaced key; an
     exclusion"""
@@ -273,6 +274,7 @@ def test_postgres_members(context):
                [[row["name"], row["state"]] for row in club.members("list")])
 
 
+@pytest.mark.slow
 def test_postgres_executions(context):
     """A payment on a chain, from its signatures to its fee"""
     evm.find_program("anvil")
@@ -324,6 +326,7 @@ def voting(context, net):
             load.kill()
 
 
+@pytest.mark.slow
 def test_postgres_killed(context):
     """After kill -9 of exporter, node and server each row is there once"""
     net = Loaded(context, 200)
@@ -410,6 +413,7 @@ def go_back(node, copy):
     node.start()
 
 
+@pytest.mark.slow
 def test_postgres_refused(context):
     """A second exporter, another network, another history and databases that do
     not fit are refused; a node that is behind is waited for"""
@@ -450,6 +454,7 @@ def test_postgres_refused(context):
         expect("the cursor", pg.value("SELECT max(height) FROM blocks"), top)
 
 
+@pytest.mark.slow
 def test_postgres_pruned(context):
     """A node that was restored is waited for. One that has pruned fetches from its
     peer, and without one the gap is named"""

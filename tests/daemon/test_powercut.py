@@ -5,6 +5,8 @@ import os
 import struct
 import subprocess
 
+import pytest
+
 from lib.faults import load, settle, start, wait_signing
 from lib.network import Failure
 
@@ -49,6 +51,7 @@ def votes_alone(net, victim, numbers, acknowledged):
     settle(net, numbers, acknowledged)
 
 
+@pytest.mark.slow
 def test_powercut_torn_write(context):
     """A validator whose last write to its database is half there starts by
     itself, fetches what it lacks and votes again"""

@@ -4,6 +4,8 @@ genesis alone."""
 import json
 import os
 
+import pytest
+
 from lib import invariants
 from lib.network import Failure, wait_until
 from lib.output import for_people
@@ -195,6 +197,7 @@ def check_anchors(net, node, folder):
         raise Failure(f"all anchors are of epochs {epochs}")
 
 
+@pytest.mark.slow
 def test_proofs_of_epochs(context):
     """Every receipt of four epochs holds by the first genesis alone, also for a
     program written from the specification, and from a node that was away; a

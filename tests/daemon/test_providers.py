@@ -76,12 +76,14 @@ def whole_path(context, profile, *refusals):
     return net
 
 
+@pytest.mark.slow
 def test_providers_full_node(context):
     """Deposit, payment, anchor, withdrawal and rotation through a node that
     prunes, wakes up and indexes"""
     whole_path(context, "full", "waking", "indexing")
 
 
+@pytest.mark.slow
 def test_providers_op_chain(context):
     """The whole path on a rollup whose final state is never there; what a
     payment did is read from its events"""
@@ -90,32 +92,38 @@ def test_providers_op_chain(context):
         expect(told, told in log, True)
 
 
+@pytest.mark.slow
 def test_providers_polygon(context):
     """The whole path on a chain that wants a high tip"""
     whole_path(context, "polygon")
 
 
+@pytest.mark.slow
 def test_providers_free_plan(context):
     """The whole path with five blocks of logs at a time, and six calls a
     second"""
     whole_path(context, "free", "throughput")
 
 
+@pytest.mark.slow
 def test_providers_small_batches(context):
     """The whole path with three calls at a time"""
     whole_path(context, "batchless", "batch")
 
 
+@pytest.mark.slow
 def test_providers_single_calls(context):
     """The whole path without batches"""
     whole_path(context, "single", "batch")
 
 
+@pytest.mark.slow
 def test_providers_flapping(context):
     """The whole path through a slow balancer whose nodes lag and fail"""
     whole_path(context, "flapping", "failing")
 
 
+@pytest.mark.slow
 def test_providers_legacy(context):
     """The whole path on a chain without EIP-1559 and without a final block"""
     whole_path(context, "legacy")
@@ -140,6 +148,7 @@ def test_providers_unknown(context):
         expect(f"that {words} says so", said in json.dumps(rows), True)
 
 
+@pytest.mark.slow
 def test_providers_idle(context):
     """An idle validator fits into a free plan, tells what it uses, and slows
     down for a budget"""

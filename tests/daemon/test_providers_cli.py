@@ -75,6 +75,7 @@ def refuse(words):
     return own
 
 
+@pytest.mark.slow
 def test_providers_cli_profiles(context):
     """With each kind of provider contracts are deployed once, and a deposit is
     paid as often as it is asked for"""
@@ -207,6 +208,7 @@ def hide(point, field, seconds):
     point.lie = lie
 
 
+@pytest.mark.slow
 def test_providers_cli_gaps(context):
     """Receipts that come late or never make nobody pay twice; dear gas is paid
     when that is allowed; the block of a deployment is found with few logs"""
@@ -261,6 +263,7 @@ def test_providers_cli_gaps(context):
     at_once(run, cases)
 
 
+@pytest.mark.slow
 def test_providers_cli_killed(context):
     """A deposit that is killed at any stage and run again is paid once, and
     says so; one that was told is paid anew; what the payer did meanwhile does
@@ -317,6 +320,7 @@ def doctor(context, node, points, more=""):
     return done.data
 
 
+@pytest.mark.slow
 def test_providers_cli_doctor(context):
     """The doctor names what each configured end point cannot do, and fails
     only for what the node cannot work without"""

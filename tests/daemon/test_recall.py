@@ -6,11 +6,14 @@ import shutil
 import subprocess
 import time
 
+import pytest
+
 from lib.backups import copy, put_back
 from lib.faults import load, nobody_contradicts, settle, signs, start
 from lib.network import Failure, wait_until
 
 
+@pytest.mark.slow
 def test_recall_old_copy_of_three(context):
     """An old copy of a validator's folder takes the place of the lost one under
     load where nothing gets on without it: it signs again by itself, and nobody
@@ -32,6 +35,7 @@ def test_recall_old_copy_of_three(context):
     nobody_contradicts(net)
 
 
+@pytest.mark.slow
 def test_recall_all_old_copies(context):
     """Old copies of all folders, one older than the other, are a network again
     with what the newest knows, when each begins its sign log anew"""
@@ -76,6 +80,7 @@ def test_recall_second_process(context):
     nobody_contradicts(net)
 
 
+@pytest.mark.slow
 def test_recall_lost_log(context):
     """A validator that lost its sign log signs again once its operator has said
     that nobody else has the key"""

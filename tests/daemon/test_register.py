@@ -22,6 +22,7 @@ from lib.output import printed, rows_of
 pytestmark = pytest.mark.idle
 
 
+@pytest.mark.core
 def test_register_invitation(context):
     """A link works once, after its approval and until it expires or is withdrawn"""
     club = cooperative(context, threshold=2)
@@ -66,6 +67,7 @@ def test_register_invitation(context):
     expect("its acts", club.acts("--about", key), [4, 2])
 
 
+@pytest.mark.slow
 def test_register_list_goes_on(context):
     """A list whose second act is refused goes on later, with the same links"""
     club = cooperative(context, threshold=2, params=["invitation.max_per_epoch=1000"])
@@ -124,6 +126,7 @@ def pages(node, method, member, **params):
     return rows
 
 
+@pytest.mark.slow
 def test_register_names(context):
     """Names stand for accounts everywhere, and never for two"""
     club = Club(context, params=PARAMS, voters=[
@@ -313,6 +316,7 @@ def test_register_dates(context):
            [f"{first} 09:00", f"{last} 15:00"])
 
 
+@pytest.mark.slow
 def test_register_after_upgrade(context):
     """A network of version 5 knows its names, and gets the rest by two votes"""
     club = Club(context, voters=[(name, 100000, 10) for name in BOARD],
@@ -340,6 +344,7 @@ def test_register_after_upgrade(context):
            ["Ana Ruiz", *BOARD[1:], "Éva"])
 
 
+@pytest.mark.slow
 def test_register_sample(context):
     """scripts/sample-cooperative gets from the invitations to the result"""
     clock = Clock(context)
@@ -360,6 +365,7 @@ def test_register_sample(context):
            (0, f"passed: {result} abstain\n"))
 
 
+@pytest.mark.slow
 def test_register_guide(context):
     """The page about a cooperative's year prints what it shows"""
     follow(context, "doc/guide/cooperative.md")

@@ -21,6 +21,7 @@ SETTLED_S = 90
 REFUSED = 1
 
 
+@pytest.mark.slow
 def test_relay_cancelled(context):
     """The council vetoes what waits to be signed: it is cancelled on the chain,
     and the next batch goes through"""
@@ -46,6 +47,7 @@ def test_relay_cancelled(context):
     expect("coins of the next", main.balance(OTHER), 5)
 
 
+@pytest.mark.slow
 def test_relay_simulated(context):
     """What actions would do is said before anybody votes on them, with what
     they change; a batch that fails is tried, sent all the same, and settled
@@ -75,6 +77,7 @@ def test_relay_simulated(context):
         raise Failure(f"the reason is {settled['reason']!r}, {told!r}")
 
 
+@pytest.mark.slow
 def test_relay_vault_differs(context):
     """While the vault holds another sum than the state says no stake is
     released, and everybody is told; when it is right again it is"""
@@ -107,6 +110,7 @@ def test_relay_vault_differs(context):
                lambda: main.tokens(OTHER) == 20 * COIN, 0.5)
 
 
+@pytest.mark.slow
 def test_relay_taking_power(context):
     """In a network of the first version a technical proposal may decide to use
     the gateway's own functions, and no validator signs that; from the version
@@ -165,6 +169,7 @@ def configure(node, text):
     node.start()
 
 
+@pytest.mark.slow
 def test_relay_unlinked(context):
     """A validator without a chain in its configuration does its part of
     everything else, and the others name it until it has one"""

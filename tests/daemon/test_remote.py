@@ -5,6 +5,8 @@ import os
 import re
 import subprocess
 
+import pytest
+
 from lib.clock import Clock
 from lib.decisions import expect
 from lib.guide import follow
@@ -125,6 +127,7 @@ def catches_every_field(liar, member, rows):
                 raise Failure(f"{words}: {path} passed: {got}")
 
 
+@pytest.mark.slow
 def test_remote_reads_as_the_socket(context):
     """Members act over HTTP, through a change of validators, and read what the
     socket gives; also where names are only in the genesis"""
@@ -154,6 +157,7 @@ def test_remote_reads_as_the_socket(context):
             (["peers"], 4, "socket"), (["db", "stats"], 4, "socket")])
 
 
+@pytest.mark.slow
 def test_remote_every_field_altered(context):
     """Each field that is not named as unproven is altered in turn: exit 6"""
     net = network(context)
@@ -170,6 +174,8 @@ def as_lag(lie):
     return lambda answer: altered(lie(answer), ("proof", "current"), lambda _: False)
 
 
+@pytest.mark.core
+@pytest.mark.slow
 def test_remote_other_lies(context):
     """Proofs that are missing, forged or old, false absence and false results
     are caught; nothing is signed upon them"""
@@ -255,6 +261,7 @@ def test_remote_half_truths(context):
             expect(words, words in lost.err, True)
 
 
+@pytest.mark.slow
 def test_remote_during_a_busy_vote(context):
     """While the tally moves, readers get certified values and their own ballots;
     a lie that passes for lag is never shown"""
@@ -287,6 +294,7 @@ def test_remote_during_a_busy_vote(context):
         refuses(member, [(["tally", "1"], 6, "a later checkpoint only")])
 
 
+@pytest.mark.slow
 def test_remote_long_lists(context):
     """More ballots than one proof or one page holds, open and closed"""
     with Nodes(context.build, os.path.join(context.folder, "net")) as net:
@@ -303,6 +311,7 @@ def test_remote_long_lists(context):
         expect("a second page", bool(node.rpc("state.closed", proposal=1)["cursor"]), True)
 
 
+@pytest.mark.slow
 def test_remote_register(context):
     """A registrar invites and a member joins over HTTP; names and acts are
     proven, and a name leads to no other key"""

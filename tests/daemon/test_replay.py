@@ -64,6 +64,7 @@ def recorded(context):
     return str(path)
 
 
+@pytest.mark.slow
 def test_replay_recorded(context):
     """Twenty real proposals with 1,296 ballots come out exactly as recorded,
     each voter with its own history; the detectors name the attack among them,
@@ -78,6 +79,7 @@ def test_replay_recorded(context):
         raise Failure(f"{figures}")
 
 
+@pytest.mark.slow
 def test_replay_independent(context):
     """The same with an account for each ballot and all votes at once"""
     rows = replay(context, recorded(context), "--independent")
@@ -85,6 +87,7 @@ def test_replay_independent(context):
         raise Failure("alerts without any history")
 
 
+@pytest.mark.slow
 def test_replay_sample(context):
     """A sample election with all three choices comes out as generated"""
     path = os.path.join(context.folder, "sample.csv")
@@ -94,6 +97,7 @@ def test_replay_sample(context):
     replay(context, path)
 
 
+@pytest.mark.slow
 def test_replay_running_network(context):
     """An election goes twice through a network that runs already, made with
     the voters and parameters that replay tells"""
@@ -171,6 +175,7 @@ def test_replay_differs(context):
         net.cli("testnet", "down", "--dir", folder)
 
 
+@pytest.mark.slow
 def test_replay_as_told(context):
     """The network that replay starts has as many validators and the titles it
     was told, and accounts that follow from the seed"""

@@ -9,6 +9,8 @@ import shutil
 import signal
 import subprocess
 
+import pytest
+
 from lib import ended_votes
 from lib.assertions import require
 from lib.backups import at, wait_snapshot
@@ -35,6 +37,7 @@ def lose_all_but_the_key(node):
     os.rename(node.folder + ".key", key)
 
 
+@pytest.mark.core
 def test_restore_validator(context):
     """A validator that every vote needs is restored under load: with its sign
     log it goes on, without it only after key recall; nobody signs twice"""
@@ -72,6 +75,7 @@ def test_restore_validator(context):
     nobody_contradicts(net)
 
 
+@pytest.mark.slow
 def test_restore_all(context):
     """A network of one, and one of four with backups of different ages, go on
     from the newest once key recall was said"""
@@ -116,6 +120,7 @@ def change_store(folder, delete, put):
     call("close", db)
 
 
+@pytest.mark.slow
 def test_restore_unproven_survivor(context):
     """A network goes on from copies of a pruned store that has neither a
     snapshot nor the certificate of its last block, and a key too long"""
@@ -151,6 +156,7 @@ def test_restore_unproven_survivor(context):
     nobody_contradicts(net)
 
 
+@pytest.mark.slow
 def test_restore_is_a_source(context):
     """A node that joined by a snapshot is checked, backed up and restored, and
     is then all that the next one joins from"""
@@ -189,6 +195,7 @@ def test_restore_is_a_source(context):
     refuses(at(net, first), [(["db", "check"], 6, "no snapshot proves")])
 
 
+@pytest.mark.slow
 def test_restore_pruned(context):
     """A node is backed up while it prunes; restored, it has the ballots of
     closed votes whose blocks are gone"""
@@ -233,6 +240,7 @@ def root_unless_half(context, net, folder):
     return None
 
 
+@pytest.mark.slow
 def test_restore_killed(context):
     """Killed at each of its steps, over 50 in all, a restore leaves the old
     node, the new one, or nothing that starts; the next run completes it"""

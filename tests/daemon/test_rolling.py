@@ -117,6 +117,7 @@ def decide_version(net, version):
     return height
 
 
+@pytest.mark.slow
 def test_rolling_upgrade(context):
     """Four validators go from the first release to today's programs and then to
     today's protocol under a running vote: ballots become final all the while,

@@ -3,6 +3,8 @@
 import os
 import random
 
+import pytest
+
 from lib import invariants, stores
 from lib.network import Failure, wait_until
 
@@ -41,6 +43,7 @@ def something(dice, node, opened):
                  dice.choice(["for", "against", "abstain"]), "--as", voter)
 
 
+@pytest.mark.slow
 def test_roots_of_every_way(context):
     """After votes, delegations, transfers, deposits, executed actions and
     turns of the epoch, a node that was killed and started again, one that

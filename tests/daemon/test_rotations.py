@@ -25,6 +25,7 @@ def wait_epoch(net, epoch):
         epoch_of(node) == epoch for node in net.alive))
 
 
+@pytest.mark.slow
 def test_rotations_of_a_chain_that_was_away(context):
     """Three times the validators change while nobody reaches the chain; then
     its gateway follows them, turn by turn, and what was decided before and
@@ -55,6 +56,7 @@ def test_rotations_of_a_chain_that_was_away(context):
     nobody_signed_another(net)
 
 
+@pytest.mark.slow
 def test_rotations_to_another_address(context):
     """A validator takes another key for chains: it counts on all of them from
     the next epoch on, when none of the other two can be missed"""
@@ -86,6 +88,7 @@ def test_rotations_to_another_address(context):
     nobody_signed_another(net)
 
 
+@pytest.mark.slow
 def test_rotations_to_one_who_joins(context):
     """A node that is voted in links its address first; then it signs for the
     chain, and counts there when another validator is down"""
@@ -136,6 +139,7 @@ def turn_and_pay(net, epoch):
            (9 * epoch, epoch + 1))
 
 
+@pytest.mark.slow
 def test_rotations_of_a_released_gateway(context):
     """A gateway of the first release follows the validators; a proposal gives
     it the code of now, and it goes on"""
@@ -265,6 +269,7 @@ def goes_on_behind(net):
     nobody_signed_another(net)
 
 
+@pytest.mark.slow
 def test_rotations_of_a_chain_that_lost(context):
     """A chain loses a payment that was final, and with it the validators who
     came behind: its gateway hears of them again when it has what those before
@@ -276,6 +281,7 @@ def test_rotations_of_a_chain_that_lost(context):
     goes_on_behind(net)
 
 
+@pytest.mark.slow
 def test_rotations_brought_too_early(context):
     """The same, but somebody tells the gateway of the validators who came
     behind: then these sign once more what it lost, and it is paid once"""

@@ -7,6 +7,8 @@ import shutil
 import signal
 import time
 
+import pytest
+
 from lib import invariants
 from lib.backups import NOT_THERE, copy, lose_database
 from lib.faults import (PARAMS, VOTERS, load, nobody_contradicts, open_votes, settle,
@@ -110,6 +112,7 @@ def nobody_logs_errors(net):
                 raise Failure(f"{node.name} logged: {line}")
 
 
+@pytest.mark.slow
 def test_rounds(context):
     """One or two databases are lost, a folder is replaced by a copy some
     milliseconds or seconds old, or all nodes are killed, round after round under

@@ -56,6 +56,7 @@ def says(net, watch, wanted, *parts):
     expect(f"missing in {shown}", [part for part in (*parts, rest) if part not in shown], [])
 
 
+@pytest.mark.slow
 def test_rules_validators_fail(context):
     """One validator of four is killed; two are, and an observer sees that too;
     the observer is killed"""
@@ -106,6 +107,7 @@ def test_rules_frozen(context):
         victim.alive = True
 
 
+@pytest.mark.slow
 def test_rules_one_to_spare(context):
     """One of seven is killed: a warning. With a second it is critical, and the
     warning gets no all-clear"""
@@ -131,6 +133,7 @@ def test_rules_one_to_spare(context):
         second.start()
 
 
+@pytest.mark.slow
 def test_rules_one_node(context):
     """A validator has lost its sign log, has a wrong clock, is cut off"""
     net = network(context, BEAT)
@@ -162,6 +165,7 @@ def test_rules_one_node(context):
                 victim.cli("peer", "unban", other.node_id, expect=0)
 
 
+@pytest.mark.slow
 def test_rules_liar(context):
     """A validator's key signs another state, and two things in one view"""
     net = network(context, "consensus.heartbeat_ms=200", "checkpoint.blocks=1")
@@ -190,6 +194,7 @@ def cabled(net, proxy):
     return cables
 
 
+@pytest.mark.slow
 def test_rules_slow_link(context):
     """All that one validator sends and hears is too late"""
     net = network(context, BEAT)
@@ -213,6 +218,7 @@ def test_rules_slow_link(context):
             proxy.heal()
 
 
+@pytest.mark.slow
 def test_rules_slow_network(context):
     """Every link is slow, and all validators are patient enough for it"""
     net = network(context, "consensus.heartbeat_ms=0", "consensus.delta_ms=3000",
@@ -235,6 +241,7 @@ def test_rules_slow_network(context):
             vote("eve_researcher", 8)
 
 
+@pytest.mark.slow
 def test_rules_behind(context):
     """An observer needs blocks that nobody keeps any more"""
     net = network(context, "checkpoint.blocks=1", "anchor.checkpoints=8",
@@ -313,6 +320,7 @@ def test_rules_slow_disk(context):
         slow.unlink()
 
 
+@pytest.mark.slow
 def test_rules_chores(context):
     """A flood of proposals, a protocol that the program lacks, days without a backup,
     a certificate near its end"""
@@ -373,6 +381,7 @@ def chain_network(context):
     return net, net.nodes[0], net.chains[0]
 
 
+@pytest.mark.slow
 def test_rules_chain(context):
     """A chain's end point is gone, the payer is empty, a payment gets into no block;
     meanwhile every query of the board finds something"""
@@ -400,6 +409,7 @@ def test_rules_chain(context):
             chain.rpc("anvil_setBalance", payer, hex(100 * COIN))
 
 
+@pytest.mark.slow
 def test_rules_vault(context):
     """The vault holds another sum than the ledger says: an alarm, and a chain that
     cannot be used until it is right"""

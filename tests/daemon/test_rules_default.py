@@ -127,6 +127,7 @@ STORIES = [
 ]
 
 
+@pytest.mark.slow
 def test_rules_by_promtool(context):
     """promtool takes the shipped files, and each rule fires alone, after its time and
     not before, and ends"""
@@ -216,6 +217,7 @@ def nothing_fires(context, series, hours):
             "exp_samples": [{"value": 5}]}]}], "1m")
 
 
+@pytest.mark.slow
 def test_rules_healthy(context):
     """Nothing fires on validators and an observer that are new, vote for an hour
     (replayed fast), and are restarted one by one meanwhile"""
@@ -245,6 +247,7 @@ def test_rules_healthy(context):
     nothing_fires(context, series, 1)
 
 
+@pytest.mark.slow
 def test_rules_death(context):
     """Within a minute of a validator's death each of the others has run its alert
     command; Prometheus, scraping every 15 s, follows"""
@@ -277,6 +280,7 @@ def test_rules_death(context):
                 victim.start()
 
 
+@pytest.mark.slow
 def test_rules_idle_night(context):
     """Nothing fires in a night without a ballot, with a heartbeat and without"""
     for beat in (0, 5000) if context.soak else (0,):

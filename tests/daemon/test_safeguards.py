@@ -77,6 +77,7 @@ def wait_held(net, number):
         row["relay"] or {}).get("held_until_ms"))
 
 
+@pytest.mark.slow
 def test_safeguards_failing_for_a_while(context):
     """A payment that fails is tried until it works, an emergency overtakes it,
     and one that fails for all of its time ends with the reason"""
@@ -103,6 +104,7 @@ def test_safeguards_failing_for_a_while(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.slow
 def test_safeguards_emergencies_in_order(context):
     """Of two emergencies for one contract the later is not signed before the
     earlier is there"""
@@ -262,6 +264,7 @@ def test_safeguards_stolen_keys(context):
     expect("what he has", main.balance(THIEF), 6)
 
 
+@pytest.mark.slow
 def test_safeguards_hidden_digest(context):
     """End points that leave out which batch was settled do not make a thief's
     pass for ours: nothing is reported until a receipt names it"""
@@ -292,6 +295,7 @@ def test_safeguards_hidden_digest(context):
                                            seconds=90)["reason"])
 
 
+@pytest.mark.slow
 def test_safeguards_forged_anchors(context):
     """Anchors of a thief, at the height of ours or beyond all, are not confirmed
     and are told of, also after a start, until a vote drops them"""
@@ -381,6 +385,7 @@ def test_safeguards_lost_keys(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.slow
 def test_safeguards_proxy(context):
     """A call of a stranger's proxy is bound to the implementation of its
     submission: with another one, before or after the signatures, it is
@@ -427,6 +432,7 @@ def test_safeguards_proxy(context):
     expect("what was swept", main.tokens(OTHER), 9)
 
 
+@pytest.mark.slow
 def test_safeguards_deployed(context):
     """A recovery set is fixed at deployment, the vault of a second chain is
     closed, and terms that would do harm are refused with the cause"""

@@ -6,6 +6,8 @@ import shutil
 import threading
 import time
 
+import pytest
+
 from lib import invariants
 from lib.faults import VOTERS, settle, start, wait_signing
 from lib.load import Load
@@ -45,6 +47,7 @@ class Watch:
                 self.last[i] = size
 
 
+@pytest.mark.slow
 def test_sign_log_stays_short(context):
     """The sign log stays short under load, whatever moment around a cut a
     node is killed at, and what is left of it keeps everybody honest"""

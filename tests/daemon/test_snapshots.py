@@ -7,6 +7,8 @@ import random
 import shutil
 import time
 
+import pytest
+
 from lib import invariants
 from lib.clock import Clock
 from lib.decisions import VOTERS, expect
@@ -23,6 +25,7 @@ def holds(context, folder, snapshot):
            (snapshot["height"], snapshot["state_root"]))
 
 
+@pytest.mark.slow
 def test_snapshots_from_bad_peers(context):
     """Peers that lie, fall silent, end or have an old snapshot are named, and the
     join goes on with another; from good ones the chunks come at once"""
@@ -61,6 +64,7 @@ def test_snapshots_from_bad_peers(context):
             holds(context, joiner.folder(how), newest)
 
 
+@pytest.mark.slow
 def test_snapshots_join_killed(context):
     """A join that was cut off goes on where it was; killed 50 times, it leaves a
     whole node or none"""
@@ -135,6 +139,7 @@ def readings(net, node, txs):
     return {words: read(*words) for words in commands}
 
 
+@pytest.mark.core
 def test_snapshots_three_ways(context):
     """Nodes from a snapshot, from the genesis and from a backup have one state,
     answer alike, and can each be the only source of the next joiner"""
@@ -183,6 +188,7 @@ def test_snapshots_three_ways(context):
         net.cli("--data-dir", heir.folder, "db", "check", expect=0)
 
 
+@pytest.mark.slow
 def test_snapshots_by_the_daemon(context):
     """Where all peers have pruned, a validator that lost its store takes a snapshot
     by itself and signs again; a node that is to replay, or has blocks, takes none"""
@@ -219,6 +225,7 @@ def test_snapshots_by_the_daemon(context):
                    ("starting over" in node.text(), node.height() in heights), (False, True))
 
 
+@pytest.mark.slow
 def test_snapshots_recorded(context):
     """The backup, the pruned store and the snapshot of earlier versions open"""
     records = sorted(context.source.glob("tests/compat/*/pruned"))

@@ -6,6 +6,8 @@ import json
 import os
 import re
 
+import pytest
+
 from lib.assertions import expect_equal
 from lib.genesis import Genesis
 from lib.network import Failure, wait_until
@@ -74,6 +76,7 @@ def test_spec_genesis(context):
                      Genesis(each, spec).hash.hex())
 
 
+@pytest.mark.slow
 def test_spec_receipt(context):
     """A receipt proves to another program what it says, and nothing when a byte
     of it is changed"""

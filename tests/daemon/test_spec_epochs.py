@@ -4,6 +4,8 @@ lib/electorates.py and lib/gateway.py share no code with the project."""
 import json
 import os
 
+import pytest
+
 from lib import wallet
 from lib.clock import Clock
 from lib.decisions import open_chains
@@ -104,6 +106,7 @@ def check_receipts(follower, folder):
             raise Failure(f"the receipt of {tx} shows {shown}")
 
 
+@pytest.mark.slow
 def test_spec_epochs(context):
     """Who knows the specification declares himself, takes a validator's place
     by its owner's signature, leaves, and proves that one contradicted itself;
@@ -155,6 +158,7 @@ def test_spec_false_vouch(context):
         raise Failure("it keeps its seat")
 
 
+@pytest.mark.slow
 def test_spec_lapse(context):
     """A set too few of whose validators are up is named by no block, and lapses
     after ten minutes; the next one has who is there by then"""
@@ -177,6 +181,7 @@ def test_spec_lapse(context):
                       f"{len(sets.next().validators)}")
 
 
+@pytest.mark.slow
 def test_spec_votes(context):
     """Which validators follow from votes, and since when, is what the
     specification says; an anchor of any epoch holds by the genesis alone"""
@@ -214,6 +219,7 @@ def refusal_of_implementation(node):
         expect=1).data["error"]
 
 
+@pytest.mark.slow
 def test_spec_upgrade(context):
     """The epoch with which a version of the protocol begins is the one that the
     specification says"""
@@ -235,6 +241,7 @@ def test_spec_upgrade(context):
         raise Failure(f"version 4 says {error}")
 
 
+@pytest.mark.slow
 def test_spec_rotation(context):
     """Who links an address by the specification can come; what validators then
     sign for the gateway, and the members it has, follow from the blocks"""

@@ -7,6 +7,8 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
+import pytest
+
 from lib.clock import Clock
 from lib.club import cooperative, in_days
 from lib.decisions import FRIEND, OTHER, call, expect, open_chains, propose, vote_for
@@ -123,6 +125,7 @@ def test_standing_power(context):
            (False, "came_later"))
 
 
+@pytest.mark.slow
 def test_standing_matured(context):
     """Stake keeps the date that it was promised, through a restart; stake of
     the genesis is given none. A store with dates passes its checks"""
@@ -232,6 +235,7 @@ def chain_network(context):
     return net, net.nodes[0], chain
 
 
+@pytest.mark.slow
 def test_standing_treasury(context):
     """What a proposal would do comes as values; the treasury then holds what
     was simulated, as the chain itself says, and lists both payments"""

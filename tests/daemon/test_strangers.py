@@ -7,6 +7,8 @@ import select
 import socket
 import time
 
+import pytest
+
 from lib import invariants
 from lib.network import Failure, wait_until
 
@@ -56,6 +58,7 @@ def linked(net):
     return {node.name: ids - {node.node_id} for node in net.nodes}
 
 
+@pytest.mark.core
 def test_stranger_garbage(context):
     """Raw garbage on the peers' port harms nobody"""
     net, number = start(context)
@@ -110,6 +113,7 @@ def stands(connection):
         return False
 
 
+@pytest.mark.slow
 def test_stranger_half_open(context):
     """10,000 half-open connections keep no validator from its work"""
     net, number = start(context)

@@ -11,6 +11,7 @@ pytestmark = pytest.mark.idle
 QUICK = ["consensus.heartbeat_ms=15", "consensus.interval_ms=1"]
 
 
+@pytest.mark.slow
 def test_sync_from_one_that_synced(context):
     """A node that caught up in runs serves one that needs other runs, and a
     receipt of any block"""

@@ -39,6 +39,7 @@ def test_testnet_chain_is_open(context):
             raise Failure(f"{node.name}: {chain}")
 
 
+@pytest.mark.slow
 def test_testnet_chain_stays_closed(context):
     """A chain that does not open is waited for as long as --timeout says, and
     named"""

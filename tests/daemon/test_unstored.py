@@ -73,6 +73,7 @@ def rows(*names):
     return lambda answer: [members(*names)(row) for row in answer["proposals"]]
 
 
+@pytest.mark.slow
 def test_unstored_texts(context):
     """Weights, reasons, titles and actions of a block that is not stored yet are
     not shown as empty, or as those before"""

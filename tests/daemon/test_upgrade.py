@@ -32,6 +32,7 @@ def doctor_says(net, node):
                    if row["name"] == "stopped" and not row["ok"])
 
 
+@pytest.mark.core
 def test_upgrade_missed(context):
     """A validator, and an observer far behind, whose program lacks the version
     that was decided stop at its height and say what they need; nobody accuses
@@ -79,6 +80,7 @@ def test_upgrade_missed(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.slow
 def test_upgrade_missed_by_all(context):
     """When nobody has the version that was decided the network stands still
     before its height, and goes on with the later program; nothing is lost"""
@@ -115,6 +117,7 @@ def upgrade_text(node):
                 if row["name"] == "upgrade")
 
 
+@pytest.mark.slow
 def test_upgrade_with_an_epoch(context):
     """No epoch begins with a version that half of the validators lack, and all say
     who that is; with the third that has it one begins, the fourth stops and says

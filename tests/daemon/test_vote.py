@@ -3,6 +3,8 @@
 import json
 import os
 
+import pytest
+
 from lib import invariants
 from lib.clock import Clock
 from lib.network import Failure, wait_until
@@ -10,6 +12,7 @@ from lib.network import Failure, wait_until
 LONG = ["standard.voting_ms=1500000"]
 
 
+@pytest.mark.core
 def test_vote_end_to_end(context):
     """A proposal submitted on one node and voted on over all four passes,
     and every node tells the same tally, state and history"""
@@ -47,6 +50,7 @@ def test_vote_end_to_end(context):
     invariants.same_state_root(net.nodes)
 
 
+@pytest.mark.core
 def test_vote_receipt(context):
     """A receipt from one node verifies offline with nothing but the genesis,
     and a changed one does not"""
@@ -84,6 +88,7 @@ def test_vote_receipt(context):
     net.cli(*words, expect=6)
 
 
+@pytest.mark.core
 def test_vote_observer(context):
     """An observer follows, forwards a vote and shows its receipt"""
     net = context.network(observers=1, params=LONG)

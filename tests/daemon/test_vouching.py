@@ -3,6 +3,8 @@ or do not do their part. The honest ones behave as under load."""
 
 import pathlib
 
+import pytest
+
 from lib import invariants, wallet
 from lib.byzantine import Villain, doctor_says, start, vote_times, wait_alert
 from lib.decisions import expect
@@ -69,6 +71,7 @@ def votes_go_on(net, number):
     invariants.same_state_root(net.alive)
 
 
+@pytest.mark.slow
 def test_vouching_forgery(context):
     """A leader that vouches for its batch with a forged ballot, again and again,
     gets none of it into a block and loses its seat; everybody is told why, also
@@ -110,6 +113,7 @@ def test_vouching_late(context):
     nothing_counts(net, number, ids)
 
 
+@pytest.mark.slow
 def test_vouching_accomplice(context):
     """Of seven validators two vouch for the forged batch of one of them: that is
     not enough, and both lose their seats"""
@@ -160,6 +164,7 @@ class Payer:
         self.until("somebody takes the others' word", nodes, lambda: believed() > before)
 
 
+@pytest.mark.slow
 def test_vouching_shared(context):
     """Load is taken on vouches, but by who is set to check all; it becomes final
     when a validator never vouches, buries its vouches in others, or does not sign
@@ -187,6 +192,7 @@ def test_vouching_shared(context):
         raise Failure(f"who checks all checked {seen[SELF]}, and took {seen[VOUCH]}")
 
 
+@pytest.mark.slow
 def test_vouching_version(context):
     """In a network of version 6 everybody checks all; the same load is shared once
     it has decided on version 7"""

@@ -3,6 +3,8 @@
 import pathlib
 import re
 
+import pytest
+
 from lib import wallet
 from lib.assertions import expect_equal
 from lib.modules import WITHOUT_ED25519, load, modules
@@ -186,6 +188,7 @@ def check_watchfulness(browser, net):
         expect_equal(f"{words} in {said}", words in said, True)
 
 
+@pytest.mark.slow
 def test_web_encodings(context):
     """The browser signs the bytes of the specification and judges signatures as
     the network does, also where WebCrypto has no Ed25519"""

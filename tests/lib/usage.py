@@ -52,7 +52,7 @@ class Help:
         self.program = program
         self.everywhere = self.options(self.ask())
         self.commands = {}  # name: {option: whether it takes a value}
-        for name in re.findall(r"^  ([a-z]+(?: [a-z]+)?)  ", self.ask(),
+        for name in re.findall(r"^  ([a-z]+(?: [a-z-]+)?) +[a-zA-Z]", self.ask(),
                                re.M):
             options = self.options(self.ask(*name.split()))
             self.commands[name] = {
