@@ -8,9 +8,8 @@
 #ifndef BCAI_NET_BOOK_H
 #define BCAI_NET_BOOK_H
 
+#include "crypto/keyed_uthash.h"
 #include "net/address.h"
-
-#include <uthash.h>
 
 #define BOOK_BUCKETS	    64u
 #define BOOK_BUCKET_ENTRIES 16u

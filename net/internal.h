@@ -5,6 +5,7 @@
 
 #include "base/bucket.h"
 #include "base/lasting.h"
+#include "crypto/keyed_uthash.h"
 #include "net/book.h"
 #include "net/net.h"
 #include "net/queue.h"
@@ -13,7 +14,6 @@
 
 #include <ev.h>
 #include <pthread.h>
-#include <uthash.h>
 #include <zmq.h>
 
 #define NET_DRAIN_MAX	  64u	/* messages a socket in one turn of the loop */

@@ -4,12 +4,12 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "base/log.h"
+#include "crypto/keyed_uthash.h"
 
 #include <errno.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
-#include <uthash.h>
 #include <zmq.h>
 
 #define ZAP_ENDPOINT "inproc://zeromq.zap.01"

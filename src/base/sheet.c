@@ -6,11 +6,11 @@
 #include "base/rows.h"
 #include "base/text.h"
 
+#include <search.h>
 #include <stdarg.h>
 #include <string.h>
 #include <strings.h>
 #include <utf8proc.h>
-#include <uthash.h>
 
 /* Of equally good ones the first is taken. So a list of one column is split at
  * tabs, and "Lee, Ann" stays one cell. */
@@ -19,8 +19,10 @@
 #define WORD_BYTES     48u
 #define TOTALS	       "total|totals|grandtotal|sum|summe|gesamt|somme|suma"
 
+/* In a balanced tree, because a file chooses the keys and this directory has no
+ * keyed hash. */
 struct seen {
-	UT_hash_handle hh;
+	size_t size;
 	unsigned line;
 	uint8_t identity[];
 };
@@ -53,9 +55,9 @@ struct sheet {
 	struct row head;
 	struct row *rows;
 	size_t count, room;
-	unsigned first_width;  /* cells of the first row */
-	unsigned decimal_line; /* that settled format.decimal, or 0 */
-	struct seen *seen[SHEET_COLUMNS_MAX];
+	unsigned first_width;	       /* cells of the first row */
+	unsigned decimal_line;	       /* that settled format.decimal, or 0 */
+	void *seen[SHEET_COLUMNS_MAX]; /* Owned; tsearch() trees. */
 };
 
 /* --- Messages --- */
@@ -595,14 +597,22 @@ enum err sheet_parse(struct sheet **out, struct bytes raw, const char *origin,
 	return e;
 }
 
-static void forget(struct seen *table)
+static int compare_seen(const void *left, const void *right)
 {
-	struct seen *at = table, *next;
+	const struct seen *a = left, *b = right;
 
-	HASH_CLEAR(hh, table);
-	for (; at; at = next) {
-		next = at->hh.next;
-		free(at);
+	if (a->size != b->size)
+		return a->size < b->size ? -1 : 1;
+	return memcmp(a->identity, b->identity, a->size);
+}
+
+static void forget(void *tree)
+{
+	while (tree) {
+		struct seen *root = *(struct seen **)tree;
+
+		tdelete(root, &tree, compare_seen);
+		free(root);
 	}
 }
 
@@ -688,24 +698,27 @@ enum err sheet_once(struct sheet *s, size_t row, unsigned column,
 		    struct bytes identity, struct err_text *text)
 {
 	const char *headers = s->format.columns[column].headers;
-	unsigned size = (unsigned)identity.size;
-	struct seen *seen;
+	struct seen *fresh = mem_alloc(sizeof(*fresh) + identity.size);
+	struct seen *const *node;
+	const struct seen *seen;
 
-	HASH_FIND(hh, s->seen[column], identity.data, size, seen);
-	if (seen && !sheet_cell(s, row, column)[0])
+	fresh->size = identity.size;
+	fresh->line = sheet_line(s, row);
+	memcpy(fresh->identity, identity.data, identity.size);
+	node = tsearch(fresh, &s->seen[column], compare_seen);
+	seen = node ? *node : NULL;
+	if (seen == fresh)
+		return ERR_OK;
+	free(fresh);
+	if (!seen)
+		return err_set(text, ERR_NO_MEMORY, "out of memory");
+	if (!sheet_cell(s, row, column)[0])
 		return sheet_fail(
 			s, row, text,
 			"the same %.*s is there twice, first on line %u",
 			(int)strcspn(headers, "|"), headers, seen->line);
-	if (seen)
-		return sheet_fail(s, row, text,
-				  "the %s \"%.70s\" is there twice, first on "
-				  "line %u",
-				  s->header.columns[column].name,
-				  sheet_cell(s, row, column), seen->line);
-	seen = mem_alloc(sizeof(*seen) + size);
-	seen->line = sheet_line(s, row);
-	memcpy(seen->identity, identity.data, size);
-	HASH_ADD_KEYPTR(hh, s->seen[column], seen->identity, size, seen);
-	return ERR_OK;
+	return sheet_fail(s, row, text,
+			  "the %s \"%.70s\" is there twice, first on line %u",
+			  s->header.columns[column].name,
+			  sheet_cell(s, row, column), seen->line);
 }

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/numeral.h"
 #include "cli/input.h"
+#include "crypto/keyed_uthash.h"
 #include "governance/members/name.h"
 #include "governance/prose.h"
 #include "governance/types.h"
@@ -10,7 +11,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <uthash.h>
 
 #define PLACES_MAX	 6u
 #define NAME_BYTES	 64u

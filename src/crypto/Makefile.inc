@@ -5,10 +5,12 @@ libcrypto_a_SOURCES = \
 	src/crypto/evm_word.c src/crypto/evm_word.h \
 	src/crypto/hash.c src/crypto/hash.h \
 	src/crypto/key_file.c src/crypto/key_file.h \
+	src/crypto/keyed_uthash.h \
 	src/crypto/keystore.c src/crypto/keystore.h \
 	src/crypto/passphrase.c src/crypto/passphrase.h \
 	src/crypto/sign.c src/crypto/sign.h \
-	src/crypto/sign_rule.c src/crypto/sign_rule.h
+	src/crypto/sign_rule.c src/crypto/sign_rule.h \
+	src/crypto/table_hash.c src/crypto/table_hash.h
 libcrypto_a_CFLAGS = $(AM_CFLAGS) $(SODIUM_CFLAGS) $(NETTLE_CFLAGS) \
 	$(SECP256K1_CFLAGS)
 CRYPTO_LIBS = libcrypto.a libbase.a $(SODIUM_LIBS) $(NETTLE_LIBS) \

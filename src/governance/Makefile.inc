@@ -262,6 +262,11 @@ test_governance_watch_SOURCES = tests/unit/test_governance_watch.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
 test_governance_watch_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_watch_LDADD = $(GOVERNANCE_TEST_LDADD)
+check_PROGRAMS += test_table_hash
+TESTS += test_table_hash
+test_table_hash_SOURCES = tests/unit/test_table_hash.c
+test_table_hash_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_table_hash_LDADD = $(GOVERNANCE_LIBS) $(CMOCKA_LIBS)
 test_mainchain_SOURCES = tests/unit/test_mainchain.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "crypto/table_hash.h"
 #include "governance/stake.h"
 
 #include <stdlib.h>
@@ -50,19 +51,6 @@ void accounts_fini(struct accounts *a)
 
 /* ---- The index ---- */
 
-/* Keys are curve points and spread by themselves; the multiplication brings
- * bits of all eight bytes to the top. */
-static uint32_t first_slot(const struct accounts *a,
-			   const struct public_key *key)
-{
-	uint64_t v = 0;
-
-	for (size_t i = 0; i < 8; i++)
-		v = v << 8 | key->b[i];
-	return (uint32_t)(v * UINT64_C(0x9e3779b97f4a7c15) >> 32) &
-	       (a->slot_count - 1);
-}
-
 /* In a slot: the rest is 1 + the index of a former key, not of an account. */
 #define SLOT_FORMER (1u << 31)
 
@@ -75,7 +63,7 @@ static const struct public_key *key_in(const struct accounts *a, uint32_t slot)
 /* The slot that holds the key, or the free one where it belongs. */
 static uint32_t *seek(const struct accounts *a, const struct public_key *key)
 {
-	uint32_t at = first_slot(a, key);
+	uint32_t at = table_hash(key->b, sizeof(key->b)) & (a->slot_count - 1);
 
 	while (a->slots[at] != 0 &&
 	       !public_key_equal(key_in(a, a->slots[at]), key))

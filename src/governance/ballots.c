@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/prefetch.h"
+#include "crypto/table_hash.h"
 
 #include <string.h>
 
@@ -30,12 +31,9 @@ void ballots_fini(struct ballots *b)
 	memset(b, 0, sizeof(*b));
 }
 
-/* Fibonacci hashing: its highest bits spread consecutive accounts evenly. */
 static uint32_t home_of(const struct ballots *b, uint32_t account)
 {
-	const uint32_t mixed = account * UINT32_C(0x9e3779b1);
-
-	return (uint32_t)((uint64_t)mixed * b->slot_count >> 32);
+	return table_hash_u32(account) & (b->slot_count - 1);
 }
 
 static uint32_t next_slot(const struct ballots *b, uint32_t at)

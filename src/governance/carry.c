@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/prefetch.h"
+#include "crypto/table_hash.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +20,7 @@ void carry_fini(struct carry *c)
 static uint32_t *seek(const struct carry *c, uint32_t account)
 {
 	uint32_t mask = c->slot_count - 1;
-	uint32_t at = (account * UINT32_C(0x9e3779b1) >> 7) & mask;
+	uint32_t at = table_hash_u32(account) & mask;
 
 	while (c->slots[at] != 0 &&
 	       c->list[c->slots[at] - 1].account != account)

@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "base/hex.h"
+#include "crypto/table_hash.h"
 #include "governance/internal.h"
 
 #include <stdio.h>
@@ -29,13 +30,9 @@ struct link *link_of(const struct links *l, uint32_t account)
  * an account left is passed over, until the table is made anew. */
 static uint32_t *seek(const struct links *l, const struct evm_address *address)
 {
-	uint64_t v = 0;
-	uint32_t at;
+	uint32_t at = table_hash(address->b, sizeof(address->b)) &
+		      (l->slot_count - 1);
 
-	for (size_t i = 0; i < 8; i++)
-		v = v << 8 | address->b[i];
-	at = (uint32_t)(v * UINT64_C(0x9e3779b97f4a7c15) >> 32) &
-	     (l->slot_count - 1);
 	while (l->slots[at] != 0 &&
 	       !evm_address_equal(&l->list[l->slots[at] - 1].address, address))
 		at = (at + 1) & (l->slot_count - 1);

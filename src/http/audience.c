@@ -1,8 +1,8 @@
 #include "http/audience.h"
 
 #include "base/arena.h"
+#include "crypto/keyed_uthash.h"
 
-#include <uthash.h>
 #include <utlist.h>
 
 struct subject {

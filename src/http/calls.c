@@ -11,12 +11,12 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "crypto/keyed_uthash.h"
 #include "http/head.h"
 #include "http/link.h"
 
 #include <inttypes.h>
 #include <stdatomic.h>
-#include <uthash.h>
 #include <utlist.h>
 
 #define UNREAD_ROUNDS 16u   /* so also the unread lines of one client */

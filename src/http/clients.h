@@ -5,10 +5,9 @@
 #define BCAI_HTTP_CLIENTS_H
 
 #include "base/bucket.h"
+#include "crypto/keyed_uthash.h"
 #include "http/ip.h"
 #include "http/settings.h"
-
-#include <uthash.h>
 
 /* Rates count in tenths of a request. */
 #define COST_FILE    1u

@@ -3,8 +3,7 @@
 #include "admin/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
-
-#include <uthash.h>
+#include "crypto/keyed_uthash.h"
 
 #define PAUSE_MIN_MS 250u
 #define WRITES_A_S   1000u /* to all listeners together */

@@ -11,11 +11,11 @@
 #ifndef BCAI_NODE_BATCHPOOL_H
 #define BCAI_NODE_BATCHPOOL_H
 
+#include "crypto/keyed_uthash.h"
 #include "ledger/batch.h"
 #include "node/workers.h"
 
 #include <stdint.h>
-#include <uthash.h>
 
 enum batch_state {
 	BATCH_CHECKING,

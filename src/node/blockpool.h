@@ -6,9 +6,8 @@
 #define BCAI_NODE_BLOCKPOOL_H
 
 #include "consensus/block.h"
+#include "crypto/keyed_uthash.h"
 #include "ledger/batch.h"
-
-#include <uthash.h>
 
 #define BLOCKPOOL_MAX 2048u
 

@@ -1,10 +1,10 @@
 #include "node/claims.h"
 
 #include "base/arena.h"
+#include "crypto/keyed_uthash.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <uthash.h>
 
 struct claim {
 	struct public_key key;

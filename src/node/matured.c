@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/log.h"
+#include "crypto/table_hash.h"
 #include "node/blockstore.h"
 
 #include <stdlib.h>
@@ -9,8 +10,7 @@
 #include <utlist.h>
 
 #define LOT_BYTES 16u
-/* Accounts are numbered in a row, so they spread evenly. */
-#define BUCKETS 65536u
+#define BUCKETS	  65536u
 
 struct matured_note {
 	uint32_t account;
@@ -80,7 +80,8 @@ static void prepend(struct admin_matured *lots, const struct stake_lot *lot)
 /* The link to the account's note, or the empty one that ends its bucket. */
 static struct matured_note **link_of(const struct matured *m, uint32_t account)
 {
-	struct matured_note **link = &m->buckets[account % BUCKETS];
+	struct matured_note **link =
+		&m->buckets[table_hash_u32(account) % BUCKETS];
 
 	while (*link && (*link)->account != account)
 		link = &(*link)->in_bucket;

@@ -2,9 +2,9 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "crypto/keyed_uthash.h"
 
 #include <stdlib.h>
-#include <uthash.h>
 #include <utlist.h>
 
 /* Until one of many that wait is likely to be final. */

@@ -10,11 +10,11 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "crypto/keyed_uthash.h"
 #include "net/codec.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <uthash.h>
 
 /* An answer gets no further block from here on, and is never above the second
  * with its blocks; headers and the certificate have the rest of a message. */

@@ -3,13 +3,13 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "crypto/keyed_uthash.h"
 #include "node/quota.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <uthash.h>
 #include <utlist.h>
 
 /* One unit of work for a worker: about 2.5 ms. */

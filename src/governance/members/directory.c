@@ -2,7 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
-#include "crypto/hash.h"
+#include "crypto/table_hash.h"
 #include "governance/types.h"
 
 #include <stdlib.h>
@@ -33,15 +33,9 @@ const char *directory_name(const struct directory *d, uint32_t account)
 		       : "";
 }
 
-/* Members choose their names: with a cheaper hash they could fill a bucket. */
 static uint32_t hash_of(const char *folded)
 {
-	struct hash h;
-	uint32_t part;
-
-	hash_bytes(&h, "bcai-gov/name/1", folded, strlen(folded));
-	memcpy(&part, h.b, sizeof(part));
-	return part;
+	return table_hash(folded, strlen(folded));
 }
 
 static void fold_held(char out[NAME_FOLDED_BYTES], const struct directory *d,
@@ -85,17 +79,25 @@ static void strike(struct directory *d, uint32_t account)
 	d->texts[d->rows[account].text] = '\0';
 }
 
-static void split(struct directory *d, uint32_t bucket)
+/* Moves to the new bucket the accounts that now belong there. Both buckets keep
+ * their order, so the order of namesakes does not depend on the keyed hash. */
+static void split(struct directory *d, uint32_t bucket, uint32_t new_bucket)
 {
-	uint32_t account = d->rows[bucket].bucket;
+	uint32_t *const target = &d->rows[new_bucket].bucket;
+	uint32_t *at = &d->rows[bucket].bucket, *tail = target;
 
-	d->rows[bucket].bucket = NO_ACCOUNT;
-	while (account != NO_ACCOUNT) {
-		uint32_t next = d->rows[account].next;
+	while (*at != NO_ACCOUNT) {
+		struct directory_row *row = &d->rows[*at];
 
-		enter(d, account);
-		account = next;
+		if (bucket_of(d, row->hash) != target) {
+			at = &row->next;
+			continue;
+		}
+		*tail = *at;
+		*at = row->next;
+		tail = &row->next;
 	}
+	*tail = NO_ACCOUNT;
 }
 
 static void add_row(struct directory *d)
@@ -108,7 +110,7 @@ static void add_row(struct directory *d)
 	}
 	d->rows[at] = (struct directory_row){.bucket = NO_ACCOUNT};
 	if (at > 0)
-		split(d, at - top_bit(at));
+		split(d, at - top_bit(at), at);
 }
 
 /* A first name gets just its size, a longer one room for any: so an account

@@ -27,7 +27,7 @@ void directory_set(struct directory *d, uint32_t account, struct bytes name);
 const char *directory_name(const struct directory *d, uint32_t account);
 
 /* An account that has the name, and the next one that has the same as this
- * account; NO_ACCOUNT when there is none. */
+ * account, the most recently named first; NO_ACCOUNT when there is none. */
 uint32_t directory_first(const struct directory *d, struct bytes name);
 uint32_t directory_next(const struct directory *d, uint32_t account);
 
