@@ -1,5 +1,6 @@
 #include "base/arena.h"
 
+#include <malloc.h>
 #include <stdalign.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -11,7 +12,6 @@
 #define CHUNK_BYTES 16384u
 /* From here on memory comes from pages of its own. */
 #define LARGE_BYTES (4u * 1024u * 1024u)
-#define PAGE_BYTES  4096u
 
 struct arena_chunk {
 	struct arena_chunk *next;
@@ -89,14 +89,20 @@ static void *need(void *piece)
 
 /* Large arrays are read all over: with large pages, where the system has them,
  * an access misses the translation of its address less often. A hint; its
- * result does not matter. */
+ * result does not matter.
+ *
+ * The advice covers every page that the allocation touches. Advice for only a
+ * part splits the allocator's mapping in two, mremap() then fails, and
+ * realloc() copies the whole array each time. */
 static void *with_large_pages(void *piece, size_t size)
 {
-	uintptr_t start = ((uintptr_t)piece + PAGE_BYTES - 1) / PAGE_BYTES;
+	size_t offset;
 
-	if (size >= LARGE_BYTES)
-		(void)madvise((void *)(start * PAGE_BYTES), size - PAGE_BYTES,
-			      MADV_HUGEPAGE);
+	if (size < LARGE_BYTES)
+		return piece;
+	offset = (uintptr_t)piece % (uintptr_t)sysconf(_SC_PAGESIZE);
+	(void)madvise((void *)((uintptr_t)piece - offset),
+		      offset + malloc_usable_size(piece), MADV_HUGEPAGE);
 	return piece;
 }
 
@@ -108,6 +114,22 @@ void *mem_alloc(size_t size)
 void *mem_resize(void *old, size_t size)
 {
 	return with_large_pages(need(realloc(old, size ? size : 1)), size);
+}
+
+static size_t capacity_for(size_t size)
+{
+	size_t capacity = 64;
+
+	while (capacity < size && capacity <= SIZE_MAX / 2)
+		capacity *= 2;
+	return capacity < size ? size : capacity;
+}
+
+void *mem_grow(void *old, size_t old_size, size_t size)
+{
+	if (old && size <= capacity_for(old_size))
+		return old;
+	return mem_resize(old, capacity_for(size));
 }
 
 void *mem_copy(const void *data, size_t size)

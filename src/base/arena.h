@@ -30,6 +30,10 @@ void *arena_alloc(struct arena *a, size_t size);
  */
 void *mem_alloc(size_t size);		  /* cleared */
 void *mem_resize(void *old, size_t size); /* not cleared */
+/* As mem_resize(), for a buffer that grows in small steps: it reserves the next
+ * power of two, so appending takes linear time in all. `old` is NULL or came
+ * from mem_grow() with a size of at least `old_size`. */
+void *mem_grow(void *old, size_t old_size, size_t size);
 void *mem_copy(const void *data, size_t size);
 /* As free(), which may keep the piece's pages; here the system gets them. */
 void mem_release(void *piece, size_t size);

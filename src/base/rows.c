@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define OPTIONS	   (CSV_REPALL_NL | CSV_APPEND_NULL | CSV_STRICT_FINI)
-#define STEP_BYTES 65536u /* by which libcsv's room for a cell grows */
+#define STEP_BYTES 65536u /* least growth of libcsv's buffer for a cell */
 
 static const char BAD_QUOTE[] =
 	"a quote is not closed at the end of its cell; a quote within "
@@ -23,7 +23,6 @@ void rows_init(struct rows *r, const char *plain, char separator)
 	assert(!failed);
 	csv_set_delim(&r->parser, (unsigned char)separator);
 	csv_set_realloc_func(&r->parser, mem_resize);
-	csv_set_blk_size(&r->parser, STEP_BYTES);
 }
 
 static void drop_cells(struct rows *r)
@@ -77,6 +76,9 @@ static void feed(struct rows *r)
 		return;
 	}
 	size = *r->at == '\n' ? 1 : 1 + strcspn(r->at + 1, "\"\n");
+	/* libcsv grows its buffer by a fixed step: make that step double it. */
+	csv_set_blk_size(&r->parser,
+			 STEP_BYTES + csv_get_buffer_size(&r->parser) + size);
 	if (csv_parse(&r->parser, r->at, size, on_cell, on_row, r) != size)
 		r->fault = BAD_QUOTE;
 	r->at_line += *r->at == '\n';

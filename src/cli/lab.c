@@ -194,8 +194,10 @@ static enum err learn_id(struct lab *lab, uint32_t number,
 			      cli_params_number("proposal", number), &p, text);
 
 	if (number >= lab->proposal_room) {
-		lab->proposals = mem_resize(
-			lab->proposals, (number + 1) * sizeof(*lab->proposals));
+		lab->proposals =
+			mem_grow(lab->proposals,
+				 lab->proposal_room * sizeof(*lab->proposals),
+				 (number + 1) * sizeof(*lab->proposals));
 		while (lab->proposal_room <= number)
 			lab->proposals[lab->proposal_room++].has_id = false;
 	}

@@ -33,7 +33,8 @@ static struct offence *make(struct offences *o, uint32_t account)
 {
 	uint32_t at = seek(o, account);
 
-	o->list = mem_resize(o->list, (o->count + 1) * sizeof(*o->list));
+	o->list = mem_grow(o->list, o->count * sizeof(*o->list),
+			   (o->count + 1) * sizeof(*o->list));
 	memmove(&o->list[at + 1], &o->list[at],
 		(o->count - at) * sizeof(*o->list));
 	o->count++;

@@ -18,7 +18,8 @@ void *runs_add(struct runs *r, uint32_t number, size_t piece)
 	struct run *run = r->count > 0 ? &r->list[r->count - 1] : NULL;
 
 	if (!run || run->number != number) {
-		r->list = mem_resize(r->list, (r->count + 1) * sizeof(*run));
+		r->list = mem_grow(r->list, r->count * sizeof(*run),
+				   (r->count + 1) * sizeof(*run));
 		run = &r->list[r->count++];
 		*run = (struct run){.number = number};
 	}

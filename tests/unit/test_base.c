@@ -13,6 +13,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <string.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -462,6 +463,61 @@ static void a_trouble_that_comes_and_goes_begins_once_a_minute(void **state)
 	assert_int_equal(ended, 10);
 }
 
+static bool is_in_one_mapping(const void *piece, size_t size)
+{
+	FILE *maps = fopen("/proc/self/maps", "r");
+	char *line = NULL;
+	size_t capacity = 0;
+	bool found = false;
+
+	assert_non_null(maps);
+	while (!found && getline(&line, &capacity, maps) > 0) {
+		char *dash;
+		const uintptr_t start = strtoul(line, &dash, 16);
+		const uintptr_t end = strtoul(dash + 1, NULL, 16);
+
+		found = start <= (uintptr_t)piece &&
+			(uintptr_t)piece + size <= end;
+	}
+	free(line);
+	fclose(maps);
+	return found;
+}
+
+/* The kernel cannot remap a range that spans two mappings, so realloc() would
+ * copy it. The odd step ends the buffer at many offsets within a page. */
+static void a_large_buffer_stays_in_one_mapping(void **state)
+{
+	void *piece = NULL;
+
+	(void)state;
+	for (size_t i = 0; i < 20; i++) {
+		const size_t size = ((size_t)5 << 20) + i * 65521;
+
+		piece = mem_resize(piece, size);
+		assert_true(is_in_one_mapping(piece, size));
+	}
+	free(piece);
+}
+
+static void growing_within_a_power_of_two_keeps_the_buffer(void **state)
+{
+	uint8_t *data = NULL;
+
+	(void)state;
+	for (size_t size = 0; size < 5000; size++) {
+		const uintptr_t before = (uintptr_t)data;
+
+		data = mem_grow(data, size, size + 1);
+		if (size & (size - 1))
+			assert_int_equal((uintptr_t)data, before);
+		data[size] = (uint8_t)size;
+	}
+	for (size_t i = 0; i < 5000; i++)
+		assert_int_equal(data[i], (uint8_t)i);
+	free(data);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -488,6 +544,9 @@ int main(void)
 		cmocka_unit_test(numbers_are_sorted_and_equal_ones_stay_put),
 		cmocka_unit_test(an_arena_hands_out_no_more_than_its_bound),
 		cmocka_unit_test(the_log_obeys_levels_and_escapes_json),
+		cmocka_unit_test(a_large_buffer_stays_in_one_mapping),
+		cmocka_unit_test(
+			growing_within_a_power_of_two_keeps_the_buffer),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

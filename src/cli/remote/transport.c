@@ -76,7 +76,7 @@ static size_t on_body(char *data, size_t one, size_t size, void *context)
 	(void)one;
 	if (size > ANSWER_BYTES_MAX - x->size)
 		return 0;
-	x->body = mem_resize(x->body, x->size + size);
+	x->body = mem_grow(x->body, x->size, x->size + size);
 	memcpy(x->body + x->size, data, size);
 	x->size += size;
 	return size;

@@ -189,7 +189,7 @@ static enum err download(struct remote *r, uint8_t **data, size_t *size)
 		e = remote_call(r, "network.get", params, &answer);
 		arena_reset(&arena);
 		piece = proof_bytes(&arena, answer, "file");
-		*data = mem_resize(*data, *size + piece.size);
+		*data = mem_grow(*data, *size, *size + piece.size);
 		if (piece.size > 0)
 			memcpy(*data + *size, piece.data, piece.size);
 		*size += piece.size;

@@ -233,8 +233,9 @@ static enum err take_txs(struct checking *c, const struct stored_block *b)
 			e = take_batch(c, &b->refs[i]);
 	if (e)
 		return e;
-	x->signers = mem_resize(x->signers, (x->signer_count + b->result_count +
-					     1) * sizeof(*x->signers));
+	x->signers = mem_grow(x->signers, x->signer_count * sizeof(*x->signers),
+			      (x->signer_count + b->result_count + 1) *
+				      sizeof(*x->signers));
 	c->block = b;
 	c->txs_fit = next == b->result_count;
 	e = blockstore_each_tx(x->store, b, take_tx, c);

@@ -51,7 +51,8 @@ enum err lineage_add(struct lineage *l, struct bytes proof,
 	enum err e;
 
 	lineage_validators(l, &voters, l->last);
-	l->proofs = mem_resize(l->proofs, next * sizeof(*l->proofs));
+	l->proofs = mem_grow(l->proofs, l->last * sizeof(*l->proofs),
+			     next * sizeof(*l->proofs));
 	l->proofs[l->last] = proof;
 	e = epochs_advance(&voters, next,
 			   &(struct epoch_proofs){l->proofs, next},

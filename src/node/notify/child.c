@@ -78,7 +78,7 @@ static bool read_some(struct child *c)
 
 	if (!ev_is_active(&c->io) || c->size > c->output_max)
 		return false;
-	c->output = mem_resize(c->output, c->size + READ_BYTES + 1);
+	c->output = mem_grow(c->output, c->size, c->size + READ_BYTES + 1);
 	n = read(c->io.fd, c->output + c->size, READ_BYTES);
 	if (n > 0)
 		c->size += (size_t)n;
