@@ -130,6 +130,8 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 			&p->actions, p->x.type,
 			governance_protocol(call_governance(call), p->x.height),
 			&why);
+	if (!e && !refused && !p->x.decided)
+		refused = actions_admit(&p->actions, &why);
 	if (!e && !refused)
 		refused = execute_preview(call_governance(call), &p->x,
 					  &p->actions, changes, &why);

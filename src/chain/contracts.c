@@ -180,6 +180,15 @@ struct bytes chain_encode_execute(struct arena *a,
 	return encode_certified(a, "execute" SIGNATURE_CERTIFIED, b, c);
 }
 
+size_t chain_execute_size_max(const struct chain_batch_data *b,
+			      uint32_t members)
+{
+	const struct chain_certificate c = {.count = members};
+
+	return ABI_SELECTOR_BYTES + WORDS_EXECUTE * EVM_WORD_BYTES +
+	       batch_room(b) + certificate_room(&c);
+}
+
 struct bytes chain_encode_queue(struct arena *a,
 				const struct chain_batch_data *b,
 				const struct chain_certificate *c)

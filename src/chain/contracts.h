@@ -22,8 +22,11 @@ struct chain_certificate {
 struct bytes chain_encode_execute(struct arena *a,
 				  const struct chain_batch_data *b,
 				  const struct chain_certificate *c);
-/* The same, to carry it out later: by the second of these, which needs no
- * certificate any more. */
+/* The size of that call data when all `members` of the gateway have signed. */
+size_t chain_execute_size_max(const struct chain_batch_data *b,
+			      uint32_t members);
+/* As chain_encode_execute(), to carry it out later: by the second of these,
+ * which needs no certificate any more. */
 struct bytes chain_encode_queue(struct arena *a,
 				const struct chain_batch_data *b,
 				const struct chain_certificate *c);

@@ -134,7 +134,7 @@ static bool read_attempt(struct chain_attempt *a, struct reader *r)
 	a->fees.tip = read_u64(r);
 	a->fees.cap = read_u64(r);
 	read_copy(r, a->tx.b, HASH_BYTES);
-	a->data = read_blob(r, BODY_BYTES_MAX);
+	a->data = read_blob(r, JOURNAL_DATA_MAX);
 	a->raw = read_blob(r, BODY_BYTES_MAX);
 	return reader_done(r);
 }
@@ -325,14 +325,27 @@ static enum err append(struct journal *j, const struct writer *w,
 	return ERR_OK;
 }
 
+enum err journal_check_data(struct bytes data, struct err_text *text)
+{
+	if (data.size > JOURNAL_DATA_MAX)
+		return err_set(text, ERR_TOO_LARGE,
+			       "too large to send: the transaction has %zu "
+			       "bytes of data and the limit is %u",
+			       data.size, JOURNAL_DATA_MAX);
+	return ERR_OK;
+}
+
 enum err journal_attempt(struct journal *j, const struct chain_attempt *a,
 			 struct err_text *text)
 {
 	size_t capacity = attempt_size(a);
-	uint8_t *data = mem_alloc(capacity);
+	enum err e = journal_check_data(a->data, text);
 	struct writer w;
-	enum err e;
+	uint8_t *data;
 
+	if (e != ERR_OK)
+		return e;
+	data = mem_alloc(capacity);
 	writer_init(&w, data, capacity);
 	write_attempt(&w, a);
 	e = append(j, &w, text);

@@ -29,6 +29,9 @@ void chain_attempt_sign(struct chain_attempt *a, const struct evm_key *payer,
 /* Longest data of a transaction; nodes take no longer ones. */
 #define JOURNAL_DATA_MAX (128u * 1024u)
 
+/* ERR_TOO_LARGE when the data exceeds JOURNAL_DATA_MAX. */
+enum err journal_check_data(struct bytes data, struct err_text *text) MUST_USE;
+
 struct journal;
 
 /* What the file holds, in order; what is in an attempt is lent. */
@@ -48,7 +51,8 @@ enum err journal_open(struct journal **out, const char *path, uint64_t chain,
 void journal_close(struct journal **j);
 
 /* Durable when ERR_OK; else as if nothing had been written. ERR_IO also when
- * somebody has removed or replaced the file. */
+ * somebody has removed or replaced the file; ERR_TOO_LARGE as
+ * journal_check_data(). */
 enum err journal_attempt(struct journal *j, const struct chain_attempt *a,
 			 struct err_text *text) MUST_USE;
 /* The goal needs no attempts any more. */

@@ -3,7 +3,6 @@
 #include "chain/sender.h"
 
 #include "base/arena.h"
-#include "base/assert.h"
 #include "base/clock.h"
 #include "chain/fee_market.h"
 #include "chain/journal.h"
@@ -954,16 +953,16 @@ static bool is_any_stuck(const struct chain_sender *s)
 	return false;
 }
 
-void chain_send(struct chain_sender *s, const struct hash *goal,
-		const struct evm_address *to, const struct u256 *value,
-		struct bytes data, uint64_t gas)
+enum err chain_send(struct chain_sender *s, const struct hash *goal,
+		    const struct evm_address *to, const struct u256 *value,
+		    struct bytes data, uint64_t gas, struct err_text *text)
 {
 	static const struct evm_address NOBODY;
 	struct goal *g = find(s, goal);
+	enum err e = journal_check_data(data, text);
 
-	assert(data.size <= JOURNAL_DATA_MAX);
-	if (g && g->info.asked)
-		return;
+	if (e != ERR_OK || (g && g->info.asked))
+		return e;
 	if (!g)
 		g = add_goal(s, goal, to ? to : &NOBODY, value, data, gas);
 	g->info.asked = true;
@@ -972,6 +971,7 @@ void chain_send(struct chain_sender *s, const struct hash *goal,
 	s->fresh_goal = true;
 	if (!s->asking)
 		next_turn(s, 0);
+	return ERR_OK;
 }
 
 static void compact(struct chain_sender *s)

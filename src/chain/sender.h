@@ -72,10 +72,12 @@ struct chain_sent_info {
 };
 
 /* `gas` 0: estimated. `to` NULL: creates a contract. Called again for the same
- * goal it does nothing. Data is copied; at most 128 KiB. */
-void chain_send(struct chain_sender *s, const struct hash *goal,
-		const struct evm_address *to, const struct u256 *value,
-		struct bytes data, uint64_t gas);
+ * goal it does nothing. Data is copied. ERR_TOO_LARGE: the data exceeds 128
+ * KiB, and the goal was not added. */
+enum err chain_send(struct chain_sender *s, const struct hash *goal,
+		    const struct evm_address *to, const struct u256 *value,
+		    struct bytes data, uint64_t gas,
+		    struct err_text *text) MUST_USE;
 /* The goal is met, or no longer wanted: no further attempt. */
 void chain_send_drop(struct chain_sender *s, const struct hash *goal);
 /* False when the goal is not known. */

@@ -142,6 +142,8 @@ static enum err read_submit(struct cli *cli, struct payload_submit *s,
 	if (!e)
 		e = actions_check(&s->actions, s->type, PROTOCOL_VERSION, text);
 	if (!e)
+		e = actions_admit(&s->actions, text);
+	if (!e)
 		e = take_description(cli, description, text);
 	if (!e)
 		e = take_dates(cli, &s->starts_ms, &s->ends_ms, text);
@@ -251,6 +253,8 @@ static enum err read_amend(struct cli *cli, struct payload_amend *a,
 		e = action_specs_take(cli, "action", &a->actions, arena, text);
 	if (!e)
 		e = actions_check_form(&a->actions, text);
+	if (!e)
+		e = actions_admit(&a->actions, text);
 	if (!e)
 		e = take_description(cli, description, text);
 	if (!e && cli_flag(cli, "no-actions") && a->actions.count > 0)

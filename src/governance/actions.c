@@ -336,6 +336,22 @@ uint32_t actions_since(const struct action_list *actions)
 	return PROTOCOL_VERSION_FIRST;
 }
 
+enum err actions_admit(const struct action_list *actions, struct err_text *text)
+{
+	size_t size = 0;
+
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (actions->list[i].kind == ACTION_CALL)
+			size += actions->list[i].call.data.size;
+	if (size > LIMIT_CALLS_BYTES)
+		return err_set(text, ERR_TOO_LARGE,
+			       "the calls have %zu bytes of data together and "
+			       "the limit is %u; split them over several "
+			       "proposals",
+			       size, LIMIT_CALLS_BYTES);
+	return ERR_OK;
+}
+
 enum err actions_check(const struct action_list *actions,
 		       enum proposal_type type, uint32_t protocol,
 		       struct err_text *text)

@@ -148,6 +148,10 @@ uint32_t actions_since(const struct action_list *actions);
 enum err actions_check(const struct action_list *actions,
 		       enum proposal_type type, uint32_t protocol,
 		       struct err_text *text) MUST_USE;
+/* ERR_TOO_LARGE when the calls have more than LIMIT_CALLS_BYTES of data
+ * together. An admission rule only: such actions are valid in a block. */
+enum err actions_admit(const struct action_list *actions,
+		       struct err_text *text) MUST_USE;
 
 /* The fixed layout: u8 count, then each action. */
 #define ACTION_BYTES_MAX  (LIMIT_CALL_BYTES + 256u)

@@ -22,6 +22,8 @@ enum err contents_check(const struct governance *g,
 	enum err err = actions_check(actions, x.type,
 				     governance_protocol(g, x.height), text);
 
+	if (!err && ctx->admits)
+		err = actions_admit(actions, text);
 	if (err || actions->count == 0)
 		return err;
 	return execute_preview(g, &x, actions, NULL, text);

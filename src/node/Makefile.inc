@@ -79,6 +79,7 @@ libnode_a_SOURCES = \
 	src/node/bridge/balances.c \
 	src/node/bridge/inquiries.c src/node/bridge/inquiries.h \
 	src/node/bridge/simulate.c \
+	src/node/bridge/size_check.c \
 	src/node/bridge/turns.c src/node/bridge/turns.h \
 	src/node/bridge/vault_check.c
 libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)

@@ -189,14 +189,18 @@ static bool send_goal(struct tool *t, const struct hash *goal,
 	struct evm_address address;
 	struct u256 value;
 	struct bytes data;
+	enum err e;
 
 	if ((to && !evm_address_parse(&address, to)) ||
 	    !json_read_u256(&value, json_array_get(line, 3)) ||
 	    !json_read_bytes(&data, json_array_get(line, 4)))
 		return false;
-	chain_send(t->sender, goal, to ? &address : NULL, &value, data,
-		   (uint64_t)json_integer_value(json_array_get(line, 5)));
+	e = chain_send(t->sender, goal, to ? &address : NULL, &value, data,
+		       (uint64_t)json_integer_value(json_array_get(line, 5)),
+		       NULL);
 	free((void *)(uintptr_t)data.data);
+	if (e != ERR_OK)
+		return false;
 	tell_goal(t, goal);
 	return true;
 }

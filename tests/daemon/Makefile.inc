@@ -35,6 +35,18 @@ tests_daemon_later_gov_SOURCES = tests/daemon/later.c src/cli/main.c
 tests_daemon_later_gov_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 tests_daemon_later_gov_LDADD = $(CLI_LIBS)
 
+UNBOUNDED_WRAPS = $(AM_LDFLAGS) -Wl,--wrap=actions_admit \
+	-Wl,--wrap=chain_execute_size_max
+check_PROGRAMS += tests/daemon/unbounded tests/daemon/unbounded-gov
+tests_daemon_unbounded_SOURCES = tests/daemon/unbounded.c src/node/main.c
+tests_daemon_unbounded_CFLAGS = $(AM_CFLAGS)
+tests_daemon_unbounded_LDFLAGS = $(UNBOUNDED_WRAPS)
+tests_daemon_unbounded_LDADD = $(bcai_govd_LDADD)
+tests_daemon_unbounded_gov_SOURCES = tests/daemon/unbounded.c src/cli/main.c
+tests_daemon_unbounded_gov_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
+tests_daemon_unbounded_gov_LDFLAGS = $(UNBOUNDED_WRAPS)
+tests_daemon_unbounded_gov_LDADD = $(CLI_LIBS)
+
 # For LD_PRELOAD; never with the flags of sanitizers or coverage.
 check_DATA += tests/daemon/clockstep.so
 CLEANFILES += tests/daemon/clockstep.so

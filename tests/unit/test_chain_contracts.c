@@ -532,6 +532,31 @@ static void words_that_do_not_fit_end_in_an_ellipsis(void **state)
 	}
 }
 
+static void the_size_bound_is_that_of_a_full_certificate(void **state)
+{
+	static const uint8_t data[LIMIT_CALLS_BYTES / LIMIT_ACTIONS + 1];
+	static const struct chain_member all[LIMIT_VALIDATORS];
+	struct evm_signature signed_by[LIMIT_VALIDATORS];
+	const struct chain_certificate c = {.members = all,
+					    .signature = signed_by,
+					    .count = LIMIT_VALIDATORS};
+	struct chain_call calls[LIMIT_ACTIONS];
+	const struct chain_batch_data batch = {.calls = calls,
+					       .call_count = LIMIT_ACTIONS};
+	struct arena a;
+	size_t size;
+
+	(void)state;
+	memset(signed_by, 1, sizeof(signed_by));
+	for (size_t i = 0; i < LIMIT_ACTIONS; i++)
+		calls[i] = (struct chain_call){.data = {data, sizeof(data)}};
+	arena_init(&a, (size_t)1 << 20);
+	size = chain_encode_execute(&a, &batch, &c).size;
+	assert_int_equal(chain_execute_size_max(&batch, c.count), size);
+	assert_in_range(size, LIMIT_CALLS_BYTES, 84 * 1024);
+	arena_fini(&a);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -547,6 +572,7 @@ int main(void)
 		cmocka_unit_test(calls_are_told_in_words),
 		cmocka_unit_test(refusals_are_told_in_words),
 		cmocka_unit_test(words_that_do_not_fit_end_in_an_ellipsis),
+		cmocka_unit_test(the_size_bound_is_that_of_a_full_certificate),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, NULL);

@@ -316,6 +316,42 @@ static void others_journals_are_refused(void **state)
 	assert_null(j);
 }
 
+static void oversized_data_is_refused_and_not_written(void **state)
+{
+	static const uint8_t data[JOURNAL_DATA_MAX + 1];
+	struct chain_attempt a = sample(0);
+	struct journal *j;
+	struct told told;
+	size_t size;
+
+	(void)state;
+	assert_int_equal(open_it(&j, &told), ERR_OK);
+	size = journal_size(j);
+	a.data = a.raw = (struct bytes){data, sizeof(data)};
+	assert_int_equal(journal_attempt(j, &a, NULL), ERR_TOO_LARGE);
+	assert_int_equal(journal_size(j), size);
+	a.data.size--;
+	assert_int_equal(journal_attempt(j, &a, NULL), ERR_OK);
+	journal_close(&j);
+}
+
+/* Signing such data again would give a record above the size limit. */
+static void a_record_with_oversized_data_is_damage(void **state)
+{
+	static const uint8_t data[JOURNAL_DATA_MAX + 1];
+	struct chain_attempt a = sample(0);
+	const struct chain_attempt *live = &a;
+	struct journal *j;
+	struct told told;
+
+	(void)state;
+	assert_int_equal(open_it(&j, &told), ERR_OK);
+	a.data = (struct bytes){data, sizeof(data)};
+	assert_int_equal(journal_rewrite(j, &live, 1, NULL), ERR_OK);
+	journal_close(&j);
+	assert_int_equal(open_it(&j, &told), ERR_DATA_DAMAGED);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -328,6 +364,8 @@ int main(void)
 		TEST(what_the_disk_refuses_leaves_no_trace),
 		TEST(a_file_that_was_removed_takes_nothing_more),
 		TEST(others_journals_are_refused),
+		TEST(oversized_data_is_refused_and_not_written),
+		TEST(a_record_with_oversized_data_is_damage),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -611,6 +611,35 @@ static void all_goes_on_behind_a_rotation_that_is_never_certified(void **state)
 	chain_fini(&c);
 }
 
+static void large_calls_are_valid_in_a_block_but_not_admitted(void **state)
+{
+	static const uint8_t data[LIMIT_CALL_BYTES];
+	struct action calls[9];
+	struct payload p = {.kind = PAYLOAD_SUBMIT,
+			    .submit = {.type = TYPE_TECHNICAL,
+				       .title = text_of("Large calls"),
+				       .actions = {calls, 8}}};
+	struct governance_context ctx = {.account = ALICE, .admits = true};
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VERSION);
+	ctx.height = c.n.height;
+	ctx.time_ms = c.n.time_ms;
+	for (size_t i = 0; i < 9; i++) {
+		calls[i] = call_on(CHAIN_MAIN);
+		calls[i].call.data = (struct bytes){data, sizeof(data)};
+	}
+	calls[8].call.data.size = 1;
+	assert_int_equal(governance_check(c.n.g, &ctx, &p, NULL), ERR_OK);
+	p.submit.actions.count = 9;
+	assert_int_equal(governance_check(c.n.g, &ctx, &p, NULL),
+			 ERR_TOO_LARGE);
+	chain_decide(&c, TYPE_TECHNICAL, calls, 9);
+	assert_non_null(batch(&c, 0));
+	chain_fini(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -638,6 +667,8 @@ int main(void)
 			a_deposit_that_goes_back_outlasts_a_cancellation),
 		cmocka_unit_test(
 			all_goes_on_behind_a_rotation_that_is_never_certified),
+		cmocka_unit_test(
+			large_calls_are_valid_in_a_block_but_not_admitted),
 	};
 
 	if (crypto_init())

@@ -308,6 +308,8 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 		return;
 	if (t->proxies.problem.text[0])
 		memcpy(out, t->proxies.problem.text, ERR_TEXT_BYTES);
+	if (t->size.too_large)
+		memcpy(out, t->size.problem.text, ERR_TEXT_BYTES);
 	if (!out[0])
 		say_problem(out, c);
 	if (!out[0] && c->head.seen_ms > 0 &&

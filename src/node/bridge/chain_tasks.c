@@ -292,7 +292,7 @@ static bool is_looked_at(struct chain_task *t)
 			"not signed: %.200s", why.text);
 		return false;
 	}
-	if (follows_emergency(t))
+	if (t->size.too_large || follows_emergency(t))
 		return false;
 	if (t->dry_run.state == DRY_RUN_NONE)
 		dry_run_ask(t);
@@ -332,7 +332,8 @@ static void sign_look(struct chain_task *t)
 
 	if (seat == UINT32_MAX || t->kind == CHAIN_ROTATE)
 		return;
-	if (t->objects && !chain_has_signed(&batch_of(t)->cancel, seat) &&
+	if ((t->objects || size_check_objects(t)) &&
+	    !chain_has_signed(&batch_of(t)->cancel, seat) &&
 	    mainchain_protocol(t->client->main) >= PROTOCOL_CANCELLATION)
 		sign(t, CHAIN_CANCEL, &batch_of(t)->cancel);
 	if (!task_is_certified(t) && !chain_has_signed(task_signed(t), seat) &&
@@ -452,6 +453,7 @@ void tasks_look(struct chain_client *c)
 	for (struct chain_task *t = c->tasks; t; t = t->next) {
 		hold_look(t);
 		proxy_check_look(t);
+		size_check_look(t);
 		if (t->lost)
 			lost_batch_look(t);
 		else

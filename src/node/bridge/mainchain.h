@@ -122,6 +122,13 @@ struct proxy_check {
 	struct err_text problem;
 };
 
+/* Whether a chain batch fits into an EVM transaction. */
+struct size_check {
+	uint64_t epoch; /* of the members it was measured with; 0: not yet */
+	bool too_large;
+	struct err_text problem;
+};
+
 /* What came of trying something without sending it. */
 enum dry_run_state {
 	DRY_RUN_NONE,
@@ -177,6 +184,7 @@ struct chain_task {
 	uint64_t epoch;		/* of the members whose certificate is sent */
 	struct hold hold;
 	struct proxy_check proxies;
+	struct size_check size;
 	bool objects; /* this validator wants it cancelled */
 	enum relay_step step;
 	enum relay_state state;
@@ -329,6 +337,13 @@ void proxy_check_init(struct chain_task *t);
 void proxy_check_look(struct chain_task *t);
 /* Were all as its calls name them, at that time or later? */
 bool proxy_check_holds(const struct chain_task *t, uint64_t since_ms);
+
+/* --- size_check.c --- */
+
+/* Sets t->size, and logs once when the chain batch is too large. */
+void size_check_look(struct chain_task *t);
+/* Whether this validator should sign the cancellation because of the size. */
+bool size_check_objects(const struct chain_task *t);
 
 /* --- foreign.c --- */
 

@@ -86,7 +86,7 @@ static bool is_next(const struct chain_task *t)
 	if (t->step == RELAY_HELD)
 		return t->hold.epoch != 0 &&
 		       t->client->head.at.time_s >= t->hold.until_s;
-	if (task_epoch(t) != t->client->head.at.epoch)
+	if (t->size.too_large || task_epoch(t) != t->client->head.at.epoch)
 		return false;
 	if (t->kind == CHAIN_ROTATE)
 		return !misses_lost(t->client) &&
@@ -146,8 +146,10 @@ static void send(struct chain_task *t)
 			 t->number);
 		set_state(t, RELAY_SENDING);
 		head_stir(c);
-		chain_send(c->sender, &t->goal, &c->config->contracts.gateway,
-			   &NOTHING, data, 0);
+		if (chain_send(c->sender, &t->goal,
+			       &c->config->contracts.gateway, &NOTHING, data, 0,
+			       &t->problem))
+			try_later(t);
 	}
 	arena_fini(&arena);
 }

@@ -1,0 +1,61 @@
+/* Detection of chain batches that are too large for an EVM transaction.
+ *
+ * Nodes refuse such proposals at submission, but they are valid in a block, so
+ * a node of an older release or a faulty validator can bring one in. Nobody can
+ * relay its chain batch, which would block all later ones until its deadline.
+ * Validators therefore cancel it: SPEC main-chain 5. */
+#include "node/bridge/mainchain.h"
+
+#include "base/log.h"
+#include "chain/journal.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+static size_t execute_size(const struct chain_task *t, uint64_t epoch)
+{
+	struct chain_member members[LIMIT_VALIDATORS];
+	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_batch_data batch;
+	uint8_t *memory;
+	size_t size;
+
+	task_batch_data(&batch, calls, &memory, t);
+	size = chain_execute_size_max(
+		&batch, gateway_members(t->client, epoch, members, NULL, NULL));
+	free(memory);
+	return size;
+}
+
+void size_check_look(struct chain_task *t)
+{
+	struct size_check *s = &t->size;
+	const uint64_t epoch = task_epoch(t);
+	size_t size;
+
+	if (t->kind != CHAIN_BATCH || s->too_large || s->epoch == epoch)
+		return;
+	s->epoch = epoch;
+	size = execute_size(t, epoch);
+	if (size <= JOURNAL_DATA_MAX)
+		return;
+	s->too_large = true;
+	err_set(&s->problem, ERR_TOO_LARGE,
+		"too large to send: its transaction needs %zu bytes of data "
+		"and the limit is %u%s",
+		size, JOURNAL_DATA_MAX,
+		t->lost ? ""
+			: "; it is cancelled once validators with more than "
+			  "two thirds of the weight have signed the "
+			  "cancellation");
+	log_warn(CHAIN, "%s, batch %" PRIu64 ": %s", t->client->name, t->number,
+		 s->problem.text);
+}
+
+/* A third party may have found a way to deliver it. The gateway then has the
+ * chain batch, and its outcome is reported as usual. */
+bool size_check_objects(const struct chain_task *t)
+{
+	return t->size.too_large && head_is_seen(t->client, 1) &&
+	       !relay_is_met(t);
+}

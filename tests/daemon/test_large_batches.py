@@ -1,0 +1,99 @@
+"""Proposals whose calls are too large for one EVM transaction."""
+
+import os
+import shutil
+
+import pytest
+
+from lib import invariants
+from lib.assertions import expect_in
+from lib.decisions import FRIEND, execution, expect, open_chains, propose, vote_for
+from lib.network import CommandLine
+from lib.providers import use
+from lib.relaying import pay, wait_batch
+from lib.upgrade import replace_program
+
+pytestmark = pytest.mark.idle
+
+PARAMS = [f"{kind}.{name}={value}" for kind in ("technical", "treasury")
+          for name, value in (("delay_ms", 1500), ("voting_ms", 7000), ("timelock_ms", 500))]
+CAUSE = "too large to send"
+
+
+def unbounded_programs(context, net):
+    """A directory like the build's, with programs that lack the size checks."""
+    folder = os.path.join(net.folder, "unbounded")
+    os.mkdir(folder)
+    for program, name in (("unbounded-gov", "bcai-gov"), ("unbounded", "bcai-govd")):
+        shutil.copy(os.path.join(context.build, "tests", "daemon", program),
+                    os.path.join(folder, name))
+    return folder
+
+
+def restart(net, programs):
+    for node in net.nodes:
+        node.stop()
+        replace_program(net, node, programs)
+    open_chains(net)
+
+
+def submit_calls(net, programs, count, code):
+    """Submit `count` calls of 8 KiB. The long description lifts the size limit of
+    the transaction."""
+    chain, = net.chains
+    action = (f"call {chain.id} {chain.token} 0x18160ddd{'11' * 8188} gas=50000 "
+              f"code={chain.code_hash(chain.token)[2:]}")
+    return CommandLine(programs, net.keys).cli(
+        "--data-dir", net.nodes[0].folder, "proposal", "submit", "--as", "henry_dao",
+        "--type", "technical", "--title", "Large calls", "--description", "Text. " * 3000,
+        *["--action", action] * count, expect=code).data
+
+
+def network(context, validators):
+    net = context.network(chains=1, validators=validators, params=PARAMS)
+    for node in net.nodes:
+        use(node, stagger_ms=500)
+    open_chains(net)
+    return net
+
+
+def test_large_calls_are_refused_at_submission(context):
+    """The command line and the node each refuse more than 64 KiB of call data.
+    Exactly 64 KiB is executed."""
+    net = network(context, 1)
+    for programs in (context.build, unbounded_programs(context, net)):
+        error = submit_calls(net, programs, 9, None)["error"]
+        expect("the error", error["name"], "too_large")
+        expect_in("73728 bytes of data", error["message"])
+    number = submit_calls(net, context.build, 8, 0)["proposal"]
+    vote_for(net, [number])
+    net.wait_state(number, "executed", seconds=60)
+
+
+def test_certified_oversized_batch_is_cancelled_after_an_update(context):
+    """Updated validators cancel a certified chain batch that cannot be sent, log
+    the cause, and execute the payment that waited for it."""
+    net = network(context, 2)
+    unbounded = unbounded_programs(context, net)
+    restart(net, unbounded)
+    large = submit_calls(net, unbounded, 16, 0)["proposal"]
+    payment, = propose(net, [pay(net.chains[0], FRIEND, 7)])
+    vote_for(net, [large, payment])
+    wait_batch(net, large, "is refused by the sender", lambda batch: (
+        batch["state"] == "certified" and CAUSE in batch["relay"]["problem"]))
+    wait_batch(net, payment, "is certified", lambda batch: batch["state"] == "certified")
+
+    first, second = net.nodes
+    first.stop()
+    first.start()
+    wait_batch(net, large, "shows the cause", lambda batch: (
+        batch["relay"] and "signed the cancellation" in batch["relay"]["problem"]))
+    second.stop()
+    second.start()
+    net.wait_state(large, "expired", seconds=60)
+    net.wait_state(payment, "executed", seconds=60)
+    expect("the chain batch", execution(net, large)["state"], "cancelled")
+    expect("the payment", net.chains[0].balance(FRIEND), 7)
+    for node in net.nodes:
+        expect_in(f"batch 0: {CAUSE}", node.log())
+    invariants.same_state_root(net.nodes)
