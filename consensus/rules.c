@@ -148,6 +148,11 @@ static void commit(struct consensus *c, uint64_t view,
 			rules_want_block(c, view, digest);
 			return;
 		}
+		/* Only a faulty quorum finalizes such a block. */
+		if (block->header.parent_view >= view) {
+			c->forked = true;
+			return;
+		}
 		assert(n < CONSENSUS_WINDOW_MAX);
 		chain[n++] = block;
 		view = block->header.parent_view;

@@ -217,6 +217,8 @@ static enum err check_block(struct history *h, const struct stored_block *b)
 		e = ledger_electorate(h->ledger, &h->voters, block.epoch);
 	if (e)
 		return e;
+	if (ledger_block_check(h->ledger, &block, NULL))
+		return damaged(h, "it does not follow from the one before");
 	block_digest(&block.digest, &h->genesis, &b->header);
 	ledger_block_begin(h->ledger, &block);
 	e = apply_batches(h, b);

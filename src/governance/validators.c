@@ -128,7 +128,8 @@ struct validator_term *validators_add(struct validators *v)
 {
 	struct validator_term *t = mem_alloc(sizeof(*t));
 
-	v->terms = mem_resize(v->terms, (v->count + 1) * sizeof(void *));
+	v->terms = mem_grow(v->terms, v->count * sizeof(void *),
+			    (v->count + 1) * sizeof(void *));
 	t->set.epoch = v->count;
 	v->terms[v->count++] = t;
 	return t;
@@ -251,13 +252,20 @@ static bool have_begun(const struct governance *g)
 	return g->validators.count > 0 && version_now(g) >= PROTOCOL_VALIDATORS;
 }
 
+bool governance_takes_epoch(const struct governance *g, uint32_t epoch)
+{
+	const struct validators *v = &g->validators;
+
+	return epoch == v->running ||
+	       (epoch == v->running + 1 && governance_next_validators(g));
+}
+
 void governance_note_block(struct governance *g, uint32_t epoch,
 			   uint32_t proposer)
 {
 	struct validators *v = &g->validators;
 
-	assert(epoch == v->running ||
-	       (epoch == v->running + 1 && governance_next_validators(g)));
+	assert(governance_takes_epoch(g, epoch));
 	v->turns = epoch > v->running;
 	v->proposer = proposer;
 }

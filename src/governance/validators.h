@@ -98,6 +98,9 @@ void governance_founded_with(struct governance *g, uint32_t protocol);
  * next when that is made, and was proposed by this one of its validators. */
 void governance_note_block(struct governance *g, uint32_t epoch,
 			   uint32_t proposer);
+/* Whether the next block may be of this epoch: the running one, or the next
+ * when its validator set is ready. */
+bool governance_takes_epoch(const struct governance *g, uint32_t epoch);
 /* The same of a block that ends its epoch. */
 void governance_note_seal(struct governance *g);
 /* Behind the block's last transaction, before governance_flush: make the next

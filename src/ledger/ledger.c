@@ -521,7 +521,8 @@ enum err ledger_admit(const struct ledger *l, uint32_t *account,
 	struct governance_context ctx = {
 		.nonce = tx->nonce,
 		.height = last->height,
-		.time_ms = last->time_ms,
+		/* A genesis may have the time 0, which no block has. */
+		.time_ms = last->time_ms ? last->time_ms : 1,
 		.admits = true,
 		.clock_ms = now_ms,
 	};
@@ -567,11 +568,33 @@ static void note_checkpoint(struct ledger *l)
 				   &checkpoint.state_root);
 }
 
+enum err ledger_block_check(const struct ledger *l,
+			    const struct ledger_block *block,
+			    struct err_text *text)
+{
+	const struct ledger_block *last = &l->globals.last;
+
+	if (block->height != last->height + 1)
+		return err_set(text, ERR_BAD_BLOCK,
+			       "its height is %llu and the last height is %llu",
+			       (unsigned long long)block->height,
+			       (unsigned long long)last->height);
+	if (block->time_ms == 0 || block->time_ms < last->time_ms)
+		return err_set(text, ERR_BAD_BLOCK,
+			       "its time is %llu and the last time is %llu",
+			       (unsigned long long)block->time_ms,
+			       (unsigned long long)last->time_ms);
+	if (!governance_takes_epoch(l->governance, block->epoch))
+		return err_set(text, ERR_BAD_BLOCK,
+			       "its epoch %u is neither running nor prepared",
+			       block->epoch);
+	return ERR_OK;
+}
+
 void ledger_block_begin(struct ledger *l, const struct ledger_block *block)
 {
 	assert(!l->in_block);
-	assert(block->height == l->globals.last.height + 1);
-	assert(block->time_ms >= l->globals.last.time_ms);
+	assert(ledger_block_check(l, block, NULL) == ERR_OK);
 	if (l->checkpoint_due && !l->checkpoint_rooted) {
 		statetree_root(l->tree, &l->checkpoint_state);
 		l->checkpoint_rooted = true;

@@ -121,9 +121,14 @@ struct ledger_update {
 	bool checkpoint_due; /* see ledger_checkpoint */
 };
 
-/* The height is one above the last, the time not before it: consensus saw to
- * that, and it is asserted. Computes the root of a checkpoint that is due and
- * was not asked for. */
+/* ERR_BAD_BLOCK unless the block can follow the last one: its height is the
+ * next, its time is neither 0 nor earlier, and its epoch is the running one or
+ * has been prepared. Consensus ensures this unless a quorum is faulty. */
+enum err ledger_block_check(const struct ledger *l,
+			    const struct ledger_block *block,
+			    struct err_text *text) MUST_USE;
+/* The block must pass ledger_block_check(). Computes the root of a checkpoint
+ * that is due and was not requested. */
 void ledger_block_begin(struct ledger *l, const struct ledger_block *block);
 
 /* Go on, for about `budget` steps of some microseconds, with what the block's

@@ -118,8 +118,16 @@ struct apply *apply_begin(struct node *n, struct commit_item *item,
 		.proposer = item->header.proposer,
 		.seals = block_seals(&item->header),
 	};
-	struct apply *a = mem_alloc(sizeof(*a));
+	struct err_text text = {""};
+	struct apply *a;
 
+	if (ledger_block_check(n->ledger, &block, &text)) {
+		node_fail(n, ERR_BAD_BLOCK,
+			  "finalised block %llu cannot be applied: %s",
+			  (unsigned long long)block.height, text.text);
+		return NULL;
+	}
+	a = mem_alloc(sizeof(*a));
 	a->n = n;
 	a->item = item;
 	a->ref_count = body->ref_count;
@@ -228,6 +236,9 @@ static bool next_batch(struct apply *a)
 	const struct batch_ref *ref = &a->refs[a->next_batch];
 	enum err e = take_batch(a);
 
+	arena_reset(&a->batch_arena);
+	if (e == ERR_OK)
+		e = batch_parse(&a->batch, &a->batch_arena, a->raw, NULL);
 	if (e != ERR_OK) {
 		node_fail(a->n, ERR_DATA_DAMAGED,
 			  "batch %llu of validator %u cannot be read; %s",
@@ -235,9 +246,6 @@ static bool next_batch(struct apply *a)
 			  NODE_RENEW_STORE);
 		return false;
 	}
-	arena_reset(&a->batch_arena);
-	e = batch_parse(&a->batch, &a->batch_arena, a->raw, NULL);
-	assert(e == ERR_OK);
 	a->next_tx = 0;
 	return true;
 }

@@ -12,7 +12,7 @@ struct pooled_block;
 
 /* Begin with the first of the commit queue, whose every batch is there. The
  * item is borrowed until the end; between begin and end the ledger is within
- * a block. */
+ * a block. NULL when the block is invalid; the node is then stopping. */
 struct apply *apply_begin(struct node *n, struct commit_item *item,
 			  const struct pooled_block *body);
 /* Go on until that time (monotonic); true when the block was handed to the

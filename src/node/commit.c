@@ -7,7 +7,6 @@
 #include "node/upgrade.h"
 
 #include "base/arena.h"
-#include "base/assert.h"
 #include "base/clock.h"
 
 #include <stdlib.h>
@@ -79,7 +78,15 @@ void commit_push(struct node *n, struct commit_item *item)
 {
 	const struct pooled_block *b = blockpool_find(n->blocks, &item->digest);
 
-	assert(item->header.height == n->commit.final_height + 1);
+	if (item->header.height != n->commit.final_height + 1) {
+		node_fail(n, ERR_BAD_BLOCK,
+			  "the finalised block after height %llu has height "
+			  "%llu",
+			  (unsigned long long)n->commit.final_height,
+			  (unsigned long long)item->header.height);
+		commit_item_fini(item);
+		return;
+	}
 	n->commit.final_height = item->header.height;
 	n->commit.final_digest = item->digest;
 	n->commit.final_epoch = item->header.epoch;
@@ -220,7 +227,7 @@ static bool step(struct node *n, uint64_t until_us)
 	    !is_ready(n, n->commit.queue, &body) || readers_hold_blocks(n))
 		return root_for_readers(n);
 	n->commit.apply = apply_begin(n, n->commit.queue, body);
-	return true;
+	return n->commit.apply != NULL;
 }
 
 void commit_want_root(struct node *n)

@@ -329,7 +329,7 @@ static bool is_syncing(void *context)
 	return n->sync.syncing || !n->net;
 }
 
-static void open_pools(struct node *n)
+static enum err open_pools(struct node *n, struct err_text *text)
 {
 	long cores = sysconf(_SC_NPROCESSORS_ONLN);
 	unsigned threads = n->config->workers ? (unsigned)n->config->workers
@@ -362,12 +362,19 @@ static void open_pools(struct node *n)
 
 	vouching_open(n, threads);
 	n->workers = workers_new(n->loop, threads, WORKERS_BYTES);
+	if (!n->workers)
+		return err_set(text, ERR_NO_MEMORY,
+			       "failed to start %u worker threads; lower the "
+			       "setting workers or raise the limits of the "
+			       "process",
+			       threads);
 	tx.workers = batches.workers = n->workers;
 	n->txpool = txpool_new(&tx);
 	n->batches = batchpool_new(&batches);
 	batchpool_set_origins(n->batches, n->epoch.origins,
 			      n->epoch.origin_count);
 	n->blocks = blockpool_new(&n->genesis_hash);
+	return ERR_OK;
 }
 
 struct restoring {
@@ -664,9 +671,10 @@ static enum err open_all(struct node *n, struct err_text *text)
 	alerts_open(n);
 	node_watch(n);
 	e = open_writer(n, text);
+	if (e == ERR_OK)
+		e = open_pools(n, text);
 	if (e != ERR_OK)
 		return e;
-	open_pools(n);
 	open_own_txs(n);
 	e = seal_open(n, text);
 	if (e == ERR_OK)

@@ -1,7 +1,6 @@
 #include "node/workers.h"
 
 #include "base/arena.h"
-#include "base/assert.h"
 #include "base/clock.h"
 
 #include <pthread.h>
@@ -144,10 +143,10 @@ struct workers *workers_new(struct ev_loop *loop, unsigned threads,
 	w->wake.data = w;
 	ev_async_start(loop, &w->wake);
 	for (; w->threads < threads; w->threads++) {
-		int failed = pthread_create(&w->ids[w->threads], NULL,
-					    worker_main, w);
-
-		assert(!failed);
+		if (pthread_create(&w->ids[w->threads], NULL, worker_main, w)) {
+			workers_free(&w);
+			break;
+		}
 	}
 	return w;
 }

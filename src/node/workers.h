@@ -27,7 +27,8 @@ struct job {
 
 struct workers;
 
-/* `threads` of at least 1; at most `bytes_max` of jobs are accepted at once. */
+/* `threads` of at least 1; at most `bytes_max` of jobs are accepted at once.
+ * NULL when the system refuses a thread. */
 struct workers *workers_new(struct ev_loop *loop, unsigned threads,
 			    size_t bytes_max);
 /* Finish what is queued, stop the threads, call every outstanding `done`. */

@@ -276,8 +276,16 @@ static enum err ldb_scan(struct store *s, struct bytes prefix,
 	for (; leveldb_iter_valid(it); leveldb_iter_next(it)) {
 		struct bytes key = iter_key(it);
 
-		if (!store_has_prefix(key, prefix) ||
-		    !visit(context, key, iter_value(it)) || ++seen == limit)
+		if (!store_has_prefix(key, prefix))
+			break;
+		/* Visitors pass keys back to a write batch. */
+		if (key.size == 0 || key.size > STORE_KEY_BYTES_MAX) {
+			leveldb_iter_destroy(it);
+			return err_set(text, ERR_DATA_DAMAGED,
+				       "the database has a key of %zu bytes",
+				       key.size);
+		}
+		if (!visit(context, key, iter_value(it)) || ++seen == limit)
 			break;
 	}
 	return iter_end(it, text);

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "governance/records.h"
+#include "node/archive/records.h"
 #include "node/blockstore.h"
 
 #include <setjmp.h>
@@ -373,6 +374,19 @@ static void a_state_tells_which_version_judged_it(void **state)
 	store_close(&store);
 }
 
+static void a_checkpoint_of_absurd_height_allocates_little(void **state)
+{
+	const struct checkpoint c = {.height = UINT64_C(1) << 56};
+	struct store *store = store_new_memory();
+	struct outcome_list outcomes;
+
+	(void)state;
+	assert_int_equal(records_outcomes(store, &outcomes, &c, NULL),
+			 ERR_NOT_FOUND);
+	free(outcomes.list);
+	store_close(&store);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -382,6 +396,8 @@ int main(void)
 		cmocka_unit_test(an_id_whose_block_is_gone_is_damage),
 		cmocka_unit_test(a_state_tells_which_version_judged_it),
 		cmocka_unit_test(to_know_of_a_batch_is_not_to_read_it),
+		cmocka_unit_test(
+			a_checkpoint_of_absurd_height_allocates_little),
 	};
 
 	if (crypto_init() != ERR_OK)

@@ -776,6 +776,26 @@ static void the_leader_has_a_delta_for_its_heartbeat(void **state)
 	bench_fini(&b);
 }
 
+static void a_finalised_parent_of_a_later_view_is_a_fork(void **state)
+{
+	struct block_header parent, child;
+	struct hash d;
+	struct bench b;
+
+	(void)state;
+	bench_init(&b, 0);
+	bench_start(&b);
+	parent = bench_block(&b, 2, NULL, 1);
+	child = bench_block(&b, 1, &parent, 2);
+	d = bench_digest(&b, &child);
+	bench_propose(&b, &parent);
+	bench_propose(&b, &child);
+	bench_certificate(&b, NOT_0, VOTE_FINALIZE, 1, &d);
+	assert_true(b.up.forked);
+	assert_int_equal(b.up.finalised_count, 0);
+	bench_fini(&b);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -817,6 +837,7 @@ int main(void)
 		cmocka_unit_test(a_step_without_room_is_gone_on_with),
 		cmocka_unit_test(a_proposal_with_content_makes_timers_run),
 		cmocka_unit_test(the_leader_has_a_delta_for_its_heartbeat),
+		cmocka_unit_test(a_finalised_parent_of_a_later_view_is_a_fork),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

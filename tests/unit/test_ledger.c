@@ -695,6 +695,42 @@ static void a_record_is_proven_under_the_root(void **state)
 	world_free(w);
 }
 
+static void a_block_that_cannot_follow_is_an_error(void **state)
+{
+	static const struct ledger_block INVALID[] = {
+		{.height = 0, .time_ms = START_MS},
+		{.height = 2, .time_ms = START_MS},
+		{.height = 1, .time_ms = START_MS - 1},
+		{.height = 1, .time_ms = START_MS, .epoch = 1},
+	};
+	const struct ledger_block valid = {.height = 1, .time_ms = START_MS};
+	struct world *w = world_new();
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(INVALID) / sizeof(INVALID[0]); i++)
+		assert_int_equal(ledger_block_check(w->l, &INVALID[i], NULL),
+				 ERR_BAD_BLOCK);
+	assert_int_equal(ledger_block_check(w->l, &valid, NULL), ERR_OK);
+	world_free(w);
+}
+
+static void a_genesis_with_time_zero_admits_transactions(void **state)
+{
+	const struct ledger_block timeless = {.height = 1};
+	const struct tx tx = tx_of(1, 0, submit());
+	struct world *w = world_new();
+
+	(void)state;
+	ledger_free(&w->l);
+	w->genesis.time_ms = 0;
+	assert_int_equal(ledger_new(&w->l, &w->genesis, &w->sink, NULL),
+			 ERR_OK);
+	assert_int_equal(ledger_admit(w->l, NULL, &tx, START_MS, NULL), ERR_OK);
+	assert_int_equal(ledger_block_check(w->l, &timeless, NULL),
+			 ERR_BAD_BLOCK);
+	world_free(w);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -720,6 +756,8 @@ int main(void)
 		cmocka_unit_test(damaged_records_are_refused),
 		cmocka_unit_test(records_out_of_order_are_refused),
 		cmocka_unit_test(a_record_is_proven_under_the_root),
+		cmocka_unit_test(a_block_that_cannot_follow_is_an_error),
+		cmocka_unit_test(a_genesis_with_time_zero_admits_transactions),
 	};
 
 	if (crypto_init())

@@ -6,6 +6,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <leveldb/c.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -745,6 +746,40 @@ static void a_holder_that_is_just_ending_is_waited_for(void **state)
 
 #define IN_FOLDER(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
+static bool fail_visit(void *context, struct bytes key, struct bytes value)
+{
+	(void)context;
+	(void)key;
+	(void)value;
+	fail();
+	return false;
+}
+
+static void a_key_that_no_write_makes_is_damage(void **state)
+{
+	static const char key[STORE_KEY_BYTES_MAX + 1] = "c";
+	leveldb_options_t *options = leveldb_options_create();
+	leveldb_writeoptions_t *writing = leveldb_writeoptions_create();
+	struct store *s = open_db();
+	char *error = NULL;
+	leveldb_t *db;
+
+	(void)state;
+	store_close(&s);
+	db = leveldb_open(options, db_path, &error);
+	assert_null(error);
+	leveldb_put(db, writing, key, sizeof(key), "", 0, &error);
+	assert_null(error);
+	leveldb_close(db);
+	leveldb_writeoptions_destroy(writing);
+	leveldb_options_destroy(options);
+	s = open_db();
+	assert_int_equal(
+		store_scan(s, as_bytes("c"), NONE, 0, fail_visit, NULL, NULL),
+		ERR_DATA_DAMAGED);
+	store_close(&s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -767,6 +802,7 @@ int main(void)
 		IN_FOLDER(a_data_directory_has_one_user_at_a_time),
 		IN_FOLDER(the_lock_of_a_killed_process_is_free),
 		IN_FOLDER(a_holder_that_is_just_ending_is_waited_for),
+		IN_FOLDER(a_key_that_no_write_makes_is_damage),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

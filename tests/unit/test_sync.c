@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "node/apply.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -450,6 +451,69 @@ static void many_strangers_leave_validators_their_share(void **state)
 	scene_free(s);
 }
 
+static bool is_stopping(struct scene *s, void *context)
+{
+	(void)context;
+	return s->node->stopping;
+}
+
+static void a_finalised_block_from_the_past_stops_the_node(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct tale t = truth(s);
+	struct made_block *last = &t.blocks[1];
+	struct writer w;
+
+	(void)state;
+	last->header.time_ms = t.blocks[0].header.time_ms - 1;
+	writer_init(&w, (uint8_t *)last->raw.data, last->raw.size);
+	block_header_write(&w, &last->header);
+	block_digest(&last->digest, &s->genesis, &last->header);
+	certificate_of(s, &t, 1, VOTE_FINALIZE, 0x7);
+	tell_as_asked(s, &t);
+	scene_wait(s, is_stopping, NULL);
+	assert_int_equal(s->node->stopped_by, ERR_BAD_BLOCK);
+	assert_int_equal(ledger_last_block(s->node->ledger)->height, 1);
+	scene_free(s);
+}
+
+static void a_finalised_block_of_another_height_stops_the_node(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct commit_item item = {.header.height = 2};
+
+	(void)state;
+	commit_push(s->node, &item);
+	assert_int_equal(s->node->stopped_by, ERR_BAD_BLOCK);
+	assert_int_equal(s->node->commit.final_height, 0);
+	scene_free(s);
+}
+
+static void a_damaged_stored_batch_stops_the_node(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct batch_ref ref = {.sequence = 1};
+	const struct pooled_block body = {.refs = &ref, .ref_count = 1};
+	struct commit_item item = {
+		.header = {.height = 1, .view = 1, .time_ms = s->time_ms + 1}};
+	struct store_batch changes;
+	const struct store_batch *list = &changes;
+	struct apply *a;
+
+	(void)state;
+	store_batch_init(&changes);
+	blockstore_put_batch(&changes, &ref,
+			     (struct bytes){(const uint8_t *)"junk", 4});
+	assert_int_equal(store_write(s->node->store, &list, 1, false, NULL),
+			 ERR_OK);
+	store_batch_fini(&changes);
+	a = apply_begin(s->node, &item, &body);
+	assert_false(apply_some(a, UINT64_MAX));
+	assert_int_equal(s->node->stopped_by, ERR_DATA_DAMAGED);
+	apply_free(&a);
+	scene_free(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -467,6 +531,11 @@ int main(void)
 			a_block_waits_for_an_answer_with_room_for_its_batches),
 		cmocka_unit_test(what_is_final_and_unreadable_stops_the_node),
 		cmocka_unit_test(many_strangers_leave_validators_their_share),
+		cmocka_unit_test(
+			a_finalised_block_from_the_past_stops_the_node),
+		cmocka_unit_test(
+			a_finalised_block_of_another_height_stops_the_node),
+		cmocka_unit_test(a_damaged_stored_batch_stops_the_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

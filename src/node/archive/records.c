@@ -1,8 +1,10 @@
 #include "node/archive/records.h"
 
+#include "base/arena.h"
 #include "node/archive/message.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 static bool take_next(void *context, struct bytes key, struct bytes value)
 {
@@ -28,14 +30,22 @@ enum err records_next(struct store *s, struct next_record *out,
 	return !e && !out->data ? ERR_NOT_FOUND : e;
 }
 
+/* The list grows with the blocks that are found, because a damaged checkpoint
+ * may claim any number of them. */
+static struct receipt_outcome *next_outcome(struct outcome_list *l)
+{
+	const size_t size = l->count * sizeof(*l->list);
+
+	l->list = mem_grow(l->list, size, size + sizeof(*l->list));
+	return memset(&l->list[l->count], 0, sizeof(*l->list));
+}
+
 enum err records_outcomes(struct store *s, struct outcome_list *out,
 			  const struct checkpoint *c, const atomic_bool *stop)
 {
 	*out = (struct outcome_list){0};
-	out->list = mem_alloc((size_t)(c->height - c->previous) *
-			      sizeof(*out->list));
 	for (uint64_t h = c->previous + 1; h <= c->height; h++) {
-		struct receipt_outcome *o = &out->list[out->count];
+		struct receipt_outcome *o = next_outcome(out);
 		struct loaded_block b;
 		enum err e = stop && *stop ? ERR_SHUTTING_DOWN
 					   : blockstore_load(s, &b, h);
