@@ -67,6 +67,11 @@ test_admin_lists_SOURCES = tests/unit/test_admin_lists.c $(ADMIN_FIXTURE) \
 	tests/unit/ledger_fixture.c tests/unit/ledger_fixture.h
 test_admin_lists_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_lists_LDADD = $(test_admin_LDADD)
+check_PROGRAMS += test_json
+TESTS += test_json
+test_json_SOURCES = tests/unit/test_json.c
+test_json_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
+test_json_LDADD = $(test_admin_LDADD)
 check_PROGRAMS += test_overview
 TESTS += test_overview
 test_overview_SOURCES = tests/unit/test_overview.c

@@ -60,7 +60,7 @@ static void put_seen(json_t *o, const struct admin_chain *c)
 		json_put(payer, "low", json_boolean(c->balance_low));
 	}
 	json_put(o, "configured", json_boolean(c != NULL));
-	json_put(o, "endpoint", json_string(c ? c->endpoint : ""));
+	json_put(o, "endpoint", json_cstring(c ? c->endpoint : ""));
 	json_put(o, "reachable", json_boolean(c && c->reachable));
 	json_put(o, "head", json_u64(c ? c->head : 0));
 	json_put(o, "final", json_u64(c ? c->final : 0));

@@ -287,7 +287,7 @@ enum err admin_client_call(struct admin_client *client, const char *method,
 	*result = NULL;
 	json_put(line, "jsonrpc", json_string("2.0"));
 	json_put(line, "id", json_integer((json_int_t)id));
-	json_put(line, "method", json_string(method));
+	json_put(line, "method", json_cstring(method));
 	json_put(line, "params", params ? params : json_object());
 	text = json_dumps(line, JSON_COMPACT);
 	json_decref(line);

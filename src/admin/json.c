@@ -6,9 +6,11 @@
 #include "base/u128.h"
 
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utf8proc.h>
 
 json_t *json_u64(uint64_t v)
 {
@@ -36,8 +38,8 @@ json_t *json_u256(const struct u256 *v)
 
 json_t *json_count(uint64_t v)
 {
-	assert(v <= (UINT64_C(1) << 53));
-	return json_integer((json_int_t)v);
+	return v <= UINT64_C(1) << 53 ? json_integer((json_int_t)v)
+				      : json_u64(v);
 }
 
 json_t *json_hex(const void *data, size_t size)
@@ -87,13 +89,63 @@ json_t *json_contracts(const struct chain_contracts *c)
 	return o;
 }
 
+static json_t *repaired_text(const uint8_t *data, size_t size)
+{
+	static const char REPLACEMENT[3] = {'\xef', '\xbf', '\xbd'};
+	char *text = mem_alloc(sizeof(REPLACEMENT) * size);
+	size_t length = 0;
+	json_t *value;
+
+	for (size_t at = 0; at < size;) {
+		int32_t code;
+		const utf8proc_ssize_t n = utf8proc_iterate(
+			data + at, (utf8proc_ssize_t)(size - at), &code);
+
+		if (n > 0) {
+			memcpy(text + length, data + at, (size_t)n);
+			length += (size_t)n;
+			at += (size_t)n;
+		} else {
+			memcpy(text + length, REPLACEMENT, sizeof(REPLACEMENT));
+			length += sizeof(REPLACEMENT);
+			at++;
+		}
+	}
+	value = json_stringn(text, length);
+	free(text);
+	return value;
+}
+
 json_t *json_text(const void *data, size_t size)
 {
 	json_t *value = json_stringn(data ? data : "", size);
 
-	if (value)
-		return value;
-	return json_string("\xef\xbf\xbd");
+	return value ? value : repaired_text(data, size);
+}
+
+json_t *json_cstring(const char *text)
+{
+	return json_text(text, strlen(text));
+}
+
+json_t *json_format(const char *format, ...)
+{
+	va_list args;
+	json_t *value;
+	char *text;
+	int size;
+
+	va_start(args, format);
+	size = vsnprintf(NULL, 0, format, args);
+	va_end(args);
+	assert(size >= 0);
+	text = mem_alloc((size_t)size + 1);
+	va_start(args, format);
+	vsnprintf(text, (size_t)size + 1, format, args);
+	va_end(args);
+	value = json_text(text, (size_t)size);
+	free(text);
+	return value;
 }
 
 json_t *json_outcome(uint32_t code)
@@ -107,8 +159,15 @@ json_t *json_outcome(uint32_t code)
 
 void json_put(json_t *object, const char *name, json_t *value)
 {
-	int failed = json_object_set_new(object, name, value);
+	int failed = json_object_set(object, name, value);
 
+	if (failed) { /* The name may be invalid UTF-8. */
+		json_t *key = json_cstring(name);
+
+		failed = json_object_set(object, json_string_value(key), value);
+		json_decref(key);
+	}
+	json_decref(value);
 	assert(!failed);
 }
 

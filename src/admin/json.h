@@ -18,15 +18,24 @@
 json_t *json_u64(uint64_t v);		 /* a string */
 json_t *json_u128(unsigned __int128 v);	 /* a string */
 json_t *json_u256(const struct u256 *v); /* a string */
-json_t *json_count(uint64_t v);		 /* a number: what stays below 2^53 */
+/* A number. Above 2^53, which only a damaged file or response gives, it is a
+ * string, because readers would round it. */
+json_t *json_count(uint64_t v);
 json_t *json_hash(const struct hash *h);
 json_t *json_key(const struct public_key *k);
 json_t *json_hex(const void *data, size_t size);
 json_t *json_address(const struct evm_address *a); /* "0x…", mixed case */
 /* {"gateway":"0x…", …} */
 json_t *json_contracts(const struct chain_contracts *c);
-/* A string of bytes that are UTF-8; others become U+FFFD. */
+/* A string in which each byte that is not valid UTF-8 becomes U+FFFD. */
 json_t *json_text(const void *data, size_t size);
+/* The same for a C string and for a format. jansson's json_string() and
+ * json_sprintf() return NULL for invalid UTF-8, which json_put() asserts on.
+ * Use these for paths, arguments, external text and text that may be truncated.
+ */
+json_t *json_cstring(const char *text);
+json_t *json_format(const char *format, ...)
+	__attribute__((format(printf, 1, 2)));
 /* {"code":0,"name":"ok"} */
 json_t *json_outcome(uint32_t code);
 

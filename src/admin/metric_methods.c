@@ -11,7 +11,7 @@ static void add_sample(void *list, const struct sample *s)
 	json_t *row = json_object(), *labels = json_object();
 
 	if (s->label)
-		json_put(labels, s->label, json_string(s->label_value));
+		json_put(labels, s->label, json_cstring(s->label_value));
 	json_put(row, "name", json_string(s->name));
 	json_put(row, "labels", labels);
 	json_put(row, "value", json_string(s->value));
@@ -29,7 +29,7 @@ enum err rpc_NODE_METRICS_handler(struct rpc_call *call)
 	text = exposition_text(&r);
 	call->result = json_object();
 	json_put(call->result, "samples", samples);
-	json_put(call->result, "text", json_string(text));
+	json_put(call->result, "text", json_cstring(text));
 	free(text);
 	return ERR_OK;
 }

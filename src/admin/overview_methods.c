@@ -27,7 +27,7 @@ static json_t *lines_value(const struct admin_overview *o,
 		json_put(row, "topic", json_string(lines[i].topic));
 		json_put(row, "question", json_string(lines[i].question));
 		json_put(row, "level", json_string(lines[i].level));
-		json_put(row, "answer", json_string(lines[i].answer));
+		json_put(row, "answer", json_cstring(lines[i].answer));
 		json_put(row, "detail", text_value(lines[i].detail));
 		json_push(list, row);
 	}
@@ -171,7 +171,7 @@ enum err rpc_NODE_OVERVIEW_handler(struct rpc_call *call)
 	json_put(all, "height", json_u64(st.height));
 	json_put(all, "peers", json_count(st.peers));
 	json_put(all, "lines", lines_value(o, &st, call->conn->is_public));
-	json_put(all, "strip", json_string(o->strip));
+	json_put(all, "strip", json_cstring(o->strip));
 	json_put(all, "validators", seats_value(o));
 	json_put(all, "alerts", alerts_value(o));
 	json_put(all, "votes", votes_value(call));

@@ -18,10 +18,10 @@ static json_t *verdict_value(const struct admin_verdict *v)
 	json_put(o, "name", json_string(v->name));
 	json_put(o, "state", json_string(v->state));
 	json_put(o, "severity", json_string(v->severity));
-	json_put(o, "label", json_string(v->label));
+	json_put(o, "label", json_cstring(v->label));
 	json_put(o, "since_ms", v->is_ok ? json_null() : json_u64(v->since_ms));
 	json_put(o, "value", v->is_ok ? json_null() : json_string(value));
-	json_put(o, "text", json_string(v->text));
+	json_put(o, "text", json_cstring(v->text));
 	json_put(o, "command", json_string(v->command));
 	json_put(o, "public", json_boolean(v->is_public));
 	return o;

@@ -278,7 +278,7 @@ json_t *checked_backup_answer(const struct checked_backup *b, const char *path,
 	json_put(o, "made_ms", json_u64(about->made_ms));
 	json_put(o, "has_keys", json_boolean(has_keys));
 	json_put(o, "keys_opened", json_boolean(b->secrets.size > 0));
-	json_put(o, "contents", json_string(strchr(words, '\n') + 1));
+	json_put(o, "contents", json_cstring(strchr(words, '\n') + 1));
 	history_put(o, &b->history);
 	return o;
 }

@@ -202,7 +202,7 @@ static json_t *deployed_value(const struct deploy *d)
 	json_put(o, "fee_wei", json_u128(made->fee_wei));
 	json_put(o, "terms", terms_value(&d->spec.terms));
 	json_put(o, "takes_stake", json_boolean(!d->spec.is_second));
-	json_put(o, "config", json_string(d->config));
+	json_put(o, "config", json_cstring(d->config));
 	json_put(o, "config_changed", json_boolean(d->added));
 	return o;
 }

@@ -93,7 +93,7 @@ static json_t *limit_value(const struct limit *l)
 	json_t *o = json_object();
 
 	u256_format(digits, &l->most);
-	json_put(o, "name", l->name ? json_string(l->name) : json_null());
+	json_put(o, "name", l->name ? json_cstring(l->name) : json_null());
 	json_put(o, "asset", json_address(&l->asset));
 	json_put(o, "per_day",
 		 memcmp(&l->most, &any, sizeof(any)) == 0

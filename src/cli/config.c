@@ -94,9 +94,9 @@ static void take_setting(json_t *list, char *line)
 	*value++ = '\0';
 	value = unquote(value + strspn(value, " "));
 	o = json_object();
-	json_put(o, "key", json_string(line));
+	json_put(o, "key", json_cstring(line));
 	json_put(o, "value", json_text(value, strlen(value)));
-	json_put(o, "source", json_string(source ? source + 4 : ""));
+	json_put(o, "source", json_cstring(source ? source + 4 : ""));
 	json_push(list, o);
 }
 

@@ -94,7 +94,7 @@ static json_t *text_cell(const char *text)
 
 	if (!prose_is_text(cli_bytes(clean)))
 		make_harmless(clean);
-	cell = json_sprintf("%s%s", sheet_needs_guard(clean) ? "'" : "", clean);
+	cell = json_format("%s%s", sheet_needs_guard(clean) ? "'" : "", clean);
 	free(clean);
 	return cell;
 }

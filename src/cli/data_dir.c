@@ -265,7 +265,7 @@ int data_dir_emit(struct cli *cli, const struct public_key *node,
 	struct hash hash;
 
 	genesis_hash(&hash, genesis);
-	json_put(o, "dir", json_string(cli->data_dir));
+	json_put(o, "dir", json_cstring(cli->data_dir));
 	json_put(o, "node_id", json_key(node));
 	json_put(o, "role",
 		 json_string(setup_validator(genesis, node) ? "validator"

@@ -332,7 +332,7 @@ static void tell(const struct cli *cli, const struct admin_error *error)
 	}
 	o = json_object();
 	json_put(o, "code", json_integer(error->number));
-	json_put(o, "name", json_string(error->name));
+	json_put(o, "name", json_cstring(error->name));
 	json_put(o, "message",
 		 json_text(error->message, strlen(error->message)));
 	json_put(o, "hint", json_text(error->hint, strlen(error->hint)));

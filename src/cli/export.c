@@ -258,7 +258,7 @@ static json_t *summary(const struct exporter *x)
 {
 	json_t *o = json_object();
 
-	json_put(o, "schema", json_string(x->schema));
+	json_put(o, "schema", json_cstring(x->schema));
 	json_put(o, "first_height", json_u64(x->cursor.first_height));
 	json_put(o, "height", json_u64(x->cursor.height));
 	json_put(o, "blocks", json_count(x->rows[COPIER_BLOCKS]));

@@ -102,11 +102,11 @@ json_t *founder_value(const struct founder *f)
 {
 	json_t *o = json_object();
 
-	json_put(o, "chain_id", json_string(f->chain_id));
-	json_put(o, "name", json_string(f->name));
+	json_put(o, "chain_id", json_cstring(f->chain_id));
+	json_put(o, "name", json_cstring(f->name));
 	json_put(o, "key", json_key(&f->key));
 	json_put(o, "weight", json_u64(f->weight));
-	json_put(o, "address", json_string(founder_address(f)));
+	json_put(o, "address", json_cstring(founder_address(f)));
 	json_put(o, "signature", json_hex(f->signature.b, SIGNATURE_BYTES));
 	return o;
 }

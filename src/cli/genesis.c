@@ -77,7 +77,7 @@ static json_t *validators_value(const struct genesis *g,
 		json_put(o, "key", json_key(&v->key));
 		json_put(o, "weight", json_u64(v->weight));
 		json_put(o, "address",
-			 f ? json_string(founder_address(f)) : json_null());
+			 f ? json_cstring(founder_address(f)) : json_null());
 		json_push(list, o);
 	}
 	return list;
@@ -262,7 +262,7 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 
 	genesis_hash(&hash, g);
 	setup_short_hash(compare, &hash);
-	json_put(o, "file", json_string(file));
+	json_put(o, "file", json_cstring(file));
 	json_put(o, "chain_id", json_string(g->chain_id));
 	json_put(o, "time_ms", json_u64(g->time_ms));
 	json_put(o, "protocol", json_count(g->protocol));

@@ -150,9 +150,9 @@ static enum err collect(struct cli *cli, enum id_kind kind,
 	size_t i;
 
 	if (kind != ID_PEER) {
-		json_put(params, "begins", json_string(part->begins));
+		json_put(params, "begins", json_cstring(part->begins));
 		if (part->ends[0])
-			json_put(params, "ends", json_string(part->ends));
+			json_put(params, "ends", json_cstring(part->ends));
 	}
 	while (more) {
 		e = cli_ask(cli, KINDS[kind].method, json_copy(params), &page,

@@ -287,7 +287,7 @@ static json_t *result_value(const struct joining *j)
 		json_put(row, "node_id", json_key(&p->key));
 		json_put(row, "chunks", json_count(p->chunks));
 		json_put(row, "fault",
-			 p->fault.text[0] ? json_string(p->fault.text)
+			 p->fault.text[0] ? json_cstring(p->fault.text)
 					  : json_null());
 		json_push(peers, row);
 	}

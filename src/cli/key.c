@@ -18,7 +18,7 @@ static json_t *key_value(const struct key_info *info)
 	char address[EVM_ADDRESS_TEXT_BYTES];
 	json_t *o = json_object();
 
-	json_put(o, "name", json_string(info->name));
+	json_put(o, "name", json_cstring(info->name));
 	if (info->kind == KEY_SECP256K1) {
 		evm_address_format(address, &info->address);
 		json_put(o, "address", json_string(address));
@@ -126,7 +126,7 @@ static void add_key(void *context, enum err outcome,
 		return;
 	}
 	o = json_object();
-	json_put(o, "name", json_string(info->name));
+	json_put(o, "name", json_cstring(info->name));
 	json_put(o, "error", json_string(error_name(outcome)));
 	json_push(context, o);
 }
@@ -221,7 +221,7 @@ int cmd_KEY_RECALL(struct cli *cli)
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	o = json_object();
-	json_put(o, "sign_log", json_string(path));
+	json_put(o, "sign_log", json_cstring(path));
 	return cli_emit(cli, o, show_log);
 }
 

@@ -141,7 +141,7 @@ enum err load_http_run(json_t **figures, const struct lab *lab,
 
 	plan->url = observer->http;
 	e = crowd_run(&report, plan, text);
-	json_put(o, "url", json_string(plan->url));
+	json_put(o, "url", json_cstring(plan->url));
 	json_put(o, "clients", json_count(plan->ballots->count));
 	json_put(o, "slow_readers", json_count(plan->slow_readers));
 	put_report(o, &report);

@@ -287,7 +287,7 @@ static int emit_invited(const struct inviting *v)
 	json_put(o, "void", json_count(v->lapsed));
 	json_object_set(o, "acts", v->acts);
 	json_put(o, "link",
-		 shows_link ? json_string(invitations_link(&v->file, 0))
+		 shows_link ? json_cstring(invitations_link(&v->file, 0))
 			    : json_null());
 	return cli_emit(v->cli, o, show_invited);
 }

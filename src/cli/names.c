@@ -68,7 +68,7 @@ static void learn_file(void *context, enum err outcome,
 
 	hex_encode(hex, info->public_key.b, PUBLIC_KEY_BYTES);
 	if (!outcome)
-		json_put(context, hex, json_string(info->name));
+		json_put(context, hex, json_cstring(info->name));
 }
 
 const char *names_find(const struct cli *cli, const char *public_key)

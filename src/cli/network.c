@@ -43,10 +43,10 @@ static json_t *node_value(const struct network_node *n)
 	json_put(o, "name", json_string(n->name));
 	json_put(o, "role",
 		 json_string(n->observer ? "observer" : "validator"));
-	json_put(o, "socket", json_string(n->socket));
+	json_put(o, "socket", json_cstring(n->socket));
 	json_put(o, "pid", json_integer(n->pid));
-	json_put(o, "p2p", json_string(n->p2p));
-	json_put(o, "http", json_string(n->http));
+	json_put(o, "p2p", json_cstring(n->p2p));
+	json_put(o, "http", json_cstring(n->http));
 	json_put(o, "node_id", json_string(n->node_id));
 	return o;
 }
@@ -66,12 +66,12 @@ json_t *network_value(const struct network *net)
 
 	for (uint32_t i = 0; i < net->count; i++)
 		json_push(list, node_value(&net->nodes[i]));
-	json_put(o, "dir", json_string(net->dir));
-	json_put(o, "chain_id", json_string(net->chain_id));
+	json_put(o, "dir", json_cstring(net->dir));
+	json_put(o, "chain_id", json_cstring(net->chain_id));
 	json_put(o, "nodes", list);
-	json_put(o, "keys", json_string(net->keys));
+	json_put(o, "keys", json_cstring(net->keys));
 	if (net->certificate[0])
-		json_put(o, "certificate", json_string(net->certificate));
+		json_put(o, "certificate", json_cstring(net->certificate));
 	if (net->chain_count > 0)
 		json_put(o, "chains", chains_value(net));
 	return o;
@@ -90,7 +90,7 @@ enum err network_save(const struct network *net, struct err_text *text)
 	enum err e = state_path(path, net->dir);
 
 	json_array_foreach (json_object_get(o, "nodes"), i, row) {
-		json_put(row, "dir", json_string(net->nodes[i].dir));
+		json_put(row, "dir", json_cstring(net->nodes[i].dir));
 		json_put(row, "started", json_u64(net->nodes[i].started));
 	}
 	dump = json_dumps(o, JSON_INDENT(2));

@@ -106,7 +106,7 @@ json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params)
 	if (!cli_ask(cli, "action.simulate", params, &result, &error))
 		return result;
 	told = json_object();
-	json_put(told, "name", json_string(error.name));
+	json_put(told, "name", json_cstring(error.name));
 	json_put(told, "message",
 		 json_text(error.message, strlen(error.message)));
 	result = json_object();
@@ -266,7 +266,7 @@ int cli_show(struct cli *cli, const char *method, json_t *params,
 
 	if (cli->dry_run && changes_something(method)) {
 		result = json_object();
-		json_put(result, "method", json_string(method));
+		json_put(result, "method", json_cstring(method));
 		json_put(result, "params", params ? params : json_object());
 		return cli_emit(cli, result, show_request);
 	}

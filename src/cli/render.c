@@ -320,7 +320,7 @@ void add_finding(json_t *rows, const char *name, bool ok, const char *format,
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	json_put(o, "name", json_string(name));
+	json_put(o, "name", json_cstring(name));
 	json_put(o, "ok", json_boolean(ok));
 	json_put(o, "text", json_text(text, strlen(text)));
 	json_push(rows, o);

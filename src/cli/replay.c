@@ -343,7 +343,7 @@ static enum err compare(struct replay *r, uint32_t index, json_t **out)
 
 	*out = o;
 	wanted.ballots -= powerless(r, index);
-	json_put(o, "bip", json_string(p->name));
+	json_put(o, "bip", json_cstring(p->name));
 	json_put(o, "proposal", json_count(p->number));
 	json_put(o, "title", json_text(p->title, strlen(p->title)));
 	for (uint32_t i = 0; i < r->lab.net->count; i++) {
@@ -514,7 +514,7 @@ static json_t *voters_value(const struct replay *r, const char *path)
 
 		snprintf(text, sizeof(text), "%s=%" PRIu64, RULES[i].name,
 			 rule_value(r, i));
-		json_push(params, json_string(text));
+		json_push(params, json_cstring(text));
 	}
 	json_put(o, "voters_file", json_text(path, strlen(path)));
 	json_put(o, "voters", json_count(account_count(r) + 1u));

@@ -298,7 +298,7 @@ json_t *testchain_value(const struct testchain *c)
 
 	json_put(o, "name", json_string(c->name));
 	json_put(o, "chain_id", json_u64(c->id));
-	json_put(o, "endpoint", json_string(c->end_point));
+	json_put(o, "endpoint", json_cstring(c->end_point));
 	json_put(o, "pid", json_integer(c->pid));
 	json_put(o, "started", json_u64(c->started));
 	json_put(o, "start_block", json_u64(c->start_block));

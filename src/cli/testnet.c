@@ -226,7 +226,7 @@ static json_t *process_state(const char *name, pid_t pid, const char *state)
 {
 	json_t *o = json_object();
 
-	json_put(o, "name", json_string(name));
+	json_put(o, "name", json_cstring(name));
 	json_put(o, "state", json_string(state));
 	json_put(o, "pid", json_integer(pid));
 	return o;
@@ -251,7 +251,7 @@ int cmd_TESTNET_DOWN(struct cli *cli)
 	e = cli_flag(cli, "remove") ? network_remove(net->dir, &text)
 				    : network_save(net, &text);
 	o = json_object();
-	json_put(o, "name", json_string(net->dir));
+	json_put(o, "name", json_cstring(net->dir));
 	json_put(o, "state",
 		 json_string(cli_flag(cli, "remove") ? "removed" : "down"));
 	free(net);
@@ -416,7 +416,7 @@ static json_t *chain_row(const struct testchain *c)
 
 	json_put(o, "role", json_string("EVM chain"));
 	json_put(o, "chain_id", json_u64(c->id));
-	json_put(o, "endpoint", json_string(c->end_point));
+	json_put(o, "endpoint", json_cstring(c->end_point));
 	if (!runs || chain_client_open(&client, c->end_point, c->id, &text))
 		return o;
 	if (!chain_client_ask(client, &head, "eth_blockNumber", json_array(),

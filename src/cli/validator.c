@@ -370,8 +370,8 @@ static json_t *moved_value(const struct cli *cli,
 {
 	json_t *o = json_object();
 
-	json_put(o, "file", json_string(cli->words[0]));
-	json_put(o, "dir", json_string(cli->data_dir));
+	json_put(o, "file", json_cstring(cli->words[0]));
+	json_put(o, "dir", json_cstring(cli->data_dir));
 	json_put(o, "node_id", json_key(&is->key));
 	json_put(o, "genesis_hash", json_hash(&is->genesis));
 	return o;

@@ -115,7 +115,7 @@ static enum err subscribe(struct stream *s, struct admin_error *error)
 	if (s->cli->word_count > 0) {
 		types = json_array();
 		for (int i = 0; i < s->cli->word_count; i++)
-			json_push(types, json_string(s->cli->words[i]));
+			json_push(types, json_cstring(s->cli->words[i]));
 		json_put(params, "types", types);
 	}
 	if (s->from)

@@ -106,7 +106,7 @@ void roots_note(struct roots *r, size_t node, const json_t *overview)
 static json_t *sentence(const json_t *rows, size_t a, size_t b,
 			const char *what)
 {
-	return json_sprintf(
+	return json_format(
 		"%s (%zu) and %s (%zu) %s",
 		json_get_text(json_array_get(rows, a), "name"), a + 1,
 		json_get_text(json_array_get(rows, b), "name"), b + 1, what);

@@ -487,7 +487,7 @@ json_t *effect_change(const struct effect *e, const struct u256 *before,
 	json_put(o, "holder", is_sum(e) ? json_address(&e->who) : json_null());
 	json_put(o, "key",
 		 e->kind == EFFECT_PARAMETER
-			 ? json_string(what + strlen(PARAMETER_WORD))
+			 ? json_cstring(what + strlen(PARAMETER_WORD))
 			 : json_null());
 	json_put(o, "decimals",
 		 is_coin || e->is_stake ? json_count(U256_COIN_PLACES)

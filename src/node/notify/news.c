@@ -104,14 +104,14 @@ static json_t *firing_notice(const struct node_alert *a)
 		rule_notice(a->rule, a->rule->name, a->sentence, a->since_ms);
 	char key[KEY_BYTES];
 
-	json_put(o, "key", json_string(key_of(key, a)));
+	json_put(o, "key", json_cstring(key_of(key, a)));
 	if (a->label[0])
 		json_put(o, "labels",
-			 json_pack("{ss}",
+			 json_pack("{so}",
 				   metric_label_name(
 					   metric_info(a->rule->when.metric)
 						   ->label),
-				   a->label));
+				   json_cstring(a->label)));
 	return o;
 }
 

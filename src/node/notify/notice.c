@@ -108,13 +108,13 @@ static json_t *text_value(const json_t *notice, const char *description,
 	const char *name = json_get_text(notice, "name");
 
 	if (is_resolved(notice))
-		return json_sprintf("all clear: %s on %s of %s. It was: %s",
-				    name, from->node, from->network,
-				    description);
-	return json_sprintf("%s%s: %s on %s of %s: %s",
-			    json_get_flag(notice, "repeat") ? "still " : "",
-			    json_get_text(notice, "severity"), name, from->node,
-			    from->network, description);
+		return json_format("all clear: %s on %s of %s. It was: %s",
+				   name, from->node, from->network,
+				   description);
+	return json_format("%s%s: %s on %s of %s: %s",
+			   json_get_flag(notice, "repeat") ? "still " : "",
+			   json_get_text(notice, "severity"), name, from->node,
+			   from->network, description);
 }
 
 /* --- Alertmanager's webhook, version 4 --- */
@@ -138,8 +138,8 @@ static json_t *labels_value(const json_t *notice,
 
 	json_put(o, "alertname", json_string(json_get_text(notice, "name")));
 	json_put(o, "severity", json_string(json_get_text(notice, "severity")));
-	json_put(o, "instance", json_string(from->node));
-	json_put(o, "network", json_string(from->network));
+	json_put(o, "instance", json_cstring(from->node));
+	json_put(o, "network", json_cstring(from->network));
 	json_object_update_missing(o, json_object_get(notice, "labels"));
 	return o;
 }

@@ -221,9 +221,9 @@ static bool is_unheard(const struct notify *t)
 
 static json_t *ping_message(const struct notify *t)
 {
-	return json_pack("{ss ss ss so}", "status", "alive", "instance",
-			 t->from.node, "network", t->from.network, "height",
-			 json_u64(t->n->commit.durable_height));
+	return json_pack("{ss so ss so}", "status", "alive", "instance",
+			 json_cstring(t->from.node), "network", t->from.network,
+			 "height", json_u64(t->n->commit.durable_height));
 }
 
 static void ping(struct notify *t)
@@ -330,8 +330,8 @@ static void on_tried(void *context, const struct delivery *d)
 	struct notify *t = trial->notify;
 	struct channel *c = &t->channels[trial - t->trials];
 
-	trial->result = json_pack("{ss sb ss}", "name", c->name, "ok", d->ok,
-				  "text", d->text);
+	trial->result = json_pack("{ss sb so}", "name", c->name, "ok", d->ok,
+				  "text", json_cstring(d->text));
 	if (d->ok)
 		channel_works(c);
 	if (d->ok && notify_check(&t->n->config->alerts, NULL) == ERR_OK)

@@ -1,0 +1,14 @@
+"""Unusual input that must give a result or an error, never an assertion."""
+
+import os
+
+from lib.decisions import expect
+from lib.network import CommandLine
+
+
+def test_data_directory_that_is_not_utf8(context):
+    """A path in another encoding is shown with a replacement character."""
+    folder = os.path.join(context.folder, os.fsdecode(b"caf\xe9"))
+    made = CommandLine(context.build).cli(
+        "--data-dir", folder, "init", "--chain-id", "odd", expect=0).data
+    expect("the directory", os.path.basename(made["dir"]), "caf\ufffd")

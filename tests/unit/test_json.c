@@ -1,0 +1,58 @@
+/* JSON values made of text and numbers that come from outside. */
+#include "admin/json.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#define REPLACEMENT "\xef\xbf\xbd"
+
+static void assert_text(json_t *value, const char *expected)
+{
+	assert_non_null(value);
+	assert_string_equal(json_string_value(value), expected);
+	json_decref(value);
+}
+
+static void only_invalid_bytes_are_replaced(void **state)
+{
+	(void)state;
+	assert_text(json_cstring("caf\xc3\xa9"), "caf\xc3\xa9");
+	assert_text(json_cstring("caf\xe9!"), "caf" REPLACEMENT "!");
+	assert_text(json_cstring("\xed\xa0\x80"), /* a surrogate */
+		    REPLACEMENT REPLACEMENT REPLACEMENT);
+	assert_text(json_format("%.4s %d", "caf\xc3\xa9", 7),
+		    "caf" REPLACEMENT " 7");
+}
+
+static void an_invalid_field_name_is_repaired(void **state)
+{
+	json_t *o = json_object();
+
+	(void)state;
+	json_put(o, "caf\xe9", json_string("value"));
+	assert_string_equal(json_get_text(o, "caf" REPLACEMENT), "value");
+	json_decref(o);
+}
+
+static void a_count_that_readers_would_round_is_a_string(void **state)
+{
+	json_t *largest = json_count(UINT64_C(1) << 53);
+
+	(void)state;
+	assert_true(json_is_integer(largest));
+	json_decref(largest);
+	assert_text(json_count((UINT64_C(1) << 53) + 1), "9007199254740993");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(only_invalid_bytes_are_replaced),
+		cmocka_unit_test(an_invalid_field_name_is_repaired),
+		cmocka_unit_test(a_count_that_readers_would_round_is_a_string),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
