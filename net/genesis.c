@@ -89,7 +89,12 @@ static enum err begin(struct fetch *f, uint64_t total, struct err_text *why)
 	f->total = total;
 	f->begun = true;
 	f->data = malloc((size_t)total);
-	return f->data ? ERR_OK : ERR_NO_MEMORY;
+	if (!f->data)
+		return err_set(why, ERR_NO_MEMORY,
+			       "the peer's genesis of %zu bytes does not fit "
+			       "into the available memory",
+			       (size_t)total);
+	return ERR_OK;
 }
 
 static enum err take_chunk(struct fetch *f, struct bytes body,

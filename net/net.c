@@ -1,5 +1,6 @@
 #include "net/internal.h"
 
+#include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/files.h"
@@ -73,6 +74,9 @@ static void load_book(struct net *n)
 	}
 	if (e == ERR_OK)
 		return;
+	/* The file may be intact, so it must not be set aside. */
+	if (e == ERR_NO_MEMORY)
+		mem_exhausted();
 	snprintf(aside, sizeof(aside), "%s.damaged", n->book_path);
 	log_warn(NET, "the address book %s is damaged (%s); it is kept as %s",
 		 n->book_path, why.text, aside);

@@ -1,5 +1,6 @@
 #include "admin/rows.h"
 
+#include "base/arena.h"
 #include "base/assert.h"
 
 #include <jansson.h>
@@ -55,13 +56,13 @@ static void *take(size_t size)
 	uint8_t class;
 
 	if (!wanted || size == 0 || size > PIECE_BYTES)
-		return malloc(size);
+		return mem_take(size);
 	class = (uint8_t)((size - 1) / UNIT_BYTES);
 	if (!spare[class])
 		cut_slab(class);
 	p = spare[class];
 	if (!p)
-		return malloc(size);
+		return mem_take(size);
 	spare[class] = p->next;
 	return p;
 }

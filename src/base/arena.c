@@ -2,6 +2,7 @@
 
 #include <malloc.h>
 #include <stdalign.h>
+#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -78,13 +79,36 @@ void *arena_alloc(struct arena *a, size_t size)
 	return piece;
 }
 
+static void (*_Atomic exhaustion_handler)(void);
+
+void mem_on_exhaustion(void (*handler)(void))
+{
+	exhaustion_handler = handler;
+}
+
+void mem_exhausted(void)
+{
+	static _Thread_local bool in_handler;
+	void (*const handler)(void) = exhaustion_handler;
+
+	if (handler && !in_handler) {
+		in_handler = true;
+		handler();
+	}
+	fputs("bcai-gov: out of memory\n", stderr);
+	abort();
+}
+
 static void *need(void *piece)
 {
-	if (!piece) {
-		fputs("bcai-gov: out of memory\n", stderr);
-		abort();
-	}
+	if (!piece)
+		mem_exhausted();
 	return piece;
+}
+
+void *mem_take(size_t size)
+{
+	return need(malloc(size ? size : 1));
 }
 
 /* Large arrays are read all over: with large pages, where the system has them,

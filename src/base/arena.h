@@ -25,9 +25,15 @@ void arena_reset(struct arena *a);
  * bytes are not cleared. */
 void *arena_alloc(struct arena *a, size_t size);
 
-/* For memory we cannot go on without: the result is never NULL; the process
- * stops with a sentence on stderr when the system has none. Free with free().
- */
+/* Report that the system has no memory left, and end the process. Calls the
+ * handler, which must not return; without a handler it aborts. */
+_Noreturn void mem_exhausted(void);
+/* Set that handler, or remove it with NULL. */
+void mem_on_exhaustion(void (*handler)(void));
+
+/* Allocations that never return NULL: they call mem_exhausted instead. Free
+ * with free(). */
+void *mem_take(size_t size);		  /* not cleared */
 void *mem_alloc(size_t size);		  /* cleared */
 void *mem_resize(void *old, size_t size); /* not cleared */
 /* As mem_resize(), for a buffer that grows in small steps: it reserves the next

@@ -52,8 +52,8 @@
 	X(CHECK_FAILED, 104, "check_failed", "a check did not hold",           \
 	  "the message says which")                                            \
 	X(NO_MEMORY, 105, "no_memory", "there is no memory left for this",     \
-	  "an encrypted key takes 256 MiB to open; else try again when the "   \
-	  "node has less to do")                                               \
+	  "free some memory or raise the limit (ulimit -v); an encrypted key " \
+	  "takes 256 MiB to open; a busy node may succeed later")              \
 	X(UNREACHABLE, 106, "daemon_unreachable",                              \
 	  "the node's socket cannot be reached",                               \
 	  "is bcai-govd running? --data-dir or --socket names another one")    \
@@ -170,8 +170,8 @@
 	X(VALIDITY_TOO_LONG, 406, "validity_too_long",                         \
 	  "valid_until is more than 24 h ahead",                               \
 	  "use a shorter validity; check this machine's clock")                \
-	X(TOO_LARGE, 407, "too_large", "a field is longer than it may be",     \
-	  "the message names the field and its limit")                         \
+	X(TOO_LARGE, 407, "too_large", "a field or file exceeds its limit",    \
+	  "the message names the field or file and its limit")                 \
 	X(UNKNOWN_PROPOSAL, 408, "unknown_proposal",                           \
 	  "there is no proposal with that number", "proposal list shows them") \
 	X(NOT_VOTING, 409, "not_voting",                                       \

@@ -1,7 +1,7 @@
 #define _GNU_SOURCE /* mkostemp */
 #include "base/files.h"
 
-#include "base/arena.h"
+#include "base/text.h"
 
 #include <endian.h>
 #include <errno.h>
@@ -78,45 +78,149 @@ bool file_write_all(int fd, const void *data, size_t size)
 	return true;
 }
 
-/* Read to the end, at most `max` bytes; one more shows that there are more. */
-static enum err read_to_end(uint8_t **data, size_t *size, int fd, size_t max,
-			    const char *path, struct err_text *text)
+#define FIRST_READ_BYTES 4096u
+#define SIZE_TEXT_BYTES	 32u
+/* Smaller input is not a likely reason for running out of memory. */
+#define NOTABLE_BYTES (1u << 20)
+
+static _Thread_local struct {
+	char name[ERR_TEXT_BYTES / 2];
+	size_t size;
+} largest_input;
+
+/* An exact size in the largest unit that divides it: "4 GiB", "1000 bytes". */
+static const char *size_text(char out[SIZE_TEXT_BYTES], size_t size)
 {
-	size_t capacity = max < 4096 ? max + 1 : 4096;
-	uint8_t *buffer = mem_alloc(capacity + 1);
-	size_t used = 0;
+	static const char *const UNITS[] = {"bytes", "KiB", "MiB", "GiB"};
+	size_t unit = 0;
 
-	for (;;) {
-		ssize_t n;
+	for (; unit < 3 && size > 0 && size % 1024 == 0; unit++)
+		size /= 1024;
+	snprintf(out, SIZE_TEXT_BYTES, "%zu %s", size, UNITS[unit]);
+	return out;
+}
 
-		if (used == capacity) {
-			capacity = capacity * 2 > max ? max + 1 : capacity * 2;
-			buffer = mem_resize(buffer, capacity + 1);
-		}
-		n = read(fd, buffer + used, capacity - used);
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n < 0) {
-			free(buffer);
-			return file_fail(text, errno, "read", path);
-		}
+void file_note_input(const char *path, size_t size)
+{
+	if (size < NOTABLE_BYTES || size < largest_input.size)
+		return;
+	snprintf(largest_input.name, sizeof(largest_input.name), "%s",
+		 text_origin(path));
+	largest_input.size = size;
+}
+
+void file_explain_exhaustion(struct err_text *text)
+{
+	char size[SIZE_TEXT_BYTES];
+
+	if (largest_input.size == 0)
+		err_set(text, ERR_NO_MEMORY, "an allocation failed");
+	else
+		err_set(text, ERR_NO_MEMORY,
+			"an allocation failed after reading %s (%s)",
+			largest_input.name,
+			size_text(size, largest_input.size));
+}
+
+enum err file_too_long(struct err_text *text, const char *path, size_t max)
+{
+	char limit[SIZE_TEXT_BYTES];
+
+	return err_set(text, ERR_TOO_LARGE,
+		       "%s is longer than the limit of %s; check that it is "
+		       "the right file",
+		       text_origin(path), size_text(limit, max));
+}
+
+static enum err does_not_fit(struct err_text *text, const char *path,
+			     size_t size)
+{
+	char needed[SIZE_TEXT_BYTES];
+
+	errno = ENOMEM;
+	return err_set(text, ERR_NO_MEMORY,
+		       "%s does not fit into the available memory: reading it "
+		       "needs %s",
+		       text_origin(path), size_text(needed, size));
+}
+
+/* Read at most `max` bytes, into a buffer for `expected` bytes at first. The
+ * buffer has one spare byte, which detects further input or takes the NUL. */
+static enum err read_to_end(uint8_t **data, size_t *size, int fd,
+			    size_t expected, size_t max, const char *path,
+			    struct err_text *text)
+{
+	size_t capacity = expected < max ? expected : max, used = 0;
+	uint8_t *buffer = malloc(capacity + 1);
+	enum err e = buffer ? ERR_OK : does_not_fit(text, path, capacity);
+
+	while (!e) {
+		const ssize_t n = read(fd, buffer + used, capacity + 1 - used);
+		uint8_t *grown;
+
 		if (n == 0)
 			break;
+		if (n < 0 && errno != EINTR)
+			e = file_fail(text, errno, "read", path);
+		if (n < 0)
+			continue;
 		used += (size_t)n;
+		if (used <= capacity)
+			continue;
 		if (used > max) {
-			free(buffer);
-			return err_set(text, ERR_TOO_LARGE,
-				       "%s is longer than %zu bytes%s", path,
-				       max,
-				       max == FILE_PIPE_BYTES_MAX
-					       ? ", and a pipe takes no more"
-					       : "");
+			e = file_too_long(text, path, max);
+			break;
 		}
+		capacity = capacity > max / 2 ? max : 2 * capacity;
+		grown = realloc(buffer, capacity + 1);
+		if (grown)
+			buffer = grown;
+		else
+			e = does_not_fit(text, path, capacity);
+	}
+	if (e) {
+		free(buffer);
+		return e;
 	}
 	buffer[used] = 0;
+	file_note_input(path, used);
 	*data = buffer;
 	*size = used;
 	return ERR_OK;
+}
+
+/* The size is only a forecast: the file may grow, and files in /proc report 0.
+ * Redirected stdin may be positioned in the middle of its file. */
+static enum err read_regular(uint8_t **data, size_t *size, int fd,
+			     const struct stat *st, size_t max,
+			     const char *path, struct err_text *text)
+{
+	const off_t at = lseek(fd, 0, SEEK_CUR);
+	const uint64_t left =
+		at >= 0 && at < st->st_size ? (uint64_t)(st->st_size - at) : 0;
+
+	if (left > max)
+		return file_too_long(text, path, max);
+	return read_to_end(data, size, fd, left ? left : FIRST_READ_BYTES, max,
+			   path, text);
+}
+
+static enum err read_stream(uint8_t **data, size_t *size, int fd, size_t max,
+			    const char *path, struct err_text *text)
+{
+	const bool capped = max > FILE_PIPE_BYTES_MAX;
+	char limit[SIZE_TEXT_BYTES];
+	enum err e =
+		read_to_end(data, size, fd, FIRST_READ_BYTES,
+			    capped ? FILE_PIPE_BYTES_MAX : max, path, text);
+
+	if (e == ERR_TOO_LARGE && capped)
+		err_set(text, e,
+			"%s is longer than the limit of %s for a pipe or "
+			"device; save larger input to a regular file",
+			text_origin(path),
+			size_text(limit, FILE_PIPE_BYTES_MAX));
+	return e;
 }
 
 /* What may be read. */
@@ -213,10 +317,10 @@ static enum err read_checked(uint8_t **data, size_t *size, const char *path,
 		e = file_fail(text, errno, "stat", path);
 	else
 		e = check_kind(fd, &st, path, flags, text);
-	if (!e && !S_ISREG(st.st_mode) && max > FILE_PIPE_BYTES_MAX)
-		max = FILE_PIPE_BYTES_MAX;
-	if (!e)
-		e = read_to_end(data, size, fd, max, path, text);
+	if (!e && S_ISREG(st.st_mode))
+		e = read_regular(data, size, fd, &st, max, path, text);
+	else if (!e)
+		e = read_stream(data, size, fd, max, path, text);
 	close(fd);
 	return e;
 }

@@ -34,7 +34,8 @@ enum err file_path(char out[FILE_PATH_BYTES], const char *dir,
  * NULL on success and followed by a NUL that does not count.
  *
  * ERR_NOT_FOUND  there is no such file
- * ERR_TOO_LARGE  it is longer than `max`
+ * ERR_TOO_LARGE  it is longer than `max`; decided from its size, unread
+ * ERR_NO_MEMORY  it is within `max`, but does not fit into memory
  * ERR_IO         it cannot be read, or is not a regular file */
 enum err file_read(uint8_t **data, size_t *size, const char *path, size_t max,
 		   struct err_text *text) MUST_USE;
@@ -53,6 +54,16 @@ enum err file_read_once(uint8_t **data, size_t *size, const char *path,
 			size_t max, struct err_text *text) MUST_USE;
 enum err file_read_private_once(uint8_t **data, size_t *size, const char *path,
 				size_t max, struct err_text *text) MUST_USE;
+
+/* ERR_TOO_LARGE, with the message that the readers give for a limit of `max`.
+ */
+enum err file_too_long(struct err_text *text, const char *path, size_t max);
+
+/* Memory can also run out later, while the input is parsed. Each thread
+ * therefore records its largest input, which file_explain_exhaustion names for
+ * a handler of mem_on_exhaustion. The readers above record their own input. */
+void file_note_input(const char *path, size_t size);
+void file_explain_exhaustion(struct err_text *text);
 
 /* Put `data` in the place of `path`, durably and all at once, with these
  * permission bits (the umask is not applied).

@@ -139,11 +139,13 @@ static void fold(char out[WORD_BYTES], const char *cell)
 	utf8proc_uint8_t *folded = NULL;
 	size_t size = 0;
 
-	if (strlen(cell) < WORD_BYTES)
-		utf8proc_map((const utf8proc_uint8_t *)cell, 0, &folded,
-			     UTF8PROC_NULLTERM | UTF8PROC_DECOMPOSE |
-				     UTF8PROC_COMPAT | UTF8PROC_CASEFOLD |
-				     UTF8PROC_STRIPMARK | UTF8PROC_IGNORE);
+	if (strlen(cell) < WORD_BYTES &&
+	    utf8proc_map((const utf8proc_uint8_t *)cell, 0, &folded,
+			 UTF8PROC_NULLTERM | UTF8PROC_DECOMPOSE |
+				 UTF8PROC_COMPAT | UTF8PROC_CASEFOLD |
+				 UTF8PROC_STRIPMARK | UTF8PROC_IGNORE) ==
+		    UTF8PROC_ERROR_NOMEM)
+		mem_exhausted();
 	for (const uint8_t *c = folded; c && *c && size + 1 < WORD_BYTES; c++) {
 		if (!strchr(" \n_-.:*#", *c))
 			out[size++] = (char)*c;

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/files.h"
 
+#include <errno.h>
 #include <iconv.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,7 +12,6 @@
 #define MARK	     "\xef\xbb\xbf"
 #define DOS_END	     0x1a
 #define SAMPLE_BYTES 4096u
-#define ORIGIN_BYTES 80u
 /* Bytes of UTF-8 that one byte of a file may become. */
 #define GROWTH 4u
 
@@ -148,8 +148,11 @@ static bool convert(struct decoded *d, struct bytes raw, const char *from)
 {
 	iconv_t converter = iconv_open("UTF-8", from);
 	char *in = (char *)(uintptr_t)raw.data, *to;
-	size_t left = raw.size, room = GROWTH * raw.size;
+	size_t left = raw.size;
+	size_t room = strcmp(from, "UTF-8") == 0 ? left : GROWTH * left;
 
+	if ((intptr_t)converter == -1 && errno == ENOMEM)
+		mem_exhausted();
 	if ((intptr_t)converter == -1)
 		return false;
 	to = d->data = mem_alloc(room + 1);
@@ -295,13 +298,4 @@ char *text_trim(char *string)
 	}
 	*end = '\0';
 	return string;
-}
-
-const char *text_origin(const char *path)
-{
-	if (strcmp(path, "-") == 0)
-		return "stdin";
-	while (strlen(path) > ORIGIN_BYTES && strchr(path, '/'))
-		path = strchr(path, '/') + 1;
-	return path;
 }

@@ -9,6 +9,8 @@
 #include "base/bytes.h"
 #include "base/error.h"
 
+#include <string.h>
+
 /* As `encoding`: none was named, but the command takes --encoding, and a
  * refusal says so. */
 #define TEXT_ENCODING_UNNAMED ""
@@ -38,7 +40,17 @@ enum err text_read_once(char **out, const char *path, size_t max,
 size_t text_blank_size(const char *at);
 /* Cut the blanks off both ends, in place. */
 char *text_trim(char *string);
-/* The end of a long path, so that a message has room for its cause. */
-const char *text_origin(const char *path);
+
+/* The end of a long path, so that a message has space for its cause. Inline,
+ * because users of base/files.h need not link utf8proc. */
+#define TEXT_ORIGIN_BYTES 80u
+static inline const char *text_origin(const char *path)
+{
+	if (strcmp(path, "-") == 0)
+		return "stdin";
+	while (strlen(path) > TEXT_ORIGIN_BYTES && strchr(path, '/'))
+		path = strchr(path, '/') + 1;
+	return path;
+}
 
 #endif

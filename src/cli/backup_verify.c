@@ -74,8 +74,10 @@ static enum err read_genesis(struct checked_backup *b, const struct cli *cli,
 	const size_t size = b->file->parts[BACKUP_GENESIS].size;
 	struct hash hash;
 	uint8_t *raw;
-	enum err e = backup_file_part(b->file, &raw, BACKUP_GENESIS, text);
+	enum err e;
 
+	file_note_input("genesis.json in the backup", size);
+	e = backup_file_part(b->file, &raw, BACKUP_GENESIS, text);
 	if (!e)
 		e = genesis_json_parse(&b->genesis, (struct bytes){raw, size},
 				       "genesis.json in the backup", text);

@@ -11,8 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define FILE_MAX (1u << 20)
-#define KEY	 "main_chain:"
+#define KEY "main_chain:"
 
 static const char *next_line(const char *at)
 {
@@ -176,7 +175,7 @@ static enum err read_old(char **old, const char *path,
 			 struct err_text *text)
 {
 	const char *list;
-	enum err e = text_read(old, path, FILE_MAX, text);
+	enum err e = text_read(old, path, CONFIG_FILE_BYTES, text);
 
 	*there = false;
 	if (e == ERR_NOT_FOUND) {

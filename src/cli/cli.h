@@ -58,6 +58,8 @@ struct cli {
 	struct hash link_genesis;      /* that a link names; zeros: none */
 	struct admin_client *client;   /* NULL until first needed */
 	struct passphrase *passphrase; /* of --passphrase-file, once read */
+	/* Removes the command's unfinished work if memory runs out; or NULL. */
+	void (*undo)(const struct cli *cli);
 };
 
 typedef int cli_handler(struct cli *cli);

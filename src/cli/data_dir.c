@@ -140,7 +140,8 @@ bool data_dir_config_sets(const struct cli *cli, const char *key)
 	char path[FILE_PATH_BYTES];
 	char *yaml = NULL;
 	bool found = !file_path(path, cli->data_dir, "config.yaml") &&
-		     !text_read(&yaml, path, SIZE_MAX, NULL) && sets(yaml, key);
+		     !text_read(&yaml, path, CONFIG_FILE_BYTES, NULL) &&
+		     sets(yaml, key);
 
 	free(yaml);
 	return found;
@@ -183,7 +184,7 @@ enum err data_dir_config_add(const struct cli *cli,
 	enum err e = file_path(path, cli->data_dir, "config.yaml");
 
 	if (!e)
-		e = text_read(&old, path, SIZE_MAX, text);
+		e = text_read(&old, path, CONFIG_FILE_BYTES, text);
 	f = e ? NULL : open_memstream(&data, &size);
 	if (f) {
 		rest.listen = sets(old, "listen") ? NULL : rest.listen;

@@ -384,8 +384,8 @@ int cli_fail_code(const struct cli *cli, enum err code, const char *context)
 
 	cli_error_set(&error, code, context);
 	/* In JSON too, a fault of a file is none of a transaction's. */
-	if (code == ERR_MALFORMED && context && context[0] &&
-	    is_of_input(cli, context)) {
+	if ((code == ERR_MALFORMED || code == ERR_TOO_LARGE) && context &&
+	    context[0] && is_of_input(cli, context)) {
 		snprintf(error.message, sizeof(error.message), "%s", context);
 		snprintf(error.hint, sizeof(error.hint), "%s",
 			 error_info(ERR_USAGE)->hint);

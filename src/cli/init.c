@@ -174,6 +174,13 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 	return ERR_OK;
 }
 
+/* Once the genesis is written, it may name the new key as a validator. */
+static void drop_unused_key(const struct cli *cli)
+{
+	if (!file_is_there(cli->data_dir, "genesis.json"))
+		data_dir_drop_key(cli);
+}
+
 static enum err init(struct cli *cli, struct genesis *genesis,
 		     struct founders *founders, struct public_key *node,
 		     struct err_text *text)
@@ -185,6 +192,8 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 		e = data_dir_begin(cli, text);
 	if (!e)
 		e = data_dir_key(cli, node, &made, text);
+	if (made)
+		cli->undo = drop_unused_key;
 	if (!e)
 		e = cli_option(cli, "genesis")
 			    ? given_network(cli, genesis, founders, text)

@@ -1,10 +1,14 @@
 #include "cli/cli.h"
 
+#include "base/arena.h"
 #include "cli/remote/remote.h"
 #include "crypto/sign.h"
 
 #include <locale.h>
+#include <stdatomic.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 static cli_handler *const HANDLERS[CLI_COMMAND_COUNT] = {
 #define CLI_HANDLER(symbol, words, group, fewest, most, arguments, doc)        \
@@ -50,6 +54,45 @@ static int run(struct cli *cli)
 	return remote_run(cli, HANDLERS[cli->command]);
 }
 
+/* Set aside for the report that memory has run out. Larger than glibc's
+ * threshold for a separate mapping, so that any thread can reuse it. */
+#define RESERVE_BYTES (2u << 20)
+
+static void *_Atomic reserve;
+static struct cli *running;
+
+static void fail_without_memory(void)
+{
+	struct err_text text;
+	int code;
+
+	free(atomic_exchange(&reserve, NULL));
+	if (running->undo)
+		running->undo(running);
+	file_explain_exhaustion(&text);
+	code = cli_fail_code(running, ERR_NO_MEMORY, text.text);
+	fflush(stdout);
+	_exit(code);
+}
+
+/* Input within its limit can still need more memory than the system grants.
+ * That ends the command with an ordinary error instead of an abort. */
+static int run_guarded(struct cli *cli)
+{
+	int code;
+
+	running = cli;
+	reserve = mem_take(RESERVE_BYTES);
+	mem_on_exhaustion(fail_without_memory);
+	/* Otherwise jansson reports a lack of memory as a syntax error. */
+	json_set_alloc_funcs(mem_take, free);
+	code = run(cli);
+	mem_on_exhaustion(NULL);
+	free(atomic_exchange(&reserve, NULL));
+	running = NULL;
+	return code;
+}
+
 int main(int argc, char **argv)
 {
 	struct err_text text = {""};
@@ -71,7 +114,7 @@ int main(int argc, char **argv)
 	if (cli_parse(&cli, argc, argv, &text)) {
 		code = cli_fail_code(&cli, ERR_USAGE, text.text);
 	} else {
-		code = run(&cli);
+		code = run_guarded(&cli);
 	}
 	cli_free(&cli);
 	return code;

@@ -80,7 +80,7 @@ static enum err key_file_load(struct key_file *f, char path[FILE_PATH_BYTES],
 	if (e == ERR_NOT_FOUND)
 		return err_set(text, ERR_KEY_UNKNOWN, "%s", path);
 	if (e == ERR_TOO_LARGE)
-		return err_set(text, ERR_KEY_DAMAGED, "%s", path);
+		return ERR_KEY_DAMAGED;
 	if (e != ERR_OK)
 		return e;
 	e = key_file_decode(f, data, size);

@@ -161,8 +161,7 @@ static enum err from_file(struct passphrase **out, const char *path,
 		read_all(&data, &size, path, 2 * PASSPHRASE_BYTES_MAX, text);
 
 	if (e == ERR_TOO_LARGE)
-		return err_set(text, ERR_KEY_NO_PASSPHRASE,
-			       "%s is too long for a passphrase", path);
+		return ERR_KEY_NO_PASSPHRASE;
 	if (e != ERR_OK)
 		return e;
 	e = from_first_line(out, (struct bytes){data, size});

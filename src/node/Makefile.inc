@@ -105,7 +105,7 @@ EXTRA_DIST += src/node/commit-id.sh
 
 bin_PROGRAMS += bcai-govd
 bcai_govd_SOURCES = src/node/main.c
-bcai_govd_CFLAGS = $(AM_CFLAGS)
+bcai_govd_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 bcai_govd_LDADD = libnode.a $(HTTP_LIBS) libadmin.a libmonitor.a $(NET_LIBS) $(GENESIS_LIBS) \
 	$(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS) $(LIBCYAML_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(PTHREAD_LIBS)

@@ -21,7 +21,6 @@
 #include <unistd.h>
 
 #define ENVIRONMENT_PREFIX "BCAI_GOVD_"
-#define CONFIG_FILE_BYTES  (1u << 20)
 #define NODE_NAME_MAX	   31u /* as much as a line of the log shows */
 #define NODE_NAME_LETTERS                                                      \
 	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"

@@ -15,6 +15,7 @@
 #include <stdio.h>
 
 #define CONFIG_BOOTSTRAP_MAX 64
+#define CONFIG_FILE_BYTES    (1u << 20)
 
 struct config {
 	char *data_dir;

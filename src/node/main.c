@@ -1,4 +1,5 @@
 /* bcai-govd: read the configuration, run the node, turn signals into calls. */
+#include "base/arena.h"
 #include "base/files.h"
 #include "base/libc.h"
 #include "base/log.h"
@@ -13,6 +14,7 @@
 #include <argp.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <jansson.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -296,6 +298,18 @@ static void hold_hup(int how)
 	sigprocmask(how, &set, NULL);
 }
 
+/* Only until the node runs: later, a core dump is of more use. */
+static void refuse_start(void)
+{
+	const struct error_info *info = error_info(ERR_NO_MEMORY);
+	struct err_text text;
+
+	file_explain_exhaustion(&text);
+	fprintf(stderr, "bcai-govd: %s: %s\n  hint: %s\n", info->sentence,
+		text.text, info->hint);
+	_exit(exit_code(ERR_NO_MEMORY));
+}
+
 static int run(struct daemon *daemon)
 {
 	struct ev_loop *loop = ev_default_loop(EVFLAG_AUTO);
@@ -318,6 +332,7 @@ static int run(struct daemon *daemon)
 				error_info(e)->sentence, text.text);
 		return exit_code(e);
 	}
+	mem_on_exhaustion(NULL);
 	ev_signal_init(&term, on_stop, SIGTERM);
 	ev_signal_init(&interrupt, on_stop, SIGINT);
 	ev_signal_init(&hup, on_hup, SIGHUP);
@@ -371,6 +386,9 @@ int main(int argc, char **argv)
 	hold_hup(SIG_BLOCK);
 	libc_limit_retained_memory();
 	argp_program_version_hook = print_version;
+	mem_on_exhaustion(refuse_start);
+	/* Otherwise jansson reports a lack of memory as a syntax error. */
+	json_set_alloc_funcs(mem_take, free);
 	argp_err_exit_status = EXIT_CONFIG;
 	argp_parse(&ARGP, argc, argv, 0, NULL, &arguments);
 	signal(SIGPIPE, SIG_IGN);

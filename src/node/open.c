@@ -43,7 +43,7 @@ static enum err open_genesis(struct node *n, struct err_text *text)
 	uint8_t *data;
 	size_t size;
 	enum err e = file_read(&data, &size, node_path(n, GENESIS_FILE),
-			       SIZE_MAX, text);
+			       GENESIS_FILE_BYTES_MAX, text);
 
 	if (e == ERR_NOT_FOUND)
 		return err_set(text, ERR_GENESIS,
@@ -51,7 +51,7 @@ static enum err open_genesis(struct node *n, struct err_text *text)
 			       "or \"bcai-gov join\"",
 			       n->path);
 	if (e != ERR_OK)
-		return e;
+		return e == ERR_TOO_LARGE ? ERR_GENESIS : e;
 	n->genesis_file = (struct bytes){data, size};
 	n->genesis = mem_alloc(sizeof(*n->genesis));
 	genesis_init(n->genesis);

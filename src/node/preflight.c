@@ -39,6 +39,8 @@ static enum err check_genesis(const char *dir, struct err_text *text)
 	genesis_init(genesis);
 	if (!e)
 		e = genesis_json_read(genesis, path, text);
+	if (e == ERR_TOO_LARGE)
+		e = ERR_GENESIS;
 	if (!e && genesis->protocol > PROTOCOL_VERSION)
 		e = err_set(text, ERR_PROTOCOL_OLD,
 			    "%s needs version %u of the protocol", path,

@@ -30,6 +30,8 @@
 #define SECTOR_BYTES 512u
 #define CRC_MASK     0xa282ead8u
 #define NAME_BYTES   32u /* "MANIFEST-" and 20 digits are the longest */
+/* Far above a write buffer plus the largest write batch. */
+#define LOG_BYTES_MAX (UINT64_C(4) << 30)
 
 enum type { TYPE_WHOLE = 1, TYPE_FIRST, TYPE_MIDDLE, TYPE_LAST };
 
@@ -163,7 +165,7 @@ static enum err read_and_look(struct log_file *log, struct store_gaps *gaps,
 
 	if (e != ERR_OK)
 		return err_set(text, e, "path too long");
-	e = file_read(&data, &log->size, path, SIZE_MAX, text);
+	e = file_read(&data, &log->size, path, LOG_BYTES_MAX, text);
 	if (e != ERR_OK)
 		return e;
 	e = look(log, gaps, data, text);

@@ -115,6 +115,80 @@ static void a_file_is_read_up_to_its_bound(void **state)
 	assert_int_equal(file_read(&data, &size, path, 10, NULL), ERR_IO);
 }
 
+static void make_sparse(off_t size)
+{
+	assert_int_equal(file_replace(path, "", 0, 0600, NULL), ERR_OK);
+	assert_int_equal(truncate(path, size), 0);
+}
+
+/* Read "-" while stdin is `path`, positioned at `from`. *end is the position
+ * afterwards, which shows how much was read. */
+static enum err read_as_stdin(off_t *end, off_t from, size_t max,
+			      struct err_text *text)
+{
+	const int saved = dup(STDIN_FILENO), fd = open(path, O_RDONLY);
+	uint8_t *data = NULL;
+	size_t size;
+	enum err e;
+
+	assert_int_equal(lseek(fd, from, SEEK_SET), from);
+	assert_int_equal(dup2(fd, STDIN_FILENO), STDIN_FILENO);
+	e = file_read_once(&data, &size, "-", max, text);
+	*end = lseek(fd, 0, SEEK_CUR);
+	dup2(saved, STDIN_FILENO);
+	close(saved);
+	close(fd);
+	free(data);
+	return e;
+}
+
+static void an_oversized_file_is_refused_unread(void **state)
+{
+	struct err_text text;
+	off_t end;
+
+	(void)state;
+	make_sparse(2049);
+	assert_int_equal(read_as_stdin(&end, 0, 2048, &text), ERR_TOO_LARGE);
+	assert_int_equal(end, 0);
+	assert_non_null(
+		strstr(text.text, "stdin is longer than the limit of 2 KiB"));
+	assert_int_equal(read_as_stdin(&end, 1, 2048, &text), ERR_OK);
+	assert_int_equal(end, 2049);
+}
+
+static void a_file_that_reports_no_size_is_still_bounded(void **state)
+{
+	static const char MAPS[] = "/proc/self/smaps";
+	uint8_t *data;
+	size_t size;
+
+	(void)state;
+	assert_int_equal(file_read(&data, &size, MAPS, 1u << 26, NULL), ERR_OK);
+	assert_true(size > 4096);
+	assert_int_equal(strlen((char *)data), size);
+	free(data);
+	for (size_t max = 4095; max <= 4098; max++)
+		assert_int_equal(file_read(&data, &size, MAPS, max, NULL),
+				 ERR_TOO_LARGE);
+}
+
+static void exhaustion_is_explained_by_the_largest_input(void **state)
+{
+	struct err_text text;
+	uint8_t *data;
+	size_t size;
+
+	(void)state;
+	make_sparse(3 << 20);
+	assert_int_equal(file_read(&data, &size, path, 3 << 20, NULL), ERR_OK);
+	free(data);
+	file_note_input("smaller", 2 << 20);
+	file_explain_exhaustion(&text);
+	assert_non_null(strstr(text.text, path));
+	assert_non_null(strstr(text.text, "(3 MiB)"));
+}
+
 /* In a child: put `size` bytes into the FIFO `path`. */
 static pid_t feed(size_t size)
 {
@@ -335,6 +409,9 @@ int main(void)
 		IN_FOLDER(a_file_is_created_replaced_and_read),
 		IN_FOLDER(create_never_takes_the_place_of_a_file),
 		IN_FOLDER(a_file_is_read_up_to_its_bound),
+		IN_FOLDER(an_oversized_file_is_refused_unread),
+		cmocka_unit_test(a_file_that_reports_no_size_is_still_bounded),
+		IN_FOLDER(exhaustion_is_explained_by_the_largest_input),
 		IN_FOLDER(a_pipe_is_read_once_within_the_same_bound),
 		IN_FOLDER(a_secret_that_others_can_read_is_refused),
 		IN_FOLDER(an_access_list_for_this_user_alone_keeps_a_secret),

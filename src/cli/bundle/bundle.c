@@ -10,6 +10,7 @@
 #include "cli/process.h"
 #include "cli/render.h"
 #include "crypto/passphrase.h"
+#include "node/config.h"
 #include "node/notify/child.h"
 #include "storage/lastword.h"
 
@@ -21,7 +22,6 @@
 #define OUTPUT_BYTES (16u << 20)
 #define LOG_BYTES    (2u << 20)
 #define AUDIT_BYTES  (256u << 10)
-#define CONFIG_BYTES (1u << 20)
 /* Beyond its own time limits, before a command is killed. */
 #define GRACE_MS 20000u
 
@@ -247,7 +247,7 @@ static void learn_file(struct bundle *b, const char *path,
 {
 	char *text;
 
-	if (!path || text_read(&text, path, CONFIG_BYTES, NULL) != ERR_OK)
+	if (!path || text_read(&text, path, CONFIG_FILE_BYTES, NULL) != ERR_OK)
 		return;
 	learn(&b->scrub, text);
 	explicit_bzero(text, strlen(text));
