@@ -1,4 +1,5 @@
 #include "base/hex.h"
+#include "base/json_bounds.h"
 #include "net/book.h"
 
 #include <inttypes.h>
@@ -142,10 +143,15 @@ enum err book_read(struct book *b, const char *text, size_t size,
 		   uint64_t now_ms, struct err_text *why)
 {
 	json_error_t at;
-	json_t *root = json_loadb(text, size, 0, &at);
-	const json_t *peers = json_object_get(root, "peers");
+	const json_t *peers;
+	json_t *root;
 	enum err result = ERR_OK;
 
+	if (json_bounds_check((struct bytes){(const uint8_t *)text, size},
+			      JSON_BOUNDS_VALUES, "the file", why))
+		return ERR_DATA_DAMAGED;
+	root = json_loadb(text, size, 0, &at);
+	peers = json_object_get(root, "peers");
 	if (!root)
 		return err_set(why, ERR_DATA_DAMAGED, "line %d: %s", at.line,
 			       at.text);

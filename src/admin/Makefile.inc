@@ -28,6 +28,7 @@ libadmin_a_SOURCES = \
 	src/admin/genesis_json.h \
 	src/admin/governance_methods.c \
 	src/admin/json.c src/admin/json.h \
+	src/admin/json_file.c src/admin/json_file.h \
 	src/admin/list_methods.c \
 	src/admin/member_methods.c \
 	src/admin/member_names.c \

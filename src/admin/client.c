@@ -16,7 +16,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#define CHUNK_BYTES (64u << 10)
+#define CHUNK_BYTES    (64u << 10)
+#define LINE_BYTES_MAX (256u << 20)
 
 struct buffer {
 	char *data;
@@ -206,7 +207,8 @@ static enum err pump_in(struct admin_client *c)
 		if (n <= 0)
 			return ERR_UNREACHABLE;
 		b->size += (size_t)n;
-		if (n < (ssize_t)CHUNK_BYTES)
+		if (n < (ssize_t)CHUNK_BYTES ||
+		    b->size - b->start > LINE_BYTES_MAX)
 			return ERR_OK;
 	}
 }
@@ -254,6 +256,11 @@ static enum err wait_line(struct admin_client *c, uint64_t deadline_ms,
 
 		if (admin_client_line(c, &text))
 			break;
+		if (c->in.size - c->in.start > LINE_BYTES_MAX)
+			return admin_error_set(
+				error, ERR_CHECK_FAILED,
+				"the response is longer than the limit of 256 "
+				"MiB; check that the socket is a node's");
 		if (e)
 			return admin_error_set(error, ERR_UNREACHABLE,
 					       "the connection was closed");

@@ -10,6 +10,7 @@ libbase_a_SOURCES = \
 	src/base/files.c src/base/files.h \
 	src/base/hex.c src/base/hex.h \
 	src/base/histogram.c src/base/histogram.h \
+	src/base/json_bounds.c src/base/json_bounds.h \
 	src/base/lasting.c src/base/lasting.h \
 	src/base/libc.c src/base/libc.h \
 	src/base/limits.h \
@@ -28,14 +29,17 @@ SHEET_LIBS = libbase.a $(CSV_LIBS) $(UTF8PROC_LIBS)
 EXTRA_DIST += src/base/README.md
 
 if HAVE_CMOCKA
-check_PROGRAMS += test_base test_files test_sheet
-TESTS += test_base test_files test_sheet
+check_PROGRAMS += test_base test_files test_json_bounds test_sheet
+TESTS += test_base test_files test_json_bounds test_sheet
 test_base_SOURCES = tests/unit/test_base.c
 test_base_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_base_LDADD = libbase.a $(CMOCKA_LIBS)
 test_files_SOURCES = tests/unit/test_files.c
 test_files_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_files_LDADD = libbase.a $(CMOCKA_LIBS)
+test_json_bounds_SOURCES = tests/unit/test_json_bounds.c
+test_json_bounds_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_json_bounds_LDADD = libbase.a $(CMOCKA_LIBS)
 test_sheet_SOURCES = tests/unit/test_sheet.c
 test_sheet_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_sheet_LDADD = $(SHEET_LIBS) $(CMOCKA_LIBS)

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/json_bounds.h"
 #include "chain/describe.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
@@ -348,24 +349,16 @@ static void take_other(struct chain_answer *out, const struct chain_request *r,
 	json_decref(line);
 }
 
-/* A value takes up to a hundred times the memory of its text. */
-static size_t count_values(const char *text, size_t size)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < size; i++)
-		count += text[i] == ',' || text[i] == '[' || text[i] == '{';
-	return count;
-}
-
 void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
 		       unsigned status, const char *text, size_t size)
 {
+	const struct json_extent extent = json_bounds_measure(
+		(struct bytes){(const uint8_t *)text, size});
 	json_t *root;
 
 	memset(out, 0, sizeof(*out));
 	out->results = json_array();
-	out->values = r->values + count_values(text, size);
+	out->values = r->values + extent.values;
 	if (out->values > VALUES_MAX) {
 		out->verdict = CHAIN_UNUSABLE;
 		out->error =
@@ -373,7 +366,9 @@ void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
 				"an answer of more than %u values", VALUES_MAX);
 		return;
 	}
-	root = size ? json_loadb(text, size, JSON_ALLOW_NUL, NULL) : NULL;
+	root = size && extent.depth <= JSON_BOUNDS_DEPTH
+		       ? json_loadb(text, size, JSON_ALLOW_NUL, NULL)
+		       : NULL;
 	if (chain_request_calls(r) == 1 && json_object_get(root, "result"))
 		root = json_pack("[o]", root);
 	if (json_is_array(root))

@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "base/bytes.h"
 #include "base/hex.h"
+#include "base/json_bounds.h"
 #include "base/text.h"
 #include "cli/setup.h"
 
@@ -234,9 +235,12 @@ enum err founders_read(struct founders *f, const char *path,
 
 	if (e)
 		return e == ERR_MALFORMED ? ERR_GENESIS : e;
-	e = plain[0]
-		    ? read_all(f, text_origin(path), plain, strlen(plain), text)
-		    : err_set(text, ERR_MALFORMED, "%s is empty", path);
+	e = plain[0] ? json_bounds_check(
+			       (struct bytes){(uint8_t *)plain, strlen(plain)},
+			       JSON_BOUNDS_VALUES, text_origin(path), text)
+		     : err_set(text, ERR_MALFORMED, "%s is empty", path);
+	if (!e)
+		e = read_all(f, text_origin(path), plain, strlen(plain), text);
 	free(plain);
 	return e;
 }

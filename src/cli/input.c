@@ -3,6 +3,7 @@
 #include "admin/genesis_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "base/json_bounds.h"
 #include "base/text.h"
 #include "governance/prose.h"
 
@@ -115,10 +116,10 @@ static enum err check_prose(const char *plain, const char *origin, size_t max,
 	if (!plain[0])
 		return err_set(text, ERR_MALFORMED, "%s is empty", origin);
 	if (strlen(plain) > max)
-		return err_set(
-			text, ERR_TOO_LARGE,
-			"%s has %zu bytes of text; at most %zu are taken",
-			origin, strlen(plain), max);
+		return err_set(text, ERR_TOO_LARGE,
+			       "%s has %zu bytes of text and is longer than "
+			       "the limit of %zu; shorten it",
+			       origin, strlen(plain), max);
 	for (unsigned line = 1; *plain; line++) {
 		size_t size = strcspn(plain, "\n");
 
@@ -140,8 +141,7 @@ enum err input_text(struct cli *cli, char **out, const char *path, size_t max,
 				    encoding_of(cli), text);
 
 	if (e == ERR_TOO_LARGE)
-		err_set(text, e, "%s is longer than %zu bytes",
-			text_origin(path), max);
+		return file_too_long(text, path, max);
 	if (e)
 		return e;
 	/* The page and line breaks of word processors. */
@@ -317,28 +317,40 @@ static bool is_hex_word(const char *word)
 	       (size % 2 == 0 || size > 128);
 }
 
+/* Replace text in any encoding by plain text, and leave binary data alone. */
+static void decode_if_text(uint8_t **data, size_t *size)
+{
+	char *plain;
+
+	if (text_decode(&plain, (struct bytes){*data, *size}, "", NULL, NULL))
+		return;
+	if (!prose_is_text(cli_bytes(plain))) {
+		free(plain);
+		return;
+	}
+	free(*data);
+	*data = (uint8_t *)plain;
+	*size = strlen(plain);
+}
+
 enum err input_load(const char *word, uint8_t **data, size_t *size,
 		    struct err_text *text)
 {
 	enum err e = ERR_OK;
-	char *plain;
 
 	*size = strlen(word);
 	if (is_hex_word(word) && access(word, F_OK) != 0)
 		*data = mem_copy(word, *size + 1);
 	else
 		e = input_read(word, data, size, INPUT_MAX, text);
-	if (e ||
-	    text_decode(&plain, (struct bytes){*data, *size}, word, NULL, NULL))
+	if (e)
 		return e;
-	if (!prose_is_text(cli_bytes(plain))) {
-		free(plain);
-		return ERR_OK;
-	}
-	free(*data);
-	*data = (uint8_t *)plain;
-	*size = strlen(plain);
-	return ERR_OK;
+	decode_if_text(data, size);
+	e = json_bounds_check((struct bytes){*data, *size}, JSON_BOUNDS_VALUES,
+			      text_origin(word), text);
+	if (e)
+		free(*data);
+	return e;
 }
 
 /* Signed bytes are never text: their tags and lengths are control characters.

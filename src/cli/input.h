@@ -39,7 +39,7 @@ enum err input_from_text(char *data, size_t size, const char *name,
 			 struct bytes *out, struct err_text *text) MUST_USE;
 /* A word that is hex itself, or the file that it names: hex and JSON as plain
  * text, anything else as it is. *data is the caller's, and a zero stands behind
- * it. */
+ * it. ERR_TOO_LARGE also for JSON beyond the limits of base/json_bounds.h. */
 enum err input_load(const char *word, uint8_t **data, size_t *size,
 		    struct err_text *text) MUST_USE;
 /* What was loaded from `word` holds it as text or as bytes. `data` is taken;

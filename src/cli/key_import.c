@@ -2,6 +2,7 @@
  * the web app or another machine saved. */
 #include "cli/key.h"
 
+#include "base/json_bounds.h"
 #include "base/text.h"
 #include "cli/input.h"
 #include "cli/setup.h"
@@ -73,11 +74,15 @@ static enum err import_seed(struct cli *cli, struct bytes raw,
 
 	if (e)
 		return e;
-	exported = json_loads(plain, 0, NULL);
-	e = input_hex(&seed,
-		      json_is_object(exported) ? json_get_text(exported, "seed")
-					       : plain,
-		      origin, text);
+	e = json_bounds_check(cli_bytes(plain), JSON_BOUNDS_VALUES, origin,
+			      text);
+	exported = e ? NULL : json_loads(plain, 0, NULL);
+	if (!e)
+		e = input_hex(&seed,
+			      json_is_object(exported)
+				      ? json_get_text(exported, "seed")
+				      : plain,
+			      origin, text);
 	if (!e && seed.size != SEED_BYTES)
 		e = err_set(text, ERR_MALFORMED,
 			    "%s has %zu hex digits, but a seed has %u", origin,

@@ -1,6 +1,7 @@
 #include "cli/network.h"
 
 #include "admin/genesis_json.h"
+#include "admin/json_file.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -33,6 +34,7 @@
 #define ADDRESS_TRIES	 3
 #define SOCKET_PATH_MAX	 107u
 #define CONFIG_BYTES	 (64u << 10)
+#define STATE_BYTES_MAX	 (16u << 20)
 
 /* --- The file that remembers --- */
 
@@ -122,20 +124,17 @@ enum err network_load(struct network *net, const char *dir,
 {
 	char path[FILE_PATH_BYTES];
 	const json_t *row;
-	uint8_t *data;
-	size_t size, i;
 	json_t *o;
+	size_t i;
 	enum err e = state_path(path, dir);
 
 	memset(net, 0, sizeof(*net));
 	if (!e)
-		e = file_read(&data, &size, path, 16u << 20, text);
+		e = json_file_read(&o, path, STATE_BYTES_MAX, text);
 	if (e == ERR_NOT_FOUND)
 		return err_set(text, e, "%s has no network of testnet up", dir);
 	if (e)
 		return e;
-	o = json_loadb((char *)data, size, 0, NULL);
-	free(data);
 	copy_text(net->dir, sizeof(net->dir), o, "dir");
 	copy_text(net->keys, sizeof(net->keys), o, "keys");
 	copy_text(net->certificate, sizeof(net->certificate), o, "certificate");

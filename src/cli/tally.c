@@ -3,6 +3,7 @@
 
 #include "admin/proven/recount.h"
 #include "base/clock.h"
+#include "base/json_bounds.h"
 #include "base/text.h"
 #include "cli/epochs.h"
 #include "cli/input.h"
@@ -16,7 +17,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RECORD_BYTES_MAX (256u << 20)
+#define RECORD_BYTES_MAX  (256u << 20)
+#define RECORD_VALUES_MAX 16000000u
 
 static const json_t *member(const json_t *o, const char *a, const char *b)
 {
@@ -362,8 +364,13 @@ static enum err read_record(json_t **file, const char *path,
 		e = text_read_once(&plain, path, RECORD_BYTES_MAX, NULL, text);
 	if (e)
 		return e;
-	*file = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);
+	e = json_bounds_check(cli_bytes(plain), RECORD_VALUES_MAX,
+			      text_origin(path), text);
+	if (!e)
+		*file = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);
 	free(plain);
+	if (e)
+		return e;
 	if (strcmp(json_get_text(*file, "format"), VOTE_RECORD_FORMAT) != 0)
 		return err_set(
 			text, ERR_CHECK_FAILED,

@@ -4,6 +4,8 @@
  *	 "seen": {GENESIS HASH: {"height": …, "epoch": …}}} */
 #include "cli/remote/parts.h"
 
+#include "admin/json_file.h"
+
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,17 +21,13 @@ static enum err load(const struct remote *r, json_t **out,
 		     struct err_text *text)
 {
 	char path[FILE_PATH_BYTES];
-	uint8_t *data;
-	size_t size;
 	enum err e = file_path(path, r->cli->data_dir, NODES);
 
 	*out = NULL;
 	if (!e)
-		e = file_read(&data, &size, path, NODES_BYTES_MAX, text);
+		e = json_file_read(out, path, NODES_BYTES_MAX, text);
 	if (e)
 		return e;
-	*out = json_loadb((const char *)data, size, 0, NULL);
-	free(data);
 	if (json_is_object(json_object_get(*out, "networks")) &&
 	    json_is_object(json_object_get(*out, "seen")))
 		return ERR_OK;

@@ -1,5 +1,7 @@
 #include "cli/remote/sse.h"
 
+#include "base/json_bounds.h"
+
 #include <string.h>
 
 static bool take_line(const struct sse *s, json_t *events)
@@ -10,6 +12,9 @@ static bool take_line(const struct sse *s, json_t *events)
 
 	if (s->size < skip || memcmp(s->line, FIELD, skip) != 0)
 		return true;
+	if (json_bounds_check((struct bytes){(const uint8_t *)s->line, s->size},
+			      JSON_BOUNDS_VALUES, "", NULL))
+		return false;
 	event = json_loadb(s->line + skip, s->size - skip, 0, NULL);
 	if (json_is_object(event))
 		return json_array_append_new(events, event) == 0;

@@ -15,7 +15,7 @@ struct sse {
 };
 
 /* Append to `events` the object of each `data:` line that these bytes complete.
- * False: a line is too long, or its data is no JSON object. */
+ * False: a line is too long or too deeply nested, or is not a JSON object. */
 bool sse_read(struct sse *s, json_t *events, struct bytes more);
 
 #endif

@@ -4,6 +4,8 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/files.h"
+#include "base/json_bounds.h"
 #include "cli/remote/sse.h"
 
 #include <curl/curl.h>
@@ -12,6 +14,7 @@
 #include <string.h>
 
 #define ANSWER_BYTES_MAX (32u << 20)
+#define CA_BYTES_MAX	 (16u << 20)
 #define CONNECT_MS	 10000L
 #define POLL_MS		 1000u
 #define HTTP_OK		 200
@@ -27,6 +30,7 @@ struct transport {
 	char *base;  /* libcurl's; with credentials for a proxy in front */
 	char *shown; /* the same without */
 	const char *ca_file;
+	struct curl_blob ca; /* Owned: the content of ca_file, or zeros. */
 	struct curl_slist *headers;
 	struct exchange calls; /* keeps its connection */
 };
@@ -96,6 +100,8 @@ static void exchange_init(struct exchange *x, const struct transport *t)
 		curl_easy_setopt(x->easy, CURLOPT_CAINFO, t->ca_file);
 		curl_easy_setopt(x->easy, CURLOPT_CAPATH, NULL);
 	}
+	if (t->ca.len > 0)
+		curl_easy_setopt(x->easy, CURLOPT_CAINFO_BLOB, &t->ca);
 }
 
 static void exchange_fini(struct exchange *x)
@@ -169,10 +175,15 @@ static enum err broke(struct admin_error *error, const struct transport *t,
 
 	if (code == CURLE_OPERATION_TIMEDOUT)
 		return admin_error_set(error, ERR_TIMEOUT, t->shown);
-	if (code == CURLE_WRITE_ERROR)
-		return admin_error_set(
-			error, ERR_CHECK_FAILED,
-			"what the node sends is too long, or no event");
+	if (code == CURLE_WRITE_ERROR) {
+		struct err_text text;
+
+		err_set(&text, ERR_CHECK_FAILED,
+			"the node sent an invalid event, or a response longer "
+			"than the limit of %u MiB; try another node",
+			ANSWER_BYTES_MAX >> 20);
+		return admin_error_set(error, ERR_CHECK_FAILED, text.text);
+	}
 	return unreachable(
 		error, t, why,
 		code == CURLE_PEER_FAILED_VERIFICATION ||
@@ -247,10 +258,14 @@ static enum err take_answer(const struct transport *t, const struct exchange *x,
 			    json_t **result, struct admin_error *error)
 {
 	const long status = status_of(x);
-	json_t *body =
-		json_loadb(x->body, x->size, JSON_REJECT_DUPLICATES, NULL);
+	struct err_text text;
+	json_t *body;
 	char why[64];
 
+	if (json_bounds_check((struct bytes){(const uint8_t *)x->body, x->size},
+			      JSON_BOUNDS_VALUES, "the node's response", &text))
+		return admin_error_set(error, ERR_CHECK_FAILED, text.text);
+	body = json_loadb(x->body, x->size, JSON_REJECT_DUPLICATES, NULL);
 	if (status == HTTP_OK ? body != NULL
 			      : json_is_object(json_object_get(body, "error")))
 		return take_value(result, body, status != HTTP_OK, error);
@@ -262,25 +277,49 @@ static enum err take_answer(const struct transport *t, const struct exchange *x,
 
 /* --- Calls --- */
 
+/* libcurl would read the file without a limit. It still reports a file that
+ * cannot be opened, when it connects. */
+static enum err read_ca_file(struct transport *t, struct err_text *text)
+{
+	struct err_text why;
+	uint8_t *data;
+	size_t size;
+	enum err e;
+
+	if (!t->ca_file || strncmp(t->base, "https:", 6) != 0)
+		return ERR_OK;
+	e = file_read_once(&data, &size, t->ca_file, CA_BYTES_MAX, &why);
+	if (e == ERR_TOO_LARGE || e == ERR_NO_MEMORY)
+		return err_set(text, e, "%s", why.text);
+	if (!e)
+		t->ca = (struct curl_blob){data, size, CURL_BLOB_NOCOPY};
+	return ERR_OK;
+}
+
 enum err transport_new(struct transport **out, const char *address,
 		       const char *ca_file, struct err_text *text)
 {
 	struct transport *t = mem_alloc(sizeof(*t));
+	enum err e;
 
 	curl_global_init(CURL_GLOBAL_DEFAULT);
 	t->ca_file = ca_file;
+	/* A bare word is rather the command, behind a variable that was empty.
+	 */
+	if (strpbrk(address, ".:") && take_address(t, address))
+		e = read_ca_file(t, text);
+	else
+		e = err_set(
+			text, ERR_USAGE,
+			"a node's address is like https://vote.example.org");
 	t->headers = curl_slist_append(NULL, "Content-Type: application/json");
 	t->headers = curl_slist_append(t->headers, "Expect:");
 	exchange_init(&t->calls, t);
 	curl_easy_setopt(t->calls.easy, CURLOPT_HTTPHEADER, t->headers);
+	if (e)
+		transport_free(&t);
 	*out = t;
-	/* A bare word is rather the command, behind a variable that was empty.
-	 */
-	if (strpbrk(address, ".:") && take_address(t, address))
-		return ERR_OK;
-	transport_free(out);
-	return err_set(text, ERR_USAGE,
-		       "a node's address is like https://vote.example.org");
+	return e;
 }
 
 void transport_free(struct transport **t)
@@ -289,6 +328,7 @@ void transport_free(struct transport **t)
 		return;
 	exchange_fini(&(*t)->calls);
 	curl_slist_free_all((*t)->headers);
+	free((*t)->ca.data);
 	curl_free((*t)->base);
 	curl_free((*t)->shown);
 	curl_global_cleanup();

@@ -182,7 +182,7 @@ static enum err download(struct remote *r, uint8_t **data, size_t *size)
 	enum err e = ERR_OK;
 
 	arena_init(&arena, INPUT_ARENA_MAX);
-	while (more && *size < most) {
+	while (more && *size < most && *size < GENESIS_FILE_BYTES_MAX) {
 		struct bytes piece;
 
 		json_put(params, "file_from", json_u64(*size));

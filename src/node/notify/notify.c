@@ -1,6 +1,7 @@
 #include "node/notify/notify.h"
 
 #include "admin/json.h"
+#include "admin/json_file.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -60,16 +61,10 @@ static bool is_named(const struct channel *c)
 static json_t *read_diaries(struct node *n)
 {
 	struct err_text text = {"it is not JSON"};
-	json_t *all = NULL;
-	uint8_t *data;
-	size_t size;
-	enum err e = file_read(&data, &size, node_path(n, DIARIES_FILE),
-			       DIARIES_BYTES, &text);
+	json_t *all;
+	enum err e = json_file_read(&all, node_path(n, DIARIES_FILE),
+				    DIARIES_BYTES, &text);
 
-	if (e == ERR_OK) {
-		all = json_loadb((const char *)data, size, 0, NULL);
-		free(data);
-	}
 	if (!all && e != ERR_NOT_FOUND)
 		log_warn(NODE, "which alerts were told is forgotten: %s: %s",
 			 DIARIES_FILE, text.text);
