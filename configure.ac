@@ -57,7 +57,8 @@ AC_CHECK_HEADER([argp.h], [],
 	[AC_MSG_ERROR([argp.h not found; without glibc, install argp-standalone])])
 AC_SEARCH_LIBS([argp_parse], [argp], [],
 	[AC_MSG_ERROR([libargp not found; without glibc, install argp-standalone])])
-AC_CHECK_FUNCS([explicit_bzero memfd_create pthread_setname_np qsort_r], [],
+AC_CHECK_FUNCS([explicit_bzero malloc_usable_size memfd_create \
+	pthread_setname_np qsort_r tdestroy], [],
 	[AC_MSG_ERROR([the C library lacks $ac_func; use glibc, or musl 1.2.3 or later])])
 AC_CHECK_HEADER([linux/posix_acl.h], [],
 	[AC_MSG_ERROR([Linux kernel headers not found; install linux-libc-dev])])

@@ -713,7 +713,7 @@ enum err sheet_once(struct sheet *s, size_t row, unsigned column,
 		return ERR_OK;
 	free(fresh);
 	if (!seen)
-		return err_set(text, ERR_NO_MEMORY, "out of memory");
+		mem_exhausted();
 	if (!sheet_cell(s, row, column)[0])
 		return sheet_fail(
 			s, row, text,

@@ -17,10 +17,6 @@
 #define TITLE_BYTES	 200u
 #define PROPOSAL_HEADERS "bip|proposal|proposalid"
 
-/* By default uthash exits with 255 and no message. */
-#undef uthash_fatal
-#define uthash_fatal(message) mem_exhausted()
-
 /* Found by name; `index` into the proposals, or a voter's first row. */
 struct entry {
 	UT_hash_handle hh;

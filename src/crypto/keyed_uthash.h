@@ -9,9 +9,13 @@
 #error "include crypto/keyed_uthash.h instead of <uthash.h>"
 #endif
 
+#include "base/arena.h"
 #include "crypto/table_hash.h"
 
 #define HASH_FUNCTION(key, size, value) ((value) = table_hash(key, size))
+
+/* By default uthash exits with 255 and no message. */
+#define uthash_fatal(message) mem_exhausted()
 
 #include <uthash.h> /* IWYU pragma: export */
 

@@ -120,6 +120,8 @@ refuses "a pure folder draws no random numbers" consensus/b.c \
 	'	x = rand();' 'pure folder consensus uses randomness'
 refuses "only crypto calls libsodium" src/node/b.c '#include <sodium.h>' \
 	'only src/crypto includes sodium.h'
+refuses "hash tables use the keyed hash" src/node/b.c '#include <uthash.h>' \
+	'include crypto/keyed_uthash.h instead of uthash.h'
 refuses "only storage calls LevelDB" src/node/b.c '#include <leveldb/c.h>' \
 	'only src/storage includes leveldb/c.h'
 accepts "a command stands in the file of its first word" src/cli/vote.c \
