@@ -115,9 +115,13 @@ def test_closed_migration(context):
     net.wait_state(numbers[-1], "voting")
     net.vote([str(numbers[-1]), "for"], VOTERS[:20])
     invariants.height_everywhere(net.nodes)
+    # Halt the network while reading, or the upgrade's height could pass meanwhile.
+    second.stop()
     before = answers(first, numbers)
     late.stop()
+    second.start()
     net.end_vote(numbers[-1])
+    net.wait_state(numbers[-1], "executed")
     wait_until("version 5 has begun", 90,
                lambda: second.status()["epoch"] == "1", 0.01)
     second.kill()

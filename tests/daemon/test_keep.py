@@ -114,8 +114,10 @@ def test_keep_away_too_long(context):
     row = finding(away.rpc("node.health")["checks"], "synced")
     expect("the advice", (row["ok"], "db wipe" in row["text"],
                           "db wipe" in away.log()), (False, True, True))
-    expect("what peers keep", {peer["first_height"] for peer in away.cli(
-        "peers", expect=0).data if peer["connected"]}, {str(first(one))})
+    # Peers keep pruning, and report their first height only with each ping.
+    wait_until("the peers' first heights are shown", 30, lambda: {
+        peer["first_height"] for peer in away.cli("peers", expect=0).data
+        if peer["connected"]} == {str(first(one))}, 0.2)
     archive.start(environment=keep("all"))
     away.cli("peer", "add", f"{archive.node_id}@{archive.p2p}", expect=0)
     away.wait_ready(60)
