@@ -207,8 +207,9 @@ static enum err pump_in(struct admin_client *c)
 		if (n <= 0)
 			return ERR_UNREACHABLE;
 		b->size += (size_t)n;
-		if (n < (ssize_t)CHUNK_BYTES ||
-		    b->size - b->start > LINE_BYTES_MAX)
+		if (b->size - b->start > LINE_BYTES_MAX)
+			return ERR_TOO_LARGE;
+		if (n < (ssize_t)CHUNK_BYTES)
 			return ERR_OK;
 	}
 }
@@ -256,7 +257,7 @@ static enum err wait_line(struct admin_client *c, uint64_t deadline_ms,
 
 		if (admin_client_line(c, &text))
 			break;
-		if (c->in.size - c->in.start > LINE_BYTES_MAX)
+		if (e == ERR_TOO_LARGE)
 			return admin_error_set(
 				error, ERR_CHECK_FAILED,
 				"the response is longer than the limit of 256 "

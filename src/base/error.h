@@ -117,7 +117,8 @@
 	  "fetch it again, from another node")                                 \
 	X(BAD_BLOCK, 303, "bad_block",                                         \
 	  "the block does not follow from its parent",                         \
-	  "it was refused; nothing needs doing")                               \
+	  "a node rejects such a block; if the node stopped, the block was "   \
+	  "finalised, so keep the data directory and report it")               \
 	X(STALE, 304, "stale", "the message is about what is already final",   \
 	  "it was dropped; nothing needs doing")                               \
 	X(SIGN_REFUSED, 305, "sign_refused",                                   \

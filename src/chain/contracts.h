@@ -25,8 +25,8 @@ struct bytes chain_encode_execute(struct arena *a,
 /* The size of that call data when all `members` of the gateway have signed. */
 size_t chain_execute_size_max(const struct chain_batch_data *b,
 			      uint32_t members);
-/* As chain_encode_execute(), to carry it out later: by the second of these,
- * which needs no certificate any more. */
+/* Call data that queues a chain batch, and call data that executes a queued
+ * one. The latter needs no certificate. */
 struct bytes chain_encode_queue(struct arena *a,
 				const struct chain_batch_data *b,
 				const struct chain_certificate *c);

@@ -279,8 +279,8 @@ static const struct {
 	{0, "stopped in an orderly way"},
 	{1, "a trouble that may pass, as a full disk or a port in use does: "
 	    "start it again"},
-	{20, "the double-sign guard: this key signs elsewhere, too, or so "
-	     "many validators signed twice that nothing is final any more"},
+	{20, "double-sign protection: this key also signs elsewhere, or a "
+	     "quorum has certified conflicting or invalid blocks"},
 	{21, "stored data is damaged"},
 	{22, "the data was written by another version, or the network has "
 	     "a version of the protocol that this program lacks"},

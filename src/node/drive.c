@@ -465,8 +465,8 @@ static void raise_alarms(struct node *n, const struct consensus_update *up)
 		node_fail(n, ERR_KEY_ELSEWHERE, NODE_KEY_ELSEWHERE);
 	if (up->forked)
 		node_fail(n, ERR_EQUIVOCATION,
-			  "two certificates contradict each other: more than "
-			  "a third of the weight misbehaves");
+			  "a certificate contradicts the chain of blocks: more "
+			  "than a third of the weight misbehaves");
 	if (up->behind)
 		sync_behind(n, up->behind_height);
 }

@@ -206,7 +206,7 @@ static int exit_code(enum err e)
 	if (e == ERR_OK)
 		return EXIT_SUCCESS;
 	if (e == ERR_SIGN_REFUSED || e == ERR_KEY_ELSEWHERE ||
-	    e == ERR_KEY_MOVED || e == ERR_EQUIVOCATION)
+	    e == ERR_KEY_MOVED || e == ERR_EQUIVOCATION || e == ERR_BAD_BLOCK)
 		return EXIT_DOUBLE_SIGN;
 	if (e == ERR_DATA_DAMAGED || e == ERR_ROOT_DIVERGED ||
 	    e == ERR_AUDIT_DAMAGED)

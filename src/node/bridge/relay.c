@@ -86,7 +86,9 @@ static bool is_next(const struct chain_task *t)
 	if (t->step == RELAY_HELD)
 		return t->hold.epoch != 0 &&
 		       t->client->head.at.time_s >= t->hold.until_s;
-	if (t->size.too_large || task_epoch(t) != t->client->head.at.epoch)
+	/* A lost chain batch was delivered once, so its certificate may fit. */
+	if ((t->size.too_large && !t->lost) ||
+	    task_epoch(t) != t->client->head.at.epoch)
 		return false;
 	if (t->kind == CHAIN_ROTATE)
 		return !misses_lost(t->client) &&

@@ -33,13 +33,15 @@ void size_check_look(struct chain_task *t)
 	const uint64_t epoch = task_epoch(t);
 	size_t size;
 
-	if (t->kind != CHAIN_BATCH || s->too_large || s->epoch == epoch)
+	if (t->kind != CHAIN_BATCH || s->epoch == epoch)
 		return;
+	/* The size depends on the signers. Measuring it in each epoch keeps
+	 * running and restarted validators in agreement. */
 	s->epoch = epoch;
 	size = execute_size(t, epoch);
-	if (size <= JOURNAL_DATA_MAX)
+	s->too_large = size > JOURNAL_DATA_MAX;
+	if (!s->too_large)
 		return;
-	s->too_large = true;
 	err_set(&s->problem, ERR_TOO_LARGE,
 		"too large to send: its transaction needs %zu bytes of data "
 		"and the limit is %u%s",
@@ -52,8 +54,8 @@ void size_check_look(struct chain_task *t)
 		 s->problem.text);
 }
 
-/* A third party may have found a way to deliver it. The gateway then has the
- * chain batch, and its outcome is reported as usual. */
+/* A third party may have found a way to deliver it. If the gateway has settled
+ * the chain batch, its outcome is reported as usual. */
 bool size_check_objects(const struct chain_task *t)
 {
 	return t->size.too_large && head_is_seen(t->client, 1) &&
