@@ -36,6 +36,8 @@
 /* A peer that has the next block gets so long to connect, or to answer. */
 #define STRANDED_MS	   3000
 #define STRANDED_SILENT_MS 30000
+/* No network reaches this view, and consensus can add its window to it. */
+#define VIEW_MAX (UINT64_MAX / 2)
 
 /* --- Telling --- */
 
@@ -422,6 +424,10 @@ static enum err check_links(struct node *n, const struct wire_sync_blocks *m,
 {
 	struct hash parent = n->commit.final_digest;
 	uint64_t height = n->commit.final_height;
+	/* The last block of an epoch is view 0 of the next. */
+	uint64_t view = n->commit.final_epoch == n->voters.epoch
+				? n->commit.final_view
+				: 0;
 	size_t total = m->count + m->header_count;
 
 	for (size_t i = 0; i < total; i++) {
@@ -436,6 +442,15 @@ static enum err check_links(struct node *n, const struct wire_sync_blocks *m,
 		    !hash_equal(&headers[i].parent, &parent))
 			return err_set(text, ERR_BAD_BLOCK,
 				       "block %zu does not follow", i);
+		/* Only a faulty quorum finalizes such a block. */
+		if (headers[i].view <= view || headers[i].view > VIEW_MAX)
+			return err_set(text, ERR_BAD_BLOCK,
+				       "block %llu has the invalid view %llu "
+				       "after view %llu",
+				       (unsigned long long)height,
+				       (unsigned long long)headers[i].view,
+				       (unsigned long long)view);
+		view = headers[i].view;
 		block_digest(&digests[i], &n->genesis_hash, &headers[i]);
 		parent = digests[i];
 	}

@@ -457,18 +457,54 @@ static bool is_stopping(struct scene *s, void *context)
 	return s->node->stopping;
 }
 
+/* After its header was changed. */
+static void encode_again(const struct scene *s, struct made_block *b)
+{
+	struct writer w;
+
+	writer_init(&w, (uint8_t *)b->raw.data, b->raw.size);
+	block_header_write(&w, &b->header);
+	block_digest(&b->digest, &s->genesis, &b->header);
+}
+
+static void finalised_blocks_with_invalid_views_are_refused(void **state)
+{
+	static const uint64_t INVALID[] = {4, 5, UINT64_MAX};
+	struct scene *s = scene_new(WEIGHTS, VOTERS, 3);
+	struct tale t = truth(s);
+	struct made_block *first = &t.blocks[0], *second = &t.blocks[1];
+
+	(void)state;
+	first->header.view = 5;
+	encode_again(s, first);
+	second->header.parent = first->digest;
+	/* In one answer with the parent, and then after its import. */
+	for (size_t held = 0; held < 2; held++) {
+		for (size_t i = 0; i < sizeof(INVALID) / sizeof(*INVALID);
+		     i++) {
+			second->header.view = INVALID[i];
+			encode_again(s, second);
+			certificate_of(s, &t, 1, VOTE_FINALIZE, 0x7);
+			scene_tell_blocks(s, 0, t.blocks + held, 2 - held,
+					  t.batches, t.certificate);
+			assert_int_equal(s->node->commit.final_height, held);
+		}
+		certificate_of(s, &t, 0, VOTE_FINALIZE, 0x7);
+		scene_tell_blocks(s, 1, first, 1, t.batches, t.certificate);
+		scene_wait(s, has_first, NULL);
+	}
+	assert_false(s->node->stopping);
+	scene_free(s);
+}
+
 static void a_finalised_block_from_the_past_stops_the_node(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
 	struct tale t = truth(s);
-	struct made_block *last = &t.blocks[1];
-	struct writer w;
 
 	(void)state;
-	last->header.time_ms = t.blocks[0].header.time_ms - 1;
-	writer_init(&w, (uint8_t *)last->raw.data, last->raw.size);
-	block_header_write(&w, &last->header);
-	block_digest(&last->digest, &s->genesis, &last->header);
+	t.blocks[1].header.time_ms = t.blocks[0].header.time_ms - 1;
+	encode_again(s, &t.blocks[1]);
 	certificate_of(s, &t, 1, VOTE_FINALIZE, 0x7);
 	tell_as_asked(s, &t);
 	scene_wait(s, is_stopping, NULL);
@@ -536,6 +572,8 @@ int main(void)
 		cmocka_unit_test(
 			a_finalised_block_of_another_height_stops_the_node),
 		cmocka_unit_test(a_damaged_stored_batch_stops_the_node),
+		cmocka_unit_test(
+			finalised_blocks_with_invalid_views_are_refused),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
