@@ -2,6 +2,7 @@
 #include "admin/action_json.h"
 #include "admin/server.h"
 
+#include "admin/proven/compare.h"
 #include "admin/rows.h"
 #include "admin/values.h"
 #include "base/arena.h"
@@ -184,6 +185,9 @@ static void put_reason(struct rpc_call *call, json_t *o,
 		json_put(o, "reason", said);
 	else if (p->state == STATE_EXECUTION_FAILED)
 		json_put(o, "reason", failure_value(call, p));
+	else if (p->reason == REASON_NOT_CARRIED_OUT &&
+		 json_get_flag(call->params, "proof"))
+		json_put(o, "reason", json_string(PROVEN_REASON_NOT_EXECUTED));
 	else
 		json_put(o, "reason", json_string(text ? text : ""));
 }

@@ -10,7 +10,7 @@ static const char *const reason_texts[] = {
 	[REASON_DRAFT_EXPIRED] = "draft not published in time",
 	[REASON_VETOED] = "vetoed by the council",
 	[REASON_EXECUTION] = "its actions could not be executed",
-	[REASON_NOT_CARRIED_OUT] = "its chain did not carry it out in time",
+	[REASON_NOT_CARRIED_OUT] = "it was not executed on its chain",
 	[REASON_BELOW_STAKE] = "its proposer no longer holds the least stake",
 };
 

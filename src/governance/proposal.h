@@ -21,7 +21,7 @@ enum proposal_reason {
 	REASON_BELOW_STAKE = 7, /* of the proposer; cancelled by anybody */
 	REASON_VETOED = 9,	/* by the council */
 	REASON_EXECUTION = 8,	/* an action could not be done: `failure` */
-	REASON_NOT_CARRIED_OUT = 10, /* by its chain, in time */
+	REASON_NOT_CARRIED_OUT = 10, /* its chain batch was cancelled */
 };
 
 #define REASON_LAST REASON_NOT_CARRIED_OUT

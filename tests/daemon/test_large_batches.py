@@ -11,6 +11,7 @@ from lib.decisions import FRIEND, execution, expect, open_chains, propose, vote_
 from lib.network import CommandLine
 from lib.providers import use
 from lib.relaying import pay, wait_batch
+from lib.remote import Member
 from lib.upgrade import replace_program
 
 pytestmark = pytest.mark.idle
@@ -18,6 +19,7 @@ pytestmark = pytest.mark.idle
 PARAMS = [f"{kind}.{name}={value}" for kind in ("technical", "treasury")
           for name, value in (("delay_ms", 1500), ("voting_ms", 7000), ("timelock_ms", 500))]
 CAUSE = "too large to send"
+REASON = "it was not executed on its chain"
 
 
 def unbounded_programs(context, net):
@@ -72,7 +74,8 @@ def test_large_calls_are_refused_at_submission(context):
 
 def test_certified_oversized_batch_is_cancelled_after_an_update(context):
     """Updated validators cancel a certified chain batch that cannot be sent, log
-    the cause, and execute the payment that waited for it."""
+    the cause, and execute the payment that waited for it. The proposal's reason
+    does not claim that a deadline passed."""
     net = network(context, 2)
     unbounded = unbounded_programs(context, net)
     restart(net, unbounded)
@@ -97,3 +100,9 @@ def test_certified_oversized_batch_is_cancelled_after_an_update(context):
     for node in net.nodes:
         expect_in(f"batch 0: {CAUSE}", node.log())
     invariants.same_state_root(net.nodes)
+    for client in first.cli, Member(net):
+        for command in ["proposal", "show"], ["tally"]:
+            expect("the reason", client(*command, str(large), expect=0).data["reason"], REASON)
+    expect("the text that released clients verify",
+           first.rpc("proposal.get", proposal=large, proof=True)["reason"],
+           "its chain did not carry it out in time")

@@ -1,6 +1,7 @@
 #include "admin/proven/compare.h"
 
 #include "admin/json.h"
+#include "governance/proposal.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -30,6 +31,19 @@ static bool tell(struct err_text *text, const char *path, const json_t *said,
 	return true;
 }
 
+/* Another release may word an action or a reason otherwise; ours is shown. */
+static bool is_other_wording(const char *name, const json_t *said,
+			     const json_t *expected)
+{
+	if (strcmp(name, "reason") != 0)
+		return strcmp(name, "words") == 0;
+	return strcmp(json_get_text(expected, "state"), "expired") == 0 &&
+	       strcmp(json_get_text(expected, name),
+		      proposal_reason_text(REASON_NOT_CARRIED_OUT)) == 0 &&
+	       strcmp(json_get_text(said, name), PROVEN_REASON_NOT_EXECUTED) ==
+		       0;
+}
+
 static bool differs(const char *path, const json_t *said,
 		    const json_t *expected, struct err_text *text)
 {
@@ -50,9 +64,7 @@ static bool differs(const char *path, const json_t *said,
 	json_object_foreach ((json_t *)(uintptr_t)expected, name, part) {
 		snprintf(below, sizeof(below), "%.50s%s%.28s", path,
 			 *path ? "." : "", name);
-		/* Another release may word an action otherwise; ours is shown.
-		 */
-		if (strcmp(name, "words") != 0 &&
+		if (!is_other_wording(name, said, expected) &&
 		    differs(below, json_object_get(said, name), part, text))
 			return true;
 	}

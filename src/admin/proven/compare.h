@@ -8,6 +8,12 @@
 #include <jansson.h>
 #include <stdbool.h>
 
+/* Released clients require this exact text for REASON_NOT_CARRIED_OUT, and
+ * report any other as a lie. They always send `proof: true`, so nodes keep the
+ * text for such requests. It is inaccurate when validators cancel a chain batch
+ * before its deadline: accept it, but show proposal_reason_text(). */
+#define PROVEN_REASON_NOT_EXECUTED "its chain did not carry it out in time"
+
 /* Is a member missing, or other than expected? `text` names the first, with
  * both values. Members that are not expected do not count. */
 bool answer_differs(const json_t *said, const json_t *expected,
