@@ -597,6 +597,8 @@ enum err history_check(struct history_summary *out,
 		e = check_finalization(h);
 	if (!e)
 		e = check_state(h);
+	if (!e) /* A node would refuse to start. */
+		e = stored_state_verify(h->store, h->ledger, text);
 	if (!e)
 		e = check_nothing_beyond(h);
 	if (!e && order->with_old)

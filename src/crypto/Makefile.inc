@@ -3,6 +3,7 @@ libcrypto_a_SOURCES = \
 	src/crypto/envelope.c src/crypto/envelope.h \
 	src/crypto/evm.c src/crypto/evm.h \
 	src/crypto/evm_word.c src/crypto/evm_word.h \
+	src/crypto/checksum.c src/crypto/checksum.h \
 	src/crypto/hash.c src/crypto/hash.h \
 	src/crypto/key_file.c src/crypto/key_file.h \
 	src/crypto/keyed_uthash.h \

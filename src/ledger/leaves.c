@@ -1,6 +1,7 @@
 #include "ledger/leaves.h"
 
 #include "base/assert.h"
+#include "crypto/checksum.h"
 
 #include <string.h>
 
@@ -168,6 +169,12 @@ bool leaves_find(const struct leaves *l, struct leaves_place *out,
 	return true;
 }
 
+struct bytes leaves_value(const struct leaves *l,
+			  const struct leaves_place *place)
+{
+	return leaf_at(l->b + place->offset).value;
+}
+
 static struct leaves *put_rest(struct pool *pool, struct leaves *l,
 			       const struct leaves_place *place,
 			       const struct leaf *leaf)
@@ -229,6 +236,13 @@ uint32_t leaves_split(const struct leaf *list, uint32_t count, uint32_t *bit)
 	while (!key_bit(list[left].key, *bit))
 		left++;
 	return left;
+}
+
+uint64_t leaf_checksum(const struct leaf *leaf)
+{
+	uint8_t input[2 + STATETREE_KEY_BYTES + HASH_BYTES];
+
+	return checksum_bytes(input, (size_t)(put_leaf(input, leaf) - input));
 }
 
 void hash_leaf(struct hash *out, const struct leaf *leaf)

@@ -53,6 +53,9 @@ struct leaves_place {
 /* False when the key is the beginning of another one, or another one of it. */
 bool leaves_find(const struct leaves *l, struct leaves_place *out,
 		 struct bytes key);
+/* The value at a place whose size is not 0; a view into `l`. */
+struct bytes leaves_value(const struct leaves *l,
+			  const struct leaves_place *place);
 /* Put the leaf in the place that was found for it. Fewer than LEAVES_MAX
  * stand there, or one with its key; returns `l`, or new leaves that
  * replace it: the caller frees `l` then. */
@@ -80,6 +83,9 @@ static inline unsigned int key_bit(struct bytes key, uint32_t bit)
 /* Of two or more leaves: the bit of the node above them, and how many stand on
  * its left. */
 uint32_t leaves_split(const struct leaf *list, uint32_t count, uint32_t *bit);
+
+/* The leaf's term in statetree_checksum(). */
+uint64_t leaf_checksum(const struct leaf *leaf);
 
 void hash_leaf(struct hash *out, const struct leaf *leaf);
 void hash_node(struct hash *out, uint32_t bit, const struct hash *left,

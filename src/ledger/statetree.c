@@ -307,6 +307,7 @@ static enum err put(struct statetree *t, struct bytes key, struct bytes value)
 		make_room(t);
 		t->root = make_leaves(t, &leaf, 1);
 		t->count++;
+		t->checksum += leaf_checksum(&leaf);
 		return ERR_OK;
 	}
 	trail_turn(t, key);
@@ -314,7 +315,10 @@ static enum err put(struct statetree *t, struct bytes key, struct bytes value)
 	prefetch(&t->leaves_born[ref & ~REF_LEAVES]);
 	if (!leaves_find(*leaves_at(t, ref), &place, key))
 		return ERR_DATA_DAMAGED;
+	t->checksum += leaf_checksum(&leaf);
 	if (place.size > 0) {
+		t->checksum -= leaf_checksum(&(struct leaf){
+			key, leaves_value(*leaves_at(t, ref), &place)});
 		ref = *descend_dirty(t, key, STATETREE_DEPTH_MAX);
 		put_leaf(t, ref, &place, &leaf);
 	} else {
@@ -369,6 +373,12 @@ bool statetree_get(const struct statetree *t, struct statetree_value *out,
 uint32_t statetree_count(const struct statetree *t)
 {
 	return t->count;
+}
+
+uint64_t statetree_checksum(const struct statetree *t)
+{
+	assert(t->cutting.count == 0);
+	return t->checksum;
 }
 
 size_t statetree_memory(const struct statetree *t)
@@ -533,15 +543,19 @@ bool statetree_cut(struct statetree *t, struct bytes prefix)
 	return true;
 }
 
-static void tell_leaves(const struct leaves *l, statetree_leaf *tell,
-			void *context)
+static void drop_leaves(struct statetree *t, const struct leaves *l,
+			statetree_leaf *tell, void *context)
 {
 	struct leaf list[LEAVES_MAX];
 	struct leaves_keys keys;
 	const uint32_t count = leaves_list(l, list, &keys);
 
-	for (uint32_t i = 0; i < count; i++)
-		tell(context, list[i].key, list[i].value);
+	t->count -= count;
+	for (uint32_t i = 0; i < count; i++) {
+		t->checksum -= leaf_checksum(&list[i]);
+		if (tell)
+			tell(context, list[i].key, list[i].value);
+	}
 }
 
 bool statetree_drop_some(struct statetree *t, struct hash *root,
@@ -566,9 +580,7 @@ bool statetree_give_some(struct statetree *t, struct hash *root,
 		uint32_t ref = c->left[--c->count];
 
 		if (is_leaves(ref)) {
-			t->count -= (*leaves_at(t, ref))->count;
-			if (tell)
-				tell_leaves(*leaves_at(t, ref), tell, context);
+			drop_leaves(t, *leaves_at(t, ref), tell, context);
 		} else {
 			c->left[c->count++] = t->nodes[ref].child[1];
 			c->left[c->count++] = t->nodes[ref].child[0];

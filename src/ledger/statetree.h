@@ -75,6 +75,11 @@ bool statetree_give_some(struct statetree *t, struct hash *root,
 			 uint32_t *budget, statetree_leaf *tell, void *context);
 
 uint32_t statetree_count(const struct statetree *t);
+/* The sum, modulo 2^64, of checksum_bytes(u8 key size || u8 value size || key
+ * || value) over all records. Unlike the root it is kept up to date with every
+ * change, but it detects only accidental damage. It is stored, so its
+ * definition must not change. Not while something is being cut. */
+uint64_t statetree_checksum(const struct statetree *t);
 size_t statetree_memory(const struct statetree *t);
 
 /* Bring about `budget` inner nodes up to date; true when none is left. The

@@ -59,6 +59,7 @@ struct statetree {
 	struct pool pool;
 	uint32_t root;
 	uint32_t count;
+	uint64_t checksum;
 	/* Given up; used again before the arrays grow. */
 	struct places spare_nodes;
 	struct places spare_leaves; /* NULL stands there. */

@@ -10,6 +10,7 @@
 #include "node/keep/keep.h"
 #include "node/monitor/hooks.h"
 #include "node/state.h"
+#include "node/stored_state.h"
 #include "node/upgrade.h"
 
 #include "base/arena.h"
@@ -390,6 +391,7 @@ static void end(struct apply *a)
 	while (!index_some(a)) /* Should the end itself have brought more. */
 		continue;
 	put_block(a, &up);
+	stored_state_put_checksum(&a->job->changes, n->ledger);
 	certified_on_block(n, &a->job->changes);
 	add_results(a, &up);
 	monitor_on_applied(n, &up, a->applied->refusals.count);

@@ -3,6 +3,7 @@
  *	!base                           header of the last block not held
  *	!pruned, !growth                see keep/prune.h, keep/forecast.h
  *	!undo                           see certified.c
+ *	!checksum                       of the state: stored_state.h
  *	!compacting                     see keep/compaction.c
  *	!gone origin(4)                 highest sequence(8) that was pruned
  *	f, g                            empty: see blockstore_put_fences

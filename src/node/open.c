@@ -209,6 +209,7 @@ static enum err make_state(struct node *n, struct err_text *text)
 	e = ledger_new(&n->ledger, n->genesis, &sink, text);
 	store_batch_put(&f.batch, STORED_STATE_READY, 1, "1", 1);
 	if (e == ERR_OK) {
+		stored_state_put_checksum(&f.batch, n->ledger);
 		write_piece(&f);
 		e = f.error;
 	}

@@ -4,6 +4,7 @@
 #include "node/ballots/packed.h"
 #include "node/ballots/run_counts.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -180,6 +181,47 @@ enum err stored_state_each(struct store *s, store_visit visit, void *context,
 	return e;
 }
 
+static const struct store_key KEY_CHECKSUM = {"!checksum", 9};
+
+void stored_state_put_checksum(struct store_batch *to, struct ledger *ledger)
+{
+	uint8_t raw[2 * sizeof(uint64_t)];
+	struct writer w;
+
+	writer_init(&w, raw, sizeof(raw));
+	write_u64(&w, ledger_last_block(ledger)->height);
+	write_u64(&w, statetree_checksum(ledger_tree(ledger)));
+	blockstore_put(to, &KEY_CHECKSUM, raw, w.size);
+}
+
+enum err stored_state_verify(struct store *s, struct ledger *ledger,
+			     struct err_text *text)
+{
+	const uint64_t last = ledger_last_block(ledger)->height;
+	uint64_t height, checksum;
+	struct reader r;
+	uint8_t *raw;
+	size_t size;
+	bool matches;
+	enum err e = store_get(s, &raw, &size, KEY_CHECKSUM.data,
+			       KEY_CHECKSUM.size, text);
+
+	if (e)
+		return e == ERR_NOT_FOUND ? ERR_OK : e;
+	reader_init(&r, raw, size);
+	height = read_u64(&r);
+	checksum = read_u64(&r);
+	matches = height == last &&
+		  checksum == statetree_checksum(ledger_tree(ledger));
+	if (!reader_done(&r) || (height >= last && !matches))
+		e = err_set(text, ERR_DATA_DAMAGED,
+			    "the stored state does not match the checksum of "
+			    "height %" PRIu64,
+			    height);
+	free(raw);
+	return e;
+}
+
 struct loading {
 	struct ledger *ledger;
 	enum err error;
@@ -202,5 +244,7 @@ enum err stored_state_load(struct store *s, struct ledger *ledger,
 
 	if (e == ERR_OK)
 		e = l.error;
+	if (e == ERR_OK)
+		e = stored_state_verify(s, ledger, text);
 	return e ? e : ledger_load_finish(ledger, text);
 }

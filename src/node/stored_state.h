@@ -14,9 +14,20 @@
  * Errors of store_scan and of packed_each_open. */
 enum err stored_state_each(struct store *s, store_visit visit, void *context,
 			   struct err_text *text) MUST_USE;
-/* Into a ledger fresh from ledger_open, with ledger_load_finish. */
+/* Into a ledger fresh from ledger_open, with stored_state_verify and
+ * ledger_load_finish. */
 enum err stored_state_load(struct store *s, struct ledger *ledger,
 			   struct err_text *text) MUST_USE;
+
+/* Add the checksum of the ledger's records to the write that completes them:
+ *
+ *	!checksum	u64 height, u64 statetree_checksum() */
+void stored_state_put_checksum(struct store_batch *to, struct ledger *ledger);
+/* ERR_DATA_DAMAGED when the stored checksum contradicts the ledger's records.
+ * Earlier releases write none, so a missing checksum, or that of a lower
+ * height, is no error. */
+enum err stored_state_verify(struct store *s, struct ledger *ledger,
+			     struct err_text *text) MUST_USE;
 
 /* Numbers of proposals, ascending. */
 struct vote_numbers {

@@ -85,7 +85,8 @@ def change_record(folder, prefix, change):
                       if row[0].startswith(prefix))
     if change(value) == value:
         raise Failure(f"no such record: {key} {value}")
-    stores.write(folder, {key: change(value)})
+    # Such a fault would not show in the checksum of the stored state.
+    stores.write(folder, {key: change(value), b"!checksum": None})
 
 
 def test_roots_differ(context):

@@ -8,6 +8,7 @@
 #include "cli/bulk.h"
 #include "consensus/certificate.h"
 #include "node/blockstore.h"
+#include "node/stored_state.h"
 #include "proto/codec_tx.h"
 #include "tests/unit/epochs_fixture.h"
 
@@ -51,6 +52,7 @@ struct world {
 	struct block_header headers[BLOCKS + 1];
 	struct hash digests[BLOCKS + 1];
 	struct snapshot_file *snapshot;
+	struct store *views[BLOCKS + 1]; /* of the store after each block */
 };
 
 static void put_state(void *context, struct bytes key, struct bytes value)
@@ -232,6 +234,7 @@ static void make_block(struct world *w, uint32_t h)
 						 (struct tx_place){0, 0}, NULL),
 				 ERR_OK);
 	ledger_block_end(w->ledger, &w->up, &sink);
+	stored_state_put_checksum(&w->batch, w->ledger);
 	put_block(w, h, refs, w->up.results, w->up.result_count);
 }
 
@@ -293,6 +296,7 @@ static struct world *world_new(uint32_t snapshot)
 	for (uint32_t h = 1; h <= BLOCKS; h++) {
 		make_block(w, h);
 		flush(w);
+		w->views[h] = store_view(w->store);
 		if (h == snapshot)
 			make_snapshot(w, h);
 	}
@@ -310,6 +314,8 @@ static void world_free(struct world *w)
 	ledger_free(&w->ledger);
 	store_batch_fini(&w->batch);
 	arena_fini(&w->arena);
+	for (uint32_t h = 1; h <= BLOCKS; h++)
+		store_close(&w->views[h]);
 	store_close(&w->store);
 	secret_key_free(&w->validator);
 	secret_key_free(&w->voter);
@@ -698,6 +704,128 @@ static void a_snapshot_is_believed_as_far_as_it_is_proven(void **state)
 	}
 }
 
+/* --- Loading the stored state --- */
+
+static const struct store_key CHECKSUM = {"!checksum", 9};
+
+/* As a node does at start, which also requires the state's last block. */
+static enum err load(struct world *w)
+{
+	struct ledger *l = ledger_open(&w->hash, w->genesis);
+	struct block_header header;
+	enum err e;
+
+	flush(w);
+	e = stored_state_load(w->store, l, NULL);
+	if (!e &&
+	    blockstore_header(w->store, &header, ledger_last_block(l)->height))
+		e = ERR_DATA_DAMAGED;
+	ledger_free(&l);
+	return e;
+}
+
+/* Put the record back as it was after block `h`; false if there was none. */
+static bool revert(struct world *w, struct store_key key, uint32_t h,
+		   struct bytes unless)
+{
+	uint8_t *old;
+	size_t size;
+	bool differs;
+
+	if (blockstore_get(w->views[h], &key, &old, &size))
+		return false;
+	differs = size != unless.size || memcmp(old, unless.data, size) != 0;
+	if (differs)
+		put(w, key, old, size);
+	free(old);
+	return differs;
+}
+
+struct damage {
+	struct world *w;
+	unsigned accepted, lost, stale, altered;
+};
+
+static void try_load(struct damage *d, unsigned *count)
+{
+	enum err e = load(d->w);
+
+	assert_true(e == ERR_OK || e == ERR_DATA_DAMAGED);
+	d->accepted += e == ERR_OK;
+	++*count;
+}
+
+static bool damage_record(void *context, struct bytes bare, struct bytes value)
+{
+	const struct store_key key = key_state(bare);
+	uint8_t *copy = mem_copy(value.data, value.size);
+	struct damage *d = context;
+
+	remove_key(d->w, key);
+	try_load(d, &d->lost);
+	for (uint32_t h = 1; h < BLOCKS; h++)
+		if (revert(d->w, key, h, value))
+			try_load(d, &d->stale);
+	for (size_t i = 0; i < value.size; i++) {
+		copy[i] ^= 1;
+		put(d->w, key, copy, value.size);
+		try_load(d, &d->altered);
+		copy[i] ^= 1;
+	}
+	put(d->w, key, copy, value.size);
+	assert_int_equal(load(d->w), ERR_OK);
+	free(copy);
+	return true;
+}
+
+/* Damage each record in turn; how often the state was loaded nevertheless. */
+static unsigned count_accepted_damage(struct world *w)
+{
+	struct damage d = {.w = w};
+
+	assert_int_equal(
+		stored_state_each(w->views[BLOCKS], damage_record, &d, NULL),
+		ERR_OK);
+	assert_true(d.lost > 0 && d.stale > 0 && d.altered > 0);
+	return d.accepted;
+}
+
+static void a_lost_stale_or_altered_record_is_refused(void **state)
+{
+	struct world *w = world_new(0);
+
+	(void)state;
+	assert_int_equal(count_accepted_damage(w), 0);
+	/* Without the checksum the loader misses some, but never aborts. */
+	remove_key(w, CHECKSUM);
+	assert_true(count_accepted_damage(w) > 0);
+	world_free(w);
+}
+
+static void a_checksum_that_an_earlier_release_left_is_ignored(void **state)
+{
+	struct world *w = world_new(0);
+
+	(void)state;
+	assert_true(revert(w, CHECKSUM, BLOCKS - 1, (struct bytes){NULL, 0}));
+	assert_int_equal(load(w), ERR_OK);
+	world_free(w);
+}
+
+static void a_damaged_checksum_fails_the_start_and_the_check(void **state)
+{
+	static const uint8_t WRONG[16] = {[7] = BLOCKS};
+
+	(void)state;
+	for (size_t size = 4; size <= sizeof(WRONG); size *= 4) {
+		struct world *w = world_new(0);
+
+		put(w, CHECKSUM, WRONG, size);
+		assert_int_equal(load(w), ERR_DATA_DAMAGED);
+		expect_damage(w, "does not match the checksum");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -707,6 +835,11 @@ int main(void)
 		cmocka_unit_test(nothing_lies_beyond_the_last_block),
 		cmocka_unit_test(every_snapshot_and_base_lead_to_one_root),
 		cmocka_unit_test(a_snapshot_is_believed_as_far_as_it_is_proven),
+		cmocka_unit_test(a_lost_stale_or_altered_record_is_refused),
+		cmocka_unit_test(
+			a_checksum_that_an_earlier_release_left_is_ignored),
+		cmocka_unit_test(
+			a_damaged_checksum_fails_the_start_and_the_check),
 	};
 
 	if (crypto_init())

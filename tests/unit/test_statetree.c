@@ -1,5 +1,6 @@
 #include "base/assert.h"
 #include "base/clock.h"
+#include "crypto/checksum.h"
 #include "crypto/sign.h"
 #include "ledger/statetree.h"
 
@@ -145,6 +146,27 @@ static size_t find(const struct model *m, const struct pair *p)
 	return i;
 }
 
+static uint64_t slow_checksum(const struct model *m)
+{
+	uint64_t sum = 0;
+
+	for (size_t i = 0; i < m->count; i++) {
+		const struct bytes key = key_of(&m->pairs[i]);
+		uint8_t input[2 + STATETREE_KEY_BYTES + HASH_BYTES];
+		struct statetree_value value;
+		struct writer w;
+
+		statetree_value_of(&value, value_of(&m->pairs[i]));
+		writer_init(&w, input, sizeof(input));
+		write_u8(&w, (uint8_t)key.size);
+		write_u8(&w, value.size);
+		write_bytes(&w, key.data, key.size);
+		write_bytes(&w, value.b, value.size);
+		sum += checksum_bytes(input, w.size);
+	}
+	return sum;
+}
+
 static void assert_root(struct statetree *t, struct model *m)
 {
 	struct hash want = slow_root(m);
@@ -152,6 +174,7 @@ static void assert_root(struct statetree *t, struct model *m)
 
 	statetree_root(t, &root);
 	assert_memory_equal(&root, &want, sizeof(root));
+	assert_int_equal(statetree_checksum(t), slow_checksum(m));
 }
 
 /* What is cut out has the root of the definition, too. */
