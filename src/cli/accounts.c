@@ -246,7 +246,7 @@ static enum err take_list(struct list *l, const char *path)
 	if (!e && !sheet_has(l->sheet, NAME) && !sheet_has(l->sheet, KEY))
 		e = err_set(l->text, ERR_GENESIS,
 			    "%s has no column \"name\" or \"key\"",
-			    text_origin(path));
+			    text_origin(path ? path : "demo"));
 	if (!e)
 		sheet_leave_out(l->sheet, STATE, ACCOUNTS_OUTSIDE_STATES);
 	if (!e && l->heads)
