@@ -77,8 +77,11 @@ def pytest_collection_modifyitems(config, items):
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item):
-    if (yield).get_result().failed:
+    report = (yield).get_result()
+    if report.failed:
         item.stash[FAILED] = True
+    if report.skipped and item.config.option.runs:
+        usage.note_skip(pathlib.Path(item.config.option.runs))
 
 
 @pytest.fixture

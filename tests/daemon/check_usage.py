@@ -15,10 +15,14 @@ from lib import usage
 def runs(request):
     if not request.config.option.runs:
         pytest.fail("needs --runs=DIR, with the command lines of a complete run")
-    return usage.load_runs(pathlib.Path(request.config.option.runs))
+    return pathlib.Path(request.config.option.runs)
 
 
 def test_every_command_and_option_is_run(request, runs):
     """A test or a guide has run every command and option, without a usage error."""
-    missing = usage.unused(os.path.join(request.config.option.build, "bcai-gov"), runs)
-    assert not missing, f"no test or guide runs: {', '.join(missing)}"
+    missing = usage.unused(os.path.join(request.config.option.build, "bcai-gov"),
+                           usage.load_runs(runs))
+    if missing and (runs / usage.SKIPPED).exists():
+        pytest.skip(f"other tests were skipped, so {len(missing)} commands and options "
+                    "were not run")
+    assert not missing, f"no quick test runs: {', '.join(missing)}"

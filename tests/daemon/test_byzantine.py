@@ -232,7 +232,6 @@ def test_byzantine_forgery(context):
         raise Failure(f"told {log.count('EVIDENCE')} times")
 
 
-@pytest.mark.slow
 def test_byzantine_confessions(context):
     """Two hundred pieces of evidence that a validator made against itself are
     kept as far as they tell something, and harm nobody"""

@@ -28,7 +28,6 @@ def edges(node, name, *more):
              row["amount"]) for row in rows]
 
 
-@pytest.mark.slow
 def test_delegation_commands(context):
     """Full, conditional, limited and expiring delegations, an opt-out, and
     clearing one or all: each command says what it did and every node shows

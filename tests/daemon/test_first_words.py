@@ -28,7 +28,6 @@ def told(result, code, *parts):
                       f"{result.out} {result.err}")
 
 
-@pytest.mark.slow
 def test_words_shortened_tx(context):
     """A transaction is found by its id as it is shown, and one that fits
     several names them"""

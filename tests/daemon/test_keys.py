@@ -52,7 +52,6 @@ def owner_of(node):
                 if row["node_id"] == node.node_id)
 
 
-@pytest.mark.slow
 def test_keys_stolen(context):
     """An owner puts a new node in the place of a stolen key, without a vote,
     and hands it to another owner, which its signature says, too. The old
@@ -83,7 +82,7 @@ def test_keys_stolen(context):
     refuses(lambda *words, **options: of_node(net, new, *words, **options), [
         (place + ["--signature", signature], 1, "signature")])
     of_node(net, new, *place, "--signature", signature, "--next-owner", heir,
-            expect=0)
+            "--valid", "600", expect=0)
     for node in net.nodes[1:]:
         wait_until(f"{node.name} has turned", 30,
                    lambda node=node: int(node.status()["epoch"]) == 1)

@@ -136,7 +136,6 @@ def test_lists_proposals(context):
             raise Failure(f"{wrong} was taken")
 
 
-@pytest.mark.slow
 def test_lists_accounts(context):
     """What an account voted, the accounts with most, and the totals are those
     of all ballots, also after a restart"""

@@ -2,13 +2,10 @@
 
 import os
 
-import pytest
-
 from lib.decisions import expect
 from lib.network import CommandLine, refuses
 
 
-@pytest.mark.slow
 def test_load_as_told(context):
     """load makes as many accounts, delegations and ballots as it was told, on
     a network that it leaves where it was told to"""

@@ -29,7 +29,6 @@ def new_parameters(context, chain):
         "--create", code)["contractAddress"])
 
 
-@pytest.mark.slow
 def test_mainchain_effects(context):
     """Every kind of action takes effect on the chain it names: coins and
     tokens from the treasury, a parameter, a patch of a proxy, a call of a

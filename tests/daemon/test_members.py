@@ -48,7 +48,6 @@ def test_member_comes_and_goes(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
 def test_member_who_is_away(context):
     """Who was voted in gets nothing while its node is down, and holds up
     nobody; when it starts it gets its seat; the proposal tells all of that"""

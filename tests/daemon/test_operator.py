@@ -77,7 +77,6 @@ def test_operator_configuration(context):
             raise Failure(f"the message lacks {part}: {done.stderr}")
 
 
-@pytest.mark.slow
 def test_operator_encrypted_key(context):
     """A node whose key is encrypted starts with the passphrase from a file or
     the environment, and without it says so and exits with 78"""

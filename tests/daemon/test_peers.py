@@ -21,7 +21,6 @@ def connected(node, other):
                lambda: row_of(node, other)["connected"])
 
 
-@pytest.mark.slow
 def test_peers_banned(context):
     """A banned peer is cut off until its time is over or the ban is lifted,
     also when the node starts again meanwhile"""

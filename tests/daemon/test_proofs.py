@@ -117,6 +117,7 @@ def check_signers(node):
         raise Failure(f"{seen}, and {told}")
 
 
+@pytest.mark.slow
 def test_proofs_of_members(context):
     """What a validator that joined took in and signed is proven from the genesis
     alone, also when who founded the network has left"""
@@ -197,7 +198,6 @@ def check_anchors(net, node, folder):
         raise Failure(f"all anchors are of epochs {epochs}")
 
 
-@pytest.mark.slow
 def test_proofs_of_epochs(context):
     """Every receipt of four epochs holds by the first genesis alone, also for a
     program written from the specification, and from a node that was away; a

@@ -75,7 +75,6 @@ def refuse(words):
     return own
 
 
-@pytest.mark.slow
 def test_providers_cli_profiles(context):
     """With each kind of provider contracts are deployed once, and a deposit is
     paid as often as it is asked for"""
@@ -208,7 +207,6 @@ def hide(point, field, seconds):
     point.lie = lie
 
 
-@pytest.mark.slow
 def test_providers_cli_gaps(context):
     """Receipts that come late or never make nobody pay twice; dear gas is paid
     when that is allowed; the block of a deployment is found with few logs"""

@@ -126,7 +126,6 @@ def pages(node, method, member, **params):
     return rows
 
 
-@pytest.mark.slow
 def test_register_names(context):
     """Names stand for accounts everywhere, and never for two"""
     club = Club(context, params=PARAMS, voters=[

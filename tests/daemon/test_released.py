@@ -32,7 +32,6 @@ def anchors_go_on(chain):
         chain.gateway, "lastAnchor()(uint64)") > last)
 
 
-@pytest.mark.slow
 def test_released_contracts_are_upgraded(context):
     """A network of an earlier release gives its gateway the code of now by a
     vote: money, stake and anchors are there as before, and payments,

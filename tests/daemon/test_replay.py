@@ -175,7 +175,6 @@ def test_replay_differs(context):
         net.cli("testnet", "down", "--dir", folder)
 
 
-@pytest.mark.slow
 def test_replay_as_told(context):
     """The network that replay starts has as many validators and the titles it
     was told, and accounts that follow from the seed"""

@@ -156,7 +156,6 @@ def test_restore_unproven_survivor(context):
     nobody_contradicts(net)
 
 
-@pytest.mark.slow
 def test_restore_is_a_source(context):
     """A node that joined by a snapshot is checked, backed up and restored, and
     is then all that the next one joins from"""

@@ -139,7 +139,6 @@ def turn_and_pay(net, epoch):
            (9 * epoch, epoch + 1))
 
 
-@pytest.mark.slow
 def test_rotations_of_a_released_gateway(context):
     """A gateway of the first release follows the validators; a proposal gives
     it the code of now, and it goes on"""

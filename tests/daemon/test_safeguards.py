@@ -432,7 +432,6 @@ def test_safeguards_proxy(context):
     expect("what was swept", main.tokens(OTHER), 9)
 
 
-@pytest.mark.slow
 def test_safeguards_deployed(context):
     """A recovery set is fixed at deployment, the vault of a second chain is
     closed, and terms that would do harm are refused with the cause"""

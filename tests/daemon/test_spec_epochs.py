@@ -181,7 +181,6 @@ def test_spec_lapse(context):
                       f"{len(sets.next().validators)}")
 
 
-@pytest.mark.slow
 def test_spec_votes(context):
     """Which validators follow from votes, and since when, is what the
     specification says; an anchor of any epoch holds by the genesis alone"""

@@ -235,7 +235,6 @@ def chain_network(context):
     return net, net.nodes[0], chain
 
 
-@pytest.mark.slow
 def test_standing_treasury(context):
     """What a proposal would do comes as values; the treasury then holds what
     was simulated, as the chain itself says, and lists both payments"""

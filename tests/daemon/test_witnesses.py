@@ -101,7 +101,6 @@ def test_witnesses_by_hand(context):
            follower.node_id)
 
 
-@pytest.mark.slow
 def test_witnesses_on_the_main_chain(context):
     """The newest anchor is fetched and compared, by --anchor or by the
     configuration; a peer with another history is not believed"""

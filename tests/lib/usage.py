@@ -10,6 +10,7 @@ import shutil
 import subprocess
 
 RECORD = "ran"  # In a test's folder: of each run how many words, and these.
+SKIPPED = "skipped"  # Among the saved records: an empty file, if a test was skipped.
 WORDS_ARE_OFF = 3  # The exit code of who was not understood.
 
 
@@ -34,6 +35,11 @@ def save_runs(folder, path):
             file.write("\0".join([str(len(words)), *words, ""]))
     path.parent.mkdir(parents=True, exist_ok=True)
     shutil.move(record, path)
+
+
+def note_skip(directory):
+    directory.mkdir(parents=True, exist_ok=True)
+    (directory / SKIPPED).touch()
 
 
 def load_runs(directory):
