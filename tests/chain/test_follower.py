@@ -198,8 +198,9 @@ def test_another_chain_is_no_reorg(ctx):
     assert not any("reorg" in event for event in tool.events)
 
 
-def lag_at(block):
-    """An end point that has nothing behind this block."""
+def lag_at(chain, block):
+    """An endpoint whose latest block is `block`. It reports that block's real hash,
+    because any other would look like a reorganisation."""
     def lie(method, params, result):
         if method == "eth_getLogs":
             return [log for log in result
@@ -208,7 +209,7 @@ def lag_at(block):
                 int(result["number"], 16) > block:
             if params[0].startswith("0x"):
                 return None
-            return {**result, "number": hex(block), "hash": "0x" + "11" * 32}
+            return chain.rpc(method, hex(block), False)
         return result
     return lie
 
@@ -217,7 +218,7 @@ def test_end_point_that_lags(ctx):
     """After a change to an end point that lags nothing is left out."""
     chain = ctx.anvil(block_s=None)
     good, lagging = ctx.proxy(chain.url), ctx.proxy(chain.url)
-    lagging.lie = lag_at(2)
+    lagging.lie = lag_at(chain, 2)
     tool = follow(ctx, good.url, lagging.url, timeout=300)
     echo(chain, 1)
     chain.mine(5)
@@ -229,7 +230,7 @@ def test_end_point_that_lags(ctx):
     wait_until("the second is asked", 30,
                lambda: tool.ask("follower")["error"] == "chain_unreachable")
     assert "lags" in tool.ask("follower")["text"]
-    lagging.lie = lag_at(9)
+    lagging.lie = lag_at(chain, 9)
     wait_until("it goes as far as the second", 30,
                lambda: tool.ask("follower")["final"] >= 8)
     expect(tool, [1, 2])
@@ -254,7 +255,7 @@ def test_range_from_one_that_lags(ctx):
     chain.mine(5)
     echo(chain, 1)
     chain.mine(5)
-    for lie in (lag_at(4), final_at(4)):
+    for lie in (lag_at(chain, 4), final_at(4)):
         good, lagging = ctx.proxy(chain.url), ctx.proxy(chain.url)
         good.busy_for = "eth_getLogs"
         lagging.lie = lie
