@@ -235,25 +235,24 @@ static enum err take_row(struct list *l, size_t row)
 static enum err take_list(struct list *l, const char *path)
 {
 	struct sheet_format format = {.columns = COLUMNS};
+	const char *origin = path ? text_origin(path) : "demo";
 	enum err e;
 
 	l->heads = setup_counts_heads(l->genesis);
 	format.column_count = l->heads ? STAKE : COLUMN_COUNT;
 	e = path ? input_sheet(l->cli, &l->sheet, path, COLUMNS,
 			       format.column_count, l->text)
-		 : sheet_parse(&l->sheet, cli_bytes(DEMO_VOTERS), "demo",
+		 : sheet_parse(&l->sheet, cli_bytes(DEMO_VOTERS), origin,
 			       &format, l->text);
 	if (!e && !sheet_has(l->sheet, NAME) && !sheet_has(l->sheet, KEY))
 		e = err_set(l->text, ERR_GENESIS,
-			    "%s has no column \"name\" or \"key\"",
-			    text_origin(path ? path : "demo"));
+			    "%s has no column \"name\" or \"key\"", origin);
 	if (!e)
 		sheet_leave_out(l->sheet, STATE, ACCOUNTS_OUTSIDE_STATES);
 	if (!e && l->heads)
 		sheet_leave_out(l->sheet, ELIGIBLE, ACCOUNTS_NOT_ELIGIBLE);
 	if (!e && sheet_rows(l->sheet) == 0)
-		cli_note(l->cli, "%s has a header, but no account",
-			 text_origin(path));
+		cli_note(l->cli, "%s has a header, but no account", origin);
 	for (size_t row = 0; !e && row < sheet_rows(l->sheet); row++)
 		e = take_row(l, row);
 	sheet_free(&l->sheet);
