@@ -1,6 +1,7 @@
 """The stream of events: whatever is killed, what a watcher wrote down is what
 the log says, each event once."""
 
+import itertools
 import json
 import os
 import random
@@ -80,7 +81,10 @@ def place(event):
 
 
 def bare(event):
-    return {name: value for name, value in event.items() if name != "seq"}
+    """Without the fields that depend on the time of watching: `closes_ms` is the
+    current end of voting, which a late ballot can move."""
+    return {name: value for name, value in event.items()
+            if name not in ("seq", "closes_ms")}
 
 
 def no_gap_no_double(what, events):
@@ -188,13 +192,14 @@ def test_events_killed(context):
         net.wait_state(number, "passed" if net.nodes[0].rpc(
             "tally.get", proposal=number)["would_pass"] else "rejected")
     top = max(node.height() for node in net.nodes)
+    # A watcher that has printed the next block has printed all of block `top`.
+    net.nodes[0].cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale",
+                     expect=0)
     reference = Watcher(net, net.nodes[0], TYPES)
     reference.start()
-    for watcher in [reference, *watchers[:2]]:
-        wait_until("the watchers saw it all", 30, lambda: any(
-            int(event["height"]) >= top for event in watcher.lines()))
-    time.sleep(0.5)
     for watcher in [reference, *watchers]:
+        wait_until("the watchers saw it all", 30, lambda: any(
+            int(event["height"]) > top for event in watcher.lines()))
         watcher.kill()
 
     def upto(watcher):
@@ -208,9 +213,10 @@ def test_events_killed(context):
         raise Failure(f"there was no {missing}")
     for watcher in watchers:
         wanted = [event for event in told if event["type"] in watcher.types]
-        if upto(watcher) != wanted:
-            raise Failure(f"{watcher.types}: {len(upto(watcher))} events, "
-                          f"{len(wanted)} in the log")
+        for got, want in itertools.zip_longest(upto(watcher), wanted):
+            if got != want:
+                raise Failure(f"a watcher of {watcher.types} printed {got}, "
+                              f"not {want}")
     states = {}
     for event in told:
         if event["type"] == "proposal":
