@@ -3,6 +3,7 @@
 #include "node/archive/document.h"
 #include "node/blockstore.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -74,7 +75,8 @@ static bool refuses(const struct archive_question *q, const atomic_bool *stop)
 	static uint64_t gap; /* the height that was asked for first */
 
 	if (is("slow") && q->topic != ARCHIVE_WITNESS) {
-		(void)fputs("stalling\n", stderr);
+		(void)fprintf(stderr, "stalling %d %" PRIu64 "\n", q->topic,
+			      q->height);
 		for (int i = 0; i < 35 && !*stop; i++)
 			usleep(100000);
 		return true;

@@ -247,7 +247,9 @@ def test_archive_liar(context):
                 for line in named:
                     expect_in(first.node_id[:8], line)
                     expect_in(blame, line)
-        expect("questions to one that was slow", liar.text().count("stalling"), 1)
+        # A request that is repeated just as its refusal is sent is served twice.
+        stalled = {line for line in liar.text().splitlines() if "stalling" in line}
+        expect(f"different requests to the slow peer, {stalled}", len(stalled), 1)
 
 
 @pytest.mark.slow
