@@ -7,8 +7,6 @@ import shutil
 import signal
 import time
 
-import pytest
-
 from lib import invariants
 from lib.faults import STAND_S
 from lib.load import Load
@@ -80,7 +78,6 @@ class Chaos:
             self.forgetful, self.stopped])
 
 
-@pytest.mark.slow
 def test_chaos(context):
     """Any fault after any other, one node at a time, loses nothing, and the
     three others never wait long"""

@@ -3,8 +3,6 @@
 import os
 import shutil
 
-import pytest
-
 from lib import invariants
 from lib.faults import PARAMS, VOTERS
 from lib.load import Load
@@ -31,7 +29,6 @@ def certified(node):
             return heights
 
 
-@pytest.mark.slow
 def test_checkpoints_of_a_late_node(context):
     """A node that starts from nothing, when there are many checkpoints, ends
     with every certificate, also when it is killed on the way"""

@@ -5,8 +5,6 @@ import pathlib
 import shutil
 import subprocess
 
-import pytest
-
 from lib.assertions import require
 from lib.backups import NOT_THERE, at, copy, put_back, wait_snapshot
 from lib.faults import load, nobody_contradicts, settle, signs, start
@@ -22,7 +20,6 @@ def mix(first, second, patterns):
             shutil.copy(path, target)
 
 
-@pytest.mark.slow
 def test_copies_of_two_moments(context):
     """With sign log, snapshots or store newer than the rest a copy is a true
     earlier state, catches up and signs nothing twice; one that lacks a run of

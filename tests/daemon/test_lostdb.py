@@ -1,7 +1,5 @@
 """Databases that are gone while votes go on."""
 
-import pytest
-
 from lib.backups import NOT_THERE, lose_database
 from lib.faults import load, nobody_contradicts, settle, start
 from lib.network import wait_until
@@ -29,7 +27,6 @@ def end_all(net, victim):
     last.kill()
 
 
-@pytest.mark.slow
 def test_lostdb_all_killed(context):
     """Three validators are killed under load, one loses its database and keeps
     its sign log: votes become final again, and nobody signed twice"""
