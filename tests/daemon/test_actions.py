@@ -9,6 +9,7 @@ import time
 import pytest
 
 from lib import invariants, wallet
+from lib.assertions import expect
 from lib.clock import Clock
 from lib.network import Failure, wait_until
 
@@ -16,11 +17,6 @@ pytestmark = pytest.mark.idle
 
 HASH = "ab" * 32
 ADDRESS = "0x" + "cd" * 20
-
-
-def expect(what, got, want):
-    if got != want:
-        raise Failure(f"{what}: {got}, not {want}")
 
 
 def newest_version(context):

@@ -6,6 +6,7 @@ import subprocess
 
 import pytest
 
+from lib.assertions import expect
 from lib.clock import Clock
 from lib.network import Failure, RpcError, wait_until
 
@@ -13,11 +14,6 @@ pytestmark = pytest.mark.idle
 
 PARAMS = ["emergency.voting_ms=60000", "proposal.max_open=100",
           "detect.flood_account=128", "detect.flood_all=128"]
-
-
-def expect(what, value, wanted):
-    if value != wanted:
-        raise Failure(f"{what}: {value}, not {wanted}")
 
 
 def hold(net, *voters):

@@ -9,9 +9,8 @@ import subprocess
 
 import pytest
 
-from lib.assertions import expect_in
+from lib.assertions import expect, expect_in
 from lib.daemon import Daemon
-from lib.decisions import expect
 from lib.joining import Joiner, address, certified
 from lib.network import CommandLine, Rpc, refuses, wait_until
 from lib.payments import Payments, network as chain_network

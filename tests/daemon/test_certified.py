@@ -5,8 +5,8 @@ import hashlib
 import pytest
 
 from lib import stores
+from lib.assertions import expect
 from lib.daemon import Daemon
-from lib.decisions import expect
 from lib.joining import Joiner
 from lib.load import Load
 from lib.network import RpcError, refuses, wait_until

@@ -11,8 +11,9 @@ import time
 import pytest
 
 from lib import invariants, wallet
+from lib.assertions import expect
 from lib.clock import Clock
-from lib.decisions import FRIEND, execution, expect
+from lib.decisions import FRIEND, execution
 from lib.endpoint import EndPoint
 from lib.evm import COIN
 from lib.network import Failure, wait_until

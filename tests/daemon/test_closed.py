@@ -13,8 +13,8 @@ import time
 import pytest
 
 from lib import closed, invariants, stores
+from lib.assertions import expect
 from lib.daemon import Daemon, peer_address
-from lib.decisions import expect
 from lib.ended_votes import NAMES, VOTERS, answers, end_votes, network, open_votes
 from lib.faultproxy import FaultProxy
 from lib.network import Failure, Rpc, wait_until

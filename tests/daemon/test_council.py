@@ -6,17 +6,13 @@ import json
 import pytest
 
 from lib import invariants
+from lib.assertions import expect
 from lib.clock import Clock
 from lib.network import Failure, wait_until
 
 VOTERS = ("alice_whale", "bob_dev", "diana_validator", "eve_researcher",
           "grace_investor", "henry_dao")
 COUNCIL = "threshold=3 delayed=2 alice_whale,bob_dev,grace_investor"
-
-
-def expect(what, got, want):
-    if got != want:
-        raise Failure(f"{what}: {got}, not {want}")
 
 
 def param(node, name):

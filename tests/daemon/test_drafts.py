@@ -5,7 +5,7 @@ import os
 import shlex
 import time
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.network import refuses, wait_until
 from lib.usage import Help
 

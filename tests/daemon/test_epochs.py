@@ -12,7 +12,7 @@ import time
 import pytest
 
 from lib import invariants
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.load import Load
 from lib.network import Failure, Rpc, wait_until
 from lib.upgrade import BUILD, VOTERS, decide_upgrade, nobody_is_accused

@@ -3,12 +3,8 @@ by hand from eight accounts."""
 
 import time
 
-from lib.network import Failure, wait_until
-
-
-def expect(what, value, wanted):
-    if value != wanted:
-        raise Failure(f"{what}: {value}, not {wanted}")
+from lib.assertions import expect
+from lib.network import wait_until
 
 
 def people(node, *names):

@@ -9,7 +9,7 @@ import textwrap
 
 import pytest
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.inputs import accounts_of, genesis_of, init_words, key_of, people, save
 from lib.network import Failure, refuses
 

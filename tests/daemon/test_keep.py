@@ -10,8 +10,8 @@ import time
 import pytest
 
 from lib import invariants
+from lib.assertions import expect
 from lib.clock import Clock
-from lib.decisions import expect
 from lib.guide import follow
 from lib.network import Rpc, RpcError, refuses, wait_until
 from lib.output import finding

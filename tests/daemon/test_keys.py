@@ -11,7 +11,8 @@ import time
 import pytest
 
 from lib import invariants
-from lib.decisions import FRIEND, decide, expect, open_chains
+from lib.assertions import expect
+from lib.decisions import FRIEND, decide, open_chains
 from lib.network import Failure, refuses, wait_until
 from lib.relaying import SHORT
 from lib.upgrade import nobody_is_accused

@@ -1,18 +1,16 @@
 """Proposals whose calls are too large for one EVM transaction."""
 
-import os
-import shutil
 
 import pytest
 
 from lib import invariants
-from lib.assertions import expect_in
-from lib.decisions import FRIEND, execution, expect, open_chains, propose, vote_for
+from lib.assertions import expect, expect_in
+from lib.decisions import FRIEND, execution, open_chains, propose, vote_for
 from lib.network import CommandLine
 from lib.providers import use
 from lib.relaying import pay, wait_batch
 from lib.remote import Member
-from lib.upgrade import replace_program
+from lib.upgrade import replace_program, variant_programs
 
 pytestmark = pytest.mark.idle
 
@@ -20,16 +18,6 @@ PARAMS = [f"{kind}.{name}={value}" for kind in ("technical", "treasury")
           for name, value in (("delay_ms", 1500), ("voting_ms", 7000), ("timelock_ms", 500))]
 CAUSE = "too large to send"
 REASON = "it was not executed on its chain"
-
-
-def unbounded_programs(context, net):
-    """A directory like the build's, with programs that lack the size checks."""
-    folder = os.path.join(net.folder, "unbounded")
-    os.mkdir(folder)
-    for program, name in (("unbounded-gov", "bcai-gov"), ("unbounded", "bcai-govd")):
-        shutil.copy(os.path.join(context.build, "tests", "daemon", program),
-                    os.path.join(folder, name))
-    return folder
 
 
 def restart(net, programs):
@@ -63,7 +51,7 @@ def test_large_calls_are_refused_at_submission(context):
     """The command line and the node each refuse more than 64 KiB of call data.
     Exactly 64 KiB is executed."""
     net = network(context, 1)
-    for programs in (context.build, unbounded_programs(context, net)):
+    for programs in (context.build, variant_programs(context, net, "unbounded")):
         error = submit_calls(net, programs, 9, None)["error"]
         expect("the error", error["name"], "too_large")
         expect_in("73728 bytes of data", error["message"])
@@ -77,7 +65,7 @@ def test_certified_oversized_batch_is_cancelled_after_an_update(context):
     the cause, and execute the payment that waited for it. The proposal's reason
     does not claim that a deadline passed."""
     net = network(context, 2)
-    unbounded = unbounded_programs(context, net)
+    unbounded = variant_programs(context, net, "unbounded")
     restart(net, unbounded)
     large = submit_calls(net, unbounded, 16, 0)["proposal"]
     payment, = propose(net, [pay(net.chains[0], FRIEND, 7)])

@@ -8,8 +8,8 @@ import stat
 
 import pytest
 
+from lib.assertions import expect
 from lib.daemon import peer_address
-from lib.decisions import expect
 from lib.network import CommandLine, Failure, refuses
 
 pytestmark = pytest.mark.idle

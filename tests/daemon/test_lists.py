@@ -7,6 +7,7 @@ import subprocess
 
 import pytest
 
+from lib.assertions import expect
 from lib.network import Failure, RpcError, wait_until
 
 PARAMS = ["standard.voting_ms=600000", "technical.voting_ms=3000",
@@ -31,11 +32,6 @@ def pages(node, method, member, limit, **params):
 
 def numbers(rows):
     return [row["proposal"] for row in rows]
-
-
-def expect(what, value, wanted):
-    if value != wanted:
-        raise Failure(f"{what}: {value}, not {wanted}")
 
 
 def history(context):

@@ -2,7 +2,7 @@
 
 import os
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.joining import Joiner, Source, certified
 from lib.network import wait_until
 

@@ -7,8 +7,8 @@ import os
 import pytest
 
 from lib import invariants
-from lib.decisions import (FRIEND, OTHER, PARAMS, call, decide, execution, expect,
-                           open_chains)
+from lib.assertions import expect
+from lib.decisions import FRIEND, OTHER, PARAMS, call, decide, execution, open_chains
 from lib.endpoint import EndPoint
 from lib.evm import COIN, IMPLEMENTATION
 from lib.network import Failure, refuses, wait_until

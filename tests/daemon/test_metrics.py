@@ -10,9 +10,9 @@ import time
 import pytest
 
 from lib import decisions
+from lib.assertions import expect
 from lib.clock import Clock
 from lib.daemon import Daemon
-from lib.decisions import expect
 from lib.faultproxy import FaultProxy
 from lib.founders import free_ports
 from lib.listener import Listener

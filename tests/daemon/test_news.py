@@ -6,8 +6,8 @@ from xml.etree import ElementTree
 import pytest
 
 from lib.app import DAY_S, HOSTILE, PARAMS, App, account, open_vote, run
+from lib.assertions import expect
 from lib.clock import Clock
-from lib.decisions import expect
 from lib.listener import Listener
 from lib.network import wait_until
 from lib.pages import cooperative

@@ -2,7 +2,7 @@
 
 import os
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.network import CommandLine
 
 

@@ -4,7 +4,7 @@ names are taken: every node must know them, however it came by its state."""
 import pytest
 
 from lib import invariants
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.joining import Joiner, Source, certified
 from lib.network import wait_until
 from lib.upgrade import PARAMS, decide_upgrade

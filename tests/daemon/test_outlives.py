@@ -9,9 +9,9 @@ import signal
 import pytest
 
 from lib import invariants
+from lib.assertions import expect
 from lib.daemon import Daemon, peer_address
-from lib.decisions import (FRIEND, PARAMS, VOTERS, decide, expect, open_chains, propose,
-                           vote_for)
+from lib.decisions import FRIEND, PARAMS, VOTERS, decide, open_chains, propose, vote_for
 from lib.load import Load
 from lib.network import Failure, Node, wait_until
 from lib.relaying import make_keys, nobody_signed_another

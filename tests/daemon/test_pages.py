@@ -11,8 +11,9 @@ import pytest
 
 from lib.app import (DAY_S, HOSTILE, PARAMS, REVERSING, WARNING, App, account,
                      open_vote, run)
+from lib.assertions import expect
 from lib.browser import DESKTOP, PLAIN_HOST
-from lib.decisions import FRIEND, call, expect, open_chains, vote_for
+from lib.decisions import FRIEND, call, open_chains, vote_for
 from lib.evm import COIN
 from lib.network import Failure
 from lib.pages import VOTERS, flip, network

@@ -7,8 +7,8 @@ import urllib.request
 import pytest
 
 from lib.app import DAY_S, HOSTILE, REVERSING, App, account, open_vote, run
+from lib.assertions import expect
 from lib.browser import DESKTOP
-from lib.decisions import expect
 from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
 
 # A browser takes many times as long on a busy machine. Each wait has its own limit.

@@ -6,7 +6,7 @@ import hashlib
 import pytest
 
 from lib.app import DAY_S, App, open_vote, run
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
 
 # A browser takes many times as long on a busy machine. Each wait has its own limit.

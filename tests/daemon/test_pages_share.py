@@ -9,8 +9,8 @@ import threading
 import pytest
 
 from lib.app import FLAWS, HOSTILE, NOT_FOR_MEMBERS, App, account, open_vote, run
+from lib.assertions import expect
 from lib.browser import DESKTOP
-from lib.decisions import expect
 from lib.network import refuses
 from lib.pages import flip, network
 

@@ -6,8 +6,8 @@ import time
 
 import pytest
 
+from lib.assertions import expect
 from lib.daemon import Daemon, peer_address
-from lib.decisions import expect
 from lib.network import refuses, wait_until
 
 

@@ -16,9 +16,9 @@ import time
 import pytest
 
 from lib import evm
-from lib.assertions import expect_in
+from lib.assertions import expect, expect_in
 from lib.club import BOARD, PARAMS, Club, cooperative, in_days
-from lib.decisions import FRIEND, expect
+from lib.decisions import FRIEND
 from lib.guide import follow
 from lib.network import Failure, refuses, wait_until
 from lib.postgres import Postgres

@@ -7,7 +7,8 @@ import time
 import pytest
 
 from lib import invariants
-from lib.decisions import FRIEND, OTHER, decide, expect, open_chains
+from lib.assertions import expect
+from lib.decisions import FRIEND, OTHER, decide, open_chains
 from lib.endpoint import CREDITS, DAY_S, PROFILES
 from lib.evm import COIN
 from lib.network import Failure, wait_until

@@ -12,8 +12,9 @@ import time
 
 import pytest
 
+from lib.assertions import expect
 from lib.endpoint import GWEI, PROFILES, EndPoint, Refusal
-from lib.decisions import PARAMS, expect, open_chains
+from lib.decisions import PARAMS, open_chains
 from lib.evm import COIN
 from lib.network import Failure, refuses
 

@@ -4,7 +4,7 @@ checkpoints, logs, what was done by hand; and what the program says of itself.""
 import os
 import subprocess
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.network import CommandLine, Failure, refuses, wait_until
 from lib.output import plain
 

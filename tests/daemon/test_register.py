@@ -12,9 +12,9 @@ import time
 
 import pytest
 
+from lib.assertions import expect
 from lib.clock import Clock
 from lib.club import BOARD, HOUR_S, PARAMS, URL, Club, cooperative, in_days
-from lib.decisions import expect
 from lib.guide import follow
 from lib.network import refuses, wait_until
 from lib.output import printed, rows_of

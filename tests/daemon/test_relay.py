@@ -9,8 +9,9 @@ import time
 
 import pytest
 
-from lib.decisions import (FRIEND, OTHER, PARAMS, VOTERS, call, decide, expect,
-                           open_chains, propose, vote_for)
+from lib.assertions import expect
+from lib.decisions import (FRIEND, OTHER, PARAMS, VOTERS, call, decide, open_chains,
+                           propose, vote_for)
 from lib.evm import COIN
 from lib.network import Failure, wait_until
 from lib.relaying import batch, pay, status, wait_batch

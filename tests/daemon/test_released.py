@@ -3,7 +3,8 @@ where there is no anvil."""
 
 import pytest
 
-from lib.decisions import FRIEND, OTHER, decide, expect, open_chains
+from lib.assertions import expect
+from lib.decisions import FRIEND, OTHER, decide, open_chains
 from lib.evm import COIN
 from lib.network import wait_until
 from lib.recorded import RecordedNetwork

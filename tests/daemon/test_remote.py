@@ -7,8 +7,8 @@ import subprocess
 
 import pytest
 
+from lib.assertions import expect
 from lib.clock import Clock
-from lib.decisions import expect
 from lib.guide import follow
 from lib.liar import Liar, altered, error, paths
 from lib.load import Load

@@ -8,7 +8,7 @@ import subprocess
 
 import pytest
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.network import CommandLine, Failure, Skip, refuses
 
 pytestmark = pytest.mark.idle

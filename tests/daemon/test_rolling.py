@@ -10,8 +10,8 @@ import types
 import pytest
 
 from lib import invariants, release
+from lib.assertions import expect
 from lib.clock import Clock
-from lib.decisions import expect
 from lib.founders import free_ports
 from lib.load import Load
 from lib.network import CommandLine, Failure, Network, wait_until

@@ -8,8 +8,9 @@ import signal
 
 import pytest
 
+from lib.assertions import expect
 from lib.clock import Clock
-from lib.decisions import FRIEND, decide, expect, open_chains, propose, vote_for
+from lib.decisions import FRIEND, decide, open_chains, propose, vote_for
 from lib.network import wait_until
 from lib.relaying import SHORT, known, nobody_signed_another
 from lib.validators import decide as decide_validators, epoch_of, expect_role

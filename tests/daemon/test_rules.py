@@ -13,9 +13,10 @@ import subprocess
 import pytest
 
 from lib import invariants
+from lib.assertions import expect
 from lib.byzantine import Villain, contradict
 from lib.clock import Clock
-from lib.decisions import expect, open_chains
+from lib.decisions import open_chains
 from lib.disk import SmallDisk, remove_sockets
 from lib.evm import COIN
 from lib.faultproxy import FaultProxy

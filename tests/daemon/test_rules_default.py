@@ -10,8 +10,8 @@ import time
 
 import pytest
 
+from lib.assertions import expect
 from lib.clock import Clock
-from lib.decisions import expect
 from lib.listener import Listener
 from lib.load import Load
 from lib.network import CommandLine, Failure, refuses, wait_until

@@ -7,10 +7,10 @@ import os
 import pytest
 
 from lib import invariants
-from lib.assertions import expect_in
+from lib.assertions import expect, expect_in
 from lib.clock import Clock
-from lib.decisions import (FRIEND, OTHER, PARAMS, call, decide, execution, expect,
-                           open_chains, propose, vote_for)
+from lib.decisions import (FRIEND, OTHER, PARAMS, call, decide, execution, open_chains,
+                           propose, vote_for)
 from lib.evm import COIN, IMPLEMENTATION
 from lib.metrics import wait_for
 from lib.network import Failure, refuses, wait_until

@@ -3,8 +3,8 @@ that a node runs on it as it says."""
 
 import os
 
+from lib.assertions import expect
 from lib.daemon import Daemon
-from lib.decisions import expect
 from lib.founders import free_ports
 from lib.inputs import people
 from lib.network import CommandLine, refuses, wait_until

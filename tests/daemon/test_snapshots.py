@@ -10,8 +10,9 @@ import time
 import pytest
 
 from lib import invariants
+from lib.assertions import expect
 from lib.clock import Clock
-from lib.decisions import VOTERS, expect
+from lib.decisions import VOTERS
 from lib.joining import Joiner, Large, Source, address, certified, is_named, row_of
 from lib.listener import Listener
 from lib.network import CommandLine, Failure, wait_until

@@ -6,7 +6,7 @@ import os
 import time
 import unicodedata
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.guide import follow
 from lib.inputs import accounts_of, genesis_of, init_words, key_of, people, save
 from lib.network import Failure, refuses

@@ -9,9 +9,10 @@ import urllib.request
 
 import pytest
 
+from lib.assertions import expect
 from lib.clock import Clock
 from lib.club import cooperative, in_days
-from lib.decisions import FRIEND, OTHER, call, expect, open_chains, propose, vote_for
+from lib.decisions import FRIEND, OTHER, call, open_chains, propose, vote_for
 from lib.evm import COIN
 from lib.network import Failure, refuses, wait_until
 

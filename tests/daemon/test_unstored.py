@@ -6,7 +6,7 @@ import threading
 
 import pytest
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.network import Rpc, RpcError
 
 pytestmark = pytest.mark.idle

@@ -6,8 +6,8 @@ import pathlib
 import pytest
 
 from lib import invariants, wallet
+from lib.assertions import expect
 from lib.byzantine import Villain, doctor_says, start, vote_times, wait_alert
-from lib.decisions import expect
 from lib.metrics import Faulty, metrics
 from lib.network import Failure, Rpc, RpcError, wait_until
 from lib.output import for_people

@@ -6,8 +6,9 @@ import pathlib
 import pytest
 
 from lib import invariants
+from lib.assertions import expect
 from lib.daemon import Daemon
-from lib.decisions import VOTERS, expect, open_chains
+from lib.decisions import VOTERS, open_chains
 from lib.joining import Joiner, Source, certified, copy_node, is_named
 from lib.network import wait_until
 

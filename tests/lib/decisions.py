@@ -3,7 +3,7 @@
 import concurrent.futures
 import itertools
 
-from lib.basics import Failure, wait_until
+from lib.basics import wait_until
 
 # Short enough for a test, long enough for eight voters on a busy machine.
 PARAMS = [f"{kind}.{name}={value}"
@@ -17,11 +17,6 @@ VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
 # Who gets paid.
 FRIEND = "0x00000000000000000000000000000000000a11ce"
 OTHER = "0x0000000000000000000000000000000000000b0b"
-
-
-def expect(what, got, want):
-    if got != want:
-        raise Failure(f"{what}: {got}, not {want}")
 
 
 def call(chain, target, signature, *words, gas=200000, value=0):

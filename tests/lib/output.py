@@ -6,7 +6,7 @@ import os
 import pty
 import subprocess
 
-from lib.decisions import expect
+from lib.assertions import expect
 from lib.network import Failure, Skip
 
 

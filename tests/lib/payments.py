@@ -2,7 +2,8 @@
 
 import os
 
-from lib.decisions import FRIEND, PARAMS, expect, open_chains, propose, vote_for
+from lib.assertions import expect
+from lib.decisions import FRIEND, PARAMS, open_chains, propose, vote_for
 from lib.network import wait_until
 from lib.providers import behind
 

@@ -3,7 +3,8 @@
 import os
 
 from lib import invariants
-from lib.decisions import PARAMS, expect
+from lib.assertions import expect
+from lib.decisions import PARAMS
 from lib.evm import COIN
 from lib.network import Failure, wait_until
 from lib.upgrade import nobody_is_accused

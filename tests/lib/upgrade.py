@@ -12,10 +12,15 @@ PARAMS = ["technical.voting_ms=8000", "consensus.heartbeat_ms=100"]
 
 
 def later_programs(context, net):
-    """A folder like the build's, with the later programs."""
-    folder = os.path.join(net.folder, "later")
+    """Programs that support one more protocol version."""
+    return variant_programs(context, net, "later")
+
+
+def variant_programs(context, net, variant):
+    """A directory like the build's, with a variant of both programs."""
+    folder = os.path.join(net.folder, variant)
     os.mkdir(folder)
-    for program, name in (("later-gov", "bcai-gov"), ("later", "bcai-govd")):
+    for program, name in ((f"{variant}-gov", "bcai-gov"), (variant, "bcai-govd")):
         shutil.copy(os.path.join(context.build, "tests", "daemon", program),
                     os.path.join(folder, name))
     return folder
