@@ -10,7 +10,8 @@ check_PROGRAMS =
 check_LIBRARIES =
 TESTS =
 EXTRA_DIST = README.md LICENSE packages.txt packages-test.txt \
-	packages-soak.txt packages-deb.txt .clang-format .clang-tidy
+	packages-soak.txt packages-deb.txt .clang-format .clang-tidy \
+	.gitattributes
 BUILT_SOURCES =
 check_DATA =
 CLEANFILES =

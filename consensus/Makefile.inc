@@ -19,7 +19,7 @@ CONSENSUS_SOURCES = \
 	consensus/views.c consensus/views.h \
 	consensus/votes.c consensus/votes.h
 libconsensus_a_SOURCES = $(CONSENSUS_SOURCES)
-EXTRA_DIST += consensus/README.md doc/spec/consensus.md
+EXTRA_DIST += consensus/README.md
 
 CONSENSUS_TEST_LIBS = tests/unit/libconsensus_bench.a libconsensus.a \
 	$(CRYPTO_LIBS) $(CMOCKA_LIBS)

@@ -35,7 +35,4 @@ EXTRA_DIST += contracts/README.md \
 	contracts/test/Terms.t.sol \
 	contracts/test/Tokens.sol \
 	contracts/test/Upgrade.t.sol \
-	contracts/test/Vm.sol \
-	doc/contracts.md \
-	doc/spec/main-chain.md \
-	doc/threats-contracts.md
+	contracts/test/Vm.sol

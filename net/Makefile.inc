@@ -21,7 +21,7 @@ libnet_a_CFLAGS = $(AM_CFLAGS) $(ZMQ_CFLAGS) $(JANSSON_CFLAGS) \
 	$(PROTOBUF_C_CFLAGS)
 NET_LIBS = libnet.a $(PROTO_LIBS) $(ZMQ_LIBS) $(JANSSON_LIBS) $(EV_LIBS) \
 	$(PTHREAD_LIBS)
-EXTRA_DIST += net/README.md doc/spec/wire.md
+EXTRA_DIST += net/README.md
 
 NET_FIXTURE = tests/unit/net_fixture.c tests/unit/net_fixture.h
 

@@ -7,7 +7,6 @@ EXTRA_DIST += .ci/run \
 	scripts/bootstrap \
 	scripts/check \
 	scripts/check-layers \
-	scripts/check-readmes \
 	scripts/check-systems \
 	scripts/count-cases \
 	scripts/coverage \
@@ -36,4 +35,4 @@ EXTRA_DIST += .ci/run \
 	scripts/web/package.json \
 	scripts/web/tsc.js
 
-TESTS += scripts/check-layers scripts/check-readmes
+TESTS += scripts/check-layers

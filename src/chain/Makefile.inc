@@ -22,7 +22,6 @@ libchain_a_SOURCES += src/chain/throttle.c src/chain/throttle.h
 libchain_a_SOURCES += src/chain/terms.c src/chain/terms.h
 libchain_a_SOURCES += src/chain/values.c src/chain/values.h
 EXTRA_DIST += src/chain/README.md
-EXTRA_DIST += doc/spec/main-chain.md
 
 # The compiled contracts, so that a node needs no file of theirs.
 noinst_PROGRAMS += gen-artefacts

@@ -153,7 +153,7 @@ reference: gen-reference$(EXEEXT)
 dist_man_MANS += doc/man/bcai-gov.1 doc/man/bcai-govd.8
 bashcompletiondir = $(datadir)/bash-completion/completions
 dist_bashcompletion_DATA = contrib/bcai-gov
-EXTRA_DIST += src/cli/README.md doc/errors.md doc/rpc.md
+EXTRA_DIST += src/cli/README.md
 
 if HAVE_CMOCKA
 check_PROGRAMS += test_cli

@@ -75,8 +75,7 @@ libgovernance_a_SOURCES = \
 	src/governance/detectors/watch.c src/governance/detectors/watch.h \
 	src/governance/detectors/watch_records.c
 GOVERNANCE_LIBS = libgovernance.a $(CRYPTO_LIBS)
-EXTRA_DIST += src/governance/README.md src/governance/detectors/README.md doc/spec/detectors.md \
-	doc/spec/governance.md
+EXTRA_DIST += src/governance/README.md src/governance/detectors/README.md
 
 check_PROGRAMS += tests/bench/bench_governance
 tests_bench_bench_governance_SOURCES = tests/bench/bench_governance.c \

@@ -40,9 +40,7 @@ libhttp_a_SOURCES = \
 nodist_libhttp_a_SOURCES = web_assets.c
 libhttp_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(MICROHTTPD_CFLAGS)
 HTTP_LIBS = libhttp.a $(MICROHTTPD_LIBS)
-EXTRA_DIST += src/http/README.md src/http/embed.sh doc/spec/http.md \
-	doc/guide/http.md \
-	doc/adr/0018-the-http-listener-is-a-client-of-the-admin-server.md
+EXTRA_DIST += src/http/README.md src/http/embed.sh
 
 CLEANFILES += web_assets.c
 web_assets.c: $(WEB_FILES) src/http/embed.sh Makefile

@@ -26,7 +26,7 @@ libledger_a_SOURCES = \
 	src/ledger/vote_cut.c src/ledger/vote_cut.h \
 	src/ledger/vouch.c src/ledger/vouch.h
 
-EXTRA_DIST += src/ledger/README.md doc/spec/ledger.md
+EXTRA_DIST += src/ledger/README.md
 
 LEDGER_LIBS = libledger.a libconsensus.a libgovernance.a $(CRYPTO_LIBS)
 

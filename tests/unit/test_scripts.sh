@@ -140,57 +140,6 @@ refuses "a pure folder sees no generated protobuf header" src/ledger/b.c \
 	'#include "proto/tx.pb-c.h"' \
 	'pure folder ledger includes proto/tx.pb-c.h'
 
-# readmes NAME COMPLAINT ROW...: what check-readmes says when these rows are
-# the table of net, which has net.c, net.h, book.c, lib/frame.c and run.
-readmes() {
-	name=$1
-	complaint=$2
-	shift 2
-	rm -rf "$work/tree"
-	mkdir -p "$work/tree/net/lib" "$work/tree/proto"
-	for file in net.c net.h book.c lib/frame.c Makefile.inc; do
-		: >"$work/tree/net/$file"
-	done
-	echo '#!/bin/sh' >"$work/tree/net/run"
-	printf '%s\n' '# net' '' '| other | `gone` |' '' '| file | what |' \
-		'|---|---|' "$@" '' '| `gone` | is none |' \
-		>"$work/tree/net/README.md"
-	"$scripts/check-readmes" "$work/tree" >"$work/out" 2>&1
-	code=$?
-	[ -z "$complaint" ] || code=$((1 - code))
-	[ $code = 0 ] && [ "$(cat "$work/out")" = "$complaint" ]
-	result $? "$name"
-}
-
-readmes "each source stands once in its folder's table" "" \
-	'| `net`, `book.c` | a `gone` |' '| `lib/*` | |' \
-	'| `run [--all]`, `Makefile.inc` | |'
-readmes "a source that no table names is told" \
-	"net/README.md: not in its table: book.c lib/frame.c" \
-	'| `net.[ch]`, `run` | |'
-readmes "a name that is gone is told with its line" \
-	"net/README.md:8: peers is not there" \
-	'| `net`, `run`, `lib/frame` | |' '| `book`, `peers` | |'
-readmes "a file that stands there twice is told" \
-	"net/README.md:8: net.h stands there twice" \
-	'| `net`, `run`, `lib/frame` | |' '| `book`, `*.h` | |'
-
-rm -rf "$work/tree"
-mkdir -p "$work/tree/net/lib" "$work/tree/proto" "$work/tree/tests/unit"
-for file in net/net.c net/lib/net.c net/lib/frame.c proto/tx.c \
-	tests/unit/test_tx.c; do
-	: >"$work/tree/$file"
-done
-printf '| file |\n|---|\n| `net` |\n' >"$work/tree/net/README.md"
-printf '| file |\n|---|\n| `frame` |\n' >"$work/tree/net/lib/README.md"
-echo '# proto' >"$work/tree/proto/README.md"
-"$scripts/check-readmes" "$work/tree" >"$work/out" 2>&1
-[ $? = 1 ] && [ "$(sort "$work/out")" = \
-"net/lib/README.md: not in its table: net.c
-proto/README.md: no table of files
-tests: no README.md" ]
-result $? "a README speaks for its own folder, and each folder has one"
-
 "$scripts/bootstrap" --nonsense >"$work/out" 2>&1
 [ $? = 1 ] && grep -q 'unknown option --nonsense' "$work/out" &&
 	[ "$(wc -l <"$work/out")" = 1 ]

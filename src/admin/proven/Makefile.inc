@@ -10,4 +10,4 @@ libadmin_a_SOURCES += \
 	src/admin/proven/records.c \
 	src/admin/proven/recount.c src/admin/proven/recount.h \
 	src/admin/proven/settings.c
-EXTRA_DIST += src/admin/proven/README.md doc/spec/proofs.md
+EXTRA_DIST += src/admin/proven/README.md

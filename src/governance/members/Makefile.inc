@@ -23,7 +23,7 @@ libgovernance_a_SOURCES += \
 	src/governance/members/removals.c \
 	src/governance/members/requests.c
 EXTRA_DIST += src/governance/members/README.md \
-	src/governance/members/name_table.pl doc/spec/members.md
+	src/governance/members/name_table.pl
 
 if HAVE_CMOCKA
 MEMBERS_FIXTURE = tests/unit/members_fixture.c tests/unit/members_fixture.h \

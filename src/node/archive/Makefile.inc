@@ -12,8 +12,7 @@ libnode_a_SOURCES += \
 	src/node/archive/transfer.c \
 	src/node/archive/wants.c \
 	src/node/archive/witnesses.c
-EXTRA_DIST += src/node/archive/README.md doc/spec/archive.md \
-	tests/daemon/test_archive.py
+EXTRA_DIST += src/node/archive/README.md
 
 check_PROGRAMS += test_excerpt
 TESTS += test_excerpt

@@ -8,7 +8,7 @@ libnode_a_SOURCES += \
 	src/node/backup/secrets.c src/node/backup/secrets.h \
 	src/node/backup/source.c src/node/backup/source.h \
 	src/node/backup/unpack.c src/node/backup/unpack.h
-EXTRA_DIST += src/node/backup/README.md doc/guide/backup.md doc/spec/backup.md
+EXTRA_DIST += src/node/backup/README.md
 
 if HAVE_CMOCKA
 check_PROGRAMS += test_backup

@@ -9,7 +9,7 @@ libnode_a_SOURCES += \
 	src/node/notify/notice.c src/node/notify/notice.h \
 	src/node/notify/notify.c src/node/notify/notify.h \
 	src/node/notify/settings.h
-EXTRA_DIST += src/node/notify/README.md doc/guide/alerts.md
+EXTRA_DIST += src/node/notify/README.md
 
 if HAVE_CMOCKA
 check_PROGRAMS += test_notify

@@ -23,4 +23,4 @@ WEB_FILES += \
 	src/web/protocol/tally.js \
 	src/web/protocol/tx.js \
 	src/web/protocol/vote-record.js
-EXTRA_DIST += src/web/protocol/README.md doc/spec/keys.md
+EXTRA_DIST += src/web/protocol/README.md
