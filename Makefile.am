@@ -40,15 +40,16 @@ include src/web/vendor/Makefile.inc
 include src/admin/Makefile.inc
 include src/admin/proven/Makefile.inc
 include src/http/Makefile.inc
+include src/db/Makefile.inc
+include src/config/Makefile.inc
+include src/backup/Makefile.inc
+include src/statesync/Makefile.inc
+# The libraries that the daemon and the command line share.
+SHARED_LIBS = libstatesync.a libbackup.a libconfig.a libdb.a
 include src/node/Makefile.inc
 include src/node/archive/Makefile.inc
-include src/node/join/Makefile.inc
-include src/node/keep/Makefile.inc
 include src/node/monitor/Makefile.inc
-include src/node/backup/Makefile.inc
 include src/node/notify/Makefile.inc
-include src/node/ballots/Makefile.inc
-include src/node/snapshot/Makefile.inc
 include src/cli/Makefile.inc
 include src/cli/postgres/Makefile.inc
 include src/cli/fleet/Makefile.inc

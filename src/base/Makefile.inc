@@ -18,10 +18,12 @@ libbase_a_SOURCES = \
 	src/base/nearest.c src/base/nearest.h \
 	src/base/numeral.c src/base/numeral.h \
 	src/base/prefetch.h \
+	src/base/protocol_version.c \
 	src/base/radix.c src/base/radix.h \
 	src/base/rows.c src/base/rows.h \
 	src/base/sheet.c src/base/sheet.h \
 	src/base/span.c src/base/span.h \
+	src/base/subprocess.c src/base/subprocess.h \
 	src/base/text.c src/base/text.h \
 	src/base/u128.c src/base/u128.h \
 	src/base/u256.c src/base/u256.h

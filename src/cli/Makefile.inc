@@ -132,7 +132,8 @@ libcli_a_SOURCES = \
 	src/cli/wait.c \
 	src/cli/watch.c
 libcli_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(LIBCYAML_CFLAGS)
-CLI_LIBS = libcli.a libnode.a $(HTTP_LIBS) libadmin.a libmonitor.a $(CHAIN_LIBS) $(NET_LIBS) $(GENESIS_LIBS) $(STORAGE_LIBS) \
+CLI_LIBS = libcli.a $(SHARED_LIBS) \
+	$(HTTP_LIBS) libadmin.a libmonitor.a $(CHAIN_LIBS) $(NET_LIBS) $(GENESIS_LIBS) $(STORAGE_LIBS) \
 	$(PROTO_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(LIBCYAML_LIBS) $(M_LIBS) \
 	$(PTHREAD_LIBS) $(CSV_LIBS)
 

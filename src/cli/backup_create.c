@@ -1,15 +1,15 @@
 /* The file is written here, with the rights of who asks; so are keys read. */
 #include "cli/backup_verify.h"
 
+#include "backup/output.h"
+#include "backup/redact.h"
+#include "backup/secrets.h"
+#include "backup/source.h"
 #include "base/clock.h"
 #include "cli/backup_stream.h"
 #include "cli/db_check.h"
 #include "cli/input.h"
 #include "crypto/keystore.h"
-#include "node/backup/output.h"
-#include "node/backup/redact.h"
-#include "node/backup/secrets.h"
-#include "node/backup/source.h"
 #include "storage/backupmark.h"
 
 #include <signal.h>

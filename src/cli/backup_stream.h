@@ -2,8 +2,8 @@
 #ifndef BCAI_CLI_BACKUP_STREAM_H
 #define BCAI_CLI_BACKUP_STREAM_H
 
+#include "backup/format.h"
 #include "cli/cli.h"
-#include "node/backup/format.h"
 
 struct backup_stream;
 

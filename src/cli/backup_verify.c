@@ -1,15 +1,15 @@
 #include "cli/backup_verify.h"
 
 #include "admin/genesis_json.h"
+#include "backup/pages.h"
+#include "backup/secrets.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/input.h"
 #include "cli/setup.h"
-#include "node/backup/pages.h"
-#include "node/backup/secrets.h"
-#include "node/blockstore.h"
-#include "node/stored_state.h"
+#include "db/blockstore.h"
+#include "db/stored_state.h"
 #include "storage/datadir.h"
 
 #include <errno.h>

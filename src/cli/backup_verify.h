@@ -3,8 +3,8 @@
 #ifndef BCAI_CLI_BACKUP_VERIFY_H
 #define BCAI_CLI_BACKUP_VERIFY_H
 
+#include "backup/file.h"
 #include "cli/history.h"
-#include "node/backup/file.h"
 
 #define BACKUP_MB UINT64_C(1000000)
 

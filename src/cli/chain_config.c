@@ -3,7 +3,7 @@
 #include "base/arena.h"
 #include "base/files.h"
 #include "base/text.h"
-#include "node/config_file.h"
+#include "config/config_file.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -1,12 +1,12 @@
 /* Writes a chain into a node's configuration file, and nothing else of it.
  *
  * What stands there, comments too, stays as it is. Whether it is good is the
- * node's business (node/config.h). */
+ * node's business (config/config.h). */
 #ifndef BCAI_CLI_CHAIN_CONFIG_H
 #define BCAI_CLI_CHAIN_CONFIG_H
 
+#include "config/config.h"
 #include "governance/mainchain.h"
-#include "node/config.h"
 
 #include <stdio.h>
 

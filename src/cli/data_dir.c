@@ -5,8 +5,8 @@
 #include "base/text.h"
 #include "cli/setup.h"
 #include "crypto/keystore.h"
-#include "node/config.h"
-#include "node/config_file.h"
+#include "config/config.h"
+#include "config/config_file.h"
 #include "node/backup/backup.h"
 #include "storage/signlog.h"
 

@@ -3,8 +3,8 @@
 #include "admin/genesis_json.h"
 #include "base/arena.h"
 #include "cli/history.h"
+#include "db/blockstore.h"
 #include "node/backup/backup.h"
-#include "node/blockstore.h"
 #include "storage/store_wipe.h"
 
 #include <pwd.h>

@@ -2,8 +2,8 @@
 #ifndef BCAI_CLI_DB_CHECK_H
 #define BCAI_CLI_DB_CHECK_H
 
+#include "db/snapshot_file.h"
 #include "ledger/genesis.h"
-#include "node/snapshot/file.h"
 #include "storage/datadir.h"
 
 /* All owned. */

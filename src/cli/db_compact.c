@@ -4,7 +4,7 @@
 
 #include "base/clock.h"
 #include "cli/render.h"
-#include "node/keep/compaction.h"
+#include "db/compaction.h"
 #include "storage/datadir.h"
 #include "storage/store_wipe.h"
 

@@ -1,8 +1,8 @@
 /* Remove what peers can give again: the store and the snapshots. */
 #include "cli/cli.h"
 
-#include "node/join/join.h"
-#include "node/snapshot/file.h"
+#include "db/snapshot_file.h"
+#include "statesync/join.h"
 #include "storage/datadir.h"
 #include "storage/store_wipe.h"
 

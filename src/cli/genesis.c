@@ -9,8 +9,8 @@
 #include "cli/render.h"
 #include "cli/setup.h"
 #include "cli/sign.h"
+#include "config/preflight.h"
 #include "consensus/electorate.h"
-#include "node/preflight.h"
 
 #include <inttypes.h>
 #include <stdio.h>

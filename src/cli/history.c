@@ -2,9 +2,9 @@
 
 #include "base/arena.h"
 #include "consensus/certificate.h"
+#include "db/blockstore.h"
+#include "db/stored_state.h"
 #include "ledger/epochs.h"
-#include "node/blockstore.h"
-#include "node/stored_state.h"
 #include "node/upgrade.h"
 #include "proto/codec_tx.h"
 

@@ -12,9 +12,9 @@
 #define BCAI_CLI_HISTORY_H
 
 #include "cli/render.h"
+#include "db/snapshot_file.h"
 #include "ledger/genesis.h"
 #include "node/ballots/ballots.h"
-#include "node/snapshot/file.h"
 #include "storage/store.h"
 
 struct history_summary {

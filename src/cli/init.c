@@ -8,8 +8,8 @@
 #include "cli/data_dir.h"
 #include "cli/founders.h"
 #include "cli/setup.h"
-#include "node/config.h"
-#include "node/preflight.h"
+#include "config/config.h"
+#include "config/preflight.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #define BCAI_CLI_JOIN_WITNESS_H
 
 #include "cli/cli.h"
-#include "node/join/join.h"
+#include "statesync/join.h"
 
 /* --trust, and the anchor of --anchor, or else of the main chain of `config`.
  * ERR_USAGE; ERR_CHECK_FAILED when the gateway of --anchor has none; those of

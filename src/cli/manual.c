@@ -1,7 +1,7 @@
 #include "cli/manual.h"
 
 #include "admin/commands.h"
-#include "node/version.h"
+#include "config/version.h"
 
 #include <string.h>
 

@@ -4,8 +4,8 @@
 #include "base/arena.h"
 #include "cli/data_dir.h"
 #include "cli/setup.h"
+#include "config/config_file.h"
 #include "crypto/key_file.h"
-#include "node/config_file.h"
 #include "storage/datadir.h"
 #include "storage/exportfile.h"
 

@@ -2,14 +2,14 @@
  * log is written here but that of a key made here. SPEC backup 6. */
 #include "cli/backup_verify.h"
 
+#include "backup/secrets.h"
+#include "backup/unpack.h"
 #include "base/clock.h"
 #include "cli/data_dir.h"
 #include "cli/db_check.h"
 #include "cli/setup.h"
 #include "crypto/key_file.h"
 #include "node/backup/backup.h"
-#include "node/backup/secrets.h"
-#include "node/backup/unpack.h"
 
 #include <pthread.h>
 #include <signal.h>

@@ -1,6 +1,6 @@
 #include "cli/cli.h"
 
-#include "node/version.h"
+#include "config/version.h"
 
 #include <stdio.h>
 

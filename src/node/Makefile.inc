@@ -6,7 +6,7 @@ libnode_a_SOURCES = \
 	src/node/batchcheck.c src/node/batchcheck.h \
 	src/node/batchpool.c src/node/batchpool.h \
 	src/node/blockpool.c src/node/blockpool.h \
-	src/node/blockstore.c src/node/blockstore.h \
+	src/node/cadence.c src/node/cadence.h \
 	src/node/candidate.c \
 	src/node/certified.c src/node/certified.h \
 	src/node/checkpoints.c src/node/checkpoints.h \
@@ -14,9 +14,6 @@ libnode_a_SOURCES = \
 	src/node/claims.c src/node/claims.h \
 	src/node/clocks.c \
 	src/node/commit.c \
-	src/node/config.c src/node/config.h \
-	src/node/config_chain.c src/node/config_chain.h \
-	src/node/config_file.c src/node/config_file.h \
 	src/node/drive.c \
 	src/node/early.c src/node/early.h \
 	src/node/epoch.c src/node/epoch.h \
@@ -26,26 +23,20 @@ libnode_a_SOURCES = \
 	src/node/health.c \
 	src/node/listener.c src/node/listener.h \
 	src/node/local_anchors.c \
-	src/node/matured.c src/node/matured.h \
-	src/node/readers.c src/node/readers.h \
 	src/node/node.c src/node/node.h \
-	src/node/preflight.c src/node/preflight.h \
 	src/node/open.c \
 	src/node/own_txs.c src/node/own_txs.h \
-	src/node/cadence.c src/node/cadence.h \
 	src/node/payload.c \
 	src/node/payload_record.c src/node/payload_record.h \
 	src/node/quota.c src/node/quota.h \
+	src/node/readers.c src/node/readers.h \
 	src/node/recall.c \
 	src/node/receipts.c \
 	src/node/receive.c \
 	src/node/seal.c \
-	src/node/strain.c src/node/strain.h \
-	src/node/vouching.c src/node/vouching.h \
 	src/node/serve.c \
-	src/node/spoken.c \
 	src/node/state.h \
-	src/node/stored_state.c src/node/stored_state.h \
+	src/node/strain.c src/node/strain.h \
 	src/node/surplus.c src/node/surplus.h \
 	src/node/sync.c \
 	src/node/timing.c src/node/timing.h \
@@ -53,9 +44,14 @@ libnode_a_SOURCES = \
 	src/node/txpool.c src/node/txpool.h \
 	src/node/upgrade.c src/node/upgrade.h \
 	src/node/urgency.c src/node/urgency.h \
-	src/node/version.c src/node/version.h \
+	src/node/vouching.c src/node/vouching.h \
 	src/node/workers.c src/node/workers.h \
 	src/node/writeahead.c src/node/writeahead.h \
+	src/node/backup/backup.c src/node/backup/backup.h \
+	src/node/ballots/ballots.c src/node/ballots/ballots.h \
+	src/node/ballots/fetch.c src/node/ballots/fetch.h \
+	src/node/ballots/piece.c src/node/ballots/piece.h \
+	src/node/bridge/balances.c \
 	src/node/bridge/bridge.h \
 	src/node/bridge/chain_answers.c \
 	src/node/bridge/chain_tasks.c \
@@ -67,6 +63,8 @@ libnode_a_SOURCES = \
 	src/node/bridge/foreign.c \
 	src/node/bridge/gateway_head.c \
 	src/node/bridge/hold.c \
+	src/node/bridge/inquiries.c src/node/bridge/inquiries.h \
+	src/node/bridge/key_proof.c \
 	src/node/bridge/lost_batch.c \
 	src/node/bridge/mainchain.c src/node/bridge/mainchain.h \
 	src/node/bridge/proxy_check.c \
@@ -74,51 +72,38 @@ libnode_a_SOURCES = \
 	src/node/bridge/reading.c \
 	src/node/bridge/relay.c \
 	src/node/bridge/reports.c \
-	src/node/bridge/key_proof.c \
 	src/node/bridge/rotations.c \
-	src/node/bridge/balances.c \
-	src/node/bridge/inquiries.c src/node/bridge/inquiries.h \
 	src/node/bridge/simulate.c \
 	src/node/bridge/size_check.c \
 	src/node/bridge/turns.c src/node/bridge/turns.h \
-	src/node/bridge/vault_check.c
+	src/node/bridge/vault_check.c \
+	src/node/join/daemon.c \
+	src/node/keep/delay.c \
+	src/node/keep/forecast.c src/node/keep/forecast.h \
+	src/node/keep/keep.c src/node/keep/keep.h \
+	src/node/keep/parts.h \
+	src/node/keep/reclaim.c \
+	src/node/keep/usage.c \
+	src/node/snapshot/answer.c \
+	src/node/snapshot/snapshots.c src/node/snapshot/snapshots.h
 libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
-
-# The commit is looked up on every run of make. The file is replaced only when
-# it changes, so an unchanged tree rebuilds nothing.
-COMMIT_ID = $(SHELL) $(srcdir)/src/node/commit-id.sh $(srcdir)
-nodist_libnode_a_SOURCES = version_commit.c
-version_commit.c: FORCE
-	@id=$$($(COMMIT_ID)) && \
-	text=$$(printf '%s\n' '#include "node/version.h"' \
-		"const char VERSION_COMMIT[BUILD_COMMIT_BYTES] = \"$$id\";") && \
-	if [ "$$text" != "$$(cat $@ 2>/dev/null)" ]; then \
-		echo "$$text" >$@.new && mv -f $@.new $@; \
-	fi
-.PHONY: FORCE record-commit
-FORCE:
-dist-hook: record-commit
-record-commit:
-	$(COMMIT_ID) $(distdir)
-CLEANFILES += version_commit.c
-EXTRA_DIST += src/node/commit-id.sh
 
 bin_PROGRAMS += bcai-govd
 bcai_govd_SOURCES = src/node/main.c
 bcai_govd_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
-bcai_govd_LDADD = libnode.a $(HTTP_LIBS) libadmin.a libmonitor.a $(NET_LIBS) $(GENESIS_LIBS) \
+bcai_govd_LDADD = libnode.a $(SHARED_LIBS) \
+	$(HTTP_LIBS) libadmin.a libmonitor.a $(NET_LIBS) $(GENESIS_LIBS) \
 	$(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS) $(LIBCYAML_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(PTHREAD_LIBS)
-EXTRA_DIST += src/node/README.md src/node/bridge/README.md
+EXTRA_DIST += src/node/README.md src/node/bridge/README.md \
+	src/node/keep/README.md src/node/snapshot/README.md
 
 if HAVE_CMOCKA
-check_PROGRAMS += test_config
-TESTS += test_config
-test_config_SOURCES = tests/unit/test_config.c
-test_config_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_config_LDADD = libnode.a $(NET_LIBS) $(CHAIN_LIBS) $(CRYPTO_LIBS) \
-	$(LIBCYAML_LIBS) \
-	$(CMOCKA_LIBS)
+check_PROGRAMS += test_forecast
+TESTS += test_forecast
+test_forecast_SOURCES = tests/unit/test_forecast.c
+test_forecast_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_forecast_LDADD = libnode.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_claims
 TESTS += test_claims
@@ -136,7 +121,7 @@ check_PROGRAMS += test_pools
 TESTS += test_pools
 test_pools_SOURCES = tests/unit/test_pools.c
 test_pools_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_pools_LDADD = libnode.a $(STORAGE_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) $(CRYPTO_LIBS) \
+test_pools_LDADD = libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) $(CRYPTO_LIBS) \
 	$(EV_LIBS) $(PTHREAD_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_early
@@ -181,19 +166,6 @@ TESTS += test_effects
 test_effects_SOURCES = tests/unit/test_effects.c
 test_effects_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_effects_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_blockstore
-TESTS += test_blockstore
-test_blockstore_SOURCES = tests/unit/test_blockstore.c
-test_blockstore_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_blockstore_LDADD = libnode.a $(STORAGE_LIBS) $(LEDGER_LIBS) \
-	$(CRYPTO_LIBS) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_matured
-TESTS += test_matured
-test_matured_SOURCES = tests/unit/test_matured.c
-test_matured_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_matured_LDADD = $(test_blockstore_LDADD)
 
 # With a whole node inside.
 NODE_FIXTURE = tests/unit/node_fixture.c tests/unit/node_fixture.h \

@@ -3,14 +3,14 @@
  * then, in one write, everything. */
 #include "node/apply.h"
 
+#include "db/ballot_packing.h"
+#include "db/stored_state.h"
 #include "node/ballots/ballots.h"
-#include "node/ballots/packing.h"
 #include "node/bridge/bridge.h"
 #include "node/certified.h"
 #include "node/keep/keep.h"
 #include "node/monitor/hooks.h"
 #include "node/state.h"
-#include "node/stored_state.h"
 #include "node/upgrade.h"
 
 #include "base/arena.h"

@@ -9,7 +9,7 @@
 #include "node/archive/archive.h"
 #include "node/backup/backup.h"
 #include "node/ballots/ballots.h"
-#include "node/ballots/packing.h"
+#include "db/ballot_packing.h"
 #include "node/bridge/bridge.h"
 #include "node/certified.h"
 #include "node/keep/keep.h"
@@ -18,7 +18,7 @@
 #include "node/notify/notify.h"
 #include "node/monitor/overview.h"
 #include "node/upgrade.h"
-#include "node/version.h"
+#include "config/version.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>

@@ -1,9 +1,9 @@
 #include "node/listener.h"
 
 #include "http/http.h"
-#include "node/join/join.h"
 #include "node/monitor/monitor.h"
 #include "node/state.h"
+#include "statesync/join.h"
 
 static enum err open_missing(struct listeners *l, const struct config *c,
 			     struct err_text *text)

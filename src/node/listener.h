@@ -3,8 +3,8 @@
 #ifndef BCAI_NODE_LISTENER_H
 #define BCAI_NODE_LISTENER_H
 
+#include "config/config.h"
 #include "monitor/readings.h"
-#include "node/config.h"
 
 struct node;
 

@@ -3,13 +3,13 @@
 #include "base/files.h"
 #include "base/libc.h"
 #include "base/log.h"
+#include "config/config.h"
+#include "config/preflight.h"
+#include "config/version.h"
 #include "crypto/sign.h"
 #include "http/http.h"
-#include "node/config.h"
 #include "node/listener.h"
 #include "node/node.h"
-#include "node/preflight.h"
-#include "node/version.h"
 
 #include <argp.h>
 #include <errno.h>

@@ -6,12 +6,12 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
-#include "node/join/join.h"
 #include "node/keep/keep.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
 #include "node/snapshot/snapshots.h"
+#include "statesync/join.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

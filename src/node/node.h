@@ -8,7 +8,7 @@
 #define BCAI_NODE_NODE_H
 
 #include "base/error.h"
-#include "node/config.h"
+#include "config/config.h"
 
 #include <ev.h>
 

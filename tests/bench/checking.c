@@ -12,8 +12,8 @@
 #include "admin/genesis_json.h"
 #include "base/clock.h"
 #include "base/files.h"
+#include "db/blockstore.h"
 #include "net/codec.h"
-#include "node/blockstore.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>

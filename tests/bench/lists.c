@@ -12,9 +12,9 @@
 #include "admin/rows.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "db/ballot_index.h"
 #include "governance/params.h"
 #include "ledger/ledger.h"
-#include "node/ballots/shelf.h"
 #include "storage/store.h"
 
 #include <ev.h>

@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "base/files.h"
 #include "net/net.h"
-#include "node/snapshot/message.h"
+#include "statesync/message.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -97,7 +97,7 @@ def commit_all(tree):
 
 
 def commit_id(*trees):
-    return output("sh", SOURCE / "src/node/commit-id.sh", *trees)
+    return output("sh", SOURCE / "src/config/commit-id.sh", *trees)
 
 
 def make_tree(tree):

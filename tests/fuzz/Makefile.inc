@@ -32,7 +32,7 @@ tests_fuzz_replay_receipt_LDADD = $(LEDGER_LIBS)
 check_PROGRAMS += tests/fuzz/replay_snapshot
 tests_fuzz_replay_snapshot_SOURCES = \
 	tests/fuzz/fuzz_snapshot.c tests/fuzz/replay.c
-tests_fuzz_replay_snapshot_LDADD = libnode.a $(LEDGER_LIBS)
+tests_fuzz_replay_snapshot_LDADD = libstatesync.a $(LEDGER_LIBS)
 
 check_PROGRAMS += tests/fuzz/replay_backup
 tests_fuzz_replay_backup_SOURCES = \

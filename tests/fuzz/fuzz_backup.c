@@ -1,12 +1,12 @@
 /* Any bytes as a backup, with a good hash behind them: no crash, and in what is
  * accepted a lookup finds each record that a restore would write. Also as a
  * configuration, as decrypted secrets, and as records of LevelDB. */
+#include "backup/pages.h"
+#include "backup/redact.h"
+#include "backup/secrets.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/files.h"
-#include "node/backup/pages.h"
-#include "node/backup/redact.h"
-#include "node/backup/secrets.h"
 #include "storage/store_gaps.h"
 
 #include <stdlib.h>

@@ -2,8 +2,8 @@
  * and as a piece of a vote's ballots, which never has a root of zeros; and as a
  * run and a page, whose ballots ascend. */
 #include "base/assert.h"
-#include "node/ballots/gather.h"
-#include "node/ballots/packed.h"
+#include "db/ballot_pages.h"
+#include "db/ballot_root.h"
 #include "node/ballots/piece.h"
 
 #include <string.h>

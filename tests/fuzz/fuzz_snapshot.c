@@ -2,7 +2,7 @@
  * a joiner: no crash, and records are written as they were read. */
 #include "base/assert.h"
 #include "ledger/snapshot.h"
-#include "node/join/lineage.h"
+#include "statesync/epoch_proofs.h"
 
 #include <stdlib.h>
 #include <string.h>

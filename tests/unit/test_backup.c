@@ -1,13 +1,13 @@
 /* A backup as a file: written of any store, read as that store, and refused
  * when a byte is another. What its records mean is for test_history. */
+#include "backup/output.h"
+#include "backup/pages.h"
+#include "backup/redact.h"
+#include "backup/secrets.h"
+#include "backup/source.h"
 #include "base/arena.h"
 #include "crypto/key_file.h"
-#include "node/backup/output.h"
-#include "node/backup/pages.h"
-#include "node/backup/redact.h"
-#include "node/backup/secrets.h"
-#include "node/backup/source.h"
-#include "node/blockstore.h"
+#include "db/blockstore.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

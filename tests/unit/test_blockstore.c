@@ -4,9 +4,9 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "db/blockstore.h"
 #include "governance/records.h"
 #include "node/archive/records.h"
-#include "node/blockstore.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

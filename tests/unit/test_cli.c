@@ -11,8 +11,8 @@
 #include "cli/reference.h"
 #include "cli/render.h"
 #include "cli/tally.h"
+#include "config/config.h"
 #include "governance/types.h"
-#include "node/config.h"
 
 #include <fcntl.h>
 #include <setjmp.h>

@@ -2,11 +2,11 @@
 #include "governance_fixture.h"
 
 #include "base/arena.h"
+#include "db/ballot_root.h"
+#include "db/blockstore.h"
+#include "db/stored_state.h"
 #include "node/ballots/ballots.h"
-#include "node/ballots/gather.h"
 #include "node/ballots/piece.h"
-#include "node/blockstore.h"
-#include "node/stored_state.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

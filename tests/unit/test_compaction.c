@@ -1,8 +1,8 @@
 /* The files of a real LevelDB shrink by what was deleted. */
-#include "node/keep/compaction.h"
+#include "db/compaction.h"
 
 #include "base/files.h"
-#include "node/blockstore.h"
+#include "db/blockstore.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* The daemon's configuration: sources, precedence, and what it refuses. */
-#include "node/config.h"
+#include "config/config.h"
 
 #include <errno.h>
 #include <setjmp.h>

@@ -7,8 +7,8 @@
 #include "base/assert.h"
 #include "cli/bulk.h"
 #include "consensus/certificate.h"
-#include "node/blockstore.h"
-#include "node/stored_state.h"
+#include "db/blockstore.h"
+#include "db/stored_state.h"
 #include "proto/codec_tx.h"
 #include "tests/unit/epochs_fixture.h"
 

@@ -1,4 +1,4 @@
-#include "node/join/lineage.h"
+#include "statesync/epoch_proofs.h"
 
 #include "governance/records.h"
 #include "ledger/statetree.h"

@@ -1,6 +1,6 @@
 /* The notes of when stake began to count, with a writer that lags. */
-#include "node/blockstore.h"
-#include "node/matured.h"
+#include "db/blockstore.h"
+#include "db/stake_maturity.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

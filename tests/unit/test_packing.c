@@ -3,11 +3,11 @@
 #include "governance_fixture.h"
 
 #include "base/arena.h"
+#include "db/ballot_index.h"
+#include "db/ballot_packing.h"
+#include "db/ballot_pages.h"
+#include "db/stored_state.h"
 #include "node/ballots/ballots.h"
-#include "node/ballots/packed.h"
-#include "node/ballots/packing.h"
-#include "node/ballots/shelf.h"
-#include "node/stored_state.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

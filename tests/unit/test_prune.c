@@ -2,7 +2,7 @@
  * node spares. */
 #include "tests/unit/node_fixture.h"
 
-#include "node/ballots/packed.h"
+#include "db/ballot_pages.h"
 #include "node/keep/parts.h"
 #include "storage/anchorlog.h"
 

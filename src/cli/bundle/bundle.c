@@ -3,15 +3,15 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/subprocess.h"
 #include "base/text.h"
 #include "cli/bundle/facts.h"
 #include "cli/bundle/scrub.h"
 #include "cli/bundle/tar.h"
 #include "cli/process.h"
 #include "cli/render.h"
+#include "config/config.h"
 #include "crypto/passphrase.h"
-#include "node/config.h"
-#include "node/notify/child.h"
 #include "storage/lastword.h"
 
 #include <stdlib.h>

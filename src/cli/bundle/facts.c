@@ -4,7 +4,7 @@
 #include "base/files.h"
 #include "base/libc.h"
 #include "cli/render.h"
-#include "node/version.h"
+#include "config/version.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -1,11 +1,11 @@
 #include "cli/bundle/scrub.h"
 
 #include "admin/json.h"
+#include "backup/redact.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/text.h"
 #include "crypto/sign.h"
-#include "node/backup/redact.h"
 
 #include <stdio.h>
 #include <stdlib.h>

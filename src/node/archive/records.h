@@ -3,8 +3,8 @@
 #ifndef BCAI_NODE_ARCHIVE_RECORDS_H
 #define BCAI_NODE_ARCHIVE_RECORDS_H
 
+#include "db/blockstore.h"
 #include "ledger/receipt.h"
-#include "node/blockstore.h"
 
 #include <stdatomic.h>
 

@@ -1,9 +1,9 @@
 /* SPEC backup 5 */
 #include "node/backup/backup.h"
 
+#include "backup/source.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "node/backup/source.h"
 #include "node/chore.h"
 #include "node/snapshot/snapshots.h"
 #include "node/state.h"

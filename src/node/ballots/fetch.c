@@ -8,10 +8,10 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "base/log.h"
-#include "node/ballots/gather.h"
-#include "node/ballots/packed.h"
+#include "db/ballot_pages.h"
+#include "db/ballot_root.h"
+#include "db/stored_state.h"
 #include "node/ballots/piece.h"
-#include "node/stored_state.h"
 
 #include <stdlib.h>
 

@@ -4,7 +4,7 @@
 #ifndef BCAI_NODE_BALLOTS_PIECE_H
 #define BCAI_NODE_BALLOTS_PIECE_H
 
-#include "node/ballots/shelf.h"
+#include "db/ballot_index.h"
 
 #define PIECE_PLACE_BYTES 9u
 /* A piece ends with the record that brings it to this size, or with the vote.

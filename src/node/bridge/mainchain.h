@@ -14,7 +14,7 @@
 #include "node/bridge/bridge.h"
 #include "node/bridge/inquiries.h"
 #include "node/own_txs.h"
-#include "node/config_chain.h"
+#include "config/config_chain.h"
 #include "node/state.h"
 
 struct chain_client;

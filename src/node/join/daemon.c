@@ -1,6 +1,6 @@
 /* A daemon joins by itself where nothing is lost by it: behind `db wipe`, and
  * when it has no block yet and its peers have pruned the one that it needs. */
-#include "node/join/steps.h"
+#include "statesync/steps.h"
 
 #include "base/clock.h"
 #include "base/log.h"

@@ -2,10 +2,10 @@
 #ifndef BCAI_NODE_KEEP_PARTS_H
 #define BCAI_NODE_KEEP_PARTS_H
 
-#include "node/keep/compaction.h"
+#include "db/compaction.h"
+#include "db/prune.h"
 #include "node/keep/forecast.h"
 #include "node/keep/keep.h"
-#include "node/keep/prune.h"
 #include "node/state.h"
 
 struct pruning {

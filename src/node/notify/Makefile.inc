@@ -1,14 +1,11 @@
 libnode_a_SOURCES += \
 	src/node/notify/channel.c src/node/notify/channel.h \
-	src/node/notify/check.c src/node/notify/check.h \
-	src/node/notify/child.c src/node/notify/child.h \
 	src/node/notify/courier.c src/node/notify/courier.h \
 	src/node/notify/diary.c src/node/notify/diary.h \
 	src/node/notify/doubt.c src/node/notify/doubt.h \
 	src/node/notify/news.c src/node/notify/news.h \
 	src/node/notify/notice.c src/node/notify/notice.h \
-	src/node/notify/notify.c src/node/notify/notify.h \
-	src/node/notify/settings.h
+	src/node/notify/notify.c src/node/notify/notify.h
 EXTRA_DIST += src/node/notify/README.md
 
 if HAVE_CMOCKA

@@ -1,9 +1,9 @@
 #include "node/notify/courier.h"
 
+#include "backup/redact.h"
 #include "base/assert.h"
+#include "base/subprocess.h"
 #include "chain/rpc.h"
-#include "node/backup/redact.h"
-#include "node/notify/child.h"
 #include "node/notify/notice.h"
 
 #include <stdio.h>

@@ -7,10 +7,10 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/span.h"
+#include "config/alert_check.h"
 #include "net/address.h"
 #include "node/chore.h"
 #include "node/notify/channel.h"
-#include "node/notify/check.h"
 #include "node/notify/news.h"
 #include "node/state.h"
 

@@ -4,8 +4,8 @@
 
 #include "base/clock.h"
 #include "base/log.h"
-#include "node/snapshot/message.h"
 #include "node/state.h"
+#include "statesync/message.h"
 
 #include <stdlib.h>
 

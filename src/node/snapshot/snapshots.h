@@ -3,7 +3,7 @@
 #ifndef BCAI_NODE_SNAPSHOT_SNAPSHOTS_H
 #define BCAI_NODE_SNAPSHOT_SNAPSHOTS_H
 
-#include "node/snapshot/file.h"
+#include "db/snapshot_file.h"
 
 struct node;
 

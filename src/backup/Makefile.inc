@@ -1,0 +1,20 @@
+noinst_LIBRARIES += libbackup.a
+libbackup_a_SOURCES = \
+	src/backup/file.c src/backup/file.h \
+	src/backup/format.c src/backup/format.h \
+	src/backup/output.c src/backup/output.h \
+	src/backup/pages.c src/backup/pages.h \
+	src/backup/redact.c src/backup/redact.h \
+	src/backup/secrets.c src/backup/secrets.h \
+	src/backup/source.c src/backup/source.h \
+	src/backup/unpack.c src/backup/unpack.h
+libbackup_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
+EXTRA_DIST += src/backup/README.md
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_backup
+TESTS += test_backup
+test_backup_SOURCES = tests/unit/test_backup.c
+test_backup_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_backup_LDADD = libbackup.a $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+endif

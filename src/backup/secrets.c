@@ -1,0 +1,169 @@
+#include "backup/secrets.h"
+
+#include "base/arena.h"
+#include "crypto/envelope.h"
+#include "crypto/key_file.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define KEYS		"keys"
+#define FILES_BYTES_MAX (BACKUP_SECRETS_BYTES_MAX - ENVELOPE_EXTRA_BYTES)
+
+void backup_secrets_forget(struct bytes *files)
+{
+	if (files->data)
+		secret_wipe((void *)files->data, files->size);
+	free((void *)files->data);
+	*files = (struct bytes){NULL, 0};
+}
+
+struct gathering {
+	const char *data_dir;
+	struct writer w;
+	enum err error;
+	struct err_text *text;
+};
+
+static enum err add_file(struct gathering *g, const char *name,
+			 const char *path)
+{
+	struct bytes file;
+	uint8_t *data;
+	enum err e = file_read(&data, &file.size, path, BACKUP_CONFIG_BYTES_MAX,
+			       g->text);
+
+	if (e)
+		return e;
+	file.data = data;
+	backup_record_write(&g->w,
+			    (struct bytes){(const uint8_t *)name, strlen(name)},
+			    file);
+	backup_secrets_forget(&file);
+	return g->w.bad ? err_set(g->text, ERR_TOO_LARGE,
+				  "there are too many keys")
+			: ERR_OK;
+}
+
+static void add_key(void *context, enum err outcome,
+		    const struct key_info *info)
+{
+	struct gathering *g = context;
+	char name[FILE_PATH_BYTES], path[FILE_PATH_BYTES];
+
+	if (!g->error)
+		g->error = keystore_path(name, KEYS, info->name);
+	if (!g->error)
+		g->error = file_path(path, g->data_dir, name);
+	if (!g->error && outcome && outcome != ERR_KEY_KIND)
+		g->error = err_set(g->text, outcome, "%s", path);
+	if (!g->error)
+		g->error = add_file(g, name, path);
+}
+
+static enum err gather(struct gathering *g, const char *config)
+{
+	char keys[FILE_PATH_BYTES];
+	enum err e = add_file(g, BACKUP_CONFIG_NAME, config);
+
+	if (!e || e == ERR_NOT_FOUND)
+		e = file_path(keys, g->data_dir, KEYS);
+	if (!e)
+		e = keystore_list(keys, add_key, g, g->text);
+	return e ? e : g->error;
+}
+
+enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
+			     const char *config,
+			     const struct passphrase *passphrase,
+			     struct err_text *text)
+{
+	struct gathering g = {.data_dir = data_dir, .text = text};
+	struct bytes files;
+	enum err e;
+
+	*sealed = (struct bytes){NULL, 0};
+	writer_init(&g.w, mem_alloc(FILES_BYTES_MAX), FILES_BYTES_MAX);
+	e = gather(&g, config);
+	files = (struct bytes){g.w.data, g.w.size};
+	if (!e) {
+		const size_t size = files.size + ENVELOPE_EXTRA_BYTES;
+		uint8_t *room = mem_alloc(size);
+
+		e = envelope_seal(room, files, passphrase);
+		*sealed = (struct bytes){room, size};
+	}
+	backup_secrets_forget(&files);
+	return e;
+}
+
+static bool is_named(struct bytes path, const char *name)
+{
+	return path.size == strlen(name) &&
+	       memcmp(path.data, name, path.size) == 0;
+}
+
+/* A restore writes there: it must not lead anywhere else. */
+static bool is_key_path(struct bytes path)
+{
+	const size_t around = strlen(KEYS "/.key");
+	char name[KEY_NAME_BYTES] = "", again[FILE_PATH_BYTES];
+
+	if (path.size <= around || path.size - around >= sizeof(name))
+		return false;
+	memcpy(name, path.data + strlen(KEYS "/"), path.size - around);
+	return !keystore_path(again, KEYS, name) && is_named(path, again);
+}
+
+bool backup_secrets_hold(struct bytes files, const struct public_key *node)
+{
+	bool good = true, has_node = false;
+	struct bytes path, file;
+	struct reader r;
+
+	reader_init(&r, files.data, files.size);
+	while (good && backup_record_read(&r, &path, &file)) {
+		struct key_file key;
+
+		if (is_named(path, BACKUP_CONFIG_NAME))
+			continue;
+		good = is_key_path(path) &&
+		       !key_file_decode(&key, file.data, file.size);
+		if (good && is_named(path, KEYS "/node.key"))
+			good = has_node =
+				key.kind == KEY_ED25519 &&
+				public_key_equal(&key.public_key, node);
+		secret_wipe(&key, sizeof(key));
+	}
+	return good && has_node && reader_done(&r);
+}
+
+enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
+			     const struct passphrase *passphrase,
+			     struct err_text *text)
+{
+	const size_t size = f->parts[BACKUP_SECRETS].size;
+	uint8_t *sealed, *room;
+	enum err e;
+
+	*files = (struct bytes){NULL, 0};
+	if (size <= ENVELOPE_EXTRA_BYTES)
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the backup holds no keys");
+	room = mem_alloc(size);
+	*files = (struct bytes){room, size - ENVELOPE_EXTRA_BYTES};
+	e = backup_file_part(f, &sealed, BACKUP_SECRETS, text);
+	if (!e) {
+		e = envelope_open(room, (struct bytes){sealed, size},
+				  passphrase);
+		if (!e && !backup_secrets_hold(*files, &f->about.node))
+			e = ERR_CHECK_FAILED;
+		if (e)
+			err_set(text, e, "the keys in the backup");
+	}
+	free(sealed);
+	if (e)
+		backup_secrets_forget(files);
+	return e;
+}

@@ -1,0 +1,113 @@
+#include "config/alert_check.h"
+
+#include "base/nearest.h"
+#include "governance/detectors/detect.h"
+#include "monitor/rules.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define SEPARATORS ", \t"
+
+bool notify_omits(const struct notify_settings *s, const char *name)
+{
+	for (const char *at = s->omit; *(at += strspn(at, SEPARATORS));) {
+		const size_t size = strcspn(at, SEPARATORS);
+
+		if (size == strlen(name) && strncasecmp(at, name, size) == 0)
+			return true;
+		at += size;
+	}
+	return false;
+}
+
+/* The rules, then the detectors; NULL behind the last. */
+static const char *alert_name(unsigned i)
+{
+	return i < RULE_COUNT ? rule_get((enum rule_id)i)->name
+			      : detector_name(i - RULE_COUNT + 1);
+}
+
+static enum err check_name(const char *word, struct err_text *text)
+{
+	const char *best = alert_name(0), *name;
+
+	for (unsigned i = 0; (name = alert_name(i)); i++) {
+		if (strcasecmp(word, name) == 0)
+			return ERR_OK;
+		if (nearest_distance(word, name) < nearest_distance(word, best))
+			best = name;
+	}
+	return err_set(text, ERR_CONFIG,
+		       "alerts.omit: no alert is called \"%s\"; did you mean "
+		       "\"%s\"?",
+		       word, best);
+}
+
+/* Of a script the system would say that it is not there. */
+static enum err check_interpreter(const char *path, struct err_text *text)
+{
+	char line[256] = "", *program = line + 2;
+	FILE *f = fopen(path, "re");
+	const bool is_script =
+		f && fgets(line, sizeof(line), f) && strstr(line, "#!");
+
+	if (f)
+		fclose(f);
+	if (!is_script)
+		return ERR_OK;
+	if (strncmp(line, "\xef\xbb\xbf#!", 5) == 0 ||
+	    (line[0] == '#' && strchr(line, '\r')))
+		return err_set(
+			text, ERR_CONFIG,
+			"alerts.command: %.120s was saved as on Windows; "
+			"save it with LF and without a byte order mark",
+			path);
+	program += strspn(program, " \t");
+	program[strcspn(program, " \t\n")] = '\0';
+	if (strncmp(line, "#!", 2) != 0 || access(program, X_OK) == 0)
+		return ERR_OK;
+	return err_set(text, ERR_CONFIG,
+		       "alerts.command: %.120s needs %.60s: %s", path, program,
+		       strerror(errno));
+}
+
+static enum err check_command(const char *path, struct err_text *text)
+{
+	struct stat st;
+	const bool there = stat(path, &st) == 0;
+
+	/* What follows a blank may be a secret. */
+	if (!there && strchr(path, ' '))
+		return err_set(text, ERR_CONFIG,
+			       "alerts.command: %.*s …: %s; it takes no "
+			       "arguments, put them into a script",
+			       (int)strcspn(path, " "), path, strerror(errno));
+	if (!there)
+		return err_set(text, ERR_CONFIG, "alerts.command: %.150s: %s",
+			       path, strerror(errno));
+	if (!S_ISREG(st.st_mode) || access(path, X_OK) != 0)
+		return err_set(
+			text, ERR_CONFIG, "alerts.command: %.150s is %s", path,
+			S_ISREG(st.st_mode) ? "not executable" : "no program");
+	return check_interpreter(path, text);
+}
+
+enum err notify_check(const struct notify_settings *s, struct err_text *text)
+{
+	enum err e = s->command[0] ? check_command(s->command, text) : ERR_OK;
+
+	for (const char *at = s->omit; !e && *(at += strspn(at, SEPARATORS));) {
+		const size_t size = strcspn(at, SEPARATORS);
+		char word[64];
+
+		snprintf(word, sizeof(word), "%.*s", (int)size, at);
+		e = check_name(word, text);
+		at += size;
+	}
+	return e;
+}

@@ -1,0 +1,74 @@
+noinst_LIBRARIES += libdb.a
+libdb_a_SOURCES = \
+	src/db/ballot_check.c \
+	src/db/ballot_index.c src/db/ballot_index.h \
+	src/db/ballot_packing.c src/db/ballot_packing.h \
+	src/db/ballot_pages.c src/db/ballot_pages.h \
+	src/db/ballot_root.c src/db/ballot_root.h \
+	src/db/ballot_run_counts.c src/db/ballot_run_counts.h \
+	src/db/blockstore.c src/db/blockstore.h \
+	src/db/compaction.c src/db/compaction.h \
+	src/db/join_stage.c \
+	src/db/prune.c src/db/prune.h \
+	src/db/snapshot_file.c src/db/snapshot_file.h \
+	src/db/stake_maturity.c src/db/stake_maturity.h \
+	src/db/stored_state.c src/db/stored_state.h
+libdb_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
+EXTRA_DIST += src/db/README.md
+
+check_PROGRAMS += tests/fuzz/replay_ballots
+tests_fuzz_replay_ballots_SOURCES = \
+	tests/fuzz/fuzz_ballots.c tests/fuzz/replay.c
+tests_fuzz_replay_ballots_LDADD = libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS)
+
+if LIBFUZZER
+noinst_PROGRAMS += tests/fuzz/fuzz_ballots
+tests_fuzz_fuzz_ballots_SOURCES = tests/fuzz/fuzz_ballots.c
+tests_fuzz_fuzz_ballots_LDADD = $(tests_fuzz_replay_ballots_LDADD)
+tests_fuzz_fuzz_ballots_LDFLAGS = $(LIBFUZZER_LINK)
+endif
+
+check_PROGRAMS += tests/bench/closing
+tests_bench_closing_SOURCES = tests/bench/closing.c
+tests_bench_closing_LDADD = $(LEDGER_LIBS)
+
+if HAVE_CMOCKA
+check_PROGRAMS += test_blockstore
+TESTS += test_blockstore
+test_blockstore_SOURCES = tests/unit/test_blockstore.c
+test_blockstore_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_blockstore_LDADD = libdb.a libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) \
+	$(CRYPTO_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_matured
+TESTS += test_matured
+test_matured_SOURCES = tests/unit/test_matured.c
+test_matured_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_matured_LDADD = $(test_blockstore_LDADD)
+
+check_PROGRAMS += test_compaction
+TESTS += test_compaction
+test_compaction_SOURCES = tests/unit/test_compaction.c
+test_compaction_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_compaction_LDADD = $(test_blockstore_LDADD)
+
+check_PROGRAMS += test_prune
+TESTS += test_prune
+test_prune_SOURCES = tests/unit/test_prune.c $(NODE_FIXTURE)
+test_prune_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_prune_LDADD = libdb.a $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_closed
+TESTS += test_closed
+test_closed_SOURCES = tests/unit/test_closed.c \
+	tests/unit/governance_fixture.c tests/unit/governance_fixture.h
+test_closed_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_closed_LDADD = libdb.a libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_packing
+TESTS += test_packing
+test_packing_SOURCES = tests/unit/test_packing.c \
+	tests/unit/governance_fixture.c tests/unit/governance_fixture.h
+test_packing_CFLAGS = $(test_closed_CFLAGS)
+test_packing_LDADD = $(test_closed_LDADD)
+endif

@@ -1,0 +1,201 @@
+#include "db/ballot_packing.h"
+
+#include "base/arena.h"
+#include "db/ballot_pages.h"
+#include "db/ballot_run_counts.h"
+#include "governance/records.h"
+
+#include <stdlib.h>
+
+#define RUN_BYTES 16384u
+/* Looking one ballot up reads a page; it fits a block of LevelDB. */
+#define PAGE_BYTES 3072u
+/* Deleted with each ballot of a closing vote, so in its slices. A vote has no
+ * more runs than that for each, though all change as often as they may. */
+#define RUNS_A_BALLOT (LIMIT_BALLOT_CHANGES / PACKING_CROWD + 1u)
+
+struct packing {
+	struct ledger *ledger;
+	struct run_counts counts;
+	struct store_batch *to; /* Borrowed for a block. */
+	bool makes_runs;
+
+	/* What is being filled. */
+	enum { FILLS_NOTHING, FILLS_RUN, FILLS_PAGE } fills;
+	uint32_t number;
+	uint32_t ballots;   /* in the run */
+	uint32_t runs_left; /* of the closing vote, to be deleted */
+	struct writer w;
+	uint8_t room[RUN_BYTES + PACKED_ENTRY_BYTES_MAX];
+};
+
+enum err packing_new(struct packing **out, struct ledger *ledger,
+		     struct store *s, struct err_text *text)
+{
+	struct packing *p = mem_alloc(sizeof(*p));
+
+	*out = p;
+	p->ledger = ledger;
+	writer_init(&p->w, p->room, sizeof(p->room));
+	return run_counts_read(&p->counts, s, text);
+}
+
+void packing_free(struct packing **p)
+{
+	if (*p)
+		free((*p)->counts.list);
+	free(*p);
+	*p = NULL;
+}
+
+static bool is_ballot(struct bytes key, uint32_t *number, uint32_t *account)
+{
+	return key.data[0] == RECORD_BALLOT &&
+	       key_numbered_read(key, number, account);
+}
+
+static void put_single(struct packing *p, struct bytes key, struct bytes record)
+{
+	const struct store_key stored = key_state(key);
+
+	blockstore_put(p->to, &stored, record.data, record.size);
+}
+
+static void put_singles(struct packing *p)
+{
+	struct governance_key key;
+	struct bytes record;
+	struct reader r;
+	uint32_t account;
+
+	reader_init(&r, p->room, p->w.size);
+	while (packed_entry_read(&r, &account, &record)) {
+		governance_key_ballot(&key, p->number, account);
+		put_single(p, (struct bytes){key.data, key.size}, record);
+	}
+}
+
+static void put_filled(struct packing *p, enum packed_key letter,
+		       uint32_t place)
+{
+	const struct store_key key = key_numbered(letter, p->number, place);
+
+	blockstore_put(p->to, &key, p->room, p->w.size);
+	p->w.size = 0;
+}
+
+static void drop_runs(struct packing *p, uint32_t most)
+{
+	for (; most > 0 && p->runs_left > 0; most--) {
+		const struct store_key key =
+			key_numbered(PACKED_RUN, p->number, --p->runs_left);
+
+		store_batch_delete(p->to, key.data, key.size);
+	}
+}
+
+static void finish(struct packing *p)
+{
+	if (p->fills == FILLS_PAGE) {
+		put_filled(p, PACKED_PAGE, PACKED_END);
+		drop_runs(p, UINT32_MAX);
+	} else if (p->ballots >= PACKING_CROWD) {
+		put_filled(p, PACKED_RUN,
+			   run_counts_add(&p->counts, p->number));
+	} else {
+		put_singles(p);
+	}
+	p->fills = FILLS_NOTHING;
+	p->ballots = 0;
+	p->w.size = 0;
+}
+
+static void on_put(void *context, struct bytes key, struct bytes record)
+{
+	struct packing *p = context;
+	uint32_t number, account;
+
+	if (!p->makes_runs || record.size > PACKED_RECORD_BYTES_MAX ||
+	    !is_ballot(key, &number, &account)) {
+		put_single(p, key, record);
+		return;
+	}
+	if (p->fills != FILLS_RUN || p->number != number ||
+	    p->w.size >= RUN_BYTES)
+		finish(p);
+	p->fills = FILLS_RUN;
+	p->number = number;
+	p->ballots++;
+	packed_entry_write(&p->w, account, record);
+}
+
+static void on_remove(void *context, struct bytes key)
+{
+	const struct packing *p = context;
+	const struct store_key stored = key_state(key);
+
+	store_batch_delete(p->to, stored.data, stored.size);
+}
+
+static void on_closed(void *context, struct bytes key, struct bytes value)
+{
+	struct packing *p = context;
+	uint32_t number, account;
+
+	if (!is_ballot(key, &number, &account))
+		return;
+	if (p->fills != FILLS_PAGE || p->number != number) {
+		finish(p);
+		p->runs_left = run_counts_take(&p->counts, number);
+		if (p->runs_left == 0)
+			return;
+		p->fills = FILLS_PAGE;
+		p->number = number;
+	}
+	drop_runs(p, RUNS_A_BALLOT);
+	if (value.size <= PACKED_RECORD_BYTES_MAX)
+		packed_entry_write(&p->w, account, value);
+	if (p->w.size >= PAGE_BYTES)
+		put_filled(p, PACKED_PAGE, account);
+}
+
+struct ledger_sink packing_begin(struct packing *p, struct store_batch *to)
+{
+	const uint64_t height = ledger_last_block(p->ledger)->height + 1;
+
+	p->to = to;
+	p->makes_runs = governance_protocol(ledger_governance(p->ledger),
+					    height) >= PROTOCOL_PAPERS;
+	return (struct ledger_sink){.put = on_put,
+				    .context = p,
+				    .remove = on_remove,
+				    .closed = on_closed};
+}
+
+void packing_end(struct packing *p)
+{
+	finish(p);
+	p->to = NULL;
+}
+
+enum err packing_get(const struct packing *p, struct store *s, uint8_t **record,
+		     size_t *size, struct bytes key, uint64_t written_height)
+{
+	const struct store_key stored = key_state(key);
+	struct statetree_value value;
+	struct ballot_record ballot;
+	uint32_t number, account;
+
+	if (!is_ballot(key, &number, &account))
+		return blockstore_get(s, &stored, record, size);
+	if (!run_counts_has(&p->counts, number) ||
+	    !statetree_get(ledger_tree(p->ledger), &value, key) ||
+	    value.size > PACKED_RECORD_BYTES_MAX)
+		return packed_get(s, record, size, number, account);
+	if (ballot_record_read(&ballot, (struct bytes){value.b, value.size}) ||
+	    ballot.height > written_height)
+		return ERR_NOT_FOUND;
+	*record = mem_copy(value.b, value.size);
+	*size = value.size;
+	return ERR_OK;
+}

@@ -1,0 +1,367 @@
+/* The chunks of one snapshot from all peers that have it, each verified as it
+ * comes and written to its place. What is in the file tells a later run where
+ * to go on. SPEC snapshots 4.2. */
+#include "statesync/steps.h"
+
+#include "base/clock.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+/* Then another peer is asked for the same chunk. */
+#define OVERDUE_MS 2000u
+/* Who had no head may have it by then. */
+#define HEAD_AGAIN_MS 500u
+/* So long without anybody who has it, or makes it. */
+#define DESERTED_MS 1200u
+#define HERE	    UINT64_MAX
+
+struct download {
+	struct sources *sources;
+	const struct source *by;
+	struct snapshot_file *file; /* NULL: no head yet */
+	uint64_t *asked_ms;	    /* by chunk; 0: never; or HERE */
+	uint32_t fresh;		    /* all below it were asked for */
+	uint32_t missing;
+	uint64_t had, have; /* bytes */
+	uint64_t moved_ms;  /* when `have` last grew by a full chunk, to: */
+	uint64_t moved_to;
+	struct err_text *text;
+};
+
+static bool is_chosen(const struct download *d, const struct snapshot_head *h)
+{
+	return hash_equal(&h->certificate.checkpoint.state_root,
+			  &d->by->offer.state_root) &&
+	       hash_equal(&h->certificate.checkpoint.block,
+			  &d->by->offer.block) &&
+	       lineage_certifies(&d->by->lineage, &h->certificate);
+}
+
+static void note_here(struct download *d, uint32_t chunk)
+{
+	d->asked_ms[chunk] = HERE;
+	d->missing--;
+	d->have += d->file->head->chunks[chunk].size;
+}
+
+/* A hole, or half a chunk, does not hash right. */
+static void take_stock(struct download *d)
+{
+	const struct snapshot_head *head = d->file->head;
+	uint8_t *room = mem_alloc(SNAPSHOT_CHUNK_BYTES_MAX);
+
+	free(d->asked_ms);
+	d->asked_ms = mem_alloc(head->count * sizeof(*d->asked_ms));
+	d->missing = head->count;
+	d->fresh = 0;
+	d->have = 0;
+	for (uint32_t i = 0; i < head->count; i++) {
+		const struct bytes raw = {room, head->chunks[i].size};
+
+		if (snapshot_file_read(d->file, room, i, NULL) == ERR_OK &&
+		    snapshot_chunk_holds(&head->chunks[i], raw))
+			note_here(d, i);
+	}
+	free(room);
+	d->had = d->moved_to = d->have;
+	d->moved_ms = clock_mono_ms();
+	d->sources->result->resumed = head->count - d->missing;
+}
+
+/* ---- Heads ---- */
+
+static bool has_cut(const struct source *p, const struct snapshot_head *head)
+{
+	return p->has_head && hash_equal(&p->cut, &head->cut);
+}
+
+static size_t support(const struct sources *s, const struct snapshot_head *head)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < s->count; i++)
+		count += has_cut(&s->list[i], head);
+	return count;
+}
+
+static bool serves(const struct download *d, const struct source *p)
+{
+	return d->file && has_cut(p, d->file->head);
+}
+
+static enum err begin_file(struct download *d, const struct snapshot_head *head)
+{
+	const struct join_order *order = d->sources->order;
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, order->data_dir, JOIN_SNAPSHOT);
+
+	/* Answers under way are of another list of chunks. */
+	for (size_t i = 0; i < d->sources->count; i++) {
+		struct source *p = &d->sources->list[i];
+
+		for (size_t k = 0; serves(d, p) && k < SOURCE_ASKS; k++)
+			ask_clear(&p->asks[k]);
+	}
+	snapshot_file_close(&d->file);
+	if (!e)
+		e = snapshot_file_begin(&d->file, path, head,
+					&order->genesis_hash, d->text);
+	if (!e)
+		take_stock(d);
+	return e;
+}
+
+static bool is_stalled(const struct download *d, uint64_t times)
+{
+	return clock_mono_ms() >
+	       d->moved_ms + times * d->sources->order->patience_ms;
+}
+
+/* A true state can be cut in a way that nobody else serves. Most peers win, as
+ * long as nothing is lost by that; later on whoever does not deliver loses. */
+static bool takes_over(struct download *d, const struct snapshot_head *head)
+{
+	struct sources *s = d->sources;
+
+	if (!d->file || hash_equal(&head->cut, &d->file->head->cut))
+		return !d->file;
+	if (!is_stalled(d, 1))
+		return d->have == 0 &&
+		       support(s, head) > support(s, d->file->head);
+	for (size_t i = 0; i < s->count; i++) {
+		if (serves(d, &s->list[i]))
+			source_drop(s, &s->list[i],
+				    "lists other chunks than other peers, and "
+				    "does not give them");
+	}
+	return true;
+}
+
+static enum err take_head(struct download *d, struct source *p,
+			  struct bytes raw)
+{
+	struct sources *s = d->sources;
+	struct err_text why = {"it is not the certified one"};
+	struct snapshot_head *head;
+	enum err e = ERR_OK;
+
+	if (snapshot_head_read(&head, &s->order->genesis_hash, raw, &why) ||
+	    !is_chosen(d, head)) {
+		source_drop(s, p, "sent a false snapshot: %s", why.text);
+	} else if (p->has_head && !has_cut(p, head)) {
+		source_drop(s, p, "sent two lists of chunks");
+	} else {
+		p->has_head = true;
+		p->cut = head->cut;
+		if (takes_over(d, head))
+			e = begin_file(d, head);
+	}
+	snapshot_head_free(&head);
+	return e;
+}
+
+static enum err ask_head(struct download *d, struct source *p)
+{
+	struct ask *ask = &p->asks[0];
+	enum err e = ERR_OK;
+
+	if (ask->state == ASK_HERE) {
+		ask->state = ASK_NONE;
+		e = take_head(d, p, ask->answer);
+	} else if (!ask_is_open(ask) &&
+		   clock_mono_ms() > ask->sent_ms + HEAD_AGAIN_MS) {
+		source_ask(d->sources, p, ask,
+			   (struct snapshot_question){SNAPSHOT_HEAD,
+						      d->by->offer.height, 0});
+	}
+	return e;
+}
+
+/* ---- Chunks ---- */
+
+static bool is_asked_of(const struct source *p, uint32_t chunk)
+{
+	for (size_t i = 0; i < SOURCE_ASKS; i++) {
+		if (p->asks[i].state != ASK_FREE &&
+		    p->asks[i].question.index == chunk)
+			return true;
+	}
+	return false;
+}
+
+static bool is_with_anybody(const struct download *d, uint32_t chunk)
+{
+	for (size_t i = 0; i < d->sources->count; i++) {
+		const struct source *p = &d->sources->list[i];
+
+		if (serves(d, p) && is_asked_of(p, chunk))
+			return true;
+	}
+	return false;
+}
+
+/* One that nobody was asked for, else one that does not come. */
+static bool pick(struct download *d, const struct source *p, uint32_t *chunk)
+{
+	const uint32_t count = d->file->head->count;
+	const uint64_t now = clock_mono_ms();
+
+	while (d->fresh < count && d->asked_ms[d->fresh] != 0)
+		d->fresh++;
+	*chunk = d->fresh;
+	for (uint32_t i = 0; *chunk == count && i < count; i++) {
+		if (d->asked_ms[i] != HERE && !is_asked_of(p, i) &&
+		    (now > d->asked_ms[i] + OVERDUE_MS ||
+		     !is_with_anybody(d, i)))
+			*chunk = i;
+	}
+	if (*chunk < count)
+		d->asked_ms[*chunk] = now;
+	return *chunk < count;
+}
+
+/* On a slow link one at a time, or each would be overdue. */
+static void note_pace(struct download *d, struct source *p,
+		      const struct ask *ask)
+{
+	const uint64_t now = clock_mono_ms();
+
+	d->sources->chunk_ms = now;
+	if (now > ask->sent_ms + OVERDUE_MS)
+		p->window = 0;
+	else if (p->window + 1 < SOURCE_ASKS)
+		p->window++;
+	if (d->have >= d->moved_to + SNAPSHOT_CHUNK_BYTES_MAX) {
+		d->moved_to = d->have;
+		d->moved_ms = now;
+	}
+}
+
+static enum err take_chunk(struct download *d, struct source *p,
+			   const struct ask *ask)
+{
+	const struct join_teller *teller = &d->sources->order->teller;
+	const struct snapshot_head *head = d->file->head;
+	const uint32_t chunk = ask->question.index;
+	enum err e;
+
+	if (ask->state == ASK_NONE) {
+		source_name(d->sources, p, "stopped serving in the middle");
+		source_forget(p);
+		if (++p->broken_offers >= BROKEN_OFFERS_MAX)
+			source_drop(d->sources, p, "stopped serving again");
+		return ERR_OK;
+	}
+	if (!snapshot_chunk_holds(&head->chunks[chunk], ask->answer)) {
+		source_drop(d->sources, p, "sent a false chunk (number %u)",
+			    chunk);
+		return ERR_OK;
+	}
+	note_pace(d, p, ask);
+	if (d->asked_ms[chunk] == HERE)
+		return ERR_OK;
+	e = snapshot_file_write(d->file, chunk, ask->answer.data, d->text);
+	note_here(d, chunk);
+	p->peer->chunks++;
+	teller->progress(teller->context, d->had, d->have, head->bytes);
+	return e;
+}
+
+static enum err ask_chunks(struct download *d, struct source *p)
+{
+	struct snapshot_question q = {SNAPSHOT_CHUNK, d->by->offer.height, 0};
+	enum err e = ERR_OK;
+
+	for (size_t i = 0; !e && i < SOURCE_ASKS; i++) {
+		struct ask *ask = &p->asks[i];
+
+		if (ask_is_open(ask))
+			continue;
+		if (ask->question.topic == SNAPSHOT_CHUNK)
+			e = take_chunk(d, p, ask);
+		ask_clear(ask);
+		if (i <= p->window && serves(d, p) && pick(d, p, &q.index))
+			source_ask(d->sources, p, ask, q);
+	}
+	return e;
+}
+
+/* ---- All of it ---- */
+
+/* Who has not helped, and has not been named for it yet. */
+static void name_idle(const struct download *d, struct source *p)
+{
+	if (p->offer.height > 0 && p->offer.height < d->by->offer.height &&
+	    !p->has_head)
+		source_name(d->sources, p,
+			    "offered an older snapshot, of height %" PRIu64,
+			    p->offer.height);
+	for (size_t i = 0; i < SOURCE_ASKS; i++) {
+		if (p->asks[i].state == ASK_SENT &&
+		    clock_mono_ms() >= p->asks[i].began_ms + OVERDUE_MS &&
+		    clock_mono_ms() >= p->heard_ms + OVERDUE_MS / 2)
+			source_name(d->sources, p, "stopped answering");
+	}
+}
+
+/* "None" comes within a trip; who says so again and again gives no hope. */
+static bool gives_hope(const struct source *p)
+{
+	const struct ask *ask = &p->asks[0];
+
+	return p->has_head ||
+	       (ask_is_open(ask) &&
+		(!p->lacked_head || p->heard_ms > ask->began_ms));
+}
+
+static enum err fetch(struct download *d)
+{
+	struct sources *s = d->sources;
+	uint64_t hoped_ms = clock_mono_ms();
+	enum err e = ERR_OK;
+
+	while (!e && (!d->file || d->missing > 0)) {
+		sources_turn(s);
+		for (size_t i = 0; !e && i < s->count; i++) {
+			struct source *p = &s->list[i];
+
+			if (!source_is_usable(s, p))
+				continue;
+			p->lacked_head |= p->asks[0].state == ASK_NONE;
+			e = serves(d, p) ? ask_chunks(d, p) : ask_head(d, p);
+			if (gives_hope(p) && is_stalled(d, MAKING_PATIENCE))
+				source_drop(s, p,
+					    "does not give what it offers");
+			if (gives_hope(p))
+				hoped_ms = clock_mono_ms();
+		}
+		if (!e && clock_mono_ms() > hoped_ms + DESERTED_MS)
+			e = ERR_NO_SOURCE;
+	}
+	return e;
+}
+
+enum err download(struct sources *s, struct snapshot_file **file,
+		  const struct source *by, struct err_text *text)
+{
+	struct download d = {.sources = s,
+			     .by = by,
+			     .file = *file,
+			     .moved_ms = clock_mono_ms(),
+			     .text = text};
+	enum err e;
+
+	sources_forget(s);
+	if (d.file && is_chosen(&d, d.file->head))
+		take_stock(&d);
+	else
+		snapshot_file_close(&d.file);
+	e = fetch(&d);
+	for (size_t i = 0; !e && i < s->count; i++)
+		name_idle(&d, &s->list[i]);
+	sources_forget(s);
+	free(d.asked_ms);
+	*file = d.file;
+	return e;
+}

@@ -1,0 +1,108 @@
+/* The steps in their order, and again with other peers when some fail. */
+#include "statesync/steps.h"
+
+#include <fcntl.h>
+#include <string.h>
+
+/* ERR_NO_SOURCE: another round may bring it. */
+static enum err take(struct sources *s, struct snapshot_file **file,
+		     struct source *by, struct err_text *text)
+{
+	const uint32_t gave = by->peer->chunks;
+	const struct snapshot_head *head;
+	struct electorate validators;
+	enum err e;
+
+	lineage_validators(&by->lineage, &validators, by->lineage.last);
+	sources_prefer(s, &validators);
+	e = download(s, file, by, text);
+	if (e == ERR_NO_SOURCE && by->peer->chunks == gave &&
+	    ++by->broken_offers >= BROKEN_OFFERS_MAX)
+		source_drop(s, by, "does not give what it offers");
+	if (e)
+		return e;
+	head = (*file)->head;
+	/* Behind the last block of an epoch the node begins in the next. */
+	if (!offers_prove(s, by,
+			  head->header.epoch + block_seals(&head->header)))
+		return ERR_NO_SOURCE;
+	s->result->checkpoint = head->certificate.checkpoint;
+	s->result->bytes = head->bytes;
+	s->result->chunks = head->count;
+	return install(s, *file, by, text);
+}
+
+/* That is no failure where nobody ever had one, as in a network that is new. */
+static enum err without_offer(const struct sources *s, bool begun,
+			      struct err_text *text)
+{
+	const struct source *faulty = NULL;
+	bool reached = false, doubted = false;
+	enum err e = ERR_NO_SOURCE;
+
+	for (size_t i = s->count; i-- > 0;) {
+		const struct source *p = &s->list[i];
+
+		reached |= p->up && !p->dropped;
+		doubted |= p->named && p->offer.height > 0 && !p->confirmed;
+		if (p->peer->fault.text[0])
+			faulty = p;
+	}
+	if (reached && !begun)
+		e = s->order->witness_count > 0 &&
+				    (doubted || !s->order->may_replay)
+			    ? ERR_CHECK_FAILED
+			    : ERR_OK;
+	if (e && faulty)
+		return err_set(text, e, "peer %s %.180s", faulty->name,
+			       faulty->peer->fault.text);
+	if (e == ERR_CHECK_FAILED)
+		return err_set(text, e,
+			       "no peer has a snapshot whose history could be "
+			       "compared");
+	return e ? err_set(text, e, "none answers") : ERR_OK;
+}
+
+static enum err run_rounds(struct sources *s, struct snapshot_file **file,
+			   struct err_text *text)
+{
+	enum err e = ERR_NO_SOURCE;
+
+	for (bool begun = false; e == ERR_NO_SOURCE; begun = true) {
+		struct source *by = NULL;
+
+		e = offers_choose(
+			s, &by, *file ? (*file)->head->header.height : 0, text);
+		if (!e && !by)
+			return without_offer(s, begun, text);
+		s->result->compared = e == ERR_OK;
+		if (e || s->order->compare_only)
+			return e;
+		e = take(s, file, by, text);
+	}
+	return e;
+}
+
+enum err join_run(struct join_result *out, const struct join_order *order,
+		  struct err_text *text)
+{
+	struct snapshot_file *file = NULL;
+	struct sources *s = NULL;
+	char path[FILE_PATH_BYTES];
+	enum err e = file_make_folder(path, order->data_dir, JOIN_FOLDER, text);
+
+	memset(out, 0, sizeof(*out));
+	if (!e)
+		e = file_path(path, order->data_dir, JOIN_SNAPSHOT);
+	/* One that cannot be read is begun anew. */
+	if (!e && snapshot_file_open(&file, path, O_RDWR, &order->genesis_hash,
+				     NULL) != ERR_OK)
+		file = NULL;
+	if (!e)
+		e = sources_open(&s, out, order, text);
+	if (!e)
+		e = run_rounds(s, &file, text);
+	sources_close(&s);
+	snapshot_file_close(&file);
+	return e;
+}

@@ -1,0 +1,217 @@
+/* Which checkpoint to join at: the newest that a peer proves from the genesis,
+ * and that no witness and no other peer contradicts. SPEC snapshots 4.1. */
+#include "statesync/steps.h"
+
+#include "base/clock.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+/* For the others, once one peer has answered. */
+#define GRACE_MS 1500u
+/* Older offers may no longer stand. */
+#define FRESH_MS 3000u
+
+bool offers_prove(struct sources *s, struct source *p, uint32_t epoch)
+{
+	struct lineage *l = &p->lineage;
+	struct err_text why = {""};
+	struct bytes answer;
+	struct reader r;
+
+	while (l->last < epoch) {
+		if (!source_call(s, p, &answer, SNAPSHOT_EPOCHS, l->last + 1)) {
+			if (p->up)
+				source_drop(s, p, "has no proof of epoch %u",
+					    l->last + 1);
+			return false;
+		}
+		reader_init(&r, answer.data, answer.size);
+		while (reader_left(&r) > 0) {
+			if (lineage_add(l, read_blob(&r, answer.size), &why)) {
+				source_drop(s, p, "lied about %s", why.text);
+				return false;
+			}
+		}
+	}
+	return true;
+}
+
+/* Not the place of source_call(), which is used while offers wait. */
+static struct ask *offer_ask(struct source *p)
+{
+	return &p->asks[1];
+}
+
+/* An answer, or a release that knows no snapshots. */
+static bool has_told(const struct sources *s, struct source *p)
+{
+	enum ask_state state = offer_ask(p)->state;
+
+	return p->up && !p->dropped &&
+	       (!source_is_usable(s, p) || state == ASK_HERE ||
+		state == ASK_NONE);
+}
+
+static void gather(struct sources *s, uint64_t begun)
+{
+	const struct snapshot_question question = {SNAPSHOT_OFFER, begun, 0};
+	uint64_t until_ms = clock_mono_ms() + s->order->patience_ms;
+	bool done = false;
+
+	sources_forget(s);
+	while (!done && clock_mono_ms() < until_ms) {
+		bool told = false, awaited = false, offered = false;
+
+		sources_turn(s);
+		for (size_t i = 0; i < s->count; i++) {
+			struct source *p = &s->list[i];
+
+			if (source_is_usable(s, p) &&
+			    offer_ask(p)->state == ASK_FREE)
+				source_ask(s, p, offer_ask(p), question);
+			told |= has_told(s, p);
+			offered |= offer_ask(p)->state == ASK_HERE;
+			awaited |= (p->up || p->named) && !p->dropped &&
+				   !has_told(s, p);
+		}
+		if ((offered || (told && !awaited)) &&
+		    until_ms > clock_mono_ms() + GRACE_MS)
+			until_ms = clock_mono_ms() + GRACE_MS;
+		done = offered && !awaited;
+	}
+}
+
+static void take_offer(struct sources *s, struct source *p, struct bytes answer)
+{
+	struct checkpoint_certificate c;
+	struct bytes raw;
+	struct reader r;
+
+	reader_init(&r, answer.data, answer.size);
+	raw = read_blob(&r, CHECKPOINT_CERTIFICATE_BYTES_MAX);
+	reader_init(&r, raw.data, raw.size);
+	checkpoint_certificate_read(&r, &c);
+	if (reader_done(&r) && offers_prove(s, p, c.checkpoint.epoch) &&
+	    lineage_certifies(&p->lineage, &c))
+		p->offer = c.checkpoint;
+	else if (p->up)
+		source_drop(s, p, "offered a checkpoint that no quorum signed");
+}
+
+/* One that the operator has not named cannot stop the join by its lie. */
+static enum err confirm(struct sources *s, struct source *p,
+			struct err_text *text)
+{
+	struct err_text why = {""};
+	enum err e = ERR_OK;
+
+	p->confirmed = p->vouched && p->offer.epoch >= p->vouched_epoch;
+	if (p->confirmed)
+		return ERR_OK;
+	for (size_t i = 0; !e && i < s->order->witness_count; i++)
+		e = witness_compare(s, p, &s->order->witnesses[i], &why);
+	p->confirmed = p->vouched = e == ERR_OK;
+	if (e == ERR_NOT_FOUND)
+		source_name(s, p, "%s", why.text);
+	if (e != ERR_CHECK_FAILED)
+		return ERR_OK;
+	source_drop(s, p, "%s", why.text);
+	return p->named ? err_set(text, e, "do not believe peer %s: it %.160s",
+				  p->name, why.text)
+			: ERR_OK;
+}
+
+static enum err examine(struct sources *s, struct source *p,
+			struct err_text *text)
+{
+	const struct bytes answer = offer_ask(p)->answer;
+
+	/* It must outlast the peer, which may go while it is asked for more. */
+	offer_ask(p)->answer.data = NULL;
+	p->offer.height = 0;
+	p->confirmed = false;
+	if (answer.data)
+		take_offer(s, p, answer);
+	free((void *)answer.data);
+	return p->offer.height > 0 ? confirm(s, p, text) : ERR_OK;
+}
+
+/* Of epochs before a witness the state itself tells, when it is installed. */
+static bool contradict(const struct source *a, const struct source *b)
+{
+	return lineage_fork(&a->lineage, &b->lineage) > a->vouched_epoch ||
+	       lineage_is_past(&a->lineage, &b->offer) ||
+	       lineage_is_past(&b->lineage, &a->offer) ||
+	       (a->offer.height == b->offer.height &&
+		!hash_equal(&a->offer.state_root, &b->offer.state_root));
+}
+
+static bool follows_base(const struct source *p, const struct join_base *base)
+{
+	struct block_header end;
+
+	if (p->offer.height <= base->height || p->offer.epoch < base->epoch)
+		return false;
+	if (base->epoch == 0)
+		return true;
+	lineage_end(&p->lineage, &end, base->epoch - 1);
+	return hash_equal(&end.set_change, &base->validators);
+}
+
+static bool is_better(const struct source *p, const struct source *best,
+		      uint64_t begun)
+{
+	if (!best || best->offer.height == begun)
+		return !best;
+	return p->offer.height == begun || p->offer.height > best->offer.height;
+}
+
+/* *again: it took long, or a false offer has cut the wait for others short. */
+static enum err examine_all(struct sources *s, bool *again,
+			    struct err_text *text)
+{
+	const uint64_t began_ms = clock_mono_ms();
+	bool dropped = false, confirmed = false;
+	enum err e = ERR_OK;
+
+	for (size_t i = 0; !e && i < s->count; i++) {
+		struct source *p = &s->list[i];
+		bool before = p->dropped;
+
+		e = examine(s, p, text);
+		dropped |= p->dropped && !before;
+		confirmed |= p->confirmed;
+	}
+	*again = confirmed ? clock_mono_ms() > began_ms + FRESH_MS : dropped;
+	return e;
+}
+
+enum err offers_choose(struct sources *s, struct source **out, uint64_t begun,
+		       struct err_text *text)
+{
+	struct source *best = NULL;
+	enum err e = ERR_OK;
+
+	for (bool again = true; !e && again;) {
+		gather(s, begun);
+		e = examine_all(s, &again, text);
+	}
+	for (size_t i = 0; !e && i < s->count; i++) {
+		struct source *p = &s->list[i];
+
+		if (p->confirmed && follows_base(p, &s->order->base) &&
+		    is_better(p, best, begun))
+			best = p;
+	}
+	for (size_t i = 0; !e && best && i < s->count; i++) {
+		if (s->list[i].confirmed && contradict(best, &s->list[i]))
+			e = err_set(text, ERR_CHECK_FAILED,
+				    "peers %s and %s show two certified "
+				    "histories; a recent --anchor or --trust "
+				    "tells which one to believe",
+				    best->name, s->list[i].name);
+	}
+	*out = best;
+	return e;
+}

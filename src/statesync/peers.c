@@ -1,0 +1,354 @@
+#include "statesync/peers.h"
+
+#include "base/clock.h"
+#include "base/hex.h"
+#include "config/version.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+
+#define TICK_S 0.02
+/* After "later", and after nothing at all. */
+#define AGAIN_MS 40u
+#define LOST_MS	 7000u
+/* For all proofs of one peer together: the others wait meanwhile. */
+#define PROVING_PATIENCE 4u
+
+bool ask_is_open(const struct ask *ask)
+{
+	return ask->state == ASK_SENT || ask->state == ASK_PUT_OFF;
+}
+
+void ask_clear(struct ask *ask)
+{
+	free((void *)ask->answer.data);
+	*ask = (struct ask){.state = ASK_FREE};
+}
+
+void source_forget(struct source *p)
+{
+	for (size_t i = 0; i < SOURCE_ASKS; i++)
+		ask_clear(&p->asks[i]);
+	p->has_head = p->lacked_head = false;
+}
+
+void sources_forget(struct sources *s)
+{
+	for (size_t i = 0; i < s->count; i++)
+		source_forget(&s->list[i]);
+}
+
+/* ---- Faults ---- */
+
+__attribute__((format(printf, 3, 0))) static void
+tell(struct sources *s, struct source *p, const char *format, va_list args)
+{
+	const struct join_teller *teller = &s->order->teller;
+	char sentence[2 * ERR_TEXT_BYTES];
+
+	vsnprintf(p->peer->fault.text, ERR_TEXT_BYTES, format, args);
+	snprintf(sentence, sizeof(sentence), "peer %s %s", p->name,
+		 p->peer->fault.text);
+	teller->note(teller->context, sentence);
+}
+
+void source_name(struct sources *s, struct source *p, const char *format, ...)
+{
+	va_list args;
+
+	if (p->peer->fault.text[0])
+		return;
+	va_start(args, format);
+	tell(s, p, format, args);
+	va_end(args);
+}
+
+void source_drop(struct sources *s, struct source *p, const char *format, ...)
+{
+	va_list args;
+
+	if (p->dropped)
+		return;
+	va_start(args, format);
+	tell(s, p, format, args);
+	va_end(args);
+	p->dropped = true;
+	source_forget(p);
+}
+
+/* ---- What comes ---- */
+
+/* NULL when there is no room for another. */
+static struct source *source_of(struct sources *s, const struct public_key *key)
+{
+	struct source *p;
+
+	for (size_t i = 0; i < s->count; i++) {
+		if (public_key_equal(&s->list[i].peer->key, key))
+			return &s->list[i];
+	}
+	if (s->count == JOIN_PEERS_MAX)
+		return NULL;
+	p = &s->list[s->count];
+	p->peer = &s->result->peers[s->count];
+	p->peer->key = *key;
+	hex_encode(p->name, key->b, PUBLIC_KEY_BYTES);
+	p->lineage.genesis = s->order->genesis;
+	p->lineage.genesis_hash = &s->order->genesis_hash;
+	s->result->peer_count = ++s->count;
+	return p;
+}
+
+static void on_up(void *context, const struct public_key *key)
+{
+	struct source *p = source_of(context, key);
+
+	if (p)
+		p->up = true;
+}
+
+static void on_down(void *context, const struct public_key *key)
+{
+	struct source *p = source_of(context, key);
+
+	if (!p)
+		return;
+	if (p->has_head)
+		source_name(context, p, "went away in the middle");
+	p->up = false;
+	source_forget(p);
+}
+
+static struct ask *find_ask(struct source *p, const struct snapshot_question *q)
+{
+	for (size_t i = 0; i < SOURCE_ASKS; i++) {
+		const struct snapshot_question *asked = &p->asks[i].question;
+
+		if (ask_is_open(&p->asks[i]) && asked->topic == q->topic &&
+		    asked->number == q->number && asked->index == q->index)
+			return &p->asks[i];
+	}
+	return NULL;
+}
+
+static void on_message(void *context, const struct public_key *key,
+		       uint8_t kind, struct bytes body)
+{
+	struct source *p = source_of(context, key);
+	struct snapshot_question q;
+	struct reader r;
+	struct ask *ask;
+	uint8_t status;
+
+	if (!p || kind != WIRE_SNAPSHOT)
+		return;
+	reader_init(&r, body.data, body.size);
+	snapshot_question_read(&r, &q);
+	status = read_u8(&r);
+	ask = r.bad ? NULL : find_ask(p, &q);
+	if (!ask)
+		return;
+	p->heard_ms = clock_mono_ms();
+	p->answered_ms = ask->sent_ms;
+	ask->state = status == SNAPSHOT_LATER ? ASK_PUT_OFF : ASK_NONE;
+	if (status != SNAPSHOT_HERE || reader_left(&r) == 0)
+		return;
+	ask->state = ASK_HERE;
+	ask->answer.size = reader_left(&r);
+	ask->answer.data = mem_copy(body.data + r.offset, ask->answer.size);
+}
+
+/* ---- Questions ---- */
+
+bool source_is_usable(const struct sources *s, const struct source *p)
+{
+	return p->up && !p->dropped &&
+	       net_peer_first(s->net, &p->peer->key) > 0;
+}
+
+static void send_ask(struct sources *s, struct source *p, struct ask *ask)
+{
+	uint8_t raw[SNAPSHOT_QUESTION_BYTES];
+	struct writer w;
+	enum err e;
+
+	writer_init(&w, raw, sizeof(raw));
+	snapshot_question_write(&w, &ask->question);
+	e = net_send(s->net, &p->peer->key,
+		     wire_kind_class(WIRE_SNAPSHOT_REQUEST),
+		     WIRE_SNAPSHOT_REQUEST, raw, w.size);
+	ask->state = e ? ASK_PUT_OFF : ASK_SENT;
+	ask->sent_ms = clock_mono_ms();
+}
+
+void source_ask(struct sources *s, struct source *p, struct ask *ask,
+		struct snapshot_question question)
+{
+	ask_clear(ask);
+	ask->question = question;
+	ask->began_ms = clock_mono_ms();
+	send_ask(s, p, ask);
+}
+
+/* Answers keep their order. A chunk that is only slow must not come twice. */
+static bool is_due_again(const struct source *p, const struct ask *ask,
+			 uint64_t quiet_ms)
+{
+	const uint64_t waited_ms = clock_mono_ms() - ask->sent_ms;
+
+	if (ask->state == ASK_PUT_OFF)
+		return waited_ms > AGAIN_MS;
+	return p->answered_ms > ask->sent_ms ||
+	       (waited_ms > LOST_MS && quiet_ms > LOST_MS);
+}
+
+static void follow_up(struct sources *s, struct source *p, struct ask *ask)
+{
+	const uint64_t now = clock_mono_ms(), patience = s->order->patience_ms;
+	const uint64_t age = now - ask->began_ms;
+	const bool heavy = ask->question.topic == SNAPSHOT_HEAD ||
+			   ask->question.topic == SNAPSHOT_CHUNK;
+	/* While others' chunks come, it may be our link that is full. */
+	const uint64_t quiet =
+		now - (s->chunk_ms > p->heard_ms ? s->chunk_ms : p->heard_ms);
+
+	if (age > patience &&
+	    (quiet > patience || !heavy || age > patience * MAKING_PATIENCE))
+		source_drop(s, p,
+			    p->heard_ms + patience > now
+				    ? "kept putting its answer off"
+				    : "stopped answering");
+	else if (is_due_again(p, ask, quiet))
+		send_ask(s, p, ask);
+}
+
+void sources_turn(struct sources *s)
+{
+	ev_run(s->loop, EVRUN_ONCE);
+	for (size_t i = 0; i < s->count; i++) {
+		struct source *p = &s->list[i];
+
+		for (size_t k = 0; k < SOURCE_ASKS; k++) {
+			if (ask_is_open(&p->asks[k]))
+				follow_up(s, p, &p->asks[k]);
+		}
+	}
+}
+
+bool source_call(struct sources *s, struct source *p, struct bytes *answer,
+		 enum snapshot_topic topic, uint64_t number)
+{
+	const uint64_t began_ms = clock_mono_ms();
+	struct ask *ask = &p->asks[0];
+
+	if (!source_is_usable(s, p))
+		return false;
+	source_ask(s, p, ask,
+		   (struct snapshot_question){(uint8_t)topic, number, 0});
+	while (ask_is_open(ask))
+		sources_turn(s);
+	p->called_ms += clock_mono_ms() - began_ms;
+	if (p->called_ms > PROVING_PATIENCE * s->order->patience_ms)
+		source_drop(s, p, "takes too long with its proofs");
+	*answer = ask->answer;
+	return ask->state == ASK_HERE;
+}
+
+/* ---- Start and end ---- */
+
+void sources_prefer(struct sources *s, const struct electorate *validators)
+{
+	struct public_key keys[VOTERS_MAX];
+
+	for (uint32_t i = 0; i < validators->count; i++)
+		keys[i] = validators->voters[i].key;
+	net_set_validators(s->net, keys, validators->count);
+}
+
+static enum err add_named(struct sources *s, struct err_text *text)
+{
+	for (size_t i = 0; i < s->order->peer_count; i++) {
+		char address[NET_ADDRESS_BYTES];
+		struct public_key key;
+		struct source *p = NULL;
+		enum err e = net_address_parse(&key, address,
+					       s->order->peers[i], text);
+
+		if (e)
+			return e;
+		if (!public_key_equal(&key, secret_key_public(s->order->key)))
+			p = source_of(s, &key);
+		if (p)
+			p->named = true;
+	}
+	return ERR_OK;
+}
+
+static enum err open_net(struct sources *s, struct err_text *text)
+{
+	const struct join_order *order = s->order;
+	struct public_key founders[LIMIT_VALIDATORS];
+	const struct net_config config = {
+		.loop = s->loop,
+		.key = order->key,
+		.genesis = order->genesis_hash,
+		.version = version_release(),
+		.build = version_build(),
+		.bootstrap = order->peers,
+		.bootstrap_count = order->peer_count,
+		.book_path = order->book_path,
+		.validators = founders,
+		.validator_count = order->genesis->validator_count,
+		.admit_strangers = !order->no_strangers,
+		.guest = true,
+		.callbacks = {.context = s,
+			      .on_message = on_message,
+			      .on_peer_up = on_up,
+			      .on_peer_down = on_down},
+	};
+
+	for (size_t i = 0; i < config.validator_count; i++)
+		founders[i] = order->genesis->validators[i].key;
+	return net_new(&s->net, &config, text);
+}
+
+/* It only ends a turn. */
+static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
+{
+	(void)loop;
+	(void)w;
+	(void)events;
+}
+
+enum err sources_open(struct sources **out, struct join_result *result,
+		      const struct join_order *order, struct err_text *text)
+{
+	struct sources *s = mem_alloc(sizeof(*s));
+	enum err e;
+
+	s->order = order;
+	s->result = result;
+	s->loop = ev_loop_new(EVFLAG_AUTO);
+	ev_timer_init(&s->tick, on_tick, TICK_S, TICK_S);
+	ev_timer_start(s->loop, &s->tick);
+	e = add_named(s, text);
+	if (!e)
+		e = open_net(s, text);
+	if (e)
+		sources_close(&s);
+	*out = s;
+	return e;
+}
+
+void sources_close(struct sources **s)
+{
+	if (!*s)
+		return;
+	sources_forget(*s);
+	for (size_t i = 0; i < (*s)->count; i++)
+		lineage_fini(&(*s)->list[i].lineage);
+	net_free(&(*s)->net);
+	ev_loop_destroy((*s)->loop);
+	free(*s);
+	*s = NULL;
+}

@@ -1,0 +1,39 @@
+/* The steps of a join, each in a file of its name. Private to this folder. */
+#ifndef BCAI_NODE_JOIN_STEPS_H
+#define BCAI_NODE_JOIN_STEPS_H
+
+#include "db/snapshot_file.h"
+#include "statesync/peers.h"
+
+#define JOIN_SNAPSHOT  JOIN_FOLDER "/snapshot"
+#define JOIN_WITNESSED JOIN_FOLDER "/witnessed"
+
+/* Have it prove the epochs up to this one; false: it is dropped, or gone. */
+bool offers_prove(struct sources *s, struct source *p, uint32_t epoch);
+/* Ask all what they have. *out made the best offer that is confirmed: the
+ * height `begun`, else the newest; NULL: nobody. ERR_CHECK_FAILED. */
+enum err offers_choose(struct sources *s, struct source **out, uint64_t begun,
+		       struct err_text *text) MUST_USE;
+
+/* Is its offer of the history that the witness speaks of? ERR_CHECK_FAILED: it
+ * shows another; ERR_NOT_FOUND: it cannot show. `text` goes behind its name. */
+enum err witness_compare(struct sources *s, struct source *p,
+			 const struct join_witness *w,
+			 struct err_text *text) MUST_USE;
+
+/* The snapshot that `by` offered, from all who have it, into JOIN_SNAPSHOT.
+ * *file is what was there, or NULL. ERR_NO_SOURCE: nobody gives the rest. */
+enum err download(struct sources *s, struct snapshot_file **file,
+		  const struct source *by, struct err_text *text) MUST_USE;
+
+/* Make the store of a whole snapshot, and give that its name. ERR_NO_SOURCE:
+ * the state refutes the epochs that `by` has proven. */
+enum err install(struct sources *s, const struct snapshot_file *file,
+		 struct source *by, struct err_text *text) MUST_USE;
+
+/* Around the writing of the store, which is empty behind the first. */
+enum err stage_begin_store(const char *data_dir,
+			   struct err_text *text) MUST_USE;
+enum err stage_end_store(const char *data_dir, struct err_text *text) MUST_USE;
+
+#endif

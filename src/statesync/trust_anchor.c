@@ -1,0 +1,184 @@
+/* A peer's history against a second witness. What the witness vouches for must
+ * lead to the validators of its epoch: then whoever validated before them
+ * cannot have made up what the peer offers. SPEC snapshots 5. */
+#include "statesync/steps.h"
+
+#include <inttypes.h>
+
+/* About ten seconds of asking. */
+#define WALK_MAX UINT64_C(200000)
+
+struct comparison {
+	struct sources *sources;
+	struct source *peer;
+	const struct join_witness *witness;
+	const char *says; /* who */
+	struct err_text *text;
+	bool unsure; /* the hash may be of a checkpoint that it cannot show */
+};
+
+static enum err differs(const struct comparison *c, const char *what)
+{
+	return err_set(c->text, ERR_CHECK_FAILED,
+		       "shows %s at height %" PRIu64 " than %s does", what,
+		       c->witness->height, c->says);
+}
+
+static enum err cannot(const struct comparison *c, const char *why)
+{
+	return err_set(c->text, ERR_NOT_FOUND,
+		       "cannot be compared with %s at height %" PRIu64 ": %s",
+		       c->says, c->witness->height, why);
+}
+
+/* Those of an earlier epoch may have left, and sign anything. */
+static enum err check_epoch(const struct comparison *c, uint32_t epoch)
+{
+	if (epoch > c->peer->vouched_epoch)
+		c->peer->vouched_epoch = epoch;
+	return c->peer->offer.epoch >= epoch
+		       ? ERR_OK
+		       : cannot(c, "its snapshot is of earlier validators");
+}
+
+/* Down the parents from a block that is vouched for. */
+struct walk {
+	uint64_t height;
+	struct hash digest;	 /* of the block of that height */
+	uint32_t epoch;		 /* of the first */
+	struct block_header end; /* of the epoch before, says the peer */
+	bool done;
+};
+
+static enum err begin_walk(const struct comparison *c, struct walk *w,
+			   uint32_t epoch)
+{
+	enum err e = check_epoch(c, epoch);
+
+	w->epoch = epoch;
+	w->done = epoch == 0; /* The genesis names them. */
+	if (e || w->done)
+		return e;
+	lineage_end(&c->peer->lineage, &w->end, epoch - 1);
+	if (w->end.height >= w->height)
+		return differs(c, "other validators");
+	return w->height - w->end.height <= WALK_MAX
+		       ? ERR_OK
+		       : cannot(c, "the epoch began too many blocks before; "
+				   "trust a recent checkpoint");
+}
+
+/* SPEC snapshots 5.3. */
+static enum err step_down(const struct comparison *c, struct walk *w,
+			  const struct block_header *h)
+{
+	struct hash digest;
+	enum err e = ERR_OK;
+
+	block_digest(&digest, &c->sources->order->genesis_hash, h);
+	if (!hash_equal(&digest, &w->digest) || h->height != w->height)
+		return c->unsure ? cannot(c, "it lacks the certificate so far")
+				 : differs(c, "another history");
+	if (w->height == c->witness->height) {
+		e = begin_walk(c, w, h->epoch);
+	} else if (w->height == w->end.height) {
+		w->done = true;
+		if (!hash_equal(&h->set_change, &w->end.set_change))
+			e = differs(c, "other validators");
+	}
+	w->digest = h->parent;
+	w->height--;
+	return e;
+}
+
+static enum err by_headers(const struct comparison *c, struct hash block)
+{
+	struct walk w = {.height = c->witness->height, .digest = block};
+	struct block_header header;
+	struct bytes answer;
+	struct reader r;
+	enum err e = ERR_OK;
+
+	while (!e && !w.done) {
+		if (!source_call(c->sources, c->peer, &answer, SNAPSHOT_HEADERS,
+				 w.height))
+			return cannot(c, "it lacks the blocks; trust a recent "
+					 "checkpoint");
+		reader_init(&r, answer.data, answer.size);
+		while (!e && !w.done && reader_left(&r) > 0) {
+			block_header_read(&r, &header);
+			e = step_down(c, &w, &header);
+		}
+	}
+	return e;
+}
+
+static bool has_digest(const struct comparison *c, const struct checkpoint *k)
+{
+	struct hash digest;
+
+	checkpoint_digest(&digest, &c->sources->order->genesis_hash, k);
+	return hash_equal(&digest, &c->witness->hash);
+}
+
+static enum err check_record(const struct comparison *c,
+			     const struct checkpoint *k)
+{
+	const struct join_witness *w = c->witness;
+
+	/* SPEC snapshots 5.4. */
+	if (!w->anchor && hash_equal(&k->state_root, &w->hash))
+		return cannot(
+			c,
+			"that is a state root; trust the checkpoint's digest");
+	if (k->height == w->height &&
+	    (has_digest(c, k) ||
+	     (!w->anchor && hash_equal(&k->block, &w->hash))))
+		return ERR_OK;
+	return differs(c, "another checkpoint");
+}
+
+/* SPEC snapshots 5.2. */
+static enum err by_checkpoint(const struct comparison *c,
+			      const struct shown_checkpoint *shown)
+{
+	const struct checkpoint *k = &shown->certificate.checkpoint;
+	const struct lineage *lineage = &c->peer->lineage;
+	enum err e = check_record(c, k);
+
+	if (!e)
+		e = check_epoch(c, k->epoch);
+	if (e)
+		return e;
+	if (!lineage_certifies(lineage, &shown->certificate))
+		return differs(c, "other validators");
+	/* A block vouches for no state, and earlier releases kept no proofs. */
+	if (!has_digest(c, k) || (k->epoch > 0 && shown->proof.size == 0))
+		return by_headers(c, k->block);
+	return lineage_is_in_state(lineage, shown)
+		       ? ERR_OK
+		       : differs(c, "other validators");
+}
+
+enum err witness_compare(struct sources *s, struct source *p,
+			 const struct join_witness *w, struct err_text *text)
+{
+	struct comparison c = {
+		s,    p,
+		w,    w->anchor ? "the main chain's anchor" : "--trust",
+		text, false};
+	struct shown_checkpoint shown;
+	struct bytes answer;
+	enum err e = p->offer.height == w->height ? check_record(&c, &p->offer)
+						  : ERR_OK;
+
+	if (e)
+		return e;
+	if (source_call(s, p, &answer, SNAPSHOT_CHECKPOINT, w->height)) {
+		if (shown_checkpoint_read(&shown, answer))
+			return by_checkpoint(&c, &shown);
+		c.unsure = true;
+	}
+	return w->anchor ? cannot(&c, "it has no checkpoint there")
+			 : by_headers(&c, w->hash);
+}
