@@ -7,7 +7,7 @@
 #include "base/log.h"
 #include "config/config_file.h"
 #include "db/snapshot_file.h"
-#include "node/backup/backup.h"
+#include "node/api/backup_stream.h"
 #include "statesync/join.h"
 
 #include <dirent.h>

@@ -1,5 +1,5 @@
 /* In a file of its own: tests link a program that speaks another one. */
-#include "node/upgrade.h"
+#include "node/epoch/upgrade.h"
 
 uint32_t upgrade_spoken(void)
 {

@@ -7,7 +7,7 @@
 #include "crypto/keystore.h"
 #include "config/config.h"
 #include "config/config_file.h"
-#include "node/backup/backup.h"
+#include "node/api/backup_stream.h"
 #include "storage/signlog.h"
 
 #include <stdio.h>

@@ -4,7 +4,7 @@
 #include "base/arena.h"
 #include "cli/history.h"
 #include "db/blockstore.h"
-#include "node/backup/backup.h"
+#include "node/api/backup_stream.h"
 #include "storage/store_wipe.h"
 
 #include <pwd.h>

@@ -5,7 +5,7 @@
 #include "db/blockstore.h"
 #include "db/stored_state.h"
 #include "ledger/epochs.h"
-#include "node/upgrade.h"
+#include "node/epoch/upgrade.h"
 #include "proto/codec_tx.h"
 
 #include <fcntl.h>

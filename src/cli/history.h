@@ -14,7 +14,7 @@
 #include "cli/render.h"
 #include "db/snapshot_file.h"
 #include "ledger/genesis.h"
-#include "node/ballots/ballots.h"
+#include "node/sync/closed_ballots.h"
 #include "storage/store.h"
 
 struct history_summary {

@@ -9,7 +9,7 @@
 #include "cli/data_dir.h"
 #include "cli/join_witness.h"
 #include "cli/render.h"
-#include "node/backup/backup.h"
+#include "node/api/backup_stream.h"
 #include "storage/datadir.h"
 
 #include <stdlib.h>

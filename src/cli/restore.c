@@ -9,7 +9,7 @@
 #include "cli/db_check.h"
 #include "cli/setup.h"
 #include "crypto/key_file.h"
-#include "node/backup/backup.h"
+#include "node/api/backup_stream.h"
 
 #include <pthread.h>
 #include <signal.h>

@@ -3,7 +3,7 @@
 #include "config/version.h"
 
 #include "base/limits.h"
-#include "node/upgrade.h"
+#include "node/epoch/upgrade.h"
 #include "storage/datadir.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* The closed votes of a store, checked without a node. */
-#include "node/ballots/ballots.h"
+#include "node/sync/closed_ballots.h"
 
 #include "db/ballot_pages.h"
 #include "db/ballot_root.h"

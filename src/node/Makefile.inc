@@ -1,91 +1,91 @@
 noinst_LIBRARIES += libnode.a
 libnode_a_SOURCES = \
-	src/node/accuse.c \
-	src/node/apply.c src/node/apply.h \
-	src/node/backend.c \
-	src/node/batchcheck.c src/node/batchcheck.h \
-	src/node/batchpool.c src/node/batchpool.h \
-	src/node/blockpool.c src/node/blockpool.h \
-	src/node/cadence.c src/node/cadence.h \
-	src/node/candidate.c \
-	src/node/certified.c src/node/certified.h \
-	src/node/checkpoints.c src/node/checkpoints.h \
-	src/node/chore.c src/node/chore.h \
-	src/node/claims.c src/node/claims.h \
-	src/node/clocks.c \
-	src/node/commit.c \
-	src/node/drive.c \
-	src/node/early.c src/node/early.h \
-	src/node/epoch.c src/node/epoch.h \
-	src/node/events.c \
-	src/node/evidence.c \
-	src/node/forward.c \
-	src/node/health.c \
-	src/node/listener.c src/node/listener.h \
-	src/node/local_anchors.c \
+	src/node/background_job.c src/node/background_job.h \
 	src/node/node.c src/node/node.h \
 	src/node/open.c \
-	src/node/own_txs.c src/node/own_txs.h \
-	src/node/payload.c \
-	src/node/payload_record.c src/node/payload_record.h \
-	src/node/quota.c src/node/quota.h \
-	src/node/readers.c src/node/readers.h \
-	src/node/recall.c \
-	src/node/receipts.c \
-	src/node/receive.c \
-	src/node/seal.c \
-	src/node/serve.c \
 	src/node/state.h \
-	src/node/strain.c src/node/strain.h \
-	src/node/surplus.c src/node/surplus.h \
-	src/node/sync.c \
-	src/node/timing.c src/node/timing.h \
-	src/node/turn.c \
-	src/node/txpool.c src/node/txpool.h \
-	src/node/upgrade.c src/node/upgrade.h \
-	src/node/urgency.c src/node/urgency.h \
-	src/node/vouching.c src/node/vouching.h \
 	src/node/workers.c src/node/workers.h \
-	src/node/writeahead.c src/node/writeahead.h \
-	src/node/backup/backup.c src/node/backup/backup.h \
-	src/node/ballots/ballots.c src/node/ballots/ballots.h \
-	src/node/ballots/fetch.c src/node/ballots/fetch.h \
-	src/node/ballots/piece.c src/node/ballots/piece.h \
+	src/node/api/backend.c \
+	src/node/api/backup_stream.c src/node/api/backup_stream.h \
+	src/node/api/events.c \
+	src/node/api/health.c \
+	src/node/api/listener.c src/node/api/listener.h \
+	src/node/api/receipts.c \
 	src/node/bridge/balances.c \
 	src/node/bridge/bridge.h \
 	src/node/bridge/chain_answers.c \
 	src/node/bridge/chain_tasks.c \
+	src/node/bridge/contract_calls.c \
 	src/node/bridge/contract_check.c \
+	src/node/bridge/counters.c \
+	src/node/bridge/delayed_batches.c \
 	src/node/bridge/dry_run.c \
 	src/node/bridge/effect_check.c \
 	src/node/bridge/effects.c src/node/bridge/effects.h \
 	src/node/bridge/event_check.c \
 	src/node/bridge/foreign.c \
 	src/node/bridge/gateway_head.c \
-	src/node/bridge/hold.c \
-	src/node/bridge/inquiries.c src/node/bridge/inquiries.h \
 	src/node/bridge/key_proof.c \
 	src/node/bridge/lost_batch.c \
 	src/node/bridge/mainchain.c src/node/bridge/mainchain.h \
 	src/node/bridge/proxy_check.c \
-	src/node/bridge/questions.c \
-	src/node/bridge/reading.c \
 	src/node/bridge/relay.c \
 	src/node/bridge/reports.c \
 	src/node/bridge/rotations.c \
+	src/node/bridge/shared_reads.c src/node/bridge/shared_reads.h \
 	src/node/bridge/simulate.c \
 	src/node/bridge/size_check.c \
 	src/node/bridge/turns.c src/node/bridge/turns.h \
 	src/node/bridge/vault_check.c \
-	src/node/join/daemon.c \
-	src/node/keep/delay.c \
-	src/node/keep/forecast.c src/node/keep/forecast.h \
-	src/node/keep/keep.c src/node/keep/keep.h \
-	src/node/keep/parts.h \
-	src/node/keep/reclaim.c \
-	src/node/keep/usage.c \
-	src/node/snapshot/answer.c \
-	src/node/snapshot/snapshots.c src/node/snapshot/snapshots.h
+	src/node/commit/apply.c src/node/commit/apply.h \
+	src/node/commit/certified_state.c src/node/commit/certified_state.h \
+	src/node/commit/checkpoints.c src/node/commit/checkpoints.h \
+	src/node/commit/commit.c \
+	src/node/commit/local_anchors.c \
+	src/node/commit/pending_reads.c src/node/commit/pending_reads.h \
+	src/node/driver/blockpool.c src/node/driver/blockpool.h \
+	src/node/driver/clocks.c \
+	src/node/driver/drive.c \
+	src/node/driver/evidence.c \
+	src/node/driver/evidence_submit.c \
+	src/node/driver/late_votes.c src/node/driver/late_votes.h \
+	src/node/driver/pacing.c src/node/driver/pacing.h \
+	src/node/driver/payload.c \
+	src/node/driver/payload_record.c src/node/driver/payload_record.h \
+	src/node/driver/receive.c \
+	src/node/driver/sign_recovery.c \
+	src/node/driver/timing.c src/node/driver/timing.h \
+	src/node/driver/writeahead.c src/node/driver/writeahead.h \
+	src/node/epoch/candidate.c \
+	src/node/epoch/epoch.c src/node/epoch/epoch.h \
+	src/node/epoch/next_epoch_buffer.c src/node/epoch/next_epoch_buffer.h \
+	src/node/epoch/transition.c \
+	src/node/epoch/upgrade.c src/node/epoch/upgrade.h \
+	src/node/epoch/urgency.c src/node/epoch/urgency.h \
+	src/node/mempool/batchpool.c src/node/mempool/batchpool.h \
+	src/node/mempool/forward.c \
+	src/node/mempool/own_txs.c src/node/mempool/own_txs.h \
+	src/node/mempool/quota.c src/node/mempool/quota.h \
+	src/node/mempool/seal.c \
+	src/node/mempool/strain.c src/node/mempool/strain.h \
+	src/node/mempool/txpool.c src/node/mempool/txpool.h \
+	src/node/mempool/vouching.c src/node/mempool/vouching.h \
+	src/node/pruning/auto_compact.c \
+	src/node/pruning/backlog.c \
+	src/node/pruning/forecast.c src/node/pruning/forecast.h \
+	src/node/pruning/internal.h \
+	src/node/pruning/pruning.c src/node/pruning/pruning.h \
+	src/node/pruning/usage.c \
+	src/node/sync/ballot_fetch.c src/node/sync/ballot_fetch.h \
+	src/node/sync/ballot_message.c src/node/sync/ballot_message.h \
+	src/node/sync/batchcheck.c src/node/sync/batchcheck.h \
+	src/node/sync/claims.c src/node/sync/claims.h \
+	src/node/sync/closed_ballots.c src/node/sync/closed_ballots.h \
+	src/node/sync/serve.c \
+	src/node/sync/snapshot_server.c \
+	src/node/sync/snapshots.c src/node/sync/snapshots.h \
+	src/node/sync/state_sync.c \
+	src/node/sync/sync.c
 libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
 
 bin_PROGRAMS += bcai-govd
@@ -96,7 +96,7 @@ bcai_govd_LDADD = libnode.a $(SHARED_LIBS) \
 	$(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS) $(LIBCYAML_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(PTHREAD_LIBS)
 EXTRA_DIST += src/node/README.md src/node/bridge/README.md \
-	src/node/keep/README.md src/node/snapshot/README.md
+	src/node/pruning/README.md src/node/sync/README.md
 
 if HAVE_CMOCKA
 check_PROGRAMS += test_forecast

@@ -8,7 +8,7 @@
 #include "config/version.h"
 #include "crypto/sign.h"
 #include "http/http.h"
-#include "node/listener.h"
+#include "node/api/listener.h"
 #include "node/node.h"
 
 #include <argp.h>

@@ -6,11 +6,11 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
-#include "node/keep/keep.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
-#include "node/snapshot/snapshots.h"
+#include "node/pruning/pruning.h"
+#include "node/sync/snapshots.h"
 #include "statesync/join.h"
 
 #include <stdarg.h>

@@ -1,7 +1,7 @@
 /* The daemon, but what it serves of older blocks is wrong in the way that the
  * file $BCAI_BAD_ARCHIVE names at that moment. Its own answers stay right. */
 #include "db/blockstore.h"
-#include "node/archive/document.h"
+#include "node/archive/response.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -13,7 +13,7 @@ from lib.faults import VOTERS, settle, start, wait_signing
 from lib.load import Load
 from lib.network import Failure, wait_until
 
-CUT_BYTES = 512 * 1024  # As in src/node/drive.c.
+CUT_BYTES = 512 * 1024  # As in src/node/driver/drive.c.
 # The cut comes within a second, and at most so much is written in one.
 SLACK_BYTES = 384 * 1024
 

@@ -2,8 +2,8 @@
  * excerpt of a network whose one validator signs whatever it is shown. What is
  * taken can be served again, and is then taken as the same. */
 #include "base/assert.h"
-#include "node/archive/document.h"
-#include "node/archive/excerpt.h"
+#include "node/archive/block_range.h"
+#include "node/archive/response.h"
 
 #include <stdlib.h>
 #include <string.h>

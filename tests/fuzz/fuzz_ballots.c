@@ -4,7 +4,7 @@
 #include "base/assert.h"
 #include "db/ballot_pages.h"
 #include "db/ballot_root.h"
-#include "node/ballots/piece.h"
+#include "node/sync/ballot_message.h"
 
 #include <string.h>
 

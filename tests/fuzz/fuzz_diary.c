@@ -2,8 +2,8 @@
  * and stored again. */
 #include "admin/json.h"
 #include "base/assert.h"
-#include "node/notify/diary.h"
-#include "node/notify/notice.h"
+#include "node/notify/delivery_state.h"
+#include "node/notify/message.h"
 
 #include <stdlib.h>
 

@@ -4,7 +4,7 @@
  * read as the record of a payload, too. */
 #include "base/arena.h"
 #include "base/assert.h"
-#include "node/payload_record.h"
+#include "node/driver/payload_record.h"
 #include "storage/signlog.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* Signed or missed, online or silent: the definitions of doc/metrics.md. */
-#include "node/monitor/attendance.h"
-#include "node/monitor/silence.h"
+#include "node/monitor/liveness.h"
+#include "node/monitor/missed_blocks.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* When to seal and to build, and which checks the loop does itself. */
 #include "base/clock.h"
-#include "node/cadence.h"
+#include "node/driver/pacing.h"
 #include "node/workers.h"
 
 #include <pthread.h>

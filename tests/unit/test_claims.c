@@ -1,6 +1,6 @@
 /* Claims of heights: what one peer says, and what is believed. */
 #include "base/assert.h"
-#include "node/claims.h"
+#include "node/sync/claims.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

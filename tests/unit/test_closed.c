@@ -5,8 +5,8 @@
 #include "db/ballot_root.h"
 #include "db/blockstore.h"
 #include "db/stored_state.h"
-#include "node/ballots/ballots.h"
-#include "node/ballots/piece.h"
+#include "node/sync/ballot_message.h"
+#include "node/sync/closed_ballots.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* What is said in an epoch before it has begun here. */
-#include "node/early.h"
+#include "node/epoch/next_epoch_buffer.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -4,7 +4,7 @@
 #include "base/clock.h"
 #include "governance/internal.h"
 #include "ledger/batch_fault.h"
-#include "node/upgrade.h"
+#include "node/epoch/upgrade.h"
 #include "proto/codec_tx.h"
 #include "tests/unit/node_fixture.h"
 

@@ -1,6 +1,6 @@
 /* Excerpts of a real node's store, as they are and changed. */
-#include "node/archive/document.h"
-#include "node/archive/excerpt.h"
+#include "node/archive/block_range.h"
+#include "node/archive/response.h"
 #include "tests/unit/node_fixture.h"
 
 #include <setjmp.h>

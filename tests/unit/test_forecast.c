@@ -1,5 +1,5 @@
 /* Growth, when a disk is full, and the clock of `keep`; figures by hand. */
-#include "node/keep/forecast.h"
+#include "node/pruning/forecast.h"
 
 #include "governance/params.h"
 

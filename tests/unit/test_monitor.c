@@ -1,7 +1,7 @@
 /* What a node's monitor makes of events that a real network seldom has. */
 #include "tests/unit/node_fixture.h"
 
-#include "node/monitor/parts.h"
+#include "node/monitor/internal.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* What a receiver is told and in which order, and what becomes of a title. */
 #include "admin/json.h"
-#include "node/notify/diary.h"
-#include "node/notify/doubt.h"
-#include "node/notify/notice.h"
+#include "node/notify/delivery_state.h"
+#include "node/notify/message.h"
+#include "node/notify/stale_alerts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* What a validator says by itself: its nonces, and when it tries again. */
-#include "node/own_txs.h"
+#include "node/mempool/own_txs.h"
 
 #include "base/arena.h"
 #include "base/clock.h"

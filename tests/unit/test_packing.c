@@ -7,7 +7,7 @@
 #include "db/ballot_packing.h"
 #include "db/ballot_pages.h"
 #include "db/stored_state.h"
-#include "node/ballots/ballots.h"
+#include "node/sync/closed_ballots.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* Batches and blocks that are not final yet: who may put what in. */
 #include "base/assert.h"
 #include "db/blockstore.h"
-#include "node/batchpool.h"
-#include "node/blockpool.h"
+#include "node/driver/blockpool.h"
+#include "node/mempool/batchpool.h"
 #include "proto/codec_tx.h"
 
 #include <setjmp.h>

@@ -3,7 +3,7 @@
 #include "tests/unit/node_fixture.h"
 
 #include "db/ballot_pages.h"
-#include "node/keep/parts.h"
+#include "node/pruning/internal.h"
 #include "storage/anchorlog.h"
 
 #include <setjmp.h>

@@ -1,6 +1,6 @@
 /* Buckets, and what one account may have under way. */
 #include "base/assert.h"
-#include "node/quota.h"
+#include "node/mempool/quota.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

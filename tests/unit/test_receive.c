@@ -4,8 +4,8 @@
 #include "tests/unit/node_fixture.h"
 #include "tests/unit/vouch_fixture.h"
 
+#include "node/epoch/upgrade.h"
 #include "node/monitor/monitor.h"
-#include "node/upgrade.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

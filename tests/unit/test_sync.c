@@ -3,7 +3,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
-#include "node/apply.h"
+#include "node/commit/apply.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* What the genesis says of time is what consensus runs on. */
-#include "node/timing.h"
+#include "node/driver/timing.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "governance/mainchain.h"
-#include "node/txpool.h"
+#include "node/mempool/txpool.h"
 #include "proto/codec_tx.h"
 
 #include <ev.h>

@@ -1,6 +1,6 @@
 /* What a program says of a version that it lacks: how loudly, how often. */
 #include "base/assert.h"
-#include "node/urgency.h"
+#include "node/epoch/urgency.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

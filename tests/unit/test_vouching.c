@@ -3,8 +3,8 @@
 #include "tests/unit/node_fixture.h"
 
 #include "ledger/vouch.h"
-#include "node/strain.h"
-#include "node/vouching.h"
+#include "node/mempool/strain.h"
+#include "node/mempool/vouching.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -4,7 +4,7 @@
 #include "tests/unit/node_fixture.h"
 
 #include "base/clock.h"
-#include "node/payload_record.h"
+#include "node/driver/payload_record.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,16 +1,16 @@
 libnode_a_SOURCES += \
 	src/node/archive/archive.c src/node/archive/archive.h \
-	src/node/archive/document.c src/node/archive/document.h \
-	src/node/archive/excerpt.c src/node/archive/excerpt.h \
+	src/node/archive/block_range.c src/node/archive/block_range.h \
 	src/node/archive/fetch.c \
+	src/node/archive/fetch_queue.c \
+	src/node/archive/internal.h \
 	src/node/archive/message.c src/node/archive/message.h \
-	src/node/archive/orders.c \
 	src/node/archive/records.c src/node/archive/records.h \
-	src/node/archive/room.h \
+	src/node/archive/response.c src/node/archive/response.h \
 	src/node/archive/search.c \
+	src/node/archive/server.c \
 	src/node/archive/sources.c \
 	src/node/archive/transfer.c \
-	src/node/archive/wants.c \
 	src/node/archive/witnesses.c
 EXTRA_DIST += src/node/archive/README.md
 

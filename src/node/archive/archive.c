@@ -1,4 +1,4 @@
-#include "node/archive/room.h"
+#include "node/archive/internal.h"
 
 #include "base/clock.h"
 

@@ -1,6 +1,6 @@
 /* An excerpt or a checkpoint: asked of one peer after the other, checked in a
  * thread, and confirmed by validators where no root covers it. */
-#include "node/archive/room.h"
+#include "node/archive/internal.h"
 
 #include "base/clock.h"
 

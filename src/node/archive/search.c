@@ -1,7 +1,7 @@
 /* Which blocks have transactions with an id, or with some digits of it. A place
  * that a peer names counts once its block shows it. That there is none cannot
  * be proven, so further peers are asked. SPEC archive 5. */
-#include "node/archive/room.h"
+#include "node/archive/internal.h"
 
 #include "base/clock.h"
 #include "base/hex.h"

@@ -1,5 +1,5 @@
 /* Whom to ask, by what peers say that they hold and by how they answered. */
-#include "node/archive/room.h"
+#include "node/archive/internal.h"
 
 #include "admin/public.h"
 #include "base/clock.h"

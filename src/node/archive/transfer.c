@@ -1,5 +1,5 @@
 /* One document from one peer, piece by piece, in a limited time. */
-#include "node/archive/room.h"
+#include "node/archive/internal.h"
 
 #include "base/clock.h"
 #include "base/log.h"

@@ -1,7 +1,7 @@
 /* No root covers events, or the proposal that a result names. Validators of
  * more weight than may be faulty include a correct one, so what they all have
  * stored is right. SPEC archive 4. */
-#include "node/archive/room.h"
+#include "node/archive/internal.h"
 
 #include "base/clock.h"
 

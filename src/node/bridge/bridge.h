@@ -9,7 +9,7 @@
 
 #include "admin/admin.h"
 #include "monitor/readings.h"
-#include "node/txpool.h"
+#include "node/mempool/txpool.h"
 
 struct node;
 

@@ -11,7 +11,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "node/archive/archive.h"
-#include "node/upgrade.h"
+#include "node/epoch/upgrade.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>

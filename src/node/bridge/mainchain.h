@@ -12,8 +12,8 @@
 #include "chain/rpc.h"
 #include "chain/sender.h"
 #include "node/bridge/bridge.h"
-#include "node/bridge/inquiries.h"
-#include "node/own_txs.h"
+#include "node/bridge/shared_reads.h"
+#include "node/mempool/own_txs.h"
 #include "config/config_chain.h"
 #include "node/state.h"
 

@@ -1,13 +1,13 @@
 libnode_a_SOURCES += \
 	src/node/monitor/alerts.c src/node/monitor/alerts.h \
-	src/node/monitor/attendance.c src/node/monitor/attendance.h \
 	src/node/monitor/hooks.c src/node/monitor/hooks.h \
+	src/node/monitor/internal.h \
+	src/node/monitor/liveness.c src/node/monitor/liveness.h \
+	src/node/monitor/missed_blocks.c src/node/monitor/missed_blocks.h \
 	src/node/monitor/monitor.c src/node/monitor/monitor.h \
 	src/node/monitor/overview.c src/node/monitor/overview.h \
-	src/node/monitor/parts.h \
 	src/node/monitor/process.c \
 	src/node/monitor/proposals.c \
-	src/node/monitor/silence.c src/node/monitor/silence.h \
 	src/node/monitor/validators.c
 EXTRA_DIST += src/node/monitor/README.md
 

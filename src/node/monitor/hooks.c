@@ -1,4 +1,4 @@
-#include "node/monitor/parts.h"
+#include "node/monitor/internal.h"
 
 #include "base/clock.h"
 

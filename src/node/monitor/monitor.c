@@ -1,14 +1,14 @@
 /* The readings, put together of what the node's parts know. */
-#include "node/monitor/parts.h"
+#include "node/monitor/internal.h"
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "node/api/listener.h"
 #include "node/bridge/bridge.h"
-#include "node/keep/keep.h"
-#include "node/listener.h"
+#include "node/epoch/upgrade.h"
+#include "node/mempool/vouching.h"
 #include "node/notify/notify.h"
-#include "node/upgrade.h"
-#include "node/vouching.h"
+#include "node/pruning/pruning.h"
 
 #include <math.h>
 #include <stdlib.h>

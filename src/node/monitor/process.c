@@ -1,6 +1,6 @@
 /* What the system tells of this process. */
 #include "config/version.h"
-#include "node/monitor/parts.h"
+#include "node/monitor/internal.h"
 
 #include <dirent.h>
 #include <math.h>

@@ -1,5 +1,5 @@
 /* Proposals by state, those that wait to be executed, the detectors' alerts. */
-#include "node/monitor/parts.h"
+#include "node/monitor/internal.h"
 
 #include "base/clock.h"
 #include "base/span.h"

@@ -1,5 +1,5 @@
 /* Who is online, and how this validator does. */
-#include "node/monitor/parts.h"
+#include "node/monitor/internal.h"
 
 #include "base/clock.h"
 

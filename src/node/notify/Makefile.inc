@@ -1,11 +1,11 @@
 libnode_a_SOURCES += \
 	src/node/notify/channel.c src/node/notify/channel.h \
-	src/node/notify/courier.c src/node/notify/courier.h \
-	src/node/notify/diary.c src/node/notify/diary.h \
-	src/node/notify/doubt.c src/node/notify/doubt.h \
-	src/node/notify/news.c src/node/notify/news.h \
-	src/node/notify/notice.c src/node/notify/notice.h \
-	src/node/notify/notify.c src/node/notify/notify.h
+	src/node/notify/collect.c src/node/notify/collect.h \
+	src/node/notify/delivery_state.c src/node/notify/delivery_state.h \
+	src/node/notify/message.c src/node/notify/message.h \
+	src/node/notify/notify.c src/node/notify/notify.h \
+	src/node/notify/sender.c src/node/notify/sender.h \
+	src/node/notify/stale_alerts.c src/node/notify/stale_alerts.h
 EXTRA_DIST += src/node/notify/README.md
 
 if HAVE_CMOCKA

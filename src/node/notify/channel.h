@@ -3,9 +3,9 @@
 #define BCAI_NODE_NOTIFY_CHANNEL_H
 
 #include "base/error.h"
-#include "node/notify/diary.h"
-#include "node/notify/courier.h"
-#include "node/notify/notice.h"
+#include "node/notify/delivery_state.h"
+#include "node/notify/sender.h"
+#include "node/notify/message.h"
 
 struct channel {
 	const char *name; /* its key below `alerts:` */

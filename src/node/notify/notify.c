@@ -9,9 +9,9 @@
 #include "base/span.h"
 #include "config/alert_check.h"
 #include "net/address.h"
-#include "node/chore.h"
+#include "node/background_job.h"
 #include "node/notify/channel.h"
-#include "node/notify/news.h"
+#include "node/notify/collect.h"
 #include "node/state.h"
 
 #include <stdlib.h>

@@ -1,0 +1,810 @@
+/* The admin socket's questions, answered from the node's parts. */
+#include "node/state.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "chain/describe.h"
+#include "ledger/receipt.h"
+#include "node/archive/archive.h"
+#include "node/api/backup_stream.h"
+#include "node/sync/closed_ballots.h"
+#include "db/ballot_packing.h"
+#include "node/bridge/bridge.h"
+#include "node/commit/certified_state.h"
+#include "node/pruning/pruning.h"
+#include "node/monitor/alerts.h"
+#include "node/monitor/monitor.h"
+#include "node/notify/notify.h"
+#include "node/monitor/overview.h"
+#include "node/epoch/upgrade.h"
+#include "config/version.h"
+#include "proto/codec_tx.h"
+
+#include <inttypes.h>
+#include <jansson.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* Hashes that an answer may wait for: about 2 ms. */
+#define ROOT_HASHES_MAX 8192u
+
+struct backend_state {
+	struct hash state_root; /* as last computed */
+	uint64_t state_height;
+};
+
+void backend_init(struct node *n)
+{
+	n->backend = mem_alloc(sizeof(*n->backend));
+	ledger_root(n->ledger, &n->backend->state_root);
+	n->backend->state_height = ledger_last_block(n->ledger)->height;
+}
+
+void backend_fini(struct node *n)
+{
+	free(n->backend);
+	n->backend = NULL;
+}
+
+/* --- Where the node stands --- */
+
+/* The root of the last block, unless much changed since it was last computed:
+ * then the one before, and the next time it will be a later one. */
+static void look_at_root(struct node *n)
+{
+	struct backend_state *b = n->backend;
+
+	if (ledger_is_in_block(n->ledger) ||
+	    !ledger_root_some(n->ledger, ROOT_HASHES_MAX)) {
+		commit_want_root(n);
+		return;
+	}
+	ledger_root(n->ledger, &b->state_root);
+	b->state_height = ledger_last_block(n->ledger)->height;
+}
+
+static void get_status(void *ctx, struct admin_status *out)
+{
+	struct node *n = ctx;
+	const struct ledger_block *last = ledger_last_block(n->ledger);
+	const struct governance *g = ledger_governance(n->ledger);
+	struct consensus_status c;
+	struct net_counters counters;
+
+	memset(out, 0, sizeof(*out));
+	consensus_status(n->consensus, &c);
+	net_counters(n->net, &counters);
+	out->version = version_release();
+	out->chain_id = n->genesis->chain_id;
+	out->role = node_is_validator(n) ? "validator" : "observer";
+	out->note = n->note;
+	out->name = n->config->node_name;
+	out->genesis_hash = n->genesis_hash;
+	out->node_id = *secret_key_public(n->key);
+	out->block_hash = n->commit.durable_digest;
+	look_at_root(n);
+	out->state_root = n->backend->state_root;
+	out->state_height = n->backend->state_height;
+	out->epoch = c.epoch;
+	out->view = c.view;
+	out->height = n->commit.durable_height;
+	out->block_time_ms = n->commit.durable_time_ms;
+	out->now_ms = clock_wall_ms();
+	out->clock_compared = clocks_ahead_ms(n, &out->clock_ahead_ms);
+	out->sync_target =
+		n->sync.target > last->height ? n->sync.target : last->height;
+	out->first_height = n->commit.base + 1;
+	out->keep = n->config->keep;
+	out->stranded = sync_is_stranded(n);
+	out->voters = governance_account_count(g);
+	out->mempool = txpool_count(n->txpool);
+	out->weight = node_is_validator(n) ? n->voters.voters[n->me].weight : 0;
+	out->weight_online = health_weight_online(n);
+	out->weight_total = n->voters.total;
+	out->peers = counters.peers_up;
+	out->peers_in = counters.peers_inbound;
+	out->peers_out = counters.peers_outbound;
+	out->validators = n->voters.count;
+	out->proposals_open = governance_open_count(g);
+	out->synced = health_is_synced(n);
+	out->signing = node_is_validator(n) && c.may_sign && !c.syncing;
+	out->protocol = upgrade_spoken();
+	out->protocol_needed = upgrade_plan(n)->version;
+	out->protocol_height = upgrade_plan_from(upgrade_plan(n));
+	out->protocol_waits = upgrade_waits(n);
+	out->protocol_lacking = upgrade_lacking(n, NULL, 0);
+	out->protocol_build = upgrade_plan(n)->build;
+	out->protocol_urgency = urgency_name(upgrade_urgency(n));
+}
+
+static const struct ledger *get_ledger(void *ctx)
+{
+	return ((struct node *)ctx)->ledger;
+}
+
+static size_t get_validators(void *ctx, struct admin_validator *out, size_t max)
+{
+	struct node *n = ctx;
+	struct consensus_status c;
+
+	consensus_status(n->consensus, &c);
+	for (uint32_t i = 0; i < n->voters.count && i < max; i++) {
+		memset(&out[i], 0, sizeof(out[i]));
+		out[i].node_id = n->voters.voters[i].key;
+		out[i].weight = n->voters.voters[i].weight;
+		out[i].pending_weight = validator_plan_weight(
+			&governance_settings(ledger_governance(n->ledger))
+				 ->validators,
+			&out[i].node_id);
+		out[i].epoch = n->voters.epoch;
+		out[i].last_signed_height = n->signed_height[i];
+	}
+	return n->voters.count;
+}
+
+/* --- Peers --- */
+
+static bool reaches(void *ctx, const struct public_key *node, uint64_t *height)
+{
+	struct node *n = ctx;
+	uint64_t told = claims_of(&n->sync.claims, node);
+
+	*height = net_peer_height(n->net, node);
+	if (told > *height)
+		*height = told;
+	if (!public_key_equal(node, secret_key_public(n->key)))
+		return net_peer_is_up(n->net, node);
+	*height = ledger_last_block(n->ledger)->height;
+	return true;
+}
+
+static bool are_up(void *ctx, const struct validator_set *set)
+{
+	return epoch_can_begin(ctx, set);
+}
+
+static size_t get_peers(void *ctx, struct admin_peer *out, size_t max)
+{
+	struct node *n = ctx;
+	struct net_peer_info *list = mem_alloc((max + 1) * sizeof(*list));
+	size_t count = net_peers(n->net, list, max);
+
+	for (size_t i = 0; i < count && i < max; i++) {
+		const struct net_peer_info *p = &list[i];
+		uint64_t told = claims_of(&n->sync.claims, &p->key);
+		struct admin_peer *o = &out[i];
+
+		memset(o, 0, sizeof(*o));
+		o->node_id = p->key;
+		snprintf(o->address, sizeof(o->address), "%.127s", p->address);
+		o->role = p->validator ? "validator" : "observer";
+		o->height = told > p->height ? told : p->height;
+		snprintf(o->version, sizeof(o->version), "%.63s", p->version);
+		o->build = p->build;
+		o->first = p->first;
+		o->connected_ms = p->connected_ms;
+		o->latency_us = p->latency_us;
+		o->banned_until_ms = p->banned_until_ms;
+		o->bytes_in = p->bytes_in;
+		o->bytes_out = p->bytes_out;
+		o->connected = p->state == NET_PEER_UP;
+		o->outgoing = p->outbound;
+		memcpy(o->last_error, p->last_error, sizeof(o->last_error));
+	}
+	free(list);
+	return count;
+}
+
+static enum err peer_add(void *ctx, const char *address, struct err_text *text)
+{
+	return net_peer_add(((struct node *)ctx)->net, address, text);
+}
+
+static enum err peer_remove(void *ctx, const struct public_key *id,
+			    struct err_text *text)
+{
+	(void)text;
+	return net_peer_remove(((struct node *)ctx)->net, id);
+}
+
+static enum err peer_ban(void *ctx, const struct public_key *id,
+			 uint64_t ban_ms, struct err_text *text)
+{
+	(void)text;
+	return net_peer_ban(((struct node *)ctx)->net, id,
+			    (ban_ms + 999) / 1000);
+}
+
+static enum err peer_unban(void *ctx, const struct public_key *id,
+			   struct err_text *text)
+{
+	(void)text;
+	return net_peer_unban(((struct node *)ctx)->net, id);
+}
+
+/* --- Evidence --- */
+
+struct evidence_list {
+	struct node *n;
+	struct admin_evidence *out;
+	size_t count, max;
+};
+
+/* One piece against a validator stands in the ledger, that brought last. */
+static void add_outcome(struct admin_evidence *out, const struct node *n,
+			const struct evidence *e)
+{
+	const struct offence *o =
+		governance_offence(ledger_governance(n->ledger), &out->signer);
+
+	if (!o || o->charge.epoch != e->epoch || o->charge.view != e->view ||
+	    o->charge.kind != e->kind)
+		return;
+	out->height = o->height;
+	out->out = o->out;
+}
+
+static bool add_evidence(void *context, struct bytes key, struct bytes value)
+{
+	struct evidence_list *l = context;
+	struct public_key signer;
+	struct evidence e;
+	struct reader r;
+
+	reader_init(&r, value.data, value.size);
+	evidence_read(&r, &e);
+	if (reader_done(&r) && l->count < l->max &&
+	    epoch_key(l->n, e.epoch, e.signer, &signer)) {
+		struct admin_evidence *o = &l->out[l->count];
+
+		memset(o, 0, sizeof(*o));
+		hash_bytes(&o->id, "bcai-gov/evidence-id/1", key.data + 1,
+			   key.size - 1);
+		o->signer = signer;
+		o->kind = evidence_kind_name(e.kind);
+		o->epoch = e.epoch;
+		o->view = e.view;
+		add_outcome(o, l->n, &e);
+	}
+	l->count++;
+	return true;
+}
+
+static size_t get_evidence(void *ctx, struct admin_evidence *out, size_t max)
+{
+	struct evidence_list l = {.n = ctx, .out = out, .max = max};
+
+	if (store_scan(l.n->store, (struct bytes){(const uint8_t *)"e", 1},
+		       (struct bytes){NULL, 0}, 0, add_evidence, &l,
+		       NULL) != ERR_OK)
+		log_error(STORAGE, "evidence cannot be read");
+	return l.count;
+}
+
+/* --- Submission --- */
+
+static void submit(void *ctx, struct bytes raw, enum admin_wait wait,
+		   uint64_t ticket, struct bucket *source)
+{
+	struct node *n = ctx;
+
+	txpool_submit(n->txpool, raw, wait == ADMIN_WAIT_FINALIZED, ticket,
+		      source);
+}
+
+static void why_late(void *ctx, struct err_text *text)
+{
+	health_why_late(ctx, text);
+}
+
+void backend_answer(void *context, uint64_t ticket,
+		    const struct txpool_outcome *outcome)
+{
+	struct node *n = context;
+	const struct admin_submit_result result = {
+		.tx = outcome->id,
+		.refused = outcome->refused,
+		.retry_after_ms = outcome->retry_after_ms,
+		.text = outcome->text,
+		.height = outcome->height,
+		.index = outcome->index,
+		.code = outcome->code,
+		.proposal = outcome->proposal,
+	};
+
+	if (forward_is_ticket(ticket))
+		forward_answer(n, ticket, outcome);
+	else if (own_txs_is_ticket(ticket))
+		own_txs_answer(n->own_txs, outcome, ticket);
+	else
+		admin_submit_done(n->admin, ticket, &result);
+}
+
+/* --- Stored blocks and transactions --- */
+
+static enum err find_result(struct store *s, const struct hash *id,
+			    struct loaded_block *b, uint32_t *index)
+{
+	uint64_t height;
+	enum err e = blockstore_find_tx(s, id, &height, index);
+
+	if (e == ERR_OK)
+		e = blockstore_load(s, b, height);
+	if (e != ERR_OK)
+		return e;
+	if (*index < b->block.result_count &&
+	    hash_equal(&b->block.results[*index].id, id))
+		return ERR_OK;
+	loaded_block_fini(b);
+	return ERR_NOT_FOUND;
+}
+
+static bool find_outcome(struct store *s, const struct hash *id,
+			 struct txpool_outcome *out)
+{
+	struct loaded_block b;
+	uint32_t index;
+
+	if (find_result(s, id, &b, &index) != ERR_OK)
+		return false;
+	memset(out, 0, sizeof(*out));
+	out->id = *id;
+	out->height = b.block.header.height;
+	out->index = index;
+	out->code = (uint32_t)b.block.results[index].code;
+	out->proposal = b.block.results[index].proposal;
+	loaded_block_fini(&b);
+	return true;
+}
+
+bool backend_find_final(void *context, uint64_t ticket, const struct hash *id,
+			struct txpool_outcome *out)
+{
+	/* A whole block is read for it: not for whoever forwards. */
+	return ticket != 0 && !forward_is_ticket(ticket) &&
+	       find_outcome(((struct node *)context)->store, id, out);
+}
+
+static enum err get_tx_location(void *ctx, const struct hash *id,
+				struct admin_location *out)
+{
+	struct txpool_outcome o;
+	struct shelf shelf;
+	enum err e = archive_tx(ctx, &shelf, id, NULL);
+
+	if (e != ERR_OK)
+		return e;
+	if (!find_outcome(shelf.store, id, &o))
+		return ERR_NOT_FOUND;
+	*out = (struct admin_location){.height = o.height,
+				       .index = o.index,
+				       .code = o.code,
+				       .proposal = o.proposal};
+	return ERR_OK;
+}
+
+static enum err each_tx(void *ctx, const struct hash *from, admin_id_sink *sink,
+			void *arg)
+{
+	return blockstore_each_id(((struct node *)ctx)->store, from, sink, arg);
+}
+
+static enum err each_account(void *ctx, const struct hash *from,
+			     admin_id_sink *sink, void *arg)
+{
+	return blockstore_each_account(((struct node *)ctx)->store, from, sink,
+				       arg);
+}
+
+/* The batch of a result, whole. */
+static enum err load_batch(struct store *s, const struct loaded_block *b,
+			   const struct tx_place *place, uint8_t **raw,
+			   size_t *size)
+{
+	struct store_key key;
+
+	if (place->batch >= b->block.ref_count)
+		return ERR_DATA_DAMAGED;
+	key = key_batch(&b->block.refs[place->batch]);
+	return blockstore_get(s, &key, raw, size);
+}
+
+static enum err get_tx_raw(void *ctx, const struct hash *id,
+			   struct admin_bytes *out)
+{
+	struct shelf shelf;
+	struct loaded_block b;
+	struct arena arena;
+	struct batch batch;
+	uint32_t index;
+	uint8_t *raw = NULL;
+	size_t size;
+	enum err e = archive_tx(ctx, &shelf, id, NULL);
+
+	if (e == ERR_OK)
+		e = find_result(shelf.store, id, &b, &index);
+	if (e != ERR_OK)
+		return e;
+	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
+	e = load_batch(shelf.store, &b, &b.block.results[index].place, &raw,
+		       &size);
+	if (e == ERR_OK)
+		e = batch_parse(&batch, &arena, (struct bytes){raw, size},
+				NULL);
+	if (e == ERR_OK && b.block.results[index].place.index >= batch.count)
+		e = ERR_DATA_DAMAGED;
+	if (e == ERR_OK) {
+		struct bytes tx = batch.txs[b.block.results[index].place.index];
+
+		out->data = mem_copy(tx.data, tx.size);
+		out->size = tx.size;
+	}
+	arena_fini(&arena);
+	free(raw);
+	loaded_block_fini(&b);
+	return e;
+}
+
+static enum err get_matured(void *ctx, uint32_t account,
+			    struct admin_matured *out)
+{
+	struct node *n = ctx;
+
+	return matured_get(&n->commit.matured, out, n->store, account);
+}
+
+static enum err get_state_record(void *ctx, struct bytes key,
+				 struct admin_bytes *out)
+{
+	struct node *n = ctx;
+
+	return packing_get(n->packing, n->store, &out->data, &out->size, key,
+			   n->commit.durable_height);
+}
+
+/* The caller frees them. */
+static struct admin_signature *signatures_of(const struct electorate *voters,
+					     const struct voter_set *signed_by,
+					     const struct signature *list,
+					     uint32_t count)
+{
+	struct admin_signature *out = mem_alloc((count + 1) * sizeof(*out));
+	uint32_t at = 0;
+
+	for (uint32_t i = 0; i < voters->count && at < count; i++) {
+		if (!voter_set_has(signed_by, i))
+			continue;
+		out[at].node_id = voters->voters[i].key;
+		out[at].weight = voters->voters[i].weight;
+		out[at].signature = list[at];
+		at++;
+	}
+	return out;
+}
+
+static void put_certificate(struct node *n, struct admin_block *out,
+			    const struct certificate *c, uint64_t height)
+{
+	struct electorate room;
+	const struct electorate *voters = epoch_voters(n, c->what.epoch, &room);
+
+	if (!voters)
+		return;
+	out->final_height = height;
+	out->weight_signed = electorate_weight(voters, &c->voters);
+	out->weight_total = voters->total;
+	out->signature_count = c->count;
+	out->signatures =
+		signatures_of(voters, &c->voters, c->signatures, c->count);
+}
+
+/* Who made it final: the first finalization from there on, or what ended the
+ * epoch. */
+static void put_finality(struct node *n, struct admin_block *out,
+			 struct store *s)
+{
+	struct loaded_seal *seal;
+	struct certificate c;
+	struct next_record f;
+	struct reader r;
+
+	if (!records_next(s, &f, key_finalization(out->height))) {
+		reader_init(&r, f.data, f.size);
+		certificate_read(&r, &c);
+		if (reader_done(&r) && c.what.epoch == out->epoch)
+			put_certificate(n, out, &c, f.height);
+	}
+	free(f.data);
+	if (out->final_height > 0 ||
+	    blockstore_load_seal(n->store, &seal, (uint32_t)out->epoch))
+		return;
+	put_certificate(n, out, &seal->seal.certificate,
+			seal->seal.headers[seal->seal.count - 1].height);
+	free(seal);
+}
+
+static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
+{
+	struct node *n = ctx;
+	struct loaded_block b;
+	const struct block_header *h;
+	struct shelf shelf;
+	enum err e;
+
+	if (height > n->commit.durable_height)
+		return ERR_NOT_FOUND;
+	e = archive_block(n, &shelf, height, NULL);
+	if (e == ERR_OK)
+		e = blockstore_load(shelf.store, &b, height);
+	if (e != ERR_OK)
+		return e;
+	memset(out, 0, sizeof(*out));
+	h = &b.block.header;
+	block_digest(&out->hash, &n->genesis_hash, h);
+	out->parent = h->parent;
+	out->payload_root = h->payload;
+	if (!epoch_key(n, h->epoch, h->proposer, &out->proposer))
+		log_debug(NODE, "nobody proposed block %llu",
+			  (unsigned long long)height);
+	out->height = h->height;
+	out->epoch = h->epoch;
+	out->view = h->view;
+	out->time_ms = h->time_ms;
+	out->batch_count = (uint32_t)b.block.ref_count;
+	out->tx_count = (uint32_t)b.block.result_count;
+	out->txs = mem_alloc((b.block.result_count + 1) * sizeof(*out->txs));
+	for (size_t i = 0; i < b.block.result_count; i++) {
+		out->txs[i].id = b.block.results[i].id;
+		out->txs[i].account = b.block.results[i].account;
+		out->txs[i].nonce = b.block.results[i].nonce;
+		out->txs[i].code = (uint32_t)b.block.results[i].code;
+	}
+	loaded_block_fini(&b);
+	put_finality(n, out, shelf.store);
+	return ERR_OK;
+}
+
+/* --- Checkpoints --- */
+
+static enum err get_checkpoint(void *ctx, uint64_t height,
+			       struct admin_checkpoint *out)
+{
+	struct node *n = ctx;
+	const struct electorate *voters;
+	struct electorate room;
+	struct checkpoint_certificate c;
+	struct shelf shelf;
+	struct store_key key;
+	struct reader r;
+	uint8_t *raw;
+	size_t size;
+	enum err e;
+
+	if (height == 0)
+		height = checkpoints_certified_height(n);
+	key = key_checkpoint(height);
+	e = archive_checkpoint(n, &shelf, height, NULL);
+	if (e == ERR_OK)
+		e = blockstore_get(shelf.store, &key, &raw, &size);
+	if (e != ERR_OK)
+		return e;
+	reader_init(&r, raw, size);
+	checkpoint_certificate_read(&r, &c);
+	voters = epoch_voters(n, c.checkpoint.epoch, &room);
+	if (!reader_done(&r) || !voters) {
+		free(raw);
+		return ERR_DATA_DAMAGED;
+	}
+	memset(out, 0, sizeof(*out));
+	checkpoint_digest(&out->digest, &n->genesis_hash, &c.checkpoint);
+	out->block_hash = c.checkpoint.block;
+	out->state_root = c.checkpoint.state_root;
+	out->outcome_root = c.checkpoint.outcome_root;
+	out->height = c.checkpoint.height;
+	out->previous = c.checkpoint.previous;
+	out->time_ms = c.checkpoint.time_ms;
+	out->epoch = c.checkpoint.epoch;
+	out->weight_signed = electorate_weight(voters, &c.voters);
+	out->weight_total = voters->total;
+	out->certified = true;
+	out->signature_count = c.count;
+	out->signatures =
+		signatures_of(voters, &c.voters, c.signatures, c.count);
+	free(raw);
+	return ERR_OK;
+}
+
+/* --- Health --- */
+
+static size_t get_health(void *ctx, struct admin_check *out, size_t max)
+{
+	size_t count = health_look(ctx, out, max);
+
+	return count + mainchain_health(ctx, &out[count], max - count);
+}
+
+static enum err get_ready(void *ctx, struct err_text *text)
+{
+	return health_is_ready(ctx, text);
+}
+
+static enum err get_whole(void *ctx, struct err_text *text)
+{
+	return health_is_whole(ctx, text);
+}
+
+static void get_metrics(void *ctx, struct readings *out)
+{
+	monitor_read(ctx, out);
+}
+
+static size_t get_db_stats(void *ctx, struct admin_figure *out, size_t max)
+{
+	struct node *n = ctx;
+	struct store_writer_stats w;
+	size_t count = 0;
+
+	store_writer_stats(n->writer, &w);
+	const struct admin_figure rows[] = {
+		{"write_groups", w.groups},
+		{"write_jobs", w.jobs},
+		{"store_us", w.store_us},
+		{"signlog_us", w.signlog_us},
+		{"signlog_bytes", store_writer_signlog_bytes(n->writer)},
+		{"slowest_us", w.slowest_us},
+		{"queued_bytes", store_writer_queued_bytes(n->writer)},
+		{"pool_transactions", txpool_count(n->txpool)},
+		{"pool_batches", batchpool_count(n->batches)},
+		{"ledger_bytes", ledger_memory(n->ledger)},
+		{"results", ledger_result_count(n->ledger)},
+	};
+
+	for (; count < sizeof(rows) / sizeof(rows[0]) && count < max; count++)
+		out[count] = rows[count];
+	return count + keep_figures(n, &out[count], max - count);
+}
+
+static enum err set_log_level(void *ctx, const char *spec,
+			      struct err_text *text)
+{
+	(void)ctx;
+	if (log_set_level(spec) == ERR_OK)
+		return ERR_OK;
+	return err_set(text, ERR_RPC_PARAMS,
+		       "\"%s\" is not LEVEL or SUBSYSTEM=LEVEL", spec);
+}
+
+static void stop(void *ctx)
+{
+	struct node *n = ctx;
+
+	log_info(NODE, "stopping, as asked on the admin socket");
+	/* The answer leaves first. */
+	ev_timer_stop(n->loop, &n->stop_soon);
+	ev_timer_set(&n->stop_soon, 0.05, 0.);
+	ev_timer_start(n->loop, &n->stop_soon);
+}
+
+/* --- The audit log --- */
+
+static void audit(void *ctx, const struct admin_audit *entry)
+{
+	struct node *n = ctx;
+	struct audit_entry e = {.time_ms = clock_wall_ms(),
+				.uid = (uint32_t)entry->uid,
+				.pid = (uint32_t)entry->pid,
+				.code = entry->code};
+	struct err_text text = {""};
+
+	snprintf(e.method, sizeof(e.method), "%s", entry->method);
+	hash_bytes(&e.params, "bcai-gov/audit-params/1", entry->params,
+		   strlen(entry->params));
+	if (auditlog_append(n->audit, &e, &text) != ERR_OK ||
+	    auditlog_sync(n->audit, &text) != ERR_OK)
+		log_error(ADMIN, "the audit log cannot be written: %s",
+			  text.text);
+}
+
+static void add_audit_line(void *context, const struct audit_entry *e)
+{
+	char hash[HASH_HEX_BYTES], params[HASH_HEX_BYTES];
+	char number[24], time_ms[24];
+	FILE *out = context;
+	json_t *o;
+	char *line;
+
+	hash_hex(hash, &e->hash);
+	hash_hex(params, &e->params);
+	snprintf(number, sizeof(number), "%" PRIu64, e->number);
+	snprintf(time_ms, sizeof(time_ms), "%" PRIu64, e->time_ms);
+	o = json_pack("{s:s,s:s,s:I,s:I,s:s,s:s,s:{s:i,s:s},s:s}", "number",
+		      number, "time_ms", time_ms, "uid", (json_int_t)e->uid,
+		      "pid", (json_int_t)e->pid, "method", e->method,
+		      "params_hash", params, "result", "code", (int)e->code,
+		      "name", error_name((enum err)e->code), "hash", hash);
+	line = json_dumps(o, JSON_COMPACT);
+	fprintf(out, "%s\n", line);
+	free(line);
+	json_decref(o);
+}
+
+static enum err audit_tail(void *ctx, uint32_t count, struct admin_bytes *out)
+{
+	struct node *n = ctx;
+	char *data = NULL;
+	size_t size = 0;
+	FILE *f = open_memstream(&data, &size);
+	enum err e = auditlog_tail(n->audit, count, add_audit_line, f, NULL);
+
+	fclose(f);
+	if (e != ERR_OK) {
+		free(data);
+		return e;
+	}
+	out->data = (uint8_t *)data;
+	out->size = size;
+	return ERR_OK;
+}
+
+const struct admin_backend NODE_BACKEND = {
+	.status = get_status,
+	.overview = monitor_overview,
+	.ledger = get_ledger,
+	.peers = get_peers,
+	.peer_add = peer_add,
+	.peer_remove = peer_remove,
+	.peer_ban = peer_ban,
+	.peer_unban = peer_unban,
+	.validators = get_validators,
+	.reaches = reaches,
+	.are_up = are_up,
+	.evidence = get_evidence,
+	.submit = submit,
+	.why_late = why_late,
+	.closed_ready = backend_closed_ready,
+	.closed_voters = backend_closed_voters,
+	.closed_records = backend_closed_records,
+	.closed_votes = backend_closed_votes,
+	.state_record = get_state_record,
+	.await_store = readers_await_store,
+	.matured = get_matured,
+	.genesis = backend_genesis,
+	.certified = backend_certified,
+	.prove = backend_prove,
+	.fetch = archive_fetch,
+	.block = get_block,
+	.tx_location = get_tx_location,
+	.tx_raw = get_tx_raw,
+	.each_tx = each_tx,
+	.each_account = each_account,
+	.receipt = backend_receipt,
+	.epoch_proof = backend_epoch_proof,
+	.checkpoint = get_checkpoint,
+	.health = get_health,
+	.ready = get_ready,
+	.whole = get_whole,
+	.db_stats = get_db_stats,
+	.db_compact = keep_compact,
+	.log_level = set_log_level,
+	.backup = backup_begin,
+	.backup_verified = backup_verified,
+	.metrics = get_metrics,
+	.verdicts = alerts_verdicts,
+	.test_alerts = notify_test,
+	.stop = stop,
+	.audit = audit,
+	.audit_tail = audit_tail,
+	.events_at = backend_events_at,
+	.chains = backend_chains,
+	.relay = backend_relay,
+	.relay_now = backend_relay_now,
+	.object = backend_object,
+	.describe_call = backend_describe_call,
+	.describe_refusal = backend_describe_refusal,
+	.simulate = backend_simulate,
+	.simulate_shared = backend_simulate_shared,
+	.balance = backend_balance,
+	.decode_call = chain_call_decode,
+	.local_anchors = backend_local_anchors,
+};

@@ -1,0 +1,210 @@
+/* SPEC backup 5 */
+#include "node/api/backup_stream.h"
+
+#include "backup/source.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/background_job.h"
+#include "node/state.h"
+#include "node/sync/snapshots.h"
+#include "storage/backupmark.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+/* While its view is held, the store gives no space back. */
+#define STALLED_MS     300000u
+#define UNCERTIFIED_MS 20000u
+#define SNAPSHOT_MS    120000u
+#define AGAIN_MS       10u
+#define LOOK_MS	       100
+
+struct backup {
+	uint64_t snapshot, asked_ms; /* the height that it waits for */
+	ev_timer timer;
+	struct chore *chore;
+	struct backup_source *source;
+	int fd;
+	const atomic_bool *stop;
+	uint64_t height, sent;
+};
+
+static enum err send_all(void *context, struct bytes data,
+			 struct err_text *text)
+{
+	struct backup *b = context;
+	struct pollfd room = {.fd = b->fd, .events = POLLOUT};
+	uint64_t moved_ms = clock_mono_ms();
+
+	while (data.size > 0) {
+		ssize_t n = send(b->fd, data.data, data.size,
+				 MSG_NOSIGNAL | MSG_DONTWAIT);
+
+		if (atomic_load(b->stop))
+			return ERR_SHUTTING_DOWN;
+		if (n > 0) {
+			data.data += n;
+			data.size -= (size_t)n;
+			b->sent += (uint64_t)n;
+			moved_ms = clock_mono_ms();
+		} else if (errno != EAGAIN) {
+			return err_set(text, ERR_IO, "its reader has gone");
+		} else if (clock_mono_ms() > moved_ms + STALLED_MS) {
+			return err_set(text, ERR_TIMEOUT,
+				       "its reader took nothing for %u s",
+				       STALLED_MS / 1000);
+		} else {
+			(void)poll(&room, 1, LOOK_MS);
+		}
+	}
+	return ERR_OK;
+}
+
+static enum err work(void *context, const atomic_bool *stop,
+		     struct err_text *text)
+{
+	struct backup *b = ((struct node *)context)->backup;
+	const uint64_t until_ms = clock_mono_ms() + UNCERTIFIED_MS;
+	struct backup_about about;
+	enum err e = backup_source_about(b->source, &about, text);
+
+	while (e == ERR_NOT_READY && !atomic_load(stop) &&
+	       clock_mono_ms() < until_ms) {
+		usleep(AGAIN_MS * 1000);
+		e = backup_source_about(b->source, &about, text);
+	}
+	b->stop = stop;
+	b->height = about.height;
+	if (!e)
+		e = backup_put_about(send_all, b, &about, text);
+	if (!e)
+		e = backup_source_write(b->source, send_all, b, text);
+	/* Not on the loop: this may be the last hold on a large file. */
+	backup_source_close(&b->source);
+	return e;
+}
+
+static void on_done(void *context, enum err e, const char *text)
+{
+	struct node *n = context;
+
+	if (e)
+		log_warn(STORAGE, "a backup broke off: %s",
+			 *text ? text : error_info(e)->sentence);
+	else
+		log_info(STORAGE,
+			 "sent a backup of height %" PRIu64 ", %" PRIu64
+			 " bytes",
+			 n->backup->height, n->backup->sent);
+	n->backed_up.sent_ms = e ? n->backed_up.sent_ms : clock_wall_ms();
+	backup_close(n);
+}
+
+static enum err start(struct node *n, const struct snapshot_file *snapshot,
+		      struct err_text *text)
+{
+	const struct backup_order order = {
+		.data_dir = n->config->data_dir,
+		.genesis = n->genesis_hash,
+		.node = *secret_key_public(n->key),
+		.store = n->store,
+		.snapshot = snapshot,
+		.base = n->commit.base,
+	};
+	struct backup *b = n->backup;
+	enum err e = backup_source_open(&b->source, &order, text);
+
+	if (!e)
+		chore_start(&b->chore, n->loop, work, on_done, n);
+	return e;
+}
+
+/* It asks for the newest snapshot as a joiner does: every verification replays
+ * the blocks behind it. */
+static enum err start_or_wait(struct node *n, struct err_text *text)
+{
+	struct backup *b = n->backup;
+	const struct snapshot_file *fresh = NULL;
+	enum err e = snapshots_lend(n, &fresh, b->snapshot);
+	const uint64_t now = clock_mono_ms();
+
+	if (e != ERR_NOT_READY || now > b->asked_ms + SNAPSHOT_MS)
+		return start(n, e ? snapshots_newest(n) : fresh, text);
+	node_arm(n, &b->timer, now + AGAIN_MS);
+	return ERR_OK;
+}
+
+static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct err_text text = {""};
+	enum err e = start_or_wait(w->data, &text);
+
+	(void)loop;
+	(void)events;
+	if (e)
+		on_done(w->data, e, text.text);
+}
+
+enum err backup_begin(void *node, int fd, struct err_text *text)
+{
+	struct node *n = node;
+	struct backup *b;
+	enum err e;
+
+	if (n->stopping)
+		return ERR_SHUTTING_DOWN;
+	if (n->backup)
+		return err_set(text, ERR_BUSY, "another backup is being made");
+	b = n->backup = mem_alloc(sizeof(*b));
+	b->fd = fd;
+	b->snapshot = snapshots_offer(n);
+	b->asked_ms = clock_mono_ms();
+	ev_timer_init(&b->timer, on_timer, 0, 0);
+	b->timer.data = n;
+	e = start_or_wait(n, text);
+	if (e) {
+		free(b);
+		n->backup = NULL;
+	}
+	return e;
+}
+
+void backup_open(struct node *n)
+{
+	n->backed_up.verified_ms = backup_mark_read(n->config->data_dir);
+}
+
+enum err backup_verified(void *node, struct err_text *text)
+{
+	struct node *n = node;
+	/* Its reader may be faster than the word that all is sent. */
+	const uint64_t time_ms =
+		n->backup ? clock_wall_ms() : n->backed_up.sent_ms;
+	enum err e;
+
+	if (time_ms == 0)
+		return err_set(text, ERR_NOT_FOUND,
+			       "this node has sent no backup since its start");
+	e = backup_mark_keep(n->config->data_dir, time_ms, text);
+	if (!e)
+		n->backed_up.verified_ms = time_ms;
+	return e;
+}
+
+void backup_close(struct node *n)
+{
+	struct backup *b = n->backup;
+
+	if (!b)
+		return;
+	ev_timer_stop(n->loop, &b->timer);
+	chore_cancel(&b->chore);
+	backup_source_close(&b->source);
+	close(b->fd);
+	free(b);
+	n->backup = NULL;
+}

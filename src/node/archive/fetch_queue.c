@@ -1,0 +1,158 @@
+/* What is to be fetched, and what came of it: a queue and a cache in one. */
+#include "node/archive/internal.h"
+
+#include "base/clock.h"
+
+#include <stdlib.h>
+#include <utlist.h>
+
+/* Of the search and of the fetch each: the one waits for the other. */
+#define OPEN_MAX    32u
+#define ENDED_MAX   256u
+#define CACHE_BYTES ((uint64_t)16 * 1024 * 1024) /* beside the newest */
+#define KEEP_MS	    30000u
+/* What another peer may know better: long enough for all who waited. */
+#define KEEP_SHORT_MS 2000u
+
+static void forget(struct archive *a, struct want *w)
+{
+	DL_DELETE(a->wants, w);
+	excerpt_fini(&w->excerpt);
+	free(w);
+}
+
+static bool answers(const struct want *w, const struct archive_question *q)
+{
+	const struct archive_question *own = &w->question;
+	struct archive_question same = *q;
+
+	if (own->topic != q->topic)
+		return false;
+	if (q->topic != ARCHIVE_PLACES)
+		return own->height == q->height ||
+		       (w->result == ERR_OK && w->excerpt.first <= q->height &&
+			q->height <= w->excerpt.last);
+	/* The base may move on faster than a search ends. Whoever asked first
+	 * for a whole id has missed it in the blocks that went since; for fewer
+	 * digits see fetch_ids(). */
+	same.height = own->height;
+	return archive_question_equal(own, &same);
+}
+
+static bool is_open(const struct want *w, bool places)
+{
+	return w->result == ERR_BUSY &&
+	       (w->question.topic == ARCHIVE_PLACES) == places;
+}
+
+enum err wants_get(struct archive *a, const struct want **out,
+		   const struct archive_question *q, struct err_text *text)
+{
+	const struct want *found = NULL;
+	uint32_t open = 0;
+	struct want *w;
+
+	DL_FOREACH (a->wants, w) {
+		open += is_open(w, q->topic == ARCHIVE_PLACES);
+		if ((!found || found->result) && answers(w, q))
+			found = w;
+	}
+	*out = found;
+	if (found && found->result == ERR_PRUNED && text)
+		*text = found->why;
+	if (found)
+		return found->result;
+	/* Who finds no room asks again when one has ended. */
+	if (open < OPEN_MAX) {
+		w = mem_alloc(sizeof(*w));
+		w->question = *q;
+		w->result = ERR_BUSY;
+		DL_APPEND(a->wants, w);
+		archive_stir(a);
+	}
+	return ERR_BUSY;
+}
+
+struct want *wants_next(const struct archive *a, bool places)
+{
+	struct want *w = a->wants;
+
+	while (w && !is_open(w, places))
+		w = w->next;
+	return w;
+}
+
+static uint64_t bytes_of(const struct want *w)
+{
+	const struct excerpt *x = &w->excerpt;
+
+	return x->store ? store_size(x->store) +
+				  x->outcomes.count * sizeof(*x->outcomes.list)
+			: 0;
+}
+
+/* The oldest go, and those that wait for what `fresh` has brought. Only blocks
+ * make blocks go: whoever waited for the last ones may have yet to read them.
+ */
+static void make_room(struct archive *a, const struct want *fresh)
+{
+	const bool has_blocks = fresh->excerpt.store != NULL;
+	struct want *w, *next;
+	uint64_t bytes = 0;
+	uint32_t count = 0;
+
+	DL_FOREACH (a->wants, w) {
+		if (w->result != ERR_BUSY) {
+			bytes += bytes_of(w);
+			count++;
+		}
+	}
+	DL_FOREACH_SAFE(a->wants, w, next)
+	{
+		if (w->result == ERR_BUSY) {
+			if (has_blocks && answers(fresh, &w->question))
+				forget(a, w);
+		} else if (count >= ENDED_MAX ||
+			   (has_blocks && w->excerpt.store &&
+			    bytes > CACHE_BYTES)) {
+			bytes -= bytes_of(w);
+			count--;
+			forget(a, w);
+		}
+	}
+}
+
+void wants_end(struct archive *a, struct want **w, enum err result)
+{
+	struct want *ended = *w;
+	bool lasts = ended->excerpt.store ||
+		     (ended->places.count > 0 &&
+		      ended->question.begins == ARCHIVE_DIGITS);
+
+	*w = NULL;
+	ended->result = result;
+	ended->until_ms = clock_mono_ms() + (lasts ? KEEP_MS : KEEP_SHORT_MS);
+	DL_DELETE(a->wants, ended);
+	make_room(a, ended);
+	DL_APPEND(a->wants, ended);
+	archive_stir(a);
+	admin_resume(a->node->admin);
+}
+
+void wants_expire(struct archive *a)
+{
+	const uint64_t now = clock_mono_ms();
+	struct want *w, *next;
+
+	DL_FOREACH_SAFE(a->wants, w, next)
+	{
+		if (w->result != ERR_BUSY && now >= w->until_ms)
+			forget(a, w);
+	}
+}
+
+void wants_free(struct archive *a)
+{
+	while (a->wants)
+		forget(a, a->wants);
+}

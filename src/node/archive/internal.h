@@ -1,0 +1,183 @@
+/* What the files of this folder share. Others see archive.h alone. */
+#ifndef BCAI_NODE_ARCHIVE_ROOM_H
+#define BCAI_NODE_ARCHIVE_ROOM_H
+
+#include "node/archive/archive.h"
+#include "node/archive/block_range.h"
+#include "node/background_job.h"
+#include "node/state.h"
+
+#define PEERS_ASKED_MAX 16u /* for one thing */
+#define PEERS_SHUNNED	64u
+#define ASK_AGAIN_MS	250u
+#define SILENCE_MS	3000u
+#define OPINIONS_MS	1000u /* for all who might contradict an answer */
+
+/* Something that was asked for here, and for a while what came of it. */
+struct want {
+	struct archive_question question;
+	enum err result; /* ERR_BUSY until it has ended */
+	struct err_text why;
+	uint64_t until_ms; /* monotonic; when it is forgotten */
+	struct excerpt excerpt;
+	bool confirmed;		      /* by validators; else it is the word */
+	struct public_key source;     /* of this peer */
+	struct archive_places places; /* each seen in its block */
+	uint64_t searched_from;
+	struct want *prev, *next;
+};
+
+/* A document on its way from one peer. Times are monotonic. */
+struct transfer {
+	struct public_key peer;
+	struct archive_question question;
+	uint8_t *data; /* Owned. */
+	uint32_t size, total;
+	uint64_t began_ms, asked_ms, until_ms;
+	uint64_t heard_ms; /* 0: not since it was asked */
+	bool refused;
+};
+
+/* The peers that were asked for one thing. */
+struct asked {
+	struct public_key list[PEERS_ASKED_MAX];
+	uint32_t count;
+};
+
+/* Validators who say whether they have stored the same as an excerpt. */
+struct witnesses {
+	struct electorate voters;
+	struct archive_question question;
+	struct hash digest;
+	struct voter_set asked, answered;
+	uint64_t alike, unlike, open; /* weights */
+	uint64_t began_ms, asked_ms;
+};
+
+/* Fetches excerpts and checkpoints, one at a time. */
+struct fetch {
+	enum fetch_state {
+		FETCH_CHOOSING,
+		FETCH_ASKING,
+		FETCH_CHECKING, /* The chore has the want and the transfer. */
+		FETCH_CONFIRMING,
+	} state;
+	struct want *want; /* NULL: it rests */
+	struct asked asked;
+	struct transfer transfer;
+	struct excerpt_trust trust;
+	struct chore *chore;
+	struct witnesses witnesses;
+	/* Right, but short of what receipts need: taken if no better comes. */
+	struct {
+		struct excerpt excerpt;
+		bool confirmed;
+		struct public_key source;
+		uint64_t until_ms; /* 0: there is none */
+	} fallback;
+};
+
+/* Looks for transactions, for one id at a time. */
+struct search {
+	enum search_state {
+		SEARCH_CHOOSING,
+		SEARCH_ASKING,
+		SEARCH_PROVING
+	} state;
+	struct want *want; /* NULL: it rests */
+	struct asked asked;
+	struct transfer transfer;
+	struct archive_places claimed; /* by that peer, and not proven yet */
+	uint64_t weight;   /* of validators that have searched all heights */
+	uint64_t until_ms; /* 0: no peer has searched them all yet */
+};
+
+struct archive {
+	struct node *node;
+	ev_timer timer;
+	uint64_t opened_ms;
+	struct want *wants; /* oldest first */
+	struct fetch fetch;
+	struct search search;
+	struct {
+		struct public_key key;
+		uint64_t until_ms;
+	} shunned[PEERS_SHUNNED];
+	uint32_t shunned_next;
+	struct order *orders;	      /* of peers, oldest first */
+	struct chore *making;	      /* the document of one of them */
+	struct outcome_list outcomes; /* read last; that chore's */
+};
+
+/* --- archive.c --- */
+
+/* Look at everything in the loop's next turn. */
+void archive_stir(struct archive *a);
+
+/* --- wants.c --- */
+
+/* Its `result`, with *out set when that is ERR_OK; wanted from now on. */
+enum err wants_get(struct archive *a, const struct want **out,
+		   const struct archive_question *q,
+		   struct err_text *text) MUST_USE;
+/* The oldest that has not ended, of the search or of the fetch; NULL: none. */
+struct want *wants_next(const struct archive *a, bool places);
+/* Nulls *w, and wakes whoever waits. */
+void wants_end(struct archive *a, struct want **w, enum err result);
+void wants_expire(struct archive *a);
+void wants_free(struct archive *a);
+
+/* --- sources.c --- */
+
+/* Add the best peer that holds the height to `asked`. ERR_NOT_FOUND; ERR_BUSY
+ * while links are still coming up. */
+enum err sources_next(struct archive *a, struct public_key *out,
+		      struct asked *asked, uint64_t height) MUST_USE;
+/* It is asked last for some minutes. */
+void sources_shun(struct archive *a, const struct public_key *peer);
+bool sources_is_shunned(const struct archive *a, const struct public_key *peer);
+void sources_blame(struct archive *a, const struct public_key *peer,
+		   uint64_t height, const char *what);
+bool sources_holds(const struct archive *a, const struct public_key *peer,
+		   uint64_t first, uint64_t last);
+/* The next height that is worth asking for when nobody gave this one;
+ * UINT64_MAX: none. */
+uint64_t sources_next_height(const struct archive *a, uint64_t height);
+/* Append who might have that height. */
+void sources_suggest(const struct archive *a, struct err_text *text,
+		     uint64_t height);
+
+/* --- transfer.c --- */
+
+void transfer_send(struct archive *a, const struct public_key *peer,
+		   const struct archive_question *q, uint32_t offset);
+/* With the next peer; fails as sources_next(). Unless `until_ms` is 0, the
+ * first piece has to come by then. */
+enum err transfer_begin(struct archive *a, struct transfer *t,
+			struct asked *asked, const struct archive_question *q,
+			uint64_t until_ms) MUST_USE;
+void transfer_take(struct archive *a, struct transfer *t,
+		   const struct public_key *peer,
+		   const struct archive_message *m);
+/* ERR_OK: all is here. ERR_BUSY. ERR_NOT_FOUND: this peer does not give it. */
+enum err transfer_look(struct archive *a, struct transfer *t) MUST_USE;
+void transfer_end(struct transfer *t);
+
+/* --- witnesses.c --- */
+
+void witnesses_begin(struct archive *a, struct witnesses *w,
+		     const struct excerpt *x, const struct public_key *source);
+void witnesses_take(struct witnesses *w, const struct public_key *peer,
+		    const struct archive_message *m);
+/* ERR_OK: a correct validator has the same. ERR_CHECK_FAILED: one has something
+ * else. ERR_NOT_FOUND: too few tell. ERR_BUSY. */
+enum err witnesses_look(struct archive *a, struct witnesses *w) MUST_USE;
+
+/* --- fetch.c, search.c, orders.c: go on as far as possible now --- */
+
+void fetch_look(struct archive *a);
+void search_look(struct archive *a);
+void orders_look(struct archive *a);
+void orders_free(struct archive *a);
+
+#endif

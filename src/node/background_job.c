@@ -1,0 +1,102 @@
+#include "node/background_job.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+
+#include <ev.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+/* A tenth of another thread's share: under full load it still ends. */
+#define NICER 10
+
+struct chore {
+	struct chore **slot;
+	struct ev_loop *loop;
+	struct ev_async over;
+	pthread_t thread;
+	bool has_thread;
+	atomic_bool stop;
+	chore_work *work;
+	chore_done *done;
+	void *context;
+	enum err result;
+	struct err_text text;
+};
+
+static void *run(void *argument)
+{
+	struct chore *c = argument;
+	id_t self = (id_t)gettid();
+
+	(void)setpriority(PRIO_PROCESS, self,
+			  getpriority(PRIO_PROCESS, self) + NICER);
+	c->result = c->work(c->context, &c->stop, &c->text);
+	ev_async_send(c->loop, &c->over);
+	return NULL;
+}
+
+static void await(struct chore *c)
+{
+	if (c->has_thread)
+		pthread_join(c->thread, NULL);
+	ev_async_stop(c->loop, &c->over);
+	*c->slot = NULL;
+}
+
+static void on_over(struct ev_loop *loop, ev_async *w, int events)
+{
+	struct chore *c = w->data;
+
+	(void)loop;
+	(void)events;
+	await(c);
+	c->done(c->context, c->result, c->text.text);
+	free(c);
+}
+
+void chore_start(struct chore **slot, struct ev_loop *loop, chore_work *work,
+		 chore_done *done, void *context)
+{
+	struct chore *c = mem_alloc(sizeof(*c));
+	sigset_t all, before;
+	int failed;
+
+	assert(!*slot);
+	*slot = c;
+	c->slot = slot;
+	c->loop = loop;
+	c->work = work;
+	c->done = done;
+	c->context = context;
+	ev_async_init(&c->over, on_over);
+	c->over.data = c;
+	ev_async_start(loop, &c->over);
+	/* Signals are for the loop's thread. */
+	sigfillset(&all);
+	pthread_sigmask(SIG_SETMASK, &all, &before);
+	failed = pthread_create(&c->thread, NULL, run, c);
+	pthread_sigmask(SIG_SETMASK, &before, NULL);
+	c->has_thread = !failed;
+	if (failed) {
+		c->result = err_set(&c->text, ERR_IO, "start a thread: %s",
+				    strerror(failed));
+		ev_async_send(loop, &c->over);
+	}
+}
+
+void chore_cancel(struct chore **slot)
+{
+	struct chore *c = *slot;
+
+	if (!c)
+		return;
+	atomic_store(&c->stop, true);
+	await(c);
+	free(c);
+}

@@ -1,0 +1,386 @@
+/* At each checkpoint the tree is pinned, for the paths, and the store is
+ * viewed, for the records. Both go when a later checkpoint is certified.
+ *
+ * Neither outlasts the process, and an idle network makes no new checkpoint. So
+ * blocks that bring none nearer, and an orderly stop, write the way back:
+ *
+ *	!undo	u64 height of the state that it leads back from, undo list */
+#include "node/commit/certified_state.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "ledger/statetree_undo.h"
+#include "node/state.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PASTS_MAX 8u
+/* Freed in one turn of the loop: about half a ms. */
+#define SWEEP_PIECES	 4096u
+#define UNDO_BLOCK_BYTES (32u << 10)
+#define UNDO_STOP_BYTES	 (512u << 10)
+
+static const struct store_key KEY_UNDO = {"!undo", 5};
+
+/* The state at a checkpoint. */
+struct past {
+	uint64_t height;
+	uint32_t version; /* of the tree */
+	struct hash root;
+	struct admin_bytes certificate; /* Owned; no data: not yet. */
+	/* Owned. NULL until its block is written; of that block, or of a later
+	 * one from which `undo` leads back. */
+	struct store *view;
+	struct admin_bytes undo; /* Owned. */
+	uint64_t undo_height;	 /* of the last list that was stored */
+};
+
+struct certified {
+	struct past
+		pasts[PASTS_MAX]; /* ascending; only the first is certified */
+	size_t count;
+	struct ev_timer sweep;
+	struct admin_genesis genesis; /* Owns the head. */
+};
+
+static struct past *newest(struct certified *c)
+{
+	return c->count > 0 ? &c->pasts[c->count - 1] : NULL;
+}
+
+static struct past *find(struct certified *c, uint64_t height)
+{
+	for (size_t i = 0; i < c->count; i++) {
+		if (c->pasts[i].height == height)
+			return &c->pasts[i];
+	}
+	return NULL;
+}
+
+static uint64_t applied_height(const struct node *n)
+{
+	return ledger_last_block(n->ledger)->height;
+}
+
+static void on_sweep(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct node *n = w->data;
+
+	(void)loop;
+	(void)events;
+	if (!statetree_sweep_some(ledger_tree(n->ledger), SWEEP_PIECES))
+		node_arm(n, w, clock_mono_ms());
+}
+
+static void drop(struct node *n, size_t at)
+{
+	struct certified *c = n->certified;
+	struct past *p = &c->pasts[at];
+
+	statetree_unpin(ledger_tree(n->ledger), p->version);
+	store_close(&p->view);
+	free(p->certificate.data);
+	free(p->undo.data);
+	memmove(p, p + 1, (--c->count - at) * sizeof(*p));
+	node_arm(n, &c->sweep, clock_mono_ms());
+}
+
+/* The record for which `value` stands. */
+static enum err read_record(const struct past *p, struct admin_bytes *out,
+			    struct bytes key,
+			    const struct statetree_value *value)
+{
+	const struct store_key stored = key_state(key);
+	struct bytes known = {value->b, value->size};
+	enum err e;
+
+	if (value->size == HASH_BYTES)
+		known = undo_find((struct bytes){p->undo.data, p->undo.size},
+				  key);
+	if (known.data) {
+		*out = (struct admin_bytes){mem_copy(known.data, known.size),
+					    known.size};
+		return ERR_OK;
+	}
+	e = blockstore_get(p->view, &stored, &out->data, &out->size);
+	return e == ERR_NOT_FOUND ? ERR_DATA_DAMAGED : e;
+}
+
+/* ---- Checkpoints ---- */
+
+struct viewing {
+	uint64_t height;
+	struct store *view;
+};
+
+static void on_viewed(struct node *n, struct pending_write *w)
+{
+	struct viewing *v = w->subject;
+	struct past *p = find(n->certified, v->height);
+
+	if (p)
+		p->view = v->view;
+	else
+		store_close(&v->view);
+	free(v);
+}
+
+void certified_on_checkpoint(struct node *n, uint64_t height)
+{
+	struct certified *c = n->certified;
+	struct write_job *job;
+	struct viewing *v;
+	struct past *p;
+
+	if (find(c, height))
+		return; /* The node began with it. */
+	/* Old ones are the next to be certified, unless the node catches up. */
+	if (c->count == PASTS_MAX)
+		drop(n, PASTS_MAX / 2);
+	p = &c->pasts[c->count++];
+	*p = (struct past){.height = height, .undo_height = height};
+	p->version = statetree_pin(ledger_tree(n->ledger), &p->root);
+	v = mem_alloc(sizeof(*v));
+	v->height = height;
+	job = write_job_new();
+	job->view = &v->view;
+	drive_write(n, &job, on_viewed, v, NULL);
+}
+
+void certified_on_certificate(struct node *n, uint64_t height)
+{
+	const struct store_key key = key_checkpoint(height);
+	struct certified *c = n->certified;
+	struct past *p = find(c, height);
+	struct checkpoint checkpoint;
+	struct reader r;
+
+	if (!p || p->certificate.data ||
+	    blockstore_get(n->store, &key, &p->certificate.data,
+			   &p->certificate.size))
+		return;
+	reader_init(&r, p->certificate.data, p->certificate.size);
+	checkpoint_read(&r, &checkpoint);
+	while (c->pasts[0].height < height)
+		drop(n, 0);
+	if (hash_equal(&checkpoint.state_root, &c->pasts[0].root))
+		return;
+	log_warn(STORAGE,
+		 "the stored state does not lead back to checkpoint %" PRIu64
+		 ": no proofs until the next one",
+		 height);
+	drop(n, 0);
+}
+
+bool certified_lacks_view(const struct node *n)
+{
+	const struct past *p = newest(n->certified);
+
+	return p && !p->view;
+}
+
+/* ---- The way back ---- */
+
+struct undoing {
+	const struct past *past;
+	struct writer w;
+};
+
+static bool add_undo(void *context, struct bytes key,
+		     const struct statetree_value *before)
+{
+	struct undoing *u = context;
+	struct admin_bytes record = {NULL, 0};
+
+	if (before && read_record(u->past, &record, key, before))
+		return false;
+	undo_write(&u->w, key, (struct bytes){record.data, record.size});
+	free(record.data);
+	return !u->w.bad;
+}
+
+static void put_undo(struct node *n, struct store_batch *to, size_t bytes_max)
+{
+	struct past *p = newest(n->certified);
+	struct undoing u = {.past = p};
+
+	if (!p || !p->view || p->undo_height == applied_height(n) ||
+	    p->height != ledger_checkpoint_height(n->ledger))
+		return;
+	writer_init(&u.w, mem_resize(NULL, bytes_max), bytes_max);
+	write_u64(&u.w, applied_height(n));
+	if (statetree_each_change(ledger_tree(n->ledger), add_undo, &u)) {
+		blockstore_put(to, &KEY_UNDO, u.w.data, u.w.size);
+		p->undo_height = applied_height(n);
+	}
+	free(u.w.data);
+}
+
+void certified_on_block(struct node *n, struct store_batch *to)
+{
+	if (ledger_checkpoint_deadline_ms(n->ledger) == 0)
+		put_undo(n, to, UNDO_BLOCK_BYTES);
+}
+
+/* Go by the store as it is now, with all that was applied. False when no stored
+ * list leads back from there. */
+static bool view_store(struct node *n, struct past *p)
+{
+	struct admin_bytes undo = {NULL, 0};
+	struct reader r;
+
+	if (p->height != applied_height(n)) {
+		if (blockstore_get(n->store, &KEY_UNDO, &undo.data, &undo.size))
+			return false;
+		reader_init(&r, undo.data, undo.size);
+		if (read_u64(&r) != applied_height(n)) {
+			free(undo.data);
+			return false;
+		}
+		undo.size = reader_left(&r);
+		memmove(undo.data, read_lend(&r, undo.size), undo.size);
+	}
+	free(p->undo.data);
+	store_close(&p->view);
+	p->undo = undo;
+	p->undo_height = applied_height(n);
+	p->view = store_view(n->store);
+	return true;
+}
+
+/* An old view would keep the store from giving space back. */
+void certified_on_second(struct node *n)
+{
+	struct past *p = newest(n->certified);
+
+	if (p && p->view && n->commit.durable_height == applied_height(n) &&
+	    p->undo_height == applied_height(n))
+		view_store(n, p);
+}
+
+/* ---- Start and end ---- */
+
+static void describe_genesis(struct admin_genesis *out, const struct node *n)
+{
+	const size_t size = genesis_head_size(n->genesis);
+	struct writer w;
+
+	writer_init(&w, mem_alloc(size), size);
+	genesis_write_head(&w, n->genesis);
+	out->chain_id = n->genesis->chain_id;
+	out->head = (struct bytes){w.data, w.size};
+	out->file = n->genesis_file;
+	genesis_accounts_hash(&out->accounts_hash, n->genesis);
+}
+
+void certified_open(struct node *n)
+{
+	struct certified *c = mem_alloc(sizeof(*c));
+	struct past p = {.height = ledger_checkpoint_height(n->ledger)};
+
+	n->certified = c;
+	ev_timer_init(&c->sweep, on_sweep, 0, 0);
+	c->sweep.data = n;
+	describe_genesis(&c->genesis, n);
+	if (view_store(n, &p) &&
+	    undo_pin(ledger_tree(n->ledger), &p.version, &p.root,
+		     (struct bytes){p.undo.data, p.undo.size})) {
+		c->pasts[c->count++] = p;
+		certified_on_certificate(n, p.height);
+	} else {
+		store_close(&p.view);
+		free(p.undo.data);
+		log_info(NODE,
+			 "readers get no proofs until the next checkpoint; "
+			 "on an idle network any transaction brings one");
+	}
+}
+
+static void write_last_undo(struct node *n)
+{
+	struct store_batch batch;
+	const struct store_batch *list[] = {&batch};
+	struct err_text text = {""};
+
+	store_batch_init(&batch);
+	put_undo(n, &batch, UNDO_STOP_BYTES);
+	if (batch.count > 0 && store_write(n->store, list, 1, true, &text))
+		log_warn(
+			STORAGE,
+			"after the next start proofs wait for a checkpoint: %s",
+			text.text);
+	store_batch_fini(&batch);
+}
+
+void certified_close(struct node *n)
+{
+	struct certified *c = n->certified;
+
+	if (!n->stopped_by && !ledger_is_in_block(n->ledger))
+		write_last_undo(n);
+	while (c->count > 0)
+		drop(n, 0);
+	ev_timer_stop(n->loop, &c->sweep);
+	free((void *)c->genesis.head.data);
+	free(c);
+	n->certified = NULL;
+}
+
+/* ---- For readers ---- */
+
+const struct admin_genesis *backend_genesis(void *ctx)
+{
+	const struct node *n = ctx;
+
+	return &n->certified->genesis;
+}
+
+enum err backend_certified(void *ctx, struct admin_certified *out,
+			   struct err_text *text)
+{
+	const struct node *n = ctx;
+	const struct past *p = &n->certified->pasts[0];
+	const bool in_block = ledger_is_in_block(n->ledger);
+
+	out->stalled = n->certified->count == 0 && !in_block &&
+		       !n->commit.root_due && sync_is_current(n) &&
+		       ledger_checkpoint_deadline_ms(n->ledger) == 0;
+	if (n->certified->count == 0)
+		return err_set(
+			text, ERR_NOT_READY,
+			"it started without the state of checkpoint %" PRIu64
+			"; proofs begin with the next one, which any "
+			"transaction brings",
+			ledger_checkpoint_height(n->ledger));
+	if (!p->view || (p->height > 0 && !p->certificate.data))
+		return err_set(text, ERR_NOT_READY,
+			       "checkpoint %" PRIu64 " has no certificate yet",
+			       p->height);
+	*out = (struct admin_certified){
+		.height = p->height,
+		.certificate = {p->certificate.data, p->certificate.size},
+		.node_height = applied_height(n) + in_block,
+		.current = !in_block &&
+			   p->height == ledger_checkpoint_height(n->ledger) &&
+			   ledger_checkpoint_deadline_ms(n->ledger) == 0,
+	};
+	return ERR_OK;
+}
+
+enum err backend_prove(void *ctx, struct admin_bytes *record,
+		       struct statetree_proof *path, struct arena *arena,
+		       struct bytes key)
+{
+	const struct node *n = ctx;
+	const struct past *p = &n->certified->pasts[0];
+	enum err e = statetree_prove_pinned(ledger_tree(n->ledger), path, arena,
+					    p->version, key);
+
+	*record = (struct admin_bytes){NULL, 0};
+	if (e || path->leaf_size != key.size ||
+	    memcmp(path->leaf, key.data, key.size) != 0)
+		return e;
+	return read_record(p, record, key, &path->value);
+}

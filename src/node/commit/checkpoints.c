@@ -1,0 +1,673 @@
+/* Checkpoints: compute, sign, collect, compare. A quorum that signed another
+ * state than ours stops the node: it must not go on telling people things.
+ *
+ * A certificate that did not form here in time is asked for. Which ones are
+ * missing is noted in the store, until they are there: one after the other is
+ * asked of one peer, then of another. Older notes are made from what each
+ * certificate says of the one before it. */
+#include "node/commit/checkpoints.h"
+
+#include "node/state.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "net/codec.h"
+#include "node/commit/certified_state.h"
+#include "node/monitor/hooks.h"
+#include "node/sync/snapshots.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Heights whose votes are being collected; each one computed here. */
+#define SLOTS 64u
+/* A certificate that did not form here by then is asked for. */
+#define ASK_AFTER_MS 1500
+/* So many peers in a row, before it is another one's turn. */
+#define ASK_PEERS 3u
+/* Stored certificates looked at in a second. */
+#define LOOK_MAX 256u
+/* With nothing noted there is nothing to look for. What nobody has, as after a
+ * stop of all, is asked for less and less, down to this. */
+#define REST_MS 60000u
+
+struct slot {
+	struct checkpoint_votes votes; /* height 0: free */
+	bool certified;
+	bool noted; /* as missing */
+	uint64_t asked_ms;
+};
+
+/* One that is missing and has no slot. */
+struct wanted {
+	uint64_t height;    /* 0: none */
+	struct hash digest; /* zeros: not known */
+	uint64_t asked_ms;
+	size_t asked; /* peers */
+	size_t peers; /* there are */
+};
+
+struct checkpoints_state {
+	struct slot slots[SLOTS];
+	/* The last vote of each for a height not reached here; 0: none. */
+	struct checkpoint_vote ahead[VOTERS_MAX];
+	uint64_t certified_height; /* the highest */
+	struct wanted wanted;
+	size_t turn; /* whose it is to be asked */
+	uint64_t rests_until_ms;
+	uint64_t rest_ms;     /* the last one, unless something came since */
+	uint64_t first_own;   /* computed since the start; 0: none yet */
+	bool all_noted;	      /* also those from before there were notes */
+	uint64_t looked_from; /* height of the last one looked at for that */
+};
+
+void checkpoints_init(struct node *n)
+{
+	n->checkpoints = mem_alloc(sizeof(*n->checkpoints));
+}
+
+void checkpoints_fini(struct node *n)
+{
+	free(n->checkpoints);
+	n->checkpoints = NULL;
+}
+
+static struct slot *find_slot(struct node *n, uint64_t height)
+{
+	for (unsigned i = 0; i < SLOTS; i++) {
+		struct slot *s = &n->checkpoints->slots[i];
+
+		if (s->votes.height == height && height > 0)
+			return s;
+	}
+	return NULL;
+}
+
+static bool is_stored(struct node *n, struct store_key key)
+{
+	uint8_t *raw;
+	size_t size;
+
+	if (blockstore_get(n->store, &key, &raw, &size) != ERR_OK)
+		return false;
+	free(raw);
+	return true;
+}
+
+static void note_missing(struct node *n, uint64_t height,
+			 const struct hash *digest)
+{
+	struct store_key key = key_missing_checkpoint(height);
+	struct write_job *job = write_job_new();
+
+	blockstore_put(&job->changes, &key, digest->b, HASH_BYTES);
+	drive_write(n, &job, NULL, NULL, NULL);
+	n->checkpoints->rests_until_ms = n->checkpoints->rest_ms = 0;
+}
+
+static void note_slot(struct node *n, struct slot *s)
+{
+	if (!s->votes.has_own || s->certified || s->noted ||
+	    s->votes.height <= n->commit.base)
+		return;
+	s->noted = true;
+	note_missing(n, s->votes.height, &s->votes.own_digest);
+}
+
+/* There is a checkpoint at this height: true when nothing was known of it. What
+ * was computed since the start has a slot, and a note when it loses that. */
+static bool note_if_missing(struct node *n, uint64_t height)
+{
+	const struct hash unknown = {{0}};
+	uint64_t own = n->checkpoints->first_own;
+
+	if (height <= n->commit.base || (own > 0 && height >= own) ||
+	    is_stored(n, key_checkpoint(height)) ||
+	    is_stored(n, key_missing_checkpoint(height)))
+		return false;
+	note_missing(n, height, &unknown);
+	return true;
+}
+
+/* A slot for what was computed; it takes the lowest's place. */
+static struct slot *make_slot(struct node *n, const struct checkpoint *own)
+{
+	struct slot *lowest = &n->checkpoints->slots[0];
+
+	for (unsigned i = 1; i < SLOTS; i++) {
+		struct slot *s = &n->checkpoints->slots[i];
+
+		if (s->votes.height < lowest->votes.height)
+			lowest = s;
+	}
+	note_slot(n, lowest);
+	if (n->checkpoints->first_own == 0)
+		n->checkpoints->first_own = own->height;
+	memset(lowest, 0, sizeof(*lowest));
+	checkpoint_votes_init(&lowest->votes, own->height);
+	checkpoint_votes_set_own(&lowest->votes, &n->genesis_hash, own);
+	lowest->asked_ms = clock_mono_ms();
+	return lowest;
+}
+
+/* Not earlier: who asks for the latest reads it from the store. */
+static void on_stored(struct node *n, struct pending_write *w)
+{
+	uint64_t *height = w->subject;
+
+	if (!w->dropped && *height > n->checkpoints->certified_height)
+		n->checkpoints->certified_height = *height;
+	if (!w->dropped)
+		certified_on_certificate(n, *height);
+	free(height);
+}
+
+static void store_certificate(struct node *n,
+			      const struct checkpoint_certificate *c,
+			      bool noted)
+{
+	struct store_key key = key_checkpoint(c->checkpoint.height);
+	struct write_job *job = write_job_new();
+	size_t size = checkpoint_certificate_size(c);
+	uint8_t *raw = mem_alloc(size);
+	struct writer w;
+
+	writer_init(&w, raw, size);
+	checkpoint_certificate_write(&w, c);
+	assert(!w.bad);
+	blockstore_put(&job->changes, &key, raw, w.size);
+	if (noted) {
+		key = key_missing_checkpoint(c->checkpoint.height);
+		store_batch_delete(&job->changes, key.data, key.size);
+	}
+	drive_write(n, &job, on_stored,
+		    mem_copy(&c->checkpoint.height, sizeof(uint64_t)), NULL);
+	free(raw);
+	local_anchors_keep(n, &c->checkpoint);
+}
+
+static void certify(struct node *n, struct slot *s)
+{
+	struct signature signatures[VOTERS_MAX];
+	struct checkpoint_certificate c;
+
+	s->certified = true;
+	checkpoint_votes_certificate(&c, signatures, &s->votes);
+	store_certificate(n, &c, s->noted);
+	note_if_missing(n, c.checkpoint.previous);
+	log_debug(LEDGER, "checkpoint %llu is certified",
+		  (unsigned long long)s->votes.height);
+	backend_publish_checkpoint(n, &c.checkpoint);
+}
+
+/* Whoever has left since still signs those of its epoch. */
+static uint32_t epoch_of(const struct slot *s)
+{
+	return s->votes.own.epoch;
+}
+
+static void look(struct node *n, struct slot *s)
+{
+	struct electorate room;
+	const struct electorate *voters = epoch_voters(n, epoch_of(s), &room);
+
+	if (s->certified || !voters || s->votes.height < n->commit.base)
+		return;
+	switch (checkpoint_votes_status(&s->votes, voters)) {
+	case CHECKPOINT_OPEN:
+		break;
+	case CHECKPOINT_CERTIFIED:
+		certify(n, s);
+		break;
+	case CHECKPOINT_DIVERGED:
+		node_fail(
+			n, ERR_ROOT_DIVERGED,
+			"at height %llu a quorum signed another state than "
+			"this node computed; it stops so as not to mislead. "
+			"Keep db for whoever looks into it: " NODE_RENEW_STORE,
+			(unsigned long long)s->votes.height);
+		break;
+	}
+}
+
+static void tell_vote(struct node *n, const struct checkpoint_vote *v)
+{
+	uint8_t raw[CHECKPOINT_VOTE_BYTES];
+	struct writer w;
+
+	writer_init(&w, raw, sizeof(raw));
+	checkpoint_vote_write(&w, v);
+	assert(!w.bad);
+	net_broadcast_peers(n->net, wire_kind_class(WIRE_CHECKPOINT_VOTE),
+			    WIRE_CHECKPOINT_VOTE, raw, w.size);
+}
+
+static void vote(struct node *n, struct slot *s)
+{
+	uint32_t me = epoch_me(n, epoch_of(s));
+	struct checkpoint_vote v;
+	enum err e;
+
+	if (me == CONSENSUS_OBSERVER)
+		return;
+	checkpoint_vote_sign(&v, n->key, me, &n->genesis_hash, &s->votes.own);
+	e = checkpoint_votes_add(&s->votes, &v);
+	assert(e == ERR_OK);
+	tell_vote(n, &v);
+}
+
+/* What was said may have been lost on its way to too many. */
+static void vote_again(struct node *n, const struct slot *s)
+{
+	uint32_t me = epoch_me(n, epoch_of(s));
+	struct checkpoint_vote v;
+
+	if (me == CONSENSUS_OBSERVER || !voter_set_has(&s->votes.voted, me))
+		return;
+	checkpoint_vote_sign(&v, n->key, me, &n->genesis_hash, &s->votes.own);
+	tell_vote(n, &v);
+}
+
+static bool differs(const struct slot *s, const struct checkpoint_vote *v)
+{
+	return !hash_equal(&v->digest, &s->votes.own_digest);
+}
+
+static void add_vote(struct node *n, struct slot *s,
+		     const struct checkpoint_vote *v)
+{
+	if (differs(s, v)) {
+		monitor_on_mismatch(n, v->height);
+		if (lasting_is_due(&n->troubles.other_state, clock_mono_ms()))
+			log_warn(LEDGER,
+				 "validator %u signed another state at height "
+				 "%llu than this node computed",
+				 v->voter, (unsigned long long)v->height);
+	}
+	if (checkpoint_votes_add(&s->votes, v) == ERR_EQUIVOCATION &&
+	    lasting_is_due(&n->troubles.two_checkpoints, clock_mono_ms()))
+		log_warn(LEDGER,
+			 "validator %u signed two checkpoints of height %llu",
+			 v->voter, (unsigned long long)v->height);
+}
+
+/* The block is durable and its checkpoint computed, whichever came first. */
+static void open_vote(struct node *n, struct slot *s)
+{
+	vote(n, s);
+	for (uint32_t i = 0; i < VOTERS_MAX; i++) {
+		const struct checkpoint_vote *v = &n->checkpoints->ahead[i];
+
+		if (v->height == s->votes.height && v->epoch == epoch_of(s))
+			add_vote(n, s, v);
+	}
+	look(n, s);
+}
+
+void checkpoints_after_block(struct node *n)
+{
+	struct checkpoint own;
+	struct slot *s;
+
+	if (!ledger_checkpoint(n->ledger, &own))
+		return;
+	snapshots_on_checkpoint(n, &own);
+	certified_on_checkpoint(n, own.height);
+	s = make_slot(n, &own);
+	if (own.height <= n->commit.durable_height)
+		open_vote(n, s);
+}
+
+void checkpoints_on_durable(struct node *n, uint64_t height)
+{
+	struct slot *s = find_slot(n, height);
+
+	if (s)
+		open_vote(n, s);
+}
+
+/* A vote worth the check of its signature goes here: to the votes of a height
+ * computed here, or to its voter's place among those for later. Its index is
+ * one of that epoch alone. */
+static bool is_wanted(struct node *n, const struct checkpoint_vote *v,
+		      const struct electorate *voters, struct slot **slot)
+{
+	const struct checkpoint_vote *ahead;
+
+	*slot = find_slot(n, v->height);
+	if (v->epoch != (*slot ? epoch_of(*slot) : n->voters.epoch))
+		return false;
+	if (!voters || v->voter >= voters->count ||
+	    v->voter == epoch_me(n, v->epoch))
+		return false; /* Ours are made here. */
+	if (*slot)
+		return (!(*slot)->certified || differs(*slot, v)) &&
+		       !voter_set_has(&(*slot)->votes.voted, v->voter);
+	ahead = &n->checkpoints->ahead[v->voter];
+	/* The root of the last block may still be in the making. */
+	return v->height >= ledger_last_block(n->ledger)->height &&
+	       (v->height > ahead->height || v->epoch != ahead->epoch);
+}
+
+void checkpoints_on_vote(struct node *n, const struct public_key *peer,
+			 struct bytes body)
+{
+	const struct electorate *voters;
+	struct electorate room;
+	struct checkpoint_vote v;
+	struct reader r;
+	struct slot *s;
+
+	reader_init(&r, body.data, body.size);
+	checkpoint_vote_read(&r, &v);
+	if (!reader_done(&r)) {
+		net_peer_penalise(n->net, peer, 20,
+				  "malformed checkpoint vote");
+		return;
+	}
+	voters = epoch_voters(n, v.epoch, &room);
+	/* Height and epoch are not signed: only the voter can vouch for them.
+	 */
+	if (!is_wanted(n, &v, voters, &s) ||
+	    !public_key_equal(peer, &voters->voters[v.voter].key))
+		return;
+	if (checkpoint_vote_verify(&v, voters, drive_verify, n) != ERR_OK) {
+		net_peer_penalise(n->net, peer, 100, "bad checkpoint vote");
+		return;
+	}
+	if (!s) {
+		n->checkpoints->ahead[v.voter] = v;
+		return;
+	}
+	add_vote(n, s, &v);
+	look(n, s);
+}
+
+/* --- Certificates that formed while this node did not listen --- */
+
+/* Answers how many there are to be asked. */
+static size_t request(struct node *n, uint64_t height, size_t turn)
+{
+	struct net_peer_info peers[32];
+	size_t count = net_peers(n->net, peers, 32), up = 0;
+	uint8_t raw[8];
+	struct writer w;
+
+	for (size_t i = 0; i < count && i < 32; i++) {
+		/* That of its base a peer has, too. */
+		if (peers[i].state == NET_PEER_UP &&
+		    peers[i].first <= height + 1)
+			peers[up++].key = peers[i].key;
+	}
+	if (up == 0)
+		return 0;
+	writer_init(&w, raw, sizeof(raw));
+	write_u64(&w, height);
+	if (net_send(n->net, &peers[turn % up].key,
+		     wire_kind_class(WIRE_CHECKPOINT_REQUEST),
+		     WIRE_CHECKPOINT_REQUEST, raw, w.size) != ERR_OK)
+		log_debug(NET, "a checkpoint could not be asked for");
+	return up;
+}
+
+struct looking {
+	uint64_t last; /* height of the certificate before */
+	uint64_t gaps[LOOK_MAX];
+	size_t gap_count;
+	size_t seen;
+};
+
+static bool look_for_gap(void *context, struct bytes key, struct bytes value)
+{
+	struct looking *l = context;
+	struct checkpoint c;
+	struct reader r;
+
+	(void)key;
+	reader_init(&r, value.data, value.size);
+	checkpoint_read(&r, &c);
+	if (c.previous != l->last)
+		l->gaps[l->gap_count++] = c.previous;
+	l->last = c.height;
+	l->seen++;
+	return true;
+}
+
+/* Once, for a store from before anything was noted. */
+static void look_at_some(struct node *n)
+{
+	struct looking l = {.last = n->checkpoints->looked_from};
+	struct store_key from = key_checkpoint(l.last + 1);
+	const struct hash nothing = {{0}};
+
+	if (n->checkpoints->all_noted ||
+	    store_scan(n->store, (struct bytes){(const uint8_t *)"k", 1},
+		       (struct bytes){from.data, from.size}, LOOK_MAX,
+		       look_for_gap, &l, NULL) != ERR_OK)
+		return;
+	for (size_t i = 0; i < l.gap_count; i++)
+		note_if_missing(n, l.gaps[i]);
+	n->checkpoints->looked_from = l.last;
+	if (l.seen == LOOK_MAX)
+		return;
+	n->checkpoints->all_noted = true;
+	note_missing(n, 0, &nothing);
+}
+
+static bool take_missing(void *context, struct bytes key, struct bytes value)
+{
+	struct node *n = context;
+	struct wanted *w = &n->checkpoints->wanted;
+	struct reader r;
+	uint64_t height;
+
+	reader_init(&r, key.data + 1, key.size - 1);
+	height = read_u64(&r);
+	if (find_slot(n, height))
+		return true; /* It is asked for there. */
+	w->height = height;
+	reader_init(&r, value.data, value.size);
+	read_copy(&r, w->digest.b, HASH_BYTES);
+	return false;
+}
+
+/* The next one above; behind the last one none, and then from the start. */
+static void want_next(struct node *n)
+{
+	struct checkpoints_state *c = n->checkpoints;
+	const uint64_t last = c->wanted.height;
+	struct store_key from = key_missing_checkpoint(
+		(last > n->commit.base ? last : n->commit.base) + 1);
+
+	memset(&c->wanted, 0, sizeof(c->wanted));
+	if (store_scan(n->store, (struct bytes){(const uint8_t *)"w", 1},
+		       (struct bytes){from.data, from.size}, 0, take_missing, n,
+		       NULL) != ERR_OK)
+		log_debug(LEDGER, "missing checkpoints cannot be read");
+	if (c->wanted.height > 0)
+		return;
+	/* So that each is asked of others than the last time. */
+	c->turn++;
+	c->rest_ms = 2 * c->rest_ms + ASK_AFTER_MS;
+	if (last == 0 || c->rest_ms > REST_MS)
+		c->rest_ms = REST_MS;
+	c->rests_until_ms = clock_mono_ms() + c->rest_ms;
+}
+
+static void ask_for_wanted(struct node *n)
+{
+	struct wanted *w = &n->checkpoints->wanted;
+	struct net_counters counters;
+
+	if (w->height == 0)
+		return;
+	w->asked_ms = clock_mono_ms();
+	w->peers = request(n, w->height, n->checkpoints->turn);
+	/* What no peer keeps must not hold up those behind it. */
+	net_counters(n->net, &counters);
+	w->asked += counters.peers_up > 0;
+}
+
+/* Nobody is asked before the one before had its time. */
+static void go_on_asking(struct node *n, uint64_t now)
+{
+	struct checkpoints_state *c = n->checkpoints;
+	const struct wanted *w = &c->wanted;
+
+	if (now < c->rests_until_ms || now < w->asked_ms + ASK_AFTER_MS)
+		return;
+	if (w->height > 0)
+		c->turn++;
+	if (w->height == 0 || w->asked >= ASK_PEERS ||
+	    (w->asked > 0 && w->asked >= w->peers))
+		want_next(n);
+	ask_for_wanted(n);
+}
+
+void checkpoints_on_second(struct node *n)
+{
+	uint64_t now = clock_mono_ms();
+
+	for (unsigned i = 0; i < SLOTS; i++) {
+		struct slot *s = &n->checkpoints->slots[i];
+
+		if (!s->votes.has_own || s->certified ||
+		    s->votes.height < n->commit.base ||
+		    now < s->asked_ms + ASK_AFTER_MS)
+			continue;
+		s->asked_ms = now;
+		note_slot(n, s);
+		request(n, s->votes.height, n->sync.turn++);
+		vote_again(n, s);
+	}
+	certified_on_second(n);
+	look_at_some(n);
+	go_on_asking(n, now);
+}
+
+void checkpoints_on_request(struct node *n, const struct public_key *peer,
+			    struct bytes body)
+{
+	struct store_key key;
+	struct reader r;
+	uint8_t *raw;
+	size_t size;
+
+	reader_init(&r, body.data, body.size);
+	key = key_checkpoint(read_u64(&r));
+	if (!reader_done(&r) ||
+	    blockstore_get(n->store, &key, &raw, &size) != ERR_OK)
+		return;
+	if (net_send(n->net, peer, wire_kind_class(WIRE_CHECKPOINT),
+		     WIRE_CHECKPOINT, raw, size) != ERR_OK)
+		log_debug(NET, "a checkpoint could not be sent");
+	free(raw);
+}
+
+/* Is it what this node computed? Of an old one only the block may be known. */
+static enum err compare(struct node *n, const struct checkpoint *c,
+			const struct hash *own)
+{
+	struct block_header header;
+	struct hash digest;
+	enum err e;
+
+	if (!hash_is_zero(own)) {
+		checkpoint_digest(&digest, &n->genesis_hash, c);
+		return hash_equal(&digest, own) ? ERR_OK : ERR_ROOT_DIVERGED;
+	}
+	e = blockstore_header(n->store, &header, c->height);
+	if (e != ERR_OK)
+		return e;
+	block_digest(&digest, &n->genesis_hash, &header);
+	return hash_equal(&digest, &c->block) ? ERR_OK : ERR_ROOT_DIVERGED;
+}
+
+static void take_wanted(struct node *n, const struct checkpoint_certificate *c)
+{
+	struct wanted *w = &n->checkpoints->wanted;
+
+	n->checkpoints->rest_ms = 0;
+	store_certificate(n, c, true);
+	if (note_if_missing(n, c->checkpoint.previous))
+		*w = (struct wanted){.height = c->checkpoint.previous};
+	else
+		want_next(n);
+	ask_for_wanted(n);
+}
+
+void checkpoints_on_certificate(struct node *n, const struct public_key *peer,
+				struct bytes body)
+{
+	const struct wanted *w = &n->checkpoints->wanted;
+	const struct electorate *voters;
+	struct electorate room;
+	struct checkpoint_certificate c;
+	struct reader r;
+	struct slot *s;
+	enum err e;
+
+	reader_init(&r, body.data, body.size);
+	checkpoint_certificate_read(&r, &c);
+	if (!reader_done(&r) || c.checkpoint.height == 0 ||
+	    c.checkpoint.height < n->commit.base)
+		return;
+	s = find_slot(n, c.checkpoint.height);
+	if (s ? !s->votes.has_own || s->certified
+	      : c.checkpoint.height != w->height)
+		return;
+	voters = epoch_voters(n, c.checkpoint.epoch, &room);
+	if (!voters)
+		return;
+	if (checkpoint_certificate_verify(&c, voters, &n->genesis_hash,
+					  drive_verify, n) != ERR_OK) {
+		net_peer_penalise(n->net, peer, 100, "bad checkpoint");
+		return;
+	}
+	e = compare(n, &c.checkpoint, s ? &s->votes.own_digest : &w->digest);
+	if (e == ERR_ROOT_DIVERGED)
+		node_fail(n, e,
+			  "at height %llu a quorum signed another state than "
+			  "this node computed",
+			  (unsigned long long)c.checkpoint.height);
+	if (e != ERR_OK)
+		return;
+	if (!s) {
+		take_wanted(n, &c);
+		return;
+	}
+	s->certified = true;
+	store_certificate(n, &c, s->noted);
+	note_if_missing(n, c.checkpoint.previous);
+}
+
+static bool take_last(void *context, struct bytes key, struct bytes value)
+{
+	uint64_t *height = context;
+	struct reader r;
+
+	(void)value;
+	reader_init(&r, key.data + 1, key.size - 1);
+	*height = read_u64(&r);
+	return false;
+}
+
+enum err checkpoints_restore(struct node *n, struct err_text *text)
+{
+	struct checkpoints_state *c = n->checkpoints;
+	enum err e =
+		store_last(n->store, (struct bytes){(const uint8_t *)"k", 1},
+			   take_last, &c->certified_height, text);
+
+	c->all_noted = is_stored(n, key_missing_checkpoint(0));
+	/* The node may have stopped before it was noted. */
+	note_if_missing(n, ledger_checkpoint_height(n->ledger));
+	return e == ERR_NOT_FOUND ? ERR_OK : e;
+}
+
+uint64_t checkpoints_certified_height(const struct node *n)
+{
+	return n->checkpoints->certified_height;
+}

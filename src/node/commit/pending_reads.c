@@ -1,0 +1,61 @@
+#include "node/commit/pending_reads.h"
+
+#include "admin/older.h"
+#include "base/clock.h"
+#include "node/state.h"
+
+/* A pause lasts until the store is level, and then so many looks, a ms apart.
+ * They are counted, not timed: a late loop must not use them up. */
+#define TURNS_MAX   16u
+#define PATIENCE_MS 200u /* before a pause, and so between two */
+
+static bool is_level(const struct node *n)
+{
+	return !n->commit.apply &&
+	       ledger_last_block(n->ledger)->height == n->commit.durable_height;
+}
+
+bool readers_await_store(void *ctx)
+{
+	struct node *n = ctx;
+	struct readers *r = &n->commit.readers;
+
+	if (is_level(n))
+		return false;
+	if (!r->since_ms)
+		r->since_ms = clock_mono_ms();
+	r->has_asked = true;
+	return true;
+}
+
+void readers_on_durable(struct node *n)
+{
+	struct readers *r = &n->commit.readers;
+
+	r->has_asked = false;
+	if (r->since_ms && is_level(n))
+		node_arm(n, &n->commit.more, clock_mono_ms());
+}
+
+bool readers_hold_blocks(struct node *n)
+{
+	struct readers *r = &n->commit.readers;
+	const uint64_t now = clock_mono_ms();
+
+	if (!r->since_ms || !n->admin)
+		return false;
+	if (!admin_is_resuming(n->admin) && !r->has_asked) {
+		*r = (struct readers){0};
+		return false;
+	}
+	if (now - r->since_ms < PATIENCE_MS)
+		return false;
+	if (!is_level(n))
+		return true;
+	if (++r->turns > TURNS_MAX) {
+		*r = (struct readers){0};
+		return false;
+	}
+	node_arm(n, &n->commit.more, now + 1);
+	return true;
+}

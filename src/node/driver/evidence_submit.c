@@ -1,0 +1,91 @@
+/* What proves that a validator contradicted itself, or vouched for a forgery,
+ * is brought to the ledger by the others' nodes, one after the other, until it
+ * is there.
+ * SPEC governance 16.9. */
+#include "node/state.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/mempool/own_txs.h"
+
+#include <stdlib.h>
+
+/* The next node waits so much longer: by then the ledger has it. */
+#define TURN_MS 3000u
+#define TURNS	8u /* then several at once */
+
+static bool costs_the_seat(const struct evidence_count *c)
+{
+	for (int kind = EVIDENCE_TWO_PROPOSALS; kind <= EVIDENCE_KINDS; kind++)
+		if (kind != EVIDENCE_INVALID_BATCH && c->kept[kind] > 0)
+			return true;
+	return false;
+}
+
+/* Nobody accuses itself. */
+static bool is_my_turn(const struct node *n, struct evidence_count *c)
+{
+	uint64_t now = clock_mono_ms();
+	struct public_key key;
+	uint32_t behind;
+	int place;
+
+	if (!epoch_key(n, c->of.epoch, c->of.signer, &key))
+		return false;
+	place = electorate_find(&n->voters, &key);
+	if (place < 0 || (uint32_t)place == n->me)
+		return false;
+	if (c->counts_ms == 0)
+		c->counts_ms = now;
+	behind = (n->me + n->voters.count - (uint32_t)place - 1) %
+		 n->voters.count;
+	return now - c->counts_ms >= (uint64_t)(behind % TURNS) * TURN_MS;
+}
+
+static bool copy_first(void *context, struct bytes key, struct bytes value)
+{
+	struct bytes *out = context;
+	uint8_t kind = key.data[key.size - 1];
+
+	if (kind == EVIDENCE_INVALID_BATCH || value.size > LIMIT_EVIDENCE_BYTES)
+		return true;
+	out->data = mem_copy(value.data, value.size);
+	out->size = value.size;
+	return false;
+}
+
+static void bring(struct node *n, const struct evidence_count *c)
+{
+	struct payload p = {.kind = PAYLOAD_EVIDENCE};
+	uint8_t prefix[9];
+	struct writer w;
+
+	writer_init(&w, prefix, sizeof(prefix));
+	write_u8(&w, 'e');
+	write_u32(&w, c->of.signer);
+	write_u32(&w, c->of.epoch);
+	if (store_scan(n->store, (struct bytes){prefix, w.size},
+		       (struct bytes){NULL, 0}, 0, copy_first, &p.evidence.raw,
+		       NULL) != ERR_OK)
+		log_error(STORAGE, "evidence cannot be read");
+	if (p.evidence.raw.data)
+		own_txs_say(n->own_txs, &p);
+	free((void *)p.evidence.raw.data);
+}
+
+void accuse_look(struct node *n)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	struct evidence_count *c, *after;
+
+	if (!node_is_validator(n) || !sync_is_current(n) || !epoch_may_end(n))
+		return;
+	HASH_ITER (hh, n->evidence.counts, c, after) {
+		if (costs_the_seat(c) &&
+		    governance_may_charge(g, c->of.epoch, c->of.signer, NULL) ==
+			    ERR_OK &&
+		    is_my_turn(n, c))
+			bring(n, c);
+	}
+}

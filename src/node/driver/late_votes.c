@@ -1,0 +1,112 @@
+#include "node/driver/late_votes.h"
+
+#include "base/arena.h"
+#include "node/state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Of two views with one place, consensus has room for the later alone. */
+#define VIEWS CONSENSUS_DEFAULT_WINDOW
+
+struct surplus_votes {
+	struct vote places[VIEWS][2]; /* NOTARIZE, FINALIZE; view 0: free */
+	struct vote *newest;	      /* the place of the highest view */
+};
+
+void surplus_clear(struct surplus *s)
+{
+	for (size_t i = 0; i < VOTERS_MAX; i++)
+		free(s->of[i]);
+	memset(s, 0, sizeof(*s));
+}
+
+/* A NULLIFY has none, and is looked up where it contradicts: at FINALIZE. */
+static struct vote *place_of(struct surplus_votes *of,
+			     const struct statement *what)
+{
+	return &of->places[what->view % VIEWS][what->kind != VOTE_NOTARIZE];
+}
+
+static struct vote *find(const struct surplus *s, uint32_t voter,
+			 const struct statement *what)
+{
+	struct vote *kept = s->of[voter] ? place_of(s->of[voter], what) : NULL;
+
+	return kept && kept->what.view == what->view ? kept : NULL;
+}
+
+static void check(struct node *n, struct vote *kept)
+{
+	const struct vote v = *kept;
+
+	kept->what.view = 0;
+	if (v.what.view > 0 && consensus_wants_vote(n->consensus, &v))
+		receive_check_vote(n, v.voter, &v);
+}
+
+static bool is_same(const struct vote *a, const struct vote *b)
+{
+	return a->what.kind == b->what.kind &&
+	       hash_equal(&a->what.digest, &b->what.digest) &&
+	       memcmp(a->signature.b, b->signature.b, SIGNATURE_BYTES) == 0;
+}
+
+bool surplus_keep(struct node *n, uint32_t from, const struct vote *v)
+{
+	struct vote *place = find(&n->surplus, v->voter, &v->what);
+	struct surplus_votes **of = &n->surplus.of[v->voter];
+
+	if (place && is_same(place, v))
+		return true;
+	if (place) {
+		check(n, place);
+		return false;
+	}
+	if (from != v->voter || !consensus_vote_is_surplus(n->consensus, v))
+		return false;
+	if (!*of)
+		*of = mem_alloc(sizeof(**of));
+	place = place_of(*of, &v->what);
+	*place = *v;
+	if (!(*of)->newest || (*of)->newest->what.view <= v->what.view)
+		(*of)->newest = place;
+	return true;
+}
+
+void surplus_check_against(struct node *n, const struct certificate *c)
+{
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		struct vote *kept = find(&n->surplus, i, &c->what);
+		enum evidence_kind kind;
+
+		if (kept && evidence_conflict(&kept->what, &c->what, &kind))
+			check(n, kept);
+	}
+}
+
+void surplus_check_voter(struct node *n, uint32_t voter)
+{
+	struct surplus_votes *of = n->surplus.of[voter];
+
+	for (size_t i = 0; of && i < VIEWS; i++) {
+		check(n, &of->places[i][0]);
+		check(n, &of->places[i][1]);
+	}
+}
+
+void surplus_look(struct node *n)
+{
+	struct consensus_status status;
+
+	consensus_status(n->consensus, &status);
+	if (status.view == n->surplus.looked_view)
+		return;
+	n->surplus.looked_view = status.view;
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		const struct surplus_votes *of = n->surplus.of[i];
+
+		if (of && !consensus_vote_is_surplus(n->consensus, of->newest))
+			check(n, of->newest);
+	}
+}

@@ -1,0 +1,497 @@
+#include "node/epoch/epoch.h"
+
+#include "node/state.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* So often each leads before the others stop to wait for its block. */
+#define LACKS_ROUNDS 8u
+#define STUCK_MS     UINT64_C(120000)
+
+const struct electorate *epoch_voters(const struct node *n, uint32_t epoch,
+				      struct electorate *room)
+{
+	if (epoch == n->voters.epoch)
+		return &n->voters;
+	return ledger_electorate(n->ledger, room, epoch) == ERR_OK ? room
+								   : NULL;
+}
+
+bool epoch_key(const struct node *n, uint32_t epoch, uint32_t voter,
+	       struct public_key *out)
+{
+	struct electorate room;
+	const struct electorate *e = epoch_voters(n, epoch, &room);
+
+	if (!e || voter >= e->count)
+		return false;
+	*out = e->voters[voter].key;
+	return true;
+}
+
+static uint32_t find_me(const struct node *n, const struct electorate *e)
+{
+	int index = e && n->signlog
+			    ? electorate_find(e, secret_key_public(n->key))
+			    : -1;
+
+	return index < 0 ? CONSENSUS_OBSERVER : (uint32_t)index;
+}
+
+uint32_t epoch_me(const struct node *n, uint32_t epoch)
+{
+	struct electorate room;
+
+	return find_me(n, epoch_voters(n, epoch, &room));
+}
+
+/* --- Batches --- */
+
+static const struct batch_origin *find_origin(const struct epoch_state *s,
+					      uint32_t number, uint32_t count)
+{
+	for (uint32_t i = 0; i < count; i++) {
+		if (s->origins[i].number == number)
+			return &s->origins[i];
+	}
+	return NULL;
+}
+
+static void add_origins(struct node *n, uint32_t epoch)
+{
+	struct epoch_state *s = &n->epoch;
+	struct electorate room;
+	const struct electorate *e = epoch_voters(n, epoch, &room);
+
+	for (uint32_t i = 0; e && i < e->count; i++) {
+		struct batch_origin o = {.key = e->voters[i].key,
+					 .early = epoch > n->voters.epoch};
+
+		if (ledger_origin_of(n->ledger, &o.key, &o.number) &&
+		    !find_origin(s, o.number, s->origin_count))
+			s->origins[s->origin_count++] = o;
+	}
+}
+
+static void list_origins(struct node *n)
+{
+	struct epoch_state *s = &n->epoch;
+	const struct validator_term *next = governance_term(
+		ledger_governance(n->ledger), n->voters.epoch + 1);
+
+	s->origin_count = 0;
+	if (n->voters.epoch > 0)
+		add_origins(n, n->voters.epoch - 1);
+	add_origins(n, n->voters.epoch);
+	s->listed_count = s->origin_count;
+	if (next) {
+		add_origins(n, n->voters.epoch + 1);
+		s->listed_epoch = n->voters.epoch + 1;
+		s->listed_height = next->made_height;
+	}
+}
+
+static void add_neighbour(const struct node *n, struct public_key *list,
+			  size_t *count, const struct public_key *key)
+{
+	if (electorate_find(&n->voters, key) >= 0)
+		return;
+	for (size_t i = 0; i < *count; i++) {
+		if (public_key_equal(&list[i], key))
+			return;
+	}
+	list[(*count)++] = *key;
+}
+
+static size_t list_neighbours(const struct node *n, struct public_key *list)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct validator_plan *plan = &governance_settings(g)->validators;
+	const uint32_t now = n->voters.epoch;
+	size_t count = 0;
+
+	for (uint32_t epoch = now ? now - 1 : 1; epoch <= now + 1; epoch += 2) {
+		const struct validator_set *s = governance_validators(g, epoch);
+
+		for (uint32_t i = 0; s && i < s->count; i++)
+			add_neighbour(n, list, &count, &s->list[i].key);
+	}
+	for (uint32_t i = 0; i < plan->count; i++)
+		add_neighbour(n, list, &count, &plan->list[i].key);
+	return count;
+}
+
+bool epoch_may_end(const struct node *n)
+{
+	return governance_protocol(ledger_governance(n->ledger),
+				   ledger_last_block(n->ledger)->height + 1) >=
+	       PROTOCOL_VALIDATORS;
+}
+
+static void tell_neighbours(struct node *n)
+{
+	struct public_key list[3 * LIMIT_VALIDATORS];
+	size_t count, size;
+
+	if (!epoch_may_end(n))
+		return;
+	count = list_neighbours(n, list);
+	size = count * sizeof(list[0]);
+	if (count == n->epoch.neighbour_count &&
+	    (count == 0 || memcmp(list, n->epoch.neighbours, size) == 0))
+		return;
+	free(n->epoch.neighbours);
+	n->epoch.neighbours = count ? mem_copy(list, size) : NULL;
+	n->epoch.neighbour_count = count;
+	net_set_neighbours(n->net, list, count);
+}
+
+const struct public_key *epoch_origin(const struct node *n, uint32_t number)
+{
+	const struct batch_origin *o =
+		find_origin(&n->epoch, number, n->epoch.listed_count);
+
+	return o ? &o->key : NULL;
+}
+
+uint32_t epoch_voter_of(const struct node *n, uint32_t origin)
+{
+	const struct public_key *key = epoch_origin(n, origin);
+	int index = key ? electorate_find(&n->voters, key) : -1;
+
+	return index < 0 ? CONSENSUS_OBSERVER : (uint32_t)index;
+}
+
+/* --- The next one --- */
+
+static uint32_t count_next(const struct node *n, const struct public_key *peer)
+{
+	const struct validator_set *next = governance_validators(
+		ledger_governance(n->ledger), n->voters.epoch + 1);
+
+	return next && validator_set_find(next, peer) < next->count
+		       ? next->count
+		       : 0;
+}
+
+bool epoch_is_next(const struct node *n, const struct public_key *peer)
+{
+	return count_next(n, peer) > 0;
+}
+
+bool epoch_keeps(struct node *n, uint32_t epoch, const struct public_key *peer,
+		 uint8_t kind, struct bytes body)
+{
+	uint32_t count = epoch == n->voters.epoch + 1 ? count_next(n, peer) : 0;
+
+	if (count > 0 && !early_keep(&n->epoch.early, peer, kind, body, count))
+		log_debug(NODE, "no room for an early message");
+	return count > 0;
+}
+
+/* What names the next set there only repeats it: SPEC consensus 17. */
+static bool is_behind_seal(const struct node *n, const struct block_header *h)
+{
+	const struct block_header *parent =
+		consensus_block(n->consensus, &h->parent);
+
+	return parent && block_seals(parent);
+}
+
+enum epoch_verdict epoch_judge(const struct node *n,
+			       const struct block_header *h)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct validator_set *next = governance_next_validators(g);
+	struct hash named;
+	bool late;
+
+	if (!block_seals(h))
+		return EPOCH_GOOD;
+	if (governance_protocol(g, h->height) < PROTOCOL_VALIDATORS)
+		return EPOCH_BAD;
+	/* Until the first block of an epoch is applied, its own set is the
+	 * next. */
+	if (!next || next->epoch != h->epoch + 1)
+		return EPOCH_WAITS;
+	validator_set_hash(&named, &n->genesis_hash, next);
+	/* By then it has lapsed, and what the state says behind that counts. */
+	late = h->time_ms >= governance_next_until_ms(g);
+	if (!hash_equal(&named, &h->set_change))
+		return late ? EPOCH_WAITS : EPOCH_BAD;
+	return late && !is_behind_seal(n, h) ? EPOCH_WAITS : EPOCH_GOOD;
+}
+
+bool epoch_can_begin(const struct node *n, const struct validator_set *s)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct public_key *own = secret_key_public(n->key);
+	uint64_t up = 0;
+
+	for (uint32_t i = 0; i < s->count; i++) {
+		const struct public_key *key = &s->list[i].key;
+
+		if (governance_spoken(g, key) >= s->protocol &&
+		    (public_key_equal(key, own) || net_peer_is_up(n->net, key)))
+			up += s->list[i].weight;
+	}
+	return s->count > 0 && up >= validator_set_quorum(s);
+}
+
+bool epoch_may_name(struct node *n, uint64_t time_ms, struct hash *set_change)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct validator_set *next = governance_next_validators(g);
+
+	if (!next || next->epoch != n->voters.epoch + 1 ||
+	    time_ms >= governance_next_until_ms(g))
+		return false;
+	if (!epoch_can_begin(n, next))
+		return false;
+	if (set_change)
+		validator_set_hash(set_change, &n->genesis_hash, next);
+	return true;
+}
+
+const char *epoch_waits_for(const struct node *n)
+{
+	static const char UP[] = "more validators that are up";
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct validator_set *next =
+		governance_validators(g, n->voters.epoch + 1);
+
+	if (next && !epoch_can_begin(n, next))
+		return UP;
+	switch (governance_validators_wait(g)) {
+	case WAIT_NONE:
+		break;
+	case WAIT_JOINING:
+		return "a node that was voted in and is not there yet";
+	case WAIT_SEEN:
+		return UP;
+	case WAIT_CHAIN:
+		return "signatures for the main chain";
+	}
+	return NULL;
+}
+
+bool epoch_is_stuck(const struct node *n)
+{
+	const struct validator_term *next = governance_term(
+		ledger_governance(n->ledger), n->voters.epoch + 1);
+
+	return next && !epoch_can_begin(n, &next->set) &&
+	       clock_wall_ms() > next->made_ms + STUCK_MS;
+}
+
+/* Evidence counts against it, and it was needed so far. */
+static bool is_to_go(const struct governance *g, const struct public_key *key)
+{
+	const struct offence *o = governance_offence(g, key);
+
+	return o && o->out == 0;
+}
+
+static bool is_one_to_go(const struct governance *g)
+{
+	uint32_t count;
+	const struct offence *all = governance_offences(g, &count);
+
+	while (count > 0 && all[count - 1].out > 0)
+		count--;
+	return count > 0;
+}
+
+static bool lacks_proposers(const struct node *n)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct validator_plan *plan = &governance_settings(g)->validators;
+	struct validator_set s = {.epoch = n->voters.epoch + 1};
+	bool waits = governance_validators_wait(g) == WAIT_SEEN;
+
+	if (governance_validators(g, s.epoch) || (!waits && !is_one_to_go(g)))
+		return false;
+	for (uint32_t i = 0; i < plan->count; i++) {
+		if (electorate_find(&n->voters, &plan->list[i].key) < 0 ||
+		    is_to_go(g, &plan->list[i].key))
+			continue;
+		s.list[s.count].key = plan->list[i].key;
+		s.list[s.count++].weight = plan->list[i].weight;
+	}
+	return epoch_can_begin(n, &s);
+}
+
+void epoch_look(struct node *n)
+{
+	const struct validator_term *next = governance_term(
+		ledger_governance(n->ledger), n->voters.epoch + 1);
+
+	tell_neighbours(n);
+	if (!lacks_proposers(n))
+		n->epoch.lacks_from = ledger_last_block(n->ledger)->height;
+	if (!next || (n->epoch.listed_epoch == next->set.epoch &&
+		      n->epoch.listed_height == next->made_height))
+		return;
+	/* What was said as of a set that lapsed takes nobody's room. */
+	if (n->epoch.listed_epoch == next->set.epoch)
+		early_forget(&n->epoch.early);
+	list_origins(n);
+	batchpool_set_origins(n->batches, n->epoch.origins,
+			      n->epoch.origin_count);
+}
+
+/* The state makes no further set before the first block of an epoch. */
+static bool waits_for_first_block(const struct node *n)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct validator_plan *plan = &governance_settings(g)->validators;
+
+	if (n->voters.epoch <= governance_running_epoch(g))
+		return false;
+	for (uint32_t i = 0; i < plan->count; i++) {
+		int at = electorate_find(&n->voters, &plan->list[i].key);
+
+		if (plan->list[i].weight !=
+		    (at < 0 ? 0 : n->voters.voters[at].weight))
+			return true;
+	}
+	return plan->count < n->voters.count;
+}
+
+/* Who is up and has not proposed by then does not sign. */
+bool epoch_wants_blocks(const struct node *n)
+{
+	if (waits_for_first_block(n))
+		return true;
+	return lacks_proposers(n) &&
+	       ledger_last_block(n->ledger)->height <
+		       n->epoch.lacks_from + LACKS_ROUNDS * n->voters.count;
+}
+
+void epoch_on_peer_up(struct node *n)
+{
+	n->epoch.lacks_from = ledger_last_block(n->ledger)->height;
+}
+
+/* --- Entering one --- */
+
+/* A validator by its key that does not sign says why. */
+static void note_silence(struct node *n)
+{
+	n->note = NULL;
+	if (node_is_validator(n) ||
+	    electorate_find(&n->voters, secret_key_public(n->key)) < 0)
+		return;
+	if (strcmp(n->config->role, "observer") == 0) {
+		n->note = "configured as an observer";
+		return;
+	}
+	n->note = "keys/sign.log is missing, or damaged: what this key signed "
+		  "before is not known, so it does not sign. When no "
+		  "other machine uses the key, say so once: stop the "
+		  "node, \"bcai-gov key recall\", start it";
+	log_warn(NODE, "OBSERVER: %s", n->note);
+}
+
+static void enter(struct node *n, const struct electorate *voters)
+{
+	n->voters = *voters;
+	n->me = find_me(n, &n->voters);
+	note_silence(n);
+	if (!ledger_origin_of(n->ledger, secret_key_public(n->key),
+			      &n->epoch.origin))
+		n->epoch.origin = EPOCH_NO_ORIGIN;
+	list_origins(n);
+}
+
+/* Are those whom this last block of an epoch names the ones that the state, as
+ * it is behind it, has next? */
+static bool are_named(const struct node *n, const struct block_header *h)
+{
+	const struct validator_set *next = governance_validators(
+		ledger_governance(n->ledger), h->epoch + 1);
+	struct hash named;
+
+	if (!next)
+		return false;
+	validator_set_hash(&named, &n->genesis_hash, next);
+	return hash_equal(&named, &h->set_change);
+}
+
+void epoch_is_over(struct node *n, const struct block_header *h)
+{
+	n->epoch.due = are_named(n, h);
+	if (!n->epoch.due)
+		node_fail(n, ERR_ROOT_DIVERGED,
+			  "block %llu names other validators than this node's "
+			  "state does; it stops so as not to mislead. Keep db "
+			  "for whoever looks into it: " NODE_RENEW_STORE,
+			  (unsigned long long)h->height);
+}
+
+/* That of the next block: one that names other validators is the last of its
+ * epoch. */
+static enum err find_epoch(const struct node *n, uint32_t *epoch)
+{
+	const struct ledger_block *last = ledger_last_block(n->ledger);
+	struct block_header header;
+	enum err e;
+
+	*epoch = last->epoch;
+	if (last->height == 0)
+		return ERR_OK;
+	e = blockstore_header(n->store, &header, last->height);
+	if (e != ERR_OK)
+		return e;
+	if (block_seals(&header)) {
+		++*epoch;
+		if (!are_named(n, &header))
+			e = ERR_DATA_DAMAGED;
+	}
+	return e;
+}
+
+enum err epoch_open(struct node *n, struct err_text *text)
+{
+	struct electorate voters;
+	uint32_t epoch;
+	enum err e = find_epoch(n, &epoch);
+
+	if (e == ERR_OK)
+		e = ledger_electorate(n->ledger, &voters, epoch);
+	if (e != ERR_OK)
+		return err_set(text, ERR_DATA_DAMAGED,
+			       "the validators of epoch %u are not "
+			       "known; " NODE_RENEW_STORE,
+			       epoch);
+	enter(n, &voters);
+	return ERR_OK;
+}
+
+bool epoch_enter_next(struct node *n)
+{
+	struct electorate voters;
+	enum err e = ledger_electorate(n->ledger, &voters, n->voters.epoch + 1);
+
+	if (e != ERR_OK) {
+		node_fail(n, ERR_DATA_DAMAGED,
+			  "the validators of epoch %u are missing",
+			  n->voters.epoch + 1);
+		return false;
+	}
+	enter(n, &voters);
+	return true;
+}
+
+void epoch_close(struct node *n)
+{
+	early_forget(&n->epoch.early);
+	free(n->epoch.neighbours);
+	free(n->epoch.end);
+	n->epoch.end = NULL;
+}

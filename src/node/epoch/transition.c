@@ -1,0 +1,213 @@
+/* The turn from one epoch to the next: the block that ends it is applied, so
+ * the state says who validates now, and consensus begins anew on that block. */
+#include "node/state.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "ledger/epoch_seal.h"
+#include "node/epoch/upgrade.h"
+#include "node/mempool/vouching.h"
+#include "node/monitor/hooks.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Between two answers to those who still speak in an epoch that is over. */
+#define TELL_MS 100u
+
+/* --- What proves that it is over --- */
+
+void turn_write_seal(struct commit_item *item, const struct epoch_seal *s)
+{
+	struct writer w;
+
+	item->seal_size = epoch_seal_size(s);
+	item->seal = mem_alloc(item->seal_size);
+	writer_init(&w, item->seal, item->seal_size);
+	epoch_seal_write(&w, s);
+	assert(!w.bad);
+	item->end.size = certificate_size(&s->certificate);
+	item->end.data = item->seal + item->seal_size - item->end.size;
+}
+
+void turn_seal(const struct node *n, struct commit_item *item,
+	       const struct certificate *c)
+{
+	struct epoch_seal *s = mem_alloc(sizeof(*s));
+	struct hash at = c->what.digest;
+	uint32_t i = EPOCH_SEAL_HEADERS_MAX;
+	const struct block_header *h;
+
+	/* From the one that is certified down. */
+	while (i > 1 && !hash_equal(&at, &item->digest) &&
+	       (h = consensus_block(n->consensus, &at))) {
+		s->headers[--i] = *h;
+		at = h->parent;
+	}
+	if (hash_equal(&at, &item->digest)) {
+		s->headers[--i] = item->header;
+		s->count = EPOCH_SEAL_HEADERS_MAX - i;
+		memmove(s->headers, &s->headers[i],
+			s->count * sizeof(s->headers[0]));
+		s->certificate = *c;
+		turn_write_seal(item, s);
+	}
+	free(s);
+}
+
+static void send_end(struct node *n, const struct public_key *peer,
+		     struct bytes end)
+{
+	if (net_send(n->net, peer, wire_kind_class(WIRE_CERTIFICATE),
+		     WIRE_CERTIFICATE, end.data, end.size) != ERR_OK)
+		log_debug(CONSENSUS, "the end of an epoch could not be told");
+}
+
+void turn_is_due(struct node *n, const struct commit_item *item)
+{
+	const struct bytes end = item->end;
+
+	epoch_is_over(n, &item->header);
+	if (!n->epoch.due)
+		return;
+	free(n->epoch.end);
+	n->epoch.end = end.data ? mem_copy(end.data, end.size) : NULL;
+	n->epoch.end_size = end.size;
+	if (end.data && !item->synced) /* Or the others are long behind it. */
+		net_broadcast_validators(n->net,
+					 wire_kind_class(WIRE_CERTIFICATE),
+					 WIRE_CERTIFICATE, end.data, end.size);
+}
+
+static void tell_stored(struct node *n, const struct public_key *peer,
+			uint32_t epoch)
+{
+	struct loaded_seal *l;
+
+	if (!serve_may_read(n, peer) ||
+	    blockstore_load_seal(n->store, &l, epoch) != ERR_OK)
+		return;
+	serve_charge(n, peer, epoch_seal_size(&l->seal));
+	send_end(n, peer, l->end);
+	free(l);
+}
+
+static bool has_validated(const struct node *n, const struct public_key *peer,
+			  uint32_t epoch)
+{
+	struct electorate room;
+	const struct electorate *e = epoch_voters(n, epoch, &room);
+
+	return e && electorate_find(e, peer) >= 0;
+}
+
+void turn_tell(struct node *n, const struct public_key *peer, uint32_t epoch)
+{
+	int voter = electorate_find(&n->voters, peer);
+	uint64_t *told_ms = voter < 0 ? &n->epoch.told_ms[VOTERS_MAX]
+				      : &n->epoch.told_ms[voter];
+	uint64_t now = clock_mono_ms();
+
+	if (epoch >= n->voters.epoch || now < *told_ms + TELL_MS ||
+	    !has_validated(n, peer, epoch))
+		return;
+	*told_ms = now;
+	if (epoch + 1 == n->voters.epoch && n->epoch.end)
+		send_end(n, peer,
+			 (struct bytes){n->epoch.end, n->epoch.end_size});
+	else
+		tell_stored(n, peer, epoch);
+}
+
+/* --- The turn --- */
+
+/* Who stays has another index, maybe. */
+static void keep_signed_heights(struct node *n, const struct electorate *old)
+{
+	uint64_t heights[LIMIT_VALIDATORS] = {0};
+
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		int was = electorate_find(old, &n->voters.voters[i].key);
+
+		heights[i] = was < 0 ? 0 : n->signed_height[was];
+	}
+	memcpy(n->signed_height, heights, sizeof(heights));
+}
+
+/* What else goes by a validator's index is of no use to the next table. */
+static void forget_indexes(struct node *n)
+{
+	memset(n->epoch.told_ms, 0, sizeof(n->epoch.told_ms));
+	memset(n->clocks.of, 0, sizeof(n->clocks.of));
+	n->drive.ask_count = n->drive.built_count = 0;
+	n->drive.build_asked_ms = 0;
+	n->drive.cadence = (struct cadence){0};
+	n->drive.work_told = false;
+	surplus_clear(&n->surplus);
+}
+
+static void tell_net(struct node *n)
+{
+	struct public_key keys[VOTERS_MAX];
+
+	for (uint32_t i = 0; i < n->voters.count; i++)
+		keys[i] = n->voters.voters[i].key;
+	net_set_validators(n->net, keys, n->voters.count);
+	epoch_look(n);
+	serve_turn(n);
+}
+
+static void begin(struct node *n, const struct consensus_config *c)
+{
+	enum err e = drive_begin(n, c);
+
+	if (e != ERR_OK)
+		node_fail(n, e, "keys/sign.log holds a record that is none");
+	drive_start(n);
+	sync_turn(n);
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		const struct public_key *key = &n->voters.voters[i].key;
+
+		if (i != n->me && net_peer_is_up(n->net, key))
+			recall_on_peer(n, key);
+	}
+}
+
+void turn_if_due(struct node *n)
+{
+	const struct electorate old = n->voters;
+	struct consensus_config c;
+	bool observed = !node_is_validator(n);
+
+	if (!n->epoch.due || n->stopping ||
+	    /* The node stops when what is before it is durable. */
+	    upgrade_is_beyond(n, ledger_last_block(n->ledger)->height + 1))
+		return;
+	n->epoch.due = false;
+	if (!epoch_enter_next(n))
+		return;
+	drive_configure(n, &c);
+	consensus_config_next(&c, n->consensus);
+	c.recalls = c.recalls || observed;
+	keep_signed_heights(n, &old);
+	forget_indexes(n);
+	recall_turn(n, &old);
+	monitor_on_turn(n, &old);
+	txpool_forget_ways(n->txpool);
+	if (observed && node_is_validator(n))
+		txpool_take_back(n->txpool, clock_mono_ms());
+	batchpool_set_origins(n->batches, n->epoch.origins,
+			      n->epoch.origin_count);
+	vouching_turn(n);
+	tell_net(n);
+	log_info(NODE, "epoch %u begins behind height %llu with %u validators",
+		 n->voters.epoch, (unsigned long long)c.root.height,
+		 n->voters.count);
+	candidate_turned(n, observed);
+	begin(n, &c);
+	node_update_work(n);
+	early_give(&n->epoch.early, receive_message, n);
+	seal_consider(n);
+}

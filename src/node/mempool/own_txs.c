@@ -1,0 +1,309 @@
+#include "node/mempool/own_txs.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "consensus/evidence.h"
+#include "proto/codec_tx.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TICKET	     (UINT64_C(1) << 62)
+#define UNDER_WAY    32u /* of the account's 64 nonces */
+#define VALID_MS     600000u
+#define FORGOTTEN_MS 60000u /* what nobody says any more */
+#define NONCE_WINDOW 64u
+
+/* What it is about. */
+struct subject {
+	uint64_t kind; /* enum payload_kind */
+	uint64_t chain;
+	uint64_t part;	 /* of a signature or a report: its kind */
+	uint64_t number; /* of evidence: a place in the set of epoch `part` */
+};
+
+struct item {
+	struct subject subject;
+	uint64_t ticket; /* 0: not under way */
+	uint64_t nonce;
+	bool said;
+	enum err problem;
+	unsigned refusals;
+	uint64_t again_ms;
+	uint64_t wanted_ms;
+};
+
+struct own_txs {
+	struct own_txs_config config;
+	struct arena arena;
+	struct item *items;
+	size_t count, room;
+	uint64_t tickets;
+};
+
+struct own_txs *own_txs_new(const struct own_txs_config *config)
+{
+	struct own_txs *o = mem_alloc(sizeof(*o));
+
+	o->config = *config;
+	arena_init(&o->arena, CODEC_TX_ARENA_BYTES);
+	return o;
+}
+
+void own_txs_free(struct own_txs **po)
+{
+	struct own_txs *o = *po;
+
+	if (!o)
+		return;
+	arena_fini(&o->arena);
+	free(o->items);
+	free(o);
+	*po = NULL;
+}
+
+bool own_txs_is_ticket(uint64_t ticket)
+{
+	return (ticket & (TICKET | TICKET << 1)) == TICKET;
+}
+
+bool own_txs_choose_nonce(uint64_t *out, const struct nonce_window *window,
+			  const uint64_t *taken, size_t count)
+{
+	for (uint64_t i = 0; i < NONCE_WINDOW; i++) {
+		bool is_free = !(window->used >> i & 1);
+
+		for (size_t k = 0; is_free && k < count; k++)
+			is_free = taken[k] != window->base + i;
+		if (is_free) {
+			*out = window->base + i;
+			return true;
+		}
+	}
+	return false;
+}
+
+uint32_t own_txs_wait_ms(unsigned refusals)
+{
+	return refusals > 6 ? 60000 : 1000u << (refusals ? refusals - 1 : 0);
+}
+
+/* --- The list --- */
+
+static struct subject subject_of(const struct payload *p)
+{
+	struct subject s = {.kind = p->kind};
+	struct evidence e;
+	struct reader r;
+
+	switch (p->kind) {
+	case PAYLOAD_LINK:
+	case PAYLOAD_DECLARE:
+		return s;
+	case PAYLOAD_EVIDENCE:
+		reader_init(&r, p->evidence.raw.data, p->evidence.raw.size);
+		evidence_read(&r, &e);
+		s.part = e.epoch;
+		s.number = e.signer;
+		return s;
+	case PAYLOAD_CHAIN_WORD:
+		s.chain = p->chain_word.chain;
+		return s;
+	case PAYLOAD_CHAIN_SIGN:
+		s.chain = p->chain_sign.chain;
+		s.part = p->chain_sign.kind;
+		s.number = p->chain_sign.number;
+		return s;
+	case PAYLOAD_CHAIN_REPORT:
+		s.chain = p->chain_report.chain;
+		s.part = p->chain_report.kind;
+		s.number = p->chain_report.number;
+		return s;
+	case PAYLOAD_SUBMIT:
+	case PAYLOAD_PUBLISH:
+	case PAYLOAD_AMEND:
+	case PAYLOAD_CANCEL:
+	case PAYLOAD_VOTE:
+	case PAYLOAD_DELEGATE:
+	case PAYLOAD_UNDELEGATE:
+	case PAYLOAD_TRANSFER:
+	case PAYLOAD_VETO:
+	case PAYLOAD_COUNCIL_ACT:
+	case PAYLOAD_COUNCIL_APPROVE:
+	case PAYLOAD_WITHDRAW:
+	case PAYLOAD_LEAVE:
+	case PAYLOAD_REPLACE:
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		break;
+	}
+	assert(!"a payload that people sign");
+	return s;
+}
+
+static struct item *find(const struct own_txs *o, const struct payload *p)
+{
+	const struct subject s = subject_of(p);
+
+	for (size_t i = 0; i < o->count; i++) {
+		if (memcmp(&o->items[i].subject, &s, sizeof(s)) == 0)
+			return &o->items[i];
+	}
+	return NULL;
+}
+
+static void remove_forgotten(struct own_txs *o, uint64_t now)
+{
+	for (size_t i = o->count; i-- > 0;) {
+		if (o->items[i].ticket == 0 &&
+		    o->items[i].wanted_ms + FORGOTTEN_MS < now)
+			o->items[i] = o->items[--o->count];
+	}
+}
+
+static struct item *add(struct own_txs *o, const struct payload *p,
+			uint64_t now)
+{
+	struct item *item;
+
+	remove_forgotten(o, now);
+	if (o->count == o->room) {
+		o->room = 2 * o->room + 16;
+		o->items = mem_resize(o->items, o->room * sizeof(o->items[0]));
+	}
+	item = &o->items[o->count++];
+	*item = (struct item){.subject = subject_of(p)};
+	return item;
+}
+
+/* --- Saying --- */
+
+static bool take_nonce(struct own_txs *o, uint64_t *out)
+{
+	const struct nonce_window window = o->config.nonces(o->config.context);
+	uint64_t taken[UNDER_WAY];
+	size_t count = 0;
+
+	for (size_t i = 0; i < o->count; i++) {
+		if (o->items[i].ticket == 0)
+			continue;
+		if (count == UNDER_WAY)
+			return false;
+		taken[count++] = o->items[i].nonce;
+	}
+	return count < UNDER_WAY &&
+	       own_txs_choose_nonce(out, &window, taken, count);
+}
+
+static void submit(struct own_txs *o, struct item *item,
+		   const struct payload *payload)
+{
+	const struct codec_tx_request request = {
+		.key = o->config.key,
+		.genesis = o->config.genesis,
+		.payload = payload,
+		.nonce = item->nonce,
+		.valid_until_ms =
+			o->config.now_ms(o->config.context) + VALID_MS,
+	};
+	struct err_text text = {""};
+	struct bytes raw;
+	enum err e;
+
+	arena_reset(&o->arena);
+	e = codec_tx_sign(&raw, NULL, &o->arena, &request, &text);
+	if (e != ERR_OK) {
+		log_error(CHAIN, "own transaction: %s", text.text);
+		item->problem = e;
+		item->again_ms = UINT64_MAX;
+		return;
+	}
+	item->ticket = TICKET | ++o->tickets;
+	/* It may answer at once, and whoever is told then adds to the list. */
+	txpool_submit(o->config.txpool, raw, true, item->ticket, NULL);
+}
+
+bool own_txs_say(struct own_txs *o, const struct payload *payload)
+{
+	uint64_t now = clock_mono_ms(), nonce;
+	struct item *item = find(o, payload);
+
+	if (!item)
+		item = add(o, payload, now);
+	item->wanted_ms = now;
+	if (item->said || item->ticket != 0 || now < item->again_ms)
+		return item->said;
+	if (!take_nonce(o, &nonce))
+		return false;
+	item->nonce = nonce;
+	submit(o, item, payload);
+	return false;
+}
+
+void own_txs_take_back(struct own_txs *o, const struct payload *payload)
+{
+	struct item *item = find(o, payload);
+
+	if (item)
+		*item = o->items[--o->count];
+}
+
+enum err own_txs_problem(const struct own_txs *o, const struct payload *payload)
+{
+	const struct item *item = find(o, payload);
+
+	return item && !item->said ? item->problem : ERR_OK;
+}
+
+/* Not about what was said: the next try may do at once. */
+static bool is_about_nonces(enum err e)
+{
+	return e == ERR_REPLAY || e == ERR_NONCE_TOO_FAR ||
+	       e == ERR_RATE_LIMITED;
+}
+
+static void refused(struct item *item, const struct txpool_outcome *outcome,
+		    enum err e)
+{
+	const struct subject *s = &item->subject;
+
+	item->problem = e;
+	item->refusals++;
+	item->again_ms =
+		clock_mono_ms() +
+		(is_about_nonces(e) ? 100 : own_txs_wait_ms(item->refusals));
+	log_debug(CHAIN,
+		  "own transaction (%" PRIu64 ", chain %" PRIu64 ", %" PRIu64
+		  " %" PRIu64 ") is refused: %s %s",
+		  s->kind, s->chain, s->part, s->number, error_name(e),
+		  outcome->text ? outcome->text : "");
+}
+
+void own_txs_answer(struct own_txs *o, const struct txpool_outcome *outcome,
+		    uint64_t ticket)
+{
+	enum err e = outcome->refused ? outcome->refused
+				      : error_from_number((int)outcome->code);
+	struct item *item = NULL;
+
+	for (size_t i = 0; !item && i < o->count; i++) {
+		if (o->items[i].ticket == ticket)
+			item = &o->items[i];
+	}
+	if (!item)
+		return;
+	item->ticket = 0;
+	/* Said before, or nobody needs to hear it any more. */
+	item->said = e == ERR_OK || e == ERR_CHAIN_SETTLED;
+	if (!item->said)
+		refused(item, outcome, e);
+	o->config.decided(o->config.context);
+}

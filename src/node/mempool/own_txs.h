@@ -1,0 +1,56 @@
+/* What this node says in the ledger by itself: transactions of its own
+ * account, signed with the node's key.
+ *
+ * Whoever has something to say says it again until the state shows it: each is
+ * idempotent, so nothing is kept on disk. One about a thing is under way at a
+ * time; a refusal is waited out, longer each time. */
+#ifndef BCAI_NODE_OWN_TXS_H
+#define BCAI_NODE_OWN_TXS_H
+
+#include "ledger/tx.h"
+#include "node/mempool/txpool.h"
+
+struct own_txs;
+
+struct own_txs_config {
+	const struct secret_key *key; /* Borrowed, as the rest. */
+	const struct hash *genesis;
+	struct txpool *txpool;
+	void *context;
+	/* The account's nonces as of the last block. */
+	struct nonce_window (*nonces)(void *context);
+	/* Of the clock's time and the last block's the later. */
+	uint64_t (*now_ms)(void *context);
+	/* Something was decided: look again. */
+	void (*decided)(void *context);
+};
+
+struct own_txs *own_txs_new(const struct own_txs_config *config);
+/* After the pool, which answers what waits. Free and null. */
+void own_txs_free(struct own_txs **o);
+
+/* Have it said; true when it stands in the ledger, or need not any more. Of the
+ * kinds from link to chain_report, which are about one thing each, a
+ * declaration, and evidence: one piece against each validator of an epoch. */
+bool own_txs_say(struct own_txs *o, const struct payload *payload);
+/* What it says about the same thing is another now. */
+void own_txs_take_back(struct own_txs *o, const struct payload *payload);
+/* Why the last one of them is not in the ledger yet: ERR_OK when none was
+ * refused. */
+enum err own_txs_problem(const struct own_txs *o,
+			 const struct payload *payload);
+
+/* Their tickets, apart from all others. */
+bool own_txs_is_ticket(uint64_t ticket);
+void own_txs_answer(struct own_txs *o, const struct txpool_outcome *outcome,
+		    uint64_t ticket);
+
+/* The lowest nonce that is neither used nor in `taken`; false when the window
+ * has no room. Pure. */
+bool own_txs_choose_nonce(uint64_t *out, const struct nonce_window *window,
+			  const uint64_t *taken, size_t count);
+/* How long to wait after that many refusals in a row: a second, twice that, up
+ * to a minute. Pure. */
+uint32_t own_txs_wait_ms(unsigned refusals);
+
+#endif

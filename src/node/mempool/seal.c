@@ -1,0 +1,235 @@
+/* Sealing: verified transactions become this validator's next batch, and each
+ * batch goes into the store. An observer hands them on instead. */
+#include "node/state.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "node/mempool/vouching.h"
+#include "proto/codec_tx.h"
+
+#include <stdlib.h>
+
+/* A batch never waits longer for its predecessor to be proposed. */
+#define SEAL_AT_LATEST_MS 50
+/* So much is sent to a validator that comes up. The rest it asks for when a
+ * block lists it. */
+#define TELL_BYTES	    (1u << 20)
+#define WRITE_AT_ONCE_BYTES (64u * 1024u)
+
+/* Looked at again in each turn of the loop. */
+static bool may_seal(const struct node *n)
+{
+	return txpool_ready_count(n->txpool) > 0 && !drive_is_full(n) &&
+	       !batchpool_is_ahead(n->batches);
+}
+
+static bool seal_one(struct node *n)
+{
+	struct batch_builder b;
+	struct batch_ref ref = {.origin = n->epoch.origin};
+	const struct tx *tx;
+	struct bytes raw;
+	uint64_t now = clock_mono_ms();
+
+	ref.sequence = n->seal.next_sequence;
+	batch_begin(&b, n->seal.buffer, n->config->batch_bytes + LIMIT_TX_BYTES,
+		    &n->genesis_hash, ref.origin, ref.sequence);
+	while ((tx = txpool_peek(n->txpool)) &&
+	       b.count < n->config->batch_txs &&
+	       b.out.size < n->config->batch_bytes && batch_add(&b, tx))
+		txpool_pop(n->txpool, ref.sequence, now);
+	if (b.count == 0)
+		return false;
+	n->seal.next_sequence++;
+	raw = batch_seal(&b, &ref.digest, n->key);
+	batchpool_add_own(n->batches, &ref, b.count, raw);
+	return true;
+}
+
+/* Small batches while there is time, large ones under load: the next one is
+ * sealed when the one before is in a proposal. */
+static uint64_t seal_at(const struct node *n)
+{
+	const struct config *c = n->config;
+	const uint64_t since = txpool_ready_since_ms(n->txpool);
+	const uint64_t paced = cadence_seal_at(&n->drive.cadence, since);
+	uint64_t age_ms, at;
+
+	if (txpool_ready_count(n->txpool) >= c->batch_txs ||
+	    txpool_ready_bytes(n->txpool) >= c->batch_bytes)
+		return 0;
+	age_ms = batchpool_own_waiting(n->batches) > 0 ? SEAL_AT_LATEST_MS
+						       : c->batch_age_ms;
+	at = since + age_ms + drive_pause_ms(n);
+	return paced > at ? paced : at;
+}
+
+void seal_consider(struct node *n)
+{
+	ev_timer_stop(n->loop, &n->seal.timer);
+	if (txpool_ready_count(n->txpool) == 0 || n->stopping)
+		return;
+	if (!node_is_validator(n)) {
+		forward_ready(n);
+		return;
+	}
+	while (may_seal(n)) {
+		uint64_t at = seal_at(n);
+
+		if (at > clock_mono_ms()) {
+			node_arm(n, &n->seal.timer, at);
+			return;
+		}
+		if (!seal_one(n))
+			return;
+	}
+}
+
+void seal_for_own_block(struct node *n)
+{
+	if (may_seal(n) && txpool_ready_since_ms(n->txpool) +
+					   n->config->batch_age_ms +
+					   drive_pause_ms(n) <=
+				   clock_mono_ms())
+		(void)seal_one(n);
+}
+
+void seal_on_ready(void *context)
+{
+	seal_consider(context);
+}
+
+static void on_seal(struct ev_loop *loop, ev_timer *w, int events)
+{
+	(void)loop;
+	(void)events;
+	seal_consider(w->data);
+}
+
+/* --- Into the store --- */
+
+/* When it is gone already, a block that is durable has it. */
+static void own_is_durable(struct node *n, struct pending_write *w)
+{
+	const struct pooled_batch *b = batchpool_find(n->batches, &w->digest);
+
+	if (b)
+		txpool_kept(n->txpool, b->ref.sequence);
+}
+
+/* Much is better written before a vote waits for it. */
+static bool is_awaited(const struct node *n, const struct pooled_batch *batch)
+{
+	return batch->size > WRITE_AT_ONCE_BYTES ||
+	       (batch->own && txpool_awaits_keeping(n->txpool));
+}
+
+/* Nobody waits for the disk here: the writer works in order, so that a vote for
+ * a block that lists the batch is durable, and leaves, only behind it, or
+ * behind its copy in the sign log. */
+void seal_write_batch(void *context, struct pooled_batch *batch)
+{
+	struct node *n = context;
+	struct write_job *job = write_job_new();
+	void (*done)(struct node *, struct pending_write *) =
+		batch->own ? own_is_durable : NULL;
+
+	blockstore_put_unfinished(&job->changes, &batch->ref,
+				  (struct bytes){batch->raw, batch->size});
+	if (is_awaited(n, batch))
+		drive_write(n, &job, done, NULL, &batch->ref.digest);
+	else if (!writeahead_batch(n, &job, done, batch))
+		drive_write_later(n, &job, done, &batch->ref.digest);
+	vouching_on_held(n, batch);
+	if (batch->own)
+		net_broadcast_validators(n->net, wire_kind_class(WIRE_BATCH),
+					 WIRE_BATCH, batch->raw, batch->size);
+	payload_batch_changed(n);
+}
+
+struct telling {
+	struct node *n;
+	const struct public_key *peer;
+	size_t bytes;
+};
+
+static void tell_one(void *context, const struct pooled_batch *b)
+{
+	struct telling *t = context;
+
+	if (b->size > TELL_BYTES - t->bytes)
+		return;
+	t->bytes += b->size;
+	if (net_send(t->n->net, t->peer, wire_kind_class(WIRE_BATCH),
+		     WIRE_BATCH, b->raw, b->size) != ERR_OK)
+		t->bytes = TELL_BYTES;
+}
+
+void seal_tell(struct node *n, const struct public_key *peer)
+{
+	struct telling t = {.n = n, .peer = peer};
+
+	if (node_is_validator(n))
+		batchpool_each_of(n->batches, n->epoch.origin, tell_one, &t);
+}
+
+void seal_return(struct node *n, struct bytes raw)
+{
+	struct arena arena;
+	struct batch batch;
+
+	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
+	if (batch_parse(&batch, &arena, raw, NULL) == ERR_OK &&
+	    batch.origin == n->epoch.origin && !node_is_validator(n)) {
+		for (uint32_t i = 0; i < batch.count; i++)
+			txpool_submit(n->txpool, batch.txs[i], false, 0, NULL);
+	}
+	arena_fini(&arena);
+}
+
+/* --- Opening --- */
+
+static bool take_sequence(void *context, struct bytes key, struct bytes value)
+{
+	uint64_t *sequence = context;
+	struct reader r;
+
+	(void)value;
+	reader_init(&r, key.data + 1, key.size - 1);
+	(void)read_u32(&r);
+	*sequence = read_u64(&r);
+	return false;
+}
+
+/* Above all used before: the clock's time when the data was lost, the store's
+ * when the clock was set back, and the last block's when the store holds none
+ * of this validator's batches any more. */
+static enum err choose_sequence(struct node *n, struct err_text *text)
+{
+	uint64_t last = 0, now = clock_wall_ms() * 1000;
+	struct store_key key = key_present_of(n->epoch.origin);
+	enum err e = ERR_NOT_FOUND;
+
+	if (now < n->commit.durable_time_ms * 1000)
+		now = n->commit.durable_time_ms * 1000;
+	if (node_is_validator(n))
+		e = store_last(n->store, (struct bytes){key.data, key.size},
+			       take_sequence, &last, text);
+	n->seal.next_sequence = last >= now ? last + 1 : now;
+	return e == ERR_NOT_FOUND ? ERR_OK : e;
+}
+
+enum err seal_open(struct node *n, struct err_text *text)
+{
+	ev_timer_init(&n->seal.timer, on_seal, 0, 0);
+	n->seal.timer.data = n;
+	n->seal.buffer = mem_alloc(LIMIT_BATCH_BYTES + LIMIT_TX_BYTES);
+	return choose_sequence(n, text);
+}
+
+void seal_close(struct node *n)
+{
+	ev_timer_stop(n->loop, &n->seal.timer);
+	free(n->seal.buffer);
+	n->seal.buffer = NULL;
+}

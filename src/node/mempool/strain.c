@@ -1,0 +1,54 @@
+#include "node/mempool/strain.h"
+
+/* Signatures may have a third of the threads' time: blocks must be applied,
+ * too. */
+#define PART 3u
+/* A backlog that takes longer than this is load. */
+#define BURST_US 20000u
+/* Load is over at most so long after it ended. */
+#define MEMORY_US 500000u
+
+#define CHECKS_REMEMBERED 8192u
+/* Before anything is measured; enough that one stall says little. */
+#define FIRST_CHECKS   256u
+#define FIRST_CHECK_US UINT64_C(60)
+
+void strain_init(struct strain *s, uint32_t threads)
+{
+	*s = (struct strain){.threads = threads,
+			     .checks = FIRST_CHECKS,
+			     .checks_us = FIRST_CHECKS * FIRST_CHECK_US};
+}
+
+void strain_measure(struct strain *s, uint32_t signatures, uint64_t took_us,
+		    uint64_t waited_us)
+{
+	s->slowest_us -= s->slowest_us / 16;
+	if (s->slowest_us < waited_us + took_us)
+		s->slowest_us = waited_us + took_us;
+	s->checks += signatures;
+	s->checks_us += took_us;
+	while (s->checks > CHECKS_REMEMBERED) {
+		s->checks /= 2;
+		s->checks_us /= 2;
+	}
+}
+
+uint64_t strain_cost_us(const struct strain *s, uint32_t signatures)
+{
+	return signatures * s->checks_us / s->checks;
+}
+
+bool strain_add(struct strain *s, uint32_t signatures, uint64_t now_us)
+{
+	const uint64_t passed_us = now_us - s->at_us;
+	bool is_loaded;
+
+	s->at_us = now_us;
+	s->backlog_us -= passed_us < s->backlog_us ? passed_us : s->backlog_us;
+	is_loaded = s->backlog_us > BURST_US;
+	s->backlog_us += strain_cost_us(s, signatures) * PART / s->threads;
+	if (s->backlog_us > MEMORY_US)
+		s->backlog_us = MEMORY_US;
+	return is_loaded;
+}

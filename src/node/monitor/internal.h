@@ -1,0 +1,73 @@
+/* What the files of this folder that see the node know of each other. */
+#ifndef BCAI_NODE_MONITOR_PARTS_H
+#define BCAI_NODE_MONITOR_PARTS_H
+
+#include "node/monitor/hooks.h"
+#include "node/monitor/liveness.h"
+#include "node/monitor/missed_blocks.h"
+#include "node/monitor/monitor.h"
+#include "node/state.h"
+
+#define RECENT_SECONDS 60u
+
+/* A histogram's sums in each of the last seconds. */
+struct recent {
+	struct {
+		uint64_t count, sum_us;
+	} at[RECENT_SECONDS];
+};
+
+struct monitor {
+	uint64_t began_ms;	/* monotonic */
+	uint64_t began_wall_ms; /* the same moment */
+	uint64_t made_wall_ms;	/* of the data directory */
+	uint64_t seconds;	/* calls of monitor_on_second */
+	bool has_caught_up;	/* once, since the start */
+	uint64_t seated_ms;	/* monotonic: with a seat and synced; 0: not */
+
+	struct attendance attendance;
+	struct silence silence[VOTERS_MAX];
+	uint64_t offline_ms[VOTERS_MAX]; /* monotonic, since when; 0: online */
+	uint64_t proposed[CONSENSUS_DEFAULT_WINDOW]; /* views, by view */
+	uint64_t views_failed[LABEL_FAILURE_COUNT];
+
+	struct histogram finality;
+	int64_t clock_ms; /* block time less the monotonic clock, lately */
+	struct recent recent_finality, recent_disk;
+
+	uint64_t transactions[LABEL_RESULT_COUNT];
+	uint64_t equivocations;
+	uint64_t mismatches, mismatch_height;
+	uint32_t alerts_seen;
+	uint64_t detector_alerts[LABEL_DETECTOR_COUNT];
+	uint64_t chain_alerts[LABEL_CHAIN_ALERT_COUNT];
+	double descriptors; /* NAN: not known */
+
+	struct readings latest;
+};
+
+static inline double seconds_of(uint64_t ms)
+{
+	return (double)ms / 1000;
+}
+
+/* --- validators.c --- */
+
+/* Its key has one, and it is meant to use it. */
+bool monitor_has_seat(const struct node *n);
+uint64_t monitor_overdue_ms(const struct node *n);
+void monitor_look_at_validators(struct node *n);
+void monitor_read_validators(const struct node *n, struct readings *out);
+
+/* --- proposals.c --- */
+
+void monitor_look_at_alerts(struct node *n);
+void monitor_read_proposals(struct node *n, struct readings *out);
+
+/* --- process.c --- */
+
+/* NAN without /proc. */
+double monitor_count_descriptors(void);
+void monitor_read_process(struct readings *out, double descriptors);
+
+#endif

@@ -1,0 +1,107 @@
+#include "node/monitor/missed_blocks.h"
+
+#include <string.h>
+
+/* One may fail by bad luck. */
+#define TURNS_UNHEARD 2u
+
+static bool is_judged(const struct attendance *a, uint64_t view)
+{
+	return a->from_view > 0 && view >= a->from_view;
+}
+
+static struct own_vote *vote_of(struct attendance *a, uint64_t view)
+{
+	return &a->votes[view % CONSENSUS_DEFAULT_WINDOW];
+}
+
+void attendance_begin(struct attendance *a, uint64_t view)
+{
+	if (a->from_view == 0)
+		a->from_view = view;
+}
+
+void attendance_turn(struct attendance *a, bool has_seat)
+{
+	memset(a->votes, 0, sizeof(a->votes));
+	a->from_view = has_seat && a->from_view > 0 ? 1 : 0;
+	if (has_seat)
+		return;
+	a->turns_unheard = 0;
+	a->consecutive = 0;
+}
+
+void attendance_vote(struct attendance *a, const struct statement *s,
+		     uint64_t time_ms)
+{
+	struct own_vote *v = vote_of(a, s->view);
+
+	if (s->kind == VOTE_NULLIFY || s->view < v->view ||
+	    (s->view == v->view && hash_equal(&v->digest, &s->digest)))
+		return;
+	*v = (struct own_vote){s->view, time_ms, s->digest};
+}
+
+void attendance_turn_failed(struct attendance *a, uint64_t view, bool is_alone)
+{
+	if (!is_judged(a, view))
+		return;
+	a->turns_failed++;
+	if (is_alone && a->turns_unheard < TURNS_UNHEARD)
+		a->turns_unheard++;
+}
+
+bool attendance_is_heard(const struct attendance *a)
+{
+	return a->turns_unheard < TURNS_UNHEARD;
+}
+
+static uint64_t judged_count(const struct attendance *a)
+{
+	return a->signed_blocks + a->missed_blocks;
+}
+
+void attendance_block(struct attendance *a, const struct block_header *h,
+		      const struct hash *digest, bool is_own, uint64_t grace_ms)
+{
+	const struct own_vote *v = vote_of(a, h->view);
+	const bool voted = v->view == h->view && hash_equal(&v->digest, digest);
+	const bool in_time = voted && v->time_ms <= h->time_ms + grace_ms;
+	/* One leader may date its block back, as far as to the one before. */
+	const bool counts = in_time || (voted && !a->lagged);
+	enum strip_mark mark = STRIP_MISSED;
+
+	if (!is_judged(a, h->view))
+		return;
+	/* Who did not vote has another reason for the turns that failed. */
+	if (is_own || !in_time)
+		a->turns_unheard = 0;
+	a->lagged = !is_own && !in_time;
+	if (is_own)
+		mark = STRIP_PROPOSED;
+	else if (counts && attendance_is_heard(a))
+		mark = STRIP_SIGNED;
+	a->strip[judged_count(a) % STRIP_BLOCKS] =
+		(struct strip_block){h->height, mark};
+	a->turns_made += is_own;
+	if (mark == STRIP_MISSED) {
+		a->missed_blocks++;
+		a->consecutive++;
+		return;
+	}
+	a->signed_blocks++;
+	a->consecutive = 0;
+	a->last_signed = h->height;
+}
+
+size_t attendance_strip(const struct attendance *a,
+			struct strip_block out[STRIP_BLOCKS])
+{
+	const uint64_t end = judged_count(a);
+	size_t count = 0;
+
+	for (uint64_t i = end > STRIP_BLOCKS ? end - STRIP_BLOCKS : 0; i < end;
+	     i++)
+		out[count++] = a->strip[i % STRIP_BLOCKS];
+	return count;
+}

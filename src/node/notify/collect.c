@@ -1,0 +1,227 @@
+#include "node/notify/collect.h"
+
+#include "admin/json.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/span.h"
+#include "config/alert_check.h"
+#include "governance/detectors/detect.h"
+#include "node/monitor/alerts.h"
+#include "node/monitor/monitor.h"
+#include "node/notify/message.h"
+#include "node/notify/stale_alerts.h"
+#include "node/state.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define KEY_BYTES (RULE_ANCHOR_BYTES + READING_TEXT_BYTES)
+/* Of the past, so many alerts are passed over in one turn. */
+#define LOOKS_MAX 2000u
+
+struct news {
+	struct node *n;
+	uint64_t began_ms; /* monotonic */
+	uint64_t repeat_ms;
+	json_t *seen; /* keys of all that has fired since then */
+	size_t count;
+	struct node_alert rows[ALERTS_MAX];
+};
+
+struct news *news_new(struct node *n)
+{
+	struct news *news = mem_alloc(sizeof(*news));
+
+	news->n = n;
+	news->began_ms = clock_mono_ms();
+	news->seen = json_object();
+	if (!span_parse(&news->repeat_ms, n->config->alerts.repeat))
+		news->repeat_ms = 0;
+	return news;
+}
+
+void news_free(struct news **news)
+{
+	json_decref((*news)->seen);
+	free(*news);
+	*news = NULL;
+}
+
+static bool is_wanted(const struct news *news, const struct rule *rule)
+{
+	const struct notify_settings *s = &news->n->config->alerts;
+
+	for (enum severity below = SEVERITY_NONE; below <= rule->severity;
+	     below++) {
+		if (strcmp(s->severity, severity_name(below)) == 0)
+			return !notify_omits(s, rule->name);
+	}
+	return false;
+}
+
+static json_t *rule_notice(const struct rule *rule, const char *name,
+			   const char *summary, uint64_t since_ms)
+{
+	json_t *o = notice_new(name, severity_name(rule->severity), summary,
+			       since_ms);
+	char anchor[RULE_ANCHOR_BYTES];
+
+	json_put(o, "runbook",
+		 json_sprintf(RUNBOOK_PATH "#%s", rule_anchor(anchor, rule)));
+	return o;
+}
+
+/* --- Rules --- */
+
+static const char *key_of(char out[KEY_BYTES], const struct node_alert *a)
+{
+	snprintf(out, KEY_BYTES, "%s/%s", a->rule->name, a->label);
+	return out;
+}
+
+/* The detectors' rule only counts what is told one by one. */
+static bool is_told(const struct news *news, const struct node_alert *a)
+{
+	return a->state == RULE_FIRING && a->id != RULE_DETECTOR_ALERT &&
+	       is_wanted(news, a->rule);
+}
+
+void news_look(struct news *news)
+{
+	char key[KEY_BYTES];
+
+	news->count = alerts_list(news->n, news->rows, ALERTS_MAX);
+	for (size_t i = 0; i < news->count; i++) {
+		if (is_told(news, &news->rows[i]))
+			json_put(news->seen, key_of(key, &news->rows[i]),
+				 json_true());
+	}
+}
+
+static json_t *firing_notice(const struct node_alert *a)
+{
+	json_t *o =
+		rule_notice(a->rule, a->rule->name, a->sentence, a->since_ms);
+	char key[KEY_BYTES];
+
+	json_put(o, "key", json_cstring(key_of(key, a)));
+	if (a->label[0])
+		json_put(o, "labels",
+			 json_pack("{so}",
+				   metric_label_name(
+					   metric_info(a->rule->when.metric)
+						   ->label),
+				   json_cstring(a->label)));
+	return o;
+}
+
+static const struct rule *rule_named(const char *name)
+{
+	for (enum rule_id id = 0; id < RULE_COUNT; id++) {
+		if (strcmp(rule_get(id)->name, name) == 0)
+			return rule_get(id);
+	}
+	return NULL;
+}
+
+/* Does its condition hold for this key? */
+static bool holds(const struct news *news, const struct rule *rule,
+		  const char *key)
+{
+	char other[KEY_BYTES];
+
+	for (size_t i = 0; i < news->count; i++) {
+		const struct node_alert *a = &news->rows[i];
+
+		if (a->rule == rule && a->state != RULE_OK &&
+		    strcmp(key, key_of(other, a)) == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool may_still_hold(const struct news *news, const struct rule *rule,
+			   const char *key, const json_t *told)
+{
+	const char *slash = strchr(key, '/');
+	const struct doubt doubt = {
+		.up_s = (clock_mono_ms() - news->began_ms) / 1000,
+		.drill_s = (uint32_t)news->n->config->alert_drill_s,
+		.is_syncing = news->n->sync.syncing,
+		.readings = monitor_latest(news->n),
+		.rows = news->rows,
+		.count = news->count,
+	};
+	const uint64_t age_ms = clock_span_ms(json_get_number(told, "since_ms"),
+					      clock_wall_ms());
+
+	return doubt_remains(&doubt, rule, slash ? slash + 1 : "",
+			     age_ms / 1000);
+}
+
+static void enter_rules(const struct news *news, struct diary *diary)
+{
+	const uint64_t now_ms = clock_wall_ms();
+	json_t *before = json_copy(diary->firing), *told;
+	const char *key;
+
+	for (size_t i = 0; i < news->count; i++) {
+		if (is_told(news, &news->rows[i]))
+			diary_fire(diary, firing_notice(&news->rows[i]),
+				   news->repeat_ms, now_ms);
+	}
+	json_object_foreach (before, key, told) {
+		const struct rule *rule =
+			rule_named(json_get_text(told, "name"));
+
+		if (!rule || !is_wanted(news, rule))
+			diary_forget(diary, key);
+		else if (!holds(news, rule, key) &&
+			 (json_object_get(news->seen, key) ||
+			  !may_still_hold(news, rule, key, told)))
+			diary_clear(diary, key, now_ms);
+	}
+	json_decref(before);
+}
+
+/* --- Detectors --- */
+
+/* NULL for one that is not told. */
+static json_t *event_notice(const struct news *news, const struct diary *diary,
+			    const struct alert *a)
+{
+	const struct rule *rule = rule_get(RULE_DETECTOR_ALERT);
+	const char *name = detector_name(a->kind);
+	json_t *o;
+
+	if (!diary_is_news(diary, a->time_ms, clock_wall_ms()) ||
+	    !is_wanted(news, rule) ||
+	    notify_omits(&news->n->config->alerts, name))
+		return NULL;
+	o = rule_notice(rule, name, detector_sentence(a->kind), a->time_ms);
+	json_put(o, "labels", json_pack("{so}", "number", json_u64(a->number)));
+	json_put(o, "evidence", admin_alert_value(news->n->admin, a));
+	return o;
+}
+
+static void enter_events(const struct news *news, struct diary *diary)
+{
+	const struct governance *g = ledger_governance(news->n->ledger);
+
+	for (uint32_t looks = 0; looks < LOOKS_MAX; looks++) {
+		const struct alert *a =
+			governance_alert(g, diary_next_event(diary));
+
+		/* The proposal's title is read from the store. */
+		if (!a || a->height > news->n->commit.durable_height)
+			return;
+		diary_event(diary, event_notice(news, diary, a),
+			    clock_wall_ms());
+	}
+}
+
+void news_enter(struct news *news, struct diary *diary)
+{
+	enter_rules(news, diary);
+	enter_events(news, diary);
+}

@@ -1,0 +1,242 @@
+#include "node/notify/delivery_state.h"
+
+#include "admin/json.h"
+#include "base/clock.h"
+#include "node/notify/message.h"
+
+#include <string.h>
+
+/* A block's time may be behind this machine's clock. */
+#define SKEW_MS 10000u
+/* So many failures of a rule's notice weigh as one of a detector's. */
+#define RULE_TRIES 3u
+
+static bool is_diary(const json_t *stored)
+{
+	json_t *firing = json_object_get(stored, "firing");
+	json_t *outbox = json_object_get(stored, "outbox"), *notice;
+	bool good = json_is_object(firing) && json_is_array(outbox) &&
+		    json_get_number(stored, "last_event") < UINT32_MAX;
+	const char *key;
+	size_t i;
+
+	json_object_foreach (firing, key, notice)
+		good = good && json_is_object(notice);
+	json_array_foreach (outbox, i, notice)
+		good = good && json_is_object(notice);
+	return good;
+}
+
+void diary_init(struct diary *d, json_t *stored, uint64_t now_ms)
+{
+	d->changed = !is_diary(stored);
+	d->all = d->changed ? json_object() : json_incref(stored);
+	if (d->changed) {
+		json_put(d->all, "began_ms", json_u64(now_ms));
+		json_put(d->all, "firing", json_object());
+		json_put(d->all, "outbox", json_array());
+	}
+	/* Begun under a clock that was ahead, it would find nothing new. */
+	if (json_get_number(d->all, "began_ms") > now_ms) {
+		json_put(d->all, "began_ms", json_u64(now_ms));
+		d->changed = true;
+	}
+	d->firing = json_object_get(d->all, "firing");
+	d->outbox = json_object_get(d->all, "outbox");
+}
+
+void diary_fini(struct diary *d)
+{
+	json_decref(d->all);
+}
+
+static void post(struct diary *d, json_t *notice, uint64_t now_ms)
+{
+	json_put(notice, "posted_ms", json_u64(now_ms));
+	json_push(d->outbox, notice);
+	d->changed = true;
+}
+
+static bool is_of_rule(const json_t *notice, const char *key)
+{
+	return !notice_is_event(notice) &&
+	       strcmp(json_get_text(notice, "key"), key) == 0;
+}
+
+/* The place of the rule's first notice; the outbox's size for none. */
+static size_t find(const struct diary *d, const char *key)
+{
+	const json_t *notice;
+	size_t i;
+
+	json_array_foreach (d->outbox, i, notice) {
+		if (is_of_rule(notice, key))
+			break;
+	}
+	return i;
+}
+
+static void withdraw(struct diary *d, const char *key)
+{
+	while (json_array_remove(d->outbox, find(d, key)) == 0)
+		d->changed = true;
+}
+
+/* A clock that was set back must not silence it. */
+static bool is_due(const json_t *told, uint64_t repeat_ms, uint64_t now_ms)
+{
+	const uint64_t told_ms = json_get_number(told, "posted_ms");
+
+	return repeat_ms > 0 &&
+	       (now_ms >= told_ms + repeat_ms || told_ms > now_ms + repeat_ms);
+}
+
+void diary_fire(struct diary *d, json_t *notice, uint64_t repeat_ms,
+		uint64_t now_ms)
+{
+	const char *key = json_get_text(notice, "key");
+	const json_t *told = json_object_get(d->firing, key);
+
+	if (told && (!is_due(told, repeat_ms, now_ms) ||
+		     find(d, key) < json_array_size(d->outbox))) {
+		json_decref(notice);
+		return;
+	}
+	if (told) {
+		json_put(notice, "repeat", json_true());
+		json_put(notice, "since_ms",
+			 json_u64(json_get_number(told, "since_ms")));
+	}
+	withdraw(d, key);
+	post(d, notice, now_ms);
+	json_put(d->firing, key, json_deep_copy(notice));
+}
+
+void diary_clear(struct diary *d, const char *key, uint64_t now_ms)
+{
+	json_t *notice = json_incref(json_object_get(d->firing, key));
+
+	if (!notice)
+		return;
+	if (json_get_flag(notice, "repeat"))
+		withdraw(d, key);
+	json_object_del(d->firing, key);
+	json_object_del(notice, "repeat");
+	json_put(notice, "status", json_string(NOTICE_RESOLVED));
+	json_put(notice, "until_ms", json_u64(now_ms));
+	post(d, notice, now_ms);
+}
+
+void diary_forget(struct diary *d, const char *key)
+{
+	withdraw(d, key);
+	if (json_object_del(d->firing, key) == 0)
+		d->changed = true;
+}
+
+uint32_t diary_next_event(const struct diary *d)
+{
+	const json_t *notice;
+	size_t i, events = 0;
+
+	json_array_foreach (d->outbox, i, notice)
+		events += notice_is_event(notice);
+	return events < DIARY_EVENTS_MAX
+		       ? (uint32_t)json_get_number(d->all, "last_event") + 1
+		       : 0;
+}
+
+bool diary_is_news(const struct diary *d, uint64_t time_ms, uint64_t now_ms)
+{
+	return clock_span_ms(time_ms, json_get_number(d->all, "began_ms")) <=
+		       SKEW_MS &&
+	       clock_span_ms(time_ms, now_ms) < DIARY_NEWS_MS;
+}
+
+void diary_event(struct diary *d, json_t *notice, uint64_t now_ms)
+{
+	json_put(d->all, "last_event",
+		 json_count(json_get_number(d->all, "last_event") + 1));
+	d->changed = true;
+	if (notice)
+		post(d, notice, now_ms);
+}
+
+static uint32_t tries_of(const json_t *notice)
+{
+	const uint64_t tries = json_get_number(notice, "tries");
+
+	return tries < INT32_MAX ? (uint32_t)tries : INT32_MAX;
+}
+
+/* The least goes first. */
+static uint64_t rank(const json_t *notice)
+{
+	const uint64_t tries = tries_of(notice);
+	const uint64_t round = notice_is_event(notice)
+				       ? 2 * tries + 1
+				       : 2 * (tries / RULE_TRIES);
+
+	return round << 32 | tries;
+}
+
+json_t *diary_next(const struct diary *d)
+{
+	json_t *best = NULL, *notice;
+	size_t i;
+
+	json_array_foreach (d->outbox, i, notice) {
+		if ((!best || rank(notice) < rank(best)) &&
+		    (notice_is_event(notice) ||
+		     find(d, json_get_text(notice, "key")) == i))
+			best = notice;
+	}
+	return best;
+}
+
+bool diary_was_tried(const json_t *notice)
+{
+	return tries_of(notice) > 0;
+}
+
+void diary_delivered(struct diary *d, const json_t *notice)
+{
+	for (size_t i = json_array_size(d->outbox); i-- > 0;) {
+		json_t *other = json_array_get(d->outbox, i);
+
+		if (other == notice) {
+			json_array_remove(d->outbox, i);
+			d->changed = true;
+		} else if (!notice_is_event(other) && diary_was_tried(other)) {
+			/* The receiver works: a rule is first again, or the
+			 * ledger's new events would pass it for ever. */
+			json_put(other, "tries", json_count(1));
+		}
+	}
+}
+
+void diary_failed(json_t *notice)
+{
+	json_put(notice, "tries", json_count(tries_of(notice) + 1));
+}
+
+uint32_t diary_expire(struct diary *d, uint64_t now_ms)
+{
+	uint32_t count = 0;
+
+	for (size_t i = json_array_size(d->outbox); i-- > 0;) {
+		const json_t *notice = json_array_get(d->outbox, i);
+		const char *key = json_get_text(notice, "key");
+
+		if (clock_span_ms(json_get_number(notice, "posted_ms"),
+				  now_ms) < DIARY_NEWS_MS)
+			continue;
+		/* If it still fires, it is told anew. */
+		if (!notice_is_event(notice))
+			json_object_del(d->firing, key);
+		json_array_remove(d->outbox, i);
+		d->changed = true;
+		count++;
+	}
+	return count;
+}

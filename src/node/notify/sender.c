@@ -1,0 +1,119 @@
+#include "node/notify/sender.h"
+
+#include "backup/redact.h"
+#include "base/assert.h"
+#include "base/subprocess.h"
+#include "chain/rpc.h"
+#include "node/notify/message.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define OUTPUT_BYTES (1u << 20)
+#define ANSWER_BYTES (64u << 10)
+#define QUOTED_BYTES 120u
+
+bool courier_is_out(const struct courier *c)
+{
+	return c->child || c->post;
+}
+
+/* Its last line, where programs say why they failed; in ASCII, as it goes to
+ * logs and terminals. */
+static void quote(char out[QUOTED_BYTES], const struct child_end *end)
+{
+	size_t to = end->size, from;
+	char *line, *clean;
+
+	while (to > 0 && strchr(" \r\n", end->output[to - 1]))
+		to--;
+	for (from = to; from > 0 && end->output[from - 1] != '\n';)
+		from--;
+	line = strndup(end->output + from, to - from < 4096 ? to - from : 4096);
+	assert(line);
+	clean = backup_redact_text(line);
+	snprintf(out, QUOTED_BYTES, "%s", clean);
+	for (; *out; out++)
+		*out = *out >= ' ' && *out <= '~' ? *out : '?';
+	free(clean);
+	free(line);
+}
+
+static void on_end(void *context, const struct child_end *end)
+{
+	struct courier *c = context;
+	char said[QUOTED_BYTES] = "", text[ERR_TEXT_BYTES];
+	const struct delivery d = {.ok = end->exited && end->code == 0,
+				   .text = text};
+
+	if (!d.ok)
+		quote(said, end);
+	snprintf(text, sizeof(text), "%s%s%s", end->how, said[0] ? ": " : "",
+		 said);
+	c->done(c->context, &d);
+}
+
+/* A body is not quoted: it may repeat the URL. */
+static void on_reply(void *context, const struct chain_reply *reply)
+{
+	struct courier *c = context;
+	const bool answered = !reply->failure || reply->too_long;
+	char host[100], text[ERR_TEXT_BYTES];
+	const struct delivery d = {.ok = answered && reply->status / 100 == 2,
+				   .text = text,
+				   .retry_after_s = reply->retry_after_s};
+
+	c->post = NULL;
+	chain_url_redact(host, sizeof(host), c->address);
+	if (answered)
+		snprintf(text, sizeof(text), "%s answers %u%s", host,
+			 reply->status,
+			 reply->status / 100 == 3
+				 ? ", and redirects are not followed"
+				 : "");
+	else
+		snprintf(text, sizeof(text), "%s: %s", host, reply->failure);
+	c->done(c->context, &d);
+}
+
+static void run(struct courier *c, const json_t *message, const char *body)
+{
+	char **environment = notice_environment(message, environ);
+	char *line = NULL;
+	const int size = asprintf(&line, "%s\n", body);
+	const struct child_order order = {
+		.words = (const char *const[]){c->address, NULL},
+		.environment = environment,
+		.input = line,
+		.timeout_ms = c->timeout_ms,
+		.output_max = OUTPUT_BYTES,
+	};
+	struct err_text text;
+
+	assert(size > 0);
+	if (child_start(&c->child, c->loop, &order, on_end, c, &text))
+		c->done(c->context, &(struct delivery){.text = text.text});
+	notice_environment_free(environment);
+	free(line);
+}
+
+void courier_send(struct courier *c, const json_t *message)
+{
+	char *body = json_dumps(message, JSON_COMPACT);
+
+	assert(body && !courier_is_out(c));
+	if (c->http)
+		c->post = chain_http_post(c->http, c->address, body,
+					  ANSWER_BYTES, on_reply, c);
+	else
+		run(c, message, body);
+	free(body);
+}
+
+void courier_cancel(struct courier *c)
+{
+	child_cancel(&c->child);
+	chain_post_cancel(&c->post);
+}

@@ -1,0 +1,137 @@
+/* When a running node compacts its store. */
+#include "node/pruning/internal.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/background_job.h"
+#include "node/sync/snapshots.h"
+
+/* It is worth it when this part of the store is dead. So the work for a pruned
+ * byte is bounded, however large the store. */
+#define DEAD_PART      16u
+#define DEAD_BYTES_MIN (1u << 20)
+#define PAUSE_MS       10000u
+#define SLICE_REST     4u
+/* A busy node's views end by themselves by then. */
+#define VIEWS_MS 15000u
+
+static void set_state(struct reclaim *r, enum reclaim_state state)
+{
+	r->state = state;
+	r->since_ms = clock_mono_ms();
+}
+
+static void prepare(struct node *n, struct reclaim *r)
+{
+	const struct prune_mark *mark = &n->keep->pruning.mark;
+
+	r->order.store = n->store;
+	r->order.data_dir = n->config->data_dir;
+	r->order.swept = r->asked ? 0 : mark->swept;
+	r->order.rest = SLICE_REST;
+	r->order.done_bytes = 0;
+	r->order.cursor = 0;
+	r->order.dead_bytes = mark->dead_bytes;
+	r->hurried = false;
+	r->views = store_views_made(n->store);
+	set_state(r, RECLAIM_WAITING);
+}
+
+static enum err work(void *context, const atomic_bool *stop,
+		     struct err_text *text)
+{
+	struct node *n = context;
+	struct reclaim *r = &n->keep->reclaim;
+	enum err e = compaction_run(&r->order, stop, text);
+
+	if (!e)
+		r->after = usage_measure(n->store);
+	return e;
+}
+
+static void finish(struct node *n, const struct reclaim *r)
+{
+	struct write_job *job = write_job_new();
+
+	n->keep->sizes = r->after;
+	compaction_finish(&r->order, &n->keep->pruning.mark, &job->changes);
+	drive_write(n, &job, NULL, NULL, NULL);
+}
+
+static void on_done(void *context, enum err e, const char *text)
+{
+	struct node *n = context;
+	struct reclaim *r = &n->keep->reclaim;
+
+	r->done += e == ERR_OK;
+	r->failed += e != ERR_OK;
+	if (e && lasting_is_due(&r->failing, clock_mono_ms()))
+		log_error(STORAGE, "the store is not compacted: %s: %s",
+			  error_info(e)->sentence, text);
+	else if (!e && lasting_is_over(&r->failing))
+		log_info(STORAGE, "the store is compacted again");
+	if (!e)
+		finish(n, r);
+	set_state(r, RECLAIM_IDLE);
+	if (r->asked)
+		prepare(n, r);
+}
+
+/* Nothing is given back that a view still sees. A person does not wait for the
+ * end of a backup, though. */
+void reclaim_on_second(struct node *n)
+{
+	struct reclaim *r = &n->keep->reclaim;
+	bool is_late = clock_mono_ms() > r->since_ms + VIEWS_MS;
+
+	if (r->state != RECLAIM_WAITING)
+		return;
+	if (store_has_view_among(n->store, r->views)) {
+		if (!r->hurried && (r->asked || is_late)) {
+			r->hurried = true;
+			snapshots_hurry(n);
+		}
+		if (!r->asked || !is_late)
+			return;
+		r->order.dead_bytes = 0;
+	}
+	r->asked = false;
+	set_state(r, RECLAIM_RUNNING);
+	chore_start(&r->chore, n->loop, work, on_done, n);
+}
+
+void reclaim_open(struct node *n)
+{
+	struct reclaim *r = &n->keep->reclaim;
+
+	prepare(n, r);
+	if (compaction_resume(&r->order))
+		r->views = 0; /* None has seen what was deleted before. */
+	else
+		*r = (struct reclaim){.state = RECLAIM_IDLE};
+}
+
+void reclaim_consider(struct node *n)
+{
+	const struct sizes *z = &n->keep->sizes;
+	const uint64_t dead = n->keep->pruning.mark.dead_bytes;
+	struct reclaim *r = &n->keep->reclaim;
+
+	if (r->state == RECLAIM_IDLE && dead >= DEAD_BYTES_MIN &&
+	    clock_mono_ms() >= r->since_ms + PAUSE_MS &&
+	    dead >= (z->files - z->unsorted) / DEAD_PART)
+		prepare(n, r);
+}
+
+void keep_compact(void *context)
+{
+	struct node *n = context;
+	struct reclaim *r = &n->keep->reclaim;
+
+	if (r->asked || (r->state == RECLAIM_RUNNING && r->order.swept == 0))
+		return;
+	r->asked = true;
+	if (r->state != RECLAIM_RUNNING)
+		prepare(n, r);
+	reclaim_on_second(n);
+}

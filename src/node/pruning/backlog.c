@@ -1,0 +1,89 @@
+/* Whether pruning keeps up with `keep`, and what `doctor` says of it. */
+#include "node/pruning/internal.h"
+
+#include "base/clock.h"
+#include "base/span.h"
+
+#include <inttypes.h>
+
+/* Waiting is normal for as long as `keep`, within these. */
+#define PATIENCE_MS_MIN (10 * MS_SECOND)
+#define PATIENCE_MS_MAX (600 * MS_SECOND)
+/* A weekend and a few days of repair. */
+#define SHORT_MS (7 * MS_DAY)
+
+static uint64_t patience_ms(uint64_t keep)
+{
+	if (keep < PATIENCE_MS_MIN)
+		return PATIENCE_MS_MIN;
+	return keep < PATIENCE_MS_MAX ? keep : PATIENCE_MS_MAX;
+}
+
+struct delay delay_of(const struct node *n)
+{
+	const struct pruning *p = &n->keep->pruning;
+	const uint64_t keep = n->config->keep_ms, mono = clock_mono_ms();
+	const uint64_t newest = n->commit.durable_time_ms;
+	const uint64_t aged = forecast_clock(p->mark.clock_ms, clock_wall_ms(),
+					     mono - p->clock_mono_ms);
+	struct delay d = {.blocked = NULL};
+	struct block_header first;
+
+	if (blockstore_header(n->store, &first, n->commit.base + 1) == ERR_OK)
+		d.held_ms = clock_span_ms(first.time_ms, newest);
+	if (p->trouble.text[0])
+		d.blocked = p->trouble.text;
+	else if (p->waits_since_ms &&
+		 mono > p->waits_since_ms + patience_ms(keep))
+		d.blocked = "no snapshot covers the old blocks; if the log "
+			    "names no failure, one is being made or follows "
+			    "the next transaction";
+	if (keep == 0)
+		return d;
+	d.lag_ms = clock_span_ms(aged, newest);
+	if (d.held_ms > keep + d.lag_ms + keep / 10 + patience_ms(keep))
+		d.overdue_ms = d.held_ms - keep - d.lag_ms;
+	return d;
+}
+
+static void remark_on(char *out, size_t size, const struct delay *d)
+{
+	char span[SPAN_BYTES];
+
+	out[0] = 0;
+	if (d->lag_ms >= MS_HOUR)
+		snprintf(out, size,
+			 "; they age %s late, after a stop or a jump of the "
+			 "clock",
+			 span_text(span, d->lag_ms));
+	else if (d->overdue_ms > 0)
+		snprintf(out, size,
+			 "; pruning is %s behind (an idle network, a joining "
+			 "peer or a backlog)",
+			 span_text(span, d->overdue_ms));
+}
+
+bool keep_health(const struct node *n, struct admin_check *out)
+{
+	const struct delay d = delay_of(n);
+	const uint64_t keep = n->config->keep_ms;
+	char remark[96];
+
+	out->name = "keep";
+	out->ok = !d.blocked;
+	remark_on(remark, sizeof(remark), &d);
+	if (d.blocked)
+		snprintf(out->text, sizeof(out->text),
+			 "nothing is pruned: %.200s", d.blocked);
+	else
+		snprintf(out->text, sizeof(out->text),
+			 "%s, blocks from height %" PRIu64 " on%s%s",
+			 n->config->keep, n->commit.base + 1,
+			 keep == 0 || keep >= SHORT_MS
+				 ? ""
+				 : "; that is short: a peer that is away for "
+				   "longer cannot catch up from this node; 7d "
+				   "or more is safer",
+			 remark);
+	return keep > 0 || n->commit.base > 0;
+}

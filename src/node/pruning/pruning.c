@@ -1,0 +1,306 @@
+/* Pruning goes in rounds. A round waits for the writer, so that every block is
+ * either stored or told to keep_on_block; then a chore plans a step, the loop
+ * spares what is needed after all, the writer writes it, and so on. */
+#include "node/pruning/internal.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/background_job.h"
+#include "node/sync/snapshots.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define STEP_REST_MS 10u
+/* Between rounds: a hundredth of `keep`, within these. */
+#define ROUND_REST_MS_MIN 500u
+#define ROUND_REST_MS_MAX 60000u
+/* With more a new round begins: the loop looks at each in every step. */
+#define RELISTED_MAX 4096u
+
+static void end_round(struct node *n, bool more)
+{
+	struct pruning *p = &n->keep->pruning;
+	uint64_t rest_ms = n->config->keep_ms / 100;
+
+	if (rest_ms < ROUND_REST_MS_MIN)
+		rest_ms = ROUND_REST_MS_MIN;
+	if (rest_ms > ROUND_REST_MS_MAX)
+		rest_ms = ROUND_REST_MS_MAX;
+	p->in_round = false;
+	p->relisted_count = 0;
+	reclaim_consider(n);
+	if (n->config->keep_ms > 0 || p->mark.swept < n->commit.base)
+		node_arm(n, &p->timer, clock_mono_ms() + (more ? 0 : rest_ms));
+}
+
+static void on_written(struct node *n, struct pending_write *w)
+{
+	struct pruning *p = &n->keep->pruning;
+
+	if (w->dropped)
+		return;
+	p->deleting = false;
+	reclaim_consider(n);
+	if (p->step.more && p->relisted_count < RELISTED_MAX)
+		node_arm(n, &p->timer, clock_mono_ms() + STEP_REST_MS);
+	else
+		end_round(n, p->step.more);
+}
+
+static void spare_listed(void *context, struct pooled_block *b)
+{
+	for (uint32_t i = 0; i < b->ref_count; i++)
+		prune_step_spare_batch(context, &b->refs[i].digest);
+}
+
+/* This node may have voted for a block because the store had its batches. */
+static void delete_batches(struct node *n, struct pruning *p)
+{
+	struct prune_step *s = &p->step;
+
+	if (s->batch_count == 0)
+		return;
+	blockpool_each(n->blocks, spare_listed, s);
+	for (size_t i = 0; i < p->relisted_count; i++)
+		prune_step_spare_batch(s, &p->relisted[i]);
+	for (size_t i = s->batch_count; i-- > 0;) {
+		const struct batch_ref ref = s->batches[i];
+
+		if (batchpool_find(n->batches, &ref.digest))
+			prune_step_spare_batch(s, &ref.digest);
+		else
+			blockstore_delete_batch(&s->changes, &ref);
+	}
+}
+
+static void delete_checkpoints(const struct node *n, struct prune_step *s)
+{
+	for (size_t i = 0; i < s->checkpoints.count; i++) {
+		const uint64_t height = s->checkpoints.list[i];
+
+		if (!governance_anchor(ledger_governance(n->ledger), height))
+			blockstore_delete_checkpoint(&s->changes, height);
+	}
+}
+
+static void write_step(struct node *n, struct pruning *p)
+{
+	struct prune_step *s = &p->step;
+	struct write_job *job = write_job_new();
+
+	delete_batches(n, p);
+	delete_checkpoints(n, s);
+	/* A compaction may have ended since the step began. */
+	s->mark.dead_bytes = p->mark.dead_bytes + s->bytes;
+	p->mark = s->mark;
+	prune_mark_put(&s->changes, &p->mark);
+	job->changes = s->changes;
+	store_batch_init(&s->changes);
+	if (n->commit.base == 0 && s->base > 0)
+		log_info(STORAGE,
+			 "blocks older than %s are deleted from now on",
+			 n->config->keep);
+	if (s->bytes > 0)
+		log_debug(STORAGE, "pruning up to height %" PRIu64,
+			  p->mark.swept);
+	/* Readers know before the first record is gone. */
+	n->commit.base = s->base;
+	net_set_first(n->net, s->base + 1);
+	p->deleting = true;
+	drive_write(n, &job, on_written, NULL, NULL);
+}
+
+static void tell_trouble(struct pruning *p, enum err e, const char *text)
+{
+	err_set(&p->trouble, e, "%s", e ? text : "");
+	if (e && lasting_is_due(&p->failing, clock_mono_ms()))
+		log_error(STORAGE, "nothing is pruned: %s: %s",
+			  error_info(e)->sentence, text);
+	else if (!e && lasting_is_over(&p->failing))
+		log_info(STORAGE, "pruning goes on");
+}
+
+static void note_waiting(const struct node *n, struct pruning *p)
+{
+	const struct snapshot_file *newest = snapshots_newest(n);
+
+	if (p->step.wanted <= (newest ? newest->head->header.height : 0))
+		p->waits_since_ms = 0;
+	else if (p->waits_since_ms == 0 || p->step.base > n->commit.base)
+		p->waits_since_ms = clock_mono_ms();
+}
+
+static void on_planned(void *context, enum err e, const char *text)
+{
+	struct node *n = context;
+	struct pruning *p = &n->keep->pruning;
+	const struct prune_step *s = &p->step;
+	bool notes = s->mark.noted > p->mark.noted;
+	/* Again: somebody may have begun to fetch an older snapshot. */
+	uint64_t allowed =
+		snapshots_allow_pruning(n, s->wanted ? s->wanted : s->base);
+
+	if (!e && !notes)
+		note_waiting(n, p);
+	if (e || !notes)
+		tell_trouble(p, e, text);
+	if (e || (s->base > n->commit.base && s->base > allowed) ||
+	    (!notes && s->mark.swept == p->mark.swept))
+		end_round(n, false);
+	else
+		write_step(n, p);
+}
+
+static enum err plan(void *context, const atomic_bool *stop,
+		     struct err_text *text)
+{
+	struct node *n = context;
+
+	(void)stop;
+	return prune_step_plan(&n->keep->pruning.step, text);
+}
+
+/* A block is old when the newest block, this machine's clock, and a clock that
+ * does not jump all say so. */
+static uint64_t old_until_ms(const struct node *n, struct pruning *p)
+{
+	const uint64_t mono = clock_mono_ms(), keep = n->config->keep_ms;
+	uint64_t now = clock_wall_ms();
+
+	if (keep == 0)
+		return 0;
+	p->mark.clock_ms =
+		forecast_clock(p->mark.clock_ms, now, mono - p->clock_mono_ms);
+	p->clock_mono_ms = mono;
+	if (now > p->mark.clock_ms)
+		now = p->mark.clock_ms;
+	if (now > n->commit.durable_time_ms)
+		now = n->commit.durable_time_ms;
+	return now > keep ? now - keep : 0;
+}
+
+static void begin_step(struct node *n, struct pruning *p)
+{
+	const struct snapshot_file *newest = snapshots_newest(n);
+
+	p->step.until_ms = old_until_ms(n, p);
+	p->step.allowed = snapshots_allow_pruning(
+		n, newest ? newest->head->header.height : 0);
+	p->step.mark = p->mark;
+	p->step.base = n->commit.base;
+	chore_start(&p->chore, n->loop, plan, on_planned, n);
+}
+
+static void on_settled(struct node *n, struct pending_write *w)
+{
+	if (w->dropped)
+		return;
+	n->keep->pruning.step.tip = n->commit.durable_height;
+	begin_step(n, &n->keep->pruning);
+}
+
+static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct node *n = w->data;
+	struct pruning *p = &n->keep->pruning;
+	struct write_job *nothing;
+
+	(void)loop;
+	(void)events;
+	if (p->in_round) {
+		begin_step(n, p);
+		return;
+	}
+	p->in_round = true;
+	nothing = write_job_new();
+	drive_write(n, &nothing, on_settled, NULL, NULL);
+}
+
+void keep_on_block(struct node *n, const struct batch_ref *refs, size_t count)
+{
+	struct pruning *p = &n->keep->pruning;
+
+	if (!p->in_round)
+		return;
+	if (p->relisted_count + count > p->relisted_room) {
+		p->relisted_room = 2 * p->relisted_room + count;
+		p->relisted = mem_resize(
+			p->relisted, p->relisted_room * sizeof(*p->relisted));
+	}
+	for (size_t i = 0; i < count; i++)
+		p->relisted[p->relisted_count++] = refs[i].digest;
+}
+
+bool keep_has_batch(const struct node *n, const struct batch_ref *ref)
+{
+	const struct pruning *p = &n->keep->pruning;
+
+	if (p->deleting && prune_step_has_batch(&p->step, &ref->digest))
+		return false;
+	return blockstore_has_batch(n->store, ref);
+}
+
+void keep_on_second(struct node *n)
+{
+	reclaim_on_second(n);
+	usage_on_second(n);
+}
+
+/* It runs while `keep` is set: else it would lag by all the time between. */
+static void set_clock(struct node *n, struct pruning *p)
+{
+	const uint64_t wall = clock_wall_ms(),
+		       block = n->commit.durable_time_ms;
+	const bool runs = n->config->keep_ms > 0;
+	struct write_job *job;
+
+	p->clock_mono_ms = clock_mono_ms();
+	if (runs == (p->mark.clock_ms > 0))
+		return;
+	p->mark.clock_ms = !runs ? 0 : wall > block ? wall : block;
+	job = write_job_new();
+	prune_mark_put(&job->changes, &p->mark);
+	drive_write(n, &job, NULL, NULL, NULL);
+}
+
+enum err keep_open(struct node *n, struct err_text *text)
+{
+	struct pruning *p;
+	enum err e;
+
+	n->keep = mem_alloc(sizeof(*n->keep));
+	p = &n->keep->pruning;
+	ev_timer_init(&p->timer, on_timer, 0, 0);
+	p->timer.data = n;
+	p->step.store = n->store;
+	p->step.genesis = &n->genesis_hash;
+	strcpy(p->step.journal, node_path(n, "anchors.log"));
+	e = prune_mark_read(&p->mark, n->store, n->commit.base, text);
+	if (!e)
+		e = usage_open(n, text);
+	if (e)
+		return e;
+	set_clock(n, p);
+	reclaim_open(n);
+	end_round(n, true);
+	return ERR_OK;
+}
+
+void keep_close(struct node *n)
+{
+	struct keep *k = n->keep;
+
+	if (!k)
+		return;
+	ev_timer_stop(n->loop, &k->pruning.timer);
+	chore_cancel(&k->pruning.chore);
+	chore_cancel(&k->reclaim.chore);
+	chore_cancel(&k->sampling);
+	prune_step_fini(&k->pruning.step);
+	free(k->pruning.relisted);
+	free(k);
+	n->keep = NULL;
+}

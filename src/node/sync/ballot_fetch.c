@@ -1,0 +1,484 @@
+/* Only the whole of a vote can be checked, so all of it comes from one peer,
+ * who is to blame when the root is another. Pieces go to the disk as they come,
+ * for a vote may be larger than memory; whatever an attempt leaves there is
+ * removed before the next. */
+#include "node/sync/ballot_fetch.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hex.h"
+#include "base/log.h"
+#include "db/ballot_pages.h"
+#include "db/ballot_root.h"
+#include "db/stored_state.h"
+#include "node/sync/ballot_message.h"
+
+#include <stdlib.h>
+
+#define REST_MS	 8u    /* behind each write, unless a reader waits */
+#define HURRY_MS 1000u /* for so long after a reader asked */
+#define IDLE_MS	 250u  /* while nothing can be done */
+#define AGAIN_MS 500u  /* until a request is repeated */
+/* A peer has so long for a piece, and an eighth of that on average. It doubles
+ * when all were too slow: then this node's own link is. It halves behind a vote
+ * that came with time to spare. */
+#define PATIENCE_MS	2000u
+#define PATIENCE_MS_MAX 64000u
+/* A peer that takes longer for a piece on average leaves the next vote to
+ * another. */
+#define BRISK_MS     100u
+#define SLICE_US     1000u
+#define WIPE_RECORDS 1024u
+#define PEERS_MAX    256u
+#define LIAR_POINTS  100u
+
+enum fetch_step {
+	FETCH_CHOOSE,
+	FETCH_LOCAL, /* the store may have all of it but the indexes */
+	FETCH_WIPE,
+	FETCH_ASK,
+	FETCH_WAIT,
+	FETCH_INDEX,
+	FETCH_DONE,
+};
+
+struct vote_fetch {
+	struct node *n;
+	struct ev_timer timer; /* stands while a write is under way */
+	struct vote_numbers lacking;
+	uint32_t wanted; /* by a reader; 0: none */
+	uint64_t hurry_until_ms;
+	uint32_t below; /* no peer had this one: older ones first; 0: none */
+
+	enum fetch_step step;
+	uint32_t number;
+	struct gather *gather; /* Owned, as is the job. */
+	struct write_job *job;
+	struct vote_place wiped; /* up to here */
+	/* The store walks over what was removed, and the loop waits for it: so
+	 * no scan looks for records where none can be. */
+	uint32_t stored;       /* of this vote at most */
+	struct voters emptied; /* numbers of votes that were left without any */
+	bool gives_up;	       /* on this vote, once it is wiped */
+	struct shelving shelving;
+
+	struct public_key peer; /* kept for as long as it serves briskly */
+	bool has_peer;
+	uint32_t turn, peers;
+	uint32_t failures; /* with this vote */
+	bool timed_out;	   /* one of them */
+	uint64_t patience_ms, credit_ms, asked_ms;
+	uint64_t waited_ms, pieces; /* in this attempt */
+	struct lasting unserved;
+};
+
+static void go_on(struct vote_fetch *f, enum fetch_step step, uint64_t in_ms)
+{
+	f->step = step;
+	node_arm(f->n, &f->timer, clock_mono_ms() + in_ms);
+}
+
+static void is_written(struct node *n, struct pending_write *w)
+{
+	struct vote_fetch *f = w->subject;
+
+	(void)n;
+	if (!w->dropped)
+		go_on(f, f->step,
+		      clock_mono_ms() < f->hurry_until_ms ? 0 : REST_MS);
+}
+
+static void write_then(struct vote_fetch *f, enum fetch_step step)
+{
+	f->step = step;
+	ev_timer_stop(f->n->loop, &f->timer);
+	drive_write(f->n, &f->job, is_written, f, NULL);
+	f->job = write_job_new();
+}
+
+static void begin_anew(struct vote_fetch *f)
+{
+	const struct governance *g = ledger_governance(f->n->ledger);
+
+	gather_free(&f->gather);
+	f->gather = gather_new(f->number, governance_closed(g, f->number));
+	f->wiped = vote_place_first(f->number);
+	f->credit_ms = f->patience_ms;
+	f->waited_ms = f->pieces = 0;
+	store_batch_clear(&f->job->changes);
+}
+
+static bool may_fetch(const struct node *n)
+{
+	return sync_is_whole(n) && !n->sync.syncing && !drive_is_full(n);
+}
+
+static void choose(struct vote_fetch *f)
+{
+	uint32_t older = vote_numbers_below(&f->lacking, f->below);
+
+	if (vote_numbers_has(&f->lacking, f->wanted))
+		f->number = f->wanted;
+	else
+		f->number =
+			f->lacking.list[(older ? older : f->lacking.count) - 1];
+	f->wanted = 0;
+	f->failures = 0;
+	f->timed_out = false;
+	f->gives_up = false;
+	f->stored = voters_has(&f->emptied, f->number) ? 0 : UINT32_MAX;
+	begin_anew(f);
+	go_on(f, f->stored > 0 ? FETCH_LOCAL : FETCH_ASK, 0);
+}
+
+/* --- What the store has of it --- */
+
+static void fail_to_read(struct vote_fetch *f, enum err e)
+{
+	node_fail(f->n, e, "the ballots of proposal %u cannot be read; %s",
+		  f->number, NODE_RENEW_STORE);
+}
+
+static void read_local(struct vote_fetch *f)
+{
+	uint8_t piece[PIECE_BYTES_MAX];
+	struct writer w;
+	enum err e;
+	bool good;
+
+	writer_init(&w, piece, sizeof(piece));
+	piece_place_write(&w, &f->gather->next);
+	e = piece_fill(&w, f->n->store, f->gather->next);
+	if (e) {
+		fail_to_read(f, e);
+		return;
+	}
+	good = piece_each((struct bytes){piece, w.size}, gather_add, f->gather);
+	if (good && w.size >= PIECE_BYTES_FULL) {
+		go_on(f, FETCH_LOCAL, 1);
+	} else if (f->gather->state == GATHER_WHOLE) {
+		go_on(f, FETCH_INDEX, 0);
+	} else {
+		begin_anew(f);
+		go_on(f, FETCH_WIPE, 0);
+	}
+}
+
+static bool wipe_record(void *context, const struct vote_place *place,
+			struct bytes value)
+{
+	struct vote_fetch *f = context;
+	struct governance_key room;
+	const struct store_key key = key_state(vote_place_key(&room, place));
+
+	(void)value;
+	store_batch_delete(&f->job->changes, key.data, key.size);
+	f->wiped = *place;
+	return --f->stored > 0 && f->job->changes.count < WIPE_RECORDS;
+}
+
+static void wipe(struct vote_fetch *f)
+{
+	enum err e = ERR_OK;
+
+	if (f->stored > 0)
+		e = packed_drop_pages(f->n->store, &f->job->changes, f->number);
+	if (!e && f->stored > 0 && f->job->changes.count == 0)
+		e = shelf_each(f->n->store, f->wiped, wipe_record, f);
+	if (e) {
+		fail_to_read(f, e);
+	} else if (f->job->changes.count > 0) {
+		write_then(f, FETCH_WIPE);
+	} else if (f->gives_up) {
+		voters_add(&f->emptied, f->number);
+		go_on(f, FETCH_CHOOSE, IDLE_MS);
+	} else {
+		f->stored = 0;
+		go_on(f, FETCH_ASK, 0);
+	}
+}
+
+/* --- Peers --- */
+
+static bool find_peer(struct vote_fetch *f)
+{
+	struct net_peer_info *all = mem_alloc(PEERS_MAX * sizeof(*all));
+	size_t count = net_peers(f->n->net, all, PEERS_MAX);
+
+	f->peers = 0;
+	while (f->peers < count && f->peers < PEERS_MAX &&
+	       all[f->peers].state == NET_PEER_UP)
+		f->peers++;
+	f->has_peer = f->peers > 0;
+	if (f->has_peer)
+		f->peer = all[f->turn++ % f->peers].key;
+	free(all);
+	return f->has_peer;
+}
+
+/* A vote that no peer serves must not hold up the others. */
+static void leave_peer(struct vote_fetch *f)
+{
+	f->has_peer = false;
+	begin_anew(f);
+	go_on(f, FETCH_WIPE, 0);
+	if (++f->failures < f->peers)
+		return;
+	if (lasting_is_due(&f->unserved, clock_mono_ms()))
+		log_warn(NODE,
+			 "no peer has given the ballots of proposal %u; asking "
+			 "on, and `peer add` of an older node may help",
+			 f->number);
+	if (f->timed_out && f->patience_ms < PATIENCE_MS_MAX)
+		f->patience_ms *= 2;
+	f->below = f->number;
+	f->gives_up = true;
+}
+
+static void send_request(struct vote_fetch *f)
+{
+	uint8_t body[PIECE_PLACE_BYTES];
+	struct writer w;
+
+	writer_init(&w, body, sizeof(body));
+	piece_place_write(&w, &f->gather->next);
+	if (net_send(f->n->net, &f->peer, wire_kind_class(WIRE_BALLOTS_REQUEST),
+		     WIRE_BALLOTS_REQUEST, body, w.size) == ERR_PEER_DOWN)
+		leave_peer(f);
+	else
+		go_on(f, FETCH_WAIT, AGAIN_MS);
+}
+
+static void ask(struct vote_fetch *f)
+{
+	f->asked_ms = clock_mono_ms();
+	if (may_fetch(f->n) && (f->has_peer || find_peer(f)))
+		send_request(f);
+	else
+		go_on(f, FETCH_ASK, IDLE_MS);
+}
+
+/* Charge the peer for the wait so far; false when it is left for that. */
+static bool is_in_time(struct vote_fetch *f)
+{
+	uint64_t waited_ms = clock_mono_ms() - f->asked_ms;
+
+	if (waited_ms > f->credit_ms) {
+		f->timed_out = true;
+		leave_peer(f);
+		return false;
+	}
+	f->asked_ms += waited_ms;
+	f->waited_ms += waited_ms;
+	f->credit_ms -= waited_ms;
+	return true;
+}
+
+/* Behind a whole vote. A peer that is always just in time must not set the pace
+ * of all the others. */
+static void judge_pace(struct vote_fetch *f)
+{
+	uint64_t piece_ms =
+		(f->waited_ms + clock_mono_ms() - f->asked_ms) / f->pieces;
+	char name[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(name, f->peer.b, PUBLIC_KEY_BYTES);
+	log_debug(NODE, "peer %s gave the ballots of proposal %u", name,
+		  f->number);
+	f->has_peer = piece_ms <= BRISK_MS;
+	if (f->patience_ms > PATIENCE_MS && piece_ms < f->patience_ms / 32)
+		f->patience_ms /= 2;
+}
+
+static void blame(struct vote_fetch *f)
+{
+	char name[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(name, f->peer.b, PUBLIC_KEY_BYTES);
+	log_warn(NODE,
+		 "peer %s sent ballots of proposal %u that are not those that "
+		 "were counted",
+		 name, f->number);
+	net_peer_penalise(f->n->net, &f->peer, LIAR_POINTS,
+			  "false ballots of a closed vote");
+	leave_peer(f);
+}
+
+static bool keep_record(void *context, const struct vote_place *place,
+			struct bytes value)
+{
+	struct vote_fetch *f = context;
+	struct governance_key room;
+	const struct store_key key = key_state(vote_place_key(&room, place));
+
+	blockstore_put(&f->job->changes, &key, value.data, value.size);
+	return gather_add(f->gather, place, value);
+}
+
+/* Others are late, or answer a request that was repeated. */
+static bool is_awaited(const struct vote_fetch *f,
+		       const struct public_key *peer, struct bytes piece)
+{
+	struct vote_place place;
+	struct reader r;
+
+	reader_init(&r, piece.data, piece.size);
+	piece_place_read(&r, &place);
+	return !r.bad && f->step == FETCH_WAIT &&
+	       public_key_equal(peer, &f->peer) && place.number == f->number &&
+	       place.kind == f->gather->next.kind &&
+	       place.account == f->gather->next.account;
+}
+
+void vote_fetch_on_piece(struct vote_fetch *f, const struct public_key *peer,
+			 struct bytes piece)
+{
+	if (!is_awaited(f, peer, piece))
+		return;
+	f->pieces++;
+	if (piece.size == PIECE_PLACE_BYTES) { /* It lacks them, too. */
+		leave_peer(f);
+	} else if (!piece_each(piece, keep_record, f) ||
+		   (f->gather->state == GATHER_MORE &&
+		    piece.size < PIECE_BYTES_FULL)) {
+		blame(f);
+	} else if (f->gather->state == GATHER_WHOLE) {
+		judge_pace(f);
+		go_on(f, FETCH_INDEX, 0);
+	} else if (is_in_time(f)) {
+		f->credit_ms += f->patience_ms / 8;
+		if (f->credit_ms > f->patience_ms)
+			f->credit_ms = f->patience_ms;
+		f->stored = f->gather->taken;
+		write_then(f, FETCH_ASK);
+	}
+}
+
+/* --- A whole one --- */
+
+static void index_some(struct vote_fetch *f)
+{
+	const uint64_t until_us = clock_mono_us() + SLICE_US;
+
+	if (f->shelving.number == 0)
+		gather_shelve(f->gather, &f->shelving);
+	while (!shelving_some(&f->shelving, shelf_put_batch,
+			      &f->job->changes)) {
+		if (clock_mono_us() >= until_us) {
+			go_on(f, FETCH_INDEX, 0);
+			return;
+		}
+	}
+	write_then(f, FETCH_DONE);
+}
+
+static void finish(struct vote_fetch *f)
+{
+	gather_free(&f->gather);
+	vote_numbers_remove(&f->lacking, f->number);
+	if (f->lacking.count > 0)
+		go_on(f, FETCH_CHOOSE, 0);
+	else
+		log_info(NODE, "the ballots of all closed votes are here");
+}
+
+static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct vote_fetch *f = w->data;
+
+	(void)loop;
+	(void)events;
+	if (f->n->stopping)
+		return;
+	switch (f->step) {
+	case FETCH_CHOOSE:
+		choose(f);
+		break;
+	case FETCH_LOCAL:
+		read_local(f);
+		break;
+	case FETCH_WIPE:
+		wipe(f);
+		break;
+	case FETCH_ASK:
+		ask(f);
+		break;
+	case FETCH_WAIT:
+		if (is_in_time(f))
+			send_request(f);
+		break;
+	case FETCH_INDEX:
+		index_some(f);
+		break;
+	case FETCH_DONE:
+		finish(f);
+		break;
+	}
+}
+
+static enum err find_lacking(struct vote_numbers *out, struct store *s,
+			     struct err_text *text)
+{
+	uint32_t count = 0;
+	enum err e = stored_state_closed(s, out, text);
+
+	for (uint32_t i = 0; !e && i < out->count; i++) {
+		enum err has = shelf_has(s, out->list[i]);
+
+		if (has == ERR_NOT_FOUND)
+			out->list[count++] = out->list[i];
+		else if (has)
+			e = err_set(text, has,
+				    "the index of closed votes cannot be read");
+	}
+	out->count = count;
+	return e;
+}
+
+enum err vote_fetch_new(struct vote_fetch **out, struct node *n,
+			struct err_text *text)
+{
+	struct vote_fetch *f = mem_alloc(sizeof(*f));
+	enum err e = find_lacking(&f->lacking, n->store, text);
+
+	*out = f;
+	f->n = n;
+	f->job = write_job_new();
+	f->patience_ms = PATIENCE_MS;
+	ev_timer_init(&f->timer, on_timer, 0, 0);
+	f->timer.data = f;
+	if (e || f->lacking.count == 0)
+		return e;
+	log_info(NODE, "closed votes whose ballots will be fetched: %u",
+		 f->lacking.count);
+	go_on(f, FETCH_CHOOSE, 0);
+	return ERR_OK;
+}
+
+void vote_fetch_free(struct vote_fetch **f)
+{
+	struct vote_fetch *old = *f;
+
+	*f = NULL;
+	ev_timer_stop(old->n->loop, &old->timer);
+	shelving_fini(&old->shelving);
+	gather_free(&old->gather);
+	write_job_free(&old->job);
+	voters_fini(&old->emptied);
+	free(old->lacking.list);
+	free(old);
+}
+
+uint32_t vote_fetch_lacking(const struct vote_fetch *f)
+{
+	return f->lacking.count;
+}
+
+bool vote_fetch_want(struct vote_fetch *f, uint32_t number)
+{
+	if (!vote_numbers_has(&f->lacking, number))
+		return false;
+	f->wanted = number;
+	f->hurry_until_ms = clock_mono_ms() + HURRY_MS;
+	return true;
+}

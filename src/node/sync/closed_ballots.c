@@ -1,0 +1,189 @@
+/* What the loop asks of this folder: a vote's way from memory to the disk, and
+ * answers to readers and peers. */
+#include "node/sync/closed_ballots.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/sync/ballot_fetch.h"
+#include "node/sync/ballot_message.h"
+
+#include <stdlib.h>
+
+#define RELEASE_US	 500u
+#define MALFORMED_POINTS 10u
+
+struct closed_ballots {
+	struct vote_fetch *fetch; /* Owned. */
+	/* Of the ledger's unreleased votes the first so many are in a write,
+	 * and the first so many on the disk. */
+	uint32_t indexed, durable;
+	struct shelving shelving; /* of the next */
+	struct ev_timer release;
+};
+
+static void on_release(struct ev_loop *loop, ev_timer *w, int events)
+{
+	const uint64_t until_us = clock_mono_us() + RELEASE_US;
+	struct node *n = w->data;
+	struct closed_ballots *c = n->closed_ballots;
+
+	(void)loop;
+	(void)events;
+	while (c->durable > 0 && clock_mono_us() < until_us) {
+		ledger_release_ballots(n->ledger);
+		c->durable--;
+		c->indexed--;
+	}
+	if (c->durable > 0)
+		node_arm(n, w, clock_mono_ms());
+}
+
+enum err closed_ballots_open(struct node *n, struct err_text *text)
+{
+	struct closed_ballots *c = mem_alloc(sizeof(*c));
+
+	n->closed_ballots = c;
+	ev_timer_init(&c->release, on_release, 0, 0);
+	c->release.data = n;
+	ledger_hold_ballots(n->ledger);
+	return vote_fetch_new(&c->fetch, n, text);
+}
+
+void closed_ballots_free(struct node *n)
+{
+	struct closed_ballots *c = n->closed_ballots;
+
+	if (!c)
+		return;
+	ev_timer_stop(n->loop, &c->release);
+	vote_fetch_free(&c->fetch);
+	shelving_fini(&c->shelving);
+	free(c);
+	n->closed_ballots = NULL;
+}
+
+bool closed_ballots_index_some(struct node *n, struct store_batch *to,
+			       uint32_t *votes)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	struct closed_ballots *c = n->closed_ballots;
+	uint32_t number = governance_unreleased(g, c->indexed);
+
+	if (number == 0)
+		return true;
+	if (c->shelving.number == 0)
+		shelving_init(&c->shelving, g, number);
+	if (shelving_some(&c->shelving, shelf_put_batch, to)) {
+		c->indexed++;
+		++*votes;
+	}
+	return false;
+}
+
+void closed_ballots_on_durable(struct node *n, uint32_t votes)
+{
+	n->closed_ballots->durable += votes;
+	if (votes > 0)
+		node_arm(n, &n->closed_ballots->release, clock_mono_ms());
+}
+
+/* --- Peers --- */
+
+void closed_ballots_on_request(struct node *n, const struct public_key *peer,
+			       struct bytes body)
+{
+	uint8_t piece[PIECE_BYTES_MAX];
+	struct vote_place from;
+	struct reader r;
+	struct writer w;
+
+	reader_init(&r, body.data, body.size);
+	piece_place_read(&r, &from);
+	if (!reader_done(&r)) {
+		net_peer_penalise(n->net, peer, MALFORMED_POINTS,
+				  "malformed request for ballots");
+		return;
+	}
+	if (!serve_may_read(n, peer))
+		return;
+	writer_init(&w, piece, sizeof(piece));
+	piece_place_write(&w, &from);
+	if (shelf_has(n->store, from.number) || piece_fill(&w, n->store, from))
+		w.size = PIECE_PLACE_BYTES;
+	serve_charge(n, peer, w.size);
+	if (net_send(n->net, peer, wire_kind_class(WIRE_BALLOTS), WIRE_BALLOTS,
+		     piece, w.size))
+		log_debug(NODE, "ballots of proposal %u could not be sent",
+			  from.number);
+}
+
+void closed_ballots_on_piece(struct node *n, const struct public_key *peer,
+			     struct bytes body)
+{
+	vote_fetch_on_piece(n->closed_ballots->fetch, peer, body);
+}
+
+/* --- Readers --- */
+
+uint32_t closed_ballots_lacking(const struct node *n)
+{
+	return vote_fetch_lacking(n->closed_ballots->fetch);
+}
+
+enum err backend_closed_ready(void *ctx, uint32_t number, struct err_text *text)
+{
+	const struct node *n = ctx;
+
+	if (!vote_fetch_want(n->closed_ballots->fetch, number))
+		return ERR_OK;
+	return err_set(
+		text, ERR_NOT_READY,
+		"the ballots of proposal %u are still to be fetched from "
+		"peers (closed votes lacking: %u); try again, or ask a "
+		"node that joined earlier",
+		number, closed_ballots_lacking(n));
+}
+
+struct telling {
+	admin_record_sink *sink;
+	void *arg;
+};
+
+static bool tell_record(void *context, const struct vote_place *place,
+			struct bytes value)
+{
+	const struct telling *t = context;
+	const uint64_t is_carried = place->kind == RECORD_CARRIED;
+	struct governance_key key;
+
+	return t->sink(t->arg, is_carried << 32 | place->account,
+		       vote_place_key(&key, place), value);
+}
+
+enum err backend_closed_records(void *ctx, uint32_t number, uint64_t from,
+				admin_record_sink *sink, void *arg)
+{
+	const struct node *n = ctx;
+	const struct vote_place place = {
+		number, from >> 32 ? RECORD_CARRIED : RECORD_BALLOT,
+		(uint32_t)from};
+
+	return shelf_each(n->store, place, tell_record,
+			  &(struct telling){sink, arg});
+}
+
+enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,
+			       uint32_t position, uint32_t count)
+{
+	const struct node *n = ctx;
+
+	return shelf_voters(n->store, out, number, position, count);
+}
+
+enum err backend_closed_votes(void *ctx, struct admin_votes *votes)
+{
+	const struct node *n = ctx;
+
+	return shelf_votes(n->store, votes);
+}
