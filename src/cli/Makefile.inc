@@ -1,136 +1,136 @@
 # Everything but main, so that tests can call commands and pages.
 noinst_LIBRARIES += libcli.a
 libcli_a_SOURCES = \
-	src/cli/accounts.c src/cli/accounts.h \
-	src/cli/action_spec.c src/cli/action_spec.h \
-	src/cli/alerts.c \
-	src/cli/anchor.c src/cli/anchor.h \
-	src/cli/anchor_verify.c \
-	src/cli/args.c \
-	src/cli/audit.c \
-	src/cli/backup_create.c \
-	src/cli/backup_stream.c src/cli/backup_stream.h \
-	src/cli/backup_verify.c src/cli/backup_verify.h \
-	src/cli/ballot_id.c src/cli/ballot_id.h \
-	src/cli/begun.c src/cli/begun.h \
-	src/cli/block.c \
-	src/cli/board.c src/cli/board.h \
-	src/cli/bulk.c src/cli/bulk.h \
-	src/cli/chain.c \
-	src/cli/chain_client.c src/cli/chain_client.h \
-	src/cli/chain_config.c src/cli/chain_config.h \
-	src/cli/chain_doctor.c \
-	src/cli/chain_members.c src/cli/chain_members.h \
-	src/cli/chain_order.c \
-	src/cli/chain_recover.c \
-	src/cli/chain_stop.c \
-	src/cli/chain_terms.c \
-	src/cli/chain_upgrade.c \
-	src/cli/checkpoint.c \
-	src/cli/cli.h \
-	src/cli/completion.c \
-	src/cli/config.c \
-	src/cli/contract_code.c src/cli/contract_code.h \
-	src/cli/council.c \
-	src/cli/csv.c src/cli/csv.h \
-	src/cli/daemon.c src/cli/daemon.h \
-	src/cli/dashboard.c \
-	src/cli/data_dir.c src/cli/data_dir.h \
-	src/cli/date.c src/cli/date.h \
-	src/cli/db.c \
-	src/cli/db_compact.c \
-	src/cli/db_wipe.c \
-	src/cli/db_check.c src/cli/db_check.h \
-	src/cli/debug.c \
-	src/cli/delegate.c \
-	src/cli/deploy.c src/cli/deploy.h \
-	src/cli/doctor.c src/cli/doctor.h \
-	src/cli/election.c src/cli/election.h \
-	src/cli/emit.c \
-	src/cli/end_point_trial.c src/cli/end_point_trial.h \
-	src/cli/epochs.c src/cli/epochs.h \
-	src/cli/event_names.c src/cli/event_names.h \
-	src/cli/evidence.c \
-	src/cli/execution.c \
-	src/cli/export.c \
-	src/cli/founders.c src/cli/founders.h \
-	src/cli/gateway.c src/cli/gateway.h \
-	src/cli/genesis.c \
-	src/cli/health.c \
-	src/cli/history.c src/cli/history.h \
-	src/cli/ids.c src/cli/ids.h \
-	src/cli/init.c \
-	src/cli/input.c src/cli/input.h \
-	src/cli/invitations.c src/cli/invitations.h \
-	src/cli/join.c \
-	src/cli/join_witness.c src/cli/join_witness.h \
-	src/cli/key.c src/cli/key.h \
-	src/cli/key_import.c \
-	src/cli/lab.c src/cli/lab.h \
-	src/cli/limit.c src/cli/limit.h \
-	src/cli/crowd.c src/cli/crowd.h \
-	src/cli/latency.c src/cli/latency.h \
-	src/cli/load_http.c src/cli/load_http.h \
-	src/cli/web_link.c src/cli/web_link.h \
-	src/cli/load.c \
-	src/cli/log.c \
-	src/cli/manual.c src/cli/manual.h \
-	src/cli/names.c src/cli/names.h \
-	src/cli/member_link.c src/cli/member_link.h \
-	src/cli/members.c \
-	src/cli/members_accept.c \
-	src/cli/members_acts.c \
-	src/cli/members_invite.c \
-	src/cli/members_list.c \
-	src/cli/members_recover.c \
-	src/cli/members_show.c \
-	src/cli/network.c src/cli/network.h \
-	src/cli/node.c \
-	src/cli/outlook.c src/cli/outlook.h \
-	src/cli/params.c \
-	src/cli/payload.c src/cli/payload.h \
-	src/cli/peer.c \
-	src/cli/peers.c \
-	src/cli/process.c src/cli/process.h \
-	src/cli/proposal.c src/cli/proposal.h \
-	src/cli/proxies.c src/cli/proxies.h \
-	src/cli/ready.c \
-	src/cli/monitor_metrics.c \
-	src/cli/monitor.c \
-	src/cli/monitor_test.c \
-	src/cli/moving.c src/cli/moving.h \
-	src/cli/recall.c src/cli/recall.h \
-	src/cli/receipt.c \
-	src/cli/reference.c src/cli/reference.h \
-	src/cli/register.c src/cli/register.h \
-	src/cli/render.c src/cli/render.h \
-	src/cli/replay.c src/cli/replay.h \
-	src/cli/replay_history.c \
-	src/cli/restore.c \
-	src/cli/seats.c src/cli/seats.h \
-	src/cli/setup.c src/cli/setup.h \
-	src/cli/sign.c src/cli/sign.h \
-	src/cli/stake.c \
-	src/cli/stats.c \
-	src/cli/status.c \
-	src/cli/stop.c \
-	src/cli/tally.c src/cli/tally.h \
-	src/cli/terms_spec.c src/cli/terms_spec.h \
-	src/cli/testchain.c src/cli/testchain.h \
-	src/cli/testnet.c \
-	src/cli/top.c \
-	src/cli/tx.c src/cli/tx.h \
-	src/cli/validator.c \
-	src/cli/validator_status.c src/cli/validator_status.h \
-	src/cli/validators.c \
-	src/cli/version.c \
-	src/cli/vote.c \
-	src/cli/delegates.c \
-	src/cli/standing.c src/cli/standing.h \
-	src/cli/treasury.c \
-	src/cli/voter.c \
-	src/cli/wait.c \
-	src/cli/watch.c
+	src/cli/chain/anchor.c src/cli/chain/anchor.h \
+	src/cli/chain/anchor_verify.c \
+	src/cli/chain/chain.c \
+	src/cli/chain/chain_doctor.c \
+	src/cli/chain/chain_recover.c \
+	src/cli/chain/chain_stop.c \
+	src/cli/chain/chain_terms.c \
+	src/cli/chain/chain_upgrade.c \
+	src/cli/chain/execution.c \
+	src/cli/chain/stake.c \
+	src/cli/core/args.c \
+	src/cli/core/cli.h \
+	src/cli/core/csv.c src/cli/core/csv.h \
+	src/cli/core/date.c src/cli/core/date.h \
+	src/cli/core/emit.c \
+	src/cli/core/epochs.c src/cli/core/epochs.h \
+	src/cli/core/input.c src/cli/core/input.h \
+	src/cli/core/names.c src/cli/core/names.h \
+	src/cli/core/node.c \
+	src/cli/core/process.c src/cli/core/process.h \
+	src/cli/core/render.c src/cli/core/render.h \
+	src/cli/data/backup_create.c \
+	src/cli/data/backup_stream.c src/cli/data/backup_stream.h \
+	src/cli/data/backup_verify.c src/cli/data/backup_verify.h \
+	src/cli/data/db.c \
+	src/cli/data/db_check.c src/cli/data/db_check.h \
+	src/cli/data/db_compact.c \
+	src/cli/data/db_wipe.c \
+	src/cli/data/export.c \
+	src/cli/data/history.c src/cli/data/history.h \
+	src/cli/data/restore.c \
+	src/cli/docgen/completion.c \
+	src/cli/docgen/manual.c src/cli/docgen/manual.h \
+	src/cli/docgen/reference.c src/cli/docgen/reference.h \
+	src/cli/evm/chain_client.c src/cli/evm/chain_client.h \
+	src/cli/evm/chain_config.c src/cli/evm/chain_config.h \
+	src/cli/evm/chain_members.c src/cli/evm/chain_members.h \
+	src/cli/evm/contract_code.c src/cli/evm/contract_code.h \
+	src/cli/evm/deploy.c src/cli/evm/deploy.h \
+	src/cli/evm/endpoint_probe.c src/cli/evm/endpoint_probe.h \
+	src/cli/evm/gateway.c src/cli/evm/gateway.h \
+	src/cli/evm/send_tx.c \
+	src/cli/evm/terms_spec.c src/cli/evm/terms_spec.h \
+	src/cli/evm/tx_journal.c src/cli/evm/tx_journal.h \
+	src/cli/governance/alerts.c \
+	src/cli/governance/council.c \
+	src/cli/governance/delegate.c \
+	src/cli/governance/delegates.c \
+	src/cli/governance/params.c \
+	src/cli/governance/proposal.c src/cli/governance/proposal.h \
+	src/cli/governance/stats.c \
+	src/cli/governance/tally.c src/cli/governance/tally.h \
+	src/cli/governance/treasury.c \
+	src/cli/governance/vote.c \
+	src/cli/governance/voter.c \
+	src/cli/governance/voter_power.c src/cli/governance/voter_power.h \
+	src/cli/load/bulk.c src/cli/load/bulk.h \
+	src/cli/load/election.c src/cli/load/election.h \
+	src/cli/load/http_connection.c src/cli/load/http_connection.h \
+	src/cli/load/http_users.c src/cli/load/http_users.h \
+	src/cli/load/lab.c src/cli/load/lab.h \
+	src/cli/load/latency.c src/cli/load/latency.h \
+	src/cli/load/limit.c src/cli/load/limit.h \
+	src/cli/load/load.c \
+	src/cli/load/load_http.c src/cli/load/load_http.h \
+	src/cli/load/replay.c src/cli/load/replay.h \
+	src/cli/load/replay_history.c \
+	src/cli/members/accept.c \
+	src/cli/members/acts.c \
+	src/cli/members/invitations.c src/cli/members/invitations.h \
+	src/cli/members/invite.c \
+	src/cli/members/list.c \
+	src/cli/members/members.c \
+	src/cli/members/recover.c \
+	src/cli/members/register.c src/cli/members/register.h \
+	src/cli/members/show.c \
+	src/cli/operate/dashboard.c \
+	src/cli/operate/debug.c \
+	src/cli/operate/event_names.c src/cli/operate/event_names.h \
+	src/cli/operate/grafana.c src/cli/operate/grafana.h \
+	src/cli/operate/health.c \
+	src/cli/operate/log.c \
+	src/cli/operate/monitor.c \
+	src/cli/operate/monitor_metrics.c \
+	src/cli/operate/monitor_test.c \
+	src/cli/operate/peer.c \
+	src/cli/operate/peers.c \
+	src/cli/operate/ready.c \
+	src/cli/operate/status.c \
+	src/cli/operate/stop.c \
+	src/cli/operate/top.c \
+	src/cli/operate/version.c \
+	src/cli/operate/wait.c \
+	src/cli/operate/watch.c \
+	src/cli/proof/audit.c \
+	src/cli/proof/block.c \
+	src/cli/proof/checkpoint.c \
+	src/cli/proof/receipt.c \
+	src/cli/proof/tx.c src/cli/proof/tx.h \
+	src/cli/setup/accounts.c src/cli/setup/accounts.h \
+	src/cli/setup/config.c \
+	src/cli/setup/daemon.c src/cli/setup/daemon.h \
+	src/cli/setup/data_dir.c src/cli/setup/data_dir.h \
+	src/cli/setup/doctor.c src/cli/setup/doctor.h \
+	src/cli/setup/founders.c src/cli/setup/founders.h \
+	src/cli/setup/genesis.c \
+	src/cli/setup/genesis_council.c src/cli/setup/genesis_council.h \
+	src/cli/setup/init.c \
+	src/cli/setup/join.c \
+	src/cli/setup/join_trust.c src/cli/setup/join_trust.h \
+	src/cli/setup/setup.c src/cli/setup/setup.h \
+	src/cli/signing/action_spec.c src/cli/signing/action_spec.h \
+	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
+	src/cli/signing/member_link.c src/cli/signing/member_link.h \
+	src/cli/signing/payload.c src/cli/signing/payload.h \
+	src/cli/signing/proxies.c src/cli/signing/proxies.h \
+	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
+	src/cli/signing/sign.c src/cli/signing/sign.h \
+	src/cli/signing/validator_change.c src/cli/signing/validator_change.h \
+	src/cli/testnet/network.c src/cli/testnet/network.h \
+	src/cli/testnet/testchain.c src/cli/testnet/testchain.h \
+	src/cli/testnet/testnet.c \
+	src/cli/validator/evidence.c \
+	src/cli/validator/export_import.c src/cli/validator/export_import.h \
+	src/cli/validator/key.c src/cli/validator/key.h \
+	src/cli/validator/key_import.c \
+	src/cli/validator/key_recall.c src/cli/validator/key_recall.h \
+	src/cli/validator/status.c src/cli/validator/status.h \
+	src/cli/validator/validator.c \
+	src/cli/validator/validators.c
 libcli_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(LIBCYAML_CFLAGS)
 CLI_LIBS = libcli.a $(SHARED_LIBS) \
 	$(HTTP_LIBS) libadmin.a libmonitor.a $(CHAIN_LIBS) $(NET_LIBS) $(GENESIS_LIBS) $(STORAGE_LIBS) \
@@ -144,7 +144,7 @@ bcai_gov_LDADD = $(CLI_LIBS)
 
 # The pages made from the tables, written into the source tree.
 noinst_PROGRAMS += gen-reference
-gen_reference_SOURCES = src/cli/gen_reference.c
+gen_reference_SOURCES = src/cli/docgen/gen_reference.c
 gen_reference_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 gen_reference_LDADD = $(CLI_LIBS)
 .PHONY: reference

@@ -1,4 +1,4 @@
-#include "cli/cli.h"
+#include "cli/core/cli.h"
 
 #include "base/arena.h"
 #include "cli/remote/remote.h"

@@ -2,8 +2,8 @@
  * reads the same once it is written again. */
 #include "base/arena.h"
 #include "base/assert.h"
-#include "cli/date.h"
-#include "cli/member_link.h"
+#include "cli/core/date.h"
+#include "cli/signing/member_link.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* --action SPEC: what people write, as they read it again; and what they are
  * told when it cannot be read. */
 #include "admin/action_json.h"
-#include "cli/action_spec.h"
+#include "cli/signing/action_spec.h"
 
 #include "base/hex.h"
 #include "crypto/keystore.h"

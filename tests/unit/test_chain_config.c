@@ -1,8 +1,8 @@
 /* What `chain deploy` writes into configurations, and takes from files; how the
  * doctor knows a contract. */
-#include "cli/chain_config.h"
-#include "cli/contract_code.h"
-#include "cli/chain_members.h"
+#include "cli/evm/chain_config.h"
+#include "cli/evm/contract_code.h"
+#include "cli/evm/chain_members.h"
 
 #include "base/files.h"
 

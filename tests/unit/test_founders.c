@@ -1,9 +1,9 @@
 /* What founders sign of themselves: taken as signed, or refused by its line. */
-#include "cli/founders.h"
+#include "cli/setup/founders.h"
 
 #include "base/arena.h"
 #include "base/files.h"
-#include "cli/setup.h"
+#include "cli/setup/setup.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,11 +1,11 @@
 /* A stored history of six blocks, and everything that may be wrong with one: a
  * vote gives the validator another weight, which ends an epoch. Each fault is
  * what a checksum does not see: well-formed bytes that say something else. */
-#include "cli/history.h"
+#include "cli/data/history.h"
 
 #include "base/arena.h"
 #include "base/assert.h"
-#include "cli/bulk.h"
+#include "cli/load/bulk.h"
 #include "consensus/certificate.h"
 #include "db/blockstore.h"
 #include "db/stored_state.h"

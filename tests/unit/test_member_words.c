@@ -1,7 +1,7 @@
 /* What members type or paste: dates and links. */
-#include "cli/date.h"
-#include "cli/member_link.h"
-#include "cli/register.h"
+#include "cli/core/date.h"
+#include "cli/members/register.h"
+#include "cli/signing/member_link.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -86,7 +86,7 @@ refuses "the command line does not see the bridge" src/cli/open.c \
 	'#include "node/bridge/bridge.h"' \
 	'cli may not include node/bridge/bridge.h'
 refuses "the bridge does not see the command line" src/node/bridge/b.c \
-	'#include "cli/cli.h"' 'node/bridge may not include cli/cli.h'
+	'#include "cli/core/cli.h"' 'node/bridge may not include cli/core/cli.h'
 refuses "the detectors are pure" src/governance/detectors/b.c \
 	'#include "base/log.h"' 'pure folder governance includes base/log.h'
 refuses "governance may not use the ledger" src/governance/b.c \
@@ -101,7 +101,7 @@ refuses "storage stays below the pure folders" src/storage/b.c \
 refuses "nothing below sees the node" src/admin/b.c \
 	'#include "node/node.h"' 'admin may not include node/node.h'
 refuses "the node does not see the command line" src/node/b.c \
-	'#include "cli/cli.h"' 'node may not include cli/cli.h'
+	'#include "cli/core/cli.h"' 'node may not include cli/core/cli.h'
 refuses "a pure folder has no event loop" src/ledger/b.c '#include <ev.h>' \
 	'pure folder ledger includes ev.h'
 refuses "a pure folder has no ZeroMQ" consensus/b.c '# include <zmq.h>' \
@@ -124,13 +124,13 @@ refuses "hash tables use the keyed hash" src/node/b.c '#include <uthash.h>' \
 	'include crypto/keyed_uthash.h instead of uthash.h'
 refuses "only storage calls LevelDB" src/node/b.c '#include <leveldb/c.h>' \
 	'only src/storage includes leveldb/c.h'
-accepts "a command stands in the file of its first word" src/cli/vote.c \
+accepts "a command stands in the file of its first word" src/cli/governance/vote.c \
 	'int cmd_VOTE_LIST(struct cli *cli)'
-accepts "or in one of its own" src/cli/chain_doctor.c \
+accepts "or in one of its own" src/cli/chain/chain_doctor.c \
 	'int cmd_CHAIN_DOCTOR(struct cli *cli)'
 refuses "a command stands in no other file" src/cli/query.c \
 	'int cmd_VOTE_LIST(struct cli *cli)' \
-	'this command belongs into src/cli/vote.c'
+	'this command belongs into src/cli/governance/vote.c'
 refuses "a citation names a specification that exists" src/governance/b.c \
 	'/* SPEC governance 1: rules */' 'doc/spec/governance.md does not exist'
 refuses "a citation names a rule that exists" consensus/b.c \

@@ -3,7 +3,7 @@
 #include "base/arena.h"
 #include "base/files.h"
 #include "base/libc.h"
-#include "cli/render.h"
+#include "cli/core/render.h"
 #include "config/version.h"
 
 #include <dirent.h>

@@ -3,7 +3,7 @@
 #ifndef BCAI_CLI_FLEET_CANVAS_H
 #define BCAI_CLI_FLEET_CANVAS_H
 
-#include "cli/render.h"
+#include "cli/core/render.h"
 
 #include <stdio.h>
 

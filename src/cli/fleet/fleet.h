@@ -4,7 +4,7 @@
 #ifndef BCAI_CLI_FLEET_FLEET_H
 #define BCAI_CLI_FLEET_FLEET_H
 
-#include "cli/cli.h"
+#include "cli/core/cli.h"
 
 struct fleet;
 

@@ -4,7 +4,7 @@
 #ifndef BCAI_CLI_POSTGRES_ASKER_H
 #define BCAI_CLI_POSTGRES_ASKER_H
 
-#include "cli/cli.h"
+#include "cli/core/cli.h"
 
 struct asker {
 	struct cli *cli;

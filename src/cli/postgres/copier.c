@@ -2,7 +2,7 @@
 
 #include "base/arena.h"
 #include "base/hex.h"
-#include "cli/payload.h"
+#include "cli/signing/payload.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>

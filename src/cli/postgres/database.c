@@ -1,7 +1,7 @@
 #include "cli/postgres/database.h"
 
 #include "base/arena.h"
-#include "cli/cli.h"
+#include "cli/core/cli.h"
 
 #include <libpq-fe.h>
 #include <stdlib.h>

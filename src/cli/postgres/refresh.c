@@ -1,8 +1,8 @@
 #include "cli/postgres/refresh.h"
 
+#include "cli/core/render.h"
 #include "cli/postgres/lines.h"
 #include "cli/postgres/steps.h"
-#include "cli/render.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 #include "cli/postgres/schema.h"
 
 #include "base/clock.h"
-#include "cli/cli.h"
-#include "cli/render.h"
+#include "cli/core/cli.h"
+#include "cli/core/render.h"
 
 #include <ctype.h>
 #include <inttypes.h>

@@ -1,8 +1,8 @@
 libcli_a_SOURCES += \
 	src/cli/remote/closed.c \
 	src/cli/remote/history.c \
+	src/cli/remote/internal.h \
 	src/cli/remote/known.c \
-	src/cli/remote/parts.h \
 	src/cli/remote/remote.c src/cli/remote/remote.h \
 	src/cli/remote/sse.c src/cli/remote/sse.h \
 	src/cli/remote/state.c \

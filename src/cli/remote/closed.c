@@ -1,5 +1,5 @@
 /* SPEC proofs 5. */
-#include "cli/remote/parts.h"
+#include "cli/remote/internal.h"
 
 #include "ledger/treestream.h"
 

@@ -1,11 +1,11 @@
 /* Answers about what happened, checked by receipts and certificates. */
-#include "cli/remote/parts.h"
+#include "cli/remote/internal.h"
 
 #include "admin/answers.h"
 #include "base/clock.h"
 #include "base/hex.h"
-#include "cli/epochs.h"
-#include "cli/input.h"
+#include "cli/core/epochs.h"
+#include "cli/core/input.h"
 #include "ledger/receipt.h"
 #include "proto/codec_tx.h"
 

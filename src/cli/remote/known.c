@@ -2,7 +2,7 @@
  *
  *	{"networks": {ADDRESS: GENESIS HASH},
  *	 "seen": {GENESIS HASH: {"height": …, "epoch": …}}} */
-#include "cli/remote/parts.h"
+#include "cli/remote/internal.h"
 
 #include "admin/json_file.h"
 

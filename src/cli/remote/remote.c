@@ -1,9 +1,9 @@
-#include "cli/remote/parts.h"
+#include "cli/remote/internal.h"
 
 #include "admin/proven/compare.h"
 #include "base/arena.h"
 #include "base/clock.h"
-#include "cli/render.h"
+#include "cli/core/render.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

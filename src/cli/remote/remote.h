@@ -4,7 +4,7 @@
 #ifndef BCAI_CLI_REMOTE_REMOTE_H
 #define BCAI_CLI_REMOTE_REMOTE_H
 
-#include "cli/cli.h"
+#include "cli/core/cli.h"
 
 /* Run the command, with cli->remote set when --node or BCAI_GOV_NODE names one,
  * and tell what was proven. Its exit code; 6 when any check failed. */

@@ -1,6 +1,6 @@
 /* Answers about the state, checked against its records (doc/spec/proofs.md 4).
  */
-#include "cli/remote/parts.h"
+#include "cli/remote/internal.h"
 
 #include "admin/proven/compare.h"
 #include "admin/state_methods.h"

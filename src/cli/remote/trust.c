@@ -1,9 +1,9 @@
 /* From a genesis hash to the validators of any epoch, and what they signed. */
-#include "cli/remote/parts.h"
+#include "cli/remote/internal.h"
 
 #include "admin/genesis_json.h"
-#include "cli/epochs.h"
-#include "cli/input.h"
+#include "cli/core/epochs.h"
+#include "cli/core/input.h"
 #include "ledger/ledger.h"
 
 #include <inttypes.h>

@@ -1,0 +1,476 @@
+/* What may be wrong between a node and its chains, and what to do. */
+#include "cli/core/cli.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+#include "base/clock.h"
+#include "chain/artefacts.h"
+#include "chain/rpc.h"
+#include "chain/values.h"
+#include "cli/evm/chain_config.h"
+#include "cli/evm/contract_code.h"
+#include "cli/evm/deploy.h"
+#include "cli/evm/endpoint_probe.h"
+#include "cli/evm/gateway.h"
+#include "cli/evm/chain_members.h"
+#include "cli/core/render.h"
+#include "cli/evm/terms_spec.h"
+#include "crypto/evm_word.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct doctor {
+	struct cli *cli;
+	json_t *findings;
+	const json_t *chain; /* of chain.status */
+	bool validates;
+	struct chain_contracts contracts;
+	struct chain_client *client;
+};
+
+/* ---- End points ---- */
+
+/* `url` NULL: the only one. The first that works is kept for the other checks.
+ */
+static void check_end_point(struct doctor *d, const char *url,
+			    struct end_point_use use)
+{
+	char name[128], prefix[sizeof(name) + 2] = "";
+	struct err_text text = {""};
+	struct chain_client *c;
+	enum err e = url ? chain_client_open(&c, url,
+					     json_get_number(d->chain, "chain"),
+					     &text)
+			 : chain_client_open_known(&c, d->cli, d->chain, &text);
+
+	if (e) {
+		end_point_add_failure(d->findings, "", e, &text);
+		return;
+	}
+	if (url) {
+		chain_url_redact(name, sizeof(name), url);
+		snprintf(prefix, sizeof(prefix), "%s: ", name);
+	}
+	use.prefix = prefix;
+	add_finding(d->findings, "end point", true,
+		    "%sanswers, and is this chain", prefix);
+	if (end_point_try(d->findings, c, &use) && !d->client)
+		d->client = c;
+	else
+		chain_client_close(&c);
+}
+
+static void check_end_points(struct doctor *d)
+{
+	struct end_point_use use = {.gateway = d->contracts.gateway,
+				    .sends = d->validates};
+	bool given = cli_option(d->cli, "endpoint") != NULL;
+	struct config_set *set = config_new();
+	const struct config_chain *config = NULL;
+	char path[FILE_PATH_BYTES];
+
+	if (!file_path(path, d->cli->data_dir, "config.yaml"))
+		config = chain_config_read(set, path,
+					   json_get_number(d->chain, "chain"));
+	if (config) {
+		use.start_block = config->start_block;
+		use.finality_depth = config->finality_depth;
+		use.fee_cap_gwei = d->validates ? config->fee_cap_gwei : 0;
+	} else if (!given && json_get_number(d->chain, "final")) {
+		/* Its file is elsewhere, but it has a way to final blocks. */
+		use.finality_depth = json_get_number(d->chain, "head") -
+				     json_get_number(d->chain, "final");
+	}
+	if (given || !config || config->endpoint_count == 1)
+		check_end_point(d, NULL, use);
+	else
+		for (unsigned i = 0; i < config->endpoint_count; i++)
+			check_end_point(d, config->endpoints[i], use);
+	config_free(&set);
+}
+
+/* ---- Code ---- */
+
+static const struct chain_artefact *artefact(const char *name)
+{
+	for (size_t i = 0; i < CHAIN_ARTEFACT_COUNT; i++)
+		if (strcmp(CHAIN_ARTEFACTS[i].name, name) == 0)
+			return &CHAIN_ARTEFACTS[i];
+	assert(!"the build knows our contracts");
+	return NULL;
+}
+
+static bool is_known(struct bytes code)
+{
+	bool known = contract_code_is_made_by(artefact("Deployment")->creation,
+					      code);
+
+	for (size_t i = 0; i < CHAIN_RELEASED_COUNT && !known; i++)
+		known = contract_code_is_made_by(CHAIN_RELEASED[i], code);
+	return known;
+}
+
+/* Whether `Deployment` makes such code, or did in an earlier release. */
+static enum err is_ours(struct doctor *d, bool *ours,
+			const struct evm_address *at, struct err_text *text)
+{
+	struct bytes code;
+	enum err e = chain_client_code(d->client, &code, at, text);
+
+	*ours = !e && is_known(code);
+	free((void *)(uintptr_t)code.data);
+	return e;
+}
+
+/* What stands behind a proxy may have been
+ * replaced, but by a chain batch alone. */
+static void check_proxy(struct doctor *d, const char *name,
+			const struct evm_address *at)
+{
+	char behind[EVM_ADDRESS_TEXT_BYTES];
+	struct err_text text = {""};
+	struct evm_address code_at;
+	bool ours = false;
+	enum err e = is_ours(d, &ours, at, &text);
+
+	if (!e)
+		e = chain_client_behind_proxy(d->client, &code_at, at, &text);
+	if (!e && (!ours || evm_address_is_zero(&code_at))) {
+		add_finding(d->findings, name, false,
+			    "another code stands there; is the address right?");
+		return;
+	}
+	if (!e)
+		e = is_ours(d, &ours, &code_at, &text);
+	if (e) {
+		add_finding(d->findings, name, false, "%s", text.text);
+		return;
+	}
+	evm_address_format(behind, &code_at);
+	add_finding(d->findings, name, true, "%s%s",
+		    ours ? "its code is ours"
+			 : "a chain batch has replaced its code by ",
+		    ours ? "" : behind);
+}
+
+/* The others are made for one gateway. */
+static void check_owned(struct doctor *d, const char *name,
+			const struct evm_address *at)
+{
+	struct err_text text = {""};
+	struct evm_address gateway;
+	struct hash word;
+	bool ours;
+	enum err e = is_ours(d, &ours, at, &text);
+
+	if (!e && ours)
+		e = chain_client_word(d->client, &word, at, "gateway()", &text);
+	if (e) {
+		add_finding(d->findings, name, false, "%s", text.text);
+		return;
+	}
+	if (!ours) {
+		add_finding(d->findings, name, false,
+			    "another code stands there; is the address right?");
+		return;
+	}
+	memcpy(gateway.b, word.b + HASH_BYTES - EVM_ADDRESS_BYTES,
+	       EVM_ADDRESS_BYTES);
+	if (evm_address_equal(&gateway, &d->contracts.gateway))
+		add_finding(d->findings, name, true,
+			    "its code is ours, and obeys the gateway");
+	else
+		add_finding(d->findings, name, false,
+			    "it obeys another gateway; is the address right?");
+}
+
+/* ---- Members and money ---- */
+
+/* Validators have changed, and nobody has told the gateway yet. */
+static bool is_behind(struct doctor *d)
+{
+	struct hash word;
+	struct reader r;
+
+	if (chain_client_word(d->client, &word, &d->contracts.gateway,
+			      "epoch()", NULL) != ERR_OK)
+		return false;
+	reader_init(&r, word.b, HASH_BYTES);
+	return word_read_u64(&r) < json_get_number(d->chain, "epoch");
+}
+
+/* A set waits so long for these signatures, then it begins without. */
+#define SIGNED_AFTER_MS (10u * 60u * 1000u)
+
+static void list_missing(char *out, size_t size, const json_t *list)
+{
+	size_t used = 0, i;
+	const json_t *key;
+
+	out[0] = '\0';
+	json_array_foreach (list, i, key)
+		if (used < size)
+			used += (size_t)snprintf(
+				out + used, size - used, "%s%s", i ? ", " : "",
+				show_short(json_string_value(key)));
+}
+
+static void check_rotations(struct doctor *d)
+{
+	char missing[ERR_TEXT_BYTES / 2];
+	const json_t *r;
+	size_t i;
+
+	json_array_foreach (json_object_get(d->chain, "rotations"), i, r) {
+		const json_t *s = json_object_get(r, "signed");
+		bool late = clock_wall_ms() >
+			    json_get_number(r, "made_ms") + SIGNED_AFTER_MS;
+
+		if (json_get_flag(r, "certified"))
+			continue;
+		list_missing(missing, sizeof(missing),
+			     json_object_get(r, "missing"));
+		add_finding(d->findings, "next members", !late,
+			    "weight %s of %s has signed; not yet: %s%s",
+			    json_get_text(s, "weight"),
+			    json_get_text(s, "needed"), missing,
+			    late ? "; start these nodes, each with its key "
+				   "\"chain\": without them the gateway takes "
+				   "nothing more"
+				 : "");
+	}
+}
+
+static void check_members(struct doctor *d)
+{
+	struct members *m = mem_alloc(sizeof(*m));
+	struct err_text text = {""};
+	struct hash there, wanted;
+	enum err e = members_ask(d->cli, m, &text);
+
+	if (!e)
+		e = chain_client_word(d->client, &there, &d->contracts.gateway,
+				      "membersHash()", &text);
+	deploy_members_hash(&wanted, m->list, m->count);
+	if (e)
+		add_finding(d->findings, "members", false, "%s", text.text);
+	else if (hash_equal(&there, &wanted))
+		add_finding(d->findings, "members", true,
+			    "the gateway has these %u validators", m->count);
+	else if (is_behind(d))
+		add_finding(d->findings, "members", false,
+			    "the gateway has the validators of before; those "
+			    "of now bring it what they have signed");
+	else
+		add_finding(d->findings, "members", false,
+			    "the gateway has other validators, or other "
+			    "weights; it "
+			    "has to be rotated, or deployed anew");
+	free(m);
+}
+
+/* The balance of now, which the node may not have asked for lately, may be
+ * too little. */
+static void check_payer(struct doctor *d)
+{
+	const json_t *payer = json_object_get(d->chain, "payer");
+	struct err_text text = {""};
+	char digits[U256_TEXT_BYTES];
+	struct evm_address address;
+	struct u256 balance;
+	enum err e;
+
+	if (!evm_address_parse(&address, json_get_text(payer, "address"))) {
+		add_finding(
+			d->findings, "payer", false,
+			"none: this node relays nothing; make one with key new "
+			"payer --evm, in the node's folder of keys");
+		return;
+	}
+	e = chain_client_balance(d->client, &balance, &address, &text);
+	if (!e)
+		e = chain_client_ask_prices(d->client, FEE_MARKET_ANY_DATA,
+					    &text);
+	if (e) {
+		add_finding(d->findings, "payer", false, "%s", text.text);
+		return;
+	}
+	u256_format(digits, &balance);
+	if (fee_market_is_low(chain_client_market(d->client), &balance))
+		add_finding(d->findings, "payer", false,
+			    "%s coins are too few; send some to %s",
+			    show_decimal(digits, WEI_PLACES),
+			    json_get_text(payer, "address"));
+	else
+		add_finding(d->findings, "payer", true, "%s coins",
+			    show_decimal(digits, WEI_PLACES));
+}
+
+static void check_vault(struct doctor *d)
+{
+	const json_t *vault = json_object_get(d->chain, "vault");
+
+	if (!json_get_flag(d->chain, "main") || !json_is_object(vault))
+		return;
+	if (json_get_flag(vault, "equal"))
+		add_finding(d->findings, "stake", true,
+			    "the vault holds what the state says");
+	else
+		add_finding(d->findings, "stake", false,
+			    "the vault holds %s tokens, the state says %s; "
+			    "nothing is released until that is found out",
+			    show_decimal(json_get_text(vault, "contract"), 6),
+			    show_decimal(json_get_text(vault, "state"), 6));
+}
+
+/* What a network has chosen is no fault, but people should know it. */
+static void check_terms(struct doctor *d)
+{
+	struct err_text text = {""};
+	struct chain_group council;
+	struct chain_terms t;
+	enum err e = gateway_terms(&t, d->client, &d->contracts.gateway, &text);
+
+	if (e) {
+		add_finding(d->findings, "terms", e == ERR_WRONG_STATE, "%s",
+			    text.text);
+		return;
+	}
+	add_finding(d->findings, "terms", true, "%s, %s; see chain terms",
+		    t.delay_s ? "large payments are held"
+			      : "no payment is held",
+		    t.recovery.count ? "there is a recovery set"
+				     : "no recovery set");
+	if (t.delay_s && !terms_council(d->cli, &council, &text) &&
+	    memcmp(&council, &t.guards, sizeof(council)) != 0)
+		add_finding(d->findings, "guards", true,
+			    "they are not the council of now; chain terms "
+			    "--guards council proposes that");
+}
+
+static void check_deposits(struct doctor *d)
+{
+	bool is_main = json_get_flag(d->chain, "main"), closed;
+	struct err_text text = {""};
+
+	if (!json_get_flag(d->chain, "open"))
+		return;
+	if (gateway_vault_is_closed(&closed, d->client, &d->contracts.vault,
+				    &text))
+		add_finding(d->findings, "deposits", false, "%s", text.text);
+	else if (is_main && closed)
+		add_finding(
+			d->findings, "deposits", false,
+			"the vault takes none: it was made for a second chain");
+	else if (!is_main && !closed)
+		add_finding(d->findings, "deposits", true,
+			    "the vault takes them, and nobody is credited; a "
+			    "constitutional proposal can release them");
+}
+
+static void check_chain(struct doctor *d)
+{
+	size_t before = json_array_size(d->findings);
+	const char *problem = json_get_text(d->chain, "problem");
+	const json_t *contracts = json_object_get(d->chain, "contracts");
+	bool has_contracts = json_get_contracts(contracts, &d->contracts);
+
+	if (!json_get_flag(d->chain, "open"))
+		add_finding(d->findings, "open", false,
+			    "%s said the same of it, and more than two thirds "
+			    "must; "
+			    "each has to have it in its configuration",
+			    show_some(json_get_number(d->chain, "said"),
+				      "validator"));
+	check_end_points(d);
+	if (d->client && has_contracts) {
+		check_proxy(d, "gateway", &d->contracts.gateway);
+		check_proxy(d, "parameters", &d->contracts.parameters);
+		check_owned(d, "treasury", &d->contracts.treasury);
+		check_owned(d, "vault", &d->contracts.vault);
+		check_members(d);
+		check_terms(d);
+		check_deposits(d);
+	}
+	check_rotations(d);
+	if (d->client && d->validates)
+		check_payer(d);
+	check_vault(d);
+	if (problem[0])
+		add_finding(d->findings, "node", false, "%s", problem);
+	chain_client_close(&d->client);
+	for (; before < json_array_size(d->findings); before++)
+		json_put(json_array_get(d->findings, before), "chain",
+			 json_copy(json_object_get(d->chain, "chain")));
+}
+
+/* By chain, each under its name when there are several. */
+static void show_list(struct cli *cli, const json_t *list)
+{
+	size_t count = json_array_size(list), first = 0;
+
+	while (first < count) {
+		const char *chain =
+			json_get_text(json_array_get(list, first), "chain");
+		json_t *group = json_array();
+		size_t i = first;
+
+		for (; i < count; i++) {
+			json_t *row = json_array_get(list, i);
+
+			if (strcmp(json_get_text(row, "chain"), chain) != 0)
+				break;
+			json_array_append(group, row);
+		}
+		if (first > 0 || i < count)
+			printf("chain %s\n", chain);
+		show_findings(cli, group, 10);
+		json_decref(group);
+		first = i;
+	}
+}
+
+/* Only validators relay, and need coins for it. */
+static int take_role(struct doctor *d)
+{
+	json_t *status;
+	int failed = cli_call(d->cli, "node.status", NULL, &status);
+
+	if (failed)
+		return failed;
+	d->validates = strcmp(json_get_text(status, "role"), "validator") == 0;
+	json_decref(status);
+	return CLI_EXIT_OK;
+}
+
+static int examine(struct doctor *d, const json_t *chains)
+{
+	bool well;
+	size_t i;
+	int code;
+
+	if (json_array_size(chains) == 0)
+		return cli_fail_code(d->cli, ERR_NO_MAIN_CHAIN, NULL);
+	d->findings = json_array();
+	json_array_foreach (chains, i, d->chain)
+		check_chain(d);
+	well = are_findings_good(d->findings);
+	code = cli_emit(d->cli, d->findings, show_list);
+	return well ? code : CLI_EXIT_CHECK_FAILED;
+}
+
+int cmd_CHAIN_DOCTOR(struct cli *cli)
+{
+	struct doctor d = {.cli = cli};
+	json_t *chains = NULL;
+	int failed = take_role(&d);
+
+	if (!failed)
+		failed = cli_call(cli, "chain.status", NULL, &chains);
+	if (!failed)
+		failed = examine(&d, chains);
+	json_decref(chains);
+	return failed;
+}

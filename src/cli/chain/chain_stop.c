@@ -1,0 +1,77 @@
+/* A guard stops what a gateway holds. That goes straight to the chain: it is
+ * needed when the validators cannot be trusted. */
+#include "cli/evm/gateway.h"
+#include "cli/evm/terms_spec.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <strings.h>
+
+static enum err stop_one(struct gateway *g, json_t *result)
+{
+	uint64_t nonce = 0, until_s = 0;
+	struct hash word;
+	struct writer w;
+	enum err e = cli_word_number(g->cli, 0, &nonce, &g->text);
+
+	writer_init(&w, word.b, HASH_BYTES);
+	word_write_u64(&w, nonce);
+	if (!e)
+		e = gateway_number(g, &until_s, "waits(uint64)", &word, 1);
+	if (!e && until_s == 0)
+		e = err_set(&g->text, ERR_USAGE,
+			    "the gateway holds nothing with nonce %" PRIu64
+			    "; execution list shows the nonces",
+			    nonce);
+	if (!e)
+		e = gateway_send(
+			g, result,
+			chain_encode_call(&g->arena, "stop(uint64)", &word, 1));
+	if (!e)
+		e = gateway_number(g, &until_s, "waits(uint64)", &word, 1);
+	json_put(result, "still_held", json_boolean(until_s != 0));
+	return e;
+}
+
+static enum err work(struct gateway *g, json_t *result)
+{
+	struct chain_terms t;
+	enum err e =
+		gateway_terms(&t, g->client, &g->contracts.gateway, &g->text);
+
+	if (e)
+		return e;
+	if (!terms_group_has(&t.guards, evm_key_address(g->key)))
+		return err_set(
+			&g->text, ERR_USAGE,
+			"this key is no guard's; chain terms shows them");
+	json_put(result, "threshold", json_count(t.guards.needed));
+	json_put(result, "still_held", json_null());
+	if (strcasecmp(g->cli->words[0], "all") != 0)
+		return stop_one(g, result);
+	return gateway_send(g, result,
+			    chain_encode_call(&g->arena, "stopAll()", NULL, 0));
+}
+
+static void show(struct cli *cli, const json_t *result)
+{
+	const json_t *held = json_object_get(result, "still_held");
+
+	gateway_show(result);
+	gateway_show_sent(result);
+	if (cli->dry_run)
+		return;
+	if (json_is_false(held))
+		puts("it is no longer held; execution list tells how it ended");
+	else
+		printf("%s stopped once %" PRIu64
+		       " of the guards have said so\n",
+		       json_is_null(held) ? "all that is held now is"
+					  : "it is still held, and",
+		       json_get_number(result, "threshold"));
+}
+
+int cmd_CHAIN_STOP(struct cli *cli)
+{
+	return gateway_command(cli, "from", work, show);
+}

@@ -1,0 +1,163 @@
+/* New code for the gateway of a chain. Anybody may put it there and pays for
+ * that; the gateway takes it when a constitutional proposal says so. */
+#include "chain/evm_tx.h"
+#include "cli/core/render.h"
+#include "cli/evm/contract_code.h"
+#include "cli/evm/gateway.h"
+#include "cli/evm/terms_spec.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define LOOK_BACK 16u /* of the payer's transactions */
+#define CODE_GAS  UINT64_C(4700000)
+/* For the call: many times what it takes, for what is left costs nothing. */
+#define CALL_GAS UINT64_C(3000000)
+
+struct upgrade {
+	bool is_current; /* It has the code of this release. */
+	bool is_first;	 /* It has that of the first one, and gets `terms`. */
+	bool is_there;	 /* The new code stands at `code`. */
+	struct chain_terms terms;
+	struct evm_address code;
+	struct chain_paid paid;
+};
+
+static struct bytes new_code(void)
+{
+	return chain_creation_code("GovernanceGateway");
+}
+
+/* ---- What is there ---- */
+
+static enum err is_new_code(struct gateway *g, bool *is,
+			    const struct evm_address *at)
+{
+	struct bytes code;
+	enum err e = chain_client_code(g->client, &code, at, &g->text);
+
+	*is = !e && contract_code_is_made_by(new_code(), code);
+	free((void *)(uintptr_t)code.data);
+	return e;
+}
+
+static enum err look_at_gateway(struct gateway *g, struct upgrade *u)
+{
+	struct evm_address code;
+	enum err e = chain_client_behind_proxy(g->client, &code,
+					       &g->contracts.gateway, &g->text);
+
+	if (!e)
+		e = is_new_code(g, &u->is_current, &code);
+	if (!e)
+		e = gateway_terms(&u->terms, g->client, &g->contracts.gateway,
+				  &g->text);
+	if (!e && terms_are_given(g->cli))
+		return err_set(&g->text, ERR_USAGE,
+			       "this gateway has terms already; chain terms "
+			       "changes them");
+	if (e != ERR_WRONG_STATE)
+		return e;
+	u->is_first = true;
+	u->terms = TERMS_DEFAULT;
+	return terms_take(g->cli, &u->terms, &g->text);
+}
+
+/* What a run before has made is not made again. */
+static enum err find_code(struct gateway *g, struct upgrade *u)
+{
+	const struct evm_address *payer = evm_key_address(g->key);
+	uint64_t next;
+	enum err e = chain_client_nonce(g->client, &next, payer, &g->text);
+
+	for (uint64_t i = 1; !e && !u->is_there && i <= next && i <= LOOK_BACK;
+	     i++) {
+		evm_created_address(&u->code, payer, next - i);
+		e = is_new_code(g, &u->is_there, &u->code);
+	}
+	return e;
+}
+
+/* ---- What is done ---- */
+
+static enum err make_code(struct gateway *g, struct upgrade *u)
+{
+	struct chain_order order = gateway_order(g);
+	enum err e;
+
+	order.data = new_code();
+	if (g->cli->dry_run) {
+		u->paid.gas = CODE_GAS;
+		return chain_client_reckon(g->client, &u->paid.fee_wei,
+					   CODE_GAS, order.data, &g->text);
+	}
+	e = chain_client_send(g->client, &u->paid, &order, &g->text);
+	u->is_there = !e;
+	u->code = u->paid.created;
+	return e;
+}
+
+static enum err prepare(struct gateway *g, struct upgrade *u, json_t *actions)
+{
+	struct bytes then = {NULL, 0};
+	enum err e = find_code(g, u);
+
+	if (!e && !u->is_there)
+		e = make_code(g, u);
+	if (e || !u->is_there)
+		return e;
+	if (u->is_first)
+		then = chain_encode_set_terms(&g->arena, &u->terms);
+	return gateway_action(g, actions,
+			      chain_encode_upgrade(&g->arena, &u->code, then),
+			      CALL_GAS);
+}
+
+static enum err work(struct gateway *g, json_t *result)
+{
+	struct upgrade u = {.is_current = false};
+	json_t *actions = json_array();
+	enum err e = look_at_gateway(g, &u);
+
+	json_put(result, "actions", actions);
+	if (!e && !u.is_current)
+		e = prepare(g, &u, actions);
+	if (e)
+		return e;
+	json_put(result, "current", json_boolean(u.is_current));
+	json_put(result, "code",
+		 u.is_there ? json_address(&u.code) : json_null());
+	json_put(result, "gas", json_u64(u.paid.gas));
+	json_put(result, "fee_wei", json_u128(u.paid.fee_wei));
+	json_put(result, "terms", terms_value(&u.terms));
+	return ERR_OK;
+}
+
+static void show(struct cli *cli, const json_t *o)
+{
+	const json_t *actions = json_object_get(o, "actions");
+
+	gateway_show(o);
+	if (json_get_flag(o, "current")) {
+		puts("            has the code of this release");
+		return;
+	}
+	terms_show(json_object_get(o, "terms"));
+	if (json_get_number(o, "gas"))
+		printf("%s   %s%s coins, for %s gas\n",
+		       cli->dry_run ? "would pay" : "paid     ",
+		       cli->dry_run ? "about " : "",
+		       show_decimal(json_get_text(o, "fee_wei"), WEI_PLACES),
+		       show_thousands(json_get_text(o, "gas")));
+	if (json_array_size(actions) == 0) {
+		puts("nothing was sent");
+		return;
+	}
+	printf("new code    %s\n", json_get_text(o, "code"));
+	gateway_show_proposal("New code for the gateway", actions);
+}
+
+int cmd_CHAIN_UPGRADE(struct cli *cli)
+{
+	return gateway_command(cli, "payer", work, show);
+}

@@ -1,0 +1,208 @@
+/* What was decided for chains, and what came of it there. */
+#include "cli/core/cli.h"
+
+#include "cli/core/render.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char *signed_text(struct cli *cli, const json_t *row)
+{
+	static char cell[64];
+	const json_t *s = json_object_get(row, "signed");
+
+	(void)cli;
+	snprintf(cell, sizeof(cell), "%s of %s", json_get_text(s, "weight"),
+		 json_get_text(s, "needed"));
+	return cell;
+}
+
+/* What came of it, or what keeps it. */
+static const char *news_text(struct cli *cli, const json_t *row)
+{
+	const json_t *settled = json_object_get(row, "settled");
+	const json_t *relay = json_object_get(row, "relay");
+	static char cell[64];
+
+	(void)cli;
+	if (json_get_text(settled, "reason")[0])
+		return json_get_text(settled, "reason");
+	if (json_get_number(relay, "held_until_ms")) {
+		snprintf(cell, sizeof(cell), "%sheld until %s",
+			 json_get_flag(row, "foreign") ? "NOT OURS, " : "",
+			 show_time(json_get_number(relay, "held_until_ms")));
+		return cell;
+	}
+	if (json_get_flag(row, "foreign"))
+		return "NOT OURS";
+	if (json_get_number(settled, "block") == 0)
+		return json_get_text(relay, "problem");
+	snprintf(cell, sizeof(cell), "block %s",
+		 show_thousands(json_get_text(settled, "block")));
+	return cell;
+}
+
+static void show_list(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"CHAIN", "chain", CELL_DIGITS, NULL},
+		{"NONCE", "nonce", CELL_NUMBER, NULL},
+		{"PROPOSAL", "proposal", CELL_NUMBER, NULL},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"SIGNED", "signed", CELL_TEXT, signed_text},
+		{"", "state", CELL_TEXT, news_text},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+int cmd_EXECUTION_LIST(struct cli *cli)
+{
+	struct err_text text = {""};
+	json_t *params = json_object();
+	uint64_t proposal = 0;
+
+	if (cli_number(cli, "proposal", UINT32_MAX, &proposal, &text)) {
+		json_decref(params);
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	}
+	if (proposal)
+		json_put(params, "proposal", json_u64(proposal));
+	return cli_list(cli, "execution.list", params, "executions", show_list);
+}
+
+/* ---- One ---- */
+
+static void show_settled(const json_t *s)
+{
+	if (!json_is_object(s))
+		return;
+	printf("%-9s in block %s, transaction %s\n",
+	       json_get_text(s, "outcome"),
+	       show_thousands(json_get_text(s, "block")),
+	       json_get_text(s, "tx"));
+	if (json_get_text(s, "reason")[0])
+		printf("reason    %s\n", json_get_text(s, "reason"));
+	printf("relayed   by %s for %s coins\n", json_get_text(s, "relayer"),
+	       show_decimal(json_get_text(s, "fee_wei"), WEI_PLACES));
+}
+
+/* From the transaction to what follows from it nothing else happens. */
+static void show_reported(const json_t *o)
+{
+	const json_t *r = json_object_get(o, "reported");
+
+	if (json_is_object(r) &&
+	    strcmp(json_get_text(o, "state"), "certified") == 0)
+		printf("seen      by weight %s of %s at finality\n",
+		       json_get_text(r, "weight"), json_get_text(r, "total"));
+}
+
+static void show_relay(const json_t *r)
+{
+	if (!json_is_object(r))
+		return;
+	printf("this node %s", json_get_text(r, "state"));
+	if (json_get_number(r, "attempts"))
+		printf(", %s",
+		       show_some(json_get_number(r, "attempts"), "attempt"));
+	if (json_get_text(r, "tx")[0])
+		printf(", last %s", json_get_text(r, "tx"));
+	putchar('\n');
+	if (json_get_number(r, "held_until_ms"))
+		printf("held      by the gateway until %s\n",
+		       show_time(json_get_number(r, "held_until_ms")));
+	if (json_get_text(r, "problem")[0])
+		printf("problem   %s\n", json_get_text(r, "problem"));
+}
+
+static void show_trial(const json_t *s)
+{
+	if (!json_is_object(s))
+		return;
+	if (json_get_flag(s, "ok"))
+		printf("simulated it would succeed %s\n", show_mark(true));
+	else
+		printf("simulated it would FAIL %s  %s\n", show_mark(false),
+		       json_get_text(s, "reason"));
+}
+
+static void show_execution(struct cli *cli, const json_t *o)
+{
+	const json_t *who = json_object_get(json_object_get(o, "signed"),
+					    "validators"),
+		     *key;
+	size_t i;
+
+	printf("chain %s, nonce %s: %s%s\n", json_get_text(o, "chain"),
+	       json_get_text(o, "nonce"), json_get_text(o, "state"),
+	       json_get_flag(o, "emergency") ? ", emergency" : "");
+	if (json_get_number(o, "proposal"))
+		printf("proposal  #%" PRIu64 "\n",
+		       json_get_number(o, "proposal"));
+	else if (json_get_flag(o, "foreign"))
+		puts("NOT OURS  somebody with the validators' keys has used "
+		     "this nonce");
+	else
+		puts("for       withdrawals that were due");
+	show_actions("call     ", json_object_get(o, "calls"));
+	printf("deadline  %s\n", show_time(json_get_number(o, "deadline_ms")));
+	printf("signed    weight %s\n", signed_text(cli, o));
+	json_array_foreach (who, i, key)
+		printf("          %s\n",
+		       show_account(cli, json_string_value(key)));
+	if (json_get_number(o, "cancel_weight") &&
+	    !json_get_flag(o, "cancelling"))
+		printf("cancel    wanted by weight %s\n",
+		       json_get_text(o, "cancel_weight"));
+	show_trial(json_object_get(o, "simulation"));
+	show_relay(json_object_get(o, "relay"));
+	show_reported(o);
+	show_settled(json_object_get(o, "settled"));
+}
+
+/* PROPOSAL, or CHAIN NONCE. */
+static json_t *take_batch(struct cli *cli, struct err_text *text)
+{
+	uint64_t first = 0, second = 0;
+	json_t *params;
+
+	if (cli_word_number(cli, 0, &first, text) ||
+	    (cli->word_count > 1 && cli_word_number(cli, 1, &second, text)))
+		return NULL;
+	if (cli->word_count == 1)
+		return cli_params_number("proposal", first);
+	params = cli_params_number("chain", first);
+	json_put(params, "nonce", json_u64(second));
+	return params;
+}
+
+static int with_batch(struct cli *cli, const char *method)
+{
+	struct err_text text = {""};
+	json_t *params = take_batch(cli, &text);
+
+	return params ? cli_show(cli, method, params, show_execution)
+		      : cli_fail_code(cli, ERR_USAGE, text.text);
+}
+
+int cmd_EXECUTION_SHOW(struct cli *cli)
+{
+	return with_batch(cli, "execution.show");
+}
+
+int cmd_EXECUTION_RETRY(struct cli *cli)
+{
+	return with_batch(cli, "execution.retry");
+}
+
+int cmd_EXECUTION_CANCEL(struct cli *cli)
+{
+	int failed = with_batch(cli, "execution.cancel");
+
+	if (!failed && !cli->dry_run)
+		cli_note(cli, "this validator signs its cancellation; more "
+			      "than two thirds of the weight must");
+	return failed;
+}

@@ -1,0 +1,210 @@
+/* Stake that changes hands, comes from the main chain or goes there. */
+#include "cli/signing/sign.h"
+
+#include "cli/core/render.h"
+#include "cli/evm/deploy.h"
+#include "cli/evm/tx_journal.h"
+#include "cli/signing/resolve_id.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#define DEPOSIT_WAIT_MS 120000u
+
+int cmd_STAKE_TRANSFER(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_TRANSFER};
+	struct err_text text = {""};
+	int failed;
+
+	if (cli_tokens(cli->words[1], &payload.transfer.amount, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	failed = id_whole_account(cli, cli->words[0], &payload.transfer.to);
+	return failed ? failed : cli_transact_show(cli, &payload);
+}
+
+int cmd_STAKE_WITHDRAW(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_WITHDRAW};
+	struct err_text text = {""};
+
+	if (!evm_address_parse(&payload.withdraw.to, cli->words[0]))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "an address is 0x and 40 hex digits, in "
+				     "the right mixture of cases or in one");
+	if (cli_tokens(cli->words[1], &payload.withdraw.amount, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return cli_transact_show(cli, &payload);
+}
+
+/* ---- Into the vault ---- */
+
+struct deposit {
+	struct public_key account;
+	bool is_backing; /* nobody's: of stake that no deposit brought */
+	struct chain_contracts contracts;
+	struct chain_client *client;
+	struct evm_key *from;
+	struct deploy_stake stake;
+};
+
+/* The main chain, as the node knows it. */
+static int open_chain(struct cli *cli, struct deposit *d)
+{
+	struct err_text text = {""};
+	enum err e = ERR_NO_MAIN_CHAIN;
+	const json_t *c;
+	json_t *chains;
+	int failed = cli_call(cli, "chain.status", NULL, &chains);
+
+	if (failed)
+		return failed;
+	c = chain_client_main(chains);
+	if (json_get_contracts(json_object_get(c, "contracts"), &d->contracts))
+		e = chain_client_open_known(&d->client, cli, c, &text);
+	json_decref(chains);
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
+static int take_deposit(struct cli *cli, struct deposit *d)
+{
+	struct err_text text = {""};
+	int failed;
+
+	if (!cli_option(cli, "from"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--from must name the EVM key whose "
+				     "address has the tokens");
+	if (cli_tokens(cli->words[1], &d->stake.micro_tokens, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	if (d->stake.micro_tokens < DEPLOY_DEPOSIT_MIN)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "the vault takes one token at least");
+	d->is_backing = strcmp(cli->words[0], "none") == 0;
+	failed = d->is_backing
+			 ? CLI_EXIT_OK
+			 : id_whole_account(cli, cli->words[0], &d->account);
+	if (!failed)
+		failed = open_chain(cli, d);
+	if (!failed)
+		failed = cli_open_evm_key(cli, cli_option(cli, "from"),
+					  &d->from);
+	d->stake.key = d->from;
+	d->stake.contracts = &d->contracts;
+	d->stake.account = d->is_backing ? NULL : &d->account;
+	d->stake.timeout_ms =
+		cli->timeout_given ? cli->timeout_ms : DEPOSIT_WAIT_MS;
+	d->stake.teller = cli_teller(cli);
+	return failed;
+}
+
+static json_t *deposit_value(const struct deposit *d)
+{
+	json_t *o = json_object();
+
+	json_put(o, "account",
+		 d->is_backing ? json_null() : json_key(&d->account));
+	json_put(o, "amount", json_u64(d->stake.micro_tokens));
+	json_put(o, "chain", json_u64(chain_client_id(d->client)));
+	return o;
+}
+
+static void show_deposit(struct cli *cli, const json_t *o)
+{
+	const char *tokens = show_decimal(json_get_text(o, "amount"), 6);
+	const char *key = json_get_text(o, "account");
+	const char *who = key[0] ? show_account(cli, key) : "nobody";
+
+	if (cli->dry_run) {
+		printf("would put %s tokens into the vault for %s\n", tokens,
+		       who);
+		return;
+	}
+	if (json_get_flag(o, "earlier"))
+		puts("found the deposit of an earlier run that broke off; "
+		     "nothing was paid twice");
+	printf("%s tokens are in the vault, by %s\n", tokens,
+	       json_get_text(o, "tx"));
+	if (key[0])
+		printf("%s gets them as stake when the validators have seen it "
+		       "at finality\n",
+		       who);
+	else
+		puts("they back stake that accounts have without a deposit");
+}
+
+/* Beside the key that pays, under a name that only the same deposit has. */
+static enum err open_begun(struct cli *cli, struct deposit *d,
+			   struct err_text *text)
+{
+	const struct evm_address *payer = evm_key_address(d->from);
+	uint64_t chain = chain_client_id(d->client);
+	uint8_t what[2 * 8 + 2 * EVM_ADDRESS_BYTES + PUBLIC_KEY_BYTES];
+	char hex[HASH_HEX_BYTES], name[64], path[FILE_PATH_BYTES];
+	struct writer w;
+	struct hash id;
+	enum err e;
+
+	writer_init(&w, what, sizeof(what));
+	write_u64(&w, chain);
+	write_u64(&w, d->stake.micro_tokens);
+	write_bytes(&w, payer->b, EVM_ADDRESS_BYTES);
+	write_bytes(&w, d->contracts.vault.b, EVM_ADDRESS_BYTES);
+	write_bytes(&w, d->account.b, PUBLIC_KEY_BYTES);
+	keccak256(&id, what, w.size);
+	hash_hex(hex, &id);
+	snprintf(name, sizeof(name), "deposit-%.32s.journal", hex);
+	e = file_path(path, cli->keys, name);
+	if (e)
+		return e;
+	if (access(cli->keys, W_OK) == 0 || access(path, F_OK) == 0)
+		return begun_open(&d->stake.begun, path, chain, payer, text);
+	cli_note(cli,
+		 "%s cannot be written to: if this breaks off, look at the "
+		 "chain before you run it again",
+		 cli->keys);
+	return ERR_OK;
+}
+
+static enum err pay_in(const struct deposit *d, json_t *o,
+		       struct err_text *text)
+{
+	char tx[2 + HASH_HEX_BYTES] = "0x";
+	struct chain_paid paid;
+	enum err e = deploy_deposit(&paid, d->client, &d->stake, text);
+
+	if (e)
+		return e;
+	hash_hex(tx + 2, &paid.tx);
+	json_put(o, "tx", json_string(tx));
+	json_put(o, "block", json_u64(paid.block));
+	json_put(o, "fee_wei", json_u128(paid.fee_wei));
+	json_put(o, "earlier", json_boolean(paid.earlier));
+	return ERR_OK;
+}
+
+int cmd_STAKE_DEPOSIT(struct cli *cli)
+{
+	struct deposit d = {.client = NULL};
+	struct err_text text = {""};
+	int failed = take_deposit(cli, &d);
+	json_t *o = failed ? NULL : deposit_value(&d);
+	enum err e = ERR_OK;
+
+	if (!failed && !cli->dry_run)
+		e = open_begun(cli, &d, &text);
+	if (!failed && !cli->dry_run && !e)
+		e = pay_in(&d, o, &text);
+	chain_client_close(&d.client);
+	evm_key_free(&d.from);
+	if (failed)
+		return failed;
+	if (e)
+		json_decref(o);
+	failed = e ? cli_fail_code(cli, e, text.text)
+		   : cli_emit(cli, o, show_deposit);
+	/* Only who has been told of it means another by the same words. */
+	begun_close(&d.stake.begun, !failed);
+	return failed;
+}

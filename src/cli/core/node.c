@@ -1,0 +1,359 @@
+#include "cli/core/cli.h"
+
+#include "base/clock.h"
+#include "cli/core/input.h"
+#include "cli/core/render.h"
+#include "cli/remote/remote.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FETCH_WAIT_MS 5000u
+#define PAGE	      200u /* the most rows a node gives at once */
+
+/* A command with such an option of its own has its own use for it. */
+static bool names_network(const struct cli *cli)
+{
+	for (const struct cli_option *o = cli_command(cli->command)->options;
+	     o->name; o++) {
+		if (strncmp(o->name, "genesis", strlen("genesis")) == 0)
+			return false;
+	}
+	return cli_option(cli, "genesis") || cli_option(cli, "genesis-hash");
+}
+
+static enum err check_network(struct cli *cli, struct admin_error *error)
+{
+	struct hash wanted = cli->link_genesis, found;
+	struct err_text text = {""};
+	json_t *status;
+	enum err e = names_network(cli) ? input_genesis(cli, &wanted, &text)
+					: ERR_OK;
+
+	if (e)
+		return cli_error_set(error, e, text.text);
+	e = admin_client_call(cli->client, "node.status", NULL,
+			      cli->timeout_ms + 1000, &status, error);
+	if (!e &&
+	    !(json_get_hash(json_object_get(status, "genesis_hash"), &found) &&
+	      hash_equal(&found, &wanted)))
+		e = admin_error_set(error, ERR_CHECK_FAILED,
+				    "the node is of another network");
+	json_decref(status);
+	return e;
+}
+
+static enum err open_socket(struct cli *cli, struct admin_error *error)
+{
+	struct err_text text = {""};
+	enum err e = admin_client_open(&cli->client, cli->socket, &text);
+
+	if (e)
+		return admin_error_set(error, e, text.text);
+	if (names_network(cli) || !hash_is_zero(&cli->link_genesis))
+		e = check_network(cli, error);
+	if (e)
+		admin_client_close(&cli->client);
+	return e;
+}
+
+enum err cli_ask(struct cli *cli, const char *method, json_t *params,
+		 json_t **result, struct admin_error *error)
+{
+	if (cli->remote)
+		return remote_ask(cli->remote, method, params, result, error);
+	*result = NULL;
+	if (!cli->client && open_socket(cli, error)) {
+		json_decref(params);
+		return error->code;
+	}
+	return admin_client_call(cli->client, method, params,
+				 cli->timeout_ms + 1000, result, error);
+}
+
+int cli_call(struct cli *cli, const char *method, json_t *params,
+	     json_t **result)
+{
+	struct admin_error error;
+
+	if (cli_ask(cli, method, params, result, &error))
+		return cli_fail(cli, &error);
+	return CLI_EXIT_OK;
+}
+
+static bool is_for_chain(const json_t *action)
+{
+	const char *kind = json_get_text(action, "kind");
+
+	return strcmp(kind, "transfer") == 0 || strcmp(kind, "call") == 0;
+}
+
+json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params)
+{
+	struct admin_error error;
+	json_t *result, *told;
+	const json_t *row;
+	bool wanted = false;
+	size_t i;
+
+	json_array_foreach (actions, i, row)
+		wanted = wanted || is_for_chain(row);
+	if (!wanted) {
+		json_decref(params);
+		return NULL;
+	}
+	if (!cli_ask(cli, "action.simulate", params, &result, &error))
+		return result;
+	told = json_object();
+	json_put(told, "name", json_cstring(error.name));
+	json_put(told, "message",
+		 json_text(error.message, strlen(error.message)));
+	result = json_object();
+	json_put(result, "error", told);
+	return result;
+}
+
+/* Rows that the node is still fetching are waited for, spending *wait_ms. */
+static int call_page(struct cli *cli, const char *method, json_t *params,
+		     uint64_t *wait_ms, json_t **result,
+		     struct admin_error *lacking)
+{
+	struct admin_error error;
+
+	while (cli_ask(cli, method, json_copy(params), result, &error)) {
+		if (error.code != ERR_NOT_READY || error.retry_after_ms == 0)
+			return cli_fail(cli, &error);
+		if (error.retry_after_ms > *wait_ms) {
+			*lacking = error;
+			break;
+		}
+		*wait_ms -= error.retry_after_ms;
+		clock_sleep_ms(error.retry_after_ms);
+	}
+	return CLI_EXIT_OK;
+}
+
+int cli_call_pages_held(struct cli *cli, const char *method, json_t *params,
+			const char *member, uint64_t limit, uint64_t wait_ms,
+			json_t **list, struct admin_error *lacking)
+{
+	json_t *all = json_array(), *result = NULL;
+	int failed = 0;
+
+	lacking->code = ERR_OK;
+	if (wait_ms > cli->timeout_ms)
+		wait_ms = cli->timeout_ms;
+	if (!params)
+		params = json_object();
+	for (;;) {
+		uint64_t left = limit ? limit - json_array_size(all) : PAGE;
+		json_t *cursor;
+
+		json_put(params, "limit",
+			 json_count(left < PAGE ? left : PAGE));
+		failed = call_page(cli, method, params, &wait_ms, &result,
+				   lacking);
+		if (failed || lacking->code)
+			break;
+		json_array_extend(all, json_object_get(result, member));
+		cursor = json_object_get(result, "cursor");
+		if (!json_is_string(cursor) ||
+		    (limit && json_array_size(all) >= limit))
+			break;
+		json_object_set(params, "cursor", cursor);
+		json_decref(result);
+		result = NULL;
+	}
+	json_decref(result);
+	json_decref(params);
+	if (failed) {
+		json_decref(all);
+		all = NULL;
+	}
+	*list = all;
+	return failed;
+}
+
+/* Takes the rows that came before the lacking ones. */
+static int fail_short(struct cli *cli, json_t **rows,
+		      struct admin_error *lacking)
+{
+	if (json_array_size(*rows) > 0) {
+		lacking->retry_after_ms = 0; /* The rest may take hours. */
+		snprintf(lacking->hint, sizeof(lacking->hint),
+			 "--limit %zu asks only for the rows that are here",
+			 json_array_size(*rows));
+	}
+	json_decref(*rows);
+	*rows = NULL;
+	return cli_fail(cli, lacking);
+}
+
+int cli_call_pages(struct cli *cli, const char *method, json_t *params,
+		   const char *member, uint64_t limit, json_t **list)
+{
+	struct admin_error lacking;
+	int failed = cli_call_pages_held(cli, method, params, member, limit,
+					 FETCH_WAIT_MS, list, &lacking);
+
+	return lacking.code ? fail_short(cli, list, &lacking) : failed;
+}
+
+int cli_list(struct cli *cli, const char *method, json_t *params,
+	     const char *member,
+	     void (*table)(struct cli *cli, const json_t *value))
+{
+	struct err_text text = {""};
+	struct admin_error lacking;
+	uint64_t limit = 0;
+	json_t *rows;
+	int failed;
+
+	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text)) {
+		json_decref(params);
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	}
+	failed = cli_call_pages_held(cli, method, params, member, limit,
+				     FETCH_WAIT_MS, &rows, &lacking);
+	if (!lacking.code)
+		return failed ? failed : cli_emit(cli, rows, table);
+	/* A program might take a part for the whole: it gets the error alone.
+	 */
+	if (cli->format == FORMAT_TABLE && json_array_size(rows) > 0) {
+		table(cli, rows);
+		fflush(stdout);
+	}
+	return fail_short(cli, &rows, &lacking);
+}
+
+int cli_list_whole(struct cli *cli, const char *method, json_t *params,
+		   const char *member,
+		   void (*table)(struct cli *cli, const json_t *value))
+{
+	json_t *result, *list;
+	int failed = cli_call(cli, method, params, &result);
+
+	if (failed)
+		return failed;
+	list = json_incref(json_object_get(result, member));
+	json_decref(result);
+	return cli_emit(cli, list, table);
+}
+
+static void show_request(struct cli *cli, const json_t *o)
+{
+	char *text = json_dumps(json_object_get(o, "params"), JSON_COMPACT);
+
+	(void)cli;
+	printf("would ask for %s %s\n", json_get_text(o, "method"),
+	       text ? text : "");
+	free(text);
+}
+
+static bool changes_something(const char *method)
+{
+	enum rpc_method_id id = rpc_method_find(method, strlen(method));
+
+	return id != RPC_METHOD_COUNT && rpc_method(id)->audited;
+}
+
+int cli_show(struct cli *cli, const char *method, json_t *params,
+	     void (*table)(struct cli *cli, const json_t *value))
+{
+	json_t *result;
+	int failed;
+
+	if (cli->dry_run && changes_something(method)) {
+		result = json_object();
+		json_put(result, "method", json_cstring(method));
+		json_put(result, "params", params ? params : json_object());
+		return cli_emit(cli, result, show_request);
+	}
+	failed = cli_call(cli, method, params, &result);
+
+	return failed ? failed : cli_emit(cli, result, table);
+}
+
+/* "#7", "1,234,567": as such numbers are shown. */
+bool cli_shown_number(const char *word, uint64_t *out)
+{
+	char digits[32];
+	size_t used = 0;
+
+	word += word[0] == '#';
+	if (!strchr(word, ','))
+		return parse_u64(word, out);
+	for (const char *at = word; *at && used + 1 < sizeof(digits); at++) {
+		if (*at != ',')
+			digits[used++] = *at;
+	}
+	digits[used] = '\0';
+	return parse_u64(digits, out) &&
+	       strcmp(show_thousands(digits), word) == 0;
+}
+
+enum err cli_word_number(const struct cli *cli, int index, uint64_t *out,
+			 struct err_text *text)
+{
+	const struct cli_command *c = cli_command(cli->command);
+
+	if (!cli_shown_number(cli->words[index], out))
+		return err_set(text, ERR_USAGE,
+			       "\"%.64s\" is not a number; usage: bcai-gov %s "
+			       "%s",
+			       cli->words[index], c->words, c->arguments);
+	return ERR_OK;
+}
+
+enum err cli_word_ordinal(const struct cli *cli, int index, const char *things,
+			  uint32_t *out, struct err_text *text)
+{
+	uint64_t number = 0;
+	enum err e = cli_word_number(cli, index, &number, text);
+
+	if (!e && (number == 0 || number > UINT32_MAX))
+		e = err_set(text, ERR_USAGE, "%s count from 1", things);
+	*out = (uint32_t)number;
+	return e;
+}
+
+int cli_show_numbered(struct cli *cli, const char *method, const char *name,
+		      void (*table)(struct cli *cli, const json_t *value))
+{
+	struct err_text text = {""};
+	uint64_t number;
+
+	if (cli_word_number(cli, 0, &number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return cli_show(cli, method, cli_params_number(name, number), table);
+}
+
+json_t *cli_params_number(const char *name, uint64_t value)
+{
+	json_t *o = json_object();
+
+	json_put(o, name, json_u64(value));
+	return o;
+}
+
+json_t *cli_params_text(const char *name, const char *value)
+{
+	json_t *o = json_object();
+
+	json_put(o, name, json_text(value, strlen(value)));
+	return o;
+}
+
+uint64_t cli_network_ms(const json_t *status)
+{
+	uint64_t now = json_get_number(status, "now_ms");
+	uint64_t block = json_get_number(status, "block_time_ms");
+
+	return now < block ? block : now;
+}
+
+struct bytes cli_bytes(const char *text)
+{
+	return (struct bytes){(const uint8_t *)text, text ? strlen(text) : 0};
+}

@@ -1,0 +1,299 @@
+/* The file is written here, with the rights of who asks; so are keys read. */
+#include "cli/data/backup_verify.h"
+
+#include "backup/output.h"
+#include "backup/redact.h"
+#include "backup/secrets.h"
+#include "backup/source.h"
+#include "base/clock.h"
+#include "cli/core/input.h"
+#include "cli/data/backup_stream.h"
+#include "cli/data/db_check.h"
+#include "crypto/keystore.h"
+#include "storage/backupmark.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+
+/* As the node's own long work. */
+#define NICER 10
+
+struct creating {
+	struct backup_output output;
+	struct cli *cli;
+	struct progress progress;
+	struct passphrase *passphrase; /* NULL: without keys */
+	struct bytes secrets;
+	struct public_key key;	   /* the data directory's */
+	struct backup_about given; /* only what --config says */
+	/* The first, or the other two. */
+	struct backup_stream *stream;
+	struct stopped_node *stopped;
+	struct backup_source *source;
+	struct checked_backup *checked;
+	struct admin_error refusal; /* the node's */
+};
+
+static enum err read_node_key(struct creating *c, struct err_text *text)
+{
+	char keys[FILE_PATH_BYTES];
+	struct key_info info;
+	enum err e = file_path(keys, c->cli->data_dir, "keys");
+
+	if (!e)
+		e = keystore_info(&info, keys, "node", text);
+	if (!e)
+		c->key = info.public_key;
+	return e;
+}
+
+static enum err seal_keys(struct creating *c, const char *config,
+			  struct err_text *text)
+{
+	const char *dir = c->cli->data_dir;
+	char usual[FILE_PATH_BYTES];
+	enum err e = read_node_key(c, text);
+
+	if (e == ERR_KEY_UNKNOWN)
+		return err_set(text, ERR_NOT_FOUND,
+			       "%.150s has no keys/node.key; --data-dir names "
+			       "the node's folder",
+			       dir);
+	if (!e)
+		e = file_path(usual, dir, BACKUP_CONFIG_NAME);
+	if (!e)
+		e = input_passphrase(c->cli, &c->passphrase,
+				     "Passphrase for the backup: ", true, text);
+	if (e == ERR_KEY_NO_PASSPHRASE)
+		return err_set(text, e,
+			       "keys in a backup always are; on a terminal, "
+			       "type the same one twice");
+	return e ? e
+		 : backup_secrets_seal(&c->secrets, dir,
+				       config ? config : usual, c->passphrase,
+				       text);
+}
+
+static enum err open_stopped(struct creating *c, struct err_text *text)
+{
+	struct backup_order order = {.data_dir = c->cli->data_dir};
+	enum err e = stopped_node_check_user(order.data_dir, text);
+
+	if (!e)
+		e = stopped_node_open(&c->stopped, order.data_dir, text);
+	if (e == ERR_DATA_LOCKED)
+		return err_set(text, e,
+			       "and nobody answers at %.150s: wait until the "
+			       "node has started, or name its --socket",
+			       c->cli->socket);
+	if (e)
+		return e;
+	/* The data is worth a backup without its key, too. */
+	if (!read_node_key(c, NULL))
+		order.node = c->key;
+	order.genesis = c->stopped->hash;
+	order.store = c->stopped->store;
+	order.snapshot = c->stopped->snapshot;
+	order.base = c->stopped->base;
+	return backup_source_open(&c->source, &order, text);
+}
+
+/* Who names a socket alone does not mean the node in the default folder. */
+static enum err connect_if_running(struct cli *cli, struct err_text *text)
+{
+	enum err e = admin_client_open(&cli->client, cli->socket, text);
+
+	if (e != ERR_UNREACHABLE || cli_names_socket_alone(cli))
+		return e;
+	text->text[0] = '\0';
+	return ERR_OK;
+}
+
+static enum err put(void *context, struct bytes data, struct err_text *text)
+{
+	struct creating *c = context;
+
+	progress_step(&c->progress, c->output.size / BACKUP_MB);
+	return backup_output_put(&c->output, data, text);
+}
+
+static enum err put_front(struct creating *c, struct err_text *text)
+{
+	char words[BACKUP_WORDS_BYTES];
+	struct backup_about about;
+	enum err e = c->stream ? backup_stream_about(c->stream, &about, text)
+			       : backup_source_about(c->source, &about, text);
+
+	if (e)
+		return e;
+	if (c->passphrase && !public_key_equal(&c->key, &about.node))
+		return err_set(text, ERR_USAGE,
+			       "the keys in %.150s are not those of the node "
+			       "that answers; --data-dir names its folder",
+			       c->cli->data_dir);
+	if (c->given.config.data) {
+		about.config = c->given.config;
+		about.urls_cut = c->given.urls_cut;
+	}
+	backup_words(words, &about, c->passphrase != NULL);
+	e = put(c, (struct bytes){(uint8_t *)words, strlen(words) + 1}, text);
+	if (!e)
+		e = backup_put_about(put, c, &about, text);
+	if (!e && c->passphrase)
+		e = backup_put_frame(put, c, BACKUP_SECRETS, c->secrets, text);
+	return e;
+}
+
+static enum err write_all(struct creating *c, struct err_text *text)
+{
+	enum err e = c->cli->client ? backup_stream_open(&c->stream, c->cli,
+							 &c->refusal)
+				    : open_stopped(c, text);
+
+	progress_begin(&c->progress, c->cli, "writing", "MB", 0);
+	if (!e)
+		e = put_front(c, text);
+	if (!e)
+		e = c->stream ? backup_stream_write(c->stream, put, c, text)
+			      : backup_source_write(c->source, put, c, text);
+	backup_progress_end(&c->progress, c->output.size / BACKUP_MB);
+	backup_stream_close(&c->stream);
+	backup_source_close(&c->source);
+	stopped_node_close(&c->stopped);
+	return e ? e : backup_output_end(&c->output, text);
+}
+
+/* The backup has the node's file byte for byte. */
+static bool blames_snapshot(const struct backup_file *f, struct err_text *text)
+{
+	const struct backup_span *part = &f->parts[BACKUP_SNAPSHOT];
+	struct snapshot_file *snapshot = NULL;
+	const bool blames =
+		part->size > 0 &&
+		!snapshot_file_open_at(&snapshot, f->fd, part->start,
+				       part->size, &f->about.genesis, NULL) &&
+		history_check_chunks(snapshot, text) == ERR_CHECK_FAILED;
+
+	snapshot_file_close(&snapshot);
+	return blames;
+}
+
+static enum err verify(struct creating *c, struct err_text *text)
+{
+	struct err_text why = {""};
+	enum err e = checked_backup_open(&c->checked, c->cli, c->output.path,
+					 c->output.fd, &why);
+
+	if (!e && c->passphrase)
+		e = backup_secrets_open(&c->checked->secrets, c->checked->file,
+					c->passphrase, &why);
+	if (!e)
+		e = checked_backup_prove(c->checked, c->cli, false, &why);
+	if (e == ERR_CHECK_FAILED && c->checked &&
+	    blames_snapshot(c->checked->file, text))
+		return e;
+	return e ? err_set(text, e,
+			   "%.180s; no backup was kept, and db check looks at "
+			   "the node's data",
+			   why.text)
+		 : ERR_OK;
+}
+
+/* Something on the disk of the node that runs. */
+static const char *spared(const struct cli *cli, char store[FILE_PATH_BYTES])
+{
+	if (!cli->client)
+		return NULL;
+	return file_is_there(cli->data_dir, "db") &&
+			       !file_path(store, cli->data_dir, "db")
+		       ? store
+		       : cli->socket;
+}
+
+static enum err create(struct creating *c, struct err_text *text)
+{
+	const char *config = cli_option(c->cli, "config");
+	char store[FILE_PATH_BYTES];
+	enum err e = backup_output_init(&c->output, c->cli->words[0],
+					spared(c->cli, store), text);
+
+	if (!e && config)
+		e = backup_redact_file(&c->given, config, text);
+	if (!e && cli_flag(c->cli, "with-keys"))
+		e = seal_keys(c, config, text);
+	if (c->cli->client)
+		(void)setpriority(PRIO_PROCESS, 0,
+				  getpriority(PRIO_PROCESS, 0) + NICER);
+	if (!e)
+		e = write_all(c, text);
+	if (!e)
+		e = verify(c, text);
+	if (!e)
+		e = backup_output_publish(&c->output, text);
+	backup_output_fini(&c->output);
+	passphrase_free(&c->passphrase);
+	free((void *)c->secrets.data);
+	free((void *)c->given.config.data);
+	return e;
+}
+
+/* The connection of the stream has an answer left unread. */
+static enum err tell_running(struct cli *cli, struct err_text *text)
+{
+	struct admin_error error;
+	json_t *result = NULL;
+	enum err e;
+
+	admin_client_close(&cli->client);
+	e = cli_ask(cli, "backup.verified", NULL, &result, &error);
+	json_decref(result);
+	/* An older node keeps no such time. */
+	return !e || e == ERR_RPC_METHOD
+		       ? ERR_OK
+		       : err_set(text, e, "%s", error_info(e)->sentence);
+}
+
+/* For the metric of the last backup. The backup is good without. */
+static void tell_node(struct cli *cli)
+{
+	struct err_text text = {""};
+
+	if (cli->client
+		    ? tell_running(cli, &text)
+		    : backup_mark_keep(cli->data_dir, clock_wall_ms(), &text))
+		cli_note(cli, "the node has not noted this backup: %s",
+			 text.text);
+}
+
+int cmd_BACKUP_CREATE(struct cli *cli)
+{
+	const uint64_t began_us = clock_mono_us();
+	const char *path = cli->words[0];
+	struct creating c = {.cli = cli};
+	struct err_text text = {""};
+	int code;
+	enum err e;
+
+	if (!path[0] || strcmp(path, "-") == 0)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "name a file: a backup is read back when "
+				     "it is written");
+	signal(SIGXFSZ, SIG_IGN);
+	e = connect_if_running(cli, &text);
+	if (!e)
+		e = create(&c, &text);
+	if (!e)
+		tell_node(cli);
+	if (c.refusal.code)
+		code = cli_fail(cli, &c.refusal);
+	else if (e)
+		code = cli_fail_code(cli, e, text.text);
+	else
+		code = cli_emit(
+			cli, checked_backup_answer(c.checked, path, began_us),
+			checked_backup_show);
+	checked_backup_close(&c.checked);
+	return code;
+}

@@ -1,0 +1,175 @@
+#include "cli/data/backup_stream.h"
+
+#include "base/arena.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <poll.h>
+#include <stdalign.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+/* The node's thread yields to all others, and may pass much that was pruned. */
+#define SILENCE_MS 300000u
+
+struct backup_stream {
+	int fd;
+	uint64_t silence_ms;
+	uint8_t room[BACKUP_ABOUT_BYTES_MAX];
+};
+
+static bool is_readable(int fd, uint64_t within_ms)
+{
+	struct pollfd p = {.fd = fd, .events = POLLIN};
+
+	return poll(&p, 1, within_ms < INT_MAX ? (int)within_ms : INT_MAX) != 0;
+}
+
+/* That which came with the next byte, or -1. */
+static int receive_descriptor(int from)
+{
+	int fd = -1;
+	alignas(struct cmsghdr) char room[CMSG_SPACE(sizeof(fd))];
+	char blank;
+	struct iovec data = {&blank, 1};
+	struct msghdr m = {.msg_iov = &data,
+			   .msg_iovlen = 1,
+			   .msg_control = room,
+			   .msg_controllen = sizeof(room)};
+	const struct cmsghdr *c = recvmsg(from, &m, MSG_CMSG_CLOEXEC) == 1
+					  ? CMSG_FIRSTHDR(&m)
+					  : NULL;
+
+	if (c && c->cmsg_type == SCM_RIGHTS &&
+	    c->cmsg_len == CMSG_LEN(sizeof(fd)))
+		memcpy(&fd, CMSG_DATA(c), sizeof(fd));
+	return fd;
+}
+
+static enum err take_refusal(struct cli *cli, struct admin_error *error)
+{
+	json_t *unused;
+	enum err e =
+		admin_client_next(cli->client, cli->timeout_ms, &unused, error);
+
+	json_decref(unused);
+	if (e == ERR_RPC_METHOD)
+		return admin_error_set(
+			error, e,
+			"the node is of a version without backups; stop it, "
+			"and this command reads its data directly");
+	return e ? e : admin_error_set(error, ERR_RPC_PARSE, NULL);
+}
+
+/* Not by admin_client_call, whose reading would drop the descriptor. */
+enum err backup_stream_open(struct backup_stream **out, struct cli *cli,
+			    struct admin_error *error)
+{
+	static const char ASK[] =
+		"{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"backup.stream\"}\n";
+	const int node = admin_client_fd(cli->client);
+	char first;
+	int fd;
+
+	*out = NULL;
+	if (send(node, ASK, strlen(ASK), MSG_NOSIGNAL) < 0)
+		return take_refusal(cli, error);
+	if (!is_readable(node, cli->timeout_ms))
+		return admin_error_set(error, ERR_TIMEOUT, NULL);
+	if (recv(node, &first, 1, MSG_PEEK) != 1 || first != ' ')
+		return take_refusal(cli, error);
+	fd = receive_descriptor(node);
+	if (fd < 0)
+		return admin_error_set(error, ERR_IO,
+				       "a forwarded socket carries no backup: "
+				       "run this on the node's machine");
+	*out = mem_alloc(sizeof(**out));
+	(*out)->fd = fd;
+	(*out)->silence_ms = cli->timeout_given ? cli->timeout_ms : SILENCE_MS;
+	return ERR_OK;
+}
+
+void backup_stream_close(struct backup_stream **s)
+{
+	if (*s)
+		close((*s)->fd);
+	free(*s);
+	*s = NULL;
+}
+
+/* Into s->room. */
+static enum err take(struct backup_stream *s, size_t size,
+		     struct err_text *text)
+{
+	for (size_t done = 0; done < size;) {
+		ssize_t n =
+			recv(s->fd, s->room + done, size - done, MSG_DONTWAIT);
+
+		if (n > 0)
+			done += (size_t)n;
+		else if (n == 0 || errno != EAGAIN)
+			return err_set(text, ERR_UNREACHABLE,
+				       "the node broke the backup off; its log "
+				       "says why");
+		else if (!is_readable(s->fd, s->silence_ms))
+			return err_set(text, ERR_TIMEOUT,
+				       "the node sends no more of the backup");
+	}
+	return ERR_OK;
+}
+
+static enum err senseless(struct err_text *text)
+{
+	return err_set(text, ERR_DATA_NEWER,
+		       "the node sends a backup that this program cannot read");
+}
+
+static enum err take_frame(struct backup_stream *s, struct backup_frame *frame,
+			   struct err_text *text)
+{
+	enum err e = take(s, BACKUP_FRAME_BYTES, text);
+
+	return e || backup_frame_read(frame, s->room) ? e : senseless(text);
+}
+
+enum err backup_stream_about(struct backup_stream *s, struct backup_about *out,
+			     struct err_text *text)
+{
+	struct backup_frame frame = {BACKUP_END, 0};
+	enum err e = take_frame(s, &frame, text);
+
+	if (!e)
+		e = frame.kind == BACKUP_ABOUT ? take(s, frame.size, text)
+					       : senseless(text);
+	if (!e && !backup_about_read(out, (struct bytes){s->room, frame.size}))
+		e = senseless(text);
+	return e;
+}
+
+enum err backup_stream_write(struct backup_stream *s, backup_sink *sink,
+			     void *context, struct err_text *text)
+{
+	struct backup_frame frame = {BACKUP_ABOUT, 0};
+	enum err e = ERR_OK;
+
+	while (!e && frame.kind != BACKUP_END) {
+		size_t size = BACKUP_FRAME_BYTES;
+
+		if (frame.size == 0) {
+			e = take_frame(s, &frame, text);
+		} else {
+			size = frame.size < sizeof(s->room) ? frame.size
+							    : sizeof(s->room);
+			frame.size -= size;
+			e = take(s, size, text);
+		}
+		if (!e)
+			e = sink(context, (struct bytes){s->room, size}, text);
+	}
+	/* The node closes its end when it is ready for the next backup. */
+	if (!e)
+		(void)is_readable(s->fd, s->silence_ms);
+	return e;
+}

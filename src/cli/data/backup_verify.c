@@ -1,0 +1,318 @@
+#include "cli/data/backup_verify.h"
+
+#include "admin/genesis_json.h"
+#include "backup/pages.h"
+#include "backup/secrets.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hex.h"
+#include "cli/core/input.h"
+#include "cli/setup/setup.h"
+#include "db/blockstore.h"
+#include "db/stored_state.h"
+#include "storage/datadir.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define MORE "\n          "
+
+enum err backup_progress(void *progress, const struct backup_piece *piece,
+			 struct err_text *text)
+{
+	(void)text;
+	progress_step(progress, piece->start / BACKUP_MB);
+	return ERR_OK;
+}
+
+void backup_progress_end(struct progress *p, uint64_t done)
+{
+	if (p->shown_ms != p->started_ms)
+		progress_end(p, done);
+}
+
+/* --- Checking --- */
+
+static enum err read_file(struct checked_backup *b, const struct cli *cli,
+			  const char *path, struct err_text *text)
+{
+	struct progress progress;
+	struct stat st;
+	enum err e;
+
+	if (b->fd < 0 || fstat(b->fd, &st) != 0)
+		return file_fail(text, errno, "open", path);
+	if (S_ISDIR(st.st_mode))
+		return err_set(
+			text, ERR_USAGE,
+			"%.120s is a folder, not a file of backup create; db "
+			"check looks at a copy of a data directory",
+			path);
+	if (!S_ISREG(st.st_mode))
+		return err_set(text, ERR_USAGE,
+			       "a backup is read more than once: put it into a "
+			       "file first");
+	progress_begin(&progress, cli, "reading", "MB",
+		       (uint64_t)st.st_size / BACKUP_MB);
+	e = backup_file_open(&b->file, b->fd, BACKUP_MARKS, backup_progress,
+			     &progress, text);
+	backup_progress_end(&progress, e ? progress.shown : progress.total);
+	return e;
+}
+
+static enum err read_genesis(struct checked_backup *b, const struct cli *cli,
+			     struct err_text *text)
+{
+	const char *wanted = cli_takes(cli, "genesis-hash")
+				     ? cli_option(cli, "genesis-hash")
+				     : NULL;
+	const size_t size = b->file->parts[BACKUP_GENESIS].size;
+	struct hash hash;
+	uint8_t *raw;
+	enum err e;
+
+	file_note_input("genesis.json in the backup", size);
+	e = backup_file_part(b->file, &raw, BACKUP_GENESIS, text);
+	if (!e)
+		e = genesis_json_parse(&b->genesis, (struct bytes){raw, size},
+				       "genesis.json in the backup", text);
+	free(raw);
+	if (e)
+		return e;
+	genesis_hash(&hash, &b->genesis);
+	if (!hash_equal(&hash, &b->file->about.genesis))
+		return err_set(text, ERR_CHECK_FAILED,
+			       "genesis.json in the backup is of another "
+			       "network than its node");
+	return wanted ? setup_check_hash(wanted, &hash, text) : ERR_OK;
+}
+
+enum err checked_backup_open(struct checked_backup **out, const struct cli *cli,
+			     const char *path, int fd, struct err_text *text)
+{
+	struct checked_backup *b = mem_alloc(sizeof(*b));
+	enum err e;
+
+	genesis_init(&b->genesis);
+	if (fd < 0 && strcmp(path, "-") == 0)
+		fd = STDIN_FILENO;
+	/* A named pipe is refused, not waited for. */
+	b->fd = fd >= 0 ? fcntl(fd, F_DUPFD_CLOEXEC, 0)
+			: open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+	e = read_file(b, cli, path, text);
+	if (!e)
+		e = read_genesis(b, cli, text);
+	if (e)
+		checked_backup_close(&b);
+	*out = b;
+	return e;
+}
+
+void checked_backup_close(struct checked_backup **b)
+{
+	if (!*b)
+		return;
+	backup_secrets_forget(&(*b)->secrets);
+	backup_file_close(&(*b)->file);
+	genesis_fini(&(*b)->genesis);
+	if ((*b)->fd >= 0)
+		close((*b)->fd);
+	free(*b);
+	*b = NULL;
+}
+
+static enum err check_store(struct checked_backup *b, const struct cli *cli,
+			    const struct history_order *order,
+			    struct err_text *text)
+{
+	static const struct store_key READY = {STORED_STATE_READY, 1};
+	const struct backup_about *about = &b->file->about;
+	struct history_summary *sum = &b->history;
+	struct progress progress;
+	enum err e = store_claim(order->store, &about->genesis, text);
+
+	if (e)
+		return e;
+	if (!blockstore_has(order->store, &READY))
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the first state was never completed");
+	progress_begin(&progress, cli, "checking", "blocks",
+		       about->height - (order->with_old ? about->base
+							: about->snapshot));
+	e = history_check(sum, order, &progress, text);
+	backup_progress_end(&progress, sum->old_blocks + sum->blocks);
+	if (!e && (sum->base != about->base ||
+		   sum->snapshot + sum->blocks != about->height ||
+		   (order->snapshot && sum->snapshot != about->snapshot)))
+		e = err_set(text, ERR_CHECK_FAILED,
+			    "the backup has other heights than it says");
+	/* Anybody could have made such blocks. */
+	if (!e && sum->final_height != about->height)
+		e = err_set(text, ERR_CHECK_FAILED,
+			    "no certificate covers the blocks behind height %s",
+			    show_count(sum->final_height));
+	return e;
+}
+
+static enum err prove(struct checked_backup *b, const struct cli *cli,
+		      const struct snapshot_file *from, bool with_old,
+		      struct err_text *text)
+{
+	struct history_order order = {backup_pages(b->file), &b->genesis, from,
+				      with_old};
+	enum err e = check_store(b, cli, &order, text);
+
+	store_close(&order.store);
+	return e;
+}
+
+enum err checked_backup_prove(struct checked_backup *b, const struct cli *cli,
+			      bool full, struct err_text *text)
+{
+	const struct backup_span *part = &b->file->parts[BACKUP_SNAPSHOT];
+	const bool from_genesis =
+		part->size == 0 || (full && b->file->about.base == 0);
+	struct snapshot_file *snapshot = NULL;
+	enum err e = ERR_OK;
+
+	if (part->size > 0)
+		e = snapshot_file_open_at(&snapshot, b->fd, part->start,
+					  part->size, &b->file->about.genesis,
+					  text);
+	if (snapshot)
+		e = prove(b, cli, snapshot, full && !from_genesis, text);
+	snapshot_file_close(&snapshot);
+	if (!e && from_genesis)
+		e = prove(b, cli, NULL, full, text);
+	/* The hint of that one is for a node's own data. */
+	return e == ERR_DATA_DAMAGED ? ERR_CHECK_FAILED : e;
+}
+
+enum err checked_backup_unlock(struct checked_backup *b, struct cli *cli,
+			       struct err_text *text)
+{
+	struct passphrase *passphrase = NULL;
+	enum err e = ERR_OK;
+
+	if (b->file->parts[BACKUP_SECRETS].size > 0)
+		e = input_passphrase(cli, &passphrase,
+				     "Passphrase of the backup: ", false, text);
+	if (!e)
+		e = backup_secrets_open(&b->secrets, b->file, passphrase, text);
+	passphrase_free(&passphrase);
+	return e;
+}
+
+/* --- In words --- */
+
+static const char *lacks_config(const struct backup_about *a, bool has_keys)
+{
+	if (a->config.size == 0)
+		return MORE "a configuration: there was no config.yaml "
+			    "(--config names another)";
+	return a->urls_cut && !has_keys ? MORE
+		       "passwords, paths and queries of the URLs in the "
+		       "configuration"
+					: "";
+}
+
+void backup_words(char out[BACKUP_WORDS_BYTES],
+		  const struct backup_about *about, bool has_keys)
+{
+	char genesis[HASH_HEX_BYTES], node[2 * PUBLIC_KEY_BYTES + 1];
+	char blocks[80] = "all blocks up to it", snapshot[80] = "";
+
+	hash_hex(genesis, &about->genesis);
+	hex_encode(node, about->node.b, PUBLIC_KEY_BYTES);
+	if (about->base > 0)
+		snprintf(blocks, sizeof(blocks), "the blocks behind height %s",
+			 show_count(about->base));
+	if (about->snapshot > 0)
+		snprintf(snapshot, sizeof(snapshot),
+			 MORE "the certified snapshot of height %s",
+			 show_count(about->snapshot));
+	snprintf(out, BACKUP_WORDS_BYTES,
+		 BACKUP_TITLE "%u\n"
+			      "genesis   %s\n"
+			      "node      %s\n"
+			      "made      %s\n"
+			      "holds     the state at height %s and %s%s" MORE
+			      "the genesis, %sand what the node had of peers, "
+			      "audit log and anchors%s\n"
+			      "lacks     %sthe sign log and payers' journals: "
+			      "old ones would do harm%s%s\n",
+		 BACKUP_VERSION, genesis, node, show_time(about->made_ms),
+		 show_count(about->height), blocks, snapshot,
+		 about->config.size ? "the configuration, " : "",
+		 has_keys ? MORE "the keys and the configuration's "
+				 "credentials, encrypted"
+			  : "",
+		 has_keys ? "" : "all keys (--with-keys adds them)" MORE,
+		 lacks_config(about, has_keys),
+		 about->base ? MORE "older blocks, which the node did not have"
+			     : "");
+}
+
+json_t *checked_backup_answer(const struct checked_backup *b, const char *path,
+			      uint64_t began_us)
+{
+	const struct backup_about *about = &b->file->about;
+	const bool has_keys = b->file->parts[BACKUP_SECRETS].size > 0;
+	char words[BACKUP_WORDS_BYTES];
+	json_t *o = json_object();
+
+	/* Anew: those in the file are anybody's. */
+	backup_words(words, about, has_keys);
+	json_put(o, "ok", json_true());
+	json_put(o, "file", json_text(path, strlen(path)));
+	json_put(o, "bytes", json_u64(b->file->size));
+	json_put(o, "seconds",
+		 json_real((double)(clock_mono_us() - began_us) / 1e6));
+	json_put(o, "hash", json_hash(&b->file->hash));
+	json_put(o, "chain_id", json_string(b->genesis.chain_id));
+	json_put(o, "genesis_hash", json_hash(&about->genesis));
+	json_put(o, "made_by", json_key(&about->node));
+	json_put(o, "made_ms", json_u64(about->made_ms));
+	json_put(o, "has_keys", json_boolean(has_keys));
+	json_put(o, "keys_opened", json_boolean(b->secrets.size > 0));
+	json_put(o, "contents", json_cstring(strchr(words, '\n') + 1));
+	history_put(o, &b->history);
+	return o;
+}
+
+void checked_backup_show(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	printf("file      %s\nnetwork   %s\n%s\n", json_get_text(o, "file"),
+	       json_get_text(o, "chain_id"), json_get_text(o, "contents"));
+	printf("%s bytes are as they were written %s\n",
+	       show_thousands(json_get_text(o, "bytes")), show_mark(true));
+	if (json_is_true(json_object_get(o, "keys_opened")))
+		printf("the passphrase opens the keys %s\n", show_mark(true));
+	history_show(o);
+}
+
+int cmd_BACKUP_VERIFY(struct cli *cli)
+{
+	const uint64_t began_us = clock_mono_us();
+	struct err_text text = {""};
+	struct checked_backup *b;
+	int code;
+	enum err e = checked_backup_open(&b, cli, cli->words[0], -1, &text);
+
+	if (!e && cli_flag(cli, "with-keys"))
+		e = checked_backup_unlock(b, cli, &text);
+	if (!e)
+		e = checked_backup_prove(b, cli, cli_flag(cli, "full"), &text);
+	code = e ? cli_fail_code(cli, e, text.text)
+		 : cli_emit(cli,
+			    checked_backup_answer(b, cli->words[0], began_us),
+			    checked_backup_show);
+	checked_backup_close(&b);
+	return code;
+}

@@ -1,0 +1,111 @@
+/* What the store of a running node holds, and how it grows. */
+#include "cli/core/cli.h"
+
+#include "cli/core/render.h"
+#include "governance/params.h"
+
+#include <stdio.h>
+
+static void show_figures(struct cli *cli, const json_t *o)
+{
+	struct table *t = table_new(2);
+	const char *name;
+	json_t *value;
+
+	(void)cli;
+	json_object_foreach ((json_t *)(uintptr_t)o, name, value) {
+		if (!json_is_string(value))
+			continue;
+		table_cell(t, name);
+		table_cell(t, show_thousands(json_string_value(value)));
+	}
+	table_right(t, 1);
+	table_print(&t, stdout);
+}
+
+static const char *bytes_of(const json_t *o, const char *name)
+{
+	return show_bytes(json_get_number(o, name));
+}
+
+static const char *time_of(const json_t *o, const char *name)
+{
+	return show_duration(json_get_number(o, name));
+}
+
+static void show_sizes(const json_t *o)
+{
+	static const char *const KINDS[] = {"state",	"ballots", "blocks",
+					    "indexes",	"proofs",  "unsorted",
+					    "snapshots"};
+	uint64_t total = 0;
+	char name[32];
+
+	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++) {
+		snprintf(name, sizeof(name), "%s_bytes", KINDS[i]);
+		printf("%-10s %10s\n", KINDS[i], bytes_of(o, name));
+		total += json_get_number(o, name);
+	}
+	printf("total      %10s\n", show_bytes(total));
+	printf("free       %10s\n", bytes_of(o, "free_bytes"));
+}
+
+static void show_delays(const json_t *o)
+{
+	if (json_get_number(o, "pruning_blocked"))
+		puts("pruning    blocked: `bcai-gov doctor` says why");
+	else if (json_get_number(o, "overdue_ms"))
+		printf("pruning    %s behind\n", time_of(o, "overdue_ms"));
+	if (json_get_number(o, "ageing_lag_ms") >= MS_HOUR)
+		printf("ageing     %s late, after a stop or a jump of the "
+		       "clock\n",
+		       time_of(o, "ageing_lag_ms"));
+	if (json_get_number(o, "votes_lacking"))
+		printf("lacks      the ballots of %s of the ended votes\n",
+		       show_count(json_get_number(o, "votes_lacking")));
+}
+
+static void show_growth(const json_t *o)
+{
+	if (!json_object_get(o, "growth_bytes_per_day")) {
+		puts("growth     not known yet: too few blocks");
+		return;
+	}
+	printf("growth     %s a day, ", bytes_of(o, "growth_bytes_per_day"));
+	if (json_get_number(o, "growth_measured_ms"))
+		printf("by the last %s", time_of(o, "growth_measured_ms"));
+	else
+		printf("a first estimate");
+	if (json_get_number(o, "level_in_ms"))
+		printf("; blocks level off in %s, then %s a day",
+		       time_of(o, "level_in_ms"),
+		       bytes_of(o, "lasting_bytes_per_day"));
+	else if (json_object_get(o, "level_in_ms"))
+		printf("; blocks have levelled off");
+	if (json_object_get(o, "full_in_ms"))
+		printf("\nfull       in %s\n", time_of(o, "full_in_ms"));
+	else
+		puts("\nfull       not at this rate");
+}
+
+static void show_stats(struct cli *cli, const json_t *o)
+{
+	/* A node of an older release has the plain figures alone. */
+	if (json_object_get(o, "first_height")) {
+		show_sizes(o);
+		printf("keeps      %s; holds %s, from height %s on\n",
+		       json_get_number(o, "keep_ms") ? time_of(o, "keep_ms")
+						     : "all",
+		       time_of(o, "held_ms"),
+		       show_count(json_get_number(o, "first_height")));
+		show_delays(o);
+		show_growth(o);
+		putchar('\n');
+	}
+	show_figures(cli, o);
+}
+
+int cmd_DB_STATS(struct cli *cli)
+{
+	return cli_show(cli, "db.stats", NULL, show_stats);
+}

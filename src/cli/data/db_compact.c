@@ -1,0 +1,160 @@
+/* Give the space of deleted records back: the node does it if it runs, else
+ * this command. */
+#include "cli/core/cli.h"
+
+#include "base/clock.h"
+#include "cli/core/render.h"
+#include "db/compaction.h"
+#include "storage/datadir.h"
+#include "storage/store_wipe.h"
+
+#include <stdio.h>
+
+#define LOOK_MS 200u
+
+static void show_sizes(struct cli *cli, const json_t *o)
+{
+	const char *before = show_bytes(json_get_number(o, "before_bytes"));
+
+	if (cli->dry_run)
+		printf("would compact a store of %s\n", before);
+	else
+		printf("compacted from %s to %s\n", before,
+		       show_bytes(json_get_number(o, "after_bytes")));
+}
+
+static int emit(struct cli *cli, uint64_t before, uint64_t after)
+{
+	json_t *o = json_object();
+
+	json_put(o, "before_bytes", json_u64(before));
+	json_put(o, "after_bytes", json_u64(after));
+	return cli_emit(cli, o, show_sizes);
+}
+
+static void tell(void *context, uint64_t done_bytes)
+{
+	struct progress *p = context;
+	uint64_t done = done_bytes >> 20;
+
+	progress_step(p, done < p->total ? done : p->total);
+}
+
+/* The node learns that nothing is dead, or it would compact again. */
+static enum err compact_all(struct compaction *c, struct err_text *text)
+{
+	struct store_batch changes;
+	const struct store_batch *list = &changes;
+	struct prune_mark mark;
+	uint64_t base;
+	enum err e = blockstore_base(c->store, &base);
+
+	if (!e)
+		e = prune_mark_read(&mark, c->store, base, text);
+	if (e)
+		return e;
+	c->dead_bytes = mark.dead_bytes;
+	e = compaction_run(c, NULL, text);
+	if (e)
+		return e;
+	store_batch_init(&changes);
+	compaction_finish(c, &mark, &changes);
+	e = store_write(c->store, &list, 1, true, text);
+	store_batch_fini(&changes);
+	return e;
+}
+
+static int compact_stopped(struct cli *cli)
+{
+	struct progress progress;
+	struct compaction c = {
+		.data_dir = cli->data_dir, .tell = tell, .context = &progress};
+	char path[FILE_PATH_BYTES];
+	struct err_text text = {""};
+	struct data_lock *lock = NULL;
+	uint64_t before = 0, after = 0;
+	enum err e = file_path(path, cli->data_dir, "db");
+
+	if (!e && !store_exists(path))
+		e = err_set(&text, ERR_NOT_FOUND,
+			    "%s: the node has not stored anything yet", path);
+	if (!e)
+		e = data_lock_take(&lock, cli->data_dir, &text);
+	if (!e)
+		e = store_open(&c.store, path, &text);
+	if (!e)
+		before = after = store_size(c.store);
+	if (!e && !cli->dry_run) {
+		progress_begin(&progress, cli, "compacting", "MiB",
+			       before >> 20);
+		e = compact_all(&c, &text);
+		progress_end(&progress, e ? c.done_bytes >> 20 : before >> 20);
+		after = store_size(c.store);
+	}
+	store_close(&c.store);
+	data_lock_release(&lock);
+	return e ? cli_fail_code(cli, e, text.text) : emit(cli, before, after);
+}
+
+/* *stats are those at the end; the caller's in any case. */
+static int await(struct cli *cli, struct progress *progress, json_t **stats)
+{
+	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
+
+	for (;;) {
+		int failed;
+
+		json_decref(*stats);
+		failed = cli_call(cli, "db.stats", NULL, stats);
+		if (failed || !json_get_number(*stats, "compacting"))
+			return failed;
+		if (cli->timeout_given && clock_mono_ms() > until_ms)
+			return cli_fail_code(cli, ERR_TIMEOUT,
+					     "the node goes on compacting");
+		tell(progress, json_get_number(*stats, "compacted_bytes"));
+		clock_sleep_ms(LOOK_MS);
+	}
+}
+
+static int compact_running(struct cli *cli, const json_t *first)
+{
+	const uint64_t before = json_get_number(first, "store_bytes");
+	struct progress progress;
+	json_t *last;
+	int code;
+
+	if (cli->dry_run)
+		return emit(cli, before, before);
+	code = cli_call(cli, "db.compact", NULL, &last);
+	if (code)
+		return code;
+	progress_begin(&progress, cli, "compacting", "MiB", before >> 20);
+	code = await(cli, &progress, &last);
+	if (!code && json_get_number(last, "compactions_failed") >
+			     json_get_number(first, "compactions_failed"))
+		code = cli_fail_code(
+			cli, ERR_IO,
+			"the node could not compact; its log says why");
+	if (!code) {
+		progress_end(&progress, before >> 20);
+		code = emit(cli, before, json_get_number(last, "store_bytes"));
+	}
+	json_decref(last);
+	return code;
+}
+
+int cmd_DB_COMPACT(struct cli *cli)
+{
+	struct admin_error error;
+	json_t *stats;
+	int code;
+	enum err e = cli_ask(cli, "db.stats", NULL, &stats, &error);
+
+	if (e == ERR_UNREACHABLE && !cli_names_socket_alone(cli))
+		return compact_stopped(cli);
+	if (e)
+		return cli_fail(cli, &error);
+	code = compact_running(cli, stats);
+	json_decref(stats);
+	return code;
+}

@@ -1,0 +1,677 @@
+#include "cli/data/history.h"
+
+#include "base/arena.h"
+#include "consensus/certificate.h"
+#include "db/blockstore.h"
+#include "db/stored_state.h"
+#include "ledger/epochs.h"
+#include "node/epoch/upgrade.h"
+#include "proto/codec_tx.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct history {
+	struct store *store;
+	struct hash genesis;
+	struct electorate voters; /* of the last block's epoch */
+	bool sealed;		  /* that block ended it */
+	struct ledger *ledger;
+	struct ledger_update update;
+	struct arena batch_arena, tx_arena;
+	struct hash last; /* digest of the block before */
+	uint64_t height;
+	bool is_old; /* the snapshot has this block: it is not applied */
+	struct history_summary *sum;
+	struct err_text *text;
+	enum err error; /* of a visit */
+};
+
+static enum err damaged(const struct history *h, const char *what)
+{
+	return err_set(h->text, ERR_DATA_DAMAGED, "block %" PRIu64 ": %s",
+		       h->height, what);
+}
+
+static void drop_record(void *context, struct bytes key, struct bytes value)
+{
+	(void)context;
+	(void)key;
+	(void)value;
+}
+
+static const struct ledger_sink NOWHERE = {.put = drop_record};
+
+/* --- A block --- */
+
+static enum err apply_batch(struct history *h, const struct batch_ref *ref,
+			    uint32_t number, struct bytes raw)
+{
+	struct batch batch;
+	struct hash digest;
+	enum err e;
+
+	arena_reset(&h->batch_arena);
+	e = batch_parse(&batch, &h->batch_arena, raw, h->text);
+	if (e == ERR_OK)
+		e = batch_digest(&digest, &h->genesis, &batch, h->text);
+	if (e != ERR_OK || !hash_equal(&digest, &ref->digest))
+		return damaged(h, "a batch is not the one it names");
+	for (uint32_t i = 0; !h->is_old && i < batch.count; i++) {
+		const struct tx_place place = {.batch = number, .index = i};
+		struct tx tx;
+
+		arena_reset(&h->tx_arena);
+		if (codec_tx_decode_as(&tx, &h->tx_arena, &h->genesis,
+				       batch.txs[i], upgrade_spoken(), NULL))
+			return damaged(h, "a transaction cannot be decoded");
+		/* Without effect and trace: somebody else's batch had it. */
+		if (ledger_apply_tx(h->ledger, NULL, &tx, place, NULL))
+			continue;
+	}
+	return ERR_OK;
+}
+
+static enum err apply_batches(struct history *h, const struct stored_block *b)
+{
+	enum err e = ERR_OK;
+
+	for (uint32_t i = 0; !e && i < b->ref_count; i++) {
+		struct store_key key = key_batch(&b->refs[i]);
+		uint8_t *raw = NULL;
+		size_t size;
+
+		e = blockstore_get(h->store, &key, &raw, &size);
+		if (e == ERR_NOT_FOUND)
+			e = damaged(h, "a batch is missing");
+		if (!e)
+			e = apply_batch(h, &b->refs[i], i,
+					(struct bytes){raw, size});
+		free(raw);
+	}
+	return e;
+}
+
+static enum err check_payload(struct history *h, const struct stored_block *b)
+{
+	struct hash root = {{0}};
+
+	if (b->ref_count > 0)
+		payload_root(&root, b->refs, b->ref_count);
+	if (!hash_equal(&root, &b->header.payload))
+		return damaged(h, "its header names other batches");
+	return ERR_OK;
+}
+
+static enum err check_header(struct history *h, const struct stored_block *b)
+{
+	const struct block_header *header = &b->header;
+	const struct ledger_block *before = ledger_last_block(h->ledger);
+
+	if (header->height != h->height ||
+	    !hash_equal(&header->parent, &h->last) ||
+	    header->epoch != before->epoch + h->sealed ||
+	    header->time_ms < before->time_ms)
+		return damaged(h, "it does not follow from the one before");
+	return check_payload(h, b);
+}
+
+static enum err check_results(struct history *h, const struct stored_block *b)
+{
+	if (b->result_count != h->update.result_count)
+		return damaged(h, "other transactions took effect");
+	for (size_t i = 0; i < b->result_count; i++) {
+		const struct ledger_result *was = &b->results[i];
+		const struct ledger_result *is = &h->update.results[i];
+
+		if (!hash_equal(&was->id, &is->id) || was->code != is->code ||
+		    was->account != is->account || was->nonce != is->nonce ||
+		    was->proposal != is->proposal ||
+		    was->place.batch != is->place.batch ||
+		    was->place.index != is->place.index)
+			return damaged(h, "a transaction has another outcome");
+	}
+	return ERR_OK;
+}
+
+/* One at this height, if any, is of this state. */
+static enum err check_checkpoint(struct history *h)
+{
+	struct store_key key = key_checkpoint(h->height);
+	struct checkpoint_certificate c;
+	struct reader r;
+	struct hash root;
+	uint8_t *raw = NULL;
+	size_t size;
+	enum err e = blockstore_get(h->store, &key, &raw, &size);
+
+	if (e != ERR_OK)
+		return e == ERR_NOT_FOUND ? ERR_OK : e;
+	reader_init(&r, raw, size);
+	checkpoint_certificate_read(&r, &c);
+	ledger_root(h->ledger, &root);
+	if (!reader_done(&r))
+		e = damaged(h, "its checkpoint cannot be read");
+	else if (!hash_equal(&c.checkpoint.state_root, &root) ||
+		 !hash_equal(&c.checkpoint.block, &h->last))
+		e = damaged(h, "its checkpoint is of another state");
+	else if (checkpoint_certificate_verify(&c, &h->voters, &h->genesis,
+					       epochs_check_signature, NULL))
+		e = err_set(h->text, ERR_BAD_CERTIFICATE,
+			    "the checkpoint of block %" PRIu64, h->height);
+	h->sum->checkpoints++;
+	h->sum->final_height = h->height;
+	free(raw);
+	return e;
+}
+
+/* The set that it names is the one that the state has as next, and what is
+ * stored proves its end. */
+static enum err check_seal(struct history *h, const struct block_header *header)
+{
+	const struct validator_set *next = governance_validators(
+		ledger_governance(h->ledger), header->epoch + 1);
+	struct hash digest = {{0}};
+	struct loaded_seal *l;
+	enum err e;
+
+	if (next)
+		validator_set_hash(&digest, &h->genesis, next);
+	if (!hash_equal(&digest, &header->set_change))
+		return damaged(h, "it names other validators than are next");
+	e = blockstore_load_seal(h->store, &l, header->epoch);
+	if (e == ERR_NOT_FOUND)
+		return damaged(h, "what ended its epoch is missing");
+	if (e == ERR_DATA_DAMAGED)
+		return damaged(h, "what ended its epoch cannot be read");
+	if (e)
+		return e;
+	block_digest(&digest, &h->genesis, &l->seal.headers[0]);
+	if (!hash_equal(&digest, &h->last))
+		e = damaged(h, "another block ended its epoch");
+	else if (epoch_seal_verify(&l->seal, &h->voters, &h->genesis,
+				   epochs_check_signature, NULL))
+		e = err_set(h->text, ERR_BAD_CERTIFICATE,
+			    "the end of epoch %u at block %" PRIu64,
+			    header->epoch, h->height);
+	free(l);
+	h->sum->epochs++;
+	h->sum->final_height = h->height;
+	return e;
+}
+
+static enum err check_block(struct history *h, const struct stored_block *b)
+{
+	struct ledger_block block = {.height = b->header.height,
+				     .view = b->header.view,
+				     .epoch = b->header.epoch,
+				     .time_ms = b->header.time_ms,
+				     .proposer = b->header.proposer,
+				     .seals = block_seals(&b->header)};
+	enum err e = check_header(h, b);
+
+	if (!e && h->sealed)
+		e = ledger_electorate(h->ledger, &h->voters, block.epoch);
+	if (e)
+		return e;
+	if (ledger_block_check(h->ledger, &block, NULL))
+		return damaged(h, "it does not follow from the one before");
+	block_digest(&block.digest, &h->genesis, &b->header);
+	ledger_block_begin(h->ledger, &block);
+	e = apply_batches(h, b);
+	ledger_block_end(h->ledger, &h->update, &NOWHERE);
+	h->last = block.digest;
+	if (!e)
+		e = check_results(h, b);
+	h->sum->blocks++;
+	h->sum->transactions += b->result_count;
+	h->sealed = block_seals(&b->header);
+	if (!e && h->sealed)
+		e = check_seal(h, &b->header);
+	return e ? e : check_checkpoint(h);
+}
+
+static enum err check_blocks(struct history *h, struct progress *progress)
+{
+	enum err e = ERR_OK;
+
+	for (h->height = h->sum->snapshot + 1; !e; h->height++) {
+		struct loaded_block b;
+
+		e = blockstore_load(h->store, &b, h->height);
+		if (e == ERR_NOT_FOUND)
+			return ERR_OK;
+		if (e)
+			return damaged(h, "it cannot be read");
+		e = check_block(h, &b.block);
+		loaded_block_fini(&b);
+		progress_step(progress, h->sum->old_blocks + h->sum->blocks);
+	}
+	return e;
+}
+
+/* --- Up to a snapshot --- */
+
+static bool load_record(void *context, struct bytes key, struct bytes record)
+{
+	struct history *h = context;
+
+	h->error = ledger_load(h->ledger, key, record, h->text);
+	return !h->error;
+}
+
+/* The state is not believed yet: it lends the sets that the seals name. */
+static enum err enter_next_epoch(struct history *h)
+{
+	const uint32_t epoch = h->voters.epoch;
+	struct block_header last;
+	struct loaded_seal *l;
+	enum err e = blockstore_load_seal(h->store, &l, epoch);
+
+	if (e)
+		return err_set(
+			h->text, ERR_DATA_DAMAGED,
+			"what ended epoch %u is missing or cannot be read",
+			epoch);
+	last = l->seal.headers[0];
+	free(l);
+	h->height = last.height;
+	block_digest(&h->last, &h->genesis, &last);
+	e = last.epoch == epoch ? check_seal(h, &last)
+				: damaged(h, "it ends another epoch");
+	if (!e && ledger_electorate(h->ledger, &h->voters, epoch + 1))
+		e = damaged(h, "it names validators that cannot be");
+	return e;
+}
+
+static enum err check_snapshot(struct history *h,
+			       const struct snapshot_head *head)
+{
+	enum err e = ERR_OK;
+
+	while (!e && h->voters.epoch < head->header.epoch)
+		e = enter_next_epoch(h);
+	if (e)
+		return e;
+	h->height = head->header.height;
+	if (checkpoint_certificate_verify(&head->certificate, &h->voters,
+					  &h->genesis, epochs_check_signature,
+					  NULL))
+		return err_set(h->text, ERR_BAD_CERTIFICATE,
+			       "the snapshot of block %" PRIu64, h->height);
+	if (ledger_last_block(h->ledger)->height != h->height)
+		return damaged(h, "its snapshot has another block's state");
+	h->last = head->certificate.checkpoint.block;
+	h->sum->state_root = head->certificate.checkpoint.state_root;
+	h->sealed = block_seals(&head->header);
+	h->sum->snapshot = h->sum->final_height = h->height;
+	h->sum->checkpoints++;
+	return h->sealed ? check_seal(h, &head->header) : ERR_OK;
+}
+
+static bool has_header(struct store *store, const struct hash *genesis,
+		       uint64_t height, const struct hash *digest)
+{
+	struct block_header header;
+	struct hash stored;
+
+	if (blockstore_header(store, &header, height))
+		return false;
+	block_digest(&stored, genesis, &header);
+	return hash_equal(&stored, digest);
+}
+
+static enum err open_snapshot(struct history *h,
+			      const struct history_order *order)
+{
+	enum err e;
+
+	h->ledger = ledger_open(&h->genesis, order->genesis);
+	e = snapshot_file_each(order->snapshot, load_record, h, h->text);
+	if (!e)
+		e = h->error ? h->error
+			     : ledger_load_finish(h->ledger, h->text);
+	if (!e)
+		e = check_snapshot(h, order->snapshot->head);
+	if (!e && (h->height < h->sum->base ||
+		   !has_header(h->store, &h->genesis, h->height, &h->last)))
+		e = damaged(h, "the snapshot is of a block that is not stored");
+	return e;
+}
+
+/* Moves *wanted on to its parent. */
+static enum err check_old_block(struct history *h, struct hash *wanted)
+{
+	struct loaded_block b;
+	struct hash digest;
+	enum err e = blockstore_load(h->store, &b, h->height);
+
+	if (e)
+		return damaged(h, e == ERR_NOT_FOUND ? "it is missing"
+						     : "it cannot be read");
+	block_digest(&digest, &h->genesis, &b.block.header);
+	e = hash_equal(&digest, wanted)
+		    ? check_payload(h, &b.block)
+		    : damaged(h, "the next one does not follow from it");
+	if (!e)
+		e = apply_batches(h, &b.block);
+	*wanted = b.block.header.parent;
+	loaded_block_fini(&b);
+	return e;
+}
+
+/* Downwards, from the block that is certified. */
+static enum err check_old_blocks(struct history *h, struct progress *progress)
+{
+	struct hash wanted = h->last;
+	enum err e = ERR_OK;
+
+	h->is_old = true;
+	for (h->height = h->sum->snapshot; !e && h->height > h->sum->base;
+	     h->height--) {
+		e = check_old_block(h, &wanted);
+		progress_step(progress, ++h->sum->old_blocks);
+	}
+	h->is_old = false;
+	if (!e && h->height > 0 &&
+	    !has_header(h->store, &h->genesis, h->height, &wanted))
+		e = damaged(h, "the next one does not follow from it");
+	return e;
+}
+
+enum err history_find_snapshot(struct snapshot_file **out, struct store *store,
+			       const char *data_dir, const struct hash *genesis,
+			       struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	uint64_t base, height = UINT64_MAX;
+	enum err e = blockstore_base(store, &base);
+
+	*out = NULL;
+	while (!e && (height = snapshot_newest(data_dir, height - 1)) > 0 &&
+	       height >= base) {
+		if (!snapshot_path(path, data_dir, height) &&
+		    !snapshot_file_open(out, path, O_RDONLY, genesis, NULL) &&
+		    has_header(store, genesis, height,
+			       &(*out)->head->certificate.checkpoint.block))
+			return ERR_OK;
+		snapshot_file_close(out);
+	}
+	if (e || base == 0)
+		return e;
+	/* Not as damage, whose hint would have the last copy wiped. */
+	return err_set(text, ERR_CHECK_FAILED,
+		       "the blocks begin behind height %" PRIu64
+		       ", and no snapshot proves the state. The node starts "
+		       "without one and makes one at its next checkpoint; "
+		       "if its network is lost, copy db to the validators",
+		       base);
+}
+
+static bool pass_record(void *context, struct bytes key, struct bytes record)
+{
+	drop_record(context, key, record);
+	return true;
+}
+
+enum err history_check_chunks(const struct snapshot_file *f,
+			      struct err_text *text)
+{
+	enum err e = snapshot_file_each(f, pass_record, NULL, text);
+
+	if (e != ERR_DATA_DAMAGED)
+		return e;
+	return err_set(
+		text, ERR_CHECK_FAILED,
+		"the node's file " SNAPSHOT_FOLDER "/%" PRIu64
+		" is damaged: stop the node, remove that file and keep db; "
+		"it makes another at its next checkpoint",
+		f->head->header.height);
+}
+
+/* --- What all of it ends in --- */
+
+/* The block says whose signatures count, never the certificate: the state also
+ * has retired sets, and a next one that unproven blocks may have voted in. */
+static enum err check_final_block(struct history *h, struct bytes raw)
+{
+	struct electorate voters = h->voters;
+	struct block_header header;
+	struct certificate c;
+	struct hash digest;
+	struct reader r;
+
+	if (blockstore_header(h->store, &header, h->height))
+		return damaged(h, "it is final, but missing");
+	if (h->height > h->sum->snapshot + h->sum->blocks)
+		return damaged(h, "a block before it is missing");
+	if (header.epoch < voters.epoch &&
+	    ledger_electorate(h->ledger, &voters, header.epoch))
+		return damaged(h, "the validators of its epoch are unknown");
+	reader_init(&r, raw.data, raw.size);
+	certificate_read(&r, &c);
+	if (!reader_done(&r) || c.what.kind != VOTE_FINALIZE ||
+	    c.what.epoch != header.epoch ||
+	    certificate_verify(&c, &voters, &h->genesis, epochs_check_signature,
+			       NULL))
+		return err_set(h->text, ERR_BAD_CERTIFICATE,
+			       "the finalization of block %" PRIu64, h->height);
+	block_digest(&digest, &h->genesis, &header);
+	if (!hash_equal(&digest, &c.what.digest))
+		return damaged(h, "another block is final there");
+	if (h->height > h->sum->final_height)
+		h->sum->final_height = h->height;
+	return ERR_OK;
+}
+
+static bool take_finalization(void *context, struct bytes key,
+			      struct bytes value)
+{
+	struct history *h = context;
+
+	h->height = key_height(key);
+	if (h->height > h->sum->base) /* The snapshot covers the others. */
+		h->error = check_final_block(h, value);
+	return false;
+}
+
+static enum err check_finalization(struct history *h)
+{
+	enum err e =
+		store_last(h->store, (struct bytes){(const uint8_t *)"f", 1},
+			   take_finalization, h, h->text);
+
+	/* A node may have none yet. */
+	if (e == ERR_NOT_FOUND)
+		return ERR_OK;
+	return e ? e : h->error;
+}
+
+static bool refuse_record(void *context, struct bytes key, struct bytes value)
+{
+	struct history *h = context;
+
+	(void)value;
+	h->error = err_set(h->text, ERR_DATA_DAMAGED,
+			   "a record of kind '%c' lies beyond the last block",
+			   key.data[0]);
+	return false;
+}
+
+/* No replay comes by these, and a node would take them for its own. */
+static enum err check_nothing_beyond(struct history *h)
+{
+	const uint64_t next = h->sum->snapshot + h->sum->blocks + 1;
+	const struct store_key from[] = {key_block(next), key_checkpoint(next),
+					 key_term_proof(next), key_events(next),
+					 key_seal(h->voters.epoch + h->sealed)};
+	enum err e = ERR_OK;
+
+	for (size_t i = 0; !e && i < sizeof(from) / sizeof(from[0]); i++)
+		e = store_scan(h->store, (struct bytes){from[i].data, 1},
+			       (struct bytes){from[i].data, from[i].size}, 1,
+			       refuse_record, h, h->text);
+	return e ? e : h->error;
+}
+
+struct summing {
+	struct treestream tree;
+	bool good;
+};
+
+static bool sum_record(void *context, struct bytes key, struct bytes record)
+{
+	struct summing *s = context;
+
+	s->good = treestream_add(&s->tree, key, record, 0);
+	return s->good;
+}
+
+/* The stored records are the state that the blocks make. */
+static enum err check_state(struct history *h)
+{
+	struct summing *s = mem_alloc(sizeof(*s));
+	struct hash stored = {{0}};
+	enum err e = stored_state_each(h->store, sum_record, s, h->text);
+
+	/* Otherwise it is the certified one, which the chunks have made. */
+	if (h->sum->blocks > 0 || h->sum->snapshot == 0)
+		ledger_root(h->ledger, &h->sum->state_root);
+	if (s->good)
+		treestream_root(&s->tree, &stored);
+	free(s);
+	if (e || hash_equal(&stored, &h->sum->state_root))
+		return e;
+	return err_set(h->text, ERR_DATA_DAMAGED,
+		       "the stored state is not the one that the %" PRIu64
+		       " blocks%s make",
+		       h->sum->blocks,
+		       h->sum->snapshot ? " behind the snapshot" : "");
+}
+
+static enum err open_history(struct history *h,
+			     const struct history_order *order)
+{
+	struct block_header header;
+	enum err e = blockstore_base(h->store, &h->sum->base);
+
+	if (e)
+		return err_set(h->text, e,
+			       "where the blocks begin cannot be read");
+	genesis_hash(&h->genesis, order->genesis);
+	if (epochs_first(&h->voters, order->genesis))
+		return err_set(h->text, ERR_GENESIS, "the validators' weights");
+	if (order->snapshot)
+		return open_snapshot(h, order);
+	if (h->sum->base > 0)
+		return err_set(h->text, ERR_DATA_DAMAGED,
+			       "there is neither block 1 nor a snapshot");
+	block_genesis(&header, &h->last, &h->genesis, order->genesis->time_ms);
+	return ledger_new(&h->ledger, order->genesis, &NOWHERE, h->text);
+}
+
+enum err history_check(struct history_summary *out,
+		       const struct history_order *order,
+		       struct progress *progress, struct err_text *text)
+{
+	struct history *h = mem_alloc(sizeof(*h));
+	enum err e;
+
+	memset(out, 0, sizeof(*out));
+	h->store = order->store;
+	h->sum = out;
+	h->text = text;
+	arena_init(&h->batch_arena, CODEC_BATCH_ARENA_BYTES);
+	arena_init(&h->tx_arena, CODEC_TX_ARENA_BYTES);
+	e = blockstore_check_version(h->store, upgrade_spoken(), text);
+	if (!e)
+		e = open_history(h, order);
+	if (!e && order->with_old)
+		e = check_old_blocks(h, progress);
+	if (!e)
+		e = check_blocks(h, progress);
+	if (!e)
+		e = check_finalization(h);
+	if (!e)
+		e = check_state(h);
+	if (!e) /* A node would refuse to start. */
+		e = stored_state_verify(h->store, h->ledger, text);
+	if (!e)
+		e = check_nothing_beyond(h);
+	if (!e && order->with_old)
+		e = closed_ballots_check(&out->closed, h->store, text);
+	ledger_free(&h->ledger);
+	arena_fini(&h->batch_arena);
+	arena_fini(&h->tx_arena);
+	free(h);
+	return e;
+}
+
+/* --- What was checked --- */
+
+void history_put(json_t *o, const struct history_summary *sum)
+{
+	json_put(o, "blocks", json_u64(sum->blocks));
+	json_put(o, "transactions", json_u64(sum->transactions));
+	json_put(o, "checkpoints", json_u64(sum->checkpoints));
+	json_put(o, "epochs", json_u64(sum->epochs));
+	json_put(o, "final_height", json_u64(sum->final_height));
+	json_put(o, "state_root", json_hash(&sum->state_root));
+	json_put(o, "height", json_u64(sum->snapshot + sum->blocks));
+	json_put(o, "first_height", json_u64(sum->base + 1));
+	json_put(o, "snapshot_height", json_u64(sum->snapshot));
+	json_put(o, "linked_blocks", json_u64(sum->old_blocks));
+	json_put(o, "closed_votes", json_u64(sum->closed.votes));
+	json_put(o, "closed_ballots", json_u64(sum->closed.ballots));
+	json_put(o, "lacking_votes", json_u64(sum->closed.lacking));
+}
+
+static const char *figure(const json_t *o, const char *name)
+{
+	return show_count(json_get_number(o, name));
+}
+
+void history_show(const json_t *o)
+{
+	const bool by_snapshot = json_get_number(o, "snapshot_height") > 0;
+	const uint64_t unsigned_blocks = json_get_number(o, "height") -
+					 json_get_number(o, "final_height");
+	const char *good = show_mark(true);
+
+	if (by_snapshot)
+		printf("the snapshot of height %s is the state that its "
+		       "validators certified %s\n",
+		       figure(o, "snapshot_height"), good);
+	if (json_get_number(o, "linked_blocks"))
+		printf("%s blocks from height %s lead to it, with their "
+		       "batches; they were not replayed %s\n",
+		       figure(o, "linked_blocks"), figure(o, "first_height"),
+		       good);
+	printf("%s blocks and %s transactions from the %s on make the stored "
+	       "state %s\n",
+	       figure(o, "blocks"), figure(o, "transactions"),
+	       by_snapshot ? "snapshot" : "genesis", good);
+	printf("final up to height %s by a quorum's signatures, %s checkpoints "
+	       "agree %s\n",
+	       figure(o, "final_height"), figure(o, "checkpoints"), good);
+	if (unsigned_blocks)
+		printf("no certificate here covers the %s behind that\n",
+		       show_some(unsigned_blocks, "block"));
+	if (json_get_number(o, "epochs"))
+		printf("%s ended as their validators signed %s\n",
+		       show_some(json_get_number(o, "epochs"), "epoch"), good);
+	if (json_get_number(o, "closed_votes"))
+		printf("%s ballots of %s are those that were counted %s\n",
+		       figure(o, "closed_ballots"),
+		       show_some(json_get_number(o, "closed_votes"),
+				 "closed vote"),
+		       good);
+	if (json_get_number(o, "lacking_votes"))
+		printf("the ballots of %s are still to be fetched from peers\n",
+		       show_some(json_get_number(o, "lacking_votes"),
+				 "closed vote"));
+	printf("root %s\n", json_get_text(o, "state_root"));
+}

@@ -1,0 +1,62 @@
+/* The history that a node stored, gone through again from the genesis, or from
+ * a snapshot that the validators of its epoch have certified. SPEC backup 4.
+ *
+ * Every block must follow from the one before, every batch must be the one its
+ * block names, every transaction must have the stored outcome when it is
+ * applied anew, every checkpoint must have the root of that state, and the
+ * records of the state must be those that come out at the end. The end of each
+ * epoch must have the signatures of its validators and name the next ones. The
+ * last finalization covers all blocks below it with the signatures of a quorum;
+ * the signatures within are not checked again. Nothing is written. */
+#ifndef BCAI_CLI_HISTORY_H
+#define BCAI_CLI_HISTORY_H
+
+#include "cli/core/render.h"
+#include "db/snapshot_file.h"
+#include "ledger/genesis.h"
+#include "node/sync/closed_ballots.h"
+#include "storage/store.h"
+
+struct history_summary {
+	uint64_t base;
+	uint64_t snapshot;     /* its height; 0: from the genesis */
+	uint64_t old_blocks;   /* up to it, by their links and batches */
+	uint64_t blocks;       /* behind it, applied anew */
+	uint64_t transactions; /* with an outcome */
+	uint64_t checkpoints;
+	uint64_t epochs;       /* that have ended */
+	uint64_t final_height; /* the highest with a quorum's certificate */
+	struct hash state_root;
+	struct closed_ballots_summary closed; /* only `with_old` */
+};
+
+/* All borrowed. */
+struct history_order {
+	struct store *store;
+	const struct genesis *genesis;
+	const struct snapshot_file *snapshot; /* NULL: from the genesis */
+	bool with_old; /* also what the state no longer depends on */
+};
+
+/* ERR_DATA_DAMAGED     what does not follow, and where
+ * ERR_BAD_CERTIFICATE  a certificate is not a quorum's
+ * and those of the store. `progress` counts blocks. */
+enum err history_check(struct history_summary *out,
+		       const struct history_order *order,
+		       struct progress *progress,
+		       struct err_text *text) MUST_USE;
+
+/* The newest in a data directory whose block the store has, or NULL. Errors of
+ * the store; ERR_CHECK_FAILED when it has a base and there is none. */
+enum err history_find_snapshot(struct snapshot_file **out, struct store *store,
+			       const char *data_dir, const struct hash *genesis,
+			       struct err_text *text) MUST_USE;
+/* Of a node's own snapshot. ERR_CHECK_FAILED names file and remedy; ERR_IO. */
+enum err history_check_chunks(const struct snapshot_file *f,
+			      struct err_text *text) MUST_USE;
+
+/* What was checked: into an answer, and from that for people. */
+void history_put(json_t *o, const struct history_summary *sum);
+void history_show(const json_t *o);
+
+#endif

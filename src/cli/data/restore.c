@@ -1,0 +1,379 @@
+/* Whether a backup may go into this data directory, and with which key. No sign
+ * log is written here but that of a key made here. SPEC backup 6. */
+#include "cli/data/backup_verify.h"
+
+#include "backup/secrets.h"
+#include "backup/unpack.h"
+#include "base/clock.h"
+#include "cli/data/db_check.h"
+#include "cli/setup/data_dir.h"
+#include "cli/setup/setup.h"
+#include "crypto/key_file.h"
+#include "node/api/backup_stream.h"
+
+#include <pthread.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define NODE_KEY  "keys/node.key"
+#define SIGN_LOG  "keys/sign.log"
+#define OLD_STORE "db/" UNPACK_OLD_FOLDER
+
+/* --- What is there --- */
+
+static enum err check_network(const struct cli *cli, const struct hash *genesis,
+			      struct err_text *text)
+{
+	struct hash found;
+	enum err e;
+
+	if (!file_is_there(cli->data_dir, "genesis.json"))
+		return ERR_OK;
+	e = data_dir_genesis(cli, &found, text);
+	if (!e && !hash_equal(&found, genesis))
+		return err_set(
+			text, ERR_DATA_OTHER_NETWORK,
+			"genesis.json in %.150s is not that of the backup",
+			cli->data_dir);
+	return cli_flag(cli, "replace") ? ERR_OK : e;
+}
+
+static enum err check_room(const struct cli *cli, struct err_text *text)
+{
+	const char *dir = cli->data_dir;
+	char log[FILE_PATH_BYTES];
+
+	if (!file_path(log, dir, SIGN_LOG) && signlog_has_moved(log))
+		return err_set(text, ERR_KEY_MOVED, "validator export took it");
+	if (file_is_there(dir, "db/CURRENT") && !cli_flag(cli, "replace"))
+		return err_set(
+			text, ERR_FILE_EXISTS,
+			"%.150s has a node's store; --replace puts it aside",
+			dir);
+	if (file_is_there(dir, OLD_STORE))
+		return err_set(
+			text, ERR_FILE_EXISTS,
+			"%.150s/" OLD_STORE
+			" has the store that an earlier restore put aside",
+			dir);
+	return ERR_OK;
+}
+
+/* What can be refused before a large file is read. It makes no folder, and is
+ * asked again under the lock that the restore holds. */
+static enum err check_early(const struct cli *cli, struct err_text *text)
+{
+	struct data_lock *lock = NULL;
+	enum err e;
+
+	if (!file_is_there(cli->data_dir, "db") ||
+	    backup_check_restored(cli->data_dir, NULL))
+		return ERR_OK;
+	e = data_lock_take(&lock, cli->data_dir, text);
+	data_lock_release(&lock);
+	return e ? e : check_room(cli, text);
+}
+
+/* Under any passphrase. */
+static bool is_same_key(const char *path, struct bytes file)
+{
+	struct key_file keys[2];
+	struct bytes there;
+	uint8_t *data;
+	bool same;
+
+	if (file_read(&data, &there.size, path, KEY_FILE_MAX, NULL))
+		return false;
+	there.data = data;
+	same = !key_file_decode(&keys[0], there.data, there.size) &&
+	       !key_file_decode(&keys[1], file.data, file.size) &&
+	       keys[0].kind == keys[1].kind &&
+	       (keys[0].kind == KEY_ED25519
+			? public_key_equal(&keys[0].public_key,
+					   &keys[1].public_key)
+			: evm_address_equal(&keys[0].address,
+					    &keys[1].address));
+	secret_wipe(keys, sizeof(keys));
+	backup_secrets_forget(&there);
+	return same;
+}
+
+static enum err check_keys(const char *dir, struct bytes secrets,
+			   struct err_text *text)
+{
+	char name[FILE_PATH_BYTES], path[FILE_PATH_BYTES];
+	struct bytes key, file;
+	struct reader r;
+
+	reader_init(&r, secrets.data, secrets.size);
+	while (backup_record_read(&r, &key, &file)) {
+		snprintf(name, sizeof(name), "%.*s", (int)key.size,
+			 (const char *)key.data);
+		if (strcmp(name, BACKUP_CONFIG_NAME) != 0 &&
+		    file_is_there(dir, name) && !file_path(path, dir, name) &&
+		    !is_same_key(path, file))
+			return err_set(
+				text, ERR_KEY_EXISTS,
+				"%.150s is not the key in the backup: move it "
+				"away, or keep it with --without-keys",
+				path);
+	}
+	return ERR_OK;
+}
+
+/* A sign log that has lost its key waits for that one. */
+static enum err check_log(const char *dir, const struct checked_backup *b,
+			  struct err_text *text)
+{
+	const struct signlog_identity is = {b->file->about.genesis,
+					    b->file->about.node};
+	char log[FILE_PATH_BYTES];
+	enum err e = file_path(log, dir, SIGN_LOG);
+
+	if (e || !file_is_there(dir, SIGN_LOG) || file_is_there(dir, NODE_KEY))
+		return e;
+	if (b->secrets.size > 0 &&
+	    signlog_check(log, &is, NULL) != ERR_DATA_OTHER_KEY)
+		return ERR_OK;
+	return err_set(text, ERR_FILE_EXISTS,
+		       "%.150s is of a key that was here before: put that key "
+		       "back, or move its log away",
+		       log);
+}
+
+static enum err read_key(const char *dir, struct public_key *out,
+			 struct err_text *text)
+{
+	char keys[FILE_PATH_BYTES];
+	struct key_info info = {.encrypted = false};
+	enum err e = file_path(keys, dir, "keys");
+
+	if (!e)
+		e = keystore_info(&info, keys, "node", text);
+	*out = info.public_key;
+	return e;
+}
+
+static enum err check_place(struct cli *cli, struct checked_backup *b,
+			    struct err_text *text)
+{
+	struct public_key key;
+	enum err e = check_network(cli, &b->file->about.genesis, text);
+
+	if (!e)
+		e = check_room(cli, text);
+	if (!e && file_is_there(cli->data_dir, NODE_KEY))
+		e = read_key(cli->data_dir, &key, text);
+	if (!e && b->file->parts[BACKUP_SECRETS].size > 0 &&
+	    !cli_flag(cli, "without-keys"))
+		e = checked_backup_unlock(b, cli, text);
+	if (e == ERR_KEY_NO_PASSPHRASE)
+		return err_set(text, e,
+			       "the backup holds keys; --without-keys restores "
+			       "the rest");
+	if (!e)
+		e = check_keys(cli->data_dir, b->secrets, text);
+	return e ? e : check_log(cli->data_dir, b, text);
+}
+
+/* --- Restoring --- */
+
+static enum err make_key(const char *stage, const struct passphrase *passphrase,
+			 struct err_text *text)
+{
+	struct secret_key *key = secret_key_new();
+	char keys[FILE_PATH_BYTES];
+	enum err e = file_path(keys, stage, "keys");
+
+	if (!e)
+		e = setup_node_key(keys, key, passphrase, text);
+	secret_key_free(&key);
+	return e;
+}
+
+/* A thread writes the data aside while the backup is being proven. */
+struct fill {
+	const char *dir;
+	const struct backup_file *file;
+	char stage[FILE_PATH_BYTES];
+	atomic_bool proven, refuted;
+	struct progress progress; /* shown once that of the proof has ended */
+	enum err error;
+	struct err_text text;
+};
+
+static enum err watch_fill(void *context, const struct backup_piece *piece,
+			   struct err_text *text)
+{
+	struct fill *f = context;
+
+	if (atomic_load(&f->proven))
+		return backup_progress(&f->progress, piece, text);
+	return atomic_load(&f->refuted) ? ERR_CHECK_FAILED : ERR_OK;
+}
+
+static void *run_fill(void *context)
+{
+	struct fill *f = context;
+
+	f->error =
+		unpack_fill(f->stage, f->dir, f->file, watch_fill, f, &f->text);
+	return NULL;
+}
+
+static enum err prove_and_fill(const struct cli *cli, struct checked_backup *b,
+			       struct fill *f, struct err_text *text)
+{
+	struct progress *p = &f->progress;
+	pthread_t thread;
+	enum err e;
+
+	progress_begin(p, cli, "restoring", "MB", b->file->size / BACKUP_MB);
+	if (pthread_create(&thread, NULL, run_fill, f) != 0)
+		return err_set(text, ERR_NO_MEMORY, "no thread could be made");
+	e = checked_backup_prove(b, cli, false, text);
+	atomic_store(e ? &f->refuted : &f->proven, true);
+	pthread_join(thread, NULL);
+	backup_progress_end(p, f->error ? p->shown : p->total);
+	if (!e && f->error)
+		e = err_set(text, f->error, "%s", f->text.text);
+	return e;
+}
+
+static enum err unpack(struct cli *cli, struct checked_backup *b,
+		       struct err_text *text)
+{
+	const char *dir = cli->data_dir;
+	const bool needs_key =
+		b->secrets.size == 0 && !file_is_there(dir, NODE_KEY);
+	struct passphrase *passphrase = NULL;
+	struct fill fill = {.dir = dir, .file = b->file};
+	enum err e = ERR_OK;
+
+	if (needs_key)
+		e = setup_passphrase(cli, &passphrase,
+				     "Passphrase for the node's key: ", text);
+	if (!e)
+		e = prove_and_fill(cli, b, &fill, text);
+	if (!e)
+		e = unpack_settings(fill.stage, b->file->about.config,
+				    b->secrets, text);
+	if (!e && needs_key)
+		e = make_key(fill.stage, passphrase, text);
+	passphrase_free(&passphrase);
+	if (e && unpack_drop(dir, NULL))
+		cli_note(cli, "what was written stays until the next start or "
+			      "restore");
+	return e ? e : unpack_commit(dir, &b->file->hash, text);
+}
+
+static enum err restore(struct cli *cli, struct checked_backup *b,
+			struct err_text *text)
+{
+	struct data_lock *lock = NULL;
+	struct hash finished = {{0}};
+	bool is_done;
+	enum err e = setup_folder(cli->data_dir, text);
+
+	if (!e)
+		e = data_lock_take(&lock, cli->data_dir, text);
+	if (!e)
+		e = unpack_recover(cli->data_dir, &finished, text);
+	if (!e && !hash_is_zero(&finished))
+		cli_note(cli, "a restore that had broken off is finished now");
+	is_done = hash_equal(&finished, &b->file->hash);
+	if (!e && !is_done)
+		e = check_place(cli, b, text);
+	if (!e)
+		e = is_done ? checked_backup_prove(b, cli, false, text)
+			    : unpack(cli, b, text);
+	data_lock_release(&lock);
+	return e;
+}
+
+/* --- What came of it --- */
+
+static bool has_cut_urls(const char *dir, const struct backup_about *about)
+{
+	char path[FILE_PATH_BYTES];
+	uint8_t *data;
+	size_t size;
+	bool has;
+
+	if (about->urls_cut == 0 || file_path(path, dir, BACKUP_CONFIG_NAME) ||
+	    file_read(&data, &size, path, BACKUP_CONFIG_BYTES_MAX, NULL))
+		return false;
+	has = size == about->config.size &&
+	      memcmp(data, about->config.data, size) == 0;
+	free(data);
+	return has;
+}
+
+static bool says(const json_t *o, const char *name)
+{
+	return json_is_true(json_object_get(o, name));
+}
+
+static void show_restored(struct cli *cli, const json_t *o)
+{
+	const char *dir = cli->data_dir, *node = json_get_text(o, "node_id");
+	const bool same = strcmp(node, json_get_text(o, "made_by")) == 0;
+
+	checked_backup_show(cli, o);
+	printf("\n%s is restored as node %s\n", dir, node);
+	if (!same)
+		puts("that is not the node of the backup: see that config.yaml "
+		     "has its own addresses");
+	if (!says(o, "has_sign_log"))
+		printf("it has no sign log, so it follows and does not "
+		       "validate; for a validator, once no\nother machine has "
+		       "its key: bcai-gov --data-dir %s key recall\n",
+		       dir);
+	else if (same)
+		puts("its sign log is the one that was there");
+	if (says(o, "lacks_credentials"))
+		puts("the URLs in config.yaml have lost passwords, paths and "
+		     "queries: put them back");
+	if (says(o, "replaced"))
+		printf("the old store is in %s/" OLD_STORE
+		       ": remove it when the node runs\n",
+		       dir);
+	printf("start it: bcai-govd --data-dir %s\n", dir);
+}
+
+int cmd_RESTORE(struct cli *cli)
+{
+	const uint64_t began_us = clock_mono_us();
+	const char *dir = cli->data_dir;
+	struct checked_backup *b = NULL;
+	struct err_text text = {""};
+	struct public_key node;
+	json_t *o = NULL;
+	enum err e = stopped_node_check_user(dir, &text);
+
+	signal(SIGXFSZ, SIG_IGN);
+	if (!e)
+		e = check_early(cli, &text);
+	if (!e)
+		e = checked_backup_open(&b, cli, cli->words[0], -1, &text);
+	if (!e)
+		e = restore(cli, b, &text);
+	if (!e)
+		e = read_key(dir, &node, &text);
+	if (!e) {
+		o = checked_backup_answer(b, cli->words[0], began_us);
+		json_put(o, "dir", json_text(dir, strlen(dir)));
+		json_put(o, "node_id", json_key(&node));
+		json_put(o, "has_sign_log",
+			 json_boolean(file_is_there(dir, SIGN_LOG)));
+		json_put(o, "lacks_credentials",
+			 json_boolean(has_cut_urls(dir, &b->file->about)));
+		json_put(o, "replaced",
+			 json_boolean(file_is_there(dir, OLD_STORE)));
+	}
+	checked_backup_close(&b);
+	return e ? cli_fail_code(cli, e, text.text)
+		 : cli_emit(cli, o, show_restored);
+}

@@ -1,0 +1,389 @@
+#include "cli/evm/chain_client.h"
+
+#include "admin/json.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "chain/abi.h"
+#include "chain/blocking.h"
+#include "chain/values.h"
+#include "cli/evm/chain_config.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define LAG_LOOK_MS 250u
+#define LAG_MS_MOST 60000u
+
+#define FEE_CAP_GWEI	 500u
+#define FEE_CAP_GWEI_MAX 1000000u /* as the configuration takes it */
+
+struct chain_client {
+	struct chain_blocking link;
+	uint64_t reached; /* no older state is read */
+	uint64_t head;	  /* at the last fresh answer */
+	struct fee_market market;
+	uint64_t fee_cap_gwei;
+};
+
+/* ---- Questions ---- */
+
+enum err chain_client_ask_once(struct chain_client *c, json_t **result,
+			       const char *method, json_t *params,
+			       struct err_text *text)
+{
+	return chain_ask_once(&c->link, result, method, params, text);
+}
+
+enum err chain_client_ask(struct chain_client *c, json_t **result,
+			  const char *method, json_t *params,
+			  struct err_text *text)
+{
+	return chain_ask(&c->link, result, method, params, text);
+}
+
+enum err chain_client_each(struct chain_client *c, json_t **results,
+			   json_t *questions, struct err_text *text)
+{
+	return chain_client_ask(c, results, NULL, questions, text);
+}
+
+static enum err no_answer(const char *method, struct err_text *text)
+{
+	return err_set(text, ERR_CHAIN_ANSWER, "to %s", method);
+}
+
+enum err chain_client_ask_fresh(struct chain_client *c, json_t **result,
+				const char *method, json_t *params,
+				struct err_text *text)
+{
+	uint64_t deadline = clock_mono_ms() + LAG_MS_MOST;
+	enum err e = ERR_OK;
+
+	*result = NULL;
+	while (!e && !*result) {
+		json_t *both;
+
+		e = chain_client_each(c, &both,
+				      json_pack("[[s[]][sO]]",
+						"eth_blockNumber", method,
+						params),
+				      text);
+		if (e)
+			break;
+		if (!json_read_quantity(&c->head, json_array_get(both, 0)))
+			e = no_answer("eth_blockNumber", text);
+		else if (c->head >= c->reached)
+			*result = json_incref(json_array_get(both, 1));
+		else if (clock_mono_ms() > deadline)
+			e = err_set(text, ERR_CHAIN_ANSWER,
+				    "it has gone back from block %" PRIu64
+				    " to %" PRIu64,
+				    c->reached, c->head);
+		else
+			clock_sleep_ms(LAG_LOOK_MS);
+		json_decref(both);
+	}
+	json_decref(params);
+	return e;
+}
+
+/* A question about the newest state. */
+static enum err ask_state(struct chain_client *c, json_t **result,
+			  const char *method, json_t *params,
+			  struct err_text *text)
+{
+	enum err e;
+
+	if (c->reached == 0)
+		return chain_client_ask(c, result, method, params, text);
+	e = chain_client_ask_fresh(c, result, method, params, text);
+	return e ? e : chain_result_error(*result, text);
+}
+
+void chain_client_reached(struct chain_client *c, uint64_t block)
+{
+	if (block > c->reached)
+		c->reached = block;
+}
+
+unsigned chain_client_batch_max(const struct chain_client *c)
+{
+	struct chain_rpc_status status;
+
+	chain_rpc_status(c->link.rpc, &status);
+	return status.batch_max;
+}
+
+static void open_rpc(struct chain_client *c, const char *url, uint64_t chain)
+{
+	struct chain_rpc_config config = {
+		.chain = chain, .url = {url}, .url_count = 1};
+
+	c->link.rpc = chain_rpc_new(c->link.loop, &config);
+}
+
+enum err chain_client_open(struct chain_client **out, const char *url,
+			   uint64_t chain, struct err_text *text)
+{
+	struct chain_client *c = mem_alloc(sizeof(*c));
+	struct chain_rpc_status status;
+	json_t *result;
+	enum err e;
+
+	c->fee_cap_gwei = FEE_CAP_GWEI;
+	c->link.loop = ev_loop_new(EVFLAG_AUTO);
+	open_rpc(c, url, chain);
+	e = chain_client_ask(c, &result, "eth_chainId", json_array(), text);
+	json_decref(result);
+	if (e == ERR_CHAIN_WRONG_ID && chain == 0) {
+		/* No chain has the id 0: now we know which this is. */
+		chain_rpc_status(c->link.rpc, &status);
+		chain_rpc_free(&c->link.rpc);
+		open_rpc(c, url, status.seen_id);
+		e = ERR_OK;
+	}
+	if (e)
+		chain_client_close(&c);
+	*out = c;
+	return e;
+}
+
+enum err chain_client_take_options(struct chain_client *c,
+				   const struct cli *cli, struct err_text *text)
+{
+	if (!cli_takes(cli, "fee-cap-gwei"))
+		return ERR_OK;
+	return cli_number(cli, "fee-cap-gwei", FEE_CAP_GWEI_MAX,
+			  &c->fee_cap_gwei, text);
+}
+
+uint64_t chain_client_fee_cap_gwei(const struct chain_client *c)
+{
+	return c->fee_cap_gwei;
+}
+
+enum err chain_client_open_known(struct chain_client **out, struct cli *cli,
+				 const json_t *chain, struct err_text *text)
+{
+	const char *given = cli_option(cli, "endpoint");
+	uint64_t id = json_get_number(chain, "chain");
+	char path[FILE_PATH_BYTES], url[2048] = "";
+	enum err e;
+
+	*out = NULL;
+	if (!given && (file_path(path, cli->data_dir, "config.yaml") ||
+		       !chain_config_end_point(url, sizeof(url), path, id)))
+		snprintf(url, sizeof(url), "%s",
+			 json_get_text(chain, "endpoint"));
+	if (!given && !url[0])
+		return err_set(text, ERR_CHAIN_UNREACHABLE,
+			       "this node has none; name one with --endpoint");
+	e = chain_client_open(out, given ? given : url, id, text);
+	if (!e)
+		e = chain_client_take_options(*out, cli, text);
+	if (e)
+		chain_client_close(out);
+	return e;
+}
+
+const json_t *chain_client_main(const json_t *chains)
+{
+	const json_t *c;
+	size_t i;
+
+	json_array_foreach (chains, i, c)
+		if (json_get_flag(c, "main"))
+			return c;
+	return NULL;
+}
+
+void chain_client_close(struct chain_client **pc)
+{
+	struct chain_client *c = *pc;
+
+	if (!c)
+		return;
+	chain_rpc_free(&c->link.rpc);
+	ev_loop_destroy(c->link.loop);
+	free(c);
+	*pc = NULL;
+}
+
+uint64_t chain_client_id(const struct chain_client *c)
+{
+	return chain_rpc_chain(c->link.rpc);
+}
+
+/* ---- Reading ---- */
+
+/* As the node's own requests have it: bytes, whose digits check nothing. */
+static json_t *account_data(const struct evm_address *a)
+{
+	return json_data(a->b, EVM_ADDRESS_BYTES);
+}
+
+enum err chain_client_read(struct chain_client *c, struct bytes *out,
+			   const struct evm_address *to, struct bytes data,
+			   struct err_text *text)
+{
+	json_t *call = json_object(), *result;
+	enum err e;
+
+	json_put(call, "to", account_data(to));
+	json_put(call, "data", json_data(data.data, data.size));
+	e = ask_state(c, &result, "eth_call", json_pack("[os]", call, "latest"),
+		      text);
+	*out = (struct bytes){NULL, 0};
+	if (!e && !json_read_bytes(out, result))
+		e = no_answer("eth_call", text);
+	json_decref(result);
+	return e;
+}
+
+enum err chain_client_word(struct chain_client *c, struct hash *out,
+			   const struct evm_address *to, const char *signature,
+			   struct err_text *text)
+{
+	uint8_t selector[ABI_SELECTOR_BYTES];
+	struct bytes answer;
+	enum err e;
+
+	abi_selector(selector, signature);
+	e = chain_client_read(c, &answer, to,
+			      (struct bytes){selector, sizeof(selector)}, text);
+	if (!e && answer.size != HASH_BYTES)
+		e = err_set(text, ERR_CHAIN_CONTRACTS, "no %s there",
+			    signature);
+	if (!e)
+		memcpy(out->b, answer.data, HASH_BYTES);
+	free((void *)(uintptr_t)answer.data);
+	return e;
+}
+
+/* Of an account, at the newest block. */
+static enum err ask_account(struct chain_client *c, json_t **result,
+			    const char *method,
+			    const struct evm_address *account,
+			    struct err_text *text)
+{
+	return ask_state(c, result, method,
+			 json_pack("[os]", account_data(account), "latest"),
+			 text);
+}
+
+enum err chain_client_code(struct chain_client *c, struct bytes *out,
+			   const struct evm_address *account,
+			   struct err_text *text)
+{
+	json_t *result;
+	enum err e = ask_account(c, &result, "eth_getCode", account, text);
+
+	*out = (struct bytes){NULL, 0};
+	if (!e && !json_read_bytes(out, result))
+		e = no_answer("eth_getCode", text);
+	json_decref(result);
+	return e;
+}
+
+enum err chain_client_code_hash(struct chain_client *c, struct hash *out,
+				const struct evm_address *account,
+				struct err_text *text)
+{
+	struct bytes code;
+	enum err e = chain_client_code(c, &code, account, text);
+
+	memset(out, 0, sizeof(*out));
+	if (!e && code.size > 0)
+		keccak256(out, code.data, code.size);
+	free((void *)(uintptr_t)code.data);
+	return e;
+}
+
+enum err chain_client_behind_proxy(struct chain_client *c,
+				   struct evm_address *out,
+				   const struct evm_address *proxy,
+				   struct err_text *text)
+{
+	static const char SLOT[] = "0x360894a13ba1a3210667c828492db98dca3e2076"
+				   "cc3735a920a3ca505d382bbc";
+	json_t *result;
+	struct hash word;
+	enum err e = ask_state(
+		c, &result, "eth_getStorageAt",
+		json_pack("[oss]", account_data(proxy), SLOT, "latest"), text);
+
+	if (!e && !json_read_data(word.b, HASH_BYTES, result))
+		e = no_answer("eth_getStorageAt", text);
+	if (!e)
+		memcpy(out->b, word.b + HASH_BYTES - EVM_ADDRESS_BYTES,
+		       EVM_ADDRESS_BYTES);
+	json_decref(result);
+	return e;
+}
+
+enum err chain_client_balance(struct chain_client *c, struct u256 *wei,
+			      const struct evm_address *account,
+			      struct err_text *text)
+{
+	json_t *result;
+	enum err e = ask_account(c, &result, "eth_getBalance", account, text);
+
+	if (!e && !json_read_u256(wei, result))
+		e = no_answer("eth_getBalance", text);
+	json_decref(result);
+	return e;
+}
+
+enum err chain_client_nonce(struct chain_client *c, uint64_t *nonce,
+			    const struct evm_address *account,
+			    struct err_text *text)
+{
+	json_t *result;
+	enum err e = chain_client_ask_fresh(
+		c, &result, "eth_getTransactionCount",
+		json_pack("[os]", account_data(account), "latest"), text);
+
+	if (!e)
+		e = chain_result_error(result, text);
+	if (!e && !json_read_quantity(nonce, result))
+		e = no_answer("eth_getTransactionCount", text);
+	if (!e)
+		chain_client_reached(c, c->head);
+	json_decref(result);
+	return e;
+}
+
+/* ---- Prices ---- */
+
+enum err chain_client_ask_prices(struct chain_client *c, struct bytes data,
+				 struct err_text *text)
+{
+	json_t *questions = json_array(), *results;
+	enum err e;
+
+	fee_market_ask(&c->market, questions, data);
+	e = chain_client_each(c, &results, questions, text);
+	if (!e)
+		e = fee_market_read(&c->market, results, 0, text);
+	json_decref(results);
+	return e;
+}
+
+struct fee_market *chain_client_market(struct chain_client *c)
+{
+	return &c->market;
+}
+
+enum err chain_client_reckon(struct chain_client *c, unsigned __int128 *fee_wei,
+			     uint64_t gas, struct bytes data,
+			     struct err_text *text)
+{
+	uint64_t allowed;
+	enum err e = chain_client_ask_prices(c, data, text);
+
+	*fee_wei = (unsigned __int128)gas * fee_market_price(&c->market) +
+		   fee_market_l1_wei(&c->market, data.size);
+	return e ? e : fee_market_gas(&c->market, &allowed, gas, text);
+}

@@ -1,0 +1,276 @@
+#include "cli/evm/chain_config.h"
+
+#include "base/arena.h"
+#include "base/files.h"
+#include "base/text.h"
+#include "config/config_file.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define KEY "main_chain:"
+
+static const char *next_line(const char *at)
+{
+	at += strcspn(at, "\n");
+	return *at ? at + 1 : at;
+}
+
+static void put_address(FILE *out, int indent, const char *key,
+			const struct evm_address *a)
+{
+	char text[EVM_ADDRESS_TEXT_BYTES];
+
+	evm_address_format(text, a);
+	fprintf(out, "%*s%s: \"%s\"\n", indent + 2, "", key, text);
+}
+
+void chain_section_write(FILE *out, int indent, const struct chain_section *s)
+{
+	const int in = indent + 2;
+
+	fprintf(out, "%*s- chain_id: %" PRIu64 "\n%*sendpoints:\n%*s- \"",
+		indent, "", s->chain, in, "", in + 2, "");
+	for (const char *at = s->end_point; *at; at++) {
+		if (*at == '"' || *at == '\\')
+			fputc('\\', out);
+		fputc(*at, out);
+	}
+	fputs("\"\n", out);
+	put_address(out, indent, "gateway", &s->contracts.gateway);
+	put_address(out, indent, "treasury", &s->contracts.treasury);
+	put_address(out, indent, "vault", &s->contracts.vault);
+	put_address(out, indent, "parameters", &s->contracts.parameters);
+	put_address(out, indent, "token", &s->contracts.token);
+	fprintf(out, "%*spayer: %s\n%*sstart_block: %" PRIu64 "\n", in, "",
+		s->payer, in, "", s->start_block);
+	if (s->finality_depth)
+		fprintf(out, "%*sfinality_depth: %" PRIu64 "\n", in, "",
+			s->finality_depth);
+	for (const char *at = s->more; at && *at; at = next_line(at))
+		fprintf(out, "%*s%.*s\n", in, "", (int)strcspn(at, "\n"), at);
+}
+
+/* ---- Where it goes ---- */
+
+/* The line that begins the list; NULL when there is none. */
+static const char *find_list(const char *file)
+{
+	for (const char *at = file; *at; at = next_line(at))
+		if (strncmp(at, KEY, strlen(KEY)) == 0)
+			return at;
+	return NULL;
+}
+
+/* A key at the margin ends the list; a comment or an entry does not. */
+static bool ends_list(const char *line)
+{
+	return !strchr(" \t\r\n#-", line[0]);
+}
+
+/* Where the entries of the list begin: a new one must, too. */
+static int entry_indent(const char *list)
+{
+	for (const char *at = next_line(list); *at && !ends_list(at);
+	     at = next_line(at)) {
+		size_t blanks = strspn(at, " ");
+
+		if (at[blanks] == '-')
+			return (int)blanks;
+	}
+	return 2;
+}
+
+/* ---- What is there ---- */
+
+static const struct config_chain *find_chain(const struct config_set *set,
+					     uint64_t chain)
+{
+	const struct config *c = config_get(set);
+
+	for (unsigned i = 0; i < c->main_chain_count; i++)
+		if (c->main_chain[i]->chain_id == chain)
+			return c->main_chain[i];
+	return NULL;
+}
+
+/* Whether the chain may be added to this file; *there when it has been. */
+static enum err check_file(const char *path, const struct chain_section *s,
+			   bool *there, struct err_text *text)
+{
+	char gateway[EVM_ADDRESS_TEXT_BYTES];
+	struct config_set *set = config_new();
+	const struct config_chain *old = NULL;
+	enum err e = config_load_file(set, path, text);
+
+	if (!e)
+		old = find_chain(set, s->chain);
+	*there = old && memcmp(&old->contracts, &s->contracts,
+			       sizeof(s->contracts)) == 0;
+	if (old && !*there) {
+		evm_address_format(gateway, &old->contracts.gateway);
+		e = err_set(text, ERR_CONFIG,
+			    "%s: chain %" PRIu64 " stands there with the "
+			    "gateway %s; take it out first",
+			    path, s->chain, gateway);
+	}
+	config_free(&set);
+	return e;
+}
+
+const struct config_chain *chain_config_read(struct config_set *set,
+					     const char *path, uint64_t chain)
+{
+	struct err_text unused;
+
+	return config_load_file(set, path, &unused) ? NULL
+						    : find_chain(set, chain);
+}
+
+bool chain_config_has_other_first(const char *path, uint64_t chain)
+{
+	struct config_set *set = config_new();
+	const struct config *c = config_get(set);
+	struct err_text unused;
+	bool has = !config_load_file(set, path, &unused) &&
+		   c->main_chain_count > 0 &&
+		   c->main_chain[0]->chain_id != chain;
+
+	config_free(&set);
+	return has;
+}
+
+bool chain_config_end_point(char *out, size_t size, const char *path,
+			    uint64_t chain)
+{
+	struct config_set *set = config_new();
+	const struct config_chain *c = chain_config_read(set, path, chain);
+
+	if (c)
+		snprintf(out, size, "%s", c->endpoints[0]);
+	config_free(&set);
+	return c != NULL;
+}
+
+/* Only lines can be added to. */
+static enum err check_list(const char *list, struct err_text *text)
+{
+	const char *value = list + strlen(KEY);
+
+	value += strspn(value, " \t\r");
+	if (strchr("\n#", *value) || strncmp(value, "[]", 2) == 0)
+		return ERR_OK;
+	return err_set(text, ERR_CONFIG,
+		       "main_chain stands there in brackets: write it as "
+		       "lines, or add the chain by hand");
+}
+
+/* The file, "" when there is none; the caller frees. *there when the chain has
+ * been added. */
+static enum err read_old(char **old, const char *path,
+			 const struct chain_section *s, bool *there,
+			 struct err_text *text)
+{
+	const char *list;
+	enum err e = text_read(old, path, CONFIG_FILE_BYTES, text);
+
+	*there = false;
+	if (e == ERR_NOT_FOUND) {
+		*old = mem_copy("", 1);
+		return ERR_OK;
+	}
+	if (!e)
+		e = check_file(path, s, there, text);
+	list = e ? NULL : find_list(*old);
+	return list && !*there ? check_list(list, text) : e;
+}
+
+/* A file is replaced by a new one beside it. */
+static enum err check_folder(const char *path, struct err_text *text)
+{
+	const char *slash = strrchr(path, '/');
+	char folder[FILE_PATH_BYTES] = ".";
+
+	if (slash)
+		snprintf(folder, sizeof(folder), "%.*s",
+			 (int)(slash - path + 1), path);
+	return access(folder, W_OK) == 0
+		       ? ERR_OK
+		       : file_fail(text, errno, "write to folder", folder);
+}
+
+enum err chain_config_check(const char *path, uint64_t chain,
+			    struct err_text *text)
+{
+	const struct chain_section unmade = {.chain = chain};
+	char target[FILE_PATH_BYTES], *old = NULL;
+	bool there;
+	enum err e = read_old(&old, path, &unmade, &there, text);
+
+	free(old);
+	config_file_target(target, path);
+	return e ? e : check_folder(target, text);
+}
+
+/* ---- The new file ---- */
+
+static void write_part(FILE *out, const char *from, const char *end)
+{
+	fwrite(from, 1, (size_t)(end - from), out);
+	if (end > from && end[-1] != '\n')
+		fputc('\n', out);
+}
+
+/* Behind the last entry: the first is the main chain. Comments and blank lines
+ * below it belong to what follows. */
+static const char *list_end(const char *list)
+{
+	const char *end = next_line(list);
+
+	for (const char *at = end; *at && !ends_list(at); at = next_line(at))
+		if (at[strspn(at, " \t\r")] != '\n' && at[0] != '#')
+			end = next_line(at);
+	return end;
+}
+
+static void write_file(FILE *out, const char *old, const char *list,
+		       const struct chain_section *s)
+{
+	const char *end = list ? list : old + strlen(old);
+	const char *rest = list ? list_end(list) : end;
+	const char *brackets = list ? strstr(list, "[]") : NULL;
+
+	write_part(out, old, end);
+	if (!list || (brackets && brackets < next_line(list)))
+		fputs(KEY "\n", out);
+	else
+		write_part(out, list, rest);
+	chain_section_write(out, list ? entry_indent(list) : 2, s);
+	fputs(rest, out);
+}
+
+enum err chain_config_add(const char *path, const struct chain_section *s,
+			  bool *added, struct err_text *text)
+{
+	char *data = NULL, *old = NULL;
+	size_t size = 0;
+	bool there;
+	FILE *out;
+	enum err e = read_old(&old, path, s, &there, text);
+
+	*added = false;
+	out = e || there ? NULL : open_memstream(&data, &size);
+	if (out) {
+		write_file(out, old, find_list(old), s);
+		fclose(out);
+		e = config_file_replace(
+			path, (struct bytes){(uint8_t *)data, size}, text);
+		*added = !e;
+	}
+	free(data);
+	free(old);
+	return e;
+}

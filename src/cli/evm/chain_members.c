@@ -1,0 +1,160 @@
+#include "cli/evm/chain_members.h"
+
+#include "base/sheet.h"
+#include "cli/core/render.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FILE_MAX (1u << 20)
+
+enum err members_add(struct members *m, const struct evm_address *address,
+		     uint64_t weight, struct err_text *text)
+{
+	char shown[EVM_ADDRESS_TEXT_BYTES];
+	uint32_t at = m->count;
+
+	evm_address_format(shown, address);
+	if (m->count == LIMIT_VALIDATORS)
+		return err_set(text, ERR_USAGE, "more than %u validators",
+			       LIMIT_VALIDATORS);
+	if (weight == 0 || evm_address_is_zero(address))
+		return err_set(text, ERR_USAGE,
+			       "%s has the weight %" PRIu64
+			       "; neither may be zero",
+			       shown, weight);
+	while (at > 0 &&
+	       evm_address_compare(&m->list[at - 1].address, address) >= 0)
+		at--;
+	if (at < m->count && evm_address_equal(&m->list[at].address, address))
+		return err_set(text, ERR_USAGE, "%s is there twice", shown);
+	memmove(&m->list[at + 1], &m->list[at],
+		(m->count - at) * sizeof(m->list[0]));
+	m->list[at] = (struct chain_member){*address, weight};
+	m->count++;
+	return ERR_OK;
+}
+
+enum { ADDRESS, WEIGHT, COLUMN_COUNT };
+
+static enum err read_row(struct members *m, const struct sheet *sheet,
+			 size_t row, struct err_text *text)
+{
+	struct evm_address address;
+	struct err_text why;
+	uint64_t weight;
+	enum err e = sheet_number(sheet, &weight, row, WEIGHT, 0, text);
+
+	if (e)
+		return e;
+	if (!evm_address_parse(&address, sheet_cell(sheet, row, ADDRESS)))
+		return sheet_fail(sheet, row, text,
+				  "an address is 0x and 40 hex digits, in the "
+				  "right mixture of cases or in one");
+	if (members_add(m, &address, weight, &why))
+		return sheet_fail(sheet, row, text, "%s", why.text);
+	return ERR_OK;
+}
+
+enum err members_read(struct members *m, const char *path,
+		      struct err_text *text)
+{
+	static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
+		[ADDRESS] = {"address", SHEET_REQUIRED | SHEET_FILLED},
+		[WEIGHT] = {"weight",
+			    SHEET_REQUIRED | SHEET_FILLED | SHEET_NUMBERS},
+	};
+	static const struct sheet_format FORMAT = {.columns = COLUMNS,
+						   .column_count = COLUMN_COUNT,
+						   .header_optional = true};
+	struct sheet *sheet;
+	uint8_t *data;
+	size_t size;
+	enum err e = file_read_once(&data, &size, path, FILE_MAX, text);
+
+	m->count = 0;
+	m->missing = 0;
+	if (e)
+		return e;
+	e = sheet_parse(&sheet, (struct bytes){data, size}, path, &FORMAT,
+			text);
+	for (size_t row = 0; !e && row < sheet_rows(sheet); row++)
+		e = read_row(m, sheet, row, text);
+	sheet_free(&sheet);
+	free(data);
+	if (!e && m->count == 0)
+		return err_set(text, ERR_USAGE, "%s names no validator", path);
+	return e ? ERR_USAGE : ERR_OK;
+}
+
+/* Whom the network waits for, and until when. */
+static enum err not_fixed(const json_t *result, struct err_text *text)
+{
+	const json_t *row, *until = json_object_get(result, "fixed_ms");
+	const char *missing = "";
+	size_t i;
+
+	json_array_foreach (json_object_get(result, "members"), i, row)
+		if (!json_get_flag(row, "linked"))
+			missing = json_get_text(row, "node_id");
+	return err_set(text, ERR_NOT_READY,
+		       "validator %s has linked no address yet%s%s",
+		       show_short(missing),
+		       json_is_string(until) ? "; the network goes on without "
+					       "it at "
+					     : "",
+		       json_is_string(until)
+			       ? show_time(json_get_number(result, "fixed_ms"))
+			       : "");
+}
+
+enum err members_ask(struct cli *cli, struct members *m, struct err_text *text)
+{
+	struct admin_error error;
+	const json_t *row;
+	json_t *result;
+	size_t i;
+	enum err e = cli_ask(cli, "chain.members", NULL, &result, &error);
+
+	m->count = 0;
+	m->missing = 0;
+	if (e)
+		return err_set(text, e, "%s", error.message);
+	if (!json_get_flag(result, "fixed"))
+		e = not_fixed(result, text);
+	json_array_foreach (json_object_get(result, "members"), i, row) {
+		struct evm_address address;
+
+		if (e)
+			break;
+		m->missing += !json_get_flag(row, "linked");
+		if (evm_address_parse(&address, json_get_text(row, "address")))
+			e = members_add(m, &address,
+					json_get_number(row, "weight"), text);
+		else
+			e = err_set(text, ERR_NOT_READY,
+				    "validator %s has linked no address yet; "
+				    "its operator does that with key new chain "
+				    "--evm and key link node --evm chain",
+				    show_short(json_get_text(row, "node_id")));
+	}
+	json_decref(result);
+	return e;
+}
+
+int members_take(struct cli *cli, struct members *m)
+{
+	const char *file = cli_option(cli, "members");
+	struct err_text text = {""};
+	enum err e = file ? members_read(m, file, &text)
+			  : members_ask(cli, m, &text);
+
+	if (!e && m->missing > 0)
+		cli_note(cli,
+			 "%u of %u validators have linked no address; for them "
+			 "stands one that nobody has the key of",
+			 m->missing, m->count);
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}

@@ -1,0 +1,29 @@
+/* The validators as the gateway knows them: addresses and weights. */
+#ifndef BCAI_CLI_CHAIN_MEMBERS_H
+#define BCAI_CLI_CHAIN_MEMBERS_H
+
+#include "cli/core/cli.h"
+
+#include "governance/mainchain.h"
+
+struct members {
+	uint32_t count;
+	uint32_t missing; /* of these, have linked no address */
+	struct chain_member list[LIMIT_VALIDATORS]; /* ascending */
+};
+
+/* Put one into its place. ERR_USAGE for a weight or an address of zero, one
+ * that is there, and one too many. */
+enum err members_add(struct members *m, const struct evm_address *address,
+		     uint64_t weight, struct err_text *text) MUST_USE;
+/* From a file of lines "address,weight". ERR_USAGE names the line. */
+enum err members_read(struct members *m, const char *path,
+		      struct err_text *text) MUST_USE;
+/* From the node. ERR_NOT_READY until the state has fixed them. */
+enum err members_ask(struct cli *cli, struct members *m,
+		     struct err_text *text) MUST_USE;
+/* Those of --members, else the node's. The error was told; the return is the
+ * exit code. */
+int members_take(struct cli *cli, struct members *m);
+
+#endif

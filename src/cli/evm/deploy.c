@@ -1,0 +1,554 @@
+#include "cli/evm/deploy.h"
+
+#include "base/arena.h"
+#include "base/assert.h"
+#include "chain/contracts.h"
+#include "chain/evm_tx.h"
+#include "chain/values.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* Of a payer's transactions, how many are looked at for what it began. */
+#define LOOK_BACK     16u
+#define LOG_BLOCKS    9999u /* what most end points give at once */
+#define SECOND_BLOCKS 16u   /* at most so many are taken to share a timestamp */
+#define MICRO_TOKEN   UINT64_C(1000000000000) /* its least units */
+#define TOKEN_MICRO   UINT64_C(1000000)
+#define MEMBER_BYTES  32u
+#define CODE_BYTES    (256u << 10)
+#define CALL_BYTES    4096u
+#define TRIES	      3
+/* What a dry run reckons with: contracts/README.md. */
+#define TOKEN_GAS      UINT64_C(1780000)
+#define DEPLOYMENT_GAS UINT64_C(7100000)
+#define MEMBER_GAS     UINT64_C(600)
+
+struct work {
+	struct chain_client *client;
+	const struct deploy_spec *spec;
+	struct deployment *out;
+	struct err_text *text;
+};
+
+static void tell(const struct work *w, const char *sentence)
+{
+	const struct chain_teller *teller = &w->spec->teller;
+
+	if (teller->tell)
+		teller->tell(teller->context, sentence);
+}
+
+/* Words of a call. */
+static void put_units(struct hash *out, uint64_t micro_tokens)
+{
+	unsigned __int128 v = (unsigned __int128)micro_tokens * MICRO_TOKEN;
+
+	memset(out, 0, sizeof(*out));
+	for (size_t i = HASH_BYTES; v; v >>= 8)
+		out->b[--i] = (uint8_t)v;
+}
+
+static void put_address(struct hash *out, const struct evm_address *a)
+{
+	memset(out, 0, sizeof(*out));
+	memcpy(out->b + HASH_BYTES - EVM_ADDRESS_BYTES, a->b,
+	       EVM_ADDRESS_BYTES);
+}
+
+static void take_address(struct evm_address *out, const struct hash *word)
+{
+	memcpy(out->b, word->b + HASH_BYTES - EVM_ADDRESS_BYTES,
+	       EVM_ADDRESS_BYTES);
+}
+
+/* ---- What is there ---- */
+
+/* SPEC main-chain 1 */
+void deploy_members_hash(struct hash *out, const struct chain_member *members,
+			 uint32_t count)
+{
+	uint8_t packed[LIMIT_VALIDATORS * MEMBER_BYTES];
+	struct writer w;
+
+	writer_init(&w, packed, sizeof(packed));
+	for (uint32_t i = 0; i < count; i++) {
+		write_bytes(&w, members[i].address.b, EVM_ADDRESS_BYTES);
+		write_u32(&w, 0);
+		write_u64(&w, members[i].weight);
+	}
+	assert(!w.bad);
+	keccak256(out, packed, w.size);
+}
+
+/* A contract that answers something else, or nothing, is not the one. */
+static enum err read_word(const struct work *w, struct hash *out,
+			  const struct evm_address *at, const char *what)
+{
+	enum err e = chain_client_word(w->client, out, at, what, w->text);
+
+	memset(out, 0, e ? sizeof(*out) : 0);
+	return e == ERR_CHAIN_CONTRACTS || e == ERR_CHAIN_REVERTED ? ERR_OK : e;
+}
+
+/* Where they stand follows from the one that made them, in the order of
+ * contracts/src/Deployment.sol: nobody has to be believed. */
+static void derive_contracts(struct chain_contracts *out,
+			     const struct evm_address *deployment)
+{
+	evm_created_address(&out->treasury, deployment, 3);
+	evm_created_address(&out->vault, deployment, 4);
+	evm_created_address(&out->parameters, deployment, 5);
+	evm_created_address(&out->gateway, deployment, 6);
+}
+
+/* Whether the payer's transaction of this nonce made contracts for the same
+ * members and token. */
+static enum err look_at_deployment(const struct work *w, uint64_t nonce,
+				   bool *found)
+{
+	struct chain_contracts *c = &w->out->contracts;
+	const struct evm_address *token = w->spec->token;
+	struct evm_address at;
+	struct hash word;
+	enum err e;
+
+	*found = false;
+	evm_created_address(&at, evm_key_address(w->spec->payer), nonce);
+	derive_contracts(c, &at);
+	e = read_word(w, &word, &c->gateway, "membersHash()");
+	if (!e && (hash_equal(&word, &w->out->members) ||
+		   (!hash_is_zero(&word) &&
+		    evm_address_equal(&c->gateway, &w->spec->in_use)))) {
+		e = read_word(w, &word, &c->vault, "token()");
+		take_address(&c->token, &word);
+		*found = !e && (!token || evm_address_equal(token, &c->token));
+	}
+	return e;
+}
+
+static enum err look_at_token(const struct work *w, uint64_t nonce, bool *found)
+{
+	struct evm_address *at = &w->out->contracts.token;
+	struct hash supply, decimals, wanted;
+	enum err e;
+
+	evm_created_address(at, evm_key_address(w->spec->payer), nonce);
+	put_units(&wanted, w->spec->supply_tokens * TOKEN_MICRO);
+	e = read_word(w, &supply, at, "totalSupply()");
+	if (!e)
+		e = read_word(w, &decimals, at, "decimals()");
+	*found = !e && hash_equal(&supply, &wanted) &&
+		 decimals.b[HASH_BYTES - 1] == 18;
+	return e;
+}
+
+/* Go through the payer's latest transactions, newest first. */
+static enum err find(const struct work *w, bool *found,
+		     enum err (*look)(const struct work *w, uint64_t nonce,
+				      bool *found))
+{
+	uint64_t next = w->out->nonce;
+	enum err e = ERR_OK;
+
+	*found = false;
+	for (uint64_t i = 1; !e && !*found && i <= next && i <= LOOK_BACK; i++)
+		e = look(w, next - i, found);
+	return e;
+}
+
+/* ---- Since when it is there ---- */
+
+/* Three guesses, for end points with different limits. A guess counts only when
+ * the log of the gateway's first initialisation stands there. */
+struct search {
+	struct chain_client *client;
+	const struct evm_address *gateway;
+	uint64_t head, heard_s, found;
+	enum err error; /* after one nothing more is asked */
+	struct err_text *text;
+};
+
+/* NULL when it is refused. */
+static json_t *ask(struct search *s, const char *method, json_t *params)
+{
+	json_t *result = NULL;
+
+	if (s->error)
+		json_decref(params);
+	else
+		s->error = chain_client_ask(s->client, &result, method, params,
+					    s->text);
+	if (s->error == ERR_CHAIN_REFUSED)
+		s->error = ERR_OK;
+	return result;
+}
+
+static json_t *gateway_data(const struct search *s)
+{
+	return json_data(s->gateway->b, EVM_ADDRESS_BYTES);
+}
+
+static void look_in(struct search *s, uint64_t from, uint64_t to)
+{
+	static const char EVENT[] = "Initialized(uint64)";
+	static const struct hash FIRST = {.b = {[HASH_BYTES - 1] = 1}};
+	struct hash topic, version;
+	json_t *logs, *log;
+	uint64_t block;
+
+	keccak256(&topic, EVENT, strlen(EVENT));
+	logs = ask(s, "eth_getLogs",
+		   json_pack("[{sos[o]soso}]", "address", gateway_data(s),
+			     "topics", json_data(topic.b, HASH_BYTES),
+			     "fromBlock", json_quantity(from), "toBlock",
+			     json_quantity(to)));
+	log = json_array_get(logs, 0);
+	if (json_read_data(version.b, HASH_BYTES,
+			   json_object_get(log, "data")) &&
+	    hash_equal(&version, &FIRST) &&
+	    json_read_quantity(&block, json_object_get(log, "blockNumber")))
+		s->found = block;
+	json_decref(logs);
+}
+
+static uint64_t first_that(struct search *s,
+			   bool (*holds)(struct search *s, uint64_t block))
+{
+	uint64_t low = 0, high = s->head;
+
+	while (low < high) {
+		uint64_t middle = low + (high - low) / 2;
+
+		if (holds(s, middle))
+			high = middle;
+		else
+			low = middle + 1;
+	}
+	return low;
+}
+
+static bool has_code(struct search *s, uint64_t block)
+{
+	json_t *code =
+		ask(s, "eth_getCode",
+		    json_pack("[oo]", gateway_data(s), json_quantity(block)));
+	bool has = json_string_length(code) > strlen("0x");
+
+	json_decref(code);
+	return has;
+}
+
+static bool is_since_heard(struct search *s, uint64_t block)
+{
+	json_t *header = ask(s, "eth_getBlockByNumber",
+			     json_pack("[ob]", json_quantity(block), 0));
+	uint64_t time_s;
+	bool is = json_read_quantity(&time_s,
+				     json_object_get(header, "timestamp")) &&
+		  time_s >= s->heard_s;
+
+	json_decref(header);
+	return is;
+}
+
+/* Where the state of that time is kept. */
+static void look_by_code(struct search *s)
+{
+	uint64_t block = first_that(s, has_code);
+
+	look_in(s, block, block);
+}
+
+/* Until its first certificate, a gateway's heard() is when it was made. */
+static void look_by_time(struct search *s)
+{
+	struct err_text unused;
+	struct hash word;
+	uint64_t block;
+
+	if (chain_client_word(s->client, &word, s->gateway, "heard()", &unused))
+		return;
+	for (size_t i = HASH_BYTES - sizeof(s->heard_s); i < HASH_BYTES; i++)
+		s->heard_s = s->heard_s << 8 | word.b[i];
+	block = first_that(s, is_since_heard);
+	for (unsigned i = 0;
+	     !s->found && i < SECOND_BLOCKS && i <= s->head - block; i++)
+		look_in(s, block + i, block + i);
+}
+
+/* *block is 0, which is never too late, when the end point does not tell. */
+static enum err search_block(uint64_t *block, struct chain_client *c,
+			     const struct evm_address *gateway,
+			     struct err_text *text)
+{
+	struct search s = {.client = c, .gateway = gateway, .text = text};
+	json_t *head = NULL;
+
+	s.error = chain_client_ask_fresh(c, &head, "eth_blockNumber",
+					 json_array(), text);
+	if (!s.error && !json_read_quantity(&s.head, head))
+		s.error = err_set(text, ERR_CHAIN_ANSWER, "to eth_blockNumber");
+	json_decref(head);
+	look_in(&s, s.head > LOG_BLOCKS ? s.head - LOG_BLOCKS : 0, s.head);
+	if (!s.error && !s.found)
+		look_by_code(&s);
+	if (!s.error && !s.found)
+		look_by_time(&s);
+	*block = s.found;
+	return s.error;
+}
+
+static enum err find_block(const struct work *w)
+{
+	enum err e = search_block(&w->out->block, w->client,
+				  &w->out->contracts.gateway, w->text);
+
+	if (!e && w->out->block == 0)
+		tell(w, "the end point does not tell since when: take "
+			"start_block from whoever deployed them, or the node "
+			"reads the whole chain");
+	return e;
+}
+
+/* ---- What is made ---- */
+
+static enum err reckon(const struct work *w, uint64_t gas, const char *contract)
+{
+	unsigned __int128 fee_wei;
+	enum err e =
+		chain_client_reckon(w->client, &fee_wei, gas,
+				    chain_creation_code(contract), w->text);
+
+	memset(&w->out->contracts, 0, sizeof(w->out->contracts));
+	w->out->transactions++;
+	w->out->gas += gas;
+	w->out->fee_wei += fee_wei;
+	return e;
+}
+
+static enum err make(const struct work *w, struct evm_address *at,
+		     struct bytes code)
+{
+	struct chain_order order = {.key = w->spec->payer,
+				    .data = code,
+				    .least_nonce = w->out->nonce,
+				    .no_later = true,
+				    .timeout_ms = w->spec->timeout_ms,
+				    .teller = w->spec->teller};
+	char said[160], address[EVM_ADDRESS_TEXT_BYTES];
+	struct chain_paid paid;
+	enum err e;
+
+	assert(code.data);
+	e = chain_client_send(w->client, &paid, &order, w->text);
+	if (e)
+		return e;
+	*at = paid.created;
+	w->out->nonce++;
+	w->out->block = paid.block;
+	w->out->transactions++;
+	w->out->gas += paid.gas;
+	w->out->fee_wei += paid.fee_wei;
+	evm_address_format(address, at);
+	snprintf(said, sizeof(said),
+		 "  in block %" PRIu64 ", %" PRIu64 " gas, at %s", paid.block,
+		 paid.gas, address);
+	tell(w, said);
+	return ERR_OK;
+}
+
+static enum err make_token(const struct work *w)
+{
+	struct hash words[2]; /* holder, supply */
+	struct arena arena;
+	enum err e;
+
+	if (w->spec->dry_run)
+		return reckon(w, TOKEN_GAS, "GovernanceToken");
+	put_address(&words[0], evm_key_address(w->spec->payer));
+	put_units(&words[1], w->spec->supply_tokens * TOKEN_MICRO);
+	arena_init(&arena, CODE_BYTES);
+	tell(w, "making the token");
+	e = make(w, &w->out->contracts.token,
+		 chain_encode_creation(&arena, "GovernanceToken", words, 2));
+	arena_fini(&arena);
+	return e;
+}
+
+static enum err make_contracts(const struct work *w)
+{
+	const struct deploy_spec *spec = w->spec;
+	struct arena arena;
+	struct evm_address at;
+	enum err e;
+
+	if (spec->dry_run)
+		return reckon(w,
+			      DEPLOYMENT_GAS + spec->member_count * MEMBER_GAS,
+			      "Deployment");
+	arena_init(&arena, CODE_BYTES);
+	tell(w, "making gateway, treasury, vault and parameters");
+	e = make(w, &at,
+		 chain_encode_deployment(&arena, spec->members,
+					 spec->member_count, DEPLOY_EPOCH,
+					 &w->out->contracts.token, &spec->terms,
+					 !spec->is_second));
+	arena_fini(&arena);
+	if (!e)
+		derive_contracts(&w->out->contracts, &at);
+	return e;
+}
+
+static enum err take_token(const struct work *w)
+{
+	bool found = true;
+	enum err e = ERR_OK;
+
+	if (w->spec->token)
+		w->out->contracts.token = *w->spec->token;
+	else
+		e = find(w, &found, look_at_token);
+	return e || found ? e : make_token(w);
+}
+
+static enum err find_or_make(const struct work *w)
+{
+	bool found = false;
+	enum err e =
+		chain_client_nonce(w->client, &w->out->nonce,
+				   evm_key_address(w->spec->payer), w->text);
+
+	if (!e)
+		e = find(w, &found, look_at_deployment);
+	if (!e && found) {
+		tell(w, "they are there already");
+		return find_block(w);
+	}
+	if (!e)
+		e = take_token(w);
+	return e ? e : make_contracts(w);
+}
+
+enum err deploy_contracts(struct deployment *out, struct chain_client *c,
+			  const struct deploy_spec *spec, struct err_text *text)
+{
+	struct work w = {c, spec, out, text};
+	enum err e = ERR_CHAIN_REFUSED;
+
+	memset(out, 0, sizeof(*out));
+	out->chain = chain_client_id(c);
+	deploy_members_hash(&out->members, spec->members, spec->member_count);
+	/* A transaction of a run before may take the place of ours meanwhile:
+	 * then what it made is found. */
+	for (int i = 0; e == ERR_CHAIN_REFUSED && i < TRIES; i++)
+		e = find_or_make(&w);
+	return e;
+}
+
+/* ---- Stake ---- */
+
+static struct chain_order to_token(const struct deploy_stake *stake)
+{
+	return (struct chain_order){
+		.key = stake->key,
+		.to = &stake->contracts->token,
+		.timeout_ms = stake->timeout_ms,
+		.teller = stake->teller,
+		.begun = stake->begun,
+	};
+}
+
+static struct bytes encode(struct arena *arena, const char *function,
+			   const struct hash *words)
+{
+	struct bytes data = chain_encode_call(arena, function, words,
+					      strchr(function, ',') ? 2 : 1);
+
+	assert(data.data);
+	return data;
+}
+
+static enum err approve_and_pay(struct chain_paid *out, struct chain_client *c,
+				const struct chain_order *approval,
+				struct chain_order *payment,
+				struct err_text *text)
+{
+	uint64_t nonce, next = 0;
+	bool begun = chain_order_begun(payment, &nonce);
+	enum err e =
+		begun ? chain_client_nonce(c, &next,
+					   evm_key_address(payment->key), text)
+		      : ERR_OK;
+
+	if (e)
+		return e;
+	/* The approval is behind it then, whether or not a receipt is left. */
+	if (begun && next >= nonce) {
+		e = chain_client_send(c, out, payment, text);
+		if (e != ERR_CHAIN_REVERTED)
+			return e;
+		chain_order_forget(approval);
+	}
+	for (int tries = 1;; tries++) {
+		struct chain_paid approved;
+
+		e = chain_client_send(c, &approved, approval, text);
+		if (e)
+			return e;
+		payment->least_nonce = approved.nonce + 1;
+		e = chain_client_send(c, out, payment, text);
+		if (e != ERR_CHAIN_REVERTED)
+			return e;
+		/* What an earlier run has approved may be used up by now. */
+		chain_order_forget(approval);
+		if (!approved.earlier || tries == TRIES)
+			return e;
+	}
+}
+
+enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
+			const struct deploy_stake *stake, struct err_text *text)
+{
+	struct chain_order approval = to_token(stake), payment = approval;
+	struct hash words[2];
+	struct arena arena;
+	enum err e;
+
+	arena_init(&arena, CALL_BYTES);
+	put_address(&words[0], &stake->contracts->vault);
+	put_units(&words[1], stake->micro_tokens);
+	approval.data = encode(&arena, "approve(address,uint256)", words);
+	approval.repeatable = true;
+	payment.to = &stake->contracts->vault;
+	if (stake->account) {
+		memcpy(words[0].b, stake->account->b, PUBLIC_KEY_BYTES);
+		payment.data =
+			encode(&arena, "deposit(bytes32,uint256)", words);
+	} else {
+		payment.data = encode(&arena, "fund(uint256)", &words[1]);
+	}
+	e = approve_and_pay(out, c, &approval, &payment, text);
+	arena_fini(&arena);
+	return e;
+}
+
+enum err deploy_pay(struct chain_client *c, const struct deploy_stake *stake,
+		    const struct evm_address *to, struct err_text *text)
+{
+	struct chain_order order = to_token(stake);
+	struct chain_paid paid;
+	struct hash words[2];
+	struct arena arena;
+	enum err e;
+
+	arena_init(&arena, CALL_BYTES);
+	put_address(&words[0], to);
+	put_units(&words[1], stake->micro_tokens);
+	order.data = encode(&arena, "transfer(address,uint256)", words);
+	e = chain_client_send(c, &paid, &order, text);
+	arena_fini(&arena);
+	return e;
+}

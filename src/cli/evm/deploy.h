@@ -1,0 +1,78 @@
+/* Puts the contracts of a network on a chain (SPEC main-chain 1), and stake
+ * into their vault.
+ *
+ * One transaction makes them all; one before it a token, where the network
+ * has none. Nothing needs to be remembered of a deployment that broke off:
+ * what a payer has made is found on the chain by its address and nonce, and
+ * is not made twice. */
+#ifndef BCAI_CLI_DEPLOY_H
+#define BCAI_CLI_DEPLOY_H
+
+#include "chain/terms.h"
+#include "cli/evm/chain_client.h"
+#include "crypto/sign.h"
+#include "governance/mainchain.h"
+
+#define DEPLOY_SUPPLY_TOKENS 1000000000u
+#define DEPLOY_EPOCH	     1u
+
+struct deploy_spec {
+	const struct evm_key *payer;	    /* Borrowed. */
+	const struct chain_member *members; /* Borrowed; ascending. */
+	uint32_t member_count;
+	const struct evm_address *token; /* Borrowed; NULL: make one. */
+	uint64_t supply_tokens;		 /* of a new one, for the payer */
+	uint64_t timeout_ms;		 /* of each transaction */
+	struct chain_terms terms;
+	/* The gateway that the network uses, whose members may lag behind the
+	 * network's; zeros: none. */
+	struct evm_address in_use;
+	bool is_second; /* no stake lives there: its vault is closed */
+	bool dry_run;	/* tell what it would take, send nothing */
+	struct chain_teller teller; /* of each step, and what came of it */
+};
+
+struct deployment {
+	uint64_t chain;
+	struct chain_contracts contracts;
+	struct hash members;   /* what the gateway keeps of them */
+	uint64_t block;	       /* nothing happened to them before */
+	uint64_t nonce;	       /* what the payer made before it was looked at */
+	uint32_t transactions; /* 0: all was there */
+	uint64_t gas; /* in a dry run about that, and what it costs now */
+	unsigned __int128 fee_wei;
+};
+
+/* What the gateway keeps of them. */
+void deploy_members_hash(struct hash *out, const struct chain_member *members,
+			 uint32_t count);
+/* ERR_CHAIN_… as chain_client_send. After a dry run, contracts that would be
+ * made are zeros. */
+enum err deploy_contracts(struct deployment *out, struct chain_client *c,
+			  const struct deploy_spec *spec,
+			  struct err_text *text) MUST_USE;
+
+/* The vault refuses less: MIN_DEPOSIT of contracts/src/StakeVault.sol. */
+#define DEPLOY_DEPOSIT_MIN UINT64_C(1000000) /* micro-tokens */
+
+struct deploy_stake {
+	const struct evm_key *key; /* its address has the tokens; borrowed */
+	const struct chain_contracts *contracts; /* Borrowed. */
+	/* NULL: backing of stake that accounts have without a deposit. */
+	const struct public_key *account;
+	uint64_t micro_tokens;
+	uint64_t timeout_ms; /* of each transaction */
+	struct chain_teller teller;
+	struct begun *begun; /* Borrowed; may be NULL. */
+};
+/* Put tokens into the vault; *out is the transaction that did. */
+enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
+			const struct deploy_stake *stake,
+			struct err_text *text) MUST_USE;
+
+/* Send them to an address instead. */
+enum err deploy_pay(struct chain_client *c, const struct deploy_stake *stake,
+		    const struct evm_address *to,
+		    struct err_text *text) MUST_USE;
+
+#endif

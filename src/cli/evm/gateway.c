@@ -1,0 +1,304 @@
+#include "cli/evm/gateway.h"
+
+#include "base/assert.h"
+#include "chain/values.h"
+#include "cli/signing/sign.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define CALLS_BYTES  (256u << 10)
+#define SEND_WAIT_MS 300000u
+
+/* ---- Opening ---- */
+
+static enum err read_address(struct gateway *g, struct evm_address *out,
+			     const struct evm_address *of, const char *function)
+{
+	struct hash word;
+	struct reader r;
+	enum err e =
+		chain_client_word(g->client, &word, of, function, &g->text);
+
+	if (e)
+		return e;
+	reader_init(&r, word.b, HASH_BYTES);
+	word_read_address(&r, out);
+	return ERR_OK;
+}
+
+static enum err open_named(struct gateway *g, const char *address,
+			   uint64_t chain)
+{
+	const char *url = cli_option(g->cli, "endpoint");
+	struct chain_contracts *c = &g->contracts;
+	enum err e;
+
+	if (!url || !evm_address_parse(&c->gateway, address))
+		return err_set(
+			&g->text, ERR_USAGE,
+			"--gateway takes an address, and needs --endpoint");
+	e = chain_client_open(&g->client, url, chain, &g->text);
+	if (!e)
+		e = chain_client_take_options(g->client, g->cli, &g->text);
+	if (!e)
+		e = read_address(g, &c->vault, &c->gateway, "vault()");
+	return e ? e : read_address(g, &c->token, &c->vault, "token()");
+}
+
+static enum err open_known(struct gateway *g, const json_t *chains, uint64_t id)
+{
+	const json_t *chain = id ? NULL : chain_client_main(chains), *row;
+	size_t i;
+
+	json_array_foreach (chains, i, row)
+		if (json_get_number(row, "chain") == id)
+			chain = row;
+	if (!json_get_contracts(json_object_get(chain, "contracts"),
+				&g->contracts))
+		return err_set(&g->text, ERR_NO_MAIN_CHAIN,
+			       "chain status shows those of this network");
+	g->epoch = json_get_number(chain, "epoch");
+	return chain_client_open_known(&g->client, g->cli, chain, &g->text);
+}
+
+static int open_gateway(struct gateway *g)
+{
+	const char *address = cli_takes(g->cli, "gateway")
+				      ? cli_option(g->cli, "gateway")
+				      : NULL;
+	json_t *chains = NULL;
+	uint64_t chain = 0;
+	enum err e = cli_number(g->cli, "chain", UINT64_MAX, &chain, &g->text);
+	int failed = e || address
+			     ? CLI_EXIT_OK
+			     : cli_call(g->cli, "chain.status", NULL, &chains);
+
+	if (failed)
+		return failed;
+	if (!e)
+		e = address ? open_named(g, address, chain)
+			    : open_known(g, chains, chain);
+	json_decref(chains);
+	return e ? cli_fail_code(g->cli, e, g->text.text) : CLI_EXIT_OK;
+}
+
+static int open_key(struct gateway *g, const char *option)
+{
+	const char *name = cli_option(g->cli, option);
+
+	if (name)
+		return cli_open_evm_key(g->cli, name, &g->key);
+	err_set(&g->text, ERR_USAGE, "--%s KEY must be given", option);
+	return cli_fail_code(g->cli, ERR_USAGE, g->text.text);
+}
+
+int gateway_command(struct cli *cli, const char *key,
+		    enum err (*work)(struct gateway *g, json_t *result),
+		    void (*show)(struct cli *cli, const json_t *result))
+{
+	struct gateway g = {.cli = cli};
+	json_t *result = json_object();
+	int code = key ? open_key(&g, key) : CLI_EXIT_OK;
+	enum err e;
+
+	arena_init(&g.arena, CALLS_BYTES);
+	if (!code)
+		code = open_gateway(&g);
+	if (!code) {
+		json_put(result, "chain", json_u64(chain_client_id(g.client)));
+		json_put(result, "gateway", json_address(&g.contracts.gateway));
+		e = work(&g, result);
+		code = e ? cli_fail_code(cli, e, g.text.text)
+			 : cli_emit(cli, json_incref(result), show);
+	}
+	json_decref(result);
+	chain_client_close(&g.client);
+	evm_key_free(&g.key);
+	arena_fini(&g.arena);
+	return code;
+}
+
+void gateway_show(const json_t *result)
+{
+	printf("gateway     %s on chain %s\n", json_get_text(result, "gateway"),
+	       json_get_text(result, "chain"));
+}
+
+/* ---- Reading ---- */
+
+enum err gateway_terms(struct chain_terms *out, struct chain_client *c,
+		       const struct evm_address *gateway, struct err_text *text)
+{
+	uint8_t selector[ABI_SELECTOR_BYTES];
+	struct bytes said;
+	struct reader r;
+	enum err e;
+
+	abi_selector(selector, "terms()");
+	e = chain_client_read(c, &said, gateway,
+			      (struct bytes){selector, sizeof(selector)}, text);
+	if (e == ERR_CHAIN_REVERTED)
+		return err_set(text, ERR_WRONG_STATE,
+			       "the gateway has the code of the first release, "
+			       "and no terms; chain upgrade brings them");
+	if (e)
+		return e;
+	memset(out, 0, sizeof(*out));
+	reader_init(&r, said.data, said.size);
+	if (!chain_terms_read(out, &r))
+		e = err_set(text, ERR_CHAIN_CONTRACTS, "it answers no terms");
+	free((void *)said.data);
+	return e;
+}
+
+/* Each refuses a deposit of nothing, and says why. */
+enum err gateway_vault_is_closed(bool *closed, struct chain_client *c,
+				 const struct evm_address *vault,
+				 struct err_text *text)
+{
+	uint8_t call[ABI_SELECTOR_BYTES + EVM_WORD_BYTES] = {0};
+	struct bytes said;
+	enum err e;
+
+	abi_selector(call, "fund(uint256)");
+	e = chain_client_read(c, &said, vault,
+			      (struct bytes){call, sizeof(call)}, text);
+	if (!e)
+		free((void *)said.data);
+	*closed = e == ERR_CHAIN_REVERTED &&
+		  strstr(text->text, "NoStakeOnThisChain");
+	return e == ERR_CHAIN_REVERTED ? ERR_OK : e;
+}
+
+enum err gateway_word(struct gateway *g, struct u256 *out, const char *function,
+		      const struct hash *argument, unsigned index)
+{
+	size_t at = (size_t)index * EVM_WORD_BYTES;
+	struct bytes said;
+	enum err e =
+		chain_client_read(g->client, &said, &g->contracts.gateway,
+				  chain_encode_call(&g->arena, function,
+						    argument, argument ? 1 : 0),
+				  &g->text);
+
+	if (e)
+		return e;
+	if (said.size < at + EVM_WORD_BYTES)
+		e = err_set(&g->text, ERR_CHAIN_CONTRACTS,
+			    "its answer to %s is too short", function);
+	else
+		memcpy(out->b, said.data + at, EVM_WORD_BYTES);
+	free((void *)said.data);
+	return e;
+}
+
+enum err gateway_number(struct gateway *g, uint64_t *out, const char *function,
+			const struct hash *argument, unsigned index)
+{
+	struct u256 word;
+	struct reader r;
+	enum err e = gateway_word(g, &word, function, argument, index);
+
+	if (e)
+		return e;
+	reader_init(&r, word.b, U256_BYTES);
+	*out = word_read_u64(&r);
+	return r.bad ? err_set(&g->text, ERR_CHAIN_CONTRACTS,
+			       "its answer to %s is too large", function)
+		     : ERR_OK;
+}
+
+/* ---- Acting ---- */
+
+static enum err try_call(struct gateway *g, const struct evm_address *from,
+			 struct bytes data)
+{
+	json_t *call = json_object(), *result = NULL;
+	enum err e;
+
+	assert(data.data);
+	json_put(call, "from", json_data(from->b, EVM_ADDRESS_BYTES));
+	json_put(call, "to",
+		 json_data(g->contracts.gateway.b, EVM_ADDRESS_BYTES));
+	json_put(call, "data", json_data(data.data, data.size));
+	e = chain_client_ask(g->client, &result, "eth_call",
+			     json_pack("[os]", call, "latest"), &g->text);
+	json_decref(result);
+	return e;
+}
+
+enum err gateway_action(struct gateway *g, json_t *actions, struct bytes data,
+			uint64_t gas)
+{
+	char address[EVM_ADDRESS_TEXT_BYTES], code[HASH_HEX_BYTES];
+	const struct evm_address *self = &g->contracts.gateway;
+	struct hash hash;
+	json_t *hex;
+	enum err e = try_call(g, self, data);
+
+	if (!e)
+		e = chain_client_code_hash(g->client, &hash, self, &g->text);
+	if (e)
+		return e;
+	evm_address_format(address, self);
+	hash_hex(code, &hash);
+	hex = json_data(data.data, data.size);
+	json_push(actions,
+		  json_sprintf("call %" PRIu64 " %s %s gas=%" PRIu64 " code=%s",
+			       chain_client_id(g->client), address,
+			       json_string_value(hex), gas, code));
+	json_decref(hex);
+	return ERR_OK;
+}
+
+void gateway_show_proposal(const char *title, const json_t *actions)
+{
+	const json_t *action;
+	size_t i;
+
+	printf("\nThe gateway takes it when this is decided:\nbcai-gov "
+	       "proposal submit --type constitutional --title \"%s\"",
+	       title);
+	json_array_foreach (actions, i, action)
+		printf(" --action \"%s\"", json_string_value(action));
+	putchar('\n');
+}
+
+struct chain_order gateway_order(const struct gateway *g)
+{
+	return (struct chain_order){
+		.key = g->key,
+		.timeout_ms = g->cli->timeout_given ? g->cli->timeout_ms
+						    : SEND_WAIT_MS,
+		.teller = cli_teller(g->cli),
+	};
+}
+
+enum err gateway_send(struct gateway *g, json_t *result, struct bytes data)
+{
+	struct chain_order order = gateway_order(g);
+	struct chain_paid paid;
+	enum err e;
+
+	json_put(result, "data", json_data(data.data, data.size));
+	json_put(result, "tx", json_null());
+	if (g->cli->dry_run)
+		return try_call(g, evm_key_address(g->key), data);
+	order.to = &g->contracts.gateway;
+	order.data = data;
+	e = chain_client_send(g->client, &paid, &order, &g->text);
+	if (!e)
+		json_put(result, "tx", json_data(paid.tx.b, HASH_BYTES));
+	return e;
+}
+
+void gateway_show_sent(const json_t *result)
+{
+	if (json_get_text(result, "tx")[0])
+		printf("sent        %s\n", json_get_text(result, "tx"));
+	else
+		printf("would send  %s\n", json_get_text(result, "data"));
+}

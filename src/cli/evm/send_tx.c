@@ -1,0 +1,584 @@
+/* One transaction of the command line, from its price to its receipt. */
+#include "cli/evm/chain_client.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "chain/evm_tx.h"
+#include "chain/rpc.h"
+#include "chain/values.h"
+#include "cli/evm/tx_journal.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define LOOK_MS_LEAST 200u
+#define LOOK_MS_MOST  4000u
+#define AGAIN_MS      2000u /* until what the chain has not taken is sent again */
+#define TELL_MS	      5000u
+#define RAISE_MS      20000u
+#define ATTEMPTS_MAX  16u /* of one run */
+#define TRIES	      4u
+#define CATCH_UP_MS   10000u /* for a node to show a nonce that is used */
+/* Receipts may come after the nonce. The wait ends when so many looks over so
+ * long find none; longer, when the chain may have our bytes. */
+#define LOOKS_SURE   3u
+#define SURE_MS	     1000u
+#define VERY_SURE_MS 60000u
+
+static void tell_note(void *context, const char *sentence)
+{
+	cli_note(context, "%s", sentence);
+}
+
+struct chain_teller cli_teller(struct cli *cli)
+{
+	return (struct chain_teller){tell_note, cli};
+}
+
+struct sending {
+	struct chain_client *client;
+	const struct chain_order *order;
+	uint64_t gas;		   /* 0: not estimated yet */
+	struct chain_attempt last; /* its raw bytes are owned */
+	struct hash *attempt;	   /* owned; those of runs before, too */
+	unsigned attempts, made;   /* in all, and in this run */
+	bool taken;		   /* the chain has said that it has the last */
+	bool handed;		   /* it may have any of them */
+	struct hash seen;	  /* the one that a block has, receipt or not */
+	uint64_t seen_block;	  /* 0: none */
+	enum fee_refusal refusal; /* of the last */
+	bool follows;		  /* one that was displaced */
+	bool displaced;		  /* another transaction has used the nonce */
+	unsigned unfound;    /* looks in a row: nonce used, but no receipt */
+	uint64_t unfound_ms; /* the first of them */
+};
+
+/* ---- Attempts ---- */
+
+static void goal_of(struct hash *out, const struct chain_order *o)
+{
+	uint8_t both[HASH_BYTES + EVM_ADDRESS_BYTES] = {0};
+
+	keccak256(out, o->data.data, o->data.size);
+	memcpy(both, out->b, HASH_BYTES);
+	if (o->to)
+		memcpy(both + HASH_BYTES, o->to->b, EVM_ADDRESS_BYTES);
+	keccak256(out, both, sizeof(both));
+}
+
+/* When it cannot be written, the next run finds the same end again. */
+void chain_order_forget(const struct chain_order *order)
+{
+	struct err_text unused;
+	struct hash goal;
+
+	goal_of(&goal, order);
+	if (order->begun)
+		(void)!begun_forget(order->begun, &goal, &unused);
+}
+
+bool chain_order_begun(const struct chain_order *order, uint64_t *nonce)
+{
+	const struct chain_attempt *a;
+	struct hash goal;
+
+	goal_of(&goal, order);
+	a = order->begun ? begun_attempt(order->begun, &goal, 0) : NULL;
+	*nonce = a ? a->nonce : 0;
+	return a != NULL;
+}
+
+static void add_attempt(struct sending *s, const struct chain_attempt *a)
+{
+	free((void *)(uintptr_t)s->last.raw.data);
+	s->last = *a;
+	s->last.data = s->order->data;
+	s->last.raw.data = mem_copy(a->raw.data, a->raw.size);
+	s->attempt = mem_resize(s->attempt, (s->attempts + 1) * sizeof(a->tx));
+	s->attempt[s->attempts++] = a->tx;
+}
+
+static json_t *payer_data(const struct sending *s)
+{
+	return json_data(evm_key_address(s->order->key)->b, EVM_ADDRESS_BYTES);
+}
+
+static enum err estimate(struct sending *s, struct err_text *text)
+{
+	const struct chain_order *o = s->order;
+	json_t *call = json_object(), *result;
+	uint64_t gas = 0;
+	enum err e;
+
+	json_put(call, "from", payer_data(s));
+	if (o->to)
+		json_put(call, "to", json_data(o->to->b, EVM_ADDRESS_BYTES));
+	json_put(call, "value", json_quantity_u256(&o->value));
+	json_put(call, "data", json_data(o->data.data, o->data.size));
+	e = chain_client_ask_fresh(s->client, &result, "eth_estimateGas",
+				   json_pack("[o]", call), text);
+	if (!e)
+		e = fee_market_read_gas(chain_client_market(s->client), &gas,
+					result, text);
+	json_decref(result);
+	s->gas = e ? 0 : gas;
+	return e;
+}
+
+/* The fees of now, or more than those of before. */
+static enum err price(struct sending *s, struct fees *fees,
+		      struct err_text *text)
+{
+	const struct fee_market *m = chain_client_market(s->client);
+	const struct chain_order *o = s->order;
+	const struct evm_address *payer = evm_key_address(o->key);
+	char address[EVM_ADDRESS_TEXT_BYTES], gwei[U256_DECIMAL_BYTES];
+	uint64_t cap = chain_client_fee_cap_gwei(s->client);
+	struct u256 cost, balance;
+	enum err e = chain_client_ask_prices(s->client, o->data, text);
+
+	if (!e && s->gas == 0)
+		e = estimate(s, text);
+	if (e)
+		return e;
+	fee_market_format_gwei(gwei, fee_market_price(m));
+	if (fee_market_offer(m, fees, cap, text) ||
+	    (s->attempts && !fee_market_raise(m, fees, &s->last.fees, cap)))
+		return err_set(
+			text, ERR_CHAIN_FEE_CAP,
+			"%s gwei a unit; this command pays up to %" PRIu64
+			" unless --fee-cap-gwei allows more",
+			gwei, cap);
+	e = chain_client_balance(s->client, &balance, payer, text);
+	fee_market_need(m, &cost, s->gas, fees, o->data.size, &o->value);
+	evm_address_format(address, payer);
+	if (!e && memcmp(balance.b, cost.b, U256_BYTES) < 0)
+		e = err_set(text, ERR_CHAIN_PAYER_LOW, "%s", address);
+	return e;
+}
+
+/* On disk first: after a kill the chain has nothing that a next run misses. */
+static enum err make_attempt(struct sending *s, struct err_text *text)
+{
+	struct chain_attempt a = s->last;
+	enum err e = price(s, &a.fees, text);
+
+	if (e)
+		return e;
+	chain_attempt_sign(&a, s->order->key, chain_client_id(s->client),
+			   s->gas, chain_client_market(s->client)->legacy);
+	if (s->order->begun)
+		e = begun_add(s->order->begun, &a, text);
+	if (!e)
+		add_attempt(s, &a);
+	s->made++;
+	free((void *)(uintptr_t)a.raw.data);
+	return e;
+}
+
+/* An answer that got lost does not say that the transaction did. Nor is it an
+ * error that the chain has it, or one in its place: the receipt, or its
+ * absence, will tell. */
+static enum err send_last(struct sending *s, struct err_text *text)
+{
+	const struct bytes raw = s->last.raw;
+	json_t *result;
+	enum err e = chain_client_ask_once(
+		s->client, &result, "eth_sendRawTransaction",
+		json_pack("[o]", json_data(raw.data, raw.size)), text);
+
+	json_decref(result);
+	s->taken = !e;
+	s->handed |= e != ERR_CHAIN_REFUSED;
+	s->refusal = FEE_REFUSAL_OTHER;
+	if (e != ERR_CHAIN_REFUSED)
+		return e == ERR_CHAIN_REVERTED ? e : ERR_OK;
+	s->refusal = fee_market_refused(chain_client_market(s->client), text,
+					&s->last.fees);
+	s->handed |= s->refusal == FEE_REFUSAL_KNOWN;
+	s->taken = s->refusal == FEE_REFUSAL_KNOWN ||
+		   s->refusal == FEE_REFUSAL_NONCE_USED;
+	return s->taken || s->refusal == FEE_REFUSAL_CHEAP ? ERR_OK : e;
+}
+
+/* A new attempt; another at once when the chain names the tip that it wants. */
+static enum err offer(struct sending *s, struct err_text *text)
+{
+	enum err e;
+
+	do {
+		e = make_attempt(s, text);
+		if (e)
+			return e;
+		e = send_last(s, text);
+	} while (s->refusal == FEE_REFUSAL_LEAST_TIP && s->made < ATTEMPTS_MAX);
+	return e;
+}
+
+/* More money does not help what was refused for another reason. */
+static enum err offer_more(struct sending *s, struct err_text *text)
+{
+	struct chain_client *c = s->client;
+	enum err e;
+
+	if (s->taken || s->refusal != FEE_REFUSAL_OTHER)
+		return offer(s, text);
+	e = chain_client_ask_prices(c, s->order->data, text);
+	if (!e && fee_market_has_passed(chain_client_market(c), &s->last.fees,
+					chain_client_fee_cap_gwei(c)))
+		return offer(s, text);
+	return send_last(s, text);
+}
+
+/* ---- Waiting ---- */
+
+/* Receipts from before EIP-1559 tell no price: it is what was offered. */
+static enum err read_receipt(const struct sending *s, struct chain_paid *out,
+			     const json_t *receipt, struct err_text *text)
+{
+	uint64_t price_wei, l1_wei, status;
+
+	if (!json_read_quantity(&out->gas,
+				json_object_get(receipt, "gasUsed")) ||
+	    !json_read_quantity(&status, json_object_get(receipt, "status")))
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "to eth_getTransactionReceipt");
+	if (!json_read_quantity(&price_wei,
+				json_object_get(receipt, "effectiveGasPrice")))
+		price_wei = s->last.fees.cap;
+	out->fee_wei = (unsigned __int128)out->gas * price_wei;
+	if (json_read_quantity(&l1_wei, json_object_get(receipt, "l1Fee")))
+		out->fee_wei += l1_wei;
+	chain_client_reached(s->client, out->block);
+	if (status != 1)
+		return err_set(text, ERR_CHAIN_REVERTED, "in block %" PRIu64,
+			       out->block);
+	return ERR_OK;
+}
+
+/* The receipt of any attempt; *found stays false while there is none. An error
+ * in a receipt's place, as while a node is indexing, is not its absence. */
+static enum err look(struct sending *s, struct chain_paid *out, bool *found,
+		     struct err_text *text)
+{
+	json_t *all = json_pack("[[s[os]]]", "eth_getTransactionCount",
+				payer_data(s), "latest");
+	json_t *results;
+	uint64_t next;
+	enum err e;
+
+	for (unsigned i = 0; i < s->attempts; i++)
+		json_array_append_new(
+			all, json_pack("[s[o]]", "eth_getTransactionReceipt",
+				       json_data(s->attempt[i].b, HASH_BYTES)));
+	e = chain_client_each(s->client, &results, all, text);
+	for (unsigned i = 0; results && !*found && i < s->attempts; i++) {
+		const json_t *receipt = json_array_get(results, 1 + i);
+
+		*found = json_read_quantity(
+			&out->block, json_object_get(receipt, "blockNumber"));
+		out->tx = s->attempt[i];
+		if (*found)
+			e = read_receipt(s, out, receipt, text);
+		else if (!e)
+			e = chain_result_error(receipt, text);
+	}
+	if (!e && json_read_quantity(&next, json_array_get(results, 0)) &&
+	    next > s->last.nonce) {
+		if (s->unfound++ == 0)
+			s->unfound_ms = clock_mono_ms();
+	} else if (results) {
+		s->unfound = 0;
+		s->seen_block = 0;
+	}
+	json_decref(results);
+	return e;
+}
+
+/* A node may know a transaction's block before it has the receipt. */
+static void look_by_hash(struct sending *s)
+{
+	json_t *all = json_array(), *results;
+	struct err_text unused;
+	uint64_t block;
+
+	for (unsigned i = 0; i < s->attempts; i++)
+		json_array_append_new(
+			all, json_pack("[s[o]]", "eth_getTransactionByHash",
+				       json_data(s->attempt[i].b, HASH_BYTES)));
+	if (chain_client_each(s->client, &results, all, &unused))
+		return;
+	for (unsigned i = 0; i < s->attempts; i++)
+		if (json_read_quantity(
+			    &block, json_object_get(json_array_get(results, i),
+						    "blockNumber"))) {
+			s->seen_block = block;
+			s->seen = s->attempt[i];
+		}
+	json_decref(results);
+}
+
+/* Its journal is all that keeps a next run from paying again. */
+static bool must_be_kept(const struct chain_order *o)
+{
+	return o->begun && !o->repeatable;
+}
+
+static bool stays_unfound(const struct sending *s)
+{
+	const struct chain_order *o = s->order;
+	uint64_t ms = s->handed || must_be_kept(o) ? VERY_SURE_MS : SURE_MS;
+
+	if (ms > o->timeout_ms / 2)
+		ms = o->timeout_ms / 2;
+	return !s->seen_block && s->unfound >= LOOKS_SURE &&
+	       clock_mono_ms() - s->unfound_ms >= ms;
+}
+
+static enum err displaced(struct sending *s, struct err_text *text)
+{
+	s->displaced = true;
+	return err_set(text, ERR_CHAIN_REFUSED,
+		       "another transaction of this payer took its place; see "
+		       "what that did before you try again");
+}
+
+static void tell(const struct sending *s, const char *what,
+		 const struct hash *id)
+{
+	const struct chain_teller *teller = &s->order->teller;
+	char tx[HASH_HEX_BYTES], said[160];
+
+	hash_hex(tx, id);
+	snprintf(said, sizeof(said), "%s transaction 0x%s", what, tx);
+	if (teller->tell)
+		teller->tell(teller->context, said);
+}
+
+/* An index that lags or is pruned looks just like another's transaction. */
+static enum err no_receipt(const struct sending *s, struct err_text *text)
+{
+	const char *path =
+		must_be_kept(s->order) ? begun_path(s->order->begun) : "";
+	const char *slash = strrchr(path, '/');
+	char tx[HASH_HEX_BYTES];
+
+	hash_hex(tx, s->seen_block ? &s->seen : &s->last.tx);
+	if (s->seen_block)
+		return err_set(text, ERR_TIMEOUT,
+			       "transaction 0x%s is in block %" PRIu64
+			       ", but the end point has no receipt of it",
+			       tx, s->seen_block);
+	for (unsigned i = 0; i + 1 < s->attempts; i++)
+		tell(s, "it was also sent as", &s->attempt[i]);
+	if (!path[0])
+		return err_set(
+			text, ERR_TIMEOUT,
+			"no receipt of transaction 0x%s, but its nonce is "
+			"used: it may be done, or another took its place",
+			tx);
+	return err_set(
+		text, ERR_TIMEOUT,
+		"no receipt of 0x%s, but its nonce is used: it may be paid. "
+		"Only if another took its place, remove %s beside the key",
+		tx, slash ? slash + 1 : path);
+}
+
+/* Absence counts as displacement only where a mistake does no harm. */
+static enum err give_up(struct sending *s, struct err_text *text)
+{
+	const struct chain_order *o = s->order;
+
+	if (must_be_kept(o) || (s->handed && !o->repeatable && !o->no_later))
+		return no_receipt(s, text);
+	return displaced(s, text);
+}
+
+static enum err not_mined(const struct sending *s, const char *problem,
+			  struct err_text *text)
+{
+	char tx[HASH_HEX_BYTES];
+
+	if (s->unfound)
+		return no_receipt(s, text);
+	hash_hex(tx, &s->last.tx);
+	return err_set(text, ERR_TIMEOUT,
+		       "transaction 0x%s is in no block yet, but may still get "
+		       "into one%s%s",
+		       tx, problem[0] ? "; " : "", problem);
+}
+
+/* True once in `every_ms`. */
+static bool is_due(uint64_t *last_ms, uint64_t every_ms)
+{
+	if (clock_mono_ms() - *last_ms < every_ms)
+		return false;
+	*last_ms = clock_mono_ms();
+	return true;
+}
+
+/* A slow chain is asked less often. */
+static void pause_after(uint64_t waited_ms)
+{
+	uint64_t ms = LOOK_MS_LEAST + waited_ms / 16;
+
+	clock_sleep_ms(ms < LOOK_MS_MOST ? (unsigned)ms : LOOK_MS_MOST);
+}
+
+/* Whatever was sent may be in a block, so an end point that fails meanwhile is
+ * asked again, and no refusal of a further attempt ends the wait. */
+static enum err wait_mined(struct sending *s, struct chain_paid *out,
+			   uint64_t deadline_ms, struct err_text *text)
+{
+	const uint64_t since_ms = clock_mono_ms();
+	uint64_t raised_ms = since_ms, sent_ms = since_ms;
+	bool found = false, told = false;
+	struct err_text refusal;
+	enum err refused = ERR_OK;
+
+	for (;;) {
+		struct err_text problem = {""};
+		enum err e = look(s, out, &found, &problem);
+
+		if (found) {
+			*text = problem;
+			return e;
+		}
+		if (s->unfound && !s->seen_block)
+			look_by_hash(s);
+		if (!e && stays_unfound(s))
+			return give_up(s, text);
+		/* Who breaks off now may have to look for it. */
+		if (!told && clock_mono_ms() - since_ms > TELL_MS) {
+			told = true;
+			tell(s, "waiting for", &s->last.tx);
+		}
+		if (clock_mono_ms() > deadline_ms)
+			return not_mined(
+				s, refused ? refusal.text : problem.text, text);
+		if (!s->unfound && s->made < ATTEMPTS_MAX &&
+		    is_due(&raised_ms, RAISE_MS))
+			refused = offer_more(s, &refusal);
+		else if (!s->unfound && !s->taken && is_due(&sent_ms, AGAIN_MS))
+			refused = send_last(s, &refusal);
+		pause_after(clock_mono_ms() - since_ms);
+	}
+}
+
+/* ---- The order ---- */
+
+/* Send again what a run before has written down: nobody knows how far that got.
+ * False when there is none. */
+static bool resume(struct sending *s)
+{
+	const struct begun *begun = s->order->begun;
+	const struct chain_attempt *a;
+	struct err_text unused;
+
+	if (!begun)
+		return false;
+	while ((a = begun_attempt(begun, &s->last.goal, s->attempts)))
+		add_attempt(s, a);
+	if (s->attempts == 0)
+		return false;
+	tell(s, "an earlier run broke off; going on with its", &s->last.tx);
+	s->handed = true;
+	if (send_last(s, &unused))
+		(void)!offer_more(s, &unused);
+	return true;
+}
+
+/* Gas is estimated where the nonce was read. A node that lacks the transaction
+ * before this one may name too little, as for an allowance that it has used up.
+ * One that does not catch up is asked all the same, with time left to be mined.
+ */
+static enum err read_nonce(struct sending *s, uint64_t *next,
+			   uint64_t least_nonce, struct err_text *text)
+{
+	const uint64_t half_ms = s->order->timeout_ms / 2;
+	const uint64_t deadline_ms =
+		clock_mono_ms() +
+		(half_ms < CATCH_UP_MS ? half_ms : CATCH_UP_MS);
+
+	for (;;) {
+		enum err e = chain_client_nonce(
+			s->client, next, evm_key_address(s->order->key), text);
+
+		if (e || !s->follows || *next >= least_nonce ||
+		    clock_mono_ms() > deadline_ms)
+			return e;
+		clock_sleep_ms(LOOK_MS_LEAST);
+	}
+}
+
+static enum err begin(struct sending *s, uint64_t least_nonce,
+		      struct err_text *text)
+{
+	const struct chain_order *o = s->order;
+	uint64_t next;
+	enum err e = read_nonce(s, &next, least_nonce, text);
+
+	if (e)
+		return e;
+	if (o->no_later && next > least_nonce)
+		return displaced(s, text);
+	s->last.nonce = next > least_nonce ? next : least_nonce;
+	e = offer(s, text);
+	/* The nonce was from a node that lags. The same order of a moment ago
+	 * may have had the very same bytes: its receipt must not count for this
+	 * one. */
+	if (!e && o->repeatable && s->refusal == FEE_REFUSAL_NONCE_USED)
+		return displaced(s, text);
+	return e;
+}
+
+/* With one nonce, `least_nonce` or later. */
+static enum err carry_out(struct sending *s, struct chain_paid *out,
+			  uint64_t least_nonce, struct err_text *text)
+{
+	const struct chain_order *o = s->order;
+	uint64_t deadline = clock_mono_ms() + o->timeout_ms;
+	enum err e;
+
+	memset(out, 0, sizeof(*out));
+	goal_of(&s->last.goal, o);
+	if (o->to)
+		s->last.to = *o->to;
+	s->last.value = o->value;
+	s->last.data = o->data;
+	out->earlier = resume(s);
+	e = out->earlier ? ERR_OK : begin(s, least_nonce, text);
+	if (!e)
+		e = wait_mined(s, out, deadline, text);
+	out->nonce = s->last.nonce;
+	/* Only then can none of its attempts succeed any more. */
+	if (s->displaced || (e == ERR_CHAIN_REVERTED && out->block))
+		chain_order_forget(o);
+	free((void *)(uintptr_t)s->last.raw.data);
+	free(s->attempt);
+	return e;
+}
+
+enum err chain_client_send(struct chain_client *c, struct chain_paid *out,
+			   const struct chain_order *order,
+			   struct err_text *text)
+{
+	uint64_t least_nonce = order->least_nonce;
+	enum err e;
+
+	for (unsigned tries = 1;; tries++) {
+		struct sending s = {
+			.client = c, .order = order, .follows = tries > 1};
+
+		e = carry_out(&s, out, least_nonce, text);
+		if (!s.displaced || !order->repeatable || tries == TRIES)
+			break;
+		least_nonce = out->nonce + 1;
+	}
+	if (!e && !order->to)
+		evm_created_address(&out->created, evm_key_address(order->key),
+				    out->nonce);
+	return e;
+}

@@ -1,0 +1,294 @@
+#include "cli/evm/terms_spec.h"
+
+#include "base/arena.h"
+#include "cli/core/render.h"
+#include "crypto/keystore.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define SEPARATORS ",; \t\r\n"
+#define THRESHOLD  "threshold="
+#define LONGEST_S  (3650u * CHAIN_DAY_S)
+
+const struct chain_terms TERMS_DEFAULT = {
+	.retry_s = 3600,
+	.silence_s = 180 * CHAIN_DAY_S,
+	.notice_s = 30 * CHAIN_DAY_S,
+};
+
+static const char *given(const struct cli *cli, const char *name)
+{
+	return cli_takes(cli, name) ? cli_option(cli, name) : NULL;
+}
+
+bool terms_are_given(const struct cli *cli)
+{
+	return given(cli, "retry") || given(cli, "delay") ||
+	       given(cli, "silence") || given(cli, "notice") ||
+	       given(cli, "guards") || given(cli, "recovery");
+}
+
+/* ---- Groups ---- */
+
+bool terms_group_has(const struct chain_group *g, const struct evm_address *who)
+{
+	for (uint32_t i = 0; i < g->count; i++)
+		if (evm_address_equal(&g->member[i], who))
+			return true;
+	return false;
+}
+
+static enum err group_add(struct chain_group *g, const struct evm_address *who,
+			  struct err_text *text)
+{
+	char shown[EVM_ADDRESS_TEXT_BYTES];
+	uint32_t at = g->count;
+
+	evm_address_format(shown, who);
+	if (terms_group_has(g, who))
+		return err_set(text, ERR_USAGE, "%s is there twice", shown);
+	if (evm_address_is_zero(who))
+		return err_set(text, ERR_USAGE, "%s is nobody's", shown);
+	if (g->count == CHAIN_GROUP_MAX)
+		return err_set(text, ERR_USAGE, "more than %u addresses",
+			       CHAIN_GROUP_MAX);
+	for (; at > 0 && evm_address_compare(&g->member[at - 1], who) > 0; at--)
+		g->member[at] = g->member[at - 1];
+	g->member[at] = *who;
+	g->count++;
+	return ERR_OK;
+}
+
+static enum err add_linked(struct cli *cli, struct chain_group *g,
+			   const char *account, struct err_text *text)
+{
+	struct admin_error error;
+	struct evm_address who;
+	json_t *voter;
+	enum err e =
+		cli_ask(cli, "voter.get", cli_params_text("account", account),
+			&voter, &error);
+
+	if (e)
+		return err_set(text, e, "%s", error.message);
+	if (evm_address_parse(&who, json_get_text(voter, "eth_address")))
+		e = group_add(g, &who, text);
+	else
+		e = err_set(text, ERR_USAGE,
+			    "%s of the council has linked no address; key link "
+			    "does that",
+			    show_account(cli, account));
+	json_decref(voter);
+	return e;
+}
+
+enum err terms_council(struct cli *cli, struct chain_group *out,
+		       struct err_text *text)
+{
+	struct admin_error error;
+	const json_t *members;
+	json_t *council;
+	enum err e = cli_ask(cli, "council.get", NULL, &council, &error);
+
+	memset(out, 0, sizeof(*out));
+	if (e)
+		return err_set(text, e, "%s", error.message);
+	members = json_object_get(council, "members");
+	out->needed = (uint32_t)json_get_number(council, "threshold_delayed");
+	for (size_t i = 0; !e && i < json_array_size(members); i++)
+		e = add_linked(cli, out,
+			       json_string_value(json_array_get(members, i)),
+			       text);
+	json_decref(council);
+	if (!e && out->count == 0)
+		e = err_set(
+			text, ERR_USAGE,
+			"this network has no council; name addresses, or none");
+	return e;
+}
+
+static enum err take_word(const struct cli *cli, struct chain_group *g,
+			  const char *word, struct err_text *text)
+{
+	struct key_info key;
+	uint64_t needed;
+
+	if (strncasecmp(word, THRESHOLD, strlen(THRESHOLD)) == 0) {
+		if (g->needed ||
+		    !parse_u64(word + strlen(THRESHOLD), &needed) ||
+		    needed == 0 || needed > CHAIN_GROUP_MAX)
+			return err_set(text, ERR_USAGE,
+				       "one threshold, from 1 to %u",
+				       CHAIN_GROUP_MAX);
+		g->needed = (uint32_t)needed;
+		return ERR_OK;
+	}
+	if (!evm_address_parse(&key.address, word) &&
+	    keystore_info_evm(&key, cli->keys, word, NULL) != ERR_OK)
+		return err_set(text, ERR_USAGE,
+			       "\"%.64s\" is neither an address with the right "
+			       "checksum nor an EVM key here",
+			       word);
+	return group_add(g, &key.address, text);
+}
+
+static enum err read_group(struct cli *cli, struct chain_group *g,
+			   const char *spec, struct err_text *text)
+{
+	char *copy, *rest;
+	enum err e = ERR_OK;
+
+	memset(g, 0, sizeof(*g));
+	if (strcasecmp(spec, "none") == 0)
+		return ERR_OK;
+	if (strcasecmp(spec, "council") == 0)
+		return terms_council(cli, g, text);
+	copy = mem_copy(spec, strlen(spec) + 1);
+	for (const char *word = strtok_r(copy, SEPARATORS, &rest); !e && word;
+	     word = strtok_r(NULL, SEPARATORS, &rest))
+		e = take_word(cli, g, word, text);
+	free(copy);
+	if (g->needed == 0)
+		g->needed = g->count / 2 + 1;
+	if (!e && g->needed > g->count)
+		e = err_set(text, ERR_USAGE,
+			    "%u are named, and the threshold is %u", g->count,
+			    g->needed);
+	return e;
+}
+
+/* ---- Options ---- */
+
+static enum err take_group(struct cli *cli, const char *name,
+			   struct chain_group *g, struct err_text *text)
+{
+	const char *spec = given(cli, name);
+	struct err_text why = {""};
+	enum err e = spec ? read_group(cli, g, spec, &why) : ERR_OK;
+
+	return e ? err_set(text, e, "--%s: %s", name, why.text) : ERR_OK;
+}
+
+static enum err take_time(const struct cli *cli, const char *name,
+			  uint32_t *seconds, uint32_t least, uint32_t most,
+			  struct err_text *text)
+{
+	const char *spec = given(cli, name);
+	uint64_t ms = 0;
+
+	if (!spec)
+		return ERR_OK;
+	if (strcasecmp(spec, "none") != 0 && cli_duration(spec, &ms, text))
+		return ERR_USAGE;
+	if (ms / 1000 < least || ms / 1000 > most)
+		return err_set(text, ERR_USAGE, "--%s is %ud to %ud", name,
+			       least / CHAIN_DAY_S, most / CHAIN_DAY_S);
+	*seconds = (uint32_t)(ms / 1000);
+	return ERR_OK;
+}
+
+enum err terms_take(struct cli *cli, struct chain_terms *t,
+		    struct err_text *text)
+{
+	enum err e =
+		take_time(cli, "retry", &t->retry_s, 0, CHAIN_WAIT_MAX_S, text);
+
+	if (!e)
+		e = take_time(cli, "delay", &t->delay_s, 0, CHAIN_WAIT_MAX_S,
+			      text);
+	if (!e)
+		e = take_time(cli, "silence", &t->silence_s,
+			      CHAIN_SILENCE_MIN_S, LONGEST_S, text);
+	if (!e)
+		e = take_time(cli, "notice", &t->notice_s, CHAIN_NOTICE_MIN_S,
+			      LONGEST_S, text);
+	if (!e)
+		e = take_group(cli, "guards", &t->guards, text);
+	if (!e)
+		e = take_group(cli, "recovery", &t->recovery, text);
+	if (!e && t->recovery.count &&
+	    t->recovery.needed <= t->recovery.count / 2)
+		e = err_set(text, ERR_USAGE,
+			    "--recovery: its threshold must be more than half");
+	if (!e && !t->recovery.count &&
+	    (given(cli, "silence") || given(cli, "notice")))
+		e = err_set(text, ERR_USAGE,
+			    "--silence and --notice are for a recovery set; "
+			    "name one with --recovery");
+	return e;
+}
+
+/* ---- Shown ---- */
+
+static json_t *group_value(const struct chain_group *g)
+{
+	json_t *o = json_object(), *members = json_array();
+
+	for (uint32_t i = 0; i < g->count; i++)
+		json_push(members, json_address(&g->member[i]));
+	json_put(o, "threshold", json_count(g->needed));
+	json_put(o, "members", members);
+	return o;
+}
+
+json_t *terms_value(const struct chain_terms *t)
+{
+	json_t *o = json_object();
+
+	json_put(o, "retry_ms", json_u64(t->retry_s * UINT64_C(1000)));
+	json_put(o, "delay_ms", json_u64(t->delay_s * UINT64_C(1000)));
+	json_put(o, "silence_ms", json_u64(t->silence_s * UINT64_C(1000)));
+	json_put(o, "notice_ms", json_u64(t->notice_s * UINT64_C(1000)));
+	json_put(o, "guards", group_value(&t->guards));
+	json_put(o, "recovery", group_value(&t->recovery));
+	return o;
+}
+
+static void show_group(const json_t *terms, const char *name, const char *may,
+		       const char *without)
+{
+	const json_t *group = json_object_get(terms, name), *member;
+	const json_t *members = json_object_get(group, "members");
+	size_t i;
+
+	if (json_array_size(members) == 0)
+		printf("%-11s none: %s\n", name, without);
+	else
+		printf("%-11s %" PRIu64 " of these may %s\n", name,
+		       json_get_number(group, "threshold"), may);
+	json_array_foreach (members, i, member)
+		printf("            %s\n", json_string_value(member));
+}
+
+void terms_show(const json_t *value)
+{
+	uint64_t retry_ms = json_get_number(value, "retry_ms");
+	uint64_t delay_ms = json_get_number(value, "delay_ms");
+	char may[160];
+
+	if (retry_ms)
+		printf("retry       what fails is tried for %s\n",
+		       show_duration(retry_ms));
+	else
+		puts("retry       none: what fails once has failed for good");
+	if (delay_ms) {
+		printf("delay       %s for payments beyond a limit, and for "
+		       "new powers\n",
+		       show_duration(delay_ms));
+		show_group(value, "guards", "stop what is held",
+			   "only validators can stop what is held");
+	} else {
+		puts("delay       none: two thirds of the keys can take all at "
+		     "once");
+	}
+	snprintf(may, sizeof(may),
+		 "name other validators after %s of silence, with %s of notice",
+		 show_duration(json_get_number(value, "silence_ms")),
+		 show_duration(json_get_number(value, "notice_ms")));
+	show_group(value, "recovery", may,
+		   "with a third of the keys all is lost");
+}

@@ -1,0 +1,214 @@
+/* The emergency council: who sits in it, and its acts. */
+#include "cli/signing/sign.h"
+
+#include "cli/core/render.h"
+#include "cli/signing/action_spec.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* ---- Members ---- */
+
+static void show_council(struct cli *cli, const json_t *c)
+{
+	const json_t *members = json_object_get(c, "members"), *key;
+	size_t i;
+
+	if (json_array_size(members) == 0) {
+		puts("there is no council");
+		return;
+	}
+	printf("%" PRIu64 " of %zu act at once, %" PRIu64 " with a delay\n",
+	       json_get_number(c, "threshold"), json_array_size(members),
+	       json_get_number(c, "threshold_delayed"));
+	json_array_foreach (members, i, key)
+		printf("  %s\n", show_account(cli, json_string_value(key)));
+}
+
+/* ---- Acts ---- */
+
+static const char *state_words(struct cli *cli, const json_t *act)
+{
+	static char text[96];
+	const char *vote = json_get_text(act, "ratification_state");
+	const char *state = json_get_text(act, "state");
+
+	(void)cli;
+	if (json_get_text(act, "failure")[0])
+		snprintf(text, sizeof(text), "%s: %s", state,
+			 json_get_text(act, "failure"));
+	else if (strcmp(vote, "passed") == 0)
+		snprintf(text, sizeof(text), "ratified");
+	else if (strcmp(vote, "rejected") == 0)
+		snprintf(text, sizeof(text), "%s",
+			 json_get_text(act, "revert_failure")[0]
+				 ? "rejected, could not be undone"
+				 : "rejected, undone");
+	else
+		snprintf(text, sizeof(text), "%s", state);
+	return text;
+}
+
+static void show_acts(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"#", "act", CELL_NUMBER, NULL},
+		{"STATE", "state", CELL_TEXT, state_words},
+		{"DUE", "due_ms", CELL_TIME, NULL},
+		{"APPROVALS", "approvals_of_members", CELL_NUMBER, NULL},
+		{"VOTE", "ratification", CELL_NUMBER, NULL},
+		{"TITLE", "title", CELL_TEXT, NULL},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+int cmd_COUNCIL_LIST(struct cli *cli)
+{
+	return cli_list(cli, "council.acts", json_object(), "acts", show_acts);
+}
+
+static void show_act(struct cli *cli, const json_t *act)
+{
+	static const struct {
+		const char *state, *label;
+	} DUE[] = {{"open", "expires  "},
+		   {"delayed", "done at  "},
+		   {"done", "done     "},
+		   {"failed", "failed   "},
+		   {"expired", "expired  "}};
+	const json_t *key;
+	uint64_t vote = json_get_number(act, "ratification");
+	size_t i;
+
+	printf("act #%" PRIu64 "  %s  \"%s\"\n", json_get_number(act, "act"),
+	       state_words(cli, act), json_get_text(act, "title"));
+	for (i = 0; i < sizeof(DUE) / sizeof(DUE[0]); i++)
+		if (strcmp(json_get_text(act, "state"), DUE[i].state) == 0)
+			printf("%s %s\n", DUE[i].label,
+			       show_time(json_get_number(act, "due_ms")));
+	json_array_foreach (json_object_get(act, "approvals"), i, key)
+		printf("approved  %s\n",
+		       show_account(cli, json_string_value(key)));
+	if (vote)
+		printf("vote      proposal #%" PRIu64 ", %s\n", vote,
+		       json_get_text(act, "ratification_state"));
+	show_actions("action   ", json_object_get(act, "actions"));
+	show_actions("undone by", json_object_get(act, "revert"));
+}
+
+int cmd_COUNCIL_SHOW(struct cli *cli)
+{
+	struct err_text text = {""};
+	uint32_t number;
+
+	if (cli->word_count == 0)
+		return cli_show(cli, "council.get", NULL, show_council);
+	if (cli_word_ordinal(cli, 0, "numbers", &number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return cli_show(cli, "council.act", cli_params_number("act", number),
+			show_act);
+}
+
+/* ---- What a member signs ---- */
+
+int cmd_COUNCIL_APPROVE(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_COUNCIL_APPROVE};
+	struct err_text text = {""};
+
+	if (cli_word_ordinal(cli, 0, "numbers", &payload.council_approve.act,
+			     &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return cli_transact_show(cli, &payload);
+}
+
+static enum err read_act(struct cli *cli, struct payload_council_act *act,
+			 struct arena *arena, struct err_text *text)
+{
+	enum err e;
+
+	act->title = cli_bytes(cli_option(cli, "title"));
+	if (act->title.size == 0)
+		return err_set(text, ERR_USAGE, "--title must be given");
+	e = action_specs_take(cli, "action", &act->actions, arena, text);
+	if (!e && act->actions.count == 0)
+		e = err_set(text, ERR_USAGE, "--action must say what to do");
+	if (!e)
+		e = action_specs_take(cli, "revert", &act->revert, arena, text);
+	if (!e && act->revert.count == 0)
+		e = err_set(text, ERR_USAGE,
+			    "--revert must say what undoes it");
+	if (!e)
+		e = actions_check(&act->actions, TYPE_EMERGENCY,
+				  PROTOCOL_VERSION, text);
+	if (!e)
+		e = actions_check(&act->revert, TYPE_EMERGENCY,
+				  PROTOCOL_VERSION, text);
+	return e;
+}
+
+/* The number that the act got, which the other members need: that of the act
+ * of this author and nonce. 0 when it is not among the newest. */
+static uint64_t find_act(struct cli *cli, const json_t *sent)
+{
+	json_t *params = cli_params_number("limit", LIMIT_ACTS_OPEN);
+	struct admin_error error;
+	struct public_key author, key;
+	const json_t *row;
+	uint64_t number = 0;
+	json_t *page;
+	size_t i;
+
+	if (cli_public_key(cli, cli_option(cli, "as"), &author) ||
+	    cli_ask(cli, "council.acts", params, &page, &error))
+		return 0;
+	json_array_foreach (json_object_get(page, "acts"), i, row)
+		if (json_get_key(json_object_get(row, "author"), &key) &&
+		    public_key_equal(&author, &key) &&
+		    json_get_number(row, "nonce") ==
+			    json_get_number(sent, "nonce"))
+			number = json_get_number(row, "act");
+	json_decref(page);
+	return number;
+}
+
+static void show_proposed(struct cli *cli, const json_t *sent)
+{
+	if (json_object_get(sent, "act"))
+		printf("act #%" PRIu64 "\n", json_get_number(sent, "act"));
+	cli_show_sent(cli, sent);
+}
+
+static int send_act(struct cli *cli, const struct payload *payload)
+{
+	json_t *sent;
+	int failed = cli_transact(cli, payload, &sent);
+	uint64_t number;
+
+	if (failed || !sent)
+		return failed;
+	json_object_del(sent, "proposal");
+	number = json_is_string(json_object_get(sent, "height"))
+			 ? find_act(cli, sent)
+			 : 0;
+	if (number)
+		json_put(sent, "act", json_integer((json_int_t)number));
+	return cli_emit(cli, sent, show_proposed);
+}
+
+int cmd_COUNCIL_ACT(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_COUNCIL_ACT};
+	struct err_text text = {""};
+	struct arena arena;
+	int code;
+	enum err e;
+
+	arena_init(&arena, 2 * ACTION_SPECS_ARENA_BYTES);
+	e = read_act(cli, &payload.council_act, &arena, &text);
+	code = e ? cli_fail_code(cli, e, text.text) : send_act(cli, &payload);
+	arena_fini(&arena);
+	return code;
+}

@@ -1,0 +1,59 @@
+/* Whom members trust, and how those voted lately. */
+#include "cli/core/render.h"
+#include "cli/signing/resolve_id.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char *voted_text(struct cli *cli, const json_t *row)
+{
+	static char text[48];
+	const json_t *part = json_object_get(row, "participation");
+
+	(void)cli;
+	snprintf(text, sizeof(text), "%" PRIu64 " of %" PRIu64,
+		 json_get_number(part, "voted"),
+		 json_get_number(part, "eligible"));
+	return text;
+}
+
+static const char *lately_text(struct cli *cli, const json_t *row)
+{
+	static char text[160];
+	const json_t *ballot;
+	size_t i;
+
+	(void)cli;
+	text[0] = '\0';
+	json_array_foreach (json_object_get(row, "ballots"), i, ballot) {
+		const char *choice = json_get_text(ballot, "choice");
+		size_t used = strlen(text);
+
+		snprintf(text + used, sizeof(text) - used, "%s#%" PRIu64 " %s",
+			 i ? ", " : "", json_get_number(ballot, "proposal"),
+			 choice[0] ? choice : "–");
+	}
+	return text;
+}
+
+static void show_delegates(struct cli *cli, const json_t *list)
+{
+	bool heads = cli_counts_heads(cli);
+	const struct column columns[] = {
+		{"DELEGATE", "account", CELL_ACCOUNT, NULL},
+		{heads ? "VOTES" : "TOKENS", "stake",
+		 heads ? CELL_NUMBER : CELL_TOKENS, NULL},
+		{"FROM", "principals", CELL_NUMBER, NULL},
+		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
+		{"LATELY", "ballots", CELL_TEXT, lately_text},
+	};
+
+	SHOW_ROWS(cli, list, columns);
+}
+
+int cmd_DELEGATES(struct cli *cli)
+{
+	return cli_list(cli, "delegate.list", json_object(), "delegates",
+			show_delegates);
+}

@@ -1,0 +1,544 @@
+/* Proposals: listed, shown, and what is signed to bring them on their way. */
+#include "cli/governance/proposal.h"
+
+#include "admin/names.h"
+#include "base/hex.h"
+#include "cli/core/date.h"
+#include "cli/core/input.h"
+#include "cli/core/render.h"
+#include "cli/governance/tally.h"
+#include "cli/members/register.h"
+#include "cli/signing/action_spec.h"
+#include "cli/signing/resolve_id.h"
+#include "cli/signing/sign.h"
+#include "cli/signing/validator_change.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* --- Texts --- */
+
+/* *out is the caller's, and NULL when neither option was given. */
+static enum err take_description(struct cli *cli, char **out,
+				 struct err_text *text)
+{
+	const char *file = cli_option(cli, "description-file");
+	const char *given = cli_option(cli, "description");
+
+	*out = NULL;
+	if (file && given)
+		return err_set(text, ERR_USAGE,
+			       "either --description or --description-file");
+	if (given) {
+		*out = strdup(given);
+		return ERR_OK;
+	}
+	if (!file)
+		return ERR_OK;
+	return input_text(cli, out, file, LIMIT_DESCRIPTION_BYTES, text);
+}
+
+/* --- Dates --- */
+
+/* Without the option *ms stays as it is. */
+static enum err take_date(struct cli *cli, const char *option,
+			  enum date_edge edge, uint64_t *ms,
+			  struct err_text *text)
+{
+	const char *given = cli_option(cli, option);
+
+	if (given && strcmp(given, "none") != 0)
+		return date_parse(ms, given, edge, text);
+	if (given)
+		*ms = 0;
+	return ERR_OK;
+}
+
+static enum err take_dates(struct cli *cli, uint64_t *starts_ms,
+			   uint64_t *ends_ms, struct err_text *text)
+{
+	enum err e = take_date(cli, "from", DATE_DAY_START, starts_ms, text);
+
+	if (!e)
+		e = take_date(cli, "until", DATE_DAY_END, ends_ms, text);
+	if (!e && *ends_ms && *ends_ms <= *starts_ms)
+		e = err_set(text, ERR_USAGE,
+			    "--until must be later than --from");
+	return e;
+}
+
+/* --- Submission --- */
+
+static void show_submitted(struct cli *cli, const json_t *value)
+{
+	uint64_t start = json_get_number(value, "voting_start_ms");
+	uint64_t end = json_get_number(value, "voting_end_ms");
+
+	if (json_get_number(value, "proposal") > 0)
+		printf("proposal #%" PRIu64 "  id %s\n",
+		       json_get_number(value, "proposal"),
+		       json_get_text(value, "id"));
+	if (start)
+		printf("voting %s to %s\n", show_time(start), show_time(end));
+	cli_show_sent(cli, value);
+}
+
+/* {"proposal","id","tx","height",…} from what tx.submit answered. */
+static int emit_submitted(struct cli *cli, json_t *result)
+{
+	static const char *const TIMES[] = {"voting_start_ms", "voting_end_ms"};
+	json_t *number = json_object_get(result, "proposal"), *o, *shown;
+	json_t *times = NULL;
+	struct admin_error error;
+
+	if (!number) {
+		json_put(result, "proposal", json_null());
+		json_put(result, "id", json_null());
+		return cli_emit(cli, result, show_submitted);
+	}
+	o = json_object();
+	json_object_set(o, "proposal", number);
+	if (!cli_ask(cli, "proposal.get",
+		     cli_params_number("proposal",
+				       json_get_number(result, "proposal")),
+		     &shown, &error)) {
+		json_object_set(o, "id", json_object_get(shown, "id"));
+		times = shown;
+	}
+	json_object_update(o, result);
+	for (size_t i = 0; i < sizeof(TIMES) / sizeof(TIMES[0]); i++)
+		json_object_set(o, TIMES[i], json_object_get(times, TIMES[i]));
+	json_decref(times);
+	json_decref(result);
+	return cli_emit(cli, o, show_submitted);
+}
+
+int proposal_send(struct cli *cli, const struct payload *payload)
+{
+	json_t *result;
+	int failed = cli_transact(cli, payload, &result);
+
+	return failed || !result ? failed : emit_submitted(cli, result);
+}
+
+/* What can be said of the words alone. */
+static enum err read_submit(struct cli *cli, struct payload_submit *s,
+			    char **description, struct arena *arena,
+			    struct err_text *text)
+{
+	const char *type = cli_option(cli, "type");
+	const char *title = cli_option(cli, "title");
+	enum err e;
+
+	s->type = proposal_type_from_name(type ? type : "standard");
+	if (s->type == 0)
+		return names_unknown(text, ERR_USAGE, "type", type,
+				     proposal_type_name);
+	if (!title)
+		return err_set(text, ERR_USAGE, "--title must be given");
+	e = action_specs_take(cli, "action", &s->actions, arena, text);
+	if (!e)
+		e = actions_check(&s->actions, s->type, PROTOCOL_VERSION, text);
+	if (!e)
+		e = actions_admit(&s->actions, text);
+	if (!e)
+		e = take_description(cli, description, text);
+	if (!e)
+		e = take_dates(cli, &s->starts_ms, &s->ends_ms, text);
+	s->draft = cli_flag(cli, "draft");
+	s->title = cli_bytes(title);
+	s->description = cli_bytes(*description);
+	return e;
+}
+
+int cmd_PROPOSAL_SUBMIT(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_SUBMIT};
+	struct err_text text = {""};
+	char *description = NULL;
+	struct arena arena;
+	enum err e;
+	int failed;
+
+	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
+	e = read_submit(cli, &payload.submit, &description, &arena, &text);
+	failed = e ? cli_fail_code(cli, e, text.text)
+		   : proposal_send(cli, &payload);
+	free(description);
+	arena_fini(&arena);
+	return failed;
+}
+
+/* --- What becomes of it --- */
+
+int cmd_PROPOSAL_PUBLISH(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_PUBLISH};
+	struct err_text text = {""};
+
+	if (cli_word_ordinal(cli, 0, "proposals", &payload.publish.proposal,
+			     &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return cli_transact_show(cli, &payload);
+}
+
+/* What is not given stays as it is. */
+static int current_contents(struct cli *cli, uint32_t number, json_t **out)
+{
+	struct admin_error error;
+
+	if (cli_ask(cli, "proposal.get", cli_params_number("proposal", number),
+		    out, &error))
+		return cli_refused(cli, &error);
+	return CLI_EXIT_OK;
+}
+
+enum err proposal_actions(const json_t *shown, struct action_list *out,
+			  struct arena *arena, struct err_text *text)
+{
+	const char *digits = json_get_text(shown, "actions_layout");
+	size_t size = strlen(digits) / 2;
+	struct action *room = arena_alloc(arena, LIMIT_ACTIONS * sizeof(*room));
+	uint8_t *data = arena_alloc(arena, size + 1);
+
+	if (!room || !data)
+		return ERR_NO_MEMORY;
+	if (size == 0)
+		return ERR_OK;
+	if (!hex_decode(data, size, digits, strlen(digits)) ||
+	    !actions_read(out, room, (struct bytes){data, size}))
+		return err_set(text, ERR_RPC_PARSE, "no layout of actions");
+	return ERR_OK;
+}
+
+/* Texts, actions and dates from the words, the rest from the draft. */
+static int fill_amend(struct cli *cli, struct payload_amend *a,
+		      const char *description, json_t **shown,
+		      struct arena *arena)
+{
+	const char *title = cli_option(cli, "title");
+	struct err_text text = {""};
+	int failed = CLI_EXIT_OK;
+	enum err e = ERR_OK;
+
+	if (!title || !description || a->actions.count == 0 ||
+	    !cli_signs_offline(cli))
+		failed = current_contents(cli, a->proposal, shown);
+	if (failed)
+		return failed;
+	if (a->actions.count == 0 && !cli_flag(cli, "no-actions"))
+		e = proposal_actions(*shown, &a->actions, arena, &text);
+	a->starts_ms = json_get_number(*shown, "starts_ms");
+	a->ends_ms = json_get_number(*shown, "ends_ms");
+	if (!e)
+		e = take_dates(cli, &a->starts_ms, &a->ends_ms, &text);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	a->title = cli_bytes(title ? title : json_get_text(*shown, "title"));
+	a->description =
+		cli_bytes(description ? description
+				      : json_get_text(*shown, "description"));
+	return CLI_EXIT_OK;
+}
+
+static enum err read_amend(struct cli *cli, struct payload_amend *a,
+			   char **description, struct arena *arena,
+			   struct err_text *text)
+{
+	enum err e = cli_word_ordinal(cli, 0, "proposals", &a->proposal, text);
+
+	if (!e)
+		e = action_specs_take(cli, "action", &a->actions, arena, text);
+	if (!e)
+		e = actions_check_form(&a->actions, text);
+	if (!e)
+		e = actions_admit(&a->actions, text);
+	if (!e)
+		e = take_description(cli, description, text);
+	if (!e && cli_flag(cli, "no-actions") && a->actions.count > 0)
+		e = err_set(text, ERR_USAGE, "either --action or --no-actions");
+	if (!e && !cli_option(cli, "title") && !*description &&
+	    !cli_option(cli, "from") && !cli_option(cli, "until") &&
+	    a->actions.count == 0 && !cli_flag(cli, "no-actions"))
+		e = err_set(text, ERR_USAGE, "nothing to change was given");
+	return e;
+}
+
+int cmd_PROPOSAL_AMEND(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_AMEND};
+	struct err_text text = {""};
+	char *description = NULL;
+	json_t *shown = NULL;
+	struct arena arena;
+	int failed;
+	enum err e;
+
+	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
+	e = read_amend(cli, &payload.amend, &description, &arena, &text);
+	failed = e ? cli_fail_code(cli, e, text.text)
+		   : fill_amend(cli, &payload.amend, description, &shown,
+				&arena);
+	if (!failed)
+		failed = cli_transact_show(cli, &payload);
+	json_decref(shown);
+	free(description);
+	arena_fini(&arena);
+	return failed;
+}
+
+int cmd_PROPOSAL_CANCEL(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_CANCEL};
+	struct err_text text = {""};
+
+	if (cli_word_ordinal(cli, 0, "proposals", &payload.cancel.proposal,
+			     &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	payload.cancel.reason = cli_bytes(cli_option(cli, "reason"));
+	return cli_transact_show(cli, &payload);
+}
+
+int cmd_PROPOSAL_VETO(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_VETO};
+	struct err_text text = {""};
+	enum err e = cli_word_ordinal(cli, 0, "numbers", &payload.veto.proposal,
+				      &text);
+
+	payload.veto.reason = cli_bytes(cli_option(cli, "reason"));
+	if (!e && payload.veto.reason.size == 0)
+		e = err_set(&text, ERR_USAGE, "--reason must say why");
+	return e ? cli_fail_code(cli, e, text.text)
+		 : cli_transact_show(cli, &payload);
+}
+
+/* --- Lists --- */
+
+static void show_proposals(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"#", "proposal", CELL_NUMBER, NULL},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"TYPE", "type", CELL_TEXT, NULL},
+		{"VOTING ENDS", "voting_end_ms", CELL_TIME, NULL},
+		{"TURNOUT", "turnout_ppm", CELL_PPM, NULL},
+		{"PROPOSER", "proposer", CELL_ACCOUNT, NULL},
+		{"TITLE", "title", CELL_TEXT, NULL},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+static void put_option(struct cli *cli, json_t *params, const char *option,
+		       const char *name)
+{
+	const char *value = cli_option(cli, option);
+
+	if (value)
+		json_put(params, name, json_text(value, strlen(value)));
+}
+
+/* A state as it is shown at the top of a proposal, in capitals, is one, too. */
+static void put_state(struct cli *cli, json_t *params)
+{
+	const char *value = cli_option(cli, "state");
+	uint32_t state = value ? cli_named(value, proposal_state_name) : 0;
+
+	if (state)
+		json_put(params, "state",
+			 json_string(proposal_state_name(state)));
+	else
+		put_option(cli, params, "state", "state");
+}
+
+int cmd_PROPOSAL_LIST(struct cli *cli)
+{
+	json_t *params;
+	int failed;
+
+	if (cli_flag(cli, "open") && cli_option(cli, "state"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "either --open or --state");
+	params = json_object();
+	put_state(cli, params);
+	put_option(cli, params, "type", "type");
+	put_option(cli, params, "sort", "sort");
+	if (cli_flag(cli, "open"))
+		json_put(params, "state", json_string("open"));
+	if (cli_flag(cli, "ascending"))
+		json_put(params, "ascending", json_true());
+	failed = id_put_account(cli, params, "not-voted", "not_voted_by");
+	if (!failed)
+		failed = id_put_account(cli, params, "proposer", "proposer");
+	if (failed) {
+		json_decref(params);
+		return failed;
+	}
+	return cli_list(cli, "proposal.list", params, "proposals",
+			show_proposals);
+}
+
+/* --- One --- */
+
+/* What the actions would do today, while they may still be executed. */
+static void show_preview(struct cli *cli, const json_t *p)
+{
+	static const char *const ENDED[] = {"rejected", "cancelled", "expired",
+					    "executed", "execution-failed"};
+	uint64_t number = json_get_number(p, "proposal");
+	const json_t *actions = json_object_get(p, "actions");
+	struct admin_error error;
+	json_t *preview, *simulation;
+
+	for (size_t i = 0; i < sizeof(ENDED) / sizeof(ENDED[0]); i++)
+		if (strcmp(json_get_text(p, "state"), ENDED[i]) == 0)
+			return;
+	if (json_array_size(actions) == 0 ||
+	    cli_ask(cli, "proposal.preview",
+		    cli_params_number("proposal", number), &preview, &error))
+		return;
+	show_changes(preview);
+	json_decref(preview);
+	simulation = cli_simulate(cli, actions,
+				  cli_params_number("proposal", number));
+	if (simulation)
+		show_simulation(stdout, simulation);
+	json_decref(simulation);
+}
+
+/* What a chain has made of it, or how far it is on the way there and what keeps
+ * it. Why it was refused stands at the top. */
+static void show_execution(struct cli *cli, const json_t *p)
+{
+	struct admin_error error;
+	const json_t *settled;
+	const char *problem;
+	json_t *o;
+
+	if (json_array_size(json_object_get(p, "actions")) == 0 ||
+	    cli_ask(cli, "execution.show",
+		    cli_params_number("proposal",
+				      json_get_number(p, "proposal")),
+		    &o, &error))
+		return;
+	settled = json_object_get(o, "settled");
+	printf("chain     %s: %s", json_get_text(o, "chain"),
+	       json_get_text(o, "state"));
+	if (json_get_number(settled, "block"))
+		printf(" in block %s, transaction %s",
+		       show_thousands(json_get_text(settled, "block")),
+		       json_get_text(settled, "tx"));
+	problem = json_get_text(json_object_get(o, "relay"), "problem");
+	printf("%s%s\n", problem[0] ? ": " : "", problem);
+	json_decref(o);
+}
+
+/* Vetoes of those who left the council do not count. */
+static void show_vetoes(struct cli *cli, const json_t *vetoes)
+{
+	const json_t *accounts = json_object_get(vetoes, "accounts"), *key;
+	const json_t *reasons = json_object_get(vetoes, "reasons");
+	size_t i;
+
+	if (json_array_size(accounts) == 0)
+		return;
+	printf("vetoes    %" PRIu64 " of %" PRIu64 " needed\n",
+	       json_get_number(vetoes, "of_members"),
+	       json_get_number(vetoes, "needed"));
+	json_array_foreach (accounts, i, key) {
+		printf("          %s: \"",
+		       show_account(cli, json_string_value(key)));
+		put_folded(json_string_value(json_array_get(reasons, i)));
+		puts("\"");
+	}
+	if (json_get_flag(vetoes, "overridden"))
+		puts("          overridden by a constitutional proposal");
+}
+
+static void show_asked_dates(const json_t *p)
+{
+	if (json_get_number(p, "starts_ms"))
+		printf("to open   %s\n",
+		       show_time(json_get_number(p, "starts_ms")));
+	if (json_get_number(p, "ends_ms"))
+		printf("to close  %s\n",
+		       show_time(json_get_number(p, "ends_ms")));
+}
+
+/* An action's words only count them. */
+static void show_seats(struct cli *cli, const json_t *actions)
+{
+	const json_t *action;
+	size_t i;
+
+	json_array_foreach (actions, i, action) {
+		bool is_council =
+			strcmp(json_get_text(action, "kind"), "council") == 0;
+
+		register_show_accounts(cli,
+				       is_council ? "council   " : "registrar ",
+				       json_object_get(action, "members"));
+	}
+}
+
+static void show_proposal(struct cli *cli, const json_t *p)
+{
+	bool tallied = json_get_number(p, "voting_start_ms") > 0;
+	uint64_t ratifies = json_get_number(p, "ratifies");
+
+	tally_show_headline(cli, p);
+	printf("type      %s, %s\n", json_get_text(p, "type"),
+	       json_get_text(p, "mechanism"));
+	printf("proposer  %s\n",
+	       show_account(cli, json_get_text(p, "proposer")));
+	if (json_get_number(p, "deposit") > 0)
+		printf("deposit   %s tokens\n",
+		       show_decimal(json_get_text(p, "deposit"), 6));
+	if (json_get_number(p, "submitted_ms") > 0)
+		printf("submitted %s\n",
+		       show_time(json_get_number(p, "submitted_ms")));
+	if (tallied)
+		printf("voting    %s to %s\n",
+		       show_time(json_get_number(p, "voting_start_ms")),
+		       show_time(json_get_number(p, "voting_end_ms")));
+	if (strcmp(json_get_text(p, "state"), "draft") == 0)
+		printf("expires   %s\n",
+		       show_time(json_get_number(p, "expires_ms")));
+	if (ratifies)
+		printf("ratifies  act #%" PRIu64 " of the council\n", ratifies);
+	if (!tallied)
+		show_asked_dates(p);
+	if (json_get_number(p, "appeals"))
+		printf("appeals   against an act: members acts %" PRIu64
+		       " shows it\n",
+		       json_get_number(p, "appeals"));
+	show_vetoes(cli, json_object_get(p, "vetoes"));
+	printf("id        %s\n", json_get_text(p, "id"));
+	if (json_get_text(p, "description")[0]) {
+		fputs("\n    ", stdout);
+		put_indented(json_get_text(p, "description"), 4);
+	}
+	if (json_array_size(json_object_get(p, "actions")) > 0)
+		putchar('\n');
+	show_actions(ratifies ? "if rejected" : "action",
+		     json_object_get(p, "actions"));
+	show_seats(cli, json_object_get(p, "actions"));
+	if (!ratifies)
+		show_preview(cli, p);
+	if (strcmp(json_get_text(p, "state"), "executed") == 0)
+		upshot_show(stdout, json_object_get(p, "validators"));
+	show_execution(cli, p);
+	if (tallied) {
+		putchar('\n');
+		tally_show_votes(cli, json_object_get(p, "tally"), false);
+	}
+}
+
+int cmd_PROPOSAL_SHOW(struct cli *cli)
+{
+	return cli_show_numbered(cli, "proposal.get", "proposal",
+				 show_proposal);
+}

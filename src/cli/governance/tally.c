@@ -1,0 +1,411 @@
+/* How a proposal stands. */
+#include "cli/governance/tally.h"
+
+#include "admin/proven/recount.h"
+#include "base/clock.h"
+#include "base/json_bounds.h"
+#include "base/text.h"
+#include "cli/core/epochs.h"
+#include "cli/core/input.h"
+#include "cli/signing/sign.h"
+#include "base/u128.h"
+#include "cli/core/render.h"
+#include "governance/tally.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define RECORD_BYTES_MAX  (256u << 20)
+#define RECORD_VALUES_MAX 16000000u
+
+static const json_t *member(const json_t *o, const char *a, const char *b)
+{
+	return json_object_get(json_object_get(o, a), b);
+}
+
+static const char *choice_weight(const json_t *tally, const char *choice,
+				 const char *part)
+{
+	return json_get_text(member(tally, "choices", choice), part);
+}
+
+static bool is(const json_t *o, const char *a, const char *b)
+{
+	return json_is_true(member(o, a, b));
+}
+
+/* SPEC members 7.1: every weight is then a number of members. */
+static bool counts_heads(const json_t *tally)
+{
+	return strcmp(json_get_text(tally, "mechanism"),
+		      "one-member-one-vote") == 0;
+}
+
+static void show_heads(const json_t *tally, const char *choice,
+		       const char *base)
+{
+	const json_t *sum = member(tally, "choices", choice);
+
+	printf("  %6s   %s", show_percent(json_get_text(sum, "weight"), base),
+	       show_some(json_get_number(sum, "weight"), "member"));
+	if (json_get_number(sum, "delegated") > 0)
+		printf(" (%s through a delegate)",
+		       show_count(json_get_number(sum, "delegated")));
+	putchar('\n');
+}
+
+static void show_choice(struct cli *cli, const json_t *tally,
+			const char *choice, enum color color)
+{
+	const char *weight = choice_weight(tally, choice, "weight");
+	const char *base =
+		json_get_text(json_object_get(tally, "eligible"), "weight");
+
+	printf("%-8s ", choice);
+	color_begin(cli, color);
+	fputs(show_bar(weight, base), stdout);
+	color_end(cli);
+	if (counts_heads(tally)) {
+		show_heads(tally, choice, base);
+		return;
+	}
+	printf("  %6s   %s", show_percent(weight, base),
+	       show_some(json_get_number(member(tally, "choices", choice),
+					 "voters"),
+			 "voter"));
+	if (strcmp(choice_weight(tally, choice, "delegated"), "0") != 0)
+		printf(" (direct %s, delegated %s)",
+		       show_percent(choice_weight(tally, choice, "direct"),
+				    base),
+		       show_percent(choice_weight(tally, choice, "delegated"),
+				    base));
+	putchar('\n');
+}
+
+/* For, among for and against: the sum as digits again. */
+static const char *sum_text(const char *a, const char *b)
+{
+	static char text[U128_TEXT_BYTES];
+
+	u128_format(text, parse_u128(a) + parse_u128(b));
+	return text;
+}
+
+/* "50%", "67.5%": a rule, which is round more often than not. */
+static const char *show_rule(uint64_t bp)
+{
+	static char text[24];
+
+	if (bp % 100)
+		return show_bp(bp);
+	snprintf(text, sizeof(text), "%" PRIu64 "%%", bp / 100);
+	return text;
+}
+
+static void show_verdict(struct cli *cli, bool good)
+{
+	color_begin(cli, good ? COLOR_GREEN : COLOR_RED);
+	fputs(show_mark(good), stdout);
+	color_end(cli);
+}
+
+/* Whether it has what it needs, on a line. */
+static void show_rules(struct cli *cli, const json_t *tally)
+{
+	const char *base =
+		json_get_text(json_object_get(tally, "eligible"), "weight");
+	const json_t *quorum = json_object_get(tally, "quorum");
+	const json_t *floor = json_object_get(tally, "floor");
+	const json_t *approval = json_object_get(tally, "approval");
+	const char *yes = choice_weight(tally, "for", "weight");
+	const char *cast =
+		sum_text(yes, choice_weight(tally, "against", "weight"));
+	char share[64];
+
+	snprintf(share, sizeof(share), "%s",
+		 show_percent_beside(
+			 yes, cast, json_get_number(approval, "threshold_bp")));
+	printf("turnout  %s    quorum %s, needs %s ",
+	       show_percent(sum_text(cast,
+				     choice_weight(tally, "abstain", "weight")),
+			    base),
+	       show_percent_beside(json_get_text(quorum, "reached"), base,
+				   json_get_number(quorum, "bp")),
+	       show_rule(json_get_number(quorum, "bp")));
+	show_verdict(cli, is(tally, "quorum", "met"));
+	printf("    approval %s of for+against, needs %s%s ", share,
+	       json_get_flag(approval, "strict") ? ">" : "≥",
+	       show_rule(json_get_number(approval, "threshold_bp")));
+	show_verdict(cli, is(tally, "approval", "met"));
+	if (strcmp(json_get_text(floor, "required"), "0") != 0) {
+		printf("\nfloor    %s tokens for and abstain, needs %s ",
+		       show_decimal(json_get_text(floor, "reached"), 6),
+		       show_decimal(json_get_text(floor, "required"), 6));
+		show_verdict(cli, is(tally, "floor", "met"));
+	}
+	putchar('\n');
+}
+
+static uint64_t heads_of(const json_t *tally, const char *choice)
+{
+	return json_get_number(member(tally, "choices", choice), "weight");
+}
+
+/* The same in members, whose counts need no digits to tell them apart. */
+static void show_rules_in_heads(struct cli *cli, const json_t *tally)
+{
+	const json_t *quorum = json_object_get(tally, "quorum");
+	const json_t *floor = json_object_get(tally, "floor");
+	const json_t *approval = json_object_get(tally, "approval");
+	uint64_t bp = json_get_number(approval, "threshold_bp");
+	uint64_t cast = heads_of(tally, "for") + heads_of(tally, "against");
+
+	printf("turnout  %s of %s    quorum %s, needs %s ",
+	       show_count(cast + heads_of(tally, "abstain")),
+	       show_some(json_get_number(json_object_get(tally, "eligible"),
+					 "weight"),
+			 "member"),
+	       show_count(json_get_number(quorum, "reached")),
+	       show_count(json_get_number(quorum, "required")));
+	show_verdict(cli, is(tally, "quorum", "met"));
+	printf("    approval %s of %s for+against, needs %s%s ",
+	       show_count(heads_of(tally, "for")), show_count(cast),
+	       json_get_flag(approval, "strict") ? ">" : "≥",
+	       bp == BP_TWO_THIRDS ? "2/3" : show_rule(bp));
+	show_verdict(cli, is(tally, "approval", "met"));
+	if (json_get_number(floor, "required") > 0) {
+		printf("\nfloor    %s for and abstain, needs %s ",
+		       show_some(json_get_number(floor, "reached"), "member"),
+		       show_count(json_get_number(floor, "required")));
+		show_verdict(cli, is(tally, "floor", "met"));
+	}
+	putchar('\n');
+}
+
+/* What the percentages are of. */
+static void show_base(const json_t *tally)
+{
+	static const struct {
+		const char *mechanism, *weight;
+	} WEIGHTS[] = {
+		{"token", "its stake"},
+		{"quadratic", "the square root of its stake"},
+		{"reputation", "its reputation"},
+		{"hybrid", "its share of all stake and of all reputation, "
+			   "weighed by the type's two weights"},
+	};
+	const char *mechanism = json_get_text(tally, "mechanism");
+	const json_t *eligible = json_object_get(tally, "eligible");
+	bool abstain = is(tally, "quorum", "counts_abstain");
+
+	for (size_t i = 0; i < sizeof(WEIGHTS) / sizeof(WEIGHTS[0]); i++) {
+		if (strncmp(mechanism, WEIGHTS[i].mechanism,
+			    strlen(WEIGHTS[i].mechanism)) == 0)
+			printf("weight   %s: an account has %s; 100%% is all "
+			       "%s\n",
+			       mechanism, WEIGHTS[i].weight,
+			       show_some(json_get_number(eligible, "voters"),
+					 "voter"));
+	}
+	if (counts_heads(tally))
+		puts("weight   each member has one vote");
+	printf("quorum   counts for%s: %s of %s, needs %s\n",
+	       abstain ? " and abstain" : " alone",
+	       show_thousands(json_get_text(json_object_get(tally, "quorum"),
+					    "reached")),
+	       show_thousands(json_get_text(eligible, "weight")),
+	       show_thousands(json_get_text(json_object_get(tally, "quorum"),
+					    "required")));
+}
+
+static void show_not_voted(struct cli *cli, const json_t *tally)
+{
+	const json_t *list = json_object_get(tally, "not_voted"), *row;
+	const char *base =
+		json_get_text(json_object_get(tally, "eligible"), "weight");
+	size_t i;
+
+	printf("power fixed at height %s",
+	       show_thousands(json_get_text(tally, "snapshot_height")));
+	json_array_foreach (list, i, row) {
+		printf("%s%s (%s)", i ? ", " : "; not voted: ",
+		       show_account(cli, json_get_text(row, "account")),
+		       show_percent(json_get_text(row, "weight"), base));
+	}
+	putchar('\n');
+}
+
+/* "carried  by bob_dev 75.8% for, …": who votes for most others. */
+static void show_carriers(struct cli *cli, const json_t *tally)
+{
+	const json_t *list = json_object_get(tally, "carriers"), *row;
+	const char *base =
+		json_get_text(json_object_get(tally, "eligible"), "weight");
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		const char *carried = json_get_text(row, "carried");
+		const char *counted = json_get_text(row, "counted");
+
+		printf("%s%s %s %s", i ? ", " : "carried  by ",
+		       show_account(cli, json_get_text(row, "account")),
+		       show_percent(carried, base),
+		       json_get_text(row, "choice"));
+		if (strcmp(carried, counted) != 0)
+			printf(" (%s counts)", show_percent(counted, base));
+	}
+	if (json_array_size(list) > 0)
+		putchar('\n');
+}
+
+/* What is over is so by the network's clock, whatever ours says. */
+static void show_when(const char *what, uint64_t at, bool is_over)
+{
+	uint64_t now = clock_wall_ms();
+	bool ago = is_over || at <= now;
+
+	printf("   %s %s (%s%s)", what, show_time(at),
+	       show_duration(ago ? clock_span_ms(at, now)
+				 : clock_span_ms(now, at)),
+	       ago ? " ago" : "");
+}
+
+/* When votes closed: as planned, unless the proposal ended before. */
+static uint64_t closed_ms(const json_t *o)
+{
+	uint64_t planned = json_get_number(o, "voting_end_ms");
+	uint64_t ended = json_get_number(o, "ended_ms");
+
+	return ended > 0 && (planned == 0 || ended < planned) ? ended : planned;
+}
+
+/* "#41 "Raise the quorum"   VOTING   closes 2026-11-24 13:00:00 UTC (5 h)" */
+void tally_show_headline(struct cli *cli, const json_t *o)
+{
+	const char *state = json_get_text(o, "state");
+	const char *reason = json_get_text(o, "reason");
+	enum color color = strcmp(state, "passed") == 0	    ? COLOR_GREEN
+			   : strcmp(state, "executed") == 0 ? COLOR_GREEN
+			   : strcmp(state, "rejected") == 0 ? COLOR_RED
+			   : strcmp(state, "execution-failed") == 0
+				   ? COLOR_RED
+				   : COLOR_YELLOW;
+
+	printf("#%" PRIu64 " \"%s\"   ", json_get_number(o, "proposal"),
+	       json_get_text(o, "title"));
+	color_begin(cli, color);
+	for (; *state; state++)
+		putchar(*state >= 'a' && *state <= 'z' ? *state - 'a' + 'A'
+						       : *state);
+	color_end(cli);
+	if (reason[0]) {
+		fputs(": ", stdout);
+		put_folded(reason);
+	}
+	state = json_get_text(o, "state");
+	if (strcmp(state, "submitted") == 0)
+		show_when("opens", json_get_number(o, "voting_start_ms"),
+			  false);
+	else if (strcmp(state, "voting") == 0)
+		show_when("closes", json_get_number(o, "voting_end_ms"), false);
+	else if (closed_ms(o) > 0)
+		show_when("closed", closed_ms(o), true);
+	putchar('\n');
+}
+
+void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
+{
+	bool voting = strcmp(json_get_text(tally, "state"), "voting") == 0;
+
+	show_choice(cli, tally, "for", COLOR_GREEN);
+	show_choice(cli, tally, "against", COLOR_RED);
+	show_choice(cli, tally, "abstain", COLOR_DIM);
+	if (counts_heads(tally))
+		show_rules_in_heads(cli, tally);
+	else
+		show_rules(cli, tally);
+	if (explain)
+		show_base(tally);
+	if (explain)
+		show_carriers(cli, tally);
+	if (explain && json_object_get(tally, "not_voted"))
+		show_not_voted(cli, tally);
+	if (voting)
+		printf("if it closed now: %s\n",
+		       json_get_flag(tally, "would_pass") ? "WOULD PASS"
+							  : "WOULD NOT PASS");
+}
+
+static void show_tally(struct cli *cli, const json_t *tally)
+{
+	tally_show_headline(cli, tally);
+	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
+}
+
+static void show_recount(struct cli *cli, const json_t *tally)
+{
+	show_tally(cli, tally);
+	printf("recounted %s: the sums are those certified at height %s %s\n",
+	       show_some(json_array_size(json_object_get(tally, "ballots")),
+			 "ballot"),
+	       show_thousands(json_get_text(tally, "checkpoint_height")),
+	       show_mark(true));
+}
+
+static enum err read_record(json_t **file, const char *path,
+			    struct err_text *text)
+{
+	char *plain;
+	enum err e = input_check(path, text);
+
+	if (!e)
+		e = text_read_once(&plain, path, RECORD_BYTES_MAX, NULL, text);
+	if (e)
+		return e;
+	e = json_bounds_check(cli_bytes(plain), RECORD_VALUES_MAX,
+			      text_origin(path), text);
+	if (!e)
+		*file = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);
+	free(plain);
+	if (e)
+		return e;
+	if (strcmp(json_get_text(*file, "format"), VOTE_RECORD_FORMAT) != 0)
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"%s is not the record of a vote, or is cut short",
+			text_origin(path));
+	return ERR_OK;
+}
+
+static int recount(struct cli *cli, const char *path)
+{
+	struct epoch_proofs epochs = {NULL, 0};
+	json_t *file = NULL, *tally = NULL;
+	struct err_text text = {""};
+	struct hash genesis;
+	uint64_t number;
+	enum err e = cli_word_number(cli, 0, &number, &text);
+
+	if (!e)
+		e = cli_known_network(cli, &genesis, &text);
+	if (!e)
+		e = read_record(&file, path, &text);
+	if (!e && epochs_read(&epochs, json_object_get(file, "epochs"), &text))
+		e = ERR_CHECK_FAILED;
+	if (!e)
+		e = recount_record(&tally, file, number, &epochs, &genesis,
+				   &text);
+	epochs_free(&epochs);
+	json_decref(file);
+	return e ? cli_fail_code(cli, e, text.text)
+		 : cli_emit(cli, tally, show_recount);
+}
+
+int cmd_TALLY(struct cli *cli)
+{
+	if (cli_option(cli, "record"))
+		return recount(cli, cli_option(cli, "record"));
+	return cli_show_numbered(cli, "tally.get", "proposal", show_tally);
+}

@@ -1,0 +1,101 @@
+/* What the treasury holds, and what it has paid. */
+#include "cli/core/render.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* Of a balance or a payment. A symbol is the token's own claim, so the address
+ * always stands beside it. */
+static const char *amount_text(struct cli *cli, const json_t *row)
+{
+	static char text[256];
+	const char *amount = json_get_text(row, "amount");
+	const char *token = json_get_text(row, "token");
+	const char *symbol = json_get_text(row, "symbol");
+	uint64_t decimals = json_get_number(row, "decimals");
+
+	(void)cli;
+	if (!token[0])
+		snprintf(text, sizeof(text), "%s coins",
+			 show_decimal(amount, WEI_PLACES));
+	else if (symbol[0] && decimals > 0 && decimals <= WEI_PLACES)
+		snprintf(text, sizeof(text), "%s %s (%s)",
+			 show_decimal(amount, (unsigned)decimals), symbol,
+			 token);
+	else
+		snprintf(text, sizeof(text), "%s units of %s",
+			 show_thousands(amount), token);
+	return text;
+}
+
+static const char *problem_text(const char *problem)
+{
+	if (strcmp(problem, "no_end_point") == 0)
+		return "this node has no end point for the chain";
+	if (strcmp(problem, "budget") == 0)
+		return "readers have used up their part of the calls for now";
+	return "the end point did not tell every balance";
+}
+
+static void show_chain(struct cli *cli, const json_t *chain)
+{
+	const char *problem = json_get_text(chain, "problem");
+	const json_t *row;
+	size_t i;
+
+	printf("chain       %s, at %s\n", json_get_text(chain, "chain"),
+	       json_get_text(chain, "address"));
+	json_array_foreach (json_object_get(chain, "balances"), i, row)
+		printf("  holds     %s, read %s\n", amount_text(cli, row),
+		       show_time(json_get_number(row, "read_ms")));
+	if (problem[0])
+		printf("  lacking   %s\n", problem_text(problem));
+}
+
+static void show_treasury(struct cli *cli, const json_t *t)
+{
+	static const struct column COLUMNS[] = {
+		{"#", "proposal", CELL_NUMBER, NULL},
+		{"CHAIN", "chain", CELL_DIGITS, NULL},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"TO", "to", CELL_TEXT, NULL},
+		{"AMOUNT", "amount", CELL_TEXT, amount_text},
+	};
+	const json_t *payments = json_object_get(t, "payments"), *chain;
+	size_t i;
+
+	printf("ledger      %s tokens from deposits that were kept\n",
+	       show_decimal(json_get_text(t, "ledger"), 6));
+	json_array_foreach (json_object_get(t, "chains"), i, chain)
+		show_chain(cli, chain);
+	if (json_array_size(payments) > 0) {
+		putchar('\n');
+		SHOW_ROWS(cli, payments, COLUMNS);
+	}
+}
+
+int cmd_TREASURY(struct cli *cli)
+{
+	struct err_text text = {""};
+	json_t *treasury, *payments;
+	uint64_t limit = 0;
+	int failed;
+
+	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	failed = cli_call(cli, "treasury.get", json_object(), &treasury);
+	if (failed)
+		return failed;
+	failed = cli_call_pages(cli, "treasury.get", json_object(), "payments",
+				limit, &payments);
+	if (failed) {
+		json_decref(treasury);
+		return failed;
+	}
+	/* A page has whole chain batches. */
+	while (limit > 0 && json_array_size(payments) > limit)
+		json_array_remove(payments, limit);
+	json_put(treasury, "payments", payments);
+	json_object_del(treasury, "cursor");
+	return cli_emit(cli, treasury, show_treasury);
+}

@@ -1,0 +1,380 @@
+/* An account: what it has, what it voted, and who has most. */
+#include "cli/core/cli.h"
+
+#include "base/arena.h"
+#include "cli/core/render.h"
+#include "cli/governance/voter_power.h"
+#include "cli/signing/resolve_id.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define RECENT	       10u
+#define RECENT_WAIT_MS 500u
+#define PAGE_ROWS      200u
+
+/* --- One account --- */
+
+static void show_recent_ballots(const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		printf("%s#%" PRIu64 " %s", i ? ", " : "ballots     ",
+		       json_get_number(row, "proposal"),
+		       json_get_text(row, "choice"));
+	}
+	if (json_array_size(list) > 0)
+		putchar('\n');
+}
+
+static void show_recent_proposals(const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		printf("%s#%" PRIu64 " \"%s\" %s\n",
+		       i ? "            " : "proposals   ",
+		       json_get_number(row, "proposal"),
+		       json_get_text(row, "title"),
+		       json_get_text(row, "state"));
+	}
+}
+
+static void show_delegating(struct cli *cli, const json_t *v)
+{
+	const json_t *list = json_object_get(v, "delegations"), *row;
+	const json_t *received = json_object_get(v, "delegations_received");
+	uint64_t count = json_get_number(received, "count");
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		const char *to = json_get_text(row, "target");
+
+		printf("%s%s to %s", i ? ", " : "delegates   ",
+		       json_get_text(row, "kind"),
+		       to[0] ? show_account(cli, to) : "nobody");
+	}
+	if (json_array_size(list) > 0)
+		putchar('\n');
+	if (count > 0)
+		printf("received    %s\n", show_some(count, "delegation"));
+}
+
+static void show_lots(const json_t *v)
+{
+	const json_t *list = json_object_get(v, "lots"), *row;
+	size_t i;
+
+	if (json_get_number(v, "stake_locked") > 0)
+		printf("locked      %s tokens\n",
+		       show_decimal(json_get_text(v, "stake_locked"), 6));
+	json_array_foreach (list, i, row) {
+		printf("%s%s tokens from %s on\n",
+		       i ? "            " : "matures     ",
+		       show_decimal(json_get_text(row, "amount"), 6),
+		       show_time(json_get_number(row, "mature_ms")));
+	}
+}
+
+static void show_main_chain(const json_t *v)
+{
+	const json_t *list = json_object_get(v, "withdrawals"), *row;
+	const char *address = json_get_text(v, "eth_address");
+	size_t i;
+
+	if (address[0])
+		printf("address     %s\n", address);
+	json_array_foreach (list, i, row) {
+		printf("%s%s tokens to %s, ",
+		       i ? "            " : "leaves      ",
+		       show_decimal(json_get_text(row, "amount"), 6),
+		       json_get_text(row, "to"));
+		if (strcmp(json_get_text(row, "state"), "waiting") == 0)
+			printf("from %s on\n",
+			       show_time(json_get_number(row, "due_ms")));
+		else
+			puts("in a chain batch: execution list");
+	}
+}
+
+/* The rest of the line: what is left of it, and when. */
+static void show_decay(const json_t *decay)
+{
+	if (json_get_number(decay, "left") > 0 &&
+	    json_get_number(decay, "kept_bp") < 10000)
+		printf(", %s of them from %s on",
+		       show_decimal(json_get_text(decay, "left"), 3),
+		       show_time(json_get_number(decay, "at_ms")));
+	putchar('\n');
+}
+
+static void show_holdings(const json_t *v)
+{
+	printf("stake       %s tokens (%s mature)\n",
+	       show_decimal(json_get_text(v, "stake"), 6),
+	       show_decimal(json_get_text(v, "stake_mature"), 6));
+	show_lots(v);
+	show_main_chain(v);
+	printf("reputation  %s points",
+	       show_decimal(json_get_text(v, "reputation"), 3));
+	show_decay(json_object_get(v, "reputation_decay"));
+}
+
+static void show_right(const json_t *v)
+{
+	const char *state = json_get_text(v, "state");
+
+	fputs("may vote    ", stdout);
+	if (json_get_flag(v, "eligible"))
+		puts(json_get_flag(v, "one_member_one_vote")
+			     ? "yes: one vote, as each member has"
+			     : "yes");
+	else if (json_get_flag(v, "excluded"))
+		printf("no: %s\n", state[0] && strcmp(state, "outside") != 0
+					   ? state
+					   : "excluded");
+	else
+		puts("no");
+}
+
+static void show_voter(struct cli *cli, const json_t *v)
+{
+	const json_t *part = json_object_get(v, "participation");
+
+	printf("account     %s (%s)\n", json_get_text(v, "account"),
+	       show_account(cli, json_get_text(v, "account")));
+	if (!json_get_flag(v, "one_member_one_vote"))
+		show_holdings(v);
+	show_right(v);
+	printf("voted on    %" PRIu64 " of %" PRIu64 " proposals\n",
+	       json_get_number(part, "voted"),
+	       json_get_number(part, "eligible"));
+	show_delegating(cli, v);
+	show_recent_ballots(json_object_get(v, "ballots"));
+	if (json_object_get(v, "lacking"))
+		printf("lacking     %s\n", json_get_text(v, "lacking"));
+	show_recent_proposals(json_object_get(v, "proposals"));
+	printf("nonce       %s\n", json_get_text(v, "nonce"));
+}
+
+/* Its newest rows of a list, as a member of `voter`; "lacking" says why
+ * when the node cannot give them all yet. */
+static int add_recent(struct cli *cli, json_t *voter, const char *method,
+		      const char *parameter, const char *member)
+{
+	json_t *params =
+		cli_params_text(parameter, json_get_text(voter, "account"));
+	struct admin_error lacking;
+	json_t *rows;
+	int failed = cli_call_pages_held(cli, method, params, member, RECENT,
+					 RECENT_WAIT_MS, &rows, &lacking);
+
+	if (lacking.code)
+		json_put(voter, "lacking",
+			 json_text(lacking.message, strlen(lacking.message)));
+	if (!failed)
+		json_put(voter, member, rows);
+	return failed;
+}
+
+/* {name: the key that the first word names}; NULL when the error was told. */
+static json_t *params_account(struct cli *cli, int *failed)
+{
+	struct public_key key;
+
+	*failed = id_account(cli, cli->words[0], &key);
+	return *failed ? NULL : id_params_account(&key);
+}
+
+int cmd_VOTER_SHOW(struct cli *cli)
+{
+	json_t *voter;
+	int failed;
+	json_t *params = params_account(cli, &failed);
+
+	if (!failed)
+		failed = cli_call(cli, "voter.get", params, &voter);
+	if (failed)
+		return failed;
+	failed = add_recent(cli, voter, "voter.ballots", "account", "ballots");
+	if (!failed)
+		failed = add_recent(cli, voter, "proposal.list", "proposer",
+				    "proposals");
+	if (!failed)
+		return cli_emit(cli, voter, show_voter);
+	json_decref(voter);
+	return failed;
+}
+
+static void show_ballots(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"#", "proposal", CELL_NUMBER, NULL},
+		{"TYPE", "type", CELL_TEXT, NULL},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"CHOICE", "choice", CELL_TEXT, NULL},
+		{"WEIGHT", "weight", CELL_NUMBER, NULL},
+		{"HEIGHT", "height", CELL_NUMBER, NULL},
+		{"CHANGES", "changes", CELL_NUMBER, NULL},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+int cmd_VOTER_BALLOTS(struct cli *cli)
+{
+	int failed;
+	json_t *params = params_account(cli, &failed);
+
+	return failed ? failed
+		      : cli_list(cli, "voter.ballots", params, "ballots",
+				 show_ballots);
+}
+
+/* --- Where it stands --- */
+
+/* The error was told; the return is the exit code. */
+static int take_params(struct cli *cli, json_t **params)
+{
+	struct err_text text = {""};
+	struct public_key key;
+	uint32_t number = 0;
+	int failed;
+
+	*params = NULL;
+	if (cli->word_count > 1 &&
+	    cli_word_ordinal(cli, 1, "proposals", &number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	failed = id_account(cli, cli->words[0], &key);
+	if (failed)
+		return failed;
+	*params =
+		number ? cli_params_number("proposal", number) : json_object();
+	json_put(*params, "account", json_key(&key));
+	return 0;
+}
+
+int cmd_VOTER_POWER(struct cli *cli)
+{
+	json_t *params;
+	int failed = take_params(cli, &params);
+
+	return failed ? failed
+		      : cli_show(cli, "voter.power", params,
+				 standing_show_power);
+}
+
+int cmd_VOTER_AGENDA(struct cli *cli)
+{
+	json_t *params;
+	int failed = take_params(cli, &params);
+
+	return failed ? failed
+		      : cli_list(cli, "voter.agenda", params, "votes",
+				 standing_show_agenda);
+}
+
+int cmd_VOTER_BALLOT(struct cli *cli)
+{
+	json_t *params;
+	int failed = take_params(cli, &params);
+
+	return failed ? failed
+		      : cli_show(cli, "vote.get", params, standing_show_ballot);
+}
+
+/* --- The largest --- */
+
+static const char *voted_text(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return show_count(json_get_number(json_object_get(row, "participation"),
+					  "voted"));
+}
+
+static void show_voters(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
+		{"TOKENS", "stake", CELL_TOKENS, NULL},
+		{"POINTS", "reputation", CELL_POINTS, NULL},
+		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
+	};
+	static const struct column OF_MEMBERS[] = {
+		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
+		{"VOTES", "stake", CELL_NUMBER, NULL},
+		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
+	};
+
+	if (cli_counts_heads(cli))
+		SHOW_ROWS(cli, list, OF_MEMBERS);
+	else
+		SHOW_ROWS(cli, list, COLUMNS);
+}
+
+struct rank {
+	uint64_t value;
+	size_t row;
+};
+
+static int largest_first(const void *left, const void *right)
+{
+	const struct rank *a = left, *b = right;
+
+	if (a->value != b->value)
+		return a->value < b->value ? 1 : -1;
+	return (a->row > b->row) - (a->row < b->row);
+}
+
+/* Ranks shift between pages, and would lose or repeat an account. So more than
+ * a page is fetched in the order of the register, and sorted here. */
+static int list_many(struct cli *cli, const char *by, uint64_t limit)
+{
+	json_t *all, *sorted;
+	struct rank *ranks;
+	size_t count;
+	int failed = cli_call_pages(cli, "voter.list",
+				    cli_params_text("by", "index"), "voters", 0,
+				    &all);
+
+	if (failed)
+		return failed;
+	count = json_array_size(all);
+	ranks = mem_alloc((count + 1) * sizeof(*ranks));
+	for (size_t i = 0; i < count; i++)
+		ranks[i] = (struct rank){
+			json_get_number(json_array_get(all, i), by), i};
+	qsort(ranks, count, sizeof(*ranks), largest_first);
+	sorted = json_array();
+	for (size_t i = 0; i < count && (limit == 0 || i < limit); i++)
+		json_array_append(sorted, json_array_get(all, ranks[i].row));
+	free(ranks);
+	json_decref(all);
+	return cli_emit(cli, sorted, show_voters);
+}
+
+int cmd_VOTER_LIST(struct cli *cli)
+{
+	const char *by = cli_option(cli, "by");
+	struct err_text text = {""};
+	/* A spreadsheet would pass the first hundred off as all. */
+	uint64_t limit = cli->format == FORMAT_CSV ? 0 : 100;
+	json_t *params;
+
+	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	if (by && strcmp(by, "stake") != 0 && strcmp(by, "reputation") != 0)
+		return cli_fail_code(cli, ERR_RPC_PARAMS,
+				     "--by is stake or reputation");
+	if (limit == 0 || limit > PAGE_ROWS)
+		return list_many(cli, by ? by : "stake", limit);
+	params = cli_params_number("limit", limit);
+	if (by)
+		json_put(params, "by", json_text(by, strlen(by)));
+	return cli_list_whole(cli, "voter.list", params, "voters", show_voters);
+}

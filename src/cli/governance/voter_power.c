@@ -1,0 +1,231 @@
+#include "cli/governance/voter_power.h"
+
+#include "cli/core/render.h"
+#include "cli/signing/resolve_id.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char *tokens_of(const json_t *o, const char *member)
+{
+	return show_decimal(json_get_text(o, member), 6);
+}
+
+/* Where heads count, the stake is how the ledger keeps a vote. */
+static const char *stake_of(const json_t *o, bool heads)
+{
+	static char text[64];
+
+	if (heads)
+		return show_some(json_get_number(o, "stake"), "vote");
+	snprintf(text, sizeof(text), "%s tokens", tokens_of(o, "stake"));
+	return text;
+}
+
+static void show_obstacle(const json_t *x)
+{
+	static const char *const SENTENCES[][2] = {
+		{"excluded", "the account is excluded; ask a registrar"},
+		{"no_member", "the account is no member; ask a registrar"},
+		{"invited", "this is an invitation; accept it first"},
+		{"new_key",
+		 "the key is newer than this vote; it counts in the next"},
+		{"came_later", "the power came after this vote opened; it "
+			       "counts in the next"},
+		{"no_reputation",
+		 "this vote goes by reputation; a proposal can award some"},
+	};
+	const char *why = json_get_text(x, "why");
+
+	if (strcmp(why, "maturing") == 0)
+		printf("no say      wait: the stake counts in votes that open "
+		       "from %s on\n",
+		       show_time(json_get_number(x, "until_ms")));
+	if (strcmp(why, "too_little_stake") == 0)
+		printf("no say      get %s more tokens\n",
+		       tokens_of(x, "stake"));
+	for (size_t i = 0; i < sizeof(SENTENCES) / sizeof(SENTENCES[0]); i++)
+		if (strcmp(why, SENTENCES[i][0]) == 0)
+			printf("no say      %s\n", SENTENCES[i][1]);
+}
+
+/* --- In one vote --- */
+
+/* The beginning of a line. */
+static void put_power(const char *label, const json_t *power, bool heads)
+{
+	const char *weight = json_get_text(power, "weight");
+
+	printf("%-12s%s", label, stake_of(power, heads));
+	if (strcmp(weight, json_get_text(power, "stake")) != 0)
+		printf(" (weight %s)", show_thousands(weight));
+}
+
+static void show_loan(struct cli *cli, const json_t *loan, bool heads)
+{
+	const char *carrier = json_get_text(loan, "carrier");
+
+	put_power("lent", loan, heads);
+	printf(" to %s: ", show_account(cli, json_get_text(loan, "to")));
+	if (carrier[0])
+		printf("%s voted %s; a ballot of your own overrides that\n",
+		       show_account(cli, carrier),
+		       json_get_text(loan, "choice"));
+	else
+		puts("nobody has voted with it");
+}
+
+static void show_choice(const json_t *ballot)
+{
+	printf("ballot      %s, in block %s\n", json_get_text(ballot, "choice"),
+	       show_count(json_get_number(ballot, "height")));
+	if (json_get_text(ballot, "reason")[0]) {
+		fputs("reason      ", stdout);
+		put_indented(json_get_text(ballot, "reason"), 12);
+	}
+}
+
+static void show_heading(const json_t *vote)
+{
+	const char *state = json_get_text(vote, "state");
+
+	printf("#%-11" PRIu64, json_get_number(vote, "proposal"));
+	put_folded(json_get_text(vote, "title"));
+	putchar('\n');
+	if (strcmp(state, "submitted") == 0)
+		printf("opens       %s\n",
+		       show_time(json_get_number(vote, "voting_start_ms")));
+	else if (strcmp(state, "voting") == 0)
+		printf("open until  %s\n",
+		       show_time(json_get_number(vote, "voting_end_ms")));
+	else
+		printf("state       %s\n", state);
+}
+
+static void show_borrowed(const json_t *borrowed, bool heads)
+{
+	const char *weight = json_get_text(borrowed, "weight");
+	const char *counted = json_get_text(borrowed, "counted");
+
+	if (parse_u128(weight) == 0)
+		return;
+	put_power("borrowed", borrowed, heads);
+	if (strcmp(weight, counted) != 0)
+		printf(", of which %s count", show_percent(counted, weight));
+	putchar('\n');
+}
+
+static void show_standing(struct cli *cli, const json_t *vote, bool heads)
+{
+	const json_t *own = json_object_get(vote, "own"), *loan;
+	const json_t *ballot = json_object_get(vote, "ballot");
+	size_t i;
+
+	show_heading(vote);
+	if (json_is_object(own)) {
+		put_power("own", own, heads);
+		putchar('\n');
+	}
+	json_array_foreach (json_object_get(vote, "lent"), i, loan)
+		show_loan(cli, loan, heads);
+	show_borrowed(json_object_get(vote, "borrowed"), heads);
+	show_obstacle(json_object_get(vote, "obstacle"));
+	if (json_is_object(ballot))
+		show_choice(ballot);
+	else if (json_get_flag(vote, "may_vote"))
+		puts("ballot      none yet");
+}
+
+void standing_show_agenda(struct cli *cli, const json_t *list)
+{
+	bool heads = cli_counts_heads(cli);
+	const json_t *vote;
+	size_t i;
+
+	if (json_array_size(list) == 0)
+		puts("no vote is open or coming");
+	json_array_foreach (list, i, vote) {
+		if (i > 0)
+			putchar('\n');
+		show_standing(cli, vote, heads);
+	}
+}
+
+void standing_show_ballot(struct cli *cli, const json_t *ballot)
+{
+	show_choice(ballot);
+	put_power("own", ballot, cli_counts_heads(cli));
+	printf("\ntx          %s\n", json_get_text(ballot, "tx"));
+}
+
+/* --- Now --- */
+
+static void show_delegation(struct cli *cli, const json_t *d, bool heads)
+{
+	const json_t *type;
+	size_t i;
+
+	if (!json_get_text(d, "target")[0] || json_get_flag(d, "expired"))
+		return;
+	printf("lent        %s to %s", stake_of(d, heads),
+	       show_account(cli, json_get_text(d, "target")));
+	json_array_foreach (json_object_get(d, "types"), i, type)
+		printf("%s%s", i ? ", " : " for ", json_string_value(type));
+	if (json_get_number(d, "expires_ms"))
+		printf(" until %s",
+		       show_time(json_get_number(d, "expires_ms")));
+	putchar('\n');
+}
+
+/* The oldest first, so that what still matures follows. */
+static void show_matured(const json_t *v)
+{
+	const json_t *lots = json_object_get(v, "matured");
+
+	if (json_get_number(v, "undated"))
+		printf("undated     %s tokens, from the genesis or before the "
+		       "dates this node keeps\n",
+		       tokens_of(v, "undated"));
+	for (size_t i = json_array_size(lots); i > 0; i--) {
+		const json_t *lot = json_array_get(lots, i - 1);
+
+		printf("matured     %s tokens on %s\n",
+		       tokens_of(lot, "amount"),
+		       show_time(json_get_number(lot, "mature_ms")));
+	}
+}
+
+void standing_show_power(struct cli *cli, const json_t *v)
+{
+	const json_t *borrowed = json_object_get(v, "borrowed"), *row;
+	bool heads = cli_counts_heads(cli);
+	uint64_t principals = json_get_number(borrowed, "principals");
+	size_t i;
+
+	printf("account     %s\n",
+	       show_account(cli, json_get_text(v, "account")));
+	if (json_is_object(json_object_get(v, "vote"))) {
+		show_standing(cli, json_object_get(v, "vote"), heads);
+		return;
+	}
+	printf("own         %s\n", stake_of(v, heads));
+	if (json_get_number(v, "reputation"))
+		printf("reputation  %s points\n",
+		       show_decimal(json_get_text(v, "reputation"), 3));
+	if (json_get_number(v, "locked"))
+		printf("locked      %s tokens, which still count\n",
+		       tokens_of(v, "locked"));
+	if (!heads)
+		show_matured(v);
+	json_array_foreach (json_object_get(v, "maturing"), i, row)
+		printf("matures     %s tokens from %s on\n",
+		       tokens_of(row, "amount"),
+		       show_time(json_get_number(row, "mature_ms")));
+	json_array_foreach (json_object_get(v, "lent"), i, row)
+		show_delegation(cli, row, heads);
+	if (principals > 0)
+		printf("borrowed    %s from %s\n", stake_of(borrowed, heads),
+		       show_some(principals, "account"));
+	show_obstacle(json_object_get(v, "obstacle"));
+}

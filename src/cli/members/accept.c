@@ -1,0 +1,147 @@
+/* From an invitation's link to a membership with one's own key. */
+#include "cli/members/register.h"
+
+#include "cli/core/input.h"
+#include "cli/core/render.h"
+#include "cli/remote/remote.h"
+#include "cli/signing/member_link.h"
+#include "cli/signing/resolve_id.h"
+#include "governance/members/name.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* From stdin the secret stays out of the shell's history. */
+static enum err take_link(struct cli *cli, struct invitation *out,
+			  char url[MEMBER_URL_BYTES], struct err_text *text)
+{
+	char *link;
+	enum err e;
+
+	if (strcmp(cli->words[0], "-") != 0)
+		return invitation_read(out, url, cli->words[0], text);
+	e = input_text(cli, &link, "-", MEMBER_LINK_BYTES, text);
+	if (e)
+		return e;
+	e = invitation_read(out, url, link, text);
+	secret_wipe(link, strlen(link));
+	free(link);
+	return e;
+}
+
+static void show_joined(struct cli *cli, const json_t *o)
+{
+	if (json_get_flag(o, "earlier")) {
+		printf("the key %s has accepted this invitation already\n",
+		       cli_option(cli, "as"));
+		return;
+	}
+	printf("account %s\n", json_get_text(o, "account"));
+	cli_show_sent(cli, o);
+}
+
+static int emit_joined(struct cli *cli, json_t *sent,
+		       const struct public_key *key)
+{
+	json_t *o = sent ? sent : json_object();
+
+	json_object_del(o, "proposal");
+	json_put(o, "account", json_key(key));
+	json_put(o, "earlier", json_boolean(!sent));
+	return cli_emit(cli, o, show_joined);
+}
+
+/* The key is on disk before the network hears of it. */
+static int join(struct cli *cli, const struct invitation *invitation)
+{
+	struct payload payload = {.kind = PAYLOAD_ACCEPT};
+	struct secret_key *own, *invited;
+	json_t *sent;
+	int failed = register_own_key(cli, cli_option(cli, "as"), &own);
+
+	if (failed)
+		return failed;
+	invited = secret_key_from_seed(invitation->seed);
+	payload.accept.key = *secret_key_public(own);
+	payload.accept.name = cli_bytes(cli_option(cli, "name"));
+	register_prove_key(&payload.accept.proof, own, &invitation->genesis,
+			   secret_key_public(invited));
+	secret_key_free(&own);
+	cli->signer = "the invitation";
+	cli->signer_key = invited;
+	failed = cli_transact(cli, &payload, &sent);
+	cli->signer_key = NULL;
+	secret_key_free(&invited);
+	return failed || !sent ? failed
+			       : emit_joined(cli, sent, &payload.accept.key);
+}
+
+/* An earlier run may have joined and lost its answer. */
+static int explain_void(struct cli *cli, const json_t *member)
+{
+	struct public_key own, present;
+
+	if (!json_get_flag(member, "former_key"))
+		return cli_fail_code(
+			cli, ERR_INVITATION_VOID,
+			strcmp(json_get_text(member, "state"), "expired") == 0
+				? "it has expired"
+				: "it was withdrawn");
+	if (!cli_find_key(&own, cli->keys, cli_option(cli, "as"), NULL) &&
+	    json_get_key(json_object_get(member, "account"), &present) &&
+	    public_key_equal(&own, &present))
+		return emit_joined(cli, NULL, &own);
+	return cli_fail_code(
+		cli, ERR_INVITATION_VOID,
+		"it was used already; if not by you, tell a registrar");
+}
+
+static int accept_invitation(struct cli *cli,
+			     const struct invitation *invitation)
+{
+	const struct public_key key = invitation_key(invitation);
+	struct admin_error error;
+	json_t *member;
+	int failed = register_check_network(cli, &invitation->genesis);
+	enum err e;
+
+	if (failed)
+		return failed;
+	e = cli_ask(cli, "member.get", id_params_account(&key), &member,
+		    &error);
+	if (e == ERR_UNKNOWN_ACCOUNT)
+		return cli_fail_code(cli, ERR_INVITATION_VOID,
+				     "the registrars have not approved it yet, "
+				     "or the link is mistyped");
+	if (e)
+		return cli_fail(cli, &error);
+	failed = strcmp(json_get_text(member, "state"), "invited") == 0
+			 ? join(cli, invitation)
+			 : explain_void(cli, member);
+	json_decref(member);
+	return failed;
+}
+
+int cmd_MEMBERS_ACCEPT(struct cli *cli)
+{
+	const char *name = cli_option(cli, "name");
+	struct err_text text = {""};
+	struct invitation invitation;
+	char url[MEMBER_URL_BYTES];
+	int failed;
+	enum err e = take_link(cli, &invitation, url, &text);
+
+	if (!e && !cli_option(cli, "as"))
+		e = err_set(&text, ERR_USAGE,
+			    "--as must name your key; it is made if it is not "
+			    "there");
+	if (!e && name)
+		e = name_check(cli_bytes(name), &text);
+	if (!e)
+		e = remote_use(cli, url[0] ? url : NULL, &invitation.genesis,
+			       &text);
+	failed = e ? cli_fail_code(cli, e, text.text)
+		   : accept_invitation(cli, &invitation);
+	secret_wipe(&invitation, sizeof(invitation));
+	return failed;
+}

@@ -1,0 +1,69 @@
+/* The acts of the register: all, or one. */
+#include "cli/members/register.h"
+
+#include "cli/core/render.h"
+#include "cli/signing/resolve_id.h"
+
+#include <inttypes.h>
+
+static void show_acts(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"#", "act", CELL_NUMBER, NULL},
+		{"PROPOSED", "created_ms", CELL_TIME, NULL},
+		{"BY", "author", CELL_ACCOUNT, NULL},
+		{"WHAT", NULL, CELL_TEXT, register_act_words},
+		{"STATE", NULL, CELL_TEXT, register_state_words},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+static void show_act(struct cli *cli, const json_t *act)
+{
+	static const struct column INVITATIONS[] = {
+		{"INVITATION", "invitation", CELL_TEXT, NULL},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"NAME", "name", CELL_TEXT, NULL},
+	};
+	const json_t *invitations = json_object_get(act, "invitations"), *key;
+	size_t i;
+
+	register_tell_act(cli, stdout, act);
+	printf("proposed  %s\n", show_time(json_get_number(act, "created_ms")));
+	if (json_get_text(act, "ground")[0]) {
+		fputs("reason    ", stdout);
+		put_indented(json_get_text(act, "ground"), 10);
+	}
+	if (json_get_text(act, "new_key")[0])
+		printf("new key   %s\n", json_get_text(act, "new_key"));
+	json_array_foreach (json_object_get(act, "approvals"), i, key)
+		printf("approved  %s\n",
+		       show_account(cli, json_string_value(key)));
+	if (json_get_number(act, "appeal"))
+		printf("appeal    proposal #%" PRIu64 ", %s\n",
+		       json_get_number(act, "appeal"),
+		       json_get_text(act, "appeal_state"));
+	if (json_array_size(invitations) > 0)
+		SHOW_ROWS(cli, invitations, INVITATIONS);
+}
+
+int cmd_MEMBERS_ACTS(struct cli *cli)
+{
+	json_t *params;
+	int failed;
+
+	if (cli->word_count > 0)
+		return cli_show_numbered(cli, "register.act", "act", show_act);
+	params = json_object();
+	if (cli_flag(cli, "pending"))
+		json_put(params, "pending", json_true());
+	failed = id_put_account(cli, params, "about", "account");
+	if (!failed)
+		failed = id_put_account(cli, params, "waiting-for", "approver");
+	if (failed) {
+		json_decref(params);
+		return failed;
+	}
+	return cli_list(cli, "register.acts", params, "acts", show_acts);
+}

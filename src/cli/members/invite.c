@@ -1,0 +1,318 @@
+/* Invitations, singly or from a list.
+ *
+ * The links are written first, and what is sent is read back from that file.
+ * So a run that broke off goes on by sending what the register lacks. */
+#include "cli/members/register.h"
+
+#include "cli/core/date.h"
+#include "cli/core/render.h"
+#include "cli/members/invitations.h"
+#include "cli/signing/payload.h"
+#include "cli/signing/resolve_id.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <unistd.h>
+
+struct inviting {
+	struct cli *cli;
+	const char *url, *path;
+	char own_path[FILE_PATH_BYTES];
+	uint64_t expires_ms;
+	struct hash genesis;
+	struct sheet *list; /* NULL: one invitation */
+	bool is_resumed;
+	struct invitations file;
+	size_t unsent; /* the first so many of file.keys */
+	size_t lapsed; /* sent before, and expired or withdrawn since */
+	json_t *acts;  /* made now, or still pending from before */
+};
+
+/* --- What is asked for --- */
+
+static enum err choose_path(struct inviting *v, struct err_text *text)
+{
+	uint32_t tag;
+	char name[32];
+
+	v->path = cli_option(v->cli, "file");
+	if (v->path && strcmp(v->path, "-") != 0) {
+		v->is_resumed = access(v->path, F_OK) == 0;
+		return ERR_OK;
+	}
+	if (v->path || cli_option(v->cli, "from"))
+		return err_set(text, ERR_USAGE,
+			       "--file must name a file for the links");
+	random_bytes(&tag, sizeof(tag));
+	snprintf(name, sizeof(name), "invitation-%08" PRIx32 ".csv", tag);
+	v->path = v->own_path;
+	return file_path(v->own_path, v->cli->keys, name);
+}
+
+static int take_options(struct inviting *v)
+{
+	const char *from = cli_option(v->cli, "from");
+	const char *until = cli_option(v->cli, "until");
+	struct err_text text = {""};
+	enum err e = choose_path(v, &text);
+
+	if (!e && !cli_option(v->cli, "as"))
+		e = err_set(&text, ERR_USAGE,
+			    "--as must name a registrar's key");
+	if (!e && !v->url[0] && !v->is_resumed)
+		e = err_set(&text, ERR_USAGE,
+			    "--url must say where members open the web app");
+	if (!e && until)
+		e = date_parse(&v->expires_ms, until, DATE_DAY_END, &text);
+	if (!e && from)
+		e = invitations_read_list(v->cli, &v->list, from, &text);
+	return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
+}
+
+/* Before a file is written whose links would never work. */
+static int check_registrar(struct cli *cli)
+{
+	struct public_key key;
+	json_t *member = NULL;
+	int failed = cli_public_key(cli, cli_option(cli, "as"), &key);
+
+	if (!failed)
+		failed = cli_call(cli, "member.get", id_params_account(&key),
+				  &member);
+	if (!failed && !json_get_flag(member, "registrar"))
+		failed = cli_fail_code(
+			cli, ERR_UNAUTHORISED,
+			"only a registrar invites; members show lists them");
+	json_decref(member);
+	return failed;
+}
+
+/* --- What is left to send --- */
+
+static int open_file(struct inviting *v)
+{
+	struct err_text text = {""};
+	enum err e = ERR_OK;
+
+	if (!v->is_resumed && v->cli->dry_run) {
+		v->unsent = v->file.count = v->list ? sheet_rows(v->list) : 1;
+		return CLI_EXIT_OK;
+	}
+	if (!v->is_resumed)
+		e = invitations_create(v->cli, v->path, v->list, v->url,
+				       &v->genesis, &text);
+	if (!e)
+		e = invitations_read(v->cli, &v->file, v->path, &v->genesis,
+				     &text);
+	if (!e && v->is_resumed && v->list &&
+	    !invitations_are_of(&v->file, v->list))
+		e = err_set(&text, ERR_USAGE,
+			    "%s was made from another list. Leave out --from "
+			    "to go on with it; newcomers need a list and a "
+			    "--file of their own",
+			    v->path);
+	v->unsent = v->file.count;
+	return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
+}
+
+/* Whether any of the rows had an invitation of the set. */
+static bool strike_out(json_t *unsent, const json_t *rows)
+{
+	const size_t before = json_object_size(unsent);
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (rows, i, row)
+		json_object_del(unsent, json_get_text(row, "invitation"));
+	return json_object_size(unsent) < before;
+}
+
+static int strike_out_pending(struct inviting *v, json_t *unsent)
+{
+	json_t *pending, *row, *act;
+	size_t i;
+	int failed = cli_call_pages(v->cli, "register.acts",
+				    json_pack("{sb}", "pending", 1), "acts", 0,
+				    &pending);
+
+	json_array_foreach (pending, i, row) {
+		if (failed || strcmp(json_get_text(row, "kind"), "invite") != 0)
+			continue;
+		failed = cli_call(
+			v->cli, "register.act",
+			cli_params_number("act", json_get_number(row, "act")),
+			&act);
+		if (strike_out(unsent, json_object_get(act, "invitations")))
+			json_array_insert(v->acts, 0, row);
+		json_decref(act);
+	}
+	json_decref(pending);
+	return failed;
+}
+
+static size_t count_lapsed(const json_t *ours, const json_t *members)
+{
+	const json_t *row;
+	size_t i, count = 0;
+
+	json_array_foreach (members, i, row) {
+		const char *state = json_get_text(row, "state");
+
+		count += json_object_get(ours,
+					 json_get_text(row, "invitation")) &&
+			 (strcmp(state, "expired") == 0 ||
+			  strcmp(state, "withdrawn") == 0);
+	}
+	return count;
+}
+
+/* Pending acts first: one that is approved meanwhile is then seen twice, rather
+ * than not at all. */
+static int find_unsent(struct inviting *v)
+{
+	json_t *unsent = json_object(), *members = NULL, *key;
+	const char *digits;
+	int failed;
+
+	for (size_t i = 0; i < v->file.count; i++) {
+		key = json_key(&v->file.keys[i]);
+		json_put(unsent, json_string_value(key), key);
+	}
+	failed = strike_out_pending(v, unsent);
+	if (!failed)
+		failed = cli_call_pages(v->cli, "member.list", NULL, "members",
+					0, &members);
+	v->lapsed = count_lapsed(unsent, members);
+	strike_out(unsent, members);
+	v->unsent = 0;
+	json_object_foreach (unsent, digits, key)
+		json_get_key(key, &v->file.keys[v->unsent++]);
+	json_decref(members);
+	json_decref(unsent);
+	return failed;
+}
+
+/* --- Sending --- */
+
+/* Sorted keys also keep the order of the list out of the register. */
+static int send_act(struct inviting *v, struct key_list keys)
+{
+	const struct payload payload = {
+		.kind = PAYLOAD_REGISTER_ACT,
+		.register_act = {.kind = REGISTER_INVITE,
+				 .keys = keys,
+				 .expires_ms = v->expires_ms,
+				 .ground = cli_bytes(
+					 cli_option(v->cli, "reason"))},
+	};
+	json_t *sent;
+	int failed = register_transact(v->cli, &payload, &sent);
+
+	if (json_object_get(sent, "register_act"))
+		json_array_append(v->acts,
+				  json_object_get(sent, "register_act"));
+	json_decref(sent);
+	return failed;
+}
+
+static int send_acts(struct inviting *v)
+{
+	const struct key_list all =
+		payload_key_list(v->file.keys, (uint32_t)v->unsent);
+	struct cli *cli = v->cli;
+	struct secret_key *key;
+	int failed = cli_open_key(cli, cli_option(cli, "as"), &key);
+
+	cli->signer_key = key;
+	cli->finalized = true; /* Each act needs the nonce after the last. */
+	for (uint32_t at = 0; !failed && at < all.count;
+	     at += LIMIT_INVITATIONS) {
+		uint32_t left = all.count - at;
+
+		failed = send_act(
+			v, (struct key_list){all.list + at,
+					     left < LIMIT_INVITATIONS
+						     ? left
+						     : LIMIT_INVITATIONS});
+	}
+	cli->signer_key = NULL;
+	secret_key_free(&key);
+	if (failed)
+		cli_note(cli,
+			 "do not hand the links out yet; the same command with "
+			 "--file %s goes on",
+			 v->path);
+	return failed;
+}
+
+static void show_invited(struct cli *cli, const json_t *o)
+{
+	const uint64_t count = json_get_number(o, "invitations");
+	const uint64_t earlier = json_get_number(o, "earlier");
+	const json_t *act;
+	bool waits = false;
+	size_t i;
+
+	if (cli->dry_run) {
+		printf("would send %s; nothing was written\n",
+		       show_some(count - earlier, "invitation"));
+		return;
+	}
+	json_array_foreach (json_object_get(o, "acts"), i, act) {
+		register_tell_act(cli, stdout, act);
+		waits = waits || json_get_flag(act, "pending");
+	}
+	printf("%s in %s", show_some(count, "secret link"),
+	       json_get_text(o, "file"));
+	if (earlier)
+		printf(", %s sent by an earlier run", show_count(earlier));
+	puts(waits ? "; a link works once its act is approved" : "");
+	if (json_get_number(o, "void"))
+		printf("expired or withdrawn: %s; new links need another "
+		       "--file\n",
+		       show_count(json_get_number(o, "void")));
+	if (json_get_text(o, "link")[0])
+		puts(json_get_text(o, "link"));
+}
+
+static int emit_invited(const struct inviting *v)
+{
+	/* A link of an earlier run may be in somebody's hands already. */
+	const bool shows_link = !v->list && !v->cli->dry_run &&
+				v->file.count == 1 && v->unsent == 1;
+	json_t *o = cli_params_text("file", v->path);
+
+	json_put(o, "invitations", json_count(v->file.count));
+	json_put(o, "earlier", json_count(v->file.count - v->unsent));
+	json_put(o, "void", json_count(v->lapsed));
+	json_object_set(o, "acts", v->acts);
+	json_put(o, "link",
+		 shows_link ? json_cstring(invitations_link(&v->file, 0))
+			    : json_null());
+	return cli_emit(v->cli, o, show_invited);
+}
+
+int cmd_MEMBERS_INVITE(struct cli *cli)
+{
+	struct inviting v = {.cli = cli, .acts = json_array()};
+	int failed = register_url(cli, &v.url);
+
+	if (!failed)
+		failed = take_options(&v);
+	if (!failed)
+		failed = register_network(cli, &v.genesis);
+	if (!failed)
+		failed = check_registrar(cli);
+	if (!failed)
+		failed = open_file(&v);
+	if (!failed && v.is_resumed)
+		failed = find_unsent(&v);
+	if (!failed && !cli->dry_run && v.unsent > 0)
+		failed = send_acts(&v);
+	if (!failed)
+		failed = emit_invited(&v);
+	json_decref(v.acts);
+	invitations_fini(&v.file);
+	sheet_free(&v.list);
+	return failed;
+}

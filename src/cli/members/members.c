@@ -1,0 +1,162 @@
+/* What members and registrars sign in one step. */
+#include "cli/members/register.h"
+
+#include "cli/governance/proposal.h"
+#include "cli/signing/payload.h"
+#include "cli/signing/resolve_id.h"
+#include "governance/actions.h"
+
+#include <inttypes.h>
+
+/* --- Of one's own account --- */
+
+int cmd_MEMBERS_NAME(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_SET_NAME};
+
+	if (cli->word_count > 0)
+		payload.set_name.name = cli_bytes(cli->words[0]);
+	if (cli_flag(cli, "remove") == (payload.set_name.name.size > 0))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "give either a name or --remove");
+	return cli_transact_show(cli, &payload);
+}
+
+static int sort_once(struct cli *cli, struct key_list *out,
+		     struct public_key *keys)
+{
+	*out = payload_key_list(keys, (uint32_t)cli->word_count);
+	for (uint32_t i = 1; i < out->count; i++) {
+		if (public_key_equal(&keys[i - 1], &keys[i]))
+			return cli_fail_code(cli, ERR_USAGE,
+					     "one account is given twice");
+	}
+	return CLI_EXIT_OK;
+}
+
+int cmd_MEMBERS_GUARDIANS(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_GUARDIANS};
+	struct public_key keys[LIMIT_GUARDIANS];
+	struct err_text text = {""};
+	const uint32_t count = (uint32_t)cli->word_count;
+	uint64_t threshold = count ? count / 2 + 1 : 0;
+	int failed = CLI_EXIT_OK;
+
+	if (cli_flag(cli, "remove") == (count > 0) || count > LIMIT_GUARDIANS)
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"give either up to 8 guardians or --remove");
+	if (cli_number(cli, "threshold", count, &threshold, &text) ||
+	    (count > 0 && threshold == 0))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--threshold is from 1 to the number of guardians");
+	payload.guardians.threshold = (uint32_t)threshold;
+	for (uint32_t i = 0; !failed && i < count; i++)
+		failed = id_whole_account(cli, cli->words[i], &keys[i]);
+	if (!failed)
+		failed = sort_once(cli, &payload.guardians.keys, keys);
+	return failed ? failed : cli_transact_show(cli, &payload);
+}
+
+int cmd_MEMBERS_LEAVE(struct cli *cli)
+{
+	const struct payload payload = {.kind = PAYLOAD_RESIGN};
+
+	return register_transact_show(cli, &payload);
+}
+
+/* --- Acts that a registrar proposes --- */
+
+int cmd_MEMBERS_EXCLUDE(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_REGISTER_ACT};
+	struct payload_register_act *act = &payload.register_act;
+	int failed;
+
+	*act = (struct payload_register_act){
+		.kind = REGISTER_EXCLUDE,
+		.ground = cli_bytes(cli_option(cli, "reason"))};
+	if (act->ground.size == 0)
+		return cli_fail_code(cli, ERR_USAGE, "--reason must say why");
+	failed = id_whole_account(cli, cli->words[0], &act->member);
+	return failed ? failed : register_transact_show(cli, &payload);
+}
+
+_Static_assert(CLI_MANY <= LIMIT_INVITATIONS, "all words fit into one act");
+
+int cmd_MEMBERS_WITHDRAW(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_REGISTER_ACT};
+	struct payload_register_act *act = &payload.register_act;
+	struct public_key keys[CLI_MANY];
+	int failed = CLI_EXIT_OK;
+
+	*act = (struct payload_register_act){
+		.kind = REGISTER_WITHDRAW,
+		.ground = cli_bytes(cli_option(cli, "reason"))};
+	for (int i = 0; !failed && i < cli->word_count; i++)
+		failed = id_whole_account(cli, cli->words[i], &keys[i]);
+	if (!failed)
+		failed = sort_once(cli, &act->keys, keys);
+	return failed ? failed : register_transact_show(cli, &payload);
+}
+
+/* --- Answers to an act --- */
+
+/* The payload has only the number, so people are shown what that stands for. */
+static int take_act(struct cli *cli, uint32_t *number)
+{
+	struct err_text text = {""};
+	struct admin_error error;
+	json_t *act;
+
+	if (cli_word_ordinal(cli, 0, "acts", number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	if (cli->format != FORMAT_TABLE || cli_signs_offline(cli))
+		return CLI_EXIT_OK;
+	if (cli_ask(cli, "register.act", cli_params_number("act", *number),
+		    &act, &error))
+		return cli_refused(cli, &error);
+	register_tell_act(cli, stderr, act);
+	json_decref(act);
+	return CLI_EXIT_OK;
+}
+
+int cmd_MEMBERS_APPROVE(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_REGISTER_APPROVE};
+	int failed = take_act(cli, &payload.register_approve.act);
+
+	return failed ? failed : register_transact_show(cli, &payload);
+}
+
+int cmd_MEMBERS_OBJECT(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_REGISTER_OBJECT};
+	int failed = take_act(cli, &payload.register_object.act);
+
+	return failed ? failed : register_transact_show(cli, &payload);
+}
+
+int cmd_MEMBERS_APPEAL(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_SUBMIT};
+	struct action appeal = {.kind = ACTION_APPEAL};
+	char title[LIMIT_TITLE_BYTES];
+	int failed = take_act(cli, &appeal.appeal.act);
+
+	if (failed)
+		return failed;
+	/* It names nobody: a title stays when a member removes the name. */
+	snprintf(title, sizeof(title),
+		 "Overturn act #%" PRIu32 " of the register",
+		 appeal.appeal.act);
+	payload.submit.type = TYPE_STANDARD;
+	payload.submit.title = cli_bytes(
+		cli_option(cli, "title") ? cli_option(cli, "title") : title);
+	payload.submit.description = cli_bytes(cli_option(cli, "reason"));
+	payload.submit.actions = (struct action_list){&appeal, 1};
+	return proposal_send(cli, &payload);
+}

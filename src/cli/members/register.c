@@ -1,0 +1,298 @@
+#include "cli/members/register.h"
+
+#include "base/arena.h"
+#include "cli/core/names.h"
+#include "cli/core/render.h"
+#include "cli/setup/setup.h"
+#include "cli/signing/member_link.h"
+#include "crypto/keystore.h"
+#include "governance/members/members.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define WORDS_BYTES (LIMIT_NAME_BYTES + 96)
+
+/* --- The network --- */
+
+int register_network(struct cli *cli, struct hash *genesis)
+{
+	json_t *network;
+	int failed = cli_call(cli, "network.get", NULL, &network);
+
+	if (failed)
+		return failed;
+	if (!json_get_hash(json_object_get(network, "genesis_hash"), genesis))
+		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
+	else if (json_get_number(network, "protocol") < PROTOCOL_MEMBERS)
+		failed = cli_fail_code(
+			cli, ERR_MALFORMED,
+			"a register of members needs version 6 of the "
+			"protocol, and this network has not upgraded to it");
+	json_decref(network);
+	return failed;
+}
+
+int register_check_network(struct cli *cli, const struct hash *of_link)
+{
+	struct hash genesis;
+	int failed = register_network(cli, &genesis);
+
+	if (failed || hash_equal(&genesis, of_link))
+		return failed;
+	return cli_fail_code(
+		cli, ERR_CHECK_FAILED,
+		"the link is for another network than this node's");
+}
+
+int register_url(struct cli *cli, const char **url)
+{
+	struct err_text text = {""};
+	const char *given = cli_option(cli, "url");
+
+	if (!given)
+		given = cli_option(cli, "node");
+	if (!given && cli->remote)
+		given = getenv("BCAI_GOV_NODE");
+	*url = given ? given : "";
+	if (given && member_link_check_url(given, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return CLI_EXIT_OK;
+}
+
+/* --- A member's new key --- */
+
+static enum err store_key(struct cli *cli, const char *name,
+			  const struct secret_key *key, struct err_text *text)
+{
+	struct passphrase *passphrase = NULL;
+	enum err e = ERR_OK;
+
+	/* A member's machine has no data directory yet. */
+	if (strncmp(cli->keys, cli->data_dir, strlen(cli->data_dir)) == 0)
+		e = setup_folder(cli->data_dir, text);
+	if (!e)
+		e = setup_passphrase(cli, &passphrase,
+				     "Passphrase for the new key: ", text);
+	if (!e)
+		e = keystore_create(cli->keys, name, key, passphrase,
+				    KEY_COST_MODERATE, text);
+	passphrase_free(&passphrase);
+	return e;
+}
+
+int register_own_key(struct cli *cli, const char *name, struct secret_key **out)
+{
+	struct err_text text = {""};
+	struct key_info info;
+	enum err e;
+
+	*out = NULL;
+	if (strcmp(name, "node") == 0)
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"the key \"node\" is a node's; choose another name");
+	if (cli->dry_run ||
+	    keystore_info(&info, cli->keys, name, NULL) != ERR_KEY_UNKNOWN)
+		return cli_open_key(cli, name, out);
+	*out = secret_key_new();
+	e = store_key(cli, name, *out, &text);
+	if (e) {
+		secret_key_free(out);
+		return cli_fail_code(cli, e, text.text);
+	}
+	if (cli->format == FORMAT_TABLE)
+		cli_note(cli, "made the key %s/%s.key; keep a copy of it",
+			 cli->keys, name);
+	return CLI_EXIT_OK;
+}
+
+void register_prove_key(struct signature *out, const struct secret_key *fresh,
+			const struct hash *genesis,
+			const struct public_key *old)
+{
+	struct hash digest;
+
+	member_key_digest(&digest, genesis, old, secret_key_public(fresh));
+	sign_message(out, fresh, digest.b, HASH_BYTES);
+}
+
+/* --- In words --- */
+
+static int by_text(const void *a, const void *b)
+{
+	return strcasecmp(a, b);
+}
+
+void register_show_accounts(struct cli *cli, const char *before,
+			    const json_t *list)
+{
+	const size_t count = json_array_size(list);
+	char(*names)[WORDS_BYTES] = mem_alloc((count + 1) * sizeof(*names));
+	const json_t *item;
+	size_t i;
+
+	json_array_foreach (list, i, item) {
+		const char *key = json_is_string(item)
+					  ? json_string_value(item)
+					  : json_get_text(item, "account");
+
+		snprintf(names[i], sizeof(names[i]), "%s",
+			 show_account(cli, key));
+	}
+	qsort(names, count, sizeof(*names), by_text);
+	for (i = 0; i < count; i++)
+		printf("%s%s\n", before, names[i]);
+	free(names);
+}
+
+const char *register_act_words(struct cli *cli, const json_t *act)
+{
+	static char words[WORDS_BYTES];
+	const char *kind = json_get_text(act, "kind");
+	const char *who = show_account(cli, json_get_text(act, "account"));
+	uint64_t count = json_get_number(act, "count");
+
+	if (strcmp(kind, "replace") == 0)
+		snprintf(words, sizeof(words), "a new key for %s", who);
+	else if (strcmp(kind, "exclude") == 0)
+		snprintf(words, sizeof(words), "exclude %s", who);
+	else if (strcmp(kind, "leave") == 0)
+		snprintf(words, sizeof(words), "%s leaves", who);
+	else
+		snprintf(words, sizeof(words), "%s%s",
+			 strcmp(kind, "withdraw") == 0 ? "withdraw " : "",
+			 show_some(count, "invitation"));
+	return words;
+}
+
+static void add_support(char words[WORDS_BYTES], const json_t *act,
+			const char *body)
+{
+	const json_t *support = json_object_get(act, body);
+	size_t used = strlen(words);
+
+	if (json_get_number(support, "needed") > 0)
+		snprintf(words + used, WORDS_BYTES - used,
+			 ", %" PRIu64 " of %" PRIu64 " %s",
+			 json_get_number(support, "approved"),
+			 json_get_number(support, "needed"), body);
+}
+
+static bool is_stayed(const json_t *act)
+{
+	uint32_t appeal = cli_named(json_get_text(act, "appeal_state"),
+				    proposal_state_name);
+
+	return appeal == STATE_SUBMITTED || appeal == STATE_VOTING ||
+	       appeal == STATE_QUEUED;
+}
+
+const char *register_state_words(struct cli *cli, const json_t *act)
+{
+	static char words[WORDS_BYTES];
+	const char *state = json_get_text(act, "state");
+	const char *failure = json_get_text(act, "failure");
+
+	(void)cli;
+	snprintf(words, sizeof(words), "%s%s%s", state, failure[0] ? ": " : "",
+		 failure);
+	if (strcmp(state, "open") == 0) {
+		add_support(words, act, "registrars");
+		add_support(words, act, "guardians");
+	} else if (strcmp(state, "delayed") == 0 && is_stayed(act)) {
+		snprintf(words, sizeof(words),
+			 "waits for the vote on #%" PRIu64,
+			 json_get_number(act, "appeal"));
+	} else if (strcmp(state, "delayed") == 0) {
+		snprintf(words, sizeof(words), "holds from %s",
+			 show_time(json_get_number(act, "due_ms")));
+	}
+	return words;
+}
+
+void register_tell_act(struct cli *cli, FILE *out, const json_t *act)
+{
+	names_learn(act);
+	fprintf(out, "act #%" PRIu64 "  %s: %s\n", json_get_number(act, "act"),
+		register_act_words(cli, act), register_state_words(cli, act));
+}
+
+/* --- Sending --- */
+
+/* Among the newest, by author and nonce. */
+static json_t *find_proposed(struct cli *cli, uint64_t nonce)
+{
+	struct public_key author, key;
+	struct admin_error error;
+	json_t *page, *row, *found = NULL;
+	size_t i;
+
+	if (cli_find_key(&author, cli->keys, cli_option(cli, "as"), NULL) ||
+	    cli_ask(cli, "register.acts", NULL, &page, &error))
+		return NULL;
+	json_array_foreach (json_object_get(page, "acts"), i, row) {
+		if (!found && json_get_number(row, "nonce") == nonce &&
+		    json_get_key(json_object_get(row, "author"), &key) &&
+		    public_key_equal(&author, &key))
+			found = json_incref(row);
+	}
+	json_decref(page);
+	return found;
+}
+
+static json_t *find_numbered(struct cli *cli, uint32_t number)
+{
+	struct admin_error error;
+	json_t *act;
+
+	if (cli_ask(cli, "register.act", cli_params_number("act", number), &act,
+		    &error))
+		return NULL;
+	json_object_del(act, "invitations");
+	return act;
+}
+
+int register_transact(struct cli *cli, const struct payload *payload,
+		      json_t **sent)
+{
+	int failed = cli_transact(cli, payload, sent);
+	json_t *act;
+
+	if (failed || !json_is_string(json_object_get(*sent, "height")))
+		return failed;
+	json_object_del(*sent, "proposal");
+	if (payload->kind == PAYLOAD_REGISTER_APPROVE)
+		act = find_numbered(cli, payload->register_approve.act);
+	else if (payload->kind == PAYLOAD_REGISTER_OBJECT)
+		act = find_numbered(cli, payload->register_object.act);
+	else
+		act = find_proposed(cli, json_get_number(*sent, "nonce"));
+	if (!act) {
+		cli_note(cli, "the act could not be read back; members acts "
+			      "lists it");
+		return CLI_EXIT_OK;
+	}
+	json_object_set(*sent, "act", json_object_get(act, "act"));
+	json_put(*sent, "register_act", act);
+	return CLI_EXIT_OK;
+}
+
+static void show_sent(struct cli *cli, const json_t *sent)
+{
+	const json_t *act = json_object_get(sent, "register_act");
+
+	if (act)
+		register_tell_act(cli, stdout, act);
+	cli_show_sent(cli, sent);
+}
+
+int register_transact_show(struct cli *cli, const struct payload *payload)
+{
+	json_t *sent;
+	int failed = register_transact(cli, payload, &sent);
+
+	return failed || !sent ? failed : cli_emit(cli, sent, show_sent);
+}

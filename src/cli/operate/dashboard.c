@@ -1,0 +1,71 @@
+/* The dashboard of some nodes, served on loopback until a signal comes. */
+#include "cli/core/cli.h"
+
+#include "cli/fleet/fleet.h"
+#include "http/console.h"
+
+#include <signal.h>
+
+static json_t *look(void *fleet)
+{
+	return fleet_look(fleet);
+}
+
+static enum err call(void *fleet, uint64_t node, enum rpc_method_id method,
+		     json_t *params, json_t **result, struct admin_error *error)
+{
+	return fleet_call(fleet, node, method, params, result, error);
+}
+
+static void show_link(struct cli *cli, const json_t *o)
+{
+	puts(json_get_text(o, "url"));
+	fflush(stdout);
+	cli_note(cli,
+		 "whoever has this link on this machine can do on the page "
+		 "what you can; Ctrl-C ends it");
+}
+
+static int serve(struct cli *cli, struct fleet *fleet, uint16_t port)
+{
+	const struct console_hooks hooks = {look, call, fleet};
+	struct err_text text = {""};
+	struct console *console;
+	sigset_t ends;
+	int failed, number;
+	enum err e;
+
+	sigemptyset(&ends);
+	sigaddset(&ends, SIGINT);
+	sigaddset(&ends, SIGTERM);
+	sigaddset(&ends, SIGHUP);
+	pthread_sigmask(SIG_BLOCK, &ends, NULL);
+	e = console_new(&console, port, &hooks, &text);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	failed = cli_emit(cli, cli_params_text("url", console_link(console)),
+			  show_link);
+	if (!failed)
+		sigwait(&ends, &number);
+	/* A second signal does not wait for the calls that are under way. */
+	pthread_sigmask(SIG_UNBLOCK, &ends, NULL);
+	console_free(&console);
+	return failed;
+}
+
+int cmd_DASHBOARD(struct cli *cli)
+{
+	struct err_text text = {""};
+	struct fleet *fleet = NULL;
+	uint64_t port = 0;
+	enum err e = cli_number(cli, "port", UINT16_MAX, &port, &text);
+	int code;
+
+	signal(SIGPIPE, SIG_IGN);
+	if (!e)
+		e = fleet_new(&fleet, cli, &text);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	code = serve(cli, fleet, (uint16_t)port);
+	return fleet_end(&fleet, code);
+}

@@ -1,0 +1,113 @@
+/* The alert rules: as the node judges them, and for Prometheus and Grafana. */
+#include "cli/core/cli.h"
+
+#include "cli/core/render.h"
+#include "cli/operate/grafana.h"
+#include "monitor/alerting.h"
+
+#include <string.h>
+
+static bool is_state(const json_t *row, const char *state)
+{
+	return strcmp(json_get_text(row, "state"), state) == 0;
+}
+
+static void show_alert(const struct cli *cli, const json_t *row)
+{
+	color_begin(cli, is_state(row, "firing") ? COLOR_RED : COLOR_YELLOW);
+	printf("%-7s", json_get_text(row, "state"));
+	color_end(cli);
+	printf("  %s (%s), since %s\n         %s\n         first: %s\n",
+	       json_get_text(row, "name"), json_get_text(row, "severity"),
+	       show_time(json_get_number(row, "since_ms")),
+	       json_get_text(row, "text"), json_get_text(row, "command"));
+}
+
+static void show_alerts(struct cli *cli, const json_t *list)
+{
+	const json_t *row;
+	size_t i, ok = 0;
+
+	json_array_foreach (list, i, row) {
+		if (is_state(row, "ok"))
+			ok++;
+		else
+			show_alert(cli, row);
+	}
+	if (ok == json_array_size(list))
+		printf("no alert: all %zu rules are ok\n", ok);
+	else
+		printf("\n%zu other rules are ok; what to do: " RUNBOOK_PATH
+		       "\n",
+		       ok);
+}
+
+/* News is no failure. */
+static bool needs_person(const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		if (is_state(row, "firing") &&
+		    strcmp(json_get_text(row, "severity"),
+			   severity_name(SEVERITY_INFO)) != 0)
+			return true;
+	}
+	return false;
+}
+
+int cmd_MONITOR_ALERTS(struct cli *cli)
+{
+	json_t *result, *list;
+	int failed = cli_call(cli, "node.alerts", NULL, &result);
+	bool is_bad;
+
+	if (failed)
+		return failed;
+	list = json_incref(json_object_get(result, "alerts"));
+	json_decref(result);
+	is_bad = needs_person(list);
+	failed = cli_emit(cli, list, show_alerts);
+	return is_bad ? CLI_EXIT_CHECK_FAILED : failed;
+}
+
+static enum err take_word(const struct cli *cli, const char **word,
+			  const char *option, struct err_text *text)
+{
+	const char *given = cli_option(cli, option);
+
+	if (given && !alerting_is_word(given))
+		return err_set(text, ERR_USAGE,
+			       "--%s takes one word of ASCII without quotes, "
+			       "braces, \\ and #",
+			       option);
+	if (given)
+		*word = given;
+	return ERR_OK;
+}
+
+int cmd_MONITOR_RULES(struct cli *cli)
+{
+	struct alerting_options options = {ALERTING_JOB, ALERTING_RUNBOOK, 0};
+	struct err_text text = {""};
+	uint64_t drill_s = 0;
+	enum err e = cli_number(cli, "drill", DRILL_S_MAX, &drill_s, &text);
+
+	if (!e)
+		e = take_word(cli, &options.job, "job", &text);
+	if (!e)
+		e = take_word(cli, &options.runbook, "runbook", &text);
+	if (e)
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	options.drill_s = (uint32_t)drill_s;
+	alerting_write(stdout, &options);
+	return CLI_EXIT_OK;
+}
+
+int cmd_MONITOR_BOARD(struct cli *cli)
+{
+	(void)cli;
+	board_write(stdout);
+	return CLI_EXIT_OK;
+}

@@ -1,0 +1,24 @@
+/* The node's metrics, as Prometheus reads them. */
+#include "cli/core/cli.h"
+
+#include "admin/json.h"
+
+static void show_nothing(struct cli *cli, const json_t *value)
+{
+	(void)cli;
+	(void)value;
+}
+
+int cmd_MONITOR_METRICS(struct cli *cli)
+{
+	json_t *result;
+	const int failed = cli_call(cli, "node.metrics", NULL, &result);
+
+	if (failed)
+		return failed;
+	/* It has no voter's words, and its lines must stay lines. */
+	if (cli->format == FORMAT_TABLE)
+		fputs(json_get_text(result, "text"), stdout);
+	json_object_del(result, "text");
+	return cli_emit(cli, result, show_nothing);
+}

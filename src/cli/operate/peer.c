@@ -1,0 +1,58 @@
+/* Changes of the address book: peers added, removed and banned. */
+#include "cli/signing/resolve_id.h"
+
+#include <stdio.h>
+
+static void show_done(struct cli *cli, const json_t *value)
+{
+	(void)cli;
+	(void)value;
+	puts("done");
+}
+
+int cmd_PEER_ADD(struct cli *cli)
+{
+	return cli_show(cli, "peer.add",
+			cli_params_text("address", cli->words[0]), show_done);
+}
+
+/* {node_id: the peer that the first word names} */
+static json_t *params_peer(struct cli *cli, int *failed)
+{
+	return id_params(cli, ID_PEER, cli->words[0], failed);
+}
+
+static int change(struct cli *cli, const char *method)
+{
+	int failed;
+	json_t *params = params_peer(cli, &failed);
+
+	return failed ? failed : cli_show(cli, method, params, show_done);
+}
+
+int cmd_PEER_REMOVE(struct cli *cli)
+{
+	return change(cli, "peer.remove");
+}
+
+int cmd_PEER_BAN(struct cli *cli)
+{
+	struct err_text text = {""};
+	uint64_t seconds = 0;
+	json_t *params;
+	int failed;
+
+	if (cli_number(cli, "for", UINT32_MAX, &seconds, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	params = params_peer(cli, &failed);
+	if (failed)
+		return failed;
+	if (seconds)
+		json_put(params, "for_ms", json_u64(seconds * 1000));
+	return cli_show(cli, "peer.ban", params, show_done);
+}
+
+int cmd_PEER_UNBAN(struct cli *cli)
+{
+	return change(cli, "peer.unban");
+}

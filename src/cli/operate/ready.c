@@ -1,0 +1,27 @@
+/* Whether the node can serve. */
+#include "cli/core/cli.h"
+
+#include <stdio.h>
+
+static void show_ready(struct cli *cli, const json_t *value)
+{
+	const char *text = json_get_text(value, "text");
+
+	(void)cli;
+	printf("%s%s%s\n",
+	       json_get_flag(value, "ready") ? "ready" : "not ready",
+	       text[0] ? ": " : "", text);
+}
+
+int cmd_READY(struct cli *cli)
+{
+	json_t *result;
+	int failed = cli_call(cli, "node.ready", NULL, &result);
+	bool ready;
+
+	if (failed)
+		return failed;
+	ready = json_get_flag(result, "ready");
+	failed = cli_emit(cli, result, show_ready);
+	return ready ? failed : CLI_EXIT_CHECK_FAILED;
+}

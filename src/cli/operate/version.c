@@ -1,0 +1,21 @@
+#include "cli/core/cli.h"
+
+#include "config/version.h"
+
+#include <stdio.h>
+
+static void show_version(struct cli *cli, const json_t *value)
+{
+	(void)cli;
+	(void)value;
+	version_print(stdout, "bcai-gov");
+}
+
+int cmd_VERSION(struct cli *cli)
+{
+	const struct build_info build = version_build();
+	json_t *value = cli_params_text("version", version_release());
+
+	json_put_build(value, &build);
+	return cli_emit(cli, value, show_version);
+}

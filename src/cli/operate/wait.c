@@ -1,0 +1,211 @@
+/* Waiting for a height, for a node to be synced, or for a proposal. */
+#include "cli/core/cli.h"
+
+#include "admin/names.h"
+#include "base/clock.h"
+#include "cli/core/render.h"
+#include "governance/types.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define POLL_MS	       50u
+#define REMOTE_POLL_MS 500u
+
+static uint32_t state_number(const char *name)
+{
+	return cli_named(name, proposal_state_name);
+}
+
+enum goal { GOAL_HEIGHT, GOAL_SYNCED, GOAL_PROPOSAL };
+
+struct goal_of {
+	enum goal kind;
+	uint64_t number;   /* of the height or the proposal; what others had
+			    * when the node was first synced */
+	const char *state; /* of the proposal */
+};
+
+static enum err take_goal(const struct cli *cli, struct goal_of *g,
+			  struct err_text *text)
+{
+	const char *word = cli->words[0];
+
+	if (strcmp(word, "synced") == 0 && cli->word_count == 1) {
+		g->kind = GOAL_SYNCED;
+		return ERR_OK;
+	}
+	if (strcmp(word, "height") == 0 && cli->word_count == 2) {
+		g->kind = GOAL_HEIGHT;
+		return cli_word_number(cli, 1, &g->number, text);
+	}
+	if (strcmp(word, "proposal") != 0 || cli->word_count != 3)
+		return err_set(text, ERR_USAGE,
+			       "wait for: height N, synced, or proposal "
+			       "NUMBER STATE");
+	g->kind = GOAL_PROPOSAL;
+	g->state = cli->words[2];
+	if (state_number(g->state) == 0)
+		return names_unknown(text, ERR_USAGE, "state", g->state,
+				     proposal_state_name);
+	return cli_word_number(cli, 1, &g->number, text);
+}
+
+static const char *const *goal_members(const struct goal_of *g)
+{
+	static const char *const NODE[] = {"height", "synced", NULL};
+	static const char *const PROPOSAL[] = {"proposal", "state", "reason",
+					       "voting_end_ms", NULL};
+
+	return g->kind == GOAL_PROPOSAL ? PROPOSAL : NODE;
+}
+
+/* What was passed stays so, whatever becomes of its actions. */
+static bool is_in_state(uint32_t state, uint32_t goal)
+{
+	return state == goal || (goal == STATE_PASSED && state >= STATE_QUEUED);
+}
+
+/* A node is synced with a block or two to go. Whoever waited for it wants to
+ * find there what was final before. */
+static bool is_level(struct goal_of *g, const json_t *o)
+{
+	if (!json_get_flag(o, "synced"))
+		return false;
+	if (g->number == 0)
+		g->number = json_get_number(o, "sync_target");
+	return json_get_number(o, "height") >= g->number;
+}
+
+static bool is_reached(struct goal_of *g, const json_t *o)
+{
+	switch (g->kind) {
+	case GOAL_HEIGHT:
+		return json_get_number(o, "height") >= g->number;
+	case GOAL_SYNCED:
+		return is_level(g, o);
+	case GOAL_PROPOSAL:
+		return is_in_state(state_number(json_get_text(o, "state")),
+				   state_number(g->state));
+	}
+	return false;
+}
+
+/* A veto is never final: a constitutional vote may bring the proposal back,
+ * as passed, or to be executed when it has actions. */
+static bool may_come_back(const json_t *o, uint32_t goal)
+{
+	const json_t *vetoes = json_object_get(o, "vetoes");
+
+	return json_get_flag(vetoes, "cancelled_it") &&
+	       (goal == STATE_PASSED ||
+		(goal >= STATE_QUEUED &&
+		 json_get_number(o, "action_count") > 0));
+}
+
+/* A proposal goes one way: a state that lies behind it never comes again, but
+ * for a veto that is overridden. Until its end it may be cancelled, or expire.
+ */
+static bool is_missed(const struct goal_of *g, const json_t *o)
+{
+	uint32_t goal;
+
+	if (g->kind != GOAL_PROPOSAL)
+		return false;
+	goal = state_number(g->state);
+	if (may_come_back(o, goal))
+		return false;
+	return json_get_number(o, "ended_ms") > 0 ||
+	       (goal != STATE_CANCELLED && goal != STATE_EXPIRED &&
+		state_number(json_get_text(o, "state")) > goal);
+}
+
+static void tell_where(char *out, size_t size, const struct goal_of *g,
+		       const json_t *o)
+{
+	if (g->kind == GOAL_PROPOSAL)
+		snprintf(out, size, "proposal #%" PRIu64 " is %s%s",
+			 json_get_number(o, "proposal"),
+			 json_get_text(o, "state"),
+			 may_come_back(o, state_number(g->state))
+				 ? " by a veto, until a constitutional "
+				   "vote overrides it"
+				 : "");
+	else
+		snprintf(out, size, "the node is at height %s, %s",
+			 show_thousands(json_get_text(o, "height")),
+			 json_get_flag(o, "synced") ? "synced" : "syncing");
+}
+
+static void show_waited(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	if (json_object_get(o, "proposal"))
+		printf("proposal #%" PRIu64 " is %s\n",
+		       json_get_number(o, "proposal"),
+		       json_get_text(o, "state"));
+	else
+		printf("height %s, %s\n",
+		       show_thousands(json_get_text(o, "height")),
+		       json_get_flag(o, "synced") ? "synced" : "syncing");
+}
+
+static enum err ask_goal(struct cli *cli, const struct goal_of *g, json_t **out,
+			 struct admin_error *error)
+{
+	enum err e = g->kind == GOAL_PROPOSAL
+			     ? cli_ask(cli, "proposal.get",
+				       cli_params_number("proposal", g->number),
+				       out, error)
+			     : cli_ask(cli, "node.status", NULL, out, error);
+
+	if (e == ERR_UNREACHABLE)
+		admin_client_close(&cli->client);
+	return e;
+}
+
+/* A node that is just starting, or does not have the proposal yet, is waited
+ * for, too. */
+int cmd_WAIT(struct cli *cli)
+{
+	uint64_t until = clock_mono_ms() + cli->timeout_ms;
+	struct goal_of goal = {.kind = GOAL_HEIGHT};
+	struct err_text text = {""};
+	char where[128] = "";
+	struct admin_error error;
+	json_t *answer, *o;
+	bool told = false;
+
+	if (take_goal(cli, &goal, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	for (;;) {
+		enum err e = ask_goal(cli, &goal, &answer, &error);
+
+		if (e && e != ERR_UNREACHABLE && e != ERR_NOT_READY)
+			return cli_fail(cli, &error);
+		if (!e && is_reached(&goal, answer))
+			break;
+		if (!e)
+			tell_where(where, sizeof(where), &goal, answer);
+		if (!e && is_missed(&goal, answer)) {
+			json_decref(answer);
+			return cli_fail_code(cli, ERR_CHECK_FAILED, where);
+		}
+		if (!e && !told && goal.kind == GOAL_PROPOSAL &&
+		    may_come_back(answer, state_number(goal.state))) {
+			cli_note(cli, "%s; waiting for that", where);
+			told = true;
+		}
+		json_decref(answer);
+		if (clock_mono_ms() >= until)
+			return e ? cli_fail(cli, &error)
+				 : cli_fail_code(cli, ERR_TIMEOUT, where);
+		clock_sleep_ms(cli->remote ? REMOTE_POLL_MS : POLL_MS);
+	}
+	o = json_object();
+	for (const char *const *m = goal_members(&goal); *m; m++)
+		json_object_set(o, *m, json_object_get(answer, *m));
+	json_decref(answer);
+	return cli_emit(cli, o, show_waited);
+}

@@ -1,0 +1,68 @@
+/* The audit log of a node: `audit verify` needs none that runs. */
+#include "cli/core/input.h"
+
+#include "cli/core/render.h"
+#include "storage/auditlog.h"
+
+#include <stdio.h>
+
+static const char *outcome_text(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return json_get_text(json_object_get(row, "result"), "name");
+}
+
+static void show_audit(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"#", "number", CELL_NUMBER, NULL},
+		{"TIME", "time_ms", CELL_TIME, NULL},
+		{"USER", "uid", CELL_DIGITS, NULL},
+		{"PROCESS", "pid", CELL_DIGITS, NULL},
+		{"METHOD", "method", CELL_TEXT, NULL},
+		{"OUTCOME", NULL, CELL_TEXT, outcome_text},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+int cmd_AUDIT_TAIL(struct cli *cli)
+{
+	struct err_text text = {""};
+	uint64_t count = 20;
+
+	if (cli_number(cli, "count", 1000, &count, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return cli_list_whole(cli, "audit.tail",
+			      cli_params_number("count", count), "entries",
+			      show_audit);
+}
+
+static void show_chain(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	printf("%s entries, each bound to the one before %s\nnewest hash %s\n",
+	       show_thousands(json_get_text(o, "entries")), show_mark(true),
+	       json_get_text(o, "last"));
+}
+
+int cmd_AUDIT_VERIFY(struct cli *cli)
+{
+	char own[FILE_PATH_BYTES];
+	const char *path = cli->word_count ? cli->words[0] : own;
+	struct audit_summary summary;
+	struct err_text text = {""};
+	json_t *o;
+	enum err e = file_path(own, cli->data_dir, "audit.log");
+
+	if (!e)
+		e = input_check(path, &text);
+	if (!e)
+		e = auditlog_verify(&summary, path, NULL, &text);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	o = json_object();
+	json_put(o, "entries", json_u64(summary.entries));
+	json_put(o, "last", json_hash(&summary.last));
+	return cli_emit(cli, o, show_chain);
+}

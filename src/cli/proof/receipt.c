@@ -1,0 +1,236 @@
+/* Proofs that a transaction is final: fetched, and checked without a node. */
+#include "cli/core/cli.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "cli/core/epochs.h"
+#include "cli/core/input.h"
+#include "cli/core/render.h"
+#include "cli/proof/tx.h"
+#include "cli/signing/ballot_id.h"
+#include "cli/signing/resolve_id.h"
+#include "cli/signing/sign.h"
+#include "ledger/receipt.h"
+#include "proto/codec_tx.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define AGAIN_MS 100u
+
+static void show_saved(struct cli *cli, const json_t *o)
+{
+	printf("%s: receipt of %s, %zu bytes\n", cli_option(cli, "file"),
+	       json_get_text(o, "tx"), strlen(json_get_text(o, "receipt")) / 2);
+}
+
+/* A receipt wants a checkpoint above its block: that is waited for. */
+static int fetch_receipt(struct cli *cli, json_t *params, json_t **out)
+{
+	uint64_t until = clock_mono_ms() + cli->timeout_ms;
+	struct admin_error error;
+	enum err e;
+
+	for (;;) {
+		e = cli_ask(cli, "receipt.get", json_copy(params), out, &error);
+		if (e != ERR_NOT_READY || clock_mono_ms() >= until)
+			return e ? cli_fail(cli, &error) : CLI_EXIT_OK;
+		clock_sleep_ms(AGAIN_MS);
+	}
+}
+
+/* Up to which its validators have to be proven. */
+static uint32_t epoch_of(const json_t *o)
+{
+	const char *digits = json_get_text(o, "receipt");
+	struct receipt *r = mem_alloc(sizeof(*r));
+	struct bytes raw = {NULL, 0};
+	uint32_t epoch = 0;
+	struct arena arena;
+
+	arena_init(&arena, INPUT_ARENA_MAX);
+	if (!input_from_text((char *)(uintptr_t)digits, strlen(digits),
+			     "receipt", &raw, NULL) &&
+	    !receipt_read(r, &arena, raw, NULL))
+		epoch = receipt_epoch(r);
+	arena_fini(&arena);
+	free((void *)(uintptr_t)raw.data);
+	free(r);
+	return epoch;
+}
+
+static int add_epochs(struct cli *cli, json_t *o)
+{
+	uint32_t epoch = epoch_of(o);
+	json_t *list;
+	int failed;
+
+	if (epoch == 0)
+		return CLI_EXIT_OK;
+	failed = epochs_fetch(cli, epoch, &list);
+	json_put(o, "epochs", list);
+	return failed;
+}
+
+int cmd_RECEIPT_GET(struct cli *cli)
+{
+	int failed;
+	json_t *params = id_params(cli, ID_TX, cli->words[0], &failed), *o;
+
+	if (!failed)
+		failed = fetch_receipt(cli, params, &o);
+	json_decref(params);
+	if (failed)
+		return failed;
+	failed = add_epochs(cli, o);
+	if (failed) {
+		json_decref(o);
+		return failed;
+	}
+	return cli_emit_file(cli, o, show_saved);
+}
+
+/* What this program cannot read is left out, unless --id asks about it. */
+static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
+			    const struct hash *genesis, struct bytes raw,
+			    struct err_text *text)
+{
+	struct tx tx;
+
+	if (codec_tx_decode(&tx, arena, genesis, raw, text))
+		return cli_option(cli, "id") ? ERR_CHECK_FAILED : ERR_OK;
+	json_put(o, "content", tx_value(&tx));
+	return ballots_check_pins(cli, &tx.payload, text);
+}
+
+static json_t *facts_value(const struct receipt_facts *f)
+{
+	json_t *o = json_object(), *weight = json_object();
+
+	json_put(o, "valid", json_true());
+	json_put(o, "tx", json_hash(&f->tx));
+	json_put(o, "account", json_key(&f->account));
+	json_put(o, "height", json_u64(f->height));
+	json_put(o, "time_ms", json_u64(f->time_ms));
+	json_put(o, "block", json_hash(&f->block));
+	json_put(o, "final_height", json_u64(f->final_height));
+	json_put(weight, "signed", json_u64(f->weight));
+	json_put(weight, "total", json_u64(f->weight_total));
+	json_put(o, "weight", weight);
+	json_put(o, "epoch", json_u64(f->epoch));
+	json_put(o, "result",
+		 f->has_outcome ? json_outcome((uint32_t)f->code)
+				: json_null());
+	json_put(o, "checkpoint_height",
+		 f->has_outcome ? json_u64(f->checkpoint_height) : json_null());
+	return o;
+}
+
+static void show_facts(struct cli *cli, const json_t *o)
+{
+	const json_t *weight = json_object_get(o, "weight");
+	const json_t *outcome = json_object_get(o, "result");
+
+	printf("the receipt holds %s\n", show_mark(true));
+	printf("transaction  %s\n", json_get_text(o, "tx"));
+	printf("signed by    %s\n",
+	       show_account(cli, json_get_text(o, "account")));
+	printf("in block     height %s, %s\n",
+	       show_thousands(json_get_text(o, "height")),
+	       show_time(json_get_number(o, "time_ms")));
+	printf("finalised    by weight %s of %s at height %s\n",
+	       json_get_text(weight, "signed"), json_get_text(weight, "total"),
+	       show_thousands(json_get_text(o, "final_height")));
+	if (json_get_number(o, "epoch"))
+		printf("validators   of epoch %s, proven from the genesis on\n",
+		       json_get_text(o, "epoch"));
+	if (json_is_object(outcome))
+		printf("outcome      %s, certified at height %s\n",
+		       json_get_text(outcome, "name"),
+		       json_get_text(o, "checkpoint_height"));
+	else
+		printf("outcome      not covered by a checkpoint yet\n");
+	tx_show_kind(json_object_get(o, "content"));
+	tx_show_ballots(json_object_get(o, "content"));
+}
+
+/* A receipt's file names its transaction in the clear: it must be the one that
+ * is proven. */
+static enum err check_named(const json_t *file, const struct hash *tx,
+			    struct err_text *text)
+{
+	const json_t *name = json_object_get(file, "tx");
+	struct hash named;
+	bool good = !name ||
+		    (json_get_hash(name, &named) && hash_equal(&named, tx));
+
+	return good ? ERR_OK
+		    : err_set(text, ERR_CHECK_FAILED,
+			      "the file names another transaction than the "
+			      "one it proves");
+}
+
+/* An id in the place of a receipt, whole or not. */
+static bool is_id(const char *word)
+{
+	struct id_part part;
+
+	return !id_part_read(&part, ID_TX, word, NULL) &&
+	       access(word, F_OK) != 0;
+}
+
+int cmd_RECEIPT_VERIFY(struct cli *cli)
+{
+	struct err_text text = {""};
+	struct receipt_facts facts;
+	struct receipt *receipt = mem_alloc(sizeof(*receipt));
+	struct epoch_proofs epochs = {NULL, 0};
+	struct bytes raw = {NULL, 0};
+	json_t *o = NULL, *file = NULL;
+	struct hash genesis;
+	struct arena arena;
+	uint8_t *data;
+	size_t size;
+	enum err e = ERR_OK;
+
+	if (is_id(cli->words[0]))
+		e = err_set(&text, ERR_USAGE,
+			    "that is an id; receipt get fetches its receipt");
+	if (!e)
+		e = cli_known_network(cli, &genesis, &text);
+	arena_init(&arena, INPUT_ARENA_MAX);
+	if (!e)
+		e = input_load(cli->words[0], &data, &size, &text);
+	if (!e) {
+		file = json_loadb((const char *)data, size, 0, NULL);
+		e = input_unpack_from(cli->words[0], data, size, "receipt",
+				      &raw, &text);
+	}
+	if (!e)
+		e = epochs_take(&epochs, cli, file, &text);
+	if (!e) {
+		e = receipt_read(receipt, &arena, raw, &text);
+		if (!e)
+			e = receipt_verify(&facts, receipt, &epochs, &genesis,
+					   &text);
+		if (!e)
+			e = check_named(file, &facts.tx, &text);
+		if (e)
+			e = ERR_CHECK_FAILED;
+	}
+	if (!e) {
+		o = facts_value(&facts);
+		e = put_content(cli, o, &arena, &genesis, receipt->tx, &text);
+	}
+	arena_fini(&arena);
+	epochs_free(&epochs);
+	free((void *)(uintptr_t)raw.data);
+	json_decref(file);
+	free(receipt);
+	if (!e)
+		return cli_emit(cli, o, show_facts);
+	json_decref(o);
+	return cli_fail_code(cli, e, text.text);
+}

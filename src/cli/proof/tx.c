@@ -1,0 +1,294 @@
+/* Transactions: final ones shown, signed ones taken apart and handed in. */
+#include "cli/proof/tx.h"
+
+#include "base/arena.h"
+#include "cli/core/input.h"
+#include "cli/core/render.h"
+#include "cli/signing/resolve_id.h"
+#include "cli/signing/sign.h"
+#include "proto/codec_tx.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static uint64_t number_of(const char *digits)
+{
+	uint64_t v = 0;
+
+	return parse_u64(digits, &v) ? v : 0;
+}
+
+/* What a person is told of a transaction, in this order. */
+static const struct {
+	const char *member, *label;
+	enum {
+		LINE_TEXT,
+		LINE_ACCOUNT,
+		LINE_TIME,
+		LINE_COUNT,
+		LINE_TOKENS
+	} kind;
+} LINES[] = {
+	{"tx", "tx", LINE_TEXT},
+	{"account", "signed by", LINE_ACCOUNT},
+	{"nonce", "nonce", LINE_COUNT},
+	{"valid_until_ms", "valid until", LINE_TIME},
+	{"height", "height", LINE_COUNT},
+	{"proposal", "proposal", LINE_COUNT},
+	{"act", "act", LINE_COUNT},
+	{"delegation", "delegation", LINE_TEXT},
+	{"chain", "chain", LINE_TEXT},
+	{"of", "about", LINE_TEXT},
+	{"number", "number", LINE_TEXT},
+	{"gateway", "gateway", LINE_TEXT},
+	{"address", "address", LINE_TEXT},
+	{"chain_tx", "tx there", LINE_TEXT},
+	{"target", "target", LINE_ACCOUNT},
+	{"to", "to", LINE_ACCOUNT},
+	{"member", "member", LINE_ACCOUNT},
+	{"new_key", "new key", LINE_TEXT},
+	{"new_name", "new name", LINE_TEXT},
+	{"threshold", "threshold", LINE_COUNT},
+	{"amount", "tokens", LINE_TOKENS},
+	{"expires_ms", "expires", LINE_TIME},
+	{"starts_ms", "opens", LINE_TIME},
+	{"ends_ms", "closes", LINE_TIME},
+	{"ground", "reason", LINE_TEXT},
+	{"reason", "reason", LINE_TEXT},
+	{"description", "description", LINE_TEXT},
+};
+
+static void show_line(struct cli *cli, size_t i, const json_t *value)
+{
+	const char *text = json_string_value(value);
+	char number[24];
+
+	if (!text) {
+		snprintf(number, sizeof(number), "%lld",
+			 (long long)json_integer_value(value));
+		text = number;
+	}
+	printf("%-12s ", LINES[i].label);
+	switch (LINES[i].kind) {
+	case LINE_TEXT:
+		put_indented(text, 13);
+		break;
+	case LINE_ACCOUNT:
+		if (strncmp(text, "0x", 2) == 0)
+			puts(text);
+		else
+			printf("%s (%s)\n", show_account(cli, text), text);
+		break;
+	case LINE_TIME:
+		puts(show_time(number_of(text)));
+		break;
+	case LINE_COUNT:
+		puts(show_thousands(text));
+		break;
+	case LINE_TOKENS:
+		puts(show_decimal(text, 6));
+		break;
+	}
+}
+
+void tx_show_ballots(const json_t *o)
+{
+	const json_t *list = json_object_get(o, "ballots"), *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		printf("%-12s %s on #%" PRIu64 "%s", "ballot",
+		       json_get_text(row, "choice"),
+		       json_get_number(row, "proposal"),
+		       json_get_text(row, "reason")[0] ? ", saying: " : "");
+		put_folded(json_get_text(row, "reason"));
+		putchar('\n');
+		if (json_get_text(row, "id")[0])
+			printf("%-12s %s\n", "proposal id",
+			       json_get_text(row, "id"));
+	}
+	if (json_get_text(o, "ids_hash")[0])
+		printf("%-12s %s\n", "hash of ids",
+		       json_get_text(o, "ids_hash"));
+}
+
+static void show_words(const char *label, const json_t *list)
+{
+	const json_t *word;
+	size_t i;
+
+	if (json_array_size(list) == 0)
+		return;
+	printf("%-12s", label);
+	json_array_foreach (list, i, word) {
+		if (json_is_string(word))
+			printf(" %s", json_string_value(word));
+		else
+			printf(" %lld", (long long)json_integer_value(word));
+	}
+	putchar('\n');
+}
+
+static void list_actions(const char *label, const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		printf("%-12s %s\n", label, json_get_text(row, "words"));
+		show_words("", json_object_get(row, "members"));
+	}
+}
+
+void tx_show_kind(const json_t *o)
+{
+	if (json_get_text(o, "kind")[0])
+		printf("%-12s %s%s%s%s%s%s\n", "kind", json_get_text(o, "kind"),
+		       json_get_text(o, "type")[0] ? ", " : "",
+		       json_get_text(o, "type"),
+		       json_get_text(o, "title")[0] ? ": \"" : "",
+		       json_get_text(o, "title"),
+		       json_get_text(o, "title")[0] ? "\"" : "");
+}
+
+static void show_tx(struct cli *cli, const json_t *o)
+{
+	const json_t *outcome = json_object_get(o, "result");
+	const json_t *valid = json_object_get(o, "signature_valid");
+
+	tx_show_kind(o);
+	for (size_t i = 0; i < sizeof(LINES) / sizeof(LINES[0]); i++) {
+		const json_t *value = json_object_get(o, LINES[i].member);
+
+		if (json_is_integer(value) ||
+		    (json_is_string(value) && json_string_length(value) > 0))
+			show_line(cli, i, value);
+	}
+	tx_show_ballots(o);
+	list_actions("action", json_object_get(o, "actions"));
+	list_actions("way back", json_object_get(o, "revert"));
+	show_words("guardians", json_object_get(o, "guardians"));
+	show_words("invitations", json_object_get(o, "keys"));
+	show_words("types", json_object_get(o, "types"));
+	show_words("serials", json_object_get(o, "serials"));
+	if (json_is_object(outcome))
+		printf("%-12s %s\n", "outcome", json_get_text(outcome, "name"));
+	if (json_object_get(o, "told_by"))
+		printf("%-12s peer %s: the proposal's number is its word "
+		       "alone\n",
+		       "told by", show_short(json_get_text(o, "told_by")));
+	if (json_is_boolean(valid))
+		printf("%-12s %s\n", "signature",
+		       json_is_true(valid) ? "good ✓" : "WRONG ✗");
+	else if (valid)
+		printf("%-12s not checked: name the network with "
+		       "--genesis-hash\n",
+		       "signature");
+}
+
+/* What the node has of it, with its content taken apart here. */
+int cmd_TX_SHOW(struct cli *cli)
+{
+	struct admin_error error;
+	struct arena arena;
+	struct bytes raw = {NULL, 0};
+	struct hash genesis = {{0}};
+	json_t *o, *status;
+	struct tx tx;
+	int failed;
+	json_t *params = id_params(cli, ID_TX, cli->words[0], &failed);
+
+	if (!failed)
+		failed = cli_call(cli, "tx.get", params, &o);
+	if (failed)
+		return failed;
+	arena_init(&arena, INPUT_ARENA_MAX);
+	if (!cli_ask(cli, "node.status", NULL, &status, &error)) {
+		json_get_hash(json_object_get(status, "genesis_hash"),
+			      &genesis);
+		json_decref(status);
+	}
+	if (json_is_string(json_object_get(o, "raw")) &&
+	    !input_from_text((char *)(uintptr_t)json_get_text(o, "raw"),
+			     strlen(json_get_text(o, "raw")), "raw", &raw,
+			     NULL) &&
+	    !codec_tx_decode(&tx, &arena, &genesis, raw, NULL)) {
+		json_t *content = tx_value(&tx);
+
+		json_object_del(content, "tx");
+		json_object_update_missing(o, content);
+		json_decref(content);
+	}
+	arena_fini(&arena);
+	free((void *)(uintptr_t)raw.data);
+	return cli_emit(cli, o, show_tx);
+}
+
+/* Say what it does, and free it. */
+static int decode(struct cli *cli, struct bytes raw)
+{
+	struct err_text text = {""}, none = {""};
+	struct hash genesis = {{0}};
+	struct arena arena;
+	struct tx tx;
+	bool known;
+	json_t *o;
+	enum err e;
+
+	known = cli_known_network(cli, &genesis, &none) == ERR_OK;
+	arena_init(&arena, INPUT_ARENA_MAX);
+	e = codec_tx_decode(&tx, &arena, &genesis, raw, &text);
+	if (!e) {
+		o = tx_value(&tx);
+		/* Without the network its id and signature mean nothing. */
+		if (!known)
+			json_put(o, "tx", json_null());
+		json_put(o, "signature_valid",
+			 known ? json_boolean(sign_verify(&tx.account, tx.id.b,
+							  HASH_BYTES,
+							  &tx.signature))
+			       : json_null());
+	}
+	arena_fini(&arena);
+	free((void *)(uintptr_t)raw.data);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	return cli_emit(cli, o, show_tx);
+}
+
+int cmd_TX_DECODE(struct cli *cli)
+{
+	struct err_text text = {""};
+	struct bytes raw;
+	enum err e = input_take(cli->words[0], "raw", &raw, &text);
+
+	return e ? cli_fail_code(cli, e, text.text) : decode(cli, raw);
+}
+
+int cmd_TX_SUBMIT(struct cli *cli)
+{
+	struct admin_error error;
+	struct err_text text = {""};
+	struct bytes raw = {NULL, 0};
+	json_t *result;
+	int code;
+	enum err e = input_take(cli->words[0], "raw", &raw, &text);
+
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	if (cli->dry_run)
+		return decode(cli, raw);
+	e = cli_submit(cli, raw, &result, &error);
+	free((void *)(uintptr_t)raw.data);
+	if (e)
+		return cli_refused(cli, &error);
+	code = (int)json_integer_value(
+		json_object_get(json_object_get(result, "result"), "code"));
+	if (code == 0)
+		return cli_emit(cli, result, show_tx);
+	json_decref(result);
+	admin_error_set(&error, error_from_number(code), NULL);
+	return cli_refused(cli, &error);
+}

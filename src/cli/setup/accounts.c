@@ -1,0 +1,286 @@
+#include "cli/setup/accounts.h"
+
+#include "base/hex.h"
+#include "base/text.h"
+#include "cli/core/input.h"
+#include "cli/core/render.h"
+#include "cli/setup/setup.h"
+#include "crypto/keystore.h"
+#include "governance/members/name.h"
+
+#include <string.h>
+
+#define TOKEN_PLACES 6u
+#define POINT_PLACES 3u
+
+static const char DEMO_VOTERS[] = "name,stake,reputation\n"
+				  "alice_whale,5000000,0\n"
+				  "bob_dev,100000,85\n"
+				  "charlie_user,50000,0\n"
+				  "diana_validator,200000,78\n"
+				  "eve_researcher,75000,92\n"
+				  "frank_community,25000,0\n"
+				  "grace_investor,1000000,0\n"
+				  "henry_dao,150000,65\n"
+				  "ivy_observer,0,0\n"
+				  "jack_newcomer,10,0\n";
+
+/* Where heads count, the columns from STAKE on are not read. */
+enum {
+	NAME,
+	KEY,
+	STATE,
+	ELIGIBLE,
+	STAKE,
+	REPUTATION,
+	PARTICIPATION,
+	COLUMN_COUNT
+};
+static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
+	[NAME] = {ACCOUNTS_NAME_HEADERS, 0},
+	[KEY] = {"key|publickey|pubkey|account|schlussel|cle|clave", 0},
+	[STATE] = {"state", 0},
+	[ELIGIBLE] = {"eligible", 0},
+	[STAKE] = {"stake|tokens",
+		   SHEET_REQUIRED | SHEET_FILLED | SHEET_NUMBERS},
+	[REPUTATION] = {"reputation|points", SHEET_NUMBERS},
+	[PARTICIPATION] = {"participation", 0},
+};
+
+struct list {
+	struct cli *cli;
+	struct genesis *genesis;
+	struct sheet *sheet;
+	const char *keys;
+	struct progress *making; /* NULL: missing keys are not made */
+	uint64_t made;
+	bool heads;
+	bool told_empty;
+	struct err_text *text;
+};
+
+static bool read_key(struct public_key *out, const char *cell)
+{
+	cell += strncasecmp(cell, "0x", 2) == 0 ? 2 : 0;
+	return hex_decode(out->b, PUBLIC_KEY_BYTES, cell, strlen(cell));
+}
+
+/* Somebody else's error, with the row's line before it. */
+static enum err at_row(const struct list *l, size_t row, enum err code,
+		       const struct err_text *why)
+{
+	if (code)
+		sheet_fail(l->sheet, row, l->text, "%s", why->text);
+	return code;
+}
+
+static void note_row(const struct list *l, size_t row, const char *sentence)
+{
+	struct err_text note;
+
+	sheet_fail(l->sheet, row, &note, "%s", sentence);
+	cli_note(l->cli, "%s", note.text);
+}
+
+static enum err make_key(struct list *l, struct public_key *out,
+			 const char *file, struct err_text *text)
+{
+	struct secret_key *key = secret_key_new();
+	enum err e = keystore_create(l->keys, file, key, NULL,
+				     KEY_COST_INTERACTIVE, text);
+
+	*out = *secret_key_public(key);
+	secret_key_free(&key);
+	progress_step(l->making, ++l->made);
+	return e;
+}
+
+static enum err key_of_name(struct list *l, struct public_key *out, size_t row)
+{
+	const char *name = sheet_cell(l->sheet, row, NAME);
+	struct err_text why = {""};
+	char file[KEY_NAME_BYTES];
+	struct key_info info;
+	enum err e;
+
+	keystore_name_for(file, name);
+	e = keystore_info(&info, l->keys, file, &why);
+	*out = info.public_key;
+	if (e == ERR_KEY_UNKNOWN && l->making)
+		e = make_key(l, out, file, &why);
+	else if (e == ERR_KEY_UNKNOWN)
+		err_set(&why, e,
+			"no %s.key in %s: give the public key in a column "
+			"\"key\", or use members invite later",
+			file, text_origin(l->keys));
+	return at_row(l, row, e, &why);
+}
+
+static enum err check_name(struct list *l, size_t row, const char *name)
+{
+	char folded[NAME_FOLDED_BYTES];
+	struct err_text why;
+
+	if (l->genesis->protocol >= PROTOCOL_MEMBERS) {
+		if (name_check(cli_bytes(name), &why))
+			return at_row(l, row, ERR_GENESIS, &why);
+		if (name_fold(folded, cli_bytes(name)))
+			name = folded;
+	}
+	return sheet_once(l->sheet, row, NAME, cli_bytes(name), l->text);
+}
+
+/* In a list of stakes without keys, a name is first of all that of a key file:
+ * "Ann" and "ann" may be two, and "202600000001" one. */
+static bool names_key_file(const struct list *l, const char *name)
+{
+	struct key_info info;
+
+	return !l->heads && !sheet_has(l->sheet, KEY) &&
+	       keystore_name_valid(name) &&
+	       (l->making || !keystore_info(&info, l->keys, name, NULL));
+}
+
+static enum err key_once(struct list *l, size_t row,
+			 const struct public_key *key)
+{
+	return sheet_once(l->sheet, row, KEY,
+			  (struct bytes){key->b, PUBLIC_KEY_BYTES}, l->text);
+}
+
+/* l->text says why the register does not take the key's name. */
+static enum err take_nameless(struct list *l, size_t row,
+			      struct public_key *key)
+{
+	const struct err_text why = *l->text;
+	enum err e = key_of_name(l, key, row);
+
+	if (e)
+		return e;
+	e = key_once(l, row, key);
+	*l->text = e ? why : (struct err_text){""};
+	if (!e)
+		cli_note(l->cli, "%s; its key gets an account without a name",
+			 why.text);
+	return e;
+}
+
+/* A key in the place of a name makes an account without a name. */
+static enum err take_identity(struct list *l, size_t row,
+			      struct public_key *key, const char **name)
+{
+	const char *given = sheet_cell(l->sheet, row, KEY);
+	enum err e = ERR_OK;
+
+	*name = sheet_cell(l->sheet, row, NAME);
+	if (!given[0] && !**name)
+		return sheet_fail(l->sheet, row, l->text,
+				  "the name is empty, and there is no key");
+	if (read_key(key, *name))
+		*name = "";
+	if (given[0] && !read_key(key, given))
+		return sheet_fail(l->sheet, row, l->text,
+				  "\"%.70s\" is no public key: that has 64 hex "
+				  "digits",
+				  given);
+	if (**name)
+		e = check_name(l, row, *name);
+	if (e && names_key_file(l, *name)) {
+		*name = "";
+		return take_nameless(l, row, key);
+	}
+	if (!e && **name && !given[0])
+		e = key_of_name(l, key, row);
+	return e ? e : key_once(l, row, key);
+}
+
+static enum err take_amounts(struct list *l, size_t row, uint64_t *stake,
+			     uint64_t *reputation)
+{
+	/* `voter list -o tsv` counts in micro-tokens and milli-points. */
+	bool least = sheet_cell(l->sheet, row, PARTICIPATION)[0] == '{';
+
+	if (sheet_has(l->sheet, REPUTATION) && !l->told_empty &&
+	    !sheet_cell(l->sheet, row, REPUTATION)[0]) {
+		note_row(l, row, "an empty reputation is 0, here and below");
+		l->told_empty = true;
+	}
+	if (sheet_number(l->sheet, stake, row, STAKE, least ? 0 : TOKEN_PLACES,
+			 l->text))
+		return ERR_MALFORMED;
+	return sheet_number(l->sheet, reputation, row, REPUTATION,
+			    least ? 0 : POINT_PLACES, l->text);
+}
+
+static enum err take_row(struct list *l, size_t row)
+{
+	uint64_t stake = 1, reputation = 0;
+	struct err_text why = {""};
+	struct public_key key;
+	const char *name;
+	enum err e = ERR_OK;
+
+	if (!l->heads)
+		e = take_amounts(l, row, &stake, &reputation);
+	if (!e)
+		e = take_identity(l, row, &key, &name);
+	if (e)
+		return e;
+	e = genesis_add_account(l->genesis, &key, stake, reputation, name,
+				&why);
+	return at_row(l, row, e, &why);
+}
+
+/* `path` NULL: the demo. */
+static enum err take_list(struct list *l, const char *path)
+{
+	struct sheet_format format = {.columns = COLUMNS};
+	const char *origin = path ? text_origin(path) : "demo";
+	enum err e;
+
+	l->heads = setup_counts_heads(l->genesis);
+	format.column_count = l->heads ? STAKE : COLUMN_COUNT;
+	e = path ? input_sheet(l->cli, &l->sheet, path, COLUMNS,
+			       format.column_count, l->text)
+		 : sheet_parse(&l->sheet, cli_bytes(DEMO_VOTERS), origin,
+			       &format, l->text);
+	if (!e && !sheet_has(l->sheet, NAME) && !sheet_has(l->sheet, KEY))
+		e = err_set(l->text, ERR_GENESIS,
+			    "%s has no column \"name\" or \"key\"", origin);
+	if (!e)
+		sheet_leave_out(l->sheet, STATE, ACCOUNTS_OUTSIDE_STATES);
+	if (!e && l->heads)
+		sheet_leave_out(l->sheet, ELIGIBLE, ACCOUNTS_NOT_ELIGIBLE);
+	if (!e && sheet_rows(l->sheet) == 0)
+		cli_note(l->cli, "%s has a header, but no account", origin);
+	for (size_t row = 0; !e && row < sheet_rows(l->sheet); row++)
+		e = take_row(l, row);
+	sheet_free(&l->sheet);
+	return e == ERR_MALFORMED ? ERR_GENESIS : e;
+}
+
+enum err accounts_for_genesis(struct cli *cli, struct genesis *genesis,
+			      struct err_text *text)
+{
+	const char *path = cli_option(cli, "accounts");
+	struct list l = {.cli = cli,
+			 .genesis = genesis,
+			 .keys = cli->keys,
+			 .text = text};
+
+	return path ? take_list(&l, path) : ERR_OK;
+}
+
+enum err accounts_for_testnet(struct cli *cli, struct genesis *genesis,
+			      const char *keys, struct err_text *text)
+{
+	struct progress making;
+	struct list l = {.cli = cli,
+			 .genesis = genesis,
+			 .keys = keys,
+			 .making = &making,
+			 .text = text};
+
+	progress_begin(&making, cli, "making voters' keys", "keys", 0);
+	return take_list(&l, cli_option(cli, "voters"));
+}

@@ -1,0 +1,117 @@
+/* The configuration, as the daemon reads it. */
+#include "cli/core/cli.h"
+
+#include "base/arena.h"
+#include "cli/core/render.h"
+#include "cli/setup/daemon.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define OUTPUT_MAX 65536u
+
+static void show_good(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	(void)o;
+	printf("the configuration is good %s\n", show_mark(true));
+}
+
+int cmd_CONFIG_CHECK(struct cli *cli)
+{
+	struct err_text text = {""};
+	char out[4096];
+	json_t *o;
+	enum err e = daemon_ask(cli, "--check-config", out, sizeof(out), &text);
+
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	o = json_object();
+	json_put(o, "ok", json_true());
+	return cli_emit(cli, o, show_good);
+}
+
+static void show_settings(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"KEY", "key", CELL_TEXT, NULL},
+		{"FROM", "source", CELL_TEXT, NULL},
+		{"VALUE", "value", CELL_TEXT, NULL},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+/* The text of "text", or of text, or nothing of an empty list. */
+static char *unquote(char *value)
+{
+	char *to = value, *from = value;
+
+	if (strcmp(value, "[]") == 0)
+		return value + 2;
+	if (*from != '"')
+		return value;
+	for (from++; *from && *from != '"'; from++) {
+		if (*from == '\\' && from[1])
+			from++;
+		*to++ = *from;
+	}
+	*to = '\0';
+	return value;
+}
+
+static char *last_of(char *line, const char *mark)
+{
+	char *found = NULL;
+
+	for (char *at = line; (at = strstr(at, mark)); at++)
+		found = at;
+	return found;
+}
+
+/* "key: "value"  # source" and, below a list's key, "  - "value"". */
+static void take_setting(json_t *list, char *line)
+{
+	json_t *last = json_array_get(list, json_array_size(list) - 1), *o;
+	char *source = last_of(line, "  # "), *value;
+
+	if (strncmp(line, "  - ", 4) == 0 && last) {
+		char *old = strdup(json_get_text(last, "value"));
+		char all[2048];
+
+		snprintf(all, sizeof(all), "%s%s%s", old ? old : "",
+			 old && *old ? " " : "", unquote(line + 4));
+		free(old);
+		json_put(last, "value", json_text(all, strlen(all)));
+		return;
+	}
+	if (source)
+		*source = '\0';
+	value = strchr(line, ':');
+	if (!value)
+		return;
+	*value++ = '\0';
+	value = unquote(value + strspn(value, " "));
+	o = json_object();
+	json_put(o, "key", json_cstring(line));
+	json_put(o, "value", json_text(value, strlen(value)));
+	json_put(o, "source", json_cstring(source ? source + 4 : ""));
+	json_push(list, o);
+}
+
+int cmd_CONFIG_SHOW(struct cli *cli)
+{
+	struct err_text text = {""};
+	char *out = mem_alloc(OUTPUT_MAX), *at = out, *line;
+	json_t *list = json_array();
+	enum err e = daemon_ask(cli, "--print-config", out, OUTPUT_MAX, &text);
+
+	while (!e && (line = strsep(&at, "\n")))
+		take_setting(list, line);
+	free(out);
+	if (!e)
+		return cli_emit(cli, list, show_settings);
+	json_decref(list);
+	return cli_fail_code(cli, e, text.text);
+}

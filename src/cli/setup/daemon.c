@@ -1,0 +1,51 @@
+#include "cli/setup/daemon.h"
+
+#include "cli/core/input.h"
+#include "cli/core/process.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum err daemon_ask(struct cli *cli, const char *what, char *out, size_t size,
+		    struct err_text *text)
+{
+	char program[FILE_PATH_BYTES];
+	const char *file = cli->command != CLI_DOCTOR && cli->word_count > 0
+				   ? cli->words[0]
+				   : NULL;
+	int pipes[2], status = 0;
+	size_t used = 0;
+	ssize_t n;
+	pid_t pid;
+
+	if (file && input_check(file, text))
+		return ERR_CONFIG;
+	process_find(program, sizeof(program), "bcai-govd");
+	if (pipe2(pipes, O_CLOEXEC) != 0)
+		return err_set(text, ERR_IO, "pipe: %s", strerror(errno));
+	pid = fork();
+	if (pid == 0) {
+		if (dup2(pipes[1], 1) >= 0 && dup2(pipes[1], 2) >= 0)
+			execlp(program, program, what, "--data-dir",
+			       cli->data_dir, file ? "--config" : NULL, file,
+			       NULL);
+		_exit(127);
+	}
+	close(pipes[1]);
+	while (pid > 0 && used + 1 < size &&
+	       (n = read(pipes[0], out + used, size - used - 1)) > 0)
+		used += (size_t)n;
+	out[used] = '\0';
+	close(pipes[0]);
+	if (pid < 0 || waitpid(pid, &status, 0) != pid)
+		return err_set(text, ERR_IO, "fork: %s", strerror(errno));
+	if (WIFEXITED(status) && WEXITSTATUS(status) == 0)
+		return ERR_OK;
+	if (WIFEXITED(status) && WEXITSTATUS(status) == 127 && !used)
+		return process_missing(text, program, ENOENT);
+	out[strcspn(out, "\n")] = '\0';
+	return err_set(text, ERR_CONFIG, "%s", out);
+}

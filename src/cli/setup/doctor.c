@@ -1,0 +1,338 @@
+/* What may be wrong with this node, and what to do. */
+#include "cli/setup/doctor.h"
+
+#include "admin/genesis_json.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "cli/core/render.h"
+#include "cli/setup/daemon.h"
+#include "config/preflight.h"
+#include "crypto/keystore.h"
+#include "http/tls.h"
+#include "storage/datadir.h"
+#include "storage/lastword.h"
+#include "storage/signlog.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define CLOCK_MOST_MS 500u
+#define RENEW_MS      (UINT64_C(14) * 86400000)
+#define BLOCK_OLD_MS  60000u
+
+static void check_folder(struct cli *cli, json_t *list)
+{
+	struct stat st;
+
+	if (stat(cli->data_dir, &st) != 0) {
+		add_finding(list, "folder", false,
+			    "%s: %s; make it with init or join, or name "
+			    "another with "
+			    "--data-dir",
+			    cli->data_dir, strerror(errno));
+		return;
+	}
+	add_finding(list, "folder", (st.st_mode & 022) == 0, "%s%s",
+		    cli->data_dir,
+		    st.st_mode & 022 ? ": others may write to it; chmod 700 it"
+				     : "");
+}
+
+/* A node that runs looks at its disk itself. */
+static void check_disk(struct cli *cli, json_t *list)
+{
+	struct err_text text;
+	bool good = data_dir_has_room(cli->data_dir, &text);
+
+	if (access(cli->data_dir, F_OK) == 0)
+		add_finding(list, "disk", good, "%s", text.text);
+}
+
+/* What the directory belongs to, as far as its files could be read. */
+struct owner {
+	bool has_key, has_genesis;
+	bool has_moved; /* to another machine */
+	struct signlog_identity is;
+};
+
+static void check_key(struct cli *cli, json_t *list, struct owner *owner)
+{
+	struct err_text text = {""};
+	char dir[FILE_PATH_BYTES];
+	struct key_info info;
+	enum err e = file_path(dir, cli->data_dir, "keys/sign.log");
+
+	owner->has_moved = !e && signlog_has_moved(dir);
+	if (owner->has_moved)
+		e = err_set(&text, ERR_KEY_MOVED, "by validator export");
+	if (!e)
+		e = file_path(dir, cli->data_dir, "keys");
+	if (!e)
+		e = keystore_info(&info, dir, "node", &text);
+	owner->has_key = !e;
+	if (!e)
+		owner->is.key = info.public_key;
+	if (e)
+		add_finding(list, "key", false, "%s %s; %s",
+			    error_info(e)->sentence, text.text,
+			    error_info(e)->hint);
+	else
+		add_finding(list, "key", true, "%s",
+			    info.encrypted ? "encrypted"
+					   : "good, but without a passphrase");
+}
+
+static void check_genesis(struct cli *cli, json_t *list, struct owner *owner)
+{
+	struct genesis *g = mem_alloc(sizeof(*g));
+	char path[FILE_PATH_BYTES], hex[HASH_HEX_BYTES];
+	struct err_text text = {""};
+	struct hash hash;
+	bool good;
+	enum err e = file_path(path, cli->data_dir, "genesis.json");
+
+	genesis_init(g);
+	if (!e)
+		e = genesis_json_read(g, path, &text);
+	if (!e)
+		e = preflight_genesis(g, &text);
+	good = g->protocol <= PROTOCOL_VERSION;
+	if (e) {
+		add_finding(list, "genesis", false, "%s: %s; get it with join",
+			    error_info(e)->sentence, text.text);
+	} else {
+		genesis_hash(&hash, g);
+		owner->has_genesis = true;
+		owner->is.genesis = hash;
+		hash_hex(hex, &hash);
+		add_finding(list, "genesis", good, "%s, hash %s%s", g->chain_id,
+			    hex,
+			    good ? ""
+				 : ": it needs a later version of the protocol "
+				   "than this program has");
+	}
+	genesis_fini(g);
+	free(g);
+}
+
+/* As the daemon would find it when it starts. */
+static void check_sign_log(struct cli *cli, json_t *list,
+			   const struct owner *owner)
+{
+	struct err_text text = {""};
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, cli->data_dir, "keys/sign.log");
+
+	if (e || owner->has_moved)
+		return;
+	if (access(path, R_OK | W_OK) != 0) {
+		add_finding(list, "sign log", false,
+			    "%s: %s; without it a validator does not sign: key "
+			    "recall begins it anew",
+			    path, strerror(errno));
+		return;
+	}
+	if (owner->has_key && owner->has_genesis)
+		e = signlog_check(path, &owner->is, &text);
+	if (e)
+		add_finding(list, "sign log", false, "%s%s%s; %s",
+			    error_info(e)->sentence, text.text[0] ? ": " : "",
+			    text.text, error_info(e)->hint);
+	else
+		add_finding(list, "sign log", true, "beside the key");
+}
+
+/* Renewal is overdue in the last two weeks, or the last sixth of a short life.
+ */
+static void check_certificate(json_t *list, const struct tls *tls)
+{
+	const uint64_t left_ms = clock_span_ms(clock_wall_ms(), tls->until_ms);
+	const bool good = left_ms > RENEW_MS ||
+			  left_ms > (tls->until_ms - tls->from_ms) / 6;
+
+	add_finding(list, "certificate", good, "valid until %s%s",
+		    show_time(tls->until_ms),
+		    good ? "" : "; renew it and send the node SIGHUP");
+}
+
+/* The value of a text key in what --print-config says; "" when it is unset. */
+static void printed_path(char out[FILE_PATH_BYTES], const char *printed,
+			 const char *start)
+{
+	const char *at = strstr(printed, start);
+
+	at = at ? at + strlen(start) : "";
+	snprintf(out, FILE_PATH_BYTES, "%.*s", (int)strcspn(at, "\""), at);
+}
+
+/* What keeps it from being loaded is a finding of check_config. */
+static void check_tls(struct cli *cli, json_t *list)
+{
+	char printed[65536], cert[FILE_PATH_BYTES], key[FILE_PATH_BYTES];
+	struct err_text text;
+	struct tls *tls;
+
+	if (daemon_ask(cli, "--print-config", printed, sizeof(printed), &text))
+		return;
+	printed_path(cert, printed, "\nhttp.cert: \"");
+	printed_path(key, printed, "\nhttp.key: \"");
+	if (tls_load(&tls, cert, key, &text) == ERR_OK)
+		check_certificate(list, tls);
+	tls_free(&tls);
+}
+
+static void check_config(struct cli *cli, json_t *list)
+{
+	struct err_text text = {""};
+	char out[4096];
+	enum err e = daemon_ask(cli, "--check-config", out, sizeof(out), &text);
+
+	add_finding(list, "config", !e, "%s", e ? text.text : "good");
+}
+
+void doctor_check_clock(json_t *list, const json_t *status, uint64_t here)
+{
+	uint64_t block = json_get_number(status, "block_time_ms");
+	uint64_t behind = clock_span_ms(here, block);
+	uint64_t old = clock_span_ms(block, here);
+
+	if (behind > CLOCK_MOST_MS)
+		add_finding(list, "clock", false,
+			    "this clock is %s behind block time; set up NTP, "
+			    "unless the validators' clocks were ahead",
+			    show_duration(behind));
+	else if (json_get_number(status, "height") > 0 && old > BLOCK_OLD_MS)
+		add_finding(
+			list, "clock", false,
+			"the last block is %s old: this clock is ahead, or the "
+			"network stands still",
+			show_duration(old));
+	else
+		add_finding(list, "clock", true, "agrees with the network's");
+}
+
+static void check_peers(json_t *list, const json_t *status)
+{
+	uint64_t peers = json_get_number(status, "peers");
+	bool alone = json_get_number(status, "validators") <= 1;
+
+	add_finding(list, "peers", peers > 0 || alone,
+		    "%" PRIu64 " connected%s", peers,
+		    peers > 0 || alone
+			    ? ""
+			    : "; check bootstrap, listen and the firewall");
+}
+
+static bool is_about(const json_t *row, const char *name)
+{
+	return strcmp(json_get_text(row, "name"), name) == 0;
+}
+
+/* The node sees more than this command; but a clock that it could not compare
+ * with others is measured by the last block. */
+static void add_health(struct cli *cli, json_t *list, const json_t *status)
+{
+	bool compared =
+		json_is_integer(json_object_get(status, "clock_ahead_ms"));
+	bool tells_peers = false;
+	struct admin_error error;
+	json_t *health = NULL, *row;
+	size_t i;
+
+	if (cli_ask(cli, "node.health", NULL, &health, &error))
+		health = json_object();
+	json_array_foreach (json_object_get(health, "checks"), i, row) {
+		tells_peers = tells_peers || is_about(row, "peers");
+		if (compared || !is_about(row, "clock"))
+			json_array_append(list, row);
+	}
+	if (!tells_peers) /* It is older than this program. */
+		check_peers(list, status);
+	if (!compared)
+		doctor_check_clock(list, status, clock_wall_ms());
+	json_decref(health);
+}
+
+/* A founder's place belongs to nobody until it says so; before it could, there
+ * is no checkpoint that a declaration could name. */
+static void check_owner(struct cli *cli, json_t *list, const json_t *status)
+{
+	const char *me = json_get_text(status, "node_id");
+	struct admin_error error;
+	const json_t *row;
+	json_t *result;
+	size_t i;
+
+	if (strcmp(json_get_text(status, "role"), "validator") != 0 ||
+	    cli_ask(cli, "validator.list", NULL, &result, &error))
+		return;
+	json_array_foreach (json_object_get(result, "validators"), i, row) {
+		if (strcmp(json_get_text(row, "node_id"), me) == 0 &&
+		    json_is_null(json_object_get(row, "owner")) &&
+		    json_get_text(result, "checkpoint")[0])
+			add_finding(list, "owner", true,
+				    "none: a stolen or lost key could be "
+				    "replaced by a vote alone; name one with "
+				    "validator declare --owner KEY");
+	}
+	json_decref(result);
+}
+
+/* What it said when it ended by itself. */
+static void check_last_word(const struct cli *cli, json_t *list)
+{
+	struct last_word word;
+
+	if (last_word_read(&word, cli->data_dir))
+		add_finding(list, "stopped", false, "%s: %s%s%s; %s",
+			    show_time(word.time_ms),
+			    error_info(word.code)->sentence,
+			    word.text.text[0] ? ": " : "", word.text.text,
+			    error_info(word.code)->hint);
+}
+
+static void check_running(struct cli *cli, json_t *list)
+{
+	struct admin_error error;
+	json_t *status;
+
+	if (cli_ask(cli, "node.status", NULL, &status, &error)) {
+		add_finding(list, "socket", false, "%s; %s", error.message,
+			    error.hint);
+		check_last_word(cli, list);
+		check_disk(cli, list);
+		return;
+	}
+	add_finding(list, "socket", true, "%s answers", cli->socket);
+	add_health(cli, list, status);
+	check_owner(cli, list, status);
+	json_decref(status);
+}
+
+static void show_list(struct cli *cli, const json_t *list)
+{
+	show_findings(cli, list, 12);
+}
+
+int cmd_DOCTOR(struct cli *cli)
+{
+	json_t *list = json_array();
+	struct owner owner = {0};
+	bool well;
+	int code;
+
+	check_folder(cli, list);
+	check_key(cli, list, &owner);
+	check_genesis(cli, list, &owner);
+	check_sign_log(cli, list, &owner);
+	check_config(cli, list);
+	check_tls(cli, list);
+	check_running(cli, list);
+	well = are_findings_good(list);
+	code = cli_emit(cli, list, show_list);
+	return well ? code : CLI_EXIT_CHECK_FAILED;
+}

@@ -1,0 +1,273 @@
+#include "cli/setup/founders.h"
+
+#include "base/assert.h"
+#include "base/bytes.h"
+#include "base/hex.h"
+#include "base/json_bounds.h"
+#include "base/text.h"
+#include "cli/setup/setup.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define DOMAIN	    "bcai-gov/founder/1"
+#define BYTES_MAX   (256u * 1024u)
+#define ENTRY_PARTS 6u
+
+const char *founder_address(const struct founder *f)
+{
+	return strchr(f->peer, '@') + 1;
+}
+
+/* SPEC ledger 10. */
+static void digest_of(struct hash *out, const struct founder *f)
+{
+	uint8_t bytes[sizeof(*f)];
+	struct writer w;
+
+	writer_init(&w, bytes, sizeof(bytes));
+	write_blob(&w, f->chain_id, strlen(f->chain_id));
+	write_blob(&w, f->name, strlen(f->name));
+	write_bytes(&w, f->key.b, PUBLIC_KEY_BYTES);
+	write_u64(&w, f->weight);
+	write_blob(&w, founder_address(f), strlen(founder_address(f)));
+	assert(!w.bad);
+	hash_bytes(out, DOMAIN, bytes, w.size);
+}
+
+/* Letters, digits, '.', '-' and '_', as a genesis takes them. */
+static bool copy_name(char *out, size_t max, const char *name)
+{
+	size_t size = strlen(name);
+
+	if (size == 0 || size > max ||
+	    strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+			 "0123456789.-_") != size)
+		return false;
+	memcpy(out, name, size + 1);
+	return true;
+}
+
+/* All but the signature; f->key is there. */
+static enum err fill(struct founder *f, const char *chain_id, const char *name,
+		     uint64_t weight, const char *address,
+		     struct err_text *text)
+{
+	char given[FOUNDER_PEER_BYTES], taken[NET_ADDRESS_BYTES];
+	struct public_key key;
+
+	if (!copy_name(f->chain_id, LIMIT_CHAIN_ID_BYTES, chain_id))
+		return err_set(text, ERR_GENESIS,
+			       "a network's name has 1 to %u letters, digits, "
+			       "'.', '-' and '_'",
+			       LIMIT_CHAIN_ID_BYTES);
+	if (!copy_name(f->name, GENESIS_NAME_BYTES, name))
+		return err_set(text, ERR_GENESIS,
+			       "a founder's name has 1 to %u letters, digits, "
+			       "'.', '-' and '_'",
+			       GENESIS_NAME_BYTES);
+	if (weight == 0 || weight > LIMIT_VALIDATOR_WEIGHT)
+		return err_set(text, ERR_GENESIS, "a weight is 1 to %" PRIu64,
+			       (uint64_t)LIMIT_VALIDATOR_WEIGHT);
+	hex_encode(given, f->key.b, PUBLIC_KEY_BYTES);
+	snprintf(given + 2 * PUBLIC_KEY_BYTES, NET_ADDRESS_BYTES + 1, "@%s",
+		 address);
+	if (strlen(address) >= NET_ADDRESS_BYTES ||
+	    net_address_parse(&key, taken, given, NULL) != ERR_OK)
+		return err_set(text, ERR_GENESIS,
+			       "\"%.64s\" is no address: HOST:PORT", address);
+	f->weight = weight;
+	memcpy(f->peer, given, sizeof(given));
+	return ERR_OK;
+}
+
+enum err founder_make(struct founder *out, const char *chain_id,
+		      const char *name, uint64_t weight, const char *address,
+		      const struct secret_key *key, struct err_text *text)
+{
+	struct hash digest;
+	enum err e;
+
+	out->key = *secret_key_public(key);
+	e = fill(out, chain_id, name, weight, address, text);
+	if (e)
+		return e;
+	digest_of(&digest, out);
+	sign_message(&out->signature, key, digest.b, HASH_BYTES);
+	return ERR_OK;
+}
+
+json_t *founder_value(const struct founder *f)
+{
+	json_t *o = json_object();
+
+	json_put(o, "chain_id", json_cstring(f->chain_id));
+	json_put(o, "name", json_cstring(f->name));
+	json_put(o, "key", json_key(&f->key));
+	json_put(o, "weight", json_u64(f->weight));
+	json_put(o, "address", json_cstring(founder_address(f)));
+	json_put(o, "signature", json_hex(f->signature.b, SIGNATURE_BYTES));
+	return o;
+}
+
+static enum err read_entry(struct founder *f, const json_t *o,
+			   struct err_text *text)
+{
+	const char *signature = json_get_text(o, "signature");
+	struct hash digest;
+	uint64_t weight;
+	enum err e;
+
+	if (!json_is_object(o) || json_object_size(o) != ENTRY_PARTS ||
+	    !json_get_key(json_object_get(o, "key"), &f->key) ||
+	    !json_get_u64(json_object_get(o, "weight"), &weight) ||
+	    !hex_decode(f->signature.b, SIGNATURE_BYTES, signature,
+			strlen(signature)))
+		return err_set(text, ERR_GENESIS,
+			       "no entry of a founder: chain_id, name, key, "
+			       "weight, address and signature");
+	e = fill(f, json_get_text(o, "chain_id"), json_get_text(o, "name"),
+		 weight, json_get_text(o, "address"), text);
+	if (e)
+		return e;
+	digest_of(&digest, f);
+	if (!sign_verify(&f->key, digest.b, HASH_BYTES, &f->signature))
+		return err_set(text, ERR_GENESIS,
+			       "the entry of %s is not as it was signed",
+			       f->name);
+	return ERR_OK;
+}
+
+const struct founder *founders_find(const struct founders *f,
+				    const struct public_key *key)
+{
+	for (uint32_t i = 0; i < f->count; i++) {
+		if (public_key_equal(&f->list[i].key, key))
+			return &f->list[i];
+	}
+	return NULL;
+}
+
+static enum err add_entry(struct founders *f, const json_t *o,
+			  struct err_text *text)
+{
+	struct founder *new = &f->list[f->count];
+	enum err e;
+
+	if (f->count == LIMIT_VALIDATORS)
+		return err_set(text, ERR_GENESIS, "more than %u founders",
+			       LIMIT_VALIDATORS);
+	e = read_entry(new, o, text);
+	if (e)
+		return e;
+	if (strcmp(new->chain_id, f->list[0].chain_id) != 0)
+		return err_set(text, ERR_GENESIS,
+			       "%s founds the network %s, %s founds %s",
+			       new->name, new->chain_id, f->list[0].name,
+			       f->list[0].chain_id);
+	if (founders_find(f, &new->key))
+		return err_set(text, ERR_GENESIS,
+			       "the key of %s is there twice", new->name);
+	for (uint32_t i = 0; i < f->count; i++) {
+		if (strcmp(new->name, f->list[i].name) == 0)
+			return err_set(text, ERR_GENESIS, "two founders are %s",
+				       new->name);
+		if (strcmp(founder_address(new),
+			   founder_address(&f->list[i])) == 0)
+			return err_set(text, ERR_GENESIS,
+				       "%s and %s have the same address",
+				       f->list[i].name, new->name);
+	}
+	f->count++;
+	return ERR_OK;
+}
+
+/* Past white space, counting lines. */
+static const char *skip_blanks(const char *at, const char *end, unsigned *line)
+{
+	for (; at < end && strchr(" \t\r\n", *at) && *at; at++)
+		*line += *at == '\n';
+	return at;
+}
+
+static enum err read_all(struct founders *f, const char *path, const char *data,
+			 size_t size, struct err_text *text)
+{
+	const char *end = data + size;
+	struct err_text why = {""};
+	unsigned line = 1;
+	enum err e = ERR_OK;
+
+	if (skip_blanks(data, end, &line) == end)
+		return err_set(text, ERR_GENESIS, "%s is empty", path);
+	line = 1;
+	for (const char *at = skip_blanks(data, end, &line); !e && at < end;
+	     at = skip_blanks(at, end, &line)) {
+		json_error_t wrong;
+		json_t *o = json_loadb(at, (size_t)(end - at),
+				       JSON_DISABLE_EOF_CHECK |
+					       JSON_REJECT_DUPLICATES,
+				       &wrong);
+
+		if (!o)
+			return err_set(text, ERR_GENESIS, "%s:%u: %.120s", path,
+				       line + (unsigned)wrong.line - 1,
+				       wrong.text);
+		e = add_entry(f, o, &why);
+		json_decref(o);
+		if (e)
+			return err_set(text, e, "%s:%u: %.200s", path, line,
+				       why.text);
+		for (int i = 0; i < wrong.position; i++)
+			line += at[i] == '\n';
+		at += wrong.position;
+	}
+	return e;
+}
+
+enum err founders_read(struct founders *f, const char *path,
+		       struct err_text *text)
+{
+	char *plain;
+	enum err e = text_read_once(&plain, path, BYTES_MAX, NULL, text);
+
+	if (e)
+		return e == ERR_MALFORMED ? ERR_GENESIS : e;
+	e = plain[0] ? json_bounds_check(
+			       (struct bytes){(uint8_t *)plain, strlen(plain)},
+			       JSON_BOUNDS_VALUES, text_origin(path), text)
+		     : err_set(text, ERR_MALFORMED, "%s is empty", path);
+	if (!e)
+		e = read_all(f, text_origin(path), plain, strlen(plain), text);
+	free(plain);
+	return e;
+}
+
+enum err founders_check(const struct founders *f, const struct genesis *genesis,
+			struct err_text *text)
+{
+	for (uint32_t i = 0; i < f->count; i++) {
+		const struct founder *one = &f->list[i];
+		const struct genesis_validator *v =
+			setup_validator(genesis, &one->key);
+
+		if (strcmp(one->chain_id, genesis->chain_id) != 0)
+			return err_set(text, ERR_GENESIS,
+				       "%s founds the network %s, but the "
+				       "genesis is of %s",
+				       one->name, one->chain_id,
+				       genesis->chain_id);
+		if (!v)
+			return err_set(text, ERR_GENESIS,
+				       "%s is not in the genesis", one->name);
+		if (v->weight != one->weight || strcmp(v->name, one->name) != 0)
+			return err_set(text, ERR_GENESIS,
+				       "%s signed for weight %" PRIu64
+				       ", but the genesis has %s with %" PRIu64,
+				       one->name, one->weight, v->name,
+				       v->weight);
+	}
+	return ERR_OK;
+}

@@ -1,0 +1,547 @@
+/* Founding a network together: what each founder signs of itself, the genesis
+ * made of it, and what a genesis says. Nothing here asks a node. */
+#include "cli/core/cli.h"
+
+#include "admin/genesis_json.h"
+#include "base/arena.h"
+#include "cli/core/render.h"
+#include "cli/setup/accounts.h"
+#include "cli/setup/founders.h"
+#include "cli/setup/setup.h"
+#include "cli/signing/sign.h"
+#include "config/preflight.h"
+#include "consensus/electorate.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define WEIGHT_DEFAULT 100u
+#define LARGEST	       5u
+
+/* ---- An entry ---- */
+
+/* For a file: people get the same text as programs. */
+static void show_entry(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	json_dumpf(o, stdout, JSON_INDENT(2));
+	putchar('\n');
+}
+
+int cmd_GENESIS_ENTRY(struct cli *cli)
+{
+	const char *chain_id = cli_option(cli, "chain-id");
+	const char *name = cli_option(cli, "name");
+	const char *address = cli_option(cli, "address");
+	uint64_t weight = WEIGHT_DEFAULT;
+	struct err_text text = {""};
+	struct secret_key *key;
+	struct founder founder;
+	int failed;
+	enum err e = cli_number(cli, "weight", LIMIT_VALIDATOR_WEIGHT, &weight,
+				&text);
+
+	if (!e && (!chain_id || !name || !address))
+		e = err_set(&text, ERR_USAGE,
+			    "--chain-id, --name and --address must be given");
+	/* The node's own, wherever keys of people are. */
+	if (!e)
+		e = file_path(cli->keys, cli->data_dir, "keys");
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	failed = cli_open_key(cli, "node", &key);
+	if (failed)
+		return failed;
+	e = founder_make(&founder, chain_id, name, weight, address, key, &text);
+	secret_key_free(&key);
+	return e ? cli_fail_code(cli, ERR_USAGE, text.text)
+		 : cli_emit(cli, founder_value(&founder), show_entry);
+}
+
+/* ---- What a genesis says ---- */
+
+static json_t *validators_value(const struct genesis *g,
+				const struct founders *founders)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < g->validator_count; i++) {
+		const struct genesis_validator *v = &g->validators[i];
+		const struct founder *f = founders_find(founders, &v->key);
+		json_t *o = json_object();
+
+		json_put(o, "name", json_string(v->name));
+		json_put(o, "key", json_key(&v->key));
+		json_put(o, "weight", json_u64(v->weight));
+		json_put(o, "address",
+			 f ? json_cstring(founder_address(f)) : json_null());
+		json_push(list, o);
+	}
+	return list;
+}
+
+static int heavier(const void *a, const void *b)
+{
+	const uint64_t *x = a, *y = b;
+
+	return *x < *y ? 1 : *x > *y ? -1 : 0;
+}
+
+/* The weight in all, what of it may fail, and how many validators that are,
+ * whichever they are. */
+static void put_weights(json_t *o, const struct genesis *g)
+{
+	uint64_t weights[LIMIT_VALIDATORS], faulty, sum = 0;
+	struct voter voters[LIMIT_VALIDATORS];
+	struct electorate all;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < g->validator_count; i++) {
+		voters[i].key = g->validators[i].key;
+		voters[i].weight = weights[i] = g->validators[i].weight;
+	}
+	/* genesis_check holds, so this does. */
+	if (electorate_init(&all, 0, voters, g->validator_count))
+		return;
+	faulty = electorate_faulty(&all);
+	qsort(weights, g->validator_count, sizeof(weights[0]), heavier);
+	while (count < g->validator_count && sum + weights[count] <= faulty)
+		sum += weights[count++];
+	json_put(o, "weight", json_u64(all.total));
+	json_put(o, "weight_may_fail", json_u64(faulty));
+	json_put(o, "validators_may_fail", json_count(count));
+}
+
+/* The indices of those with most stake, in order; how many. */
+static uint32_t find_largest(const struct genesis *g, uint32_t out[LARGEST])
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < g->account_count; i++) {
+		uint32_t at = count;
+
+		while (at > 0 &&
+		       g->accounts[out[at - 1]].stake < g->accounts[i].stake)
+			at--;
+		if (at == LARGEST)
+			continue;
+		count += count < LARGEST;
+		memmove(&out[at + 1], &out[at],
+			(count - 1 - at) * sizeof(out[0]));
+		out[at] = i;
+	}
+	return count;
+}
+
+static json_t *accounts_value(const struct genesis *g)
+{
+	uint64_t stake = 0, reputation = 0;
+	uint32_t largest[LARGEST], count = find_largest(g, largest);
+	json_t *o = json_object(), *list = json_array();
+
+	for (uint32_t i = 0; i < g->account_count; i++) {
+		stake += g->accounts[i].stake;
+		reputation += g->accounts[i].reputation;
+	}
+	for (uint32_t i = 0; i < count; i++) {
+		const struct genesis_account *a = &g->accounts[largest[i]];
+		json_t *row = json_object();
+
+		json_put(row, "name",
+			 json_string(genesis_account_name(g, largest[i])));
+		json_put(row, "key", json_key(&a->key));
+		json_put(row, "stake", json_u64(a->stake));
+		json_put(row, "reputation", json_u64(a->reputation));
+		json_put(row, "excluded", json_boolean(a->excluded));
+		json_push(list, row);
+	}
+	json_put(o, "count", json_count(g->account_count));
+	json_put(o, "stake", json_u64(stake));
+	json_put(o, "reputation", json_u64(reputation));
+	json_put(o, "largest", list);
+	return o;
+}
+
+/* Those that are not as in every new network. */
+static json_t *parameters_value(const struct genesis *g)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < GENESIS_PARAM_COUNT; i++) {
+		struct governance_param_info info;
+		json_t *row;
+
+		genesis_param_info(&info, i);
+		if (genesis_param_get(g, i) == info.value_default)
+			continue;
+		row = json_object();
+		json_put(row, "name", json_string(info.name));
+		json_put(row, "value", json_u64(genesis_param_get(g, i)));
+		json_put(row, "default", json_u64(info.value_default));
+		json_put(row, "unit", json_string(info.unit));
+		json_put(row, "doc", json_string(info.sentence));
+		json_push(list, row);
+	}
+	return list;
+}
+
+static const char *name_of_account(const struct genesis *g,
+				   const struct public_key *key)
+{
+	for (uint32_t i = 0; i < g->account_count; i++) {
+		if (public_key_equal(&g->accounts[i].key, key))
+			return genesis_account_name(g, i);
+	}
+	return "";
+}
+
+struct seat {
+	const char *name;
+	const struct public_key *key;
+};
+
+static int by_name(const void *a, const void *b)
+{
+	const struct seat *x = a, *y = b;
+
+	return strcmp(x->name, y->name);
+}
+
+static json_t *seats_value(const struct genesis *g,
+			   const struct public_key *keys, uint32_t count)
+{
+	struct seat members[LIMIT_COUNCIL + LIMIT_REGISTRARS];
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < count; i++) {
+		members[i].key = &keys[i];
+		members[i].name = name_of_account(g, members[i].key);
+	}
+	qsort(members, count, sizeof(members[0]), by_name);
+	for (uint32_t i = 0; i < count; i++) {
+		json_t *row = json_object();
+
+		json_put(row, "name", json_string(members[i].name));
+		json_put(row, "key", json_key(members[i].key));
+		json_push(list, row);
+	}
+	return list;
+}
+
+static json_t *council_value(const struct genesis *g)
+{
+	json_t *o = json_object();
+
+	json_put(o, "threshold", json_count(g->council.threshold));
+	json_put(o, "threshold_delayed",
+		 json_count(g->council.threshold_delayed));
+	json_put(o, "members",
+		 seats_value(g, g->council.members, g->council.count));
+	return o;
+}
+
+static json_t *registrars_value(const struct genesis *g)
+{
+	json_t *o = json_object();
+
+	json_put(o, "threshold", json_count(g->registrars.threshold));
+	json_put(o, "members",
+		 seats_value(g, g->registrars.members, g->registrars.count));
+	return o;
+}
+
+static json_t *genesis_value(const char *file, const struct genesis *g,
+			     const struct founders *founders)
+{
+	char compare[SETUP_SHORT_BYTES];
+	json_t *o = json_object();
+	struct hash hash;
+
+	genesis_hash(&hash, g);
+	setup_short_hash(compare, &hash);
+	json_put(o, "file", json_cstring(file));
+	json_put(o, "chain_id", json_string(g->chain_id));
+	json_put(o, "time_ms", json_u64(g->time_ms));
+	json_put(o, "protocol", json_count(g->protocol));
+	json_put(o, "genesis_hash", json_hash(&hash));
+	json_put(o, "short_hash", json_string(compare));
+	put_weights(o, g);
+	json_put(o, "validators", validators_value(g, founders));
+	json_put(o, "accounts", accounts_value(g));
+	json_put(o, "parameters", parameters_value(g));
+	json_put(o, "council", council_value(g));
+	json_put(o, "registrars", registrars_value(g));
+	json_put(o, "one_member_one_vote", json_boolean(setup_counts_heads(g)));
+	return o;
+}
+
+/* ---- The same for people ---- */
+
+/* Names are optional, and accounts may be named by their key. */
+static const char *name_text(struct cli *cli, const json_t *row)
+{
+	const char *name = json_get_text(row, "name");
+
+	(void)cli;
+	if (!name[0])
+		name = json_get_text(row, "key");
+	return strspn(name, "0123456789abcdefABCDEF") == 2 * PUBLIC_KEY_BYTES
+		       ? show_short(name)
+		       : name;
+}
+
+static const char *key_text(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return show_short(json_get_text(row, "key"));
+}
+
+static void show_validators(struct cli *cli, const json_t *o)
+{
+	static const struct column COLUMNS[] = {
+		{"NAME", "name", CELL_TEXT, name_text},
+		{"WEIGHT", "weight", CELL_NUMBER, NULL},
+		{"NODE", "key", CELL_TEXT, key_text},
+		{"ADDRESS", "address", CELL_TEXT, NULL},
+	};
+	const json_t *list = json_object_get(o, "validators");
+	uint64_t count = json_get_number(o, "validators_may_fail");
+
+	printf("\n%s of weight %s in all. ",
+	       show_some(json_array_size(list), "validator"),
+	       show_thousands(json_get_text(o, "weight")));
+	if (count)
+		printf("Any %" PRIu64 " of them may fail or lie,", count);
+	else
+		fputs("Not even one of them may fail or lie, whichever it is;",
+		      stdout);
+	printf(" weight %s at most.\n",
+	       show_thousands(json_get_text(o, "weight_may_fail")));
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+static void show_accounts(struct cli *cli, const json_t *accounts)
+{
+	static const struct column COLUMNS[] = {
+		{"NAME", "name", CELL_TEXT, name_text},
+		{"TOKENS", "stake", CELL_TOKENS, NULL},
+		{"POINTS", "reputation", CELL_POINTS, NULL},
+		{"EXCLUDED", "excluded", CELL_FLAG, NULL},
+	};
+	uint64_t count = json_get_number(accounts, "count");
+
+	printf("\n%s with %s tokens and %s points of reputation%s\n",
+	       show_some(count, "account"),
+	       show_decimal(json_get_text(accounts, "stake"), 6),
+	       show_decimal(json_get_text(accounts, "reputation"), 3),
+	       count > LARGEST ? "; the largest:"
+	       : count	       ? ":"
+			       : ".");
+	if (count)
+		SHOW_ROWS(cli, json_object_get(accounts, "largest"), COLUMNS);
+}
+
+/* As it is set, and a time also so that it can be read. */
+static const char *value_text(const json_t *row, const char *member, char *out,
+			      size_t size)
+{
+	const char *digits = json_get_text(row, member);
+	uint64_t ms = json_get_number(row, member);
+
+	if (strcmp(json_get_text(row, "unit"), "ms") != 0 || ms < 1000)
+		return digits;
+	snprintf(out, size, "%s (%s)", digits, show_duration(ms));
+	return out;
+}
+
+static const char *chosen_text(struct cli *cli, const json_t *row)
+{
+	static char text[64];
+
+	(void)cli;
+	return value_text(row, "value", text, sizeof(text));
+}
+
+static const char *default_text(struct cli *cli, const json_t *row)
+{
+	static char text[64];
+
+	(void)cli;
+	return value_text(row, "default", text, sizeof(text));
+}
+
+static void show_parameters(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"NAME", "name", CELL_TEXT, NULL},
+		{"VALUE", "value", CELL_DIGITS, chosen_text},
+		{"DEFAULT", "default", CELL_DIGITS, default_text},
+		{"UNIT", "unit", CELL_TEXT, NULL},
+		{"WHAT", "doc", CELL_TEXT, NULL},
+	};
+
+	if (json_array_size(list) == 0) {
+		puts("\nAll parameters have their defaults.");
+		return;
+	}
+	printf("\n%s not as by default:\n",
+	       show_some(json_array_size(list), "parameter"));
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+static void show_seats(struct cli *cli, const json_t *members)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (members, i, row)
+		printf("%s %s", i ? "," : "", name_text(cli, row));
+	putchar('\n');
+}
+
+static void show_council(struct cli *cli, const json_t *council)
+{
+	const json_t *members = json_object_get(council, "members");
+
+	if (json_array_size(members) == 0) {
+		puts("\nThere is no emergency council.");
+		return;
+	}
+	printf("\nEmergency council: %" PRIu64 " of %zu act at once, %" PRIu64
+	       " with a delay:",
+	       json_get_number(council, "threshold"), json_array_size(members),
+	       json_get_number(council, "threshold_delayed"));
+	show_seats(cli, members);
+}
+
+static void show_register(struct cli *cli, const json_t *o)
+{
+	const json_t *registrars = json_object_get(o, "registrars");
+	const json_t *members = json_object_get(registrars, "members");
+	const json_t *accounts = json_object_get(o, "accounts");
+	bool heads = json_get_flag(o, "one_member_one_vote");
+
+	/* SPEC members 7: a member's stake is 1. */
+	if (heads)
+		printf("\n%s with one vote each.\n",
+		       show_some(json_get_number(accounts, "stake"), "member"));
+	else
+		show_accounts(cli, accounts);
+	if (json_array_size(members) > 0) {
+		printf("\nRegistrars: %" PRIu64 " of %zu must agree:",
+		       json_get_number(registrars, "threshold"),
+		       json_array_size(members));
+		show_seats(cli, members);
+	} else if (heads) {
+		puts("\nThere are no registrars: nobody can be invited until a "
+		     "vote names some.");
+	}
+}
+
+static void show_genesis(struct cli *cli, const json_t *o)
+{
+	uint64_t protocol = json_get_number(o, "protocol");
+
+	printf("%s: the network %s, made %s\n", json_get_text(o, "file"),
+	       json_get_text(o, "chain_id"),
+	       show_time(json_get_number(o, "time_ms")));
+	if (protocol != PROTOCOL_VERSION)
+		printf("It starts with version %" PRIu64
+		       " of the protocol; this program has %u.\n",
+		       protocol, PROTOCOL_VERSION);
+	show_validators(cli, o);
+	show_register(cli, o);
+	show_parameters(cli, json_object_get(o, "parameters"));
+	show_council(cli, json_object_get(o, "council"));
+	printf("\nshort hash  %s\n"
+	       "Every founder must see this one: compare it by another way "
+	       "than the file came.\n",
+	       json_get_text(o, "short_hash"));
+}
+
+/* ---- Making and showing ---- */
+
+static enum err make(struct cli *cli, struct genesis *genesis,
+		     struct founders *founders, struct err_text *text)
+{
+	const char *file = cli_option(cli, "file");
+	enum err e = ERR_OK;
+
+	if (!file)
+		return err_set(text, ERR_USAGE,
+			       "--file must say where the genesis is written");
+	/* Others may have this one already. */
+	if (access(file, F_OK) == 0)
+		return err_set(text, ERR_FILE_EXISTS, "%s", file);
+	for (int i = 0; !e && i < cli->word_count; i++)
+		e = founders_read(founders, cli->words[i], text);
+	if (!e)
+		e = setup_genesis(genesis, founders->list[0].chain_id, false,
+				  text);
+	for (uint32_t i = 0; !e && i < founders->count; i++) {
+		const struct founder *f = &founders->list[i];
+
+		e = genesis_add_validator(genesis, &f->key, f->weight, f->name,
+					  text);
+	}
+	if (!e)
+		e = setup_params(cli, genesis, text);
+	if (!e)
+		e = accounts_for_genesis(cli, genesis, text);
+	if (!e)
+		e = setup_council(cli, genesis, cli->keys, text);
+	if (!e)
+		e = genesis_check(genesis, text);
+	if (!e)
+		e = preflight_genesis(genesis, text);
+	return e ? e : genesis_json_write(genesis, file, text);
+}
+
+static enum err read_given(struct cli *cli, struct genesis *genesis,
+			   struct founders *founders, struct err_text *text)
+{
+	const char *entries = cli_option(cli, "entries");
+	enum err e = genesis_json_read(genesis, cli->words[0], text);
+
+	if (!e)
+		e = preflight_genesis(genesis, text);
+	if (!e && entries)
+		e = founders_read(founders, entries, text);
+	return e ? e : founders_check(founders, genesis, text);
+}
+
+static int show_one(struct cli *cli,
+		    enum err (*get)(struct cli *cli, struct genesis *genesis,
+				    struct founders *founders,
+				    struct err_text *text),
+		    const char *file)
+{
+	struct founders *founders = mem_alloc(sizeof(*founders));
+	struct genesis *genesis = mem_alloc(sizeof(*genesis));
+	struct err_text text = {""};
+	int code;
+	enum err e;
+
+	genesis_init(genesis);
+	e = get(cli, genesis, founders, &text);
+	code = e ? cli_fail_code(cli, e, text.text)
+		 : cli_emit(cli, genesis_value(file, genesis, founders),
+			    show_genesis);
+	genesis_fini(genesis);
+	free(genesis);
+	free(founders);
+	return code;
+}
+
+int cmd_GENESIS_MAKE(struct cli *cli)
+{
+	return show_one(cli, make, cli_option(cli, "file"));
+}
+
+int cmd_GENESIS_SHOW(struct cli *cli)
+{
+	return show_one(cli, read_given, cli->words[0]);
+}

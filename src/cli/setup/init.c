@@ -1,0 +1,229 @@
+/* A data directory for a new network, or for one whose genesis is at hand. */
+#include "cli/core/cli.h"
+
+#include "admin/genesis_json.h"
+#include "base/arena.h"
+#include "base/hex.h"
+#include "cli/setup/accounts.h"
+#include "cli/setup/data_dir.h"
+#include "cli/setup/founders.h"
+#include "cli/setup/setup.h"
+#include "config/config.h"
+#include "config/preflight.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#define NODE_WEIGHT 100u
+
+/* "PUBKEY=WEIGHT" */
+static enum err add_validator(struct genesis *genesis, const char *word,
+			      struct err_text *text)
+{
+	const char *equals = strchr(word, '=');
+	struct public_key key;
+	uint64_t weight;
+
+	if (!equals || !parse_u64(equals + 1, &weight) ||
+	    !hex_decode(key.b, PUBLIC_KEY_BYTES, word, (size_t)(equals - word)))
+		return err_set(text, ERR_USAGE,
+			       "--validator takes PUBKEY=WEIGHT");
+	return genesis_add_validator(genesis, &key, weight, "", text);
+}
+
+static enum err new_network(struct cli *cli, struct genesis *genesis,
+			    const struct public_key *node,
+			    struct err_text *text)
+{
+	const char *validator;
+	int at = 0;
+	enum err e = setup_genesis(genesis, cli_option(cli, "chain-id"), false,
+				   text);
+
+	if (!e)
+		e = setup_params(cli, genesis, text);
+	while (!e && (validator = cli_option_next(cli, "validator", &at)))
+		e = add_validator(genesis, validator, text);
+	if (!e && genesis->validator_count == 0)
+		e = genesis_add_validator(genesis, node, NODE_WEIGHT, "", text);
+	if (!e)
+		e = accounts_for_genesis(cli, genesis, text);
+	if (!e)
+		e = setup_council(cli, genesis, cli->keys, text);
+	if (!e && setup_counts_heads(genesis) && genesis->account_count == 0 &&
+	    genesis->registrars.count == 0)
+		cli_note(cli, "without --accounts or --registrars, nobody can "
+			      "ever become a member of this network");
+	return e ? e : genesis_check(genesis, text);
+}
+
+/* The genesis of --genesis, if it is the one that --genesis-hash names and the
+ * one that the founders of --entries signed for. */
+static enum err given_network(struct cli *cli, struct genesis *genesis,
+			      struct founders *founders, struct err_text *text)
+{
+	const char *wanted = cli_option(cli, "genesis-hash");
+	const char *entries = cli_option(cli, "entries");
+	struct hash hash;
+	enum err e =
+		genesis_json_read(genesis, cli_option(cli, "genesis"), text);
+
+	if (!e && wanted) {
+		genesis_hash(&hash, genesis);
+		e = setup_check_hash(wanted, &hash, text);
+	}
+	if (!e && entries)
+		e = founders_read(founders, entries, text);
+	return e ? e : founders_check(founders, genesis, text);
+}
+
+/* Who is reached somewhere has to listen there, whatever the host is called on
+ * this side. What is for this machine alone stays on it. */
+static const char *listen_for(const char *address)
+{
+	static char text[32];
+
+	if (strncmp(address, "127.", 4) == 0 ||
+	    strncmp(address, "[::1]", 5) == 0)
+		return address;
+	snprintf(text, sizeof(text), "%s%s",
+		 address[0] == '[' ? "[::]" : "0.0.0.0", strrchr(address, ':'));
+	return text;
+}
+
+static bool is_config_linked(const struct cli *cli)
+{
+	char path[FILE_PATH_BYTES];
+	struct stat st;
+
+	return file_path(path, cli->data_dir, "config.yaml") == ERR_OK &&
+	       lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+}
+
+/* A linked config.yaml, as the package's is, keeps its word. */
+static enum err add_to_config(const struct cli *cli,
+			      const struct data_dir_settings *settings,
+			      struct err_text *text)
+{
+	static const char *const KEYS[] = {"listen", "advertise", "role",
+					   "bootstrap"};
+
+	for (size_t i = 0; i < sizeof(KEYS) / sizeof(KEYS[0]); i++) {
+		if (cli_option(cli, KEYS[i]) &&
+		    data_dir_config_sets(cli, KEYS[i]))
+			return err_set(text, ERR_FILE_EXISTS,
+				       "config.yaml has %s; change it there, "
+				       "or leave --%s out",
+				       KEYS[i], KEYS[i]);
+	}
+	return data_dir_config_add(cli, settings, text);
+}
+
+static enum err configure(struct cli *cli, const struct founders *founders,
+			  const struct public_key *node, struct err_text *text)
+{
+	const struct founder *own = founders_find(founders, node);
+	const char *peers[CONFIG_BOOTSTRAP_MAX];
+	struct data_dir_settings settings = {
+		.listen = cli_option(cli, "listen"),
+		.advertise = cli_option(cli, "advertise"),
+		.role = cli_option(cli, "role"),
+		.peers = peers,
+	};
+	int at = 0, count = 0;
+
+	while (count < CONFIG_BOOTSTRAP_MAX &&
+	       (peers[count] = cli_option_next(cli, "bootstrap", &at)))
+		count++;
+	for (uint32_t i = 0;
+	     i < founders->count && count < CONFIG_BOOTSTRAP_MAX; i++) {
+		if (&founders->list[i] != own)
+			peers[count++] = founders->list[i].peer;
+	}
+	settings.peer_count = count;
+	if (own && !settings.listen)
+		settings.listen = listen_for(founder_address(own));
+	if (own && !settings.advertise)
+		settings.advertise = founder_address(own);
+	return is_config_linked(cli) ? add_to_config(cli, &settings, text)
+				     : data_dir_config(cli, &settings, text);
+}
+
+static enum err check_words(const struct cli *cli, struct err_text *text)
+{
+	bool given = cli_option(cli, "genesis");
+
+	if (given == (cli_option(cli, "chain-id") != NULL))
+		return err_set(text, ERR_USAGE,
+			       "--genesis FILE for a network there is, or "
+			       "--chain-id ID for a new one");
+	if (given &&
+	    (cli_option(cli, "preset") || cli_option(cli, "registrars")))
+		return err_set(
+			text, ERR_USAGE,
+			"--preset and --registrars go with --chain-id ID");
+	if (given && cli_option(cli, "accounts"))
+		cli_note(cli, "--accounts is not read: the genesis has them");
+	if (!given &&
+	    (cli_option(cli, "genesis-hash") || cli_option(cli, "entries")))
+		return err_set(text, ERR_USAGE,
+			       "--genesis-hash and --entries go with "
+			       "--genesis FILE");
+	return ERR_OK;
+}
+
+/* Once the genesis is written, it may name the new key as a validator. */
+static void drop_unused_key(const struct cli *cli)
+{
+	if (!file_is_there(cli->data_dir, "genesis.json"))
+		data_dir_drop_key(cli);
+}
+
+static enum err init(struct cli *cli, struct genesis *genesis,
+		     struct founders *founders, struct public_key *node,
+		     struct err_text *text)
+{
+	bool made = false;
+	enum err e = check_words(cli, text);
+
+	if (!e)
+		e = data_dir_begin(cli, text);
+	if (!e)
+		e = data_dir_key(cli, node, &made, text);
+	if (made)
+		cli->undo = drop_unused_key;
+	if (!e)
+		e = cli_option(cli, "genesis")
+			    ? given_network(cli, genesis, founders, text)
+			    : new_network(cli, genesis, node, text);
+	if (!e)
+		e = preflight_genesis(genesis, text);
+	if (!e)
+		e = configure(cli, founders, node, text);
+	if (!e)
+		e = data_dir_finish(cli, genesis, node, text);
+	if (e && made)
+		data_dir_drop_key(cli);
+	return e;
+}
+
+int cmd_INIT(struct cli *cli)
+{
+	struct genesis *genesis = mem_alloc(sizeof(*genesis));
+	struct founders *founders = mem_alloc(sizeof(*founders));
+	struct err_text text = {""};
+	struct public_key node;
+	int code;
+	enum err e;
+
+	genesis_init(genesis);
+	e = init(cli, genesis, founders, &node, &text);
+	code = e ? cli_fail_code(cli, e, text.text)
+		 : data_dir_emit(cli, &node, genesis, NULL);
+	genesis_fini(genesis);
+	free(genesis);
+	free(founders);
+	return code;
+}

@@ -1,0 +1,365 @@
+/* A data directory for a network that runs: its genesis comes from a peer, and
+ * its state from many (src/node/join). */
+#include "cli/core/cli.h"
+
+#include "admin/genesis_json.h"
+#include "base/arena.h"
+#include "base/hex.h"
+#include "base/log.h"
+#include "cli/core/render.h"
+#include "cli/setup/data_dir.h"
+#include "cli/setup/join_trust.h"
+#include "node/api/backup_stream.h"
+#include "storage/datadir.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define JOIN_TIMEOUT_MS 15000u
+
+struct joining {
+	struct cli *cli;
+	struct data_lock *lock;
+	struct config_set *config; /* as it was found */
+	bool set_up;		   /* before: it has keys, and lacks a store */
+	struct genesis genesis;
+	struct public_key node;
+	bool made_key;
+	struct join_order order;
+	struct join_result result;
+	struct progress progress;
+	struct err_text text;
+};
+
+/* The genesis from the first peer that has the right one. */
+static enum err fetch(struct cli *cli, struct genesis *genesis,
+		      const struct hash *wanted, uint64_t timeout_ms,
+		      struct err_text *text)
+{
+	enum err e = ERR_NOT_FOUND;
+
+	for (int i = 0; e && i < cli->word_count; i++) {
+		uint8_t *data = NULL;
+		struct hash hash;
+		size_t size;
+
+		e = net_fetch_genesis(&data, &size, cli->words[i], wanted, NULL,
+				      timeout_ms, text);
+		if (!e) {
+			genesis_fini(genesis);
+			genesis_init(genesis);
+			e = genesis_json_parse(genesis,
+					       (struct bytes){data, size},
+					       cli->words[i], text);
+			genesis_hash(&hash, genesis);
+			if (!e && !hash_equal(&hash, wanted))
+				e = err_set(text, ERR_CHECK_FAILED,
+					    "%s sent another genesis than the "
+					    "one asked for",
+					    cli->words[i]);
+		}
+		free(data);
+		if (e && i + 1 < cli->word_count)
+			cli_note(cli, "%s",
+				 text->text[0] ? text->text
+					       : error_info(e)->sentence);
+	}
+	return e;
+}
+
+/* ---- The folder ---- */
+
+static enum err check_setting(struct joining *j, const char *key,
+			      const char *found)
+{
+	const char *given = cli_option(j->cli, key);
+
+	if (!given || strcmp(given, found) == 0 ||
+	    !data_dir_config_sets(j->cli, key))
+		return ERR_OK;
+	return err_set(&j->text, ERR_FILE_EXISTS,
+		       "config.yaml has %s: %.100s; change it there, or leave "
+		       "--%s out",
+		       key, found, key);
+}
+
+static enum err read_config(struct joining *j)
+{
+	const struct config *found = config_get(j->config);
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, j->cli->data_dir, "config.yaml");
+
+	if (!e && file_is_there(j->cli->data_dir, "config.yaml"))
+		e = config_load_file(j->config, path, &j->text);
+	if (!e)
+		e = check_setting(j, "listen", found->listen);
+	if (!e)
+		e = check_setting(j, "advertise", found->advertise);
+	return e;
+}
+
+/* A new one, one that a join has left unfinished, or one behind `db wipe`. */
+static enum err open_folder(struct joining *j)
+{
+	const char *dir = j->cli->data_dir;
+	enum join_stage stage = JOIN_NO_STORE;
+	struct join_base base;
+	enum err e = ERR_OK;
+
+	j->set_up = file_is_there(dir, "genesis.json");
+	if (!file_is_there(dir, JOIN_FOLDER))
+		e = data_dir_begin(j->cli, &j->text);
+	if (!e)
+		e = data_lock_take(&j->lock, dir, &j->text);
+	if (!e)
+		e = backup_check_restored(dir, &j->text);
+	if (!e)
+		e = join_look(&stage, dir, &j->text);
+	/* It may not have been compared with this run's witnesses. */
+	if (!e && stage == JOIN_INSTALLED)
+		e = join_undo(dir, &j->text);
+	/* A daemon has tried in vain since the wipe. */
+	if (!e && stage == JOIN_HAS_STORE &&
+	    join_store_has_no_block(&base, dir, &j->order.genesis_hash) &&
+	    base.height == 0)
+		stage = JOIN_WANTED;
+	if (!e && stage == JOIN_HAS_STORE)
+		cli_note(j->cli,
+			 "%s/db is kept as it is, and not compared with a "
+			 "witness",
+			 dir);
+	j->order.compare_only =
+		stage == JOIN_HAS_STORE || cli_flag(j->cli, "full");
+	return e ? e : read_config(j);
+}
+
+static enum err take_genesis(struct joining *j)
+{
+	char path[FILE_PATH_BYTES];
+	struct hash hash;
+	enum err e;
+
+	if (!j->set_up)
+		return fetch(j->cli, &j->genesis, &j->order.genesis_hash,
+			     j->order.patience_ms, &j->text);
+	e = file_path(path, j->cli->data_dir, "genesis.json");
+	if (!e)
+		e = genesis_json_read(&j->genesis, path, &j->text);
+	if (e)
+		return e;
+	genesis_hash(&hash, &j->genesis);
+	return hash_equal(&hash, &j->order.genesis_hash)
+		       ? ERR_OK
+		       : err_set(&j->text, ERR_DATA_OTHER_NETWORK,
+				 "%.200s has another hash", path);
+}
+
+/* The genesis comes last: without it no node starts there. */
+static enum err finish(struct joining *j)
+{
+	struct cli *cli = j->cli;
+	const struct data_dir_settings settings = {
+		.listen = cli_option(cli, "listen"),
+		.advertise = cli_option(cli, "advertise"),
+		.peers = cli->words,
+		.peer_count = cli->word_count,
+	};
+	enum err e = file_is_there(cli->data_dir, "config.yaml")
+			     ? data_dir_config_add(cli, &settings, &j->text)
+			     : data_dir_config(cli, &settings, &j->text);
+
+	if (!e)
+		e = join_mark_full(cli->data_dir, cli_flag(cli, "full"),
+				   &j->text);
+	if (!e && !j->set_up)
+		e = data_dir_finish(cli, &j->genesis, &j->node, &j->text);
+	if (e)
+		return e;
+	j->made_key = false; /* It is a node's now. */
+	return join_end(cli->data_dir, &j->text);
+}
+
+/* ---- The snapshot ---- */
+
+static void show_note(void *context, const char *sentence)
+{
+	const struct joining *j = context;
+
+	if (j->cli->progress)
+		fputs("\r\033[K", stderr);
+	cli_note(j->cli, "%s", sentence);
+}
+
+static uint64_t kilo(uint64_t bytes)
+{
+	return (bytes + 999) / 1000;
+}
+
+static void show_progress(void *context, uint64_t had, uint64_t have,
+			  uint64_t total)
+{
+	struct joining *j = context;
+	struct progress *p = &j->progress;
+
+	if (p->total != kilo(total) || p->had != kilo(had)) {
+		progress_begin(p, j->cli, "snapshot", "kB", kilo(total));
+		p->had = kilo(had);
+	}
+	if (have == total)
+		progress_end(p, p->total);
+	else
+		progress_step(p, kilo(have));
+}
+
+static void tell_outcome(const struct joining *j)
+{
+	const struct checkpoint *c = &j->result.checkpoint;
+
+	for (size_t i = 0; i < j->order.witness_count; i++)
+		cli_note(j->cli, "%s of height %s agrees",
+			 j->order.witnesses[i].anchor
+				 ? "the main chain's anchor"
+				 : "the trusted hash",
+			 show_count(j->order.witnesses[i].height));
+	if (c->height > 0)
+		cli_note(j->cli,
+			 "the node starts from the snapshot of height %s, %s",
+			 show_count(c->height), show_time(c->time_ms));
+	else if (!j->order.compare_only)
+		cli_note(j->cli, "no peer has a snapshot yet: the node starts "
+				 "from the genesis");
+	if (c->height > 0 && j->order.witness_count == 0)
+		cli_note(j->cli, "no second witness was asked: validators who "
+				 "have left could make up a history, which "
+				 "--anchor or --trust rules out");
+}
+
+static enum err take_snapshot(struct joining *j)
+{
+	struct secret_key *throw_away;
+	enum err e = log_set_level("error"); /* The teller says what matters. */
+
+	if (e || (j->order.compare_only && j->order.witness_count == 0))
+		return e;
+	throw_away = secret_key_new();
+	j->order.key = throw_away;
+	e = join_run(&j->result, &j->order, &j->text);
+	secret_key_free(&throw_away);
+	if (!e && j->order.witness_count > 0 && !j->result.compared) {
+		cli_note(j->cli,
+			 "no peer can be compared with the anchor: run "
+			 "\"anchor verify\" when the node has caught up");
+		j->order.witness_count = 0;
+	}
+	if (!e)
+		tell_outcome(j);
+	return e;
+}
+
+/* ---- The result ---- */
+
+static json_t *snapshot_value(const struct join_result *r)
+{
+	json_t *o;
+
+	if (r->checkpoint.height == 0)
+		return json_null();
+	o = json_object();
+	json_put(o, "height", json_u64(r->checkpoint.height));
+	json_put(o, "epoch", json_u64(r->checkpoint.epoch));
+	json_put(o, "time_ms", json_u64(r->checkpoint.time_ms));
+	json_put(o, "state_root", json_hash(&r->checkpoint.state_root));
+	json_put(o, "bytes", json_u64(r->bytes));
+	json_put(o, "chunks", json_count(r->chunks));
+	json_put(o, "resumed", json_count(r->resumed));
+	return o;
+}
+
+static json_t *result_value(const struct joining *j)
+{
+	json_t *o = json_object(), *peers = json_array(),
+	       *witnesses = json_array();
+
+	for (size_t i = 0; i < j->result.peer_count; i++) {
+		const struct join_peer *p = &j->result.peers[i];
+		json_t *row = json_object();
+
+		json_put(row, "node_id", json_key(&p->key));
+		json_put(row, "chunks", json_count(p->chunks));
+		json_put(row, "fault",
+			 p->fault.text[0] ? json_cstring(p->fault.text)
+					  : json_null());
+		json_push(peers, row);
+	}
+	for (size_t i = 0; i < j->order.witness_count; i++) {
+		const struct join_witness *w = &j->order.witnesses[i];
+		json_t *row = json_object();
+
+		json_put(row, "kind",
+			 json_string(w->anchor ? "anchor" : "trust"));
+		json_put(row, "height", json_u64(w->height));
+		json_put(row, "hash", json_hash(&w->hash));
+		json_push(witnesses, row);
+	}
+	json_put(o, "snapshot", snapshot_value(&j->result));
+	json_put(o, "witnesses", witnesses);
+	json_put(o, "peers", peers);
+	return o;
+}
+
+static enum err join(struct joining *j)
+{
+	const char *given = cli_option(j->cli, "genesis-hash");
+	enum err e;
+
+	if (!given || !hex_decode(j->order.genesis_hash.b, HASH_BYTES, given,
+				  strlen(given)))
+		return err_set(&j->text, ERR_USAGE,
+			       "--genesis-hash must name the network: 64 hex "
+			       "digits, from somebody you trust");
+	e = open_folder(j);
+	if (!e)
+		e = join_take_witnesses(&j->order, j->cli,
+					config_get(j->config), &j->text);
+	if (!e && j->set_up && !j->order.may_replay)
+		e = join_mark_witnessed(j->cli->data_dir, &j->text);
+	if (!e)
+		e = take_genesis(j);
+	if (!e)
+		e = data_dir_key(j->cli, &j->node, &j->made_key, &j->text);
+	if (!e)
+		e = take_snapshot(j);
+	if (!e)
+		e = finish(j);
+	if (e && j->made_key)
+		data_dir_drop_key(j->cli);
+	return e;
+}
+
+int cmd_JOIN(struct cli *cli)
+{
+	struct joining *j = mem_alloc(sizeof(*j));
+	enum err e;
+	int code;
+
+	j->cli = cli;
+	j->config = config_new();
+	genesis_init(&j->genesis);
+	j->order = (struct join_order){
+		.data_dir = cli->data_dir,
+		.genesis = &j->genesis,
+		.peers = cli->words,
+		.peer_count = (size_t)cli->word_count,
+		.patience_ms =
+			cli->timeout_given ? cli->timeout_ms : JOIN_TIMEOUT_MS,
+		.teller = {j, show_note, show_progress},
+	};
+	e = join(j);
+	data_lock_release(&j->lock);
+	code = e ? cli_fail_code(cli, e, j->text.text)
+		 : data_dir_emit(cli, &j->node, &j->genesis, result_value(j));
+	genesis_fini(&j->genesis);
+	config_free(&j->config);
+	free(j);
+	return code;
+}

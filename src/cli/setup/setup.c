@@ -1,0 +1,213 @@
+#include "cli/setup/setup.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hex.h"
+#include "cli/core/input.h"
+#include "cli/setup/genesis_council.h"
+#include "crypto/keystore.h"
+#include "storage/signlog.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum err setup_folder(const char *path, struct err_text *text)
+{
+	if (mkdir(path, 0700) == 0)
+		return file_sync_folder(path, text);
+	return errno == EEXIST ? ERR_OK : file_fail(text, errno, "mkdir", path);
+}
+
+/* The key first: a log beside a key that was there would let it sign twice. */
+enum err setup_node_key(const char *keys, const struct secret_key *key,
+			const struct passphrase *passphrase,
+			struct err_text *text)
+{
+	const struct signlog_identity identity = {
+		.key = *secret_key_public(key)};
+	char path[FILE_PATH_BYTES], log[FILE_PATH_BYTES];
+	enum err e = file_path(log, keys, "sign.log");
+
+	if (!e)
+		e = keystore_path(path, keys, "node");
+	if (!e)
+		e = keystore_create(keys, "node", key, passphrase,
+				    KEY_COST_MODERATE, text);
+	if (e)
+		return e;
+	e = signlog_create(log, &identity, text);
+	if (e == ERR_FILE_EXISTS)
+		err_set(text, e,
+			"%s is of a key that was here before: put that key "
+			"back, or move its log away with it",
+			log);
+	if (e)
+		unlink(path);
+	return e;
+}
+
+enum err setup_sign_log(const char *dir, const struct genesis *genesis,
+			const struct public_key *key, struct err_text *text)
+{
+	struct signlog_identity identity = {.key = *key};
+	char path[FILE_PATH_BYTES];
+	enum err e = file_path(path, dir, "keys/sign.log");
+
+	genesis_hash(&identity.genesis, genesis);
+	return e ? e : signlog_create(path, &identity, text);
+}
+
+enum err setup_genesis(struct genesis *genesis, const char *chain_id, bool fast,
+		       struct err_text *text)
+{
+	size_t size = strlen(chain_id);
+
+	if (size == 0 || size >= sizeof(genesis->chain_id))
+		return err_set(text, ERR_GENESIS,
+			       "a chain id has 1 to %zu letters",
+			       sizeof(genesis->chain_id) - 1);
+	memcpy(genesis->chain_id, chain_id, size + 1);
+	genesis->time_ms = clock_wall_ms();
+	genesis->protocol = PROTOCOL_VERSION;
+	if (fast)
+		genesis_params_fast(genesis);
+	return ERR_OK;
+}
+
+const struct genesis_validator *setup_validator(const struct genesis *genesis,
+						const struct public_key *key)
+{
+	for (uint32_t i = 0; i < genesis->validator_count; i++) {
+		if (public_key_equal(&genesis->validators[i].key, key))
+			return &genesis->validators[i];
+	}
+	return NULL;
+}
+
+void setup_short_hash(char out[SETUP_SHORT_BYTES], const struct hash *hash)
+{
+	char hex[HASH_HEX_BYTES];
+
+	hash_hex(hex, hash);
+	for (int i = 0; i < SETUP_SHORT_BYTES; i++)
+		out[i] = i % 5 == 4 ? '-' : hex[i / 5 * 4 + i % 5];
+	out[SETUP_SHORT_BYTES - 1] = '\0';
+}
+
+enum err setup_check_hash(const char *given, const struct hash *hash,
+			  struct err_text *text)
+{
+	char digits[HASH_HEX_BYTES], expected[SETUP_SHORT_BYTES];
+	uint8_t bytes[HASH_BYTES];
+	size_t size = 0;
+
+	for (const char *c = given; *c && size < sizeof(digits); c++) {
+		if (*c != '-' && *c != ' ')
+			digits[size++] = *c;
+	}
+	if ((size != SETUP_SHORT_DIGITS && size != 2 * HASH_BYTES) ||
+	    !hex_decode(bytes, size / 2, digits, size))
+		return err_set(text, ERR_USAGE,
+			       "--genesis-hash takes 64 hex digits, or the %d "
+			       "that genesis show prints to compare",
+			       SETUP_SHORT_DIGITS);
+	if (memcmp(bytes, hash->b, size / 2) == 0)
+		return ERR_OK;
+	setup_short_hash(expected, hash);
+	return err_set(text, ERR_CHECK_FAILED,
+		       "this genesis is %s, not the one of --genesis-hash: "
+		       "somebody has another file",
+		       expected);
+}
+
+enum err setup_council(struct cli *cli, struct genesis *genesis,
+		       const char *keys, struct err_text *text)
+{
+	const char *council = cli_option(cli, "council");
+	const char *registrars = cli_option(cli, "registrars");
+	enum err e =
+		council ? seats_council(genesis, keys, council, text) : ERR_OK;
+
+	if (!e && registrars)
+		e = seats_registrars(genesis, keys, registrars, text);
+	return e;
+}
+
+/* What may be set at the start: parameters, and the version of the protocol, so
+ * that an upgrade can be tried. */
+static enum err set_param(struct genesis *genesis, const char *name,
+			  uint64_t value, struct err_text *text)
+{
+	if (strcmp(name, "protocol") != 0)
+		return genesis_param_set(genesis, name, value, text);
+	if (value < PROTOCOL_VERSION_FIRST || value > PROTOCOL_VERSION)
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "protocol: this program has the versions %u to "
+			       "%u",
+			       PROTOCOL_VERSION_FIRST, PROTOCOL_VERSION);
+	genesis->protocol = (uint32_t)value;
+	return ERR_OK;
+}
+
+static enum err take_preset(struct cli *cli, struct genesis *genesis,
+			    struct err_text *text)
+{
+	const char *preset = cli_option(cli, "preset");
+
+	if (preset && strcmp(preset, "members") != 0)
+		return err_set(text, ERR_USAGE,
+			       "the only --preset is members, not \"%.32s\"",
+			       preset);
+	if (preset)
+		genesis_preset_members(genesis);
+	if ((preset || cli_option(cli, "registrars")) &&
+	    cli_takes(cli, "fast") && cli_flag(cli, "fast"))
+		genesis_register_fast(genesis);
+	return ERR_OK;
+}
+
+bool setup_counts_heads(const struct genesis *genesis)
+{
+	return genesis->governance.value[PARAM_MEMBERS_EQUAL] != 0;
+}
+
+enum err setup_params(struct cli *cli, struct genesis *genesis,
+		      struct err_text *text)
+{
+	const char *pair;
+	enum err e = take_preset(cli, genesis, text);
+	int at = 0;
+
+	while (!e && (pair = cli_option_next(cli, "param", &at))) {
+		const char *equals = strchr(pair, '=');
+		uint64_t value;
+		char *name;
+
+		if (!equals || !parse_u64(equals + 1, &value))
+			return err_set(text, ERR_USAGE,
+				       "--param takes KEY=NUMBER, not "
+				       "\"%.64s\"",
+				       pair);
+		name = strndup(pair, (size_t)(equals - pair));
+		e = name ? set_param(genesis, name, value, text)
+			 : ERR_NO_MEMORY;
+		free(name);
+	}
+	return e;
+}
+
+enum err setup_passphrase(struct cli *cli, struct passphrase **out,
+			  const char *prompt, struct err_text *text)
+{
+	const char *given = getenv(PASSPHRASE_ENVIRONMENT);
+
+	*out = NULL;
+	if (!cli_flag(cli, "encrypt") && !cli_option(cli, "passphrase-file") &&
+	    !(given && given[0]))
+		return ERR_OK;
+	return input_passphrase(cli, out, prompt, true, text);
+}

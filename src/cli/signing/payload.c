@@ -1,0 +1,655 @@
+#include "cli/signing/payload.h"
+
+#include "admin/action_json.h"
+#include "base/hex.h"
+#include "cli/core/render.h"
+#include "governance/members/members.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+static int by_key(const void *a, const void *b)
+{
+	return public_key_compare(a, b);
+}
+
+struct key_list payload_key_list(struct public_key *keys, uint32_t count)
+{
+	qsort(keys, count, sizeof(*keys), by_key);
+	return (struct key_list){keys, count};
+}
+
+/* --- In words --- */
+
+static void tell_bytes(FILE *out, struct bytes text)
+{
+	fprintf(out, "%.*s", (int)text.size, (const char *)text.data);
+}
+
+static void tell_key(FILE *out, const struct public_key *key)
+{
+	char digits[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(digits, key->b, PUBLIC_KEY_BYTES);
+	fputs(digits, out);
+}
+
+static void tell_keys(FILE *out, struct key_list keys)
+{
+	for (uint32_t i = 0; i < keys.count; i++) {
+		fputs("     ", out);
+		tell_key(out, &keys.list[i]);
+		fputc('\n', out);
+	}
+}
+
+static void tell_dates(FILE *out, uint64_t starts_ms, uint64_t ends_ms)
+{
+	if (starts_ms)
+		fprintf(out, "  voting opens %s\n", show_time(starts_ms));
+	if (ends_ms)
+		fprintf(out, "  voting closes %s\n", show_time(ends_ms));
+}
+
+void payload_tell_actions(FILE *out, const struct action_list *actions)
+{
+	char words[ACTION_WORDS_BYTES];
+
+	for (uint32_t i = 0; i < actions->count; i++) {
+		action_words(words, &actions->list[i]);
+		fprintf(out, "  %u. %s\n", i + 1, words);
+		if (actions->list[i].kind == ACTION_REGISTRARS)
+			tell_keys(out, actions->list[i].registrars.members);
+	}
+}
+
+static void tell_vote(FILE *out, const struct payload_vote *vote)
+{
+	for (uint32_t i = 0; i < vote->count; i++) {
+		const struct ballot *b = &vote->ballots[i];
+		const char *choice = choice_name(b->choice);
+
+		fprintf(out, "vote %s on proposal #%" PRIu32,
+			choice ? choice : "?", b->proposal);
+		if (b->has_id) {
+			char id[HASH_HEX_BYTES];
+
+			hash_hex(id, &b->id);
+			fprintf(out, " with id %s", id);
+		}
+		if (b->reason.size > 0) {
+			fputs(", saying: ", out);
+			tell_bytes(out, b->reason);
+		}
+		fputc('\n', out);
+	}
+	if (vote->has_ids_hash) {
+		char hash[HASH_HEX_BYTES];
+
+		hash_hex(hash, &vote->ids_hash);
+		fprintf(out, "the ids of these proposals have the hash %s\n",
+			hash);
+	}
+}
+
+static void tell_tokens(FILE *out, uint64_t micro)
+{
+	char digits[24];
+
+	snprintf(digits, sizeof(digits), "%" PRIu64, micro);
+	fprintf(out, "%s tokens", show_decimal(digits, 6));
+}
+
+/* Who signs away a vote reads what, to whom and until when. */
+static void tell_delegate(FILE *out, const struct payload_delegate *d)
+{
+	const char *kind = delegation_kind_name(d->kind);
+
+	if (d->has_target) {
+		fprintf(out, "delegate (%s) to ", kind ? kind : "?");
+		tell_key(out, &d->target);
+	} else {
+		fputs("opt out of delegating", out);
+	}
+	if (d->types)
+		fputs(", for", out);
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++)
+		if (d->types & 1u << (t - 1))
+			fprintf(out, " %s", proposal_type_name(t));
+	if (d->amount) {
+		fputs(", at most ", out);
+		tell_tokens(out, d->amount);
+	}
+	if (d->expires_ms)
+		fprintf(out, ", until %s", show_time(d->expires_ms));
+	fputc('\n', out);
+}
+
+static void tell_undelegate(FILE *out, const struct payload_undelegate *u)
+{
+	fputs(u->count ? "clear delegations" : "clear all delegations", out);
+	for (uint32_t i = 0; i < u->count; i++)
+		fprintf(out, " %" PRIu32, u->serials[i]);
+	fputc('\n', out);
+}
+
+static void tell_council_act(FILE *out, const struct payload_council_act *act)
+{
+	fputs("propose an act of the council: \"", out);
+	tell_bytes(out, act->title);
+	fputs("\"\n", out);
+	payload_tell_actions(out, &act->actions);
+	fputs("and, unless a vote ratifies it:\n", out);
+	payload_tell_actions(out, &act->revert);
+}
+
+static void tell_address(FILE *out, const struct evm_address *address)
+{
+	char digits[EVM_ADDRESS_TEXT_BYTES];
+
+	evm_address_format(digits, address);
+	fputs(digits, out);
+}
+
+static const char *signed_name(uint32_t kind)
+{
+	static const char *const names[] = {
+		[CHAIN_BATCH] = "batch",
+		[CHAIN_CANCEL] = "cancellation",
+		[CHAIN_ANCHOR] = "anchor",
+		[CHAIN_ROTATE] = "rotation",
+	};
+
+	return kind >= CHAIN_BATCH && kind <= CHAIN_ROTATE ? names[kind] : "?";
+}
+
+static const char *seen_name(uint32_t kind)
+{
+	static const char *const names[] = {
+		[SEEN_BATCH] = "batch",
+		[SEEN_ANCHOR] = "anchor",
+		[SEEN_DEPOSIT] = "deposit",
+		[SEEN_TAKEN] = "taken",
+	};
+
+	return kind >= SEEN_BATCH && kind <= SEEN_TAKEN ? names[kind] : "?";
+}
+
+static void tell_chain(FILE *out, const struct payload *p)
+{
+	if (p->kind == PAYLOAD_LINK) {
+		fputs("link the address ", out);
+		tell_address(out, &p->link.address);
+	} else if (p->kind == PAYLOAD_CHAIN_WORD) {
+		fprintf(out, "say that chain %" PRIu64 " has the gateway ",
+			p->chain_word.chain);
+		tell_address(out, &p->chain_word.contracts.gateway);
+	} else if (p->kind == PAYLOAD_CHAIN_SIGN) {
+		fprintf(out, "sign the %s %" PRIu64 " of chain %" PRIu64,
+			signed_name(p->chain_sign.kind), p->chain_sign.number,
+			p->chain_sign.chain);
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT &&
+		   p->chain_report.kind == SEEN_TAKEN) {
+		fprintf(out,
+			"report that nonce %" PRIu64 " of chain %" PRIu64
+			" is taken",
+			p->chain_report.number, p->chain_report.chain);
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
+		fprintf(out,
+			"report the %s %" PRIu64 " of chain %" PRIu64
+			" in its block %" PRIu64,
+			seen_name(p->chain_report.kind), p->chain_report.number,
+			p->chain_report.chain, p->chain_report.block);
+	} else {
+		fputs("withdraw ", out);
+		tell_tokens(out, p->withdraw.amount);
+		fputs(" to ", out);
+		tell_address(out, &p->withdraw.to);
+	}
+	fputc('\n', out);
+}
+
+static void tell_validator(FILE *out, const struct payload *p)
+{
+	if (p->kind == PAYLOAD_DECLARE) {
+		fputs("declare that this node may validate", out);
+	} else if (p->kind == PAYLOAD_LEAVE) {
+		fputs("leave the validators", out);
+	} else if (p->kind == PAYLOAD_REPLACE) {
+		fputs("take the place of validator ", out);
+		tell_key(out, &p->replace.old);
+	} else {
+		fputs("show what a validator has signed", out);
+	}
+	fputc('\n', out);
+}
+
+static void tell_register_act(FILE *out, const struct payload_register_act *a)
+{
+	if (a->kind == REGISTER_REPLACE) {
+		fputs("replace the key ", out);
+		tell_key(out, &a->member);
+		fputs(" with ", out);
+		tell_key(out, &a->key);
+	} else if (a->kind == REGISTER_EXCLUDE) {
+		fputs("exclude ", out);
+		tell_key(out, &a->member);
+	} else if (a->kind == REGISTER_INVITE || a->kind == REGISTER_WITHDRAW) {
+		fprintf(out, "%s %s",
+			a->kind == REGISTER_INVITE ? "make" : "withdraw",
+			show_some(a->keys.count, "invitation"));
+	} else {
+		fputs("propose an unknown act of the register", out);
+	}
+	if (a->expires_ms)
+		fprintf(out, ", valid until %s", show_time(a->expires_ms));
+	if (a->ground.size > 0) {
+		fputs(", saying: ", out);
+		tell_bytes(out, a->ground);
+	}
+	fputc('\n', out);
+}
+
+static void tell_name(FILE *out, struct bytes name)
+{
+	if (name.size == 0) {
+		fputs("have no name on record\n", out);
+		return;
+	}
+	fputs("take the name \"", out);
+	tell_bytes(out, name);
+	fputs("\"\n", out);
+}
+
+static void tell_guardians(FILE *out, const struct payload_guardians *g)
+{
+	if (g->keys.count == 0)
+		fputs("have no guardians\n", out);
+	else
+		fprintf(out,
+			"let %" PRIu32
+			" of these guardians replace this key:\n",
+			g->threshold);
+	tell_keys(out, g->keys);
+}
+
+static void tell_members(FILE *out, const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SET_NAME) {
+		tell_name(out, p->set_name.name);
+	} else if (p->kind == PAYLOAD_ACCEPT) {
+		fputs("join with the key ", out);
+		tell_key(out, &p->accept.key);
+		fputs(", and ", out);
+		tell_name(out, p->accept.name);
+	} else if (p->kind == PAYLOAD_GUARDIANS) {
+		tell_guardians(out, &p->guardians);
+	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
+		tell_register_act(out, &p->register_act);
+	} else if (p->kind == PAYLOAD_REGISTER_APPROVE) {
+		fprintf(out, "approve act #%" PRIu32 " of the register\n",
+			p->register_approve.act);
+	} else if (p->kind == PAYLOAD_REGISTER_OBJECT) {
+		fprintf(out, "stop act #%" PRIu32 " of the register\n",
+			p->register_object.act);
+	} else {
+		fputs("give up the membership\n", out);
+	}
+}
+
+void payload_tell(FILE *out, const struct payload *p)
+{
+	const char *type;
+
+	switch (p->kind) {
+	case PAYLOAD_SUBMIT:
+		type = proposal_type_name(p->submit.type);
+		fprintf(out, "%s a proposal of type %s: \"",
+			p->submit.draft ? "draft" : "submit",
+			type ? type : "?");
+		tell_bytes(out, p->submit.title);
+		fputs("\"\n", out);
+		payload_tell_actions(out, &p->submit.actions);
+		tell_dates(out, p->submit.starts_ms, p->submit.ends_ms);
+		break;
+	case PAYLOAD_PUBLISH:
+		fprintf(out, "publish proposal #%" PRIu32 "\n",
+			p->publish.proposal);
+		break;
+	case PAYLOAD_AMEND:
+		fprintf(out, "amend draft #%" PRIu32 " to \"",
+			p->amend.proposal);
+		tell_bytes(out, p->amend.title);
+		fputs("\"\n", out);
+		payload_tell_actions(out, &p->amend.actions);
+		tell_dates(out, p->amend.starts_ms, p->amend.ends_ms);
+		break;
+	case PAYLOAD_CANCEL:
+		fprintf(out, "cancel proposal #%" PRIu32 "\n",
+			p->cancel.proposal);
+		break;
+	case PAYLOAD_VOTE:
+		tell_vote(out, &p->vote);
+		break;
+	case PAYLOAD_DELEGATE:
+		tell_delegate(out, &p->delegate);
+		break;
+	case PAYLOAD_UNDELEGATE:
+		tell_undelegate(out, &p->undelegate);
+		break;
+	case PAYLOAD_TRANSFER:
+		fputs("transfer ", out);
+		tell_tokens(out, p->transfer.amount);
+		fputs(" to ", out);
+		tell_key(out, &p->transfer.to);
+		fputc('\n', out);
+		break;
+	case PAYLOAD_VETO:
+		fprintf(out, "veto proposal #%" PRIu32 ", saying: ",
+			p->veto.proposal);
+		tell_bytes(out, p->veto.reason);
+		fputc('\n', out);
+		break;
+	case PAYLOAD_COUNCIL_ACT:
+		tell_council_act(out, &p->council_act);
+		break;
+	case PAYLOAD_COUNCIL_APPROVE:
+		fprintf(out, "approve act #%" PRIu32 " of the council\n",
+			p->council_approve.act);
+		break;
+	case PAYLOAD_LINK:
+	case PAYLOAD_CHAIN_WORD:
+	case PAYLOAD_CHAIN_SIGN:
+	case PAYLOAD_CHAIN_REPORT:
+	case PAYLOAD_WITHDRAW:
+		tell_chain(out, p);
+		break;
+	case PAYLOAD_DECLARE:
+	case PAYLOAD_LEAVE:
+	case PAYLOAD_REPLACE:
+	case PAYLOAD_EVIDENCE:
+		tell_validator(out, p);
+		break;
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		tell_members(out, p);
+		break;
+	}
+}
+
+/* --- As JSON --- */
+
+static json_t *bytes_text(struct bytes b)
+{
+	return json_text(b.data, b.size);
+}
+
+static json_t *ballots_value(const struct payload_vote *vote)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < vote->count; i++) {
+		const struct ballot *b = &vote->ballots[i];
+		const char *choice = choice_name(b->choice);
+		json_t *row = json_object();
+
+		json_put(row, "proposal", json_count(b->proposal));
+		json_put(row, "choice",
+			 choice ? json_string(choice) : json_count(b->choice));
+		json_put(row, "reason", bytes_text(b->reason));
+		if (b->has_id)
+			json_put(row, "id", json_hash(&b->id));
+		json_push(list, row);
+	}
+	return list;
+}
+
+static void put_delegate(json_t *o, const struct payload_delegate *d)
+{
+	const char *kind = delegation_kind_name(d->kind);
+	json_t *types = json_array();
+
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++)
+		if (d->types & 1u << (t - 1))
+			json_push(types, json_string(proposal_type_name(t)));
+	json_put(o, "delegation",
+		 kind ? json_string(kind) : json_count(d->kind));
+	json_put(o, "target",
+		 d->has_target ? json_key(&d->target) : json_null());
+	json_put(o, "types", types);
+	json_put(o, "amount", d->amount ? json_u64(d->amount) : json_null());
+	json_put(o, "expires_ms",
+		 d->expires_ms ? json_u64(d->expires_ms) : json_null());
+}
+
+static json_t *serials_value(const struct payload_undelegate *u)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < u->count; i++)
+		json_push(list, json_count(u->serials[i]));
+	return list;
+}
+
+static void put_report(json_t *o, const struct payload_chain_report *r)
+{
+	char fee[U256_TEXT_BYTES], tx[2 + HASH_HEX_BYTES] = "0x";
+
+	u256_format(fee, &r->fee);
+	hash_hex(tx + 2, &r->tx);
+	json_put(o, "chain", json_u64(r->chain));
+	json_put(o, "of", json_string(seen_name(r->kind)));
+	json_put(o, "number", json_u64(r->number));
+	json_put(o, "outcome", json_count(r->outcome));
+	json_put(o, "block", json_u64(r->block));
+	json_put(o, "chain_tx", json_string(tx));
+	json_put(o, "address", json_address(&r->address));
+	json_put(o, "amount", json_u64(r->amount));
+	json_put(o, "stake_account", json_key(&r->account));
+	json_put(o, "fee", json_string(fee));
+	json_put(o, "reason", json_hex(r->reason.data, r->reason.size));
+}
+
+static void put_sign(json_t *o, const struct payload_chain_sign *s)
+{
+	json_put(o, "chain", json_u64(s->chain));
+	json_put(o, "of", json_string(signed_name(s->kind)));
+	json_put(o, "number", json_u64(s->number));
+	json_put(o, "digest", json_hex(s->digest.b, HASH_BYTES));
+	json_put(o, "chain_signature",
+		 json_hex(s->signature.b, EVM_SIGNATURE_BYTES));
+}
+
+static void put_chain(json_t *o, const struct payload *p)
+{
+	json_t *contracts;
+
+	if (p->kind == PAYLOAD_LINK) {
+		json_put(o, "kind", json_string("link"));
+		json_put(o, "address", json_address(&p->link.address));
+	} else if (p->kind == PAYLOAD_CHAIN_WORD) {
+		json_put(o, "kind", json_string("chain word"));
+		json_put(o, "chain", json_u64(p->chain_word.chain));
+		contracts = json_contracts(&p->chain_word.contracts);
+		json_object_update(o, contracts);
+		json_decref(contracts);
+	} else if (p->kind == PAYLOAD_CHAIN_SIGN) {
+		json_put(o, "kind", json_string("chain sign"));
+		put_sign(o, &p->chain_sign);
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
+		json_put(o, "kind", json_string("chain report"));
+		put_report(o, &p->chain_report);
+	} else {
+		json_put(o, "kind", json_string("withdraw"));
+		json_put(o, "to", json_address(&p->withdraw.to));
+		json_put(o, "amount", json_u64(p->withdraw.amount));
+	}
+}
+
+static void put_owner(json_t *o, const struct public_key *owner)
+{
+	static const struct public_key NOBODY;
+
+	json_put(o, "owner",
+		 public_key_equal(owner, &NOBODY) ? json_null()
+						  : json_key(owner));
+}
+
+static void put_date(json_t *o, const char *name, uint64_t ms)
+{
+	json_put(o, name, ms ? json_u64(ms) : json_null());
+}
+
+static void put_register_act(json_t *o, const struct payload_register_act *a)
+{
+	const char *kind = register_kind_name(a->kind);
+
+	json_put(o, "of", kind ? json_string(kind) : json_count(a->kind));
+	if (a->kind == REGISTER_INVITE || a->kind == REGISTER_WITHDRAW)
+		json_put(o, "keys", keys_value(a->keys));
+	else
+		json_put(o, "member", json_key(&a->member));
+	if (a->kind == REGISTER_INVITE)
+		put_date(o, "expires_ms", a->expires_ms);
+	if (a->kind == REGISTER_REPLACE)
+		json_put(o, "new_key", json_key(&a->key));
+	json_put(o, "ground", bytes_text(a->ground));
+}
+
+static void put_members(json_t *o, const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SET_NAME) {
+		json_put(o, "kind", json_string("members name"));
+		json_put(o, "new_name", bytes_text(p->set_name.name));
+	} else if (p->kind == PAYLOAD_ACCEPT) {
+		json_put(o, "kind", json_string("members accept"));
+		json_put(o, "new_key", json_key(&p->accept.key));
+		json_put(o, "new_name", bytes_text(p->accept.name));
+	} else if (p->kind == PAYLOAD_GUARDIANS) {
+		json_put(o, "kind", json_string("members guardians"));
+		json_put(o, "guardians", keys_value(p->guardians.keys));
+		json_put(o, "threshold", json_count(p->guardians.threshold));
+	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
+		json_put(o, "kind", json_string("register act"));
+		put_register_act(o, &p->register_act);
+	} else if (p->kind == PAYLOAD_REGISTER_APPROVE) {
+		json_put(o, "kind", json_string("members approve"));
+		json_put(o, "act", json_count(p->register_approve.act));
+	} else if (p->kind == PAYLOAD_REGISTER_OBJECT) {
+		json_put(o, "kind", json_string("members object"));
+		json_put(o, "act", json_count(p->register_object.act));
+	} else {
+		json_put(o, "kind", json_string("members leave"));
+	}
+}
+
+void payload_put(json_t *o, const struct payload *p)
+{
+	const char *type;
+
+	switch (p->kind) {
+	case PAYLOAD_SUBMIT:
+		type = proposal_type_name(p->submit.type);
+		json_put(o, "kind", json_string("proposal submit"));
+		json_put(o, "type",
+			 type ? json_string(type) : json_count(p->submit.type));
+		json_put(o, "draft", json_boolean(p->submit.draft));
+		json_put(o, "title", bytes_text(p->submit.title));
+		json_put(o, "description", bytes_text(p->submit.description));
+		json_put(o, "actions", actions_value(&p->submit.actions));
+		put_date(o, "starts_ms", p->submit.starts_ms);
+		put_date(o, "ends_ms", p->submit.ends_ms);
+		break;
+	case PAYLOAD_PUBLISH:
+		json_put(o, "kind", json_string("proposal publish"));
+		json_put(o, "proposal", json_count(p->publish.proposal));
+		break;
+	case PAYLOAD_AMEND:
+		json_put(o, "kind", json_string("proposal amend"));
+		json_put(o, "proposal", json_count(p->amend.proposal));
+		json_put(o, "title", bytes_text(p->amend.title));
+		json_put(o, "description", bytes_text(p->amend.description));
+		json_put(o, "actions", actions_value(&p->amend.actions));
+		put_date(o, "starts_ms", p->amend.starts_ms);
+		put_date(o, "ends_ms", p->amend.ends_ms);
+		break;
+	case PAYLOAD_CANCEL:
+		json_put(o, "kind", json_string("proposal cancel"));
+		json_put(o, "proposal", json_count(p->cancel.proposal));
+		json_put(o, "reason", bytes_text(p->cancel.reason));
+		break;
+	case PAYLOAD_VOTE:
+		json_put(o, "kind", json_string("vote"));
+		json_put(o, "ballots", ballots_value(&p->vote));
+		if (p->vote.has_ids_hash)
+			json_put(o, "ids_hash", json_hash(&p->vote.ids_hash));
+		break;
+	case PAYLOAD_DELEGATE:
+		json_put(o, "kind", json_string("delegate set"));
+		put_delegate(o, &p->delegate);
+		break;
+	case PAYLOAD_UNDELEGATE:
+		json_put(o, "kind", json_string("delegate clear"));
+		json_put(o, "serials", serials_value(&p->undelegate));
+		break;
+	case PAYLOAD_TRANSFER:
+		json_put(o, "kind", json_string("transfer"));
+		json_put(o, "to", json_key(&p->transfer.to));
+		json_put(o, "amount", json_u64(p->transfer.amount));
+		break;
+	case PAYLOAD_VETO:
+		json_put(o, "kind", json_string("proposal veto"));
+		json_put(o, "proposal", json_count(p->veto.proposal));
+		json_put(o, "reason", bytes_text(p->veto.reason));
+		break;
+	case PAYLOAD_COUNCIL_ACT:
+		json_put(o, "kind", json_string("council act"));
+		json_put(o, "title", bytes_text(p->council_act.title));
+		json_put(o, "actions", actions_value(&p->council_act.actions));
+		json_put(o, "revert", actions_value(&p->council_act.revert));
+		break;
+	case PAYLOAD_COUNCIL_APPROVE:
+		json_put(o, "kind", json_string("council approve"));
+		json_put(o, "act", json_count(p->council_approve.act));
+		break;
+	case PAYLOAD_LINK:
+	case PAYLOAD_CHAIN_WORD:
+	case PAYLOAD_CHAIN_SIGN:
+	case PAYLOAD_CHAIN_REPORT:
+	case PAYLOAD_WITHDRAW:
+		put_chain(o, p);
+		break;
+	case PAYLOAD_DECLARE:
+		json_put(o, "kind", json_string("declare"));
+		json_put(o, "host", bytes_text(p->declare.host));
+		json_put(o, "port", json_count(p->declare.port));
+		json_put(o, "protocol", json_count(p->declare.protocol));
+		put_owner(o, &p->declare.owner);
+		break;
+	case PAYLOAD_LEAVE:
+		json_put(o, "kind", json_string("leave"));
+		break;
+	case PAYLOAD_REPLACE:
+		json_put(o, "kind", json_string("replace"));
+		json_put(o, "old", json_key(&p->replace.old));
+		put_owner(o, &p->replace.owner);
+		break;
+	case PAYLOAD_EVIDENCE:
+		json_put(o, "kind", json_string("evidence"));
+		break;
+	case PAYLOAD_SET_NAME:
+	case PAYLOAD_ACCEPT:
+	case PAYLOAD_GUARDIANS:
+	case PAYLOAD_REGISTER_ACT:
+	case PAYLOAD_REGISTER_APPROVE:
+	case PAYLOAD_REGISTER_OBJECT:
+	case PAYLOAD_RESIGN:
+		put_members(o, p);
+		break;
+	}
+}

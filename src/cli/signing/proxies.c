@@ -1,0 +1,66 @@
+#include "cli/signing/proxies.h"
+
+static bool is_unbound(const struct action *a)
+{
+	return a->kind == ACTION_CALL &&
+	       evm_address_is_zero(&a->call.implementation);
+}
+
+static void bind_all(const struct cli *cli, struct action *list, uint32_t count,
+		     const json_t *simulation)
+{
+	const json_t *calls = json_object_get(simulation, "calls");
+	struct evm_address behind;
+	size_t at = 0;
+
+	for (uint32_t i = 0; i < count; i++) {
+		const json_t *call = json_array_get(calls, at);
+
+		at += list[i].kind == ACTION_CALL ||
+		      list[i].kind == ACTION_TRANSFER;
+		if (!is_unbound(&list[i]) ||
+		    !evm_address_parse(&behind,
+				       json_get_text(call, "implementation")))
+			continue;
+		if (json_get_flag(simulation, "binds"))
+			list[i].call.implementation = behind;
+		else
+			cli_note(cli,
+				 "action %u calls a proxy, whose code may "
+				 "change unnoticed until the network has "
+				 "version %u of the protocol",
+				 i + 1, PROTOCOL_CANCELLATION);
+	}
+}
+
+void proxies_bind(struct cli *cli, struct action_list *actions,
+		  struct action room[LIMIT_ACTIONS], json_t *params)
+{
+	struct admin_error error;
+	json_t *simulation;
+	bool wanted = false;
+
+	for (uint32_t i = 0; i < actions->count; i++) {
+		room[i] = actions->list[i];
+		wanted = wanted || is_unbound(&room[i]);
+	}
+	if (!wanted) {
+		json_decref(params);
+		return;
+	}
+	if (cli_ask(cli, "action.simulate", params, &simulation, &error)) {
+		cli_note(cli,
+			 "not known whether a proxy is called (%s); "
+			 "implementation=ADDRESS binds a call to one",
+			 error.message);
+		return;
+	}
+	if (cli->remote)
+		cli_note(cli, "whether a proxy is called, and which code is "
+			      "behind it, "
+			      "is the node's word; implementation=ADDRESS "
+			      "binds a call yourself");
+	bind_all(cli, room, actions->count, simulation);
+	actions->list = room;
+	json_decref(simulation);
+}

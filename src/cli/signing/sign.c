@@ -1,0 +1,626 @@
+#include "cli/signing/sign.h"
+
+#include "admin/action_json.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hex.h"
+#include "cli/core/input.h"
+#include "cli/core/render.h"
+#include "cli/remote/remote.h"
+#include "cli/signing/payload.h"
+#include "cli/signing/proxies.h"
+#include "cli/signing/resolve_id.h"
+#include "cli/signing/validator_change.h"
+#include "cli/testnet/network.h"
+#include "crypto/keystore.h"
+#include "governance/actions.h"
+#include "proto/codec_tx.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define VALID_DEFAULT_S 3600u
+#define REPLAY_TRIES	3
+
+struct signer {
+	const struct secret_key *key;
+	struct secret_key *opened; /* Owned; NULL: the key was lent. */
+	struct hash genesis;
+	uint64_t now_ms;
+	uint64_t nonce;
+	uint64_t valid_until_ms;
+	bool nonce_given;
+};
+
+static enum err ask_passphrase(struct cli *cli, const struct key_info *info,
+			       struct passphrase **out, struct err_text *text)
+{
+	char prompt[96];
+
+	*out = NULL;
+	if (!info->encrypted)
+		return ERR_OK;
+	snprintf(prompt, sizeof(prompt), "Passphrase of %s: ", info->name);
+	return input_passphrase(cli, out, prompt, false, text);
+}
+
+int cli_open_key(struct cli *cli, const char *name, struct secret_key **out)
+{
+	struct err_text text = {""};
+	struct passphrase *passphrase = NULL;
+	struct key_info info;
+	enum err e = keystore_info(&info, cli->keys, name, &text);
+
+	*out = NULL;
+	if (!e)
+		e = ask_passphrase(cli, &info, &passphrase, &text);
+	if (!e)
+		e = keystore_open(out, cli->keys, name, passphrase, &text);
+	passphrase_free(&passphrase);
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
+int cli_open_evm_key(struct cli *cli, const char *name, struct evm_key **out)
+{
+	struct err_text text = {""};
+	struct passphrase *passphrase = NULL;
+	struct key_info info;
+	enum err e = keystore_info_evm(&info, cli->keys, name, &text);
+
+	*out = NULL;
+	if (!e)
+		e = ask_passphrase(cli, &info, &passphrase, &text);
+	if (!e)
+		e = keystore_open_evm(out, cli->keys, name, passphrase, &text);
+	passphrase_free(&passphrase);
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
+enum err cli_find_key(struct public_key *out, const char *keys,
+		      const char *word, struct err_text *text)
+{
+	struct key_info info;
+	enum err e;
+
+	if (hex_decode(out->b, PUBLIC_KEY_BYTES, word, strlen(word)))
+		return ERR_OK;
+	e = keystore_info(&info, keys, word, text);
+	if (!e)
+		*out = info.public_key;
+	if (e && id_is_shortened(word))
+		e = err_set(text, ERR_USAGE,
+			    "what is signed names a key whole, not as %.70s: "
+			    "voter show has all 64 digits",
+			    word);
+	return e;
+}
+
+int cli_public_key(struct cli *cli, const char *word, struct public_key *out)
+{
+	struct err_text text = {""};
+	enum err e = cli_find_key(out, cli->keys, word, &text);
+
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
+json_t *tx_value(const struct tx *tx)
+{
+	json_t *o = json_object();
+
+	json_put(o, "tx", json_hash(&tx->id));
+	json_put(o, "account", json_key(&tx->account));
+	json_put(o, "nonce", json_u64(tx->nonce));
+	json_put(o, "valid_until_ms", json_u64(tx->valid_until_ms));
+	payload_put(o, &tx->payload);
+	json_put(o, "size", json_count(tx->raw.size));
+	json_put(o, "signature", json_hex(tx->signature.b, SIGNATURE_BYTES));
+	return o;
+}
+
+struct people {
+	struct public_key key;
+	uint32_t count;
+};
+
+static void take_person(void *context, enum err outcome,
+			const struct key_info *info)
+{
+	struct people *people = context;
+
+	if (outcome || strcmp(info->name, "node") == 0)
+		return;
+	people->key = info->public_key;
+	people->count++;
+}
+
+bool cli_only_key(struct cli *cli, struct public_key *out)
+{
+	struct people people = {.count = 0};
+
+	if (keystore_list(cli->keys, take_person, &people, NULL) ||
+	    people.count != 1)
+		return false;
+	*out = people.key;
+	return true;
+}
+
+/* --- For which network --- */
+
+enum err cli_known_network(struct cli *cli, struct hash *genesis,
+			   struct err_text *text)
+{
+	return cli->remote ? remote_network(cli->remote, genesis, text)
+			   : input_genesis(cli, genesis, text);
+}
+
+bool cli_signs_offline(struct cli *cli)
+{
+	struct admin_error error;
+	json_t *status;
+	enum err e;
+
+	if (cli->offline || !cli->dry_run || !cli_takes(cli, "nonce") ||
+	    !cli_option(cli, "nonce"))
+		return cli->offline;
+	e = cli_ask(cli, "node.status", NULL, &status, &error);
+	json_decref(status);
+	cli->offline = e == ERR_UNREACHABLE;
+	if (cli->offline)
+		cli_note(cli,
+			 "no node answers: signing by this machine's clock, "
+			 "and nothing is checked against the network");
+	return cli->offline;
+}
+
+static int network_offline(struct cli *cli, struct hash *genesis,
+			   uint64_t *now_ms)
+{
+	struct err_text text = {""};
+	enum err e = cli_known_network(cli, genesis, &text);
+
+	*now_ms = clock_wall_ms();
+	return e ? cli_fail_code(cli, e == ERR_NOT_FOUND ? ERR_USAGE : e,
+				 text.text)
+		 : CLI_EXIT_OK;
+}
+
+int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms)
+{
+	json_t *status;
+	int failed;
+
+	if (cli_signs_offline(cli))
+		return network_offline(cli, genesis, now_ms);
+	failed = cli_call(cli, cli->remote ? "network.get" : "node.status",
+			  NULL, &status);
+	if (!failed &&
+	    !json_get_hash(json_object_get(status, "genesis_hash"), genesis))
+		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
+	/* A node that is not believed does not say how long a signature holds.
+	 */
+	*now_ms = cli->remote ? clock_wall_ms() : cli_network_ms(status);
+	json_decref(status);
+	return failed;
+}
+
+int cli_network_now(struct cli *cli, uint64_t *ms)
+{
+	struct hash genesis;
+
+	return cli_network(cli, &genesis, ms);
+}
+
+/* --- Signing --- */
+
+/* The name of the key that signs; NULL: none was given. */
+static const char *signer_name(const struct cli *cli)
+{
+	if (cli->signer)
+		return cli->signer;
+	return cli->command == CLI_KEY_LINK ? cli->words[0]
+					    : cli_option(cli, "as");
+}
+
+static int ask_nonce(struct cli *cli, struct signer *s)
+{
+	char account[2 * PUBLIC_KEY_BYTES + 1];
+	struct admin_error error;
+	json_t *voter;
+
+	hex_encode(account, secret_key_public(s->key)->b, PUBLIC_KEY_BYTES);
+	if (cli_ask(cli, "voter.get", cli_params_text("account", account),
+		    &voter, &error))
+		return cli_refused(cli, &error);
+	s->nonce = json_get_number(voter, "nonce");
+	json_decref(voter);
+	return CLI_EXIT_OK;
+}
+
+static int prepare(struct cli *cli, struct signer *s)
+{
+	uint64_t seconds = VALID_DEFAULT_S, nonce = 0;
+	struct err_text text = {""};
+	const char *as = signer_name(cli);
+	int failed;
+	enum err e = cli_number(cli, "valid", 86400, &seconds, &text);
+
+	/* Some commands sign more than one transaction. */
+	if (!e && cli_takes(cli, "nonce"))
+		e = cli_number(cli, "nonce", UINT64_MAX, &nonce, &text);
+	if (!e && !as)
+		e = err_set(&text, ERR_USAGE,
+			    "--as must name the key that signs; "
+			    "key list shows them");
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	failed = cli->signer_key ? CLI_EXIT_OK
+				 : cli_open_key(cli, as, &s->opened);
+	s->key = cli->signer_key ? cli->signer_key : s->opened;
+	if (!failed)
+		failed = cli_network(cli, &s->genesis, &s->now_ms);
+	s->valid_until_ms = s->now_ms + seconds * 1000;
+	s->nonce_given =
+		cli_takes(cli, "nonce") && cli_option(cli, "nonce") != NULL;
+	s->nonce = nonce;
+	if (!failed && !s->nonce_given)
+		failed = ask_nonce(cli, s);
+	return failed;
+}
+
+static void show_dry(struct cli *cli, const json_t *value)
+{
+	(void)cli;
+	show_changes(json_object_get(value, "preview"));
+	if (json_object_get(value, "simulation"))
+		show_simulation(stdout, json_object_get(value, "simulation"));
+	printf("signed, not sent\ntx %s\n%s\n", json_get_text(value, "tx"),
+	       json_get_text(value, "raw"));
+}
+
+static const struct action_list *actions_of(const struct payload *payload)
+{
+	static const struct action_list NONE;
+
+	if (payload->kind == PAYLOAD_SUBMIT)
+		return &payload->submit.actions;
+	if (payload->kind == PAYLOAD_AMEND)
+		return &payload->amend.actions;
+	if (payload->kind == PAYLOAD_COUNCIL_ACT)
+		return &payload->council_act.actions;
+	return &NONE;
+}
+
+/* The actions as proposal.preview and action.simulate take them; NULL when
+ * there are none. An act may do what an emergency proposal may. */
+static json_t *preview_params(const struct payload *payload,
+			      struct arena *arena)
+{
+	const struct action_list *actions = actions_of(payload);
+	uint32_t type = payload->kind == PAYLOAD_SUBMIT ? payload->submit.type
+							: TYPE_EMERGENCY;
+	struct writer w;
+	json_t *params;
+	uint8_t *layout;
+	size_t size;
+
+	if (actions->count == 0)
+		return NULL;
+	params = json_object();
+	size = actions_size(actions);
+	layout = arena_alloc(arena, size);
+	if (layout) {
+		writer_init(&w, layout, size);
+		actions_write(&w, actions);
+		json_put(params, "actions", json_hex(layout, size));
+	}
+	if (payload->kind == PAYLOAD_AMEND)
+		json_put(params, "proposal",
+			 json_count(payload->amend.proposal));
+	else
+		json_put(params, "type", json_string(proposal_type_name(type)));
+	return params;
+}
+
+/* What the actions would change here, and do on a chain, as far as the node
+ * says. */
+static void put_preview(struct cli *cli, json_t *o,
+			const struct payload *payload, struct arena *arena)
+{
+	json_t *params = preview_params(payload, arena), *result;
+	struct admin_error error;
+
+	if (!params)
+		return;
+	if (!cli_ask(cli, "proposal.preview", json_copy(params), &result,
+		     &error))
+		json_put(o, "preview", result);
+	result = cli_simulate(cli, json_object_get(o, "actions"), params);
+	if (result)
+		json_put(o, "simulation", result);
+}
+
+/* An upgrade may make hold what was decided before. */
+static bool may_change_validators(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (actions->list[i].kind == ACTION_VALIDATORS ||
+		    actions->list[i].kind == ACTION_UPGRADE)
+			return true;
+	return false;
+}
+
+static void tell_outlook(struct cli *cli, json_t *params)
+{
+	struct admin_error error;
+	json_t *result;
+
+	if (cli_ask(cli, "proposal.preview", params, &result, &error))
+		return;
+	outlook_show(stderr, json_object_get(result, "validators"));
+	json_decref(result);
+}
+
+/* What would become of the validators, and what a chain would make of it, for
+ * whoever is about to send it. */
+static void tell_trial(struct cli *cli, const struct payload *payload,
+		       struct arena *arena)
+{
+	json_t *params = preview_params(payload, arena);
+	json_t *actions, *result;
+
+	/* With more of them nobody would know which it is about. */
+	if (payload->kind == PAYLOAD_VOTE && payload->vote.count == 1)
+		tell_outlook(cli, cli_params_number(
+					  "proposal",
+					  payload->vote.ballots[0].proposal));
+	if (!params)
+		return;
+	if (may_change_validators(actions_of(payload)))
+		tell_outlook(cli, json_copy(params));
+	actions = actions_value(actions_of(payload));
+	result = cli_simulate(cli, actions, params);
+	if (result)
+		show_simulation(stderr, result);
+	json_decref(result);
+	json_decref(actions);
+}
+
+static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
+		   struct arena *arena)
+{
+	struct err_text text = {""};
+	struct tx tx;
+	json_t *o;
+	enum err e = codec_tx_decode(&tx, arena, &s->genesis, raw, &text);
+
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	o = tx_value(&tx);
+	if (!cli->offline)
+		put_preview(cli, o, &tx.payload, arena);
+	json_put(o, "raw", json_hex(raw.data, raw.size));
+	return cli_emit(cli, o, show_dry);
+}
+
+/* An answer has the same members, whatever was waited for. */
+static void fill_in(json_t *result)
+{
+	static const char *const LATER[] = {"height", "index", "result"};
+
+	for (size_t i = 0; i < sizeof(LATER) / sizeof(LATER[0]); i++) {
+		if (!json_object_get(result, LATER[i]))
+			json_put(result, LATER[i], json_null());
+	}
+}
+
+enum err cli_submit(struct cli *cli, struct bytes raw, json_t **result,
+		    struct admin_error *error)
+{
+	json_t *params = json_object();
+	enum err e;
+
+	json_put(params, "tx", json_hex(raw.data, raw.size));
+	json_put(params, "wait",
+		 json_string(cli->finalized ? "finalized" : "accepted"));
+	json_put(params, "timeout_ms",
+		 json_integer((json_int_t)(cli->timeout_ms < 600000
+						   ? cli->timeout_ms
+						   : 600000)));
+	e = cli_ask(cli, "tx.submit", params, result, error);
+	if (!e)
+		fill_in(*result);
+	return e;
+}
+
+/* An outcome that is an error reads like a refusal. */
+static enum err outcome(json_t **result, struct admin_error *error)
+{
+	const json_t *o = json_object_get(*result, "result");
+	int code = (int)json_integer_value(json_object_get(o, "code"));
+
+	if (!o || code == 0)
+		return ERR_OK;
+	admin_error_set(error, error_from_number(code), NULL);
+	error->number = code;
+	json_decref(*result);
+	*result = NULL;
+	return error->code;
+}
+
+/* One signature and its fate. */
+static enum err attempt(struct cli *cli, const struct signer *s,
+			const struct payload *payload, struct arena *arena,
+			json_t **result, struct admin_error *error)
+{
+	struct codec_tx_request request = {
+		.key = s->key,
+		.genesis = &s->genesis,
+		.payload = payload,
+		.nonce = s->nonce,
+		.valid_until_ms = s->valid_until_ms,
+	};
+	struct err_text text = {""};
+	struct bytes raw;
+	enum err e = codec_tx_sign(&raw, NULL, arena, &request, &text);
+
+	*result = NULL;
+	if (e)
+		return admin_error_set(error, e, text.text);
+	e = cli_submit(cli, raw, result, error);
+	return e ? e : outcome(result, error);
+}
+
+/* The node signs for these accounts, too, so one of its own transactions may
+ * wait with the nonce. For others that refusal keeps a command which is
+ * repeated from paying twice. True after a pause. */
+static bool waits_for_node(const struct payload *payload,
+			   const struct admin_error *error, uint64_t until_ms)
+{
+	const bool is_of_node = payload->kind == PAYLOAD_DECLARE ||
+				payload->kind == PAYLOAD_LEAVE ||
+				payload->kind == PAYLOAD_REPLACE;
+
+	if (!is_of_node || error->code != ERR_RATE_LIMITED ||
+	    error->retry_after_ms == 0 ||
+	    clock_mono_ms() + error->retry_after_ms > until_ms)
+		return false;
+	clock_sleep_ms(error->retry_after_ms);
+	return true;
+}
+
+/* Another transaction of the account may have taken the nonce meanwhile. A
+ * remote node could say so to get the same payment signed twice. */
+static int submit(struct cli *cli, struct signer *s,
+		  const struct payload *payload, struct arena *arena,
+		  json_t **result)
+{
+	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
+	struct admin_error error;
+	enum err e = ERR_OK;
+
+	for (int replays = 0; replays < REPLAY_TRIES;
+	     replays += e == ERR_REPLAY) {
+		uint64_t used = s->nonce;
+		int failed;
+
+		arena_reset(arena);
+		e = attempt(cli, s, payload, arena, result, &error);
+		if (!e || s->nonce_given || cli->remote ||
+		    (e != ERR_REPLAY &&
+		     !waits_for_node(payload, &error, until_ms)))
+			break;
+		failed = ask_nonce(cli, s);
+		if (failed)
+			return failed;
+		if (e == ERR_REPLAY && s->nonce == used)
+			s->nonce++;
+	}
+	if (cli->remote && (e == ERR_UNREACHABLE || e == ERR_TIMEOUT) &&
+	    cli_takes(cli, "nonce"))
+		cli_note(cli,
+			 "the transaction may have arrived: repeat it with "
+			 "--nonce %" PRIu64 ", so that it counts only once",
+			 s->nonce);
+	if (!e)
+		json_put(*result, "nonce", json_u64(s->nonce));
+	return e ? cli_refused(cli, &error) : CLI_EXIT_OK;
+}
+
+static int sign_dry(struct cli *cli, const struct signer *s,
+		    const struct payload *payload, struct arena *arena)
+{
+	struct codec_tx_request request = {s->key, &s->genesis, payload,
+					   s->nonce, s->valid_until_ms};
+	struct err_text text = {""};
+	struct bytes raw;
+	enum err e = codec_tx_sign(&raw, NULL, arena, &request, &text);
+
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	return dry_run(cli, s, raw, arena);
+}
+
+/* People are asked, but not where they only try things: what they paste next
+ * would be the answer. */
+static bool is_agreed(const struct cli *cli)
+{
+	return !cli->progress || !cli->terminal ||
+	       (!cli->remote && network_has_node(cli->socket)) ||
+	       cli_confirm(cli, "send it?");
+}
+
+static int transact(struct cli *cli, const struct payload *payload,
+		    json_t **result)
+{
+	struct signer s = {.key = NULL};
+	struct arena arena;
+	int failed;
+
+	/* Before the passphrase is asked for: who gives it, signs. */
+	if (cli->format == FORMAT_TABLE && signer_name(cli)) {
+		fprintf(stderr, "%s signs: ", signer_name(cli));
+		payload_tell(stderr, payload);
+	}
+	failed = prepare(cli, &s);
+	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);
+	if (!failed && !cli->dry_run && cli->format == FORMAT_TABLE)
+		tell_trial(cli, payload, &arena);
+	if (!failed && cli->dry_run)
+		failed = sign_dry(cli, &s, payload, &arena);
+	else if (!failed && !is_agreed(cli))
+		failed = cli_fail_code(cli, ERR_USAGE, "nothing was sent");
+	else if (!failed)
+		failed = submit(cli, &s, payload, &arena, result);
+	arena_fini(&arena);
+	secret_key_free(&s.opened);
+	return failed;
+}
+
+int cli_transact(struct cli *cli, const struct payload *payload,
+		 json_t **result)
+{
+	struct payload bound = *payload;
+	struct action room[LIMIT_ACTIONS];
+	struct err_text text = {""};
+	struct arena arena;
+	enum err e = codec_tx_check_payload(payload, &text);
+
+	*result = NULL;
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	arena_init(&arena, CODEC_TX_ARENA_BYTES);
+	if (payload->kind == PAYLOAD_SUBMIT || payload->kind == PAYLOAD_AMEND)
+		proxies_bind(cli,
+			     payload->kind == PAYLOAD_SUBMIT
+				     ? &bound.submit.actions
+				     : &bound.amend.actions,
+			     room, preview_params(payload, &arena));
+	arena_fini(&arena);
+	return transact(cli, &bound, result);
+}
+
+void cli_show_sent(struct cli *cli, const json_t *value)
+{
+	(void)cli;
+	if (json_is_string(json_object_get(value, "height")))
+		printf("final at height %s, position %" PRIu64 "\ntx %s\n",
+		       show_thousands(json_get_text(value, "height")),
+		       json_get_number(value, "index"),
+		       json_get_text(value, "tx"));
+	else
+		printf("accepted; not final yet\ntx %s\n",
+		       json_get_text(value, "tx"));
+}
+
+int cli_transact_show(struct cli *cli, const struct payload *payload)
+{
+	json_t *result;
+	int failed = cli_transact(cli, payload, &result);
+
+	if (failed || !result)
+		return failed;
+	json_object_del(result, "proposal");
+	return cli_emit(cli, result, cli_show_sent);
+}

@@ -1,0 +1,61 @@
+/* From a payload to what became of it: key, nonce, signature, submission. */
+#ifndef BCAI_CLI_SIGN_H
+#define BCAI_CLI_SIGN_H
+
+#include "cli/core/cli.h"
+
+#include "crypto/evm.h"
+#include "crypto/hash.h"
+#include "crypto/sign.h"
+#include "governance/types.h"
+
+/* Open cli->keys/NAME.key, asking for the passphrase when there is one. The
+ * error was told; the return is the exit code. */
+int cli_open_key(struct cli *cli, const char *name, struct secret_key **out);
+/* The same for one of an EVM chain. */
+int cli_open_evm_key(struct cli *cli, const char *name, struct evm_key **out);
+/* A public key in hex, or the name of a key in the folder `keys`. The errors
+ * are those of keystore_info, and ERR_USAGE for a key that is shortened. */
+enum err cli_find_key(struct public_key *out, const char *keys,
+		      const char *word, struct err_text *text) MUST_USE;
+/* The same in cli->keys. The error was told; the return is the exit code. */
+int cli_public_key(struct cli *cli, const char *word, struct public_key *out);
+
+/* The only key in the folder that is not a node's; false when there is none, or
+ * more. */
+bool cli_only_key(struct cli *cli, struct public_key *out);
+
+/* As input_genesis, or the one that is pinned for --node. Asks no node. */
+enum err cli_known_network(struct cli *cli, struct hash *genesis,
+			   struct err_text *text) MUST_USE;
+/* --dry-run and --nonce are given, and no node answers: nothing can be looked
+ * up. */
+bool cli_signs_offline(struct cli *cli);
+/* The network that is signed for, and its time; also without a node. The error
+ * was told; the return is the exit code. */
+int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms);
+int cli_network_now(struct cli *cli, uint64_t *ms);
+
+/* Sign `payload` with the key of --as, tell on stderr what it does, submit,
+ * wait. *result is what tx.submit answered, with an outcome of ok, and the
+ * nonce that was used; NULL with
+ * --dry-run, after which nothing more is to be done. The error was told; the
+ * return is the exit code. */
+int cli_transact(struct cli *cli, const struct payload *payload,
+		 json_t **result);
+
+/* What tx.submit answered, for people. */
+void cli_show_sent(struct cli *cli, const json_t *value);
+/* Sign, send, and show what the network said; the exit code. */
+int cli_transact_show(struct cli *cli, const struct payload *payload);
+
+/* Hand a SignedTx to the node and wait as --wait and --timeout say. *result is
+ * what tx.submit answered; the error is not told. */
+enum err cli_submit(struct cli *cli, struct bytes raw, json_t **result,
+		    struct admin_error *error) MUST_USE;
+
+/* What a transaction says. */
+struct tx;
+json_t *tx_value(const struct tx *tx);
+
+#endif

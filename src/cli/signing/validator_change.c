@@ -1,0 +1,158 @@
+#include "cli/signing/validator_change.h"
+
+#include "cli/core/render.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define LABEL  "validators"
+#define INDENT 14 /* as of "would change" */
+
+struct size {
+	uint64_t count, may_fail;
+};
+
+static struct size size_now(const json_t *o)
+{
+	return (struct size){json_get_number(o, "count"),
+			     json_get_number(o, "may_fail")};
+}
+
+/* Of those who are there. */
+static struct size size_there(const json_t *o)
+{
+	return (struct size){json_get_number(o, "count_there"),
+			     json_get_number(o, "may_fail_there")};
+}
+
+static struct size size_next(const json_t *o)
+{
+	return (struct size){json_get_number(o, "count_next"),
+			     json_get_number(o, "may_fail_next")};
+}
+
+static void tell_size(FILE *out, struct size s)
+{
+	fprintf(out, "%" PRIu64 ", ", s.count);
+	if (s.may_fail > 0)
+		fprintf(out, "any %" PRIu64 " may fail", s.may_fail);
+	else
+		fputs("none may fail", out);
+}
+
+/* One that is to come: is its machine there? */
+static void tell_newcomer(FILE *out, const json_t *o, const json_t *named)
+{
+	uint64_t declared_ms = json_get_number(named, "declared_ms");
+
+	fprintf(out, "%-*s%s ", INDENT, "",
+		show_short(json_get_text(named, "node_id")));
+	if (json_is_null(json_object_get(named, "height")))
+		fputs("is not reached from here", out);
+	else
+		fprintf(out, "is at height %s of %s",
+			show_thousands(json_get_text(named, "height")),
+			show_thousands(json_get_text(o, "height")));
+	if (declared_ms > 0)
+		fprintf(out, ", and declared itself %s\n",
+			show_time(declared_ms));
+	else
+		fputs(", and has not declared itself\n", out);
+}
+
+static const char *wait_of(const json_t *o)
+{
+	const char *wait = json_get_text(o, "waits_for");
+
+	if (strcmp(wait, "joining") == 0)
+		return "who is new counts from when its node declares itself: "
+		       "once voted in and level, it does";
+	return wait[0] ? "it would wait until more of those who stay are up"
+		       : NULL;
+}
+
+bool outlook_is_worse(const json_t *o)
+{
+	uint64_t now = size_now(o).may_fail;
+
+	return size_there(o).may_fail < now || size_next(o).may_fail < now;
+}
+
+void outlook_show(FILE *out, const json_t *o)
+{
+	struct size there = size_there(o), next = size_next(o);
+	const json_t *named;
+	size_t i;
+
+	if (!json_is_object(o))
+		return;
+	fprintf(out, "%-*s", INDENT, LABEL);
+	tell_size(out, size_now(o));
+	fputs(" -> ", out);
+	tell_size(out, next);
+	fprintf(out, " (from epoch %" PRIu64 " on)\n",
+		json_get_number(o, "epoch"));
+	if (json_get_flag(o, "decided_before"))
+		fprintf(out,
+			"%-*sdecided by earlier votes: with this version it "
+			"holds\n",
+			INDENT, "");
+	if (there.count != next.count && there.may_fail < next.may_fail) {
+		fprintf(out, "%-*suntil all have joined: ", INDENT, "");
+		tell_size(out, there);
+		fputc('\n', out);
+	}
+	if (outlook_is_worse(o) && (there.may_fail == 0 || next.may_fail == 0))
+		fprintf(out,
+			"%-*sWARNING: then the network stands still when one "
+			"of them is down\n",
+			INDENT, "");
+	json_array_foreach (json_object_get(o, "named"), i, named) {
+		if (json_get_number(named, "weight") == 0 &&
+		    json_get_number(named, "pending_weight") > 0)
+			tell_newcomer(out, o, named);
+	}
+	if (wait_of(o))
+		fprintf(out, "%-*s%s\n", INDENT, "", wait_of(o));
+}
+
+const char *outlook_wait_text(const char *wait)
+{
+	if (strcmp(wait, "joining") == 0)
+		return "a node that was voted in, until it runs, is level and "
+		       "has declared itself: validators --pending shows it";
+	if (strcmp(wait, "chain") == 0)
+		return "signatures for the main chain, 10 minutes at most";
+	return "more validators that are up, so that the next ones can go on";
+}
+
+/* What keeps it, if anything does. */
+static void tell_hindrance(FILE *out, const json_t *o)
+{
+	const char *wait = json_get_text(o, "waits_for");
+
+	if (json_get_flag(o, "overruled"))
+		fprintf(out, "%-*ssomething else was decided before it held\n",
+			INDENT, "");
+	else if (wait[0])
+		fprintf(out, "%-*sit waits for %s\n", INDENT, "",
+			outlook_wait_text(wait));
+	else if (json_is_null(json_object_get(o, "epoch")))
+		fprintf(out, "%-*sit waits for the epoch after the next\n",
+			INDENT, "");
+}
+
+void upshot_show(FILE *out, const json_t *o)
+{
+	if (!json_is_object(o))
+		return;
+	fprintf(out, "%-*s", INDENT, LABEL);
+	tell_size(out, size_now(o));
+	fputs(" -> ", out);
+	tell_size(out, size_next(o));
+	if (!json_is_null(json_object_get(o, "epoch")))
+		fprintf(out, " (from epoch %" PRIu64 " on)",
+			json_get_number(o, "epoch"));
+	fputc('\n', out);
+	tell_hindrance(out, o);
+}

@@ -1,0 +1,529 @@
+/* A whole network on this machine, for trying things and for tests. */
+#include "cli/testnet/network.h"
+
+#include "admin/genesis_json.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "chain/values.h"
+#include "cli/core/render.h"
+#include "cli/evm/chain_client.h"
+#include "cli/setup/accounts.h"
+#include "cli/setup/setup.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define DEFAULT_DIR "testnet"
+
+/* --- Up --- */
+
+/* --set KEY=VALUE… as lines of YAML; the caller frees. */
+static enum err take_settings(struct cli *cli, char **out,
+			      const char **http_listen, struct err_text *text)
+{
+	const char *pair;
+	size_t size = 0;
+	FILE *f = open_memstream(out, &size);
+	int at = 0;
+
+	if (!f)
+		return ERR_NO_MEMORY;
+	while ((pair = cli_option_next(cli, "set", &at))) {
+		const char *equals = strchr(pair, '=');
+
+		if (!equals || strpbrk(pair, "\n\"")) {
+			fclose(f);
+			return err_set(text, ERR_USAGE,
+				       "--set takes KEY=VALUE, not \"%.64s\"",
+				       pair);
+		}
+		if (strncmp(pair, "http.listen=", strlen("http.listen=")) == 0)
+			*http_listen = equals + 1;
+		else
+			fprintf(f, "%.*s: \"%s\"\n", (int)(equals - pair), pair,
+				equals + 1);
+	}
+	fclose(f);
+	return ERR_OK;
+}
+
+static void show_network(struct cli *cli, const json_t *o)
+{
+	struct table *t = table_new(4);
+	const json_t *row;
+	size_t i;
+
+	(void)cli;
+	printf("%s in %s\n", json_get_text(o, "chain_id"),
+	       json_get_text(o, "dir"));
+	json_array_foreach (json_object_get(o, "nodes"), i, row) {
+		table_cell(t, json_get_text(row, "name"));
+		table_cell(t, json_get_text(row, "role"));
+		table_cell(t, json_get_text(row, "p2p"));
+		table_cell(t, json_get_text(row, "socket"));
+	}
+	json_array_foreach (json_object_get(o, "chains"), i, row) {
+		table_cell(t, json_get_text(row, "name"));
+		table_cell(t, "EVM chain");
+		table_cell(t, json_get_text(row, "chain_id"));
+		table_cell(t, json_get_text(row, "endpoint"));
+	}
+	table_print(&t, stdout);
+	printf("\ntry: export BCAI_GOV_DATA_DIR=%s/node0 BCAI_GOV_KEYS=%s\n"
+	       "     bcai-gov status\n",
+	       json_get_text(o, "dir"), json_get_text(o, "keys"));
+	row = json_array_get(json_object_get(o, "nodes"), 0);
+	if (json_get_text(row, "http")[0])
+		printf("     or open %s in a browser\n",
+		       json_get_text(row, "http"));
+}
+
+static uint32_t take_chains(const struct cli *cli)
+{
+	return cli_flag(cli, "second-chain") ? 2u
+	       : cli_flag(cli, "main-chain") ? 1u
+					     : 0u;
+}
+
+static enum err up(struct cli *cli, struct network *net,
+		   struct genesis *genesis, struct err_text *text)
+{
+	const char *dir = cli_option(cli, "dir");
+	const char *name = cli_option(cli, "chain-id");
+	const char *http_listen = NULL;
+	uint64_t validators = 4, observers = 0;
+	char keys[FILE_PATH_BYTES], *settings = NULL;
+	enum err e;
+
+	dir = dir ? dir : DEFAULT_DIR;
+	e = cli_number(cli, "validators", LIMIT_VALIDATORS, &validators, text);
+	if (!e)
+		e = cli_number(cli, "observers", 32, &observers, text);
+	if (!e)
+		e = setup_genesis(genesis, name ? name : "testnet-1",
+				  cli_flag(cli, "fast"), text);
+	if (!e)
+		e = setup_params(cli, genesis, text);
+	if (!e)
+		e = file_path(keys, dir, "keys");
+	if (!e)
+		e = setup_folder(dir, text);
+	if (!e)
+		e = accounts_for_testnet(cli, genesis, keys, text);
+	if (!e)
+		e = setup_council(cli, genesis, keys, text);
+	if (!e)
+		e = take_settings(cli, &settings, &http_listen, text);
+	if (!e && take_chains(cli))
+		e = testchain_check(text);
+	if (!e) {
+		struct network_spec spec = {
+			.dir = dir,
+			.validators = (uint32_t)validators,
+			.observers = (uint32_t)observers,
+			.chains = take_chains(cli),
+			.tls = cli_flag(cli, "tls"),
+			.http_listen = http_listen,
+			.genesis = genesis,
+			.settings = settings,
+		};
+
+		e = network_up(net, cli, &spec, text);
+	}
+	free(settings);
+	return e;
+}
+
+int cmd_TESTNET_UP(struct cli *cli)
+{
+	struct network *net = mem_alloc(sizeof(*net));
+	struct genesis *genesis = mem_alloc(sizeof(*genesis));
+	const char *dir = cli_option(cli, "dir");
+	struct err_text text = {""}, unused;
+	json_t *value = NULL;
+	bool fresh;
+	enum err e;
+
+	dir = dir ? dir : DEFAULT_DIR;
+	genesis_init(genesis);
+	fresh = access(dir, F_OK) != 0;
+	e = up(cli, net, genesis, &text);
+	genesis_fini(genesis);
+	/* What is left of a failure is in the way of the next try; the logs of
+	 * nodes that did not get ready are not. */
+	if (e && e != ERR_TIMEOUT && fresh && access(dir, F_OK) == 0 &&
+	    network_remove(dir, &unused))
+		cli_note(cli, "%s", unused.text);
+	free(genesis);
+	if (!e)
+		value = network_value(net);
+	free(net);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	return cli_emit(cli, value, show_network);
+}
+
+/* --- The others --- */
+
+static enum err load(struct cli *cli, struct network **net,
+		     struct err_text *text)
+{
+	const char *dir = cli_option(cli, "dir");
+	enum err e;
+
+	*net = mem_alloc(sizeof(**net));
+	e = network_load(*net, dir ? dir : DEFAULT_DIR, text);
+	if (e) {
+		free(*net);
+		*net = NULL;
+	}
+	return e;
+}
+
+/* What the first word names: "2" or "node2", or "chain". */
+struct part {
+	struct network_node *node; /* or */
+	struct testchain *chain;
+	uint32_t index; /* of the node */
+};
+
+static enum err take_part(struct cli *cli, struct network *net,
+			  struct part *out, struct err_text *text)
+{
+	const char *word = cli->words[0];
+	uint64_t n;
+
+	*out = (struct part){NULL, NULL, 0};
+	for (uint32_t i = 0; i < net->chain_count; i++)
+		if (strcmp(word, net->chains[i].name) == 0)
+			out->chain = &net->chains[i];
+	if (out->chain)
+		return ERR_OK;
+	if (strncmp(word, "node", 4) == 0)
+		word += 4;
+	if (!parse_u64(word, &n) || n >= net->count)
+		return err_set(text, ERR_USAGE,
+			       "there is no node \"%.32s\"; they are 0 to "
+			       "%" PRIu32 "%s",
+			       cli->words[0], net->count - 1,
+			       net->chain_count ? ", and chain" : "");
+	out->index = (uint32_t)n;
+	out->node = &net->nodes[n];
+	return ERR_OK;
+}
+
+static void show_done(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	printf("%s: %s\n", json_get_text(o, "name"), json_get_text(o, "state"));
+}
+
+static json_t *process_state(const char *name, pid_t pid, const char *state)
+{
+	json_t *o = json_object();
+
+	json_put(o, "name", json_cstring(name));
+	json_put(o, "state", json_string(state));
+	json_put(o, "pid", json_integer(pid));
+	return o;
+}
+
+static json_t *part_state(const struct part *p, const char *state)
+{
+	return p->chain ? process_state(p->chain->name, p->chain->pid, state)
+			: process_state(p->node->name, p->node->pid, state);
+}
+
+int cmd_TESTNET_DOWN(struct cli *cli)
+{
+	struct err_text text = {""};
+	struct network *net;
+	json_t *o;
+	enum err e = load(cli, &net, &text);
+
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	network_down(net, cli->timeout_ms);
+	e = cli_flag(cli, "remove") ? network_remove(net->dir, &text)
+				    : network_save(net, &text);
+	o = json_object();
+	json_put(o, "name", json_cstring(net->dir));
+	json_put(o, "state",
+		 json_string(cli_flag(cli, "remove") ? "removed" : "down"));
+	free(net);
+	if (!e)
+		return cli_emit(cli, o, show_done);
+	json_decref(o);
+	return cli_fail_code(cli, e, text.text);
+}
+
+static enum err kill_part(struct network *net, const struct part *p,
+			  struct err_text *text)
+{
+	enum err e;
+
+	if (p->node)
+		return network_kill(net, p->index, text);
+	e = testchain_end(p->chain, SIGKILL, text);
+	return e ? e : network_save(net, text);
+}
+
+static enum err start_part(struct cli *cli, struct network *net,
+			   const struct part *p, struct err_text *text)
+{
+	enum err e;
+
+	if (p->node)
+		return network_start(net, p->index, cli->timeout_ms, text);
+	e = testchain_start(p->chain, text);
+	return e ? e : network_save(net, text);
+}
+
+int cmd_TESTNET_KILL(struct cli *cli)
+{
+	struct err_text text = {""};
+	struct network *net;
+	struct part part;
+	json_t *o = NULL;
+	enum err e = load(cli, &net, &text);
+
+	if (!e)
+		e = take_part(cli, net, &part, &text);
+	if (!e)
+		e = kill_part(net, &part, &text);
+	if (!e)
+		o = part_state(&part, "killed");
+	free(net);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	return cli_emit(cli, o, show_done);
+}
+
+static void show_started(struct cli *cli, const json_t *list)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		show_done(cli, row);
+	}
+	if (json_array_size(list) == 0)
+		puts("all run already");
+}
+
+static enum err start_and_tell(struct cli *cli, struct network *net,
+			       const struct part *p, json_t *list,
+			       struct err_text *text)
+{
+	enum err e = start_part(cli, net, p, text);
+
+	if (!e)
+		json_push(list, part_state(p, "started"));
+	return e;
+}
+
+/* All that is down, the chains first: nodes look for them. */
+static int start_all(struct cli *cli)
+{
+	json_t *list = json_array();
+	struct err_text text = {""};
+	struct network *net;
+	enum err e = load(cli, &net, &text);
+
+	for (uint32_t i = 0; !e && i < net->chain_count; i++) {
+		const struct part part = {.chain = &net->chains[i]};
+
+		if (!testchain_is_running(part.chain))
+			e = start_and_tell(cli, net, &part, list, &text);
+	}
+	for (uint32_t i = 0; !e && i < net->count; i++) {
+		const struct part part = {.node = &net->nodes[i], .index = i};
+
+		if (!network_is_running(part.node))
+			e = start_and_tell(cli, net, &part, list, &text);
+	}
+	free(net);
+	if (!e)
+		return cli_emit(cli, list, show_started);
+	json_decref(list);
+	return cli_fail_code(cli, e, text.text);
+}
+
+int cmd_TESTNET_START(struct cli *cli)
+{
+	struct err_text text = {""};
+	struct network *net;
+	struct part part;
+	json_t *o = NULL;
+	enum err e;
+
+	if (cli->word_count == 0)
+		return start_all(cli);
+	e = load(cli, &net, &text);
+	if (!e)
+		e = take_part(cli, net, &part, &text);
+	if (!e)
+		e = start_part(cli, net, &part, &text);
+	if (!e)
+		o = part_state(&part, "started");
+	free(net);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	return cli_emit(cli, o, show_done);
+}
+
+/* --- Status --- */
+
+static json_t *status_row(struct network_node *n)
+{
+	static const char *const COPIED[] = {
+		"height",  "view",	 "synced",	"peers",
+		"mempool", "state_root", "state_height"};
+	struct admin_client *client = NULL;
+	struct admin_error error;
+	json_t *o = process_state(n->name, n->pid,
+				  network_is_running(n) ? "running" : "down");
+	json_t *status = NULL;
+
+	json_put(o, "role",
+		 json_string(n->observer ? "observer" : "validator"));
+	if (network_is_running(n) &&
+	    !admin_client_open(&client, n->socket, NULL) &&
+	    !admin_client_call(client, "node.status", NULL, 5000, &status,
+			       &error)) {
+		for (size_t i = 0; i < sizeof(COPIED) / sizeof(COPIED[0]); i++)
+			json_object_set(o, COPIED[i],
+					json_object_get(status, COPIED[i]));
+	}
+	json_decref(status);
+	admin_client_close(&client);
+	return o;
+}
+
+/* Of a chain: what a node says of itself, as far as it has the like. */
+static json_t *chain_row(const struct testchain *c)
+{
+	bool runs = testchain_is_running(c);
+	json_t *o = process_state(c->name, c->pid, runs ? "running" : "down");
+	struct chain_client *client;
+	struct err_text text;
+	json_t *head = NULL;
+	uint64_t height;
+
+	json_put(o, "role", json_string("EVM chain"));
+	json_put(o, "chain_id", json_u64(c->id));
+	json_put(o, "endpoint", json_cstring(c->end_point));
+	if (!runs || chain_client_open(&client, c->end_point, c->id, &text))
+		return o;
+	if (!chain_client_ask(client, &head, "eth_blockNumber", json_array(),
+			      &text) &&
+	    json_read_quantity(&height, head))
+		json_put(o, "height", json_u64(height));
+	json_decref(head);
+	chain_client_close(&client);
+	return o;
+}
+
+/* The root, and its height when it is not that of the last block. */
+static const char *root_text(struct cli *cli, const json_t *row)
+{
+	static char cell[64];
+	uint64_t height = json_get_number(row, "state_height");
+	const char *root = show_short(json_get_text(row, "state_root"));
+
+	(void)cli;
+	if (height == json_get_number(row, "height") || !root[0])
+		return root;
+	snprintf(cell, sizeof(cell), "%s at %s", root, show_count(height));
+	return cell;
+}
+
+static void show_states(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"NODE", "name", CELL_TEXT, NULL},
+		{"ROLE", "role", CELL_TEXT, NULL},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"HEIGHT", "height", CELL_NUMBER, NULL},
+		{"SYNCED", "synced", CELL_FLAG, NULL},
+		{"PEERS", "peers", CELL_NUMBER, NULL},
+		{"ROOT", NULL, CELL_TEXT, root_text},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+int cmd_TESTNET_STATUS(struct cli *cli)
+{
+	struct err_text text = {""};
+	json_t *list = json_array();
+	struct network *net;
+	enum err e = load(cli, &net, &text);
+
+	for (uint32_t i = 0; !e && i < net->count; i++)
+		json_push(list, status_row(&net->nodes[i]));
+	for (uint32_t i = 0; !e && i < net->chain_count; i++)
+		json_push(list, chain_row(&net->chains[i]));
+	free(net);
+	if (!e)
+		return cli_emit(cli, list, show_states);
+	json_decref(list);
+	return cli_fail_code(cli, e, text.text);
+}
+
+/* --- Logs --- */
+
+static void print_tail(const char *dir, uint64_t lines)
+{
+	char path[FILE_PATH_BYTES], line[4096];
+	uint64_t total = 0, at = 0;
+	FILE *f;
+
+	if (file_path(path, dir, "log"))
+		return;
+	f = fopen(path, "re");
+	if (!f)
+		return;
+	printf("==> %s <==\n", path);
+	while (fgets(line, sizeof(line), f))
+		total++;
+	rewind(f);
+	while (fgets(line, sizeof(line), f)) {
+		if (++at + lines > total)
+			fputs(line, stdout);
+	}
+	fclose(f);
+}
+
+int cmd_TESTNET_LOGS(struct cli *cli)
+{
+	struct err_text text = {""};
+	uint64_t lines = 20;
+	struct network *net;
+	struct part part = {NULL, NULL, 0};
+	enum err e = cli_number(cli, "lines", UINT32_MAX, &lines, &text);
+
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	e = load(cli, &net, &text);
+	if (!e && cli->word_count > 0)
+		e = take_part(cli, net, &part, &text);
+	if (e) {
+		free(net);
+		return cli_fail_code(cli, e, text.text);
+	}
+	for (uint32_t i = 0; i < net->count; i++) {
+		if (cli->word_count == 0 || part.node == &net->nodes[i])
+			print_tail(net->nodes[i].dir, lines);
+	}
+	for (uint32_t i = 0; i < net->chain_count; i++) {
+		if (cli->word_count == 0 || part.chain == &net->chains[i])
+			print_tail(net->chains[i].dir, lines);
+	}
+	free(net);
+	return CLI_EXIT_OK;
+}

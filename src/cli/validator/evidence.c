@@ -1,0 +1,23 @@
+/* Proofs that a validator signed what it must not. */
+#include "cli/core/cli.h"
+
+#include "cli/core/render.h"
+
+static void show_evidence(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"KIND", "kind", CELL_TEXT, NULL},
+		{"SIGNER", "signer", CELL_ACCOUNT, NULL},
+		{"EPOCH", "epoch", CELL_NUMBER, NULL},
+		{"VIEW", "view", CELL_NUMBER, NULL},
+		{"OUT FROM EPOCH", "out_epoch", CELL_NUMBER, NULL},
+		{"ID", "id", CELL_TEXT, NULL},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+int cmd_EVIDENCE(struct cli *cli)
+{
+	return cli_list(cli, "evidence.list", NULL, "evidence", show_evidence);
+}

@@ -1,0 +1,268 @@
+#include "cli/validator/export_import.h"
+
+#include "admin/genesis_json.h"
+#include "base/arena.h"
+#include "cli/setup/data_dir.h"
+#include "cli/setup/setup.h"
+#include "config/config_file.h"
+#include "crypto/key_file.h"
+#include "storage/datadir.h"
+#include "storage/exportfile.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SIGN_LOG "keys/sign.log"
+#define NODE_KEY "keys/node.key"
+
+/* A file that may have held a secret. */
+static void forget(uint8_t **data, size_t size)
+{
+	if (*data)
+		secret_wipe(*data, size);
+	free(*data);
+	*data = NULL;
+}
+
+/* --- Out --- */
+
+static enum err read_parts(const struct cli *cli, struct export_file *f,
+			   uint8_t *held[EXPORT_PARTS], struct err_text *text)
+{
+	enum err e = ERR_OK;
+
+	for (int i = 0; !e && i < EXPORT_PARTS; i++) {
+		const struct export_part_info *info =
+			export_part_info((enum export_part)i);
+		char path[FILE_PATH_BYTES];
+
+		e = file_path(path, cli->data_dir, info->name);
+		if (!e)
+			e = file_read(&held[i], &f->part[i].size, path,
+				      EXPORT_BYTES_MAX, text);
+		f->part[i].data = held[i];
+		if (e == ERR_NOT_FOUND && !info->is_needed)
+			e = ERR_OK;
+	}
+	return e;
+}
+
+/* What is on the disk is what was meant to be there. */
+static enum err check_written(const char *file, const uint8_t *data,
+			      size_t size, struct err_text *text)
+{
+	uint8_t *again = NULL;
+	size_t found = 0;
+	enum err e = file_read(&again, &found, file, EXPORT_BYTES_MAX, text);
+
+	if (!e && (found != size || memcmp(again, data, size) != 0))
+		e = err_set(text, ERR_IO, "%s reads back otherwise", file);
+	forget(&again, found);
+	return e;
+}
+
+static enum err write_file(const struct cli *cli, const char *file,
+			   const struct signlog_identity *is,
+			   struct err_text *text)
+{
+	struct export_file f = {.is = *is};
+	uint8_t *held[EXPORT_PARTS] = {NULL}, *data = NULL;
+	size_t size = 0;
+	enum err e = read_parts(cli, &f, held, text);
+
+	if (!e) {
+		export_file_write(&data, &size, &f);
+		e = file_create(file, data, size, 0600, text);
+		if (!e) {
+			e = check_written(file, data, size, text);
+			if (e)
+				remove(file);
+		}
+	}
+	forget(&data, size);
+	for (int i = 0; i < EXPORT_PARTS; i++)
+		forget(&held[i], f.part[i].size);
+	return e;
+}
+
+/* The log first: without it the key signs nothing, whatever happens next. */
+static enum err take_away(const struct cli *cli, const char *log,
+			  struct err_text *text)
+{
+	char key[FILE_PATH_BYTES], moved[FILE_PATH_BYTES];
+	enum err e = signlog_move(log, text);
+
+	if (!e)
+		e = file_path(key, cli->data_dir, NODE_KEY);
+	if (!e)
+		e = file_path(moved, cli->data_dir, NODE_KEY ".moved");
+	if (!e && rename(key, moved) != 0)
+		e = file_fail(text, errno, "rename", key);
+	return e ? e : file_sync_folder(key, text);
+}
+
+enum err moving_export(const struct cli *cli, const char *file,
+		       struct signlog_identity *is, struct err_text *text)
+{
+	struct data_lock *lock = NULL;
+	char log[FILE_PATH_BYTES];
+	enum err e = file_path(log, cli->data_dir, SIGN_LOG);
+
+	if (!e && signlog_has_moved(log))
+		return err_set(text, ERR_KEY_MOVED, "validator export took it");
+	if (!e)
+		e = data_dir_identity(cli, is, text);
+	if (!e)
+		e = data_lock_take(&lock, cli->data_dir, text);
+	if (!e)
+		e = signlog_bind(log, is, text);
+	if (!e)
+		e = signlog_check(log, is, text);
+	if (!e)
+		e = write_file(cli, file, is, text);
+	if (!e) {
+		e = take_away(cli, log, text);
+		if (e && !signlog_has_moved(log))
+			remove(file); /* It signs here as before. */
+	}
+	data_lock_release(&lock);
+	return e;
+}
+
+/* --- In --- */
+
+/* What the file says of itself holds for its parts. */
+static enum err check_parts(const struct export_file *f, struct err_text *text)
+{
+	const struct bytes *key = &f->part[EXPORT_NODE_KEY];
+	const struct bytes *log = &f->part[EXPORT_SIGN_LOG];
+	struct genesis *genesis = mem_alloc(sizeof(*genesis));
+	struct signlog_summary summary;
+	struct key_file node;
+	struct hash hash;
+	enum err e = key_file_decode(&node, key->data, key->size);
+
+	if (!e && !public_key_equal(&node.public_key, &f->is.key))
+		e = err_set(text, ERR_CHECK_FAILED,
+			    "the file names another key than it holds");
+	secret_wipe(&node, sizeof(node));
+	if (!e)
+		e = signlog_parse(&summary, log->data, log->size, &f->is, NULL,
+				  NULL, text);
+	genesis_init(genesis);
+	if (!e)
+		e = genesis_json_parse(genesis, f->part[EXPORT_GENESIS],
+				       "genesis.json in the file", text);
+	if (!e) {
+		genesis_hash(&hash, genesis);
+		if (!hash_equal(&hash, &f->is.genesis))
+			e = err_set(text, ERR_CHECK_FAILED,
+				    "the file names another network than that "
+				    "of its genesis");
+	}
+	genesis_fini(genesis);
+	free(genesis);
+	return e;
+}
+
+/* The directory is nobody's yet, or at least of this network. */
+static enum err check_place(const struct cli *cli,
+			    const struct signlog_identity *is,
+			    struct err_text *text)
+{
+	struct signlog_identity found;
+	struct err_text why = {""};
+	char path[FILE_PATH_BYTES];
+	struct key_info info;
+	enum err e = file_path(path, cli->data_dir, "keys");
+
+	if (e)
+		return e;
+	e = keystore_info(&info, path, "node", &why);
+	if (e != ERR_KEY_UNKNOWN)
+		return err_set(text, ERR_KEY_EXISTS,
+			       "%.160s has a node's key: import into another "
+			       "folder",
+			       cli->data_dir);
+	e = data_dir_genesis(cli, &found.genesis, &why);
+	if (e == ERR_NOT_FOUND)
+		return ERR_OK;
+	if (!e && !hash_equal(&found.genesis, &is->genesis))
+		e = err_set(&why, ERR_DATA_OTHER_NETWORK,
+			    "genesis.json there is not that of the validator");
+	return e ? err_set(text, e, "%s", why.text) : ERR_OK;
+}
+
+/* A file that is there stays. An import that broke off has left the same keys
+ * and log; of others nobody may lose what they say, nor go on with them. */
+static enum err put_part(const struct cli *cli, enum export_part part,
+			 struct bytes content, struct err_text *text)
+{
+	const struct export_part_info *info = export_part_info(part);
+	char path[FILE_PATH_BYTES];
+	uint8_t *there = NULL;
+	size_t size = 0;
+	enum err e = file_path(path, cli->data_dir, info->name);
+
+	if (e || content.size == 0)
+		return e;
+	e = file_create(path, content.data, content.size,
+			info->is_secret ? 0600 : 0640, text);
+	if (e == ERR_FILE_EXISTS && part == EXPORT_CONFIG)
+		return config_file_fill(path, content, text);
+	if (e != ERR_FILE_EXISTS || !info->is_secret)
+		return e == ERR_FILE_EXISTS ? ERR_OK : e;
+	e = file_read(&there, &size, path, EXPORT_BYTES_MAX, text);
+	if (!e &&
+	    (size != content.size || memcmp(there, content.data, size) != 0))
+		e = err_set(text, ERR_FILE_EXISTS,
+			    "%s is not the validator's, but was here before: "
+			    "move it away",
+			    path);
+	forget(&there, size);
+	return e;
+}
+
+static enum err put_parts(const struct cli *cli, const struct export_file *f,
+			  struct err_text *text)
+{
+	struct data_lock *lock = NULL;
+	char keys[FILE_PATH_BYTES];
+	enum err e = setup_folder(cli->data_dir, text);
+
+	if (!e)
+		e = file_path(keys, cli->data_dir, "keys");
+	if (!e)
+		e = setup_folder(keys, text);
+	if (!e)
+		e = check_place(cli, &f->is, text);
+	if (!e)
+		e = data_lock_take(&lock, cli->data_dir, text);
+	for (int i = 0; !e && i < EXPORT_PARTS; i++)
+		e = put_part(cli, (enum export_part)i, f->part[i], text);
+	data_lock_release(&lock);
+	return e;
+}
+
+enum err moving_import(const struct cli *cli, const char *file,
+		       struct signlog_identity *is, struct err_text *text)
+{
+	struct export_file f;
+	uint8_t *data = NULL;
+	size_t size = 0;
+	enum err e = file_read_private_once(&data, &size, file,
+					    EXPORT_BYTES_MAX, text);
+
+	if (!e)
+		e = export_file_read(&f, (struct bytes){data, size}, text);
+	if (!e)
+		e = check_parts(&f, text);
+	if (!e)
+		e = put_parts(cli, &f, text);
+	if (!e)
+		*is = f.is;
+	forget(&data, size);
+	return e;
+}

@@ -1,0 +1,316 @@
+/* The keys of people and nodes, on disk. */
+#include "cli/validator/key.h"
+
+#include "cli/core/input.h"
+#include "cli/core/render.h"
+#include "cli/setup/setup.h"
+#include "cli/signing/sign.h"
+#include "cli/validator/key_recall.h"
+#include "governance/mainchain.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* A key has the public key of an account, or an address on EVM chains. */
+static json_t *key_value(const struct key_info *info)
+{
+	char address[EVM_ADDRESS_TEXT_BYTES];
+	json_t *o = json_object();
+
+	json_put(o, "name", json_cstring(info->name));
+	if (info->kind == KEY_SECP256K1) {
+		evm_address_format(address, &info->address);
+		json_put(o, "address", json_string(address));
+	} else {
+		json_put(o, "public_key", json_key(&info->public_key));
+	}
+	json_put(o, "encrypted", json_boolean(info->encrypted));
+	return o;
+}
+
+static const char *public_text(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	return json_get_text(o, json_object_get(o, "address") ? "address"
+							      : "public_key");
+}
+
+static void show_key(struct cli *cli, const json_t *o)
+{
+	printf("%s  %s%s\n", json_get_text(o, "name"), public_text(cli, o),
+	       json_get_flag(o, "encrypted") ? "" : "  (no passphrase)");
+}
+
+/* Of either kind. */
+static enum err any_info(struct cli *cli, struct key_info *out,
+			 const char *name, struct err_text *text)
+{
+	enum err e = keystore_info(out, cli->keys, name, text);
+
+	return e == ERR_KEY_KIND ? ERR_OK : e;
+}
+
+int key_emit(struct cli *cli, const char *name)
+{
+	struct err_text text = {""};
+	struct key_info info;
+	enum err e = any_info(cli, &info, name, &text);
+
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	return cli_emit(cli, key_value(&info), show_key);
+}
+
+static enum err make_key(struct cli *cli, const struct passphrase *passphrase,
+			 struct err_text *text)
+{
+	struct secret_key *key;
+	struct evm_key *evm;
+	enum err e;
+
+	if (cli_flag(cli, "evm")) {
+		evm = evm_key_new();
+		e = keystore_create_evm(cli->keys, cli->words[0], evm,
+					passphrase, KEY_COST_MODERATE, text);
+		evm_key_free(&evm);
+		return e;
+	}
+	key = secret_key_new();
+	if (strcmp(cli->words[0], "node") == 0)
+		e = setup_node_key(cli->keys, key, passphrase, text);
+	else
+		e = keystore_create(cli->keys, cli->words[0], key, passphrase,
+				    KEY_COST_MODERATE, text);
+	secret_key_free(&key);
+	return e;
+}
+
+enum err key_prepare_folder(const struct cli *cli, struct err_text *text)
+{
+	if (strncmp(cli->keys, cli->data_dir, strlen(cli->data_dir)) != 0)
+		return ERR_OK;
+	return setup_folder(cli->data_dir, text);
+}
+
+int cmd_KEY_NEW(struct cli *cli)
+{
+	struct passphrase *passphrase = NULL;
+	struct err_text text = {""};
+	enum err e = key_prepare_folder(cli, &text);
+
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	e = setup_passphrase(cli, &passphrase,
+			     "Passphrase for the new key: ", &text);
+	if (!e)
+		e = make_key(cli, passphrase, &text);
+	passphrase_free(&passphrase);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	return key_emit(cli, cli->words[0]);
+}
+
+int cmd_KEY_SHOW(struct cli *cli)
+{
+	return key_emit(cli, cli->words[0]);
+}
+
+static void add_key(void *context, enum err outcome,
+		    const struct key_info *info)
+{
+	json_t *o;
+
+	if (!outcome || outcome == ERR_KEY_KIND) {
+		json_push(context, key_value(info));
+		return;
+	}
+	o = json_object();
+	json_put(o, "name", json_cstring(info->name));
+	json_put(o, "error", json_string(error_name(outcome)));
+	json_push(context, o);
+}
+
+static const char *locked_text(struct cli *cli, const json_t *row)
+{
+	const char *wrong = json_get_text(row, "error");
+
+	(void)cli;
+	return wrong[0]				 ? wrong
+	       : json_get_flag(row, "encrypted") ? "yes"
+						 : "no";
+}
+
+static void show_keys(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"NAME", "name", CELL_TEXT, NULL},
+		{"PUBLIC KEY", NULL, CELL_TEXT, public_text},
+		{"PASSPHRASE", NULL, CELL_TEXT, locked_text},
+	};
+
+	SHOW_ROWS(cli, list, COLUMNS);
+}
+
+int cmd_KEY_LIST(struct cli *cli)
+{
+	struct err_text text = {""};
+	json_t *list = json_array();
+	enum err e = keystore_list(cli->keys, add_key, list, &text);
+
+	if (e) {
+		json_decref(list);
+		return cli_fail_code(cli, e, text.text);
+	}
+	return cli_emit(cli, list, show_keys);
+}
+
+int cmd_KEY_PASSWD(struct cli *cli)
+{
+	struct passphrase *old = NULL, *fresh = NULL;
+	const char *file = cli_option(cli, "new-passphrase-file");
+	const char *name = cli->words[0];
+	struct err_text text = {""};
+	struct key_info info;
+	enum err e = any_info(cli, &info, name, &text);
+
+	if (!e && info.encrypted)
+		e = input_passphrase(cli, &old, "Old passphrase: ", false,
+				     &text);
+	/* What opened the key is not what shall open it from now on. */
+	if (old && !cli_option(cli, "passphrase-file"))
+		unsetenv(PASSPHRASE_ENVIRONMENT);
+	if (!e && !cli_flag(cli, "remove"))
+		e = file ? passphrase_from_pipe(&fresh, file, &text)
+			 : passphrase_obtain(&fresh, NULL,
+					     "New passphrase: ", true, &text);
+	if (fresh)
+		e = input_check_new_passphrase(cli, &fresh, &text);
+	if (!e)
+		e = keystore_passwd(cli->keys, name, old, fresh,
+				    KEY_COST_MODERATE, &text);
+	passphrase_free(&old);
+	passphrase_free(&fresh);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	return key_emit(cli, name);
+}
+
+static void show_log(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	printf("%s begins anew\n\nstart the node: it signs when the other "
+	       "validators have told what its key signed\n",
+	       json_get_text(o, "sign_log"));
+}
+
+int cmd_KEY_RECALL(struct cli *cli)
+{
+	char path[FILE_PATH_BYTES];
+	struct err_text text = {""};
+	json_t *o;
+	enum err e;
+
+	if (!cli_confirm(cli, "is every other machine that ran with this key "
+			      "stopped for good?"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "two that sign with one key are evidence "
+				     "against it: when no other one runs, "
+				     "confirm with --yes");
+	e = recall_begin_log(cli, path, &text);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	o = json_object();
+	json_put(o, "sign_log", json_cstring(path));
+	return cli_emit(cli, o, show_log);
+}
+
+static void show_seed(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	puts(json_get_text(o, "seed"));
+}
+
+/* The 32 bytes that the key is made of. */
+static enum err open_seed(struct cli *cli, const struct key_info *info,
+			  const struct passphrase *passphrase,
+			  uint8_t seed[SEED_BYTES], struct err_text *text)
+{
+	struct secret_key *key = NULL;
+	struct evm_key *evm = NULL;
+	enum err e;
+
+	_Static_assert(SEED_BYTES == EVM_SECRET_BYTES, "one room for both");
+	if (info->kind == KEY_SECP256K1) {
+		e = keystore_open_evm(&evm, cli->keys, info->name, passphrase,
+				      text);
+		if (!e)
+			evm_key_secret(evm, seed);
+		evm_key_free(&evm);
+		return e;
+	}
+	e = keystore_open(&key, cli->keys, info->name, passphrase, text);
+	if (!e)
+		secret_key_seed(key, seed);
+	secret_key_free(&key);
+	return e;
+}
+
+int cmd_KEY_EXPORT(struct cli *cli)
+{
+	struct passphrase *passphrase = NULL;
+	struct err_text text = {""};
+	uint8_t seed[SEED_BYTES];
+	struct key_info info;
+	json_t *o;
+	enum err e;
+
+	if (!cli_confirm(cli, "print the secret seed to stdout?"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "it prints a secret: confirm with --yes");
+	e = any_info(cli, &info, cli->words[0], &text);
+	if (!e && info.encrypted)
+		e = input_passphrase(cli, &passphrase, "Passphrase: ", false,
+				     &text);
+	if (!e)
+		e = open_seed(cli, &info, passphrase, seed, &text);
+	passphrase_free(&passphrase);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	o = key_value(&info);
+	json_put(o, "seed", json_hex(seed, sizeof(seed)));
+	secret_wipe(seed, sizeof(seed));
+	return cli_emit(cli, o, show_seed);
+}
+
+/* By both signatures: the address signs a text that names the account, and the
+ * account signs the transaction that holds it. */
+int cmd_KEY_LINK(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_LINK};
+	const char *name = cli_option(cli, "evm");
+	char words[CHAIN_LINK_TEXT_BYTES];
+	struct evm_key *evm = NULL;
+	struct public_key account;
+	struct hash genesis, digest;
+	uint64_t now_ms;
+	int failed;
+
+	if (!name)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--evm must name the key of the address; "
+				     "key new --evm makes one");
+	failed = cli_public_key(cli, cli->words[0], &account);
+	if (!failed)
+		failed = cli_network(cli, &genesis, &now_ms);
+	if (!failed)
+		failed = cli_open_evm_key(cli, name, &evm);
+	if (failed)
+		return failed;
+	evm_personal_digest(&digest, words,
+			    chain_link_text(words, &genesis, &account));
+	payload.link.address = *evm_key_address(evm);
+	evm_sign(&payload.link.signature, evm, &digest);
+	evm_key_free(&evm);
+	return cli_transact_show(cli, &payload);
+}

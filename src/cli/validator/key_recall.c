@@ -1,0 +1,62 @@
+/* A validator whose sign log was lost: what its key signed is asked of others,
+ * once its operator has said that nobody else signs with it. */
+#include "cli/validator/key_recall.h"
+
+#include "base/files.h"
+#include "cli/setup/data_dir.h"
+#include "consensus/consensus.h"
+#include "storage/datadir.h"
+#include "storage/signlog.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+/* One that is good is worth more than what others remember; a damaged one is
+ * kept for whoever looks into it. */
+static enum err make_way(const char *path,
+			 const struct signlog_identity *identity,
+			 struct err_text *text)
+{
+	char aside[FILE_PATH_BYTES + sizeof(".damaged")];
+	enum err e = signlog_check(path, identity, text);
+
+	if (e == ERR_OK)
+		return err_set(text, ERR_FILE_EXISTS,
+			       "%s is there and good: start the node, which "
+			       "finds out by itself whether it is an old copy",
+			       path);
+	if (e == ERR_NOT_FOUND)
+		return ERR_OK;
+	if (e != ERR_DATA_DAMAGED)
+		return e;
+	snprintf(aside, sizeof(aside), "%s.damaged", path);
+	return rename(path, aside) == 0
+		       ? ERR_OK
+		       : file_fail(text, errno, "rename", path);
+}
+
+enum err recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
+			  struct err_text *text)
+{
+	uint8_t record[CONSENSUS_LOST_BYTES];
+	struct signlog_identity identity;
+	struct data_lock *lock = NULL;
+	enum err e = file_path(path, cli->data_dir, "keys/sign.log");
+
+	if (!e && signlog_has_moved(path))
+		return err_set(text, ERR_KEY_MOVED, "validator export took it");
+	if (!e)
+		e = data_dir_identity(cli, &identity, text);
+	if (!e)
+		e = data_lock_take(&lock, cli->data_dir, text);
+	if (!e)
+		e = make_way(path, &identity, text);
+	consensus_lost_record(record);
+	if (!e)
+		e = signlog_create_with(path, &identity,
+					(struct bytes){record, sizeof(record)},
+					text);
+	data_lock_release(&lock);
+	return e;
+}

@@ -1,0 +1,86 @@
+/* The validators, now, next and before, and those who would be. */
+#include "cli/core/cli.h"
+
+#include "cli/core/epochs.h"
+#include "cli/core/render.h"
+#include "cli/validator/status.h"
+
+#include <string.h>
+
+static const char *change_text(struct cli *cli, const json_t *row)
+{
+	const char *next = json_get_text(row, "pending_weight");
+
+	(void)cli;
+	return strcmp(json_get_text(row, "weight"), next) ? show_thousands(next)
+							  : "";
+}
+
+/* Who can put another key in its place. */
+static const char *owner_text(struct cli *cli, const json_t *row)
+{
+	const char *owner = json_get_text(row, "owner");
+
+	return owner[0] ? show_account(cli, owner) : "";
+}
+
+static void show_validators(struct cli *cli, const json_t *result)
+{
+	static const struct column COLUMNS[] = {
+		{"VALIDATOR", "node_id", CELL_TEXT, NULL},
+		{"WEIGHT", "weight", CELL_NUMBER, NULL},
+		{"TO BE", NULL, CELL_NUMBER, change_text},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"SINCE EPOCH", "since_epoch", CELL_NUMBER, NULL},
+		{"VERSION", "protocol", CELL_NUMBER, NULL},
+		{"ONLINE", "online", CELL_FLAG, NULL},
+		{"LAST SIGNED", "last_signed_height", CELL_NUMBER, NULL},
+		{"OWNER", NULL, CELL_TEXT, owner_text},
+	};
+	/* Of who has signed nothing so far. */
+	static const struct column WITH_OTHERS[] = {
+		{"VALIDATOR", "node_id", CELL_TEXT, NULL},
+		{"WEIGHT", "weight", CELL_NUMBER, NULL},
+		{"TO BE", NULL, CELL_NUMBER, change_text},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"SINCE EPOCH", "since_epoch", CELL_NUMBER, NULL},
+		{"AT HEIGHT", "height", CELL_NUMBER, NULL},
+		{"DECLARED", "declared_ms", CELL_TIME, NULL},
+		{"OWNER", NULL, CELL_TEXT, owner_text},
+	};
+	const json_t *list = json_object_get(result, "validators");
+
+	if (cli_flag(cli, "pending") || cli_flag(cli, "candidates"))
+		SHOW_ROWS(cli, list, WITH_OTHERS);
+	else
+		SHOW_ROWS(cli, list, COLUMNS);
+	validator_status_show(cli, result);
+}
+
+int cmd_VALIDATORS(struct cli *cli)
+{
+	json_t *params, *result, *list;
+	int failed;
+
+	if (cli_flag(cli, "history") &&
+	    (cli_flag(cli, "pending") || cli_flag(cli, "candidates")))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "either --history, or --pending and "
+				     "--candidates");
+	if (cli_flag(cli, "history"))
+		return epochs_show(cli);
+	if (cli_option(cli, "limit"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--limit goes with --history");
+	params = json_object();
+	if (cli_flag(cli, "pending"))
+		json_put(params, "pending", json_true());
+	if (cli_flag(cli, "candidates"))
+		json_put(params, "candidates", json_true());
+	failed = cli_call(cli, "validator.list", params, &result);
+	if (failed || cli->format == FORMAT_TABLE)
+		return failed ? failed : cli_emit(cli, result, show_validators);
+	list = json_incref(json_object_get(result, "validators"));
+	json_decref(result);
+	return cli_emit(cli, list, show_validators);
+}
