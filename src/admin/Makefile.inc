@@ -1,56 +1,56 @@
 noinst_LIBRARIES += libadmin.a
 libadmin_a_SOURCES = \
-	src/admin/account_methods.c \
-	src/admin/action_json.c src/admin/action_json.h \
-	src/admin/action_methods.c \
 	src/admin/admin.h \
-	src/admin/alert_methods.c \
-	src/admin/anchor_methods.c \
-	src/admin/answer_events.c \
-	src/admin/answer_objects.c \
-	src/admin/answers.c src/admin/answers.h \
-	src/admin/backup_methods.c \
-	src/admin/chain_methods.c \
 	src/admin/client.c src/admin/client.h \
-	src/admin/commands.c src/admin/commands.h \
-	src/admin/conn.c \
-	src/admin/council_methods.c \
-	src/admin/ballot_lookup.c src/admin/ballot_lookup.h \
-	src/admin/delegate_methods.c \
-	src/admin/effects_json.c src/admin/effects_json.h \
-	src/admin/standing_methods.c \
-	src/admin/treasury_methods.c \
-	src/admin/delegation_methods.c \
-	src/admin/epoch_methods.c \
-	src/admin/event_pages.c \
-	src/admin/events.c \
-	src/admin/find_methods.c \
-	src/admin/genesis_json.h \
-	src/admin/governance_methods.c \
-	src/admin/json.c src/admin/json.h \
-	src/admin/json_file.c src/admin/json_file.h \
-	src/admin/list_methods.c \
-	src/admin/member_methods.c \
-	src/admin/member_names.c \
-	src/admin/metric_methods.c \
-	src/admin/rule_methods.c \
-	src/admin/names.c src/admin/names.h \
-	src/admin/node_methods.c \
-	src/admin/older.c src/admin/older.h \
-	src/admin/overview.c src/admin/overview.h \
-	src/admin/overview_methods.c \
-	src/admin/peercred.c src/admin/peercred.h \
-	src/admin/proof_methods.c \
-	src/admin/public.c src/admin/public.h \
-	src/admin/register_methods.c \
-	src/admin/rows.c src/admin/rows.h \
-	src/admin/rpc.c \
-	src/admin/server.c src/admin/server.h \
-	src/admin/state_methods.c src/admin/state_methods.h \
-	src/admin/submit.c \
-	src/admin/titles.c \
-	src/admin/validator_methods.c \
-	src/admin/values.h
+	src/admin/json/action_json.c src/admin/json/action_json.h \
+	src/admin/json/effects_json.c src/admin/json/effects_json.h \
+	src/admin/json/genesis_json.h \
+	src/admin/json/json.c src/admin/json/json.h \
+	src/admin/json/json_file.c src/admin/json/json_file.h \
+	src/admin/methods/account_methods.c \
+	src/admin/methods/action_methods.c \
+	src/admin/methods/alert_methods.c \
+	src/admin/methods/anchor_methods.c \
+	src/admin/methods/backup_methods.c \
+	src/admin/methods/ballot_lookup.c src/admin/methods/ballot_lookup.h \
+	src/admin/methods/chain_methods.c \
+	src/admin/methods/council_methods.c \
+	src/admin/methods/delegate_methods.c \
+	src/admin/methods/delegation_methods.c \
+	src/admin/methods/epoch_methods.c \
+	src/admin/methods/find_methods.c \
+	src/admin/methods/governance_methods.c \
+	src/admin/methods/list_methods.c \
+	src/admin/methods/member_methods.c \
+	src/admin/methods/member_names.c \
+	src/admin/methods/metric_methods.c \
+	src/admin/methods/node_methods.c \
+	src/admin/methods/overview_methods.c \
+	src/admin/methods/overview_text.c src/admin/methods/overview_text.h \
+	src/admin/methods/proof_methods.c \
+	src/admin/methods/register_methods.c \
+	src/admin/methods/rule_methods.c \
+	src/admin/methods/state_methods.c src/admin/methods/state_methods.h \
+	src/admin/methods/titles.c \
+	src/admin/methods/treasury_methods.c \
+	src/admin/methods/validator_methods.c \
+	src/admin/methods/values.h \
+	src/admin/methods/voter_methods.c \
+	src/admin/schema/commands.c src/admin/schema/commands.h \
+	src/admin/schema/event_fields.c \
+	src/admin/schema/result_objects.c \
+	src/admin/schema/results.c src/admin/schema/results.h \
+	src/admin/schema/unknown_name.c src/admin/schema/unknown_name.h \
+	src/admin/server/conn.c \
+	src/admin/server/deferred_reads.c src/admin/server/deferred_reads.h \
+	src/admin/server/event_pages.c \
+	src/admin/server/events.c \
+	src/admin/server/peercred.c src/admin/server/peercred.h \
+	src/admin/server/public.c src/admin/server/public.h \
+	src/admin/server/rows.c src/admin/server/rows.h \
+	src/admin/server/rpc.c \
+	src/admin/server/server.c src/admin/server/server.h \
+	src/admin/server/submit.c
 libadmin_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 EXTRA_DIST += src/admin/README.md
 

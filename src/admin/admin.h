@@ -11,7 +11,7 @@
 #ifndef BCAI_ADMIN_ADMIN_H
 #define BCAI_ADMIN_ADMIN_H
 
-#include "admin/older.h"
+#include "admin/server/deferred_reads.h"
 #include "base/bucket.h"
 #include "base/build_info.h"
 #include "base/bytes.h"

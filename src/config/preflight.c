@@ -1,6 +1,6 @@
 #include "config/preflight.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "config/alert_check.h"
 #include "crypto/keystore.h"

@@ -1,7 +1,7 @@
 /* The listening socket. Limits apply here, before any work for TLS. */
 #include "http/server.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "http/head.h"

@@ -1,7 +1,7 @@
 /* The methods of the admin socket below /api/, and /ready. */
 #include "http/server.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 
 /* Which of them the public may call is the admin server's decision. */
 enum err api_serve(struct request *r, struct err_text *text)

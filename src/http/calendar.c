@@ -1,5 +1,5 @@
 /* /api/calendar.ics: the coming votes, then the open ones (SPEC http 8). */
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "http/digest.h"
 #include "http/ical.h"
 

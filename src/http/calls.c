@@ -6,8 +6,8 @@
  */
 #include "http/calls.h"
 
-#include "admin/json.h"
-#include "admin/public.h"
+#include "admin/json/json.h"
+#include "admin/server/public.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"

@@ -1,7 +1,7 @@
 #include "http/console.h"
 
-#include "admin/json.h"
-#include "admin/public.h"
+#include "admin/json/json.h"
+#include "admin/server/public.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "http/assets.h"

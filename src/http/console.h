@@ -8,7 +8,7 @@
 #define BCAI_HTTP_CONSOLE_H
 
 #include "admin/client.h"
-#include "admin/commands.h"
+#include "admin/schema/commands.h"
 
 struct console;
 

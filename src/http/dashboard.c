@@ -1,6 +1,6 @@
 #include "http/dashboard.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "http/head.h"
 #include "http/ip.h"
 

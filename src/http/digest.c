@@ -1,6 +1,6 @@
 #include "http/digest.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 
 bool digest_claim(struct digest *d, const char *id)

@@ -1,7 +1,7 @@
 #include "http/event.h"
 
-#include "admin/json.h"
-#include "admin/names.h"
+#include "admin/json/json.h"
+#include "admin/schema/unknown_name.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 #ifndef BCAI_HTTP_EVENT_H
 #define BCAI_HTTP_EVENT_H
 
-#include "admin/public.h"
+#include "admin/server/public.h"
 #include "http/buffer.h"
 
 #define EVENT_TALLY	   ADMIN_EVENT_TYPES /* the listener's own type */

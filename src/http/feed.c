@@ -1,6 +1,6 @@
 #include "http/feed.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 

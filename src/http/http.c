@@ -1,7 +1,7 @@
 /* The listener's thread, and all that crosses to it from the node's. */
 #include "http/http.h"
 
-#include "admin/public.h"
+#include "admin/server/public.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/files.h"

@@ -1,6 +1,6 @@
 #include "http/ical.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* /api/feed.atom: what the present state has to tell (SPEC http 9). */
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "http/atom.h"

@@ -3,7 +3,7 @@
 
 #include "http/server.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "http/event.h"
 #include "http/schema.h"
 

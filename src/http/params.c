@@ -1,6 +1,6 @@
 #include "http/params.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "http/ip.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
 #ifndef BCAI_HTTP_PARAMS_H
 #define BCAI_HTTP_PARAMS_H
 
-#include "admin/commands.h"
+#include "admin/schema/commands.h"
 
 #include <jansson.h>
 

@@ -1,6 +1,6 @@
 #include "http/schema.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #ifndef BCAI_HTTP_SCHEMA_H
 #define BCAI_HTTP_SCHEMA_H
 
-#include "admin/answers.h"
+#include "admin/schema/results.h"
 
 #include <jansson.h>
 

@@ -3,7 +3,7 @@
 #ifndef BCAI_HTTP_SERVER_H
 #define BCAI_HTTP_SERVER_H
 
-#include "admin/commands.h"
+#include "admin/schema/commands.h"
 #include "base/lasting.h"
 #include "http/calls.h"
 #include "http/clients.h"

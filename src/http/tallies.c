@@ -1,6 +1,6 @@
 #include "http/tallies.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "crypto/keyed_uthash.h"

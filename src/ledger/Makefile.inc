@@ -31,7 +31,7 @@ EXTRA_DIST += src/ledger/README.md
 LEDGER_LIBS = libledger.a libconsensus.a libgovernance.a $(CRYPTO_LIBS)
 
 noinst_LIBRARIES += libgenesis.a
-libgenesis_a_SOURCES = src/admin/genesis_json.c src/admin/genesis_json.h
+libgenesis_a_SOURCES = src/admin/json/genesis_json.c src/admin/json/genesis_json.h
 GENESIS_LIBS = libgenesis.a $(LEDGER_LIBS)
 
 LEDGER_FIXTURE = tests/unit/ledger_fixture.c tests/unit/ledger_fixture.h

@@ -2,7 +2,7 @@
  * half open. */
 #include "node/state.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/libc.h"

@@ -9,7 +9,7 @@
  * into memory before the clock starts; one core works. Prints JSON: the seconds
  * it took, and how many batches, transactions and bytes of batches there are.
  */
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/clock.h"
 #include "base/files.h"
 #include "db/blockstore.h"

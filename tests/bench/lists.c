@@ -8,8 +8,8 @@
  * which others that use the machine do not change much; nothing here waits. */
 #include "admin/admin.h"
 #include "admin/client.h"
-#include "admin/json.h"
-#include "admin/rows.h"
+#include "admin/json/json.h"
+#include "admin/server/rows.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "db/ballot_index.h"

@@ -1,6 +1,6 @@
 /* Any bytes as the layout of actions, as the admin socket and the store hand
  * them in: what is accepted writes the same bytes again and has words. */
-#include "admin/action_json.h"
+#include "admin/json/action_json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 

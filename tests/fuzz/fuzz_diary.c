@@ -1,6 +1,6 @@
 /* One receiver's part of alerts.json: whatever it holds can be told, emptied
  * and stored again. */
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/assert.h"
 #include "node/notify/delivery_state.h"
 #include "node/notify/message.h"

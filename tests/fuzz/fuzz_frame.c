@@ -1,6 +1,6 @@
 /* Any JSON as a node's overview, drawn as `top` does: no line is wider than the
  * terminal, and none holds what a terminal would obey. */
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "cli/fleet/frame.h"

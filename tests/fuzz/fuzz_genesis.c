@@ -1,6 +1,6 @@
 /* Any bytes as canonical genesis and as JSON: what is accepted is
  * written as canonical bytes that are read as the same genesis. */
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 

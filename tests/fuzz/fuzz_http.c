@@ -1,6 +1,6 @@
 /* What the HTTP listener parses itself. Each line NAME=VALUE is tried as a
  * header, an argument and an address; all of it as a body and as a title. */
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/assert.h"
 #include "http/atom.h"
 #include "http/event.h"

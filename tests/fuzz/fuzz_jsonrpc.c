@@ -5,7 +5,7 @@
  * until the server has let go of it. Every line answered must be a JSON
  * object. */
 #include "admin/admin.h"
-#include "admin/overview.h"
+#include "admin/methods/overview_text.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "ledger/genesis.h"

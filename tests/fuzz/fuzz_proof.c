@@ -5,7 +5,7 @@
  *		or the record of a vote
  *	s	a stream of events follows
  *	u	an undo list follows */
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "admin/proven/compare.h"
 #include "admin/proven/proof.h"
 #include "admin/proven/proven.h"

@@ -4,8 +4,8 @@
 
 #include "admin/admin.h"
 #include "admin/client.h"
-#include "admin/json.h"
-#include "admin/peercred.h"
+#include "admin/json/json.h"
+#include "admin/server/peercred.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/limits.h"

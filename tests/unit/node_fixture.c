@@ -1,6 +1,6 @@
 #include "tests/unit/node_fixture.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "crypto/keystore.h"

@@ -7,7 +7,7 @@
  *        release get GENESIS DATA NAME          print a parameter in force
  *
  * Block by block the same is tried in every network: PLAN. */
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "tests/unit/ledger_fixture.h"

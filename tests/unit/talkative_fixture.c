@@ -2,7 +2,7 @@
 
 #include "tests/unit/ledger_fixture.h"
 
-#include "admin/overview.h"
+#include "admin/methods/overview_text.h"
 #include "governance/mainchain.h"
 #include "monitor/readings.h"
 

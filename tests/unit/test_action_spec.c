@@ -1,6 +1,6 @@
 /* --action SPEC: what people write, as they read it again; and what they are
  * told when it cannot be read. */
-#include "admin/action_json.h"
+#include "admin/json/action_json.h"
 #include "cli/signing/action_spec.h"
 
 #include "base/hex.h"

@@ -1,7 +1,7 @@
 /* Requests, lines, roles, submissions and connections of the admin socket. */
 #include "tests/unit/admin_fixture.h"
 
-#include "admin/server.h"
+#include "admin/server/server.h"
 
 #include <fcntl.h>
 #include <sys/resource.h>

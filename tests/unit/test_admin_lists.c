@@ -2,7 +2,7 @@
 #include "tests/unit/admin_fixture.h"
 #include "tests/unit/ledger_fixture.h"
 
-#include "admin/rows.h"
+#include "admin/server/rows.h"
 
 #define PROPOSALS 30u
 

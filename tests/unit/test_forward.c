@@ -2,7 +2,7 @@
 #include "tests/unit/node_fixture.h"
 
 #include "admin/client.h"
-#include "admin/json.h"
+#include "admin/json/json.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,4 +1,4 @@
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"

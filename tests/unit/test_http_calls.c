@@ -1,6 +1,6 @@
 /* The listener's calls, with this test as the node at the other end. */
-#include "admin/json.h"
-#include "admin/public.h"
+#include "admin/json/json.h"
+#include "admin/server/public.h"
 #include "http/calls.h"
 
 #include <setjmp.h>

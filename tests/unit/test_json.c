@@ -1,5 +1,5 @@
 /* JSON values made of text and numbers that come from outside. */
-#include "admin/json.h"
+#include "admin/json/json.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

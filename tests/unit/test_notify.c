@@ -1,5 +1,5 @@
 /* What a receiver is told and in which order, and what becomes of a title. */
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "node/notify/delivery_state.h"
 #include "node/notify/message.h"
 #include "node/notify/stale_alerts.h"

@@ -1,5 +1,5 @@
 /* The five lines, of nodes in every state. */
-#include "admin/overview.h"
+#include "admin/methods/overview_text.h"
 
 #include <math.h>
 #include <setjmp.h>

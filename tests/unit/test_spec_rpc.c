@@ -8,9 +8,9 @@
 #include "tests/unit/ledger_fixture.h"
 #include "tests/unit/talkative_fixture.h"
 
-#include "admin/action_json.h"
-#include "admin/answers.h"
-#include "admin/values.h"
+#include "admin/json/action_json.h"
+#include "admin/schema/results.h"
+#include "admin/methods/values.h"
 #include "admin/proven/proven.h"
 #include "base/hex.h"
 

@@ -1,9 +1,9 @@
 libadmin_a_SOURCES += \
 	src/admin/proven/accounts.c \
 	src/admin/proven/compare.c src/admin/proven/compare.h \
+	src/admin/proven/internal.h \
 	src/admin/proven/lacking.c \
 	src/admin/proven/members.c \
-	src/admin/proven/parts.h \
 	src/admin/proven/proof.c src/admin/proven/proof.h \
 	src/admin/proven/proposals.c \
 	src/admin/proven/proven.c src/admin/proven/proven.h \

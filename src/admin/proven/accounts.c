@@ -1,5 +1,5 @@
 /* Accounts and their delegations. */
-#include "admin/proven/parts.h"
+#include "admin/proven/internal.h"
 
 #include "governance/accounts.h"
 #include "ledger/ledger.h"

@@ -1,6 +1,6 @@
 #include "admin/proven/compare.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "governance/proposal.h"
 
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #ifndef BCAI_ADMIN_PROVEN_COMPARE_H
 #define BCAI_ADMIN_PROVEN_COMPARE_H
 
-#include "admin/answers.h"
+#include "admin/schema/results.h"
 #include "base/error.h"
 
 #include <jansson.h>

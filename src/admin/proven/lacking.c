@@ -2,7 +2,7 @@
  * word as much as a value would be. */
 #include "admin/proven/compare.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 
 #include <stdio.h>
 #include <string.h>

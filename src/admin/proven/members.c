@@ -1,5 +1,5 @@
 /* Members, their names, and the register. */
-#include "admin/proven/parts.h"
+#include "admin/proven/internal.h"
 
 #include <string.h>
 #include <strings.h>

@@ -1,6 +1,6 @@
 #include "admin/proven/proof.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "admin/proven/proven.h"
 #include "base/hex.h"
 #include "ledger/statetree.h"

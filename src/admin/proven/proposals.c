@@ -1,5 +1,5 @@
 /* Proposals, their tallies and their ballots. */
-#include "admin/proven/parts.h"
+#include "admin/proven/internal.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "admin/proven/parts.h"
+#include "admin/proven/internal.h"
 
 #include <stdio.h>
 #include <string.h>

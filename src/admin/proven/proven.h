@@ -5,7 +5,7 @@
 #ifndef BCAI_ADMIN_PROVEN_PROVEN_H
 #define BCAI_ADMIN_PROVEN_PROVEN_H
 
-#include "admin/commands.h"
+#include "admin/schema/commands.h"
 #include "governance/closed.h"
 #include "ledger/genesis.h"
 

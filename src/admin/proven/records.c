@@ -1,7 +1,7 @@
 /* Single records. The governance reads `A` and `G` only into a whole state, so
  * their layouts (SPEC governance 9, SPEC members 10) are read here. What a
  * later release adds at their ends is passed over. */
-#include "admin/proven/parts.h"
+#include "admin/proven/internal.h"
 
 #include "base/assert.h"
 #include "base/hex.h"

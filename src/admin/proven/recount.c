@@ -1,6 +1,6 @@
 #include "admin/proven/recount.h"
 
-#include "admin/proven/parts.h"
+#include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
 #include "base/arena.h"
 #include "base/hex.h"

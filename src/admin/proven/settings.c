@@ -1,5 +1,5 @@
 /* The network as a whole: its version, parameters, totals and council. */
-#include "admin/proven/parts.h"
+#include "admin/proven/internal.h"
 
 /* The version rises at a height, without any record changing. So the state
  * proves the least that it can be, which is what signing depends on. */

@@ -1,6 +1,6 @@
 #include "cli/bundle/scrub.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "backup/redact.h"
 #include "base/arena.h"
 #include "base/assert.h"

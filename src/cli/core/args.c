@@ -1,6 +1,6 @@
 #include "cli/core/cli.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/nearest.h"

@@ -1,15 +1,15 @@
 /* What every command of `bcai-gov` gets: its words and options, where to
  * print, and which node to ask.
  *
- * A command is one function named after its row in admin/commands.h; it
+ * A command is one function named after its row in admin/schema/commands.h; it
  * prints its result through cli_emit() and returns the exit code. Results go
  * to stdout and everything else to stderr. */
 #ifndef BCAI_CLI_CLI_H
 #define BCAI_CLI_CLI_H
 
 #include "admin/client.h"
-#include "admin/commands.h"
-#include "admin/json.h"
+#include "admin/json/json.h"
+#include "admin/schema/commands.h"
 #include "base/bytes.h"
 #include "base/files.h"
 

@@ -1,6 +1,6 @@
 #include "cli/core/csv.h"
 
-#include "admin/answers.h"
+#include "admin/schema/results.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/numeral.h"

@@ -1,6 +1,6 @@
 #include "cli/core/epochs.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/files.h"
 #include "base/hex.h"

@@ -1,6 +1,6 @@
 #include "cli/data/backup_verify.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "backup/pages.h"
 #include "backup/secrets.h"
 #include "base/arena.h"

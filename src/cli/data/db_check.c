@@ -1,6 +1,6 @@
 #include "cli/data/db_check.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "cli/data/history.h"
 #include "db/blockstore.h"

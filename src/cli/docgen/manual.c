@@ -1,6 +1,6 @@
 #include "cli/docgen/manual.h"
 
-#include "admin/commands.h"
+#include "admin/schema/commands.h"
 #include "config/version.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 #include "cli/docgen/reference.h"
 
 #include "admin/admin.h"
-#include "admin/answers.h"
-#include "admin/commands.h"
+#include "admin/schema/commands.h"
+#include "admin/schema/results.h"
 #include "base/error.h"
 #include "cli/docgen/manual.h"
 #include "cli/operate/grafana.h"
@@ -159,7 +159,7 @@ static void write_method(FILE *out, enum rpc_method_id id)
 static void write_rpc_head(FILE *out)
 {
 	fputs("# The admin socket\n\n"
-	      "Made from `src/admin/commands.h` and `src/admin/answer*.c` by "
+	      "Made from `src/admin/schema/commands.h` and `src/admin/answer*.c` by "
 	      "`make reference`.\n\n"
 	      "A Unix stream socket, JSON-RPC 2.0, one object a line, at most "
 	      "1 MiB a line. Many\nrequests may be on their way at once; "

@@ -1,6 +1,6 @@
 #include "cli/evm/chain_client.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/abi.h"

@@ -1,7 +1,7 @@
 #include "cli/fleet/fleet.h"
 
-#include "admin/overview.h"
-#include "admin/public.h"
+#include "admin/methods/overview_text.h"
+#include "admin/server/public.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "cli/fleet/roots.h"

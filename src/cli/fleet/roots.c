@@ -1,6 +1,6 @@
 #include "cli/fleet/roots.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /* Delegating: who else may vote with an account's power. */
 #include "cli/signing/sign.h"
 
-#include "admin/names.h"
+#include "admin/schema/unknown_name.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/params.h"

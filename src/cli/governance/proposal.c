@@ -1,7 +1,7 @@
 /* Proposals: listed, shown, and what is signed to bring them on their way. */
 #include "cli/governance/proposal.h"
 
-#include "admin/names.h"
+#include "admin/schema/unknown_name.h"
 #include "base/hex.h"
 #include "cli/core/date.h"
 #include "cli/core/input.h"

@@ -1,6 +1,6 @@
 #include "cli/load/latency.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 
 #include <stdio.h>

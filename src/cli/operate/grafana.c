@@ -1,6 +1,6 @@
 #include "cli/operate/grafana.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "monitor/rules.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* The node's metrics, as Prometheus reads them. */
 #include "cli/core/cli.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 
 static void show_nothing(struct cli *cli, const json_t *value)
 {

@@ -1,6 +1,6 @@
 #include "cli/core/cli.h"
 
-#include "admin/peercred.h"
+#include "admin/server/peercred.h"
 
 #include <poll.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* Waiting for a height, for a node to be synced, or for a proposal. */
 #include "cli/core/cli.h"
 
-#include "admin/names.h"
+#include "admin/schema/unknown_name.h"
 #include "base/clock.h"
 #include "cli/core/render.h"
 #include "governance/types.h"

@@ -1,7 +1,7 @@
 /* Answers about what happened, checked by receipts and certificates. */
 #include "cli/remote/internal.h"
 
-#include "admin/answers.h"
+#include "admin/schema/results.h"
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/core/epochs.h"

@@ -4,7 +4,7 @@
  *	 "seen": {GENESIS HASH: {"height": …, "epoch": …}}} */
 #include "cli/remote/internal.h"
 
-#include "admin/json_file.h"
+#include "admin/json/json_file.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -2,8 +2,8 @@
  */
 #include "cli/remote/internal.h"
 
+#include "admin/methods/state_methods.h"
 #include "admin/proven/compare.h"
-#include "admin/state_methods.h"
 #include "base/hex.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /* From a genesis hash to the validators of any epoch, and what they signed. */
 #include "cli/remote/internal.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
 #include "ledger/ledger.h"

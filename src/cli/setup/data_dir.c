@@ -1,6 +1,6 @@
 #include "cli/setup/data_dir.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/text.h"
 #include "cli/setup/setup.h"

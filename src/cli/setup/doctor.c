@@ -1,7 +1,7 @@
 /* What may be wrong with this node, and what to do. */
 #include "cli/setup/doctor.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "cli/core/render.h"

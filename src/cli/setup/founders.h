@@ -7,7 +7,7 @@
 #ifndef BCAI_CLI_FOUNDERS_H
 #define BCAI_CLI_FOUNDERS_H
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "crypto/sign.h"
 #include "ledger/genesis.h"
 #include "net/net.h"

@@ -2,7 +2,7 @@
  * made of it, and what a genesis says. Nothing here asks a node. */
 #include "cli/core/cli.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "cli/core/render.h"
 #include "cli/setup/accounts.h"

@@ -1,7 +1,7 @@
 /* A data directory for a new network, or for one whose genesis is at hand. */
 #include "cli/core/cli.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "cli/setup/accounts.h"

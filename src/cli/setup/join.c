@@ -2,7 +2,7 @@
  * its state from many (src/node/join). */
 #include "cli/core/cli.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "base/log.h"

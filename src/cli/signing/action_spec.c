@@ -1,7 +1,7 @@
 #include "cli/signing/action_spec.h"
 
-#include "admin/genesis_json.h"
-#include "admin/json.h"
+#include "admin/json/genesis_json.h"
+#include "admin/json/json.h"
 #include "base/hex.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/payload.h"

@@ -1,6 +1,6 @@
 #include "cli/signing/payload.h"
 
-#include "admin/action_json.h"
+#include "admin/json/action_json.h"
 #include "base/hex.h"
 #include "cli/core/render.h"
 #include "governance/members/members.h"

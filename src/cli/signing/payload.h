@@ -6,7 +6,7 @@
 #ifndef BCAI_CLI_PAYLOAD_H
 #define BCAI_CLI_PAYLOAD_H
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "governance/types.h"
 
 #include <stdio.h>

@@ -1,6 +1,6 @@
 #include "cli/signing/sign.h"
 
-#include "admin/action_json.h"
+#include "admin/json/action_json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hex.h"

@@ -1,7 +1,7 @@
 #include "cli/testnet/network.h"
 
-#include "admin/genesis_json.h"
-#include "admin/json_file.h"
+#include "admin/json/genesis_json.h"
+#include "admin/json/json_file.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"

@@ -1,6 +1,6 @@
 #include "cli/testnet/testchain.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/clock.h"
 #include "chain/values.h"
 #include "cli/evm/chain_client.h"

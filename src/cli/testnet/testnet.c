@@ -1,7 +1,7 @@
 /* A whole network on this machine, for trying things and for tests. */
 #include "cli/testnet/network.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/values.h"

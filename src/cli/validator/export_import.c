@@ -1,6 +1,6 @@
 #include "cli/validator/export_import.h"
 
-#include "admin/genesis_json.h"
+#include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"

@@ -8,7 +8,7 @@
 #ifndef BCAI_NODE_ARCHIVE_ARCHIVE_H
 #define BCAI_NODE_ARCHIVE_ARCHIVE_H
 
-#include "admin/older.h"
+#include "admin/server/deferred_reads.h"
 #include "node/archive/records.h"
 
 struct node;

@@ -1,7 +1,7 @@
 /* Whom to ask, by what peers say that they hold and by how they answered. */
 #include "node/archive/internal.h"
 
-#include "admin/public.h"
+#include "admin/server/public.h"
 #include "base/clock.h"
 #include "base/hex.h"
 

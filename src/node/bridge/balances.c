@@ -1,7 +1,7 @@
 /* What the treasury holds of the coin or of one token, at the latest block. */
 #include "node/bridge/mainchain.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/clock.h"
 #include "chain/abi.h"
 #include "chain/values.h"

@@ -1,6 +1,6 @@
 #include "node/bridge/effects.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/hex.h"
 #include "chain/abi.h"
 #include "chain/values.h"

@@ -7,7 +7,7 @@
  * that method leaves it out. */
 #include "node/bridge/mainchain.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/describe.h"

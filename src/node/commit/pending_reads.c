@@ -1,6 +1,6 @@
 #include "node/commit/pending_reads.h"
 
-#include "admin/older.h"
+#include "admin/server/deferred_reads.h"
 #include "base/clock.h"
 #include "node/state.h"
 

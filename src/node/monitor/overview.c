@@ -1,6 +1,6 @@
 #include "node/monitor/overview.h"
 
-#include "admin/overview.h"
+#include "admin/methods/overview_text.h"
 #include "base/arena.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"

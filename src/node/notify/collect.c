@@ -1,6 +1,6 @@
 #include "node/notify/collect.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/span.h"

@@ -1,6 +1,6 @@
 #include "node/notify/delivery_state.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/clock.h"
 #include "node/notify/message.h"
 

@@ -1,6 +1,6 @@
 #include "node/notify/message.h"
 
-#include "admin/json.h"
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 

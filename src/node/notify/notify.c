@@ -1,7 +1,7 @@
 #include "node/notify/notify.h"
 
-#include "admin/json.h"
-#include "admin/json_file.h"
+#include "admin/json/json.h"
+#include "admin/json/json_file.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"

@@ -1,0 +1,709 @@
+#include "admin/json/genesis_json.h"
+
+#include "base/arena.h"
+#include "base/files.h"
+#include "base/hex.h"
+#include "base/text.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <utf8proc.h>
+
+#define UTF8_BYTES_MAX 4   /* of one character */
+#define WORD_BYTES     128 /* the longest string a genesis has any use for */
+
+/* ---- A pull parser with a sticky error ---- */
+
+struct parser {
+	const char *at;
+	const char *end;
+	const char *origin;
+	unsigned int line;
+	enum err err;
+	struct err_text *text;
+};
+
+static void parser_init(struct parser *p, struct bytes input,
+			const char *origin, struct err_text *text)
+{
+	p->at = (const char *)input.data;
+	p->end = p->at + input.size;
+	p->origin = origin;
+	p->line = 1;
+	p->err = ERR_OK;
+	p->text = text;
+}
+
+__attribute__((format(printf, 2, 3))) static void fail(struct parser *p,
+						       const char *format, ...)
+{
+	char why[ERR_TEXT_BYTES];
+	va_list args;
+
+	if (p->err)
+		return;
+	va_start(args, format);
+	vsnprintf(why, sizeof(why), format, args);
+	va_end(args);
+	p->err = err_set(p->text, ERR_GENESIS, "%s:%u: %s", p->origin, p->line,
+			 why);
+}
+
+/* The next byte that is not space; NUL at the end and after an error. */
+static char peek(struct parser *p)
+{
+	while (!p->err && p->at < p->end) {
+		if (*p->at == '\n')
+			p->line++;
+		else if (*p->at != ' ' && *p->at != '\t' && *p->at != '\r')
+			return *p->at;
+		p->at++;
+	}
+	return '\0';
+}
+
+static void expect(struct parser *p, char c)
+{
+	if (peek(p) == c && c != '\0')
+		p->at++;
+	else if (p->at == p->end)
+		fail(p, "'%c' expected, but the file ends", c);
+	else if (*p->at == '/' || *p->at == '#')
+		fail(p, "'%c' expected; JSON has no comments", c);
+	else if (c != ',' && c != ':' && (*p->at == '}' || *p->at == ']'))
+		fail(p, "'%c' expected; is there a comma too many?", c);
+	else
+		fail(p, "'%c' expected", c);
+}
+
+/* "\uXXXX" at p->at; 0 for anything else. */
+static int32_t read_unit(struct parser *p)
+{
+	uint8_t unit[2];
+
+	if (p->end - p->at < 6 || memcmp(p->at, "\\u", 2) != 0 ||
+	    !hex_decode(unit, 2, p->at + 2, 4))
+		return 0;
+	p->at += 6;
+	return unit[0] << 8 | unit[1];
+}
+
+/* The code point of the escape at p->at. */
+static int32_t read_escape(struct parser *p)
+{
+	int32_t code;
+
+	if (p->end - p->at > 1 && memchr("\"\\/", p->at[1], 3)) {
+		p->at += 2;
+		return p->at[-1];
+	}
+	code = read_unit(p);
+	if (code >= 0xd800 && code < 0xdc00) {
+		int32_t low = read_unit(p) - 0xdc00;
+
+		if (low >= 0 && low < 0x400)
+			return 0x10000 + ((code - 0xd800) << 10) + low;
+	}
+	if (code < 0x20 || !utf8proc_codepoint_valid(code))
+		fail(p, "no text here needs that escape");
+	return code;
+}
+
+static void read_string(struct parser *p, char out[WORD_BYTES])
+{
+	size_t size = 0;
+
+	expect(p, '"');
+	while (!p->err && p->at < p->end && *p->at != '"') {
+		if (size + UTF8_BYTES_MAX >= WORD_BYTES)
+			fail(p, "a text longer than anything here may be");
+		else if ((unsigned char)*p->at < 0x20)
+			fail(p, "a control character in a text");
+		else if (*p->at == '\\')
+			size += (size_t)utf8proc_encode_char(
+				read_escape(p), (uint8_t *)out + size);
+		else
+			out[size++] = *p->at++;
+	}
+	out[size] = '\0';
+	if (!p->err && p->at == p->end)
+		fail(p, "a text without end");
+	p->at += p->err ? 0 : 1;
+}
+
+static uint64_t read_number(struct parser *p)
+{
+	char word[WORD_BYTES];
+	uint64_t value = 0;
+	size_t size = 0;
+
+	if (peek(p) == '"') {
+		read_string(p, word);
+		size = strlen(word);
+	} else {
+		while (p->at < p->end && *p->at >= '0' && *p->at <= '9' &&
+		       size < WORD_BYTES - 1)
+			word[size++] = *p->at++;
+		word[size] = '\0';
+	}
+	if (!decimal_parse(&value, (struct bytes){(const uint8_t *)word, size},
+			   0))
+		fail(p, "a whole number below 2^64 expected");
+	return value;
+}
+
+static void read_key(struct parser *p, struct public_key *key)
+{
+	char word[WORD_BYTES];
+
+	read_string(p, word);
+	if (!hex_decode(key->b, PUBLIC_KEY_BYTES, word, strlen(word)))
+		fail(p, "a key of 64 hexadecimal digits expected");
+}
+
+/* The next member of an object, up to its value; false at the object's end.
+ * Starts with *first true. */
+static bool next_member(struct parser *p, bool *first, char name[WORD_BYTES])
+{
+	if (*first)
+		expect(p, '{');
+	if (peek(p) == '}') {
+		p->at++;
+		return false;
+	}
+	if (!*first)
+		expect(p, ',');
+	*first = false;
+	read_string(p, name);
+	expect(p, ':');
+	return !p->err;
+}
+
+static bool next_element(struct parser *p, bool *first)
+{
+	if (*first)
+		expect(p, '[');
+	if (peek(p) == ']') {
+		p->at++;
+		return false;
+	}
+	if (!*first)
+		expect(p, ',');
+	*first = false;
+	return !p->err;
+}
+
+/* Which of the words it is; sets its bit in `seen`. */
+static size_t find_member(struct parser *p, unsigned int *seen,
+			  const char *const *words, size_t count,
+			  const char *name)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (strcmp(words[i], name) != 0)
+			continue;
+		if (*seen & 1u << i)
+			fail(p, "\"%s\" twice", name);
+		*seen |= 1u << i;
+		return i;
+	}
+	fail(p, "\"%s\" has no meaning here", name);
+	return count;
+}
+
+static void require(struct parser *p, unsigned int seen,
+		    const char *const *words, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (!(seen & 1u << i))
+			fail(p, "\"%s\" is missing", words[i]);
+	}
+}
+
+/* 0 or 1. */
+static bool read_flag(struct parser *p)
+{
+	uint64_t v = read_number(p);
+
+	if (!p->err && v > 1)
+		fail(p, "0 or 1 expected");
+	return v == 1;
+}
+
+/* ---- The genesis ---- */
+
+/* A validator or an account. */
+struct entry {
+	char name[WORD_BYTES];
+	struct public_key key;
+	uint64_t number[2]; /* weight; or stake and reputation */
+	bool excluded;
+};
+
+/* Members in this order: key, the numbers; and optional ones: name, and for
+ * accounts whether it is excluded. */
+static void read_entry(struct parser *p, struct entry *e,
+		       const char *const *words, size_t numbers, size_t count)
+{
+	char word[WORD_BYTES];
+	unsigned int seen = 0;
+	bool first = true;
+
+	e->name[0] = '\0';
+	e->excluded = false;
+	while (next_member(p, &first, word)) {
+		size_t i = find_member(p, &seen, words, count, word);
+
+		if (p->err)
+			return;
+		if (i == 0)
+			read_key(p, &e->key);
+		else if (i <= numbers)
+			e->number[i - 1] = read_number(p);
+		else if (i == numbers + 1)
+			read_string(p, e->name);
+		else
+			e->excluded = read_flag(p);
+	}
+	require(p, seen, words, numbers + 1);
+}
+
+/* An error of the genesis itself gets the place added. */
+static void adopt(struct parser *p, enum err err, const struct err_text *why)
+{
+	if (err)
+		fail(p, "%.200s", why->text);
+}
+
+static void read_validators(struct parser *p, struct genesis *g)
+{
+	static const char *const WORDS[] = {"key", "weight", "name"};
+	bool first = true;
+
+	while (next_element(p, &first)) {
+		struct err_text why;
+		struct entry e;
+
+		read_entry(p, &e, WORDS, 1, 3);
+		if (p->err)
+			return;
+		adopt(p,
+		      genesis_add_validator(g, &e.key, e.number[0], e.name,
+					    &why),
+		      &why);
+	}
+}
+
+static void read_accounts(struct parser *p, struct genesis *g)
+{
+	static const char *const WORDS[] = {"key", "stake", "reputation",
+					    "name", "excluded"};
+	bool first = true;
+
+	while (next_element(p, &first)) {
+		struct err_text why;
+		struct entry e;
+
+		read_entry(p, &e, WORDS, 2, 5);
+		if (p->err)
+			return;
+		adopt(p,
+		      genesis_add_account(g, &e.key, e.number[0], e.number[1],
+					  e.name, &why),
+		      &why);
+		if (!p->err && e.excluded)
+			genesis_exclude_account(g, g->account_count - 1);
+	}
+}
+
+static int by_bytes(const void *a, const void *b)
+{
+	return memcmp(a, b, PUBLIC_KEY_BYTES);
+}
+
+/* In any order; returns how many. */
+static uint32_t read_members(struct parser *p, const char *what,
+			     struct public_key *out, uint32_t max)
+{
+	uint32_t count = 0;
+	bool first = true;
+
+	while (next_element(p, &first)) {
+		if (count == max)
+			fail(p, "%s has at most %u members", what, max);
+		else
+			read_key(p, &out[count++]);
+	}
+	qsort(out, count, sizeof(*out), by_bytes);
+	return count;
+}
+
+static void read_registrars(struct parser *p, struct registrars *all)
+{
+	static const char *const WORDS[] = {"members", "threshold"};
+	uint64_t threshold = 0;
+	char word[WORD_BYTES];
+	unsigned int seen = 0;
+	bool first = true;
+
+	while (next_member(p, &first, word)) {
+		if (find_member(p, &seen, WORDS, 2, word) == 0)
+			all->count =
+				read_members(p, "the list of registrars",
+					     all->members, LIMIT_REGISTRARS);
+		else
+			threshold = read_number(p);
+	}
+	require(p, seen, WORDS, 2);
+	if (threshold > LIMIT_REGISTRARS)
+		fail(p, "registrars: a threshold above %u", LIMIT_REGISTRARS);
+	all->threshold = (uint32_t)threshold;
+}
+
+static void read_council(struct parser *p, struct genesis *g)
+{
+	static const char *const WORDS[] = {"members", "threshold",
+					    "threshold_delayed"};
+	uint64_t number[2] = {0, 0};
+	char word[WORD_BYTES];
+	unsigned int seen = 0;
+	bool first = true;
+
+	while (next_member(p, &first, word)) {
+		size_t i = find_member(p, &seen, WORDS, 3, word);
+
+		if (p->err)
+			return;
+		if (i == 0)
+			g->council.count =
+				read_members(p, "a council", g->council.members,
+					     LIMIT_COUNCIL);
+		else
+			number[i - 1] = read_number(p);
+	}
+	require(p, seen, WORDS, 3);
+	if (!p->err && (number[0] > LIMIT_COUNCIL || number[1] > LIMIT_COUNCIL))
+		fail(p, "council: a threshold above %u", LIMIT_COUNCIL);
+	g->council.threshold = (uint32_t)number[0];
+	g->council.threshold_delayed = (uint32_t)number[1];
+}
+
+static void read_parameters(struct parser *p, struct genesis *g)
+{
+	bool seen[GENESIS_PARAM_COUNT] = {false};
+	char word[WORD_BYTES];
+	bool first = true;
+
+	while (next_member(p, &first, word)) {
+		struct err_text why;
+		size_t index = genesis_param_find(word);
+		uint64_t value = read_number(p);
+
+		if (p->err)
+			return;
+		if (index == GENESIS_PARAM_COUNT) {
+			fail(p,
+			     "this release has no parameter \"%s\"; a later "
+			     "one may",
+			     word);
+			return;
+		}
+		if (seen[index])
+			fail(p, "\"%s\" twice", word);
+		seen[index] = true;
+		adopt(p, genesis_param_set(g, word, value, &why), &why);
+	}
+}
+
+static void read_chain_id(struct parser *p, struct genesis *g)
+{
+	char word[WORD_BYTES];
+
+	read_string(p, word);
+	if (strlen(word) > LIMIT_CHAIN_ID_BYTES)
+		fail(p, "chain_id: at most %u bytes", LIMIT_CHAIN_ID_BYTES);
+	else
+		memcpy(g->chain_id, word, strlen(word) + 1);
+}
+
+static void read_protocol(struct parser *p, struct genesis *g)
+{
+	uint64_t version = read_number(p);
+
+	if (version == 0 || version > UINT32_MAX)
+		fail(p, "protocol: a version from 1 on expected");
+	else
+		g->protocol = (uint32_t)version;
+}
+
+static void read_genesis(struct parser *p, struct genesis *g)
+{
+	static const char *const WORDS[] = {
+		"chain_id",   "time_ms", "validators", "accounts",
+		"parameters", "council", "protocol",   "registrars"};
+	char word[WORD_BYTES];
+	unsigned int seen = 0;
+	bool first = true;
+
+	while (next_member(p, &first, word)) {
+		switch (find_member(p, &seen, WORDS, 8, word)) {
+		case 0:
+			read_chain_id(p, g);
+			break;
+		case 1:
+			g->time_ms = read_number(p);
+			break;
+		case 2:
+			read_validators(p, g);
+			break;
+		case 3:
+			read_accounts(p, g);
+			break;
+		case 4:
+			read_parameters(p, g);
+			break;
+		case 5:
+			read_council(p, g);
+			break;
+		case 6:
+			read_protocol(p, g);
+			break;
+		case 7:
+			read_registrars(p, &g->registrars);
+			break;
+		}
+	}
+	require(p, seen, WORDS, 4);
+	if (peek(p) != '\0' || p->at != p->end)
+		fail(p, "something behind the end");
+}
+
+static enum err parse_plain(struct genesis *g, struct bytes json,
+			    const char *origin, struct err_text *text)
+{
+	struct err_text why;
+	struct parser p;
+	enum err err;
+
+	parser_init(&p, json, origin, text);
+	read_genesis(&p, g);
+	if (p.err)
+		return p.err;
+	err = genesis_check(g, &why);
+	if (err)
+		return err_set(text, err, "%s: %.200s", origin, why.text);
+	return ERR_OK;
+}
+
+enum err genesis_json_parse(struct genesis *g, struct bytes json,
+			    const char *origin, struct err_text *text)
+{
+	char *plain;
+	enum err err;
+
+	if (text_is_plain(json))
+		return parse_plain(g, json, origin, text);
+	if (text_decode(&plain, json, origin, NULL, text))
+		return ERR_GENESIS;
+	err = parse_plain(g,
+			  (struct bytes){(const uint8_t *)plain, strlen(plain)},
+			  origin, text);
+	free(plain);
+	return err;
+}
+
+enum err genesis_json_read(struct genesis *g, const char *path,
+			   struct err_text *text)
+{
+	uint8_t *data;
+	size_t size;
+	enum err err = file_read_once(&data, &size, path,
+				      GENESIS_FILE_BYTES_MAX, text);
+
+	if (err)
+		return err;
+	err = genesis_json_parse(g, (struct bytes){data, size}, path, text);
+	free(data);
+	return err;
+}
+
+/* ---- Writing ---- */
+
+struct page {
+	char *data; /* Owned. */
+	size_t size;
+	size_t room;
+};
+
+__attribute__((format(printf, 2, 3))) static void put(struct page *page,
+						      const char *format, ...)
+{
+	va_list args;
+	int size;
+
+	if (page->room - page->size < 512) {
+		page->room = page->room + page->room / 2 + 4096;
+		page->data = mem_resize(page->data, page->room);
+	}
+	va_start(args, format);
+	size = vsnprintf(page->data + page->size, page->room - page->size,
+			 format, args);
+	va_end(args);
+	page->size += (size_t)size;
+}
+
+static const char *comma(uint32_t index)
+{
+	return index == 0 ? "" : ",";
+}
+
+/* Without later ones that have their default, so that releases which do not
+ * know them can read it. */
+static void put_parameters(struct page *page, const struct genesis *g)
+{
+	put(page, "\"parameters\": {");
+	for (uint32_t i = 0; i < GENESIS_PARAM_COUNT; i++) {
+		struct governance_param_info info;
+
+		if (genesis_param_is_left_out(g, i))
+			continue;
+		genesis_param_info(&info, i);
+		put(page, "%s\n \"%s\": \"%" PRIu64 "\"", comma(i), info.name,
+		    genesis_param_get(g, i));
+	}
+	put(page, "},\n");
+}
+
+static void put_validators(struct page *page, const struct genesis *g)
+{
+	put(page, "\"validators\": [");
+	for (uint32_t i = 0; i < g->validator_count; i++) {
+		const struct genesis_validator *v = &g->validators[i];
+		char key[2 * PUBLIC_KEY_BYTES + 1];
+
+		hex_encode(key, v->key.b, PUBLIC_KEY_BYTES);
+		put(page,
+		    "%s\n {\"name\": \"%s\", \"key\": \"%s\", "
+		    "\"weight\": \"%" PRIu64 "\"}",
+		    comma(i), v->name, key, v->weight);
+	}
+	put(page, "],\n");
+}
+
+static void put_members(struct page *page, const char *body,
+			const struct public_key *keys, uint32_t count)
+{
+	put(page, "\"%s\": {\"members\": [", body);
+	for (uint32_t i = 0; i < count; i++) {
+		char key[2 * PUBLIC_KEY_BYTES + 1];
+
+		hex_encode(key, keys[i].b, PUBLIC_KEY_BYTES);
+		put(page, "%s\n \"%s\"", comma(i), key);
+	}
+}
+
+/* A network without a council says nothing of it. */
+static void put_council(struct page *page, const struct council *c)
+{
+	if (c->count == 0)
+		return;
+	put_members(page, "council", c->members, c->count);
+	put(page,
+	    "],\n \"threshold\": \"%u\", "
+	    "\"threshold_delayed\": \"%u\"},\n",
+	    c->threshold, c->threshold_delayed);
+}
+
+static void put_registrars(struct page *page, const struct registrars *all)
+{
+	if (all->count == 0)
+		return;
+	put_members(page, "registrars", all->members, all->count);
+	put(page, "],\n \"threshold\": \"%u\"},\n", all->threshold);
+}
+
+/* Names have no control characters. */
+static void escape_name(char *out, const char *name)
+{
+	for (; *name; name++) {
+		if (*name == '"' || *name == '\\')
+			*out++ = '\\';
+		*out++ = *name;
+	}
+	*out = '\0';
+}
+
+static void put_accounts(struct page *page, const struct genesis *g)
+{
+	put(page, "\"accounts\": [");
+	for (uint32_t i = 0; i < g->account_count; i++) {
+		const struct genesis_account *a = &g->accounts[i];
+		char name[2 * LIMIT_NAME_BYTES + 1];
+		char key[2 * PUBLIC_KEY_BYTES + 1];
+
+		escape_name(name, genesis_account_name(g, i));
+		hex_encode(key, a->key.b, PUBLIC_KEY_BYTES);
+		put(page,
+		    "%s\n {\"name\": \"%s\", \"key\": \"%s\", "
+		    "\"stake\": \"%" PRIu64 "\", \"reputation\": \"%" PRIu64
+		    "\"%s}",
+		    comma(i), name, key, a->stake, a->reputation,
+		    a->excluded ? ", \"excluded\": 1" : "");
+	}
+	put(page, "]");
+}
+
+enum err genesis_json_write(const struct genesis *g, const char *path,
+			    struct err_text *text)
+{
+	struct page page = {NULL, 0, 0};
+	enum err err;
+
+	put(&page, "{\"chain_id\": \"%s\",\n\"time_ms\": \"%" PRIu64 "\",\n",
+	    g->chain_id, g->time_ms);
+	if (g->protocol != PROTOCOL_VERSION_FIRST)
+		put(&page, "\"protocol\": \"%" PRIu32 "\",\n", g->protocol);
+	put_parameters(&page, g);
+	put_validators(&page, g);
+	put_council(&page, &g->council);
+	put_registrars(&page, &g->registrars);
+	put_accounts(&page, g);
+	put(&page, "}\n");
+	err = file_replace(path, page.data, page.size, 0644, text);
+	free(page.data);
+	return err;
+}
+
+/* ---- Decimals ---- */
+
+bool decimal_parse(uint64_t *out, struct bytes text, unsigned int places)
+{
+	bool point = false;
+	bool digit = false;
+	uint64_t v = 0;
+	size_t i = 0;
+
+	for (; i < text.size; i++) {
+		unsigned int d = text.data[i] - (unsigned int)'0';
+
+		if (text.data[i] == '.' && digit && !point && places > 0) {
+			point = true;
+			digit = false;
+			continue;
+		}
+		if (d > 9 || (point && places == 0) ||
+		    __builtin_mul_overflow(v, 10u, &v) ||
+		    __builtin_add_overflow(v, d, &v))
+			return false;
+		digit = true;
+		places -= point;
+	}
+	for (; places > 0; places--) {
+		if (__builtin_mul_overflow(v, 10u, &v))
+			return false;
+	}
+	*out = v;
+	return digit;
+}

@@ -1,0 +1,187 @@
+/* Anchors, and how proposals ended as other chains can check it. */
+#include "admin/server/server.h"
+
+#include "admin/methods/values.h"
+#include "base/arena.h"
+#include "crypto/evm_word.h"
+#include "ledger/ledger.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static json_t *anchor_value(const struct chain_anchor_data *a,
+			    const char *state)
+{
+	json_t *o = json_object();
+
+	json_put(o, "height", json_u64(a->height));
+	json_put(o, "checkpoint", json_hash(&a->checkpoint));
+	json_put(o, "state_root", json_hash(&a->state_root));
+	json_put(o, "outcome_root", json_hash(&a->outcome_root));
+	json_put(o, "state", json_string(state));
+	return o;
+}
+
+static const char *anchor_state(const struct chain_anchor *a)
+{
+	if (a->settled.outcome == CHAIN_SKIPPED)
+		return "skipped";
+	if (a->settled.outcome != CHAIN_PENDING)
+		return "confirmed";
+	return a->certified ? "certified" : "signing";
+}
+
+static json_t *row_value(const struct governance *g,
+			 const struct chain_anchor *a)
+{
+	json_t *o = anchor_value(&a->data, anchor_state(a));
+
+	json_put(o, "signed",
+		 signed_value(g, governance_main_chain(g)->id, a->data.epoch,
+			      &a->signatures, false));
+	put_settled(o, &a->settled);
+	return o;
+}
+
+/* Without a main chain: what this node keeps for itself. */
+static uint64_t list_local(struct rpc_call *call, json_t *list, uint64_t at,
+			   uint32_t limit)
+{
+	const struct chain_settled nowhere = {.outcome = CHAIN_PENDING};
+	struct admin_local_anchor *rows = mem_alloc(limit * sizeof(*rows));
+	size_t count = call->server->backend->local_anchors(call->server->ctx,
+							    at, rows, limit);
+
+	for (size_t i = 0; i < count && i < limit; i++) {
+		const struct chain_anchor_data a = {
+			.height = rows[i].height,
+			.checkpoint = rows[i].checkpoint,
+			.state_root = rows[i].state_root,
+			.outcome_root = rows[i].outcome_root,
+		};
+		json_t *row = anchor_value(&a, "local");
+
+		json_put(row, "signed", json_null());
+		put_settled(row, &nowhere);
+		json_push(list, row);
+	}
+	free(rows);
+	return count > limit ? at + limit : 0;
+}
+
+/* Those of the state, newest first; a cursor is the place above the next. */
+static uint64_t list_anchors(struct rpc_call *call, json_t *list, uint64_t at,
+			     uint32_t limit)
+{
+	const struct governance *g = call_governance(call);
+	uint32_t count = governance_anchor_count(g);
+
+	if (!governance_main_chain(g))
+		return list_local(call, list, at, limit);
+	if (at == 0 || at > count)
+		at = count;
+	for (; at > 0 && json_array_size(list) < limit; at--)
+		json_push(list, row_value(g, governance_anchor_at(
+						     g, (uint32_t)at - 1)));
+	return at;
+}
+
+enum err rpc_ANCHOR_LIST_handler(struct rpc_call *call)
+{
+	uint32_t limit;
+	uint64_t at;
+	json_t *list;
+	enum err e = call_page(call, &limit, &at);
+
+	if (e)
+		return e;
+	list = json_array();
+	at = list_anchors(call, list, at, limit);
+	call->result = json_object();
+	json_put(call->result, "anchors", list);
+	json_put(call->result, "cursor", at ? json_u64(at) : json_null());
+	return ERR_OK;
+}
+
+enum err rpc_ANCHOR_STATUS_handler(struct rpc_call *call)
+{
+	json_t *list = json_array();
+
+	list_anchors(call, list, 0, 1);
+	call->result = json_array_size(list) > 0
+			       ? json_incref(json_array_get(list, 0))
+			       : json_object();
+	json_decref(list);
+	return ERR_OK;
+}
+
+/* --- Outcomes --- */
+
+/* The latest that stands on the chain; NULL for none. */
+static const struct chain_anchor *last_confirmed(const struct governance *g)
+{
+	for (uint32_t i = governance_anchor_count(g); i > 0; i--) {
+		const struct chain_anchor *a = governance_anchor_at(g, i - 1);
+
+		if (a->settled.outcome == CHAIN_EXECUTED)
+			return a;
+	}
+	return NULL;
+}
+
+static json_t *proof_value(const uint8_t payload[OUTCOME_PAYLOAD_BYTES],
+			   const struct hash *proof, uint32_t count)
+{
+	json_t *o = json_object(), *list = json_array();
+	struct reader r;
+	uint64_t state;
+
+	for (uint32_t i = 0; i < count; i++)
+		json_push(list, data_value(proof[i].b, HASH_BYTES));
+	/* SPEC main-chain 6: number, id, state, reason, end. */
+	reader_init(&r, payload, OUTCOME_PAYLOAD_BYTES);
+	read_lend(&r, 2 * EVM_WORD_BYTES);
+	state = word_read_u64(&r);
+	read_lend(&r, EVM_WORD_BYTES);
+	json_put(o, "payload", data_value(payload, OUTCOME_PAYLOAD_BYTES));
+	json_put(o, "proof", list);
+	json_put(o, "state", json_word(proposal_state_name((uint32_t)state)));
+	json_put(o, "ended_ms", json_u64(word_read_u64(&r)));
+	return o;
+}
+
+enum err rpc_OUTCOME_PROOF_handler(struct rpc_call *call)
+{
+	const struct governance *g = call_governance(call);
+	uint64_t height = call_number(call, "height", 0);
+	const struct chain_anchor *a =
+		height ? governance_anchor(g, height) : last_confirmed(g);
+	uint8_t payload[OUTCOME_PAYLOAD_BYTES];
+	struct hash proof[OUTCOME_PROOF_MAX], root;
+	uint32_t leaves = a ? governance_anchor_leaves(g, a->data.height) : 0;
+	const struct proposal *proposal;
+	uint32_t count;
+	enum err e = call_proposal(call, &proposal);
+
+	if (e)
+		return e;
+	if (height && !a)
+		return err_set(&call->text, ERR_UNKNOWN_BATCH,
+			       "no anchor has this height");
+	if (!a && governance_main_chain(g))
+		return err_set(&call->text, ERR_NOT_FOUND,
+			       "nothing is anchored yet");
+	if ((a && leaves == 0) ||
+	    !governance_outcome_prove(g, proposal->number, leaves, payload,
+				      proof, &count))
+		return err_set(&call->text, ERR_NOT_FOUND,
+			       a ? "it had not ended when that was anchored"
+				 : "it has not ended");
+	governance_outcome_root(g, &root);
+	call->result = proof_value(payload, proof, count);
+	json_put(call->result, "height",
+		 a ? json_u64(a->data.height) : json_null());
+	json_put(call->result, "outcome_root",
+		 json_hash(a ? &a->data.outcome_root : &root));
+	return ERR_OK;
+}

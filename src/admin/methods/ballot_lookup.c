@@ -1,0 +1,59 @@
+#include "admin/methods/ballot_lookup.h"
+
+#include "governance/closed.h"
+
+#include <string.h>
+
+#define FETCH_RETRY_MS 50u
+
+enum err call_ballots_ready(struct rpc_call *call, uint32_t number)
+{
+	const struct admin_server *s = call->server;
+	enum err e =
+		governance_closed(call_governance(call), number)
+			? s->backend->closed_ready(s->ctx, number, &call->text)
+			: ERR_OK;
+
+	if (e)
+		call->retry_after_ms = FETCH_RETRY_MS;
+	return e;
+}
+
+static enum err read_stored(const struct admin_server *s,
+			    struct ballot_record *out, struct admin_bytes *raw,
+			    uint32_t number, uint32_t account)
+{
+	struct governance_key key;
+	enum err e;
+
+	governance_key_ballot(&key, number, account);
+	e = s->backend->state_record(s->ctx, (struct bytes){key.data, key.size},
+				     raw);
+	return e ? e
+		 : ballot_record_read(out,
+				      (struct bytes){raw->data, raw->size});
+}
+
+enum err call_ballot(struct rpc_call *call, struct ballot_record *out,
+		     struct admin_bytes *raw, uint32_t number, uint32_t account)
+{
+	const struct governance *g = call_governance(call);
+	const struct governance_ballot *held =
+		governance_ballot_of(g, number, account, NULL);
+	enum err e;
+
+	memset(raw, 0, sizeof(*raw));
+	if (!held && !governance_closed(g, number))
+		return ERR_NOT_FOUND;
+	if (!held) {
+		e = call_ballots_ready(call, number);
+		return e ? e
+			 : read_stored(call->server, out, raw, number, account);
+	}
+	e = read_stored(call->server, out, raw, number, account);
+	if (e == ERR_NOT_FOUND ||
+	    (!e && (out->nonce != held->nonce || out->height != held->height)))
+		return call_await_store(call) ? ERR_NOT_READY
+					      : ERR_DATA_DAMAGED;
+	return e;
+}

@@ -1,0 +1,277 @@
+/* Who is a member, who let them in, and who has yet to vote. */
+#include "admin/methods/values.h"
+#include "admin/schema/unknown_name.h"
+#include "admin/server/rows.h"
+
+#include <string.h>
+
+/* Reading the clock costs more than passing over an account. */
+#define CLOCK_EVERY 64u
+
+static const struct register_act *invitation_act(const struct governance *g,
+						 uint32_t account)
+{
+	return governance_register_act(
+		g, governance_profile(g, account)->invited_by);
+}
+
+json_t *invitation_key_value(const struct governance *g, uint32_t account)
+{
+	return invitation_act(g, account)
+		       ? json_key(governance_key_at(g, account, 0))
+		       : json_null();
+}
+
+static json_t *member_value(const struct governance *g, uint32_t account)
+{
+	const struct member_profile *profile = governance_profile(g, account);
+	const struct register_act *act = invitation_act(g, account);
+	json_t *o = json_object();
+
+	put_account(o, "account", g, account);
+	json_put(o, "index", json_count(account));
+	json_put(o, "state",
+		 json_word(member_state_name(
+			 governance_member_state(g, account))));
+	json_put(o, "eligible",
+		 json_boolean(governance_account(g, account)->eligible));
+	json_put(o, "invitation", invitation_key_value(g, account));
+	put_account(o, "invited_by", g, act ? act->author : NO_ACCOUNT);
+	json_put(o, "invited_act", json_ordinal(profile->invited_by));
+	json_put(o, "expires_ms",
+		 json_time(act && !profile->joined_ms ? act->expires_ms : 0));
+	json_put(o, "joined_ms", json_time(profile->joined_ms));
+	json_put(o, "removed_act", json_ordinal(profile->removed_by));
+	return o;
+}
+
+/* --- All --- */
+
+struct filter {
+	uint32_t states; /* a bit for each */
+	const struct proposal *not_voted;
+	uint32_t inviter, guardian;
+	bool by_inviter, by_guardian;
+	char prefix[NAME_FOLDED_BYTES], part[NAME_FOLDED_BYTES];
+};
+
+static struct bytes text_bytes(const char *text)
+{
+	return (struct bytes){(const uint8_t *)text, strlen(text)};
+}
+
+static enum err take_states(struct rpc_call *call, uint32_t *states)
+{
+	const char *name = call_text(call, "state");
+
+	*states = ~(1u << MEMBER_OUTSIDE);
+	if (!name)
+		return ERR_OK;
+	for (uint32_t s = 0; member_state_name(s); s++) {
+		*states = 1u << s;
+		if (strcmp(member_state_name(s), name) == 0)
+			return ERR_OK;
+	}
+	return names_unknown(&call->text, ERR_RPC_PARAMS, "state", name,
+			     member_state_name);
+}
+
+static enum err take_folded(struct rpc_call *call, const char *name,
+			    char out[NAME_FOLDED_BYTES])
+{
+	const char *given = call_text(call, name);
+
+	if (!given || name_fold(out, text_bytes(given)))
+		return ERR_OK;
+	return err_set(&call->text, ERR_RPC_PARAMS,
+		       "\"%s\" cannot be part of a name", name);
+}
+
+/* The state forgets who could vote once a vote has ended. */
+static enum err take_vote(struct rpc_call *call, const struct proposal **out)
+{
+	uint64_t number = call_number(call, "not_voted", 0);
+
+	if (!json_object_get(call->params, "not_voted"))
+		return ERR_OK;
+	if (number <= UINT32_MAX)
+		*out = governance_proposal(call_governance(call),
+					   (uint32_t)number);
+	if (!*out)
+		return ERR_UNKNOWN_PROPOSAL;
+	if ((*out)->state != STATE_VOTING)
+		return err_set(
+			&call->text, ERR_NOT_VOTING,
+			"who has not voted is known while the vote is open");
+	return ERR_OK;
+}
+
+static enum err take_filter(struct rpc_call *call, struct filter *f)
+{
+	enum err e = take_states(call, &f->states);
+
+	if (!e)
+		e = take_folded(call, "prefix", f->prefix);
+	if (!e)
+		e = take_folded(call, "search", f->part);
+	if (!e)
+		e = take_vote(call, &f->not_voted);
+	if (!e)
+		e = call_account(call, "invited_by", &f->inviter,
+				 &f->by_inviter);
+	if (!e)
+		e = call_account(call, "guarded_by", &f->guardian,
+				 &f->by_guardian);
+	return e;
+}
+
+static bool is_among(uint32_t account, const uint32_t *list, uint32_t count)
+{
+	for (uint32_t i = 0; i < count; i++) {
+		if (list[i] == account)
+			return true;
+	}
+	return false;
+}
+
+static bool fits_name(const struct filter *f, const char *name)
+{
+	char folded[NAME_FOLDED_BYTES];
+
+	if (!f->prefix[0] && !f->part[0])
+		return true;
+	return name_fold(folded, text_bytes(name)) &&
+	       strncmp(folded, f->prefix, strlen(f->prefix)) == 0 &&
+	       strstr(folded, f->part);
+}
+
+static bool fits(const struct filter *f, const struct governance *g,
+		 uint32_t account)
+{
+	const struct member_profile *profile = governance_profile(g, account);
+	const struct register_act *act = invitation_act(g, account);
+
+	if (!(f->states >> governance_member_state(g, account) & 1))
+		return false;
+	if (f->not_voted && !vote_waits_for(g, f->not_voted->number, account))
+		return false;
+	if (f->by_inviter && (!act || !is_among(f->inviter, act->approvals,
+						act->approval_count)))
+		return false;
+	if (f->by_guardian &&
+	    !is_among(f->guardian, profile->guardians, profile->guardian_count))
+		return false;
+	return fits_name(f, governance_name(g, account));
+}
+
+/* The cursor is the next account's index, which never changes. */
+enum err rpc_MEMBER_LIST_handler(struct rpc_call *call)
+{
+	const struct governance *g = call_governance(call);
+	const uint32_t count = governance_account_count(g);
+	struct filter f = {.not_voted = NULL};
+	uint32_t limit;
+	uint64_t at;
+	json_t *list;
+	enum err e = call_page(call, &limit, &at);
+
+	if (!e)
+		e = take_filter(call, &f);
+	if (e)
+		return e;
+	rows_begin();
+	list = json_array();
+	while (at < count && json_array_size(list) < limit) {
+		if (fits(&f, g, (uint32_t)at))
+			json_push(list, member_value(g, (uint32_t)at));
+		if (++at % CLOCK_EVERY == 0 && call_is_late(call))
+			break;
+	}
+	rows_end();
+	call->result = json_object();
+	json_put(call->result, "members", list);
+	json_put(call->result, "cursor",
+		 at < count ? json_u64(at) : json_null());
+	return ERR_OK;
+}
+
+/* --- One --- */
+
+static enum err take_member(struct rpc_call *call, uint32_t *account)
+{
+	const char *name = call_text(call, "name");
+	bool by_key;
+	enum err e = call_account(call, "account", account, &by_key);
+
+	if (by_key == (name != NULL))
+		return err_set(&call->text, ERR_RPC_PARAMS,
+			       "give either \"account\" or \"name\"");
+	if (!name)
+		return e;
+	e = governance_find_name(call_governance(call), account,
+				 text_bytes(name));
+	if (e == ERR_UNKNOWN_ACCOUNT && strlen(name) <= LIMIT_NAME_BYTES)
+		return err_set(&call->text, e, "no member is named \"%s\"",
+			       name);
+	return e;
+}
+
+static bool asks_by_former_key(const struct rpc_call *call, uint32_t account)
+{
+	struct public_key key;
+
+	return json_get_key(json_object_get(call->params, "account"), &key) &&
+	       !public_key_equal(
+		       &key, &governance_account(call_governance(call), account)
+				      ->key);
+}
+
+static json_t *guardians_value(const struct governance *g,
+			       const struct member_profile *profile)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < profile->guardian_count; i++) {
+		json_t *row = json_object();
+
+		put_account(row, "account", g, profile->guardians[i]);
+		json_push(list, row);
+	}
+	return list;
+}
+
+static json_t *pending_value(const struct governance *g,
+			     const struct member_profile *profile)
+{
+	const struct register_act *a =
+		governance_register_act(g, profile->last_pending);
+	json_t *list = json_array();
+
+	for (; a; a = governance_register_act(g, a->previous_pending))
+		json_push(list, register_act_value(g, a));
+	return list;
+}
+
+enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
+{
+	const struct governance *g = call_governance(call);
+	const struct member_profile *profile;
+	uint32_t account;
+	json_t *o;
+	enum err e = take_member(call, &account);
+
+	if (e)
+		return e;
+	profile = governance_profile(g, account);
+	o = member_value(g, account);
+	json_put(o, "former_key",
+		 json_boolean(asks_by_former_key(call, account)));
+	json_put(o, "registrar",
+		 json_boolean(governance_is_registrar(g, account)));
+	json_put(o, "guardians", guardians_value(g, profile));
+	json_put(o, "guardians_threshold",
+		 json_count(profile->guardian_threshold));
+	json_put(o, "acts", pending_value(g, profile));
+	call->result = o;
+	return ERR_OK;
+}

@@ -1,0 +1,86 @@
+/* Members' names beside their keys, in every answer alike. */
+#include "admin/json/action_json.h"
+#include "admin/methods/values.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define FIELD_BYTES 48
+
+json_t *name_value(const struct governance *g, uint32_t account)
+{
+	const char *name = governance_account(g, account)
+				   ? governance_name(g, account)
+				   : "";
+
+	return name[0] ? json_text(name, strlen(name)) : json_null();
+}
+
+static json_t *name_of_key(const struct governance *g, const json_t *value)
+{
+	struct public_key key;
+	uint32_t account;
+
+	return json_get_key(value, &key) &&
+			       governance_find_account(g, &account, &key)
+		       ? name_value(g, account)
+		       : json_null();
+}
+
+static void put_beside(json_t *o, const char *field, json_t *name)
+{
+	char beside[FIELD_BYTES] = "name";
+
+	if (strcmp(field, "account") != 0)
+		snprintf(beside, sizeof(beside), "%s_name%s", field,
+			 json_is_array(name) ? "s" : "");
+	json_put(o, beside, name);
+}
+
+void put_account(json_t *o, const char *field, const struct governance *g,
+		 uint32_t account)
+{
+	const struct governance_account *a = governance_account(g, account);
+
+	json_put(o, field, a ? json_key(&a->key) : json_null());
+	put_beside(o, field, name_value(g, account));
+}
+
+void put_accounts(json_t *o, const char *field, const struct governance *g,
+		  const uint32_t *accounts, uint32_t count)
+{
+	json_t *keys = json_array();
+
+	for (uint32_t i = 0; i < count; i++)
+		json_push(keys,
+			  json_key(&governance_account(g, accounts[i])->key));
+	json_put(o, field, keys);
+	put_name(o, field, g);
+}
+
+void put_name(json_t *o, const char *field, const struct governance *g)
+{
+	const json_t *value = json_object_get(o, field), *key;
+	json_t *names;
+	size_t i;
+
+	if (!value)
+		return;
+	names = json_is_array(value) ? json_array() : name_of_key(g, value);
+	json_array_foreach (value, i, key)
+		json_push(names, name_of_key(g, key));
+	put_beside(o, field, names);
+}
+
+json_t *named_actions_value(const struct governance *g,
+			    const struct action_list *actions)
+{
+	json_t *list = actions_value(actions), *action;
+	size_t i;
+
+	json_array_foreach (list, i, action) {
+		put_name(action, "account", g);
+		put_name(action, "members", g);
+	}
+	return list;
+}

@@ -1,0 +1,184 @@
+/* Blocks, transactions, receipts and checkpoints, as the node stored them. */
+#include "admin/server/server.h"
+
+#include "admin/json/json.h"
+#include "base/clock.h"
+#include "ledger/ledger.h"
+
+#include <stdlib.h>
+
+static enum err fetch_tx(struct rpc_call *call, struct admin_fetched *got,
+			 struct hash *id)
+{
+	call_hash(call, "tx", id);
+	return call_fetch(
+		call, got,
+		&(struct admin_need){.kind = ADMIN_NEED_TX, .tx = *id});
+}
+
+static enum err fetch_height(struct rpc_call *call, enum admin_need_kind kind,
+			     uint64_t height)
+{
+	const struct admin_need need = {.kind = kind, .height = height};
+	struct admin_fetched got;
+
+	return call_fetch(call, &got, &need);
+}
+
+enum err rpc_TX_GET_handler(struct rpc_call *call)
+{
+	struct admin_server *s = call->server;
+	struct admin_location at = {0};
+	struct admin_bytes raw = {NULL, 0};
+	struct hash id;
+	json_t *o;
+	struct admin_fetched got;
+	enum err e = fetch_tx(call, &got, &id);
+
+	if (!e)
+		e = s->backend->tx_location(s->ctx, &id, &at);
+	if (e)
+		return e;
+	o = json_object();
+	json_put(o, "tx", json_hash(&id));
+	json_put(o, "height", json_u64(at.height));
+	json_put(o, "index", json_count(at.index));
+	json_put(o, "result", json_outcome(at.code));
+	json_put(o, "proposal",
+		 at.proposal ? json_count(at.proposal) : json_null());
+	if (got.is_told)
+		json_put(o, "told_by", json_key(&got.told_by));
+	e = s->backend->tx_raw(s->ctx, &id, &raw);
+	json_put(o, "raw", e ? json_null() : json_hex(raw.data, raw.size));
+	free(raw.data);
+	call->result = o;
+	return ERR_OK;
+}
+
+static uint64_t checkpoint_in_ms(const struct admin_server *s)
+{
+	const struct ledger *l = s->backend->ledger(s->ctx);
+
+	return clock_span_ms(clock_wall_ms(), ledger_checkpoint_deadline_ms(l));
+}
+
+enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
+{
+	struct admin_server *s = call->server;
+	struct admin_bytes receipt = {NULL, 0};
+	struct hash id;
+	struct admin_fetched got;
+	enum err e = fetch_tx(call, &got, &id);
+
+	if (!e)
+		e = s->backend->receipt(s->ctx, &id, &receipt);
+	if (e)
+		return e;
+	call->result = json_object();
+	json_put(call->result, "tx", json_hash(&id));
+	json_put(call->result, "receipt", json_hex(receipt.data, receipt.size));
+	if (json_is_true(json_object_get(call->params, "when")))
+		json_put(call->result, "checkpoint_in_ms",
+			 json_u64(checkpoint_in_ms(s)));
+	free(receipt.data);
+	return ERR_OK;
+}
+
+/* By validators of the epoch that it is of. */
+static void put_signed(json_t *o, uint64_t weight, uint64_t total,
+		       const struct admin_signature *list, uint32_t count)
+{
+	json_t *weights = json_object(), *rows = json_array();
+
+	for (uint32_t i = 0; i < count; i++) {
+		json_t *row = json_object();
+
+		json_put(row, "node_id", json_key(&list[i].node_id));
+		json_put(row, "weight", json_u64(list[i].weight));
+		json_put(row, "signature",
+			 json_hex(list[i].signature.b, SIGNATURE_BYTES));
+		json_push(rows, row);
+	}
+	json_put(weights, "signed", json_u64(weight));
+	json_put(weights, "total", json_u64(total));
+	json_put(o, "weight", weights);
+	json_put(o, "signatures", rows);
+}
+
+static json_t *block_value(const struct admin_block *b)
+{
+	json_t *o = json_object(), *list = json_array();
+
+	json_put(o, "height", json_u64(b->height));
+	json_put(o, "hash", json_hash(&b->hash));
+	json_put(o, "parent", json_hash(&b->parent));
+	json_put(o, "epoch", json_u64(b->epoch));
+	json_put(o, "view", json_u64(b->view));
+	json_put(o, "time_ms", json_u64(b->time_ms));
+	json_put(o, "proposer", json_key(&b->proposer));
+	json_put(o, "payload_root", json_hash(&b->payload_root));
+	json_put(o, "batches", json_count(b->batch_count));
+	for (uint32_t i = 0; i < b->tx_count; i++) {
+		json_t *row = json_object();
+
+		json_put(row, "tx", json_hash(&b->txs[i].id));
+		json_put(row, "result", json_outcome(b->txs[i].code));
+		json_push(list, row);
+	}
+	json_put(o, "txs", list);
+	json_put(o, "final_height",
+		 b->final_height ? json_u64(b->final_height) : json_null());
+	put_signed(o, b->weight_signed, b->weight_total, b->signatures,
+		   b->signature_count);
+	return o;
+}
+
+enum err rpc_BLOCK_GET_handler(struct rpc_call *call)
+{
+	struct admin_server *s = call->server;
+	uint64_t height = call_number(call, "height", 0);
+	struct admin_block block = {.txs = NULL};
+	enum err e;
+
+	if (height == 0)
+		height = s->height;
+	e = fetch_height(call, ADMIN_NEED_BLOCK, height);
+	if (!e)
+		e = s->backend->block(s->ctx, height, &block);
+	if (!e)
+		call->result = block_value(&block);
+	free(block.txs);
+	free(block.signatures);
+	return e;
+}
+
+enum err rpc_CHECKPOINT_GET_handler(struct rpc_call *call)
+{
+	struct admin_server *s = call->server;
+	struct admin_checkpoint c = {.signatures = NULL};
+	uint64_t height = call_number(call, "height", 0);
+	enum err e = fetch_height(call, ADMIN_NEED_CHECKPOINT, height);
+	json_t *o;
+
+	if (!e)
+		e = s->backend->checkpoint(s->ctx, height, &c);
+	if (e) {
+		free(c.signatures);
+		return e;
+	}
+	o = json_object();
+	json_put(o, "height", json_u64(c.height));
+	json_put(o, "previous", json_u64(c.previous));
+	json_put(o, "time_ms", json_u64(c.time_ms));
+	json_put(o, "block_hash", json_hash(&c.block_hash));
+	json_put(o, "state_root", json_hash(&c.state_root));
+	json_put(o, "outcome_root", json_hash(&c.outcome_root));
+	json_put(o, "epoch", json_u64(c.epoch));
+	json_put(o, "digest", json_hash(&c.digest));
+	json_put(o, "certified", json_boolean(c.certified));
+	put_signed(o, c.weight_signed, c.weight_total, c.signatures,
+		   c.signature_count);
+	free(c.signatures);
+	call->result = o;
+	return ERR_OK;
+}

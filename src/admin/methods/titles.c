@@ -1,0 +1,66 @@
+/* A proposal's texts, from its record.
+ *
+ * A title shares that record with a description of up to 256 KiB, which lists
+ * and tallies should not read again and again. Such titles are remembered by
+ * the hash of both texts, so none is ever stale. */
+#include "admin/methods/values.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct known_title {
+	struct hash texts;
+	size_t size;
+	char title[LIMIT_TITLE_BYTES];
+};
+
+/* Only the loop's thread answers calls. */
+static struct known_title *slot_of(const struct proposal *p)
+{
+	static struct known_title slots[256];
+
+	return &slots[p->number % (sizeof(slots) / sizeof(slots[0]))];
+}
+
+static void remember(struct known_title *slot, const struct hash *texts,
+		     struct bytes title, struct bytes description)
+{
+	if (description.size <= LIMIT_SHORT_DESCRIPTION_BYTES ||
+	    title.size > sizeof(slot->title))
+		return;
+	slot->texts = *texts;
+	slot->size = title.size;
+	memcpy(slot->title, title.data, title.size);
+}
+
+void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
+	       bool with_description)
+{
+	struct known_title *slot = slot_of(p);
+	struct admin_bytes record = {NULL, 0};
+	struct bytes title, description;
+	struct governance_key key;
+	struct hash texts;
+
+	if (!with_description && hash_equal(&slot->texts, &p->text_hash)) {
+		json_put(o, "title", json_text(slot->title, slot->size));
+		return;
+	}
+	governance_key_texts(&key, p->number);
+	if (call->server->backend->state_record(
+		    call->server->ctx, (struct bytes){key.data, key.size},
+		    &record) ||
+	    texts_record_read(&title, &description,
+			      (struct bytes){record.data, record.size}))
+		title = description = (struct bytes){NULL, 0};
+	proposal_text_hash(&texts, title, description);
+	if (!hash_equal(&texts, &p->text_hash))
+		call_await_store(call);
+	json_put(o, "title", json_text(title.data, title.size));
+	if (with_description)
+		json_put(o, "description",
+			 json_text(description.data, description.size));
+	else
+		remember(slot, &texts, title, description);
+	free(record.data);
+}

@@ -1,0 +1,255 @@
+/* treasury.get: what the network owns, and what its votes have paid. */
+#include "admin/methods/values.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define BALANCES_MAX 8u /* of one chain in one answer */
+/* A cursor is the place of the chain, then the nonce above the next row. */
+#define NONCE_BITS 48
+#define NONCE_MASK ((UINT64_C(1) << NONCE_BITS) - 1)
+
+/* --- Payments --- */
+
+static const char *payment_state(enum chain_outcome outcome)
+{
+	switch (outcome) {
+	case CHAIN_EXECUTED:
+		return "executed";
+	case CHAIN_FAILED:
+		return "failed";
+	case CHAIN_CANCELLED:
+		return "cancelled";
+	case CHAIN_PENDING:
+	case CHAIN_SKIPPED:
+		break;
+	}
+	return "pending";
+}
+
+static json_t *payment(json_t *token, json_t *to, json_t *amount)
+{
+	json_t *o = json_object();
+
+	json_put(o, "token", token);
+	json_put(o, "to", to);
+	json_put(o, "amount", amount);
+	return o;
+}
+
+static json_t *argument(const json_t *decoded, size_t i)
+{
+	const json_t *list = json_object_get(decoded, "arguments");
+
+	return json_incref(json_object_get(json_array_get(list, i), "value"));
+}
+
+/* Judged by the call, so that a payment that was not proposed as a transfer is
+ * listed too. NULL: it pays nothing. */
+static json_t *payment_of(const struct admin_server *s,
+			  const struct chain_call *c,
+			  const struct chain_contracts *ours)
+{
+	json_t *d, *o = NULL;
+	const char *function;
+
+	if (!evm_address_equal(&c->target, &ours->treasury))
+		return u256_is_zero(&c->value)
+			       ? NULL
+			       : payment(json_null(), json_address(&c->target),
+					 json_u256(&c->value));
+	d = s->backend->decode_call(&c->target, c->data, ours);
+	function = json_get_text(d, "function");
+	if (strcmp(function, "sendNative") == 0)
+		o = payment(json_null(), argument(d, 0), argument(d, 1));
+	else if (strcmp(function, "sendToken") == 0)
+		o = payment(argument(d, 0), argument(d, 1), argument(d, 2));
+	json_decref(d);
+	return o;
+}
+
+static void put_batch(struct rpc_call *call, json_t *o,
+		      const struct chain_batch *b)
+{
+	json_put(o, "proposal", json_count(b->proposal));
+	put_title(call, o,
+		  governance_proposal(call_governance(call), b->proposal),
+		  false);
+	json_put(o, "chain", json_u64(b->chain));
+	json_put(o, "nonce", json_u64(b->nonce));
+	json_put(o, "made_ms", json_u64(b->made_ms));
+	json_put(o, "state", json_string(payment_state(b->settled.outcome)));
+	put_settled(o, &b->settled);
+}
+
+static enum err push_payments(struct rpc_call *call, json_t *list,
+			      const struct chain_state *chain, uint64_t nonce)
+{
+	const struct chain_batch *b =
+		governance_batch(call_governance(call), chain->id, nonce);
+	struct admin_bytes record = {NULL, 0};
+	struct action room[LIMIT_ACTIONS];
+	struct chain_call calls[LIMIT_ACTIONS];
+	struct action_list actions;
+	uint8_t *memory = NULL;
+	uint32_t count = 0;
+	enum err e;
+
+	if (b->proposal == 0)
+		return ERR_OK;
+	e = stored_actions(call, b->proposal, &record);
+	if (!e && !actions_read(&actions, room,
+				(struct bytes){record.data, record.size}))
+		e = ERR_DATA_DAMAGED;
+	if (!e)
+		count = chain_calls_of(&chain->contracts, &actions, b->pay_gas,
+				       calls, &memory);
+	for (uint32_t i = 0; i < count; i++) {
+		json_t *o =
+			payment_of(call->server, &calls[i], &chain->contracts);
+
+		if (!o)
+			continue;
+		put_batch(call, o, b);
+		json_push(list, o);
+	}
+	free(memory);
+	free(record.data);
+	return e;
+}
+
+/* Of `limit` chain batches at most; *cursor becomes 0 behind the last. */
+static enum err list_payments(struct rpc_call *call, json_t *list,
+			      uint64_t *cursor, uint32_t limit)
+{
+	const struct governance *g = call_governance(call);
+	uint32_t place = (uint32_t)(*cursor >> NONCE_BITS), looked = 0;
+	uint64_t above = *cursor ? *cursor & NONCE_MASK : NONCE_MASK;
+	enum err e = ERR_OK;
+
+	for (; place < governance_chain_count(g); place++, above = NONCE_MASK) {
+		const struct chain_state *c = governance_chain_at(g, place);
+
+		if (above > c->next_nonce)
+			above = c->next_nonce;
+		for (; !e && above > 0; above--, looked++) {
+			*cursor = (uint64_t)place << NONCE_BITS | above;
+			if (looked == limit || (looked && call_is_late(call)))
+				return ERR_OK;
+			e = push_payments(call, list, c, above - 1);
+		}
+	}
+	*cursor = 0;
+	return e;
+}
+
+/* --- Balances --- */
+
+struct tokens {
+	struct evm_address list[BALANCES_MAX]; /* zeros: the coin */
+	uint32_t count;
+};
+
+static void add_token(struct tokens *t, const struct evm_address *token)
+{
+	for (uint32_t i = 0; i < t->count; i++)
+		if (evm_address_equal(&t->list[i], token))
+			return;
+	if (t->count < BALANCES_MAX)
+		t->list[t->count++] = *token;
+}
+
+/* No chain tells which tokens an address holds: these are the ones known. */
+static void find_tokens(struct tokens *out, const struct chain_state *c,
+			const json_t *payments)
+{
+	struct evm_address token;
+	const json_t *row;
+	size_t i;
+
+	*out = (struct tokens){.count = 1};
+	add_token(out, &c->contracts.token);
+	json_array_foreach (payments, i, row) {
+		if (json_get_number(row, "chain") == c->id &&
+		    evm_address_parse(&token, json_get_text(row, "token")))
+			add_token(out, &token);
+	}
+}
+
+static json_t *problem_value(enum err e)
+{
+	if (e == ERR_OK)
+		return json_null();
+	if (e == ERR_NO_MAIN_CHAIN)
+		return json_string("no_end_point");
+	return json_string(e == ERR_RATE_LIMITED ? "budget" : "unreadable");
+}
+
+static enum err push_balance(struct rpc_call *call, json_t *list,
+			     uint64_t chain, const struct evm_address *token)
+{
+	const struct admin_server *s = call->server;
+	json_t *o;
+	enum err e = s->backend->balance(s->ctx, &o, chain, token);
+
+	if (e == ERR_BUSY)
+		call->fetching = true;
+	if (e)
+		return e;
+	json_put(o, "token",
+		 evm_address_is_zero(token) ? json_null()
+					    : json_address(token));
+	json_push(list, o);
+	return ERR_OK;
+}
+
+static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
+			   const json_t *payments)
+{
+	json_t *o = json_object(), *list = json_array();
+	enum err problem = ERR_OK;
+	struct tokens tokens;
+
+	find_tokens(&tokens, c, payments);
+	for (uint32_t i = 0; i < tokens.count; i++) {
+		enum err e = push_balance(call, list, c->id, &tokens.list[i]);
+
+		if (!problem)
+			problem = e;
+	}
+	json_put(o, "chain", json_u64(c->id));
+	json_put(o, "address", json_address(&c->contracts.treasury));
+	json_put(o, "balances", list);
+	json_put(o, "problem", problem_value(problem));
+	return o;
+}
+
+enum err rpc_TREASURY_GET_handler(struct rpc_call *call)
+{
+	const struct governance *g = call_governance(call);
+	json_t *o = json_object();
+	json_t *payments = json_array(), *chains = json_array();
+	uint64_t cursor = 0;
+	uint32_t limit;
+	enum err e = call_page(call, &limit, &cursor);
+
+	if (!e)
+		e = list_payments(call, payments, &cursor, limit);
+	for (uint32_t i = 0; !e && i < governance_chain_count(g); i++) {
+		const struct chain_state *c = governance_chain_at(g, i);
+
+		if (c->open)
+			json_push(chains, chain_value(call, c, payments));
+	}
+	json_put(o, "ledger", json_u64(governance_treasury(g)));
+	json_put(o, "deposits", json_u64(index_deposits(governance_index(g))));
+	json_put(o, "chains", chains);
+	json_put(o, "payments", payments);
+	json_put(o, "cursor", cursor ? json_u64(cursor) : json_null());
+	if (call->fetching) {
+		json_decref(o);
+		return ERR_BUSY;
+	}
+	call->result = o;
+	return e;
+}

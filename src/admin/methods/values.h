@@ -1,0 +1,140 @@
+/* What the answers about governance share. */
+#ifndef BCAI_ADMIN_VALUES_H
+#define BCAI_ADMIN_VALUES_H
+
+#include "admin/json/json.h"
+#include "admin/server/server.h"
+#include "governance/execute.h"
+#include "governance/mainchain.h"
+#include "governance/members/members.h"
+
+static inline const struct ledger *call_ledger(const struct rpc_call *call)
+{
+	return call->server->backend->ledger(call->server->ctx);
+}
+
+const struct governance *call_governance(const struct rpc_call *call);
+
+static inline json_t *json_word(const char *text)
+{
+	return json_string(text ? text : "unknown");
+}
+
+/* A time that is not set yet is null. */
+static inline json_t *json_time(uint64_t ms)
+{
+	return ms ? json_u64(ms) : json_null();
+}
+
+/* What counts from 1; 0 is null. */
+static inline json_t *json_ordinal(uint32_t number)
+{
+	return number ? json_count(number) : json_null();
+}
+
+/* --- member_names.c ---
+ * Beside the key `account` stands `name`, beside another key X stands X_name,
+ * and beside a list of keys X_names. NO_ACCOUNT gives nulls. */
+json_t *name_value(const struct governance *g, uint32_t account);
+void put_account(json_t *o, const char *field, const struct governance *g,
+		 uint32_t account);
+void put_accounts(json_t *o, const char *field, const struct governance *g,
+		  const uint32_t *accounts, uint32_t count);
+/* For a key or a list of keys that `o` may have already. */
+void put_name(json_t *o, const char *field, const struct governance *g);
+json_t *named_actions_value(const struct governance *g,
+			    const struct action_list *actions);
+
+/* --- member_methods.c, register_methods.c --- */
+/* The key of the invitation that made the account, or null. */
+json_t *invitation_key_value(const struct governance *g, uint32_t account);
+json_t *register_act_value(const struct governance *g,
+			   const struct register_act *a);
+/* The parts of that which the act's record alone settles. Its accounts stand
+ * between them, and the order is that of the columns in CSV. */
+void put_act_status(json_t *o, const struct register_act *a);
+void put_act_terms(json_t *o, const struct register_act *a);
+void put_act_timing(json_t *o, const struct register_act *a);
+void put_act_outcome(json_t *o, const struct register_act *a);
+
+/* --- titles.c --- */
+void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
+	       bool with_description);
+
+/* --- governance_methods.c --- */
+/* The parameter `proposal`. ERR_UNKNOWN_PROPOSAL. */
+enum err call_proposal(struct rpc_call *call,
+		       const struct proposal **out) MUST_USE;
+/* A row of proposal.list. */
+json_t *proposal_value(struct rpc_call *call, const struct proposal *p);
+json_t *tally_value(const struct governance *g, const struct proposal *p);
+/* The same from the proposal's record alone. */
+json_t *tally_value_of(const struct proposal *p, const struct power_sum *total);
+
+/* --- list_methods.c --- */
+/* The account a parameter names; *given says whether there is one. */
+enum err call_account(struct rpc_call *call, const char *name,
+		      uint32_t *account, bool *given) MUST_USE;
+/* The parameter `cursor` of a list of proposals, and the way back. */
+enum err call_place(struct rpc_call *call, struct index_place *place) MUST_USE;
+json_t *place_value(const struct index_place *place);
+/* Whether the account could still cast its first ballot. */
+bool vote_waits_for(const struct governance *g, uint32_t number,
+		    uint32_t account);
+/* For another row: a page has one at least, and ends when it takes long. */
+bool page_has_room(const struct rpc_call *call, const json_t *list,
+		   uint32_t limit);
+
+/* --- account_methods.c --- */
+json_t *lot_list_value(const struct stake_lot *lots, uint32_t count);
+json_t *lots_value(const struct governance *g, uint32_t account);
+json_t *participation_value(const struct governance *g,
+			    const struct governance_account *a);
+
+/* --- council_methods.c --- */
+/* Who vetoed the proposal, and why, and which act it ratifies. */
+void put_council(struct rpc_call *call, json_t *o, const struct proposal *p);
+
+/* --- action_methods.c --- */
+struct preview {
+	uint8_t *layout; /* Owned. */
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions;
+	struct execution x;
+};
+/* The actions that a call with the parameters of proposal.preview means;
+ * p->layout is the caller's, also after an error. */
+enum err take_preview(struct rpc_call *call, struct preview *p) MUST_USE;
+/* The layout of a proposal's actions; the caller frees its data. */
+enum err stored_actions(struct rpc_call *call, uint32_t proposal,
+			struct admin_bytes *out) MUST_USE;
+
+/* --- validator_methods.c --- */
+/* The address that a key's account has linked, or null. */
+json_t *linked_value(const struct governance *g, const struct public_key *key);
+/* What these actions would make of the validators, or null. */
+json_t *outlook_value(struct rpc_call *call, const struct action_list *actions);
+/* What a proposal with these actions makes, or made, of them, or null. */
+json_t *upshot_value(struct rpc_call *call, const struct proposal *p,
+		     const struct action_list *actions);
+
+/* --- chain_methods.c --- */
+/* "0x…", as EVM chains write bytes. */
+json_t *data_value(const void *data, size_t size);
+/* {weight, needed, validators}: of those whom the chain's gateway counts on in
+ * that epoch of its. */
+json_t *signed_value(const struct governance *g, uint64_t chain, uint64_t epoch,
+		     const struct chain_signatures *s, bool emergency);
+/* Why the chain refused the batch, in words as far as they are known. */
+void refusal_words(struct rpc_call *call, char out[ERR_TEXT_BYTES],
+		   const struct chain_batch *b);
+/* block, tx, relayer and fee_wei; nulls before it stands there. */
+void put_settled(json_t *o, const struct chain_settled *s);
+
+/* --- delegation_methods.c --- */
+/* Those that the account made. */
+json_t *delegations_value(const struct rpc_call *call, uint32_t account);
+/* How many lead to it, and the stake of those who made them. */
+json_t *received_value(const struct rpc_call *call, uint32_t account);
+
+#endif

@@ -1,0 +1,381 @@
+/* What a member asks about itself: its power, the votes that wait for it, and
+ * its ballot. */
+#include "admin/methods/ballot_lookup.h"
+
+#include "governance/delegates.h"
+#include "governance/standing.h"
+#include "ledger/ledger.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define STORE_RETRY_MS 20u
+
+static enum err take_account(struct rpc_call *call, uint32_t *account)
+{
+	bool given;
+
+	return call_account(call, "account", account, &given);
+}
+
+static json_t *obstacle_value(struct obstacle x)
+{
+	static const struct {
+		const char *why, *remedy;
+	} WORDS[] = {
+#define OBSTACLE_WORDS(symbol, name, remedy)                                   \
+	[OBSTACLE_##symbol] = {name, remedy},
+		OBSTACLES(OBSTACLE_WORDS)
+#undef OBSTACLE_WORDS
+	};
+	json_t *o;
+
+	if (x.kind == OBSTACLE_NONE)
+		return json_null();
+	o = json_object();
+	json_put(o, "why", json_string(WORDS[x.kind].why));
+	json_put(o, "remedy", json_string(WORDS[x.kind].remedy));
+	json_put(o, "until_ms", json_time(x.until_ms));
+	json_put(o, "stake", x.stake ? json_u64(x.stake) : json_null());
+	return o;
+}
+
+/* --- In one vote --- */
+
+/* An account's part in a vote of any state. */
+struct part {
+	const struct proposal *p;
+	struct standing standing;
+	bool has_voted;
+	struct ballot_record ballot;
+	struct admin_bytes raw; /* Owned, also after an error. */
+};
+
+/* When a vote ends its snapshot goes; only a ballot still tells of it. */
+static enum err find_part(struct rpc_call *call, struct part *out,
+			  const struct proposal *p, uint32_t account)
+{
+	const struct ballot_record *b = &out->ballot;
+	enum err e;
+
+	*out = (struct part){.p = p, .standing.total = p->total.power};
+	e = call_ballot(call, &out->ballot, &out->raw, p->number, account);
+	out->has_voted = e == ERR_OK;
+	if (proposal_is_open(p))
+		governance_standing(call_governance(call), &out->standing, p,
+				    account);
+	else if (out->has_voted)
+		out->standing.own = (struct power){
+			b->tokens, power_quadratic(b->tokens), b->reputation};
+	return e == ERR_NOT_FOUND ? ERR_OK : e;
+}
+
+static json_t *weight_value(const struct part *x, const struct power *power)
+{
+	return json_u128(tally_weight(&x->p->rules, &x->standing.total, power));
+}
+
+static json_t *power_value(const struct part *x, const struct power *power)
+{
+	json_t *o = json_object();
+
+	json_put(o, "stake", json_u64(power->tokens));
+	json_put(o, "weight", weight_value(x, power));
+	return o;
+}
+
+static json_t *ballot_value(const struct part *x)
+{
+	const struct ballot_record *b = &x->ballot;
+	json_t *o = power_value(x, &x->standing.own);
+
+	json_put(o, "choice", json_word(choice_name(b->choice)));
+	json_put(o, "reason", json_text(b->reason.data, b->reason.size));
+	json_put(o, "changes", json_count(b->changes));
+	json_put(o, "changes_left",
+		 json_count(x->standing.may_vote
+				    ? LIMIT_BALLOT_CHANGES - b->changes
+				    : 0));
+	json_put(o, "height", json_u64(b->height));
+	json_put(o, "nonce", json_u64(b->nonce));
+	return o;
+}
+
+static json_t *loans_value(const struct governance *g, const struct part *x)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < x->standing.loan_count; i++) {
+		const struct loan *loan = &x->standing.loans[i];
+		json_t *o = power_value(x, &loan->power);
+
+		put_account(o, "to", g, loan->delegate);
+		put_account(o, "carrier", g, loan->carrier);
+		json_put(o, "choice",
+			 loan->carrier == NO_ACCOUNT
+				 ? json_null()
+				 : json_word(choice_name(loan->choice)));
+		json_push(list, o);
+	}
+	return list;
+}
+
+static json_t *borrowed_value(const struct part *x)
+{
+	const struct standing *s = &x->standing;
+	struct power counted;
+	json_t *o;
+
+	if (!s->knows_borrowed)
+		return json_null();
+	tally_counted(&counted, &x->p->rules, &s->total, &s->borrowed);
+	o = power_value(x, &s->borrowed);
+	json_put(o, "counted", weight_value(x, &counted));
+	return o;
+}
+
+static json_t *standing_value(struct rpc_call *call, const struct part *x)
+{
+	const struct standing *s = &x->standing;
+	json_t *o = proposal_value(call, x->p);
+
+	json_put(o, "may_vote", json_boolean(s->may_vote));
+	json_put(o, "obstacle", obstacle_value(s->obstacle));
+	json_put(o, "own",
+		 proposal_is_open(x->p) || x->has_voted
+			 ? power_value(x, &s->own)
+			 : json_null());
+	json_put(o, "ballot", x->has_voted ? ballot_value(x) : json_null());
+	json_put(o, "lent", loans_value(call_governance(call), x));
+	json_put(o, "borrowed", borrowed_value(x));
+	return o;
+}
+
+static enum err find_standing(struct rpc_call *call, json_t **out,
+			      const struct proposal *p, uint32_t account)
+{
+	struct part part;
+	enum err e = find_part(call, &part, p, account);
+
+	*out = e ? json_null() : standing_value(call, &part);
+	free(part.raw.data);
+	return e;
+}
+
+/* In the vote that the call names; null when it names none. */
+static enum err find_named(struct rpc_call *call, json_t **out,
+			   uint32_t account)
+{
+	const struct proposal *p;
+	enum err e;
+
+	*out = json_null();
+	if (!json_object_get(call->params, "proposal"))
+		return ERR_OK;
+	e = call_proposal(call, &p);
+	return e ? e : find_standing(call, out, p, account);
+}
+
+/* --- voter.agenda --- */
+
+static enum err list_open(struct rpc_call *call, json_t *list, uint32_t account)
+{
+	static const struct index_query OPEN = {
+		.order = ORDER_CLOSING,
+		.states = 1u << STATE_SUBMITTED | 1u << STATE_VOTING,
+		.ascending = true,
+	};
+	const struct governance *g = call_governance(call);
+	struct index_place last, at;
+	struct index_walk walk;
+	uint32_t limit;
+	enum err e = call_limit(call, &limit);
+
+	if (!e)
+		e = call_place(call, &last);
+	if (e)
+		return e;
+	index_begin(&walk, governance_index(g), &OPEN, &last);
+	while (!e && index_next(&walk, &at)) {
+		json_t *row;
+
+		if (!page_has_room(call, list, limit)) {
+			json_put(call->result, "cursor", place_value(&last));
+			break;
+		}
+		e = find_standing(call, &row, governance_proposal(g, at.number),
+				  account);
+		json_push(list, row);
+		last = at;
+	}
+	return e;
+}
+
+enum err rpc_VOTER_AGENDA_handler(struct rpc_call *call)
+{
+	uint32_t account;
+	json_t *list, *named;
+	enum err e = take_account(call, &account);
+
+	if (!e)
+		e = find_named(call, &named, account);
+	if (e)
+		return e;
+	list = json_array();
+	call->result = json_object();
+	json_put(call->result, "votes", list);
+	json_put(call->result, "cursor", json_null());
+	if (json_is_null(named))
+		return list_open(call, list, account);
+	json_push(list, named);
+	return ERR_OK;
+}
+
+/* --- voter.power --- */
+
+static json_t *lent_value(const struct rpc_call *call, uint32_t account)
+{
+	uint64_t now_ms = ledger_last_block(call_ledger(call))->time_ms;
+	json_t *list = delegations_value(call, account), *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		uint32_t serial = (uint32_t)json_get_number(row, "serial");
+
+		json_put(row, "stake",
+			 json_u64(governance_lent_stake(call_governance(call),
+							account, serial,
+							now_ms)));
+	}
+	return list;
+}
+
+static json_t *entrusted_value(const struct governance *g, uint32_t account)
+{
+	struct delegate d = delegates_find(governance_delegates(g), account);
+	json_t *o = json_object();
+
+	json_put(o, "principals", json_count(d.principals));
+	json_put(o, "stake", json_u64(d.stake));
+	return o;
+}
+
+/* Stake may have left since, so the lots can exceed it. */
+static uint64_t undated_stake(uint64_t stake, const struct admin_matured *lots)
+{
+	for (uint32_t i = 0; i < lots->count; i++) {
+		if (lots->list[i].amount >= stake)
+			return 0;
+		stake -= lots->list[i].amount;
+	}
+	return stake;
+}
+
+enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
+{
+	const struct admin_server *s = call->server;
+	const struct governance *g = call_governance(call);
+	const struct governance_account *a;
+	struct admin_matured matured;
+	uint32_t account;
+	json_t *o, *vote;
+	enum err e = take_account(call, &account);
+
+	if (!e)
+		e = s->backend->matured(s->ctx, account, &matured);
+	if (!e)
+		e = find_named(call, &vote, account);
+	if (e)
+		return e;
+	a = governance_account(g, account);
+	o = call->result = json_object();
+	put_account(o, "account", g, account);
+	json_put(o, "eligible", json_boolean(a->eligible));
+	json_put(o, "obstacle",
+		 obstacle_value(governance_obstacle(g, account)));
+	json_put(o, "stake", json_u64(a->power.tokens));
+	json_put(o, "reputation", json_u64(a->power.reputation));
+	json_put(o, "locked", json_u64(a->locked));
+	json_put(o, "maturing", lots_value(g, account));
+	json_put(o, "min_stake",
+		 json_u64(governance_param_global(governance_params(g),
+						  PARAM_VOTE_MIN_STAKE)));
+	json_put(o, "lent", lent_value(call, account));
+	json_put(o, "borrowed", entrusted_value(g, account));
+	json_put(o, "vote", vote);
+	json_put(o, "undated",
+		 json_u64(undated_stake(a->power.tokens, &matured)));
+	json_put(o, "matured", lot_list_value(matured.list, matured.count));
+	return ERR_OK;
+}
+
+/* --- vote.get --- */
+
+static enum err find_in_block(struct hash *out, const struct admin_block *block,
+			      uint32_t account, uint64_t nonce)
+{
+	for (uint32_t i = 0; i < block->tx_count; i++) {
+		const struct admin_block_tx *tx = &block->txs[i];
+
+		if (tx->account == account && tx->nonce == nonce) {
+			*out = tx->id;
+			return ERR_OK;
+		}
+	}
+	return ERR_DATA_DAMAGED;
+}
+
+/* A ballot names its block and its nonce, and a nonce has one result. */
+static enum err find_tx(struct rpc_call *call, struct hash *out,
+			const struct ballot_record *b, uint32_t account)
+{
+	const struct admin_server *s = call->server;
+	const struct admin_need need = {.kind = ADMIN_NEED_BLOCK,
+					.height = b->height};
+	struct admin_block block = {.txs = NULL};
+	struct admin_fetched got;
+	enum err e = call_fetch(call, &got, &need);
+
+	if (!e)
+		e = s->backend->block(s->ctx, b->height, &block);
+	if (!e)
+		e = find_in_block(out, &block, account, b->nonce);
+	free(block.txs);
+	free(block.signatures);
+	if (e != ERR_NOT_FOUND)
+		return e;
+	call->retry_after_ms = STORE_RETRY_MS;
+	return err_set(&call->text, ERR_NOT_READY,
+		       "block %" PRIu64 " is not stored yet", b->height);
+}
+
+enum err rpc_VOTE_GET_handler(struct rpc_call *call)
+{
+	const struct proposal *p;
+	struct part part;
+	struct hash tx;
+	uint32_t account;
+	enum err e = take_account(call, &account);
+
+	if (!e)
+		e = call_proposal(call, &p);
+	if (e)
+		return e;
+	e = find_part(call, &part, p, account);
+	if (!e && !part.has_voted)
+		e = err_set(&call->text, ERR_NOT_FOUND,
+			    "the account has no ballot on proposal %" PRIu32,
+			    p->number);
+	if (!e)
+		e = find_tx(call, &tx, &part.ballot, account);
+	if (!e) {
+		call->result = ballot_value(&part);
+		json_put(call->result, "proposal", json_count(p->number));
+		put_account(call->result, "account", call_governance(call),
+			    account);
+		json_put(call->result, "tx", json_hash(&tx));
+	}
+	free(part.raw.data);
+	return e;
+}

@@ -1,0 +1,88 @@
+/* What the files of this folder share. A record that is lacking reads as one
+ * that is absent; whoever asked knows from `want` that the result is void. */
+#ifndef BCAI_ADMIN_PROVEN_PARTS_H
+#define BCAI_ADMIN_PROVEN_PARTS_H
+
+#include "admin/json/action_json.h"
+#include "admin/methods/values.h"
+#include "admin/proven/proven.h"
+#include "governance/members/records.h"
+#include "governance/records.h"
+
+/* --- records.c: without data, or false, for none --- */
+
+struct bytes records_get(const json_t *records, struct bytes key);
+struct bytes record_at(struct proven *s, const struct governance_key *key);
+struct bytes record_single(struct proven *s, uint8_t kind);
+struct bytes record_numbered(struct proven *s, uint8_t kind, uint64_t number);
+/* `good`: a record that is there was read. Returns that. */
+bool record_is_read(struct proven *s, bool good);
+
+/* What readers want of `G`. */
+struct totals {
+	uint32_t accounts;
+	struct power_sum eligible;
+	uint64_t treasury;
+	uint32_t epoch;
+	uint32_t proposals, council_acts, register_acts;
+};
+/* Zeros when it is lacking. */
+struct totals record_totals(struct proven *s);
+/* Of `settings`, which may be NULL, only the changes are set. */
+bool record_params(struct proven *s, struct governance_params *out,
+		   struct settings *settings);
+bool record_proposal(struct proven *s, struct proposal *out, uint64_t number);
+
+/* And of `A`. Bytes are lent by the record. */
+struct account_view {
+	uint32_t index;
+	struct public_key key;
+	bool excluded;
+	enum member_state standing;
+	uint64_t stake; /* mature */
+	uint64_t reputation, reputation_epoch;
+	uint64_t lot_count;
+	struct reader lots; /* at the first */
+	struct bytes name;  /* no data: the record does not say */
+	uint8_t former_count;
+	struct reader former; /* at the first */
+	struct member_profile profile;
+};
+bool record_account(struct proven *s, struct account_view *out, uint32_t index);
+/* By any key that it ever had. */
+bool record_account_of(struct proven *s, struct account_view *out,
+		       const json_t *key);
+/* Its key when there were so many proposals; for 0 its first. */
+json_t *account_key_then(const struct account_view *a, uint32_t proposals);
+
+/* --- accounts.c --- */
+
+/* Null for none. */
+json_t *current_key(struct proven *s, uint32_t index);
+json_t *current_keys(struct proven *s, const uint32_t *list, uint32_t count);
+json_t *account_name(struct proven *s, const struct account_view *a);
+bool account_is_eligible(struct proven *s, const struct account_view *a);
+bool counts_heads(const struct proven *s);
+
+/* --- members.c --- */
+
+void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
+		      const json_t *said);
+
+/* --- The rows of the table; see struct proven_method --- */
+
+typedef json_t *expectation(struct proven *s, const json_t *params,
+			    const json_t *said);
+/* accounts.c */
+expectation expect_voter, expect_holder, expect_power, expect_delegation;
+/* proposals.c */
+expectation expect_proposal, expect_proposal_row, expect_tally, expect_ballot,
+	expect_vote_row, expect_cast_row;
+/* settings.c */
+expectation expect_network, expect_param, expect_stats, expect_chain,
+	expect_council, expect_council_act, expect_council_row;
+/* members.c */
+expectation expect_member, expect_member_row, expect_registrars,
+	expect_register_act, expect_register_row;
+
+#endif

@@ -1,0 +1,230 @@
+/* Calls that wait for what the node fetches from its peers, or has not stored
+ * yet. They change nothing, so each is made again when something has come. */
+#include "admin/server/server.h"
+
+#include "base/arena.h"
+#include "base/clock.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <utlist.h>
+
+#define PUT_OFF_MAX    256u
+#define WAIT_MS	       25000u /* less than the command line waits */
+#define REPLAYS_MAX    8u     /* beside those calls */
+#define REPLAY_WAIT_MS 750u
+#define BUSY_RETRY_MS  100u
+#define SLICE_US       2000u
+
+struct put_off {
+	uint64_t ticket;
+	enum rpc_method_id method;
+	json_t *params; /* Owned; NULL: a submission, refused as a replay, */
+	struct hash tx; /* of this transaction, */
+	struct err_text text; /* in these words. */
+	struct put_off *prev, *next;
+};
+
+enum err older_fetch(const struct admin_server *s, struct admin_fetched *out,
+		     const struct admin_need *need, struct err_text *text)
+{
+	memset(out, 0, sizeof(*out));
+	return s->backend->fetch ? s->backend->fetch(s->ctx, out, need, text)
+				 : ERR_OK;
+}
+
+enum err call_fetch(struct rpc_call *call, struct admin_fetched *out,
+		    const struct admin_need *need)
+{
+	enum err e = older_fetch(call->server, out, need, &call->text);
+
+	call->fetching = e == ERR_BUSY;
+	return e;
+}
+
+bool call_await_store(struct rpc_call *call)
+{
+	const struct admin_server *s = call->server;
+
+	if (s->backend->await_store && s->backend->await_store(s->ctx))
+		call->unstored = true;
+	return call->unstored;
+}
+
+enum err older_unstored(struct err_text *text)
+{
+	return err_set(text, ERR_NOT_READY,
+		       "the newest block is not stored yet");
+}
+
+static struct put_off *add(struct admin_server *s, uint64_t ticket)
+{
+	struct put_off *p = mem_alloc(sizeof(*p));
+
+	p->ticket = ticket;
+	DL_APPEND(s->older.calls, p);
+	s->older.count++;
+	return p;
+}
+
+static void forget(struct admin_server *s, struct put_off *p)
+{
+	DL_DELETE(s->older.calls, p);
+	s->older.count--;
+	s->older.replays -= !p->params;
+	json_decref(p->params);
+	free(p);
+}
+
+enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
+{
+	struct admin_server *s = call->server;
+	struct put_off *p;
+	uint64_t ticket;
+
+	if (s->older.count - s->older.replays == PUT_OFF_MAX ||
+	    call_later(call, WAIT_MS, &ticket)) {
+		call->retry_after_ms = BUSY_RETRY_MS;
+		return err_set(&call->text, ERR_BUSY,
+			       "too many calls wait for what peers keep");
+	}
+	submit_waiting(s, ticket)->fetching = true;
+	submit_waiting(s, ticket)->unstored = call->unstored;
+	p = add(s, ticket);
+	p->method = method;
+	p->params = call->params ? json_deep_copy(call->params) : json_object();
+	return ERR_OK;
+}
+
+/* --- A transaction that is submitted again --- */
+
+/* False: it is not known yet whether this very transaction used its nonce. */
+static bool refuse_replay(struct admin_server *s, const struct put_off *p)
+{
+	const struct admin_need need = {.kind = ADMIN_NEED_TX, .tx = p->tx};
+	struct err_text text = p->text, why = {""};
+	struct admin_fetched got;
+	struct admin_location at;
+	enum err e = older_fetch(s, &got, &need, &why);
+
+	if (e == ERR_BUSY)
+		return false;
+	if (!e && got.is_older && !s->backend->tx_location(s->ctx, &p->tx, &at))
+		err_set(&text, ERR_REPLAY,
+			"this very transaction is final, in block %" PRIu64
+			" with result %s",
+			at.height, error_name(error_from_number((int)at.code)));
+	else if (why.text[0])
+		err_set(&text, ERR_REPLAY,
+			"it may be final in an older block: %s", why.text);
+	admin_answer(s, p->ticket, ERR_REPLAY, text.text, NULL);
+	return true;
+}
+
+bool older_take_replay(struct admin_server *s, uint64_t ticket,
+		       const struct admin_submit_result *result)
+{
+	const uint64_t until_ms = clock_mono_ms() + REPLAY_WAIT_MS;
+	struct pending *waiting = submit_waiting(s, ticket);
+	struct put_off *p;
+
+	if (!waiting || s->older.replays == REPLAYS_MAX)
+		return false;
+	waiting->fetching = true;
+	waiting->unstored = false;
+	if (waiting->deadline_ms > until_ms)
+		waiting->deadline_ms = until_ms;
+	p = add(s, ticket);
+	s->older.replays++;
+	p->tx = result->tx;
+	err_set(&p->text, ERR_REPLAY, "%s", result->text ? result->text : "");
+	if (refuse_replay(s, p))
+		forget(s, p);
+	return true;
+}
+
+/* --- Trying again --- */
+
+/* False: it goes on waiting. */
+static bool try_again(struct admin_server *s, const struct put_off *p)
+{
+	struct pending *waiting = submit_waiting(s, p->ticket);
+	struct rpc_call call = {.server = s,
+				.method = rpc_method(p->method),
+				.params = p->params,
+				.began_us = clock_mono_us()};
+	enum err e;
+
+	/* Answered or not, it counts until its search has ended: readers wait
+	 * behind that. */
+	if (!p->params)
+		return refuse_replay(s, p);
+	if (!waiting)
+		return true;
+	call.conn = waiting->conn;
+	e = rpc_handle(&call, p->method);
+	if (e)
+		json_decref(call.result);
+	if (call.fetching)
+		waiting->unstored = call.unstored;
+	else
+		admin_answer(s, p->ticket, e, call.text.text,
+			     e ? NULL : call.result);
+	return !call.fetching;
+}
+
+static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct admin_server *s = w->data;
+	const uint64_t until_us = clock_mono_us() + SLICE_US;
+
+	(void)events;
+	while (s->older.due > 0 && s->older.calls) {
+		struct put_off *p = s->older.calls;
+
+		s->older.due--;
+		if (try_again(s, p)) {
+			forget(s, p);
+		} else {
+			DL_DELETE(s->older.calls, p);
+			DL_APPEND(s->older.calls, p);
+		}
+		if (clock_mono_us() >= until_us) {
+			ev_timer_start(loop, w);
+			return;
+		}
+	}
+}
+
+void older_resume(struct admin_server *server)
+{
+	server->older.due = server->older.count;
+	if (server->older.due > 0)
+		ev_timer_start(server->loop, &server->older.timer);
+}
+
+bool admin_is_resuming(const struct admin_server *server)
+{
+	return server->older.due > 0 && server->older.calls;
+}
+
+void admin_resume(struct admin_server *server)
+{
+	server->older.resumed++;
+	older_resume(server);
+	events_resume(server);
+}
+
+void older_init(struct admin_server *server)
+{
+	ev_timer_init(&server->older.timer, on_timer, 0., 0.);
+	server->older.timer.data = server;
+}
+
+void older_fini(struct admin_server *server)
+{
+	ev_timer_stop(server->loop, &server->older.timer);
+	while (server->older.calls)
+		forget(server, server->older.calls);
+}

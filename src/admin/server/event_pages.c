@@ -1,0 +1,128 @@
+/* Stored events by pages, for the public connection (PUBLIC_EVENTS).
+ *
+ * The listener asks for the next page when it has dealt with the last, so no
+ * block is too large for it, and none costs anything while nobody listens. */
+#include "admin/server/server.h"
+
+#include "admin/json/json.h"
+#include "base/arena.h"
+#include "base/clock.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define PAGE_US 1500u
+
+struct page {
+	uint64_t height, position; /* of the next event */
+	uint64_t types, limit;
+	json_t *events;
+};
+
+static void forget_block(struct block_events *b)
+{
+	free(b->list);
+	memset(b, 0, sizeof(*b));
+}
+
+void event_pages_fini(struct admin_server *server)
+{
+	forget_block(&server->paged_live);
+	forget_block(&server->paged_past);
+}
+
+static void gather(void *arg, const struct admin_event *event)
+{
+	struct block_events *b = arg;
+
+	if (b->count == b->capacity) {
+		b->capacity = 2 * b->capacity + 64;
+		b->list = mem_resize(b->list, b->capacity * sizeof(*b->list));
+	}
+	b->list[b->count++] = *event;
+	if (event->told_by)
+		b->told_by = *event->told_by;
+}
+
+static enum err read_block(struct rpc_call *call, struct block_events *out,
+			   uint64_t height)
+{
+	const struct admin_server *s = call->server;
+	const struct admin_need need = {.kind = ADMIN_NEED_BLOCK,
+					.height = height};
+	struct admin_fetched got;
+	enum err e = older_fetch(s, &got, &need, &call->text);
+
+	out->height = height;
+	return e ? e : s->backend->events_at(s->ctx, height, gather, out);
+}
+
+/* False: the page is full before the block ends. */
+static bool add_events(struct page *p, const struct block_events *b)
+{
+	for (; p->position < b->count; p->position++) {
+		struct admin_event event = b->list[p->position];
+
+		if (json_array_size(p->events) >= p->limit)
+			return false;
+		if (event.told_by)
+			event.told_by = &b->told_by;
+		if (p->types >> event.type & 1)
+			json_push(p->events, event_value(&event));
+	}
+	p->height++;
+	p->position = 0;
+	return true;
+}
+
+/* A block that takes several pages is kept, so that it is decoded once.
+ * Readers of the past do not displace the one that all live streams wait for.
+ */
+static enum err add_block(struct rpc_call *call, struct page *p)
+{
+	struct block_events *kept = json_get_flag(call->params, "live")
+					    ? &call->server->paged_live
+					    : &call->server->paged_past;
+	struct block_events block = {0};
+	enum err e;
+
+	if (kept->height == p->height) {
+		if (add_events(p, kept))
+			forget_block(kept);
+		return ERR_OK;
+	}
+	e = read_block(call, &block, p->height);
+	if (e || add_events(p, &block)) {
+		forget_block(&block);
+		return e;
+	}
+	forget_block(kept);
+	*kept = block;
+	return ERR_OK;
+}
+
+enum err event_page_handler(struct rpc_call *call)
+{
+	const uint64_t from = call_number(call, "from_height", 1);
+	struct page p = {
+		.height = from,
+		.position = call_number(call, "from_position", 0),
+		.types = call_number(call, "types", 0),
+		.limit = call_number(call, "limit", 1),
+		.events = json_array(),
+	};
+	enum err e = ERR_OK;
+
+	while (!e && p.height <= call->server->height &&
+	       json_array_size(p.events) < p.limit) {
+		e = add_block(call, &p);
+		if (clock_mono_us() - call->began_us > PAGE_US)
+			break;
+	}
+	call->result = json_object();
+	json_put(call->result, "events", p.events);
+	json_put(call->result, "height", json_u64(p.height));
+	json_put(call->result, "position", json_u64(p.position));
+	/* A later block's error comes again with the next page. */
+	return p.height == from ? e : ERR_OK;
+}

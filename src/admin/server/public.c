@@ -1,0 +1,111 @@
+#include "admin/server/public.h"
+
+#include "admin/methods/values.h"
+#include "base/assert.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Reading methods that describe the machine, or need a connection of their
+ * own. */
+static const bool IS_PRIVATE[RPC_METHOD_COUNT] = {
+	[RPC_NODE_HEALTH] = true,	 [RPC_PEER_LIST] = true,
+	[RPC_DB_STATS] = true,		 [RPC_EVENTS_SUBSCRIBE] = true,
+	[RPC_EVENTS_UNSUBSCRIBE] = true, [RPC_NODE_METRICS] = true,
+	[RPC_NODE_ALERTS] = true,
+};
+
+/* Methods whose answers have members for the operator, and those members. */
+static const bool IS_REDACTED[RPC_METHOD_COUNT] = {
+	[RPC_NODE_STATUS] = true,
+	[RPC_CHAIN_STATUS] = true,
+	[RPC_EXECUTION_LIST] = true,
+	[RPC_EXECUTION_SHOW] = true,
+};
+static const char *const PRIVATE_MEMBERS[] = {"endpoint", "problem", "note",
+					      NULL};
+
+/* SPEC http 2 */
+bool public_may_call(enum rpc_method_id method)
+{
+	return method == RPC_TX_SUBMIT ||
+	       (rpc_method(method)->role == RPC_READ && !IS_PRIVATE[method]);
+}
+
+static void redact(json_t *value)
+{
+	const char *name;
+	json_t *member;
+	size_t i;
+
+	for (i = 0; PRIVATE_MEMBERS[i]; i++)
+		json_string_set(json_object_get(value, PRIVATE_MEMBERS[i]), "");
+	json_object_foreach (value, name, member)
+		redact(member);
+	json_array_foreach (value, i, member)
+		redact(member);
+}
+
+void public_redact(json_t *result, enum rpc_method_id method)
+{
+	if (IS_REDACTED[method])
+		redact(result);
+}
+
+static bool may_explain(enum err code)
+{
+	const bool names_end_point =
+		code >= ERR_CHAIN_UNREACHABLE && code <= ERR_CHAIN_CONTRACTS;
+	/* Storage, audit and configuration: the domains from 700 on. */
+	const bool names_path = code >= 700 && code != ERR_PRUNED;
+
+	return !names_end_point && !names_path;
+}
+
+const char *public_context(struct err_text *out, enum err code,
+			   const char *text)
+{
+	char *peers;
+
+	err_set(out, code, "%s", text && may_explain(code) ? text : "");
+	peers = strstr(out->text, PUBLIC_PEERS_FOLLOW);
+	if (peers)
+		*peers = '\0';
+	return out->text;
+}
+
+static enum err tally_handler(struct rpc_call *call)
+{
+	const struct proposal *proposal;
+	enum err e = call_proposal(call, &proposal);
+
+	if (!e)
+		call->result = tally_value(call_governance(call), proposal);
+	return e;
+}
+
+rpc_handler *public_handler(const char *method)
+{
+	if (strcmp(method, PUBLIC_EVENTS) == 0)
+		return event_page_handler;
+	return strcmp(method, PUBLIC_TALLY) == 0 ? tally_handler : NULL;
+}
+
+void public_changed(const struct admin_server *server)
+{
+	if (server->public_conn)
+		server->changed(server->changed_arg, server->height);
+}
+
+void admin_public_open(struct admin_server *server, int fd,
+		       admin_changed *changed, void *arg)
+{
+	assert(!server->changed);
+	server->public_ = (struct admin_listener){
+		.server = server, .fd = -1, .most = RPC_READ};
+	server->public_conn = conn_new(&server->public_, fd);
+	server->public_conn->is_public = true;
+	server->changed = changed;
+	server->changed_arg = arg;
+	public_changed(server);
+}
