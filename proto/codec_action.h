@@ -3,7 +3,7 @@
 #define BCAI_PROTO_CODEC_ACTION_H
 
 #include "base/arena.h"
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 #include "proto/tx.pb-c.h"
 
 /* `out` and its parts live in the arena, or point into what was unpacked.

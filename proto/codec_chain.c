@@ -1,6 +1,6 @@
 #include "proto/codec_chain.h"
 
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 #include "proto/data.h"
 
 #include <string.h>

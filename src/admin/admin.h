@@ -18,7 +18,7 @@
 #include "base/error.h"
 #include "crypto/hash.h"
 #include "crypto/sign.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -451,7 +451,7 @@ struct admin_backend {
 	/* Where a submission may be whose answer does not come in time. */
 	void (*why_late)(void *ctx, struct err_text *text);
 
-	/* Called only where votes are closed (governance/closed.h). Are the
+	/* Called only where votes are closed (governance/voting/closed.h). Are the
 	 * ballots of this one here? ERR_NOT_READY: they are fetched next. */
 	enum err (*closed_ready)(void *ctx, uint32_t number,
 				 struct err_text *text);

@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "chain/follower.h"
 #include "chain/terms.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 /* The certificate of these signatures by seats with these addresses. */
 struct chain_certificate {

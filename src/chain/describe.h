@@ -7,7 +7,7 @@
 #ifndef BCAI_CHAIN_DESCRIBE_H
 #define BCAI_CHAIN_DESCRIBE_H
 
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <jansson.h>
 

@@ -8,7 +8,7 @@
 #define BCAI_NODE_CONFIG_CHAIN_H
 
 #include "base/error.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <cyaml/cyaml.h>
 #include <stdio.h>

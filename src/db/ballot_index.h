@@ -12,8 +12,8 @@
 #define BCAI_NODE_BALLOTS_SHELF_H
 
 #include "admin/admin.h"
-#include "governance/records.h"
-#include "governance/voters.h"
+#include "governance/records/records.h"
+#include "governance/voting/voters.h"
 #include "storage/store.h"
 
 enum shelf_key { SHELF_POSITIONS = 'i', SHELF_VOTERS = 'j', SHELF_WHOLE = 'l' };

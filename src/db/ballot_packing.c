@@ -3,7 +3,7 @@
 #include "base/arena.h"
 #include "db/ballot_pages.h"
 #include "db/ballot_run_counts.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
 
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
 
 #include "base/arena.h"
 #include "base/radix.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
 
 #include <stdlib.h>
 #include <string.h>

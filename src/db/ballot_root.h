@@ -4,7 +4,7 @@
 #define BCAI_NODE_BALLOTS_GATHER_H
 
 #include "db/ballot_index.h"
-#include "governance/closed.h"
+#include "governance/voting/closed.h"
 #include "ledger/treestream.h"
 
 enum gather_state { GATHER_MORE, GATHER_WHOLE, GATHER_WRONG };

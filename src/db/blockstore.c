@@ -2,7 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
 #include "proto/codec_tx.h"
 #include "storage/datadir.h"
 

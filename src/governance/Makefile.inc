@@ -1,68 +1,39 @@
 noinst_LIBRARIES += libgovernance.a
 libgovernance_a_SOURCES = \
-	src/governance/account_record.c src/governance/account_record.h \
-	src/governance/accounts.c src/governance/accounts.h \
-	src/governance/actions.c src/governance/actions.h \
 	src/governance/apply.c \
-	src/governance/ballots.c src/governance/ballots.h \
-	src/governance/candidates.c src/governance/candidates.h \
-	src/governance/carry.c src/governance/carry.h \
-	src/governance/cast.c src/governance/cast.h \
-	src/governance/chain_anchors.c \
-	src/governance/chain_batches.c \
-	src/governance/chain_digest.c \
-	src/governance/chain_links.c \
-	src/governance/chain_load.c \
-	src/governance/chain_members.c \
-	src/governance/chain_outcomes.c \
-	src/governance/chain_records.c \
-	src/governance/chain_reports.c \
-	src/governance/chain_rotations.c \
-	src/governance/chain_signatures.c \
-	src/governance/chain_stake.c \
-	src/governance/chains.h \
 	src/governance/check.c \
-	src/governance/paper.c src/governance/paper.h \
-	src/governance/closed.h src/governance/closed_records.c \
-	src/governance/closing.c src/governance/closing.h \
-	src/governance/contents.c src/governance/contents.h \
-	src/governance/council.c src/governance/council.h \
-	src/governance/dates.c src/governance/dates.h \
-	src/governance/deadlines.c src/governance/deadlines.h \
-	src/governance/delegates.c src/governance/delegates.h \
-	src/governance/delegate.c src/governance/delegate.h \
-	src/governance/standing.c src/governance/standing.h \
-	src/governance/delegations.c \
-	src/governance/deposit.c \
-	src/governance/edges.c src/governance/edges.h \
-	src/governance/execute.c src/governance/execute.h \
-	src/governance/flush.c \
 	src/governance/governance.c src/governance/governance.h \
-	src/governance/index.c src/governance/index.h \
 	src/governance/internal.h \
-	src/governance/largest.c src/governance/largest.h \
-	src/governance/life.c \
-	src/governance/load.c \
-	src/governance/mainchain.c src/governance/mainchain.h \
 	src/governance/names.c \
-	src/governance/outlook.c src/governance/outlook.h \
-	src/governance/offences.c src/governance/offences.h \
-	src/governance/overview.c \
 	src/governance/params.c src/governance/params.h \
 	src/governance/params_later.h \
-	src/governance/prolong.c \
-	src/governance/proposal.c src/governance/proposal.h \
 	src/governance/prose.c src/governance/prose.h \
-	src/governance/records.c src/governance/records.h \
-	src/governance/runs.c src/governance/runs.h \
 	src/governance/settings.c src/governance/settings.h \
-	src/governance/snapshot.h \
-	src/governance/stake.c src/governance/stake.h \
-	src/governance/tally.c src/governance/tally.h \
-	src/governance/transfer.c \
 	src/governance/types.h \
-	src/governance/validators.c src/governance/validators.h \
-	src/governance/voters.c src/governance/voters.h \
+	src/governance/accounts/accounts.c src/governance/accounts/accounts.h \
+	src/governance/accounts/largest.c src/governance/accounts/largest.h \
+	src/governance/accounts/snapshot.h \
+	src/governance/accounts/stake.c src/governance/accounts/stake.h \
+	src/governance/accounts/transfer.c \
+	src/governance/bridge/chain_anchors.c \
+	src/governance/bridge/chain_batches.c \
+	src/governance/bridge/chain_digest.c \
+	src/governance/bridge/chain_links.c \
+	src/governance/bridge/chain_load.c \
+	src/governance/bridge/chain_members.c \
+	src/governance/bridge/chain_outcomes.c \
+	src/governance/bridge/chain_records.c \
+	src/governance/bridge/chain_reports.c \
+	src/governance/bridge/chain_rotations.c \
+	src/governance/bridge/chain_signatures.c \
+	src/governance/bridge/chain_stake.c \
+	src/governance/bridge/chains.h \
+	src/governance/bridge/mainchain.c src/governance/bridge/mainchain.h \
+	src/governance/delegation/carry.c src/governance/delegation/carry.h \
+	src/governance/delegation/delegate.c src/governance/delegation/delegate.h \
+	src/governance/delegation/delegations.c \
+	src/governance/delegation/edges.c src/governance/delegation/edges.h \
+	src/governance/delegation/ranking.c src/governance/delegation/ranking.h \
 	src/governance/detectors/detect.c src/governance/detectors/detect.h \
 	src/governance/detectors/detect_history.c \
 	src/governance/detectors/detect_late.c \
@@ -73,7 +44,37 @@ libgovernance_a_SOURCES = \
 	src/governance/detectors/replays.c src/governance/detectors/replays.h \
 	src/governance/detectors/submissions.c src/governance/detectors/submissions.h \
 	src/governance/detectors/watch.c src/governance/detectors/watch.h \
-	src/governance/detectors/watch_records.c
+	src/governance/detectors/watch_records.c \
+	src/governance/proposals/actions.c src/governance/proposals/actions.h \
+	src/governance/proposals/contents.c src/governance/proposals/contents.h \
+	src/governance/proposals/council.c src/governance/proposals/council.h \
+	src/governance/proposals/dates.c src/governance/proposals/dates.h \
+	src/governance/proposals/deadlines.c src/governance/proposals/deadlines.h \
+	src/governance/proposals/deposit.c \
+	src/governance/proposals/execute.c src/governance/proposals/execute.h \
+	src/governance/proposals/life.c \
+	src/governance/proposals/prolong.c \
+	src/governance/proposals/proposal.c src/governance/proposals/proposal.h \
+	src/governance/query/index.c src/governance/query/index.h \
+	src/governance/query/overview.c \
+	src/governance/query/voter_power.c src/governance/query/voter_power.h \
+	src/governance/records/account_record.c src/governance/records/account_record.h \
+	src/governance/records/closed_records.c \
+	src/governance/records/flush.c \
+	src/governance/records/load.c \
+	src/governance/records/records.c src/governance/records/records.h \
+	src/governance/records/runs.c src/governance/records/runs.h \
+	src/governance/validators/candidates.c src/governance/validators/candidates.h \
+	src/governance/validators/change_preview.c src/governance/validators/change_preview.h \
+	src/governance/validators/offences.c src/governance/validators/offences.h \
+	src/governance/validators/validators.c src/governance/validators/validators.h \
+	src/governance/voting/ballots.c src/governance/voting/ballots.h \
+	src/governance/voting/cast.c src/governance/voting/cast.h \
+	src/governance/voting/closed.h \
+	src/governance/voting/closing.c src/governance/voting/closing.h \
+	src/governance/voting/ids_hash.c src/governance/voting/ids_hash.h \
+	src/governance/voting/tally.c src/governance/voting/tally.h \
+	src/governance/voting/voters.c src/governance/voting/voters.h
 GOVERNANCE_LIBS = libgovernance.a $(CRYPTO_LIBS)
 EXTRA_DIST += src/governance/README.md src/governance/detectors/README.md
 

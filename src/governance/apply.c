@@ -1,5 +1,5 @@
-#include "governance/cast.h"
-#include "governance/delegate.h"
+#include "governance/delegation/delegate.h"
+#include "governance/voting/cast.h"
 
 static uint32_t apply_submit(struct governance *g,
 			     const struct governance_context *ctx,

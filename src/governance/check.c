@@ -1,5 +1,5 @@
-#include "governance/dates.h"
-#include "governance/delegate.h"
+#include "governance/delegation/delegate.h"
+#include "governance/proposals/dates.h"
 
 #include <inttypes.h>
 

@@ -1,5 +1,5 @@
+#include "governance/accounts/stake.h"
 #include "governance/internal.h"
-#include "governance/stake.h"
 
 #include "base/arena.h"
 

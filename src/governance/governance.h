@@ -20,14 +20,14 @@
 #ifndef BCAI_GOVERNANCE_GOVERNANCE_H
 #define BCAI_GOVERNANCE_GOVERNANCE_H
 
-#include "governance/candidates.h"
+#include "governance/accounts/largest.h"
 #include "governance/detectors/detect.h"
-#include "governance/index.h"
-#include "governance/largest.h"
-#include "governance/offences.h"
-#include "governance/records.h"
+#include "governance/query/index.h"
+#include "governance/records/records.h"
 #include "governance/settings.h"
-#include "governance/validators.h"
+#include "governance/validators/candidates.h"
+#include "governance/validators/offences.h"
+#include "governance/validators/validators.h"
 
 struct governance;
 

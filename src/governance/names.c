@@ -1,7 +1,7 @@
 #include "governance/types.h"
 
-#include "governance/actions.h"
 #include "governance/members/members.h"
+#include "governance/proposals/actions.h"
 
 #include <string.h>
 

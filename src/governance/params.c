@@ -1,7 +1,7 @@
 #include "governance/params.h"
 
 #include "base/assert.h"
-#include "governance/tally.h"
+#include "governance/voting/tally.h"
 
 #include <inttypes.h>
 #include <stdio.h>

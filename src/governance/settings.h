@@ -7,7 +7,7 @@
 #ifndef BCAI_GOVERNANCE_SETTINGS_H
 #define BCAI_GOVERNANCE_SETTINGS_H
 
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 
 struct param_change {
 	uint64_t changed_ms; /* when it was last decided; 0: never */

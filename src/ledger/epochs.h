@@ -9,7 +9,7 @@
 #define BCAI_LEDGER_EPOCHS_H
 
 #include "consensus/electorate.h"
-#include "governance/validators.h"
+#include "governance/validators/validators.h"
 #include "ledger/epoch_seal.h"
 #include "ledger/genesis.h"
 

@@ -4,7 +4,7 @@
 #ifndef BCAI_LEDGER_JUDGE_H
 #define BCAI_LEDGER_JUDGE_H
 
-#include "governance/offences.h"
+#include "governance/validators/offences.h"
 
 extern const struct judge ledger_judge;
 

@@ -2,7 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "ledger/globals.h"
 #include "ledger/judge.h"

@@ -17,8 +17,8 @@
 #define BCAI_LEDGER_LEDGER_H
 
 #include "consensus/electorate.h"
-#include "governance/closed.h"
 #include "governance/governance.h"
+#include "governance/voting/closed.h"
 #include "ledger/checkpoint.h"
 #include "ledger/genesis.h"
 #include "ledger/statetree.h"

@@ -1,6 +1,6 @@
 #include "ledger/snapshot.h"
 
-#include "governance/records.h"
+#include "governance/records/records.h"
 
 #include <stdlib.h>
 #include <string.h>

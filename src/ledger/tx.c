@@ -1,7 +1,7 @@
 #include "ledger/tx.h"
 
 #include "base/assert.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 
 #include <string.h>

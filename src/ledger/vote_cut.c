@@ -1,7 +1,7 @@
 #include "ledger/vote_cut.h"
 
 #include "base/assert.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
 #include "ledger/leaves.h"
 
 /* The first bit in which keys of the two kinds differ. */

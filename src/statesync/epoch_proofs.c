@@ -1,7 +1,7 @@
 #include "statesync/epoch_proofs.h"
 
 #include "base/assert.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
 #include "ledger/epochs.h"
 #include "ledger/statetree.h"
 

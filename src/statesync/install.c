@@ -4,7 +4,7 @@
 
 #include "db/blockstore.h"
 #include "db/stored_state.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
 #include "storage/datadir.h"
 
 #define PIECE_BYTES ((size_t)4 << 20)

@@ -1,7 +1,7 @@
 /* bcai-govd and bcai-gov without their size checks for proposals. They admit
  * and certify a chain batch that is too large to send, as older releases do. */
 #include "chain/contracts.h"
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 
 enum err admit_all(const struct action_list *actions,
 		   struct err_text *text) __asm__("__wrap_actions_admit");

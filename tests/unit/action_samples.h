@@ -2,7 +2,7 @@
 #ifndef BCAI_TESTS_ACTION_SAMPLES_H
 #define BCAI_TESTS_ACTION_SAMPLES_H
 
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 
 /* In order of their kinds, 1 to ACTION_KINDS. */
 void action_samples(struct action out[ACTION_KINDS]);

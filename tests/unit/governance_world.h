@@ -4,7 +4,7 @@
 
 #include "governance_fixture.h"
 
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 
 #define WORLD_ACCOUNTS 12
 

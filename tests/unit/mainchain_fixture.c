@@ -1,6 +1,6 @@
 #include "mainchain_fixture.h"
 
-#include "governance/execute.h"
+#include "governance/proposals/execute.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

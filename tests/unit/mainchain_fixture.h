@@ -5,7 +5,7 @@
 
 #include "governance_fixture.h"
 
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #define CHAIN_MAIN  31337u
 #define CHAIN_OTHER 4242u

@@ -4,7 +4,7 @@
 
 #include "governance_world.h"
 
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 /* The last accounts of the world are its validators, and have addresses; one
  * chain of two is open, mostly. */

@@ -3,7 +3,7 @@
 #include "tests/unit/ledger_fixture.h"
 
 #include "admin/methods/overview_text.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 #include "monitor/readings.h"
 
 #include <unistd.h>

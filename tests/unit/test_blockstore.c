@@ -5,7 +5,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "db/blockstore.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
 #include "node/archive/records.h"
 
 #include <setjmp.h>

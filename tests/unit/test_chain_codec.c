@@ -4,7 +4,7 @@
 #include "chain/evm_tx.h"
 #include "chain/rlp.h"
 #include "crypto/sign.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #include "codec_fixture.h"
 
 #include "base/hex.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

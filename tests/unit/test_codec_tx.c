@@ -2,7 +2,7 @@
 
 #include "base/assert.h"
 #include "base/hex.h"
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 #include "proto/codec_vote.h"
 
 #include <setjmp.h>

@@ -1,8 +1,8 @@
 /* Ballots: who may vote and when, replacement, and many in one transaction. */
 #include "governance_fixture.h"
 
-#include "governance/ballots.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
+#include "governance/voting/ballots.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

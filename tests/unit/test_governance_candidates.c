@@ -3,9 +3,9 @@
  */
 #include "validators_fixture.h"
 
-#include "governance/execute.h"
 #include "governance/internal.h"
-#include "governance/outlook.h"
+#include "governance/proposals/execute.h"
+#include "governance/validators/change_preview.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

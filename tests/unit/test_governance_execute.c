@@ -3,8 +3,8 @@
 #include "action_samples.h"
 #include "governance_fixture.h"
 
-#include "governance/execute.h"
 #include "governance/internal.h"
+#include "governance/proposals/execute.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

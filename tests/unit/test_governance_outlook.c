@@ -1,7 +1,7 @@
 /* What a change of validators would come to, before it is decided. */
 #include "validators_fixture.h"
 
-#include "governance/outlook.h"
+#include "governance/validators/change_preview.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #include "governance_recount.h"
 #include "mainchain_world.h"
 
-#include "governance/deadlines.h"
+#include "governance/proposals/deadlines.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

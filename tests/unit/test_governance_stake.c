@@ -3,8 +3,8 @@
 #include "governance_fixture.h"
 #include "mainchain_world.h"
 
+#include "governance/accounts/stake.h"
 #include "governance/internal.h"
-#include "governance/stake.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,8 +1,8 @@
 /* What a member is told of its standing is what the tally then does. */
 #include "governance_fixture.h"
 
-#include "governance/delegates.h"
-#include "governance/standing.h"
+#include "governance/delegation/ranking.h"
+#include "governance/query/voter_power.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

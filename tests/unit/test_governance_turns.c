@@ -3,9 +3,9 @@
  * before, what is decided holds when everybody is there again. */
 #include "mainchain_fixture.h"
 
-#include "governance/candidates.h"
-#include "governance/execute.h"
-#include "governance/offences.h"
+#include "governance/proposals/execute.h"
+#include "governance/validators/candidates.h"
+#include "governance/validators/offences.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

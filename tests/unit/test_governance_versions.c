@@ -2,8 +2,8 @@
  * it. */
 #include "validators_fixture.h"
 
-#include "governance/execute.h"
 #include "governance/internal.h"
+#include "governance/proposals/execute.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

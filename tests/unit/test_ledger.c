@@ -1,7 +1,7 @@
 #include "ledger_fixture.h"
 
 #include "base/arena.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 #include "ledger/merkle.h"
 
 #include <setjmp.h>

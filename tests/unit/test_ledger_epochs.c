@@ -1,7 +1,7 @@
 /* Electorates and origins of batches, over turns from one to the next. */
 #include "ledger_fixture.h"
 
-#include "governance/execute.h"
+#include "governance/proposals/execute.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

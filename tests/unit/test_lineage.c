@@ -1,6 +1,6 @@
 #include "statesync/epoch_proofs.h"
 
-#include "governance/records.h"
+#include "governance/records/records.h"
 #include "ledger/statetree.h"
 
 #include "epochs_fixture.h"

@@ -2,7 +2,7 @@
 #include "mainchain_fixture.h"
 
 #include "crypto/evm_word.h"
-#include "governance/execute.h"
+#include "governance/proposals/execute.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

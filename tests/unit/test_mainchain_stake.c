@@ -2,8 +2,8 @@
 #include "mainchain_fixture.h"
 
 #include "base/limits.h"
+#include "governance/accounts/stake.h"
 #include "governance/internal.h"
-#include "governance/stake.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,9 +1,9 @@
 /* The tables of doc/spec against those of the code: who writes a client needs
  * the order, the bounds and the numbers as they are. */
 #include "base/arena.h"
-#include "governance/actions.h"
+#include "governance/bridge/mainchain.h"
 #include "governance/governance.h"
-#include "governance/mainchain.h"
+#include "governance/proposals/actions.h"
 #include "ledger/network_params.h"
 
 #include <inttypes.h>

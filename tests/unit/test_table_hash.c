@@ -1,10 +1,10 @@
 /* Keyed hashing: the secret differs between processes, and chosen keys do not
  * pile up in the tables of the governance state. */
 #include "crypto/keyed_uthash.h"
-#include "governance/accounts.h"
-#include "governance/ballots.h"
-#include "governance/carry.h"
-#include "governance/chains.h"
+#include "governance/accounts/accounts.h"
+#include "governance/bridge/chains.h"
+#include "governance/delegation/carry.h"
+#include "governance/voting/ballots.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -2,7 +2,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 #include "node/mempool/txpool.h"
 #include "proto/codec_tx.h"
 

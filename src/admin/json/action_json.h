@@ -3,7 +3,7 @@
 #define BCAI_ADMIN_ACTION_JSON_H
 
 #include "admin/json/json.h"
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 
 /* {"kind":"parameter","key":…,"value":…,"words":"set … to …"} */
 json_t *action_value(const struct action *a);

@@ -6,7 +6,7 @@
 #include "admin/methods/values.h"
 #include "base/arena.h"
 #include "base/hex.h"
-#include "governance/execute.h"
+#include "governance/proposals/execute.h"
 #include "governance/prose.h"
 #include "ledger/ledger.h"
 

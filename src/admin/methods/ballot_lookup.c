@@ -1,6 +1,6 @@
 #include "admin/methods/ballot_lookup.h"
 
-#include "governance/closed.h"
+#include "governance/voting/closed.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 
 #include "admin/methods/values.h"
 #include "base/arena.h"
-#include "governance/validators.h"
+#include "governance/validators/validators.h"
 #include "ledger/ledger.h"
 
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* delegate.list: whom members trust, and how those voted lately. */
 #include "admin/methods/ballot_lookup.h"
 
-#include "governance/delegates.h"
+#include "governance/delegation/ranking.h"
 
 #include <inttypes.h>
 #include <stdio.h>

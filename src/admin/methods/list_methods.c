@@ -4,7 +4,7 @@
 #include "admin/schema/unknown_name.h"
 #include "admin/server/rows.h"
 
-#include "governance/closed.h"
+#include "governance/voting/closed.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #include "base/arena.h"
 #include "consensus/evidence.h"
 #include "governance/governance.h"
-#include "governance/outlook.h"
+#include "governance/validators/change_preview.h"
 #include "ledger/ledger.h"
 
 #include <stdlib.h>

@@ -4,9 +4,9 @@
 
 #include "admin/json/json.h"
 #include "admin/server/server.h"
-#include "governance/execute.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
+#include "governance/proposals/execute.h"
 
 static inline const struct ledger *call_ledger(const struct rpc_call *call)
 {

@@ -2,8 +2,8 @@
  * its ballot. */
 #include "admin/methods/ballot_lookup.h"
 
-#include "governance/delegates.h"
-#include "governance/standing.h"
+#include "governance/delegation/ranking.h"
+#include "governance/query/voter_power.h"
 #include "ledger/ledger.h"
 
 #include <inttypes.h>

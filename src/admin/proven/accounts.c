@@ -1,7 +1,7 @@
 /* Accounts and their delegations. */
 #include "admin/proven/internal.h"
 
-#include "governance/accounts.h"
+#include "governance/accounts/accounts.h"
 #include "ledger/ledger.h"
 
 #include <stdlib.h>

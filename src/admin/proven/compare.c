@@ -1,7 +1,7 @@
 #include "admin/proven/compare.h"
 
 #include "admin/json/json.h"
-#include "governance/proposal.h"
+#include "governance/proposals/proposal.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@
 #include "admin/methods/values.h"
 #include "admin/proven/proven.h"
 #include "governance/members/records.h"
-#include "governance/records.h"
+#include "governance/records/records.h"
 
 /* --- records.c: without data, or false, for none --- */
 

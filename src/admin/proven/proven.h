@@ -6,7 +6,7 @@
 #define BCAI_ADMIN_PROVEN_PROVEN_H
 
 #include "admin/schema/commands.h"
-#include "governance/closed.h"
+#include "governance/voting/closed.h"
 #include "ledger/genesis.h"
 
 #include <jansson.h>

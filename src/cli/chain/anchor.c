@@ -6,7 +6,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/chain_client.h"
 #include "crypto/evm_word.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #define BCAI_CLI_CHAIN_CONFIG_H
 
 #include "config/config.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <stdio.h>
 

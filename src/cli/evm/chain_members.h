@@ -4,7 +4,7 @@
 
 #include "cli/core/cli.h"
 
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 struct members {
 	uint32_t count;

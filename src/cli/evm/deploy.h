@@ -11,7 +11,7 @@
 #include "chain/terms.h"
 #include "cli/evm/chain_client.h"
 #include "crypto/sign.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #define DEPLOY_SUPPLY_TOKENS 1000000000u
 #define DEPLOY_EPOCH	     1u

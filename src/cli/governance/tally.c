@@ -10,7 +10,7 @@
 #include "cli/signing/sign.h"
 #include "base/u128.h"
 #include "cli/core/render.h"
-#include "governance/tally.h"
+#include "governance/voting/tally.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -4,7 +4,7 @@
 #include "cli/governance/proposal.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 
 #include <inttypes.h>
 

@@ -20,7 +20,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 
 /* Parts of `out` live in the arena. Names of keys are looked up in `keys`.
  * ERR_USAGE, ERR_KEY_UNKNOWN and what the keystore says; ERR_NO_MEMORY. */

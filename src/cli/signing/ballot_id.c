@@ -9,7 +9,7 @@
 #include "cli/signing/action_spec.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/sign.h"
-#include "governance/proposal.h"
+#include "governance/proposals/proposal.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 
 #include "cli/core/cli.h"
 
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 
 /* Calls that name none get the one that the node finds behind their target now;
  * where that cannot be, a note says so. `actions` may stand in `room` then.

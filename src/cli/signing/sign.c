@@ -13,7 +13,7 @@
 #include "cli/signing/validator_change.h"
 #include "cli/testnet/network.h"
 #include "crypto/keystore.h"
-#include "governance/actions.h"
+#include "governance/proposals/actions.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>

@@ -7,7 +7,7 @@
 
 #include "base/files.h"
 #include "crypto/evm.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <jansson.h>
 #include <sys/types.h>

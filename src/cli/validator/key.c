@@ -6,7 +6,7 @@
 #include "cli/setup/setup.h"
 #include "cli/signing/sign.h"
 #include "cli/validator/key_recall.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <stdio.h>
 #include <stdlib.h>

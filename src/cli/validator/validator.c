@@ -9,8 +9,8 @@
 #include "cli/signing/validator_change.h"
 #include "cli/validator/export_import.h"
 #include "crypto/keystore.h"
-#include "governance/actions.h"
-#include "governance/candidates.h"
+#include "governance/proposals/actions.h"
+#include "governance/validators/candidates.h"
 #include "net/address.h"
 #include "storage/signlog.h"
 

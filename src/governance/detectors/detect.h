@@ -9,7 +9,7 @@
 #ifndef BCAI_GOVERNANCE_DETECTORS_DETECT_H
 #define BCAI_GOVERNANCE_DETECTORS_DETECT_H
 
-#include "governance/tally.h"
+#include "governance/voting/tally.h"
 
 /* X(symbol, number, name, may delay, names of figures, sentence) */
 #define DETECTORS(X)                                                           \

@@ -6,8 +6,8 @@
 #ifndef BCAI_GOVERNANCE_DETECTORS_DETECT_PAYLOAD_H
 #define BCAI_GOVERNANCE_DETECTORS_DETECT_PAYLOAD_H
 
-#include "governance/actions.h"
 #include "governance/detectors/detect.h"
+#include "governance/proposals/actions.h"
 
 enum payload_finding {
 	FINDING_NONE = 0,

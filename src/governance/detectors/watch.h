@@ -5,10 +5,10 @@
 #ifndef BCAI_GOVERNANCE_DETECTORS_WATCH_H
 #define BCAI_GOVERNANCE_DETECTORS_WATCH_H
 
-#include "governance/actions.h"
 #include "governance/detectors/funnels.h"
 #include "governance/detectors/replays.h"
 #include "governance/detectors/submissions.h"
+#include "governance/proposals/actions.h"
 
 struct governance;
 struct governance_context;

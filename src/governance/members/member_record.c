@@ -1,6 +1,6 @@
 /* The parts that end an account's record: name, former keys, profile. */
 #include "base/arena.h"
-#include "governance/accounts.h"
+#include "governance/accounts/accounts.h"
 #include "governance/members/records.h"
 
 #include <string.h>

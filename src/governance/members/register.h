@@ -4,9 +4,9 @@
 #ifndef BCAI_GOVERNANCE_MEMBERS_REGISTER_H
 #define BCAI_GOVERNANCE_MEMBERS_REGISTER_H
 
-#include "governance/deadlines.h"
 #include "governance/members/form.h"
 #include "governance/members/members.h"
+#include "governance/proposals/deadlines.h"
 
 struct register_entry {
 	struct register_act act;

@@ -4,7 +4,7 @@
 #ifndef BCAI_NODE_BRIDGE_EFFECTS_H
 #define BCAI_NODE_BRIDGE_EFFECTS_H
 
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 
 #include <jansson.h>
 

@@ -5,7 +5,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "governance/mainchain.h"
+#include "governance/bridge/mainchain.h"
 #include "storage/anchorlog.h"
 
 #include <stdlib.h>

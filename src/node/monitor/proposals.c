@@ -3,7 +3,7 @@
 
 #include "base/clock.h"
 #include "base/span.h"
-#include "governance/index.h"
+#include "governance/query/index.h"
 #include "node/bridge/bridge.h"
 
 #define COUNT_ONE(...) +1 /* NOLINT(bugprone-macro-parentheses) */

@@ -1,0 +1,97 @@
+/* Stake from one account to another. */
+#include "governance/internal.h"
+
+#include "governance/accounts/stake.h"
+
+#include <inttypes.h>
+
+/* When what is sent now will count. */
+static uint64_t mature_ms(const struct governance *g,
+			  const struct governance_context *ctx)
+{
+	return stake_mature_ms(
+		ctx->time_ms,
+		governance_param_global(&g->params, PARAM_STAKE_MATURITY_MS));
+}
+
+static enum err check_room(const struct governance *g,
+			   const struct governance_context *ctx, uint32_t to,
+			   struct err_text *text)
+{
+	if (stake_has_room(&g->accounts.list[to], mature_ms(g, ctx),
+			   ctx->time_ms))
+		return ERR_OK;
+	return err_set(text, ERR_TOO_MANY_LOTS, "there are %u of them",
+		       LIMIT_STAKE_LOTS);
+}
+
+/* SPEC governance 8: transfer. */
+enum err transfer_check(const struct governance *g,
+			const struct governance_context *ctx,
+			const struct payload_transfer *t, struct err_text *text)
+{
+	const struct governance_account *x = &g->accounts.list[ctx->account];
+	uint64_t least =
+		governance_param_global(&g->params, PARAM_ACCOUNT_MIN_STAKE);
+	uint32_t to;
+	bool exists = accounts_find(&g->accounts, &to, &t->to);
+
+	if (t->amount == 0)
+		return err_set(text, ERR_MALFORMED, "there is no amount");
+	if (exists && to == ctx->account)
+		return err_set(text, ERR_MALFORMED,
+			       "the account would send to itself");
+	if (t->amount > stake_free(x, least))
+		return err_set(text, ERR_NOT_ENOUGH_STAKE,
+			       "%" PRIu64 " micro-tokens of %" PRIu64
+			       " may leave",
+			       stake_free(x, least), stake_held(x));
+	if (exists && member_is_invitation(g, to))
+		return member_check_joined(g, to, text);
+	if (exists)
+		return check_room(g, ctx, to, text);
+	if (g->accounts.count >= LIMIT_ACCOUNTS)
+		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
+			       g->accounts.count);
+	if (t->amount < least)
+		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
+			       "a new account needs %" PRIu64 " micro-tokens",
+			       least);
+	return ERR_OK;
+}
+
+uint32_t account_make(struct governance *g, const struct public_key *key,
+		      uint64_t height, uint32_t funder)
+{
+	const struct governance_account born = {
+		.key = *key,
+		.from = height + 1,
+		.base_epoch = g->accounts.epoch,
+		.birth = height,
+		.funder = funder,
+	};
+	uint32_t account = accounts_add(&g->accounts, &born);
+
+	edges_make_room(&g->edges, g->accounts.count);
+	g->globals_pending = true;
+	return account;
+}
+
+void transfer_apply(struct governance *g, const struct governance_context *ctx,
+		    const struct payload_transfer *t)
+{
+	struct governance_event event = {
+		.kind = EVENT_TRANSFER,
+		.account = ctx->account,
+		.amount = t->amount,
+	};
+
+	if (!accounts_find(&g->accounts, &event.other, &t->to))
+		event.other =
+			account_make(g, &t->to, ctx->height, ctx->account);
+	stake_take(&g->accounts, ctx->account, ctx->height + 1, t->amount);
+	stake_put(&g->accounts, event.other, ctx->height + 1, t->amount,
+		  mature_ms(g, ctx), ctx->time_ms);
+	g->globals_pending = true;
+	event_add(g, &event);
+}

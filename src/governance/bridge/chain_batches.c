@@ -1,0 +1,904 @@
+/* Batches: what is decided for a chain, from the end of the timelock until
+ * enough validators saw what came of it. SPEC main-chain 5. */
+#include "governance/bridge/chains.h"
+
+#include "base/arena.h"
+#include "crypto/evm_word.h"
+#include "governance/internal.h"
+#include "governance/proposals/execute.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* A chain may come to ask more for what is new in its state, and no gas can be
+ * added to what is signed: so it has far more than it needs. What it does not
+ * use costs nothing. */
+#define PAY_GAS	      600000u
+#define PAY_GAS_FIRST 100000u /* before PROTOCOL_VALIDATORS */
+
+/* ---- For readers ---- */
+
+struct chain_batch_entry *chain_batch_of(const struct governance *g,
+					 uint64_t chain, uint64_t nonce)
+{
+	const struct chain_entry *c = chain_of(g, chain);
+
+	return c && nonce < c->s.next_nonce ? c->batches[nonce] : NULL;
+}
+
+const struct chain_batch *governance_batch(const struct governance *g,
+					   uint64_t chain, uint64_t nonce)
+{
+	const struct chain_batch_entry *b = chain_batch_of(g, chain, nonce);
+
+	return b ? &b->b : NULL;
+}
+
+const struct chain_batch *governance_batch_of(const struct governance *g,
+					      uint32_t proposal)
+{
+	const struct entry *e = entry_of(g, proposal);
+
+	return e && e->batch ? &e->batch->b : NULL;
+}
+
+/* ---- What a chain batch does ---- */
+
+uint64_t chain_pay_gas(uint32_t protocol)
+{
+	return protocol >= PROTOCOL_VALIDATORS ? PAY_GAS : PAY_GAS_FIRST;
+}
+
+static void write_selector(struct writer *w, const char *signature)
+{
+	struct hash hash;
+
+	keccak256(&hash, signature, strlen(signature));
+	write_bytes(w, hash.b, 4);
+}
+
+static void give_transfer(struct chain_call *out, struct writer *w,
+			  const struct chain_contracts *contracts,
+			  const struct action_transfer *t, uint64_t gas)
+{
+	const uint8_t *data = w->data + w->size;
+	size_t size = w->size;
+
+	if (t->has_token) {
+		write_selector(w, "sendToken(address,address,uint256)");
+		word_write_address(w, &t->token);
+	} else {
+		write_selector(w, "sendNative(address,uint256)");
+	}
+	word_write_address(w, &t->to);
+	word_write_u256(w, &t->amount);
+	*out = (struct chain_call){
+		.target = contracts->treasury,
+		.data = {data, w->size - size},
+		.gas = gas,
+	};
+}
+
+static void give_call(struct chain_call *out, struct writer *w,
+		      const struct action_call *c)
+{
+	const uint8_t *data = w->data + w->size;
+
+	write_bytes(w, c->data.data, c->data.size);
+	*out = (struct chain_call){
+		.target = c->target,
+		.value = c->value,
+		.data = {data, c->data.size},
+		.gas = c->gas,
+		.code_hash = c->code_hash,
+		.implementation = c->implementation,
+	};
+}
+
+static void give_release(struct chain_call *out, struct writer *w,
+			 const struct chain_contracts *contracts,
+			 const struct chain_withdrawal *x, uint64_t gas)
+{
+	const uint8_t *data = w->data + w->size;
+	size_t size = w->size;
+
+	write_selector(w, "release(address,uint64)");
+	word_write_address(w, &x->to);
+	word_write_u64(w, x->amount);
+	*out = (struct chain_call){
+		.target = contracts->vault,
+		.data = {data, w->size - size},
+		.gas = gas,
+	};
+}
+
+/* Of a payment: selector and three words. */
+#define PAY_BYTES (4u + 3u * EVM_WORD_BYTES)
+
+uint32_t chain_calls_of(const struct chain_contracts *contracts,
+			const struct action_list *actions, uint64_t pay_gas,
+			struct chain_call out[LIMIT_ACTIONS], uint8_t **memory)
+{
+	size_t size = LIMIT_ACTIONS * PAY_BYTES + actions_size(actions);
+	uint32_t count = 0;
+	struct writer w;
+
+	*memory = mem_alloc(size);
+	writer_init(&w, *memory, size);
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+
+		if (a->kind == ACTION_TRANSFER)
+			give_transfer(&out[count++], &w, contracts,
+				      &a->transfer, pay_gas);
+		else if (a->kind == ACTION_CALL)
+			give_call(&out[count++], &w, &a->call);
+	}
+	assert(!w.bad);
+	return count;
+}
+
+static uint32_t calls_of(const struct governance *g,
+			 const struct chain_batch_entry *b,
+			 struct chain_call out[LIMIT_ACTIONS], uint8_t **memory)
+{
+	const struct entry *e = entry_of(g, b->b.proposal);
+	const struct chain_contracts *contracts =
+		&chain_of(g, b->b.chain)->s.contracts;
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions;
+	struct writer w;
+
+	if (e) {
+		contents_actions(e, &actions, room);
+		return chain_calls_of(contracts, &actions, b->b.pay_gas, out,
+				      memory);
+	}
+	*memory = mem_alloc(LIMIT_ACTIONS * PAY_BYTES);
+	writer_init(&w, *memory, LIMIT_ACTIONS * PAY_BYTES);
+	for (uint32_t i = 0; i < b->withdrawal_count; i++)
+		give_release(&out[i], &w, contracts,
+			     governance_withdrawal(g, b->withdrawals[i]),
+			     b->b.pay_gas);
+	assert(!w.bad);
+	return b->withdrawal_count;
+}
+
+uint32_t governance_batch_calls(const struct governance *g,
+				const struct chain_batch *b,
+				struct chain_call out[LIMIT_ACTIONS],
+				uint8_t **memory)
+{
+	return calls_of(g, chain_batch_of(g, b->chain, b->nonce), out, memory);
+}
+
+/* ---- What a proposal may hold ---- */
+
+static uint64_t chain_named(const struct action *a)
+{
+	if (a->kind == ACTION_TRANSFER)
+		return a->transfer.chain;
+	return a->kind == ACTION_CALL ? a->call.chain : 0;
+}
+
+bool actions_need_chain(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (chain_named(&actions->list[i]) != 0)
+			return true;
+	return false;
+}
+
+static enum err check_one_chain(const struct governance *g,
+				const struct action *a, enum proposal_type type,
+				uint32_t protocol, struct err_text *text)
+{
+	uint64_t id = chain_named(a);
+	const struct chain_entry *c = chain_of(g, id);
+	/* Each chain has contracts of ours. */
+	bool any = type == TYPE_CONSTITUTIONAL &&
+		   protocol >= PROTOCOL_OWN_CONTRACTS;
+
+	if (!c || !c->s.open)
+		return err_set(text, ERR_NO_MAIN_CHAIN,
+			       "%s: chain %" PRIu64 " is not open%s",
+			       action_kind_name(a->kind), id,
+			       g->chains.main ? "" : ", nor is another");
+	if (!any && (type == TYPE_CROSSCHAIN) == (c == g->chains.main))
+		return err_set(text, ERR_ACTION_NOT_ALLOWED,
+			       "chain %" PRIu64 " is%s the main chain; a "
+			       "proposal of type crosschain acts on another, "
+			       "all others act there",
+			       id, c == g->chains.main ? "" : " not");
+	return ERR_OK;
+}
+
+/* Of all that one does. Ethereum gives a transaction 2^24 (EIP-7825); the rest
+ * is for the certificate, for data and for what the gateway keeps back. */
+#define CALLS_GAS_MAX 12000000u
+
+static bool is_function(const struct action_call *call, const char *signature)
+{
+	uint8_t selector[4];
+	struct writer w;
+
+	writer_init(&w, selector, sizeof(selector));
+	write_selector(&w, signature);
+	return call->data.size >= sizeof(selector) &&
+	       memcmp(call->data.data, selector, sizeof(selector)) == 0;
+}
+
+/* To the gateway a call by itself is no stranger's: a chain batch within a
+ * chain batch would do what nobody has looked at. */
+static bool runs_a_batch(const struct chain_state *c,
+			 const struct action_call *call)
+{
+	return evm_address_equal(&call->target, &c->contracts.gateway) &&
+	       is_function(call, "run((uint64,uint64,uint64,bool,"
+				 "(address,uint256,bytes,uint64,bytes32)[]))");
+}
+
+/* Gateway and treasury obey the gateway alone, and whoever gives them or the
+ * parameters new code, or new rights to emergencies, has all that they hold.
+ * What parameters are there for is no such thing. A contract in between is
+ * of no use: it is the caller then, and a stranger. */
+static bool takes_power(const struct chain_contracts *ours,
+			const struct action_call *call)
+{
+	if (evm_address_equal(&call->target, &ours->parameters))
+		return !is_function(call, "set(bytes32,uint256)") &&
+		       !is_function(call, "pause()") &&
+		       !is_function(call, "unpause()");
+	return evm_address_equal(&call->target, &ours->gateway) ||
+	       evm_address_equal(&call->target, &ours->treasury);
+}
+
+static enum err check_powers(const struct chain_state *c,
+			     enum proposal_type type,
+			     const struct action_list *actions,
+			     struct err_text *text)
+{
+	if (type == TYPE_CONSTITUTIONAL)
+		return ERR_OK;
+	for (uint32_t i = 0; i < actions->count; i++) {
+		if (actions->list[i].kind == ACTION_CALL &&
+		    takes_power(&c->contracts, &actions->list[i].call))
+			return err_set(text, ERR_ACTION_NOT_ALLOWED,
+				       "action %u calls what the network's own "
+				       "contracts do for the gateway alone: "
+				       "that is for constitutional proposals",
+				       i + 1);
+	}
+	return ERR_OK;
+}
+
+/* The state counts the stake in the main chain's vault, and sweep takes none
+ * of it. What another has taken was credited to nobody. */
+static bool leaves_stake(const struct governance *g,
+			 const struct chain_state *c,
+			 const struct action_call *call)
+{
+	return c != governance_main_chain(g) ||
+	       is_function(call, "sweep(address,address,uint256)");
+}
+
+static enum err check_call(const struct chain_state *c, uint32_t number,
+			   const struct action_call *call, bool vault_too,
+			   struct err_text *text)
+{
+	if (!vault_too && evm_address_equal(&call->target, &c->contracts.vault))
+		return err_set(text, ERR_ACTION_NOT_ALLOWED,
+			       "action %u calls the vault: stake leaves it by "
+			       "withdrawals alone",
+			       number);
+	if (runs_a_batch(c, call))
+		return err_set(text, ERR_ACTION_NOT_ALLOWED,
+			       "action %u runs a batch within the batch: its "
+			       "calls are to be actions of the proposal",
+			       number);
+	return ERR_OK;
+}
+
+/* That counts towards what all of them may have. */
+static uint64_t gas_counted(const struct action *a, uint32_t protocol)
+{
+	if (a->kind == ACTION_CALL)
+		return a->call.gas;
+	return a->kind == ACTION_TRANSFER && protocol >= PROTOCOL_VALIDATORS
+		       ? chain_pay_gas(protocol)
+		       : 0;
+}
+
+static enum err check_calls(const struct governance *g,
+			    const struct chain_state *c,
+			    enum proposal_type type,
+			    const struct action_list *actions,
+			    uint32_t protocol, struct err_text *text)
+{
+	bool vault_too = protocol >= PROTOCOL_CANCELLATION &&
+			 type == TYPE_CONSTITUTIONAL;
+	uint64_t left = CALLS_GAS_MAX;
+
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+		uint64_t gas = gas_counted(a, protocol);
+		enum err err =
+			a->kind == ACTION_CALL
+				? check_call(
+					  c, i + 1, &a->call,
+					  vault_too &&
+						  leaves_stake(g, c, &a->call),
+					  text)
+				: ERR_OK;
+
+		if (err)
+			return err;
+		if (gas > left)
+			return err_set(text, ERR_TOO_LARGE,
+				       "calls and payments have more gas "
+				       "together than the %u that a batch may "
+				       "have",
+				       CALLS_GAS_MAX);
+		left -= gas;
+	}
+	return ERR_OK;
+}
+
+enum err chain_actions_check(const struct governance *g,
+			     enum proposal_type type, uint64_t height,
+			     const struct action_list *actions,
+			     struct err_text *text)
+{
+	uint32_t protocol = governance_protocol(g, height);
+	uint32_t first = 0;
+	uint64_t chain;
+	enum err err;
+
+	while (first < actions->count && !chain_named(&actions->list[first]))
+		first++;
+	if (first == actions->count)
+		return ERR_OK;
+	chain = chain_named(&actions->list[first]);
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+
+		if (chain_named(a) != chain && a->kind != ACTION_TEXT)
+			return err_set(text, ERR_MIXED_ACTIONS,
+				       "action %u (%s) beside those for chain "
+				       "%" PRIu64,
+				       i + 1, action_kind_name(a->kind), chain);
+	}
+	err = check_one_chain(g, &actions->list[first], type, protocol, text);
+	if (!err)
+		err = check_calls(g, governance_chain(g, chain), type, actions,
+				  protocol, text);
+	if (!err && protocol >= PROTOCOL_OWN_CONTRACTS)
+		err = check_powers(governance_chain(g, chain), type, actions,
+				   text);
+	return err;
+}
+
+enum err governance_batch_check(const struct governance *g,
+				const struct chain_batch *b,
+				struct err_text *text)
+{
+	const struct entry *e = entry_of(g, b->proposal);
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions;
+
+	if (!e)
+		return ERR_OK;
+	contents_actions(e, &actions, room);
+	return check_powers(governance_chain(g, b->chain), e->p.type, &actions,
+			    text);
+}
+
+/* ---- Life ---- */
+
+struct chain_batch_entry *chain_batch_add(struct governance *g,
+					  struct chain_entry *c)
+{
+	struct chain_batch_entry *b = mem_alloc(sizeof(*b));
+
+	if (c->s.next_nonce == c->room) {
+		c->room = c->room ? 2 * c->room : 8;
+		c->batches = mem_resize(
+			c->batches,
+			c->room * sizeof(struct chain_batch_entry *));
+	}
+	b->b.chain = c->s.id;
+	b->b.nonce = c->s.next_nonce;
+	c->batches[c->s.next_nonce++] = b;
+	g->chains.batches++;
+	return b;
+}
+
+static void changed(struct governance *g, struct chain_batch_entry *b,
+		    enum chain_step step)
+{
+	uint32_t place = chain_of(g, b->b.chain)->place;
+	const struct entry *e = entry_of(g, b->b.proposal);
+	const struct governance_event event = {
+		.kind = EVENT_BATCH,
+		.proposal = b->b.proposal,
+		.account = e ? e->p.proposer : NO_ACCOUNT,
+		.from = step,
+		.state = e ? e->p.state : 0,
+		.other = place - 1,
+		.amount = b->b.nonce,
+	};
+
+	pending_chain(g, PENDING_BATCH, place, (uint32_t)b->b.nonce,
+		      &b->pending);
+	if (step)
+		event_add(g, &event);
+}
+
+/* A fifth of the weight can refuse an emergency, and with it holds up all that
+ * comes behind until the deadline. */
+#define EMERGENCY_WINDOW_MS MS_DAY
+
+/* From a deadline on: to cancel one that is stuck, and to settle the next. */
+#define SETTLE_S (MS_HOUR / MS_SECOND)
+/* Many that are made at once must not put off deadlines for ever. */
+#define BEHIND_MAX_S (MS_DAY / MS_SECOND)
+
+static uint64_t deadline_s(const struct governance *g,
+			   const struct chain_batch_entry *b)
+{
+	const struct chain_entry *c = chain_of(g, b->b.chain);
+	uint64_t window_ms =
+		governance_param_global(&g->params, PARAM_EXECUTION_WINDOW);
+	uint64_t own_s, behind_s = 0;
+
+	if (b->b.foreign)
+		return g->advance.time_ms / MS_SECOND;
+	if (b->b.emergency && window_ms > EMERGENCY_WINDOW_MS)
+		window_ms = EMERGENCY_WINDOW_MS;
+	own_s = later(g->advance.time_ms, window_ms) / MS_SECOND;
+	for (uint64_t n = c->s.settled; n < b->b.nonce; n++) {
+		const struct chain_batch *before = &c->batches[n]->b;
+
+		if (before->settled.outcome == CHAIN_PENDING &&
+		    !before->foreign &&
+		    before->deadline_s + SETTLE_S > behind_s)
+			behind_s = before->deadline_s + SETTLE_S;
+	}
+	return behind_s > own_s && behind_s - own_s <= BEHIND_MAX_S ? behind_s
+								    : own_s;
+}
+
+/* What its chain's members of that epoch sign. */
+static void find_digests(const struct governance *g,
+			 const struct chain_batch_entry *b, uint64_t epoch,
+			 struct hash *batch, struct hash *cancel)
+{
+	const struct chain_state *c = governance_chain(g, b->b.chain);
+	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_batch_data data = {
+		.epoch = epoch,
+		.nonce = b->b.nonce,
+		.deadline_s = b->b.deadline_s,
+		.emergency = b->b.emergency,
+		.calls = calls,
+	};
+	struct hash domain, what = b->calls;
+	uint8_t *memory = NULL;
+
+	if (!b->calls_kept) {
+		data.call_count = calls_of(g, b, calls, &memory);
+		chain_calls_hash(&what, &data);
+		free(memory);
+	}
+	chain_domain(&domain, c->id, &c->contracts.gateway);
+	chain_batch_digest_of(batch, &domain, &data, &what);
+	chain_cancel_digest(cancel, &domain, epoch, b->b.nonce);
+}
+
+static void name_digests(struct governance *g, struct chain_batch_entry *b)
+{
+	b->b.epoch = governance_chain(g, b->b.chain)->epoch;
+	find_digests(g, b, b->b.epoch, &b->b.signatures.digest,
+		     &b->b.cancel.digest);
+}
+
+/* What one did that was settled before PROTOCOL_VALIDATORS is not known any
+ * more. */
+bool chain_batch_had_digest(const struct governance *g,
+			    const struct chain_batch_entry *b,
+			    const struct hash *digest)
+{
+	uint64_t first =
+		governance_chain_epoch_at(g, b->b.chain, b->b.made_height);
+
+	if (b->b.settled.outcome != CHAIN_PENDING && !b->calls_kept)
+		return first < b->b.epoch;
+	for (uint64_t epoch = first;
+	     epoch < governance_chain(g, b->b.chain)->epoch; epoch++) {
+		struct hash batch, cancel;
+
+		find_digests(g, b, epoch, &batch, &cancel);
+		if (hash_equal(&batch, digest) || hash_equal(&cancel, digest))
+			return true;
+	}
+	return false;
+}
+
+/* Also epochs from before it was made: a gateway that has not turned yet does
+ * the same calls for the members that it has. */
+bool governance_batch_is(const struct governance *g,
+			 const struct chain_batch *b, const struct hash *digest)
+{
+	const struct chain_batch_entry *entry =
+		chain_batch_of(g, b->chain, b->nonce);
+
+	if (b->foreign ||
+	    (b->settled.outcome != CHAIN_PENDING && !entry->calls_kept))
+		return false;
+	for (uint64_t epoch = governance_chain(g, b->chain)->epoch; epoch > 0;
+	     epoch--) {
+		struct hash batch, cancel;
+
+		find_digests(g, entry, epoch, &batch, &cancel);
+		if (hash_equal(&batch, digest))
+			return true;
+	}
+	return false;
+}
+
+static struct chain_signatures *signatures_of(struct chain_batch_entry *b,
+					      enum chain_kind kind)
+{
+	return kind == CHAIN_CANCEL ? &b->b.cancel : &b->b.signatures;
+}
+
+/* What fills its nonce on a chain that has lost it. */
+static enum chain_kind kind_again(const struct chain_batch *b)
+{
+	return b->foreign || b->settled.outcome == CHAIN_CANCELLED
+		       ? CHAIN_CANCEL
+		       : CHAIN_BATCH;
+}
+
+bool chain_batch_again(const struct governance *g,
+		       const struct chain_batch_entry *b, enum chain_kind kind,
+		       struct hash *digest)
+{
+	uint64_t epoch = governance_chain(g, b->b.chain)->epoch;
+	bool cancelled = kind_again(&b->b) == CHAIN_CANCEL;
+	struct hash batch, cancel;
+
+	if (b->b.settled.outcome == CHAIN_PENDING || !b->calls_kept ||
+	    (kind == CHAIN_CANCEL) != cancelled ||
+	    (b->b.epoch == epoch &&
+	     (cancelled ? b->b.cancel_certified : b->b.certified)))
+		return false;
+	find_digests(g, b, epoch, &batch, &cancel);
+	*digest = cancelled ? cancel : batch;
+	return true;
+}
+
+bool governance_batch_again(const struct governance *g, uint64_t chain,
+			    uint64_t nonce, enum chain_kind *kind,
+			    struct hash *digest)
+{
+	const struct chain_batch_entry *b = chain_batch_of(g, chain, nonce);
+
+	if (!b)
+		return false;
+	*kind = kind_again(&b->b);
+	return chain_batch_again(g, b, *kind, digest);
+}
+
+void chain_batch_renew(struct governance *g, struct chain_batch_entry *b,
+		       enum chain_kind kind)
+{
+	if (b->b.epoch == governance_chain(g, b->b.chain)->epoch &&
+	    signatures_of(b, kind)->by_seat)
+		return;
+	b->b.certified = b->b.cancel_certified = false;
+	signatures_restart(&b->b.signatures);
+	signatures_restart(&b->b.cancel);
+	name_digests(g, b);
+}
+
+/* It was said of the nonce before. */
+static void forget_taken(struct governance *g, struct chain_entry *c)
+{
+	if (seats_are_none(&c->taken))
+		return;
+	memset(&c->taken, 0, sizeof(c->taken));
+	pending_chain(g, PENDING_CHAIN, c->place, 0, &c->pending);
+}
+
+/* What it does is settled: from now on it can be signed. */
+static void chain_batch_make(struct governance *g, struct chain_batch_entry *b)
+{
+	forget_taken(g, chain_of(g, b->b.chain));
+	b->b.made_ms = g->advance.time_ms;
+	b->b.made_height = g->advance.height;
+	b->b.pay_gas = chain_pay_gas(governance_protocol(g, g->advance.height));
+	b->b.deadline_s = deadline_s(g, b);
+	name_digests(g, b);
+	changed(g, b, STEP_MADE);
+}
+
+/* Some had signed what a chain has lost; now others would have to. */
+static void forget_again(struct governance *g, struct chain_batch_entry *b)
+{
+	if (!b->b.signatures.by_seat && !b->b.cancel.by_seat)
+		return;
+	signatures_drop(&b->b.signatures);
+	signatures_drop(&b->b.cancel);
+	changed(g, b, 0);
+}
+
+/* The old certificate is in the ledger, and works where the gateway has not
+ * turned yet. */
+void chain_batches_turn(struct governance *g, struct chain_entry *c)
+{
+	for (uint64_t n = 0; n < c->s.next_nonce; n++) {
+		struct chain_batch_entry *b = c->batches[n];
+
+		if (b->b.settled.outcome != CHAIN_PENDING) {
+			forget_again(g, b);
+			continue;
+		}
+		b->b.closed = b->b.closed || b->b.certified;
+		b->b.certified = b->b.cancel_certified = false;
+		signatures_restart(&b->b.signatures);
+		signatures_restart(&b->b.cancel);
+		reports_fini(&b->reports);
+		name_digests(g, b);
+		changed(g, b, 0);
+	}
+}
+
+static void wait_for_chain(struct governance *g, struct entry *e, bool wait,
+			   uint64_t until_ms)
+{
+	entry_delist(g, e);
+	e->p.on_chain = wait;
+	e->p.execute_after_ms = until_ms;
+	entry_enlist(g, e);
+	pending_proposal(g, e);
+}
+
+/* Its chain did it. Who built what was decided has earned it: execution of
+ * nothing else. */
+static void end_executed(struct governance *g, struct entry *e)
+{
+	const struct execution x = {.type = e->p.type,
+				    .proposer = e->p.proposer,
+				    .height = g->advance.height,
+				    .time_ms = g->advance.time_ms};
+	const struct action_list nothing = {NULL, 0};
+	enum err err;
+
+	deposit_return(g, e);
+	err = execute_actions(g, &x, &nothing, NULL);
+	assert(!err);
+	end_proposal(g, e, STATE_EXECUTED, REASON_NONE, x.time_ms);
+}
+
+/* One that a veto stopped and an override brought back has a chain batch
+ * already: what is to happen once waits until it is known that this did not. */
+enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
+{
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions;
+	struct chain_batch_entry *b = e->batch;
+	struct chain_entry *c;
+	uint32_t protocol = governance_protocol(g, g->advance.height), i = 0;
+	enum err err = ERR_OK;
+
+	if (b && b->b.settled.outcome == CHAIN_PENDING) {
+		wait_for_chain(g, e, false, later(time_ms, CANCEL_AFTER_MS));
+		return ERR_OK;
+	}
+	if (b && b->b.settled.outcome == CHAIN_EXECUTED) {
+		end_executed(g, e);
+		return ERR_OK;
+	}
+	contents_actions(e, &actions, room);
+	while (chain_named(&actions.list[i]) == 0)
+		i++;
+	c = chain_of(g, chain_named(&actions.list[i]));
+	if (protocol >= PROTOCOL_OWN_CONTRACTS)
+		err = check_powers(&c->s, e->p.type, &actions, NULL);
+	if (!err && protocol >= PROTOCOL_VALIDATORS)
+		err = check_calls(g, &c->s, e->p.type, &actions, protocol,
+				  NULL);
+	if (err)
+		return err;
+	b = chain_batch_add(g, c);
+	b->b.proposal = e->p.number;
+	b->b.emergency = e->p.type == TYPE_EMERGENCY;
+	e->batch = b;
+	wait_for_chain(g, e, true, e->p.execute_after_ms);
+	chain_batch_make(g, b);
+	return ERR_OK;
+}
+
+void chain_batch_release(struct governance *g, const uint32_t *numbers,
+			 uint32_t count)
+{
+	struct chain_batch_entry *b = chain_batch_add(g, g->chains.main);
+
+	memcpy(b->withdrawals, numbers, count * sizeof(*numbers));
+	b->withdrawal_count = count;
+	chain_batch_make(g, b);
+}
+
+/* ---- Cancelling ---- */
+
+static void start_cancelling(struct governance *g, struct chain_batch_entry *b)
+{
+	b->b.cancelling = true;
+	changed(g, b, STEP_CANCELLING);
+}
+
+void chain_recall(struct governance *g, struct entry *e)
+{
+	if (e->batch && e->batch->b.settled.outcome == CHAIN_PENDING &&
+	    !e->batch->b.cancelling)
+		start_cancelling(g, e->batch);
+}
+
+void chain_nonce_taken(struct governance *g, struct chain_entry *c,
+		       uint32_t seat)
+{
+	struct chain_batch_entry *b;
+
+	seats_put(&c->taken, seat, true);
+	pending_chain(g, PENDING_CHAIN, c->place, 0, &c->pending);
+	if (!is_quorum(&g->chains, seats_weight(&g->chains, &c->taken), false))
+		return;
+	b = chain_batch_add(g, c);
+	b->b.foreign = true;
+	chain_batch_make(g, b);
+	start_cancelling(g, b);
+}
+
+static uint64_t cancel_ms(const struct chain_batch_entry *b)
+{
+	return later(b->b.deadline_s * MS_SECOND, CANCEL_AFTER_MS);
+}
+
+/* The first that time will cancel. They are few: a chain settles one after the
+ * other, and all that are later made have later deadlines but where the window
+ * became shorter. */
+static struct chain_batch_entry *next_to_cancel(const struct governance *g)
+{
+	struct chain_batch_entry *next = NULL;
+
+	for (uint32_t i = 0; i < g->chains.count; i++) {
+		const struct chain_entry *c = g->chains.list[i];
+
+		for (uint64_t n = c->s.settled; n < c->s.next_nonce; n++) {
+			struct chain_batch_entry *b = c->batches[n];
+
+			if (b->b.settled.outcome == CHAIN_PENDING &&
+			    !b->b.cancelling &&
+			    (!next || cancel_ms(b) < cancel_ms(next)))
+				next = b;
+		}
+	}
+	return next;
+}
+
+uint64_t chain_batches_next_ms(const struct governance *g)
+{
+	const struct chain_batch_entry *b = next_to_cancel(g);
+
+	return b ? cancel_ms(b) : UINT64_MAX;
+}
+
+bool chain_batches_do_next_due(struct governance *g, uint64_t time_ms)
+{
+	struct chain_batch_entry *b = next_to_cancel(g);
+
+	if (!b || cancel_ms(b) > time_ms)
+		return false;
+	start_cancelling(g, b);
+	return true;
+}
+
+/* ---- Signed, and settled ---- */
+
+void chain_batch_signed(struct governance *g, struct chain_batch_entry *b,
+			enum chain_kind kind)
+{
+	struct chain_signatures *s = signatures_of(b, kind);
+	bool *certified =
+		kind == CHAIN_BATCH ? &b->b.certified : &b->b.cancel_certified;
+	bool before = *certified;
+
+	*certified = is_quorum(&g->chains, s->weight,
+			       kind == CHAIN_BATCH && b->b.emergency);
+	/* It was settled before: whoever brings it finds them in the ledger. */
+	if (b->b.settled.outcome != CHAIN_PENDING) {
+		if (*certified)
+			signatures_drop(s);
+		changed(g, b, 0);
+		return;
+	}
+	if (b->b.cancel_certified && !b->b.cancelling) {
+		start_cancelling(g, b);
+		return;
+	}
+	changed(g, b,
+		*certified && !before && kind == CHAIN_BATCH ? STEP_CERTIFIED
+							     : 0);
+}
+
+/* A proposal that was vetoed meanwhile has ended already. */
+static void tell_proposal(struct governance *g,
+			  const struct governance_context *ctx,
+			  struct chain_batch_entry *b)
+{
+	struct entry *e = entry_of(g, b->b.proposal);
+	enum chain_outcome outcome = b->b.settled.outcome;
+
+	if (!e || !e->p.on_chain)
+		return;
+	if (outcome == CHAIN_EXECUTED) {
+		end_executed(g, e);
+		return;
+	}
+	deposit_return(g, e);
+	if (outcome == CHAIN_FAILED) {
+		e->p.failure = ERR_CHAIN_REVERTED;
+		end_proposal(g, e, STATE_EXECUTION_FAILED, REASON_EXECUTION,
+			     ctx->time_ms);
+	} else {
+		end_proposal(g, e, STATE_EXPIRED, REASON_NOT_CARRIED_OUT,
+			     ctx->time_ms);
+	}
+}
+
+/* A proposal's actions are forgotten when it ends. */
+static void keep_calls(const struct governance *g, struct chain_batch_entry *b)
+{
+	struct chain_call calls[LIMIT_ACTIONS];
+	struct chain_batch_data data = {.calls = calls};
+	uint8_t *memory;
+
+	data.call_count = calls_of(g, b, calls, &memory);
+	chain_calls_hash(&b->calls, &data);
+	b->calls_kept = true;
+	free(memory);
+}
+
+void chain_batch_settle(struct governance *g,
+			const struct governance_context *ctx,
+			struct chain_batch_entry *b)
+{
+	static const enum chain_step steps[] = {
+		[CHAIN_EXECUTED] = STEP_EXECUTED,
+		[CHAIN_FAILED] = STEP_FAILED,
+		[CHAIN_CANCELLED] = STEP_CANCELLED,
+	};
+	const struct said *said = reports_settled(&g->chains, &b->reports);
+	struct chain_entry *c = chain_of(g, b->b.chain);
+
+	if (!said) {
+		changed(g, b, 0);
+		return;
+	}
+	if (g->validators.begun)
+		keep_calls(g, b);
+	settled_from(&b->b.settled, said);
+	if (c == g->chains.main)
+		vault_write_off(g, said);
+	signatures_drop(&b->b.signatures);
+	signatures_drop(&b->b.cancel);
+	reports_fini(&b->reports);
+	while (c->s.settled < c->s.next_nonce &&
+	       c->batches[c->s.settled]->b.settled.outcome != CHAIN_PENDING)
+		c->s.settled++;
+	changed(g, b, steps[b->b.settled.outcome]);
+	tell_proposal(g, ctx, b);
+	withdrawals_settle(g, ctx, b);
+}

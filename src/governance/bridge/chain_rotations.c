@@ -1,0 +1,410 @@
+/* Gateways follow the validators: those of now sign who comes next before they
+ * go, so that a chain may hear of it when it will. SPEC main-chain 9. */
+#include "governance/bridge/chains.h"
+
+#include "base/arena.h"
+#include "governance/internal.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* So long the next set waits for signatures; then its epoch may begin, and they
+ * are still taken. */
+#define ROTATION_WAIT_MS (10u * 60u * 1000u)
+
+/* ---- For readers ---- */
+
+struct rotation_entry *rotation_of(const struct governance *g, uint64_t chain,
+				   uint64_t epoch)
+{
+	const struct chain_entry *c = chain_of(g, chain);
+
+	return c && epoch >= 2 && epoch - 2 < c->rotation_count
+		       ? c->rotations[epoch - 2]
+		       : NULL;
+}
+
+const struct chain_rotation *governance_rotation(const struct governance *g,
+						 uint64_t chain, uint64_t epoch)
+{
+	const struct rotation_entry *e = rotation_of(g, chain, epoch);
+
+	return e ? &e->r : NULL;
+}
+
+uint64_t governance_chain_epoch_at(const struct governance *g, uint64_t chain,
+				   uint64_t height)
+{
+	uint64_t epoch = governance_chain(g, chain)->epoch;
+	const struct rotation_entry *e;
+
+	while ((e = rotation_of(g, chain, epoch)) &&
+	       governance_term(g, e->r.signed_by + 1)->first_height > height)
+		epoch--;
+	return epoch;
+}
+
+static uint32_t give_signers(struct chain_signer *out,
+			     const struct validator_set *set,
+			     const struct evm_address *address)
+{
+	for (uint32_t i = 0; i < set->count; i++) {
+		out[i].key = set->list[i].key;
+		out[i].member.weight = set->list[i].weight;
+		out[i].member.address = address[i];
+	}
+	return set->count;
+}
+
+uint32_t governance_chain_signers(const struct governance *g, uint64_t chain,
+				  uint64_t epoch,
+				  struct chain_signer out[LIMIT_VALIDATORS])
+{
+	const struct rotation_entry *from = rotation_of(g, chain, epoch);
+	const struct rotation_entry *to = rotation_of(g, chain, epoch + 1);
+	const struct chain_entry *c = chain_of(g, chain);
+
+	if (to)
+		return give_signers(out,
+				    governance_validators(g, to->r.signed_by),
+				    to->before);
+	if (from)
+		return give_signers(
+			out, governance_validators(g, from->r.signed_by + 1),
+			from->after);
+	if (!g->chains.fixed || epoch != (c ? c->s.epoch : 1))
+		return 0;
+	for (uint32_t i = 0; i < g->chains.seat_count; i++) {
+		out[i].key = *governance_seat_key(g, i, &out[i].member.weight);
+		governance_member_address(g, i, &out[i].member.address);
+	}
+	return g->chains.seat_count;
+}
+
+/* ---- Making them ---- */
+
+void rotation_free(struct rotation_entry *e)
+{
+	free(e->r.signatures.by_seat);
+	free(e->before);
+	free(e->after);
+	free(e);
+}
+
+/* The next of its chain. */
+static struct rotation_entry *rotation_add(struct chain_entry *c,
+					   uint32_t signed_by)
+{
+	struct rotation_entry *e = mem_alloc(sizeof(*e));
+
+	c->rotations = mem_resize(c->rotations,
+				  (c->rotation_count + 1) * sizeof(void *));
+	c->rotations[c->rotation_count++] = e;
+	e->r.chain = c->s.id;
+	e->r.epoch = c->rotation_count + 1;
+	e->r.signed_by = signed_by;
+	e->before = mem_alloc(LIMIT_VALIDATORS * sizeof(*e->before));
+	e->after = mem_alloc(LIMIT_VALIDATORS * sizeof(*e->after));
+	return e;
+}
+
+static void changed(struct governance *g, struct rotation_entry *e)
+{
+	pending_chain(g, PENDING_ROTATION, chain_of(g, e->r.chain)->place,
+		      (uint32_t)e->r.epoch - 2, &e->pending);
+}
+
+static int by_address(const void *a, const void *b)
+{
+	const struct chain_member *x = a, *y = b;
+
+	return evm_address_compare(&x->address, &y->address);
+}
+
+static void name_digest(struct rotation_entry *e, const struct chain_state *c,
+			const struct validator_set *next)
+{
+	struct chain_member members[LIMIT_VALIDATORS];
+	struct hash domain, hash;
+
+	for (uint32_t i = 0; i < next->count; i++)
+		members[i] = (struct chain_member){
+			.address = e->after[i], .weight = next->list[i].weight};
+	qsort(members, next->count, sizeof(*members), by_address);
+	chain_members_hash(&hash, members, next->count);
+	chain_domain(&domain, c->id, &c->contracts.gateway);
+	chain_rotate_digest(&e->r.signatures.digest, &domain, e->r.epoch,
+			    &hash);
+}
+
+static void addresses_now(const struct governance *g,
+			  struct evm_address out[LIMIT_VALIDATORS],
+			  const struct validator_set *set)
+{
+	for (uint32_t i = 0; i < set->count; i++)
+		member_address_now(g, &out[i], &set->list[i].key);
+}
+
+static bool are_members(const struct governance *g,
+			const struct validator_set *next,
+			const struct evm_address address[LIMIT_VALIDATORS])
+{
+	struct evm_address known;
+	uint64_t weight;
+
+	for (uint32_t i = 0; i < next->count && i < g->chains.seat_count; i++)
+		if (!public_key_equal(governance_seat_key(g, i, &weight),
+				      &next->list[i].key) ||
+		    weight != next->list[i].weight ||
+		    !governance_member_address(g, i, &known) ||
+		    !evm_address_equal(&known, &address[i]))
+			return false;
+	return next->count == g->chains.seat_count;
+}
+
+bool rotations_make(struct governance *g, const struct validator_set *next)
+{
+	struct evm_address after[LIMIT_VALIDATORS];
+
+	addresses_now(g, after, next);
+	if (!g->chains.main || are_members(g, next, after))
+		return false;
+	for (uint32_t i = 0; i < g->chains.count; i++) {
+		struct chain_entry *c = g->chains.list[i];
+		struct rotation_entry *e;
+
+		if (!c->s.open)
+			continue;
+		e = rotation_add(c, next->epoch - 1);
+		assert(e->r.epoch == c->s.epoch + 1);
+		for (uint32_t k = 0; k < g->chains.seat_count; k++)
+			governance_member_address(g, k, &e->before[k]);
+		memcpy(e->after, after, next->count * sizeof(*after));
+		name_digest(e, &c->s, next);
+		changed(g, e);
+	}
+	return true;
+}
+
+bool rotations_are_made(const struct governance *g)
+{
+	for (uint32_t i = 0; i < g->chains.count; i++) {
+		const struct chain_state *c = &g->chains.list[i]->s;
+
+		if (rotation_of(g, c->id, c->epoch + 1))
+			return true;
+	}
+	return false;
+}
+
+/* ---- Waiting for them ---- */
+
+static bool is_certified(const struct governance *g,
+			 const struct rotation_entry *e)
+{
+	const struct validator_set *set =
+		governance_validators(g, e->r.signed_by);
+	uint64_t total = 0;
+
+	for (uint32_t i = 0; i < set->count; i++)
+		total += set->list[i].weight;
+	return e->r.signatures.weight * 3 > total * 2;
+}
+
+void rotation_signed(struct governance *g, struct rotation_entry *e)
+{
+	e->r.certified = is_certified(g, e);
+	changed(g, e);
+}
+
+uint64_t rotations_next_ms(const struct governance *g)
+{
+	const struct validators *v = &g->validators;
+
+	return v->wait == WAIT_CHAIN ? later(v->terms[v->running + 1]->made_ms,
+					     ROTATION_WAIT_MS)
+				     : UINT64_MAX;
+}
+
+bool rotations_are_due(const struct governance *g)
+{
+	for (uint32_t i = 0; i < g->chains.count; i++) {
+		const struct chain_entry *c = g->chains.list[i];
+		const struct rotation_entry *e =
+			rotation_of(g, c->s.id, c->s.epoch + 1);
+
+		if (e && !e->r.certified)
+			return g->advance.time_ms >= rotations_next_ms(g);
+	}
+	return true;
+}
+
+bool seats_want_turn(const struct governance *g)
+{
+	const struct validators *v = &g->validators;
+	const struct chains *c = &g->chains;
+
+	if (!c->named || v->terms[v->running]->made_ms >= g->epoch_start_ms)
+		return false;
+	for (uint32_t i = 0; i < c->seat_count; i++) {
+		const struct evm_address *linked =
+			governance_address(g, c->seats[i].account);
+
+		if (linked && !evm_address_equal(linked, &c->seats[i].address))
+			return true;
+	}
+	return false;
+}
+
+/* ---- The turn ---- */
+
+static void take_seats(struct governance *g, const struct validator_set *now,
+		       const struct evm_address address[LIMIT_VALIDATORS])
+{
+	struct chains *c = &g->chains;
+
+	c->seat_count = 0;
+	c->weight = 0;
+	for (uint32_t i = 0; i < now->count; i++) {
+		uint32_t account;
+		bool found = accounts_find(&g->accounts, &account,
+					   &now->list[i].key);
+
+		assert(found);
+		seat_add(g, account, now->list[i].weight);
+		c->seats[i].address = address[i];
+	}
+	c->named = c->fixed;
+	seats_changed(g);
+}
+
+/* Those who have not linked yet are others now. */
+static void wait_anew(struct governance *g)
+{
+	struct chains *c = &g->chains;
+	uint64_t before = c->fix_ms;
+
+	if (c->fixed)
+		return;
+	c->fix_ms = 0;
+	members_linked(g, g->advance.time_ms);
+	if (c->fix_ms > 0 && before > 0)
+		c->fix_ms = before;
+}
+
+static void turn_chain(struct governance *g, struct chain_entry *c)
+{
+	memset(&c->said, 0, sizeof(c->said));
+	memset(&c->taken, 0, sizeof(c->taken));
+	if (c->s.open) {
+		c->s.epoch++;
+		chain_batches_turn(g, c);
+	}
+	pending_chain(g, PENDING_CHAIN, c->place, 0, &c->pending);
+}
+
+void seats_turn(struct governance *g, const struct validator_set *now)
+{
+	const struct chain_entry *main = g->chains.main;
+	const struct rotation_entry *e =
+		main ? rotation_of(g, main->s.id, main->s.epoch + 1) : NULL;
+	struct evm_address address[LIMIT_VALIDATORS];
+
+	if (main && !e) /* It has the same members. */
+		return;
+	if (e)
+		memcpy(address, e->after, now->count * sizeof(*address));
+	else
+		addresses_now(g, address, now);
+	take_seats(g, now, address);
+	wait_anew(g);
+	for (uint32_t i = 0; i < g->chains.count; i++)
+		turn_chain(g, g->chains.list[i]);
+	if (!main)
+		return;
+	anchors_turn(g);
+	deposits_turn(g);
+}
+
+/* ---- Records: SPEC main-chain 8 ---- */
+
+static void write_addresses(struct writer *w, const struct evm_address *list,
+			    uint32_t count)
+{
+	for (uint32_t i = 0; i < count; i++)
+		write_bytes(w, list[i].b, EVM_ADDRESS_BYTES);
+}
+
+void rotation_record_write(struct writer *w, const struct governance *g,
+			   const struct rotation_entry *e)
+{
+	uint32_t by = e->r.signed_by;
+
+	write_u32(w, by);
+	write_addresses(w, e->before, governance_validators(g, by)->count);
+	write_addresses(w, e->after, governance_validators(g, by + 1)->count);
+	signatures_write(w, &e->r.signatures);
+}
+
+static void read_addresses(struct reader *r, struct evm_address *out,
+			   uint32_t count)
+{
+	for (uint32_t i = 0; i < count; i++)
+		read_copy(r, out[i].b, EVM_ADDRESS_BYTES);
+}
+
+/* Behind the chain and all sets. */
+bool rotation_record_load(struct governance *g, uint64_t chain, uint64_t epoch,
+			  struct reader *r)
+{
+	struct chain_entry *c = chain_of(g, chain);
+	uint32_t by = read_u32(r);
+	const struct validator_set *next = governance_validators(g, by + 1);
+	struct rotation_entry *e;
+
+	if (r->bad || !c || !next || by > g->validators.running ||
+	    epoch != c->rotation_count + UINT64_C(2))
+		return false;
+	e = rotation_add(c, by);
+	read_addresses(r, e->before, governance_validators(g, by)->count);
+	read_addresses(r, e->after, next->count);
+	signatures_read(r, &e->r.signatures);
+	e->r.certified = is_certified(g, e);
+	return !r->bad;
+}
+
+/* Their signatures have the weight that stands there. */
+static bool is_whole(const struct governance *g, const struct rotation_entry *e)
+{
+	const struct validator_set *set =
+		governance_validators(g, e->r.signed_by);
+	uint64_t weight = 0;
+
+	for (uint32_t i = 0; i < LIMIT_VALIDATORS; i++) {
+		if (!chain_has_signed(&e->r.signatures, i))
+			continue;
+		if (i >= set->count)
+			return false;
+		weight += set->list[i].weight;
+	}
+	return weight == e->r.signatures.weight;
+}
+
+/* One for each epoch that the chain has had, and that to the next when the next
+ * set is made. */
+bool rotations_fit(const struct governance *g, const struct chain_entry *c)
+{
+	uint32_t running = g->validators.running;
+
+	for (uint32_t i = 0; i < c->rotation_count; i++) {
+		const struct rotation_entry *e = c->rotations[i];
+
+		if (!is_whole(g, e) ||
+		    (e->r.epoch > c->s.epoch) != (e->r.signed_by == running) ||
+		    (i > 0 &&
+		     e->r.signed_by <= c->rotations[i - 1]->r.signed_by))
+			return false;
+	}
+	return c->s.epoch == c->rotation_count + UINT64_C(1) ||
+	       (c->s.open && c->s.epoch == c->rotation_count);
+}

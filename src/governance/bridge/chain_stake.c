@@ -1,0 +1,473 @@
+/* Stake that comes from the main chain, and goes there: SPEC main-chain 7. */
+#include "governance/bridge/chains.h"
+
+#include "base/arena.h"
+#include "governance/accounts/stake.h"
+#include "governance/internal.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+const char *withdrawal_state_name(uint32_t state)
+{
+	static const char *const names[] = {
+		[WITHDRAWAL_WAITING] = "waiting",
+		[WITHDRAWAL_LEAVING] = "leaving",
+		[WITHDRAWAL_RELEASED] = "released",
+		[WITHDRAWAL_RETURNED] = "returned",
+	};
+
+	return state < sizeof(names) / sizeof(names[0]) ? names[state] : NULL;
+}
+
+/* Stake arrives, also where there is no room for another lot: then with the
+ * last one. */
+static void arrive(struct governance *g, const struct governance_context *ctx,
+		   uint32_t account, uint64_t amount)
+{
+	const struct governance_account *x = &g->accounts.list[account];
+	uint64_t mature_ms = stake_mature_ms(
+		ctx->time_ms,
+		governance_param_global(&g->params, PARAM_STAKE_MATURITY_MS));
+
+	if (!stake_has_room(x, mature_ms, ctx->time_ms))
+		mature_ms = x->lots->list[x->lots->count - 1].mature_ms;
+	g->stake += amount;
+	g->globals_pending = true;
+	stake_put(&g->accounts, account, ctx->height + 1, amount, mature_ms,
+		  ctx->time_ms);
+}
+
+/* ---- On its way out ---- */
+
+struct withdrawal_entry *withdrawal_add(struct governance *g)
+{
+	struct chains *c = &g->chains;
+	struct withdrawal_entry *x;
+
+	if (c->withdrawal_count == c->withdrawal_room) {
+		c->withdrawal_room =
+			c->withdrawal_room ? 2 * c->withdrawal_room : 16;
+		c->withdrawals = mem_resize(c->withdrawals,
+					    c->withdrawal_room * sizeof(*x));
+	}
+	x = &c->withdrawals[c->withdrawal_count++];
+	memset(x, 0, sizeof(*x));
+	x->w.number = c->withdrawal_count;
+	return x;
+}
+
+static void become(struct governance *g, struct withdrawal_entry *x,
+		   enum withdrawal_state state)
+{
+	const struct governance_event event = {
+		.kind = EVENT_STAKE_OUT,
+		.account = x->w.account,
+		.from = state,
+		.other = x->w.number,
+		.amount = x->w.amount,
+	};
+
+	x->w.state = state;
+	if (state == WITHDRAWAL_WAITING)
+		deadlines_set(&g->chains.due, x->w.number, x->w.due_ms);
+	else
+		deadlines_clear(&g->chains.due, x->w.number);
+	pending_chain(g, PENDING_WITHDRAWAL, x->w.number, 0, &x->pending);
+	event_add(g, &event);
+}
+
+static void start_waiting(struct governance *g, uint64_t from_ms,
+			  struct withdrawal_entry *x)
+{
+	x->w.nonce = 0;
+	x->w.due_ms = later(
+		from_ms,
+		governance_param_global(&g->params, PARAM_STAKE_MATURITY_MS));
+	become(g, x, WITHDRAWAL_WAITING);
+}
+
+/* After a theft more may be leaving than it has. */
+static uint64_t vault_free(const struct chain_state *main)
+{
+	return main->vault > main->leaving ? main->vault - main->leaving : 0;
+}
+
+static void vault_lose(struct governance *g, uint64_t amount)
+{
+	struct chain_entry *main = g->chains.main;
+
+	main->s.vault -= amount < main->s.vault ? amount : main->s.vault;
+}
+
+void vault_write_off(struct governance *g, const struct said *said)
+{
+	struct payload_chain_report r;
+
+	if (!report_read(&r, (struct bytes){said->bytes, said->size}) ||
+	    r.amount == 0)
+		return;
+	vault_lose(g, r.amount);
+	pending_chain(g, PENDING_CHAIN, g->chains.main->place, 0,
+		      &g->chains.main->pending);
+}
+
+/* More or less is on its way out of the vault, and of what may come back as
+ * stake. */
+static void leave(struct governance *g, uint32_t account, uint64_t more,
+		  uint64_t less)
+{
+	g->chains.main->s.leaving += more - less;
+	if (account != NO_ACCOUNT)
+		g->chains.leaving += more - less;
+	g->globals_pending = true;
+}
+
+/* `account`: whose stake it was; NO_ACCOUNT: what nobody was credited with. */
+static void go_out(struct governance *g, const struct governance_context *ctx,
+		   uint32_t account, const struct evm_address *to,
+		   uint64_t amount)
+{
+	struct withdrawal_entry *x = withdrawal_add(g);
+
+	x->w.account = account;
+	x->w.to = *to;
+	x->w.amount = amount;
+	leave(g, account, amount, 0);
+	start_waiting(g, ctx->time_ms, x);
+}
+
+/* ---- Deposits ---- */
+
+const struct chain_deposit *governance_chain_deposit(const struct governance *g,
+						     uint64_t sequence)
+{
+	return sequence < g->chains.deposit_count
+		       ? &g->chains.deposits[sequence]->d
+		       : NULL;
+}
+
+struct deposit_entry *deposit_add(struct governance *g)
+{
+	struct chains *c = &g->chains;
+	struct deposit_entry *d = mem_alloc(sizeof(*d));
+
+	if (c->deposit_count == c->deposit_room) {
+		c->deposit_room = c->deposit_room ? 2 * c->deposit_room : 16;
+		c->deposits = mem_resize(
+			c->deposits,
+			c->deposit_room * sizeof(struct deposit_entry *));
+	}
+	d->d.sequence = c->deposit_count;
+	c->deposits[c->deposit_count++] = d;
+	return d;
+}
+
+static void changed_deposit(struct governance *g, struct deposit_entry *d)
+{
+	pending_chain(g, PENDING_CHAIN_DEPOSIT, (uint32_t)d->d.sequence, 0,
+		      &d->pending);
+}
+
+struct deposit_entry *deposit_at(struct governance *g, uint64_t sequence)
+{
+	while (sequence >= g->chains.deposit_count)
+		changed_deposit(g, deposit_add(g));
+	changed_deposit(g, g->chains.deposits[sequence]);
+	return g->chains.deposits[sequence];
+}
+
+void deposits_turn(struct governance *g)
+{
+	const struct chains *c = &g->chains;
+
+	for (uint64_t i = c->main->s.next_deposit; i < c->deposit_count; i++) {
+		reports_fini(&c->deposits[i]->reports);
+		changed_deposit(g, c->deposits[i]);
+	}
+}
+
+/* It came by `fund`. */
+static bool is_for_nobody(const struct chain_deposit *d)
+{
+	static const struct public_key NOBODY;
+
+	return public_key_equal(&d->account, &NOBODY);
+}
+
+/* Whose it is; made if it is not there and this is enough to make it. */
+static uint32_t receiver(struct governance *g,
+			 const struct governance_context *ctx,
+			 const struct chain_deposit *d)
+{
+	uint32_t account;
+
+	if (is_for_nobody(d) || governance_counts_heads(g))
+		return NO_ACCOUNT;
+	if (accounts_find(&g->accounts, &account, &d->account))
+		return member_is_invitation(g, account) ? NO_ACCOUNT : account;
+	if (d->amount < governance_param_global(&g->params,
+						PARAM_ACCOUNT_MIN_STAKE) ||
+	    g->accounts.count >= LIMIT_ACCOUNTS)
+		return NO_ACCOUNT;
+	return account_make(g, &d->account, ctx->height, NO_ACCOUNT);
+}
+
+/* What nobody can be credited with goes back to who sent it, from
+ * PROTOCOL_VALIDATORS on. It waits as all that leaves: else a token could go
+ * round and round at the relayers' cost. What is for nobody stays, and backs
+ * the rest. */
+static void give_back(struct governance *g,
+		      const struct governance_context *ctx,
+		      const struct chain_deposit *d)
+{
+	const struct chain_state *main = &g->chains.main->s;
+	uint64_t rest = d->amount - d->credited;
+
+	if (rest > 0 && rest <= vault_free(main) && !is_for_nobody(d) &&
+	    governance_protocol(g, ctx->height) >= PROTOCOL_VALIDATORS)
+		go_out(g, ctx, NO_ACCOUNT, &d->from, rest);
+}
+
+static void credit(struct governance *g, const struct governance_context *ctx,
+		   struct chain_deposit *d)
+{
+	uint64_t room = LIMIT_STAKE_TOTAL - g->stake - g->chains.leaving;
+	uint32_t account = receiver(g, ctx, d);
+	struct governance_event event = {
+		.kind = EVENT_STAKE_IN,
+		.account = account,
+	};
+
+	if (account != NO_ACCOUNT)
+		d->credited = d->amount < room ? d->amount : room;
+	if (d->credited > 0)
+		arrive(g, ctx, account, d->credited);
+	event.amount = d->credited;
+	event_add(g, &event);
+	give_back(g, ctx, d);
+}
+
+static void settle(struct governance *g, const struct governance_context *ctx,
+		   struct deposit_entry *d, const struct said *said)
+{
+	struct chain_state *main = &g->chains.main->s;
+	struct payload_chain_report r;
+	bool good = report_read(&r, (struct bytes){said->bytes, said->size});
+
+	assert(good);
+	d->d.settled = true;
+	d->d.account = r.account;
+	d->d.from = r.address;
+	d->d.amount = r.amount;
+	d->d.block = r.block;
+	d->d.tx = r.tx;
+	reports_fini(&d->reports);
+	main->next_deposit++;
+	main->vault += r.amount < UINT64_MAX - main->vault
+			       ? r.amount
+			       : UINT64_MAX - main->vault;
+	credit(g, ctx, &d->d);
+	changed_deposit(g, d);
+	pending_chain(g, PENDING_CHAIN, g->chains.main->place, 0,
+		      &g->chains.main->pending);
+}
+
+void deposits_settle(struct governance *g, const struct governance_context *ctx)
+{
+	const struct chain_state *main = &g->chains.main->s;
+
+	while (main->next_deposit < g->chains.deposit_count) {
+		struct deposit_entry *d =
+			g->chains.deposits[main->next_deposit];
+		const struct said *said =
+			reports_settled(&g->chains, &d->reports);
+
+		if (!said)
+			return;
+		settle(g, ctx, d, said);
+	}
+}
+
+/* ---- Withdrawals ---- */
+
+uint32_t governance_withdrawal_count(const struct governance *g)
+{
+	return g->chains.withdrawal_count;
+}
+
+const struct chain_withdrawal *governance_withdrawal(const struct governance *g,
+						     uint32_t number)
+{
+	return number >= 1 && number <= g->chains.withdrawal_count
+		       ? &g->chains.withdrawals[number - 1].w
+		       : NULL;
+}
+
+bool withdrawal_is_open(const struct chain_withdrawal *x)
+{
+	return x->state == WITHDRAWAL_WAITING || x->state == WITHDRAWAL_LEAVING;
+}
+
+/* Mature, and not locked. */
+static uint64_t may_leave(const struct governance *g, uint32_t account)
+{
+	const struct governance_account *x = &g->accounts.list[account];
+	uint64_t free =
+		stake_free(x, governance_param_global(&g->params,
+						      PARAM_ACCOUNT_MIN_STAKE));
+
+	return free < x->power.tokens ? free : x->power.tokens;
+}
+
+/* These two give nothing back that they are sent; and a later vault or another
+ * token may refuse it, and with it hold up all behind it. */
+static bool goes_nowhere(const struct chain_contracts *ours,
+			 const struct evm_address *to)
+{
+	return evm_address_equal(to, &ours->vault) ||
+	       evm_address_equal(to, &ours->token);
+}
+
+/* Each costs somebody gas: dust stays. */
+enum err withdraw_check(const struct governance *g,
+			const struct governance_context *ctx,
+			const struct payload_withdraw *w, struct err_text *text)
+{
+	const struct chain_state *main = governance_main_chain(g);
+	uint64_t least =
+		governance_param_global(&g->params, PARAM_ACCOUNT_MIN_STAKE);
+	uint64_t free = may_leave(g, ctx->account);
+
+	if (w->amount == 0 || evm_address_is_zero(&w->to))
+		return err_set(text, ERR_MALFORMED, "of nothing, or to nobody");
+	if (!main)
+		return err_set(text, ERR_NO_MAIN_CHAIN, "none is open");
+	if (goes_nowhere(&main->contracts, &w->to) &&
+	    governance_protocol(g, ctx->height) >= PROTOCOL_VALIDATORS)
+		return err_set(text, ERR_MALFORMED,
+			       "to the vault or the token itself, where it is "
+			       "nobody's");
+	if (w->amount < least)
+		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
+			       "a withdrawal is of at least %" PRIu64
+			       " micro-tokens",
+			       least);
+	if (w->amount > free)
+		return err_set(text, ERR_NOT_ENOUGH_STAKE,
+			       "%" PRIu64 " micro-tokens of %" PRIu64
+			       " are mature and may leave",
+			       free,
+			       stake_held(&g->accounts.list[ctx->account]));
+	if (w->amount > vault_free(main))
+		return err_set(text, ERR_VAULT_SHORT,
+			       "it holds %" PRIu64 " micro-tokens, of which "
+			       "%" PRIu64 " are leaving",
+			       main->vault, main->leaving);
+	return ERR_OK;
+}
+
+void withdraw_apply(struct governance *g, const struct governance_context *ctx,
+		    const struct payload_withdraw *w)
+{
+	const struct governance_account *a = &g->accounts.list[ctx->account];
+
+	accounts_set(&g->accounts, ctx->account, ctx->height + 1,
+		     a->power.tokens - w->amount, a->power.reputation);
+	g->stake -= w->amount;
+	go_out(g, ctx, ctx->account, &w->to, w->amount);
+}
+
+static int by_number(const void *a, const void *b)
+{
+	const uint32_t *x = a, *y = b;
+
+	return (*x > *y) - (*x < *y);
+}
+
+bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms)
+{
+	uint32_t numbers[LIMIT_ACTIONS], count = 0;
+	uint64_t nonce = g->chains.main ? g->chains.main->s.next_nonce : 0;
+	struct deadline due;
+
+	while (count < LIMIT_ACTIONS && deadlines_first(&g->chains.due, &due) &&
+	       due.time_ms <= time_ms) {
+		struct withdrawal_entry *x =
+			&g->chains.withdrawals[due.number - 1];
+
+		x->w.nonce = nonce;
+		become(g, x, WITHDRAWAL_LEAVING);
+		numbers[count++] = due.number;
+	}
+	if (count == 0)
+		return false;
+	qsort(numbers, count, sizeof(numbers[0]), by_number);
+	chain_batch_release(g, numbers, count);
+	return true;
+}
+
+/* One whom the token refuses must not hold up those who left with him. */
+static void release_alone(struct governance *g,
+			  const struct chain_batch_entry *b)
+{
+	for (uint32_t i = 0; i < b->withdrawal_count; i++) {
+		struct withdrawal_entry *x =
+			&g->chains.withdrawals[b->withdrawals[i] - 1];
+
+		x->w.nonce = g->chains.main->s.next_nonce;
+		become(g, x, WITHDRAWAL_LEAVING);
+		chain_batch_release(g, &x->w.number, 1);
+	}
+}
+
+/* Each try costs gas, and a token may refuse somebody for ever. */
+#define REFUSED_MS (30 * MS_DAY)
+
+/* A deposit that goes back has no account to return to, and its sender cannot
+ * ask once more: a cancellation, or a token that pauses, would leave it in the
+ * vault for ever. */
+static bool goes_again(const struct governance *g, uint64_t height,
+		       const struct chain_withdrawal *x,
+		       enum chain_outcome outcome)
+{
+	return x->account == NO_ACCOUNT && outcome != CHAIN_EXECUTED &&
+	       governance_protocol(g, height) >= PROTOCOL_CANCELLATION;
+}
+
+void withdrawals_settle(struct governance *g,
+			const struct governance_context *ctx,
+			const struct chain_batch_entry *b)
+{
+	bool released = b->b.settled.outcome == CHAIN_EXECUTED;
+
+	if (b->b.settled.outcome == CHAIN_FAILED && b->withdrawal_count > 1) {
+		release_alone(g, b);
+		return;
+	}
+	for (uint32_t i = 0; i < b->withdrawal_count; i++) {
+		struct withdrawal_entry *x =
+			&g->chains.withdrawals[b->withdrawals[i] - 1];
+
+		if (goes_again(g, ctx->height, &x->w, b->b.settled.outcome)) {
+			start_waiting(g,
+				      later(ctx->time_ms,
+					    b->b.settled.outcome == CHAIN_FAILED
+						    ? REFUSED_MS
+						    : 0),
+				      x);
+			continue;
+		}
+		leave(g, x->w.account, 0, x->w.amount);
+		if (released)
+			vault_lose(g, x->w.amount);
+		else if (x->w.account != NO_ACCOUNT)
+			arrive(g, ctx, x->w.account, x->w.amount);
+		become(g, x,
+		       released ? WITHDRAWAL_RELEASED : WITHDRAWAL_RETURNED);
+	}
+	if (b->withdrawal_count > 0)
+		pending_chain(g, PENDING_CHAIN, g->chains.main->place, 0,
+			      &g->chains.main->pending);
+}

@@ -1,0 +1,431 @@
+/* What the files about EVM chains share; inside this folder. */
+#ifndef BCAI_GOVERNANCE_CHAINS_H
+#define BCAI_GOVERNANCE_CHAINS_H
+
+#include "governance/bridge/mainchain.h"
+#include "governance/proposals/deadlines.h"
+
+struct entry;
+
+#define LIMIT_CHAINS	    4u /* open ones; and not open ones of a validator */
+#define LIMIT_DEPOSITS_OPEN 64u			/* reported ahead of the next */
+#define CANCEL_AFTER_MS	    (15u * 60u * 1000u) /* behind a deadline */
+
+/* A bit for each seat. */
+struct seats {
+	uint64_t bits[LIMIT_VALIDATORS / 64];
+};
+bool seats_have(const struct seats *s, uint32_t seat);
+void seats_put(struct seats *s, uint32_t seat, bool in);
+bool seats_are_none(const struct seats *s);
+
+struct seat {
+	uint32_t account;
+	uint64_t weight;
+	struct evm_address address; /* by which gateways know it; see `named` */
+};
+
+/* One version of what happened, and who says so. */
+struct said {
+	uint8_t *bytes; /* Owned; the layout of a report. */
+	size_t size;
+	struct seats by;
+};
+struct reports {
+	struct said
+		*list; /* Owned; in the order in which they were first said. */
+	uint32_t count;
+};
+
+struct chain_batch_entry {
+	struct chain_batch b;
+	struct reports reports;
+	uint32_t withdrawals[LIMIT_ACTIONS]; /* numbers, ascending */
+	uint32_t withdrawal_count;
+	/* What it called, as its digest has it: kept of what is settled from
+	 * PROTOCOL_VALIDATORS on. */
+	bool calls_kept;
+	struct hash calls;
+	uint32_t pending;
+};
+
+struct anchor_entry {
+	struct chain_anchor a;
+	uint32_t leaves;
+	struct reports reports;
+	uint32_t pending;
+};
+
+struct deposit_entry {
+	struct chain_deposit d;
+	struct reports reports;
+	uint32_t pending;
+};
+
+struct rotation_entry {
+	struct chain_rotation r;
+	/* Owned; by place in the set that signs, and in the next one. */
+	struct evm_address *before;
+	struct evm_address *after;
+	uint32_t pending;
+};
+
+struct chain_entry {
+	struct chain_state s;
+	uint32_t place;	 /* from 1, in the order in which they were named */
+	uint32_t opened; /* from 1, in the order of opening; 0: not open */
+	struct seats said;
+	struct seats taken; /* who says that `next_nonce` is used already */
+	struct chain_contracts *words;	    /* Owned; by seat. */
+	struct chain_batch_entry **batches; /* Owned; by nonce. */
+	uint32_t room;
+	struct rotation_entry **rotations; /* Owned; to epoch 2 and on. */
+	uint32_t rotation_count;
+	uint32_t pending;
+};
+
+struct link {
+	uint32_t account;
+	struct evm_address address;
+	uint32_t pending;
+};
+struct links {
+	struct link *list; /* Owned; in no order that means anything. */
+	uint32_t count;
+	uint32_t room;
+	uint32_t *places; /* Owned; by account: 1 + its place; 0: none */
+	uint32_t account_room;
+	uint32_t *slots; /* Owned; 1 + place, by address; see chain_links.c */
+	uint32_t slot_count;
+	uint32_t used;
+};
+
+struct outcome {
+	uint32_t proposal;
+	uint8_t state;
+	uint8_t reason;
+	uint64_t ended_ms;
+	uint32_t before; /* 1 + the proposal's earlier one; 0: none */
+};
+struct outcomes {
+	struct outcome *list; /* Owned. */
+	uint32_t count;
+	uint32_t room;
+	/* Owned; hashes of the complete subtrees of 2^level leaves. */
+	struct hash *levels[OUTCOME_PROOF_MAX];
+	uint32_t level_room[OUTCOME_PROOF_MAX];
+};
+
+struct withdrawal_entry {
+	struct chain_withdrawal w;
+	uint32_t pending;
+};
+
+struct chains {
+	struct seat seats[LIMIT_VALIDATORS];
+	uint32_t seat_count;
+	uint64_t weight; /* of all seats */
+	uint32_t seats_pending;
+	bool fixed; /* gateways may be made with these members */
+	bool named; /* seats have their address; else it is the linked one */
+	uint64_t fix_ms; /* when they are at the latest; 0: not known yet */
+
+	struct chain_entry **list; /* Owned, as what it points to; by place. */
+	uint32_t count;
+	uint32_t opened;
+	struct chain_entry *main; /* NULL: none is open */
+	uint32_t batches;	  /* of all chains */
+
+	struct anchor_entry **anchors; /* Owned, as what it points to. */
+	uint32_t anchor_count;
+	uint32_t anchor_room;
+	uint32_t checkpoints;	 /* since the last anchor */
+	struct {		 /* the latest checkpoint */
+		uint64_t height; /* 0: none since a chain is open */
+		struct hash checkpoint;
+		struct hash state_root;
+		uint32_t leaves; /* of the outcome tree, as it was then */
+	} noted;
+
+	struct links links;
+	struct outcomes outcomes;
+
+	struct deposit_entry **deposits; /* Owned, as what it points to. */
+	uint32_t deposit_count;
+	uint32_t deposit_room;
+
+	struct withdrawal_entry *withdrawals; /* Owned; number n at [n - 1]. */
+	uint32_t withdrawal_count;
+	uint32_t withdrawal_room;
+	struct deadlines due; /* of those that wait */
+	uint64_t leaving;     /* of open ones that may come back as stake */
+};
+
+void chains_fini(struct chains *c);
+
+/* ---- Seats and chains: mainchain.c ---- */
+
+/* At genesis, or as read back. The account must be there. */
+void seat_add(struct governance *g, uint32_t account, uint64_t weight);
+/* Of an account; LIMIT_VALIDATORS when it has none. */
+uint32_t seat_of(const struct governance *g, uint32_t account);
+uint64_t seats_weight(const struct chains *c, const struct seats *s);
+/* More than two thirds of all; of an emergency: more than four fifths. */
+bool is_quorum(const struct chains *c, uint64_t weight, bool emergency);
+/* ERR_NOT_VALIDATOR. */
+enum err seat_check(const struct governance *g, uint32_t account,
+		    uint32_t *seat, struct err_text *text);
+
+struct chain_entry *chain_of(const struct governance *g, uint64_t id);
+/* A new one behind the last; zeros but for its id. */
+struct chain_entry *chain_add(struct governance *g, uint64_t id);
+/* It is the next that opens. */
+void chain_open(struct governance *g, struct chain_entry *c);
+enum err chain_word_check(const struct governance *g,
+			  const struct governance_context *ctx,
+			  const struct payload_chain_word *w,
+			  struct err_text *text);
+void chain_word_apply(struct governance *g,
+		      const struct governance_context *ctx,
+		      const struct payload_chain_word *w);
+
+/* ---- Signatures: chain_signatures.c ---- */
+
+void signatures_add(struct chain_signatures *s, uint32_t seat, uint64_t weight,
+		    const struct evm_signature *signature);
+/* They are no longer needed; how many they were stays. */
+void signatures_drop(struct chain_signatures *s);
+/* Others are to sign, and another digest. */
+void signatures_restart(struct chain_signatures *s);
+enum err chain_sign_check(const struct governance *g,
+			  const struct governance_context *ctx,
+			  const struct payload_chain_sign *s,
+			  struct err_text *text);
+void chain_sign_apply(struct governance *g,
+		      const struct governance_context *ctx,
+		      const struct payload_chain_sign *s);
+
+/* ---- Links: chain_links.c ---- */
+
+void links_fini(struct links *l);
+/* The account's address from now on. */
+struct link *links_put(struct links *l, uint32_t account,
+		       const struct evm_address *address);
+struct link *link_of(const struct links *l, uint32_t account);
+/* Who has it; NO_ACCOUNT: nobody. */
+uint32_t links_find(const struct links *l, const struct evm_address *address);
+enum err link_check(const struct governance *g,
+		    const struct governance_context *ctx,
+		    const struct payload_link *l, struct err_text *text);
+void link_apply(struct governance *g, const struct governance_context *ctx,
+		const struct payload_link *l);
+
+/* ---- Members: chain_members.c ---- */
+
+/* ERR_NOT_LINKED names a validator that they wait for. */
+enum err members_check_fixed(const struct governance *g, struct err_text *text);
+/* Somebody has linked an address. */
+void members_linked(struct governance *g, uint64_t time_ms);
+/* No longer wait for those who have none; false when that is not due. */
+bool members_do_next_due(struct governance *g, uint64_t time_ms);
+/* When it is; UINT64_MAX: never. */
+uint64_t members_next_ms(const struct governance *g);
+
+/* The address that an account of this key has linked, or else nobody's. */
+void member_address_now(const struct governance *g, struct evm_address *out,
+			const struct public_key *key);
+bool is_nobodys(const struct evm_address *address,
+		const struct public_key *key);
+/* By which gateways know the seat; NULL: it can sign nothing. */
+const struct evm_address *seat_address(const struct governance *g,
+				       uint32_t seat);
+/* What a validator links from now on is for the next members. */
+void seats_name(struct governance *g);
+void seats_changed(struct governance *g);
+
+/* ---- Other members: chain_rotations.c ---- */
+
+struct validator_set;
+/* Has a validator of the running set linked another address, which no turn of
+ * this governance epoch has brought to the gateways? */
+bool seats_want_turn(const struct governance *g);
+/* The next set is made: its members, for each open chain. True when the set is
+ * to wait until those of now have signed them. */
+bool rotations_make(struct governance *g, const struct validator_set *next);
+/* Does a gateway have one to the next set? Who signed it cannot take that back.
+ */
+bool rotations_are_made(const struct governance *g);
+/* They have, or it took too long. */
+bool rotations_are_due(const struct governance *g);
+/* When that is at the latest; UINT64_MAX: nothing waits. */
+uint64_t rotations_next_ms(const struct governance *g);
+/* The next set validates from this block on. */
+void seats_turn(struct governance *g, const struct validator_set *now);
+struct rotation_entry *rotation_of(const struct governance *g, uint64_t chain,
+				   uint64_t epoch);
+void rotation_signed(struct governance *g, struct rotation_entry *e);
+void rotation_free(struct rotation_entry *e);
+/* Its record, and what others must say of it. */
+void rotation_record_write(struct writer *w, const struct governance *g,
+			   const struct rotation_entry *e);
+bool rotation_record_load(struct governance *g, uint64_t chain, uint64_t epoch,
+			  struct reader *r);
+bool rotations_fit(const struct governance *g, const struct chain_entry *c);
+
+/* ---- Batches: chain_batches.c ---- */
+
+struct chain_batch_entry *chain_batch_of(const struct governance *g,
+					 uint64_t chain, uint64_t nonce);
+/* The next of its chain, as read back or new; zeros but for both numbers. */
+struct chain_batch_entry *chain_batch_add(struct governance *g,
+					  struct chain_entry *c);
+/* Does the list do anything on a chain? */
+bool actions_need_chain(const struct action_list *actions);
+/* SPEC main-chain 5: one open chain, the right one for the type, and nothing
+ * that the network does itself, by the rules at `height`. ERR_MIXED_ACTIONS,
+ * ERR_NO_MAIN_CHAIN, ERR_ACTION_NOT_ALLOWED, ERR_TOO_LARGE. */
+enum err chain_actions_check(const struct governance *g,
+			     enum proposal_type type, uint64_t height,
+			     const struct action_list *actions,
+			     struct err_text *text);
+/* The timelock is over: what it does goes to its chain. ERR_ACTION_NOT_ALLOWED,
+ * ERR_TOO_LARGE by a version of the protocol that came after it was submitted.
+ */
+enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms);
+/* The proposal was vetoed: what waits for its chain is not to happen. */
+void chain_recall(struct governance *g, struct entry *e);
+/* Withdrawals that are due go together. */
+void chain_batch_release(struct governance *g, const uint32_t *numbers,
+			 uint32_t count);
+/* The seat says that the chain's next nonce is used at the gateway. When enough
+ * do, a foreign chain batch takes it. */
+void chain_nonce_taken(struct governance *g, struct chain_entry *c,
+		       uint32_t seat);
+/* What a thief has released, by the settled report of a chain batch, is no
+ * longer in the vault. */
+void vault_write_off(struct governance *g, const struct said *said);
+/* One chain batch whose deadline is long past; false when there is none. */
+bool chain_batches_do_next_due(struct governance *g, uint64_t time_ms);
+/* When the next one's is; UINT64_MAX: never. */
+uint64_t chain_batches_next_ms(const struct governance *g);
+void chain_batch_signed(struct governance *g, struct chain_batch_entry *b,
+			enum chain_kind kind);
+void chain_batch_settle(struct governance *g,
+			const struct governance_context *ctx,
+			struct chain_batch_entry *b);
+/* The chain has other members: they sign, and say what they saw, anew. */
+void chain_batches_turn(struct governance *g, struct chain_entry *c);
+/* May members of now sign what is settled, for a chain that has lost it? Then
+ * the digest that is to be signed; SPEC main-chain 9. */
+bool chain_batch_again(const struct governance *g,
+		       const struct chain_batch_entry *b, enum chain_kind kind,
+		       struct hash *digest);
+/* The first of them does. */
+void chain_batch_renew(struct governance *g, struct chain_batch_entry *b,
+		       enum chain_kind kind);
+/* The calls of a chain batch, and its digest by that. */
+void chain_calls_hash(struct hash *out, const struct chain_batch_data *b);
+void chain_batch_digest_of(struct hash *out, const struct hash *domain,
+			   const struct chain_batch_data *b,
+			   const struct hash *calls);
+/* Was that to be signed, by members before those of now? */
+bool chain_batch_had_digest(const struct governance *g,
+			    const struct chain_batch_entry *b,
+			    const struct hash *digest);
+
+/* ---- Anchors: chain_anchors.c ---- */
+
+struct anchor_entry *anchor_of(const struct governance *g, uint64_t height);
+struct anchor_entry *anchor_add(struct governance *g);
+/* A block began: make the anchor that it is to make, if any. */
+void anchors_advance(struct governance *g);
+void anchor_signed(struct governance *g, struct anchor_entry *a);
+void anchor_settle(struct governance *g, struct anchor_entry *a);
+/* As chain_batches_turn. */
+void anchors_turn(struct governance *g);
+/* As chain_batch_had_digest. */
+bool anchor_had_digest(const struct governance *g, const struct anchor_entry *a,
+		       const struct hash *digest);
+
+/* ---- Reports: chain_reports.c ---- */
+
+#define REPORT_BYTES_MAX                                                       \
+	(1 + VARINT_BYTES_MAX + HASH_BYTES + EVM_ADDRESS_BYTES +               \
+	 VARINT_BYTES_MAX + PUBLIC_KEY_BYTES + U256_BYTES + 4 +                \
+	 CHAIN_REASON_BYTES)
+void reports_fini(struct reports *r);
+/* The seat says this, whatever it said before. */
+void reports_put(struct reports *r, uint32_t seat, struct bytes what);
+bool reports_have(const struct reports *r, uint32_t seat);
+/* The version that more than two thirds say; NULL: none yet. */
+const struct said *reports_settled(const struct chains *c,
+				   const struct reports *r);
+/* The layout, into a payload that was read back. False when it is none. */
+bool report_read(struct payload_chain_report *out, struct bytes raw);
+/* What is kept of a chain batch or an anchor. */
+void settled_from(struct chain_settled *out, const struct said *said);
+enum err chain_report_check(const struct governance *g,
+			    const struct governance_context *ctx,
+			    const struct payload_chain_report *r,
+			    struct err_text *text);
+void chain_report_apply(struct governance *g,
+			const struct governance_context *ctx,
+			const struct payload_chain_report *r);
+
+/* ---- Stake: chain_stake.c ---- */
+
+/* As chain_batches_turn. */
+void deposits_turn(struct governance *g);
+/* The next, as read back. */
+struct deposit_entry *deposit_add(struct governance *g);
+/* The entry of a sequence that may be reported now; made when there is none. */
+struct deposit_entry *deposit_at(struct governance *g, uint64_t sequence);
+/* Take in what is settled, in sequence. */
+void deposits_settle(struct governance *g,
+		     const struct governance_context *ctx);
+enum err withdraw_check(const struct governance *g,
+			const struct governance_context *ctx,
+			const struct payload_withdraw *w,
+			struct err_text *text);
+void withdraw_apply(struct governance *g, const struct governance_context *ctx,
+		    const struct payload_withdraw *w);
+struct withdrawal_entry *withdrawal_add(struct governance *g);
+/* Neither released nor returned? */
+bool withdrawal_is_open(const struct chain_withdrawal *x);
+/* Those that are due, as many as fit into a chain batch; false when none is. */
+bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms);
+/* Their chain batch is settled: they are released, come back, or go alone. */
+void withdrawals_settle(struct governance *g,
+			const struct governance_context *ctx,
+			const struct chain_batch_entry *b);
+
+/* ---- Outcomes: chain_outcomes.c ---- */
+
+void outcomes_fini(struct outcomes *o);
+/* Of the first `leaves`. */
+void outcomes_root(const struct outcomes *o, struct hash *out, uint32_t leaves);
+/* The proposal has ended, as it stands. */
+void outcome_add(struct governance *g, const struct entry *e);
+/* Room for the next. */
+struct outcome *outcome_make(struct outcomes *o);
+/* Its leaf; everything before it must be in the tree. */
+void outcome_plant(struct governance *g, uint32_t index);
+
+/* ---- Records: chain_records.c ---- */
+
+struct governance_key;
+struct pending;
+/* Key and value of what is pending; it is no longer. */
+void chain_record_write(struct governance *g, const struct pending *p,
+			struct governance_key *key, struct writer *w);
+/* By the key's first byte, which is read; the rest is in `key`. */
+bool chain_record_load(struct governance *g, uint8_t kind, struct reader *key,
+		       struct bytes value);
+/* For rotations as for all that is signed. */
+void signatures_write(struct writer *w, const struct chain_signatures *s);
+void signatures_read(struct reader *r, struct chain_signatures *s);
+/* Everything is read: what needs other records. False when it does not fit
+ * together. In chain_load.c. */
+bool chains_load_finish(struct governance *g);
+
+#endif

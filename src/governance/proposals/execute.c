@@ -1,0 +1,689 @@
+#include "governance/proposals/execute.h"
+
+#include "base/arena.h"
+#include "base/hex.h"
+#include "governance/internal.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct award {
+	uint32_t account;
+	uint64_t points;
+};
+
+/* The state as it would be. */
+struct stage {
+	const struct governance *g;
+	const struct execution *x;
+	struct governance_params params;
+	struct settings settings;
+	struct award awards[LIMIT_ACTIONS + 1];
+	uint32_t award_count;
+	uint32_t overrides[LIMIT_ACTIONS]; /* numbers of proposals */
+	uint32_t override_count;
+	uint64_t awarded; /* milli-points, all together */
+	struct public_key newborn[LIMIT_ACTIONS]; /* they get an account */
+	uint32_t newborn_count;
+	bool params_changed;
+	bool settings_changed;
+	bool registrars_changed;
+	uint32_t overturned; /* an act of the register; 0: none */
+};
+
+static uint32_t epoch_of(const struct governance *g)
+{
+	return g->accounts.epoch;
+}
+
+/* ---- Parameters: SPEC governance 12 ---- */
+
+static enum err check_step(const struct governance_param_info *info,
+			   uint64_t from, uint64_t to, struct err_text *text)
+{
+	uint64_t step = to > from ? to - from : from - to;
+
+	if (to < info->min || to > info->max)
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "%s would be %" PRIu64 "; it may be %" PRIu64
+			       " to %" PRIu64 " (%s)",
+			       info->name, to, info->min, info->max,
+			       info->unit);
+	if (info->step != 0 && step > info->step)
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "%s would go from %" PRIu64 " to %" PRIu64
+			       "; one step is at most %" PRIu64 " (%s)",
+			       info->name, from, to, info->step, info->unit);
+	return ERR_OK;
+}
+
+static enum err check_cooldown(const struct stage *s,
+			       const struct governance_param_info *info,
+			       const struct param_change *c,
+			       struct err_text *text)
+{
+	uint64_t wait_ms = governance_param_global(&s->g->params,
+						   PARAM_PARAMETER_COOLDOWN_MS);
+	uint64_t since_ms = s->x->time_ms > c->changed_ms
+				    ? s->x->time_ms - c->changed_ms
+				    : 0;
+
+	if (c->changed_ms == 0 || since_ms >= wait_ms || s->x->reverts)
+		return ERR_OK;
+	return err_set(text, ERR_PARAMETER_COOLDOWN,
+		       "%s was changed %" PRIu64 " ms ago; it may change "
+		       "again after %" PRIu64,
+		       info->name, since_ms, wait_ms);
+}
+
+static void describe_parameter(struct change *out, const struct stage *s,
+			       const struct governance_param_info *info,
+			       uint64_t from, uint64_t to)
+{
+	snprintf(out->what, sizeof(out->what), "%s (%s)", info->name,
+		 info->unit);
+	snprintf(out->from, sizeof(out->from), "%" PRIu64, from);
+	snprintf(out->to, sizeof(out->to), "%" PRIu64, to);
+	snprintf(out->when, sizeof(out->when), "%s",
+		 s->x->type == TYPE_EMERGENCY ? "at once" : "next epoch");
+}
+
+static enum err stage_parameter(struct stage *s, struct change *out,
+				const struct action_parameter *p,
+				struct err_text *text)
+{
+	size_t index = governance_param_known(
+		p->key, governance_protocol(s->g, s->x->height));
+	struct governance_param_info info;
+	struct param_change *c;
+	enum err err;
+
+	if (index == PARAM_COUNT)
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "there is no parameter \"%.*s\"",
+			       (int)p->key.size, (const char *)p->key.data);
+	governance_param_info(&info, index);
+	c = &s->settings.change[index];
+	if (info.class == PARAM_FIXED)
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "%s is fixed by the genesis", info.name);
+	err = check_step(&info, s->params.value[index], p->value, text);
+	if (!err)
+		err = check_cooldown(s, &info, c, text);
+	if (err)
+		return err;
+	describe_parameter(out, s, &info, s->params.value[index], p->value);
+	c->changed_ms = s->x->time_ms;
+	c->pending = s->x->type != TYPE_EMERGENCY;
+	c->next = c->pending ? p->value : 0;
+	if (!c->pending)
+		s->params.value[index] = p->value;
+	s->params_changed = true;
+	return ERR_OK;
+}
+
+/* What holds between parameters must hold now and after the turn. */
+static enum err check_invariants(const struct stage *s, struct err_text *text)
+{
+	struct governance_params next;
+	enum err err = governance_params_check(&s->params, text);
+
+	settings_pending_params(&next, &s->params, &s->settings);
+	return err ? err : governance_params_check(&next, text);
+}
+
+/* ---- Reputation ---- */
+
+static enum err stage_award(struct stage *s, enum contribution kind,
+			    uint32_t account, uint64_t points,
+			    struct err_text *text)
+{
+	uint64_t cap = governance_param_global(
+		&s->g->params, PARAM_REPUTATION_CAP_CODE_COMMIT + kind - 1);
+	uint64_t given = settings_awarded(&s->settings, kind, epoch_of(s->g));
+	uint64_t room = LIMIT_REPUTATION_TOTAL - s->g->accounts.reputation;
+
+	if (governance_counts_heads(s->g))
+		return err_set(text, ERR_EQUAL_VOTES,
+			       "members have no reputation");
+	if (points > cap || given > cap - points)
+		return err_set(text, ERR_AWARD_CAP,
+			       "%s: %" PRIu64 " of %" PRIu64
+			       " milli-points are awarded in this epoch",
+			       contribution_name(kind), given, cap);
+	if (s->awarded > room || points > room - s->awarded)
+		return err_set(text, ERR_AWARD_CAP,
+			       "all reputation would pass its limit");
+	settings_award(&s->settings, kind, epoch_of(s->g), points);
+	s->awards[s->award_count].account = account;
+	s->awards[s->award_count++].points = points;
+	s->awarded += points;
+	s->settings_changed = true;
+	return ERR_OK;
+}
+
+/* SPEC members 4.4: else a receiver, by leaving, or the registrars could make
+ * a whole proposal fail that has passed. */
+static bool may_be_awarded(const struct stage *s, uint32_t account)
+{
+	const struct governance_account *a = &s->g->accounts.list[account];
+
+	return !a->excluded || (s->x->decided && a->standing != MEMBER_ACTIVE);
+}
+
+static enum err stage_reputation(struct stage *s, struct change *out,
+				 const struct action_reputation *r,
+				 struct err_text *text)
+{
+	uint32_t account;
+	uint64_t has;
+	char key[2 * PUBLIC_KEY_BYTES + 1];
+	enum err err;
+
+	hex_encode(key, r->account.b, PUBLIC_KEY_BYTES);
+	if (!accounts_find(&s->g->accounts, &account, &r->account))
+		return err_set(text, ERR_UNKNOWN_ACCOUNT, "%s", key);
+	if (!may_be_awarded(s, account))
+		return err_set(text, ERR_NOT_ELIGIBLE, "%s is in no base", key);
+	has = s->g->accounts.list[account].power.reputation;
+	for (uint32_t i = 0; i < s->award_count; i++)
+		if (s->awards[i].account == account)
+			has += s->awards[i].points;
+	err = stage_award(s, (enum contribution)r->kind, account, r->points,
+			  text);
+	if (err)
+		return err;
+	snprintf(out->what, sizeof(out->what), "reputation of %s", key);
+	snprintf(out->from, sizeof(out->from), "%" PRIu64, has);
+	snprintf(out->to, sizeof(out->to), "%" PRIu64, has + r->points);
+	snprintf(out->when, sizeof(out->when), "at once");
+	return ERR_OK;
+}
+
+/* ---- Validators, council, version ---- */
+
+static bool validators_turn(const struct stage *s)
+{
+	return governance_protocol(s->g, s->x->height) >= PROTOCOL_VALIDATORS;
+}
+
+/* Who is to validate can say so: only accounts send transactions. */
+static enum err stage_newborn(struct stage *s, const struct public_key *key,
+			      struct err_text *text)
+{
+	uint32_t account;
+
+	if (!validators_turn(s) ||
+	    accounts_find(&s->g->accounts, &account, key))
+		return ERR_OK;
+	if (s->g->accounts.count + s->newborn_count >= LIMIT_ACCOUNTS)
+		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
+			       s->g->accounts.count);
+	s->newborn[s->newborn_count++] = *key;
+	return ERR_OK;
+}
+
+const struct public_key *execute_validator(const struct governance *g,
+					   const struct action_list *actions,
+					   const struct action_validators *v)
+{
+	const struct public_key *holder = candidate_holder(g, &v->key);
+
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (actions->list[i].kind == ACTION_VALIDATORS &&
+		    public_key_equal(&actions->list[i].validators.key, holder))
+			return &v->key;
+	return holder;
+}
+
+/* Does the action find nobody any more? Once it is decided that is no reason
+ * against the others: else one who goes could save another. */
+static enum err check_gone(const struct stage *s, bool *gone,
+			   const struct public_key *whose, uint64_t weight)
+{
+	enum err err = ERR_OK;
+
+	if (weight > 0 && candidate_is_retired(s->g, whose))
+		err = ERR_KEY_RETIRED;
+	else if (weight > 0)
+		err = member_check_node_key(s->g, whose, NULL);
+	else if (validator_plan_weight(&s->settings.validators, whose) == 0)
+		err = ERR_NOT_VALIDATOR;
+	*gone = err != ERR_OK;
+	return s->x->decided && validators_turn(s) ? ERR_OK : err;
+}
+
+static enum err stage_validators(struct stage *s, struct change *out,
+				 const struct action_list *actions,
+				 const struct action_validators *v,
+				 struct err_text *text)
+{
+	struct validator_plan *plan = &s->settings.validators;
+	const struct public_key *whose = execute_validator(s->g, actions, v);
+	uint64_t had = validator_plan_weight(plan, whose);
+	char key[2 * PUBLIC_KEY_BYTES + 1];
+	bool gone;
+	enum err err = check_gone(s, &gone, whose, v->weight);
+
+	hex_encode(key, whose->b, PUBLIC_KEY_BYTES);
+	if (err)
+		return err_set(text, err, "%s", key);
+	if (!gone)
+		err = validator_plan_set(plan, whose, v->weight, text);
+	if (!err && !gone && v->weight > 0)
+		err = stage_newborn(s, whose, text);
+	if (err)
+		return err;
+	snprintf(out->what, sizeof(out->what), "weight of validator %s", key);
+	snprintf(out->from, sizeof(out->from), "%" PRIu64, had);
+	snprintf(out->to, sizeof(out->to), "%" PRIu64, gone ? had : v->weight);
+	snprintf(out->when, sizeof(out->when), "%s",
+		 validators_turn(s) ? "next set of validators"
+				    : "recorded as pending");
+	s->settings_changed = true;
+	return ERR_OK;
+}
+
+static void describe_council(char text[CHANGE_TEXT_BYTES],
+			     const struct council *c)
+{
+	if (c->count == 0)
+		snprintf(text, CHANGE_TEXT_BYTES, "none");
+	else
+		snprintf(text, CHANGE_TEXT_BYTES,
+			 "%u members, %u at once, %u with a delay", c->count,
+			 c->threshold, c->threshold_delayed);
+}
+
+static enum err stage_council(struct stage *s, struct change *out,
+			      const struct action_council *c)
+{
+	snprintf(out->what, sizeof(out->what), "council");
+	describe_council(out->from, &s->settings.council);
+	council_set(&s->settings.council, c);
+	describe_council(out->to, &s->settings.council);
+	snprintf(out->when, sizeof(out->when), "at once");
+	s->settings_changed = true;
+	return ERR_OK;
+}
+
+static void describe_upgrade(char text[CHANGE_TEXT_BYTES],
+			     const struct settings *s)
+{
+	const struct upgrade_plan *plan = &s->upgrade;
+
+	if (plan->version == 0)
+		snprintf(text, CHANGE_TEXT_BYTES, "%u",
+			 settings_protocol(s, 0));
+	else
+		snprintf(text, CHANGE_TEXT_BYTES, "%u %s height %" PRIu64,
+			 plan->version,
+			 plan->not_before ? "not before" : "from",
+			 upgrade_plan_from(plan));
+}
+
+/* Versions only rise, so that every node agrees which one is needed. */
+static enum err stage_upgrade(struct stage *s, struct change *out,
+			      const struct action_upgrade *u,
+			      struct err_text *text)
+{
+	uint32_t least = settings_protocol(&s->settings, UINT64_MAX) + 1;
+
+	if (u->version < least)
+		return err_set(text, ERR_UPGRADE,
+			       "version %u; the next is at least %u",
+			       u->version, least);
+	if (u->height <= s->x->height)
+		return err_set(text, ERR_UPGRADE,
+			       "height %" PRIu64 " has passed", u->height);
+	snprintf(out->what, sizeof(out->what), "protocol version");
+	describe_upgrade(out->from, &s->settings);
+	settings_upgrade(&s->settings, u, s->x->height);
+	describe_upgrade(out->to, &s->settings);
+	if (validators_turn(s))
+		snprintf(out->when, sizeof(out->when), "an epoch that has it");
+	else
+		snprintf(out->when, sizeof(out->when), "height %" PRIu64,
+			 u->height);
+	s->settings_changed = true;
+	return ERR_OK;
+}
+
+static enum err stage_text(struct change *out, const struct action_text *t)
+{
+	int size = t->text.size < sizeof(out->to) - 1
+			   ? (int)t->text.size
+			   : (int)sizeof(out->to) - 1;
+
+	snprintf(out->what, sizeof(out->what), "resolutions");
+	out->from[0] = '\0';
+	snprintf(out->to, sizeof(out->to), "%.*s", size,
+		 (const char *)t->text.data);
+	snprintf(out->when, sizeof(out->when), "at once");
+	return ERR_OK;
+}
+
+/* ---- Overrides: SPEC governance 14 ---- */
+
+static enum err stage_override(struct stage *s, struct change *out,
+			       const struct action_override *o,
+			       struct err_text *text)
+{
+	enum err err = override_check(s->g, o->proposal, text);
+
+	if (err)
+		return err;
+	s->overrides[s->override_count++] = o->proposal;
+	*out = (struct change){.to = "free of vetoes", .when = "at once"};
+	snprintf(out->what, sizeof(out->what), "proposal %" PRIu32,
+		 o->proposal);
+	snprintf(out->from, sizeof(out->from), "%s",
+		 proposal_state_name(entry_of(s->g, o->proposal)->p.state));
+	return ERR_OK;
+}
+
+/* ---- The register: SPEC members 3 ---- */
+
+static void describe_registrars(char text[CHANGE_TEXT_BYTES],
+				const struct registrars *all)
+{
+	if (all->count == 0)
+		snprintf(text, CHANGE_TEXT_BYTES, "none");
+	else
+		snprintf(text, CHANGE_TEXT_BYTES, "%u, of whom %u must approve",
+			 all->count, all->threshold);
+}
+
+/* Once it is decided, a key that was replaced since does not make it fail: else
+ * registrars could keep their seats by replacing a successor's key. */
+static enum err stage_registrars(struct stage *s, struct change *out,
+				 const struct action_registrars *all,
+				 struct err_text *text)
+{
+	enum err err = ERR_OK;
+
+	if (!s->x->decided)
+		err = registrars_check_accounts(s->g, &all->members, text);
+	if (err)
+		return err;
+	*out = (struct change){.what = "registrars", .when = "at once"};
+	describe_registrars(out->from, &s->settings.registrars);
+	registrars_set(&s->settings.registrars, all);
+	describe_registrars(out->to, &s->settings.registrars);
+	s->registrars_changed = true;
+	return ERR_OK;
+}
+
+static enum err stage_appeal(struct stage *s, struct change *out,
+			     const struct action_appeal *appeal,
+			     struct err_text *text)
+{
+	const struct register_act *a = register_act_of(s->g, appeal->act);
+	enum err err = overturn_check(s->g, appeal->act, text);
+
+	if (err)
+		return err;
+	s->overturned = a->number;
+	*out = (struct change){.to = "overturned", .when = "at once"};
+	snprintf(out->what, sizeof(out->what), "act %u of the register (%s)",
+		 a->number, register_kind_name(a->kind));
+	snprintf(out->from, sizeof(out->from), "%s",
+		 register_state_name(a->state));
+	return ERR_OK;
+}
+
+/* ---- What a chain does: SPEC main-chain 5 ---- */
+
+static void stage_transfer(struct change *out, const struct action_transfer *t)
+{
+	char to[EVM_ADDRESS_TEXT_BYTES], token[EVM_ADDRESS_TEXT_BYTES];
+	char amount[U256_DECIMAL_BYTES];
+
+	evm_address_format(to, &t->to);
+	evm_address_format(token, &t->token);
+	u256_format_decimal(amount, &t->amount,
+			    t->has_token ? 0 : U256_COIN_PLACES);
+	snprintf(out->what, sizeof(out->what), "treasury on chain %" PRIu64,
+		 t->chain);
+	snprintf(out->from, sizeof(out->from), "%s %s%s", amount,
+		 t->has_token ? "units of " : "coins",
+		 t->has_token ? token : "");
+	snprintf(out->to, sizeof(out->to), "%s", to);
+	snprintf(out->when, sizeof(out->when), "by a chain batch");
+}
+
+static void stage_call(struct change *out, const struct action_call *c)
+{
+	char target[EVM_ADDRESS_TEXT_BYTES], selector[9] = "no data";
+
+	evm_address_format(target, &c->target);
+	if (c->data.size >= 4)
+		hex_encode(selector, c->data.data, 4);
+	snprintf(out->what, sizeof(out->what), "contract %s on chain %" PRIu64,
+		 target, c->chain);
+	out->from[0] = '\0';
+	snprintf(out->to, sizeof(out->to), "called with %s, %zu bytes",
+		 selector, c->data.size);
+	snprintf(out->when, sizeof(out->when), "by a chain batch");
+}
+
+static enum err stage_one(struct stage *s, struct change *out,
+			  const struct action_list *actions, uint32_t place,
+			  struct err_text *text)
+{
+	const struct action *a = &actions->list[place];
+
+	switch (a->kind) {
+	case ACTION_TEXT:
+		return stage_text(out, &a->text);
+	case ACTION_PARAMETER:
+		return stage_parameter(s, out, &a->parameter, text);
+	case ACTION_REPUTATION:
+		return stage_reputation(s, out, &a->reputation, text);
+	case ACTION_VALIDATORS:
+		return stage_validators(s, out, actions, &a->validators, text);
+	case ACTION_COUNCIL:
+		return stage_council(s, out, &a->council);
+	case ACTION_UPGRADE:
+		return stage_upgrade(s, out, &a->upgrade, text);
+	case ACTION_TRANSFER:
+		stage_transfer(out, &a->transfer);
+		return ERR_OK;
+	case ACTION_CALL:
+		stage_call(out, &a->call);
+		return ERR_OK;
+	case ACTION_OVERRIDE:
+		return stage_override(s, out, &a->override, text);
+	case ACTION_REGISTRARS:
+		return stage_registrars(s, out, &a->registrars, text);
+	case ACTION_APPEAL:
+		return stage_appeal(s, out, &a->appeal, text);
+	}
+	return err_set(text, ERR_ACTION_NOT_ALLOWED, "%s has no rule",
+		       action_kind_name(a->kind));
+}
+
+static enum err stage_all(struct stage *s, const struct action_list *actions,
+			  struct change *out, struct err_text *text)
+{
+	bool members = false;
+	enum err err = chain_actions_check(s->g, s->x->type, s->x->height,
+					   actions, text);
+
+	if (err)
+		return err;
+	for (uint32_t i = 0; !err && i < actions->count; i++) {
+		struct err_text why = {""};
+		struct change change;
+
+		err = stage_one(s, &change, actions, i, &why);
+		if (err)
+			return err_set(text, err, "action %u: %s", i + 1,
+				       why.text);
+		if (out)
+			out[i] = change;
+		members = members || actions->list[i].kind == ACTION_VALIDATORS;
+	}
+	if (members && s->settings.validators.count == 0)
+		return err_set(text, ERR_BAD_ELECTORATE,
+			       "no validator would stay");
+	return s->params_changed ? check_invariants(s, text) : ERR_OK;
+}
+
+static struct stage *stage_new(const struct governance *g,
+			       const struct execution *x)
+{
+	struct stage *s = mem_alloc(sizeof(*s));
+
+	s->g = g;
+	s->x = x;
+	s->params = g->params;
+	s->settings = g->settings;
+	return s;
+}
+
+enum err execute_preview(const struct governance *g, const struct execution *x,
+			 const struct action_list *actions,
+			 struct change out[LIMIT_ACTIONS],
+			 struct err_text *text)
+{
+	struct stage *s = stage_new(g, x);
+	enum err err = stage_all(s, actions, out, text);
+
+	free(s);
+	return err;
+}
+
+/* Whoever proposed what was built and executed has earned it, as far as the
+ * epoch has points left. */
+static void reward_proposer(struct stage *s)
+{
+	const enum contribution kind = CONTRIBUTION_GOVERNANCE_PROPOSAL;
+	uint64_t points = governance_param_global(
+		&s->g->params, PARAM_REPUTATION_TECHNICAL_PROPOSAL);
+	uint64_t cap = governance_param_global(
+		&s->g->params, PARAM_REPUTATION_CAP_GOVERNANCE_PROPOSAL);
+	uint64_t given = settings_awarded(&s->settings, kind, epoch_of(s->g));
+
+	if (given < cap && points > cap - given)
+		points = cap - given;
+	if (points > 0 && stage_award(s, kind, s->x->proposer, points, NULL))
+		return; /* nothing is left */
+}
+
+/* Parameters that are in force now and were not `before`. */
+static void tell_params(struct governance *g,
+			const struct governance_params *before)
+{
+	for (uint32_t i = 0; i < PARAM_COUNT; i++) {
+		const struct governance_event event = {
+			.kind = EVENT_PARAMETER,
+			.from = i,
+			.amount = g->params.value[i],
+		};
+
+		if (g->params.value[i] != before->value[i])
+			event_add(g, &event);
+	}
+}
+
+/* Awards are told where they are made. */
+static void tell_settings(struct governance *g, const struct execution *x,
+			  const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct governance_event event = {
+			.kind = EVENT_SETTING,
+			.account = x->proposer,
+			.from = actions->list[i].kind,
+		};
+
+		if (actions->list[i].kind == ACTION_VALIDATORS ||
+		    actions->list[i].kind == ACTION_COUNCIL ||
+		    actions->list[i].kind == ACTION_REGISTRARS ||
+		    actions->list[i].kind == ACTION_UPGRADE)
+			event_add(g, &event);
+	}
+}
+
+static void commit(struct governance *g, const struct stage *s)
+{
+	const struct governance_params before = g->params;
+
+	g->params = s->params;
+	g->settings = s->settings;
+	g->params_pending = g->params_pending || s->params_changed;
+	g->settings_pending = g->settings_pending || s->settings_changed;
+	for (uint32_t i = 0; i < s->award_count; i++) {
+		const struct governance_account *a =
+			&g->accounts.list[s->awards[i].account];
+
+		accounts_set(&g->accounts, s->awards[i].account,
+			     s->x->height + 1, a->power.tokens,
+			     a->power.reputation + s->awards[i].points);
+		g->globals_pending = true;
+		event_add(g, &(struct governance_event){
+				     .kind = EVENT_REPUTATION,
+				     .account = s->awards[i].account,
+				     .amount = s->awards[i].points,
+			     });
+	}
+	for (uint32_t i = 0; i < s->newborn_count; i++)
+		accounts_mark(&g->accounts,
+			      account_make(g, &s->newborn[i], s->x->height,
+					   NO_ACCOUNT));
+	tell_params(g, &before);
+	for (uint32_t i = 0; i < s->override_count; i++)
+		override_apply(g, s->overrides[i], s->x->height, s->x->time_ms);
+	if (s->registrars_changed)
+		registrars_changed(g);
+	if (s->overturned > 0)
+		overturn_apply(g, s->overturned);
+}
+
+enum err execute_actions(struct governance *g, const struct execution *x,
+			 const struct action_list *actions,
+			 struct err_text *text)
+{
+	struct stage *s = stage_new(g, x);
+	enum err err = stage_all(s, actions, NULL, text);
+
+	assert(err || !actions_need_chain(actions));
+	if (!err && x->type == TYPE_TECHNICAL)
+		reward_proposer(s);
+	if (!err) {
+		commit(g, s);
+		tell_settings(g, x, actions);
+	}
+	free(s);
+	return err;
+}
+
+enum err execute_proposal(struct governance *g, const struct entry *e,
+			  uint64_t height, uint64_t time_ms,
+			  struct err_text *text)
+{
+	const struct execution x = {.type = e->p.type,
+				    .proposer = e->p.proposer,
+				    .height = height,
+				    .time_ms = time_ms,
+				    .decided = true};
+	struct action room[LIMIT_ACTIONS];
+	struct action_list actions;
+
+	contents_actions(e, &actions, room);
+	assert(actions.count == e->p.action_count);
+	return execute_actions(g, &x, &actions, text);
+}
+
+void params_turn(struct governance *g)
+{
+	const struct governance_params before = g->params;
+
+	if (!settings_turn(&g->params, &g->settings))
+		return;
+	g->params_pending = true;
+	tell_params(g, &before);
+}

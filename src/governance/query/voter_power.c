@@ -1,0 +1,206 @@
+#include "governance/query/voter_power.h"
+
+#include "governance/members/members.h"
+#include "governance/voting/cast.h"
+
+static uint64_t min_stake(const struct governance *g)
+{
+	return g->accounts.vote_min_stake;
+}
+
+/* What a vote would read that opened at that time, were nothing changed. */
+static struct carry_graph graph_of_now(const struct governance *g,
+				       uint64_t time_ms)
+{
+	return (struct carry_graph){
+		.accounts = &g->accounts,
+		.edges = &g->edges,
+		.at = {.height = EDGE_FOREVER - 1,
+		       .time_ms = time_ms,
+		       .vote_min_stake = min_stake(g),
+		       .epoch = g->accounts.epoch},
+	};
+}
+
+/* ---- Obstacles ---- */
+
+/* The account's mature stake gives it no weight. */
+static struct obstacle stake_obstacle(const struct governance *g,
+				      uint32_t account)
+{
+	const struct governance_account *a = governance_account(g, account);
+	uint64_t needed = a->eligible || min_stake(g) == 0 ? 1 : min_stake(g);
+	uint64_t stake = a->power.tokens;
+	uint32_t count;
+	const struct stake_lot *lots = governance_lots(g, account, &count);
+
+	for (uint32_t i = 0; i < count; i++) {
+		stake += lots[i].amount;
+		if (stake >= needed)
+			return (struct obstacle){.kind = OBSTACLE_MATURING,
+						 .until_ms = lots[i].mature_ms};
+	}
+	return (struct obstacle){.kind = OBSTACLE_TOO_LITTLE_STAKE,
+				 .stake = needed > stake ? needed - stake : 0};
+}
+
+static enum obstacle_kind register_obstacle(const struct governance *g,
+					    uint32_t account)
+{
+	switch (governance_member_state(g, account)) {
+	case MEMBER_ACTIVE:
+		return OBSTACLE_NONE;
+	case MEMBER_INVITED:
+		return OBSTACLE_INVITED;
+	case MEMBER_EXCLUDED:
+		return OBSTACLE_EXCLUDED;
+	case MEMBER_LEFT:
+	case MEMBER_WITHDRAWN:
+	case MEMBER_EXPIRED:
+	case MEMBER_OUTSIDE:
+		break;
+	}
+	return OBSTACLE_NO_MEMBER;
+}
+
+struct obstacle governance_obstacle(const struct governance *g,
+				    uint32_t account)
+{
+	const struct governance_account *a = governance_account(g, account);
+	enum obstacle_kind kind = register_obstacle(g, account);
+
+	if (kind != OBSTACLE_NONE || (a->eligible && !power_is_zero(&a->power)))
+		return (struct obstacle){.kind = kind};
+	return stake_obstacle(g, account);
+}
+
+/* Of an account that weighs nothing in that vote. */
+static struct obstacle vote_obstacle(const struct governance *g,
+				     const struct rules *rules,
+				     uint32_t account)
+{
+	const struct governance_account *a = governance_account(g, account);
+
+	if (register_obstacle(g, account) != OBSTACLE_NONE)
+		return governance_obstacle(g, account);
+	if (a->eligible &&
+	    tally_weight(rules, &governance_total(g)->power, &a->power) > 0)
+		return (struct obstacle){.kind = OBSTACLE_CAME_LATER};
+	if (rules->mechanism == MECHANISM_REPUTATION ||
+	    (rules->mechanism == MECHANISM_HYBRID && rules->weight_tokens == 0))
+		return (struct obstacle){.kind = OBSTACLE_NO_REPUTATION};
+	return stake_obstacle(g, account);
+}
+
+/* ---- Lent and borrowed ---- */
+
+static void add_loan(struct standing *s, const struct entry *e,
+		     const struct carry_graph *graph, uint32_t delegate,
+		     const struct power *power)
+{
+	struct loan *loan = &s->loans[s->loan_count];
+	uint32_t at = delegate;
+
+	if (delegate == EDGE_NOBODY || power_is_zero(power))
+		return;
+	s->loan_count++;
+	*loan = (struct loan){
+		.power = *power, .delegate = delegate, .carrier = NO_ACCOUNT};
+	for (uint32_t hop = 0; hop < graph->depth && at != EDGE_NOBODY; hop++) {
+		const struct governance_ballot *b =
+			ballots_find(&e->ballots, at);
+
+		if (b) {
+			loan->carrier = at;
+			loan->choice = b->choice;
+			return;
+		}
+		at = carry_next(graph, at);
+	}
+}
+
+static void find_loans(struct standing *s, const struct entry *e,
+		       const struct carry_graph *graph, uint32_t account)
+{
+	struct parcels parcels;
+
+	if (!parcels_of(&parcels, graph, account))
+		return;
+	add_loan(s, e, graph, carry_next(graph, account), &parcels.rest);
+	for (uint32_t i = 0; i < parcels.count; i++) {
+		const struct parcel *p = &parcels.limited[i];
+
+		add_loan(s, e, graph, graph->edges->pool[p->edge].target,
+			 &p->power);
+	}
+}
+
+/* The walk of a first ballot, without the ballot. */
+static void find_borrowed(struct standing *s, const struct entry *e,
+			  const struct carry_graph *graph, uint32_t account)
+{
+	uint32_t budget = STANDING_LOOK;
+	struct carry_walk walk;
+
+	carry_walk_begin(&walk, &e->carry, graph, account, &budget);
+	s->knows_borrowed = carry_walk_some(&walk, &e->carry, graph, &budget);
+	if (s->knows_borrowed)
+		s->borrowed = walk.gained;
+}
+
+void governance_standing(const struct governance *g, struct standing *out,
+			 const struct proposal *p, uint32_t account)
+{
+	const struct entry *e = entry_of(g, p->number);
+	const struct governance_ballot *b = ballots_find(&e->ballots, account);
+	struct carry_graph graph;
+	bool is_voting = p->state == STATE_VOTING, is_eligible;
+	bool is_key_new = is_voting && governance_key_height(g, account) >=
+					       p->snapshot_height;
+
+	assert(proposal_is_open(p));
+	*out = (struct standing){.total = p->total.power,
+				 .knows_borrowed = true};
+	cast_graph(&graph, g, p);
+	if (!is_voting) {
+		graph.at = graph_of_now(g, p->voting_start_ms).at;
+		out->total = governance_total(g)->power;
+	}
+	is_eligible =
+		accounts_power_at(&g->accounts, account, &graph.at, &out->own);
+	out->may_vote = is_voting && is_eligible && !is_key_new &&
+			(!b || b->changes < LIMIT_BALLOT_CHANGES);
+	if (tally_weight(&p->rules, &out->total, &out->own) == 0)
+		out->obstacle = vote_obstacle(g, &p->rules, account);
+	else if (is_key_new)
+		out->obstacle.kind = OBSTACLE_NEW_KEY;
+	if (b) {
+		governance_carried_by(g, p->number, account, &out->borrowed);
+	} else if (is_eligible) {
+		find_loans(out, e, &graph, account);
+		find_borrowed(out, e, &graph, account);
+	}
+}
+
+uint64_t governance_lent_stake(const struct governance *g, uint32_t account,
+			       uint32_t serial, uint64_t time_ms)
+{
+	const struct carry_graph graph = graph_of_now(g, time_ms);
+	const struct edge *pool = g->edges.pool;
+	struct parcels parcels;
+
+	if (!parcels_of(&parcels, &graph, account))
+		return 0;
+	for (uint32_t i = 0; i < parcels.count; i++)
+		if (pool[parcels.limited[i].edge].serial == serial)
+			return parcels.limited[i].power.tokens;
+	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++) {
+		uint32_t edge =
+			edges_effective(&g->edges, account, type, &graph.at);
+
+		if (edge != EDGE_NONE && pool[edge].serial == serial &&
+		    pool[edge].target != EDGE_NOBODY)
+			return parcels.rest.tokens;
+	}
+	return 0;
+}

@@ -1,0 +1,165 @@
+#include "governance/validators/change_preview.h"
+
+#include "governance/internal.h"
+#include "governance/proposals/execute.h"
+
+void outlook_plan(struct validator_plan *out, const struct governance *g,
+		  const struct action_list *actions)
+{
+	*out = g->settings.validators;
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action_validators *v =
+			&actions->list[i].validators;
+
+		if (actions->list[i].kind == ACTION_VALIDATORS &&
+		    validator_plan_set(out, execute_validator(g, actions, v),
+				       v->weight, NULL))
+			return; /* It could not be executed. */
+	}
+}
+
+static struct validators_size size_of(const struct validator_set *s)
+{
+	return (struct validators_size){
+		s->count, s->count > 0 ? validator_set_spare(s) : 0};
+}
+
+static struct validators_size size_of_plan(const struct validator_plan *plan)
+{
+	struct validator_set s = {.count = plan->count};
+
+	for (uint32_t i = 0; i < plan->count; i++)
+		s.list[i].weight = plan->list[i].weight;
+	return size_of(&s);
+}
+
+uint32_t validator_plan_spare(const struct validator_plan *plan)
+{
+	return size_of_plan(plan).spare;
+}
+
+static bool have_turns(const struct governance *g)
+{
+	return governance_protocol(g, g->advance.height + 1) >=
+	       PROTOCOL_VALIDATORS;
+}
+
+static void look(const struct governance *g, const struct validator_plan *plan,
+		 struct validators_outlook *out)
+{
+	uint32_t running = governance_running_epoch(g);
+
+	/* One that is made already begins first. */
+	out->epoch = running + (governance_validators(g, running + 1) ? 2 : 1);
+	out->now = size_of(governance_validators(g, out->epoch - 1));
+	out->wait = validators_draft(g, plan, &out->next);
+	out->there = size_of(&out->next);
+	out->all = size_of_plan(plan);
+}
+
+bool governance_outlook(const struct governance *g,
+			const struct validator_plan *plan,
+			struct validators_outlook *out)
+{
+	if (!have_turns(g))
+		return false;
+	look(g, plan, out);
+	return true;
+}
+
+bool governance_outlook_upgrade(const struct governance *g,
+				const struct action_list *actions,
+				struct validators_outlook *out)
+{
+	bool brings = false;
+
+	for (uint32_t i = 0; i < actions->count; i++)
+		brings = brings || (actions->list[i].kind == ACTION_UPGRADE &&
+				    actions->list[i].upgrade.version >=
+					    PROTOCOL_VALIDATORS);
+	if (!brings || have_turns(g))
+		return false;
+	look(g, &g->settings.validators, out);
+	/* With the first block of that version all who validate were seen. */
+	if (out->wait == WAIT_SEEN)
+		out->wait = out->there.count < out->all.count ? WAIT_JOINING
+							      : WAIT_NONE;
+	return true;
+}
+
+static bool has_weight(const struct validator_set *s,
+		       const struct public_key *key, uint64_t weight)
+{
+	uint32_t at = validator_set_find(s, key);
+
+	return weight == (at < s->count ? s->list[at].weight : 0);
+}
+
+/* From *epoch on to the first in which it weighs that; false: none so far. */
+static bool find_weight(const struct governance *g, uint32_t *epoch,
+			const struct action_validators *v,
+			const struct public_key *whose)
+{
+	const struct validator_set *s;
+
+	for (uint32_t at = *epoch; (s = governance_validators(g, at)); at++) {
+		bool first = has_weight(s, &v->key, v->weight);
+		bool last = has_weight(s, whose, v->weight);
+
+		/* One of them has the place; out are both. */
+		if (v->weight > 0 ? !first && !last : !first || !last)
+			continue;
+		*epoch = at;
+		return true;
+	}
+	return false;
+}
+
+/* The last epoch whose set was made before. */
+static uint32_t epoch_before(const struct governance *g, uint64_t time_ms)
+{
+	const struct validator_term *t;
+	uint32_t epoch = 0;
+
+	while ((t = governance_term(g, epoch + 1)) && t->made_ms < time_ms)
+		epoch++;
+	return epoch;
+}
+
+bool governance_upshot(const struct governance *g,
+		       const struct action_list *actions, uint64_t executed_ms,
+		       struct validators_upshot *out)
+{
+	const struct validator_plan *plan = &g->settings.validators;
+	uint32_t before = epoch_before(g, executed_ms), named = 0;
+
+	if (!have_turns(g))
+		return false;
+	*out = (struct validators_upshot){.is_made = true, .epoch = before};
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action_validators *v =
+			&actions->list[i].validators;
+		const struct public_key *whose;
+		uint32_t epoch = before;
+
+		if (actions->list[i].kind != ACTION_VALIDATORS)
+			continue;
+		named++;
+		whose = execute_validator(g, actions, v);
+		if (!find_weight(g, &epoch, v, whose)) {
+			out->is_made = false;
+			if (validator_plan_weight(plan, whose) != v->weight)
+				out->overruled = true;
+		} else if (epoch > out->epoch) {
+			out->epoch = epoch;
+		}
+	}
+	out->before = size_of(governance_validators(g, before));
+	out->after = out->is_made
+			     ? size_of(governance_validators(g, out->epoch))
+			     : size_of_plan(plan);
+	if (!out->is_made || (out->epoch > governance_running_epoch(g) &&
+			      governance_validators_wait(g) == WAIT_CHAIN))
+		out->wait = governance_validators_wait(g);
+	return named > 0;
+}

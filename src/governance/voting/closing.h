@@ -1,0 +1,62 @@
+/* What this folder keeps of closed votes, and of the one that is being closed.
+ * Others see closed.h. */
+#ifndef BCAI_GOVERNANCE_CLOSING_H
+#define BCAI_GOVERNANCE_CLOSING_H
+
+#include "governance/voting/closed.h"
+#include "governance/voting/voters.h"
+
+struct entry;
+
+struct closed {
+	struct closed_vote vote;
+	struct voters voters; /* empty once no detector can ask for them */
+};
+
+/* Numbers of proposals, first in, first out. */
+struct number_queue {
+	uint32_t *list; /* Owned. */
+	uint32_t first, end, room;
+};
+
+enum closing_step {
+	CLOSING_NEXT,
+	CLOSING_CUT,
+	CLOSING_RANK,	 /* who carried most */
+	CLOSING_COLLECT, /* who voted */
+	CLOSING_WRITE,
+	CLOSING_FORGET, /* who voted in one that was closed earlier */
+};
+
+struct closing {
+	/* The first block that closes votes looks at every proposal. */
+	bool begun;
+	uint32_t swept;
+	struct number_queue due;
+	struct number_queue unreleased;
+
+	enum closing_step step;
+	uint32_t number;     /* of the vote in hand */
+	uint32_t at;	     /* within the step */
+	struct closed *made; /* Owned, until its entry gets it. */
+
+	uint64_t loaded_votes; /* the sum of governance_load_voter */
+};
+
+void closing_fini(struct closing *c);
+/* Free and null. */
+void closed_free(struct closed **c);
+/* The vote has ended, or its voters may be of no more use to detectors. */
+void closing_note(struct governance *g, uint32_t number);
+
+/* One page that somebody voted in. */
+void voters_record_write(struct writer *w, const uint64_t *page);
+/* False: damaged, or it does not fit the proposal. */
+bool closed_record_load(struct governance *g, struct entry *e,
+			struct bytes value);
+bool voters_record_load(const struct governance *g, struct entry *e,
+			uint32_t page, struct bytes value);
+/* Every tally has its ballots, or the record that stands for them. */
+bool closed_are_whole(const struct governance *g);
+
+#endif
