@@ -71,9 +71,10 @@ print-programs:
 # Without cmocka most tests are missing, and the sums above this line read like
 # a full pass.
 if !HAVE_CMOCKA
-TESTS += tests/unit/without_cmocka.sh
+TESTS += tests/unit/scripts/without_cmocka.sh
 check-local: check-TESTS
 	@echo "make check: NOT COMPLETE. cmocka is missing, so" \
-		"$(words $(wildcard $(srcdir)/tests/unit/test_*.c)) programs of" \
+		"$(words $(wildcard $(srcdir)/tests/unit/*/test_*.c \
+		$(srcdir)/tests/unit/*/*/test_*.c)) programs of" \
 		"unit tests were left out. Install libcmocka-dev, configure again."
 endif

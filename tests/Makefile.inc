@@ -6,18 +6,18 @@ include tests/bench/Makefile.inc
 
 # Every cmocka program links the filter that selects cases by name.
 EXTRA_LIBRARIES = tests/unit/libfilter.a
-tests_unit_libfilter_a_SOURCES = tests/unit/filter.c
-CMOCKA_LIBS = tests/unit/filter.$(OBJEXT) @CMOCKA_LIBS@
+tests_unit_libfilter_a_SOURCES = tests/unit/support/filter.c
+CMOCKA_LIBS = tests/unit/support/filter.$(OBJEXT) @CMOCKA_LIBS@
 
 EXTRA_DIST += tests/conftest.py tests/pytest.ini tests/lib tests/compat
-EXTRA_DIST += tests/README.md tests/unit/test_lint.sh \
-	tests/unit/test_mutants.sh tests/unit/test_scripts.sh \
-	tests/unit/demo-election.md tests/unit/without_cmocka.sh
-EXTRA_DIST += tests/unit/test_package.sh tests/package/life \
+EXTRA_DIST += tests/README.md tests/unit/scripts/test_lint.sh \
+	tests/unit/scripts/test_mutants.sh tests/unit/scripts/test_scripts.sh \
+	tests/unit/scripts/demo-election.md tests/unit/scripts/without_cmocka.sh
+EXTRA_DIST += tests/unit/scripts/test_package.sh tests/package/life \
 	tests/package/mixed tests/package/systemctl
-TESTS += tests/unit/test_package.sh
-TESTS += tests/unit/test_lint.sh tests/unit/test_mutants.sh \
-	tests/unit/test_scripts.sh
+TESTS += tests/unit/scripts/test_package.sh
+TESTS += tests/unit/scripts/test_lint.sh tests/unit/scripts/test_mutants.sh \
+	tests/unit/scripts/test_scripts.sh
 
 dist-hook: remove-bytecode
 remove-bytecode:

@@ -55,36 +55,36 @@ libadmin_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 EXTRA_DIST += src/admin/README.md
 
 if HAVE_CMOCKA
-ADMIN_FIXTURE = tests/unit/admin_fixture.c tests/unit/admin_fixture.h
+ADMIN_FIXTURE = tests/unit/support/admin_fixture.c tests/unit/support/admin_fixture.h
 check_PROGRAMS += test_admin test_admin_events test_admin_lists test_spec_rpc \
 	test_admin_chains
 TESTS += test_admin test_admin_events test_admin_lists test_spec_rpc \
 	test_admin_chains
-test_admin_SOURCES = tests/unit/test_admin.c $(ADMIN_FIXTURE)
-test_admin_events_SOURCES = tests/unit/test_admin_events.c $(ADMIN_FIXTURE)
+test_admin_SOURCES = tests/unit/admin/test_admin.c $(ADMIN_FIXTURE)
+test_admin_events_SOURCES = tests/unit/admin/test_admin_events.c $(ADMIN_FIXTURE)
 test_admin_events_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_events_LDADD = $(test_admin_LDADD)
-test_admin_lists_SOURCES = tests/unit/test_admin_lists.c $(ADMIN_FIXTURE) \
-	tests/unit/ledger_fixture.c tests/unit/ledger_fixture.h
+test_admin_lists_SOURCES = tests/unit/admin/test_admin_lists.c $(ADMIN_FIXTURE) \
+	tests/unit/support/ledger_fixture.c tests/unit/support/ledger_fixture.h
 test_admin_lists_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_lists_LDADD = $(test_admin_LDADD)
 check_PROGRAMS += test_json
 TESTS += test_json
-test_json_SOURCES = tests/unit/test_json.c
+test_json_SOURCES = tests/unit/admin/test_json.c
 test_json_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_json_LDADD = $(test_admin_LDADD)
 check_PROGRAMS += test_overview
 TESTS += test_overview
-test_overview_SOURCES = tests/unit/test_overview.c
+test_overview_SOURCES = tests/unit/admin/test_overview.c
 test_overview_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_overview_LDADD = $(test_admin_LDADD)
-test_spec_rpc_SOURCES = tests/unit/test_spec_rpc.c $(ADMIN_FIXTURE) \
-	tests/unit/talkative_fixture.c tests/unit/talkative_fixture.h \
-	tests/unit/action_samples.c tests/unit/action_samples.h \
-	tests/unit/ledger_fixture.c tests/unit/ledger_fixture.h
-test_admin_chains_SOURCES = tests/unit/test_admin_chains.c $(ADMIN_FIXTURE) \
-	tests/unit/talkative_fixture.c tests/unit/talkative_fixture.h \
-	tests/unit/ledger_fixture.c tests/unit/ledger_fixture.h
+test_spec_rpc_SOURCES = tests/unit/admin/test_spec_rpc.c $(ADMIN_FIXTURE) \
+	tests/unit/support/talkative_fixture.c tests/unit/support/talkative_fixture.h \
+	tests/unit/support/action_samples.c tests/unit/support/action_samples.h \
+	tests/unit/support/ledger_fixture.c tests/unit/support/ledger_fixture.h
+test_admin_chains_SOURCES = tests/unit/admin/test_admin_chains.c $(ADMIN_FIXTURE) \
+	tests/unit/support/talkative_fixture.c tests/unit/support/talkative_fixture.h \
+	tests/unit/support/ledger_fixture.c tests/unit/support/ledger_fixture.h
 test_admin_chains_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_admin_chains_LDADD = $(test_admin_LDADD)
 test_spec_rpc_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)

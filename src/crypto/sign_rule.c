@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* tests/unit/test_sign_rule.c makes each anew from what it is. */
+/* tests/unit/crypto/test_sign_rule.c makes each anew from what it is. */
 static const struct {
 	const char *name;
 	bool valid;

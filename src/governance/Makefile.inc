@@ -80,26 +80,26 @@ EXTRA_DIST += src/governance/README.md src/governance/detectors/README.md
 
 check_PROGRAMS += tests/bench/bench_governance
 tests_bench_bench_governance_SOURCES = tests/bench/bench_governance.c \
-	tests/unit/governance_recount.c tests/unit/governance_recount.h
+	tests/unit/support/governance_recount.c tests/unit/support/governance_recount.h
 tests_bench_bench_governance_LDADD = $(GOVERNANCE_LIBS)
 
 if HAVE_CMOCKA
 # What many tests share is compiled once; they name its headers.
-GOVERNANCE_FIXTURE = tests/unit/governance_fixture.h
-GOVERNANCE_RECOUNT = tests/unit/governance_recount.h
-GOVERNANCE_WORLD = tests/unit/governance_world.h tests/unit/mainchain_world.h
-GOVERNANCE_VALIDATORS = tests/unit/validators_fixture.h
-MAINCHAIN_FIXTURE = tests/unit/mainchain_fixture.h
-ACTION_SAMPLES = tests/unit/action_samples.h
+GOVERNANCE_FIXTURE = tests/unit/support/governance_fixture.h
+GOVERNANCE_RECOUNT = tests/unit/support/governance_recount.h
+GOVERNANCE_WORLD = tests/unit/support/governance_world.h tests/unit/support/mainchain_world.h
+GOVERNANCE_VALIDATORS = tests/unit/support/validators_fixture.h
+MAINCHAIN_FIXTURE = tests/unit/support/mainchain_fixture.h
+ACTION_SAMPLES = tests/unit/support/action_samples.h
 check_LIBRARIES += tests/unit/libgovernance_fixtures.a
 tests_unit_libgovernance_fixtures_a_SOURCES = \
-	tests/unit/governance_fixture.c \
-	tests/unit/governance_recount.c \
-	tests/unit/governance_world.c \
-	tests/unit/mainchain_world.c \
-	tests/unit/validators_fixture.c \
-	tests/unit/mainchain_fixture.c \
-	tests/unit/action_samples.c
+	tests/unit/support/governance_fixture.c \
+	tests/unit/support/governance_recount.c \
+	tests/unit/support/governance_world.c \
+	tests/unit/support/mainchain_world.c \
+	tests/unit/support/validators_fixture.c \
+	tests/unit/support/mainchain_fixture.c \
+	tests/unit/support/action_samples.c
 tests_unit_libgovernance_fixtures_a_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 GOVERNANCE_TEST_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 GOVERNANCE_TEST_LDADD = tests/unit/libgovernance_fixtures.a \
@@ -111,7 +111,7 @@ governance_tests = \
 	test_governance_candidates \
 	test_governance_carry \
 	test_governance_cast \
-	test_governance_standing \
+	test_governance_voter_power \
 	test_governance_council \
 	test_governance_damage \
 	test_governance_demo \
@@ -121,7 +121,7 @@ governance_tests = \
 	test_governance_execute \
 	test_governance_ends \
 	test_governance_life \
-	test_governance_outlook \
+	test_governance_change_preview \
 	test_governance_offences \
 	test_governance_params \
 	test_governance_payload \
@@ -131,7 +131,7 @@ governance_tests = \
 	test_governance_stake \
 	test_governance_submissions \
 	test_governance_tally \
-	test_governance_turns \
+	test_governance_transitions \
 	test_governance_validators \
 	test_governance_versions \
 	test_governance_watch \
@@ -142,148 +142,148 @@ governance_tests = \
 	test_mainchain_stake
 check_PROGRAMS += $(governance_tests)
 TESTS += $(governance_tests)
-test_governance_actions_SOURCES = tests/unit/test_governance_actions.c \
+test_governance_actions_SOURCES = tests/unit/governance/test_governance_actions.c \
 	$(GOVERNANCE_FIXTURE) $(ACTION_SAMPLES)
 test_governance_actions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_actions_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_ballots_SOURCES = tests/unit/test_governance_ballots.c \
+test_governance_ballots_SOURCES = tests/unit/governance/test_governance_ballots.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_ballots_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_ballots_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_candidates_SOURCES = tests/unit/test_governance_candidates.c \
+test_governance_candidates_SOURCES = tests/unit/governance/test_governance_candidates.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
 test_governance_candidates_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_candidates_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_carry_SOURCES = tests/unit/test_governance_carry.c \
-	tests/unit/governance_naive.c tests/unit/governance_naive.h \
+test_governance_carry_SOURCES = tests/unit/governance/test_governance_carry.c \
+	tests/unit/support/governance_naive.c tests/unit/support/governance_naive.h \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_RECOUNT)
 test_governance_carry_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_carry_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_cast_SOURCES = tests/unit/test_governance_cast.c \
+test_governance_cast_SOURCES = tests/unit/governance/test_governance_cast.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_RECOUNT)
 test_governance_cast_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_cast_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_standing_SOURCES = tests/unit/test_governance_standing.c \
+test_governance_voter_power_SOURCES = tests/unit/governance/test_governance_voter_power.c \
 	$(GOVERNANCE_FIXTURE)
-test_governance_standing_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
-test_governance_standing_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_council_SOURCES = tests/unit/test_governance_council.c \
+test_governance_voter_power_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_governance_voter_power_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_governance_council_SOURCES = tests/unit/governance/test_governance_council.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_council_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_council_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_damage_SOURCES = tests/unit/test_governance_damage.c \
+test_governance_damage_SOURCES = tests/unit/governance/test_governance_damage.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
 test_governance_damage_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_damage_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_index_SOURCES = tests/unit/test_governance_index.c \
+test_governance_index_SOURCES = tests/unit/governance/test_governance_index.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
 test_governance_index_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_index_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_delegate_SOURCES = tests/unit/test_governance_delegate.c \
+test_governance_delegate_SOURCES = tests/unit/governance/test_governance_delegate.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
 test_governance_delegate_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_delegate_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_demo_SOURCES = tests/unit/test_governance_demo.c \
+test_governance_demo_SOURCES = tests/unit/governance/test_governance_demo.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_demo_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_demo_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_detect_SOURCES = tests/unit/test_governance_detect.c \
+test_governance_detect_SOURCES = tests/unit/governance/test_governance_detect.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_detect_CFLAGS = $(GOVERNANCE_TEST_CFLAGS) \
 	-DSHARED_DATA='"$(abs_srcdir)/../shared/data"'
 test_governance_detect_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_execute_SOURCES = tests/unit/test_governance_execute.c \
+test_governance_execute_SOURCES = tests/unit/governance/test_governance_execute.c \
 	$(GOVERNANCE_FIXTURE) $(ACTION_SAMPLES)
 test_governance_execute_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_execute_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_ends_SOURCES = tests/unit/test_governance_ends.c \
+test_governance_ends_SOURCES = tests/unit/governance/test_governance_ends.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_ends_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_ends_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_life_SOURCES = tests/unit/test_governance_life.c \
+test_governance_life_SOURCES = tests/unit/governance/test_governance_life.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_life_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_life_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_outlook_SOURCES = tests/unit/test_governance_outlook.c \
+test_governance_change_preview_SOURCES = tests/unit/governance/test_governance_change_preview.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
-test_governance_outlook_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
-test_governance_outlook_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_params_SOURCES = tests/unit/test_governance_params.c \
+test_governance_change_preview_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_governance_change_preview_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_governance_params_SOURCES = tests/unit/governance/test_governance_params.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_params_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_params_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_payload_SOURCES = tests/unit/test_governance_payload.c \
+test_governance_payload_SOURCES = tests/unit/governance/test_governance_payload.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_payload_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_payload_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_queue_SOURCES = tests/unit/test_governance_queue.c \
+test_governance_queue_SOURCES = tests/unit/governance/test_governance_queue.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_queue_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_queue_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_records_SOURCES = tests/unit/test_governance_records.c \
+test_governance_records_SOURCES = tests/unit/governance/test_governance_records.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_RECOUNT) $(GOVERNANCE_WORLD)
 test_governance_records_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_records_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_replay_SOURCES = tests/unit/test_governance_replay.c \
+test_governance_replay_SOURCES = tests/unit/governance/test_governance_replay.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_replay_CFLAGS = $(GOVERNANCE_TEST_CFLAGS) \
 	-DSHARED_DATA='"$(abs_srcdir)/../shared/data"'
 test_governance_replay_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_stake_SOURCES = tests/unit/test_governance_stake.c \
+test_governance_stake_SOURCES = tests/unit/governance/test_governance_stake.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
 test_governance_stake_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_stake_LDADD = $(GOVERNANCE_TEST_LDADD)
 test_governance_submissions_SOURCES = \
-	tests/unit/test_governance_submissions.c \
+	tests/unit/governance/test_governance_submissions.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
 test_governance_submissions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_submissions_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_tally_SOURCES = tests/unit/test_governance_tally.c \
+test_governance_tally_SOURCES = tests/unit/governance/test_governance_tally.c \
 	$(GOVERNANCE_FIXTURE)
 test_governance_tally_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_tally_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_turns_SOURCES = tests/unit/test_governance_turns.c \
+test_governance_transitions_SOURCES = tests/unit/governance/test_governance_transitions.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
-test_governance_turns_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
-test_governance_turns_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_offences_SOURCES = tests/unit/test_governance_offences.c \
+test_governance_transitions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
+test_governance_transitions_LDADD = $(GOVERNANCE_TEST_LDADD)
+test_governance_offences_SOURCES = tests/unit/governance/test_governance_offences.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
 test_governance_offences_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_offences_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_validators_SOURCES = tests/unit/test_governance_validators.c \
+test_governance_validators_SOURCES = tests/unit/governance/test_governance_validators.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
 test_governance_validators_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_validators_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_versions_SOURCES = tests/unit/test_governance_versions.c \
+test_governance_versions_SOURCES = tests/unit/governance/test_governance_versions.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_VALIDATORS)
 test_governance_versions_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_versions_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_governance_watch_SOURCES = tests/unit/test_governance_watch.c \
+test_governance_watch_SOURCES = tests/unit/governance/test_governance_watch.c \
 	$(GOVERNANCE_FIXTURE) $(GOVERNANCE_WORLD)
 test_governance_watch_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_governance_watch_LDADD = $(GOVERNANCE_TEST_LDADD)
 check_PROGRAMS += test_table_hash
 TESTS += test_table_hash
-test_table_hash_SOURCES = tests/unit/test_table_hash.c
+test_table_hash_SOURCES = tests/unit/crypto/test_table_hash.c
 test_table_hash_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_table_hash_LDADD = $(GOVERNANCE_LIBS) $(CMOCKA_LIBS)
-test_mainchain_SOURCES = tests/unit/test_mainchain.c \
+test_mainchain_SOURCES = tests/unit/governance/bridge/test_mainchain.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_mainchain_anchors_SOURCES = tests/unit/test_mainchain_anchors.c \
+test_mainchain_anchors_SOURCES = tests/unit/governance/bridge/test_mainchain_anchors.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_anchors_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_anchors_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_mainchain_cancel_SOURCES = tests/unit/test_mainchain_cancel.c \
+test_mainchain_cancel_SOURCES = tests/unit/governance/bridge/test_mainchain_cancel.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_cancel_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_cancel_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_mainchain_members_SOURCES = tests/unit/test_mainchain_members.c \
+test_mainchain_members_SOURCES = tests/unit/governance/bridge/test_mainchain_members.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_members_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_members_LDADD = $(GOVERNANCE_TEST_LDADD)
-test_mainchain_stake_SOURCES = tests/unit/test_mainchain_stake.c \
+test_mainchain_stake_SOURCES = tests/unit/governance/bridge/test_mainchain_stake.c \
 	$(GOVERNANCE_FIXTURE) $(MAINCHAIN_FIXTURE)
 test_mainchain_stake_CFLAGS = $(GOVERNANCE_TEST_CFLAGS)
 test_mainchain_stake_LDADD = $(GOVERNANCE_TEST_LDADD)

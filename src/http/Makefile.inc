@@ -53,7 +53,7 @@ HTTP_TEST_LIBS = libhttp.a libadmin.a libmonitor.a $(GENESIS_LIBS) $(PROTO_LIBS)
 if HAVE_CMOCKA
 check_PROGRAMS += test_http_calls
 TESTS += test_http_calls
-test_http_calls_SOURCES = tests/unit/test_http_calls.c
+test_http_calls_SOURCES = tests/unit/http/test_http_calls.c
 test_http_calls_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS) $(JANSSON_CFLAGS)
 test_http_calls_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms
 test_http_calls_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)

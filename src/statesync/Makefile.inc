@@ -14,9 +14,9 @@ libstatesync_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 EXTRA_DIST += src/statesync/README.md
 
 if HAVE_CMOCKA
-check_PROGRAMS += test_lineage
-TESTS += test_lineage
-test_lineage_SOURCES = tests/unit/test_lineage.c $(EPOCHS_FIXTURE)
-test_lineage_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_lineage_LDADD = libstatesync.a $(LEDGER_LIBS) $(CMOCKA_LIBS)
+check_PROGRAMS += test_join_epoch_proofs
+TESTS += test_join_epoch_proofs
+test_join_epoch_proofs_SOURCES = tests/unit/statesync/test_join_epoch_proofs.c $(EPOCHS_FIXTURE)
+test_join_epoch_proofs_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_join_epoch_proofs_LDADD = libstatesync.a $(LEDGER_LIBS) $(CMOCKA_LIBS)
 endif

@@ -10,7 +10,7 @@
  * verification of a signature, measured between the ballots. Every running
  * tally of the sample is compared with the batch. Takes the largest number of
  * accounts (default 1000000). */
-#include "../unit/governance_recount.h"
+#include "tests/unit/support/governance_recount.h"
 
 #include "base/arena.h"
 #include "base/clock.h"

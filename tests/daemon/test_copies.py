@@ -1,5 +1,5 @@
 """A running validator's folder, copied slowly: each part is of another moment.
-All orders of LevelDB's own files are in tests/unit/test_store_tail.c."""
+All orders of LevelDB's own files are in tests/unit/storage/test_store_tail.c."""
 
 import pathlib
 import shutil

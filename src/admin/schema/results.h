@@ -1,6 +1,6 @@
 /* What methods answer and events tell, member by member.
  *
- * It feeds doc/rpc.md; tests/unit/test_spec_rpc.c compares it with what the
+ * It feeds doc/rpc.md; tests/unit/admin/test_spec_rpc.c compares it with what the
  * server says. This module holds no behaviour. */
 #ifndef BCAI_ADMIN_ANSWERS_H
 #define BCAI_ADMIN_ANSWERS_H

@@ -26,26 +26,26 @@ EXTRA_DIST += src/governance/members/README.md \
 	src/governance/members/name_table.pl
 
 if HAVE_CMOCKA
-MEMBERS_FIXTURE = tests/unit/members_fixture.c tests/unit/members_fixture.h \
+MEMBERS_FIXTURE = tests/unit/support/members_fixture.c tests/unit/support/members_fixture.h \
 	$(LEDGER_FIXTURE)
 check_PROGRAMS += test_member_names
 TESTS += test_member_names
-test_member_names_SOURCES = tests/unit/test_member_names.c $(MEMBERS_FIXTURE)
+test_member_names_SOURCES = tests/unit/governance/members/test_member_names.c $(MEMBERS_FIXTURE)
 test_member_names_CFLAGS = $(test_ledger_CFLAGS)
 test_member_names_LDADD = $(test_ledger_LDADD)
 check_PROGRAMS += test_register
 TESTS += test_register
-test_register_SOURCES = tests/unit/test_register.c $(MEMBERS_FIXTURE)
+test_register_SOURCES = tests/unit/governance/members/test_register.c $(MEMBERS_FIXTURE)
 test_register_CFLAGS = $(test_ledger_CFLAGS)
 test_register_LDADD = $(test_ledger_LDADD)
 check_PROGRAMS += test_register_records
 TESTS += test_register_records
-test_register_records_SOURCES = tests/unit/test_register_records.c $(MEMBERS_FIXTURE)
+test_register_records_SOURCES = tests/unit/governance/members/test_register_records.c $(MEMBERS_FIXTURE)
 test_register_records_CFLAGS = $(test_ledger_CFLAGS)
 test_register_records_LDADD = $(test_ledger_LDADD)
 check_PROGRAMS += test_register_votes
 TESTS += test_register_votes
-test_register_votes_SOURCES = tests/unit/test_register_votes.c $(MEMBERS_FIXTURE)
+test_register_votes_SOURCES = tests/unit/governance/members/test_register_votes.c $(MEMBERS_FIXTURE)
 test_register_votes_CFLAGS = $(test_ledger_CFLAGS)
 test_register_votes_LDADD = $(test_ledger_LDADD)
 endif

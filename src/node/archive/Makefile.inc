@@ -14,11 +14,11 @@ libnode_a_SOURCES += \
 	src/node/archive/witnesses.c
 EXTRA_DIST += src/node/archive/README.md
 
-check_PROGRAMS += test_excerpt
-TESTS += test_excerpt
-test_excerpt_SOURCES = tests/unit/test_excerpt.c $(NODE_FIXTURE)
-test_excerpt_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_excerpt_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+check_PROGRAMS += test_block_range
+TESTS += test_block_range
+test_block_range_SOURCES = tests/unit/node/test_block_range.c $(NODE_FIXTURE)
+test_block_range_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_block_range_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += tests/daemon/bad-archive
 tests_daemon_bad_archive_SOURCES = tests/daemon/bad_archive.c src/node/main.c

@@ -12,15 +12,15 @@ libnode_a_SOURCES += \
 EXTRA_DIST += src/node/monitor/README.md
 
 if HAVE_CMOCKA
-check_PROGRAMS += test_attendance
-TESTS += test_attendance
-test_attendance_SOURCES = tests/unit/test_attendance.c
-test_attendance_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_attendance_LDADD = libnode.a libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
+check_PROGRAMS += test_missed_blocks
+TESTS += test_missed_blocks
+test_missed_blocks_SOURCES = tests/unit/node/test_missed_blocks.c
+test_missed_blocks_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+test_missed_blocks_LDADD = libnode.a libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_monitor
 TESTS += test_monitor
-test_monitor_SOURCES = tests/unit/test_monitor.c $(NODE_FIXTURE)
+test_monitor_SOURCES = tests/unit/node/test_monitor.c $(NODE_FIXTURE)
 test_monitor_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_monitor_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 endif

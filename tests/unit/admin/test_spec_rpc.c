@@ -1,0 +1,499 @@
+/* doc/rpc.md against the server: every member of an answer and of an event is
+ * documented with its type, and every documented one comes.
+ *
+ * What the node itself writes as JSON is not here but in tests/daemon
+ * (test_spec.py): the entries of audit.tail, and action.simulate; so is
+ * state.closed (test_remote.py). */
+#include "tests/unit/support/action_samples.h"
+#include "tests/unit/support/ledger_fixture.h"
+#include "tests/unit/support/talkative_fixture.h"
+
+#include "admin/json/action_json.h"
+#include "admin/schema/results.h"
+#include "admin/methods/values.h"
+#include "admin/proven/proven.h"
+#include "base/hex.h"
+
+/* --- Is it as documented? --- */
+
+#define SEEN_MAX 1024
+
+/* Fields that came, if only as null. */
+static const struct rpc_field *seen[SEEN_MAX];
+static size_t seen_count;
+
+static bool was_seen(const struct rpc_field *f)
+{
+	size_t i = 0;
+
+	while (i < seen_count && seen[i] != f)
+		i++;
+	return i < seen_count;
+}
+
+static void see(const struct rpc_field *f)
+{
+	if (was_seen(f))
+		return;
+	assert_true(seen_count < SEEN_MAX);
+	seen[seen_count++] = f;
+}
+
+static const struct rpc_field *object_of(const char *type)
+{
+	size_t size = strcspn(type, " ");
+
+	for (const struct rpc_object *o = rpc_objects(); o->name; o++) {
+		if (strlen(o->name) == size && memcmp(o->name, type, size) == 0)
+			return o->fields;
+	}
+	return NULL;
+}
+
+static const struct rpc_field *find(const struct rpc_field *fields,
+				    const char *path)
+{
+	const struct rpc_field *f = fields;
+
+	while (f->name && (!f->name[0] || strcmp(f->name, path) != 0))
+		f++;
+	if (f->name)
+		return f;
+	if (!fields->name || fields->name[0])
+		return NULL;
+	see(fields);
+	return find(object_of(fields->type), path);
+}
+
+static bool is_word(const json_t *value, size_t size, const char *digits)
+{
+	const char *text = json_string_value(value);
+
+	return text && (size == 0 || strlen(text) == size) &&
+	       strspn(text, digits) == strlen(text);
+}
+
+static bool fits(const char *type, const json_t *value)
+{
+	static const char HEX[] = "0123456789abcdef";
+	const char *text = json_string_value(value);
+	size_t size = strcspn(type, " ");
+
+#define IS(word) (size == strlen(word) && memcmp(type, word, size) == 0)
+	if (json_is_null(value))
+		return strstr(type, "or null");
+	if (IS("number"))
+		return json_is_integer(value);
+	if (IS("boolean"))
+		return json_is_boolean(value);
+	if (IS("string"))
+		return json_is_string(value);
+	if (IS("object"))
+		return json_is_object(value);
+	if (IS("decimal") || IS("time"))
+		return is_word(value, 0, "0123456789") && text[0];
+	if (IS("hash"))
+		return is_word(value, 64, HEX);
+	if (IS("hex"))
+		return is_word(value, 0, HEX);
+	if (IS("data"))
+		return is_word(value, 0, "x0123456789abcdef") &&
+		       strncmp(text, "0x", 2) == 0;
+	if (IS("address"))
+		return is_word(value, 42, "x0123456789abcdefABCDEF");
+#undef IS
+	fail_msg("there is no type \"%s\"", type);
+	return false;
+}
+
+static void check(const char *of, const struct rpc_field *fields,
+		  const char *path, const json_t *value);
+
+/* What is documented below the path is there. */
+static void check_whole(const char *of, const struct rpc_field *fields,
+			const char *path, const json_t *object)
+{
+	size_t size = strlen(path);
+
+	for (const struct rpc_field *f = fields; f->name; f++) {
+		const char *rest = f->name + size;
+		char name[64];
+
+		if (!f->name[0]) {
+			check_whole(of, object_of(f->type), path, object);
+			continue;
+		}
+		if (strncmp(f->name, path, size) != 0 ||
+		    (size > 0 && *rest++ != '.') || strcspn(rest, "[{.") == 0)
+			continue;
+		snprintf(name, sizeof(name), "%.*s", (int)strcspn(rest, "[{."),
+			 rest);
+		if (!json_object_get(object, name) &&
+		    !strstr(f->type, "or absent"))
+			fail_msg("%s has no %s", of, f->name);
+	}
+}
+
+static bool has_rows_below(const struct rpc_field *fields, const char *path)
+{
+	while (fields->name && strncmp(fields->name, path, strlen(path)) != 0)
+		fields++;
+	return fields->name;
+}
+
+static void check_object(const char *of, const struct rpc_field *fields,
+			 const char *path, const json_t *object)
+{
+	char below[128];
+	const char *name;
+	json_t *member;
+
+	snprintf(below, sizeof(below), "%s{}", path);
+	if (has_rows_below(fields, below)) {
+		json_object_foreach ((json_t *)(uintptr_t)object, name, member)
+			check(of, fields, below, member);
+		return;
+	}
+	check_whole(of, fields, path, object);
+	json_object_foreach ((json_t *)(uintptr_t)object, name, member) {
+		snprintf(below, sizeof(below), "%s%s%s", path, *path ? "." : "",
+			 name);
+		check(of, fields, below, member);
+	}
+}
+
+/* A path without a row of its own stands for a list or an object, whose parts
+ * have rows. */
+static void check(const char *of, const struct rpc_field *fields,
+		  const char *path, const json_t *value)
+{
+	const struct rpc_field *f = *path ? find(fields, path) : NULL;
+	const struct rpc_field *object = f ? object_of(f->type) : NULL;
+	char below[128];
+	json_t *item;
+	size_t i;
+
+	if (json_is_array(value)) {
+		snprintf(below, sizeof(below), "%s[]", path);
+		json_array_foreach (value, i, item)
+			check(of, fields, below, item);
+		return;
+	}
+	if (f)
+		see(f);
+	if (object && json_is_object(value)) {
+		check(f->type, object, "", value);
+		return;
+	}
+	if (f && !fits(f->type, value))
+		fail_msg("%s: %s is no %s", of, path, f->type);
+	if (json_is_object(value))
+		check_object(of, fields, path, value);
+	else if (!f)
+		fail_msg("%s: %s is not documented", of, path);
+}
+
+/* Each of them came at some time. */
+static void expect_seen(const char *of, const struct rpc_field *fields)
+{
+	for (; fields->name; fields++) {
+		if (!was_seen(fields))
+			fail_msg("%s: \"%s\" never comes", of, fields->name);
+	}
+}
+
+/* --- The questions --- */
+
+struct question {
+	enum rpc_method_id method;
+	const char *params;
+};
+
+static void ask(struct fake *f, struct admin_client *c, struct question q)
+{
+	const struct rpc_method *m = rpc_method(q.method);
+	const bool proves = proven_method(q.method);
+	const json_t *result;
+	json_t *answer;
+	char line[512];
+
+	snprintf(line, sizeof(line),
+		 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\","
+		 "\"params\":{%s%s%s}}\n",
+		 m->name, q.params, proves && q.params[0] ? "," : "",
+		 proves ? "\"proof\":true" : "");
+	say(c, line);
+	answer = hear(f, c);
+	result = json_object_get(answer, "result");
+	if (!result)
+		fail_msg("%s: %s", m->name, json_dumps(answer, 0));
+	check(m->name, rpc_answer_fields(q.method), "", result);
+	json_decref(answer);
+}
+
+static void ask_all(struct fake *f, struct admin_client *c,
+		    const struct question *q, size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		ask(f, c, q[i]);
+}
+
+#define ASK_ALL(f, c, list)                                                    \
+	ask_all(f, c, list, sizeof(list) / sizeof((list)[0]))
+
+/* Without a chain, and while a vote is open. */
+static void ask_early(struct fake *f, struct admin_client *c)
+{
+	static const struct question QUESTIONS[] = {
+		{RPC_NODE_STATUS, ""},
+		{RPC_NODE_OVERVIEW, ""},
+		{RPC_NODE_HEALTH, ""},
+		{RPC_NODE_METRICS, ""},
+		{RPC_NODE_ALERTS, ""},
+		{RPC_NODE_READY, ""},
+		{RPC_NODE_STOP, ""},
+		{RPC_BACKUP_STREAM, ""},
+		{RPC_BACKUP_VERIFIED, ""},
+		{RPC_MONITOR_TEST, ""},
+		{RPC_LOG_LEVEL, "\"level\":\"info\""},
+		{RPC_PEER_LIST, ""},
+		{RPC_PEER_ADD, "\"address\":\"x\""},
+		{RPC_EVIDENCE_LIST, ""},
+		{RPC_TALLY_GET, "\"proposal\":1"},
+		{RPC_PROPOSAL_GET, "\"proposal\":1"},
+		{RPC_PROPOSAL_LIST, ""},
+		{RPC_VOTE_LIST, "\"proposal\":1"},
+		{RPC_CHAIN_STATUS, ""},
+		{RPC_CHAIN_MEMBERS, ""},
+		{RPC_ANCHOR_STATUS, ""},
+		{RPC_TX_SUBMIT, "\"tx\":\"00\",\"wait\":\"accepted\""},
+		{RPC_TX_SUBMIT, "\"tx\":\"00\""},
+		{RPC_DB_COMPACT, ""},
+		{RPC_DB_STATS, ""},
+		{RPC_EVENTS_SUBSCRIBE, ""},
+		{RPC_EVENTS_UNSUBSCRIBE, "\"subscription\":1"},
+		{RPC_RPC_LIST, ""},
+	};
+
+	ASK_ALL(f, c, QUESTIONS);
+}
+
+/* When all has happened. */
+static void ask_late(struct fake *f, struct admin_client *c)
+{
+	static const struct question QUESTIONS[] = {
+		{RPC_VALIDATOR_LIST, "\"pending\":true"},
+		{RPC_VALIDATOR_HISTORY, "\"proofs\":true"},
+		{RPC_PROPOSAL_GET, "\"proposal\":1"},
+		{RPC_PROPOSAL_GET, "\"proposal\":5"}, /* of validators */
+		{RPC_PROPOSAL_PREVIEW,
+		 "\"type\":\"standard\",\"actions\":\"0101000000026869\""},
+		{RPC_PROPOSAL_PREVIEW, "\"type\":\"standard\",\"actions\":"
+				       "\"010200000001610000000000000001\""},
+		{RPC_PROPOSAL_PREVIEW,
+		 "\"type\":\"constitutional\",\"actions\":\"0104"
+		 "1111111111111111111111111111111111111111111111111111111111111"
+		 "111"
+		 "0000000000000001\""},
+		{RPC_VOTER_LIST, ""},
+		{RPC_VOTER_FIND, "\"begins\":\"0\""},
+		{RPC_TX_FIND, "\"begins\":\"0\""},
+		{RPC_PARAMS_LIST, ""},
+		{RPC_COUNCIL_GET, ""},
+		{RPC_COUNCIL_ACTS, ""},
+		{RPC_COUNCIL_ACT, "\"act\":1"},
+		{RPC_STATS_GET, ""},
+		{RPC_ALERT_LIST, ""},
+		{RPC_BLOCK_GET, ""},
+		{RPC_CHECKPOINT_GET, ""},
+		{RPC_NETWORK_GET, "\"file_from\":0"},
+		{RPC_STATE_PROOF, "\"keys\":[\"47\",\"00\"]"},
+		{RPC_CHAIN_STATUS, ""},
+		{RPC_CHAIN_MEMBERS, ""},
+		{RPC_EXECUTION_LIST, ""},
+		{RPC_TREASURY_GET, ""},
+		{RPC_DELEGATE_LIST, ""},
+		{RPC_PROPOSAL_PREVIEW, "\"proposal\":4"}, /* of a call */
+		{RPC_EXECUTION_SHOW, "\"chain\":31337,\"nonce\":0"},
+		{RPC_EXECUTION_CANCEL, "\"chain\":31337,\"nonce\":1"},
+		{RPC_EXECUTION_RETRY, "\"chain\":31337,\"nonce\":1"},
+		{RPC_ANCHOR_LIST, ""},
+		{RPC_ANCHOR_STATUS, ""},
+		{RPC_OUTCOME_PROOF, "\"proposal\":1"},
+	};
+
+	ASK_ALL(f, c, QUESTIONS);
+}
+
+/* Of accounts and hashes. */
+static void ask_by_key(struct fake *f, struct admin_client *c)
+{
+	static const struct {
+		enum rpc_method_id method;
+		const char *name;
+		uint32_t account;
+	} ROWS[] = {
+		{RPC_VOTER_GET, "account", 4},
+		{RPC_VOTER_GET, "account", 16},
+		{RPC_VOTER_POWER, "account", 4},
+		{RPC_VOTER_BALLOTS, "account", 2},
+		{RPC_DELEGATION_LIST, "account", 16},
+		{RPC_TX_GET, "tx", 0},
+		{RPC_RECEIPT_GET, "tx", 0},
+		{RPC_RECEIPT_GET, "when\":true,\"tx", 0},
+		{RPC_PEER_REMOVE, "node_id", 0},
+		{RPC_PEER_BAN, "node_id", 0},
+		{RPC_PEER_UNBAN, "node_id", 0},
+	};
+
+	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {
+		struct public_key key = account_key(ROWS[i].account);
+		char hex[2 * PUBLIC_KEY_BYTES + 1], params[128];
+
+		hex_encode(hex, key.b, PUBLIC_KEY_BYTES);
+		snprintf(params, sizeof(params), "\"%s\":\"%s\"", ROWS[i].name,
+			 hex);
+		ask(f, c, (struct question){ROWS[i].method, params});
+	}
+}
+
+static void ask_register(struct fake *f, struct admin_client *c)
+{
+	static const struct question QUESTIONS[] = {
+		{RPC_MEMBER_LIST, ""},
+		{RPC_MEMBER_GET, "\"name\":\"two\""},
+		{RPC_REGISTRARS_GET, ""},
+		{RPC_REGISTER_ACTS, ""},
+		{RPC_REGISTER_ACT, "\"act\":1"},
+	};
+
+	ASK_ALL(f, c, QUESTIONS);
+}
+
+/* In the first vote, while it is open. */
+static void ask_standing(struct fake *f, struct admin_client *c,
+			 enum rpc_method_id method, uint32_t account)
+{
+	struct public_key key = account_key(account);
+	char hex[2 * PUBLIC_KEY_BYTES + 1], params[128];
+
+	hex_encode(hex, key.b, PUBLIC_KEY_BYTES);
+	snprintf(params, sizeof(params), "\"proposal\":1,\"account\":\"%s\"",
+		 hex);
+	ask(f, c, (struct question){method, params});
+}
+
+static void check_actions(struct fake *f)
+{
+	struct action samples[ACTION_KINDS];
+	const struct action_list list = {samples, ACTION_KINDS};
+	json_t *value;
+
+	action_samples(samples);
+	samples[ACTION_CALL - 1].call.implementation.b[0] = 1;
+	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
+				    &list);
+	check("actions", rpc_answer_fields(RPC_PROPOSAL_GET), "actions", value);
+	json_decref(value);
+}
+
+static void answers_have_the_members_that_are_documented(void **state)
+{
+	struct fake *f = talkative_open();
+	struct admin_client *c;
+
+	(void)state;
+	history_begin();
+	c = connect_to(f, f->path);
+	ask_early(f, c);
+	ask_standing(f, c, RPC_VOTE_GET, 2);
+	ask_standing(f, c, RPC_VOTER_POWER, 16);
+	ask_standing(f, c, RPC_VOTER_AGENDA, 1000);
+	history_go_on();
+	ask_late(f, c);
+	ask_by_key(f, c);
+	history_turn();
+	ask(f, c, (struct question){RPC_VALIDATOR_HISTORY, ""});
+	ask(f, c, (struct question){RPC_VALIDATOR_LIST, ""});
+	history_of_members();
+	ask_register(f, c);
+	check_actions(f);
+	for (int i = 0; i < RPC_METHOD_COUNT; i++) {
+		const struct rpc_method *m = rpc_method((enum rpc_method_id)i);
+
+		if (i != RPC_STATE_CLOSED && i != RPC_AUDIT_TAIL &&
+		    i != RPC_ACTION_SIMULATE)
+			expect_seen(m->name,
+				    rpc_answer_fields((enum rpc_method_id)i));
+	}
+	admin_client_close(&c);
+	talkative_close(f);
+	history_end();
+}
+
+/* --- Events --- */
+
+/* One with all that it can have. */
+static struct admin_event event_of(enum admin_event_type type)
+{
+	static const struct public_key PEER = {.b = {2}};
+
+	return (struct admin_event){
+		.type = type,
+		.height = 11,
+		.account = {.b = {1}},
+		.amount = 1,
+		.index = type == ADMIN_EVENT_CHAIN ? EVENT_BATCH : 1,
+		.proposal = 1,
+		.state = STATE_VOTING,
+		.choice = CHOICE_FOR,
+		.has_tx = true,
+		.reason = "made",
+		.told_by = &PEER,
+	};
+}
+
+static void events_have_the_members_that_are_documented(void **state)
+{
+	struct fake *f = *state;
+	struct admin_client *c = connect_to(f, f->path);
+
+	ask(f, c, (struct question){RPC_EVENTS_SUBSCRIBE, ""});
+	for (int i = 0; i < ADMIN_EVENT_TYPES; i++) {
+		enum admin_event_type type = (enum admin_event_type)i;
+		const struct admin_event event = event_of(type);
+		json_t *line;
+
+		admin_publish(f->server, &event);
+		line = hear(f, c);
+		check(rpc_event_doc(type), rpc_event_fields(type), "",
+		      json_object_get(json_object_get(line, "params"),
+				      "event"));
+		expect_seen(rpc_event_doc(type), rpc_event_fields(type));
+		json_decref(line);
+	}
+	admin_client_close(&c);
+}
+
+/* By now. */
+static void every_member_of_an_object_has_come(void **state)
+{
+	(void)state;
+	for (const struct rpc_object *o = rpc_objects(); o->name; o++)
+		expect_seen(o->name, o->fields);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(answers_have_the_members_that_are_documented),
+		cmocka_unit_test_setup_teardown(
+			events_have_the_members_that_are_documented, set_up,
+			tear_down),
+		cmocka_unit_test(every_member_of_an_object_has_come),
+	};
+
+	if (crypto_init() != ERR_OK)
+		return 1;
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,457 @@
+/* What goes from a store and what stays, record by record; and what a running
+ * node spares. */
+#include "tests/unit/support/node_fixture.h"
+
+#include "db/ballot_pages.h"
+#include "node/pruning/internal.h"
+#include "storage/anchorlog.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define BLOCKS	40u
+#define SPAN	5u   /* blocks from checkpoint to checkpoint */
+#define RESULTS 300u /* so that a span is more than a step */
+#define AGAIN	28u  /* lists the batch of block 2 once more */
+#define STRAY	99u
+
+static const struct hash GENESIS = {{7}};
+static const struct bytes RAW = {(const uint8_t *)"raw", 3};
+
+static struct batch_ref ref_of(uint64_t height)
+{
+	return (struct batch_ref){0, height, {{(uint8_t)height}}};
+}
+
+static void store(struct store *s, struct store_batch *b)
+{
+	const struct store_batch *list = b;
+
+	assert_int_equal(store_write(s, &list, 1, true, NULL), ERR_OK);
+	store_batch_fini(b);
+}
+
+static void put(struct store_batch *to, struct store_key key)
+{
+	blockstore_put(to, &key, RAW.data, RAW.size);
+}
+
+static bool has(struct store *s, struct store_key key)
+{
+	return blockstore_has(s, &key);
+}
+
+static void put_block(struct store_batch *to, uint64_t height)
+{
+	static struct ledger_result results[RESULTS];
+	static uint8_t raw[RESULTS * STORED_RESULT_BYTES + 1024];
+	const struct batch_ref ref = ref_of(height == AGAIN ? 2 : height);
+	const struct stored_block b = {{.height = height, .time_ms = height},
+				       &ref,
+				       1,
+				       results,
+				       RESULTS};
+	struct store_key key = key_block(height);
+	struct writer w;
+
+	for (uint32_t i = 0; i < RESULTS; i++) {
+		results[i].id = (struct hash){
+			{(uint8_t)i, (uint8_t)(i >> 8), (uint8_t)height}};
+		results[i].place.index = i;
+		blockstore_put_tx(to, &results[i].id, height, i);
+	}
+	writer_init(&w, raw, sizeof(raw));
+	stored_block_write(&w, &b);
+	blockstore_put(to, &key, raw, w.size);
+	blockstore_put_batch(to, &ref, RAW);
+	key.data[0] = 'v';
+	put(to, key);
+	put(to, key_finalization(height));
+	if (height % SPAN > 0)
+		return;
+	put(to, key_term_proof(height));
+	put(to, height == SPAN ? key_missing_checkpoint(height)
+			       : key_checkpoint(height));
+}
+
+static void begin_in(struct prune_step *s, struct store *empty)
+{
+	*s = (struct prune_step){.store = empty,
+				 .genesis = &GENESIS,
+				 .tip = BLOCKS,
+				 .allowed = BLOCKS};
+	for (uint64_t height = 1; height <= BLOCKS; height++)
+		put_block(&s->changes, height);
+	put(&s->changes, key_missing_checkpoint(0));
+	put(&s->changes, key_seal(0));
+	store(s->store, &s->changes);
+}
+
+static void begin(struct prune_step *s)
+{
+	begin_in(s, store_new_memory());
+}
+
+static void end(struct prune_step *s)
+{
+	store_close(&s->store);
+	prune_step_fini(s);
+}
+
+/* Each step begins with what is stored, as after a kill. */
+static void prune(struct prune_step *s, uint64_t until_ms)
+{
+	s->until_ms = until_ms;
+	do {
+		assert_int_equal(blockstore_base(s->store, &s->base), ERR_OK);
+		assert_int_equal(
+			prune_mark_read(&s->mark, s->store, s->base, NULL),
+			ERR_OK);
+		assert_int_equal(prune_step_plan(s, NULL), ERR_OK);
+		assert_int_equal(s->base % SPAN, 0);
+		assert_true(s->changes.count < PRUNE_CHANGES + RESULTS);
+		for (size_t i = 0; i < s->batch_count; i++)
+			blockstore_delete_batch(&s->changes, &s->batches[i]);
+		for (size_t i = 0; i < s->checkpoints.count; i++)
+			blockstore_delete_checkpoint(&s->changes,
+						     s->checkpoints.list[i]);
+		s->mark.dead_bytes += s->bytes;
+		prune_mark_put(&s->changes, &s->mark);
+		store(s->store, &s->changes);
+	} while (s->more);
+}
+
+static bool count_one(void *context, struct bytes key, struct bytes value)
+{
+	(void)value;
+	*(size_t *)context += key.size > 1;
+	return true;
+}
+
+static void expect_records(struct store *s, const char *letters, size_t each)
+{
+	for (; *letters; letters++) {
+		const struct bytes prefix = {(const uint8_t *)letters, 1};
+		size_t count = 0;
+
+		assert_int_equal(store_scan(s, prefix, prefix, 0, count_one,
+					    &count, NULL),
+				 ERR_OK);
+		assert_int_equal(count, each);
+	}
+}
+
+static void all_of_a_height_goes_up_to_a_checkpoint(void **state)
+{
+	struct prune_step s;
+
+	(void)state;
+	begin(&s);
+	prune(&s, 9);
+	assert_int_equal(s.base, 0);
+	s.allowed = 19;
+	prune(&s, 34);
+	assert_int_equal(s.base, 15);
+	assert_int_equal(s.wanted, 20);
+	s.allowed = BLOCKS;
+	prune(&s, 34);
+	assert_int_equal(s.base, 30);
+	expect_records(s.store, "hfvbp", 10);
+	expect_records(s.store, "t", (size_t)10 * RESULTS);
+	expect_records(s.store, "kq", 3);
+	expect_records(s.store, "wz", 1);
+	prune(&s, UINT64_MAX);
+	assert_int_equal(s.base, BLOCKS - SPAN);
+	end(&s);
+}
+
+static void a_batch_goes_with_the_last_block_that_lists_it(void **state)
+{
+	const struct batch_ref twice = ref_of(2);
+	struct prune_step s;
+
+	(void)state;
+	begin(&s);
+	prune(&s, 25);
+	assert_true(has(s.store, key_batch(&twice)));
+	prune(&s, 30);
+	assert_false(has(s.store, key_batch(&twice)));
+	end(&s);
+}
+
+static void a_batch_that_never_became_final_goes_in_its_time(void **state)
+{
+	const struct batch_ref stray = ref_of(STRAY);
+	struct prune_step s;
+
+	(void)state;
+	begin(&s);
+	blockstore_put_batch(&s.changes, &stray, RAW);
+	put(&s.changes, key_unfinished(&stray));
+	store(s.store, &s.changes);
+	s.tip = 29;
+	prune(&s, 25);
+	assert_true(has(s.store, key_batch(&stray)));
+	s.tip = BLOCKS;
+	prune(&s, 35);
+	expect_records(s.store, "bp", 5);
+	expect_records(s.store, "u", 0);
+	end(&s);
+}
+
+static void local_anchors_keep_their_certificates(void **state)
+{
+	static const uint64_t ANCHORS[] = {25, 10, 20};
+	char folder[] = "/tmp/bcai-prune-XXXXXX";
+	struct linelog *log;
+	struct prune_step s;
+
+	(void)state;
+	begin(&s);
+	assert_int_equal(file_path(s.journal, mkdtemp(folder), "log"), ERR_OK);
+	assert_int_equal(
+		linelog_open(&log, s.journal, &ANCHORLOG, &GENESIS, NULL),
+		ERR_OK);
+	for (size_t i = 0; i < 3; i++) {
+		const struct anchorlog_entry entry = {.height = ANCHORS[i]};
+
+		assert_int_equal(anchorlog_append(log, &entry, NULL), ERR_OK);
+		prune(&s, 18 * i);
+	}
+	for (size_t i = 0; i < 3; i++)
+		assert_true(has(s.store, key_checkpoint(ANCHORS[i])));
+	expect_records(s.store, "kq", 3 + 2);
+	linelog_close(&log);
+	assert_int_equal(file_remove_tree("", folder, NULL), ERR_OK);
+	end(&s);
+}
+
+static void the_highest_batch_that_went_is_recorded(void **state)
+{
+	struct batch_ref last, early = ref_of(2);
+	struct prune_step s;
+
+	(void)state;
+	begin(&s);
+	prune(&s, 20);
+	assert_int_equal(prune_gone_put(s.store, &s.changes, &early, 1, NULL),
+			 ERR_OK);
+	store(s.store, &s.changes);
+	assert_int_equal(prune_gone_next(s.store, &last, 0, NULL), ERR_OK);
+	assert_int_equal(last.sequence, 20);
+	assert_int_equal(prune_gone_next(s.store, &last, 1, NULL),
+			 ERR_NOT_FOUND);
+	end(&s);
+}
+
+/* ---- In a node ---- */
+
+static bool has_two_blocks(struct scene *s, void *context)
+{
+	(void)context;
+	return s->node->commit.durable_height == 2;
+}
+
+static bool is_swept(struct scene *s, void *context)
+{
+	const struct pruning *p = &s->node->keep->pruning;
+
+	(void)context;
+	return p->mark.swept == 1 && !p->in_round;
+}
+
+/* As if it was killed with block 1 below its base and not yet deleted. */
+static struct scene *killed_while_pruning(struct made_block b[2])
+{
+	static const uint64_t WEIGHTS[] = {1, 1, 1, 1};
+	struct scene *s = scene_new(WEIGHTS, 4, 3);
+	struct store_batch changes = {0};
+
+	scene_block(s, &b[0], NULL);
+	scene_block(s, &b[1], &b[0]);
+	scene_tell_blocks(s, 0, b, 2, MADE_BATCHES,
+			  scene_certificate(s, VOTE_FINALIZE, b[1].header.view,
+					    &b[1].digest, 0x7));
+	scene_wait(s, has_two_blocks, NULL);
+	for (size_t i = 0; i < MADE_BATCHES; i++)
+		blockstore_put_needed(&changes, &b[0].refs[i], 1);
+	blockstore_put_base(&changes, &s->genesis, &b[0].header);
+	prune_mark_put(&changes, &(struct prune_mark){.noted = 1});
+	store(s->node->store, &changes);
+	scene_restart(s);
+	return s;
+}
+
+static void a_batch_stays_for_a_block_in_flight(void **state)
+{
+	struct made_block b[3];
+	struct scene *s = killed_while_pruning(b);
+	struct bytes payload = blockpool_encode(&b[0].refs[0], 1);
+	struct pruning *p = &s->node->keep->pruning;
+	struct pooled_block *pooled;
+
+	(void)state;
+	scene_block(s, &b[2], &b[1]);
+	payload_root(&b[2].header.payload, &b[0].refs[0], 1);
+	assert_int_equal(blockpool_add(s->node->blocks, &pooled, &b[2].header,
+				       payload, NULL),
+			 ERR_OK);
+	/* And another one is applied when the round has begun. */
+	while (!p->in_round)
+		ev_run(s->node->loop, EVRUN_ONCE);
+	keep_on_block(s->node, &b[0].refs[1], 1);
+	scene_wait(s, is_swept, NULL);
+	assert_false(has(s->node->store, key_block(1)));
+	assert_true(keep_has_batch(s->node, &b[0].refs[0]));
+	assert_true(keep_has_batch(s->node, &b[0].refs[1]));
+	assert_false(keep_has_batch(s->node, &b[0].refs[2]));
+	/* A write that is under way counts, whatever the store still says. */
+	p->step.batches[0] = b[0].refs[0];
+	p->deleting = true;
+	assert_false(keep_has_batch(s->node, &b[0].refs[0]));
+	free((void *)payload.data);
+	scene_free(s);
+}
+
+static void noting_does_not_pile_up_listed_batches(void **state)
+{
+	static const struct batch_ref MANY[5000];
+	struct made_block b[2];
+	struct scene *s = killed_while_pruning(b);
+	const struct pruning *p = &s->node->keep->pruning;
+
+	(void)state;
+	while (!p->in_round)
+		ev_run(s->node->loop, EVRUN_ONCE);
+	keep_on_block(s->node, MANY, 5000);
+	while (p->relisted_count > 0)
+		ev_run(s->node->loop, EVRUN_ONCE);
+	assert_int_equal(p->mark.swept, 0);
+	scene_wait(s, is_swept, NULL);
+	scene_free(s);
+}
+
+static uint64_t store_bytes(struct scene *s)
+{
+	struct admin_figure first;
+
+	assert_int_equal(keep_figures(s->node, &first, 1), 1);
+	return first.value;
+}
+
+static bool is_small(struct scene *s, void *context)
+{
+	(void)context;
+	return store_bytes(s) < UINT32_MAX;
+}
+
+static void a_large_store_is_measured_beside_the_loop(void **state)
+{
+	struct made_block b[2];
+	struct scene *s = killed_while_pruning(b);
+
+	(void)state;
+	s->node->keep->sizes = (struct sizes){.files = UINT32_MAX};
+	assert_int_equal(store_bytes(s), UINT32_MAX);
+	usage_on_second(s->node);
+	scene_wait(s, is_small, NULL);
+	scene_free(s);
+}
+
+/* What pruning calls dead of a batch, when all are `raw` and in a table. With
+ * blocks of no results, so that one step takes more than it measures. */
+static uint64_t dead_with(struct bytes raw)
+{
+	enum { COUNT = 12 };
+	char folder[] = "/tmp/bcai-prune.XXXXXX", path[FILE_PATH_BYTES];
+	const struct bytes batches = {(const uint8_t *)"b", 1};
+	struct prune_step s;
+	struct store *disk;
+	uint64_t dead;
+
+	assert_non_null(mkdtemp(folder));
+	assert_int_equal(file_path(path, folder, "db"), ERR_OK);
+	assert_int_equal(store_open(&disk, path, NULL), ERR_OK);
+	begin_in(&s, disk);
+	for (uint64_t height = 1; height <= COUNT; height++) {
+		const struct batch_ref ref = ref_of(height);
+		const struct stored_block b = {
+			{.height = height, .time_ms = height}, &ref, 1};
+		struct store_key key = key_block(height);
+		uint8_t block[1024];
+		struct writer w;
+
+		writer_init(&w, block, sizeof(block));
+		stored_block_write(&w, &b);
+		blockstore_put(&s.changes, &key, block, w.size);
+		key = key_batch(&ref);
+		blockstore_put(&s.changes, &key, raw.data, raw.size);
+	}
+	store(disk, &s.changes);
+	assert_int_equal(store_reclaim(disk, batches, RAW, NULL), ERR_OK);
+	prune(&s, BLOCKS);
+	dead = s.mark.dead_bytes / COUNT;
+	end(&s);
+	assert_int_equal(file_remove_tree("", folder, NULL), ERR_OK);
+	return dead;
+}
+
+static void a_batch_is_dead_by_the_room_that_it_took(void **state)
+{
+	static uint8_t text[64 * 1024];
+	const struct bytes raw = {text, sizeof(text)};
+	const uint64_t least = dead_with(RAW);
+
+	(void)state;
+	memset(text, 'a', sizeof(text));
+	assert_in_range(dead_with(raw) - least, 1, sizeof(text) / 10);
+	random_bytes(text, sizeof(text));
+	assert_in_range(dead_with(raw) - least, sizeof(text) * 9 / 10,
+			sizeof(text));
+}
+
+static void runs_and_pages_count_as_ballots(void **state)
+{
+	const struct store_key keys[] = {
+		key_numbered(PACKED_RUN, 2, 0),
+		key_numbered(PACKED_PAGE, 1, PACKED_END)};
+	struct store *store = store_new_memory();
+	struct store_batch batch;
+	const struct store_batch *list = &batch;
+	uint64_t want = 0;
+
+	(void)state;
+	store_batch_init(&batch);
+	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+		blockstore_put(&batch, &keys[i], RAW.data, RAW.size);
+		assert_int_equal(store_write(store, &list, 1, false, NULL),
+				 ERR_OK);
+		want += keys[i].size + RAW.size;
+		assert_int_equal(usage_measure(store).ballots, want);
+	}
+	store_batch_fini(&batch);
+	store_close(&store);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_batch_stays_for_a_block_in_flight),
+		cmocka_unit_test(noting_does_not_pile_up_listed_batches),
+		cmocka_unit_test(a_large_store_is_measured_beside_the_loop),
+		cmocka_unit_test(the_highest_batch_that_went_is_recorded),
+		cmocka_unit_test(all_of_a_height_goes_up_to_a_checkpoint),
+		cmocka_unit_test(
+			a_batch_goes_with_the_last_block_that_lists_it),
+		cmocka_unit_test(
+			a_batch_that_never_became_final_goes_in_its_time),
+		cmocka_unit_test(local_anchors_keep_their_certificates),
+		cmocka_unit_test(a_batch_is_dead_by_the_room_that_it_took),
+		cmocka_unit_test(runs_and_pages_count_as_ballots),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,677 @@
+/* Chain batches that do not go the straight way: cancelled early, foreign, out
+ * of order, behind lost keys. SPEC main-chain 5 and 9. */
+#include "tests/unit/support/mainchain_fixture.h"
+
+#include "governance/internal.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <cmocka.h>
+
+static void start(struct test_chain *c, uint32_t protocol)
+{
+	chain_init_open(c, NULL);
+	chain_open_now(c, CHAIN_OTHER);
+	governance_set_protocol(c->n.g, protocol);
+	governance_note_block(c->n.g, 0, 0);
+	gov_sleep(&c->n, 10);
+	c->blocks = c->restarts = true;
+}
+
+static const struct chain_batch *batch(const struct test_chain *c,
+				       uint64_t nonce)
+{
+	return governance_batch(c->n.g, CHAIN_MAIN, nonce);
+}
+
+static uint32_t decide(struct test_chain *c, uint32_t type)
+{
+	const struct action call = call_on(CHAIN_MAIN);
+
+	return chain_decide(c, type, &call, 1);
+}
+
+/* By the first `seats`. */
+static void sign(struct test_chain *c, uint32_t seats, enum chain_kind kind,
+		 uint64_t number)
+{
+	for (uint32_t i = 0; i < seats; i++)
+		assert_int_equal(chain_sign(c, i, CHAIN_MAIN, kind, number),
+				 ERR_OK);
+}
+
+/* No next set is made of validators who have not been seen lately. */
+static void all_propose(struct test_chain *c)
+{
+	for (uint32_t i = 0; i < c->seats; i++) {
+		governance_note_block(c->n.g, governance_running_epoch(c->n.g),
+				      i);
+		gov_sleep(&c->n, 1);
+	}
+}
+
+/* Seat 1 gets that weight, and both gateways other members. */
+static void turn(struct test_chain *c, uint64_t weight)
+{
+	uint64_t epoch = governance_main_chain(c->n.g)->epoch + 1;
+
+	all_propose(c);
+	chain_weigh(c, 1, weight);
+	chain_next_block(c, false, 10);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(chain_sign_turn(c, i, CHAIN_OTHER, epoch),
+				 ERR_OK);
+	chain_turn(c, epoch);
+}
+
+static enum err say_taken(struct test_chain *c, uint32_t seat, uint64_t chain,
+			  uint64_t nonce)
+{
+	const struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
+				  .chain_report = {.chain = chain,
+						   .kind = SEEN_TAKEN,
+						   .number = nonce}};
+
+	return chain_report(c, seat, &p);
+}
+
+static void take(struct test_chain *c, uint64_t chain, uint64_t nonce)
+{
+	for (uint32_t i = 0; i < 3; i++) {
+		assert_null(governance_batch(c->n.g, chain, nonce));
+		assert_int_equal(say_taken(c, i, chain, nonce), ERR_OK);
+	}
+	assert_true(governance_batch(c->n.g, chain, nonce)->foreign);
+}
+
+static bool said_taken(const struct test_chain *c, uint32_t seat,
+		       uint64_t nonce)
+{
+	return governance_chain_reported(c->n.g, CHAIN_MAIN, SEEN_TAKEN, nonce,
+					 seat);
+}
+
+/* ---- Calls ---- */
+
+static void an_implementation_is_kept_and_in_no_digest(void **state)
+{
+	struct action a = call_on(CHAIN_MAIN);
+	const struct action_list one = {&a, 1};
+	struct chain_call calls[LIMIT_ACTIONS];
+	struct hash plain;
+	uint8_t *memory;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_CANCELLATION);
+	decide(&c, TYPE_TECHNICAL);
+	plain = batch(&c, 0)->signatures.digest;
+	chain_fini(&c);
+
+	start(&c, PROTOCOL_CANCELLATION);
+	a.call.implementation = test_address(0x44);
+	chain_decide(&c, TYPE_TECHNICAL, &a, 1);
+	assert_int_equal(
+		governance_batch_calls(c.n.g, batch(&c, 0), calls, &memory), 1);
+	assert_true(evm_address_equal(&calls[0].implementation,
+				      &a.call.implementation));
+	free(memory);
+	assert_true(hash_equal(&batch(&c, 0)->signatures.digest, &plain));
+
+	governance_set_protocol(c.n.g, PROTOCOL_VALIDATORS);
+	assert_int_equal(chain_propose(&c, TYPE_TECHNICAL, &a, 1, NULL),
+			 ERR_MALFORMED);
+	assert_non_null(strstr(c.n.text.text, "version 4"));
+	assert_int_equal(actions_check(&one, TYPE_TECHNICAL,
+				       PROTOCOL_VALIDATORS, &c.n.text),
+			 ERR_MALFORMED);
+	assert_non_null(strstr(c.n.text.text, "needs version 4"));
+	chain_fini(&c);
+}
+
+static void
+only_the_constitution_calls_a_vault_and_not_the_main_one(void **state)
+{
+	struct action a = call_on(CHAIN_OTHER);
+	uint32_t number;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	a.call.target = test_contracts(0x10).vault;
+	assert_int_equal(chain_propose(&c, TYPE_CONSTITUTIONAL, &a, 1, NULL),
+			 ERR_ACTION_NOT_ALLOWED);
+	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
+	assert_int_equal(chain_propose(&c, TYPE_CROSSCHAIN, &a, 1, NULL),
+			 ERR_ACTION_NOT_ALLOWED);
+	number = chain_decide(&c, TYPE_CONSTITUTIONAL, &a, 1);
+	chain_settle(&c, CHAIN_OTHER, 0, CHAIN_EXECUTED);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
+	a.call.chain = CHAIN_MAIN;
+	assert_int_equal(chain_propose(&c, TYPE_CONSTITUTIONAL, &a, 1, NULL),
+			 ERR_ACTION_NOT_ALLOWED);
+	chain_fini(&c);
+}
+
+static enum err call_vault(struct test_chain *c, uint32_t type,
+			   const char *function)
+{
+	struct action a = call_on(CHAIN_MAIN);
+	struct hash selector;
+
+	keccak256(&selector, function, strlen(function));
+	a.call.target = test_contracts(0x10).vault;
+	a.call.data = (struct bytes){selector.b, 4};
+	return chain_propose(c, type, &a, 1, NULL);
+}
+
+static void the_constitution_sweeps_the_main_vault(void **state)
+{
+	static const char SWEEP[] = "sweep(address,address,uint256)";
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	assert_int_equal(call_vault(&c, TYPE_CONSTITUTIONAL, SWEEP),
+			 ERR_ACTION_NOT_ALLOWED);
+	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
+	assert_int_equal(call_vault(&c, TYPE_TECHNICAL, SWEEP),
+			 ERR_ACTION_NOT_ALLOWED);
+	assert_int_equal(
+		call_vault(&c, TYPE_CONSTITUTIONAL, "release(address,uint64)"),
+		ERR_ACTION_NOT_ALLOWED);
+	assert_int_equal(call_vault(&c, TYPE_CONSTITUTIONAL, SWEEP), ERR_OK);
+	chain_fini(&c);
+}
+
+/* How many there are so long after another checkpoint. */
+static uint32_t anchors_after(struct test_chain *c, uint64_t ms)
+{
+	const struct hash some = {{1}};
+
+	governance_note_checkpoint(c->n.g, c->n.height, &some, &some);
+	gov_sleep(&c->n, ms);
+	return governance_anchor_count(c->n.g);
+}
+
+static void new_members_and_an_idle_week_make_an_anchor(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	for (uint32_t does = 0; does <= 1; does++) {
+		start(&c, does ? PROTOCOL_CANCELLATION : PROTOCOL_VALIDATORS);
+		turn(&c, 2);
+		assert_int_equal(anchors_after(&c, 10), does);
+		assert_int_equal(anchors_after(&c, 6 * MS_DAY), does);
+		assert_int_equal(anchors_after(&c, MS_DAY), 2 * does);
+		gov_sleep(&c.n, 8 * MS_DAY);
+		assert_int_equal(governance_anchor_count(c.n.g), 2 * does);
+		chain_fini(&c);
+	}
+}
+
+static void a_chain_batch_is_known_by_its_digest_of_any_epoch(void **state)
+{
+	struct hash first;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	decide(&c, TYPE_TECHNICAL);
+	decide(&c, TYPE_TECHNICAL);
+	first = batch(&c, 0)->signatures.digest;
+	turn(&c, 2);
+	assert_true(governance_batch_is(c.n.g, batch(&c, 0), &first));
+	assert_true(governance_batch_is(c.n.g, batch(&c, 0),
+					&batch(&c, 0)->signatures.digest));
+	assert_false(governance_batch_is(c.n.g, batch(&c, 0),
+					 &batch(&c, 0)->cancel.digest));
+	assert_false(governance_batch_is(c.n.g, batch(&c, 1), &first));
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	assert_true(governance_batch_is(c.n.g, batch(&c, 0), &first));
+	chain_fini(&c);
+}
+
+/* ---- Cancelled early ---- */
+
+static void more_than_two_thirds_cancel_what_is_certified(void **state)
+{
+	uint32_t number;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	number = decide(&c, TYPE_TECHNICAL);
+	assert_int_equal(chain_sign(&c, 0, CHAIN_MAIN, CHAIN_CANCEL, 0),
+			 ERR_WRONG_STATE);
+	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
+	sign(&c, 2, CHAIN_CANCEL, 0);
+	sign(&c, 3, CHAIN_BATCH, 0);
+	assert_true(batch(&c, 0)->certified);
+	assert_false(batch(&c, 0)->cancelling);
+	assert_int_equal(chain_sign(&c, 2, CHAIN_MAIN, CHAIN_CANCEL, 0),
+			 ERR_OK);
+	assert_true(batch(&c, 0)->cancelling);
+	assert_true(batch(&c, 0)->cancel_certified);
+	assert_int_equal(chain_sign(&c, 3, CHAIN_MAIN, CHAIN_BATCH, 0),
+			 ERR_WRONG_STATE);
+	turn(&c, 2);
+	assert_true(batch(&c, 0)->cancelling);
+	assert_false(batch(&c, 0)->cancel_certified);
+	/* The other certificate got there first. */
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_QUEUED);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXECUTED);
+	assert_int_equal(chain_sign(&c, 0, CHAIN_MAIN, CHAIN_CANCEL, 0),
+			 ERR_CHAIN_SETTLED);
+	chain_fini(&c);
+}
+
+static void a_cancellation_of_too_few_ends_with_their_epoch(void **state)
+{
+	uint32_t number;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_CANCELLATION);
+	number = decide(&c, TYPE_EMERGENCY);
+	sign(&c, 2, CHAIN_CANCEL, 0);
+	turn(&c, 2);
+	assert_false(batch(&c, 0)->cancelling);
+	assert_int_equal(batch(&c, 0)->cancel.count, 0);
+	/* 4 of 5 could not certify an emergency, but they cancel it. */
+	sign(&c, 3, CHAIN_CANCEL, 0);
+	assert_true(batch(&c, 0)->cancelling);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_CANCELLED);
+	assert_int_equal(gov_see(&c.n, number)->state, STATE_EXPIRED);
+	chain_fini(&c);
+}
+
+/* ---- Foreign ones ---- */
+
+static void a_nonce_that_others_used_gets_a_foreign_chain_batch(void **state)
+{
+	struct chain_call calls[LIMIT_ACTIONS];
+	uint8_t *memory;
+	uint32_t number;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	assert_int_equal(say_taken(&c, 0, CHAIN_MAIN, 0), ERR_MALFORMED);
+	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
+	assert_int_equal(say_taken(&c, 0, 7, 0), ERR_UNKNOWN_BATCH);
+	assert_int_equal(say_taken(&c, 0, CHAIN_MAIN, 1), ERR_TOO_FAR);
+	take(&c, CHAIN_MAIN, 0);
+	assert_int_equal(say_taken(&c, 3, CHAIN_MAIN, 0), ERR_CHAIN_SETTLED);
+	assert_false(said_taken(&c, 0, 1));
+	assert_true(batch(&c, 0)->cancelling);
+	assert_int_equal(
+		governance_batch_calls(c.n.g, batch(&c, 0), calls, &memory), 0);
+	free(memory);
+	assert_false(governance_batch_is(c.n.g, batch(&c, 0),
+					 &batch(&c, 0)->signatures.digest));
+	assert_int_equal(chain_sign(&c, 0, CHAIN_MAIN, CHAIN_BATCH, 0),
+			 ERR_WRONG_STATE);
+	sign(&c, 3, CHAIN_CANCEL, 0);
+	assert_true(batch(&c, 0)->cancel_certified);
+	number = decide(&c, TYPE_TECHNICAL);
+	assert_int_equal(batch(&c, 1)->proposal, number);
+	chain_fini(&c);
+}
+
+static void a_foreign_one_ends_in_any_way_and_is_never_signed(void **state)
+{
+	static const enum chain_outcome ENDS[] = {CHAIN_EXECUTED, CHAIN_FAILED,
+						  CHAIN_CANCELLED};
+	enum chain_kind kind;
+	struct hash digest;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_CANCELLATION);
+	for (uint64_t n = 0; n < 3; n++) {
+		take(&c, CHAIN_OTHER, n);
+		chain_settle(&c, CHAIN_OTHER, n, ENDS[n]);
+		assert_int_equal(governance_chain(c.n.g, CHAIN_OTHER)->settled,
+				 n + 1);
+		assert_int_equal(chain_sign(&c, 0, CHAIN_OTHER, CHAIN_BATCH, n),
+				 ERR_CHAIN_SETTLED);
+		assert_true(governance_batch_again(c.n.g, CHAIN_OTHER, n, &kind,
+						   &digest));
+		assert_int_equal(kind, CHAIN_CANCEL);
+		assert_int_equal(
+			chain_sign_as(&c, 0, CHAIN_OTHER, kind, n, &digest),
+			ERR_OK);
+	}
+	turn(&c, 2);
+	chain_restart(&c);
+	chain_fini(&c);
+}
+
+static void who_said_taken_is_forgotten_with_nonce_and_epoch(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_CANCELLATION);
+	assert_int_equal(say_taken(&c, 2, CHAIN_MAIN, 0), ERR_OK);
+	assert_int_equal(say_taken(&c, 2, CHAIN_MAIN, 0), ERR_CHAIN_SETTLED);
+	assert_true(said_taken(&c, 2, 0));
+	assert_false(said_taken(&c, 1, 0));
+	decide(&c, TYPE_TECHNICAL);
+	assert_false(said_taken(&c, 2, 0));
+	assert_false(said_taken(&c, 2, 1));
+	assert_int_equal(say_taken(&c, 2, CHAIN_MAIN, 1), ERR_OK);
+	turn(&c, 2);
+	chain_restart(&c);
+	assert_false(said_taken(&c, 2, 1));
+	chain_fini(&c);
+}
+
+static void withdraw(struct test_chain *c, uint64_t amount)
+{
+	const struct payload p = {
+		.kind = PAYLOAD_WITHDRAW,
+		.withdraw = {.to = test_address(0x55), .amount = amount}};
+
+	assert_int_equal(gov_apply(&c->n, BOB, &p, NULL), ERR_OK);
+}
+
+static void a_foreign_one_puts_off_no_deadline(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_CANCELLATION);
+	chain_deposit_of(&c, BOB, TOKEN);
+	withdraw(&c, TOKEN);
+	gov_sleep(&c.n, MS_DAY - MS_SECOND);
+	take(&c, CHAIN_MAIN, 0);
+	c.n.g->params.value[PARAM_EXECUTION_WINDOW] = MS_HOUR / 2;
+	gov_sleep(&c.n, MS_SECOND);
+	assert_int_equal(batch(&c, 1)->deadline_s,
+			 (c.n.time_ms + MS_HOUR / 2) / MS_SECOND);
+	chain_fini(&c);
+}
+
+static void assert_damage(struct test_chain *c, uint8_t *byte, uint8_t flip)
+{
+	*byte ^= flip;
+	assert_int_not_equal(map_try_load(&c->disk, c->n.g), ERR_OK);
+	*byte ^= flip;
+	assert_int_equal(map_try_load(&c->disk, c->n.g), ERR_OK);
+}
+
+static uint8_t *flags_of(const struct test_chain *c, uint64_t nonce)
+{
+	struct governance_key key;
+	struct map_record *record;
+	struct reader r;
+
+	governance_key_chain_batch(&key, CHAIN_MAIN, nonce);
+	record = map_find(&c->disk, key.data, key.size);
+	reader_init(&r, record->value, record->size);
+	for (int i = 0; i < 5; i++)
+		read_varint(&r);
+	return record->value + record->size - reader_left(&r);
+}
+
+static void records_that_no_block_makes_are_refused(void **state)
+{
+	enum { EMERGENCY = 1, CANCELLING = 4, FOREIGN = 128 };
+	struct governance_key key;
+	struct map_record *record;
+	uint8_t *seats;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_CANCELLATION);
+	take(&c, CHAIN_MAIN, 0);
+	decide(&c, TYPE_TECHNICAL);
+	sign(&c, 3, CHAIN_CANCEL, 1);
+	assert_int_equal(say_taken(&c, 0, CHAIN_MAIN, 2), ERR_OK);
+	assert_damage(&c, flags_of(&c, 0), CANCELLING);
+	assert_damage(&c, flags_of(&c, 0), EMERGENCY);
+	assert_damage(&c, flags_of(&c, 1), CANCELLING);
+	assert_damage(&c, flags_of(&c, 1), FOREIGN);
+	governance_key_chain(&key, CHAIN_MAIN);
+	record = map_find(&c.disk, key.data, key.size);
+	seats = &record->value[record->size - 9];
+	assert_int_equal(*seats, 1);
+	assert_damage(&c, seats, 0x01); /* nobody */
+	assert_damage(&c, seats, 0x06); /* enough */
+	assert_damage(&c, seats, 0x10); /* a fifth of four */
+	chain_fini(&c);
+}
+
+/* ---- Out of order ---- */
+
+static void chain_batches_are_settled_in_any_order(void **state)
+{
+	uint32_t held, urgent;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_CANCELLATION);
+	chain_deposit_of(&c, BOB, 100 * TOKEN);
+	held = decide(&c, TYPE_TECHNICAL);
+	withdraw(&c, 40 * TOKEN);
+	withdraw(&c, 20 * TOKEN);
+	gov_sleep(&c.n, MS_DAY);
+	withdraw(&c, TOKEN);
+	gov_sleep(&c.n, MS_DAY);
+	urgent = decide(&c, TYPE_EMERGENCY);
+	chain_settle(&c, CHAIN_MAIN, 3, CHAIN_EXECUTED);
+	assert_int_equal(gov_see(&c.n, urgent)->state, STATE_EXECUTED);
+	chain_settle(&c, CHAIN_MAIN, 2, CHAIN_EXECUTED);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, 99 * TOKEN);
+	assert_int_equal(governance_main_chain(c.n.g)->leaving, 60 * TOKEN);
+	turn(&c, 2);
+	gov_sleep(&c.n, 7 * MS_DAY);
+	assert_false(batch(&c, 0)->cancelling);
+	assert_false(batch(&c, 3)->cancelling);
+	chain_settle(&c, CHAIN_MAIN, 1, CHAIN_FAILED);
+	chain_settle(&c, CHAIN_MAIN, 5, CHAIN_EXECUTED);
+	assert_int_equal(governance_main_chain(c.n.g)->settled, 0);
+	c.restarts = false; /* A restart would count them anew. */
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	assert_int_equal(gov_see(&c.n, held)->state, STATE_EXECUTED);
+	assert_int_equal(governance_main_chain(c.n.g)->settled, 4);
+	chain_settle(&c, CHAIN_MAIN, 4, CHAIN_CANCELLED);
+	assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
+			 WITHDRAWAL_RETURNED);
+	assert_int_equal(governance_main_chain(c.n.g)->settled, 6);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, 79 * TOKEN);
+	assert_int_equal(governance_main_chain(c.n.g)->leaving, 0);
+	chain_fini(&c);
+}
+
+static void a_deposit_that_goes_back_outlasts_a_cancellation(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	chain_deposit_of(&c, 500, 7);
+	gov_sleep(&c.n, MS_DAY);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_CANCELLED);
+	assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
+			 WITHDRAWAL_RETURNED);
+
+	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
+	chain_deposit_of(&c, 500, 9);
+	gov_sleep(&c.n, MS_DAY);
+	chain_settle(&c, CHAIN_MAIN, 1, CHAIN_CANCELLED);
+	assert_int_equal(governance_withdrawal(c.n.g, 2)->state,
+			 WITHDRAWAL_WAITING);
+	assert_int_equal(governance_main_chain(c.n.g)->leaving, 9);
+	gov_sleep(&c.n, MS_DAY);
+	chain_settle(&c, CHAIN_MAIN, 2, CHAIN_EXECUTED);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, 7);
+	/* What the token refuses is tried seldom. */
+	chain_deposit_of(&c, 500, 5);
+	gov_sleep(&c.n, MS_DAY);
+	chain_settle(&c, CHAIN_MAIN, 3, CHAIN_FAILED);
+	gov_sleep(&c.n, 29 * MS_DAY);
+	assert_null(batch(&c, 4));
+	gov_sleep(&c.n, 2 * MS_DAY);
+	chain_settle(&c, CHAIN_MAIN, 4, CHAIN_EXECUTED);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, 7);
+	chain_fini(&c);
+}
+
+static void stolen_stake_is_written_off(void **state)
+{
+	const struct payload more = {
+		.kind = PAYLOAD_WITHDRAW,
+		.withdraw = {.to = test_address(0x55), .amount = TOKEN}};
+	struct payload p = chain_seen(CHAIN_MAIN, SEEN_BATCH, 0);
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VALIDATORS);
+	p.chain_report.amount = 4 * TOKEN;
+	assert_int_equal(chain_report(&c, 0, &p), ERR_MALFORMED);
+	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
+	chain_deposit_of(&c, BOB, 5 * TOKEN);
+	withdraw(&c, 2 * TOKEN);
+	take(&c, CHAIN_MAIN, 0);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(chain_report(&c, i, &p), ERR_OK);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, TOKEN);
+	assert_int_equal(gov_apply(&c.n, BOB, &more, NULL), ERR_VAULT_SHORT);
+	chain_deposit_of(&c, BOB, 2 * TOKEN);
+	withdraw(&c, TOKEN);
+	chain_fini(&c);
+}
+
+/* ---- Lost keys ---- */
+
+static void link_anew(struct test_chain *c, uint32_t seat)
+{
+	evm_key_free(&c->keys[seat]);
+	c->keys[seat] = test_evm_key((uint8_t)(70 + seat));
+	assert_int_equal(chain_link(c, VALIDATOR + seat, c->keys[seat]),
+			 ERR_OK);
+	chain_next_block(c, false, 10);
+}
+
+static uint64_t make_anchor(struct test_chain *c)
+{
+	while (governance_anchor_count(c->n.g) == 0) {
+		governance_note_checkpoint(c->n.g, c->n.height, &test_genesis,
+					   &test_genesis);
+		gov_sleep(&c->n, 10);
+	}
+	return governance_anchor_at(c->n.g, 0)->data.height;
+}
+
+static void all_goes_on_behind_a_rotation_that_is_never_certified(void **state)
+{
+	uint64_t height;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_CANCELLATION);
+	decide(&c, TYPE_TECHNICAL);
+	link_anew(&c, 2);
+	link_anew(&c, 3);
+	for (uint32_t i = 0; i < 4; i++)
+		assert_int_equal(chain_sign_turn(&c, i, CHAIN_MAIN, 2),
+				 i < 2 ? ERR_OK : ERR_BAD_SIGNATURE);
+	chain_next_block(&c, false, MS_HOUR / 6);
+	chain_next_block(&c, true, 10);
+	assert_int_equal(governance_main_chain(c.n.g)->epoch, 2);
+	/* The first link made the set: the second waits for another. */
+	assert_int_equal(chain_sign(&c, 3, CHAIN_MAIN, CHAIN_BATCH, 0),
+			 ERR_BAD_SIGNATURE);
+	sign(&c, 3, CHAIN_BATCH, 0);
+	assert_true(batch(&c, 0)->certified);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	height = make_anchor(&c);
+	sign(&c, 3, CHAIN_ANCHOR, height);
+	assert_true(governance_anchor(c.n.g, height)->certified);
+
+	all_propose(&c);
+	chain_next_block(&c, false, MS_DAY);
+	assert_null(governance_rotation(c.n.g, CHAIN_MAIN, 3));
+	chain_next_block(&c, false, 10);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(chain_sign_turn(&c, i, CHAIN_OTHER, 3),
+				 ERR_OK);
+	chain_turn(&c, 3);
+	turn(&c, 2);
+	sign(&c, 4, CHAIN_ANCHOR, height);
+	assert_false(governance_rotation(c.n.g, CHAIN_MAIN, 2)->certified);
+	chain_fini(&c);
+}
+
+static void large_calls_are_valid_in_a_block_but_not_admitted(void **state)
+{
+	static const uint8_t data[LIMIT_CALL_BYTES];
+	struct action calls[9];
+	struct payload p = {.kind = PAYLOAD_SUBMIT,
+			    .submit = {.type = TYPE_TECHNICAL,
+				       .title = text_of("Large calls"),
+				       .actions = {calls, 8}}};
+	struct governance_context ctx = {.account = ALICE, .admits = true};
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_VERSION);
+	ctx.height = c.n.height;
+	ctx.time_ms = c.n.time_ms;
+	for (size_t i = 0; i < 9; i++) {
+		calls[i] = call_on(CHAIN_MAIN);
+		calls[i].call.data = (struct bytes){data, sizeof(data)};
+	}
+	calls[8].call.data.size = 1;
+	assert_int_equal(governance_check(c.n.g, &ctx, &p, NULL), ERR_OK);
+	p.submit.actions.count = 9;
+	assert_int_equal(governance_check(c.n.g, &ctx, &p, NULL),
+			 ERR_TOO_LARGE);
+	chain_decide(&c, TYPE_TECHNICAL, calls, 9);
+	assert_non_null(batch(&c, 0));
+	chain_fini(&c);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_implementation_is_kept_and_in_no_digest),
+		cmocka_unit_test(
+			only_the_constitution_calls_a_vault_and_not_the_main_one),
+		cmocka_unit_test(
+			a_chain_batch_is_known_by_its_digest_of_any_epoch),
+		cmocka_unit_test(more_than_two_thirds_cancel_what_is_certified),
+		cmocka_unit_test(
+			a_cancellation_of_too_few_ends_with_their_epoch),
+		cmocka_unit_test(
+			a_nonce_that_others_used_gets_a_foreign_chain_batch),
+		cmocka_unit_test(
+			a_foreign_one_ends_in_any_way_and_is_never_signed),
+		cmocka_unit_test(
+			who_said_taken_is_forgotten_with_nonce_and_epoch),
+		cmocka_unit_test(a_foreign_one_puts_off_no_deadline),
+		cmocka_unit_test(the_constitution_sweeps_the_main_vault),
+		cmocka_unit_test(new_members_and_an_idle_week_make_an_anchor),
+		cmocka_unit_test(stolen_stake_is_written_off),
+		cmocka_unit_test(records_that_no_block_makes_are_refused),
+		cmocka_unit_test(chain_batches_are_settled_in_any_order),
+		cmocka_unit_test(
+			a_deposit_that_goes_back_outlasts_a_cancellation),
+		cmocka_unit_test(
+			all_goes_on_behind_a_rotation_that_is_never_certified),
+		cmocka_unit_test(
+			large_calls_are_valid_in_a_block_but_not_admitted),
+	};
+
+	if (crypto_init())
+		return 1;
+	return cmocka_run_group_tests_name("cancellations", tests, NULL, NULL);
+}

@@ -1,0 +1,259 @@
+/* A version of the protocol begins with an epoch in which enough can go on with
+ * it. */
+#include "tests/unit/support/validators_fixture.h"
+
+#include "governance/internal.h"
+#include "governance/proposals/execute.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define NOW   PROTOCOL_VALIDATORS
+#define LATER (PROTOCOL_VALIDATORS + 1)
+#define NEW   7u /* no founder */
+
+/* A block in which the validator's node says which version its program has. */
+static void declare(struct net *t, uint32_t validator, uint32_t version)
+{
+	struct payload p = {.kind = PAYLOAD_DECLARE};
+	struct public_key key = key_of(validator);
+	uint32_t account;
+
+	p.declare.protocol = version;
+	assert_true(governance_last_checkpoint(t->n.g, &p.declare.height,
+					       &p.declare.checkpoint));
+	assert_true(governance_find_account(t->n.g, &account, &key));
+	net_begin(t, NOBODY);
+	assert_int_equal(gov_apply(&t->n, account, &p, NULL), ERR_OK);
+	net_end(t);
+}
+
+static enum err decide_version(struct net *t, uint32_t version, uint64_t height)
+{
+	const struct action action = {
+		.kind = ACTION_UPGRADE,
+		.upgrade = {.version = version, .height = height},
+	};
+	const struct action_list one = {&action, 1};
+	struct execution x = {.type = TYPE_TECHNICAL};
+	enum err err;
+
+	net_begin(t, NOBODY);
+	x.height = t->n.height;
+	x.time_ms = t->n.time_ms;
+	err = execute_actions(t->n.g, &x, &one, &t->n.text);
+	net_end(t);
+	return err;
+}
+
+/* Four validators, of which the first `have` have the later version. */
+static void begin(struct net *t, uint32_t have)
+{
+	struct hash digest = {{1}};
+
+	net_init(t, 4, NOW);
+	net_rounds(t, 1, NOBODY);
+	governance_note_checkpoint(t->n.g, t->n.height, &digest, &digest);
+	for (uint32_t i = 0; i < have; i++)
+		declare(t, i, LATER);
+}
+
+/* By which version are blocks of the next epoch judged? 0: there is none. */
+static uint32_t next_version(const struct net *t)
+{
+	const struct validator_set *next = governance_next_validators(t->n.g);
+
+	return next ? next->protocol : 0;
+}
+
+static void an_epoch_has_it_when_enough_of_its_set_do(void **state)
+{
+	static const struct {
+		const char *name;
+		uint32_t have;
+		uint32_t down;
+		uint64_t weight; /* that the first is to have */
+		uint32_t version;
+	} CASES[] = {
+		{"nobody", 0, NOBODY, 100, 0},
+		{"two of four", 2, NOBODY, 100, 0},
+		{"three of four", 3, NOBODY, 100, LATER},
+		{"three, one of them down", 3, 1, 100, 0},
+		{"three, and the fourth is down", 3, 3, 100, LATER},
+		{"two that will weigh enough", 2, NOBODY, 400, LATER},
+		{"two, while weights change", 2, NOBODY, 200, NOW},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct net t;
+
+		begin(&t, CASES[i].have);
+		gov_sleep(&t.n, CANDIDATE_FRESH_MS);
+		net_rounds(&t, ROUNDS, CASES[i].down);
+		assert_int_equal(decide_version(&t, LATER, t.n.height + 2),
+				 ERR_OK);
+		net_decide(&t, 0, CASES[i].weight);
+		net_rounds(&t, 1, CASES[i].down);
+		if (next_version(&t) != CASES[i].version)
+			fail_msg("%s: %u", CASES[i].name, next_version(&t));
+		assert_int_equal(governance_protocol(t.n.g, t.n.height + 1),
+				 NOW);
+		net_fini(&t);
+	}
+}
+
+static void who_gets_it_last_begins_the_epoch(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin(&t, 2);
+	assert_int_equal(decide_version(&t, LATER, t.n.height + 2), ERR_OK);
+	net_rounds(&t, 3, NOBODY);
+	assert_int_equal(next_version(&t), 0);
+	declare(&t, 3, LATER);
+	assert_int_equal(next_version(&t), LATER);
+	net_fini(&t);
+}
+
+static void who_has_it_no_more_does_not_count(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin(&t, 3);
+	declare(&t, 2, NOW);
+	assert_int_equal(decide_version(&t, LATER, t.n.height + 2), ERR_OK);
+	net_rounds(&t, 3, NOBODY);
+	assert_int_equal(next_version(&t), 0);
+	net_fini(&t);
+}
+
+static void it_does_not_begin_before_its_height(void **state)
+{
+	struct net t;
+	uint64_t height;
+
+	(void)state;
+	begin(&t, 4);
+	height = t.n.height + 10;
+	assert_int_equal(decide_version(&t, LATER, height), ERR_OK);
+	while (t.n.height < height) {
+		assert_int_equal(next_version(&t), 0);
+		net_rounds(&t, 1, NOBODY);
+	}
+	assert_int_equal(next_version(&t), LATER);
+	assert_in_range(governance_term(t.n.g, 1)->made_height, height, height);
+	net_fini(&t);
+}
+
+/* Who has no program for it would only be missed. */
+static void who_joins_with_it_has_it(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin(&t, 4);
+	net_decide(&t, NEW, 100);
+	assert_int_equal(decide_version(&t, LATER, t.n.height + 3), ERR_OK);
+	declare(&t, NEW, NOW);
+	assert_int_equal(next_version(&t), NOW);
+	assert_int_equal(next_weight(&t, NEW), 100);
+	net_fini(&t);
+
+	begin(&t, 4);
+	net_decide(&t, NEW, 100);
+	assert_int_equal(decide_version(&t, LATER, t.n.height + 2), ERR_OK);
+	declare(&t, NEW, NOW);
+	assert_int_equal(next_version(&t), LATER);
+	assert_int_equal(next_weight(&t, NEW), 0);
+	assert_int_equal(governance_validators_wait(t.n.g), WAIT_JOINING);
+	net_fini(&t);
+}
+
+static void check_versions(const struct net *t, uint64_t last, uint32_t version)
+{
+	struct governance *back = map_load(&t->map, t->n.g);
+
+	for (int i = 0; i < 2; i++) {
+		const struct governance *g = i == 0 ? t->n.g : back;
+
+		assert_int_equal(governance_protocol(g, last), NOW);
+		assert_int_equal(governance_protocol(g, last + 1), version);
+	}
+	governance_free(&back);
+}
+
+/* As the state says it, so that who lacks it sees where it ends. */
+static void it_is_in_force_behind_the_block_that_ends_an_epoch(void **state)
+{
+	struct net t;
+	uint64_t last;
+
+	(void)state;
+	begin(&t, 3);
+	assert_int_equal(decide_version(&t, LATER, t.n.height + 2), ERR_OK);
+	check_versions(&t, t.n.height, NOW);
+	net_rounds(&t, 1, NOBODY);
+	check_versions(&t, t.n.height, NOW);
+	net_begin(&t, 0);
+	governance_note_seal(t.n.g);
+	net_end(&t);
+	last = t.n.height;
+	check_versions(&t, last, LATER);
+	t.epoch = 1;
+	net_begin(&t, 0);
+	net_end(&t);
+	check_versions(&t, last, LATER);
+	assert_null(governance_next_validators(t.n.g));
+	assert_int_equal(decide_version(&t, LATER, t.n.height + 9),
+			 ERR_UPGRADE);
+	net_fini(&t);
+}
+
+/* The set is made; what is decided then is for one behind it. */
+static void another_one_may_be_decided_meanwhile(void **state)
+{
+	struct net t;
+
+	(void)state;
+	begin(&t, 4);
+	assert_int_equal(decide_version(&t, LATER, t.n.height + 2), ERR_OK);
+	net_rounds(&t, 1, NOBODY);
+	assert_int_equal(decide_version(&t, LATER + 1, t.n.height + 2), ERR_OK);
+	net_begin(&t, 0);
+	governance_note_seal(t.n.g);
+	net_end(&t);
+	assert_int_equal(governance_protocol(t.n.g, t.n.height + 1), LATER);
+	t.epoch = 1;
+	net_begin(&t, 0);
+	net_end(&t);
+	for (uint32_t i = 0; i < 4; i++) {
+		assert_int_equal(next_version(&t), i < 3 ? 0 : LATER + 1);
+		if (i < 3)
+			declare(&t, i, LATER + 1);
+	}
+	net_fini(&t);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_epoch_has_it_when_enough_of_its_set_do),
+		cmocka_unit_test(who_gets_it_last_begins_the_epoch),
+		cmocka_unit_test(who_has_it_no_more_does_not_count),
+		cmocka_unit_test(it_does_not_begin_before_its_height),
+		cmocka_unit_test(who_joins_with_it_has_it),
+		cmocka_unit_test(
+			it_is_in_force_behind_the_block_that_ends_an_epoch),
+		cmocka_unit_test(another_one_may_be_decided_meanwhile),
+	};
+
+	return cmocka_run_group_tests_name("governance versions", tests, NULL,
+					   NULL);
+}

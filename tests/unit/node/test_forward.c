@@ -1,0 +1,200 @@
+/* An observer's client: which refusals it is told. */
+#include "tests/unit/support/node_fixture.h"
+
+#include "admin/client.h"
+#include "admin/json/json.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <cmocka.h>
+
+#define VOTERS	 4u
+#define OBSERVER VOTERS
+
+/* A transaction that a client waits for, in the hands of a validator. */
+struct waiting {
+	struct scene *s;
+	struct admin_client *client;
+	struct hash tx;
+};
+
+static bool are_up(struct scene *s, void *context)
+{
+	struct net_counters counters;
+
+	net_counters(s->node->net, &counters);
+	return counters.validators_up == *(const uint32_t *)context;
+}
+
+static void wait_for_peers(struct scene *s, uint32_t count)
+{
+	scene_wait(s, are_up, &count);
+}
+
+/* NULL when it is not there, or was answered. */
+static const struct tx_way *way_of(const struct waiting *w)
+{
+	struct tx_way *way;
+
+	txpool_find(w->s->node->txpool, &w->tx, &way);
+	return way;
+}
+
+static bool is_forwarded(struct scene *s, void *context)
+{
+	const struct tx_way *way = way_of(context);
+
+	(void)s;
+	return way && voter_set_count(&way->tried) > 0;
+}
+
+static struct waiting submit(const uint64_t *weights)
+{
+	struct waiting w = {.s = scene_new(weights, VOTERS, OBSERVER)};
+	char path[FILE_PATH_BYTES];
+	char *line;
+	struct bytes raw;
+	size_t size;
+
+	for (size_t i = 0; i < VOTERS; i++)
+		scene_connect(w.s, i);
+	wait_for_peers(w.s, VOTERS);
+	raw = scene_tx(w.s, &w.tx);
+	size = ADMIN_SUBMIT_LINE_BYTES(raw.size);
+	line = mem_alloc(size);
+	size = admin_submit_line(line, size, 1, raw, true, 60000);
+	assert_int_equal(file_path(path, w.s->folder, "admin.sock"), ERR_OK);
+	assert_int_equal(admin_client_open(&w.client, path, NULL), ERR_OK);
+	/* Validator 0 is the last to be asked. */
+	w.s->node->forward.turn = 1;
+	admin_client_queue(w.client, line, size);
+	assert_int_equal(admin_client_pump(w.client), ERR_OK);
+	free(line);
+	scene_wait(w.s, is_forwarded, &w);
+	return w;
+}
+
+static void end(struct waiting *w)
+{
+	admin_client_close(&w->client);
+	scene_free(w->s);
+}
+
+static void refuse(struct waiting *w, size_t from, enum err code)
+{
+	const struct wire_tx_result m = {.id = w->tx, .code = (int32_t)code};
+
+	scene_say(w->s, from, WIRE_TX_RESULT,
+		  wire_encode_tx_result(&w->s->arena, &m));
+}
+
+/* Each is asked once, and says what it has to say. */
+static void let_refuse(struct waiting *w, const enum err *reasons)
+{
+	const struct tx_way *way;
+
+	for (size_t i = 0; i < VOTERS && (way = way_of(w)); i++)
+		refuse(w, way->at, reasons[way->at]);
+}
+
+static enum err told(struct waiting *w)
+{
+	struct bytes line;
+	json_t *answer;
+	enum err code;
+
+	while (!admin_client_line(w->client, &line)) {
+		ev_run(w->s->b.loop, EVRUN_NOWAIT);
+		assert_int_equal(admin_client_pump(w->client), ERR_OK);
+	}
+	answer = json_loadb((const char *)line.data, line.size, 0, NULL);
+	code = (enum err)json_get_number(json_object_get(answer, "error"),
+					 "code");
+	json_decref(answer);
+	return code;
+}
+
+static void reasons_count_by_the_weight_behind_them(void **state)
+{
+	static const struct {
+		const char *name;
+		uint64_t weights[VOTERS];
+		enum err reasons[VOTERS];
+		enum err told;
+	} ROWS[] = {
+		{"three who are a third of the weight",
+		 {7, 1, 1, 1},
+		 {ERR_UNKNOWN_PROPOSAL, ERR_NOT_VOTING, ERR_NOT_VOTING,
+		  ERR_NOT_VOTING},
+		 ERR_UNKNOWN_PROPOSAL},
+		{"two who are more",
+		 {3, 2, 2, 3},
+		 {ERR_UNKNOWN_PROPOSAL, ERR_NOT_VOTING, ERR_NOT_VOTING,
+		  ERR_WRONG_STATE},
+		 ERR_NOT_VOTING},
+		{"each says something else",
+		 {3, 3, 4, 3},
+		 {ERR_UNKNOWN_PROPOSAL, ERR_NOT_VOTING, ERR_NOT_ELIGIBLE,
+		  ERR_WRONG_STATE},
+		 ERR_NOT_ELIGIBLE},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {
+		struct waiting w = submit(ROWS[i].weights);
+
+		let_refuse(&w, ROWS[i].reasons);
+		if (way_of(&w))
+			fail_msg("%s: no answer", ROWS[i].name);
+		if (told(&w) != ROWS[i].told)
+			fail_msg("%s: the wrong reason", ROWS[i].name);
+		end(&w);
+	}
+}
+
+static void who_refuses_again_and_again_counts_once(void **state)
+{
+	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
+	struct waiting w = submit(weights);
+	const uint32_t first = way_of(&w)->at;
+
+	(void)state;
+	/* The next one has it then, and may say no in its own name only. */
+	for (int i = 0; i < 8; i++)
+		refuse(&w, first, ERR_NOT_VOTING);
+	assert_non_null(way_of(&w));
+	assert_int_not_equal(way_of(&w)->at, first);
+	refuse(&w, way_of(&w)->at, ERR_NOT_VOTING);
+	assert_int_equal(told(&w), ERR_NOT_VOTING);
+	end(&w);
+}
+
+static void the_only_one_there_counts_once_too(void **state)
+{
+	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
+	struct waiting w = submit(weights);
+	uint32_t at = way_of(&w)->at;
+
+	(void)state;
+	for (uint32_t i = 0; i < VOTERS; i++) {
+		if (i != at)
+			host_stop(&w.s->b.hosts[i]);
+	}
+	wait_for_peers(w.s, 1);
+	for (int i = 0; i < 8; i++)
+		refuse(&w, at, ERR_NOT_VOTING);
+	assert_non_null(way_of(&w));
+	end(&w);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(reasons_count_by_the_weight_behind_them),
+		cmocka_unit_test(who_refuses_again_and_again_counts_once),
+		cmocka_unit_test(the_only_one_there_counts_once_too),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,197 @@
+/* What a node says of itself when it is asked whether it is well. */
+#include "tests/unit/support/node_fixture.h"
+
+#include "base/clock.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+#include <cmocka.h>
+
+static const uint64_t ALONE[] = {1};
+static const uint64_t FOUR[] = {1, 1, 1, 1};
+
+#define ROWS 16
+
+/* That row. The test fails when there is none. */
+static struct admin_check look(struct scene *s, const char *name)
+{
+	struct admin_check rows[ROWS];
+	size_t count = NODE_BACKEND.health(s->node, rows, ROWS);
+
+	for (size_t i = 0; i < count; i++) {
+		if (strcmp(rows[i].name, name) == 0)
+			return rows[i];
+	}
+	fail_msg("no row \"%s\"", name);
+	return rows[0];
+}
+
+static bool is_well(struct scene *s, const char *name)
+{
+	return look(s, name).ok;
+}
+
+static void a_validator_that_signs_is_well(void **state)
+{
+	struct scene *s = scene_new(ALONE, 1, 0);
+
+	(void)state;
+	assert_true(is_well(s, "signing"));
+	assert_true(is_well(s, "finality"));
+	assert_true(is_well(s, "disk"));
+	scene_free(s);
+}
+
+static void a_validator_without_its_sign_log_is_not(void **state)
+{
+	struct scene *s = scene_new(ALONE, 1, 0);
+	char path[FILE_PATH_BYTES];
+
+	(void)state;
+	snprintf(path, sizeof(path), "%s", node_path(s->node, "keys/sign.log"));
+	assert_int_equal(unlink(path), 0);
+	scene_restart(s);
+	assert_false(is_well(s, "signing"));
+	scene_free(s);
+}
+
+static void an_observer_need_not_sign(void **state)
+{
+	struct scene *s = scene_new(FOUR, 4, 4);
+
+	(void)state;
+	assert_true(is_well(s, "signing"));
+	scene_free(s);
+}
+
+static void work_that_nobody_finalises_is_told(void **state)
+{
+	struct scene *s = scene_new(FOUR, 4, 0);
+	struct drive_state *d = &s->node->drive;
+
+	(void)state;
+	d->work_told = true;
+	d->work_ms = s->node->commit.applied_ms = clock_mono_ms();
+	assert_true(is_well(s, "finality"));
+	d->work_ms = s->node->commit.applied_ms = clock_mono_ms() - 31000;
+	assert_false(is_well(s, "finality"));
+	/* The last block is older than the work: it has just begun. */
+	d->work_ms = clock_mono_ms();
+	assert_true(is_well(s, "finality"));
+	d->work_told = false;
+	d->work_ms = 0;
+	assert_true(is_well(s, "finality"));
+	scene_free(s);
+}
+
+static void expect(struct scene *s, const char *name, bool ok, const char *says)
+{
+	struct admin_check row = look(s, name);
+
+	if (row.ok != ok || !strstr(row.text, says))
+		fail_msg("%s: %d %s, not %s", name, row.ok, row.text, says);
+}
+
+static void a_clock_that_is_wrong_is_told_and_not_followed(void **state)
+{
+	struct scene *s = scene_new(FOUR, 4, 0);
+	struct clocks_state *c = &s->node->clocks;
+	int64_t own = (int64_t)clock_wall_ms() - (int64_t)clock_mono_ms();
+
+	(void)state;
+	expect(s, "clock", true, "too few validators tell");
+	c->known = true;
+	c->median_ms = own;
+	expect(s, "clock", true, "agrees with the network's");
+	c->of[2].key = s->b.keys[2];
+	c->of[2].apart_ms = -600000;
+	expect(s, "clock", true, "is 10 min 0 s behind it");
+	c->median_ms = own - 3000; /* This one is ahead. */
+	expect(s, "clock", false, "is 3.0 s ahead of the validators' median");
+	assert_in_range(clock_wall_ms() - clocks_now_ms(s->node), 2700, 2900);
+	c->median_ms = own + 600000;
+	assert_in_range(clocks_now_ms(s->node) - clock_wall_ms(), 599000,
+			600000);
+	scene_free(s);
+}
+
+static void block_time_that_is_ahead_of_all_clocks_is_told(void **state)
+{
+	struct scene *s = scene_new(FOUR, 4, 0);
+	struct clocks_state *c = &s->node->clocks;
+
+	(void)state;
+	c->known = true;
+	c->median_ms = (int64_t)clock_wall_ms() - (int64_t)clock_mono_ms();
+	/* The time of a leader whose clock is as wrong as may be. */
+	s->node->commit.durable_time_ms = clock_wall_ms() + 1500;
+	expect(s, "clock", true, "agrees with the network's");
+	s->node->commit.durable_time_ms = clock_wall_ms() + 3605500;
+	expect(s, "clock", false,
+	       "agrees with the network's; block time is 60 min 5 s "
+	       "ahead of the validators' clocks");
+	c->known = false; /* This clock alone may be behind. */
+	expect(s, "clock", true, "too few validators tell");
+	scene_free(s);
+}
+
+static void what_is_not_here_may_be_until_a_quorum_has_told(void **state)
+{
+	struct scene *s = scene_new(FOUR, 4, 0);
+	struct sync_state *sync = &s->node->sync;
+	struct err_text text = {""};
+
+	(void)state;
+	assert_int_equal(health_is_whole(s->node, &text), ERR_NOT_READY);
+	assert_non_null(strstr(text.text, "too few peers"));
+	for (size_t i = 1; i < 4; i++)
+		sync_on_tip(s->node, &s->b.keys[i], 40);
+	assert_int_equal(health_is_whole(s->node, &text), ERR_NOT_READY);
+	assert_non_null(strstr(text.text, "at height 0, peers are at 40"));
+	sync->target = sync->entry = 1; /* As near as one with votes is. */
+	assert_int_equal(health_is_whole(s->node, &text), ERR_NOT_READY);
+	sync->target = sync->entry = 0;
+	assert_int_equal(health_is_whole(s->node, &text), ERR_OK);
+	for (size_t i = 1; i < 4; i++) /* It has been level, and is alone. */
+		sync_on_peer_down(s->node, &s->b.keys[i]);
+	assert_int_equal(health_is_whole(s->node, &text), ERR_OK);
+	scene_free(s);
+	s = scene_new(ALONE, 1, 0);
+	assert_int_equal(health_is_whole(s->node, &text), ERR_OK);
+	scene_free(s);
+}
+
+static void who_is_not_reached_is_told_with_the_reason(void **state)
+{
+	struct scene *s = scene_new(FOUR, 4, 0);
+
+	(void)state;
+	expect(s, "peers", false,
+	       "is not reached: no address of it is known; nor are");
+	scene_free(s);
+	s = scene_new(ALONE, 1, 0); /* It needs nobody. */
+	expect(s, "peers", true, "0 connected");
+	scene_free(s);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_validator_that_signs_is_well),
+		cmocka_unit_test(a_validator_without_its_sign_log_is_not),
+		cmocka_unit_test(an_observer_need_not_sign),
+		cmocka_unit_test(work_that_nobody_finalises_is_told),
+		cmocka_unit_test(
+			a_clock_that_is_wrong_is_told_and_not_followed),
+		cmocka_unit_test(
+			block_time_that_is_ahead_of_all_clocks_is_told),
+		cmocka_unit_test(
+			what_is_not_here_may_be_until_a_quorum_has_told),
+		cmocka_unit_test(who_is_not_reached_is_told_with_the_reason),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

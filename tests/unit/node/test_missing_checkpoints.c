@@ -1,0 +1,392 @@
+/* Certificates of checkpoints that formed while the node did not listen: asked
+ * for until they are there, whatever it knows of them. */
+#include "tests/unit/support/node_fixture.h"
+
+#include "base/clock.h"
+#include "net/codec.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define VOTERS	4u
+#define ME	3u
+#define PEER	0u
+#define HEIGHTS 5u
+#define RUN	10u
+/* More than the node collects votes for at a time. */
+#define MANY 70u
+
+static const uint64_t WEIGHTS[VOTERS] = {1, 1, 1, 1};
+
+/* A peer that knows the certificates, or some. */
+struct peer {
+	struct scene *s;
+	struct checkpoint_vote own[MANY + 1]; /* what the node signed */
+	struct bytes certificates[HEIGHTS + 1];
+	bool silent[HEIGHTS + 1];
+	unsigned asked[HEIGHTS + 1];
+};
+
+static void answer(struct host *h, const struct public_key *from, uint8_t kind,
+		   struct bytes body)
+{
+	struct peer *p = h->hook_context;
+	struct checkpoint_vote v;
+	struct reader r;
+	uint64_t height;
+
+	reader_init(&r, body.data, body.size);
+	if (kind == WIRE_CHECKPOINT_VOTE) {
+		checkpoint_vote_read(&r, &v);
+		assert_in_range(v.height, 1, MANY);
+		p->own[v.height] = v;
+	}
+	if (kind != WIRE_CHECKPOINT_REQUEST)
+		return;
+	height = read_u64(&r);
+	if (height > HEIGHTS || !p->certificates[height].data)
+		return;
+	p->asked[height]++;
+	if (!p->silent[height])
+		assert_int_equal(
+			net_send(h->net, from, wire_kind_class(WIRE_CHECKPOINT),
+				 WIRE_CHECKPOINT, p->certificates[height].data,
+				 p->certificates[height].size),
+			ERR_OK);
+}
+
+static bool is_linked(struct scene *s, void *context)
+{
+	(void)context;
+	return net_peer_is_up(s->node->net, &s->b.keys[PEER]) &&
+	       net_peer_is_up(s->b.hosts[PEER].net, &s->b.keys[ME]);
+}
+
+static void link_peer(struct peer *p)
+{
+	scene_connect(p->s, PEER);
+	p->s->b.hosts[PEER].hook = answer;
+	p->s->b.hosts[PEER].hook_context = p;
+	scene_wait(p->s, is_linked, NULL);
+}
+
+static void restart(struct peer *p)
+{
+	host_stop(&p->s->b.hosts[PEER]);
+	scene_restart(p->s);
+	link_peer(p);
+}
+
+static bool is_applied(struct scene *s, void *context)
+{
+	const uint64_t *height = context;
+
+	return s->node->commit.durable_height == *height &&
+	       !ledger_checkpoint_is_due(s->node->ledger);
+}
+
+static void import_blocks(struct scene *s, uint64_t count)
+{
+	struct made_block b[RUN + 1];
+	size_t last = 0;
+
+	for (uint64_t height = 1; height <= count; height++) {
+		size_t i = 1 + (height - 1) % RUN;
+
+		if (i == 1)
+			b[0] = b[last];
+		scene_block(s, &b[i], height > 1 ? &b[i - 1] : NULL);
+		last = i;
+		if (i < RUN && height < count)
+			continue;
+		scene_tell_blocks(s, PEER, &b[1], i, MADE_BATCHES,
+				  scene_certificate(s, VOTE_FINALIZE,
+						    b[i].header.view,
+						    &b[i].digest, 0x7));
+		scene_wait(s, is_applied, &height);
+		arena_reset(&s->arena);
+	}
+}
+
+static bool has(struct scene *s, struct store_key key, struct bytes *value)
+{
+	uint8_t *raw;
+	size_t size;
+
+	if (blockstore_get(s->node->store, &key, &raw, &size) != ERR_OK)
+		return false;
+	if (value)
+		*value = (struct bytes){raw, size};
+	else
+		free(raw);
+	return true;
+}
+
+static bool has_all(struct scene *s, void *context)
+{
+	(void)context;
+	for (uint64_t h = 1; h <= HEIGHTS; h++) {
+		if (!has(s, key_checkpoint(h), NULL) ||
+		    has(s, key_missing_checkpoint(h), NULL))
+			return false;
+	}
+	return true;
+}
+
+static bool has_votes(struct scene *s, void *context)
+{
+	const struct peer *p = context;
+
+	(void)s;
+	for (uint64_t h = 1; h <= HEIGHTS; h++) {
+		if (p->own[h].height == 0)
+			return false;
+	}
+	return true;
+}
+
+/* All others sign what the node did. */
+static void certify(struct peer *p)
+{
+	for (uint64_t h = 1; h <= HEIGHTS; h++) {
+		uint8_t bytes[CHECKPOINT_SIGN_BYTES];
+		struct checkpoint_vote v = p->own[h];
+
+		checkpoint_sign_bytes(bytes, &v.digest);
+		for (v.voter = 0; v.voter < ME; v.voter++) {
+			uint8_t raw[CHECKPOINT_VOTE_BYTES];
+			struct writer w;
+
+			sign_message(&v.signature, p->s->b.hosts[v.voter].key,
+				     bytes, sizeof(bytes));
+			writer_init(&w, raw, sizeof(raw));
+			checkpoint_vote_write(&w, &v);
+			scene_say(p->s, v.voter, WIRE_CHECKPOINT_VOTE,
+				  (struct bytes){raw, w.size});
+		}
+	}
+}
+
+/* A node that has them all, and a peer that does, too. */
+static struct peer *start(void)
+{
+	struct peer *p = calloc(1, sizeof(*p));
+
+	p->s = scene_new(WEIGHTS, VOTERS, ME);
+	link_peer(p);
+	import_blocks(p->s, HEIGHTS);
+	scene_wait(p->s, has_votes, p);
+	certify(p);
+	scene_wait(p->s, has_all, NULL);
+	for (uint64_t h = 1; h <= HEIGHTS; h++)
+		assert_true(has(p->s, key_checkpoint(h), &p->certificates[h]));
+	return p;
+}
+
+static void end(struct peer *p)
+{
+	for (uint64_t h = 1; h <= HEIGHTS; h++)
+		free((void *)p->certificates[h].data);
+	scene_free(p->s);
+	free(p);
+}
+
+static void change(struct scene *s, struct store_key key,
+		   const struct hash *value)
+{
+	const struct store_batch *batches[1];
+	struct store_batch b;
+
+	store_batch_init(&b);
+	if (value)
+		blockstore_put(&b, &key, value->b, HASH_BYTES);
+	else
+		store_batch_delete(&b, key.data, key.size);
+	batches[0] = &b;
+	assert_int_equal(store_write(s->node->store, batches, 1, true, NULL),
+			 ERR_OK);
+	store_batch_fini(&b);
+}
+
+static bool is_noted(struct scene *s, void *context)
+{
+	(void)context;
+	return has(s, key_missing_checkpoint(0), NULL);
+}
+
+static void gaps_of_a_store_without_notes_are_found_and_filled(void **state)
+{
+	struct peer *p = start();
+
+	(void)state;
+	scene_wait(p->s, is_noted, NULL);
+	for (uint64_t h = 1; h <= HEIGHTS; h++) {
+		if (h != 2)
+			change(p->s, key_checkpoint(h), NULL);
+	}
+	change(p->s, key_missing_checkpoint(0), NULL);
+	restart(p);
+	scene_wait(p->s, has_all, NULL);
+	for (uint64_t h = 1; h <= HEIGHTS; h++)
+		assert_int_equal(p->asked[h] > 0, h != 2);
+	end(p);
+}
+
+static bool was_asked_for_first(struct scene *s, void *context)
+{
+	const struct peer *p = context;
+
+	(void)s;
+	return p->asked[1] >= 2;
+}
+
+static void one_that_nobody_has_keeps_no_other_waiting(void **state)
+{
+	struct peer *p = start();
+	const struct hash unknown = {{0}};
+
+	(void)state;
+	p->silent[1] = true;
+	change(p->s, key_checkpoint(1), NULL);
+	change(p->s, key_missing_checkpoint(1), &unknown);
+	change(p->s, key_checkpoint(3), NULL);
+	change(p->s, key_missing_checkpoint(3), &unknown);
+	restart(p);
+	/* Again, when it was the others' turn. */
+	scene_wait(p->s, was_asked_for_first, p);
+	assert_true(has(p->s, key_checkpoint(3), NULL));
+	assert_false(has(p->s, key_checkpoint(1), NULL));
+	p->silent[1] = false;
+	scene_wait(p->s, has_all, NULL);
+	end(p);
+}
+
+static bool is_over(struct scene *s, void *context)
+{
+	const uint64_t *at_ms = context;
+
+	(void)s;
+	return clock_mono_ms() >= *at_ms;
+}
+
+static void one_that_nobody_has_is_asked_for_less_and_less(void **state)
+{
+	struct peer *p = start();
+	const struct hash unknown = {{0}};
+	uint64_t at_ms;
+
+	(void)state;
+	p->silent[1] = true;
+	change(p->s, key_checkpoint(1), NULL);
+	change(p->s, key_missing_checkpoint(1), &unknown);
+	restart(p);
+	scene_wait(p->s, was_asked_for_first, p);
+	at_ms = clock_mono_ms() + 5000;
+	scene_wait(p->s, is_over, &at_ms);
+	assert_int_equal(p->asked[1], 2);
+	end(p);
+}
+
+static bool has_stopped(struct scene *s, void *context)
+{
+	(void)context;
+	return node_stopped_by(s->node) != ERR_OK;
+}
+
+/* Signed by a quorum, of the right block, but of another state. */
+static struct bytes forge(struct peer *p, uint64_t height, bool other_block)
+{
+	static uint8_t raw[CHECKPOINT_CERTIFICATE_BYTES_MAX];
+	struct signature signatures[VOTERS];
+	struct checkpoint_certificate c;
+	struct writer w;
+	struct reader r;
+
+	reader_init(&r, p->certificates[height].data,
+		    p->certificates[height].size);
+	checkpoint_certificate_read(&r, &c);
+	c.checkpoint.state_root.b[0] ^= 1;
+	c.checkpoint.block.b[0] ^= other_block;
+	memset(&c.voters, 0, sizeof(c.voters));
+	c.signatures = signatures;
+	for (c.count = 0; c.count < ME; c.count++) {
+		struct checkpoint_vote v;
+
+		checkpoint_vote_sign(&v, p->s->b.hosts[c.count].key, c.count,
+				     &p->s->genesis, &c.checkpoint);
+		voter_set_add(&c.voters, c.count);
+		signatures[c.count] = v.signature;
+	}
+	writer_init(&w, raw, sizeof(raw));
+	checkpoint_certificate_write(&w, &c);
+	return (struct bytes){raw, w.size};
+}
+
+static void what_a_quorum_signed_must_be_what_is_known_here(void **state)
+{
+	const struct hash unknown = {{0}};
+
+	(void)state;
+	for (unsigned knows = 0; knows < 2; knows++) {
+		struct peer *p = start();
+		struct bytes right = p->certificates[2];
+
+		change(p->s, key_checkpoint(2), NULL);
+		change(p->s, key_missing_checkpoint(2),
+		       knows ? &p->own[2].digest : &unknown);
+		p->certificates[2] = forge(p, 2, !knows);
+		restart(p);
+		scene_wait(p->s, has_stopped, NULL);
+		assert_int_equal(node_stopped_by(p->s->node),
+				 ERR_ROOT_DIVERGED);
+		assert_false(has(p->s, key_checkpoint(2), NULL));
+		p->certificates[2] = right;
+		end(p);
+	}
+}
+
+static bool has_first_notes(struct scene *s, void *context)
+{
+	(void)context;
+	return has(s, key_missing_checkpoint(MANY - 64), NULL);
+}
+
+static void what_was_computed_here_is_remembered(void **state)
+{
+	struct peer *p = calloc(1, sizeof(*p));
+	struct bytes noted = {NULL, 0};
+
+	(void)state;
+	p->s = scene_new(WEIGHTS, VOTERS, ME);
+	link_peer(p);
+	import_blocks(p->s, MANY);
+	scene_wait(p->s, has_first_notes, NULL);
+	scene_wait(p->s, has_votes, p);
+	for (uint64_t h = 1; h <= HEIGHTS; h++) {
+		assert_true(has(p->s, key_missing_checkpoint(h), &noted));
+		assert_int_equal(noted.size, HASH_BYTES);
+		assert_memory_equal(noted.data, p->own[h].digest.b, HASH_BYTES);
+		free((void *)noted.data);
+	}
+	scene_free(p->s);
+	free(p);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(
+			gaps_of_a_store_without_notes_are_found_and_filled),
+		cmocka_unit_test(one_that_nobody_has_keeps_no_other_waiting),
+		cmocka_unit_test(
+			one_that_nobody_has_is_asked_for_less_and_less),
+		cmocka_unit_test(
+			what_a_quorum_signed_must_be_what_is_known_here),
+		cmocka_unit_test(what_was_computed_here_is_remembered),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

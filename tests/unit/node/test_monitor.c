@@ -1,0 +1,80 @@
+/* What a node's monitor makes of events that a real network seldom has. */
+#include "tests/unit/support/node_fixture.h"
+
+#include "node/monitor/internal.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define VOTERS 4u
+#define ME     3u
+
+static const uint64_t WEIGHTS[VOTERS] = {1, 1, 1, 1};
+
+static bool is_linked(struct scene *s, void *context)
+{
+	(void)context;
+	return net_peer_is_up(s->node->net, &s->b.keys[0]);
+}
+
+/* A final block of that view, for which the node voted. */
+static void finalise(struct node *n, uint64_t parent_view, uint64_t view)
+{
+	const struct commit_item item = {.header = {.view = view,
+						    .parent_view = parent_view,
+						    .proposer = view % VOTERS}};
+	const struct statement vote = {.kind = VOTE_NOTARIZE, .view = view};
+
+	attendance_vote(&n->monitor->attendance, &vote, ATTENDANCE_IN_TIME);
+	monitor_on_final(n, &item);
+}
+
+static void turns_that_fail_with_others_accuse_nobody(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	struct attendance *a = &s->node->monitor->attendance;
+
+	(void)state;
+	scene_connect(s, 0);
+	scene_wait(s, is_linked, NULL);
+	s->node->monitor->has_caught_up = true;
+	attendance_begin(a, 1);
+	finalise(s->node, 1, 9);
+	assert_int_equal(a->turns_failed, 2);
+	assert_int_equal(a->missed_blocks, 0);
+	/* Validator 2 fails as well, but has no link. */
+	finalise(s->node, 9, 12);
+	finalise(s->node, 13, 16);
+	assert_int_equal(a->missed_blocks, 1);
+	scene_free(s);
+}
+
+static void who_is_away_stays_so_in_the_next_epoch(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	uint64_t *offline_ms = s->node->monitor->offline_ms;
+	struct electorate old = s->node->voters;
+
+	(void)state;
+	/* Validator 1 was the first of them, and validator 0 is new. */
+	old.voters[0] = old.voters[1];
+	old.count = 1;
+	offline_ms[0] = 7;
+	monitor_on_turn(s->node, &old);
+	assert_int_equal(offline_ms[0], 0);
+	monitor_on_second(s->node);
+	assert_int_equal(offline_ms[1], 7);
+	scene_free(s);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(turns_that_fail_with_others_accuse_nobody),
+		cmocka_unit_test(who_is_away_stays_so_in_the_next_epoch),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,170 @@
+/* A block on its way: what is missing of it, and when the vote for it leaves.
+ */
+#include "tests/unit/support/node_fixture.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <cmocka.h>
+
+#define VOTERS 4u
+#define ME     3u
+
+static const uint64_t WEIGHTS[VOTERS] = {1, 1, 1, 1};
+
+static void note_question(struct host *h, const struct public_key *peer,
+			  uint8_t kind, struct bytes body)
+{
+	(void)peer;
+	(void)body;
+	if (kind == WIRE_BATCH_REQUEST)
+		*(bool *)h->hook_context = true;
+}
+
+static bool are_linked(struct scene *s, void *context)
+{
+	(void)context;
+	for (size_t i = 0; i < ME; i++) {
+		if (!net_peer_is_up(s->node->net, &s->b.keys[i]))
+			return false;
+	}
+	return true;
+}
+
+static bool all_were_asked(struct scene *s, void *context)
+{
+	const bool *asked = context;
+
+	(void)s;
+	return asked[0] && asked[1] && asked[2];
+}
+
+/* Nobody answers: the one who listed a batch may be the one who withholds it.
+ */
+static void each_is_asked_for_a_batch_that_does_not_come(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	bool asked[ME] = {false};
+	struct made_block b;
+
+	(void)state;
+	for (size_t i = 0; i < ME; i++) {
+		scene_connect(s, i);
+		s->b.hosts[i].hook = note_question;
+		s->b.hosts[i].hook_context = &asked[i];
+	}
+	scene_wait(s, are_linked, NULL);
+	scene_block(s, &b, NULL);
+	scene_propose(s, b.header.proposer, &b, b.header.proposer, NULL);
+	scene_wait(s, all_were_asked, asked);
+	scene_free(s);
+}
+
+static bool has_left(struct scene *s, void *context)
+{
+	(void)context;
+	return !s->node->drive.held;
+}
+
+/* The leader's block, and all that it lists. */
+static struct made_block propose_held(struct scene *s)
+{
+	struct made_block b;
+
+	scene_recall(s);
+	scene_block(s, &b, NULL);
+	for (size_t i = 0; i < MADE_BATCHES; i++)
+		scene_say(s, 0, WIRE_BATCH, b.batches[i]);
+	scene_wait(s, scene_batches_are_held, &b);
+	scene_wait(s, has_left, NULL);
+	scene_propose(s, b.header.proposer, &b, b.header.proposer, NULL);
+	drive_answer_asks(s->node);
+	return b;
+}
+
+/* Until the loop turns, it knows of no write. */
+static void a_vote_waits_until_it_is_durable(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	const uint64_t before = s->node->drive.durable_position;
+	struct made_block b = propose_held(s);
+
+	(void)state;
+	assert_non_null(s->node->drive.held);
+	scene_wait(s, has_left, NULL);
+	assert_true(s->node->drive.durable_position > before);
+	/* And with it what it was for: others may have to ask this node. */
+	scene_restart(s);
+	assert_non_null(blockpool_find(s->node->blocks, &b.digest));
+	scene_free(s);
+}
+
+/* SPEC governance 11.1. */
+static void what_a_newer_version_judges_gets_no_vote(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+
+	(void)state;
+	scene_set_protocol(s, PROTOCOL_VERSION + 1);
+	propose_held(s);
+	assert_null(s->node->drive.held);
+	scene_free(s);
+}
+
+static bool is_applied(struct scene *s, void *context)
+{
+	(void)context;
+	return s->node->commit.durable_height == 1;
+}
+
+/* The node's own vote is one of three that make the block final: it must not
+ * act upon it before it can remember it. */
+static void a_block_waits_for_the_own_vote_behind_it(void **state)
+{
+	static const enum vote_kind KINDS[] = {VOTE_NOTARIZE, VOTE_FINALIZE};
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	struct made_block b = propose_held(s);
+
+	(void)state;
+	for (size_t i = 0; i < 2; i++) {
+		const struct statement what = {.kind = KINDS[i],
+					       .view = b.header.view,
+					       .digest = b.digest};
+
+		for (uint32_t v = 0; v < 2; v++)
+			scene_vote(s, v, v, v, &what);
+	}
+	assert_int_equal(s->node->commit.final_height, 1);
+	commit_run(s->node);
+	assert_null(s->node->commit.apply);
+	assert_int_equal(ledger_last_block(s->node->ledger)->height, 0);
+	scene_wait(s, is_applied, NULL);
+	scene_free(s);
+}
+
+/* So it is after the database was lost, while the sign log is there. */
+static void an_own_block_without_its_payload_is_no_trouble(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	struct made_block b;
+
+	(void)state;
+	scene_block(s, &b, NULL);
+	payload_keep_own(s->node, &b.header);
+	assert_null(blockpool_find(s->node->blocks, &b.digest));
+	assert_false(lasting_is_over(&s->node->troubles.full_blockpool));
+	scene_free(s);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(each_is_asked_for_a_batch_that_does_not_come),
+		cmocka_unit_test(a_vote_waits_until_it_is_durable),
+		cmocka_unit_test(what_a_newer_version_judges_gets_no_vote),
+		cmocka_unit_test(a_block_waits_for_the_own_vote_behind_it),
+		cmocka_unit_test(
+			an_own_block_without_its_payload_is_no_trouble),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

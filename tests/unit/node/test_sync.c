@@ -1,0 +1,580 @@
+/* Catching up from peers that lie, and what peers get who ask for much. */
+#include "tests/unit/support/node_fixture.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/commit/apply.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+#include <cmocka.h>
+
+#define VOTERS	 4u
+#define OBSERVER VOTERS
+
+static const uint64_t WEIGHTS[VOTERS] = {1, 1, 1, 1};
+
+/* Two blocks and what proves them, as a peer tells them. */
+struct tale {
+	struct made_block blocks[2];
+	struct bytes certificate;
+	size_t batches; /* with each block */
+};
+
+static struct tale truth(struct scene *s)
+{
+	struct tale t = {.batches = MADE_BATCHES};
+
+	scene_block(s, &t.blocks[0], NULL);
+	scene_block(s, &t.blocks[1], &t.blocks[0]);
+	t.certificate =
+		scene_certificate(s, VOTE_FINALIZE, t.blocks[1].header.view,
+				  &t.blocks[1].digest, 0x7);
+	return t;
+}
+
+static void tell(struct scene *s, const struct tale *t)
+{
+	scene_tell_blocks(s, 0, t->blocks, 2, t->batches, t->certificate);
+}
+
+static void flip_last_byte(struct bytes b)
+{
+	((uint8_t *)b.data)[b.size - 1] ^= 1;
+}
+
+static void unsigned_batch(struct scene *s, struct tale *t)
+{
+	(void)s;
+	flip_last_byte(t->blocks[1].batches[0]);
+}
+
+static void another_batch(struct scene *s, struct tale *t)
+{
+	struct made_block *b = &t->blocks[1];
+	struct batch_ref twin;
+
+	b->batches[0] = scene_batch(s, b->refs[0].sequence, &twin);
+}
+
+static void a_batch_less(struct scene *s, struct tale *t)
+{
+	(void)s;
+	t->batches--;
+}
+
+static void another_payload(struct scene *s, struct tale *t)
+{
+	(void)s;
+	t->blocks[1].payload = t->blocks[0].payload;
+	memcpy(t->blocks[1].batches, t->blocks[0].batches,
+	       sizeof(t->blocks[1].batches));
+}
+
+static void another_parent(struct scene *s, struct tale *t)
+{
+	scene_block(s, &t->blocks[0], NULL);
+}
+
+static void certificate_of(struct scene *s, struct tale *t, size_t block,
+			   enum vote_kind kind, uint32_t voters)
+{
+	t->certificate =
+		scene_certificate(s, kind, t->blocks[block].header.view,
+				  &t->blocks[block].digest, voters);
+}
+
+static void only_the_first_is_final(struct scene *s, struct tale *t)
+{
+	certificate_of(s, t, 0, VOTE_FINALIZE, 0x7);
+}
+
+static void only_notarized(struct scene *s, struct tale *t)
+{
+	certificate_of(s, t, 1, VOTE_NOTARIZE, 0x7);
+}
+
+static void signed_by_two(struct scene *s, struct tale *t)
+{
+	certificate_of(s, t, 1, VOTE_FINALIZE, 0x3);
+}
+
+static void a_forged_signature(struct scene *s, struct tale *t)
+{
+	(void)s;
+	flip_last_byte(t->certificate);
+}
+
+/* An observer's, whose batches are worth a worker. */
+static struct scene *heavy_scene(void)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+
+	s->text_bytes = LIMIT_SHORT_DESCRIPTION_BYTES;
+	s->txs = 6;
+	return s;
+}
+
+static void tell_as_asked(struct scene *s, const struct tale *t)
+{
+	s->node->sync.asked = s->b.keys[0];
+	s->node->sync.asked_ms = clock_mono_ms();
+	tell(s, t);
+}
+
+static bool is_checked(struct scene *s, void *context)
+{
+	(void)context;
+	return !s->node->sync.checking;
+}
+
+static void believes_only_the_truth(struct scene *s,
+				    void (*say)(struct scene *s,
+						const struct tale *t))
+{
+	static const struct {
+		const char *name;
+		void (*lie)(struct scene *s, struct tale *t);
+	} LIES[] = {
+		{"a batch that its origin did not sign", unsigned_batch},
+		{"another batch than the listed one", another_batch},
+		{"a batch less", a_batch_less},
+		{"another payload than the header's", another_payload},
+		{"a block that does not follow", another_parent},
+		{"the finalization of the block before",
+		 only_the_first_is_final},
+		{"a notarization", only_notarized},
+		{"a finalization by two of four", signed_by_two},
+		{"a finalization with a forged signature", a_forged_signature},
+	};
+	struct tale t;
+
+	for (size_t i = 0; i < sizeof(LIES) / sizeof(LIES[0]); i++) {
+		t = truth(s);
+		LIES[i].lie(s, &t);
+		say(s, &t);
+		scene_wait(s, is_checked, NULL);
+		if (s->node->commit.final_height > 0)
+			fail_msg("%s is believed", LIES[i].name);
+	}
+	assert_string_equal(scene_blame(s, 0), "sent blocks that do not hold");
+	t = truth(s);
+	say(s, &t);
+	scene_wait(s, is_checked, NULL);
+	assert_int_equal(s->node->commit.final_height, 2);
+	scene_free(s);
+}
+
+static void what_does_not_hold_is_not_imported(void **state)
+{
+	(void)state;
+	believes_only_the_truth(scene_new(WEIGHTS, VOTERS, OBSERVER), tell);
+}
+
+static void nor_is_it_when_workers_check_it(void **state)
+{
+	(void)state;
+	believes_only_the_truth(heavy_scene(), tell_as_asked);
+}
+
+static void an_answer_that_was_overtaken_is_dropped(void **state)
+{
+	struct scene *s = heavy_scene();
+	const struct tale t = truth(s);
+
+	(void)state;
+	tell_as_asked(s, &t);
+	assert_non_null(s->node->sync.checking);
+	assert_int_equal(s->node->commit.final_height, 0);
+	tell(s, &t);
+	assert_int_equal(s->node->commit.final_height, 2);
+	scene_wait(s, is_checked, NULL);
+	assert_int_equal(s->node->commit.final_height, 2);
+	scene_free(s);
+}
+
+/* Other messages are decoded meanwhile, where the answer was. */
+static void an_answer_keeps_its_certificate_while_workers_have_it(void **state)
+{
+	struct scene *s = heavy_scene();
+	const struct tale t = truth(s);
+	struct tale other = t;
+	const struct certificate *kept;
+
+	(void)state;
+	other.certificate =
+		scene_certificate(s, VOTE_NOTARIZE, t.blocks[1].header.view,
+				  &t.blocks[1].digest, 0x7);
+	tell_as_asked(s, &t);
+	scene_tell_blocks(s, 1, other.blocks, 2, other.batches,
+			  other.certificate);
+	assert_int_equal(s->node->commit.final_height, 0);
+	scene_wait(s, is_checked, NULL);
+	assert_int_equal(s->node->commit.final_height, 2);
+	kept = consensus_certificate(s->node->consensus, VOTE_FINALIZE,
+				     t.blocks[1].header.view);
+	assert_non_null(kept);
+	assert_int_equal(certificate_verify(kept, &s->node->voters, &s->genesis,
+					    drive_verify, s->node),
+			 ERR_OK);
+	scene_free(s);
+}
+
+static void a_node_may_stop_while_workers_have_an_answer(void **state)
+{
+	struct scene *s = heavy_scene();
+	const struct tale t = truth(s);
+
+	(void)state;
+	tell_as_asked(s, &t);
+	assert_non_null(s->node->sync.checking);
+	scene_restart(s);
+	assert_int_equal(s->node->commit.final_height, 0);
+	scene_free(s);
+}
+
+static unsigned count_lines(FILE *log)
+{
+	unsigned lines = 0;
+
+	rewind(log);
+	for (int c = getc(log); c != EOF; c = getc(log))
+		lines += c == '\n';
+	return lines;
+}
+
+static void a_liar_that_goes_on_fills_no_log(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct tale t = truth(s);
+	FILE *log = tmpfile();
+
+	(void)state;
+	assert_non_null(log);
+	a_forged_signature(s, &t);
+	assert_int_equal(log_set_level("warn"), ERR_OK);
+	log_set_fd(fileno(log));
+	for (unsigned i = 0; i < 50; i++)
+		tell(s, &t);
+	log_set_fd(STDERR_FILENO);
+	assert_in_range(count_lines(log), 1, 4);
+	fclose(log);
+	scene_free(s);
+}
+
+static bool has_first(struct scene *s, void *context)
+{
+	(void)context;
+	return s->node->commit.durable_height == 1;
+}
+
+static bool has_both(struct scene *s, void *context)
+{
+	(void)context;
+	return s->node->commit.durable_height == 2;
+}
+
+/* Validator 1 hands on what validator 0 signed. */
+static void what_a_final_block_lists_is_taken_from_anybody(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct tale t = truth(s);
+
+	(void)state;
+	t.batches = 0; /* Too large to travel along. */
+	tell(s, &t);
+	for (size_t i = 0; i < 2; i++) {
+		for (size_t k = 0; k < MADE_BATCHES; k++)
+			scene_say(s, 1, WIRE_BATCH, t.blocks[i].batches[k]);
+		scene_wait(s, i == 0 ? has_first : has_both, NULL);
+	}
+	scene_free(s);
+}
+
+/* What an answer had; `blocks` 0: none has come. */
+struct served_blocks {
+	size_t blocks, batches;
+};
+
+static void note_blocks(struct host *h, const struct public_key *peer,
+			uint8_t kind, struct bytes body)
+{
+	struct served_blocks *got = h->hook_context;
+	struct wire_sync_blocks m;
+	struct arena arena;
+
+	(void)peer;
+	if (kind != WIRE_SYNC_BLOCKS)
+		return;
+	arena_init(&arena, 4 * LIMIT_MESSAGE_BYTES);
+	assert_int_equal(wire_decode_sync_blocks(&m, &arena, body, NULL),
+			 ERR_OK);
+	got->blocks = m.count;
+	for (size_t i = 0; i < m.count; i++)
+		got->batches += m.blocks[i].batch_count;
+	arena_fini(&arena);
+}
+
+static bool is_linked(struct scene *s, void *context)
+{
+	(void)context;
+	return net_peer_is_up(s->b.hosts[1].net, &s->b.keys[s->me]);
+}
+
+static bool is_answered(struct scene *s, void *context)
+{
+	(void)s;
+	return ((const struct served_blocks *)context)->blocks > 0;
+}
+
+/* As validator 1, which is connected. */
+static struct served_blocks ask_from(struct scene *s, uint64_t height)
+{
+	const struct wire_sync_request m = {.from_height = height,
+					    .max_blocks = 9};
+	const struct bytes question = wire_encode_sync_request(&s->arena, &m);
+	struct served_blocks got = {0, 0};
+
+	s->b.hosts[1].hook = note_blocks;
+	s->b.hosts[1].hook_context = &got;
+	scene_wait(s, is_linked, NULL);
+	assert_int_equal(net_send(s->b.hosts[1].net, &s->b.keys[s->me],
+				  NET_CONTROL, WIRE_SYNC_REQUEST, question.data,
+				  question.size),
+			 ERR_OK);
+	scene_wait(s, is_answered, &got);
+	s->b.hosts[1].hook = NULL;
+	return got;
+}
+
+/* Its batches are more than a message holds. */
+static void a_block_of_any_size_is_told(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct made_block b;
+
+	(void)state;
+	s->text_bytes = LIMIT_SHORT_DESCRIPTION_BYTES;
+	s->txs = 31;
+	scene_block(s, &b, NULL);
+	assert_true(MADE_BATCHES * b.batches[0].size > LIMIT_MESSAGE_BYTES);
+	scene_tell_blocks(s, 0, &b, 1, 0,
+			  scene_certificate(s, VOTE_FINALIZE, b.header.view,
+					    &b.digest, 0x7));
+	for (size_t i = 0; i < MADE_BATCHES; i++)
+		scene_say(s, 0, WIRE_BATCH, b.batches[i]);
+	scene_wait(s, has_first, NULL);
+	scene_connect(s, 1);
+	assert_int_equal(ask_from(s, 1).blocks, 1);
+	scene_free(s);
+}
+
+/* Each fits an answer with its batches, both together do not. */
+static void a_block_waits_for_an_answer_with_room_for_its_batches(void **state)
+{
+	struct scene *s = heavy_scene();
+	struct made_block b[2];
+
+	(void)state;
+	for (size_t i = 0; i < 2; i++) {
+		s->txs = i == 0 ? 5 : 16;
+		scene_block(s, &b[i], i == 0 ? NULL : &b[0]);
+		scene_tell_blocks(s, 0, &b[i], 1, MADE_BATCHES,
+				  scene_certificate(s, VOTE_FINALIZE,
+						    b[i].header.view,
+						    &b[i].digest, 0x7));
+	}
+	scene_wait(s, has_both, NULL);
+	scene_connect(s, 1);
+	for (uint64_t height = 1; height <= 2; height++) {
+		const struct served_blocks got = ask_from(s, height);
+
+		assert_int_equal(got.blocks, 1);
+		assert_int_equal(got.batches, MADE_BATCHES);
+	}
+	scene_free(s);
+}
+
+static bool is_too_old(struct scene *s, void *context)
+{
+	(void)context;
+	return node_stopped_by(s->node) == ERR_PROTOCOL_OLD;
+}
+
+/* A quorum has taken it: this program is too old, whichever way it comes. */
+static void what_is_final_and_unreadable_stops_the_node(void **state)
+{
+	(void)state;
+	for (size_t along = 0; along <= MADE_BATCHES; along += MADE_BATCHES) {
+		struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+		struct made_block b;
+
+		s->newer = true;
+		scene_block(s, &b, NULL);
+		scene_tell_blocks(s, 0, &b, 1, along,
+				  scene_certificate(s, VOTE_FINALIZE,
+						    b.header.view, &b.digest,
+						    0x7));
+		for (size_t i = 0; i < MADE_BATCHES && along == 0; i++)
+			scene_say(s, 0, WIRE_BATCH, b.batches[i]);
+		scene_wait(s, is_too_old, NULL);
+		assert_int_equal(s->node->commit.durable_height, 0);
+		assert_int_equal(
+			evidence_kept(s->node, 0, 0, EVIDENCE_INVALID_BATCH),
+			0);
+		s->newer = false;
+		scene_restart(s); /* Its data are whole. */
+		scene_free(s);
+	}
+}
+
+/* Each has a share of its own; strangers have one together, too. */
+static void many_strangers_leave_validators_their_share(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	const struct public_key one = {{1}}, other = {{2}};
+
+	(void)state;
+	assert_true(serve_may_read(s->node, &one));
+	assert_true(serve_may_read(s->node, &other));
+	/* More than is filled up again while this runs. */
+	serve_charge(s->node, &one, (size_t)1 << 32);
+	assert_false(serve_may_read(s->node, &one));
+	assert_false(serve_may_read(s->node, &other));
+	assert_true(serve_may_read(s->node, &s->b.keys[0]));
+	serve_charge(s->node, &s->b.keys[0], (size_t)1 << 34);
+	assert_false(serve_may_read(s->node, &s->b.keys[0]));
+	assert_true(serve_may_read(s->node, &s->b.keys[1]));
+	scene_free(s);
+}
+
+static bool is_stopping(struct scene *s, void *context)
+{
+	(void)context;
+	return s->node->stopping;
+}
+
+/* After its header was changed. */
+static void encode_again(const struct scene *s, struct made_block *b)
+{
+	struct writer w;
+
+	writer_init(&w, (uint8_t *)b->raw.data, b->raw.size);
+	block_header_write(&w, &b->header);
+	block_digest(&b->digest, &s->genesis, &b->header);
+}
+
+static void finalised_blocks_with_invalid_views_are_refused(void **state)
+{
+	static const uint64_t INVALID[] = {4, 5, UINT64_MAX};
+	struct scene *s = scene_new(WEIGHTS, VOTERS, 3);
+	struct tale t = truth(s);
+	struct made_block *first = &t.blocks[0], *second = &t.blocks[1];
+
+	(void)state;
+	first->header.view = 5;
+	encode_again(s, first);
+	second->header.parent = first->digest;
+	/* In one answer with the parent, and then after its import. */
+	for (size_t held = 0; held < 2; held++) {
+		for (size_t i = 0; i < sizeof(INVALID) / sizeof(*INVALID);
+		     i++) {
+			second->header.view = INVALID[i];
+			encode_again(s, second);
+			certificate_of(s, &t, 1, VOTE_FINALIZE, 0x7);
+			scene_tell_blocks(s, 0, t.blocks + held, 2 - held,
+					  t.batches, t.certificate);
+			assert_int_equal(s->node->commit.final_height, held);
+		}
+		certificate_of(s, &t, 0, VOTE_FINALIZE, 0x7);
+		scene_tell_blocks(s, 1, first, 1, t.batches, t.certificate);
+		scene_wait(s, has_first, NULL);
+	}
+	assert_false(s->node->stopping);
+	scene_free(s);
+}
+
+static void a_finalised_block_from_the_past_stops_the_node(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct tale t = truth(s);
+
+	(void)state;
+	t.blocks[1].header.time_ms = t.blocks[0].header.time_ms - 1;
+	encode_again(s, &t.blocks[1]);
+	certificate_of(s, &t, 1, VOTE_FINALIZE, 0x7);
+	tell_as_asked(s, &t);
+	scene_wait(s, is_stopping, NULL);
+	assert_int_equal(s->node->stopped_by, ERR_BAD_BLOCK);
+	assert_int_equal(ledger_last_block(s->node->ledger)->height, 1);
+	scene_free(s);
+}
+
+static void a_finalised_block_of_another_height_stops_the_node(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct commit_item item = {.header.height = 2};
+
+	(void)state;
+	commit_push(s->node, &item);
+	assert_int_equal(s->node->stopped_by, ERR_BAD_BLOCK);
+	assert_int_equal(s->node->commit.final_height, 0);
+	scene_free(s);
+}
+
+static void a_damaged_stored_batch_stops_the_node(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, OBSERVER);
+	struct batch_ref ref = {.sequence = 1};
+	const struct pooled_block body = {.refs = &ref, .ref_count = 1};
+	struct commit_item item = {
+		.header = {.height = 1, .view = 1, .time_ms = s->time_ms + 1}};
+	struct store_batch changes;
+	const struct store_batch *list = &changes;
+	struct apply *a;
+
+	(void)state;
+	store_batch_init(&changes);
+	blockstore_put_batch(&changes, &ref,
+			     (struct bytes){(const uint8_t *)"junk", 4});
+	assert_int_equal(store_write(s->node->store, &list, 1, false, NULL),
+			 ERR_OK);
+	store_batch_fini(&changes);
+	a = apply_begin(s->node, &item, &body);
+	assert_false(apply_some(a, UINT64_MAX));
+	assert_int_equal(s->node->stopped_by, ERR_DATA_DAMAGED);
+	apply_free(&a);
+	scene_free(s);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(what_does_not_hold_is_not_imported),
+		cmocka_unit_test(nor_is_it_when_workers_check_it),
+		cmocka_unit_test(an_answer_that_was_overtaken_is_dropped),
+		cmocka_unit_test(
+			an_answer_keeps_its_certificate_while_workers_have_it),
+		cmocka_unit_test(a_node_may_stop_while_workers_have_an_answer),
+		cmocka_unit_test(a_liar_that_goes_on_fills_no_log),
+		cmocka_unit_test(
+			what_a_final_block_lists_is_taken_from_anybody),
+		cmocka_unit_test(a_block_of_any_size_is_told),
+		cmocka_unit_test(
+			a_block_waits_for_an_answer_with_room_for_its_batches),
+		cmocka_unit_test(what_is_final_and_unreadable_stops_the_node),
+		cmocka_unit_test(many_strangers_leave_validators_their_share),
+		cmocka_unit_test(
+			a_finalised_block_from_the_past_stops_the_node),
+		cmocka_unit_test(
+			a_finalised_block_of_another_height_stops_the_node),
+		cmocka_unit_test(a_damaged_stored_batch_stops_the_node),
+		cmocka_unit_test(
+			finalised_blocks_with_invalid_views_are_refused),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

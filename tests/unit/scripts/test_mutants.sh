@@ -1,0 +1,154 @@
+#!/bin/sh
+# scripts/mutants in a small project of its own, whose test misses something.
+set -u
+
+scripts=$(cd "$(dirname "$0")/../../../scripts" && pwd)
+work=$(mktemp -d) || exit 99
+trap 'rm -rf "$work"' EXIT
+export TMPDIR="$work/tmp" GIT_CONFIG_GLOBAL=/dev/null
+unset MAKEFLAGS MFLAGS MAKELEVEL
+number=0
+failed=0
+
+for tool in python3 git make cc; do
+	command -v $tool >/dev/null && continue
+	echo "skipped: $tool is missing; scripts/bootstrap --tests installs it"
+	exit 77
+done
+
+result() {
+	number=$((number + 1))
+	if [ "$1" = 0 ]; then
+		echo "ok $number - $2"
+	else
+		echo "not ok $number - $2"
+		sed 's/^/# /' "$work/out"
+		failed=1
+	fi
+}
+
+tree=$work/tree
+mutants() {
+	(cd "$tree" && scripts/mutants "$@") >"$work/out" 2>&1
+}
+
+mkdir -p "$TMPDIR" "$tree/scripts" "$tree/src"
+cp "$scripts/mutants" "$tree/scripts"
+cat >"$tree/src/rule.c" <<'C'
+#define HALF(x) ((x) / 2)
+static const int table[] = {1 + 1};
+int may_pass(int votes, int vetoes);
+int may_pass(int votes, int vetoes)
+{
+	/* if (votes < 1) is no code */
+	if (votes <= table[0] ||
+	    vetoes > 0)
+		return 0;
+	return 1;
+}
+C
+cat >"$tree/src/odd.c" <<'C'
+int is_odd(int number);
+int is_odd(int number)
+{
+	return number % 2 == 1;
+}
+C
+cat >"$tree/src/test_rule.c" <<'C'
+int may_pass(int votes, int vetoes);
+int is_odd(int number);
+int main(void)
+{
+	return may_pass(3, 0) && !may_pass(2, 0) && is_odd(1) && !is_odd(4)
+		       ? 0
+		       : 1;
+}
+C
+cat >"$tree/configure" <<'SH'
+#!/bin/sh
+cat >Makefile <<'MAKE'
+srcdir = ..
+test_rule: librule.a ../src/test_rule.c
+	cc -o test_rule ../src/test_rule.c librule.a
+librule.a: src/rule.o src/odd.o
+	ar cr librule.a src/rule.o src/odd.o
+src/rule.o: ../src/rule.c
+	mkdir -p src && cc -c -o src/rule.o ../src/rule.c
+src/odd.o: ../src/odd.c
+	mkdir -p src && cc -c -o src/odd.o ../src/odd.c
+print-tests:
+	@echo test_rule
+MAKE
+SH
+chmod +x "$tree/configure"
+git -C "$tree" init -q && git -C "$tree" add -A &&
+	git -C "$tree" -c user.name=t -c user.email=t@example.org \
+		commit -qm first
+cp -r "$tree" "$work/before"
+
+mutants --list src/rule.c && [ "$(cat "$work/out")" = \
+"src/rule.c:7: if ([votes <= table[0] || vetoes > 0 -> false])
+src/rule.c:7: if ([votes <= table[0] || vetoes > 0 -> true])
+src/rule.c:7: if (votes [<= -> >] table[0] ||
+src/rule.c:7: if (votes [<= -> <] table[0] ||
+src/rule.c:7: if (votes <= table[0] [|| -> &&]
+src/rule.c:7: if ([votes <= table[0] -> false] ||
+src/rule.c:8: [vetoes > 0 -> false])
+src/rule.c:8: vetoes [> -> <=] 0)
+src/rule.c:8: vetoes [> -> >=] 0)
+src/rule.c:8: vetoes > [0 -> 1])" ]
+result $? "code in functions is changed, and nothing else"
+
+mutants --jobs 1 src/odd.c src/rule.c &&
+	grep -q '^13 of 13 bugs .*: 11 noticed, 2 survived, 0' "$work/out" && [ "$(grep -c '^src' "$work/out")" = 2 ] &&
+	grep -qF 'src/rule.c:8: [vetoes > 0 -> false])' "$work/out" &&
+	grep -qF 'src/rule.c:8: vetoes > [0 -> 1])' "$work/out"
+result $? "what no test notices is listed, and only that"
+
+[ -z "$(ls "$TMPDIR")" ] && diff -r "$tree" "$work/before" >"$work/out"
+result $? "the project is as it was, and the copies are gone"
+
+sed -i 's/vetoes > 0)/vetoes > 5)/' "$tree/src/rule.c"
+mutants --list && [ "$(cut -d: -f1,2 "$work/out" | sort -u)" = src/rule.c:8 ]
+result $? "without a file the lines of the change are taken"
+
+! mutants --list --base HEAD src/odd.c && mutants --list --base HEAD \
+	src/odd.c src/rule.c:1-8 &&
+	[ "$(cut -d: -f1,2 "$work/out" | sort -u)" = src/rule.c:8 ]
+result $? "with a file and a revision only what both name"
+
+mutants --list --count 3 && cp "$work/out" "$work/first" &&
+	mutants --list --count 3 && cmp "$work/out" "$work/first" &&
+	[ "$(wc -l <"$work/out")" = 3 ] &&
+	mutants --list --count 3 --seed 2 && ! cmp -s "$work/out" "$work/first"
+result $? "a seed draws the same ones again"
+
+# A test that passes at first, and with a bug tells who it is and waits.
+cat >"$tree/src/test_rule.c" <<C
+#include <stdio.h>
+#include <unistd.h>
+int main(void)
+{
+	FILE *f;
+	if (access("$work/passed", F_OK) != 0)
+		return fclose(fopen("$work/passed", "w"));
+	f = fopen("$work/new", "w");
+	fprintf(f, "%d", getpid());
+	fclose(f);
+	rename("$work/new", "$work/waits");
+	return pause();
+}
+C
+(cd "$tree" && exec scripts/mutants --jobs 1 src/rule.c) >"$work/out" 2>&1 &
+process=$!
+while [ ! -e "$work/waits" ] && kill -0 $process 2>/dev/null; do
+	sleep 0.1
+done
+kill $process
+wait $process
+[ $? = 130 ] && [ -z "$(ls "$TMPDIR")" ] &&
+	! kill -0 "$(cat "$work/waits")" 2>/dev/null
+result $? "told to stop it ends its tests and leaves nothing"
+
+echo "1..$number"
+exit $failed

@@ -1,0 +1,316 @@
+#!/bin/sh
+# The scripts that guard the tree, tried on trees that break their rules.
+# shellcheck disable=SC2016 # Names stand in backticks.
+set -u
+
+scripts=$(cd "$(dirname "$0")/../../../scripts" && pwd)
+work=$(mktemp -d) || exit 99
+trap 'rm -rf "$work"' EXIT
+number=0
+failed=0
+
+result() {
+	number=$((number + 1))
+	if [ "$1" = 0 ]; then
+		echo "ok $number - $2"
+	else
+		echo "not ok $number - $2"
+		sed 's/^/# /' "$work/out"
+		failed=1
+	fi
+}
+
+# A fresh tree with one file in each folder that these tests touch.
+fresh_tree() {
+	rm -rf "$work/tree"
+	for folder in src/base src/governance/detectors src/ledger \
+		src/storage src/admin src/node/bridge src/cli consensus net \
+		proto tests/unit doc/spec; do
+		mkdir -p "$work/tree/$folder"
+	done
+	cat >"$work/tree/doc/spec/consensus.md" <<-SPEC
+	# Consensus
+	## Rules
+	4. On a quorum of NOTARIZE keep the notarization.
+	## 7.2 Back-off
+	SPEC
+	echo '#include "base/bytes.h"' >"$work/tree/src/governance/a.c"
+}
+
+# accepts NAME FILE TEXT: the tree with TEXT in FILE is fine.
+accepts() {
+	fresh_tree
+	printf '%s\n' "$3" >"$work/tree/$2"
+	"$scripts/check-layers" "$work/tree" >"$work/out" 2>&1
+	result $? "$1"
+}
+
+# refuses NAME FILE TEXT COMPLAINT: exactly that complaint, in line 1 of FILE.
+refuses() {
+	fresh_tree
+	printf '%s\n' "$3" >"$work/tree/$2"
+	if "$scripts/check-layers" "$work/tree" >"$work/out" 2>&1; then
+		result 1 "$1"
+	else
+		[ "$(cat "$work/out")" = "$2:1: $4" ]
+		result $? "$1"
+	fi
+}
+
+accepts "a folder may use what stands below it" src/ledger/b.c \
+	'#include "governance/types.h"'
+accepts "tests may include anything" tests/unit/test_b.c \
+	'#include "node/node.h"'
+accepts "a comment is not code" src/governance/b.c \
+	'/* time(), a double and #include <time.h> are out of place here. */'
+accepts "a rule that is in the specification may be cited" consensus/b.c \
+	'/* SPEC consensus 4: keep the notarization. SPEC consensus 7.2 */'
+for file in open backend apply; do
+	accepts "src/node/$file.c may open the bridge's door" \
+		src/node/$file.c '#include "node/bridge/bridge.h"'
+done
+accepts "the bridge uses the node, and itself" src/node/bridge/b.c \
+	'#include "node/state.h"
+#include "node/bridge/relay.h"
+#include "chain/sender.h"'
+accepts "the detectors are governance" src/governance/detectors/b.c \
+	'#include "governance/detectors/late.h"
+#include "governance/types.h"'
+refuses "the node does not see the bridge" src/node/b.c \
+	'#include "node/bridge/bridge.h"' \
+	'node may not include node/bridge/bridge.h'
+refuses "nobody sees what is behind the bridge's door" src/node/open.c \
+	'#include "node/bridge/relay.h"' \
+	'of src/node/bridge only node/bridge/bridge.h may be included'
+refuses "the command line does not see the bridge" src/cli/open.c \
+	'#include "node/bridge/bridge.h"' \
+	'cli may not include node/bridge/bridge.h'
+refuses "the bridge does not see the command line" src/node/bridge/b.c \
+	'#include "cli/core/cli.h"' 'node/bridge may not include cli/core/cli.h'
+refuses "the detectors are pure" src/governance/detectors/b.c \
+	'#include "base/log.h"' 'pure folder governance includes base/log.h'
+refuses "governance may not use the ledger" src/governance/b.c \
+	'#include "ledger/tx.h"' 'governance may not include ledger/tx.h'
+refuses "consensus and governance never see each other" consensus/b.h \
+	'#include "governance/types.h"' \
+	'consensus may not include governance/types.h'
+refuses "adapters never include each other" net/b.c \
+	'#include "storage/store.h"' 'net may not include storage/store.h'
+refuses "storage stays below the pure folders" src/storage/b.c \
+	'#include "ledger/tx.h"' 'storage may not include ledger/tx.h'
+refuses "nothing below sees the node" src/admin/b.c \
+	'#include "node/node.h"' 'admin may not include node/node.h'
+refuses "the node does not see the command line" src/node/b.c \
+	'#include "cli/core/cli.h"' 'node may not include cli/core/cli.h'
+refuses "a pure folder has no event loop" src/ledger/b.c '#include <ev.h>' \
+	'pure folder ledger includes ev.h'
+refuses "a pure folder has no ZeroMQ" consensus/b.c '# include <zmq.h>' \
+	'pure folder consensus includes zmq.h'
+refuses "a pure folder has no clock" consensus/b.c '#include <time.h>' \
+	'pure folder consensus includes time.h'
+refuses "a pure folder has no system calls" src/governance/b.c \
+	'#include <sys/stat.h>' 'pure folder governance includes sys/stat.h'
+refuses "a pure folder has no threads" src/governance/b.c \
+	'#include <pthread.h>' 'pure folder governance includes pthread.h'
+refuses "a pure folder never logs" src/ledger/b.c '#include "base/log.h"' \
+	'pure folder ledger includes base/log.h'
+refuses "a pure folder does not compute with floats" src/governance/b.c \
+	'double share;' 'pure folder governance uses floating point'
+refuses "a pure folder draws no random numbers" consensus/b.c \
+	'	x = rand();' 'pure folder consensus uses randomness'
+refuses "only crypto calls libsodium" src/node/b.c '#include <sodium.h>' \
+	'only src/crypto includes sodium.h'
+refuses "hash tables use the keyed hash" src/node/b.c '#include <uthash.h>' \
+	'include crypto/keyed_uthash.h instead of uthash.h'
+refuses "only storage calls LevelDB" src/node/b.c '#include <leveldb/c.h>' \
+	'only src/storage includes leveldb/c.h'
+accepts "a command stands in the file of its first word" src/cli/governance/vote.c \
+	'int cmd_VOTE_LIST(struct cli *cli)'
+accepts "or in one of its own" src/cli/chain/chain_doctor.c \
+	'int cmd_CHAIN_DOCTOR(struct cli *cli)'
+refuses "a command stands in no other file" src/cli/query.c \
+	'int cmd_VOTE_LIST(struct cli *cli)' \
+	'this command belongs into src/cli/governance/vote.c'
+refuses "a citation names a specification that exists" src/governance/b.c \
+	'/* SPEC governance 1: rules */' 'doc/spec/governance.md does not exist'
+refuses "a citation names a rule that exists" consensus/b.c \
+	'/* SPEC consensus 5: rules */' 'doc/spec/consensus.md has no 5'
+
+refuses "a pure folder sees no generated protobuf header" src/ledger/b.c \
+	'#include "proto/tx.pb-c.h"' \
+	'pure folder ledger includes proto/tx.pb-c.h'
+
+"$scripts/bootstrap" --nonsense >"$work/out" 2>&1
+[ $? = 1 ] && grep -q 'unknown option --nonsense' "$work/out" &&
+	[ "$(wc -l <"$work/out")" = 1 ]
+result $? "bootstrap answers a wrong option with one line"
+
+# A machine without dpkg, played by an empty PATH folder.
+mkdir -p "$work/bin"
+for tool in dirname sed awk sort tr mktemp id cat; do
+	ln -s "$(command -v $tool)" "$work/bin/$tool"
+done
+PATH=$work/bin /bin/sh "$scripts/bootstrap" >"$work/out" 2>&1
+[ $? = 1 ] && grep -q 'not Debian' "$work/out" &&
+	[ "$(wc -l <"$work/out")" = 1 ]
+result $? "bootstrap says in one line that this is not Debian"
+
+# fake_apt SCRIPT: dpkg knows no package and apt-get does what SCRIPT says.
+fake_apt() {
+	printf '#!/bin/sh\nexit 1\n' >"$work/bin/dpkg-query"
+	printf '#!/bin/sh\n%s\nexit 100\n' "$1" >"$work/bin/apt-get"
+	printf '#!/bin/sh\necho %s\n' "${2:-0}" >"$work/bin/id.new"
+	mv "$work/bin/id.new" "$work/bin/id"
+	chmod +x "$work/bin/dpkg-query" "$work/bin/apt-get" "$work/bin/id"
+	for tool in env grep tail rm wc; do
+		ln -sf "$(command -v $tool)" "$work/bin/$tool"
+	done
+	PATH=$work/bin TMPDIR=$work /bin/sh "$scripts/bootstrap" \
+		>"$work/out" 2>"$work/err" </dev/null
+	code=$?
+	grep -v '^bootstrap: installing' "$work/err" >"$work/out"
+	[ $code = 1 ] && [ "$(wc -l <"$work/out")" = 1 ]
+}
+
+fake_apt 'echo "Temporary failure resolving mirror.example"' &&
+	grep -q 'mirror cannot be reached' "$work/out"
+result $? "bootstrap says in one line that the mirror cannot be reached"
+
+fake_apt 'echo "E: Unable to locate package spin"' &&
+	grep -q 'do not have: spin' "$work/out"
+result $? "bootstrap names the package that the sources do not have"
+
+fake_apt 'exit 100' 1000 && grep -q 'not root and no sudo' "$work/out"
+result $? "bootstrap says in one line that it needs root"
+
+# advises NAME USER SUDO APT: what a person is told to type installs no more
+# than bootstrap would. SUDO is what sudo does; without it there is none.
+advises() {
+	rm -f "$work/bin/sudo"
+	if [ -n "$3" ]; then
+		printf '#!/bin/sh\n%s\n' "$3" >"$work/bin/sudo"
+		chmod +x "$work/bin/sudo"
+	fi
+	fake_apt "$4" "$2" && grep -q \
+		'apt-get install --no-install-recommends .*libsodium-dev' \
+		"$work/out"
+	result $? "bootstrap tells what to type $1"
+	rm -f "$work/bin/sudo"
+}
+
+advises "without sudo" 1000 '' 'exit 100'
+advises "where sudo asks for a password" 1000 'exit 1' 'exit 100'
+advises "without a mirror" 0 '' 'echo "Failed to fetch"'
+advises "after any other error" 0 '' 'exit 100'
+
+# counts NAME "PASSED FAILED SKIPPED" LOG [NAMED]
+counts() {
+	printf '%s\n' "$3" >"$work/log"
+	"$scripts/count-cases" "$work/log" >"$work/out" 2>&1
+	[ "$(cat "$work/out")" = "$2${4:+
+$4}" ]
+	result $? "$1"
+}
+
+counts "cases of cmocka are counted, and the skipped named" "1 0 1" \
+'[==========] Running 2 test(s).
+[ RUN      ] a_lookup_ends
+reason: no address here
+[  SKIPPED ] a_lookup_ends
+[ RUN      ] a_vote_counts
+[       OK ] a_vote_counts
+[==========] 2 test(s) run.
+[  PASSED  ] 1 test(s).
+[  SKIPPED ] 1 test(s), listed below:
+[  SKIPPED ] a_lookup_ends' 'a_lookup_ends: no address here'
+
+counts "a case skipped without a reason has failed" "0 2 1" \
+'[==========] Running 2 test(s).
+[ RUN      ] says_why
+skipped: no terminal
+[  SKIPPED ] says_why
+[ RUN      ] says_nothing
+[  SKIPPED ] says_nothing
+[==========] 2 test(s) run.
+[  PASSED  ] 0 test(s).
+[  SKIPPED ] 2 test(s), listed below:
+[  SKIPPED ] says_why
+[  SKIPPED ] says_nothing
+ok 3 - nor does this # SKIP' 'says_why: no terminal
+says_nothing: FAILED, for it does not say why it was skipped
+nor does this: FAILED, for it does not say why it was skipped'
+
+counts "numbered and plain lines count" "2 1 1" \
+'ok 1 - one (0.1 s)
+ok: two
+not ok 3 - three
+ok 4 - four # SKIP no cast' 'four: no cast'
+
+# tells NAME LOG TOLD: with two lines for each case.
+tells() {
+	printf '%s\n' "$2" >"$work/log"
+	"$scripts/failed-cases" "$work/log" 2 >"$work/out" 2>&1
+	[ "$(cat "$work/out")" = "$3" ]
+	result $? "$1"
+}
+
+tells "failed cases are named with their first lines, and no others" \
+'ok 1 - one
+# 0.1 s of a processor
+not ok 2 - two
+# test_two
+# Failure: 3, not 4
+# Traceback
+ok 3 - three
+# seed 5
+a.c:1: a finding
+not ok: the linter' 'two
+    test_two
+    Failure: 3, not 4
+the linter
+    a.c:1: a finding'
+
+tells "so are those of cmocka, and a program that crashed in one" \
+'[ RUN      ] sums
+[  ERROR   ] --- 3 != 4
+[  FAILED  ] sums
+[==========] 1 test(s) run.
+[  FAILED  ] 1 test(s), listed below:
+[  FAILED  ] sums
+==== test_b.log
+[ RUN      ] fine
+[       OK ] fine
+[ RUN      ] reads
+heap-use-after-free
+not ok: test_b.log ended without a summary' 'sums
+    [ RUN      ] sums
+    [  ERROR   ] --- 3 != 4
+test_b.log ended without a summary
+    [ RUN      ] reads
+    heap-use-after-free'
+
+tells "a build that failed shows its errors" 'CC a.o
+a.c:1:2: error: no such thing
+CC b.o
+CC c.o' 'no case says that it failed
+    a.c:1:2: error: no such thing'
+
+tells "any other step shows its end" 'one
+two
+three' 'no case says that it failed
+    two
+    three'
+
+"$scripts/sample-election" 7 3 20 >"$work/one"
+"$scripts/sample-election" 7 3 20 >"$work/two"
+"$scripts/sample-election" 8 3 20 >"$work/three"
+cmp "$work/one" "$work/two" >"$work/out" && ! cmp -s "$work/one" "$work/three"
+result $? "the same seed makes the same election, another seed another"
+
+awk -F, 'NR == 1 { if ($0 != "bip,voter,choice,vp") exit 1; next }
+	NF != 4 || length($2) != 42 || $3 < 1 || $3 > 3 || $4 < 1 ||
+		seen[$1, $2]++ { exit 1 }' "$work/one" >"$work/out"
+result $? "a voter stands once in a proposal, with a choice and some power"
+
+echo "1..$number"
+exit $failed

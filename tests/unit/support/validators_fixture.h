@@ -1,0 +1,34 @@
+/* A network whose validators propose blocks, are voted in and out, and take
+ * turns when their next set is made. */
+#ifndef BCAI_TESTS_VALIDATORS_FIXTURE_H
+#define BCAI_TESTS_VALIDATORS_FIXTURE_H
+
+#include "tests/unit/support/governance_fixture.h"
+
+#define ROUNDS 12u /* enough to be seen no more */
+#define NOBODY 99u
+
+struct net {
+	struct test_gov n;
+	struct map map;
+	uint32_t epoch; /* of the last block */
+};
+
+struct public_key key_of(uint32_t validator);
+/* Each weighs 100. */
+void net_init(struct net *t, uint32_t validators, uint32_t protocol);
+void net_fini(struct net *t);
+/* One block, 10 ms after the last. */
+void net_begin(struct net *t, uint32_t proposer);
+void net_end(struct net *t);
+/* So many rounds in which everybody proposes but `down`. */
+void net_rounds(struct net *t, uint32_t count, uint32_t down);
+/* Within a block. */
+enum err net_try_weigh(struct net *t, uint32_t validator, uint64_t weight);
+void net_weigh(struct net *t, uint32_t validator, uint64_t weight);
+/* In a block of its own. */
+void net_decide(struct net *t, uint32_t validator, uint64_t weight);
+/* In the next set; 0: it is not in it, or there is none. */
+uint64_t next_weight(const struct net *t, uint32_t validator);
+
+#endif
