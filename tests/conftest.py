@@ -80,7 +80,8 @@ def pytest_runtest_makereport(item):
     report = (yield).get_result()
     if report.failed:
         item.stash[FAILED] = True
-    if report.skipped and item.config.option.runs and item.path.parent.name == "daemon":
+    if report.skipped and item.config.option.runs and \
+            item.path.is_relative_to(SOURCE / "tests/daemon"):
         usage.note_skip(pathlib.Path(item.config.option.runs))
 
 

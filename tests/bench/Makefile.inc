@@ -22,5 +22,5 @@ tests_bench_checking_LDADD = $(tests_bench_lists_LDADD)
 bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/bench_storage$(EXEEXT) tests/bench/lists$(EXEEXT) \
 	tests/bench/closing$(EXEEXT) tests/bench/floor$(EXEEXT) \
-	tests/bench/checking$(EXEEXT) tests/daemon/clockstep.so
+	tests/bench/checking$(EXEEXT) tests/daemon/programs/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)

@@ -63,7 +63,7 @@ class Past:
         self.clients = clients
         bench.environment = {
             **os.environ, "BCAI_CLOCK_FILE": str(self.clock),
-            "LD_PRELOAD": os.path.join(bench.build, "tests/daemon/clockstep.so")}
+            "LD_PRELOAD": os.path.join(bench.build, "tests/daemon/programs/clockstep.so")}
         bench.gov("load", "--dir", self.folder, "--validators", str(validators),
                   "--clients", "1", "--bystanders", str(accounts - 1), "--txs", "1")
 

@@ -24,7 +24,7 @@ class Villain:
         with open(os.path.join(node.folder, "genesis.json")) as file:
             keys = [v["key"] for v in json.load(file)["validators"]]
         self.words = [
-            os.path.join(context.build, "tests", "daemon", "byzantine"),
+            os.path.join(context.build, "tests/daemon/programs", "byzantine"),
             attack, node.folder, victims[0].status()["genesis_hash"],
             f"{keys.index(node.node_id) if node.node_id in keys else 0}/{len(keys)}"]
         self.words += [f"{v.node_id}@{v.p2p.split('@')[-1]}" for v in victims]

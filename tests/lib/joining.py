@@ -94,7 +94,7 @@ def copy_node(folder, to):
 class Source(Daemon):
     """A daemon that does to joiners what `behave` says: see bad_source.c."""
 
-    program = "tests/daemon/bad-source"
+    program = "tests/daemon/programs/bad-source"
 
     def __init__(self, context, folder, *settings, alone=True, **options):
         if alone:

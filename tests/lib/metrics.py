@@ -34,7 +34,7 @@ def wait_for(node, what, test):
 class Faulty(Daemon):
     """In the place of a node: see bad_validator.c."""
 
-    program = "tests/daemon/bad-validator"
+    program = "tests/daemon/programs/bad-validator"
 
     def __init__(self, context, node):
         node.stop()

@@ -21,7 +21,7 @@ def variant_programs(context, net, variant):
     folder = os.path.join(net.folder, variant)
     os.mkdir(folder)
     for program, name in ((f"{variant}-gov", "bcai-gov"), (variant, "bcai-govd")):
-        shutil.copy(os.path.join(context.build, "tests", "daemon", program),
+        shutil.copy(os.path.join(context.build, "tests/daemon/programs", program),
                     os.path.join(folder, name))
     return folder
 

@@ -21,7 +21,7 @@ def slow_disk(context, node):
     slow = pathlib.Path(context.folder, "slow")
     node.stop()
     node.start(environment={"BCAI_SLOW_FILE": str(slow),
-                            "LD_PRELOAD": f"{context.build}/tests/daemon/slowsync.so"})
+                            "LD_PRELOAD": f"{context.build}/tests/daemon/programs/slowsync.so"})
     return slow
 
 

@@ -119,7 +119,7 @@ def test_fault_liar(context):
     net, numbers = start(context)
     liar = net.nodes[3]
     liar.stop()
-    words = [os.path.join(context.build, "tests", "daemon", "liar"),
+    words = [os.path.join(context.build, "tests/daemon/programs", "liar"),
              liar.folder, net.nodes[0].status()["genesis_hash"], "1000000"]
     words += [f"{node.node_id}@{node.p2p.split('@')[-1]}"
               for node in net.nodes[:3]]

@@ -335,7 +335,7 @@ def test_byzantine_heights(context):
     net, number = start(context, observers=2)
     stranger = net.nodes[4]
     stranger.stop()
-    words = [os.path.join(context.build, "tests", "daemon", "liar"),
+    words = [os.path.join(context.build, "tests/daemon/programs", "liar"),
              stranger.folder, net.nodes[0].status()["genesis_hash"],
              str(2**64 - 1)]
     words += [f"{node.node_id}@{node.p2p.split('@')[-1]}"

@@ -221,7 +221,7 @@ def killed_at(context, step, folder, *words):
     done = subprocess.run(
         [f"{context.build}/bcai-gov", "--data-dir", folder, *words],
         env={**os.environ, "BCAI_KILL_AT": str(step),
-             "LD_PRELOAD": f"{context.build}/tests/daemon/killstep.so"},
+             "LD_PRELOAD": f"{context.build}/tests/daemon/programs/killstep.so"},
         capture_output=True, check=False)
     require(done.returncode in (0, -signal.SIGKILL), done)
     return done.returncode != 0

@@ -314,7 +314,7 @@ def test_rules_slow_disk(context):
     slow = pathlib.Path(context.folder, "slow")
     node.stop()
     node.start(environment={"BCAI_SLOW_FILE": str(slow),
-                            "LD_PRELOAD": f"{context.build}/tests/daemon/slowsync.so"})
+                            "LD_PRELOAD": f"{context.build}/tests/daemon/programs/slowsync.so"})
     with drill(context, net) as watch, watch.trouble(on([node], "DiskSlow")) as fires:
         slow.touch()
         fires()

@@ -9,7 +9,7 @@ from lib.daemon import Daemon
 from lib.founders import Founders
 from lib.network import Failure, wait_until
 
-RECORDS = os.path.join(os.path.dirname(__file__), "..", "compat")
+RECORDS = os.path.join(os.path.dirname(__file__), "..", "..", "compat")
 
 
 def start(founders):

@@ -40,7 +40,7 @@ class Guest(Daemon):
 class Liar(Daemon):
     """In the place of a node that is stopped: see bad_archive.c."""
 
-    program = "tests/daemon/bad-archive"
+    program = "tests/daemon/programs/bad-archive"
 
     def __init__(self, context, node, lie=""):
         self.how = pathlib.Path(node.folder + ".how")
