@@ -1,6 +1,8 @@
 /* In a file of its own: tests link a program that speaks another version. */
 #include "proto/codec_tx.h"
 
+#include "base/protocol.h"
+
 enum err codec_tx_decode(struct tx *out, struct arena *arena,
 			 const struct hash *genesis, struct bytes raw,
 			 struct err_text *text)

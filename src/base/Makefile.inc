@@ -18,6 +18,7 @@ libbase_a_SOURCES = \
 	src/base/nearest.c src/base/nearest.h \
 	src/base/numeral.c src/base/numeral.h \
 	src/base/prefetch.h \
+	src/base/protocol.h \
 	src/base/protocol_version.c \
 	src/base/radix.c src/base/radix.h \
 	src/base/rows.c src/base/rows.h \

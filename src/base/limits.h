@@ -8,35 +8,6 @@
 
 #include <stdint.h>
 
-/* The version of the protocol that this program speaks. A proposal may name
- * the one that will be needed (doc/spec/governance.md, 11). */
-#define PROTOCOL_VERSION 8u
-/* That of a network whose genesis names none. */
-#define PROTOCOL_VERSION_FIRST 1u
-/* From this one on, what the network's own contracts take from the gateway
- * alone is for constitutional proposals (doc/spec/main-chain.md, 5). */
-#define PROTOCOL_OWN_CONTRACTS 2u
-/* From this one on, who validates changes as proposals decide
- * (doc/spec/governance.md, 16). */
-#define PROTOCOL_VALIDATORS 3u
-/* From this one on, validators may cancel any chain batch that is not settled,
- * and a call may name the implementation behind its target
- * (doc/spec/main-chain.md, 5). */
-#define PROTOCOL_CANCELLATION 4u
-/* From this one on, the ballots of a vote leave the state when it ends
- * (doc/spec/governance.md, 17). */
-#define PROTOCOL_CLOSED_VOTES 5u
-/* From this one on there are names, a register of members, votes with dates and
- * long descriptions (doc/spec/members.md). */
-#define PROTOCOL_MEMBERS 6u
-/* From this one on validators vouch for batches, and a false statement costs
- * the seat (doc/spec/consensus.md, 18). */
-#define PROTOCOL_VOUCHING 7u
-/* From this one on a vote may name its proposals by one hash. A node then
- * stores what older programs do not read: ballots in runs (ADR 0021), payloads
- * in its sign log (ADR 0022). */
-#define PROTOCOL_PAPERS 8u
-
 /* Protocol. */
 #define LIMIT_VALIDATORS	 128u
 #define LIMIT_ACCOUNTS		 (1u << 24)

@@ -1,7 +1,7 @@
-/* In a file of its own: tests link a program that speaks another one. */
-#include "node/epoch/upgrade.h"
+/* In a file of its own, so that tests can replace it at link time. */
+#include "base/protocol.h"
 
-uint32_t upgrade_spoken(void)
+uint32_t protocol_version_supported(void)
 {
 	return PROTOCOL_VERSION;
 }

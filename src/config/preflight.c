@@ -2,6 +2,7 @@
 
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "config/alert_check.h"
 #include "crypto/keystore.h"
 #include "ledger/ledger.h"

@@ -2,8 +2,7 @@
 
 #include "config/version.h"
 
-#include "base/limits.h"
-#include "node/epoch/upgrade.h"
+#include "base/protocol.h"
 #include "storage/datadir.h"
 
 #include <string.h>
@@ -16,7 +15,8 @@ const char *version_release(void)
 struct build_info version_build(void)
 {
 	struct build_info build = {
-		.protocols = {PROTOCOL_VERSION_FIRST, upgrade_spoken()},
+		.protocols = {PROTOCOL_VERSION_FIRST,
+			      protocol_version_supported()},
 		.schemas = {STORE_SCHEMA_WHOLE, STORE_SCHEMA_VERSION},
 	};
 

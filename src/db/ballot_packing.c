@@ -1,6 +1,7 @@
 #include "db/ballot_packing.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "db/ballot_pages.h"
 #include "db/ballot_run_counts.h"
 #include "governance/records/records.h"
@@ -165,7 +166,7 @@ struct ledger_sink packing_begin(struct packing *p, struct store_batch *to)
 
 	p->to = to;
 	p->makes_runs = governance_protocol(ledger_governance(p->ledger),
-					    height) >= PROTOCOL_PAPERS;
+					    height) >= PROTOCOL_BALLOT_RUNS;
 	return (struct ledger_sink){.put = on_put,
 				    .context = p,
 				    .remove = on_remove,

@@ -2,6 +2,7 @@
 #include "governance/internal.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,5 +1,6 @@
 #include "governance/types.h"
 
+#include "base/protocol.h"
 #include "governance/members/members.h"
 #include "governance/proposals/actions.h"
 
@@ -195,7 +196,7 @@ static bool has_ballot_id(const struct payload *p)
 uint32_t payload_since(const struct payload *p)
 {
 	if (p->kind == PAYLOAD_VOTE && p->vote.has_ids_hash)
-		return PROTOCOL_PAPERS;
+		return PROTOCOL_IDS_HASH;
 	if (p->kind >= PAYLOAD_SET_NAME || payload_is_long(p) || has_dates(p) ||
 	    has_ballot_id(p))
 		return PROTOCOL_MEMBERS;
@@ -209,9 +210,9 @@ uint32_t payload_since(const struct payload *p)
 	    (p->chain_report.kind == SEEN_TAKEN ||
 	     (p->chain_report.kind == SEEN_BATCH &&
 	      p->chain_report.amount > 0)))
-		return PROTOCOL_CANCELLATION;
+		return PROTOCOL_FOREIGN_BATCHES;
 	if (p->kind >= PAYLOAD_DECLARE || (p->kind == PAYLOAD_CHAIN_SIGN &&
 					   p->chain_sign.kind == CHAIN_ROTATE))
-		return PROTOCOL_VALIDATORS;
+		return PROTOCOL_VALIDATOR_CHANGES;
 	return PROTOCOL_VERSION_FIRST;
 }

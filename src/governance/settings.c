@@ -1,5 +1,6 @@
 #include "governance/settings.h"
 
+#include "base/protocol.h"
 #include "governance/members/form.h"
 
 #include <string.h>
@@ -48,7 +49,7 @@ void settings_upgrade(struct settings *s, const struct action_upgrade *next,
 		      uint64_t height)
 {
 	uint32_t now = settings_protocol(s, height);
-	bool turns = now >= PROTOCOL_VALIDATORS;
+	bool turns = now >= PROTOCOL_EPOCH_UPGRADES;
 
 	s->protocol = now > PROTOCOL_VERSION_FIRST ? now : 0;
 	s->upgrade.version = next->version;

@@ -71,7 +71,7 @@ bool settings_turn(struct governance_params *now, struct settings *s);
 /* The version of the protocol by which the block at `height` is judged. */
 uint32_t settings_protocol(const struct settings *s, uint64_t height);
 /* Replace the plan: what is in force at `height` stays so until the new one is.
- * From PROTOCOL_VALIDATORS on that is with an epoch behind the new one's
+ * From PROTOCOL_EPOCH_UPGRADES on that is with an epoch behind the new one's
  * height, before with that. */
 void settings_upgrade(struct settings *s, const struct action_upgrade *next,
 		      uint64_t height);

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/protocol.h"
 #include "governance/members/directory.h"
 
 #include <stdlib.h>
@@ -284,7 +285,7 @@ static enum err check_plain_name(const char *name, uint32_t account,
 	return err_set(text, ERR_GENESIS,
 		       "account %u: a name is at most %u letters, digits, '.', "
 		       "'-' and '_' before version %u of the protocol",
-		       account, GENESIS_NAME_BYTES, PROTOCOL_MEMBERS);
+		       account, GENESIS_NAME_BYTES, PROTOCOL_NAMES);
 }
 
 static enum err check_member_name(struct directory *seen, const char *name,
@@ -314,7 +315,7 @@ static enum err check_names(const struct genesis *g, struct err_text *text)
 	for (uint32_t i = 0; !err && i < g->account_count; i++) {
 		const char *name = genesis_account_name(g, i);
 
-		if (g->protocol < PROTOCOL_MEMBERS)
+		if (g->protocol < PROTOCOL_NAMES)
 			err = check_plain_name(name, i, text);
 		else if (*name)
 			err = check_member_name(&seen, name, i, text);

@@ -1,5 +1,6 @@
 #include "ledger/judge.h"
 
+#include "base/protocol.h"
 #include "consensus/evidence.h"
 #include "ledger/epochs.h"
 #include "ledger/vouch.h"

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/protocol.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "ledger/globals.h"
@@ -88,7 +89,7 @@ static void add_names(struct governance *g, const struct genesis *genesis)
 {
 	for (uint32_t i = 0; i < genesis->account_count; i++)
 		governance_found_name(g, i, genesis_account_name(genesis, i),
-				      genesis->protocol >= PROTOCOL_MEMBERS);
+				      genesis->protocol >= PROTOCOL_NAMES);
 }
 
 struct ledger *ledger_open(const struct hash *genesis_hash,
@@ -101,7 +102,7 @@ struct ledger *ledger_open(const struct hash *genesis_hash,
 				       &genesis->validators[i].key,
 				       genesis->validators[i].weight);
 	governance_founded_with(l->governance, genesis->protocol);
-	if (genesis->protocol < PROTOCOL_MEMBERS)
+	if (genesis->protocol < PROTOCOL_NAMES)
 		add_names(l->governance, genesis);
 	return l;
 }
@@ -419,7 +420,7 @@ static bool validators_fit(const struct ledger *l)
 	const struct ledger_block *last = &l->globals.last;
 	bool watched = last->height > 0 &&
 		       governance_protocol(l->governance, last->height) >=
-			       PROTOCOL_VALIDATORS;
+			       PROTOCOL_VALIDATOR_CHANGES;
 
 	return last->epoch == governance_running_epoch(l->governance) &&
 	       watched == (governance_validator_seen(l->governance, 0) > 0);
@@ -503,11 +504,12 @@ static enum err admit_version(const struct governance *g, uint64_t height,
 			      struct err_text *text)
 {
 	if (payload_is_long(payload) &&
-	    governance_protocol(g, height) < PROTOCOL_MEMBERS)
+	    governance_protocol(g, height) < PROTOCOL_LONG_DESCRIPTIONS)
 		return err_set(text, ERR_TOO_LARGE,
 			       "description: at most %u bytes before version "
 			       "%u of the protocol",
-			       LIMIT_SHORT_DESCRIPTION_BYTES, PROTOCOL_MEMBERS);
+			       LIMIT_SHORT_DESCRIPTION_BYTES,
+			       PROTOCOL_LONG_DESCRIPTIONS);
 	return governance_check_version(g, height, payload, text);
 }
 

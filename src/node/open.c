@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/libc.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "config/version.h"
 #include "crypto/keystore.h"
 #include "db/ballot_packing.h"
@@ -219,7 +220,8 @@ static enum err make_state(struct node *n, struct err_text *text)
 
 static enum err load_state(struct node *n, struct err_text *text)
 {
-	enum err e = blockstore_check_version(n->store, upgrade_spoken(), text);
+	enum err e = blockstore_check_version(
+		n->store, protocol_version_supported(), text);
 
 	if (e != ERR_OK)
 		return e;

@@ -6,6 +6,8 @@
  * is what the process has resident, time the thread's own. */
 #include "ledger/ledger.h"
 
+#include "base/protocol.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -12,6 +12,7 @@
 #include "admin/server/rows.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "db/ballot_index.h"
 #include "governance/params.h"
 #include "ledger/ledger.h"

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/files.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "base/text.h"
 
 #include <inttypes.h>

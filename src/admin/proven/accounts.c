@@ -1,6 +1,7 @@
 /* Accounts and their delegations. */
 #include "admin/proven/internal.h"
 
+#include "base/protocol.h"
 #include "governance/accounts/accounts.h"
 #include "ledger/ledger.h"
 
@@ -29,7 +30,7 @@ json_t *account_name(struct proven *s, const struct account_view *a)
 	const struct genesis *g;
 	const char *name;
 
-	if (a->name.data || !s->head || s->head->protocol >= PROTOCOL_MEMBERS)
+	if (a->name.data || !s->head || s->head->protocol >= PROTOCOL_NAMES)
 		return a->name.size ? json_text(a->name.data, a->name.size)
 				    : json_null();
 	g = s->whole_genesis(s->context);

@@ -1,11 +1,11 @@
 #include "cli/data/history.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "consensus/certificate.h"
 #include "db/blockstore.h"
 #include "db/stored_state.h"
 #include "ledger/epochs.h"
-#include "node/epoch/upgrade.h"
 #include "proto/codec_tx.h"
 
 #include <fcntl.h>
@@ -66,7 +66,8 @@ static enum err apply_batch(struct history *h, const struct batch_ref *ref,
 
 		arena_reset(&h->tx_arena);
 		if (codec_tx_decode_as(&tx, &h->tx_arena, &h->genesis,
-				       batch.txs[i], upgrade_spoken(), NULL))
+				       batch.txs[i],
+				       protocol_version_supported(), NULL))
 			return damaged(h, "a transaction cannot be decoded");
 		/* Without effect and trace: somebody else's batch had it. */
 		if (ledger_apply_tx(h->ledger, NULL, &tx, place, NULL))
@@ -586,7 +587,8 @@ enum err history_check(struct history_summary *out,
 	h->text = text;
 	arena_init(&h->batch_arena, CODEC_BATCH_ARENA_BYTES);
 	arena_init(&h->tx_arena, CODEC_TX_ARENA_BYTES);
-	e = blockstore_check_version(h->store, upgrade_spoken(), text);
+	e = blockstore_check_version(h->store, protocol_version_supported(),
+				     text);
 	if (!e)
 		e = open_history(h, order);
 	if (!e && order->with_old)

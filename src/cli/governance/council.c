@@ -1,6 +1,7 @@
 /* The emergency council: who sits in it, and its acts. */
 #include "cli/signing/sign.h"
 
+#include "base/protocol.h"
 #include "cli/core/render.h"
 #include "cli/signing/action_spec.h"
 

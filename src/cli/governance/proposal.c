@@ -3,6 +3,7 @@
 
 #include "admin/schema/unknown_name.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "cli/core/date.h"
 #include "cli/core/input.h"
 #include "cli/core/render.h"

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -229,7 +230,7 @@ enum err lab_wait_voting(struct lab *lab, const uint32_t *numbers,
 	lab->protocol = ask_protocol(lab);
 	for (uint32_t i = 0; !e && i < count; i++) {
 		e = wait_vote(lab, numbers[i], true, WAIT_MS, text);
-		if (!e && lab->protocol >= PROTOCOL_MEMBERS)
+		if (!e && lab->protocol >= PROTOCOL_BALLOT_IDS)
 			e = learn_id(lab, numbers[i], text);
 	}
 	return e ? e : wait_level(lab, text);

@@ -1,6 +1,7 @@
 #include "cli/members/register.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
 #include "cli/setup/setup.h"

@@ -1,6 +1,7 @@
 #include "cli/setup/accounts.h"
 
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "base/text.h"
 #include "cli/core/input.h"
 #include "cli/core/render.h"
@@ -121,7 +122,7 @@ static enum err check_name(struct list *l, size_t row, const char *name)
 	char folded[NAME_FOLDED_BYTES];
 	struct err_text why;
 
-	if (l->genesis->protocol >= PROTOCOL_MEMBERS) {
+	if (l->genesis->protocol >= PROTOCOL_NAMES) {
 		if (name_check(cli_bytes(name), &why))
 			return at_row(l, row, ERR_GENESIS, &why);
 		if (name_fold(folded, cli_bytes(name)))

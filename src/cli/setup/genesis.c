@@ -4,6 +4,7 @@
 
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "cli/core/render.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/founders.h"

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "base/rows.h"
 #include "base/text.h"
 #include "cli/signing/action_spec.h"
@@ -30,7 +31,7 @@ static const char *find_account(struct public_key *out, const struct genesis *g,
 	char wanted[NAME_FOLDED_BYTES], folded[NAME_FOLDED_BYTES];
 
 	/* Before version 6, names need not differ. */
-	if (g->protocol < PROTOCOL_MEMBERS || !name[0] ||
+	if (g->protocol < PROTOCOL_NAMES || !name[0] ||
 	    !name_fold(wanted, cli_bytes(name)))
 		return NULL;
 	for (uint32_t i = 0; i < g->account_count; i++) {

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "cli/core/input.h"
 #include "cli/setup/genesis_council.h"
 #include "crypto/keystore.h"

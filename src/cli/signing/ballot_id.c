@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "cli/core/input.h"
 #include "cli/core/render.h"
 #include "cli/governance/proposal.h"
@@ -147,7 +148,7 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 		    const json_t *network)
 {
 	const bool takes_ids =
-		json_get_number(network, "protocol") >= PROTOCOL_MEMBERS;
+		json_get_number(network, "protocol") >= PROTOCOL_BALLOT_IDS;
 	struct hash genesis;
 	int failed = CLI_EXIT_OK;
 
@@ -211,7 +212,7 @@ struct payload_vote ballots_paper(struct ballot *ballots, uint32_t count,
 	struct hash ids[LIMIT_TX_BALLOTS];
 
 	assert(count <= LIMIT_TX_BALLOTS);
-	if (count < HASHED_BALLOTS_MIN || protocol < PROTOCOL_PAPERS)
+	if (count < HASHED_BALLOTS_MIN || protocol < PROTOCOL_IDS_HASH)
 		return vote;
 	for (uint32_t i = 0; i < count; i++) {
 		if (!ballots[i].has_id)

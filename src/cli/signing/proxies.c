@@ -1,5 +1,7 @@
 #include "cli/signing/proxies.h"
 
+#include "base/protocol.h"
+
 static bool is_unbound(const struct action *a)
 {
 	return a->kind == ACTION_CALL &&
@@ -29,7 +31,7 @@ static void bind_all(const struct cli *cli, struct action *list, uint32_t count,
 				 "action %u calls a proxy, whose code may "
 				 "change unnoticed until the network has "
 				 "version %u of the protocol",
-				 i + 1, PROTOCOL_CANCELLATION);
+				 i + 1, PROTOCOL_PROXY_BINDING);
 	}
 }
 

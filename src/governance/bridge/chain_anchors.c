@@ -2,6 +2,7 @@
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <string.h>
@@ -208,7 +209,7 @@ static bool is_awaited(const struct governance *g,
 		       const struct anchor_entry *last)
 {
 	if (g->chains.checkpoints == 0 ||
-	    governance_protocol(g, g->advance.height) < PROTOCOL_CANCELLATION)
+	    governance_protocol(g, g->advance.height) < PROTOCOL_IDLE_ANCHORS)
 		return false;
 	if (g->chains.main->s.epoch > (last ? last->a.data.epoch : 1))
 		return true;

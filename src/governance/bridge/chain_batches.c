@@ -3,6 +3,7 @@
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "crypto/evm_word.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
@@ -15,7 +16,7 @@
  * added to what is signed: so it has far more than it needs. What it does not
  * use costs nothing. */
 #define PAY_GAS	      600000u
-#define PAY_GAS_FIRST 100000u /* before PROTOCOL_VALIDATORS */
+#define PAY_GAS_FIRST 100000u /* before PROTOCOL_PAYMENT_GAS */
 
 /* ---- For readers ---- */
 
@@ -47,7 +48,7 @@ const struct chain_batch *governance_batch_of(const struct governance *g,
 
 uint64_t chain_pay_gas(uint32_t protocol)
 {
-	return protocol >= PROTOCOL_VALIDATORS ? PAY_GAS : PAY_GAS_FIRST;
+	return protocol >= PROTOCOL_PAYMENT_GAS ? PAY_GAS : PAY_GAS_FIRST;
 }
 
 static void write_selector(struct writer *w, const char *signature)
@@ -305,7 +306,7 @@ static uint64_t gas_counted(const struct action *a, uint32_t protocol)
 {
 	if (a->kind == ACTION_CALL)
 		return a->call.gas;
-	return a->kind == ACTION_TRANSFER && protocol >= PROTOCOL_VALIDATORS
+	return a->kind == ACTION_TRANSFER && protocol >= PROTOCOL_PAYMENT_GAS
 		       ? chain_pay_gas(protocol)
 		       : 0;
 }
@@ -316,7 +317,7 @@ static enum err check_calls(const struct governance *g,
 			    const struct action_list *actions,
 			    uint32_t protocol, struct err_text *text)
 {
-	bool vault_too = protocol >= PROTOCOL_CANCELLATION &&
+	bool vault_too = protocol >= PROTOCOL_OTHER_VAULTS &&
 			 type == TYPE_CONSTITUTIONAL;
 	uint64_t left = CALLS_GAS_MAX;
 
@@ -503,8 +504,8 @@ static void name_digests(struct governance *g, struct chain_batch_entry *b)
 		     &b->b.cancel.digest);
 }
 
-/* What one did that was settled before PROTOCOL_VALIDATORS is not known any
- * more. */
+/* What one did that was settled before PROTOCOL_VALIDATOR_CHANGES is not known
+ * any more. */
 bool chain_batch_had_digest(const struct governance *g,
 			    const struct chain_batch_entry *b,
 			    const struct hash *digest)
@@ -707,7 +708,7 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 	c = chain_of(g, chain_named(&actions.list[i]));
 	if (protocol >= PROTOCOL_OWN_CONTRACTS)
 		err = check_powers(&c->s, e->p.type, &actions, NULL);
-	if (!err && protocol >= PROTOCOL_VALIDATORS)
+	if (!err && protocol >= PROTOCOL_PAYMENT_GAS)
 		err = check_calls(g, &c->s, e->p.type, &actions, protocol,
 				  NULL);
 	if (err)

@@ -2,6 +2,7 @@
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <stdlib.h>
@@ -13,7 +14,7 @@
 #define FLAG_CANCEL_CERTIFIED 8u
 #define FLAG_CLOSED	      16u
 #define FLAG_CALLS	      32u
-#define FLAG_PAY_GAS	      64u /* that of PROTOCOL_VALIDATORS */
+#define FLAG_PAY_GAS	      64u /* that of PROTOCOL_PAYMENT_GAS */
 #define FLAG_FOREIGN	      128u
 
 /* Behind a chain's words, in the place of a seat: who says that its next nonce
@@ -327,7 +328,7 @@ static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
 	b->b.cancel_certified = (flags & FLAG_CANCEL_CERTIFIED) != 0;
 	b->b.closed = (flags & FLAG_CLOSED) != 0;
 	b->b.pay_gas = chain_pay_gas((flags & FLAG_PAY_GAS) != 0
-					     ? PROTOCOL_VALIDATORS
+					     ? PROTOCOL_PAYMENT_GAS
 					     : PROTOCOL_VERSION_FIRST);
 	b->calls_kept = (flags & FLAG_CALLS) != 0;
 	if (b->calls_kept)

@@ -2,6 +2,7 @@
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>

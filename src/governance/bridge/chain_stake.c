@@ -2,6 +2,7 @@
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/accounts/stake.h"
 #include "governance/internal.h"
 
@@ -215,8 +216,8 @@ static uint32_t receiver(struct governance *g,
 }
 
 /* What nobody can be credited with goes back to who sent it, from
- * PROTOCOL_VALIDATORS on. It waits as all that leaves: else a token could go
- * round and round at the relayers' cost. What is for nobody stays, and backs
+ * PROTOCOL_DEPOSIT_REFUNDS on. It waits as all that leaves: else a token could
+ * go round and round at the relayers' cost. What is for nobody stays, and backs
  * the rest. */
 static void give_back(struct governance *g,
 		      const struct governance_context *ctx,
@@ -226,7 +227,7 @@ static void give_back(struct governance *g,
 	uint64_t rest = d->amount - d->credited;
 
 	if (rest > 0 && rest <= vault_free(main) && !is_for_nobody(d) &&
-	    governance_protocol(g, ctx->height) >= PROTOCOL_VALIDATORS)
+	    governance_protocol(g, ctx->height) >= PROTOCOL_DEPOSIT_REFUNDS)
 		go_out(g, ctx, NO_ACCOUNT, &d->from, rest);
 }
 
@@ -345,7 +346,7 @@ enum err withdraw_check(const struct governance *g,
 	if (!main)
 		return err_set(text, ERR_NO_MAIN_CHAIN, "none is open");
 	if (goes_nowhere(&main->contracts, &w->to) &&
-	    governance_protocol(g, ctx->height) >= PROTOCOL_VALIDATORS)
+	    governance_protocol(g, ctx->height) >= PROTOCOL_WITHDRAWAL_TARGETS)
 		return err_set(text, ERR_MALFORMED,
 			       "to the vault or the token itself, where it is "
 			       "nobody's");
@@ -433,7 +434,7 @@ static bool goes_again(const struct governance *g, uint64_t height,
 		       enum chain_outcome outcome)
 {
 	return x->account == NO_ACCOUNT && outcome != CHAIN_EXECUTED &&
-	       governance_protocol(g, height) >= PROTOCOL_CANCELLATION;
+	       governance_protocol(g, height) >= PROTOCOL_REFUND_RETRY;
 }
 
 void withdrawals_settle(struct governance *g,

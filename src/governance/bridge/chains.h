@@ -43,7 +43,7 @@ struct chain_batch_entry {
 	uint32_t withdrawals[LIMIT_ACTIONS]; /* numbers, ascending */
 	uint32_t withdrawal_count;
 	/* What it called, as its digest has it: kept of what is settled from
-	 * PROTOCOL_VALIDATORS on. */
+	 * PROTOCOL_VALIDATOR_CHANGES on. */
 	bool calls_kept;
 	struct hash calls;
 	uint32_t pending;

@@ -190,7 +190,8 @@ bool governance_batch_again(const struct governance *g, uint64_t chain,
 			    uint64_t nonce, enum chain_kind *kind,
 			    struct hash *digest);
 /* Is that its digest, under the gateway's current epoch or any earlier one?
- * False for a foreign one, and for one settled before PROTOCOL_VALIDATORS. */
+ * False for a foreign one, and for one settled before
+ * PROTOCOL_VALIDATOR_CHANGES. */
 bool governance_batch_is(const struct governance *g,
 			 const struct chain_batch *b,
 			 const struct hash *digest);

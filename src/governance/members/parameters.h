@@ -2,24 +2,26 @@
 #ifndef BCAI_GOVERNANCE_MEMBERS_PARAMETERS_H
 #define BCAI_GOVERNANCE_MEMBERS_PARAMETERS_H
 
+#include "base/protocol.h"
+
 #define PARAM_DATES 3 /* rows for each type */
 
 /* SPEC members 8. X as below. */
 #define PARAM_DATES_TABLE(X, TYPE, type, most)                                 \
 	X(TYPE##_DELAY_MAX_MS, type ".delay_max_ms", "ms", 0, 365 * MS_DAY,    \
-	  most, 0, PARAM_NORMAL, PROTOCOL_MEMBERS,                             \
+	  most, 0, PARAM_NORMAL, PROTOCOL_VOTE_DATES,                          \
 	  "longest time from submission to a start that the proposer chooses") \
 	X(TYPE##_VOTING_MIN_MS, type ".voting_min_ms", "ms", 0, 90 * MS_DAY,   \
-	  0, 0, PARAM_NORMAL, PROTOCOL_MEMBERS,                                \
+	  0, 0, PARAM_NORMAL, PROTOCOL_VOTE_DATES,                             \
 	  "shortest period that a proposer may choose; 0: the usual one")      \
 	X(TYPE##_VOTING_MAX_MS, type ".voting_max_ms", "ms", 0, 90 * MS_DAY,   \
-	  most, 0, PARAM_NORMAL, PROTOCOL_MEMBERS,                             \
+	  most, 0, PARAM_NORMAL, PROTOCOL_VOTE_DATES,                          \
 	  "longest period that a proposer may choose")
 
 /* X as in params_later.h. */
 #define PARAM_MEMBERS_TABLE(X)                                                 \
 	X(MEMBERS_EQUAL, "members.equal", "0 or 1", 0, 1, 0, 0, PARAM_FIXED,   \
-	  PROTOCOL_MEMBERS, "1: one member, one vote")                         \
+	  PROTOCOL_EQUAL_VOTES, "1: one member, one vote")                     \
 	X(REGISTER_REPLACE_DELAY_MS, "register.replace_delay_ms", "ms",        \
 	  MS_SECOND, 90 * MS_DAY, 3 * MS_DAY, 7 * MS_DAY, PARAM_NORMAL,        \
 	  PROTOCOL_MEMBERS,                                                    \
@@ -46,10 +48,10 @@
 	  0, 1000000, 5000, 0, PARAM_NORMAL, PROTOCOL_MEMBERS,                 \
 	  "invitations that one registrar may propose in one epoch")           \
 	X(NAME_MAX_PER_EPOCH, "name.max_per_epoch", "names", 1, 100, 3, 0,     \
-	  PARAM_NORMAL, PROTOCOL_MEMBERS,                                      \
+	  PARAM_NORMAL, PROTOCOL_NAMES,                                        \
 	  "names that one account may take in one epoch")                      \
 	X(PROPOSAL_LONG_PER_EPOCH, "proposal.long_per_epoch", "descriptions",  \
-	  0, 100, 4, 0, PARAM_EMERGENCY, PROTOCOL_MEMBERS,                     \
+	  0, 100, 4, 0, PARAM_EMERGENCY, PROTOCOL_LONG_DESCRIPTIONS,           \
 	  "descriptions above 16 KiB that one account may send in one epoch")  \
 	PARAM_DATES_TABLE(X, STANDARD, "standard", 90 * MS_DAY)                \
 	PARAM_DATES_TABLE(X, TECHNICAL, "technical", 90 * MS_DAY)              \

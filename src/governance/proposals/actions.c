@@ -1,6 +1,7 @@
 #include "governance/proposals/actions.h"
 
 #include "base/assert.h"
+#include "base/protocol.h"
 #include "governance/members/form.h"
 #include "governance/prose.h"
 
@@ -332,7 +333,7 @@ uint32_t actions_since(const struct action_list *actions)
 			return PROTOCOL_MEMBERS;
 	for (uint32_t i = 0; i < actions->count; i++)
 		if (names_implementation(&actions->list[i]))
-			return PROTOCOL_CANCELLATION;
+			return PROTOCOL_PROXY_BINDING;
 	return PROTOCOL_VERSION_FIRST;
 }
 
@@ -362,12 +363,13 @@ enum err actions_check(const struct action_list *actions,
 		const struct action *a = &actions->list[i];
 		char types[ACTION_TYPES_BYTES];
 
-		if (names_implementation(a) && protocol < PROTOCOL_CANCELLATION)
+		if (names_implementation(a) &&
+		    protocol < PROTOCOL_PROXY_BINDING)
 			return err_set(text, ERR_MALFORMED,
 				       "action %u names an implementation: "
 				       "that needs version %u of the protocol, "
 				       "and the network has version %u",
-				       i + 1, PROTOCOL_CANCELLATION, protocol);
+				       i + 1, PROTOCOL_PROXY_BINDING, protocol);
 		if (a->kind >= ACTION_REGISTRARS && protocol < PROTOCOL_MEMBERS)
 			return err_set(text, ERR_MALFORMED,
 				       "action %u (%s) needs version %u of the "

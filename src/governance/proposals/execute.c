@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>
@@ -206,7 +207,8 @@ static enum err stage_reputation(struct stage *s, struct change *out,
 
 static bool validators_turn(const struct stage *s)
 {
-	return governance_protocol(s->g, s->x->height) >= PROTOCOL_VALIDATORS;
+	return governance_protocol(s->g, s->x->height) >=
+	       PROTOCOL_VALIDATOR_CHANGES;
 }
 
 /* Who is to validate can say so: only accounts send transactions. */

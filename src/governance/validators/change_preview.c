@@ -1,5 +1,6 @@
 #include "governance/validators/change_preview.h"
 
+#include "base/protocol.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 
@@ -41,7 +42,7 @@ uint32_t validator_plan_spare(const struct validator_plan *plan)
 static bool have_turns(const struct governance *g)
 {
 	return governance_protocol(g, g->advance.height + 1) >=
-	       PROTOCOL_VALIDATORS;
+	       PROTOCOL_VALIDATOR_CHANGES;
 }
 
 static void look(const struct governance *g, const struct validator_plan *plan,
@@ -76,7 +77,7 @@ bool governance_outlook_upgrade(const struct governance *g,
 	for (uint32_t i = 0; i < actions->count; i++)
 		brings = brings || (actions->list[i].kind == ACTION_UPGRADE &&
 				    actions->list[i].upgrade.version >=
-					    PROTOCOL_VALIDATORS);
+					    PROTOCOL_VALIDATOR_CHANGES);
 	if (!brings || have_turns(g))
 		return false;
 	look(g, &g->settings.validators, out);

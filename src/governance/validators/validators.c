@@ -1,6 +1,7 @@
 #include "governance/validators/validators.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>
@@ -152,7 +153,7 @@ void governance_founded_with(struct governance *g, uint32_t protocol)
 	struct validators *v = &g->validators;
 
 	for (uint32_t i = 0; v->count > 0 && i < v->terms[0]->set.count; i++)
-		v->since[i] = protocol < PROTOCOL_VALIDATORS;
+		v->since[i] = protocol < PROTOCOL_VALIDATOR_CHANGES;
 }
 
 uint32_t governance_running_epoch(const struct governance *g)
@@ -249,7 +250,8 @@ static uint32_t version_now(const struct governance *g)
  * test's. */
 static bool have_begun(const struct governance *g)
 {
-	return g->validators.count > 0 && version_now(g) >= PROTOCOL_VALIDATORS;
+	return g->validators.count > 0 &&
+	       version_now(g) >= PROTOCOL_VALIDATOR_CHANGES;
 }
 
 bool governance_takes_epoch(const struct governance *g, uint32_t epoch)

@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "chain/describe.h"
 #include "ledger/receipt.h"
 #include "node/archive/archive.h"
@@ -109,7 +110,7 @@ static void get_status(void *ctx, struct admin_status *out)
 	out->proposals_open = governance_open_count(g);
 	out->synced = health_is_synced(n);
 	out->signing = node_is_validator(n) && c.may_sign && !c.syncing;
-	out->protocol = upgrade_spoken();
+	out->protocol = protocol_version_supported();
 	out->protocol_needed = upgrade_plan(n)->version;
 	out->protocol_height = upgrade_plan_from(upgrade_plan(n));
 	out->protocol_waits = upgrade_waits(n);

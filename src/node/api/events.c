@@ -5,10 +5,10 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "node/archive/archive.h"
-#include "node/epoch/upgrade.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -198,7 +198,7 @@ static void tell_ballots(struct telling *t, struct bytes raw,
 
 	arena_reset(&t->arena);
 	if (codec_tx_decode_as(&tx, &t->arena, &t->n->genesis_hash, raw,
-			       upgrade_spoken(), NULL) != ERR_OK ||
+			       protocol_version_supported(), NULL) != ERR_OK ||
 	    tx.payload.kind != PAYLOAD_VOTE)
 		return;
 	for (uint32_t i = 0; i < tx.payload.vote.count; i++) {

@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "base/span.h"
 #include "net/address.h"
 #include "node/epoch/upgrade.h"
@@ -70,7 +71,8 @@ static void check_upgrade(struct admin_check *out, const struct node *n)
 	used = (size_t)snprintf(out->text, sizeof(out->text),
 				"version %u of the protocol is needed %s; this "
 				"program has %u",
-				plan->version, when, upgrade_spoken());
+				plan->version, when,
+				protocol_version_supported());
 	for (uint32_t i = 0; i < count && i < LACKING_NAMED; i++)
 		used += (size_t)snprintf(
 			&out->text[used], sizeof(out->text) - used, "%s %s",

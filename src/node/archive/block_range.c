@@ -1,7 +1,7 @@
 #include "node/archive/block_range.h"
 
 #include "base/assert.h"
-#include "node/epoch/upgrade.h"
+#include "base/protocol.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -211,10 +211,11 @@ static void take_tx(void *context, uint32_t index, struct bytes raw)
 	struct tx tx;
 
 	arena_reset(&c->arena);
-	c->txs_fit = c->txs_fit && in_order &&
-		     !codec_tx_decode_as(&tx, &c->arena, &c->trust->genesis,
-					 raw, upgrade_spoken(), NULL) &&
-		     hash_equal(&tx.id, &r->id) && tx.nonce == r->nonce;
+	c->txs_fit =
+		c->txs_fit && in_order &&
+		!codec_tx_decode_as(&tx, &c->arena, &c->trust->genesis, raw,
+				    protocol_version_supported(), NULL) &&
+		hash_equal(&tx.id, &r->id) && tx.nonce == r->nonce;
 	if (!c->txs_fit)
 		return;
 	c->x->signers[c->x->signer_count++] =

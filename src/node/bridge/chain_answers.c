@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "chain/describe.h"
 
 #include <inttypes.h>

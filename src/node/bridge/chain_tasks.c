@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/log.h"
+#include "base/protocol.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "chain/abi.h"
 #include "chain/values.h"
 
@@ -59,7 +60,7 @@ static bool may_link(const struct mainchain *m)
 	const struct governance *g = ledger_governance(m->node->ledger);
 	const struct validator_plan *plan = &governance_settings(g)->validators;
 	const struct public_key *own = secret_key_public(m->node->key);
-	bool turns = mainchain_protocol(m) >= PROTOCOL_VALIDATORS;
+	bool turns = mainchain_protocol(m) >= PROTOCOL_VALIDATOR_CHANGES;
 
 	if (!m->key || is_linked(m))
 		return false;

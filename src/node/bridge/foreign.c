@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "chain/abi.h"
 
 #include <inttypes.h>
@@ -108,7 +109,7 @@ void foreign_look(struct chain_client *c)
 		foreign_note(c, f->used - 1);
 	/* Finality is not waited for: should the block go, a nonce that nobody
 	 * needed is cancelled. */
-	if (mainchain_protocol(c->main) >= PROTOCOL_CANCELLATION &&
+	if (mainchain_protocol(c->main) >= PROTOCOL_FOREIGN_BATCHES &&
 	    (f->used > state->next_nonce ||
 	     c->head.at.next_nonce > state->next_nonce))
 		reports_say(c, &taken);

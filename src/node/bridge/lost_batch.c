@@ -10,8 +10,8 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "node/archive/archive.h"
-#include "node/epoch/upgrade.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
@@ -162,7 +162,7 @@ static void on_tx(void *context, uint32_t result, struct bytes raw)
 		return;
 	arena_reset(&s->arena);
 	if (codec_tx_decode_as(&tx, &s->arena, &n->genesis_hash, raw,
-			       upgrade_spoken(), NULL) == ERR_OK)
+			       protocol_version_supported(), NULL) == ERR_OK)
 		take(s->task, &tx);
 }
 

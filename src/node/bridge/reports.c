@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "chain/values.h"
 #include "node/bridge/effects.h"
 
@@ -483,7 +484,7 @@ static bool mark_foreign(struct payload_chain_report *r,
 	}
 	r->amount = s->released;
 	return r->amount == 0 ||
-	       mainchain_protocol(c->main) >= PROTOCOL_CANCELLATION;
+	       mainchain_protocol(c->main) >= PROTOCOL_FOREIGN_BATCHES;
 }
 
 static void say_forged(struct err_text *out, const struct sighting *s)

@@ -10,6 +10,7 @@
 #include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "chain/describe.h"
 #include "chain/values.h"
 #include "node/bridge/effects.h"
@@ -211,7 +212,7 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 	json_put(o, "held", json_boolean(ok && s->verdict.held));
 	json_put(o, "binds",
 		 json_boolean(mainchain_protocol(s->client->main) >=
-			      PROTOCOL_CANCELLATION));
+			      PROTOCOL_PROXY_BINDING));
 	json_put(o, "calls", calls);
 	json_put(o, "changes", changes);
 	json_put(o, "treasury", treasury);

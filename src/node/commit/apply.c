@@ -3,6 +3,7 @@
  * then, in one write, everything. */
 #include "node/commit/apply.h"
 
+#include "base/protocol.h"
 #include "db/ballot_packing.h"
 #include "db/stored_state.h"
 #include "node/bridge/bridge.h"
@@ -176,9 +177,10 @@ static enum err decode(struct apply *a, struct tx *tx, uint32_t index)
 	arena_reset(&a->tx_arena);
 	if (a->ids)
 		return codec_tx_decode_known(tx, &a->tx_arena, &a->ids[index],
-					     raw, upgrade_spoken(), NULL);
+					     raw, protocol_version_supported(),
+					     NULL);
 	return codec_tx_decode_as(tx, &a->tx_arena, &a->n->genesis_hash, raw,
-				  upgrade_spoken(), NULL);
+				  protocol_version_supported(), NULL);
 }
 
 static void apply_tx(struct apply *a, struct tx_place place)

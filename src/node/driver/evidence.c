@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "ledger/batch_fault.h"
 #include "ledger/vouch.h"
 #include "net/codec.h"
@@ -313,7 +314,8 @@ static bool tx_is_bad(struct judging *j, struct bytes raw)
 
 	arena_init(&arena, CODEC_TX_ARENA_BYTES);
 	bad = codec_tx_decode_as(&tx, &arena, &n->genesis_hash, raw,
-				 upgrade_spoken(), NULL) != ERR_OK ||
+				 protocol_version_supported(),
+				 NULL) != ERR_OK ||
 	      !tx_is_signed(&tx, &n->genesis_hash);
 	j->is_newer =
 		!bad && payload_since(&tx.payload) > PROTOCOL_VERSION_FIRST;
@@ -368,7 +370,7 @@ static bool is_too_long_yet(const struct node *n, const struct evidence *e)
 	return e->kind == EVIDENCE_INVALID_BATCH &&
 	       e->second.size > LIMIT_SHORT_TX_BYTES &&
 	       governance_protocol(ledger_governance(n->ledger), height) <
-		       PROTOCOL_MEMBERS;
+		       PROTOCOL_LONG_DESCRIPTIONS;
 }
 
 /* Who tells of it may be further, and is not blamed. */

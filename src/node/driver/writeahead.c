@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "node/driver/payload_record.h"
 #include "node/state.h"
 
@@ -88,7 +89,7 @@ static bool may_wait(const struct node *n, const struct write_job *job)
 
 	return node_is_validator(n) && height > 0 &&
 	       governance_protocol(ledger_governance(n->ledger), height) >=
-		       PROTOCOL_PAPERS &&
+		       PROTOCOL_SIGN_LOG_PAYLOADS &&
 	       n->ahead.waiting_bytes + job->changes.size <= WAITING_BYTES;
 }
 

@@ -4,8 +4,8 @@
 #include "node/state.h"
 
 #include "base/log.h"
+#include "base/protocol.h"
 #include "net/address.h"
-#include "node/epoch/upgrade.h"
 #include "node/mempool/own_txs.h"
 
 #include <stdio.h>
@@ -55,7 +55,7 @@ static bool has_other_program(const struct node *n)
 	const struct public_key *key = secret_key_public(n->key);
 
 	return epoch_may_end(n) && has_seat(g, key) &&
-	       governance_spoken(g, key) != upgrade_spoken();
+	       governance_spoken(g, key) != protocol_version_supported();
 }
 
 static bool said_lately(struct node *n)
@@ -167,7 +167,7 @@ void candidate_look(struct node *n)
 					&p.declare.height,
 					&p.declare.checkpoint))
 		return;
-	p.declare.protocol = upgrade_spoken();
+	p.declare.protocol = protocol_version_supported();
 	put_address(n, &p.declare, host);
 	/* What was said before is too old by now. */
 	if (own_txs_say(n->own_txs, &p))

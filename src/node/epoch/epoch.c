@@ -1,5 +1,6 @@
 #include "node/epoch/epoch.h"
 
+#include "base/protocol.h"
 #include "node/state.h"
 
 #include "base/arena.h"
@@ -130,7 +131,7 @@ bool epoch_may_end(const struct node *n)
 {
 	return governance_protocol(ledger_governance(n->ledger),
 				   ledger_last_block(n->ledger)->height + 1) >=
-	       PROTOCOL_VALIDATORS;
+	       PROTOCOL_VALIDATOR_CHANGES;
 }
 
 static void tell_neighbours(struct node *n)
@@ -213,7 +214,7 @@ enum epoch_verdict epoch_judge(const struct node *n,
 
 	if (!block_seals(h))
 		return EPOCH_GOOD;
-	if (governance_protocol(g, h->height) < PROTOCOL_VALIDATORS)
+	if (governance_protocol(g, h->height) < PROTOCOL_VALIDATOR_CHANGES)
 		return EPOCH_BAD;
 	/* Until the first block of an epoch is applied, its own set is the
 	 * next. */

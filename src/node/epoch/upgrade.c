@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "node/state.h"
 
 /* Others may be so many blocks ahead of what is known here. */
@@ -15,7 +16,7 @@ const struct upgrade_plan *upgrade_plan(const struct node *n)
 
 enum urgency upgrade_urgency(const struct node *n)
 {
-	return urgency_of(upgrade_plan(n), upgrade_spoken(),
+	return urgency_of(upgrade_plan(n), protocol_version_supported(),
 			  n->commit.durable_height);
 }
 
@@ -91,7 +92,7 @@ void upgrade_remind(struct node *n)
 		  u == URGENCY_MISSED	? "MISSED"
 		  : u == URGENCY_URGENT ? "NEEDED NOW"
 					: "NEEDED",
-		  plan->version, when, upgrade_spoken(), build);
+		  plan->version, when, protocol_version_supported(), build);
 }
 
 /* --- At the height --- */
@@ -103,7 +104,7 @@ static uint32_t needed_at(const struct node *n, uint64_t height)
 
 bool upgrade_is_beyond(const struct node *n, uint64_t height)
 {
-	return needed_at(n, height) > upgrade_spoken();
+	return needed_at(n, height) > protocol_version_supported();
 }
 
 enum err upgrade_check(const struct node *n, uint64_t height,
@@ -119,7 +120,7 @@ enum err upgrade_check(const struct node *n, uint64_t height,
 		       "from height %llu on version %u is needed, this program "
 		       "has %u and stands at height %llu; install %s%s",
 		       (unsigned long long)(plan->version ? plan->height : 1),
-		       needed_at(n, height + 1), upgrade_spoken(),
+		       needed_at(n, height + 1), protocol_version_supported(),
 		       (unsigned long long)height,
 		       plan->version ? "build " : "a later one",
 		       plan->version ? build : "");
@@ -139,7 +140,7 @@ void upgrade_stop_at(struct node *n, uint64_t height)
 		  "a quorum has taken block %llu with a transaction that makes "
 		  "no sense to this program, which has version %u and stands "
 		  "at height %llu; install a later one",
-		  (unsigned long long)height, upgrade_spoken(),
+		  (unsigned long long)height, protocol_version_supported(),
 		  (unsigned long long)n->commit.durable_height);
 }
 
@@ -152,7 +153,7 @@ bool upgrade_may_blame(const struct node *n)
 				: n->sync.target;
 
 	return !upgrade_is_beyond(n, seen + NEAR_BLOCKS) &&
-	       (plan->version <= upgrade_spoken() ||
+	       (plan->version <= protocol_version_supported() ||
 		seen + NEAR_BLOCKS < upgrade_plan_from(plan));
 }
 

@@ -25,9 +25,6 @@ bool upgrade_waits(const struct node *n);
 uint32_t upgrade_lacking(const struct node *n, struct public_key *out,
 			 uint32_t max);
 
-/* The version that this program speaks. */
-uint32_t upgrade_spoken(void);
-
 /* At the start, and after each durable block. */
 void upgrade_remind(struct node *n);
 

@@ -3,8 +3,8 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "ledger/vouch.h"
-#include "node/epoch/upgrade.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -303,7 +303,8 @@ static uint32_t count_good(const struct batch *batch, const struct hash *ids,
 
 		arena_reset(&arena);
 		if (codec_tx_decode_known(&tx, &arena, &ids[i], batch->txs[i],
-					  upgrade_spoken(), NULL) != ERR_OK ||
+					  protocol_version_supported(),
+					  NULL) != ERR_OK ||
 		    !is_signed(&tx, genesis, depth))
 			break;
 		if (payload_since(&tx.payload) > *since)

@@ -3,8 +3,8 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "crypto/keyed_uthash.h"
-#include "node/epoch/upgrade.h"
 #include "node/mempool/quota.h"
 #include "proto/codec_tx.h"
 
@@ -508,7 +508,7 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 
 	arena_reset(&pool->arena);
 	e = codec_tx_decode_as(&tx, &pool->arena, &pool->config.genesis, raw,
-			       upgrade_spoken(), &text);
+			       protocol_version_supported(), &text);
 	if (e != ERR_OK) {
 		refuse(pool, ticket, NULL, e, text.text, 0);
 		return;

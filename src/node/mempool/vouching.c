@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "ledger/batch_fault.h"
 #include "ledger/vouch.h"
 #include "net/codec.h"

@@ -20,7 +20,7 @@ ADDRESS = "0x" + "cd" * 20
 
 
 def newest_version(context):
-    limits = (context.source / "src/base/limits.h").read_text()
+    limits = (context.source / "src/base/protocol.h").read_text()
     return int(re.search(r"#define PROTOCOL_VERSION (\d+)", limits)[1])
 
 

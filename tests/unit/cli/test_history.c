@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/protocol.h"
 #include "cli/load/bulk.h"
 #include "consensus/certificate.h"
 #include "db/blockstore.h"
@@ -275,7 +276,7 @@ static struct world *world_new(uint32_t snapshot)
 	genesis_init(w->genesis);
 	memcpy(w->genesis->chain_id, "history", sizeof("history"));
 	w->genesis->time_ms = START_MS;
-	w->genesis->protocol = PROTOCOL_VALIDATORS;
+	w->genesis->protocol = PROTOCOL_VALIDATOR_CHANGES;
 	w->validator = bulk_key("validator");
 	w->voter = bulk_key("voter");
 	assert_int_equal(genesis_add_validator(w->genesis,

@@ -3,6 +3,7 @@
 #include "tests/unit/support/governance_fixture.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "db/ballot_index.h"
 #include "db/ballot_packing.h"
 #include "db/ballot_pages.h"
@@ -360,7 +361,7 @@ static void vote_at_random(struct pair *p)
 
 static void readers_cannot_tell_how_ballots_are_stored(void **state)
 {
-	struct pair *p = open_vote(*state, PROTOCOL_PAPERS);
+	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 	uint32_t runs = 0;
 
 	for (uint32_t block = 1; block <= 40; block++) {
@@ -384,7 +385,7 @@ static void readers_cannot_tell_how_ballots_are_stored(void **state)
 
 static void only_a_crowd_in_version_8_makes_a_run(void **state)
 {
-	struct pair *p = open_vote(*state, PROTOCOL_PAPERS - 1);
+	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS - 1);
 
 	first_vote_by(p, PEOPLE, false);
 	close_all(p);
@@ -392,7 +393,7 @@ static void only_a_crowd_in_version_8_makes_a_run(void **state)
 	assert_int_equal(records(p, "n") + records(p, "o"), 0);
 	pair_free(p);
 
-	p = open_vote(*state, PROTOCOL_PAPERS);
+	p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 	first_vote_by(p, PACKING_CROWD - 1, false);
 	assert_int_equal(records(p, "o"), 0);
 	first_vote_by(p, PACKING_CROWD, false);
@@ -408,7 +409,7 @@ static void only_a_crowd_in_version_8_makes_a_run(void **state)
 
 static void runs_go_though_no_ballot_is_left_for_a_page(void **state)
 {
-	struct pair *p = open_vote(*state, PROTOCOL_PAPERS);
+	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 
 	first_vote_by(p, PACKING_CROWD, false);
 	first_vote_by(p, PACKING_CROWD, true);
@@ -421,7 +422,7 @@ static void runs_go_though_no_ballot_is_left_for_a_page(void **state)
 
 static void a_vote_may_close_in_the_block_of_its_first_run(void **state)
 {
-	struct pair *p = open_vote(*state, PROTOCOL_PAPERS);
+	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 	const struct payload cancel = {.kind = PAYLOAD_CANCEL,
 				       .cancel.proposal = 1};
 	struct payload give_all = {.kind = PAYLOAD_TRANSFER,
@@ -443,7 +444,7 @@ static void a_vote_may_close_in_the_block_of_its_first_run(void **state)
 
 static void a_ballot_is_not_told_before_its_block_is_written(void **state)
 {
-	struct pair *p = open_vote(*state, PROTOCOL_PAPERS);
+	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 	struct governance_key key;
 	uint8_t *record;
 	size_t size;
@@ -460,15 +461,15 @@ static void a_ballot_is_not_told_before_its_block_is_written(void **state)
 /* As when the network takes up version 8 while the vote is open. */
 static void runs_may_follow_single_records(void **state)
 {
-	struct pair *p = open_vote(*state, PROTOCOL_PAPERS - 1);
+	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS - 1);
 
 	first_vote_by(p, PEOPLE, false);
 	governance_set_protocol(
 		(struct governance *)ledger_governance(p->plain.l),
-		PROTOCOL_PAPERS);
+		PROTOCOL_BALLOT_RUNS);
 	governance_set_protocol(
 		(struct governance *)ledger_governance(p->packed.l),
-		PROTOCOL_PAPERS);
+		PROTOCOL_BALLOT_RUNS);
 	first_vote_by(p, PEOPLE / 2, false);
 	assert_true(records(p, "o") > 0);
 	assert_int_equal(restart(p), ERR_OK);
@@ -521,7 +522,7 @@ static void harm(struct pair *p, const char *prefix, uint32_t which)
 static void damage_to_a_run_is_found_at_the_start(void **state)
 {
 	for (uint32_t which = 0; which < 2 * HARMS; which++) {
-		struct pair *p = open_vote(*state, PROTOCOL_PAPERS);
+		struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 
 		first_vote_by(p, PEOPLE, false);
 		harm(p, "o", which);
@@ -533,7 +534,7 @@ static void damage_to_a_run_is_found_at_the_start(void **state)
 static void damage_to_a_page_is_found_by_the_check(void **state)
 {
 	for (uint32_t which = 0; which < 2 * HARMS; which++) {
-		struct pair *p = open_vote(*state, PROTOCOL_PAPERS);
+		struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 
 		first_vote_by(p, PEOPLE, false);
 		close_all(p);
@@ -545,7 +546,7 @@ static void damage_to_a_page_is_found_by_the_check(void **state)
 
 static void pages_can_be_dropped_before_a_fetch(void **state)
 {
-	struct pair *p = open_vote(*state, PROTOCOL_PAPERS);
+	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 	struct side *s = &p->packed;
 
 	first_vote_by(p, PEOPLE, false);

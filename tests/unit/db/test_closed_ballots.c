@@ -2,6 +2,7 @@
 #include "tests/unit/support/governance_fixture.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "db/ballot_root.h"
 #include "db/blockstore.h"
 #include "db/stored_state.h"

@@ -4,6 +4,7 @@
 #include "tests/unit/support/governance_fixture.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <setjmp.h>

@@ -1,6 +1,7 @@
 /* Ballots: who may vote and when, replacement, and many in one transaction. */
 #include "tests/unit/support/governance_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/records/records.h"
 #include "governance/voting/ballots.h"
 
@@ -156,32 +157,32 @@ static void one_hash_names_what_was_read(void **state)
 		enum err want;
 		bool with_id;
 	} CASES[] = {
-		{"the right hash", PROTOCOL_PAPERS, {1, 2}, {1, 2}, ERR_OK},
-		{"in any order", PROTOCOL_PAPERS, {2, 1}, {2, 1}, ERR_OK},
+		{"the right hash", PROTOCOL_IDS_HASH, {1, 2}, {1, 2}, ERR_OK},
+		{"in any order", PROTOCOL_IDS_HASH, {2, 1}, {2, 1}, ERR_OK},
 		{"another text",
-		 PROTOCOL_PAPERS,
+		 PROTOCOL_IDS_HASH,
 		 {1, 2},
 		 {1, 3},
 		 ERR_OTHER_PROPOSAL},
 		{"another order",
-		 PROTOCOL_PAPERS,
+		 PROTOCOL_IDS_HASH,
 		 {1, 2},
 		 {2, 1},
 		 ERR_OTHER_PROPOSAL},
 		{"no such proposal",
-		 PROTOCOL_PAPERS,
+		 PROTOCOL_IDS_HASH,
 		 {1, 4},
 		 {1, 2},
 		 ERR_UNKNOWN_PROPOSAL},
-		{"a draft", PROTOCOL_PAPERS, {1, 3}, {1, 3}, ERR_NOT_VOTING},
+		{"a draft", PROTOCOL_IDS_HASH, {1, 3}, {1, 3}, ERR_NOT_VOTING},
 		{"an id beside it",
-		 PROTOCOL_PAPERS,
+		 PROTOCOL_IDS_HASH,
 		 {1, 2},
 		 {1, 2},
 		 ERR_MALFORMED,
 		 true},
 		{"too early",
-		 PROTOCOL_PAPERS - 1,
+		 PROTOCOL_IDS_HASH - 1,
 		 {1, 2},
 		 {1, 2},
 		 ERR_MALFORMED},
@@ -218,7 +219,7 @@ static void a_hash_that_was_taken_fits_no_other_paper(void **state)
 
 	(void)state;
 	gov_init(&n, NULL);
-	governance_set_protocol(n.g, PROTOCOL_PAPERS);
+	governance_set_protocol(n.g, PROTOCOL_IDS_HASH);
 	gov_account(&n, 5000, 0);
 	gov_account(&n, 5000, 0);
 	for (int i = 0; i < 3; i++)

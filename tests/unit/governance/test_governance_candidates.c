@@ -3,6 +3,7 @@
  */
 #include "tests/unit/support/validators_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 #include "governance/validators/change_preview.h"
@@ -44,7 +45,7 @@ static struct payload declaration(const struct net *t)
 {
 	struct payload p = {.kind = PAYLOAD_DECLARE};
 
-	p.declare.protocol = PROTOCOL_VALIDATORS;
+	p.declare.protocol = PROTOCOL_VALIDATOR_CHANGES;
 	assert_true(governance_last_checkpoint(t->n.g, &p.declare.height,
 					       &p.declare.checkpoint));
 	return p;
@@ -70,7 +71,7 @@ static void begin_five(struct net *t)
 {
 	struct payload p = {.kind = PAYLOAD_TRANSFER};
 
-	net_init(t, 4, PROTOCOL_VALIDATORS);
+	net_init(t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	p.transfer.to = key_of(NEW);
 	p.transfer.amount = governance_param_global(governance_params(t->n.g),
 						    PARAM_ACCOUNT_MIN_STAKE);
@@ -251,7 +252,7 @@ static void who_leaves_leaves_a_set_that_works(void **state)
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
 		struct net t;
 
-		net_init(&t, CASES[i].validators, PROTOCOL_VALIDATORS);
+		net_init(&t, CASES[i].validators, PROTOCOL_VALIDATOR_CHANGES);
 		net_rounds(&t, ROUNDS, CASES[i].down);
 		if (leave(&t, CASES[i].who) != CASES[i].expected)
 			fail_msg("%s", CASES[i].name);
@@ -532,7 +533,7 @@ static void only_sets_that_can_meet_work(void **state)
 	for (uint32_t down = 0; down < 1u << FIVE; down++) {
 		struct net t;
 
-		net_init(&t, FIVE, PROTOCOL_VALIDATORS);
+		net_init(&t, FIVE, PROTOCOL_VALIDATOR_CHANGES);
 		for (uint32_t i = 0; i < ROUNDS * FIVE; i++) {
 			net_begin(&t, down >> i % FIVE & 1 ? NOBODY : i % FIVE);
 			net_end(&t);

@@ -1,6 +1,7 @@
 /* What a change of validators would come to, before it is decided. */
 #include "tests/unit/support/validators_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/validators/change_preview.h"
 
 #include <setjmp.h>
@@ -55,7 +56,7 @@ static void it_tells_how_many_may_fail_before_and_after(void **state)
 		struct validators_outlook o;
 		struct net t;
 
-		net_init(&t, 4, PROTOCOL_VALIDATORS);
+		net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 		net_rounds(&t, ROUNDS, CASES[i].down);
 		if (CASES[i].joining)
 			net_decide(&t, CASES[i].joining, 100);
@@ -88,7 +89,7 @@ static void until_enough_have_joined_all_stay(void **state)
 		all[i].validators.key = key_of(i < 4 ? i : ABSENT);
 		all[i].validators.weight = i < 4 ? 0 : 100;
 	}
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_rounds(&t, 1, NOBODY);
 	outlook_plan(&plan, t.n.g, &list);
 	assert_true(governance_outlook(t.n.g, &plan, &o));
@@ -104,7 +105,7 @@ static void what_is_made_already_comes_first(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_rounds(&t, 1, NOBODY);
 	net_decide(&t, 1, 200);
 	look(&t, 2, 0, &o);
@@ -120,7 +121,7 @@ static void one_set_for_ever_has_none(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS - 1);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES - 1);
 	net_rounds(&t, 1, NOBODY);
 	outlook_plan(&plan, t.n.g, &(struct action_list){NULL, 0});
 	assert_false(governance_outlook(t.n.g, &plan, &o));
@@ -137,9 +138,10 @@ static void an_upgrade_makes_hold_what_was_decided(void **state)
 		uint32_t count;
 		enum validators_wait wait;
 	} CASES[] = {
-		{1, 0, PROTOCOL_VALIDATORS, true, 3, WAIT_NONE},
-		{ABSENT, 100, PROTOCOL_VALIDATORS, true, 5, WAIT_JOINING},
-		{1, 0, PROTOCOL_VALIDATORS - 1, false, 0, WAIT_NONE},
+		{1, 0, PROTOCOL_VALIDATOR_CHANGES, true, 3, WAIT_NONE},
+		{ABSENT, 100, PROTOCOL_VALIDATOR_CHANGES, true, 5,
+		 WAIT_JOINING},
+		{1, 0, PROTOCOL_VALIDATOR_CHANGES - 1, false, 0, WAIT_NONE},
 	};
 
 	(void)state;
@@ -152,7 +154,7 @@ static void an_upgrade_makes_hold_what_was_decided(void **state)
 		struct validators_outlook o;
 		struct net t;
 
-		net_init(&t, 4, PROTOCOL_VALIDATORS - 1);
+		net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES - 1);
 		net_rounds(&t, ROUNDS, NOBODY);
 		net_decide(&t, CASES[i].who, CASES[i].weight);
 		assert_int_equal(governance_outlook_upgrade(t.n.g, &one, &o),
@@ -165,7 +167,7 @@ static void an_upgrade_makes_hold_what_was_decided(void **state)
 		}
 		net_fini(&t);
 		/* Where it holds anyway no upgrade changes that. */
-		net_init(&t, 4, PROTOCOL_VALIDATORS);
+		net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 		assert_false(governance_outlook_upgrade(t.n.g, &one, &o));
 		net_fini(&t);
 	}
@@ -206,7 +208,7 @@ static void what_was_decided_holds_from_its_own_epoch_on(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_rounds(&t, 1, NOBODY);
 	net_decide(&t, 1, 0);
 	first_ms = t.n.time_ms;
@@ -232,7 +234,7 @@ static void who_is_absent_is_waited_for_until_it_is_overruled(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_rounds(&t, 1, NOBODY);
 	net_decide(&t, ABSENT, 100);
 	executed_ms = t.n.time_ms;

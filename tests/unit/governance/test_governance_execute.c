@@ -3,6 +3,7 @@
 #include "tests/unit/support/action_samples.h"
 #include "tests/unit/support/governance_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 

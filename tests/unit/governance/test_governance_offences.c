@@ -2,6 +2,7 @@
  * the others need it; evidence that says nothing new changes nothing. */
 #include "tests/unit/support/validators_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <setjmp.h>
@@ -43,7 +44,7 @@ static const struct judge JUDGE = {.read = read_piece, .holds = piece_holds};
 
 static void start(struct net *t, uint32_t validators, uint32_t down)
 {
-	net_init(t, validators, PROTOCOL_VALIDATORS);
+	net_init(t, validators, PROTOCOL_VALIDATOR_CHANGES);
 	governance_set_judge(t->n.g, &JUDGE);
 	net_rounds(t, ROUNDS, down);
 }
@@ -297,11 +298,11 @@ static void what_was_signed_under_an_earlier_version_says_nothing(void **state)
 
 	(void)state;
 	start(&t, 4, NOBODY);
-	governance_founded_with(t.n.g, PROTOCOL_VALIDATORS - 1);
+	governance_founded_with(t.n.g, PROTOCOL_VALIDATOR_CHANGES - 1);
 	net_begin(&t, 0);
 	assert_int_equal(bring(&t, account_of(&t, 0), &what),
 			 ERR_NOT_VALIDATOR);
-	governance_founded_with(t.n.g, PROTOCOL_VALIDATORS);
+	governance_founded_with(t.n.g, PROTOCOL_VALIDATOR_CHANGES);
 	assert_int_equal(bring(&t, account_of(&t, 2), &what), ERR_OK);
 	net_end(&t);
 	net_fini(&t);
@@ -355,7 +356,7 @@ static void vote_in(struct net *t, uint32_t validator)
 	struct hash digest = {{1}};
 
 	governance_note_checkpoint(t->n.g, t->n.height, &digest, &digest);
-	p.declare.protocol = PROTOCOL_VALIDATORS;
+	p.declare.protocol = PROTOCOL_VALIDATOR_CHANGES;
 	p.declare.height = t->n.height;
 	p.declare.checkpoint = digest;
 	net_begin(t, 0);

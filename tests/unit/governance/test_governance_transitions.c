@@ -3,6 +3,7 @@
  * before, what is decided holds when everybody is there again. */
 #include "tests/unit/support/mainchain_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/proposals/execute.h"
 #include "governance/validators/candidates.h"
 #include "governance/validators/offences.h"
@@ -305,7 +306,7 @@ static void end(struct world *w)
 static void do_something(struct world *w)
 {
 	uint32_t who = below(w, KEYS), other = below(w, KEYS);
-	uint32_t version = PROTOCOL_VALIDATORS + below(w, 4);
+	uint32_t version = PROTOCOL_VALIDATOR_CHANGES + below(w, 4);
 
 	switch (below(w, 10)) {
 	case 0:
@@ -362,7 +363,7 @@ static void world_init(struct world *w, const struct chance *chance,
 	} else {
 		chain_init(&w->c, NULL, FOUNDERS, (uint64_t[]){1, 1, 1, 1});
 	}
-	governance_set_protocol(w->c.n.g, PROTOCOL_VALIDATORS);
+	governance_set_protocol(w->c.n.g, PROTOCOL_VALIDATOR_CHANGES);
 	governance_set_judge(w->c.n.g, &JUDGE);
 	map_flush(&w->c.disk, w->c.n.g);
 }

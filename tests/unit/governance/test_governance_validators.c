@@ -3,6 +3,7 @@
 #include "tests/unit/support/validators_fixture.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -37,7 +38,7 @@ static void what_is_decided_becomes_a_set_that_can_go_on(void **state)
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
 		struct net t;
 
-		net_init(&t, CASES[i].validators, PROTOCOL_VALIDATORS);
+		net_init(&t, CASES[i].validators, PROTOCOL_VALIDATOR_CHANGES);
 		net_rounds(&t, ROUNDS, CASES[i].down);
 		net_decide(&t, CASES[i].who, CASES[i].weight);
 		if ((governance_next_validators(t.n.g) != NULL) !=
@@ -56,7 +57,7 @@ static void who_comes_back_ends_the_wait(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_rounds(&t, ROUNDS, 2);
 	net_decide(&t, 1, 0);
 	net_rounds(&t, 1, 2);
@@ -84,7 +85,7 @@ static void a_next_set_is_fixed_until_the_turn(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_rounds(&t, 1, NOBODY);
 	net_decide(&t, 1, 200);
 	assert_int_equal(events_of(&t, VALIDATORS_MADE), 1);
@@ -125,7 +126,7 @@ static void a_next_set_that_no_block_names_in_time_lapses(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	assert_true(governance_next_until_ms(t.n.g) == UINT64_MAX);
 	net_decide(&t, 1, 200);
 	until = governance_next_until_ms(t.n.g);
@@ -148,7 +149,7 @@ static void what_ended_its_epoch_does_not_lapse(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_decide(&t, 1, 200);
 	net_decide(&t, 1, 300);
 	block_at(&t, governance_next_until_ms(t.n.g), true);
@@ -167,7 +168,7 @@ static void a_set_that_lapsed_leaves_room_for_another(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_decide(&t, 1, 200);
 	net_decide(&t, 1, 100);
 	block_at(&t, governance_next_until_ms(t.n.g), false);
@@ -199,7 +200,7 @@ static void before_its_version_there_is_nothing_of_it(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS - 1);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES - 1);
 	net_rounds(&t, 2, NOBODY);
 	net_decide(&t, 1, 200);
 	net_decide(&t, 7, 200);
@@ -218,7 +219,7 @@ static void who_is_to_validate_gets_an_account(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_decide(&t, 7, 200);
 	assert_true(governance_find_account(t.n.g, &account, &key));
 	assert_int_equal(account, governance_account_count(t.n.g) - 1);
@@ -280,8 +281,8 @@ static void a_state_read_back_goes_on_in_lockstep(void **state)
 	(void)state;
 	chance_init(&a, "VALIDATORS_SEED", 7);
 	b = a;
-	net_init(&once, 5, PROTOCOL_VALIDATORS);
-	net_init(&always, 5, PROTOCOL_VALIDATORS);
+	net_init(&once, 5, PROTOCOL_VALIDATOR_CHANGES);
+	net_init(&always, 5, PROTOCOL_VALIDATOR_CHANGES);
 	for (int i = 0; i < 300; i++) {
 		struct governance *read = map_load(&always.map, always.n.g);
 
@@ -302,7 +303,7 @@ static void damaged_records_are_refused(void **state)
 	struct net t;
 
 	(void)state;
-	net_init(&t, 4, PROTOCOL_VALIDATORS);
+	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_decide(&t, 1, 200);
 	t.epoch = 1;
 	net_decide(&t, 1, 300);

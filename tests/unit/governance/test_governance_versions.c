@@ -2,6 +2,7 @@
  * it. */
 #include "tests/unit/support/validators_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 
@@ -12,8 +13,8 @@
 
 #include <cmocka.h>
 
-#define NOW   PROTOCOL_VALIDATORS
-#define LATER (PROTOCOL_VALIDATORS + 1)
+#define NOW   PROTOCOL_VALIDATOR_CHANGES
+#define LATER (PROTOCOL_VALIDATOR_CHANGES + 1)
 #define NEW   7u /* no founder */
 
 /* A block in which the validator's node says which version its program has. */

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/files.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,6 +3,7 @@
 #include "tests/unit/support/ledger_fixture.h"
 #include "tests/unit/support/vouch_fixture.h"
 
+#include "base/protocol.h"
 #include "consensus/evidence.h"
 #include "ledger/judge.h"
 
@@ -150,7 +151,7 @@ static void each_kind_of_contradiction_takes_a_validator_out(void **state)
 		struct piece p;
 		struct net t;
 
-		start(&t, PROTOCOL_VALIDATORS);
+		start(&t, PROTOCOL_VALIDATOR_CHANGES);
 		make_piece(&p, &t, CASES[i].kind, CASES[i].first,
 			   CASES[i].second);
 		assert_int_equal(bring(&t, (struct bytes){p.raw, p.size}),
@@ -171,7 +172,7 @@ static void changed_anywhere_it_takes_nobody_out(void **state)
 	struct net t;
 
 	(void)state;
-	start(&t, PROTOCOL_VALIDATORS);
+	start(&t, PROTOCOL_VALIDATOR_CHANGES);
 	make_piece(&p, &t, EVIDENCE_TWO_NOTARIZE, VOTE_NOTARIZE, VOTE_NOTARIZE);
 	for (size_t i = 0; i < p.size; i++) {
 		enum err code;
@@ -203,7 +204,7 @@ static void an_invalid_batch_takes_nobody_out(void **state)
 	struct net t;
 
 	(void)state;
-	start(&t, PROTOCOL_VALIDATORS);
+	start(&t, PROTOCOL_VALIDATOR_CHANGES);
 	write_piece(&p, &e);
 	assert_int_equal(bring(&t, (struct bytes){p.raw, p.size}),
 			 ERR_MALFORMED);
@@ -278,7 +279,7 @@ static void before_its_version_a_false_vouch_cannot_be_read(void **state)
 						   .key = t.key[BAD],
 						   .signer = BAD,
 						   .forged = true});
-	assert_int_equal(payload_since(&p), PROTOCOL_VALIDATORS);
+	assert_int_equal(payload_since(&p), PROTOCOL_VALIDATOR_CHANGES);
 	make_piece(&two, &t, EVIDENCE_TWO_NOTARIZE, VOTE_NOTARIZE,
 		   VOTE_NOTARIZE);
 	begin(t.w, 10);

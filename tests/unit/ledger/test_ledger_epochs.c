@@ -1,6 +1,7 @@
 /* Electorates and origins of batches, over turns from one to the next. */
 #include "tests/unit/support/ledger_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/proposals/execute.h"
 
 #include <setjmp.h>
@@ -28,7 +29,7 @@ static struct world *start(void)
 			genesis_add_validator(&w->genesis, &key, 1, "", NULL),
 			ERR_OK);
 	}
-	w->genesis.protocol = PROTOCOL_VALIDATORS;
+	w->genesis.protocol = PROTOCOL_VALIDATOR_CHANGES;
 	ledger_free(&w->l);
 	while (w->disk.count > 0)
 		free(w->disk.records[--w->disk.count].value);

@@ -2,6 +2,7 @@
  * of them, and what it does with what they say. */
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "governance/internal.h"
 #include "ledger/batch_fault.h"
 #include "node/epoch/upgrade.h"
@@ -34,7 +35,7 @@ static void name_next(const struct scene *s, struct hash *set_change)
 	struct validator_set *next =
 		&validators_add(&state_of(s)->validators)->set;
 
-	next->protocol = PROTOCOL_VALIDATORS;
+	next->protocol = PROTOCOL_VALIDATOR_CHANGES;
 	for (uint32_t i = 1; i <= VOTERS; i++) {
 		next->list[next->count].key = s->b.keys[i];
 		next->list[next->count++].weight = 10 * i;
@@ -87,7 +88,7 @@ static void a_header_names_those_whom_the_state_names(void **state)
 	assert_int_equal(epoch_judge(s->node, &h), EPOCH_GOOD);
 	h.set_change.b[0] = 1;
 	assert_int_equal(epoch_judge(s->node, &h), EPOCH_BAD);
-	governance_set_protocol(state_of(s), PROTOCOL_VALIDATORS);
+	governance_set_protocol(state_of(s), PROTOCOL_VALIDATOR_CHANGES);
 	assert_int_equal(epoch_judge(s->node, &h), EPOCH_WAITS);
 	name_next(s, &h.set_change);
 	assert_int_equal(epoch_judge(s->node, &h), EPOCH_GOOD);
@@ -113,7 +114,7 @@ static void a_header_names_nobody_whose_time_is_over(void **state)
 
 	(void)state;
 	scene_recall(s);
-	governance_set_protocol(state_of(s), PROTOCOL_VALIDATORS);
+	governance_set_protocol(state_of(s), PROTOCOL_VALIDATOR_CHANGES);
 	name_next(s, &named);
 	state_of(s)->validators.terms[1]->made_ms = s->time_ms;
 	until = governance_next_until_ms(state_of(s));
@@ -143,7 +144,7 @@ static void a_next_set_that_cannot_be_reached_is_told_as_trouble(void **state)
 	struct hash named;
 
 	(void)state;
-	governance_set_protocol(state_of(s), PROTOCOL_VALIDATORS);
+	governance_set_protocol(state_of(s), PROTOCOL_VALIDATOR_CHANGES);
 	assert_false(epoch_is_stuck(s->node));
 	name_next(s, &named);
 	assert_true(epoch_is_stuck(s->node));
@@ -160,9 +161,9 @@ static void a_version_that_too_few_have_is_not_named(void **state)
 	struct hash named;
 
 	(void)state;
-	governance_set_protocol(state_of(s), PROTOCOL_VALIDATORS);
+	governance_set_protocol(state_of(s), PROTOCOL_VALIDATOR_CHANGES);
 	next = &validators_add(&state_of(s)->validators)->set;
-	next->protocol = PROTOCOL_VALIDATORS;
+	next->protocol = PROTOCOL_VALIDATOR_CHANGES;
 	next->list[next->count].key = s->b.keys[0];
 	next->list[next->count++].weight = 1;
 	assert_true(epoch_may_name(s->node, 1, &named));
@@ -195,12 +196,12 @@ static void a_block_lists_nothing_of_a_later_version(void **state)
 	assert_non_null(b);
 	assert_non_null(batch);
 	assert_false(payload_is_invalid(s->node, b));
-	batch->since = PROTOCOL_VALIDATORS;
+	batch->since = PROTOCOL_VALIDATOR_CHANGES;
 	assert_true(payload_is_invalid(s->node, b));
 	b->header.height++; /* Its parent may yet bring that version. */
 	assert_false(payload_is_invalid(s->node, b));
 	b->header.height--;
-	governance_set_protocol(g, PROTOCOL_VALIDATORS);
+	governance_set_protocol(g, PROTOCOL_VALIDATOR_CHANGES);
 	assert_false(payload_is_invalid(s->node, b));
 	scene_free(s);
 }
@@ -705,7 +706,7 @@ static void who_is_behind_votes_in_no_epoch(void **state)
 	struct hash named;
 
 	(void)state;
-	governance_set_protocol(state_of(s), PROTOCOL_VALIDATORS);
+	governance_set_protocol(state_of(s), PROTOCOL_VALIDATOR_CHANGES);
 	name_next(s, &named);
 	for (size_t i = 0; i < ME; i++)
 		scene_say(s, i, WIRE_TIP, wire_encode_tip(&s->arena, &far));
@@ -748,7 +749,7 @@ static void a_state_that_names_others_stops_the_node(void **state)
 	struct hash named;
 
 	(void)state;
-	governance_set_protocol(state_of(s), PROTOCOL_VALIDATORS);
+	governance_set_protocol(state_of(s), PROTOCOL_VALIDATOR_CHANGES);
 	name_next(s, &named);
 	name_in(s, &seal, &named);
 	seal.header.epoch++;
@@ -774,7 +775,7 @@ static void an_epoch_ends_with_so_many_blocks_behind_it(void **state)
 	struct hash named;
 
 	(void)state;
-	governance_set_protocol(state_of(s), PROTOCOL_VALIDATORS);
+	governance_set_protocol(state_of(s), PROTOCOL_VALIDATOR_CHANGES);
 	name_next(s, &named);
 	name_in(s, &blocks[0], &named);
 	for (size_t i = 1; i <= most; i++)

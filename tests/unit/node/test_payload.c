@@ -2,6 +2,8 @@
  */
 #include "tests/unit/support/node_fixture.h"
 
+#include "base/protocol.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <cmocka.h>

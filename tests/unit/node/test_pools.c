@@ -1,5 +1,6 @@
 /* Batches and blocks that are not final yet: who may put what in. */
 #include "base/assert.h"
+#include "base/protocol.h"
 #include "db/blockstore.h"
 #include "node/driver/blockpool.h"
 #include "node/mempool/batchpool.h"
@@ -241,13 +242,13 @@ static void what_a_later_version_brings_waits_for_it(void **state)
 			batchpool_find(w->pool, &digest);
 
 		assert_int_equal(held->state, BATCH_HELD);
-		assert_int_equal(held->since, PROTOCOL_VALIDATORS);
+		assert_int_equal(held->since, PROTOCOL_VALIDATOR_CHANGES);
 		assert_false(batchpool_has_work(w->pool));
 		assert_int_equal(batchpool_collect(w->pool, &ref, 1), 0);
-		batchpool_set_protocol(w->pool, PROTOCOL_VALIDATORS);
+		batchpool_set_protocol(w->pool, PROTOCOL_VALIDATOR_CHANGES);
 		assert_true(batchpool_has_work(w->pool));
 		assert_int_equal(batchpool_collect(w->pool, &ref, 1), 1);
-		batchpool_set_protocol(w->pool, PROTOCOL_VALIDATORS - 1);
+		batchpool_set_protocol(w->pool, PROTOCOL_VALIDATOR_CHANGES - 1);
 		batchpool_remove(w->pool, &digest);
 		assert_int_equal(batchpool_restore(w->pool, raw, NULL), ERR_OK);
 	}

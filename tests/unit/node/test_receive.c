@@ -4,6 +4,7 @@
 #include "tests/unit/support/node_fixture.h"
 #include "tests/unit/support/vouch_fixture.h"
 
+#include "base/protocol.h"
 #include "node/epoch/upgrade.h"
 #include "node/monitor/monitor.h"
 

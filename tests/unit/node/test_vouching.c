@@ -2,6 +2,7 @@
  * SPEC consensus 18. */
 #include "tests/unit/support/node_fixture.h"
 
+#include "base/protocol.h"
 #include "ledger/vouch.h"
 #include "node/mempool/strain.h"
 #include "node/mempool/vouching.h"

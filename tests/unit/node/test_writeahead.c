@@ -4,6 +4,7 @@
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "node/driver/payload_record.h"
 
 #include <setjmp.h>
@@ -126,7 +127,7 @@ static struct scene *begin(struct made_block *next, uint32_t protocol,
 
 static struct scene *with_a_vote_ahead(struct made_block *b)
 {
-	struct scene *s = begin(b, PROTOCOL_PAPERS, 4);
+	struct scene *s = begin(b, PROTOCOL_SIGN_LOG_PAYLOADS, 4);
 
 	hold_batches(s, b);
 	vote_for(s, b);
@@ -252,10 +253,11 @@ static void older_networks_and_large_payloads_use_the_store(void **state)
 		size_t text_bytes;
 		unsigned logged; /* the block, without its batches */
 	} CASES[] = {
-		{PROTOCOL_PAPERS - 1, 4, 0},
+		{PROTOCOL_SIGN_LOG_PAYLOADS - 1, 4, 0},
 		/* Each batch may wait, and they do not fit one record. */
-		{PROTOCOL_PAPERS, SIGNLOG_PAYLOAD_MAX / MADE_BATCHES, 0},
-		{PROTOCOL_PAPERS, SIGNLOG_PAYLOAD_MAX, 1},
+		{PROTOCOL_SIGN_LOG_PAYLOADS, SIGNLOG_PAYLOAD_MAX / MADE_BATCHES,
+		 0},
+		{PROTOCOL_SIGN_LOG_PAYLOADS, SIGNLOG_PAYLOAD_MAX, 1},
 	};
 
 	(void)state;
@@ -277,7 +279,7 @@ static void older_networks_and_large_payloads_use_the_store(void **state)
 static void batches_behind_a_stored_block_are_logged(void **state)
 {
 	struct made_block b;
-	struct scene *s = begin(&b, PROTOCOL_PAPERS, 4);
+	struct scene *s = begin(&b, PROTOCOL_SIGN_LOG_PAYLOADS, 4);
 	struct pooled_block *known;
 
 	(void)state;

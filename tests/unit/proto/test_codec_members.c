@@ -2,6 +2,7 @@
  * that version, and new keys that prove possession. */
 #include "tests/unit/support/codec_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/members/members.h"
 
 #include <setjmp.h>
@@ -112,10 +113,10 @@ static void a_hash_stands_for_all_ids_from_its_version_on(void **state)
 			fail_msg("%s", BAD[i].name);
 	body = body_with(PAYLOAD_VOTE, BALLOT "1220" TWO);
 	assert_int_equal(codec_tx_decode_as(&tx, &scratch, &GENESIS, seal(body),
-					    PROTOCOL_PAPERS - 1, NULL),
+					    PROTOCOL_IDS_HASH - 1, NULL),
 			 ERR_MALFORMED);
 	assert_int_equal(decode(&tx, seal(body)), ERR_OK);
-	assert_int_equal(payload_since(&tx.payload), PROTOCOL_PAPERS);
+	assert_int_equal(payload_since(&tx.payload), PROTOCOL_IDS_HASH);
 	assert_int_equal(codec_tx_encode_body(&again, &scratch, &tx.payload,
 					      &tx.account, tx.nonce, 0, NULL),
 			 ERR_OK);

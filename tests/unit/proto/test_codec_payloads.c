@@ -3,6 +3,7 @@
 #include "tests/unit/support/codec_fixture.h"
 
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "governance/bridge/mainchain.h"
 
 #include <setjmp.h>
@@ -476,7 +477,7 @@ static void assert_needs_version_4(const struct payload *p)
 
 	assert_int_equal(decode(&tx, sign(p)), ERR_OK);
 	assert_int_equal(codec_tx_decode_as(&tx, &arena, &GENESIS, sign(p),
-					    PROTOCOL_VALIDATORS, NULL),
+					    PROTOCOL_VALIDATOR_CHANGES, NULL),
 			 ERR_MALFORMED);
 }
 

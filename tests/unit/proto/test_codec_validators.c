@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -76,7 +77,7 @@ static void each_has_one_encoding(void **state)
 		struct bytes raw =
 			seal(body_with(CASES[i].number, CASES[i].digits));
 		struct tx tx;
-		enum err err = read_as(&tx, raw, PROTOCOL_VALIDATORS);
+		enum err err = read_as(&tx, raw, PROTOCOL_VALIDATOR_CHANGES);
 
 		if (err != CASES[i].want)
 			fail_msg("%s: %s", CASES[i].name, error_name(err));
@@ -92,8 +93,9 @@ static void an_earlier_version_knows_none_of_them(void **state)
 			seal(body_with(CASES[i].number, CASES[i].digits));
 		struct tx tx;
 
-		assert_int_equal(read_as(&tx, raw, PROTOCOL_VALIDATORS - 1),
-				 ERR_MALFORMED);
+		assert_int_equal(
+			read_as(&tx, raw, PROTOCOL_VALIDATOR_CHANGES - 1),
+			ERR_MALFORMED);
 	}
 }
 
@@ -109,7 +111,8 @@ static void what_is_signed_is_read_again(void **state)
 	p.declare.height = UINT64_MAX;
 	memset(&p.declare.owner, 0x61, sizeof(p.declare.owner));
 	memset(&p.declare.checkpoint, 0x62, sizeof(p.declare.checkpoint));
-	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATORS), ERR_OK);
+	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATOR_CHANGES),
+			 ERR_OK);
 	assert_int_equal(tx.payload.declare.host.size, p.declare.host.size);
 	assert_memory_equal(tx.payload.declare.host.data, p.declare.host.data,
 			    p.declare.host.size);
@@ -123,18 +126,21 @@ static void what_is_signed_is_read_again(void **state)
 
 	p = (struct payload){.kind = PAYLOAD_REPLACE};
 	memset(&p.replace, 0x63, sizeof(p.replace));
-	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATORS), ERR_OK);
+	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATOR_CHANGES),
+			 ERR_OK);
 	assert_memory_equal(&tx.payload.replace, &p.replace, sizeof(p.replace));
 
 	p = (struct payload){.kind = PAYLOAD_EVIDENCE};
 	p.evidence.raw = filled(LIMIT_EVIDENCE_BYTES, 'e');
-	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATORS), ERR_OK);
+	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATOR_CHANGES),
+			 ERR_OK);
 	assert_int_equal(tx.payload.evidence.raw.size, LIMIT_EVIDENCE_BYTES);
 	assert_memory_equal(tx.payload.evidence.raw.data, p.evidence.raw.data,
 			    LIMIT_EVIDENCE_BYTES);
 
 	p = (struct payload){.kind = PAYLOAD_LEAVE};
-	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATORS), ERR_OK);
+	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATOR_CHANGES),
+			 ERR_OK);
 	assert_int_equal(tx.payload.kind, PAYLOAD_LEAVE);
 }
 

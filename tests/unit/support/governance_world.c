@@ -1,5 +1,7 @@
 #include "tests/unit/support/mainchain_world.h"
 
+#include "base/protocol.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>

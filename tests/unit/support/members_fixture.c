@@ -1,6 +1,7 @@
 #include "tests/unit/support/members_fixture.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,6 +3,7 @@
 #include "admin/json/genesis_json.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "crypto/keystore.h"
 #include "governance/internal.h"
 #include "proto/codec_tx.h"
@@ -423,7 +424,7 @@ void scene_set_weight(const struct scene *s, uint64_t weight)
 		(struct governance *)(uintptr_t)ledger_governance(
 			s->node->ledger);
 
-	governance_set_protocol(g, PROTOCOL_VALIDATORS);
+	governance_set_protocol(g, PROTOCOL_VALIDATOR_CHANGES);
 	assert_int_equal(validator_plan_set(&g->settings.validators,
 					    &s->b.keys[0], weight, NULL),
 			 ERR_OK);

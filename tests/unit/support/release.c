@@ -10,6 +10,7 @@
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "tests/unit/support/ledger_fixture.h"
 
 #include <inttypes.h>

@@ -1,5 +1,6 @@
 #include "tests/unit/support/talkative_fixture.h"
 
+#include "base/protocol.h"
 #include "tests/unit/support/ledger_fixture.h"
 
 #include "admin/methods/overview_text.h"
@@ -675,7 +676,7 @@ static void found_world(void)
 	c->threshold_delayed = 1;
 	c->members[0] = in_order ? a : b;
 	c->members[1] = in_order ? b : a;
-	w->genesis.protocol = PROTOCOL_VALIDATORS;
+	w->genesis.protocol = PROTOCOL_VALIDATOR_CHANGES;
 	genesis_hash(&w->hash, &w->genesis);
 	assert_int_equal(ledger_new(&w->l, &w->genesis, &w->sink, NULL),
 			 ERR_OK);

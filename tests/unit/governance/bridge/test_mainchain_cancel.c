@@ -2,6 +2,7 @@
  * of order, behind lost keys. SPEC main-chain 5 and 9. */
 #include "tests/unit/support/mainchain_fixture.h"
 
+#include "base/protocol.h"
 #include "governance/internal.h"
 
 #include <setjmp.h>
@@ -121,12 +122,12 @@ static void an_implementation_is_kept_and_in_no_digest(void **state)
 	free(memory);
 	assert_true(hash_equal(&batch(&c, 0)->signatures.digest, &plain));
 
-	governance_set_protocol(c.n.g, PROTOCOL_VALIDATORS);
+	governance_set_protocol(c.n.g, PROTOCOL_VALIDATOR_CHANGES);
 	assert_int_equal(chain_propose(&c, TYPE_TECHNICAL, &a, 1, NULL),
 			 ERR_MALFORMED);
 	assert_non_null(strstr(c.n.text.text, "version 4"));
 	assert_int_equal(actions_check(&one, TYPE_TECHNICAL,
-				       PROTOCOL_VALIDATORS, &c.n.text),
+				       PROTOCOL_VALIDATOR_CHANGES, &c.n.text),
 			 ERR_MALFORMED);
 	assert_non_null(strstr(c.n.text.text, "needs version 4"));
 	chain_fini(&c);
@@ -140,7 +141,7 @@ only_the_constitution_calls_a_vault_and_not_the_main_one(void **state)
 	struct test_chain c;
 
 	(void)state;
-	start(&c, PROTOCOL_VALIDATORS);
+	start(&c, PROTOCOL_VALIDATOR_CHANGES);
 	a.call.target = test_contracts(0x10).vault;
 	assert_int_equal(chain_propose(&c, TYPE_CONSTITUTIONAL, &a, 1, NULL),
 			 ERR_ACTION_NOT_ALLOWED);
@@ -174,7 +175,7 @@ static void the_constitution_sweeps_the_main_vault(void **state)
 	struct test_chain c;
 
 	(void)state;
-	start(&c, PROTOCOL_VALIDATORS);
+	start(&c, PROTOCOL_VALIDATOR_CHANGES);
 	assert_int_equal(call_vault(&c, TYPE_CONSTITUTIONAL, SWEEP),
 			 ERR_ACTION_NOT_ALLOWED);
 	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
@@ -203,7 +204,8 @@ static void new_members_and_an_idle_week_make_an_anchor(void **state)
 
 	(void)state;
 	for (uint32_t does = 0; does <= 1; does++) {
-		start(&c, does ? PROTOCOL_CANCELLATION : PROTOCOL_VALIDATORS);
+		start(&c, does ? PROTOCOL_CANCELLATION
+			       : PROTOCOL_VALIDATOR_CHANGES);
 		turn(&c, 2);
 		assert_int_equal(anchors_after(&c, 10), does);
 		assert_int_equal(anchors_after(&c, 6 * MS_DAY), does);
@@ -220,7 +222,7 @@ static void a_chain_batch_is_known_by_its_digest_of_any_epoch(void **state)
 	struct test_chain c;
 
 	(void)state;
-	start(&c, PROTOCOL_VALIDATORS);
+	start(&c, PROTOCOL_VALIDATOR_CHANGES);
 	decide(&c, TYPE_TECHNICAL);
 	decide(&c, TYPE_TECHNICAL);
 	first = batch(&c, 0)->signatures.digest;
@@ -244,7 +246,7 @@ static void more_than_two_thirds_cancel_what_is_certified(void **state)
 	struct test_chain c;
 
 	(void)state;
-	start(&c, PROTOCOL_VALIDATORS);
+	start(&c, PROTOCOL_VALIDATOR_CHANGES);
 	number = decide(&c, TYPE_TECHNICAL);
 	assert_int_equal(chain_sign(&c, 0, CHAIN_MAIN, CHAIN_CANCEL, 0),
 			 ERR_WRONG_STATE);
@@ -301,7 +303,7 @@ static void a_nonce_that_others_used_gets_a_foreign_chain_batch(void **state)
 	struct test_chain c;
 
 	(void)state;
-	start(&c, PROTOCOL_VALIDATORS);
+	start(&c, PROTOCOL_VALIDATOR_CHANGES);
 	assert_int_equal(say_taken(&c, 0, CHAIN_MAIN, 0), ERR_MALFORMED);
 	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);
 	assert_int_equal(say_taken(&c, 0, 7, 0), ERR_UNKNOWN_BATCH);
@@ -496,7 +498,7 @@ static void a_deposit_that_goes_back_outlasts_a_cancellation(void **state)
 	struct test_chain c;
 
 	(void)state;
-	start(&c, PROTOCOL_VALIDATORS);
+	start(&c, PROTOCOL_VALIDATOR_CHANGES);
 	chain_deposit_of(&c, 500, 7);
 	gov_sleep(&c.n, MS_DAY);
 	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_CANCELLED);
@@ -534,7 +536,7 @@ static void stolen_stake_is_written_off(void **state)
 	struct test_chain c;
 
 	(void)state;
-	start(&c, PROTOCOL_VALIDATORS);
+	start(&c, PROTOCOL_VALIDATOR_CHANGES);
 	p.chain_report.amount = 4 * TOKEN;
 	assert_int_equal(chain_report(&c, 0, &p), ERR_MALFORMED);
 	governance_set_protocol(c.n.g, PROTOCOL_CANCELLATION);

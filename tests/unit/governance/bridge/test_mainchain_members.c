@@ -1,6 +1,8 @@
 /* Who signs for chains, and which are open: SPEC main-chain 4.1 and 4.2. */
 #include "tests/unit/support/mainchain_fixture.h"
 
+#include "base/protocol.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -306,7 +308,7 @@ static void two_thirds_wait_for_the_third(void **state)
 static void start_turning(struct test_chain *c)
 {
 	chain_init_open(c, NULL);
-	governance_set_protocol(c->n.g, PROTOCOL_VALIDATORS);
+	governance_set_protocol(c->n.g, PROTOCOL_VALIDATOR_CHANGES);
 	governance_note_block(c->n.g, 0, 0);
 	gov_sleep(&c->n, 10);
 }
@@ -484,7 +486,7 @@ static void a_chain_batch_keeps_its_gas_in_any_version(void **state)
 	chain_init_open(&c, NULL);
 	governance_set_protocol(c.n.g, PROTOCOL_OWN_CONTRACTS);
 	chain_decide(&c, TYPE_TREASURY, &pay, 1);
-	governance_set_protocol(c.n.g, PROTOCOL_VALIDATORS);
+	governance_set_protocol(c.n.g, PROTOCOL_VALIDATOR_CHANGES);
 	governance_note_block(c.n.g, 0, 0);
 	gov_sleep(&c.n, 10);
 	chain_decide(&c, TYPE_TREASURY, &pay, 1);

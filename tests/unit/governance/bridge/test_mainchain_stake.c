@@ -2,6 +2,7 @@
 #include "tests/unit/support/mainchain_fixture.h"
 
 #include "base/limits.h"
+#include "base/protocol.h"
 #include "governance/accounts/stake.h"
 #include "governance/internal.h"
 
@@ -157,7 +158,7 @@ static void what_credits_nobody_goes_back(void **state)
 	governance_set_protocol(c.n.g, PROTOCOL_OWN_CONTRACTS);
 	chain_deposit_of(&c, 500, TOKEN - 1);
 	assert_int_equal(governance_withdrawal_count(c.n.g), 0);
-	governance_set_protocol(c.n.g, PROTOCOL_VALIDATORS);
+	governance_set_protocol(c.n.g, PROTOCOL_VALIDATOR_CHANGES);
 	chain_deposit_of(&c, NO_ACCOUNT, TOKEN);
 	assert_int_equal(governance_withdrawal_count(c.n.g), 0);
 	chain_deposit_of(&c, 500, TOKEN - 2);
@@ -233,9 +234,9 @@ static void nothing_leaves_for_the_vault_or_the_token(void **state)
 	} cases[] = {
 		{PROTOCOL_OWN_CONTRACTS, 0x12, ERR_OK},
 		{PROTOCOL_OWN_CONTRACTS, 0x14, ERR_OK},
-		{PROTOCOL_VALIDATORS, 0x12, ERR_MALFORMED},
-		{PROTOCOL_VALIDATORS, 0x14, ERR_MALFORMED},
-		{PROTOCOL_VALIDATORS, 0x11, ERR_OK}, /* the treasury */
+		{PROTOCOL_VALIDATOR_CHANGES, 0x12, ERR_MALFORMED},
+		{PROTOCOL_VALIDATOR_CHANGES, 0x14, ERR_MALFORMED},
+		{PROTOCOL_VALIDATOR_CHANGES, 0x11, ERR_OK}, /* the treasury */
 	};
 	struct test_chain c;
 
@@ -403,8 +404,8 @@ static void stake_is_neither_made_nor_lost(void **state)
 		gov_params(&params);
 		params.value[PARAM_PROPOSAL_DEPOSIT] = 10 * TOKEN;
 		chain_init_open(&c, &params);
-		governance_set_protocol(c.n.g,
-					round % 2 ? PROTOCOL_VALIDATORS : 1);
+		governance_set_protocol(
+			c.n.g, round % 2 ? PROTOCOL_VALIDATOR_CHANGES : 1);
 		genesis = all_stake(&c);
 		for (int i = 0; i < 150; i++) {
 			const struct chain_state *s =

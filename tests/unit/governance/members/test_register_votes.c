@@ -2,6 +2,8 @@
  * before it is in force. */
 #include "tests/unit/support/members_fixture.h"
 
+#include "base/protocol.h"
+
 #include <string.h>
 
 static struct payload dated(uint64_t starts_in_ms, uint64_t ends_in_ms)

@@ -1,0 +1,96 @@
+/* Protocol versions, and the first version of each rule.
+ *
+ * Code compares the version in force with the name of the rule that it
+ * implements, never with a number. Several rules can share a version. The
+ * number of a released rule must not change, because old blocks are replayed
+ * with it. SPEC governance 11.1. */
+#ifndef BCAI_BASE_PROTOCOL_H
+#define BCAI_BASE_PROTOCOL_H
+
+#include <stdint.h>
+
+/* The highest version that this program supports. */
+#define PROTOCOL_VERSION 8u
+/* The version of a network whose genesis names none. */
+#define PROTOCOL_VERSION_FIRST 1u
+
+/* Returns PROTOCOL_VERSION. It is a function so that tests can link a program
+ * that claims a later version. */
+uint32_t protocol_version_supported(void);
+
+/* --- Version 2 --- */
+
+/* Functions of the network's own contracts that only the gateway may call need
+ * a constitutional proposal. SPEC main-chain 5. */
+#define PROTOCOL_OWN_CONTRACTS 2u
+
+/* --- Version 3 --- */
+
+/* Proposals change the validator set, in epochs. SPEC governance 16. */
+#define PROTOCOL_VALIDATOR_CHANGES 3u
+/* An upgrade takes effect with an epoch instead of at a fixed height. */
+#define PROTOCOL_EPOCH_UPGRADES 3u
+/* Validators sign their successors for the gateways. SPEC main-chain 9. */
+#define PROTOCOL_GATEWAY_ROTATION 3u
+/* A payment gets more gas, which counts towards its proposal's gas limit. */
+#define PROTOCOL_PAYMENT_GAS 3u
+/* The part of a deposit that credits no account is refunded. */
+#define PROTOCOL_DEPOSIT_REFUNDS 3u
+/* A withdrawal to the vault or the token contract is refused. */
+#define PROTOCOL_WITHDRAWAL_TARGETS 3u
+
+/* --- Version 4 --- */
+
+/* Validators may cancel any unsettled chain batch. SPEC main-chain 5. */
+#define PROTOCOL_CANCELLATION 4u
+/* A call may name the implementation that its target proxy must have. */
+#define PROTOCOL_PROXY_BINDING 4u
+/* Validators report gateway nonces and stake that were taken by a chain batch
+ * which this network did not decide. */
+#define PROTOCOL_FOREIGN_BATCHES 4u
+/* Constitutional proposals may call the vaults of other chains. */
+#define PROTOCOL_OTHER_VAULTS 4u
+/* A refund that was not executed is sent again. SPEC main-chain 7. */
+#define PROTOCOL_REFUND_RETRY 4u
+/* An idle network anchors too, so that the gateway does not take its silence
+ * for lost keys. */
+#define PROTOCOL_IDLE_ANCHORS 4u
+
+/* --- Version 5 --- */
+
+/* Ballots leave the state when voting ends. SPEC governance 17. */
+#define PROTOCOL_CLOSED_VOTES 5u
+
+/* --- Version 6 (doc/spec/members.md) --- */
+
+/* The membership register: registrars, invitations, guardians and appeals. */
+#define PROTOCOL_MEMBERS 6u
+/* Accounts have unique names in any script. */
+#define PROTOCOL_NAMES 6u
+/* One member, one vote (the parameter members.equal). */
+#define PROTOCOL_EQUAL_VOTES 6u
+/* A ballot may name its proposal's id. */
+#define PROTOCOL_BALLOT_IDS 6u
+/* A proposal may set the start and the end of voting. */
+#define PROTOCOL_VOTE_DATES 6u
+/* Descriptions may exceed LIMIT_SHORT_DESCRIPTION_BYTES. */
+#define PROTOCOL_LONG_DESCRIPTIONS 6u
+
+/* --- Version 7 --- */
+
+/* Validators vouch for the signatures in a batch, and a false vouch is
+ * evidence. SPEC consensus 18. */
+#define PROTOCOL_VOUCHING 7u
+
+/* --- Version 8 --- */
+
+/* A vote may name the ids of all its proposals by one hash. */
+#define PROTOCOL_IDS_HASH 8u
+/* Nodes store many ballots in one value (ADR 0021). This and the next rule
+ * change only local storage. They wait for the version because older programs
+ * cannot read the result. */
+#define PROTOCOL_BALLOT_RUNS 8u
+/* Nodes write small payloads into the sign log (ADR 0022). */
+#define PROTOCOL_SIGN_LOG_PAYLOADS 8u
+
+#endif
