@@ -48,16 +48,16 @@ TESTS += test_codec_members
 test_codec_members_SOURCES = tests/unit/proto/test_codec_members.c $(CODEC_FIXTURE)
 test_codec_members_CFLAGS = $(test_codec_tx_CFLAGS)
 test_codec_members_LDADD = $(test_codec_tx_LDADD)
-tests/unit/test_codec_members-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/test_codec_members-test_codec_members.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/support/test_codec_members-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/proto/test_codec_members-test_codec_members.$(OBJEXT): proto/tx.pb-c.h
 test_codec_validators_SOURCES = tests/unit/proto/test_codec_validators.c \
 	$(CODEC_FIXTURE)
 test_codec_validators_CFLAGS = $(test_codec_tx_CFLAGS)
 test_codec_validators_LDADD = $(test_codec_tx_LDADD)
-tests/unit/test_codec_validators-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/test_codec_validators-test_codec_validators.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/test_codec_tx-test_codec_tx.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/test_codec_tx-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/test_codec_payloads-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/test_codec_payloads-test_codec_payloads.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/support/test_codec_validators-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/proto/test_codec_validators-test_codec_validators.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/proto/test_codec_tx-test_codec_tx.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/support/test_codec_tx-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/support/test_codec_payloads-codec_fixture.$(OBJEXT): proto/tx.pb-c.h
+tests/unit/proto/test_codec_payloads-test_codec_payloads.$(OBJEXT): proto/tx.pb-c.h
 endif

@@ -3,6 +3,7 @@
 #define BCAI_PROTO_CODEC_ACTION_H
 
 #include "base/arena.h"
+#include "governance/payload.h"
 #include "governance/proposals/actions.h"
 #include "proto/tx.pb-c.h"
 

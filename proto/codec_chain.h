@@ -4,6 +4,7 @@
 #define BCAI_PROTO_CODEC_CHAIN_H
 
 #include "base/error.h"
+#include "governance/payload.h"
 #include "governance/types.h"
 #include "proto/tx.pb-c.h"
 

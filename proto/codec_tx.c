@@ -345,13 +345,37 @@ static enum err take_council_act(struct payload_council_act *out,
 					pb->n_revert);
 }
 
+/* Fails to compile unless tx.proto and PAYLOAD_KINDS have the same kinds with
+ * the same numbers. */
+#pragma GCC diagnostic push
+#pragma GCC diagnostic error "-Wswitch"
+static enum payload_kind kind_of(const Bcai__Tx__TxBody *pb)
+{
+	switch (pb->payload_case) {
+#define KIND_CASE(symbol, number, name, since, automatic)                      \
+	case BCAI__TX__TX_BODY__PAYLOAD_##symbol: {                            \
+		_Static_assert(BCAI__TX__TX_BODY__PAYLOAD_##symbol ==          \
+				       (number),                               \
+			       "tx.proto has another number for " name);       \
+		return PAYLOAD_##symbol;                                       \
+	}
+		PAYLOAD_KINDS(KIND_CASE)
+#undef KIND_CASE
+	case BCAI__TX__TX_BODY__PAYLOAD__NOT_SET:
+	case _BCAI__TX__TX_BODY__PAYLOAD__CASE_IS_INT_SIZE:
+		break;
+	}
+	return 0;
+}
+#pragma GCC diagnostic pop
+
 static enum err take_payload(struct payload *out, struct budget *b,
 			     const Bcai__Tx__TxBody *pb)
 {
 	const ProtobufCMessage *part = NULL;
 	enum err err = ERR_OK;
 
-	out->kind = (enum payload_kind)pb->payload_case;
+	out->kind = kind_of(pb);
 	switch (pb->payload_case) {
 	case BCAI__TX__TX_BODY__PAYLOAD_SUBMIT:
 		part = &pb->submit->base;

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/error.h"
+#include "governance/payload.h"
 #include "governance/types.h"
 #include "proto/tx.pb-c.h"
 

@@ -19,6 +19,7 @@
 #include "crypto/hash.h"
 #include "crypto/sign.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -8,6 +8,7 @@
 #define BCAI_CHAIN_DESCRIBE_H
 
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 
 #include <jansson.h>
 

@@ -9,6 +9,7 @@
 
 #include "base/error.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 
 #include <cyaml/cyaml.h>
 #include <stdio.h>

@@ -7,6 +7,7 @@ libgovernance_a_SOURCES = \
 	src/governance/names.c \
 	src/governance/params.c src/governance/params.h \
 	src/governance/params_later.h \
+	src/governance/payload.c src/governance/payload.h \
 	src/governance/prose.c src/governance/prose.h \
 	src/governance/settings.c src/governance/settings.h \
 	src/governance/types.h \

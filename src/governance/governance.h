@@ -22,6 +22,7 @@
 
 #include "governance/accounts/largest.h"
 #include "governance/detectors/detect.h"
+#include "governance/payload.h"
 #include "governance/query/index.h"
 #include "governance/records/records.h"
 #include "governance/settings.h"

@@ -1,6 +1,5 @@
 #include "governance/types.h"
 
-#include "base/protocol.h"
 #include "governance/members/members.h"
 #include "governance/proposals/actions.h"
 
@@ -156,63 +155,4 @@ const char *register_state_name(uint32_t state)
 {
 	return name_of(register_state_names, COUNT(register_state_names),
 		       state);
-}
-
-static uint32_t act_since(const struct payload_council_act *a)
-{
-	uint32_t actions = actions_since(&a->actions);
-	uint32_t revert = actions_since(&a->revert);
-
-	return actions > revert ? actions : revert;
-}
-
-bool payload_is_long(const struct payload *p)
-{
-	if (p->kind == PAYLOAD_SUBMIT)
-		return p->submit.description.size >
-		       LIMIT_SHORT_DESCRIPTION_BYTES;
-	return p->kind == PAYLOAD_AMEND &&
-	       p->amend.description.size > LIMIT_SHORT_DESCRIPTION_BYTES;
-}
-
-static bool has_dates(const struct payload *p)
-{
-	if (p->kind == PAYLOAD_SUBMIT)
-		return p->submit.starts_ms > 0 || p->submit.ends_ms > 0;
-	return p->kind == PAYLOAD_AMEND &&
-	       (p->amend.starts_ms > 0 || p->amend.ends_ms > 0);
-}
-
-static bool has_ballot_id(const struct payload *p)
-{
-	if (p->kind != PAYLOAD_VOTE || p->vote.count > LIMIT_TX_BALLOTS)
-		return false;
-	for (uint32_t i = 0; i < p->vote.count; i++)
-		if (p->vote.ballots[i].has_id)
-			return true;
-	return false;
-}
-
-uint32_t payload_since(const struct payload *p)
-{
-	if (p->kind == PAYLOAD_VOTE && p->vote.has_ids_hash)
-		return PROTOCOL_IDS_HASH;
-	if (p->kind >= PAYLOAD_SET_NAME || payload_is_long(p) || has_dates(p) ||
-	    has_ballot_id(p))
-		return PROTOCOL_MEMBERS;
-	if (p->kind == PAYLOAD_SUBMIT)
-		return actions_since(&p->submit.actions);
-	if (p->kind == PAYLOAD_AMEND)
-		return actions_since(&p->amend.actions);
-	if (p->kind == PAYLOAD_COUNCIL_ACT)
-		return act_since(&p->council_act);
-	if (p->kind == PAYLOAD_CHAIN_REPORT &&
-	    (p->chain_report.kind == SEEN_TAKEN ||
-	     (p->chain_report.kind == SEEN_BATCH &&
-	      p->chain_report.amount > 0)))
-		return PROTOCOL_FOREIGN_BATCHES;
-	if (p->kind >= PAYLOAD_DECLARE || (p->kind == PAYLOAD_CHAIN_SIGN &&
-					   p->chain_sign.kind == CHAIN_ROTATE))
-		return PROTOCOL_VALIDATOR_CHANGES;
-	return PROTOCOL_VERSION_FIRST;
 }

@@ -7,6 +7,7 @@
 
 #include "crypto/hash.h"
 #include "crypto/sign.h"
+#include "governance/payload.h"
 #include "governance/types.h"
 
 /* Decoded; every pointer is borrowed from the bytes or the arena decoded

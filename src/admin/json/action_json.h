@@ -3,6 +3,7 @@
 #define BCAI_ADMIN_ACTION_JSON_H
 
 #include "admin/json/json.h"
+#include "governance/payload.h"
 #include "governance/proposals/actions.h"
 
 /* {"kind":"parameter","key":…,"value":…,"words":"set … to …"} */

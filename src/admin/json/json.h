@@ -9,6 +9,7 @@
 #include "base/error.h"
 #include "crypto/hash.h"
 #include "crypto/sign.h"
+#include "governance/payload.h"
 #include "governance/types.h"
 
 #include <jansson.h>

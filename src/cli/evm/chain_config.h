@@ -7,6 +7,7 @@
 
 #include "config/config.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 
 #include <stdio.h>
 

@@ -12,6 +12,7 @@
 #include "cli/evm/chain_client.h"
 #include "crypto/sign.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 
 #define DEPLOY_SUPPLY_TOKENS 1000000000u
 #define DEPLOY_EPOCH	     1u

@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "chain/contracts.h"
 #include "cli/evm/chain_client.h"
+#include "governance/payload.h"
 
 struct gateway {
 	struct cli *cli;

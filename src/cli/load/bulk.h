@@ -5,6 +5,7 @@
 
 #include "cli/testnet/network.h"
 
+#include "governance/payload.h"
 #include "governance/types.h"
 
 /* A key that belongs to a text: the same text, the same key. For test

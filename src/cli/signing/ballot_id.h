@@ -8,6 +8,7 @@
 
 #include "cli/core/cli.h"
 
+#include "governance/payload.h"
 #include "governance/types.h"
 
 /* Show each ballot's proposal and give the ballot its id, which must be that of

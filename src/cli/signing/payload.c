@@ -470,22 +470,17 @@ static void put_chain(json_t *o, const struct payload *p)
 	json_t *contracts;
 
 	if (p->kind == PAYLOAD_LINK) {
-		json_put(o, "kind", json_string("link"));
 		json_put(o, "address", json_address(&p->link.address));
 	} else if (p->kind == PAYLOAD_CHAIN_WORD) {
-		json_put(o, "kind", json_string("chain word"));
 		json_put(o, "chain", json_u64(p->chain_word.chain));
 		contracts = json_contracts(&p->chain_word.contracts);
 		json_object_update(o, contracts);
 		json_decref(contracts);
 	} else if (p->kind == PAYLOAD_CHAIN_SIGN) {
-		json_put(o, "kind", json_string("chain sign"));
 		put_sign(o, &p->chain_sign);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
-		json_put(o, "kind", json_string("chain report"));
 		put_report(o, &p->chain_report);
 	} else {
-		json_put(o, "kind", json_string("withdraw"));
 		json_put(o, "to", json_address(&p->withdraw.to));
 		json_put(o, "amount", json_u64(p->withdraw.amount));
 	}
@@ -524,27 +519,19 @@ static void put_register_act(json_t *o, const struct payload_register_act *a)
 static void put_members(json_t *o, const struct payload *p)
 {
 	if (p->kind == PAYLOAD_SET_NAME) {
-		json_put(o, "kind", json_string("members name"));
 		json_put(o, "new_name", bytes_text(p->set_name.name));
 	} else if (p->kind == PAYLOAD_ACCEPT) {
-		json_put(o, "kind", json_string("members accept"));
 		json_put(o, "new_key", json_key(&p->accept.key));
 		json_put(o, "new_name", bytes_text(p->accept.name));
 	} else if (p->kind == PAYLOAD_GUARDIANS) {
-		json_put(o, "kind", json_string("members guardians"));
 		json_put(o, "guardians", keys_value(p->guardians.keys));
 		json_put(o, "threshold", json_count(p->guardians.threshold));
 	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
-		json_put(o, "kind", json_string("register act"));
 		put_register_act(o, &p->register_act);
 	} else if (p->kind == PAYLOAD_REGISTER_APPROVE) {
-		json_put(o, "kind", json_string("members approve"));
 		json_put(o, "act", json_count(p->register_approve.act));
 	} else if (p->kind == PAYLOAD_REGISTER_OBJECT) {
-		json_put(o, "kind", json_string("members object"));
 		json_put(o, "act", json_count(p->register_object.act));
-	} else {
-		json_put(o, "kind", json_string("members leave"));
 	}
 }
 
@@ -552,10 +539,10 @@ void payload_put(json_t *o, const struct payload *p)
 {
 	const char *type;
 
+	json_put(o, "kind", json_string(payload_kind_name(p->kind)));
 	switch (p->kind) {
 	case PAYLOAD_SUBMIT:
 		type = proposal_type_name(p->submit.type);
-		json_put(o, "kind", json_string("proposal submit"));
 		json_put(o, "type",
 			 type ? json_string(type) : json_count(p->submit.type));
 		json_put(o, "draft", json_boolean(p->submit.draft));
@@ -566,11 +553,9 @@ void payload_put(json_t *o, const struct payload *p)
 		put_date(o, "ends_ms", p->submit.ends_ms);
 		break;
 	case PAYLOAD_PUBLISH:
-		json_put(o, "kind", json_string("proposal publish"));
 		json_put(o, "proposal", json_count(p->publish.proposal));
 		break;
 	case PAYLOAD_AMEND:
-		json_put(o, "kind", json_string("proposal amend"));
 		json_put(o, "proposal", json_count(p->amend.proposal));
 		json_put(o, "title", bytes_text(p->amend.title));
 		json_put(o, "description", bytes_text(p->amend.description));
@@ -579,42 +564,34 @@ void payload_put(json_t *o, const struct payload *p)
 		put_date(o, "ends_ms", p->amend.ends_ms);
 		break;
 	case PAYLOAD_CANCEL:
-		json_put(o, "kind", json_string("proposal cancel"));
 		json_put(o, "proposal", json_count(p->cancel.proposal));
 		json_put(o, "reason", bytes_text(p->cancel.reason));
 		break;
 	case PAYLOAD_VOTE:
-		json_put(o, "kind", json_string("vote"));
 		json_put(o, "ballots", ballots_value(&p->vote));
 		if (p->vote.has_ids_hash)
 			json_put(o, "ids_hash", json_hash(&p->vote.ids_hash));
 		break;
 	case PAYLOAD_DELEGATE:
-		json_put(o, "kind", json_string("delegate set"));
 		put_delegate(o, &p->delegate);
 		break;
 	case PAYLOAD_UNDELEGATE:
-		json_put(o, "kind", json_string("delegate clear"));
 		json_put(o, "serials", serials_value(&p->undelegate));
 		break;
 	case PAYLOAD_TRANSFER:
-		json_put(o, "kind", json_string("transfer"));
 		json_put(o, "to", json_key(&p->transfer.to));
 		json_put(o, "amount", json_u64(p->transfer.amount));
 		break;
 	case PAYLOAD_VETO:
-		json_put(o, "kind", json_string("proposal veto"));
 		json_put(o, "proposal", json_count(p->veto.proposal));
 		json_put(o, "reason", bytes_text(p->veto.reason));
 		break;
 	case PAYLOAD_COUNCIL_ACT:
-		json_put(o, "kind", json_string("council act"));
 		json_put(o, "title", bytes_text(p->council_act.title));
 		json_put(o, "actions", actions_value(&p->council_act.actions));
 		json_put(o, "revert", actions_value(&p->council_act.revert));
 		break;
 	case PAYLOAD_COUNCIL_APPROVE:
-		json_put(o, "kind", json_string("council approve"));
 		json_put(o, "act", json_count(p->council_approve.act));
 		break;
 	case PAYLOAD_LINK:
@@ -625,22 +602,17 @@ void payload_put(json_t *o, const struct payload *p)
 		put_chain(o, p);
 		break;
 	case PAYLOAD_DECLARE:
-		json_put(o, "kind", json_string("declare"));
 		json_put(o, "host", bytes_text(p->declare.host));
 		json_put(o, "port", json_count(p->declare.port));
 		json_put(o, "protocol", json_count(p->declare.protocol));
 		put_owner(o, &p->declare.owner);
 		break;
-	case PAYLOAD_LEAVE:
-		json_put(o, "kind", json_string("leave"));
-		break;
 	case PAYLOAD_REPLACE:
-		json_put(o, "kind", json_string("replace"));
 		json_put(o, "old", json_key(&p->replace.old));
 		put_owner(o, &p->replace.owner);
 		break;
+	case PAYLOAD_LEAVE:
 	case PAYLOAD_EVIDENCE:
-		json_put(o, "kind", json_string("evidence"));
 		break;
 	case PAYLOAD_SET_NAME:
 	case PAYLOAD_ACCEPT:

@@ -7,6 +7,7 @@
 #define BCAI_CLI_PAYLOAD_H
 
 #include "admin/json/json.h"
+#include "governance/payload.h"
 #include "governance/types.h"
 
 #include <stdio.h>

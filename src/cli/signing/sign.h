@@ -7,6 +7,7 @@
 #include "crypto/evm.h"
 #include "crypto/hash.h"
 #include "crypto/sign.h"
+#include "governance/payload.h"
 #include "governance/types.h"
 
 /* Open cli->keys/NAME.key, asking for the passphrase when there is one. The

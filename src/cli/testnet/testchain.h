@@ -8,6 +8,7 @@
 #include "base/files.h"
 #include "crypto/evm.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 
 #include <jansson.h>
 #include <sys/types.h>

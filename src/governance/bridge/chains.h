@@ -3,6 +3,7 @@
 #define BCAI_GOVERNANCE_CHAINS_H
 
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 #include "governance/proposals/deadlines.h"
 
 struct entry;

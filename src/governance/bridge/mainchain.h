@@ -10,6 +10,7 @@
 
 #include "base/limits.h"
 #include "governance/governance.h"
+#include "governance/payload.h"
 
 /* ---- Shapes that the contracts share; more of them in types.h ---- */
 

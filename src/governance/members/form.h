@@ -4,6 +4,7 @@
 #define BCAI_GOVERNANCE_MEMBERS_FORM_H
 
 #include "base/error.h"
+#include "governance/payload.h"
 #include "governance/types.h"
 
 /* Of a payload from set_name to resign. */

@@ -8,6 +8,7 @@
 
 #include "governance/governance.h"
 #include "governance/members/name.h"
+#include "governance/payload.h"
 
 /* One member, one vote: every stake and weight is a number of members. */
 bool governance_counts_heads(const struct governance *g);

@@ -6,6 +6,7 @@
 
 #include "governance/members/form.h"
 #include "governance/members/members.h"
+#include "governance/payload.h"
 #include "governance/proposals/deadlines.h"
 
 struct register_entry {

@@ -325,16 +325,41 @@ static bool names_implementation(const struct action *a)
 	       !evm_address_is_zero(&a->call.implementation);
 }
 
+/* No default, so that the compiler asks for the version of a new kind. */
+static uint32_t kind_since(enum action_kind kind)
+{
+	switch (kind) {
+	case ACTION_TEXT:
+	case ACTION_PARAMETER:
+	case ACTION_REPUTATION:
+	case ACTION_VALIDATORS:
+	case ACTION_COUNCIL:
+	case ACTION_UPGRADE:
+	case ACTION_TRANSFER:
+	case ACTION_CALL:
+	case ACTION_OVERRIDE:
+		break;
+	case ACTION_REGISTRARS:
+	case ACTION_APPEAL:
+		return PROTOCOL_MEMBERS;
+	}
+	return PROTOCOL_VERSION_FIRST;
+}
+
 uint32_t actions_since(const struct action_list *actions)
 {
-	for (uint32_t i = 0; i < actions->count; i++)
-		if (actions->list[i].kind == ACTION_REGISTRARS ||
-		    actions->list[i].kind == ACTION_APPEAL)
-			return PROTOCOL_MEMBERS;
-	for (uint32_t i = 0; i < actions->count; i++)
-		if (names_implementation(&actions->list[i]))
-			return PROTOCOL_PROXY_BINDING;
-	return PROTOCOL_VERSION_FIRST;
+	uint32_t since = PROTOCOL_VERSION_FIRST;
+
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+		uint32_t needed = names_implementation(a)
+					  ? PROTOCOL_PROXY_BINDING
+					  : kind_since(a->kind);
+
+		if (needed > since)
+			since = needed;
+	}
+	return since;
 }
 
 enum err actions_admit(const struct action_list *actions, struct err_text *text)
@@ -370,12 +395,12 @@ enum err actions_check(const struct action_list *actions,
 				       "that needs version %u of the protocol, "
 				       "and the network has version %u",
 				       i + 1, PROTOCOL_PROXY_BINDING, protocol);
-		if (a->kind >= ACTION_REGISTRARS && protocol < PROTOCOL_MEMBERS)
+		if (protocol < kind_since(a->kind))
 			return err_set(text, ERR_MALFORMED,
 				       "action %u (%s) needs version %u of the "
 				       "protocol; the network has version %u",
 				       i + 1, action_kind_name(a->kind),
-				       PROTOCOL_MEMBERS, protocol);
+				       kind_since(a->kind), protocol);
 		if (a->kind == ACTION_APPEAL && actions->count > 1)
 			return err_set(
 				text, ERR_ACTION_NOT_ALLOWED,

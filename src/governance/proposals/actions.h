@@ -9,6 +9,7 @@
 #include "base/u256.h"
 #include "crypto/evm.h"
 #include "governance/params.h"
+#include "governance/payload.h"
 
 /* The field numbers of Action.kind. */
 enum action_kind {

@@ -4,6 +4,7 @@
 #ifndef BCAI_GOVERNANCE_OUTLOOK_H
 #define BCAI_GOVERNANCE_OUTLOOK_H
 
+#include "governance/payload.h"
 #include "governance/settings.h"
 #include "governance/types.h"
 #include "governance/validators/validators.h"

@@ -8,6 +8,7 @@
 #define BCAI_NODE_BRIDGE_BRIDGE_H
 
 #include "admin/admin.h"
+#include "governance/payload.h"
 #include "monitor/readings.h"
 #include "node/mempool/txpool.h"
 

@@ -5,6 +5,7 @@
 #define BCAI_NODE_BRIDGE_EFFECTS_H
 
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 
 #include <jansson.h>
 

@@ -11,6 +11,7 @@
 #include "chain/follower.h"
 #include "chain/rpc.h"
 #include "chain/sender.h"
+#include "governance/payload.h"
 #include "node/bridge/bridge.h"
 #include "node/bridge/shared_reads.h"
 #include "node/mempool/own_txs.h"

@@ -99,53 +99,23 @@ static struct subject subject_of(const struct payload *p)
 	struct evidence e;
 	struct reader r;
 
-	switch (p->kind) {
-	case PAYLOAD_LINK:
-	case PAYLOAD_DECLARE:
-		return s;
-	case PAYLOAD_EVIDENCE:
+	assert(payload_kind_is_automatic(p->kind));
+	if (p->kind == PAYLOAD_EVIDENCE) {
 		reader_init(&r, p->evidence.raw.data, p->evidence.raw.size);
 		evidence_read(&r, &e);
 		s.part = e.epoch;
 		s.number = e.signer;
-		return s;
-	case PAYLOAD_CHAIN_WORD:
+	} else if (p->kind == PAYLOAD_CHAIN_WORD) {
 		s.chain = p->chain_word.chain;
-		return s;
-	case PAYLOAD_CHAIN_SIGN:
+	} else if (p->kind == PAYLOAD_CHAIN_SIGN) {
 		s.chain = p->chain_sign.chain;
 		s.part = p->chain_sign.kind;
 		s.number = p->chain_sign.number;
-		return s;
-	case PAYLOAD_CHAIN_REPORT:
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
 		s.chain = p->chain_report.chain;
 		s.part = p->chain_report.kind;
 		s.number = p->chain_report.number;
-		return s;
-	case PAYLOAD_SUBMIT:
-	case PAYLOAD_PUBLISH:
-	case PAYLOAD_AMEND:
-	case PAYLOAD_CANCEL:
-	case PAYLOAD_VOTE:
-	case PAYLOAD_DELEGATE:
-	case PAYLOAD_UNDELEGATE:
-	case PAYLOAD_TRANSFER:
-	case PAYLOAD_VETO:
-	case PAYLOAD_COUNCIL_ACT:
-	case PAYLOAD_COUNCIL_APPROVE:
-	case PAYLOAD_WITHDRAW:
-	case PAYLOAD_LEAVE:
-	case PAYLOAD_REPLACE:
-	case PAYLOAD_SET_NAME:
-	case PAYLOAD_ACCEPT:
-	case PAYLOAD_GUARDIANS:
-	case PAYLOAD_REGISTER_ACT:
-	case PAYLOAD_REGISTER_APPROVE:
-	case PAYLOAD_REGISTER_OBJECT:
-	case PAYLOAD_RESIGN:
-		break;
 	}
-	assert(!"a payload that people sign");
 	return s;
 }
 

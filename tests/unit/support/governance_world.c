@@ -328,7 +328,7 @@ static void random_payload(struct random_tx *tx, struct chance *c,
 	} else if (p->kind >= PAYLOAD_LINK && p->kind <= PAYLOAD_WITHDRAW) {
 		random_chain(tx, c, g);
 	} else if (p->kind == NO_PAYLOAD) {
-		p->kind = PAYLOAD_LAST + 1;
+		p->kind = (enum payload_kind)1000;
 	} else if (!is_refused(p->kind)) {
 		random_vote(tx, c, g);
 	}

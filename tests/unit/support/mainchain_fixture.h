@@ -6,6 +6,7 @@
 #include "tests/unit/support/governance_fixture.h"
 
 #include "governance/bridge/mainchain.h"
+#include "governance/payload.h"
 
 #define CHAIN_MAIN  31337u
 #define CHAIN_OTHER 4242u

@@ -9,6 +9,7 @@
 #define BCAI_TESTS_MEMBERS_FIXTURE_H
 
 #include "governance/members/members.h"
+#include "governance/payload.h"
 #include "tests/unit/support/ledger_fixture.h"
 
 #include <setjmp.h>

@@ -1,0 +1,102 @@
+#include "governance/payload.h"
+
+#include "governance/proposals/actions.h"
+
+struct kind {
+	const char *name;
+	uint32_t since;
+	bool automatic;
+};
+
+static const struct kind *kind_of(enum payload_kind kind)
+{
+	static const struct kind KINDS[] = {
+#define KIND_ROW(symbol, number, name, since, automatic)                       \
+	[number] = {name, since, automatic},
+		PAYLOAD_KINDS(KIND_ROW)
+#undef KIND_ROW
+	};
+	static const struct kind UNKNOWN = {NULL, UINT32_MAX, false};
+
+	return (size_t)kind < sizeof(KINDS) / sizeof(*KINDS) && KINDS[kind].name
+		       ? &KINDS[kind]
+		       : &UNKNOWN;
+}
+
+const char *payload_kind_name(enum payload_kind kind)
+{
+	return kind_of(kind)->name;
+}
+
+bool payload_kind_is_automatic(enum payload_kind kind)
+{
+	return kind_of(kind)->automatic;
+}
+
+bool payload_is_long(const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SUBMIT)
+		return p->submit.description.size >
+		       LIMIT_SHORT_DESCRIPTION_BYTES;
+	return p->kind == PAYLOAD_AMEND &&
+	       p->amend.description.size > LIMIT_SHORT_DESCRIPTION_BYTES;
+}
+
+static bool has_dates(const struct payload *p)
+{
+	if (p->kind == PAYLOAD_SUBMIT)
+		return p->submit.starts_ms > 0 || p->submit.ends_ms > 0;
+	return p->kind == PAYLOAD_AMEND &&
+	       (p->amend.starts_ms > 0 || p->amend.ends_ms > 0);
+}
+
+static bool has_ballot_id(const struct payload *p)
+{
+	if (p->kind != PAYLOAD_VOTE || p->vote.count > LIMIT_TX_BALLOTS)
+		return false;
+	for (uint32_t i = 0; i < p->vote.count; i++)
+		if (p->vote.ballots[i].has_id)
+			return true;
+	return false;
+}
+
+static bool reports_foreign_batch(const struct payload *p)
+{
+	return p->kind == PAYLOAD_CHAIN_REPORT &&
+	       (p->chain_report.kind == SEEN_TAKEN ||
+		(p->chain_report.kind == SEEN_BATCH &&
+		 p->chain_report.amount > 0));
+}
+
+static void require(uint32_t *since, uint32_t version)
+{
+	if (version > *since)
+		*since = version;
+}
+
+uint32_t payload_since(const struct payload *p)
+{
+	uint32_t since = kind_of(p->kind)->since;
+
+	if (p->kind == PAYLOAD_SUBMIT)
+		require(&since, actions_since(&p->submit.actions));
+	if (p->kind == PAYLOAD_AMEND)
+		require(&since, actions_since(&p->amend.actions));
+	if (p->kind == PAYLOAD_COUNCIL_ACT) {
+		require(&since, actions_since(&p->council_act.actions));
+		require(&since, actions_since(&p->council_act.revert));
+	}
+	if (p->kind == PAYLOAD_CHAIN_SIGN && p->chain_sign.kind == CHAIN_ROTATE)
+		require(&since, PROTOCOL_GATEWAY_ROTATION);
+	if (reports_foreign_batch(p))
+		require(&since, PROTOCOL_FOREIGN_BATCHES);
+	if (payload_is_long(p))
+		require(&since, PROTOCOL_LONG_DESCRIPTIONS);
+	if (has_dates(p))
+		require(&since, PROTOCOL_VOTE_DATES);
+	if (has_ballot_id(p))
+		require(&since, PROTOCOL_BALLOT_IDS);
+	if (p->kind == PAYLOAD_VOTE && p->vote.has_ids_hash)
+		require(&since, PROTOCOL_IDS_HASH);
+	return since;
+}

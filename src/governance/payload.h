@@ -1,0 +1,310 @@
+/* Transaction kinds and their payloads. SPEC transactions 3. */
+#ifndef BCAI_GOVERNANCE_PAYLOAD_H
+#define BCAI_GOVERNANCE_PAYLOAD_H
+
+#include "base/protocol.h"
+#include "governance/types.h"
+
+/* X(symbol, number, name, first version, automatic)
+ *
+ * number         the field of TxBody.payload in proto/tx.proto
+ * name           "kind" in JSON output
+ * first version  a block of an earlier protocol version must not contain it
+ * automatic      a node creates and signs it by itself, see own_txs.h */
+#define PAYLOAD_KINDS(X)                                                       \
+	X(SUBMIT, 10, "proposal submit", PROTOCOL_VERSION_FIRST, false)        \
+	X(PUBLISH, 11, "proposal publish", PROTOCOL_VERSION_FIRST, false)      \
+	X(AMEND, 12, "proposal amend", PROTOCOL_VERSION_FIRST, false)          \
+	X(CANCEL, 13, "proposal cancel", PROTOCOL_VERSION_FIRST, false)        \
+	X(VOTE, 14, "vote", PROTOCOL_VERSION_FIRST, false)                     \
+	X(DELEGATE, 15, "delegate set", PROTOCOL_VERSION_FIRST, false)         \
+	X(UNDELEGATE, 16, "delegate clear", PROTOCOL_VERSION_FIRST, false)     \
+	X(TRANSFER, 17, "transfer", PROTOCOL_VERSION_FIRST, false)             \
+	X(VETO, 18, "proposal veto", PROTOCOL_VERSION_FIRST, false)            \
+	X(COUNCIL_ACT, 19, "council act", PROTOCOL_VERSION_FIRST, false)       \
+	X(COUNCIL_APPROVE, 20, "council approve", PROTOCOL_VERSION_FIRST,      \
+	  false)                                                               \
+	X(LINK, 21, "link", PROTOCOL_VERSION_FIRST, true)                      \
+	X(CHAIN_WORD, 22, "chain word", PROTOCOL_VERSION_FIRST, true)          \
+	X(CHAIN_SIGN, 23, "chain sign", PROTOCOL_VERSION_FIRST, true)          \
+	X(CHAIN_REPORT, 24, "chain report", PROTOCOL_VERSION_FIRST, true)      \
+	X(WITHDRAW, 25, "withdraw", PROTOCOL_VERSION_FIRST, false)             \
+	X(DECLARE, 26, "declare", PROTOCOL_VALIDATOR_CHANGES, true)            \
+	X(LEAVE, 27, "leave", PROTOCOL_VALIDATOR_CHANGES, false)               \
+	X(REPLACE, 28, "replace", PROTOCOL_VALIDATOR_CHANGES, false)           \
+	X(EVIDENCE, 29, "evidence", PROTOCOL_VALIDATOR_CHANGES, true)          \
+	X(SET_NAME, 30, "members name", PROTOCOL_NAMES, false)                 \
+	X(ACCEPT, 31, "members accept", PROTOCOL_MEMBERS, false)               \
+	X(GUARDIANS, 32, "members guardians", PROTOCOL_MEMBERS, false)         \
+	X(REGISTER_ACT, 33, "register act", PROTOCOL_MEMBERS, false)           \
+	X(REGISTER_APPROVE, 34, "members approve", PROTOCOL_MEMBERS, false)    \
+	X(REGISTER_OBJECT, 35, "members object", PROTOCOL_MEMBERS, false)      \
+	X(RESIGN, 36, "members leave", PROTOCOL_MEMBERS, false)
+
+enum payload_kind {
+#define PAYLOAD_ENUM(symbol, number, name, since, automatic)                   \
+	PAYLOAD_##symbol = (number),
+	PAYLOAD_KINDS(PAYLOAD_ENUM)
+#undef PAYLOAD_ENUM
+};
+
+/* NULL for a number that is not in the table. */
+const char *payload_kind_name(enum payload_kind kind);
+bool payload_kind_is_automatic(enum payload_kind kind);
+
+struct action; /* actions.h */
+struct action_list {
+	const struct action *list; /* Borrowed. */
+	uint32_t count;
+};
+
+struct payload_submit {
+	uint32_t type; /* enum proposal_type, unchecked */
+	bool draft;
+	struct bytes title;
+	struct bytes description;
+	struct action_list actions;
+	uint64_t starts_ms, ends_ms; /* of voting; 0: as the type has it */
+};
+
+struct payload_publish {
+	uint32_t proposal;
+};
+
+struct payload_amend { /* replaces texts, actions and dates */
+	uint32_t proposal;
+	struct bytes title;
+	struct bytes description;
+	struct action_list actions;
+	uint64_t starts_ms, ends_ms; /* of voting; 0: as the type has it */
+};
+
+struct payload_cancel {
+	uint32_t proposal;
+	struct bytes reason;
+};
+
+struct ballot {
+	uint32_t proposal;
+	uint32_t choice; /* enum choice, unchecked */
+	struct bytes reason;
+	bool has_id;
+	struct hash id; /* of the proposal that the voter read */
+};
+
+struct payload_vote {
+	const struct ballot *ballots; /* Borrowed. */
+	uint32_t count;
+	bool has_ids_hash;    /* then no ballot has an id */
+	struct hash ids_hash; /* proposal_ids_hash of what the voter read */
+};
+
+struct payload_delegate {
+	uint32_t kind;		  /* enum delegation_kind, unchecked */
+	bool has_target;	  /* false: opts out of the full one */
+	struct public_key target; /* zeros without one */
+	uint32_t types;		  /* of a conditional one: bit type - 1 */
+	uint64_t amount;	  /* of a limited one, micro-tokens */
+	uint64_t expires_ms;	  /* block time; 0: never */
+};
+
+struct payload_undelegate {
+	const uint32_t *serials; /* Borrowed; ascending. */
+	uint32_t count;		 /* 0: all of the account's */
+};
+
+struct payload_transfer {
+	struct public_key to;
+	uint64_t amount; /* micro-tokens */
+};
+
+struct payload_veto {
+	uint32_t proposal;
+	struct bytes reason; /* never empty */
+};
+
+struct payload_council_act { /* approved by who proposes it */
+	struct bytes title;
+	struct action_list actions; /* at least one */
+	struct action_list revert;  /* what takes them back; at least one */
+};
+
+struct payload_council_approve {
+	uint32_t act;
+};
+
+/* What the payloads about EVM chains name: doc/spec/main-chain.md, 4. */
+
+struct chain_contracts {
+	struct evm_address gateway;
+	struct evm_address treasury;
+	struct evm_address vault;
+	struct evm_address parameters;
+	struct evm_address token;
+};
+
+enum chain_kind { /* what is signed */
+		  CHAIN_BATCH = 1,
+		  CHAIN_CANCEL = 2,
+		  CHAIN_ANCHOR = 3,
+		  CHAIN_ROTATE = 4, /* to the members of the next epoch */
+};
+
+enum chain_seen { /* what is reported */
+		  SEEN_BATCH = 1,
+		  SEEN_ANCHOR = 2,
+		  SEEN_DEPOSIT = 3,
+		  SEEN_TAKEN = 4, /* a nonce that the state has not given out */
+};
+
+enum chain_outcome {
+	CHAIN_PENDING = 0,
+	CHAIN_EXECUTED = 1,
+	CHAIN_FAILED = 2,
+	CHAIN_CANCELLED = 3,
+	CHAIN_SKIPPED = 4, /* an anchor that a later one replaced */
+};
+
+#define CHAIN_REASON_BYTES 256
+
+struct payload_link {
+	struct evm_address address;
+	struct evm_signature signature; /* of the text that says so */
+};
+
+struct payload_chain_word {
+	uint64_t chain;
+	struct chain_contracts contracts;
+};
+
+struct payload_chain_sign {
+	uint64_t chain;
+	uint32_t kind;	 /* enum chain_kind, unchecked */
+	uint64_t number; /* nonce, height of an anchor, epoch of a gateway */
+	struct hash digest;
+	struct evm_signature signature;
+};
+
+struct payload_chain_report {
+	uint64_t chain;
+	uint32_t kind;	  /* enum chain_seen, unchecked */
+	uint64_t number;  /* nonce, height or sequence */
+	uint32_t outcome; /* of a batch: enum chain_outcome, unchecked */
+	uint64_t block;
+	struct hash tx;
+	struct evm_address address; /* who relayed, or from whom it came */
+	uint64_t amount;	    /* of a deposit, in micro-tokens */
+	struct public_key account;  /* of a deposit; zeros: nobody's */
+	struct u256 fee;	    /* wei; not of a deposit */
+	struct bytes reason;	    /* of a batch that failed: revert data */
+};
+
+struct payload_withdraw {
+	struct evm_address to;
+	uint64_t amount; /* micro-tokens */
+};
+
+/* What the payloads about validators say: doc/spec/governance.md, 16. */
+
+struct payload_declare {
+	struct bytes host; /* none: others know where it is */
+	uint32_t port;
+	uint32_t protocol;	 /* the version that its program speaks */
+	struct public_key owner; /* zeros: as it was */
+	uint64_t height;	 /* of one of the last two checkpoints */
+	struct hash checkpoint;	 /* its digest */
+};
+
+struct payload_replace {
+	struct public_key old;
+	struct signature signature; /* by its owner */
+	struct public_key owner;    /* of the new one; zeros: the same */
+};
+
+struct payload_evidence {
+	struct bytes raw;
+};
+
+/* What the payloads about members say: doc/spec/members.md. */
+struct key_list {
+	const struct public_key *list; /* Borrowed; ascending. */
+	uint32_t count;
+};
+
+struct payload_set_name {
+	struct bytes name; /* empty: remove it */
+};
+
+struct payload_accept {
+	struct public_key key;
+	struct signature proof; /* by that key, of member_key_digest */
+	struct bytes name;	/* may be empty */
+};
+
+struct payload_guardians {
+	struct key_list keys;
+	uint32_t threshold;
+};
+
+enum register_kind {
+	REGISTER_INVITE = 1,
+	REGISTER_WITHDRAW = 2,
+	REGISTER_REPLACE = 3,
+	REGISTER_EXCLUDE = 4,
+	REGISTER_LEAVE = 5, /* made by PAYLOAD_RESIGN alone */
+};
+
+struct payload_register_act {
+	uint32_t kind;		  /* enum register_kind, unchecked */
+	struct key_list keys;	  /* invite, withdraw */
+	uint64_t expires_ms;	  /* invite; 0: as late as may be */
+	struct public_key member; /* replace, exclude */
+	struct public_key key;	  /* replace: the new one */
+	struct signature proof;	  /* by that key, of member_key_digest */
+	struct bytes ground;	  /* an exclusion needs one */
+};
+
+struct payload_register_answer {
+	uint32_t act;
+};
+
+struct payload {
+	enum payload_kind kind;
+	union {
+		struct payload_submit submit;
+		struct payload_publish publish;
+		struct payload_amend amend;
+		struct payload_cancel cancel;
+		struct payload_vote vote;
+		struct payload_delegate delegate;
+		struct payload_undelegate undelegate;
+		struct payload_transfer transfer;
+		struct payload_veto veto;
+		struct payload_council_act council_act;
+		struct payload_council_approve council_approve;
+		struct payload_link link;
+		struct payload_chain_word chain_word;
+		struct payload_chain_sign chain_sign;
+		struct payload_chain_report chain_report;
+		struct payload_withdraw withdraw;
+		struct payload_declare declare;
+		struct payload_replace replace;
+		struct payload_evidence evidence;
+		struct payload_set_name set_name;
+		struct payload_accept accept;
+		struct payload_guardians guardians;
+		struct payload_register_act register_act;
+		struct payload_register_answer register_approve;
+		struct payload_register_answer register_object;
+	};
+};
+
+/* The first protocol version that allows both the kind and its content. In
+ * blocks of an earlier version the payload is malformed. UINT32_MAX for a kind
+ * that is not in the table. */
+uint32_t payload_since(const struct payload *p);
+
+/* Has it a description of more than LIMIT_SHORT_DESCRIPTION_BYTES? */
+bool payload_is_long(const struct payload *p);
+
+#endif
