@@ -20,6 +20,7 @@
 #include "crypto/sign.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/payload.h"
+#include "governance/voting/closed.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -207,14 +208,6 @@ struct admin_bytes {
 	size_t size;
 };
 
-#define ADMIN_MATURED_LOTS 8u
-
-/* The lots of an account that this node saw mature, the newest first. */
-struct admin_matured {
-	uint32_t count;
-	struct stake_lot list[ADMIN_MATURED_LOTS];
-};
-
 /* --- Proofs (doc/spec/proofs.md); bytes are borrowed for the turn --- */
 
 struct admin_genesis {
@@ -391,15 +384,6 @@ void admin_publish(struct admin_server *server,
 
 /* --- What the node does for the server --- */
 
-/* Which of the proposals from `most` down to `least` did an account vote on? */
-struct admin_votes {
-	uint32_t account;
-	uint32_t most, least;
-	uint32_t *numbers; /* Borrowed; descending. */
-	uint32_t room;	   /* at least 1 */
-	uint32_t count;	   /* 0 at first */
-};
-
 struct admin_audit {
 	uid_t uid;
 	pid_t pid;
@@ -452,8 +436,9 @@ struct admin_backend {
 	/* Where a submission may be whose answer does not come in time. */
 	void (*why_late)(void *ctx, struct err_text *text);
 
-	/* Called only where votes are closed (governance/voting/closed.h). Are the
-	 * ballots of this one here? ERR_NOT_READY: they are fetched next. */
+	/* Called only where votes are closed (governance/voting/closed.h). Are
+	 * the ballots of this one here? ERR_NOT_READY: they are fetched next.
+	 */
 	enum err (*closed_ready)(void *ctx, uint32_t number,
 				 struct err_text *text);
 	/* The accounts at so many of its positions, which must exist. */
@@ -463,7 +448,7 @@ struct admin_backend {
 	enum err (*closed_records)(void *ctx, uint32_t number, uint64_t from,
 				   admin_record_sink *sink, void *arg);
 	/* Of all closed votes that are stored here. */
-	enum err (*closed_votes)(void *ctx, struct admin_votes *votes);
+	enum err (*closed_votes)(void *ctx, struct ballot_search *votes);
 
 	/* A record of the replicated state by its key ("X" number, …), as the
 	 * table in doc/architecture.md names them. ERR_NOT_FOUND. */
@@ -474,7 +459,7 @@ struct admin_backend {
 	bool (*await_store)(void *ctx);
 	/* ERR_DATA_DAMAGED, ERR_IO. */
 	enum err (*matured)(void *ctx, uint32_t account,
-			    struct admin_matured *out);
+			    struct matured_lots *out);
 	const struct admin_genesis *(*genesis)(void *ctx);
 	/* The checkpoint that `prove` goes by. ERR_NOT_READY says why there is
 	 * none. */

@@ -6,9 +6,8 @@
 #include "backup/secrets.h"
 #include "base/log.h"
 #include "config/config_file.h"
+#include "db/join_stage.h"
 #include "db/snapshot_file.h"
-#include "node/api/backup_stream.h"
-#include "statesync/join.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -30,4 +30,11 @@ enum err unpack_commit(const char *dir, const struct hash *backup,
 /* Instead of that. */
 enum err unpack_drop(const char *dir, struct err_text *text) MUST_USE;
 
+/* Before a data directory is used. ERR_DATA_DAMAGED: a restore has replaced a
+ * part of it, and has to be run again. */
+enum err backup_check_restored(const char *dir, struct err_text *text) MUST_USE;
+/* The same under the directory's lock; it also removes what a killed restore
+ * left beside the node's files, keys among it. */
+enum err backup_at_start(const char *dir, struct err_text *text) MUST_USE;
+
 #endif

@@ -1,6 +1,6 @@
 noinst_LIBRARIES += libdb.a
 libdb_a_SOURCES = \
-	src/db/ballot_check.c \
+	src/db/ballot_check.c src/db/ballot_check.h \
 	src/db/ballot_index.c src/db/ballot_index.h \
 	src/db/ballot_packing.c src/db/ballot_packing.h \
 	src/db/ballot_pages.c src/db/ballot_pages.h \
@@ -8,7 +8,7 @@ libdb_a_SOURCES = \
 	src/db/ballot_run_counts.c src/db/ballot_run_counts.h \
 	src/db/blockstore.c src/db/blockstore.h \
 	src/db/compaction.c src/db/compaction.h \
-	src/db/join_stage.c \
+	src/db/join_stage.c src/db/join_stage.h \
 	src/db/prune.c src/db/prune.h \
 	src/db/snapshot_file.c src/db/snapshot_file.h \
 	src/db/stake_maturity.c src/db/stake_maturity.h \

@@ -1,5 +1,4 @@
-/* The closed votes of a store, checked without a node. */
-#include "node/sync/closed_ballots.h"
+#include "db/ballot_check.h"
 
 #include "db/ballot_pages.h"
 #include "db/ballot_root.h"

@@ -123,14 +123,14 @@ enum err shelf_voters(struct store *s, uint32_t *out, uint32_t number,
 }
 
 struct search {
-	struct admin_votes *votes;
+	struct ballot_search *votes;
 	bool damaged;
 };
 
 static bool visit_voters(void *context, struct bytes key, struct bytes value)
 {
 	struct search *search = context;
-	struct admin_votes *v = search->votes;
+	struct ballot_search *v = search->votes;
 	uint32_t bit = v->account % PAGE_ACCOUNTS, number;
 	struct reader r;
 
@@ -146,7 +146,7 @@ static bool visit_voters(void *context, struct bytes key, struct bytes value)
 	return v->count < v->room;
 }
 
-enum err shelf_votes(struct store *s, struct admin_votes *votes)
+enum err shelf_votes(struct store *s, struct ballot_search *votes)
 {
 	const struct store_key key = key_numbered(
 		SHELF_VOTERS, votes->account / PAGE_ACCOUNTS, ~votes->most);

@@ -11,8 +11,8 @@
 #ifndef BCAI_NODE_BALLOTS_SHELF_H
 #define BCAI_NODE_BALLOTS_SHELF_H
 
-#include "admin/admin.h"
 #include "governance/records/records.h"
+#include "governance/voting/closed.h"
 #include "governance/voting/voters.h"
 #include "storage/store.h"
 
@@ -42,7 +42,7 @@ enum err shelf_has(struct store *s, uint32_t number) MUST_USE;
 /* As closed_voters and closed_votes of struct admin_backend. */
 enum err shelf_voters(struct store *s, uint32_t *out, uint32_t number,
 		      uint32_t position, uint32_t count) MUST_USE;
-enum err shelf_votes(struct store *s, struct admin_votes *votes) MUST_USE;
+enum err shelf_votes(struct store *s, struct ballot_search *votes) MUST_USE;
 
 /* The keys of one vote being made. Set the first four; the rest is zero. */
 struct shelving {

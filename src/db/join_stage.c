@@ -1,9 +1,8 @@
-/* How far a join has come, by marks in the data directory. The store is written
- * in its place, which may be on another disk; a mark says that it is not whole.
- * SPEC snapshots 4.3. */
-#include "statesync/steps.h"
+#include "db/join_stage.h"
 
+#include "base/files.h"
 #include "db/blockstore.h"
+#include "db/snapshot_file.h"
 #include "storage/datadir.h"
 #include "storage/store_wipe.h"
 

@@ -15,14 +15,14 @@
 struct matured_note {
 	uint32_t account;
 	uint64_t height; /* of its last change */
-	struct admin_matured lots;
+	struct matured_lots lots;
 	struct matured_note *prev, *next, *in_bucket;
 };
 
 /* --- The record --- */
 
 /* A record of another layout dates nothing. */
-static enum err load(struct admin_matured *out, struct store *s,
+static enum err load(struct matured_lots *out, struct store *s,
 		     uint32_t account)
 {
 	const struct store_key key = key_matured(account);
@@ -34,7 +34,7 @@ static enum err load(struct admin_matured *out, struct store *s,
 	out->count = 0;
 	if (e)
 		return e == ERR_NOT_FOUND ? ERR_OK : e;
-	if (size % LOT_BYTES == 0 && size / LOT_BYTES <= ADMIN_MATURED_LOTS)
+	if (size % LOT_BYTES == 0 && size / LOT_BYTES <= MATURED_LOTS_MAX)
 		out->count = (uint32_t)(size / LOT_BYTES);
 	reader_init(&r, raw, size);
 	for (uint32_t i = 0; i < out->count; i++) {
@@ -48,7 +48,7 @@ static enum err load(struct admin_matured *out, struct store *s,
 static void put(struct store_batch *to, const struct matured_note *note)
 {
 	const struct store_key key = key_matured(note->account);
-	uint8_t raw[ADMIN_MATURED_LOTS * LOT_BYTES];
+	uint8_t raw[MATURED_LOTS_MAX * LOT_BYTES];
 	struct writer w;
 
 	writer_init(&w, raw, sizeof(raw));
@@ -59,7 +59,7 @@ static void put(struct store_batch *to, const struct matured_note *note)
 	blockstore_put(to, &key, raw, w.size);
 }
 
-static void prepend(struct admin_matured *lots, const struct stake_lot *lot)
+static void prepend(struct matured_lots *lots, const struct stake_lot *lot)
 {
 	struct stake_lot *newest = lots->list;
 
@@ -69,7 +69,7 @@ static void prepend(struct admin_matured *lots, const struct stake_lot *lot)
 		newest->amount += lot->amount;
 		return;
 	}
-	if (lots->count < ADMIN_MATURED_LOTS)
+	if (lots->count < MATURED_LOTS_MAX)
 		lots->count++;
 	memmove(newest + 1, newest, (lots->count - 1) * sizeof(*newest));
 	*newest = *lot;
@@ -121,7 +121,7 @@ void matured_add(struct matured *m, struct store_batch *to, struct store *s,
 	put(to, note);
 }
 
-enum err matured_get(const struct matured *m, struct admin_matured *out,
+enum err matured_get(const struct matured *m, struct matured_lots *out,
 		     struct store *s, uint32_t account)
 {
 	const struct matured_note *note =

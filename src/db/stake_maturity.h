@@ -8,7 +8,7 @@
 #ifndef BCAI_NODE_MATURED_H
 #define BCAI_NODE_MATURED_H
 
-#include "admin/admin.h"
+#include "governance/governance.h"
 #include "storage/store.h"
 
 /* The notes of blocks that the store may not have yet. All zero at first. */
@@ -20,7 +20,7 @@ struct matured {
 void matured_fini(struct matured *m);
 
 /* Errors of store_get, but for ERR_NOT_FOUND; `out` is empty then. */
-enum err matured_get(const struct matured *m, struct admin_matured *out,
+enum err matured_get(const struct matured *m, struct matured_lots *out,
 		     struct store *s, uint32_t account) MUST_USE;
 /* `to` is the write of the block at `height`. Lots of one time become one. */
 void matured_add(struct matured *m, struct store_batch *to, struct store *s,

@@ -87,6 +87,14 @@ struct governance_account {
 	struct member_profile *profile;	 /* Owned; NULL: nothing to keep */
 };
 
+#define MATURED_LOTS_MAX 8u
+
+/* The lots of an account that this node saw mature, the newest first. */
+struct matured_lots {
+	uint32_t count;
+	struct stake_lot list[MATURED_LOTS_MAX];
+};
+
 /* At genesis, before the first advance or apply: the next account, with index
  * 0, 1, 2, ... Stake in micro-tokens, reputation in milli-points.
  * ERR_GENESIS: the key is there already, or there would be more than

@@ -11,6 +11,7 @@
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
 #include "node/sync/snapshots.h"
+#include "node/sync/state_sync.h"
 #include "statesync/join.h"
 
 #include <stdarg.h>

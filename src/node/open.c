@@ -3,6 +3,7 @@
 #include "node/state.h"
 
 #include "admin/json/genesis_json.h"
+#include "backup/unpack.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/libc.h"
@@ -26,6 +27,7 @@
 #include "node/pruning/pruning.h"
 #include "node/sync/closed_ballots.h"
 #include "node/sync/snapshots.h"
+#include "node/sync/state_sync.h"
 #include "statesync/join.h"
 
 #include <stdlib.h>

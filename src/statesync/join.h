@@ -6,13 +6,10 @@
 #define BCAI_NODE_JOIN_JOIN_H
 
 #include "config/config.h"
+#include "db/join_stage.h"
 #include "ledger/checkpoint.h"
 #include "ledger/genesis.h"
 #include "net/net.h"
-
-/* In a data directory: a join is wanted or under way; and none ever is. */
-#define JOIN_FOLDER    "joining"
-#define JOIN_FULL_MARK "from-genesis"
 
 #define JOIN_PEERS_MAX	   80u
 #define JOIN_WITNESSES_MAX 2u
@@ -31,14 +28,6 @@ struct join_teller {
 	/* Bytes of the snapshot; `had` were there when fetching began. */
 	void (*progress)(void *context, uint64_t had, uint64_t have,
 			 uint64_t total);
-};
-
-/* What a store without blocks knows. It may have been compared with a witness,
- * so what replaces it must descend from its validators. */
-struct join_base {
-	uint64_t height;
-	uint32_t epoch;
-	struct hash validators; /* as the end of the epoch before names them */
 };
 
 /* All borrowed. */
@@ -86,40 +75,10 @@ struct join_result {
 enum err join_run(struct join_result *out, const struct join_order *order,
 		  struct err_text *text) MUST_USE;
 
-enum join_stage {
-	JOIN_NO_STORE,
-	JOIN_WANTED,	/* no store either, and JOIN_FOLDER is there */
-	JOIN_INSTALLED, /* a store by a join that has not ended */
-	JOIN_HAS_STORE,
-};
-/* First of all. A store that a join has left half written is removed. */
-enum err join_look(enum join_stage *out, const char *data_dir,
-		   struct err_text *text) MUST_USE;
-/* Such a store is worth no more than a newer snapshot. */
-bool join_store_has_no_block(struct join_base *out, const char *data_dir,
-			     const struct hash *genesis);
-/* Until join_end(), no daemon finishes this join without its witnesses. */
-enum err join_mark_witnessed(const char *data_dir,
-			     struct err_text *text) MUST_USE;
-/* Remove the store of JOIN_INSTALLED. */
-enum err join_undo(const char *data_dir, struct err_text *text) MUST_USE;
-enum err join_end(const char *data_dir, struct err_text *text) MUST_USE;
-/* Put JOIN_FULL_MARK there, or take it away. */
-enum err join_mark_full(const char *data_dir, bool full,
-			struct err_text *text) MUST_USE;
-
 /* The newest anchor of that chain's gateway. ERR_NOT_FOUND: it has none yet;
  * those of chain_rpc_done. */
 enum err join_ask_anchor(struct join_witness *out,
 			 const struct config_chain *chain,
 			 struct err_text *text) MUST_USE;
-
-struct node;
-
-/* A daemon's, before it opens its store: when a join is wanted there, or the
- * node before this one has ended for it (node_starts_over). */
-enum err join_at_start(struct node *n, struct err_text *text) MUST_USE;
-/* Once a second: no peer has the next block, and the store has none to lose? */
-void join_on_second(struct node *n);
 
 #endif

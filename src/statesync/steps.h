@@ -5,9 +5,6 @@
 #include "db/snapshot_file.h"
 #include "statesync/peers.h"
 
-#define JOIN_SNAPSHOT  JOIN_FOLDER "/snapshot"
-#define JOIN_WITNESSED JOIN_FOLDER "/witnessed"
-
 /* Have it prove the epochs up to this one; false: it is dropped, or gone. */
 bool offers_prove(struct sources *s, struct source *p, uint32_t epoch);
 /* Ask all what they have. *out made the best offer that is confirmed: the
@@ -30,10 +27,5 @@ enum err download(struct sources *s, struct snapshot_file **file,
  * the state refutes the epochs that `by` has proven. */
 enum err install(struct sources *s, const struct snapshot_file *file,
 		 struct source *by, struct err_text *text) MUST_USE;
-
-/* Around the writing of the store, which is empty behind the first. */
-enum err stage_begin_store(const char *data_dir,
-			   struct err_text *text) MUST_USE;
-enum err stage_end_store(const char *data_dir, struct err_text *text) MUST_USE;
 
 #endif

@@ -288,7 +288,7 @@ static enum err get_voters(void *ctx, uint32_t *out, uint32_t number,
 			    count);
 }
 
-static enum err get_votes(void *ctx, struct admin_votes *votes)
+static enum err get_votes(void *ctx, struct ballot_search *votes)
 {
 	return shelf_votes(((struct bench *)ctx)->store, votes);
 }

@@ -117,10 +117,10 @@ static void back_submit(void *ctx, struct bytes raw, enum admin_wait wait,
 }
 
 static enum err back_matured(void *ctx, uint32_t account,
-			     struct admin_matured *out)
+			     struct matured_lots *out)
 {
 	(void)ctx;
-	*out = (struct admin_matured){account % 2, {{1, UINT64_MAX}}};
+	*out = (struct matured_lots){account % 2, {{1, UINT64_MAX}}};
 	return ERR_OK;
 }
 

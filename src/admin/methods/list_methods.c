@@ -340,13 +340,13 @@ static json_t *cast_value(struct rpc_call *call, const struct proposal *p,
 
 /* Those in memory and those that are stored, in one order. A vote that this
  * node lacks ends the page before it, and fails one that has no row yet. */
-static enum err find_votes(struct rpc_call *call, struct admin_votes *v,
+static enum err find_votes(struct rpc_call *call, struct ballot_search *v,
 			   bool *is_cut)
 {
 	const struct governance *g = call_governance(call);
 	const struct admin_server *s = call->server;
 	uint32_t numbers[ADMIN_PAGE_MAX], next = 0;
-	struct admin_votes stored = *v;
+	struct ballot_search stored = *v;
 	enum err e = ERR_OK;
 
 	stored.numbers = numbers;
@@ -367,7 +367,7 @@ static enum err find_votes(struct rpc_call *call, struct admin_votes *v,
 }
 
 /* Where one page looks. True when that leaves older proposals to the next. */
-static bool set_range(struct admin_votes *v, const struct governance *g,
+static bool set_range(struct ballot_search *v, const struct governance *g,
 		      uint64_t below, uint32_t limit)
 {
 	const struct governance_account *a = governance_account(g, v->account);
@@ -387,7 +387,7 @@ static bool set_range(struct admin_votes *v, const struct governance *g,
 enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
 {
 	uint32_t numbers[ADMIN_PAGE_MAX];
-	struct admin_votes v = {.numbers = numbers};
+	struct ballot_search v = {.numbers = numbers};
 	uint32_t limit, row = 0, cursor = 0;
 	uint64_t below;
 	json_t *list;

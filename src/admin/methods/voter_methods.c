@@ -262,7 +262,7 @@ static json_t *entrusted_value(const struct governance *g, uint32_t account)
 }
 
 /* Stake may have left since, so the lots can exceed it. */
-static uint64_t undated_stake(uint64_t stake, const struct admin_matured *lots)
+static uint64_t undated_stake(uint64_t stake, const struct matured_lots *lots)
 {
 	for (uint32_t i = 0; i < lots->count; i++) {
 		if (lots->list[i].amount >= stake)
@@ -277,7 +277,7 @@ enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
 	const struct admin_server *s = call->server;
 	const struct governance *g = call_governance(call);
 	const struct governance_account *a;
-	struct admin_matured matured;
+	struct matured_lots matured;
 	uint32_t account;
 	json_t *o, *vote;
 	enum err e = take_account(call, &account);

@@ -1,10 +1,10 @@
 #include "cli/data/db_check.h"
 
 #include "admin/json/genesis_json.h"
+#include "backup/unpack.h"
 #include "base/arena.h"
 #include "cli/data/history.h"
 #include "db/blockstore.h"
-#include "node/api/backup_stream.h"
 #include "storage/store_wipe.h"
 
 #include <pwd.h>

@@ -1,8 +1,8 @@
 /* Remove what peers can give again: the store and the snapshots. */
 #include "cli/core/cli.h"
 
+#include "db/join_stage.h"
 #include "db/snapshot_file.h"
-#include "statesync/join.h"
 #include "storage/datadir.h"
 #include "storage/store_wipe.h"
 

@@ -12,9 +12,9 @@
 #define BCAI_CLI_HISTORY_H
 
 #include "cli/core/render.h"
+#include "db/ballot_check.h"
 #include "db/snapshot_file.h"
 #include "ledger/genesis.h"
-#include "node/sync/closed_ballots.h"
 #include "storage/store.h"
 
 struct history_summary {

@@ -9,7 +9,6 @@
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
 #include "crypto/key_file.h"
-#include "node/api/backup_stream.h"
 
 #include <pthread.h>
 #include <signal.h>

@@ -1,13 +1,13 @@
 #include "cli/setup/data_dir.h"
 
 #include "admin/json/genesis_json.h"
+#include "backup/unpack.h"
 #include "base/arena.h"
 #include "base/text.h"
 #include "cli/setup/setup.h"
 #include "crypto/keystore.h"
 #include "config/config.h"
 #include "config/config_file.h"
-#include "node/api/backup_stream.h"
 #include "storage/signlog.h"
 
 #include <stdio.h>

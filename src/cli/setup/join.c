@@ -3,13 +3,13 @@
 #include "cli/core/cli.h"
 
 #include "admin/json/genesis_json.h"
+#include "backup/unpack.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "base/log.h"
 #include "cli/core/render.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/join_trust.h"
-#include "node/api/backup_stream.h"
 #include "storage/datadir.h"
 
 #include <stdlib.h>

@@ -62,4 +62,13 @@ bool governance_load_voter(struct governance *g, uint32_t account,
  * those voters remembered, that the version in force asks for. */
 bool governance_resume_closing(struct governance *g) MUST_USE;
 
+/* Which of the proposals from `most` down to `least` did an account vote on? */
+struct ballot_search {
+	uint32_t account;
+	uint32_t most, least;
+	uint32_t *numbers; /* Borrowed; descending. */
+	uint32_t room;	   /* at least 1 */
+	uint32_t count;	   /* 0 at first */
+};
+
 #endif

@@ -448,7 +448,7 @@ static enum err get_tx_raw(void *ctx, const struct hash *id,
 }
 
 static enum err get_matured(void *ctx, uint32_t account,
-			    struct admin_matured *out)
+			    struct matured_lots *out)
 {
 	struct node *n = ctx;
 

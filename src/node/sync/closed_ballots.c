@@ -181,7 +181,7 @@ enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,
 	return shelf_voters(n->store, out, number, position, count);
 }
 
-enum err backend_closed_votes(void *ctx, struct admin_votes *votes)
+enum err backend_closed_votes(void *ctx, struct ballot_search *votes)
 {
 	const struct node *n = ctx;
 

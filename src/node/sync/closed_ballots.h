@@ -34,18 +34,6 @@ enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,
 			       uint32_t position, uint32_t count) MUST_USE;
 enum err backend_closed_records(void *ctx, uint32_t number, uint64_t from,
 				admin_record_sink *sink, void *arg) MUST_USE;
-enum err backend_closed_votes(void *ctx, struct admin_votes *votes) MUST_USE;
-
-struct closed_ballots_summary {
-	uint32_t votes;	  /* held and checked */
-	uint64_t ballots; /* in them */
-	uint32_t lacking; /* not fetched yet, which is no damage */
-};
-
-/* Check every closed vote that the store holds against the root in its state,
- * and the indexes against the ballots. For any thread; nothing may write to `s`
- * meanwhile. ERR_DATA_DAMAGED names the proposal; errors of store_scan. */
-enum err closed_ballots_check(struct closed_ballots_summary *out,
-			      struct store *s, struct err_text *text) MUST_USE;
+enum err backend_closed_votes(void *ctx, struct ballot_search *votes) MUST_USE;
 
 #endif

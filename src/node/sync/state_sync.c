@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "base/span.h"
 #include "node/state.h"
+#include "node/sync/state_sync.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "db/ballot_check.h"
 #include "db/ballot_index.h"
 #include "db/ballot_packing.h"
 #include "db/ballot_pages.h"

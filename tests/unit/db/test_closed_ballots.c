@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "db/ballot_check.h"
 #include "db/ballot_root.h"
 #include "db/blockstore.h"
 #include "db/stored_state.h"
@@ -308,11 +309,12 @@ static void assert_same_vote(struct trio *t, uint32_t number)
 static void assert_same_voter(struct trio *t, uint32_t account)
 {
 	uint32_t numbers[256], count = 0;
-	struct admin_votes v = {.account = account,
-				.most = governance_proposal_count(see(t, OLD)),
-				.least = 1,
-				.numbers = numbers,
-				.room = 256};
+	struct ballot_search v = {
+		.account = account,
+		.most = governance_proposal_count(see(t, OLD)),
+		.least = 1,
+		.numbers = numbers,
+		.room = 256};
 
 	assert_int_equal(shelf_votes(t->r[STEADY].store, &v), ERR_OK);
 	assert_int_equal(governance_account(see(t, RESTARTED), account)->voted,

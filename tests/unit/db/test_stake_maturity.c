@@ -46,9 +46,9 @@ static void write_all(void)
 	store_batch_clear(&unwritten);
 }
 
-static struct admin_matured lots_of(uint32_t account)
+static struct matured_lots lots_of(uint32_t account)
 {
-	struct admin_matured lots;
+	struct matured_lots lots;
 
 	assert_int_equal(matured_get(&notes, &lots, store, account), ERR_OK);
 	return lots;
@@ -56,7 +56,7 @@ static struct admin_matured lots_of(uint32_t account)
 
 static void the_newest_lots_outlast_the_process(void **state)
 {
-	struct admin_matured lots;
+	struct matured_lots lots;
 
 	(void)state;
 	for (uint64_t height = 1; height <= 21; height++) {
@@ -68,7 +68,7 @@ static void the_newest_lots_outlast_the_process(void **state)
 		}
 	}
 	lots = lots_of(ANN);
-	assert_int_equal(lots.count, ADMIN_MATURED_LOTS);
+	assert_int_equal(lots.count, MATURED_LOTS_MAX);
 	for (uint32_t i = 0; i < lots.count; i++) {
 		assert_int_equal(lots.list[i].mature_ms, 21 - i);
 		assert_int_equal(lots.list[i].amount, 121 - i);

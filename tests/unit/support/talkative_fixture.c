@@ -390,11 +390,11 @@ static enum err each_id(void *ctx, const struct hash *from, admin_id_sink *sink,
 }
 
 static enum err get_matured(void *ctx, uint32_t account,
-			    struct admin_matured *out)
+			    struct matured_lots *out)
 {
 	(void)ctx;
 	(void)account;
-	*out = (struct admin_matured){1, {{UINT64_C(1700000000000), 5}}};
+	*out = (struct matured_lots){1, {{UINT64_C(1700000000000), 5}}};
 	return ERR_OK;
 }
 
