@@ -3,8 +3,9 @@
 The effect is a transfer, which the chain would gladly repeat: nothing here
 leans on a contract that refuses the second time."""
 
+import json
 import os
-import shutil
+import pathlib
 import threading
 import time
 
@@ -567,17 +568,25 @@ def test_chain_restarts(ctx):
     """When the chain is killed and comes back with an older state, what it
     forgot is sent again"""
     chain = ctx.anvil(state=True)
-    state = ctx.path("state.json")
-    wait_until("a state is saved", 30, lambda: os.path.exists(state))
+    state = pathlib.Path(ctx.path("state.json"))
+
+    def complete_state():
+        """anvil rewrites the file in place, so a read can find half of it."""
+        text = state.read_text()
+        try:
+            return json.loads(text) and text
+        except ValueError:
+            return None
+    wait_until("a state is saved", 30, complete_state)
     tool = payer(ctx, chain.url)
-    shutil.copy(state, state + ".old")
+    old = wait_until("the state is complete", 30, complete_state)
     transfer(tool)
     tool.wait(GOAL, "mined")
     chain.kill()
     transfer(tool, SECOND)
     tool.wait(SECOND, "stuck", error="chain_unreachable")
     assert tool.info(GOAL)["state"] == "mined"
-    shutil.copy(state + ".old", state)
+    state.write_text(old)
     chain.start()
     assert chain.balance(TARGET) == 0
     tool.wait(SECOND, "mined")

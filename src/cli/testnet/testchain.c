@@ -20,6 +20,7 @@
 #define FIRST_ID	 UINT64_C(31337)
 #define START_TIMEOUT_MS 20000u
 #define END_TIMEOUT_MS	 10000u
+#define STATE_BYTES_MAX	 ((size_t)64 << 20)
 #define RETRY_S		 5u /* who tries things wants to see a failure soon */
 #define SEND_TIMEOUT_MS	 30000u
 #define POLL_MS		 20u
@@ -140,13 +141,28 @@ enum err testchain_start(struct testchain *c, struct err_text *text)
 	return run(c, "1", text);
 }
 
-enum err testchain_end(struct testchain *c, int number, struct err_text *text)
+/* The state file, if it is complete; else NULL. The caller frees it. */
+static uint8_t *read_state(const char *path, size_t *size)
+{
+	uint8_t *data;
+	json_t *value;
+
+	if (file_read(&data, size, path, STATE_BYTES_MAX, NULL))
+		return NULL;
+	value = json_loadb((const char *)data, *size, JSON_DECODE_INT_AS_REAL,
+			   NULL);
+	if (!value) {
+		free(data);
+		return NULL;
+	}
+	json_decref(value);
+	return data;
+}
+
+static enum err end(struct testchain *c, int number, struct err_text *text)
 {
 	uint64_t deadline = clock_mono_ms() + END_TIMEOUT_MS;
 
-	if (!testchain_is_running(c))
-		return err_set(text, ERR_PROCESS_STATE, "%s does not run",
-			       c->name);
 	kill(c->pid, number);
 	while (testchain_is_running(c)) {
 		if (clock_mono_ms() > deadline)
@@ -156,6 +172,40 @@ enum err testchain_end(struct testchain *c, int number, struct err_text *text)
 	}
 	c->started = 0;
 	return ERR_OK;
+}
+
+/* anvil rewrites its state file in place every second, and does not start from
+ * a truncated one. So keep a complete version, and put it back if the signal
+ * interrupted a write. */
+static enum err kill_keeping_state(struct testchain *c, struct err_text *text)
+{
+	const uint64_t deadline = clock_mono_ms() + END_TIMEOUT_MS;
+	char path[FILE_PATH_BYTES];
+	uint8_t *before, *after;
+	size_t size, after_size;
+	enum err e = file_path(path, c->dir, "state.json");
+
+	if (e)
+		return e;
+	while (!(before = read_state(path, &size)) &&
+	       clock_mono_ms() < deadline)
+		clock_sleep_ms(POLL_MS);
+	e = end(c, SIGKILL, text);
+	after = read_state(path, &after_size);
+	if (!e && before && !after)
+		e = file_replace(path, before, size, 0600, text);
+	free(before);
+	free(after);
+	return e;
+}
+
+enum err testchain_end(struct testchain *c, int number, struct err_text *text)
+{
+	if (!testchain_is_running(c))
+		return err_set(text, ERR_PROCESS_STATE, "%s does not run",
+			       c->name);
+	return number == SIGKILL ? kill_keeping_state(c, text)
+				 : end(c, number, text);
 }
 
 static enum err run_somewhere(struct testchain *c, struct err_text *text)

@@ -5,6 +5,7 @@ import os
 import pty
 import signal
 import subprocess
+import threading
 
 import pytest
 
@@ -29,6 +30,21 @@ def test_testnet_one_validator(context):
     net = context.network(validators=1, observers=1)
     net.propose("henry_dao")
     net.nodes[1].cli("wait", "height", "1", expect=0)
+
+
+def test_testnet_chain_killed_while_saving(context):
+    """A chain that is killed while it rewrites its state file starts again"""
+    net = context.network(validators=1, chains=1)
+    chain, = net.chains
+    code = chain.code_hash(chain.token)
+    chain.signal(signal.SIGSTOP)
+    os.truncate(os.path.join(net.folder, chain.name, "state.json"), 0)
+    resume = threading.Timer(1, chain.signal, [signal.SIGCONT])
+    resume.start()
+    chain.kill()
+    resume.join()
+    chain.start()
+    assert chain.code_hash(chain.token) == code
 
 
 def test_testnet_chain_is_open(context):
