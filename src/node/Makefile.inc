@@ -2,15 +2,15 @@ noinst_LIBRARIES += libnode.a
 libnode_a_SOURCES = \
 	src/node/background_job.c src/node/background_job.h \
 	src/node/node.c src/node/node.h \
-	src/node/open.c \
+	src/node/open.c src/node/open.h \
 	src/node/state.h \
 	src/node/workers.c src/node/workers.h \
-	src/node/api/backend.c \
+	src/node/api/backend.c src/node/api/backend.h \
 	src/node/api/backup_stream.c src/node/api/backup_stream.h \
-	src/node/api/events.c \
-	src/node/api/health.c \
+	src/node/api/events.c src/node/api/events.h \
+	src/node/api/health.c src/node/api/health.h \
 	src/node/api/listener.c src/node/api/listener.h \
-	src/node/api/receipts.c \
+	src/node/api/receipts.c src/node/api/receipts.h \
 	src/node/bridge/balances.c \
 	src/node/bridge/bridge.h \
 	src/node/bridge/chain_answers.c \
@@ -40,33 +40,33 @@ libnode_a_SOURCES = \
 	src/node/commit/apply.c src/node/commit/apply.h \
 	src/node/commit/certified_state.c src/node/commit/certified_state.h \
 	src/node/commit/checkpoints.c src/node/commit/checkpoints.h \
-	src/node/commit/commit.c \
-	src/node/commit/local_anchors.c \
+	src/node/commit/commit.c src/node/commit/commit.h \
+	src/node/commit/local_anchors.c src/node/commit/local_anchors.h \
 	src/node/commit/pending_reads.c src/node/commit/pending_reads.h \
 	src/node/driver/blockpool.c src/node/driver/blockpool.h \
-	src/node/driver/clocks.c \
-	src/node/driver/drive.c \
-	src/node/driver/evidence.c \
-	src/node/driver/evidence_submit.c \
+	src/node/driver/clocks.c src/node/driver/clocks.h \
+	src/node/driver/drive.c src/node/driver/drive.h \
+	src/node/driver/evidence.c src/node/driver/evidence.h \
+	src/node/driver/evidence_submit.c src/node/driver/evidence_submit.h \
 	src/node/driver/late_votes.c src/node/driver/late_votes.h \
 	src/node/driver/pacing.c src/node/driver/pacing.h \
-	src/node/driver/payload.c \
+	src/node/driver/payload.c src/node/driver/payload.h \
 	src/node/driver/payload_record.c src/node/driver/payload_record.h \
-	src/node/driver/receive.c \
-	src/node/driver/sign_recovery.c \
+	src/node/driver/receive.c src/node/driver/receive.h \
+	src/node/driver/sign_recovery.c src/node/driver/sign_recovery.h \
 	src/node/driver/timing.c src/node/driver/timing.h \
 	src/node/driver/writeahead.c src/node/driver/writeahead.h \
-	src/node/epoch/candidate.c \
+	src/node/epoch/candidate.c src/node/epoch/candidate.h \
 	src/node/epoch/epoch.c src/node/epoch/epoch.h \
 	src/node/epoch/next_epoch_buffer.c src/node/epoch/next_epoch_buffer.h \
-	src/node/epoch/transition.c \
+	src/node/epoch/transition.c src/node/epoch/transition.h \
 	src/node/epoch/upgrade.c src/node/epoch/upgrade.h \
 	src/node/epoch/urgency.c src/node/epoch/urgency.h \
 	src/node/mempool/batchpool.c src/node/mempool/batchpool.h \
-	src/node/mempool/forward.c \
+	src/node/mempool/forward.c src/node/mempool/forward.h \
 	src/node/mempool/own_txs.c src/node/mempool/own_txs.h \
 	src/node/mempool/quota.c src/node/mempool/quota.h \
-	src/node/mempool/seal.c \
+	src/node/mempool/seal.c src/node/mempool/seal.h \
 	src/node/mempool/strain.c src/node/mempool/strain.h \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
 	src/node/mempool/vouching.c src/node/mempool/vouching.h \
@@ -81,11 +81,11 @@ libnode_a_SOURCES = \
 	src/node/sync/batchcheck.c src/node/sync/batchcheck.h \
 	src/node/sync/claims.c src/node/sync/claims.h \
 	src/node/sync/closed_ballots.c src/node/sync/closed_ballots.h \
-	src/node/sync/serve.c \
+	src/node/sync/serve.c src/node/sync/serve.h \
 	src/node/sync/snapshot_server.c \
 	src/node/sync/snapshots.c src/node/sync/snapshots.h \
 	src/node/sync/state_sync.c src/node/sync/state_sync.h \
-	src/node/sync/sync.c
+	src/node/sync/sync.c src/node/sync/sync.h
 libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
 
 bin_PROGRAMS += bcai-govd

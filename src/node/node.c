@@ -6,6 +6,16 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/commit/commit.h"
+#include "node/driver/clocks.h"
+#include "node/driver/drive.h"
+#include "node/driver/evidence.h"
+#include "node/driver/evidence_submit.h"
+#include "node/driver/payload.h"
+#include "node/epoch/candidate.h"
+#include "node/epoch/transition.h"
+#include "node/mempool/forward.h"
+#include "node/mempool/seal.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
@@ -127,23 +137,19 @@ uint64_t node_next_deadline_ms(const struct node *n)
  * must reach, or validators who are to change. */
 void node_update_work(struct node *n)
 {
-	struct consensus_event ev = {.kind = CONSENSUS_WORK};
 	uint64_t due = node_next_deadline_ms(n);
+	bool has_work;
 
 	batchpool_set_protocol(
 		n->batches,
 		governance_protocol(ledger_governance(n->ledger),
 				    ledger_last_block(n->ledger)->height + 1));
-	ev.work = batchpool_has_work(n->batches) ||
-		  epoch_may_name(n, clocks_now_ms(n), NULL) ||
-		  epoch_wants_blocks(n) || (due > 0 && due <= clocks_now_ms(n));
+	has_work = batchpool_has_work(n->batches) ||
+		   epoch_may_name(n, clocks_now_ms(n), NULL) ||
+		   epoch_wants_blocks(n) ||
+		   (due > 0 && due <= clocks_now_ms(n));
 	arm_deadline(n, due);
-	if (!ev.work && !n->drive.work_told)
-		return;
-	if (!n->drive.work_told)
-		n->drive.work_ms = clock_mono_ms();
-	n->drive.work_told = ev.work;
-	drive_event(n, &ev);
+	drive_set_work(n, has_work);
 }
 
 static void on_deadline(struct ev_loop *loop, ev_timer *w, int events)
@@ -216,7 +222,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	if (n->stopping)
 		return;
 	/* What is applied but not durable may have decided it yet. */
-	txpool_expire(n->txpool, n->commit.durable_time_ms);
+	txpool_expire(n->txpool, commit_durable_time_ms(n));
 	forward_stale(n);
 	checkpoints_on_second(n);
 	snapshots_on_second(n);
@@ -272,4 +278,15 @@ void node_unwatch(struct node *n)
 	ev_timer_stop(n->loop, &n->retry);
 	ev_timer_stop(n->loop, &n->second);
 	ev_timer_stop(n->loop, &n->stop_soon);
+}
+
+void node_start_over(struct node *n)
+{
+	node_stop(n);
+	n->starts_over = true;
+}
+
+void node_reset_longest_turn(struct node *n)
+{
+	n->longest_turn_us = 0;
 }

@@ -19,6 +19,7 @@
 #define EXIT_DATA_LOCKED  23
 #define EXIT_CONFIG	  78
 
+struct arena;
 struct node;
 
 /* Open everything and join the loop; the configuration is borrowed for the
@@ -32,5 +33,31 @@ enum err node_stopped_by(const struct node *node);
 /* It ended to be made anew, from a snapshot. */
 bool node_starts_over(const struct node *node);
 void node_free(struct node **node);
+
+/* --- For the modules of the node --- */
+
+/* For `doctor`, when this process is gone. */
+void node_keep_reason(struct node *n, enum err e, const char *text);
+/* Stop at once with this reason; the loop ends. Logged once. */
+void node_fail(struct node *n, enum err e, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+/* When time alone next calls for a block; 0: never. */
+uint64_t node_next_deadline_ms(const struct node *n);
+/* Something became held or due: is there work for consensus? */
+void node_update_work(struct node *n);
+bool node_is_validator(const struct node *n);
+void node_notify_written(void *context);
+void node_watch(struct node *n);
+void node_unwatch(struct node *n);
+void node_arm(struct node *n, struct ev_timer *timer, uint64_t at_mono_ms);
+/* A path below the data directory, in n->path. */
+const char *node_path(struct node *n, const char *name);
+/* An arena emptied for encoding a message of that size. */
+struct arena *node_arena(struct node *n, size_t body_size);
+/* The same for decoding. */
+struct arena *node_arena_in(struct node *n, size_t body_size);
+/* Stop, so that main() creates the node again from a snapshot. */
+void node_start_over(struct node *n);
+void node_reset_longest_turn(struct node *n);
 
 #endif

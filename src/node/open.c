@@ -14,20 +14,34 @@
 #include "db/ballot_packing.h"
 #include "db/stored_state.h"
 #include "ledger/epochs.h"
+#include "node/api/backend.h"
 #include "node/api/backup_stream.h"
+#include "node/api/receipts.h"
 #include "node/archive/archive.h"
 #include "node/bridge/bridge.h"
 #include "node/commit/certified_state.h"
+#include "node/commit/commit.h"
+#include "node/commit/local_anchors.h"
+#include "node/driver/drive.h"
+#include "node/driver/evidence.h"
+#include "node/driver/payload.h"
 #include "node/driver/payload_record.h"
+#include "node/driver/receive.h"
+#include "node/driver/sign_recovery.h"
+#include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
+#include "node/mempool/seal.h"
 #include "node/mempool/vouching.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
+#include "node/open.h"
 #include "node/pruning/pruning.h"
 #include "node/sync/closed_ballots.h"
+#include "node/sync/serve.h"
 #include "node/sync/snapshots.h"
 #include "node/sync/state_sync.h"
+#include "node/sync/sync.h"
 #include "statesync/join.h"
 
 #include <stdlib.h>
@@ -147,7 +161,7 @@ static enum err open_signlog(struct node *n, struct err_text *text)
 	struct signlog_summary summary;
 	enum err e;
 
-	n->me = CONSENSUS_OBSERVER;
+	epoch_init(n);
 	if (strcmp(n->config->role, "observer") == 0)
 		return ERR_OK;
 	e = signlog_bind(node_path(n, "keys/sign.log"), &identity, text);
@@ -258,11 +272,13 @@ static enum err check_last_block(struct node *n, struct err_text *text)
 	const struct ledger_block *last = ledger_last_block(n->ledger);
 	struct block_header header;
 	struct hash digest;
+	uint64_t base = 0;
 	enum err e;
 
 	if (last->height == 0)
 		return ERR_OK;
-	e = blockstore_base(n->store, &n->commit.base);
+	e = blockstore_base(n->store, &base);
+	commit_set_base(n, base);
 	if (e == ERR_OK)
 		e = blockstore_header(n->store, &header, last->height);
 	if (e != ERR_OK)
@@ -296,7 +312,7 @@ static enum err open_state(struct node *n, struct err_text *text)
 static bool is_deciding(const struct node *n)
 {
 	return n->commit.apply ||
-	       ledger_last_block(n->ledger)->height > n->commit.durable_height;
+	       ledger_last_block(n->ledger)->height > commit_durable_height(n);
 }
 
 static enum err admit(void *context, const struct tx *tx, struct err_text *text)
@@ -321,7 +337,7 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 	/* What an old state refuses may be right by now. */
 	if (e != ERR_OK && !sync_is_current(n))
 		e = err_set(text, ERR_NOT_READY, "at height %llu of %llu",
-			    (unsigned long long)n->commit.durable_height,
+			    (unsigned long long)commit_durable_height(n),
 			    (unsigned long long)n->sync.target);
 	return e;
 }
@@ -502,7 +518,7 @@ static enum err open_consensus(struct node *n, struct err_text *text)
 	c.recalls = true;
 	c.log_position = records->count;
 	set_root(n, &c.root);
-	n->commit.final_digest = c.root.digest;
+	commit_set_root(n, &c.root.digest);
 	key = key_finalization(c.root.height);
 	if (c.root.view > 0 &&
 	    blockstore_get(n->store, &key, &raw, &size) == ERR_OK) {
@@ -515,7 +531,7 @@ static enum err open_consensus(struct node *n, struct err_text *text)
 			drive_note_signers(n, &certificate, c.root.height);
 		}
 	}
-	n->drive.durable_position = records->count;
+	drive_set_log_position(n, records->count);
 	e = drive_begin(n, &c);
 	free(raw);
 	if (e != ERR_OK)
@@ -718,7 +734,7 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 	sync_init(n);
 	serve_init(n);
 	recall_init(n);
-	net_set_first(n->net, n->commit.base + 1);
+	net_set_first(n->net, commit_base(n) + 1);
 	net_set_height(n->net, ledger_last_block(n->ledger)->height);
 	log_info(NODE, "%s of %s at height %llu, listening on %s",
 		 node_is_validator(n) ? "validator" : "observer",
@@ -789,6 +805,7 @@ void node_free(struct node **pn)
 	local_anchors_close(n);
 	evidence_fini(n);
 	epoch_close(n);
+	turn_fini(n);
 	secret_key_free(&n->key);
 	if (n->genesis)
 		genesis_fini(n->genesis);

@@ -7,8 +7,16 @@
 #include "base/protocol.h"
 #include "chain/describe.h"
 #include "ledger/receipt.h"
+#include "node/api/backend.h"
+#include "node/api/events.h"
+#include "node/api/health.h"
+#include "node/api/receipts.h"
 #include "node/archive/archive.h"
 #include "node/api/backup_stream.h"
+#include "node/commit/commit.h"
+#include "node/commit/local_anchors.h"
+#include "node/driver/clocks.h"
+#include "node/mempool/forward.h"
 #include "node/sync/closed_ballots.h"
 #include "db/ballot_packing.h"
 #include "node/bridge/bridge.h"
@@ -20,6 +28,7 @@
 #include "node/monitor/overview.h"
 #include "node/epoch/upgrade.h"
 #include "config/version.h"
+#include "node/sync/sync.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
@@ -89,13 +98,13 @@ static void get_status(void *ctx, struct admin_status *out)
 	out->state_height = n->backend->state_height;
 	out->epoch = c.epoch;
 	out->view = c.view;
-	out->height = n->commit.durable_height;
-	out->block_time_ms = n->commit.durable_time_ms;
+	out->height = commit_durable_height(n);
+	out->block_time_ms = commit_durable_time_ms(n);
 	out->now_ms = clock_wall_ms();
 	out->clock_compared = clocks_ahead_ms(n, &out->clock_ahead_ms);
 	out->sync_target =
 		n->sync.target > last->height ? n->sync.target : last->height;
-	out->first_height = n->commit.base + 1;
+	out->first_height = commit_base(n) + 1;
 	out->keep = n->config->keep;
 	out->stranded = sync_is_stranded(n);
 	out->voters = governance_account_count(g);
@@ -139,7 +148,7 @@ static size_t get_validators(void *ctx, struct admin_validator *out, size_t max)
 				 ->validators,
 			&out[i].node_id);
 		out[i].epoch = n->voters.epoch;
-		out[i].last_signed_height = n->signed_height[i];
+		out[i].last_signed_height = n->drive.signed_height[i];
 	}
 	return n->voters.count;
 }
@@ -149,7 +158,7 @@ static size_t get_validators(void *ctx, struct admin_validator *out, size_t max)
 static bool reaches(void *ctx, const struct public_key *node, uint64_t *height)
 {
 	struct node *n = ctx;
-	uint64_t told = claims_of(&n->sync.claims, node);
+	uint64_t told = sync_claimed_height(n, node);
 
 	*height = net_peer_height(n->net, node);
 	if (told > *height)
@@ -173,7 +182,7 @@ static size_t get_peers(void *ctx, struct admin_peer *out, size_t max)
 
 	for (size_t i = 0; i < count && i < max; i++) {
 		const struct net_peer_info *p = &list[i];
-		uint64_t told = claims_of(&n->sync.claims, &p->key);
+		uint64_t told = sync_claimed_height(n, &p->key);
 		struct admin_peer *o = &out[i];
 
 		memset(o, 0, sizeof(*o));
@@ -452,7 +461,7 @@ static enum err get_matured(void *ctx, uint32_t account,
 {
 	struct node *n = ctx;
 
-	return matured_get(&n->commit.matured, out, n->store, account);
+	return matured_get(&n->maturity, out, n->store, account);
 }
 
 static enum err get_state_record(void *ctx, struct bytes key,
@@ -461,7 +470,7 @@ static enum err get_state_record(void *ctx, struct bytes key,
 	struct node *n = ctx;
 
 	return packing_get(n->packing, n->store, &out->data, &out->size, key,
-			   n->commit.durable_height);
+			   commit_durable_height(n));
 }
 
 /* The caller frees them. */
@@ -533,7 +542,7 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	struct shelf shelf;
 	enum err e;
 
-	if (height > n->commit.durable_height)
+	if (height > commit_durable_height(n))
 		return ERR_NOT_FOUND;
 	e = archive_block(n, &shelf, height, NULL);
 	if (e == ERR_OK)

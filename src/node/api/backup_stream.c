@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/background_job.h"
+#include "node/commit/commit.h"
 #include "node/state.h"
 #include "node/sync/snapshots.h"
 #include "storage/backupmark.h"
@@ -113,7 +114,7 @@ static enum err start(struct node *n, const struct snapshot_file *snapshot,
 		.node = *secret_key_public(n->key),
 		.store = n->store,
 		.snapshot = snapshot,
-		.base = n->commit.base,
+		.base = commit_base(n),
 	};
 	struct backup *b = n->backup;
 	enum err e = backup_source_open(&b->source, &order, text);

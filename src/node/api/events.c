@@ -8,7 +8,9 @@
 #include "base/protocol.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
+#include "node/api/events.h"
 #include "node/archive/archive.h"
+#include "node/commit/commit.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -283,11 +285,11 @@ void backend_publish(struct node *n, uint64_t height)
 
 	if (!admin_has_subscribers(n->admin) ||
 	    backend_events_at(n, height, gather, &l) == ERR_OK) {
-		if (lasting_is_over(&n->troubles.unread_events))
+		if (lasting_is_over(&n->events.unreadable))
 			log_info(ADMIN, "events can be read again");
 		admin_publish_block(n->admin, height, l.list, l.count);
 	} else {
-		if (lasting_is_due(&n->troubles.unread_events, clock_mono_ms()))
+		if (lasting_is_due(&n->events.unreadable, clock_mono_ms()))
 			log_error(ADMIN, "events of block %llu cannot be read",
 				  (unsigned long long)height);
 		admin_publish_later(n->admin, height);
@@ -299,7 +301,7 @@ void backend_publish_peer(struct node *n, const struct public_key *peer,
 			  bool up)
 {
 	const struct admin_event ev = {.type = ADMIN_EVENT_PEER,
-				       .height = n->commit.durable_height,
+				       .height = commit_durable_height(n),
 				       .time_ms = clock_wall_ms(),
 				       .account = *peer,
 				       .reason = up ? "up" : "down"};

@@ -7,9 +7,14 @@
 #include "base/protocol.h"
 #include "base/span.h"
 #include "net/address.h"
+#include "node/api/health.h"
+#include "node/commit/commit.h"
+#include "node/driver/clocks.h"
+#include "node/driver/sign_recovery.h"
 #include "node/epoch/upgrade.h"
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
+#include "node/sync/sync.h"
 
 #include <string.h>
 
@@ -306,7 +311,7 @@ static void check_synced(struct admin_check *out, const struct node *n)
 		  synced || n->sync.target > 0
 			  ? "at height %llu, peers at %llu"
 			  : "at height %llu; too few peers have told theirs",
-		  n->commit.durable_height, n->sync.target);
+		  commit_durable_height(n), n->sync.target);
 	if (!sync_is_stranded(n))
 		return;
 	sync_why_stranded(n, &why);
@@ -354,7 +359,7 @@ enum err health_is_whole(const struct node *n, struct err_text *text)
 {
 	if (sync_is_whole(n))
 		return ERR_OK;
-	if (n->sync.target <= n->commit.durable_height)
+	if (n->sync.target <= commit_durable_height(n))
 		return err_set(
 			text, ERR_NOT_READY,
 			"it is not here; the network may have it, but too "
@@ -362,7 +367,7 @@ enum err health_is_whole(const struct node *n, struct err_text *text)
 	return err_set(text, ERR_NOT_READY,
 		       "it is not here yet; the network may have it: this node "
 		       "is at height %llu, peers are at %llu",
-		       (unsigned long long)n->commit.durable_height,
+		       (unsigned long long)commit_durable_height(n),
 		       (unsigned long long)n->sync.target);
 }
 
@@ -379,13 +384,13 @@ enum err health_is_ready(const struct node *n, struct err_text *text)
 			"%llu is needed",
 			(unsigned long long)health_weight_online(n),
 			(unsigned long long)electorate_quorum(&n->voters));
-	if (!health_is_synced(n) && n->sync.target <= n->commit.durable_height)
+	if (!health_is_synced(n) && n->sync.target <= commit_durable_height(n))
 		return err_set(text, ERR_NOT_READY,
 			       "too few peers have told their height yet");
 	if (!health_is_synced(n))
 		return err_set(text, ERR_NOT_READY,
 			       "at height %llu, peers are at %llu",
-			       (unsigned long long)n->commit.durable_height,
+			       (unsigned long long)commit_durable_height(n),
 			       (unsigned long long)n->sync.target);
 	return ERR_OK;
 }

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "ledger/receipt.h"
+#include "node/api/receipts.h"
 #include "node/archive/archive.h"
 #include "node/commit/certified_state.h"
 #include "proto/codec_tx.h"

@@ -1,6 +1,7 @@
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
+#include "node/commit/commit.h"
 
 #include <stdlib.h>
 
@@ -86,7 +87,7 @@ static enum err borrow(struct node *n, struct shelf *out,
 	enum err e;
 
 	*out = (struct shelf){.store = n->store};
-	if (q->height == 0 || q->height > n->commit.base)
+	if (q->height == 0 || q->height > commit_base(n))
 		return ERR_OK;
 	e = wants_get(n->archive, &w, q, text);
 	if (e)
@@ -100,7 +101,7 @@ static enum err borrow(struct node *n, struct shelf *out,
 enum err archive_block(struct node *n, struct shelf *out, uint64_t height,
 		       struct err_text *text)
 {
-	const uint64_t left = n->commit.base + 1 - height;
+	const uint64_t left = commit_base(n) + 1 - height;
 	const struct archive_question q = {
 		.topic = ARCHIVE_EXCERPT,
 		.height = height,
@@ -116,7 +117,7 @@ uint64_t archive_next_height(const struct node *n, uint64_t height)
 {
 	const uint64_t next = sources_next_height(n->archive, height);
 
-	return next <= n->commit.base ? next : n->commit.base + 1;
+	return next <= commit_base(n) ? next : commit_base(n) + 1;
 }
 
 enum err archive_checkpoint(struct node *n, struct shelf *out, uint64_t height,
@@ -135,7 +136,7 @@ static enum err find_older(struct node *n, uint64_t *height,
 			   const struct hash *id, struct err_text *text)
 {
 	const struct archive_question q = {.topic = ARCHIVE_PLACES,
-					   .height = n->commit.base,
+					   .height = commit_base(n),
 					   .id = *id,
 					   .begins = ARCHIVE_DIGITS};
 	const struct want *w;
@@ -143,7 +144,7 @@ static enum err find_older(struct node *n, uint64_t *height,
 	enum err e;
 
 	/* What waits for a block here has a nonce that was never used. */
-	if (n->commit.base == 0 || txpool_find(n->txpool, id, &way))
+	if (commit_base(n) == 0 || txpool_find(n->txpool, id, &way))
 		return ERR_NOT_FOUND;
 	e = wants_get(n->archive, &w, &q, text);
 	if (e)
@@ -170,7 +171,7 @@ enum err archive_tx(struct node *n, struct shelf *out, const struct hash *id,
 	enum err e;
 
 	*out = (struct shelf){.store = n->store};
-	if (n->commit.base == 0)
+	if (commit_base(n) == 0)
 		return ERR_OK;
 	e = find_tx(n, &height, id, text);
 	return e ? e : archive_block(n, out, height, text);
@@ -182,7 +183,7 @@ static enum err fetch_ids(struct node *n, struct admin_fetched *out,
 			  const struct admin_need *need)
 {
 	struct archive_question q = {.topic = ARCHIVE_PLACES,
-				     .height = n->commit.base};
+				     .height = commit_base(n)};
 	const struct want *w;
 	enum err e;
 
@@ -209,7 +210,7 @@ enum err archive_fetch(void *ctx, struct admin_fetched *out,
 	struct shelf shelf = {.store = n->store};
 	enum err e = ERR_OK;
 
-	if (n->commit.base == 0)
+	if (commit_base(n) == 0)
 		return ERR_OK;
 	switch (need->kind) {
 	case ADMIN_NEED_BLOCK:

@@ -3,6 +3,8 @@
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -72,7 +74,7 @@ static void choose(struct archive *a)
 		err_set(&w->why, ERR_PRUNED,
 			"it has heights from %" PRIu64
 			" on, and no connected peer gave height %" PRIu64,
-			a->node->commit.base + 1, w->question.height);
+			commit_base(a->node) + 1, w->question.height);
 		sources_suggest(a, &w->why, w->question.height);
 		end(a, ERR_PRUNED);
 	}

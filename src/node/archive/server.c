@@ -6,6 +6,8 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/archive/response.h"
+#include "node/commit/commit.h"
+#include "node/sync/serve.h"
 
 #include <stdlib.h>
 #include <utlist.h>
@@ -249,7 +251,7 @@ static bool take_request(struct node *n, const struct public_key *peer,
 	}
 	if (o)
 		return true;
-	if (m->offset > 0 || m->question.height > n->commit.durable_height)
+	if (m->offset > 0 || m->question.height > commit_durable_height(n))
 		m->status = ARCHIVE_NONE;
 	else if (is_nowhere(n, &m->question))
 		m->status = ARCHIVE_HERE;

@@ -4,6 +4,7 @@
 #include "admin/server/public.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "node/sync/sync.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -64,7 +65,7 @@ bool sources_holds(const struct archive *a, const struct public_key *peer,
 
 	return net_peer_is_up(n->net, peer) && from != 0 && from <= first &&
 	       (net_peer_height(n->net, peer) >= last ||
-		claims_of(&n->sync.claims, peer) >= last);
+		sync_claimed_height(n, peer) >= last);
 }
 
 static bool was_asked(const struct asked *asked, const struct public_key *peer)

@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "node/archive/archive.h"
+#include "node/commit/commit.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
@@ -220,7 +221,7 @@ bool lost_batch_is_nowhere(const struct chain_task *t)
 
 	return !l->found && l->unread == 0 && l->older == l->older_end &&
 	       !l->missed_end &&
-	       l->height > t->client->main->node->commit.durable_height;
+	       l->height > commit_durable_height(t->client->main->node);
 }
 
 static void tell_missing(struct chain_task *t)
@@ -268,10 +269,10 @@ static enum err search_older(struct chain_task *t, uint64_t end_ms)
 		l->older_end = l->missed_end;
 		l->missed_end = 0;
 	}
-	if (l->height <= n->commit.base) {
+	if (l->height <= commit_base(n)) {
 		if (l->older == l->older_end)
 			l->older = l->height;
-		l->height = l->older_end = n->commit.base + 1;
+		l->height = l->older_end = commit_base(n) + 1;
 	}
 	while (!l->found && l->older < l->older_end) {
 		struct err_text why = {""};
@@ -295,7 +296,7 @@ void lost_batch_look(struct chain_task *t)
 {
 	struct node *n = t->client->main->node;
 	struct lost_batch *l = t->lost;
-	uint64_t last = n->commit.durable_height;
+	uint64_t last = commit_durable_height(n);
 	uint64_t end = clock_mono_ms() + TURN_MS;
 	enum err older;
 

@@ -5,7 +5,9 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "crypto/keystore.h"
+#include "node/commit/commit.h"
 #include "node/monitor/hooks.h"
+#include "node/sync/sync.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -93,7 +95,7 @@ void client_alert(const struct chain_client *c, const char *kind,
 	const struct node *n = c->main->node;
 	const struct admin_event ev = {
 		.type = ADMIN_EVENT_ALERT,
-		.height = n->commit.durable_height,
+		.height = commit_durable_height(n),
 		.time_ms = clock_wall_ms(),
 		.proposal = proposal,
 		.reason = kind,

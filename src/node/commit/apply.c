@@ -6,13 +6,19 @@
 #include "base/protocol.h"
 #include "db/ballot_packing.h"
 #include "db/stored_state.h"
+#include "node/api/events.h"
 #include "node/bridge/bridge.h"
 #include "node/commit/certified_state.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
+#include "node/driver/payload.h"
+#include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
 #include "node/monitor/hooks.h"
 #include "node/pruning/pruning.h"
 #include "node/state.h"
 #include "node/sync/closed_ballots.h"
+#include "node/sync/sync.h"
 
 #include "base/arena.h"
 #include "base/assert.h"
@@ -75,9 +81,9 @@ static bool date_some(struct apply *a)
 		governance_matured(ledger_governance(n->ledger), &count);
 
 	if (a->next_lot == count)
-		return !matured_release_one(&n->commit.matured,
-					    n->commit.durable_height);
-	matured_add(&n->commit.matured, &a->job->changes, n->store,
+		return !matured_release_one(&n->maturity,
+					    commit_durable_height(n));
+	matured_add(&n->maturity, &a->job->changes, n->store,
 		    a->applied->height, &lots[a->next_lot++]);
 	return false;
 }
@@ -350,11 +356,11 @@ static void block_is_durable(struct node *n, struct pending_write *w)
 		applied_free(applied);
 		return;
 	}
-	n->commit.durable_height = applied->height;
-	n->commit.durable_digest = w->digest;
-	n->commit.durable_time_ms = applied->time_ms;
-	n->commit.durable_epoch = applied->epoch;
-	n->commit.durable_view = applied->view;
+	commit_on_durable(n, &(struct ledger_block){.height = applied->height,
+						    .digest = w->digest,
+						    .time_ms = applied->time_ms,
+						    .epoch = applied->epoch,
+						    .view = applied->view});
 	for (uint32_t i = 0; i < applied->ref_count; i++)
 		batchpool_stored(n->batches, &applied->refs[i].digest);
 	net_set_height(n->net, applied->height);
@@ -407,13 +413,11 @@ static void end(struct apply *a)
 	blockpool_prune(n->blocks, up.block.epoch,
 			seals ? UINT64_MAX : up.block.view, forget_candidate,
 			a->job);
-	if (lasting_is_over(&n->troubles.full_blockpool))
-		log_info(NODE, "there is room for blocks again");
+	payload_on_pruned(n);
 	drive_write(n, &a->job, block_is_durable, a->applied, &a->item->digest);
 	a->applied = NULL;
 	if (seals)
 		turn_is_due(n, a->item);
-	n->commit.applied_ms = clock_mono_ms();
 }
 
 bool apply_some(struct apply *a, uint64_t until_us)

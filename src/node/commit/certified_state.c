@@ -10,7 +10,10 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "ledger/statetree_undo.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
 #include "node/state.h"
+#include "node/sync/sync.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -255,7 +258,7 @@ void certified_on_second(struct node *n)
 {
 	struct past *p = newest(n->certified);
 
-	if (p && p->view && n->commit.durable_height == applied_height(n) &&
+	if (p && p->view && commit_durable_height(n) == applied_height(n) &&
 	    p->undo_height == applied_height(n))
 		view_store(n, p);
 }

@@ -7,7 +7,12 @@
  * certificate says of the one before it. */
 #include "node/commit/checkpoints.h"
 
+#include "node/api/events.h"
+#include "node/commit/commit.h"
+#include "node/commit/local_anchors.h"
+#include "node/driver/drive.h"
 #include "node/state.h"
+#include "node/sync/sync.h"
 
 #include "base/arena.h"
 #include "base/assert.h"
@@ -50,6 +55,7 @@ struct wanted {
 };
 
 struct checkpoints_state {
+	struct lasting other_state, two_checkpoints;
 	struct slot slots[SLOTS];
 	/* The last vote of each for a height not reached here; 0: none. */
 	struct checkpoint_vote ahead[VOTERS_MAX];
@@ -110,7 +116,7 @@ static void note_missing(struct node *n, uint64_t height,
 static void note_slot(struct node *n, struct slot *s)
 {
 	if (!s->votes.has_own || s->certified || s->noted ||
-	    s->votes.height <= n->commit.base)
+	    s->votes.height <= commit_base(n))
 		return;
 	s->noted = true;
 	note_missing(n, s->votes.height, &s->votes.own_digest);
@@ -123,7 +129,7 @@ static bool note_if_missing(struct node *n, uint64_t height)
 	const struct hash unknown = {{0}};
 	uint64_t own = n->checkpoints->first_own;
 
-	if (height <= n->commit.base || (own > 0 && height >= own) ||
+	if (height <= commit_base(n) || (own > 0 && height >= own) ||
 	    is_stored(n, key_checkpoint(height)) ||
 	    is_stored(n, key_missing_checkpoint(height)))
 		return false;
@@ -213,7 +219,7 @@ static void look(struct node *n, struct slot *s)
 	struct electorate room;
 	const struct electorate *voters = epoch_voters(n, epoch_of(s), &room);
 
-	if (s->certified || !voters || s->votes.height < n->commit.base)
+	if (s->certified || !voters || s->votes.height < commit_base(n))
 		return;
 	switch (checkpoint_votes_status(&s->votes, voters)) {
 	case CHECKPOINT_OPEN:
@@ -280,14 +286,15 @@ static void add_vote(struct node *n, struct slot *s,
 {
 	if (differs(s, v)) {
 		monitor_on_mismatch(n, v->height);
-		if (lasting_is_due(&n->troubles.other_state, clock_mono_ms()))
+		if (lasting_is_due(&n->checkpoints->other_state,
+				   clock_mono_ms()))
 			log_warn(LEDGER,
 				 "validator %u signed another state at height "
 				 "%llu than this node computed",
 				 v->voter, (unsigned long long)v->height);
 	}
 	if (checkpoint_votes_add(&s->votes, v) == ERR_EQUIVOCATION &&
-	    lasting_is_due(&n->troubles.two_checkpoints, clock_mono_ms()))
+	    lasting_is_due(&n->checkpoints->two_checkpoints, clock_mono_ms()))
 		log_warn(LEDGER,
 			 "validator %u signed two checkpoints of height %llu",
 			 v->voter, (unsigned long long)v->height);
@@ -316,7 +323,7 @@ void checkpoints_after_block(struct node *n)
 	snapshots_on_checkpoint(n, &own);
 	certified_on_checkpoint(n, own.height);
 	s = make_slot(n, &own);
-	if (own.height <= n->commit.durable_height)
+	if (own.height <= commit_durable_height(n))
 		open_vote(n, s);
 }
 
@@ -479,7 +486,7 @@ static void want_next(struct node *n)
 	struct checkpoints_state *c = n->checkpoints;
 	const uint64_t last = c->wanted.height;
 	struct store_key from = key_missing_checkpoint(
-		(last > n->commit.base ? last : n->commit.base) + 1);
+		(last > commit_base(n) ? last : commit_base(n)) + 1);
 
 	memset(&c->wanted, 0, sizeof(c->wanted));
 	if (store_scan(n->store, (struct bytes){(const uint8_t *)"w", 1},
@@ -534,12 +541,12 @@ void checkpoints_on_second(struct node *n)
 		struct slot *s = &n->checkpoints->slots[i];
 
 		if (!s->votes.has_own || s->certified ||
-		    s->votes.height < n->commit.base ||
+		    s->votes.height < commit_base(n) ||
 		    now < s->asked_ms + ASK_AFTER_MS)
 			continue;
 		s->asked_ms = now;
 		note_slot(n, s);
-		request(n, s->votes.height, n->sync.turn++);
+		request(n, s->votes.height, sync_next_rotation(n));
 		vote_again(n, s);
 	}
 	certified_on_second(n);
@@ -612,7 +619,7 @@ void checkpoints_on_certificate(struct node *n, const struct public_key *peer,
 	reader_init(&r, body.data, body.size);
 	checkpoint_certificate_read(&r, &c);
 	if (!reader_done(&r) || c.checkpoint.height == 0 ||
-	    c.checkpoint.height < n->commit.base)
+	    c.checkpoint.height < commit_base(n))
 		return;
 	s = find_slot(n, c.checkpoint.height);
 	if (s ? !s->votes.has_own || s->certified

@@ -8,6 +8,11 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
+#include "node/driver/payload.h"
+#include "node/mempool/seal.h"
+#include "node/sync/sync.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -33,11 +38,7 @@ void commit_init(struct node *n)
 	n->commit.final_digest = last->digest;
 	n->commit.final_epoch = last->epoch;
 	n->commit.final_view = last->view;
-	n->commit.durable_height = last->height;
-	n->commit.durable_digest = last->digest;
-	n->commit.durable_time_ms = last->time_ms;
-	n->commit.durable_epoch = last->epoch;
-	n->commit.durable_view = last->view;
+	commit_on_durable(n, last);
 	n->commit.root_due = ledger_checkpoint_is_due(n->ledger);
 	ev_timer_init(&n->commit.more, on_more, 0, 0);
 	n->commit.more.data = n;
@@ -69,7 +70,7 @@ void commit_fini(struct node *n)
 {
 	ev_timer_stop(n->loop, &n->commit.more);
 	apply_free(&n->commit.apply);
-	matured_fini(&n->commit.matured);
+	matured_fini(&n->maturity);
 	while (n->commit.queue)
 		pop(n);
 }
@@ -212,6 +213,7 @@ static bool step(struct node *n, uint64_t until_us)
 	if (n->commit.apply) {
 		if (!apply_some(n->commit.apply, until_us))
 			return true;
+		n->commit.applied_ms = clock_mono_ms();
 		apply_free(&n->commit.apply);
 		pop(n);
 		n->commit.root_due = ledger_checkpoint_is_due(n->ledger);
@@ -259,4 +261,48 @@ void commit_run(struct node *n)
 	node_update_work(n);
 	seal_consider(n);
 	sync_continue(n);
+}
+
+void commit_on_durable(struct node *n, const struct ledger_block *last)
+{
+	n->commit.durable_height = last->height;
+	n->commit.durable_digest = last->digest;
+	n->commit.durable_time_ms = last->time_ms;
+	n->commit.durable_epoch = last->epoch;
+	n->commit.durable_view = last->view;
+}
+
+void commit_run_at(struct node *n, uint64_t mono_ms)
+{
+	node_arm(n, &n->commit.more, mono_ms);
+}
+
+void commit_set_base(struct node *n, uint64_t height)
+{
+	n->commit.base = height;
+}
+
+void commit_set_root(struct node *n, const struct hash *digest)
+{
+	n->commit.final_digest = *digest;
+}
+
+uint64_t commit_base(const struct node *n)
+{
+	return n->commit.base;
+}
+
+uint64_t commit_durable_height(const struct node *n)
+{
+	return n->commit.durable_height;
+}
+
+uint64_t commit_durable_time_ms(const struct node *n)
+{
+	return n->commit.durable_time_ms;
+}
+
+uint64_t commit_final_height(const struct node *n)
+{
+	return n->commit.final_height;
 }

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "governance/bridge/mainchain.h"
+#include "node/commit/local_anchors.h"
 #include "storage/anchorlog.h"
 
 #include <stdlib.h>
@@ -13,7 +14,7 @@
 /* Is it well? Says so when that changes, and now and then while it is not. */
 static bool is_well(struct node *n, enum err e, const struct err_text *text)
 {
-	struct lasting *trouble = &n->troubles.anchors_journal;
+	struct lasting *trouble = &n->anchors.journal_failed;
 
 	if (e == ERR_OK && lasting_is_over(trouble))
 		log_info(STORAGE, "the journal of anchors is well again");

@@ -2,6 +2,7 @@
 
 #include "admin/server/deferred_reads.h"
 #include "base/clock.h"
+#include "node/commit/commit.h"
 #include "node/state.h"
 
 /* A pause lasts until the store is level, and then so many looks, a ms apart.
@@ -12,13 +13,13 @@
 static bool is_level(const struct node *n)
 {
 	return !n->commit.apply &&
-	       ledger_last_block(n->ledger)->height == n->commit.durable_height;
+	       ledger_last_block(n->ledger)->height == commit_durable_height(n);
 }
 
 bool readers_await_store(void *ctx)
 {
 	struct node *n = ctx;
-	struct readers *r = &n->commit.readers;
+	struct readers *r = &n->pending_reads;
 
 	if (is_level(n))
 		return false;
@@ -30,16 +31,16 @@ bool readers_await_store(void *ctx)
 
 void readers_on_durable(struct node *n)
 {
-	struct readers *r = &n->commit.readers;
+	struct readers *r = &n->pending_reads;
 
 	r->has_asked = false;
 	if (r->since_ms && is_level(n))
-		node_arm(n, &n->commit.more, clock_mono_ms());
+		commit_run_at(n, clock_mono_ms());
 }
 
 bool readers_hold_blocks(struct node *n)
 {
-	struct readers *r = &n->commit.readers;
+	struct readers *r = &n->pending_reads;
 	const uint64_t now = clock_mono_ms();
 
 	if (!r->since_ms || !n->admin)
@@ -56,6 +57,6 @@ bool readers_hold_blocks(struct node *n)
 		*r = (struct readers){0};
 		return false;
 	}
-	node_arm(n, &n->commit.more, now + 1);
+	commit_run_at(n, now + 1);
 	return true;
 }

@@ -7,6 +7,9 @@
 #include "base/span.h"
 #include "consensus/clocks.h"
 #include "net/address.h"
+#include "node/commit/commit.h"
+#include "node/driver/clocks.h"
+#include "node/driver/drive.h"
 
 #include <string.h>
 
@@ -142,7 +145,7 @@ static bool is_block_early(const struct node *n, char out[EARLY_BYTES])
 {
 	uint64_t median =
 		(uint64_t)(n->clocks.median_ms + (int64_t)clock_mono_ms());
-	uint64_t block = n->commit.durable_time_ms;
+	uint64_t block = commit_durable_time_ms(n);
 	char span[SPAN_BYTES];
 
 	out[0] = '\0';
@@ -242,4 +245,9 @@ bool clocks_look(const struct node *n, char *out, size_t size)
 			 apart_text(text, ahead),
 			 wrong ? ": let NTP set it" : "", then, early, others);
 	return !wrong && !early[0];
+}
+
+void clocks_on_epoch(struct node *n)
+{
+	memset(n->clocks.of, 0, sizeof(n->clocks.of));
 }

@@ -7,8 +7,18 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/commit/commit.h"
+#include "node/driver/clocks.h"
+#include "node/driver/drive.h"
+#include "node/driver/evidence.h"
+#include "node/driver/payload.h"
+#include "node/driver/sign_recovery.h"
 #include "node/driver/timing.h"
+#include "node/epoch/transition.h"
+#include "node/mempool/seal.h"
 #include "node/monitor/hooks.h"
+#include "node/open.h"
+#include "node/sync/sync.h"
 
 #include <stddef.h>
 #include <stdlib.h>
@@ -419,7 +429,7 @@ void drive_note_signers(struct node *n, const struct certificate *c,
 {
 	for (uint32_t v = 0; v < n->voters.count; v++) {
 		if (voter_set_has(&c->voters, v))
-			n->signed_height[v] = height;
+			n->drive.signed_height[v] = height;
 	}
 }
 
@@ -446,13 +456,12 @@ static void queue_finalised(struct node *n, const struct consensus_update *up)
 		}
 		if (block_seals(&f->header))
 			turn_seal(n, &item, f->certificate);
-		cadence_final(&n->drive.cadence, f->header.view,
-			      clock_mono_ms());
+		cadence_final(&n->pacing, f->header.view, clock_mono_ms());
 		commit_push(n, &item);
 	}
 	/* In its own turn: applying steps consensus again. */
 	if (up->finalised_count > 0)
-		node_arm(n, &n->commit.more, clock_mono_ms());
+		commit_run_at(n, clock_mono_ms());
 }
 
 /* --- Alarms --- */
@@ -554,7 +563,7 @@ static bool is_time_to_build(struct node *n)
 {
 	struct drive_state *d = &n->drive;
 	const uint64_t paused_ms = d->build_asked_ms + drive_pause_ms(n);
-	uint64_t at_ms = cadence_build_at(&d->cadence, d->build_asked_ms,
+	uint64_t at_ms = cadence_build_at(&n->pacing, d->build_asked_ms,
 					  batchpool_busy_origins(n->batches));
 
 	if (at_ms < paused_ms)
@@ -624,4 +633,36 @@ void drive_start(struct node *n)
 	struct consensus_event ev = {.kind = CONSENSUS_START};
 
 	drive_event(n, &ev);
+}
+
+void drive_set_work(struct node *n, bool has_work)
+{
+	struct consensus_event ev = {.kind = CONSENSUS_WORK, .work = has_work};
+
+	if (!ev.work && !n->drive.work_told)
+		return;
+	if (!n->drive.work_told)
+		n->drive.work_ms = clock_mono_ms();
+	n->drive.work_told = ev.work;
+	drive_event(n, &ev);
+}
+
+void drive_set_log_position(struct node *n, uint64_t position)
+{
+	n->drive.durable_position = position;
+}
+
+void drive_on_epoch(struct node *n, const struct electorate *old)
+{
+	uint64_t heights[LIMIT_VALIDATORS] = {0};
+
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		int was = electorate_find(old, &n->voters.voters[i].key);
+
+		heights[i] = was < 0 ? 0 : n->drive.signed_height[was];
+	}
+	memcpy(n->drive.signed_height, heights, sizeof(heights));
+	n->drive.ask_count = 0;
+	n->drive.build_asked_ms = 0;
+	n->drive.work_told = false;
 }

@@ -9,9 +9,13 @@
 #include "ledger/batch_fault.h"
 #include "ledger/vouch.h"
 #include "net/codec.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
+#include "node/driver/evidence.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/vouching.h"
 #include "node/monitor/hooks.h"
+#include "node/sync/serve.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -169,7 +173,7 @@ void evidence_keep(struct node *n, const struct evidence *e)
 	char name[40];
 	struct admin_event event = {
 		.type = ADMIN_EVENT_EVIDENCE,
-		.height = n->commit.durable_height,
+		.height = commit_durable_height(n),
 		.time_ms = clock_wall_ms(),
 		.reason = evidence_kind_name(e->kind),
 	};

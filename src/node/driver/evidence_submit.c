@@ -7,7 +7,9 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "node/driver/evidence_submit.h"
 #include "node/mempool/own_txs.h"
+#include "node/sync/sync.h"
 
 #include <stdlib.h>
 

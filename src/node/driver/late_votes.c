@@ -1,6 +1,7 @@
 #include "node/driver/late_votes.h"
 
 #include "base/arena.h"
+#include "node/driver/receive.h"
 #include "node/state.h"
 
 #include <stdlib.h>

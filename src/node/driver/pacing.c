@@ -5,6 +5,16 @@ static bool is_under_way(const struct cadence *p)
 	return p->proposed_ms > 0 && p->final_ms == 0;
 }
 
+void cadence_reset(struct cadence *p)
+{
+	*p = (struct cadence){0};
+}
+
+void cadence_set_near(struct cadence *p, bool is_near)
+{
+	p->is_near = is_near;
+}
+
 void cadence_proposed(struct cadence *p, uint64_t view, uint32_t origins,
 		      uint64_t now_ms)
 {

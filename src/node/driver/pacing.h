@@ -28,9 +28,11 @@ struct cadence {
 	uint64_t final_ms; /* 0: it is under way */
 	uint32_t origins;  /* of the batches in it */
 	bool is_quick;
-	bool is_near; /* every validator that is linked; set from outside */
+	bool is_near; /* every validator that is linked */
 };
 
+void cadence_reset(struct cadence *p);
+void cadence_set_near(struct cadence *p, bool is_near);
 void cadence_proposed(struct cadence *p, uint64_t view, uint32_t origins,
 		      uint64_t now_ms);
 void cadence_final(struct cadence *p, uint64_t view, uint64_t now_ms);

@@ -10,8 +10,15 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/commit/commit.h"
+#include "node/driver/clocks.h"
+#include "node/driver/drive.h"
+#include "node/driver/evidence.h"
+#include "node/driver/payload.h"
 #include "node/epoch/upgrade.h"
+#include "node/mempool/seal.h"
 #include "node/pruning/pruning.h"
+#include "node/sync/sync.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -54,8 +61,8 @@ void payload_request_block(struct node *n, const struct hash *digest,
 	struct bytes body = wire_encode_block_request(node_arena(n, 0), &m);
 
 	blockpool_expect(n->blocks, digest);
-	ask_peer(n, peer_for(n, from, n->sync.turn++ % 4), WIRE_BLOCK_REQUEST,
-		 body);
+	ask_peer(n, peer_for(n, from, sync_next_rotation(n) % 4),
+		 WIRE_BLOCK_REQUEST, body);
 }
 
 /* First from who sent the block that lists it, then from its origin, then from
@@ -73,8 +80,7 @@ static void request_batch(struct node *n, const struct batch_ref *ref,
 					    b->attempts - 1);
 
 	if (!peer || net_peer_first(n->net, peer) > b->header.height)
-		peer = claims_pick(&n->sync.claims, b->header.height - 1,
-				   clock_mono_ms());
+		peer = sync_pick_peer(n, b->header.height - 1);
 	ask_peer(n, peer, WIRE_BATCH_REQUEST, body);
 }
 
@@ -86,7 +92,7 @@ void payload_invalid_batch(void *context, const struct batch_ref *ref,
 	struct node *n = context;
 	struct public_key origin;
 
-	if (lasting_is_due(&n->troubles.bad_batches, clock_mono_ms()))
+	if (lasting_is_due(&n->payload.bad_batches, clock_mono_ms()))
 		log_warn(NODE,
 			 "transaction %u of batch %llu of validator %u is bad",
 			 bad, (unsigned long long)ref->sequence, ref->origin);
@@ -103,7 +109,7 @@ void payload_forged_batch(void *context, const struct batch_ref *ref,
 {
 	struct node *n = context;
 
-	if (lasting_is_due(&n->troubles.bad_batches, clock_mono_ms()))
+	if (lasting_is_due(&n->payload.bad_batches, clock_mono_ms()))
 		log_warn(NODE, "batch %llu of validator %u is not signed by it",
 			 (unsigned long long)ref->sequence, ref->origin);
 	if (upgrade_may_blame(n))
@@ -296,11 +302,12 @@ void payload_block_known(struct node *n, struct pooled_block *b)
 	for (uint32_t i = 0; i < b->ref_count; i++)
 		batchpool_proposed(n->batches, &b->refs[i].digest);
 	/* Views must be able to bear the wait. */
-	n->drive.cadence.is_near =
+	cadence_set_near(
+		&n->pacing,
 		ledger_params(n->ledger)->value[NETWORK_CONSENSUS_DELTA_MS] >=
-			CADENCE_QUICK_MS &&
-		clocks_are_within(n, CADENCE_NEAR_MS);
-	cadence_proposed(&n->drive.cadence, b->header.view, count_origins(b),
+				CADENCE_QUICK_MS &&
+			clocks_are_within(n, CADENCE_NEAR_MS));
+	cadence_proposed(&n->pacing, b->header.view, count_origins(b),
 			 clock_mono_ms());
 	if (b->wanted)
 		judge(n, b);
@@ -383,7 +390,7 @@ static void list_ancestors(struct node *n, const struct hash *parent,
 
 	/* The batches of durable blocks have left the pool. */
 	while ((h = consensus_block(n->consensus, &at)) &&
-	       h->height > n->commit.durable_height) {
+	       h->height > commit_durable_height(n)) {
 		const struct pooled_block *b = blockpool_find(n->blocks, &at);
 
 		for (uint32_t i = 0; b && i < b->ref_count; i++)
@@ -420,10 +427,10 @@ static void build(struct node *n, const struct consensus_ask *ask,
 		memset(&ev->built.set_change, 0, HASH_BYTES);
 	if (count > 0) {
 		payload_root(&ev->built.payload, refs, count);
-		n->drive.built_count = count;
-		memcpy(n->drive.built, refs, count * sizeof(*refs));
+		n->payload.built_count = count;
+		memcpy(n->payload.built, refs, count * sizeof(*refs));
 	} else {
-		n->drive.built_count = 0;
+		n->payload.built_count = 0;
 	}
 	free(refs);
 }
@@ -448,7 +455,7 @@ static bool is_beyond(const struct node *n, const struct consensus_ask *ask)
 		return upgrade_is_beyond(n, ask->header.height);
 	parent = consensus_block(n->consensus, &ask->digest);
 	return upgrade_is_beyond(
-		n, (parent ? parent->height : n->commit.final_height) + 1);
+		n, (parent ? parent->height : commit_final_height(n)) + 1);
 }
 
 void payload_answer(struct node *n, const struct consensus_ask *ask)
@@ -471,7 +478,7 @@ void payload_answer(struct node *n, const struct consensus_ask *ask)
 void payload_left_out(struct node *n, const char *what,
 		      const struct err_text *text)
 {
-	if (lasting_is_due(&n->troubles.full_blockpool, clock_mono_ms()))
+	if (lasting_is_due(&n->payload.full_blockpool, clock_mono_ms()))
 		log_error(NODE, "%s is left out: %s", what, text->text);
 }
 
@@ -480,8 +487,8 @@ void payload_left_out(struct node *n, const char *what,
 void payload_keep_own(struct node *n, const struct block_header *header)
 {
 	struct bytes payload = blockpool_encode(
-		n->drive.built,
-		hash_is_zero(&header->payload) ? 0 : n->drive.built_count);
+		n->payload.built,
+		hash_is_zero(&header->payload) ? 0 : n->payload.built_count);
 	struct pooled_block *b;
 	struct err_text text = {""};
 	enum err e = blockpool_add(n->blocks, &b, header, payload, &text);
@@ -495,4 +502,15 @@ void payload_keep_own(struct node *n, const struct block_header *header)
 		payload_left_out(n, "an own block", &text);
 	}
 	free((void *)payload.data);
+}
+
+void payload_on_pruned(struct node *n)
+{
+	if (lasting_is_over(&n->payload.full_blockpool))
+		log_info(NODE, "there is room for blocks again");
+}
+
+void payload_on_epoch(struct node *n)
+{
+	n->payload.built_count = 0;
 }

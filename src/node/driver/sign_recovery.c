@@ -12,6 +12,9 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/driver/drive.h"
+#include "node/driver/sign_recovery.h"
+#include "node/epoch/transition.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -181,7 +184,7 @@ static void answer_call(struct node *n, const struct public_key *peer,
 
 	if (!is_senior(n, instance))
 		return;
-	if (lasting_is_due(&n->troubles.second_process, clock_mono_ms()))
+	if (lasting_is_due(&n->recall.second_process, clock_mono_ms()))
 		log_warn(NODE, "another process starts with this node's key; "
 			       "it is told that the key is in use");
 	alive_digest(&digest, n, instance);

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "node/driver/drive.h"
 #include "node/driver/payload_record.h"
 #include "node/state.h"
 

@@ -6,7 +6,10 @@
 #include "base/log.h"
 #include "base/protocol.h"
 #include "net/address.h"
+#include "node/driver/clocks.h"
+#include "node/epoch/candidate.h"
 #include "node/mempool/own_txs.h"
+#include "node/sync/sync.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -139,7 +142,7 @@ static void note_hindrance(struct node *n, bool wanted)
 	if (why == n->note ||
 	    (!why && n->note != OBSERVER && n->note != NO_LOG))
 		return;
-	n->note = why;
+	epoch_set_note(n, why);
 	if (why)
 		log_warn(NODE, "OBSERVER: %s", why);
 }

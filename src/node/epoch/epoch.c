@@ -1,6 +1,7 @@
 #include "node/epoch/epoch.h"
 
 #include "base/protocol.h"
+#include "node/driver/receive.h"
 #include "node/state.h"
 
 #include "base/arena.h"
@@ -479,6 +480,7 @@ bool epoch_enter_next(struct node *n)
 	struct electorate voters;
 	enum err e = ledger_electorate(n->ledger, &voters, n->voters.epoch + 1);
 
+	n->epoch.due = false;
 	if (e != ERR_OK) {
 		node_fail(n, ERR_DATA_DAMAGED,
 			  "the validators of epoch %u are missing",
@@ -493,6 +495,19 @@ void epoch_close(struct node *n)
 {
 	early_forget(&n->epoch.early);
 	free(n->epoch.neighbours);
-	free(n->epoch.end);
-	n->epoch.end = NULL;
+}
+
+void epoch_init(struct node *n)
+{
+	n->me = CONSENSUS_OBSERVER;
+}
+
+void epoch_set_note(struct node *n, const char *note)
+{
+	n->note = note;
+}
+
+void epoch_deliver_buffered(struct node *n)
+{
+	early_give(&n->epoch.early, receive_message, n);
 }

@@ -29,15 +29,11 @@ struct epoch_state {
 	bool due; /* the block that ends this one is applied */
 	/* Since this height somebody is up and has yet to propose. */
 	uint64_t lacks_from;
-	/* The finalization that ended the one before; owned; NULL: only the
-	 * store has it. */
-	uint8_t *end;
-	size_t end_size;
-	/* Monotonic, when each was told that one is over, and all others. */
-	uint64_t told_ms[VOTERS_MAX + 1];
 };
 #define EPOCH_NO_ORIGIN UINT32_MAX
 
+/* The node is an observer until epoch_open(). */
+void epoch_init(struct node *n);
 /* Behind the state and the sign log, before all that asks who validates.
  * Those of ledger_electorate. */
 enum err epoch_open(struct node *n, struct err_text *text) MUST_USE;
@@ -47,6 +43,10 @@ void epoch_close(struct node *n);
 void epoch_is_over(struct node *n, const struct block_header *last);
 /* False: the node stops. */
 bool epoch_enter_next(struct node *n);
+/* Deliver the messages that arrived before this epoch began. */
+void epoch_deliver_buffered(struct node *n);
+/* The reason why this node does not sign: a constant string, or NULL. */
+void epoch_set_note(struct node *n, const char *note);
 /* A block is applied, or the epoch is another: who may seal batches soon, and
  * who is to be connected with? */
 void epoch_look(struct node *n);

@@ -7,9 +7,18 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "ledger/epoch_seal.h"
+#include "node/driver/clocks.h"
+#include "node/driver/drive.h"
+#include "node/driver/payload.h"
+#include "node/driver/sign_recovery.h"
+#include "node/epoch/candidate.h"
+#include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
+#include "node/mempool/seal.h"
 #include "node/mempool/vouching.h"
 #include "node/monitor/hooks.h"
+#include "node/sync/serve.h"
+#include "node/sync/sync.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -72,9 +81,9 @@ void turn_is_due(struct node *n, const struct commit_item *item)
 	epoch_is_over(n, &item->header);
 	if (!n->epoch.due)
 		return;
-	free(n->epoch.end);
-	n->epoch.end = end.data ? mem_copy(end.data, end.size) : NULL;
-	n->epoch.end_size = end.size;
+	free(n->transition.end);
+	n->transition.end = end.data ? mem_copy(end.data, end.size) : NULL;
+	n->transition.end_size = end.size;
 	if (end.data && !item->synced) /* Or the others are long behind it. */
 		net_broadcast_validators(n->net,
 					 wire_kind_class(WIRE_CERTIFICATE),
@@ -106,45 +115,31 @@ static bool has_validated(const struct node *n, const struct public_key *peer,
 void turn_tell(struct node *n, const struct public_key *peer, uint32_t epoch)
 {
 	int voter = electorate_find(&n->voters, peer);
-	uint64_t *told_ms = voter < 0 ? &n->epoch.told_ms[VOTERS_MAX]
-				      : &n->epoch.told_ms[voter];
+	uint64_t *told_ms = voter < 0 ? &n->transition.told_ms[VOTERS_MAX]
+				      : &n->transition.told_ms[voter];
 	uint64_t now = clock_mono_ms();
 
 	if (epoch >= n->voters.epoch || now < *told_ms + TELL_MS ||
 	    !has_validated(n, peer, epoch))
 		return;
 	*told_ms = now;
-	if (epoch + 1 == n->voters.epoch && n->epoch.end)
+	if (epoch + 1 == n->voters.epoch && n->transition.end)
 		send_end(n, peer,
-			 (struct bytes){n->epoch.end, n->epoch.end_size});
+			 (struct bytes){n->transition.end,
+					n->transition.end_size});
 	else
 		tell_stored(n, peer, epoch);
 }
 
 /* --- The turn --- */
 
-/* Who stays has another index, maybe. */
-static void keep_signed_heights(struct node *n, const struct electorate *old)
-{
-	uint64_t heights[LIMIT_VALIDATORS] = {0};
-
-	for (uint32_t i = 0; i < n->voters.count; i++) {
-		int was = electorate_find(old, &n->voters.voters[i].key);
-
-		heights[i] = was < 0 ? 0 : n->signed_height[was];
-	}
-	memcpy(n->signed_height, heights, sizeof(heights));
-}
-
 /* What else goes by a validator's index is of no use to the next table. */
 static void forget_indexes(struct node *n)
 {
-	memset(n->epoch.told_ms, 0, sizeof(n->epoch.told_ms));
-	memset(n->clocks.of, 0, sizeof(n->clocks.of));
-	n->drive.ask_count = n->drive.built_count = 0;
-	n->drive.build_asked_ms = 0;
-	n->drive.cadence = (struct cadence){0};
-	n->drive.work_told = false;
+	memset(n->transition.told_ms, 0, sizeof(n->transition.told_ms));
+	clocks_on_epoch(n);
+	payload_on_epoch(n);
+	cadence_reset(&n->pacing);
 	surplus_clear(&n->surplus);
 }
 
@@ -185,13 +180,12 @@ void turn_if_due(struct node *n)
 	    /* The node stops when what is before it is durable. */
 	    upgrade_is_beyond(n, ledger_last_block(n->ledger)->height + 1))
 		return;
-	n->epoch.due = false;
 	if (!epoch_enter_next(n))
 		return;
 	drive_configure(n, &c);
 	consensus_config_next(&c, n->consensus);
 	c.recalls = c.recalls || observed;
-	keep_signed_heights(n, &old);
+	drive_on_epoch(n, &old);
 	forget_indexes(n);
 	recall_turn(n, &old);
 	monitor_on_turn(n, &old);
@@ -208,6 +202,12 @@ void turn_if_due(struct node *n)
 	candidate_turned(n, observed);
 	begin(n, &c);
 	node_update_work(n);
-	early_give(&n->epoch.early, receive_message, n);
+	epoch_deliver_buffered(n);
 	seal_consider(n);
+}
+
+void turn_fini(struct node *n)
+{
+	free(n->transition.end);
+	n->transition.end = NULL;
 }

@@ -4,7 +4,9 @@
 #include "base/hex.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "node/commit/commit.h"
 #include "node/state.h"
+#include "node/sync/sync.h"
 
 /* Others may be so many blocks ahead of what is known here. */
 #define NEAR_BLOCKS 64u
@@ -17,7 +19,7 @@ const struct upgrade_plan *upgrade_plan(const struct node *n)
 enum urgency upgrade_urgency(const struct node *n)
 {
 	return urgency_of(upgrade_plan(n), protocol_version_supported(),
-			  n->commit.durable_height);
+			  commit_durable_height(n));
 }
 
 bool upgrade_waits(const struct node *n)
@@ -37,7 +39,7 @@ static bool is_next(const struct node *n)
 void upgrade_when(char out[UPGRADE_WHEN_BYTES], const struct node *n)
 {
 	const struct upgrade_plan *plan = upgrade_plan(n);
-	uint64_t height = n->commit.durable_height;
+	uint64_t height = commit_durable_height(n);
 	uint64_t from = upgrade_plan_from(plan);
 	bool waits = upgrade_waits(n);
 
@@ -130,7 +132,7 @@ void upgrade_stop_if_due(struct node *n)
 {
 	struct err_text text = {""};
 
-	if (upgrade_check(n, n->commit.durable_height, &text) != ERR_OK)
+	if (upgrade_check(n, commit_durable_height(n), &text) != ERR_OK)
 		node_fail(n, ERR_PROTOCOL_OLD, "%s", text.text);
 }
 
@@ -141,15 +143,15 @@ void upgrade_stop_at(struct node *n, uint64_t height)
 		  "no sense to this program, which has version %u and stands "
 		  "at height %llu; install a later one",
 		  (unsigned long long)height, protocol_version_supported(),
-		  (unsigned long long)n->commit.durable_height);
+		  (unsigned long long)commit_durable_height(n));
 }
 
 /* An epoch may have begun that this node has not heard of. */
 bool upgrade_may_blame(const struct node *n)
 {
 	const struct upgrade_plan *plan = upgrade_plan(n);
-	uint64_t seen = n->commit.final_height > n->sync.target
-				? n->commit.final_height
+	uint64_t seen = commit_final_height(n) > n->sync.target
+				? commit_final_height(n)
 				: n->sync.target;
 
 	return !upgrade_is_beyond(n, seen + NEAR_BLOCKS) &&

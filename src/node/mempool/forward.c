@@ -11,6 +11,8 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "node/mempool/forward.h"
+#include "node/sync/serve.h"
 
 #include <string.h>
 

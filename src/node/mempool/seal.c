@@ -4,6 +4,11 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
+#include "node/driver/payload.h"
+#include "node/mempool/forward.h"
+#include "node/mempool/seal.h"
 #include "node/mempool/vouching.h"
 #include "proto/codec_tx.h"
 
@@ -52,7 +57,7 @@ static uint64_t seal_at(const struct node *n)
 {
 	const struct config *c = n->config;
 	const uint64_t since = txpool_ready_since_ms(n->txpool);
-	const uint64_t paced = cadence_seal_at(&n->drive.cadence, since);
+	const uint64_t paced = cadence_seal_at(&n->pacing, since);
 	uint64_t age_ms, at;
 
 	if (txpool_ready_count(n->txpool) >= c->batch_txs ||
@@ -210,8 +215,8 @@ static enum err choose_sequence(struct node *n, struct err_text *text)
 	struct store_key key = key_present_of(n->epoch.origin);
 	enum err e = ERR_NOT_FOUND;
 
-	if (now < n->commit.durable_time_ms * 1000)
-		now = n->commit.durable_time_ms * 1000;
+	if (now < commit_durable_time_ms(n) * 1000)
+		now = commit_durable_time_ms(n) * 1000;
 	if (node_is_validator(n))
 		e = store_last(n->store, (struct bytes){key.data, key.size},
 			       take_sequence, &last, text);

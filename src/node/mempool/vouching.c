@@ -6,6 +6,8 @@
 #include "ledger/batch_fault.h"
 #include "ledger/vouch.h"
 #include "net/codec.h"
+#include "node/driver/evidence.h"
+#include "node/driver/payload.h"
 #include "node/mempool/strain.h"
 #include "node/state.h"
 

@@ -1,6 +1,8 @@
 #include "node/monitor/internal.h"
 
 #include "base/clock.h"
+#include "node/commit/commit.h"
+#include "node/driver/clocks.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -151,7 +153,7 @@ void monitor_on_durable(struct node *n)
 	if (m->has_caught_up && !n->sync.syncing &&
 	    llabs(m->clock_ms - before) < CLOCK_SET_MS)
 		histogram_add(&m->finality,
-			      1000 * clock_span_ms(n->commit.durable_time_ms,
+			      1000 * clock_span_ms(commit_durable_time_ms(n),
 						   now_ms));
 }
 

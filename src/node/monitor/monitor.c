@@ -3,12 +3,16 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "node/api/health.h"
 #include "node/api/listener.h"
 #include "node/bridge/bridge.h"
+#include "node/commit/commit.h"
+#include "node/driver/clocks.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/vouching.h"
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
+#include "node/sync/sync.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -76,13 +80,13 @@ static void read_node(const struct node *n, struct readings *out)
 static void read_finality(const struct node *n, struct readings *out)
 {
 	const struct monitor *m = n->monitor;
-	const uint64_t height = n->commit.durable_height;
+	const uint64_t height = commit_durable_height(n);
 	struct consensus_status c;
 
 	consensus_status(n->consensus, &c);
 	readings_set(out, METRIC_HEIGHT, (double)height);
 	readings_set(out, METRIC_LAST_FINALISED,
-		     seconds_of(n->commit.durable_time_ms));
+		     seconds_of(commit_durable_time_ms(n)));
 	readings_set(out, METRIC_FINALITY_OVERDUE,
 		     seconds_of(monitor_overdue_ms(n)));
 	readings_set_histogram(out, METRIC_FINALITY, &m->finality);

@@ -5,6 +5,8 @@
 #include "base/span.h"
 #include "governance/query/index.h"
 #include "node/bridge/bridge.h"
+#include "node/driver/clocks.h"
+#include "node/sync/sync.h"
 
 #define COUNT_ONE(...) +1 /* NOLINT(bugprone-macro-parentheses) */
 _Static_assert(LABEL_DETECTOR_COUNT == 0 DETECTORS(COUNT_ONE),

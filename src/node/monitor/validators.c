@@ -2,6 +2,7 @@
 #include "node/monitor/internal.h"
 
 #include "base/clock.h"
+#include "node/api/health.h"
 
 #include <string.h>
 

@@ -6,6 +6,7 @@
 #include "base/span.h"
 #include "config/alert_check.h"
 #include "governance/detectors/detect.h"
+#include "node/commit/commit.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/message.h"
@@ -213,7 +214,7 @@ static void enter_events(const struct news *news, struct diary *diary)
 			governance_alert(g, diary_next_event(diary));
 
 		/* The proposal's title is read from the store. */
-		if (!a || a->height > news->n->commit.durable_height)
+		if (!a || a->height > commit_durable_height(news->n))
 			return;
 		diary_event(diary, event_notice(news, diary, a),
 			    clock_wall_ms());

@@ -10,6 +10,7 @@
 #include "config/alert_check.h"
 #include "net/address.h"
 #include "node/background_job.h"
+#include "node/commit/commit.h"
 #include "node/notify/channel.h"
 #include "node/notify/collect.h"
 #include "node/state.h"
@@ -218,7 +219,7 @@ static json_t *ping_message(const struct notify *t)
 {
 	return json_pack("{ss so ss so}", "status", "alive", "instance",
 			 json_cstring(t->from.node), "network", t->from.network,
-			 "height", json_u64(t->n->commit.durable_height));
+			 "height", json_u64(commit_durable_height(t->n)));
 }
 
 static void ping(struct notify *t)

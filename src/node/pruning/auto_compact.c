@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/background_job.h"
+#include "node/driver/drive.h"
 #include "node/sync/snapshots.h"
 
 /* It is worth it when this part of the store is dead. So the work for a pruned

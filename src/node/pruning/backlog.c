@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/span.h"
+#include "node/commit/commit.h"
 
 #include <inttypes.h>
 
@@ -23,13 +24,13 @@ struct delay delay_of(const struct node *n)
 {
 	const struct pruning *p = &n->keep->pruning;
 	const uint64_t keep = n->config->keep_ms, mono = clock_mono_ms();
-	const uint64_t newest = n->commit.durable_time_ms;
+	const uint64_t newest = commit_durable_time_ms(n);
 	const uint64_t aged = forecast_clock(p->mark.clock_ms, clock_wall_ms(),
 					     mono - p->clock_mono_ms);
 	struct delay d = {.blocked = NULL};
 	struct block_header first;
 
-	if (blockstore_header(n->store, &first, n->commit.base + 1) == ERR_OK)
+	if (blockstore_header(n->store, &first, commit_base(n) + 1) == ERR_OK)
 		d.held_ms = clock_span_ms(first.time_ms, newest);
 	if (p->trouble.text[0])
 		d.blocked = p->trouble.text;
@@ -78,12 +79,12 @@ bool keep_health(const struct node *n, struct admin_check *out)
 	else
 		snprintf(out->text, sizeof(out->text),
 			 "%s, blocks from height %" PRIu64 " on%s%s",
-			 n->config->keep, n->commit.base + 1,
+			 n->config->keep, commit_base(n) + 1,
 			 keep == 0 || keep >= SHORT_MS
 				 ? ""
 				 : "; that is short: a peer that is away for "
 				   "longer cannot catch up from this node; 7d "
 				   "or more is safer",
 			 remark);
-	return keep > 0 || n->commit.base > 0;
+	return keep > 0 || commit_base(n) > 0;
 }

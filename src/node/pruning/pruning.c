@@ -7,6 +7,8 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/background_job.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
 #include "node/sync/snapshots.h"
 
 #include <inttypes.h>
@@ -32,7 +34,7 @@ static void end_round(struct node *n, bool more)
 	p->in_round = false;
 	p->relisted_count = 0;
 	reclaim_consider(n);
-	if (n->config->keep_ms > 0 || p->mark.swept < n->commit.base)
+	if (n->config->keep_ms > 0 || p->mark.swept < commit_base(n))
 		node_arm(n, &p->timer, clock_mono_ms() + (more ? 0 : rest_ms));
 }
 
@@ -99,7 +101,7 @@ static void write_step(struct node *n, struct pruning *p)
 	prune_mark_put(&s->changes, &p->mark);
 	job->changes = s->changes;
 	store_batch_init(&s->changes);
-	if (n->commit.base == 0 && s->base > 0)
+	if (commit_base(n) == 0 && s->base > 0)
 		log_info(STORAGE,
 			 "blocks older than %s are deleted from now on",
 			 n->config->keep);
@@ -107,7 +109,7 @@ static void write_step(struct node *n, struct pruning *p)
 		log_debug(STORAGE, "pruning up to height %" PRIu64,
 			  p->mark.swept);
 	/* Readers know before the first record is gone. */
-	n->commit.base = s->base;
+	commit_set_base(n, s->base);
 	net_set_first(n->net, s->base + 1);
 	p->deleting = true;
 	drive_write(n, &job, on_written, NULL, NULL);
@@ -129,7 +131,7 @@ static void note_waiting(const struct node *n, struct pruning *p)
 
 	if (p->step.wanted <= (newest ? newest->head->header.height : 0))
 		p->waits_since_ms = 0;
-	else if (p->waits_since_ms == 0 || p->step.base > n->commit.base)
+	else if (p->waits_since_ms == 0 || p->step.base > commit_base(n))
 		p->waits_since_ms = clock_mono_ms();
 }
 
@@ -147,7 +149,7 @@ static void on_planned(void *context, enum err e, const char *text)
 		note_waiting(n, p);
 	if (e || !notes)
 		tell_trouble(p, e, text);
-	if (e || (s->base > n->commit.base && s->base > allowed) ||
+	if (e || (s->base > commit_base(n) && s->base > allowed) ||
 	    (!notes && s->mark.swept == p->mark.swept))
 		end_round(n, false);
 	else
@@ -177,8 +179,8 @@ static uint64_t old_until_ms(const struct node *n, struct pruning *p)
 	p->clock_mono_ms = mono;
 	if (now > p->mark.clock_ms)
 		now = p->mark.clock_ms;
-	if (now > n->commit.durable_time_ms)
-		now = n->commit.durable_time_ms;
+	if (now > commit_durable_time_ms(n))
+		now = commit_durable_time_ms(n);
 	return now > keep ? now - keep : 0;
 }
 
@@ -190,7 +192,7 @@ static void begin_step(struct node *n, struct pruning *p)
 	p->step.allowed = snapshots_allow_pruning(
 		n, newest ? newest->head->header.height : 0);
 	p->step.mark = p->mark;
-	p->step.base = n->commit.base;
+	p->step.base = commit_base(n);
 	chore_start(&p->chore, n->loop, plan, on_planned, n);
 }
 
@@ -198,7 +200,7 @@ static void on_settled(struct node *n, struct pending_write *w)
 {
 	if (w->dropped)
 		return;
-	n->keep->pruning.step.tip = n->commit.durable_height;
+	n->keep->pruning.step.tip = commit_durable_height(n);
 	begin_step(n, &n->keep->pruning);
 }
 
@@ -253,7 +255,7 @@ void keep_on_second(struct node *n)
 static void set_clock(struct node *n, struct pruning *p)
 {
 	const uint64_t wall = clock_wall_ms(),
-		       block = n->commit.durable_time_ms;
+		       block = commit_durable_time_ms(n);
 	const bool runs = n->config->keep_ms > 0;
 	struct write_job *job;
 
@@ -278,7 +280,7 @@ enum err keep_open(struct node *n, struct err_text *text)
 	p->step.store = n->store;
 	p->step.genesis = &n->genesis_hash;
 	strcpy(p->step.journal, node_path(n, "anchors.log"));
-	e = prune_mark_read(&p->mark, n->store, n->commit.base, text);
+	e = prune_mark_read(&p->mark, n->store, commit_base(n), text);
 	if (!e)
 		e = usage_open(n, text);
 	if (e)

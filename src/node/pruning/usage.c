@@ -2,7 +2,10 @@
 #include "node/pruning/internal.h"
 
 #include "base/clock.h"
+#include "node/api/health.h"
 #include "node/background_job.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
 #include "node/sync/closed_ballots.h"
 #include "node/sync/snapshots.h"
 
@@ -156,9 +159,9 @@ static struct forecast forecast_of(const struct node *n, const struct delay *d,
 
 	if (d->blocked || d->overdue_ms > 0)
 		terms.keep_ms = 0;
-	if (n->commit.base > 0)
+	if (commit_base(n) > 0)
 		terms.age_ms = clock_span_ms(n->genesis->time_ms,
-					     n->commit.durable_time_ms);
+					     commit_durable_time_ms(n));
 	(void)forecast_make(&f, &n->keep->growth, &now, &terms);
 	return f;
 }
@@ -200,7 +203,7 @@ size_t keep_figures(struct node *n, struct admin_figure *out, size_t max)
 		{"snapshots_bytes", snapshots_bytes(n)},
 		{"free_bytes", room},
 		{"keep_ms", n->config->keep_ms},
-		{"first_height", n->commit.base + 1},
+		{"first_height", commit_base(n) + 1},
 		{"held_ms", d.held_ms},
 		{"ageing_lag_ms", d.lag_ms},
 		{"overdue_ms", d.overdue_ms},

@@ -11,7 +11,9 @@
 #include "db/ballot_pages.h"
 #include "db/ballot_root.h"
 #include "db/stored_state.h"
+#include "node/driver/drive.h"
 #include "node/sync/ballot_message.h"
+#include "node/sync/sync.h"
 
 #include <stdlib.h>
 

@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "node/sync/ballot_fetch.h"
 #include "node/sync/ballot_message.h"
+#include "node/sync/serve.h"
 
 #include <stdlib.h>
 

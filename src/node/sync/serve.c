@@ -12,6 +12,8 @@
 #include "base/log.h"
 #include "crypto/keyed_uthash.h"
 #include "net/codec.h"
+#include "node/commit/commit.h"
+#include "node/sync/serve.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -351,11 +353,11 @@ static void send_answer(struct node *n, struct served *s, struct answer *a)
 static void answer(struct node *n, struct served *s)
 {
 	const struct wire_sync_request m = s->waiting;
-	uint64_t last = n->commit.durable_height, height = m.from_height;
+	uint64_t last = commit_durable_height(n), height = m.from_height;
 	struct answer *a;
 
 	s->waiting.from_height = 0;
-	if (height > last || height <= n->commit.base)
+	if (height > last || height <= commit_base(n))
 		return;
 	a = mem_alloc(sizeof(*a));
 	a->n = n;

@@ -4,7 +4,9 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "node/api/receipts.h"
 #include "node/state.h"
+#include "node/sync/serve.h"
 #include "statesync/message.h"
 
 #include <stdlib.h>

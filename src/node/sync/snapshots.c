@@ -7,6 +7,8 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/background_job.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
 #include "node/state.h"
 
 #include <fcntl.h>
@@ -223,7 +225,7 @@ static bool remove_one(struct node *n, bool room)
 		if (s->files[i].used_ms < s->files[at].used_ms)
 			at = i;
 	}
-	if (height_of(&s->files[0]) < n->commit.base)
+	if (height_of(&s->files[0]) < commit_base(n))
 		at = 0;
 	else if (is_in_use(&s->files[at], RESUME_MS) &&
 		 !(room && s->file_count == FILES_MAX))
@@ -318,7 +320,7 @@ static void make(struct node *n, struct pin *pin)
 		drop_pin(s, 0);
 	s->hurried = false;
 	s->began_ms = clock_mono_ms();
-	n->longest_turn_us = 0;
+	node_reset_longest_turn(n);
 	chore_start(&s->chore, n->loop, make_work, on_made, n);
 }
 
@@ -418,7 +420,7 @@ enum err snapshots_lend(struct node *n, const struct snapshot_file **out,
 {
 	struct snapshots *s = n->snapshots;
 
-	if (height == 0 || height < n->commit.base)
+	if (height == 0 || height < commit_base(n))
 		return ERR_NOT_FOUND;
 	for (size_t i = 0; i < s->file_count; i++) {
 		if (height_of(&s->files[i]) != height)

@@ -5,8 +5,10 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/span.h"
+#include "node/commit/commit.h"
 #include "node/state.h"
 #include "node/sync/state_sync.h"
+#include "node/sync/sync.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -126,13 +128,12 @@ void join_on_second(struct node *n)
 	const char *dir = n->config->data_dir;
 	char path[FILE_PATH_BYTES];
 
-	if (ledger_last_block(n->ledger)->height > n->commit.base ||
+	if (ledger_last_block(n->ledger)->height > commit_base(n) ||
 	    !sync_is_stranded(n) || clock_mono_ms() < n->join_again_ms ||
 	    file_is_there(dir, JOIN_FULL_MARK) ||
 	    file_make_folder(path, dir, JOIN_FOLDER, NULL) != ERR_OK)
 		return;
 	log_info(NODE, "no peer keeps block %" PRIu64 ": starting over",
-		 n->commit.base + 1);
-	node_stop(n);
-	n->starts_over = true;
+		 commit_base(n) + 1);
+	node_start_over(n);
 }

@@ -15,7 +15,12 @@
 #include "base/log.h"
 #include "net/codec.h"
 #include "ledger/epoch_seal.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
+#include "node/epoch/transition.h"
 #include "node/sync/batchcheck.h"
+#include "node/sync/serve.h"
+#include "node/sync/sync.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +49,7 @@
 static struct bytes encode_tip(struct node *n)
 {
 	/* Only what can be served. */
-	const struct wire_tip m = {.height = n->commit.durable_height,
+	const struct wire_tip m = {.height = commit_durable_height(n),
 				   .digest = n->commit.durable_digest,
 				   .epoch = n->commit.durable_epoch,
 				   .view = n->commit.durable_view};
@@ -141,7 +146,7 @@ static bool should_ask(const struct node *n)
 
 static bool is_far_behind(const struct node *n)
 {
-	return n->sync.target >= n->commit.final_height + BEHIND_BLOCKS;
+	return n->sync.target >= commit_final_height(n) + BEHIND_BLOCKS;
 }
 
 static void look_at_peers(struct node *n)
@@ -172,7 +177,7 @@ static void look_at_peers(struct node *n)
 static uint64_t needs_above(const struct node *n)
 {
 	return commit_lacks_body(n) ? n->commit.queue->header.height - 1
-				    : n->commit.final_height;
+				    : commit_final_height(n);
 }
 
 static bool is_turning(const struct node *n)
@@ -207,11 +212,11 @@ static void tell_behind(struct node *n)
 
 	if (n->sync.syncing && lasting_is_due(behind, clock_mono_ms()))
 		log_info(NODE, "behind: at height %llu, peers at %llu",
-			 (unsigned long long)n->commit.final_height,
+			 (unsigned long long)commit_final_height(n),
 			 (unsigned long long)n->sync.target);
 	else if (!n->sync.syncing && lasting_is_over(behind))
 		log_info(NODE, "caught up at height %llu",
-			 (unsigned long long)n->commit.final_height);
+			 (unsigned long long)commit_final_height(n));
 }
 
 bool sync_is_stranded(const struct node *n)
@@ -226,13 +231,13 @@ void sync_why_stranded(const struct node *n, struct err_text *text)
 		"add a peer with keep: all, or stop this node and run "
 		"\"bcai-gov db wipe\" to start from a snapshot",
 		(unsigned long long)n->sync.target,
-		(unsigned long long)n->commit.durable_height + 1);
+		(unsigned long long)commit_durable_height(n) + 1);
 }
 
 /* By what is applied: a block may be final here and lack its batches. */
 static void look_for_source(struct node *n)
 {
-	const uint64_t now = clock_mono_ms(), height = n->commit.durable_height;
+	const uint64_t now = clock_mono_ms(), height = commit_durable_height(n);
 	struct sync_state *s = &n->sync;
 	enum claims_source source = claims_source(&s->claims, height, now);
 	uint64_t patience_ms =
@@ -312,7 +317,7 @@ static void ask_if_free(struct node *n)
 static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct node *n = w->data;
-	bool still = n->sync.seen_height == n->commit.final_height;
+	bool still = n->sync.seen_height == commit_final_height(n);
 	bool lacks = commit_lacks_body(n);
 
 	(void)loop;
@@ -327,7 +332,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 	look_for_source(n);
 	if (should_ask(n) || still || (lacks && n->sync.lacked))
 		ask_if_free(n);
-	n->sync.seen_height = n->commit.final_height;
+	n->sync.seen_height = commit_final_height(n);
 	n->sync.lacked = lacks;
 	commit_run(n); /* Asks again for what did not come. */
 }
@@ -357,7 +362,7 @@ void sync_on_tip(struct node *n, const struct public_key *peer, uint64_t height)
 	claims_note_first(&n->sync.claims, peer, net_peer_first(n->net, peer));
 	if (height > n->sync.target)
 		set_target(n);
-	if (!node_is_validator(n) && height > n->commit.final_height)
+	if (!node_is_validator(n) && height > commit_final_height(n))
 		ask_if_free(n);
 }
 
@@ -373,7 +378,7 @@ void sync_on_peer_up(struct node *n)
 
 bool sync_is_level(const struct node *n)
 {
-	uint64_t height = n->commit.durable_height;
+	uint64_t height = commit_durable_height(n);
 
 	/* A block or two are on their way while there are votes, but what was
 	 * there before this node must be here. */
@@ -423,7 +428,7 @@ static enum err check_links(struct node *n, const struct wire_sync_blocks *m,
 			    struct err_text *text)
 {
 	struct hash parent = n->commit.final_digest;
-	uint64_t height = n->commit.final_height;
+	uint64_t height = commit_final_height(n);
 	/* The last block of an epoch is view 0 of the next. */
 	uint64_t view = n->commit.final_epoch == n->voters.epoch
 				? n->commit.final_view
@@ -720,7 +725,7 @@ static enum err fill_queue(struct node *n, const struct wire_sync_blocks *m,
 static void refuse_answer(struct node *n, const struct public_key *peer,
 			  enum err e, const struct err_text *text)
 {
-	if (lasting_is_due(&n->troubles.bad_answers, clock_mono_ms()))
+	if (lasting_is_due(&n->sync.bad_answers, clock_mono_ms()))
 		log_warn(NODE, "sync: %s: %s", error_name(e), text->text);
 	net_peer_penalise(n->net, peer, 50, "sent blocks that do not hold");
 }
@@ -803,8 +808,24 @@ void sync_on_blocks(struct node *n, const struct public_key *peer,
 	reader_init(&r, m.blocks[0].header.data, m.blocks[0].header.size);
 	block_header_read(&r, &first);
 	/* Consensus was faster, or wants what is behind it. */
-	if (first.height <= n->commit.final_height && commit_lacks_body(n))
+	if (first.height <= commit_final_height(n) && commit_lacks_body(n))
 		fill(n, peer, &m);
-	if (first.height == n->commit.final_height + 1 && !is_turning(n))
+	if (first.height == commit_final_height(n) + 1 && !is_turning(n))
 		take_answer(n, peer, &m, asked_for);
+}
+
+uint32_t sync_next_rotation(struct node *n)
+{
+	return n->sync.turn++;
+}
+
+const struct public_key *sync_pick_peer(struct node *n, uint64_t height)
+{
+	return claims_pick(&n->sync.claims, height, clock_mono_ms());
+}
+
+uint64_t sync_claimed_height(const struct node *n,
+			     const struct public_key *peer)
+{
+	return claims_of(&n->sync.claims, peer);
 }

@@ -1,6 +1,7 @@
 /* Excerpts of a real node's store, as they are and changed. */
 #include "node/archive/block_range.h"
 #include "node/archive/response.h"
+#include "node/driver/drive.h"
 #include "tests/unit/support/node_fixture.h"
 
 #include <setjmp.h>

@@ -5,7 +5,12 @@
 #include "base/protocol.h"
 #include "governance/internal.h"
 #include "ledger/batch_fault.h"
+#include "node/api/backend.h"
+#include "node/driver/drive.h"
+#include "node/driver/evidence.h"
+#include "node/driver/payload.h"
 #include "node/epoch/upgrade.h"
+#include "node/mempool/seal.h"
 #include "proto/codec_tx.h"
 #include "tests/unit/support/node_fixture.h"
 
@@ -429,8 +434,8 @@ static struct scene *turned(struct heard *heard)
 	name_next(s, &named);
 	assert_true(epoch_enter_next(s->node));
 	assert_int_equal(s->node->me, ME - 1);
-	s->node->epoch.end = mem_copy("end.", 4);
-	s->node->epoch.end_size = 4;
+	s->node->transition.end = mem_copy("end.", 4);
+	s->node->transition.end_size = 4;
 	bench_sleep(&s->b, 20);
 	memset(heard, 0, sizeof(*heard));
 	return s;

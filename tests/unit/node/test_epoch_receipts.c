@@ -2,6 +2,7 @@
  * what happened, checked with the genesis alone. */
 #include "governance/internal.h"
 #include "ledger/receipt.h"
+#include "node/api/backend.h"
 #include "tests/unit/support/node_fixture.h"
 
 #include <setjmp.h>

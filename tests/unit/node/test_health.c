@@ -2,6 +2,10 @@
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/clock.h"
+#include "node/api/backend.h"
+#include "node/api/health.h"
+#include "node/driver/clocks.h"
+#include "node/sync/sync.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -2,6 +2,8 @@
  * forged one; the loop does not turn. */
 #include "tests/unit/support/node_fixture.h"
 
+#include "node/driver/evidence.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <cmocka.h>

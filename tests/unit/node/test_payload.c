@@ -3,6 +3,9 @@
 #include "tests/unit/support/node_fixture.h"
 
 #include "base/protocol.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
+#include "node/driver/payload.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -153,7 +156,7 @@ static void an_own_block_without_its_payload_is_no_trouble(void **state)
 	scene_block(s, &b, NULL);
 	payload_keep_own(s->node, &b.header);
 	assert_null(blockpool_find(s->node->blocks, &b.digest));
-	assert_false(lasting_is_over(&s->node->troubles.full_blockpool));
+	assert_false(lasting_is_over(&s->node->payload.full_blockpool));
 	scene_free(s);
 }
 

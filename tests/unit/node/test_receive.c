@@ -5,6 +5,7 @@
 #include "tests/unit/support/vouch_fixture.h"
 
 #include "base/protocol.h"
+#include "node/driver/evidence.h"
 #include "node/epoch/upgrade.h"
 #include "node/monitor/monitor.h"
 

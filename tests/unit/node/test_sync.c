@@ -4,6 +4,10 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/commit/apply.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
+#include "node/driver/evidence.h"
+#include "node/sync/serve.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

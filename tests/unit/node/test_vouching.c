@@ -4,6 +4,8 @@
 
 #include "base/protocol.h"
 #include "ledger/vouch.h"
+#include "node/driver/drive.h"
+#include "node/driver/evidence.h"
 #include "node/mempool/strain.h"
 #include "node/mempool/vouching.h"
 

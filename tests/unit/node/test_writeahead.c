@@ -5,6 +5,8 @@
 
 #include "base/clock.h"
 #include "base/protocol.h"
+#include "node/commit/commit.h"
+#include "node/driver/drive.h"
 #include "node/driver/payload_record.h"
 
 #include <setjmp.h>

@@ -6,6 +6,7 @@
 #include "base/protocol.h"
 #include "crypto/keystore.h"
 #include "governance/internal.h"
+#include "node/driver/receive.h"
 #include "proto/codec_tx.h"
 
 #include <ftw.h>

@@ -1,0 +1,26 @@
+/* The journal of anchors that a node keeps when there is no main chain. */
+#ifndef BCAI_NODE_COMMIT_LOCAL_ANCHORS_H
+#define BCAI_NODE_COMMIT_LOCAL_ANCHORS_H
+
+#include "admin/admin.h"
+#include "base/lasting.h"
+#include "ledger/checkpoint.h"
+#include "storage/linelog.h"
+
+struct node;
+
+/* Of the journal for want of a main chain. */
+struct anchors_state {
+	struct linelog *log;  /* NULL before its first use */
+	uint64_t height;      /* of the last checkpoint that was certified */
+	uint32_t checkpoints; /* since the last anchor */
+	struct lasting journal_failed;
+};
+
+/* A checkpoint is certified. */
+void local_anchors_keep(struct node *n, const struct checkpoint *c);
+void local_anchors_close(struct node *n);
+size_t backend_local_anchors(void *ctx, uint64_t skip,
+			     struct admin_local_anchor *out, size_t max);
+
+#endif

@@ -1,0 +1,10 @@
+/* Submission of stored evidence to the ledger. */
+#ifndef BCAI_NODE_DRIVER_EVIDENCE_SUBMIT_H
+#define BCAI_NODE_DRIVER_EVIDENCE_SUBMIT_H
+
+struct node;
+
+/* Once a second: does the ledger lack evidence that would count? */
+void accuse_look(struct node *n);
+
+#endif

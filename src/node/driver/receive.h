@@ -1,0 +1,18 @@
+/* Dispatch of messages and connection events from peers. */
+#ifndef BCAI_NODE_DRIVER_RECEIVE_H
+#define BCAI_NODE_DRIVER_RECEIVE_H
+
+#include "consensus/consensus.h"
+
+struct node;
+
+void receive_message(void *context, const struct public_key *peer, uint8_t kind,
+		     struct bytes body);
+/* One that validator `from` sent: into consensus if its signature holds, else
+ * against the sender. */
+void receive_check_vote(struct node *n, uint32_t from, const struct vote *v);
+void receive_peer_up(void *context, const struct public_key *peer);
+void receive_peer_again(void *context, const struct public_key *peer);
+void receive_peer_down(void *context, const struct public_key *peer);
+
+#endif
