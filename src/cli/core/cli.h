@@ -181,6 +181,12 @@ enum err cli_word_ordinal(const struct cli *cli, int index, const char *things,
 /* {name: number} */
 json_t *cli_params_number(const char *name, uint64_t value);
 json_t *cli_params_text(const char *name, const char *value);
+/* One member, one vote? For wording: false when the node does not say. */
+bool cli_counts_heads(struct cli *cli);
+/* In the directory of a network that `testnet up` made. */
+#define CLI_TESTNET_FILE "testnet.json"
+/* Whether the socket belongs to a node of such a network. */
+bool cli_is_testnet_node(const char *socket);
 /* The network's time in node.status: the node's, or a later block's. */
 uint64_t cli_network_ms(const json_t *status);
 /* The bytes of a text; none of NULL. Borrowed. */

@@ -7,7 +7,6 @@
 #include "base/sheet.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
-#include "cli/signing/resolve_id.h"
 #include "governance/prose.h"
 
 #include <csv.h>

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define FETCH_WAIT_MS 5000u
 #define PAGE	      200u /* the most rows a node gives at once */
@@ -356,4 +357,25 @@ uint64_t cli_network_ms(const json_t *status)
 struct bytes cli_bytes(const char *text)
 {
 	return (struct bytes){(const uint8_t *)text, text ? strlen(text) : 0};
+}
+
+bool cli_counts_heads(struct cli *cli)
+{
+	struct admin_error error;
+	json_t *o;
+	bool heads = !cli_ask(cli, "registrars.get", NULL, &o, &error) &&
+		     json_get_flag(o, "one_member_one_vote");
+
+	json_decref(o);
+	return heads;
+}
+
+bool cli_is_testnet_node(const char *socket)
+{
+	const char *slash = strrchr(socket, '/');
+	char path[2 * FILE_PATH_BYTES];
+
+	snprintf(path, sizeof(path), "%.*s/../" CLI_TESTNET_FILE,
+		 slash ? (int)(slash - socket) : 1, slash ? socket : ".");
+	return access(path, F_OK) == 0;
 }

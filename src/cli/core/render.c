@@ -4,7 +4,6 @@
 #include "base/clock.h"
 #include "base/span.h"
 #include "cli/core/names.h"
-#include "cli/signing/validator_change.h"
 #include "governance/prose.h"
 
 #include <inttypes.h>
@@ -256,7 +255,6 @@ void show_changes(const json_t *preview)
 		       json_get_text(row, "what"), from, from[0] ? " -> " : "",
 		       json_get_text(row, "to"), json_get_text(row, "when"));
 	}
-	outlook_show(stdout, json_object_get(preview, "validators"));
 }
 
 /* The calls that were tried, each with how it went; then what is different. */

@@ -10,6 +10,7 @@
 #include "cli/governance/tally.h"
 #include "cli/members/register.h"
 #include "cli/signing/action_spec.h"
+#include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/validator_change.h"
@@ -194,24 +195,6 @@ static int current_contents(struct cli *cli, uint32_t number, json_t **out)
 		    out, &error))
 		return cli_refused(cli, &error);
 	return CLI_EXIT_OK;
-}
-
-enum err proposal_actions(const json_t *shown, struct action_list *out,
-			  struct arena *arena, struct err_text *text)
-{
-	const char *digits = json_get_text(shown, "actions_layout");
-	size_t size = strlen(digits) / 2;
-	struct action *room = arena_alloc(arena, LIMIT_ACTIONS * sizeof(*room));
-	uint8_t *data = arena_alloc(arena, size + 1);
-
-	if (!room || !data)
-		return ERR_NO_MEMORY;
-	if (size == 0)
-		return ERR_OK;
-	if (!hex_decode(data, size, digits, strlen(digits)) ||
-	    !actions_read(out, room, (struct bytes){data, size}))
-		return err_set(text, ERR_RPC_PARSE, "no layout of actions");
-	return ERR_OK;
 }
 
 /* Texts, actions and dates from the words, the rest from the draft. */
@@ -402,6 +385,7 @@ static void show_preview(struct cli *cli, const json_t *p)
 		    cli_params_number("proposal", number), &preview, &error))
 		return;
 	show_changes(preview);
+	outlook_show(stdout, json_object_get(preview, "validators"));
 	json_decref(preview);
 	simulation = cli_simulate(cli, actions,
 				  cli_params_number("proposal", number));

@@ -4,14 +4,9 @@
 
 #include "cli/core/cli.h"
 
-#include "base/arena.h"
+struct payload;
 
 /* Sign and send a submission, and show its number and dates; the exit code. */
 int proposal_send(struct cli *cli, const struct payload *payload);
-
-/* The actions of what proposal.get answered, from the layout that is hashed.
- * Parts live in the arena. */
-enum err proposal_actions(const json_t *shown, struct action_list *out,
-			  struct arena *arena, struct err_text *text) MUST_USE;
 
 #endif

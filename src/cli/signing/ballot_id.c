@@ -6,7 +6,6 @@
 #include "base/protocol.h"
 #include "cli/core/input.h"
 #include "cli/core/render.h"
-#include "cli/governance/proposal.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/sign.h"

@@ -625,3 +625,21 @@ void payload_put(json_t *o, const struct payload *p)
 		break;
 	}
 }
+
+enum err proposal_actions(const json_t *shown, struct action_list *out,
+			  struct arena *arena, struct err_text *text)
+{
+	const char *digits = json_get_text(shown, "actions_layout");
+	size_t size = strlen(digits) / 2;
+	struct action *room = arena_alloc(arena, LIMIT_ACTIONS * sizeof(*room));
+	uint8_t *data = arena_alloc(arena, size + 1);
+
+	if (!room || !data)
+		return ERR_NO_MEMORY;
+	if (size == 0)
+		return ERR_OK;
+	if (!hex_decode(data, size, digits, strlen(digits)) ||
+	    !actions_read(out, room, (struct bytes){data, size}))
+		return err_set(text, ERR_RPC_PARSE, "no layout of actions");
+	return ERR_OK;
+}

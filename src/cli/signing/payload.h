@@ -7,6 +7,7 @@
 #define BCAI_CLI_PAYLOAD_H
 
 #include "admin/json/json.h"
+#include "base/arena.h"
 #include "governance/payload.h"
 #include "governance/types.h"
 
@@ -21,5 +22,10 @@ void payload_put(json_t *o, const struct payload *p);
 
 /* Sort the keys, as every list in a payload must be. */
 struct key_list payload_key_list(struct public_key *keys, uint32_t count);
+
+/* The actions of what proposal.get answered, from the layout that is hashed.
+ * Parts live in the arena. */
+enum err proposal_actions(const json_t *shown, struct action_list *out,
+			  struct arena *arena, struct err_text *text) MUST_USE;
 
 #endif

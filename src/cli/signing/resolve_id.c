@@ -477,14 +477,3 @@ int id_put_account(struct cli *cli, json_t *params, const char *option,
 		json_put(params, name, json_key(&key));
 	return failed;
 }
-
-bool cli_counts_heads(struct cli *cli)
-{
-	struct admin_error error;
-	json_t *o;
-	bool heads = !cli_ask(cli, "registrars.get", NULL, &o, &error) &&
-		     json_get_flag(o, "one_member_one_vote");
-
-	json_decref(o);
-	return heads;
-}

@@ -59,7 +59,4 @@ int id_put_account(struct cli *cli, json_t *params, const char *option,
 /* {"account": key} */
 json_t *id_params_account(const struct public_key *key);
 
-/* One member, one vote? For wording: false when the node does not say. */
-bool cli_counts_heads(struct cli *cli);
-
 #endif

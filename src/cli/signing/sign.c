@@ -11,7 +11,6 @@
 #include "cli/signing/proxies.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/validator_change.h"
-#include "cli/testnet/network.h"
 #include "crypto/keystore.h"
 #include "governance/proposals/actions.h"
 #include "proto/codec_tx.h"
@@ -273,6 +272,8 @@ static void show_dry(struct cli *cli, const json_t *value)
 {
 	(void)cli;
 	show_changes(json_object_get(value, "preview"));
+	outlook_show(stdout, json_object_get(json_object_get(value, "preview"),
+					     "validators"));
 	if (json_object_get(value, "simulation"))
 		show_simulation(stdout, json_object_get(value, "simulation"));
 	printf("signed, not sent\ntx %s\n%s\n", json_get_text(value, "tx"),
@@ -547,7 +548,7 @@ static int sign_dry(struct cli *cli, const struct signer *s,
 static bool is_agreed(const struct cli *cli)
 {
 	return !cli->progress || !cli->terminal ||
-	       (!cli->remote && network_has_node(cli->socket)) ||
+	       (!cli->remote && cli_is_testnet_node(cli->socket)) ||
 	       cli_confirm(cli, "send it?");
 }
 

@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "cli/core/cli.h"
 #include "cli/core/process.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
@@ -24,7 +25,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define STATE_FILE	 "testnet.json"
 #define TLS_CERT_FILE	 "cert.pem"
 #define TLS_KEY_FILE	 "key.pem"
 #define READY_TIMEOUT_MS 120000u
@@ -81,7 +81,7 @@ json_t *network_value(const struct network *net)
 
 static enum err state_path(char out[FILE_PATH_BYTES], const char *dir)
 {
-	return file_path(out, dir, STATE_FILE);
+	return file_path(out, dir, CLI_TESTNET_FILE);
 }
 
 enum err network_save(const struct network *net, struct err_text *text)
@@ -102,16 +102,6 @@ enum err network_save(const struct network *net, struct err_text *text)
 			 : ERR_NO_MEMORY;
 	free(dump);
 	return e;
-}
-
-bool network_has_node(const char *socket)
-{
-	const char *slash = strrchr(socket, '/');
-	char path[2 * FILE_PATH_BYTES];
-
-	snprintf(path, sizeof(path), "%.*s/../" STATE_FILE,
-		 slash ? (int)(slash - socket) : 1, slash ? socket : ".");
-	return access(path, F_OK) == 0;
 }
 
 static void copy_text(char *out, size_t size, const json_t *o, const char *name)

@@ -68,8 +68,6 @@ enum err network_load(struct network *net, const char *dir,
 		      struct err_text *text) MUST_USE;
 enum err network_save(const struct network *net,
 		      struct err_text *text) MUST_USE;
-/* Whether that is the socket of a node of such a network. */
-bool network_has_node(const char *socket);
 /* Of testnet up and down; new reference. */
 json_t *network_value(const struct network *net);
 
