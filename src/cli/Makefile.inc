@@ -13,6 +13,7 @@ libcli_a_SOURCES = \
 	src/cli/chain/stake.c \
 	src/cli/core/args.c \
 	src/cli/core/cli.h \
+	src/cli/core/commands.c src/cli/core/commands.h \
 	src/cli/core/csv.c src/cli/core/csv.h \
 	src/cli/core/date.c src/cli/core/date.h \
 	src/cli/core/emit.c \
@@ -20,6 +21,7 @@ libcli_a_SOURCES = \
 	src/cli/core/input.c src/cli/core/input.h \
 	src/cli/core/names.c src/cli/core/names.h \
 	src/cli/core/node.c \
+	src/cli/core/options.c src/cli/core/options.h \
 	src/cli/core/process.c src/cli/core/process.h \
 	src/cli/core/render.c src/cli/core/render.h \
 	src/cli/data/backup_create.c \

@@ -10,31 +10,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-static cli_handler *const HANDLERS[CLI_COMMAND_COUNT] = {
-#define CLI_HANDLER(symbol, words, group, fewest, most, arguments, doc)        \
-	[CLI_##symbol] = cmd_##symbol,
-	CLI_COMMANDS(CLI_HANDLER)
-#undef CLI_HANDLER
-};
-
-/* What changes this machine by itself has nothing to show beforehand. */
-static bool has_dry_run(enum cli_command_id id)
-{
-	static const enum cli_command_id NONE[] = {
-		CLI_INIT,	   CLI_JOIN,	     CLI_GENESIS_MAKE,
-		CLI_TESTNET_UP,	   CLI_TESTNET_DOWN, CLI_TESTNET_KILL,
-		CLI_TESTNET_START, CLI_KEY_NEW,	     CLI_KEY_PASSWD,
-		CLI_BACKUP_CREATE, CLI_RESTORE,	     CLI_REPLAY,
-		CLI_LOAD,	   CLI_DEBUG_BUNDLE, CLI_EXPORT_POSTGRES,
-		CLI_DASHBOARD};
-
-	for (size_t i = 0; i < sizeof(NONE) / sizeof(NONE[0]); i++) {
-		if (NONE[i] == id)
-			return false;
-	}
-	return true;
-}
-
 static int run(struct cli *cli)
 {
 	if (cli_flag(cli, "help")) {
@@ -47,11 +22,11 @@ static int run(struct cli *cli)
 		return CLI_EXIT_OK;
 	}
 	if (cli_flag(cli, "version"))
-		return cmd_VERSION(cli);
-	if (cli->dry_run && !has_dry_run(cli->command))
+		return cli_command(CLI_VERSION)->run(cli);
+	if (cli->dry_run && cli_command(cli->command)->no_dry_run)
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--dry-run is for what is sent to a node");
-	return remote_run(cli, HANDLERS[cli->command]);
+	return remote_run(cli, cli_command(cli->command)->run);
 }
 
 /* Set aside for the report that memory has run out. Larger than glibc's

@@ -3,6 +3,7 @@
 
 #include "chain/values.h"
 #include "cli/core/epochs.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_client.h"
 #include "crypto/evm_word.h"
@@ -37,10 +38,19 @@ static void show_anchor(struct cli *cli, const json_t *o)
 	       show_decimal(json_get_text(o, "fee_wei"), WEI_PLACES));
 }
 
-int cmd_ANCHOR_STATUS(struct cli *cli)
+static int cmd_ANCHOR_STATUS(struct cli *cli)
 {
 	return cli_show(cli, "anchor.status", NULL, show_anchor);
 }
+
+const struct cli_command COMMAND_ANCHOR_STATUS = {
+	.words = "anchor status",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "how far the network is anchored",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_ANCHOR_STATUS,
+};
 
 static const char *root_text(struct cli *cli, const json_t *row)
 {
@@ -61,11 +71,21 @@ static void show_anchors(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_ANCHOR_LIST(struct cli *cli)
+static int cmd_ANCHOR_LIST(struct cli *cli)
 {
 	return cli_list(cli, "anchor.list", json_object(), "anchors",
 			show_anchors);
 }
+
+const struct cli_command COMMAND_ANCHOR_LIST = {
+	.words = "anchor list",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "the anchors, newest first",
+	.options = CLI_LIST_OPTIONS,
+	.list = {RPC_ANCHOR_LIST, "anchors[]"},
+	.run = cmd_ANCHOR_LIST,
+};
 
 int anchor_find(struct cli *cli, const json_t *anchors, uint64_t *height)
 {
@@ -131,7 +151,7 @@ static int take_parts(struct cli *cli, json_t *o, const json_t *anchors,
 	return failed;
 }
 
-int cmd_ANCHOR_GET(struct cli *cli)
+static int cmd_ANCHOR_GET(struct cli *cli)
 {
 	json_t *anchors = NULL, *o = json_object();
 	uint64_t height = 0;
@@ -148,6 +168,16 @@ int cmd_ANCHOR_GET(struct cli *cli)
 	json_decref(o);
 	return failed;
 }
+
+const struct cli_command COMMAND_ANCHOR_GET = {
+	.words = "anchor get",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_max = 1,
+	.arguments = "[HEIGHT]",
+	.doc = "fetch an anchor with what proves who signed it",
+	.options = CLI_RECEIPT_OPTIONS,
+	.run = cmd_ANCHOR_GET,
+};
 
 /* ---- The proof of an outcome ---- */
 
@@ -239,7 +269,7 @@ static json_t *proof_params(struct cli *cli, struct err_text *text)
 	return params;
 }
 
-int cmd_ANCHOR_PROVE(struct cli *cli)
+static int cmd_ANCHOR_PROVE(struct cli *cli)
 {
 	struct err_text text = {""};
 	json_t *params = proof_params(cli, &text), *o, *chains = NULL;
@@ -278,3 +308,19 @@ int cmd_ANCHOR_PROVE(struct cli *cli)
 	return cli_fail_code(cli, ERR_CHECK_FAILED,
 			     "the node's proof does not lead to its root");
 }
+
+static const struct cli_option PROVE_OPTIONS[] = {
+	{"height", "HEIGHT", false,
+	 "against the anchor of this height; absent: the latest on the chain"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_ANCHOR_PROVE = {
+	.words = "anchor prove",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "PROPOSAL",
+	.doc = "the proof of how a proposal ended, as a contract takes it",
+	.options = PROVE_OPTIONS,
+	.run = cmd_ANCHOR_PROVE,
+};

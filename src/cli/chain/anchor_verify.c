@@ -6,6 +6,7 @@
 #include "chain/contracts.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_client.h"
 #include "ledger/checkpoint.h"
@@ -482,7 +483,7 @@ static int verify_stored(struct check *c)
 	return failed;
 }
 
-int cmd_ANCHOR_VERIFY(struct cli *cli)
+static int cmd_ANCHOR_VERIFY(struct cli *cli)
 {
 	struct check c = {.cli = cli, .findings = json_array()};
 	int failed;
@@ -500,3 +501,26 @@ int cmd_ANCHOR_VERIFY(struct cli *cli)
 	json_decref(c.findings);
 	return failed;
 }
+
+static const struct cli_option ANCHOR_VERIFY_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	{"gateway", "ADDRESS", false,
+	 "the contract where it stands, from somebody you trust; absent: as "
+	 "the node says"},
+	{"epochs", "FILE", false,
+	 "a later receipt or anchor, which proves the validators for this "
+	 "file, too"},
+	{"genesis", "FILE", false,
+	 "the network's genesis; absent: that in the data directory"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_ANCHOR_VERIFY = {
+	.words = "anchor verify",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_max = 1,
+	.arguments = "[HEIGHT|FILE|-]",
+	.doc = "compare an anchor on the chain with what this node stored, or "
+	       "check such a file offline; exit 6 when it does not hold",
+	.options = ANCHOR_VERIFY_OPTIONS,
+	.run = cmd_ANCHOR_VERIFY,
+};

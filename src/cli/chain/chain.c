@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "cli/core/options.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/deploy.h"
 #include "cli/evm/endpoint_probe.h"
@@ -292,7 +293,7 @@ static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
 	return e ? e : write_config(cli, d, text);
 }
 
-int cmd_CHAIN_DEPLOY(struct cli *cli)
+static int cmd_CHAIN_DEPLOY(struct cli *cli)
 {
 	struct deploy *d = mem_alloc(sizeof(*d));
 	struct err_text text = {""};
@@ -316,6 +317,41 @@ int cmd_CHAIN_DEPLOY(struct cli *cli)
 	free(d);
 	return failed ? failed : cli_emit(cli, value, show_deployed);
 }
+
+static const struct cli_option DEPLOY_OPTIONS[] = {
+	{"endpoint", "URL", false,
+	 "JSON-RPC of the chain; the configuration gets it, too"},
+	{"payer", "KEY", false, "the funded EVM key that pays for it"},
+	{"members", "FILE.csv", false,
+	 "address,weight of each validator; absent: what the node says"},
+	{"token", "ADDRESS", false,
+	 "the token that stake is in, 18 decimals; absent: a new one"},
+	{"supply", "TOKENS", false,
+	 "of the new token, all of it the payer's; 1000000000"},
+	OPTION_RETRY,
+	OPTION_RECOVERY,
+	OPTION_SILENCE,
+	OPTION_NOTICE,
+	{"second-chain", NULL, false,
+	 "its vault takes no stake; so, too, where node or configuration have "
+	 "another main chain"},
+	{"finality-depth", "N", false,
+	 "blocks after which one is final, where the chain does not tell"},
+	{"config", "FILE", false,
+	 "where the chain is added; config.yaml in the data directory"},
+	OPTION_FEE_CAP,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_CHAIN_DEPLOY = {
+	.words = "chain deploy",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "put the contracts on a chain and the chain into the "
+	       "configuration",
+	.options = DEPLOY_OPTIONS,
+	.is_local = true,
+	.run = cmd_CHAIN_DEPLOY,
+};
 
 /* ---- Status ---- */
 
@@ -430,7 +466,16 @@ static void show_chains(struct cli *cli, const json_t *list)
 	}
 }
 
-int cmd_CHAIN_STATUS(struct cli *cli)
+static int cmd_CHAIN_STATUS(struct cli *cli)
 {
 	return cli_show(cli, "chain.status", NULL, show_chains);
 }
+
+const struct cli_command COMMAND_CHAIN_STATUS = {
+	.words = "chain status",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "the chains of the network, and what this node sees of them",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_CHAIN_STATUS,
+};

@@ -7,6 +7,7 @@
 #include "chain/artefacts.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
+#include "cli/core/options.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/contract_code.h"
 #include "cli/evm/deploy.h"
@@ -461,7 +462,7 @@ static int examine(struct doctor *d, const json_t *chains)
 	return well ? code : CLI_EXIT_CHECK_FAILED;
 }
 
-int cmd_CHAIN_DOCTOR(struct cli *cli)
+static int cmd_CHAIN_DOCTOR(struct cli *cli)
 {
 	struct doctor d = {.cli = cli};
 	json_t *chains = NULL;
@@ -474,3 +475,17 @@ int cmd_CHAIN_DOCTOR(struct cli *cli)
 	json_decref(chains);
 	return failed;
 }
+
+static const struct cli_option CHAIN_DOCTOR_OPTIONS[] = {OPTION_ENDPOINT,
+							 OPTIONS_END};
+
+const struct cli_command COMMAND_CHAIN_DOCTOR = {
+	.words = "chain doctor",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "check end point, contracts, members, vault and payer; exit 6 "
+	       "when something is wrong",
+	.options = CHAIN_DOCTOR_OPTIONS,
+	.is_local = true,
+	.run = cmd_CHAIN_DOCTOR,
+};

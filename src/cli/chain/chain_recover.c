@@ -1,5 +1,6 @@
 /* The way out when a third of the validators' keys is lost: SPEC main-chain 3.
  * One command for each step, for the gateway knows which is due. */
+#include "cli/core/options.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/chain_members.h"
 #include "cli/core/render.h"
@@ -169,7 +170,33 @@ static void show(struct cli *cli, const json_t *result)
 		puts("the gateway counts on them now");
 }
 
-int cmd_CHAIN_RECOVER(struct cli *cli)
+static int cmd_CHAIN_RECOVER(struct cli *cli)
 {
 	return gateway_command(cli, "from", work, show);
 }
+
+static const struct cli_option CHAIN_RECOVER_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	OPTION_CHAIN,
+	OPTION_GATEWAY,
+	{"from", "KEY", false,
+	 "an EVM key of the recovery set, with coins for gas"},
+	{"members", "FILE.csv", false,
+	 "address,weight of those who are to sign; absent: the network's "
+	 "validators of now"},
+	{"epoch", "N", false,
+	 "theirs at the gateway; absent: the network's, or with --members the "
+	 "next"},
+	OPTION_FEE_CAP,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_CHAIN_RECOVER = {
+	.words = "chain recover",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "as one of the recovery set, name validators in the place of "
+	       "those whose keys are lost; after the notice, let them begin",
+	.options = CHAIN_RECOVER_OPTIONS,
+	.is_local = true,
+	.run = cmd_CHAIN_RECOVER,
+};

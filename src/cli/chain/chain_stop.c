@@ -1,5 +1,6 @@
 /* A guard stops what a gateway holds. That goes straight to the chain: it is
  * needed when the validators cannot be trusted. */
+#include "cli/core/options.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/terms_spec.h"
 
@@ -71,7 +72,26 @@ static void show(struct cli *cli, const json_t *result)
 		       json_get_number(result, "threshold"));
 }
 
-int cmd_CHAIN_STOP(struct cli *cli)
+static int cmd_CHAIN_STOP(struct cli *cli)
 {
 	return gateway_command(cli, "from", work, show);
 }
+
+static const struct cli_option CHAIN_STOP_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	OPTION_CHAIN,
+	OPTION_GATEWAY,
+	{"from", "KEY", false, "the guard's EVM key, with coins for gas"},
+	OPTION_FEE_CAP,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_CHAIN_STOP = {
+	.words = "chain stop",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NONCE|all",
+	.doc = "as a guard, stop what the gateway holds",
+	.options = CHAIN_STOP_OPTIONS,
+	.run = cmd_CHAIN_STOP,
+};

@@ -1,5 +1,6 @@
 /* What waits at a gateway, and who has a say there: shown, or written as the
  * actions of a constitutional proposal that changes it. */
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/terms_spec.h"
@@ -276,7 +277,34 @@ static void show(struct cli *cli, const json_t *result)
 		       show_time(json_get_number(result, "recovery_from_ms")));
 }
 
-int cmd_CHAIN_TERMS(struct cli *cli)
+static int cmd_CHAIN_TERMS(struct cli *cli)
 {
 	return gateway_command(cli, NULL, work, show);
 }
+
+static const struct cli_option CHAIN_TERMS_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	OPTION_CHAIN,
+	OPTION_GATEWAY,
+	{"limit", "ASSET[=AMOUNT]", true,
+	 "least units a day that are not held (1.5e18, or any), of coin, "
+	 "token, stake or a token's address; at first 0"},
+	{"delay", "TIME", false,
+	 "so long more than that is held, or none; with the first limit 2d"},
+	{"guards", "GROUP", false,
+	 "who may stop what is held; with the first limit the council"},
+	OPTION_RETRY,
+	OPTION_RECOVERY,
+	OPTION_SILENCE,
+	OPTION_NOTICE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_CHAIN_TERMS = {
+	.words = "chain terms",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "what waits at the gateway and who may stop or recover it; with "
+	       "options, the proposal that changes that",
+	.options = CHAIN_TERMS_OPTIONS,
+	.run = cmd_CHAIN_TERMS,
+};

@@ -1,6 +1,7 @@
 /* New code for the gateway of a chain. Anybody may put it there and pays for
  * that; the gateway takes it when a constitutional proposal says so. */
 #include "chain/evm_tx.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/contract_code.h"
 #include "cli/evm/gateway.h"
@@ -157,7 +158,29 @@ static void show(struct cli *cli, const json_t *o)
 	gateway_show_proposal("New code for the gateway", actions);
 }
 
-int cmd_CHAIN_UPGRADE(struct cli *cli)
+static int cmd_CHAIN_UPGRADE(struct cli *cli)
 {
 	return gateway_command(cli, "payer", work, show);
 }
+
+static const struct cli_option CHAIN_UPGRADE_OPTIONS[] = {
+	OPTION_ENDPOINT,
+	{"payer", "KEY", false, "the funded EVM key that pays for it"},
+	OPTION_CHAIN,
+	OPTION_RETRY,
+	OPTION_RECOVERY,
+	OPTION_SILENCE,
+	OPTION_NOTICE,
+	OPTION_FEE_CAP,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_CHAIN_UPGRADE = {
+	.words = "chain upgrade",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "put the gateway's new code on a chain, and write the action by "
+	       "which a constitutional proposal lets it take that",
+	.options = CHAIN_UPGRADE_OPTIONS,
+	.is_local = true,
+	.run = cmd_CHAIN_UPGRADE,
+};

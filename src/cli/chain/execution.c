@@ -1,6 +1,7 @@
 /* What was decided for chains, and what came of it there. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 #include <inttypes.h>
@@ -57,7 +58,7 @@ static void show_list(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_EXECUTION_LIST(struct cli *cli)
+static int cmd_EXECUTION_LIST(struct cli *cli)
 {
 	struct err_text text = {""};
 	json_t *params = json_object();
@@ -71,6 +72,21 @@ int cmd_EXECUTION_LIST(struct cli *cli)
 		json_put(params, "proposal", json_u64(proposal));
 	return cli_list(cli, "execution.list", params, "executions", show_list);
 }
+
+static const struct cli_option EXECUTIONS_OPTIONS[] = {
+	{"proposal", "NUMBER", false, "only those of this proposal"},
+	OPTION_LIMIT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_EXECUTION_LIST = {
+	.words = "execution list",
+	.group = CLI_GROUP_CHAIN,
+	.arguments = "",
+	.doc = "what was decided for chains, newest first",
+	.options = EXECUTIONS_OPTIONS,
+	.list = {RPC_EXECUTION_LIST, "executions[]"},
+	.run = cmd_EXECUTION_LIST,
+};
 
 /* ---- One ---- */
 
@@ -187,17 +203,41 @@ static int with_batch(struct cli *cli, const char *method)
 		      : cli_fail_code(cli, ERR_USAGE, text.text);
 }
 
-int cmd_EXECUTION_SHOW(struct cli *cli)
+static int cmd_EXECUTION_SHOW(struct cli *cli)
 {
 	return with_batch(cli, "execution.show");
 }
 
-int cmd_EXECUTION_RETRY(struct cli *cli)
+const struct cli_command COMMAND_EXECUTION_SHOW = {
+	.words = "execution show",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_min = 1,
+	.arguments_max = 2,
+	.arguments = "PROPOSAL | CHAIN NONCE",
+	.doc = "one of these: its calls, who signed, what came of it",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_EXECUTION_SHOW,
+};
+
+static int cmd_EXECUTION_RETRY(struct cli *cli)
 {
 	return with_batch(cli, "execution.retry");
 }
 
-int cmd_EXECUTION_CANCEL(struct cli *cli)
+const struct cli_command COMMAND_EXECUTION_RETRY = {
+	.words = "execution retry",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_min = 2,
+	.arguments_max = 2,
+	.arguments = "CHAIN NONCE",
+	.doc = "let this node send it now, whatever its turn; also what the "
+	       "chain has lost after it was final",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_EXECUTION_RETRY,
+};
+
+static int cmd_EXECUTION_CANCEL(struct cli *cli)
 {
 	int failed = with_batch(cli, "execution.cancel");
 
@@ -206,3 +246,16 @@ int cmd_EXECUTION_CANCEL(struct cli *cli)
 			      "than two thirds of the weight must");
 	return failed;
 }
+
+const struct cli_command COMMAND_EXECUTION_CANCEL = {
+	.words = "execution cancel",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_min = 2,
+	.arguments_max = 2,
+	.arguments = "CHAIN NONCE",
+	.doc = "let this validator sign its cancellation; also of what the "
+	       "gateway holds",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_EXECUTION_CANCEL,
+};

@@ -1,6 +1,7 @@
 /* Stake that changes hands, comes from the main chain or goes there. */
 #include "cli/signing/sign.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/deploy.h"
 #include "cli/evm/tx_journal.h"
@@ -12,7 +13,7 @@
 
 #define DEPOSIT_WAIT_MS 120000u
 
-int cmd_STAKE_TRANSFER(struct cli *cli)
+static int cmd_STAKE_TRANSFER(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_TRANSFER};
 	struct err_text text = {""};
@@ -24,7 +25,18 @@ int cmd_STAKE_TRANSFER(struct cli *cli)
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
-int cmd_STAKE_WITHDRAW(struct cli *cli)
+const struct cli_command COMMAND_STAKE_TRANSFER = {
+	.words = "stake transfer",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 2,
+	.arguments_max = 2,
+	.arguments = "KEY|PUBKEY TOKENS",
+	.doc = "send stake to another account, or a new one",
+	.options = CLI_SIGN_OPTIONS,
+	.run = cmd_STAKE_TRANSFER,
+};
+
+static int cmd_STAKE_WITHDRAW(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_WITHDRAW};
 	struct err_text text = {""};
@@ -37,6 +49,17 @@ int cmd_STAKE_WITHDRAW(struct cli *cli)
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_transact_show(cli, &payload);
 }
+
+const struct cli_command COMMAND_STAKE_WITHDRAW = {
+	.words = "stake withdraw",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_min = 2,
+	.arguments_max = 2,
+	.arguments = "ADDRESS TOKENS",
+	.doc = "take mature stake out, to an address of the main chain",
+	.options = CLI_SIGN_OPTIONS,
+	.run = cmd_STAKE_WITHDRAW,
+};
 
 /* ---- Into the vault ---- */
 
@@ -184,7 +207,7 @@ static enum err pay_in(const struct deposit *d, json_t *o,
 	return ERR_OK;
 }
 
-int cmd_STAKE_DEPOSIT(struct cli *cli)
+static int cmd_STAKE_DEPOSIT(struct cli *cli)
 {
 	struct deposit d = {.client = NULL};
 	struct err_text text = {""};
@@ -208,3 +231,22 @@ int cmd_STAKE_DEPOSIT(struct cli *cli)
 	begun_close(&d.stake.begun, !failed);
 	return failed;
 }
+
+static const struct cli_option DEPOSIT_OPTIONS[] = {
+	{"from", "EVM-KEY", false, "whose address has the tokens, and pays"},
+	OPTION_ENDPOINT,
+	OPTION_FEE_CAP,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_STAKE_DEPOSIT = {
+	.words = "stake deposit",
+	.group = CLI_GROUP_CHAIN,
+	.arguments_min = 2,
+	.arguments_max = 2,
+	.arguments = "KEY|PUBKEY|none TOKENS",
+	.doc = "put tokens of the main chain into the vault, as an account's "
+	       "stake; none: to back stake that is there without, so that it "
+	       "can be withdrawn",
+	.options = DEPOSIT_OPTIONS,
+	.run = cmd_STAKE_DEPOSIT,
+};

@@ -45,7 +45,7 @@ static const struct cli_option *find_option(const struct cli *cli,
 
 	if (cli->command != CLI_COMMAND_COUNT)
 		found = find_in(cli_command(cli->command)->options, name, size);
-	return found ? found : find_in(cli_global_options(), name, size);
+	return found ? found : find_in(CLI_GLOBAL_OPTIONS, name, size);
 }
 
 static enum cli_command_id find_command(const char *words)
@@ -88,7 +88,7 @@ static void nearest_command(char best[NAME_BYTES], const char *words)
 /* Of the command, or of all; NULL when none is like it. */
 static const char *nearest_option(const struct cli *cli, const char *word)
 {
-	const struct cli_option *lists[] = {cli_global_options(), NULL};
+	const struct cli_option *lists[] = {CLI_GLOBAL_OPTIONS, NULL};
 	const char *best = NULL;
 	size_t least = 3;
 
@@ -522,7 +522,7 @@ void cli_help(FILE *out)
 		}
 	}
 	fputs("\nOptions of all commands\n", out);
-	print_options(out, cli_global_options());
+	print_options(out, CLI_GLOBAL_OPTIONS);
 	fputs("\nbcai-gov COMMAND --help explains one; man bcai-gov, all.\n",
 	      out);
 }
@@ -574,7 +574,7 @@ void cli_help_command(FILE *out, enum cli_command_id id)
 	if (takes_actions(c->options))
 		print_actions(out);
 	fputs("\nOptions of all commands\n", out);
-	print_options(out, cli_global_options());
+	print_options(out, CLI_GLOBAL_OPTIONS);
 }
 
 enum err cli_tokens(const char *given, uint64_t *micro, struct err_text *text)

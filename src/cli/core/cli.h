@@ -1,7 +1,7 @@
 /* What every command of `bcai-gov` gets: its words and options, where to
  * print, and which node to ask.
  *
- * A command is one function named after its row in admin/schema/commands.h; it
+ * A command is one function with a description, see commands.h; it
  * prints its result through cli_emit() and returns the exit code. Results go
  * to stdout and everything else to stderr. */
 #ifndef BCAI_CLI_CLI_H
@@ -9,9 +9,9 @@
 
 #include "admin/client.h"
 #include "admin/json/json.h"
-#include "admin/schema/commands.h"
 #include "base/bytes.h"
 #include "base/files.h"
+#include "cli/core/commands.h"
 
 #include <jansson.h>
 #include <stdbool.h>
@@ -61,12 +61,6 @@ struct cli {
 	/* Removes the command's unfinished work if memory runs out; or NULL. */
 	void (*undo)(const struct cli *cli);
 };
-
-typedef int cli_handler(struct cli *cli);
-#define CLI_DECLARE(symbol, words, group, fewest, most, arguments, doc)        \
-	cli_handler cmd_##symbol;
-CLI_COMMANDS(CLI_DECLARE)
-#undef CLI_DECLARE
 
 /* --- Arguments (args.c) --- */
 

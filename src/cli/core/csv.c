@@ -340,33 +340,12 @@ static json_t *blank_row(const struct rpc_field *f, const char *prefix)
 /* From the description of the answer that the command lists. */
 static json_t *columns_without_rows(struct cli *cli)
 {
-	static const struct {
-		enum rpc_method_id method;
-		const char *rows;
-	} LISTS[CLI_COMMAND_COUNT] = {
-		[CLI_ALERTS] = {RPC_ALERT_LIST, "alerts[]"},
-		[CLI_ANCHOR_LIST] = {RPC_ANCHOR_LIST, "anchors[]"},
-		[CLI_AUDIT_TAIL] = {RPC_AUDIT_TAIL, "entries[]"},
-		[CLI_COUNCIL_LIST] = {RPC_COUNCIL_ACTS, "acts[]"},
-		[CLI_DELEGATES] = {RPC_DELEGATE_LIST, "delegates[]"},
-		[CLI_DELEGATE_LIST] = {RPC_DELEGATION_LIST, "delegations[]"},
-		[CLI_EVIDENCE] = {RPC_EVIDENCE_LIST, "evidence[]"},
-		[CLI_EXECUTION_LIST] = {RPC_EXECUTION_LIST, "executions[]"},
-		[CLI_MEMBERS_ACTS] = {RPC_REGISTER_ACTS, "acts[]"},
-		[CLI_MEMBERS_LIST] = {RPC_MEMBER_LIST, "members[]"},
-		[CLI_PEERS] = {RPC_PEER_LIST, "peers[]"},
-		[CLI_PROPOSAL_LIST] = {RPC_PROPOSAL_LIST, "proposals[]"},
-		[CLI_VOTER_AGENDA] = {RPC_VOTER_AGENDA, "votes[]"},
-		[CLI_VOTER_BALLOTS] = {RPC_VOTER_BALLOTS, "ballots[]"},
-		[CLI_VOTER_LIST] = {RPC_VOTER_LIST, "voters[]"},
-		[CLI_VOTE_LIST] = {RPC_VOTE_LIST, "votes[]"},
-	};
+	const struct cli_command *c = cli_command(cli->command);
 	json_t *blank, *columns;
 
-	if (!LISTS[cli->command].rows)
+	if (!c->list.rows)
 		return json_object();
-	blank = blank_row(rpc_answer_fields(LISTS[cli->command].method),
-			  LISTS[cli->command].rows);
+	blank = blank_row(rpc_answer_fields(c->list.method), c->list.rows);
 	columns = row_of(cli, blank);
 	json_decref(blank);
 	return columns;

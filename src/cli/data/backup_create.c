@@ -7,6 +7,7 @@
 #include "backup/source.h"
 #include "base/clock.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/data/backup_stream.h"
 #include "cli/data/db_check.h"
 #include "crypto/keystore.h"
@@ -267,7 +268,7 @@ static void tell_node(struct cli *cli)
 			 text.text);
 }
 
-int cmd_BACKUP_CREATE(struct cli *cli)
+static int cmd_BACKUP_CREATE(struct cli *cli)
 {
 	const uint64_t began_us = clock_mono_us();
 	const char *path = cli->words[0];
@@ -297,3 +298,25 @@ int cmd_BACKUP_CREATE(struct cli *cli)
 	checked_backup_close(&c.checked);
 	return code;
 }
+
+static const struct cli_option BACKUP_OPTIONS[] = {
+	{"with-keys", NULL, false,
+	 "add the data directory's keys and the credentials in its "
+	 "configuration, encrypted with a passphrase"},
+	{"config", "FILE", false,
+	 "the node's configuration; config.yaml in the data directory"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_BACKUP_CREATE = {
+	.words = "backup create",
+	.group = CLI_GROUP_DATA,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "FILE",
+	.doc = "write what a start needs into a new file and verify it; the "
+	       "node may run",
+	.options = BACKUP_OPTIONS,
+	.no_dry_run = true,
+	.is_local = true,
+	.run = cmd_BACKUP_CREATE,
+};

@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/setup/setup.h"
 #include "db/blockstore.h"
 #include "db/stored_state.h"
@@ -297,7 +298,7 @@ void checked_backup_show(struct cli *cli, const json_t *o)
 	history_show(o);
 }
 
-int cmd_BACKUP_VERIFY(struct cli *cli)
+static int cmd_BACKUP_VERIFY(struct cli *cli)
 {
 	const uint64_t began_us = clock_mono_us();
 	struct err_text text = {""};
@@ -316,3 +317,22 @@ int cmd_BACKUP_VERIFY(struct cli *cli)
 	checked_backup_close(&b);
 	return code;
 }
+
+static const struct cli_option BACKUP_VERIFY_OPTIONS[] = {
+	{"genesis-hash", "HASH", false, "the network that it must be of"},
+	{"with-keys", NULL, false, "also that the passphrase opens its keys"},
+	{"full", NULL, false,
+	 "also the history before its snapshot, as db check does"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_BACKUP_VERIFY = {
+	.words = "backup verify",
+	.group = CLI_GROUP_DATA,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "FILE",
+	.doc = "check a backup against the validators' certificates; offline; "
+	       "exit 6 when it does not hold",
+	.options = BACKUP_VERIFY_OPTIONS,
+	.run = cmd_BACKUP_VERIFY,
+};

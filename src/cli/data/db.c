@@ -1,6 +1,7 @@
 /* What the store of a running node holds, and how it grows. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "governance/params.h"
 
@@ -105,7 +106,17 @@ static void show_stats(struct cli *cli, const json_t *o)
 	show_figures(cli, o);
 }
 
-int cmd_DB_STATS(struct cli *cli)
+static int cmd_DB_STATS(struct cli *cli)
 {
 	return cli_show(cli, "db.stats", NULL, show_stats);
 }
+
+const struct cli_command COMMAND_DB_STATS = {
+	.words = "db stats",
+	.group = CLI_GROUP_DATA,
+	.arguments = "",
+	.doc = "sizes, growth, and when the disk will be full",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_DB_STATS,
+};

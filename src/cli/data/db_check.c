@@ -3,6 +3,7 @@
 #include "admin/json/genesis_json.h"
 #include "backup/unpack.h"
 #include "base/arena.h"
+#include "cli/core/options.h"
 #include "cli/data/history.h"
 #include "db/blockstore.h"
 #include "storage/store_wipe.h"
@@ -108,7 +109,7 @@ static void show_sound(struct cli *cli, const json_t *o)
 	history_show(o);
 }
 
-int cmd_DB_CHECK(struct cli *cli)
+static int cmd_DB_CHECK(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct history_summary sum;
@@ -134,3 +135,14 @@ int cmd_DB_CHECK(struct cli *cli)
 	history_put(o, &sum);
 	return cli_emit(cli, o, show_sound);
 }
+
+const struct cli_command COMMAND_DB_CHECK = {
+	.words = "db check",
+	.group = CLI_GROUP_DATA,
+	.arguments = "",
+	.doc = "replay the stored blocks from the genesis on, or from a "
+	       "snapshot where old ones are not kept; the node must not run",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_DB_CHECK,
+};

@@ -3,6 +3,7 @@
 #include "cli/core/cli.h"
 
 #include "base/clock.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "db/compaction.h"
 #include "storage/datadir.h"
@@ -143,7 +144,7 @@ static int compact_running(struct cli *cli, const json_t *first)
 	return code;
 }
 
-int cmd_DB_COMPACT(struct cli *cli)
+static int cmd_DB_COMPACT(struct cli *cli)
 {
 	struct admin_error error;
 	json_t *stats;
@@ -158,3 +159,13 @@ int cmd_DB_COMPACT(struct cli *cli)
 	json_decref(stats);
 	return code;
 }
+
+const struct cli_command COMMAND_DB_COMPACT = {
+	.words = "db compact",
+	.group = CLI_GROUP_DATA,
+	.arguments = "",
+	.doc = "give the space of deleted data back; the node may run",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_DB_COMPACT,
+};

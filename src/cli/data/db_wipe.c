@@ -1,6 +1,7 @@
 /* Remove what peers can give again: the store and the snapshots. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "db/join_stage.h"
 #include "db/snapshot_file.h"
 #include "storage/datadir.h"
@@ -90,7 +91,7 @@ static void show_wiped(struct cli *cli, const json_t *o)
 			       : "a snapshot from its peers");
 }
 
-int cmd_DB_WIPE(struct cli *cli)
+static int cmd_DB_WIPE(struct cli *cli)
 {
 	const bool full = cli_flag(cli, "full");
 	struct err_text text = {""};
@@ -112,3 +113,18 @@ int cmd_DB_WIPE(struct cli *cli)
 	json_put(o, "full", json_boolean(full));
 	return cli_emit(cli, o, show_wiped);
 }
+
+static const struct cli_option DB_WIPE_OPTIONS[] = {
+	{"full", NULL, false,
+	 "the next start replays all blocks, and takes no snapshot"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_DB_WIPE = {
+	.words = "db wipe",
+	.group = CLI_GROUP_DATA,
+	.arguments = "",
+	.doc = "delete the store of a stopped node; keys and sign log stay",
+	.options = DB_WIPE_OPTIONS,
+	.is_local = true,
+	.run = cmd_DB_WIPE,
+};

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/postgres/follow.h"
 #include "cli/postgres/refresh.h"
@@ -268,7 +269,7 @@ static json_t *summary(const struct exporter *x)
 	return o;
 }
 
-int cmd_EXPORT_POSTGRES(struct cli *cli)
+static int cmd_EXPORT_POSTGRES(struct cli *cli)
 {
 	struct exporter x = {.cli = cli, .asker = {cli, &x.error}};
 	struct err_text text = {""};
@@ -290,3 +291,24 @@ int cmd_EXPORT_POSTGRES(struct cli *cli)
 	return e ? cli_fail(cli, &x.error)
 		 : cli_emit(cli, summary(&x), show_summary);
 }
+
+static const struct cli_option EXPORT_POSTGRES_OPTIONS[] = {
+	{"schema", "NAME", false, "where the tables are; bcai"},
+	{"once", NULL, false, "catch up with the node and end"},
+	{"from", "HEIGHT", false, "begin a new schema's history there; 1"},
+	{"no-contents", NULL, false,
+	 "do not ask what each transaction says: faster, above all with "
+	 "--node"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_EXPORT_POSTGRES = {
+	.words = "export postgres",
+	.group = CLI_GROUP_STREAM,
+	.arguments_max = 1,
+	.arguments = "[DATABASE]",
+	.doc = "follow the ledger into PostgreSQL: a name, URI or conninfo; "
+	       "absent: as PG* variables say",
+	.options = EXPORT_POSTGRES_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_EXPORT_POSTGRES,
+};

@@ -5,6 +5,7 @@
 #include "backup/secrets.h"
 #include "backup/unpack.h"
 #include "base/clock.h"
+#include "cli/core/options.h"
 #include "cli/data/db_check.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
@@ -342,7 +343,7 @@ static void show_restored(struct cli *cli, const json_t *o)
 	printf("start it: bcai-govd --data-dir %s\n", dir);
 }
 
-int cmd_RESTORE(struct cli *cli)
+static int cmd_RESTORE(struct cli *cli)
 {
 	const uint64_t began_us = clock_mono_us();
 	const char *dir = cli->data_dir;
@@ -376,3 +377,25 @@ int cmd_RESTORE(struct cli *cli)
 	return e ? cli_fail_code(cli, e, text.text)
 		 : cli_emit(cli, o, show_restored);
 }
+
+static const struct cli_option RESTORE_OPTIONS[] = {
+	{"genesis-hash", "HASH", false, "the network that it must be of"},
+	{"without-keys", NULL, false, "do not take the keys that it holds"},
+	{"replace", NULL, false,
+	 "put a store that is there aside, into db/before-restore"},
+	OPTION_ENCRYPT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_RESTORE = {
+	.words = "restore",
+	.group = CLI_GROUP_DATA,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "FILE",
+	.doc = "make a data directory of a backup; keys and sign log that are "
+	       "there stay",
+	.options = RESTORE_OPTIONS,
+	.no_dry_run = true,
+	.is_local = true,
+	.run = cmd_RESTORE,
+};

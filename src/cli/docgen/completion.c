@@ -1,9 +1,19 @@
 #include "cli/core/cli.h"
+#include "cli/core/options.h"
 #include "cli/docgen/reference.h"
 
-int cmd_COMPLETION(struct cli *cli)
+static int cmd_COMPLETION(struct cli *cli)
 {
 	(void)cli;
 	reference_completion(stdout);
 	return CLI_EXIT_OK;
 }
+
+const struct cli_command COMMAND_COMPLETION = {
+	.words = "completion bash",
+	.group = CLI_GROUP_STREAM,
+	.arguments = "",
+	.doc = "print the completion script for bash",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_COMPLETION,
+};

@@ -1,6 +1,6 @@
 #include "cli/docgen/manual.h"
 
-#include "admin/schema/commands.h"
+#include "cli/core/commands.h"
 #include "config/version.h"
 
 #include <string.h>
@@ -102,7 +102,7 @@ void manual_cli(FILE *out)
 	      "the key folder; the node never sees a secret.\n"
 	      ".SH OPTIONS\n",
 	      out);
-	put_options(out, cli_global_options());
+	put_options(out, CLI_GLOBAL_OPTIONS);
 	for (int g = 0; g < CLI_GROUP_COUNT; g++) {
 		fputs(".SH \"", out);
 		for (const char *t = cli_group_title((enum cli_group)g); *t;

@@ -4,6 +4,7 @@
 #include "admin/schema/commands.h"
 #include "admin/schema/results.h"
 #include "base/error.h"
+#include "cli/core/commands.h"
 #include "cli/docgen/manual.h"
 #include "cli/operate/grafana.h"
 #include "governance/detectors/detect.h"
@@ -159,7 +160,7 @@ static void write_method(FILE *out, enum rpc_method_id id)
 static void write_rpc_head(FILE *out)
 {
 	fputs("# The admin socket\n\n"
-	      "Made from `src/admin/schema/commands.h` and `src/admin/answer*.c` by "
+	      "Made from the tables in `src/admin/schema` by "
 	      "`make reference`.\n\n"
 	      "A Unix stream socket, JSON-RPC 2.0, one object a line, at most "
 	      "1 MiB a line. Many\nrequests may be on their way at once; "
@@ -297,7 +298,7 @@ static void write_options(FILE *out, const struct cli_option *options)
 
 static void write_valued(FILE *out)
 {
-	for (const struct cli_option *o = cli_global_options(); o->name; o++) {
+	for (const struct cli_option *o = CLI_GLOBAL_OPTIONS; o->name; o++) {
 		if (o->value)
 			fprintf(out, "--%s|", o->name);
 	}
@@ -421,7 +422,7 @@ static void write_completion_options(FILE *out)
 		fputs("\" ;;\n", out);
 	}
 	fputs("\tesac\n\tCOMPREPLY=($(compgen -W \"$options ", out);
-	write_options(out, cli_global_options());
+	write_options(out, CLI_GLOBAL_OPTIONS);
 	fputs("\" -- \"$cur\"))\n", out);
 }
 

@@ -1,6 +1,7 @@
 /* What the detectors found, for people. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 #include <stdio.h>
@@ -104,7 +105,7 @@ static enum err put_number(struct cli *cli, json_t *params, const char *option,
 	return e;
 }
 
-int cmd_ALERTS(struct cli *cli)
+static int cmd_ALERTS(struct cli *cli)
 {
 	const char *kind = cli_option(cli, "kind");
 	struct err_text text = {""};
@@ -127,3 +128,20 @@ int cmd_ALERTS(struct cli *cli)
 				&list);
 	return failed ? failed : cli_emit(cli, list, show_alerts);
 }
+
+static const struct cli_option ALERTS_OPTIONS[] = {
+	{"kind", "KIND", false, "only this kind"},
+	{"proposal", "NUMBER", false, "only those about this proposal"},
+	{"from", "HEIGHT", false, "only those of this block or later"},
+	OPTION_LIMIT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_ALERTS = {
+	.words = "alerts",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "what the detectors found, newest first",
+	.options = ALERTS_OPTIONS,
+	.list = {RPC_ALERT_LIST, "alerts[]"},
+	.run = cmd_ALERTS,
+};

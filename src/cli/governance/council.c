@@ -2,6 +2,7 @@
 #include "cli/signing/sign.h"
 
 #include "base/protocol.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/action_spec.h"
 
@@ -65,10 +66,20 @@ static void show_acts(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_COUNCIL_LIST(struct cli *cli)
+static int cmd_COUNCIL_LIST(struct cli *cli)
 {
 	return cli_list(cli, "council.acts", json_object(), "acts", show_acts);
 }
+
+const struct cli_command COMMAND_COUNCIL_LIST = {
+	.words = "council list",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "the acts of the council, newest first",
+	.options = CLI_LIST_OPTIONS,
+	.list = {RPC_COUNCIL_ACTS, "acts[]"},
+	.run = cmd_COUNCIL_LIST,
+};
 
 static void show_act(struct cli *cli, const json_t *act)
 {
@@ -99,7 +110,7 @@ static void show_act(struct cli *cli, const json_t *act)
 	show_actions("undone by", json_object_get(act, "revert"));
 }
 
-int cmd_COUNCIL_SHOW(struct cli *cli)
+static int cmd_COUNCIL_SHOW(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint32_t number;
@@ -112,9 +123,20 @@ int cmd_COUNCIL_SHOW(struct cli *cli)
 			show_act);
 }
 
+const struct cli_command COMMAND_COUNCIL_SHOW = {
+	.words = "council show",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_max = 1,
+	.arguments = "[ACT]",
+	.doc = "who sits in the emergency council, and how many must agree; or "
+	       "an act",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_COUNCIL_SHOW,
+};
+
 /* ---- What a member signs ---- */
 
-int cmd_COUNCIL_APPROVE(struct cli *cli)
+static int cmd_COUNCIL_APPROVE(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_COUNCIL_APPROVE};
 	struct err_text text = {""};
@@ -124,6 +146,17 @@ int cmd_COUNCIL_APPROVE(struct cli *cli)
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_transact_show(cli, &payload);
 }
+
+const struct cli_command COMMAND_COUNCIL_APPROVE = {
+	.words = "council approve",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "ACT",
+	.doc = "as a member, agree to an act",
+	.options = CLI_SIGN_OPTIONS,
+	.run = cmd_COUNCIL_APPROVE,
+};
 
 static enum err read_act(struct cli *cli, struct payload_council_act *act,
 			 struct arena *arena, struct err_text *text)
@@ -199,7 +232,7 @@ static int send_act(struct cli *cli, const struct payload *payload)
 	return cli_emit(cli, sent, show_proposed);
 }
 
-int cmd_COUNCIL_ACT(struct cli *cli)
+static int cmd_COUNCIL_ACT(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_COUNCIL_ACT};
 	struct err_text text = {""};
@@ -213,3 +246,23 @@ int cmd_COUNCIL_ACT(struct cli *cli)
 	arena_fini(&arena);
 	return code;
 }
+
+static const struct cli_option COUNCIL_ACT_OPTIONS[] = {
+	OPTION_AS,
+	{"title", "TEXT", false, "one line, at most 200 bytes"},
+	{"action", "SPEC", true, "what it does, as for proposal submit"},
+	{"revert", "SPEC", true,
+	 "what undoes that if the voters do not ratify it"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_COUNCIL_ACT = {
+	.words = "council act",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "as a member, propose what the council should do, and approve "
+	       "it",
+	.options = COUNCIL_ACT_OPTIONS,
+	.run = cmd_COUNCIL_ACT,
+};

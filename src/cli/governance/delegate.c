@@ -2,6 +2,7 @@
 #include "cli/signing/sign.h"
 
 #include "admin/schema/unknown_name.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/params.h"
@@ -82,7 +83,7 @@ static int take_expiry(struct cli *cli, struct payload_delegate *d,
 	return CLI_EXIT_OK;
 }
 
-int cmd_DELEGATE_SET(struct cli *cli)
+static int cmd_DELEGATE_SET(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_DELEGATE};
 	struct payload_delegate *d = &payload.delegate;
@@ -100,6 +101,29 @@ int cmd_DELEGATE_SET(struct cli *cli)
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
+static const struct cli_option DELEGATE_OPTIONS[] = {
+	OPTION_AS,
+	{"types", "TYPE,TYPE…", false,
+	 "for proposals of these types only, before any other delegation"},
+	{"amount", "TOKENS", false, "only so much of the own stake"},
+	{"expires", "TIME", false,
+	 "30d, 12h, 90m or 45s from now; absent: never"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_DELEGATE_SET = {
+	.words = "delegate set",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "KEY|PUBKEY|none",
+	.doc = "let another account vote for this one, or for some types "
+	       "nobody",
+	.options = DELEGATE_OPTIONS,
+	.run = cmd_DELEGATE_SET,
+};
+
 /* --- Ending --- */
 
 static int ascending(const void *a, const void *b)
@@ -109,7 +133,7 @@ static int ascending(const void *a, const void *b)
 	return (*x > *y) - (*x < *y);
 }
 
-int cmd_DELEGATE_CLEAR(struct cli *cli)
+static int cmd_DELEGATE_CLEAR(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_UNDELEGATE};
 	uint32_t serials[LIMIT_DELEGATIONS];
@@ -138,6 +162,23 @@ int cmd_DELEGATE_CLEAR(struct cli *cli)
 		      ascending);
 	return cli_transact_show(cli, &payload);
 }
+
+static const struct cli_option CLEAR_OPTIONS[] = {
+	OPTION_AS,
+	{"all", NULL, false, "all of them"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_DELEGATE_CLEAR = {
+	.words = "delegate clear",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_max = CLI_MANY,
+	.arguments = "[SERIAL…]",
+	.doc = "end delegations",
+	.options = CLEAR_OPTIONS,
+	.run = cmd_DELEGATE_CLEAR,
+};
 
 /* --- Looking --- */
 
@@ -196,7 +237,7 @@ static void show_delegations(struct cli *cli, const json_t *list)
 		SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_DELEGATE_LIST(struct cli *cli)
+static int cmd_DELEGATE_LIST(struct cli *cli)
 {
 	json_t *params = json_object();
 	struct public_key key;
@@ -218,3 +259,19 @@ int cmd_DELEGATE_LIST(struct cli *cli)
 	return cli_list(cli, "delegation.list", params, "delegations",
 			show_delegations);
 }
+
+static const struct cli_option DELEGATIONS_OPTIONS[] = {
+	{"received", NULL, false, "those that lead to it"},
+	OPTION_LIMIT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_DELEGATE_LIST = {
+	.words = "delegate list",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_max = 1,
+	.arguments = "[KEY|PUBKEY]",
+	.doc = "the delegations an account made, or received",
+	.options = DELEGATIONS_OPTIONS,
+	.list = {RPC_DELEGATION_LIST, "delegations[]"},
+	.run = cmd_DELEGATE_LIST,
+};

@@ -1,4 +1,5 @@
 /* Whom members trust, and how those voted lately. */
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 
@@ -52,8 +53,18 @@ static void show_delegates(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, columns);
 }
 
-int cmd_DELEGATES(struct cli *cli)
+static int cmd_DELEGATES(struct cli *cli)
 {
 	return cli_list(cli, "delegate.list", json_object(), "delegates",
 			show_delegates);
 }
+
+const struct cli_command COMMAND_DELEGATES = {
+	.words = "delegates",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "whom most is entrusted to, and how they voted lately",
+	.options = CLI_LIST_OPTIONS,
+	.list = {RPC_DELEGATE_LIST, "delegates[]"},
+	.run = cmd_DELEGATES,
+};

@@ -1,6 +1,7 @@
 /* The parameters in force, and those that a new network has. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "ledger/genesis.h"
 
@@ -87,9 +88,23 @@ static json_t *defaults(void)
 	return list;
 }
 
-int cmd_PARAMS(struct cli *cli)
+static int cmd_PARAMS(struct cli *cli)
 {
 	if (cli_flag(cli, "defaults"))
 		return cli_emit(cli, defaults(), show_defaults);
 	return cli_list_whole(cli, "params.list", NULL, "params", show_params);
 }
+
+static const struct cli_option PARAMS_OPTIONS[] = {
+	{"defaults", NULL, false,
+	 "those that a new network has, with what --param takes; asks no node"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_PARAMS = {
+	.words = "params",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "the parameters in force, with their bounds",
+	.options = PARAMS_OPTIONS,
+	.run = cmd_PARAMS,
+};

@@ -6,6 +6,7 @@
 #include "base/protocol.h"
 #include "cli/core/date.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
 #include "cli/members/register.h"
@@ -155,7 +156,7 @@ static enum err read_submit(struct cli *cli, struct payload_submit *s,
 	return e;
 }
 
-int cmd_PROPOSAL_SUBMIT(struct cli *cli)
+static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};
 	struct err_text text = {""};
@@ -173,9 +174,47 @@ int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 	return failed;
 }
 
+#define OPTION_ACTION                                                          \
+	{                                                                      \
+		"action", "SPEC", true,                                        \
+			"what it does when executed: text, parameter, "        \
+			"reputation, validators, council, upgrade, transfer, " \
+			"call, override or registrars, and their words; man "  \
+			"bcai-gov, "                                           \
+			"ACTIONS"                                              \
+	}
+
+static const struct cli_option PROPOSE_OPTIONS[] = {
+	OPTION_AS,
+	{"type", "TYPE", false,
+	 "standard, technical, emergency, constitutional, treasury, "
+	 "parameter or crosschain"},
+	{"title", "TEXT", false, "one line, at most 200 bytes"},
+	{"description", "TEXT", false, "what it is about"},
+	{"description-file", "FILE", false, "the same from a file; - is stdin"},
+	{"from", "DATE", false,
+	 "when voting opens, in local time: 2027-03-01, or \"1 March 2027 "
+	 "18:00\"; none: as its type has it"},
+	{"until", "DATE", false,
+	 "when it closes; a day without a time counts to its end"},
+	{"draft", NULL, false, "keep it as a draft until published"},
+	OPTION_ACTION,
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_PROPOSAL_SUBMIT = {
+	.words = "proposal submit",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "submit a proposal, or keep it as a draft",
+	.options = PROPOSE_OPTIONS,
+	.run = cmd_PROPOSAL_SUBMIT,
+};
+
 /* --- What becomes of it --- */
 
-int cmd_PROPOSAL_PUBLISH(struct cli *cli)
+static int cmd_PROPOSAL_PUBLISH(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_PUBLISH};
 	struct err_text text = {""};
@@ -185,6 +224,17 @@ int cmd_PROPOSAL_PUBLISH(struct cli *cli)
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_transact_show(cli, &payload);
 }
+
+const struct cli_command COMMAND_PROPOSAL_PUBLISH = {
+	.words = "proposal publish",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NUMBER",
+	.doc = "submit a draft",
+	.options = CLI_SIGN_OPTIONS,
+	.run = cmd_PROPOSAL_PUBLISH,
+};
 
 /* What is not given stays as it is. */
 static int current_contents(struct cli *cli, uint32_t number, json_t **out)
@@ -250,7 +300,7 @@ static enum err read_amend(struct cli *cli, struct payload_amend *a,
 	return e;
 }
 
-int cmd_PROPOSAL_AMEND(struct cli *cli)
+static int cmd_PROPOSAL_AMEND(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_AMEND};
 	struct err_text text = {""};
@@ -273,7 +323,34 @@ int cmd_PROPOSAL_AMEND(struct cli *cli)
 	return failed;
 }
 
-int cmd_PROPOSAL_CANCEL(struct cli *cli)
+static const struct cli_option AMEND_OPTIONS[] = {
+	OPTION_AS,
+	{"title", "TEXT", false, "one line, at most 200 bytes"},
+	{"description", "TEXT", false, "what it is about"},
+	{"description-file", "FILE", false, "the same from a file; - is stdin"},
+	OPTION_ACTION,
+	{"from", "DATE", false,
+	 "when voting opens, in local time: 2027-03-01, or \"1 March 2027 "
+	 "18:00\"; none: as its type has it"},
+	{"until", "DATE", false,
+	 "when it closes; a day without a time counts to its end"},
+	{"no-actions", NULL, false, "take all actions out"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_PROPOSAL_AMEND = {
+	.words = "proposal amend",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NUMBER",
+	.doc = "replace the texts of a draft",
+	.options = AMEND_OPTIONS,
+	.run = cmd_PROPOSAL_AMEND,
+};
+
+static int cmd_PROPOSAL_CANCEL(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_CANCEL};
 	struct err_text text = {""};
@@ -285,7 +362,18 @@ int cmd_PROPOSAL_CANCEL(struct cli *cli)
 	return cli_transact_show(cli, &payload);
 }
 
-int cmd_PROPOSAL_VETO(struct cli *cli)
+const struct cli_command COMMAND_PROPOSAL_CANCEL = {
+	.words = "proposal cancel",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NUMBER",
+	.doc = "cancel a proposal that is not yet voted on",
+	.options = CLI_REASON_OPTIONS,
+	.run = cmd_PROPOSAL_CANCEL,
+};
+
+static int cmd_PROPOSAL_VETO(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_VETO};
 	struct err_text text = {""};
@@ -298,6 +386,18 @@ int cmd_PROPOSAL_VETO(struct cli *cli)
 	return e ? cli_fail_code(cli, e, text.text)
 		 : cli_transact_show(cli, &payload);
 }
+
+const struct cli_command COMMAND_PROPOSAL_VETO = {
+	.words = "proposal veto",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NUMBER",
+	.doc = "as a member of the council, keep a proposal from being "
+	       "executed",
+	.options = CLI_REASON_OPTIONS,
+	.run = cmd_PROPOSAL_VETO,
+};
 
 /* --- Lists --- */
 
@@ -338,7 +438,7 @@ static void put_state(struct cli *cli, json_t *params)
 		put_option(cli, params, "state", "state");
 }
 
-int cmd_PROPOSAL_LIST(struct cli *cli)
+static int cmd_PROPOSAL_LIST(struct cli *cli)
 {
 	json_t *params;
 	int failed;
@@ -364,6 +464,31 @@ int cmd_PROPOSAL_LIST(struct cli *cli)
 	return cli_list(cli, "proposal.list", params, "proposals",
 			show_proposals);
 }
+
+static const struct cli_option PROPOSALS_OPTIONS[] = {
+	{"state", "STATE", false,
+	 "only those in this state; open: submitted or voting"},
+	{"open", NULL, false, "the same as --state open"},
+	{"type", "TYPE", false, "only those of this type"},
+	{"proposer", "KEY", false, "only this key's, by number"},
+	{"not-voted", "KEY", false,
+	 "only those open to this key's vote that it has not voted on"},
+	{"sort", "ORDER", false,
+	 "number (the default), submitted, closing or turnout; the largest "
+	 "first"},
+	{"ascending", NULL, false, "the smallest first"},
+	OPTION_LIMIT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_PROPOSAL_LIST = {
+	.words = "proposal list",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "list proposals, newest first unless sorted otherwise",
+	.options = PROPOSALS_OPTIONS,
+	.list = {RPC_PROPOSAL_LIST, "proposals[]"},
+	.run = cmd_PROPOSAL_LIST,
+};
 
 /* --- One --- */
 
@@ -522,8 +647,19 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	}
 }
 
-int cmd_PROPOSAL_SHOW(struct cli *cli)
+static int cmd_PROPOSAL_SHOW(struct cli *cli)
 {
 	return cli_show_numbered(cli, "proposal.get", "proposal",
 				 show_proposal);
 }
+
+const struct cli_command COMMAND_PROPOSAL_SHOW = {
+	.words = "proposal show",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NUMBER",
+	.doc = "show a proposal with its text and tally",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_PROPOSAL_SHOW,
+};

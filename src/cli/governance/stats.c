@@ -1,6 +1,7 @@
 /* Totals of the agreed state. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 
@@ -116,7 +117,16 @@ static void show_stats(struct cli *cli, const json_t *s)
 	show_turnouts(cli, json_object_get(s, "turnout"));
 }
 
-int cmd_STATS(struct cli *cli)
+static int cmd_STATS(struct cli *cli)
 {
 	return cli_show(cli, "stats.get", NULL, show_stats);
 }
+
+const struct cli_command COMMAND_STATS = {
+	.words = "stats",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "totals of accounts, proposals and ballots, and turnouts",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_STATS,
+};

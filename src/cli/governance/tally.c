@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/signing/sign.h"
 #include "base/u128.h"
 #include "cli/core/render.h"
@@ -403,9 +404,26 @@ static int recount(struct cli *cli, const char *path)
 		 : cli_emit(cli, tally, show_recount);
 }
 
-int cmd_TALLY(struct cli *cli)
+static int cmd_TALLY(struct cli *cli)
 {
 	if (cli_option(cli, "record"))
 		return recount(cli, cli_option(cli, "record"));
 	return cli_show_numbered(cli, "tally.get", "proposal", show_tally);
 }
+
+static const struct cli_option TALLY_OPTIONS[] = {
+	{"explain", NULL, false, "say how the outcome follows"},
+	{"record", "FILE", false,
+	 "recount, without a node, a record saved from the proposal's page"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_TALLY = {
+	.words = "tally",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NUMBER",
+	.doc = "how a proposal stands",
+	.options = TALLY_OPTIONS,
+	.run = cmd_TALLY,
+};

@@ -1,6 +1,8 @@
 /* What the treasury holds, and what it has paid. */
 #include "cli/core/render.h"
 
+#include "cli/core/options.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -74,7 +76,7 @@ static void show_treasury(struct cli *cli, const json_t *t)
 	}
 }
 
-int cmd_TREASURY(struct cli *cli)
+static int cmd_TREASURY(struct cli *cli)
 {
 	struct err_text text = {""};
 	json_t *treasury, *payments;
@@ -99,3 +101,12 @@ int cmd_TREASURY(struct cli *cli)
 	json_object_del(treasury, "cursor");
 	return cli_emit(cli, treasury, show_treasury);
 }
+
+const struct cli_command COMMAND_TREASURY = {
+	.words = "treasury",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "what the treasury holds, and what it has paid",
+	.options = CLI_LIST_OPTIONS,
+	.run = cmd_TREASURY,
+};

@@ -1,11 +1,12 @@
 /* Ballots: cast, and listed. */
 #include "cli/signing/sign.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/ballot_id.h"
 #include "cli/signing/resolve_id.h"
 
-int cmd_VOTE(struct cli *cli)
+static int cmd_VOTE(struct cli *cli)
 {
 	struct ballot ballots[LIMIT_TX_BALLOTS] = {0};
 	struct payload payload = {.kind = PAYLOAD_VOTE};
@@ -38,6 +39,27 @@ int cmd_VOTE(struct cli *cli)
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
+static const struct cli_option VOTE_OPTIONS[] = {
+	OPTION_AS,
+	{"reason", "TEXT", false, "why, at most 1 KiB"},
+	{"id", "ID", true,
+	 "the id that the proposal must have, once for each ballot; absent: "
+	 "that of the text shown"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_VOTE = {
+	.words = "vote",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 2,
+	.arguments_max = 256,
+	.arguments = "NUMBER for|against|abstain [NUMBER CHOICE]…",
+	.doc = "cast ballots; several go in one signed transaction",
+	.options = VOTE_OPTIONS,
+	.run = cmd_VOTE,
+};
+
 static void show_votes(struct cli *cli, const json_t *list)
 {
 	const struct column columns[] = {
@@ -53,7 +75,7 @@ static void show_votes(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, columns);
 }
 
-int cmd_VOTE_LIST(struct cli *cli)
+static int cmd_VOTE_LIST(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint32_t number;
@@ -63,3 +85,15 @@ int cmd_VOTE_LIST(struct cli *cli)
 	return cli_list(cli, "vote.list", cli_params_number("proposal", number),
 			"votes", show_votes);
 }
+
+const struct cli_command COMMAND_VOTE_LIST = {
+	.words = "vote list",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NUMBER",
+	.doc = "every ballot of a proposal that counts",
+	.options = CLI_LIST_OPTIONS,
+	.list = {RPC_VOTE_LIST, "votes[]"},
+	.run = cmd_VOTE_LIST,
+};

@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/voter_power.h"
 #include "cli/signing/resolve_id.h"
@@ -191,7 +192,7 @@ static json_t *params_account(struct cli *cli, int *failed)
 	return *failed ? NULL : id_params_account(&key);
 }
 
-int cmd_VOTER_SHOW(struct cli *cli)
+static int cmd_VOTER_SHOW(struct cli *cli)
 {
 	json_t *voter;
 	int failed;
@@ -211,6 +212,17 @@ int cmd_VOTER_SHOW(struct cli *cli)
 	return failed;
 }
 
+const struct cli_command COMMAND_VOTER_SHOW = {
+	.words = "voter show",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "KEY|PUBKEY",
+	.doc = "an account's power, nonce, participation and what it did last",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_VOTER_SHOW,
+};
+
 static void show_ballots(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
@@ -226,7 +238,7 @@ static void show_ballots(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_VOTER_BALLOTS(struct cli *cli)
+static int cmd_VOTER_BALLOTS(struct cli *cli)
 {
 	int failed;
 	json_t *params = params_account(cli, &failed);
@@ -235,6 +247,18 @@ int cmd_VOTER_BALLOTS(struct cli *cli)
 		      : cli_list(cli, "voter.ballots", params, "ballots",
 				 show_ballots);
 }
+
+const struct cli_command COMMAND_VOTER_BALLOTS = {
+	.words = "voter ballots",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "KEY|PUBKEY",
+	.doc = "what an account voted, newest proposal first",
+	.options = CLI_LIST_OPTIONS,
+	.list = {RPC_VOTER_BALLOTS, "ballots[]"},
+	.run = cmd_VOTER_BALLOTS,
+};
 
 /* --- Where it stands --- */
 
@@ -259,7 +283,7 @@ static int take_params(struct cli *cli, json_t **params)
 	return 0;
 }
 
-int cmd_VOTER_POWER(struct cli *cli)
+static int cmd_VOTER_POWER(struct cli *cli)
 {
 	json_t *params;
 	int failed = take_params(cli, &params);
@@ -269,7 +293,18 @@ int cmd_VOTER_POWER(struct cli *cli)
 				 standing_show_power);
 }
 
-int cmd_VOTER_AGENDA(struct cli *cli)
+const struct cli_command COMMAND_VOTER_POWER = {
+	.words = "voter power",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 2,
+	.arguments = "KEY|PUBKEY [N]",
+	.doc = "what an account owns, lends and borrows, now or in proposal N",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_VOTER_POWER,
+};
+
+static int cmd_VOTER_AGENDA(struct cli *cli)
 {
 	json_t *params;
 	int failed = take_params(cli, &params);
@@ -279,7 +314,19 @@ int cmd_VOTER_AGENDA(struct cli *cli)
 				 standing_show_agenda);
 }
 
-int cmd_VOTER_BALLOT(struct cli *cli)
+const struct cli_command COMMAND_VOTER_AGENDA = {
+	.words = "voter agenda",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "KEY|PUBKEY",
+	.doc = "open and coming votes, and who votes with the account's power",
+	.options = CLI_LIST_OPTIONS,
+	.list = {RPC_VOTER_AGENDA, "votes[]"},
+	.run = cmd_VOTER_AGENDA,
+};
+
+static int cmd_VOTER_BALLOT(struct cli *cli)
 {
 	json_t *params;
 	int failed = take_params(cli, &params);
@@ -287,6 +334,17 @@ int cmd_VOTER_BALLOT(struct cli *cli)
 	return failed ? failed
 		      : cli_show(cli, "vote.get", params, standing_show_ballot);
 }
+
+const struct cli_command COMMAND_VOTER_BALLOT = {
+	.words = "voter ballot",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 2,
+	.arguments_max = 2,
+	.arguments = "KEY|PUBKEY N",
+	.doc = "an account's ballot on proposal N, and its transaction",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_VOTER_BALLOT,
+};
 
 /* --- The largest --- */
 
@@ -358,7 +416,7 @@ static int list_many(struct cli *cli, const char *by, uint64_t limit)
 	return cli_emit(cli, sorted, show_voters);
 }
 
-int cmd_VOTER_LIST(struct cli *cli)
+static int cmd_VOTER_LIST(struct cli *cli)
 {
 	const char *by = cli_option(cli, "by");
 	struct err_text text = {""};
@@ -378,3 +436,19 @@ int cmd_VOTER_LIST(struct cli *cli)
 		json_put(params, "by", json_text(by, strlen(by)));
 	return cli_list_whole(cli, "voter.list", params, "voters", show_voters);
 }
+
+static const struct cli_option VOTERS_OPTIONS[] = {
+	{"by", "WHAT", false, "stake (the default) or reputation"},
+	{"limit", "N", false,
+	 "show at most N entries; 100, or all with 0 or -o csv"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_VOTER_LIST = {
+	.words = "voter list",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "the accounts with most stake or reputation",
+	.options = VOTERS_OPTIONS,
+	.list = {RPC_VOTER_LIST, "voters[]"},
+	.run = cmd_VOTER_LIST,
+};

@@ -12,6 +12,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "cli/core/options.h"
 #include "crypto/keystore.h"
 
 #include <inttypes.h>
@@ -706,7 +707,7 @@ static enum err run_load(struct load *l, json_t **out)
 	return e;
 }
 
-int cmd_LOAD(struct cli *cli)
+static int cmd_LOAD(struct cli *cli)
 {
 	struct load l = {.cli = cli};
 	json_t *value = NULL;
@@ -726,3 +727,43 @@ int cmd_LOAD(struct cli *cli)
 	return l.http ? emit_crowd(cli, value)
 		      : cli_emit(cli, value, show_figures);
 }
+
+static const struct cli_option LOAD_OPTIONS[] = {
+	{"network", "DIR", false,
+	 "use the running network of testnet up or load; absent: start one"},
+	{"validators", "N", false, "validators of the started network; 4"},
+	{"dir", "DIR", false,
+	 "start the network there, and leave it running; absent: it is "
+	 "removed at the end"},
+	{"clients", "C", false, "accounts that sign; 500"},
+	{"bystanders", "N", false,
+	 "further accounts of a started network, that do not vote; 0"},
+	{"delegating", "N", false,
+	 "of these, how many delegate to one in fifty of those that sign; 0"},
+	{"rate", "R", false, "transactions a second; 0: as many as go"},
+	{"seconds", "S", false, "for how long; 10"},
+	{"txs", "N", false, "transactions, at most; rate times seconds"},
+	{"ballots-per-tx", "K", false, "ballots in each, 1 to 128; 1"},
+	{"http", NULL, false,
+	 "the clients are people who listen, read and vote once in the web app "
+	 "of an observer, an hour pressed into --seconds; then 10,000 and 60 "
+	 "by default"},
+	{"tls", NULL, false, "with --http: over TLS"},
+	{"slow-readers", "N", false,
+	 "with --http: further streams that ask for all events and read none; "
+	 "0"},
+	{"in-flight", "N", false, "most unanswered at a time; 4096"},
+	{"limit", NULL, false,
+	 "measure also how fast this machine verifies these signatures when "
+	 "it does nothing else"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_LOAD = {
+	.words = "load",
+	.group = CLI_GROUP_MEASURE,
+	.arguments = "",
+	.doc = "send many transactions and measure the way to finality",
+	.options = LOAD_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_LOAD,
+};

@@ -1,6 +1,7 @@
 /* A recorded election through a network, and whether the sums come out. */
 #include "cli/load/replay.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/setup.h"
 
@@ -552,7 +553,7 @@ static enum err run(struct replay *r, json_t **out, bool *equal)
 	return e ? e : report(r, out, equal);
 }
 
-int cmd_REPLAY(struct cli *cli)
+static int cmd_REPLAY(struct cli *cli)
 {
 	const char *seed = cli_option(cli, "seed");
 	const char *titles = cli_option(cli, "titles");
@@ -590,3 +591,28 @@ int cmd_REPLAY(struct cli *cli)
 	code = cli_emit(cli, value, show_report);
 	return equal ? code : CLI_EXIT_CHECK_FAILED;
 }
+
+static const struct cli_option REPLAY_OPTIONS[] = {
+	{"titles", "FILE.csv", false, "titles of the proposals, by number"},
+	{"dir", "DIR", false, "start the network there and leave it"},
+	{"validators", "N", false, "validators of that network; 4"},
+	{"network", "DIR", false, "use the running network of testnet up"},
+	{"seed", "TEXT", false, "what the voters' keys are derived from"},
+	{"independent", NULL, false,
+	 "all proposals at once, an account for each ballot: faster, but no "
+	 "voter has a history"},
+	{"voters-file", "FILE.csv", false,
+	 "only write the voters as testnet up --voters takes them"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_REPLAY = {
+	.words = "replay",
+	.group = CLI_GROUP_MEASURE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "FILE.csv",
+	.doc = "run a recorded election through a network and compare the sums",
+	.options = REPLAY_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_REPLAY,
+};

@@ -2,6 +2,7 @@
 #include "cli/members/register.h"
 
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
 #include "cli/signing/member_link.h"
@@ -122,7 +123,7 @@ static int accept_invitation(struct cli *cli,
 	return failed;
 }
 
-int cmd_MEMBERS_ACCEPT(struct cli *cli)
+static int cmd_MEMBERS_ACCEPT(struct cli *cli)
 {
 	const char *name = cli_option(cli, "name");
 	struct err_text text = {""};
@@ -145,3 +146,21 @@ int cmd_MEMBERS_ACCEPT(struct cli *cli)
 	secret_wipe(&invitation, sizeof(invitation));
 	return failed;
 }
+
+static const struct cli_option MEMBERS_ACCEPT_OPTIONS[] = {
+	{"as", "KEY", false, "your key; it is made if it is not there"},
+	{"name", "NAME", false, "your public name; absent: none"},
+	OPTION_ENCRYPT,
+	OPTION_VALID,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEMBERS_ACCEPT = {
+	.words = "members accept",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "LINK|-",
+	.doc = "become a member, with a key that is made here",
+	.options = MEMBERS_ACCEPT_OPTIONS,
+	.run = cmd_MEMBERS_ACCEPT,
+};

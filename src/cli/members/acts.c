@@ -1,6 +1,7 @@
 /* The acts of the register: all, or one. */
 #include "cli/members/register.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 
@@ -48,7 +49,7 @@ static void show_act(struct cli *cli, const json_t *act)
 		SHOW_ROWS(cli, invitations, INVITATIONS);
 }
 
-int cmd_MEMBERS_ACTS(struct cli *cli)
+static int cmd_MEMBERS_ACTS(struct cli *cli)
 {
 	json_t *params;
 	int failed;
@@ -67,3 +68,22 @@ int cmd_MEMBERS_ACTS(struct cli *cli)
 	}
 	return cli_list(cli, "register.acts", params, "acts", show_acts);
 }
+
+static const struct cli_option MEMBERS_ACTS_OPTIONS[] = {
+	{"pending", NULL, false, "only those that have not ended"},
+	{"about", "MEMBER", false, "only those that concern this member"},
+	{"waiting-for", "MEMBER", false,
+	 "only those that this registrar or guardian can approve"},
+	OPTION_LIMIT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEMBERS_ACTS = {
+	.words = "members acts",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_max = 1,
+	.arguments = "[ACT]",
+	.doc = "the acts of the register, newest first; or one",
+	.options = MEMBERS_ACTS_OPTIONS,
+	.list = {RPC_REGISTER_ACTS, "acts[]"},
+	.run = cmd_MEMBERS_ACTS,
+};

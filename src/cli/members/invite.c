@@ -5,6 +5,7 @@
 #include "cli/members/register.h"
 
 #include "cli/core/date.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/invitations.h"
 #include "cli/signing/payload.h"
@@ -292,7 +293,7 @@ static int emit_invited(const struct inviting *v)
 	return cli_emit(v->cli, o, show_invited);
 }
 
-int cmd_MEMBERS_INVITE(struct cli *cli)
+static int cmd_MEMBERS_INVITE(struct cli *cli)
 {
 	struct inviting v = {.cli = cli, .acts = json_array()};
 	int failed = register_url(cli, &v.url);
@@ -316,3 +317,27 @@ int cmd_MEMBERS_INVITE(struct cli *cli)
 	sheet_free(&v.list);
 	return failed;
 }
+
+static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
+	OPTION_AS,
+	{"from", "LIST.csv", false,
+	 "the people, with a column of names; none of it is sent"},
+	{"file", "FILE.csv", false,
+	 "where the links are written; if it is there, go on with its links"},
+	{"url", "URL", false,
+	 "where members open the web app; absent: that of --node"},
+	{"until", "DATE", false,
+	 "when the links expire; absent: as late as may be"},
+	{"reason", "TEXT", false, "why, for the public record"},
+	OPTION_VALID,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEMBERS_INVITE = {
+	.words = "members invite",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments = "",
+	.doc = "as a registrar, make a one-time link, or one for each row of a "
+	       "list",
+	.options = MEMBERS_INVITE_OPTIONS,
+	.run = cmd_MEMBERS_INVITE,
+};

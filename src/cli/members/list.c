@@ -3,6 +3,7 @@
 
 #include "base/hex.h"
 #include "cli/core/csv.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/invitations.h"
 #include "cli/signing/resolve_id.h"
@@ -135,7 +136,7 @@ static int take_filter(struct cli *cli, json_t *params)
 	return id_put_account(cli, params, "invited-by", "invited_by");
 }
 
-int cmd_MEMBERS_LIST(struct cli *cli)
+static int cmd_MEMBERS_LIST(struct cli *cli)
 {
 	struct err_text text = {""};
 	json_t *params, *members = NULL;
@@ -157,3 +158,27 @@ int cmd_MEMBERS_LIST(struct cli *cli)
 	json_decref(params);
 	return failed;
 }
+
+static const struct cli_option MEMBERS_LIST_OPTIONS[] = {
+	{"not-voted", "NUMBER", false,
+	 "only those who may still vote on this proposal and have not"},
+	{"state", "STATE", false,
+	 "only member, invited, excluded, left, withdrawn, expired or outside"},
+	{"search", "TEXT", false, "only names that contain this"},
+	{"invited-by", "MEMBER", false,
+	 "only those whom this registrar let in"},
+	{"invitations", "FILE.csv", true,
+	 "add the columns of what members invite wrote, such as mail "
+	 "addresses; never the links"},
+	OPTION_LIMIT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEMBERS_LIST = {
+	.words = "members list",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments = "",
+	.doc = "members and invitations, with who let them in",
+	.options = MEMBERS_LIST_OPTIONS,
+	.list = {RPC_MEMBER_LIST, "members[]"},
+	.run = cmd_MEMBERS_LIST,
+};

@@ -1,6 +1,7 @@
 /* What members and registrars sign in one step. */
 #include "cli/members/register.h"
 
+#include "cli/core/options.h"
 #include "cli/governance/proposal.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
@@ -10,7 +11,7 @@
 
 /* --- Of one's own account --- */
 
-int cmd_MEMBERS_NAME(struct cli *cli)
+static int cmd_MEMBERS_NAME(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_SET_NAME};
 
@@ -21,6 +22,23 @@ int cmd_MEMBERS_NAME(struct cli *cli)
 				     "give either a name or --remove");
 	return cli_transact_show(cli, &payload);
 }
+
+static const struct cli_option MEMBERS_NAME_OPTIONS[] = {
+	OPTION_AS,
+	{"remove", NULL, false, "have none; old blocks keep it"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEMBERS_NAME = {
+	.words = "members name",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_max = 1,
+	.arguments = "[NAME]",
+	.doc = "take a name, in any script",
+	.options = MEMBERS_NAME_OPTIONS,
+	.run = cmd_MEMBERS_NAME,
+};
 
 static int sort_once(struct cli *cli, struct key_list *out,
 		     struct public_key *keys)
@@ -34,7 +52,7 @@ static int sort_once(struct cli *cli, struct key_list *out,
 	return CLI_EXIT_OK;
 }
 
-int cmd_MEMBERS_GUARDIANS(struct cli *cli)
+static int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_GUARDIANS};
 	struct public_key keys[LIMIT_GUARDIANS];
@@ -60,16 +78,43 @@ int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
-int cmd_MEMBERS_LEAVE(struct cli *cli)
+static const struct cli_option MEMBERS_GUARDIANS_OPTIONS[] = {
+	OPTION_AS,
+	{"threshold", "N", false, "how many it takes; more than half"},
+	{"remove", NULL, false, "have none"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEMBERS_GUARDIANS = {
+	.words = "members guardians",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_max = CLI_MANY,
+	.arguments = "[MEMBER…]",
+	.doc = "name who may replace your key when it is lost",
+	.options = MEMBERS_GUARDIANS_OPTIONS,
+	.run = cmd_MEMBERS_GUARDIANS,
+};
+
+static int cmd_MEMBERS_LEAVE(struct cli *cli)
 {
 	const struct payload payload = {.kind = PAYLOAD_RESIGN};
 
 	return register_transact_show(cli, &payload);
 }
 
+const struct cli_command COMMAND_MEMBERS_LEAVE = {
+	.words = "members leave",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments = "",
+	.doc = "give up your membership",
+	.options = CLI_SIGN_OPTIONS,
+	.run = cmd_MEMBERS_LEAVE,
+};
+
 /* --- Acts that a registrar proposes --- */
 
-int cmd_MEMBERS_EXCLUDE(struct cli *cli)
+static int cmd_MEMBERS_EXCLUDE(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_REGISTER_ACT};
 	struct payload_register_act *act = &payload.register_act;
@@ -84,9 +129,20 @@ int cmd_MEMBERS_EXCLUDE(struct cli *cli)
 	return failed ? failed : register_transact_show(cli, &payload);
 }
 
+const struct cli_command COMMAND_MEMBERS_EXCLUDE = {
+	.words = "members exclude",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "MEMBER",
+	.doc = "as a registrar, propose to exclude a member",
+	.options = CLI_REASON_OPTIONS,
+	.run = cmd_MEMBERS_EXCLUDE,
+};
+
 _Static_assert(CLI_MANY <= LIMIT_INVITATIONS, "all words fit into one act");
 
-int cmd_MEMBERS_WITHDRAW(struct cli *cli)
+static int cmd_MEMBERS_WITHDRAW(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_REGISTER_ACT};
 	struct payload_register_act *act = &payload.register_act;
@@ -102,6 +158,17 @@ int cmd_MEMBERS_WITHDRAW(struct cli *cli)
 		failed = sort_once(cli, &act->keys, keys);
 	return failed ? failed : register_transact_show(cli, &payload);
 }
+
+const struct cli_command COMMAND_MEMBERS_WITHDRAW = {
+	.words = "members withdraw",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_min = 1,
+	.arguments_max = CLI_MANY,
+	.arguments = "LINK|PUBKEY…",
+	.doc = "as a registrar, make invitations void",
+	.options = CLI_REASON_OPTIONS,
+	.run = cmd_MEMBERS_WITHDRAW,
+};
 
 /* --- Answers to an act --- */
 
@@ -124,7 +191,7 @@ static int take_act(struct cli *cli, uint32_t *number)
 	return CLI_EXIT_OK;
 }
 
-int cmd_MEMBERS_APPROVE(struct cli *cli)
+static int cmd_MEMBERS_APPROVE(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_REGISTER_APPROVE};
 	int failed = take_act(cli, &payload.register_approve.act);
@@ -132,7 +199,18 @@ int cmd_MEMBERS_APPROVE(struct cli *cli)
 	return failed ? failed : register_transact_show(cli, &payload);
 }
 
-int cmd_MEMBERS_OBJECT(struct cli *cli)
+const struct cli_command COMMAND_MEMBERS_APPROVE = {
+	.words = "members approve",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "ACT",
+	.doc = "as a registrar or guardian, agree to an act",
+	.options = CLI_SIGN_OPTIONS,
+	.run = cmd_MEMBERS_APPROVE,
+};
+
+static int cmd_MEMBERS_OBJECT(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_REGISTER_OBJECT};
 	int failed = take_act(cli, &payload.register_object.act);
@@ -140,7 +218,18 @@ int cmd_MEMBERS_OBJECT(struct cli *cli)
 	return failed ? failed : register_transact_show(cli, &payload);
 }
 
-int cmd_MEMBERS_APPEAL(struct cli *cli)
+const struct cli_command COMMAND_MEMBERS_OBJECT = {
+	.words = "members object",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "ACT",
+	.doc = "stop the replacement of your key, or an act that you proposed",
+	.options = CLI_SIGN_OPTIONS,
+	.run = cmd_MEMBERS_OBJECT,
+};
+
+static int cmd_MEMBERS_APPEAL(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};
 	struct action appeal = {.kind = ACTION_APPEAL};
@@ -160,3 +249,22 @@ int cmd_MEMBERS_APPEAL(struct cli *cli)
 	payload.submit.actions = (struct action_list){&appeal, 1};
 	return proposal_send(cli, &payload);
 }
+
+static const struct cli_option MEMBERS_APPEAL_OPTIONS[] = {
+	OPTION_AS,
+	{"title", "TEXT", false, "of the proposal"},
+	{"reason", "TEXT", false, "why, for the public record"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEMBERS_APPEAL = {
+	.words = "members appeal",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "ACT",
+	.doc = "take an act to a vote; for overturns it",
+	.options = MEMBERS_APPEAL_OPTIONS,
+	.run = cmd_MEMBERS_APPEAL,
+};

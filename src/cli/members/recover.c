@@ -2,6 +2,7 @@
 #include "cli/members/register.h"
 
 #include "cli/core/names.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
@@ -124,7 +125,7 @@ static int vouch(struct cli *cli)
 	return register_transact_show(cli, &payload);
 }
 
-int cmd_MEMBERS_RECOVER(struct cli *cli)
+static int cmd_MEMBERS_RECOVER(struct cli *cli)
 {
 	if (!cli_option(cli, "new-key") == !cli_option(cli, "as"))
 		return cli_fail_code(
@@ -133,3 +134,27 @@ int cmd_MEMBERS_RECOVER(struct cli *cli)
 			"registrar answers with REQUEST --as KEY");
 	return cli_option(cli, "as") ? vouch(cli) : request_key(cli);
 }
+
+static const struct cli_option MEMBERS_RECOVER_OPTIONS[] = {
+	{"new-key", "KEY", false,
+	 "to ask: the new key; it is made if it is not there"},
+	OPTION_ENCRYPT,
+	{"url", "URL", false,
+	 "where members open the web app; absent: that of --node"},
+	OPTION_AS,
+	{"reason", "TEXT", false, "why, for the public record"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEMBERS_RECOVER = {
+	.words = "members recover",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "MEMBER|REQUEST",
+	.doc = "ask for a new key; as a guardian or registrar, vouch for such "
+	       "a request",
+	.options = MEMBERS_RECOVER_OPTIONS,
+	.run = cmd_MEMBERS_RECOVER,
+};

@@ -1,6 +1,7 @@
 /* One member's entry in the register, or who keeps it. */
 #include "cli/members/register.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 
@@ -62,7 +63,7 @@ static void show_member(struct cli *cli, const json_t *m)
 	}
 }
 
-int cmd_MEMBERS_SHOW(struct cli *cli)
+static int cmd_MEMBERS_SHOW(struct cli *cli)
 {
 	struct public_key key;
 	int failed;
@@ -74,3 +75,13 @@ int cmd_MEMBERS_SHOW(struct cli *cli)
 		      : cli_show(cli, "member.get", id_params_account(&key),
 				 show_member);
 }
+
+const struct cli_command COMMAND_MEMBERS_SHOW = {
+	.words = "members show",
+	.group = CLI_GROUP_MEMBERS,
+	.arguments_max = 1,
+	.arguments = "[MEMBER]",
+	.doc = "the registrars; or a member, by name or key",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_MEMBERS_SHOW,
+};

@@ -1,6 +1,7 @@
 /* The dashboard of some nodes, served on loopback until a signal comes. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/fleet/fleet.h"
 #include "http/console.h"
 
@@ -53,7 +54,7 @@ static int serve(struct cli *cli, struct fleet *fleet, uint16_t port)
 	return failed;
 }
 
-int cmd_DASHBOARD(struct cli *cli)
+static int cmd_DASHBOARD(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct fleet *fleet = NULL;
@@ -69,3 +70,18 @@ int cmd_DASHBOARD(struct cli *cli)
 	code = serve(cli, fleet, (uint16_t)port);
 	return fleet_end(&fleet, code);
 }
+
+static const struct cli_option DASHBOARD_OPTIONS[] = {
+	{"port", "N", false, "of 127.0.0.1; any free one"}, OPTIONS_END};
+
+const struct cli_command COMMAND_DASHBOARD = {
+	.words = "dashboard",
+	.group = CLI_GROUP_NODE,
+	.arguments_max = 64,
+	.arguments = "[NODE…]",
+	.doc = "watch and operate them in a browser: serve the page on "
+	       "loopback and print its link",
+	.options = DASHBOARD_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_DASHBOARD,
+};

@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "cli/bundle/bundle.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 #include <errno.h>
@@ -59,7 +60,7 @@ static enum err check_file(const char *file, struct err_text *text)
 	return ERR_OK;
 }
 
-int cmd_DEBUG_BUNDLE(struct cli *cli)
+static int cmd_DEBUG_BUNDLE(struct cli *cli)
 {
 	const struct bundle_order order = {
 		.data_dir = cli->data_dir,
@@ -100,3 +101,23 @@ int cmd_DEBUG_BUNDLE(struct cli *cli)
 	json_put(summary, "file", json_text(file, strlen(file)));
 	return cli_emit(cli, summary, show_bundle);
 }
+
+static const struct cli_option BUNDLE_OPTIONS[] = {
+	{"config", "FILE", false,
+	 "the node's configuration; config.yaml in the data directory"},
+	{"log", "FILE", false,
+	 "the node's log; log_file, or else the service's journal"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_DEBUG_BUNDLE = {
+	.words = "debug bundle",
+	.group = CLI_GROUP_DATA,
+	.arguments_max = 1,
+	.arguments = "[FILE|-]",
+	.doc = "write what a maintainer needs into a tar archive, without "
+	       "secrets; the node may run, hang or be stopped",
+	.options = BUNDLE_OPTIONS,
+	.no_dry_run = true,
+	.is_local = true,
+	.run = cmd_DEBUG_BUNDLE,
+};

@@ -1,6 +1,7 @@
 /* What the node watches about itself. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 static void show_checks(struct cli *cli, const json_t *value)
@@ -8,7 +9,7 @@ static void show_checks(struct cli *cli, const json_t *value)
 	show_findings(cli, json_object_get(value, "checks"), 12);
 }
 
-int cmd_HEALTH(struct cli *cli)
+static int cmd_HEALTH(struct cli *cli)
 {
 	json_t *result;
 	int failed = cli_call(cli, "node.health", NULL, &result);
@@ -20,3 +21,13 @@ int cmd_HEALTH(struct cli *cli)
 	failed = cli_emit(cli, result, show_checks);
 	return healthy ? failed : CLI_EXIT_CHECK_FAILED;
 }
+
+const struct cli_command COMMAND_HEALTH = {
+	.words = "health",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "whether the node is well; exit 6 when not",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_HEALTH,
+};

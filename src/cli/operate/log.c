@@ -1,5 +1,7 @@
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
+
 #include <stdio.h>
 
 static void show_level(struct cli *cli, const json_t *value)
@@ -9,8 +11,20 @@ static void show_level(struct cli *cli, const json_t *value)
 	       json_get_text(value, "level"));
 }
 
-int cmd_LOG_LEVEL(struct cli *cli)
+static int cmd_LOG_LEVEL(struct cli *cli)
 {
 	return cli_show(cli, "log.level",
 			cli_params_text("level", cli->words[0]), show_level);
 }
+
+const struct cli_command COMMAND_LOG_LEVEL = {
+	.words = "log level",
+	.group = CLI_GROUP_NODE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "LEVEL|SUBSYSTEM=LEVEL",
+	.doc = "change what the node logs: error, warn, info or debug",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_LOG_LEVEL,
+};

@@ -1,6 +1,7 @@
 /* The alert rules: as the node judges them, and for Prometheus and Grafana. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/operate/grafana.h"
 #include "monitor/alerting.h"
@@ -57,7 +58,7 @@ static bool needs_person(const json_t *list)
 	return false;
 }
 
-int cmd_MONITOR_ALERTS(struct cli *cli)
+static int cmd_MONITOR_ALERTS(struct cli *cli)
 {
 	json_t *result, *list;
 	int failed = cli_call(cli, "node.alerts", NULL, &result);
@@ -71,6 +72,16 @@ int cmd_MONITOR_ALERTS(struct cli *cli)
 	failed = cli_emit(cli, list, show_alerts);
 	return is_bad ? CLI_EXIT_CHECK_FAILED : failed;
 }
+
+const struct cli_command COMMAND_MONITOR_ALERTS = {
+	.words = "monitor alerts",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "the node's own alerts; exit 6 when one that is no news fires",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_MONITOR_ALERTS,
+};
 
 static enum err take_word(const struct cli *cli, const char **word,
 			  const char *option, struct err_text *text)
@@ -87,7 +98,7 @@ static enum err take_word(const struct cli *cli, const char **word,
 	return ERR_OK;
 }
 
-int cmd_MONITOR_RULES(struct cli *cli)
+static int cmd_MONITOR_RULES(struct cli *cli)
 {
 	struct alerting_options options = {ALERTING_JOB, ALERTING_RUNBOOK, 0};
 	struct err_text text = {""};
@@ -105,9 +116,33 @@ int cmd_MONITOR_RULES(struct cli *cli)
 	return CLI_EXIT_OK;
 }
 
-int cmd_MONITOR_BOARD(struct cli *cli)
+static const struct cli_option RULES_OPTIONS[] = {
+	{"job", "NAME", false, "the job that scrapes the nodes; bcai-gov"},
+	{"runbook", "URL", false, "where the alerts' links find runbook.md"},
+	{"drill", "SECONDS", false, "to rehearse: no rule waits longer"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MONITOR_RULES = {
+	.words = "monitor rules",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "print the alert rules for Prometheus",
+	.options = RULES_OPTIONS,
+	.run = cmd_MONITOR_RULES,
+};
+
+static int cmd_MONITOR_BOARD(struct cli *cli)
 {
 	(void)cli;
 	board_write(stdout);
 	return CLI_EXIT_OK;
 }
+
+const struct cli_command COMMAND_MONITOR_BOARD = {
+	.words = "monitor board",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "print a board for Grafana",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_MONITOR_BOARD,
+};

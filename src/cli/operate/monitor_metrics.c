@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "admin/json/json.h"
+#include "cli/core/options.h"
 
 static void show_nothing(struct cli *cli, const json_t *value)
 {
@@ -9,7 +10,7 @@ static void show_nothing(struct cli *cli, const json_t *value)
 	(void)value;
 }
 
-int cmd_MONITOR_METRICS(struct cli *cli)
+static int cmd_MONITOR_METRICS(struct cli *cli)
 {
 	json_t *result;
 	const int failed = cli_call(cli, "node.metrics", NULL, &result);
@@ -22,3 +23,13 @@ int cmd_MONITOR_METRICS(struct cli *cli)
 	json_object_del(result, "text");
 	return cli_emit(cli, result, show_nothing);
 }
+
+const struct cli_command COMMAND_MONITOR_METRICS = {
+	.words = "monitor metrics",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "the node's metrics, as Prometheus reads them",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_MONITOR_METRICS,
+};

@@ -1,6 +1,7 @@
 /* Whether the node's alerts arrive. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 /* The node gives up on a receiver before that. */
@@ -23,7 +24,7 @@ static int fail_for_nobody(const struct cli *cli)
 	return cli_fail(cli, &error);
 }
 
-int cmd_MONITOR_TEST(struct cli *cli)
+static int cmd_MONITOR_TEST(struct cli *cli)
 {
 	json_t *result;
 	bool arrived;
@@ -44,3 +45,13 @@ int cmd_MONITOR_TEST(struct cli *cli)
 	code = cli_emit(cli, result, show_receivers);
 	return arrived ? code : CLI_EXIT_CHECK_FAILED;
 }
+
+const struct cli_command COMMAND_MONITOR_TEST = {
+	.words = "monitor test",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "let the node send a test alert; exit 6 when it does not arrive",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_MONITOR_TEST,
+};

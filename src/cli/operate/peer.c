@@ -1,6 +1,8 @@
 /* Changes of the address book: peers added, removed and banned. */
 #include "cli/signing/resolve_id.h"
 
+#include "cli/core/options.h"
+
 #include <stdio.h>
 
 static void show_done(struct cli *cli, const json_t *value)
@@ -10,11 +12,23 @@ static void show_done(struct cli *cli, const json_t *value)
 	puts("done");
 }
 
-int cmd_PEER_ADD(struct cli *cli)
+static int cmd_PEER_ADD(struct cli *cli)
 {
 	return cli_show(cli, "peer.add",
 			cli_params_text("address", cli->words[0]), show_done);
 }
+
+const struct cli_command COMMAND_PEER_ADD = {
+	.words = "peer add",
+	.group = CLI_GROUP_PEERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "PUBKEY@HOST:PORT",
+	.doc = "add a peer and dial it",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_PEER_ADD,
+};
 
 /* {node_id: the peer that the first word names} */
 static json_t *params_peer(struct cli *cli, int *failed)
@@ -30,12 +44,24 @@ static int change(struct cli *cli, const char *method)
 	return failed ? failed : cli_show(cli, method, params, show_done);
 }
 
-int cmd_PEER_REMOVE(struct cli *cli)
+static int cmd_PEER_REMOVE(struct cli *cli)
 {
 	return change(cli, "peer.remove");
 }
 
-int cmd_PEER_BAN(struct cli *cli)
+const struct cli_command COMMAND_PEER_REMOVE = {
+	.words = "peer remove",
+	.group = CLI_GROUP_PEERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "PUBKEY",
+	.doc = "forget a peer",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_PEER_REMOVE,
+};
+
+static int cmd_PEER_BAN(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint64_t seconds = 0;
@@ -52,7 +78,34 @@ int cmd_PEER_BAN(struct cli *cli)
 	return cli_show(cli, "peer.ban", params, show_done);
 }
 
-int cmd_PEER_UNBAN(struct cli *cli)
+static const struct cli_option BAN_OPTIONS[] = {
+	{"for", "SECONDS", false, "how long; absent: for good"}, OPTIONS_END};
+
+const struct cli_command COMMAND_PEER_BAN = {
+	.words = "peer ban",
+	.group = CLI_GROUP_PEERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "PUBKEY",
+	.doc = "refuse a peer",
+	.options = BAN_OPTIONS,
+	.is_local = true,
+	.run = cmd_PEER_BAN,
+};
+
+static int cmd_PEER_UNBAN(struct cli *cli)
 {
 	return change(cli, "peer.unban");
 }
+
+const struct cli_command COMMAND_PEER_UNBAN = {
+	.words = "peer unban",
+	.group = CLI_GROUP_PEERS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "PUBKEY",
+	.doc = "lift a ban",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_PEER_UNBAN,
+};

@@ -1,6 +1,7 @@
 /* The peers, and how each is connected. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 #include <inttypes.h>
@@ -97,10 +98,21 @@ static void show_peers(struct cli *cli, const json_t *list)
 	show_reasons(cli, list);
 }
 
-int cmd_PEERS(struct cli *cli)
+static int cmd_PEERS(struct cli *cli)
 {
 	json_t *list;
 	int failed = cli_call_pages(cli, "peer.list", NULL, "peers", 0, &list);
 
 	return failed ? failed : cli_emit(cli, list, show_peers);
 }
+
+const struct cli_command COMMAND_PEERS = {
+	.words = "peers",
+	.group = CLI_GROUP_PEERS,
+	.arguments = "",
+	.doc = "list the peers",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.list = {RPC_PEER_LIST, "peers[]"},
+	.run = cmd_PEERS,
+};

@@ -1,6 +1,8 @@
 /* Whether the node can serve. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
+
 #include <stdio.h>
 
 static void show_ready(struct cli *cli, const json_t *value)
@@ -13,7 +15,7 @@ static void show_ready(struct cli *cli, const json_t *value)
 	       text[0] ? ": " : "", text);
 }
 
-int cmd_READY(struct cli *cli)
+static int cmd_READY(struct cli *cli)
 {
 	json_t *result;
 	int failed = cli_call(cli, "node.ready", NULL, &result);
@@ -25,3 +27,12 @@ int cmd_READY(struct cli *cli)
 	failed = cli_emit(cli, result, show_ready);
 	return ready ? failed : CLI_EXIT_CHECK_FAILED;
 }
+
+const struct cli_command COMMAND_READY = {
+	.words = "ready",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "whether the node can serve; exit 6 when not",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_READY,
+};

@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/hex.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -273,7 +274,7 @@ static void add_anchor(struct cli *cli, json_t *status)
 	json_decref(page);
 }
 
-int cmd_STATUS(struct cli *cli)
+static int cmd_STATUS(struct cli *cli)
 {
 	json_t *status;
 	int failed = cli_call(cli, "node.status", NULL, &status);
@@ -291,3 +292,17 @@ int cmd_STATUS(struct cli *cli)
 	json_decref(status);
 	return failed;
 }
+
+static const struct cli_option STATUS_OPTIONS[] = {
+	{"as", "KEY", false,
+	 "tell what waits for this key's vote; absent: the only key there is"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_STATUS = {
+	.words = "status",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "where the node stands",
+	.options = STATUS_OPTIONS,
+	.run = cmd_STATUS,
+};

@@ -1,6 +1,7 @@
 #include "cli/core/cli.h"
 
 #include "admin/server/peercred.h"
+#include "cli/core/options.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -33,7 +34,7 @@ static bool has_ended(const struct cli *cli)
 	return ended;
 }
 
-int cmd_STOP(struct cli *cli)
+static int cmd_STOP(struct cli *cli)
 {
 	int failed = cli_show(cli, "node.stop", NULL, show_stopping);
 
@@ -44,3 +45,13 @@ int cmd_STOP(struct cli *cli)
 			      : cli_fail_code(cli, ERR_TIMEOUT,
 					      "the node still writes");
 }
+
+const struct cli_command COMMAND_STOP = {
+	.words = "stop",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "stop the node and wait for its end",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_STOP,
+};

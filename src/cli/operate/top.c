@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "cli/core/options.h"
 #include "cli/fleet/fleet.h"
 #include "cli/fleet/frame.h"
 #include "cli/fleet/pane.h"
@@ -232,7 +233,7 @@ static int run_live(struct cli *cli, struct fleet *fleet)
 	return CLI_EXIT_OK;
 }
 
-int cmd_TOP(struct cli *cli)
+static int cmd_TOP(struct cli *cli)
 {
 	const char *kind = getenv("TERM");
 	const bool is_live = cli->terminal && cli->format == FORMAT_TABLE &&
@@ -247,3 +248,14 @@ int cmd_TOP(struct cli *cli)
 	code = is_live ? run_live(cli, fleet) : run_once(cli, fleet);
 	return fleet_end(&fleet, code);
 }
+
+const struct cli_command COMMAND_TOP = {
+	.words = "top",
+	.group = CLI_GROUP_NODE,
+	.arguments_max = 64,
+	.arguments = "[NODE…]",
+	.doc = "watch nodes in the terminal; a NODE is a data directory, a "
+	       "socket or a URL",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_TOP,
+};

@@ -1,5 +1,6 @@
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "config/version.h"
 
 #include <stdio.h>
@@ -11,7 +12,7 @@ static void show_version(struct cli *cli, const json_t *value)
 	version_print(stdout, "bcai-gov");
 }
 
-int cmd_VERSION(struct cli *cli)
+static int cmd_VERSION(struct cli *cli)
 {
 	const struct build_info build = version_build();
 	json_t *value = cli_params_text("version", version_release());
@@ -19,3 +20,12 @@ int cmd_VERSION(struct cli *cli)
 	json_put_build(value, &build);
 	return cli_emit(cli, value, show_version);
 }
+
+const struct cli_command COMMAND_VERSION = {
+	.words = "version",
+	.group = CLI_GROUP_NODE,
+	.arguments = "",
+	.doc = "print the release, commit, protocol versions and data schemas",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_VERSION,
+};

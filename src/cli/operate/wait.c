@@ -3,6 +3,7 @@
 
 #include "admin/schema/unknown_name.h"
 #include "base/clock.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "governance/types.h"
 
@@ -167,7 +168,7 @@ static enum err ask_goal(struct cli *cli, const struct goal_of *g, json_t **out,
 
 /* A node that is just starting, or does not have the proposal yet, is waited
  * for, too. */
-int cmd_WAIT(struct cli *cli)
+static int cmd_WAIT(struct cli *cli)
 {
 	uint64_t until = clock_mono_ms() + cli->timeout_ms;
 	struct goal_of goal = {.kind = GOAL_HEIGHT};
@@ -209,3 +210,15 @@ int cmd_WAIT(struct cli *cli)
 	json_decref(answer);
 	return cli_emit(cli, o, show_waited);
 }
+
+const struct cli_command COMMAND_WAIT = {
+	.words = "wait",
+	.group = CLI_GROUP_NODE,
+	.arguments_min = 1,
+	.arguments_max = 3,
+	.arguments = "height N | synced | proposal NUMBER STATE",
+	.doc = "wait until the node, or a proposal, is that far; exit 6 when "
+	       "it can no longer be, which a veto alone never decides",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_WAIT,
+};

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/operate/event_names.h"
 
@@ -193,7 +194,7 @@ static void note_break(struct stream *s, uint64_t height)
 	}
 }
 
-int cmd_WATCH(struct cli *cli)
+static int cmd_WATCH(struct cli *cli)
 {
 	struct stream s = {.cli = cli};
 	struct err_text text = {""};
@@ -227,3 +228,21 @@ int cmd_WATCH(struct cli *cli)
 		clock_sleep_ms(AGAIN_MS);
 	}
 }
+
+static const struct cli_option WATCH_OPTIONS[] = {
+	{"from", "HEIGHT[.POSITION]", false,
+	 "begin with that block, or with that event of it"},
+	{"count", "N", false, "end after N events"},
+	{"no-names", NULL, false,
+	 "look up no names and titles: for thousands of events a second"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_WATCH = {
+	.words = "watch",
+	.group = CLI_GROUP_STREAM,
+	.arguments_max = CLI_MANY,
+	.arguments = "[TYPE…]",
+	.doc = "print events as they happen",
+	.options = WATCH_OPTIONS,
+	.run = cmd_WATCH,
+};

@@ -1,6 +1,7 @@
 /* The audit log of a node: `audit verify` needs none that runs. */
 #include "cli/core/input.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "storage/auditlog.h"
 
@@ -26,7 +27,7 @@ static void show_audit(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_AUDIT_TAIL(struct cli *cli)
+static int cmd_AUDIT_TAIL(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint64_t count = 20;
@@ -38,6 +39,20 @@ int cmd_AUDIT_TAIL(struct cli *cli)
 			      show_audit);
 }
 
+static const struct cli_option TAIL_OPTIONS[] = {
+	{"count", "N", false, "how many; 20"}, OPTIONS_END};
+
+const struct cli_command COMMAND_AUDIT_TAIL = {
+	.words = "audit tail",
+	.group = CLI_GROUP_PROOF,
+	.arguments = "",
+	.doc = "the newest entries of the audit log",
+	.options = TAIL_OPTIONS,
+	.is_local = true,
+	.list = {RPC_AUDIT_TAIL, "entries[]"},
+	.run = cmd_AUDIT_TAIL,
+};
+
 static void show_chain(struct cli *cli, const json_t *o)
 {
 	(void)cli;
@@ -46,7 +61,7 @@ static void show_chain(struct cli *cli, const json_t *o)
 	       json_get_text(o, "last"));
 }
 
-int cmd_AUDIT_VERIFY(struct cli *cli)
+static int cmd_AUDIT_VERIFY(struct cli *cli)
 {
 	char own[FILE_PATH_BYTES];
 	const char *path = cli->word_count ? cli->words[0] : own;
@@ -66,3 +81,13 @@ int cmd_AUDIT_VERIFY(struct cli *cli)
 	json_put(o, "last", json_hash(&summary.last));
 	return cli_emit(cli, o, show_chain);
 }
+
+const struct cli_command COMMAND_AUDIT_VERIFY = {
+	.words = "audit verify",
+	.group = CLI_GROUP_PROOF,
+	.arguments_max = 1,
+	.arguments = "[FILE]",
+	.doc = "check the audit log's chain of hashes; offline",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_AUDIT_VERIFY,
+};

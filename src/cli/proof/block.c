@@ -2,6 +2,7 @@
 #include "cli/signing/resolve_id.h"
 
 #include "cli/core/epochs.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 #include <inttypes.h>
@@ -33,7 +34,7 @@ static void show_block(struct cli *cli, const json_t *b)
 		epochs_show_signed(b, 10);
 }
 
-int cmd_BLOCK(struct cli *cli)
+static int cmd_BLOCK(struct cli *cli)
 {
 	const char *word = cli->words[0];
 	uint64_t height = 0;
@@ -50,3 +51,14 @@ int cmd_BLOCK(struct cli *cli)
 	return cli_show(cli, "block.get", cli_params_number("height", height),
 			show_block);
 }
+
+const struct cli_command COMMAND_BLOCK = {
+	.words = "block",
+	.group = CLI_GROUP_PROOF,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "HEIGHT|latest|HASH",
+	.doc = "show a final block; by its hash only a recent one",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_BLOCK,
+};

@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "cli/core/epochs.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 #include <stdio.h>
@@ -19,7 +20,7 @@ static void show_checkpoint(struct cli *cli, const json_t *c)
 	epochs_show_signed(c, 14);
 }
 
-int cmd_CHECKPOINT(struct cli *cli)
+static int cmd_CHECKPOINT(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint64_t height = 0;
@@ -29,3 +30,13 @@ int cmd_CHECKPOINT(struct cli *cli)
 	return cli_show(cli, "checkpoint.get",
 			cli_params_number("height", height), show_checkpoint);
 }
+
+const struct cli_command COMMAND_CHECKPOINT = {
+	.words = "checkpoint",
+	.group = CLI_GROUP_PROOF,
+	.arguments_max = 1,
+	.arguments = "[HEIGHT]",
+	.doc = "show a checkpoint and who signed it",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_CHECKPOINT,
+};

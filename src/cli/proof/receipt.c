@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/proof/tx.h"
 #include "cli/signing/ballot_id.h"
@@ -74,7 +75,7 @@ static int add_epochs(struct cli *cli, json_t *o)
 	return failed;
 }
 
-int cmd_RECEIPT_GET(struct cli *cli)
+static int cmd_RECEIPT_GET(struct cli *cli)
 {
 	int failed;
 	json_t *params = id_params(cli, ID_TX, cli->words[0], &failed), *o;
@@ -91,6 +92,18 @@ int cmd_RECEIPT_GET(struct cli *cli)
 	}
 	return cli_emit_file(cli, o, show_saved);
 }
+
+const struct cli_command COMMAND_RECEIPT_GET = {
+	.words = "receipt get",
+	.group = CLI_GROUP_PROOF,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "TX",
+	.doc = "fetch the proof that a transaction is final, as soon as there "
+	       "is one",
+	.options = CLI_RECEIPT_OPTIONS,
+	.run = cmd_RECEIPT_GET,
+};
 
 /* What this program cannot read is left out, unless --id asks about it. */
 static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
@@ -181,7 +194,7 @@ static bool is_id(const char *word)
 	       access(word, F_OK) != 0;
 }
 
-int cmd_RECEIPT_VERIFY(struct cli *cli)
+static int cmd_RECEIPT_VERIFY(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct receipt_facts facts;
@@ -234,3 +247,25 @@ int cmd_RECEIPT_VERIFY(struct cli *cli)
 	json_decref(o);
 	return cli_fail_code(cli, e, text.text);
 }
+
+static const struct cli_option VERIFY_OPTIONS[] = {
+	{"epochs", "FILE", false,
+	 "a later receipt, which proves the validators for this one, too"},
+	{"id", "ID", true,
+	 "the id that the proposal must have, once for each ballot of a vote"},
+	OPTION_GENESIS,
+	{"genesis-hash", "HASH", false,
+	 "the hash the genesis must have; without --genesis, that of the "
+	 "genesis in the data directory"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_RECEIPT_VERIFY = {
+	.words = "receipt verify",
+	.group = CLI_GROUP_PROOF,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "FILE|-",
+	.doc = "check such a proof offline; exit 6 when it does not hold",
+	.options = VERIFY_OPTIONS,
+	.run = cmd_RECEIPT_VERIFY,
+};

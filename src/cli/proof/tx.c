@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -189,7 +190,7 @@ static void show_tx(struct cli *cli, const json_t *o)
 }
 
 /* What the node has of it, with its content taken apart here. */
-int cmd_TX_SHOW(struct cli *cli)
+static int cmd_TX_SHOW(struct cli *cli)
 {
 	struct admin_error error;
 	struct arena arena;
@@ -226,6 +227,18 @@ int cmd_TX_SHOW(struct cli *cli)
 	return cli_emit(cli, o, show_tx);
 }
 
+const struct cli_command COMMAND_TX_SHOW = {
+	.words = "tx show",
+	.group = CLI_GROUP_PROOF,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "TX",
+	.doc = "show a final transaction and its outcome; an id may be "
+	       "shortened, as it is shown",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_TX_SHOW,
+};
+
 /* Say what it does, and free it. */
 static int decode(struct cli *cli, struct bytes raw)
 {
@@ -258,7 +271,7 @@ static int decode(struct cli *cli, struct bytes raw)
 	return cli_emit(cli, o, show_tx);
 }
 
-int cmd_TX_DECODE(struct cli *cli)
+static int cmd_TX_DECODE(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct bytes raw;
@@ -267,7 +280,24 @@ int cmd_TX_DECODE(struct cli *cli)
 	return e ? cli_fail_code(cli, e, text.text) : decode(cli, raw);
 }
 
-int cmd_TX_SUBMIT(struct cli *cli)
+static const struct cli_option DECODE_OPTIONS[] = {
+	OPTION_GENESIS,
+	{"genesis-hash", "HASH", false,
+	 "the network; needed to check the signature"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_TX_DECODE = {
+	.words = "tx decode",
+	.group = CLI_GROUP_PROOF,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "HEX|FILE|-",
+	.doc = "say in words what a signed transaction does; offline",
+	.options = DECODE_OPTIONS,
+	.run = cmd_TX_DECODE,
+};
+
+static int cmd_TX_SUBMIT(struct cli *cli)
 {
 	struct admin_error error;
 	struct err_text text = {""};
@@ -292,3 +322,14 @@ int cmd_TX_SUBMIT(struct cli *cli)
 	admin_error_set(&error, error_from_number(code), NULL);
 	return cli_refused(cli, &error);
 }
+
+const struct cli_command COMMAND_TX_SUBMIT = {
+	.words = "tx submit",
+	.group = CLI_GROUP_PROOF,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "HEX|FILE|-",
+	.doc = "hand in a transaction signed elsewhere",
+	.options = DECODE_OPTIONS,
+	.run = cmd_TX_SUBMIT,
+};

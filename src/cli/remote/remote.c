@@ -381,39 +381,6 @@ enum err remote_use(struct cli *cli, const char *url,
 	return open_remote(cli, url, text);
 }
 
-/* These act on the node of this machine, or on its files. */
-static bool operates(const struct cli *cli)
-{
-	static const enum cli_command_id COMMANDS[] = {CLI_DOCTOR,
-						       CLI_HEALTH,
-						       CLI_MONITOR_METRICS,
-						       CLI_MONITOR_ALERTS,
-						       CLI_STOP,
-						       CLI_LOG_LEVEL,
-						       CLI_MONITOR_TEST,
-						       CLI_AUDIT_TAIL,
-						       CLI_VALIDATOR_STATUS,
-						       CLI_VALIDATOR_DECLARE,
-						       CLI_VALIDATOR_EXPORT,
-						       CLI_VALIDATOR_IMPORT,
-						       CLI_VALIDATOR_LEAVE,
-						       CLI_KEY_RECALL,
-						       CLI_CHAIN_DEPLOY,
-						       CLI_CHAIN_DOCTOR,
-						       CLI_CHAIN_UPGRADE,
-						       CLI_CHAIN_RECOVER,
-						       CLI_EXECUTION_RETRY,
-						       CLI_EXECUTION_CANCEL};
-	const enum cli_group group = cli_command(cli->command)->group;
-
-	for (size_t i = 0; i < sizeof(COMMANDS) / sizeof(COMMANDS[0]); i++) {
-		if (COMMANDS[i] == cli->command)
-			return true;
-	}
-	return group == CLI_GROUP_PEERS ||
-	       (group == CLI_GROUP_DATA && cli->command != CLI_BACKUP_VERIFY);
-}
-
 static int begin(struct cli *cli)
 {
 	const char *address = cli_option(cli, "node");
@@ -429,7 +396,7 @@ static int begin(struct cli *cli)
 		address = getenv("BCAI_GOV_NODE");
 	if (!address || !address[0])
 		return CLI_EXIT_OK;
-	if (operates(cli)) {
+	if (cli_command(cli->command)->is_local) {
 		needs_socket(&error, cli_command(cli->command)->words);
 		return cli_fail(cli, &error);
 	}

@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/daemon.h"
 
@@ -18,7 +19,7 @@ static void show_good(struct cli *cli, const json_t *o)
 	printf("the configuration is good %s\n", show_mark(true));
 }
 
-int cmd_CONFIG_CHECK(struct cli *cli)
+static int cmd_CONFIG_CHECK(struct cli *cli)
 {
 	struct err_text text = {""};
 	char out[4096];
@@ -31,6 +32,16 @@ int cmd_CONFIG_CHECK(struct cli *cli)
 	json_put(o, "ok", json_true());
 	return cli_emit(cli, o, show_good);
 }
+
+const struct cli_command COMMAND_CONFIG_CHECK = {
+	.words = "config check",
+	.group = CLI_GROUP_SETUP,
+	.arguments_max = 1,
+	.arguments = "[FILE]",
+	.doc = "check a configuration file",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_CONFIG_CHECK,
+};
 
 static void show_settings(struct cli *cli, const json_t *list)
 {
@@ -100,7 +111,7 @@ static void take_setting(json_t *list, char *line)
 	json_push(list, o);
 }
 
-int cmd_CONFIG_SHOW(struct cli *cli)
+static int cmd_CONFIG_SHOW(struct cli *cli)
 {
 	struct err_text text = {""};
 	char *out = mem_alloc(OUTPUT_MAX), *at = out, *line;
@@ -115,3 +126,13 @@ int cmd_CONFIG_SHOW(struct cli *cli)
 	json_decref(list);
 	return cli_fail_code(cli, e, text.text);
 }
+
+const struct cli_command COMMAND_CONFIG_SHOW = {
+	.words = "config show",
+	.group = CLI_GROUP_SETUP,
+	.arguments_max = 1,
+	.arguments = "[FILE]",
+	.doc = "show each setting and where its value comes from",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_CONFIG_SHOW,
+};

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/protocol.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/daemon.h"
 #include "config/preflight.h"
@@ -319,7 +320,7 @@ static void show_list(struct cli *cli, const json_t *list)
 	show_findings(cli, list, 12);
 }
 
-int cmd_DOCTOR(struct cli *cli)
+static int cmd_DOCTOR(struct cli *cli)
 {
 	json_t *list = json_array();
 	struct owner owner = {0};
@@ -337,3 +338,13 @@ int cmd_DOCTOR(struct cli *cli)
 	code = cli_emit(cli, list, show_list);
 	return well ? code : CLI_EXIT_CHECK_FAILED;
 }
+
+const struct cli_command COMMAND_DOCTOR = {
+	.words = "doctor",
+	.group = CLI_GROUP_SETUP,
+	.arguments = "",
+	.doc = "check keys, permissions, configuration, clock, disk and peers",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_DOCTOR,
+};

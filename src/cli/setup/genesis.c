@@ -5,6 +5,7 @@
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/founders.h"
@@ -32,7 +33,7 @@ static void show_entry(struct cli *cli, const json_t *o)
 	putchar('\n');
 }
 
-int cmd_GENESIS_ENTRY(struct cli *cli)
+static int cmd_GENESIS_ENTRY(struct cli *cli)
 {
 	const char *chain_id = cli_option(cli, "chain-id");
 	const char *name = cli_option(cli, "name");
@@ -61,6 +62,22 @@ int cmd_GENESIS_ENTRY(struct cli *cli)
 	return e ? cli_fail_code(cli, ERR_USAGE, text.text)
 		 : cli_emit(cli, founder_value(&founder), show_entry);
 }
+
+static const struct cli_option ENTRY_OPTIONS[] = {
+	{"chain-id", "ID", false, "the name of the network"},
+	{"name", "NAME", false, "that of your organisation"},
+	{"address", "HOST:PORT", false, "where the others reach this node"},
+	{"weight", "N", false, "its weight among the validators; 100"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_GENESIS_ENTRY = {
+	.words = "genesis entry",
+	.group = CLI_GROUP_SETUP,
+	.arguments = "",
+	.doc = "sign what the other founders of a network need of this node",
+	.options = ENTRY_OPTIONS,
+	.run = cmd_GENESIS_ENTRY,
+};
 
 /* ---- What a genesis says ---- */
 
@@ -537,12 +554,46 @@ static int show_one(struct cli *cli,
 	return code;
 }
 
-int cmd_GENESIS_MAKE(struct cli *cli)
+static int cmd_GENESIS_MAKE(struct cli *cli)
 {
 	return show_one(cli, make, cli_option(cli, "file"));
 }
 
-int cmd_GENESIS_SHOW(struct cli *cli)
+static const struct cli_option MAKE_OPTIONS[] = {
+	{"file", "FILE", false, "where the genesis is written"},
+	OPTION_ACCOUNTS,
+	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
+	OPTION_COUNCIL,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_GENESIS_MAKE = {
+	.words = "genesis make",
+	.group = CLI_GROUP_SETUP,
+	.arguments_min = 1,
+	.arguments_max = CLI_MANY,
+	.arguments = "ENTRIES…",
+	.doc = "make the genesis of a network from the entries of its founders",
+	.options = MAKE_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_GENESIS_MAKE,
+};
+
+static int cmd_GENESIS_SHOW(struct cli *cli)
 {
 	return show_one(cli, read_given, cli->words[0]);
 }
+
+static const struct cli_option SHOW_OPTIONS[] = {OPTION_ENTRIES, OPTIONS_END};
+
+const struct cli_command COMMAND_GENESIS_SHOW = {
+	.words = "genesis show",
+	.group = CLI_GROUP_SETUP,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "FILE",
+	.doc = "say what a genesis holds, with the short hash to compare",
+	.options = SHOW_OPTIONS,
+	.run = cmd_GENESIS_SHOW,
+};

@@ -4,6 +4,7 @@
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "cli/core/options.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/founders.h"
@@ -209,7 +210,7 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 	return e;
 }
 
-int cmd_INIT(struct cli *cli)
+static int cmd_INIT(struct cli *cli)
 {
 	struct genesis *genesis = mem_alloc(sizeof(*genesis));
 	struct founders *founders = mem_alloc(sizeof(*founders));
@@ -227,3 +228,33 @@ int cmd_INIT(struct cli *cli)
 	free(founders);
 	return code;
 }
+
+static const struct cli_option INIT_OPTIONS[] = {
+	OPTION_GENESIS,
+	{"genesis-hash", "HASH", false,
+	 "what that must hash to, whole or as genesis show shortens it"},
+	OPTION_ENTRIES,
+	{"chain-id", "ID", false, "make a new network of that name"},
+	OPTION_ACCOUNTS,
+	{"validator", "PUBKEY=WEIGHT", true,
+	 "its validators; none: this node alone"},
+	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
+	OPTION_COUNCIL,
+	OPTION_LISTEN,
+	OPTION_ADVERTISE,
+	{"bootstrap", "PEER", true, "PUBKEY@HOST:PORT to dial first"},
+	{"role", "ROLE", false, "auto or observer"},
+	OPTION_ENCRYPT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_INIT = {
+	.words = "init",
+	.group = CLI_GROUP_SETUP,
+	.arguments = "",
+	.doc = "make a data directory: node key, genesis and configuration",
+	.options = INIT_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_INIT,
+};

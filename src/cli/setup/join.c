@@ -7,6 +7,7 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "base/log.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/join_trust.h"
@@ -336,7 +337,7 @@ static enum err join(struct joining *j)
 	return e;
 }
 
-int cmd_JOIN(struct cli *cli)
+static int cmd_JOIN(struct cli *cli)
 {
 	struct joining *j = mem_alloc(sizeof(*j));
 	enum err e;
@@ -363,3 +364,28 @@ int cmd_JOIN(struct cli *cli)
 	free(j);
 	return code;
 }
+
+static const struct cli_option JOIN_OPTIONS[] = {
+	{"genesis-hash", "HASH", false, "what the genesis must hash to"},
+	{"anchor", "GATEWAY@ENDPOINT", false,
+	 "compare with the newest anchor on the main chain"},
+	{"trust", "HEIGHT:HASH", false,
+	 "compare with this checkpoint or block"},
+	{"full", NULL, false, "take no snapshot: the node replays all blocks"},
+	OPTION_LISTEN,
+	OPTION_ADVERTISE,
+	OPTION_ENCRYPT,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_JOIN = {
+	.words = "join",
+	.group = CLI_GROUP_SETUP,
+	.arguments_min = 1,
+	.arguments_max = CLI_MANY,
+	.arguments = "PUBKEY@HOST:PORT…",
+	.doc = "make a data directory of the genesis and a snapshot, from "
+	       "peers",
+	.options = JOIN_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_JOIN,
+};

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/values.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_client.h"
 #include "cli/setup/accounts.h"
@@ -138,7 +139,7 @@ static enum err up(struct cli *cli, struct network *net,
 	return e;
 }
 
-int cmd_TESTNET_UP(struct cli *cli)
+static int cmd_TESTNET_UP(struct cli *cli)
 {
 	struct network *net = mem_alloc(sizeof(*net));
 	struct genesis *genesis = mem_alloc(sizeof(*genesis));
@@ -166,6 +167,42 @@ int cmd_TESTNET_UP(struct cli *cli)
 		return cli_fail_code(cli, e, text.text);
 	return cli_emit(cli, value, show_network);
 }
+
+#define OPTION_DIR                                                             \
+	{                                                                      \
+		"dir", "DIR", false, "where the network lives; ./testnet"      \
+	}
+
+static const struct cli_option UP_OPTIONS[] = {
+	OPTION_DIR,
+	{"validators", "N", false, "how many validators; 4"},
+	{"observers", "N", false, "how many observers; 0"},
+	{"voters", "FILE.csv", false,
+	 "the voters: name,stake,reputation; absent: the ten of the demo"},
+	{"chain-id", "ID", false, "the network's name; testnet-1"},
+	{"fast", NULL, false,
+	 "voting delay, period and timelock in seconds, not days"},
+	OPTION_PARAM,
+	OPTION_PRESET,
+	OPTION_REGISTRARS,
+	OPTION_COUNCIL,
+	{"main-chain", NULL, false,
+	 "start an EVM chain too (anvil), put the contracts on it and wait "
+	 "until it is open"},
+	{"second-chain", NULL, false, "and another one"},
+	{"tls", NULL, false, "serve HTTPS, with a self-signed certificate"},
+	{"set", "KEY=VALUE", true, "a line for each node's configuration"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_TESTNET_UP = {
+	.words = "testnet up",
+	.group = CLI_GROUP_SETUP,
+	.arguments = "",
+	.doc = "make and start a network of local nodes",
+	.options = UP_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_TESTNET_UP,
+};
 
 /* --- The others --- */
 
@@ -238,7 +275,7 @@ static json_t *part_state(const struct part *p, const char *state)
 			: process_state(p->node->name, p->node->pid, state);
 }
 
-int cmd_TESTNET_DOWN(struct cli *cli)
+static int cmd_TESTNET_DOWN(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct network *net;
@@ -260,6 +297,21 @@ int cmd_TESTNET_DOWN(struct cli *cli)
 	json_decref(o);
 	return cli_fail_code(cli, e, text.text);
 }
+
+static const struct cli_option DOWN_OPTIONS[] = {
+	OPTION_DIR,
+	{"remove", NULL, false, "remove the directory too"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_TESTNET_DOWN = {
+	.words = "testnet down",
+	.group = CLI_GROUP_SETUP,
+	.arguments = "",
+	.doc = "stop the nodes of a local network",
+	.options = DOWN_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_TESTNET_DOWN,
+};
 
 static enum err kill_part(struct network *net, const struct part *p,
 			  struct err_text *text)
@@ -283,7 +335,7 @@ static enum err start_part(struct cli *cli, struct network *net,
 	return e ? e : network_save(net, text);
 }
 
-int cmd_TESTNET_KILL(struct cli *cli)
+static int cmd_TESTNET_KILL(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct network *net;
@@ -302,6 +354,20 @@ int cmd_TESTNET_KILL(struct cli *cli)
 		return cli_fail_code(cli, e, text.text);
 	return cli_emit(cli, o, show_done);
 }
+
+static const struct cli_option DIR_OPTIONS[] = {OPTION_DIR, OPTIONS_END};
+
+const struct cli_command COMMAND_TESTNET_KILL = {
+	.words = "testnet kill",
+	.group = CLI_GROUP_SETUP,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "N|chain",
+	.doc = "kill -9 node N of a local network, or its main chain",
+	.options = DIR_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_TESTNET_KILL,
+};
 
 static void show_started(struct cli *cli, const json_t *list)
 {
@@ -353,7 +419,7 @@ static int start_all(struct cli *cli)
 	return cli_fail_code(cli, e, text.text);
 }
 
-int cmd_TESTNET_START(struct cli *cli)
+static int cmd_TESTNET_START(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct network *net;
@@ -375,6 +441,17 @@ int cmd_TESTNET_START(struct cli *cli)
 		return cli_fail_code(cli, e, text.text);
 	return cli_emit(cli, o, show_done);
 }
+
+const struct cli_command COMMAND_TESTNET_START = {
+	.words = "testnet start",
+	.group = CLI_GROUP_SETUP,
+	.arguments_max = 1,
+	.arguments = "[N|chain]",
+	.doc = "start node N of a local network again, or all that is down",
+	.options = DIR_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_TESTNET_START,
+};
 
 /* --- Status --- */
 
@@ -457,7 +534,7 @@ static void show_states(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_TESTNET_STATUS(struct cli *cli)
+static int cmd_TESTNET_STATUS(struct cli *cli)
 {
 	struct err_text text = {""};
 	json_t *list = json_array();
@@ -474,6 +551,15 @@ int cmd_TESTNET_STATUS(struct cli *cli)
 	json_decref(list);
 	return cli_fail_code(cli, e, text.text);
 }
+
+const struct cli_command COMMAND_TESTNET_STATUS = {
+	.words = "testnet status",
+	.group = CLI_GROUP_SETUP,
+	.arguments = "",
+	.doc = "what the nodes of a local network do",
+	.options = DIR_OPTIONS,
+	.run = cmd_TESTNET_STATUS,
+};
 
 /* --- Logs --- */
 
@@ -499,7 +585,7 @@ static void print_tail(const char *dir, uint64_t lines)
 	fclose(f);
 }
 
-int cmd_TESTNET_LOGS(struct cli *cli)
+static int cmd_TESTNET_LOGS(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint64_t lines = 20;
@@ -527,3 +613,18 @@ int cmd_TESTNET_LOGS(struct cli *cli)
 	free(net);
 	return CLI_EXIT_OK;
 }
+
+static const struct cli_option LOGS_OPTIONS[] = {
+	OPTION_DIR,
+	{"lines", "N", false, "the last N lines of each; 20"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_TESTNET_LOGS = {
+	.words = "testnet logs",
+	.group = CLI_GROUP_SETUP,
+	.arguments_max = 1,
+	.arguments = "[N|chain]",
+	.doc = "show the log of node N, or of all",
+	.options = LOGS_OPTIONS,
+	.run = cmd_TESTNET_LOGS,
+};

@@ -1,6 +1,7 @@
 /* Proofs that a validator signed what it must not. */
 #include "cli/core/cli.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 
 static void show_evidence(struct cli *cli, const json_t *list)
@@ -17,7 +18,17 @@ static void show_evidence(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_EVIDENCE(struct cli *cli)
+static int cmd_EVIDENCE(struct cli *cli)
 {
 	return cli_list(cli, "evidence.list", NULL, "evidence", show_evidence);
 }
+
+const struct cli_command COMMAND_EVIDENCE = {
+	.words = "evidence",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments = "",
+	.doc = "proofs that a validator signed what it must not",
+	.options = CLI_LIST_OPTIONS,
+	.list = {RPC_EVIDENCE_LIST, "evidence[]"},
+	.run = cmd_EVIDENCE,
+};

@@ -2,6 +2,7 @@
 #include "cli/validator/key.h"
 
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/sign.h"
@@ -93,7 +94,7 @@ enum err key_prepare_folder(const struct cli *cli, struct err_text *text)
 	return setup_folder(cli->data_dir, text);
 }
 
-int cmd_KEY_NEW(struct cli *cli)
+static int cmd_KEY_NEW(struct cli *cli)
 {
 	struct passphrase *passphrase = NULL;
 	struct err_text text = {""};
@@ -111,10 +112,33 @@ int cmd_KEY_NEW(struct cli *cli)
 	return key_emit(cli, cli->words[0]);
 }
 
-int cmd_KEY_SHOW(struct cli *cli)
+const struct cli_command COMMAND_KEY_NEW = {
+	.words = "key new",
+	.group = CLI_GROUP_KEYS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NAME",
+	.doc = "make a key",
+	.options = CLI_KEY_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_KEY_NEW,
+};
+
+static int cmd_KEY_SHOW(struct cli *cli)
 {
 	return key_emit(cli, cli->words[0]);
 }
+
+const struct cli_command COMMAND_KEY_SHOW = {
+	.words = "key show",
+	.group = CLI_GROUP_KEYS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NAME",
+	.doc = "show a public key",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_KEY_SHOW,
+};
 
 static void add_key(void *context, enum err outcome,
 		    const struct key_info *info)
@@ -152,7 +176,7 @@ static void show_keys(struct cli *cli, const json_t *list)
 	SHOW_ROWS(cli, list, COLUMNS);
 }
 
-int cmd_KEY_LIST(struct cli *cli)
+static int cmd_KEY_LIST(struct cli *cli)
 {
 	struct err_text text = {""};
 	json_t *list = json_array();
@@ -165,7 +189,16 @@ int cmd_KEY_LIST(struct cli *cli)
 	return cli_emit(cli, list, show_keys);
 }
 
-int cmd_KEY_PASSWD(struct cli *cli)
+const struct cli_command COMMAND_KEY_LIST = {
+	.words = "key list",
+	.group = CLI_GROUP_KEYS,
+	.arguments = "",
+	.doc = "list the keys",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_KEY_LIST,
+};
+
+static int cmd_KEY_PASSWD(struct cli *cli)
 {
 	struct passphrase *old = NULL, *fresh = NULL;
 	const char *file = cli_option(cli, "new-passphrase-file");
@@ -196,6 +229,23 @@ int cmd_KEY_PASSWD(struct cli *cli)
 	return key_emit(cli, name);
 }
 
+static const struct cli_option PASSWD_OPTIONS[] = {
+	{"new-passphrase-file", "FILE", false, "read the new one there"},
+	{"remove", NULL, false, "leave the key without a passphrase"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_KEY_PASSWD = {
+	.words = "key passwd",
+	.group = CLI_GROUP_KEYS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NAME",
+	.doc = "change or remove a key's passphrase",
+	.options = PASSWD_OPTIONS,
+	.no_dry_run = true,
+	.run = cmd_KEY_PASSWD,
+};
+
 static void show_log(struct cli *cli, const json_t *o)
 {
 	(void)cli;
@@ -204,7 +254,7 @@ static void show_log(struct cli *cli, const json_t *o)
 	       json_get_text(o, "sign_log"));
 }
 
-int cmd_KEY_RECALL(struct cli *cli)
+static int cmd_KEY_RECALL(struct cli *cli)
 {
 	char path[FILE_PATH_BYTES];
 	struct err_text text = {""};
@@ -224,6 +274,17 @@ int cmd_KEY_RECALL(struct cli *cli)
 	json_put(o, "sign_log", json_cstring(path));
 	return cli_emit(cli, o, show_log);
 }
+
+const struct cli_command COMMAND_KEY_RECALL = {
+	.words = "key recall",
+	.group = CLI_GROUP_KEYS,
+	.arguments = "",
+	.doc = "begin a lost sign log anew: say that no other machine uses the "
+	       "node's key; asks first",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_KEY_RECALL,
+};
 
 static void show_seed(struct cli *cli, const json_t *o)
 {
@@ -256,7 +317,7 @@ static enum err open_seed(struct cli *cli, const struct key_info *info,
 	return e;
 }
 
-int cmd_KEY_EXPORT(struct cli *cli)
+static int cmd_KEY_EXPORT(struct cli *cli)
 {
 	struct passphrase *passphrase = NULL;
 	struct err_text text = {""};
@@ -283,9 +344,20 @@ int cmd_KEY_EXPORT(struct cli *cli)
 	return cli_emit(cli, o, show_seed);
 }
 
+const struct cli_command COMMAND_KEY_EXPORT = {
+	.words = "key export",
+	.group = CLI_GROUP_KEYS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NAME",
+	.doc = "write a key's secret seed to stdout; asks first",
+	.options = CLI_NO_OPTIONS,
+	.run = cmd_KEY_EXPORT,
+};
+
 /* By both signatures: the address signs a text that names the account, and the
  * account signs the transaction that holds it. */
-int cmd_KEY_LINK(struct cli *cli)
+static int cmd_KEY_LINK(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_LINK};
 	const char *name = cli_option(cli, "evm");
@@ -314,3 +386,21 @@ int cmd_KEY_LINK(struct cli *cli)
 	evm_key_free(&evm);
 	return cli_transact_show(cli, &payload);
 }
+
+static const struct cli_option LINK_OPTIONS[] = {
+	{"evm", "KEY", false, "the EVM key whose address it is"},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_KEY_LINK = {
+	.words = "key link",
+	.group = CLI_GROUP_KEYS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "NAME",
+	.doc = "link an address of the main chain to an account, by both "
+	       "signatures",
+	.options = LINK_OPTIONS,
+	.run = cmd_KEY_LINK,
+};

@@ -5,6 +5,7 @@
 #include "base/json_bounds.h"
 #include "base/text.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/setup/setup.h"
 
 #include <stdlib.h>
@@ -122,7 +123,7 @@ static enum err import_file(struct cli *cli, struct bytes raw,
 
 /* A key named "node" gets no sign log here: it may have signed before, so the
  * daemon asks for `key recall`. */
-int cmd_KEY_IMPORT(struct cli *cli)
+static int cmd_KEY_IMPORT(struct cli *cli)
 {
 	const char *path = cli->word_count > 1 ? cli->words[1] : "-";
 	struct err_text text = {""};
@@ -150,3 +151,14 @@ int cmd_KEY_IMPORT(struct cli *cli)
 	return e ? cli_fail_code(cli, e, text.text)
 		 : key_emit(cli, cli->words[0]);
 }
+
+const struct cli_command COMMAND_KEY_IMPORT = {
+	.words = "key import",
+	.group = CLI_GROUP_KEYS,
+	.arguments_min = 1,
+	.arguments_max = 2,
+	.arguments = "NAME [FILE]",
+	.doc = "take a key from its seed or a key file; stdin without FILE",
+	.options = CLI_KEY_OPTIONS,
+	.run = cmd_KEY_IMPORT,
+};

@@ -1,5 +1,6 @@
 #include "cli/validator/status.h"
 
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/validator_change.h"
 #include "consensus/evidence.h"
@@ -71,7 +72,7 @@ void validator_status_show(struct cli *cli, const json_t *result)
 	show_offences(json_object_get(result, "offences"));
 }
 
-int cmd_VALIDATOR_STATUS(struct cli *cli)
+static int cmd_VALIDATOR_STATUS(struct cli *cli)
 {
 	json_t *result;
 	int failed = cli_call(cli, "validator.list", NULL, &result);
@@ -81,3 +82,14 @@ int cmd_VALIDATOR_STATUS(struct cli *cli)
 	json_object_del(result, "validators");
 	return cli_emit(cli, result, validator_status_show);
 }
+
+const struct cli_command COMMAND_VALIDATOR_STATUS = {
+	.words = "validator status",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments = "",
+	.doc = "which epoch it is, how many validators may fail, what a change "
+	       "of them waits for, and whom evidence convicts",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_VALIDATOR_STATUS,
+};

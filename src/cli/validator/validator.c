@@ -6,6 +6,7 @@
 #include "base/files.h"
 #include "base/hex.h"
 #include "cli/core/input.h"
+#include "cli/core/options.h"
 #include "cli/signing/validator_change.h"
 #include "cli/validator/export_import.h"
 #include "crypto/keystore.h"
@@ -148,7 +149,7 @@ static int fill_declaration(struct cli *cli, struct payload_declare *d)
 	return CLI_EXIT_OK;
 }
 
-int cmd_VALIDATOR_DECLARE(struct cli *cli)
+static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 {
 	struct payload p = {.kind = PAYLOAD_DECLARE};
 	char host[ADDRESS_HOST_BYTES];
@@ -172,6 +173,33 @@ int cmd_VALIDATOR_DECLARE(struct cli *cli)
 		failed = fill_declaration(cli, &p.declare);
 	return failed ? failed : cli_transact_show(cli, &p);
 }
+
+#define OPTION_FUNDS                                                           \
+	{                                                                      \
+		"as", "KEY", false,                                            \
+			"who gives this node's key the stake of an account, "  \
+			"if it has none"                                       \
+	}
+
+static const struct cli_option DECLARE_OPTIONS[] = {
+	{"address", "HOST:PORT", false,
+	 "where others find it; absent: as peers tell each other"},
+	{"owner", "KEY|PUBKEY", false,
+	 "who may name another key in its place; stays as it was when absent"},
+	OPTION_FUNDS,
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_VALIDATOR_DECLARE = {
+	.words = "validator declare",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments = "",
+	.doc = "say with this node's key that it may validate and is there",
+	.options = DECLARE_OPTIONS,
+	.is_local = true,
+	.run = cmd_VALIDATOR_DECLARE,
+};
 
 /* ---- A new key in the place of an old one ---- */
 
@@ -275,7 +303,7 @@ static int declare_first(struct cli *cli)
 	return failed;
 }
 
-int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
+static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 {
 	struct payload p = {.kind = PAYLOAD_REPLACE};
 	struct replacement x = {.r = &p.replace};
@@ -300,6 +328,33 @@ int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 		failed = declare_first(cli);
 	return failed ? failed : cli_transact_show(cli, &p);
 }
+
+static const struct cli_option REPLACE_OPTIONS[] = {
+	{"owner", "KEY", false, "the key that OLD named as its owner"},
+	{"next-owner", "KEY|PUBKEY", false,
+	 "who owns the new one; absent: the same"},
+	{"offline", "PUBKEY", false,
+	 "only sign, for the new node of that key, and print the signature; "
+	 "asks no node"},
+	{"signature", "HEX", false, "what --offline printed, for --owner"},
+	OPTION_FUNDS,
+	OPTION_GENESIS,
+	{"genesis-hash", "HASH", false, "the network, for --offline"},
+	OPTION_VALID,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_VALIDATOR_REPLACE_KEY = {
+	.words = "validator replace-key",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "OLD",
+	.doc = "put this node in the place of the validator OLD, by its "
+	       "owner's signature and without a vote; OLD never validates "
+	       "again",
+	.options = REPLACE_OPTIONS,
+	.run = cmd_VALIDATOR_REPLACE_KEY,
+};
 
 /* ---- Leaving ---- */
 
@@ -350,7 +405,7 @@ static int weigh(struct cli *cli, const struct public_key *key)
 	return failed;
 }
 
-int cmd_VALIDATOR_LEAVE(struct cli *cli)
+static int cmd_VALIDATOR_LEAVE(struct cli *cli)
 {
 	const struct payload p = {.kind = PAYLOAD_LEAVE};
 	struct err_text text = {""};
@@ -362,6 +417,20 @@ int cmd_VALIDATOR_LEAVE(struct cli *cli)
 		failed = sign_as_node(cli);
 	return failed ? failed : cli_transact_show(cli, &p);
 }
+
+static const struct cli_option LEAVE_OPTIONS[] = {OPTION_VALID, OPTION_NONCE,
+						  OPTIONS_END};
+
+const struct cli_command COMMAND_VALIDATOR_LEAVE = {
+	.words = "validator leave",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments = "",
+	.doc = "give up this node's place among the validators; asks first "
+	       "when fewer may fail then",
+	.options = LEAVE_OPTIONS,
+	.is_local = true,
+	.run = cmd_VALIDATOR_LEAVE,
+};
 
 /* ---- To another machine ---- */
 
@@ -388,7 +457,7 @@ static void show_exported(struct cli *cli, const json_t *o)
 	       json_get_text(o, "dir"), json_get_text(o, "file"));
 }
 
-int cmd_VALIDATOR_EXPORT(struct cli *cli)
+static int cmd_VALIDATOR_EXPORT(struct cli *cli)
 {
 	struct signlog_identity is;
 	struct err_text text = {""};
@@ -397,6 +466,19 @@ int cmd_VALIDATOR_EXPORT(struct cli *cli)
 	return e ? cli_fail_code(cli, e, text.text)
 		 : cli_emit(cli, moved_value(cli, &is), show_exported);
 }
+
+const struct cli_command COMMAND_VALIDATOR_EXPORT = {
+	.words = "validator export",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "FILE",
+	.doc = "take this node's key and sign log into a file, for another "
+	       "machine; the node must not run, and never signs here again",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_VALIDATOR_EXPORT,
+};
 
 static void show_imported(struct cli *cli, const json_t *o)
 {
@@ -410,7 +492,7 @@ static void show_imported(struct cli *cli, const json_t *o)
 	       json_get_text(o, "dir"), json_get_text(o, "file"));
 }
 
-int cmd_VALIDATOR_IMPORT(struct cli *cli)
+static int cmd_VALIDATOR_IMPORT(struct cli *cli)
 {
 	struct signlog_identity is;
 	struct err_text text = {""};
@@ -419,3 +501,15 @@ int cmd_VALIDATOR_IMPORT(struct cli *cli)
 	return e ? cli_fail_code(cli, e, text.text)
 		 : cli_emit(cli, moved_value(cli, &is), show_imported);
 }
+
+const struct cli_command COMMAND_VALIDATOR_IMPORT = {
+	.words = "validator import",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "FILE",
+	.doc = "make a data directory of what validator export wrote",
+	.options = CLI_NO_OPTIONS,
+	.is_local = true,
+	.run = cmd_VALIDATOR_IMPORT,
+};

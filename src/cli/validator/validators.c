@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "cli/core/epochs.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/validator/status.h"
 
@@ -57,7 +58,7 @@ static void show_validators(struct cli *cli, const json_t *result)
 	validator_status_show(cli, result);
 }
 
-int cmd_VALIDATORS(struct cli *cli)
+static int cmd_VALIDATORS(struct cli *cli)
 {
 	json_t *params, *result, *list;
 	int failed;
@@ -84,3 +85,19 @@ int cmd_VALIDATORS(struct cli *cli)
 	json_decref(result);
 	return cli_emit(cli, list, show_validators);
 }
+
+static const struct cli_option VALIDATORS_OPTIONS[] = {
+	{"pending", NULL, false, "those that are to be, with today's weight"},
+	{"history", NULL, false, "those of each epoch, the newest first"},
+	{"candidates", NULL, false, "nodes that declared themselves, too"},
+	{"limit", "N", false, "with --history: at most N epochs; 0: all"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_VALIDATORS = {
+	.words = "validators",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments = "",
+	.doc = "list the validators of this epoch",
+	.options = VALIDATORS_OPTIONS,
+	.run = cmd_VALIDATORS,
+};

@@ -51,7 +51,7 @@ every_command_and_option_stands_once_and_says_what_it_does(void **state)
 			/* A command may say what the genesis is for there. */
 			if (strncmp(o->name, "genesis", strlen("genesis")) == 0)
 				continue;
-			for (p = cli_global_options(); p->name; p++)
+			for (p = CLI_GLOBAL_OPTIONS; p->name; p++)
 				assert_string_not_equal(o->name, p->name);
 		}
 	}
