@@ -1,7 +1,8 @@
 /* Reading a backup: that its bytes are those that were written, and where its
- * parts are. Whether they tell the truth is the question of cli/data/history.h. */
-#ifndef BCAI_NODE_BACKUP_FILE_H
-#define BCAI_NODE_BACKUP_FILE_H
+ * parts are. Whether they tell the truth is the question of cli/data/history.h.
+ */
+#ifndef BCAI_BACKUP_FILE_H
+#define BCAI_BACKUP_FILE_H
 
 #include "backup/format.h"
 

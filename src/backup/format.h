@@ -1,7 +1,7 @@
 /* The bytes of a backup: words for people, then frames. doc/spec/backup.md.
  * No I/O. */
-#ifndef BCAI_NODE_BACKUP_FORMAT_H
-#define BCAI_NODE_BACKUP_FORMAT_H
+#ifndef BCAI_BACKUP_FORMAT_H
+#define BCAI_BACKUP_FORMAT_H
 
 #include "base/bytes.h"
 #include "base/error.h"

@@ -1,8 +1,8 @@
 /* A backup on its way to the disk. It gets its name last, and never another
  * file's. Until then it has none where the file system allows that, so that a
  * killed run leaves nothing; elsewhere it is PATH.unfinished-XXXXXX. */
-#ifndef BCAI_NODE_BACKUP_OUTPUT_H
-#define BCAI_NODE_BACKUP_OUTPUT_H
+#ifndef BCAI_BACKUP_OUTPUT_H
+#define BCAI_BACKUP_OUTPUT_H
 
 #include "backup/format.h"
 #include "base/files.h"

@@ -1,7 +1,7 @@
 /* The pages of a backup as a store, so that what checks a node's data checks a
  * backup where it lies, without room for a copy. */
-#ifndef BCAI_NODE_BACKUP_PAGES_H
-#define BCAI_NODE_BACKUP_PAGES_H
+#ifndef BCAI_BACKUP_PAGES_H
+#define BCAI_BACKUP_PAGES_H
 
 #include "backup/file.h"
 #include "storage/store.h"

@@ -1,6 +1,6 @@
 /* A configuration without the credentials in its URLs. */
-#ifndef BCAI_NODE_BACKUP_REDACT_H
-#define BCAI_NODE_BACKUP_REDACT_H
+#ifndef BCAI_BACKUP_REDACT_H
+#define BCAI_BACKUP_REDACT_H
 
 #include "backup/format.h"
 

@@ -1,7 +1,7 @@
 /* The keys of a data directory and its configuration as it is, encrypted
  * together. SPEC backup 3. */
-#ifndef BCAI_NODE_BACKUP_SECRETS_H
-#define BCAI_NODE_BACKUP_SECRETS_H
+#ifndef BCAI_BACKUP_SECRETS_H
+#define BCAI_BACKUP_SECRETS_H
 
 #include "backup/file.h"
 #include "crypto/passphrase.h"

@@ -1,8 +1,8 @@
 /* What goes into a backup, taken at one moment and written out at leisure: by a
  * node that runs, or by the command line of one that does not. No secret passes
  * through here. */
-#ifndef BCAI_NODE_BACKUP_SOURCE_H
-#define BCAI_NODE_BACKUP_SOURCE_H
+#ifndef BCAI_BACKUP_SOURCE_H
+#define BCAI_BACKUP_SOURCE_H
 
 #include "backup/format.h"
 #include "db/snapshot_file.h"

@@ -1,7 +1,7 @@
 /* How a data directory gets what a backup holds, all or nothing. SPEC backup 6.
  * The caller holds the directory's lock, and has decided that it may. */
-#ifndef BCAI_NODE_BACKUP_UNPACK_H
-#define BCAI_NODE_BACKUP_UNPACK_H
+#ifndef BCAI_BACKUP_UNPACK_H
+#define BCAI_BACKUP_UNPACK_H
 
 #include "backup/file.h"
 #include "base/files.h"

@@ -19,8 +19,8 @@
 
 #define READ_BYTES 16384u
 
-struct child {
-	struct child **slot;
+struct subprocess {
+	struct subprocess **slot;
 	struct ev_loop *loop;
 	ev_child exit;
 	ev_io io;
@@ -28,24 +28,25 @@ struct child {
 	uint64_t timeout_ms;
 	char *output;
 	size_t size, output_max;
-	child_done *done;
+	subprocess_done *done;
 	void *context;
 };
 
 /* posix_spawn() holds its caller until the program is loaded, which on a mount
  * that hangs is never. So the shell is loaded, with a line that is always the
  * same, and waits in our place. */
-static int spawn(pid_t *pid, const struct child_order *order, int in, int out)
+static int spawn(pid_t *pid, const struct subprocess_order *order, int in,
+		 int out)
 {
-	const char *argv[CHILD_WORDS_MAX + 5] = {"sh", "-c", "exec \"$@\"",
-						 "sh"};
+	const char *argv[SUBPROCESS_WORDS_MAX + 5] = {"sh", "-c", "exec \"$@\"",
+						      "sh"};
 	posix_spawn_file_actions_t files;
 	posix_spawnattr_t how;
 	sigset_t signals;
 	int failed;
 
 	for (size_t i = 0; order->words[i]; i++) {
-		assert(i < CHILD_WORDS_MAX);
+		assert(i < SUBPROCESS_WORDS_MAX);
 		argv[4 + i] = order->words[i];
 	}
 	posix_spawnattr_init(&how);
@@ -72,7 +73,7 @@ static int spawn(pid_t *pid, const struct child_order *order, int in, int out)
 }
 
 /* False when nothing more is there for now. */
-static bool read_some(struct child *c)
+static bool read_some(struct subprocess *c)
 {
 	ssize_t n;
 
@@ -89,7 +90,7 @@ static bool read_some(struct child *c)
 }
 
 /* The loop reaps what is killed here. */
-static void release(struct child *c)
+static void release(struct subprocess *c)
 {
 	*c->slot = NULL;
 	kill(-c->exit.pid, SIGKILL);
@@ -99,7 +100,7 @@ static void release(struct child *c)
 	close(c->io.fd);
 }
 
-static void finish(struct child *c, struct child_end end)
+static void finish(struct subprocess *c, struct subprocess_end end)
 {
 	release(c);
 	end.output = c->output ? c->output : "";
@@ -109,7 +110,7 @@ static void finish(struct child *c, struct child_end end)
 	free(c);
 }
 
-static bool finish_if_talkative(struct child *c)
+static bool finish_if_talkative(struct subprocess *c)
 {
 	char how[64];
 
@@ -117,7 +118,7 @@ static bool finish_if_talkative(struct child *c)
 		return false;
 	snprintf(how, sizeof(how), "it printed more than %zu bytes",
 		 c->output_max);
-	finish(c, (struct child_end){.how = how});
+	finish(c, (struct subprocess_end){.how = how});
 	return true;
 }
 
@@ -144,23 +145,23 @@ static void on_end(struct ev_loop *loop, ev_child *w, int events)
 		return;
 	snprintf(how, sizeof(how), "%s %d",
 		 exited ? "exit code" : "ended by signal", code);
-	finish(w->data,
-	       (struct child_end){.exited = exited, .code = code, .how = how});
+	finish(w->data, (struct subprocess_end){
+				.exited = exited, .code = code, .how = how});
 }
 
 static void on_late(struct ev_loop *loop, ev_timer *w, int events)
 {
-	struct child *c = w->data;
+	struct subprocess *c = w->data;
 	char how[SPAN_BYTES + 16], span[SPAN_BYTES];
 
 	(void)loop;
 	(void)events;
 	snprintf(how, sizeof(how), "killed after %s",
 		 span_text(span, c->timeout_ms));
-	finish(c, (struct child_end){.how = how});
+	finish(c, (struct subprocess_end){.how = how});
 }
 
-static void watch(struct child *c, pid_t pid, int output)
+static void watch(struct subprocess *c, pid_t pid, int output)
 {
 	ev_child_init(&c->exit, on_end, pid, 0);
 	ev_io_init(&c->io, on_output, output, EV_READ);
@@ -172,9 +173,10 @@ static void watch(struct child *c, pid_t pid, int output)
 	ev_timer_start(c->loop, &c->timer);
 }
 
-enum err child_start(struct child **slot, struct ev_loop *loop,
-		     const struct child_order *order, child_done *done,
-		     void *context, struct err_text *text)
+enum err subprocess_start(struct subprocess **slot, struct ev_loop *loop,
+			  const struct subprocess_order *order,
+			  subprocess_done *done, void *context,
+			  struct err_text *text)
 {
 	/* A file, so that nobody has to wait for it to be read. */
 	const int in = memfd_create("input", MFD_CLOEXEC);
@@ -198,19 +200,19 @@ enum err child_start(struct child **slot, struct ev_loop *loop,
 		return err_set(text, ERR_IO, "no process could be started: %s",
 			       strerror(failed));
 	*slot = mem_alloc(sizeof(**slot));
-	**slot = (struct child){.slot = slot,
-				.loop = loop,
-				.timeout_ms = order->timeout_ms,
-				.output_max = order->output_max,
-				.done = done,
-				.context = context};
+	**slot = (struct subprocess){.slot = slot,
+				     .loop = loop,
+				     .timeout_ms = order->timeout_ms,
+				     .output_max = order->output_max,
+				     .done = done,
+				     .context = context};
 	watch(*slot, pid, out[0]);
 	return ERR_OK;
 }
 
-void child_cancel(struct child **slot)
+void subprocess_cancel(struct subprocess **slot)
 {
-	struct child *c = *slot;
+	struct subprocess *c = *slot;
 
 	if (!c)
 		return;

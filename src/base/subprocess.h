@@ -2,8 +2,8 @@
  *
  * It gets a session of its own, default signals, and no descriptor but the
  * standard three. What is left of its process group ends with it. */
-#ifndef BCAI_NODE_NOTIFY_CHILD_H
-#define BCAI_NODE_NOTIFY_CHILD_H
+#ifndef BCAI_BASE_SUBPROCESS_H
+#define BCAI_BASE_SUBPROCESS_H
 
 #include "base/error.h"
 
@@ -12,9 +12,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define CHILD_WORDS_MAX 16u
+#define SUBPROCESS_WORDS_MAX 16u
 
-struct child_order {
+struct subprocess_order {
 	const char *const *words; /* the program first; NULL ends them */
 	char *const *environment;
 	const char *input;
@@ -23,24 +23,25 @@ struct child_order {
 };
 
 /* Lent for the call. */
-struct child_end {
+struct subprocess_end {
 	bool exited; /* by itself; then `code` counts */
 	int code;
 	const char *how;    /* "exit code 3", "killed after 30.0 s" */
 	const char *output; /* stdout and stderr; a NUL follows */
 	size_t size;
 };
-typedef void child_done(void *context, const struct child_end *end);
+typedef void subprocess_done(void *context, const struct subprocess_end *end);
 
-struct child;
+struct subprocess;
 
 /* `loop` is libev's default one. *slot holds the child while it runs, and is
  * NULL again when `done` is called, which is never from within. A program that
  * is missing ends with exit code 127. ERR_IO. */
-enum err child_start(struct child **slot, struct ev_loop *loop,
-		     const struct child_order *order, child_done *done,
-		     void *context, struct err_text *text) MUST_USE;
+enum err subprocess_start(struct subprocess **slot, struct ev_loop *loop,
+			  const struct subprocess_order *order,
+			  subprocess_done *done, void *context,
+			  struct err_text *text) MUST_USE;
 /* Kill it; `done` is not called. NULL is fine. */
-void child_cancel(struct child **slot);
+void subprocess_cancel(struct subprocess **slot);
 
 #endif

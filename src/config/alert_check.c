@@ -13,7 +13,7 @@
 
 #define SEPARATORS ", \t"
 
-bool notify_omits(const struct notify_settings *s, const char *name)
+bool alert_settings_omit(const struct alert_settings *s, const char *name)
 {
 	for (const char *at = s->omit; *(at += strspn(at, SEPARATORS));) {
 		const size_t size = strcspn(at, SEPARATORS);
@@ -97,7 +97,7 @@ static enum err check_command(const char *path, struct err_text *text)
 	return check_interpreter(path, text);
 }
 
-enum err notify_check(const struct notify_settings *s, struct err_text *text)
+enum err alert_check(const struct alert_settings *s, struct err_text *text)
 {
 	enum err e = s->command[0] ? check_command(s->command, text) : ERR_OK;
 

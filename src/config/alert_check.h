@@ -1,7 +1,7 @@
 /* What is wrong with `alerts:` that only this machine or the tables of rules
  * and detectors can tell. A node starts in spite of it. */
-#ifndef BCAI_NODE_NOTIFY_CHECK_H
-#define BCAI_NODE_NOTIFY_CHECK_H
+#ifndef BCAI_CONFIG_ALERT_CHECK_H
+#define BCAI_CONFIG_ALERT_CHECK_H
 
 #include "base/error.h"
 #include "config/alert_settings.h"
@@ -10,9 +10,9 @@
 
 /* ERR_CONFIG: this user cannot run the command, or `omit` has a name that is
  * no alert's. */
-enum err notify_check(const struct notify_settings *s,
-		      struct err_text *text) MUST_USE;
+enum err alert_check(const struct alert_settings *s,
+		     struct err_text *text) MUST_USE;
 /* In either case of letters. */
-bool notify_omits(const struct notify_settings *s, const char *name);
+bool alert_settings_omit(const struct alert_settings *s, const char *name);
 
 #endif

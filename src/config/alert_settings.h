@@ -1,11 +1,11 @@
 /* The keys below `alerts:` in the configuration (doc/guide/alerts.md). */
-#ifndef BCAI_NODE_NOTIFY_SETTINGS_H
-#define BCAI_NODE_NOTIFY_SETTINGS_H
+#ifndef BCAI_CONFIG_ALERT_SETTINGS_H
+#define BCAI_CONFIG_ALERT_SETTINGS_H
 
 #include <stdint.h>
 
 /* No text is NULL; an empty one names nobody. */
-struct notify_settings {
+struct alert_settings {
 	char *command;	      /* a program's absolute path */
 	char *webhook, *ping; /* secret */
 	char *severity;	      /* the least that is told */

@@ -49,7 +49,7 @@ struct config {
 	unsigned main_chain_count;
 	struct http_settings http;
 	struct metrics_settings metrics;
-	struct notify_settings alerts;
+	struct alert_settings alerts;
 };
 
 enum config_source {

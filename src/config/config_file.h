@@ -1,7 +1,7 @@
 /* config.yaml of a data directory, for the commands that write it. It may be a
  * link: the Debian package keeps the file in /etc. Reading is config.h. */
-#ifndef BCAI_NODE_CONFIG_FILE_H
-#define BCAI_NODE_CONFIG_FILE_H
+#ifndef BCAI_CONFIG_CONFIG_FILE_H
+#define BCAI_CONFIG_CONFIG_FILE_H
 
 #include "base/bytes.h"
 #include "base/files.h"

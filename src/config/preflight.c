@@ -83,5 +83,5 @@ enum err preflight_check(const struct config *config, struct err_text *text)
 		e = check_genesis(config->data_dir, text);
 	if (!e && config->passphrase_file[0])
 		e = check_passphrase(config, text);
-	return e ? e : notify_check(&config->alerts, text);
+	return e ? e : alert_check(&config->alerts, text);
 }

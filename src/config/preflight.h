@@ -1,7 +1,7 @@
 /* What would stop the daemon at its start, found without starting it: for
  * init, doctor and --check-config. Nothing is written and nobody is asked. */
-#ifndef BCAI_NODE_PREFLIGHT_H
-#define BCAI_NODE_PREFLIGHT_H
+#ifndef BCAI_CONFIG_PREFLIGHT_H
+#define BCAI_CONFIG_PREFLIGHT_H
 
 #include "config/config.h"
 #include "ledger/genesis.h"

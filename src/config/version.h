@@ -1,7 +1,7 @@
 /* The version of this program: release number, commit, and supported protocol
  * versions and data schemas. See doc/releases.md. */
-#ifndef BCAI_NODE_VERSION_H
-#define BCAI_NODE_VERSION_H
+#ifndef BCAI_CONFIG_VERSION_H
+#define BCAI_CONFIG_VERSION_H
 
 #include "base/build_info.h"
 

@@ -33,19 +33,19 @@ static void compare(void *context, struct bytes key, struct bytes value)
 	free(stored);
 }
 
-static enum err check_records(struct check *c, struct gather *g)
+static enum err check_records(struct check *c, struct ballot_root *g)
 {
 	const uint32_t number = g->next.number;
-	struct shelving x;
-	enum err e = shelf_each(c->store, g->next, gather_add, g);
+	struct ballot_indexer x;
+	enum err e = ballot_index_each(c->store, g->next, gather_add, g);
 
 	if (e || g->state != GATHER_WHOLE)
 		return err_set(c->text, e ? e : ERR_DATA_DAMAGED,
 			       "the ballots of proposal %u %s", number,
 			       e ? "cannot be read"
 				 : "are not those that were counted");
-	gather_shelve(g, &x);
-	while (!shelving_some(&x, compare, c))
+	ballot_root_put_index(g, &x);
+	while (!ballot_indexer_some(&x, compare, c))
 		continue;
 	if (c->error)
 		return err_set(c->text, c->error,
@@ -78,8 +78,8 @@ static enum err read_vote(struct closed_vote *out, struct store *s,
 static enum err check_vote(struct check *c, uint32_t number)
 {
 	struct closed_vote vote;
-	struct gather *g;
-	enum err e = shelf_has(c->store, number);
+	struct ballot_root *g;
+	enum err e = ballot_index_has(c->store, number);
 
 	if (e == ERR_NOT_FOUND) {
 		c->sum->lacking++;
@@ -91,9 +91,9 @@ static enum err check_vote(struct check *c, uint32_t number)
 		return err_set(c->text, e,
 			       "the closed vote on proposal %u cannot be read",
 			       number);
-	g = gather_new(number, &vote);
+	g = ballot_root_new(number, &vote);
 	e = check_records(c, g);
-	gather_free(&g);
+	ballot_root_free(&g);
 	return e;
 }
 

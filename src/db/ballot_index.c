@@ -63,8 +63,8 @@ static bool visit_carried(void *context, struct bytes key, struct bytes value)
 	return !w->damaged && visit_account(w, account, value);
 }
 
-enum err shelf_each(struct store *s, struct vote_place from, vote_visit *visit,
-		    void *context)
+enum err ballot_index_each(struct store *s, struct vote_place from,
+			   vote_visit *visit, void *context)
 {
 	struct walk w = {.at = from, .visit = visit, .context = context};
 	struct governance_key room;
@@ -72,8 +72,8 @@ enum err shelf_each(struct store *s, struct vote_place from, vote_visit *visit,
 	enum err e;
 
 	if (from.kind == RECORD_BALLOT) {
-		e = packed_each(s, from.number, from.account, visit_account,
-				&w);
+		e = ballot_pages_each(s, from.number, from.account,
+				      visit_account, &w);
 		if (e || w.ended)
 			return e;
 		w.at = (struct vote_place){from.number, RECORD_CARRIED, 0};
@@ -87,15 +87,15 @@ enum err shelf_each(struct store *s, struct vote_place from, vote_visit *visit,
 
 /* --- Reading the indexes --- */
 
-enum err shelf_has(struct store *s, uint32_t number)
+enum err ballot_index_has(struct store *s, uint32_t number)
 {
 	const struct store_key key = key_whole(number);
 
 	return blockstore_look(s, &key);
 }
 
-enum err shelf_voters(struct store *s, uint32_t *out, uint32_t number,
-		      uint32_t position, uint32_t count)
+enum err ballot_index_voters(struct store *s, uint32_t *out, uint32_t number,
+			     uint32_t position, uint32_t count)
 {
 	const uint32_t end = position + count;
 
@@ -146,7 +146,7 @@ static bool visit_voters(void *context, struct bytes key, struct bytes value)
 	return v->count < v->room;
 }
 
-enum err shelf_votes(struct store *s, struct ballot_search *votes)
+enum err ballot_index_votes(struct store *s, struct ballot_search *votes)
 {
 	const struct store_key key = key_numbered(
 		SHELF_VOTERS, votes->account / PAGE_ACCOUNTS, ~votes->most);
@@ -171,22 +171,24 @@ static uint32_t account_in_memory(const void *source, uint32_t number,
 	return governance_ballot_at(source, number, position)->account;
 }
 
-void shelving_init(struct shelving *x, const struct governance *g,
-		   uint32_t number)
+void ballot_indexer_init(struct ballot_indexer *x, const struct governance *g,
+			 uint32_t number)
 {
-	*x = (struct shelving){.number = number,
-			       .ballots = governance_ballot_count(g, number),
-			       .account_at = account_in_memory,
-			       .source = g};
+	*x = (struct ballot_indexer){.number = number,
+				     .ballots =
+					     governance_ballot_count(g, number),
+				     .account_at = account_in_memory,
+				     .source = g};
 }
 
-void shelving_fini(struct shelving *x)
+void ballot_indexer_fini(struct ballot_indexer *x)
 {
 	voters_fini(&x->voters);
 	memset(x, 0, sizeof(*x));
 }
 
-static void put_positions(struct shelving *x, shelf_put *put, void *context)
+static void put_positions(struct ballot_indexer *x, ballot_index_put *put,
+			  void *context)
 {
 	const struct store_key key = key_numbered(SHELF_POSITIONS, x->number,
 						  x->position / PAGE_POSITIONS);
@@ -207,7 +209,8 @@ static void put_positions(struct shelving *x, shelf_put *put, void *context)
 
 /* Pages on disk are smaller than those in memory: a search reads one for each
  * vote. */
-static void put_voters(struct shelving *x, shelf_put *put, void *context)
+static void put_voters(struct ballot_indexer *x, ballot_index_put *put,
+		       void *context)
 {
 	const uint32_t parts = VOTERS_PAGE_ACCOUNTS / PAGE_ACCOUNTS;
 	const uint64_t *word = x->voters.page[x->page];
@@ -231,7 +234,8 @@ static void put_voters(struct shelving *x, shelf_put *put, void *context)
 	x->page++;
 }
 
-bool shelving_some(struct shelving *x, shelf_put *put, void *context)
+bool ballot_indexer_some(struct ballot_indexer *x, ballot_index_put *put,
+			 void *context)
 {
 	struct store_key key;
 
@@ -246,6 +250,6 @@ bool shelving_some(struct shelving *x, shelf_put *put, void *context)
 	key = key_whole(x->number);
 	put(context, (struct bytes){key.data, key.size},
 	    (struct bytes){(const uint8_t *)"", 0});
-	shelving_fini(x);
+	ballot_indexer_fini(x);
 	return true;
 }

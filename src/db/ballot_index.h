@@ -8,15 +8,19 @@
  *
  * Without `l`, records of a closed vote are unchecked, and nobody is given
  *them. Every reader here fails as store_scan does. */
-#ifndef BCAI_NODE_BALLOTS_SHELF_H
-#define BCAI_NODE_BALLOTS_SHELF_H
+#ifndef BCAI_DB_BALLOT_INDEX_H
+#define BCAI_DB_BALLOT_INDEX_H
 
 #include "governance/records/records.h"
 #include "governance/voting/closed.h"
 #include "governance/voting/voters.h"
 #include "storage/store.h"
 
-enum shelf_key { SHELF_POSITIONS = 'i', SHELF_VOTERS = 'j', SHELF_WHOLE = 'l' };
+enum ballot_index_key {
+	SHELF_POSITIONS = 'i',
+	SHELF_VOTERS = 'j',
+	SHELF_WHOLE = 'l'
+};
 
 /* Names a record of a vote. Ballots come first, then what was carried. */
 struct vote_place {
@@ -35,17 +39,18 @@ typedef bool vote_visit(void *context, const struct vote_place *place,
 			struct bytes value);
 
 /* The vote's records from that place on, whole or not. */
-enum err shelf_each(struct store *s, struct vote_place from, vote_visit *visit,
-		    void *context) MUST_USE;
+enum err ballot_index_each(struct store *s, struct vote_place from,
+			   vote_visit *visit, void *context) MUST_USE;
 /* ERR_NOT_FOUND unless the vote is whole here. */
-enum err shelf_has(struct store *s, uint32_t number) MUST_USE;
+enum err ballot_index_has(struct store *s, uint32_t number) MUST_USE;
 /* As closed_voters and closed_votes of struct admin_backend. */
-enum err shelf_voters(struct store *s, uint32_t *out, uint32_t number,
-		      uint32_t position, uint32_t count) MUST_USE;
-enum err shelf_votes(struct store *s, struct ballot_search *votes) MUST_USE;
+enum err ballot_index_voters(struct store *s, uint32_t *out, uint32_t number,
+			     uint32_t position, uint32_t count) MUST_USE;
+enum err ballot_index_votes(struct store *s,
+			    struct ballot_search *votes) MUST_USE;
 
 /* The keys of one vote being made. Set the first four; the rest is zero. */
-struct shelving {
+struct ballot_indexer {
 	uint32_t number;
 	uint32_t ballots;
 	uint32_t (*account_at)(const void *source, uint32_t number,
@@ -57,17 +62,19 @@ struct shelving {
 	struct voters voters;
 };
 
-typedef void shelf_put(void *context, struct bytes key, struct bytes value);
+typedef void ballot_index_put(void *context, struct bytes key,
+			      struct bytes value);
 /* One whose context is a struct store_batch. */
-shelf_put shelf_put_batch;
+ballot_index_put shelf_put_batch;
 
 /* From a vote that the governance has closed and not released. */
 struct governance;
-void shelving_init(struct shelving *x, const struct governance *g,
-		   uint32_t number);
+void ballot_indexer_init(struct ballot_indexer *x, const struct governance *g,
+			 uint32_t number);
 /* A few keys; true behind the last one, and all zeros again. */
-bool shelving_some(struct shelving *x, shelf_put *put, void *context);
+bool ballot_indexer_some(struct ballot_indexer *x, ballot_index_put *put,
+			 void *context);
 /* Give up. */
-void shelving_fini(struct shelving *x);
+void ballot_indexer_fini(struct ballot_indexer *x);
 
 #endif

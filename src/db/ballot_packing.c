@@ -13,11 +13,11 @@
 #define PAGE_BYTES 3072u
 /* Deleted with each ballot of a closing vote, so in its slices. A vote has no
  * more runs than that for each, though all change as often as they may. */
-#define RUNS_A_BALLOT (LIMIT_BALLOT_CHANGES / PACKING_CROWD + 1u)
+#define RUNS_A_BALLOT (LIMIT_BALLOT_CHANGES / BALLOT_PACKING_MIN + 1u)
 
-struct packing {
+struct ballot_packing {
 	struct ledger *ledger;
-	struct run_counts counts;
+	struct ballot_run_counts counts;
 	struct store_batch *to; /* Borrowed for a block. */
 	bool makes_runs;
 
@@ -27,21 +27,21 @@ struct packing {
 	uint32_t ballots;   /* in the run */
 	uint32_t runs_left; /* of the closing vote, to be deleted */
 	struct writer w;
-	uint8_t room[RUN_BYTES + PACKED_ENTRY_BYTES_MAX];
+	uint8_t room[RUN_BYTES + BALLOT_PAGES_ENTRY_BYTES_MAX];
 };
 
-enum err packing_new(struct packing **out, struct ledger *ledger,
-		     struct store *s, struct err_text *text)
+enum err ballot_packing_new(struct ballot_packing **out, struct ledger *ledger,
+			    struct store *s, struct err_text *text)
 {
-	struct packing *p = mem_alloc(sizeof(*p));
+	struct ballot_packing *p = mem_alloc(sizeof(*p));
 
 	*out = p;
 	p->ledger = ledger;
 	writer_init(&p->w, p->room, sizeof(p->room));
-	return run_counts_read(&p->counts, s, text);
+	return ballot_run_counts_read(&p->counts, s, text);
 }
 
-void packing_free(struct packing **p)
+void ballot_packing_free(struct ballot_packing **p)
 {
 	if (*p)
 		free((*p)->counts.list);
@@ -55,14 +55,15 @@ static bool is_ballot(struct bytes key, uint32_t *number, uint32_t *account)
 	       key_numbered_read(key, number, account);
 }
 
-static void put_single(struct packing *p, struct bytes key, struct bytes record)
+static void put_single(struct ballot_packing *p, struct bytes key,
+		       struct bytes record)
 {
 	const struct store_key stored = key_state(key);
 
 	blockstore_put(p->to, &stored, record.data, record.size);
 }
 
-static void put_singles(struct packing *p)
+static void put_singles(struct ballot_packing *p)
 {
 	struct governance_key key;
 	struct bytes record;
@@ -70,13 +71,13 @@ static void put_singles(struct packing *p)
 	uint32_t account;
 
 	reader_init(&r, p->room, p->w.size);
-	while (packed_entry_read(&r, &account, &record)) {
+	while (ballot_pages_entry_read(&r, &account, &record)) {
 		governance_key_ballot(&key, p->number, account);
 		put_single(p, (struct bytes){key.data, key.size}, record);
 	}
 }
 
-static void put_filled(struct packing *p, enum packed_key letter,
+static void put_filled(struct ballot_packing *p, enum ballot_pages_key letter,
 		       uint32_t place)
 {
 	const struct store_key key = key_numbered(letter, p->number, place);
@@ -85,7 +86,7 @@ static void put_filled(struct packing *p, enum packed_key letter,
 	p->w.size = 0;
 }
 
-static void drop_runs(struct packing *p, uint32_t most)
+static void drop_runs(struct ballot_packing *p, uint32_t most)
 {
 	for (; most > 0 && p->runs_left > 0; most--) {
 		const struct store_key key =
@@ -95,14 +96,14 @@ static void drop_runs(struct packing *p, uint32_t most)
 	}
 }
 
-static void finish(struct packing *p)
+static void finish(struct ballot_packing *p)
 {
 	if (p->fills == FILLS_PAGE) {
-		put_filled(p, PACKED_PAGE, PACKED_END);
+		put_filled(p, PACKED_PAGE, BALLOT_PAGES_END);
 		drop_runs(p, UINT32_MAX);
-	} else if (p->ballots >= PACKING_CROWD) {
+	} else if (p->ballots >= BALLOT_PACKING_MIN) {
 		put_filled(p, PACKED_RUN,
-			   run_counts_add(&p->counts, p->number));
+			   ballot_run_counts_add(&p->counts, p->number));
 	} else {
 		put_singles(p);
 	}
@@ -113,10 +114,10 @@ static void finish(struct packing *p)
 
 static void on_put(void *context, struct bytes key, struct bytes record)
 {
-	struct packing *p = context;
+	struct ballot_packing *p = context;
 	uint32_t number, account;
 
-	if (!p->makes_runs || record.size > PACKED_RECORD_BYTES_MAX ||
+	if (!p->makes_runs || record.size > BALLOT_PAGES_RECORD_BYTES_MAX ||
 	    !is_ballot(key, &number, &account)) {
 		put_single(p, key, record);
 		return;
@@ -127,12 +128,12 @@ static void on_put(void *context, struct bytes key, struct bytes record)
 	p->fills = FILLS_RUN;
 	p->number = number;
 	p->ballots++;
-	packed_entry_write(&p->w, account, record);
+	ballot_pages_entry_write(&p->w, account, record);
 }
 
 static void on_remove(void *context, struct bytes key)
 {
-	const struct packing *p = context;
+	const struct ballot_packing *p = context;
 	const struct store_key stored = key_state(key);
 
 	store_batch_delete(p->to, stored.data, stored.size);
@@ -140,27 +141,28 @@ static void on_remove(void *context, struct bytes key)
 
 static void on_closed(void *context, struct bytes key, struct bytes value)
 {
-	struct packing *p = context;
+	struct ballot_packing *p = context;
 	uint32_t number, account;
 
 	if (!is_ballot(key, &number, &account))
 		return;
 	if (p->fills != FILLS_PAGE || p->number != number) {
 		finish(p);
-		p->runs_left = run_counts_take(&p->counts, number);
+		p->runs_left = ballot_run_counts_take(&p->counts, number);
 		if (p->runs_left == 0)
 			return;
 		p->fills = FILLS_PAGE;
 		p->number = number;
 	}
 	drop_runs(p, RUNS_A_BALLOT);
-	if (value.size <= PACKED_RECORD_BYTES_MAX)
-		packed_entry_write(&p->w, account, value);
+	if (value.size <= BALLOT_PAGES_RECORD_BYTES_MAX)
+		ballot_pages_entry_write(&p->w, account, value);
 	if (p->w.size >= PAGE_BYTES)
 		put_filled(p, PACKED_PAGE, account);
 }
 
-struct ledger_sink packing_begin(struct packing *p, struct store_batch *to)
+struct ledger_sink ballot_packing_begin(struct ballot_packing *p,
+					struct store_batch *to)
 {
 	const uint64_t height = ledger_last_block(p->ledger)->height + 1;
 
@@ -173,14 +175,15 @@ struct ledger_sink packing_begin(struct packing *p, struct store_batch *to)
 				    .closed = on_closed};
 }
 
-void packing_end(struct packing *p)
+void ballot_packing_end(struct ballot_packing *p)
 {
 	finish(p);
 	p->to = NULL;
 }
 
-enum err packing_get(const struct packing *p, struct store *s, uint8_t **record,
-		     size_t *size, struct bytes key, uint64_t written_height)
+enum err ballot_packing_get(const struct ballot_packing *p, struct store *s,
+			    uint8_t **record, size_t *size, struct bytes key,
+			    uint64_t written_height)
 {
 	const struct store_key stored = key_state(key);
 	struct statetree_value value;
@@ -189,10 +192,10 @@ enum err packing_get(const struct packing *p, struct store *s, uint8_t **record,
 
 	if (!is_ballot(key, &number, &account))
 		return blockstore_get(s, &stored, record, size);
-	if (!run_counts_has(&p->counts, number) ||
+	if (!ballot_run_counts_has(&p->counts, number) ||
 	    !statetree_get(ledger_tree(p->ledger), &value, key) ||
-	    value.size > PACKED_RECORD_BYTES_MAX)
-		return packed_get(s, record, size, number, account);
+	    value.size > BALLOT_PAGES_RECORD_BYTES_MAX)
+		return ballot_pages_get(s, record, size, number, account);
 	if (ballot_record_read(&ballot, (struct bytes){value.b, value.size}) ||
 	    ballot.height > written_height)
 		return ERR_NOT_FOUND;

@@ -13,14 +13,15 @@
 
 _Static_assert((LIMIT_ACCOUNTS - 1u) >> 24 == 0, "an account fits three bytes");
 
-void packed_entry_write(struct writer *w, uint32_t account, struct bytes record)
+void ballot_pages_entry_write(struct writer *w, uint32_t account,
+			      struct bytes record)
 {
 	write_u32(w, account << 8 | (uint32_t)record.size);
 	write_bytes(w, record.data, record.size);
 }
 
-bool packed_entry_read(struct reader *r, uint32_t *account,
-		       struct bytes *record)
+bool ballot_pages_entry_read(struct reader *r, uint32_t *account,
+			     struct bytes *record)
 {
 	uint32_t head;
 
@@ -30,7 +31,8 @@ bool packed_entry_read(struct reader *r, uint32_t *account,
 	*account = head >> 8;
 	record->size = head & 0xff;
 	record->data = read_lend(r, record->size);
-	r->bad |= record->size == 0 || record->size > PACKED_RECORD_BYTES_MAX;
+	r->bad |= record->size == 0 ||
+		  record->size > BALLOT_PAGES_RECORD_BYTES_MAX;
 	return !r->bad;
 }
 
@@ -79,7 +81,7 @@ static bool entries_add(void *context, struct bytes key, struct bytes value)
 	uint32_t number, account;
 
 	reader_init(&r, value.data, value.size);
-	while (packed_entry_read(&r, &account, &record))
+	while (ballot_pages_entry_read(&r, &account, &record))
 		x->count++;
 	x->damaged = r.bad || !key_numbered_read(key, &number, &x->last);
 	if (x->damaged || value.size == 0)
@@ -104,7 +106,7 @@ static void entries_rank(struct entries *x)
 		return;
 	x->ranks = mem_resize(NULL, 2 * sizeof(*x->ranks) * x->count);
 	reader_init(&r, x->data, x->size);
-	for (size_t at = 0; packed_entry_read(&r, &account, &record);
+	for (size_t at = 0; ballot_pages_entry_read(&r, &account, &record);
 	     at = r.offset)
 		x->ranks[count++] = (uint64_t)account << OFFSET_BITS | at;
 	radix_sort(x->ranks, x->ranks + count, count, OFFSET_BYTES);
@@ -129,7 +131,7 @@ static struct bytes entries_record(const struct entries *x, uint32_t index)
 	uint32_t account;
 
 	reader_init(&r, x->data + at, x->size - at);
-	packed_entry_read(&r, &account, &record);
+	ballot_pages_entry_read(&r, &account, &record);
 	return record;
 }
 
@@ -138,7 +140,7 @@ static struct bytes entries_record(const struct entries *x, uint32_t index)
 static enum err has_pages(struct store *s, uint32_t number)
 {
 	const struct store_key key =
-		key_numbered(PACKED_PAGE, number, PACKED_END);
+		key_numbered(PACKED_PAGE, number, BALLOT_PAGES_END);
 
 	return blockstore_look(s, &key);
 }
@@ -176,7 +178,7 @@ static struct bytes later_of(struct bytes single, struct bytes entry)
 struct merge {
 	struct entries entries;
 	uint32_t next; /* of those */
-	packed_visit *visit;
+	ballot_pages_visit *visit;
 	void *context;
 	bool is_of_runs, ended, damaged;
 };
@@ -234,12 +236,12 @@ static enum err merge(struct merge *m, struct store *s, uint32_t number,
 	e = scan_vote(s, key_single(number, from), 0, merge_single, m);
 	if (e || m->damaged)
 		return e ? e : ERR_DATA_DAMAGED;
-	give_below(m, PACKED_END);
+	give_below(m, BALLOT_PAGES_END);
 	return ERR_OK;
 }
 
-enum err packed_each_open(struct store *s, uint32_t number, packed_visit *visit,
-			  void *context)
+enum err ballot_pages_each_open(struct store *s, uint32_t number,
+				ballot_pages_visit *visit, void *context)
 {
 	struct merge m = {
 		.visit = visit, .context = context, .is_of_runs = true};
@@ -250,28 +252,28 @@ enum err packed_each_open(struct store *s, uint32_t number, packed_visit *visit,
 		e = ERR_DATA_DAMAGED;
 	if (!e) {
 		entries_rank(&m.entries);
-		m.entries.last = PACKED_END;
+		m.entries.last = BALLOT_PAGES_END;
 		e = merge(&m, s, number, 0);
 	}
 	entries_fini(&m.entries);
 	return e;
 }
 
-enum err packed_each(struct store *s, uint32_t number, uint32_t from,
-		     packed_visit *visit, void *context)
+enum err ballot_pages_each(struct store *s, uint32_t number, uint32_t from,
+			   ballot_pages_visit *visit, void *context)
 {
 	struct merge m = {.visit = visit, .context = context};
 	enum err e = has_pages(s, number);
 
 	if (e == ERR_NOT_FOUND) {
-		m.entries.last = PACKED_END;
+		m.entries.last = BALLOT_PAGES_END;
 		return merge(&m, s, number, from);
 	}
 	while (!e && !m.ended) {
 		e = read_page(&m.entries, s, number, from);
 		if (!e)
 			e = merge(&m, s, number, from);
-		m.ended |= m.entries.last == PACKED_END;
+		m.ended |= m.entries.last == BALLOT_PAGES_END;
 		from = m.entries.last + 1;
 		entries_fini(&m.entries);
 	}
@@ -280,7 +282,7 @@ enum err packed_each(struct store *s, uint32_t number, uint32_t from,
 
 struct finding {
 	uint32_t account;
-	uint8_t record[PACKED_RECORD_BYTES_MAX];
+	uint8_t record[BALLOT_PAGES_RECORD_BYTES_MAX];
 	size_t size; /* 0: not found */
 	bool damaged;
 };
@@ -294,7 +296,7 @@ static bool find_in_page(void *context, struct bytes key, struct bytes page)
 
 	(void)key;
 	reader_init(&r, page.data, page.size);
-	while (f->size == 0 && packed_entry_read(&r, &account, &record)) {
+	while (f->size == 0 && ballot_pages_entry_read(&r, &account, &record)) {
 		if (account != f->account)
 			continue;
 		memcpy(f->record, record.data, record.size);
@@ -304,8 +306,8 @@ static bool find_in_page(void *context, struct bytes key, struct bytes page)
 	return false;
 }
 
-enum err packed_get(struct store *s, uint8_t **record, size_t *size,
-		    uint32_t number, uint32_t account)
+enum err ballot_pages_get(struct store *s, uint8_t **record, size_t *size,
+			  uint32_t number, uint32_t account)
 {
 	const struct store_key key = key_single(number, account);
 	struct finding f = {.account = account};
@@ -332,8 +334,8 @@ static bool drop_record(void *to, struct bytes key, struct bytes value)
 	return true;
 }
 
-enum err packed_drop_pages(struct store *s, struct store_batch *to,
-			   uint32_t number)
+enum err ballot_pages_drop_pages(struct store *s, struct store_batch *to,
+				 uint32_t number)
 {
 	enum err e = has_pages(s, number);
 

@@ -5,9 +5,10 @@
 
 #include <stdlib.h>
 
-struct gather *gather_new(uint32_t number, const struct closed_vote *vote)
+struct ballot_root *ballot_root_new(uint32_t number,
+				    const struct closed_vote *vote)
 {
-	struct gather *g = mem_alloc(sizeof(*g));
+	struct ballot_root *g = mem_alloc(sizeof(*g));
 
 	g->next = vote_place_first(number);
 	g->vote = *vote;
@@ -15,7 +16,7 @@ struct gather *gather_new(uint32_t number, const struct closed_vote *vote)
 	return g;
 }
 
-void gather_free(struct gather **g)
+void ballot_root_free(struct ballot_root **g)
 {
 	if (*g)
 		free((*g)->accounts);
@@ -23,7 +24,7 @@ void gather_free(struct gather **g)
 	*g = NULL;
 }
 
-static bool take(struct gather *g, const struct vote_place *place,
+static bool take(struct ballot_root *g, const struct vote_place *place,
 		 struct bytes value)
 {
 	struct ballot_record ballot;
@@ -43,7 +44,7 @@ static bool take(struct gather *g, const struct vote_place *place,
 bool gather_add(void *context, const struct vote_place *place,
 		struct bytes value)
 {
-	struct gather *g = context;
+	struct ballot_root *g = context;
 	struct governance_key room;
 	struct hash root;
 
@@ -66,17 +67,18 @@ bool gather_add(void *context, const struct vote_place *place,
 static uint32_t account_at(const void *source, uint32_t number,
 			   uint32_t position)
 {
-	const struct gather *g = source;
+	const struct ballot_root *g = source;
 
 	(void)number;
 	return g->accounts[position];
 }
 
-void gather_shelve(const struct gather *g, struct shelving *out)
+void ballot_root_put_index(const struct ballot_root *g,
+			   struct ballot_indexer *out)
 {
 	assert(g->state == GATHER_WHOLE);
-	*out = (struct shelving){.number = g->next.number,
-				 .ballots = g->vote.ballots,
-				 .account_at = account_at,
-				 .source = g};
+	*out = (struct ballot_indexer){.number = g->next.number,
+				       .ballots = g->vote.ballots,
+				       .account_at = account_at,
+				       .source = g};
 }

@@ -6,7 +6,8 @@
 #include <string.h>
 
 /* Where the vote stands, or would; true when it does. */
-static bool find(const struct run_counts *c, uint32_t *at, uint32_t number)
+static bool find(const struct ballot_run_counts *c, uint32_t *at,
+		 uint32_t number)
 {
 	uint32_t high = c->count;
 
@@ -21,14 +22,14 @@ static bool find(const struct run_counts *c, uint32_t *at, uint32_t number)
 	return *at < c->count && c->list[*at].number == number;
 }
 
-bool run_counts_has(const struct run_counts *c, uint32_t number)
+bool ballot_run_counts_has(const struct ballot_run_counts *c, uint32_t number)
 {
 	uint32_t at;
 
 	return find(c, &at, number);
 }
 
-uint32_t run_counts_add(struct run_counts *c, uint32_t number)
+uint32_t ballot_run_counts_add(struct ballot_run_counts *c, uint32_t number)
 {
 	uint32_t at;
 
@@ -40,11 +41,11 @@ uint32_t run_counts_add(struct run_counts *c, uint32_t number)
 	}
 	memmove(c->list + at + 1, c->list + at,
 		(c->count++ - at) * sizeof(*c->list));
-	c->list[at] = (struct run_count){number, 1};
+	c->list[at] = (struct ballot_run_count){number, 1};
 	return 0;
 }
 
-uint32_t run_counts_take(struct run_counts *c, uint32_t number)
+uint32_t ballot_run_counts_take(struct ballot_run_counts *c, uint32_t number)
 {
 	uint32_t at, runs;
 
@@ -57,7 +58,7 @@ uint32_t run_counts_take(struct run_counts *c, uint32_t number)
 }
 
 struct counting {
-	struct run_counts *counts;
+	struct ballot_run_counts *counts;
 	bool damaged;
 };
 
@@ -69,18 +70,18 @@ static bool count_run(void *context, struct bytes key, struct bytes value)
 	(void)value;
 	c->damaged = !key_numbered_read(key, &number, &serial) || number == 0 ||
 		     number == UINT32_MAX ||
-		     run_counts_add(c->counts, number) != serial;
+		     ballot_run_counts_add(c->counts, number) != serial;
 	return !c->damaged;
 }
 
-enum err run_counts_read(struct run_counts *out, struct store *s,
-			 struct err_text *text)
+enum err ballot_run_counts_read(struct ballot_run_counts *out, struct store *s,
+				struct err_text *text)
 {
 	static const uint8_t PREFIX[] = {PACKED_RUN};
 	struct counting c = {.counts = out};
 	enum err e;
 
-	*out = (struct run_counts){0};
+	*out = (struct ballot_run_counts){0};
 	e = store_scan(s, (struct bytes){PREFIX, sizeof(PREFIX)},
 		       (struct bytes){NULL, 0}, 0, count_run, &c, text);
 	if (e || !c.damaged)

@@ -1,7 +1,7 @@
 /* Give the space of deleted records back, a slice of the keys at a time. It
  * takes long: for a chore, or for a command while the node is stopped. */
-#ifndef BCAI_NODE_KEEP_COMPACTION_H
-#define BCAI_NODE_KEEP_COMPACTION_H
+#ifndef BCAI_DB_COMPACTION_H
+#define BCAI_DB_COMPACTION_H
 
 #include "db/prune.h"
 

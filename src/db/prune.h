@@ -1,7 +1,7 @@
 /* One step of pruning, worked out from a store. Nothing is written here, and
  * nothing is known of a running node; for any thread. */
-#ifndef BCAI_NODE_KEEP_PRUNE_H
-#define BCAI_NODE_KEEP_PRUNE_H
+#ifndef BCAI_DB_PRUNE_H
+#define BCAI_DB_PRUNE_H
 
 #include "base/files.h"
 #include "db/blockstore.h"

@@ -1,8 +1,8 @@
 /* Snapshots as files: `snapshots/HEIGHT` in a data directory. Such a file is
  * whole from the moment that it has its name, and never changes. Nothing here
  * knows of a running node. SPEC snapshots 2. */
-#ifndef BCAI_NODE_SNAPSHOT_FILE_H
-#define BCAI_NODE_SNAPSHOT_FILE_H
+#ifndef BCAI_DB_SNAPSHOT_FILE_H
+#define BCAI_DB_SNAPSHOT_FILE_H
 
 #include "base/files.h"
 #include "ledger/snapshot.h"

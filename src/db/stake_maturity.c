@@ -78,7 +78,8 @@ static void prepend(struct matured_lots *lots, const struct stake_lot *lot)
 /* --- Ahead of the store --- */
 
 /* The link to the account's note, or the empty one that ends its bucket. */
-static struct matured_note **link_of(const struct matured *m, uint32_t account)
+static struct matured_note **link_of(const struct stake_maturity *m,
+				     uint32_t account)
 {
 	struct matured_note **link =
 		&m->buckets[table_hash_u32(account) % BUCKETS];
@@ -102,8 +103,9 @@ static struct matured_note *note_new(struct store *s, uint32_t account)
 	return note;
 }
 
-void matured_add(struct matured *m, struct store_batch *to, struct store *s,
-		 uint64_t height, const struct matured_lot *lot)
+void stake_maturity_add(struct stake_maturity *m, struct store_batch *to,
+			struct store *s, uint64_t height,
+			const struct matured_lot *lot)
 {
 	struct matured_note **link, *note;
 
@@ -121,8 +123,9 @@ void matured_add(struct matured *m, struct store_batch *to, struct store *s,
 	put(to, note);
 }
 
-enum err matured_get(const struct matured *m, struct matured_lots *out,
-		     struct store *s, uint32_t account)
+enum err stake_maturity_get(const struct stake_maturity *m,
+			    struct matured_lots *out, struct store *s,
+			    uint32_t account)
 {
 	const struct matured_note *note =
 		m->buckets ? *link_of(m, account) : NULL;
@@ -133,7 +136,8 @@ enum err matured_get(const struct matured *m, struct matured_lots *out,
 	return ERR_OK;
 }
 
-bool matured_release_one(struct matured *m, uint64_t durable_height)
+bool stake_maturity_release_one(struct stake_maturity *m,
+				uint64_t durable_height)
 {
 	struct matured_note *note = m->notes;
 
@@ -145,7 +149,7 @@ bool matured_release_one(struct matured *m, uint64_t durable_height)
 	return true;
 }
 
-void matured_fini(struct matured *m)
+void stake_maturity_fini(struct stake_maturity *m)
 {
 	struct matured_note *note, *next;
 

@@ -73,7 +73,7 @@ struct walk {
 	void *context;
 	struct vote_numbers closed;
 	struct store_key next; /* where to scan from; size 0: nowhere */
-	struct run_counts runs;
+	struct ballot_run_counts runs;
 	uint32_t merged;       /* of those votes */
 	struct store_key stop; /* where the next of them stands; size 0: none */
 	bool is_at_stop;
@@ -147,7 +147,7 @@ static enum err visit_runs(struct walk *w, struct store *s,
 
 	w->next = key_of_vote(RECORD_BALLOT, number + 1);
 	if (!vote_numbers_has(&w->closed, number))
-		e = packed_each_open(s, number, visit_ballot, w);
+		e = ballot_pages_each_open(s, number, visit_ballot, w);
 	if (e)
 		return err_set(text, e,
 			       "the ballots of proposal %u cannot be read",
@@ -164,7 +164,7 @@ enum err stored_state_each(struct store *s, store_visit visit, void *context,
 	enum err e = stored_state_closed(s, &w.closed, text);
 
 	if (!e)
-		e = run_counts_read(&w.runs, s, text);
+		e = ballot_run_counts_read(&w.runs, s, text);
 	set_stop(&w);
 	while (!e && w.next.size > 0) {
 		const struct store_key from = w.next;

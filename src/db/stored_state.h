@@ -1,6 +1,6 @@
 /* The records of the state as a store holds them. For any thread. */
-#ifndef BCAI_NODE_STORED_STATE_H
-#define BCAI_NODE_STORED_STATE_H
+#ifndef BCAI_DB_STORED_STATE_H
+#define BCAI_DB_STORED_STATE_H
 
 #include "ledger/ledger.h"
 #include "storage/store.h"
@@ -11,7 +11,7 @@
 /* All of them, ascending, by their keys in the state. The records of closed
  * votes are stored among them but are no part of the state, and are skipped
  * unread. That takes several scans: `s` is a view, or nobody writes to it.
- * Errors of store_scan and of packed_each_open. */
+ * Errors of store_scan and of ballot_pages_each_open. */
 enum err stored_state_each(struct store *s, store_visit visit, void *context,
 			   struct err_text *text) MUST_USE;
 /* Into a ledger fresh from ledger_open, with stored_state_verify and

@@ -80,7 +80,7 @@ static uint32_t apply_checked(struct governance *g,
 		apply_cancel(g, ctx, &payload->cancel);
 		return payload->cancel.proposal;
 	case PAYLOAD_VOTE:
-		paper_remember(&g->last_paper, &payload->vote);
+		ids_hash_cache_remember(&g->last_paper, &payload->vote);
 		for (uint32_t i = 0; i < payload->vote.count; i++)
 			cast_ballot(g, ctx, &payload->vote.ballots[i]);
 		break;

@@ -385,7 +385,7 @@ static enum err check_vote(const struct governance *g,
 		return err;
 	fetch_standing(g, ctx->account, v);
 	if (v->has_ids_hash)
-		err = paper_check_ids(g, v, text);
+		err = ids_hash_check(g, v, text);
 	for (uint32_t i = 0; err == ERR_OK && i < v->count; i++)
 		err = check_ballot(g, ctx, &v->ballots[i], text);
 	return err;

@@ -61,7 +61,7 @@ void governance_free(struct governance **g)
 	deadlines_fini(&old->deadlines);
 	acts_fini(&old->acts);
 	register_fini(&old->roll);
-	delegates_fini(&old->delegates);
+	delegate_ranking_fini(&old->delegates);
 	chains_fini(&old->chains);
 	validators_fini(&old->validators);
 	candidates_fini(&old->candidates);

@@ -4,24 +4,24 @@
 
 #include "base/assert.h"
 #include "governance/accounts/accounts.h"
-#include "governance/voting/ballots.h"
-#include "governance/validators/candidates.h"
 #include "governance/bridge/chains.h"
-#include "governance/voting/closing.h"
-#include "governance/proposals/contents.h"
-#include "governance/proposals/council.h"
 #include "governance/delegation/carry.h"
-#include "governance/proposals/deadlines.h"
-#include "governance/delegation/ranking.h"
 #include "governance/delegation/edges.h"
+#include "governance/delegation/ranking.h"
+#include "governance/detectors/watch.h"
 #include "governance/governance.h"
 #include "governance/members/register.h"
-#include "governance/validators/offences.h"
-#include "governance/voting/ids_hash.h"
+#include "governance/proposals/contents.h"
+#include "governance/proposals/council.h"
+#include "governance/proposals/deadlines.h"
 #include "governance/prose.h"
 #include "governance/settings.h"
+#include "governance/validators/candidates.h"
+#include "governance/validators/offences.h"
 #include "governance/validators/validators.h"
-#include "governance/detectors/watch.h"
+#include "governance/voting/ballots.h"
+#include "governance/voting/closing.h"
+#include "governance/voting/ids_hash.h"
 
 struct entry {
 	struct proposal p;
@@ -246,7 +246,7 @@ struct governance {
 
 	struct edges edges;
 	struct casting casting;
-	struct paper last_paper;
+	struct ids_hash_cache last_paper;
 	struct closing closing;
 
 	struct entry *entries; /* Owned; number n stands at [n - 1]. */
@@ -272,7 +272,7 @@ struct governance {
 	} advance;
 
 	/* For readers alone. */
-	struct delegates delegates;
+	struct delegate_ranking delegates;
 	struct proposal_index *index; /* Owned. */
 	uint64_t ballots;
 

@@ -108,8 +108,9 @@ enum err filter_parse(struct filter *out, const json_t *params,
 		const uint32_t type = type_of(name);
 
 		if (type > EVENT_TALLY)
-			return names_unknown(text, ERR_RPC_PARAMS,
-					     "type of event", name, type_name);
+			return unknown_name_error(text, ERR_RPC_PARAMS,
+						  "type of event", name,
+						  type_name);
 		if (type == ADMIN_EVENT_PEER)
 			return err_set(text, ERR_RPC_PARAMS,
 				       "events about peers are not public");

@@ -95,7 +95,7 @@ static void add_method(json_t *paths, enum rpc_method_id id)
 {
 	const struct rpc_method *m = rpc_method(id);
 	json_t *op = operation(m->name, m->doc, TYPE_JSON,
-			       schema_of_fields(rpc_answer_fields(id)));
+			       schema_of_fields(rpc_result_fields(id)));
 	char path[64];
 
 	add_errors(op, m->errors);

@@ -15,15 +15,15 @@
 /* A tenth of another thread's share: under full load it still ends. */
 #define NICER 10
 
-struct chore {
-	struct chore **slot;
+struct background_job {
+	struct background_job **slot;
 	struct ev_loop *loop;
 	struct ev_async over;
 	pthread_t thread;
 	bool has_thread;
 	atomic_bool stop;
-	chore_work *work;
-	chore_done *done;
+	background_job_work *work;
+	background_job_done *done;
 	void *context;
 	enum err result;
 	struct err_text text;
@@ -31,7 +31,7 @@ struct chore {
 
 static void *run(void *argument)
 {
-	struct chore *c = argument;
+	struct background_job *c = argument;
 	id_t self = (id_t)gettid();
 
 	(void)setpriority(PRIO_PROCESS, self,
@@ -41,7 +41,7 @@ static void *run(void *argument)
 	return NULL;
 }
 
-static void await(struct chore *c)
+static void await(struct background_job *c)
 {
 	if (c->has_thread)
 		pthread_join(c->thread, NULL);
@@ -51,7 +51,7 @@ static void await(struct chore *c)
 
 static void on_over(struct ev_loop *loop, ev_async *w, int events)
 {
-	struct chore *c = w->data;
+	struct background_job *c = w->data;
 
 	(void)loop;
 	(void)events;
@@ -60,10 +60,11 @@ static void on_over(struct ev_loop *loop, ev_async *w, int events)
 	free(c);
 }
 
-void chore_start(struct chore **slot, struct ev_loop *loop, chore_work *work,
-		 chore_done *done, void *context)
+void background_job_start(struct background_job **slot, struct ev_loop *loop,
+			  background_job_work *work, background_job_done *done,
+			  void *context)
 {
-	struct chore *c = mem_alloc(sizeof(*c));
+	struct background_job *c = mem_alloc(sizeof(*c));
 	sigset_t all, before;
 	int failed;
 
@@ -90,9 +91,9 @@ void chore_start(struct chore **slot, struct ev_loop *loop, chore_work *work,
 	}
 }
 
-void chore_cancel(struct chore **slot)
+void background_job_cancel(struct background_job **slot)
 {
-	struct chore *c = *slot;
+	struct background_job *c = *slot;
 
 	if (!c)
 		return;

@@ -191,8 +191,8 @@ static void on_prepare(struct ev_loop *loop, ev_prepare *w, int events)
 
 	(void)loop;
 	(void)events;
-	turn_if_due(n);
-	surplus_look(n);
+	transition_if_due(n);
+	late_votes_look(n);
 	txpool_flush(n->txpool);
 	workers_run_short(n->workers);
 	seal_consider(n);
@@ -226,7 +226,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	forward_stale(n);
 	checkpoints_on_second(n);
 	snapshots_on_second(n);
-	keep_on_second(n);
+	pruning_on_second(n);
 	drive_compact(n);
 	clocks_on_second(n);
 	monitor_on_second(n);
@@ -234,8 +234,8 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	notify_on_second(n);
 	evidence_judge(n);
 	candidate_look(n);
-	accuse_look(n);
-	join_on_second(n);
+	evidence_submit_tick(n);
+	state_sync_on_second(n);
 }
 
 static void on_stop_soon(struct ev_loop *loop, ev_timer *w, int events)

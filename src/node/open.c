@@ -2,6 +2,7 @@
  * half open. */
 #include "node/state.h"
 
+#include "node/open.h"
 #include "admin/json/genesis_json.h"
 #include "backup/unpack.h"
 #include "base/arena.h"
@@ -35,7 +36,6 @@
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
-#include "node/open.h"
 #include "node/pruning/pruning.h"
 #include "node/sync/closed_ballots.h"
 #include "node/sync/serve.h"
@@ -300,7 +300,7 @@ static enum err open_state(struct node *n, struct err_text *text)
 	if (e == ERR_OK)
 		e = check_last_block(n, text);
 	if (e == ERR_OK)
-		e = packing_new(&n->packing, n->ledger, n->store, text);
+		e = ballot_packing_new(&n->packing, n->ledger, n->store, text);
 	if (e == ERR_OK)
 		e = closed_ballots_open(n, text);
 	return advise(e, text, NODE_RENEW_STORE);
@@ -668,7 +668,7 @@ static enum err open_all(struct node *n, struct err_text *text)
 	if (e == ERR_OK)
 		e = open_signlog(n, text);
 	if (e == ERR_OK)
-		e = join_at_start(n, text);
+		e = state_sync_at_start(n, text);
 	if (e == ERR_OK)
 		e = open_state(n, text);
 	if (e == ERR_OK)
@@ -683,7 +683,7 @@ static enum err open_all(struct node *n, struct err_text *text)
 	drive_init(n);
 	commit_init(n);
 	checkpoints_init(n);
-	certified_open(n);
+	certified_state_open(n);
 	snapshots_open(n);
 	backend_init(n);
 	archive_open(n);
@@ -701,7 +701,7 @@ static enum err open_all(struct node *n, struct err_text *text)
 	if (e == ERR_OK)
 		e = open_consensus(n, text);
 	if (e == ERR_OK)
-		e = keep_open(n, text);
+		e = pruning_open(n, text);
 	if (e == ERR_OK)
 		e = restore_pools(n, text);
 	if (e == ERR_OK)
@@ -733,7 +733,7 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 	last_word_forget(config->data_dir);
 	sync_init(n);
 	serve_init(n);
-	recall_init(n);
+	sign_recovery_init(n);
 	net_set_first(n->net, commit_base(n) + 1);
 	net_set_height(n->net, ledger_last_block(n->ledger)->height);
 	log_info(NODE, "%s of %s at height %llu, listening on %s",
@@ -782,10 +782,10 @@ void node_free(struct node **pn)
 		drive_fini(n);
 		commit_fini(n);
 		checkpoints_fini(n);
-		certified_close(n);
+		certified_state_close(n);
 		backend_fini(n);
 	}
-	keep_close(n);
+	pruning_close(n);
 	backup_close(n);
 	alerts_close(n);
 	monitor_close(n);
@@ -793,11 +793,11 @@ void node_free(struct node **pn)
 	vouching_close(n);
 	batchpool_free(&n->batches);
 	blockpool_free(&n->blocks);
-	surplus_clear(&n->surplus);
+	late_votes_clear(&n->late_votes);
 	consensus_free(&n->consensus);
 	node_forget_records(n);
 	closed_ballots_free(n);
-	packing_free(&n->packing);
+	ballot_packing_free(&n->packing);
 	ledger_free(&n->ledger);
 	signlog_close(&n->signlog);
 	store_close(&n->store);
@@ -805,7 +805,7 @@ void node_free(struct node **pn)
 	local_anchors_close(n);
 	evidence_fini(n);
 	epoch_close(n);
-	turn_fini(n);
+	transition_fini(n);
 	secret_key_free(&n->key);
 	if (n->genesis)
 		genesis_fini(n->genesis);

@@ -10,38 +10,38 @@
 #include "base/files.h"
 #include "base/lasting.h"
 #include "consensus/consensus.h"
+#include "db/blockstore.h"
+#include "db/stake_maturity.h"
 #include "ledger/ledger.h"
 #include "net/net.h"
 #include "node/api/events.h"
+#include "node/commit/checkpoints.h"
 #include "node/commit/commit.h"
 #include "node/commit/local_anchors.h"
+#include "node/commit/pending_reads.h"
+#include "node/driver/blockpool.h"
 #include "node/driver/clocks.h"
 #include "node/driver/drive.h"
 #include "node/driver/evidence.h"
+#include "node/driver/late_votes.h"
+#include "node/driver/pacing.h"
 #include "node/driver/payload.h"
 #include "node/driver/sign_recovery.h"
+#include "node/driver/writeahead.h"
+#include "node/epoch/epoch.h"
 #include "node/epoch/transition.h"
+#include "node/epoch/urgency.h"
 #include "node/mempool/batchpool.h"
-#include "node/driver/blockpool.h"
-#include "db/blockstore.h"
-#include "node/commit/checkpoints.h"
 #include "node/mempool/forward.h"
+#include "node/mempool/own_txs.h"
 #include "node/mempool/seal.h"
+#include "node/mempool/txpool.h"
+#include "node/node.h"
 #include "node/open.h"
 #include "node/sync/claims.h"
-#include "node/epoch/epoch.h"
-#include "db/stake_maturity.h"
-#include "node/node.h"
-#include "node/mempool/own_txs.h"
-#include "node/driver/pacing.h"
-#include "node/commit/pending_reads.h"
-#include "node/driver/late_votes.h"
-#include "node/mempool/txpool.h"
-#include "node/epoch/urgency.h"
 #include "node/sync/serve.h"
 #include "node/sync/sync.h"
 #include "node/workers.h"
-#include "node/driver/writeahead.h"
 #include "storage/auditlog.h"
 #include "storage/datadir.h"
 #include "storage/lastword.h"
@@ -75,7 +75,7 @@ struct node {
 	struct auditlog *audit;
 	struct ledger *ledger;
 	struct closed_ballots *closed_ballots;
-	struct packing *packing;
+	struct ballot_packing *packing;
 	struct workers *workers;
 	struct txpool *txpool;
 	struct batchpool *batches;
@@ -86,26 +86,26 @@ struct node {
 	struct admin_server *admin;
 
 	struct drive_state drive;
-	struct cadence pacing;
+	struct pacing pacing;
 	struct payload_state payload;
 	struct writeahead ahead;
 	struct commit_state commit;
-	struct matured maturity;
-	struct readers pending_reads;
+	struct stake_maturity maturity;
+	struct pending_reads pending_reads;
 	struct events_state events;
 	struct seal_state seal;
-	struct surplus surplus;
+	struct late_votes late_votes;
 	struct urgency_told upgrade;
 	struct sync_state sync;
 	struct serve_state serve;
 	struct forward_state forward;
-	struct recall_state recall;
+	struct sign_recovery_state recall;
 	struct evidence_state evidence;
 	struct anchors_state anchors;
 	struct clocks_state clocks;
 	struct checkpoints_state *checkpoints;
-	struct certified *certified;
-	struct keep *keep;
+	struct certified_state *certified;
+	struct pruning *keep;
 	struct notify *notify; /* NULL: `alerts:` names nobody */
 	struct snapshots *snapshots;
 	struct backend_state *backend;

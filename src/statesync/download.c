@@ -17,8 +17,8 @@
 #define HERE	    UINT64_MAX
 
 struct download {
-	struct sources *sources;
-	const struct source *by;
+	struct join_peers *sources;
+	const struct join_source *by;
 	struct snapshot_file *file; /* NULL: no head yet */
 	uint64_t *asked_ms;	    /* by chunk; 0: never; or HERE */
 	uint32_t fresh;		    /* all below it were asked for */
@@ -35,7 +35,7 @@ static bool is_chosen(const struct download *d, const struct snapshot_head *h)
 			  &d->by->offer.state_root) &&
 	       hash_equal(&h->certificate.checkpoint.block,
 			  &d->by->offer.block) &&
-	       lineage_certifies(&d->by->lineage, &h->certificate);
+	       epoch_chain_certifies(&d->by->lineage, &h->certificate);
 }
 
 static void note_here(struct download *d, uint32_t chunk)
@@ -71,12 +71,14 @@ static void take_stock(struct download *d)
 
 /* ---- Heads ---- */
 
-static bool has_cut(const struct source *p, const struct snapshot_head *head)
+static bool has_cut(const struct join_source *p,
+		    const struct snapshot_head *head)
 {
 	return p->has_head && hash_equal(&p->cut, &head->cut);
 }
 
-static size_t support(const struct sources *s, const struct snapshot_head *head)
+static size_t support(const struct join_peers *s,
+		      const struct snapshot_head *head)
 {
 	size_t count = 0;
 
@@ -85,7 +87,7 @@ static size_t support(const struct sources *s, const struct snapshot_head *head)
 	return count;
 }
 
-static bool serves(const struct download *d, const struct source *p)
+static bool serves(const struct download *d, const struct join_source *p)
 {
 	return d->file && has_cut(p, d->file->head);
 }
@@ -98,9 +100,9 @@ static enum err begin_file(struct download *d, const struct snapshot_head *head)
 
 	/* Answers under way are of another list of chunks. */
 	for (size_t i = 0; i < d->sources->count; i++) {
-		struct source *p = &d->sources->list[i];
+		struct join_source *p = &d->sources->list[i];
 
-		for (size_t k = 0; serves(d, p) && k < SOURCE_ASKS; k++)
+		for (size_t k = 0; serves(d, p) && k < JOIN_SOURCE_ASKS; k++)
 			ask_clear(&p->asks[k]);
 	}
 	snapshot_file_close(&d->file);
@@ -122,7 +124,7 @@ static bool is_stalled(const struct download *d, uint64_t times)
  * long as nothing is lost by that; later on whoever does not deliver loses. */
 static bool takes_over(struct download *d, const struct snapshot_head *head)
 {
-	struct sources *s = d->sources;
+	struct join_peers *s = d->sources;
 
 	if (!d->file || hash_equal(&head->cut, &d->file->head->cut))
 		return !d->file;
@@ -131,26 +133,27 @@ static bool takes_over(struct download *d, const struct snapshot_head *head)
 		       support(s, head) > support(s, d->file->head);
 	for (size_t i = 0; i < s->count; i++) {
 		if (serves(d, &s->list[i]))
-			source_drop(s, &s->list[i],
-				    "lists other chunks than other peers, and "
-				    "does not give them");
+			join_source_drop(
+				s, &s->list[i],
+				"lists other chunks than other peers, and "
+				"does not give them");
 	}
 	return true;
 }
 
-static enum err take_head(struct download *d, struct source *p,
+static enum err take_head(struct download *d, struct join_source *p,
 			  struct bytes raw)
 {
-	struct sources *s = d->sources;
+	struct join_peers *s = d->sources;
 	struct err_text why = {"it is not the certified one"};
 	struct snapshot_head *head;
 	enum err e = ERR_OK;
 
 	if (snapshot_head_read(&head, &s->order->genesis_hash, raw, &why) ||
 	    !is_chosen(d, head)) {
-		source_drop(s, p, "sent a false snapshot: %s", why.text);
+		join_source_drop(s, p, "sent a false snapshot: %s", why.text);
 	} else if (p->has_head && !has_cut(p, head)) {
-		source_drop(s, p, "sent two lists of chunks");
+		join_source_drop(s, p, "sent two lists of chunks");
 	} else {
 		p->has_head = true;
 		p->cut = head->cut;
@@ -161,7 +164,7 @@ static enum err take_head(struct download *d, struct source *p,
 	return e;
 }
 
-static enum err ask_head(struct download *d, struct source *p)
+static enum err ask_head(struct download *d, struct join_source *p)
 {
 	struct ask *ask = &p->asks[0];
 	enum err e = ERR_OK;
@@ -171,18 +174,18 @@ static enum err ask_head(struct download *d, struct source *p)
 		e = take_head(d, p, ask->answer);
 	} else if (!ask_is_open(ask) &&
 		   clock_mono_ms() > ask->sent_ms + HEAD_AGAIN_MS) {
-		source_ask(d->sources, p, ask,
-			   (struct snapshot_question){SNAPSHOT_HEAD,
-						      d->by->offer.height, 0});
+		join_source_ask(d->sources, p, ask,
+				(struct snapshot_question){
+					SNAPSHOT_HEAD, d->by->offer.height, 0});
 	}
 	return e;
 }
 
 /* ---- Chunks ---- */
 
-static bool is_asked_of(const struct source *p, uint32_t chunk)
+static bool is_asked_of(const struct join_source *p, uint32_t chunk)
 {
-	for (size_t i = 0; i < SOURCE_ASKS; i++) {
+	for (size_t i = 0; i < JOIN_SOURCE_ASKS; i++) {
 		if (p->asks[i].state != ASK_FREE &&
 		    p->asks[i].question.index == chunk)
 			return true;
@@ -193,7 +196,7 @@ static bool is_asked_of(const struct source *p, uint32_t chunk)
 static bool is_with_anybody(const struct download *d, uint32_t chunk)
 {
 	for (size_t i = 0; i < d->sources->count; i++) {
-		const struct source *p = &d->sources->list[i];
+		const struct join_source *p = &d->sources->list[i];
 
 		if (serves(d, p) && is_asked_of(p, chunk))
 			return true;
@@ -202,7 +205,8 @@ static bool is_with_anybody(const struct download *d, uint32_t chunk)
 }
 
 /* One that nobody was asked for, else one that does not come. */
-static bool pick(struct download *d, const struct source *p, uint32_t *chunk)
+static bool pick(struct download *d, const struct join_source *p,
+		 uint32_t *chunk)
 {
 	const uint32_t count = d->file->head->count;
 	const uint64_t now = clock_mono_ms();
@@ -222,7 +226,7 @@ static bool pick(struct download *d, const struct source *p, uint32_t *chunk)
 }
 
 /* On a slow link one at a time, or each would be overdue. */
-static void note_pace(struct download *d, struct source *p,
+static void note_pace(struct download *d, struct join_source *p,
 		      const struct ask *ask)
 {
 	const uint64_t now = clock_mono_ms();
@@ -230,7 +234,7 @@ static void note_pace(struct download *d, struct source *p,
 	d->sources->chunk_ms = now;
 	if (now > ask->sent_ms + OVERDUE_MS)
 		p->window = 0;
-	else if (p->window + 1 < SOURCE_ASKS)
+	else if (p->window + 1 < JOIN_SOURCE_ASKS)
 		p->window++;
 	if (d->have >= d->moved_to + SNAPSHOT_CHUNK_BYTES_MAX) {
 		d->moved_to = d->have;
@@ -238,7 +242,7 @@ static void note_pace(struct download *d, struct source *p,
 	}
 }
 
-static enum err take_chunk(struct download *d, struct source *p,
+static enum err take_chunk(struct download *d, struct join_source *p,
 			   const struct ask *ask)
 {
 	const struct join_teller *teller = &d->sources->order->teller;
@@ -247,15 +251,17 @@ static enum err take_chunk(struct download *d, struct source *p,
 	enum err e;
 
 	if (ask->state == ASK_NONE) {
-		source_name(d->sources, p, "stopped serving in the middle");
-		source_forget(p);
+		join_source_name(d->sources, p,
+				 "stopped serving in the middle");
+		join_source_forget(p);
 		if (++p->broken_offers >= BROKEN_OFFERS_MAX)
-			source_drop(d->sources, p, "stopped serving again");
+			join_source_drop(d->sources, p,
+					 "stopped serving again");
 		return ERR_OK;
 	}
 	if (!snapshot_chunk_holds(&head->chunks[chunk], ask->answer)) {
-		source_drop(d->sources, p, "sent a false chunk (number %u)",
-			    chunk);
+		join_source_drop(d->sources, p,
+				 "sent a false chunk (number %u)", chunk);
 		return ERR_OK;
 	}
 	note_pace(d, p, ask);
@@ -268,12 +274,12 @@ static enum err take_chunk(struct download *d, struct source *p,
 	return e;
 }
 
-static enum err ask_chunks(struct download *d, struct source *p)
+static enum err ask_chunks(struct download *d, struct join_source *p)
 {
 	struct snapshot_question q = {SNAPSHOT_CHUNK, d->by->offer.height, 0};
 	enum err e = ERR_OK;
 
-	for (size_t i = 0; !e && i < SOURCE_ASKS; i++) {
+	for (size_t i = 0; !e && i < JOIN_SOURCE_ASKS; i++) {
 		struct ask *ask = &p->asks[i];
 
 		if (ask_is_open(ask))
@@ -282,7 +288,7 @@ static enum err ask_chunks(struct download *d, struct source *p)
 			e = take_chunk(d, p, ask);
 		ask_clear(ask);
 		if (i <= p->window && serves(d, p) && pick(d, p, &q.index))
-			source_ask(d->sources, p, ask, q);
+			join_source_ask(d->sources, p, ask, q);
 	}
 	return e;
 }
@@ -290,23 +296,24 @@ static enum err ask_chunks(struct download *d, struct source *p)
 /* ---- All of it ---- */
 
 /* Who has not helped, and has not been named for it yet. */
-static void name_idle(const struct download *d, struct source *p)
+static void name_idle(const struct download *d, struct join_source *p)
 {
 	if (p->offer.height > 0 && p->offer.height < d->by->offer.height &&
 	    !p->has_head)
-		source_name(d->sources, p,
-			    "offered an older snapshot, of height %" PRIu64,
-			    p->offer.height);
-	for (size_t i = 0; i < SOURCE_ASKS; i++) {
+		join_source_name(
+			d->sources, p,
+			"offered an older snapshot, of height %" PRIu64,
+			p->offer.height);
+	for (size_t i = 0; i < JOIN_SOURCE_ASKS; i++) {
 		if (p->asks[i].state == ASK_SENT &&
 		    clock_mono_ms() >= p->asks[i].began_ms + OVERDUE_MS &&
 		    clock_mono_ms() >= p->heard_ms + OVERDUE_MS / 2)
-			source_name(d->sources, p, "stopped answering");
+			join_source_name(d->sources, p, "stopped answering");
 	}
 }
 
 /* "None" comes within a trip; who says so again and again gives no hope. */
-static bool gives_hope(const struct source *p)
+static bool gives_hope(const struct join_source *p)
 {
 	const struct ask *ask = &p->asks[0];
 
@@ -317,22 +324,22 @@ static bool gives_hope(const struct source *p)
 
 static enum err fetch(struct download *d)
 {
-	struct sources *s = d->sources;
+	struct join_peers *s = d->sources;
 	uint64_t hoped_ms = clock_mono_ms();
 	enum err e = ERR_OK;
 
 	while (!e && (!d->file || d->missing > 0)) {
-		sources_turn(s);
+		join_peers_turn(s);
 		for (size_t i = 0; !e && i < s->count; i++) {
-			struct source *p = &s->list[i];
+			struct join_source *p = &s->list[i];
 
-			if (!source_is_usable(s, p))
+			if (!join_source_is_usable(s, p))
 				continue;
 			p->lacked_head |= p->asks[0].state == ASK_NONE;
 			e = serves(d, p) ? ask_chunks(d, p) : ask_head(d, p);
 			if (gives_hope(p) && is_stalled(d, MAKING_PATIENCE))
-				source_drop(s, p,
-					    "does not give what it offers");
+				join_source_drop(
+					s, p, "does not give what it offers");
 			if (gives_hope(p))
 				hoped_ms = clock_mono_ms();
 		}
@@ -342,8 +349,8 @@ static enum err fetch(struct download *d)
 	return e;
 }
 
-enum err download(struct sources *s, struct snapshot_file **file,
-		  const struct source *by, struct err_text *text)
+enum err download(struct join_peers *s, struct snapshot_file **file,
+		  const struct join_source *by, struct err_text *text)
 {
 	struct download d = {.sources = s,
 			     .by = by,
@@ -352,7 +359,7 @@ enum err download(struct sources *s, struct snapshot_file **file,
 			     .text = text};
 	enum err e;
 
-	sources_forget(s);
+	join_peers_forget(s);
 	if (d.file && is_chosen(&d, d.file->head))
 		take_stock(&d);
 	else
@@ -360,7 +367,7 @@ enum err download(struct sources *s, struct snapshot_file **file,
 	e = fetch(&d);
 	for (size_t i = 0; !e && i < s->count; i++)
 		name_idle(&d, &s->list[i]);
-	sources_forget(s);
+	join_peers_forget(s);
 	free(d.asked_ms);
 	*file = d.file;
 	return e;

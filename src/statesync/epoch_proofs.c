@@ -8,14 +8,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-void lineage_fini(struct lineage *l)
+void epoch_chain_fini(struct epoch_chain *l)
 {
 	for (uint32_t i = 0; i < l->last; i++)
 		free((void *)l->proofs[i].data);
 	free(l->proofs);
 }
 
-static struct bytes set_of(const struct lineage *l, uint32_t epoch)
+static struct bytes set_of(const struct epoch_chain *l, uint32_t epoch)
 {
 	struct reader r;
 
@@ -24,8 +24,8 @@ static struct bytes set_of(const struct lineage *l, uint32_t epoch)
 	return read_blob(&r, VALIDATOR_SET_BYTES_MAX);
 }
 
-void lineage_validators(const struct lineage *l, struct electorate *out,
-			uint32_t epoch)
+void epoch_chain_validators(const struct epoch_chain *l, struct electorate *out,
+			    uint32_t epoch)
 {
 	struct validator_set set;
 	struct bytes raw;
@@ -43,14 +43,14 @@ void lineage_validators(const struct lineage *l, struct electorate *out,
 	assert(good);
 }
 
-enum err lineage_add(struct lineage *l, struct bytes proof,
-		     struct err_text *text)
+enum err epoch_chain_add(struct epoch_chain *l, struct bytes proof,
+			 struct err_text *text)
 {
 	const uint32_t next = l->last + 1;
 	struct electorate voters;
 	enum err e;
 
-	lineage_validators(l, &voters, l->last);
+	epoch_chain_validators(l, &voters, l->last);
 	l->proofs = mem_grow(l->proofs, l->last * sizeof(*l->proofs),
 			     next * sizeof(*l->proofs));
 	l->proofs[l->last] = proof;
@@ -62,7 +62,7 @@ enum err lineage_add(struct lineage *l, struct bytes proof,
 	return e;
 }
 
-struct bytes lineage_seal(const struct lineage *l, uint32_t epoch)
+struct bytes epoch_chain_seal(const struct epoch_chain *l, uint32_t epoch)
 {
 	const struct bytes set = set_of(l, epoch + 1);
 
@@ -70,10 +70,10 @@ struct bytes lineage_seal(const struct lineage *l, uint32_t epoch)
 			      l->proofs[epoch].size - 4 - set.size};
 }
 
-void lineage_end(const struct lineage *l, struct block_header *out,
-		 uint32_t epoch)
+void epoch_chain_end(const struct epoch_chain *l, struct block_header *out,
+		     uint32_t epoch)
 {
-	const struct bytes raw = lineage_seal(l, epoch);
+	const struct bytes raw = epoch_chain_seal(l, epoch);
 	struct epoch_seal *seal = mem_alloc(sizeof(*seal));
 	struct reader r;
 
@@ -90,7 +90,8 @@ static bool begins_with(struct bytes all, struct bytes set)
 	       memcmp(all.data, set.data, set.size) == 0;
 }
 
-uint32_t lineage_fork(const struct lineage *a, const struct lineage *b)
+uint32_t epoch_chain_fork(const struct epoch_chain *a,
+			  const struct epoch_chain *b)
 {
 	for (uint32_t epoch = a->last < b->last ? a->last : b->last; epoch > 0;
 	     epoch--) {
@@ -100,30 +101,31 @@ uint32_t lineage_fork(const struct lineage *a, const struct lineage *b)
 	return 0;
 }
 
-bool lineage_is_past(const struct lineage *l, const struct checkpoint *c)
+bool epoch_chain_is_past(const struct epoch_chain *l,
+			 const struct checkpoint *c)
 {
 	struct block_header end;
 
 	if (c->epoch >= l->last)
 		return false;
-	lineage_end(l, &end, c->epoch);
+	epoch_chain_end(l, &end, c->epoch);
 	return c->height > end.height;
 }
 
-bool lineage_has_term(const struct lineage *l, uint32_t epoch,
-		      struct bytes record)
+bool epoch_chain_has_term(const struct epoch_chain *l, uint32_t epoch,
+			  struct bytes record)
 {
 	return begins_with(record, set_of(l, epoch));
 }
 
-bool lineage_certifies(const struct lineage *l,
-		       const struct checkpoint_certificate *c)
+bool epoch_chain_certifies(const struct epoch_chain *l,
+			   const struct checkpoint_certificate *c)
 {
 	struct electorate voters;
 
 	if (c->checkpoint.epoch > l->last)
 		return false;
-	lineage_validators(l, &voters, c->checkpoint.epoch);
+	epoch_chain_validators(l, &voters, c->checkpoint.epoch);
 	return checkpoint_certificate_verify(c, &voters, l->genesis_hash,
 					     epochs_check_signature,
 					     NULL) == ERR_OK;
@@ -145,8 +147,8 @@ bool shown_checkpoint_read(struct shown_checkpoint *out, struct bytes answer)
 }
 
 /* SPEC snapshots 5.2. */
-bool lineage_is_in_state(const struct lineage *l,
-			 const struct shown_checkpoint *shown)
+bool epoch_chain_is_in_state(const struct epoch_chain *l,
+			     const struct shown_checkpoint *shown)
 {
 	const struct checkpoint *c = &shown->certificate.checkpoint;
 	struct statetree_value proven, told;
@@ -167,7 +169,7 @@ bool lineage_is_in_state(const struct lineage *l,
 				(struct bytes){key.data, key.size},
 				&proven) == STATETREE_PRESENT &&
 	       statetree_value_equal(&proven, &told) &&
-	       lineage_has_term(l, c->epoch, shown->term);
+	       epoch_chain_has_term(l, c->epoch, shown->term);
 	arena_fini(&arena);
 	return good;
 }

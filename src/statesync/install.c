@@ -12,8 +12,8 @@
 #define ANCHORS_KEPT 16u
 
 struct installing {
-	struct sources *sources;
-	const struct lineage *lineage;
+	struct join_peers *sources;
+	const struct epoch_chain *lineage;
 	const struct snapshot_head *head;
 	struct store *store;
 	struct store_batch batch;
@@ -49,7 +49,7 @@ static bool look_at(struct installing *in, struct bytes key,
 		in->anchors[in->anchor_count++ % ANCHORS_KEPT] = read_u64(&r);
 	epoch = key.data[0] == RECORD_TERM ? read_u32(&r) : 0;
 	return epoch == 0 || epoch > in->head->header.epoch ||
-	       lineage_has_term(in->lineage, epoch, record);
+	       epoch_chain_has_term(in->lineage, epoch, record);
 }
 
 static bool put_record(void *context, struct bytes key, struct bytes record)
@@ -63,26 +63,26 @@ static bool put_record(void *context, struct bytes key, struct bytes record)
 	put(in, key_state(key), record);
 	if (in->batch.size >= PIECE_BYTES) {
 		in->error = write_piece(in);
-		sources_turn(in->sources); /* Or the links would end. */
+		join_peers_turn(in->sources); /* Or the links would end. */
 	}
 	return in->error == ERR_OK;
 }
 
-static bool put_checkpoint_of(struct installing *in, struct source *p,
+static bool put_checkpoint_of(struct installing *in, struct join_source *p,
 			      uint64_t height)
 {
 	struct shown_checkpoint shown;
 	struct bytes answer;
 
 	if ((p->peer->fault.text[0] && &p->lineage != in->lineage) ||
-	    !source_call(in->sources, p, &answer, SNAPSHOT_CHECKPOINT,
-			 height) ||
+	    !join_source_call(in->sources, p, &answer, SNAPSHOT_CHECKPOINT,
+			      height) ||
 	    !shown_checkpoint_read(&shown, answer) ||
 	    shown.certificate.checkpoint.height != height ||
-	    !lineage_certifies(in->lineage, &shown.certificate))
+	    !epoch_chain_certifies(in->lineage, &shown.certificate))
 		return false;
 	put(in, key_checkpoint(height), shown.raw);
-	if (!lineage_is_in_state(in->lineage, &shown))
+	if (!epoch_chain_is_in_state(in->lineage, &shown))
 		return false;
 	if (shown.certificate.checkpoint.epoch > 0)
 		put(in, key_term_proof(height), shown.proof);
@@ -107,7 +107,7 @@ static void put_proofs(struct installing *in)
 	const struct hash nothing = {{0}};
 
 	for (uint32_t i = 0; i < header->epoch + block_seals(header); i++)
-		put(in, key_seal(i), lineage_seal(in->lineage, i));
+		put(in, key_seal(i), epoch_chain_seal(in->lineage, i));
 	for (size_t i = 0; i < ANCHORS_KEPT; i++)
 		put_checkpoint(in, in->anchors[i]);
 	for (size_t i = 0; i < order->witness_count; i++)
@@ -135,8 +135,8 @@ static enum err fill_store(struct installing *in, const struct snapshot_file *f)
 	return write_piece(in);
 }
 
-enum err install(struct sources *s, const struct snapshot_file *file,
-		 struct source *by, struct err_text *text)
+enum err install(struct join_peers *s, const struct snapshot_file *file,
+		 struct join_source *by, struct err_text *text)
 {
 	const char *dir = s->order->data_dir;
 	struct installing in = {.sources = s,
@@ -154,9 +154,10 @@ enum err install(struct sources *s, const struct snapshot_file *file,
 	if (!e)
 		e = fill_store(&in, file);
 	if (e == ERR_NO_SOURCE)
-		source_drop(s, by,
-			    "showed former validators that the state does not "
-			    "name");
+		join_source_drop(
+			s, by,
+			"showed former validators that the state does not "
+			"name");
 	store_close(&in.store);
 	store_batch_fini(&in.batch);
 	if (!e)

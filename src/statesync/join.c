@@ -5,20 +5,20 @@
 #include <string.h>
 
 /* ERR_NO_SOURCE: another round may bring it. */
-static enum err take(struct sources *s, struct snapshot_file **file,
-		     struct source *by, struct err_text *text)
+static enum err take(struct join_peers *s, struct snapshot_file **file,
+		     struct join_source *by, struct err_text *text)
 {
 	const uint32_t gave = by->peer->chunks;
 	const struct snapshot_head *head;
 	struct electorate validators;
 	enum err e;
 
-	lineage_validators(&by->lineage, &validators, by->lineage.last);
-	sources_prefer(s, &validators);
+	epoch_chain_validators(&by->lineage, &validators, by->lineage.last);
+	join_peers_prefer(s, &validators);
 	e = download(s, file, by, text);
 	if (e == ERR_NO_SOURCE && by->peer->chunks == gave &&
 	    ++by->broken_offers >= BROKEN_OFFERS_MAX)
-		source_drop(s, by, "does not give what it offers");
+		join_source_drop(s, by, "does not give what it offers");
 	if (e)
 		return e;
 	head = (*file)->head;
@@ -33,15 +33,15 @@ static enum err take(struct sources *s, struct snapshot_file **file,
 }
 
 /* That is no failure where nobody ever had one, as in a network that is new. */
-static enum err without_offer(const struct sources *s, bool begun,
+static enum err without_offer(const struct join_peers *s, bool begun,
 			      struct err_text *text)
 {
-	const struct source *faulty = NULL;
+	const struct join_source *faulty = NULL;
 	bool reached = false, doubted = false;
 	enum err e = ERR_NO_SOURCE;
 
 	for (size_t i = s->count; i-- > 0;) {
-		const struct source *p = &s->list[i];
+		const struct join_source *p = &s->list[i];
 
 		reached |= p->up && !p->dropped;
 		doubted |= p->named && p->offer.height > 0 && !p->confirmed;
@@ -63,13 +63,13 @@ static enum err without_offer(const struct sources *s, bool begun,
 	return e ? err_set(text, e, "none answers") : ERR_OK;
 }
 
-static enum err run_rounds(struct sources *s, struct snapshot_file **file,
+static enum err run_rounds(struct join_peers *s, struct snapshot_file **file,
 			   struct err_text *text)
 {
 	enum err e = ERR_NO_SOURCE;
 
 	for (bool begun = false; e == ERR_NO_SOURCE; begun = true) {
-		struct source *by = NULL;
+		struct join_source *by = NULL;
 
 		e = offers_choose(
 			s, &by, *file ? (*file)->head->header.height : 0, text);
@@ -87,7 +87,7 @@ enum err join_run(struct join_result *out, const struct join_order *order,
 		  struct err_text *text)
 {
 	struct snapshot_file *file = NULL;
-	struct sources *s = NULL;
+	struct join_peers *s = NULL;
 	char path[FILE_PATH_BYTES];
 	enum err e = file_make_folder(path, order->data_dir, JOIN_FOLDER, text);
 
@@ -99,10 +99,10 @@ enum err join_run(struct join_result *out, const struct join_order *order,
 				     NULL) != ERR_OK)
 		file = NULL;
 	if (!e)
-		e = sources_open(&s, out, order, text);
+		e = join_peers_open(&s, out, order, text);
 	if (!e)
 		e = run_rounds(s, &file, text);
-	sources_close(&s);
+	join_peers_close(&s);
 	snapshot_file_close(&file);
 	return e;
 }

@@ -2,8 +2,8 @@
  * the newest certified checkpoint, its snapshot. For `bcai-gov join`, and for a
  * daemon that has no store; the caller holds the data directory's lock. All
  * calls block. SPEC snapshots 4. */
-#ifndef BCAI_NODE_JOIN_JOIN_H
-#define BCAI_NODE_JOIN_JOIN_H
+#ifndef BCAI_STATESYNC_JOIN_H
+#define BCAI_STATESYNC_JOIN_H
 
 #include "config/config.h"
 #include "db/join_stage.h"

@@ -1,6 +1,6 @@
 /* What a joiner asks and is told. SPEC snapshots 3. */
-#ifndef BCAI_NODE_SNAPSHOT_MESSAGE_H
-#define BCAI_NODE_SNAPSHOT_MESSAGE_H
+#ifndef BCAI_STATESYNC_MESSAGE_H
+#define BCAI_STATESYNC_MESSAGE_H
 
 #include "base/bytes.h"
 

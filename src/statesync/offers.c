@@ -12,24 +12,28 @@
 /* Older offers may no longer stand. */
 #define FRESH_MS 3000u
 
-bool offers_prove(struct sources *s, struct source *p, uint32_t epoch)
+bool offers_prove(struct join_peers *s, struct join_source *p, uint32_t epoch)
 {
-	struct lineage *l = &p->lineage;
+	struct epoch_chain *l = &p->lineage;
 	struct err_text why = {""};
 	struct bytes answer;
 	struct reader r;
 
 	while (l->last < epoch) {
-		if (!source_call(s, p, &answer, SNAPSHOT_EPOCHS, l->last + 1)) {
+		if (!join_source_call(s, p, &answer, SNAPSHOT_EPOCHS,
+				      l->last + 1)) {
 			if (p->up)
-				source_drop(s, p, "has no proof of epoch %u",
-					    l->last + 1);
+				join_source_drop(s, p,
+						 "has no proof of epoch %u",
+						 l->last + 1);
 			return false;
 		}
 		reader_init(&r, answer.data, answer.size);
 		while (reader_left(&r) > 0) {
-			if (lineage_add(l, read_blob(&r, answer.size), &why)) {
-				source_drop(s, p, "lied about %s", why.text);
+			if (epoch_chain_add(l, read_blob(&r, answer.size),
+					    &why)) {
+				join_source_drop(s, p, "lied about %s",
+						 why.text);
 				return false;
 			}
 		}
@@ -37,39 +41,39 @@ bool offers_prove(struct sources *s, struct source *p, uint32_t epoch)
 	return true;
 }
 
-/* Not the place of source_call(), which is used while offers wait. */
-static struct ask *offer_ask(struct source *p)
+/* Not the place of join_source_call(), which is used while offers wait. */
+static struct ask *offer_ask(struct join_source *p)
 {
 	return &p->asks[1];
 }
 
 /* An answer, or a release that knows no snapshots. */
-static bool has_told(const struct sources *s, struct source *p)
+static bool has_told(const struct join_peers *s, struct join_source *p)
 {
 	enum ask_state state = offer_ask(p)->state;
 
 	return p->up && !p->dropped &&
-	       (!source_is_usable(s, p) || state == ASK_HERE ||
+	       (!join_source_is_usable(s, p) || state == ASK_HERE ||
 		state == ASK_NONE);
 }
 
-static void gather(struct sources *s, uint64_t begun)
+static void gather(struct join_peers *s, uint64_t begun)
 {
 	const struct snapshot_question question = {SNAPSHOT_OFFER, begun, 0};
 	uint64_t until_ms = clock_mono_ms() + s->order->patience_ms;
 	bool done = false;
 
-	sources_forget(s);
+	join_peers_forget(s);
 	while (!done && clock_mono_ms() < until_ms) {
 		bool told = false, awaited = false, offered = false;
 
-		sources_turn(s);
+		join_peers_turn(s);
 		for (size_t i = 0; i < s->count; i++) {
-			struct source *p = &s->list[i];
+			struct join_source *p = &s->list[i];
 
-			if (source_is_usable(s, p) &&
+			if (join_source_is_usable(s, p) &&
 			    offer_ask(p)->state == ASK_FREE)
-				source_ask(s, p, offer_ask(p), question);
+				join_source_ask(s, p, offer_ask(p), question);
 			told |= has_told(s, p);
 			offered |= offer_ask(p)->state == ASK_HERE;
 			awaited |= (p->up || p->named) && !p->dropped &&
@@ -82,7 +86,8 @@ static void gather(struct sources *s, uint64_t begun)
 	}
 }
 
-static void take_offer(struct sources *s, struct source *p, struct bytes answer)
+static void take_offer(struct join_peers *s, struct join_source *p,
+		       struct bytes answer)
 {
 	struct checkpoint_certificate c;
 	struct bytes raw;
@@ -93,14 +98,15 @@ static void take_offer(struct sources *s, struct source *p, struct bytes answer)
 	reader_init(&r, raw.data, raw.size);
 	checkpoint_certificate_read(&r, &c);
 	if (reader_done(&r) && offers_prove(s, p, c.checkpoint.epoch) &&
-	    lineage_certifies(&p->lineage, &c))
+	    epoch_chain_certifies(&p->lineage, &c))
 		p->offer = c.checkpoint;
 	else if (p->up)
-		source_drop(s, p, "offered a checkpoint that no quorum signed");
+		join_source_drop(s, p,
+				 "offered a checkpoint that no quorum signed");
 }
 
 /* One that the operator has not named cannot stop the join by its lie. */
-static enum err confirm(struct sources *s, struct source *p,
+static enum err confirm(struct join_peers *s, struct join_source *p,
 			struct err_text *text)
 {
 	struct err_text why = {""};
@@ -113,16 +119,16 @@ static enum err confirm(struct sources *s, struct source *p,
 		e = witness_compare(s, p, &s->order->witnesses[i], &why);
 	p->confirmed = p->vouched = e == ERR_OK;
 	if (e == ERR_NOT_FOUND)
-		source_name(s, p, "%s", why.text);
+		join_source_name(s, p, "%s", why.text);
 	if (e != ERR_CHECK_FAILED)
 		return ERR_OK;
-	source_drop(s, p, "%s", why.text);
+	join_source_drop(s, p, "%s", why.text);
 	return p->named ? err_set(text, e, "do not believe peer %s: it %.160s",
 				  p->name, why.text)
 			: ERR_OK;
 }
 
-static enum err examine(struct sources *s, struct source *p,
+static enum err examine(struct join_peers *s, struct join_source *p,
 			struct err_text *text)
 {
 	const struct bytes answer = offer_ask(p)->answer;
@@ -138,16 +144,17 @@ static enum err examine(struct sources *s, struct source *p,
 }
 
 /* Of epochs before a witness the state itself tells, when it is installed. */
-static bool contradict(const struct source *a, const struct source *b)
+static bool contradict(const struct join_source *a, const struct join_source *b)
 {
-	return lineage_fork(&a->lineage, &b->lineage) > a->vouched_epoch ||
-	       lineage_is_past(&a->lineage, &b->offer) ||
-	       lineage_is_past(&b->lineage, &a->offer) ||
+	return epoch_chain_fork(&a->lineage, &b->lineage) > a->vouched_epoch ||
+	       epoch_chain_is_past(&a->lineage, &b->offer) ||
+	       epoch_chain_is_past(&b->lineage, &a->offer) ||
 	       (a->offer.height == b->offer.height &&
 		!hash_equal(&a->offer.state_root, &b->offer.state_root));
 }
 
-static bool follows_base(const struct source *p, const struct join_base *base)
+static bool follows_base(const struct join_source *p,
+			 const struct join_base *base)
 {
 	struct block_header end;
 
@@ -155,12 +162,12 @@ static bool follows_base(const struct source *p, const struct join_base *base)
 		return false;
 	if (base->epoch == 0)
 		return true;
-	lineage_end(&p->lineage, &end, base->epoch - 1);
+	epoch_chain_end(&p->lineage, &end, base->epoch - 1);
 	return hash_equal(&end.set_change, &base->validators);
 }
 
-static bool is_better(const struct source *p, const struct source *best,
-		      uint64_t begun)
+static bool is_better(const struct join_source *p,
+		      const struct join_source *best, uint64_t begun)
 {
 	if (!best || best->offer.height == begun)
 		return !best;
@@ -168,7 +175,7 @@ static bool is_better(const struct source *p, const struct source *best,
 }
 
 /* *again: it took long, or a false offer has cut the wait for others short. */
-static enum err examine_all(struct sources *s, bool *again,
+static enum err examine_all(struct join_peers *s, bool *again,
 			    struct err_text *text)
 {
 	const uint64_t began_ms = clock_mono_ms();
@@ -176,7 +183,7 @@ static enum err examine_all(struct sources *s, bool *again,
 	enum err e = ERR_OK;
 
 	for (size_t i = 0; !e && i < s->count; i++) {
-		struct source *p = &s->list[i];
+		struct join_source *p = &s->list[i];
 		bool before = p->dropped;
 
 		e = examine(s, p, text);
@@ -187,10 +194,10 @@ static enum err examine_all(struct sources *s, bool *again,
 	return e;
 }
 
-enum err offers_choose(struct sources *s, struct source **out, uint64_t begun,
-		       struct err_text *text)
+enum err offers_choose(struct join_peers *s, struct join_source **out,
+		       uint64_t begun, struct err_text *text)
 {
-	struct source *best = NULL;
+	struct join_source *best = NULL;
 	enum err e = ERR_OK;
 
 	for (bool again = true; !e && again;) {
@@ -198,7 +205,7 @@ enum err offers_choose(struct sources *s, struct source **out, uint64_t begun,
 		e = examine_all(s, &again, text);
 	}
 	for (size_t i = 0; !e && i < s->count; i++) {
-		struct source *p = &s->list[i];
+		struct join_source *p = &s->list[i];
 
 		if (p->confirmed && follows_base(p, &s->order->base) &&
 		    is_better(p, best, begun))

@@ -25,23 +25,25 @@ void ask_clear(struct ask *ask)
 	*ask = (struct ask){.state = ASK_FREE};
 }
 
-void source_forget(struct source *p)
+void join_source_forget(struct join_source *p)
 {
-	for (size_t i = 0; i < SOURCE_ASKS; i++)
+	for (size_t i = 0; i < JOIN_SOURCE_ASKS; i++)
 		ask_clear(&p->asks[i]);
 	p->has_head = p->lacked_head = false;
 }
 
-void sources_forget(struct sources *s)
+void join_peers_forget(struct join_peers *s)
 {
 	for (size_t i = 0; i < s->count; i++)
-		source_forget(&s->list[i]);
+		join_source_forget(&s->list[i]);
 }
 
 /* ---- Faults ---- */
 
-__attribute__((format(printf, 3, 0))) static void
-tell(struct sources *s, struct source *p, const char *format, va_list args)
+__attribute__((format(printf, 3, 0))) static void tell(struct join_peers *s,
+						       struct join_source *p,
+						       const char *format,
+						       va_list args)
 {
 	const struct join_teller *teller = &s->order->teller;
 	char sentence[2 * ERR_TEXT_BYTES];
@@ -52,7 +54,8 @@ tell(struct sources *s, struct source *p, const char *format, va_list args)
 	teller->note(teller->context, sentence);
 }
 
-void source_name(struct sources *s, struct source *p, const char *format, ...)
+void join_source_name(struct join_peers *s, struct join_source *p,
+		      const char *format, ...)
 {
 	va_list args;
 
@@ -63,7 +66,8 @@ void source_name(struct sources *s, struct source *p, const char *format, ...)
 	va_end(args);
 }
 
-void source_drop(struct sources *s, struct source *p, const char *format, ...)
+void join_source_drop(struct join_peers *s, struct join_source *p,
+		      const char *format, ...)
 {
 	va_list args;
 
@@ -73,15 +77,16 @@ void source_drop(struct sources *s, struct source *p, const char *format, ...)
 	tell(s, p, format, args);
 	va_end(args);
 	p->dropped = true;
-	source_forget(p);
+	join_source_forget(p);
 }
 
 /* ---- What comes ---- */
 
 /* NULL when there is no room for another. */
-static struct source *source_of(struct sources *s, const struct public_key *key)
+static struct join_source *source_of(struct join_peers *s,
+				     const struct public_key *key)
 {
-	struct source *p;
+	struct join_source *p;
 
 	for (size_t i = 0; i < s->count; i++) {
 		if (public_key_equal(&s->list[i].peer->key, key))
@@ -101,7 +106,7 @@ static struct source *source_of(struct sources *s, const struct public_key *key)
 
 static void on_up(void *context, const struct public_key *key)
 {
-	struct source *p = source_of(context, key);
+	struct join_source *p = source_of(context, key);
 
 	if (p)
 		p->up = true;
@@ -109,19 +114,20 @@ static void on_up(void *context, const struct public_key *key)
 
 static void on_down(void *context, const struct public_key *key)
 {
-	struct source *p = source_of(context, key);
+	struct join_source *p = source_of(context, key);
 
 	if (!p)
 		return;
 	if (p->has_head)
-		source_name(context, p, "went away in the middle");
+		join_source_name(context, p, "went away in the middle");
 	p->up = false;
-	source_forget(p);
+	join_source_forget(p);
 }
 
-static struct ask *find_ask(struct source *p, const struct snapshot_question *q)
+static struct ask *find_ask(struct join_source *p,
+			    const struct snapshot_question *q)
 {
-	for (size_t i = 0; i < SOURCE_ASKS; i++) {
+	for (size_t i = 0; i < JOIN_SOURCE_ASKS; i++) {
 		const struct snapshot_question *asked = &p->asks[i].question;
 
 		if (ask_is_open(&p->asks[i]) && asked->topic == q->topic &&
@@ -134,7 +140,7 @@ static struct ask *find_ask(struct source *p, const struct snapshot_question *q)
 static void on_message(void *context, const struct public_key *key,
 		       uint8_t kind, struct bytes body)
 {
-	struct source *p = source_of(context, key);
+	struct join_source *p = source_of(context, key);
 	struct snapshot_question q;
 	struct reader r;
 	struct ask *ask;
@@ -160,13 +166,15 @@ static void on_message(void *context, const struct public_key *key,
 
 /* ---- Questions ---- */
 
-bool source_is_usable(const struct sources *s, const struct source *p)
+bool join_source_is_usable(const struct join_peers *s,
+			   const struct join_source *p)
 {
 	return p->up && !p->dropped &&
 	       net_peer_first(s->net, &p->peer->key) > 0;
 }
 
-static void send_ask(struct sources *s, struct source *p, struct ask *ask)
+static void send_ask(struct join_peers *s, struct join_source *p,
+		     struct ask *ask)
 {
 	uint8_t raw[SNAPSHOT_QUESTION_BYTES];
 	struct writer w;
@@ -181,8 +189,8 @@ static void send_ask(struct sources *s, struct source *p, struct ask *ask)
 	ask->sent_ms = clock_mono_ms();
 }
 
-void source_ask(struct sources *s, struct source *p, struct ask *ask,
-		struct snapshot_question question)
+void join_source_ask(struct join_peers *s, struct join_source *p,
+		     struct ask *ask, struct snapshot_question question)
 {
 	ask_clear(ask);
 	ask->question = question;
@@ -191,7 +199,7 @@ void source_ask(struct sources *s, struct source *p, struct ask *ask,
 }
 
 /* Answers keep their order. A chunk that is only slow must not come twice. */
-static bool is_due_again(const struct source *p, const struct ask *ask,
+static bool is_due_again(const struct join_source *p, const struct ask *ask,
 			 uint64_t quiet_ms)
 {
 	const uint64_t waited_ms = clock_mono_ms() - ask->sent_ms;
@@ -202,7 +210,8 @@ static bool is_due_again(const struct source *p, const struct ask *ask,
 	       (waited_ms > LOST_MS && quiet_ms > LOST_MS);
 }
 
-static void follow_up(struct sources *s, struct source *p, struct ask *ask)
+static void follow_up(struct join_peers *s, struct join_source *p,
+		      struct ask *ask)
 {
 	const uint64_t now = clock_mono_ms(), patience = s->order->patience_ms;
 	const uint64_t age = now - ask->began_ms;
@@ -214,49 +223,51 @@ static void follow_up(struct sources *s, struct source *p, struct ask *ask)
 
 	if (age > patience &&
 	    (quiet > patience || !heavy || age > patience * MAKING_PATIENCE))
-		source_drop(s, p,
-			    p->heard_ms + patience > now
-				    ? "kept putting its answer off"
-				    : "stopped answering");
+		join_source_drop(s, p,
+				 p->heard_ms + patience > now
+					 ? "kept putting its answer off"
+					 : "stopped answering");
 	else if (is_due_again(p, ask, quiet))
 		send_ask(s, p, ask);
 }
 
-void sources_turn(struct sources *s)
+void join_peers_turn(struct join_peers *s)
 {
 	ev_run(s->loop, EVRUN_ONCE);
 	for (size_t i = 0; i < s->count; i++) {
-		struct source *p = &s->list[i];
+		struct join_source *p = &s->list[i];
 
-		for (size_t k = 0; k < SOURCE_ASKS; k++) {
+		for (size_t k = 0; k < JOIN_SOURCE_ASKS; k++) {
 			if (ask_is_open(&p->asks[k]))
 				follow_up(s, p, &p->asks[k]);
 		}
 	}
 }
 
-bool source_call(struct sources *s, struct source *p, struct bytes *answer,
-		 enum snapshot_topic topic, uint64_t number)
+bool join_source_call(struct join_peers *s, struct join_source *p,
+		      struct bytes *answer, enum snapshot_topic topic,
+		      uint64_t number)
 {
 	const uint64_t began_ms = clock_mono_ms();
 	struct ask *ask = &p->asks[0];
 
-	if (!source_is_usable(s, p))
+	if (!join_source_is_usable(s, p))
 		return false;
-	source_ask(s, p, ask,
-		   (struct snapshot_question){(uint8_t)topic, number, 0});
+	join_source_ask(s, p, ask,
+			(struct snapshot_question){(uint8_t)topic, number, 0});
 	while (ask_is_open(ask))
-		sources_turn(s);
+		join_peers_turn(s);
 	p->called_ms += clock_mono_ms() - began_ms;
 	if (p->called_ms > PROVING_PATIENCE * s->order->patience_ms)
-		source_drop(s, p, "takes too long with its proofs");
+		join_source_drop(s, p, "takes too long with its proofs");
 	*answer = ask->answer;
 	return ask->state == ASK_HERE;
 }
 
 /* ---- Start and end ---- */
 
-void sources_prefer(struct sources *s, const struct electorate *validators)
+void join_peers_prefer(struct join_peers *s,
+		       const struct electorate *validators)
 {
 	struct public_key keys[VOTERS_MAX];
 
@@ -265,12 +276,12 @@ void sources_prefer(struct sources *s, const struct electorate *validators)
 	net_set_validators(s->net, keys, validators->count);
 }
 
-static enum err add_named(struct sources *s, struct err_text *text)
+static enum err add_named(struct join_peers *s, struct err_text *text)
 {
 	for (size_t i = 0; i < s->order->peer_count; i++) {
 		char address[NET_ADDRESS_BYTES];
 		struct public_key key;
-		struct source *p = NULL;
+		struct join_source *p = NULL;
 		enum err e = net_address_parse(&key, address,
 					       s->order->peers[i], text);
 
@@ -284,7 +295,7 @@ static enum err add_named(struct sources *s, struct err_text *text)
 	return ERR_OK;
 }
 
-static enum err open_net(struct sources *s, struct err_text *text)
+static enum err open_net(struct join_peers *s, struct err_text *text)
 {
 	const struct join_order *order = s->order;
 	struct public_key founders[LIMIT_VALIDATORS];
@@ -320,10 +331,10 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 	(void)events;
 }
 
-enum err sources_open(struct sources **out, struct join_result *result,
-		      const struct join_order *order, struct err_text *text)
+enum err join_peers_open(struct join_peers **out, struct join_result *result,
+			 const struct join_order *order, struct err_text *text)
 {
-	struct sources *s = mem_alloc(sizeof(*s));
+	struct join_peers *s = mem_alloc(sizeof(*s));
 	enum err e;
 
 	s->order = order;
@@ -335,18 +346,18 @@ enum err sources_open(struct sources **out, struct join_result *result,
 	if (!e)
 		e = open_net(s, text);
 	if (e)
-		sources_close(&s);
+		join_peers_close(&s);
 	*out = s;
 	return e;
 }
 
-void sources_close(struct sources **s)
+void join_peers_close(struct join_peers **s)
 {
 	if (!*s)
 		return;
-	sources_forget(*s);
+	join_peers_forget(*s);
 	for (size_t i = 0; i < (*s)->count; i++)
-		lineage_fini(&(*s)->list[i].lineage);
+		epoch_chain_fini(&(*s)->list[i].lineage);
 	net_free(&(*s)->net);
 	ev_loop_destroy((*s)->loop);
 	free(*s);

@@ -9,8 +9,8 @@
 #define WALK_MAX UINT64_C(200000)
 
 struct comparison {
-	struct sources *sources;
-	struct source *peer;
+	struct join_peers *sources;
+	struct join_source *peer;
 	const struct join_witness *witness;
 	const char *says; /* who */
 	struct err_text *text;
@@ -59,7 +59,7 @@ static enum err begin_walk(const struct comparison *c, struct walk *w,
 	w->done = epoch == 0; /* The genesis names them. */
 	if (e || w->done)
 		return e;
-	lineage_end(&c->peer->lineage, &w->end, epoch - 1);
+	epoch_chain_end(&c->peer->lineage, &w->end, epoch - 1);
 	if (w->end.height >= w->height)
 		return differs(c, "other validators");
 	return w->height - w->end.height <= WALK_MAX
@@ -100,8 +100,8 @@ static enum err by_headers(const struct comparison *c, struct hash block)
 	enum err e = ERR_OK;
 
 	while (!e && !w.done) {
-		if (!source_call(c->sources, c->peer, &answer, SNAPSHOT_HEADERS,
-				 w.height))
+		if (!join_source_call(c->sources, c->peer, &answer,
+				      SNAPSHOT_HEADERS, w.height))
 			return cannot(c, "it lacks the blocks; trust a recent "
 					 "checkpoint");
 		reader_init(&r, answer.data, answer.size);
@@ -143,24 +143,24 @@ static enum err by_checkpoint(const struct comparison *c,
 			      const struct shown_checkpoint *shown)
 {
 	const struct checkpoint *k = &shown->certificate.checkpoint;
-	const struct lineage *lineage = &c->peer->lineage;
+	const struct epoch_chain *lineage = &c->peer->lineage;
 	enum err e = check_record(c, k);
 
 	if (!e)
 		e = check_epoch(c, k->epoch);
 	if (e)
 		return e;
-	if (!lineage_certifies(lineage, &shown->certificate))
+	if (!epoch_chain_certifies(lineage, &shown->certificate))
 		return differs(c, "other validators");
 	/* A block vouches for no state, and earlier releases kept no proofs. */
 	if (!has_digest(c, k) || (k->epoch > 0 && shown->proof.size == 0))
 		return by_headers(c, k->block);
-	return lineage_is_in_state(lineage, shown)
+	return epoch_chain_is_in_state(lineage, shown)
 		       ? ERR_OK
 		       : differs(c, "other validators");
 }
 
-enum err witness_compare(struct sources *s, struct source *p,
+enum err witness_compare(struct join_peers *s, struct join_source *p,
 			 const struct join_witness *w, struct err_text *text)
 {
 	struct comparison c = {
@@ -174,7 +174,7 @@ enum err witness_compare(struct sources *s, struct source *p,
 
 	if (e)
 		return e;
-	if (source_call(s, p, &answer, SNAPSHOT_CHECKPOINT, w->height)) {
+	if (join_source_call(s, p, &answer, SNAPSHOT_CHECKPOINT, w->height)) {
 		if (shown_checkpoint_read(&shown, answer))
 			return by_checkpoint(&c, &shown);
 		c.unsure = true;

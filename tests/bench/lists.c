@@ -156,10 +156,10 @@ static void end(struct bench *b)
 
 	ledger_block_end(b->l, &up, &b->sink);
 	for (uint32_t i = 0; governance_unreleased(g, i); i++) {
-		struct shelving x;
+		struct ballot_indexer x;
 
-		shelving_init(&x, g, governance_unreleased(g, i));
-		while (!shelving_some(&x, shelf_put_batch, &b->batch))
+		ballot_indexer_init(&x, g, governance_unreleased(g, i));
+		while (!ballot_indexer_some(&x, shelf_put_batch, &b->batch))
 			continue;
 	}
 	write_batch(b);
@@ -284,13 +284,13 @@ static enum err get_ready(void *ctx, uint32_t number, struct err_text *text)
 static enum err get_voters(void *ctx, uint32_t *out, uint32_t number,
 			   uint32_t position, uint32_t count)
 {
-	return shelf_voters(((struct bench *)ctx)->store, out, number, position,
-			    count);
+	return ballot_index_voters(((struct bench *)ctx)->store, out, number,
+				   position, count);
 }
 
 static enum err get_votes(void *ctx, struct ballot_search *votes)
 {
-	return shelf_votes(((struct bench *)ctx)->store, votes);
+	return ballot_index_votes(((struct bench *)ctx)->store, votes);
 }
 
 static size_t get_evidence(void *ctx, struct admin_evidence *out, size_t max)

@@ -45,28 +45,28 @@ static void message(struct bytes raw)
 	free(w.data);
 }
 
-static void serve_again(const struct excerpt *x,
-			const struct excerpt_trust *trust)
+static void serve_again(const struct block_range *x,
+			const struct block_range_trust *trust)
 {
 	struct archive_question q = FROM_ONE;
-	struct excerpt again;
-	struct document d;
+	struct block_range again;
+	struct archive_response d;
 
 	q.count = (uint8_t)x->last;
-	assert(document_make(&d, x->store, &q, NULL, NULL) == ERR_OK);
-	assert(excerpt_check(&again, trust, &q,
-			     (struct bytes){d.w.data, d.w.size},
-			     NULL) == ERR_OK);
+	assert(archive_response_make(&d, x->store, &q, NULL, NULL) == ERR_OK);
+	assert(block_range_check(&again, trust, &q,
+				 (struct bytes){d.w.data, d.w.size},
+				 NULL) == ERR_OK);
 	assert(again.last < x->last || hash_equal(&again.witness, &x->witness));
-	excerpt_fini(&again);
+	block_range_fini(&again);
 	free(d.w.data);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	const struct voter founder = {.key = {{5}}, .weight = 1};
-	struct excerpt_trust trust = {.verify = always};
-	struct excerpt x;
+	struct block_range_trust trust = {.verify = always};
+	struct block_range x;
 	struct bytes raw;
 
 	message((struct bytes){data, size});
@@ -78,12 +78,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	trust.of_checkpoint = trust.of_blocks;
 	trust.seals = store_new_memory();
 	/* With a checkpoint it would take all blocks under that. */
-	if (!excerpt_check(&x, &trust, &FROM_ONE, raw, NULL) && !x.certified)
+	if (!block_range_check(&x, &trust, &FROM_ONE, raw, NULL) &&
+	    !x.certified)
 		serve_again(&x, &trust);
-	excerpt_fini(&x);
-	if (!excerpt_check_checkpoint(&x, &trust, raw, NULL))
+	block_range_fini(&x);
+	if (!block_range_check_checkpoint(&x, &trust, raw, NULL))
 		assert(raw.size <= CHECKPOINT_CERTIFICATE_BYTES_MAX);
-	excerpt_fini(&x);
+	block_range_fini(&x);
 	store_close(&trust.seals);
 	return 0;
 }

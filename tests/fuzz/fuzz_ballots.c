@@ -14,7 +14,8 @@ static bool ascends(void *context, uint32_t account, struct bytes record)
 {
 	uint32_t *least = context;
 
-	assert(account >= *least && record.size <= PACKED_RECORD_BYTES_MAX);
+	assert(account >= *least &&
+	       record.size <= BALLOT_PAGES_RECORD_BYTES_MAX);
 	*least = account + 1;
 	return true;
 }
@@ -23,7 +24,7 @@ static void read_packed(struct bytes value)
 {
 	const struct store_key keys[] = {
 		key_numbered(PACKED_RUN, 1, 0),
-		key_numbered(PACKED_PAGE, 2, PACKED_END)};
+		key_numbered(PACKED_PAGE, 2, BALLOT_PAGES_END)};
 	struct store *s = store_new_memory();
 	struct store_batch batch;
 	const struct store_batch *list[] = {&batch};
@@ -35,8 +36,8 @@ static void read_packed(struct bytes value)
 		blockstore_put(&batch, &keys[i], value.data, value.size);
 	e = store_write(s, list, 1, false, NULL);
 	assert(e == ERR_OK);
-	e = packed_each_open(s, 1, ascends, &least[0]);
-	assert(e == packed_each(s, 2, 0, ascends, &least[1]));
+	e = ballot_pages_each_open(s, 1, ascends, &least[0]);
+	assert(e == ballot_pages_each(s, 2, 0, ascends, &least[1]));
 	assert(least[0] == least[1]);
 	store_batch_fini(&batch);
 	store_close(&s);
@@ -46,13 +47,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	const struct bytes input = {data, size};
 	struct closed_vote vote = {.ballots = 2, .carried = 1};
-	struct gather *g = gather_new(1, &vote);
+	struct ballot_root *g = ballot_root_new(1, &vote);
 	uint8_t again[256];
 	struct writer w;
 
-	if (piece_each(input, gather_add, g))
+	if (ballot_message_each(input, gather_add, g))
 		assert(g->state == GATHER_MORE);
-	gather_free(&g);
+	ballot_root_free(&g);
 	if (size > 0)
 		read_packed(input);
 	if (closed_record_read(&vote, input) != ERR_OK)

@@ -14,54 +14,55 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 static void tell(const json_t *notice)
 {
-	const struct notice_sender from = {"here", "net"};
-	json_t *message = notice_message(notice, &from);
+	const struct alert_origin from = {"here", "net"};
+	json_t *message = alert_message_body(notice, &from);
 	char *body = json_dumps(message, JSON_COMPACT);
 
 	assert(body);
-	notice_environment_free(notice_environment(message, (char *[]){NULL}));
+	alert_message_environment_free(
+		alert_message_environment(message, (char *[]){NULL}));
 	free(body);
 	json_decref(message);
 }
 
-static void live(struct diary *d)
+static void live(struct delivery_state *d)
 {
-	json_t *notice = notice_new("A", "warning", "It is so.", NOW_MS);
+	json_t *notice = alert_message_new("A", "warning", "It is so.", NOW_MS);
 	json_t *before;
 	const char *key;
 
 	json_put(notice, "key", json_string("A/"));
-	diary_fire(d, notice, 1000, NOW_MS);
-	if (diary_next_event(d))
-		diary_event(d, NULL, NOW_MS);
+	delivery_state_fire(d, notice, 1000, NOW_MS);
+	if (delivery_state_next_event(d))
+		delivery_state_event(d, NULL, NOW_MS);
 	before = json_copy(d->firing);
 	json_object_foreach (before, key, notice)
-		diary_clear(d, key, NOW_MS);
+		delivery_state_clear(d, key, NOW_MS);
 	json_decref(before);
-	(void)diary_expire(d, NOW_MS);
-	while ((notice = diary_next(d))) {
+	(void)delivery_state_expire(d, NOW_MS);
+	while ((notice = delivery_state_next(d))) {
 		tell(notice);
-		diary_failed(notice);
-		diary_delivered(d, notice);
+		delivery_state_failed(notice);
+		delivery_state_delivered(d, notice);
 	}
 	assert(json_array_size(d->outbox) == 0 && !json_object_size(d->firing));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	struct diary d;
+	struct delivery_state d;
 	json_t *stored;
 	char *text;
 
 	if (size > INPUT_BYTES)
 		return 0;
 	stored = json_loadb((const char *)data, size, 0, NULL);
-	diary_init(&d, stored, NOW_MS);
+	delivery_state_init(&d, stored, NOW_MS);
 	json_decref(stored);
 	live(&d);
 	text = json_dumps(d.all, JSON_COMPACT);
 	assert(text);
 	free(text);
-	diary_fini(&d);
+	delivery_state_fini(&d);
 	return 0;
 }

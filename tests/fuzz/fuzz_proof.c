@@ -88,7 +88,7 @@ static void try_answer(const struct proven_method *m, const json_t *params,
 		answer = answer_settle(answer, expected, unproven);
 		assert(!answer_differs(answer, expected, &text));
 		proven_names(&s, answer);
-		answer_lacks(answer, rpc_answer_fields(RPC_PROPOSAL_GET),
+		answer_lacks(answer, rpc_result_fields(RPC_PROPOSAL_GET),
 			     unproven);
 		json_decref(answer);
 	}

@@ -1,7 +1,7 @@
 /* What actions would change, as values that a page can put into its own words.
  */
-#ifndef BCAI_ADMIN_EFFECTS_JSON_H
-#define BCAI_ADMIN_EFFECTS_JSON_H
+#ifndef BCAI_ADMIN_JSON_EFFECTS_JSON_H
+#define BCAI_ADMIN_JSON_EFFECTS_JSON_H
 
 #include "admin/methods/values.h"
 

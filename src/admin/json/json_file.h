@@ -1,6 +1,6 @@
 /* The reader of the JSON files that the programs write for themselves. */
-#ifndef BCAI_ADMIN_JSON_FILE_H
-#define BCAI_ADMIN_JSON_FILE_H
+#ifndef BCAI_ADMIN_JSON_JSON_FILE_H
+#define BCAI_ADMIN_JSON_JSON_FILE_H
 
 #include "base/error.h"
 

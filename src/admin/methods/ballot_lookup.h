@@ -1,6 +1,6 @@
 /* One account's ballot on one proposal, from memory and from the store. */
-#ifndef BCAI_ADMIN_BALLOT_LOOKUP_H
-#define BCAI_ADMIN_BALLOT_LOOKUP_H
+#ifndef BCAI_ADMIN_METHODS_BALLOT_LOOKUP_H
+#define BCAI_ADMIN_METHODS_BALLOT_LOOKUP_H
 
 #include "admin/methods/values.h"
 

@@ -96,7 +96,7 @@ static json_t *cursor_value(const struct delegate *place)
 
 enum err rpc_DELEGATE_LIST_handler(struct rpc_call *call)
 {
-	const struct delegates *all =
+	const struct delegate_ranking *all =
 		governance_delegates(call_governance(call));
 	const struct delegate *next = NULL;
 	struct recent recent = {.count = 0};
@@ -112,7 +112,7 @@ enum err rpc_DELEGATE_LIST_handler(struct rpc_call *call)
 	list = json_array();
 	call->result = json_object();
 	json_put(call->result, "votes", find_recent(call, &recent));
-	while (!e && (next = delegates_next(all, &last)) &&
+	while (!e && (next = delegate_ranking_next(all, &last)) &&
 	       page_has_room(call, list, limit)) {
 		last = *next;
 		e = push_delegate(call, list, next, &recent);

@@ -37,8 +37,8 @@ static enum err take_states(struct rpc_call *call, uint32_t *states)
 			*states = 1u << s;
 	}
 	return *states ? ERR_OK
-		       : names_unknown(&call->text, ERR_RPC_PARAMS, "state",
-				       name, proposal_state_name);
+		       : unknown_name_error(&call->text, ERR_RPC_PARAMS,
+					    "state", name, proposal_state_name);
 }
 
 static enum err take_types(struct rpc_call *call, uint32_t *types)
@@ -47,9 +47,10 @@ static enum err take_types(struct rpc_call *call, uint32_t *types)
 	uint32_t type = name ? proposal_type_from_name(name) : 0;
 
 	*types = type ? 1u << type : 0;
-	return type || !name ? ERR_OK
-			     : names_unknown(&call->text, ERR_RPC_PARAMS,
-					     "type", name, proposal_type_name);
+	return type || !name
+		       ? ERR_OK
+		       : unknown_name_error(&call->text, ERR_RPC_PARAMS, "type",
+					    name, proposal_type_name);
 }
 
 static enum err take_order(struct rpc_call *call, struct index_query *query)
@@ -61,8 +62,8 @@ static enum err take_order(struct rpc_call *call, struct index_query *query)
 	       strcmp(proposal_order_name(order), name) != 0)
 		order++;
 	if (!proposal_order_name(order))
-		return names_unknown(&call->text, ERR_RPC_PARAMS, "order", name,
-				     proposal_order_name);
+		return unknown_name_error(&call->text, ERR_RPC_PARAMS, "order",
+					  name, proposal_order_name);
 	query->order = order;
 	query->ascending =
 		json_is_true(json_object_get(call->params, "ascending"));

@@ -72,8 +72,8 @@ static enum err take_states(struct rpc_call *call, uint32_t *states)
 		if (strcmp(member_state_name(s), name) == 0)
 			return ERR_OK;
 	}
-	return names_unknown(&call->text, ERR_RPC_PARAMS, "state", name,
-			     member_state_name);
+	return unknown_name_error(&call->text, ERR_RPC_PARAMS, "state", name,
+				  member_state_name);
 }
 
 static enum err take_folded(struct rpc_call *call, const char *name,

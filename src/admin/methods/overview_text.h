@@ -1,7 +1,7 @@
 /* What a node tells of itself for node.overview, and the five lines that are
  * made of it. The words are made here so that every viewer says the same. */
-#ifndef BCAI_ADMIN_OVERVIEW_H
-#define BCAI_ADMIN_OVERVIEW_H
+#ifndef BCAI_ADMIN_METHODS_OVERVIEW_TEXT_H
+#define BCAI_ADMIN_METHODS_OVERVIEW_TEXT_H
 
 #include "admin/admin.h"
 #include "base/limits.h"

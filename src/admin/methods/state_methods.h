@@ -1,6 +1,6 @@
 /* Proofs beside answers (doc/spec/proofs.md). */
-#ifndef BCAI_ADMIN_STATE_METHODS_H
-#define BCAI_ADMIN_STATE_METHODS_H
+#ifndef BCAI_ADMIN_METHODS_STATE_METHODS_H
+#define BCAI_ADMIN_METHODS_STATE_METHODS_H
 
 #include "admin/schema/commands.h"
 

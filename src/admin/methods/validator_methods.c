@@ -333,11 +333,11 @@ json_t *outlook_value(struct rpc_call *call, const struct action_list *actions)
 {
 	const struct governance *g = call_governance(call);
 	json_t *o = json_object(), *named = json_array();
-	struct validators_outlook outlook;
+	struct change_preview outlook;
 	struct validator_plan plan;
-	bool upgrades = governance_outlook_upgrade(g, actions, &outlook);
+	bool upgrades = governance_upgrade_preview(g, actions, &outlook);
 
-	outlook_plan(&plan, g, actions);
+	change_preview_plan(&plan, g, actions);
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
 
@@ -350,7 +350,7 @@ json_t *outlook_value(struct rpc_call *call, const struct action_list *actions)
 	json_put(o, "named", named);
 	json_put(o, "decided_before", json_boolean(upgrades));
 	if (json_array_size(named) == 0 ||
-	    (!upgrades && !governance_outlook(g, &plan, &outlook))) {
+	    (!upgrades && !governance_change_preview(g, &plan, &outlook))) {
 		json_decref(o);
 		return json_null();
 	}
@@ -368,18 +368,18 @@ json_t *outlook_value(struct rpc_call *call, const struct action_list *actions)
 /* Not executed so far: as if it were now. */
 static bool look_ahead(const struct governance *g,
 		       const struct action_list *actions,
-		       struct validators_upshot *out)
+		       struct change_result *out)
 {
-	struct validators_outlook outlook;
+	struct change_preview outlook;
 	struct validator_plan plan;
 	uint32_t named = 0;
 
 	for (uint32_t i = 0; i < actions->count; i++)
 		named += actions->list[i].kind == ACTION_VALIDATORS;
-	outlook_plan(&plan, g, actions);
-	if (named == 0 || !governance_outlook(g, &plan, &outlook))
+	change_preview_plan(&plan, g, actions);
+	if (named == 0 || !governance_change_preview(g, &plan, &outlook))
 		return false;
-	*out = (struct validators_upshot){
+	*out = (struct change_result){
 		.is_made = true,
 		.epoch = outlook.epoch,
 		.before = outlook.now,
@@ -393,11 +393,11 @@ json_t *upshot_value(struct rpc_call *call, const struct proposal *p,
 		     const struct action_list *actions)
 {
 	const struct governance *g = call_governance(call);
-	struct validators_upshot u;
+	struct change_result u;
 	json_t *o;
 
 	if (p->state == STATE_EXECUTED
-		    ? !governance_upshot(g, actions, p->ended_ms, &u)
+		    ? !governance_change_result(g, actions, p->ended_ms, &u)
 		    : p->ended_ms > 0 || !look_ahead(g, actions, &u))
 		return json_null();
 	o = json_object();

@@ -46,7 +46,7 @@ static json_t *obstacle_value(struct obstacle x)
 /* An account's part in a vote of any state. */
 struct part {
 	const struct proposal *p;
-	struct standing standing;
+	struct voter_power standing;
 	bool has_voted;
 	struct ballot_record ballot;
 	struct admin_bytes raw; /* Owned, also after an error. */
@@ -63,8 +63,8 @@ static enum err find_part(struct rpc_call *call, struct part *out,
 	e = call_ballot(call, &out->ballot, &out->raw, p->number, account);
 	out->has_voted = e == ERR_OK;
 	if (proposal_is_open(p))
-		governance_standing(call_governance(call), &out->standing, p,
-				    account);
+		governance_voter_power(call_governance(call), &out->standing, p,
+				       account);
 	else if (out->has_voted)
 		out->standing.own = (struct power){
 			b->tokens, power_quadratic(b->tokens), b->reputation};
@@ -123,7 +123,7 @@ static json_t *loans_value(const struct governance *g, const struct part *x)
 
 static json_t *borrowed_value(const struct part *x)
 {
-	const struct standing *s = &x->standing;
+	const struct voter_power *s = &x->standing;
 	struct power counted;
 	json_t *o;
 
@@ -137,7 +137,7 @@ static json_t *borrowed_value(const struct part *x)
 
 static json_t *standing_value(struct rpc_call *call, const struct part *x)
 {
-	const struct standing *s = &x->standing;
+	const struct voter_power *s = &x->standing;
 	json_t *o = proposal_value(call, x->p);
 
 	json_put(o, "may_vote", json_boolean(s->may_vote));
@@ -253,7 +253,8 @@ static json_t *lent_value(const struct rpc_call *call, uint32_t account)
 
 static json_t *entrusted_value(const struct governance *g, uint32_t account)
 {
-	struct delegate d = delegates_find(governance_delegates(g), account);
+	struct delegate d =
+		delegate_ranking_find(governance_delegates(g), account);
 	json_t *o = json_object();
 
 	json_put(o, "principals", json_count(d.principals));

@@ -1,7 +1,7 @@
 /* What the files of this folder share. A record that is lacking reads as one
  * that is absent; whoever asked knows from `want` that the result is void. */
-#ifndef BCAI_ADMIN_PROVEN_PARTS_H
-#define BCAI_ADMIN_PROVEN_PARTS_H
+#ifndef BCAI_ADMIN_PROVEN_INTERNAL_H
+#define BCAI_ADMIN_PROVEN_INTERNAL_H
 
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"

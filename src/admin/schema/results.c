@@ -1024,7 +1024,7 @@ static const struct rpc_field RPC_METHODS_LIST[] = {
 	{"errors[]", "outcome", "that all of them may refuse with"},
 	FIELDS_END};
 
-const struct rpc_field *rpc_answer_fields(enum rpc_method_id id)
+const struct rpc_field *rpc_result_fields(enum rpc_method_id id)
 {
 	static const struct rpc_field *const FIELDS[RPC_METHOD_COUNT] = {
 		[RPC_NODE_STATUS] = NODE_STATUS,

@@ -1,9 +1,9 @@
 /* What methods answer and events tell, member by member.
  *
- * It feeds doc/rpc.md; tests/unit/admin/test_spec_rpc.c compares it with what the
- * server says. This module holds no behaviour. */
-#ifndef BCAI_ADMIN_ANSWERS_H
-#define BCAI_ADMIN_ANSWERS_H
+ * It feeds doc/rpc.md; tests/unit/admin/test_spec_rpc.c compares it with what
+ * the server says. This module holds no behaviour. */
+#ifndef BCAI_ADMIN_SCHEMA_RESULTS_H
+#define BCAI_ADMIN_SCHEMA_RESULTS_H
 
 #include "admin/admin.h"
 #include "admin/schema/commands.h"
@@ -39,7 +39,7 @@ struct rpc_object {
 };
 
 /* Never NULL; empty where nothing is answered but {}. */
-const struct rpc_field *rpc_answer_fields(enum rpc_method_id id);
+const struct rpc_field *rpc_result_fields(enum rpc_method_id id);
 const struct rpc_object *rpc_objects(void);
 
 /* Of an event; and when it comes. */

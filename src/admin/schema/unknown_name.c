@@ -2,8 +2,9 @@
 
 #include <stdio.h>
 
-enum err names_unknown(struct err_text *text, enum err code, const char *what,
-		       const char *given, const char *(*name_of)(uint32_t))
+enum err unknown_name_error(struct err_text *text, enum err code,
+			    const char *what, const char *given,
+			    const char *(*name_of)(uint32_t))
 {
 	char list[ERR_TEXT_BYTES] = "";
 	size_t used = 0;

@@ -1,7 +1,7 @@
 /* What a call needs that may be older than the node keeps. The server names it
  * to the backend's `fetch` before it reads. */
-#ifndef BCAI_ADMIN_OLDER_H
-#define BCAI_ADMIN_OLDER_H
+#ifndef BCAI_ADMIN_SERVER_DEFERRED_READS_H
+#define BCAI_ADMIN_SERVER_DEFERRED_READS_H
 
 #include "crypto/hash.h"
 #include "crypto/sign.h"

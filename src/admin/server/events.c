@@ -500,9 +500,9 @@ static enum err take_types(struct rpc_call *call, uint32_t *types)
 		       strcmp(TYPE_NAMES[t], name) != 0)
 			t++;
 		if (t == ADMIN_EVENT_TYPES)
-			return names_unknown(&call->text, ERR_RPC_PARAMS,
-					     "type of event", name,
-					     admin_event_name);
+			return unknown_name_error(&call->text, ERR_RPC_PARAMS,
+						  "type of event", name,
+						  admin_event_name);
 		*types |= UINT32_C(1) << t;
 	}
 	return ERR_OK;

@@ -3,8 +3,8 @@
  * The server enforces this role itself, so a mistake in the listener cannot
  * operate the node. The connection speaks JSON-RPC like any other, with the
  * additions below. */
-#ifndef BCAI_ADMIN_PUBLIC_H
-#define BCAI_ADMIN_PUBLIC_H
+#ifndef BCAI_ADMIN_SERVER_PUBLIC_H
+#define BCAI_ADMIN_SERVER_PUBLIC_H
 
 #include "admin/admin.h"
 #include "admin/schema/commands.h"

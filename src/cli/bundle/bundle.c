@@ -134,7 +134,7 @@ static void add_draft_as_log(struct bundle *b, const char *name,
 
 /* --- Programs: whatever hangs, this one does not --- */
 
-static void on_end(void *context, const struct child_end *end)
+static void on_end(void *context, const struct subprocess_end *end)
 {
 	struct bundle *b = context;
 
@@ -147,18 +147,19 @@ static void on_end(void *context, const struct child_end *end)
 /* Whether it ended with exit code 0. */
 static bool run(struct bundle *b, const char *const *words)
 {
-	const struct child_order order = {
+	const struct subprocess_order order = {
 		.words = words,
 		.environment = environ,
 		.input = "",
 		.timeout_ms = b->order->timeout_s * 1000 + GRACE_MS,
 		.output_max = OUTPUT_BYTES,
 	};
-	struct child *child = NULL;
+	struct subprocess *child = NULL;
 
 	begin_draft(b);
 	b->code = -1;
-	if (child_start(&child, b->loop, &order, on_end, b, &b->how) == ERR_OK)
+	if (subprocess_start(&child, b->loop, &order, on_end, b, &b->how) ==
+	    ERR_OK)
 		while (child)
 			ev_run(b->loop, EVRUN_ONCE);
 	end_draft(b);

@@ -1,6 +1,6 @@
 /* Anchors: what the main chain keeps of the network, and what that proves. */
-#ifndef BCAI_CLI_ANCHOR_H
-#define BCAI_CLI_ANCHOR_H
+#ifndef BCAI_CLI_CHAIN_ANCHOR_H
+#define BCAI_CLI_CHAIN_ANCHOR_H
 
 #include "cli/core/cli.h"
 

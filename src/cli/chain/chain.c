@@ -3,14 +3,14 @@
 
 #include "base/arena.h"
 #include "cli/core/options.h"
+#include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
+#include "cli/evm/chain_members.h"
 #include "cli/evm/deploy.h"
 #include "cli/evm/endpoint_probe.h"
 #include "cli/evm/gateway.h"
-#include "cli/evm/chain_members.h"
-#include "cli/core/render.h"
-#include "cli/signing/sign.h"
 #include "cli/evm/terms_spec.h"
+#include "cli/signing/sign.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -85,7 +85,8 @@ static enum err check_finality(const struct deploy *d, struct err_text *text)
 			       "%s has this chain with finality_depth %" PRIu64
 			       "; change it there",
 			       d->config, depth);
-	e = depth ? ERR_OK : end_point_final_block(d->client, &block, text);
+	e = depth ? ERR_OK
+		  : endpoint_probe_final_block(d->client, &block, text);
 	if (e != ERR_CHAIN_REFUSED)
 		return e;
 	said = *text;
@@ -270,7 +271,7 @@ static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
 	if (!e)
 		e = chain_client_take_options(d->client, cli, text);
 	if (!e)
-		e = end_point_check_cancun(d->client, text);
+		e = endpoint_probe_check_cancun(d->client, text);
 	if (!e)
 		e = check_finality(d, text);
 	if (e)

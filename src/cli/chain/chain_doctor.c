@@ -8,13 +8,13 @@
 #include "chain/rpc.h"
 #include "chain/values.h"
 #include "cli/core/options.h"
+#include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
+#include "cli/evm/chain_members.h"
 #include "cli/evm/contract_code.h"
 #include "cli/evm/deploy.h"
 #include "cli/evm/endpoint_probe.h"
 #include "cli/evm/gateway.h"
-#include "cli/evm/chain_members.h"
-#include "cli/core/render.h"
 #include "cli/evm/terms_spec.h"
 #include "crypto/evm_word.h"
 
@@ -36,7 +36,7 @@ struct doctor {
 /* `url` NULL: the only one. The first that works is kept for the other checks.
  */
 static void check_end_point(struct doctor *d, const char *url,
-			    struct end_point_use use)
+			    struct endpoint_probe_use use)
 {
 	char name[128], prefix[sizeof(name) + 2] = "";
 	struct err_text text = {""};
@@ -47,7 +47,7 @@ static void check_end_point(struct doctor *d, const char *url,
 			 : chain_client_open_known(&c, d->cli, d->chain, &text);
 
 	if (e) {
-		end_point_add_failure(d->findings, "", e, &text);
+		endpoint_probe_add_failure(d->findings, "", e, &text);
 		return;
 	}
 	if (url) {
@@ -57,7 +57,7 @@ static void check_end_point(struct doctor *d, const char *url,
 	use.prefix = prefix;
 	add_finding(d->findings, "end point", true,
 		    "%sanswers, and is this chain", prefix);
-	if (end_point_try(d->findings, c, &use) && !d->client)
+	if (endpoint_probe_run(d->findings, c, &use) && !d->client)
 		d->client = c;
 	else
 		chain_client_close(&c);
@@ -65,8 +65,8 @@ static void check_end_point(struct doctor *d, const char *url,
 
 static void check_end_points(struct doctor *d)
 {
-	struct end_point_use use = {.gateway = d->contracts.gateway,
-				    .sends = d->validates};
+	struct endpoint_probe_use use = {.gateway = d->contracts.gateway,
+					 .sends = d->validates};
 	bool given = cli_option(d->cli, "endpoint") != NULL;
 	struct config_set *set = config_new();
 	const struct config_chain *config = NULL;

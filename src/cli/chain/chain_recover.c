@@ -1,9 +1,9 @@
 /* The way out when a third of the validators' keys is lost: SPEC main-chain 3.
  * One command for each step, for the gateway knows which is due. */
 #include "cli/core/options.h"
-#include "cli/evm/gateway.h"
-#include "cli/evm/chain_members.h"
 #include "cli/core/render.h"
+#include "cli/evm/chain_members.h"
+#include "cli/evm/gateway.h"
 #include "cli/evm/terms_spec.h"
 
 #include <inttypes.h>

@@ -182,7 +182,8 @@ static enum err open_begun(struct cli *cli, struct deposit *d,
 	if (e)
 		return e;
 	if (access(cli->keys, W_OK) == 0 || access(path, F_OK) == 0)
-		return begun_open(&d->stake.begun, path, chain, payer, text);
+		return tx_journal_open(&d->stake.begun, path, chain, payer,
+				       text);
 	cli_note(cli,
 		 "%s cannot be written to: if this breaks off, look at the "
 		 "chain before you run it again",
@@ -228,7 +229,7 @@ static int cmd_STAKE_DEPOSIT(struct cli *cli)
 	failed = e ? cli_fail_code(cli, e, text.text)
 		   : cli_emit(cli, o, show_deposit);
 	/* Only who has been told of it means another by the same words. */
-	begun_close(&d.stake.begun, !failed);
+	tx_journal_close(&d.stake.begun, !failed);
 	return failed;
 }
 

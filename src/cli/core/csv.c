@@ -345,7 +345,7 @@ static json_t *columns_without_rows(struct cli *cli)
 
 	if (!c->list.rows)
 		return json_object();
-	blank = blank_row(rpc_answer_fields(c->list.method), c->list.rows);
+	blank = blank_row(rpc_result_fields(c->list.method), c->list.rows);
 	columns = row_of(cli, blank);
 	json_decref(blank);
 	return columns;

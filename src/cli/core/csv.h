@@ -2,8 +2,8 @@
  *
  * The columns are the members of the JSON result, with names beside keys, local
  * times, and tokens as people count them. base/sheet.h reads it back. */
-#ifndef BCAI_CLI_CSV_H
-#define BCAI_CLI_CSV_H
+#ifndef BCAI_CLI_CORE_CSV_H
+#define BCAI_CLI_CORE_CSV_H
 
 #include "cli/core/cli.h"
 

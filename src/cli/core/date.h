@@ -1,8 +1,8 @@
 /* Dates as people write them: 2027-03-01, 1.3.2027, 25/3/2027 or 1 March 2027,
  * then perhaps 18:00 or 6 pm, then perhaps UTC or +01:00. Without a zone the
  * time is local. */
-#ifndef BCAI_CLI_DATE_H
-#define BCAI_CLI_DATE_H
+#ifndef BCAI_CLI_CORE_DATE_H
+#define BCAI_CLI_CORE_DATE_H
 
 #include "base/error.h"
 

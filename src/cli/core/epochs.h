@@ -1,7 +1,7 @@
 /* Who validated in which epoch of consensus, and the proofs of that: lists of
  * hex digits, for epoch 1 and on (ledger/epochs.h). */
-#ifndef BCAI_CLI_EPOCHS_H
-#define BCAI_CLI_EPOCHS_H
+#ifndef BCAI_CLI_CORE_EPOCHS_H
+#define BCAI_CLI_CORE_EPOCHS_H
 
 #include "cli/core/cli.h"
 

@@ -1,7 +1,7 @@
 /* What commands are given to read: files, stdin, signed bytes as hex or within
  * JSON, and which network they are of. Nothing here asks a node. */
-#ifndef BCAI_CLI_INPUT_H
-#define BCAI_CLI_INPUT_H
+#ifndef BCAI_CLI_CORE_INPUT_H
+#define BCAI_CLI_CORE_INPUT_H
 
 #include "cli/core/cli.h"
 

@@ -1,7 +1,7 @@
 /* What to call an account: the name that the node's answers gave beside its
  * key, or else that of its key in cli->keys. For showing, never for signing. */
-#ifndef BCAI_CLI_NAMES_H
-#define BCAI_CLI_NAMES_H
+#ifndef BCAI_CLI_CORE_NAMES_H
+#define BCAI_CLI_CORE_NAMES_H
 
 #include "cli/core/cli.h"
 

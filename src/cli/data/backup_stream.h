@@ -1,6 +1,6 @@
 /* A backup as a running node sends it. SPEC backup 5. */
-#ifndef BCAI_CLI_BACKUP_STREAM_H
-#define BCAI_CLI_BACKUP_STREAM_H
+#ifndef BCAI_CLI_DATA_BACKUP_STREAM_H
+#define BCAI_CLI_DATA_BACKUP_STREAM_H
 
 #include "backup/format.h"
 #include "cli/core/cli.h"

@@ -1,7 +1,7 @@
 /* A backup verified, and told in words: for `backup create`, `backup verify`
  * and `restore`. SPEC backup 4. */
-#ifndef BCAI_CLI_BACKUP_VERIFY_H
-#define BCAI_CLI_BACKUP_VERIFY_H
+#ifndef BCAI_CLI_DATA_BACKUP_VERIFY_H
+#define BCAI_CLI_DATA_BACKUP_VERIFY_H
 
 #include "backup/file.h"
 #include "cli/data/history.h"

@@ -1,6 +1,6 @@
 /* The data of a node that does not run, for `db check` and `backup create`. */
-#ifndef BCAI_CLI_DB_CHECK_H
-#define BCAI_CLI_DB_CHECK_H
+#ifndef BCAI_CLI_DATA_DB_CHECK_H
+#define BCAI_CLI_DATA_DB_CHECK_H
 
 #include "db/snapshot_file.h"
 #include "ledger/genesis.h"

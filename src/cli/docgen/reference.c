@@ -154,7 +154,7 @@ static void write_method(FILE *out, enum rpc_method_id id)
 		fprintf(out, "| `%s` | %s | %s | %s |\n", p->name,
 			rpc_kind_name(p->kind), p->required ? "yes" : "no",
 			p->doc);
-	write_answer(out, "Answer:", rpc_answer_fields(id));
+	write_answer(out, "Answer:", rpc_result_fields(id));
 }
 
 static void write_rpc_head(FILE *out)
@@ -449,7 +449,8 @@ const struct reference *reference_table(void)
 		 alerting_write_default},
 		{"scrape", "contrib/prometheus/prometheus.yml",
 		 alerting_write_example},
-		{"board", "contrib/grafana/board.json", board_write},
+		{"board", "contrib/grafana/board.json",
+		 grafana_dashboard_write},
 		{"bcai-gov.1", "doc/man/bcai-gov.1", manual_cli},
 		{"bcai-govd.8", "doc/man/bcai-govd.8", manual_daemon},
 		{"completion", "contrib/bcai-gov", reference_completion},

@@ -21,7 +21,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct begun;
+struct tx_journal;
 struct chain_client;
 
 /* `chain` is the EIP-155 id that it must have; 0 takes any. The errors are
@@ -128,7 +128,7 @@ struct chain_order {
 	struct chain_teller teller; /* names it when that takes long */
 	/* Where its attempts are written before they are sent, and found again
 	 * by `to` and `data`; NULL: nowhere. Borrowed. */
-	struct begun *begun;
+	struct tx_journal *begun;
 	uint64_t least_nonce; /* Those below are known to be used. */
 	bool no_later;	      /* It has that nonce, or is not sent. */
 	bool repeatable;      /* Done twice it does no harm. */

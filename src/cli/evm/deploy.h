@@ -64,7 +64,7 @@ struct deploy_stake {
 	uint64_t micro_tokens;
 	uint64_t timeout_ms; /* of each transaction */
 	struct chain_teller teller;
-	struct begun *begun; /* Borrowed; may be NULL. */
+	struct tx_journal *begun; /* Borrowed; may be NULL. */
 };
 /* Put tokens into the vault; *out is the transaction that did. */
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,

@@ -51,8 +51,8 @@ static enum err ask(struct chain_client *c, const char *method, json_t *params,
 	return e;
 }
 
-enum err end_point_final_block(struct chain_client *c, uint64_t *block,
-			       struct err_text *text)
+enum err endpoint_probe_final_block(struct chain_client *c, uint64_t *block,
+				    struct err_text *text)
 {
 	for (unsigned tries = 1;; tries++) {
 		json_t *result;
@@ -79,7 +79,8 @@ static enum err estimate_creation(struct chain_client *c, const char *code,
 }
 
 /* An estimate, because not all take eth_call without `to`. */
-enum err end_point_check_cancun(struct chain_client *c, struct err_text *text)
+enum err endpoint_probe_check_cancun(struct chain_client *c,
+				     struct err_text *text)
 {
 	struct err_text said;
 	enum err e = estimate_creation(c, CANCUN_CODE, text);
@@ -102,7 +103,7 @@ enum err end_point_check_cancun(struct chain_client *c, struct err_text *text)
 struct trial {
 	json_t *findings;
 	struct chain_client *client;
-	const struct end_point_use *use;
+	const struct endpoint_probe_use *use;
 	uint64_t head, final; /* 0: none is final */
 	bool no_logs;
 	struct hash tx; /* one of the newest block; zeros when it has none */
@@ -166,7 +167,7 @@ static enum err try_state(struct trial *t, uint64_t final)
 static enum err try_finality(struct trial *t)
 {
 	uint64_t depth = t->use->finality_depth, final = 0;
-	enum err e = end_point_final_block(t->client, &final, &t->said);
+	enum err e = endpoint_probe_final_block(t->client, &final, &t->said);
 
 	if (is_refusal(e) && depth == 0)
 		return found(t, "finality", false,
@@ -431,8 +432,8 @@ static enum err try_sending(struct trial *t)
 		     t->said.text);
 }
 
-void end_point_add_failure(json_t *findings, const char *prefix, enum err e,
-			   const struct err_text *text)
+void endpoint_probe_add_failure(json_t *findings, const char *prefix,
+				enum err e, const struct err_text *text)
 {
 	static const char *const QUOTA[] = {"status 402", "payment required",
 					    "quota",	  "daily",
@@ -450,8 +451,8 @@ void end_point_add_failure(json_t *findings, const char *prefix, enum err e,
 			    error_info(e)->hint);
 }
 
-bool end_point_try(json_t *findings, struct chain_client *c,
-		   const struct end_point_use *use)
+bool endpoint_probe_run(json_t *findings, struct chain_client *c,
+			const struct endpoint_probe_use *use)
 {
 	static enum err (*const STEPS[])(struct trial *) = {
 		try_head,	try_finality, try_logs,	    try_old_logs,
@@ -465,7 +466,7 @@ bool end_point_try(json_t *findings, struct chain_client *c,
 	for (size_t i = 0; !e && i < sizeof(STEPS) / sizeof(STEPS[0]); i++)
 		e = STEPS[i](&t);
 	if (e)
-		end_point_add_failure(findings, use->prefix, e, &t.said);
+		endpoint_probe_add_failure(findings, use->prefix, e, &t.said);
 	else if (json_array_size(findings) == before)
 		found(&t, "limits", true, "none found");
 	return !e;

@@ -1,20 +1,20 @@
 /* What an end point and its chain can do, found out by trying it. No
  * transaction is sent. */
-#ifndef BCAI_CLI_END_POINT_TRIAL_H
-#define BCAI_CLI_END_POINT_TRIAL_H
+#ifndef BCAI_CLI_EVM_ENDPOINT_PROBE_H
+#define BCAI_CLI_EVM_ENDPOINT_PROBE_H
 
 #include "cli/evm/chain_client.h"
 
 /* The block that the chain calls "finalized". ERR_CHAIN_REFUSED with the end
  * point's words when it has none; else as chain_client_ask. */
-enum err end_point_final_block(struct chain_client *c, uint64_t *block,
-			       struct err_text *text) MUST_USE;
+enum err endpoint_probe_final_block(struct chain_client *c, uint64_t *block,
+				    struct err_text *text) MUST_USE;
 /* ERR_CHAIN_REFUSED when the chain lacks instructions of our contracts. */
-enum err end_point_check_cancun(struct chain_client *c,
-				struct err_text *text) MUST_USE;
+enum err endpoint_probe_check_cancun(struct chain_client *c,
+				     struct err_text *text) MUST_USE;
 
 /* How the node uses it. */
-struct end_point_use {
+struct endpoint_probe_use {
 	const char *prefix; /* of each finding; borrowed */
 	struct evm_address gateway;
 	uint64_t finality_depth; /* 0: it asks for "finalized" */
@@ -26,10 +26,10 @@ struct end_point_use {
 /* Add a finding for each limit: a good one where the node copes with it, a bad
  * one with the remedy where it does not. Without limits there is one that says
  * so. False when the end point has stopped answering. */
-bool end_point_try(json_t *findings, struct chain_client *c,
-		   const struct end_point_use *use);
+bool endpoint_probe_run(json_t *findings, struct chain_client *c,
+			const struct endpoint_probe_use *use);
 /* The finding for one that does not answer. */
-void end_point_add_failure(json_t *findings, const char *prefix, enum err e,
-			   const struct err_text *text);
+void endpoint_probe_add_failure(json_t *findings, const char *prefix,
+				enum err e, const struct err_text *text);
 
 #endif

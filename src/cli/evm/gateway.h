@@ -1,7 +1,7 @@
 /* The gateway of one chain, for the commands that look after it. With
  * --gateway and --endpoint no node is asked: there may be none any more. */
-#ifndef BCAI_CLI_GATEWAY_H
-#define BCAI_CLI_GATEWAY_H
+#ifndef BCAI_CLI_EVM_GATEWAY_H
+#define BCAI_CLI_EVM_GATEWAY_H
 
 #include "base/arena.h"
 #include "chain/contracts.h"

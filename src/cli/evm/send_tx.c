@@ -76,7 +76,7 @@ void chain_order_forget(const struct chain_order *order)
 
 	goal_of(&goal, order);
 	if (order->begun)
-		(void)!begun_forget(order->begun, &goal, &unused);
+		(void)!tx_journal_forget(order->begun, &goal, &unused);
 }
 
 bool chain_order_begun(const struct chain_order *order, uint64_t *nonce)
@@ -170,7 +170,7 @@ static enum err make_attempt(struct sending *s, struct err_text *text)
 	chain_attempt_sign(&a, s->order->key, chain_client_id(s->client),
 			   s->gas, chain_client_market(s->client)->legacy);
 	if (s->order->begun)
-		e = begun_add(s->order->begun, &a, text);
+		e = tx_journal_add(s->order->begun, &a, text);
 	if (!e)
 		add_attempt(s, &a);
 	s->made++;
@@ -361,7 +361,7 @@ static void tell(const struct sending *s, const char *what,
 static enum err no_receipt(const struct sending *s, struct err_text *text)
 {
 	const char *path =
-		must_be_kept(s->order) ? begun_path(s->order->begun) : "";
+		must_be_kept(s->order) ? tx_journal_path(s->order->begun) : "";
 	const char *slash = strrchr(path, '/');
 	char tx[HASH_HEX_BYTES];
 
@@ -473,7 +473,7 @@ static enum err wait_mined(struct sending *s, struct chain_paid *out,
  * False when there is none. */
 static bool resume(struct sending *s)
 {
-	const struct begun *begun = s->order->begun;
+	const struct tx_journal *begun = s->order->begun;
 	const struct chain_attempt *a;
 	struct err_text unused;
 

@@ -3,8 +3,8 @@
  *	[threshold=N] ADDRESS|KEY,…  |  council  |  none
  *
  * with more than half as the threshold, unless one is given. */
-#ifndef BCAI_CLI_TERMS_SPEC_H
-#define BCAI_CLI_TERMS_SPEC_H
+#ifndef BCAI_CLI_EVM_TERMS_SPEC_H
+#define BCAI_CLI_EVM_TERMS_SPEC_H
 
 #include "cli/core/cli.h"
 

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-struct begun {
+struct tx_journal {
 	char *path;
 	int lock;
 	struct journal *journal;       /* NULL while the file is not ours */
@@ -21,7 +21,7 @@ struct begun {
 
 static void keep(void *context, const struct chain_attempt *a)
 {
-	struct begun *b = context;
+	struct tx_journal *b = context;
 	struct chain_attempt copy = *a;
 
 	copy.data = (struct bytes){NULL, 0};
@@ -33,7 +33,7 @@ static void keep(void *context, const struct chain_attempt *a)
 /* `goal` NULL: all. */
 static void drop(void *context, const struct hash *goal)
 {
-	struct begun *b = context;
+	struct tx_journal *b = context;
 	size_t kept = 0;
 
 	for (size_t i = 0; i < b->count; i++) {
@@ -45,7 +45,7 @@ static void drop(void *context, const struct hash *goal)
 	b->count = kept;
 }
 
-static enum err lock(struct begun *b, struct err_text *text)
+static enum err lock(struct tx_journal *b, struct err_text *text)
 {
 	struct stat st;
 
@@ -60,10 +60,11 @@ static enum err lock(struct begun *b, struct err_text *text)
 	return ERR_OK;
 }
 
-enum err begun_open(struct begun **out, const char *path, uint64_t chain,
-		    const struct evm_address *payer, struct err_text *text)
+enum err tx_journal_open(struct tx_journal **out, const char *path,
+			 uint64_t chain, const struct evm_address *payer,
+			 struct err_text *text)
 {
-	struct begun *b = mem_alloc(sizeof(*b));
+	struct tx_journal *b = mem_alloc(sizeof(*b));
 	const struct journal_reader reader = {keep, drop, b};
 	/* Only a file that is there can be locked, and only what is read under
 	 * the lock is all. */
@@ -80,14 +81,14 @@ enum err begun_open(struct begun **out, const char *path, uint64_t chain,
 		e = journal_open(&b->journal, path, chain, payer, &reader,
 				 text);
 	if (e)
-		begun_close(&b, false);
+		tx_journal_close(&b, false);
 	*out = b;
 	return e;
 }
 
-void begun_close(struct begun **owned, bool told)
+void tx_journal_close(struct tx_journal **owned, bool told)
 {
-	struct begun *b = *owned;
+	struct tx_journal *b = *owned;
 	struct err_text unused;
 
 	if (!b)
@@ -105,13 +106,14 @@ void begun_close(struct begun **owned, bool told)
 	free(b);
 }
 
-const char *begun_path(const struct begun *b)
+const char *tx_journal_path(const struct tx_journal *b)
 {
 	return b->path;
 }
 
-const struct chain_attempt *
-begun_attempt(const struct begun *b, const struct hash *goal, unsigned index)
+const struct chain_attempt *begun_attempt(const struct tx_journal *b,
+					  const struct hash *goal,
+					  unsigned index)
 {
 	for (size_t i = 0; i < b->count; i++)
 		if (hash_equal(&b->attempt[i].goal, goal) && index-- == 0)
@@ -119,8 +121,8 @@ begun_attempt(const struct begun *b, const struct hash *goal, unsigned index)
 	return NULL;
 }
 
-enum err begun_add(struct begun *b, const struct chain_attempt *a,
-		   struct err_text *text)
+enum err tx_journal_add(struct tx_journal *b, const struct chain_attempt *a,
+			struct err_text *text)
 {
 	enum err e = journal_attempt(b->journal, a, text);
 
@@ -129,8 +131,8 @@ enum err begun_add(struct begun *b, const struct chain_attempt *a,
 	return e;
 }
 
-enum err begun_forget(struct begun *b, const struct hash *goal,
-		      struct err_text *text)
+enum err tx_journal_forget(struct tx_journal *b, const struct hash *goal,
+			   struct err_text *text)
 {
 	enum err e = journal_drop(b->journal, goal, text);
 

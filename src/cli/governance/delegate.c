@@ -29,9 +29,9 @@ static enum err take_types(const char *given, uint32_t *types,
 			memcpy(name, given, size);
 		type = proposal_type_from_name(name);
 		if (type == 0)
-			return names_unknown(text, ERR_USAGE, "type",
-					     name[0] ? name : given,
-					     proposal_type_name);
+			return unknown_name_error(text, ERR_USAGE, "type",
+						  name[0] ? name : given,
+						  proposal_type_name);
 		*types |= 1u << (type - 1);
 		given = comma ? comma + 1 : NULL;
 	}

@@ -137,8 +137,8 @@ static enum err read_submit(struct cli *cli, struct payload_submit *s,
 
 	s->type = proposal_type_from_name(type ? type : "standard");
 	if (s->type == 0)
-		return names_unknown(text, ERR_USAGE, "type", type,
-				     proposal_type_name);
+		return unknown_name_error(text, ERR_USAGE, "type", type,
+					  proposal_type_name);
 	if (!title)
 		return err_set(text, ERR_USAGE, "--title must be given");
 	e = action_specs_take(cli, "action", &s->actions, arena, text);
@@ -510,7 +510,7 @@ static void show_preview(struct cli *cli, const json_t *p)
 		    cli_params_number("proposal", number), &preview, &error))
 		return;
 	show_changes(preview);
-	outlook_show(stdout, json_object_get(preview, "validators"));
+	validator_change_show(stdout, json_object_get(preview, "validators"));
 	json_decref(preview);
 	simulation = cli_simulate(cli, actions,
 				  cli_params_number("proposal", number));
@@ -639,7 +639,8 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	if (!ratifies)
 		show_preview(cli, p);
 	if (strcmp(json_get_text(p, "state"), "executed") == 0)
-		upshot_show(stdout, json_object_get(p, "validators"));
+		validator_change_show_result(stdout,
+					     json_object_get(p, "validators"));
 	show_execution(cli, p);
 	if (tallied) {
 		putchar('\n');

@@ -1,6 +1,6 @@
 /* What other commands need of proposals. */
-#ifndef BCAI_CLI_PROPOSAL_H
-#define BCAI_CLI_PROPOSAL_H
+#ifndef BCAI_CLI_GOVERNANCE_PROPOSAL_H
+#define BCAI_CLI_GOVERNANCE_PROPOSAL_H
 
 #include "cli/core/cli.h"
 

@@ -5,12 +5,12 @@
 #include "base/clock.h"
 #include "base/json_bounds.h"
 #include "base/text.h"
+#include "base/u128.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
-#include "cli/signing/sign.h"
-#include "base/u128.h"
 #include "cli/core/render.h"
+#include "cli/signing/sign.h"
 #include "governance/voting/tally.h"
 
 #include <inttypes.h>

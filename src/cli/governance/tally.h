@@ -1,7 +1,7 @@
 /* A proposal's headline and its votes, for people: `tally` shows these alone,
  * `proposal show` among all else. */
-#ifndef BCAI_CLI_TALLY_H
-#define BCAI_CLI_TALLY_H
+#ifndef BCAI_CLI_GOVERNANCE_TALLY_H
+#define BCAI_CLI_GOVERNANCE_TALLY_H
 
 #include "cli/core/cli.h"
 

@@ -289,8 +289,7 @@ static int cmd_VOTER_POWER(struct cli *cli)
 	int failed = take_params(cli, &params);
 
 	return failed ? failed
-		      : cli_show(cli, "voter.power", params,
-				 standing_show_power);
+		      : cli_show(cli, "voter.power", params, voter_show_power);
 }
 
 const struct cli_command COMMAND_VOTER_POWER = {
@@ -311,7 +310,7 @@ static int cmd_VOTER_AGENDA(struct cli *cli)
 
 	return failed ? failed
 		      : cli_list(cli, "voter.agenda", params, "votes",
-				 standing_show_agenda);
+				 voter_show_agenda);
 }
 
 const struct cli_command COMMAND_VOTER_AGENDA = {
@@ -332,7 +331,7 @@ static int cmd_VOTER_BALLOT(struct cli *cli)
 	int failed = take_params(cli, &params);
 
 	return failed ? failed
-		      : cli_show(cli, "vote.get", params, standing_show_ballot);
+		      : cli_show(cli, "vote.get", params, voter_show_ballot);
 }
 
 const struct cli_command COMMAND_VOTER_BALLOT = {

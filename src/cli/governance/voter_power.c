@@ -137,7 +137,7 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 		puts("ballot      none yet");
 }
 
-void standing_show_agenda(struct cli *cli, const json_t *list)
+void voter_show_agenda(struct cli *cli, const json_t *list)
 {
 	bool heads = cli_counts_heads(cli);
 	const json_t *vote;
@@ -152,7 +152,7 @@ void standing_show_agenda(struct cli *cli, const json_t *list)
 	}
 }
 
-void standing_show_ballot(struct cli *cli, const json_t *ballot)
+void voter_show_ballot(struct cli *cli, const json_t *ballot)
 {
 	show_choice(ballot);
 	put_power("own", ballot, cli_counts_heads(cli));
@@ -196,7 +196,7 @@ static void show_matured(const json_t *v)
 	}
 }
 
-void standing_show_power(struct cli *cli, const json_t *v)
+void voter_show_power(struct cli *cli, const json_t *v)
 {
 	const json_t *borrowed = json_object_get(v, "borrowed"), *row;
 	bool heads = cli_counts_heads(cli);

@@ -19,13 +19,13 @@
 	"NORMAL:-VERS-ALL:+VERS-TLS1.3:-GROUP-ALL:+GROUP-X25519:"              \
 	"-CIPHER-ALL:+AES-128-GCM"
 
-enum err web_site_init(struct web_site *site, const char *url,
-		       struct err_text *text)
+enum err http_site_init(struct http_site *site, const char *url,
+			struct err_text *text)
 {
 	static const char HOST[] = "://127.0.0.1:";
 	const char *host = strstr(url, HOST);
 
-	*site = (struct web_site){.loop = ev_loop_new(EVFLAG_AUTO)};
+	*site = (struct http_site){.loop = ev_loop_new(EVFLAG_AUTO)};
 	if (!site->loop)
 		return err_set(text, ERR_IO, "no event loop can be made");
 	if (!host)
@@ -39,7 +39,7 @@ enum err web_site_init(struct web_site *site, const char *url,
 	return ERR_OK;
 }
 
-void web_site_fini(struct web_site *site)
+void http_site_fini(struct http_site *site)
 {
 	if (site->priority)
 		gnutls_priority_deinit(site->priority);
@@ -49,14 +49,14 @@ void web_site_fini(struct web_site *site)
 		ev_loop_destroy(site->loop);
 }
 
-void web_device_fini(struct web_device *device)
+void http_device_fini(struct http_device *device)
 {
 	gnutls_free(device->ticket.data);
 }
 
 /* --- Bytes --- */
 
-static void wait_for(struct web_link *link, int events)
+static void wait_for(struct http_connection *link, int events)
 {
 	struct ev_loop *loop = link->device->site->loop;
 
@@ -67,7 +67,7 @@ static void wait_for(struct web_link *link, int events)
 	ev_io_start(loop, &link->io);
 }
 
-static char *take_buffer(struct web_link *link)
+static char *take_buffer(struct http_connection *link)
 {
 	char *buffer = link->buffer;
 
@@ -76,16 +76,16 @@ static char *take_buffer(struct web_link *link)
 	return buffer;
 }
 
-void web_link_stall(struct web_link *link)
+void http_connection_stall(struct http_connection *link)
 {
 	ev_io_stop(link->device->site->loop, &link->io);
 }
 
-void web_link_close(struct web_link *link)
+void http_connection_close(struct http_connection *link)
 {
 	if (link->state == WEB_CLOSED)
 		return;
-	web_link_stall(link);
+	http_connection_stall(link);
 	if (link->tls)
 		gnutls_deinit(link->tls);
 	link->tls = NULL;
@@ -95,14 +95,14 @@ void web_link_close(struct web_link *link)
 }
 
 /* Of what a transfer returned: will there be more? */
-static bool is_for_later(const struct web_link *link, ssize_t result)
+static bool is_for_later(const struct http_connection *link, ssize_t result)
 {
 	if (link->tls)
 		return result < 0 && !gnutls_error_is_fatal((int)result);
 	return result < 0 && (errno == EAGAIN || errno == EINTR);
 }
 
-static bool send_some(struct web_link *link)
+static bool send_some(struct http_connection *link)
 {
 	const char *data = link->buffer + link->sent;
 	size_t size = link->size - link->sent;
@@ -123,7 +123,7 @@ static bool send_some(struct web_link *link)
 	return true;
 }
 
-static bool greet(struct web_link *link)
+static bool greet(struct http_connection *link)
 {
 	int result = gnutls_handshake(link->tls);
 
@@ -138,7 +138,7 @@ static bool greet(struct web_link *link)
 
 /* --- Answers --- */
 
-static void keep_ticket(const struct web_link *link)
+static void keep_ticket(const struct http_connection *link)
 {
 	if (link->tls && !link->device->ticket.data &&
 	    (gnutls_session_get_flags(link->tls) &
@@ -156,7 +156,7 @@ static const char *find_header(const char *head, const char *end,
 	return at ? at + strlen(words) : NULL;
 }
 
-static void deliver_if_whole(struct web_link *link)
+static void deliver_if_whole(struct http_connection *link)
 {
 	const char *body = strstr(link->buffer, "\r\n\r\n"), *length;
 	char *head = link->buffer;
@@ -172,14 +172,14 @@ static void deliver_if_whole(struct web_link *link)
 	keep_ticket(link);
 	link->state = length ? WEB_IDLE : WEB_STREAMING;
 	if (length && find_header(head, body, "\nConnection: close"))
-		web_link_close(link);
+		http_connection_close(link);
 	link->on_answer(link,
 			(unsigned)strtoul(head + strcspn(head, " "), NULL, 10),
 			body);
 	free(head);
 }
 
-static bool receive_some(struct web_link *link)
+static bool receive_some(struct http_connection *link)
 {
 	static char data[READ_BYTES + 1];
 	ssize_t n = link->tls ? gnutls_record_recv(link->tls, data, READ_BYTES)
@@ -201,7 +201,7 @@ static bool receive_some(struct web_link *link)
 	return true;
 }
 
-static bool go_on(struct web_link *link)
+static bool go_on(struct http_connection *link)
 {
 	if (link->state == WEB_GREETING)
 		return greet(link);
@@ -211,13 +211,13 @@ static bool go_on(struct web_link *link)
 
 static void on_ready(struct ev_loop *loop, ev_io *io, int events)
 {
-	struct web_link *link = io->data;
+	struct http_connection *link = io->data;
 	bool was_idle = link->state == WEB_IDLE;
 
 	(void)loop;
 	if (!(events & EV_ERROR) && go_on(link))
 		return;
-	web_link_close(link);
+	http_connection_close(link);
 	if (!was_idle)
 		link->on_answer(link, 0, "");
 }
@@ -226,13 +226,13 @@ static void on_ready(struct ev_loop *loop, ev_io *io, int events)
 
 /* A gateway limits each address and each /24, so a device is 127.x.y.z, with
  * sixteen in one such network. */
-static uint32_t address_of(const struct web_device *device)
+static uint32_t address_of(const struct http_device *device)
 {
 	return INADDR_LOOPBACK + ((1 + device->number / 16) << 8) +
 	       device->number % 16;
 }
 
-static int dial(const struct web_device *device)
+static int dial(const struct http_device *device)
 {
 	const struct sockaddr_in from = {.sin_family = AF_INET,
 					 .sin_addr.s_addr =
@@ -259,9 +259,9 @@ static int dial(const struct web_device *device)
 	return -1;
 }
 
-static bool begin_tls(struct web_link *link)
+static bool begin_tls(struct http_connection *link)
 {
-	const struct web_site *site = link->device->site;
+	const struct http_site *site = link->device->site;
 	const gnutls_datum_t *ticket = &link->device->ticket;
 
 	if (gnutls_init(&link->tls,
@@ -277,7 +277,7 @@ static bool begin_tls(struct web_link *link)
 	return true;
 }
 
-static bool open_link(struct web_link *link)
+static bool open_link(struct http_connection *link)
 {
 	int fd = dial(link->device);
 
@@ -288,11 +288,11 @@ static bool open_link(struct web_link *link)
 	link->state = WEB_SENDING;
 	if (!link->device->site->credentials || begin_tls(link))
 		return true;
-	web_link_close(link);
+	http_connection_close(link);
 	return false;
 }
 
-static void write_request(struct web_link *link, const char *path,
+static void write_request(struct http_connection *link, const char *path,
 			  const char *body)
 {
 	size_t room = HEAD_BYTES + strlen(path) + (body ? strlen(body) : 0);
@@ -313,7 +313,8 @@ static void write_request(struct web_link *link, const char *path,
 	link->size = (size_t)size;
 }
 
-bool web_link_ask(struct web_link *link, const char *path, const char *body)
+bool http_connection_ask(struct http_connection *link, const char *path,
+			 const char *body)
 {
 	assert(link->state == WEB_CLOSED || link->state == WEB_IDLE);
 	if (link->state == WEB_IDLE)

@@ -60,8 +60,8 @@ static const char *const *const REQUESTS[ACTS] = {
 
 struct person {
 	struct crowd *crowd;
-	struct web_device device;
-	struct web_link stream, link;
+	struct http_device device;
+	struct http_connection stream, link;
 	ev_timer timer;
 	uint64_t due_us[ACTS];
 	enum act act;			       /* under way, or the next */
@@ -73,9 +73,9 @@ struct person {
 };
 
 struct crowd {
-	const struct crowd_plan *plan;
-	struct crowd_report *report;
-	struct web_site site;
+	const struct http_users_plan *plan;
+	struct http_users_report *report;
+	struct http_site site;
 	struct person *people; /* Owned; the voters, then slow readers. */
 	uint32_t voters, count;
 	uint32_t arrived;
@@ -178,7 +178,7 @@ static void plan_hour(struct person *p, uint64_t start_us)
 static void write_path(char out[PATH_BYTES], const struct person *p,
 		       const char *pattern)
 {
-	const struct crowd_plan *plan = p->crowd->plan;
+	const struct http_users_plan *plan = p->crowd->plan;
 
 	for (out = stpcpy(out, "/api/"); *pattern; pattern++) {
 		out[0] = *pattern;
@@ -207,7 +207,7 @@ static bool is_submitting(const struct person *p)
 /* The act is given up. */
 static void count_failure(struct person *p, unsigned status)
 {
-	struct crowd_report *r = p->crowd->report;
+	struct http_users_report *r = p->crowd->report;
 	char name[64];
 
 	if (status == 0) {
@@ -237,7 +237,8 @@ static void ask(struct person *p)
 	}
 	p->crowd->report->requests++;
 	p->is_reusing = p->link.state == WEB_IDLE;
-	if (!web_link_ask(&p->link, path, is_submitting(p) ? body : NULL))
+	if (!http_connection_ask(&p->link, path,
+				 is_submitting(p) ? body : NULL))
 		count_failure(p, 0);
 }
 
@@ -296,7 +297,8 @@ static void end_act(struct person *p, const char *answer, uint64_t now_us)
 	await_next_act(p);
 }
 
-static void on_answer(struct web_link *link, unsigned status, const char *body)
+static void on_answer(struct http_connection *link, unsigned status,
+		      const char *body)
 {
 	struct person *p = link->owner;
 	uint64_t now_us = clock_mono_us();
@@ -312,7 +314,7 @@ static void on_answer(struct web_link *link, unsigned status, const char *body)
 		return;
 	}
 	if (status != 200 || link->state == WEB_STREAMING) {
-		web_link_close(link);
+		http_connection_close(link);
 		count_failure(p, status);
 		return;
 	}
@@ -326,20 +328,21 @@ static void on_answer(struct web_link *link, unsigned status, const char *body)
 		end_act(p, body, now_us);
 }
 
-static void on_events(struct web_link *link, unsigned status, const char *text)
+static void on_events(struct http_connection *link, unsigned status,
+		      const char *text)
 {
 	struct person *p = link->owner;
-	struct crowd_report *r = p->crowd->report;
+	struct http_users_report *r = p->crowd->report;
 
 	if (status != 200 || strstr(text, "event: refused")) {
-		web_link_close(link);
+		http_connection_close(link);
 		r->streams_lost++;
 		return;
 	}
 	p->crowd->arrived += !p->has_arrived;
 	p->has_arrived = true;
 	if (p->device.is_slow) {
-		web_link_stall(link);
+		http_connection_stall(link);
 		return;
 	}
 	if (!strstr(text, "\"type\":\"tally\""))
@@ -359,17 +362,17 @@ static void let_in(struct crowd *c, uint32_t number)
 	char path[PATH_BYTES];
 
 	p->crowd = c;
-	p->device = (struct web_device){.site = &c->site,
-					.number = number,
-					.is_slow = number >= c->voters};
-	p->link = (struct web_link){
+	p->device = (struct http_device){.site = &c->site,
+					 .number = number,
+					 .is_slow = number >= c->voters};
+	p->link = (struct http_connection){
 		.device = &p->device, .on_answer = on_answer, .owner = p};
 	p->stream = p->link;
 	p->stream.on_answer = on_events;
 	ev_timer_init(&p->timer, on_due, 0, 0);
 	p->timer.data = p;
 	write_path(path, p, p->device.is_slow ? ALL_EVENTS : PAGE_EVENTS);
-	if (!web_link_ask(&p->stream, path, NULL))
+	if (!http_connection_ask(&p->stream, path, NULL))
 		c->report->streams_lost++;
 }
 
@@ -399,7 +402,7 @@ static enum err gather(struct crowd *c, struct err_text *text)
 
 static bool is_over(const struct crowd *c)
 {
-	const struct crowd_report *r = c->report;
+	const struct http_users_report *r = c->report;
 
 	return (c->busy == 0 &&
 		r->heard + r->streams_lost >= r->finality.count) ||
@@ -434,26 +437,27 @@ static void on_tick(struct ev_loop *loop, ev_timer *timer, int events)
 static void disperse(struct crowd *c)
 {
 	for (uint32_t i = 0; i < c->count; i++) {
-		web_link_close(&c->people[i].stream);
-		web_link_close(&c->people[i].link);
-		web_device_fini(&c->people[i].device);
+		http_connection_close(&c->people[i].stream);
+		http_connection_close(&c->people[i].link);
+		http_device_fini(&c->people[i].device);
 	}
-	web_site_fini(&c->site);
+	http_site_fini(&c->site);
 	arena_fini(&c->arena);
 	free(c->people);
 }
 
-enum err crowd_run(struct crowd_report *out, const struct crowd_plan *plan,
-		   struct err_text *text)
+enum err http_users_run(struct http_users_report *out,
+			const struct http_users_plan *plan,
+			struct err_text *text)
 {
 	struct crowd c = {.plan = plan,
 			  .report = out,
 			  .voters = plan->ballots->count,
 			  .count = plan->ballots->count + plan->slow_readers};
 	ev_timer tick;
-	enum err e = web_site_init(&c.site, plan->url, text);
+	enum err e = http_site_init(&c.site, plan->url, text);
 
-	*out = (struct crowd_report){.refusals = json_object()};
+	*out = (struct http_users_report){.refusals = json_object()};
 	c.people = mem_alloc(c.count * sizeof(*c.people));
 	arena_init(&c.arena, 2 * RECEIPT_BYTES_MAX);
 	ev_timer_init(&tick, on_tick, TICK_S, TICK_S);

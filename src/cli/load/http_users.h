@@ -4,13 +4,13 @@
  * other on a second connection. What they do is planned by the clock, not by
  * answers, and every time counts from when it was due. Work that a phone does
  * itself, signing and checking signatures, is no part of it. */
-#ifndef BCAI_CLI_CROWD_H
-#define BCAI_CLI_CROWD_H
+#ifndef BCAI_CLI_LOAD_HTTP_USERS_H
+#define BCAI_CLI_LOAD_HTTP_USERS_H
 
 #include "cli/load/bulk.h"
 #include "cli/load/latency.h"
 
-struct crowd_plan {
+struct http_users_plan {
 	const struct cli *cli;
 	const char *url;
 	uint32_t proposal;
@@ -21,7 +21,7 @@ struct crowd_plan {
 };
 
 /* What it holds is the caller's, also after an error. */
-struct crowd_report {
+struct http_users_report {
 	struct latencies finality; /* from the click */
 	struct latencies reading;  /* of each request that reads */
 	struct latencies page;	   /* of all that open the proposal */
@@ -34,7 +34,8 @@ struct crowd_report {
 
 /* ERR_UNREACHABLE when not all can connect at first; later failures are
  * counted. */
-enum err crowd_run(struct crowd_report *out, const struct crowd_plan *plan,
-		   struct err_text *text) MUST_USE;
+enum err http_users_run(struct http_users_report *out,
+			const struct http_users_plan *plan,
+			struct err_text *text) MUST_USE;
 
 #endif

@@ -1,6 +1,6 @@
 /* Times that were measured, and their percentiles. */
-#ifndef BCAI_CLI_LATENCY_H
-#define BCAI_CLI_LATENCY_H
+#ifndef BCAI_CLI_LOAD_LATENCY_H
+#define BCAI_CLI_LOAD_LATENCY_H
 
 #include <jansson.h>
 #include <stdint.h>

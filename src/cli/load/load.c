@@ -652,12 +652,13 @@ static enum err measure_limit(struct load *l)
 
 static enum err run_crowd(struct load *l, json_t **out)
 {
-	struct crowd_plan plan = {.cli = l->cli,
-				  .proposal = l->proposals[0],
-				  .ballots = &l->bulk,
-				  .keys = l->keys,
-				  .slow_readers = (uint32_t)l->slow_readers,
-				  .seconds = l->seconds};
+	struct http_users_plan plan = {.cli = l->cli,
+				       .proposal = l->proposals[0],
+				       .ballots = &l->bulk,
+				       .keys = l->keys,
+				       .slow_readers =
+					       (uint32_t)l->slow_readers,
+				       .seconds = l->seconds};
 
 	return load_http_run(out, &l->lab, &plan, &l->text);
 }

@@ -88,7 +88,7 @@ static json_t *peak_mb_value(pid_t pid)
 
 /* --- What came of it --- */
 
-static void put_report(json_t *o, struct crowd_report *r)
+static void put_report(json_t *o, struct http_users_report *r)
 {
 	json_put(o, "finalised", json_count(r->finality.count));
 	json_put(o, "receipts", json_count(r->receipt.count));
@@ -130,17 +130,17 @@ static void put_verdict(json_t *o, const json_t *tally, uint32_t people)
 }
 
 enum err load_http_run(json_t **figures, const struct lab *lab,
-		       struct crowd_plan *plan, struct err_text *text)
+		       struct http_users_plan *plan, struct err_text *text)
 {
 	const uint32_t last = lab->net->count - 1;
 	const struct network_node *observer = &lab->net->nodes[last];
 	const struct usage before = usage_now(lab->net, observer->pid);
-	struct crowd_report report;
+	struct http_users_report report;
 	json_t *o = json_object(), *tally;
 	enum err e;
 
 	plan->url = observer->http;
-	e = crowd_run(&report, plan, text);
+	e = http_users_run(&report, plan, text);
 	json_put(o, "url", json_cstring(plan->url));
 	json_put(o, "clients", json_count(plan->ballots->count));
 	json_put(o, "slow_readers", json_count(plan->slow_readers));

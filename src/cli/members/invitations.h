@@ -3,8 +3,8 @@
  *
  * It feeds a mail merge, is the only copy of the secrets, and is all that says
  * who got which invitation. It is never overwritten. */
-#ifndef BCAI_CLI_INVITATIONS_H
-#define BCAI_CLI_INVITATIONS_H
+#ifndef BCAI_CLI_MEMBERS_INVITATIONS_H
+#define BCAI_CLI_MEMBERS_INVITATIONS_H
 
 #include "cli/core/cli.h"
 

@@ -2,8 +2,8 @@
  *
  * Where a function returns int, the error was told and that is the exit code.
  */
-#ifndef BCAI_CLI_REGISTER_H
-#define BCAI_CLI_REGISTER_H
+#ifndef BCAI_CLI_MEMBERS_REGISTER_H
+#define BCAI_CLI_MEMBERS_REGISTER_H
 
 #include "cli/signing/sign.h"
 

@@ -3,8 +3,8 @@
  *
  * These are today's, also for old events. What the node refuses to tell is left
  * out. */
-#ifndef BCAI_CLI_EVENT_NAMES_H
-#define BCAI_CLI_EVENT_NAMES_H
+#ifndef BCAI_CLI_OPERATE_EVENT_NAMES_H
+#define BCAI_CLI_OPERATE_EVENT_NAMES_H
 
 #include "cli/core/cli.h"
 

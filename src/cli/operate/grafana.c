@@ -255,7 +255,7 @@ static json_t *variables(void)
 			 "prometheus", label_variable("job", ""), instance);
 }
 
-void board_write(FILE *out)
+void grafana_dashboard_write(FILE *out)
 {
 	struct grid g = {.panels = json_array()};
 	json_t *board;

@@ -134,7 +134,7 @@ const struct cli_command COMMAND_MONITOR_RULES = {
 static int cmd_MONITOR_BOARD(struct cli *cli)
 {
 	(void)cli;
-	board_write(stdout);
+	grafana_dashboard_write(stdout);
 	return CLI_EXIT_OK;
 }
 

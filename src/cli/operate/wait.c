@@ -48,8 +48,8 @@ static enum err take_goal(const struct cli *cli, struct goal_of *g,
 	g->kind = GOAL_PROPOSAL;
 	g->state = cli->words[2];
 	if (state_number(g->state) == 0)
-		return names_unknown(text, ERR_USAGE, "state", g->state,
-				     proposal_state_name);
+		return unknown_name_error(text, ERR_USAGE, "state", g->state,
+					  proposal_state_name);
 	return cli_word_number(cli, 1, &g->number, text);
 }
 

@@ -4,9 +4,9 @@
 #ifndef BCAI_CLI_POSTGRES_COPIER_H
 #define BCAI_CLI_POSTGRES_COPIER_H
 
+#include "cli/postgres/asker.h"
 #include "cli/postgres/lines.h"
 #include "cli/postgres/schema.h"
-#include "cli/postgres/asker.h"
 
 enum copier_table {
 	COPIER_BLOCKS,

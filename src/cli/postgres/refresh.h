@@ -5,8 +5,8 @@
 #ifndef BCAI_CLI_POSTGRES_REFRESH_H
 #define BCAI_CLI_POSTGRES_REFRESH_H
 
-#include "cli/postgres/schema.h"
 #include "cli/postgres/asker.h"
+#include "cli/postgres/schema.h"
 
 /* One transaction, which moves cursor->state_height to cursor->height. Adds the
  * rows that were read to *count. */

@@ -1,7 +1,7 @@
 /* What a transaction says, for people: `tx show` and `tx decode` tell all of
  * it, `receipt verify` the gist. */
-#ifndef BCAI_CLI_TX_H
-#define BCAI_CLI_TX_H
+#ifndef BCAI_CLI_PROOF_TX_H
+#define BCAI_CLI_PROOF_TX_H
 
 #include "cli/core/cli.h"
 

@@ -126,7 +126,7 @@ static void drop_strange_members(json_t *answer)
 {
 	json_t *kept = json_object();
 
-	for (const struct rpc_field *f = rpc_answer_fields(RPC_TX_GET); f->name;
+	for (const struct rpc_field *f = rpc_result_fields(RPC_TX_GET); f->name;
 	     f++)
 		json_object_set(kept, f->name,
 				json_object_get(answer, f->name));

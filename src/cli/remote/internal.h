@@ -1,7 +1,7 @@
 /* What the files of this folder share. A function that fails has set r->error.
  */
-#ifndef BCAI_CLI_REMOTE_PARTS_H
-#define BCAI_CLI_REMOTE_PARTS_H
+#ifndef BCAI_CLI_REMOTE_INTERNAL_H
+#define BCAI_CLI_REMOTE_INTERNAL_H
 
 #include "admin/proven/proof.h"
 #include "admin/proven/proven.h"

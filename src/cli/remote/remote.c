@@ -224,7 +224,7 @@ static void note_silence(struct remote *r, enum rpc_method_id id, enum err e,
 	json_t *lacking = json_object();
 
 	if (!e)
-		answer_lacks(result, rpc_answer_fields(id), lacking);
+		answer_lacks(result, rpc_result_fields(id), lacking);
 	else if (e == ERR_UNREACHABLE)
 		remote_unproven(r, method, "it got no answer");
 	note_members(r, method, lacking);

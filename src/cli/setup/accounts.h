@@ -2,8 +2,8 @@
  * (doc/guide/files.md). The genesis has its parameters already.
  *
  * ERR_GENESIS names file and line; so do the errors of the keystore. */
-#ifndef BCAI_CLI_ACCOUNTS_H
-#define BCAI_CLI_ACCOUNTS_H
+#ifndef BCAI_CLI_SETUP_ACCOUNTS_H
+#define BCAI_CLI_SETUP_ACCOUNTS_H
 
 #include "cli/core/cli.h"
 

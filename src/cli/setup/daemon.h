@@ -1,7 +1,7 @@
 /* The daemon's own word on its configuration: `config` and `doctor` ask the
  * program, so that there is one reader of config.yaml. */
-#ifndef BCAI_CLI_DAEMON_H
-#define BCAI_CLI_DAEMON_H
+#ifndef BCAI_CLI_SETUP_DAEMON_H
+#define BCAI_CLI_SETUP_DAEMON_H
 
 #include "cli/core/cli.h"
 

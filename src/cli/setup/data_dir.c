@@ -5,9 +5,9 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "cli/setup/setup.h"
-#include "crypto/keystore.h"
 #include "config/config.h"
 #include "config/config_file.h"
+#include "crypto/keystore.h"
 #include "storage/signlog.h"
 
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* A node's data directory, as init and join make it: a key, its sign log, the
  * genesis and a configuration. */
-#ifndef BCAI_CLI_DATA_DIR_H
-#define BCAI_CLI_DATA_DIR_H
+#ifndef BCAI_CLI_SETUP_DATA_DIR_H
+#define BCAI_CLI_SETUP_DATA_DIR_H
 
 #include "cli/core/cli.h"
 

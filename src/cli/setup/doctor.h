@@ -1,6 +1,6 @@
 /* What `doctor` finds, as far as it can be told from given facts alone. */
-#ifndef BCAI_CLI_DOCTOR_H
-#define BCAI_CLI_DOCTOR_H
+#ifndef BCAI_CLI_SETUP_DOCTOR_H
+#define BCAI_CLI_SETUP_DOCTOR_H
 
 #include "cli/core/cli.h"
 

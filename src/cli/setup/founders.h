@@ -4,8 +4,8 @@
  *
  * A file holds any number of entries, one JSON object after the other, so that
  * files are collected by putting them behind each other. SPEC ledger 10. */
-#ifndef BCAI_CLI_FOUNDERS_H
-#define BCAI_CLI_FOUNDERS_H
+#ifndef BCAI_CLI_SETUP_FOUNDERS_H
+#define BCAI_CLI_SETUP_FOUNDERS_H
 
 #include "admin/json/json.h"
 #include "crypto/sign.h"

@@ -126,8 +126,8 @@ static enum err read_seats(struct seats *s, const struct genesis *g,
 }
 
 /* Its rules are those of the action, which gets the seats as keys. */
-enum err seats_council(struct genesis *genesis, const char *keys,
-		       const char *spec, struct err_text *text)
+enum err genesis_parse_council(struct genesis *genesis, const char *keys,
+			       const char *spec, struct err_text *text)
 {
 	char line[2 * RULES_BYTES + SEATS_MAX * (KEY_DIGITS + 1)], *at = line;
 	struct arena arena;
@@ -153,8 +153,8 @@ enum err seats_council(struct genesis *genesis, const char *keys,
 	return e;
 }
 
-enum err seats_registrars(struct genesis *genesis, const char *keys,
-			  const char *spec, struct err_text *text)
+enum err genesis_parse_registrars(struct genesis *genesis, const char *keys,
+				  const char *spec, struct err_text *text)
 {
 	static const char RULE[] = "threshold=";
 	struct registrars *all = &genesis->registrars;

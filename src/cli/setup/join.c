@@ -320,8 +320,8 @@ static enum err join(struct joining *j)
 			       "digits, from somebody you trust");
 	e = open_folder(j);
 	if (!e)
-		e = join_take_witnesses(&j->order, j->cli,
-					config_get(j->config), &j->text);
+		e = join_take_trust_anchors(&j->order, j->cli,
+					    config_get(j->config), &j->text);
 	if (!e && j->set_up && !j->order.may_replay)
 		e = join_mark_witnessed(j->cli->data_dir, &j->text);
 	if (!e)

@@ -61,8 +61,9 @@ static enum err take_anchor(struct join_witness *out, const char *given,
 	return e == ERR_NOT_FOUND ? ERR_CHECK_FAILED : e;
 }
 
-enum err join_take_witnesses(struct join_order *order, struct cli *cli,
-			     const struct config *config, struct err_text *text)
+enum err join_take_trust_anchors(struct join_order *order, struct cli *cli,
+				 const struct config *config,
+				 struct err_text *text)
 {
 	const char *trust = cli_option(cli, "trust");
 	const char *anchor = cli_option(cli, "anchor");

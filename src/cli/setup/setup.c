@@ -131,10 +131,11 @@ enum err setup_council(struct cli *cli, struct genesis *genesis,
 	const char *council = cli_option(cli, "council");
 	const char *registrars = cli_option(cli, "registrars");
 	enum err e =
-		council ? seats_council(genesis, keys, council, text) : ERR_OK;
+		council ? genesis_parse_council(genesis, keys, council, text)
+			: ERR_OK;
 
 	if (!e && registrars)
-		e = seats_registrars(genesis, keys, registrars, text);
+		e = genesis_parse_registrars(genesis, keys, registrars, text);
 	return e;
 }
 

@@ -3,10 +3,10 @@
 #include "admin/json/genesis_json.h"
 #include "admin/json/json.h"
 #include "base/hex.h"
-#include "cli/signing/resolve_id.h"
-#include "cli/signing/payload.h"
-#include "cli/signing/sign.h"
 #include "base/nearest.h"
+#include "cli/signing/payload.h"
+#include "cli/signing/resolve_id.h"
+#include "cli/signing/sign.h"
 
 #include <stdio.h>
 #include <stdlib.h>

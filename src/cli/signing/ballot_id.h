@@ -3,8 +3,8 @@
  * The id is computed here from the text that is shown, never taken from the
  * node. A node that shows another text gets a ballot that the network refuses.
  */
-#ifndef BCAI_CLI_BALLOT_ID_H
-#define BCAI_CLI_BALLOT_ID_H
+#ifndef BCAI_CLI_SIGNING_BALLOT_ID_H
+#define BCAI_CLI_SIGNING_BALLOT_ID_H
 
 #include "cli/core/cli.h"
 

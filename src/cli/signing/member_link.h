@@ -5,8 +5,8 @@
  *
  * The parts are hex, and the URL may be missing. Blanks, line breaks and
  * brackets that a mail program added are ignored. */
-#ifndef BCAI_CLI_MEMBER_LINK_H
-#define BCAI_CLI_MEMBER_LINK_H
+#ifndef BCAI_CLI_SIGNING_MEMBER_LINK_H
+#define BCAI_CLI_SIGNING_MEMBER_LINK_H
 
 #include "crypto/hash.h"
 #include "crypto/sign.h"

@@ -1,6 +1,6 @@
 /* A call of a proxy is for the implementation that its voters could look at. */
-#ifndef BCAI_CLI_PROXIES_H
-#define BCAI_CLI_PROXIES_H
+#ifndef BCAI_CLI_SIGNING_PROXIES_H
+#define BCAI_CLI_SIGNING_PROXIES_H
 
 #include "cli/core/cli.h"
 

@@ -1,8 +1,8 @@
 /* Ids as people have them: whole, or shortened as they are shown, "447e31…0180"
  * with … or dots, or as a beginning alone. The node is asked which one it is;
  * a whole id is taken as it stands. */
-#ifndef BCAI_CLI_IDS_H
-#define BCAI_CLI_IDS_H
+#ifndef BCAI_CLI_SIGNING_RESOLVE_ID_H
+#define BCAI_CLI_SIGNING_RESOLVE_ID_H
 
 #include "cli/core/cli.h"
 

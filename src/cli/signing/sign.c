@@ -272,8 +272,9 @@ static void show_dry(struct cli *cli, const json_t *value)
 {
 	(void)cli;
 	show_changes(json_object_get(value, "preview"));
-	outlook_show(stdout, json_object_get(json_object_get(value, "preview"),
-					     "validators"));
+	validator_change_show(stdout,
+			      json_object_get(json_object_get(value, "preview"),
+					      "validators"));
 	if (json_object_get(value, "simulation"))
 		show_simulation(stdout, json_object_get(value, "simulation"));
 	printf("signed, not sent\ntx %s\n%s\n", json_get_text(value, "tx"),
@@ -359,7 +360,7 @@ static void tell_outlook(struct cli *cli, json_t *params)
 
 	if (cli_ask(cli, "proposal.preview", params, &result, &error))
 		return;
-	outlook_show(stderr, json_object_get(result, "validators"));
+	validator_change_show(stderr, json_object_get(result, "validators"));
 	json_decref(result);
 }
 

@@ -71,14 +71,14 @@ static const char *wait_of(const json_t *o)
 		       : NULL;
 }
 
-bool outlook_is_worse(const json_t *o)
+bool validator_change_is_worse(const json_t *o)
 {
 	uint64_t now = size_now(o).may_fail;
 
 	return size_there(o).may_fail < now || size_next(o).may_fail < now;
 }
 
-void outlook_show(FILE *out, const json_t *o)
+void validator_change_show(FILE *out, const json_t *o)
 {
 	struct size there = size_there(o), next = size_next(o);
 	const json_t *named;
@@ -102,7 +102,8 @@ void outlook_show(FILE *out, const json_t *o)
 		tell_size(out, there);
 		fputc('\n', out);
 	}
-	if (outlook_is_worse(o) && (there.may_fail == 0 || next.may_fail == 0))
+	if (validator_change_is_worse(o) &&
+	    (there.may_fail == 0 || next.may_fail == 0))
 		fprintf(out,
 			"%-*sWARNING: then the network stands still when one "
 			"of them is down\n",
@@ -116,7 +117,7 @@ void outlook_show(FILE *out, const json_t *o)
 		fprintf(out, "%-*s%s\n", INDENT, "", wait_of(o));
 }
 
-const char *outlook_wait_text(const char *wait)
+const char *validator_change_wait_text(const char *wait)
 {
 	if (strcmp(wait, "joining") == 0)
 		return "a node that was voted in, until it runs, is level and "
@@ -136,13 +137,13 @@ static void tell_hindrance(FILE *out, const json_t *o)
 			INDENT, "");
 	else if (wait[0])
 		fprintf(out, "%-*sit waits for %s\n", INDENT, "",
-			outlook_wait_text(wait));
+			validator_change_wait_text(wait));
 	else if (json_is_null(json_object_get(o, "epoch")))
 		fprintf(out, "%-*sit waits for the epoch after the next\n",
 			INDENT, "");
 }
 
-void upshot_show(FILE *out, const json_t *o)
+void validator_change_show_result(FILE *out, const json_t *o)
 {
 	if (!json_is_object(o))
 		return;

@@ -3,9 +3,9 @@
 #include "admin/json/json.h"
 #include "base/clock.h"
 #include "chain/values.h"
+#include "cli/core/process.h"
 #include "cli/evm/chain_client.h"
 #include "cli/evm/deploy.h"
-#include "cli/core/process.h"
 #include "cli/evm/terms_spec.h"
 #include "cli/setup/setup.h"
 

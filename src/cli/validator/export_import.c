@@ -103,8 +103,9 @@ static enum err take_away(const struct cli *cli, const char *log,
 	return e ? e : file_sync_folder(key, text);
 }
 
-enum err moving_export(const struct cli *cli, const char *file,
-		       struct signlog_identity *is, struct err_text *text)
+enum err validator_file_export(const struct cli *cli, const char *file,
+			       struct signlog_identity *is,
+			       struct err_text *text)
 {
 	struct data_lock *lock = NULL;
 	char log[FILE_PATH_BYTES];
@@ -246,8 +247,9 @@ static enum err put_parts(const struct cli *cli, const struct export_file *f,
 	return e;
 }
 
-enum err moving_import(const struct cli *cli, const char *file,
-		       struct signlog_identity *is, struct err_text *text)
+enum err validator_file_import(const struct cli *cli, const char *file,
+			       struct signlog_identity *is,
+			       struct err_text *text)
 {
 	struct export_file f;
 	uint8_t *data = NULL;

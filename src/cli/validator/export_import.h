@@ -1,7 +1,7 @@
 /* A validator that goes to another machine, in one file: `validator export` and
  * `validator import`. */
-#ifndef BCAI_CLI_MOVING_H
-#define BCAI_CLI_MOVING_H
+#ifndef BCAI_CLI_VALIDATOR_EXPORT_IMPORT_H
+#define BCAI_CLI_VALIDATOR_EXPORT_IMPORT_H
 
 #include "cli/core/cli.h"
 
@@ -15,9 +15,9 @@
  * ERR_DATA_LOCKED  the node runs
  * ERR_KEY_MOVED    it was taken away before
  * those of data_dir_identity, signlog_check; ERR_DISK_FULL, ERR_IO */
-enum err moving_export(const struct cli *cli, const char *file,
-		       struct signlog_identity *is,
-		       struct err_text *text) MUST_USE;
+enum err validator_file_export(const struct cli *cli, const char *file,
+			       struct signlog_identity *is,
+			       struct err_text *text) MUST_USE;
 
 /* Put it into the data directory, which is made when it is missing. What stands
  * there already of genesis, configuration and peers stays.
@@ -28,8 +28,8 @@ enum err moving_export(const struct cli *cli, const char *file,
  * ERR_FILE_EXISTS         another sign log is there
  * ERR_DATA_NEWER, ERR_DATA_LOCKED, ERR_KEY_PERMISSIONS, ERR_DISK_FULL, ERR_IO
  */
-enum err moving_import(const struct cli *cli, const char *file,
-		       struct signlog_identity *is,
-		       struct err_text *text) MUST_USE;
+enum err validator_file_import(const struct cli *cli, const char *file,
+			       struct signlog_identity *is,
+			       struct err_text *text) MUST_USE;
 
 #endif

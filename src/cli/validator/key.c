@@ -267,7 +267,7 @@ static int cmd_KEY_RECALL(struct cli *cli)
 				     "two that sign with one key are evidence "
 				     "against it: when no other one runs, "
 				     "confirm with --yes");
-	e = recall_begin_log(cli, path, &text);
+	e = key_recall_begin_log(cli, path, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	o = json_object();

@@ -1,6 +1,6 @@
 /* What the commands that make a key share. */
-#ifndef BCAI_CLI_KEY_H
-#define BCAI_CLI_KEY_H
+#ifndef BCAI_CLI_VALIDATOR_KEY_H
+#define BCAI_CLI_VALIDATOR_KEY_H
 
 #include "cli/core/cli.h"
 

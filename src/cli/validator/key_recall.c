@@ -36,8 +36,8 @@ static enum err make_way(const char *path,
 		       : file_fail(text, errno, "rename", path);
 }
 
-enum err recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
-			  struct err_text *text)
+enum err key_recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
+			      struct err_text *text)
 {
 	uint8_t record[CONSENSUS_LOST_BYTES];
 	struct signlog_identity identity;

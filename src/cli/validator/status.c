@@ -36,7 +36,7 @@ static void show_epoch(const json_t *result)
 		       json_get_number(result, "next_epoch"));
 	if (wait[0])
 		printf("what is decided waits for %s\n",
-		       outlook_wait_text(wait));
+		       validator_change_wait_text(wait));
 }
 
 static void show_offences(const json_t *list)

@@ -395,8 +395,8 @@ static int weigh(struct cli *cli, const struct public_key *key)
 		failed = cli_fail_code(cli, ERR_BAD_ELECTORATE,
 				       json_get_text(error, "message"));
 	else if (cli->format == FORMAT_TABLE)
-		outlook_show(stderr, outlook);
-	if (!failed && !cli->dry_run && outlook_is_worse(outlook) &&
+		validator_change_show(stderr, outlook);
+	if (!failed && !cli->dry_run && validator_change_is_worse(outlook) &&
 	    !cli_confirm(cli, "fewer may fail without this one: leave?"))
 		failed = cli_fail_code(cli, ERR_USAGE,
 				       "fewer validators may fail without this "
@@ -461,7 +461,7 @@ static int cmd_VALIDATOR_EXPORT(struct cli *cli)
 {
 	struct signlog_identity is;
 	struct err_text text = {""};
-	enum err e = moving_export(cli, cli->words[0], &is, &text);
+	enum err e = validator_file_export(cli, cli->words[0], &is, &text);
 
 	return e ? cli_fail_code(cli, e, text.text)
 		 : cli_emit(cli, moved_value(cli, &is), show_exported);
@@ -496,7 +496,7 @@ static int cmd_VALIDATOR_IMPORT(struct cli *cli)
 {
 	struct signlog_identity is;
 	struct err_text text = {""};
-	enum err e = moving_import(cli, cli->words[0], &is, &text);
+	enum err e = validator_file_import(cli, cli->words[0], &is, &text);
 
 	return e ? cli_fail_code(cli, e, text.text)
 		 : cli_emit(cli, moved_value(cli, &is), show_imported);

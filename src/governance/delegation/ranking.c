@@ -24,7 +24,7 @@ static int by_rank(const void *a, const void *b)
 	return by_account(a, b);
 }
 
-static struct delegate *find(const struct delegates *d, uint32_t account)
+static struct delegate *find(const struct delegate_ranking *d, uint32_t account)
 {
 	const struct delegate key = {.account = account};
 	struct delegate **node = tfind(&key, &d->by_account, by_account);
@@ -40,7 +40,7 @@ static void insert(void **tree, const struct delegate *x,
 	assert(node);
 }
 
-void delegates_fini(struct delegates *d)
+void delegate_ranking_fini(struct delegate_ranking *d)
 {
 	while (d->by_account) {
 		struct delegate *x = *(struct delegate **)d->by_account;
@@ -51,8 +51,8 @@ void delegates_fini(struct delegates *d)
 	}
 }
 
-void delegates_entrust(struct delegates *d, uint32_t account, uint64_t stake,
-		       bool gives)
+void delegate_ranking_entrust(struct delegate_ranking *d, uint32_t account,
+			      uint64_t stake, bool gives)
 {
 	struct delegate *x = find(d, account);
 
@@ -74,7 +74,8 @@ void delegates_entrust(struct delegates *d, uint32_t account, uint64_t stake,
 	free(x);
 }
 
-struct delegate delegates_find(const struct delegates *d, uint32_t account)
+struct delegate delegate_ranking_find(const struct delegate_ranking *d,
+				      uint32_t account)
 {
 	const struct delegate *x = find(d, account);
 
@@ -98,8 +99,8 @@ static int descend(const void *key, const void *candidate)
 	return -1;
 }
 
-const struct delegate *delegates_next(const struct delegates *d,
-				      const struct delegate *place)
+const struct delegate *delegate_ranking_next(const struct delegate_ranking *d,
+					     const struct delegate *place)
 {
 	const struct delegate *next = NULL;
 

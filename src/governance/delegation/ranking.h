@@ -3,8 +3,8 @@
  * a list may go on at another one.
  *
  * Derived and in memory only; accounts without principals take no room. */
-#ifndef BCAI_GOVERNANCE_DELEGATES_H
-#define BCAI_GOVERNANCE_DELEGATES_H
+#ifndef BCAI_GOVERNANCE_DELEGATION_RANKING_H
+#define BCAI_GOVERNANCE_DELEGATION_RANKING_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -18,22 +18,23 @@ struct delegate {
 };
 
 /* Zeroed it is empty. Two trees of tsearch over the same delegates. */
-struct delegates {
+struct delegate_ranking {
 	void *by_account; /* Owns them. */
 	void *by_rank;
 };
 
-void delegates_fini(struct delegates *d);
+void delegate_ranking_fini(struct delegate_ranking *d);
 /* One principal gives that stake, or takes back what it gave. */
-void delegates_entrust(struct delegates *d, uint32_t account, uint64_t stake,
-		       bool gives);
+void delegate_ranking_entrust(struct delegate_ranking *d, uint32_t account,
+			      uint64_t stake, bool gives);
 /* Zeros, but for the account, when nobody delegates to it. */
-struct delegate delegates_find(const struct delegates *d, uint32_t account);
+struct delegate delegate_ranking_find(const struct delegate_ranking *d,
+				      uint32_t account);
 /* The first behind that place, which need not be taken any more. NULL at the
  * end. Lent until the next change. */
-const struct delegate *delegates_next(const struct delegates *d,
-				      const struct delegate *place);
+const struct delegate *delegate_ranking_next(const struct delegate_ranking *d,
+					     const struct delegate *place);
 
-const struct delegates *governance_delegates(const struct governance *g);
+const struct delegate_ranking *governance_delegates(const struct governance *g);
 
 #endif

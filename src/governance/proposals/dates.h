@@ -1,7 +1,7 @@
 /* Votes from a date to a date, within the bounds of their type.
  * SPEC members 8. */
-#ifndef BCAI_GOVERNANCE_DATES_H
-#define BCAI_GOVERNANCE_DATES_H
+#ifndef BCAI_GOVERNANCE_PROPOSALS_DATES_H
+#define BCAI_GOVERNANCE_PROPOSALS_DATES_H
 
 #include "governance/proposals/proposal.h"
 

@@ -81,8 +81,8 @@ static void entrust(struct governance *g, uint32_t account, uint64_t stake,
 	trusted_of(&to, &g->edges, account, stake);
 	for (uint32_t i = 0; i < to.count; i++) {
 		g->edges.owner[to.account[i]].entrusted += sign * to.tokens[i];
-		delegates_entrust(&g->delegates, to.account[i], to.tokens[i],
-				  sign == 1);
+		delegate_ranking_entrust(&g->delegates, to.account[i],
+					 to.tokens[i], sign == 1);
 	}
 }
 
@@ -222,7 +222,7 @@ uint64_t governance_ballot_total(const struct governance *g)
 	return g->ballots;
 }
 
-const struct delegates *governance_delegates(const struct governance *g)
+const struct delegate_ranking *governance_delegates(const struct governance *g)
 {
 	return &g->delegates;
 }

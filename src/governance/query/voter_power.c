@@ -94,7 +94,7 @@ static struct obstacle vote_obstacle(const struct governance *g,
 
 /* ---- Lent and borrowed ---- */
 
-static void add_loan(struct standing *s, const struct entry *e,
+static void add_loan(struct voter_power *s, const struct entry *e,
 		     const struct carry_graph *graph, uint32_t delegate,
 		     const struct power *power)
 {
@@ -119,7 +119,7 @@ static void add_loan(struct standing *s, const struct entry *e,
 	}
 }
 
-static void find_loans(struct standing *s, const struct entry *e,
+static void find_loans(struct voter_power *s, const struct entry *e,
 		       const struct carry_graph *graph, uint32_t account)
 {
 	struct parcels parcels;
@@ -136,10 +136,10 @@ static void find_loans(struct standing *s, const struct entry *e,
 }
 
 /* The walk of a first ballot, without the ballot. */
-static void find_borrowed(struct standing *s, const struct entry *e,
+static void find_borrowed(struct voter_power *s, const struct entry *e,
 			  const struct carry_graph *graph, uint32_t account)
 {
-	uint32_t budget = STANDING_LOOK;
+	uint32_t budget = VOTER_POWER_SCAN_MAX;
 	struct carry_walk walk;
 
 	carry_walk_begin(&walk, &e->carry, graph, account, &budget);
@@ -148,8 +148,8 @@ static void find_borrowed(struct standing *s, const struct entry *e,
 		s->borrowed = walk.gained;
 }
 
-void governance_standing(const struct governance *g, struct standing *out,
-			 const struct proposal *p, uint32_t account)
+void governance_voter_power(const struct governance *g, struct voter_power *out,
+			    const struct proposal *p, uint32_t account)
 {
 	const struct entry *e = entry_of(g, p->number);
 	const struct governance_ballot *b = ballots_find(&e->ballots, account);
@@ -159,8 +159,8 @@ void governance_standing(const struct governance *g, struct standing *out,
 					       p->snapshot_height;
 
 	assert(proposal_is_open(p));
-	*out = (struct standing){.total = p->total.power,
-				 .knows_borrowed = true};
+	*out = (struct voter_power){.total = p->total.power,
+				    .knows_borrowed = true};
 	cast_graph(&graph, g, p);
 	if (!is_voting) {
 		graph.at = graph_of_now(g, p->voting_start_ms).at;

@@ -3,8 +3,8 @@
  *
  * A vote that has not opened is told with the powers of now and the delegations
  * that last until its start. */
-#ifndef BCAI_GOVERNANCE_STANDING_H
-#define BCAI_GOVERNANCE_STANDING_H
+#ifndef BCAI_GOVERNANCE_QUERY_VOTER_POWER_H
+#define BCAI_GOVERNANCE_QUERY_VOTER_POWER_H
 
 #include "governance/governance.h"
 
@@ -45,9 +45,9 @@ struct loan {
 };
 
 /* Delegations that are looked at for an account that has not voted. */
-#define STANDING_LOOK 4096u
+#define VOTER_POWER_SCAN_MAX 4096u
 
-struct standing {
+struct voter_power {
 	struct obstacle obstacle;
 	bool may_vote;	    /* now, if only with a weight of nothing */
 	struct power total; /* of everybody: for tally_weight */
@@ -56,12 +56,13 @@ struct standing {
 	uint32_t loan_count;
 	/* What it carries, or would with a ballot now, before any cap. */
 	struct power borrowed;
-	bool knows_borrowed; /* false: more than STANDING_LOOK lead to it */
+	bool knows_borrowed; /* false: more than VOTER_POWER_SCAN_MAX lead to it
+			      */
 };
 
 /* The proposal must be submitted or in voting. */
-void governance_standing(const struct governance *g, struct standing *out,
-			 const struct proposal *p, uint32_t account);
+void governance_voter_power(const struct governance *g, struct voter_power *out,
+			    const struct proposal *p, uint32_t account);
 
 /* The stake that one of the account's delegations takes along in the votes it
  * applies to, were they opened at that time. */

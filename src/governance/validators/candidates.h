@@ -2,8 +2,8 @@
  *
  * A vote gives weight; it counts when the node that has it has said lately that
  * it is there. doc/spec/governance.md, 16.6. */
-#ifndef BCAI_GOVERNANCE_CANDIDATES_H
-#define BCAI_GOVERNANCE_CANDIDATES_H
+#ifndef BCAI_GOVERNANCE_VALIDATORS_CANDIDATES_H
+#define BCAI_GOVERNANCE_VALIDATORS_CANDIDATES_H
 
 #include "base/limits.h"
 #include "crypto/hash.h"

@@ -4,8 +4,8 @@
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 
-void outlook_plan(struct validator_plan *out, const struct governance *g,
-		  const struct action_list *actions)
+void change_preview_plan(struct validator_plan *out, const struct governance *g,
+			 const struct action_list *actions)
 {
 	*out = g->settings.validators;
 	for (uint32_t i = 0; i < actions->count; i++) {
@@ -46,7 +46,7 @@ static bool have_turns(const struct governance *g)
 }
 
 static void look(const struct governance *g, const struct validator_plan *plan,
-		 struct validators_outlook *out)
+		 struct change_preview *out)
 {
 	uint32_t running = governance_running_epoch(g);
 
@@ -58,9 +58,9 @@ static void look(const struct governance *g, const struct validator_plan *plan,
 	out->all = size_of_plan(plan);
 }
 
-bool governance_outlook(const struct governance *g,
-			const struct validator_plan *plan,
-			struct validators_outlook *out)
+bool governance_change_preview(const struct governance *g,
+			       const struct validator_plan *plan,
+			       struct change_preview *out)
 {
 	if (!have_turns(g))
 		return false;
@@ -68,9 +68,9 @@ bool governance_outlook(const struct governance *g,
 	return true;
 }
 
-bool governance_outlook_upgrade(const struct governance *g,
+bool governance_upgrade_preview(const struct governance *g,
 				const struct action_list *actions,
-				struct validators_outlook *out)
+				struct change_preview *out)
 {
 	bool brings = false;
 
@@ -127,16 +127,16 @@ static uint32_t epoch_before(const struct governance *g, uint64_t time_ms)
 	return epoch;
 }
 
-bool governance_upshot(const struct governance *g,
-		       const struct action_list *actions, uint64_t executed_ms,
-		       struct validators_upshot *out)
+bool governance_change_result(const struct governance *g,
+			      const struct action_list *actions,
+			      uint64_t executed_ms, struct change_result *out)
 {
 	const struct validator_plan *plan = &g->settings.validators;
 	uint32_t before = epoch_before(g, executed_ms), named = 0;
 
 	if (!have_turns(g))
 		return false;
-	*out = (struct validators_upshot){.is_made = true, .epoch = before};
+	*out = (struct change_result){.is_made = true, .epoch = before};
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action_validators *v =
 			&actions->list[i].validators;

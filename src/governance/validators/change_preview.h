@@ -1,8 +1,8 @@
 /* What a change of validators comes to: told before anybody signs for it, and
  * once it is decided.
  * Pure; the rules are those by which the next set is made (validators.h). */
-#ifndef BCAI_GOVERNANCE_OUTLOOK_H
-#define BCAI_GOVERNANCE_OUTLOOK_H
+#ifndef BCAI_GOVERNANCE_VALIDATORS_CHANGE_PREVIEW_H
+#define BCAI_GOVERNANCE_VALIDATORS_CHANGE_PREVIEW_H
 
 #include "governance/payload.h"
 #include "governance/settings.h"
@@ -14,7 +14,7 @@ struct validators_size {
 	uint32_t count, spare;
 };
 
-struct validators_outlook {
+struct change_preview {
 	uint32_t epoch;		      /* the first in which it can hold */
 	struct validators_size now;   /* until then */
 	struct validators_size there; /* of the coming ones who are there */
@@ -25,21 +25,21 @@ struct validators_outlook {
 };
 
 /* The plan as these actions would leave it. */
-void outlook_plan(struct validator_plan *out, const struct governance *g,
-		  const struct action_list *actions);
+void change_preview_plan(struct validator_plan *out, const struct governance *g,
+			 const struct action_list *actions);
 /* Were the plan decided now. False: the network's version of the protocol has
  * one set for ever. */
-bool governance_outlook(const struct governance *g,
-			const struct validator_plan *plan,
-			struct validators_outlook *out);
+bool governance_change_preview(const struct governance *g,
+			       const struct validator_plan *plan,
+			       struct change_preview *out);
 
 /* What was decided while the version had one set for ever, when these actions
  * bring one by which it holds. False: they do not. */
-bool governance_outlook_upgrade(const struct governance *g,
+bool governance_upgrade_preview(const struct governance *g,
 				const struct action_list *actions,
-				struct validators_outlook *out);
+				struct change_preview *out);
 
-struct validators_upshot {
+struct change_result {
 	bool is_made;	/* an epoch has all of it, or will have */
 	uint32_t epoch; /* then: the first that has */
 	bool overruled; /* else: something else was decided since */
@@ -49,9 +49,9 @@ struct validators_upshot {
 
 /* Of actions that were executed at that time. False: none of them is about
  * validators, or as above. */
-bool governance_upshot(const struct governance *g,
-		       const struct action_list *actions, uint64_t executed_ms,
-		       struct validators_upshot *out);
+bool governance_change_result(const struct governance *g,
+			      const struct action_list *actions,
+			      uint64_t executed_ms, struct change_result *out);
 
 /* So many of those who are to be may fail. */
 uint32_t validator_plan_spare(const struct validator_plan *plan);

@@ -3,8 +3,8 @@
  *
  * How it is proven is a matter of consensus, which this folder does not know:
  * the ledger brings the judge. doc/spec/governance.md, 16.9. */
-#ifndef BCAI_GOVERNANCE_OFFENCES_H
-#define BCAI_GOVERNANCE_OFFENCES_H
+#ifndef BCAI_GOVERNANCE_VALIDATORS_OFFENCES_H
+#define BCAI_GOVERNANCE_VALIDATORS_OFFENCES_H
 
 #include "base/bytes.h"
 #include "base/error.h"

@@ -3,8 +3,8 @@
  * Validators are chosen by proposals (settings.h) and take turns as sets: one
  * set for each epoch, from the genesis's on. Plain data and questions; what the
  * rules make of them is doc/spec/governance.md, 16. */
-#ifndef BCAI_GOVERNANCE_VALIDATORS_H
-#define BCAI_GOVERNANCE_VALIDATORS_H
+#ifndef BCAI_GOVERNANCE_VALIDATORS_VALIDATORS_H
+#define BCAI_GOVERNANCE_VALIDATORS_VALIDATORS_H
 
 #include "base/bytes.h"
 #include "base/limits.h"

@@ -3,8 +3,8 @@
  *
  * The ledger drives this behind the flush of a block, because it has the tree
  * that gives the root. The rules: doc/spec/governance.md, "Closed votes". */
-#ifndef BCAI_GOVERNANCE_CLOSED_H
-#define BCAI_GOVERNANCE_CLOSED_H
+#ifndef BCAI_GOVERNANCE_VOTING_CLOSED_H
+#define BCAI_GOVERNANCE_VOTING_CLOSED_H
 
 #include "governance/governance.h"
 

@@ -1,7 +1,7 @@
 /* What this folder keeps of closed votes, and of the one that is being closed.
  * Others see closed.h. */
-#ifndef BCAI_GOVERNANCE_CLOSING_H
-#define BCAI_GOVERNANCE_CLOSING_H
+#ifndef BCAI_GOVERNANCE_VOTING_CLOSING_H
+#define BCAI_GOVERNANCE_VOTING_CLOSING_H
 
 #include "governance/voting/closed.h"
 #include "governance/voting/voters.h"

@@ -2,7 +2,8 @@
 
 #include "governance/internal.h"
 
-static bool is_same(const struct paper *last, const struct payload_vote *v)
+static bool is_same(const struct ids_hash_cache *last,
+		    const struct payload_vote *v)
 {
 	if (last->count != v->count ||
 	    !hash_equal(&last->ids_hash, &v->ids_hash))
@@ -14,8 +15,8 @@ static bool is_same(const struct paper *last, const struct payload_vote *v)
 	return true;
 }
 
-enum err paper_check_ids(const struct governance *g,
-			 const struct payload_vote *v, struct err_text *text)
+enum err ids_hash_check(const struct governance *g,
+			const struct payload_vote *v, struct err_text *text)
 {
 	struct hash ids[LIMIT_TX_BALLOTS], hash;
 
@@ -38,7 +39,8 @@ enum err paper_check_ids(const struct governance *g,
 		"one of the proposals has another id than the vote names");
 }
 
-void paper_remember(struct paper *last, const struct payload_vote *v)
+void ids_hash_cache_remember(struct ids_hash_cache *last,
+			     const struct payload_vote *v)
 {
 	if (!v->has_ids_hash)
 		return;

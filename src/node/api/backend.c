@@ -1,33 +1,33 @@
 /* The admin socket's questions, answered from the node's parts. */
 #include "node/state.h"
 
+#include "node/api/backend.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
 #include "chain/describe.h"
+#include "config/version.h"
+#include "db/ballot_packing.h"
 #include "ledger/receipt.h"
-#include "node/api/backend.h"
+#include "node/api/backup_stream.h"
 #include "node/api/events.h"
 #include "node/api/health.h"
 #include "node/api/receipts.h"
 #include "node/archive/archive.h"
-#include "node/api/backup_stream.h"
+#include "node/bridge/bridge.h"
+#include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
 #include "node/commit/local_anchors.h"
 #include "node/driver/clocks.h"
+#include "node/epoch/upgrade.h"
 #include "node/mempool/forward.h"
-#include "node/sync/closed_ballots.h"
-#include "db/ballot_packing.h"
-#include "node/bridge/bridge.h"
-#include "node/commit/certified_state.h"
-#include "node/pruning/pruning.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
-#include "node/notify/notify.h"
 #include "node/monitor/overview.h"
-#include "node/epoch/upgrade.h"
-#include "config/version.h"
+#include "node/notify/notify.h"
+#include "node/pruning/pruning.h"
+#include "node/sync/closed_ballots.h"
 #include "node/sync/sync.h"
 #include "proto/codec_tx.h"
 
@@ -461,7 +461,7 @@ static enum err get_matured(void *ctx, uint32_t account,
 {
 	struct node *n = ctx;
 
-	return matured_get(&n->maturity, out, n->store, account);
+	return stake_maturity_get(&n->maturity, out, n->store, account);
 }
 
 static enum err get_state_record(void *ctx, struct bytes key,
@@ -469,8 +469,8 @@ static enum err get_state_record(void *ctx, struct bytes key,
 {
 	struct node *n = ctx;
 
-	return packing_get(n->packing, n->store, &out->data, &out->size, key,
-			   commit_durable_height(n));
+	return ballot_packing_get(n->packing, n->store, &out->data, &out->size,
+				  key, commit_durable_height(n));
 }
 
 /* The caller frees them. */
@@ -672,7 +672,7 @@ static size_t get_db_stats(void *ctx, struct admin_figure *out, size_t max)
 
 	for (; count < sizeof(rows) / sizeof(rows[0]) && count < max; count++)
 		out[count] = rows[count];
-	return count + keep_figures(n, &out[count], max - count);
+	return count + pruning_figures(n, &out[count], max - count);
 }
 
 static enum err set_log_level(void *ctx, const char *spec,
@@ -777,7 +777,7 @@ const struct admin_backend NODE_BACKEND = {
 	.closed_records = backend_closed_records,
 	.closed_votes = backend_closed_votes,
 	.state_record = get_state_record,
-	.await_store = readers_await_store,
+	.await_store = pending_reads_await_store,
 	.matured = get_matured,
 	.genesis = backend_genesis,
 	.certified = backend_certified,
@@ -795,7 +795,7 @@ const struct admin_backend NODE_BACKEND = {
 	.ready = get_ready,
 	.whole = get_whole,
 	.db_stats = get_db_stats,
-	.db_compact = keep_compact,
+	.db_compact = pruning_compact,
 	.log_level = set_log_level,
 	.backup = backup_begin,
 	.backup_verified = backup_verified,

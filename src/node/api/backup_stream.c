@@ -27,7 +27,7 @@
 struct backup {
 	uint64_t snapshot, asked_ms; /* the height that it waits for */
 	ev_timer timer;
-	struct chore *chore;
+	struct background_job *chore;
 	struct backup_source *source;
 	int fd;
 	const atomic_bool *stop;
@@ -120,7 +120,7 @@ static enum err start(struct node *n, const struct snapshot_file *snapshot,
 	enum err e = backup_source_open(&b->source, &order, text);
 
 	if (!e)
-		chore_start(&b->chore, n->loop, work, on_done, n);
+		background_job_start(&b->chore, n->loop, work, on_done, n);
 	return e;
 }
 
@@ -203,7 +203,7 @@ void backup_close(struct node *n)
 	if (!b)
 		return;
 	ev_timer_stop(n->loop, &b->timer);
-	chore_cancel(&b->chore);
+	background_job_cancel(&b->chore);
 	backup_source_close(&b->source);
 	close(b->fd);
 	free(b);

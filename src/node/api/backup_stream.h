@@ -1,6 +1,6 @@
 /* What a running node does for a backup. All calls are the loop's. */
-#ifndef BCAI_NODE_BACKUP_BACKUP_H
-#define BCAI_NODE_BACKUP_BACKUP_H
+#ifndef BCAI_NODE_API_BACKUP_STREAM_H
+#define BCAI_NODE_API_BACKUP_STREAM_H
 
 #include "base/error.h"
 

@@ -2,13 +2,13 @@
  * order whenever it is asked for, so that place in the block names an event. */
 #include "node/state.h"
 
+#include "node/api/events.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
-#include "node/api/events.h"
 #include "node/archive/archive.h"
 #include "node/commit/commit.h"
 #include "proto/codec_tx.h"

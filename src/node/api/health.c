@@ -2,12 +2,12 @@
  * validator that does not sign and a network that finalises nothing. */
 #include "node/state.h"
 
+#include "node/api/health.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "base/span.h"
 #include "net/address.h"
-#include "node/api/health.h"
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
 #include "node/driver/sign_recovery.h"
@@ -111,9 +111,9 @@ static void check_signing(struct admin_check *out, const struct node *n)
 	out->ok = (!is_one && !n->note) || (is_one && !wants) ||
 		  (node_is_validator(n) && (c.may_sign || c.syncing));
 	snprintf(out->text, sizeof(out->text), "%s",
-		 n->note		  ? n->note
-		 : !is_one		  ? "an observer signs nothing"
-		 : recall_waits(n, waits) ? waits
+		 n->note			 ? n->note
+		 : !is_one			 ? "an observer signs nothing"
+		 : sign_recovery_waits(n, waits) ? waits
 		 : !out->ok  ? "this validator may not sign yet: what "
 			       "its key signed before reaches further "
 			       "than the network is"
@@ -326,7 +326,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	size_t count = 0;
 
 	check_disk(&rows[count++], n);
-	count += keep_health(n, &rows[count]);
+	count += pruning_health(n, &rows[count]);
 	check_row(&rows[count++], "storage",
 		  store_writer_error(n->writer, NULL) == ERR_OK,
 		  "%llu bytes wait to be written, at most %llu may",

@@ -1,7 +1,7 @@
 /* The listeners of http.listen and metrics.listen. They outlive a node that
  * starts over; each node joins them. */
-#ifndef BCAI_NODE_LISTENER_H
-#define BCAI_NODE_LISTENER_H
+#ifndef BCAI_NODE_API_LISTENER_H
+#define BCAI_NODE_API_LISTENER_H
 
 #include "config/config.h"
 #include "monitor/readings.h"

@@ -1,12 +1,12 @@
 /* Proofs made from what is stored: receipts, and who validates in an epoch. */
 #include "node/state.h"
 
+#include "node/api/receipts.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "ledger/receipt.h"
-#include "node/api/receipts.h"
 #include "node/archive/archive.h"
 #include "node/commit/certified_state.h"
 #include "proto/codec_tx.h"

@@ -24,7 +24,7 @@ check_PROGRAMS += tests/daemon/programs/bad-archive
 tests_daemon_programs_bad_archive_SOURCES = tests/daemon/programs/bad_archive.c src/node/main.c
 tests_daemon_programs_bad_archive_CFLAGS = $(AM_CFLAGS)
 tests_daemon_programs_bad_archive_LDFLAGS = $(AM_LDFLAGS) \
-	-Wl,--wrap=document_make -Wl,--wrap=store_get
+	-Wl,--wrap=archive_response_make -Wl,--wrap=store_get
 tests_daemon_programs_bad_archive_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/fuzz/replay_archive

@@ -16,8 +16,8 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 	(void)events;
 	search_look(a);
 	fetch_look(a);
-	orders_look(a);
-	wants_expire(a);
+	archive_server_look(a);
+	fetch_queue_expire(a);
 	if (!a->wants && !a->orders)
 		ev_timer_stop(loop, w);
 }
@@ -49,12 +49,12 @@ void archive_close(struct node *n)
 	if (!a)
 		return;
 	ev_timer_stop(n->loop, &a->timer);
-	chore_cancel(&a->fetch.chore);
+	background_job_cancel(&a->fetch.chore);
 	transfer_end(&a->fetch.transfer);
 	transfer_end(&a->search.transfer);
-	excerpt_fini(&a->fetch.fallback.excerpt);
-	wants_free(a);
-	orders_free(a);
+	block_range_fini(&a->fetch.fallback.excerpt);
+	fetch_queue_free(a);
+	archive_server_free(a);
 	free(a);
 	n->archive = NULL;
 }
@@ -83,13 +83,13 @@ void archive_on_answer(struct node *n, const struct public_key *peer,
 static enum err borrow(struct node *n, struct shelf *out,
 		       const struct archive_question *q, struct err_text *text)
 {
-	const struct want *w;
+	const struct fetch_item *w;
 	enum err e;
 
 	*out = (struct shelf){.store = n->store};
 	if (q->height == 0 || q->height > commit_base(n))
 		return ERR_OK;
-	e = wants_get(n->archive, &w, q, text);
+	e = fetch_queue_get(n->archive, &w, q, text);
 	if (e)
 		return e;
 	out->store = w->excerpt.store;
@@ -139,14 +139,14 @@ static enum err find_older(struct node *n, uint64_t *height,
 					   .height = commit_base(n),
 					   .id = *id,
 					   .begins = ARCHIVE_DIGITS};
-	const struct want *w;
+	const struct fetch_item *w;
 	struct tx_way *way;
 	enum err e;
 
 	/* What waits for a block here has a nonce that was never used. */
 	if (commit_base(n) == 0 || txpool_find(n->txpool, id, &way))
 		return ERR_NOT_FOUND;
-	e = wants_get(n->archive, &w, &q, text);
+	e = fetch_queue_get(n->archive, &w, &q, text);
 	if (e)
 		return e;
 	*height = w->places.list[0].height;
@@ -184,12 +184,12 @@ static enum err fetch_ids(struct node *n, struct admin_fetched *out,
 {
 	struct archive_question q = {.topic = ARCHIVE_PLACES,
 				     .height = commit_base(n)};
-	const struct want *w;
+	const struct fetch_item *w;
 	enum err e;
 
 	if (!archive_question_set_id(&q, need->begins, need->ends))
 		return ERR_OK;
-	e = wants_get(n->archive, &w, &q, NULL);
+	e = fetch_queue_get(n->archive, &w, &q, NULL);
 	if (e)
 		return e;
 	/* Nobody has looked at what was pruned since the search began. */

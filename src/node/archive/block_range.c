@@ -12,8 +12,8 @@
 #define EVENTS_OF_A_RESULT 4u
 
 struct checking {
-	struct excerpt *x;
-	const struct excerpt_trust *trust;
+	struct block_range *x;
+	const struct block_range_trust *trust;
 	struct err_text *text;
 	struct reader r;
 	struct store_batch records; /* not in x->store yet */
@@ -75,7 +75,7 @@ static enum err take_outcomes(struct checking *c)
 	if (raw.size == 0)
 		return ERR_OK;
 	o->count = read_u32(&c->r);
-	if (o->count > reader_left(&c->r) / EXCERPT_OUTCOME_BYTES)
+	if (o->count > reader_left(&c->r) / BLOCK_RANGE_OUTCOME_BYTES)
 		return wrong(c, "more outcomes than bytes");
 	if (take_certificate(c, raw))
 		return ERR_CHECK_FAILED;
@@ -219,13 +219,13 @@ static void take_tx(void *context, uint32_t index, struct bytes raw)
 	if (!c->txs_fit)
 		return;
 	c->x->signers[c->x->signer_count++] =
-		(struct excerpt_signer){r->account, tx.account};
+		(struct block_range_signer){r->account, tx.account};
 	blockstore_put_tx(&c->records, &r->id, c->header.height, index);
 }
 
 static enum err take_txs(struct checking *c, const struct stored_block *b)
 {
-	struct excerpt *x = c->x;
+	struct block_range *x = c->x;
 	size_t next = 0;
 	enum err e = ERR_OK;
 
@@ -293,7 +293,7 @@ static enum err take_entry(struct checking *c, const struct archive_question *q)
 	if (kind == EXCERPT_BLOCK && headers == 0 && blocks < q->count)
 		e = take_block(c);
 	else if (kind == EXCERPT_HEADER && blocks > 0 && !c->final &&
-		 headers < EXCERPT_HEADERS_MAX)
+		 headers < BLOCK_RANGE_HEADERS_MAX)
 		e = take_header(c);
 	else
 		e = wrong(c, "what was not asked for");
@@ -302,8 +302,8 @@ static enum err take_entry(struct checking *c, const struct archive_question *q)
 
 /* --- The whole --- */
 
-void excerpt_epochs(uint32_t *of_blocks, uint32_t *of_checkpoint,
-		    struct bytes raw)
+void block_range_epochs(uint32_t *of_blocks, uint32_t *of_checkpoint,
+			struct bytes raw)
 {
 	struct reader r;
 
@@ -312,17 +312,18 @@ void excerpt_epochs(uint32_t *of_blocks, uint32_t *of_checkpoint,
 	*of_checkpoint = read_u32(&r) > 0 ? read_u32(&r) : *of_blocks;
 }
 
-enum err excerpt_check(struct excerpt *out, const struct excerpt_trust *trust,
-		       const struct archive_question *q, struct bytes raw,
-		       struct err_text *text)
+enum err block_range_check(struct block_range *out,
+			   const struct block_range_trust *trust,
+			   const struct archive_question *q, struct bytes raw,
+			   struct err_text *text)
 {
 	struct checking c = {.x = out, .trust = trust, .text = text};
 	size_t bytes = 0;
 	enum err e;
 
-	*out = (struct excerpt){.store = store_new_memory(),
-				.first = q->height,
-				.last = q->height - 1};
+	*out = (struct block_range){.store = store_new_memory(),
+				    .first = q->height,
+				    .last = q->height - 1};
 	c.header.height = out->last;
 	store_batch_init(&c.records);
 	arena_init(&c.block_arena, 4 * raw.size + 65536);
@@ -346,14 +347,14 @@ enum err excerpt_check(struct excerpt *out, const struct excerpt_trust *trust,
 	return e;
 }
 
-enum err excerpt_check_checkpoint(struct excerpt *out,
-				  const struct excerpt_trust *trust,
-				  struct bytes raw, struct err_text *text)
+enum err block_range_check_checkpoint(struct block_range *out,
+				      const struct block_range_trust *trust,
+				      struct bytes raw, struct err_text *text)
 {
 	struct checking c = {.x = out, .trust = trust, .text = text};
 	enum err e;
 
-	*out = (struct excerpt){.store = store_new_memory()};
+	*out = (struct block_range){.store = store_new_memory()};
 	store_batch_init(&c.records);
 	e = take_certificate(&c, raw);
 	store_batch_fini(&c.records);
@@ -362,7 +363,7 @@ enum err excerpt_check_checkpoint(struct excerpt *out,
 	return e;
 }
 
-void excerpt_fini(struct excerpt *x)
+void block_range_fini(struct block_range *x)
 {
 	store_close(&x->store);
 	free(x->outcomes.list);

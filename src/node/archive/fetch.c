@@ -17,7 +17,7 @@ static void reject(struct archive *a, const char *lie)
 	if (lie)
 		sources_blame(a, &f->want->source, f->want->question.height,
 			      lie);
-	excerpt_fini(&f->want->excerpt);
+	block_range_fini(&f->want->excerpt);
 	f->state = FETCH_CHOOSING;
 	archive_stir(a);
 }
@@ -29,24 +29,24 @@ static void end(struct archive *a, enum err result)
 	f->state = FETCH_CHOOSING;
 	f->asked.count = 0;
 	f->fallback.until_ms = 0;
-	excerpt_fini(&f->fallback.excerpt);
-	wants_end(a, &f->want, result);
+	block_range_fini(&f->fallback.excerpt);
+	fetch_queue_end(a, &f->want, result);
 }
 
 static void keep_fallback(struct fetch *f)
 {
-	struct want *w = f->want;
+	struct fetch_item *w = f->want;
 
 	/* A receipt without its outcome is better than none. */
 	if (!f->fallback.until_ms)
 		f->fallback.until_ms = clock_mono_ms() + SILENCE_MS;
 	else if (w->excerpt.far_from_final)
 		return;
-	excerpt_fini(&f->fallback.excerpt);
+	block_range_fini(&f->fallback.excerpt);
 	f->fallback.excerpt = w->excerpt;
 	f->fallback.confirmed = w->confirmed;
 	f->fallback.source = w->source;
-	w->excerpt = (struct excerpt){0};
+	w->excerpt = (struct block_range){0};
 }
 
 static void take_fallback(struct fetch *f)
@@ -54,13 +54,13 @@ static void take_fallback(struct fetch *f)
 	f->want->excerpt = f->fallback.excerpt;
 	f->want->confirmed = f->fallback.confirmed;
 	f->want->source = f->fallback.source;
-	f->fallback.excerpt = (struct excerpt){0};
+	f->fallback.excerpt = (struct block_range){0};
 }
 
 static void choose(struct archive *a)
 {
 	struct fetch *f = &a->fetch;
-	struct want *w = f->want;
+	struct fetch_item *w = f->want;
 	enum err e = transfer_begin(a, &f->transfer, &f->asked, &w->question,
 				    f->fallback.until_ms);
 
@@ -87,22 +87,23 @@ static enum err check(void *context, const atomic_bool *stop,
 {
 	struct fetch *f = &((struct archive *)context)->fetch;
 	const struct bytes raw = {f->transfer.data, f->transfer.size};
-	struct want *w = f->want;
+	struct fetch_item *w = f->want;
 
 	(void)stop; /* A document is bounded. */
 	if (w->question.topic == ARCHIVE_CHECKPOINT)
-		return excerpt_check_checkpoint(&w->excerpt, &f->trust, raw,
-						text);
-	return excerpt_check(&w->excerpt, &f->trust, &w->question, raw, text);
+		return block_range_check_checkpoint(&w->excerpt, &f->trust, raw,
+						    text);
+	return block_range_check(&w->excerpt, &f->trust, &w->question, raw,
+				 text);
 }
 
 /* An account keeps its index and its key for ever. */
-static bool take_signers(const struct node *n, struct excerpt *x)
+static bool take_signers(const struct node *n, struct block_range *x)
 {
 	const struct governance *g = ledger_governance(n->ledger);
 
 	for (; x->signer_count > 0; x->signer_count--) {
-		const struct excerpt_signer *s =
+		const struct block_range_signer *s =
 			&x->signers[x->signer_count - 1];
 		const struct governance_account *account =
 			governance_account(g, s->account);
@@ -120,7 +121,7 @@ static void on_checked(void *context, enum err e, const char *text)
 	struct archive *a = context;
 	struct fetch *f = &a->fetch;
 	const struct archive_question *q = &f->want->question;
-	struct excerpt *x = &f->want->excerpt;
+	struct block_range *x = &f->want->excerpt;
 
 	transfer_end(&f->transfer);
 	if (e || q->height < x->first || q->height > x->last) {
@@ -142,8 +143,8 @@ static void begin_check(struct archive *a)
 	struct fetch *f = &a->fetch;
 	uint32_t of_blocks, of_checkpoint;
 
-	excerpt_epochs(&of_blocks, &of_checkpoint,
-		       (struct bytes){f->transfer.data, f->transfer.size});
+	block_range_epochs(&of_blocks, &of_checkpoint,
+			   (struct bytes){f->transfer.data, f->transfer.size});
 	if (f->want->question.topic == ARCHIVE_CHECKPOINT)
 		of_checkpoint = of_blocks; /* It begins with its epoch, too. */
 	/* Those who are still to begin have signed nothing. */
@@ -159,13 +160,13 @@ static void begin_check(struct archive *a)
 	f->trust.seals = n->store;
 	f->trust.verify = drive_verify;
 	f->state = FETCH_CHECKING;
-	chore_start(&f->chore, n->loop, check, on_checked, a);
+	background_job_start(&f->chore, n->loop, check, on_checked, a);
 }
 
 /* Results are never taken on one peer's word, and events not always. */
 static bool may_be_told(const struct fetch *f)
 {
-	const struct excerpt *x = &f->want->excerpt;
+	const struct block_range *x = &f->want->excerpt;
 
 	return x->certified && !x->many_events &&
 	       f->witnesses.unlike <= f->witnesses.alike;
@@ -173,7 +174,7 @@ static bool may_be_told(const struct fetch *f)
 
 static void confirm(struct archive *a)
 {
-	struct want *w = a->fetch.want;
+	struct fetch_item *w = a->fetch.want;
 	enum err e = witnesses_look(a, &a->fetch.witnesses);
 
 	if (e == ERR_BUSY)
@@ -198,7 +199,7 @@ void fetch_look(struct archive *a)
 	enum err e;
 
 	if (!f->want)
-		f->want = wants_next(a, false);
+		f->want = fetch_queue_next(a, false);
 	if (!f->want)
 		return;
 	switch (f->state) {

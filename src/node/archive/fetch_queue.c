@@ -14,14 +14,15 @@
 /* What another peer may know better: long enough for all who waited. */
 #define KEEP_SHORT_MS 2000u
 
-static void forget(struct archive *a, struct want *w)
+static void forget(struct archive *a, struct fetch_item *w)
 {
 	DL_DELETE(a->wants, w);
-	excerpt_fini(&w->excerpt);
+	block_range_fini(&w->excerpt);
 	free(w);
 }
 
-static bool answers(const struct want *w, const struct archive_question *q)
+static bool answers(const struct fetch_item *w,
+		    const struct archive_question *q)
 {
 	const struct archive_question *own = &w->question;
 	struct archive_question same = *q;
@@ -39,18 +40,19 @@ static bool answers(const struct want *w, const struct archive_question *q)
 	return archive_question_equal(own, &same);
 }
 
-static bool is_open(const struct want *w, bool places)
+static bool is_open(const struct fetch_item *w, bool places)
 {
 	return w->result == ERR_BUSY &&
 	       (w->question.topic == ARCHIVE_PLACES) == places;
 }
 
-enum err wants_get(struct archive *a, const struct want **out,
-		   const struct archive_question *q, struct err_text *text)
+enum err fetch_queue_get(struct archive *a, const struct fetch_item **out,
+			 const struct archive_question *q,
+			 struct err_text *text)
 {
-	const struct want *found = NULL;
+	const struct fetch_item *found = NULL;
 	uint32_t open = 0;
-	struct want *w;
+	struct fetch_item *w;
 
 	DL_FOREACH (a->wants, w) {
 		open += is_open(w, q->topic == ARCHIVE_PLACES);
@@ -73,18 +75,18 @@ enum err wants_get(struct archive *a, const struct want **out,
 	return ERR_BUSY;
 }
 
-struct want *wants_next(const struct archive *a, bool places)
+struct fetch_item *fetch_queue_next(const struct archive *a, bool places)
 {
-	struct want *w = a->wants;
+	struct fetch_item *w = a->wants;
 
 	while (w && !is_open(w, places))
 		w = w->next;
 	return w;
 }
 
-static uint64_t bytes_of(const struct want *w)
+static uint64_t bytes_of(const struct fetch_item *w)
 {
-	const struct excerpt *x = &w->excerpt;
+	const struct block_range *x = &w->excerpt;
 
 	return x->store ? store_size(x->store) +
 				  x->outcomes.count * sizeof(*x->outcomes.list)
@@ -94,10 +96,10 @@ static uint64_t bytes_of(const struct want *w)
 /* The oldest go, and those that wait for what `fresh` has brought. Only blocks
  * make blocks go: whoever waited for the last ones may have yet to read them.
  */
-static void make_room(struct archive *a, const struct want *fresh)
+static void make_room(struct archive *a, const struct fetch_item *fresh)
 {
 	const bool has_blocks = fresh->excerpt.store != NULL;
-	struct want *w, *next;
+	struct fetch_item *w, *next;
 	uint64_t bytes = 0;
 	uint32_t count = 0;
 
@@ -122,9 +124,9 @@ static void make_room(struct archive *a, const struct want *fresh)
 	}
 }
 
-void wants_end(struct archive *a, struct want **w, enum err result)
+void fetch_queue_end(struct archive *a, struct fetch_item **w, enum err result)
 {
-	struct want *ended = *w;
+	struct fetch_item *ended = *w;
 	bool lasts = ended->excerpt.store ||
 		     (ended->places.count > 0 &&
 		      ended->question.begins == ARCHIVE_DIGITS);
@@ -139,10 +141,10 @@ void wants_end(struct archive *a, struct want **w, enum err result)
 	admin_resume(a->node->admin);
 }
 
-void wants_expire(struct archive *a)
+void fetch_queue_expire(struct archive *a)
 {
 	const uint64_t now = clock_mono_ms();
-	struct want *w, *next;
+	struct fetch_item *w, *next;
 
 	DL_FOREACH_SAFE(a->wants, w, next)
 	{
@@ -151,7 +153,7 @@ void wants_expire(struct archive *a)
 	}
 }
 
-void wants_free(struct archive *a)
+void fetch_queue_free(struct archive *a)
 {
 	while (a->wants)
 		forget(a, a->wants);

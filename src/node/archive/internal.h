@@ -1,6 +1,6 @@
 /* What the files of this folder share. Others see archive.h alone. */
-#ifndef BCAI_NODE_ARCHIVE_ROOM_H
-#define BCAI_NODE_ARCHIVE_ROOM_H
+#ifndef BCAI_NODE_ARCHIVE_INTERNAL_H
+#define BCAI_NODE_ARCHIVE_INTERNAL_H
 
 #include "node/archive/archive.h"
 #include "node/archive/block_range.h"
@@ -14,17 +14,17 @@
 #define OPINIONS_MS	1000u /* for all who might contradict an answer */
 
 /* Something that was asked for here, and for a while what came of it. */
-struct want {
+struct fetch_item {
 	struct archive_question question;
 	enum err result; /* ERR_BUSY until it has ended */
 	struct err_text why;
 	uint64_t until_ms; /* monotonic; when it is forgotten */
-	struct excerpt excerpt;
+	struct block_range excerpt;
 	bool confirmed;		      /* by validators; else it is the word */
 	struct public_key source;     /* of this peer */
 	struct archive_places places; /* each seen in its block */
 	uint64_t searched_from;
-	struct want *prev, *next;
+	struct fetch_item *prev, *next;
 };
 
 /* A document on its way from one peer. Times are monotonic. */
@@ -62,15 +62,15 @@ struct fetch {
 		FETCH_CHECKING, /* The chore has the want and the transfer. */
 		FETCH_CONFIRMING,
 	} state;
-	struct want *want; /* NULL: it rests */
+	struct fetch_item *want; /* NULL: it rests */
 	struct asked asked;
 	struct transfer transfer;
-	struct excerpt_trust trust;
-	struct chore *chore;
+	struct block_range_trust trust;
+	struct background_job *chore;
 	struct witnesses witnesses;
 	/* Right, but short of what receipts need: taken if no better comes. */
 	struct {
-		struct excerpt excerpt;
+		struct block_range excerpt;
 		bool confirmed;
 		struct public_key source;
 		uint64_t until_ms; /* 0: there is none */
@@ -84,7 +84,7 @@ struct search {
 		SEARCH_ASKING,
 		SEARCH_PROVING
 	} state;
-	struct want *want; /* NULL: it rests */
+	struct fetch_item *want; /* NULL: it rests */
 	struct asked asked;
 	struct transfer transfer;
 	struct archive_places claimed; /* by that peer, and not proven yet */
@@ -96,7 +96,7 @@ struct archive {
 	struct node *node;
 	ev_timer timer;
 	uint64_t opened_ms;
-	struct want *wants; /* oldest first */
+	struct fetch_item *wants; /* oldest first */
 	struct fetch fetch;
 	struct search search;
 	struct {
@@ -104,9 +104,9 @@ struct archive {
 		uint64_t until_ms;
 	} shunned[PEERS_SHUNNED];
 	uint32_t shunned_next;
-	struct order *orders;	      /* of peers, oldest first */
-	struct chore *making;	      /* the document of one of them */
-	struct outcome_list outcomes; /* read last; that chore's */
+	struct order *orders;	       /* of peers, oldest first */
+	struct background_job *making; /* the document of one of them */
+	struct outcome_list outcomes;  /* read last; that chore's */
 };
 
 /* --- archive.c --- */
@@ -117,15 +117,15 @@ void archive_stir(struct archive *a);
 /* --- wants.c --- */
 
 /* Its `result`, with *out set when that is ERR_OK; wanted from now on. */
-enum err wants_get(struct archive *a, const struct want **out,
-		   const struct archive_question *q,
-		   struct err_text *text) MUST_USE;
+enum err fetch_queue_get(struct archive *a, const struct fetch_item **out,
+			 const struct archive_question *q,
+			 struct err_text *text) MUST_USE;
 /* The oldest that has not ended, of the search or of the fetch; NULL: none. */
-struct want *wants_next(const struct archive *a, bool places);
+struct fetch_item *fetch_queue_next(const struct archive *a, bool places);
 /* Nulls *w, and wakes whoever waits. */
-void wants_end(struct archive *a, struct want **w, enum err result);
-void wants_expire(struct archive *a);
-void wants_free(struct archive *a);
+void fetch_queue_end(struct archive *a, struct fetch_item **w, enum err result);
+void fetch_queue_expire(struct archive *a);
+void fetch_queue_free(struct archive *a);
 
 /* --- sources.c --- */
 
@@ -166,7 +166,8 @@ void transfer_end(struct transfer *t);
 /* --- witnesses.c --- */
 
 void witnesses_begin(struct archive *a, struct witnesses *w,
-		     const struct excerpt *x, const struct public_key *source);
+		     const struct block_range *x,
+		     const struct public_key *source);
 void witnesses_take(struct witnesses *w, const struct public_key *peer,
 		    const struct archive_message *m);
 /* ERR_OK: a correct validator has the same. ERR_CHECK_FAILED: one has something
@@ -177,7 +178,7 @@ enum err witnesses_look(struct archive *a, struct witnesses *w) MUST_USE;
 
 void fetch_look(struct archive *a);
 void search_look(struct archive *a);
-void orders_look(struct archive *a);
-void orders_free(struct archive *a);
+void archive_server_look(struct archive *a);
+void archive_server_free(struct archive *a);
 
 #endif

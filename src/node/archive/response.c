@@ -11,7 +11,7 @@
 #define IDS_MAX	  256u
 
 struct making {
-	struct document *d;
+	struct archive_response *d;
 	struct store *store;
 	const struct archive_question *q;
 	struct outcome_list *outcomes;
@@ -100,7 +100,7 @@ static void put_outcomes(struct making *m, uint64_t *last)
 	if (covers)
 		write_u32(room(m, 4), (uint32_t)o->count);
 	for (size_t i = 0; covers && i < o->count; i++) {
-		struct writer *w = room(m, EXCERPT_OUTCOME_BYTES);
+		struct writer *w = room(m, BLOCK_RANGE_OUTCOME_BYTES);
 
 		write_u64(w, o->list[i].height);
 		write_bytes(w, o->list[i].results_root.b, HASH_BYTES);
@@ -136,7 +136,7 @@ static enum err put_headers(struct making *m, struct block_header h)
 	for (uint32_t count = 0;
 	     !block_seals(&h) && !blockstore_has(m->store, &key); count++) {
 		enum err e =
-			count == EXCERPT_HEADERS_MAX
+			count == BLOCK_RANGE_HEADERS_MAX
 				? ERR_TOO_LARGE
 				: blockstore_header(m->store, &h, h.height + 1);
 
@@ -255,9 +255,10 @@ static enum err put_topic(struct making *m)
 	}
 }
 
-enum err document_make(struct document *out, struct store *s,
-		       const struct archive_question *q,
-		       struct outcome_list *kept, const atomic_bool *stop)
+enum err archive_response_make(struct archive_response *out, struct store *s,
+			       const struct archive_question *q,
+			       struct outcome_list *kept,
+			       const atomic_bool *stop)
 {
 	struct making m = {.d = out, .store = s, .q = q, .stop = stop};
 	struct outcome_list once = {0};

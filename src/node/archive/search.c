@@ -16,7 +16,7 @@ static void ask_next(struct archive *a)
 
 static bool knows_enough(const struct archive *a)
 {
-	const struct want *w = a->search.want;
+	const struct fetch_item *w = a->search.want;
 
 	return (w->question.begins == ARCHIVE_DIGITS && w->places.count > 0) ||
 	       a->search.weight > electorate_faulty(&a->node->voters);
@@ -25,7 +25,7 @@ static bool knows_enough(const struct archive *a)
 static void end(struct archive *a)
 {
 	struct search *s = &a->search;
-	struct want *w = s->want;
+	struct fetch_item *w = s->want;
 
 	w->confirmed = knows_enough(a);
 	if (w->searched_from > 1) {
@@ -45,7 +45,7 @@ static void end(struct archive *a)
 	transfer_end(&s->transfer);
 	s->asked.count = 0;
 	s->weight = s->until_ms = 0;
-	wants_end(a, &s->want, ERR_OK);
+	fetch_queue_end(a, &s->want, ERR_OK);
 }
 
 static void choose(struct archive *a)
@@ -161,7 +161,7 @@ void search_look(struct archive *a)
 	struct search *s = &a->search;
 
 	if (!s->want) {
-		s->want = wants_next(a, true);
+		s->want = fetch_queue_next(a, true);
 		if (!s->want)
 			return;
 		s->want->searched_from = s->want->question.height + 1;

@@ -23,7 +23,7 @@ struct order {
 	struct archive *archive;
 	struct public_key peer;
 	struct archive_question question;
-	struct document document;
+	struct archive_response document;
 	uint32_t sent; /* bytes of it */
 	bool of_validator;
 	uint64_t came_ms;  /* monotonic */
@@ -86,8 +86,8 @@ static enum err make(void *context, const atomic_bool *stop,
 {
 	struct order *o = context;
 	struct store *view = store_view(o->archive->node->store);
-	enum err e = document_make(&o->document, view, &o->question,
-				   &o->archive->outcomes, stop);
+	enum err e = archive_response_make(&o->document, view, &o->question,
+					   &o->archive->outcomes, stop);
 
 	(void)text;
 	store_close(&view);
@@ -151,10 +151,10 @@ static void make_next(struct archive *a)
 	if (!first)
 		return;
 	first->state = ORDER_MAKING;
-	chore_start(&a->making, a->node->loop, make, on_made, first);
+	background_job_start(&a->making, a->node->loop, make, on_made, first);
 }
 
-void orders_look(struct archive *a)
+void archive_server_look(struct archive *a)
 {
 	const uint64_t now = clock_mono_ms();
 	struct order *o, *next;
@@ -174,9 +174,9 @@ void orders_look(struct archive *a)
 	}
 }
 
-void orders_free(struct archive *a)
+void archive_server_free(struct archive *a)
 {
-	chore_cancel(&a->making);
+	background_job_cancel(&a->making);
 	free(a->outcomes.list);
 	while (a->orders)
 		forget(a, a->orders);

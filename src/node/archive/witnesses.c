@@ -8,7 +8,8 @@
 #include <string.h>
 
 void witnesses_begin(struct archive *a, struct witnesses *w,
-		     const struct excerpt *x, const struct public_key *source)
+		     const struct block_range *x,
+		     const struct public_key *source)
 {
 	memset(w, 0, sizeof(*w));
 	w->voters = a->node->voters;

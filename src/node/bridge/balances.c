@@ -63,7 +63,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	(void)text;
 	if (e ||
 	    !effect_read(&amount, json_array_get(answers, ANSWER_AMOUNT))) {
-		inquiry_end(context, e ? e : ERR_CHAIN_ANSWER, NULL);
+		shared_read_end(context, e ? e : ERR_CHAIN_ANSWER, NULL);
 		return;
 	}
 	o = json_object();
@@ -73,10 +73,10 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	json_put(o, "symbol",
 		 symbol_value(json_array_get(answers, ANSWER_SYMBOL)));
 	json_put(o, "read_ms", json_u64(clock_wall_ms()));
-	inquiry_end(context, ERR_OK, o);
+	shared_read_end(context, ERR_OK, o);
 }
 
-static void ask(struct inquiry *q, const void *subject)
+static void ask(struct shared_read *q, const void *subject)
 {
 	const struct effect *held = subject;
 	json_t *questions = json_array();
@@ -100,11 +100,11 @@ enum err balance_get(struct chain_client *c, json_t **result,
 		.at = *token,
 		.who = client_state(c)->contracts.treasury,
 	};
-	struct inquiry_request request = {.kind = INQUIRY_BALANCE,
-					  .calls = is_coin ? 1 : ANSWERS,
-					  .begin = ask,
-					  .subject = &held};
+	struct shared_read_request request = {.kind = INQUIRY_BALANCE,
+					      .calls = is_coin ? 1 : ANSWERS,
+					      .begin = ask,
+					      .subject = &held};
 
 	keccak256(&request.key, token->b, EVM_ADDRESS_BYTES);
-	return inquiry_get(c, result, &request, NULL);
+	return shared_read_get(c, result, &request, NULL);
 }

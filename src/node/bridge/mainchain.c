@@ -251,7 +251,7 @@ static void close_client(struct chain_client *c)
 	chain_sender_close(&c->sender);
 	if (c->rpc)
 		chain_rpc_free(&c->rpc);
-	inquiries_fini(c);
+	shared_reads_fini(c);
 	evm_key_free(&c->payer);
 }
 

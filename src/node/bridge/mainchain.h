@@ -11,11 +11,11 @@
 #include "chain/follower.h"
 #include "chain/rpc.h"
 #include "chain/sender.h"
+#include "config/config_chain.h"
 #include "governance/payload.h"
 #include "node/bridge/bridge.h"
 #include "node/bridge/shared_reads.h"
 #include "node/mempool/own_txs.h"
-#include "config/config_chain.h"
 #include "node/state.h"
 
 struct chain_client;
@@ -215,7 +215,7 @@ struct chain_client {
 	struct vault_check vault;
 	struct chain_task *tasks;
 	struct sighting *sightings;
-	struct inquiries inquiries[INQUIRY_KINDS];
+	struct shared_reads inquiries[SHARED_READ_KINDS];
 	unsigned simulations; /* under way */
 	uint64_t handed;      /* all events up to this final block are known */
 	uint64_t aim, aim_ms; /* a block that was final then, and not handed */
@@ -458,14 +458,14 @@ bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
 /* Ends in admin_answer(ticket). */
 void simulate_begin(struct chain_client *c,
 		    const struct chain_batch_data *batch, uint64_t ticket);
-/* For the public, as inquiry_get. */
+/* For the public, as shared_read_get. */
 enum err simulate_shared(struct chain_client *c, json_t **result,
 			 const struct chain_batch_data *batch, bool is_proposed,
 			 struct err_text *text) MUST_USE;
 
 /* --- balances.c --- */
 
-/* As inquiry_get. */
+/* As shared_read_get. */
 enum err balance_get(struct chain_client *c, json_t **result,
 		     const struct evm_address *token) MUST_USE;
 

@@ -12,18 +12,19 @@
 #define ADVANCE_NEW_MS	 (2 * MS_HOUR)
 #define ADVANCE_AGAIN_MS MS_HOUR
 
-static bool is_for(const struct inquiry *q, const struct hash *key)
+static bool is_for(const struct shared_read *q, const struct hash *key)
 {
 	return q->client && hash_equal(&q->key, key);
 }
 
 /* That one, or else the oldest that may make room. NULL: all are asking. */
-static struct inquiry *find_place(struct inquiries *all, const struct hash *key)
+static struct shared_read *find_place(struct shared_reads *all,
+				      const struct hash *key)
 {
-	struct inquiry *oldest = NULL;
+	struct shared_read *oldest = NULL;
 
-	for (unsigned i = 0; i < INQUIRIES_KEPT; i++) {
-		struct inquiry *q = &all->kept[i];
+	for (unsigned i = 0; i < SHARED_READS_KEPT; i++) {
+		struct shared_read *q = &all->kept[i];
 
 		if (is_for(q, key))
 			return q;
@@ -33,7 +34,8 @@ static struct inquiry *find_place(struct inquiries *all, const struct hash *key)
 	return oldest;
 }
 
-static bool spend(struct chain_client *c, const struct inquiry_request *request,
+static bool spend(struct chain_client *c,
+		  const struct shared_read_request *request,
 		  uint64_t advance_ms)
 {
 	uint64_t *paid_ms = &c->inquiries[request->kind].paid_ms;
@@ -44,17 +46,18 @@ static bool spend(struct chain_client *c, const struct inquiry_request *request,
 	if (*paid_ms < now_ms)
 		*paid_ms = now_ms;
 	*paid_ms += (uint64_t)request->calls * MS_DAY * PUBLIC_PART *
-		    INQUIRY_KINDS / (budget ? budget : ASSUMED_BUDGET);
+		    SHARED_READ_KINDS / (budget ? budget : ASSUMED_BUDGET);
 	return true;
 }
 
-static bool is_fresh(const struct inquiry *q, uint64_t for_ms)
+static bool is_fresh(const struct shared_read *q, uint64_t for_ms)
 {
 	return q->ended_ms > 0 && clock_mono_ms() - q->ended_ms < for_ms &&
 	       q->settled == client_state(q->client)->settled;
 }
 
-static void begin(struct inquiry *q, const struct inquiry_request *request)
+static void begin(struct shared_read *q,
+		  const struct shared_read_request *request)
 {
 	uint64_t settled = client_state(q->client)->settled;
 
@@ -65,11 +68,11 @@ static void begin(struct inquiry *q, const struct inquiry_request *request)
 	request->begin(q, request->subject);
 }
 
-enum err inquiry_get(struct chain_client *c, json_t **result,
-		     const struct inquiry_request *request,
-		     struct err_text *text)
+enum err shared_read_get(struct chain_client *c, json_t **result,
+			 const struct shared_read_request *request,
+			 struct err_text *text)
 {
-	struct inquiry *q =
+	struct shared_read *q =
 		find_place(&c->inquiries[request->kind], &request->key);
 
 	*result = NULL;
@@ -80,7 +83,7 @@ enum err inquiry_get(struct chain_client *c, json_t **result,
 				       "calls to %s for now",
 				       c->name);
 		json_decref(q->result);
-		*q = (struct inquiry){.client = c, .key = request->key};
+		*q = (struct shared_read){.client = c, .key = request->key};
 		begin(q, request);
 	} else if (!q->asking && !is_fresh(q, q->code ? FAILED_MS : FRESH_MS) &&
 		   spend(c, request, ADVANCE_AGAIN_MS)) {
@@ -96,7 +99,7 @@ enum err inquiry_get(struct chain_client *c, json_t **result,
 	return ERR_OK;
 }
 
-void inquiry_end(struct inquiry *q, enum err code, json_t *result)
+void shared_read_end(struct shared_read *q, enum err code, json_t *result)
 {
 	json_decref(q->result);
 	q->result = result;
@@ -107,9 +110,9 @@ void inquiry_end(struct inquiry *q, enum err code, json_t *result)
 		admin_resume(q->client->main->node->admin);
 }
 
-void inquiries_fini(struct chain_client *c)
+void shared_reads_fini(struct chain_client *c)
 {
-	for (unsigned kind = 0; kind < INQUIRY_KINDS; kind++)
-		for (unsigned i = 0; i < INQUIRIES_KEPT; i++)
+	for (unsigned kind = 0; kind < SHARED_READ_KINDS; kind++)
+		for (unsigned i = 0; i < SHARED_READS_KEPT; i++)
 			json_decref(c->inquiries[kind].kept[i].result);
 }

@@ -31,8 +31,8 @@
 struct simulation {
 	struct chain_client *client;
 	uint64_t ticket;
-	struct inquiry *shared; /* gets the answer instead; or NULL */
-	json_t *dry_run;	/* owned questions, each asked once */
+	struct shared_read *shared; /* gets the answer instead; or NULL */
+	json_t *dry_run;	    /* owned questions, each asked once */
 	json_t *simulate;
 	json_t *words;		    /* owned; of each call */
 	uint32_t at[LIMIT_ACTIONS]; /* where its result stands */
@@ -52,7 +52,7 @@ static void finish(struct simulation *s, enum err e, const char *text,
 		   json_t *result)
 {
 	if (s->shared) {
-		inquiry_end(s->shared, e, result);
+		shared_read_end(s->shared, e, result);
 	} else {
 		admin_answer(s->client->main->node->admin, s->ticket, e, text,
 			     result);
@@ -278,7 +278,7 @@ static void on_before(void *context, enum err e, const json_t *answers,
 }
 
 static void begin(struct chain_client *c, const struct chain_batch_data *batch,
-		  uint64_t ticket, struct inquiry *shared)
+		  uint64_t ticket, struct shared_read *shared)
 {
 	const struct chain_contracts *ours = &c->config->contracts;
 	struct simulation *s = mem_alloc(sizeof(*s));
@@ -335,7 +335,7 @@ void simulate_begin(struct chain_client *c,
 
 /* --- For the public --- */
 
-static void begin_shared(struct inquiry *q, const void *batch)
+static void begin_shared(struct shared_read *q, const void *batch)
 {
 	begin(q->client, batch, 0, q);
 }
@@ -358,7 +358,7 @@ enum err simulate_shared(struct chain_client *c, json_t **result,
 			 const struct chain_batch_data *batch, bool is_proposed,
 			 struct err_text *text)
 {
-	struct inquiry_request request = {
+	struct shared_read_request request = {
 		.kind = is_proposed ? INQUIRY_PROPOSAL : INQUIRY_ACTIONS,
 		/* Two effects and a proxy a call; verdict and simulation. */
 		.calls = 3 * batch->call_count + 2,
@@ -367,5 +367,5 @@ enum err simulate_shared(struct chain_client *c, json_t **result,
 	};
 
 	name_batch(&request.key, batch);
-	return inquiry_get(c, result, &request, text);
+	return shared_read_get(c, result, &request, text);
 }

@@ -81,10 +81,10 @@ static bool date_some(struct apply *a)
 		governance_matured(ledger_governance(n->ledger), &count);
 
 	if (a->next_lot == count)
-		return !matured_release_one(&n->maturity,
-					    commit_durable_height(n));
-	matured_add(&n->maturity, &a->job->changes, n->store,
-		    a->applied->height, &lots[a->next_lot++]);
+		return !stake_maturity_release_one(&n->maturity,
+						   commit_durable_height(n));
+	stake_maturity_add(&n->maturity, &a->job->changes, n->store,
+			   a->applied->height, &lots[a->next_lot++]);
 	return false;
 }
 
@@ -151,7 +151,7 @@ struct apply *apply_begin(struct node *n, struct commit_item *item,
 	arena_init(&a->batch_arena, CODEC_BATCH_ARENA_BYTES);
 	arena_init(&a->tx_arena, CODEC_TX_ARENA_BYTES);
 	ledger_block_begin(n->ledger, &block);
-	a->sink = packing_begin(n->packing, &a->job->changes);
+	a->sink = ballot_packing_begin(n->packing, &a->job->changes);
 	return a;
 }
 
@@ -372,7 +372,7 @@ static void block_is_durable(struct node *n, struct pending_write *w)
 	tell(n, &applied->results);
 	tell(n, &applied->refusals);
 	backend_publish(n, applied->height);
-	readers_on_durable(n);
+	pending_reads_on_durable(n);
 	mainchain_on_block(n);
 	applied_free(applied);
 	upgrade_stop_if_due(n);
@@ -395,17 +395,17 @@ static void end(struct apply *a)
 	struct ledger_update up;
 
 	ledger_block_end(n->ledger, &up, &a->sink);
-	packing_end(n->packing);
+	ballot_packing_end(n->packing);
 	while (!index_some(a)) /* Should the end itself have brought more. */
 		continue;
 	put_block(a, &up);
 	stored_state_put_checksum(&a->job->changes, n->ledger);
-	certified_on_block(n, &a->job->changes);
+	certified_state_on_block(n, &a->job->changes);
 	add_results(a, &up);
 	monitor_on_applied(n, &up, a->applied->refusals.count);
 	for (uint32_t i = 0; i < a->ref_count; i++)
 		batchpool_retire(n->batches, &a->refs[i].digest);
-	keep_on_block(n, a->refs, a->ref_count);
+	pruning_on_block(n, a->refs, a->ref_count);
 	a->applied->refs = a->refs;
 	a->applied->ref_count = a->ref_count;
 	a->refs = NULL;
@@ -417,7 +417,7 @@ static void end(struct apply *a)
 	drive_write(n, &a->job, block_is_durable, a->applied, &a->item->digest);
 	a->applied = NULL;
 	if (seals)
-		turn_is_due(n, a->item);
+		transition_is_due(n, a->item);
 }
 
 bool apply_some(struct apply *a, uint64_t until_us)

@@ -40,7 +40,7 @@ struct past {
 	uint64_t undo_height;	 /* of the last list that was stored */
 };
 
-struct certified {
+struct certified_state {
 	struct past
 		pasts[PASTS_MAX]; /* ascending; only the first is certified */
 	size_t count;
@@ -48,12 +48,12 @@ struct certified {
 	struct admin_genesis genesis; /* Owns the head. */
 };
 
-static struct past *newest(struct certified *c)
+static struct past *newest(struct certified_state *c)
 {
 	return c->count > 0 ? &c->pasts[c->count - 1] : NULL;
 }
 
-static struct past *find(struct certified *c, uint64_t height)
+static struct past *find(struct certified_state *c, uint64_t height)
 {
 	for (size_t i = 0; i < c->count; i++) {
 		if (c->pasts[i].height == height)
@@ -79,7 +79,7 @@ static void on_sweep(struct ev_loop *loop, ev_timer *w, int events)
 
 static void drop(struct node *n, size_t at)
 {
-	struct certified *c = n->certified;
+	struct certified_state *c = n->certified;
 	struct past *p = &c->pasts[at];
 
 	statetree_unpin(ledger_tree(n->ledger), p->version);
@@ -130,9 +130,9 @@ static void on_viewed(struct node *n, struct pending_write *w)
 	free(v);
 }
 
-void certified_on_checkpoint(struct node *n, uint64_t height)
+void certified_state_on_checkpoint(struct node *n, uint64_t height)
 {
-	struct certified *c = n->certified;
+	struct certified_state *c = n->certified;
 	struct write_job *job;
 	struct viewing *v;
 	struct past *p;
@@ -152,10 +152,10 @@ void certified_on_checkpoint(struct node *n, uint64_t height)
 	drive_write(n, &job, on_viewed, v, NULL);
 }
 
-void certified_on_certificate(struct node *n, uint64_t height)
+void certified_state_on_certificate(struct node *n, uint64_t height)
 {
 	const struct store_key key = key_checkpoint(height);
-	struct certified *c = n->certified;
+	struct certified_state *c = n->certified;
 	struct past *p = find(c, height);
 	struct checkpoint checkpoint;
 	struct reader r;
@@ -177,7 +177,7 @@ void certified_on_certificate(struct node *n, uint64_t height)
 	drop(n, 0);
 }
 
-bool certified_lacks_view(const struct node *n)
+bool certified_state_lacks_view(const struct node *n)
 {
 	const struct past *p = newest(n->certified);
 
@@ -221,7 +221,7 @@ static void put_undo(struct node *n, struct store_batch *to, size_t bytes_max)
 	free(u.w.data);
 }
 
-void certified_on_block(struct node *n, struct store_batch *to)
+void certified_state_on_block(struct node *n, struct store_batch *to)
 {
 	if (ledger_checkpoint_deadline_ms(n->ledger) == 0)
 		put_undo(n, to, UNDO_BLOCK_BYTES);
@@ -254,7 +254,7 @@ static bool view_store(struct node *n, struct past *p)
 }
 
 /* An old view would keep the store from giving space back. */
-void certified_on_second(struct node *n)
+void certified_state_on_second(struct node *n)
 {
 	struct past *p = newest(n->certified);
 
@@ -278,9 +278,9 @@ static void describe_genesis(struct admin_genesis *out, const struct node *n)
 	genesis_accounts_hash(&out->accounts_hash, n->genesis);
 }
 
-void certified_open(struct node *n)
+void certified_state_open(struct node *n)
 {
-	struct certified *c = mem_alloc(sizeof(*c));
+	struct certified_state *c = mem_alloc(sizeof(*c));
 	struct past p = {.height = ledger_checkpoint_height(n->ledger)};
 
 	n->certified = c;
@@ -291,7 +291,7 @@ void certified_open(struct node *n)
 	    undo_pin(ledger_tree(n->ledger), &p.version, &p.root,
 		     (struct bytes){p.undo.data, p.undo.size})) {
 		c->pasts[c->count++] = p;
-		certified_on_certificate(n, p.height);
+		certified_state_on_certificate(n, p.height);
 	} else {
 		store_close(&p.view);
 		free(p.undo.data);
@@ -317,9 +317,9 @@ static void write_last_undo(struct node *n)
 	store_batch_fini(&batch);
 }
 
-void certified_close(struct node *n)
+void certified_state_close(struct node *n)
 {
-	struct certified *c = n->certified;
+	struct certified_state *c = n->certified;
 
 	if (!n->stopped_by && !ledger_is_in_block(n->ledger))
 		write_last_undo(n);

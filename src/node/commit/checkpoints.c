@@ -166,7 +166,7 @@ static void on_stored(struct node *n, struct pending_write *w)
 	if (!w->dropped && *height > n->checkpoints->certified_height)
 		n->checkpoints->certified_height = *height;
 	if (!w->dropped)
-		certified_on_certificate(n, *height);
+		certified_state_on_certificate(n, *height);
 	free(height);
 }
 
@@ -321,7 +321,7 @@ void checkpoints_after_block(struct node *n)
 	if (!ledger_checkpoint(n->ledger, &own))
 		return;
 	snapshots_on_checkpoint(n, &own);
-	certified_on_checkpoint(n, own.height);
+	certified_state_on_checkpoint(n, own.height);
 	s = make_slot(n, &own);
 	if (own.height <= commit_durable_height(n))
 		open_vote(n, s);
@@ -549,7 +549,7 @@ void checkpoints_on_second(struct node *n)
 		request(n, s->votes.height, sync_next_rotation(n));
 		vote_again(n, s);
 	}
-	certified_on_second(n);
+	certified_state_on_second(n);
 	look_at_some(n);
 	go_on_asking(n, now);
 }

@@ -1,6 +1,6 @@
 /* Checkpoints of a running node: see checkpoints.c. */
-#ifndef BCAI_NODE_CHECKPOINTS_H
-#define BCAI_NODE_CHECKPOINTS_H
+#ifndef BCAI_NODE_COMMIT_CHECKPOINTS_H
+#define BCAI_NODE_COMMIT_CHECKPOINTS_H
 
 #include "base/bytes.h"
 #include "base/error.h"

@@ -6,9 +6,9 @@
 #include "node/monitor/hooks.h"
 #include "node/state.h"
 
+#include "node/commit/commit.h"
 #include "base/arena.h"
 #include "base/clock.h"
-#include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/driver/payload.h"
 #include "node/mempool/seal.h"
@@ -70,7 +70,7 @@ void commit_fini(struct node *n)
 {
 	ev_timer_stop(n->loop, &n->commit.more);
 	apply_free(&n->commit.apply);
-	matured_fini(&n->maturity);
+	stake_maturity_fini(&n->maturity);
 	while (n->commit.queue)
 		pop(n);
 }
@@ -157,7 +157,8 @@ static bool is_ready(struct node *n, struct commit_item *item,
 {
 	if (item->release_after > n->drive.durable_position)
 		return false;
-	if (hash_is_zero(&item->header.payload) && certified_lacks_view(n))
+	if (hash_is_zero(&item->header.payload) &&
+	    certified_state_lacks_view(n))
 		return false;
 	*body = find_body(n, item);
 	if (!*body) {
@@ -226,7 +227,8 @@ static bool step(struct node *n, uint64_t until_us)
 	if (!n->commit.queue || drive_is_full(n) ||
 	    /* The node stops when what is before it is durable. */
 	    upgrade_is_beyond(n, n->commit.queue->header.height) ||
-	    !is_ready(n, n->commit.queue, &body) || readers_hold_blocks(n))
+	    !is_ready(n, n->commit.queue, &body) ||
+	    pending_reads_hold_blocks(n))
 		return root_for_readers(n);
 	n->commit.apply = apply_begin(n, n->commit.queue, body);
 	return n->commit.apply != NULL;

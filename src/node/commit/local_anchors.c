@@ -2,11 +2,11 @@
  * node's own, anchors.log. */
 #include "node/state.h"
 
+#include "node/commit/local_anchors.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "governance/bridge/mainchain.h"
-#include "node/commit/local_anchors.h"
 #include "storage/anchorlog.h"
 
 #include <stdlib.h>

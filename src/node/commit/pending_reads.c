@@ -16,10 +16,10 @@ static bool is_level(const struct node *n)
 	       ledger_last_block(n->ledger)->height == commit_durable_height(n);
 }
 
-bool readers_await_store(void *ctx)
+bool pending_reads_await_store(void *ctx)
 {
 	struct node *n = ctx;
-	struct readers *r = &n->pending_reads;
+	struct pending_reads *r = &n->pending_reads;
 
 	if (is_level(n))
 		return false;
@@ -29,24 +29,24 @@ bool readers_await_store(void *ctx)
 	return true;
 }
 
-void readers_on_durable(struct node *n)
+void pending_reads_on_durable(struct node *n)
 {
-	struct readers *r = &n->pending_reads;
+	struct pending_reads *r = &n->pending_reads;
 
 	r->has_asked = false;
 	if (r->since_ms && is_level(n))
 		commit_run_at(n, clock_mono_ms());
 }
 
-bool readers_hold_blocks(struct node *n)
+bool pending_reads_hold_blocks(struct node *n)
 {
-	struct readers *r = &n->pending_reads;
+	struct pending_reads *r = &n->pending_reads;
 	const uint64_t now = clock_mono_ms();
 
 	if (!r->since_ms || !n->admin)
 		return false;
 	if (!admin_is_resuming(n->admin) && !r->has_asked) {
-		*r = (struct readers){0};
+		*r = (struct pending_reads){0};
 		return false;
 	}
 	if (now - r->since_ms < PATIENCE_MS)
@@ -54,7 +54,7 @@ bool readers_hold_blocks(struct node *n)
 	if (!is_level(n))
 		return true;
 	if (++r->turns > TURNS_MAX) {
-		*r = (struct readers){0};
+		*r = (struct pending_reads){0};
 		return false;
 	}
 	commit_run_at(n, now + 1);

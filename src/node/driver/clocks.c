@@ -2,13 +2,13 @@
  * consensus goes by, and who is told of a clock that is wrong. */
 #include "node/state.h"
 
+#include "node/driver/clocks.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/span.h"
 #include "consensus/clocks.h"
 #include "net/address.h"
 #include "node/commit/commit.h"
-#include "node/driver/clocks.h"
 #include "node/driver/drive.h"
 
 #include <string.h>

@@ -2,6 +2,7 @@
  * send, commit, arm the timer. */
 #include "node/state.h"
 
+#include "node/driver/drive.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -9,7 +10,6 @@
 #include "net/codec.h"
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
-#include "node/driver/drive.h"
 #include "node/driver/evidence.h"
 #include "node/driver/payload.h"
 #include "node/driver/sign_recovery.h"
@@ -366,10 +366,12 @@ static void hold_message(struct node *n, const struct consensus_message *m)
 		break;
 	}
 	case MESSAGE_RECALL:
-		hold(n, m, WIRE_RECALL, recall_question(n, a, &m->request));
+		hold(n, m, WIRE_RECALL,
+		     sign_recovery_question(n, a, &m->request));
 		break;
 	case MESSAGE_RECORDS:
-		hold(n, m, WIRE_RECORDS, recall_records(n, a, m->records));
+		hold(n, m, WIRE_RECORDS,
+		     sign_recovery_records(n, a, m->records));
 		break;
 	}
 }
@@ -455,8 +457,8 @@ static void queue_finalised(struct node *n, const struct consensus_update *up)
 			certificate_write(&w, f->certificate);
 		}
 		if (block_seals(&f->header))
-			turn_seal(n, &item, f->certificate);
-		cadence_final(&n->pacing, f->header.view, clock_mono_ms());
+			transition_seal(n, &item, f->certificate);
+		pacing_final(&n->pacing, f->header.view, clock_mono_ms());
 		commit_push(n, &item);
 	}
 	/* In its own turn: applying steps consensus again. */
@@ -546,14 +548,14 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	    consensus_is_recovered(n->consensus))
 		node_forget_records(n);
 	log_judgements(&up);
-	recall_watch(n);
+	sign_recovery_watch(n);
 	monitor_on_step(n, ev, &up);
 	carry_out(n, &up);
 }
 
 uint64_t drive_pause_ms(const struct node *n)
 {
-	return cadence_pause_ms(
+	return pacing_pause_ms(
 		workers_lag_ms(n->workers),
 		ledger_params(n->ledger)->value[NETWORK_CONSENSUS_DELTA_MS]);
 }
@@ -563,8 +565,8 @@ static bool is_time_to_build(struct node *n)
 {
 	struct drive_state *d = &n->drive;
 	const uint64_t paused_ms = d->build_asked_ms + drive_pause_ms(n);
-	uint64_t at_ms = cadence_build_at(&n->pacing, d->build_asked_ms,
-					  batchpool_busy_origins(n->batches));
+	uint64_t at_ms = pacing_build_at(&n->pacing, d->build_asked_ms,
+					 batchpool_busy_origins(n->batches));
 
 	if (at_ms < paused_ms)
 		at_ms = paused_ms;

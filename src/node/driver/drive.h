@@ -74,7 +74,7 @@ void drive_set_work(struct node *n, bool has_work);
 void drive_set_log_position(struct node *n, uint64_t position);
 /* A new epoch has begun, and `old` is the previous validator set. */
 void drive_on_epoch(struct node *n, const struct electorate *old);
-/* cadence_pause_ms, as of now. */
+/* pacing_pause_ms, as of now. */
 uint64_t drive_pause_ms(const struct node *n);
 /* Submit, behind what waits in writeahead.c; `done` is called when it is
  * durable. Takes the job. */

@@ -1,6 +1,7 @@
 /* Evidence of misbehaviour: made here or heard of, checked, kept, told on. */
 #include "node/state.h"
 
+#include "node/driver/evidence.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -11,7 +12,6 @@
 #include "net/codec.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
-#include "node/driver/evidence.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/vouching.h"
 #include "node/monitor/hooks.h"

@@ -4,10 +4,10 @@
  * SPEC governance 16.9. */
 #include "node/state.h"
 
+#include "node/driver/evidence_submit.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "node/driver/evidence_submit.h"
 #include "node/mempool/own_txs.h"
 #include "node/sync/sync.h"
 
@@ -76,7 +76,7 @@ static void bring(struct node *n, const struct evidence_count *c)
 	free((void *)p.evidence.raw.data);
 }
 
-void accuse_look(struct node *n)
+void evidence_submit_tick(struct node *n)
 {
 	const struct governance *g = ledger_governance(n->ledger);
 	struct evidence_count *c, *after;

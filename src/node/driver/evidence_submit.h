@@ -5,6 +5,6 @@
 struct node;
 
 /* Once a second: does the ledger lack evidence that would count? */
-void accuse_look(struct node *n);
+void evidence_submit_tick(struct node *n);
 
 #endif

@@ -15,7 +15,7 @@ struct surplus_votes {
 	struct vote *newest;	      /* the place of the highest view */
 };
 
-void surplus_clear(struct surplus *s)
+void late_votes_clear(struct late_votes *s)
 {
 	for (size_t i = 0; i < VOTERS_MAX; i++)
 		free(s->of[i]);
@@ -29,7 +29,7 @@ static struct vote *place_of(struct surplus_votes *of,
 	return &of->places[what->view % VIEWS][what->kind != VOTE_NOTARIZE];
 }
 
-static struct vote *find(const struct surplus *s, uint32_t voter,
+static struct vote *find(const struct late_votes *s, uint32_t voter,
 			 const struct statement *what)
 {
 	struct vote *kept = s->of[voter] ? place_of(s->of[voter], what) : NULL;
@@ -53,10 +53,10 @@ static bool is_same(const struct vote *a, const struct vote *b)
 	       memcmp(a->signature.b, b->signature.b, SIGNATURE_BYTES) == 0;
 }
 
-bool surplus_keep(struct node *n, uint32_t from, const struct vote *v)
+bool late_votes_keep(struct node *n, uint32_t from, const struct vote *v)
 {
-	struct vote *place = find(&n->surplus, v->voter, &v->what);
-	struct surplus_votes **of = &n->surplus.of[v->voter];
+	struct vote *place = find(&n->late_votes, v->voter, &v->what);
+	struct surplus_votes **of = &n->late_votes.of[v->voter];
 
 	if (place && is_same(place, v))
 		return true;
@@ -75,10 +75,10 @@ bool surplus_keep(struct node *n, uint32_t from, const struct vote *v)
 	return true;
 }
 
-void surplus_check_against(struct node *n, const struct certificate *c)
+void late_votes_check_against(struct node *n, const struct certificate *c)
 {
 	for (uint32_t i = 0; i < n->voters.count; i++) {
-		struct vote *kept = find(&n->surplus, i, &c->what);
+		struct vote *kept = find(&n->late_votes, i, &c->what);
 		enum evidence_kind kind;
 
 		if (kept && evidence_conflict(&kept->what, &c->what, &kind))
@@ -86,9 +86,9 @@ void surplus_check_against(struct node *n, const struct certificate *c)
 	}
 }
 
-void surplus_check_voter(struct node *n, uint32_t voter)
+void late_votes_check_voter(struct node *n, uint32_t voter)
 {
-	struct surplus_votes *of = n->surplus.of[voter];
+	struct surplus_votes *of = n->late_votes.of[voter];
 
 	for (size_t i = 0; of && i < VIEWS; i++) {
 		check(n, &of->places[i][0]);
@@ -96,16 +96,16 @@ void surplus_check_voter(struct node *n, uint32_t voter)
 	}
 }
 
-void surplus_look(struct node *n)
+void late_votes_look(struct node *n)
 {
 	struct consensus_status status;
 
 	consensus_status(n->consensus, &status);
-	if (status.view == n->surplus.looked_view)
+	if (status.view == n->late_votes.looked_view)
 		return;
-	n->surplus.looked_view = status.view;
+	n->late_votes.looked_view = status.view;
 	for (uint32_t i = 0; i < n->voters.count; i++) {
-		const struct surplus_votes *of = n->surplus.of[i];
+		const struct surplus_votes *of = n->late_votes.of[i];
 
 		if (of && !consensus_vote_is_surplus(n->consensus, of->newest))
 			check(n, of->newest);

@@ -1,43 +1,43 @@
 #include "node/driver/pacing.h"
 
-static bool is_under_way(const struct cadence *p)
+static bool is_under_way(const struct pacing *p)
 {
 	return p->proposed_ms > 0 && p->final_ms == 0;
 }
 
-void cadence_reset(struct cadence *p)
+void pacing_reset(struct pacing *p)
 {
-	*p = (struct cadence){0};
+	*p = (struct pacing){0};
 }
 
-void cadence_set_near(struct cadence *p, bool is_near)
+void pacing_set_near(struct pacing *p, bool is_near)
 {
 	p->is_near = is_near;
 }
 
-void cadence_proposed(struct cadence *p, uint64_t view, uint32_t origins,
-		      uint64_t now_ms)
+void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
+		     uint64_t now_ms)
 {
 	if (view <= p->view)
 		return;
 	if (is_under_way(p))
-		p->is_quick = now_ms - p->proposed_ms < CADENCE_QUICK_MS;
-	*p = (struct cadence){.is_near = p->is_near,
-			      .view = view,
-			      .proposed_ms = now_ms,
-			      .origins = origins,
-			      .is_quick = p->is_quick};
+		p->is_quick = now_ms - p->proposed_ms < PACING_QUICK_MS;
+	*p = (struct pacing){.is_near = p->is_near,
+			     .view = view,
+			     .proposed_ms = now_ms,
+			     .origins = origins,
+			     .is_quick = p->is_quick};
 }
 
-void cadence_final(struct cadence *p, uint64_t view, uint64_t now_ms)
+void pacing_final(struct pacing *p, uint64_t view, uint64_t now_ms)
 {
 	if (view < p->view || !is_under_way(p))
 		return;
 	p->final_ms = now_ms;
-	p->is_quick = now_ms - p->proposed_ms < CADENCE_QUICK_MS;
+	p->is_quick = now_ms - p->proposed_ms < PACING_QUICK_MS;
 }
 
-static bool waits(const struct cadence *p)
+static bool waits(const struct pacing *p)
 {
 	return p->is_near && p->is_quick;
 }
@@ -45,28 +45,27 @@ static bool waits(const struct cadence *p)
 /* However many proposals come meanwhile. */
 static uint64_t bounded(uint64_t at_ms, uint64_t since_ms)
 {
-	return at_ms < since_ms + CADENCE_QUICK_MS
-		       ? at_ms
-		       : since_ms + CADENCE_QUICK_MS;
+	return at_ms < since_ms + PACING_QUICK_MS ? at_ms
+						  : since_ms + PACING_QUICK_MS;
 }
 
-uint64_t cadence_seal_at(const struct cadence *p, uint64_t since_ms)
+uint64_t pacing_seal_at(const struct pacing *p, uint64_t since_ms)
 {
 	if (!waits(p) || !is_under_way(p))
 		return 0;
-	return bounded(p->proposed_ms + CADENCE_QUICK_MS, since_ms);
+	return bounded(p->proposed_ms + PACING_QUICK_MS, since_ms);
 }
 
-uint64_t cadence_build_at(const struct cadence *p, uint64_t since_ms,
-			  uint32_t origins)
+uint64_t pacing_build_at(const struct pacing *p, uint64_t since_ms,
+			 uint32_t origins)
 {
 	if (waits(p) && p->final_ms > 0 && origins < p->origins)
-		return bounded(p->final_ms + CADENCE_GATHER_MS, since_ms);
-	return cadence_seal_at(p, since_ms);
+		return bounded(p->final_ms + PACING_GATHER_MS, since_ms);
+	return pacing_seal_at(p, since_ms);
 }
 
 /* The others give a leader two delta, and more when views fail. */
-uint64_t cadence_pause_ms(uint64_t lag_ms, uint64_t delta_ms)
+uint64_t pacing_pause_ms(uint64_t lag_ms, uint64_t delta_ms)
 {
 	const uint64_t most_ms = delta_ms * 3 / 4;
 

@@ -5,6 +5,7 @@
  */
 #include "node/state.h"
 
+#include "node/driver/payload.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -14,7 +15,6 @@
 #include "node/driver/clocks.h"
 #include "node/driver/drive.h"
 #include "node/driver/evidence.h"
-#include "node/driver/payload.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/seal.h"
 #include "node/pruning/pruning.h"
@@ -173,7 +173,7 @@ bool payload_complete(struct node *n, struct pooled_block *b)
 			continue;
 		/* Final already, or from before a restart. Whoever lists what
 		 * does not exist makes nobody look at every turn. */
-		if (!batch && ask && keep_has_batch(n, ref))
+		if (!batch && ask && pruning_has_batch(n, ref))
 			continue;
 		complete = false;
 		if (batch) /* SPEC consensus 18. */
@@ -302,13 +302,13 @@ void payload_block_known(struct node *n, struct pooled_block *b)
 	for (uint32_t i = 0; i < b->ref_count; i++)
 		batchpool_proposed(n->batches, &b->refs[i].digest);
 	/* Views must be able to bear the wait. */
-	cadence_set_near(
+	pacing_set_near(
 		&n->pacing,
 		ledger_params(n->ledger)->value[NETWORK_CONSENSUS_DELTA_MS] >=
-				CADENCE_QUICK_MS &&
-			clocks_are_within(n, CADENCE_NEAR_MS));
-	cadence_proposed(&n->pacing, b->header.view, count_origins(b),
-			 clock_mono_ms());
+				PACING_QUICK_MS &&
+			clocks_are_within(n, PACING_NEAR_MS));
+	pacing_proposed(&n->pacing, b->header.view, count_origins(b),
+			clock_mono_ms());
 	if (b->wanted)
 		judge(n, b);
 }
@@ -340,7 +340,7 @@ bool payload_had_batch(void *context, const struct batch_ref *ref)
 {
 	const struct node *n = context;
 
-	return keep_has_batch(n, ref);
+	return pruning_has_batch(n, ref);
 }
 
 static void answer_payload(struct node *n, const struct consensus_ask *ask)

@@ -13,8 +13,8 @@
  *
  * Voters choose the bytes of a batch. Bare, they could pass for a record behind
  * a torn one, which makes a power cut look like damage. */
-#ifndef BCAI_NODE_PAYLOAD_RECORD_H
-#define BCAI_NODE_PAYLOAD_RECORD_H
+#ifndef BCAI_NODE_DRIVER_PAYLOAD_RECORD_H
+#define BCAI_NODE_DRIVER_PAYLOAD_RECORD_H
 
 #include "consensus/block.h"
 #include "ledger/batch.h"

@@ -2,6 +2,7 @@
  * What only a broken or hostile node sends counts against its sender. */
 #include "node/state.h"
 
+#include "node/driver/receive.h"
 #include "base/assert.h"
 #include "base/log.h"
 #include "net/codec.h"
@@ -11,7 +12,6 @@
 #include "node/driver/drive.h"
 #include "node/driver/evidence.h"
 #include "node/driver/payload.h"
-#include "node/driver/receive.h"
 #include "node/driver/sign_recovery.h"
 #include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
@@ -61,7 +61,7 @@ static bool is_for_later(struct node *n, uint32_t epoch,
 			 struct bytes body)
 {
 	if (kind != WIRE_CERTIFICATE)
-		turn_tell(n, peer, epoch);
+		transition_tell(n, peer, epoch);
 	return epoch_keeps(n, epoch, peer, kind, body) ||
 	       voter_of(n, peer) == CONSENSUS_OBSERVER;
 }
@@ -105,7 +105,7 @@ static void on_vote(struct node *n, const struct public_key *peer,
 		return;
 	monitor_on_vote(n, from, &v);
 	if (consensus_wants_vote(n->consensus, &v) &&
-	    !surplus_keep(n, from, &v))
+	    !late_votes_keep(n, from, &v))
 		receive_check_vote(n, from, &v);
 }
 
@@ -115,7 +115,7 @@ static enum err check_certificate(struct node *n, const struct certificate *c)
 					drive_verify, n);
 
 	if (e == ERR_OK)
-		surplus_check_against(n, c);
+		late_votes_check_against(n, c);
 	return e;
 }
 
@@ -249,7 +249,7 @@ static void on_certificate_request(struct node *n,
 		blame(n, peer, e, "certificate request", &text);
 		return;
 	}
-	turn_tell(n, peer, m.epoch);
+	transition_tell(n, peer, m.epoch);
 	if (voter_of(n, peer) == CONSENSUS_OBSERVER)
 		return;
 	ev.request.epoch = m.epoch;
@@ -463,13 +463,13 @@ static void from_validator(struct node *n, const struct public_key *peer,
 		on_block(n, peer, body);
 		break;
 	case WIRE_RECALL:
-		recall_on_question(n, peer, body);
+		sign_recovery_on_question(n, peer, body);
 		break;
 	case WIRE_RECORDS:
-		recall_on_records(n, peer, body);
+		sign_recovery_on_records(n, peer, body);
 		break;
 	case WIRE_ALIVE:
-		recall_on_alive(n, peer, body);
+		sign_recovery_on_alive(n, peer, body);
 		break;
 	case WIRE_BATCH:
 		on_batch(n, peer, body);
@@ -487,7 +487,7 @@ static void from_validator(struct node *n, const struct public_key *peer,
 		log_debug(NET, "message of unknown kind %u", kind);
 		break;
 	}
-	surplus_look(n); /* One turn of the loop may pass many views. */
+	late_votes_look(n); /* One turn of the loop may pass many views. */
 }
 
 /* From one that has no say in this epoch: perhaps in the next one, or it does
@@ -576,7 +576,7 @@ void receive_peer_again(void *context, const struct public_key *peer)
 {
 	struct node *n = context;
 
-	recall_on_peer(n, peer);
+	sign_recovery_on_peer(n, peer);
 	sync_on_peer_up(n);
 	epoch_on_peer_up(n);
 	sync_tell(n);

@@ -7,13 +7,13 @@
  * but a process that has the key and lives. */
 #include "node/state.h"
 
+#include "node/driver/sign_recovery.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
 #include "node/driver/drive.h"
-#include "node/driver/sign_recovery.h"
 #include "node/epoch/transition.h"
 
 #include <stdio.h>
@@ -24,7 +24,7 @@
 /* A process that lost its connection to the other one has it back by then. */
 #define CALL_MS 30000u
 
-void recall_init(struct node *n)
+void sign_recovery_init(struct node *n)
 {
 	struct writer w;
 
@@ -35,8 +35,8 @@ void recall_init(struct node *n)
 }
 
 /* voter u32 || instance 16 || epoch u32 || view u64 */
-struct bytes recall_question(const struct node *n, struct arena *a,
-			     const struct certificate_request *request)
+struct bytes sign_recovery_question(const struct node *n, struct arena *a,
+				    const struct certificate_request *request)
 {
 	uint8_t *data = arena_alloc(a, CALL_BYTES_MAX);
 	struct writer w;
@@ -54,8 +54,8 @@ struct bytes recall_question(const struct node *n, struct arena *a,
 /* An answer may come when the next epoch has begun and the question was asked
  * again there, and one that says "nothing" names no epoch by itself. Those of
  * epoch 0 are as they always were; no record begins with a zero. */
-struct bytes recall_records(const struct node *n, struct arena *a,
-			    struct bytes records)
+struct bytes sign_recovery_records(const struct node *n, struct arena *a,
+				   struct bytes records)
 {
 	struct writer w;
 	uint8_t *data;
@@ -119,7 +119,7 @@ static void pass_back_kept(struct node *n, const struct public_key *peer,
 	}
 }
 
-void recall_turn(struct node *n, const struct electorate *old)
+void sign_recovery_turn(struct node *n, const struct electorate *old)
 {
 	const size_t size = sizeof(n->recall.calls);
 	struct key_call(*calls)[2] = mem_copy(n->recall.calls, size);
@@ -135,7 +135,7 @@ void recall_turn(struct node *n, const struct electorate *old)
 	free(calls);
 }
 
-void recall_on_peer(struct node *n, const struct public_key *peer)
+void sign_recovery_on_peer(struct node *n, const struct public_key *peer)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_PEER};
 	int voter = electorate_find(&n->voters, peer);
@@ -198,8 +198,8 @@ static void answer_call(struct node *n, const struct public_key *peer,
 			     (struct bytes){body, w.size});
 }
 
-void recall_on_question(struct node *n, const struct public_key *peer,
-			struct bytes body)
+void sign_recovery_on_question(struct node *n, const struct public_key *peer,
+			       struct bytes body)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_RECALL};
 	uint8_t instance[INSTANCE_BYTES];
@@ -226,7 +226,7 @@ void recall_on_question(struct node *n, const struct public_key *peer,
 	}
 	if (!public_key_equal(&caller, peer))
 		return;
-	turn_tell(n, peer, ev.request.epoch);
+	transition_tell(n, peer, ev.request.epoch);
 	early = epoch_keeps(n, ev.request.epoch, peer, WIRE_RECALL, body);
 	now = electorate_find(&n->voters, peer);
 	if (now < 0)
@@ -235,12 +235,12 @@ void recall_on_question(struct node *n, const struct public_key *peer,
 	ev.from = (uint32_t)now;
 	if (early)
 		return;
-	surplus_check_voter(n, ev.from);
+	late_votes_check_voter(n, ev.from);
 	drive_event(n, &ev);
 }
 
-void recall_on_alive(struct node *n, const struct public_key *peer,
-		     struct bytes body)
+void sign_recovery_on_alive(struct node *n, const struct public_key *peer,
+			    struct bytes body)
 {
 	uint8_t instance[INSTANCE_BYTES];
 	struct signature signature;
@@ -270,8 +270,8 @@ void recall_on_alive(struct node *n, const struct public_key *peer,
 
 /* --- What others hold --- */
 
-void recall_on_records(struct node *n, const struct public_key *peer,
-		       struct bytes body)
+void sign_recovery_on_records(struct node *n, const struct public_key *peer,
+			      struct bytes body)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_RECORDS};
 	struct consensus_status c;
@@ -309,7 +309,7 @@ static void name_untold(const struct node *n, const struct voter_set *who,
 	}
 }
 
-bool recall_waits(const struct node *n, char out[ERR_TEXT_BYTES])
+bool sign_recovery_waits(const struct node *n, char out[ERR_TEXT_BYTES])
 {
 	struct consensus_status c;
 	char who[96];
@@ -330,7 +330,7 @@ bool recall_waits(const struct node *n, char out[ERR_TEXT_BYTES])
 	return c.log_is_old || c.recalling;
 }
 
-void recall_watch(struct node *n)
+void sign_recovery_watch(struct node *n)
 {
 	char waits[ERR_TEXT_BYTES];
 	struct consensus_status c;
@@ -341,7 +341,7 @@ void recall_watch(struct node *n)
 	if (c.log_is_old == n->recall.log_is_old)
 		return;
 	n->recall.log_is_old = c.log_is_old;
-	if (recall_waits(n, waits) && c.log_is_old)
+	if (sign_recovery_waits(n, waits) && c.log_is_old)
 		log_warn(NODE, "NOT SIGNING: %s", waits);
 	else
 		log_info(NODE, "it is known what this key signed: signing "

@@ -22,7 +22,7 @@ struct key_call {
 	size_t size;
 };
 
-struct recall_state {
+struct sign_recovery_state {
 	/* This process: when it began (wall clock) and random bytes. */
 	uint8_t instance[INSTANCE_BYTES];
 	uint64_t began_ms;			    /* monotonic */
@@ -31,25 +31,25 @@ struct recall_state {
 	struct lasting second_process;
 };
 
-void recall_init(struct node *n);
-struct bytes recall_question(const struct node *n, struct arena *a,
-			     const struct certificate_request *request);
+void sign_recovery_init(struct node *n);
+struct bytes sign_recovery_question(const struct node *n, struct arena *a,
+				    const struct certificate_request *request);
 /* What consensus answers, as it goes over the wire; perhaps the same bytes. */
-struct bytes recall_records(const struct node *n, struct arena *a,
-			    struct bytes records);
-void recall_on_question(struct node *n, const struct public_key *peer,
-			struct bytes body);
-void recall_on_records(struct node *n, const struct public_key *peer,
-		       struct bytes body);
-void recall_on_alive(struct node *n, const struct public_key *peer,
-		     struct bytes body);
-void recall_on_peer(struct node *n, const struct public_key *peer);
+struct bytes sign_recovery_records(const struct node *n, struct arena *a,
+				   struct bytes records);
+void sign_recovery_on_question(struct node *n, const struct public_key *peer,
+			       struct bytes body);
+void sign_recovery_on_records(struct node *n, const struct public_key *peer,
+			      struct bytes body);
+void sign_recovery_on_alive(struct node *n, const struct public_key *peer,
+			    struct bytes body);
+void sign_recovery_on_peer(struct node *n, const struct public_key *peer);
 /* After each step of consensus: tell when the log is found to be an old copy,
  * and when the key signs again. */
-void recall_watch(struct node *n);
+void sign_recovery_watch(struct node *n);
 /* The voters are others than these: what was heard of a key stays with it. */
-void recall_turn(struct node *n, const struct electorate *old);
+void sign_recovery_turn(struct node *n, const struct electorate *old);
 /* What this validator waits for before it signs; false: for nothing here. */
-bool recall_waits(const struct node *n, char out[ERR_TEXT_BYTES]);
+bool sign_recovery_waits(const struct node *n, char out[ERR_TEXT_BYTES]);
 
 #endif

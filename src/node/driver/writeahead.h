@@ -6,8 +6,8 @@
  * sign log alone, most often that of the final block. So a store that has a
  * later block than a record names has all of that record, and so has the store
  * of a log that is being cut. */
-#ifndef BCAI_NODE_WRITEAHEAD_H
-#define BCAI_NODE_WRITEAHEAD_H
+#ifndef BCAI_NODE_DRIVER_WRITEAHEAD_H
+#define BCAI_NODE_DRIVER_WRITEAHEAD_H
 
 #include "node/driver/blockpool.h"
 #include "node/mempool/batchpool.h"

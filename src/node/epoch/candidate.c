@@ -3,11 +3,11 @@
  * 16.6. */
 #include "node/state.h"
 
+#include "node/epoch/candidate.h"
 #include "base/log.h"
 #include "base/protocol.h"
 #include "net/address.h"
 #include "node/driver/clocks.h"
-#include "node/epoch/candidate.h"
 #include "node/mempool/own_txs.h"
 #include "node/sync/sync.h"
 

@@ -191,7 +191,8 @@ bool epoch_keeps(struct node *n, uint32_t epoch, const struct public_key *peer,
 {
 	uint32_t count = epoch == n->voters.epoch + 1 ? count_next(n, peer) : 0;
 
-	if (count > 0 && !early_keep(&n->epoch.early, peer, kind, body, count))
+	if (count > 0 &&
+	    !next_epoch_buffer_keep(&n->epoch.early, peer, kind, body, count))
 		log_debug(NODE, "no room for an early message");
 	return count > 0;
 }
@@ -341,7 +342,7 @@ void epoch_look(struct node *n)
 		return;
 	/* What was said as of a set that lapsed takes nobody's room. */
 	if (n->epoch.listed_epoch == next->set.epoch)
-		early_forget(&n->epoch.early);
+		next_epoch_buffer_forget(&n->epoch.early);
 	list_origins(n);
 	batchpool_set_origins(n->batches, n->epoch.origins,
 			      n->epoch.origin_count);
@@ -493,7 +494,7 @@ bool epoch_enter_next(struct node *n)
 
 void epoch_close(struct node *n)
 {
-	early_forget(&n->epoch.early);
+	next_epoch_buffer_forget(&n->epoch.early);
 	free(n->epoch.neighbours);
 }
 
@@ -509,5 +510,5 @@ void epoch_set_note(struct node *n, const char *note)
 
 void epoch_deliver_buffered(struct node *n)
 {
-	early_give(&n->epoch.early, receive_message, n);
+	next_epoch_buffer_give(&n->epoch.early, receive_message, n);
 }

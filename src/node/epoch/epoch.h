@@ -1,8 +1,8 @@
 /* Which validators sign what. An epoch of consensus has one table of them, and
  * what was signed in it is judged by that table for ever; batches name who
  * sealed them by a number that a key keeps through all epochs. */
-#ifndef BCAI_NODE_EPOCH_H
-#define BCAI_NODE_EPOCH_H
+#ifndef BCAI_NODE_EPOCH_EPOCH_H
+#define BCAI_NODE_EPOCH_EPOCH_H
 
 #include "consensus/block.h"
 #include "consensus/electorate.h"
@@ -21,7 +21,7 @@ struct epoch_state {
 	/* The last whose origins are there, or 0, and when it was made. */
 	uint32_t listed_epoch;
 	uint64_t listed_height;
-	struct early early; /* said in the next epoch */
+	struct next_epoch_buffer early; /* said in the next epoch */
 	/* Who validated in the epoch before, will in the next one, or was voted
 	 * in, as last told to net; owned. */
 	struct public_key *neighbours;

@@ -6,27 +6,31 @@
 #include <stdlib.h>
 #include <string.h>
 
-static bool has_room(const struct early *e, const struct public_key *peer,
-		     size_t size, uint32_t senders)
+static bool has_room(const struct next_epoch_buffer *e,
+		     const struct public_key *peer, size_t size,
+		     uint32_t senders)
 {
 	size_t count = 0, bytes = 0;
 
-	if (e->count == EARLY_MESSAGES_MAX || size > EARLY_BYTES_MAX - e->bytes)
+	if (e->count == NEXT_EPOCH_BUFFER_MESSAGES_MAX ||
+	    size > NEXT_EPOCH_BUFFER_BYTES_MAX - e->bytes)
 		return false;
-	for (const struct early_message *m = e->first; m; m = m->next) {
+	for (const struct next_epoch_message *m = e->first; m; m = m->next) {
 		if (!public_key_equal(&m->peer, peer))
 			continue;
 		count++;
 		bytes += m->size;
 	}
-	return count == 0 || (count < EARLY_MESSAGES_MAX / senders &&
-			      bytes + size <= EARLY_BYTES_MAX / senders);
+	return count == 0 ||
+	       (count < NEXT_EPOCH_BUFFER_MESSAGES_MAX / senders &&
+		bytes + size <= NEXT_EPOCH_BUFFER_BYTES_MAX / senders);
 }
 
-bool early_keep(struct early *e, const struct public_key *peer, uint8_t kind,
-		struct bytes body, uint32_t senders)
+bool next_epoch_buffer_keep(struct next_epoch_buffer *e,
+			    const struct public_key *peer, uint8_t kind,
+			    struct bytes body, uint32_t senders)
 {
-	struct early_message *m;
+	struct next_epoch_message *m;
 
 	assert(senders > 0);
 	if (!has_room(e, peer, body.size, senders))
@@ -46,11 +50,12 @@ bool early_keep(struct early *e, const struct public_key *peer, uint8_t kind,
 	return true;
 }
 
-void early_give(struct early *e, early_take *take, void *context)
+void next_epoch_buffer_give(struct next_epoch_buffer *e,
+			    next_epoch_buffer_take *take, void *context)
 {
-	struct early_message *m = e->first, *next;
+	struct next_epoch_message *m = e->first, *next;
 
-	*e = (struct early){0};
+	*e = (struct next_epoch_buffer){0};
 	for (; m; m = next) {
 		next = m->next;
 		if (take)
@@ -60,7 +65,7 @@ void early_give(struct early *e, early_take *take, void *context)
 	}
 }
 
-void early_forget(struct early *e)
+void next_epoch_buffer_forget(struct next_epoch_buffer *e)
 {
-	early_give(e, NULL, NULL);
+	next_epoch_buffer_give(e, NULL, NULL);
 }

@@ -2,6 +2,7 @@
  * the state says who validates now, and consensus begins anew on that block. */
 #include "node/state.h"
 
+#include "node/epoch/transition.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -12,7 +13,6 @@
 #include "node/driver/payload.h"
 #include "node/driver/sign_recovery.h"
 #include "node/epoch/candidate.h"
-#include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/seal.h"
 #include "node/mempool/vouching.h"
@@ -28,7 +28,7 @@
 
 /* --- What proves that it is over --- */
 
-void turn_write_seal(struct commit_item *item, const struct epoch_seal *s)
+void transition_write_seal(struct commit_item *item, const struct epoch_seal *s)
 {
 	struct writer w;
 
@@ -41,8 +41,8 @@ void turn_write_seal(struct commit_item *item, const struct epoch_seal *s)
 	item->end.data = item->seal + item->seal_size - item->end.size;
 }
 
-void turn_seal(const struct node *n, struct commit_item *item,
-	       const struct certificate *c)
+void transition_seal(const struct node *n, struct commit_item *item,
+		     const struct certificate *c)
 {
 	struct epoch_seal *s = mem_alloc(sizeof(*s));
 	struct hash at = c->what.digest;
@@ -61,7 +61,7 @@ void turn_seal(const struct node *n, struct commit_item *item,
 		memmove(s->headers, &s->headers[i],
 			s->count * sizeof(s->headers[0]));
 		s->certificate = *c;
-		turn_write_seal(item, s);
+		transition_write_seal(item, s);
 	}
 	free(s);
 }
@@ -74,7 +74,7 @@ static void send_end(struct node *n, const struct public_key *peer,
 		log_debug(CONSENSUS, "the end of an epoch could not be told");
 }
 
-void turn_is_due(struct node *n, const struct commit_item *item)
+void transition_is_due(struct node *n, const struct commit_item *item)
 {
 	const struct bytes end = item->end;
 
@@ -112,7 +112,8 @@ static bool has_validated(const struct node *n, const struct public_key *peer,
 	return e && electorate_find(e, peer) >= 0;
 }
 
-void turn_tell(struct node *n, const struct public_key *peer, uint32_t epoch)
+void transition_tell(struct node *n, const struct public_key *peer,
+		     uint32_t epoch)
 {
 	int voter = electorate_find(&n->voters, peer);
 	uint64_t *told_ms = voter < 0 ? &n->transition.told_ms[VOTERS_MAX]
@@ -139,8 +140,8 @@ static void forget_indexes(struct node *n)
 	memset(n->transition.told_ms, 0, sizeof(n->transition.told_ms));
 	clocks_on_epoch(n);
 	payload_on_epoch(n);
-	cadence_reset(&n->pacing);
-	surplus_clear(&n->surplus);
+	pacing_reset(&n->pacing);
+	late_votes_clear(&n->late_votes);
 }
 
 static void tell_net(struct node *n)
@@ -166,11 +167,11 @@ static void begin(struct node *n, const struct consensus_config *c)
 		const struct public_key *key = &n->voters.voters[i].key;
 
 		if (i != n->me && net_peer_is_up(n->net, key))
-			recall_on_peer(n, key);
+			sign_recovery_on_peer(n, key);
 	}
 }
 
-void turn_if_due(struct node *n)
+void transition_if_due(struct node *n)
 {
 	const struct electorate old = n->voters;
 	struct consensus_config c;
@@ -187,7 +188,7 @@ void turn_if_due(struct node *n)
 	c.recalls = c.recalls || observed;
 	drive_on_epoch(n, &old);
 	forget_indexes(n);
-	recall_turn(n, &old);
+	sign_recovery_turn(n, &old);
 	monitor_on_turn(n, &old);
 	txpool_forget_ways(n->txpool);
 	if (observed && node_is_validator(n))
@@ -206,7 +207,7 @@ void turn_if_due(struct node *n)
 	seal_consider(n);
 }
 
-void turn_fini(struct node *n)
+void transition_fini(struct node *n)
 {
 	free(n->transition.end);
 	n->transition.end = NULL;

@@ -17,17 +17,19 @@ struct transition_state {
 	uint64_t told_ms[VOTERS_MAX + 1];
 };
 
-void turn_write_seal(struct commit_item *item, const struct epoch_seal *s);
+void transition_write_seal(struct commit_item *item,
+			   const struct epoch_seal *s);
 /* The item ends its epoch, and this covers it. */
-void turn_seal(const struct node *n, struct commit_item *item,
-	       const struct certificate *c);
+void transition_seal(const struct node *n, struct commit_item *item,
+		     const struct certificate *c);
 /* It is applied, and ends its epoch: say so to all who validated there. */
-void turn_is_due(struct node *n, const struct commit_item *item);
+void transition_is_due(struct node *n, const struct commit_item *item);
 /* To one who validated in an epoch that is over, and still speaks in it: its
  * end. Not to who says just that, or two would never stop. */
-void turn_tell(struct node *n, const struct public_key *peer, uint32_t epoch);
+void transition_tell(struct node *n, const struct public_key *peer,
+		     uint32_t epoch);
 /* In a turn of the loop of its own: nothing may point into consensus. */
-void turn_if_due(struct node *n);
-void turn_fini(struct node *n);
+void transition_if_due(struct node *n);
+void transition_fini(struct node *n);
 
 #endif

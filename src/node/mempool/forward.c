@@ -7,11 +7,11 @@
  * weight must give the same reason, or all of them some reason. */
 #include "node/state.h"
 
+#include "node/mempool/forward.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
-#include "node/mempool/forward.h"
 #include "node/sync/serve.h"
 
 #include <string.h>

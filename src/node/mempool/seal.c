@@ -2,13 +2,13 @@
  * batch goes into the store. An observer hands them on instead. */
 #include "node/state.h"
 
+#include "node/mempool/seal.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/driver/payload.h"
 #include "node/mempool/forward.h"
-#include "node/mempool/seal.h"
 #include "node/mempool/vouching.h"
 #include "proto/codec_tx.h"
 
@@ -57,7 +57,7 @@ static uint64_t seal_at(const struct node *n)
 {
 	const struct config *c = n->config;
 	const uint64_t since = txpool_ready_since_ms(n->txpool);
-	const uint64_t paced = cadence_seal_at(&n->pacing, since);
+	const uint64_t paced = pacing_seal_at(&n->pacing, since);
 	uint64_t age_ms, at;
 
 	if (txpool_ready_count(n->txpool) >= c->batch_txs ||

@@ -1,8 +1,8 @@
 /* Has this node the time to check every signature that comes? Reckoned from
  * what comes and from what a check takes here by the clock, so that processors
  * which other programs use count as none. Time is an argument. */
-#ifndef BCAI_NODE_STRAIN_H
-#define BCAI_NODE_STRAIN_H
+#ifndef BCAI_NODE_MEMPOOL_STRAIN_H
+#define BCAI_NODE_MEMPOOL_STRAIN_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -2,8 +2,8 @@
  * vouches for what it has checked, under load takes the others' word for what
  * is not its share, steps in when that does not come, and keeps evidence of a
  * word that was false. */
-#ifndef BCAI_NODE_VOUCHING_H
-#define BCAI_NODE_VOUCHING_H
+#ifndef BCAI_NODE_MEMPOOL_VOUCHING_H
+#define BCAI_NODE_MEMPOOL_VOUCHING_H
 
 #include "node/mempool/batchpool.h"
 

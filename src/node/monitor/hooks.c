@@ -23,11 +23,11 @@ static void note_own_vote(struct node *n, const struct statement *s,
 	const uint64_t root = consensus_root(n->consensus)->view;
 
 	if (s->view > root + TROUBLED_VIEWS)
-		now_ms = ATTENDANCE_IN_TIME;
+		now_ms = MISSED_BLOCKS_IN_TIME;
 	/* Who votes before it has caught up is not at work yet. */
 	if (m->seated_ms > 0)
-		attendance_begin(&m->attendance, s->view);
-	attendance_vote(&m->attendance, s, now_ms);
+		missed_blocks_begin(&m->attendance, s->view);
+	missed_blocks_vote(&m->attendance, s, now_ms);
 }
 
 void monitor_on_step(struct node *n, const struct consensus_event *ev,
@@ -49,7 +49,7 @@ void monitor_on_step(struct node *n, const struct consensus_event *ev,
 
 void monitor_on_vote(struct node *n, uint32_t from, const struct vote *vote)
 {
-	struct silence *s = &n->monitor->silence[from];
+	struct liveness *s = &n->monitor->silence[from];
 
 	if (vote->voter == from && vote->what.epoch == n->voters.epoch &&
 	    vote->what.view > s->heard_view)
@@ -68,7 +68,7 @@ void monitor_on_turn(struct node *n, const struct electorate *old)
 		offline_ms[v] = was < 0 ? 0 : m->offline_ms[was];
 	}
 	memcpy(m->offline_ms, offline_ms, sizeof(offline_ms));
-	attendance_turn(&m->attendance, monitor_has_seat(n));
+	missed_blocks_turn(&m->attendance, monitor_has_seat(n));
 	memset(m->silence, 0, sizeof(m->silence));
 	memset(m->proposed, 0, sizeof(m->proposed));
 }
@@ -112,8 +112,8 @@ static void note_passed_over(struct node *n, const struct commit_item *item)
 	}
 	for (uint64_t view = h->parent_view + 1; view < h->view; view++) {
 		if (is_own(n, electorate_leader(&n->voters, view)))
-			attendance_turn_failed(&n->monitor->attendance, view,
-					       is_alone);
+			missed_blocks_turn_failed(&n->monitor->attendance, view,
+						  is_alone);
 	}
 }
 
@@ -125,10 +125,10 @@ void monitor_on_final(struct node *n, const struct commit_item *item)
 	if (!n->monitor->has_caught_up || h->epoch != n->voters.epoch)
 		return;
 	note_passed_over(n, item);
-	attendance_block(&n->monitor->attendance, h, &item->digest,
-			 is_own(n, h->proposer),
-			 3 * params[NETWORK_CONSENSUS_DELTA_MS] +
-				 2 * params[NETWORK_CONSENSUS_DRIFT_MS]);
+	missed_blocks_block(&n->monitor->attendance, h, &item->digest,
+			    is_own(n, h->proposer),
+			    3 * params[NETWORK_CONSENSUS_DELTA_MS] +
+				    2 * params[NETWORK_CONSENSUS_DRIFT_MS]);
 }
 
 void monitor_on_applied(struct node *n, const struct ledger_update *up,

@@ -1,6 +1,6 @@
 /* What the files of this folder that see the node know of each other. */
-#ifndef BCAI_NODE_MONITOR_PARTS_H
-#define BCAI_NODE_MONITOR_PARTS_H
+#ifndef BCAI_NODE_MONITOR_INTERNAL_H
+#define BCAI_NODE_MONITOR_INTERNAL_H
 
 #include "node/monitor/hooks.h"
 #include "node/monitor/liveness.h"
@@ -25,8 +25,8 @@ struct monitor {
 	bool has_caught_up;	/* once, since the start */
 	uint64_t seated_ms;	/* monotonic: with a seat and synced; 0: not */
 
-	struct attendance attendance;
-	struct silence silence[VOTERS_MAX];
+	struct missed_blocks attendance;
+	struct liveness silence[VOTERS_MAX];
 	uint64_t offline_ms[VOTERS_MAX]; /* monotonic, since when; 0: online */
 	uint64_t proposed[CONSENSUS_DEFAULT_WINDOW]; /* views, by view */
 	uint64_t views_failed[LABEL_FAILURE_COUNT];

@@ -2,18 +2,19 @@
 
 /* One view without a vote says nothing: who was a moment late for it has no
  * other to vote in while the network is idle. */
-static bool is_overdue(const struct silence *s, const struct silence_moment *m)
+static bool is_overdue(const struct liveness *s,
+		       const struct liveness_moment *m)
 {
 	const uint64_t next = s->heard_view + 1 > s->excused_view
 				      ? s->heard_view + 1
 				      : s->excused_view;
 
 	return m->is_stalled ? s->heard_view < m->view
-			     : m->view >= next + SILENCE_VIEWS;
+			     : m->view >= next + LIVENESS_SILENT_VIEWS;
 }
 
-void silence_look(struct silence *s, bool is_linked,
-		  const struct silence_moment *m)
+void liveness_look(struct liveness *s, bool is_linked,
+		   const struct liveness_moment *m)
 {
 	const uint64_t due = m->is_stalled ? m->view : m->view - 1;
 
@@ -27,11 +28,12 @@ void silence_look(struct silence *s, bool is_linked,
 		s->owed_ms = m->now_ms;
 	}
 	s->is_silent = s->owed_view > 0 &&
-		       m->now_ms >= s->owed_ms + SILENCE_MS && is_overdue(s, m);
+		       m->now_ms >= s->owed_ms + LIVENESS_SILENT_MS &&
+		       is_overdue(s, m);
 }
 
-int silence_may_fail(const struct electorate *voters,
-		     const struct voter_set *online)
+int liveness_may_fail(const struct electorate *voters,
+		      const struct voter_set *online)
 {
 	struct voter_set failed = {0};
 

@@ -1,15 +1,15 @@
 /* Whether a validator that is linked still votes, as doc/metrics.md defines it,
  * and how many may still fail. Pure. */
-#ifndef BCAI_NODE_MONITOR_SILENCE_H
-#define BCAI_NODE_MONITOR_SILENCE_H
+#ifndef BCAI_NODE_MONITOR_LIVENESS_H
+#define BCAI_NODE_MONITOR_LIVENESS_H
 
 #include "consensus/electorate.h"
 
-#define SILENCE_MS    5000u
-#define SILENCE_VIEWS 3u
+#define LIVENESS_SILENT_MS    5000u
+#define LIVENESS_SILENT_VIEWS 3u
 
 /* Of one validator in one epoch. */
-struct silence {
+struct liveness {
 	uint64_t heard_view;   /* the highest that it voted in */
 	uint64_t excused_view; /* it owes nothing before, for want of a link */
 	uint64_t owed_view, owed_ms; /* a vote that has not come; 0: none */
@@ -17,19 +17,19 @@ struct silence {
 	bool is_silent;
 };
 
-struct silence_moment {
+struct liveness_moment {
 	uint64_t view;	 /* the current one */
 	bool is_stalled; /* all should have given it up by now */
 	uint64_t now_ms;
 };
 
 /* About once a second. */
-void silence_look(struct silence *s, bool is_linked,
-		  const struct silence_moment *m);
+void liveness_look(struct liveness *s, bool is_linked,
+		   const struct liveness_moment *m);
 
 /* How many of those online may fail, whichever they are; -1: they are no
  * quorum. */
-int silence_may_fail(const struct electorate *voters,
-		     const struct voter_set *online);
+int liveness_may_fail(const struct electorate *voters,
+		      const struct voter_set *online);
 
 #endif

@@ -5,23 +5,23 @@
 /* One may fail by bad luck. */
 #define TURNS_UNHEARD 2u
 
-static bool is_judged(const struct attendance *a, uint64_t view)
+static bool is_judged(const struct missed_blocks *a, uint64_t view)
 {
 	return a->from_view > 0 && view >= a->from_view;
 }
 
-static struct own_vote *vote_of(struct attendance *a, uint64_t view)
+static struct own_vote *vote_of(struct missed_blocks *a, uint64_t view)
 {
 	return &a->votes[view % CONSENSUS_DEFAULT_WINDOW];
 }
 
-void attendance_begin(struct attendance *a, uint64_t view)
+void missed_blocks_begin(struct missed_blocks *a, uint64_t view)
 {
 	if (a->from_view == 0)
 		a->from_view = view;
 }
 
-void attendance_turn(struct attendance *a, bool has_seat)
+void missed_blocks_turn(struct missed_blocks *a, bool has_seat)
 {
 	memset(a->votes, 0, sizeof(a->votes));
 	a->from_view = has_seat && a->from_view > 0 ? 1 : 0;
@@ -31,8 +31,8 @@ void attendance_turn(struct attendance *a, bool has_seat)
 	a->consecutive = 0;
 }
 
-void attendance_vote(struct attendance *a, const struct statement *s,
-		     uint64_t time_ms)
+void missed_blocks_vote(struct missed_blocks *a, const struct statement *s,
+			uint64_t time_ms)
 {
 	struct own_vote *v = vote_of(a, s->view);
 
@@ -42,7 +42,8 @@ void attendance_vote(struct attendance *a, const struct statement *s,
 	*v = (struct own_vote){s->view, time_ms, s->digest};
 }
 
-void attendance_turn_failed(struct attendance *a, uint64_t view, bool is_alone)
+void missed_blocks_turn_failed(struct missed_blocks *a, uint64_t view,
+			       bool is_alone)
 {
 	if (!is_judged(a, view))
 		return;
@@ -51,18 +52,19 @@ void attendance_turn_failed(struct attendance *a, uint64_t view, bool is_alone)
 		a->turns_unheard++;
 }
 
-bool attendance_is_heard(const struct attendance *a)
+bool missed_blocks_is_heard(const struct missed_blocks *a)
 {
 	return a->turns_unheard < TURNS_UNHEARD;
 }
 
-static uint64_t judged_count(const struct attendance *a)
+static uint64_t judged_count(const struct missed_blocks *a)
 {
 	return a->signed_blocks + a->missed_blocks;
 }
 
-void attendance_block(struct attendance *a, const struct block_header *h,
-		      const struct hash *digest, bool is_own, uint64_t grace_ms)
+void missed_blocks_block(struct missed_blocks *a, const struct block_header *h,
+			 const struct hash *digest, bool is_own,
+			 uint64_t grace_ms)
 {
 	const struct own_vote *v = vote_of(a, h->view);
 	const bool voted = v->view == h->view && hash_equal(&v->digest, digest);
@@ -79,7 +81,7 @@ void attendance_block(struct attendance *a, const struct block_header *h,
 	a->lagged = !is_own && !in_time;
 	if (is_own)
 		mark = STRIP_PROPOSED;
-	else if (counts && attendance_is_heard(a))
+	else if (counts && missed_blocks_is_heard(a))
 		mark = STRIP_SIGNED;
 	a->strip[judged_count(a) % STRIP_BLOCKS] =
 		(struct strip_block){h->height, mark};
@@ -94,8 +96,8 @@ void attendance_block(struct attendance *a, const struct block_header *h,
 	a->last_signed = h->height;
 }
 
-size_t attendance_strip(const struct attendance *a,
-			struct strip_block out[STRIP_BLOCKS])
+size_t missed_blocks_strip(const struct missed_blocks *a,
+			   struct strip_block out[STRIP_BLOCKS])
 {
 	const uint64_t end = judged_count(a);
 	size_t count = 0;

@@ -151,7 +151,7 @@ static void read_disk(struct node *n, struct readings *out)
 		     recent_mean(&m->recent_disk, m->seconds, &s.synced));
 	readings_set_at(out, METRIC_STORAGE, STORAGE_SIGN_LOG,
 			(double)store_writer_signlog_bytes(n->writer));
-	keep_measure(n, out);
+	pruning_measure(n, out);
 	readings_set(out, METRIC_BACKUP_LAST, seconds_of(backup_ms));
 	readings_set(out, METRIC_BACKUP_AGE,
 		     seconds_of(clock_span_ms(backup_ms ? backup_ms

@@ -64,7 +64,7 @@ static enum presence presence_of(const struct node *n, uint32_t voter, int seat)
 		return PRESENCE_UNKNOWN;
 	if (voter == (uint32_t)seat)
 		return signing_block(n) == NO_BLOCK && !n->sync.syncing &&
-				       attendance_is_heard(&m->attendance)
+				       missed_blocks_is_heard(&m->attendance)
 			       ? PRESENCE_ONLINE
 			       : PRESENCE_SILENT;
 	if (!is_linked(n, voter))
@@ -80,16 +80,16 @@ enum presence monitor_presence(const struct node *n, uint32_t voter)
 size_t monitor_strip(const struct node *n, struct strip_block out[STRIP_BLOCKS])
 {
 	return monitor_has_seat(n)
-		       ? attendance_strip(&n->monitor->attendance, out)
+		       ? missed_blocks_strip(&n->monitor->attendance, out)
 		       : 0;
 }
 
 void monitor_look_at_validators(struct node *n)
 {
 	struct monitor *m = n->monitor;
-	struct silence_moment now = {.is_stalled = monitor_overdue_ms(n) >=
-						   SILENCE_MS,
-				     .now_ms = clock_mono_ms()};
+	struct liveness_moment now = {.is_stalled = monitor_overdue_ms(n) >=
+						    LIVENESS_SILENT_MS,
+				      .now_ms = clock_mono_ms()};
 	struct consensus_status c;
 
 	if (!monitor_has_seat(n)) {
@@ -99,7 +99,7 @@ void monitor_look_at_validators(struct node *n)
 	consensus_status(n->consensus, &c);
 	now.view = c.view;
 	for (uint32_t v = 0; v < n->voters.count; v++) {
-		silence_look(&m->silence[v], is_linked(n, v), &now);
+		liveness_look(&m->silence[v], is_linked(n, v), &now);
 		if (m->silence[v].was_linked && !m->silence[v].is_silent)
 			m->offline_ms[v] = 0;
 		else if (m->offline_ms[v] == 0)
@@ -108,7 +108,7 @@ void monitor_look_at_validators(struct node *n)
 	if (m->seated_ms == 0 && health_is_synced(n))
 		m->seated_ms = now.now_ms;
 	if (m->seated_ms > 0 && now.now_ms >= m->seated_ms + SETTLE_MS)
-		attendance_begin(&m->attendance, c.view);
+		missed_blocks_begin(&m->attendance, c.view);
 }
 
 static void read_online(const struct node *n, int seat, struct readings *out)
@@ -135,14 +135,14 @@ static void read_online(const struct node *n, int seat, struct readings *out)
 	readings_set(out, METRIC_ONLINE_WEIGHT, (double)weight);
 	readings_set(out, METRIC_VALIDATORS_OFFLINE, offline);
 	readings_set(out, METRIC_MAY_FAIL,
-		     silence_may_fail(&n->voters, &online));
+		     liveness_may_fail(&n->voters, &online));
 }
 
 static void read_own(const struct node *n, struct readings *out)
 {
-	const struct attendance *a = &n->monitor->attendance;
+	const struct missed_blocks *a = &n->monitor->attendance;
 	struct strip_block strip[STRIP_BLOCKS];
-	const size_t count = attendance_strip(a, strip);
+	const size_t count = missed_blocks_strip(a, strip);
 	const size_t block = signing_block(n);
 	uint32_t missed = 0;
 

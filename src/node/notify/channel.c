@@ -25,16 +25,16 @@ static void note_failure(struct channel *c, const struct delivery *d)
 			 c->name, d->text);
 	c->is_troubled = true;
 	if (c->under_way)
-		diary_failed(c->under_way);
+		delivery_state_failed(c->under_way);
 }
 
 void channel_works(struct channel *c)
 {
-	const json_t *next = diary_next(&c->diary);
+	const json_t *next = delivery_state_next(&c->diary);
 
 	c->failures = 0;
 	c->retry_ms = 0;
-	if (!c->is_troubled || (next && diary_was_tried(next)))
+	if (!c->is_troubled || (next && delivery_state_was_tried(next)))
 		return;
 	log_info(NODE, "alerts.%s works again", c->name);
 	c->is_troubled = false;
@@ -46,7 +46,7 @@ static void on_done(void *context, const struct delivery *d)
 
 	if (d->ok) {
 		c->delivered++;
-		diary_delivered(&c->diary, c->under_way);
+		delivery_state_delivered(&c->diary, c->under_way);
 		channel_works(c);
 	} else {
 		note_failure(c, d);
@@ -56,26 +56,26 @@ static void on_done(void *context, const struct delivery *d)
 }
 
 void channel_init(struct channel *c, const char *name,
-		  const struct courier *how, json_t *stored)
+		  const struct alert_sender *how, json_t *stored)
 {
 	*c = (struct channel){.name = name, .courier = *how};
 	c->courier.done = on_done;
 	c->courier.context = c;
-	diary_init(&c->diary, stored, clock_wall_ms());
+	delivery_state_init(&c->diary, stored, clock_wall_ms());
 }
 
 void channel_fini(struct channel *c)
 {
-	courier_cancel(&c->courier);
+	alert_sender_cancel(&c->courier);
 	json_decref(c->under_way);
-	diary_fini(&c->diary);
+	delivery_state_fini(&c->diary);
 }
 
-void channel_turn(struct channel *c, const struct notice_sender *from)
+void channel_turn(struct channel *c, const struct alert_origin *from)
 {
 	const uint64_t now_ms = clock_mono_ms();
-	const uint32_t old = diary_expire(&c->diary, clock_wall_ms());
-	json_t *notice = diary_next(&c->diary), *message;
+	const uint32_t old = delivery_state_expire(&c->diary, clock_wall_ms());
+	json_t *notice = delivery_state_next(&c->diary), *message;
 
 	if (old)
 		log_error(NODE,
@@ -83,12 +83,12 @@ void channel_turn(struct channel *c, const struct notice_sender *from)
 			  "day",
 			  c->name, old);
 	/* What one notice met with does not delay a new one. */
-	if (!notice || courier_is_out(&c->courier) ||
+	if (!notice || alert_sender_is_out(&c->courier) ||
 	    now_ms < c->quiet_until_ms ||
-	    (diary_was_tried(notice) && now_ms < c->retry_ms))
+	    (delivery_state_was_tried(notice) && now_ms < c->retry_ms))
 		return;
 	c->under_way = json_incref(notice);
-	message = notice_message(notice, from);
-	courier_send(&c->courier, message);
+	message = alert_message_body(notice, from);
+	alert_sender_send(&c->courier, message);
 	json_decref(message);
 }

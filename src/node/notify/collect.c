@@ -20,7 +20,7 @@
 /* Of the past, so many alerts are passed over in one turn. */
 #define LOOKS_MAX 2000u
 
-struct news {
+struct collector {
 	struct node *n;
 	uint64_t began_ms; /* monotonic */
 	uint64_t repeat_ms;
@@ -29,9 +29,9 @@ struct news {
 	struct node_alert rows[ALERTS_MAX];
 };
 
-struct news *news_new(struct node *n)
+struct collector *collector_new(struct node *n)
 {
-	struct news *news = mem_alloc(sizeof(*news));
+	struct collector *news = mem_alloc(sizeof(*news));
 
 	news->n = n;
 	news->began_ms = clock_mono_ms();
@@ -41,21 +41,21 @@ struct news *news_new(struct node *n)
 	return news;
 }
 
-void news_free(struct news **news)
+void collector_free(struct collector **news)
 {
 	json_decref((*news)->seen);
 	free(*news);
 	*news = NULL;
 }
 
-static bool is_wanted(const struct news *news, const struct rule *rule)
+static bool is_wanted(const struct collector *news, const struct rule *rule)
 {
-	const struct notify_settings *s = &news->n->config->alerts;
+	const struct alert_settings *s = &news->n->config->alerts;
 
 	for (enum severity below = SEVERITY_NONE; below <= rule->severity;
 	     below++) {
 		if (strcmp(s->severity, severity_name(below)) == 0)
-			return !notify_omits(s, rule->name);
+			return !alert_settings_omit(s, rule->name);
 	}
 	return false;
 }
@@ -63,8 +63,8 @@ static bool is_wanted(const struct news *news, const struct rule *rule)
 static json_t *rule_notice(const struct rule *rule, const char *name,
 			   const char *summary, uint64_t since_ms)
 {
-	json_t *o = notice_new(name, severity_name(rule->severity), summary,
-			       since_ms);
+	json_t *o = alert_message_new(name, severity_name(rule->severity),
+				      summary, since_ms);
 	char anchor[RULE_ANCHOR_BYTES];
 
 	json_put(o, "runbook",
@@ -81,13 +81,13 @@ static const char *key_of(char out[KEY_BYTES], const struct node_alert *a)
 }
 
 /* The detectors' rule only counts what is told one by one. */
-static bool is_told(const struct news *news, const struct node_alert *a)
+static bool is_told(const struct collector *news, const struct node_alert *a)
 {
 	return a->state == RULE_FIRING && a->id != RULE_DETECTOR_ALERT &&
 	       is_wanted(news, a->rule);
 }
 
-void news_look(struct news *news)
+void collector_look(struct collector *news)
 {
 	char key[KEY_BYTES];
 
@@ -126,7 +126,7 @@ static const struct rule *rule_named(const char *name)
 }
 
 /* Does its condition hold for this key? */
-static bool holds(const struct news *news, const struct rule *rule,
+static bool holds(const struct collector *news, const struct rule *rule,
 		  const char *key)
 {
 	char other[KEY_BYTES];
@@ -141,11 +141,12 @@ static bool holds(const struct news *news, const struct rule *rule,
 	return false;
 }
 
-static bool may_still_hold(const struct news *news, const struct rule *rule,
-			   const char *key, const json_t *told)
+static bool may_still_hold(const struct collector *news,
+			   const struct rule *rule, const char *key,
+			   const json_t *told)
 {
 	const char *slash = strchr(key, '/');
-	const struct doubt doubt = {
+	const struct stale_alerts doubt = {
 		.up_s = (clock_mono_ms() - news->began_ms) / 1000,
 		.drill_s = (uint32_t)news->n->config->alert_drill_s,
 		.is_syncing = news->n->sync.syncing,
@@ -156,11 +157,12 @@ static bool may_still_hold(const struct news *news, const struct rule *rule,
 	const uint64_t age_ms = clock_span_ms(json_get_number(told, "since_ms"),
 					      clock_wall_ms());
 
-	return doubt_remains(&doubt, rule, slash ? slash + 1 : "",
-			     age_ms / 1000);
+	return stale_alerts_remains(&doubt, rule, slash ? slash + 1 : "",
+				    age_ms / 1000);
 }
 
-static void enter_rules(const struct news *news, struct diary *diary)
+static void enter_rules(const struct collector *news,
+			struct delivery_state *diary)
 {
 	const uint64_t now_ms = clock_wall_ms();
 	json_t *before = json_copy(diary->firing), *told;
@@ -168,19 +170,20 @@ static void enter_rules(const struct news *news, struct diary *diary)
 
 	for (size_t i = 0; i < news->count; i++) {
 		if (is_told(news, &news->rows[i]))
-			diary_fire(diary, firing_notice(&news->rows[i]),
-				   news->repeat_ms, now_ms);
+			delivery_state_fire(diary,
+					    firing_notice(&news->rows[i]),
+					    news->repeat_ms, now_ms);
 	}
 	json_object_foreach (before, key, told) {
 		const struct rule *rule =
 			rule_named(json_get_text(told, "name"));
 
 		if (!rule || !is_wanted(news, rule))
-			diary_forget(diary, key);
+			delivery_state_forget(diary, key);
 		else if (!holds(news, rule, key) &&
 			 (json_object_get(news->seen, key) ||
 			  !may_still_hold(news, rule, key, told)))
-			diary_clear(diary, key, now_ms);
+			delivery_state_clear(diary, key, now_ms);
 	}
 	json_decref(before);
 }
@@ -188,16 +191,17 @@ static void enter_rules(const struct news *news, struct diary *diary)
 /* --- Detectors --- */
 
 /* NULL for one that is not told. */
-static json_t *event_notice(const struct news *news, const struct diary *diary,
+static json_t *event_notice(const struct collector *news,
+			    const struct delivery_state *diary,
 			    const struct alert *a)
 {
 	const struct rule *rule = rule_get(RULE_DETECTOR_ALERT);
 	const char *name = detector_name(a->kind);
 	json_t *o;
 
-	if (!diary_is_news(diary, a->time_ms, clock_wall_ms()) ||
+	if (!delivery_state_is_news(diary, a->time_ms, clock_wall_ms()) ||
 	    !is_wanted(news, rule) ||
-	    notify_omits(&news->n->config->alerts, name))
+	    alert_settings_omit(&news->n->config->alerts, name))
 		return NULL;
 	o = rule_notice(rule, name, detector_sentence(a->kind), a->time_ms);
 	json_put(o, "labels", json_pack("{so}", "number", json_u64(a->number)));
@@ -205,23 +209,24 @@ static json_t *event_notice(const struct news *news, const struct diary *diary,
 	return o;
 }
 
-static void enter_events(const struct news *news, struct diary *diary)
+static void enter_events(const struct collector *news,
+			 struct delivery_state *diary)
 {
 	const struct governance *g = ledger_governance(news->n->ledger);
 
 	for (uint32_t looks = 0; looks < LOOKS_MAX; looks++) {
 		const struct alert *a =
-			governance_alert(g, diary_next_event(diary));
+			governance_alert(g, delivery_state_next_event(diary));
 
 		/* The proposal's title is read from the store. */
 		if (!a || a->height > commit_durable_height(news->n))
 			return;
-		diary_event(diary, event_notice(news, diary, a),
-			    clock_wall_ms());
+		delivery_state_event(diary, event_notice(news, diary, a),
+				     clock_wall_ms());
 	}
 }
 
-void news_enter(struct news *news, struct diary *diary)
+void collector_enter(struct collector *news, struct delivery_state *diary)
 {
 	enter_rules(news, diary);
 	enter_events(news, diary);

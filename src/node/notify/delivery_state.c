@@ -27,7 +27,8 @@ static bool is_diary(const json_t *stored)
 	return good;
 }
 
-void diary_init(struct diary *d, json_t *stored, uint64_t now_ms)
+void delivery_state_init(struct delivery_state *d, json_t *stored,
+			 uint64_t now_ms)
 {
 	d->changed = !is_diary(stored);
 	d->all = d->changed ? json_object() : json_incref(stored);
@@ -45,12 +46,12 @@ void diary_init(struct diary *d, json_t *stored, uint64_t now_ms)
 	d->outbox = json_object_get(d->all, "outbox");
 }
 
-void diary_fini(struct diary *d)
+void delivery_state_fini(struct delivery_state *d)
 {
 	json_decref(d->all);
 }
 
-static void post(struct diary *d, json_t *notice, uint64_t now_ms)
+static void post(struct delivery_state *d, json_t *notice, uint64_t now_ms)
 {
 	json_put(notice, "posted_ms", json_u64(now_ms));
 	json_push(d->outbox, notice);
@@ -59,12 +60,12 @@ static void post(struct diary *d, json_t *notice, uint64_t now_ms)
 
 static bool is_of_rule(const json_t *notice, const char *key)
 {
-	return !notice_is_event(notice) &&
+	return !alert_message_is_event(notice) &&
 	       strcmp(json_get_text(notice, "key"), key) == 0;
 }
 
 /* The place of the rule's first notice; the outbox's size for none. */
-static size_t find(const struct diary *d, const char *key)
+static size_t find(const struct delivery_state *d, const char *key)
 {
 	const json_t *notice;
 	size_t i;
@@ -76,7 +77,7 @@ static size_t find(const struct diary *d, const char *key)
 	return i;
 }
 
-static void withdraw(struct diary *d, const char *key)
+static void withdraw(struct delivery_state *d, const char *key)
 {
 	while (json_array_remove(d->outbox, find(d, key)) == 0)
 		d->changed = true;
@@ -91,8 +92,8 @@ static bool is_due(const json_t *told, uint64_t repeat_ms, uint64_t now_ms)
 	       (now_ms >= told_ms + repeat_ms || told_ms > now_ms + repeat_ms);
 }
 
-void diary_fire(struct diary *d, json_t *notice, uint64_t repeat_ms,
-		uint64_t now_ms)
+void delivery_state_fire(struct delivery_state *d, json_t *notice,
+			 uint64_t repeat_ms, uint64_t now_ms)
 {
 	const char *key = json_get_text(notice, "key");
 	const json_t *told = json_object_get(d->firing, key);
@@ -112,7 +113,8 @@ void diary_fire(struct diary *d, json_t *notice, uint64_t repeat_ms,
 	json_put(d->firing, key, json_deep_copy(notice));
 }
 
-void diary_clear(struct diary *d, const char *key, uint64_t now_ms)
+void delivery_state_clear(struct delivery_state *d, const char *key,
+			  uint64_t now_ms)
 {
 	json_t *notice = json_incref(json_object_get(d->firing, key));
 
@@ -122,38 +124,40 @@ void diary_clear(struct diary *d, const char *key, uint64_t now_ms)
 		withdraw(d, key);
 	json_object_del(d->firing, key);
 	json_object_del(notice, "repeat");
-	json_put(notice, "status", json_string(NOTICE_RESOLVED));
+	json_put(notice, "status", json_string(ALERT_MESSAGE_RESOLVED));
 	json_put(notice, "until_ms", json_u64(now_ms));
 	post(d, notice, now_ms);
 }
 
-void diary_forget(struct diary *d, const char *key)
+void delivery_state_forget(struct delivery_state *d, const char *key)
 {
 	withdraw(d, key);
 	if (json_object_del(d->firing, key) == 0)
 		d->changed = true;
 }
 
-uint32_t diary_next_event(const struct diary *d)
+uint32_t delivery_state_next_event(const struct delivery_state *d)
 {
 	const json_t *notice;
 	size_t i, events = 0;
 
 	json_array_foreach (d->outbox, i, notice)
-		events += notice_is_event(notice);
-	return events < DIARY_EVENTS_MAX
+		events += alert_message_is_event(notice);
+	return events < DELIVERY_STATE_EVENTS_MAX
 		       ? (uint32_t)json_get_number(d->all, "last_event") + 1
 		       : 0;
 }
 
-bool diary_is_news(const struct diary *d, uint64_t time_ms, uint64_t now_ms)
+bool delivery_state_is_news(const struct delivery_state *d, uint64_t time_ms,
+			    uint64_t now_ms)
 {
 	return clock_span_ms(time_ms, json_get_number(d->all, "began_ms")) <=
 		       SKEW_MS &&
-	       clock_span_ms(time_ms, now_ms) < DIARY_NEWS_MS;
+	       clock_span_ms(time_ms, now_ms) < DELIVERY_STATE_NEWS_MS;
 }
 
-void diary_event(struct diary *d, json_t *notice, uint64_t now_ms)
+void delivery_state_event(struct delivery_state *d, json_t *notice,
+			  uint64_t now_ms)
 {
 	json_put(d->all, "last_event",
 		 json_count(json_get_number(d->all, "last_event") + 1));
@@ -173,33 +177,33 @@ static uint32_t tries_of(const json_t *notice)
 static uint64_t rank(const json_t *notice)
 {
 	const uint64_t tries = tries_of(notice);
-	const uint64_t round = notice_is_event(notice)
+	const uint64_t round = alert_message_is_event(notice)
 				       ? 2 * tries + 1
 				       : 2 * (tries / RULE_TRIES);
 
 	return round << 32 | tries;
 }
 
-json_t *diary_next(const struct diary *d)
+json_t *delivery_state_next(const struct delivery_state *d)
 {
 	json_t *best = NULL, *notice;
 	size_t i;
 
 	json_array_foreach (d->outbox, i, notice) {
 		if ((!best || rank(notice) < rank(best)) &&
-		    (notice_is_event(notice) ||
+		    (alert_message_is_event(notice) ||
 		     find(d, json_get_text(notice, "key")) == i))
 			best = notice;
 	}
 	return best;
 }
 
-bool diary_was_tried(const json_t *notice)
+bool delivery_state_was_tried(const json_t *notice)
 {
 	return tries_of(notice) > 0;
 }
 
-void diary_delivered(struct diary *d, const json_t *notice)
+void delivery_state_delivered(struct delivery_state *d, const json_t *notice)
 {
 	for (size_t i = json_array_size(d->outbox); i-- > 0;) {
 		json_t *other = json_array_get(d->outbox, i);
@@ -207,7 +211,8 @@ void diary_delivered(struct diary *d, const json_t *notice)
 		if (other == notice) {
 			json_array_remove(d->outbox, i);
 			d->changed = true;
-		} else if (!notice_is_event(other) && diary_was_tried(other)) {
+		} else if (!alert_message_is_event(other) &&
+			   delivery_state_was_tried(other)) {
 			/* The receiver works: a rule is first again, or the
 			 * ledger's new events would pass it for ever. */
 			json_put(other, "tries", json_count(1));
@@ -215,12 +220,12 @@ void diary_delivered(struct diary *d, const json_t *notice)
 	}
 }
 
-void diary_failed(json_t *notice)
+void delivery_state_failed(json_t *notice)
 {
 	json_put(notice, "tries", json_count(tries_of(notice) + 1));
 }
 
-uint32_t diary_expire(struct diary *d, uint64_t now_ms)
+uint32_t delivery_state_expire(struct delivery_state *d, uint64_t now_ms)
 {
 	uint32_t count = 0;
 
@@ -229,10 +234,10 @@ uint32_t diary_expire(struct diary *d, uint64_t now_ms)
 		const char *key = json_get_text(notice, "key");
 
 		if (clock_span_ms(json_get_number(notice, "posted_ms"),
-				  now_ms) < DIARY_NEWS_MS)
+				  now_ms) < DELIVERY_STATE_NEWS_MS)
 			continue;
 		/* If it still fires, it is told anew. */
-		if (!notice_is_event(notice))
+		if (!alert_message_is_event(notice))
 			json_object_del(d->firing, key);
 		json_array_remove(d->outbox, i);
 		d->changed = true;

@@ -14,27 +14,28 @@
 #define FULL_WIDTH	  0xfee0
 #define FINGERPRINT_BYTES 8u
 
-json_t *notice_new(const char *name, const char *severity, const char *summary,
-		   uint64_t since_ms)
+json_t *alert_message_new(const char *name, const char *severity,
+			  const char *summary, uint64_t since_ms)
 {
 	json_t *o = json_object();
 
 	json_put(o, "name", json_string(name));
 	json_put(o, "severity", json_string(severity));
 	json_put(o, "summary", json_text(summary, strlen(summary)));
-	json_put(o, "status", json_string(NOTICE_FIRING));
+	json_put(o, "status", json_string(ALERT_MESSAGE_FIRING));
 	json_put(o, "since_ms", json_u64(since_ms));
 	return o;
 }
 
-bool notice_is_event(const json_t *notice)
+bool alert_message_is_event(const json_t *notice)
 {
 	return json_object_get(notice, "evidence") != NULL;
 }
 
 static bool is_resolved(const json_t *notice)
 {
-	return strcmp(json_get_text(notice, "status"), NOTICE_RESOLVED) == 0;
+	return strcmp(json_get_text(notice, "status"),
+		      ALERT_MESSAGE_RESOLVED) == 0;
 }
 
 /* --- Words --- */
@@ -94,7 +95,7 @@ static json_t *description_value(const json_t *notice)
 
 	assert(out);
 	fputs(json_get_text(notice, "summary"), out);
-	if (notice_is_event(notice))
+	if (alert_message_is_event(notice))
 		put_evidence(out, json_object_get(notice, "evidence"));
 	fclose(out);
 	value = json_text(text, size);
@@ -103,7 +104,7 @@ static json_t *description_value(const json_t *notice)
 }
 
 static json_t *text_value(const json_t *notice, const char *description,
-			  const struct notice_sender *from)
+			  const struct alert_origin *from)
 {
 	const char *name = json_get_text(notice, "name");
 
@@ -132,7 +133,7 @@ static json_t *time_value(uint64_t ms)
 }
 
 static json_t *labels_value(const json_t *notice,
-			    const struct notice_sender *from)
+			    const struct alert_origin *from)
 {
 	json_t *o = json_object();
 
@@ -167,7 +168,8 @@ static json_t *fingerprint_value(const json_t *labels)
 	return json_hex(&h, FINGERPRINT_BYTES);
 }
 
-json_t *notice_message(const json_t *notice, const struct notice_sender *from)
+json_t *alert_message_body(const json_t *notice,
+			   const struct alert_origin *from)
 {
 	const char *status = json_get_text(notice, "status");
 	json_t *labels = labels_value(notice, from);
@@ -203,7 +205,7 @@ static const char *const PASSED_ON[] = {
 	"NO_PROXY=",   "SSL_CERT_FILE="};
 #define PASSED_COUNT (sizeof(PASSED_ON) / sizeof(PASSED_ON[0]))
 
-char **notice_environment(const json_t *message, char *const *own)
+char **alert_message_environment(const json_t *message, char *const *own)
 {
 	const json_t *labels = json_object_get(message, "commonLabels");
 	const char *const values[][2] = {
@@ -237,7 +239,7 @@ char **notice_environment(const json_t *message, char *const *own)
 	return all;
 }
 
-void notice_environment_free(char **environment)
+void alert_message_environment_free(char **environment)
 {
 	for (char **at = environment; *at; at++)
 		free(*at);

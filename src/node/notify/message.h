@@ -3,32 +3,33 @@
  * A notice is a JSON object: name, severity, summary, status (firing or
  * resolved), since_ms, and where they apply runbook, labels, until_ms and
  * repeat. That of a rule has a key, that of a detector its evidence. */
-#ifndef BCAI_NODE_NOTIFY_NOTICE_H
-#define BCAI_NODE_NOTIFY_NOTICE_H
+#ifndef BCAI_NODE_NOTIFY_MESSAGE_H
+#define BCAI_NODE_NOTIFY_MESSAGE_H
 
 #include <jansson.h>
 #include <stdbool.h>
 #include <stdint.h>
 
-#define NOTICE_FIRING	"firing"
-#define NOTICE_RESOLVED "resolved"
+#define ALERT_MESSAGE_FIRING   "firing"
+#define ALERT_MESSAGE_RESOLVED "resolved"
 
-struct notice_sender {
+struct alert_origin {
 	char node[64];
 	const char *network; /* borrowed */
 };
 
-json_t *notice_new(const char *name, const char *severity, const char *summary,
-		   uint64_t since_ms);
-bool notice_is_event(const json_t *notice);
+json_t *alert_message_new(const char *name, const char *severity,
+			  const char *summary, uint64_t since_ms);
+bool alert_message_is_event(const json_t *notice);
 
 /* What a command reads and a webhook is sent (doc/guide/alerts.md). Voters'
  * words are as they wrote them in `evidence`, and defused everywhere else. */
-json_t *notice_message(const json_t *notice, const struct notice_sender *from);
+json_t *alert_message_body(const json_t *notice,
+			   const struct alert_origin *from);
 
 /* A command's environment: BCAI_ALERT_* from that message, and of `own` what
  * finds programs, proxies and the locale. */
-char **notice_environment(const json_t *message, char *const *own);
-void notice_environment_free(char **environment);
+char **alert_message_environment(const json_t *message, char *const *own);
+void alert_message_environment_free(char **environment);
 
 #endif

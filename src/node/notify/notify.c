@@ -29,20 +29,20 @@
 /* One receiver's part in `monitor test`. */
 struct trial {
 	struct notify *notify;
-	struct courier courier;
+	struct alert_sender courier;
 	json_t *result;
 };
 
 struct notify {
 	struct node *n;
 	struct chain_http *http;
-	struct notice_sender from;
-	struct news *news;
+	struct alert_origin from;
+	struct collector *news;
 	struct channel channels[LABEL_RECEIVER_COUNT];
 	uint64_t ping_every_ms, ping_ms;
 	struct err_text misconfigured;
 
-	struct chore *storing;
+	struct background_job *storing;
 	char *stored; /* what it writes */
 	bool is_unstored;
 	struct err_text store_trouble;
@@ -133,7 +133,7 @@ static void open_channel(struct notify *t, size_t i, const char *address,
 			 json_t *diaries)
 {
 	const char *name = metric_label_value(LABEL_RECEIVER, i);
-	const struct courier how = {
+	const struct alert_sender how = {
 		.loop = t->n->loop,
 		.http = i == RECEIVER_COMMAND ? NULL : t->http,
 		.address = address,
@@ -147,7 +147,7 @@ static void open_channel(struct notify *t, size_t i, const char *address,
 
 void notify_open(struct node *n)
 {
-	const struct notify_settings *s = &n->config->alerts;
+	const struct alert_settings *s = &n->config->alerts;
 	char key[KEY_SHORT_BYTES];
 	struct notify *t;
 	json_t *diaries;
@@ -157,7 +157,7 @@ void notify_open(struct node *n)
 	t = n->notify = mem_alloc(sizeof(*t));
 	t->n = n;
 	t->http = chain_http_new(n->loop, (uint32_t)s->timeout_ms);
-	t->news = news_new(n);
+	t->news = collector_new(n);
 	t->from.network = n->genesis->chain_id;
 	snprintf(t->from.node, sizeof(t->from.node), "%s",
 		 n->config->node_name[0]
@@ -172,7 +172,7 @@ void notify_open(struct node *n)
 	open_channel(t, RECEIVER_WEBHOOK, s->webhook, diaries);
 	open_channel(t, RECEIVER_PING, s->ping, NULL);
 	json_decref(diaries);
-	if (notify_check(s, &t->misconfigured) != ERR_OK)
+	if (alert_check(s, &t->misconfigured) != ERR_OK)
 		log_warn(NODE, "%s", t->misconfigured.text);
 }
 
@@ -183,16 +183,16 @@ void notify_close(struct node *n)
 
 	if (!t)
 		return;
-	chore_cancel(&t->storing);
+	background_job_cancel(&t->storing);
 	if (dump_diaries(t))
 		on_written(t, write_diaries(t, NULL, &text), text.text);
 	for (size_t i = 0; i < LABEL_RECEIVER_COUNT; i++) {
 		channel_fini(&t->channels[i]);
-		courier_cancel(&t->trials[i].courier);
+		alert_sender_cancel(&t->trials[i].courier);
 		json_decref(t->trials[i].result);
 	}
 	chain_http_free(&t->http);
-	news_free(&t->news);
+	collector_free(&t->news);
 	free(t->stored);
 	free(t);
 	n->notify = NULL;
@@ -228,14 +228,14 @@ static void ping(struct notify *t)
 	const uint64_t now_ms = clock_mono_ms();
 	json_t *message;
 
-	if (!is_named(c) || courier_is_out(&c->courier) || is_unheard(t) ||
+	if (!is_named(c) || alert_sender_is_out(&c->courier) || is_unheard(t) ||
 	    now_ms < c->quiet_until_ms ||
 	    (now_ms < t->ping_ms && !(c->failures && now_ms >= c->retry_ms)))
 		return;
 	/* Seconds are not exactly a second apart. */
 	t->ping_ms = now_ms + t->ping_every_ms - 500;
 	message = ping_message(t);
-	courier_send(&c->courier, message);
+	alert_sender_send(&c->courier, message);
 	json_decref(message);
 }
 
@@ -245,16 +245,17 @@ void notify_on_second(struct node *n)
 
 	if (!t)
 		return;
-	news_look(t->news);
+	collector_look(t->news);
 	for (size_t i = 0; i < RECEIVER_PING; i++) {
 		if (!is_named(&t->channels[i]))
 			continue;
-		news_enter(t->news, &t->channels[i].diary);
+		collector_enter(t->news, &t->channels[i].diary);
 		channel_turn(&t->channels[i], &t->from);
 	}
 	ping(t);
 	if (!t->storing && dump_diaries(t))
-		chore_start(&t->storing, n->loop, write_diaries, on_written, t);
+		background_job_start(&t->storing, n->loop, write_diaries,
+				     on_written, t);
 }
 
 /* --- How it goes --- */
@@ -330,18 +331,19 @@ static void on_tried(void *context, const struct delivery *d)
 				  "text", json_cstring(d->text));
 	if (d->ok)
 		channel_works(c);
-	if (d->ok && notify_check(&t->n->config->alerts, NULL) == ERR_OK)
+	if (d->ok && alert_check(&t->n->config->alerts, NULL) == ERR_OK)
 		t->misconfigured.text[0] = '\0';
 	end_trial(t);
 }
 
 static json_t *test_message(const struct notify *t)
 {
-	json_t *notice = notice_new("Test", "info",
-				    "An operator is trying whether alerts "
-				    "arrive. Nothing is wrong.",
-				    clock_wall_ms());
-	json_t *message = notice_message(notice, &t->from);
+	json_t *notice =
+		alert_message_new("Test", "info",
+				  "An operator is trying whether alerts "
+				  "arrive. Nothing is wrong.",
+				  clock_wall_ms());
+	json_t *message = alert_message_body(notice, &t->from);
 
 	json_decref(notice);
 	return message;
@@ -365,7 +367,7 @@ void notify_test(void *node, uint64_t ticket)
 	t->ticket = ticket;
 	t->trials_out = 1; /* until all are sent */
 	for (size_t i = 0; i < LABEL_RECEIVER_COUNT; i++) {
-		struct courier *courier = &t->trials[i].courier;
+		struct alert_sender *courier = &t->trials[i].courier;
 		json_t *message;
 
 		if (!is_named(&t->channels[i]))
@@ -375,7 +377,7 @@ void notify_test(void *node, uint64_t ticket)
 		courier->done = on_tried;
 		courier->context = &t->trials[i];
 		t->trials_out++;
-		courier_send(courier, message);
+		alert_sender_send(courier, message);
 		json_decref(message);
 	}
 	end_trial(t);

@@ -15,14 +15,14 @@
 #define ANSWER_BYTES (64u << 10)
 #define QUOTED_BYTES 120u
 
-bool courier_is_out(const struct courier *c)
+bool alert_sender_is_out(const struct alert_sender *c)
 {
 	return c->child || c->post;
 }
 
 /* Its last line, where programs say why they failed; in ASCII, as it goes to
  * logs and terminals. */
-static void quote(char out[QUOTED_BYTES], const struct child_end *end)
+static void quote(char out[QUOTED_BYTES], const struct subprocess_end *end)
 {
 	size_t to = end->size, from;
 	char *line, *clean;
@@ -41,9 +41,9 @@ static void quote(char out[QUOTED_BYTES], const struct child_end *end)
 	free(line);
 }
 
-static void on_end(void *context, const struct child_end *end)
+static void on_end(void *context, const struct subprocess_end *end)
 {
-	struct courier *c = context;
+	struct alert_sender *c = context;
 	char said[QUOTED_BYTES] = "", text[ERR_TEXT_BYTES];
 	const struct delivery d = {.ok = end->exited && end->code == 0,
 				   .text = text};
@@ -58,7 +58,7 @@ static void on_end(void *context, const struct child_end *end)
 /* A body is not quoted: it may repeat the URL. */
 static void on_reply(void *context, const struct chain_reply *reply)
 {
-	struct courier *c = context;
+	struct alert_sender *c = context;
 	const bool answered = !reply->failure || reply->too_long;
 	char host[100], text[ERR_TEXT_BYTES];
 	const struct delivery d = {.ok = answered && reply->status / 100 == 2,
@@ -78,12 +78,12 @@ static void on_reply(void *context, const struct chain_reply *reply)
 	c->done(c->context, &d);
 }
 
-static void run(struct courier *c, const json_t *message, const char *body)
+static void run(struct alert_sender *c, const json_t *message, const char *body)
 {
-	char **environment = notice_environment(message, environ);
+	char **environment = alert_message_environment(message, environ);
 	char *line = NULL;
 	const int size = asprintf(&line, "%s\n", body);
-	const struct child_order order = {
+	const struct subprocess_order order = {
 		.words = (const char *const[]){c->address, NULL},
 		.environment = environment,
 		.input = line,
@@ -93,17 +93,17 @@ static void run(struct courier *c, const json_t *message, const char *body)
 	struct err_text text;
 
 	assert(size > 0);
-	if (child_start(&c->child, c->loop, &order, on_end, c, &text))
+	if (subprocess_start(&c->child, c->loop, &order, on_end, c, &text))
 		c->done(c->context, &(struct delivery){.text = text.text});
-	notice_environment_free(environment);
+	alert_message_environment_free(environment);
 	free(line);
 }
 
-void courier_send(struct courier *c, const json_t *message)
+void alert_sender_send(struct alert_sender *c, const json_t *message)
 {
 	char *body = json_dumps(message, JSON_COMPACT);
 
-	assert(body && !courier_is_out(c));
+	assert(body && !alert_sender_is_out(c));
 	if (c->http)
 		c->post = chain_http_post(c->http, c->address, body,
 					  ANSWER_BYTES, on_reply, c);
@@ -112,8 +112,8 @@ void courier_send(struct courier *c, const json_t *message)
 	free(body);
 }
 
-void courier_cancel(struct courier *c)
+void alert_sender_cancel(struct alert_sender *c)
 {
-	child_cancel(&c->child);
+	subprocess_cancel(&c->child);
 	chain_post_cancel(&c->post);
 }

@@ -3,7 +3,7 @@
 #include <string.h>
 
 /* What it yields to may itself yield. */
-static bool is_hidden(const struct doubt *d, const struct rule *rule)
+static bool is_hidden(const struct stale_alerts *d, const struct rule *rule)
 {
 	while ((rule = rule->yields_to)) {
 		for (size_t i = 0; i < d->count; i++) {
@@ -34,12 +34,13 @@ static bool has_yet_to_sign(const struct readings *r)
 	       !(readings_get(r, METRIC_SIGNED, 0) > 0);
 }
 
-bool doubt_remains(const struct doubt *d, const struct rule *rule,
-		   const char *label, uint64_t age_s)
+bool stale_alerts_remains(const struct stale_alerts *d, const struct rule *rule,
+			  const char *label, uint64_t age_s)
 {
-	const uint64_t settle_s = d->drill_s && 3 * d->drill_s < DOUBT_SETTLE_S
-					  ? 3 * d->drill_s
-					  : DOUBT_SETTLE_S;
+	const uint64_t settle_s =
+		d->drill_s && 3 * d->drill_s < STALE_ALERTS_SETTLE_S
+			? 3 * d->drill_s
+			: STALE_ALERTS_SETTLE_S;
 
 	if (d->up_s < settle_s || d->is_syncing || is_hidden(d, rule))
 		return true;

@@ -16,13 +16,13 @@
 /* A busy node's views end by themselves by then. */
 #define VIEWS_MS 15000u
 
-static void set_state(struct reclaim *r, enum reclaim_state state)
+static void set_state(struct auto_compact *r, enum auto_compact_state state)
 {
 	r->state = state;
 	r->since_ms = clock_mono_ms();
 }
 
-static void prepare(struct node *n, struct reclaim *r)
+static void prepare(struct node *n, struct auto_compact *r)
 {
 	const struct prune_mark *mark = &n->keep->pruning.mark;
 
@@ -42,7 +42,7 @@ static enum err work(void *context, const atomic_bool *stop,
 		     struct err_text *text)
 {
 	struct node *n = context;
-	struct reclaim *r = &n->keep->reclaim;
+	struct auto_compact *r = &n->keep->reclaim;
 	enum err e = compaction_run(&r->order, stop, text);
 
 	if (!e)
@@ -50,7 +50,7 @@ static enum err work(void *context, const atomic_bool *stop,
 	return e;
 }
 
-static void finish(struct node *n, const struct reclaim *r)
+static void finish(struct node *n, const struct auto_compact *r)
 {
 	struct write_job *job = write_job_new();
 
@@ -62,7 +62,7 @@ static void finish(struct node *n, const struct reclaim *r)
 static void on_done(void *context, enum err e, const char *text)
 {
 	struct node *n = context;
-	struct reclaim *r = &n->keep->reclaim;
+	struct auto_compact *r = &n->keep->reclaim;
 
 	r->done += e == ERR_OK;
 	r->failed += e != ERR_OK;
@@ -80,9 +80,9 @@ static void on_done(void *context, enum err e, const char *text)
 
 /* Nothing is given back that a view still sees. A person does not wait for the
  * end of a backup, though. */
-void reclaim_on_second(struct node *n)
+void auto_compact_on_second(struct node *n)
 {
-	struct reclaim *r = &n->keep->reclaim;
+	struct auto_compact *r = &n->keep->reclaim;
 	bool is_late = clock_mono_ms() > r->since_ms + VIEWS_MS;
 
 	if (r->state != RECLAIM_WAITING)
@@ -98,25 +98,25 @@ void reclaim_on_second(struct node *n)
 	}
 	r->asked = false;
 	set_state(r, RECLAIM_RUNNING);
-	chore_start(&r->chore, n->loop, work, on_done, n);
+	background_job_start(&r->chore, n->loop, work, on_done, n);
 }
 
-void reclaim_open(struct node *n)
+void auto_compact_open(struct node *n)
 {
-	struct reclaim *r = &n->keep->reclaim;
+	struct auto_compact *r = &n->keep->reclaim;
 
 	prepare(n, r);
 	if (compaction_resume(&r->order))
 		r->views = 0; /* None has seen what was deleted before. */
 	else
-		*r = (struct reclaim){.state = RECLAIM_IDLE};
+		*r = (struct auto_compact){.state = RECLAIM_IDLE};
 }
 
-void reclaim_consider(struct node *n)
+void auto_compact_consider(struct node *n)
 {
 	const struct sizes *z = &n->keep->sizes;
 	const uint64_t dead = n->keep->pruning.mark.dead_bytes;
-	struct reclaim *r = &n->keep->reclaim;
+	struct auto_compact *r = &n->keep->reclaim;
 
 	if (r->state == RECLAIM_IDLE && dead >= DEAD_BYTES_MIN &&
 	    clock_mono_ms() >= r->since_ms + PAUSE_MS &&
@@ -124,15 +124,15 @@ void reclaim_consider(struct node *n)
 		prepare(n, r);
 }
 
-void keep_compact(void *context)
+void pruning_compact(void *context)
 {
 	struct node *n = context;
-	struct reclaim *r = &n->keep->reclaim;
+	struct auto_compact *r = &n->keep->reclaim;
 
 	if (r->asked || (r->state == RECLAIM_RUNNING && r->order.swept == 0))
 		return;
 	r->asked = true;
 	if (r->state != RECLAIM_RUNNING)
 		prepare(n, r);
-	reclaim_on_second(n);
+	auto_compact_on_second(n);
 }

@@ -20,14 +20,14 @@ static uint64_t patience_ms(uint64_t keep)
 	return keep < PATIENCE_MS_MAX ? keep : PATIENCE_MS_MAX;
 }
 
-struct delay delay_of(const struct node *n)
+struct backlog backlog_of(const struct node *n)
 {
-	const struct pruning *p = &n->keep->pruning;
+	const struct prune_state *p = &n->keep->pruning;
 	const uint64_t keep = n->config->keep_ms, mono = clock_mono_ms();
 	const uint64_t newest = commit_durable_time_ms(n);
 	const uint64_t aged = forecast_clock(p->mark.clock_ms, clock_wall_ms(),
 					     mono - p->clock_mono_ms);
-	struct delay d = {.blocked = NULL};
+	struct backlog d = {.blocked = NULL};
 	struct block_header first;
 
 	if (blockstore_header(n->store, &first, commit_base(n) + 1) == ERR_OK)
@@ -47,7 +47,7 @@ struct delay delay_of(const struct node *n)
 	return d;
 }
 
-static void remark_on(char *out, size_t size, const struct delay *d)
+static void remark_on(char *out, size_t size, const struct backlog *d)
 {
 	char span[SPAN_BYTES];
 
@@ -64,9 +64,9 @@ static void remark_on(char *out, size_t size, const struct delay *d)
 			 span_text(span, d->overdue_ms));
 }
 
-bool keep_health(const struct node *n, struct admin_check *out)
+bool pruning_health(const struct node *n, struct admin_check *out)
 {
-	const struct delay d = delay_of(n);
+	const struct backlog d = backlog_of(n);
 	const uint64_t keep = n->config->keep_ms;
 	char remark[96];
 

@@ -1,7 +1,7 @@
 /* How a store grows and when its disk will be full; and the clock by which
  * blocks grow old. Pure: sizes and times are the caller's. */
-#ifndef BCAI_NODE_KEEP_FORECAST_H
-#define BCAI_NODE_KEEP_FORECAST_H
+#ifndef BCAI_NODE_PRUNING_FORECAST_H
+#define BCAI_NODE_PRUNING_FORECAST_H
 
 #include "base/bytes.h"
 

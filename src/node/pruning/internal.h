@@ -1,6 +1,6 @@
 /* What the files of this folder that run on the loop know of each other. */
-#ifndef BCAI_NODE_KEEP_PARTS_H
-#define BCAI_NODE_KEEP_PARTS_H
+#ifndef BCAI_NODE_PRUNING_INTERNAL_H
+#define BCAI_NODE_PRUNING_INTERNAL_H
 
 #include "db/compaction.h"
 #include "db/prune.h"
@@ -8,11 +8,11 @@
 #include "node/pruning/pruning.h"
 #include "node/state.h"
 
-struct pruning {
+struct prune_state {
 	struct prune_mark mark; /* as it is on the disk, or soon will be */
 	uint64_t clock_mono_ms; /* when its clock was last moved */
 	struct prune_step step; /* the chore's while there is one */
-	struct chore *chore;
+	struct background_job *chore;
 	struct ev_timer timer;
 	bool in_round;
 	bool deleting;	       /* the step is with the writer */
@@ -24,7 +24,7 @@ struct pruning {
 };
 
 /* Why a node holds more than `keep` says. */
-struct delay {
+struct backlog {
 	uint64_t held_ms;    /* from the oldest block to the newest */
 	uint64_t lag_ms;     /* of the clock by which blocks age */
 	uint64_t overdue_ms; /* held beyond `keep` and the lag; 0: little */
@@ -39,37 +39,37 @@ struct sizes {
 	uint64_t unsorted; /* LevelDB's log, mostly */
 };
 
-enum reclaim_state { RECLAIM_IDLE, RECLAIM_WAITING, RECLAIM_RUNNING };
+enum auto_compact_state { RECLAIM_IDLE, RECLAIM_WAITING, RECLAIM_RUNNING };
 
-struct reclaim {
-	enum reclaim_state state;
+struct auto_compact {
+	enum auto_compact_state state;
 	uint64_t since_ms; /* monotonic, in that state */
 	bool asked;	   /* the next one is of the whole store */
 	struct compaction order;
 	uint64_t views;	    /* made before the deletions were over */
 	bool hurried;	    /* a snapshot, to end them */
 	struct sizes after; /* the chore's */
-	struct chore *chore;
+	struct background_job *chore;
 	uint64_t done, failed;
 	struct lasting failing;
 };
 
-struct keep {
-	struct pruning pruning;
-	struct reclaim reclaim;
+struct pruning {
+	struct prune_state pruning;
+	struct auto_compact reclaim;
 	struct growth growth;
 	struct sizes sizes; /* the newest */
-	struct chore *sampling;
+	struct background_job *sampling;
 	struct sizes sampled; /* what that finds */
 };
 
-struct delay delay_of(const struct node *n);
+struct backlog backlog_of(const struct node *n);
 
 /* Go on with a compaction that a stop cut short. */
-void reclaim_open(struct node *n);
+void auto_compact_open(struct node *n);
 /* No deletion is with the writer: is there enough to give back? */
-void reclaim_consider(struct node *n);
-void reclaim_on_second(struct node *n);
+void auto_compact_consider(struct node *n);
+void auto_compact_on_second(struct node *n);
 
 enum err usage_open(struct node *n, struct err_text *text) MUST_USE;
 void usage_on_second(struct node *n);

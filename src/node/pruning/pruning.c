@@ -1,6 +1,6 @@
 /* Pruning goes in rounds. A round waits for the writer, so that every block is
- * either stored or told to keep_on_block; then a chore plans a step, the loop
- * spares what is needed after all, the writer writes it, and so on. */
+ * either stored or told to pruning_on_block; then a chore plans a step, the
+ * loop spares what is needed after all, the writer writes it, and so on. */
 #include "node/pruning/internal.h"
 
 #include "base/arena.h"
@@ -24,7 +24,7 @@
 
 static void end_round(struct node *n, bool more)
 {
-	struct pruning *p = &n->keep->pruning;
+	struct prune_state *p = &n->keep->pruning;
 	uint64_t rest_ms = n->config->keep_ms / 100;
 
 	if (rest_ms < ROUND_REST_MS_MIN)
@@ -33,19 +33,19 @@ static void end_round(struct node *n, bool more)
 		rest_ms = ROUND_REST_MS_MAX;
 	p->in_round = false;
 	p->relisted_count = 0;
-	reclaim_consider(n);
+	auto_compact_consider(n);
 	if (n->config->keep_ms > 0 || p->mark.swept < commit_base(n))
 		node_arm(n, &p->timer, clock_mono_ms() + (more ? 0 : rest_ms));
 }
 
 static void on_written(struct node *n, struct pending_write *w)
 {
-	struct pruning *p = &n->keep->pruning;
+	struct prune_state *p = &n->keep->pruning;
 
 	if (w->dropped)
 		return;
 	p->deleting = false;
-	reclaim_consider(n);
+	auto_compact_consider(n);
 	if (p->step.more && p->relisted_count < RELISTED_MAX)
 		node_arm(n, &p->timer, clock_mono_ms() + STEP_REST_MS);
 	else
@@ -59,7 +59,7 @@ static void spare_listed(void *context, struct pooled_block *b)
 }
 
 /* This node may have voted for a block because the store had its batches. */
-static void delete_batches(struct node *n, struct pruning *p)
+static void delete_batches(struct node *n, struct prune_state *p)
 {
 	struct prune_step *s = &p->step;
 
@@ -88,7 +88,7 @@ static void delete_checkpoints(const struct node *n, struct prune_step *s)
 	}
 }
 
-static void write_step(struct node *n, struct pruning *p)
+static void write_step(struct node *n, struct prune_state *p)
 {
 	struct prune_step *s = &p->step;
 	struct write_job *job = write_job_new();
@@ -115,7 +115,7 @@ static void write_step(struct node *n, struct pruning *p)
 	drive_write(n, &job, on_written, NULL, NULL);
 }
 
-static void tell_trouble(struct pruning *p, enum err e, const char *text)
+static void tell_trouble(struct prune_state *p, enum err e, const char *text)
 {
 	err_set(&p->trouble, e, "%s", e ? text : "");
 	if (e && lasting_is_due(&p->failing, clock_mono_ms()))
@@ -125,7 +125,7 @@ static void tell_trouble(struct pruning *p, enum err e, const char *text)
 		log_info(STORAGE, "pruning goes on");
 }
 
-static void note_waiting(const struct node *n, struct pruning *p)
+static void note_waiting(const struct node *n, struct prune_state *p)
 {
 	const struct snapshot_file *newest = snapshots_newest(n);
 
@@ -138,7 +138,7 @@ static void note_waiting(const struct node *n, struct pruning *p)
 static void on_planned(void *context, enum err e, const char *text)
 {
 	struct node *n = context;
-	struct pruning *p = &n->keep->pruning;
+	struct prune_state *p = &n->keep->pruning;
 	const struct prune_step *s = &p->step;
 	bool notes = s->mark.noted > p->mark.noted;
 	/* Again: somebody may have begun to fetch an older snapshot. */
@@ -167,7 +167,7 @@ static enum err plan(void *context, const atomic_bool *stop,
 
 /* A block is old when the newest block, this machine's clock, and a clock that
  * does not jump all say so. */
-static uint64_t old_until_ms(const struct node *n, struct pruning *p)
+static uint64_t old_until_ms(const struct node *n, struct prune_state *p)
 {
 	const uint64_t mono = clock_mono_ms(), keep = n->config->keep_ms;
 	uint64_t now = clock_wall_ms();
@@ -184,7 +184,7 @@ static uint64_t old_until_ms(const struct node *n, struct pruning *p)
 	return now > keep ? now - keep : 0;
 }
 
-static void begin_step(struct node *n, struct pruning *p)
+static void begin_step(struct node *n, struct prune_state *p)
 {
 	const struct snapshot_file *newest = snapshots_newest(n);
 
@@ -193,7 +193,7 @@ static void begin_step(struct node *n, struct pruning *p)
 		n, newest ? newest->head->header.height : 0);
 	p->step.mark = p->mark;
 	p->step.base = commit_base(n);
-	chore_start(&p->chore, n->loop, plan, on_planned, n);
+	background_job_start(&p->chore, n->loop, plan, on_planned, n);
 }
 
 static void on_settled(struct node *n, struct pending_write *w)
@@ -207,7 +207,7 @@ static void on_settled(struct node *n, struct pending_write *w)
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct node *n = w->data;
-	struct pruning *p = &n->keep->pruning;
+	struct prune_state *p = &n->keep->pruning;
 	struct write_job *nothing;
 
 	(void)loop;
@@ -221,9 +221,10 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 	drive_write(n, &nothing, on_settled, NULL, NULL);
 }
 
-void keep_on_block(struct node *n, const struct batch_ref *refs, size_t count)
+void pruning_on_block(struct node *n, const struct batch_ref *refs,
+		      size_t count)
 {
-	struct pruning *p = &n->keep->pruning;
+	struct prune_state *p = &n->keep->pruning;
 
 	if (!p->in_round)
 		return;
@@ -236,23 +237,23 @@ void keep_on_block(struct node *n, const struct batch_ref *refs, size_t count)
 		p->relisted[p->relisted_count++] = refs[i].digest;
 }
 
-bool keep_has_batch(const struct node *n, const struct batch_ref *ref)
+bool pruning_has_batch(const struct node *n, const struct batch_ref *ref)
 {
-	const struct pruning *p = &n->keep->pruning;
+	const struct prune_state *p = &n->keep->pruning;
 
 	if (p->deleting && prune_step_has_batch(&p->step, &ref->digest))
 		return false;
 	return blockstore_has_batch(n->store, ref);
 }
 
-void keep_on_second(struct node *n)
+void pruning_on_second(struct node *n)
 {
-	reclaim_on_second(n);
+	auto_compact_on_second(n);
 	usage_on_second(n);
 }
 
 /* It runs while `keep` is set: else it would lag by all the time between. */
-static void set_clock(struct node *n, struct pruning *p)
+static void set_clock(struct node *n, struct prune_state *p)
 {
 	const uint64_t wall = clock_wall_ms(),
 		       block = commit_durable_time_ms(n);
@@ -268,9 +269,9 @@ static void set_clock(struct node *n, struct pruning *p)
 	drive_write(n, &job, NULL, NULL, NULL);
 }
 
-enum err keep_open(struct node *n, struct err_text *text)
+enum err pruning_open(struct node *n, struct err_text *text)
 {
-	struct pruning *p;
+	struct prune_state *p;
 	enum err e;
 
 	n->keep = mem_alloc(sizeof(*n->keep));
@@ -286,21 +287,21 @@ enum err keep_open(struct node *n, struct err_text *text)
 	if (e)
 		return e;
 	set_clock(n, p);
-	reclaim_open(n);
+	auto_compact_open(n);
 	end_round(n, true);
 	return ERR_OK;
 }
 
-void keep_close(struct node *n)
+void pruning_close(struct node *n)
 {
-	struct keep *k = n->keep;
+	struct pruning *k = n->keep;
 
 	if (!k)
 		return;
 	ev_timer_stop(n->loop, &k->pruning.timer);
-	chore_cancel(&k->pruning.chore);
-	chore_cancel(&k->reclaim.chore);
-	chore_cancel(&k->sampling);
+	background_job_cancel(&k->pruning.chore);
+	background_job_cancel(&k->reclaim.chore);
+	background_job_cancel(&k->sampling);
 	prune_step_fini(&k->pruning.step);
 	free(k->pruning.relisted);
 	free(k);

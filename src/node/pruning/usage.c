@@ -56,7 +56,7 @@ struct sizes usage_measure(struct store *s)
 
 /* Dead records and snapshots come and go, which is no growth. But there is
  * always one snapshot, and it grows with the state. */
-static struct growth_sample sample_of(const struct keep *k, uint64_t held_ms)
+static struct growth_sample sample_of(const struct pruning *k, uint64_t held_ms)
 {
 	const struct sizes *z = &k->sizes;
 	const uint64_t history = z->blocks + z->indexes + z->unsorted;
@@ -98,7 +98,7 @@ static enum err take_sample(void *context, const atomic_bool *stop,
 static void record_growth(struct node *n)
 {
 	const struct growth_sample now =
-		sample_of(n->keep, delay_of(n).held_ms);
+		sample_of(n->keep, backlog_of(n).held_ms);
 	uint8_t raw[GROWTH_BYTES];
 	struct write_job *job;
 	struct writer w;
@@ -121,7 +121,7 @@ static bool is_record_due(struct node *n)
 static void on_sample(void *context, enum err e, const char *text)
 {
 	struct node *n = context;
-	struct keep *k = n->keep;
+	struct pruning *k = n->keep;
 
 	(void)text;
 	if (e)
@@ -135,11 +135,12 @@ static void on_sample(void *context, enum err e, const char *text)
 
 void usage_on_second(struct node *n)
 {
-	struct keep *k = n->keep;
+	struct pruning *k = n->keep;
 
 	if (!k->sampling && (clock_mono_ms() >= k->sizes.mono_ms + MEASURE_MS ||
 			     is_record_due(n)))
-		chore_start(&k->sampling, n->loop, take_sample, on_sample, n);
+		background_job_start(&k->sampling, n->loop, take_sample,
+				     on_sample, n);
 }
 
 static struct sizes present_sizes(struct node *n)
@@ -149,8 +150,8 @@ static struct sizes present_sizes(struct node *n)
 	return n->keep->sizes;
 }
 
-static struct forecast forecast_of(const struct node *n, const struct delay *d,
-				   uint64_t room)
+static struct forecast forecast_of(const struct node *n,
+				   const struct backlog *d, uint64_t room)
 {
 	const struct growth_sample now = sample_of(n->keep, d->held_ms);
 	struct forecast_terms terms = {n->config->keep_ms, d->held_ms, room};
@@ -166,10 +167,10 @@ static struct forecast forecast_of(const struct node *n, const struct delay *d,
 	return f;
 }
 
-void keep_measure(const struct node *n, struct readings *out)
+void pruning_measure(const struct node *n, struct readings *out)
 {
 	const uint64_t room = data_dir_free_bytes(n->config->data_dir);
-	const struct delay d = delay_of(n);
+	const struct backlog d = backlog_of(n);
 	const struct forecast f = forecast_of(n, &d, room);
 
 	readings_set_at(out, METRIC_STORAGE, STORAGE_STORE,
@@ -183,13 +184,13 @@ void keep_measure(const struct node *n, struct readings *out)
 			     (double)f.full_in_ms / 1000);
 }
 
-size_t keep_figures(struct node *n, struct admin_figure *out, size_t max)
+size_t pruning_figures(struct node *n, struct admin_figure *out, size_t max)
 {
-	const struct keep *k = n->keep;
+	const struct pruning *k = n->keep;
 	const uint64_t room = data_dir_free_bytes(n->config->data_dir);
 	const uint64_t lacking = closed_ballots_lacking(n);
 	const struct sizes z = present_sizes(n);
-	const struct delay d = delay_of(n);
+	const struct backlog d = backlog_of(n);
 	const struct forecast f = forecast_of(n, &d, room);
 	size_t count = 0;
 	const struct admin_figure rows[] = {

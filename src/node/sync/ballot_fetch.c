@@ -44,7 +44,7 @@ enum fetch_step {
 	FETCH_DONE,
 };
 
-struct vote_fetch {
+struct ballot_fetch {
 	struct node *n;
 	struct ev_timer timer; /* stands while a write is under way */
 	struct vote_numbers lacking;
@@ -54,7 +54,7 @@ struct vote_fetch {
 
 	enum fetch_step step;
 	uint32_t number;
-	struct gather *gather; /* Owned, as is the job. */
+	struct ballot_root *gather; /* Owned, as is the job. */
 	struct write_job *job;
 	struct vote_place wiped; /* up to here */
 	/* The store walks over what was removed, and the loop waits for it: so
@@ -62,7 +62,7 @@ struct vote_fetch {
 	uint32_t stored;       /* of this vote at most */
 	struct voters emptied; /* numbers of votes that were left without any */
 	bool gives_up;	       /* on this vote, once it is wiped */
-	struct shelving shelving;
+	struct ballot_indexer shelving;
 
 	struct public_key peer; /* kept for as long as it serves briskly */
 	bool has_peer;
@@ -74,7 +74,7 @@ struct vote_fetch {
 	struct lasting unserved;
 };
 
-static void go_on(struct vote_fetch *f, enum fetch_step step, uint64_t in_ms)
+static void go_on(struct ballot_fetch *f, enum fetch_step step, uint64_t in_ms)
 {
 	f->step = step;
 	node_arm(f->n, &f->timer, clock_mono_ms() + in_ms);
@@ -82,7 +82,7 @@ static void go_on(struct vote_fetch *f, enum fetch_step step, uint64_t in_ms)
 
 static void is_written(struct node *n, struct pending_write *w)
 {
-	struct vote_fetch *f = w->subject;
+	struct ballot_fetch *f = w->subject;
 
 	(void)n;
 	if (!w->dropped)
@@ -90,7 +90,7 @@ static void is_written(struct node *n, struct pending_write *w)
 		      clock_mono_ms() < f->hurry_until_ms ? 0 : REST_MS);
 }
 
-static void write_then(struct vote_fetch *f, enum fetch_step step)
+static void write_then(struct ballot_fetch *f, enum fetch_step step)
 {
 	f->step = step;
 	ev_timer_stop(f->n->loop, &f->timer);
@@ -98,12 +98,12 @@ static void write_then(struct vote_fetch *f, enum fetch_step step)
 	f->job = write_job_new();
 }
 
-static void begin_anew(struct vote_fetch *f)
+static void begin_anew(struct ballot_fetch *f)
 {
 	const struct governance *g = ledger_governance(f->n->ledger);
 
-	gather_free(&f->gather);
-	f->gather = gather_new(f->number, governance_closed(g, f->number));
+	ballot_root_free(&f->gather);
+	f->gather = ballot_root_new(f->number, governance_closed(g, f->number));
 	f->wiped = vote_place_first(f->number);
 	f->credit_ms = f->patience_ms;
 	f->waited_ms = f->pieces = 0;
@@ -115,7 +115,7 @@ static bool may_fetch(const struct node *n)
 	return sync_is_whole(n) && !n->sync.syncing && !drive_is_full(n);
 }
 
-static void choose(struct vote_fetch *f)
+static void choose(struct ballot_fetch *f)
 {
 	uint32_t older = vote_numbers_below(&f->lacking, f->below);
 
@@ -135,28 +135,29 @@ static void choose(struct vote_fetch *f)
 
 /* --- What the store has of it --- */
 
-static void fail_to_read(struct vote_fetch *f, enum err e)
+static void fail_to_read(struct ballot_fetch *f, enum err e)
 {
 	node_fail(f->n, e, "the ballots of proposal %u cannot be read; %s",
 		  f->number, NODE_RENEW_STORE);
 }
 
-static void read_local(struct vote_fetch *f)
+static void read_local(struct ballot_fetch *f)
 {
-	uint8_t piece[PIECE_BYTES_MAX];
+	uint8_t piece[BALLOT_MESSAGE_BYTES_MAX];
 	struct writer w;
 	enum err e;
 	bool good;
 
 	writer_init(&w, piece, sizeof(piece));
-	piece_place_write(&w, &f->gather->next);
-	e = piece_fill(&w, f->n->store, f->gather->next);
+	ballot_message_place_write(&w, &f->gather->next);
+	e = ballot_message_fill(&w, f->n->store, f->gather->next);
 	if (e) {
 		fail_to_read(f, e);
 		return;
 	}
-	good = piece_each((struct bytes){piece, w.size}, gather_add, f->gather);
-	if (good && w.size >= PIECE_BYTES_FULL) {
+	good = ballot_message_each((struct bytes){piece, w.size}, gather_add,
+				   f->gather);
+	if (good && w.size >= BALLOT_MESSAGE_BYTES_FULL) {
 		go_on(f, FETCH_LOCAL, 1);
 	} else if (f->gather->state == GATHER_WHOLE) {
 		go_on(f, FETCH_INDEX, 0);
@@ -169,7 +170,7 @@ static void read_local(struct vote_fetch *f)
 static bool wipe_record(void *context, const struct vote_place *place,
 			struct bytes value)
 {
-	struct vote_fetch *f = context;
+	struct ballot_fetch *f = context;
 	struct governance_key room;
 	const struct store_key key = key_state(vote_place_key(&room, place));
 
@@ -179,14 +180,15 @@ static bool wipe_record(void *context, const struct vote_place *place,
 	return --f->stored > 0 && f->job->changes.count < WIPE_RECORDS;
 }
 
-static void wipe(struct vote_fetch *f)
+static void wipe(struct ballot_fetch *f)
 {
 	enum err e = ERR_OK;
 
 	if (f->stored > 0)
-		e = packed_drop_pages(f->n->store, &f->job->changes, f->number);
+		e = ballot_pages_drop_pages(f->n->store, &f->job->changes,
+					    f->number);
 	if (!e && f->stored > 0 && f->job->changes.count == 0)
-		e = shelf_each(f->n->store, f->wiped, wipe_record, f);
+		e = ballot_index_each(f->n->store, f->wiped, wipe_record, f);
 	if (e) {
 		fail_to_read(f, e);
 	} else if (f->job->changes.count > 0) {
@@ -202,7 +204,7 @@ static void wipe(struct vote_fetch *f)
 
 /* --- Peers --- */
 
-static bool find_peer(struct vote_fetch *f)
+static bool find_peer(struct ballot_fetch *f)
 {
 	struct net_peer_info *all = mem_alloc(PEERS_MAX * sizeof(*all));
 	size_t count = net_peers(f->n->net, all, PEERS_MAX);
@@ -219,7 +221,7 @@ static bool find_peer(struct vote_fetch *f)
 }
 
 /* A vote that no peer serves must not hold up the others. */
-static void leave_peer(struct vote_fetch *f)
+static void leave_peer(struct ballot_fetch *f)
 {
 	f->has_peer = false;
 	begin_anew(f);
@@ -237,13 +239,13 @@ static void leave_peer(struct vote_fetch *f)
 	f->gives_up = true;
 }
 
-static void send_request(struct vote_fetch *f)
+static void send_request(struct ballot_fetch *f)
 {
-	uint8_t body[PIECE_PLACE_BYTES];
+	uint8_t body[BALLOT_MESSAGE_PLACE_BYTES];
 	struct writer w;
 
 	writer_init(&w, body, sizeof(body));
-	piece_place_write(&w, &f->gather->next);
+	ballot_message_place_write(&w, &f->gather->next);
 	if (net_send(f->n->net, &f->peer, wire_kind_class(WIRE_BALLOTS_REQUEST),
 		     WIRE_BALLOTS_REQUEST, body, w.size) == ERR_PEER_DOWN)
 		leave_peer(f);
@@ -251,7 +253,7 @@ static void send_request(struct vote_fetch *f)
 		go_on(f, FETCH_WAIT, AGAIN_MS);
 }
 
-static void ask(struct vote_fetch *f)
+static void ask(struct ballot_fetch *f)
 {
 	f->asked_ms = clock_mono_ms();
 	if (may_fetch(f->n) && (f->has_peer || find_peer(f)))
@@ -261,7 +263,7 @@ static void ask(struct vote_fetch *f)
 }
 
 /* Charge the peer for the wait so far; false when it is left for that. */
-static bool is_in_time(struct vote_fetch *f)
+static bool is_in_time(struct ballot_fetch *f)
 {
 	uint64_t waited_ms = clock_mono_ms() - f->asked_ms;
 
@@ -278,7 +280,7 @@ static bool is_in_time(struct vote_fetch *f)
 
 /* Behind a whole vote. A peer that is always just in time must not set the pace
  * of all the others. */
-static void judge_pace(struct vote_fetch *f)
+static void judge_pace(struct ballot_fetch *f)
 {
 	uint64_t piece_ms =
 		(f->waited_ms + clock_mono_ms() - f->asked_ms) / f->pieces;
@@ -292,7 +294,7 @@ static void judge_pace(struct vote_fetch *f)
 		f->patience_ms /= 2;
 }
 
-static void blame(struct vote_fetch *f)
+static void blame(struct ballot_fetch *f)
 {
 	char name[2 * PUBLIC_KEY_BYTES + 1];
 
@@ -309,7 +311,7 @@ static void blame(struct vote_fetch *f)
 static bool keep_record(void *context, const struct vote_place *place,
 			struct bytes value)
 {
-	struct vote_fetch *f = context;
+	struct ballot_fetch *f = context;
 	struct governance_key room;
 	const struct store_key key = key_state(vote_place_key(&room, place));
 
@@ -318,31 +320,32 @@ static bool keep_record(void *context, const struct vote_place *place,
 }
 
 /* Others are late, or answer a request that was repeated. */
-static bool is_awaited(const struct vote_fetch *f,
+static bool is_awaited(const struct ballot_fetch *f,
 		       const struct public_key *peer, struct bytes piece)
 {
 	struct vote_place place;
 	struct reader r;
 
 	reader_init(&r, piece.data, piece.size);
-	piece_place_read(&r, &place);
+	ballot_message_place_read(&r, &place);
 	return !r.bad && f->step == FETCH_WAIT &&
 	       public_key_equal(peer, &f->peer) && place.number == f->number &&
 	       place.kind == f->gather->next.kind &&
 	       place.account == f->gather->next.account;
 }
 
-void vote_fetch_on_piece(struct vote_fetch *f, const struct public_key *peer,
-			 struct bytes piece)
+void ballot_fetch_on_piece(struct ballot_fetch *f,
+			   const struct public_key *peer, struct bytes piece)
 {
 	if (!is_awaited(f, peer, piece))
 		return;
 	f->pieces++;
-	if (piece.size == PIECE_PLACE_BYTES) { /* It lacks them, too. */
+	if (piece.size ==
+	    BALLOT_MESSAGE_PLACE_BYTES) { /* It lacks them, too. */
 		leave_peer(f);
-	} else if (!piece_each(piece, keep_record, f) ||
+	} else if (!ballot_message_each(piece, keep_record, f) ||
 		   (f->gather->state == GATHER_MORE &&
-		    piece.size < PIECE_BYTES_FULL)) {
+		    piece.size < BALLOT_MESSAGE_BYTES_FULL)) {
 		blame(f);
 	} else if (f->gather->state == GATHER_WHOLE) {
 		judge_pace(f);
@@ -358,14 +361,14 @@ void vote_fetch_on_piece(struct vote_fetch *f, const struct public_key *peer,
 
 /* --- A whole one --- */
 
-static void index_some(struct vote_fetch *f)
+static void index_some(struct ballot_fetch *f)
 {
 	const uint64_t until_us = clock_mono_us() + SLICE_US;
 
 	if (f->shelving.number == 0)
-		gather_shelve(f->gather, &f->shelving);
-	while (!shelving_some(&f->shelving, shelf_put_batch,
-			      &f->job->changes)) {
+		ballot_root_put_index(f->gather, &f->shelving);
+	while (!ballot_indexer_some(&f->shelving, shelf_put_batch,
+				    &f->job->changes)) {
 		if (clock_mono_us() >= until_us) {
 			go_on(f, FETCH_INDEX, 0);
 			return;
@@ -374,9 +377,9 @@ static void index_some(struct vote_fetch *f)
 	write_then(f, FETCH_DONE);
 }
 
-static void finish(struct vote_fetch *f)
+static void finish(struct ballot_fetch *f)
 {
-	gather_free(&f->gather);
+	ballot_root_free(&f->gather);
 	vote_numbers_remove(&f->lacking, f->number);
 	if (f->lacking.count > 0)
 		go_on(f, FETCH_CHOOSE, 0);
@@ -386,7 +389,7 @@ static void finish(struct vote_fetch *f)
 
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
-	struct vote_fetch *f = w->data;
+	struct ballot_fetch *f = w->data;
 
 	(void)loop;
 	(void)events;
@@ -425,7 +428,7 @@ static enum err find_lacking(struct vote_numbers *out, struct store *s,
 	enum err e = stored_state_closed(s, out, text);
 
 	for (uint32_t i = 0; !e && i < out->count; i++) {
-		enum err has = shelf_has(s, out->list[i]);
+		enum err has = ballot_index_has(s, out->list[i]);
 
 		if (has == ERR_NOT_FOUND)
 			out->list[count++] = out->list[i];
@@ -437,10 +440,10 @@ static enum err find_lacking(struct vote_numbers *out, struct store *s,
 	return e;
 }
 
-enum err vote_fetch_new(struct vote_fetch **out, struct node *n,
-			struct err_text *text)
+enum err ballot_fetch_new(struct ballot_fetch **out, struct node *n,
+			  struct err_text *text)
 {
-	struct vote_fetch *f = mem_alloc(sizeof(*f));
+	struct ballot_fetch *f = mem_alloc(sizeof(*f));
 	enum err e = find_lacking(&f->lacking, n->store, text);
 
 	*out = f;
@@ -457,26 +460,26 @@ enum err vote_fetch_new(struct vote_fetch **out, struct node *n,
 	return ERR_OK;
 }
 
-void vote_fetch_free(struct vote_fetch **f)
+void ballot_fetch_free(struct ballot_fetch **f)
 {
-	struct vote_fetch *old = *f;
+	struct ballot_fetch *old = *f;
 
 	*f = NULL;
 	ev_timer_stop(old->n->loop, &old->timer);
-	shelving_fini(&old->shelving);
-	gather_free(&old->gather);
+	ballot_indexer_fini(&old->shelving);
+	ballot_root_free(&old->gather);
 	write_job_free(&old->job);
 	voters_fini(&old->emptied);
 	free(old->lacking.list);
 	free(old);
 }
 
-uint32_t vote_fetch_lacking(const struct vote_fetch *f)
+uint32_t ballot_fetch_lacking(const struct ballot_fetch *f)
 {
 	return f->lacking.count;
 }
 
-bool vote_fetch_want(struct vote_fetch *f, uint32_t number)
+bool ballot_fetch_want(struct ballot_fetch *f, uint32_t number)
 {
 	if (!vote_numbers_has(&f->lacking, number))
 		return false;

@@ -13,13 +13,14 @@ static void read_name(struct reader *r, struct vote_place *out)
 	r->bad |= out->kind != RECORD_BALLOT && out->kind != RECORD_CARRIED;
 }
 
-void piece_place_write(struct writer *w, const struct vote_place *place)
+void ballot_message_place_write(struct writer *w,
+				const struct vote_place *place)
 {
 	write_u32(w, place->number);
 	write_name(w, place);
 }
 
-void piece_place_read(struct reader *r, struct vote_place *out)
+void ballot_message_place_read(struct reader *r, struct vote_place *out)
 {
 	out->number = read_u32(r);
 	read_name(r, out);
@@ -33,28 +34,31 @@ static bool add_record(void *context, const struct vote_place *place,
 	write_name(w, place);
 	write_varint(w, value.size);
 	write_bytes(w, value.data, value.size);
-	return !w->bad && w->size < PIECE_BYTES_FULL;
+	return !w->bad && w->size < BALLOT_MESSAGE_BYTES_FULL;
 }
 
-enum err piece_fill(struct writer *w, struct store *s, struct vote_place from)
+enum err ballot_message_fill(struct writer *w, struct store *s,
+			     struct vote_place from)
 {
-	enum err e = shelf_each(s, from, add_record, w);
+	enum err e = ballot_index_each(s, from, add_record, w);
 
 	return w->bad ? ERR_DATA_DAMAGED : e;
 }
 
-bool piece_each(struct bytes piece, vote_visit *visit, void *context)
+bool ballot_message_each(struct bytes piece, vote_visit *visit, void *context)
 {
 	struct vote_place place;
 	struct reader r;
 
 	reader_init(&r, piece.data, piece.size);
-	piece_place_read(&r, &place);
-	while (!r.bad && reader_left(&r) > 0 && r.offset < PIECE_BYTES_FULL) {
+	ballot_message_place_read(&r, &place);
+	while (!r.bad && reader_left(&r) > 0 &&
+	       r.offset < BALLOT_MESSAGE_BYTES_FULL) {
 		struct bytes value;
 
 		read_name(&r, &place);
-		value.size = (size_t)read_varint_max(&r, PIECE_BYTES_MAX);
+		value.size =
+			(size_t)read_varint_max(&r, BALLOT_MESSAGE_BYTES_MAX);
 		value.data = read_lend(&r, value.size);
 		if (r.bad || !visit(context, &place, value))
 			return false;

@@ -2,8 +2,8 @@
  * Their transactions are not verified: a quorum has done that.
  *
  * A list is filled, then checked once: on the caller's thread or by workers. */
-#ifndef BCAI_NODE_BATCHCHECK_H
-#define BCAI_NODE_BATCHCHECK_H
+#ifndef BCAI_NODE_SYNC_BATCHCHECK_H
+#define BCAI_NODE_SYNC_BATCHCHECK_H
 
 #include "ledger/batch.h"
 #include "node/workers.h"

@@ -15,11 +15,11 @@
 #define MALFORMED_POINTS 10u
 
 struct closed_ballots {
-	struct vote_fetch *fetch; /* Owned. */
+	struct ballot_fetch *fetch; /* Owned. */
 	/* Of the ledger's unreleased votes the first so many are in a write,
 	 * and the first so many on the disk. */
 	uint32_t indexed, durable;
-	struct shelving shelving; /* of the next */
+	struct ballot_indexer shelving; /* of the next */
 	struct ev_timer release;
 };
 
@@ -48,7 +48,7 @@ enum err closed_ballots_open(struct node *n, struct err_text *text)
 	ev_timer_init(&c->release, on_release, 0, 0);
 	c->release.data = n;
 	ledger_hold_ballots(n->ledger);
-	return vote_fetch_new(&c->fetch, n, text);
+	return ballot_fetch_new(&c->fetch, n, text);
 }
 
 void closed_ballots_free(struct node *n)
@@ -58,8 +58,8 @@ void closed_ballots_free(struct node *n)
 	if (!c)
 		return;
 	ev_timer_stop(n->loop, &c->release);
-	vote_fetch_free(&c->fetch);
-	shelving_fini(&c->shelving);
+	ballot_fetch_free(&c->fetch);
+	ballot_indexer_fini(&c->shelving);
 	free(c);
 	n->closed_ballots = NULL;
 }
@@ -74,8 +74,8 @@ bool closed_ballots_index_some(struct node *n, struct store_batch *to,
 	if (number == 0)
 		return true;
 	if (c->shelving.number == 0)
-		shelving_init(&c->shelving, g, number);
-	if (shelving_some(&c->shelving, shelf_put_batch, to)) {
+		ballot_indexer_init(&c->shelving, g, number);
+	if (ballot_indexer_some(&c->shelving, shelf_put_batch, to)) {
 		c->indexed++;
 		++*votes;
 	}
@@ -94,13 +94,13 @@ void closed_ballots_on_durable(struct node *n, uint32_t votes)
 void closed_ballots_on_request(struct node *n, const struct public_key *peer,
 			       struct bytes body)
 {
-	uint8_t piece[PIECE_BYTES_MAX];
+	uint8_t piece[BALLOT_MESSAGE_BYTES_MAX];
 	struct vote_place from;
 	struct reader r;
 	struct writer w;
 
 	reader_init(&r, body.data, body.size);
-	piece_place_read(&r, &from);
+	ballot_message_place_read(&r, &from);
 	if (!reader_done(&r)) {
 		net_peer_penalise(n->net, peer, MALFORMED_POINTS,
 				  "malformed request for ballots");
@@ -109,9 +109,10 @@ void closed_ballots_on_request(struct node *n, const struct public_key *peer,
 	if (!serve_may_read(n, peer))
 		return;
 	writer_init(&w, piece, sizeof(piece));
-	piece_place_write(&w, &from);
-	if (shelf_has(n->store, from.number) || piece_fill(&w, n->store, from))
-		w.size = PIECE_PLACE_BYTES;
+	ballot_message_place_write(&w, &from);
+	if (ballot_index_has(n->store, from.number) ||
+	    ballot_message_fill(&w, n->store, from))
+		w.size = BALLOT_MESSAGE_PLACE_BYTES;
 	serve_charge(n, peer, w.size);
 	if (net_send(n->net, peer, wire_kind_class(WIRE_BALLOTS), WIRE_BALLOTS,
 		     piece, w.size))
@@ -122,21 +123,21 @@ void closed_ballots_on_request(struct node *n, const struct public_key *peer,
 void closed_ballots_on_piece(struct node *n, const struct public_key *peer,
 			     struct bytes body)
 {
-	vote_fetch_on_piece(n->closed_ballots->fetch, peer, body);
+	ballot_fetch_on_piece(n->closed_ballots->fetch, peer, body);
 }
 
 /* --- Readers --- */
 
 uint32_t closed_ballots_lacking(const struct node *n)
 {
-	return vote_fetch_lacking(n->closed_ballots->fetch);
+	return ballot_fetch_lacking(n->closed_ballots->fetch);
 }
 
 enum err backend_closed_ready(void *ctx, uint32_t number, struct err_text *text)
 {
 	const struct node *n = ctx;
 
-	if (!vote_fetch_want(n->closed_ballots->fetch, number))
+	if (!ballot_fetch_want(n->closed_ballots->fetch, number))
 		return ERR_OK;
 	return err_set(
 		text, ERR_NOT_READY,
@@ -170,8 +171,8 @@ enum err backend_closed_records(void *ctx, uint32_t number, uint64_t from,
 		number, from >> 32 ? RECORD_CARRIED : RECORD_BALLOT,
 		(uint32_t)from};
 
-	return shelf_each(n->store, place, tell_record,
-			  &(struct telling){sink, arg});
+	return ballot_index_each(n->store, place, tell_record,
+				 &(struct telling){sink, arg});
 }
 
 enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,
@@ -179,12 +180,12 @@ enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,
 {
 	const struct node *n = ctx;
 
-	return shelf_voters(n->store, out, number, position, count);
+	return ballot_index_voters(n->store, out, number, position, count);
 }
 
 enum err backend_closed_votes(void *ctx, struct ballot_search *votes)
 {
 	const struct node *n = ctx;
 
-	return shelf_votes(n->store, votes);
+	return ballot_index_votes(n->store, votes);
 }

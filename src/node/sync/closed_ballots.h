@@ -1,8 +1,8 @@
 /* The ballots of closed votes: indexed on disk when a vote closes, read from
  * there, and fetched from peers when a snapshot did not bring them. How
  * ballots get into the store is for packing.h. */
-#ifndef BCAI_NODE_BALLOTS_BALLOTS_H
-#define BCAI_NODE_BALLOTS_BALLOTS_H
+#ifndef BCAI_NODE_SYNC_CLOSED_BALLOTS_H
+#define BCAI_NODE_SYNC_CLOSED_BALLOTS_H
 
 #include "admin/admin.h"
 #include "storage/store.h"

@@ -7,13 +7,13 @@
  * newest in place of an older one, and for the answer before it to be sent. */
 #include "node/state.h"
 
+#include "node/sync/serve.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "crypto/keyed_uthash.h"
 #include "net/codec.h"
 #include "node/commit/commit.h"
-#include "node/sync/serve.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -57,7 +57,8 @@ struct snapshots {
 	bool hurried;
 	uint64_t asked_from_ms, unasked_from_ms; /* the rests' ends */
 
-	struct chore *chore; /* NULL: nothing is being made or removed */
+	struct background_job
+		*chore; /* NULL: nothing is being made or removed */
 	struct snapshot_order order; /* owns view and certificate */
 	struct snapshot_pace pace;
 	uint64_t results; /* of the ledger, a second ago */
@@ -234,7 +235,7 @@ static bool remove_one(struct node *n, bool room)
 	s->file_count--;
 	memmove(&s->files[at], &s->files[at + 1],
 		(s->file_count - at) * sizeof(s->files[0]));
-	chore_start(&s->chore, n->loop, remove_work, on_removed, n);
+	background_job_start(&s->chore, n->loop, remove_work, on_removed, n);
 	return true;
 }
 
@@ -321,7 +322,7 @@ static void make(struct node *n, struct pin *pin)
 	s->hurried = false;
 	s->began_ms = clock_mono_ms();
 	node_reset_longest_turn(n);
-	chore_start(&s->chore, n->loop, make_work, on_made, n);
+	background_job_start(&s->chore, n->loop, make_work, on_made, n);
 }
 
 static struct pin *due_pin(const struct node *n)
@@ -500,7 +501,7 @@ void snapshots_close(struct node *n)
 
 	if (!s)
 		return;
-	chore_cancel(&s->chore);
+	background_job_cancel(&s->chore);
 	end_order(s);
 	snapshot_file_close(&s->made);
 	snapshot_file_close(&s->removed);

@@ -1,7 +1,7 @@
 /* The snapshots of a running node: when one is made, how long it stays, and
  * what those who join are told. All calls are the loop's. */
-#ifndef BCAI_NODE_SNAPSHOT_SNAPSHOTS_H
-#define BCAI_NODE_SNAPSHOT_SNAPSHOTS_H
+#ifndef BCAI_NODE_SYNC_SNAPSHOTS_H
+#define BCAI_NODE_SYNC_SNAPSHOTS_H
 
 #include "db/snapshot_file.h"
 

@@ -2,12 +2,12 @@
  * when it has no block yet and its peers have pruned the one that it needs. */
 #include "statesync/steps.h"
 
+#include "node/sync/state_sync.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/span.h"
 #include "node/commit/commit.h"
 #include "node/state.h"
-#include "node/sync/state_sync.h"
 #include "node/sync/sync.h"
 
 #include <inttypes.h>
@@ -100,7 +100,7 @@ static enum err run(struct node *n, const struct join_base *base,
 	return e;
 }
 
-enum err join_at_start(struct node *n, struct err_text *text)
+enum err state_sync_at_start(struct node *n, struct err_text *text)
 {
 	const char *dir = n->config->data_dir;
 	enum join_stage stage;
@@ -123,7 +123,7 @@ enum err join_at_start(struct node *n, struct err_text *text)
 	return e || n->join_again_ms > 0 ? e : join_end(dir, text);
 }
 
-void join_on_second(struct node *n)
+void state_sync_on_second(struct node *n)
 {
 	const char *dir = n->config->data_dir;
 	char path[FILE_PATH_BYTES];

@@ -9,8 +9,8 @@ struct node;
 
 /* A daemon's, before it opens its store: when a join is wanted there, or the
  * node before this one has ended for it (node_starts_over). */
-enum err join_at_start(struct node *n, struct err_text *text) MUST_USE;
+enum err state_sync_at_start(struct node *n, struct err_text *text) MUST_USE;
 /* Once a second: no peer has the next block, and the store has none to lose? */
-void join_on_second(struct node *n);
+void state_sync_on_second(struct node *n);
 
 #endif

@@ -9,18 +9,18 @@
  * voting only for a height that is proven, or believed (claims.h). */
 #include "node/state.h"
 
+#include "node/sync/sync.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "net/codec.h"
 #include "ledger/epoch_seal.h"
+#include "net/codec.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/epoch/transition.h"
 #include "node/sync/batchcheck.h"
 #include "node/sync/serve.h"
-#include "node/sync/sync.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -641,7 +641,7 @@ static void keep_seal(struct import *im)
 	memcpy(s->headers, &im->headers[im->count - 1],
 	       s->count * sizeof(s->headers[0]));
 	s->certificate = im->certificate;
-	turn_write_seal(&im->items[im->count - 1], s);
+	transition_write_seal(&im->items[im->count - 1], s);
 	free(s);
 }
 

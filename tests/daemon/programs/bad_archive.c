@@ -15,8 +15,10 @@
 /* The linker's --wrap gives these names. */
 __typeof__(store_get) real_get __asm__("__real_store_get");
 __typeof__(store_get) bad_get __asm__("__wrap_store_get");
-__typeof__(document_make) real_make __asm__("__real_document_make");
-__typeof__(document_make) bad_make __asm__("__wrap_document_make");
+__typeof__(archive_response_make)
+	real_make __asm__("__real_archive_response_make");
+__typeof__(archive_response_make)
+	bad_make __asm__("__wrap_archive_response_make");
 
 static _Thread_local char lie[32];
 
@@ -88,7 +90,7 @@ static bool refuses(const struct archive_question *q, const atomic_bool *stop)
 	return is("witness") || (is("gap") && q->height == gap);
 }
 
-enum err bad_make(struct document *out, struct store *s,
+enum err bad_make(struct archive_response *out, struct store *s,
 		  const struct archive_question *q, struct outcome_list *kept,
 		  const atomic_bool *stop)
 {

@@ -227,7 +227,7 @@ static void ask(struct fake *f, struct admin_client *c, struct question q)
 	result = json_object_get(answer, "result");
 	if (!result)
 		fail_msg("%s: %s", m->name, json_dumps(answer, 0));
-	check(m->name, rpc_answer_fields(q.method), "", result);
+	check(m->name, rpc_result_fields(q.method), "", result);
 	json_decref(answer);
 }
 
@@ -393,7 +393,7 @@ static void check_actions(struct fake *f)
 	samples[ACTION_CALL - 1].call.implementation.b[0] = 1;
 	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
 				    &list);
-	check("actions", rpc_answer_fields(RPC_PROPOSAL_GET), "actions", value);
+	check("actions", rpc_result_fields(RPC_PROPOSAL_GET), "actions", value);
 	json_decref(value);
 }
 
@@ -424,7 +424,7 @@ static void answers_have_the_members_that_are_documented(void **state)
 		if (i != RPC_STATE_CLOSED && i != RPC_AUDIT_TAIL &&
 		    i != RPC_ACTION_SIMULATE)
 			expect_seen(m->name,
-				    rpc_answer_fields((enum rpc_method_id)i));
+				    rpc_result_fields((enum rpc_method_id)i));
 	}
 	admin_client_close(&c);
 	talkative_close(f);

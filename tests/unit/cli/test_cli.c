@@ -862,8 +862,8 @@ static char *outlook_text(const uint64_t sizes[6], const char *wait,
 	json_put(row, "height", json_null());
 	json_push(named, row);
 	json_put(o, "named", named);
-	outlook_show(f, o);
-	*worse = outlook_is_worse(o);
+	validator_change_show(f, o);
+	*worse = validator_change_is_worse(o);
 	json_decref(o);
 	fclose(f);
 	return text;

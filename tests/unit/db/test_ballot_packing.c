@@ -31,7 +31,7 @@ struct side {
 struct pair {
 	struct genesis genesis;
 	struct side plain, packed;
-	struct packing *packing;
+	struct ballot_packing *packing;
 	struct chance *c;
 	struct ledger_block block;
 };
@@ -81,11 +81,11 @@ static enum err restart(struct pair *p)
 	struct side *s = &p->packed;
 	enum err e;
 
-	packing_free(&p->packing);
+	ballot_packing_free(&p->packing);
 	ledger_free(&s->l);
 	s->l = ledger_open(ledger_genesis_hash(p->plain.l), &p->genesis);
 	e = stored_state_load(s->store, s->l, NULL);
-	return e ? e : packing_new(&p->packing, s->l, s->store, NULL);
+	return e ? e : ballot_packing_new(&p->packing, s->l, s->store, NULL);
 }
 
 static struct pair *pair_new(struct chance *c, uint32_t protocol)
@@ -124,7 +124,7 @@ static struct pair *pair_new(struct chance *c, uint32_t protocol)
 
 static void pair_free(struct pair *p)
 {
-	packing_free(&p->packing);
+	ballot_packing_free(&p->packing);
 	side_fini(&p->plain);
 	side_fini(&p->packed);
 	genesis_fini(&p->genesis);
@@ -137,7 +137,7 @@ static void begin(struct pair *p, uint64_t later_ms)
 	p->block.time_ms += later_ms;
 	ledger_block_begin(p->plain.l, &p->block);
 	ledger_block_begin(p->packed.l, &p->block);
-	p->packed.sink = packing_begin(p->packing, &p->packed.batch);
+	p->packed.sink = ballot_packing_begin(p->packing, &p->packed.batch);
 }
 
 static enum err apply(struct pair *p, uint32_t account, struct payload payload)
@@ -161,14 +161,14 @@ static void side_end(struct side *s, uint32_t budget)
 {
 	const struct governance *g = ledger_governance(s->l);
 	struct ledger_update up;
-	struct shelving x;
+	struct ballot_indexer x;
 
 	while (!ledger_block_flush_some(s->l, &s->sink, budget))
 		continue;
 	ledger_block_end(s->l, &up, &s->sink);
 	for (uint32_t i = 0; governance_unreleased(g, i); i++) {
-		shelving_init(&x, g, governance_unreleased(g, i));
-		while (!shelving_some(&x, shelf_put_batch, &s->batch))
+		ballot_indexer_init(&x, g, governance_unreleased(g, i));
+		while (!ballot_indexer_some(&x, shelf_put_batch, &s->batch))
 			continue;
 	}
 }
@@ -177,7 +177,7 @@ static void end(struct pair *p)
 {
 	side_end(&p->plain, UINT32_MAX);
 	side_end(&p->packed, 1 + chance_below(p->c, 50));
-	packing_end(p->packing);
+	ballot_packing_end(p->packing);
 	write_batch(&p->plain);
 	write_batch(&p->packed);
 }
@@ -271,7 +271,8 @@ static void assert_same_visit(struct pair *p, struct vote_place from,
 		hasher_init(&t.hasher, "test");
 		assert_int_equal(
 			from.number
-				? shelf_each(stores[i], from, tell_place, &t)
+				? ballot_index_each(stores[i], from, tell_place,
+						    &t)
 				: stored_state_each(stores[i], tell, &t, NULL),
 			ERR_OK);
 		hasher_final(&t.hasher, &told[i]);
@@ -290,8 +291,8 @@ static void assert_same_ballot(struct pair *p, uint32_t number,
 	size_t plain_size = 0, packed_size = 0;
 
 	assert_int_equal(
-		packing_get(p->packing, p->packed.store, &packed, &packed_size,
-			    key, p->block.height),
+		ballot_packing_get(p->packing, p->packed.store, &packed,
+				   &packed_size, key, p->block.height),
 		blockstore_get(p->plain.store, &stored, &plain, &plain_size));
 	assert_int_equal(plain_size, packed_size);
 	if (plain)
@@ -395,13 +396,13 @@ static void only_a_crowd_in_version_8_makes_a_run(void **state)
 	pair_free(p);
 
 	p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
-	first_vote_by(p, PACKING_CROWD - 1, false);
+	first_vote_by(p, BALLOT_PACKING_MIN - 1, false);
 	assert_int_equal(records(p, "o"), 0);
-	first_vote_by(p, PACKING_CROWD, false);
+	first_vote_by(p, BALLOT_PACKING_MIN, false);
 	assert_int_equal(records(p, "o"), 1);
 	first_vote_by(p, PEOPLE, false);
 	assert_int_equal(records(p, "o"), 3);
-	assert_int_equal(records(p, "sB"), PACKING_CROWD - 1);
+	assert_int_equal(records(p, "sB"), BALLOT_PACKING_MIN - 1);
 	close_all(p);
 	for (uint32_t account = 0; account <= PEOPLE; account++)
 		assert_same_ballot(p, 1, account);
@@ -412,8 +413,8 @@ static void runs_go_though_no_ballot_is_left_for_a_page(void **state)
 {
 	struct pair *p = open_vote(*state, PROTOCOL_BALLOT_RUNS);
 
-	first_vote_by(p, PACKING_CROWD, false);
-	first_vote_by(p, PACKING_CROWD, true);
+	first_vote_by(p, BALLOT_PACKING_MIN, false);
+	first_vote_by(p, BALLOT_PACKING_MIN, true);
 	close_all(p);
 	assert_int_equal(records(p, "o"), 0);
 	assert_same(p);
@@ -431,7 +432,7 @@ static void a_vote_may_close_in_the_block_of_its_first_run(void **state)
 
 	test_key(&give_all.transfer.to, 1);
 	begin(p, 1);
-	for (uint32_t i = 0; i < PACKING_CROWD; i++)
+	for (uint32_t i = 0; i < BALLOT_PACKING_MIN; i++)
 		assert_int_equal(vote(p, i, 1, false), ERR_OK);
 	assert_int_equal(apply(p, 0, give_all), ERR_OK);
 	assert_int_equal(apply(p, 1, cancel), ERR_OK);
@@ -450,11 +451,12 @@ static void a_ballot_is_not_told_before_its_block_is_written(void **state)
 	uint8_t *record;
 	size_t size;
 
-	first_vote_by(p, PACKING_CROWD, false);
+	first_vote_by(p, BALLOT_PACKING_MIN, false);
 	governance_key_ballot(&key, 1, 0);
-	assert_int_equal(packing_get(p->packing, p->packed.store, &record,
-				     &size, (struct bytes){key.data, key.size},
-				     p->block.height - 1),
+	assert_int_equal(ballot_packing_get(p->packing, p->packed.store,
+					    &record, &size,
+					    (struct bytes){key.data, key.size},
+					    p->block.height - 1),
 			 ERR_NOT_FOUND);
 	pair_free(p);
 }
@@ -552,9 +554,11 @@ static void pages_can_be_dropped_before_a_fetch(void **state)
 
 	first_vote_by(p, PEOPLE, false);
 	close_all(p);
-	assert_int_equal(packed_drop_pages(s->store, &s->batch, 2), ERR_OK);
+	assert_int_equal(ballot_pages_drop_pages(s->store, &s->batch, 2),
+			 ERR_OK);
 	assert_int_equal(s->batch.count, 0);
-	assert_int_equal(packed_drop_pages(s->store, &s->batch, 1), ERR_OK);
+	assert_int_equal(ballot_pages_drop_pages(s->store, &s->batch, 1),
+			 ERR_OK);
 	assert_true(s->batch.count > 1);
 	write_batch(s);
 	assert_int_equal(records(p, "n"), 0);

@@ -178,12 +178,13 @@ static void end(struct trio *t)
 	for (struct replica *r = t->r; r < t->r + REPLICAS; r++) {
 		const struct governance *g = ledger_governance(r->l);
 		struct ledger_update up;
-		struct shelving x;
+		struct ballot_indexer x;
 
 		ledger_block_end(r->l, &up, &r->sink);
 		for (uint32_t i = 0; governance_unreleased(g, i); i++) {
-			shelving_init(&x, g, governance_unreleased(g, i));
-			while (!shelving_some(&x, shelf_put_batch, &r->batch))
+			ballot_indexer_init(&x, g, governance_unreleased(g, i));
+			while (!ballot_indexer_some(&x, shelf_put_batch,
+						    &r->batch))
 				continue;
 		}
 		commit(r);
@@ -287,8 +288,9 @@ static void assert_same_vote(struct trio *t, uint32_t number)
 
 	assert_int_equal(governance_ballot_count(g, number), count);
 	assert_null(governance_ballot_at(see(t, STEADY), number, 0));
-	assert_int_equal(shelf_voters(t->r[STEADY].store, accounts, number,
-				      count / 3, count - count / 3),
+	assert_int_equal(ballot_index_voters(t->r[STEADY].store, accounts,
+					     number, count / 3,
+					     count - count / 3),
 			 ERR_OK);
 	for (uint32_t i = count / 3; i < count; i++)
 		assert_int_equal(accounts[i - count / 3],
@@ -316,7 +318,7 @@ static void assert_same_voter(struct trio *t, uint32_t account)
 		.numbers = numbers,
 		.room = 256};
 
-	assert_int_equal(shelf_votes(t->r[STEADY].store, &v), ERR_OK);
+	assert_int_equal(ballot_index_votes(t->r[STEADY].store, &v), ERR_OK);
 	assert_int_equal(governance_account(see(t, RESTARTED), account)->voted,
 			 v.count);
 	for (uint32_t n = v.most; n > 0; n--)
@@ -417,47 +419,50 @@ static struct bytes piece_at(uint8_t *room, struct trio *t,
 {
 	struct writer w;
 
-	writer_init(&w, room, PIECE_BYTES_MAX);
-	piece_place_write(&w, &from);
-	assert_int_equal(piece_fill(&w, t->r[STEADY].store, from), ERR_OK);
+	writer_init(&w, room, BALLOT_MESSAGE_BYTES_MAX);
+	ballot_message_place_write(&w, &from);
+	assert_int_equal(ballot_message_fill(&w, t->r[STEADY].store, from),
+			 ERR_OK);
 	return (struct bytes){room, w.size};
 }
 
 static void a_large_vote_comes_in_pieces(void **state)
 {
 	struct trio *t = one_closed_vote(*state, CROWD);
-	struct gather *g = gather_new(1, governance_closed(see(t, STEADY), 1));
-	uint8_t room[PIECE_BYTES_MAX];
+	struct ballot_root *g =
+		ballot_root_new(1, governance_closed(see(t, STEADY), 1));
+	uint8_t room[BALLOT_MESSAGE_BYTES_MAX];
 	uint32_t pieces = 0;
 
 	for (; g->state == GATHER_MORE && pieces < 20; pieces++)
-		assert_true(
-			piece_each(piece_at(room, t, g->next), gather_add, g));
+		assert_true(ballot_message_each(piece_at(room, t, g->next),
+						gather_add, g));
 	assert_int_equal(g->state, GATHER_WHOLE);
 	assert_true(pieces > 2);
-	gather_free(&g);
+	ballot_root_free(&g);
 	trio_free(t);
 }
 
 static bool is_whole(struct trio *t, struct bytes piece)
 {
-	struct gather *g = gather_new(1, governance_closed(see(t, STEADY), 1));
-	bool whole =
-		piece_each(piece, gather_add, g) && g->state == GATHER_WHOLE;
+	struct ballot_root *g =
+		ballot_root_new(1, governance_closed(see(t, STEADY), 1));
+	bool whole = ballot_message_each(piece, gather_add, g) &&
+		     g->state == GATHER_WHOLE;
 
-	gather_free(&g);
+	ballot_root_free(&g);
 	return whole;
 }
 
 static void a_piece_changed_anywhere_is_no_vote(void **state)
 {
 	struct trio *t = one_closed_vote(*state, PEOPLE);
-	uint8_t room[PIECE_BYTES_MAX] = {0};
+	uint8_t room[BALLOT_MESSAGE_BYTES_MAX] = {0};
 	const struct bytes piece = piece_at(room, t, vote_place_first(1));
 
 	assert_true(is_whole(t, piece));
 	assert_false(is_whole(t, (struct bytes){room, piece.size + 1}));
-	for (size_t i = PIECE_PLACE_BYTES; i < piece.size; i++) {
+	for (size_t i = BALLOT_MESSAGE_PLACE_BYTES; i < piece.size; i++) {
 		assert_false(is_whole(t, (struct bytes){room, i}));
 		room[i] ^= 1;
 		assert_false(is_whole(t, piece));

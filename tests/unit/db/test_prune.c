@@ -257,7 +257,7 @@ static bool has_two_blocks(struct scene *s, void *context)
 
 static bool is_swept(struct scene *s, void *context)
 {
-	const struct pruning *p = &s->node->keep->pruning;
+	const struct prune_state *p = &s->node->keep->pruning;
 
 	(void)context;
 	return p->mark.swept == 1 && !p->in_round;
@@ -290,7 +290,7 @@ static void a_batch_stays_for_a_block_in_flight(void **state)
 	struct made_block b[3];
 	struct scene *s = killed_while_pruning(b);
 	struct bytes payload = blockpool_encode(&b[0].refs[0], 1);
-	struct pruning *p = &s->node->keep->pruning;
+	struct prune_state *p = &s->node->keep->pruning;
 	struct pooled_block *pooled;
 
 	(void)state;
@@ -302,16 +302,16 @@ static void a_batch_stays_for_a_block_in_flight(void **state)
 	/* And another one is applied when the round has begun. */
 	while (!p->in_round)
 		ev_run(s->node->loop, EVRUN_ONCE);
-	keep_on_block(s->node, &b[0].refs[1], 1);
+	pruning_on_block(s->node, &b[0].refs[1], 1);
 	scene_wait(s, is_swept, NULL);
 	assert_false(has(s->node->store, key_block(1)));
-	assert_true(keep_has_batch(s->node, &b[0].refs[0]));
-	assert_true(keep_has_batch(s->node, &b[0].refs[1]));
-	assert_false(keep_has_batch(s->node, &b[0].refs[2]));
+	assert_true(pruning_has_batch(s->node, &b[0].refs[0]));
+	assert_true(pruning_has_batch(s->node, &b[0].refs[1]));
+	assert_false(pruning_has_batch(s->node, &b[0].refs[2]));
 	/* A write that is under way counts, whatever the store still says. */
 	p->step.batches[0] = b[0].refs[0];
 	p->deleting = true;
-	assert_false(keep_has_batch(s->node, &b[0].refs[0]));
+	assert_false(pruning_has_batch(s->node, &b[0].refs[0]));
 	free((void *)payload.data);
 	scene_free(s);
 }
@@ -321,12 +321,12 @@ static void noting_does_not_pile_up_listed_batches(void **state)
 	static const struct batch_ref MANY[5000];
 	struct made_block b[2];
 	struct scene *s = killed_while_pruning(b);
-	const struct pruning *p = &s->node->keep->pruning;
+	const struct prune_state *p = &s->node->keep->pruning;
 
 	(void)state;
 	while (!p->in_round)
 		ev_run(s->node->loop, EVRUN_ONCE);
-	keep_on_block(s->node, MANY, 5000);
+	pruning_on_block(s->node, MANY, 5000);
 	while (p->relisted_count > 0)
 		ev_run(s->node->loop, EVRUN_ONCE);
 	assert_int_equal(p->mark.swept, 0);
@@ -338,7 +338,7 @@ static uint64_t store_bytes(struct scene *s)
 {
 	struct admin_figure first;
 
-	assert_int_equal(keep_figures(s->node, &first, 1), 1);
+	assert_int_equal(pruning_figures(s->node, &first, 1), 1);
 	return first.value;
 }
 
@@ -417,7 +417,7 @@ static void runs_and_pages_count_as_ballots(void **state)
 {
 	const struct store_key keys[] = {
 		key_numbered(PACKED_RUN, 2, 0),
-		key_numbered(PACKED_PAGE, 1, PACKED_END)};
+		key_numbered(PACKED_PAGE, 1, BALLOT_PAGES_END)};
 	struct store *store = store_new_memory();
 	struct store_batch batch;
 	const struct store_batch *list = &batch;

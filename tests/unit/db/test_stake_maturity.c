@@ -11,7 +11,7 @@
 
 static struct store *store;
 static struct store_batch unwritten;
-static struct matured notes;
+static struct stake_maturity notes;
 
 static int set_up(void **state)
 {
@@ -24,7 +24,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
 	(void)state;
-	matured_fini(&notes);
+	stake_maturity_fini(&notes);
 	store_batch_fini(&unwritten);
 	store_close(&store);
 	return 0;
@@ -35,7 +35,7 @@ static void add(uint64_t height, uint32_t account, uint64_t amount)
 {
 	const struct matured_lot lot = {account, {height, amount}};
 
-	matured_add(&notes, &unwritten, store, height, &lot);
+	stake_maturity_add(&notes, &unwritten, store, height, &lot);
 }
 
 static void write_all(void)
@@ -50,7 +50,8 @@ static struct matured_lots lots_of(uint32_t account)
 {
 	struct matured_lots lots;
 
-	assert_int_equal(matured_get(&notes, &lots, store, account), ERR_OK);
+	assert_int_equal(stake_maturity_get(&notes, &lots, store, account),
+			 ERR_OK);
 	return lots;
 }
 
@@ -64,7 +65,7 @@ static void the_newest_lots_outlast_the_process(void **state)
 		add(height, ANN, 100);
 		if (height % 3 == 0) {
 			write_all();
-			matured_fini(&notes);
+			stake_maturity_fini(&notes);
 		}
 	}
 	lots = lots_of(ANN);
@@ -83,13 +84,13 @@ static void a_note_stays_until_its_last_change_is_written(void **state)
 	add(1, ANN, 7);
 	write_all();
 	add(2, BEN, 9);
-	assert_true(matured_release_one(&notes, 1));
-	assert_false(matured_release_one(&notes, 1));
+	assert_true(stake_maturity_release_one(&notes, 1));
+	assert_false(stake_maturity_release_one(&notes, 1));
 	assert_int_equal(lots_of(ANN).count, 1);
 	assert_int_equal(lots_of(BEN).count, 2);
 	write_all();
 	add(3, ANN, 1);
-	assert_true(matured_release_one(&notes, 2));
+	assert_true(stake_maturity_release_one(&notes, 2));
 	assert_int_equal(lots_of(ANN).count, 2);
 	assert_int_equal(lots_of(BEN).count, 2);
 }

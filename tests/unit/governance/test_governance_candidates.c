@@ -375,7 +375,7 @@ static void a_new_key_is_no_way_around_a_vote(void **state)
 				    .height = 1000};
 	const struct execution decided = {
 		.type = TYPE_CONSTITUTIONAL, .height = 1000, .decided = true};
-	struct validators_upshot upshot;
+	struct change_result upshot;
 	struct validator_plan plan;
 	struct net t;
 
@@ -389,7 +389,7 @@ static void a_new_key_is_no_way_around_a_vote(void **state)
 		validator_plan_weight(&governance_settings(t.n.g)->validators,
 				      &actions[1].validators.key),
 		90);
-	outlook_plan(&plan, t.n.g, &out);
+	change_preview_plan(&plan, t.n.g, &out);
 	assert_int_equal(plan.count, 3);
 	/* Two actions on one place contradict each other. */
 	assert_int_equal(execute_preview(t.n.g, &x, &both, NULL, NULL),
@@ -397,7 +397,8 @@ static void a_new_key_is_no_way_around_a_vote(void **state)
 	net_decide(&t, OLD, 0);
 	assert_int_equal(governance_next_validators(t.n.g)->count, 3);
 	assert_int_equal(next_weight(&t, NEW), 0);
-	assert_true(governance_upshot(t.n.g, &out, t.n.time_ms, &upshot));
+	assert_true(
+		governance_change_result(t.n.g, &out, t.n.time_ms, &upshot));
 	assert_true(upshot.is_made);
 	assert_int_equal(upshot.epoch, t.epoch + 1);
 	/* Nor does it save another that what one asks for is done. */

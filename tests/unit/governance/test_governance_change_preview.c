@@ -12,7 +12,7 @@
 #define ABSENT 7u /* no founder, never there */
 
 static void look(const struct net *t, uint32_t who, uint64_t weight,
-		 struct validators_outlook *out)
+		 struct change_preview *out)
 {
 	const struct action action = {
 		.kind = ACTION_VALIDATORS,
@@ -21,8 +21,8 @@ static void look(const struct net *t, uint32_t who, uint64_t weight,
 	const struct action_list one = {&action, 1};
 	struct validator_plan plan;
 
-	outlook_plan(&plan, t->n.g, &one);
-	assert_true(governance_outlook(t->n.g, &plan, out));
+	change_preview_plan(&plan, t->n.g, &one);
+	assert_true(governance_change_preview(t->n.g, &plan, out));
 }
 
 static void it_tells_how_many_may_fail_before_and_after(void **state)
@@ -53,7 +53,7 @@ static void it_tells_how_many_may_fail_before_and_after(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
-		struct validators_outlook o;
+		struct change_preview o;
 		struct net t;
 
 		net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
@@ -79,7 +79,7 @@ static void until_enough_have_joined_all_stay(void **state)
 {
 	struct action all[5];
 	const struct action_list list = {all, 5};
-	struct validators_outlook o;
+	struct change_preview o;
 	struct validator_plan plan;
 	struct net t;
 
@@ -91,8 +91,8 @@ static void until_enough_have_joined_all_stay(void **state)
 	}
 	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
 	net_rounds(&t, 1, NOBODY);
-	outlook_plan(&plan, t.n.g, &list);
-	assert_true(governance_outlook(t.n.g, &plan, &o));
+	change_preview_plan(&plan, t.n.g, &list);
+	assert_true(governance_change_preview(t.n.g, &plan, &o));
 	assert_int_equal(o.there.count, 4);
 	assert_int_equal(o.all.count, 1);
 	assert_int_equal(o.wait, WAIT_JOINING);
@@ -101,7 +101,7 @@ static void until_enough_have_joined_all_stay(void **state)
 
 static void what_is_made_already_comes_first(void **state)
 {
-	struct validators_outlook o;
+	struct change_preview o;
 	struct net t;
 
 	(void)state;
@@ -116,15 +116,15 @@ static void what_is_made_already_comes_first(void **state)
 
 static void one_set_for_ever_has_none(void **state)
 {
-	struct validators_outlook o;
+	struct change_preview o;
 	struct validator_plan plan;
 	struct net t;
 
 	(void)state;
 	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES - 1);
 	net_rounds(&t, 1, NOBODY);
-	outlook_plan(&plan, t.n.g, &(struct action_list){NULL, 0});
-	assert_false(governance_outlook(t.n.g, &plan, &o));
+	change_preview_plan(&plan, t.n.g, &(struct action_list){NULL, 0});
+	assert_false(governance_change_preview(t.n.g, &plan, &o));
 	net_fini(&t);
 }
 
@@ -151,13 +151,13 @@ static void an_upgrade_makes_hold_what_was_decided(void **state)
 			.upgrade.version = CASES[i].version,
 		};
 		const struct action_list one = {&action, 1};
-		struct validators_outlook o;
+		struct change_preview o;
 		struct net t;
 
 		net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES - 1);
 		net_rounds(&t, ROUNDS, NOBODY);
 		net_decide(&t, CASES[i].who, CASES[i].weight);
-		assert_int_equal(governance_outlook_upgrade(t.n.g, &one, &o),
+		assert_int_equal(governance_upgrade_preview(t.n.g, &one, &o),
 				 CASES[i].holds);
 		if (CASES[i].holds) {
 			assert_int_equal(o.epoch, 1);
@@ -168,7 +168,7 @@ static void an_upgrade_makes_hold_what_was_decided(void **state)
 		net_fini(&t);
 		/* Where it holds anyway no upgrade changes that. */
 		net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
-		assert_false(governance_outlook_upgrade(t.n.g, &one, &o));
+		assert_false(governance_upgrade_preview(t.n.g, &one, &o));
 		net_fini(&t);
 	}
 }
@@ -177,16 +177,16 @@ static void an_upgrade_makes_hold_what_was_decided(void **state)
 
 static void expect_upshot(const struct net *t, uint32_t who, uint64_t weight,
 			  uint64_t executed_ms,
-			  const struct validators_upshot *want)
+			  const struct change_result *want)
 {
 	const struct action action = {
 		.kind = ACTION_VALIDATORS,
 		.validators = {.key = key_of(who), .weight = weight},
 	};
-	struct validators_upshot got;
+	struct change_result got;
 
-	assert_true(governance_upshot(t->n.g, &(struct action_list){&action, 1},
-				      executed_ms, &got));
+	assert_true(governance_change_result(
+		t->n.g, &(struct action_list){&action, 1}, executed_ms, &got));
 	assert_int_equal(got.is_made, want->is_made);
 	if (want->is_made)
 		assert_int_equal(got.epoch, want->epoch);
@@ -200,9 +200,9 @@ static void expect_upshot(const struct net *t, uint32_t who, uint64_t weight,
 
 static void what_was_decided_holds_from_its_own_epoch_on(void **state)
 {
-	const struct validators_upshot first = {
+	const struct change_result first = {
 		.is_made = true, .epoch = 1, .before = {4, 1}, .after = {3, 0}};
-	const struct validators_upshot second = {
+	const struct change_result second = {
 		.is_made = true, .epoch = 2, .before = {3, 0}, .after = {3, 0}};
 	uint64_t first_ms, second_ms;
 	struct net t;
@@ -226,9 +226,9 @@ static void what_was_decided_holds_from_its_own_epoch_on(void **state)
 
 static void who_is_absent_is_waited_for_until_it_is_overruled(void **state)
 {
-	const struct validators_upshot waits = {
+	const struct change_result waits = {
 		.before = {4, 1}, .after = {5, 1}, .wait = WAIT_JOINING};
-	const struct validators_upshot overruled = {
+	const struct change_result overruled = {
 		.overruled = true, .before = {4, 1}, .after = {4, 1}};
 	uint64_t executed_ms;
 	struct net t;

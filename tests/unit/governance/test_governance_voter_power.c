@@ -40,12 +40,12 @@ static void delegate_by_chance(struct test_gov *n, struct chance *c)
 	gov_undelegate(n, chance_below(c, PEOPLE), 0);
 }
 
-static struct standing standing_of(const struct test_gov *n, uint32_t number,
-				   uint32_t account)
+static struct voter_power standing_of(const struct test_gov *n, uint32_t number,
+				      uint32_t account)
 {
-	struct standing s;
+	struct voter_power s;
 
-	governance_standing(n->g, &s, gov_see(n, number), account);
+	governance_voter_power(n->g, &s, gov_see(n, number), account);
 	return s;
 }
 
@@ -54,7 +54,7 @@ static void assert_loans_are_the_tally(const struct test_gov *n)
 	uint64_t lent[CHOICES] = {0};
 
 	for (uint32_t i = 0; i < PEOPLE; i++) {
-		const struct standing s = standing_of(n, 1, i);
+		const struct voter_power s = standing_of(n, 1, i);
 
 		for (uint32_t k = 0; k < s.loan_count; k++)
 			if (s.loans[k].carrier != NO_ACCOUNT)
@@ -68,16 +68,16 @@ static void assert_loans_are_the_tally(const struct test_gov *n)
 
 static void assert_ranking_is_whole(const struct test_gov *n)
 {
-	const struct delegates *all = governance_delegates(n->g);
+	const struct delegate_ranking *all = governance_delegates(n->g);
 	struct delegate last = {.stake = UINT64_MAX};
 	uint32_t ranked = 0, trusted = 0;
 
-	for (const struct delegate *d; (d = delegates_next(all, &last));
+	for (const struct delegate *d; (d = delegate_ranking_next(all, &last));
 	     last = *d, ranked++)
 		assert_true(d->stake <= last.stake);
 	for (uint32_t i = 0; i < PEOPLE; i++) {
 		trusted += governance_received_count(n->g, i) > 0;
-		assert_int_equal(delegates_find(all, i).stake,
+		assert_int_equal(delegate_ranking_find(all, i).stake,
 				 governance_received_stake(n->g, i));
 	}
 	assert_int_equal(ranked, trusted);
@@ -114,8 +114,8 @@ static void a_giant_is_counted_only_when_it_votes(void **state)
 	struct test_gov n;
 
 	(void)state;
-	town_init(&n, STANDING_LOOK + 2, 1);
-	for (uint32_t i = 1; i < STANDING_LOOK + 2; i++)
+	town_init(&n, VOTER_POWER_SCAN_MAX + 2, 1);
+	for (uint32_t i = 1; i < VOTER_POWER_SCAN_MAX + 2; i++)
 		gov_delegate(&n, i, DELEGATION_FULL, 0, 0, 0);
 	gov_open(&n, 0, TYPE_STANDARD);
 	assert_false(standing_of(&n, 1, 0).knows_borrowed);

@@ -42,10 +42,11 @@ static struct archive_question transact(struct scene *s)
 
 static struct writer make(struct scene *s, const struct archive_question *q)
 {
-	struct document d;
+	struct archive_response d;
 
-	assert_int_equal(document_make(&d, s->node->store, q, NULL, NULL),
-			 ERR_OK);
+	assert_int_equal(
+		archive_response_make(&d, s->node->store, q, NULL, NULL),
+		ERR_OK);
 	return d.w;
 }
 
@@ -53,21 +54,21 @@ static enum err check(struct scene *s, struct hash *witness,
 		      const struct archive_question *q, struct writer w)
 {
 	const struct bytes raw = {w.data, w.size};
-	struct excerpt_trust trust = {.genesis = s->genesis,
-				      .seals = s->node->store,
-				      .verify = drive_verify};
+	struct block_range_trust trust = {.genesis = s->genesis,
+					  .seals = s->node->store,
+					  .verify = drive_verify};
 	uint32_t of_blocks, of_checkpoint;
-	struct excerpt x;
+	struct block_range x;
 	enum err e;
 
-	excerpt_epochs(&of_blocks, &of_checkpoint, raw);
+	block_range_epochs(&of_blocks, &of_checkpoint, raw);
 	if (ledger_electorate(s->node->ledger, &trust.of_blocks, of_blocks) ||
 	    ledger_electorate(s->node->ledger, &trust.of_checkpoint,
 			      of_checkpoint))
 		return ERR_CHECK_FAILED;
-	e = excerpt_check(&x, &trust, q, raw, NULL);
+	e = block_range_check(&x, &trust, q, raw, NULL);
 	*witness = x.witness;
-	excerpt_fini(&x);
+	block_range_fini(&x);
 	return e;
 }
 
@@ -203,14 +204,15 @@ static void outcomes_are_read_and_charged_once(void **state)
 	struct scene *s = scene_new(ALONE, 1, 0);
 	const struct archive_question asked[] = {transact(s), transact(s)};
 	struct outcome_list kept = {0};
-	struct document d[2];
+	struct archive_response d[2];
 	struct hash witness;
 
 	(void)state;
 	for (const struct archive_question *q = asked; q < asked + 2; q++) {
 		for (size_t i = 0; i < 2; i++) {
-			assert_int_equal(document_make(&d[i], s->node->store, q,
-						       &kept, NULL),
+			assert_int_equal(archive_response_make(&d[i],
+							       s->node->store,
+							       q, &kept, NULL),
 					 ERR_OK);
 			assert_int_equal(check(s, &witness, q, d[i].w), ERR_OK);
 			free(d[i].w.data);
@@ -227,14 +229,14 @@ static void making_ends_when_it_is_told_to(void **state)
 	struct archive_question q = transact(s);
 	const uint8_t topics[] = {ARCHIVE_EXCERPT, ARCHIVE_PLACES};
 	const atomic_bool stop = true;
-	struct document d;
+	struct archive_response d;
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(topics); i++) {
 		q.topic = topics[i];
-		assert_int_equal(
-			document_make(&d, s->node->store, &q, NULL, &stop),
-			ERR_SHUTTING_DOWN);
+		assert_int_equal(archive_response_make(&d, s->node->store, &q,
+						       NULL, &stop),
+				 ERR_SHUTTING_DOWN);
 		free(d.w.data);
 	}
 	scene_free(s);
@@ -245,14 +247,14 @@ static bool is_far(struct scene *s, uint32_t headers)
 {
 	const struct archive_question q = {
 		.topic = ARCHIVE_EXCERPT, .height = 1, .count = 1};
-	struct excerpt_trust trust = {.genesis = s->genesis,
-				      .of_blocks = s->node->voters,
-				      .verify = drive_verify};
+	struct block_range_trust trust = {.genesis = s->genesis,
+					  .of_blocks = s->node->voters,
+					  .verify = drive_verify};
 	struct stored_block b = {.header = {.height = 1, .view = 1}};
 	const size_t size = 1024 + (size_t)headers * (5 + BLOCK_HEADER_BYTES);
 	struct bytes certificate;
 	struct hash digest;
-	struct excerpt x;
+	struct block_range x;
 	struct writer w;
 	bool far;
 
@@ -268,11 +270,12 @@ static bool is_far(struct scene *s, uint32_t headers)
 	}
 	certificate = scene_certificate(s, VOTE_FINALIZE, 1, &digest, 1);
 	write_blob(&w, certificate.data, certificate.size);
-	assert_int_equal(excerpt_check(&x, &trust, &q,
-				       (struct bytes){w.data, w.size}, NULL),
+	assert_int_equal(block_range_check(&x, &trust, &q,
+					   (struct bytes){w.data, w.size},
+					   NULL),
 			 ERR_OK);
 	far = x.far_from_final;
-	excerpt_fini(&x);
+	block_range_fini(&x);
 	free(w.data);
 	return far;
 }

@@ -367,7 +367,7 @@ static void vote_in(struct scene *s, size_t from, uint32_t epoch)
 static void what_is_said_early_is_kept(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
-	const struct early *early = &s->node->epoch.early;
+	const struct next_epoch_buffer *early = &s->node->epoch.early;
 	struct hash named;
 
 	(void)state;

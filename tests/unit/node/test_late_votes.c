@@ -64,7 +64,7 @@ static void a_vote_behind_its_quorum_is_not_checked(void **state)
 	forge(s, LATE, &FOR);
 	forge(s, LATE, &FOR);
 	say(s, &FINAL);
-	surplus_look(s->node);
+	late_votes_look(s->node);
 	assert_string_not_equal(scene_blame(s, LATE), BLAME);
 	assert_false(counts(s, &FOR));
 	assert_true(counts(s, &FINAL));
@@ -139,7 +139,7 @@ static void its_voter_counts_as_heard(void **state)
 	say(s, &FOR);
 	for (skip.view = 2; skip.view <= 6; skip.view++) {
 		certify(s, &skip, QUORUM);
-		surplus_look(s->node);
+		late_votes_look(s->node);
 		consensus_status(s->node->consensus, &status);
 		assert_int_equal(voter_set_has(&status.seen, LATE),
 				 status.view <= FOR.view + 5);

@@ -12,7 +12,7 @@
 /* One view for each letter: v it votes, l too late, o for another block, n
  * nullifies, - does nothing; P its own block; F its own turn fails,
  * f with those of others. */
-static void play(struct attendance *a, uint64_t view, const char *views)
+static void play(struct missed_blocks *a, uint64_t view, const char *views)
 {
 	for (; *views; views++, view++) {
 		const struct block_header h = {
@@ -24,24 +24,24 @@ static void play(struct attendance *a, uint64_t view, const char *views)
 				      .digest = {{*views == 'o' ? 2 : 1}}};
 
 		if (*views == 'F' || *views == 'f') {
-			attendance_turn_failed(a, view, *views == 'F');
+			missed_blocks_turn_failed(a, view, *views == 'F');
 			continue;
 		}
 		if (*views != '-') {
-			attendance_vote(a, &s,
-					h.time_ms + GRACE_MS + (*views == 'l'));
+			missed_blocks_vote(
+				a, &s, h.time_ms + GRACE_MS + (*views == 'l'));
 			/* Sent again, much later. */
-			attendance_vote(a, &s, h.time_ms + 900);
+			missed_blocks_vote(a, &s, h.time_ms + 900);
 		}
-		attendance_block(a, &h, &digest, *views == 'P', GRACE_MS);
+		missed_blocks_block(a, &h, &digest, *views == 'P', GRACE_MS);
 	}
 }
 
-static const char *strip_of(const struct attendance *a)
+static const char *strip_of(const struct missed_blocks *a)
 {
 	static char text[STRIP_BLOCKS + 1];
 	struct strip_block strip[STRIP_BLOCKS];
-	const size_t count = attendance_strip(a, strip);
+	const size_t count = missed_blocks_strip(a, strip);
 
 	for (size_t i = 0; i < count; i++)
 		text[i] = "sPm"[strip[i].mark];
@@ -66,12 +66,12 @@ static void blocks_are_judged_by_what_the_validator_did(void **state)
 		{"it is heard again", "vFvFvPv", "ssmPs", 0},
 		{"back from being away", "-F-F-vv", "mmmss", 0},
 	};
-	static struct attendance a;
+	static struct missed_blocks a;
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
 		memset(&a, 0, sizeof(a));
-		attendance_begin(&a, 1);
+		missed_blocks_begin(&a, 1);
 		play(&a, 1, CASES[i].views);
 		if (strcmp(strip_of(&a), CASES[i].strip) != 0 ||
 		    a.consecutive != CASES[i].consecutive)
@@ -81,20 +81,20 @@ static void blocks_are_judged_by_what_the_validator_did(void **state)
 
 static void nothing_counts_before_it_begins_or_without_a_seat(void **state)
 {
-	static struct attendance a;
+	static struct missed_blocks a;
 
 	(void)state;
 	play(&a, 1, "--F");
-	attendance_begin(&a, 6);
-	attendance_begin(&a, 9);
+	missed_blocks_begin(&a, 6);
+	missed_blocks_begin(&a, 9);
 	play(&a, 4, "-Fv-");
 	assert_string_equal(strip_of(&a), "sm");
 	assert_int_equal(a.turns_failed, 0);
 	assert_int_equal(a.last_signed, 6);
 	/* The vote of view 6 is not one of the next epoch. */
-	attendance_turn(&a, true);
+	missed_blocks_turn(&a, true);
 	play(&a, 5, "v-");
-	attendance_turn(&a, false);
+	missed_blocks_turn(&a, false);
 	play(&a, 1, "---");
 	assert_string_equal(strip_of(&a), "smsm");
 	assert_int_equal(a.consecutive, 0);
@@ -102,14 +102,14 @@ static void nothing_counts_before_it_begins_or_without_a_seat(void **state)
 
 static void the_strip_holds_the_last_blocks(void **state)
 {
-	static struct attendance a;
+	static struct missed_blocks a;
 	struct strip_block strip[STRIP_BLOCKS];
 
 	(void)state;
-	attendance_begin(&a, 1);
+	missed_blocks_begin(&a, 1);
 	for (uint64_t view = 1; view < 1230; view += 3)
 		play(&a, view, "vP-");
-	assert_int_equal(attendance_strip(&a, strip), STRIP_BLOCKS);
+	assert_int_equal(missed_blocks_strip(&a, strip), STRIP_BLOCKS);
 	for (uint64_t i = 0; i < STRIP_BLOCKS; i++)
 		assert_int_equal(strip[i].height, 1131 + i);
 	assert_int_equal(a.signed_blocks, 820);
@@ -117,17 +117,17 @@ static void the_strip_holds_the_last_blocks(void **state)
 	assert_int_equal(a.turns_made, 410);
 }
 
-static bool is_silent(struct silence *s, uint64_t view, uint64_t now_ms,
+static bool is_silent(struct liveness *s, uint64_t view, uint64_t now_ms,
 		      bool is_stalled)
 {
-	silence_look(s, true,
-		     &(struct silence_moment){view, is_stalled, now_ms});
+	liveness_look(s, true,
+		      &(struct liveness_moment){view, is_stalled, now_ms});
 	return s->is_silent;
 }
 
 static void one_view_without_a_vote_says_nothing(void **state)
 {
-	struct silence s = {.heard_view = 9};
+	struct liveness s = {.heard_view = 9};
 
 	(void)state;
 	assert_false(is_silent(&s, 10, 0, false));
@@ -140,7 +140,7 @@ static void one_view_without_a_vote_says_nothing(void **state)
 
 static void who_lags_for_a_moment_is_not_silent(void **state)
 {
-	struct silence s = {.heard_view = 0};
+	struct liveness s = {.heard_view = 0};
 
 	(void)state;
 	for (uint64_t second = 1; second < 20; second++) {
@@ -148,12 +148,12 @@ static void who_lags_for_a_moment_is_not_silent(void **state)
 		assert_false(is_silent(&s, s.heard_view + 150, 1000 * second,
 				       false));
 	}
-	assert_true(is_silent(&s, 3000, 19000 + SILENCE_MS, false));
+	assert_true(is_silent(&s, 3000, 19000 + LIVENESS_SILENT_MS, false));
 }
 
 static void a_new_link_owes_nothing_unless_all_wait(void **state)
 {
-	struct silence s = {.heard_view = 1};
+	struct liveness s = {.heard_view = 1};
 
 	(void)state;
 	assert_false(is_silent(&s, 500, 1000, false));
@@ -208,7 +208,7 @@ static void so_many_may_fail_whichever_they_are(void **state)
 				if (online >> v & 1)
 					voter_set_add(&set, v);
 			}
-			assert_int_equal(silence_may_fail(&e, &set),
+			assert_int_equal(liveness_may_fail(&e, &set),
 					 may_fail(&e, online));
 		}
 	}

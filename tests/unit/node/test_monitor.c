@@ -27,20 +27,21 @@ static void finalise(struct node *n, uint64_t parent_view, uint64_t view)
 						    .proposer = view % VOTERS}};
 	const struct statement vote = {.kind = VOTE_NOTARIZE, .view = view};
 
-	attendance_vote(&n->monitor->attendance, &vote, ATTENDANCE_IN_TIME);
+	missed_blocks_vote(&n->monitor->attendance, &vote,
+			   MISSED_BLOCKS_IN_TIME);
 	monitor_on_final(n, &item);
 }
 
 static void turns_that_fail_with_others_accuse_nobody(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
-	struct attendance *a = &s->node->monitor->attendance;
+	struct missed_blocks *a = &s->node->monitor->attendance;
 
 	(void)state;
 	scene_connect(s, 0);
 	scene_wait(s, is_linked, NULL);
 	s->node->monitor->has_caught_up = true;
-	attendance_begin(a, 1);
+	missed_blocks_begin(a, 1);
 	finalise(s->node, 1, 9);
 	assert_int_equal(a->turns_failed, 2);
 	assert_int_equal(a->missed_blocks, 0);

@@ -8,22 +8,24 @@
 
 #define SENDERS 4u
 
-static uint8_t body[EARLY_BYTES_MAX + 1];
+static uint8_t body[NEXT_EPOCH_BUFFER_BYTES_MAX + 1];
 
 static struct public_key peer(uint8_t i)
 {
 	return (struct public_key){{i}};
 }
 
-static bool keep(struct early *e, uint8_t from, uint8_t kind, size_t size)
+static bool keep(struct next_epoch_buffer *e, uint8_t from, uint8_t kind,
+		 size_t size)
 {
 	const struct public_key key = peer(from);
 
-	return early_keep(e, &key, kind, (struct bytes){body, size}, SENDERS);
+	return next_epoch_buffer_keep(e, &key, kind, (struct bytes){body, size},
+				      SENDERS);
 }
 
 struct taken {
-	struct early *early;
+	struct next_epoch_buffer *early;
 	uint8_t kinds[8];
 	unsigned int count;
 };
@@ -42,17 +44,17 @@ static void take(void *context, const struct public_key *from, uint8_t kind,
 
 static void messages_are_handed_over_once_as_they_came(void **state)
 {
-	struct early e = {0};
+	struct next_epoch_buffer e = {0};
 	struct taken t = {.early = &e};
 
 	(void)state;
 	assert_true(keep(&e, 1, 3, 30));
 	assert_true(keep(&e, 1, 1, 10));
 	assert_true(keep(&e, 0, 2, 20));
-	early_give(&e, take, &t);
+	next_epoch_buffer_give(&e, take, &t);
 	assert_int_equal(t.count, 3);
 	assert_memory_equal(t.kinds, "\3\1\2", 3);
-	early_give(&e, take, &t);
+	next_epoch_buffer_give(&e, take, &t);
 	assert_int_equal(t.count, 4);
 	assert_int_equal(e.count, 0);
 	assert_int_equal(e.bytes, 0);
@@ -60,27 +62,27 @@ static void messages_are_handed_over_once_as_they_came(void **state)
 
 static void nobody_takes_the_others_room(void **state)
 {
-	struct early e = {0};
+	struct next_epoch_buffer e = {0};
 	unsigned int kept = 0;
 
 	(void)state;
 	while (keep(&e, 1, 1, 1))
 		kept++;
-	assert_int_equal(kept, EARLY_MESSAGES_MAX / SENDERS);
-	assert_true(keep(&e, 2, 1, EARLY_BYTES_MAX / SENDERS));
+	assert_int_equal(kept, NEXT_EPOCH_BUFFER_MESSAGES_MAX / SENDERS);
+	assert_true(keep(&e, 2, 1, NEXT_EPOCH_BUFFER_BYTES_MAX / SENDERS));
 	assert_false(keep(&e, 2, 1, 1));
 	/* One may be larger than a share. */
-	assert_true(keep(&e, 3, 1, EARLY_BYTES_MAX / 2));
-	assert_false(keep(&e, 4, 1, EARLY_BYTES_MAX / 2));
+	assert_true(keep(&e, 3, 1, NEXT_EPOCH_BUFFER_BYTES_MAX / 2));
+	assert_false(keep(&e, 4, 1, NEXT_EPOCH_BUFFER_BYTES_MAX / 2));
 	assert_true(keep(&e, 4, 1, 100));
-	early_forget(&e);
+	next_epoch_buffer_forget(&e);
 	assert_int_equal(e.bytes, 0);
-	assert_false(keep(&e, 1, 1, EARLY_BYTES_MAX + 1));
+	assert_false(keep(&e, 1, 1, NEXT_EPOCH_BUFFER_BYTES_MAX + 1));
 }
 
 static void all_together_have_a_bound(void **state)
 {
-	struct early e = {0};
+	struct next_epoch_buffer e = {0};
 	unsigned int kept = 0;
 
 	(void)state;
@@ -88,8 +90,8 @@ static void all_together_have_a_bound(void **state)
 		for (unsigned int i = 0; i < 10; i++)
 			kept += keep(&e, (uint8_t)from, 1, 1);
 	}
-	assert_int_equal(kept, EARLY_MESSAGES_MAX);
-	early_forget(&e);
+	assert_int_equal(kept, NEXT_EPOCH_BUFFER_MESSAGES_MAX);
+	next_epoch_buffer_forget(&e);
 }
 
 int main(void)

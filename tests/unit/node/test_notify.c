@@ -14,17 +14,17 @@
 #define NOW    UINT64_C(1800000000000)
 #define REPEAT 60000u
 
-static void fire(struct diary *d, const char *key, uint64_t now_ms)
+static void fire(struct delivery_state *d, const char *key, uint64_t now_ms)
 {
-	json_t *notice = notice_new(key, "warning", "It is so.", now_ms);
+	json_t *notice = alert_message_new(key, "warning", "It is so.", now_ms);
 
 	json_put(notice, "key", json_string(key));
-	diary_fire(d, notice, REPEAT, now_ms);
+	delivery_state_fire(d, notice, REPEAT, now_ms);
 }
 
 static json_t *event(const char *title)
 {
-	json_t *notice = notice_new("payload", "info", "odd", NOW);
+	json_t *notice = alert_message_new("payload", "info", "odd", NOW);
 
 	json_put(notice, "evidence",
 		 json_pack("{si si ss}", "alert", 1, "proposal", 7, "title",
@@ -32,76 +32,80 @@ static json_t *event(const char *title)
 	return notice;
 }
 
-static void expect_next(struct diary *d, const char *name, const char *status)
+static void expect_next(struct delivery_state *d, const char *name,
+			const char *status)
 {
-	const json_t *notice = diary_next(d);
+	const json_t *notice = delivery_state_next(d);
 
 	assert_string_equal(json_get_text(notice, "name"), name);
 	assert_string_equal(json_get_text(notice, "status"), status);
-	diary_delivered(d, notice);
+	delivery_state_delivered(d, notice);
 }
 
 static void a_rule_is_repeated_and_cleared_once(void **state)
 {
-	struct diary d, again;
+	struct delivery_state d, again;
 
 	(void)state;
-	diary_init(&d, NULL, NOW);
+	delivery_state_init(&d, NULL, NOW);
 	fire(&d, "A", NOW);
-	expect_next(&d, "A", NOTICE_FIRING);
-	diary_init(&again, d.all, NOW + 1);
-	diary_fini(&d);
+	expect_next(&d, "A", ALERT_MESSAGE_FIRING);
+	delivery_state_init(&again, d.all, NOW + 1);
+	delivery_state_fini(&d);
 	fire(&again, "A", NOW + REPEAT - 1);
-	assert_null(diary_next(&again));
+	assert_null(delivery_state_next(&again));
 	fire(&again, "A", NOW + REPEAT);
-	assert_true(json_get_flag(diary_next(&again), "repeat"));
-	assert_int_equal(json_get_number(diary_next(&again), "since_ms"), NOW);
-	expect_next(&again, "A", NOTICE_FIRING);
+	assert_true(json_get_flag(delivery_state_next(&again), "repeat"));
+	assert_int_equal(
+		json_get_number(delivery_state_next(&again), "since_ms"), NOW);
+	expect_next(&again, "A", ALERT_MESSAGE_FIRING);
 	fire(&again, "A", NOW - REPEAT); /* The clock was set back. */
-	assert_non_null(diary_next(&again));
-	diary_clear(&again, "A", NOW);
-	diary_clear(&again, "A", NOW);
-	expect_next(&again, "A", NOTICE_RESOLVED);
-	assert_null(diary_next(&again));
-	diary_fini(&again);
+	assert_non_null(delivery_state_next(&again));
+	delivery_state_clear(&again, "A", NOW);
+	delivery_state_clear(&again, "A", NOW);
+	expect_next(&again, "A", ALERT_MESSAGE_RESOLVED);
+	assert_null(delivery_state_next(&again));
+	delivery_state_fini(&again);
 }
 
 static void a_rule_that_flaps_fills_no_diary(void **state)
 {
-	struct diary d;
+	struct delivery_state d;
 
 	(void)state;
-	diary_init(&d, NULL, NOW);
+	delivery_state_init(&d, NULL, NOW);
 	for (uint64_t i = 0; i < 100; i++) {
 		fire(&d, "A", NOW + i);
-		diary_failed(diary_next(&d));
-		diary_clear(&d, "A", NOW + i);
+		delivery_state_failed(delivery_state_next(&d));
+		delivery_state_clear(&d, "A", NOW + i);
 	}
-	expect_next(&d, "A", NOTICE_FIRING);
-	expect_next(&d, "A", NOTICE_RESOLVED);
-	assert_null(diary_next(&d));
-	diary_fini(&d);
+	expect_next(&d, "A", ALERT_MESSAGE_FIRING);
+	expect_next(&d, "A", ALERT_MESSAGE_RESOLVED);
+	assert_null(delivery_state_next(&d));
+	delivery_state_fini(&d);
 }
 
 static void what_fails_goes_last(void **state)
 {
-	struct diary d;
+	struct delivery_state d;
 
 	(void)state;
-	diary_init(&d, NULL, NOW);
-	diary_event(&d, event("x"), NOW);
+	delivery_state_init(&d, NULL, NOW);
+	delivery_state_event(&d, event("x"), NOW);
 	fire(&d, "A", NOW);
 	fire(&d, "B", NOW);
-	diary_failed(diary_next(&d));
-	expect_next(&d, "B", NOTICE_FIRING);
-	diary_failed(diary_next(&d));
-	diary_failed(diary_next(&d));
-	expect_next(&d, "payload", NOTICE_FIRING);
-	assert_int_equal(diary_expire(&d, NOW + DIARY_NEWS_MS - 1), 0);
-	assert_int_equal(diary_expire(&d, NOW + DIARY_NEWS_MS), 1);
-	fire(&d, "A", NOW + DIARY_NEWS_MS);
-	assert_false(json_get_flag(diary_next(&d), "repeat"));
-	diary_fini(&d);
+	delivery_state_failed(delivery_state_next(&d));
+	expect_next(&d, "B", ALERT_MESSAGE_FIRING);
+	delivery_state_failed(delivery_state_next(&d));
+	delivery_state_failed(delivery_state_next(&d));
+	expect_next(&d, "payload", ALERT_MESSAGE_FIRING);
+	assert_int_equal(
+		delivery_state_expire(&d, NOW + DELIVERY_STATE_NEWS_MS - 1), 0);
+	assert_int_equal(
+		delivery_state_expire(&d, NOW + DELIVERY_STATE_NEWS_MS), 1);
+	fire(&d, "A", NOW + DELIVERY_STATE_NEWS_MS);
+	assert_false(json_get_flag(delivery_state_next(&d), "repeat"));
+	delivery_state_fini(&d);
 }
 
 /* The receiver is down for so many tries, and the ledger has ever more. */
@@ -109,38 +113,38 @@ static void a_flood_of_events_passes_no_rule(void **state)
 {
 	(void)state;
 	for (uint32_t down = 0; down < 200; down++) {
-		struct diary d;
+		struct delivery_state d;
 
-		diary_init(&d, NULL, NOW);
-		while (diary_next_event(&d))
-			diary_event(&d, event("x"), NOW);
+		delivery_state_init(&d, NULL, NOW);
+		while (delivery_state_next_event(&d))
+			delivery_state_event(&d, event("x"), NOW);
 		fire(&d, "A", NOW);
 		for (uint32_t i = 0; i < down; i++)
-			diary_failed(diary_next(&d));
-		if (notice_is_event(diary_next(&d))) {
-			expect_next(&d, "payload", NOTICE_FIRING);
-			diary_event(&d, event("x"), NOW);
+			delivery_state_failed(delivery_state_next(&d));
+		if (alert_message_is_event(delivery_state_next(&d))) {
+			expect_next(&d, "payload", ALERT_MESSAGE_FIRING);
+			delivery_state_event(&d, event("x"), NOW);
 		}
-		expect_next(&d, "A", NOTICE_FIRING);
-		diary_fini(&d);
+		expect_next(&d, "A", ALERT_MESSAGE_FIRING);
+		delivery_state_fini(&d);
 	}
 }
 
 static void a_clock_that_was_ahead_hides_no_event(void **state)
 {
-	struct diary d, again;
+	struct delivery_state d, again;
 
 	(void)state;
-	diary_init(&d, NULL, 2 * NOW);
-	diary_init(&again, d.all, NOW);
-	assert_true(diary_is_news(&again, NOW, NOW));
-	diary_fini(&again);
-	diary_fini(&d);
+	delivery_state_init(&d, NULL, 2 * NOW);
+	delivery_state_init(&again, d.all, NOW);
+	assert_true(delivery_state_is_news(&again, NOW, NOW));
+	delivery_state_fini(&again);
+	delivery_state_fini(&d);
 }
 
-static bool doubts(const struct doubt *d, enum rule_id id)
+static bool doubts(const struct stale_alerts *d, enum rule_id id)
 {
-	return doubt_remains(d, rule_get(id), "", 600);
+	return stale_alerts_remains(d, rule_get(id), "", 600);
 }
 
 static void no_all_clear_for_what_is_not_known(void **state)
@@ -148,8 +152,9 @@ static void no_all_clear_for_what_is_not_known(void **state)
 	static struct readings r;
 	const struct node_alert isolated = {
 		.rule = rule_get(RULE_NODE_ISOLATED), .state = RULE_PENDING};
-	struct doubt d = {
-		.up_s = DOUBT_SETTLE_S - 1, .readings = &r, .rows = &isolated};
+	struct stale_alerts d = {.up_s = STALE_ALERTS_SETTLE_S - 1,
+				 .readings = &r,
+				 .rows = &isolated};
 
 	(void)state;
 	readings_init(&r);
@@ -162,7 +167,8 @@ static void no_all_clear_for_what_is_not_known(void **state)
 	d.count = 0;
 
 	assert_true(doubts(&d, RULE_DOUBLE_SIGN));
-	assert_false(doubt_remains(&d, rule_get(RULE_DOUBLE_SIGN), "", 3600));
+	assert_false(
+		stale_alerts_remains(&d, rule_get(RULE_DOUBLE_SIGN), "", 3600));
 
 	assert_true(doubts(&d, RULE_CLOCK_OFF));
 	readings_set(&r, METRIC_CLOCK_ERROR, 0);
@@ -180,21 +186,24 @@ static void no_all_clear_for_what_is_not_known(void **state)
 
 static void events_wait_for_room_and_history_is_no_news(void **state)
 {
-	struct diary d;
+	struct delivery_state d;
 
 	(void)state;
-	diary_init(&d, NULL, NOW);
-	for (uint32_t i = 1; i <= DIARY_EVENTS_MAX; i++) {
-		assert_int_equal(diary_next_event(&d), i);
-		diary_event(&d, event("x"), NOW);
+	delivery_state_init(&d, NULL, NOW);
+	for (uint32_t i = 1; i <= DELIVERY_STATE_EVENTS_MAX; i++) {
+		assert_int_equal(delivery_state_next_event(&d), i);
+		delivery_state_event(&d, event("x"), NOW);
 	}
-	assert_int_equal(diary_next_event(&d), 0);
-	expect_next(&d, "payload", NOTICE_FIRING);
-	assert_int_equal(diary_next_event(&d), DIARY_EVENTS_MAX + 1);
-	assert_true(diary_is_news(&d, NOW, NOW + DIARY_NEWS_MS - 1));
-	assert_false(diary_is_news(&d, NOW, NOW + DIARY_NEWS_MS));
-	assert_false(diary_is_news(&d, NOW - REPEAT, NOW));
-	diary_fini(&d);
+	assert_int_equal(delivery_state_next_event(&d), 0);
+	expect_next(&d, "payload", ALERT_MESSAGE_FIRING);
+	assert_int_equal(delivery_state_next_event(&d),
+			 DELIVERY_STATE_EVENTS_MAX + 1);
+	assert_true(delivery_state_is_news(&d, NOW,
+					   NOW + DELIVERY_STATE_NEWS_MS - 1));
+	assert_false(
+		delivery_state_is_news(&d, NOW, NOW + DELIVERY_STATE_NEWS_MS));
+	assert_false(delivery_state_is_news(&d, NOW - REPEAT, NOW));
+	delivery_state_fini(&d);
 }
 
 static void what_is_no_diary_begins_anew(void **state)
@@ -207,11 +216,11 @@ static void what_is_no_diary_begins_anew(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof(STORED) / sizeof(STORED[0]); i++) {
 		json_t *stored = json_loads(STORED[i], 0, NULL);
-		struct diary d;
+		struct delivery_state d;
 
-		diary_init(&d, stored, NOW);
+		delivery_state_init(&d, stored, NOW);
 		assert_ptr_not_equal(d.all, stored);
-		diary_fini(&d);
+		delivery_state_fini(&d);
 		json_decref(stored);
 	}
 }
@@ -224,12 +233,12 @@ static void a_title_stays_text(void **state)
 		{"[a](http://b.c) *d*", "“［a］（http：／／b．c） ＊d＊”"},
 		{"a\r\nb\033\xe2\x80\xae” $(c)", "“a  b  ＂ ＄（c）”"},
 	};
-	const struct notice_sender from = {"here", "net"};
+	const struct alert_origin from = {"here", "net"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
 		json_t *notice = event(CASES[i][0]);
-		json_t *message = notice_message(notice, &from);
+		json_t *message = alert_message_body(notice, &from);
 
 		assert_non_null(
 			strstr(json_get_text(message, "text"), CASES[i][1]));

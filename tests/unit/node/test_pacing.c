@@ -11,83 +11,80 @@
 
 /* Block 1 with batches of four origins, proposed at 1000 and final after so
  * long. */
-static struct cadence after_one(bool is_near, uint64_t took_ms)
+static struct pacing after_one(bool is_near, uint64_t took_ms)
 {
-	struct cadence c = {.is_near = is_near};
+	struct pacing c = {.is_near = is_near};
 
-	cadence_proposed(&c, 1, 4, 1000);
-	cadence_final(&c, 1, 1000 + took_ms);
+	pacing_proposed(&c, 1, 4, 1000);
+	pacing_final(&c, 1, 1000 + took_ms);
 	return c;
 }
 
 static void a_lone_vote_waits_for_nothing(void **state)
 {
-	const struct cadence fresh = {.is_near = true}, c = after_one(true, 5);
+	const struct pacing fresh = {.is_near = true}, c = after_one(true, 5);
 
 	(void)state;
-	assert_int_equal(cadence_seal_at(&fresh, 2000), 0);
-	assert_int_equal(cadence_build_at(&fresh, 2000, 1), 0);
-	assert_int_equal(cadence_seal_at(&c, 2000), 0);
-	assert_true(cadence_build_at(&c, 2000, 1) <= 2000);
+	assert_int_equal(pacing_seal_at(&fresh, 2000), 0);
+	assert_int_equal(pacing_build_at(&fresh, 2000, 1), 0);
+	assert_int_equal(pacing_seal_at(&c, 2000), 0);
+	assert_true(pacing_build_at(&c, 2000, 1) <= 2000);
 }
 
 /* As from one who votes again when the vote before is final. */
 static void one_busy_origin_waits_for_no_other(void **state)
 {
-	struct cadence c = after_one(true, 5);
+	struct pacing c = after_one(true, 5);
 
 	(void)state;
-	cadence_proposed(&c, 2, 1, 1010);
-	cadence_final(&c, 2, 1015);
-	assert_int_equal(cadence_seal_at(&c, 1015), 0);
-	assert_int_equal(cadence_build_at(&c, 1015, 1), 0);
+	pacing_proposed(&c, 2, 1, 1010);
+	pacing_final(&c, 2, 1015);
+	assert_int_equal(pacing_seal_at(&c, 1015), 0);
+	assert_int_equal(pacing_build_at(&c, 1015, 1), 0);
 }
 
 static void near_validators_wait_for_the_block_under_way(void **state)
 {
-	struct cadence c = after_one(true, 5);
+	struct pacing c = after_one(true, 5);
 
 	(void)state;
-	cadence_proposed(&c, 2, 4, 1010);
-	cadence_final(&c, 1, 1011);
-	assert_int_equal(cadence_seal_at(&c, 1012), 1010 + CADENCE_QUICK_MS);
-	assert_int_equal(cadence_build_at(&c, 1012, 4),
-			 1010 + CADENCE_QUICK_MS);
-	cadence_final(&c, 2, 1015);
-	assert_int_equal(cadence_seal_at(&c, 1012), 0);
-	assert_int_equal(cadence_build_at(&c, 1012, 3),
-			 1015 + CADENCE_GATHER_MS);
-	assert_int_equal(cadence_build_at(&c, 1012, 4), 0);
+	pacing_proposed(&c, 2, 4, 1010);
+	pacing_final(&c, 1, 1011);
+	assert_int_equal(pacing_seal_at(&c, 1012), 1010 + PACING_QUICK_MS);
+	assert_int_equal(pacing_build_at(&c, 1012, 4), 1010 + PACING_QUICK_MS);
+	pacing_final(&c, 2, 1015);
+	assert_int_equal(pacing_seal_at(&c, 1012), 0);
+	assert_int_equal(pacing_build_at(&c, 1012, 3), 1015 + PACING_GATHER_MS);
+	assert_int_equal(pacing_build_at(&c, 1012, 4), 0);
 }
 
 static void far_validators_and_slow_blocks_follow_at_once(void **state)
 {
-	struct cadence cases[] = {after_one(false, 5),
-				  after_one(true, CADENCE_QUICK_MS)};
+	struct pacing cases[] = {after_one(false, 5),
+				 after_one(true, PACING_QUICK_MS)};
 
 	(void)state;
 	for (size_t i = 0; i < 2; i++) {
-		assert_int_equal(cadence_build_at(&cases[i], 1040, 0), 0);
-		cadence_proposed(&cases[i], 2, 4, 1100);
-		assert_int_equal(cadence_seal_at(&cases[i], 1100), 0);
-		assert_int_equal(cadence_build_at(&cases[i], 1100, 0), 0);
+		assert_int_equal(pacing_build_at(&cases[i], 1040, 0), 0);
+		pacing_proposed(&cases[i], 2, 4, 1100);
+		assert_int_equal(pacing_seal_at(&cases[i], 1100), 0);
+		assert_int_equal(pacing_build_at(&cases[i], 1100, 0), 0);
 	}
 	/* Quick again, though none is final before the next is proposed. */
-	cadence_proposed(&cases[1], 3, 4, 1105);
-	assert_true(cadence_seal_at(&cases[1], 1105) > 1105);
+	pacing_proposed(&cases[1], 3, 4, 1105);
+	assert_true(pacing_seal_at(&cases[1], 1105) > 1105);
 }
 
 static void no_run_of_proposals_holds_a_leader_up(void **state)
 {
-	struct cadence c = after_one(true, 5);
+	struct pacing c = after_one(true, 5);
 
 	(void)state;
 	for (uint64_t view = 2; view < 100; view++) {
-		cadence_proposed(&c, view, 512, 1000 + 10 * view);
-		assert_true(cadence_build_at(&c, 1020, 0) <=
-			    1020 + CADENCE_QUICK_MS);
-		assert_true(cadence_seal_at(&c, 1020) <=
-			    1020 + CADENCE_QUICK_MS);
+		pacing_proposed(&c, view, 512, 1000 + 10 * view);
+		assert_true(pacing_build_at(&c, 1020, 0) <=
+			    1020 + PACING_QUICK_MS);
+		assert_true(pacing_seal_at(&c, 1020) <= 1020 + PACING_QUICK_MS);
 	}
 }
 
@@ -95,10 +92,10 @@ static void
 a_pause_is_as_long_as_the_lag_and_leaves_the_view_its_time(void **state)
 {
 	(void)state;
-	assert_int_equal(cadence_pause_ms(0, 200), 0);
-	assert_int_equal(cadence_pause_ms(30, 200), 30);
-	assert_int_equal(cadence_pause_ms(60000, 200), 150);
-	assert_int_equal(cadence_pause_ms(60000, 1), 0);
+	assert_int_equal(pacing_pause_ms(0, 200), 0);
+	assert_int_equal(pacing_pause_ms(30, 200), 30);
+	assert_int_equal(pacing_pause_ms(60000, 200), 150);
+	assert_int_equal(pacing_pause_ms(60000, 1), 0);
 }
 
 struct noted {

@@ -20,7 +20,7 @@ struct world {
 	struct arena arena;
 	struct secret_key *founder;
 	struct validator_set sets[2];
-	struct lineage lines[2];
+	struct epoch_chain lines[2];
 };
 
 static int set_up(void **state)
@@ -34,11 +34,12 @@ static int set_up(void **state)
 	w->genesis.validators[0].weight = 1;
 	for (uint8_t i = 0; i < 2; i++) {
 		w->sets[i] = (struct validator_set){1, 3, 1, {{{{i}}, 5}}};
-		w->lines[i] = (struct lineage){&w->genesis, &GENESIS, NULL, 0};
-		if (lineage_add(&w->lines[i],
-				proof_of(&w->arena, &GENESIS, &w->sets[i], 0,
-					 &w->founder, 1),
-				NULL))
+		w->lines[i] =
+			(struct epoch_chain){&w->genesis, &GENESIS, NULL, 0};
+		if (epoch_chain_add(&w->lines[i],
+				    proof_of(&w->arena, &GENESIS, &w->sets[i],
+					     0, &w->founder, 1),
+				    NULL))
 			return -1;
 	}
 	return 0;
@@ -48,8 +49,8 @@ static int tear_down(void **state)
 {
 	struct world *w = *state;
 
-	lineage_fini(&w->lines[0]);
-	lineage_fini(&w->lines[1]);
+	epoch_chain_fini(&w->lines[0]);
+	epoch_chain_fini(&w->lines[1]);
 	secret_key_free(&w->founder);
 	arena_fini(&w->arena);
 	free(w);
@@ -62,14 +63,14 @@ static void who_has_left_names_no_further_epoch(void **state)
 	struct validator_set next = w->sets[0];
 
 	next.epoch = 2;
-	assert_int_equal(lineage_add(&w->lines[0],
-				     proof_of(&w->arena, &GENESIS, &next, 0,
-					      &w->founder, 1),
-				     NULL),
+	assert_int_equal(epoch_chain_add(&w->lines[0],
+					 proof_of(&w->arena, &GENESIS, &next, 0,
+						  &w->founder, 1),
+					 NULL),
 			 ERR_CHECK_FAILED);
 	assert_int_equal(w->lines[0].last, 1);
-	assert_int_equal(lineage_fork(&w->lines[0], &w->lines[0]), 0);
-	assert_int_equal(lineage_fork(&w->lines[0], &w->lines[1]), 1);
+	assert_int_equal(epoch_chain_fork(&w->lines[0], &w->lines[0]), 0);
+	assert_int_equal(epoch_chain_fork(&w->lines[0], &w->lines[1]), 1);
 }
 
 static void an_epoch_has_no_checkpoint_behind_its_end(void **state)
@@ -78,13 +79,13 @@ static void an_epoch_has_no_checkpoint_behind_its_end(void **state)
 	struct checkpoint c = {.epoch = 0};
 	struct block_header end;
 
-	lineage_end(&w->lines[0], &end, 0);
+	epoch_chain_end(&w->lines[0], &end, 0);
 	c.height = end.height;
-	assert_false(lineage_is_past(&w->lines[0], &c));
+	assert_false(epoch_chain_is_past(&w->lines[0], &c));
 	c.height++;
-	assert_true(lineage_is_past(&w->lines[0], &c));
+	assert_true(epoch_chain_is_past(&w->lines[0], &c));
 	c.epoch++;
-	assert_false(lineage_is_past(&w->lines[0], &c));
+	assert_false(epoch_chain_is_past(&w->lines[0], &c));
 }
 
 /* A checkpoint of a state that has this set. */
@@ -120,14 +121,14 @@ static void a_true_checkpoint_does_not_cover_a_made_up_line(void **state)
 	struct shown_checkpoint shown = show(w, &w->sets[0]);
 	const struct shown_checkpoint made_up = show(w, &w->sets[1]);
 
-	assert_true(lineage_is_in_state(&w->lines[0], &shown));
-	assert_false(lineage_is_in_state(&w->lines[1], &shown));
+	assert_true(epoch_chain_is_in_state(&w->lines[0], &shown));
+	assert_false(epoch_chain_is_in_state(&w->lines[1], &shown));
 	shown.term = made_up.term;
-	assert_false(lineage_is_in_state(&w->lines[1], &shown));
+	assert_false(epoch_chain_is_in_state(&w->lines[1], &shown));
 	shown.proof = made_up.proof;
-	assert_false(lineage_is_in_state(&w->lines[1], &shown));
+	assert_false(epoch_chain_is_in_state(&w->lines[1], &shown));
 	shown.proof.size = 0;
-	assert_false(lineage_is_in_state(&w->lines[1], &shown));
+	assert_false(epoch_chain_is_in_state(&w->lines[1], &shown));
 }
 
 int main(void)
