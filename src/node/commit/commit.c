@@ -308,3 +308,8 @@ uint64_t commit_final_height(const struct node *n)
 {
 	return n->commit.final_height;
 }
+
+const struct hash *commit_final_digest(const struct node *n)
+{
+	return &n->commit.final_digest;
+}

@@ -78,5 +78,6 @@ uint64_t commit_durable_height(const struct node *n);
 uint64_t commit_durable_time_ms(const struct node *n);
 /* Of the last final block, which may still be queued. */
 uint64_t commit_final_height(const struct node *n);
+const struct hash *commit_final_digest(const struct node *n);
 
 #endif

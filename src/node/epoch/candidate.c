@@ -86,7 +86,7 @@ static void tell_addresses(struct node *n)
 	for (uint32_t i = 0; i < n->voters.count; i++)
 		tell_address(n, &n->voters.voters[i].key);
 	for (size_t i = 0; i < n->epoch.neighbour_count; i++)
-		tell_address(n, &n->epoch.neighbours[i]);
+		tell_address(n, n->epoch.neighbours + i);
 }
 
 /* ---- This one ---- */

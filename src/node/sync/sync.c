@@ -746,7 +746,7 @@ static void fill(struct node *n, const struct public_key *peer,
 /* Consensus, or another answer, may have been faster than the workers. */
 static bool still_follows(const struct node *n, const struct import *im)
 {
-	return hash_equal(&im->headers[0].parent, &n->commit.final_digest) &&
+	return hash_equal(&im->headers[0].parent, commit_final_digest(n)) &&
 	       im->headers[0].epoch == n->voters.epoch && !is_turning(n);
 }
 

@@ -24,7 +24,8 @@ result() {
 fresh_tree() {
 	rm -rf "$work/tree"
 	for folder in src/base src/governance/detectors src/ledger \
-		src/storage src/admin src/node/bridge src/cli consensus net \
+		src/storage src/admin src/node/bridge src/node/api src/node/commit \
+		src/node/sync src/cli/core src/db consensus net \
 		proto tests/unit doc/spec; do
 		mkdir -p "$work/tree/$folder"
 	done
@@ -65,7 +66,7 @@ accepts "a comment is not code" src/governance/b.c \
 	'/* time(), a double and #include <time.h> are out of place here. */'
 accepts "a rule that is in the specification may be cited" consensus/b.c \
 	'/* SPEC consensus 4: keep the notarization. SPEC consensus 7.2 */'
-for file in open backend apply; do
+for file in open api/backend commit/apply; do
 	accepts "src/node/$file.c may open the bridge's door" \
 		src/node/$file.c '#include "node/bridge/bridge.h"'
 done
@@ -124,13 +125,23 @@ refuses "hash tables use the keyed hash" src/node/b.c '#include <uthash.h>' \
 	'include crypto/keyed_uthash.h instead of uthash.h'
 refuses "only storage calls LevelDB" src/node/b.c '#include <leveldb/c.h>' \
 	'only src/storage includes leveldb/c.h'
-accepts "a command stands in the file of its first word" src/cli/governance/vote.c \
-	'int cmd_VOTE_LIST(struct cli *cli)'
-accepts "or in one of its own" src/cli/chain/chain_doctor.c \
-	'int cmd_CHAIN_DOCTOR(struct cli *cli)'
-refuses "a command stands in no other file" src/cli/query.c \
-	'int cmd_VOTE_LIST(struct cli *cli)' \
-	'this command belongs into src/cli/governance/vote.c'
+refuses "the command line does not see the node" src/cli/b.c \
+	'#include "node/state.h"' 'cli may not include node/state.h'
+refuses "a shared library does not see the node" src/db/b.c \
+	'#include "node/state.h"' 'db may not include node/state.h'
+accepts "both programs use the shared libraries" src/cli/b.c \
+	'#include "db/blockstore.h"'
+refuses "the core of the command line does not see commands" src/cli/core/b.c \
+	'#include "cli/testnet/network.h"' \
+	'cli/core may not include cli/testnet/network.h'
+accepts "any module reads the state of the node" src/node/b.c \
+	'	if (a && n->sync.target == 1)'
+accepts "a module writes its own state" src/node/sync/sync.c \
+	'	n->sync.target = 1;'
+refuses "no other module assigns to it" src/node/b.c \
+	'	n->sync.target = 1;' 'only src/node/sync/sync.c writes n->sync'
+refuses "no other module takes its address" src/node/b.c \
+	'	f(&a->node->sync.claims);' 'only src/node/sync/sync.c writes n->sync'
 refuses "a citation names a specification that exists" src/governance/b.c \
 	'/* SPEC governance 1: rules */' 'doc/spec/governance.md does not exist'
 refuses "a citation names a rule that exists" consensus/b.c \
