@@ -38,16 +38,28 @@ void config_file_target(char out[FILE_PATH_BYTES], const char *path)
 		snprintf(out, FILE_PATH_BYTES, "%s", path);
 }
 
+mode_t config_file_mode(const char *target)
+{
+	struct stat st;
+
+	return stat(target, &st) == 0 ? st.st_mode & 0777 : 0600;
+}
+
+bool config_file_is_link(const char *path)
+{
+	struct stat st;
+
+	return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+}
+
 enum err config_file_replace(const char *path, struct bytes yaml,
 			     struct err_text *text)
 {
 	char target[FILE_PATH_BYTES];
-	struct stat st;
 
 	config_file_target(target, path);
 	return file_replace(target, yaml.data, yaml.size,
-			    stat(target, &st) == 0 ? st.st_mode & 0777 : 0600,
-			    text);
+			    config_file_mode(target), text);
 }
 
 static bool has_only_comments(const char *yaml)

@@ -6,11 +6,18 @@
 #include "base/bytes.h"
 #include "base/files.h"
 
+#include <sys/types.h>
+
 /* The name to replace so that a link stays one: where `path` leads, or `path`
  * itself. A link counts when it leads straight to a file, and root, the caller
  * or the file's owner made it, so that a service's user cannot have root write
  * to other files. */
 void config_file_target(char out[FILE_PATH_BYTES], const char *path);
+
+/* The permissions for its next version: those it has, or 0600. */
+mode_t config_file_mode(const char *target);
+/* Any link, also one that config_file_target() does not follow. */
+bool config_file_is_link(const char *path);
 
 /* file_replace of that name; its permissions stay, and a new one gets 0600. */
 enum err config_file_replace(const char *path, struct bytes yaml,

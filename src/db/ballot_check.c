@@ -107,8 +107,9 @@ static bool count_key(void *context, struct bytes key, struct bytes value)
 
 static enum err check_no_more(const struct check *c)
 {
-	static const uint8_t LETTERS[] = {SHELF_POSITIONS, SHELF_VOTERS,
-					  SHELF_WHOLE};
+	static const uint8_t LETTERS[] = {BALLOT_INDEX_POSITIONS,
+					  BALLOT_INDEX_VOTERS,
+					  BALLOT_INDEX_WHOLE};
 	uint64_t keys = 0;
 	enum err e = ERR_OK;
 
@@ -143,7 +144,7 @@ static bool has_owner(void *context, struct bytes key, struct bytes value)
 static enum err check_no_stray_pages(const struct check *c,
 				     const struct vote_numbers *closed)
 {
-	static const uint8_t PREFIX[] = {PACKED_PAGE};
+	static const uint8_t PREFIX[] = {BALLOT_PAGES_PAGE};
 	struct owners o = {.closed = closed};
 	enum err e =
 		store_scan(c->store, (struct bytes){PREFIX, 1},

@@ -14,10 +14,7 @@
 
 static struct store_key key_whole(uint32_t number)
 {
-	struct store_key key = key_numbered(SHELF_WHOLE, number, 0);
-
-	key.size = PREFIX_BYTES;
-	return key;
+	return key_indexed(BALLOT_INDEX_WHOLE, number);
 }
 
 /* --- Records --- */
@@ -100,8 +97,9 @@ enum err ballot_index_voters(struct store *s, uint32_t *out, uint32_t number,
 	const uint32_t end = position + count;
 
 	while (position < end) {
-		const struct store_key key = key_numbered(
-			SHELF_POSITIONS, number, position / PAGE_POSITIONS);
+		const struct store_key key =
+			key_numbered(BALLOT_INDEX_POSITIONS, number,
+				     position / PAGE_POSITIONS);
 		struct reader r;
 		uint8_t *page;
 		size_t size;
@@ -148,8 +146,9 @@ static bool visit_voters(void *context, struct bytes key, struct bytes value)
 
 enum err ballot_index_votes(struct store *s, struct ballot_search *votes)
 {
-	const struct store_key key = key_numbered(
-		SHELF_VOTERS, votes->account / PAGE_ACCOUNTS, ~votes->most);
+	const struct store_key key =
+		key_numbered(BALLOT_INDEX_VOTERS,
+			     votes->account / PAGE_ACCOUNTS, ~votes->most);
 	struct search search = {.votes = votes};
 	enum err e = store_scan(s, (struct bytes){key.data, PREFIX_BYTES},
 				(struct bytes){key.data, key.size}, 0,
@@ -190,8 +189,9 @@ void ballot_indexer_fini(struct ballot_indexer *x)
 static void put_positions(struct ballot_indexer *x, ballot_index_put *put,
 			  void *context)
 {
-	const struct store_key key = key_numbered(SHELF_POSITIONS, x->number,
-						  x->position / PAGE_POSITIONS);
+	const struct store_key key =
+		key_numbered(BALLOT_INDEX_POSITIONS, x->number,
+			     x->position / PAGE_POSITIONS);
 	uint8_t page[PAGE_POSITIONS * sizeof(uint32_t)];
 	struct writer w;
 
@@ -217,7 +217,7 @@ static void put_voters(struct ballot_indexer *x, ballot_index_put *put,
 
 	for (uint32_t i = 0; word && i < parts; i++) {
 		const struct store_key key = key_numbered(
-			SHELF_VOTERS, x->page * parts + i, ~x->number);
+			BALLOT_INDEX_VOTERS, x->page * parts + i, ~x->number);
 		uint8_t page[PAGE_ACCOUNTS / 8];
 		uint64_t any = 0;
 		struct writer w;

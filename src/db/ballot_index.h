@@ -17,9 +17,9 @@
 #include "storage/store.h"
 
 enum ballot_index_key {
-	SHELF_POSITIONS = 'i',
-	SHELF_VOTERS = 'j',
-	SHELF_WHOLE = 'l'
+	BALLOT_INDEX_POSITIONS = 'i',
+	BALLOT_INDEX_VOTERS = 'j',
+	BALLOT_INDEX_WHOLE = 'l'
 };
 
 /* Names a record of a vote. Ballots come first, then what was carried. */

@@ -89,8 +89,8 @@ static void put_filled(struct ballot_packing *p, enum ballot_pages_key letter,
 static void drop_runs(struct ballot_packing *p, uint32_t most)
 {
 	for (; most > 0 && p->runs_left > 0; most--) {
-		const struct store_key key =
-			key_numbered(PACKED_RUN, p->number, --p->runs_left);
+		const struct store_key key = key_numbered(
+			BALLOT_PAGES_RUN, p->number, --p->runs_left);
 
 		store_batch_delete(p->to, key.data, key.size);
 	}
@@ -99,10 +99,10 @@ static void drop_runs(struct ballot_packing *p, uint32_t most)
 static void finish(struct ballot_packing *p)
 {
 	if (p->fills == FILLS_PAGE) {
-		put_filled(p, PACKED_PAGE, BALLOT_PAGES_END);
+		put_filled(p, BALLOT_PAGES_PAGE, BALLOT_PAGES_END);
 		drop_runs(p, UINT32_MAX);
 	} else if (p->ballots >= BALLOT_PACKING_MIN) {
-		put_filled(p, PACKED_RUN,
+		put_filled(p, BALLOT_PAGES_RUN,
 			   ballot_run_counts_add(&p->counts, p->number));
 	} else {
 		put_singles(p);
@@ -158,7 +158,7 @@ static void on_closed(void *context, struct bytes key, struct bytes value)
 	if (value.size <= BALLOT_PAGES_RECORD_BYTES_MAX)
 		ballot_pages_entry_write(&p->w, account, value);
 	if (p->w.size >= PAGE_BYTES)
-		put_filled(p, PACKED_PAGE, account);
+		put_filled(p, BALLOT_PAGES_PAGE, account);
 }
 
 struct ledger_sink ballot_packing_begin(struct ballot_packing *p,

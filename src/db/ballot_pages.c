@@ -140,7 +140,7 @@ static struct bytes entries_record(const struct entries *x, uint32_t index)
 static enum err has_pages(struct store *s, uint32_t number)
 {
 	const struct store_key key =
-		key_numbered(PACKED_PAGE, number, BALLOT_PAGES_END);
+		key_numbered(BALLOT_PAGES_PAGE, number, BALLOT_PAGES_END);
 
 	return blockstore_look(s, &key);
 }
@@ -149,8 +149,9 @@ static enum err has_pages(struct store *s, uint32_t number)
 static enum err read_page(struct entries *x, struct store *s, uint32_t number,
 			  uint32_t account)
 {
-	enum err e = scan_vote(s, key_numbered(PACKED_PAGE, number, account), 1,
-			       entries_add, x);
+	enum err e =
+		scan_vote(s, key_numbered(BALLOT_PAGES_PAGE, number, account),
+			  1, entries_add, x);
 
 	if (e || x->damaged)
 		return e ? e : ERR_DATA_DAMAGED;
@@ -245,7 +246,7 @@ enum err ballot_pages_each_open(struct store *s, uint32_t number,
 {
 	struct merge m = {
 		.visit = visit, .context = context, .is_of_runs = true};
-	enum err e = scan_vote(s, key_numbered(PACKED_RUN, number, 0), 0,
+	enum err e = scan_vote(s, key_numbered(BALLOT_PAGES_RUN, number, 0), 0,
 			       entries_add, &m.entries);
 
 	if (!e && m.entries.damaged)
@@ -314,8 +315,9 @@ enum err ballot_pages_get(struct store *s, uint8_t **record, size_t *size,
 	enum err e = has_pages(s, number);
 
 	if (!e)
-		e = scan_vote(s, key_numbered(PACKED_PAGE, number, account), 1,
-			      find_in_page, &f);
+		e = scan_vote(s,
+			      key_numbered(BALLOT_PAGES_PAGE, number, account),
+			      1, find_in_page, &f);
 	if (f.damaged)
 		return ERR_DATA_DAMAGED;
 	if (e && e != ERR_NOT_FOUND)
@@ -341,6 +343,6 @@ enum err ballot_pages_drop_pages(struct store *s, struct store_batch *to,
 
 	if (e)
 		return e == ERR_NOT_FOUND ? ERR_OK : e;
-	return scan_vote(s, key_numbered(PACKED_PAGE, number, 0), 0,
+	return scan_vote(s, key_numbered(BALLOT_PAGES_PAGE, number, 0), 0,
 			 drop_record, to);
 }

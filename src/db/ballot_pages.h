@@ -13,7 +13,7 @@
 
 #include "db/blockstore.h"
 
-enum ballot_pages_key { PACKED_PAGE = 'n', PACKED_RUN = 'o' };
+enum ballot_pages_key { BALLOT_PAGES_PAGE = 'n', BALLOT_PAGES_RUN = 'o' };
 #define BALLOT_PAGES_END UINT32_MAX
 /* Only what the state tree holds whole: memory then stands in for a run. */
 #define BALLOT_PAGES_RECORD_BYTES_MAX (HASH_BYTES - 1u)

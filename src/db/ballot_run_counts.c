@@ -77,7 +77,7 @@ static bool count_run(void *context, struct bytes key, struct bytes value)
 enum err ballot_run_counts_read(struct ballot_run_counts *out, struct store *s,
 				struct err_text *text)
 {
-	static const uint8_t PREFIX[] = {PACKED_RUN};
+	static const uint8_t PREFIX[] = {BALLOT_PAGES_RUN};
 	struct counting c = {.counts = out};
 	enum err e;
 

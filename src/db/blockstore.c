@@ -34,7 +34,7 @@ static struct store_key number_key(char prefix, uint64_t number)
 	return end(&key, &w);
 }
 
-static struct store_key index_key(char prefix, uint32_t index)
+struct store_key key_indexed(char prefix, uint32_t index)
 {
 	struct store_key key;
 	struct writer w = begin(&key, prefix);
@@ -75,7 +75,7 @@ struct store_key key_missing_checkpoint(uint64_t height)
 
 struct store_key key_batches_of(uint32_t origin)
 {
-	return index_key('b', origin);
+	return key_indexed('b', origin);
 }
 
 struct store_key key_batch(const struct batch_ref *ref)
@@ -118,12 +118,12 @@ struct store_key key_candidate(uint64_t view, const struct hash *digest)
 
 struct store_key key_seal(uint32_t epoch)
 {
-	return index_key('z', epoch);
+	return key_indexed('z', epoch);
 }
 
 struct store_key key_matured(uint32_t account)
 {
-	return index_key('r', account);
+	return key_indexed('r', account);
 }
 
 struct store_key key_state(struct bytes state)

@@ -63,6 +63,8 @@ struct store_key key_term_proof(uint64_t height);
 struct store_key key_missing_checkpoint(uint64_t height);
 struct store_key key_matured(uint32_t account);
 struct store_key key_state(struct bytes key);
+/* A letter and one number. */
+struct store_key key_indexed(char prefix, uint32_t index);
 /* A letter and two numbers; and back, which is false for another size. */
 struct store_key key_numbered(uint8_t letter, uint32_t first, uint32_t second);
 bool key_numbered_read(struct bytes key, uint32_t *first, uint32_t *second);

@@ -421,6 +421,7 @@ static enum err sweep_block(struct prune_step *s, struct err_text *text)
 {
 	const uint64_t height = ++s->mark.swept;
 	struct loaded_block b;
+	size_t size;
 	enum err e = blockstore_load(s->store, &b, height);
 
 	if (e)
@@ -431,9 +432,9 @@ static enum err sweep_block(struct prune_step *s, struct err_text *text)
 		if (blockstore_needed(s->store, &b.block.refs[i]) == height)
 			add_batch(s, &b.block.refs[i]);
 	}
-	s->read_bytes += stored_block_size(&b.block);
-	s->bytes += stored_block_size(&b.block) +
-		    (b.block.result_count + 6) * RECORD_BYTES;
+	size = stored_block_size(&b.block);
+	s->read_bytes += size;
+	s->bytes += size + (b.block.result_count + 6) * RECORD_BYTES;
 	loaded_block_fini(&b);
 	return ERR_OK;
 }

@@ -23,8 +23,8 @@ static bool ascends(void *context, uint32_t account, struct bytes record)
 static void read_packed(struct bytes value)
 {
 	const struct store_key keys[] = {
-		key_numbered(PACKED_RUN, 1, 0),
-		key_numbered(PACKED_PAGE, 2, BALLOT_PAGES_END)};
+		key_numbered(BALLOT_PAGES_RUN, 1, 0),
+		key_numbered(BALLOT_PAGES_PAGE, 2, BALLOT_PAGES_END)};
 	struct store *s = store_new_memory();
 	struct store_batch batch;
 	const struct store_batch *list[] = {&batch};

@@ -154,13 +154,12 @@ static enum err replace_config(const char *name, struct bytes yaml,
 	char path[FILE_PATH_BYTES], trial[FILE_PATH_BYTES + 8];
 	struct config_set *set = config_new();
 	struct err_text unused;
-	struct stat st;
 	enum err e;
 
 	config_file_target(path, name);
 	snprintf(trial, sizeof(trial), "%s.new", path);
-	e = file_replace(trial, yaml.data, yaml.size,
-			 stat(path, &st) == 0 ? st.st_mode & 0777 : 0600, text);
+	e = file_replace(trial, yaml.data, yaml.size, config_file_mode(path),
+			 text);
 	if (!e && config_load_file(set, trial, &unused))
 		e = err_set(
 			text, ERR_CONFIG,

@@ -10,6 +10,7 @@
 #include "cli/setup/founders.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
+#include "config/config_file.h"
 #include "config/preflight.h"
 
 #include <stdio.h>
@@ -97,10 +98,9 @@ static const char *listen_for(const char *address)
 static bool is_config_linked(const struct cli *cli)
 {
 	char path[FILE_PATH_BYTES];
-	struct stat st;
 
 	return file_path(path, cli->data_dir, "config.yaml") == ERR_OK &&
-	       lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+	       config_file_is_link(path);
 }
 
 /* A linked config.yaml, as the package's is, keeps its word. */

@@ -117,7 +117,7 @@ bool watch_count(struct watch *w, const struct watch_ballot *b)
 {
 	bool kept = false;
 
-	assert(b->to >= 1 && b->to <= CHOICES && b->from <= CHOICES);
+	assert(choice_is_known(b->to) && b->from <= CHOICES);
 	if (!b->has_history && b->from == 0)
 		kept = watch_list_add(&w->fresh, b->account, b->weight);
 	if (b->woke) {

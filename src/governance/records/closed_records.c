@@ -41,7 +41,7 @@ enum err closed_record_read(struct closed_vote *out, struct bytes value)
 		c->account = read_u32(&r);
 		c->choice = (enum choice)read_u8(&r);
 		power_read(&r, &c->power);
-		r.bad |= c->choice == 0 || c->choice > CHOICES;
+		r.bad |= !choice_is_known(c->choice);
 	}
 	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
 }

@@ -285,9 +285,7 @@ uint64_t mainchain_held_until_ms(const struct node *n, uint32_t proposal)
 		for (const struct chain_task *t = c->tasks; t; t = t->next) {
 			const struct chain_batch *b =
 				t->kind == CHAIN_BATCH && t->hold.until_s > 0
-					? governance_batch(client_governance(c),
-							   c->config->chain_id,
-							   t->number)
+					? task_batch(t)
 					: NULL;
 
 			if (b && b->proposal == proposal)

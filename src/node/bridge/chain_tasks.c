@@ -37,7 +37,7 @@ struct chain_task *task_find(const struct chain_client *c, enum chain_kind kind,
 
 /* --- What the state has of it --- */
 
-static const struct chain_batch *batch_of(const struct chain_task *t)
+const struct chain_batch *task_batch(const struct chain_task *t)
 {
 	return governance_batch(client_governance(t->client),
 				t->client->config->chain_id, t->number);
@@ -59,7 +59,7 @@ uint64_t task_epoch(const struct chain_task *t)
 		return governance_anchor(client_governance(t->client),
 					 t->number)
 			->data.epoch;
-	return batch_of(t)->epoch;
+	return task_batch(t)->epoch;
 }
 
 uint32_t task_place(const struct chain_task *t)
@@ -79,8 +79,8 @@ const struct chain_signatures *task_signed(const struct chain_task *t)
 		return &governance_anchor(client_governance(t->client),
 					  t->number)
 				->signatures;
-	return t->kind == CHAIN_BATCH ? &batch_of(t)->signatures
-				      : &batch_of(t)->cancel;
+	return t->kind == CHAIN_BATCH ? &task_batch(t)->signatures
+				      : &task_batch(t)->cancel;
 }
 
 bool task_is_certified(const struct chain_task *t)
@@ -93,8 +93,8 @@ bool task_is_certified(const struct chain_task *t)
 		return governance_anchor(client_governance(t->client),
 					 t->number)
 			->certified;
-	return t->kind == CHAIN_BATCH ? batch_of(t)->certified
-				      : batch_of(t)->cancel_certified;
+	return t->kind == CHAIN_BATCH ? task_batch(t)->certified
+				      : task_batch(t)->cancel_certified;
 }
 
 bool task_is_wanted(const struct chain_client *c, enum chain_kind kind,
@@ -124,7 +124,7 @@ void task_batch_data(struct chain_batch_data *out,
 		     const struct chain_task *t)
 {
 	const struct governance *g = client_governance(t->client);
-	const struct chain_batch *b = batch_of(t);
+	const struct chain_batch *b = task_batch(t);
 
 	*memory = NULL;
 	*out = (struct chain_batch_data){
@@ -262,9 +262,9 @@ static bool share_a_target(const struct chain_task *a,
 static bool follows_emergency(struct chain_task *t)
 {
 	for (const struct chain_task *before = t->client->tasks;
-	     batch_of(t)->emergency && before != t; before = before->next) {
+	     task_batch(t)->emergency && before != t; before = before->next) {
 		if (before->kind != CHAIN_BATCH ||
-		    !batch_of(before)->emergency || relay_is_met(before) ||
+		    !task_batch(before)->emergency || relay_is_met(before) ||
 		    !share_a_target(before, t))
 			continue;
 		err_set(&t->problem, ERR_NOT_READY,
@@ -287,7 +287,7 @@ static bool is_looked_at(struct chain_task *t)
 
 	if (t->kind != CHAIN_BATCH)
 		return true;
-	if (governance_batch_check(client_governance(t->client), batch_of(t),
+	if (governance_batch_check(client_governance(t->client), task_batch(t),
 				   &why)) {
 		err_set(&t->problem, ERR_ACTION_NOT_ALLOWED,
 			"not signed: %.200s", why.text);
@@ -300,7 +300,7 @@ static bool is_looked_at(struct chain_task *t)
 	if (t->dry_run.state == DRY_RUN_ASKING)
 		return false;
 	tell_dry_run(t);
-	if (batch_of(t)->proposal != 0 || (vault->known && vault->equal)) {
+	if (task_batch(t)->proposal != 0 || (vault->known && vault->equal)) {
 		t->problem.text[0] = '\0';
 		return proxy_check_holds(t, 1);
 	}
@@ -334,9 +334,9 @@ static void sign_look(struct chain_task *t)
 	if (seat == UINT32_MAX || t->kind == CHAIN_ROTATE)
 		return;
 	if ((t->objects || size_check_objects(t)) &&
-	    !chain_has_signed(&batch_of(t)->cancel, seat) &&
+	    !chain_has_signed(&task_batch(t)->cancel, seat) &&
 	    mainchain_protocol(t->client->main) >= PROTOCOL_CANCELLATION)
-		sign(t, CHAIN_CANCEL, &batch_of(t)->cancel);
+		sign(t, CHAIN_CANCEL, &task_batch(t)->cancel);
 	if (!task_is_certified(t) && !chain_has_signed(task_signed(t), seat) &&
 	    is_looked_at(t))
 		sign(t, t->kind, task_signed(t));

@@ -36,11 +36,7 @@ static void tell(struct chain_task *t)
 		log_info(CHAIN, "%s, batch %" PRIu64 ": held there for %s",
 			 t->client->name, t->number,
 			 head_time_left(span, t->client, t->hold.until_s));
-		client_alert(t->client, "batch-held",
-			     governance_batch(client_governance(t->client),
-					      t->client->config->chain_id,
-					      t->number)
-				     ->proposal);
+		client_alert(t->client, "batch-held", task_batch(t)->proposal);
 		t->hold.told = true;
 	}
 }

@@ -92,9 +92,7 @@ void lost_batch_seek(struct chain_task *t, uint64_t epoch)
 	struct chain_signatures *s = &l->signatures;
 
 	l->epoch = epoch;
-	l->height = governance_batch(client_governance(t->client),
-				     t->client->config->chain_id, t->number)
-			    ->made_height;
+	l->height = task_batch(t)->made_height;
 	l->older = l->older_end = l->missed = l->missed_end = 0;
 	l->unread = 0;
 	l->found = false;
@@ -108,9 +106,7 @@ void lost_batch_seek(struct chain_task *t, uint64_t epoch)
 static bool is_enough(const struct chain_task *t, unsigned __int128 weight,
 		      unsigned __int128 total)
 {
-	const struct chain_batch *b =
-		governance_batch(client_governance(t->client),
-				 t->client->config->chain_id, t->number);
+	const struct chain_batch *b = task_batch(t);
 
 	return t->kind == CHAIN_BATCH && b->emergency ? weight * 5 > total * 4
 						      : weight * 3 > total * 2;

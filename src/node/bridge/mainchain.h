@@ -387,6 +387,8 @@ uint64_t task_epoch(const struct chain_task *t);
 /* This validator's place among them; UINT32_MAX: it has none there, or not by
  * the address of its key. */
 uint32_t task_place(const struct chain_task *t);
+/* The chain batch that a task is for. */
+const struct chain_batch *task_batch(const struct chain_task *t);
 /* What the state says of its signatures. */
 const struct chain_signatures *task_signed(const struct chain_task *t);
 /* Does the state wait for it? */

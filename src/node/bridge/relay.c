@@ -53,9 +53,7 @@ bool relay_has_turn(const struct chain_task *t)
 		return true;
 	return t->kind == CHAIN_BATCH && c->head.at.has_terms &&
 	       t->number - c->head.at.next_nonce <= AHEAD_MAX &&
-	       governance_batch(client_governance(c), c->config->chain_id,
-				t->number)
-		       ->emergency;
+	       task_batch(t)->emergency;
 }
 
 /* What a chain lost though it was final there its gateway takes from nobody but

@@ -125,19 +125,13 @@ static const char *signer_name(char out[40], const struct node *n,
 	return out;
 }
 
-static bool reads_vouches_at(const struct node *n, uint64_t height)
-{
-	return governance_protocol(ledger_governance(n->ledger), height) >=
-	       PROTOCOL_VOUCHING;
-}
-
 /* A program that knows no vouches blames who tells it of a false one. It stops
  * before the first block of that version, so a peer that has one is newer. */
 static bool can_read(const struct node *n, const struct public_key *peer,
 		     uint8_t kind)
 {
 	return kind != EVIDENCE_FALSE_VOUCH ||
-	       reads_vouches_at(n, net_peer_height(n->net, peer));
+	       vouching_applies_at(n, net_peer_height(n->net, peer));
 }
 
 static bool send_to(struct node *n, const struct public_key *peer,
@@ -381,7 +375,7 @@ static bool is_too_long_yet(const struct node *n, const struct evidence *e)
 static bool is_premature(const struct node *n, const struct evidence *e)
 {
 	return e->kind == EVIDENCE_FALSE_VOUCH &&
-	       !reads_vouches_at(n, ledger_last_block(n->ledger)->height);
+	       !vouching_applies_at(n, ledger_last_block(n->ledger)->height);
 }
 
 enum err evidence_take(struct node *n, struct bytes body)

@@ -711,7 +711,8 @@ void batchpool_retire(struct batchpool *pool, const struct hash *digest)
 		r->size = b->size;
 		b->raw = NULL;
 	}
-	batchpool_remove(pool, digest);
+	if (b)
+		forget(pool, b);
 }
 
 void batchpool_stored(struct batchpool *pool, const struct hash *digest)

@@ -56,12 +56,16 @@ struct vouching {
 	uint64_t checked, believed;
 };
 
+bool vouching_applies_at(const struct node *n, uint64_t height)
+{
+	return governance_protocol(ledger_governance(n->ledger), height) >=
+	       PROTOCOL_VOUCHING;
+}
+
 static bool is_in_force(const struct node *n)
 {
 	return node_is_validator(n) &&
-	       governance_protocol(ledger_governance(n->ledger),
-				   ledger_last_block(n->ledger)->height) >=
-		       PROTOCOL_VOUCHING;
+	       vouching_applies_at(n, ledger_last_block(n->ledger)->height);
 }
 
 static bool is_set_to(const struct node *n, const char *word)

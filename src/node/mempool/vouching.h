@@ -36,4 +36,7 @@ void vouching_turn(struct node *n);
 uint64_t vouching_checked(const struct node *n);
 uint64_t vouching_believed(const struct node *n);
 
+/* Whether the protocol version at that height has vouches. */
+bool vouching_applies_at(const struct node *n, uint64_t height);
+
 #endif

@@ -15,6 +15,7 @@ from lib.network import Failure, wait_until
 from lib.output import plain
 from lib.payments import SHORT, without_events
 from lib.providers import behind, use
+from lib.relaying import status
 
 pytestmark = pytest.mark.idle
 
@@ -29,10 +30,6 @@ def network(context, profile, validators=2, **values):
     points = behind(net, profile, **values)
     open_chains(net)
     return net, net.chains[0], points
-
-
-def status(node):
-    return node.rpc("chain.status")[0]
 
 
 def deposit(net):

@@ -44,10 +44,20 @@ static bool has(struct store *s, struct store_key key)
 	return blockstore_has(s, &key);
 }
 
+static void put_stored(struct store_batch *to, const struct stored_block *b)
+{
+	static uint8_t raw[RESULTS * STORED_RESULT_BYTES + 1024];
+	const struct store_key key = key_block(b->header.height);
+	struct writer w;
+
+	writer_init(&w, raw, sizeof(raw));
+	stored_block_write(&w, b);
+	blockstore_put(to, &key, raw, w.size);
+}
+
 static void put_block(struct store_batch *to, uint64_t height)
 {
 	static struct ledger_result results[RESULTS];
-	static uint8_t raw[RESULTS * STORED_RESULT_BYTES + 1024];
 	const struct batch_ref ref = ref_of(height == AGAIN ? 2 : height);
 	const struct stored_block b = {{.height = height, .time_ms = height},
 				       &ref,
@@ -55,7 +65,6 @@ static void put_block(struct store_batch *to, uint64_t height)
 				       results,
 				       RESULTS};
 	struct store_key key = key_block(height);
-	struct writer w;
 
 	for (uint32_t i = 0; i < RESULTS; i++) {
 		results[i].id = (struct hash){
@@ -63,9 +72,7 @@ static void put_block(struct store_batch *to, uint64_t height)
 		results[i].place.index = i;
 		blockstore_put_tx(to, &results[i].id, height, i);
 	}
-	writer_init(&w, raw, sizeof(raw));
-	stored_block_write(&w, &b);
-	blockstore_put(to, &key, raw, w.size);
+	put_stored(to, &b);
 	blockstore_put_batch(to, &ref, RAW);
 	key.data[0] = 'v';
 	put(to, key);
@@ -380,14 +387,9 @@ static uint64_t dead_with(struct bytes raw)
 		const struct batch_ref ref = ref_of(height);
 		const struct stored_block b = {
 			{.height = height, .time_ms = height}, &ref, 1};
-		struct store_key key = key_block(height);
-		uint8_t block[1024];
-		struct writer w;
+		const struct store_key key = key_batch(&ref);
 
-		writer_init(&w, block, sizeof(block));
-		stored_block_write(&w, &b);
-		blockstore_put(&s.changes, &key, block, w.size);
-		key = key_batch(&ref);
+		put_stored(&s.changes, &b);
 		blockstore_put(&s.changes, &key, raw.data, raw.size);
 	}
 	store(disk, &s.changes);
@@ -416,24 +418,22 @@ static void a_batch_is_dead_by_the_room_that_it_took(void **state)
 static void runs_and_pages_count_as_ballots(void **state)
 {
 	const struct store_key keys[] = {
-		key_numbered(PACKED_RUN, 2, 0),
-		key_numbered(PACKED_PAGE, 1, BALLOT_PAGES_END)};
-	struct store *store = store_new_memory();
-	struct store_batch batch;
-	const struct store_batch *list = &batch;
+		key_numbered(BALLOT_PAGES_RUN, 2, 0),
+		key_numbered(BALLOT_PAGES_PAGE, 1, BALLOT_PAGES_END)};
+	struct store *memory = store_new_memory();
 	uint64_t want = 0;
 
 	(void)state;
-	store_batch_init(&batch);
 	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-		blockstore_put(&batch, &keys[i], RAW.data, RAW.size);
-		assert_int_equal(store_write(store, &list, 1, false, NULL),
-				 ERR_OK);
+		struct store_batch batch;
+
+		store_batch_init(&batch);
+		put(&batch, keys[i]);
+		store(memory, &batch);
 		want += keys[i].size + RAW.size;
-		assert_int_equal(usage_measure(store).ballots, want);
+		assert_int_equal(usage_measure(memory).ballots, want);
 	}
-	store_batch_fini(&batch);
-	store_close(&store);
+	store_close(&memory);
 }
 
 int main(void)
