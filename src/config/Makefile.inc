@@ -26,7 +26,7 @@ dist-hook: record-commit
 record-commit:
 	$(COMMIT_ID) $(distdir)
 CLEANFILES += version_commit.c
-EXTRA_DIST += src/config/commit-id.sh
+EXTRA_DIST += src/config/README.md src/config/commit-id.sh
 
 if HAVE_CMOCKA
 check_PROGRAMS += test_config

@@ -1,6 +1,6 @@
 /* Closed votes in the store. Their records stay where the state had them, or
- * stand in pages (packed.h). These keys, written together, are the node's own
- * and in no root:
+ * stand in pages (ballot_pages.h). These keys, written together, are the node's
+ *own and in no root:
  *
  *	i number(4) page(4)	the accounts (u32) of 1,024 positions
  *	j page(4) ~number(4)	which of 256 accounts voted: four u64

@@ -1,6 +1,6 @@
 /* What a ledger emits, on its way into a write: ballots that come in crowds
- * become runs, and a vote with runs becomes pages when it closes (packed.h).
- * Everything else goes under its key in the state. */
+ * become runs, and a vote with runs becomes pages when it closes
+ * (ballot_pages.h). Everything else goes under its key in the state. */
 #ifndef BCAI_DB_BALLOT_PACKING_H
 #define BCAI_DB_BALLOT_PACKING_H
 

@@ -1,4 +1,4 @@
-/* Which votes have runs (packed.h), and how many. For any thread. */
+/* Which votes have runs (ballot_pages.h), and how many. For any thread. */
 #ifndef BCAI_DB_BALLOT_RUN_COUNTS_H
 #define BCAI_DB_BALLOT_RUN_COUNTS_H
 

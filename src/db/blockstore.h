@@ -1,10 +1,10 @@
 /* Where the node keeps blocks and what belongs to them in the store.
  *
  *	!base                           header of the last block not held
- *	!pruned, !growth                see keep/prune.h, keep/forecast.h
- *	!undo                           see certified.c
+ *	!pruned, !growth                see prune.h, node/pruning/forecast.h
+ *	!undo                           see certified_state.c
  *	!checksum                       of the state: stored_state.h
- *	!compacting                     see keep/compaction.c
+ *	!compacting                     see compaction.c
  *	!gone origin(4)                 highest sequence(8) that was pruned
  *	f, g                            empty: see blockstore_put_fences
  *	h height(8)                     block: ledger/stored.h
@@ -23,9 +23,9 @@
  *	w 0(8)                          all that are missing are noted so
  *	e evidence id                   evidence
  *	v height(8)                     what changed in that block
- *	r account(4)                    when its stake matured: matured.h
+ *	r account(4)                    when its stake matured: stake_maturity.h
  *	s key                           record of the state
- *	i, j, l, n, o                   ballots: ballots/shelf.h, packed.h
+ *	i, j, l, n, o                   ballots: ballot_index.h, ballot_pages.h
  *
  * Integers are big-endian, so that scans go upwards. This module knows keys;
  * values are encoded by their own modules. */

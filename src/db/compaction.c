@@ -207,8 +207,8 @@ static enum err compact_batches(const struct run *r)
 	}
 }
 
-/* Ids are in no order of time, so all of `t` is written anew: reclaim.c waits
- * until that is worth it. */
+/* Ids are in no order of time, so all of `t` is written anew: auto_compact.c
+ * waits until that is worth it. */
 static enum err compact_pruned(const struct run *r)
 {
 	struct store_key end = key_block(r->order->swept + 1);

@@ -18,7 +18,7 @@ enum rpc_role {
 	RPC_OPERATE, /* refused on a read-only connection */
 };
 
-/* X(symbol, name, role, audited, what it does); what it answers: answers.h */
+/* X(symbol, name, role, audited, what it does); what it answers: results.h */
 #define RPC_METHODS(X)                                                         \
 	X(NODE_STATUS, "node.status", RPC_READ, false,                         \
 	  "The node's place in the network and how far it is.")                \

@@ -2,9 +2,9 @@
  *
  * server.c listens and accepts; conn.c moves bytes and splits lines; rpc.c
  * turns a line into a call and a result into a line; submit.c keeps the
- * transactions that wait; events.c the subscriptions; older.c the calls that
- * wait for peers or the store; public.c and event_pages.c serve the HTTP
- * listener; *_methods.c answer. */
+ * transactions that wait; events.c the subscriptions; deferred_reads.c the
+ * calls that wait for peers or the store; public.c and event_pages.c serve the
+ * HTTP listener; *_methods.c answer. */
 #ifndef BCAI_ADMIN_SERVER_H
 #define BCAI_ADMIN_SERVER_H
 
@@ -92,7 +92,7 @@ struct pending {
 	uint32_t prev, next; /* of its connection, or the free list */
 	bool submitted;	     /* a transaction; else another call that waits */
 	bool finalized;
-	bool fetching; /* It waits in older.c, */
+	bool fetching; /* It waits in deferred_reads.c, */
 	bool unstored; /* for the store. */
 };
 
@@ -228,7 +228,7 @@ struct pending *submit_waiting(const struct admin_server *server,
 void submit_init(struct admin_server *server);
 void submit_fini(struct admin_server *server);
 
-/* --- older.c --- */
+/* --- deferred_reads.c --- */
 void older_init(struct admin_server *server);
 void older_fini(struct admin_server *server);
 /* The backend's `fetch`. */

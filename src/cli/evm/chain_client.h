@@ -108,7 +108,7 @@ enum err chain_client_nonce(struct chain_client *c, uint64_t *nonce,
 			    const struct evm_address *account,
 			    struct err_text *text) MUST_USE;
 
-/* ---- Sending (chain_order.c) ---- */
+/* ---- Sending (send_tx.c) ---- */
 
 /* For whoever waits; may be NULL. */
 struct chain_teller {

@@ -1,5 +1,5 @@
 /* A data directory for a network that runs: its genesis comes from a peer, and
- * its state from many (src/node/join). */
+ * its state from many (src/statesync). */
 #include "cli/core/cli.h"
 
 #include "admin/json/genesis_json.h"

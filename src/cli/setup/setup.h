@@ -37,7 +37,8 @@ bool setup_counts_heads(const struct genesis *genesis);
  * ERR_USAGE, ERR_PARAMETER_BOUNDS. */
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text) MUST_USE;
-/* Apply --council and --registrars (seats.h), behind the last account. */
+/* Apply --council and --registrars (genesis_council.h), behind the last
+ * account. */
 enum err setup_council(struct cli *cli, struct genesis *genesis,
 		       const char *keys, struct err_text *text) MUST_USE;
 /* The passphrase of a new key: when --encrypt asks for one, or a file or the

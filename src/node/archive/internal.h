@@ -114,7 +114,7 @@ struct archive {
 /* Look at everything in the loop's next turn. */
 void archive_stir(struct archive *a);
 
-/* --- wants.c --- */
+/* --- fetch_queue.c --- */
 
 /* Its `result`, with *out set when that is ERR_OK; wanted from now on. */
 enum err fetch_queue_get(struct archive *a, const struct fetch_item **out,
@@ -174,7 +174,7 @@ void witnesses_take(struct witnesses *w, const struct public_key *peer,
  * else. ERR_NOT_FOUND: too few tell. ERR_BUSY. */
 enum err witnesses_look(struct archive *a, struct witnesses *w) MUST_USE;
 
-/* --- fetch.c, search.c, orders.c: go on as far as possible now --- */
+/* --- fetch.c, search.c, server.c: go on as far as possible now --- */
 
 void fetch_look(struct archive *a);
 void search_look(struct archive *a);

@@ -275,7 +275,7 @@ void mainchain_say(struct mainchain *m, const struct payload *p);
 void client_path(char out[FILE_PATH_BYTES], const struct chain_client *c,
 		 const char *name);
 
-/* --- questions.c --- */
+/* --- contract_calls.c --- */
 
 /* [method, params] of an eth_call without value; `block` NULL: the latest. */
 json_t *client_question(const struct evm_address *from,
@@ -322,7 +322,7 @@ const char *head_time_left(char out[SPAN_BYTES], const struct chain_client *c,
 			   uint64_t until_s);
 bool head_recovery_problem(const struct chain_client *c, struct err_text *text);
 
-/* --- hold.c --- */
+/* --- delayed_batches.c --- */
 
 void hold_look(struct chain_task *t);
 
@@ -508,7 +508,7 @@ uint32_t lost_batch_calls(const struct lost_batch *l,
 			  struct chain_call out[LIMIT_ACTIONS],
 			  uint8_t **memory);
 
-/* --- reading.c, event_check.c, vault_check.c --- */
+/* --- counters.c, event_check.c, vault_check.c --- */
 
 void reading_look(struct chain_client *c);
 bool reading_problem(const struct chain_client *c, struct err_text *text);

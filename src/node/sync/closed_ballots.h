@@ -1,6 +1,6 @@
 /* The ballots of closed votes: indexed on disk when a vote closes, read from
  * there, and fetched from peers when a snapshot did not bring them. How
- * ballots get into the store is for packing.h. */
+ * ballots get into the store is for db/ballot_packing.h. */
 #ifndef BCAI_NODE_SYNC_CLOSED_BALLOTS_H
 #define BCAI_NODE_SYNC_CLOSED_BALLOTS_H
 
