@@ -1,6 +1,7 @@
 /* The identity of a build beyond its release number: the commit, and the
  * protocol versions and data schemas that it supports. Plain data, used both
- * for this program (config/version.h) and for the values that a peer reports. */
+ * for this program (config/version.h) and for the values that a peer reports.
+ */
 #ifndef BCAI_BASE_BUILD_INFO_H
 #define BCAI_BASE_BUILD_INFO_H
 

@@ -6,8 +6,8 @@
  *   H("bcai-gov/genesis/1", H("bcai-gov/genesis-head/1", head) ||
  *                           H("bcai-gov/genesis-accounts/1", accounts))
  *
- * so that a receipt carries the head alone. Files are src/admin/json/genesis_json.h.
- * The bytes: doc/spec/ledger.md. */
+ * so that a receipt carries the head alone. Files are
+ * src/admin/json/genesis_json.h. The bytes: doc/spec/ledger.md. */
 #ifndef BCAI_LEDGER_GENESIS_H
 #define BCAI_LEDGER_GENESIS_H
 

@@ -7,7 +7,8 @@
  * batch leaves this pool; its bytes stay in the store.
  *
  * Where others vouch for it, the worker only *reads* it: it checks all but what
- * a vouch covers. Whose word counts is not known here (node/mempool/vouching.h). */
+ * a vouch covers. Whose word counts is not known here
+ * (node/mempool/vouching.h). */
 #ifndef BCAI_NODE_BATCHPOOL_H
 #define BCAI_NODE_BATCHPOOL_H
 
