@@ -67,8 +67,8 @@ libnode_a_SOURCES = \
 	src/node/mempool/own_txs.c src/node/mempool/own_txs.h \
 	src/node/mempool/quota.c src/node/mempool/quota.h \
 	src/node/mempool/seal.c src/node/mempool/seal.h \
-	src/node/mempool/strain.c src/node/mempool/strain.h \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
+	src/node/mempool/verify_load.c src/node/mempool/verify_load.h \
 	src/node/mempool/vouching.c src/node/mempool/vouching.h \
 	src/node/pruning/auto_compact.c \
 	src/node/pruning/backlog.c \

@@ -39,10 +39,10 @@ tests_fuzz_replay_backup_SOURCES = \
 	tests/fuzz/fuzz_backup.c tests/fuzz/replay.c
 tests_fuzz_replay_backup_LDADD = $(bcai_govd_LDADD)
 
-check_PROGRAMS += tests/fuzz/replay_diary
-tests_fuzz_replay_diary_SOURCES = tests/fuzz/fuzz_diary.c tests/fuzz/replay.c
-tests_fuzz_replay_diary_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
-tests_fuzz_replay_diary_LDADD = $(bcai_govd_LDADD)
+check_PROGRAMS += tests/fuzz/replay_delivery_state
+tests_fuzz_replay_delivery_state_SOURCES = tests/fuzz/fuzz_delivery_state.c tests/fuzz/replay.c
+tests_fuzz_replay_delivery_state_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
+tests_fuzz_replay_delivery_state_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/fuzz/replay_scrub
 tests_fuzz_replay_scrub_SOURCES = tests/fuzz/fuzz_scrub.c tests/fuzz/replay.c
@@ -147,11 +147,11 @@ noinst_PROGRAMS += tests/fuzz/fuzz_backup
 tests_fuzz_fuzz_backup_SOURCES = tests/fuzz/fuzz_backup.c
 tests_fuzz_fuzz_backup_LDADD = $(bcai_govd_LDADD)
 tests_fuzz_fuzz_backup_LDFLAGS = $(LIBFUZZER_LINK)
-noinst_PROGRAMS += tests/fuzz/fuzz_diary
-tests_fuzz_fuzz_diary_SOURCES = tests/fuzz/fuzz_diary.c
-tests_fuzz_fuzz_diary_CFLAGS = $(tests_fuzz_replay_diary_CFLAGS)
-tests_fuzz_fuzz_diary_LDADD = $(tests_fuzz_replay_diary_LDADD)
-tests_fuzz_fuzz_diary_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_delivery_state
+tests_fuzz_fuzz_delivery_state_SOURCES = tests/fuzz/fuzz_delivery_state.c
+tests_fuzz_fuzz_delivery_state_CFLAGS = $(tests_fuzz_replay_delivery_state_CFLAGS)
+tests_fuzz_fuzz_delivery_state_LDADD = $(tests_fuzz_replay_delivery_state_LDADD)
+tests_fuzz_fuzz_delivery_state_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_scrub
 tests_fuzz_fuzz_scrub_SOURCES = tests/fuzz/fuzz_scrub.c
 tests_fuzz_fuzz_scrub_CFLAGS = $(tests_fuzz_replay_scrub_CFLAGS)

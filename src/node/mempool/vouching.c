@@ -8,7 +8,7 @@
 #include "net/codec.h"
 #include "node/driver/evidence.h"
 #include "node/driver/payload.h"
-#include "node/mempool/strain.h"
+#include "node/mempool/verify_load.h"
 #include "node/state.h"
 
 #include <stdlib.h>

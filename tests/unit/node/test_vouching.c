@@ -6,7 +6,7 @@
 #include "ledger/vouch.h"
 #include "node/driver/drive.h"
 #include "node/driver/evidence.h"
-#include "node/mempool/strain.h"
+#include "node/mempool/verify_load.h"
 #include "node/mempool/vouching.h"
 
 #include <setjmp.h>

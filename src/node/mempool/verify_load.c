@@ -1,4 +1,4 @@
-#include "node/mempool/strain.h"
+#include "node/mempool/verify_load.h"
 
 /* Signatures may have a third of the threads' time: blocks must be applied,
  * too. */
