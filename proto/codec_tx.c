@@ -84,7 +84,7 @@ static enum err check_reason(struct bytes reason, struct err_text *text)
 		return err_set(text, ERR_TOO_LARGE,
 			       "reason: %zu bytes, at most %u", reason.size,
 			       LIMIT_REASON_BYTES);
-	if (reason.size > 0 && !prose_is_text(reason))
+	if (!prose_is_text(reason))
 		return err_set(text, ERR_MALFORMED, "reason: not UTF-8 text");
 	return ERR_OK;
 }

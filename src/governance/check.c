@@ -287,8 +287,7 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 			return err_set(text, ERR_MALFORMED,
 				       "a ballot has an id beside the hash of "
 				       "all ids");
-		err = b->reason.size > 0 ? check_reason(b->reason, text)
-					 : ERR_OK;
+		err = check_reason(b->reason, text);
 		if (err != ERR_OK)
 			return err;
 		for (uint32_t k = 0; *may_repeat && k < i; k++)

@@ -280,6 +280,11 @@ void node_unwatch(struct node *n)
 	ev_timer_stop(n->loop, &n->stop_soon);
 }
 
+void node_mark_stopping(struct node *n)
+{
+	n->stopping = true;
+}
+
 void node_start_over(struct node *n)
 {
 	node_stop(n);

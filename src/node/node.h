@@ -56,6 +56,8 @@ const char *node_path(struct node *n, const char *name);
 struct arena *node_arena(struct node *n, size_t body_size);
 /* The same for decoding. */
 struct arena *node_arena_in(struct node *n, size_t body_size);
+/* Modules begin no new work. Unlike node_stop(), it leaves the loop alone. */
+void node_mark_stopping(struct node *n);
 /* Stop, so that main() creates the node again from a snapshot. */
 void node_start_over(struct node *n);
 void node_reset_longest_turn(struct node *n);

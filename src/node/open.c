@@ -759,7 +759,7 @@ void node_free(struct node **pn)
 
 	if (!n)
 		return;
-	n->stopping = true;
+	node_mark_stopping(n);
 	if (n->checkpoints) {
 		sync_fini(n);
 		serve_fini(n);

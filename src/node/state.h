@@ -1,8 +1,8 @@
 /* struct node: the state of all modules of the daemon. Private to src/node.
  *
  * Any module may read a member. Only its owner writes it, and the owner's
- * header has the functions that change it. scripts/check-layers lists the
- * owners. */
+ * header has the functions that change it. scripts/check-layers enforces this
+ * for the members that have no interface of their own. */
 #ifndef BCAI_NODE_STATE_H
 #define BCAI_NODE_STATE_H
 

@@ -265,6 +265,19 @@ void commit_run(struct node *n)
 	sync_continue(n);
 }
 
+void commit_fill(struct node *n, const struct commit_item *queued,
+		 const struct commit_item *body)
+{
+	struct commit_item *item = n->commit.queue;
+
+	while (item != queued)
+		item = item->next;
+	item->refs = body->refs;
+	item->batches = body->batches;
+	item->batch_count = body->batch_count;
+	item->synced = true;
+}
+
 void commit_on_durable(struct node *n, const struct ledger_block *last)
 {
 	n->commit.durable_height = last->height;

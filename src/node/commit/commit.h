@@ -55,6 +55,10 @@ void commit_fini(struct node *n);
 void commit_item_fini(struct commit_item *item);
 /* Takes `item`'s contents as its own. */
 void commit_push(struct node *n, struct commit_item *item);
+/* Give an item of the queue the references and batches that block sync
+ * fetched. Takes ownership of them. */
+void commit_fill(struct node *n, const struct commit_item *queued,
+		 const struct commit_item *body);
 /* Is the first in the queue without its body? */
 bool commit_lacks_body(const struct node *n);
 /* Is a block waiting for this batch? */

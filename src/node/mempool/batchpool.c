@@ -11,6 +11,9 @@
 #include <string.h>
 #include <utlist.h>
 
+/* A larger batch is always verified by a worker thread. */
+#define SHORT_JOB_BYTES 3328u
+
 /* Of one origin in the hands of the workers, unless a block lists more: it
  * shares them with all others' batches and with clients. */
 #define CHECKING_BYTES_MAX (2u * LIMIT_BATCH_BYTES)
@@ -433,7 +436,7 @@ static void queue_check(struct batchpool *pool, struct pooled_batch *b)
 	c->job.run = run_check;
 	c->job.done = done_check;
 	c->job.bytes = b->size;
-	if (b->size <= LIMIT_VOUCHED_TX_BYTES && !b->deferred)
+	if (b->size <= SHORT_JOB_BYTES && !b->deferred)
 		c->job.signatures = b->count + 1;
 	c->pool = pool;
 	c->check = b->check = ++pool->checks;

@@ -13,15 +13,15 @@
 #define FIRST_CHECKS   256u
 #define FIRST_CHECK_US UINT64_C(60)
 
-void strain_init(struct strain *s, uint32_t threads)
+void verify_load_init(struct verify_load *s, uint32_t threads)
 {
-	*s = (struct strain){.threads = threads,
-			     .checks = FIRST_CHECKS,
-			     .checks_us = FIRST_CHECKS * FIRST_CHECK_US};
+	*s = (struct verify_load){.threads = threads,
+				  .checks = FIRST_CHECKS,
+				  .checks_us = FIRST_CHECKS * FIRST_CHECK_US};
 }
 
-void strain_measure(struct strain *s, uint32_t signatures, uint64_t took_us,
-		    uint64_t waited_us)
+void verify_load_measure(struct verify_load *s, uint32_t signatures,
+			 uint64_t took_us, uint64_t waited_us)
 {
 	s->slowest_us -= s->slowest_us / 16;
 	if (s->slowest_us < waited_us + took_us)
@@ -34,12 +34,13 @@ void strain_measure(struct strain *s, uint32_t signatures, uint64_t took_us,
 	}
 }
 
-uint64_t strain_cost_us(const struct strain *s, uint32_t signatures)
+uint64_t verify_load_cost_us(const struct verify_load *s, uint32_t signatures)
 {
 	return signatures * s->checks_us / s->checks;
 }
 
-bool strain_add(struct strain *s, uint32_t signatures, uint64_t now_us)
+bool verify_load_add(struct verify_load *s, uint32_t signatures,
+		     uint64_t now_us)
 {
 	const uint64_t passed_us = now_us - s->at_us;
 	bool is_loaded;
@@ -47,7 +48,7 @@ bool strain_add(struct strain *s, uint32_t signatures, uint64_t now_us)
 	s->at_us = now_us;
 	s->backlog_us -= passed_us < s->backlog_us ? passed_us : s->backlog_us;
 	is_loaded = s->backlog_us > BURST_US;
-	s->backlog_us += strain_cost_us(s, signatures) * PART / s->threads;
+	s->backlog_us += verify_load_cost_us(s, signatures) * PART / s->threads;
 	if (s->backlog_us > MEMORY_US)
 		s->backlog_us = MEMORY_US;
 	return is_loaded;

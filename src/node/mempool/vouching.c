@@ -46,7 +46,7 @@ struct refuted {
 };
 
 struct vouching {
-	struct strain strain;
+	struct verify_load strain;
 	struct heard *heard[VOTERS_MAX]; /* owned; unchecked */
 	struct awaited *awaited;	 /* owned */
 	struct refuted refuted[REFUTED_MAX];
@@ -200,7 +200,7 @@ static uint64_t patience_ms(const struct vouching *v, uint32_t txs,
 	const uint64_t one_ms =
 		PATIENCE_MS + PATIENCE_CHECKS *
 				      (v->strain.slowest_us +
-				       strain_cost_us(&v->strain, txs)) /
+				       verify_load_cost_us(&v->strain, txs)) /
 				      1000;
 	const uint64_t all_ms = one_ms * (turn > 0 ? turn : 1);
 
@@ -212,7 +212,7 @@ enum batch_plan vouching_plan(void *context, const struct pooled_batch *b)
 	struct node *n = context;
 	struct vouching *v = n->vouching;
 	const bool is_loaded =
-		strain_add(&v->strain, b->count, clock_mono_us());
+		verify_load_add(&v->strain, b->count, clock_mono_us());
 	struct awaited *a = find_awaited(v, &b->ref.digest);
 	uint32_t turn;
 
@@ -246,7 +246,8 @@ void vouching_on_checked(void *context, uint32_t signatures, uint64_t took_us,
 {
 	struct node *n = context;
 
-	strain_measure(&n->vouching->strain, signatures, took_us, waited_us);
+	verify_load_measure(&n->vouching->strain, signatures, took_us,
+			    waited_us);
 }
 
 /* SPEC consensus 18: never for what was taken on the others' word. */
@@ -396,7 +397,7 @@ void vouching_open(struct node *n, uint32_t threads)
 {
 	struct vouching *v = mem_alloc(sizeof(*v));
 
-	strain_init(&v->strain, threads);
+	verify_load_init(&v->strain, threads);
 	ev_timer_init(&v->timer, on_timer, 0, 0);
 	v->timer.data = n;
 	n->vouching = v;

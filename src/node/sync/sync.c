@@ -669,7 +669,7 @@ static void import_all(struct node *n, struct import *im)
 	commit_run(n);
 }
 
-static enum err fill_one(struct node *n, struct commit_item *item,
+static enum err fill_one(struct node *n, const struct commit_item *item,
 			 const struct wire_sync_block *m,
 			 struct batch_ref *refs, struct err_text *text)
 {
@@ -686,10 +686,7 @@ static enum err fill_one(struct node *n, struct commit_item *item,
 		commit_item_fini(&got);
 		return e;
 	}
-	item->refs = got.refs;
-	item->batches = got.batches;
-	item->batch_count = got.batch_count;
-	item->synced = true;
+	commit_fill(n, item, &got);
 	return ERR_OK;
 }
 
@@ -699,7 +696,7 @@ static enum err fill_queue(struct node *n, const struct wire_sync_blocks *m,
 			   struct err_text *text)
 {
 	struct batch_ref *refs = mem_alloc(LIMIT_BLOCK_BATCHES * sizeof(*refs));
-	struct commit_item *item = n->commit.queue;
+	const struct commit_item *item = n->commit.queue;
 	enum err e = ERR_OK;
 
 	for (size_t i = 0; e == ERR_OK && item && i < m->count; i++) {

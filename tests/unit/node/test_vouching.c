@@ -363,33 +363,33 @@ static void no_batch_overtakes_one_of_its_origin(void **state)
 
 /* So many a second, in hundredths, for a second; whether the last are too many.
  */
-static bool is_too_much(struct strain *s, uint64_t *now_us, uint32_t rate)
+static bool is_too_much(struct verify_load *s, uint64_t *now_us, uint32_t rate)
 {
 	bool is_loaded = false;
 
 	for (int i = 0; i < 100; i++)
-		is_loaded = strain_add(s, rate / 100, *now_us += 10000);
+		is_loaded = verify_load_add(s, rate / 100, *now_us += 10000);
 	return is_loaded;
 }
 
 static void load_is_what_comes_by_what_a_check_takes(void **state)
 {
 	uint64_t now_us = 1000000;
-	struct strain s;
+	struct verify_load s;
 
 	(void)state;
-	strain_init(&s, 2);
-	strain_measure(&s, 100000, 5000000, 0);
-	assert_int_equal(strain_cost_us(&s, 100) / 100, 50);
+	verify_load_init(&s, 2);
+	verify_load_measure(&s, 100000, 5000000, 0);
+	assert_int_equal(verify_load_cost_us(&s, 100) / 100, 50);
 	/* One burst finds a node that has time. */
-	assert_false(strain_add(&s, 4096, now_us));
-	assert_true(strain_add(&s, 1, now_us));
+	assert_false(verify_load_add(&s, 4096, now_us));
+	assert_true(verify_load_add(&s, 1, now_us));
 	assert_false(is_too_much(&s, &now_us, 8000));
 	assert_true(is_too_much(&s, &now_us, 16000));
 	assert_true(is_too_much(&s, &now_us, 1000000));
 	assert_false(is_too_much(&s, &now_us, 1000));
 	/* Other programs take the processors. */
-	strain_measure(&s, 100000, 20000000, 0);
+	verify_load_measure(&s, 100000, 20000000, 0);
 	assert_true(is_too_much(&s, &now_us, 8000));
 }
 
