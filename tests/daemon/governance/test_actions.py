@@ -20,8 +20,8 @@ ADDRESS = "0x" + "cd" * 20
 
 
 def newest_version(context):
-    limits = (context.source / "src/base/protocol.h").read_text()
-    return int(re.search(r"#define PROTOCOL_VERSION (\d+)", limits)[1])
+    header = (context.source / "src/base/protocol.h").read_text()
+    return int(re.search(r"#define PROTOCOL_VERSION (\d+)", header)[1])
 
 
 def submit(node, kind, *actions, words=(), expect=0):

@@ -200,8 +200,8 @@ static void what_was_decided_before_the_version_fails_under_it(void **state)
 	fails_under(PROTOCOL_OWN_CONTRACTS, TYPE_TECHNICAL, &take, 1,
 		    ERR_ACTION_NOT_ALLOWED);
 	pay_and_call(many, 4000000);
-	fails_under(PROTOCOL_VALIDATOR_CHANGES, TYPE_TREASURY, many,
-		    LIMIT_ACTIONS, ERR_TOO_LARGE);
+	fails_under(PROTOCOL_PAYMENT_GAS, TYPE_TREASURY, many, LIMIT_ACTIONS,
+		    ERR_TOO_LARGE);
 }
 
 /* What no transaction of a chain has room for would hold up all behind it until
@@ -236,8 +236,8 @@ static void payments_count_from_the_version_that_gives_them_more(void **state)
 	} cases[] = {
 		{PROTOCOL_OWN_CONTRACTS, 12000000, ERR_OK},
 		{PROTOCOL_OWN_CONTRACTS, 12000001, ERR_TOO_LARGE},
-		{PROTOCOL_VALIDATOR_CHANGES, 3000000, ERR_OK},
-		{PROTOCOL_VALIDATOR_CHANGES, 3000001, ERR_TOO_LARGE},
+		{PROTOCOL_PAYMENT_GAS, 3000000, ERR_OK},
+		{PROTOCOL_PAYMENT_GAS, 3000001, ERR_TOO_LARGE},
 	};
 	struct action actions[LIMIT_ACTIONS];
 	struct test_chain c;

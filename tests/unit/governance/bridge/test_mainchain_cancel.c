@@ -204,7 +204,7 @@ static void new_members_and_an_idle_week_make_an_anchor(void **state)
 
 	(void)state;
 	for (uint32_t does = 0; does <= 1; does++) {
-		start(&c, does ? PROTOCOL_CANCELLATION
+		start(&c, does ? PROTOCOL_IDLE_ANCHORS
 			       : PROTOCOL_VALIDATOR_CHANGES);
 		turn(&c, 2);
 		assert_int_equal(anchors_after(&c, 10), does);

@@ -158,7 +158,7 @@ static void what_credits_nobody_goes_back(void **state)
 	governance_set_protocol(c.n.g, PROTOCOL_OWN_CONTRACTS);
 	chain_deposit_of(&c, 500, TOKEN - 1);
 	assert_int_equal(governance_withdrawal_count(c.n.g), 0);
-	governance_set_protocol(c.n.g, PROTOCOL_VALIDATOR_CHANGES);
+	governance_set_protocol(c.n.g, PROTOCOL_DEPOSIT_REFUNDS);
 	chain_deposit_of(&c, NO_ACCOUNT, TOKEN);
 	assert_int_equal(governance_withdrawal_count(c.n.g), 0);
 	chain_deposit_of(&c, 500, TOKEN - 2);
@@ -234,9 +234,9 @@ static void nothing_leaves_for_the_vault_or_the_token(void **state)
 	} cases[] = {
 		{PROTOCOL_OWN_CONTRACTS, 0x12, ERR_OK},
 		{PROTOCOL_OWN_CONTRACTS, 0x14, ERR_OK},
-		{PROTOCOL_VALIDATOR_CHANGES, 0x12, ERR_MALFORMED},
-		{PROTOCOL_VALIDATOR_CHANGES, 0x14, ERR_MALFORMED},
-		{PROTOCOL_VALIDATOR_CHANGES, 0x11, ERR_OK}, /* the treasury */
+		{PROTOCOL_WITHDRAWAL_TARGETS, 0x12, ERR_MALFORMED},
+		{PROTOCOL_WITHDRAWAL_TARGETS, 0x14, ERR_MALFORMED},
+		{PROTOCOL_WITHDRAWAL_TARGETS, 0x11, ERR_OK}, /* the treasury */
 	};
 	struct test_chain c;
 
