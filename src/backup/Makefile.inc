@@ -16,5 +16,5 @@ check_PROGRAMS += test_backup
 TESTS += test_backup
 test_backup_SOURCES = tests/unit/backup/test_backup.c
 test_backup_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_backup_LDADD = libbackup.a $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+test_backup_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 endif

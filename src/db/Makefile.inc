@@ -37,7 +37,7 @@ check_PROGRAMS += test_blockstore
 TESTS += test_blockstore
 test_blockstore_SOURCES = tests/unit/db/test_blockstore.c
 test_blockstore_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_blockstore_LDADD = libdb.a libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) \
+test_blockstore_LDADD = libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) \
 	$(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_stake_maturity
@@ -56,14 +56,14 @@ check_PROGRAMS += test_prune
 TESTS += test_prune
 test_prune_SOURCES = tests/unit/db/test_prune.c $(NODE_FIXTURE)
 test_prune_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_prune_LDADD = libdb.a $(bcai_govd_LDADD) $(CMOCKA_LIBS)
+test_prune_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_closed_ballots
 TESTS += test_closed_ballots
 test_closed_ballots_SOURCES = tests/unit/db/test_closed_ballots.c \
 	tests/unit/support/governance_fixture.c tests/unit/support/governance_fixture.h
 test_closed_ballots_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-test_closed_ballots_LDADD = libdb.a libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) $(CMOCKA_LIBS)
+test_closed_ballots_LDADD = libnode.a libdb.a $(STORAGE_LIBS) $(LEDGER_LIBS) $(CMOCKA_LIBS)
 
 check_PROGRAMS += test_ballot_packing
 TESTS += test_ballot_packing
