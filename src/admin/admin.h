@@ -7,7 +7,7 @@
  * network or consensus. Everything here runs on the thread of the loop.
  *
  * What the methods are called, who may call them and what they take stands in
- * one table, commands.h. */
+ * one table, schema/commands.h. */
 #ifndef BCAI_ADMIN_ADMIN_H
 #define BCAI_ADMIN_ADMIN_H
 

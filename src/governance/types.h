@@ -1,5 +1,5 @@
-/* The words of governance: types, mechanisms, states, choices, and what a
- * transaction may carry. Shapes only; the rules stand in governance.h.
+/* The words of governance: types, mechanisms, states, choices.
+ * Shapes only; the rules stand in governance.h.
  *
  * Numbers of enums are part of the protocol: they are signed, hashed and
  * stored. */

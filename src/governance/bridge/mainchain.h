@@ -12,7 +12,7 @@
 #include "governance/governance.h"
 #include "governance/payload.h"
 
-/* ---- Shapes that the contracts share; more of them in types.h ---- */
+/* ---- Shapes that the contracts share; more of them in payload.h ---- */
 
 struct chain_call { /* `Action` of the typed data */
 	struct evm_address target;
