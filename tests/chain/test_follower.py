@@ -227,9 +227,12 @@ def test_end_point_that_lags(ctx):
     good.mode = "busy"
     echo(chain, 2)
     chain.mine(5)
-    wait_until("the second is asked", 30,
-               lambda: tool.ask("follower")["error"] == "chain_unreachable")
-    assert "lags" in tool.ask("follower")["text"]
+
+    def reports_lag():
+        """The first endpoint is retried, so its 429 is reported in between."""
+        status = tool.ask("follower")
+        return status["error"] == "chain_unreachable" and "lags" in status["text"]
+    wait_until("the lag of the second is reported", 30, reports_lag)
     lagging.lie = lag_at(chain, 9)
     wait_until("it goes as far as the second", 30,
                lambda: tool.ask("follower")["final"] >= 8)
