@@ -48,7 +48,6 @@ const struct cli_command COMMAND_ANCHOR_STATUS = {
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
 	.doc = "how far the network is anchored",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_ANCHOR_STATUS,
 };
 

@@ -477,6 +477,5 @@ const struct cli_command COMMAND_CHAIN_STATUS = {
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
 	.doc = "the chains of the network, and what this node sees of them",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_CHAIN_STATUS,
 };

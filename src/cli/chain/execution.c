@@ -215,7 +215,6 @@ const struct cli_command COMMAND_EXECUTION_SHOW = {
 	.arguments_max = 2,
 	.arguments = "PROPOSAL | CHAIN NONCE",
 	.doc = "one of these: its calls, who signed, what came of it",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_EXECUTION_SHOW,
 };
 
@@ -232,7 +231,6 @@ const struct cli_command COMMAND_EXECUTION_RETRY = {
 	.arguments = "CHAIN NONCE",
 	.doc = "let this node send it now, whatever its turn; also what the "
 	       "chain has lost after it was final",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_EXECUTION_RETRY,
 };
@@ -255,7 +253,6 @@ const struct cli_command COMMAND_EXECUTION_CANCEL = {
 	.arguments = "CHAIN NONCE",
 	.doc = "let this validator sign its cancellation; also of what the "
 	       "gateway holds",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_EXECUTION_CANCEL,
 };

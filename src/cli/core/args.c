@@ -44,7 +44,8 @@ static const struct cli_option *find_option(const struct cli *cli,
 	const struct cli_option *found = NULL;
 
 	if (cli->command != CLI_COMMAND_COUNT)
-		found = find_in(cli_command(cli->command)->options, name, size);
+		found = find_in(cli_options_of(cli_command(cli->command)), name,
+				size);
 	return found ? found : find_in(CLI_GLOBAL_OPTIONS, name, size);
 }
 
@@ -94,7 +95,7 @@ static const char *nearest_option(const struct cli *cli, const char *word)
 
 	word += strspn(word, "-");
 	if (cli->command != CLI_COMMAND_COUNT)
-		lists[1] = cli_command(cli->command)->options;
+		lists[1] = cli_options_of(cli_command(cli->command));
 	for (int i = 0; i < 2 && lists[i]; i++) {
 		for (const struct cli_option *o = lists[i]; o->name; o++) {
 			size_t d = nearest_distance(word, o->name);
@@ -562,16 +563,16 @@ void cli_help_command(FILE *out, enum cli_command_id id)
 	const struct cli_command *c = cli_command(id);
 
 	fprintf(out, "usage: bcai-gov %s%s%s%s\n\n%c%s.\n", c->words,
-		c->options->name ? " [OPTION…]" : "",
+		cli_options_of(c)->name ? " [OPTION…]" : "",
 		c->arguments[0] ? " " : "", c->arguments,
 		c->doc[0] -
 			('a' <= c->doc[0] && c->doc[0] <= 'z' ? 'a' - 'A' : 0),
 		c->doc + 1);
-	if (c->options->name) {
+	if (cli_options_of(c)->name) {
 		fputs("\nOptions\n", out);
-		print_options(out, c->options);
+		print_options(out, cli_options_of(c));
 	}
-	if (takes_actions(c->options))
+	if (takes_actions(cli_options_of(c)))
 		print_actions(out);
 	fputs("\nOptions of all commands\n", out);
 	print_options(out, CLI_GLOBAL_OPTIONS);

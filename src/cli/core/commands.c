@@ -14,6 +14,13 @@ const struct cli_command *cli_command(enum cli_command_id id)
 	return COMMANDS[id];
 }
 
+const struct cli_option *cli_options_of(const struct cli_command *c)
+{
+	static const struct cli_option NONE[] = {OPTIONS_END};
+
+	return c->options ? c->options : NONE;
+}
+
 const char *cli_group_title(enum cli_group group)
 {
 	static const char *const TITLES[CLI_GROUP_COUNT] = {

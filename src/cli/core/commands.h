@@ -187,7 +187,7 @@ struct cli_command {
 	int arguments_max;
 	const char *arguments; /* for the usage line; "" if there are none */
 	const char *doc;
-	const struct cli_option *options; /* at least CLI_NO_OPTIONS */
+	const struct cli_option *options; /* or NULL; see cli_options_of */
 	/* It changes this machine directly, so --dry-run is refused. */
 	bool no_dry_run;
 	/* It needs the local node or its files, so --node is refused. */
@@ -206,6 +206,8 @@ CLI_COMMANDS(CLI_DECLARE)
 #undef CLI_DECLARE
 
 const struct cli_command *cli_command(enum cli_command_id id);
+/* Never NULL; a NULL name ends the list. */
+const struct cli_option *cli_options_of(const struct cli_command *c);
 const char *cli_group_title(enum cli_group group);
 
 /* X(words, what it does): what --action and --revert take. */

@@ -16,7 +16,8 @@
 /* A command with such an option of its own has its own use for it. */
 static bool names_network(const struct cli *cli)
 {
-	for (const struct cli_option *o = cli_command(cli->command)->options;
+	for (const struct cli_option *o =
+		     cli_options_of(cli_command(cli->command));
 	     o->name; o++) {
 		if (strncmp(o->name, "genesis", strlen("genesis")) == 0)
 			return false;

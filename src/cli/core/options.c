@@ -30,8 +30,6 @@ const struct cli_option CLI_GLOBAL_OPTIONS[] = {
 	{"version", NULL, false, "print the version"},
 	OPTIONS_END};
 
-const struct cli_option CLI_NO_OPTIONS[] = {OPTIONS_END};
-
 const struct cli_option CLI_LIST_OPTIONS[] = {OPTION_LIMIT, OPTIONS_END};
 
 const struct cli_option CLI_SIGN_OPTIONS[] = {OPTION_AS, OPTION_VALID,

@@ -129,7 +129,6 @@ struct cli_option {
 	}
 
 extern const struct cli_option CLI_GLOBAL_OPTIONS[];
-extern const struct cli_option CLI_NO_OPTIONS[];
 extern const struct cli_option CLI_LIST_OPTIONS[];
 extern const struct cli_option CLI_SIGN_OPTIONS[];
 extern const struct cli_option CLI_REASON_OPTIONS[];

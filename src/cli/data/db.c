@@ -116,7 +116,6 @@ const struct cli_command COMMAND_DB_STATS = {
 	.group = CLI_GROUP_DATA,
 	.arguments = "",
 	.doc = "sizes, growth, and when the disk will be full",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_DB_STATS,
 };

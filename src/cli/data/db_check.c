@@ -142,7 +142,6 @@ const struct cli_command COMMAND_DB_CHECK = {
 	.arguments = "",
 	.doc = "replay the stored blocks from the genesis on, or from a "
 	       "snapshot where old ones are not kept; the node must not run",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_DB_CHECK,
 };

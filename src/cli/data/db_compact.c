@@ -165,7 +165,6 @@ const struct cli_command COMMAND_DB_COMPACT = {
 	.group = CLI_GROUP_DATA,
 	.arguments = "",
 	.doc = "give the space of deleted data back; the node may run",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_DB_COMPACT,
 };

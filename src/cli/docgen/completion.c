@@ -14,6 +14,5 @@ const struct cli_command COMMAND_COMPLETION = {
 	.group = CLI_GROUP_STREAM,
 	.arguments = "",
 	.doc = "print the completion script for bash",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_COMPLETION,
 };

@@ -50,7 +50,7 @@ static void put_command(FILE *out, const struct cli_command *c)
 	fputs("\"\n", out);
 	put(out, c->doc);
 	fputs(".\n", out);
-	put_options(out, c->options);
+	put_options(out, cli_options_of(c));
 }
 
 static void put_actions(FILE *out)

@@ -413,12 +413,12 @@ static void write_completion_options(FILE *out)
 		const struct cli_command *c =
 			cli_command((enum cli_command_id)i);
 
-		if (!c->options->name)
+		if (!cli_options_of(c)->name)
 			continue;
 		fprintf(out, "\t\"%s\"%s) options=\"", c->words,
 			strcmp(c->words, "vote") == 0 ? "|\"vote \"[0-9]*"
 						      : "");
-		write_options(out, c->options);
+		write_options(out, cli_options_of(c));
 		fputs("\" ;;\n", out);
 	}
 	fputs("\tesac\n\tCOMPREPLY=($(compgen -W \"$options ", out);

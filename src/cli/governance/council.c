@@ -130,7 +130,6 @@ const struct cli_command COMMAND_COUNCIL_SHOW = {
 	.arguments = "[ACT]",
 	.doc = "who sits in the emergency council, and how many must agree; or "
 	       "an act",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_COUNCIL_SHOW,
 };
 

@@ -661,6 +661,5 @@ const struct cli_command COMMAND_PROPOSAL_SHOW = {
 	.arguments_max = 1,
 	.arguments = "NUMBER",
 	.doc = "show a proposal with its text and tally",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_PROPOSAL_SHOW,
 };

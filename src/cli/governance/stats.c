@@ -127,6 +127,5 @@ const struct cli_command COMMAND_STATS = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
 	.doc = "totals of accounts, proposals and ballots, and turnouts",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_STATS,
 };

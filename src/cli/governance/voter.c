@@ -219,7 +219,6 @@ const struct cli_command COMMAND_VOTER_SHOW = {
 	.arguments_max = 1,
 	.arguments = "KEY|PUBKEY",
 	.doc = "an account's power, nonce, participation and what it did last",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_VOTER_SHOW,
 };
 
@@ -299,7 +298,6 @@ const struct cli_command COMMAND_VOTER_POWER = {
 	.arguments_max = 2,
 	.arguments = "KEY|PUBKEY [N]",
 	.doc = "what an account owns, lends and borrows, now or in proposal N",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_VOTER_POWER,
 };
 
@@ -341,7 +339,6 @@ const struct cli_command COMMAND_VOTER_BALLOT = {
 	.arguments_max = 2,
 	.arguments = "KEY|PUBKEY N",
 	.doc = "an account's ballot on proposal N, and its transaction",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_VOTER_BALLOT,
 };
 

@@ -82,6 +82,5 @@ const struct cli_command COMMAND_MEMBERS_SHOW = {
 	.arguments_max = 1,
 	.arguments = "[MEMBER]",
 	.doc = "the registrars; or a member, by name or key",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_MEMBERS_SHOW,
 };

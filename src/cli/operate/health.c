@@ -27,7 +27,6 @@ const struct cli_command COMMAND_HEALTH = {
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "whether the node is well; exit 6 when not",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_HEALTH,
 };

@@ -24,7 +24,6 @@ const struct cli_command COMMAND_LOG_LEVEL = {
 	.arguments_max = 1,
 	.arguments = "LEVEL|SUBSYSTEM=LEVEL",
 	.doc = "change what the node logs: error, warn, info or debug",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_LOG_LEVEL,
 };

@@ -78,7 +78,6 @@ const struct cli_command COMMAND_MONITOR_ALERTS = {
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "the node's own alerts; exit 6 when one that is no news fires",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_MONITOR_ALERTS,
 };
@@ -143,6 +142,5 @@ const struct cli_command COMMAND_MONITOR_BOARD = {
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "print a board for Grafana",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_MONITOR_BOARD,
 };

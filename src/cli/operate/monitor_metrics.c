@@ -29,7 +29,6 @@ const struct cli_command COMMAND_MONITOR_METRICS = {
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "the node's metrics, as Prometheus reads them",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_MONITOR_METRICS,
 };

@@ -51,7 +51,6 @@ const struct cli_command COMMAND_MONITOR_TEST = {
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "let the node send a test alert; exit 6 when it does not arrive",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_MONITOR_TEST,
 };

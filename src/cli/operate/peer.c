@@ -25,7 +25,6 @@ const struct cli_command COMMAND_PEER_ADD = {
 	.arguments_max = 1,
 	.arguments = "PUBKEY@HOST:PORT",
 	.doc = "add a peer and dial it",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_PEER_ADD,
 };
@@ -56,7 +55,6 @@ const struct cli_command COMMAND_PEER_REMOVE = {
 	.arguments_max = 1,
 	.arguments = "PUBKEY",
 	.doc = "forget a peer",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_PEER_REMOVE,
 };
@@ -105,7 +103,6 @@ const struct cli_command COMMAND_PEER_UNBAN = {
 	.arguments_max = 1,
 	.arguments = "PUBKEY",
 	.doc = "lift a ban",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_PEER_UNBAN,
 };

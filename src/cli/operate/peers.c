@@ -111,7 +111,6 @@ const struct cli_command COMMAND_PEERS = {
 	.group = CLI_GROUP_PEERS,
 	.arguments = "",
 	.doc = "list the peers",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.list = {RPC_PEER_LIST, "peers[]"},
 	.run = cmd_PEERS,

@@ -33,6 +33,5 @@ const struct cli_command COMMAND_READY = {
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "whether the node can serve; exit 6 when not",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_READY,
 };

@@ -51,7 +51,6 @@ const struct cli_command COMMAND_STOP = {
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "stop the node and wait for its end",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_STOP,
 };

@@ -256,6 +256,5 @@ const struct cli_command COMMAND_TOP = {
 	.arguments = "[NODE…]",
 	.doc = "watch nodes in the terminal; a NODE is a data directory, a "
 	       "socket or a URL",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_TOP,
 };

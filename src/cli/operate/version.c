@@ -26,6 +26,5 @@ const struct cli_command COMMAND_VERSION = {
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
 	.doc = "print the release, commit, protocol versions and data schemas",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_VERSION,
 };

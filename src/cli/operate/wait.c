@@ -219,6 +219,5 @@ const struct cli_command COMMAND_WAIT = {
 	.arguments = "height N | synced | proposal NUMBER STATE",
 	.doc = "wait until the node, or a proposal, is that far; exit 6 when "
 	       "it can no longer be, which a veto alone never decides",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_WAIT,
 };

@@ -88,6 +88,5 @@ const struct cli_command COMMAND_AUDIT_VERIFY = {
 	.arguments_max = 1,
 	.arguments = "[FILE]",
 	.doc = "check the audit log's chain of hashes; offline",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_AUDIT_VERIFY,
 };

@@ -59,6 +59,5 @@ const struct cli_command COMMAND_BLOCK = {
 	.arguments_max = 1,
 	.arguments = "HEIGHT|latest|HASH",
 	.doc = "show a final block; by its hash only a recent one",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_BLOCK,
 };

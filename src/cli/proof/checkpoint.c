@@ -37,6 +37,5 @@ const struct cli_command COMMAND_CHECKPOINT = {
 	.arguments_max = 1,
 	.arguments = "[HEIGHT]",
 	.doc = "show a checkpoint and who signed it",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_CHECKPOINT,
 };

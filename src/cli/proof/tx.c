@@ -235,7 +235,6 @@ const struct cli_command COMMAND_TX_SHOW = {
 	.arguments = "TX",
 	.doc = "show a final transaction and its outcome; an id may be "
 	       "shortened, as it is shown",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_TX_SHOW,
 };
 

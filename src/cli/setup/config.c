@@ -39,7 +39,6 @@ const struct cli_command COMMAND_CONFIG_CHECK = {
 	.arguments_max = 1,
 	.arguments = "[FILE]",
 	.doc = "check a configuration file",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_CONFIG_CHECK,
 };
 
@@ -133,6 +132,5 @@ const struct cli_command COMMAND_CONFIG_SHOW = {
 	.arguments_max = 1,
 	.arguments = "[FILE]",
 	.doc = "show each setting and where its value comes from",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_CONFIG_SHOW,
 };

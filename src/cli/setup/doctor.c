@@ -344,7 +344,6 @@ const struct cli_command COMMAND_DOCTOR = {
 	.group = CLI_GROUP_SETUP,
 	.arguments = "",
 	.doc = "check keys, permissions, configuration, clock, disk and peers",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_DOCTOR,
 };

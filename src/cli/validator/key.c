@@ -136,7 +136,6 @@ const struct cli_command COMMAND_KEY_SHOW = {
 	.arguments_max = 1,
 	.arguments = "NAME",
 	.doc = "show a public key",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_KEY_SHOW,
 };
 
@@ -194,7 +193,6 @@ const struct cli_command COMMAND_KEY_LIST = {
 	.group = CLI_GROUP_KEYS,
 	.arguments = "",
 	.doc = "list the keys",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_KEY_LIST,
 };
 
@@ -281,7 +279,6 @@ const struct cli_command COMMAND_KEY_RECALL = {
 	.arguments = "",
 	.doc = "begin a lost sign log anew: say that no other machine uses the "
 	       "node's key; asks first",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_KEY_RECALL,
 };
@@ -351,7 +348,6 @@ const struct cli_command COMMAND_KEY_EXPORT = {
 	.arguments_max = 1,
 	.arguments = "NAME",
 	.doc = "write a key's secret seed to stdout; asks first",
-	.options = CLI_NO_OPTIONS,
 	.run = cmd_KEY_EXPORT,
 };
 

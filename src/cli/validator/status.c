@@ -89,7 +89,6 @@ const struct cli_command COMMAND_VALIDATOR_STATUS = {
 	.arguments = "",
 	.doc = "which epoch it is, how many validators may fail, what a change "
 	       "of them waits for, and whom evidence convicts",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_VALIDATOR_STATUS,
 };

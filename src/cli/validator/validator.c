@@ -475,7 +475,6 @@ const struct cli_command COMMAND_VALIDATOR_EXPORT = {
 	.arguments = "FILE",
 	.doc = "take this node's key and sign log into a file, for another "
 	       "machine; the node must not run, and never signs here again",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_VALIDATOR_EXPORT,
 };
@@ -509,7 +508,6 @@ const struct cli_command COMMAND_VALIDATOR_IMPORT = {
 	.arguments_max = 1,
 	.arguments = "FILE",
 	.doc = "make a data directory of what validator export wrote",
-	.options = CLI_NO_OPTIONS,
 	.is_local = true,
 	.run = cmd_VALIDATOR_IMPORT,
 };

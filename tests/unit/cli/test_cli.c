@@ -44,9 +44,9 @@ every_command_and_option_stands_once_and_says_what_it_does(void **state)
 			assert_string_not_equal(
 				c->words,
 				cli_command((enum cli_command_id)k)->words);
-		for (o = c->options; o->name; o++) {
+		for (o = cli_options_of(c); o->name; o++) {
 			assert_true(o->doc[0]);
-			for (p = c->options; p != o; p++)
+			for (p = cli_options_of(c); p != o; p++)
 				assert_string_not_equal(o->name, p->name);
 			/* A command may say what the genesis is for there. */
 			if (strncmp(o->name, "genesis", strlen("genesis")) == 0)
