@@ -311,7 +311,7 @@ static void what_is_said_of_a_chain_has_one_encoding(void **state)
 		 ERR_MALFORMED},
 		{"a withdrawal", "ca01180a14" A20 "1005", ERR_OK},
 		{"of nothing", "ca01160a14" A20, ERR_MALFORMED},
-		{"payload 37", "aa0200", ERR_MALFORMED},
+		{"payload 1000", "c23e00", ERR_MALFORMED},
 	};
 
 	(void)state;
