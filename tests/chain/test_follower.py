@@ -243,11 +243,11 @@ def test_end_point_that_lags(ctx):
     expect(tool, [1, 2, 3])
 
 
-def final_at(block):
+def final_at(chain, block):
     """An end point that has all blocks, but later ones are not final yet."""
     def lie(method, params, result):
         if method == "eth_getBlockByNumber" and params[0] == "finalized":
-            return {**result, "number": hex(block)}
+            return chain.rpc(method, hex(block), False)
         return result
     return lie
 
@@ -258,7 +258,7 @@ def test_range_from_one_that_lags(ctx):
     chain.mine(5)
     echo(chain, 1)
     chain.mine(5)
-    for lie in (lag_at(chain, 4), final_at(4)):
+    for lie in (lag_at(chain, 4), final_at(chain, 4)):
         good, lagging = ctx.proxy(chain.url), ctx.proxy(chain.url)
         good.busy_for = "eth_getLogs"
         lagging.lie = lie
