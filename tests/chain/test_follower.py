@@ -286,7 +286,8 @@ def test_logs_that_were_not_asked_for(ctx):
         lambda logs: [{**log, "removed": True} for log in logs],
         lambda logs: None,
     ]
-    tool = follow(ctx, proxy.url, poll=30)
+    # A timeout would replace the error, and shrink the range to a single log.
+    tool = follow(ctx, proxy.url, poll=30, timeout=20000)
     echo(chain, 1)
     chain.mine()
     echo(chain, 2)
