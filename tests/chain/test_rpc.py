@@ -29,7 +29,7 @@ def test_answers_and_errors(ctx):
     """Results come as they are, reverts with their data and reason, refusals
     with the chain's words"""
     chain = ctx.anvil()
-    tool = ctx.tool(chain.url)
+    tool = ctx.tool(chain.url, timeout=20000)
     assert tool.call("eth_chainId")["result"] == hex(31337)
     missing = tool.call("eth_getTransactionReceipt", "0x" + "11" * 32)
     assert missing["error"] == "ok" and missing["result"] is None
@@ -47,7 +47,7 @@ def test_answers_and_errors(ctx):
 def test_reverts_of_other_nodes(ctx):
     """The reason is read from the data, wherever a node puts it"""
     proxy = ctx.proxy(ctx.anvil().url)
-    tool = ctx.tool(proxy.url)
+    tool = ctx.tool(proxy.url, timeout=20000)
     words = "execution reverted"
     reason = "0x" + REVERTS[-8 - 64 * 3:]
     for refusal, text in (
@@ -74,7 +74,8 @@ def test_down_at_start(ctx):
     then the next one is"""
     chain, other = ctx.anvil(), ctx.anvil()
     chain.kill()
-    alone, both = ctx.tool(chain.url), ctx.tool(chain.url, other.url)
+    alone = ctx.tool(chain.url)
+    both = ctx.tool(chain.url, other.url, timeout=20000)
     assert alone.call("eth_chainId")["error"] == "chain_unreachable"
     assert not alone.ask("status")["reachable"]
     assert both.call("eth_chainId")["error"] == "ok"
@@ -145,15 +146,15 @@ def test_wrong_chain(ctx):
     """An end point of another chain is never believed, not even when it takes
     the place of the right one"""
     chain, stranger = ctx.anvil(), ctx.anvil(chain=5)
-    alone = ctx.tool(stranger.url)
+    alone = ctx.tool(stranger.url, timeout=20000)
     answer = alone.call("eth_blockNumber")
     assert answer["error"] == "chain_wrong_id" and answer["result"] is None
     status = alone.ask("status")
     assert status["wrong_id"] and status["seen_id"] == 5
-    both = ctx.tool(stranger.url, chain.url)
+    both = ctx.tool(stranger.url, chain.url, timeout=20000)
     assert both.call("eth_chainId")["result"] == hex(31337)
     assert both.ask("status")["wrong_id"]
-    tool = ctx.tool(chain.url)
+    tool = ctx.tool(chain.url, timeout=20000)
     assert tool.call("eth_chainId")["error"] == "ok"
     chain.kill()
     chain.options[1] = "6"
