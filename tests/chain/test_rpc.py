@@ -1,5 +1,6 @@
 """Questions to end points that are down, hang, lie or are somebody else's."""
 
+import contextlib
 import json
 import os
 import time
@@ -122,7 +123,10 @@ def test_many_at_once(ctx):
         wait_until("16 are asked", 30,
                    lambda: proxy.seen["eth_chainId"] >= before + 2 * 16)
         folder = f"/proc/{tool.process.pid}/fd"
-        links = [os.readlink(f"{folder}/{name}") for name in os.listdir(folder)]
+        links = []
+        for name in os.listdir(folder):
+            with contextlib.suppress(FileNotFoundError):  # Closed by a timeout.
+                links.append(os.readlink(f"{folder}/{name}"))
         assert len([link for link in links if "socket" in link]) < 25, links
         return {tool.answers.get(timeout=30)["text"] for _ in range(100)}
     proxy.mode = "hang"
