@@ -24,6 +24,9 @@ GOAL, SECOND = "0x" + "11" * 32, "0x" + "22" * 32
 AMOUNT = 10 ** 15
 GWEI = 10 ** 9
 GAS_MAX = 2 ** 24
+# For tests that expect one attempt while blocks are mined automatically: with a
+# shorter `resend`, a stalled process makes the sender replace the transaction.
+LONG_RESEND_MS = 5000
 OF_A_TRANSACTION = ("eth_getTransactionReceipt", "eth_getTransactionByHash")
 # Reverts with four bytes of its own.
 REVERTS = "0x63deadbeef60e01b60005260046000fd"
@@ -90,7 +93,7 @@ def mine_until_mined(chain, tool, goal, **fields):
 def test_goals_in_turn(ctx):
     """Goals are met one after the other, each once, however often asked for"""
     chain = ctx.anvil()
-    tool = payer(ctx, chain.url)
+    tool = payer(ctx, chain.url, resend=LONG_RESEND_MS)
     for goal in (GOAL, SECOND, GOAL, GOAL, SECOND):
         transfer(tool, goal)
     first = tool.wait(GOAL, "mined", attempts=1, nonce=0)
@@ -98,7 +101,8 @@ def test_goals_in_turn(ctx):
     assert first["block"] < second["block"]
     transfer(tool)
     once(chain, 2)
-    assert tool.ask("balance")["wei"] == str(chain.balance(PAYER))
+    wait_until("the payer's balance is current", 30,
+               lambda: tool.ask("balance")["wei"] == str(chain.balance(PAYER)))
 
 
 def test_contract_is_created(ctx):
@@ -300,7 +304,7 @@ def test_payer_without_coins(ctx):
     """An empty payer is told of, and goes on when it has coins"""
     chain = ctx.anvil()
     chain.rpc("anvil_setBalance", PAYER, hex(AMOUNT))
-    tool = payer(ctx, chain.url)
+    tool = payer(ctx, chain.url, resend=LONG_RESEND_MS)
     transfer(tool)
     info = tool.wait(GOAL, "stuck", error="payer_low", attempts=0)
     assert "has 0.001 coins" in info["text"], info
@@ -538,7 +542,7 @@ def test_killed_again_and_again(ctx):
 def test_long_journal(ctx):
     """A journal that grows is cut down to what is still wanted"""
     chain = ctx.anvil()
-    tool = payer(ctx, chain.url)
+    tool = payer(ctx, chain.url, resend=LONG_RESEND_MS)
     transfer(tool)
     tool.wait(GOAL, "mined")
     for number in (2, 3):
