@@ -6,6 +6,7 @@ leans on a contract that refuses the second time."""
 import json
 import os
 import pathlib
+import signal
 import threading
 import time
 
@@ -591,8 +592,10 @@ def test_chain_restarts(ctx):
     tool.wait(SECOND, "stuck", error="chain_unreachable")
     assert tool.info(GOAL)["state"] == "mined"
     state.write_text(old)
+    tool.process.send_signal(signal.SIGSTOP)  # Or it may pay before the check.
     chain.start()
     assert chain.balance(TARGET) == 0
+    tool.process.send_signal(signal.SIGCONT)
     tool.wait(SECOND, "mined")
     tool.wait(GOAL, "mined")
     once(chain, 2)
