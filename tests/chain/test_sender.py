@@ -465,6 +465,7 @@ def test_end_point_fails_under_way(ctx):
     pooled(chain, tool)
     assert second.seen["eth_sendRawTransaction"] == 0
     first.mode = "hang"
+    wait_for_looks(first, 0)  # An earlier poll could still return the receipt.
     chain.mine()
     tool.wait(GOAL, "mined", attempts=1)
     assert second.seen["eth_getTransactionReceipt"] > 0
@@ -497,8 +498,8 @@ def test_killed_before_sending(ctx):
         "attempts"] == 1 and tool.info(GOAL)["tx"])
     tool.kill()
     assert chain.nonce(PAYER) == 0
-    proxy.mode = "pass"
-    again = payer(ctx, proxy.url, resend=5000)
+    # The proxy stays deaf, because it may not have handled the last request yet.
+    again = payer(ctx, chain.url, resend=5000)
     time.sleep(0.5)
     info = again.info(GOAL)
     assert not info["asked"] and info["tx"] == tx, info
