@@ -177,13 +177,22 @@ def fault_journal_damaged(pay):
 
 # --- Blocks that are no more
 
+def undo_payment(pay, depth):
+    """Replace `depth` blocks, or more if the last payment is deeper: blocks may have
+    followed it before mining was stopped."""
+    head = pay.main.block()
+    while int(pay.main.rpc("eth_getBalance", FRIEND, hex(head - depth)), 16) == pay.sum:
+        depth += 1
+    pay.main.rpc("anvil_reorg", depth, [])
+
+
 def reorganise(pay, depth):
     """Before it is final: as if the payment had never been."""
     number = pay.queued()
     wait_until("it is paid", 60,
                lambda: pay.main.balance(FRIEND) == pay.sum)
     pay.main.rpc("evm_setIntervalMining", 0)
-    pay.main.rpc("anvil_reorg", depth, [])
+    undo_payment(pay, depth)
     expect("what is paid without these blocks", pay.main.balance(FRIEND),
            pay.sum - pay.count)
     blocks_again(pay)
@@ -210,7 +219,7 @@ def fault_reorganised_restarted(pay):
     wait_until("the node knows that it is there", 30, lambda: (node.rpc(
         "execution.show", proposal=number)["relay"] or {})
         .get("state") == "done")
-    pay.main.rpc("anvil_reorg", 1, [])
+    undo_payment(pay, 1)
     blocks_again(pay)
     pay.done(number)
     for payer in others:
