@@ -1,5 +1,6 @@
 """Clocks that jump."""
 
+import re
 import time
 
 import pytest
@@ -31,6 +32,12 @@ def expect_finding(node, word, ok, says):
         raise Failure(f"{word} of {node.name}: {row}, not {says!r}")
 
 
+def wait_measured(node, says):
+    """A measurement is short by the delay of its ping. A faster ping replaces it."""
+    wait_until(f"{node.name} reports {says!r}", 30, lambda: says in finding(
+        node.rpc("node.health")["checks"])["text"])
+
+
 @pytest.mark.slow
 def test_clock_ahead(context):
     """The blocks of a validator whose clock is 3 s ahead are accepted; it says
@@ -41,10 +48,12 @@ def test_clock_ahead(context):
     other = net.nodes[0]
     name = victim.node_id[:12]
     whose = f"the clock of validator {name}"
+    # The log has the first measurement, which a slow ping makes too small.
     wait_until("the others' logs tell of the clock", 30, lambda: all(
-        f"{whose} is 3.0 s ahead" in node.log() for node in net.nodes[:3]))
-    wait_until("it has measured all clocks", 20, lambda: "few" not in finding(
-        victim.rpc("node.health")["checks"])["text"])
+        re.search(rf"{whose} is ([0-2]\.\d|3\.0) s ahead", node.log())
+        for node in net.nodes[:3]))
+    wait_measured(victim, "is 3.0 s ahead")
+    wait_measured(other, f"validator {name} is 3.0 s ahead")
     expect_finding(victim, "health", False, "is 3.0 s ahead")
     expect_finding(victim, "doctor", False, "is 3.0 s ahead")
     expect_finding(other, "health", True, f"validator {name} is 3.0 s ahead")
@@ -77,6 +86,8 @@ def test_clock_behind(context):
     net = context.network(voters=VOTERS, params=["standard.voting_ms=8000"])
     clock = Clock(context)
     victim = restart(net, 3, clock, -600)
+    # The last measurement of a dead validator counts for another minute.
+    wait_measured(victim, "is 10 min 0 s behind")
     net.nodes[0].kill()
     number = net.propose("proposer", title="Ends in time")
     net.wait_state(number, "voting")
