@@ -114,9 +114,10 @@ def test_clock_steps(context):
             work.wait_acknowledged(5)
             since = time.monotonic()
             clock.set(seconds)
-            shown = int(victim.status()["now_ms"]) / 1000 - time.time()
-            if abs(shown - seconds) > 2:
-                raise Failure(f"its clock is {shown} s off, not {seconds}")
+            before = time.time()
+            shown = int(victim.status()["now_ms"]) / 1000
+            if not before - 2 <= shown - seconds <= time.time() + 2:
+                raise Failure(f"its clock is {shown - before} s off, not {seconds}")
             time.sleep(4)
             waits.append(work.longest_wait(since, time.monotonic()))
             invariants.height_everywhere(net.nodes)

@@ -29,10 +29,11 @@ def test_peers_banned(context):
     connected(node, guest)
     before = time.time() * 1000
     node.cli("peer", "ban", guest.node_id, "--for", "3", expect=0)
+    after = time.time() * 1000
     row = row_of(node, guest)
     expect("connected", row["connected"], False)
     expect("for three seconds",
-           3000 <= int(row["banned_until_ms"]) - before < 5000, True)
+           before <= int(row["banned_until_ms"]) - 3000 <= after, True)
     connected(node, guest)
     expect("that the time was over", time.time() * 1000 - before > 3000, True)
 
