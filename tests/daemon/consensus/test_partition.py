@@ -9,6 +9,11 @@ from lib.network import Failure, wait_until
 from lib.partition import VOTERS, boot, finish, start
 
 
+def has_block_after(node, moment):
+    """An earlier block may have its quorum already, and be stored much later."""
+    return int(node.status()["block_time_ms"]) > moment * 1000
+
+
 @pytest.mark.slow
 def test_partition_minority(context):
     """A node cut off finalises nothing, the three others go on, and after the
@@ -17,13 +22,13 @@ def test_partition_minority(context):
     with proxy:
         number = boot(net)
         cables.part([0, 1, 2], [3])
+        cut = time.time()
         time.sleep(1)
-        alone = net.nodes[3].height()
         net.nodes[3].alive = False
         with Load(net, [v[0] for v in VOTERS[:60]], [number]) as work:
             work.wait_acknowledged(30)
         net.nodes[3].alive = True
-        if net.nodes[3].height() != alone:
+        if has_block_after(net.nodes[3], cut):
             raise Failure("the node cut off went on alone")
         finish(net, proxy, number, work.acknowledged)
 
@@ -35,8 +40,8 @@ def test_partition_halves(context):
     with proxy:
         number = boot(net)
         cables.part([0, 1], [2, 3])
+        cut = time.time()
         time.sleep(1)
-        heights = [node.height() for node in net.nodes]
         for node, voter in ((net.nodes[0], "voter0"), (net.nodes[3],
                                                        "voter1")):
             result = node.cli("--timeout", "3", "vote", str(number), "for",
@@ -44,7 +49,7 @@ def test_partition_halves(context):
             if result.code != 7:
                 raise Failure(f"a vote in one half: exit {result.code} "
                               f"{result.out}")
-        if heights != [node.height() for node in net.nodes]:
+        if any(has_block_after(node, cut) for node in net.nodes):
             raise Failure("a half finalised a block")
         proxy.heal()
         wait_until("both votes that waited are counted", 40, lambda: int(

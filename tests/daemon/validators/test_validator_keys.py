@@ -23,10 +23,9 @@ pytestmark = pytest.mark.idle
 
 def stands_still(net, seconds):
     """No block becomes final but those that were on their way."""
-    time.sleep(1)
-    height = max(node.height() for node in net.alive)
-    time.sleep(seconds)
-    if max(node.height() for node in net.alive) > height:
+    since_ms = time.time() * 1000
+    time.sleep(1 + seconds)
+    if any(int(node.status()["block_time_ms"]) > since_ms for node in net.alive):
         raise Failure("blocks became final without a quorum")
 
 
