@@ -32,7 +32,7 @@ def test_join_and_follow(context):
     net.cli("--data-dir", folder, "join", peer_address(net.nodes[0]),
             "--genesis-hash", genesis_hash, expect=0)
     with Daemon(context, folder) as guest:
-        target = net.nodes[0].height()
+        target = invariants.height_everywhere(net.nodes)
         wait_until("the guest is at the network's height", 30, lambda: int(
             guest.rpc("node.status")["height"]) >= target)
         if guest.rpc("node.status")["role"] != "observer":

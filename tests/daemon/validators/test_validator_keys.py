@@ -42,6 +42,12 @@ def of_node(net, node, *words, expect=None, **options):
     return done
 
 
+def wait_checkpoint(*nodes):
+    """A declaration refers to the last checkpoint of its own node."""
+    wait_until("there is a checkpoint to name", 60, lambda: all(
+        node.rpc("validator.list")["checkpoint"] for node in nodes))
+
+
 def lacks_owner(net, node):
     rows = net.cli("--data-dir", node.folder, "doctor", expect=0).data
     return any(row["name"] == "owner" for row in rows)
@@ -61,8 +67,7 @@ def test_keys_stolen(context):
     for name in ("owner", "other"):
         net.cli("key", "new", name, expect=0)
     heir = net.cli("key", "new", "heir", expect=0).data["public_key"]
-    wait_until("there is a checkpoint to name", 60,
-               lambda: thief.rpc("validator.list")["checkpoint"])
+    wait_checkpoint(thief, new)
     if not lacks_owner(net, thief):
         raise Failure("doctor does not ask a founder for its owner")
     of_node(net, thief, "declare", "--owner", "owner", expect=0)
@@ -112,13 +117,13 @@ def test_keys_declare(context):
     is refused"""
     net = open_network(context, observers=1)
     one, new = net.nodes[0], net.nodes[4]
-    wait_until("there is a checkpoint to name", 60,
-               lambda: one.rpc("validator.list")["checkpoint"])
+    wait_checkpoint(one, new)
     refuses(lambda *words, **options: of_node(net, new, *words, **options), [
         (["declare", "--address", address], 3, "[IPV6]:PORT")
         for address in ("here", "here:7946abc", "here:0", "here:99999")])
     of_node(net, new, "declare", "--as", "henry_dao", "--address",
             "[2001:db8::7]:7946", "--valid", "600", expect=0)
+    invariants.height_everywhere([one, new])
     for option, nodes in (("--candidates", [new]), ("--pending", [])):
         rows = one.cli("validators", option, expect=0).data
         found = {row["node_id"] for row in rows if row["declared_ms"]}
