@@ -28,11 +28,18 @@ def test_bounds_interval(context):
         raise Failure(f"blocks at {json.dumps(times)}: {gaps}")
 
 
+def send_together(connection, raws):
+    """In one write, because a pause between two would refill the rate limit."""
+    connection.send_raw("".join(json.dumps({
+        "jsonrpc": "2.0", "id": i, "method": "tx.submit",
+        "params": {"tx": raw, "wait": "accepted"}}) + "\n"
+        for i, raw in enumerate(raws)).encode())
+
+
 def submit_together(node, raws):
     """Each answer: an error, or None for what was accepted."""
     with Rpc(node.socket) as connection:
-        for raw in raws:
-            connection.send("tx.submit", tx=raw, wait="accepted")
+        send_together(connection, raws)
         answers = [connection.read_line() for _ in raws]
     answers.sort(key=lambda answer: answer["id"])
     return [answer.get("error") for answer in answers]
@@ -73,8 +80,7 @@ def test_bounds_connection_rate(context):
               "eve_researcher"]
     raws = [signed(net, number, voter, 0) for voter in voters]
     with Rpc(node.socket) as connection:
-        for raw in raws:
-            connection.send("tx.submit", tx=raw, wait="accepted")
+        send_together(connection, raws)
         answers = sorted((connection.read_line() for _ in raws),
                          key=lambda answer: answer["id"])
         errors = [answer.get("error") for answer in answers]
