@@ -63,9 +63,9 @@ def test_founders_key_without_log(context):
     if f"{log} is missing" not in made.err:
         raise Failure(f"init says nothing of the missing log: {made.err}")
     with Daemon(context, founders.folders[0]) as daemon:
-        wait_until("the node answers", 20,
-                   lambda: os.path.exists(daemon.socket))
-        if daemon.rpc("node.status")["role"] != "observer":
+        status = wait_until("the node answers", 20,
+                            lambda: daemon.rpc("node.status"))
+        if status["role"] != "observer":
             raise Failure(f"{key} signs, whatever it signed before")
     if os.path.exists(log):
         raise Failure("a key that was there got a new sign log")

@@ -41,8 +41,7 @@ class Newcomer(Daemon):
                 "--genesis-hash", genesis, expect=0)
         self.network = net
         super().__init__(context, folder)
-        wait_until("the newcomer answers", 30,
-                   lambda: os.path.exists(self.socket))
+        wait_until("the newcomer answers", 30, self.status)
 
     def cli(self, *words, **options):
         return self.network.cli("--socket", self.socket, *words, **options)
