@@ -207,6 +207,9 @@ def at_rest(node):
         time.sleep(1.5)
         after = node.status()
         return after["height"] == before["height"] and after
+    # A pending checkpoint takes one more block, however late that comes.
+    wait_until("a checkpoint covers all blocks", 30,
+               lambda: node.rpc("state.proof", keys=[])["current"])
     return wait_until("no more blocks", 20, still)
 
 

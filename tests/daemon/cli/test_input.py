@@ -57,6 +57,9 @@ class Desk:
 
     def rest(self):
         """The state root when time changes it no more."""
+        # A pending checkpoint takes one more block, however late that comes.
+        wait_until("a checkpoint covers all blocks", 30, lambda: self.node.rpc(
+            "state.proof", keys=[])["current"])
         root, since = self.state(), time.monotonic()
         while time.monotonic() - since < REST_S:
             time.sleep(0.1)
