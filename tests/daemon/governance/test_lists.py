@@ -8,12 +8,13 @@ import subprocess
 import pytest
 
 from lib.assertions import expect
+from lib.clock import Clock
 from lib.network import Failure, RpcError, wait_until
 
-PARAMS = ["standard.voting_ms=600000", "technical.voting_ms=3000",
+PARAMS = ["standard.voting_ms=600000", "technical.voting_ms=120000",
           "standard.delay_ms=0", "technical.delay_ms=0",
           "emergency.delay_ms=600000", "proposal.max_open=100",
-          "proposal.deposit=0"]
+          "proposal.deposit=0", "reputation.kept_bp=10000"]
 
 
 def pages(node, method, member, limit, **params):
@@ -36,7 +37,7 @@ def numbers(rows):
 
 def history(context):
     """Proposals of three types and in five states, with ballots."""
-    net = context.network(validators=1, params=PARAMS)
+    net = context.network(validators=1, params=PARAMS, clock=Clock(context))
     node = net.nodes[0]
     for i in range(4):
         net.propose("henry_dao", title=f"Standard {i}")
@@ -53,6 +54,7 @@ def history(context):
              expect=0)
     node.cli("vote", "3", "against", "--as", "alice_whale", expect=0)
     for number, state in ((5, "passed"), (6, "rejected"), (7, "rejected")):
+        net.end_vote(number)
         net.wait_state(number, state)
     return net, node
 
@@ -194,8 +196,8 @@ def test_lists_accounts(context):
 def test_lists_stake(context):
     """Stake sent to another account leaves at once, counts after it matured,
     and is shown as it stands on the way; a new account is made by it"""
-    net = context.network(validators=2, params=PARAMS + [
-        "stake.maturity_ms=4000"])
+    net = context.network(validators=2, clock=Clock(context), params=PARAMS + [
+        "stake.maturity_ms=120000"])
     node = net.nodes[0]
 
     def stake(name):
@@ -220,6 +222,7 @@ def test_lists_stake(context):
     for words in (["ivan", "0"], ["ivan", "1.0000001"], ["ivan", "x"]):
         node.cli("stake", "transfer", *words, "--as", "grace_investor",
                  expect=3)
+    net.move_on(150)
     wait_until("ivan's stake matured", 30, lambda: node.cli(
         "voter", "show", "ivan").data["eligible"])
     expect("ivan later", stake("ivan"), ("100500000", "100500000", []))
