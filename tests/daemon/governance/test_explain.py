@@ -1,9 +1,8 @@
 """What tally --explain says of delegated votes: every number of it, worked out
 by hand from eight accounts."""
 
-import time
-
 from lib.assertions import expect
+from lib.clock import Clock
 from lib.network import wait_until
 
 
@@ -33,7 +32,7 @@ def test_delegation_tally(context):
     """What is delegated in full, for types, up to an amount, through others,
     for a time or not at all counts as it should, comes home to who votes
     itself, and is the same on every node and after kill -9"""
-    net = context.network(voters=STAKES, params=PARAMS)
+    net = context.network(voters=STAKES, params=PARAMS, clock=Clock(context))
     node = net.nodes[0]
     names = dict(zip(people(node, *(name for name, *_ in STAKES)),
                      (name for name, *_ in STAKES)))
@@ -46,9 +45,9 @@ def test_delegation_tally(context):
     sets("carol", "--types", "technical", "--as", "erin")
     sets("carol", "--as", "frank")
     sets("none", "--types", "emergency", "--as", "frank")
-    sets("carol", "--expires", "1s", "--as", "grace")
-    sets("carol", "--expires", "20s", "--as", "henry")
-    time.sleep(1.1)
+    sets("carol", "--expires", "1m", "--as", "grace")
+    sets("carol", "--expires", "1h", "--as", "henry")
+    net.move_on(61)
     number = net.propose("grace", kind="emergency")
     net.wait_state(number, "voting")
 
