@@ -15,7 +15,8 @@ from lib.output import printed, rows_of
 VOTERS = [("Zoë Müller", "1234.567", 1), ("李明", "1234.567", 0),
           ("=1+1", "1234.567", 0), ("007", "2.125", 0)]
 RULES = ["proposal.deposit=0", "proposal.min_stake=0", "standard.delay_ms=0",
-         "standard.approval_bp=6667", "standard.voting_ms=3600000"]
+         "standard.approval_bp=6667", "standard.voting_ms=3600000",
+         "reputation.kept_bp=10000"]
 REASON = '=SUM(A1;"x"),\nsays 李'
 
 

@@ -70,7 +70,8 @@ def test_register_invitation(context):
 @pytest.mark.slow
 def test_register_list_goes_on(context):
     """A list whose second act is refused goes on later, with the same links"""
-    club = cooperative(context, threshold=2, params=["invitation.max_per_epoch=1000"])
+    club = cooperative(context, threshold=2,
+                       params=["invitation.max_per_epoch=1000", "epoch.length_ms=86400000"])
     people, links = club.folder / "people.csv", club.folder / "links.csv"
     words = ["members", "invite", "--url", URL, "--from", str(people), "--file", str(links)]
     for text, says in (("name,email\nAl,a@x\nBo,b@x\nAL,A@x\n", ":4:"),
