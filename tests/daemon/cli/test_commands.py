@@ -8,6 +8,7 @@ import time
 
 import pytest
 
+from lib import invariants
 from lib.network import Failure, Rpc, wait_until
 from lib.output import plain
 
@@ -96,6 +97,7 @@ def test_commands_promised_json(context):
             raise Failure(f"a peer of unknown version: {entry}")
     top = int(node.cli("vote", "1", "for", "--as", "eve_researcher",
                        expect=0).data["height"])
+    invariants.height_everywhere(net.nodes)
     wait_until("the peers' new heights are shown", 1, lambda: all(
         int(entry["height"]) >= top
         for entry in node.cli("peers", expect=0).data))

@@ -13,6 +13,7 @@ import time
 
 import pytest
 
+from lib import invariants
 from lib.network import Failure, wait_until
 from lib.processes import how
 
@@ -188,10 +189,12 @@ def test_events_killed(context):
         for each in watchers:
             if each.ended():
                 each.start()
+    # The last transaction may be final on one node only.
+    invariants.height_everywhere(net.nodes)
     for number in proposals:
         net.wait_state(number, "passed" if net.nodes[0].rpc(
             "tally.get", proposal=number)["would_pass"] else "rejected")
-    top = max(node.height() for node in net.nodes)
+    top = invariants.height_everywhere(net.nodes)
     # A watcher that has printed the next block has printed all of block `top`.
     net.nodes[0].cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale",
                      expect=0)
@@ -238,6 +241,8 @@ def test_events_one_run(context):
     watcher.start()
     number = net.propose("henry_dao", net.nodes[0])
     net.wait_state(number, "voting")
+    # watch exits if its first connection fails.
+    wait_until("the watcher has subscribed", 30, watcher.lines)
     for i, voter in enumerate(VOTERS[:6]):
         if i % 2 == 0:
             victim.kill()

@@ -27,6 +27,9 @@ def test_load_as_told(context):
         return here.cli("--data-dir", os.path.join(folder, "node1"), *words,
                         expect=0).data
     here.cli("testnet", "status", "--dir", folder, expect=0)
+    # load waits for each transaction only on the node that it was sent to.
+    ask("wait", "height", here.cli("--data-dir", os.path.join(folder, "node0"),
+                                   "status", expect=0).data["height"])
     stats = ask("stats")
     # Ballots that replace others are counted once; one account is the node's.
     expect("what is there", [stats[name] for name in (

@@ -157,8 +157,10 @@ def test_council_veto(context):
         return net.nodes[2].cli("proposal", "veto", str(of), "--as", member,
                                 "--reason", reason, expect=code)
 
+    invariants.height_everywhere(net.nodes)
     refused(veto("henry_dao", 1), "unauthorised")
     given_up = submit(node, "technical", "text nothing")
+    invariants.height_everywhere(net.nodes)
     veto("bob_dev", of=given_up)
     node.cli("proposal", "cancel", str(given_up), "--as", "henry_dao",
              expect=0)

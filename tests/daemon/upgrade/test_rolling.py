@@ -148,9 +148,10 @@ def test_rolling_upgrade(context):
                    os.path.realpath(os.path.join(context.build, "bcai-govd")))
             monitoring.add(node)
             voters.wait_acknowledged(5)
+            # Chosen first, because same_history waits until every node has it.
+            tx = voters.acknowledged[-1][0]
             invariants.same_history(net.nodes)
-            receipts.append(save_receipt(net, net.nodes[-1],
-                                         voters.acknowledged[-1][0]))
+            receipts.append(save_receipt(net, net.nodes[-1], tx))
         net.build = context.build
         version = first.status()["protocol"]["version"]
         expect("long texts before", takes_long_texts(first), False)
