@@ -19,14 +19,15 @@ class Daemon:
         self.codes = codes
         self.folder = folder
         self.socket = os.path.join(folder, "admin.sock")
-        self.log = open(folder + ".log", "w+")
+        self.log_file = folder + ".log"
         words = [os.path.join(context.build, self.program), "--data-dir",
                  folder]
         for setting in [f"listen={listen}", "http.listen="] * bool(listen) + [*settings]:
             words += ["--set", setting]
-        self.process = subprocess.Popen(
-            words, stdin=subprocess.DEVNULL, stdout=self.log,
-            stderr=self.log, env={**os.environ, **self.environment})
+        with open(self.log_file, "w") as log:
+            self.process = subprocess.Popen(
+                words, stdin=subprocess.DEVNULL, stdout=log,
+                stderr=log, env={**os.environ, **self.environment})
 
     def __enter__(self):
         return self
@@ -40,7 +41,6 @@ class Daemon:
             self.process.kill()
             self.process.wait()
             said = self.text()
-            self.log.close()
         if self.process.returncode not in self.codes or early == 0:
             raise Failure(f"it ended {how(self.process.returncode)}"
                           f"{', by itself' if early is not None else ''}: "
@@ -51,9 +51,10 @@ class Daemon:
             return connection.call(method, **params)
 
     def text(self):
-        self.log.flush()
-        self.log.seek(0)
-        return self.log.read()
+        """Opens the log again, because a seek on the daemon's own descriptor
+        would also move the position at which the daemon writes."""
+        with open(self.log_file, errors="replace") as file:
+            return file.read()
 
 
 def peer_address(node):
