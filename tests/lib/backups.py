@@ -26,6 +26,8 @@ def wait_snapshot(folder):
 def copy(node, folder):
     """As a snapshot of the disk has it, while the node runs."""
     node.signal(signal.SIGSTOP)
+    # The other threads keep running until one thread has received the signal.
+    os.waitid(os.P_PID, node.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
     subprocess.run(["cp", "-a", node.folder, folder], check=True)
     node.signal(signal.SIGCONT)
 
