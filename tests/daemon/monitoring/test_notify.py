@@ -121,8 +121,8 @@ def test_notify_repeat_and_clear(context):
     node = net.nodes[0]
     restart(node, webhook=hook.url, repeat="2s", severity="critical")
     net.nodes[3].kill()
-    wait_until("two repeats", 90, lambda: course(hook, name)[-3:] ==
-               ["firing", "repeat", "repeat"])
+    wait_until("two repeats", 90, lambda: re.search(
+        r"firing( repeat){2,}$", " ".join(course(hook, name))))
     restart(node, webhook=hook.url, repeat="never")
     before = len(course(hook, name))
     wait_until("it fires again", 90, lambda: any(
