@@ -219,7 +219,7 @@ def exclude_and_appeal(desk, net):
     net.vote(["1", "for"], ["cho", "dev"])
     net.end_vote(1)
     desk.says("Carried out")
-    desk.lacks("You are to be excluded")
+    desk.wait("the alarm is gone", lambda: "You are to be excluded" not in desk.text("main"))
 
 
 def test_pages_registrars(context):
