@@ -14,8 +14,8 @@ from lib.gateway import compact, link_text, members, rotation_digest
 from lib.network import Failure, wait_until
 from lib.receipts import check_anchor, check_receipt
 from lib.spec_follower import Follower
-from lib.upgrade import decide_upgrade
-from lib.validators import decide, epoch_of, open_network, turn
+from lib.upgrade import BUILD, VOTERS
+from lib.validators import epoch_of, turn
 from lib.wallet import Key
 
 # There are blocks for what is sent, and where an epoch ends. Each second of
@@ -185,14 +185,31 @@ def test_spec_lapse(context):
                       f"{len(sets.next().validators)}")
 
 
+def voting_network(context, *params, **options):
+    """A network whose voting periods last until `decide` moves the clock."""
+    return context.network(clock=Clock(context), params=[
+        "technical.voting_ms=120000", "constitutional.voting_ms=120000",
+        "constitutional.delay_ms=0", "consensus.heartbeat_ms=100", *params], **options)
+
+
+def decide(net, kind, action):
+    number = net.nodes[0].cli(
+        "proposal", "submit", "--as", "henry_dao", "--type", kind, "--title",
+        "A change", "--action", action, expect=0).data["proposal"]
+    net.wait_state(number, "voting")
+    net.vote([str(number), "for"], VOTERS)
+    net.end_vote(number)
+    net.wait_state(number, "executed", seconds=60)
+
+
 def test_spec_votes(context):
     """Which validators follow from votes, and since when, is what the
     specification says; an anchor of any epoch holds by the genesis alone"""
-    net = open_network(context, observers=1)
+    net = voting_network(context, observers=1)
     follower = Follower(net.nodes[1], context.source / "doc" / "spec")
     for epoch, (deed, node) in enumerate(
             (("add KEY 250", net.nodes[4]), ("remove KEY", net.nodes[0])), 1):
-        decide(net, deed, node.node_id)
+        decide(net, "constitutional", f"validators {deed.replace('KEY', node.node_id)}")
         turn(net, epoch)
     net.propose("henry_dao", node=follower.node)
     sets = follower.catch_up().sets
@@ -226,14 +243,15 @@ def refusal_of_implementation(node):
 def test_spec_upgrade(context):
     """The epoch with which a version of the protocol begins is the one that the
     specification says"""
-    net = context.network(params=[
-        "technical.voting_ms=4000", "consensus.heartbeat_ms=100",
-        "protocol=3"])
+    net = voting_network(context, "protocol=3")
     follower = Follower(net.nodes[1], context.source / "doc" / "spec")
     error = refusal_of_implementation(follower.node)
     if "version 4" not in error["message"]:
         raise Failure(f"version 3 says {error}")
-    decide_upgrade(net, 4, net.nodes[0].height() + 150)
+    height = net.nodes[0].height() + 150
+    decide(net, "technical", f"upgrade 4 {BUILD} {height}")
+    wait_until("the upgrade's height is reached", 120,
+               lambda: follower.node.height() >= height, 0.2)
     turn(net, 1)
     net.propose("henry_dao", node=follower.node)
     running = follower.catch_up().running
