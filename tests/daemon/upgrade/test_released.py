@@ -28,8 +28,9 @@ def inside(chain):
 
 
 def anchors_go_on(chain):
+    """The recorded networks anchor every 60 s, and one may just have arrived."""
     last = chain.call(chain.gateway, "lastAnchor()(uint64)")
-    wait_until("another anchor is there", 60, lambda: chain.call(
+    wait_until("another anchor is there", 60 + 60, lambda: chain.call(
         chain.gateway, "lastAnchor()(uint64)") > last)
 
 
