@@ -1,4 +1,5 @@
-EXTRA_DIST += $(srcdir)/doc/*.md doc/adr doc/guide doc/spec
+EXTRA_DIST += $(srcdir)/doc/*.md doc/adr doc/guide doc/internals \
+	doc/operations doc/reference doc/spec
 
 # What the pages say in tables is what the code says.
 if HAVE_CMOCKA

@@ -10,7 +10,7 @@ import {Treasury} from "../src/Treasury.sol";
 import {Network} from "./Network.sol";
 import {vm} from "./Vm.sol";
 
-/// @title What transactions cost, for the table in doc/contracts.md.
+/// @title What transactions cost, for the table in doc/reference/gas-costs.md.
 /// @dev Isolated, a call is a transaction: with its base price and its data.
 /// Names begin with their place in the table.
 /// forge-config: default.isolate = true

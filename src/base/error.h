@@ -1,8 +1,8 @@
 /* Every error the program can report, in one table.
  *
  * The table makes the enum, the names, the sentences and hints people read,
- * the numbers programs read and the reference page doc/errors.md. The number
- * of an error is its enum value; numbers are never reused.
+ * the numbers programs read and the reference page doc/reference/errors.md. The
+ * number of an error is its enum value; numbers are never reused.
  *
  * Domains: 100 node, 200 peer, 300 consensus, 400 governance and transactions,
  * 500 key, 600 main chain, 700 storage, 800 audit, 900 configuration; the

@@ -1,4 +1,5 @@
-/* The keys below `alerts:` in the configuration (doc/guide/alerts.md). */
+/* The keys below `alerts:` in the configuration
+ * (doc/operations/notifications.md). */
 #ifndef BCAI_CONFIG_ALERT_SETTINGS_H
 #define BCAI_CONFIG_ALERT_SETTINGS_H
 

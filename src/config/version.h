@@ -1,5 +1,5 @@
 /* The version of this program: release number, commit, and supported protocol
- * versions and data schemas. See doc/releases.md. */
+ * versions and data schemas. See doc/reference/protocol-versions.md. */
 #ifndef BCAI_CONFIG_VERSION_H
 #define BCAI_CONFIG_VERSION_H
 

@@ -8,7 +8,7 @@
 #include "http/schema.h"
 
 static const struct rpc_field REFUSAL[] = {
-	{"error.code", "number", "its number in doc/errors.md"},
+	{"error.code", "number", "its number in doc/reference/errors.md"},
 	{"error.message", "string", ""},
 	{"error.data.name", "string", ""},
 	{"error.data.hint", "string", "what to do"},

@@ -1,4 +1,4 @@
-/* The keys below `http:` in the configuration (doc/guide/http.md). */
+/* The keys below `http:` in the configuration (doc/operations/http.md). */
 #ifndef BCAI_HTTP_SETTINGS_H
 #define BCAI_HTTP_SETTINGS_H
 
@@ -19,7 +19,7 @@ struct http_settings {
 	uint64_t client_rate, prefix_rate, submit_rate;
 };
 
-/* The keys below `metrics:` (doc/metrics.md). */
+/* The keys below `metrics:` (doc/reference/metrics.md). */
 struct metrics_settings {
 	char *listen; /* empty: no listener of their own */
 	char *allow;

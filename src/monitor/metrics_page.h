@@ -1,4 +1,4 @@
-/* doc/metrics.md, made from the table. */
+/* doc/reference/metrics.md, made from the table. */
 #ifndef BCAI_MONITOR_METRICS_PAGE_H
 #define BCAI_MONITOR_METRICS_PAGE_H
 

@@ -90,7 +90,7 @@ static const struct rule RULES[RULE_COUNT] = {
 		"folder, or was stolen; false_vouch takes a stolen key or an "
 		"altered program. Its operator stops every process that "
 		"has the key. See [The seat, by evidence]"
-		"(guide/operator.md#the-seat-by-evidence).",
+		"(operations/operator.md#the-seat-by-evidence).",
 	.wake = "At once: the operator whom the evidence names.",
 },
 [RULE_STATE_DIFFERS] = {
@@ -103,7 +103,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.then = "Compare the root and the signers with other operators. A "
 		"node that a quorum contradicts stops with exit code 21. Only "
 		"there: keep its `db` for the maintainers, and go on as for "
-		"[a lost database](guide/operator.md#the-database). Leave "
+		"[a lost database](operations/operator.md#the-database). Leave "
 		"`keys` and the other nodes as they are.",
 	.wake = "At once. If more than one node differs, a maintainer too.",
 },
@@ -132,7 +132,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov status",
 	.then = "If the gap shrinks, wait. If no peer keeps the next block, "
 		"connect the node to an archive or [start again with an empty "
-		"store](guide/disk.md#start-again-with-an-empty-store), which gives "
+		"store](operations/disk.md#start-again-with-an-empty-store), which gives "
 		"up this node's old blocks.",
 	.wake = "Not unless other nodes report QuorumAtRisk.",
 },
@@ -151,7 +151,7 @@ static const struct rule RULES[RULE_COUNT] = {
 		"can run the key, stop the node, run `bcai-gov key recall` and "
 		"start it. See "
 		"[The machine, or its disk]"
-		"(guide/operator.md#the-machine-or-its-disk).",
+		"(operations/operator.md#the-machine-or-its-disk).",
 	.wake = "At once.",
 },
 [RULE_NOT_SIGNING] = {
@@ -177,7 +177,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.voters = "Nothing yet. This node stops when the version begins.",
 	.command = "bcai-gov status",
 	.then = "It names the version, the build and the height. See "
-		"[Stop and upgrade](guide/operator.md#stop-and-upgrade).",
+		"[Stop and upgrade](operations/operator.md#stop-and-upgrade).",
 	.wake = "Only if that height comes before the next working day.",
 },
 [RULE_CLOCK_OFF] = {
@@ -203,7 +203,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov db stats",
 	.then = "Remove what is not the node's, or enlarge the disk. Never "
 		"delete files in `db` or `keys`. See [Give space back]"
-		"(guide/disk.md#give-space-back).",
+		"(operations/disk.md#give-space-back).",
 	.wake = "At once.",
 },
 [RULE_DISK_FILLING] = {
@@ -215,7 +215,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.voters = "Nothing yet.",
 	.command = "bcai-gov db stats",
 	.then = "The row `growth` says how fast. Enlarge the disk, or "
-		"[keep less](guide/disk.md#keep-less).",
+		"[keep less](operations/disk.md#keep-less).",
 	.wake = "Only if it will be full before the next working day.",
 },
 [RULE_DISK_SLOW] = {
@@ -241,7 +241,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov backup create FILE",
 	.then = "Find out why the daily job did not run, or set one up. Copies "
 		"made by other means do not count. See "
-		"[Backups](guide/backup.md).",
+		"[Backups](operations/backup.md).",
 	.wake = "Never.",
 },
 [RULE_CERTIFICATE_EXPIRING] = {
@@ -277,7 +277,7 @@ static const struct rule RULES[RULE_COUNT] = {
 		"third of the validators cannot see the chain.",
 	.command = "bcai-gov chain status",
 	.then = "Check the provider and its allowance, or add a second "
-		"[end point](end-points.md).",
+		"[end point](operations/evm-endpoints.md).",
 	.wake = "Not unless ExecutionStuck follows for something urgent.",
 },
 [RULE_CHAIN_UNUSABLE] = {
@@ -326,7 +326,7 @@ static const struct rule RULES[RULE_COUNT] = {
 		"verdict, and nobody loses a ballot by it.",
 	.command = "bcai-gov alerts",
 	.then = "Read the figures with [what a false alarm looks like]"
-		"(alerts.md#what-a-false-alarm-looks-like), and tell the "
+		"(reference/detectors.md#what-a-false-alarm-looks-like), and tell the "
 		"council while the vote or its timelock runs.",
 	.wake = "Never. It is news for the day.",
 },

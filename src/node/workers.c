@@ -9,7 +9,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-/* Below the loop, above nothing else: see doc/architecture.md, threads. */
+/* Below the loop, above nothing else: see doc/internals/architecture.md,
+ * threads. */
 #define WORKER_NICE 5
 /* The loop checks no more in a turn: about half a ms. */
 #define SHORT_SIGNATURES 8u

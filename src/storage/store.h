@@ -4,7 +4,7 @@
  * Any thread may read while one thread writes. Checksums are verified on
  * every read; nothing is ever repaired here: a damaged store is reported, and
  * made anew from what peers have. What the keys mean is the callers'
- * business (doc/architecture.md). */
+ * business (doc/internals/architecture.md). */
 #ifndef BCAI_STORAGE_STORE_H
 #define BCAI_STORAGE_STORE_H
 

@@ -7,7 +7,7 @@ from lib.recorded import RECORDS, records_with
 
 
 def test_every_released_commit_has_data_and_names():
-    page = (RECORDS / "../../doc/releases.md").read_text("utf-8")
+    page = (RECORDS / "../../doc/reference/protocol-versions.md").read_text("utf-8")
     released = set(re.findall(r"^\| \d+\.\d+\.\d+[^|]*\| `(\w+)` \|", page, re.M))
     assert released == set(records_with("names.txt"))
     assert released <= set(records_with("net.tar.xz")) & set(records_with("receipts"))

@@ -1,4 +1,4 @@
-"""Organisations that found a network as doc/guide/operator.md says: each has a
+"""Organisations that found a network as doc/operations/operator.md says: each has a
 folder, a key and an entry of its own."""
 
 import contextlib

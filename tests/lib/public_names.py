@@ -96,12 +96,12 @@ def socket_names(page):
 def generated_names(source):
     """Names that a running program cannot list completely. They come from files
     generated from its tables; test_cli and contracts/check keep those current."""
-    yield from socket_names((source / "doc/rpc.md").read_text("utf-8"))
-    errors = (source / "doc/errors.md").read_text("utf-8")
+    yield from socket_names((source / "doc/reference/rpc.md").read_text("utf-8"))
+    errors = (source / "doc/reference/errors.md").read_text("utf-8")
     for code, name in re.findall(r"^\| (-?\d+) \| `(\w+)` \|", errors, re.M):
         yield f"error {name} {code}"
     # The first release has no metrics.
-    if (metrics := source / "doc/metrics.md").exists():
+    if (metrics := source / "doc/reference/metrics.md").exists():
         for name, kind, labels in re.findall(r"^\| `(bcai_\w+)` \| (\w+) \|([^|]*)\|",
                                              metrics.read_text("utf-8"), re.M):
             yield f"metric {name} {kind}"

@@ -1,8 +1,8 @@
 /* The table of the admin socket's methods.
  *
- * It feeds the server's dispatch and checks, doc/rpc.md and doc/errors.md. A
- * handler is named after its row, for example rpc_NODE_STATUS_handler. This
- * module holds no behaviour. */
+ * It feeds the server's dispatch and checks, doc/reference/rpc.md and
+ * doc/reference/errors.md. A handler is named after its row, for example
+ * rpc_NODE_STATUS_handler. This module holds no behaviour. */
 #ifndef BCAI_ADMIN_COMMANDS_H
 #define BCAI_ADMIN_COMMANDS_H
 
@@ -28,7 +28,7 @@ enum rpc_role {
 	X(NODE_HEALTH, "node.health", RPC_READ, false,                         \
 	  "One row for each thing the node watches about itself.")             \
 	X(NODE_METRICS, "node.metrics", RPC_READ, false,                       \
-	  "The node's metrics as of now (doc/metrics.md).")                    \
+	  "The node's metrics as of now (doc/reference/metrics.md).")          \
 	X(NODE_ALERTS, "node.alerts", RPC_READ, false,                         \
 	  "The alert rules as this node judges them (doc/runbook.md).")        \
 	X(NODE_READY, "node.ready", RPC_READ, false,                           \

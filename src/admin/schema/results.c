@@ -554,7 +554,7 @@ static const struct rpc_field TREASURY_GET[] = {
 	 "what the token calls itself"},
 	{"chains[].balances[].decimals", "number or null", ""},
 	{"chains[].balances[].read_ms", "time",
-	 "when this node read it (end-points.md)"},
+	 "when this node read it (evm-endpoints.md)"},
 	{"chains[].problem", "string or null",
 	 "why a balance is missing: no_end_point, unreadable or budget"},
 	{"payments[].proposal", "number", "the newest of each chain first"},
@@ -980,7 +980,8 @@ static const struct rpc_field ACTION_SIMULATE[] = {
 	{"changes[].after", "string", ""},
 	{"treasury[]", "object", "as changes: the treasury's own balances"},
 	{"read_ms", "time",
-	 "when it was tried; over HTTP all share one reading (end-points.md)"},
+	 "when it was tried; over HTTP all share one reading "
+	 "(evm-endpoints.md)"},
 	FIELDS_END};
 
 /* --- Whole ids --- */

@@ -1,7 +1,7 @@
 /* What methods answer and events tell, member by member.
  *
- * It feeds doc/rpc.md; tests/unit/admin/test_spec_rpc.c compares it with what
- * the server says. This module holds no behaviour. */
+ * It feeds doc/reference/rpc.md; tests/unit/admin/test_spec_rpc.c compares it
+ * with what the server says. This module holds no behaviour. */
 #ifndef BCAI_ADMIN_SCHEMA_RESULTS_H
 #define BCAI_ADMIN_SCHEMA_RESULTS_H
 
@@ -12,8 +12,8 @@
  * it, "states{}" an object with a member for each name, "weight.signed" a
  * member of a member. "" stands for all that the object of that type has.
  *
- * `type` is a word that doc/rpc.md explains or the name of an object, then
- * perhaps " or null" or " or absent". */
+ * `type` is a word that doc/reference/rpc.md explains or the name of an object,
+ * then perhaps " or null" or " or absent". */
 struct rpc_field {
 	const char *name; /* NULL ends a list */
 	const char *type;

@@ -182,11 +182,17 @@ typedef int cli_handler(struct cli *cli);
 
 struct cli_command {
 	const char *words;
+	/* A released name that still works and is no longer listed, or NULL. */
+	const char *alias;
 	enum cli_group group;
 	int arguments_min;
 	int arguments_max;
 	const char *arguments; /* for the usage line; "" if there are none */
+	/* The line in command lists: starts with a verb, has no full stop. */
 	const char *doc;
+	/* Sentences for the command's own help, such as its exit codes and side
+	 * effects, or NULL. */
+	const char *details;
 	const struct cli_option *options; /* or NULL; see cli_options_of */
 	/* It changes this machine directly, so --dry-run is refused. */
 	bool no_dry_run;

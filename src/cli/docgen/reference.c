@@ -182,7 +182,7 @@ static void write_rpc_head(FILE *out)
 	      "A member named `checks[].name` is the `name` of each object of "
 	      "the list `checks`,\n`weight.signed` the `signed` of the object "
 	      "`weight`; `states{}` is an object with a\nmember for each name. "
-	      "Pages like `governance.md` stand in [spec](spec). Types:\n\n"
+	      "Pages like `governance.md` stand in [spec](../spec). Types:\n\n"
 	      "| type | as JSON |\n|---|---|\n"
 	      "| number | an integer |\n"
 	      "| decimal | a string of decimal digits: an integer that may be "
@@ -441,9 +441,9 @@ void reference_completion(FILE *out)
 const struct reference *reference_table(void)
 {
 	static const struct reference TABLE[] = {
-		{"errors", "doc/errors.md", write_errors},
-		{"rpc", "doc/rpc.md", write_rpc},
-		{"metrics", "doc/metrics.md", metrics_page_write},
+		{"errors", "doc/reference/errors.md", write_errors},
+		{"rpc", "doc/reference/rpc.md", write_rpc},
+		{"metrics", "doc/reference/metrics.md", metrics_page_write},
 		{"runbook", "doc/runbook.md", runbook_write},
 		{"rules", "contrib/prometheus/rules.yml",
 		 alerting_write_default},

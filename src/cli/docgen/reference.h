@@ -1,7 +1,8 @@
 /* Pages made from the tables: errors, methods, manuals, completion.
  *
- * The copies in the tree (doc/errors.md, doc/rpc.md, doc/man, contrib) are
- * made by `make reference`; a test compares them with what this prints. */
+ * The copies in the tree (doc/reference/errors.md, doc/reference/rpc.md,
+ * doc/man, contrib) are made by `make reference`; a test compares them with
+ * what this prints. */
 #ifndef BCAI_CLI_REFERENCE_H
 #define BCAI_CLI_REFERENCE_H
 

@@ -4,8 +4,9 @@
  * in bounded memory; when the vote is about to close, a table of detectors
  * looks at what was counted. A detector that fires leaves an alert, a record
  * with the figures that made it fire; never a verdict. No account, proposal or
- * clock is known here: src/governance/watch.c brings them. doc/alerts.md
- * says what each looks for, and how wrong it may be. */
+ * clock is known here: src/governance/watch.c brings them.
+ * doc/reference/detectors.md says what each looks for, and how wrong it may be.
+ */
 #ifndef BCAI_GOVERNANCE_DETECTORS_DETECT_H
 #define BCAI_GOVERNANCE_DETECTORS_DETECT_H
 

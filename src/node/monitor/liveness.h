@@ -1,5 +1,5 @@
-/* Whether a validator that is linked still votes, as doc/metrics.md defines it,
- * and how many may still fail. Pure. */
+/* Whether a validator that is linked still votes, as doc/reference/metrics.md
+ * defines it, and how many may still fail. Pure. */
 #ifndef BCAI_NODE_MONITOR_LIVENESS_H
 #define BCAI_NODE_MONITOR_LIVENESS_H
 

@@ -1,5 +1,6 @@
-/* Which final blocks a validator signed and which it missed, as doc/metrics.md
- * defines it. Pure: the caller says what happened, and when. */
+/* Which final blocks a validator signed and which it missed, as
+ * doc/reference/metrics.md defines it. Pure: the caller says what happened, and
+ * when. */
 #ifndef BCAI_NODE_MONITOR_MISSED_BLOCKS_H
 #define BCAI_NODE_MONITOR_MISSED_BLOCKS_H
 

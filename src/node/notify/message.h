@@ -22,8 +22,9 @@ json_t *alert_message_new(const char *name, const char *severity,
 			  const char *summary, uint64_t since_ms);
 bool alert_message_is_event(const json_t *notice);
 
-/* What a command reads and a webhook is sent (doc/guide/alerts.md). Voters'
- * words are as they wrote them in `evidence`, and defused everywhere else. */
+/* What a command reads and a webhook is sent (doc/operations/notifications.md).
+ * Voters' words are as they wrote them in `evidence`, and defused everywhere
+ * else. */
 json_t *alert_message_body(const json_t *notice,
 			   const struct alert_origin *from);
 

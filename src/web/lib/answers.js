@@ -1,4 +1,4 @@
-// What the app reads of the node's answers (doc/rpc.md). Types only.
+// What the app reads of the node's answers (doc/reference/rpc.md). Types only.
 
 /** @typedef {string | null} Maybe */
 /** @typedef {{cursor: Maybe}} Paged */

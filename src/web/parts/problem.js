@@ -33,7 +33,7 @@ const LIKE = {
 	key_no_passphrase: "key_passphrase",
 };
 
-/** @param {string} name as in doc/errors.md */
+/** @param {string} name as in doc/reference/errors.md */
 export const explain = (name) =>
 	term("error", LIKE[name] ?? name, t("error.other"));
 

@@ -6,7 +6,7 @@ import { demand } from "./errors.js";
 import * as pb from "./protobuf.js";
 
 /**
- * Members as in doc/rpc.md, "action".
+ * Members as in doc/reference/rpc.md, "action".
  * @typedef {{kind: string, [member: string]: any}} Action
  */
 

@@ -1,7 +1,7 @@
 // What this folder throws. Messages are English, for logs and details; pages
 // choose their own words by `name`.
 
-/** Named as in doc/errors.md, or `unreachable`. */
+/** Named as in doc/reference/errors.md, or `unreachable`. */
 export class Refusal extends Error {
 	/**
 	 * @param {string} name

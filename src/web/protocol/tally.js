@@ -1,5 +1,5 @@
 // What the sums in a proposal's record come to: SPEC governance 6 and SPEC
-// members 7.1. Members are named as in doc/rpc.md, "tally".
+// members 7.1. Members are named as in doc/reference/rpc.md, "tally".
 
 /** @import { Power, ProposalRecord } from "./records.js" */
 

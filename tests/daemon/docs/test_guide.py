@@ -92,17 +92,17 @@ def test_guide_tour(context):
 @pytest.mark.slow
 def test_guide_join(context):
     """The page about joining prints what it shows"""
-    follow(context, "doc/guide/join.md", pause=0)
+    follow(context, "doc/operations/join.md", pause=0)
 
 
 def test_guide_availability(context):
     """So does that about high availability"""
-    follow(context, "doc/guide/availability.md", pause=0)
+    follow(context, "doc/operations/availability.md", pause=0)
 
 
 def test_guide_capacity(context):
     """And the formula of that about capacity"""
-    follow(context, "doc/guide/capacity.md", pause=0)
+    follow(context, "doc/operations/capacity.md", pause=0)
 
 
 def follow_with_chain(context, page):

@@ -43,7 +43,7 @@ class Days:
 def test_guide_operator(context):
     """Founding a network, joining it and validating there print what the
     operator's page shows"""
-    path = os.path.join(context.source, "doc", "guide", "operator.md")
+    path = os.path.join(context.source, "doc", "operations", "operator.md")
     with open(path, encoding="utf-8") as file:
         page = file.read()
     hosts = sorted(set(re.findall(r"gov\.\w+\.example:\d+", page)))
@@ -85,4 +85,4 @@ def test_guide_operator(context):
             super().run("kill $(jobs -p); wait")
             super().close()
 
-    follow(context, "doc/guide/operator.md", pause=0, shell_class=Founders)
+    follow(context, "doc/operations/operator.md", pause=0, shell_class=Founders)

@@ -110,8 +110,8 @@ def test_spec_receipt(context):
 
 
 def documented(context, method, above):
-    """The members of an answer that doc/rpc.md lists below that path."""
-    page = (context.source / "doc" / "rpc.md").read_text()
+    """The members of an answer that doc/reference/rpc.md lists below that path."""
+    page = (context.source / "doc/reference/rpc.md").read_text()
     section = page.split(f"\n## {method}\n")[1].split("\n## ")[0]
     answer = section.split("\nAnswer:")[1]
     return set(re.findall(rf"^\| `{re.escape(above)}(\w+)[`\[]", answer,
@@ -119,7 +119,7 @@ def documented(context, method, above):
 
 
 def test_spec_audit(context):
-    """The entries of the audit log have the members that doc/rpc.md lists"""
+    """The entries of the audit log have the members that doc/reference/rpc.md lists"""
     node = context.network(validators=1).nodes[0]
     node.rpc("log.level", level="info")
     for entry in node.rpc("audit.tail")["entries"]:
@@ -128,7 +128,7 @@ def test_spec_audit(context):
 
 
 def test_spec_simulation(context):
-    """What a payment would do is told with the members that doc/rpc.md lists"""
+    """What a payment would do is told with the members that doc/reference/rpc.md lists"""
     net = context.network(chains=1)
     chain = net.chains[0]
     layout = (b"\1\7" + chain.id.to_bytes(8, "big") + b"\0" + b"\x11" * 20 +

@@ -246,5 +246,5 @@ def test_listener_tls(context):
 def test_listener_guide(context):
     """The page about the HTTP listener prints what it shows"""
     port = free_ports(1)[0]
-    follow(context, "doc/guide/http.md", pause=0, environment={"no_proxy": "*"},
+    follow(context, "doc/operations/http.md", pause=0, environment={"no_proxy": "*"},
            names={"127.0.0.1:8080": f"127.0.0.1:{port}", "/home/you": context.folder})

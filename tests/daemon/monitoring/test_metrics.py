@@ -29,10 +29,10 @@ OFFLINE, MAY_FAIL = "validators_offline", "validators_may_fail"
 
 
 def reference(context):
-    """Of doc/metrics.md: {name: (kind, whether only validators have it)}."""
+    """Of doc/reference/metrics.md: {name: (kind, whether only validators have it)}."""
     return {name: (kind, "Validators only" in rest) for name, kind, rest in re.findall(
         r"^\| `bcai_(\w+)` \| (\w+) \|(.*)",
-        (context.source / "doc/metrics.md").read_text(), re.M)}
+        (context.source / "doc/reference/metrics.md").read_text(), re.M)}
 
 
 def names(values):

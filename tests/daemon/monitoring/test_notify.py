@@ -376,7 +376,7 @@ def test_notify_config_check(context):
 
 
 def test_notify_guide(context):
-    """The recipes of doc/guide/alerts.md deliver; skipped without curl"""
+    """The recipes of doc/operations/notifications.md deliver; skipped without curl"""
     if not shutil.which("curl"):
         raise Skip("there is no curl")
     hook, ping, mailbox = Webhook(), Webhook(), Mailbox()
@@ -385,7 +385,7 @@ def test_notify_guide(context):
              "https://ping.example.org": ping.url,
              "smtps://mail.example.org": mailbox.url,
              "/srv/gov": node.folder, "/etc/bcai-gov": context.folder}
-    page = (context.source / "doc/guide/alerts.md").read_text()
+    page = (context.source / "doc/operations/notifications.md").read_text()
     require(set(re.findall(r"\w+://[\w.]+", page)) <= set(names),
            "the page names a host that is not replaced by one of the test's")
 
@@ -396,7 +396,7 @@ def test_notify_guide(context):
                 node.start()
             return super().run(command)
 
-    follow(context, "doc/guide/alerts.md", pause=0, names=names,
+    follow(context, "doc/operations/notifications.md", pause=0, names=names,
            shell_class=Operator)
     mail = email.message_from_bytes(mailbox.told[0])
     require(mail["Subject"] == f"Test firing on {node.name}"

@@ -501,8 +501,8 @@ def test_postgres_pruned(context):
 
 
 def test_postgres_guide(context):
-    """The commands and queries of doc/guide/postgres.md"""
+    """The commands and queries of doc/operations/postgres.md"""
     with Postgres(context.folder) as pg:
-        follow(context, "doc/guide/postgres.md", pause=1, environment={
+        follow(context, "doc/operations/postgres.md", pause=1, environment={
             "PATH": f"{context.build}:{pg.programs}:{os.environ['PATH']}",
             "PSQL_PAGER": "cat", "PSQLRC": os.devnull})

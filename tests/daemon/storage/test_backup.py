@@ -233,6 +233,6 @@ def test_backup_guide(context):
             super().close()
 
     follow(
-        context, "doc/guide/backup.md", shell_class=Operator, pause=0,
+        context, "doc/operations/backup.md", shell_class=Operator, pause=0,
         names={"/srv/gov": node.folder, "our-coop": net.chain_id},
         environment={"GENESIS": node.status()["genesis_hash"]})

@@ -306,4 +306,4 @@ def test_keep_recorded_fd88bfd(context):
 
 def test_keep_guide(context):
     """The page about the disk prints what it shows"""
-    follow(context, "doc/guide/disk.md")
+    follow(context, "doc/operations/disk.md")

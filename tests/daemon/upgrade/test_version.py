@@ -40,7 +40,7 @@ def test_all_interfaces_report_the_same_build(context):
     schemas = f"{build['schema_min']}-{build['schema_max']}"
 
     # The documents and the package name this release.
-    assert f"\n| {build['version']} |" in (SOURCE / "doc/releases.md").read_text("utf-8")
+    assert f"\n| {build['version']} |" in (SOURCE / "doc/reference/protocol-versions.md").read_text("utf-8")
     assert (SOURCE / "contrib/debian/changelog").read_text("utf-8").startswith(
         f"bcai-gov ({build['version']})")
 

@@ -1,5 +1,5 @@
-/* doc/rpc.md against the server: every member of an answer and of an event is
- * documented with its type, and every documented one comes.
+/* doc/reference/rpc.md against the server: every member of an answer and of an
+ * event is documented with its type, and every documented one comes.
  *
  * What the node itself writes as JSON is not here but in tests/daemon
  * (test_spec.py): the entries of audit.tail, and action.simulate; so is

@@ -1,4 +1,5 @@
-/* Signed or missed, online or silent: the definitions of doc/metrics.md. */
+/* Signed or missed, online or silent: the definitions of
+ * doc/reference/metrics.md. */
 #include "node/monitor/liveness.h"
 #include "node/monitor/missed_blocks.h"
 
