@@ -9,7 +9,8 @@ noinst_PROGRAMS =
 check_PROGRAMS =
 check_LIBRARIES =
 TESTS =
-EXTRA_DIST = README.md CONTRIBUTING.md LICENSE packages.txt packages-test.txt \
+EXTRA_DIST = README.md CONTRIBUTING.md SECURITY.md LICENSE \
+	packages.txt packages-test.txt \
 	packages-soak.txt packages-deb.txt .clang-format .clang-tidy \
 	.gitattributes
 BUILT_SOURCES =
