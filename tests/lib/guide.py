@@ -1,4 +1,7 @@
-"""Execution of the commands in a documentation page."""
+"""Execution of the commands in documentation pages.
+
+With GUIDE_WRITE=1 in the environment, the real output is written into the
+pages instead of being compared with them."""
 
 import glob
 import os
@@ -14,12 +17,16 @@ from lib.usage import RECORD
 READER_S = 60
 
 
-def follow(context, page, chapter=r"\A.*\Z", pause=READER_S, folder=None,
+def follow(context, pages, chapter=r"\A.*\Z", pause=READER_S, folder=None,
            names=None, environment=None, shell_class=Shell):
-    """Follow the part of a page that `chapter` matches. `names` has what the
-    page says, and what that is here."""
-    path = pathlib.Path(context.source, page)
-    part = re.search(chapter, path.read_text("utf-8"), re.S | re.M)[0]
+    """Run the commands of a page, or of a list of pages in one shell.
+
+    `chapter` is a pattern that selects a part of each page. `names` maps
+    placeholders on the page, such as paths, to their values in this test."""
+    paths = [pathlib.Path(context.source, page)
+             for page in ([pages] if isinstance(pages, str) else pages)]
+    parts = [re.search(chapter, path.read_text("utf-8"), re.S | re.M)[0]
+             for path in paths]
     clock = Clock(context)
     shell = shell_class(folder or context.folder, {
         "PATH": f"{context.build}:{os.environ['PATH']}", **clock.environment,
@@ -27,7 +34,7 @@ def follow(context, page, chapter=r"\A.*\Z", pause=READER_S, folder=None,
     reader = Reader(shell, clock, pause,
                     names or {"/home/you": context.folder})
     try:
-        written = reader.follow(part)
+        written = [reader.follow(part) for part in parts]
     finally:
         shell.close()
         own = [net.folder for net in context.networks]
@@ -38,9 +45,9 @@ def follow(context, page, chapter=r"\A.*\Z", pause=READER_S, folder=None,
             subprocess.run([os.path.join(context.build, "bcai-gov"), "testnet",
                             "down", "--dir", os.path.dirname(file)],
                            check=False, capture_output=True)
-    if os.environ.get("GUIDE_WRITE") and pause:
-        # Another test may have written another chapter meanwhile.
-        path.write_text(path.read_text("utf-8").replace(part, written),
-                        "utf-8")
-    elif reader.wrong:
-        raise Failure("\n".join(reader.wrong))
+    if os.environ.get("GUIDE_WRITE"):
+        for path, old, new in zip(paths, parts, written, strict=True):
+            # Read again: another test may have written another chapter.
+            path.write_text(path.read_text("utf-8").replace(old, new), "utf-8")
+    elif wrong := reader.wrong + reader.identifiers.mismatches():
+        raise Failure("\n".join(wrong))

@@ -1,10 +1,10 @@
-"""Pages for people: their commands are run as a reader would, and what comes
-out is compared with what the page shows.
+"""Transcript checker: runs the commands of a documentation page in a terminal
+and compares their output with the page.
 
-A ```console block shows commands after "$ ", each with what it prints. A ```sh
-block is there to be pasted; a block without a language right after it shows how
-what it prints ends. A ```shell block is for root, changes the machine, and is left
-out."""
+A ```console block has commands after "$ ", each followed by its output. A
+```sh block is for pasting; a block without a language directly after it
+shows the end of its output. A ```shell block needs root or changes the
+machine, and is not run."""
 
 import fcntl
 import io
@@ -18,8 +18,9 @@ import threading
 import time
 
 from lib.basics import Failure, wait_until
+from lib.identifiers import Identifiers
 
-# What differs from one run to the next.
+# Output that differs between runs, and its replacement.
 VOLATILE = [
     (r"\b0x[0-9a-fA-F]{40,}\b", "HEX"),
     (r"\b[0-9a-f]{32,}\b", "HEX"),
@@ -32,7 +33,7 @@ VOLATILE = [
     (r"\bpeers at [\d,]+", "peers at NUMBER"),
     (r"\b\d+ MiB are free", "SOME MiB are free"),
     (r"(?m)^snapshot \d+ / \d+", "snapshot ALL"),
-    # What a terminal says of a job.
+    # The shell's notice of a background job.
     (r"(?m)^\[\d+\] \d+$\n?", ""),
     (r"\b\d+\.\d [KMGTP]iB", "SIZE"),
     (r"\b\d+ bytes wait\b", "SOME bytes wait"),
@@ -42,7 +43,7 @@ VOLATILE = [
     (r"\b(signed +|by )weight \d+ of", r"\1weight SUM of"),
     (r"\(\d out, \d in\)", "(DIALLED)"),
     (r"127\.0\.0\.1:\d+", "ADDRESS"),
-    # doctor knows them a moment after the start.
+    # doctor prints these rows only some time after the start.
     (r"(?m)^✓ (owner|stake) .*\n?", ""),
     (r" +", " "),
 ]
@@ -63,14 +64,14 @@ def told(command, output, code, shown):
 
 
 class Shell:
-    """One shell for the whole page, so that what is exported stays, in a
-    terminal: there programs ask, and draw how far they are."""
+    """A single shell for the whole page, so that variables persist. It runs in
+    a terminal, where programs prompt and draw progress bars."""
 
     MARK = "--- done with "
-    # What is drawn, as a file would have it.
+    # A progress bar, and the parts of it that would be written to a file.
     DRAWN = re.compile(r"(?:.*\r)?(.*?)  [█░]+  (\d+ / \d+).*\x1b\[K")
 
-    # Notes what is run, as lib/usage.py reads it.
+    # Records each command line for lib/usage.py.
     NOTING = """() { command bcai-gov "$@"
         local code=$?
         [ $code = 3 ] || printf '%s\\0' $# "$@" >> "$RAN"
@@ -98,7 +99,7 @@ class Shell:
                                       "utf-8", newline="\n")
 
     def run(self, command):
-        """All of it is written at once, as a terminal gets what is pasted."""
+        """Write the command in one piece, as if it were pasted."""
         self.terminal.write(f"{command}\necho '{self.MARK}'$?\n".encode())
         late = threading.Timer(120, self.process.kill)
         late.start()
@@ -121,15 +122,15 @@ class Shell:
             output += self.DRAWN.sub(r"\1 \2", line)
 
     def close(self):
-        self.process.kill()  # It would not listen to a milder signal.
+        self.process.kill()  # An interactive shell ignores SIGTERM.
         self.process.wait()
         self.terminal.close()
 
 
 class Reader:
-    """Who follows a page, and takes his time: after each command the clock of
-    the day is moved on for all that he has started. What would be over by then
-    is over, and nobody has waited for it."""
+    """A slow reader. After each command the wall clock of all started processes
+    moves forward, so a page fails if a vote would end before the reader gets
+    to the next ballot."""
 
     def __init__(self, shell, clock, seconds, names):
         self.shell = shell
@@ -138,6 +139,7 @@ class Reader:
         self.names = names
         self.moved = 0
         self.wrong = []
+        self.identifiers = Identifiers(settled)
 
     def run(self, command):
         for said, meant in self.names.items():
@@ -153,11 +155,11 @@ class Reader:
             return
         self.moved += self.seconds
         self.clock.set(self.moved)
-        wait_until("what is due has happened", 20, self.nothing_is_due)
+        wait_until("all due proposals have changed state", 20, self.nothing_is_due)
 
     def nothing_is_due(self):
-        """The next block ends a vote whose time is over. A reader who was away
-        finds that done, so this one waits for it."""
+        """An expired vote ends with the next block. A real reader would find it
+        ended, so the test waits for that."""
         output, _ = self.shell.run(
             '[ ! -S "$BCAI_GOV_DATA_DIR/admin.sock" ] || '
             "bcai-gov -o json proposal list --open 2> /dev/null")
@@ -166,7 +168,8 @@ class Reader:
                                  "submitted" else "voting_end_ms"])
                    for row in json.loads(output or "[]"))
 
-    # --- The two kinds of blocks: what each would be if it was written now
+    # --- The two kinds of blocks. Each method returns the block with the real
+    # output.
 
     def console(self, block):
         written = ""
@@ -175,13 +178,14 @@ class Reader:
                 r"\$ (.*\n(?:> .*\n)*)((?:.*\n)*)", step).groups()
             command = command.replace("\n> ", "\n").rstrip("\n")
             output, code = self.run(command)
+            self.identifiers.note(output, shown)
             if settled(shown) != settled(output):
                 self.wrong.append(told(command, output, code, shown))
             written += "$ " + command.replace("\n", "\n> ") + "\n" + output
         return f"```console\n{written}```\n"
 
     def sh(self, block, shown):
-        """Line by line, or at once when he does not stop to think."""
+        """Run the block line by line, or in one piece if there is no pause."""
         steps = [block.rstrip("\n")]
         if self.seconds:
             steps = re.split(r"\n(?!\s)", steps[0])
@@ -189,6 +193,8 @@ class Reader:
             output, code = self.run(step)
             seen = settled(output)
             wanted = settled(shown or "") if step is steps[-1] else []
+            if wanted:
+                self.identifiers.note(output, shown)
             if code or wanted and seen[-len(wanted):] != wanted:
                 self.wrong.append(told(step, output, code,
                                        shown if wanted else ""))
@@ -196,7 +202,7 @@ class Reader:
             (f"\n```\n{output}```\n" if shown is not None else "")
 
     def follow(self, text):
-        """The text as it would be if it was written now."""
+        """Run all blocks, and return the text with the real output."""
         return BLOCK.sub(lambda m: self.console(m["console"])
                          if m["console"] is not None
                          else self.sh(m["sh"], m["shown"]), text)
