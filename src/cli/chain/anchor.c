@@ -47,7 +47,10 @@ const struct cli_command COMMAND_ANCHOR_STATUS = {
 	.words = "anchor status",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "how far the network is anchored",
+	.doc = "Show the latest anchor",
+	.details = "An anchor records a checkpoint of the network on the main "
+		   "chain, or in the node's anchor journal if there is no main "
+		   "chain.",
 	.run = cmd_ANCHOR_STATUS,
 };
 
@@ -80,7 +83,7 @@ const struct cli_command COMMAND_ANCHOR_LIST = {
 	.words = "anchor list",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "the anchors, newest first",
+	.doc = "List anchors, newest first",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_ANCHOR_LIST, "anchors[]"},
 	.run = cmd_ANCHOR_LIST,
@@ -112,7 +115,7 @@ int anchor_find(struct cli *cli, const json_t *anchors, uint64_t *height)
 
 static void show_saved(struct cli *cli, const json_t *o)
 {
-	printf("%s: the anchor of height %s, and who signed it\n",
+	printf("%s: saved the anchor at height %s with its signatures\n",
 	       cli_option(cli, "file"),
 	       show_thousands(json_get_text(o, "height")));
 }
@@ -132,7 +135,7 @@ static int take_parts(struct cli *cli, json_t *o, const json_t *anchors,
 			json_object_set(o, "anchor", row);
 	if (!json_object_get(o, "anchor"))
 		return cli_fail_code(cli, ERR_NOT_FOUND,
-				     "no anchor has this height");
+				     "there is no anchor at this height");
 	failed = cli_call(cli, "node.status", NULL, &status);
 	if (failed)
 		return failed;
@@ -173,7 +176,9 @@ const struct cli_command COMMAND_ANCHOR_GET = {
 	.group = CLI_GROUP_CHAIN,
 	.arguments_max = 1,
 	.arguments = "[HEIGHT]",
-	.doc = "fetch an anchor with what proves who signed it",
+	.doc = "Fetch an anchor with the proof of who signed it",
+	.details = "Without HEIGHT, fetches the latest confirmed anchor. "
+		   "\"anchor verify\" can check the saved file offline.",
 	.options = CLI_RECEIPT_OPTIONS,
 	.run = cmd_ANCHOR_GET,
 };
@@ -291,8 +296,8 @@ static int cmd_ANCHOR_PROVE(struct cli *cli)
 		json_decref(o);
 		json_decref(chains);
 		return cli_fail_code(cli, ERR_NOT_READY,
-				     "it is on no chain yet: the next anchor "
-				     "takes it there");
+				     "the outcome is not anchored yet; try "
+				     "again after the next anchor");
 	}
 	holds = json_get_hash(json_object_get(o, "outcome_root"), &root) &&
 		anchor_proves(o, proposal, &root);
@@ -304,13 +309,15 @@ static int cmd_ANCHOR_PROVE(struct cli *cli)
 	if (holds)
 		return cli_emit(cli, o, show_proof);
 	json_decref(o);
-	return cli_fail_code(cli, ERR_CHECK_FAILED,
-			     "the node's proof does not lead to its root");
+	return cli_fail_code(
+		cli, ERR_CHECK_FAILED,
+		"the node's Merkle proof does not match its outcome root");
 }
 
 static const struct cli_option PROVE_OPTIONS[] = {
 	{"height", "HEIGHT", false,
-	 "against the anchor of this height; absent: the latest on the chain"},
+	 "Prove against the anchor at this height (default: the latest anchor "
+	 "on the chain)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_ANCHOR_PROVE = {
@@ -319,7 +326,10 @@ const struct cli_command COMMAND_ANCHOR_PROVE = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "PROPOSAL",
-	.doc = "the proof of how a proposal ended, as a contract takes it",
+	.doc = "Print a proof of a proposal's outcome for contracts",
+	.details = "Prints the arguments for the gateway's verifyOutcome "
+		   "function, and a \"cast call\" command that checks them on "
+		   "the main chain.",
 	.options = PROVE_OPTIONS,
 	.run = cmd_ANCHOR_PROVE,
 };

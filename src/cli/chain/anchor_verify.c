@@ -1,4 +1,5 @@
-/* Is an anchor what the validators of then have signed? */
+/* The `anchor verify` command: checks that an anchor matches the checkpoint
+ * that the validator set of its epoch signed. */
 #include "cli/chain/anchor.h"
 
 #include "base/arena.h"
@@ -22,13 +23,13 @@ struct check {
 	json_t *findings;
 	uint64_t height;
 	struct hash genesis;
-	struct checkpoint checkpoint; /* as the node or the file has it */
+	struct checkpoint checkpoint; /* from the node or the file */
 	struct hash digest;
-	bool by_genesis;     /* who validated follows from it */
-	bool local;	     /* no chain: a journal */
-	const char *file;    /* no node either */
-	bool no_outcomes;    /* it is not proven how votes had ended */
-	struct hash said[3]; /* there: digest, state root, outcomes */
+	bool by_genesis;     /* validator set proven from the genesis */
+	bool local;	     /* no main chain: use the anchor journal */
+	const char *file;    /* verify this file without a node */
+	bool no_outcomes;    /* the outcome root is not verified */
+	struct hash said[3]; /* anchored digest, state root, outcome root */
 };
 
 static void say_hash(struct check *c, const char *name, const struct hash *here,
@@ -41,12 +42,13 @@ static void say_hash(struct check *c, const char *name, const struct hash *here,
 	if (hash_equal(here, there))
 		add_finding(c->findings, name, true, "%s", a);
 	else
-		add_finding(c->findings, name, false, "%s here, %s there", a,
+		add_finding(c->findings, name, false,
+			    "the checkpoint has %s, but the anchor has %s", a,
 			    b);
 }
 
-/* What a signature by that key adds, once. Without a genesis here that is the
- * node's word. */
+/* Return the voting power of a signer, counting each key once. Without a
+ * genesis file, the unverified value from the node is used. */
 static uint64_t take_weight(struct electorate *voters, const json_t *row,
 			    const struct public_key *key)
 {
@@ -60,7 +62,7 @@ static uint64_t take_weight(struct electorate *voters, const json_t *row,
 	return weight;
 }
 
-/* The record that validators signed, and who they were. */
+/* Check that more than two thirds of the voting power signed the checkpoint. */
 static void check_signatures(struct check *c, const json_t *shown,
 			     struct electorate *voters)
 {
@@ -85,10 +87,10 @@ static void check_signatures(struct check *c, const json_t *shown,
 	}
 	add_finding(c->findings, "signed",
 		    (unsigned __int128)good * 3 > (unsigned __int128)total * 2,
-		    "by weight %" PRIu64 " of %" PRIu64, good, total);
+		    "by voting power %" PRIu64 " of %" PRIu64, good, total);
 }
 
-/* Hashed anew. */
+/* Read the checkpoint and recompute its digest. */
 static void read_checkpoint(struct check *c, const json_t *shown)
 {
 	struct checkpoint *own = &c->checkpoint;
@@ -104,7 +106,7 @@ static void read_checkpoint(struct check *c, const json_t *shown)
 	checkpoint_digest(&c->digest, &c->genesis, own);
 }
 
-/* What this node has stored of the height. */
+/* Fetch the node's checkpoint at the height and check its signatures. */
 static int take_checkpoint(struct check *c)
 {
 	struct err_text text = {""};
@@ -132,7 +134,7 @@ static int take_checkpoint(struct check *c)
 	return failed;
 }
 
-/* anchored(uint64) of the gateway, asked without the node's help. */
+/* Call the gateway's anchored(uint64) directly, not through the node. */
 static enum err ask_gateway(struct check *c, const json_t *chain,
 			    struct err_text *text)
 {
@@ -146,15 +148,15 @@ static enum err ask_gateway(struct check *c, const json_t *chain,
 
 	if (gateway && !evm_address_parse(&at, gateway))
 		return err_set(text, ERR_USAGE,
-			       "--gateway takes an address, not \"%.64s\"",
+			       "--gateway: \"%.64s\" is not an EVM address",
 			       gateway);
 	if (!gateway &&
 	    !evm_address_parse(
 		    &at, json_get_text(json_object_get(chain, "contracts"),
 				       "gateway")))
 		return err_set(text, ERR_NO_MAIN_CHAIN,
-			       "the node knows none; --gateway and --endpoint "
-			       "name one");
+			       "no gateway is known; specify it with --gateway "
+			       "and --endpoint");
 	e = chain_client_open_known(&client, c->cli, chain, text);
 	if (e)
 		return e;
@@ -167,7 +169,8 @@ static enum err ask_gateway(struct check *c, const json_t *chain,
 		text);
 	arena_fini(&arena);
 	if (!e && answer.size != sizeof(c->said))
-		e = err_set(text, ERR_CHAIN_ANSWER, "to anchored(uint64)");
+		e = err_set(text, ERR_CHAIN_ANSWER,
+			    "unexpected result of anchored(uint64)");
 	if (!e)
 		memcpy(c->said, answer.data, sizeof(c->said));
 	free((void *)(uintptr_t)answer.data);
@@ -175,7 +178,7 @@ static enum err ask_gateway(struct check *c, const json_t *chain,
 	return e;
 }
 
-/* How the proposals had ended by then, each with its proof. */
+/* Verify the proof of every proposal that had ended by the anchor's height. */
 static int check_outcomes(struct check *c)
 {
 	uint64_t good = 0, bad = 0;
@@ -196,7 +199,7 @@ static int check_outcomes(struct check *c)
 		json_put(params, "height", json_u64(c->height));
 		e = cli_ask(c->cli, "outcome.proof", params, &o, &error);
 		if (e == ERR_NOT_FOUND)
-			continue; /* It ended later, or has not. */
+			continue; /* It had not ended at that height. */
 		if (!e && anchor_proves(o, proposal, &c->said[2]))
 			good++;
 		else
@@ -207,16 +210,16 @@ static int check_outcomes(struct check *c)
 	if (bad)
 		add_finding(c->findings, "outcomes", false,
 			    "%" PRIu64 " of %" PRIu64
-			    " do not lead to that root",
+			    " proofs do not match the anchored outcome root",
 			    bad, good + bad);
 	else
 		add_finding(c->findings, "outcomes", true,
-			    "%s, each with its proof",
+			    "verified the proofs of %s",
 			    show_some(good, "proposal"));
 	return CLI_EXIT_OK;
 }
 
-/* With what was said of it. */
+/* Compare the checkpoint with the anchored values. */
 static void compare(struct check *c)
 {
 	say_hash(c, "checkpoint", &c->digest, &c->said[0]);
@@ -232,7 +235,7 @@ static int check_gateway(struct check *c, const json_t *chain)
 		return cli_fail_code(c->cli, e, text.text);
 	if (hash_is_zero(&c->said[0])) {
 		add_finding(c->findings, "anchor", false,
-			    "the gateway has none of this height");
+			    "the gateway has no anchor at this height");
 		return CLI_EXIT_OK;
 	}
 	compare(c);
@@ -246,8 +249,9 @@ static void read_said(struct check *c, const json_t *anchor)
 	json_get_hash(json_object_get(anchor, "outcome_root"), &c->said[2]);
 }
 
-/* Validators sign the outcome root of a checkpoint, which a journal has; that
- * of a chain is another one, and stands in the gateway alone. */
+/* Validators sign the checkpoint's outcome root, and the anchor journal stores
+ * that root. An anchor on a chain has a different outcome root, which only the
+ * gateway can confirm. */
 static void compare_local(struct check *c, bool local)
 {
 	compare(c);
@@ -257,7 +261,8 @@ static void compare_local(struct check *c, bool local)
 	c->no_outcomes = !local;
 }
 
-/* The lines of the journal hang on each other, and one is this anchor. */
+/* Verify the hash chain of the anchor journal, and compare its entry for this
+ * height with the checkpoint. */
 static int check_journal(struct check *c, const json_t *anchors)
 {
 	char path[FILE_PATH_BYTES], last[HASH_HEX_BYTES];
@@ -271,15 +276,14 @@ static int check_journal(struct check *c, const json_t *anchors)
 		e = linelog_verify(&summary, path, &ANCHORLOG, &c->genesis,
 				   &text);
 	if (c->cli->remote) {
-		cli_note(c->cli, "the journal of anchors is checked only on "
-				 "the node's own machine");
+		cli_note(c->cli, "the anchor journal was not checked: that is "
+				 "possible only on the node's own machine");
 	} else if (e) {
 		add_finding(c->findings, "journal", false, "%s: %s",
 			    error_info(e)->sentence, text.text);
 	} else {
 		hash_hex(last, &summary.last);
-		add_finding(c->findings, "journal", true,
-			    "%s, the newest hash is %s",
+		add_finding(c->findings, "journal", true, "%s, latest hash %s",
 			    show_some(summary.entries, "anchor"), last);
 	}
 	json_array_foreach (anchors, i, row)
@@ -289,7 +293,8 @@ static int check_journal(struct check *c, const json_t *anchors)
 	return CLI_EXIT_OK;
 }
 
-/* Who names a place on a chain does not ask for the node's word. */
+/* With --gateway or --endpoint, always verify against the chain, even if the
+ * node reports no main chain. */
 static bool names_chain(const struct cli *cli)
 {
 	return cli_option(cli, "gateway") || cli_option(cli, "endpoint");
@@ -311,7 +316,8 @@ static int check_anchor(struct check *c, const json_t *anchors)
 	return failed;
 }
 
-/* Whose word is taken for what is not proven. */
+/* Print the source of the anchor, and any input that is trusted without
+ * proof. */
 static void tell_sources(const struct cli *cli, const json_t *o)
 {
 	const char *from = json_get_text(o, "anchor_from");
@@ -320,30 +326,32 @@ static void tell_sources(const struct cli *cli, const json_t *o)
 		json_object_get(json_object_get(o, "anchor"), "outcome_root"));
 
 	if (strcmp(json_get_text(o, "validators_from"), "node") == 0)
-		printf("\nwho validated then is the node's word: %s has no "
-		       "genesis.json of this network, and --genesis names "
-		       "none\n",
+		printf("\nthe validator set was taken from the node without "
+		       "verification: %s has no genesis.json for this network, "
+		       "and --genesis was not given\n",
 		       cli->data_dir);
 	if (strcmp(from, "journal") == 0)
-		puts("\nin this node's own journal, for want of a chain");
+		puts("\nsource: this node's anchor journal, because there is "
+		     "no main chain");
 	else if (strcmp(from, "file") == 0 && whole)
-		puts("\nfor want of a chain a node's own journal has it");
+		puts("\nsource: the file; the anchor is in a node's journal, "
+		     "because there is no main chain");
 	else if (strcmp(from, "file") == 0)
-		printf("\nthat it is on the chain is the word of that file; "
-		       "anchored(%s) of the gateway says so, and how votes had "
-		       "ended: --gateway and --endpoint ask it\n",
+		printf("\nsource: the file. Not verified: that the anchor is "
+		       "on the chain, and the proposal outcomes. Use --gateway "
+		       "and --endpoint to check anchored(%s) on the gateway\n",
 		       height);
 	else
-		printf("\nanchored(%s) of the gateway\n", height);
+		printf("\nsource: anchored(%s) on the gateway\n", height);
 }
 
 static void show_verified(struct cli *cli, const json_t *o)
 {
 	const json_t *said = json_object_get(o, "anchor");
 
-	printf("the anchor of height %s %s\n",
+	printf("the anchor at height %s %s\n",
 	       show_thousands(json_get_text(o, "height")),
-	       json_get_flag(o, "valid") ? "holds ✓" : "does NOT hold ✗");
+	       json_get_flag(o, "valid") ? "is valid ✓" : "is NOT valid ✗");
 	show_findings(cli, json_object_get(o, "checks"), 10);
 	tell_sources(cli, o);
 	printf("  %s\n  %s\n", json_get_text(said, "checkpoint"),
@@ -399,12 +407,13 @@ static enum err load_file(json_t **out, const char *word, struct err_text *text)
 	return json_is_object(json_object_get(*out, "checkpoint"))
 		       ? ERR_OK
 		       : err_set(text, ERR_CHECK_FAILED,
-				 "%s is not what anchor get writes, or not all "
-				 "of it",
+				 "%s is incomplete or was not written by "
+				 "\"anchor get\"",
 				 word);
 }
 
-/* Its validators follow from the genesis, whatever the file says of them. */
+/* The validator set is derived from the genesis and the epoch proofs. The
+ * voting power stated in the file is ignored. */
 static enum err check_file(struct check *c, const json_t *file,
 			   struct err_text *text)
 {
@@ -418,8 +427,8 @@ static enum err check_file(struct check *c, const json_t *file,
 	    json_get_hash(json_object_get(file, "genesis_hash"), &named) &&
 	    !hash_equal(&named, &c->genesis))
 		e = err_set(text, ERR_CHECK_FAILED,
-			    "the anchor is of another network than the "
-			    "genesis");
+			    "the anchor and the genesis belong to different "
+			    "networks");
 	if (e)
 		return e;
 	read_checkpoint(c, shown);
@@ -459,7 +468,7 @@ static int verify_file(struct check *c)
 	return failed;
 }
 
-/* A height is one, whatever files there are. */
+/* A numeric argument is always a height, even if a file has that name. */
 static bool names_file(struct cli *cli)
 {
 	uint64_t height;
@@ -492,8 +501,9 @@ static int cmd_ANCHOR_VERIFY(struct cli *cli)
 	if (c.file)
 		failed = verify_file(&c);
 	else if (cli_option(cli, "epochs"))
-		failed = cli_fail_code(cli, ERR_USAGE,
-				       "--epochs goes with a file");
+		failed = cli_fail_code(
+			cli, ERR_USAGE,
+			"--epochs can only be used when verifying a file");
 	else
 		failed = verify_stored(&c);
 	if (!failed)
@@ -505,13 +515,14 @@ static int cmd_ANCHOR_VERIFY(struct cli *cli)
 static const struct cli_option ANCHOR_VERIFY_OPTIONS[] = {
 	OPTION_ENDPOINT,
 	{"gateway", "ADDRESS", false,
-	 "the contract where it stands, from somebody you trust; absent: as "
-	 "the node says"},
+	 "Gateway address, obtained from a source that you trust (default: the "
+	 "address that the node reports)"},
 	{"epochs", "FILE", false,
-	 "a later receipt or anchor, which proves the validators for this "
-	 "file, too"},
+	 "Later receipt or anchor file whose validator set proofs also cover "
+	 "FILE"},
 	{"genesis", "FILE", false,
-	 "the network's genesis; absent: that in the data directory"},
+	 "Genesis file of the network (default: genesis.json in the data "
+	 "directory)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_ANCHOR_VERIFY = {
@@ -519,8 +530,13 @@ const struct cli_command COMMAND_ANCHOR_VERIFY = {
 	.group = CLI_GROUP_CHAIN,
 	.arguments_max = 1,
 	.arguments = "[HEIGHT|FILE|-]",
-	.doc = "compare an anchor on the chain with what this node stored, or "
-	       "check such a file offline; exit 6 when it does not hold",
+	.doc = "Verify an anchor against the chain or from a file",
+	.details = "With HEIGHT, compares the anchor on the main chain with "
+		   "the node's checkpoint and verifies its signatures. Without "
+		   "an argument, checks the latest confirmed anchor. With a "
+		   "file written by \"anchor get\" (\"-\" for standard input), "
+		   "works offline unless --gateway or --endpoint is given. "
+		   "Exits with 6 if the anchor is not valid.",
 	.options = ANCHOR_VERIFY_OPTIONS,
 	.run = cmd_ANCHOR_VERIFY,
 };

@@ -48,10 +48,10 @@ static enum err take_words(struct cli *cli, struct deploy *d,
 	d->spec.teller = cli_teller(cli);
 	if (!cli_option(cli, "endpoint") || !cli_option(cli, "payer"))
 		return err_set(text, ERR_USAGE,
-			       "--endpoint URL and --payer KEY must be given");
+			       "--endpoint URL and --payer KEY are required");
 	if (token && !evm_address_parse(&d->token, token))
 		return err_set(text, ERR_USAGE,
-			       "--token takes an address, not \"%.64s\"",
+			       "--token: \"%.64s\" is not an EVM address",
 			       token);
 	d->spec.token = token ? &d->token : NULL;
 	if (config)
@@ -82,8 +82,9 @@ static enum err check_finality(const struct deploy *d, struct err_text *text)
 	config_free(&set);
 	if (d->finality_depth && depth != d->finality_depth)
 		return err_set(text, ERR_CONFIG,
-			       "%s has this chain with finality_depth %" PRIu64
-			       "; change it there",
+			       "%s already lists this chain with "
+			       "finality_depth %" PRIu64
+			       "; change the value in that file",
 			       d->config, depth);
 	e = depth ? ERR_OK
 		  : endpoint_probe_final_block(d->client, &block, text);
@@ -91,9 +92,9 @@ static enum err check_finality(const struct deploy *d, struct err_text *text)
 		return e;
 	said = *text;
 	return err_set(text, e,
-		       "it knows no \"finalized\" block (%.80s); if the chain "
-		       "has none, say with --finality-depth N after how many "
-		       "blocks one is final",
+		       "no \"finalized\" block (%.80s); if the chain has no "
+		       "finality, use --finality-depth N to treat a block as "
+		       "final after N more blocks",
 		       said.text);
 }
 
@@ -162,10 +163,11 @@ static enum err take_found(struct cli *cli, struct deploy *d,
 		return e;
 	if (terms_are_given(cli) &&
 	    memcmp(&found, &d->spec.terms, sizeof(found)) != 0)
-		return err_set(text, ERR_USAGE,
-			       "this payer has made the contracts already, "
-			       "with other terms; chain terms changes them, "
-			       "another payer makes new ones");
+		return err_set(
+			text, ERR_USAGE,
+			"this payer has already deployed the contracts with a "
+			"different gateway policy; change it with \"chain "
+			"policy\", or deploy new contracts with another payer");
 	d->spec.terms = found;
 	return gateway_vault_is_closed(&d->spec.is_second, d->client,
 				       &d->made.contracts.vault, text);
@@ -222,7 +224,8 @@ static void show_terms(const json_t *o)
 {
 	terms_show(json_object_get(o, "terms"));
 	if (!json_get_flag(o, "takes_stake"))
-		puts("stake       none: the vault of a second chain is closed");
+		puts("stake       not accepted: this is not the main chain, so "
+		     "its vault is closed");
 }
 
 static void show_plan(const json_t *o)
@@ -254,10 +257,11 @@ static void show_deployed(struct cli *cli, const json_t *o)
 	       show_some(json_get_number(o, "transactions"), "transaction"));
 	printf("%s %s\n",
 	       json_get_flag(o, "config_changed") ? "added to   "
-						  : "stands in  ",
+						  : "already in ",
 	       json_get_text(o, "config"));
-	puts("\nEvery validator needs the same addresses in its configuration, "
-	     "and an end\npoint and a payer of its own; then start them anew.");
+	puts("\nAdd the same addresses to the configuration of every "
+	     "validator, each with its\nown RPC endpoint and payer key. Then "
+	     "restart the validators.");
 }
 
 static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
@@ -281,8 +285,8 @@ static enum err deploy(struct cli *cli, struct deploy *d, struct err_text *text)
 				    d->config, chain_client_id(d->client));
 	if (d->spec.is_second && !cli_flag(cli, "second-chain"))
 		cli_note(cli,
-			 "another chain is the main one, by the node or by %s: "
-			 "the vault here takes no stake",
+			 "the node or %s has another main chain, so the vault "
+			 "on this chain will not accept stake",
 			 d->config);
 	d->spec.in_use = gateway_in_use(cli, chain_client_id(d->client));
 	e = plan(d, text);
@@ -321,25 +325,32 @@ static int cmd_CHAIN_DEPLOY(struct cli *cli)
 
 static const struct cli_option DEPLOY_OPTIONS[] = {
 	{"endpoint", "URL", false,
-	 "JSON-RPC of the chain; the configuration gets it, too"},
-	{"payer", "KEY", false, "the funded EVM key that pays for it"},
+	 "RPC endpoint of the chain; also written to the configuration "
+	 "(required)"},
+	{"payer", "KEY", false,
+	 "Funded EVM key that pays for the deployment (required)"},
 	{"members", "FILE.csv", false,
-	 "address,weight of each validator; absent: what the node says"},
+	 "CSV file with address,weight of each validator (default: the node's "
+	 "validator set)"},
 	{"token", "ADDRESS", false,
-	 "the token that stake is in, 18 decimals; absent: a new one"},
+	 "Existing ERC-20 token with 18 decimals to use for stake (default: "
+	 "deploy a new token)"},
 	{"supply", "TOKENS", false,
-	 "of the new token, all of it the payer's; 1000000000"},
+	 "Supply of the new token, all of which goes to the payer (default: "
+	 "1000000000)"},
 	OPTION_RETRY,
 	OPTION_RECOVERY,
 	OPTION_SILENCE,
 	OPTION_NOTICE,
 	{"second-chain", NULL, false,
-	 "its vault takes no stake; so, too, where node or configuration have "
-	 "another main chain"},
+	 "Deploy a vault that accepts no stake; implied if the node or the "
+	 "configuration has another main chain"},
 	{"finality-depth", "N", false,
-	 "blocks after which one is final, where the chain does not tell"},
+	 "Treat a block as final after N more blocks, for a chain without a "
+	 "\"finalized\" block (default: use that block)"},
 	{"config", "FILE", false,
-	 "where the chain is added; config.yaml in the data directory"},
+	 "Configuration file to add the chain to (default: config.yaml in the "
+	 "data directory)"},
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 
@@ -347,8 +358,13 @@ const struct cli_command COMMAND_CHAIN_DEPLOY = {
 	.words = "chain deploy",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "put the contracts on a chain and the chain into the "
-	       "configuration",
+	.doc = "Deploy the contracts on an EVM chain",
+	.details = "Deploys the gateway, treasury, vault and parameters "
+		   "contracts, and a token unless --token is given. Then adds "
+		   "the chain to the configuration file. If the command is "
+		   "interrupted, run it again: it reuses the contracts that "
+		   "the payer has already deployed. With --dry-run it only "
+		   "estimates the cost.",
 	.options = DEPLOY_OPTIONS,
 	.is_local = true,
 	.run = cmd_CHAIN_DEPLOY,
@@ -360,7 +376,8 @@ static void show_calls(const json_t *calls)
 {
 	if (!json_is_object(calls))
 		return;
-	printf("  calls       %s in the last day, %s a day at this rate",
+	printf("  calls       %s in the last 24 hours, %s a day at the current "
+	       "rate",
 	       show_thousands(json_get_text(calls, "last_day")),
 	       show_thousands(json_get_text(calls, "per_day")));
 	if (json_get_number(calls, "budget"))
@@ -373,18 +390,18 @@ static void show_calls(const json_t *calls)
 static void show_blocks(const json_t *c)
 {
 	if (!json_get_flag(c, "configured")) {
-		puts("  this node is not configured for it");
+		puts("  this node is not configured for this chain");
 		return;
 	}
-	printf("  end point   %s %s\n", json_get_text(c, "endpoint"),
+	printf("  endpoint    %s %s\n", json_get_text(c, "endpoint"),
 	       json_get_flag(c, "reachable")	? show_mark(true)
 	       : json_get_text(c, "problem")[0] ? "not used ✗"
-						: "was not asked yet");
+						: "not contacted yet");
 	show_calls(json_object_get(c, "calls"));
 	if (json_get_number(c, "head")) {
 		printf("  block       %s",
 		       show_thousands(json_get_text(c, "head")));
-		printf(", final %s\n",
+		printf(", finalised %s\n",
 		       show_thousands(json_get_text(c, "final")));
 	}
 	if (json_get_text(c, "problem")[0])
@@ -401,14 +418,16 @@ static void show_followers(const json_t *c)
 	size_t i;
 
 	if (there > 0 && there < epoch)
-		printf("  validators  the gateway has still to hear of %s\n",
+		printf("  validators  the gateway is behind the validator set "
+		       "by %s\n",
 		       show_some(epoch - there, "change"));
 	json_array_foreach (json_object_get(c, "rotations"), i, r) {
 		const json_t *s = json_object_get(r, "signed");
 
 		if (json_get_flag(r, "certified"))
 			continue;
-		printf("  next        signed by weight %s of %s; %s missing\n",
+		printf("  next set    signed by voting power %s of %s "
+		       "required; %s missing\n",
 		       json_get_text(s, "weight"), json_get_text(s, "needed"),
 		       show_some(json_array_size(json_object_get(r, "missing")),
 				 "signature"));
@@ -428,14 +447,15 @@ static void show_money(const json_t *c)
 		       json_get_text(payer, "address"),
 		       show_decimal(json_get_text(payer, "balance_wei"),
 				    WEI_PLACES),
-		       json_get_flag(payer, "low") ? ": too few ✗" : "");
+		       json_get_flag(payer, "low") ? ": balance too low ✗"
+						   : "");
 	if (json_is_object(vault))
 		printf("  vault       %s tokens %s\n",
 		       show_decimal(json_get_text(vault, "state"), 6),
 		       json_get_flag(vault, "equal")
 			       ? show_mark(true)
-			       : "by the state, others on the "
-				 "chain ✗");
+			       : "in the ledger, but the contract's total "
+				 "differs ✗");
 }
 
 static void show_chains(struct cli *cli, const json_t *list)
@@ -445,13 +465,14 @@ static void show_chains(struct cli *cli, const json_t *list)
 
 	(void)cli;
 	if (json_array_size(list) == 0)
-		puts("this network has no chain; chain deploy makes one");
+		puts("this network has no EVM chain; add one with \"chain "
+		     "deploy\"");
 	json_array_foreach (list, i, c) {
 		printf("chain %s%s, %s\n", json_get_text(c, "chain"),
 		       json_get_flag(c, "main") ? " (the main chain)" : "",
 		       json_get_flag(c, "open") ? "open" : "not open yet");
 		if (!json_get_flag(c, "open"))
-			printf("  agreed      %s so far\n",
+			printf("  attested    by %s so far\n",
 			       show_some(json_get_number(c, "said"),
 					 "validator"));
 		show_blocks(c);
@@ -459,8 +480,8 @@ static void show_chains(struct cli *cli, const json_t *list)
 		       json_get_text(c, "settled"),
 		       json_get_text(c, "next_nonce"));
 		if (json_get_number(c, "held"))
-			printf("  held        %s by the gateway; execution "
-			       "list shows until when\n",
+			printf("  delayed     %s by the gateway; \"execution "
+			       "list\" shows until when\n",
 			       json_get_text(c, "held"));
 		show_followers(c);
 		show_money(c);
@@ -476,6 +497,6 @@ const struct cli_command COMMAND_CHAIN_STATUS = {
 	.words = "chain status",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "the chains of the network, and what this node sees of them",
+	.doc = "Show the network's EVM chains as this node sees them",
 	.run = cmd_CHAIN_STATUS,
 };

@@ -56,7 +56,7 @@ static void check_end_point(struct doctor *d, const char *url,
 	}
 	use.prefix = prefix;
 	add_finding(d->findings, "end point", true,
-		    "%sanswers, and is this chain", prefix);
+		    "%sreachable, and the chain ID matches", prefix);
 	if (endpoint_probe_run(d->findings, c, &use) && !d->client)
 		d->client = c;
 	else
@@ -140,7 +140,8 @@ static void check_proxy(struct doctor *d, const char *name,
 		e = chain_client_behind_proxy(d->client, &code_at, at, &text);
 	if (!e && (!ours || evm_address_is_zero(&code_at))) {
 		add_finding(d->findings, name, false,
-			    "another code stands there; is the address right?");
+			    "the contract at this address has unknown code; "
+			    "check the address");
 		return;
 	}
 	if (!e)
@@ -150,10 +151,11 @@ static void check_proxy(struct doctor *d, const char *name,
 		return;
 	}
 	evm_address_format(behind, &code_at);
-	add_finding(d->findings, name, true, "%s%s",
-		    ours ? "its code is ours"
-			 : "a chain batch has replaced its code by ",
-		    ours ? "" : behind);
+	add_finding(
+		d->findings, name, true, "%s%s",
+		ours ? "the code matches a known release"
+		     : "upgraded by a chain batch to the implementation at ",
+		ours ? "" : behind);
 }
 
 /* The others are made for one gateway. */
@@ -174,17 +176,20 @@ static void check_owned(struct doctor *d, const char *name,
 	}
 	if (!ours) {
 		add_finding(d->findings, name, false,
-			    "another code stands there; is the address right?");
+			    "the contract at this address has unknown code; "
+			    "check the address");
 		return;
 	}
 	memcpy(gateway.b, word.b + HASH_BYTES - EVM_ADDRESS_BYTES,
 	       EVM_ADDRESS_BYTES);
 	if (evm_address_equal(&gateway, &d->contracts.gateway))
 		add_finding(d->findings, name, true,
-			    "its code is ours, and obeys the gateway");
+			    "the code matches a known release and is "
+			    "controlled by the gateway");
 	else
-		add_finding(d->findings, name, false,
-			    "it obeys another gateway; is the address right?");
+		add_finding(
+			d->findings, name, false,
+			"controlled by a different gateway; check the address");
 }
 
 /* ---- Members and money ---- */
@@ -234,12 +239,12 @@ static void check_rotations(struct doctor *d)
 		list_missing(missing, sizeof(missing),
 			     json_object_get(r, "missing"));
 		add_finding(d->findings, "next members", !late,
-			    "weight %s of %s has signed; not yet: %s%s",
+			    "signed by voting power %s of %s required; "
+			    "missing: %s%s",
 			    json_get_text(s, "weight"),
 			    json_get_text(s, "needed"), missing,
-			    late ? "; start these nodes, each with its key "
-				   "\"chain\": without them the gateway takes "
-				   "nothing more"
+			    late ? "; start these nodes with their \"chain\" "
+				   "keys, or the gateway stays blocked"
 				 : "");
 	}
 }
@@ -259,16 +264,17 @@ static void check_members(struct doctor *d)
 		add_finding(d->findings, "members", false, "%s", text.text);
 	else if (hash_equal(&there, &wanted))
 		add_finding(d->findings, "members", true,
-			    "the gateway has these %u validators", m->count);
+			    "the gateway's signers match the %u validators",
+			    m->count);
 	else if (is_behind(d))
 		add_finding(d->findings, "members", false,
-			    "the gateway has the validators of before; those "
-			    "of now bring it what they have signed");
+			    "the gateway still has an earlier validator set; "
+			    "the current validators relay the signed rotation");
 	else
 		add_finding(d->findings, "members", false,
-			    "the gateway has other validators, or other "
-			    "weights; it "
-			    "has to be rotated, or deployed anew");
+			    "the gateway's signers or their voting power "
+			    "differ from the validator set; rotate the signers "
+			    "or deploy again");
 	free(m);
 }
 
@@ -286,8 +292,8 @@ static void check_payer(struct doctor *d)
 	if (!evm_address_parse(&address, json_get_text(payer, "address"))) {
 		add_finding(
 			d->findings, "payer", false,
-			"none: this node relays nothing; make one with key new "
-			"payer --evm, in the node's folder of keys");
+			"no payer key, so this node cannot relay; run \"key "
+			"new payer --evm\" for the node's key directory");
 		return;
 	}
 	e = chain_client_balance(d->client, &balance, &address, &text);
@@ -301,7 +307,7 @@ static void check_payer(struct doctor *d)
 	u256_format(digits, &balance);
 	if (fee_market_is_low(chain_client_market(d->client), &balance))
 		add_finding(d->findings, "payer", false,
-			    "%s coins are too few; send some to %s",
+			    "balance of %s coins is too low; send coins to %s",
 			    show_decimal(digits, WEI_PLACES),
 			    json_get_text(payer, "address"));
 	else
@@ -317,11 +323,11 @@ static void check_vault(struct doctor *d)
 		return;
 	if (json_get_flag(vault, "equal"))
 		add_finding(d->findings, "stake", true,
-			    "the vault holds what the state says");
+			    "the vault's total matches the ledger");
 	else
 		add_finding(d->findings, "stake", false,
-			    "the vault holds %s tokens, the state says %s; "
-			    "nothing is released until that is found out",
+			    "the vault contains %s tokens but the ledger "
+			    "records %s; no stake is released until they match",
 			    show_decimal(json_get_text(vault, "contract"), 6),
 			    show_decimal(json_get_text(vault, "state"), 6));
 }
@@ -339,16 +345,17 @@ static void check_terms(struct doctor *d)
 			    text.text);
 		return;
 	}
-	add_finding(d->findings, "terms", true, "%s, %s; see chain terms",
-		    t.delay_s ? "large payments are held"
-			      : "no payment is held",
-		    t.recovery.count ? "there is a recovery set"
+	add_finding(d->findings, "terms", true, "%s, %s; see \"chain policy\"",
+		    t.delay_s ? "large payments are delayed"
+			      : "payments are not delayed",
+		    t.recovery.count ? "a recovery set is configured"
 				     : "no recovery set");
 	if (t.delay_s && !terms_council(d->cli, &council, &text) &&
 	    memcmp(&council, &t.guards, sizeof(council)) != 0)
 		add_finding(d->findings, "guards", true,
-			    "they are not the council of now; chain terms "
-			    "--guards council proposes that");
+			    "the guards differ from the current council; "
+			    "\"chain policy --guards council\" prepares a "
+			    "proposal to update them");
 }
 
 static void check_deposits(struct doctor *d)
@@ -362,12 +369,13 @@ static void check_deposits(struct doctor *d)
 				    &text))
 		add_finding(d->findings, "deposits", false, "%s", text.text);
 	else if (is_main && closed)
-		add_finding(
-			d->findings, "deposits", false,
-			"the vault takes none: it was made for a second chain");
+		add_finding(d->findings, "deposits", false,
+			    "the vault rejects deposits because it was "
+			    "deployed for a second chain");
 	else if (!is_main && !closed)
 		add_finding(d->findings, "deposits", true,
-			    "the vault takes them, and nobody is credited; a "
+			    "the vault accepts deposits but no account is "
+			    "credited, because this is not the main chain; a "
 			    "constitutional proposal can release them");
 }
 
@@ -380,9 +388,9 @@ static void check_chain(struct doctor *d)
 
 	if (!json_get_flag(d->chain, "open"))
 		add_finding(d->findings, "open", false,
-			    "%s said the same of it, and more than two thirds "
-			    "must; "
-			    "each has to have it in its configuration",
+			    "contracts attested by %s, but more than two "
+			    "thirds of the voting power is required; add the "
+			    "chain to every validator's configuration",
 			    show_some(json_get_number(d->chain, "said"),
 				      "validator"));
 	check_end_points(d);
@@ -483,8 +491,10 @@ const struct cli_command COMMAND_CHAIN_DOCTOR = {
 	.words = "chain doctor",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "check end point, contracts, members, vault and payer; exit 6 "
-	       "when something is wrong",
+	.doc = "Diagnose problems with the node's EVM chains",
+	.details = "Checks each chain's RPC endpoints, contracts, gateway "
+		   "signers, gateway policy, vault and payer balance. Exits "
+		   "with 6 if a check fails.",
 	.options = CHAIN_DOCTOR_OPTIONS,
 	.is_local = true,
 	.run = cmd_CHAIN_DOCTOR,

@@ -1,5 +1,8 @@
-/* The way out when a third of the validators' keys is lost: SPEC main-chain 3.
- * One command for each step, for the gateway knows which is due. */
+/* The `chain recover` command: replaces the gateway's signers when validators
+ * with a third of the voting power have lost their keys (SPEC main-chain 3).
+ *
+ * The same command performs every step, because the gateway's state shows which
+ * step is next. */
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_members.h"
@@ -14,10 +17,11 @@ struct recovery {
 	struct members members;
 	struct hash hash;
 	uint64_t epoch;
-	uint64_t from_s; /* when they may sign; 0: they are not named */
+	uint64_t from_s; /* end of the notice period; 0: not started */
 };
 
-/* Those of --members in the next epoch, or the network's in its own. */
+/* Choose the new signers and their gateway epoch: the --members file with the
+ * next epoch, or else the network's validator set with its current epoch. */
 static enum err take_members(struct gateway *g, struct recovery *r)
 {
 	const char *file = cli_option(g->cli, "members");
@@ -28,10 +32,12 @@ static enum err take_members(struct gateway *g, struct recovery *r)
 		return e;
 	if (!file && g->epoch <= there)
 		return err_set(&g->text, ERR_USAGE,
-			       "%s; name others with --members",
-			       g->epoch ? "the network has no newer validators "
-					  "or keys than the gateway"
-					: "no node says who validates");
+			       "%s; specify the new signers with --members",
+			       g->epoch
+				       ? "the gateway already has the "
+					 "network's current validators and keys"
+				       : "the validator set is unknown without "
+					 "a node");
 	r->epoch = file ? there + 1 : g->epoch;
 	e = file ? members_read(&r->members, file, &g->text)
 		 : members_ask(g->cli, &r->members, &g->text);
@@ -40,7 +46,8 @@ static enum err take_members(struct gateway *g, struct recovery *r)
 			       &g->text);
 	if (!e && r->epoch <= there)
 		e = err_set(&g->text, ERR_USAGE,
-			    "--epoch: the gateway is in %" PRIu64 " already",
+			    "--epoch must be greater than the gateway's "
+			    "current epoch, %" PRIu64,
 			    there);
 	chain_members_hash(&r->hash, r->members.list, r->members.count);
 	return e;
@@ -72,12 +79,12 @@ static enum err name(struct gateway *g, json_t *result, struct recovery *r,
 		return e;
 	if (!terms_group_has(&t->recovery, evm_key_address(g->key)))
 		return err_set(&g->text, ERR_USAGE,
-			       "this key is not of the recovery set; chain "
-			       "terms shows it");
+			       "this key is not in the recovery set; \"chain "
+			       "policy\" lists its addresses");
 	if (now_s < heard_s + t->silence_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
-			       "the validators were heard at %s; the recovery "
-			       "set may speak from %s on",
+			       "the gateway last accepted a certificate at %s; "
+			       "recovery cannot start before %s",
 			       show_time(heard_s * 1000),
 			       show_time((heard_s + t->silence_s) * 1000));
 	e = gateway_send(g, result,
@@ -94,7 +101,8 @@ static enum err complete(struct gateway *g, json_t *result,
 {
 	if (now_s < r->from_s)
 		return err_set(&g->text, ERR_CHAIN_REVERTED,
-			       "they are named; the notice lasts until %s",
+			       "these signers are already nominated; the "
+			       "notice period ends at %s",
 			       show_time(r->from_s * 1000));
 	json_put(result, "state",
 		 json_string(g->cli->dry_run ? "notice" : "recovered"));
@@ -151,7 +159,8 @@ static void show(struct cli *cli, const json_t *result)
 	size_t i;
 
 	gateway_show(result);
-	printf("members     of epoch %s\n", json_get_text(result, "epoch"));
+	printf("signers     for gateway epoch %s\n",
+	       json_get_text(result, "epoch"));
 	json_array_foreach (json_object_get(result, "members"), i, row)
 		printf("            %s,%s\n", json_get_text(row, "address"),
 		       json_get_text(row, "weight"));
@@ -159,15 +168,16 @@ static void show(struct cli *cli, const json_t *result)
 	if (cli->dry_run)
 		return;
 	if (strcmp(state, "wanted") == 0)
-		printf("the notice begins once %" PRIu64
-		       " of the recovery set have named the same\n",
+		printf("the notice period starts when %" PRIu64
+		       " members of the recovery set have nominated the same "
+		       "signers\n",
 		       json_get_number(result, "threshold"));
 	else if (strcmp(state, "notice") == 0)
-		printf("the notice has begun; run this again from %s on, with "
-		       "any key\n",
+		printf("the notice period has started; run this command again "
+		       "after %s, with any key\n",
 		       show_time(json_get_number(result, "from_ms")));
 	else
-		puts("the gateway counts on them now");
+		puts("recovery complete: the gateway now uses these signers");
 }
 
 static int cmd_CHAIN_RECOVER(struct cli *cli)
@@ -180,13 +190,14 @@ static const struct cli_option CHAIN_RECOVER_OPTIONS[] = {
 	OPTION_CHAIN,
 	OPTION_GATEWAY,
 	{"from", "KEY", false,
-	 "an EVM key of the recovery set, with coins for gas"},
+	 "EVM key that sends the transaction and pays for gas; to nominate, it "
+	 "must be in the recovery set (required)"},
 	{"members", "FILE.csv", false,
-	 "address,weight of those who are to sign; absent: the network's "
-	 "validators of now"},
+	 "CSV file with address,weight of each new signer (default: the "
+	 "current validator set)"},
 	{"epoch", "N", false,
-	 "theirs at the gateway; absent: the network's, or with --members the "
-	 "next"},
+	 "Gateway epoch of the new signers (default: the network's current "
+	 "one; with --members, the gateway's next)"},
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 
@@ -194,8 +205,14 @@ const struct cli_command COMMAND_CHAIN_RECOVER = {
 	.words = "chain recover",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "as one of the recovery set, name validators in the place of "
-	       "those whose keys are lost; after the notice, let them begin",
+	.doc = "Replace gateway signers whose keys are lost",
+	.details = "Members of the recovery set run this command to nominate "
+		   "new signers. That is possible once the gateway has "
+		   "accepted no certificate for the silence period. When "
+		   "enough members have nominated the same signers, the notice "
+		   "period starts. After it ends, run the command again with "
+		   "any funded key to complete the recovery. With --gateway, "
+		   "--endpoint and --members, no node is needed.",
 	.options = CHAIN_RECOVER_OPTIONS,
 	.is_local = true,
 	.run = cmd_CHAIN_RECOVER,

@@ -1,5 +1,7 @@
-/* A guard stops what a gateway holds. That goes straight to the chain: it is
- * needed when the validators cannot be trusted. */
+/* The `chain stop` command: a gateway guard cancels delayed chain batches.
+ *
+ * The transaction goes directly to the EVM chain, because the command is needed
+ * when the validators cannot be trusted. */
 #include "cli/core/options.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/terms_spec.h"
@@ -21,8 +23,8 @@ static enum err stop_one(struct gateway *g, json_t *result)
 		e = gateway_number(g, &until_s, "waits(uint64)", &word, 1);
 	if (!e && until_s == 0)
 		e = err_set(&g->text, ERR_USAGE,
-			    "the gateway holds nothing with nonce %" PRIu64
-			    "; execution list shows the nonces",
+			    "the gateway has no delayed chain batch with nonce "
+			    "%" PRIu64 "; \"execution list\" shows the nonces",
 			    nonce);
 	if (!e)
 		e = gateway_send(
@@ -43,9 +45,9 @@ static enum err work(struct gateway *g, json_t *result)
 	if (e)
 		return e;
 	if (!terms_group_has(&t.guards, evm_key_address(g->key)))
-		return err_set(
-			&g->text, ERR_USAGE,
-			"this key is no guard's; chain terms shows them");
+		return err_set(&g->text, ERR_USAGE,
+			       "this key is not a gateway guard; \"chain "
+			       "policy\" lists the guards");
 	json_put(result, "threshold", json_count(t.guards.needed));
 	json_put(result, "still_held", json_null());
 	if (strcasecmp(g->cli->words[0], "all") != 0)
@@ -63,12 +65,14 @@ static void show(struct cli *cli, const json_t *result)
 	if (cli->dry_run)
 		return;
 	if (json_is_false(held))
-		puts("it is no longer held; execution list tells how it ended");
+		puts("the chain batch is no longer delayed; \"execution list\" "
+		     "shows its outcome");
 	else
 		printf("%s stopped once %" PRIu64
-		       " of the guards have said so\n",
-		       json_is_null(held) ? "all that is held now is"
-					  : "it is still held, and",
+		       " of the guards have requested it\n",
+		       json_is_null(held)
+			       ? "all chain batches that are delayed now are"
+			       : "the chain batch is still delayed; it is",
 		       json_get_number(result, "threshold"));
 }
 
@@ -81,7 +85,8 @@ static const struct cli_option CHAIN_STOP_OPTIONS[] = {
 	OPTION_ENDPOINT,
 	OPTION_CHAIN,
 	OPTION_GATEWAY,
-	{"from", "KEY", false, "the guard's EVM key, with coins for gas"},
+	{"from", "KEY", false,
+	 "EVM key of the guard, with coins for gas (required)"},
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 
@@ -91,7 +96,12 @@ const struct cli_command COMMAND_CHAIN_STOP = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NONCE|all",
-	.doc = "as a guard, stop what the gateway holds",
+	.doc = "Stop a delayed chain batch as a gateway guard",
+	.details =
+		"Sends the guard's request directly to the gateway. The chain "
+		"batch is cancelled once the guards' threshold is reached. "
+		"\"all\" applies to every chain batch that is currently "
+		"delayed. With --gateway and --endpoint, no node is needed.",
 	.options = CHAIN_STOP_OPTIONS,
 	.run = cmd_CHAIN_STOP,
 };

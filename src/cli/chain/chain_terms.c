@@ -1,5 +1,5 @@
-/* What waits at a gateway, and who has a say there: shown, or written as the
- * actions of a constitutional proposal that changes it. */
+/* The `chain policy` command: shows the gateway policy (limits, delay, guards
+ * and recovery), or prints the constitutional proposal that changes it. */
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/gateway.h"
@@ -9,17 +9,17 @@
 #include <string.h>
 #include <strings.h>
 
-#define DELAY_S	     (2u * CHAIN_DAY_S) /* with the first limit */
+#define DELAY_S	     (2u * CHAIN_DAY_S) /* default once a limit is set */
 #define LIMIT_BYTES  14u		/* uint112 */
 #define NAMED_ASSETS 3u
 #define ASSETS_MAX   (LIMIT_ACTIONS - 1u)
-/* Many times what they take, for what is left costs nothing. */
+/* Gas limits of the calls. They are generous because unused gas is free. */
 #define LIMIT_GAS UINT64_C(300000)
 #define TERMS_GAS UINT64_C(5000000)
 
 struct limits {
 	struct limit {
-		const char *name; /* NULL: known by its address alone */
+		const char *name; /* NULL: identified by address only */
 		struct evm_address asset;
 		struct u256 most;
 		bool given;
@@ -37,7 +37,8 @@ static struct u256 any_amount(void)
 
 /* ---- Limits ---- */
 
-/* NULL: it is no asset, or one too many. */
+/* Find or add the asset. Returns NULL if `word` is not an asset or the list is
+ * full. */
 static struct limit *find_asset(struct limits *l, const char *word)
 {
 	struct evm_address asset;
@@ -54,7 +55,7 @@ static struct limit *find_asset(struct limits *l, const char *word)
 	return &l->list[l->count++];
 }
 
-/* ASSET=AMOUNT; an asset alone is looked at. */
+/* Parse ASSET=AMOUNT. An asset without an amount is only displayed. */
 static enum err take_limit(struct limits *l, const char *spec,
 			   struct err_text *text)
 {
@@ -65,14 +66,15 @@ static enum err take_limit(struct limits *l, const char *spec,
 	snprintf(word, sizeof(word), "%.*s", (int)size, spec);
 	limit = find_asset(l, word);
 	if (!limit)
-		return err_set(text, ERR_USAGE,
-			       "--limit: \"%s\" is not coin, token, stake, or "
-			       "one of up to %u addresses",
-			       word, ASSETS_MAX - NAMED_ASSETS);
+		return err_set(
+			text, ERR_USAGE,
+			"--limit: \"%s\" is not coin, token, stake or a token "
+			"address, or more than %u addresses were given",
+			word, ASSETS_MAX - NAMED_ASSETS);
 	if (!spec[size])
 		return ERR_OK;
 	if (limit->given)
-		return err_set(text, ERR_USAGE, "--limit: %s is there twice",
+		return err_set(text, ERR_USAGE, "--limit: %s is given twice",
 			       word);
 	limit->given = true;
 	spec += size + 1;
@@ -81,8 +83,8 @@ static enum err take_limit(struct limits *l, const char *spec,
 	else if (!u256_parse_amount(&limit->most, spec) ||
 		 u256_minimal(&limit->most).size > LIMIT_BYTES)
 		return err_set(text, ERR_USAGE,
-			       "--limit: \"%.64s\" is neither any nor least "
-			       "units below 5e33, like 1.5e18",
+			       "--limit: invalid amount \"%.64s\"; use \"any\" "
+			       "or base units below 5e33, such as 1.5e18",
 			       spec);
 	return ERR_OK;
 }
@@ -141,9 +143,11 @@ static enum err put_limits(struct gateway *g, json_t *result, json_t *actions)
 	return e;
 }
 
-/* ---- Terms ---- */
+/* ---- Policy ---- */
 
-/* Else all that is held would expire, the change of these terms too. */
+/* Check that delay plus retry is shorter than the execution window. Otherwise
+ * every delayed chain batch would expire, including one that corrects the
+ * policy. */
 static enum err check_window(struct gateway *g, const struct chain_terms *t)
 {
 	uint64_t waits_ms = ((uint64_t)t->delay_s + t->retry_s) * 1000;
@@ -155,8 +159,8 @@ static enum err check_window(struct gateway *g, const struct chain_terms *t)
 
 	if (e) {
 		cli_note(g->cli,
-			 "no node says whether execution.window_ms is longer "
-			 "than delay and retry together; it must be");
+			 "cannot read execution.window_ms from a node; make "
+			 "sure that it is longer than --delay plus --retry");
 		return ERR_OK;
 	}
 	json_array_foreach (json_object_get(said, "params"), i, row)
@@ -165,9 +169,9 @@ static enum err check_window(struct gateway *g, const struct chain_terms *t)
 		    waits_ms >= json_get_number(row, "value"))
 			e = err_set(
 				&g->text, ERR_USAGE,
-				"--delay and --retry are %s together, and a "
-				"chain batch expires after %s "
-				"(execution.window_ms)",
+				"--delay plus --retry is %s, but a chain batch "
+				"expires after %s (execution.window_ms); use "
+				"shorter times",
 				show_duration(waits_ms),
 				show_duration(json_get_number(row, "value")));
 	json_decref(said);
@@ -190,7 +194,8 @@ static enum err change(struct gateway *g, struct chain_terms *t,
 	if (!e && !t->delay_s &&
 	    (has_limits || (t->guards.count && cli_option(g->cli, "guards"))))
 		e = err_set(&g->text, ERR_USAGE,
-			    "limits and guards do nothing without a --delay");
+			    "limits and guards have no effect without a delay; "
+			    "set --delay");
 	if (!e && !had_delay && t->delay_s && !cli_option(g->cli, "guards")) {
 		e = terms_council(g->cli, &t->guards, &why);
 		if (e)
@@ -233,7 +238,7 @@ static enum err work(struct gateway *g, json_t *result)
 	return ERR_OK;
 }
 
-/* ---- Shown ---- */
+/* ---- Output ---- */
 
 static void show_limit(const json_t *l)
 {
@@ -242,13 +247,13 @@ static void show_limit(const json_t *l)
 
 	printf("limit       %s: ", name[0] ? name : json_get_text(l, "asset"));
 	if (!most[0])
-		puts("any amount leaves at once");
+		puts("unlimited; payments are not delayed");
 	else if (strcmp(most, "0") == 0)
-		puts("every payment is held");
+		puts("every payment is delayed");
 	else if (name[0])
 		printf("%s a day\n", show_decimal(most, WEI_PLACES));
 	else
-		printf("%s least units a day\n", show_thousands(most));
+		printf("%s base units a day\n", show_thousands(most));
 }
 
 static void show(struct cli *cli, const json_t *result)
@@ -264,16 +269,17 @@ static void show(struct cli *cli, const json_t *result)
 		if (json_get_number(terms, "delay_ms"))
 			show_limit(limit);
 	if (json_array_size(actions) > 0) {
-		gateway_show_proposal("New terms for the gateway", actions);
+		gateway_show_proposal("Change the gateway policy", actions);
 		return;
 	}
-	printf("heard       from the validators at %s\n",
+	printf("active      validators last active on the gateway at %s\n",
 	       show_time(json_get_number(result, "heard_ms")));
 	if (json_get_number(result, "held"))
-		printf("held        %s of the chain batches\n",
+		printf("delayed     %s of the chain batches\n",
 		       json_get_text(result, "held"));
 	if (json_get_number(result, "recovery_from_ms"))
-		printf("RECOVERY    others may take over at %s\n",
+		printf("RECOVERY    in progress: new signers can take over at "
+		       "%s\n",
 		       show_time(json_get_number(result, "recovery_from_ms")));
 }
 
@@ -287,12 +293,17 @@ static const struct cli_option CHAIN_TERMS_OPTIONS[] = {
 	OPTION_CHAIN,
 	OPTION_GATEWAY,
 	{"limit", "ASSET[=AMOUNT]", true,
-	 "least units a day that are not held (1.5e18, or any), of coin, "
-	 "token, stake or a token's address; at first 0"},
+	 "Base units per day that are paid without delay, such as 1.5e18, or "
+	 "\"any\". ASSET is coin, token, stake or a token address; without "
+	 "AMOUNT, show its limit (default: unchanged, initially 0)"},
 	{"delay", "TIME", false,
-	 "so long more than that is held, or none; with the first limit 2d"},
+	 "How long the gateway delays payments above the limit, or \"none\" "
+	 "(default: unchanged; 2d when a limit is set and there is no delay "
+	 "yet)"},
 	{"guards", "GROUP", false,
-	 "who may stop what is held; with the first limit the council"},
+	 "Addresses that can cancel a delayed chain batch, in the format of "
+	 "--recovery (default: unchanged; the council when the delay is "
+	 "switched on)"},
 	OPTION_RETRY,
 	OPTION_RECOVERY,
 	OPTION_SILENCE,
@@ -300,11 +311,17 @@ static const struct cli_option CHAIN_TERMS_OPTIONS[] = {
 	OPTIONS_END};
 
 const struct cli_command COMMAND_CHAIN_TERMS = {
-	.words = "chain terms",
+	.words = "chain policy",
+	.alias = "chain terms",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "what waits at the gateway and who may stop or recover it; with "
-	       "options, the proposal that changes that",
+	.doc = "Show the gateway policy or prepare a change to it",
+	.details = "The gateway policy sets the payment limits, the delay for "
+		   "larger payments, the guards who can cancel a delayed chain "
+		   "batch, the retry period and the recovery set. With options "
+		   "that change the policy, the command sends nothing: it "
+		   "prints the command that submits the change as a "
+		   "constitutional proposal.",
 	.options = CHAIN_TERMS_OPTIONS,
 	.run = cmd_CHAIN_TERMS,
 };

@@ -1,5 +1,7 @@
-/* New code for the gateway of a chain. Anybody may put it there and pays for
- * that; the gateway takes it when a constitutional proposal says so. */
+/* The `chain upgrade` command: deploys this release's gateway implementation.
+ *
+ * Anyone can deploy the implementation and pay for it. The gateway switches to
+ * it only when a constitutional proposal calls for the upgrade. */
 #include "chain/evm_tx.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -10,15 +12,15 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define LOOK_BACK 16u /* of the payer's transactions */
+#define LOOK_BACK 16u /* payer transactions to search */
 #define CODE_GAS  UINT64_C(4700000)
-/* For the call: many times what it takes, for what is left costs nothing. */
+/* Gas limit of the upgrade call. It is generous because unused gas is free. */
 #define CALL_GAS UINT64_C(3000000)
 
 struct upgrade {
-	bool is_current; /* It has the code of this release. */
-	bool is_first;	 /* It has that of the first one, and gets `terms`. */
-	bool is_there;	 /* The new code stands at `code`. */
+	bool is_current; /* The gateway runs this release's code. */
+	bool is_first;	 /* It runs version 1 and will get `terms`. */
+	bool is_there;	 /* The new code is deployed at `code`. */
 	struct chain_terms terms;
 	struct evm_address code;
 	struct chain_paid paid;
@@ -29,7 +31,7 @@ static struct bytes new_code(void)
 	return chain_creation_code("GovernanceGateway");
 }
 
-/* ---- What is there ---- */
+/* ---- Inspection ---- */
 
 static enum err is_new_code(struct gateway *g, bool *is,
 			    const struct evm_address *at)
@@ -55,8 +57,8 @@ static enum err look_at_gateway(struct gateway *g, struct upgrade *u)
 				  &g->text);
 	if (!e && terms_are_given(g->cli))
 		return err_set(&g->text, ERR_USAGE,
-			       "this gateway has terms already; chain terms "
-			       "changes them");
+			       "this gateway already has a policy; change it "
+			       "with \"chain policy\"");
 	if (e != ERR_WRONG_STATE)
 		return e;
 	u->is_first = true;
@@ -64,7 +66,8 @@ static enum err look_at_gateway(struct gateway *g, struct upgrade *u)
 	return terms_take(g->cli, &u->terms, &g->text);
 }
 
-/* What a run before has made is not made again. */
+/* Search the payer's recent transactions for an implementation that an earlier
+ * run deployed, so that it is not deployed twice. */
 static enum err find_code(struct gateway *g, struct upgrade *u)
 {
 	const struct evm_address *payer = evm_key_address(g->key);
@@ -79,7 +82,7 @@ static enum err find_code(struct gateway *g, struct upgrade *u)
 	return e;
 }
 
-/* ---- What is done ---- */
+/* ---- Deployment ---- */
 
 static enum err make_code(struct gateway *g, struct upgrade *u)
 {
@@ -140,7 +143,7 @@ static void show(struct cli *cli, const json_t *o)
 
 	gateway_show(o);
 	if (json_get_flag(o, "current")) {
-		puts("            has the code of this release");
+		puts("            already runs the code of this release");
 		return;
 	}
 	terms_show(json_object_get(o, "terms"));
@@ -155,7 +158,7 @@ static void show(struct cli *cli, const json_t *o)
 		return;
 	}
 	printf("new code    %s\n", json_get_text(o, "code"));
-	gateway_show_proposal("New code for the gateway", actions);
+	gateway_show_proposal("Upgrade the gateway", actions);
 }
 
 static int cmd_CHAIN_UPGRADE(struct cli *cli)
@@ -165,7 +168,8 @@ static int cmd_CHAIN_UPGRADE(struct cli *cli)
 
 static const struct cli_option CHAIN_UPGRADE_OPTIONS[] = {
 	OPTION_ENDPOINT,
-	{"payer", "KEY", false, "the funded EVM key that pays for it"},
+	{"payer", "KEY", false,
+	 "Funded EVM key that pays for the deployment (required)"},
 	OPTION_CHAIN,
 	OPTION_RETRY,
 	OPTION_RECOVERY,
@@ -178,8 +182,13 @@ const struct cli_command COMMAND_CHAIN_UPGRADE = {
 	.words = "chain upgrade",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "put the gateway's new code on a chain, and write the action by "
-	       "which a constitutional proposal lets it take that",
+	.doc = "Deploy new gateway code and prepare its proposal",
+	.details = "Deploys the gateway implementation of this release and "
+		   "prints the command that submits the upgrade as a "
+		   "constitutional proposal. The gateway does not change until "
+		   "that proposal is executed. --retry, --recovery, --silence "
+		   "and --notice apply only to a gateway of the first release, "
+		   "which has no policy yet.",
 	.options = CHAIN_UPGRADE_OPTIONS,
 	.is_local = true,
 	.run = cmd_CHAIN_UPGRADE,

@@ -30,13 +30,13 @@ static const char *news_text(struct cli *cli, const json_t *row)
 	if (json_get_text(settled, "reason")[0])
 		return json_get_text(settled, "reason");
 	if (json_get_number(relay, "held_until_ms")) {
-		snprintf(cell, sizeof(cell), "%sheld until %s",
-			 json_get_flag(row, "foreign") ? "NOT OURS, " : "",
+		snprintf(cell, sizeof(cell), "%sdelayed until %s",
+			 json_get_flag(row, "foreign") ? "UNAUTHORISED, " : "",
 			 show_time(json_get_number(relay, "held_until_ms")));
 		return cell;
 	}
 	if (json_get_flag(row, "foreign"))
-		return "NOT OURS";
+		return "UNAUTHORISED";
 	if (json_get_number(settled, "block") == 0)
 		return json_get_text(relay, "problem");
 	snprintf(cell, sizeof(cell), "block %s",
@@ -74,7 +74,8 @@ static int cmd_EXECUTION_LIST(struct cli *cli)
 }
 
 static const struct cli_option EXECUTIONS_OPTIONS[] = {
-	{"proposal", "NUMBER", false, "only those of this proposal"},
+	{"proposal", "NUMBER", false,
+	 "List only the chain batches of this proposal"},
 	OPTION_LIMIT,
 	OPTIONS_END};
 
@@ -82,7 +83,11 @@ const struct cli_command COMMAND_EXECUTION_LIST = {
 	.words = "execution list",
 	.group = CLI_GROUP_CHAIN,
 	.arguments = "",
-	.doc = "what was decided for chains, newest first",
+	.doc = "List chain batches, newest first",
+	.details =
+		"A chain batch contains the calls that a proposal or a stake "
+		"withdrawal makes on an EVM chain. SIGNED shows the voting "
+		"power that has signed it and the voting power required.",
 	.options = EXECUTIONS_OPTIONS,
 	.list = {RPC_EXECUTION_LIST, "executions[]"},
 	.run = cmd_EXECUTION_LIST,
@@ -111,7 +116,7 @@ static void show_reported(const json_t *o)
 
 	if (json_is_object(r) &&
 	    strcmp(json_get_text(o, "state"), "certified") == 0)
-		printf("seen      by weight %s of %s at finality\n",
+		printf("reported  as finalised by voting power %s of %s\n",
 		       json_get_text(r, "weight"), json_get_text(r, "total"));
 }
 
@@ -127,7 +132,7 @@ static void show_relay(const json_t *r)
 		printf(", last %s", json_get_text(r, "tx"));
 	putchar('\n');
 	if (json_get_number(r, "held_until_ms"))
-		printf("held      by the gateway until %s\n",
+		printf("delayed   by the gateway until %s\n",
 		       show_time(json_get_number(r, "held_until_ms")));
 	if (json_get_text(r, "problem")[0])
 		printf("problem   %s\n", json_get_text(r, "problem"));
@@ -158,19 +163,19 @@ static void show_execution(struct cli *cli, const json_t *o)
 		printf("proposal  #%" PRIu64 "\n",
 		       json_get_number(o, "proposal"));
 	else if (json_get_flag(o, "foreign"))
-		puts("NOT OURS  somebody with the validators' keys has used "
-		     "this nonce");
+		puts("WARNING   unauthorised: this nonce was used with the "
+		     "validators' keys, but not by this network");
 	else
-		puts("for       withdrawals that were due");
+		puts("purpose   stake withdrawals that were due");
 	show_actions("call     ", json_object_get(o, "calls"));
 	printf("deadline  %s\n", show_time(json_get_number(o, "deadline_ms")));
-	printf("signed    weight %s\n", signed_text(cli, o));
+	printf("signed    by voting power %s required\n", signed_text(cli, o));
 	json_array_foreach (who, i, key)
 		printf("          %s\n",
 		       show_account(cli, json_string_value(key)));
 	if (json_get_number(o, "cancel_weight") &&
 	    !json_get_flag(o, "cancelling"))
-		printf("cancel    wanted by weight %s\n",
+		printf("cancel    signed by voting power %s\n",
 		       json_get_text(o, "cancel_weight"));
 	show_trial(json_object_get(o, "simulation"));
 	show_relay(json_object_get(o, "relay"));
@@ -214,7 +219,7 @@ const struct cli_command COMMAND_EXECUTION_SHOW = {
 	.arguments_min = 1,
 	.arguments_max = 2,
 	.arguments = "PROPOSAL | CHAIN NONCE",
-	.doc = "one of these: its calls, who signed, what came of it",
+	.doc = "Show a chain batch's calls, signers and outcome",
 	.run = cmd_EXECUTION_SHOW,
 };
 
@@ -229,9 +234,11 @@ const struct cli_command COMMAND_EXECUTION_RETRY = {
 	.arguments_min = 2,
 	.arguments_max = 2,
 	.arguments = "CHAIN NONCE",
-	.doc = "let this node send it now, whatever its turn; also what the "
-	       "chain has lost after it was final",
+	.doc = "Relay a chain batch from this node now",
 	.is_local = true,
+	.details = "The node sends the chain batch without waiting for its "
+		   "relayer slot. Also use this command to resend a chain "
+		   "batch that the EVM chain lost after it was finalised.",
 	.run = cmd_EXECUTION_RETRY,
 };
 
@@ -240,8 +247,9 @@ static int cmd_EXECUTION_CANCEL(struct cli *cli)
 	int failed = with_batch(cli, "execution.cancel");
 
 	if (!failed && !cli->dry_run)
-		cli_note(cli, "this validator signs its cancellation; more "
-			      "than two thirds of the weight must");
+		cli_note(cli, "this validator will sign the cancellation; it "
+			      "takes effect once more than two thirds of the "
+			      "voting power has signed");
 	return failed;
 }
 
@@ -251,8 +259,10 @@ const struct cli_command COMMAND_EXECUTION_CANCEL = {
 	.arguments_min = 2,
 	.arguments_max = 2,
 	.arguments = "CHAIN NONCE",
-	.doc = "let this validator sign its cancellation; also of what the "
-	       "gateway holds",
+	.doc = "Sign a chain batch's cancellation as this validator",
 	.is_local = true,
+	.details = "The chain batch is cancelled once validators with more "
+		   "than two thirds of the voting power have signed. This also "
+		   "works for a chain batch that the gateway is delaying.",
 	.run = cmd_EXECUTION_CANCEL,
 };

@@ -31,7 +31,7 @@ const struct cli_command COMMAND_STAKE_TRANSFER = {
 	.arguments_min = 2,
 	.arguments_max = 2,
 	.arguments = "KEY|PUBKEY TOKENS",
-	.doc = "send stake to another account, or a new one",
+	.doc = "Transfer stake to an existing or new account",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_STAKE_TRANSFER,
 };
@@ -42,9 +42,10 @@ static int cmd_STAKE_WITHDRAW(struct cli *cli)
 	struct err_text text = {""};
 
 	if (!evm_address_parse(&payload.withdraw.to, cli->words[0]))
-		return cli_fail_code(cli, ERR_USAGE,
-				     "an address is 0x and 40 hex digits, in "
-				     "the right mixture of cases or in one");
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"invalid EVM address: expected 0x and 40 hex digits, "
+			"either with a valid checksum or all in one case");
 	if (cli_tokens(cli->words[1], &payload.withdraw.amount, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_transact_show(cli, &payload);
@@ -56,7 +57,7 @@ const struct cli_command COMMAND_STAKE_WITHDRAW = {
 	.arguments_min = 2,
 	.arguments_max = 2,
 	.arguments = "ADDRESS TOKENS",
-	.doc = "take mature stake out, to an address of the main chain",
+	.doc = "Withdraw mature stake to a main-chain address",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_STAKE_WITHDRAW,
 };
@@ -97,13 +98,13 @@ static int take_deposit(struct cli *cli, struct deposit *d)
 
 	if (!cli_option(cli, "from"))
 		return cli_fail_code(cli, ERR_USAGE,
-				     "--from must name the EVM key whose "
-				     "address has the tokens");
+				     "--from is required: the EVM key whose "
+				     "address owns the tokens");
 	if (cli_tokens(cli->words[1], &d->stake.micro_tokens, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	if (d->stake.micro_tokens < DEPLOY_DEPOSIT_MIN)
 		return cli_fail_code(cli, ERR_USAGE,
-				     "the vault takes one token at least");
+				     "the minimum deposit is 1 token");
 	d->is_backing = strcmp(cli->words[0], "none") == 0;
 	failed = d->is_backing
 			 ? CLI_EXIT_OK
@@ -137,24 +138,25 @@ static void show_deposit(struct cli *cli, const json_t *o)
 {
 	const char *tokens = show_decimal(json_get_text(o, "amount"), 6);
 	const char *key = json_get_text(o, "account");
-	const char *who = key[0] ? show_account(cli, key) : "nobody";
+	const char *who = key[0] ? show_account(cli, key) : "no account";
 
 	if (cli->dry_run) {
-		printf("would put %s tokens into the vault for %s\n", tokens,
+		printf("would deposit %s tokens in the vault for %s\n", tokens,
 		       who);
 		return;
 	}
 	if (json_get_flag(o, "earlier"))
-		puts("found the deposit of an earlier run that broke off; "
-		     "nothing was paid twice");
-	printf("%s tokens are in the vault, by %s\n", tokens,
+		puts("found the deposit of an interrupted earlier run; nothing "
+		     "was paid twice");
+	printf("deposited %s tokens in the vault, transaction %s\n", tokens,
 	       json_get_text(o, "tx"));
 	if (key[0])
-		printf("%s gets them as stake when the validators have seen it "
-		       "at finality\n",
+		printf("%s receives the stake once the validators have seen "
+		       "the deposit in a finalised block\n",
 		       who);
 	else
-		puts("they back stake that accounts have without a deposit");
+		puts("the tokens back existing stake that did not come from a "
+		     "deposit");
 }
 
 /* Beside the key that pays, under a name that only the same deposit has. */
@@ -185,8 +187,9 @@ static enum err open_begun(struct cli *cli, struct deposit *d,
 		return tx_journal_open(&d->stake.begun, path, chain, payer,
 				       text);
 	cli_note(cli,
-		 "%s cannot be written to: if this breaks off, look at the "
-		 "chain before you run it again",
+		 "cannot write a journal to %s; if this command is "
+		 "interrupted, check on the chain whether the deposit was made "
+		 "before you run it again",
 		 cli->keys);
 	return ERR_OK;
 }
@@ -234,7 +237,8 @@ static int cmd_STAKE_DEPOSIT(struct cli *cli)
 }
 
 static const struct cli_option DEPOSIT_OPTIONS[] = {
-	{"from", "EVM-KEY", false, "whose address has the tokens, and pays"},
+	{"from", "EVM-KEY", false,
+	 "EVM key that owns the tokens and pays for gas (required)"},
 	OPTION_ENDPOINT,
 	OPTION_FEE_CAP,
 	OPTIONS_END};
@@ -245,9 +249,12 @@ const struct cli_command COMMAND_STAKE_DEPOSIT = {
 	.arguments_min = 2,
 	.arguments_max = 2,
 	.arguments = "KEY|PUBKEY|none TOKENS",
-	.doc = "put tokens of the main chain into the vault, as an account's "
-	       "stake; none: to back stake that is there without, so that it "
-	       "can be withdrawn",
+	.doc = "Deposit main-chain tokens as an account's stake",
+	.details = "Transfers the tokens to the vault. The account is credited "
+		   "once the validators have seen the deposit in a finalised "
+		   "block. With \"none\" as the account, nobody is credited: "
+		   "the tokens back existing stake that did not come from a "
+		   "deposit, so that it can be withdrawn.",
 	.options = DEPOSIT_OPTIONS,
 	.run = cmd_STAKE_DEPOSIT,
 };

@@ -51,7 +51,8 @@ enum err chain_client_each(struct chain_client *c, json_t **results,
 
 static enum err no_answer(const char *method, struct err_text *text)
 {
-	return err_set(text, ERR_CHAIN_ANSWER, "to %s", method);
+	return err_set(text, ERR_CHAIN_ANSWER, "unexpected result of %s",
+		       method);
 }
 
 enum err chain_client_ask_fresh(struct chain_client *c, json_t **result,
@@ -77,10 +78,11 @@ enum err chain_client_ask_fresh(struct chain_client *c, json_t **result,
 		else if (c->head >= c->reached)
 			*result = json_incref(json_array_get(both, 1));
 		else if (clock_mono_ms() > deadline)
-			e = err_set(text, ERR_CHAIN_ANSWER,
-				    "it has gone back from block %" PRIu64
-				    " to %" PRIu64,
-				    c->reached, c->head);
+			e = err_set(
+				text, ERR_CHAIN_ANSWER,
+				"the chain head went back from block %" PRIu64
+				" to %" PRIu64,
+				c->reached, c->head);
 		else
 			clock_sleep_ms(LAG_LOOK_MS);
 		json_decref(both);
@@ -179,7 +181,8 @@ enum err chain_client_open_known(struct chain_client **out, struct cli *cli,
 			 json_get_text(chain, "endpoint"));
 	if (!given && !url[0])
 		return err_set(text, ERR_CHAIN_UNREACHABLE,
-			       "this node has none; name one with --endpoint");
+			       "this node has no RPC endpoint for the chain; "
+			       "specify one with --endpoint");
 	e = chain_client_open(out, given ? given : url, id, text);
 	if (!e)
 		e = chain_client_take_options(*out, cli, text);
@@ -254,8 +257,8 @@ enum err chain_client_word(struct chain_client *c, struct hash *out,
 	e = chain_client_read(c, &answer, to,
 			      (struct bytes){selector, sizeof(selector)}, text);
 	if (!e && answer.size != HASH_BYTES)
-		e = err_set(text, ERR_CHAIN_CONTRACTS, "no %s there",
-			    signature);
+		e = err_set(text, ERR_CHAIN_CONTRACTS,
+			    "the contract does not implement %s", signature);
 	if (!e)
 		memcpy(out->b, answer.data, HASH_BYTES);
 	free((void *)(uintptr_t)answer.data);

@@ -113,8 +113,9 @@ static enum err check_file(const char *path, const struct chain_section *s,
 	if (old && !*there) {
 		evm_address_format(gateway, &old->contracts.gateway);
 		e = err_set(text, ERR_CONFIG,
-			    "%s: chain %" PRIu64 " stands there with the "
-			    "gateway %s; take it out first",
+			    "%s: chain %" PRIu64
+			    " is already configured with gateway %s; remove "
+			    "that entry first",
 			    path, s->chain, gateway);
 	}
 	config_free(&set);
@@ -164,8 +165,8 @@ static enum err check_list(const char *list, struct err_text *text)
 	if (strchr("\n#", *value) || strncmp(value, "[]", 2) == 0)
 		return ERR_OK;
 	return err_set(text, ERR_CONFIG,
-		       "main_chain stands there in brackets: write it as "
-		       "lines, or add the chain by hand");
+		       "main_chain is a YAML list in brackets; rewrite it with "
+		       "one entry per line, or add the chain manually");
 }
 
 /* The file, "" when there is none; the caller frees. *there when the chain has
@@ -199,7 +200,7 @@ static enum err check_folder(const char *path, struct err_text *text)
 			 (int)(slash - path + 1), path);
 	return access(folder, W_OK) == 0
 		       ? ERR_OK
-		       : file_fail(text, errno, "write to folder", folder);
+		       : file_fail(text, errno, "write to directory", folder);
 }
 
 enum err chain_config_check(const char *path, uint64_t chain,

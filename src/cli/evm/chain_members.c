@@ -21,15 +21,16 @@ enum err members_add(struct members *m, const struct evm_address *address,
 		return err_set(text, ERR_USAGE, "more than %u validators",
 			       LIMIT_VALIDATORS);
 	if (weight == 0 || evm_address_is_zero(address))
-		return err_set(text, ERR_USAGE,
-			       "%s has the weight %" PRIu64
-			       "; neither may be zero",
-			       shown, weight);
+		return err_set(
+			text, ERR_USAGE,
+			"invalid validator %s with weight %" PRIu64
+			": neither the address nor the weight may be zero",
+			shown, weight);
 	while (at > 0 &&
 	       evm_address_compare(&m->list[at - 1].address, address) >= 0)
 		at--;
 	if (at < m->count && evm_address_equal(&m->list[at].address, address))
-		return err_set(text, ERR_USAGE, "%s is there twice", shown);
+		return err_set(text, ERR_USAGE, "%s is listed twice", shown);
 	memmove(&m->list[at + 1], &m->list[at],
 		(m->count - at) * sizeof(m->list[0]));
 	m->list[at] = (struct chain_member){*address, weight};
@@ -50,9 +51,10 @@ static enum err read_row(struct members *m, const struct sheet *sheet,
 	if (e)
 		return e;
 	if (!evm_address_parse(&address, sheet_cell(sheet, row, ADDRESS)))
-		return sheet_fail(sheet, row, text,
-				  "an address is 0x and 40 hex digits, in the "
-				  "right mixture of cases or in one");
+		return sheet_fail(
+			sheet, row, text,
+			"invalid EVM address: expected 0x and 40 hex digits, "
+			"either with a valid checksum or all in one case");
 	if (members_add(m, &address, weight, &why))
 		return sheet_fail(sheet, row, text, "%s", why.text);
 	return ERR_OK;
@@ -85,7 +87,7 @@ enum err members_read(struct members *m, const char *path,
 	sheet_free(&sheet);
 	free(data);
 	if (!e && m->count == 0)
-		return err_set(text, ERR_USAGE, "%s names no validator", path);
+		return err_set(text, ERR_USAGE, "%s lists no validators", path);
 	return e ? ERR_USAGE : ERR_OK;
 }
 
@@ -100,11 +102,11 @@ static enum err not_fixed(const json_t *result, struct err_text *text)
 		if (!json_get_flag(row, "linked"))
 			missing = json_get_text(row, "node_id");
 	return err_set(text, ERR_NOT_READY,
-		       "validator %s has linked no address yet%s%s",
+		       "validator %s has not linked an EVM address yet%s%s",
 		       show_short(missing),
-		       json_is_string(until) ? "; the network goes on without "
-					       "it at "
-					     : "",
+		       json_is_string(until)
+			       ? "; the network stops waiting for it at "
+			       : "",
 		       json_is_string(until)
 			       ? show_time(json_get_number(result, "fixed_ms"))
 			       : "");
@@ -134,11 +136,12 @@ enum err members_ask(struct cli *cli, struct members *m, struct err_text *text)
 			e = members_add(m, &address,
 					json_get_number(row, "weight"), text);
 		else
-			e = err_set(text, ERR_NOT_READY,
-				    "validator %s has linked no address yet; "
-				    "its operator does that with key new chain "
-				    "--evm and key link node --evm chain",
-				    show_short(json_get_text(row, "node_id")));
+			e = err_set(
+				text, ERR_NOT_READY,
+				"validator %s has not linked an EVM address "
+				"yet; its operator must run \"key new chain "
+				"--evm\" and \"key link node --evm chain\"",
+				show_short(json_get_text(row, "node_id")));
 	}
 	json_decref(result);
 	return e;
@@ -153,8 +156,8 @@ int members_take(struct cli *cli, struct members *m)
 
 	if (!e && m->missing > 0)
 		cli_note(cli,
-			 "%u of %u validators have linked no address; for them "
-			 "stands one that nobody has the key of",
+			 "%u of %u validators have not linked an EVM address; "
+			 "each gets a placeholder address that cannot sign",
 			 m->missing, m->count);
 	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
 }

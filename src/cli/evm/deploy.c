@@ -290,7 +290,8 @@ static enum err search_block(uint64_t *block, struct chain_client *c,
 	s.error = chain_client_ask_fresh(c, &head, "eth_blockNumber",
 					 json_array(), text);
 	if (!s.error && !json_read_quantity(&s.head, head))
-		s.error = err_set(text, ERR_CHAIN_ANSWER, "to eth_blockNumber");
+		s.error = err_set(text, ERR_CHAIN_ANSWER,
+				  "unexpected result of eth_blockNumber");
 	json_decref(head);
 	look_in(&s, s.head > LOG_BLOCKS ? s.head - LOG_BLOCKS : 0, s.head);
 	if (!s.error && !s.found)
@@ -307,9 +308,9 @@ static enum err find_block(const struct work *w)
 				  &w->out->contracts.gateway, w->text);
 
 	if (!e && w->out->block == 0)
-		tell(w, "the end point does not tell since when: take "
-			"start_block from whoever deployed them, or the node "
-			"reads the whole chain");
+		tell(w, "cannot find the deployment block through this "
+			"endpoint; get start_block from the deployer, or the "
+			"node will scan the entire chain");
 	return e;
 }
 
@@ -371,7 +372,7 @@ static enum err make_token(const struct work *w)
 	put_address(&words[0], evm_key_address(w->spec->payer));
 	put_units(&words[1], w->spec->supply_tokens * TOKEN_MICRO);
 	arena_init(&arena, CODE_BYTES);
-	tell(w, "making the token");
+	tell(w, "deploying the token");
 	e = make(w, &w->out->contracts.token,
 		 chain_encode_creation(&arena, "GovernanceToken", words, 2));
 	arena_fini(&arena);
@@ -390,7 +391,7 @@ static enum err make_contracts(const struct work *w)
 			      DEPLOYMENT_GAS + spec->member_count * MEMBER_GAS,
 			      "Deployment");
 	arena_init(&arena, CODE_BYTES);
-	tell(w, "making gateway, treasury, vault and parameters");
+	tell(w, "deploying the gateway, treasury, vault and parameters");
 	e = make(w, &at,
 		 chain_encode_deployment(&arena, spec->members,
 					 spec->member_count, DEPLOY_EPOCH,
@@ -424,7 +425,7 @@ static enum err find_or_make(const struct work *w)
 	if (!e)
 		e = find(w, &found, look_at_deployment);
 	if (!e && found) {
-		tell(w, "they are there already");
+		tell(w, "the contracts are already deployed");
 		return find_block(w);
 	}
 	if (!e)

@@ -10,20 +10,20 @@
 #include <stdio.h>
 #include <string.h>
 
-/* A node that has just started knows no final block for a moment. */
+/* An EVM node briefly has no finalised block after it starts. */
 #define WAKING_TRIES	5u
 #define WAKING_MS	400u
-#define LOG_BLOCKS	2048u /* the most that the node asks for */
+#define LOG_BLOCKS	2048u /* largest range that the node requests */
 #define BATCH_QUESTIONS 8u
-/* Every node behind a balancer should have the block so far back. */
+/* Every EVM node behind a load balancer should have a block this old. */
 #define LAG_BLOCKS 4u
-/* A chain that has just begun tells nothing of pruning: a test chain is set up
- * in its first blocks, and started again without their state. */
+/* Pruning is not probed in a chain's first blocks, because a test chain is set
+ * up in those blocks and then restarted without their state. */
 #define FIRST_BLOCKS 8u
-/* Creation codes: STOP; and TSTORE and MCOPY of nothing before it. */
+/* Creation code: STOP alone, and STOP preceded by a no-op TSTORE and MCOPY. */
 #define PLAIN_CODE  "0x00"
 #define CANCUN_CODE "0x5f5f5d5f5f5f5e00"
-/* An empty list: no node can take it for a transaction. */
+/* An empty RLP list, which no EVM node can mistake for a transaction. */
 #define NO_TRANSACTION "0xc0"
 #define NO_CONTRACT    "0x000000000000000000000000000000000000dead"
 
@@ -40,7 +40,7 @@ static bool says(const struct err_text *said, const char *const *phrases)
 	return false;
 }
 
-/* Only whether it is answered. */
+/* Send a request and discard its result. */
 static enum err ask(struct chain_client *c, const char *method, json_t *params,
 		    struct err_text *text)
 {
@@ -78,7 +78,7 @@ static enum err estimate_creation(struct chain_client *c, const char *code,
 		   text);
 }
 
-/* An estimate, because not all take eth_call without `to`. */
+/* Uses eth_estimateGas, because some endpoints reject eth_call without `to`. */
 enum err endpoint_probe_check_cancun(struct chain_client *c,
 				     struct err_text *text)
 {
@@ -88,13 +88,14 @@ enum err endpoint_probe_check_cancun(struct chain_client *c,
 	if (!is_refusal(e))
 		return e;
 	said = *text;
-	/* Who refuses any code, as from a stranger, has told nothing. */
+	/* If the endpoint also rejects trivial code, for example from unknown
+	 * senders, the probe is inconclusive. */
 	e = estimate_creation(c, PLAIN_CODE, text);
 	if (e)
 		return is_refusal(e) ? ERR_OK : e;
 	return err_set(text, ERR_CHAIN_REFUSED,
-		       "this chain cannot run the contracts: they need the EVM "
-		       "of Cancun or later (%.100s)",
+		       "this chain cannot run the contracts: they require the "
+		       "Cancun EVM or later (%.100s)",
 		       said.text);
 }
 
@@ -104,9 +105,9 @@ struct trial {
 	json_t *findings;
 	struct chain_client *client;
 	const struct endpoint_probe_use *use;
-	uint64_t head, final; /* 0: none is final */
+	uint64_t head, final; /* final 0: no finalised block */
 	bool no_logs;
-	struct hash tx; /* one of the newest block; zeros when it has none */
+	struct hash tx; /* from the latest block; zero if it is empty */
 	struct err_text said;
 };
 
@@ -142,7 +143,7 @@ static enum err try_head(struct trial *t)
 
 	if (!e &&
 	    !json_read_quantity(&t->head, json_object_get(block, "number")))
-		e = err_set(&t->said, ERR_CHAIN_ANSWER, "no newest block");
+		e = err_set(&t->said, ERR_CHAIN_ANSWER, "no latest block");
 	if (!json_read_data(t->tx.b, HASH_BYTES, json_array_get(txs, 0)))
 		memset(&t->tx, 0, sizeof(t->tx));
 	json_decref(block);
@@ -158,9 +159,9 @@ static enum err try_state(struct trial *t, uint64_t final)
 	if (!is_refusal(e))
 		return e;
 	return found(t, "old state", true,
-		     "none at the final block, %" PRIu64
-		     " back: the vault is compared near the head, and what a "
-		     "chain batch changed may not be read back",
+		     "not available at the finalised block, %" PRIu64
+		     " behind the head: the vault is checked near the head, "
+		     "and the effects of a chain batch may not be verifiable",
 		     back(t->head, final));
 }
 
@@ -171,14 +172,14 @@ static enum err try_finality(struct trial *t)
 
 	if (is_refusal(e) && depth == 0)
 		return found(t, "finality", false,
-			     "no \"finalized\" block (%.100s), so nothing "
-			     "counts as done; use another end point, or set "
-			     "finality_depth if the chain has none",
+			     "no \"finalized\" block (%.100s), so nothing can "
+			     "be confirmed; use another endpoint, or set "
+			     "finality_depth if the chain has no finality",
 			     t->said.text);
 	if (is_refusal(e))
 		e = found(t, "finality", true,
-			  "no \"finalized\" block: one counts as final %" PRIu64
-			  " blocks back, by finality_depth",
+			  "no \"finalized\" block: a block is treated as final "
+			  "after %" PRIu64 " more blocks (finality_depth)",
 			  depth);
 	if (depth)
 		final = back(t->head, depth);
@@ -195,7 +196,8 @@ static enum err ask_logs(struct trial *t, uint64_t last, uint64_t blocks)
 		   &t->said);
 }
 
-/* The widest range first, which most take; then by halves. */
+/* Try the widest range first, which most endpoints accept. Otherwise find the
+ * limit by bisection. */
 static enum err try_logs(struct trial *t)
 {
 	uint64_t last = back(t->head, LAG_BLOCKS);
@@ -218,15 +220,15 @@ static enum err try_logs(struct trial *t)
 	t->no_logs = taken == 0;
 	if (t->no_logs)
 		return found(t, "logs", false,
-			     "none (%.100s), so neither deposits nor results "
-			     "are seen; use another end point",
+			     "not available (%.100s), so the node cannot see "
+			     "deposits or outcomes; use another endpoint",
 			     t->said.text);
 	return found(t, "logs", true,
-		     "of %s at once: catching up takes more calls",
+		     "limited to %s per request: catching up takes more calls",
 		     show_some(taken, "block"));
 }
 
-/* Some keep the logs of the newest blocks only. */
+/* Some endpoints keep only the logs of recent blocks. */
 static enum err try_old_logs(struct trial *t)
 {
 	uint64_t start = t->use->start_block, near = back(t->head, LAG_BLOCKS);
@@ -237,19 +239,20 @@ static enum err try_old_logs(struct trial *t)
 	if (t->final && t->final < near)
 		e = ask_logs(t, t->final, 1);
 	if (is_refusal(e))
-		return found(t, "old logs", false,
-			     "none at the final block, %" PRIu64
-			     " back (%.100s), so neither deposits nor results "
-			     "count; use another end point",
-			     t->head - t->final, t->said.text);
+		return found(
+			t, "old logs", false,
+			"not available at the finalised block, %" PRIu64
+			" behind the head (%.100s), so deposits and outcomes "
+			"cannot be confirmed; use another endpoint",
+			t->head - t->final, t->said.text);
 	if (!e && start && start < near)
 		e = ask_logs(t, start, 1);
 	if (!is_refusal(e))
 		return e;
 	return found(t, "old logs", true,
-		     "none at start_block %" PRIu64
-		     " (%.100s): a node that has to read that far back, as a "
-		     "new one may, needs another end point to catch up",
+		     "not available at start_block %" PRIu64
+		     " (%.100s): a node that must read from there, such as a "
+		     "new node, needs another endpoint to catch up",
 		     start, t->said.text);
 }
 
@@ -269,9 +272,12 @@ static enum err try_batches(struct trial *t)
 		return e;
 	if (most == 1)
 		return found(t, "batches", true,
-			     "none: each question is a request of its own");
+			     "JSON-RPC batches are not supported: each call is "
+			     "a separate request");
 	return found(t, "batches", true,
-		     "long ones are refused: questions go %u at once", most);
+		     "large JSON-RPC batches are rejected: at most %u calls "
+		     "are sent per request",
+		     most);
 }
 
 static enum err try_fees(struct trial *t)
@@ -284,27 +290,28 @@ static enum err try_fees(struct trial *t)
 
 	if (is_refusal(e))
 		return found(t, "fees", false,
-			     "it tells no price of gas (%.100s), so nothing "
-			     "can be sent; use another end point",
+			     "no gas price available (%.100s), so transactions "
+			     "cannot be sent; use another endpoint",
 			     t->said.text);
 	if (e)
 		return e;
 	if (cap && fee_market_price(m) > cap * UINT64_C(1000000000)) {
 		fee_market_format_gwei(gwei, fee_market_price(m));
 		found(t, "fees", false,
-		      "gas costs %s gwei with the usual tip, the cap is "
-		      "%" PRIu64 ": transactions wait; raise fee_cap_gwei",
+		      "gas costs %s gwei including the usual tip, above the "
+		      "cap of %" PRIu64
+		      " gwei, so transactions will wait; raise fee_cap_gwei",
 		      gwei, cap);
 	} else if (m->legacy) {
 		found(t, "fees", true,
-		      "no fee market (EIP-1559): legacy transactions pay the "
-		      "gas price that it advises");
+		      "no EIP-1559 fee market: legacy transactions are sent at "
+		      "the endpoint's suggested gas price");
 	}
 	fee_market_format_gwei(gwei, m->l1_byte_wei);
 	if (m->l1_byte_wei)
 		found(t, "L1 fee", true,
-		      "about %s gwei a byte beside the gas: it counts in what "
-		      "the payer needs",
+		      "about %s gwei per byte in addition to gas; included in "
+		      "the balance that the payer needs",
 		      gwei);
 	return ERR_OK;
 }
@@ -319,11 +326,11 @@ static enum err try_receipts(struct trial *t)
 		return e;
 	if (strstr(t->said.text, "indexing"))
 		return found(t, "receipts", true,
-			     "it is still indexing: they are asked for until "
-			     "they come");
+			     "the endpoint is still indexing: receipts are "
+			     "polled until they are available");
 	return found(t, "receipts", false,
-		     "none (%.100s), so nobody learns what became of a "
-		     "transaction; use another end point",
+		     "not available (%.100s), so the outcome of a transaction "
+		     "cannot be read; use another endpoint",
 		     t->said.text);
 }
 
@@ -336,7 +343,8 @@ static enum err try_creation_call(struct trial *t)
 	if (!is_refusal(e))
 		return e;
 	return found(t, "calls", true,
-		     "no eth_call without \"to\": the node needs none");
+		     "eth_call without \"to\" is not supported; the node does "
+		     "not need it");
 }
 
 static enum err try_simulation(struct trial *t)
@@ -349,8 +357,8 @@ static enum err try_simulation(struct trial *t)
 	if (!is_refusal(e))
 		return e;
 	return found(t, "simulation", true,
-		     "no eth_simulateV1: a chain batch is tried as a whole, "
-		     "without what each call would change");
+		     "no eth_simulateV1: simulations show the result of a "
+		     "chain batch, but not the changes made by each call");
 }
 
 static enum err try_storage(struct trial *t)
@@ -361,22 +369,23 @@ static enum err try_storage(struct trial *t)
 
 	if (!is_refusal(e))
 		return e;
-	return found(t, "storage", !t->use->sends,
-		     "no eth_getStorageAt (%.100s): the code behind a proxy "
-		     "cannot be checked, upgraded or read back through it",
-		     t->said.text);
+	return found(
+		t, "storage", !t->use->sends,
+		"no eth_getStorageAt (%.100s): a proxy's implementation cannot "
+		"be checked, upgraded or verified through this endpoint",
+		t->said.text);
 }
 
 static enum err cannot_send(struct trial *t, const char *method)
 {
 	return found(t, "sending", !t->use->sends,
-		     "no %s (%.100s), so nothing can be sent; %s", method,
-		     t->said.text,
-		     t->use->sends ? "use another end point"
-				   : "only a validator has to");
+		     "no %s (%.100s), so transactions cannot be sent; %s",
+		     method, t->said.text,
+		     t->use->sends ? "use another endpoint"
+				   : "only validators need to send them");
 }
 
-/* Some gateways bar a method with nothing but a status. */
+/* Some providers block a method with only an HTTP status. */
 static bool is_barred(enum err e, const struct err_text *said)
 {
 	static const char *const STATUS[] = {"status 401", "status 403",
@@ -400,7 +409,8 @@ static enum err try_estimate(struct trial *t)
 	return is_refusal(e) ? ERR_OK : e;
 }
 
-/* Who complains of the bytes has read them. */
+/* An error about the transaction's encoding shows that the method is
+ * available. */
 static enum err try_sending(struct trial *t)
 {
 	static const char *const OF_THE_BYTES[] = {"rlp",
@@ -427,8 +437,8 @@ static enum err try_sending(struct trial *t)
 	if (says(&t->said, OF_THE_METHOD))
 		return cannot_send(t, "eth_sendRawTransaction");
 	return found(t, "sending", true,
-		     "not known to work: to bytes that are no transaction it "
-		     "says \"%.100s\"",
+		     "could not be confirmed: the response to an invalid test "
+		     "transaction was \"%.100s\"",
 		     t->said.text);
 }
 
@@ -441,9 +451,8 @@ void endpoint_probe_add_failure(json_t *findings, const char *prefix,
 
 	if (e == ERR_CHAIN_UNREACHABLE && says(text, QUOTA))
 		add_finding(findings, "quota", false,
-			    "used up (%s); wait for the next period, take a "
-			    "larger plan "
-			    "or add another end point",
+			    "exhausted (%s); wait for the quota to reset, "
+			    "upgrade the provider plan or add another endpoint",
 			    text->text);
 	else
 		add_finding(findings, "end point", false, "%s%s: %s; %s",

@@ -1,34 +1,37 @@
-/* What an end point and its chain can do, found out by trying it. No
- * transaction is sent. */
+/* Probes for the capabilities and limits of an RPC endpoint and its chain. No
+ * probe sends a valid transaction. */
 #ifndef BCAI_CLI_EVM_ENDPOINT_PROBE_H
 #define BCAI_CLI_EVM_ENDPOINT_PROBE_H
 
 #include "cli/evm/chain_client.h"
 
-/* The block that the chain calls "finalized". ERR_CHAIN_REFUSED with the end
- * point's words when it has none; else as chain_client_ask. */
+/* Get the number of the "finalized" block. Returns ERR_CHAIN_REFUSED with the
+ * endpoint's message if there is no such block, otherwise as
+ * chain_client_ask(). */
 enum err endpoint_probe_final_block(struct chain_client *c, uint64_t *block,
 				    struct err_text *text) MUST_USE;
-/* ERR_CHAIN_REFUSED when the chain lacks instructions of our contracts. */
+/* Returns ERR_CHAIN_REFUSED if the chain lacks the Cancun instructions that the
+ * contracts use. */
 enum err endpoint_probe_check_cancun(struct chain_client *c,
 				     struct err_text *text) MUST_USE;
 
-/* How the node uses it. */
+/* How the node uses the endpoint. */
 struct endpoint_probe_use {
 	const char *prefix; /* of each finding; borrowed */
 	struct evm_address gateway;
-	uint64_t finality_depth; /* 0: it asks for "finalized" */
+	uint64_t finality_depth; /* 0: uses the "finalized" block */
 	uint64_t fee_cap_gwei;	 /* 0: not known */
 	uint64_t start_block;	 /* 0: not known */
-	bool sends;		 /* it relays */
+	bool sends;		 /* the node relays transactions */
 };
 
-/* Add a finding for each limit: a good one where the node copes with it, a bad
- * one with the remedy where it does not. Without limits there is one that says
- * so. False when the end point has stopped answering. */
+/* Add a finding for each limit of the endpoint: a passing one if the node can
+ * work around the limit, otherwise a failing one with the remedy. If there are
+ * no limits, add one finding that reports this. Returns false if the endpoint
+ * stopped responding. */
 bool endpoint_probe_run(json_t *findings, struct chain_client *c,
 			const struct endpoint_probe_use *use);
-/* The finding for one that does not answer. */
+/* Add the finding for an endpoint that does not respond. */
 void endpoint_probe_add_failure(json_t *findings, const char *prefix,
 				enum err e, const struct err_text *text);
 

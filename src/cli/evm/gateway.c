@@ -37,9 +37,9 @@ static enum err open_named(struct gateway *g, const char *address,
 	enum err e;
 
 	if (!url || !evm_address_parse(&c->gateway, address))
-		return err_set(
-			&g->text, ERR_USAGE,
-			"--gateway takes an address, and needs --endpoint");
+		return err_set(&g->text, ERR_USAGE,
+			       "--gateway requires a valid EVM address and "
+			       "--endpoint");
 	e = chain_client_open(&g->client, url, chain, &g->text);
 	if (!e)
 		e = chain_client_take_options(g->client, g->cli, &g->text);
@@ -58,8 +58,9 @@ static enum err open_known(struct gateway *g, const json_t *chains, uint64_t id)
 			chain = row;
 	if (!json_get_contracts(json_object_get(chain, "contracts"),
 				&g->contracts))
-		return err_set(&g->text, ERR_NO_MAIN_CHAIN,
-			       "chain status shows those of this network");
+		return err_set(
+			&g->text, ERR_NO_MAIN_CHAIN,
+			"\"chain status\" lists the chains of this network");
 	g->epoch = json_get_number(chain, "epoch");
 	return chain_client_open_known(&g->client, g->cli, chain, &g->text);
 }
@@ -91,7 +92,7 @@ static int open_key(struct gateway *g, const char *option)
 
 	if (name)
 		return cli_open_evm_key(g->cli, name, &g->key);
-	err_set(&g->text, ERR_USAGE, "--%s KEY must be given", option);
+	err_set(&g->text, ERR_USAGE, "--%s KEY is required", option);
 	return cli_fail_code(g->cli, ERR_USAGE, g->text.text);
 }
 
@@ -141,20 +142,24 @@ enum err gateway_terms(struct chain_terms *out, struct chain_client *c,
 	e = chain_client_read(c, &said, gateway,
 			      (struct bytes){selector, sizeof(selector)}, text);
 	if (e == ERR_CHAIN_REVERTED)
-		return err_set(text, ERR_WRONG_STATE,
-			       "the gateway has the code of the first release, "
-			       "and no terms; chain upgrade brings them");
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"the gateway runs the code of the first release, which "
+			"has no policy; upgrade it with \"chain upgrade\"");
 	if (e)
 		return e;
 	memset(out, 0, sizeof(*out));
 	reader_init(&r, said.data, said.size);
 	if (!chain_terms_read(out, &r))
-		e = err_set(text, ERR_CHAIN_CONTRACTS, "it answers no terms");
+		e = err_set(
+			text, ERR_CHAIN_CONTRACTS,
+			"the gateway returned an invalid result for terms()");
 	free((void *)said.data);
 	return e;
 }
 
-/* Each refuses a deposit of nothing, and says why. */
+/* Both kinds of vault reject a deposit of zero. The revert reason shows which
+ * kind this is. */
 enum err gateway_vault_is_closed(bool *closed, struct chain_client *c,
 				 const struct evm_address *vault,
 				 struct err_text *text)
@@ -188,7 +193,8 @@ enum err gateway_word(struct gateway *g, struct u256 *out, const char *function,
 		return e;
 	if (said.size < at + EVM_WORD_BYTES)
 		e = err_set(&g->text, ERR_CHAIN_CONTRACTS,
-			    "its answer to %s is too short", function);
+			    "the gateway's result for %s is too short",
+			    function);
 	else
 		memcpy(out->b, said.data + at, EVM_WORD_BYTES);
 	free((void *)said.data);
@@ -207,7 +213,8 @@ enum err gateway_number(struct gateway *g, uint64_t *out, const char *function,
 	reader_init(&r, word.b, U256_BYTES);
 	*out = word_read_u64(&r);
 	return r.bad ? err_set(&g->text, ERR_CHAIN_CONTRACTS,
-			       "its answer to %s is too large", function)
+			       "the gateway's result for %s is too large",
+			       function)
 		     : ERR_OK;
 }
 
@@ -259,8 +266,9 @@ void gateway_show_proposal(const char *title, const json_t *actions)
 	const json_t *action;
 	size_t i;
 
-	printf("\nThe gateway takes it when this is decided:\nbcai-gov "
-	       "proposal submit --type constitutional --title \"%s\"",
+	printf("\nTo apply this change, submit the following "
+	       "proposal:\nbcai-gov proposal submit --type constitutional "
+	       "--title \"%s\"",
 	       title);
 	json_array_foreach (actions, i, action)
 		printf(" --action \"%s\"", json_string_value(action));

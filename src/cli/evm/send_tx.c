@@ -1,4 +1,5 @@
-/* One transaction of the command line, from its price to its receipt. */
+/* Blocking submission of one EVM transaction from the command line: pricing,
+ * signing, sending, fee increases and waiting for the receipt. */
 #include "cli/evm/chain_client.h"
 
 #include "base/arena.h"
@@ -15,14 +16,15 @@
 
 #define LOOK_MS_LEAST 200u
 #define LOOK_MS_MOST  4000u
-#define AGAIN_MS      2000u /* until what the chain has not taken is sent again */
+#define AGAIN_MS      2000u /* before resending a rejected transaction */
 #define TELL_MS	      5000u
 #define RAISE_MS      20000u
-#define ATTEMPTS_MAX  16u /* of one run */
+#define ATTEMPTS_MAX  16u /* per run */
 #define TRIES	      4u
-#define CATCH_UP_MS   10000u /* for a node to show a nonce that is used */
-/* Receipts may come after the nonce. The wait ends when so many looks over so
- * long find none; longer, when the chain may have our bytes. */
+#define CATCH_UP_MS   10000u /* for an EVM node to see a used nonce */
+/* A receipt can appear later than the nonce increase. Stop waiting only after
+ * LOOKS_SURE polls over SURE_MS have found no receipt, or over VERY_SURE_MS if
+ * the endpoint may have received the transaction. */
 #define LOOKS_SURE   3u
 #define SURE_MS	     1000u
 #define VERY_SURE_MS 60000u
@@ -42,17 +44,17 @@ struct sending {
 	const struct chain_order *order;
 	uint64_t gas;		   /* 0: not estimated yet */
 	struct chain_attempt last; /* its raw bytes are owned */
-	struct hash *attempt;	   /* owned; those of runs before, too */
-	unsigned attempts, made;   /* in all, and in this run */
-	bool taken;		   /* the chain has said that it has the last */
-	bool handed;		   /* it may have any of them */
-	struct hash seen;	  /* the one that a block has, receipt or not */
-	uint64_t seen_block;	  /* 0: none */
-	enum fee_refusal refusal; /* of the last */
-	bool follows;		  /* one that was displaced */
-	bool displaced;		  /* another transaction has used the nonce */
-	unsigned unfound;    /* looks in a row: nonce used, but no receipt */
-	uint64_t unfound_ms; /* the first of them */
+	struct hash *attempt;	   /* owned; includes earlier runs */
+	unsigned attempts, made;   /* in total, and in this run */
+	bool taken;		   /* the endpoint accepted the last attempt */
+	bool handed;		   /* it may have received some attempt */
+	struct hash seen;	   /* attempt found in a block */
+	uint64_t seen_block;	   /* 0: none */
+	enum fee_refusal refusal;  /* of the last attempt */
+	bool follows;		   /* the previous try was displaced */
+	bool displaced;		   /* another transaction has used the nonce */
+	unsigned unfound;    /* consecutive polls: nonce used, no receipt */
+	uint64_t unfound_ms; /* time of the first such poll */
 };
 
 /* ---- Attempts ---- */
@@ -68,7 +70,8 @@ static void goal_of(struct hash *out, const struct chain_order *o)
 	keccak256(out, both, sizeof(both));
 }
 
-/* When it cannot be written, the next run finds the same end again. */
+/* A write error is ignored, because the next run reaches the same result
+ * again. */
 void chain_order_forget(const struct chain_order *order)
 {
 	struct err_text unused;
@@ -127,7 +130,7 @@ static enum err estimate(struct sending *s, struct err_text *text)
 	return e;
 }
 
-/* The fees of now, or more than those of before. */
+/* Use the current market fees, or raise the fees of the previous attempt. */
 static enum err price(struct sending *s, struct fees *fees,
 		      struct err_text *text)
 {
@@ -146,11 +149,10 @@ static enum err price(struct sending *s, struct fees *fees,
 	fee_market_format_gwei(gwei, fee_market_price(m));
 	if (fee_market_offer(m, fees, cap, text) ||
 	    (s->attempts && !fee_market_raise(m, fees, &s->last.fees, cap)))
-		return err_set(
-			text, ERR_CHAIN_FEE_CAP,
-			"%s gwei a unit; this command pays up to %" PRIu64
-			" unless --fee-cap-gwei allows more",
-			gwei, cap);
+		return err_set(text, ERR_CHAIN_FEE_CAP,
+			       "gas costs %s gwei and the cap is %" PRIu64
+			       " gwei; raise it with --fee-cap-gwei",
+			       gwei, cap);
 	e = chain_client_balance(s->client, &balance, payer, text);
 	fee_market_need(m, &cost, s->gas, fees, o->data.size, &o->value);
 	evm_address_format(address, payer);
@@ -159,7 +161,8 @@ static enum err price(struct sending *s, struct fees *fees,
 	return e;
 }
 
-/* On disk first: after a kill the chain has nothing that a next run misses. */
+/* Journal the attempt before it is sent, so that a run after a crash knows
+ * every transaction that the chain may have. */
 static enum err make_attempt(struct sending *s, struct err_text *text)
 {
 	struct chain_attempt a = s->last;
@@ -178,9 +181,9 @@ static enum err make_attempt(struct sending *s, struct err_text *text)
 	return e;
 }
 
-/* An answer that got lost does not say that the transaction did. Nor is it an
- * error that the chain has it, or one in its place: the receipt, or its
- * absence, will tell. */
+/* A lost response does not mean that the transaction was lost. "Already known"
+ * and "nonce used" are not errors either: the receipt, or its absence, decides
+ * the outcome. */
 static enum err send_last(struct sending *s, struct err_text *text)
 {
 	const struct bytes raw = s->last.raw;
@@ -203,7 +206,8 @@ static enum err send_last(struct sending *s, struct err_text *text)
 	return s->taken || s->refusal == FEE_REFUSAL_CHEAP ? ERR_OK : e;
 }
 
-/* A new attempt; another at once when the chain names the tip that it wants. */
+/* Send a new attempt, and repeat immediately if the rejection states a minimum
+ * tip. */
 static enum err offer(struct sending *s, struct err_text *text)
 {
 	enum err e;
@@ -217,7 +221,8 @@ static enum err offer(struct sending *s, struct err_text *text)
 	return e;
 }
 
-/* More money does not help what was refused for another reason. */
+/* Raise the fees, unless the last attempt was rejected for a reason other than
+ * its price. */
 static enum err offer_more(struct sending *s, struct err_text *text)
 {
 	struct chain_client *c = s->client;
@@ -234,7 +239,8 @@ static enum err offer_more(struct sending *s, struct err_text *text)
 
 /* ---- Waiting ---- */
 
-/* Receipts from before EIP-1559 tell no price: it is what was offered. */
+/* Receipts from before EIP-1559 contain no gas price, so the offered price is
+ * used. */
 static enum err read_receipt(const struct sending *s, struct chain_paid *out,
 			     const json_t *receipt, struct err_text *text)
 {
@@ -243,8 +249,9 @@ static enum err read_receipt(const struct sending *s, struct chain_paid *out,
 	if (!json_read_quantity(&out->gas,
 				json_object_get(receipt, "gasUsed")) ||
 	    !json_read_quantity(&status, json_object_get(receipt, "status")))
-		return err_set(text, ERR_CHAIN_ANSWER,
-			       "to eth_getTransactionReceipt");
+		return err_set(
+			text, ERR_CHAIN_ANSWER,
+			"unexpected result of eth_getTransactionReceipt");
 	if (!json_read_quantity(&price_wei,
 				json_object_get(receipt, "effectiveGasPrice")))
 		price_wei = s->last.fees.cap;
@@ -253,13 +260,15 @@ static enum err read_receipt(const struct sending *s, struct chain_paid *out,
 		out->fee_wei += l1_wei;
 	chain_client_reached(s->client, out->block);
 	if (status != 1)
-		return err_set(text, ERR_CHAIN_REVERTED, "in block %" PRIu64,
+		return err_set(text, ERR_CHAIN_REVERTED,
+			       "the transaction reverted in block %" PRIu64,
 			       out->block);
 	return ERR_OK;
 }
 
-/* The receipt of any attempt; *found stays false while there is none. An error
- * in a receipt's place, as while a node is indexing, is not its absence. */
+/* Poll for the receipt of any attempt; *found stays false until there is one.
+ * An error response, for example while the EVM node is indexing, does not count
+ * as a missing receipt. */
 static enum err look(struct sending *s, struct chain_paid *out, bool *found,
 		     struct err_text *text)
 {
@@ -320,7 +329,7 @@ static void look_by_hash(struct sending *s)
 	json_decref(results);
 }
 
-/* Its journal is all that keeps a next run from paying again. */
+/* True if only the journal prevents the next run from paying again. */
 static bool must_be_kept(const struct chain_order *o)
 {
 	return o->begun && !o->repeatable;
@@ -341,8 +350,8 @@ static enum err displaced(struct sending *s, struct err_text *text)
 {
 	s->displaced = true;
 	return err_set(text, ERR_CHAIN_REFUSED,
-		       "another transaction of this payer took its place; see "
-		       "what that did before you try again");
+		       "another transaction from this payer used the nonce; "
+		       "check what it did before you try again");
 }
 
 static void tell(const struct sending *s, const char *what,
@@ -357,7 +366,8 @@ static void tell(const struct sending *s, const char *what,
 		teller->tell(teller->context, said);
 }
 
-/* An index that lags or is pruned looks just like another's transaction. */
+/* A lagging or pruned receipt index cannot be distinguished from another
+ * transaction having used the nonce. */
 static enum err no_receipt(const struct sending *s, struct err_text *text)
 {
 	const char *path =
@@ -369,24 +379,25 @@ static enum err no_receipt(const struct sending *s, struct err_text *text)
 	if (s->seen_block)
 		return err_set(text, ERR_TIMEOUT,
 			       "transaction 0x%s is in block %" PRIu64
-			       ", but the end point has no receipt of it",
+			       ", but the endpoint has no receipt for it",
 			       tx, s->seen_block);
 	for (unsigned i = 0; i + 1 < s->attempts; i++)
-		tell(s, "it was also sent as", &s->attempt[i]);
+		tell(s, "an earlier attempt was", &s->attempt[i]);
 	if (!path[0])
-		return err_set(
-			text, ERR_TIMEOUT,
-			"no receipt of transaction 0x%s, but its nonce is "
-			"used: it may be done, or another took its place",
-			tx);
+		return err_set(text, ERR_TIMEOUT,
+			       "no receipt for transaction 0x%s, but its nonce "
+			       "is used: it was either mined or replaced by "
+			       "another transaction",
+			       tx);
 	return err_set(
 		text, ERR_TIMEOUT,
-		"no receipt of 0x%s, but its nonce is used: it may be paid. "
-		"Only if another took its place, remove %s beside the key",
+		"no receipt for 0x%s, but its nonce is used: it may be paid. "
+		"Only if it was replaced, delete %s from the key directory",
 		tx, slash ? slash + 1 : path);
 }
 
-/* Absence counts as displacement only where a mistake does no harm. */
+/* Treat a missing receipt as displacement only if a mistake would be
+ * harmless. */
 static enum err give_up(struct sending *s, struct err_text *text)
 {
 	const struct chain_order *o = s->order;
@@ -404,10 +415,10 @@ static enum err not_mined(const struct sending *s, const char *problem,
 	if (s->unfound)
 		return no_receipt(s, text);
 	hash_hex(tx, &s->last.tx);
-	return err_set(text, ERR_TIMEOUT,
-		       "transaction 0x%s is in no block yet, but may still get "
-		       "into one%s%s",
-		       tx, problem[0] ? "; " : "", problem);
+	return err_set(
+		text, ERR_TIMEOUT,
+		"transaction 0x%s is not mined yet, but may still be mined%s%s",
+		tx, problem[0] ? "; " : "", problem);
 }
 
 /* True once in `every_ms`. */
@@ -419,7 +430,7 @@ static bool is_due(uint64_t *last_ms, uint64_t every_ms)
 	return true;
 }
 
-/* A slow chain is asked less often. */
+/* Poll less often the longer the wait lasts. */
 static void pause_after(uint64_t waited_ms)
 {
 	uint64_t ms = LOOK_MS_LEAST + waited_ms / 16;
@@ -427,8 +438,8 @@ static void pause_after(uint64_t waited_ms)
 	clock_sleep_ms(ms < LOOK_MS_MOST ? (unsigned)ms : LOOK_MS_MOST);
 }
 
-/* Whatever was sent may be in a block, so an end point that fails meanwhile is
- * asked again, and no refusal of a further attempt ends the wait. */
+/* Any attempt may already be in a block. Therefore neither an endpoint failure
+ * nor the rejection of a later attempt ends the wait. */
 static enum err wait_mined(struct sending *s, struct chain_paid *out,
 			   uint64_t deadline_ms, struct err_text *text)
 {
@@ -450,7 +461,7 @@ static enum err wait_mined(struct sending *s, struct chain_paid *out,
 			look_by_hash(s);
 		if (!e && stays_unfound(s))
 			return give_up(s, text);
-		/* Who breaks off now may have to look for it. */
+		/* Print the hash, in case the user interrupts the command. */
 		if (!told && clock_mono_ms() - since_ms > TELL_MS) {
 			told = true;
 			tell(s, "waiting for", &s->last.tx);
@@ -469,8 +480,8 @@ static enum err wait_mined(struct sending *s, struct chain_paid *out,
 
 /* ---- The order ---- */
 
-/* Send again what a run before has written down: nobody knows how far that got.
- * False when there is none. */
+/* Resend the attempt that an earlier run journalled, because it may not have
+ * reached the chain. Returns false if the journal has no attempt. */
 static bool resume(struct sending *s)
 {
 	const struct tx_journal *begun = s->order->begun;
@@ -483,17 +494,17 @@ static bool resume(struct sending *s)
 		add_attempt(s, a);
 	if (s->attempts == 0)
 		return false;
-	tell(s, "an earlier run broke off; going on with its", &s->last.tx);
+	tell(s, "an earlier run was interrupted; resuming its", &s->last.tx);
 	s->handed = true;
 	if (send_last(s, &unused))
 		(void)!offer_more(s, &unused);
 	return true;
 }
 
-/* Gas is estimated where the nonce was read. A node that lacks the transaction
- * before this one may name too little, as for an allowance that it has used up.
- * One that does not catch up is asked all the same, with time left to be mined.
- */
+/* Wait for the EVM node to reach `least_nonce`, because gas is estimated on the
+ * same state. An EVM node that lacks the preceding transaction may estimate too
+ * little, for example if that transaction used up an allowance. If it does not
+ * catch up, continue while there is still time for mining. */
 static enum err read_nonce(struct sending *s, uint64_t *next,
 			   uint64_t least_nonce, struct err_text *text)
 {
@@ -526,15 +537,15 @@ static enum err begin(struct sending *s, uint64_t least_nonce,
 		return displaced(s, text);
 	s->last.nonce = next > least_nonce ? next : least_nonce;
 	e = offer(s, text);
-	/* The nonce was from a node that lags. The same order of a moment ago
-	 * may have had the very same bytes: its receipt must not count for this
-	 * one. */
+	/* The nonce came from a lagging EVM node. An identical order sent just
+	 * before may have had the same bytes, and its receipt must not count
+	 * for this order. */
 	if (!e && o->repeatable && s->refusal == FEE_REFUSAL_NONCE_USED)
 		return displaced(s, text);
 	return e;
 }
 
-/* With one nonce, `least_nonce` or later. */
+/* Execute the order with a single nonce, `least_nonce` or higher. */
 static enum err carry_out(struct sending *s, struct chain_paid *out,
 			  uint64_t least_nonce, struct err_text *text)
 {
@@ -553,7 +564,7 @@ static enum err carry_out(struct sending *s, struct chain_paid *out,
 	if (!e)
 		e = wait_mined(s, out, deadline, text);
 	out->nonce = s->last.nonce;
-	/* Only then can none of its attempts succeed any more. */
+	/* Only in these cases can no attempt succeed later. */
 	if (s->displaced || (e == ERR_CHAIN_REVERTED && out->block))
 		chain_order_forget(o);
 	free((void *)(uintptr_t)s->last.raw.data);

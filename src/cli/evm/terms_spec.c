@@ -50,9 +50,10 @@ static enum err group_add(struct chain_group *g, const struct evm_address *who,
 
 	evm_address_format(shown, who);
 	if (terms_group_has(g, who))
-		return err_set(text, ERR_USAGE, "%s is there twice", shown);
+		return err_set(text, ERR_USAGE, "%s is listed twice", shown);
 	if (evm_address_is_zero(who))
-		return err_set(text, ERR_USAGE, "%s is nobody's", shown);
+		return err_set(text, ERR_USAGE,
+			       "the zero address %s is not allowed", shown);
 	if (g->count == CHAIN_GROUP_MAX)
 		return err_set(text, ERR_USAGE, "more than %u addresses",
 			       CHAIN_GROUP_MAX);
@@ -79,8 +80,8 @@ static enum err add_linked(struct cli *cli, struct chain_group *g,
 		e = group_add(g, &who, text);
 	else
 		e = err_set(text, ERR_USAGE,
-			    "%s of the council has linked no address; key link "
-			    "does that",
+			    "council member %s has not linked an EVM address; "
+			    "the member must run \"key link\"",
 			    show_account(cli, account));
 	json_decref(voter);
 	return e;
@@ -105,9 +106,9 @@ enum err terms_council(struct cli *cli, struct chain_group *out,
 			       text);
 	json_decref(council);
 	if (!e && out->count == 0)
-		e = err_set(
-			text, ERR_USAGE,
-			"this network has no council; name addresses, or none");
+		e = err_set(text, ERR_USAGE,
+			    "this network has no council; give a list of "
+			    "addresses or \"none\"");
 	return e;
 }
 
@@ -122,7 +123,8 @@ static enum err take_word(const struct cli *cli, struct chain_group *g,
 		    !parse_u64(word + strlen(THRESHOLD), &needed) ||
 		    needed == 0 || needed > CHAIN_GROUP_MAX)
 			return err_set(text, ERR_USAGE,
-				       "one threshold, from 1 to %u",
+				       "threshold= must be given at most once "
+				       "and be between 1 and %u",
 				       CHAIN_GROUP_MAX);
 		g->needed = (uint32_t)needed;
 		return ERR_OK;
@@ -130,8 +132,8 @@ static enum err take_word(const struct cli *cli, struct chain_group *g,
 	if (!evm_address_parse(&key.address, word) &&
 	    keystore_info_evm(&key, cli->keys, word, NULL) != ERR_OK)
 		return err_set(text, ERR_USAGE,
-			       "\"%.64s\" is neither an address with the right "
-			       "checksum nor an EVM key here",
+			       "\"%.64s\" is neither an address with a valid "
+			       "checksum nor the name of a local EVM key",
 			       word);
 	return group_add(g, &key.address, text);
 }
@@ -156,8 +158,9 @@ static enum err read_group(struct cli *cli, struct chain_group *g,
 		g->needed = g->count / 2 + 1;
 	if (!e && g->needed > g->count)
 		e = err_set(text, ERR_USAGE,
-			    "%u are named, and the threshold is %u", g->count,
-			    g->needed);
+			    "the group has %u addresses, fewer than its "
+			    "threshold of %u",
+			    g->count, g->needed);
 	return e;
 }
 
@@ -185,7 +188,8 @@ static enum err take_time(const struct cli *cli, const char *name,
 	if (strcasecmp(spec, "none") != 0 && cli_duration(spec, &ms, text))
 		return ERR_USAGE;
 	if (ms / 1000 < least || ms / 1000 > most)
-		return err_set(text, ERR_USAGE, "--%s is %ud to %ud", name,
+		return err_set(text, ERR_USAGE,
+			       "--%s must be between %ud and %ud", name,
 			       least / CHAIN_DAY_S, most / CHAIN_DAY_S);
 	*seconds = (uint32_t)(ms / 1000);
 	return ERR_OK;
@@ -213,16 +217,17 @@ enum err terms_take(struct cli *cli, struct chain_terms *t,
 	if (!e && t->recovery.count &&
 	    t->recovery.needed <= t->recovery.count / 2)
 		e = err_set(text, ERR_USAGE,
-			    "--recovery: its threshold must be more than half");
+			    "--recovery: the threshold must be more than half "
+			    "of the group");
 	if (!e && !t->recovery.count &&
 	    (given(cli, "silence") || given(cli, "notice")))
 		e = err_set(text, ERR_USAGE,
-			    "--silence and --notice are for a recovery set; "
-			    "name one with --recovery");
+			    "--silence and --notice require a recovery set; "
+			    "specify it with --recovery");
 	return e;
 }
 
-/* ---- Shown ---- */
+/* ---- Output ---- */
 
 static json_t *group_value(const struct chain_group *g)
 {
@@ -258,7 +263,7 @@ static void show_group(const json_t *terms, const char *name, const char *may,
 	if (json_array_size(members) == 0)
 		printf("%-11s none: %s\n", name, without);
 	else
-		printf("%-11s %" PRIu64 " of these may %s\n", name,
+		printf("%-11s any %" PRIu64 " of these can %s\n", name,
 		       json_get_number(group, "threshold"), may);
 	json_array_foreach (members, i, member)
 		printf("            %s\n", json_string_value(member));
@@ -271,24 +276,27 @@ void terms_show(const json_t *value)
 	char may[160];
 
 	if (retry_ms)
-		printf("retry       what fails is tried for %s\n",
+		printf("retry       a failed chain batch is retried for %s\n",
 		       show_duration(retry_ms));
 	else
-		puts("retry       none: what fails once has failed for good");
+		puts("retry       none: a failed chain batch is not retried");
 	if (delay_ms) {
-		printf("delay       %s for payments beyond a limit, and for "
-		       "new powers\n",
+		printf("delay       %s for payments above a limit and for "
+		       "privileged calls\n",
 		       show_duration(delay_ms));
-		show_group(value, "guards", "stop what is held",
-			   "only validators can stop what is held");
+		show_group(
+			value, "guards", "cancel a delayed chain batch",
+			"only the validators can cancel a delayed chain batch");
 	} else {
-		puts("delay       none: two thirds of the keys can take all at "
-		     "once");
+		puts("delay       none: keys with over two thirds of the "
+		     "voting power can move all funds immediately");
 	}
-	snprintf(may, sizeof(may),
-		 "name other validators after %s of silence, with %s of notice",
-		 show_duration(json_get_number(value, "silence_ms")),
-		 show_duration(json_get_number(value, "notice_ms")));
+	snprintf(
+		may, sizeof(may),
+		"replace the signers after %s of inactivity, with %s of notice",
+		show_duration(json_get_number(value, "silence_ms")),
+		show_duration(json_get_number(value, "notice_ms")));
 	show_group(value, "recovery", may,
-		   "with a third of the keys all is lost");
+		   "losing keys with a third of the voting power locks all "
+		   "funds permanently");
 }

@@ -1,8 +1,9 @@
-/* A gateway's terms as people write and read them. A group of addresses is
+/* Parsing and display of the gateway policy (`Terms` in the contracts). A group
+ * of addresses is written as
  *
- *	[threshold=N] ADDRESS|KEY,…  |  council  |  none
+ *   [threshold=N] ADDRESS|KEY,…  |  council  |  none
  *
- * with more than half as the threshold, unless one is given. */
+ * The default threshold is a majority of the group. */
 #ifndef BCAI_CLI_EVM_TERMS_SPEC_H
 #define BCAI_CLI_EVM_TERMS_SPEC_H
 
@@ -10,16 +11,18 @@
 
 #include "chain/terms.h"
 
-/* Of a new gateway: what fails is tried again, and nobody but the validators
- * has a say until people name them. */
+/* Policy of a new gateway: failed chain batches are retried, and there is no
+ * delay, guard or recovery set. */
 extern const struct chain_terms TERMS_DEFAULT;
 
-/* Is any of them given as an option? */
+/* Return true if an option sets a field of the policy. */
 bool terms_are_given(const struct cli *cli);
-/* Change what the options name. ERR_USAGE also for what no gateway takes. */
+/* Apply the options to *t. Returns ERR_USAGE for invalid options, including
+ * values that the gateway would reject. */
 enum err terms_take(struct cli *cli, struct chain_terms *t,
 		    struct err_text *text) MUST_USE;
-/* The addresses that its members have linked, with its threshold for vetoes. */
+/* Build a group from the council members' linked addresses, with the council's
+ * veto threshold. */
 enum err terms_council(struct cli *cli, struct chain_group *out,
 		       struct err_text *text) MUST_USE;
 bool terms_group_has(const struct chain_group *g,

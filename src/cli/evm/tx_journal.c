@@ -14,7 +14,7 @@
 struct tx_journal {
 	char *path;
 	int lock;
-	struct journal *journal;       /* NULL while the file is not ours */
+	struct journal *journal;       /* NULL until the file is locked */
 	struct chain_attempt *attempt; /* with their raw bytes */
 	size_t count;
 };
@@ -30,7 +30,7 @@ static void keep(void *context, const struct chain_attempt *a)
 	b->attempt[b->count++] = copy;
 }
 
-/* `goal` NULL: all. */
+/* Drop the attempts for `goal`, or all attempts if it is NULL. */
 static void drop(void *context, const struct hash *goal)
 {
 	struct tx_journal *b = context;
@@ -54,9 +54,10 @@ static enum err lock(struct tx_journal *b, struct err_text *text)
 		return file_fail(text, errno, "open", b->path);
 	if (flock(b->lock, LOCK_EX | LOCK_NB) != 0 ||
 	    fstat(b->lock, &st) != 0 || st.st_nlink == 0)
-		return err_set(text, ERR_DATA_LOCKED,
-			       "the same command is still running, and has %s",
-			       b->path);
+		return err_set(
+			text, ERR_DATA_LOCKED,
+			"the same command is already running and has locked %s",
+			b->path);
 	return ERR_OK;
 }
 
@@ -66,8 +67,8 @@ enum err tx_journal_open(struct tx_journal **out, const char *path,
 {
 	struct tx_journal *b = mem_alloc(sizeof(*b));
 	const struct journal_reader reader = {keep, drop, b};
-	/* Only a file that is there can be locked, and only what is read under
-	 * the lock is all. */
+	/* Open the journal twice: first to create the file so that it can be
+	 * locked, then to read its complete contents under the lock. */
 	enum err e =
 		journal_open(&b->journal, path, chain, payer, &reader, text);
 
@@ -94,7 +95,8 @@ void tx_journal_close(struct tx_journal **owned, bool told)
 	if (!b)
 		return;
 	*owned = NULL;
-	/* If it stays, the next run tells of the same transaction again. */
+	/* If the file is kept, the next run reports the same transaction
+	 * again. */
 	if (b->journal && (told || b->count == 0) && unlink(b->path) == 0)
 		(void)!file_sync_folder(b->path, &unused);
 	journal_close(&b->journal);

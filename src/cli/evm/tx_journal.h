@@ -1,6 +1,8 @@
-/* What a command has sent to a chain and not yet told of: a journal
- * (chain/journal.h) that outlives the process, so that the same command, run
- * again, goes on with those transactions instead of paying a second time. */
+/* Journal of the EVM transactions that a command has sent but not yet reported
+ * to the user.
+ *
+ * The file (see chain/journal.h) outlives the process. If the same command runs
+ * again, it resumes these transactions instead of paying a second time. */
 #ifndef BCAI_CLI_EVM_TX_JOURNAL_H
 #define BCAI_CLI_EVM_TX_JOURNAL_H
 
@@ -8,23 +10,23 @@
 
 struct tx_journal;
 
-/* Made when missing. The errors of journal_open, and ERR_DATA_LOCKED while
- * another process has it. */
+/* Open the journal, creating it if necessary. Returns the errors of
+ * journal_open(), or ERR_DATA_LOCKED if another process has it open. */
 enum err tx_journal_open(struct tx_journal **out, const char *path,
 			 uint64_t chain, const struct evm_address *payer,
 			 struct err_text *text) MUST_USE;
-/* Free and null. The file goes when the result was `told`, or nothing is in it.
- */
+/* Free the journal and set *b to NULL. Deletes the file if it is empty or the
+ * result was reported to the user (`told`). */
 void tx_journal_close(struct tx_journal **b, bool told);
-/* Lent. */
+/* The path is valid until the journal is closed. */
 const char *tx_journal_path(const struct tx_journal *b);
 
-/* The attempts for a goal, oldest first, without their `data`; NULL behind the
- * last. Lent until the next change. */
+/* Return attempt number `index` for a goal, oldest first and without its
+ * `data`, or NULL after the last. Valid until the journal changes. */
 const struct chain_attempt *begun_attempt(const struct tx_journal *b,
 					  const struct hash *goal,
 					  unsigned index);
-/* Both are durable when ERR_OK. */
+/* Both functions have synced the change to disk when they return ERR_OK. */
 enum err tx_journal_add(struct tx_journal *b, const struct chain_attempt *a,
 			struct err_text *text) MUST_USE;
 enum err tx_journal_forget(struct tx_journal *b, const struct hash *goal,
