@@ -1,4 +1,4 @@
-# One module a line, so that two changes seldom meet.
+# One module per line, to reduce merge conflicts.
 noinst_LIBRARIES += libchain.a
 libchain_a_SOURCES =
 libchain_a_SOURCES += src/chain/abi.c src/chain/abi.h
@@ -23,7 +23,7 @@ libchain_a_SOURCES += src/chain/terms.c src/chain/terms.h
 libchain_a_SOURCES += src/chain/values.c src/chain/values.h
 EXTRA_DIST += src/chain/README.md
 
-# The compiled contracts, so that a node needs no file of theirs.
+# Embed the compiled contracts, so that a node needs no contract files.
 noinst_PROGRAMS += gen-artefacts
 gen_artefacts_SOURCES = src/chain/gen_artefacts.c
 gen_artefacts_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)

@@ -112,7 +112,7 @@ static void tell(struct err_text *out, const struct chain_request *r,
 		 unsigned status, const char *words)
 {
 	if (chain_url_leaks(r->url, words))
-		words = "(its words name our credentials)";
+		words = "(message hidden because it contains credentials)";
 	if (status != 200)
 		err_set(out, ERR_CHAIN_REFUSED, "HTTP status %u%s%s", status,
 			*words ? ": " : "", words);
@@ -154,7 +154,7 @@ enum err chain_result_error(const json_t *item, struct err_text *text)
 	const json_t *reverted = json_object_get(item, FAILED);
 
 	if (!item)
-		return err_set(text, ERR_CHAIN_ANSWER, "an answer is missing");
+		return err_set(text, ERR_CHAIN_ANSWER, "a response is missing");
 	if (!reverted)
 		return ERR_OK;
 	return err_set(text,
@@ -279,11 +279,11 @@ static void take_proof(struct chain_answer *out, const struct chain_request *r,
 {
 	if (!json_read_quantity(&out->seen_id,
 				json_object_get(answer, "result"))) {
-		nonsense(out, "it does not tell its chain id");
+		nonsense(out, "no chain ID in the response");
 	} else if (out->seen_id != r->chain) {
 		out->verdict = CHAIN_UNUSABLE;
 		out->error = err_set(&out->text, ERR_CHAIN_WRONG_ID,
-				     "chain id %" PRIu64 " instead of %" PRIu64,
+				     "chain ID %" PRIu64 ", expected %" PRIu64,
 				     out->seen_id, r->chain);
 	}
 }
@@ -304,7 +304,7 @@ static void take_results(struct chain_answer *out,
 		else if (result)
 			json_array_append(out->results, result);
 		else
-			nonsense(out, "an answer is missing");
+			nonsense(out, "a response is missing");
 	}
 }
 
@@ -363,7 +363,8 @@ void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
 		out->verdict = CHAIN_UNUSABLE;
 		out->error =
 			err_set(&out->text, ERR_CHAIN_ANSWER,
-				"an answer of more than %u values", VALUES_MAX);
+				"the response has more than %u JSON values",
+				VALUES_MAX);
 		return;
 	}
 	root = size && extent.depth <= JSON_BOUNDS_DEPTH
@@ -380,8 +381,8 @@ void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
 	else if (root && chain_request_calls(r) > 1)
 		take_refusal(out, r, status, NULL);
 	else
-		nonsense(out, root ? "an answer is missing"
-				   : "the answer is no JSON");
+		nonsense(out, root ? "a response is missing"
+				   : "the response is not valid JSON");
 	json_decref(root);
 }
 

@@ -3,7 +3,7 @@
 #include "base/clock.h"
 
 #define TRIES 4u
-/* rpc.c leaves what has failed alone for a second. */
+/* rpc.c does not use a failed endpoint for one second. */
 #define RETRY_MS 1100u
 
 struct answer {
@@ -21,7 +21,7 @@ static void take_answer(void *context, enum err e, const json_t *result,
 	a->done = true;
 	a->error = e;
 	a->result = json_deep_copy(result);
-	(void)data; /* `text` has it in words. */
+	(void)data; /* `text` contains the decoded reason. */
 	if (text)
 		a->text = *text;
 }
@@ -53,7 +53,8 @@ enum err chain_ask(struct chain_blocking *c, json_t **result,
 	for (unsigned tries = 1;; tries++) {
 		e = chain_ask_once(c, result, method, json_deep_copy(params),
 				   &said);
-		/* Where nobody has ever answered, the URL is likely wrong. */
+		/* If no endpoint has ever responded, the URL is probably
+		 * wrong. */
 		if (e != ERR_CHAIN_UNREACHABLE || !c->answered ||
 		    tries == TRIES)
 			break;

@@ -4,7 +4,7 @@
 #define HOUR_MS	  (60 * MINUTE_MS)
 #define DAY_MS	  (24 * HOUR_MS)
 #define SLOT_MS	  (DAY_MS / CHAIN_BUDGET_SLOTS)
-#define RESERVE	  0.1 /* of the budget: the most debt that looks run up */
+#define RESERVE	  0.1 /* share of the budget that polling may owe */
 
 void chain_budget_init(struct chain_budget *b, uint64_t per_day,
 		       uint64_t now_ms)
@@ -35,7 +35,7 @@ void chain_budget_spend(struct chain_budget *b, unsigned calls, uint64_t now_ms)
 		b->slot[i % CHAIN_BUDGET_SLOTS] = 0;
 	b->slot[now % CHAIN_BUDGET_SLOTS] += calls;
 	b->debt = debt_at(b, now_ms) + calls;
-	/* Providers forget a day's excess on the next. */
+	/* Providers do not carry one day's excess over to the next. */
 	if (b->debt > (double)b->per_day)
 		b->debt = (double)b->per_day;
 	b->spent_ms = now_ms;
@@ -69,7 +69,8 @@ uint64_t chain_budget_rate(const struct chain_budget *b, uint64_t now_ms)
 	uint64_t first = first_slot(b, HOUR_MS / SLOT_MS, now_ms);
 	uint64_t took = now_ms - b->since_ms - first * SLOT_MS;
 
-	/* The first seconds of a run say little about its day. */
+	/* Average over at least a minute, because start-up is not
+	 * representative. */
 	return calls_from(b, first) * DAY_MS /
 	       (took < MINUTE_MS ? MINUTE_MS : took);
 }
@@ -84,7 +85,8 @@ uint64_t chain_budget_pace(const struct chain_budget *b, uint64_t interval_ms,
 		return interval_ms;
 	if (left <= 0)
 		return HOUR_MS;
-	/* Steep, so that even short intervals settle well before the end. */
+	/* The cubic curve lets even short intervals stabilise well before the
+	 * reserve runs out. */
 	paced = (double)interval_ms * (half / left) * (half / left) *
 		(half / left);
 	return paced < (double)HOUR_MS ? (uint64_t)paced : HOUR_MS;

@@ -1,20 +1,23 @@
-/* Counts calls, and slows routine looks so that a day stays within a budget.
+/* Daily budget of RPC calls: counts calls and slows down routine polling.
  *
- * Pure; times are monotonic. Each call is a debt, paid off at nine tenths of
- * the budget a day. Intervals stretch as the debt nears the last tenth, so any
- * 24 hours hold at most the budget, however many look and whatever a look
- * costs. The exceptions: what is not paced, and one look an hour. */
+ * Each call adds to a debt, which is paid off at 90% of the budget per day.
+ * Polling intervals grow as the debt approaches the remaining 10%. As a result,
+ * no 24-hour period exceeds the budget, regardless of the number of pollers and
+ * the cost of a poll. There are two exceptions: calls that are not paced, and
+ * one poll per hour, which is always allowed.
+ *
+ * The module does no I/O; the caller passes monotonic times. */
 #ifndef BCAI_CHAIN_BUDGET_H
 #define BCAI_CHAIN_BUDGET_H
 
 #include <stdint.h>
 
-#define CHAIN_BUDGET_SLOTS 96u /* of a day */
+#define CHAIN_BUDGET_SLOTS 96u /* per day */
 
 struct chain_budget {
-	uint64_t per_day; /* 0: none */
+	uint64_t per_day; /* 0: unlimited */
 	uint64_t since_ms;
-	uint64_t spent_ms; /* when the rest was brought up to date */
+	uint64_t spent_ms; /* last update of `debt` and `slot` */
 	double debt;
 	uint64_t slot[CHAIN_BUDGET_SLOTS];
 };
@@ -23,11 +26,12 @@ void chain_budget_init(struct chain_budget *b, uint64_t per_day,
 		       uint64_t now_ms);
 void chain_budget_spend(struct chain_budget *b, unsigned calls,
 			uint64_t now_ms);
-/* In the last 24 hours, to a quarter of an hour. */
+/* Number of calls in the last 24 hours, with a resolution of 15 minutes. */
 uint64_t chain_budget_calls(const struct chain_budget *b, uint64_t now_ms);
-/* In a day that goes on like the last hour. */
+/* Calls per day, extrapolated from the last hour. */
 uint64_t chain_budget_rate(const struct chain_budget *b, uint64_t now_ms);
-/* At least `interval_ms`; never stretched beyond an hour. */
+/* Return the polling interval to use: at least `interval_ms`, and never
+ * extended beyond one hour. */
 uint64_t chain_budget_pace(const struct chain_budget *b, uint64_t interval_ms,
 			   uint64_t now_ms);
 

@@ -391,14 +391,14 @@ static const char *panic_sentence(uint64_t code)
 		const char *sentence;
 	} ROWS[] = {
 		{0x01, "an assertion failed"},
-		{0x11, "a number went out of its range"},
+		{0x11, "arithmetic overflow or underflow"},
 		{0x12, "division by zero"},
-		{0x21, "no such value of an enumeration"},
-		{0x22, "damaged bytes in storage"},
-		{0x31, "an empty array has no last element"},
-		{0x32, "an index beyond the end of an array"},
-		{0x41, "too much memory"},
-		{0x51, "a function that was never set"},
+		{0x21, "invalid enum value"},
+		{0x22, "corrupt byte array in storage"},
+		{0x31, "pop from an empty array"},
+		{0x32, "array index out of bounds"},
+		{0x41, "memory allocation too large"},
+		{0x51, "call of an uninitialised function"},
 	};
 
 	for (size_t i = 0; i < sizeof(ROWS) / sizeof(ROWS[0]); i++) {

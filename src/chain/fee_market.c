@@ -12,12 +12,12 @@
 
 #define GWEI	    UINT64_C(1000000000)
 #define GWEI_PLACES 9u
-/* The usual tip: what a quarter of a block's gas paid at most, in the middle
- * one of so many blocks. One sender in a hurry does not move it. */
+/* The usual tip is the median, over HISTORY_BLOCKS blocks, of each block's 25th
+ * percentile tip. A single sender who overpays does not affect it. */
 #define HISTORY_BLOCKS	   9u
 #define HISTORY_PERCENTILE 25
-/* The GasPriceOracle of the OP Stack. It wants a transaction without its
- * signature, which is about so much longer than its data. */
+/* The GasPriceOracle of the OP Stack. It prices an unsigned transaction, which
+ * is about ENVELOPE_BYTES longer than its data. */
 #define L1_ORACLE      "0x420000000000000000000000000000000000000f"
 #define ENVELOPE_BYTES 64u
 
@@ -35,9 +35,9 @@ static uint64_t smaller(uint64_t a, uint64_t b)
 	return a < b ? a : b;
 }
 
-/* ---- questions */
+/* ---- requests */
 
-/* Rollups charge for what is left of data when it is compressed. */
+/* Rollups charge for the compressed size, so use incompressible filler. */
 static void fill_with_noise(uint8_t *out, size_t size)
 {
 	struct hash h;
@@ -88,7 +88,7 @@ void fee_market_ask(struct fee_market *m, json_t *questions, struct bytes data)
 		json_array_append_new(questions, l1_question(data));
 }
 
-/* ---- answers */
+/* ---- responses */
 
 static int by_size(const void *a, const void *b)
 {
@@ -97,7 +97,7 @@ static int by_size(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Its last base fee is that of the block to come. */
+/* The last base fee in the history is that of the next block. */
 static void read_history(struct fee_market *m, const json_t *history)
 {
 	const json_t *bases = json_object_get(history, "baseFeePerGas");
@@ -117,7 +117,7 @@ static void read_history(struct fee_market *m, const json_t *history)
 	m->usual_tip = tips[HISTORY_BLOCKS / 2];
 }
 
-/* False when nothing tells of a price. */
+/* Returns false if no result contains a price. */
 static bool read_prices(struct fee_market *m, const json_t *results, size_t at)
 {
 	uint64_t price;
@@ -135,7 +135,8 @@ static bool read_prices(struct fee_market *m, const json_t *results, size_t at)
 	return true;
 }
 
-/* Rounded up; it saturates. The whole passes 64 bits where coins are cheap. */
+/* Divide, rounding up and saturating. The dividend can exceed 64 bits on chains
+ * with a cheap coin. */
 static uint64_t share(const struct u256 *whole, size_t parts)
 {
 	unsigned __int128 v = 0;
@@ -148,8 +149,8 @@ static uint64_t share(const struct u256 *whole, size_t parts)
 	return v > UINT64_MAX ? UINT64_MAX : (uint64_t)v;
 }
 
-/* An account without code answers nothing. After an error the last fee stands.
- */
+/* An empty result means that the oracle does not exist. After an error, the
+ * previous fee is kept. */
 static void read_l1_fee(struct fee_market *m, const json_t *result)
 {
 	const char *text = json_string_value(result);
@@ -166,7 +167,9 @@ static enum err unreadable(const json_t *result, const char *method,
 {
 	enum err e = chain_result_error(result, text);
 
-	return e ? e : err_set(text, ERR_CHAIN_ANSWER, "to %s", method);
+	return e ? e
+		 : err_set(text, ERR_CHAIN_ANSWER, "unexpected result of %s",
+			   method);
 }
 
 enum err fee_market_read(struct fee_market *m, const json_t *results, size_t at,
@@ -198,7 +201,8 @@ static uint64_t needed_tip(const struct fee_market *m)
 	return larger(m->advised_tip, m->limits.least_tip);
 }
 
-/* What others pay beyond the need is followed only as far as the cap allows. */
+/* Match the usual tip, where it exceeds the required tip, only as far as the
+ * cap allows. */
 static uint64_t tip_below(const struct fee_market *m, uint64_t most)
 {
 	uint64_t room = most - smaller(most, m->base);
@@ -257,8 +261,8 @@ enum err fee_market_offer(const struct fee_market *m, struct fees *out,
 		return ERR_OK;
 	fee_market_format_gwei(price, fee_market_price(m));
 	return err_set(text, ERR_CHAIN_FEE_CAP,
-		       "gas costs %s gwei, the cap is %" PRIu64, price,
-		       cap_gwei);
+		       "gas costs %s gwei and the cap is %" PRIu64 " gwei",
+		       price, cap_gwei);
 }
 
 bool fee_market_has_passed(const struct fee_market *m, const struct fees *fees,
@@ -274,7 +278,7 @@ bool fee_market_raise(const struct fee_market *m, struct fees *out,
 		      const struct fees *before, uint64_t cap_gwei)
 {
 	uint64_t most = cap_gwei * GWEI, tip = tip_below(m, most);
-	/* What the chain has turned away need not be outbid. */
+	/* A rejected transaction does not have to be outbid. */
 	bool refused = before->tip < m->limits.least_tip;
 
 	return fees_raise(out, before, m->base, tip, most) ||
@@ -292,19 +296,19 @@ enum err fee_market_gas(const struct fee_market *m, uint64_t *gas,
 	if (estimate <= most)
 		return ERR_OK;
 	return err_set(text, ERR_CHAIN_REFUSED,
-		       "it needs more gas than the chain allows a transaction: "
-		       "%" PRIu64 " instead of %" PRIu64,
+		       "the transaction exceeds the chain's gas limit: it "
+		       "needs %" PRIu64 " and the limit is %" PRIu64,
 		       estimate, most);
 }
 
-/* ---- refusals: nodes have no numbers for them, only words */
+/* ---- rejections: EVM nodes identify them by message, not by code */
 
 static void explain_gas(struct err_text *said)
 {
 	const struct err_text words = *said;
 
 	err_set(said, ERR_CHAIN_REFUSED,
-		"it needs more gas than the chain allows a transaction: %s",
+		"the transaction exceeds the chain's gas limit: %s",
 		words.text);
 }
 
@@ -324,7 +328,7 @@ enum err fee_market_read_gas(const struct fee_market *m, uint64_t *gas,
 	return e;
 }
 
-/* 0 when the words name none. */
+/* Return the minimum tip stated in an error message, or 0. */
 static uint64_t named_tip(const char *said)
 {
 	static const char *const BEFORE[] = {

@@ -133,7 +133,8 @@ static enum err save(struct chain_follower *f)
 static enum err damaged(struct err_text *text, const char *path)
 {
 	return err_set(text, ERR_DATA_DAMAGED,
-		       "%s is no cursor; without it the chain is read again",
+		       "%s is not a valid cursor file; delete it to read the "
+		       "chain again",
 		       path);
 }
 
@@ -168,8 +169,8 @@ static enum err load(struct chain_follower *f, struct err_text *text)
 		return damaged(text, f->path);
 	if (chain != f->chain)
 		return err_set(text, ERR_DATA_OTHER_NETWORK,
-			       "%s is the cursor of chain %" PRIu64, f->path,
-			       chain);
+			       "cursor file %s belongs to chain %" PRIu64,
+			       f->path, chain);
 	return ERR_OK;
 }
 
@@ -450,8 +451,10 @@ static enum err nonsense(struct chain_follower *f, const char *what)
 
 static enum err lags(struct chain_follower *f, uint64_t block)
 {
-	return err_set(&f->problem, ERR_CHAIN_UNREACHABLE,
-		       "the end point lags: it has no block %" PRIu64, block);
+	return err_set(
+		&f->problem, ERR_CHAIN_UNREACHABLE,
+		"the RPC endpoint is behind: it does not have block %" PRIu64,
+		block);
 }
 
 /* Whether what was handed out last is still there; if not, back to the mark
@@ -527,10 +530,11 @@ static bool take_tip(struct chain_follower *f, struct mark *tip,
 
 	if (!read_block(tip, block)) {
 		f->error = nonsense(
-			f, f->config.depth > 0
-				   ? "the chain has no latest block"
-				   : "the end point knows no final block yet; "
-				     "if that lasts, set finality_depth");
+			f,
+			f->config.depth > 0
+				? "the chain has no latest block"
+				: "the RPC endpoint has no finalised block "
+				  "yet; if this persists, set finality_depth");
 		return false;
 	}
 	final = tip->number - least(tip->number, f->config.depth);
@@ -553,13 +557,14 @@ static enum err tip_error(struct chain_follower *f, const json_t *tip)
 		return err_set(&f->problem, e, "%s", words.text);
 	if (strstr(words.text, "block not found"))
 		return err_set(&f->problem, e,
-			       "the end point knows no final block yet "
-			       "(%.100s); if that lasts, set finality_depth",
+			       "the RPC endpoint has no finalised block yet "
+			       "(%.100s); if this persists, set finality_depth",
 			       words.text);
-	return err_set(&f->problem, e,
-		       "the end point does not tell the finalized block "
-		       "(%.100s); on a chain without one, set finality_depth",
-		       words.text);
+	return err_set(
+		&f->problem, e,
+		"the RPC endpoint does not return the finalised block "
+		"(%.100s); if the chain has no finality, set finality_depth",
+		words.text);
 }
 
 /* True when there is something to read; a problem stands until that is done. */
@@ -639,7 +644,9 @@ static void take_ranges(struct chain_follower *f, const struct mark *tip,
 	log = read_logs(f, all, &count);
 	json_decref(all);
 	if (!log) {
-		f->error = nonsense(f, "logs that were not asked for");
+		f->error = nonsense(
+			f,
+			"the response contains logs that were not requested");
 		return;
 	}
 	hand_out(f, &last, log, count);

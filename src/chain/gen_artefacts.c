@@ -28,7 +28,7 @@ static size_t print_bytes(const json_t *value, const char *where)
 	/* Names of libraries that are left to be linked stand between. */
 	if (digits == 0 || digits % 2 != 0 ||
 	    strspn(hex, "0123456789abcdef") != digits)
-		die("not whole bytes", where);
+		die("not a sequence of hex bytes", where);
 	for (size_t i = 0; i < digits; i += 2)
 		printf("%s0x%.2s,", i % 24 == 0 ? "\n\t" : " ", hex + i);
 	return digits / 2;
@@ -107,7 +107,7 @@ static void print_released(int count, char **files)
 	size_t size[16];
 
 	if (count < 1 || count > 16)
-		die("1 to 16 are expected", "released");
+		die("expected 1 to 16 files", "released");
 	for (int i = 0; i < count; i++) {
 		json_t *root = json_load_file(files[i], 0, NULL);
 

@@ -33,7 +33,7 @@ struct chain_post {
 	void *context;
 };
 
-/* ---- answers */
+/* ---- responses */
 
 static void transfer_done(struct chain_post *p, CURLcode code)
 {
@@ -90,7 +90,7 @@ static size_t on_data(char *data, size_t one, size_t size, void *context)
 	return size;
 }
 
-/* ---- curl inside the loop */
+/* ---- event loop integration */
 
 static void on_socket(struct ev_loop *loop, ev_io *w, int events)
 {
@@ -150,8 +150,8 @@ static void on_curl_timer(struct ev_loop *loop, ev_timer *w, int events)
 	take_transfers(http);
 }
 
-/* curl does not ask again when it is woken too early: count from now, not from
- * when the loop woke up, and round up. */
+/* curl does not set the timer again if it fires too early. Therefore count from
+ * the current time, not from the start of the loop iteration, and round up. */
 static int set_timer(CURLM *multi, long timeout_ms, void *context)
 {
 	struct chain_http *http = context;
@@ -168,7 +168,7 @@ static int set_timer(CURLM *multi, long timeout_ms, void *context)
 	return 0;
 }
 
-/* ---- beginning and end */
+/* ---- setup and teardown */
 
 struct chain_post *chain_http_post(struct chain_http *http, const char *url,
 				   const char *body, size_t bytes_max,
@@ -188,7 +188,7 @@ struct chain_post *chain_http_post(struct chain_http *http, const char *url,
 	curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https");
 	curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
 	curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, (long)http->timeout_ms);
-	/* Else the loop waits for a name server that does not answer. */
+	/* Otherwise an unresponsive DNS server blocks the event loop. */
 	curl_easy_setopt(easy, CURLOPT_QUICK_EXIT, 1L);
 	curl_easy_setopt(easy, CURLOPT_HTTPHEADER, http->headers);
 	curl_easy_setopt(easy, CURLOPT_POSTFIELDSIZE_LARGE,
@@ -231,7 +231,8 @@ struct chain_http *chain_http_new(struct ev_loop *loop, uint32_t timeout_ms)
 	curl_multi_setopt(http->multi, CURLMOPT_SOCKETDATA, http);
 	curl_multi_setopt(http->multi, CURLMOPT_TIMERFUNCTION, set_timer);
 	curl_multi_setopt(http->multi, CURLMOPT_TIMERDATA, http);
-	/* Else curl closes idle ones, and each new one costs a call. */
+	/* Otherwise curl closes idle connections, and each new connection costs
+	 * an eth_chainId call. */
 	curl_multi_setopt(http->multi, CURLMOPT_MAXCONNECTS, 16L);
 	return http;
 }

@@ -1,6 +1,8 @@
-/* HTTP POST through libcurl, inside the caller's loop; answers are bounded.
+/* Asynchronous HTTP POST client: libcurl in the caller's event loop, with a
+ * limit on the response size.
  *
- * For rpc.c and the node's webhooks. Knows nothing of what is asked. */
+ * It is used by rpc.c and the node's webhooks, and does not interpret the
+ * body. */
 #ifndef BCAI_CHAIN_HTTP_H
 #define BCAI_CHAIN_HTTP_H
 
@@ -12,28 +14,28 @@
 struct chain_http;
 struct chain_post;
 
-/* Lent for the call. */
+/* Valid only during the callback. */
 struct chain_reply {
-	const char *failure; /* NULL: a whole answer came */
+	const char *failure; /* NULL: the response is complete */
 	bool too_long;
 	bool new_connection;
 	unsigned status;
-	uint64_t retry_after_s; /* 0: not said */
+	uint64_t retry_after_s; /* 0: no Retry-After header */
 	const char *body;
 	size_t size;
 };
 typedef void chain_post_done(void *context, const struct chain_reply *reply);
 
 struct chain_http *chain_http_new(struct ev_loop *loop, uint32_t timeout_ms);
-/* No post may be under way. Free and null. */
+/* Free the client and set *http to NULL. No request may be in progress. */
 void chain_http_free(struct chain_http **http);
 
-/* Copies `body`. `done` is called once, never from within, and ends the post.
- */
+/* Start a request; `body` is copied. `done` is called once, never before this
+ * function returns. The request is freed after that call. */
 struct chain_post *chain_http_post(struct chain_http *http, const char *url,
 				   const char *body, size_t bytes_max,
 				   chain_post_done *done, void *context);
-/* `done` is not called. Free and null. */
+/* Cancel and free the request without calling `done`, and set *post to NULL. */
 void chain_post_cancel(struct chain_post **post);
 
 #endif

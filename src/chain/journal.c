@@ -205,7 +205,7 @@ static enum err read_records(struct journal *j, const uint8_t *data,
 		if (n == SIZE_MAX ||
 		    !read_body(reader, data + j->size + 8, n - FRAME_BYTES))
 			return err_set(text, ERR_DATA_DAMAGED,
-				       "%s is damaged at byte %zu", j->path,
+				       "%s is corrupt at byte %zu", j->path,
 				       j->size);
 		j->size += n;
 	}
@@ -219,18 +219,18 @@ static enum err check_title(const struct journal *j, const uint8_t *data,
 
 	reader_init(&r, data, size);
 	if (size < TITLE_BYTES || read_u32(&r) != MAGIC)
-		return err_set(text, ERR_DATA_DAMAGED, "%s is no journal",
-			       j->path);
+		return err_set(text, ERR_DATA_DAMAGED,
+			       "%s is not a transaction journal", j->path);
 	if (memcmp(data, j->title, TITLE_BYTES) == 0)
 		return ERR_OK;
 	read_lend(&r, TITLE_BYTES - 8);
 	if (read_u32(&r) != crc32c(0, data, TITLE_BYTES - 4))
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "%s has a damaged beginning", j->path);
+			       "%s has a corrupt header", j->path);
 	if (memcmp(data, j->title, 12) != 0)
 		return err_set(text, ERR_DATA_OTHER_NETWORK,
-			       "%s is of another chain", j->path);
-	return err_set(text, ERR_DATA_OTHER_KEY, "%s is of another payer",
+			       "%s belongs to another chain", j->path);
+	return err_set(text, ERR_DATA_OTHER_KEY, "%s belongs to another payer",
 		       j->path);
 }
 

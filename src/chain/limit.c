@@ -23,7 +23,8 @@ void chain_limit_passed(struct chain_limit *l, unsigned size)
 		return;
 	if (l->refused == 0)
 		l->size = size > l->most / 2 ? l->most : 2 * size;
-	/* The last eighth is not worth the refusals that finding it takes. */
+	/* Stop bisecting within an eighth of the limit: more precision is not
+	 * worth the rejected requests. */
 	else if (l->refused - l->good > 1 + l->good / 8)
 		l->size = (l->good + l->refused) / 2;
 	else if (++l->passes >= l->patience)
@@ -33,7 +34,8 @@ void chain_limit_passed(struct chain_limit *l, unsigned size)
 void chain_limit_refused(struct chain_limit *l, unsigned size)
 {
 	assert(size > 0 && size <= l->most);
-	/* Asked before a smaller one was refused: nothing new. */
+	/* This request was sent before a smaller one was rejected, so it adds
+	 * no information. */
 	if (l->refused > 0 && size > l->refused)
 		return;
 	if (l->passes >= l->patience && l->patience < PATIENCE_MOST)

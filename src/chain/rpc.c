@@ -428,7 +428,8 @@ static void on_reply(void *context, const struct chain_reply *reply)
 	if (reply->new_connection)
 		rpc->end_point[q->at].proven_until_ms = 0;
 	if (reply->too_long) {
-		snprintf(what, sizeof(what), "an answer above %u MiB",
+		snprintf(what, sizeof(what),
+			 "the response is larger than %u MiB",
 			 ANSWER_BYTES_MAX >> 20);
 		end_point_failed(q, ERR_CHAIN_ANSWER, what);
 	} else if (reply->failure) {
@@ -522,7 +523,7 @@ static void give_up(struct question *q)
 		remember(q, &rpc->end_point[i]);
 	if (q->error == ERR_OK)
 		q->error = err_set(&q->problem, ERR_CHAIN_UNREACHABLE,
-				   "no end point is configured");
+				   "no RPC endpoint is configured");
 	rpc->status.reachable = false;
 	finish(q, q->error, NULL, NULL, &q->problem);
 }
@@ -673,7 +674,7 @@ static void end_all(struct question **list)
 {
 	struct err_text text;
 
-	err_set(&text, ERR_SHUTTING_DOWN, "not answered any more");
+	err_set(&text, ERR_SHUTTING_DOWN, "the request was cancelled");
 	while (*list) {
 		struct question *q = *list;
 

@@ -417,7 +417,9 @@ static enum err read_payer(struct chain_sender *s, bool *lags,
 	if (!json_read_u256(&balance, json_array_get(results, BALANCE)) ||
 	    !json_read_quantity(&nonce, json_array_get(results, NONCE)) ||
 	    !json_read_quantity(&block, json_array_get(results, HEAD)))
-		return err_set(text, ERR_CHAIN_ANSWER, "about the payer");
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "unexpected result for the payer's balance, its "
+			       "nonce or the block number");
 	*lags = block < s->block && !confirm(s, &s->shorter);
 	if (*lags)
 		return ERR_OK;
@@ -570,8 +572,8 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 		return true;
 	u256_format_decimal(have, &s->balance, U256_COIN_PLACES);
 	u256_format_decimal(need, &cost, U256_COIN_PLACES);
-	err_set(&text, ERR_CHAIN_PAYER_LOW, "the payer has %s coins of %s",
-		have, need);
+	err_set(&text, ERR_CHAIN_PAYER_LOW,
+		"the payer has %s coins and needs %s", have, need);
 	set_stuck(g, ERR_CHAIN_PAYER_LOW, &text);
 	return false;
 }
@@ -807,8 +809,8 @@ static void on_reason(void *context, enum err e, const json_t *result,
 			       e == ERR_CHAIN_REFUSED;
 		if (e == ERR_OK)
 			err_set(&g->info.text, e,
-				"it would succeed now; perhaps it had too "
-				"little gas");
+				"the call would succeed now; the transaction "
+				"may have run out of gas");
 		else
 			g->info.text = *text;
 	}

@@ -1,4 +1,5 @@
-/* A gateway's terms (SPEC main-chain 3) as the ABI has them. Pure. */
+/* ABI encoding of the gateway policy, `Terms` in the contracts (SPEC main-chain
+ * 3). The module does no I/O. */
 #ifndef BCAI_CHAIN_TERMS_H
 #define BCAI_CHAIN_TERMS_H
 
@@ -7,7 +8,7 @@
 #define CHAIN_TERMS_TYPE                                                       \
 	"(uint32,uint32,uint32,uint32,address[],uint8,address[],uint8)"
 
-/* What contracts/src/Terms.sol takes. */
+/* Limits enforced by contracts/src/Terms.sol. */
 #define CHAIN_GROUP_MAX	    32u
 #define CHAIN_DAY_S	    86400u
 #define CHAIN_WAIT_MAX_S    (7u * CHAIN_DAY_S)
@@ -29,11 +30,11 @@ struct chain_terms {
 	struct chain_group recovery;
 };
 
-/* The tuple, without the offset that leads to it. */
+/* Size and encoding of the tuple, without the offset that points to it. */
 size_t chain_terms_room(const struct chain_terms *t);
 void chain_terms_write(struct writer *w, const struct chain_terms *t);
-/* Read an offset and the tuple that it leads to; `r` as of abi_read_bytes.
- * False when there is none. */
+/* Read an offset and the tuple that it points to; `r` is as for
+ * abi_read_bytes(). Returns false if the encoding is invalid. */
 bool chain_terms_read(struct chain_terms *out, struct reader *r);
 
 #endif

@@ -5,8 +5,8 @@
 #define SECOND_US    1000000u
 #define GAP_FIRST_US 100000u
 #define GAP_LEAST_US 5000u
-#define NARROWING    256u /* an answer takes one such part off the gap */
-#define WAIT_GAPS    4u	  /* where it does not say how long */
+#define NARROWING    256u /* a success shortens the gap by 1/256 */
+#define WAIT_GAPS    4u	  /* gaps to wait without Retry-After */
 
 unsigned chain_throttle_burst(const struct chain_throttle *t)
 {
@@ -31,7 +31,7 @@ void chain_throttle_passed(struct chain_throttle *t, unsigned calls)
 void chain_throttle_refused(struct chain_throttle *t, uint64_t sent_ms,
 			    uint64_t wait_ms, uint64_t now_ms)
 {
-	/* Requests that were under way together count once. */
+	/* Requests that were in flight together widen the gap only once. */
 	if (sent_ms > t->slowed_ms) {
 		t->gap_us += t->gap_us / 2;
 		if (t->gap_us < GAP_FIRST_US)
