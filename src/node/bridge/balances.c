@@ -1,4 +1,5 @@
-/* What the treasury holds of the coin or of one token, at the latest block. */
+/* Reader of the treasury's balance of the native coin or a token, at the latest
+ * block. */
 #include "node/bridge/mainchain.h"
 
 #include "admin/json/json.h"
@@ -12,7 +13,7 @@
 #define SYMBOL_BYTES 16u
 #define DECIMALS_MAX 77u /* 10^78 is more than 256 bits hold */
 
-/* The coin has the first alone. */
+/* Only ANSWER_AMOUNT is requested for the native coin. */
 enum { ANSWER_AMOUNT, ANSWER_DECIMALS, ANSWER_SYMBOL, ANSWERS };
 
 static bool is_symbol(struct bytes text)
@@ -25,7 +26,7 @@ static bool is_symbol(struct bytes text)
 	return true;
 }
 
-/* ERC-20 makes it optional, and a token may call itself anything. */
+/* The symbol is optional in ERC-20, and its content is untrusted. */
 static json_t *symbol_value(const json_t *answer)
 {
 	struct bytes data, text;

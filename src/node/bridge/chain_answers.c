@@ -39,9 +39,9 @@ static void say_closed(struct err_text *out, const struct chain_client *c)
 	enum err e = own_txs_problem(c->main->own_txs, &word);
 
 	err_set(out, ERR_NOT_READY,
-		"it is not open: too few validators have vouched for these "
+		"the chain is not open: too few validators have attested these "
 		"contracts%s%s",
-		e ? ", and this one may not: " : "",
+		e ? ", and this node cannot attest them: " : "",
 		e ? error_info(e)->sentence : "");
 }
 
@@ -71,16 +71,16 @@ static void say_lost(struct err_text *out, const struct chain_client *c)
 {
 	if (is_gone(c))
 		err_set(out, ERR_CHAIN_CONTRACTS,
-			"the chain has lost batch %" PRIu64
-			" that was final, and its gateway counts on other "
-			"validators than those who signed it: neither it nor a "
-			"later one can be executed",
+			"the chain lost finalised batch %" PRIu64
+			", and the gateway's signers have changed since it was "
+			"signed: neither this batch nor any later batch can be "
+			"executed",
 			c->lost_nonce);
 	else
 		err_set(out, ERR_CHAIN_CONTRACTS,
-			"the chain has lost batches that were final; no later "
-			"one can be executed until a node is told: "
-			"execution retry %" PRIu64 " %" PRIu64,
+			"the chain lost finalised batches, which blocks all "
+			"later batches; to resend them, run: execution retry "
+			"%" PRIu64 " %" PRIu64,
 			c->config->chain_id, c->lost_nonce);
 }
 
@@ -94,12 +94,12 @@ static void say_unseen(struct err_text *out, const struct chain_client *c)
 		say_lost(out, c);
 	else if (c->undone)
 		err_set(out, ERR_CHAIN_CONTRACTS,
-			"the chain has lost the end of a batch that was final, "
-			"one that was held or an emergency; its transaction "
-			"has to be sent again");
+			"the chain lost the finalised settlement of a delayed "
+			"or emergency batch; its transaction must be sent "
+			"again");
 	else if (c->missing)
 		err_set(out, ERR_CHAIN_ANSWER,
-			"the end point leaves out events of the contracts");
+			"the RPC endpoint omits contract events");
 	else if (!c->follower || !chain_follower_problem(c->follower, out))
 		(void)reports_problem(c, out);
 }
@@ -125,9 +125,9 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct chain_client *c)
 		(void)relay_problem(c, &text);
 	if (!text.text[0] && mainchain_is_late(c->main))
 		err_set(&text, ERR_NOT_LINKED,
-			"the gateways' members were fixed before this "
-			"validator had linked an address; it signs nothing "
-			"until the next set of them");
+			"this validator linked its EVM address after the "
+			"gateway signers were fixed; it cannot sign until the "
+			"next signer set");
 	memcpy(out, text.text, ERR_TEXT_BYTES);
 }
 
@@ -180,11 +180,11 @@ static const char *complaint(const struct admin_chain *c)
 	if (c->problem[0])
 		return c->problem;
 	if (!c->reachable)
-		return "no end point was asked yet";
+		return "no RPC endpoint has been contacted yet";
 	if (c->has_keys && c->balance_low)
-		return "the payer has too few coins";
+		return "the payer's balance is too low";
 	if (c->vault_known && !c->vault_equal)
-		return "the vault holds another sum than the state says";
+		return "the vault's total differs from the ledger";
 	return NULL;
 }
 
@@ -201,9 +201,10 @@ void client_tell(struct chain_client *c)
 		trouble = what == seen.problem ? TROUBLE_CHAIN : TROUBLE_MONEY;
 	if (trouble <= c->told) {
 		if (!trouble && lasting_is_over(&c->lasting))
-			log_info(CHAIN, "%s: it is all right again", c->name);
+			log_info(CHAIN, "%s: the problem is resolved", c->name);
 		else if (trouble && lasting_is_due(&c->lasting, now))
-			log_warn(CHAIN, "%s: still: %s", c->name, what);
+			log_warn(CHAIN, "%s: problem persists: %s", c->name,
+				 what);
 		c->told = trouble;
 		c->trouble_ms = 0;
 		return;
@@ -233,7 +234,8 @@ size_t mainchain_health(struct node *n, struct admin_check *out, size_t max)
 		row->name = m->clients[i].name;
 		row->ok = !what;
 		snprintf(row->text, sizeof(row->text), "%s",
-			 what ? what : "it answers as configured");
+			 what ? what
+			      : "reachable and matches the configuration");
 	}
 	return count;
 }
@@ -314,7 +316,7 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 	if (!out[0] && c->head.seen_ms > 0 &&
 	    (t->kind == CHAIN_BATCH || t->kind == CHAIN_CANCEL) &&
 	    !relay_has_turn(t))
-		snprintf(out, ERR_TEXT_BYTES, "it waits for batch %" PRIu64,
+		snprintf(out, ERR_TEXT_BYTES, "waiting for batch %" PRIu64,
 			 c->head.at.next_nonce);
 }
 
@@ -359,8 +361,9 @@ static enum err find_task(struct chain_task **out, struct chain_client *c,
 
 	if (b && b->settled.outcome != CHAIN_PENDING) {
 		if (!c->lost || nonce < c->lost_nonce)
-			return err_set(text, ERR_CHAIN_SETTLED,
-				       "the chain has it");
+			return err_set(
+				text, ERR_CHAIN_SETTLED,
+				"the chain batch is settled on the chain");
 		*out = task_of_lost(c, b, text);
 		return *out ? ERR_OK : ERR_NOT_READY;
 	}
@@ -379,20 +382,25 @@ enum err backend_relay_now(void *ctx, uint64_t chain, uint64_t nonce,
 
 	if (!c || !c->payer)
 		return err_set(text, ERR_NO_MAIN_CHAIN,
-			       "this node sends nothing to chain %" PRIu64,
+			       "this node does not relay to chain %" PRIu64
+			       ": the chain or its payer key is not configured",
 			       chain);
 	e = find_task(&t, c, nonce, text);
 	if (e)
 		return e;
 	if (!t || !c->sender)
-		return err_set(text, ERR_NOT_READY, "%s",
-			       c->contract_check.problem.text[0]
-				       ? c->contract_check.problem.text
-				       : "the chain was not looked at yet");
+		return err_set(
+			text, ERR_NOT_READY, "%s",
+			c->contract_check.problem.text[0]
+				? c->contract_check.problem.text
+				: "the node has not checked the chain yet");
 	if (!t->lost && !task_is_certified(t))
-		return err_set(text, ERR_NOT_READY,
-			       "not enough validators have signed it");
-	log_info(CHAIN, "chain %" PRIu64 ", batch %" PRIu64 ": sent as asked",
+		return err_set(
+			text, ERR_NOT_READY,
+			"not enough validators have signed the chain batch");
+	log_info(CHAIN,
+		 "chain %" PRIu64 ", batch %" PRIu64
+		 ": relaying at the operator's request",
 		 chain, nonce);
 	relay_now(t);
 	return ERR_OK;
@@ -406,23 +414,26 @@ enum err backend_object(void *ctx, uint64_t chain, uint64_t nonce,
 
 	if (!c || mainchain_seat(c->main) == UINT32_MAX ||
 	    (t && task_place(t) == UINT32_MAX))
-		return err_set(text, ERR_NOT_VALIDATOR,
-			       "this node signs nothing for chain %" PRIu64,
-			       chain);
+		return err_set(
+			text, ERR_NOT_VALIDATOR,
+			"this node is not a gateway signer for chain %" PRIu64,
+			chain);
 	if (mainchain_protocol(c->main) < PROTOCOL_CANCELLATION)
 		return err_set(text, ERR_WRONG_STATE,
-			       "validators cancel by themselves from version "
-			       "%u of the protocol on",
+			       "cancellation by validators requires protocol "
+			       "version %u",
 			       PROTOCOL_CANCELLATION);
 	if (task_is_wanted(c, CHAIN_CANCEL, nonce))
 		return ERR_OK;
 	if (!task_is_wanted(c, CHAIN_BATCH, nonce))
-		return err_set(text, ERR_CHAIN_SETTLED, "the chain has it");
+		return err_set(text, ERR_CHAIN_SETTLED,
+			       "the chain batch is settled on the chain");
 	if (!t)
 		return err_set(text, ERR_NOT_READY,
-			       "the chain was not looked at yet");
+			       "the node has not checked the chain yet");
 	log_info(CHAIN,
-		 "%s, batch %" PRIu64 ": its cancellation is signed as asked",
+		 "%s, batch %" PRIu64
+		 ": signing the cancellation at the operator's request",
 		 c->name, nonce);
 	t->objects = true;
 	mainchain_look(c->main);
@@ -456,7 +467,8 @@ void backend_simulate(void *ctx, uint64_t chain,
 		simulate_begin(c, batch, ticket);
 	else
 		admin_answer(n->admin, ticket, ERR_NO_MAIN_CHAIN,
-			     "this node has no end point for the chain", NULL);
+			     "this node has no RPC endpoint for the chain",
+			     NULL);
 }
 
 enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
@@ -467,7 +479,7 @@ enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
 
 	return c ? simulate_shared(c, out, batch, is_proposed, text)
 		 : err_set(text, ERR_NO_MAIN_CHAIN,
-			   "this node has no end point for the chain");
+			   "this node has no RPC endpoint for the chain");
 }
 
 enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,

@@ -227,14 +227,14 @@ static void tell_dry_run(struct chain_task *t)
 	if (t->dry_run.state == DRY_RUN_GOOD)
 		log_info(CHAIN,
 			 "chain %" PRIu64 ", batch %" PRIu64
-			 ": tried, and it would work now",
+			 ": simulation succeeded",
 			 chain, t->number);
 	else
 		log_warn(CHAIN, "chain %" PRIu64 ", batch %" PRIu64 ": %s: %s",
 			 chain, t->number,
 			 t->dry_run.state == DRY_RUN_BAD
-				 ? "it would fail now"
-				 : "what it would do is not known",
+				 ? "simulation failed"
+				 : "simulation unavailable",
 			 t->dry_run.reason.text);
 }
 
@@ -268,8 +268,8 @@ static bool follows_emergency(struct chain_task *t)
 		    !share_a_target(before, t))
 			continue;
 		err_set(&t->problem, ERR_NOT_READY,
-			"not signed before batch %" PRIu64
-			" is there, an emergency for the same contract",
+			"not signed: waiting for emergency batch %" PRIu64
+			", which calls the same contract",
 			before->number);
 		return true;
 	}
@@ -305,9 +305,9 @@ static bool is_looked_at(struct chain_task *t)
 		return proxy_check_holds(t, 1);
 	}
 	err_set(&t->problem, ERR_VAULT_SHORT, "not signed: %s",
-		vault->known ? "the vault holds another sum than the state says"
-			     : "the vault is compared first, as of a block "
-			       "that has to become final");
+		vault->known ? "the vault's total differs from the ledger"
+			     : "waiting for a finalised block at which to "
+			       "check the vault's total");
 	return false;
 }
 
@@ -388,9 +388,9 @@ static void ensure(struct chain_client *c, enum chain_kind kind,
 	if (!task_is_wanted(c, kind, number) || task_find(c, kind, number))
 		return;
 	proxy_check_init(add(c, kind, number));
-	log_info(CHAIN, "chain %" PRIu64 ": %s %" PRIu64 " is to be %s",
+	log_info(CHAIN, "chain %" PRIu64 ": %s %" PRIu64 " is waiting to be %s",
 		 c->config->chain_id, kind_name(kind), number,
-		 kind == CHAIN_ROTATE ? "brought there" : "signed");
+		 kind == CHAIN_ROTATE ? "relayed" : "signed");
 }
 
 struct chain_task *task_of_lost(struct chain_client *c,

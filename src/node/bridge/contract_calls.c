@@ -1,4 +1,5 @@
-/* Questions to the contracts, their answers, and how often they are asked. */
+/* Helpers for read-only contract calls: building requests, parsing results,
+ * polling intervals and counting failures. */
 #include "node/bridge/mainchain.h"
 
 #include "base/assert.h"
@@ -63,7 +64,7 @@ bool answer_u64(uint64_t *out, const json_t *word)
 	return answer_words(out, 1, word);
 }
 
-/* --- How often --- */
+/* --- Polling intervals --- */
 
 static uint64_t within(uint64_t value, uint64_t least, uint64_t most)
 {
@@ -77,7 +78,8 @@ uint64_t client_poll_ms(const struct chain_client *c)
 	return within(c->config->stagger_ms / 8, POLL_LEAST_MS, POLL_MOST_MS);
 }
 
-/* News is late by a quarter of the time that it was waited for, at most. */
+/* Poll at a quarter of the time waited so far, which bounds the relative delay
+ * in noticing a change. */
 uint64_t client_interval_ms(const struct chain_client *c, uint64_t since_ms,
 			    uint64_t least_ms, uint64_t most_ms)
 {
@@ -85,7 +87,7 @@ uint64_t client_interval_ms(const struct chain_client *c, uint64_t since_ms,
 					     least_ms, most_ms));
 }
 
-/* --- Without an answer --- */
+/* --- Failures --- */
 
 void failures_note(struct failures *f, enum err e, const json_t *answers,
 		   const struct err_text *text)
@@ -99,7 +101,7 @@ void failures_note(struct failures *f, enum err e, const json_t *answers,
 		if (chain_result_error(json_array_get(answers, i), &f->why))
 			return;
 	err_set(&f->why, ERR_CHAIN_ANSWER,
-		"the end point answers something else than was asked");
+		"the RPC endpoint returned an unexpected result");
 }
 
 bool failures_last(const struct failures *f, const char *what,

@@ -101,13 +101,13 @@ static enum err check_key(const struct mainchain *m, struct err_text *text)
 	evm_address_format(ours, evm_key_address(m->key));
 	if (e == ERR_ADDRESS_TAKEN)
 		return err_set(text, e,
-			       "the key \"chain\" has the address %s: is it "
-			       "another node's, too?",
+			       "the \"chain\" key has address %s; check "
+			       "whether another node uses the same key",
 			       ours);
 	evm_address_format(theirs, linked);
 	return err_set(text, ERR_NOT_LINKED,
-		       "the key \"chain\" has the address %s, and the network "
-		       "knows this validator by %s",
+		       "the \"chain\" key has address %s, but this validator "
+		       "is linked to %s",
 		       ours, theirs);
 }
 
@@ -212,14 +212,16 @@ static enum err check_bound(const struct chain_contracts *c,
 		struct reader r;
 
 		if (!json_read_data(bytes, sizeof(bytes), word))
-			return err_set(text, ERR_CHAIN_CONTRACTS,
-				       "gateway: it names no %s", NAMES[i]);
+			return err_set(
+				text, ERR_CHAIN_CONTRACTS,
+				"gateway: invalid %s address in the response",
+				NAMES[i]);
 		reader_init(&r, bytes, sizeof(bytes));
 		word_read_address(&r, &found);
 		if (r.bad || !evm_address_equal(&found, contract(c, i)))
 			return err_set(text, ERR_CHAIN_CONTRACTS,
-				       "%s: the contracts on the chain belong "
-				       "to another one",
+				       "%s: the configured address does not "
+				       "match the contracts on the chain",
 				       NAMES[i]);
 	}
 	return ERR_OK;
@@ -242,8 +244,8 @@ static enum err say_unlinked(const struct governance *g, struct err_text *text)
 			hex_encode(key, k->b, 6);
 	}
 	return err_set(text, ERR_NOT_READY,
-		       "%" PRIu32 " of the validators have not linked their "
-		       "addresses yet, such as %s",
+		       "%" PRIu32 " of the validators have not linked an EVM "
+		       "address yet, including %s",
 		       count, key);
 }
 
@@ -264,16 +266,16 @@ static enum err check_members(struct chain_client *c, const json_t *answers,
 	count = gateway_members(c, epoch, members, NULL, NULL);
 	if (count == 0)
 		return err_set(text, ERR_CHAIN_CONTRACTS,
-			       "gateway: it is in epoch %" PRIu64
-			       ", which the network does not know",
+			       "gateway: its epoch %" PRIu64
+			       " is unknown to this network",
 			       epoch);
 	chain_members_hash(&ours, members, count);
 	if (!json_read_data(theirs.b, HASH_BYTES,
 			    json_array_get(answers, ASK_MEMBERS)) ||
 	    !hash_equal(&ours, &theirs))
 		return err_set(text, ERR_CHAIN_CONTRACTS,
-			       "gateway: it counts on other members than the "
-			       "validators of this network");
+			       "gateway: its signers differ from this "
+			       "network's validator set");
 	return ERR_OK;
 }
 
@@ -304,7 +306,7 @@ static void open_sender(struct chain_client *c)
 			      &text);
 	c->unsent.text[0] = '\0';
 	if (e != ERR_OK)
-		err_set(&c->unsent, e, "nothing is sent: %s", text.text);
+		err_set(&c->unsent, e, "relaying is disabled: %s", text.text);
 }
 
 static void look_later(struct chain_client *c, bool soon)
@@ -326,7 +328,7 @@ static void note(struct chain_client *c, enum err e,
 	bool same = strcmp(contract_check->problem.text, text->text) == 0;
 
 	if (e == ERR_OK && !contract_check->good)
-		log_info(CHAIN, "chain %" PRIu64 ": the contracts are right",
+		log_info(CHAIN, "chain %" PRIu64 ": contracts verified",
 			 c->config->chain_id);
 	else if (e == ERR_NOT_READY && !same)
 		log_info(CHAIN, "chain %" PRIu64 ": %s", c->config->chain_id,
@@ -383,8 +385,8 @@ static bool fits_state(struct chain_client *c)
 		return true;
 	note(c,
 	     err_set(&text, ERR_CHAIN_CONTRACTS,
-		     "the network uses other contracts there than are "
-		     "configured; \"chain status\" shows them"),
+		     "the configured contracts differ from those that the "
+		     "network uses; see \"chain status\""),
 	     &text);
 	return false;
 }

@@ -1,15 +1,18 @@
-/* The contracts' own counts as of a final block, from an end point that may
- * keep the state of recent blocks alone: they are read near the head, and count
- * once that block is final with the hash that it had then. */
+/* Reader of the contracts' counters as of a finalised block.
+ *
+ * An RPC endpoint may keep only the state of recent blocks. The counters are
+ * therefore read near the head, and used once that block is finalised with the
+ * same hash. */
 #include "node/bridge/mainchain.h"
 
 #include "base/clock.h"
 #include "chain/values.h"
 
-#define BEHIND	    3u	/* blocks: nodes behind a balancer differ */
-#define IDLE_TURNS  10u /* times stagger_ms, from one reading to the next */
-#define DOUBT_TURNS 8u	/* after which what was reported should be settled */
-/* An end point may have named a block that never comes. */
+#define BEHIND	    3u	/* blocks; load-balanced EVM nodes differ */
+#define IDLE_TURNS  10u /* times stagger_ms between idle readings */
+#define DOUBT_TURNS 8u	/* times stagger_ms for reports to settle */
+/* Timeout for a block that the endpoint reported but that is never
+ * finalised. */
 #define FINAL_WITHIN_MS (UINT64_C(48) * 3600 * 1000)
 
 enum { ASK_HEADER, ASK_TOTAL, ASK_SEQUENCE, ASK_STANDING };
@@ -99,7 +102,7 @@ static void on_number(void *context, enum err e, const json_t *number,
 	chain_rpc_each(c->rpc, questions, on_counts, c);
 }
 
-/* Soon after anything has changed or while something is amiss, else seldom. */
+/* Read again soon after a change or a mismatch, and rarely otherwise. */
 static bool is_due(const struct chain_client *c)
 {
 	const struct reading *r = &c->reading;
@@ -151,7 +154,7 @@ void reading_look(struct chain_client *c)
 		}
 		return;
 	case READING_FINAL:
-		/* The others may not have reported yet. */
+		/* Other validators may not have reported yet. */
 		if (reports_open(c, SEEN_BATCH, r->block) +
 				    reports_open(c, SEEN_DEPOSIT, r->block) ==
 			    0 ||
@@ -163,10 +166,10 @@ void reading_look(struct chain_client *c)
 
 bool reading_problem(const struct chain_client *c, struct err_text *text)
 {
-	return failures_last(&c->head.failures, "the gateway cannot be read",
+	return failures_last(&c->head.failures, "cannot read the gateway",
 			     text) ||
 	       failures_last(&c->reading.failures,
-			     "whether the vault is right and no event is "
-			     "missing cannot be known",
+			     "cannot verify the vault's total or check for "
+			     "missing events",
 			     text);
 }

@@ -1,5 +1,6 @@
-/* Whether the gateway holds a chain batch, and whether that is ours; or has
- * taken it before its turn. SPEC main-chain 3. */
+/* Tracking of chain batches that the gateway has delayed or accepted out of
+ * order (SPEC main-chain 3). It also detects a foreign chain batch that is
+ * delayed under one of this network's nonces. */
 #include "node/bridge/mainchain.h"
 
 #include "base/clock.h"
@@ -9,9 +10,10 @@
 
 #include <inttypes.h>
 
-#define AGAIN_TURNS 8u /* times stagger_ms, while the gateway does not move */
+#define AGAIN_TURNS 8u /* times stagger_ms, while the gateway is idle */
 
-/* It outlives a rotation with the epoch in which it came; 0: it is not ours. */
+/* Return the gateway epoch in which the delayed digest was signed, or 0 if it
+ * is foreign. A delayed chain batch keeps its digest across rotations. */
 static uint64_t epoch_of(const struct chain_task *t, const struct hash *held)
 {
 	uint64_t epoch = client_state(t->client)->epoch;
@@ -33,7 +35,8 @@ static void tell(struct chain_task *t)
 		t->objects = true;
 		foreign_note(t->client, t->number);
 	} else if (!t->hold.told) {
-		log_info(CHAIN, "%s, batch %" PRIu64 ": held there for %s",
+		log_info(CHAIN,
+			 "%s, batch %" PRIu64 ": delayed by the gateway for %s",
 			 t->client->name, t->number,
 			 head_time_left(span, t->client, t->hold.until_s));
 		client_alert(t->client, "batch-held", task_batch(t)->proposal);
@@ -56,13 +59,13 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	    !json_read_data(digest.b, HASH_BYTES, json_array_get(answers, 1)) ||
 	    (!t->lost && !task_is_wanted(t->client, t->kind, t->number)))
 		return;
-	/* It may have been settled between the two answers. */
+	/* It may have been settled between the two calls. */
 	t->hold.until_s = hash_equal(&digest, &NONE) ? 0 : wait[1];
 	t->hold.ahead = wait[2] != 0;
 	if (t->hold.until_s != 0 && t->kind == CHAIN_BATCH) {
 		t->hold.epoch = epoch_of(t, &digest);
-		/* Else it may be of members whom this node has yet to hear of.
-		 */
+		/* If the gateway's epoch is ahead, the digest may come from
+		 * signers that this node does not know yet. */
 		if (t->client->head.at.epoch <= client_state(t->client)->epoch)
 			tell(t);
 	}
@@ -81,7 +84,7 @@ static json_t *question(const struct chain_task *t, const char *function)
 			       (struct bytes){data, sizeof(data)}, NULL);
 }
 
-/* The gateway's counts tell when there is nothing to ask for. */
+/* The gateway's counters show when no request is needed. */
 static bool may_wait(const struct chain_task *t)
 {
 	const struct gateway_standing *at = &t->client->head.at;

@@ -33,8 +33,8 @@ static bool tell(const struct effect_check *b, const struct effect *e,
 		  "chain %" PRIu64 ", batch %" PRIu64 ": %s: %s -> %s%s",
 		  b->client->config->chain_id, b->nonce, what, from, to,
 		  good ? ""
-		       : "; the batch alone would have made it something "
-			 "else");
+		       : "; this differs from the expected effect of the batch "
+			 "alone");
 	return good;
 }
 
@@ -50,19 +50,21 @@ static bool tell_by_events(const struct effect_check *b, const struct effect *e,
 	if (!effect_in_logs(&value, e, logs, &b->client->config->contracts)) {
 		log_info(CHAIN,
 			 "%s, batch %" PRIu64
-			 ": %s: not known; the end point has no state of that "
-			 "block, and no event tells",
+			 ": %s: unknown; the RPC endpoint has no state for "
+			 "that block, and no event records the value",
 			 b->client->name, b->nonce, what);
 		return true;
 	}
 	good = effect_is_expected(e, &NOTHING, &value);
 	effect_value_words(words, e, &value);
-	log_write(LOG_CHAIN, good ? LOG_INFO : LOG_WARN,
-		  "%s, batch %" PRIu64 ": %s: %s%s, by its events%s",
-		  b->client->name, b->nonce, what,
-		  e->kind == EFFECT_COINS || e->kind == EFFECT_TOKENS ? "+"
-								      : "",
-		  words, good ? "" : "; the batch says something else");
+	log_write(
+		LOG_CHAIN, good ? LOG_INFO : LOG_WARN,
+		"%s, batch %" PRIu64 ": %s: %s%s, according to events%s",
+		b->client->name, b->nonce, what,
+		e->kind == EFFECT_COINS || e->kind == EFFECT_TOKENS ? "+" : "",
+		words,
+		good ? ""
+		     : "; this differs from the expected effect of the batch");
 	return good;
 }
 
@@ -79,7 +81,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	if (e != ERR_OK && e != ERR_SHUTTING_DOWN)
 		log_info(CHAIN,
 			 "chain %" PRIu64 ", batch %" PRIu64
-			 ": what it changed cannot be read: %s",
+			 ": cannot read its effects: %s",
 			 b->client->config->chain_id, b->nonce, text->text);
 	for (uint32_t i = 0; e == ERR_OK && i < b->count; i++) {
 		struct u256 before, after;

@@ -417,19 +417,20 @@ void effect_words(char out[EFFECT_WORDS_BYTES], const struct effect *e)
 	case EFFECT_TOKENS:
 		if (e->is_stake)
 			snprintf(out, EFFECT_WORDS_BYTES,
-				 "the network's tokens of %s", who);
+				 "network token balance of %s", who);
 		else
 			snprintf(out, EFFECT_WORDS_BYTES,
-				 "units of token %s of %s", at, who);
+				 "base units of token %s owned by %s", at, who);
 		return;
 	case EFFECT_PARAMETER:
 		key_words(out, EFFECT_WORDS_BYTES, &e->key);
 		return;
 	case EFFECT_PAUSED:
-		snprintf(out, EFFECT_WORDS_BYTES, "whether %s is paused", at);
+		snprintf(out, EFFECT_WORDS_BYTES, "pause state of %s", at);
 		return;
 	case EFFECT_CODE:
-		snprintf(out, EFFECT_WORDS_BYTES, "the code behind %s", at);
+		snprintf(out, EFFECT_WORDS_BYTES, "implementation of proxy %s",
+			 at);
 		return;
 	}
 }

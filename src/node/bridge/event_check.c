@@ -1,7 +1,10 @@
-/* Whoever misses an event reports nothing, and whoever was lied to reports
- * something else than the others: a third of such validators keeps a chain
- * batch unsettled for ever. So the contracts' own counts are compared with what
- * was seen; what is missing, or stays unsettled for long, is read again. */
+/* Detection of missed contract events.
+ *
+ * A validator that misses an event reports nothing, and a validator with a
+ * dishonest endpoint reports different values. If such validators have a third
+ * of the voting power, a chain batch never settles. This module compares the
+ * contracts' counters with the events seen, and reads the logs again if an
+ * event is missing or remains unsettled for long. */
 #include "node/bridge/mainchain.h"
 
 #include "base/log.h"
@@ -25,7 +28,8 @@ static void pass_bygone(struct chain_client *c, uint64_t block)
 		b->nonce++;
 }
 
-/* Not by nonce: emergencies overtake, and what is held falls behind. */
+/* Count the chain batches settled by `block`. They do not settle in nonce
+ * order: emergencies settle early and delayed ones late. */
 static uint64_t count_settled(struct chain_client *c, uint64_t block)
 {
 	const struct governance *g = client_governance(c);
@@ -44,8 +48,9 @@ static uint64_t lower(uint64_t a, uint64_t b)
 	return a < b ? a : b;
 }
 
-/* Until a reading has agreed in this run, a mark that was written without one
- * may be past what is missing: then from the one before it. */
+/* Return the block from which to read the logs again. Until the counters have
+ * matched once since start-up, the stored mark may be past a missing event, so
+ * start no later than the last settled event. */
 static uint64_t first_block(const struct chain_client *c, bool batch,
 			    bool deposit)
 {
@@ -84,8 +89,8 @@ bool event_check_compare(struct chain_client *c, const struct reading *r)
 	c->undone = r->gateway.settled < settled;
 	if ((batch || deposit) && !c->missing)
 		log_warn(CHAIN,
-			 "%s: the end point has left out events of the "
-			 "contracts; they are read again",
+			 "%s: the RPC endpoint omitted contract events; "
+			 "reading them again",
 			 c->name);
 	c->missing = batch || deposit;
 	if (r->gateway.settled > settled || deposits > state->next_deposit) {

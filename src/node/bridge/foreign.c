@@ -1,7 +1,10 @@
-/* Chain batches at the gateway that this network never decided: somebody has
- * the keys of two thirds. People are told; the state learns which nonces are
- * gone, and has cancelled what the gateway holds under them. SPEC main-chain
- * 5. */
+/* Detection of foreign chain batches, which the gateway accepted although this
+ * network never approved them (SPEC main-chain 5).
+ *
+ * A foreign chain batch means that keys with more than two thirds of the voting
+ * power are stolen. The node raises an alert and reports the used nonces to the
+ * ledger, which cancels any chain batch that the gateway is delaying under
+ * them. */
 #include "node/bridge/mainchain.h"
 
 #include "base/clock.h"
@@ -13,7 +16,7 @@
 #include <string.h>
 
 #define NONCE_TAKEN "NonceTaken(bytes32)"
-#define CUT_OFF_MS  60000u /* Silent links are given up long before. */
+#define CUT_OFF_MS  60000u /* Dead connections time out much earlier. */
 
 struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
 			    const struct hash *digest)
@@ -49,10 +52,10 @@ bool foreign_problem(const struct chain_client *c, struct err_text *text)
 	if (c->foreign.epoch == 0 || !keys_still_count(c))
 		return false;
 	err_set(text, ERR_CHAIN_CONTRACTS,
-		"the gateway took batch %" PRIu64
-		", which this network did not decide: the validators' keys "
-		"\"chain\" are stolen; guards run \"chain stop all\", and each "
-		"validator takes a new key",
+		"the gateway accepted batch %" PRIu64
+		", which this network did not approve: the validators' "
+		"\"chain\" keys are stolen; guards must run \"chain stop "
+		"all\", and every validator must replace its key",
 		c->foreign.nonce);
 	return true;
 }
@@ -77,7 +80,7 @@ void foreign_note(struct chain_client *c, uint64_t nonce)
 	note(c, nonce, client_state(c)->epoch);
 }
 
-/* A node that is cut off takes itself for current for some seconds. */
+/* A disconnected node considers itself in sync for a few seconds. */
 bool foreign_is_sure(const struct chain_client *c, uint64_t seen_ms)
 {
 	return ledger_last_block(c->main->node->ledger)->time_ms >= seen_ms ||
@@ -107,8 +110,8 @@ void foreign_look(struct chain_client *c)
 	}
 	if (f->used > state->next_nonce && foreign_is_sure(c, f->used_ms))
 		foreign_note(c, f->used - 1);
-	/* Finality is not waited for: should the block go, a nonce that nobody
-	 * needed is cancelled. */
+	/* Do not wait for finality. If the block is reverted, the only cost is
+	 * that an unused nonce is cancelled. */
 	if (mainchain_protocol(c->main) >= PROTOCOL_FOREIGN_BATCHES &&
 	    (f->used > state->next_nonce ||
 	     c->head.at.next_nonce > state->next_nonce))

@@ -1,5 +1,6 @@
-/* Where the gateway stands, as of the latest block. Questions cost money: the
- * longer nothing has happened, the less often it is asked. */
+/* Poller for the gateway's state at the latest block.
+ *
+ * RPC calls cost money, so the polling interval grows while nothing changes. */
 #include "node/bridge/mainchain.h"
 
 #include "base/clock.h"
@@ -12,9 +13,9 @@
 #include <string.h>
 
 #define STANDING_WORDS 7u
-#define IDLE_TURNS     8u /* times stagger_ms, between two looks at most */
+#define IDLE_TURNS     8u /* times stagger_ms between polls, at most */
 
-/* --- Question and answer --- */
+/* --- Request and response --- */
 
 void standing_ask(json_t *questions, const struct chain_client *c,
 		  const uint64_t *block)
@@ -65,7 +66,7 @@ bool standing_read(struct gateway_standing *out, const json_t *answers,
 	return true;
 }
 
-/* --- What it says --- */
+/* --- State changes --- */
 
 const char *head_time_left(char out[SPAN_BYTES], const struct chain_client *c,
 			   uint64_t until_s)
@@ -81,9 +82,9 @@ bool head_recovery_problem(const struct chain_client *c, struct err_text *text)
 	if (c->head.at.recovery_s == 0)
 		return false;
 	err_set(text, ERR_CHAIN_CONTRACTS,
-		"the recovery set has named other members, who may take the "
-		"gateway over in %s; any chain batch or anchor that gets there "
-		"before ends that",
+		"the recovery set has nominated new signers, who can take over "
+		"the gateway in %s; any chain batch or anchor accepted before "
+		"then cancels the recovery",
 		head_time_left(span, c, c->head.at.recovery_s));
 	return true;
 }
@@ -99,7 +100,7 @@ static void take(struct chain_client *c, const struct gateway_standing *now)
 	    now->epoch != before.epoch || now->settled != before.settled ||
 	    now->held != before.held)
 		head_stir(c);
-	/* Whom it counts on then is compared at once. */
+	/* The signers have changed: check them immediately. */
 	if (before.epoch != 0 && now->epoch != before.epoch)
 		c->contract_check.again_ms = 0;
 	if (now->recovery_s != before.recovery_s &&
@@ -124,13 +125,13 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		return;
 	}
 	failures_note(&c->head.failures, e, answers, text);
-	/* The block of its upgrade is gone. */
+	/* The block that upgraded the gateway has been reverted. */
 	if (e == ERR_OK && chain_result_error(json_array_get(answers, 0),
 					      NULL) == ERR_CHAIN_REVERTED)
 		c->head.at.has_terms = false;
 }
 
-/* --- When --- */
+/* --- Scheduling --- */
 
 static void ask_after(struct chain_client *c, uint64_t interval_ms)
 {

@@ -1,12 +1,14 @@
-/* A gateway takes others as its members when they have shown that they have
- * their keys: SPEC main-chain 9. What shows it is in the state as soon as they
- * want anything of a chain, for they have signed it. */
+/* Key proofs for gateway rotations (SPEC main-chain 9).
+ *
+ * The gateway accepts new signers only with proof that they have their keys.
+ * Any certificate that they have signed is such a proof, so the ledger contains
+ * one as soon as they have something to relay. */
 #include "node/bridge/mainchain.h"
 
 #include <stdlib.h>
 
-/* By the gateway's members in its epoch `epoch` on the chain `chain`, who are
- * to be those that `wanted` says. */
+/* Build a proof from the signatures `s` of the signers of `epoch` on `chain`.
+ * Returns false unless the hash of that signer set is `wanted`. */
 static bool take(struct key_proof *out, const struct governance *g,
 		 uint64_t chain, uint64_t epoch, const struct hash *wanted,
 		 const struct chain_signatures *s)
@@ -30,7 +32,7 @@ static bool take(struct key_proof *out, const struct governance *g,
 	return hash_equal(&members, wanted);
 }
 
-/* Whom they have named. */
+/* Use their certificate for the next rotation. */
 static bool take_rotation(struct key_proof *out, const struct governance *g,
 			  uint64_t chain, uint64_t epoch,
 			  const struct hash *wanted)

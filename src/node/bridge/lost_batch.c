@@ -41,7 +41,8 @@ struct lost_batch *lost_batch_begin(const struct node *n,
 				   &l->actions_size);
 	}
 	if (e != ERR_OK) {
-		err_set(text, e, "the actions of proposal %u", b->proposal);
+		err_set(text, e, "cannot read the actions of proposal %u",
+			b->proposal);
 		lost_batch_free(&l);
 	}
 	return l;
@@ -226,14 +227,14 @@ static void tell_missing(struct chain_task *t)
 
 	if (l->unread > 0)
 		err_set(&t->problem, ERR_NOT_FOUND,
-			"%u signatures of it are in the blocks stored here, "
-			"and %" PRIu64 " blocks are missing; another node may "
-			"have all",
+			"found only %u signatures for the batch, and this node "
+			"lacks %" PRIu64
+			" blocks; try a node that has all blocks",
 			l->signatures.count, l->unread);
 	else
 		err_set(&t->problem, ERR_NOT_FOUND,
-			"the gateway counts on the validators of its epoch "
-			"%" PRIu64 ", and too few of them have signed it yet",
+			"too few signers of the gateway's epoch %" PRIu64
+			" have signed the batch so far",
 			l->epoch);
 }
 
@@ -246,7 +247,8 @@ static void skip_older(struct chain_task *t, const struct err_text *why)
 	if (!l->missed_end) {
 		l->missed = l->older;
 		err_set(&t->problem, ERR_PRUNED,
-			"this node lacks its signatures: %s", why->text);
+			"this node lacks the batch's signatures: %s",
+			why->text);
 	}
 	l->missed_end = l->older = next < l->older_end ? next : l->older_end;
 	l->again_ms = clock_mono_ms() + ASK_AGAIN_MS;

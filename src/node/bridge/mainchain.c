@@ -154,14 +154,14 @@ static enum err open_evm_key(struct node *n, struct evm_key **out,
 	if (e == ERR_OK)
 		e = keystore_info_evm(&info, keys, name, text);
 	if (e == ERR_KEY_UNKNOWN)
-		return err_set(text, e,
-			       "main_chain is configured, and there is no key "
-			       "\"%s\" in %s; make it with \"bcai-gov key new "
-			       "--evm %s\"",
-			       name, keys, name);
+		return err_set(
+			text, e,
+			"main_chain is configured, but key \"%s\" is missing "
+			"from %s; create it with \"bcai-gov key new --evm %s\"",
+			name, keys, name);
 	if (e == ERR_OK && info.encrypted) {
 		snprintf(prompt, sizeof(prompt),
-			 "Passphrase of the key %s: ", name);
+			 "Passphrase for key %s: ", name);
 		e = passphrase_obtain(&passphrase, file[0] ? file : NULL,
 				      prompt, false, text);
 	}
@@ -192,7 +192,7 @@ static enum err open_own_key(struct node *n, struct evm_key **out,
 	if (node_is_validator(n))
 		return open_evm_key(n, out, name, text);
 	if (has_evm_key(n, name) && open_evm_key(n, out, name, &why) != ERR_OK)
-		log_warn(CHAIN, "the key %s is not used: %s", name, why.text);
+		log_warn(CHAIN, "cannot use key %s: %s", name, why.text);
 	return ERR_OK;
 }
 

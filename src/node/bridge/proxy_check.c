@@ -1,6 +1,8 @@
-/* The code behind a stranger's proxy may change while the proxy's own stays,
- * and no contract can read another's storage. So validators compare it, before
- * they sign and before they send: SPEC main-chain 5. */
+/* Implementation check for calls to third-party proxies (SPEC main-chain 5).
+ *
+ * A proxy keeps its code hash when its implementation changes, and a contract
+ * cannot read another contract's storage. Validators therefore compare the
+ * implementation address before they sign and before they relay. */
 #include "node/bridge/mainchain.h"
 
 #include "base/clock.h"
@@ -42,8 +44,8 @@ bool proxy_differs(const struct proxy *named, const struct evm_address *found,
 	evm_address_format(is, found);
 	evm_address_format(was, &named->implementation);
 	err_set(text, ERR_CHAIN_CONTRACTS,
-		"the implementation behind %s is %s, and the call is for %s",
-		at, is, was);
+		"proxy %s has implementation %s, but the call requires %s", at,
+		is, was);
 	return true;
 }
 
@@ -61,9 +63,10 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		if (e != ERR_OK ||
 		    !proxy_read(&found, json_array_get(answers, i))) {
 			err_set(&p->problem, ERR_CHAIN_ANSWER,
-				"the implementation behind a proxy that it "
-				"calls cannot be read: %.160s",
-				e ? text->text : "no word was answered");
+				"cannot read the implementation of a proxy "
+				"that the chain batch calls: %.160s",
+				e ? text->text
+				  : "the result is not an EVM word");
 			return;
 		}
 		differs = proxy_differs(&p->list[i], &found, &p->problem);
@@ -102,7 +105,8 @@ void proxy_check_look(struct chain_task *t)
 
 	if (p->count == 0 || relay_is_met(t))
 		return;
-	/* Until its turn an earlier chain batch may bring what it is for. */
+	/* Object only when this chain batch is next, because an earlier one may
+	 * still install the expected implementation. */
 	if (p->differs && relay_has_turn(t) &&
 	    p->seen_ms >= t->client->head.stirred_ms)
 		t->objects = true;

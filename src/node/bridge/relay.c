@@ -177,7 +177,8 @@ static void keep_trying(struct chain_task *t, uint64_t until_s)
 		return;
 	}
 	err_set(&t->problem, ERR_CHAIN_REVERTED,
-		"it fails now, and is tried for %s more: %.160s",
+		"the batch currently fails and is retried for another %s: "
+		"%.160s",
 		head_time_left(span, t->client, until_s),
 		t->dry_run.reason.text);
 	try_later(t);
@@ -271,7 +272,7 @@ static void watch(struct chain_task *t)
 		return;
 	case CHAIN_SENT_REVERTED:
 		err_set(&t->problem, ERR_CHAIN_REVERTED,
-			"its transaction was refused");
+			"the relay transaction reverted");
 		break;
 	}
 	step_to(t, t->step == RELAY_QUEUE ? RELAY_CERTIFICATE : t->step);
@@ -303,7 +304,7 @@ bool relay_problem(const struct chain_client *c, struct err_text *text)
 		    (info.error != ERR_CHAIN_REFUSED &&
 		     info.error != ERR_CHAIN_FEE_CAP))
 			continue;
-		err_set(text, info.error, "a transaction is not sent: %.200s",
+		err_set(text, info.error, "cannot send a transaction: %.200s",
 			t->problem.text);
 		return true;
 	}

@@ -264,8 +264,8 @@ static void on_reorg(void *context, uint64_t block)
 	struct chain_client *c = context;
 
 	log_error(CHAIN,
-		  "chain %" PRIu64 ": blocks from %" PRIu64
-		  " on were final and are others now",
+		  "chain %" PRIu64 ": reorganisation replaced finalised "
+		  "blocks, starting at block %" PRIu64,
 		  c->config->chain_id, block);
 	take_back(c, block);
 	c->read_back.block = 0;
@@ -314,8 +314,8 @@ static void on_receipt(void *context, enum err e, const json_t *receipt,
 		       const char *data, const struct err_text *text)
 {
 	static const struct err_text HIDDEN = {
-		"the end point leaves out the event that says which batch was "
-		"settled"};
+		"the RPC endpoint omits the event that identifies the settled "
+		"batch"};
 	struct sighting *s = context;
 	struct payload_chain_report *r = &s->report;
 	uint64_t block;
@@ -431,11 +431,12 @@ static void follow(struct chain_client *c, uint64_t from)
 	/* A cursor would be past what was seen and not yet settled. */
 	if (chain_follower_open(&c->follower, c->main->node->loop, c->rpc,
 				&config, &text) != ERR_OK)
-		log_error(CHAIN, "chain %" PRIu64 " is not followed: %s",
+		log_error(CHAIN, "chain %" PRIu64 ": cannot follow events: %s",
 			  c->config->chain_id, text.text);
 	else
 		log_write(LOG_CHAIN, c->again_ms ? LOG_DEBUG : LOG_INFO,
-			  "chain %" PRIu64 " is followed from block %" PRIu64,
+			  "chain %" PRIu64
+			  ": following events from block %" PRIu64,
 			  c->config->chain_id, config.from);
 }
 
@@ -490,10 +491,10 @@ static bool mark_foreign(struct payload_chain_report *r,
 static void say_forged(struct err_text *out, const struct sighting *s)
 {
 	err_set(out, ERR_CHAIN_CONTRACTS,
-		"the gateway took anchor %" PRIu64
-		", which this network did not make: the validators' keys "
-		"\"chain\" of then are stolen; a constitutional call of "
-		"dropAnchor removes it",
+		"the gateway accepted anchor %" PRIu64
+		", which this network did not create: the \"chain\" keys that "
+		"signed it are stolen; remove it with a constitutional "
+		"proposal that calls dropAnchor",
 		s->report.number);
 }
 
@@ -588,16 +589,17 @@ bool reports_problem(const struct chain_client *c, struct err_text *text)
 		}
 		if (!s->complete &&
 		    failures_last(&s->failures,
-				  "a final transaction has no receipt", text))
+				  "a finalised transaction has no receipt",
+				  text))
 			return true;
 	}
 	if (c->handed >= c->aim ||
 	    clock_mono_ms() < c->aim_ms + BEHIND_TURNS * c->config->stagger_ms)
 		return false;
 	err_set(text, ERR_NOT_READY,
-		"events are read up to block %" PRIu64 " of %" PRIu64
-		"; calls_per_day or the end point's range of logs may be too "
-		"small",
+		"event processing is behind, at block %" PRIu64 " of %" PRIu64
+		"; calls_per_day or the RPC endpoint's log range limit may be "
+		"too low",
 		c->handed, c->aim);
 	return true;
 }

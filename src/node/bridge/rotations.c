@@ -1,5 +1,5 @@
-/* Who the gateway's members are, now and at other times, and what they sign for
- * those who come next: SPEC main-chain 9. */
+/* Gateway signer sets by gateway epoch, and signing of the rotations from one
+ * set to the next (SPEC main-chain 9). */
 #include "node/bridge/mainchain.h"
 
 #include "base/hex.h"
@@ -9,7 +9,7 @@
 #include <string.h>
 
 struct signed_member {
-	struct chain_member member; /* first: sorted by its address */
+	struct chain_member member; /* first field: the sort key */
 	struct evm_signature signature;
 };
 
@@ -101,7 +101,8 @@ void rotations_sign(struct chain_client *c)
 			sign_one(c, r);
 }
 
-/* One is enough to go and ask. */
+/* Name only the first missing signer, which gives the operator someone to
+ * contact. */
 static void name_missing(struct err_text *text, const struct chain_client *c,
 			 const struct chain_rotation *r)
 {
@@ -109,7 +110,7 @@ static void name_missing(struct err_text *text, const struct chain_client *c,
 	uint32_t count = governance_chain_signers(client_governance(c),
 						  r->chain, r->epoch - 1, list);
 	uint32_t first = count, missing = 0;
-	char key[2 * 6 + 1] = ""; /* as long as the log names peers */
+	char key[2 * 6 + 1] = ""; /* same length as peer keys in the log */
 
 	for (uint32_t i = 0; i < count; i++) {
 		if (chain_has_signed(&r->signatures, i))
@@ -120,10 +121,10 @@ static void name_missing(struct err_text *text, const struct chain_client *c,
 	if (first < count)
 		hex_encode(key, list[first].key.b, 6);
 	err_set(text, ERR_NOT_READY,
-		"the gateway takes nothing from the validators of now until "
-		"more of those before them have signed for them: %" PRIu32
-		" have not, such as %s; each has to run with its key "
-		"\"chain\"; for lost keys there is \"chain recover\"",
+		"the gateway is blocked until the previous validators sign the "
+		"rotation: %" PRIu32
+		" have not, including %s; start them with their \"chain\" "
+		"keys, or use \"chain recover\" if keys are lost",
 		missing, key);
 }
 
@@ -134,7 +135,7 @@ bool rotations_problem(const struct chain_client *c, struct err_text *text)
 
 	for (uint64_t epoch = 2; state && epoch <= state->epoch; epoch++) {
 		r = governance_rotation(client_governance(c), state->id, epoch);
-		/* The recovery set may have taken the gateway past it. */
+		/* A recovery may have moved the gateway past this epoch. */
 		if (r->certified || epoch <= c->head.at.epoch)
 			continue;
 		name_missing(text, c, r);

@@ -4,11 +4,12 @@
 
 #define FRESH_MS  60000u
 #define FAILED_MS 10000u
-/* Of the budget, and what that is taken to be where none is configured. */
+/* Public reads get 1/PUBLIC_PART of the daily call budget, or of ASSUMED_BUDGET
+ * if no budget is configured. */
 #define PUBLIC_PART    10u
 #define ASSUMED_BUDGET 300000u
-/* How far ahead the allowance may be spent. Less for what was read before, so
- * that one page that stays in demand leaves something for new questions. */
+/* How far in advance the allowance may be spent. Refreshes get less, so that
+ * one popular page leaves some allowance for new requests. */
 #define ADVANCE_NEW_MS	 (2 * MS_HOUR)
 #define ADVANCE_AGAIN_MS MS_HOUR
 
@@ -17,7 +18,8 @@ static bool is_for(const struct shared_read *q, const struct hash *key)
 	return q->client && hash_equal(&q->key, key);
 }
 
-/* That one, or else the oldest that may make room. NULL: all are asking. */
+/* Return the entry for `key`, or else the oldest idle entry. Returns NULL if
+ * every entry has a read in progress. */
 static struct shared_read *find_place(struct shared_reads *all,
 				      const struct hash *key)
 {
@@ -78,10 +80,11 @@ enum err shared_read_get(struct chain_client *c, json_t **result,
 	*result = NULL;
 	if (!q || !is_for(q, &request->key)) {
 		if (!q || !spend(c, request, ADVANCE_NEW_MS))
-			return err_set(text, ERR_RATE_LIMITED,
-				       "readers have used up their part of the "
-				       "calls to %s for now",
-				       c->name);
+			return err_set(
+				text, ERR_RATE_LIMITED,
+				"public requests have used up their share of "
+				"the RPC calls to %s; try again later",
+				c->name);
 		json_decref(q->result);
 		*q = (struct shared_read){.client = c, .key = request->key};
 		begin(q, request);
@@ -89,12 +92,13 @@ enum err shared_read_get(struct chain_client *c, json_t **result,
 		   spend(c, request, ADVANCE_AGAIN_MS)) {
 		begin(q, request);
 	}
-	/* A crowd does not wait while its answer is renewed. */
+	/* Keep serving a recent result while it is being refreshed. */
 	if (q->asking && !is_fresh(q, 2 * FRESH_MS))
 		return ERR_BUSY;
-	/* The end point's own words may name it; they are for the operator. */
+	/* Omit the endpoint's error message, because it may identify the
+	 * endpoint. */
 	if (q->code)
-		return err_set(text, q->code, "%s cannot be read", c->name);
+		return err_set(text, q->code, "cannot read from %s", c->name);
 	*result = json_deep_copy(q->result);
 	return ERR_OK;
 }

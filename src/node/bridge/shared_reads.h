@@ -1,6 +1,8 @@
-/* What the public wants to know of a chain. All who ask the same share one
- * reading for a minute, and all readings together get a tenth of the end
- * points' budget. Beyond that the last reading is told, with its time. */
+/* Cache and rate limiter for chain reads that public clients request.
+ *
+ * Identical requests share one result for a minute. All such reads together may
+ * use a tenth of the RPC call budget. When that allowance is spent, the last
+ * result is returned with its timestamp. */
 #ifndef BCAI_NODE_BRIDGE_SHARED_READS_H
 #define BCAI_NODE_BRIDGE_SHARED_READS_H
 
@@ -11,17 +13,17 @@
 
 struct chain_client;
 
-/* Each has its own allowance and room: actions that anybody can make up take
- * nothing from the proposals that members vote on. */
+/* Each kind has its own allowance and cache, so that simulations of arbitrary
+ * actions cannot displace those of the proposals that members vote on. */
 enum shared_read_kind { INQUIRY_BALANCE, INQUIRY_PROPOSAL, INQUIRY_ACTIONS };
 #define SHARED_READ_KINDS 3u
-#define SHARED_READS_KEPT 64u /* of a kind */
+#define SHARED_READS_KEPT 64u /* per kind */
 
 struct shared_read {
 	struct chain_client *client;
 	struct hash key;
 	bool asking;
-	uint64_t settled;  /* chain batches, when it was asked */
+	uint64_t settled;  /* settled chain batches at request time */
 	uint64_t ended_ms; /* monotonic; 0: never */
 	enum err code;
 	json_t *result; /* Owned; NULL with an error. */
@@ -35,20 +37,22 @@ struct shared_reads {
 struct shared_read_request {
 	enum shared_read_kind kind;
 	struct hash key;
-	unsigned calls; /* to the end point, at most */
-	/* Ask the chain; shared_read_end follows, but not from within. */
+	unsigned calls; /* maximum number of RPC calls */
+	/* Start the read. It must end with shared_read_end(), but not before
+	 * `begin` returns. */
 	void (*begin)(struct shared_read *q, const void *subject);
 	const void *subject;
 };
 
-/* *result is the caller's. ERR_BUSY: it is being read, and admin_resume()
- * follows. ERR_RATE_LIMITED: the allowance is spent. Else how reading ended. */
+/* Return a cached result, which the caller owns, or start a read. ERR_BUSY: a
+ * read is in progress, and admin_resume() is called when it ends.
+ * ERR_RATE_LIMITED: the allowance is spent. Other errors come from the read. */
 enum err shared_read_get(struct chain_client *c, json_t **result,
 			 const struct shared_read_request *request,
 			 struct err_text *text) MUST_USE;
-/* Steals `result`. */
+/* Complete a read. Takes ownership of `result`. */
 void shared_read_end(struct shared_read *q, enum err code, json_t *result);
-/* After the client's questions have ended. */
+/* Free the cache. Call this after all of the client's requests have ended. */
 void shared_reads_fini(struct chain_client *c);
 
 #endif

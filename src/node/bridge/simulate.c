@@ -269,7 +269,8 @@ static void on_before(void *context, enum err e, const json_t *answers,
 		if (may_be_proxy(s, i) &&
 		    !proxy_read(&s->behind[i], json_array_get(answers, at++))) {
 			finish(s, ERR_CHAIN_ANSWER,
-			       "whether a target is a proxy cannot be read",
+			       "cannot determine whether a call target is a "
+			       "proxy",
 			       NULL);
 			return;
 		}
@@ -326,7 +327,7 @@ void simulate_begin(struct chain_client *c,
 {
 	if (c->simulations == SIMULATIONS_MAX) {
 		admin_answer(c->main->node->admin, ticket, ERR_BUSY,
-			     "others are being simulated", NULL);
+			     "too many simulations are in progress", NULL);
 		return;
 	}
 	c->simulations++;

@@ -1,8 +1,8 @@
 /* Detection of chain batches that are too large for an EVM transaction.
  *
- * Nodes refuse such proposals at submission, but they are valid in a block, so
- * a node of an older release or a faulty validator can bring one in. Nobody can
- * relay its chain batch, which would block all later ones until its deadline.
+ * Nodes reject such proposals at submission, but they are valid in a block, so
+ * a node of an older release or a faulty validator can include one. Its chain
+ * batch cannot be relayed and would block all later ones until its deadline.
  * Validators therefore cancel it: SPEC main-chain 5. */
 #include "node/bridge/mainchain.h"
 
@@ -48,7 +48,7 @@ void size_check_look(struct chain_task *t)
 		size, JOURNAL_DATA_MAX,
 		t->lost ? ""
 			: "; it is cancelled once validators with more than "
-			  "two thirds of the weight have signed the "
+			  "two thirds of the voting power have signed the "
 			  "cancellation");
 	log_warn(CHAIN, "%s, batch %" PRIu64 ": %s", t->client->name, t->number,
 		 s->problem.text);

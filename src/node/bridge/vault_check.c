@@ -87,15 +87,13 @@ bool vault_check_compare(struct chain_client *c, const struct reading *r)
 	v->known = true;
 	if (!v->equal && !differed) {
 		log_error(CHAIN,
-			  "ALARM: the vault of %s holds %" PRIu64
-			  " micro-tokens, and %" PRIu64
-			  " by the state; no stake "
-			  "is released until they are equal",
+			  "ALARM: the vault on %s contains %" PRIu64
+			  " micro-tokens, but the ledger records %" PRIu64
+			  "; no stake is released until they match",
 			  c->name, v->total, wanted);
 		client_alert(c, "vault-differs", 0);
 	} else if (v->equal && differed) {
-		log_info(CHAIN,
-			 "the vault of %s holds what the state says again",
+		log_info(CHAIN, "the vault on %s matches the ledger again",
 			 c->name);
 	}
 	return v->equal;
