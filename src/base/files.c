@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/xattr.h>
 #include <unistd.h>
 
@@ -47,11 +48,29 @@ bool file_error_passes(int error_number)
 	return false;
 }
 
+const char *file_inode_note(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+	const int saved = errno;
+	char dir[FILE_PATH_BYTES] = ".";
+	struct statvfs disk;
+	bool exhausted;
+
+	if (slash)
+		snprintf(dir, sizeof(dir), "%.*s/", (int)(slash - path), path);
+	/* A file system that does not count inodes reports a total of 0. */
+	exhausted = statvfs(dir, &disk) == 0 && disk.f_files > 0 &&
+		    disk.f_favail == 0;
+	errno = saved;
+	return exhausted ? " (the file system has no free inodes)" : "";
+}
+
 enum err file_fail(struct err_text *text, int error_number, const char *what,
 		   const char *path)
 {
-	return err_set(text, file_error(error_number), "%s %s: %s", what, path,
-		       strerror(error_number));
+	return err_set(text, file_error(error_number), "%s %s: %s%s", what,
+		       path, strerror(error_number),
+		       error_number == ENOSPC ? file_inode_note(path) : "");
 }
 
 enum err file_path(char out[FILE_PATH_BYTES], const char *dir, const char *name)
@@ -444,8 +463,9 @@ enum err file_make_folder(char out[FILE_PATH_BYTES], const char *dir,
 		return err_set(text, ERR_IO, "path too long");
 	if (mkdir(out, 0750) == 0)
 		return file_sync_folder(out, text);
-	return errno == EEXIST ? ERR_OK
-			       : file_fail(text, errno, "make folder", out);
+	return errno == EEXIST
+		       ? ERR_OK
+		       : file_fail(text, errno, "create directory", out);
 }
 
 static int remove_entry(const char *path, const struct stat *st, int kind,

@@ -25,6 +25,9 @@ enum err file_fail(struct err_text *text, int error_number, const char *what,
 /* Does it pass, by itself or when somebody makes room, so that the same call
  * may work later? A name that leads nowhere, or what is forbidden, stays so. */
 bool file_error_passes(int error_number);
+/* A suffix for an ENOSPC message if the file system of the directory that
+ * contains `path` has run out of inodes; otherwise "". Preserves errno. */
+const char *file_inode_note(const char *path);
 
 /* "dir/name" into `out`; ERR_IO when it does not fit. */
 enum err file_path(char out[FILE_PATH_BYTES], const char *dir,

@@ -197,20 +197,23 @@ static bool has_room(const char *dir, struct err_text *text)
 	unsigned long long free_mib;
 
 	if (statvfs(dir, &disk) != 0) {
-		file_fail(text, errno, "look at the disk of", dir);
+		file_fail(text, errno, "check the free space of", dir);
 		return false;
 	}
 	free_mib = (uint64_t)disk.f_bavail * disk.f_frsize >> 20;
-	/* Some file systems count no inodes. */
-	if (free_mib >= FREE_MIB_MIN && disk.f_files > 0 &&
-	    disk.f_favail < INODES_MIN) {
+	/* A file system that does not count inodes reports a total of 0. */
+	if (disk.f_files > 0 && disk.f_favail < INODES_MIN) {
 		err_set(text, ERR_DISK_FULL,
-			"%llu files can still be made; under %u is too few",
-			(unsigned long long)disk.f_favail, INODES_MIN);
+			"too few free inodes: %llu (minimum: %u); delete files "
+			"that are not needed%s",
+			(unsigned long long)disk.f_favail, INODES_MIN,
+			free_mib < FREE_MIB_MIN ? "; free space is low too"
+						: "");
 		return false;
 	}
-	err_set(text, ERR_OK, "%llu MiB are free; under %u MiB is too little",
-		free_mib, FREE_MIB_MIN);
+	err_set(text, ERR_OK, "%s%llu MiB are free (minimum: %u MiB)",
+		free_mib < FREE_MIB_MIN ? "too little space: " : "", free_mib,
+		FREE_MIB_MIN);
 	return free_mib >= FREE_MIB_MIN;
 }
 

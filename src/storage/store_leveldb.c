@@ -69,6 +69,16 @@ static enum err code_of(const char *message)
 	return ERR_IO;
 }
 
+/* LevelDB reports ENOSPC as "IO error: PATH: No space left on device". */
+static const char *inode_note(const char *message)
+{
+	const char *path = strstr(message, ": ");
+
+	return path && strstr(path, strerror(ENOSPC))
+		       ? file_inode_note(path + 2)
+		       : "";
+}
+
 /* Turn LevelDB's message, if any, into ours and free it. */
 static enum err take_error(char *message, struct err_text *text)
 {
@@ -76,7 +86,8 @@ static enum err take_error(char *message, struct err_text *text)
 
 	if (!message)
 		return ERR_OK;
-	e = err_set(text, code_of(message), "%s", message);
+	e = err_set(text, code_of(message), "%s%s", message,
+		    inode_note(message));
 	leveldb_free(message);
 	return e;
 }
