@@ -36,6 +36,9 @@
 #define CONFIG_BYTES	 (64u << 10)
 #define STATE_BYTES_MAX	 (16u << 20)
 
+#define REASON_HEAD_BYTES 140u
+#define REASON_TAIL_BYTES 80u
+
 /* --- The file that remembers --- */
 
 static json_t *node_value(const struct network_node *n)
@@ -122,7 +125,10 @@ enum err network_load(struct network *net, const char *dir,
 	if (!e)
 		e = json_file_read(&o, path, STATE_BYTES_MAX, text);
 	if (e == ERR_NOT_FOUND)
-		return err_set(text, e, "%s has no network of testnet up", dir);
+		return err_set(text, e,
+			       "%s contains no test network; create one with "
+			       "testnet up, or select another with --dir",
+			       dir);
 	if (e)
 		return e;
 	copy_text(net->dir, sizeof(net->dir), o, "dir");
@@ -176,25 +182,69 @@ static enum err spawn(struct network_node *n, struct err_text *text)
 	return process_spawn(&n->pid, &n->started, argv, log, text);
 }
 
-/* The last line of a log, which says why a node ended. */
+/* The last non-empty line of the node's log, or NULL. The caller frees it. */
+static char *last_log_line(const struct network_node *n)
+{
+	char path[FILE_PATH_BYTES], *line = NULL, *last = NULL;
+	FILE *f = file_path(path, n->dir, "log") ? NULL : fopen(path, "re");
+	size_t capacity = 0;
+
+	if (!f)
+		return NULL;
+	while (getline(&line, &capacity, f) > 0) {
+		line[strcspn(line, "\n")] = '\0';
+		if (!line[0])
+			continue;
+		free(last);
+		last = mem_copy(line, strlen(line) + 1);
+	}
+	free(line);
+	fclose(f);
+	return last;
+}
+
+/* Skip the time, level and subsystem of an error line in text format. */
+static const char *log_message(const char *line)
+{
+	const char *level = line[0] == '{' ? NULL : strstr(line, "Z error ");
+	const char *colon = level ? strstr(level, ": ") : NULL;
+
+	return colon ? colon + 2 : line;
+}
+
+/* Cut the middle out of a long message, because its start names the error and
+ * its end the cause. UTF-8 sequences stay intact. */
+static void shorten(char out[ERR_TEXT_BYTES], const char *message)
+{
+	const size_t size = strlen(message);
+	size_t head = REASON_HEAD_BYTES, tail = REASON_TAIL_BYTES;
+
+	if (size <= head + strlen("...") + tail) {
+		snprintf(out, ERR_TEXT_BYTES, "%s", message);
+		return;
+	}
+	while (head > 0 && (message[head] & 0xc0) == 0x80)
+		head--;
+	while (tail > 0 && (message[size - tail] & 0xc0) == 0x80)
+		tail--;
+	snprintf(out, ERR_TEXT_BYTES, "%.*s...%s", (int)head, message,
+		 message + size - tail);
+}
+
+/* Report why a node exited, from the last line of its log. A port that is in
+ * use gives ERR_IO, any other reason ERR_CHECK_FAILED. */
 static enum err tell_end(const struct network_node *n, struct err_text *text)
 {
-	char path[FILE_PATH_BYTES], line[ERR_TEXT_BYTES] = "",
-				    last[ERR_TEXT_BYTES] = "its log is empty";
-	FILE *f;
+	char *line = last_log_line(n), reason[ERR_TEXT_BYTES];
+	const char *message = line ? log_message(line) : "its log is empty";
+	const bool port_busy = strstr(message, strerror(EADDRINUSE));
+	const char *detail = strstr(message, "): ");
 
-	if (file_path(path, n->dir, "log"))
-		return ERR_CHECK_FAILED;
-	f = fopen(path, "re");
-	while (f && fgets(line, sizeof(line), f)) {
-		line[strcspn(line, "\n")] = '\0';
-		if (line[0])
-			memcpy(last, line, sizeof(last));
-	}
-	if (f)
-		fclose(f);
-	return err_set(text, ERR_CHECK_FAILED, "%s ended: %.200s", n->name,
-		       last);
+	/* The node's own error is ERR_IO too, so do not repeat its sentence. */
+	shorten(reason, port_busy && detail ? detail + strlen("): ") : message);
+	free(line);
+	return err_set(text, port_busy ? ERR_IO : ERR_CHECK_FAILED,
+		       "%s exited: %s", n->name, reason);
 }
 
 /* What a node is waited for: it answers `method`, and so. */
@@ -230,8 +280,8 @@ static const struct goal UP = {"node.status", is_up, "is not ready"};
 static const struct goal READY = {"node.ready", is_ready, "is not ready"};
 static const struct goal CHAINS_OPEN = {
 	"chain.status", are_chains_open,
-	"still waits for its chain to open: more than two thirds of the "
-	"validators must say the same of the contracts"};
+	"is still waiting for its EVM chain to open: more than two thirds of "
+	"the validators must attest the same contracts"};
 
 static bool has_reached(const struct network_node *n, const struct goal *goal)
 {
@@ -272,7 +322,7 @@ enum err network_start(struct network *net, uint32_t index, uint64_t timeout_ms,
 	enum err e;
 
 	if (network_is_running(n))
-		return err_set(text, ERR_PROCESS_STATE, "%s runs already",
+		return err_set(text, ERR_PROCESS_STATE, "%s is already running",
 			       n->name);
 	e = spawn(n, text);
 	if (!e)
@@ -298,11 +348,12 @@ enum err network_kill(struct network *net, uint32_t index,
 	struct network_node *n = &net->nodes[index];
 
 	if (!network_is_running(n))
-		return err_set(text, ERR_PROCESS_STATE, "%s does not run",
+		return err_set(text, ERR_PROCESS_STATE, "%s is not running",
 			       n->name);
 	kill(n->pid, SIGKILL);
 	if (!wait_gone(n, clock_mono_ms() + KILL_TIMEOUT_MS))
-		return err_set(text, ERR_TIMEOUT, "%s does not end", n->name);
+		return err_set(text, ERR_TIMEOUT, "%s did not exit in time",
+			       n->name);
 	n->started = 0;
 	return network_save(net, text);
 }
@@ -426,8 +477,8 @@ static enum err make_node(struct network *net, uint32_t index,
 		e = file_path(keys, n->dir, "keys");
 	if (!e && strlen(n->socket) > SOCKET_PATH_MAX)
 		e = err_set(text, ERR_USAGE,
-			    "the folder's path is too long for a socket; use "
-			    "a shorter --dir");
+			    "the directory's path is too long for a Unix "
+			    "socket; use a shorter --dir");
 	if (!e)
 		e = make_folder(n->dir, text);
 	if (!e)
@@ -612,8 +663,8 @@ static enum err make_all(struct network *net, const struct network_spec *spec,
 	if (spec->validators < 1 || total > NETWORK_NODES_MAX ||
 	    spec->validators > LIMIT_VALIDATORS)
 		return err_set(text, ERR_USAGE,
-			       "a network has 1 to %u validators, and %u nodes "
-			       "at most",
+			       "a network needs 1 to %u validators and can "
+			       "have at most %u nodes",
 			       LIMIT_VALIDATORS, NETWORK_NODES_MAX);
 	for (uint32_t i = 0; !e && i < total; i++) {
 		e = make_node(net, i, spec, text);
@@ -667,7 +718,7 @@ static enum err make_chains(struct network *net,
 
 	if (!e)
 		e = take_members(net, &members, payers, text);
-	progress_begin(&progress, cli, "making", "chains", spec->chains);
+	progress_begin(&progress, cli, "creating", "chains", spec->chains);
 	for (uint32_t i = 0; !e && i < spec->chains; i++) {
 		const struct testchain_spec order = {
 			.faucet = faucet,
@@ -769,7 +820,7 @@ enum err network_up(struct network *net, const struct cli *cli,
 	if (e)
 		return e;
 	if (!realpath(spec->dir, full) || strlen(full) >= sizeof(net->dir))
-		return err_set(text, ERR_IO, "%s: its path is too long",
+		return err_set(text, ERR_IO, "the path of %s is too long",
 			       spec->dir);
 	snprintf(net->dir, sizeof(net->dir), "%.*s", (int)sizeof(net->dir) - 1,
 		 full);
@@ -778,8 +829,9 @@ enum err network_up(struct network *net, const struct cli *cli,
 	e = state_path(path, net->dir);
 	if (!e && access(path, F_OK) == 0)
 		e = err_set(text, ERR_FILE_EXISTS,
-			    "%s has a network already; testnet start starts "
-			    "it again, testnet down --remove removes it",
+			    "%s already contains a network; restart it with "
+			    "testnet start, or delete it with testnet down "
+			    "--remove",
 			    net->dir);
 	if (!e)
 		e = file_path(net->keys, net->dir, "keys");

@@ -2,6 +2,7 @@
 
 #include "admin/json/json.h"
 #include "base/clock.h"
+#include "base/json_bounds.h"
 #include "chain/values.h"
 #include "cli/core/process.h"
 #include "cli/evm/chain_client.h"
@@ -20,6 +21,7 @@
 #define FIRST_ID	 UINT64_C(31337)
 #define START_TIMEOUT_MS 20000u
 #define END_TIMEOUT_MS	 10000u
+#define STATE_FILE	 "state.json"
 #define STATE_BYTES_MAX	 ((size_t)64 << 20)
 #define RETRY_S		 5u /* who tries things wants to see a failure soon */
 #define SEND_TIMEOUT_MS	 30000u
@@ -68,10 +70,11 @@ enum err testchain_check(struct err_text *text)
 	find_anvil(path);
 	if (strchr(path, '/') || is_in_path())
 		return ERR_OK;
-	return err_set(text, ERR_NOT_FOUND,
-		       "no anvil in $BCAI_GOV_EVM_BIN or PATH: "
-		       "contracts/packages installs it and prints the folder "
-		       "whose bin/ that is");
+	return err_set(
+		text, ERR_NOT_FOUND,
+		"anvil was not found in $BCAI_GOV_EVM_BIN or PATH; run "
+		"contracts/packages to install it, then set BCAI_GOV_EVM_BIN "
+		"to bin/ in the directory that it prints");
 }
 
 /* ---- The process ---- */
@@ -89,10 +92,11 @@ static enum err wait_answer(const struct testchain *c, struct err_text *text)
 	while (chain_client_open(&client, c->end_point, c->id, text)) {
 		if (!testchain_is_running(c))
 			return err_set(text, ERR_CHECK_FAILED,
-				       "%s ended; see %s/log", c->name, c->dir);
+				       "%s exited; see %s/log", c->name,
+				       c->dir);
 		if (clock_mono_ms() > deadline)
 			return err_set(text, ERR_TIMEOUT,
-				       "%s does not answer; see %s/log",
+				       "%s does not respond; see %s/log",
 				       c->name, c->dir);
 		clock_sleep_ms(POLL_MS);
 	}
@@ -121,7 +125,7 @@ static enum err run(struct testchain *c, const char *block_time,
 	enum err e = file_path(log, c->dir, "log");
 
 	if (!e)
-		e = file_path(state, c->dir, "state.json");
+		e = file_path(state, c->dir, STATE_FILE);
 	if (!e)
 		e = file_path(cache, c->dir, "cache");
 	if (e)
@@ -136,21 +140,24 @@ static enum err run(struct testchain *c, const char *block_time,
 enum err testchain_start(struct testchain *c, struct err_text *text)
 {
 	if (testchain_is_running(c))
-		return err_set(text, ERR_PROCESS_STATE, "%s runs already",
+		return err_set(text, ERR_PROCESS_STATE, "%s is already running",
 			       c->name);
 	return run(c, "1", text);
 }
 
-/* The state file, if it is complete; else NULL. The caller frees it. */
+/* The state file, if it is complete and within the JSON limits; else NULL. The
+ * caller frees it. */
 static uint8_t *read_state(const char *path, size_t *size)
 {
 	uint8_t *data;
-	json_t *value;
+	json_t *value = NULL;
 
 	if (file_read(&data, size, path, STATE_BYTES_MAX, NULL))
 		return NULL;
-	value = json_loadb((const char *)data, *size, JSON_DECODE_INT_AS_REAL,
-			   NULL);
+	if (!json_bounds_check((struct bytes){data, *size}, JSON_BOUNDS_VALUES,
+			       path, NULL))
+		value = json_loadb((const char *)data, *size,
+				   JSON_DECODE_INT_AS_REAL, NULL);
 	if (!value) {
 		free(data);
 		return NULL;
@@ -166,8 +173,8 @@ static enum err end(struct testchain *c, int number, struct err_text *text)
 	kill(c->pid, number);
 	while (testchain_is_running(c)) {
 		if (clock_mono_ms() > deadline)
-			return err_set(text, ERR_TIMEOUT, "%s does not end",
-				       c->name);
+			return err_set(text, ERR_TIMEOUT,
+				       "%s did not exit in time", c->name);
 		clock_sleep_ms(POLL_MS);
 	}
 	c->started = 0;
@@ -183,7 +190,7 @@ static enum err kill_keeping_state(struct testchain *c, struct err_text *text)
 	char path[FILE_PATH_BYTES];
 	uint8_t *before, *after;
 	size_t size, after_size;
-	enum err e = file_path(path, c->dir, "state.json");
+	enum err e = file_path(path, c->dir, STATE_FILE);
 
 	if (e)
 		return e;
@@ -202,7 +209,7 @@ static enum err kill_keeping_state(struct testchain *c, struct err_text *text)
 enum err testchain_end(struct testchain *c, int number, struct err_text *text)
 {
 	if (!testchain_is_running(c))
-		return err_set(text, ERR_PROCESS_STATE, "%s does not run",
+		return err_set(text, ERR_PROCESS_STATE, "%s is not running",
 			       c->name);
 	return number == SIGKILL ? kill_keeping_state(c, text)
 				 : end(c, number, text);

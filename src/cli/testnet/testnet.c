@@ -170,35 +170,46 @@ static int cmd_TESTNET_UP(struct cli *cli)
 
 #define OPTION_DIR                                                             \
 	{                                                                      \
-		"dir", "DIR", false, "where the network lives; ./testnet"      \
+		"dir", "DIR", false,                                           \
+			"Directory of the network (default: ./testnet)"        \
 	}
 
 static const struct cli_option UP_OPTIONS[] = {
 	OPTION_DIR,
-	{"validators", "N", false, "how many validators; 4"},
-	{"observers", "N", false, "how many observers; 0"},
+	{"validators", "N", false, "Number of validators (default: 4)"},
+	{"observers", "N", false,
+	 "Number of observers, which follow the network without signing "
+	 "(default: 0)"},
 	{"voters", "FILE.csv", false,
-	 "the voters: name,stake,reputation; absent: the ten of the demo"},
-	{"chain-id", "ID", false, "the network's name; testnet-1"},
+	 "CSV file of voters with the columns name, stake and reputation "
+	 "(default: ten demo voters)"},
+	{"chain-id", "ID", false, "Name of the network (default: testnet-1)"},
 	{"fast", NULL, false,
-	 "voting delay, period and timelock in seconds, not days"},
+	 "Shorten the voting delay, voting period and timelock from days to "
+	 "seconds"},
 	OPTION_PARAM,
 	OPTION_PRESET,
 	OPTION_REGISTRARS,
 	OPTION_COUNCIL,
 	{"main-chain", NULL, false,
-	 "start an EVM chain too (anvil), put the contracts on it and wait "
-	 "until it is open"},
-	{"second-chain", NULL, false, "and another one"},
-	{"tls", NULL, false, "serve HTTPS, with a self-signed certificate"},
-	{"set", "KEY=VALUE", true, "a line for each node's configuration"},
+	 "Also start a local EVM chain (anvil), deploy the contracts and wait "
+	 "until the validators have attested them"},
+	{"second-chain", NULL, false,
+	 "Like --main-chain, with a second EVM chain"},
+	{"tls", NULL, false, "Serve HTTPS with a self-signed certificate"},
+	{"set", "KEY=VALUE", true,
+	 "Add this setting to the configuration of every node"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TESTNET_UP = {
 	.words = "testnet up",
 	.group = CLI_GROUP_SETUP,
 	.arguments = "",
-	.doc = "make and start a network of local nodes",
+	.doc = "Create and start a local test network",
+	.details = "Creates keys, a genesis and a data directory for each "
+		   "node, starts the nodes in the background and waits until "
+		   "they are ready (at most 120 seconds unless --timeout is "
+		   "given). The keys have no passphrase.",
 	.options = UP_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_TESTNET_UP,
@@ -244,10 +255,10 @@ static enum err take_part(struct cli *cli, struct network *net,
 		word += 4;
 	if (!parse_u64(word, &n) || n >= net->count)
 		return err_set(text, ERR_USAGE,
-			       "there is no node \"%.32s\"; they are 0 to "
-			       "%" PRIu32 "%s",
+			       "unknown node \"%.32s\": expected a number from "
+			       "0 to %" PRIu32 "%s",
 			       cli->words[0], net->count - 1,
-			       net->chain_count ? ", and chain" : "");
+			       net->chain_count ? ", or chain" : "");
 	out->index = (uint32_t)n;
 	out->node = &net->nodes[n];
 	return ERR_OK;
@@ -300,14 +311,17 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 
 static const struct cli_option DOWN_OPTIONS[] = {
 	OPTION_DIR,
-	{"remove", NULL, false, "remove the directory too"},
+	{"remove", NULL, false,
+	 "Also delete the network's directory, including its keys"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TESTNET_DOWN = {
 	.words = "testnet down",
 	.group = CLI_GROUP_SETUP,
 	.arguments = "",
-	.doc = "stop the nodes of a local network",
+	.doc = "Stop a local test network",
+	.details = "The data is kept unless --remove is given; \"testnet "
+		   "start\" starts the network again.",
 	.options = DOWN_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_TESTNET_DOWN,
@@ -363,7 +377,10 @@ const struct cli_command COMMAND_TESTNET_KILL = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "N|chain",
-	.doc = "kill -9 node N of a local network, or its main chain",
+	.doc = "Kill a node or EVM chain of a test network",
+	.details = "Sends SIGKILL, to simulate a crash. N is the number or "
+		   "name of a node, such as 2 or node2; the EVM chains are "
+		   "named chain and chain2.",
 	.options = DIR_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_TESTNET_KILL,
@@ -378,7 +395,7 @@ static void show_started(struct cli *cli, const json_t *list)
 		show_done(cli, row);
 	}
 	if (json_array_size(list) == 0)
-		puts("all run already");
+		puts("everything is already running");
 }
 
 static enum err start_and_tell(struct cli *cli, struct network *net,
@@ -447,7 +464,9 @@ const struct cli_command COMMAND_TESTNET_START = {
 	.group = CLI_GROUP_SETUP,
 	.arguments_max = 1,
 	.arguments = "[N|chain]",
-	.doc = "start node N of a local network again, or all that is down",
+	.doc = "Restart stopped nodes of a test network",
+	.details = "Starts node N or the named EVM chain. Without an argument, "
+		   "starts everything that is not running.",
 	.options = DIR_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_TESTNET_START,
@@ -515,7 +534,8 @@ static const char *root_text(struct cli *cli, const json_t *row)
 	(void)cli;
 	if (height == json_get_number(row, "height") || !root[0])
 		return root;
-	snprintf(cell, sizeof(cell), "%s at %s", root, show_count(height));
+	snprintf(cell, sizeof(cell), "%s at height %s", root,
+		 show_count(height));
 	return cell;
 }
 
@@ -528,7 +548,7 @@ static void show_states(struct cli *cli, const json_t *list)
 		{"HEIGHT", "height", CELL_NUMBER, NULL},
 		{"SYNCED", "synced", CELL_FLAG, NULL},
 		{"PEERS", "peers", CELL_NUMBER, NULL},
-		{"ROOT", NULL, CELL_TEXT, root_text},
+		{"STATE ROOT", NULL, CELL_TEXT, root_text},
 	};
 
 	SHOW_ROWS(cli, list, COLUMNS);
@@ -556,7 +576,7 @@ const struct cli_command COMMAND_TESTNET_STATUS = {
 	.words = "testnet status",
 	.group = CLI_GROUP_SETUP,
 	.arguments = "",
-	.doc = "what the nodes of a local network do",
+	.doc = "Show the state of each node of a test network",
 	.options = DIR_OPTIONS,
 	.run = cmd_TESTNET_STATUS,
 };
@@ -616,7 +636,8 @@ static int cmd_TESTNET_LOGS(struct cli *cli)
 
 static const struct cli_option LOGS_OPTIONS[] = {
 	OPTION_DIR,
-	{"lines", "N", false, "the last N lines of each; 20"},
+	{"lines", "N", false,
+	 "Number of lines to show from each log (default: 20)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TESTNET_LOGS = {
@@ -624,7 +645,9 @@ const struct cli_command COMMAND_TESTNET_LOGS = {
 	.group = CLI_GROUP_SETUP,
 	.arguments_max = 1,
 	.arguments = "[N|chain]",
-	.doc = "show the log of node N, or of all",
+	.doc = "Show the logs of a test network",
+	.details = "Prints the end of the log of node N or of the named EVM "
+		   "chain. Without an argument, prints all logs.",
 	.options = LOGS_OPTIONS,
 	.run = cmd_TESTNET_LOGS,
 };
