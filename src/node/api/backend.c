@@ -288,7 +288,7 @@ static size_t get_evidence(void *ctx, struct admin_evidence *out, size_t max)
 	if (store_scan(l.n->store, (struct bytes){(const uint8_t *)"e", 1},
 		       (struct bytes){NULL, 0}, 0, add_evidence, &l,
 		       NULL) != ERR_OK)
-		log_error(STORAGE, "evidence cannot be read");
+		log_error(STORAGE, "failed to read evidence from the store");
 	return l.count;
 }
 
@@ -555,7 +555,7 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	out->parent = h->parent;
 	out->payload_root = h->payload;
 	if (!epoch_key(n, h->epoch, h->proposer, &out->proposer))
-		log_debug(NODE, "nobody proposed block %llu",
+		log_debug(NODE, "cannot identify the proposer of block %llu",
 			  (unsigned long long)height);
 	out->height = h->height;
 	out->epoch = h->epoch;
@@ -681,15 +681,18 @@ static enum err set_log_level(void *ctx, const char *spec,
 	(void)ctx;
 	if (log_set_level(spec) == ERR_OK)
 		return ERR_OK;
-	return err_set(text, ERR_RPC_PARAMS,
-		       "\"%s\" is not LEVEL or SUBSYSTEM=LEVEL", spec);
+	return err_set(
+		text, ERR_RPC_PARAMS,
+		"invalid log level \"%s\": expected LEVEL or SUBSYSTEM=LEVEL, "
+		"where LEVEL is error, warn, info or debug",
+		spec);
 }
 
 static void stop(void *ctx)
 {
 	struct node *n = ctx;
 
-	log_info(NODE, "stopping, as asked on the admin socket");
+	log_info(NODE, "stopping on request from the admin socket");
 	/* The answer leaves first. */
 	ev_timer_stop(n->loop, &n->stop_soon);
 	ev_timer_set(&n->stop_soon, 0.05, 0.);
@@ -712,7 +715,7 @@ static void audit(void *ctx, const struct admin_audit *entry)
 		   strlen(entry->params));
 	if (auditlog_append(n->audit, &e, &text) != ERR_OK ||
 	    auditlog_sync(n->audit, &text) != ERR_OK)
-		log_error(ADMIN, "the audit log cannot be written: %s",
+		log_error(ADMIN, "failed to write the audit log: %s",
 			  text.text);
 }
 

@@ -1,4 +1,4 @@
-/* SPEC backup 5 */
+/* Streaming of a backup from a running node. SPEC backup 5 */
 #include "node/api/backup_stream.h"
 
 #include "backup/source.h"
@@ -17,7 +17,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/* While its view is held, the store gives no space back. */
+/* A stalled backup is aborted, because the store cannot reclaim space while the
+ * backup's read view is open. */
 #define STALLED_MS     300000u
 #define UNCERTIFIED_MS 20000u
 #define SNAPSHOT_MS    120000u
@@ -25,7 +26,7 @@
 #define LOOK_MS	       100
 
 struct backup {
-	uint64_t snapshot, asked_ms; /* the height that it waits for */
+	uint64_t snapshot, asked_ms; /* `snapshot` is the awaited height */
 	ev_timer timer;
 	struct background_job *chore;
 	struct backup_source *source;
@@ -53,11 +54,12 @@ static enum err send_all(void *context, struct bytes data,
 			b->sent += (uint64_t)n;
 			moved_ms = clock_mono_ms();
 		} else if (errno != EAGAIN) {
-			return err_set(text, ERR_IO, "its reader has gone");
+			return err_set(text, ERR_IO, "the client disconnected");
 		} else if (clock_mono_ms() > moved_ms + STALLED_MS) {
-			return err_set(text, ERR_TIMEOUT,
-				       "its reader took nothing for %u s",
-				       STALLED_MS / 1000);
+			return err_set(
+				text, ERR_TIMEOUT,
+				"timeout: the client read no data for %u s",
+				STALLED_MS / 1000);
 		} else {
 			(void)poll(&room, 1, LOOK_MS);
 		}
@@ -84,7 +86,8 @@ static enum err work(void *context, const atomic_bool *stop,
 		e = backup_put_about(send_all, b, &about, text);
 	if (!e)
 		e = backup_source_write(b->source, send_all, b, text);
-	/* Not on the loop: this may be the last hold on a large file. */
+	/* Close it off the event loop: releasing the last reference to a large
+	 * file can be slow. */
 	backup_source_close(&b->source);
 	return e;
 }
@@ -94,7 +97,7 @@ static void on_done(void *context, enum err e, const char *text)
 	struct node *n = context;
 
 	if (e)
-		log_warn(STORAGE, "a backup broke off: %s",
+		log_warn(STORAGE, "backup failed: %s",
 			 *text ? text : error_info(e)->sentence);
 	else
 		log_info(STORAGE,
@@ -124,8 +127,8 @@ static enum err start(struct node *n, const struct snapshot_file *snapshot,
 	return e;
 }
 
-/* It asks for the newest snapshot as a joiner does: every verification replays
- * the blocks behind it. */
+/* Request the newest state snapshot, as a joining node does, because every
+ * verification of the backup replays the blocks after the snapshot. */
 static enum err start_or_wait(struct node *n, struct err_text *text)
 {
 	struct backup *b = n->backup;
@@ -159,7 +162,7 @@ enum err backup_begin(void *node, int fd, struct err_text *text)
 	if (n->stopping)
 		return ERR_SHUTTING_DOWN;
 	if (n->backup)
-		return err_set(text, ERR_BUSY, "another backup is being made");
+		return err_set(text, ERR_BUSY, "another backup is in progress");
 	b = n->backup = mem_alloc(sizeof(*b));
 	b->fd = fd;
 	b->snapshot = snapshots_offer(n);
@@ -182,14 +185,15 @@ void backup_open(struct node *n)
 enum err backup_verified(void *node, struct err_text *text)
 {
 	struct node *n = node;
-	/* Its reader may be faster than the word that all is sent. */
+	/* The client's confirmation may arrive before on_done has run. */
 	const uint64_t time_ms =
 		n->backup ? clock_wall_ms() : n->backed_up.sent_ms;
 	enum err e;
 
 	if (time_ms == 0)
-		return err_set(text, ERR_NOT_FOUND,
-			       "this node has sent no backup since its start");
+		return err_set(
+			text, ERR_NOT_FOUND,
+			"this node has not sent a backup since it started");
 	e = backup_mark_keep(n->config->data_dir, time_ms, text);
 	if (!e)
 		n->backed_up.verified_ms = time_ms;

@@ -1,4 +1,5 @@
-/* What a running node does for a backup. All calls are the loop's. */
+/* Streaming of a backup from a running node. Call these functions only on the
+ * event loop. */
 #ifndef BCAI_NODE_API_BACKUP_STREAM_H
 #define BCAI_NODE_API_BACKUP_STREAM_H
 
@@ -6,13 +7,14 @@
 
 struct node;
 
-/* `backup` of struct admin_backend. */
+/* Start streaming a backup to `fd`. Implements `backup` of struct
+ * admin_backend. */
 enum err backup_begin(void *node, int fd, struct err_text *text) MUST_USE;
-/* Its reader has written and verified it. ERR_NOT_FOUND: none was sent; and
- * those of backup_mark_keep. */
+/* Record that the client has stored and verified the backup. Returns
+ * ERR_NOT_FOUND if no backup was sent, or an error of backup_mark_keep. */
 enum err backup_verified(void *node, struct err_text *text) MUST_USE;
 void backup_open(struct node *n);
-/* Breaks off the one under way; before the store's end. */
+/* Abort any backup in progress. Call before closing the store. */
 void backup_close(struct node *n);
 
 #endif

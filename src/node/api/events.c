@@ -290,7 +290,8 @@ void backend_publish(struct node *n, uint64_t height)
 		admin_publish_block(n->admin, height, l.list, l.count);
 	} else {
 		if (lasting_is_due(&n->events.unreadable, clock_mono_ms()))
-			log_error(ADMIN, "events of block %llu cannot be read",
+			log_error(ADMIN,
+				  "failed to read the events of block %llu",
 				  (unsigned long long)height);
 		admin_publish_later(n->admin, height);
 	}

@@ -14,7 +14,7 @@ struct events_state {
 
 enum err backend_events_at(void *ctx, uint64_t height, admin_event_sink *sink,
 			   void *arg) MUST_USE;
-/* A block is durable: events. */
+/* Publish the events of a block that has been written to disk. */
 void backend_publish(struct node *n, uint64_t height);
 void backend_publish_checkpoint(struct node *n, const struct checkpoint *c);
 void backend_publish_peer(struct node *n, const struct public_key *peer,

@@ -1,5 +1,6 @@
-/* What the node watches about itself: whoever asks is told the truth, also of a
- * validator that does not sign and a network that finalises nothing. */
+/* Health and readiness checks of this node. They cover consensus as well as
+ * local resources, so they also fail when a validator does not sign or the
+ * network finalises no blocks. */
 #include "node/state.h"
 
 #include "node/api/health.h"
@@ -16,9 +17,10 @@
 #include "node/pruning/pruning.h"
 #include "node/sync/sync.h"
 
+#include <stdarg.h>
 #include <string.h>
 
-/* A network of the slowest timing has finalised something by then. */
+/* Even a network with the slowest timing finalises a block within this time. */
 #define STALLED_MS 30000u
 
 uint64_t health_weight_online(const struct node *n)
@@ -33,8 +35,8 @@ uint64_t health_weight_online(const struct node *n)
 	return weight;
 }
 
-/* A validator knows it from a quorum, itself included: the first peer that is
- * up again may be as far behind as this node, or lie. */
+/* A validator needs heights from a quorum, itself included, because the first
+ * peer that reconnects may be as far behind as this node, or may lie. */
 bool health_is_synced(const struct node *n)
 {
 	struct net_counters counters;
@@ -54,6 +56,19 @@ static void check_row(struct admin_check *out, const char *name, bool ok,
 	snprintf(out->text, sizeof(out->text), format, a, b);
 }
 
+/* Append to the text of a row, truncating it if it does not fit. */
+static __attribute__((format(printf, 2, 3))) void
+append(struct admin_check *out, const char *format, ...)
+{
+	const size_t used = strlen(out->text);
+	va_list arguments;
+
+	va_start(arguments, format);
+	vsnprintf(&out->text[used], sizeof(out->text) - used, format,
+		  arguments);
+	va_end(arguments);
+}
+
 #define LACKING_NAMED 4u
 
 static void check_upgrade(struct admin_check *out, const struct node *n)
@@ -62,30 +77,26 @@ static void check_upgrade(struct admin_check *out, const struct node *n)
 	struct public_key lacking[LACKING_NAMED];
 	uint32_t count = upgrade_lacking(n, lacking, LACKING_NAMED);
 	char when[UPGRADE_WHEN_BYTES], key[KEY_SHORT_BYTES];
-	size_t used;
 
 	upgrade_when(when, n);
 	out->name = "upgrade";
 	out->ok = upgrade_urgency(n) == URGENCY_NONE;
 	if (!plan->version) {
 		snprintf(out->text, sizeof(out->text),
-			 "no version is needed but %u",
+			 "none scheduled; protocol version %u",
 			 governance_protocol(ledger_governance(n->ledger), 0));
 		return;
 	}
-	used = (size_t)snprintf(out->text, sizeof(out->text),
-				"version %u of the protocol is needed %s; this "
-				"program has %u",
-				plan->version, when,
-				protocol_version_supported());
+	snprintf(out->text, sizeof(out->text),
+		 "protocol version %u is required %s; this node supports up to "
+		 "version %u",
+		 plan->version, when, protocol_version_supported());
 	for (uint32_t i = 0; i < count && i < LACKING_NAMED; i++)
-		used += (size_t)snprintf(
-			&out->text[used], sizeof(out->text) - used, "%s %s",
-			i == 0 ? "; without it are the validators" : ",",
-			key_short(key, &lacking[i]));
+		append(out, "%s %s",
+		       i == 0 ? "; validators not yet upgraded:" : ",",
+		       key_short(key, &lacking[i]));
 	if (count > LACKING_NAMED)
-		snprintf(&out->text[used], sizeof(out->text) - used,
-			 " and %u more", count - LACKING_NAMED);
+		append(out, " and %u more", count - LACKING_NAMED);
 }
 
 static void check_disk(struct admin_check *out, const struct node *n)
@@ -97,7 +108,8 @@ static void check_disk(struct admin_check *out, const struct node *n)
 	snprintf(out->text, sizeof(out->text), "%s", text.text);
 }
 
-/* Is it one of the validators, does it want to be, and does it sign? */
+/* Check that the node signs if it is in the validator set and is not configured
+ * as an observer. */
 static void check_signing(struct admin_check *out, const struct node *n)
 {
 	bool is_one =
@@ -111,19 +123,19 @@ static void check_signing(struct admin_check *out, const struct node *n)
 	out->ok = (!is_one && !n->note) || (is_one && !wants) ||
 		  (node_is_validator(n) && (c.may_sign || c.syncing));
 	snprintf(out->text, sizeof(out->text), "%s",
-		 n->note			 ? n->note
-		 : !is_one			 ? "an observer signs nothing"
+		 n->note   ? n->note
+		 : !is_one ? "no: this node is an observer, not a validator"
 		 : sign_recovery_waits(n, waits) ? waits
-		 : !out->ok  ? "this validator may not sign yet: what "
-			       "its key signed before reaches further "
-			       "than the network is"
-		 : c.syncing ? "as soon as it is synced"
-			     : "this validator signs");
+		 : !out->ok  ? "not yet: this validator's key has already "
+			       "signed for a later consensus round than the "
+			       "network has reached"
+		 : c.syncing ? "paused until this validator is in sync"
+			     : "yes: this validator signs consensus votes");
 }
 
 #define AWAY_NAMED 2u
 
-/* How long ago that block was. */
+/* The age of the block at `height`, as text. */
 static const char *span_since(char out[SPAN_BYTES], const struct node *n,
 			      uint64_t height)
 {
@@ -134,13 +146,13 @@ static const char *span_since(char out[SPAN_BYTES], const struct node *n,
 	return span_text(out, clock_span_ms(header.time_ms, clock_wall_ms()));
 }
 
-/* Nobody loses a seat by absence, so somebody has to be told of it. */
+/* List inactive validators. Absence does not remove a validator from the set,
+ * so an operator has to act. */
 static void name_away(struct admin_check *out, const struct node *n)
 {
 	const struct governance *g = ledger_governance(n->ledger);
 	const struct validator_set *s =
 		governance_validators(g, governance_running_epoch(g));
-	size_t used = strlen(out->text);
 	char key[KEY_SHORT_BYTES], span[SPAN_BYTES];
 	uint32_t count = 0;
 
@@ -149,18 +161,17 @@ static void name_away(struct admin_check *out, const struct node *n)
 
 		if (!governance_validator_is_away(g, i) || ++count > AWAY_NAMED)
 			continue;
-		used += (size_t)snprintf(
-			&out->text[used], sizeof(out->text) - used,
-			"; %s is away since height %llu, %s ago",
-			key_short(key, &s->list[i].key),
-			(unsigned long long)seen, span_since(span, n, seen));
+		append(out,
+		       "; %s has proposed no block since height %llu, %s ago",
+		       key_short(key, &s->list[i].key),
+		       (unsigned long long)seen, span_since(span, n, seen));
 	}
 	if (count > AWAY_NAMED)
-		snprintf(&out->text[used], sizeof(out->text) - used,
-			 "; so are %u more", count - AWAY_NAMED);
+		append(out, "; %u more inactive", count - AWAY_NAMED);
 }
 
-/* How far are they from standing still, and from what was decided? */
+/* Report how many validators may fail, and what a pending change of the
+ * validator set is waiting for. */
 static void check_validators(struct admin_check *out, const struct node *n)
 {
 	const struct validator_set *s = governance_validators(
@@ -168,17 +179,19 @@ static void check_validators(struct admin_check *out, const struct node *n)
 	const char *wait = epoch_waits_for(n);
 
 	check_row(out, "validators", !epoch_is_stuck(n),
-		  validator_set_spare(s) > 0 ? "%llu, any %llu may fail"
-					     : "%llu, none may fail",
+		  validator_set_spare(s) > 0
+			  ? "%llu in the set; the network tolerates the "
+			    "failure of any %llu"
+			  : "%llu in the set; a single failure can halt the "
+			    "network",
 		  s->count, validator_set_spare(s));
 	name_away(out, n);
 	if (wait)
-		snprintf(&out->text[strlen(out->text)],
-			 sizeof(out->text) - strlen(out->text),
-			 "; what was decided waits for %s", wait);
+		append(out, "; a change of the set is waiting for %s", wait);
 }
 
-/* An observer has handed it on, and waits. */
+/* Whether the node waits for a block. An observer does so after it has
+ * forwarded a transaction. */
 static bool has_work(const struct node *n)
 {
 	return n->drive.work_told || n->forward.waits_ms > 0;
@@ -194,90 +207,89 @@ uint64_t health_waited_ms(const struct node *n)
 	return has_work(n) ? clock_mono_ms() - since : 0;
 }
 
-/* With work at hand and nobody finalising it the network stands still. */
+/* The network has halted if work is pending and no block is finalised. */
 static void check_finality(struct admin_check *out, const struct node *n)
 {
-	check_row(
-		out, "finality", health_waited_ms(n) < STALLED_MS,
-		has_work(n)
-			? "work has waited for %llu s for the next final block"
-			: "nothing waits for a final block",
-		health_waited_ms(n) / 1000, 0);
+	check_row(out, "finality", health_waited_ms(n) < STALLED_MS,
+		  has_work(n) ? "pending work has waited %llu s for the next "
+				"finalised block"
+			      : "no pending work is waiting for a block",
+		  health_waited_ms(n) / 1000, 0);
 }
 
 void health_why_late(const struct node *n, struct err_text *text)
 {
 	uint64_t seconds = health_waited_ms(n) / 1000;
-	const char *where = "this validator has it";
+	const char *where = "this validator has received the transaction";
 	char network[80] = "";
 
 	if (!node_is_validator(n))
 		where = txpool_ready_count(n->txpool) > 0
-				? "no validator is reached that would take it; "
-				  "this node hands it on as soon as one is"
-				: "it was handed to a validator, and is to "
+				? "no reachable validator accepts the "
+				  "transaction; this node will forward it as "
+				  "soon as one does"
+				: "the transaction was forwarded to a "
+				  "validator, and will be forwarded to the "
 				  "others in turn";
 	if (seconds > 0)
 		snprintf(network, sizeof(network),
-			 "; the network has finalised nothing for %llu s",
+			 "; the network has finalised no block for %llu s",
 			 (unsigned long long)seconds);
 	err_set(text, ERR_TIMEOUT, "%s%s", where, network);
 }
 
 #define MISSED_NAMED 2u
 
-/* Whom it does not reach, and why. Some always may be down: this node is unwell
- * when it is alone and needs others. */
+/* List unreachable peers with the reason. Some peers may always be down, so the
+ * check fails only if the node has no peer and is not a quorum on its own. */
 static void check_peers(struct admin_check *out, const struct node *n)
 {
 	struct net_peer_info missed[MISSED_NAMED];
 	size_t count = net_missed_peers(n->net, missed, MISSED_NAMED);
 	struct net_counters counters;
 	char key[KEY_SHORT_BYTES];
-	size_t used;
 
 	net_counters(n->net, &counters);
 	out->name = "peers";
 	out->ok = counters.peers_up > 0 ||
 		  health_weight_online(n) >= electorate_quorum(&n->voters);
-	used = (size_t)snprintf(out->text, sizeof(out->text), "%u connected",
-				counters.peers_up);
+	snprintf(out->text, sizeof(out->text), "%u connected",
+		 counters.peers_up);
 	for (size_t i = 0; i < count && i < MISSED_NAMED; i++)
-		used += (size_t)snprintf(
-			&out->text[used], sizeof(out->text) - used,
-			"; %s %s is not reached: %.70s",
-			missed[i].validator ? "validator" : "peer",
-			key_short(key, &missed[i].key),
-			missed[i].last_error[0] ? missed[i].last_error
-						: "no answer yet");
+		append(out, "; %s %s is unreachable: %.70s",
+		       missed[i].validator ? "validator" : "peer",
+		       key_short(key, &missed[i].key),
+		       missed[i].last_error[0] ? missed[i].last_error
+					       : "no response yet");
 	if (!out->ok && count == 0)
-		snprintf(&out->text[used], sizeof(out->text) - used,
-			 "; check bootstrap, listen and the firewall");
+		append(out, "; check the settings bootstrap and listen, and "
+			    "the firewall");
 	if (count > MISSED_NAMED)
-		snprintf(&out->text[used], sizeof(out->text) - used,
-			 "; nor are %zu more", count - MISSED_NAMED);
+		append(out, "; %zu more unreachable", count - MISSED_NAMED);
 }
 
 static void tell_offence(struct admin_check *out, const struct offence *o,
 			 const char *who)
 {
-	char now[80] = "is needed until the others can go on without it";
+	char now[80] = "stays in the validator set until the others can "
+		       "continue without it";
 
 	if (o->out > 0)
-		snprintf(now, sizeof(now), "is out since epoch %u", o->out);
+		snprintf(now, sizeof(now),
+			 "is excluded from the validator set since epoch %u",
+			 o->out);
 	out->name = "evidence";
 	out->ok = false;
 	snprintf(out->text, sizeof(out->text),
-		 "%s has %s %llu of epoch %u, and %s", who,
+		 "%s %s %llu of consensus epoch %u, and %s", who,
 		 o->charge.kind == EVIDENCE_FALSE_VOUCH
-			 ? "vouched for a forged transaction, in batch"
-			 : "signed two things that contradict each other, in "
-			   "view",
+			 ? "vouched for a forged transaction in batch"
+			 : "signed conflicting messages in view",
 		 (unsigned long long)o->charge.view, o->charge.epoch, now);
 }
 
-/* Is this node out for what its key signed, or is another one to go? False:
- * there is nothing to say. */
+/* Report evidence that has excluded this node, or that will exclude a
+ * validator. Returns false if there is no row to show. */
 static bool check_evidence(struct admin_check *out, const struct node *n)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -309,8 +321,9 @@ static void check_synced(struct admin_check *out, const struct node *n)
 
 	check_row(out, "synced", synced && !sync_is_stranded(n),
 		  synced || n->sync.target > 0
-			  ? "at height %llu, peers at %llu"
-			  : "at height %llu; too few peers have told theirs",
+			  ? "this node is at height %llu, its peers at %llu"
+			  : "unknown: at height %llu, and too few peers have "
+			    "reported their height",
 		  commit_durable_height(n), n->sync.target);
 	if (!sync_is_stranded(n))
 		return;
@@ -329,17 +342,19 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	count += pruning_health(n, &rows[count]);
 	check_row(&rows[count++], "storage",
 		  store_writer_error(n->writer, NULL) == ERR_OK,
-		  "%llu bytes wait to be written, at most %llu may",
+		  "%llu bytes queued for writing to disk (limit: %llu)",
 		  store_writer_queued_bytes(n->writer), 256u << 20);
 	check_row(&rows[count++], "quorum", online >= quorum,
-		  "weight %llu is reachable, a quorum is %llu", online, quorum);
+		  "validators with a total weight of %llu are reachable; "
+		  "finalising a block needs %llu",
+		  online, quorum);
 	check_validators(&rows[count++], n);
 	check_synced(&rows[count++], n);
 	check_signing(&rows[count++], n);
 	check_finality(&rows[count++], n);
 	check_row(&rows[count++], "pool",
 		  txpool_bytes(n->txpool) < n->config->pool_bytes,
-		  "%llu bytes of transactions wait, at most %llu may",
+		  "%llu bytes of transactions in the mempool (limit: %llu)",
 		  txpool_bytes(n->txpool), n->config->pool_bytes);
 	check_upgrade(&rows[count++], n);
 	check_peers(&rows[count++], n);
@@ -360,13 +375,12 @@ enum err health_is_whole(const struct node *n, struct err_text *text)
 	if (sync_is_whole(n))
 		return ERR_OK;
 	if (n->sync.target <= commit_durable_height(n))
-		return err_set(
-			text, ERR_NOT_READY,
-			"it is not here; the network may have it, but too "
-			"few peers have told their height yet");
+		return err_set(text, ERR_NOT_READY,
+			       "not found on this node, which may be behind: "
+			       "too few peers have reported their height");
 	return err_set(text, ERR_NOT_READY,
-		       "it is not here yet; the network may have it: this node "
-		       "is at height %llu, peers are at %llu",
+		       "not found on this node, which is still syncing: it is "
+		       "at height %llu, its peers at %llu",
 		       (unsigned long long)commit_durable_height(n),
 		       (unsigned long long)n->sync.target);
 }
@@ -380,16 +394,17 @@ enum err health_is_ready(const struct node *n, struct err_text *text)
 	if (health_weight_online(n) < electorate_quorum(&n->voters))
 		return err_set(
 			text, ERR_NOT_READY,
-			"weight %llu of the validators is reachable, "
-			"%llu is needed",
+			"no quorum: validators with a total weight of %llu are "
+			"reachable, but %llu is needed",
 			(unsigned long long)health_weight_online(n),
 			(unsigned long long)electorate_quorum(&n->voters));
 	if (!health_is_synced(n) && n->sync.target <= commit_durable_height(n))
 		return err_set(text, ERR_NOT_READY,
-			       "too few peers have told their height yet");
+			       "too few peers have reported their height");
 	if (!health_is_synced(n))
 		return err_set(text, ERR_NOT_READY,
-			       "at height %llu, peers are at %llu",
+			       "still syncing: this node is at height %llu, "
+			       "its peers at %llu",
 			       (unsigned long long)commit_durable_height(n),
 			       (unsigned long long)n->sync.target);
 	return ERR_OK;

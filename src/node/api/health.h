@@ -6,19 +6,23 @@
 
 struct node;
 
-/* Of the validators that are up, this one included. */
+/* Total weight of the connected validators, including this node. */
 uint64_t health_weight_online(const struct node *n);
-/* Is its state that of the others? */
+/* Whether the node is in sync with the network. */
 bool health_is_synced(const struct node *n);
-/* For how long work has waited for the next final block. */
+/* How long pending work has waited for the next finalised block; 0 if no work
+ * is pending. */
 uint64_t health_waited_ms(const struct node *n);
-/* Fill in rows; how many. Those of EVM chains are the bridge's. */
+/* Fill in at most `max` rows and return their number. The bridge adds the rows
+ * for EVM chains. */
 size_t health_look(struct node *n, struct admin_check *out, size_t max);
-/* What is known of a transaction whose end did not come in time. */
+/* Explain why a submitted transaction was not finalised in time. */
 void health_why_late(const struct node *n, struct err_text *text);
-/* ERR_NOT_READY: why what is not here may yet be. */
+/* Check that the node has the network's latest blocks, so that "not found" is
+ * reliable. Otherwise returns ERR_NOT_READY with the reason. */
 enum err health_is_whole(const struct node *n, struct err_text *text) MUST_USE;
-/* ERR_NOT_READY: what it lacks to answer as others would. */
+/* Check that the node is in sync and reaches a quorum. Otherwise returns
+ * ERR_NOT_READY with the reason. */
 enum err health_is_ready(const struct node *n, struct err_text *text) MUST_USE;
 
 #endif

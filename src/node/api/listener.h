@@ -1,5 +1,6 @@
-/* The listeners of http.listen and metrics.listen. They outlive a node that
- * starts over; each node joins them. */
+/* The HTTP listeners configured by http.listen and metrics.listen. They stay
+ * open when the daemon restarts its node internally; each new node attaches to
+ * them. */
 #ifndef BCAI_NODE_API_LISTENER_H
 #define BCAI_NODE_API_LISTENER_H
 
@@ -8,21 +9,23 @@
 
 struct node;
 
-/* Zeroed, none is open. */
+/* Initialise with zeros, which means that no listener is open. */
 struct listeners {
 	struct http *web, *metrics;
 };
 
-/* Before a node is made. If that will fetch a snapshot first, listen meanwhile
- * and say so; what fails here is told by listeners_attach. */
+/* Call before creating a node. If the node has to fetch a state snapshot first,
+ * this opens the listeners early, so that they can report that the node is
+ * joining. Errors are ignored here and reported by listeners_attach. */
 void listeners_await(struct listeners *l, const struct config *config);
-/* Open those that are configured and not open, and answer from this node. */
+/* Open the configured listeners that are not open yet, and serve requests from
+ * `n`. */
 enum err listeners_attach(struct listeners *l, struct node *n,
 			  struct err_text *text) MUST_USE;
-/* After the last node. */
+/* Call after the last node has been freed. */
 void listeners_close(struct listeners *l);
 
-/* For these two, `l` may be NULL. */
+/* In the next two functions, `l` may be NULL. */
 void listeners_measure(const struct listeners *l, struct readings *out);
 void listeners_publish(const struct listeners *l, const struct readings *r);
 
