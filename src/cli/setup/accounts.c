@@ -26,7 +26,7 @@ static const char DEMO_VOTERS[] = "name,stake,reputation\n"
 				  "ivy_observer,0,0\n"
 				  "jack_newcomer,10,0\n";
 
-/* Where heads count, the columns from STAKE on are not read. */
+/* With one member, one vote, the columns from STAKE on are ignored. */
 enum {
 	NAME,
 	KEY,
@@ -53,7 +53,7 @@ struct list {
 	struct genesis *genesis;
 	struct sheet *sheet;
 	const char *keys;
-	struct progress *making; /* NULL: missing keys are not made */
+	struct progress *making; /* NULL: do not create missing keys */
 	uint64_t made;
 	bool heads;
 	bool told_empty;
@@ -66,7 +66,7 @@ static bool read_key(struct public_key *out, const char *cell)
 	return hex_decode(out->b, PUBLIC_KEY_BYTES, cell, strlen(cell));
 }
 
-/* Somebody else's error, with the row's line before it. */
+/* Prefix the error `why` with the file and line of the row. */
 static enum err at_row(const struct list *l, size_t row, enum err code,
 		       const struct err_text *why)
 {
@@ -111,7 +111,7 @@ static enum err key_of_name(struct list *l, struct public_key *out, size_t row)
 		e = make_key(l, out, file, &why);
 	else if (e == ERR_KEY_UNKNOWN)
 		err_set(&why, e,
-			"no %s.key in %s: give the public key in a column "
+			"no %s.key in %s; add the public key in a column "
 			"\"key\", or use members invite later",
 			file, text_origin(l->keys));
 	return at_row(l, row, e, &why);
@@ -131,8 +131,9 @@ static enum err check_name(struct list *l, size_t row, const char *name)
 	return sheet_once(l->sheet, row, NAME, cli_bytes(name), l->text);
 }
 
-/* In a list of stakes without keys, a name is first of all that of a key file:
- * "Ann" and "ann" may be two, and "202600000001" one. */
+/* In a list of stakes without a key column, a name primarily identifies a key
+ * file. Key files allow more than account names do: "Ann" and "ann" can both
+ * exist, and "202600000001" is valid. */
 static bool names_key_file(const struct list *l, const char *name)
 {
 	struct key_info info;
@@ -149,7 +150,8 @@ static enum err key_once(struct list *l, size_t row,
 			  (struct bytes){key->b, PUBLIC_KEY_BYTES}, l->text);
 }
 
-/* l->text says why the register does not take the key's name. */
+/* Add an account without a name. On entry, l->text has the reason why the name
+ * is not valid for an account. */
 static enum err take_nameless(struct list *l, size_t row,
 			      struct public_key *key)
 {
@@ -166,7 +168,7 @@ static enum err take_nameless(struct list *l, size_t row,
 	return e;
 }
 
-/* A key in the place of a name makes an account without a name. */
+/* A public key in the name column creates an account without a name. */
 static enum err take_identity(struct list *l, size_t row,
 			      struct public_key *key, const char **name)
 {
@@ -176,14 +178,14 @@ static enum err take_identity(struct list *l, size_t row,
 	*name = sheet_cell(l->sheet, row, NAME);
 	if (!given[0] && !**name)
 		return sheet_fail(l->sheet, row, l->text,
-				  "the name is empty, and there is no key");
+				  "the row has neither a name nor a key");
 	if (read_key(key, *name))
 		*name = "";
 	if (given[0] && !read_key(key, given))
-		return sheet_fail(l->sheet, row, l->text,
-				  "\"%.70s\" is no public key: that has 64 hex "
-				  "digits",
-				  given);
+		return sheet_fail(
+			l->sheet, row, l->text,
+			"invalid public key \"%.70s\": expected 64 hex digits",
+			given);
 	if (**name)
 		e = check_name(l, row, *name);
 	if (e && names_key_file(l, *name)) {
@@ -203,7 +205,9 @@ static enum err take_amounts(struct list *l, size_t row, uint64_t *stake,
 
 	if (sheet_has(l->sheet, REPUTATION) && !l->told_empty &&
 	    !sheet_cell(l->sheet, row, REPUTATION)[0]) {
-		note_row(l, row, "an empty reputation is 0, here and below");
+		note_row(l, row,
+			 "empty reputation cells count as 0, in this row and "
+			 "the following ones");
 		l->told_empty = true;
 	}
 	if (sheet_number(l->sheet, stake, row, STAKE, least ? 0 : TOKEN_PLACES,
@@ -232,7 +236,7 @@ static enum err take_row(struct list *l, size_t row)
 	return at_row(l, row, e, &why);
 }
 
-/* `path` NULL: the demo. */
+/* If `path` is NULL, read the demo voters. */
 static enum err take_list(struct list *l, const char *path)
 {
 	struct sheet_format format = {.columns = COLUMNS};
@@ -253,7 +257,7 @@ static enum err take_list(struct list *l, const char *path)
 	if (!e && l->heads)
 		sheet_leave_out(l->sheet, ELIGIBLE, ACCOUNTS_NOT_ELIGIBLE);
 	if (!e && sheet_rows(l->sheet) == 0)
-		cli_note(l->cli, "%s has a header, but no account", origin);
+		cli_note(l->cli, "%s has a header row but no accounts", origin);
 	for (size_t row = 0; !e && row < sheet_rows(l->sheet); row++)
 		e = take_row(l, row);
 	sheet_free(&l->sheet);
@@ -282,6 +286,6 @@ enum err accounts_for_testnet(struct cli *cli, struct genesis *genesis,
 			 .making = &making,
 			 .text = text};
 
-	progress_begin(&making, cli, "making voters' keys", "keys", 0);
+	progress_begin(&making, cli, "creating voter keys", "keys", 0);
 	return take_list(&l, cli_option(cli, "voters"));
 }

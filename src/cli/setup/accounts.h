@@ -1,7 +1,7 @@
-/* The accounts of a new network, from a list as a spreadsheet saves it
- * (doc/guide/files.md). The genesis has its parameters already.
+/* The initial accounts of a new network, read from a spreadsheet export
+ * (doc/guide/files.md). The parameters of the genesis must already be set.
  *
- * ERR_GENESIS names file and line; so do the errors of the keystore. */
+ * ERR_GENESIS and errors of the keystore name the file and line. */
 #ifndef BCAI_CLI_SETUP_ACCOUNTS_H
 #define BCAI_CLI_SETUP_ACCOUNTS_H
 
@@ -9,21 +9,22 @@
 
 #include "ledger/genesis.h"
 
-/* The headers of a column of names, for struct sheet_column. */
+/* Accepted headers of the name column, for struct sheet_column. */
 #define ACCOUNTS_NAME_HEADERS                                                  \
 	"name|fullname|membername|nom|nombre|member|mitglied|membre|miembro"
 
-/* Our own lists also have those who are no members, or not yet. This is what
- * their columns `state` and `eligible` then say, for sheet_leave_out. */
+/* Lists exported by bcai-gov also contain former and future members. These
+ * values of the columns `state` and `eligible` mark the rows that
+ * sheet_leave_out skips. */
 #define ACCOUNTS_OUTSIDE_STATES "invited|withdrawn|expired|excluded|left"
 #define ACCOUNTS_NOT_ELIGIBLE	"no|false"
 
-/* Apply --accounts FILE, if given. A row without a key names one in cli->keys.
- */
+/* Apply --accounts FILE, if given. A row without a public key refers by its
+ * name to a key in cli->keys. */
 enum err accounts_for_genesis(struct cli *cli, struct genesis *genesis,
 			      struct err_text *text) MUST_USE;
-/* Apply --voters FILE, or the ten of the demo. Missing keys are made in the
- * folder `keys`. */
+/* Apply --voters FILE, or add the ten demo voters. Missing keys are created in
+ * the directory `keys`. */
 enum err accounts_for_testnet(struct cli *cli, struct genesis *genesis,
 			      const char *keys, struct err_text *text) MUST_USE;
 

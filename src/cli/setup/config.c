@@ -16,7 +16,7 @@ static void show_good(struct cli *cli, const json_t *o)
 {
 	(void)cli;
 	(void)o;
-	printf("the configuration is good %s\n", show_mark(true));
+	printf("the configuration is valid %s\n", show_mark(true));
 }
 
 static int cmd_CONFIG_CHECK(struct cli *cli)
@@ -38,7 +38,10 @@ const struct cli_command COMMAND_CONFIG_CHECK = {
 	.group = CLI_GROUP_SETUP,
 	.arguments_max = 1,
 	.arguments = "[FILE]",
-	.doc = "check a configuration file",
+	.doc = "Check a configuration file",
+	.details = "FILE defaults to config.yaml in the data directory. Exits "
+		   "with 6 if the configuration is invalid. Needs bcai-govd to "
+		   "be installed, but no running node.",
 	.run = cmd_CONFIG_CHECK,
 };
 
@@ -46,7 +49,7 @@ static void show_settings(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"KEY", "key", CELL_TEXT, NULL},
-		{"FROM", "source", CELL_TEXT, NULL},
+		{"SOURCE", "source", CELL_TEXT, NULL},
 		{"VALUE", "value", CELL_TEXT, NULL},
 	};
 
@@ -131,6 +134,8 @@ const struct cli_command COMMAND_CONFIG_SHOW = {
 	.group = CLI_GROUP_SETUP,
 	.arguments_max = 1,
 	.arguments = "[FILE]",
-	.doc = "show each setting and where its value comes from",
+	.doc = "Show each setting and the source of its value",
+	.details = "FILE defaults to config.yaml in the data directory. Needs "
+		   "bcai-govd to be installed, but no running node.",
 	.run = cmd_CONFIG_SHOW,
 };

@@ -59,7 +59,8 @@ static void bind_sign_log(struct cli *cli, const struct genesis *genesis,
 		e = signlog_bind(path, &identity, &text);
 	if (e == ERR_NOT_FOUND)
 		err_set(&text, e,
-			"%s is missing, and so is what the key signed before",
+			"%s is missing, so the key's signing history is "
+			"unknown",
 			path);
 	if (e && setup_validator(genesis, key))
 		cli_note(cli, "this validator will not sign: %s", text.text);
@@ -161,10 +162,10 @@ static enum err replace_config(const char *name, struct bytes yaml,
 	e = file_replace(trial, yaml.data, yaml.size, config_file_mode(path),
 			 text);
 	if (!e && config_load_file(set, trial, &unused))
-		e = err_set(
-			text, ERR_CONFIG,
-			"%.160s cannot be added to; write its keys one a line",
-			path);
+		e = err_set(text, ERR_CONFIG,
+			    "cannot append settings to %.160s; rewrite it with "
+			    "one key per line",
+			    path);
 	if (!e)
 		e = file_move(trial, path, text);
 	unlink(trial);
@@ -240,7 +241,7 @@ enum err data_dir_begin(struct cli *cli, struct err_text *text)
 	enum err e = file_path(path, cli->data_dir, "genesis.json");
 
 	if (!e && access(path, F_OK) == 0)
-		e = err_set(text, ERR_FILE_EXISTS, "%s is set up already",
+		e = err_set(text, ERR_FILE_EXISTS, "%s already contains a node",
 			    cli->data_dir);
 	if (!e)
 		e = backup_check_restored(cli->data_dir, text);

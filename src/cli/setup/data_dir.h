@@ -1,5 +1,5 @@
-/* A node's data directory, as init and join make it: a key, its sign log, the
- * genesis and a configuration. */
+/* Creation of a node's data directory by init and join: the node key, its sign
+ * log, the genesis and the configuration. */
 #ifndef BCAI_CLI_SETUP_DATA_DIR_H
 #define BCAI_CLI_SETUP_DATA_DIR_H
 
@@ -9,23 +9,23 @@
 #include "ledger/genesis.h"
 #include "storage/signlog.h"
 
-/* Make the folder when it is missing. ERR_FILE_EXISTS when a node is set up
- * there already. */
+/* Create the directory if it is missing. Returns ERR_FILE_EXISTS if a node is
+ * already set up there. */
 enum err data_dir_begin(struct cli *cli, struct err_text *text) MUST_USE;
-/* The hash of its genesis. Those of genesis_json_read. */
+/* Get the hash of the directory's genesis. Fails like genesis_json_read. */
 enum err data_dir_genesis(const struct cli *cli, struct hash *out,
 			  struct err_text *text) MUST_USE;
-/* Whose it is, and in which network. Those of genesis_json_read and
+/* Get the node's public key and genesis hash. Fails like genesis_json_read and
  * keystore_info. */
 enum err data_dir_identity(const struct cli *cli, struct signlog_identity *out,
 			   struct err_text *text) MUST_USE;
-/* The node's key: the one that is there, or a new one, which sets *made. */
+/* Get the node's public key. If there is no key, create one and set *made. */
 enum err data_dir_key(struct cli *cli, struct public_key *out, bool *made,
 		      struct err_text *text) MUST_USE;
-/* Take back a key that was made for what then failed, and its sign log. */
+/* Delete a newly created node key and its sign log after setup has failed. */
 void data_dir_drop_key(const struct cli *cli);
 
-/* All borrowed; what is NULL is left to its default. */
+/* All strings are borrowed. A NULL setting keeps its default. */
 struct data_dir_settings {
 	const char *listen;
 	const char *advertise;
@@ -38,16 +38,18 @@ enum err data_dir_config(const struct cli *cli,
 			 const struct data_dir_settings *settings,
 			 struct err_text *text) MUST_USE;
 bool data_dir_config_sets(const struct cli *cli, const char *key);
-/* Write into the one that is there: what it does not set yet. */
+/* Append to the existing config.yaml the settings that it does not have yet. */
 enum err data_dir_config_add(const struct cli *cli,
 			     const struct data_dir_settings *settings,
 			     struct err_text *text) MUST_USE;
-/* The genesis; from then on the key's sign log is of that network. A validator
- * whose key has no log, or one of another network, is told so. */
+/* Write the genesis and bind the key's sign log to that network. Prints a
+ * warning if the node is a validator and its sign log is missing or belongs to
+ * another network. */
 enum err data_dir_finish(struct cli *cli, const struct genesis *genesis,
 			 const struct public_key *key,
 			 struct err_text *text) MUST_USE;
-/* Show what was made; the exit code. `more` members are stolen; may be NULL. */
+/* Print the result and return the exit code. Takes ownership of `more`, an
+ * object of additional fields, which may be NULL. */
 int data_dir_emit(struct cli *cli, const struct public_key *node,
 		  const struct genesis *genesis, json_t *more);
 

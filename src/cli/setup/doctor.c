@@ -32,16 +32,16 @@ static void check_folder(struct cli *cli, json_t *list)
 
 	if (stat(cli->data_dir, &st) != 0) {
 		add_finding(list, "folder", false,
-			    "%s: %s; make it with init or join, or name "
-			    "another with "
-			    "--data-dir",
+			    "%s: %s; create the data directory with init or "
+			    "join, or select another with --data-dir",
 			    cli->data_dir, strerror(errno));
 		return;
 	}
 	add_finding(list, "folder", (st.st_mode & 022) == 0, "%s%s",
 		    cli->data_dir,
-		    st.st_mode & 022 ? ": others may write to it; chmod 700 it"
-				     : "");
+		    st.st_mode & 022
+			    ? ": writable by other users; run chmod 700 on it"
+			    : "");
 }
 
 /* A node that runs looks at its disk itself. */
@@ -70,7 +70,8 @@ static void check_key(struct cli *cli, json_t *list, struct owner *owner)
 
 	owner->has_moved = !e && signlog_has_moved(dir);
 	if (owner->has_moved)
-		e = err_set(&text, ERR_KEY_MOVED, "by validator export");
+		e = err_set(&text, ERR_KEY_MOVED,
+			    "it was exported with validator export");
 	if (!e)
 		e = file_path(dir, cli->data_dir, "keys");
 	if (!e)
@@ -79,13 +80,16 @@ static void check_key(struct cli *cli, json_t *list, struct owner *owner)
 	if (!e)
 		owner->is.key = info.public_key;
 	if (e)
-		add_finding(list, "key", false, "%s %s; %s",
+		add_finding(list, "key", false, "%s: %s; %s",
 			    error_info(e)->sentence, text.text,
 			    error_info(e)->hint);
 	else
-		add_finding(list, "key", true, "%s",
-			    info.encrypted ? "encrypted"
-					   : "good, but without a passphrase");
+		add_finding(
+			list, "key", true, "%s",
+			info.encrypted
+				? "the node key is encrypted with a passphrase"
+				: "the node key is valid, but has no "
+				  "passphrase");
 }
 
 static void check_genesis(struct cli *cli, json_t *list, struct owner *owner)
@@ -104,18 +108,20 @@ static void check_genesis(struct cli *cli, json_t *list, struct owner *owner)
 		e = preflight_genesis(g, &text);
 	good = g->protocol <= PROTOCOL_VERSION;
 	if (e) {
-		add_finding(list, "genesis", false, "%s: %s; get it with join",
-			    error_info(e)->sentence, text.text);
+		add_finding(
+			list, "genesis", false,
+			"%s: %s; use join to download the genesis from a peer",
+			error_info(e)->sentence, text.text);
 	} else {
 		genesis_hash(&hash, g);
 		owner->has_genesis = true;
 		owner->is.genesis = hash;
 		hash_hex(hex, &hash);
-		add_finding(list, "genesis", good, "%s, hash %s%s", g->chain_id,
-			    hex,
+		add_finding(list, "genesis", good, "network %s, hash %s%s",
+			    g->chain_id, hex,
 			    good ? ""
-				 : ": it needs a later version of the protocol "
-				   "than this program has");
+				 : ": needs a newer protocol version than this "
+				   "program supports; upgrade bcai-gov");
 	}
 	genesis_fini(g);
 	free(g);
@@ -133,8 +139,8 @@ static void check_sign_log(struct cli *cli, json_t *list,
 		return;
 	if (access(path, R_OK | W_OK) != 0) {
 		add_finding(list, "sign log", false,
-			    "%s: %s; without it a validator does not sign: key "
-			    "recall begins it anew",
+			    "%s: %s; a validator cannot sign without its sign "
+			    "log; if it is lost, run key recover-sign-log",
 			    path, strerror(errno));
 		return;
 	}
@@ -145,7 +151,9 @@ static void check_sign_log(struct cli *cli, json_t *list,
 			    error_info(e)->sentence, text.text[0] ? ": " : "",
 			    text.text, error_info(e)->hint);
 	else
-		add_finding(list, "sign log", true, "beside the key");
+		add_finding(list, "sign log", true,
+			    "keys/sign.log is present (record of signed votes; "
+			    "prevents double signing)");
 }
 
 /* Renewal is overdue in the last two weeks, or the last sixth of a short life.
@@ -193,7 +201,8 @@ static void check_config(struct cli *cli, json_t *list)
 	char out[4096];
 	enum err e = daemon_ask(cli, "--check-config", out, sizeof(out), &text);
 
-	add_finding(list, "config", !e, "%s", e ? text.text : "good");
+	add_finding(list, "config", !e, "%s",
+		    e ? text.text : "the configuration is valid");
 }
 
 void doctor_check_clock(json_t *list, const json_t *status, uint64_t here)
@@ -204,17 +213,18 @@ void doctor_check_clock(json_t *list, const json_t *status, uint64_t here)
 
 	if (behind > CLOCK_MOST_MS)
 		add_finding(list, "clock", false,
-			    "this clock is %s behind block time; set up NTP, "
-			    "unless the validators' clocks were ahead",
+			    "this machine's clock is %s behind the time of the "
+			    "last block; set up NTP, unless the validators' "
+			    "clocks were ahead",
 			    show_duration(behind));
 	else if (json_get_number(status, "height") > 0 && old > BLOCK_OLD_MS)
-		add_finding(
-			list, "clock", false,
-			"the last block is %s old: this clock is ahead, or the "
-			"network stands still",
-			show_duration(old));
+		add_finding(list, "clock", false,
+			    "the last block is %s old: either this machine's "
+			    "clock is ahead or the network has halted",
+			    show_duration(old));
 	else
-		add_finding(list, "clock", true, "agrees with the network's");
+		add_finding(list, "clock", true,
+			    "no offset detected from the network's block time");
 }
 
 static void check_peers(json_t *list, const json_t *status)
@@ -224,9 +234,9 @@ static void check_peers(json_t *list, const json_t *status)
 
 	add_finding(list, "peers", peers > 0 || alone,
 		    "%" PRIu64 " connected%s", peers,
-		    peers > 0 || alone
-			    ? ""
-			    : "; check bootstrap, listen and the firewall");
+		    peers > 0 || alone ? ""
+				       : "; check the settings bootstrap and "
+					 "listen, and the firewall");
 }
 
 static bool is_about(const json_t *row, const char *name)
@@ -277,9 +287,9 @@ static void check_owner(struct cli *cli, json_t *list, const json_t *status)
 		    json_is_null(json_object_get(row, "owner")) &&
 		    json_get_text(result, "checkpoint")[0])
 			add_finding(list, "owner", true,
-				    "none: a stolen or lost key could be "
-				    "replaced by a vote alone; name one with "
-				    "validator declare --owner KEY");
+				    "no owner key is set, so replacing a lost "
+				    "or stolen node key would need a vote; set "
+				    "one with validator declare --owner KEY");
 	}
 	json_decref(result);
 }
@@ -309,7 +319,8 @@ static void check_running(struct cli *cli, json_t *list)
 		check_disk(cli, list);
 		return;
 	}
-	add_finding(list, "socket", true, "%s answers", cli->socket);
+	add_finding(list, "socket", true,
+		    "the node is running and responds on %s", cli->socket);
 	add_health(cli, list, status);
 	check_owner(cli, list, status);
 	json_decref(status);
@@ -343,7 +354,12 @@ const struct cli_command COMMAND_DOCTOR = {
 	.words = "doctor",
 	.group = CLI_GROUP_SETUP,
 	.arguments = "",
-	.doc = "check keys, permissions, configuration, clock, disk and peers",
+	.doc = "Diagnose problems with this node and its files",
+	.details = "Checks the data directory, key, genesis, sign log, "
+		   "configuration, TLS certificate and disk. If the node is "
+		   "running, adds the checks of \"health\"; otherwise reports "
+		   "why it last stopped, if it recorded a reason. Exits with 6 "
+		   "if a check fails.",
 	.is_local = true,
 	.run = cmd_DOCTOR,
 };

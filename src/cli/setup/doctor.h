@@ -1,11 +1,11 @@
-/* What `doctor` finds, as far as it can be told from given facts alone. */
+/* Checks of `doctor` that depend only on their arguments. */
 #ifndef BCAI_CLI_SETUP_DOCTOR_H
 #define BCAI_CLI_SETUP_DOCTOR_H
 
 #include "cli/core/cli.h"
 
-/* Add whether this machine's clock, which shows `here_ms`, goes with the newest
- * block of node.status. */
+/* Add a finding that compares this machine's clock, `here_ms`, with the time of
+ * the newest block in a node.status result. */
 void doctor_check_clock(json_t *findings, const json_t *status,
 			uint64_t here_ms);
 

@@ -37,7 +37,8 @@ static void digest_of(struct hash *out, const struct founder *f)
 	hash_bytes(out, DOMAIN, bytes, w.size);
 }
 
-/* Letters, digits, '.', '-' and '_', as a genesis takes them. */
+/* Copy a name if it is valid in a genesis: letters, digits, '.', '-' and
+ * '_'. */
 static bool copy_name(char *out, size_t max, const char *name)
 {
 	size_t size = strlen(name);
@@ -50,7 +51,7 @@ static bool copy_name(char *out, size_t max, const char *name)
 	return true;
 }
 
-/* All but the signature; f->key is there. */
+/* Validate and set every field except the signature. f->key is already set. */
 static enum err fill(struct founder *f, const char *chain_id, const char *name,
 		     uint64_t weight, const char *address,
 		     struct err_text *text)
@@ -60,16 +61,17 @@ static enum err fill(struct founder *f, const char *chain_id, const char *name,
 
 	if (!copy_name(f->chain_id, LIMIT_CHAIN_ID_BYTES, chain_id))
 		return err_set(text, ERR_GENESIS,
-			       "a network's name has 1 to %u letters, digits, "
-			       "'.', '-' and '_'",
+			       "the network name must consist of 1 to %u "
+			       "letters, digits, '.', '-' or '_'",
 			       LIMIT_CHAIN_ID_BYTES);
 	if (!copy_name(f->name, GENESIS_NAME_BYTES, name))
 		return err_set(text, ERR_GENESIS,
-			       "a founder's name has 1 to %u letters, digits, "
-			       "'.', '-' and '_'",
+			       "a founder's name must consist of 1 to %u "
+			       "letters, digits, '.', '-' or '_'",
 			       GENESIS_NAME_BYTES);
 	if (weight == 0 || weight > LIMIT_VALIDATOR_WEIGHT)
-		return err_set(text, ERR_GENESIS, "a weight is 1 to %" PRIu64,
+		return err_set(text, ERR_GENESIS,
+			       "the weight must be between 1 and %" PRIu64,
 			       (uint64_t)LIMIT_VALIDATOR_WEIGHT);
 	hex_encode(given, f->key.b, PUBLIC_KEY_BYTES);
 	snprintf(given + 2 * PUBLIC_KEY_BYTES, NET_ADDRESS_BYTES + 1, "@%s",
@@ -77,7 +79,8 @@ static enum err fill(struct founder *f, const char *chain_id, const char *name,
 	if (strlen(address) >= NET_ADDRESS_BYTES ||
 	    net_address_parse(&key, taken, given, NULL) != ERR_OK)
 		return err_set(text, ERR_GENESIS,
-			       "\"%.64s\" is no address: HOST:PORT", address);
+			       "invalid address \"%.64s\": expected HOST:PORT",
+			       address);
 	f->weight = weight;
 	memcpy(f->peer, given, sizeof(given));
 	return ERR_OK;
@@ -125,9 +128,10 @@ static enum err read_entry(struct founder *f, const json_t *o,
 	    !json_get_u64(json_object_get(o, "weight"), &weight) ||
 	    !hex_decode(f->signature.b, SIGNATURE_BYTES, signature,
 			strlen(signature)))
-		return err_set(text, ERR_GENESIS,
-			       "no entry of a founder: chain_id, name, key, "
-			       "weight, address and signature");
+		return err_set(
+			text, ERR_GENESIS,
+			"invalid founder entry: expected exactly the fields "
+			"chain_id, name, key, weight, address and signature");
 	e = fill(f, json_get_text(o, "chain_id"), json_get_text(o, "name"),
 		 weight, json_get_text(o, "address"), text);
 	if (e)
@@ -135,7 +139,8 @@ static enum err read_entry(struct founder *f, const json_t *o,
 	digest_of(&digest, f);
 	if (!sign_verify(&f->key, digest.b, HASH_BYTES, &f->signature))
 		return err_set(text, ERR_GENESIS,
-			       "the entry of %s is not as it was signed",
+			       "the entry of %s has an invalid signature; it "
+			       "may have been changed after signing",
 			       f->name);
 	return ERR_OK;
 }
@@ -164,16 +169,18 @@ static enum err add_entry(struct founders *f, const json_t *o,
 		return e;
 	if (strcmp(new->chain_id, f->list[0].chain_id) != 0)
 		return err_set(text, ERR_GENESIS,
-			       "%s founds the network %s, %s founds %s",
+			       "the entry of %s is for network %s, but the "
+			       "entry of %s is for %s",
 			       new->name, new->chain_id, f->list[0].name,
 			       f->list[0].chain_id);
 	if (founders_find(f, &new->key))
 		return err_set(text, ERR_GENESIS,
-			       "the key of %s is there twice", new->name);
+			       "the key of %s appears in two entries",
+			       new->name);
 	for (uint32_t i = 0; i < f->count; i++) {
 		if (strcmp(new->name, f->list[i].name) == 0)
-			return err_set(text, ERR_GENESIS, "two founders are %s",
-				       new->name);
+			return err_set(text, ERR_GENESIS,
+				       "two founders are named %s", new->name);
 		if (strcmp(founder_address(new),
 			   founder_address(&f->list[i])) == 0)
 			return err_set(text, ERR_GENESIS,
@@ -184,7 +191,7 @@ static enum err add_entry(struct founders *f, const json_t *o,
 	return ERR_OK;
 }
 
-/* Past white space, counting lines. */
+/* Skip white space, counting lines. */
 static const char *skip_blanks(const char *at, const char *end, unsigned *line)
 {
 	for (; at < end && strchr(" \t\r\n", *at) && *at; at++)
@@ -255,13 +262,15 @@ enum err founders_check(const struct founders *f, const struct genesis *genesis,
 
 		if (strcmp(one->chain_id, genesis->chain_id) != 0)
 			return err_set(text, ERR_GENESIS,
-				       "%s founds the network %s, but the "
-				       "genesis is of %s",
+				       "the entry of %s is for network %s, but "
+				       "the genesis is for %s",
 				       one->name, one->chain_id,
 				       genesis->chain_id);
 		if (!v)
-			return err_set(text, ERR_GENESIS,
-				       "%s is not in the genesis", one->name);
+			return err_set(
+				text, ERR_GENESIS,
+				"founder %s is not a validator in the genesis",
+				one->name);
 		if (v->weight != one->weight || strcmp(v->name, one->name) != 0)
 			return err_set(text, ERR_GENESIS,
 				       "%s signed for weight %" PRIu64

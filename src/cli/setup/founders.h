@@ -1,9 +1,9 @@
-/* What each founder of a network says of itself, signed by its node's key:
- * before there is a genesis, and beside it afterwards, since a genesis has no
- * addresses.
+/* Founder entries: the name, key, weight and address of each founder of a
+ * network, signed with its node key. The genesis is made from them. They are
+ * still needed afterwards, because a genesis contains no addresses.
  *
- * A file holds any number of entries, one JSON object after the other, so that
- * files are collected by putting them behind each other. SPEC ledger 10. */
+ * A file contains any number of entries as consecutive JSON objects, so files
+ * can be merged by concatenating them. SPEC ledger 10. */
 #ifndef BCAI_CLI_SETUP_FOUNDERS_H
 #define BCAI_CLI_SETUP_FOUNDERS_H
 
@@ -32,23 +32,24 @@ struct founders {
 /* The "host:port" of a founder. Borrowed. */
 const char *founder_address(const struct founder *f);
 
-/* Fill in and sign an entry. ERR_GENESIS says which part is wrong. */
+/* Fill in and sign an entry. On ERR_GENESIS, the text names the invalid
+ * field. */
 enum err founder_make(struct founder *out, const char *chain_id,
 		      const char *name, uint64_t weight, const char *address,
 		      const struct secret_key *key,
 		      struct err_text *text) MUST_USE;
 json_t *founder_value(const struct founder *f);
 
-/* Append the entries of a file; - is stdin. All are for one network, and no two
- * share name, key or address.
+/* Append the entries of a file; "-" is stdin. All entries must be for the same
+ * network, and names, keys and addresses must be unique.
  *
- * ERR_GENESIS  the text says file, line and what is wrong
- * those of file_read */
+ * Returns ERR_GENESIS with the file, line and cause, or an error of
+ * file_read. */
 enum err founders_read(struct founders *f, const char *path,
 		       struct err_text *text) MUST_USE;
 
-/* Whether every entry is a validator of the genesis, as it signed.
- * ERR_GENESIS */
+/* Check that the genesis lists every founder as a validator, with the name and
+ * weight that it signed. Otherwise returns ERR_GENESIS. */
 enum err founders_check(const struct founders *f, const struct genesis *genesis,
 			struct err_text *text) MUST_USE;
 /* The entry with this key, or NULL. */

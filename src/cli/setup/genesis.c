@@ -1,5 +1,6 @@
-/* Founding a network together: what each founder signs of itself, the genesis
- * made of it, and what a genesis says. Nothing here asks a node. */
+/* The `genesis` commands, with which several founders create a network: sign an
+ * entry, make the genesis from all entries, and show a genesis. None of them
+ * contacts a node. */
 #include "cli/core/cli.h"
 
 #include "admin/json/genesis_json.h"
@@ -25,7 +26,7 @@
 
 /* ---- An entry ---- */
 
-/* For a file: people get the same text as programs. */
+/* The output is meant for a file, so the table format prints JSON too. */
 static void show_entry(struct cli *cli, const json_t *o)
 {
 	(void)cli;
@@ -48,8 +49,8 @@ static int cmd_GENESIS_ENTRY(struct cli *cli)
 
 	if (!e && (!chain_id || !name || !address))
 		e = err_set(&text, ERR_USAGE,
-			    "--chain-id, --name and --address must be given");
-	/* The node's own, wherever keys of people are. */
+			    "--chain-id, --name and --address are required");
+	/* The node key is in the data directory, regardless of --keys. */
 	if (!e)
 		e = file_path(cli->keys, cli->data_dir, "keys");
 	if (e)
@@ -64,22 +65,27 @@ static int cmd_GENESIS_ENTRY(struct cli *cli)
 }
 
 static const struct cli_option ENTRY_OPTIONS[] = {
-	{"chain-id", "ID", false, "the name of the network"},
-	{"name", "NAME", false, "that of your organisation"},
-	{"address", "HOST:PORT", false, "where the others reach this node"},
-	{"weight", "N", false, "its weight among the validators; 100"},
+	{"chain-id", "ID", false, "Name of the network (required)"},
+	{"name", "NAME", false, "Name of your organisation (required)"},
+	{"address", "HOST:PORT", false,
+	 "Address at which other nodes reach this node (required)"},
+	{"weight", "N", false,
+	 "Weight of this node in the validator set (default: 100)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_GENESIS_ENTRY = {
 	.words = "genesis entry",
 	.group = CLI_GROUP_SETUP,
 	.arguments = "",
-	.doc = "sign what the other founders of a network need of this node",
+	.doc = "Sign this node's entry for a new genesis",
+	.details = "Prints the name, key, weight and address of this founder "
+		   "as JSON, signed with the node's key. Send it to the "
+		   "founder who runs \"genesis make\". Works offline.",
 	.options = ENTRY_OPTIONS,
 	.run = cmd_GENESIS_ENTRY,
 };
 
-/* ---- What a genesis says ---- */
+/* ---- A genesis as JSON ---- */
 
 static json_t *validators_value(const struct genesis *g,
 				const struct founders *founders)
@@ -108,8 +114,8 @@ static int heavier(const void *a, const void *b)
 	return *x < *y ? 1 : *x > *y ? -1 : 0;
 }
 
-/* The weight in all, what of it may fail, and how many validators that are,
- * whichever they are. */
+/* Add the total weight, the weight that may be faulty, and the number of
+ * validators that may be faulty even if they are the heaviest. */
 static void put_weights(json_t *o, const struct genesis *g)
 {
 	uint64_t weights[LIMIT_VALIDATORS], faulty, sum = 0;
@@ -121,7 +127,7 @@ static void put_weights(json_t *o, const struct genesis *g)
 		voters[i].key = g->validators[i].key;
 		voters[i].weight = weights[i] = g->validators[i].weight;
 	}
-	/* genesis_check holds, so this does. */
+	/* This cannot fail, because the genesis has passed genesis_check. */
 	if (electorate_init(&all, 0, voters, g->validator_count))
 		return;
 	faulty = electorate_faulty(&all);
@@ -133,7 +139,8 @@ static void put_weights(json_t *o, const struct genesis *g)
 	json_put(o, "validators_may_fail", json_count(count));
 }
 
-/* The indices of those with most stake, in order; how many. */
+/* Store the indices of the accounts with the most stake, largest first, and
+ * return their number. */
 static uint32_t find_largest(const struct genesis *g, uint32_t out[LARGEST])
 {
 	uint32_t count = 0;
@@ -183,7 +190,7 @@ static json_t *accounts_value(const struct genesis *g)
 	return o;
 }
 
-/* Those that are not as in every new network. */
+/* The parameters that differ from their defaults. */
 static json_t *parameters_value(const struct genesis *g)
 {
 	json_t *list = json_array();
@@ -296,7 +303,7 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 	return o;
 }
 
-/* ---- The same for people ---- */
+/* ---- A genesis as text ---- */
 
 /* Names are optional, and accounts may be named by their key. */
 static const char *name_text(struct cli *cli, const json_t *row)
@@ -328,15 +335,19 @@ static void show_validators(struct cli *cli, const json_t *o)
 	const json_t *list = json_object_get(o, "validators");
 	uint64_t count = json_get_number(o, "validators_may_fail");
 
-	printf("\n%s of weight %s in all. ",
+	printf("\n%s with a total weight of %s. ",
 	       show_some(json_array_size(list), "validator"),
 	       show_thousands(json_get_text(o, "weight")));
 	if (count)
-		printf("Any %" PRIu64 " of them may fail or lie,", count);
+		printf("The network tolerates any %" PRIu64
+		       " being offline or malicious.",
+		       count);
 	else
-		fputs("Not even one of them may fail or lie, whichever it is;",
+		fputs("A single offline or malicious validator can disrupt the "
+		      "network.",
 		      stdout);
-	printf(" weight %s at most.\n",
+	printf("\nThe faulty validators may have a total weight of at most "
+	       "%s.\n",
 	       show_thousands(json_get_text(o, "weight_may_fail")));
 	SHOW_ROWS(cli, list, COLUMNS);
 }
@@ -351,7 +362,7 @@ static void show_accounts(struct cli *cli, const json_t *accounts)
 	};
 	uint64_t count = json_get_number(accounts, "count");
 
-	printf("\n%s with %s tokens and %s points of reputation%s\n",
+	printf("\n%s with %s tokens and %s reputation points%s\n",
 	       show_some(count, "account"),
 	       show_decimal(json_get_text(accounts, "stake"), 6),
 	       show_decimal(json_get_text(accounts, "reputation"), 3),
@@ -362,7 +373,7 @@ static void show_accounts(struct cli *cli, const json_t *accounts)
 		SHOW_ROWS(cli, json_object_get(accounts, "largest"), COLUMNS);
 }
 
-/* As it is set, and a time also so that it can be read. */
+/* The raw value, followed by a readable duration if it is a time. */
 static const char *value_text(const json_t *row, const char *member, char *out,
 			      size_t size)
 {
@@ -398,14 +409,14 @@ static void show_parameters(struct cli *cli, const json_t *list)
 		{"VALUE", "value", CELL_DIGITS, chosen_text},
 		{"DEFAULT", "default", CELL_DIGITS, default_text},
 		{"UNIT", "unit", CELL_TEXT, NULL},
-		{"WHAT", "doc", CELL_TEXT, NULL},
+		{"DESCRIPTION", "doc", CELL_TEXT, NULL},
 	};
 
 	if (json_array_size(list) == 0) {
 		puts("\nAll parameters have their defaults.");
 		return;
 	}
-	printf("\n%s not as by default:\n",
+	printf("\n%s changed from the default:\n",
 	       show_some(json_array_size(list), "parameter"));
 	SHOW_ROWS(cli, list, COLUMNS);
 }
@@ -428,8 +439,9 @@ static void show_council(struct cli *cli, const json_t *council)
 		puts("\nThere is no emergency council.");
 		return;
 	}
-	printf("\nEmergency council: %" PRIu64 " of %zu act at once, %" PRIu64
-	       " with a delay:",
+	printf("\nEmergency council: %" PRIu64
+	       " of %zu members can act immediately, %" PRIu64
+	       " after a delay:",
 	       json_get_number(council, "threshold"), json_array_size(members),
 	       json_get_number(council, "threshold_delayed"));
 	show_seats(cli, members);
@@ -455,7 +467,7 @@ static void show_register(struct cli *cli, const json_t *o)
 		show_seats(cli, members);
 	} else if (heads) {
 		puts("\nThere are no registrars: nobody can be invited until a "
-		     "vote names some.");
+		     "proposal appoints some.");
 	}
 }
 
@@ -463,20 +475,20 @@ static void show_genesis(struct cli *cli, const json_t *o)
 {
 	uint64_t protocol = json_get_number(o, "protocol");
 
-	printf("%s: the network %s, made %s\n", json_get_text(o, "file"),
+	printf("%s: network %s, created %s\n", json_get_text(o, "file"),
 	       json_get_text(o, "chain_id"),
 	       show_time(json_get_number(o, "time_ms")));
 	if (protocol != PROTOCOL_VERSION)
-		printf("It starts with version %" PRIu64
-		       " of the protocol; this program has %u.\n",
+		printf("The network starts with protocol version %" PRIu64
+		       "; this program supports up to version %u.\n",
 		       protocol, PROTOCOL_VERSION);
 	show_validators(cli, o);
 	show_register(cli, o);
 	show_parameters(cli, json_object_get(o, "parameters"));
 	show_council(cli, json_object_get(o, "council"));
-	printf("\nshort hash  %s\n"
-	       "Every founder must see this one: compare it by another way "
-	       "than the file came.\n",
+	printf("\nshort hash  %s\nAll founders must see the same hash. Compare "
+	       "it over a different channel from the one that delivered the "
+	       "file.\n",
 	       json_get_text(o, "short_hash"));
 }
 
@@ -489,9 +501,10 @@ static enum err make(struct cli *cli, struct genesis *genesis,
 	enum err e = ERR_OK;
 
 	if (!file)
-		return err_set(text, ERR_USAGE,
-			       "--file must say where the genesis is written");
-	/* Others may have this one already. */
+		return err_set(
+			text, ERR_USAGE,
+			"--file is required: the path to write the genesis to");
+	/* Never overwrite a genesis: other founders may already have a copy. */
 	if (access(file, F_OK) == 0)
 		return err_set(text, ERR_FILE_EXISTS, "%s", file);
 	for (int i = 0; !e && i < cli->word_count; i++)
@@ -560,7 +573,8 @@ static int cmd_GENESIS_MAKE(struct cli *cli)
 }
 
 static const struct cli_option MAKE_OPTIONS[] = {
-	{"file", "FILE", false, "where the genesis is written"},
+	{"file", "FILE", false,
+	 "File to write the genesis to; must not exist (required)"},
 	OPTION_ACCOUNTS,
 	OPTION_PARAM,
 	OPTION_PRESET,
@@ -574,7 +588,10 @@ const struct cli_command COMMAND_GENESIS_MAKE = {
 	.arguments_min = 1,
 	.arguments_max = CLI_MANY,
 	.arguments = "ENTRIES…",
-	.doc = "make the genesis of a network from the entries of its founders",
+	.doc = "Create a genesis from the founders' entries",
+	.details =
+		"ENTRIES are files written by \"genesis entry\", or \"-\" for "
+		"stdin. Each founder becomes a validator. Works offline.",
 	.options = MAKE_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_GENESIS_MAKE,
@@ -593,7 +610,9 @@ const struct cli_command COMMAND_GENESIS_SHOW = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE",
-	.doc = "say what a genesis holds, with the short hash to compare",
+	.doc = "Show a genesis and its short hash",
+	.details = "Founders compare the short hash to confirm that they all "
+		   "have the same genesis. Works offline.",
 	.options = SHOW_OPTIONS,
 	.run = cmd_GENESIS_SHOW,
 };

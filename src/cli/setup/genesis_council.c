@@ -16,10 +16,10 @@
 #define RULES_BYTES 128u
 #define KEY_DIGITS  (2u * PUBLIC_KEY_BYTES)
 
-_Static_assert(LIMIT_REGISTRARS == SEATS_MAX, "one room for both");
+_Static_assert(LIMIT_REGISTRARS == SEATS_MAX, "struct seats serves both");
 
 struct seats {
-	char rules[RULES_BYTES]; /* the words that are no names */
+	char rules[RULES_BYTES]; /* the rule=value arguments */
 	uint32_t count;
 	struct public_key keys[SEATS_MAX]; /* ascending */
 };
@@ -30,7 +30,7 @@ static const char *find_account(struct public_key *out, const struct genesis *g,
 {
 	char wanted[NAME_FOLDED_BYTES], folded[NAME_FOLDED_BYTES];
 
-	/* Before version 6, names need not differ. */
+	/* Before protocol version 6, names need not be unique. */
 	if (g->protocol < PROTOCOL_NAMES || !name[0] ||
 	    !name_fold(wanted, cli_bytes(name)))
 		return NULL;
@@ -44,7 +44,7 @@ static const char *find_account(struct public_key *out, const struct genesis *g,
 	return NULL;
 }
 
-/* Where the list and a key file differ, the exact spelling decides. */
+/* If both an account and a key file match, the exact spelling decides. */
 static enum err find_seat(struct public_key *out, const struct genesis *g,
 			  const char *keys, const char *name,
 			  struct err_text *text)
@@ -70,7 +70,7 @@ static enum err add_seat(struct seats *s, const struct genesis *g,
 
 	if (e == ERR_KEY_NAME || e == ERR_KEY_UNKNOWN)
 		return err_set(text, ERR_KEY_UNKNOWN,
-			       "\"%.96s\" is neither in the list of accounts "
+			       "\"%.96s\" is neither an account in the genesis "
 			       "nor a key in %s",
 			       name, keys);
 	if (e)
@@ -78,13 +78,13 @@ static enum err add_seat(struct seats *s, const struct genesis *g,
 	for (; at > 0 && public_key_compare(&s->keys[at - 1], &key) > 0; at--)
 		s->keys[at] = s->keys[at - 1];
 	if (at > 0 && public_key_equal(&s->keys[at - 1], &key))
-		return err_set(text, ERR_USAGE, "%.96s has a seat twice", name);
+		return err_set(text, ERR_USAGE, "%.96s is listed twice", name);
 	s->keys[at] = key;
 	s->count++;
 	return ERR_OK;
 }
 
-/* Move the words rule=value out of `spec`, wherever they stand. */
+/* Move all rule=value arguments from `spec` to s->rules. */
 static void take_rules(struct seats *s, char *spec)
 {
 	for (char *at = spec; *at; at += strspn(at, " \t")) {
@@ -113,7 +113,8 @@ static enum err read_seats(struct seats *s, const struct genesis *g,
 	rows_init(&r, names, ',');
 	while (!e && rows_next(&r)) {
 		if (s->count + r.filled > SEATS_MAX)
-			e = err_set(text, ERR_USAGE, "more than %u seats",
+			e = err_set(text, ERR_USAGE,
+				    "too many members: the limit is %u",
 				    SEATS_MAX);
 		for (unsigned i = 0; !e && i < r.filled; i++)
 			e = add_seat(s, g, keys, r.cells[i], text);
@@ -125,7 +126,7 @@ static enum err read_seats(struct seats *s, const struct genesis *g,
 	return e;
 }
 
-/* Its rules are those of the action, which gets the seats as keys. */
+/* Reuse the parser of the council action, with the names resolved to keys. */
 enum err genesis_parse_council(struct genesis *genesis, const char *keys,
 			       const char *spec, struct err_text *text)
 {

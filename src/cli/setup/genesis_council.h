@@ -1,7 +1,8 @@
-/* Who sits on the council of a new network, and who its registrars are.
+/* Parsers for the emergency council and the registrars of a new network.
  *
- * A seat is named as the genesis names the account, by a key in the folder
- * `keys`, or by a public key. ERR_USAGE, and what the keystore says. */
+ * Each member is given as an account name in the genesis, the name of a key in
+ * the directory `keys`, or a public key. The functions return ERR_USAGE or an
+ * error of the keystore. */
 #ifndef BCAI_CLI_SETUP_GENESIS_COUNCIL_H
 #define BCAI_CLI_SETUP_GENESIS_COUNCIL_H
 
@@ -11,7 +12,7 @@
 enum err genesis_parse_council(struct genesis *genesis, const char *keys,
 			       const char *spec,
 			       struct err_text *text) MUST_USE;
-/* "[threshold=N] NAME,…"; without a threshold, more than half. */
+/* "[threshold=N] NAME,…"; the default threshold is more than half. */
 enum err genesis_parse_registrars(struct genesis *genesis, const char *keys,
 				  const char *spec,
 				  struct err_text *text) MUST_USE;

@@ -56,8 +56,9 @@ static enum err new_network(struct cli *cli, struct genesis *genesis,
 		e = setup_council(cli, genesis, cli->keys, text);
 	if (!e && setup_counts_heads(genesis) && genesis->account_count == 0 &&
 	    genesis->registrars.count == 0)
-		cli_note(cli, "without --accounts or --registrars, nobody can "
-			      "ever become a member of this network");
+		cli_note(cli,
+			 "warning: without --accounts or --registrars, nobody "
+			 "can ever become a member of this network");
 	return e ? e : genesis_check(genesis, text);
 }
 
@@ -115,8 +116,8 @@ static enum err add_to_config(const struct cli *cli,
 		if (cli_option(cli, KEYS[i]) &&
 		    data_dir_config_sets(cli, KEYS[i]))
 			return err_set(text, ERR_FILE_EXISTS,
-				       "config.yaml has %s; change it there, "
-				       "or leave --%s out",
+				       "config.yaml already sets %s; change it "
+				       "there, or omit --%s",
 				       KEYS[i], KEYS[i]);
 	}
 	return data_dir_config_add(cli, settings, text);
@@ -158,20 +159,21 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 
 	if (given == (cli_option(cli, "chain-id") != NULL))
 		return err_set(text, ERR_USAGE,
-			       "--genesis FILE for a network there is, or "
-			       "--chain-id ID for a new one");
+			       "give either --genesis FILE for an existing "
+			       "network or --chain-id ID for a new one");
 	if (given &&
 	    (cli_option(cli, "preset") || cli_option(cli, "registrars")))
 		return err_set(
 			text, ERR_USAGE,
-			"--preset and --registrars go with --chain-id ID");
+			"--preset and --registrars require --chain-id ID");
 	if (given && cli_option(cli, "accounts"))
-		cli_note(cli, "--accounts is not read: the genesis has them");
+		cli_note(cli, "ignoring --accounts: the genesis already "
+			      "defines the accounts");
 	if (!given &&
 	    (cli_option(cli, "genesis-hash") || cli_option(cli, "entries")))
-		return err_set(text, ERR_USAGE,
-			       "--genesis-hash and --entries go with "
-			       "--genesis FILE");
+		return err_set(
+			text, ERR_USAGE,
+			"--genesis-hash and --entries require --genesis FILE");
 	return ERR_OK;
 }
 
@@ -232,20 +234,25 @@ static int cmd_INIT(struct cli *cli)
 static const struct cli_option INIT_OPTIONS[] = {
 	OPTION_GENESIS,
 	{"genesis-hash", "HASH", false,
-	 "what that must hash to, whole or as genesis show shortens it"},
+	 "Expected hash of the --genesis file: in full, or the short hash from "
+	 "genesis show"},
 	OPTION_ENTRIES,
-	{"chain-id", "ID", false, "make a new network of that name"},
+	{"chain-id", "ID", false, "Create a new network with this name"},
 	OPTION_ACCOUNTS,
 	{"validator", "PUBKEY=WEIGHT", true,
-	 "its validators; none: this node alone"},
+	 "Validator of the new network (default: only this node, with weight "
+	 "100)"},
 	OPTION_PARAM,
 	OPTION_PRESET,
 	OPTION_REGISTRARS,
 	OPTION_COUNCIL,
 	OPTION_LISTEN,
 	OPTION_ADVERTISE,
-	{"bootstrap", "PEER", true, "PUBKEY@HOST:PORT to dial first"},
-	{"role", "ROLE", false, "auto or observer"},
+	{"bootstrap", "PEER", true,
+	 "Peer to connect to at start-up, as PUBKEY@HOST:PORT"},
+	{"role", "ROLE", false,
+	 "Either auto, to validate when in the validator set, or observer, to "
+	 "never sign (default: auto)"},
 	OPTION_ENCRYPT,
 	OPTIONS_END};
 
@@ -253,7 +260,11 @@ const struct cli_command COMMAND_INIT = {
 	.words = "init",
 	.group = CLI_GROUP_SETUP,
 	.arguments = "",
-	.doc = "make a data directory: node key, genesis and configuration",
+	.doc = "Create a node's data directory",
+	.details = "Writes a node key (unless there is one), the genesis and "
+		   "config.yaml. Use --chain-id to create a new network, or "
+		   "--genesis to set up a node for an existing one. Works "
+		   "offline.",
 	.options = INIT_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_INIT,

@@ -55,8 +55,8 @@ static enum err fetch(struct cli *cli, struct genesis *genesis,
 			genesis_hash(&hash, genesis);
 			if (!e && !hash_equal(&hash, wanted))
 				e = err_set(text, ERR_CHECK_FAILED,
-					    "%s sent another genesis than the "
-					    "one asked for",
+					    "%s sent a genesis that does not "
+					    "match --genesis-hash",
 					    cli->words[i]);
 		}
 		free(data);
@@ -79,8 +79,8 @@ static enum err check_setting(struct joining *j, const char *key,
 	    !data_dir_config_sets(j->cli, key))
 		return ERR_OK;
 	return err_set(&j->text, ERR_FILE_EXISTS,
-		       "config.yaml has %s: %.100s; change it there, or leave "
-		       "--%s out",
+		       "config.yaml already sets %s: %.100s; change it there, "
+		       "or omit --%s",
 		       key, found, key);
 }
 
@@ -126,8 +126,8 @@ static enum err open_folder(struct joining *j)
 		stage = JOIN_WANTED;
 	if (!e && stage == JOIN_HAS_STORE)
 		cli_note(j->cli,
-			 "%s/db is kept as it is, and not compared with a "
-			 "witness",
+			 "keeping the existing database %s/db; it is not "
+			 "verified against a trusted checkpoint",
 			 dir);
 	j->order.compare_only =
 		stage == JOIN_HAS_STORE || cli_flag(j->cli, "full");
@@ -152,7 +152,7 @@ static enum err take_genesis(struct joining *j)
 	return hash_equal(&hash, &j->order.genesis_hash)
 		       ? ERR_OK
 		       : err_set(&j->text, ERR_DATA_OTHER_NETWORK,
-				 "%.200s has another hash", path);
+				 "%.200s does not match --genesis-hash", path);
 }
 
 /* The genesis comes last: without it no node starts there. */
@@ -217,22 +217,23 @@ static void tell_outcome(const struct joining *j)
 	const struct checkpoint *c = &j->result.checkpoint;
 
 	for (size_t i = 0; i < j->order.witness_count; i++)
-		cli_note(j->cli, "%s of height %s agrees",
+		cli_note(j->cli, "the history matches %s at height %s",
 			 j->order.witnesses[i].anchor
 				 ? "the main chain's anchor"
 				 : "the trusted hash",
 			 show_count(j->order.witnesses[i].height));
 	if (c->height > 0)
 		cli_note(j->cli,
-			 "the node starts from the snapshot of height %s, %s",
+			 "the node will start from the state snapshot at "
+			 "height %s (%s)",
 			 show_count(c->height), show_time(c->time_ms));
 	else if (!j->order.compare_only)
-		cli_note(j->cli, "no peer has a snapshot yet: the node starts "
-				 "from the genesis");
+		cli_note(j->cli, "no peer has a state snapshot yet; the node "
+				 "will start from the genesis");
 	if (c->height > 0 && j->order.witness_count == 0)
-		cli_note(j->cli, "no second witness was asked: validators who "
-				 "have left could make up a history, which "
-				 "--anchor or --trust rules out");
+		cli_note(j->cli, "warning: no trusted checkpoint was checked, "
+				 "so former validators could have forged this "
+				 "history; --anchor or --trust prevents that");
 }
 
 static enum err take_snapshot(struct joining *j)
@@ -248,8 +249,8 @@ static enum err take_snapshot(struct joining *j)
 	secret_key_free(&throw_away);
 	if (!e && j->order.witness_count > 0 && !j->result.compared) {
 		cli_note(j->cli,
-			 "no peer can be compared with the anchor: run "
-			 "\"anchor verify\" when the node has caught up");
+			 "no peer's history could be compared with the anchor; "
+			 "run \"anchor verify\" when the node is in sync");
 		j->order.witness_count = 0;
 	}
 	if (!e)
@@ -316,8 +317,8 @@ static enum err join(struct joining *j)
 	if (!given || !hex_decode(j->order.genesis_hash.b, HASH_BYTES, given,
 				  strlen(given)))
 		return err_set(&j->text, ERR_USAGE,
-			       "--genesis-hash must name the network: 64 hex "
-			       "digits, from somebody you trust");
+			       "--genesis-hash is required and takes 64 hex "
+			       "digits; get the hash from someone you trust");
 	e = open_folder(j);
 	if (!e)
 		e = join_take_trust_anchors(&j->order, j->cli,
@@ -366,12 +367,16 @@ static int cmd_JOIN(struct cli *cli)
 }
 
 static const struct cli_option JOIN_OPTIONS[] = {
-	{"genesis-hash", "HASH", false, "what the genesis must hash to"},
+	{"genesis-hash", "HASH", false,
+	 "Hash of the network's genesis, from a source that you trust "
+	 "(required)"},
 	{"anchor", "GATEWAY@ENDPOINT", false,
-	 "compare with the newest anchor on the main chain"},
+	 "Verify the history against the newest anchor of this gateway "
+	 "contract (default: the main chain in config.yaml, if any)"},
 	{"trust", "HEIGHT:HASH", false,
-	 "compare with this checkpoint or block"},
-	{"full", NULL, false, "take no snapshot: the node replays all blocks"},
+	 "Verify the history against this trusted checkpoint or block"},
+	{"full", NULL, false,
+	 "Download no state snapshot; the node replays all blocks instead"},
 	OPTION_LISTEN,
 	OPTION_ADVERTISE,
 	OPTION_ENCRYPT,
@@ -383,8 +388,12 @@ const struct cli_command COMMAND_JOIN = {
 	.arguments_min = 1,
 	.arguments_max = CLI_MANY,
 	.arguments = "PUBKEY@HOST:PORT…",
-	.doc = "make a data directory of the genesis and a snapshot, from "
-	       "peers",
+	.doc = "Set up a node for a running network",
+	.details = "Downloads the genesis and a state snapshot from the given "
+		   "peers (state sync) and creates the data directory. Use "
+		   "--anchor or --trust to verify the history against a "
+		   "trusted checkpoint; without one, former validators could "
+		   "forge a history (a long-range attack).",
 	.options = JOIN_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_JOIN,

@@ -8,7 +8,8 @@
 
 #define FRONT_BYTES 64
 
-/* What is behind the first `mark`, and what is before it; NULL: no such. */
+/* Split at the first `mark`: copy the first part to `front` and return the
+ * second. Returns NULL if there is no such split. */
 static const char *split(char front[FRONT_BYTES], const char *given, char mark)
 {
 	const char *at = strchr(given, mark);
@@ -25,16 +26,17 @@ static enum err take_trust(struct join_witness *out, const char *given,
 	char height[FRONT_BYTES];
 	const char *digits = split(height, given, ':');
 
-	/* As an explorer of the main chain shows it. */
+	/* Block explorers of the main chain show hashes with a 0x prefix. */
 	if (digits && strncasecmp(digits, "0x", 2) == 0)
 		digits += 2;
 	if (!digits || !cli_shown_number(height, &out->height) ||
 	    out->height == 0 ||
 	    !hex_decode(out->hash.b, HASH_BYTES, digits, strlen(digits)))
-		return err_set(text, ERR_USAGE,
-			       "--trust takes HEIGHT:HASH, a height from 1 on "
-			       "and 64 hex digits, as \"bcai-gov checkpoint\" "
-			       "shows them on a node that you trust");
+		return err_set(
+			text, ERR_USAGE,
+			"--trust takes HEIGHT:HASH (a height of at least 1, "
+			"and 64 hex digits); run \"bcai-gov checkpoint\" on a "
+			"node that you trust to get them");
 	return ERR_OK;
 }
 
@@ -49,8 +51,9 @@ static enum err take_anchor(struct join_witness *out, const char *given,
 
 	if (!url || !evm_address_parse(&chain.contracts.gateway, gateway))
 		return err_set(text, ERR_USAGE,
-			       "--anchor takes GATEWAY@ENDPOINT: the gateway's "
-			       "address, and a URL of its chain");
+			       "--anchor takes GATEWAY@ENDPOINT: the address "
+			       "of the gateway contract and the URL of an RPC "
+			       "endpoint of its chain");
 	e = chain_client_open(&client, url, 0, text);
 	if (e)
 		return e;
@@ -75,8 +78,8 @@ enum err join_take_trust_anchors(struct join_order *order, struct cli *cli,
 	else if (!e && config->main_chain_count > 0)
 		e = join_ask_anchor(next++, config->main_chain[0], text);
 	if (e == ERR_NOT_FOUND) {
-		cli_note(cli,
-			 "the main chain has no anchor to compare with yet");
+		cli_note(cli, "the main chain has no anchor yet to verify the "
+			      "history against");
 		next--;
 		e = ERR_OK;
 	}

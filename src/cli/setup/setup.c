@@ -43,8 +43,8 @@ enum err setup_node_key(const char *keys, const struct secret_key *key,
 	e = signlog_create(log, &identity, text);
 	if (e == ERR_FILE_EXISTS)
 		err_set(text, e,
-			"%s is of a key that was here before: put that key "
-			"back, or move its log away with it",
+			"%s belongs to a previous node key; restore that key, "
+			"or move the sign log to where that key is",
 			log);
 	if (e)
 		unlink(path);
@@ -69,7 +69,8 @@ enum err setup_genesis(struct genesis *genesis, const char *chain_id, bool fast,
 
 	if (size == 0 || size >= sizeof(genesis->chain_id))
 		return err_set(text, ERR_GENESIS,
-			       "a chain id has 1 to %zu letters",
+			       "the network name (--chain-id) must have 1 to "
+			       "%zu characters",
 			       sizeof(genesis->chain_id) - 1);
 	memcpy(genesis->chain_id, chain_id, size + 1);
 	genesis->time_ms = clock_wall_ms();
@@ -113,16 +114,17 @@ enum err setup_check_hash(const char *given, const struct hash *hash,
 	if ((size != SETUP_SHORT_DIGITS && size != 2 * HASH_BYTES) ||
 	    !hex_decode(bytes, size / 2, digits, size))
 		return err_set(text, ERR_USAGE,
-			       "--genesis-hash takes 64 hex digits, or the %d "
-			       "that genesis show prints to compare",
+			       "--genesis-hash takes 64 hex digits, or the "
+			       "%d-digit short hash that genesis show prints",
 			       SETUP_SHORT_DIGITS);
 	if (memcmp(bytes, hash->b, size / 2) == 0)
 		return ERR_OK;
 	setup_short_hash(expected, hash);
-	return err_set(text, ERR_CHECK_FAILED,
-		       "this genesis is %s, not the one of --genesis-hash: "
-		       "somebody has another file",
-		       expected);
+	return err_set(
+		text, ERR_CHECK_FAILED,
+		"the genesis has the short hash %s, which does not match "
+		"--genesis-hash; check that everyone has the same file",
+		expected);
 }
 
 enum err setup_council(struct cli *cli, struct genesis *genesis,
@@ -147,10 +149,10 @@ static enum err set_param(struct genesis *genesis, const char *name,
 	if (strcmp(name, "protocol") != 0)
 		return genesis_param_set(genesis, name, value, text);
 	if (value < PROTOCOL_VERSION_FIRST || value > PROTOCOL_VERSION)
-		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "protocol: this program has the versions %u to "
-			       "%u",
-			       PROTOCOL_VERSION_FIRST, PROTOCOL_VERSION);
+		return err_set(
+			text, ERR_PARAMETER_BOUNDS,
+			"protocol: this program supports versions %u to %u",
+			PROTOCOL_VERSION_FIRST, PROTOCOL_VERSION);
 	genesis->protocol = (uint32_t)value;
 	return ERR_OK;
 }
@@ -162,7 +164,8 @@ static enum err take_preset(struct cli *cli, struct genesis *genesis,
 
 	if (preset && strcmp(preset, "members") != 0)
 		return err_set(text, ERR_USAGE,
-			       "the only --preset is members, not \"%.32s\"",
+			       "unknown --preset \"%.32s\": the only preset is "
+			       "members",
 			       preset);
 	if (preset)
 		genesis_preset_members(genesis);
