@@ -22,20 +22,20 @@
 #define OUTPUT_BYTES (16u << 20)
 #define LOG_BYTES    (2u << 20)
 #define AUDIT_BYTES  (256u << 10)
-/* Beyond its own time limits, before a command is killed. */
+/* Extra time after a command's own timeout before it is killed. */
 #define GRACE_MS 20000u
 
 static const char NOT_IN_IT[] =
-	"Not in it: keys, passphrases, the TLS key, the sign log, the "
+	"Not included: keys, passphrases, the TLS key, the sign log, the "
 	"database,\n"
 	"invitations, the environment, the configuration file and its "
 	"comments.\n"
-	"Of URLs only scheme, host and port are left. In the log, whatever "
+	"URLs are reduced to scheme, host and port. In logs, anything that "
 	"looks\n"
-	"like a key is shortened or " SCRUB_MARK ".\n\n"
-	"In it, and not public: addresses of this node, its peers and its\n"
-	"providers, names of files, and which users operated the node.\n"
-	"Read it before you pass it on.\n";
+	"like a key is shortened or replaced with " SCRUB_MARK
+	".\n\nIncluded, and not public: the addresses of this node, its peers "
+	"and its RPC\nproviders, file names, and the users who operated the "
+	"node.\nReview the archive before you share it.\n";
 
 /* Parts that are the output of one of our own commands. */
 struct question {
@@ -45,20 +45,22 @@ struct question {
 };
 
 static const struct question STATUS = {
-	"status.json", "where the node stands", {"status"}};
+	"status.json", "node status", {"status"}};
 static const struct question DOCTOR = {
-	"doctor.json", "what doctor finds", {"doctor"}};
+	"doctor.json", "results of doctor", {"doctor"}};
 static const struct question OF_THE_NODE[] = {
-	{"health.json", "what it watches about itself", {"health"}},
-	{"metrics.txt", "its metrics", {"monitor", "metrics"}, true},
-	{"alerts.json", "the state of each alert rule", {"monitor", "alerts"}},
+	{"health.json", "results of the health checks", {"health"}},
+	{"metrics.txt", "metrics", {"monitor", "metrics"}, true},
+	{"alerts.json",
+	 "state of each operational alert rule",
+	 {"monitor", "alerts"}},
 	{"detectors.json",
-	 "the detectors' newest alerts",
+	 "newest detector alerts",
 	 {"alerts", "--limit", "200"}},
-	{"peers.json", "its peers", {"peers"}},
-	{"validators.json", "the validators", {"validators"}},
-	{"db-stats.json", "sizes and growth of the store", {"db", "stats"}},
-	{"chain-status.json", "EVM chains", {"chain", "status"}},
+	{"peers.json", "peers", {"peers"}},
+	{"validators.json", "validator set", {"validators"}},
+	{"db-stats.json", "size and growth of the database", {"db", "stats"}},
+	{"chain-status.json", "status of the EVM chains", {"chain", "status"}},
 };
 
 struct bundle {
@@ -69,11 +71,11 @@ struct bundle {
 	uint64_t time_ms;
 	FILE *tar;
 	json_t *parts;
-	/* What is being written, or the last program has printed. */
+	/* The part being written, or the output of the last program. */
 	FILE *draft;
 	char *text;
 	size_t size;
-	int code; /* its exit code; -1: it has none */
+	int code; /* exit code; -1 if it did not exit normally */
 	struct err_text how;
 };
 
@@ -95,7 +97,7 @@ static void end_draft(struct bundle *b)
 	b->draft = NULL;
 }
 
-/* Takes `clean`. */
+/* Takes ownership of `clean`. */
 static void add(struct bundle *b, const char *name, const char *what,
 		char *clean)
 {
@@ -132,7 +134,7 @@ static void add_draft_as_log(struct bundle *b, const char *name,
 	    scrub_log(&b->scrub, (struct bytes){(uint8_t *)b->text, b->size}));
 }
 
-/* --- Programs: whatever hangs, this one does not --- */
+/* --- Child processes, each with a timeout --- */
 
 static void on_end(void *context, const struct subprocess_end *end)
 {
@@ -188,7 +190,8 @@ static void run_own(struct bundle *b, const struct question *q)
 	run(b, words);
 }
 
-/* What it printed, though it be bad news; else NULL, and b->how says why. */
+/* Return the command's JSON output, even if it reports failed checks. On an
+ * error, return NULL with the reason in b->how. */
 static json_t *ask(struct bundle *b, const struct question *q)
 {
 	json_t *answer, *error;
@@ -203,7 +206,7 @@ static json_t *ask(struct bundle *b, const struct question *q)
 	return NULL;
 }
 
-/* Takes `answer`. */
+/* Takes ownership of `answer`. */
 static void add_answer(struct bundle *b, const struct question *q,
 		       json_t *answer)
 {
@@ -229,7 +232,7 @@ static void add_question(struct bundle *b, const struct question *q)
 		miss(b, q->name, b->how.text);
 }
 
-/* --- The configuration, and the secrets that it leads to --- */
+/* --- The configuration and the secrets that it refers to --- */
 
 static const char *setting(const json_t *settings, const char *key)
 {
@@ -255,13 +258,13 @@ static void learn_file(struct bundle *b, const char *path,
 	free(text);
 }
 
-/* Returns the settings; NULL when the file is refused. */
+/* Returns the settings, or NULL if the file is invalid. */
 static json_t *add_config(struct bundle *b)
 {
-	const struct question q = {
-		"config.json",
-		"the settings, without the node's flags and environment",
-		{"config", "show", b->order->config}};
+	const struct question q = {"config.json",
+				   "settings, without the node's command-line "
+				   "flags and environment",
+				   {"config", "show", b->order->config}};
 	const char *passphrase = getenv(PASSPHRASE_ENVIRONMENT);
 	json_t *settings = ask(b, &q);
 	char usual[FILE_PATH_BYTES];
@@ -286,17 +289,18 @@ static void add_process(struct bundle *b, pid_t pid)
 {
 	if (!pid) {
 		miss(b, "process.txt",
-		     "no process is seen to hold the data directory");
+		     "no visible process has locked the data directory");
 		return;
 	}
 	facts_process(begin_draft(b), pid);
 	end_draft(b);
 	scrub_learn_urls(&b->scrub, b->text);
 	add_draft(b, "process.txt",
-		  "the node's command line, limits, memory and threads");
+		  "command line, limits, memory and threads of the node");
 }
 
-/* One that does not answer is asked once. Returns how it is. */
+/* Query the node and return its state. If the status request fails, only doctor
+ * is run. */
 static const char *add_node(struct bundle *b, pid_t pid)
 {
 	json_t *status = ask(b, &STATUS);
@@ -321,7 +325,7 @@ static const char *add_node(struct bundle *b, pid_t pid)
 	return state;
 }
 
-/* --- Its files --- */
+/* --- The node's files --- */
 
 static void add_log(struct bundle *b, const char *configured)
 {
@@ -338,14 +342,15 @@ static void add_log(struct bundle *b, const char *configured)
 	if (path[0] && facts_tail(begin_draft(b), path, LOG_BYTES, &text))
 		miss(b, "log.txt", text.text);
 	else if (path[0])
-		add_draft_as_log(b, "log.txt", "the end of the log");
+		add_draft_as_log(b, "log.txt", "end of the log");
 	else if (run(b, JOURNAL) && b->size > 0)
-		add_draft_as_log(b, "log.txt",
-				 "the end of the journal of bcai-govd.service");
+		add_draft_as_log(
+			b, "log.txt",
+			"end of the systemd journal of bcai-govd.service");
 	else
 		miss(b, "log.txt",
-		     "log_file is not set and the journal shows this user "
-		     "nothing; name the log with --log");
+		     "log_file is not set, and this user can read no journal "
+		     "entries; give the log file with --log");
 }
 
 static void add_audit(struct bundle *b)
@@ -357,7 +362,7 @@ static void add_audit(struct bundle *b)
 	    facts_tail(begin_draft(b), path, AUDIT_BYTES, &text))
 		miss(b, "audit.txt", text.text);
 	else
-		add_draft_as_log(b, "audit.txt", "the end of the audit log");
+		add_draft_as_log(b, "audit.txt", "end of the audit log");
 }
 
 static void add_last_word(struct bundle *b)
@@ -370,11 +375,11 @@ static void add_last_word(struct bundle *b)
 			error_info(word.code)->sentence, (int)word.code,
 			word.text.text);
 	else
-		fputs("No reason is on record: the node runs, was told to stop "
-		      "or was killed.\n",
+		fputs("No exit reason is recorded: the node is running, was "
+		      "stopped on request or was killed.\n",
 		      begin_draft(b));
 	add_draft_as_log(b, "stopped.txt",
-			 "why it stopped, if it did so itself");
+			 "exit reason, if the node stopped with an error");
 }
 
 /* --- The machine --- */
@@ -392,7 +397,8 @@ static void add_versions(struct bundle *b)
 		"libprotobuf-c*", NULL};
 	char daemon[FILE_PATH_BYTES], *packages, *version;
 
-	/* It fails when one is not installed, and lists the others. */
+	/* dpkg-query fails if a package is not installed, but still lists the
+	 * others. */
 	packages = strdup(run(b, PACKAGES) || b->code == 1 ? b->text : "");
 	process_find(daemon, sizeof(daemon), "bcai-govd");
 	version =
@@ -403,7 +409,8 @@ static void add_versions(struct bundle *b)
 	fputs(version, begin_draft(b));
 	facts_versions(b->draft);
 	fprintf(b->draft, "\n%s", packages);
-	add_draft(b, "versions.txt", "of the programs and their libraries");
+	add_draft(b, "versions.txt",
+		  "versions of the programs and their libraries");
 	free(packages);
 	free(version);
 }
@@ -427,10 +434,11 @@ static void add_readme(struct bundle *b, const char *state)
 {
 	FILE *out = begin_draft(b);
 
-	fprintf(out, "Made by bcai-gov debug bundle, %s. The node was %s.\n",
+	fprintf(out,
+		"Created by bcai-gov debug bundle at %s. The node was %s.\n",
 		show_time(b->time_ms), state);
-	list_parts(out, b->parts, true, "\nIn it:\n");
-	list_parts(out, b->parts, false, "\nCould not be had:\n");
+	list_parts(out, b->parts, true, "\nIncluded:\n");
+	list_parts(out, b->parts, false, "\nCould not be collected:\n");
 	fprintf(out, "\n%s", NOT_IN_IT);
 	end_draft(b);
 	tar_add(b->tar, FOLDER "README", b->text, b->time_ms);
@@ -450,7 +458,8 @@ json_t *bundle_make(struct bytes *archive, const struct bundle_order *order)
 	b.tar = open_memstream(&data, &archive->size);
 	assert(b.tar && b.loop);
 	process_find(b.program, sizeof(b.program), "bcai-gov");
-	/* These two first: they teach what is secret. */
+	/* These two come first, because they register the secrets to remove
+	 * from the other parts. */
 	settings = add_config(&b);
 	add_process(&b, pid);
 	state = add_node(&b, pid);
@@ -458,7 +467,8 @@ json_t *bundle_make(struct bytes *archive, const struct bundle_order *order)
 	add_audit(&b);
 	add_last_word(&b);
 	facts_listing(begin_draft(&b), order->data_dir);
-	add_draft(&b, "files.txt", "the data directory: names, modes, sizes");
+	add_draft(&b, "files.txt",
+		  "names, modes and sizes of the files in the data directory");
 	add_versions(&b);
 	facts_system(begin_draft(&b), order->data_dir);
 	add_draft(&b, "system.txt", "kernel, memory, load, disk, limits");

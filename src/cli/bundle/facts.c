@@ -19,11 +19,12 @@
 #include <unistd.h>
 
 #define SMALL_BYTES 16384u
-/* Of one folder, and of folders within each other. */
+/* Limits on the entries listed per directory and on the directory depth. */
 #define LISTED_MAX 500
 #define DEPTH_MAX  3
 
-/* Files of /proc tell no size. NULs become blanks. */
+/* Read a file without relying on its size, which /proc does not report. NUL
+ * bytes become spaces. */
 static bool read_small(char out[SMALL_BYTES], const char *dir, const char *name)
 {
 	char path[FILE_PATH_BYTES];
@@ -59,7 +60,8 @@ pid_t facts_node(const char *dir)
 
 	if (fd < 0)
 		return 0;
-	/* A node that starts meanwhile waits for it. */
+	/* A node that starts at this moment waits for the lock instead of
+	 * failing. */
 	held = flock(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
 	close(fd);
 	return held && read_small(text, dir, "LOCK")
@@ -67,7 +69,7 @@ pid_t facts_node(const char *dir)
 		       : 0;
 }
 
-/* The name behind the links has the version. */
+/* Resolve symbolic links, because the real file name contains the version. */
 static int put_library(struct dl_phdr_info *info, size_t size, void *out)
 {
 	char *path = realpath(info->dlpi_name, NULL);
@@ -98,7 +100,7 @@ void facts_system(FILE *out, const char *dir)
 	if (uname(&name) == 0)
 		fprintf(out, "%s %s %s %s\n", name.sysname, name.release,
 			name.version, name.machine);
-	fprintf(out, "processors: %ld\nasked by: user %u, group %u\n",
+	fprintf(out, "CPUs: %ld\ncollected by: user %u, group %u\n",
 		sysconf(_SC_NPROCESSORS_ONLN), geteuid(), getegid());
 	if (statvfs(dir, &disk) == 0)
 		fprintf(out, "disk: %s of %s and %s inodes are free%s\n",
@@ -119,7 +121,8 @@ static int is_entry(const struct dirent *entry)
 
 typedef void visitor(FILE *out, const char *path, int depth);
 
-/* In the order of names; `visit` may be NULL. How many there are, or -1. */
+/* Visit the entries in name order; `visit` may be NULL. Returns the number of
+ * entries, or -1. */
 static int visit_folder(FILE *out, const char *dir, visitor *visit, int depth)
 {
 	struct dirent **list;
@@ -147,7 +150,8 @@ static void put_thread(FILE *out, const char *path, int depth)
 	char text[SMALL_BYTES];
 
 	(void)depth;
-	/* Up to its processor times; what follows has addresses. */
+	/* Copy the fields up to the CPU times. Later fields contain memory
+	 * addresses. */
 	if (read_small(text, path, "stat")) {
 		const char *end = strrchr(text, ')');
 
@@ -214,7 +218,7 @@ enum err facts_tail(FILE *out, const char *path, size_t max,
 		return file_fail(text, errno, "open", path);
 	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode)) {
 		close(fd);
-		return err_set(text, ERR_IO, "%s is no regular file", path);
+		return err_set(text, ERR_IO, "%s is not a regular file", path);
 	}
 	from = st.st_size > (off_t)max ? st.st_size - (off_t)max : 0;
 	first = data = mem_alloc(max);
@@ -222,7 +226,8 @@ enum err facts_tail(FILE *out, const char *path, size_t max,
 	if (size < 0) {
 		e = file_fail(text, errno, "read", path);
 	} else {
-		/* Half a line may begin with half a secret. */
+		/* Skip a partial first line: it may start with part of a secret
+		 * that the scrubber would not recognise. */
 		end = data + size;
 		while (from > 0 && first < end && *first++ != '\n')
 			;

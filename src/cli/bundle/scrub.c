@@ -21,10 +21,11 @@
 #define URL_ENDS " \t\r\n\"'"
 
 #define KNOWN_BYTES_MIN 5u
-/* In a path, what is shorter and all small letters is a word: "alerts". */
+/* A URL path segment of at most this many lower-case letters, such as "alerts",
+ * is an ordinary word and not a token. */
 #define WORD_BYTES_MAX 11u
-/* An address on a chain has 40 digits and stays; a seed has 64, or 43 in
- * base64. */
+/* An EVM address has 40 hex digits and is kept. A seed has 64 hex digits, or 43
+ * characters in base64. */
 #define HEX_KEY_MIN    41u
 #define HEX_KEPT       8
 #define BASE64_KEY_MIN 40u
@@ -82,7 +83,7 @@ void scrub_learn_urls(struct scrub *s, const char *text)
 	}
 }
 
-/* How much from `at` on is a secret; the longest counts. */
+/* The length of the longest secret that starts at `at`, or 0. */
 static size_t secret_size(const struct scrub *s, const char *at)
 {
 	size_t most = 0;

@@ -1,7 +1,8 @@
-/* Takes secrets out of what goes into a bundle.
+/* Removal of secrets from the contents of a debug bundle.
  *
- * The node writes none. This is for what others put into its log or command
- * line, and for our own mistakes. Results are the caller's. */
+ * The node is not meant to log secrets. This module protects against secrets
+ * that others put into its log or command line, and against bugs. The caller
+ * frees the returned strings. */
 #ifndef BCAI_CLI_BUNDLE_SCRUB_H
 #define BCAI_CLI_BUNDLE_SCRUB_H
 
@@ -11,25 +12,26 @@
 
 #define SCRUB_MARK "[removed]"
 
-/* Secrets that do not look like any; begins as zeros. */
+/* Known secrets that no pattern would detect. Initialise with zeros. */
 struct scrub {
 	char **known;
 	size_t count;
 };
 
 void scrub_fini(struct scrub *s);
-/* The first line of `secret`, unless it is too short to be told from words. */
+/* Register the first line of `secret`, unless it is too short to be
+ * distinguished from ordinary words. */
 void scrub_learn(struct scrub *s, const char *secret);
-/* Users, passwords and tokens of all URLs in `text`. */
+/* Register the user names, passwords and tokens of all URLs in `text`. */
 void scrub_learn_urls(struct scrub *s, const char *text);
 
-/* Without what was learnt, the secrets of invitations, and all of a URL but
- * its scheme, host and port. */
+/* Copy `text` without registered secrets and invitation secrets, and with URLs
+ * reduced to scheme, host and port. */
 char *scrub_text(const struct scrub *s, const char *text);
-/* The same of every string in it, in place. */
+/* Apply scrub_text to every string in `value`, in place. */
 void scrub_json(const struct scrub *s, json_t *value);
-/* The same, and without anything that may be a key: long runs of hex or base64,
- * PEM blocks, lines that are not text. */
+/* Like scrub_text, but also remove anything that may be a key: long runs of hex
+ * or base64, PEM blocks and lines that are not text. */
 char *scrub_log(const struct scrub *s, struct bytes log);
 
 #endif

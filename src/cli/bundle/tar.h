@@ -1,4 +1,5 @@
-/* Regular files written as a POSIX ustar archive, for their owner alone. */
+/* A minimal writer of POSIX ustar archives. It stores regular files with mode
+ * 0600. */
 #ifndef BCAI_CLI_BUNDLE_TAR_H
 #define BCAI_CLI_BUNDLE_TAR_H
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define LINE_BYTES 2048u
-/* Keeps a text that runs leftwards from turning its neighbours round. */
+/* Prevents right-to-left text from reordering the text next to it. */
 #define LEFT_TO_RIGHT_MARK "\xe2\x80\x8e"
 
 void canvas_init(struct canvas *c, size_t width, bool has_color)
@@ -23,7 +23,7 @@ char *canvas_finish(struct canvas *c)
 	return c->text;
 }
 
-/* Cut it where it has at most so many cells. Returns how many. */
+/* Truncate the text to at most `room` cells, and return its width. */
 static size_t cut(char *text, size_t room)
 {
 	size_t cells = 0;

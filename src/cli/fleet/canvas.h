@@ -1,5 +1,5 @@
-/* Lines of a terminal, in memory. Whatever is put there stays text, and what
- * does not fit the width is cut off. */
+/* An in-memory buffer of terminal lines. Control characters in the text are
+ * neutralised, and text that exceeds the width is truncated. */
 #ifndef BCAI_CLI_FLEET_CANVAS_H
 #define BCAI_CLI_FLEET_CANVAS_H
 
@@ -11,7 +11,7 @@ struct canvas {
 	FILE *out;
 	char *text;
 	size_t size;
-	size_t width; /* cells; SIZE_MAX: any */
+	size_t width; /* in cells; SIZE_MAX: unlimited */
 	size_t column, row;
 	bool has_color;
 };
@@ -22,10 +22,11 @@ char *canvas_finish(struct canvas *c);
 
 void canvas_put(struct canvas *c, enum color color, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
-/* The text, cut or filled up to so many cells. */
+/* Write the text, truncated or padded to `cells` cells. */
 void canvas_cell(struct canvas *c, enum color color, size_t cells,
 		 const char *text);
-/* The words, going on below their beginning where the line is full. */
+/* Write the text with word wrapping. Continuation lines start at the same
+ * column. */
 void canvas_wrap(struct canvas *c, enum color color, const char *text);
 void canvas_move(struct canvas *c, size_t column);
 void canvas_end_line(struct canvas *c);

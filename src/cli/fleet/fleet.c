@@ -23,10 +23,11 @@ struct watched {
 	struct fleet *fleet;
 	const char *given;
 	pthread_t thread;
-	struct transport *transport; /* NULL: it is on a socket */
-	struct admin_client *client; /* the thread's; NULL: not connected */
+	struct transport *transport; /* NULL for a local socket */
+	struct admin_client
+		*client; /* used by the thread; NULL if not connected */
 	/* Under the fleet's lock. */
-	json_t *overview; /* the last one that came */
+	json_t *overview; /* the latest response */
 	json_t *problem;  /* of the last call; NULL: none */
 	uint64_t heard_ms;
 };
@@ -42,7 +43,7 @@ struct fleet {
 	atomic_size_t running;
 };
 
-/* --- Asking --- */
+/* --- Requests --- */
 
 const char *fleet_address(const struct fleet *f, size_t node,
 			  char socket[FILE_PATH_BYTES])
@@ -51,7 +52,7 @@ const char *fleet_address(const struct fleet *f, size_t node,
 
 	if (w->transport)
 		return w->given;
-	/* Looked at each time: the folder may be made later. */
+	/* Check on every call, because the directory may be created later. */
 	if (!file_is_there(w->given, ".") ||
 	    file_path(socket, w->given, "admin.sock"))
 		snprintf(socket, FILE_PATH_BYTES, "%s", w->given);
@@ -70,8 +71,8 @@ static enum err connect_to(struct admin_client **client,
 	e = admin_client_open(client, path, &text);
 	if (e && !strchr(path, '/') && access(path, F_OK) != 0)
 		err_set(&text, e,
-			"there is no file %.100s, and a URL begins with "
-			"https:// or http://",
+			"%.100s does not exist; for a remote node, give a URL "
+			"that starts with https:// or http://",
 			path);
 	return e ? admin_error_set(error, e, text.text) : ERR_OK;
 }
@@ -90,7 +91,8 @@ static enum err ask_overview(struct watched *w, json_t **overview,
 		return error->code;
 	e = admin_client_call(w->client, method, NULL, patience_ms, overview,
 			      error);
-	/* New connections would fill the backlog of a node that is stopped. */
+	/* Keep the connection after a timeout: new connections would fill the
+	 * listen backlog of a suspended node. */
 	if (e && e != ERR_TIMEOUT)
 		admin_client_close(&w->client);
 	return e;
@@ -121,10 +123,13 @@ static void visit(struct watched *w)
 	enum err e = ask_overview(w, &overview, &error);
 
 	if (e == ERR_RPC_METHOD)
-		admin_error_set(&error, e, "its program is too old for this");
+		admin_error_set(&error, e,
+				"the node's release is too old to support "
+				"node.overview; upgrade it");
 	if (!e && !is_overview(overview))
-		e = admin_error_set(&error, ERR_CHECK_FAILED,
-				    "its answer is no overview");
+		e = admin_error_set(
+			&error, ERR_CHECK_FAILED,
+			"the node sent an invalid node.overview response");
 	if (!e && w->transport)
 		json_put(overview, "access", json_string("public"));
 	pthread_mutex_lock(&f->lock);
@@ -165,7 +170,8 @@ static enum err call_url(const struct watched *w, enum rpc_method_id method,
 
 	if (rpc_method(method)->role != RPC_READ || !public_may_call(method))
 		return admin_error_set(error, ERR_RPC_FORBIDDEN,
-				       "a URL gives only what is public");
+				       "only public read methods are available "
+				       "for a node given by URL");
 	e = transport_new(&transport, w->given, w->fleet->ca_file, &text);
 	if (e)
 		return admin_error_set(error, e, text.text);
@@ -195,14 +201,15 @@ enum err fleet_call(const struct fleet *f, uint64_t node,
 	return e;
 }
 
-/* --- Looking --- */
+/* --- Current state --- */
 
 static bool is_overdue(const struct watched *w)
 {
 	return clock_mono_ms() - w->heard_ms > w->fleet->patience_ms + EVERY_MS;
 }
 
-/* The part that tells it from others, until the node has told its name. */
+/* A short label from the node's URL or path, used until the node reports its
+ * name. */
 static const char *short_label(const struct watched *w, const char *label)
 {
 	const char *end = label + strlen(label);
@@ -235,7 +242,7 @@ static json_t *row_of(const struct watched *w)
 					   : json_null());
 	json_put(row, "problem",
 		 w->problem  ? json_deep_copy(w->problem)
-		 : is_silent ? json_string("no answer in time")
+		 : is_silent ? json_string("the request timed out")
 			     : json_null());
 	json_put(row, "silent_ms",
 		 json_count(is_silent ? clock_mono_ms() - w->heard_ms : 0));
@@ -271,7 +278,7 @@ void fleet_wait(struct fleet *f)
 	}
 }
 
-/* --- Beginning and end --- */
+/* --- Start and stop --- */
 
 static enum err take_node(struct fleet *f, const char *given, bool is_url,
 			  struct err_text *text)
@@ -282,8 +289,9 @@ static enum err take_node(struct fleet *f, const char *given, bool is_url,
 	w->given = given;
 	w->heard_ms = clock_mono_ms();
 	if (!given || !given[0])
-		return err_set(text, ERR_USAGE,
-			       "a node is a data directory, a socket or a URL");
+		return err_set(
+			text, ERR_USAGE,
+			"NODE must be a data directory, a socket or a URL");
 	return is_url ? transport_new(&w->transport, given, f->ca_file, text)
 		      : ERR_OK;
 }
@@ -310,7 +318,8 @@ static enum err start_threads(struct fleet *f, struct err_text *text)
 	sigset_t all, before;
 	int failed = 0;
 
-	/* The table fills its row on first use. */
+	/* The method table is initialised lazily, so do that before the threads
+	 * start. */
 	rpc_method(RPC_NODE_OVERVIEW);
 	sigfillset(&all);
 	pthread_sigmask(SIG_SETMASK, &all, &before);
@@ -375,7 +384,8 @@ int fleet_end(struct fleet **f, int code)
 	while ((*f)->running > 0 && clock_mono_ms() < until_ms)
 		clock_sleep_ms(STEP_MS / 5);
 	if ((*f)->running > 0) {
-		/* exit() would pull the libraries from under that thread. */
+		/* exit() would run library destructors while that thread still
+		 * uses the libraries. */
 		fflush(NULL);
 		_exit(code);
 	}

@@ -52,7 +52,8 @@ static void put_answer(struct canvas *c, const json_t *line, size_t cells)
 		canvas_put(c, look->color, "%s", json_get_text(line, "answer"));
 }
 
-/* The newest blocks that fit. */
+/* Draw one cell for each of the newest blocks that fit: missed, proposed or
+ * signed. */
 static void put_strip(struct canvas *c, const json_t *overview, size_t most)
 {
 	const char *strip = json_get_text(overview, "strip");
@@ -73,10 +74,10 @@ static void put_strip(struct canvas *c, const json_t *overview, size_t most)
 static void put_silence(struct canvas *c, const json_t *node)
 {
 	if (json_is_string(json_object_get(node, "problem")))
-		canvas_put(c, COLOR_RED, "✗ No answer for %s: ",
+		canvas_put(c, COLOR_RED, "✗ No response for %s: ",
 			   show_duration(json_get_number(node, "silent_ms")));
 	else
-		canvas_put(c, COLOR_DIM, "· Asking…");
+		canvas_put(c, COLOR_DIM, "· Connecting…");
 }
 
 /* --- Several nodes --- */
@@ -96,11 +97,11 @@ void frame_disagreements(struct canvas *c, const json_t *look)
 	}
 }
 
-/* A column for each of the five lines; with the rest they fill 80 cells. */
+/* One column for each overview line. The whole table is 80 cells wide. */
 static const struct {
 	const char *head;
 	size_t cells;
-} COLUMNS[] = {{"FINAL", 7},
+} COLUMNS[] = {{"FINALITY", 7},
 	       {"MAY FAIL", 7},
 	       {"SIGNING", 8},
 	       {"ALERTS", 11},
@@ -171,7 +172,7 @@ void frame_heading(struct canvas *c, const json_t *node)
 
 	canvas_put(c, COLOR_NONE, "%s", json_get_text(node, "name"));
 	if (o) {
-		canvas_put(c, COLOR_DIM, "  %s of %s, bcai-gov %s, %s's view",
+		canvas_put(c, COLOR_DIM, "  %s in %s, bcai-gov %s, %s access",
 			   json_get_text(o, "role"),
 			   json_get_text(o, "chain_id"),
 			   json_get_text(o, "version"),

@@ -1,18 +1,19 @@
-/* What `top` shows of fleet_look's answer. */
+/* Rendering of the result of fleet_look for `top`. */
 #ifndef BCAI_CLI_FLEET_FRAME_H
 #define BCAI_CLI_FLEET_FRAME_H
 
 #include "cli/fleet/canvas.h"
 
-/* What the nodes disagree on. */
+/* Draw the disagreements between nodes. */
 void frame_disagreements(struct canvas *c, const json_t *look);
-/* A row a node, at most `most` of them around the chosen one. SIZE_MAX: all,
- * and none is chosen. */
+/* Draw one row per node, at most `most` rows around the selected node. Pass
+ * SIZE_MAX to draw all rows and select none. */
 void frame_rows(struct canvas *c, const json_t *look, size_t chosen,
 		size_t most);
-/* Of one row of `look`: who it is, and why it is silent if so. */
+/* Draw the identity of a node in `look`, and the reason if it does not
+ * respond. */
 void frame_heading(struct canvas *c, const json_t *node);
-/* Its five lines; nothing when it is silent. */
+/* Draw the node's five overview lines, or nothing if it does not respond. */
 void frame_lines(struct canvas *c, const json_t *node);
 
 #endif

@@ -94,8 +94,9 @@ void pane_free(struct pane **p)
 	*p = NULL;
 }
 
-/* A URL may hold a password, which must not stand among a process's arguments.
- * Returns an errno. */
+/* Start the command and return an errno value. The URL is passed in the
+ * environment, because it may contain a password and arguments are visible to
+ * other users. */
 static int spawn(struct pane *p, const char **argv, const char *url)
 {
 	posix_spawn_file_actions_t actions;
@@ -159,7 +160,7 @@ static void run(struct pane *p, const struct step *step)
 	}
 	failed = spawn(p, argv, url);
 	if (failed)
-		buffer_print(p->coming, "cannot be run: %s\n",
+		buffer_print(p->coming, "cannot run the command: %s\n",
 			     strerror(failed));
 }
 
@@ -170,9 +171,12 @@ static void begin(struct pane *p, const struct step *step, const char *access)
 		buffer_print(p->coming, " %s", step->words[i]);
 	buffer_print(p->coming, "\n");
 	if (step->need == NEEDS_OPERATOR && strcmp(access, "operator") != 0)
-		buffer_print(p->coming, "This needs the operator's socket.\n");
+		buffer_print(p->coming, "This command needs operator access to "
+					"the node's admin socket.\n");
 	else if (step->need == NEEDS_SOCKET && strcmp(access, "public") == 0)
-		buffer_print(p->coming, "This is not public.\n");
+		buffer_print(p->coming,
+			     "This command needs the node's admin socket; it "
+			     "is not available over HTTP.\n");
 	else
 		run(p, step);
 }

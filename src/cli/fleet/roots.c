@@ -13,7 +13,7 @@ struct sighting {
 };
 
 struct trail {
-	struct hash genesis; /* zeros: it has not answered */
+	struct hash genesis; /* zeros until the node responds */
 	struct sighting seen[KEPT];
 	size_t next;
 };
@@ -102,7 +102,7 @@ void roots_note(struct roots *r, size_t node, const json_t *overview)
 	}
 }
 
-/* Numbers tell equal names apart. */
+/* The row numbers distinguish nodes that have the same name. */
 static json_t *sentence(const json_t *rows, size_t a, size_t b,
 			const char *what)
 {
@@ -112,7 +112,7 @@ static json_t *sentence(const json_t *rows, size_t a, size_t b,
 		json_get_text(json_array_get(rows, b), "name"), b + 1, what);
 }
 
-/* NULL: none. */
+/* Returns NULL if the two nodes agree. */
 static json_t *disagreement(const struct roots *r, const json_t *rows, size_t a,
 			    size_t b)
 {
@@ -124,13 +124,13 @@ static json_t *disagreement(const struct roots *r, const json_t *rows, size_t a,
 	if (hash_is_zero(one) || hash_is_zero(other))
 		return NULL;
 	if (!hash_equal(one, other))
-		return sentence(rows, a, b, "are of different networks");
+		return sentence(rows, a, b, "are in different networks");
 	snprintf(what, sizeof(what),
 		 "have different state roots at height %" PRIu64, v->height);
 	return v->differ ? sentence(rows, a, b, what) : NULL;
 }
 
-/* A node that differs from an earlier one is no measure for later ones. */
+/* A node that differs from an earlier node is not compared with later nodes. */
 json_t *roots_disagreements(const struct roots *r, const json_t *rows)
 {
 	bool *is_named = mem_alloc(r->count * sizeof(*is_named));

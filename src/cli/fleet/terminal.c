@@ -13,8 +13,8 @@
 #include <termios.h>
 #include <unistd.h>
 
-/* The other screen, without a cursor, and without wrapping where the terminal
- * finds a letter wider than we do. */
+/* Switch to the alternate screen, hide the cursor and disable line wrapping, in
+ * case the terminal draws a character wider than expected. */
 #define ENTER	  "\033[?1049h\033[?25l\033[?7l"
 #define LEAVE	  "\033[0m\033[?7h\033[?25h\033[?1049l"
 #define ESCAPE_MS 30
@@ -31,7 +31,8 @@ static void take(void)
 	raw.c_lflag &= ~(tcflag_t)(ICANON | ECHO);
 	raw.c_cc[VMIN] = 1;
 	raw.c_cc[VTIME] = 0;
-	/* First: in the background this waits for the foreground. */
+	/* Do this first: in a background job it blocks until the job is in the
+	 * foreground. */
 	tcsetattr(STDOUT_FILENO, TCSANOW, &raw);
 	is_taken = true;
 	is_spoilt = true;
@@ -143,7 +144,7 @@ void terminal_show(const char *lines)
 
 static int read_byte(int wait_ms)
 {
-	/* Without keys there is still the hang-up to learn of. */
+	/* Without keyboard input, poll stdout to detect a hang-up. */
 	struct pollfd p = {has_keys ? STDIN_FILENO : STDOUT_FILENO,
 			   has_keys ? POLLIN : 0, 0};
 	unsigned char byte;

@@ -1,16 +1,17 @@
-/* The whole screen of the terminal at stdout, and its keys. There is one.
+/* Full-screen output and keyboard input for the terminal on stdout. The state
+ * is global.
  *
- * From terminal_open on, every signal that ends or stops the process and can be
- * caught first leaves the terminal as it was found. */
+ * After terminal_open, every catchable signal that ends or stops the process
+ * first restores the terminal's original state. */
 #ifndef BCAI_CLI_FLEET_TERMINAL_H
 #define BCAI_CLI_FLEET_TERMINAL_H
 
 #include <stddef.h>
 
-/* Besides these, a key is its character. */
+/* Special keys. Any other key is returned as its character. */
 enum terminal_key {
 	TERMINAL_NONE = 256,
-	TERMINAL_GONE, /* it has hung up */
+	TERMINAL_GONE, /* the terminal has hung up */
 	TERMINAL_UP,
 	TERMINAL_DOWN,
 	TERMINAL_RIGHT,
@@ -22,9 +23,10 @@ enum terminal_key {
 void terminal_open(void);
 void terminal_close(void);
 void terminal_size(size_t *columns, size_t *rows);
-/* Show the first lines of `lines`, as many as fit; they are not too wide. */
+/* Show as many of `lines` as fit on the screen. No line may be too wide. */
 void terminal_show(const char *lines);
-/* TERMINAL_NONE when the time is over, or the screen has to be drawn anew. */
+/* Wait for a key. Returns TERMINAL_NONE on timeout or if the screen must be
+ * redrawn. */
 int terminal_key(int wait_ms);
 
 #endif

@@ -1,4 +1,5 @@
-/* The dashboard of some nodes, served on loopback until a signal comes. */
+/* The `dashboard` command: serves the web dashboard for one or more nodes on
+ * loopback until it receives a signal. */
 #include "cli/core/cli.h"
 
 #include "cli/core/options.h"
@@ -22,9 +23,8 @@ static void show_link(struct cli *cli, const json_t *o)
 {
 	puts(json_get_text(o, "url"));
 	fflush(stdout);
-	cli_note(cli,
-		 "whoever has this link on this machine can do on the page "
-		 "what you can; Ctrl-C ends it");
+	cli_note(cli, "anyone on this machine who has this link can use the "
+		      "dashboard with your permissions; press Ctrl-C to stop");
 }
 
 static int serve(struct cli *cli, struct fleet *fleet, uint16_t port)
@@ -48,7 +48,8 @@ static int serve(struct cli *cli, struct fleet *fleet, uint16_t port)
 			  show_link);
 	if (!failed)
 		sigwait(&ends, &number);
-	/* A second signal does not wait for the calls that are under way. */
+	/* A second signal ends the process without waiting for calls in
+	 * progress. */
 	pthread_sigmask(SIG_UNBLOCK, &ends, NULL);
 	console_free(&console);
 	return failed;
@@ -72,15 +73,19 @@ static int cmd_DASHBOARD(struct cli *cli)
 }
 
 static const struct cli_option DASHBOARD_OPTIONS[] = {
-	{"port", "N", false, "of 127.0.0.1; any free one"}, OPTIONS_END};
+	{"port", "N", false,
+	 "Port to listen on at 127.0.0.1 (default: any free port)"},
+	OPTIONS_END};
 
 const struct cli_command COMMAND_DASHBOARD = {
 	.words = "dashboard",
 	.group = CLI_GROUP_NODE,
 	.arguments_max = 64,
 	.arguments = "[NODE…]",
-	.doc = "watch and operate them in a browser: serve the page on "
-	       "loopback and print its link",
+	.doc = "Monitor and operate nodes in a browser",
+	.details = "Serves the dashboard on 127.0.0.1 and prints its link. "
+		   "Each NODE is a data directory, a socket or a URL; nodes "
+		   "given by URL are read-only. Runs until it is interrupted.",
 	.options = DASHBOARD_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_DASHBOARD,

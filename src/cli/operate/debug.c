@@ -1,4 +1,5 @@
-/* `debug bundle`: which node is meant, and where the archive goes. */
+/* The `debug bundle` command: selects the node and writes the archive that
+ * src/cli/bundle builds. */
 #include "cli/core/cli.h"
 
 #include "cli/bundle/bundle.h"
@@ -18,13 +19,13 @@
 static void show_bundle(struct cli *cli, const json_t *o)
 {
 	show_findings(cli, json_object_get(o, "parts"), 18);
-	printf("\nthe node is %s; wrote %s\n"
-	       "its README says what is left out; read it before you pass it "
-	       "on\n",
+	printf("\nthe node is %s; wrote %s\nthe README in the archive lists "
+	       "what is included; review the archive before you share it\n",
 	       json_get_text(o, "node"), json_get_text(o, "file"));
 }
 
-/* Who names a socket alone does not mean the node in the default folder. */
+/* If only --socket is given, use the directory of the socket instead of the
+ * default data directory. */
 static enum err find_folder(struct cli *cli, struct err_text *text)
 {
 	char socket[FILE_PATH_BYTES];
@@ -34,16 +35,16 @@ static enum err find_folder(struct cli *cli, struct err_text *text)
 		snprintf(cli->data_dir, sizeof(cli->data_dir), "%s",
 			 dirname(socket));
 		if (!file_is_there(cli->data_dir, "genesis.json"))
-			return err_set(text, ERR_USAGE,
-				       "the socket is not in a data directory; "
-				       "name that with --data-dir");
+			return err_set(
+				text, ERR_USAGE,
+				"the socket is not in a data directory; give "
+				"the node's directory with --data-dir");
 	}
 	if (access(cli->data_dir, F_OK) != 0 && errno == ENOENT)
-		return err_set(
-			text, ERR_NOT_FOUND,
-			"there is no folder %.150s; name the node's with "
-			"--data-dir",
-			cli->data_dir);
+		return err_set(text, ERR_NOT_FOUND,
+			       "directory %.150s does not exist; give the "
+			       "node's directory with --data-dir",
+			       cli->data_dir);
 	return ERR_OK;
 }
 
@@ -52,8 +53,9 @@ static enum err check_file(const char *file, struct err_text *text)
 	if (strcmp(file, "-") == 0)
 		return isatty(STDOUT_FILENO)
 			       ? err_set(text, ERR_USAGE,
-					 "an archive is not for a terminal; "
-					 "name a file")
+					 "refusing to write an archive to a "
+					 "terminal; give a file name or "
+					 "redirect the output")
 			       : ERR_OK;
 	if (access(file, F_OK) == 0)
 		return err_set(text, ERR_FILE_EXISTS, "%.200s", file);
@@ -104,9 +106,11 @@ static int cmd_DEBUG_BUNDLE(struct cli *cli)
 
 static const struct cli_option BUNDLE_OPTIONS[] = {
 	{"config", "FILE", false,
-	 "the node's configuration; config.yaml in the data directory"},
+	 "Configuration file of the node (default: config.yaml in the data "
+	 "directory)"},
 	{"log", "FILE", false,
-	 "the node's log; log_file, or else the service's journal"},
+	 "Log file of the node (default: the setting log_file, then \"log\" in "
+	 "the data directory, then the systemd journal)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_DEBUG_BUNDLE = {
@@ -114,8 +118,13 @@ const struct cli_command COMMAND_DEBUG_BUNDLE = {
 	.group = CLI_GROUP_DATA,
 	.arguments_max = 1,
 	.arguments = "[FILE|-]",
-	.doc = "write what a maintainer needs into a tar archive, without "
-	       "secrets; the node may run, hang or be stopped",
+	.doc = "Collect diagnostics for a bug report",
+	.details = "Writes a tar archive to FILE (default: "
+		   "bcai-gov-debug-DATE-TIME.tar), or to stdout for \"-\". "
+		   "Secrets are removed, but read the archive before you share "
+		   "it. Works whether the node is running, hung or stopped. "
+		   "Each request to the node times out after 5 seconds unless "
+		   "--timeout is given.",
 	.options = BUNDLE_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,

@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-/* Bounds both the memory and how long a changed name is missed. */
+/* Cache lifetime. It limits both memory use and how long a name can be
+ * stale. */
 #define REMEMBER_MS 10000u
 
 static json_t *ask(struct event_names *n, struct cli *cli, const char *method,

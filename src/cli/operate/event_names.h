@@ -1,14 +1,15 @@
-/* What a mail about an event needs beyond its keys and numbers: members' names,
- * a proposal's title and deadline, and the kind of an act.
+/* Lookup of the readable details that a notification about an event needs:
+ * members' names, a proposal's title and deadline, and the kind of a register
+ * act.
  *
- * These are today's, also for old events. What the node refuses to tell is left
- * out. */
+ * The values are the current ones, even for old events. A field is omitted if
+ * the node refuses the request for it. */
 #ifndef BCAI_CLI_OPERATE_EVENT_NAMES_H
 #define BCAI_CLI_OPERATE_EVENT_NAMES_H
 
 #include "cli/core/cli.h"
 
-/* Begins as zeros. */
+/* Initialise with zeros. */
 struct event_names {
 	struct admin_client *client; /* Owned; cli->client has the stream. */
 	json_t *known;		     /* Owned; names by key. */
@@ -16,7 +17,8 @@ struct event_names {
 	bool is_cut_off;
 };
 
-/* False when the node has gone: the event is to be fetched again. */
+/* Add the details to `event`. Returns false if the connection to the node was
+ * lost; the caller must then fetch the event again. */
 bool event_names_add(struct event_names *n, struct cli *cli, json_t *event);
 void event_names_fini(struct event_names *n);
 

@@ -9,37 +9,37 @@
 #define GRID_WIDTH  24
 #define QUERY_BYTES 400
 
-/* Panels are laid out from left to right, in lines of one height. */
+/* Panels are laid out from left to right, in lines of equal height. */
 struct grid {
 	json_t *panels;
 	int id, x, y, height;
 };
 
-/* A row of the board begins with each of these. */
+/* Each of these metrics starts a new dashboard row. */
 static const char *const SECTIONS[METRIC_COUNT] = {
-	[METRIC_BUILD_INFO] = "The process",
+	[METRIC_BUILD_INFO] = "Process",
 	[METRIC_HEIGHT] = "Finality",
-	[METRIC_VALIDATORS] = "The validators",
-	[METRIC_OWN_WEIGHT] = "Each validator",
+	[METRIC_VALIDATORS] = "Validator set",
+	[METRIC_OWN_WEIGHT] = "Individual validators",
 	[METRIC_PEERS_CONNECTED] = "Peers and queues",
-	[METRIC_DISK_SYNC] = "The disk",
+	[METRIC_DISK_SYNC] = "Disk",
 	[METRIC_PROPOSALS] = "Governance",
 	[METRIC_CHAIN_REACHABLE] = "EVM chains",
-	[METRIC_NOTIFICATIONS] = "Alerts that nodes deliver",
-	[METRIC_HTTP_REQUESTS] = "The HTTP listener",
+	[METRIC_NOTIFICATIONS] = "Alert delivery",
+	[METRIC_HTTP_REQUESTS] = "HTTP listener",
 };
 
-/* The first line: the worst value of all nodes; green on the good side of
- * `step`. */
+/* The summary panels. Each shows the worst value among all nodes, and turns
+ * from green to red at `step`. */
 static const struct answer {
 	const char *title;
-	const char *worst; /* min or max: which end is the bad one */
+	const char *worst; /* min or max, whichever is worse */
 	enum metric metric;
 	double step;
 } ANSWERS[] = {
-	{"Final block overdue", "max", METRIC_FINALITY_OVERDUE, 10},
-	{"Validators that may still fail", "min", METRIC_MAY_FAIL, 1},
-	{"Blocks missed of the last 100", "max", METRIC_MISSED_RECENT, 10},
+	{"Finality overdue by", "max", METRIC_FINALITY_OVERDUE, 10},
+	{"Further validator failures tolerated", "min", METRIC_MAY_FAIL, 1},
+	{"Missed blocks (last 100)", "max", METRIC_MISSED_RECENT, 10},
 	{"Blocks behind", "max", METRIC_SYNC_BEHIND, 50},
 };
 
@@ -126,7 +126,7 @@ static void add_answer(struct grid *g, const struct answer *a)
 
 static void add_votes(struct grid *g)
 {
-	json_t *panel = place(g, "stat", "Open votes", 4, 4);
+	json_t *panel = place(g, "stat", "Proposals in voting", 4, 4);
 	char query[QUERY_BYTES];
 
 	snprintf(
@@ -141,7 +141,7 @@ static void add_votes(struct grid *g)
 
 static void add_alerts(struct grid *g)
 {
-	json_t *panel = place(g, "table", "What needs a person", GRID_WIDTH, 6);
+	json_t *panel = place(g, "table", "Firing alerts", GRID_WIDTH, 6);
 	json_t *target =
 		ask(panel,
 		    "sum without (job, alertstate) (ALERTS{alertstate="
@@ -151,14 +151,14 @@ static void add_alerts(struct grid *g)
 	json_put(target, "instant", json_true());
 	json_put(target, "format", json_string("table"));
 	json_put(set_unit(panel, "none"), "noValue",
-		 json_string("No alert fires."));
+		 json_string("No alerts are firing."));
 	json_put(panel, "transformations",
 		 json_pack("[{ss s{s{} s{} s{sb sb}}}]", "id", "organize",
 			   "options", "indexByName", "renameByName",
 			   "excludeByName", "Time", true, "Value", true));
 }
 
-/* A line where the first rule on this metric begins to hold. */
+/* Draw a line at the threshold of the first alert rule for this metric. */
 static void mark_rule(json_t *defaults, enum metric metric)
 {
 	for (enum rule_id id = 0; id < RULE_COUNT; id++) {
@@ -176,7 +176,7 @@ static void mark_rule(json_t *defaults, enum metric metric)
 	}
 }
 
-/* Its query, and what the title adds to the name. */
+/* Write the query for a metric to `out`, and return the suffix of its title. */
 static const char *graph_query(char out[QUERY_BYTES],
 			       const struct metric_info *m)
 {
@@ -190,7 +190,7 @@ static const char *graph_query(char out[QUERY_BYTES],
 	if (m->kind == METRIC_COUNTER) {
 		snprintf(out, QUERY_BYTES,
 			 "rate(%s" NODES "[$__rate_interval])", m->name);
-		return ", a second";
+		return ", per second";
 	}
 	snprintf(out, QUERY_BYTES, "%s" NODES "%s", m->name,
 		 m->unit == METRIC_UNIT_TIMESTAMP ? " * 1000 > 0" : "");
@@ -214,8 +214,8 @@ static void add_graph(struct grid *g, enum metric metric)
 	mark_rule(set_unit(panel, unit_of(m)), metric);
 }
 
-/* The graphs of a row that is folded stand in it; the next row follows it at
- * once. Returns the metric behind its last. */
+/* Add a collapsed row. Its graphs are nested in it and take no space in the
+ * outer grid. Returns the first metric of the next row. */
 static enum metric add_section(struct grid *g, enum metric metric)
 {
 	json_t *row = place(g, "row", SECTIONS[metric], GRID_WIDTH, 1);
@@ -248,7 +248,8 @@ static json_t *variables(void)
 {
 	json_t *instance = label_variable("instance", "{job=~\"$job\"}");
 
-	/* Also a node that was never scraped has its NodeGone shown. */
+	/* Match any instance, so that NodeGone also shows for a node that was
+	 * never scraped. */
 	json_put(instance, "allValue", json_string(".*"));
 	return json_pack("{s[{ss ss ss ss} o o]}", "list", "name", "datasource",
 			 "label", "data source", "type", "datasource", "query",

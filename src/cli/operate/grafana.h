@@ -1,5 +1,6 @@
-/* A board for Grafana, made of the tables of metrics and rules: a row of
- * answers, the alerts, and a graph for each metric. */
+/* Generator of the Grafana dashboard, from the tables of metrics and alert
+ * rules. The dashboard has a summary row, the firing alerts and a graph for
+ * each metric. */
 #ifndef BCAI_CLI_OPERATE_GRAFANA_H
 #define BCAI_CLI_OPERATE_GRAFANA_H
 

@@ -26,7 +26,11 @@ const struct cli_command COMMAND_HEALTH = {
 	.words = "health",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "whether the node is well; exit 6 when not",
+	.doc = "Run the health checks of a running node",
+	.details =
+		"Checks disk space and inodes, storage, quorum, the validator "
+		"set, sync, signing, finality, the mempool, upgrades, peers, "
+		"the clock and any EVM chains. Exits with 6 if a check fails.",
 	.is_local = true,
 	.run = cmd_HEALTH,
 };

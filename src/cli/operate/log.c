@@ -7,7 +7,8 @@
 static void show_level(struct cli *cli, const json_t *value)
 {
 	(void)cli;
-	printf("the node logs %s until it starts again or reloads\n",
+	printf("log level set to %s until the node restarts or reloads its "
+	       "configuration\n",
 	       json_get_text(value, "level"));
 }
 
@@ -23,7 +24,9 @@ const struct cli_command COMMAND_LOG_LEVEL = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "LEVEL|SUBSYSTEM=LEVEL",
-	.doc = "change what the node logs: error, warn, info or debug",
+	.doc = "Change the log level of the running node",
+	.details = "LEVEL is error, warn, info or debug. The change lasts "
+		   "until the node restarts or reloads its configuration.",
 	.is_local = true,
 	.run = cmd_LOG_LEVEL,
 };

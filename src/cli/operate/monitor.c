@@ -1,4 +1,5 @@
-/* The alert rules: as the node judges them, and for Prometheus and Grafana. */
+/* The `monitor` commands for operational alerts: their state on the node, the
+ * rules for Prometheus, and the Grafana dashboard. */
 #include "cli/core/cli.h"
 
 #include "cli/core/options.h"
@@ -18,7 +19,7 @@ static void show_alert(const struct cli *cli, const json_t *row)
 	color_begin(cli, is_state(row, "firing") ? COLOR_RED : COLOR_YELLOW);
 	printf("%-7s", json_get_text(row, "state"));
 	color_end(cli);
-	printf("  %s (%s), since %s\n         %s\n         first: %s\n",
+	printf("  %s (%s), since %s\n         %s\n         first step: %s\n",
 	       json_get_text(row, "name"), json_get_text(row, "severity"),
 	       show_time(json_get_number(row, "since_ms")),
 	       json_get_text(row, "text"), json_get_text(row, "command"));
@@ -36,14 +37,13 @@ static void show_alerts(struct cli *cli, const json_t *list)
 			show_alert(cli, row);
 	}
 	if (ok == json_array_size(list))
-		printf("no alert: all %zu rules are ok\n", ok);
+		printf("no alerts: all %zu rules are ok\n", ok);
 	else
-		printf("\n%zu other rules are ok; what to do: " RUNBOOK_PATH
-		       "\n",
+		printf("\n%zu other rules are ok; runbook: " RUNBOOK_PATH "\n",
 		       ok);
 }
 
-/* News is no failure. */
+/* Alerts of severity "info" do not count as failures. */
 static bool needs_person(const json_t *list)
 {
 	const json_t *row;
@@ -77,7 +77,9 @@ const struct cli_command COMMAND_MONITOR_ALERTS = {
 	.words = "monitor alerts",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "the node's own alerts; exit 6 when one that is no news fires",
+	.doc = "List the node's operational alerts",
+	.details =
+		"Exits with 6 if an alert more severe than \"info\" is firing.",
 	.is_local = true,
 	.run = cmd_MONITOR_ALERTS,
 };
@@ -89,8 +91,8 @@ static enum err take_word(const struct cli *cli, const char **word,
 
 	if (given && !alerting_is_word(given))
 		return err_set(text, ERR_USAGE,
-			       "--%s takes one word of ASCII without quotes, "
-			       "braces, \\ and #",
+			       "--%s takes ASCII text without spaces, quotes, "
+			       "braces, \\ or #",
 			       option);
 	if (given)
 		*word = given;
@@ -116,16 +118,22 @@ static int cmd_MONITOR_RULES(struct cli *cli)
 }
 
 static const struct cli_option RULES_OPTIONS[] = {
-	{"job", "NAME", false, "the job that scrapes the nodes; bcai-gov"},
-	{"runbook", "URL", false, "where the alerts' links find runbook.md"},
-	{"drill", "SECONDS", false, "to rehearse: no rule waits longer"},
+	{"job", "NAME", false,
+	 "Prometheus job that scrapes the nodes (default: " ALERTING_JOB ")"},
+	{"runbook", "URL", false,
+	 "URL of runbook.md, for the links in alerts "
+	 "(default: " ALERTING_RUNBOOK ")"},
+	{"drill", "SECONDS", false,
+	 "For a drill: limit the time that any rule waits before it fires "
+	 "(default: no limit)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_MONITOR_RULES = {
 	.words = "monitor rules",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "print the alert rules for Prometheus",
+	.doc = "Print the alert rules for Prometheus",
+	.details = "Works offline.",
 	.options = RULES_OPTIONS,
 	.run = cmd_MONITOR_RULES,
 };
@@ -138,9 +146,11 @@ static int cmd_MONITOR_BOARD(struct cli *cli)
 }
 
 const struct cli_command COMMAND_MONITOR_BOARD = {
-	.words = "monitor board",
+	.words = "monitor grafana",
+	.alias = "monitor board",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "print a board for Grafana",
+	.doc = "Print a Grafana dashboard as JSON",
+	.details = "Works offline.",
 	.run = cmd_MONITOR_BOARD,
 };

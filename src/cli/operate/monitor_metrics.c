@@ -1,4 +1,5 @@
-/* The node's metrics, as Prometheus reads them. */
+/* The `monitor metrics` command: the node's metrics in Prometheus text
+ * format. */
 #include "cli/core/cli.h"
 
 #include "admin/json/json.h"
@@ -17,7 +18,8 @@ static int cmd_MONITOR_METRICS(struct cli *cli)
 
 	if (failed)
 		return failed;
-	/* It has no voter's words, and its lines must stay lines. */
+	/* Print it unchanged: it contains no user-supplied text, and its line
+	 * breaks must be kept. */
 	if (cli->format == FORMAT_TABLE)
 		fputs(json_get_text(result, "text"), stdout);
 	json_object_del(result, "text");
@@ -28,7 +30,7 @@ const struct cli_command COMMAND_MONITOR_METRICS = {
 	.words = "monitor metrics",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "the node's metrics, as Prometheus reads them",
+	.doc = "Print the node's metrics in Prometheus format",
 	.is_local = true,
 	.run = cmd_MONITOR_METRICS,
 };

@@ -1,10 +1,10 @@
-/* Whether the node's alerts arrive. */
+/* The `monitor test` command: a test of the node's alert delivery. */
 #include "cli/core/cli.h"
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 
-/* The node gives up on a receiver before that. */
+/* Longer than the node's own timeout for a receiver. */
 #define WAIT_MS 130000u
 
 static void show_receivers(struct cli *cli, const json_t *result)
@@ -16,11 +16,13 @@ static int fail_for_nobody(const struct cli *cli)
 {
 	struct admin_error error;
 
-	admin_error_set(&error, ERR_CHECK_FAILED,
-			"the node was started without alerts.command, "
-			"alerts.webhook and alerts.ping");
+	admin_error_set(
+		&error, ERR_CHECK_FAILED,
+		"no alert receiver is configured: the node was started without "
+		"alerts.command, alerts.webhook or alerts.ping");
 	snprintf(error.hint, sizeof(error.hint),
-		 "name one in its configuration and restart it");
+		 "set one of them in the node's configuration and restart the "
+		 "node");
 	return cli_fail(cli, &error);
 }
 
@@ -50,7 +52,10 @@ const struct cli_command COMMAND_MONITOR_TEST = {
 	.words = "monitor test",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "let the node send a test alert; exit 6 when it does not arrive",
+	.doc = "Send a test alert to the configured receivers",
+	.details = "The receivers are alerts.command, alerts.webhook and "
+		   "alerts.ping in the node's configuration. Exits with 6 if a "
+		   "delivery fails or no receiver is configured.",
 	.is_local = true,
 	.run = cmd_MONITOR_TEST,
 };

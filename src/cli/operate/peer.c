@@ -24,7 +24,7 @@ const struct cli_command COMMAND_PEER_ADD = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "PUBKEY@HOST:PORT",
-	.doc = "add a peer and dial it",
+	.doc = "Add a peer and connect to it",
 	.is_local = true,
 	.run = cmd_PEER_ADD,
 };
@@ -54,7 +54,7 @@ const struct cli_command COMMAND_PEER_REMOVE = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "PUBKEY",
-	.doc = "forget a peer",
+	.doc = "Remove a peer from the address book",
 	.is_local = true,
 	.run = cmd_PEER_REMOVE,
 };
@@ -77,7 +77,8 @@ static int cmd_PEER_BAN(struct cli *cli)
 }
 
 static const struct cli_option BAN_OPTIONS[] = {
-	{"for", "SECONDS", false, "how long; absent: for good"}, OPTIONS_END};
+	{"for", "SECONDS", false, "Duration of the ban (default: permanent)"},
+	OPTIONS_END};
 
 const struct cli_command COMMAND_PEER_BAN = {
 	.words = "peer ban",
@@ -85,7 +86,7 @@ const struct cli_command COMMAND_PEER_BAN = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "PUBKEY",
-	.doc = "refuse a peer",
+	.doc = "Refuse connections with a peer",
 	.options = BAN_OPTIONS,
 	.is_local = true,
 	.run = cmd_PEER_BAN,
@@ -102,7 +103,7 @@ const struct cli_command COMMAND_PEER_UNBAN = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "PUBKEY",
-	.doc = "lift a ban",
+	.doc = "Lift the ban on a peer",
 	.is_local = true,
 	.run = cmd_PEER_UNBAN,
 };

@@ -71,7 +71,7 @@ static void show_reasons(struct cli *cli, const json_t *list)
 
 		if (json_get_flag(row, "connected") || !why[0])
 			continue;
-		printf("%s is not reached: ",
+		printf("%s is unreachable: ",
 		       show_account(cli, json_get_text(row, "node_id")));
 		put_folded(why);
 		putchar('\n');
@@ -88,7 +88,7 @@ static void show_peers(struct cli *cli, const json_t *list)
 		{"HEIGHT", "height", CELL_NUMBER, NULL},
 		{"RTT", NULL, CELL_NUMBER, latency_text},
 		{"VERSION", "version", CELL_TEXT, NULL},
-		{"KEEPS", NULL, CELL_TEXT, keeps_text},
+		{"BLOCKS KEPT", NULL, CELL_TEXT, keeps_text},
 		{"PROTOCOL", "protocol_max", CELL_TEXT, protocols_text},
 		{"SCHEMA", "schema_max", CELL_TEXT, schemas_text},
 		{"COMMIT", "commit", CELL_TEXT, NULL},
@@ -110,7 +110,10 @@ const struct cli_command COMMAND_PEERS = {
 	.words = "peers",
 	.group = CLI_GROUP_PEERS,
 	.arguments = "",
-	.doc = "list the peers",
+	.doc = "List peers and their connection state",
+	.details = "RTT is the round-trip time. BLOCKS KEPT shows which blocks "
+		   "the peer stores. PROTOCOL and SCHEMA are the ranges of "
+		   "protocol and database versions that it supports.",
 	.is_local = true,
 	.list = {RPC_PEER_LIST, "peers[]"},
 	.run = cmd_PEERS,

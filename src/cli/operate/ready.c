@@ -32,6 +32,8 @@ const struct cli_command COMMAND_READY = {
 	.words = "ready",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "whether the node can serve; exit 6 when not",
+	.doc = "Check whether the node can serve requests",
+	.details = "A node is ready when it is in sync and can reach a quorum "
+		   "of validators. Exits with 6 if it is not ready.",
 	.run = cmd_READY,
 };

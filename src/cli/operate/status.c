@@ -25,7 +25,8 @@ static const char *show_speed(const json_t *s)
 
 	if (rate == 0 || target < height)
 		return "";
-	snprintf(text, sizeof(text), "   %s blk/s   ETA %s", show_count(rate),
+	snprintf(text, sizeof(text), "   %s blocks/s   ETA %s",
+		 show_count(rate),
 		 show_duration((target - height) * 1000 / rate));
 	return text;
 }
@@ -36,16 +37,16 @@ static void show_sync(const json_t *s)
 	const char *target = json_get_text(s, "sync_target");
 
 	if (json_get_flag(s, "stranded"))
-		printf("sync      stuck at height %s of %s: no peer keeps the "
-		       "next block; see bcai-gov doctor\n",
+		printf("sync      stuck at height %s of %s: all peers have "
+		       "pruned the next block; see bcai-gov doctor\n",
 		       show_thousands(height), show_thousands(target));
 	else if (json_get_flag(s, "synced"))
-		printf("sync      level with the network at height %s\n",
+		printf("sync      in sync at height %s\n",
 		       show_thousands(height));
 	else if (json_get_number(s, "sync_target") <=
 		 json_get_number(s, "height"))
-		printf("sync      height %s; too few peers have told theirs "
-		       "yet\n",
+		printf("sync      unknown: at height %s, and too few peers "
+		       "have reported their height\n",
 		       show_thousands(height));
 	else
 		printf("sync      %s  %s  %s / %s%s\n",
@@ -59,11 +60,11 @@ static void show_final(const json_t *s)
 	uint64_t now = json_get_number(s, "now_ms");
 	uint64_t at = json_get_number(s, "block_time_ms");
 
-	printf("final     ");
+	printf("finalised height %s",
+	       show_thousands(json_get_text(s, "height")));
 	if (json_get_number(s, "height") > 0)
-		printf("%s ago  ", show_duration(clock_span_ms(at, now)));
-	printf("height %s  root %s at %s\n",
-	       show_thousands(json_get_text(s, "height")),
+		printf(", %s ago", show_duration(clock_span_ms(at, now)));
+	printf("; state root %s at height %s\n",
 	       show_short(json_get_text(s, "state_root")),
 	       show_thousands(json_get_text(s, "state_height")));
 }
@@ -75,7 +76,8 @@ static void show_kept(const json_t *s)
 	uint64_t first = json_get_number(s, "first_height");
 
 	if (first > 1 || (keep[0] && strcmp(keep, "all") != 0))
-		printf("keeps     blocks from height %s on (keep: %s)\n",
+		printf("history   blocks are stored from height %s (setting "
+		       "keep: %s)\n",
 		       show_count(first), keep);
 }
 
@@ -86,10 +88,10 @@ static void show_open(const json_t *s)
 	uint64_t now = json_get_number(s, "now_ms");
 	size_t i, n = json_array_size(left);
 
-	printf("open      %s",
-	       show_some(json_get_number(s, "proposals_open"), "proposal"));
+	printf("proposals %s open",
+	       show_count(json_get_number(s, "proposals_open")));
 	if (left && n == 0)
-		printf("; nothing waits for your vote");
+		printf("; none is waiting for your vote");
 	else if (left)
 		printf("; you have not voted on %zu: ", n);
 	json_array_foreach (left, i, row) {
@@ -105,7 +107,7 @@ static void show_open(const json_t *s)
 	}
 	printf("\nledger    %s, ",
 	       show_some(json_get_number(s, "voters"), "account"));
-	printf("%s waiting\n",
+	printf("%s in the mempool\n",
 	       show_some(json_get_number(s, "mempool"), "transaction"));
 }
 
@@ -114,12 +116,15 @@ static void show_signing(const json_t *s)
 	const char *note = json_get_text(s, "note");
 
 	if (json_get_flag(s, "signing"))
-		printf("signing   yes; guard at view %s",
+		printf("signing   yes, at consensus view %s (double-sign "
+		       "protection on)",
 		       show_thousands(json_get_text(s, "view")));
 	else if (strcmp(json_get_text(s, "role"), "observer") == 0)
-		printf("signing   no: an observer does not");
+		printf("signing   no: this node is an observer, not a "
+		       "validator");
 	else if (!json_get_flag(s, "synced"))
-		printf("signing   paused while syncing; guard at view %s",
+		printf("signing   paused while syncing, at consensus view %s "
+		       "(double-sign protection on)",
 		       show_thousands(json_get_text(s, "view")));
 	else
 		printf("signing   no");
@@ -140,25 +145,24 @@ static void show_protocol(const struct cli *cli, const json_t *s)
 	if (needed == 0)
 		return;
 	color_begin(cli, ready ? COLOR_GREEN : COLOR_RED);
-	printf("upgrade   version %" PRIu64 " of the protocol %s height %s",
-	       needed,
-	       waits	       ? "with an epoch, not before"
-	       : height < from ? "from"
-			       : "since",
+	printf("upgrade   protocol version %" PRIu64 " %s height %s", needed,
+	       waits	       ? "activates with an epoch, at or after"
+	       : height < from ? "activates at"
+			       : "is active since",
 	       show_thousands(json_get_text(protocol, "from_height")));
 	if (height < from)
-		printf("%s in %s", waits ? "," : " on,",
-		       show_some(from - height, "block"));
+		printf(" (in %s)", show_some(from - height, "block"));
 	if (lacking > 0)
-		printf("; %s without it (bcai-gov validators)",
+		printf("; %s not yet upgraded (see bcai-gov validators)",
 		       show_some(lacking, "validator"));
 	if (ready)
-		puts("; this node has it");
+		puts("; this node supports it");
 	else
-		printf("; THIS NODE HAS %" PRIu64 ": install build %s %s\n",
+		printf("; THIS NODE SUPPORTS ONLY VERSION %" PRIu64
+		       ": install build %s %s\n",
 		       json_get_number(protocol, "version"),
 		       show_short(json_get_text(protocol, "build")),
-		       height < from ? "before that" : "NOW");
+		       height < from ? "before then" : "NOW");
 	color_end(cli);
 }
 
@@ -166,10 +170,11 @@ static void show_protocol(const struct cli *cli, const json_t *s)
 static void show_anchor(const json_t *a)
 {
 	if (json_get_number(a, "block"))
-		printf("anchor    height %s %s in main-chain block %s\n",
+		printf("anchor    checkpoint of height %s is recorded in "
+		       "main-chain block %s (%s)\n",
 		       show_thousands(json_get_text(a, "height")),
-		       json_get_text(a, "state"),
-		       show_thousands(json_get_text(a, "block")));
+		       show_thousands(json_get_text(a, "block")),
+		       json_get_text(a, "state"));
 }
 
 static void show_status(struct cli *cli, const json_t *s)
@@ -186,16 +191,18 @@ static void show_status(struct cli *cli, const json_t *s)
 		printf(", weight %s of %s",
 		       show_thousands(json_get_text(s, "weight")),
 		       show_thousands(json_get_text(s, "weight_total")));
-	printf(")   bcai-gov %s  %s\n", json_get_text(s, "version"),
+	printf(")   bcai-gov %s   network %s\n", json_get_text(s, "version"),
 	       json_get_text(s, "chain_id"));
 	show_sync(s);
 	show_final(s);
 	show_kept(s);
-	printf("peers     %" PRIu64 " (%" PRIu64 " out, %" PRIu64
-	       " in)   quorum reachable: %s (%s of %s online)\n",
+	printf("peers     %" PRIu64 " connected (%" PRIu64 " outbound, %" PRIu64
+	       " inbound)\nquorum    %s: validators with weight %s of %s are "
+	       "online\n",
 	       json_get_number(s, "peers"), json_get_number(s, "peers_out"),
-	       json_get_number(s, "peers_in"), quorum ? "yes" : "no",
-	       show_count(online), show_count(total));
+	       json_get_number(s, "peers_in"),
+	       quorum ? "reachable" : "NOT reachable", show_count(online),
+	       show_count(total));
 	show_signing(s);
 	show_protocol(cli, s);
 	show_open(s);
@@ -295,14 +302,18 @@ static int cmd_STATUS(struct cli *cli)
 
 static const struct cli_option STATUS_OPTIONS[] = {
 	{"as", "KEY", false,
-	 "tell what waits for this key's vote; absent: the only key there is"},
+	 "List the proposals on which this key has not voted (default: your "
+	 "key, if you have only one)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_STATUS = {
 	.words = "status",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "where the node stands",
+	.doc = "Show sync state, peers, signing and open proposals",
+	.details = "Also lists the proposals on which your key has not voted "
+		   "yet. A quorum is more than two thirds of the validators' "
+		   "weight; a view is a round of consensus.",
 	.options = STATUS_OPTIONS,
 	.run = cmd_STATUS,
 };

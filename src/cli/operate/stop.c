@@ -43,14 +43,17 @@ static int cmd_STOP(struct cli *cli)
 	fflush(stdout);
 	return has_ended(cli) ? CLI_EXIT_OK
 			      : cli_fail_code(cli, ERR_TIMEOUT,
-					      "the node still writes");
+					      "the node has not exited yet; it "
+					      "may still be writing to disk");
 }
 
 const struct cli_command COMMAND_STOP = {
 	.words = "stop",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "stop the node and wait for its end",
+	.doc = "Stop the node and wait until it has exited",
+	.details = "Exits with 7 if the node is still running when --timeout "
+		   "expires.",
 	.is_local = true,
 	.run = cmd_STOP,
 };

@@ -1,4 +1,5 @@
-/* The dashboard in a terminal: live, or once where there is none. */
+/* The `top` command: a dashboard in the terminal. Without a terminal it prints
+ * one report. */
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
@@ -11,16 +12,16 @@
 #include <string.h>
 
 #define TICK_MS 250
-/* Lines that the rows of many nodes leave: their head, and the keys. */
+/* Screen lines reserved for the header of the node table and the key help. */
 #define BESIDE_ROWS 3u
-/* And what they leave to a view that was asked for. */
+/* Screen lines reserved for the selected view. */
 #define BODY_ROWS 14u
 
 struct top {
 	struct cli *cli;
 	struct fleet *fleet;
 	size_t count, node;
-	size_t view; /* 0: the five lines; then the panes */
+	size_t view; /* 0: the overview; then the panes */
 	size_t scroll, page;
 	struct pane *pane;
 };
@@ -77,7 +78,7 @@ static int run_once(struct cli *cli, struct fleet *fleet)
 
 /* --- Live --- */
 
-/* A first column of whole keys would leave no room for the others. */
+/* Shorten full keys in the first column, so that the other columns fit. */
 static void narrow_keys(char *line)
 {
 	const size_t whole = 2 * (size_t)PUBLIC_KEY_BYTES, head = 6, tail = 4;
@@ -101,7 +102,7 @@ static void draw_pane(struct canvas *c, struct top *t, const json_t *overview)
 		t->pane = pane_new(t->cli, t->fleet, t->node, t->view - 1);
 	text = pane_text(t->pane, json_get_text(overview, "access"));
 	if (!text)
-		text = "Asking…";
+		text = "Loading…";
 	rest = lines = mem_copy(text, strlen(text) + 1);
 	for (char *line; (line = strsep(&rest, "\n"));) {
 		narrow_keys(line);
@@ -140,8 +141,8 @@ static void draw_keys(struct canvas *c, const struct top *t, bool has_more)
 	canvas_end_line(c);
 }
 
-/* Put the part of `body` that is scrolled to below what `c` has, down to the
- * last line. */
+/* Append the visible part of the scrolled `body` to `c`, leaving the last
+ * screen line free. */
 static void place_body(struct canvas *c, struct top *t, const char *body,
 		       size_t body_rows, size_t rows)
 {
@@ -198,7 +199,7 @@ static void choose(struct top *t, size_t node, size_t view)
 	pane_free(&t->pane);
 }
 
-/* False: it is the end. */
+/* Handle a key press. Returns false to quit. */
 static bool take_key(struct top *t, int key)
 {
 	const size_t step = t->page / 2 + 1;
@@ -254,7 +255,11 @@ const struct cli_command COMMAND_TOP = {
 	.group = CLI_GROUP_NODE,
 	.arguments_max = 64,
 	.arguments = "[NODE…]",
-	.doc = "watch nodes in the terminal; a NODE is a data directory, a "
-	       "socket or a URL",
+	.doc = "Monitor nodes in the terminal",
+	.details = "Each NODE is a data directory, a socket or a URL. Without "
+		   "a terminal, or with an output format other than table, it "
+		   "prints one report and exits: with 6 if the nodes disagree "
+		   "on the network or a state root, or with 2 if a node does "
+		   "not respond.",
 	.run = cmd_TOP,
 };

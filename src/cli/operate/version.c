@@ -25,6 +25,7 @@ const struct cli_command COMMAND_VERSION = {
 	.words = "version",
 	.group = CLI_GROUP_NODE,
 	.arguments = "",
-	.doc = "print the release, commit, protocol versions and data schemas",
+	.doc = "Print the release, protocol and schema versions",
+	.details = "Also prints the commit of this build. Works offline.",
 	.run = cmd_VERSION,
 };

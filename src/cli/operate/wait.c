@@ -43,8 +43,8 @@ static enum err take_goal(const struct cli *cli, struct goal_of *g,
 	}
 	if (strcmp(word, "proposal") != 0 || cli->word_count != 3)
 		return err_set(text, ERR_USAGE,
-			       "wait for: height N, synced, or proposal "
-			       "NUMBER STATE");
+			       "expected \"height N\", \"synced\" or "
+			       "\"proposal NUMBER STATE\"");
 	g->kind = GOAL_PROPOSAL;
 	g->state = cli->words[2];
 	if (state_number(g->state) == 0)
@@ -130,13 +130,13 @@ static void tell_where(char *out, size_t size, const struct goal_of *g,
 			 json_get_number(o, "proposal"),
 			 json_get_text(o, "state"),
 			 may_come_back(o, state_number(g->state))
-				 ? " by a veto, until a constitutional "
-				   "vote overrides it"
+				 ? " by a veto, which a constitutional vote "
+				   "can override"
 				 : "");
 	else
 		snprintf(out, size, "the node is at height %s, %s",
 			 show_thousands(json_get_text(o, "height")),
-			 json_get_flag(o, "synced") ? "synced" : "syncing");
+			 json_get_flag(o, "synced") ? "in sync" : "syncing");
 }
 
 static void show_waited(struct cli *cli, const json_t *o)
@@ -149,7 +149,7 @@ static void show_waited(struct cli *cli, const json_t *o)
 	else
 		printf("height %s, %s\n",
 		       show_thousands(json_get_text(o, "height")),
-		       json_get_flag(o, "synced") ? "synced" : "syncing");
+		       json_get_flag(o, "synced") ? "in sync" : "syncing");
 }
 
 static enum err ask_goal(struct cli *cli, const struct goal_of *g, json_t **out,
@@ -195,7 +195,7 @@ static int cmd_WAIT(struct cli *cli)
 		}
 		if (!e && !told && goal.kind == GOAL_PROPOSAL &&
 		    may_come_back(answer, state_number(goal.state))) {
-			cli_note(cli, "%s; waiting for that", where);
+			cli_note(cli, "%s; still waiting", where);
 			told = true;
 		}
 		json_decref(answer);
@@ -217,7 +217,11 @@ const struct cli_command COMMAND_WAIT = {
 	.arguments_min = 1,
 	.arguments_max = 3,
 	.arguments = "height N | synced | proposal NUMBER STATE",
-	.doc = "wait until the node, or a proposal, is that far; exit 6 when "
-	       "it can no longer be, which a veto alone never decides",
+	.doc = "Wait for a height, for sync or for a proposal state",
+	.details = "Waits until the node reaches height N, until it is in "
+		   "sync, or until a proposal reaches STATE. Exits with 6 if "
+		   "the proposal can no longer reach that state, and with 7 "
+		   "when --timeout expires. A veto does not end the wait as "
+		   "long as overriding it could still lead to STATE.",
 	.run = cmd_WAIT,
 };

@@ -222,7 +222,7 @@ static int cmd_WATCH(struct cli *cli)
 		    (e != ERR_UNREACHABLE && e != ERR_RPC_SLOW_READER))
 			return cli_fail(cli, &error);
 		note_break(&s, error.from_height);
-		cli_note(cli, "%s; going on at height %llu", error.message,
+		cli_note(cli, "%s; resuming at height %llu", error.message,
 			 (unsigned long long)s.from);
 		admin_client_close(&cli->client);
 		clock_sleep_ms(AGAIN_MS);
@@ -231,10 +231,12 @@ static int cmd_WATCH(struct cli *cli)
 
 static const struct cli_option WATCH_OPTIONS[] = {
 	{"from", "HEIGHT[.POSITION]", false,
-	 "begin with that block, or with that event of it"},
-	{"count", "N", false, "end after N events"},
+	 "Start at this block, or at this event within it (default: the next "
+	 "block)"},
+	{"count", "N", false, "Exit after N events (default: no limit)"},
 	{"no-names", NULL, false,
-	 "look up no names and titles: for thousands of events a second"},
+	 "Do not look up names and titles; use this for thousands of events "
+	 "per second"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_WATCH = {
@@ -242,7 +244,11 @@ const struct cli_command COMMAND_WATCH = {
 	.group = CLI_GROUP_STREAM,
 	.arguments_max = CLI_MANY,
 	.arguments = "[TYPE…]",
-	.doc = "print events as they happen",
+	.doc = "Print events as they happen",
+	.details = "Prints one line per event, only of the given TYPEs if "
+		   "there are any. If the connection breaks, it reconnects and "
+		   "resumes after the last event printed. Runs until it is "
+		   "interrupted, unless --count or --timeout is given.",
 	.options = WATCH_OPTIONS,
 	.run = cmd_WATCH,
 };
