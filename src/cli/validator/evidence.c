@@ -11,7 +11,7 @@ static void show_evidence(struct cli *cli, const json_t *list)
 		{"SIGNER", "signer", CELL_ACCOUNT, NULL},
 		{"EPOCH", "epoch", CELL_NUMBER, NULL},
 		{"VIEW", "view", CELL_NUMBER, NULL},
-		{"OUT FROM EPOCH", "out_epoch", CELL_NUMBER, NULL},
+		{"EXCLUDED FROM EPOCH", "out_epoch", CELL_NUMBER, NULL},
 		{"ID", "id", CELL_TEXT, NULL},
 	};
 
@@ -27,7 +27,9 @@ const struct cli_command COMMAND_EVIDENCE = {
 	.words = "evidence",
 	.group = CLI_GROUP_CONSENSUS,
 	.arguments = "",
-	.doc = "proofs that a validator signed what it must not",
+	.doc = "List evidence of validator misbehaviour",
+	.details = "Evidence proves that a validator signed conflicting "
+		   "messages or vouched for a forged transaction.",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_EVIDENCE_LIST, "evidence[]"},
 	.run = cmd_EVIDENCE,

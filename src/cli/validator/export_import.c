@@ -17,7 +17,7 @@
 #define SIGN_LOG "keys/sign.log"
 #define NODE_KEY "keys/node.key"
 
-/* A file that may have held a secret. */
+/* Wipe and free file contents that may include a secret. */
 static void forget(uint8_t **data, size_t size)
 {
 	if (*data)
@@ -26,7 +26,7 @@ static void forget(uint8_t **data, size_t size)
 	*data = NULL;
 }
 
-/* --- Out --- */
+/* --- Export --- */
 
 static enum err read_parts(const struct cli *cli, struct export_file *f,
 			   uint8_t *held[EXPORT_PARTS], struct err_text *text)
@@ -49,7 +49,7 @@ static enum err read_parts(const struct cli *cli, struct export_file *f,
 	return e;
 }
 
-/* What is on the disk is what was meant to be there. */
+/* Read the file back and compare it with the data that was written. */
 static enum err check_written(const char *file, const uint8_t *data,
 			      size_t size, struct err_text *text)
 {
@@ -58,7 +58,10 @@ static enum err check_written(const char *file, const uint8_t *data,
 	enum err e = file_read(&again, &found, file, EXPORT_BYTES_MAX, text);
 
 	if (!e && (found != size || memcmp(again, data, size) != 0))
-		e = err_set(text, ERR_IO, "%s reads back otherwise", file);
+		e = err_set(text, ERR_IO,
+			    "verification of %s failed: the data read back "
+			    "differs from the data written",
+			    file);
 	forget(&again, found);
 	return e;
 }
@@ -87,7 +90,8 @@ static enum err write_file(const struct cli *cli, const char *file,
 	return e;
 }
 
-/* The log first: without it the key signs nothing, whatever happens next. */
+/* Move the sign log first: without it the key cannot sign, even if a later step
+ * fails. */
 static enum err take_away(const struct cli *cli, const char *log,
 			  struct err_text *text)
 {
@@ -112,7 +116,8 @@ enum err validator_file_export(const struct cli *cli, const char *file,
 	enum err e = file_path(log, cli->data_dir, SIGN_LOG);
 
 	if (!e && signlog_has_moved(log))
-		return err_set(text, ERR_KEY_MOVED, "validator export took it");
+		return err_set(text, ERR_KEY_MOVED,
+			       "it was exported with validator export");
 	if (!e)
 		e = data_dir_identity(cli, is, text);
 	if (!e)
@@ -126,15 +131,15 @@ enum err validator_file_export(const struct cli *cli, const char *file,
 	if (!e) {
 		e = take_away(cli, log, text);
 		if (e && !signlog_has_moved(log))
-			remove(file); /* It signs here as before. */
+			remove(file); /* The validator still works here. */
 	}
 	data_lock_release(&lock);
 	return e;
 }
 
-/* --- In --- */
+/* --- Import --- */
 
-/* What the file says of itself holds for its parts. */
+/* Check that the parts match the key and genesis hash in the file's header. */
 static enum err check_parts(const struct export_file *f, struct err_text *text)
 {
 	const struct bytes *key = &f->part[EXPORT_NODE_KEY];
@@ -146,8 +151,9 @@ static enum err check_parts(const struct export_file *f, struct err_text *text)
 	enum err e = key_file_decode(&node, key->data, key->size);
 
 	if (!e && !public_key_equal(&node.public_key, &f->is.key))
-		e = err_set(text, ERR_CHECK_FAILED,
-			    "the file names another key than it holds");
+		e = err_set(
+			text, ERR_CHECK_FAILED,
+			"the key in the file does not match the file's header");
 	secret_wipe(&node, sizeof(node));
 	if (!e)
 		e = signlog_parse(&summary, log->data, log->size, &f->is, NULL,
@@ -160,15 +166,16 @@ static enum err check_parts(const struct export_file *f, struct err_text *text)
 		genesis_hash(&hash, genesis);
 		if (!hash_equal(&hash, &f->is.genesis))
 			e = err_set(text, ERR_CHECK_FAILED,
-				    "the file names another network than that "
-				    "of its genesis");
+				    "the genesis in the file does not match "
+				    "the file's header");
 	}
 	genesis_fini(genesis);
 	free(genesis);
 	return e;
 }
 
-/* The directory is nobody's yet, or at least of this network. */
+/* Check that the directory has no node key, and no genesis of another
+ * network. */
 static enum err check_place(const struct cli *cli,
 			    const struct signlog_identity *is,
 			    struct err_text *text)
@@ -184,20 +191,22 @@ static enum err check_place(const struct cli *cli,
 	e = keystore_info(&info, path, "node", &why);
 	if (e != ERR_KEY_UNKNOWN)
 		return err_set(text, ERR_KEY_EXISTS,
-			       "%.160s has a node's key: import into another "
-			       "folder",
+			       "%.160s already has a node key; import into "
+			       "another directory",
 			       cli->data_dir);
 	e = data_dir_genesis(cli, &found.genesis, &why);
 	if (e == ERR_NOT_FOUND)
 		return ERR_OK;
 	if (!e && !hash_equal(&found.genesis, &is->genesis))
 		e = err_set(&why, ERR_DATA_OTHER_NETWORK,
-			    "genesis.json there is not that of the validator");
+			    "genesis.json in the data directory differs from "
+			    "the validator's genesis");
 	return e ? err_set(text, e, "%s", why.text) : ERR_OK;
 }
 
-/* A file that is there stays. An import that broke off has left the same keys
- * and log; of others nobody may lose what they say, nor go on with them. */
+/* Never overwrite a file. An existing key or sign log is accepted only if it is
+ * identical, as after an interrupted import. A different one must be neither
+ * lost nor used. */
 static enum err put_part(const struct cli *cli, enum export_part part,
 			 struct bytes content, struct err_text *text)
 {
@@ -219,8 +228,8 @@ static enum err put_part(const struct cli *cli, enum export_part part,
 	if (!e &&
 	    (size != content.size || memcmp(there, content.data, size) != 0))
 		e = err_set(text, ERR_FILE_EXISTS,
-			    "%s is not the validator's, but was here before: "
-			    "move it away",
+			    "%s already exists and does not belong to the "
+			    "imported validator; move it elsewhere",
 			    path);
 	forget(&there, size);
 	return e;

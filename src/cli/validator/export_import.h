@@ -1,5 +1,5 @@
-/* A validator that goes to another machine, in one file: `validator export` and
- * `validator import`. */
+/* The file that moves a validator to another machine, for `validator export`
+ * and `validator import`. */
 #ifndef BCAI_CLI_VALIDATOR_EXPORT_IMPORT_H
 #define BCAI_CLI_VALIDATOR_EXPORT_IMPORT_H
 
@@ -7,27 +7,28 @@
 
 #include "storage/signlog.h"
 
-/* Write the validator of the data directory into a new file. Once that is on
- * the disk and was read back, its key and sign log are taken out of the
- * directory's use: no node starts there with them.
+/* Write the validator of the data directory to a new file. After the file has
+ * been written to disk and read back, retire the key and sign log in the
+ * directory, so that no node can start with them there.
  *
- * ERR_FILE_EXISTS  the file is there already
- * ERR_DATA_LOCKED  the node runs
- * ERR_KEY_MOVED    it was taken away before
- * those of data_dir_identity, signlog_check; ERR_DISK_FULL, ERR_IO */
+ * ERR_FILE_EXISTS  the file already exists
+ * ERR_DATA_LOCKED  the node is running
+ * ERR_KEY_MOVED    the validator was already exported
+ * Also ERR_DISK_FULL, ERR_IO and the errors of data_dir_identity and
+ * signlog_check. */
 enum err validator_file_export(const struct cli *cli, const char *file,
 			       struct signlog_identity *is,
 			       struct err_text *text) MUST_USE;
 
-/* Put it into the data directory, which is made when it is missing. What stands
- * there already of genesis, configuration and peers stays.
+/* Import the validator into the data directory, which is created if it is
+ * missing. An existing genesis, configuration and peer list are kept.
  *
- * ERR_CHECK_FAILED        the file is damaged, or none of validator export
- * ERR_KEY_EXISTS          the directory has a node's key
- * ERR_DATA_OTHER_NETWORK  it is of another network
- * ERR_FILE_EXISTS         another sign log is there
- * ERR_DATA_NEWER, ERR_DATA_LOCKED, ERR_KEY_PERMISSIONS, ERR_DISK_FULL, ERR_IO
- */
+ * ERR_CHECK_FAILED        the file is damaged or is not an export
+ * ERR_KEY_EXISTS          the directory already has a node key
+ * ERR_DATA_OTHER_NETWORK  the directory belongs to another network
+ * ERR_FILE_EXISTS         the directory has a different sign log
+ * Also ERR_DATA_NEWER, ERR_DATA_LOCKED, ERR_KEY_PERMISSIONS, ERR_DISK_FULL and
+ * ERR_IO. */
 enum err validator_file_import(const struct cli *cli, const char *file,
 			       struct signlog_identity *is,
 			       struct err_text *text) MUST_USE;

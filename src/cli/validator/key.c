@@ -118,7 +118,8 @@ const struct cli_command COMMAND_KEY_NEW = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NAME",
-	.doc = "make a key",
+	.doc = "Create a key",
+	.details = "Works offline.",
 	.options = CLI_KEY_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_KEY_NEW,
@@ -135,7 +136,8 @@ const struct cli_command COMMAND_KEY_SHOW = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NAME",
-	.doc = "show a public key",
+	.doc = "Show a key's public key or EVM address",
+	.details = "Works offline.",
 	.run = cmd_KEY_SHOW,
 };
 
@@ -192,7 +194,8 @@ const struct cli_command COMMAND_KEY_LIST = {
 	.words = "key list",
 	.group = CLI_GROUP_KEYS,
 	.arguments = "",
-	.doc = "list the keys",
+	.doc = "List the keys in the key directory",
+	.details = "Works offline.",
 	.run = cmd_KEY_LIST,
 };
 
@@ -228,8 +231,10 @@ static int cmd_KEY_PASSWD(struct cli *cli)
 }
 
 static const struct cli_option PASSWD_OPTIONS[] = {
-	{"new-passphrase-file", "FILE", false, "read the new one there"},
-	{"remove", NULL, false, "leave the key without a passphrase"},
+	{"new-passphrase-file", "FILE", false,
+	 "Read the new passphrase from this file"},
+	{"remove", NULL, false,
+	 "Remove the passphrase and store the key unencrypted"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_KEY_PASSWD = {
@@ -238,7 +243,8 @@ const struct cli_command COMMAND_KEY_PASSWD = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NAME",
-	.doc = "change or remove a key's passphrase",
+	.doc = "Change or remove a key's passphrase",
+	.details = "Works offline.",
 	.options = PASSWD_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_KEY_PASSWD,
@@ -247,8 +253,9 @@ const struct cli_command COMMAND_KEY_PASSWD = {
 static void show_log(struct cli *cli, const json_t *o)
 {
 	(void)cli;
-	printf("%s begins anew\n\nstart the node: it signs when the other "
-	       "validators have told what its key signed\n",
+	printf("created a new sign log at %s\n\nstart the node; it will sign "
+	       "once it has recovered its signing history from the other "
+	       "validators\n",
 	       json_get_text(o, "sign_log"));
 }
 
@@ -259,12 +266,13 @@ static int cmd_KEY_RECALL(struct cli *cli)
 	json_t *o;
 	enum err e;
 
-	if (!cli_confirm(cli, "is every other machine that ran with this key "
-			      "stopped for good?"))
-		return cli_fail_code(cli, ERR_USAGE,
-				     "two that sign with one key are evidence "
-				     "against it: when no other one runs, "
-				     "confirm with --yes");
+	if (!cli_confirm(cli, "Is every other machine that has used this key "
+			      "permanently stopped?"))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"two machines that sign with one key can double-sign, "
+			"which excludes the validator; if no other machine "
+			"uses the key, confirm with --yes");
 	e = key_recall_begin_log(cli, path, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
@@ -274,11 +282,18 @@ static int cmd_KEY_RECALL(struct cli *cli)
 }
 
 const struct cli_command COMMAND_KEY_RECALL = {
-	.words = "key recall",
+	.words = "key recover-sign-log",
+	.alias = "key recall",
 	.group = CLI_GROUP_KEYS,
 	.arguments = "",
-	.doc = "begin a lost sign log anew: say that no other machine uses the "
-	       "node's key; asks first",
+	.doc = "Replace a lost or damaged sign log",
+	.details =
+		"The sign log records the votes that a validator has signed, "
+		"to prevent double signing. This command creates a new one; at "
+		"its next start, the node recovers its signing history from "
+		"the other validators before it signs. A damaged log is kept "
+		"as keys/sign.log.damaged. The node must be stopped, and you "
+		"must confirm that no other machine uses its key.",
 	.is_local = true,
 	.run = cmd_KEY_RECALL,
 };
@@ -298,7 +313,8 @@ static enum err open_seed(struct cli *cli, const struct key_info *info,
 	struct evm_key *evm = NULL;
 	enum err e;
 
-	_Static_assert(SEED_BYTES == EVM_SECRET_BYTES, "one room for both");
+	_Static_assert(SEED_BYTES == EVM_SECRET_BYTES,
+		       "one buffer serves both");
 	if (info->kind == KEY_SECP256K1) {
 		e = keystore_open_evm(&evm, cli->keys, info->name, passphrase,
 				      text);
@@ -323,9 +339,10 @@ static int cmd_KEY_EXPORT(struct cli *cli)
 	json_t *o;
 	enum err e;
 
-	if (!cli_confirm(cli, "print the secret seed to stdout?"))
-		return cli_fail_code(cli, ERR_USAGE,
-				     "it prints a secret: confirm with --yes");
+	if (!cli_confirm(cli, "Print the secret seed to stdout?"))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"this command prints a secret key; confirm with --yes");
 	e = any_info(cli, &info, cli->words[0], &text);
 	if (!e && info.encrypted)
 		e = input_passphrase(cli, &passphrase, "Passphrase: ", false,
@@ -347,7 +364,9 @@ const struct cli_command COMMAND_KEY_EXPORT = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NAME",
-	.doc = "write a key's secret seed to stdout; asks first",
+	.doc = "Print a key's secret seed",
+	.details = "Asks for confirmation first, because anyone who has the "
+		   "seed can sign with the key. Works offline.",
 	.run = cmd_KEY_EXPORT,
 };
 
@@ -365,9 +384,10 @@ static int cmd_KEY_LINK(struct cli *cli)
 	int failed;
 
 	if (!name)
-		return cli_fail_code(cli, ERR_USAGE,
-				     "--evm must name the key of the address; "
-				     "key new --evm makes one");
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--evm is required: the EVM key of the address to "
+			"link; create one with key new --evm");
 	failed = cli_public_key(cli, cli->words[0], &account);
 	if (!failed)
 		failed = cli_network(cli, &genesis, &now_ms);
@@ -384,7 +404,7 @@ static int cmd_KEY_LINK(struct cli *cli)
 }
 
 static const struct cli_option LINK_OPTIONS[] = {
-	{"evm", "KEY", false, "the EVM key whose address it is"},
+	{"evm", "KEY", false, "EVM key of the address to link (required)"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -395,8 +415,9 @@ const struct cli_command COMMAND_KEY_LINK = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NAME",
-	.doc = "link an address of the main chain to an account, by both "
-	       "signatures",
+	.doc = "Link a main-chain address to an account",
+	.details = "Sends a transaction that both the account's key NAME and "
+		   "the EVM key sign.",
 	.options = LINK_OPTIONS,
 	.run = cmd_KEY_LINK,
 };

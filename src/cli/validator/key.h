@@ -1,4 +1,4 @@
-/* What the commands that make a key share. */
+/* Helpers shared by the commands that create keys. */
 #ifndef BCAI_CLI_VALIDATOR_KEY_H
 #define BCAI_CLI_VALIDATOR_KEY_H
 
@@ -6,10 +6,10 @@
 
 #include "crypto/keystore.h"
 
-/* Make the data directory, if the folder of keys is to be in it. */
+/* Create the data directory if the key directory is inside it. */
 enum err key_prepare_folder(const struct cli *cli,
 			    struct err_text *text) MUST_USE;
-/* Show the public part of a key; the exit code. */
+/* Print the public part of a key and return the exit code. */
 int key_emit(struct cli *cli, const char *name);
 
 #endif

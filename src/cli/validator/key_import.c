@@ -1,5 +1,5 @@
-/* A key comes back: from what `key export` printed, or from a key file that
- * the web app or another machine saved. */
+/* The `key import` command: restores a key from the output of `key export`, or
+ * from a key file saved by the web app or on another machine. */
 #include "cli/validator/key.h"
 
 #include "base/json_bounds.h"
@@ -14,8 +14,8 @@
 
 #define FILE_MAX 65536u
 
-/* The JSON of `key export` says whose seed it is, which tells a typing error.
- */
+/* The JSON output of `key export` includes the public key or address, which
+ * reveals a mistyped seed. */
 static bool is_as_exported(const json_t *exported, const struct secret_key *key,
 			   const struct evm_key *evm)
 {
@@ -45,10 +45,11 @@ static enum err store_seed(struct cli *cli, const uint8_t *seed,
 
 	if (is_evm && !evm)
 		e = err_set(text, ERR_MALFORMED,
-			    "%s holds no key for EVM chains", origin);
+			    "%s does not contain a valid EVM key", origin);
 	else if (!is_as_exported(exported, key, evm))
 		e = err_set(text, ERR_CHECK_FAILED,
-			    "the seed in %s does not give the key beside it",
+			    "the seed in %s does not match the public key or "
+			    "address in the same file",
 			    origin);
 	else
 		e = setup_passphrase(cli, &passphrase,
@@ -99,7 +100,8 @@ static enum err import_seed(struct cli *cli, struct bytes raw,
 	return e;
 }
 
-/* A sealed file keeps its passphrase; one in clear may get one. */
+/* An encrypted key file keeps its passphrase; an unencrypted file may get
+ * one. */
 static enum err import_file(struct cli *cli, struct bytes raw,
 			    const char *origin, struct err_text *text)
 {
@@ -121,8 +123,8 @@ static enum err import_file(struct cli *cli, struct bytes raw,
 	return e;
 }
 
-/* A key named "node" gets no sign log here: it may have signed before, so the
- * daemon asks for `key recall`. */
+/* A key named "node" gets no sign log here, because it may have signed before.
+ * The daemon then requires `key recover-sign-log`. */
 static int cmd_KEY_IMPORT(struct cli *cli)
 {
 	const char *path = cli->word_count > 1 ? cli->words[1] : "-";
@@ -134,10 +136,10 @@ static int cmd_KEY_IMPORT(struct cli *cli)
 	if (strspn(path, "0123456789abcdefABCDEFx") >= 2 * SEED_BYTES &&
 	    access(path, F_OK) != 0)
 		e = err_set(&text, ERR_USAGE,
-			    "give the seed in a file or on stdin: other users "
-			    "can read a command line");
+			    "give the seed in a file or on stdin, because "
+			    "other users can read the command line");
 	if (strcmp(path, "-") == 0 && isatty(STDIN_FILENO))
-		cli_note(cli, "type the seed, then Enter and Ctrl-D");
+		cli_note(cli, "type the seed, then press Enter and Ctrl-D");
 	if (!e)
 		e = input_read(path, &data, &raw.size, FILE_MAX, &text);
 	if (e)
@@ -158,7 +160,9 @@ const struct cli_command COMMAND_KEY_IMPORT = {
 	.arguments_min = 1,
 	.arguments_max = 2,
 	.arguments = "NAME [FILE]",
-	.doc = "take a key from its seed or a key file; stdin without FILE",
+	.doc = "Import a key from a seed or a key file",
+	.details = "Reads FILE, or stdin if FILE is omitted. An encrypted key "
+		   "file keeps its passphrase. Works offline.",
 	.options = CLI_KEY_OPTIONS,
 	.run = cmd_KEY_IMPORT,
 };

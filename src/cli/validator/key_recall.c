@@ -1,5 +1,6 @@
-/* A validator whose sign log was lost: what its key signed is asked of others,
- * once its operator has said that nobody else signs with it. */
+/* Replacement of a lost sign log, for `key recover-sign-log`. The new log makes
+ * the node recover its signing history from the other validators. The operator
+ * must first confirm that no other machine signs with the key. */
 #include "cli/validator/key_recall.h"
 
 #include "base/files.h"
@@ -12,8 +13,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* One that is good is worth more than what others remember; a damaged one is
- * kept for whoever looks into it. */
+/* Never replace a valid log, because it is more reliable than the records of
+ * other validators. Rename a damaged log, so that it can be investigated. */
 static enum err make_way(const char *path,
 			 const struct signlog_identity *identity,
 			 struct err_text *text)
@@ -22,10 +23,11 @@ static enum err make_way(const char *path,
 	enum err e = signlog_check(path, identity, text);
 
 	if (e == ERR_OK)
-		return err_set(text, ERR_FILE_EXISTS,
-			       "%s is there and good: start the node, which "
-			       "finds out by itself whether it is an old copy",
-			       path);
+		return err_set(
+			text, ERR_FILE_EXISTS,
+			"%s exists and is valid; start the node, which detects "
+			"automatically whether the log is an outdated copy",
+			path);
 	if (e == ERR_NOT_FOUND)
 		return ERR_OK;
 	if (e != ERR_DATA_DAMAGED)
@@ -45,7 +47,8 @@ enum err key_recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
 	enum err e = file_path(path, cli->data_dir, "keys/sign.log");
 
 	if (!e && signlog_has_moved(path))
-		return err_set(text, ERR_KEY_MOVED, "validator export took it");
+		return err_set(text, ERR_KEY_MOVED,
+			       "it was exported with validator export");
 	if (!e)
 		e = data_dir_identity(cli, &identity, text);
 	if (!e)

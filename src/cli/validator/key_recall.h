@@ -1,16 +1,16 @@
-/* A sign log for a validator that lost its own. */
+/* Replacement of a validator's lost or damaged sign log. */
 #ifndef BCAI_CLI_VALIDATOR_KEY_RECALL_H
 #define BCAI_CLI_VALIDATOR_KEY_RECALL_H
 
 #include "cli/core/cli.h"
 
-/* Make keys/sign.log, whose name goes into `path`, so that the node asks others
- * what its key signed. A damaged one is set aside.
+/* Create a keys/sign.log that makes the node recover its signing history from
+ * the other validators, and store its name in `path`. A damaged log is renamed.
  *
- * ERR_FILE_EXISTS  there is one, and it is good
- * ERR_DATA_LOCKED  the node runs
- * ERR_KEY_MOVED    the key signs on another machine now
- * those of genesis_json_read, keystore_info, signlog_check */
+ * ERR_FILE_EXISTS  a valid sign log exists
+ * ERR_DATA_LOCKED  the node is running
+ * ERR_KEY_MOVED    the key was exported to another machine
+ * Also the errors of genesis_json_read, keystore_info and signlog_check. */
 enum err key_recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
 			      struct err_text *text) MUST_USE;
 

@@ -12,9 +12,12 @@
 static void tell_may_fail(uint64_t count)
 {
 	if (count > 0)
-		printf("any %" PRIu64 " may fail", count);
+		printf("the network tolerates any %" PRIu64
+		       " of the validators failing",
+		       count);
 	else
-		fputs("none may fail", stdout);
+		fputs("a single validator failure can halt the network",
+		      stdout);
 }
 
 static void show_epoch(const json_t *result)
@@ -23,19 +26,21 @@ static void show_epoch(const json_t *result)
 	uint64_t next = json_get_number(result, "may_fail_next");
 	const char *wait = json_get_text(result, "waits_for");
 
-	printf("epoch %" PRIu64 ": ", json_get_number(result, "epoch"));
+	printf("consensus epoch %" PRIu64 ": ",
+	       json_get_number(result, "epoch"));
 	tell_may_fail(now);
 	if (next != now) {
 		fputs("; ", stdout);
 		tell_may_fail(next);
-		fputs(" when all counts that is decided", stdout);
+		fputs(" once all decided changes take effect", stdout);
 	}
 	putchar('\n');
 	if (json_get_number(result, "next_epoch") > 0)
-		printf("epoch %" PRIu64 " is decided: --history shows it\n",
+		printf("the validator set of epoch %" PRIu64
+		       " is decided; see validators --history\n",
 		       json_get_number(result, "next_epoch"));
 	if (wait[0])
-		printf("what is decided waits for %s\n",
+		printf("a change of the validator set is waiting for %s\n",
 		       validator_change_wait_text(wait));
 }
 
@@ -53,15 +58,17 @@ static void show_offences(const json_t *list)
 
 		printf("%s %s (%s, %s %s of epoch %" PRIu64 "): ",
 		       json_get_text(row, "node_id"),
-		       vouched ? "vouched for a forgery"
-			       : "contradicted itself",
+		       vouched ? "vouched for a forged transaction"
+			       : "signed conflicting messages",
 		       kind, vouched ? "batch" : "view",
 		       json_get_text(row, "view"),
 		       json_get_number(row, "epoch"));
 		if (out > 0)
-			printf("out from epoch %" PRIu64 " on\n", out);
+			printf("excluded from epoch %" PRIu64 " onwards\n",
+			       out);
 		else
-			puts("it stays until the others can go on without it");
+			puts("it stays in the validator set until the others "
+			     "can continue without it");
 	}
 }
 
@@ -87,8 +94,11 @@ const struct cli_command COMMAND_VALIDATOR_STATUS = {
 	.words = "validator status",
 	.group = CLI_GROUP_CONSENSUS,
 	.arguments = "",
-	.doc = "which epoch it is, how many validators may fail, what a change "
-	       "of them waits for, and whom evidence convicts",
+	.doc = "Show fault tolerance and pending validator changes",
+	.details =
+		"Shows the consensus epoch, how many validators may fail, what "
+		"a pending change of the validator set is waiting for, and "
+		"which validators have evidence of misbehaviour against them.",
 	.is_local = true,
 	.run = cmd_VALIDATOR_STATUS,
 };

@@ -1,5 +1,6 @@
-/* What a node says of itself with its own key: that it may validate, in whose
- * place, or that it goes; and how it goes to another machine. */
+/* The `validator` commands that use the node's own key: declare the node,
+ * replace another validator's key, leave the validator set, and move the
+ * validator to another machine. */
 #include "cli/signing/sign.h"
 
 #include "base/arena.h"
@@ -19,7 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* It is beside the node's data, wherever people's keys are. */
+/* The node key is in the data directory, regardless of --keys. */
 static enum err find_node_key(const struct cli *cli, struct public_key *out,
 			      struct err_text *text)
 {
@@ -28,7 +29,8 @@ static enum err find_node_key(const struct cli *cli, struct public_key *out,
 	enum err e = file_path(path, cli->data_dir, "keys/sign.log");
 
 	if (!e && signlog_has_moved(path))
-		return err_set(text, ERR_KEY_MOVED, "validator export took it");
+		return err_set(text, ERR_KEY_MOVED,
+			       "it was exported with validator export");
 	if (!e)
 		e = file_path(path, cli->data_dir, "keys");
 	if (!e)
@@ -38,7 +40,7 @@ static enum err find_node_key(const struct cli *cli, struct public_key *out,
 	return e;
 }
 
-/* From now on it signs, not a person's. */
+/* Sign further transactions with the node key instead of a user's key. */
 static int sign_as_node(struct cli *cli)
 {
 	cli->signer = "node";
@@ -47,9 +49,9 @@ static int sign_as_node(struct cli *cli)
 		       : CLI_EXIT_OK;
 }
 
-/* ---- An account for it ---- */
+/* ---- An account for the node key ---- */
 
-/* What makes a new account, in micro-tokens. */
+/* Get the minimum stake of a new account, in micro-tokens. */
 static int ask_least_stake(struct cli *cli, uint64_t *out)
 {
 	json_t *result;
@@ -68,8 +70,8 @@ static int ask_least_stake(struct cli *cli, uint64_t *out)
 	return CLI_EXIT_OK;
 }
 
-/* Only accounts send transactions: whom --as names gives the key the stake that
- * makes it one, unless it is. */
+/* Only accounts can send transactions. If `key` has no account, transfer the
+ * minimum stake to it from the account given by --as. */
 static int make_account(struct cli *cli, const struct public_key *key)
 {
 	struct payload p = {.kind = PAYLOAD_TRANSFER, .transfer.to = *key};
@@ -99,7 +101,7 @@ static int make_account(struct cli *cli, const struct public_key *key)
 	return failed;
 }
 
-/* ---- It is there ---- */
+/* ---- Declaration ---- */
 
 static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
 				 struct payload_declare *d,
@@ -119,13 +121,14 @@ static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
 		return ERR_OK;
 	if (address_split(host, &port, address) != ERR_OK || port == 0)
 		return err_set(text, ERR_USAGE,
-			       "--address is HOST:PORT, or [IPV6]:PORT");
+			       "--address takes HOST:PORT or [IPV6]:PORT");
 	d->host = (struct bytes){(const uint8_t *)host, strlen(host)};
 	d->port = port;
 	return ERR_OK;
 }
 
-/* What the node that answers knows: the latest checkpoint and its version. */
+/* Fill in the latest checkpoint and the protocol version of the queried
+ * node. */
 static int fill_declaration(struct cli *cli, struct payload_declare *d)
 {
 	json_t *list, *status;
@@ -136,8 +139,8 @@ static int fill_declaration(struct cli *cli, struct payload_declare *d)
 	d->height = json_get_number(list, "checkpoint_height");
 	if (!json_get_hash(json_object_get(list, "checkpoint"), &d->checkpoint))
 		failed = cli_fail_code(cli, ERR_NOT_READY,
-				       "the network has made no checkpoint "
-				       "that a declaration could name");
+				       "the network has no checkpoint yet, and "
+				       "a declaration must refer to one");
 	json_decref(list);
 	if (!failed)
 		failed = cli_call(cli, "node.status", NULL, &status);
@@ -162,8 +165,8 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 		e = take_declaration(cli, host, &p.declare, &text);
 	if (!e && public_key_equal(&p.declare.owner, &key))
 		e = err_set(&text, ERR_USAGE,
-			    "--owner must be another key than the node's: who "
-			    "steals that one would own it");
+			    "--owner must differ from the node key, or anyone "
+			    "who steals the node key would also be its owner");
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	failed = make_account(cli, &key);
@@ -177,15 +180,17 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 #define OPTION_FUNDS                                                           \
 	{                                                                      \
 		"as", "KEY", false,                                            \
-			"who gives this node's key the stake of an account, "  \
-			"if it has none"                                       \
+			"Account that pays the minimum stake if the node key " \
+			"has no account yet"                                   \
 	}
 
 static const struct cli_option DECLARE_OPTIONS[] = {
 	{"address", "HOST:PORT", false,
-	 "where others find it; absent: as peers tell each other"},
+	 "Address at which other nodes reach this node (default: found through "
+	 "peer discovery)"},
 	{"owner", "KEY|PUBKEY", false,
-	 "who may name another key in its place; stays as it was when absent"},
+	 "Key that can replace the node key if it is lost or stolen (default: "
+	 "unchanged)"},
 	OPTION_FUNDS,
 	OPTION_VALID,
 	OPTION_NONCE,
@@ -195,13 +200,17 @@ const struct cli_command COMMAND_VALIDATOR_DECLARE = {
 	.words = "validator declare",
 	.group = CLI_GROUP_CONSENSUS,
 	.arguments = "",
-	.doc = "say with this node's key that it may validate and is there",
+	.doc = "Announce that this node is ready to validate",
+	.details = "Sends a transaction, signed with the node's key, which "
+		   "declares that the node is online and ready to join the "
+		   "validator set. It can also set the node's address and its "
+		   "owner key.",
 	.options = DECLARE_OPTIONS,
 	.is_local = true,
 	.run = cmd_VALIDATOR_DECLARE,
 };
 
-/* ---- A new key in the place of an old one ---- */
+/* ---- Key replacement ---- */
 
 struct replacement {
 	struct payload_replace *r;
@@ -209,7 +218,7 @@ struct replacement {
 	struct hash genesis;
 };
 
-/* By the owner's key, which is in the folder of people's keys. */
+/* Sign with the owner's key, which is in the user's key directory. */
 static int sign_replacement(struct cli *cli, const struct replacement *x)
 {
 	const char *owner = cli_option(cli, "owner");
@@ -219,9 +228,9 @@ static int sign_replacement(struct cli *cli, const struct replacement *x)
 
 	if (!owner)
 		return cli_fail_code(cli, ERR_USAGE,
-				     "--owner must name the key that the old "
-				     "node has named as its owner, or "
-				     "--signature what that key has signed");
+				     "give either --owner, the key that the "
+				     "old validator declared as its owner, or "
+				     "--signature, made with that key");
 	failed = cli_open_key(cli, owner, &key);
 	if (failed)
 		return failed;
@@ -238,7 +247,8 @@ static void show_signature(struct cli *cli, const json_t *o)
 	puts(json_get_text(o, "signature"));
 }
 
-/* Where the owner's key is there need be no network. */
+/* Sign without a node, so that the owner's key can stay on an offline
+ * machine. */
 static int replace_offline(struct cli *cli, struct replacement *x)
 {
 	const char *fresh = cli_option(cli, "offline");
@@ -249,8 +259,9 @@ static int replace_offline(struct cli *cli, struct replacement *x)
 
 	if (!hex_decode(x->fresh.b, PUBLIC_KEY_BYTES, fresh, strlen(fresh)))
 		e = err_set(&text, ERR_USAGE,
-			    "--offline takes the new node's key, 64 hex "
-			    "digits: key show node, there");
+			    "--offline takes the new node's public key (64 hex "
+			    "digits); run \"key show node\" on that node to "
+			    "get it");
 	failed =
 		e ? cli_fail_code(cli, e, text.text) : sign_replacement(cli, x);
 	if (failed)
@@ -272,7 +283,7 @@ static int take_signature(struct cli *cli, struct replacement *x)
 				 strlen(given)))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--signature takes the 128 hex digits "
-				     "that --offline has printed");
+				     "that --offline printed");
 	if (given)
 		return CLI_EXIT_OK;
 	failed = cli_call(cli, "node.status", NULL, &status);
@@ -280,12 +291,14 @@ static int take_signature(struct cli *cli, struct replacement *x)
 		return failed;
 	if (!json_get_hash(json_object_get(status, "genesis_hash"),
 			   &x->genesis))
-		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
+		failed = cli_fail_code(
+			cli, ERR_RPC_PARSE,
+			"the node's response contains no genesis hash");
 	json_decref(status);
 	return failed ? failed : sign_replacement(cli, x);
 }
 
-/* The new node is there, and the network knows it. */
+/* Declare the new node, so that the network knows that it is online. */
 static int declare_first(struct cli *cli)
 {
 	struct payload p = {.kind = PAYLOAD_DECLARE};
@@ -330,16 +343,20 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 }
 
 static const struct cli_option REPLACE_OPTIONS[] = {
-	{"owner", "KEY", false, "the key that OLD named as its owner"},
+	{"owner", "KEY", false,
+	 "Key that OLD declared as its owner (required unless --signature is "
+	 "given)"},
 	{"next-owner", "KEY|PUBKEY", false,
-	 "who owns the new one; absent: the same"},
+	 "Owner of the new node key (default: the same owner)"},
 	{"offline", "PUBKEY", false,
-	 "only sign, for the new node of that key, and print the signature; "
-	 "asks no node"},
-	{"signature", "HEX", false, "what --offline printed, for --owner"},
+	 "Only print the owner's signature for the new node with this public "
+	 "key; contacts no node"},
+	{"signature", "HEX", false,
+	 "Signature printed by --offline, instead of --owner"},
 	OPTION_FUNDS,
 	OPTION_GENESIS,
-	{"genesis-hash", "HASH", false, "the network, for --offline"},
+	{"genesis-hash", "HASH", false,
+	 "Genesis hash of the network, for --offline"},
 	OPTION_VALID,
 	OPTIONS_END};
 
@@ -349,16 +366,18 @@ const struct cli_command COMMAND_VALIDATOR_REPLACE_KEY = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "OLD",
-	.doc = "put this node in the place of the validator OLD, by its "
-	       "owner's signature and without a vote; OLD never validates "
-	       "again",
+	.doc = "Replace a validator's key with this node's key",
+	.details = "This node takes over from the validator OLD. That needs "
+		   "the signature of OLD's owner key, but no vote. OLD can "
+		   "never validate again.",
 	.options = REPLACE_OPTIONS,
 	.run = cmd_VALIDATOR_REPLACE_KEY,
 };
 
 /* ---- Leaving ---- */
 
-/* What a vote on the same would come to. */
+/* Preview a proposal that would remove this validator, which has the same
+ * effect. */
 static int look_ahead(struct cli *cli, const struct public_key *key,
 		      json_t **preview)
 {
@@ -377,7 +396,8 @@ static int look_ahead(struct cli *cli, const struct public_key *key,
 	return cli_call(cli, "proposal.preview", params, preview);
 }
 
-/* What is fatal without it, before it is signed. */
+/* Show the effect of leaving before anything is signed, and require
+ * confirmation if it reduces fault tolerance. */
 static int weigh(struct cli *cli, const struct public_key *key)
 {
 	const json_t *error, *outlook;
@@ -390,17 +410,19 @@ static int weigh(struct cli *cli, const struct public_key *key)
 	outlook = json_object_get(preview, "validators");
 	if (strcmp(json_get_text(error, "name"), "not_validator") == 0)
 		failed = cli_fail_code(cli, ERR_NOT_VALIDATOR,
-				       "this node has no weight to give up");
+				       "this node is not in the validator set");
 	else if (json_is_object(error))
 		failed = cli_fail_code(cli, ERR_BAD_ELECTORATE,
 				       json_get_text(error, "message"));
 	else if (cli->format == FORMAT_TABLE)
 		validator_change_show(stderr, outlook);
 	if (!failed && !cli->dry_run && validator_change_is_worse(outlook) &&
-	    !cli_confirm(cli, "fewer may fail without this one: leave?"))
-		failed = cli_fail_code(cli, ERR_USAGE,
-				       "fewer validators may fail without this "
-				       "one: confirm with --yes");
+	    !cli_confirm(cli, "Without this validator, the network tolerates "
+			      "fewer failures. Leave anyway?"))
+		failed = cli_fail_code(
+			cli, ERR_USAGE,
+			"without this validator, the network tolerates fewer "
+			"failures; confirm with --yes");
 	json_decref(preview);
 	return failed;
 }
@@ -425,14 +447,15 @@ const struct cli_command COMMAND_VALIDATOR_LEAVE = {
 	.words = "validator leave",
 	.group = CLI_GROUP_CONSENSUS,
 	.arguments = "",
-	.doc = "give up this node's place among the validators; asks first "
-	       "when fewer may fail then",
+	.doc = "Remove this node from the validator set",
+	.details = "Asks for confirmation if the network would then tolerate "
+		   "fewer validator failures.",
 	.options = LEAVE_OPTIONS,
 	.is_local = true,
 	.run = cmd_VALIDATOR_LEAVE,
 };
 
-/* ---- To another machine ---- */
+/* ---- Moving to another machine ---- */
 
 static json_t *moved_value(const struct cli *cli,
 			   const struct signlog_identity *is)
@@ -449,10 +472,8 @@ static json_t *moved_value(const struct cli *cli,
 static void show_exported(struct cli *cli, const json_t *o)
 {
 	(void)cli;
-	printf("node %s is in %s\n"
-	       "%s signs no more\n\n"
-	       "on the other machine: bcai-gov --data-dir DIR validator import "
-	       "%s\n",
+	printf("exported node %s to %s\n%s can no longer sign\n\non the other "
+	       "machine, run: bcai-gov --data-dir DIR validator import %s\n",
 	       json_get_text(o, "node_id"), json_get_text(o, "file"),
 	       json_get_text(o, "dir"), json_get_text(o, "file"));
 }
@@ -473,8 +494,11 @@ const struct cli_command COMMAND_VALIDATOR_EXPORT = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE",
-	.doc = "take this node's key and sign log into a file, for another "
-	       "machine; the node must not run, and never signs here again",
+	.doc = "Export this validator to move it to another machine",
+	.details =
+		"Writes the node's key and sign log to FILE, for \"validator "
+		"import\". The node must be stopped, and can never sign from "
+		"this data directory again. Keep FILE secret.",
 	.is_local = true,
 	.run = cmd_VALIDATOR_EXPORT,
 };
@@ -482,11 +506,10 @@ const struct cli_command COMMAND_VALIDATOR_EXPORT = {
 static void show_imported(struct cli *cli, const json_t *o)
 {
 	(void)cli;
-	printf("node %s is in %s\n\n"
-	       "set listen and advertise in config.yaml to this machine's "
-	       "address\n"
-	       "start it: bcai-govd --data-dir %s\n"
-	       "when it signs, delete %s: the key is in it\n",
+	printf("imported node %s into %s\n\nset listen and advertise in "
+	       "config.yaml to this machine's address\nstart it: bcai-govd "
+	       "--data-dir %s\nonce the node signs, delete %s, because it "
+	       "contains the secret key\n",
 	       json_get_text(o, "node_id"), json_get_text(o, "dir"),
 	       json_get_text(o, "dir"), json_get_text(o, "file"));
 }
@@ -507,7 +530,9 @@ const struct cli_command COMMAND_VALIDATOR_IMPORT = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE",
-	.doc = "make a data directory of what validator export wrote",
+	.doc = "Import a validator exported on another machine",
+	.details = "Sets up the data directory from a FILE written by "
+		   "\"validator export\". Works offline.",
 	.is_local = true,
 	.run = cmd_VALIDATOR_IMPORT,
 };

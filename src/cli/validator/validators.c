@@ -30,10 +30,10 @@ static void show_validators(struct cli *cli, const json_t *result)
 	static const struct column COLUMNS[] = {
 		{"VALIDATOR", "node_id", CELL_TEXT, NULL},
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
-		{"TO BE", NULL, CELL_NUMBER, change_text},
+		{"NEW WEIGHT", NULL, CELL_NUMBER, change_text},
 		{"STATE", "state", CELL_TEXT, NULL},
 		{"SINCE EPOCH", "since_epoch", CELL_NUMBER, NULL},
-		{"VERSION", "protocol", CELL_NUMBER, NULL},
+		{"PROTOCOL", "protocol", CELL_NUMBER, NULL},
 		{"ONLINE", "online", CELL_FLAG, NULL},
 		{"LAST SIGNED", "last_signed_height", CELL_NUMBER, NULL},
 		{"OWNER", NULL, CELL_TEXT, owner_text},
@@ -42,7 +42,7 @@ static void show_validators(struct cli *cli, const json_t *result)
 	static const struct column WITH_OTHERS[] = {
 		{"VALIDATOR", "node_id", CELL_TEXT, NULL},
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
-		{"TO BE", NULL, CELL_NUMBER, change_text},
+		{"NEW WEIGHT", NULL, CELL_NUMBER, change_text},
 		{"STATE", "state", CELL_TEXT, NULL},
 		{"SINCE EPOCH", "since_epoch", CELL_NUMBER, NULL},
 		{"AT HEIGHT", "height", CELL_NUMBER, NULL},
@@ -66,13 +66,13 @@ static int cmd_VALIDATORS(struct cli *cli)
 	if (cli_flag(cli, "history") &&
 	    (cli_flag(cli, "pending") || cli_flag(cli, "candidates")))
 		return cli_fail_code(cli, ERR_USAGE,
-				     "either --history, or --pending and "
-				     "--candidates");
+				     "--history cannot be combined with "
+				     "--pending or --candidates");
 	if (cli_flag(cli, "history"))
 		return epochs_show(cli);
 	if (cli_option(cli, "limit"))
 		return cli_fail_code(cli, ERR_USAGE,
-				     "--limit goes with --history");
+				     "--limit requires --history");
 	params = json_object();
 	if (cli_flag(cli, "pending"))
 		json_put(params, "pending", json_true());
@@ -87,17 +87,26 @@ static int cmd_VALIDATORS(struct cli *cli)
 }
 
 static const struct cli_option VALIDATORS_OPTIONS[] = {
-	{"pending", NULL, false, "those that are to be, with today's weight"},
-	{"history", NULL, false, "those of each epoch, the newest first"},
-	{"candidates", NULL, false, "nodes that declared themselves, too"},
-	{"limit", "N", false, "with --history: at most N epochs; 0: all"},
+	{"pending", NULL, false,
+	 "List the future validator set, with each validator's current weight"},
+	{"history", NULL, false,
+	 "List the validator set of each consensus epoch, newest first"},
+	{"candidates", NULL, false,
+	 "Also list nodes that have declared themselves ready to validate"},
+	{"limit", "N", false,
+	 "With --history, show at most N epochs; 0 means all (default: "
+	 "0)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_VALIDATORS = {
 	.words = "validators",
 	.group = CLI_GROUP_CONSENSUS,
 	.arguments = "",
-	.doc = "list the validators of this epoch",
+	.doc = "List the validators of the current consensus epoch",
+	.details = "NEW WEIGHT is a weight that has been decided but is not in "
+		   "effect yet. PROTOCOL is a validator's protocol version, "
+		   "LAST SIGNED the height of its last signature, and OWNER "
+		   "the key that can replace its key.",
 	.options = VALIDATORS_OPTIONS,
 	.run = cmd_VALIDATORS,
 };
