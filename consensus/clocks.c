@@ -7,7 +7,8 @@ int64_t clocks_apart(const struct clock_reading *reading, int64_t ahead_ms)
 	return reading->high_ms < ahead_ms ? reading->high_ms - ahead_ms : 0;
 }
 
-/* Of those that are known, and show no more than `most_ms`. */
+/* Voting power of the validators whose clocks are known and at most `most_ms`
+ * ahead. */
 static uint64_t weight_up_to(const struct electorate *voters,
 			     const struct clock_reading *readings,
 			     int64_t most_ms)
@@ -22,9 +23,10 @@ static uint64_t weight_up_to(const struct electorate *voters,
 	return weight;
 }
 
-/* SPEC consensus 15: at most f of a quorum lie, which is less than half, so the
- * median is not beyond every honest clock. Of two middles it is the earlier: a
- * vote that ends late does less harm than one that ends early. */
+/* SPEC consensus 15: at most f validators of a quorum lie, which is less than
+ * half, so the median lies within the range of the honest clocks. Of two middle
+ * values the earlier is used, because a voting period that ends late does less
+ * harm than one that ends early. */
 bool clocks_median(int64_t *ahead_ms, const struct electorate *voters,
 		   const struct clock_reading *readings)
 {

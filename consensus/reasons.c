@@ -37,7 +37,8 @@ bool reason_refuses(enum consensus_reason reason)
 	return reason != WHY_NONE && TABLE[reason].stance == STANCE_REFUSED;
 }
 
-/* While nothing may be signed, that is the reason for every statement. */
+/* While all signing is blocked, the reasons for individual votes add
+ * nothing. */
 static bool is_moot(const struct reasons *r, enum consensus_matter matter)
 {
 	return matter >= MATTER_PROPOSE && matter <= MATTER_FINALIZE &&
@@ -52,8 +53,9 @@ static bool is_same(const struct consensus_judgement *a,
 	       memcmp(&a->who, &b->who, sizeof(a->who)) == 0;
 }
 
-/* Is it worth a word? What every view passes through is not, unless the view
- * is late, or it puts right what was said of this very view. */
+/* Decide whether to report a judgement. Reasons that occur in every view are
+ * reported only if the view is late, or if they supersede an earlier report
+ * about the same view. */
 static bool is_news(const struct reasons *r,
 		    const struct consensus_judgement *held, bool late)
 {
@@ -107,7 +109,7 @@ void reasons_judge_voters(struct consensus *c, enum consensus_matter matter,
 	if (held->view != view)
 		tell(&c->reasons, matter, false);
 	else if (TABLE[held->reason].stance == STANCE_DONE)
-		return; /* What is signed in a view stays signed. */
+		return; /* DONE is final within a view. */
 	held->view = view;
 	held->matter = matter;
 	held->reason = reason;
@@ -134,7 +136,8 @@ void reasons_judge_voter(struct consensus *c, enum consensus_matter matter,
 	reasons_judge_voters(c, matter, view, reason, &who);
 }
 
-/* What holds for the node outlasts its views. */
+/* Reset the matters of the view. Those of the node (sign, send, commit)
+ * stay. */
 void reasons_leave(struct consensus *c)
 {
 	struct reasons *r = &c->reasons;

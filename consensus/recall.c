@@ -1,13 +1,16 @@
-/* SPEC consensus 16: the sign log may be an old copy, or begun anew. Others
- * hold what this node's key said and the log lacks; only signatures count, so
- * a liar can hold up nothing but its own answer. */
+/* Signing-history recovery (SPEC consensus 16).
+ *
+ * The sign log may be an old copy or newly created. Other validators store
+ * messages that this node's key signed and that the log lacks, so the node
+ * requests them before it signs. Only valid signatures count; a faulty peer can
+ * do no more than withhold its own response. */
 #include "base/assert.h"
 #include "consensus/state.h"
 
 #include <string.h>
 
 #define INTERVAL_SHIFT 4u
-/* One that does not hold signing up is asked so often after it came up. */
+/* Request rounds for a peer whose response is not needed for signing. */
 #define LATE_ROUNDS 6u
 
 static uint64_t own_weight(const struct consensus *c)
@@ -21,14 +24,15 @@ static bool have_all_told(const struct consensus *c)
 	       c->voters.total;
 }
 
-/* Told by all it is known view by view what the key signed. While some have not
- * told, the views between are not signed in: see judge(). */
+/* Once all validators have responded, the history is known for every view.
+ * Until then the node skips the views that are in doubt; see judge(). */
 static bool is_held_up(const struct consensus *c)
 {
 	return c->recall.open || c->view < c->from_view;
 }
 
-/* Who comes up after signing began may still know what the log lacks. */
+/* A validator that connects after signing began may still have records that the
+ * log lacks. */
 static bool is_asking(const struct consensus *c)
 {
 	return c->config.recalls && c->config.me != CONSENSUS_OBSERVER &&
@@ -56,9 +60,9 @@ void recall_begin(struct consensus *c)
 		recall_found(c);
 }
 
-/* In the next epoch a key signs only when the block that ends this one is
- * final. Had it been so before this process began, a quorum would have told of
- * a view behind it. An observer has asked nobody. */
+/* A key signs in the next epoch only after the block that ends this epoch is
+ * finalised. If that had happened before this process started, a quorum would
+ * have reported a later view. An observer has sent no requests. */
 bool consensus_signed_before(const struct consensus *c, uint64_t view)
 {
 	if (MUTANT(SEAL_FORGETS))
@@ -69,8 +73,8 @@ bool consensus_signed_before(const struct consensus *c, uint64_t view)
 	       (c->recall.open || view <= c->recall.known_view);
 }
 
-/* The log keeps nothing up to the root, and this node signs nothing below the
- * view that it was told to begin with. */
+/* The log has no records up to the last finalised view, and this node signs
+ * nothing below from_view. */
 bool recall_settled(const struct consensus *c, uint64_t view)
 {
 	return c->config.recalls &&
@@ -78,7 +82,7 @@ bool recall_settled(const struct consensus *c, uint64_t view)
 		(c->from_view != UINT64_MAX && view < c->from_view));
 }
 
-/* One that has not told may know of later views than all others. */
+/* A validator that has not responded may know later views than all others. */
 bool recall_explains(const struct consensus *c, uint64_t view)
 {
 	return c->config.recalls &&
@@ -115,8 +119,8 @@ static void ask(struct consensus *c)
 	}
 }
 
-/* A second process with this key hears of the question and answers it through
- * the same peers: as long as two more answers take, it is listened for. */
+/* A second process with this key receives the request through the same peers
+ * and responds to it. Wait two more round trips for that response. */
 static bool has_listened(struct consensus *c)
 {
 	uint64_t trip_ms = c->now_ms - c->recall.asked_ms;
@@ -128,8 +132,8 @@ static bool has_listened(struct consensus *c)
 	return c->now_ms >= c->recall.listen_ms;
 }
 
-/* One that is linked answers within two messages' time: it may be the only one
- * that knows. */
+/* A connected validator responds within two message delays. Wait for it,
+ * because it may be the only validator that has a record. */
 static uint64_t others_due(const struct consensus *c)
 {
 	for (uint32_t i = 0; i < c->voters.count; i++) {
@@ -146,13 +150,17 @@ static void sign_from(struct consensus *c, uint64_t view)
 	record_from(c, view);
 }
 
-/* Have enough told?
+/* Decide whether enough validators have responded.
  *
- * With a whole log, those whose weight makes a quorum with this node's: without
- * its vote none of them may get on. With an old one, all others; or else a
- * quorum of others. What led into a view the key signed in was signed by a
- * quorum in the view before, so an honest one of these told of that view, or a
- * later one: the key signed nothing beyond the view after it. */
+ * With an intact log, the responders and this node must form a quorum. More
+ * cannot be required, because the others may be unable to proceed without this
+ * node's vote.
+ *
+ * With an old log, all other validators must respond, or else a quorum of them.
+ * The key can only have signed in a view that it entered with a certificate of
+ * the previous view. An honest signer of that certificate is among the
+ * responders and has reported that view or a later view. So the key signed
+ * nothing beyond the view after the reported view. */
 static void judge(struct consensus *c)
 {
 	uint64_t told = electorate_weight(&c->voters, &c->recall.told);
@@ -161,7 +169,8 @@ static void judge(struct consensus *c)
 	bool all = have_all_told(c);
 	bool is_old = c->from_view == UINT64_MAX;
 
-	/* One may be of a later version since, and have told. */
+	/* Peers that do not support RECALL count as heard. Such a peer may have
+	 * been upgraded since and be in both sets. */
 	for (uint32_t i = 0; i < c->voters.count; i++) {
 		if (voter_set_has(&c->recall.mute, i))
 			voter_set_add(&heard, i);
@@ -227,7 +236,7 @@ void recall_again(struct consensus *c)
 		c->recall.ask_ms = c->now_ms;
 }
 
-/* A link is there: what was sent before went nowhere. */
+/* A peer has connected. Repeat the request, because earlier ones were lost. */
 enum err recall_peer(struct consensus *c, const struct consensus_event *ev)
 {
 	if (!is_other(c, ev->from))
@@ -251,9 +260,9 @@ enum err recall_peer(struct consensus *c, const struct consensus_event *ev)
 	return ERR_OK;
 }
 
-/* --- Telling another --- */
+/* --- Responding to a request --- */
 
-/* What led into this node's view, if it is here. */
+/* The certificate with which this node entered its view, or NULL. */
 static const struct certificate *entry(const struct consensus *c)
 {
 	const struct slot *s = views_peek(&c->views, c->view - 1);
@@ -288,7 +297,8 @@ static void tell_vote(struct writer *w, const struct slot *s,
 		tell_block(w, block);
 }
 
-/* All that this voter said in the view; false when it said nothing. */
+/* Write everything that this validator signed in the view. Returns false if
+ * there is nothing. */
 static bool tell_view(const struct consensus *c, struct writer *w,
 		      const struct slot *s, uint32_t voter)
 {
@@ -311,8 +321,9 @@ static bool tell_view(const struct consensus *c, struct writer *w,
 	return w->size > before;
 }
 
-/* The last views are enough: those before are behind the one that led here. One
- * that waits for its own log's records has less to tell than it signed. */
+/* The latest views are sufficient, because the certificate of the current view
+ * supersedes earlier views. A node that has not read all of its own sign log
+ * does not respond, because its response would be incomplete. */
 enum err recall_answer(struct consensus *c, const struct consensus_event *ev)
 {
 	const struct certificate *led = entry(c);
@@ -347,7 +358,7 @@ enum err recall_answer(struct consensus *c, const struct consensus_event *ev)
 	return ERR_OK;
 }
 
-/* --- Being told --- */
+/* --- Processing responses --- */
 
 static void statement_of(const struct consensus *c, const struct record *r,
 			 struct statement *out)
@@ -373,7 +384,8 @@ static bool is_known(const struct consensus *c, struct slot *s,
 	       hash_equal(&own.digest, &what->digest);
 }
 
-/* Into the log as the record that it should have been. */
+/* Add a recovered message to the sign log as if it had been recorded when it
+ * was signed. */
 static void learn(struct consensus *c, const struct record *r,
 		  struct bytes record)
 {
@@ -390,7 +402,7 @@ static void learn(struct consensus *c, const struct record *r,
 	record_keep(c, s, r);
 }
 
-/* False when it names a view that this node has no place for yet. */
+/* Returns false if the record's view is beyond this node's window. */
 static bool take(struct consensus *c, const struct record *r,
 		 struct bytes record)
 {
@@ -424,7 +436,7 @@ enum err recall_take(struct consensus *c, const struct consensus_event *ev)
 
 		if (!record_read(&record, &r))
 			return drop(c, WHY_UNASKED, ev->from);
-		/* It answers what an instance before this one asked. */
+		/* A response to an earlier consensus instance. */
 		if (record.epoch != c->voters.epoch)
 			return drop(c, WHY_OTHER_EPOCH, ev->from);
 		reaches = take(
@@ -433,7 +445,8 @@ enum err recall_take(struct consensus *c, const struct consensus_event *ev)
 						      ev->records.size -
 						      reader_left(&r) - data)});
 	}
-	/* Asked again when there is room: in the window, or in this step. */
+	/* If the window or this step was full, the peer gets another
+	 * request. */
 	if (reaches && reader_left(&r) == 0)
 		voter_set_add(&c->recall.told, ev->from);
 	return ERR_OK;
@@ -482,7 +495,7 @@ enum err consensus_records_verify(struct bytes records, uint32_t asker,
 	enum err e = ERR_OK;
 	struct reader r;
 
-	if (records.size > RECALL_BYTES) /* Each signature takes its time. */
+	if (records.size > RECALL_BYTES) /* Bounds the verification time. */
 		return ERR_PEER_MALFORMED;
 	reader_init(&r, records.data, records.size);
 	while (e == ERR_OK && reader_left(&r) > 0) {
