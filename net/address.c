@@ -188,14 +188,18 @@ enum err net_address_parse(struct public_key *key,
 	if (!at ||
 	    !hex_decode(key->b, PUBLIC_KEY_BYTES, text, (size_t)(at - text)))
 		return err_set(why, ERR_PEER_ADDRESS,
-			       "%.100s: no 64 hex digits and @ in front", text);
+			       "invalid peer address %.100s: expected "
+			       "KEY@HOST:PORT with a key of 64 hex digits",
+			       text);
 	if (!curve_public_from_sign(curve, key))
 		return err_set(why, ERR_PEER_ADDRESS,
-			       "%.100s: the key is not a point of the curve",
+			       "invalid peer address %.100s: the key is not a "
+			       "valid Ed25519 public key",
 			       text);
 	if (address_split(host, &port, at + 1) != ERR_OK || port == 0)
 		return err_set(why, ERR_PEER_ADDRESS,
-			       "%.180s: not a host, a colon and a port",
+			       "invalid peer address %.180s: expected "
+			       "HOST:PORT after the @",
 			       at + 1);
 	address_join(address, host, port);
 	return ERR_OK;

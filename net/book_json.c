@@ -159,12 +159,13 @@ enum err book_read(struct book *b, const char *text, size_t size,
 	    !json_is_array(peers) ||
 	    !get_hex(b->salt.b, HASH_BYTES, root, "salt"))
 		result = err_set(why, ERR_DATA_DAMAGED,
-				 "format, salt or peers is missing");
+				 "the field format, salt or peers is missing "
+				 "or invalid");
 	for (size_t i = 0; result == ERR_OK && i < json_array_size(peers);
 	     i++) {
 		if (!read_entry(b, json_array_get(peers, i), now_ms))
 			result = err_set(why, ERR_DATA_DAMAGED,
-					 "entry %zu is not one", i);
+					 "entry %zu is invalid", i);
 	}
 	json_decref(root);
 	return result;

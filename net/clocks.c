@@ -2,7 +2,7 @@
 
 #include "base/clock.h"
 
-/* Far enough for any clock; what is told may be anything. */
+/* Upper bound for reported times, which are untrusted. */
 #define TIME_MAX_MS (UINT64_C(1) << 50)
 
 static bool is_fresh(uint64_t then_ms, uint64_t now_ms)
@@ -24,7 +24,8 @@ void clock_told(struct peer *p, uint64_t time_ms, uint64_t trip_us,
 	new.low_ms = (int64_t)time_ms - (int64_t)now_ms - 1;
 	new.high_ms = (int64_t)time_ms + 1 - (int64_t)sent_ms;
 	c->heard_ms = now_ms;
-	/* A trip that took longer says less, unless the clock was set. */
+	/* A longer round trip is less precise. Keep the old bounds unless the
+	 * new ones contradict them, which means that the clock was set. */
 	if (is_fresh(c->measured_ms, now_ms) &&
 	    c->is.low_ms <= new.high_ms &&new.low_ms <= c->is.high_ms &&
 	    c->is.high_ms - c->is.low_ms < new.high_ms - new.low_ms)
@@ -33,9 +34,9 @@ void clock_told(struct peer *p, uint64_t time_ms, uint64_t trip_us,
 	c->measured_ms = now_ms;
 }
 
-/* This one may have waited on its way, for all that is known. How long the one
- * before took its sender has measured since; without one before, this has to do
- * until the next. */
+/* The delay of this ping is unknown, but it carries the round-trip time that
+ * the sender measured for the previous ping. So use the previous ping's time.
+ * For the first ping, use its own time until the next arrives. */
 void clock_pinged(struct peer *p, const struct wire_ping *ping, uint64_t now_us)
 {
 	struct peer_clock *c = &p->clock;
@@ -60,7 +61,7 @@ void net_forget_clocks(struct net *net)
 	for (p = net->peers; p; p = p->hh.next)
 		p->clock = (struct peer_clock){0};
 	for (d = net->dealers; d; d = d->next)
-		d->link.ping_ms = 0; /* One is due. */
+		d->link.ping_ms = 0; /* Ping at the next tick. */
 }
 
 bool net_peer_clock(const struct net *net, const struct public_key *peer,

@@ -198,7 +198,7 @@ enum err wire_decode_hello(struct wire_hello *out, struct arena *a,
 		unpack(&bcai__wire__hello__descriptor, a, body);
 
 	if (!m || !take_address(&out->address, m->address))
-		return malformed(text, "no hello");
+		return malformed(text, "cannot decode the hello message");
 	out->protocol = m->protocol;
 	out->height = m->height;
 	out->answer = m->answer;
@@ -206,15 +206,17 @@ enum err wire_decode_hello(struct wire_hello *out, struct arena *a,
 	out->first = m->first;
 	if (!take_bytes(&out->version, WIRE_VERSION_BYTES_MAX, &m->version) ||
 	    !is_printable(out->version))
-		return malformed(text, "hello: version");
+		return malformed(text, "hello: invalid version");
 	if (!data_take(out->genesis.b, HASH_BYTES, m->genesis) ||
 	    !data_take(out->key.b, PUBLIC_KEY_BYTES, m->public_key))
-		return malformed(text, "hello: genesis or key");
+		return malformed(text,
+				 "hello: invalid genesis hash or public key");
 	if (!take_bytes(&out->seen, WIRE_HOST_BYTES_MAX, &m->seen) ||
 	    !is_printable(out->seen))
-		return malformed(text, "hello: seen");
+		return malformed(text, "hello: invalid observed address");
 	if (!take_build(&out->build, m))
-		return malformed(text, "hello: commit or supported versions");
+		return malformed(text,
+				 "hello: invalid commit or supported versions");
 	return ERR_OK;
 }
 
@@ -250,7 +252,7 @@ enum err wire_decode_ping(struct wire_ping *out, struct arena *a,
 		unpack(&bcai__wire__ping__descriptor, a, body);
 
 	if (!m)
-		return malformed(text, "no ping");
+		return malformed(text, "cannot decode the ping message");
 	*out = (struct wire_ping){m->height,  m->token,	  m->answer,
 				  m->time_ms, m->trip_us, m->first};
 	return ERR_OK;
@@ -277,13 +279,14 @@ enum err wire_decode_addresses(struct wire_addresses *out, struct arena *a,
 	struct wire_address *list;
 
 	if (!m || m->n_addresses > WIRE_ADDRESSES_MAX)
-		return malformed(text, "no addresses, or too many");
+		return malformed(text, "addresses: cannot decode the message, "
+				       "or it has too many entries");
 	list = arena_alloc(a, (m->n_addresses + 1) * sizeof(*list));
 	if (!list)
-		return malformed(text, "addresses: too large");
+		return malformed(text, "addresses: the message is too large");
 	for (size_t i = 0; i < m->n_addresses; i++) {
 		if (!take_address(&list[i], m->addresses[i]))
-			return malformed(text, "addresses: not an address");
+			return malformed(text, "addresses: invalid entry");
 	}
 	out->addresses = list;
 	out->count = m->n_addresses;
@@ -319,15 +322,21 @@ enum err wire_decode_proposal(struct wire_proposal *out, struct arena *a,
 		unpack(&bcai__wire__proposal__descriptor, a, body);
 
 	if (!m)
-		return malformed(text, "no proposal");
+		return malformed(text, "cannot decode the block proposal");
 	if (!take_bytes(&out->header, WIRE_HEADER_BYTES_MAX, &m->header) ||
 	    !take_bytes(&out->payload, WIRE_PAYLOAD_BYTES_MAX, &m->payload))
-		return malformed(text, "proposal: header or payload");
+		return malformed(
+			text,
+			"block proposal: the header or payload is too large");
 	if (!data_take(out->signature.b, SIGNATURE_BYTES, m->signature))
-		return malformed(text, "proposal: signature");
+		return malformed(
+			text,
+			"block proposal: the signature has the wrong size");
 	if (!take_list(&out->proofs, &out->proof_count, WIRE_PROOFS_MAX,
 		       WIRE_CERTIFICATE_BYTES_MAX, a, m->n_proofs, m->proofs))
-		return malformed(text, "proposal: proofs");
+		return malformed(
+			text,
+			"block proposal: the proofs are too many or too large");
 	return ERR_OK;
 }
 
@@ -352,7 +361,7 @@ enum err wire_decode_certificate_request(struct wire_certificate_request *out,
 		unpack(&bcai__wire__certificate_request__descriptor, a, body);
 
 	if (!m)
-		return malformed(text, "no certificate request");
+		return malformed(text, "cannot decode the certificate request");
 	*out = (struct wire_certificate_request){m->epoch, m->view};
 	return ERR_OK;
 }
@@ -377,10 +386,11 @@ enum err wire_decode_block_request(struct wire_block_request *out,
 		unpack(&bcai__wire__block_request__descriptor, a, body);
 
 	if (!m)
-		return malformed(text, "no block request");
+		return malformed(text, "cannot decode the block request");
 	memset(out, 0, sizeof(*out));
 	if (!data_take(out->digest.b, HASH_BYTES, m->digest))
-		return malformed(text, "block request: digest");
+		return malformed(
+			text, "block request: the digest has the wrong size");
 	return ERR_OK;
 }
 
@@ -400,12 +410,13 @@ enum err wire_decode_block(struct wire_block *out, struct arena *a,
 		unpack(&bcai__wire__block__descriptor, a, body);
 
 	if (!m)
-		return malformed(text, "no block");
+		return malformed(text, "cannot decode the block message");
 	if (!take_bytes(&out->header, WIRE_HEADER_BYTES_MAX, &m->header) ||
 	    !take_bytes(&out->payload, WIRE_PAYLOAD_BYTES_MAX, &m->payload) ||
 	    !take_bytes(&out->certificate, WIRE_CERTIFICATE_BYTES_MAX,
 			&m->certificate))
-		return malformed(text, "block: a part is too large");
+		return malformed(text, "block: the header, payload or "
+				       "certificate is too large");
 	return ERR_OK;
 }
 
@@ -427,7 +438,7 @@ enum err wire_decode_batch_request(struct wire_batch_request *out,
 		unpack(&bcai__wire__batch_request__descriptor, a, body);
 
 	if (!m || !data_take(out->digest.b, HASH_BYTES, m->digest))
-		return malformed(text, "no batch request");
+		return malformed(text, "cannot decode the batch request");
 	out->origin = m->origin;
 	out->sequence = m->sequence;
 	return ERR_OK;
@@ -454,7 +465,7 @@ enum err wire_decode_sync_request(struct wire_sync_request *out,
 		unpack(&bcai__wire__sync_request__descriptor, a, body);
 
 	if (!m)
-		return malformed(text, "no sync request");
+		return malformed(text, "cannot decode the sync request");
 	*out = (struct wire_sync_request){m->from_height, m->max_blocks};
 	return ERR_OK;
 }
@@ -487,13 +498,15 @@ enum err wire_decode_sync_blocks(struct wire_sync_blocks *out, struct arena *a,
 	struct wire_sync_block *list;
 
 	if (!m || m->n_blocks > WIRE_SYNC_BLOCKS_MAX)
-		return malformed(text, "no sync blocks, or too many");
+		return malformed(text, "sync response: cannot decode the "
+				       "message, or it has too many blocks");
 	list = arena_alloc(a, (m->n_blocks + 1) * sizeof(*list));
 	if (!list)
-		return malformed(text, "sync blocks: too large");
+		return malformed(text,
+				 "sync response: the message is too large");
 	for (size_t i = 0; i < m->n_blocks; i++) {
 		if (!take_sync_block(&list[i], a, m->blocks[i]))
-			return malformed(text, "sync blocks: not a block");
+			return malformed(text, "sync response: invalid block");
 	}
 	out->blocks = list;
 	out->count = m->n_blocks;
@@ -502,7 +515,8 @@ enum err wire_decode_sync_blocks(struct wire_sync_blocks *out, struct arena *a,
 			&m->certificate) ||
 	    !take_list(&out->headers, &out->header_count, WIRE_SYNC_HEADERS_MAX,
 		       WIRE_HEADER_BYTES_MAX, a, m->n_headers, m->headers))
-		return malformed(text, "sync blocks: certificate or headers");
+		return malformed(
+			text, "sync response: invalid certificate or headers");
 	return ERR_OK;
 }
 
@@ -545,7 +559,7 @@ enum err wire_decode_tip(struct wire_tip *out, struct arena *a,
 		unpack(&bcai__wire__tip__descriptor, a, body);
 
 	if (!m || !data_take(out->digest.b, HASH_BYTES, m->digest))
-		return malformed(text, "no tip");
+		return malformed(text, "cannot decode the tip message");
 	out->height = m->height;
 	out->epoch = m->epoch;
 	out->view = m->view;
@@ -570,11 +584,12 @@ enum err wire_decode_tx_result(struct wire_tx_result *out, struct arena *a,
 		unpack(&bcai__wire__tx_result__descriptor, a, body);
 
 	if (!m || !data_take(out->id.b, HASH_BYTES, m->id))
-		return malformed(text, "no transaction result");
+		return malformed(text, "cannot decode the transaction result");
 	out->code = m->code;
 	if (!take_bytes(&out->text, WIRE_TEXT_BYTES_MAX, &m->text) ||
 	    !is_printable(out->text))
-		return malformed(text, "transaction result: text");
+		return malformed(text, "transaction result: the text is too "
+				       "long or not printable");
 	return ERR_OK;
 }
 
@@ -599,7 +614,7 @@ enum err wire_decode_genesis_request(struct wire_genesis_request *out,
 		unpack(&bcai__wire__genesis_request__descriptor, a, body);
 
 	if (!m || !data_take(out->genesis.b, HASH_BYTES, m->genesis))
-		return malformed(text, "no genesis request");
+		return malformed(text, "cannot decode the genesis request");
 	out->offset = m->offset;
 	out->size = m->size;
 	return ERR_OK;
@@ -625,7 +640,7 @@ enum err wire_decode_genesis_chunk(struct wire_genesis_chunk *out,
 
 	if (!m || !data_take(out->genesis.b, HASH_BYTES, m->genesis) ||
 	    !take_bytes(&out->data, WIRE_CHUNK_BYTES_MAX, &m->data))
-		return malformed(text, "no genesis chunk");
+		return malformed(text, "cannot decode the genesis chunk");
 	out->total = m->total;
 	out->offset = m->offset;
 	return ERR_OK;

@@ -23,8 +23,9 @@ static bool name_end(int fd, int (*get)(int, struct sockaddr *, socklen_t *),
 			   NI_NUMERICHOST | NI_NUMERICSERV) == 0;
 }
 
-/* A duplicate of the descriptor, if what is there now is a connection from that
- * number to our port; else -1. `from` gets the other end. */
+/* Duplicate the descriptor if it is still a connection from the IP address
+ * `number` to the listening port; otherwise return -1. The remote address and
+ * port are stored in `from`. */
 static int hold(const struct net *n, int fd, const char *number,
 		char from[CONNECTION_BYTES])
 {

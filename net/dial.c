@@ -28,7 +28,8 @@ static bool dealer_connect(struct dealer *d, const char *number)
 	zmq = socket_dealer(n->context, n->curve_secret, n->curve_public,
 			    d->peer->curve);
 	if (!zmq) {
-		peer_error(d->peer, "no socket: %s", zmq_strerror(errno));
+		peer_error(d->peer, "cannot create a socket: %s",
+			   zmq_strerror(errno));
 		return false;
 	}
 	sock_join(n, &d->socket, zmq, d, dealer_receive);
@@ -36,7 +37,7 @@ static bool dealer_connect(struct dealer *d, const char *number)
 	if (monitor)
 		sock_join(n, &d->monitor, monitor, d, dealer_monitor_receive);
 	if (!monitor || zmq_connect(zmq, endpoint) != 0) {
-		peer_error(d->peer, "cannot dial %s: %s", endpoint,
+		peer_error(d->peer, "cannot connect to %s: %s", endpoint,
 			   zmq_strerror(errno));
 		return false;
 	}
@@ -76,7 +77,7 @@ static void dealer_tick_lookup(struct dealer *d)
 			dealer_close(d, d->peer->last_error);
 		break;
 	case LOOKUP_FAILED:
-		peer_error(d->peer, "the name %s cannot be resolved", d->host);
+		peer_error(d->peer, "cannot resolve the host name %s", d->host);
 		d->redial_ms = clock_mono_ms() + NET_REDIAL_MS;
 		break;
 	}
@@ -119,7 +120,7 @@ void dealer_hurry(struct net *n, struct peer *p)
 	(void)n;
 	if (d && d->link.state == LINK_DOWN &&
 	    clock_mono_ms() > d->opened_ms + 2000)
-		dealer_close(p->dealer, "the peer is alive: dialling again");
+		dealer_close(p->dealer, "the peer is online; reconnecting");
 }
 
 /* Whom to dial. */
@@ -259,7 +260,7 @@ void dial_tick(struct net *n, uint64_t now_ms)
 	DL_FOREACH (n->dealers, d) {
 		dealer_tick_lookup(d);
 		if (!d->closing && should_redial(n, d, now_ms))
-			dealer_close(d, "dialling again");
+			dealer_close(d, "reconnecting");
 	}
 	for (p = n->peers; p; p = p->hh.next)
 		p->wanted = false;
@@ -271,7 +272,7 @@ void dial_tick(struct net *n, uint64_t now_ms)
 	want_others(n, now_ms);
 	DL_FOREACH (n->dealers, d) {
 		if (!d->closing && !d->peer->wanted)
-			dealer_close(d, "not needed");
+			dealer_close(d, "connection no longer needed");
 	}
 }
 
@@ -318,7 +319,7 @@ void gossip_on_addresses(struct net *n, struct peer *p, struct bytes body)
 
 	if (wire_decode_addresses(&m, &n->arena, body, NULL) != ERR_OK) {
 		n->counters.malformed++;
-		peer_penalise(n, p, 20, "addresses that are none");
+		peer_penalise(n, p, 20, "sent a malformed address list");
 		return;
 	}
 	for (size_t i = 0; i < m.count; i++) {
@@ -358,7 +359,8 @@ static void send_selection(struct net *n, const struct selection *s,
 	for (p = n->peers; p; p = p->hh.next) {
 		if (p->up && (!only || p == only) &&
 		    peer_queue(n, p, NET_CONTROL, f) != ERR_OK)
-			log_debug(NET, "addresses not sent: the queue is full");
+			log_debug(NET, "failed to send peer addresses: the "
+				       "send queue is full");
 	}
 	frame_release(&f);
 }

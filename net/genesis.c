@@ -82,17 +82,18 @@ static enum err begin(struct fetch *f, uint64_t total, struct err_text *why)
 {
 	if (total == 0)
 		return err_set(why, ERR_NOT_FOUND,
-			       "the peer has no genesis to give");
+			       "the peer does not serve a genesis file");
 	if (total > GENESIS_BYTES_MAX)
 		return err_set(why, ERR_PEER_MALFORMED,
-			       "the peer's genesis would be larger than any");
+			       "the peer announced a genesis file that exceeds "
+			       "the size limit");
 	f->total = total;
 	f->begun = true;
 	f->data = malloc((size_t)total);
 	if (!f->data)
 		return err_set(why, ERR_NO_MEMORY,
-			       "the peer's genesis of %zu bytes does not fit "
-			       "into the available memory",
+			       "the peer's genesis file of %zu bytes does not "
+			       "fit into the available memory",
 			       (size_t)total);
 	return ERR_OK;
 }
@@ -121,7 +122,8 @@ static enum err take_chunk(struct fetch *f, struct bytes body,
 	if (c.total != f->total || c.offset > f->total ||
 	    c.data.size > f->total - c.offset)
 		return err_set(why, ERR_PEER_MALFORMED,
-			       "a chunk does not fit the others");
+			       "the peer sent a genesis chunk with an "
+			       "inconsistent size or offset");
 	if (c.offset != f->have || c.data.size == 0)
 		return ERR_OK; /* Asked for twice. */
 	memcpy(f->data + f->have, c.data.data, c.data.size);
@@ -166,15 +168,18 @@ static enum err timed_out(const struct fetch *f, const char *address,
 {
 	if (f->refusal)
 		return err_set(why, ERR_TIMEOUT,
-			       "%.160s admits no strangers now (status %d)",
+			       "%.160s is not accepting unknown peers at "
+			       "present (status %d)",
 			       address, f->refusal);
 	if (!f->connected)
-		return err_set(why, ERR_TIMEOUT,
-			       "%.120s does not answer with that key: it is "
-			       "not there, has another key, or admits no "
-			       "strangers",
-			       address);
-	return err_set(why, ERR_TIMEOUT, "%.160s gave %llu of %llu bytes",
+		return err_set(
+			why, ERR_TIMEOUT,
+			"timeout connecting to %.120s: the node is offline, "
+			"has a different key, or does not accept unknown peers",
+			address);
+	return err_set(why, ERR_TIMEOUT,
+		       "timeout downloading the genesis file from %.160s: "
+		       "received %llu of %llu bytes",
 		       address, (unsigned long long)f->have,
 		       (unsigned long long)f->total);
 }
@@ -227,19 +232,20 @@ static enum err open_socket(struct fetch *f, const struct secret_key *key,
 	curve_secret_from_sign(secret, key);
 	if (!curve_public_from_sign(own, secret_key_public(key)) ||
 	    !curve_public_from_sign(theirs, server))
-		return err_set(why, ERR_PEER_ADDRESS, "the key is no point");
+		return err_set(why, ERR_PEER_ADDRESS,
+			       "the key is not a valid Ed25519 public key");
 	f->socket = socket_dealer(f->context, secret, own, theirs);
 	secret_wipe(secret, sizeof(secret));
 	if (!f->socket)
-		return err_set(why, ERR_IO, "no socket: %s",
+		return err_set(why, ERR_IO, "cannot create a socket: %s",
 			       zmq_strerror(errno));
 	f->monitor = socket_monitor(&shell, f->socket,
 				    ZMQ_EVENT_HANDSHAKE_SUCCEEDED |
 					    ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
 	snprintf(endpoint, sizeof(endpoint), "tcp://%s", address);
 	if (!f->monitor || zmq_connect(f->socket, endpoint) != 0)
-		return err_set(why, ERR_IO, "cannot dial %.160s: %s", address,
-			       zmq_strerror(errno));
+		return err_set(why, ERR_IO, "cannot connect to %.160s: %s",
+			       address, zmq_strerror(errno));
 	return ERR_OK;
 }
 

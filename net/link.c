@@ -148,7 +148,7 @@ void peer_flush(struct net *n, struct peer *p)
 		if (error == EAGAIN && s == &n->router)
 			ev_timer_start(n->loop, &n->retry);
 		if (error == EHOSTUNREACH && s == &n->router)
-			route_free(n, p->route, "the connection is gone");
+			route_free(n, p->route, "connection closed");
 		if (error)
 			return;
 		p->messages_out++;
@@ -228,7 +228,7 @@ static void on_ping(struct net *n, struct peer *p, struct route *r,
 
 	if (wire_decode_ping(&ping, &n->arena, body, NULL) != ERR_OK) {
 		n->counters.malformed++;
-		peer_penalise(n, p, 20, "a ping that is none");
+		peer_penalise(n, p, 20, "sent a malformed ping");
 		return;
 	}
 	p->height = ping.height;
@@ -274,20 +274,22 @@ static enum err judge_hello(const struct net *n, const struct wire_hello *h,
 	key_short(key, &h->key);
 	if (!hash_equal(&h->genesis, &n->genesis))
 		return err_set(why, ERR_PEER_WRONG_NETWORK,
-			       "peer %s runs network %s, we run %s", key,
-			       key_short(theirs, &h->genesis),
+			       "peer %s runs network %s, but this node runs %s",
+			       key, key_short(theirs, &h->genesis),
 			       key_short(ours, &n->genesis));
 	if (h->protocol != NET_PROTOCOL_VERSION)
 		return err_set(why, ERR_PEER_WRONG_VERSION,
-			       "peer %s runs version %s (protocol %u), we run "
-			       "%s (protocol %u)",
+			       "peer %s runs version %s (wire protocol %u), "
+			       "but this node runs %s (wire protocol %u)",
 			       key, version, h->protocol, n->version,
 			       NET_PROTOCOL_VERSION);
 	if (!public_key_equal(&h->key, &h->address.key) ||
 	    address_from_wire(&record, &h->address) != ERR_OK ||
 	    !address_verify(&record, &n->genesis))
 		return err_set(why, ERR_PEER_IDENTITY,
-			       "peer %s does not prove its key", key);
+			       "peer %s failed to prove its key: invalid "
+			       "address record",
+			       key);
 	return ERR_OK;
 }
 
@@ -328,7 +330,8 @@ static void dealer_on_hello(struct net *n, struct dealer *d, struct bytes body)
 		return;
 	}
 	if (!public_key_equal(&h.key, &p->key)) {
-		err_set(&why, ERR_PEER_IDENTITY, "the peer names another key");
+		err_set(&why, ERR_PEER_IDENTITY,
+			"the peer announced a different key than expected");
 		deny(n, &p->key, p, &why);
 		link_turn(n, &d->link, p, LINK_DENIED, why.text);
 		return;
@@ -435,7 +438,8 @@ static enum err admit(struct net *n, const struct wire_hello *h,
 	*out = NULL;
 	if (!p || strcmp(p->user_id, user) != 0)
 		return err_set(why, ERR_PEER_IDENTITY,
-			       "a peer claims a key that it did not prove");
+			       "a peer announced a key that does not match its "
+			       "handshake");
 	*out = p;
 	e = judge_hello(n, h, why);
 	if (e != ERR_OK)
@@ -443,8 +447,9 @@ static enum err admit(struct net *n, const struct wire_hello *h,
 	if (book_is_banned(&n->book, &p->key, clock_wall_ms()))
 		return err_set(why, ERR_PEER_BANNED, "the peer is banned");
 	if (!has_room_for(n, p))
-		return err_set(why, ERR_BUSY,
-			       "as many peers as we take are connected");
+		return err_set(
+			why, ERR_BUSY,
+			"this node has reached its limit of connected peers");
 	return ERR_OK;
 }
 
@@ -483,7 +488,7 @@ static void router_on_hello(struct net *n, struct arrival *a, const char *user,
 		r = NULL;
 	}
 	if (!r && p->route)
-		route_free(n, p->route, "the peer connected again");
+		route_free(n, p->route, "the peer reconnected");
 	if (!r)
 		r = route_add(n, p, a->id, a->id_size);
 	route_name(n, r, zmq_msg_get(&a->body, ZMQ_SRCFD), number_of(&a->body));
@@ -584,7 +589,9 @@ static void router_on_garbage(struct net *n, struct arrival *a)
 
 	n->counters.malformed++;
 	if (r)
-		peer_penalise(n, r->peer, 50, "a message of several frames");
+		peer_penalise(n, r->peer, 50,
+			      "sent an invalid message: exactly one frame is "
+			      "expected");
 	cut_off(n, a);
 }
 
@@ -675,7 +682,8 @@ void dealer_receive(struct sock *s)
 		if (more || continued || zmq_msg_size(&m) == 0) {
 			n->counters.malformed++;
 			peer_penalise(n, d->peer, 50,
-				      "a message of several frames");
+				      "sent an invalid message: exactly one "
+				      "frame is expected");
 		} else {
 			dealer_on_message(n, d, &m);
 		}
@@ -693,7 +701,7 @@ static void route_probe(struct net *n, struct route *r)
 	arena_reset(&n->arena);
 	if (router_write(n, r->id, r->id_size, WIRE_PING,
 			 wire_encode_ping(&n->arena, &ping)) == EHOSTUNREACH)
-		route_free(n, r, "the connection is gone");
+		route_free(n, r, "connection closed");
 }
 
 /* What the monitors tell. */
@@ -716,12 +724,12 @@ static bool was_silent(const struct dealer *d)
 
 static void on_no_connection(struct dealer *d)
 {
-	const char *why = "nobody listens there";
+	const char *why = "connection refused";
 
 	if (d->trying_ms == 0)
-		why = "this machine has no way there";
+		why = "no route from this machine";
 	else if (was_silent(d))
-		why = "no answer";
+		why = "timeout";
 	d->trying_ms = 0;
 	peer_error(d->peer, "cannot connect to %s:%u: %s", d->host,
 		   (unsigned)d->port, why);
@@ -734,13 +742,13 @@ static void on_no_handshake(struct dealer *d)
 	/* A stranger who is not admitted is left without an answer. */
 	if (was_silent(d))
 		peer_error(d->peer,
-			   "%s:%u takes the connection, but no answer comes: "
-			   "it does not admit us, or it hangs",
+			   "handshake timeout at %s:%u: the peer does not "
+			   "admit this node, or it hangs",
 			   d->host, (unsigned)d->port);
 	else
 		peer_error(d->peer,
-			   "%s:%u broke off the handshake: another key is "
-			   "there, or no node",
+			   "handshake failed at %s:%u: wrong key, or not a "
+			   "governance node",
 			   d->host, (unsigned)d->port);
 	d->trying_ms = 0;
 }
@@ -750,13 +758,12 @@ static void on_broken(struct net *n, struct dealer *d)
 	if (d->link.state == LINK_DOWN)
 		on_no_handshake(d);
 	else if (d->link.state == LINK_GREETING)
-		peer_error(
-			d->peer,
-			"%s:%u broke off after the handshake: it is full, or "
-			"has banned us",
-			d->host, (unsigned)d->port);
+		peer_error(d->peer,
+			   "%s:%u disconnected after the handshake: it is at "
+			   "its peer limit or has banned this node",
+			   d->host, (unsigned)d->port);
 	else if (d->link.state == LINK_UP)
-		peer_error(d->peer, "the connection was lost");
+		peer_error(d->peer, "connection lost");
 	if (d->link.state != LINK_DOWN && d->peer->route)
 		route_probe(n, d->peer->route);
 	link_turn(n, &d->link, d->peer, LINK_LOST, "disconnected");
@@ -766,10 +773,11 @@ static void on_refused(struct net *n, struct dealer *d, int status)
 {
 	d->trying_ms = 0;
 	if (status == 400) {
-		peer_error(d->peer, "the peer has banned us");
+		peer_error(d->peer, "the peer has banned this node");
 		d->redial_ms = clock_mono_ms() + NET_BANNED_US_MS;
 	} else {
-		peer_error(d->peer, "the peer does not admit us now");
+		peer_error(d->peer,
+			   "the peer does not admit this node at present");
 	}
 	link_turn(n, &d->link, d->peer, LINK_LOST, "not admitted");
 }
@@ -810,7 +818,7 @@ void router_monitor_receive(struct sock *s)
 		if (n->emfile_logged_ms && now < n->emfile_logged_ms + 60000)
 			continue;
 		n->emfile_logged_ms = now;
-		log_error(NET, "a connection cannot be accepted: %s",
+		log_error(NET, "cannot accept a peer connection: %s",
 			  strerror(value));
 	}
 }
@@ -825,16 +833,17 @@ static void dealer_tick(struct net *n, struct dealer *d, uint64_t now)
 
 	arena_reset(&n->arena);
 	if (l->state == LINK_UP && now > l->heard_ms + NET_SILENCE_MS) {
-		peer_error(d->peer, "nothing heard for %u s",
+		peer_error(d->peer, "timeout: no message received for %u s",
 			   NET_SILENCE_MS / 1000);
-		link_turn(n, l, d->peer, LINK_LOST, "silent");
+		link_turn(n, l, d->peer, LINK_LOST, "idle timeout");
 		d->redial_ms = now;
 		return;
 	}
 	if (l->state == LINK_UP && now >= l->ping_ms + NET_PING_MS)
 		dealer_ping(n, d, now);
 	if (l->state == LINK_GREETING && now > l->heard_ms + NET_SILENCE_MS)
-		peer_error(d->peer, "%s:%u is connected, but no answer comes",
+		peer_error(d->peer,
+			   "connected to %s:%u, but the peer does not respond",
 			   d->host, (unsigned)d->port);
 	if ((l->state == LINK_GREETING || l->state == LINK_REFUSED) &&
 	    now >= l->hello_ms + patience)
@@ -852,7 +861,7 @@ void links_tick(struct net *n, uint64_t now_ms)
 	}
 	HASH_ITER (hh, n->routes, r, next) {
 		if (now_ms > r->link.heard_ms + NET_SILENCE_MS)
-			route_free(n, r, "silent");
+			route_free(n, r, "idle timeout");
 		else if (now_ms > r->link.heard_ms + NET_PING_MS + 2000)
 			route_probe(n, r);
 	}

@@ -50,7 +50,7 @@ static void raise_descriptor_limit(void)
 		return;
 	limit.rlim_cur = limit.rlim_max;
 	if (setrlimit(RLIMIT_NOFILE, &limit) != 0)
-		log_warn(NET, "the limit of open files stays low: %s",
+		log_warn(NET, "cannot raise the limit on open files: %s",
 			 strerror(errno));
 }
 
@@ -78,10 +78,11 @@ static void load_book(struct net *n)
 	if (e == ERR_NO_MEMORY)
 		mem_exhausted();
 	snprintf(aside, sizeof(aside), "%s.damaged", n->book_path);
-	log_warn(NET, "the address book %s is damaged (%s); it is kept as %s",
+	log_warn(NET, "the address book %s is corrupt (%s); renaming it to %s",
 		 n->book_path, why.text, aside);
 	if (rename(n->book_path, aside) != 0)
-		log_warn(NET, "cannot rename it: %s", strerror(errno));
+		log_warn(NET, "cannot rename the corrupt address book: %s",
+			 strerror(errno));
 }
 
 static void *save_book(void *argument)
@@ -92,9 +93,9 @@ static void *save_book(void *argument)
 	if (file_replace(s->path, s->text, strlen(s->text), 0600, &why) ==
 	    ERR_OK) {
 		if (lasting_is_over(&s->failing))
-			log_info(NET, "the address book is saved again");
+			log_info(NET, "saving the address book works again");
 	} else if (lasting_is_due(&s->failing, clock_mono_ms())) {
-		log_warn(NET, "the address book is not saved: %s", why.text);
+		log_warn(NET, "failed to save the address book: %s", why.text);
 	}
 	atomic_store(&s->done, true);
 	return NULL;
@@ -194,7 +195,7 @@ static enum err take_bootstrap(struct net *n, const struct net_config *c,
 		if (public_key_equal(&key, &n->self))
 			continue;
 		if (net_peer_add(n, c->bootstrap[i], &problem) != ERR_OK)
-			log_warn(NET, "a bootstrap peer is left out: %s",
+			log_warn(NET, "ignoring a bootstrap peer: %s",
 				 problem.text);
 	}
 	return ERR_OK;
@@ -215,8 +216,10 @@ static enum err make_own_address(struct net *n, const char *advertise,
 	memset(own, 0, sizeof(*own));
 	if (text[0] && (address_split(own->host, &own->port, text) != ERR_OK ||
 			own->port == 0))
-		return err_set(why, ERR_PEER_ADDRESS,
-			       "advertise %.100s: not host:port", text);
+		return err_set(
+			why, ERR_PEER_ADDRESS,
+			"invalid advertise address %.100s: expected HOST:PORT",
+			text);
 	if (is_wildcard(own->host)) {
 		n->seen.learns = true;
 		n->seen.port = own->port;
@@ -263,8 +266,9 @@ static enum err start(struct net *n, const struct net_config *c,
 	zmq_ctx_set(n->context, ZMQ_MAX_SOCKETS, CONTEXT_SOCKETS);
 	if (zap_start(&n->zap, n->context, n->admit_strangers,
 		      n->limits.strangers_per_s) != ERR_OK)
-		return err_set(why, ERR_IO,
-			       "the handler of handshakes does not start");
+		return err_set(
+			why, ERR_IO,
+			"failed to start the handler that authenticates peers");
 	if (n->book_path)
 		load_book(n);
 	for (e = n->book.entries; e; e = e->hh.next) {
@@ -563,12 +567,14 @@ enum err net_peer_add(struct net *net, const char *address,
 	if (!p)
 		return err_set(
 			why, ERR_PEER_ADDRESS,
-			"%.160s is this node, or mirrors the key of a peer",
+			"cannot add %.160s: its key is this node's own, or "
+			"maps to the same transport key as another peer's",
 			address);
 	book_configure(&net->book, &key, host, port);
 	zap_know(net->zap, p->curve);
 	if (p->dealer && p->dealer->link.state != LINK_UP)
-		dealer_close(p->dealer, "the operator gave an address");
+		dealer_close(p->dealer,
+			     "reconnecting to the address set by the operator");
 	return ERR_OK;
 }
 

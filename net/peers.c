@@ -150,7 +150,8 @@ static void mute(struct peer *p, uint64_t now_ms)
 	char key[KEY_SHORT_BYTES];
 
 	if (now_ms > p->muted_until_ms + 60u * NET_MUTE_MS)
-		log_warn(NET, "validator %s is not heard for %u ms: %s",
+		log_warn(NET,
+			 "ignoring messages from validator %s for %u ms: %s",
 			 key_short(key, &p->key), NET_MUTE_MS, p->last_error);
 	p->muted_until_ms = now_ms + NET_MUTE_MS;
 }
@@ -180,10 +181,10 @@ void peer_penalise(struct net *n, struct peer *p, uint32_t points,
 		mute(p, now);
 		return;
 	}
-	log_warn(NET, "peer %s is banned for an hour: %s",
+	log_warn(NET, "banned peer %s for one hour: %s",
 		 key_short(key, &p->key), why);
 	if (net_peer_ban(n, &p->key, NET_HOUR_MS / 1000) != ERR_OK)
-		log_error(NET, "the ban of %s failed", key);
+		log_error(NET, "failed to ban peer %s", key);
 }
 
 /* Forget peers that nothing holds; lift bans that are over. */

@@ -8,8 +8,9 @@
 
 #define SEEN_FAILED_MS 300000u
 #define SEEN_UNTOLD_MS 30000u
-/* Whoever lies can have us dial an address of its choice this often: four times
- * at once, then every 30 s; always at our own port, and once. */
+/* A lying peer can make this node connect to a host of its choice, so attempts
+ * are limited to a burst of four, then one every 30 s. Each attempt is a single
+ * connection to this node's own port number. */
 #define SEEN_TRY_COST  30u
 #define SEEN_TRIES_MAX 120u
 
@@ -25,9 +26,9 @@ void seen_told(struct net *n, struct peer *p, struct bytes number)
 	n->seen.look = true;
 }
 
-/* Who says that we are there. */
+/* The peers that report a given address for this node. */
 struct witnesses {
-	bool remote; /* the address means something on other machines */
+	bool remote; /* not a loopback address */
 	unsigned validators, others;
 };
 
@@ -45,7 +46,8 @@ static struct witnesses witnesses_of(const struct net *n, const char *number)
 	return w;
 }
 
-/* Strangers count where validators say nothing. */
+/* Prefer a non-loopback address, then more validators, then more other
+ * peers. */
 static bool is_better(struct witnesses a, struct witnesses b)
 {
 	if (a.validators + a.others == 0 || b.validators + b.others == 0)
@@ -92,11 +94,11 @@ static void on_proved(struct net *n)
 	own->time_ms = now > own->time_ms ? now : own->time_ms + 1;
 	address_sign(own, &n->genesis, n->key);
 	address_join(text, own->host, own->port);
-	log_info(NET, "others see this node at %s", text);
+	log_info(NET, "discovered this node's external address: %s", text);
 	gossip_own(n);
 }
 
-/* Others cannot dial this validator, and it cannot mend that. */
+/* Warn, at most hourly, that this validator has no reachable address. */
 static void ask_for_address(struct net *n, uint64_t now_ms, const char *why)
 {
 	uint64_t *told_ms = &n->seen.told_ms;
@@ -106,8 +108,9 @@ static void ask_for_address(struct net *n, uint64_t now_ms, const char *why)
 		return;
 	*told_ms = now_ms;
 	log_warn(NET,
-		 "no validator can dial this one: %s; set advertise to an "
-		 "address that leads here",
+		 "other validators cannot connect to this node: %s; set "
+		 "advertise in config.yaml to an address at which it is "
+		 "reachable",
 		 why);
 }
 
@@ -121,7 +124,8 @@ static void on_failed(struct net *n)
 	s->failed_ms = clock_mono_ms();
 	address_join(address, s->trying, s->port);
 	snprintf(why, sizeof(why),
-		 "others see it at %s, which does not lead here", address);
+		 "peers report its address as %s, where it is unreachable",
+		 address);
 	ask_for_address(n, s->failed_ms, why);
 }
 
@@ -145,7 +149,8 @@ static void monitor_receive(struct sock *s)
 		on_outcome(s->net, event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED);
 }
 
-/* Only who has our key completes a handshake that demands it. */
+/* Test an address by connecting to it. Only a holder of this node's key can
+ * complete the handshake. */
 static bool dial_self(struct net *n)
 {
 	struct seen *s = &n->seen;
@@ -204,7 +209,7 @@ void seen_close(struct net *n)
 	s->trying[0] = '\0';
 }
 
-/* Peers of an older version do not tell where they see us. */
+/* Peers of older releases do not report this node's address. */
 static bool is_untold(const struct net *n)
 {
 	const struct peer *p;
@@ -229,7 +234,8 @@ void seen_tick(struct net *n, uint64_t now_ms)
 	else if (s->untold_ms == 0)
 		s->untold_ms = now_ms;
 	else if (now_ms > s->untold_ms + SEEN_UNTOLD_MS)
-		ask_for_address(n, now_ms, "no peer tells where it sees it");
+		ask_for_address(n, now_ms,
+				"no peer has reported its external address");
 
 	if (s->trying[0] && !s->done &&
 	    now_ms > s->began_ms + 2 * NET_CONNECT_MS)

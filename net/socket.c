@@ -114,11 +114,13 @@ enum err socket_listen(struct net *n, const char *address, struct err_text *why)
 	void *zmq, *monitor;
 
 	if (address_split(host, &port, address) != ERR_OK)
-		return err_set(why, ERR_PEER_ADDRESS,
-			       "listen %.100s: not host:port", address);
+		return err_set(
+			why, ERR_PEER_ADDRESS,
+			"invalid listen address %.100s: expected HOST:PORT",
+			address);
 	zmq = zmq_socket(n->context, ZMQ_ROUTER);
 	if (!zmq)
-		return err_set(why, ERR_IO, "no socket: %s",
+		return err_set(why, ERR_IO, "cannot create a socket: %s",
 			       zmq_strerror(errno));
 	sock_join(n, &n->router, zmq, NULL, router_receive);
 	monitor = socket_monitor(n, zmq, ZMQ_EVENT_ACCEPT_FAILED);

@@ -4,9 +4,11 @@
 #include "base/log.h"
 #include "base/span.h"
 
-/* Machines that start together wait for each other so long without a word. */
+/* Delay before the first warning, for nodes that start at about the same
+ * time. */
 #define TROUBLE_FIRST_MS 5000u
-/* Up, or down, for so long it no longer comes and goes. */
+/* Time connected (STEADY) or disconnected (GONE) after which a peer no longer
+ * counts as unstable. */
 #define TROUBLE_STEADY_MS 600000u
 #define TROUBLE_GONE_MS	  60000u
 
@@ -23,7 +25,7 @@ bool trouble_is_missed(const struct net *n, const struct peer *p)
 
 	if (p->up)
 		return false;
-	/* One without an address cannot even be dialled. */
+	/* A validator without an address is missing even if not dialled. */
 	if (p->validator)
 		return n->is_validator || p->wanted || !has_address(n, p);
 	return p->wanted && e && e->configured_host[0];
@@ -31,13 +33,12 @@ bool trouble_is_missed(const struct net *n, const struct peer *p)
 
 const char *trouble_reason(const struct net *n, const struct peer *p)
 {
-	return p->last_error[0] || has_address(n, p)
-		       ? p->last_error
-		       : "no address of it is known";
+	return p->last_error[0] || has_address(n, p) ? p->last_error
+						     : "no known address";
 }
 
-/* Once it has lasted, whatever became of the reason meanwhile. Its end is the
- * line that the peer is up. */
+/* Log an unreachable peer after a delay, even if the reason changed meanwhile.
+ * The "connected" line marks the end of the condition. */
 static void tell(const struct net *n, struct peer *p, uint64_t now_ms)
 {
 	const char *reason = trouble_reason(n, p);
@@ -47,12 +48,12 @@ static void tell(const struct net *n, struct peer *p, uint64_t now_ms)
 		p->unreached.next_ms = now_ms + TROUBLE_FIRST_MS;
 	if (reason[0] == '\0' || !lasting_is_due(&p->unreached, now_ms))
 		return;
-	log_warn(NET, "%s %s is not reached: %s",
+	log_warn(NET, "%s %s is unreachable: %s",
 		 p->validator ? "validator" : "peer", key_short(key, &p->key),
 		 reason);
 }
 
-/* ---- Peers that come and go ---- */
+/* ---- Unstable connections ---- */
 
 static const char *kind_of(const struct peer *p)
 {
@@ -63,7 +64,7 @@ static void tell_up(const struct peer *p)
 {
 	char key[KEY_SHORT_BYTES];
 
-	log_info(NET, "%s %s is up (version %s, height %llu)", kind_of(p),
+	log_info(NET, "%s %s connected (version %s, height %llu)", kind_of(p),
 		 key_short(key, &p->key), p->version,
 		 (unsigned long long)p->height);
 }
@@ -73,7 +74,7 @@ static void tell_down(const struct peer *p, const struct public_key *id)
 	const char *why = p ? p->last_error : "";
 	char key[KEY_SHORT_BYTES];
 
-	log_info(NET, "%s %s is down%s%s", kind_of(p), key_short(key, id),
+	log_info(NET, "%s %s disconnected%s%s", kind_of(p), key_short(key, id),
 		 why[0] ? ": " : "", why);
 }
 
@@ -82,10 +83,10 @@ static void tell_often(const struct peer *p, const struct loss *l,
 {
 	char key[KEY_SHORT_BYTES], span[SPAN_BYTES];
 
-	log_warn(NET, "%s %s %s: lost %u times in %s%s%s", kind_of(p),
+	log_warn(NET, "%s %s %s: disconnected %u times in %s%s%s", kind_of(p),
 		 key_short(key, &l->key), what, l->count,
 		 span_text(span, now_ms - l->since_ms),
-		 p && p->last_error[0] ? ", last: " : "",
+		 p && p->last_error[0] ? ", last error: " : "",
 		 p ? p->last_error : "");
 }
 
@@ -100,7 +101,7 @@ static struct loss *find_loss(struct net *n, const struct public_key *key)
 	return NULL;
 }
 
-/* In a row that is free, or else in that of the longest ago. */
+/* Use a free entry, or else the entry that changed least recently. */
 static struct loss *add_loss(struct net *n, const struct public_key *key,
 			     uint64_t now_ms)
 {
@@ -129,7 +130,7 @@ static void note_loss(struct net *n, const struct peer *p, uint64_t now_ms)
 	if (l->count == 1)
 		tell_down(p, &p->key);
 	else
-		tell_often(p, l, "comes and goes", now_ms);
+		tell_often(p, l, "has an unstable connection", now_ms);
 }
 
 void trouble_turned(struct net *n, const struct peer *p)
@@ -151,7 +152,7 @@ void trouble_turned(struct net *n, const struct peer *p)
 	tell_up(p);
 }
 
-/* One that stays up, or down, is not one that comes and goes. */
+/* Clear the entry of a peer whose state has not changed for long enough. */
 static void settle(const struct net *n, struct loss *l, uint64_t now_ms)
 {
 	const struct peer *p;
@@ -166,7 +167,7 @@ static void settle(const struct net *n, struct loss *l, uint64_t now_ms)
 	if (!up && l->told_up)
 		tell_down(p, &l->key);
 	if (up && l->count > 1)
-		tell_often(p, l, "stays up", now_ms);
+		tell_often(p, l, "has a stable connection again", now_ms);
 	*l = (struct loss){.count = 0};
 }
 
@@ -199,7 +200,7 @@ void trouble_denied(struct net *n, const struct public_key *key,
 	uint64_t now = clock_mono_ms();
 
 	if (p && trouble_is_missed(n, p))
-		return; /* trouble_tick() says it. */
+		return; /* trouble_tick() logs it. */
 	for (size_t i = 0; i < NET_DENIALS; i++) {
 		struct denial *d = &n->denials[i];
 
@@ -209,7 +210,8 @@ void trouble_denied(struct net *n, const struct public_key *key,
 		if (d->told_ms < oldest->told_ms)
 			oldest = d;
 	}
-	/* Keys cost nothing: twenty lines at once, then one a minute. */
+	/* Anyone can create keys, so limit the log to a burst of twenty lines,
+	 * then one per minute. */
 	if (!bucket_take(&n->denial_log, now, 60, 1, 1200))
 		return;
 	oldest->key = *key;

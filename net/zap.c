@@ -182,7 +182,8 @@ enum err zap_start(struct zap **out, void *context, bool admit_strangers,
 	*out = z;
 	return ERR_OK;
 failed:
-	log_error(NET, "the handler of handshakes does not start: %s",
+	log_error(NET,
+		  "failed to start the handler that authenticates peers: %s",
 		  zmq_strerror(errno));
 	pthread_mutex_destroy(&z->lock);
 	free(z);
