@@ -29,7 +29,7 @@ struct spec {
 static enum err bad(const struct spec *s, const char *what, const char *word)
 {
 	return err_set(s->text, ERR_USAGE,
-		       "--action '%s': %s \"%.40s\"; it is: %s", s->words[0],
+		       "--action '%s': %s \"%.40s\"; expected: %s", s->words[0],
 		       what, word, s->form);
 }
 
@@ -61,7 +61,7 @@ static enum err split(struct spec *s, const char *line)
 			continue;
 		if (s->count == WORDS_MAX)
 			return err_set(s->text, ERR_USAGE,
-				       "--action '%.40s…': too many words",
+				       "--action '%.40s…': too many arguments",
 				       line);
 		s->words[s->count++] = word;
 	}
@@ -74,7 +74,7 @@ static enum err take_number(const struct spec *s, const char *word,
 			    uint64_t max, uint64_t *out)
 {
 	if (!parse_u64(word, out) || *out > max)
-		return bad(s, "no number that fits:", word);
+		return bad(s, "invalid or out-of-range number", word);
 	return ERR_OK;
 }
 
@@ -106,7 +106,7 @@ static enum err take_hash(const struct spec *s, const char *word,
 {
 	if (hex_decode(out->b, HASH_BYTES, word, strlen(word)))
 		return ERR_OK;
-	return bad(s, "not 64 hex digits:", word);
+	return bad(s, "invalid hash (not 64 hex digits)", word);
 }
 
 static const char *without_0x(const char *word)
@@ -122,14 +122,15 @@ static enum err take_address(const struct spec *s, const char *word,
 	snprintf(text, sizeof(text), "0x%s", without_0x(word));
 	if (evm_address_parse(out, text))
 		return ERR_OK;
-	return bad(s, "not an address of 40 hex digits, or mistyped:", word);
+	return bad(s, "invalid address (not 40 hex digits, or wrong checksum)",
+		   word);
 }
 
 static enum err take_amount(const struct spec *s, const char *word,
 			    struct u256 *out)
 {
 	return u256_parse_amount(out, word) ? ERR_OK
-					    : bad(s, "not an amount:", word);
+					    : bad(s, "invalid amount", word);
 }
 
 static enum err take_points(const struct spec *s, const char *word,
@@ -139,7 +140,8 @@ static enum err take_points(const struct spec *s, const char *word,
 
 	return decimal_parse(out, text, 3)
 		       ? ERR_OK
-		       : bad(s, "no points with up to three decimals:", word);
+		       : bad(s, "invalid points (at most three decimals)",
+			     word);
 }
 
 /* ---- Kinds ---- */
@@ -176,8 +178,8 @@ static enum err unknown_parameter(const struct spec *s, const char *name)
 		}
 	}
 	return err_set(s->text, ERR_USAGE,
-		       "there is no parameter \"%.47s\"; did you mean \"%s\"? "
-		       "params lists them",
+		       "unknown parameter \"%.47s\"; did you mean \"%s\"? The "
+		       "params command lists all parameters",
 		       name, best.name);
 }
 
@@ -186,7 +188,7 @@ static enum err read_parameter(struct spec *s, struct action *a)
 	char *equals = strchr(s->words[1], '=');
 
 	if (!equals)
-		return bad(s, "no value in", s->words[1]);
+		return bad(s, "missing =VALUE after", s->words[1]);
 	*equals = '\0';
 	if (governance_param_find(s->words[1]) == PARAM_COUNT)
 		return unknown_parameter(s, s->words[1]);
@@ -202,7 +204,7 @@ static enum err read_reputation(struct spec *s, struct action *a)
 	a->reputation.kind = contribution_from_name(s->words[2]);
 	if (!e && a->reputation.kind == 0)
 		return bad(s,
-			   "a contribution is code_commit, bug_report, "
+			   "CONTRIBUTION is code_commit, bug_report, "
 			   "security_audit, documentation, community_support, "
 			   "research or governance_proposal, not",
 			   s->words[2]);
@@ -217,15 +219,15 @@ static enum err read_validators(struct spec *s, struct action *a)
 	enum err e;
 
 	if (!adds && strcmp(s->words[1], "remove") != 0)
-		return bad(s, "neither add nor remove:", s->words[1]);
+		return bad(s, "unknown operation", s->words[1]);
 	if (s->count != (adds ? 4 : 3))
-		return bad(s, "a word too few or too many behind", s->words[1]);
+		return bad(s, "wrong number of arguments after", s->words[1]);
 	e = cli_find_key(&a->validators.key, s->keys, s->words[2], s->text);
 	if (!e && adds)
 		e = take_number(s, s->words[3], LIMIT_VALIDATOR_WEIGHT,
 				&a->validators.weight);
 	if (!e && adds && a->validators.weight == 0)
-		e = bad(s, "no weight:", s->words[3]);
+		e = bad(s, "the weight must be above 0, not", s->words[3]);
 	return e;
 }
 
@@ -241,12 +243,13 @@ static enum err read_members(struct spec *s, struct key_list *out, char *list)
 	if (!members)
 		return ERR_NO_MEMORY;
 	if (out->count > 0)
-		return bad(s, "members twice, from", list);
+		return bad(s, "unexpected second list of members", list);
 	while ((word = next_word(&rest, ",")) != NULL) {
 		enum err e;
 
 		if (count == LIMIT_COUNCIL)
-			return bad(s, "more than 32 members, from", word);
+			return bad(s, "more than 32 members, starting at",
+				   word);
 		e = take_account(s, word, &members[count++]);
 		if (e)
 			return e;
@@ -277,7 +280,7 @@ static enum err read_council(struct spec *s, struct action *a)
 	if (e)
 		return e;
 	if (at_once == 0)
-		return bad(s, "no threshold=N in", s->words[1]);
+		return bad(s, "missing threshold=N near", s->words[1]);
 	a->council.members = members.list;
 	a->council.count = members.count;
 	if (delayed == 0)
@@ -305,7 +308,7 @@ static enum err read_registrars(struct spec *s, struct action *a)
 			e = read_members(s, &a->registrars.members, word);
 	}
 	if (!e && threshold == 0)
-		return bad(s, "no threshold=N in", s->words[1]);
+		return bad(s, "missing threshold=N near", s->words[1]);
 	a->registrars.threshold = (uint32_t)threshold;
 	return e;
 }
@@ -350,7 +353,7 @@ static enum err read_data(struct spec *s, struct bytes *out, const char *word)
 	if (!data)
 		return ERR_NO_MEMORY;
 	if (digits[0] && !hex_decode(data, size, digits, strlen(digits)))
-		return bad(s, "data is hex, not", word);
+		return bad(s, "DATA must be hexadecimal, not", word);
 	*out = (struct bytes){data, size};
 	return ERR_OK;
 }
@@ -363,7 +366,8 @@ static enum err read_implementation(struct spec *s, struct evm_address *out,
 	enum err e = take_address(s, word, out);
 
 	if (!e && evm_address_is_zero(out))
-		return bad(s, "no implementation has the address", word);
+		return bad(s, "the implementation cannot be the zero address",
+			   word);
 	return e;
 }
 
@@ -391,11 +395,11 @@ static enum err read_call(struct spec *s, struct action *a)
 			e = read_implementation(s, &c->implementation,
 						word + 15);
 		} else {
-			e = bad(s, "what is", word);
+			e = bad(s, "unknown argument", word);
 		}
 	}
 	if (!e && (c->gas == 0 || !has_code))
-		e = bad(s, "gas=N and code=HASH must be given with",
+		e = bad(s, "gas=N and code=HASH are required to call",
 			s->words[2]);
 	return e;
 }
@@ -428,7 +432,8 @@ static const struct {
 	{ACTION_APPEAL, 2, 2, "appeal ACT", read_appeal},
 	{ACTION_UPGRADE, 4, 4, "upgrade VERSION BUILD HEIGHT", read_upgrade},
 	{ACTION_TRANSFER, 5, 5,
-	 "transfer CHAIN TOKEN|coin TO AMOUNT, in least units: 1.5e18",
+	 "transfer CHAIN TOKEN|coin TO AMOUNT, with AMOUNT in base units, such "
+	 "as 1.5e18",
 	 read_transfer},
 	{ACTION_CALL, 6, 8,
 	 "call CHAIN TARGET DATA gas=N code=HASH [value=N] "
@@ -444,7 +449,7 @@ static enum err read_kind(struct spec *s, struct action *out)
 			continue;
 		s->form = KINDS[i].form;
 		if (s->count < KINDS[i].fewest || s->count > KINDS[i].most)
-			return bad(s, "a word too few or too many behind",
+			return bad(s, "wrong number of arguments after",
 				   s->words[0]);
 		return KINDS[i].read(s, out);
 	}
@@ -462,8 +467,7 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 		return read_text(s, out, spec);
 	}
 	if (strlen(spec) > LINE_MAX)
-		return err_set(s->text, ERR_TOO_LARGE,
-			       "--action: longer than an action may be");
+		return err_set(s->text, ERR_TOO_LARGE, "--action is too long");
 	e = split(s, spec);
 	if (e)
 		return e;
@@ -472,10 +476,10 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 			(enum action_kind)action_kind_from_name(s->words[0]);
 	if (s->count == 0 || out->kind == 0)
 		return err_set(s->text, ERR_USAGE,
-			       "--action '%.40s': an action is text, "
-			       "parameter, reputation, validators, council, "
-			       "registrars, appeal, upgrade, transfer, call or "
-			       "override",
+			       "--action '%.40s': unknown action; expected "
+			       "text, parameter, reputation, validators, "
+			       "council, registrars, appeal, upgrade, "
+			       "transfer, call or override",
 			       spec);
 	return read_kind(s, out);
 }

@@ -15,10 +15,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A node reads texts from its store, which is a moment behind its state. */
+/* A node reads proposal texts from its store, which can briefly lag its
+ * state. */
 #define READ_TRIES    20
 #define READ_AGAIN_MS 100u
-/* Fewer ballots keep their ids: each can then be checked without the others. */
+/* With fewer ballots than this, each keeps its id and can be verified on its
+ * own. */
 #define HASHED_BALLOTS_MIN 8u
 
 static enum err take_pins(struct cli *cli, struct ballot *ballots,
@@ -52,7 +54,8 @@ struct reading {
 	struct hash id;
 };
 
-/* False when the contents are not those of the id that the node states. */
+/* Compute the id from the proposal's contents. Returns false if it differs from
+ * the id that the node reports. */
 static bool compute_id(struct reading *r, const struct hash *genesis)
 {
 	struct proposal p = {
@@ -95,11 +98,11 @@ static int read_proposal(struct cli *cli, struct reading *r, uint32_t number,
 		clock_sleep_ms(READ_AGAIN_MS);
 	}
 	return cli_fail_code(cli, ERR_CHECK_FAILED,
-			     "the node shows a text that does not belong to "
-			     "the proposal's id; nothing was signed");
+			     "the proposal text returned by the node does not "
+			     "match the proposal's id; nothing was signed");
 }
 
-/* Indented, so that no line of it passes for one of ours. */
+/* Indent the text so that it cannot be mistaken for this program's output. */
 static void tell_text(const char *text)
 {
 	char *copy = mem_copy(text, strlen(text) + 1), *rest = copy;
@@ -131,9 +134,9 @@ static int bind_ballot(struct cli *cli, struct ballot *b,
 	if (!failed && cli->format == FORMAT_TABLE)
 		tell_proposal(&r, b->proposal);
 	if (!failed && b->has_id && !hash_equal(&b->id, &r.id))
-		failed = cli_fail_code(
-			cli, ERR_OTHER_PROPOSAL,
-			"it has another id than --id; nothing was signed");
+		failed = cli_fail_code(cli, ERR_OTHER_PROPOSAL,
+				       "the proposal's id does not match --id; "
+				       "nothing was signed");
 	b->id = r.id;
 	json_decref(r.shown);
 	arena_fini(&r.arena);
@@ -142,7 +145,8 @@ static int bind_ballot(struct cli *cli, struct ballot *b,
 
 /* --- All --- */
 
-/* An older network takes no id, so there --id is only compared. */
+/* Older protocol versions accept no id in a ballot, so --id is then only
+ * compared. */
 static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 		    const json_t *network)
 {
@@ -152,7 +156,8 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 	int failed = CLI_EXIT_OK;
 
 	if (!json_get_hash(json_object_get(network, "genesis_hash"), &genesis))
-		return cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
+		return cli_fail_code(cli, ERR_RPC_PARSE,
+				     "the node's response has no genesis hash");
 	for (uint32_t i = 0; !failed && i < count; i++) {
 		if (takes_ids || ballots[i].has_id)
 			failed = bind_ballot(cli, &ballots[i], &genesis);
@@ -161,8 +166,9 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 	return failed;
 }
 
-/* A network's version never falls below that of its genesis. With a remote
- * node the data directory may hold that of another network. */
+/* The genesis gives a lower bound on the protocol version. With a remote node,
+ * the genesis in the data directory is not used, because it may belong to
+ * another network. */
 static uint32_t protocol_offline(struct cli *cli)
 {
 	return cli->remote && !cli_option(cli, "genesis")
@@ -184,16 +190,15 @@ int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
 		return cli_fail_code(cli, e, text.text);
 	if (cli_signs_offline(cli)) {
 		if (!ballots[0].has_id)
-			cli_note(
-				cli,
-				"without a node the ballot names only the "
-				"proposal's number; --id binds it to the text");
+			cli_note(cli, "without a node, the ballot identifies "
+				      "the proposal only by number; use --id "
+				      "to bind it to the text");
 		else if (count >= HASHED_BALLOTS_MIN)
 			*protocol = protocol_offline(cli);
 		return CLI_EXIT_OK;
 	}
 	e = cli_ask(cli, "network.get", NULL, &network, &error);
-	/* A daemon without that method is older than ids in ballots. */
+	/* A daemon without network.get predates ids in ballots. */
 	if (e == ERR_RPC_METHOD && !cli->remote && !ballots[0].has_id)
 		return CLI_EXIT_OK;
 	if (e)
@@ -251,11 +256,13 @@ enum err ballots_check_pins(struct cli *cli, const struct payload *payload,
 		return ERR_OK;
 	if (payload->kind != PAYLOAD_VOTE)
 		return err_set(text, ERR_CHECK_FAILED,
-			       "--id is for votes, and this is none");
+			       "--id applies only to votes, and this "
+			       "transaction is not a vote");
 	assert(payload->vote.count <= LIMIT_TX_BALLOTS);
 	e = take_pins(cli, pins, payload->vote.count, text);
 	if (e || names_pins(&payload->vote, pins))
 		return e;
 	return err_set(text, ERR_CHECK_FAILED,
-		       "the vote does not name the ids of --id, in that order");
+		       "the proposal ids in the vote do not match the --id "
+		       "options in the order given");
 }

@@ -60,9 +60,11 @@ void key_request_write(char out[MEMBER_LINK_BYTES], const char *url,
 	write_part(at, request->proof.b, SIGNATURE_BYTES);
 }
 
-/* --- Reading: each step returns the rest, and passes a NULL on --- */
+/* --- Reading: each step returns the rest of the link, or NULL on failure
+ * --- */
 
-/* `url` is then a string with the URL alone. */
+/* On success, `url` is the base URL as a string, and the result points into the
+ * same buffer. */
 static const char *read_route(char url[MEMBER_LINK_BYTES], const char *link,
 			      const char *route)
 {
@@ -91,7 +93,7 @@ static const char *read_part(const char *at, void *part, size_t size)
 	return at + 2 * size;
 }
 
-/* A sentence may have ended with the link. */
+/* Allow trailing punctuation, because the link may have ended a sentence. */
 static bool is_end(const char *at)
 {
 	return at && at[strspn(at, "/.,)")] == '\0';
@@ -111,8 +113,10 @@ enum err invitation_read(struct invitation *out, char url[MEMBER_URL_BYTES],
 	secret_wipe(plain, sizeof(plain));
 	return is_whole ? ERR_OK
 			: err_set(text, ERR_USAGE,
-				  "this is not a whole invitation: its link "
-				  "ends in " JOIN "/ and twice 64 hex digits");
+				  "invalid or incomplete invitation link: it "
+				  "must "
+				  "end in " JOIN
+				  "/ and two groups of 64 hex digits");
 }
 
 struct public_key invitation_key(const struct invitation *invitation)
@@ -135,14 +139,15 @@ enum err key_request_read(struct key_request *out, const char *link,
 	at = read_part(at, out->key.b, PUBLIC_KEY_BYTES);
 	at = read_part(at, out->genesis.b, HASH_BYTES);
 	if (!is_end(read_part(at, out->proof.b, SIGNATURE_BYTES)))
-		return err_set(
-			text, ERR_USAGE,
-			"this is not a whole request for a new key; the member "
-			"makes one with members recover NAME --new-key KEY");
+		return err_set(text, ERR_USAGE,
+			       "invalid or incomplete key recovery request; "
+			       "the member creates one with members recover "
+			       "NAME --new-key KEY");
 	member_key_digest(&digest, &out->genesis, &out->account, &out->key);
 	if (!sign_verify(&out->key, digest.b, HASH_BYTES, &out->proof))
-		return err_set(text, ERR_USAGE,
-			       "the request was changed on its way: ask the "
-			       "member to send it again");
+		return err_set(
+			text, ERR_USAGE,
+			"the request has an invalid signature and may have "
+			"been altered; ask the member to send it again");
 	return ERR_OK;
 }

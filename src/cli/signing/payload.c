@@ -78,7 +78,7 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 			fprintf(out, " with id %s", id);
 		}
 		if (b->reason.size > 0) {
-			fputs(", saying: ", out);
+			fputs(", reason: ", out);
 			tell_bytes(out, b->reason);
 		}
 		fputc('\n', out);
@@ -87,8 +87,7 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 		char hash[HASH_HEX_BYTES];
 
 		hash_hex(hash, &vote->ids_hash);
-		fprintf(out, "the ids of these proposals have the hash %s\n",
-			hash);
+		fprintf(out, "hash of the proposal ids: %s\n", hash);
 	}
 }
 
@@ -135,11 +134,11 @@ static void tell_undelegate(FILE *out, const struct payload_undelegate *u)
 
 static void tell_council_act(FILE *out, const struct payload_council_act *act)
 {
-	fputs("propose an act of the council: \"", out);
+	fputs("propose a council act: \"", out);
 	tell_bytes(out, act->title);
 	fputs("\"\n", out);
 	payload_tell_actions(out, &act->actions);
-	fputs("and, unless a vote ratifies it:\n", out);
+	fputs("revert actions, executed if voters reject the act:\n", out);
 	payload_tell_actions(out, &act->revert);
 }
 
@@ -151,7 +150,7 @@ static void tell_address(FILE *out, const struct evm_address *address)
 	fputs(digits, out);
 }
 
-static const char *signed_name(uint32_t kind)
+const char *payload_signed_name(uint32_t kind)
 {
 	static const char *const names[] = {
 		[CHAIN_BATCH] = "batch",
@@ -181,18 +180,20 @@ static void tell_chain(FILE *out, const struct payload *p)
 		fputs("link the address ", out);
 		tell_address(out, &p->link.address);
 	} else if (p->kind == PAYLOAD_CHAIN_WORD) {
-		fprintf(out, "say that chain %" PRIu64 " has the gateway ",
+		fprintf(out,
+			"attest that the gateway contract on chain %" PRIu64
+			" is ",
 			p->chain_word.chain);
 		tell_address(out, &p->chain_word.contracts.gateway);
 	} else if (p->kind == PAYLOAD_CHAIN_SIGN) {
 		fprintf(out, "sign the %s %" PRIu64 " of chain %" PRIu64,
-			signed_name(p->chain_sign.kind), p->chain_sign.number,
-			p->chain_sign.chain);
+			payload_signed_name(p->chain_sign.kind),
+			p->chain_sign.number, p->chain_sign.chain);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT &&
 		   p->chain_report.kind == SEEN_TAKEN) {
 		fprintf(out,
 			"report that nonce %" PRIu64 " of chain %" PRIu64
-			" is taken",
+			" is already used",
 			p->chain_report.number, p->chain_report.chain);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
 		fprintf(out,
@@ -212,14 +213,16 @@ static void tell_chain(FILE *out, const struct payload *p)
 static void tell_validator(FILE *out, const struct payload *p)
 {
 	if (p->kind == PAYLOAD_DECLARE) {
-		fputs("declare that this node may validate", out);
+		fputs("declare that this node is ready to join the validator "
+		      "set",
+		      out);
 	} else if (p->kind == PAYLOAD_LEAVE) {
-		fputs("leave the validators", out);
+		fputs("leave the validator set", out);
 	} else if (p->kind == PAYLOAD_REPLACE) {
-		fputs("take the place of validator ", out);
+		fputs("replace validator ", out);
 		tell_key(out, &p->replace.old);
 	} else {
-		fputs("show what a validator has signed", out);
+		fputs("submit evidence of a validator's misbehaviour", out);
 	}
 	fputc('\n', out);
 }
@@ -239,12 +242,12 @@ static void tell_register_act(FILE *out, const struct payload_register_act *a)
 			a->kind == REGISTER_INVITE ? "make" : "withdraw",
 			show_some(a->keys.count, "invitation"));
 	} else {
-		fputs("propose an unknown act of the register", out);
+		fputs("propose a register act of unknown kind", out);
 	}
 	if (a->expires_ms)
 		fprintf(out, ", valid until %s", show_time(a->expires_ms));
 	if (a->ground.size > 0) {
-		fputs(", saying: ", out);
+		fputs(", reason: ", out);
 		tell_bytes(out, a->ground);
 	}
 	fputc('\n', out);
@@ -253,10 +256,10 @@ static void tell_register_act(FILE *out, const struct payload_register_act *a)
 static void tell_name(FILE *out, struct bytes name)
 {
 	if (name.size == 0) {
-		fputs("have no name on record\n", out);
+		fputs("use no public name\n", out);
 		return;
 	}
-	fputs("take the name \"", out);
+	fputs("use the public name \"", out);
 	tell_bytes(out, name);
 	fputs("\"\n", out);
 }
@@ -264,7 +267,7 @@ static void tell_name(FILE *out, struct bytes name)
 static void tell_guardians(FILE *out, const struct payload_guardians *g)
 {
 	if (g->keys.count == 0)
-		fputs("have no guardians\n", out);
+		fputs("remove all guardians\n", out);
 	else
 		fprintf(out,
 			"let %" PRIu32
@@ -287,13 +290,13 @@ static void tell_members(FILE *out, const struct payload *p)
 	} else if (p->kind == PAYLOAD_REGISTER_ACT) {
 		tell_register_act(out, &p->register_act);
 	} else if (p->kind == PAYLOAD_REGISTER_APPROVE) {
-		fprintf(out, "approve act #%" PRIu32 " of the register\n",
+		fprintf(out, "approve register act #%" PRIu32 "\n",
 			p->register_approve.act);
 	} else if (p->kind == PAYLOAD_REGISTER_OBJECT) {
-		fprintf(out, "stop act #%" PRIu32 " of the register\n",
+		fprintf(out, "stop register act #%" PRIu32 "\n",
 			p->register_object.act);
 	} else {
-		fputs("give up the membership\n", out);
+		fputs("give up membership\n", out);
 	}
 }
 
@@ -345,7 +348,7 @@ void payload_tell(FILE *out, const struct payload *p)
 		fputc('\n', out);
 		break;
 	case PAYLOAD_VETO:
-		fprintf(out, "veto proposal #%" PRIu32 ", saying: ",
+		fprintf(out, "veto proposal #%" PRIu32 ", reason: ",
 			p->veto.proposal);
 		tell_bytes(out, p->veto.reason);
 		fputc('\n', out);
@@ -354,7 +357,7 @@ void payload_tell(FILE *out, const struct payload *p)
 		tell_council_act(out, &p->council_act);
 		break;
 	case PAYLOAD_COUNCIL_APPROVE:
-		fprintf(out, "approve act #%" PRIu32 " of the council\n",
+		fprintf(out, "approve council act #%" PRIu32 "\n",
 			p->council_approve.act);
 		break;
 	case PAYLOAD_LINK:
@@ -458,7 +461,7 @@ static void put_report(json_t *o, const struct payload_chain_report *r)
 static void put_sign(json_t *o, const struct payload_chain_sign *s)
 {
 	json_put(o, "chain", json_u64(s->chain));
-	json_put(o, "of", json_string(signed_name(s->kind)));
+	json_put(o, "of", json_string(payload_signed_name(s->kind)));
 	json_put(o, "number", json_u64(s->number));
 	json_put(o, "digest", json_hex(s->digest.b, HASH_BYTES));
 	json_put(o, "chain_signature",
@@ -640,6 +643,8 @@ enum err proposal_actions(const json_t *shown, struct action_list *out,
 		return ERR_OK;
 	if (!hex_decode(data, size, digits, strlen(digits)) ||
 	    !actions_read(out, room, (struct bytes){data, size}))
-		return err_set(text, ERR_RPC_PARSE, "no layout of actions");
+		return err_set(
+			text, ERR_RPC_PARSE,
+			"the node's response has an invalid actions_layout");
 	return ERR_OK;
 }

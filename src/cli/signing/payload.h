@@ -17,6 +17,9 @@
 void payload_tell(FILE *out, const struct payload *p);
 void payload_tell_actions(FILE *out, const struct action_list *actions);
 
+/* Name of a kind of chain signature, such as "batch"; "?" if unknown. */
+const char *payload_signed_name(uint32_t kind);
+
 /* The members that say what it does: "kind", then what the kind has. */
 void payload_put(json_t *o, const struct payload *p);
 

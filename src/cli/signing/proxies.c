@@ -27,11 +27,12 @@ static void bind_all(const struct cli *cli, struct action *list, uint32_t count,
 		if (json_get_flag(simulation, "binds"))
 			list[i].call.implementation = behind;
 		else
-			cli_note(cli,
-				 "action %u calls a proxy, whose code may "
-				 "change unnoticed until the network has "
-				 "version %u of the protocol",
-				 i + 1, PROTOCOL_PROXY_BINDING);
+			cli_note(
+				cli,
+				"action %u calls a proxy, whose implementation "
+				"could change undetected; binding a call to an "
+				"implementation needs protocol version %u",
+				i + 1, PROTOCOL_PROXY_BINDING);
 	}
 }
 
@@ -52,16 +53,16 @@ void proxies_bind(struct cli *cli, struct action_list *actions,
 	}
 	if (cli_ask(cli, "action.simulate", params, &simulation, &error)) {
 		cli_note(cli,
-			 "not known whether a proxy is called (%s); "
-			 "implementation=ADDRESS binds a call to one",
+			 "cannot determine whether a call targets a proxy "
+			 "(%s); add implementation=ADDRESS to bind the call to "
+			 "an implementation",
 			 error.message);
 		return;
 	}
 	if (cli->remote)
-		cli_note(cli, "whether a proxy is called, and which code is "
-			      "behind it, "
-			      "is the node's word; implementation=ADDRESS "
-			      "binds a call yourself");
+		cli_note(cli, "the node's report of proxies and their "
+			      "implementations is not verified; add "
+			      "implementation=ADDRESS to bind a call yourself");
 	bind_all(cli, room, actions->count, simulation);
 	actions->list = room;
 	json_decref(simulation);

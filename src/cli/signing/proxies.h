@@ -1,4 +1,5 @@
-/* A call of a proxy is for the implementation that its voters could look at. */
+/* Binding of calls to proxy contracts. A call is bound to the implementation
+ * that voters could inspect when it was proposed. */
 #ifndef BCAI_CLI_SIGNING_PROXIES_H
 #define BCAI_CLI_SIGNING_PROXIES_H
 
@@ -6,9 +7,10 @@
 
 #include "governance/proposals/actions.h"
 
-/* Calls that name none get the one that the node finds behind their target now;
- * where that cannot be, a note says so. `actions` may stand in `room` then.
- * `params` of action.simulate are stolen. */
+/* For each call without an implementation address, fill in the current
+ * implementation of its target as reported by the node. Prints a note if that
+ * is not possible. `actions` may point into `room` afterwards. Takes ownership
+ * of `params`, the parameters for action.simulate. */
 void proxies_bind(struct cli *cli, struct action_list *actions,
 		  struct action room[LIMIT_ACTIONS], json_t *params);
 

@@ -10,31 +10,30 @@
 #include <string.h>
 
 #define DIGITS	 "0123456789abcdefABCDEF"
-#define FEW	 4u    /* how many are looked for, and one less named */
+#define FEW	 4u    /* matches to collect; at most FEW - 1 are listed */
 #define OLDER_MS 5000u /* for blocks that the node has to fetch */
 
 static const struct {
-	const char *what;   /* the word should have been */
-	const char *thing;  /* that there is none of */
-	const char *method; /* that lists them */
-	const char *list;   /* in what it answers */
-	const char *name;   /* of the id in a row */
+	const char *what;   /* expected form, for errors */
+	const char *thing;  /* noun for "no … matches" */
+	const char *method; /* RPC method that finds matches */
+	const char *list;   /* array field of its result */
+	const char *name;   /* id field of a row */
 	enum err unknown;
 } KINDS[] = {
-	[ID_TX] = {"a transaction's id", "final transaction", "tx.find", "txs",
-		   "tx", ERR_NOT_FOUND},
+	[ID_TX] = {"a transaction id", "finalised transaction", "tx.find",
+		   "txs", "tx", ERR_NOT_FOUND},
 	[ID_ACCOUNT] = {"an account's public key", "account", "voter.find",
 			"voters", "account", ERR_UNKNOWN_ACCOUNT},
 	[ID_PEER] = {"a peer's public key", "peer", "peer.list", "peers",
 		     "node_id", ERR_PEER_UNKNOWN},
-	[ID_BLOCK] = {"a height or a block's hash", "recent block", "block.get",
+	[ID_BLOCK] = {"a height or a block hash", "recent block", "block.get",
 		      NULL, "hash", ERR_NOT_FOUND},
 };
 
-/* --- Words --- */
+/* --- Parsing --- */
 
-/* Behind the dots that stand for what was left out; NULL when there are none.
- */
+/* Return the text after a leading ellipsis, or NULL if there is no ellipsis. */
 static const char *behind_gap(const char *at)
 {
 	static const char ELLIPSIS[] = "…";
@@ -55,13 +54,13 @@ enum err id_part_read(struct id_part *out, enum id_kind kind, const char *word,
 	    size + strlen(end) >= HASH_HEX_BYTES)
 		return err_set(
 			text, ERR_USAGE,
-			"\"%.70s\" is not %s: that has 64 hex digits; "
-			"the first ones will do, and so will 447e31…0180",
+			"\"%.70s\" is not %s: expected 64 hex digits, a prefix "
+			"of them, or a short form such as 447e31…0180",
 			word, KINDS[kind].what);
 	if (size < ID_DIGITS_MIN)
 		return err_set(text, ERR_USAGE,
-			       "\"%.70s\" is too short: it takes the first %u "
-			       "digits at least, as fewer fit too many",
+			       "\"%.70s\" is too short: give at least the "
+			       "first %u digits",
 			       word, ID_DIGITS_MIN);
 	snprintf(out->begins, sizeof(out->begins), "%.*s", (int)size, word);
 	snprintf(out->ends, sizeof(out->ends), "%s", end);
@@ -80,14 +79,14 @@ static bool is_whole(const struct id_part *part)
 	return strlen(part->begins) == HASH_HEX_BYTES - 1;
 }
 
-/* --- Which one --- */
+/* --- Choosing a match --- */
 
 static const char *id_at(const json_t *found, size_t i, enum id_kind kind)
 {
 	return json_get_text(json_array_get(found, i), KINDS[kind].name);
 }
 
-/* How many digits tell them apart, with one to spare. */
+/* Number of digits that distinguish the matches, plus one. */
 static int telling_digits(const json_t *found, enum id_kind kind)
 {
 	const char *first = id_at(found, 0, kind);
@@ -114,7 +113,7 @@ enum err id_choose(const json_t **row, enum id_kind kind, const char *word,
 	if (count == 1)
 		return ERR_OK;
 	if (count == 0)
-		return err_set(text, KINDS[kind].unknown, "no %s is %.70s",
+		return err_set(text, KINDS[kind].unknown, "no %s matches %.70s",
 			       KINDS[kind].thing, word);
 	for (size_t i = 0; i < count && i + 1 < FEW; i++) {
 		int n = snprintf(list + used, sizeof(list) - used, "%s%.*s…",
@@ -124,12 +123,13 @@ enum err id_choose(const json_t **row, enum id_kind kind, const char *word,
 		used += n > 0 && (size_t)n < sizeof(list) - used ? (size_t)n
 								 : 0;
 	}
-	return err_set(text, ERR_USAGE,
-		       "\"%.70s\" may be %s%s: name more digits", word, list,
-		       count < FEW ? "" : " or another");
+	return err_set(
+		text, ERR_USAGE,
+		"\"%.70s\" is ambiguous: it matches %s%s; give more digits",
+		word, list, count < FEW ? "" : " and more");
 }
 
-/* --- Asking the node --- */
+/* --- Querying the node --- */
 
 static void add_fitting(json_t *found, enum id_kind kind,
 			const struct id_part *part, json_t *row)
@@ -169,8 +169,8 @@ static enum err collect(struct cli *cli, enum id_kind kind,
 			json_object_set(params, "cursor", cursor);
 		else if (json_object_get(page, "told_by"))
 			err_set(doubt, ERR_NOT_FOUND,
-				"for older heights the node has only the word "
-				"of peer %.8s",
+				"older heights were searched by peer %.8s, "
+				"whose response is not verified",
 				json_get_text(page, "told_by"));
 		json_decref(page);
 	}
@@ -178,7 +178,7 @@ static enum err collect(struct cli *cli, enum id_kind kind,
 	return e;
 }
 
-/* Of the oldest block that the node holds itself; 0: it does not tell. */
+/* Height of the oldest block that the node stores, or 0 if unknown. */
 static uint64_t first_height(struct cli *cli)
 {
 	struct admin_error error;
@@ -192,9 +192,9 @@ static uint64_t first_height(struct cli *cli)
 	return first;
 }
 
-/* Nothing finds a block by its hash, so the newest are looked at. Those that
- * peers have to send take long: they are looked at until one fits, for some
- * seconds. */
+/* There is no index by block hash, so scan the newest blocks. Blocks that the
+ * node must fetch from peers are slow, so those are scanned only until the
+ * first match, and for at most OLDER_MS. */
 static enum err collect_blocks(struct cli *cli, const struct id_part *part,
 			       json_t *found, uint64_t *searched_from,
 			       struct admin_error *error)
@@ -225,11 +225,12 @@ static enum err collect_blocks(struct cli *cli, const struct id_part *part,
 	}
 	if (e == ERR_PRUNED)
 		*searched_from = height ? height + 1 : first;
-	/* A network without blocks, or a node that has not got older ones. */
+	/* The network has no blocks yet, or the node does not have older
+	 * blocks. */
 	return e == ERR_NOT_FOUND || e == ERR_PRUNED ? ERR_OK : e;
 }
 
-/* The word may mean something older than was looked at. */
+/* Add a note that the id may belong to a height below those searched. */
 static void add_searched(struct err_text *text, enum id_kind kind,
 			 uint64_t from)
 {
@@ -237,10 +238,10 @@ static void add_searched(struct err_text *text, enum id_kind kind,
 
 	snprintf(text->text + used, sizeof(text->text) - used,
 		 "%sonly heights from %" PRIu64
-		 " on were searched; an older one takes %s",
+		 " were searched; an older one needs %s",
 		 used ? ": " : "", from,
 		 kind == ID_BLOCK ? "its height"
-				  : "a peer that keeps it, or more digits");
+				  : "a peer that stores it, or more digits");
 }
 
 static void add_doubt(struct err_text *text, const struct err_text *doubt)
@@ -250,7 +251,7 @@ static void add_doubt(struct err_text *text, const struct err_text *doubt)
 	err_set(text, ERR_NOT_FOUND, "%s: %s", said.text, doubt->text);
 }
 
-/* Without telling a failure. */
+/* Like id_find(), but does not print errors. */
 static enum err find(struct cli *cli, enum id_kind kind, const char *word,
 		     json_t **row, struct admin_error *error)
 {
@@ -284,9 +285,10 @@ static enum err find(struct cli *cli, enum id_kind kind, const char *word,
 		else
 			*row = json_incref((json_t *)(uintptr_t)chosen);
 	} else if (e == ERR_RPC_METHOD) {
-		e = cli_error_set(error, ERR_USAGE,
-				  "this node is older than bcai-gov: it wants "
-				  "all 64 digits of an id");
+		e = cli_error_set(
+			error, ERR_USAGE,
+			"this node runs an older release that cannot look up "
+			"abbreviated ids; give all 64 digits");
 	}
 	json_decref(found);
 	return e;
@@ -323,7 +325,8 @@ static const char *behind(const char *word, const char *prefix)
 		       : NULL;
 }
 
-/* Today's key of the member that `params` (stolen) mean. */
+/* Get the current key of the member selected by `params`. Takes ownership of
+ * `params`. */
 static enum err ask_member(struct cli *cli, struct public_key *out,
 			   json_t *params, struct err_text *text)
 {
@@ -332,7 +335,8 @@ static enum err ask_member(struct cli *cli, struct public_key *out,
 	enum err e = cli_ask(cli, "member.get", params, &member, &error);
 
 	if (e) {
-		/* Whoever tells the error puts its sentence first again. */
+		/* Strip the generic sentence, which is added again when the
+		 * error is printed. */
 		const char *cause =
 			behind(error.message, error_info(e)->sentence);
 
@@ -341,7 +345,8 @@ static enum err ask_member(struct cli *cli, struct public_key *out,
 				     : error.message);
 	}
 	if (!json_get_key(json_object_get(member, "account"), out))
-		e = err_set(text, ERR_RPC_PARSE, "a member without a key");
+		e = err_set(text, ERR_RPC_PARSE,
+			    "the node's response has no key for the member");
 	json_decref(member);
 	return e;
 }
@@ -354,7 +359,8 @@ json_t *id_params_account(const struct public_key *key)
 	return params;
 }
 
-/* A key file that is left over from before a recovery means the same member. */
+/* Fail if the local key and the member are different accounts. A key file from
+ * before a key recovery still refers to the same member. */
 static enum err check_clash(struct cli *cli, const struct public_key *local,
 			    const struct public_key *member, const char *word,
 			    struct err_text *text)
@@ -366,12 +372,12 @@ static enum err check_clash(struct cli *cli, const struct public_key *local,
 	     public_key_equal(&today, member)))
 		return ERR_OK;
 	return err_set(text, ERR_USAGE,
-		       "\"%s\" names both a key of yours and another member: "
-		       "write key:%s or member:%s",
+		       "\"%s\" is the name of both a local key and a different "
+		       "member; write key:%s or member:%s",
 		       word, word, word);
 }
 
-/* No node, one that is older than names, or one that is still catching up. */
+/* The node is unreachable, predates member names, or is still syncing. */
 static bool is_without_register(enum err e)
 {
 	return e == ERR_UNREACHABLE || e == ERR_RPC_METHOD ||
@@ -395,11 +401,11 @@ static enum err resolve_name(struct cli *cli, struct public_key *out,
 	    (e != ERR_UNKNOWN_ACCOUNT && !is_without_register(e)))
 		return err_set(text, e, "%s", heard.text);
 	if (of_key)
-		return err_set(
-			text, of_key, "%s; %s", said.text,
-			e == ERR_UNKNOWN_ACCOUNT
-				? "no member has that name either"
-				: "members' names cannot be looked up now");
+		return err_set(text, of_key, "%s; %s", said.text,
+			       e == ERR_UNKNOWN_ACCOUNT
+				       ? "no member has that name either"
+				       : "member names cannot be looked up at "
+					 "the moment");
 	*out = local;
 	return ERR_OK;
 }
@@ -460,7 +466,8 @@ int id_account(struct cli *cli, const char *word, struct public_key *out)
 		json_decref(row);
 		return CLI_EXIT_OK;
 	}
-	/* "dada" may well be the name of a key that is not there. */
+	/* A word such as "dada" is valid hex, but may be the name of a missing
+	 * key. */
 	if (!id_is_shortened(word) && error.code != ERR_USAGE)
 		return cli_fail_code(cli, e, text.text);
 	return cli_fail(cli, &error);

@@ -1,6 +1,8 @@
-/* Ids as people have them: whole, or shortened as they are shown, "447e31…0180"
- * with … or dots, or as a beginning alone. The node is asked which one it is;
- * a whole id is taken as it stands. */
+/* Resolution of ids and account names given on the command line.
+ *
+ * An id may be complete, a prefix, or abbreviated as in tables ("447e31…0180",
+ * with … or dots). A prefix or abbreviation is looked up on the node; a
+ * complete id is used as given. */
 #ifndef BCAI_CLI_SIGNING_RESOLVE_ID_H
 #define BCAI_CLI_SIGNING_RESOLVE_ID_H
 
@@ -16,44 +18,49 @@ enum id_kind {
 	ID_BLOCK, /* among the newest ID_BLOCKS */
 };
 
-/* With fewer digits than that at its beginning an id is anybody's. */
+/* Minimum length of a prefix. A shorter prefix would match too many ids. */
 #define ID_DIGITS_MIN 4u
 #define ID_BLOCKS     1000u
 
-/* What is known of an id, in hex digits. */
+/* The known hex digits of an id. */
 struct id_part {
 	char begins[HASH_HEX_BYTES];
-	char ends[HASH_HEX_BYTES]; /* "" when only the beginning is */
+	char ends[HASH_HEX_BYTES]; /* "" for a plain prefix */
 };
 
-/* ERR_USAGE says what the word should have been. */
+/* Parse a possibly abbreviated id. ERR_USAGE describes the expected form. */
 enum err id_part_read(struct id_part *out, enum id_kind kind, const char *word,
 		      struct err_text *text) MUST_USE;
-/* Whether dots stand for what is left out of its middle or end. */
+/* Whether `word` is hex digits followed by an ellipsis. */
 bool id_is_shortened(const char *word);
-/* Which of `found` it is: a list of rows that all fit. ERR_USAGE names a few
- * when there are several, and what is unknown of that kind when there is none.
- * The row is borrowed. */
+/* Select the only row of `found`, the list of matches; *row is borrowed. With
+ * several matches, ERR_USAGE lists a few of them. With no match, returns the
+ * not-found error for `kind`. */
 enum err id_choose(const json_t **row, enum id_kind kind, const char *word,
 		   const json_t *found, struct err_text *text) MUST_USE;
 
-/* {"tx"|"account"|"node_id"|"hash": the whole id}, a block's with its height.
- * The error was told; the return is the exit code. */
+/* Resolve `word` to an object with the complete id in "tx", "account",
+ * "node_id" or "hash". A block also has its height. Prints any error and
+ * returns the exit code. */
 int id_find(struct cli *cli, enum id_kind kind, const char *word, json_t **row);
-/* The same as a parameter of that name. NULL when the error was told. */
+/* Like id_find(), but return RPC parameters that contain only the id. Returns
+ * NULL after printing an error. */
 json_t *id_params(struct cli *cli, enum id_kind kind, const char *word,
 		  int *failed);
 
-/* An account in what is signed: a whole public key, an invitation's link, a
- * key's name or a member's. ERR_USAGE when a key and another member share the
- * name; "key:NAME" and "member:NAME" say which is meant. */
+/* Resolve an account for use in a signed transaction. `word` is a complete
+ * public key, an invitation link, the name of a local key or the name of a
+ * member. ERR_USAGE if a local key and a different member have the same name;
+ * "key:NAME" and "member:NAME" select one of them. */
 enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		    struct err_text *text) MUST_USE;
-/* The same. The error was told; the return is the exit code. */
+/* Like id_resolve(), but print any error and return the exit code. */
 int id_whole_account(struct cli *cli, const char *word, struct public_key *out);
-/* An account that is only looked at may be shortened, too. */
+/* Like id_whole_account(), but also accept an abbreviated key. For queries
+ * only. */
 int id_account(struct cli *cli, const char *word, struct public_key *out);
-/* The same for an option, if it is given, as the parameter `name`. */
+/* If `option` is given, resolve it with id_account() and store it in `params`
+ * as `name`. */
 int id_put_account(struct cli *cli, json_t *params, const char *option,
 		   const char *name);
 /* {"account": key} */

@@ -41,7 +41,7 @@ static enum err ask_passphrase(struct cli *cli, const struct key_info *info,
 	*out = NULL;
 	if (!info->encrypted)
 		return ERR_OK;
-	snprintf(prompt, sizeof(prompt), "Passphrase of %s: ", info->name);
+	snprintf(prompt, sizeof(prompt), "Passphrase for %s: ", info->name);
 	return input_passphrase(cli, out, prompt, false, text);
 }
 
@@ -90,8 +90,8 @@ enum err cli_find_key(struct public_key *out, const char *keys,
 		*out = info.public_key;
 	if (e && id_is_shortened(word))
 		e = err_set(text, ERR_USAGE,
-			    "what is signed names a key whole, not as %.70s: "
-			    "voter show has all 64 digits",
+			    "cannot sign with the abbreviated key %.70s; give "
+			    "all 64 digits, as shown by voter show",
 			    word);
 	return e;
 }
@@ -168,8 +168,8 @@ bool cli_signs_offline(struct cli *cli)
 	cli->offline = e == ERR_UNREACHABLE;
 	if (cli->offline)
 		cli_note(cli,
-			 "no node answers: signing by this machine's clock, "
-			 "and nothing is checked against the network");
+			 "no node is reachable; signing with this machine's "
+			 "clock, without checks against the network");
 	return cli->offline;
 }
 
@@ -196,7 +196,9 @@ int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms)
 			  NULL, &status);
 	if (!failed &&
 	    !json_get_hash(json_object_get(status, "genesis_hash"), genesis))
-		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
+		failed = cli_fail_code(
+			cli, ERR_RPC_PARSE,
+			"the node's response has no genesis hash");
 	/* A node that is not believed does not say how long a signature holds.
 	 */
 	*now_ms = cli->remote ? clock_wall_ms() : cli_network_ms(status);
@@ -250,8 +252,8 @@ static int prepare(struct cli *cli, struct signer *s)
 		e = cli_number(cli, "nonce", UINT64_MAX, &nonce, &text);
 	if (!e && !as)
 		e = err_set(&text, ERR_USAGE,
-			    "--as must name the key that signs; "
-			    "key list shows them");
+			    "--as is required: give the name of the signing "
+			    "key, as shown by key list");
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	failed = cli->signer_key ? CLI_EXIT_OK
@@ -522,8 +524,9 @@ static int submit(struct cli *cli, struct signer *s,
 	if (cli->remote && (e == ERR_UNREACHABLE || e == ERR_TIMEOUT) &&
 	    cli_takes(cli, "nonce"))
 		cli_note(cli,
-			 "the transaction may have arrived: repeat it with "
-			 "--nonce %" PRIu64 ", so that it counts only once",
+			 "the transaction may have reached the node; if you "
+			 "retry, add --nonce %" PRIu64
+			 " so that it cannot be executed twice",
 			 s->nonce);
 	if (!e)
 		json_put(*result, "nonce", json_u64(s->nonce));

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define LABEL  "validators"
-#define INDENT 14 /* as of "would change" */
+#define INDENT 14 /* aligns with the "would change" rows */
 
 struct size {
 	uint64_t count, may_fail;
@@ -18,7 +18,7 @@ static struct size size_now(const json_t *o)
 			     json_get_number(o, "may_fail")};
 }
 
-/* Of those who are there. */
+/* The validator set without the new validators that have not joined yet. */
 static struct size size_there(const json_t *o)
 {
 	return (struct size){json_get_number(o, "count_there"),
@@ -40,7 +40,8 @@ static void tell_size(FILE *out, struct size s)
 		fputs("none may fail", out);
 }
 
-/* One that is to come: is its machine there? */
+/* Print whether the node of a new validator is reachable, in sync and
+ * declared. */
 static void tell_newcomer(FILE *out, const json_t *o, const json_t *named)
 {
 	uint64_t declared_ms = json_get_number(named, "declared_ms");
@@ -48,16 +49,16 @@ static void tell_newcomer(FILE *out, const json_t *o, const json_t *named)
 	fprintf(out, "%-*s%s ", INDENT, "",
 		show_short(json_get_text(named, "node_id")));
 	if (json_is_null(json_object_get(named, "height")))
-		fputs("is not reached from here", out);
+		fputs("is not connected to this node", out);
 	else
 		fprintf(out, "is at height %s of %s",
 			show_thousands(json_get_text(named, "height")),
 			show_thousands(json_get_text(o, "height")));
 	if (declared_ms > 0)
-		fprintf(out, ", and declared itself %s\n",
+		fprintf(out, ", and declared itself ready at %s\n",
 			show_time(declared_ms));
 	else
-		fputs(", and has not declared itself\n", out);
+		fputs(", and has not declared itself ready\n", out);
 }
 
 static const char *wait_of(const json_t *o)
@@ -65,9 +66,11 @@ static const char *wait_of(const json_t *o)
 	const char *wait = json_get_text(o, "waits_for");
 
 	if (strcmp(wait, "joining") == 0)
-		return "who is new counts from when its node declares itself: "
-		       "once voted in and level, it does";
-	return wait[0] ? "it would wait until more of those who stay are up"
+		return "a new validator joins when its node declares itself "
+		       "ready, which it does automatically once it is voted in "
+		       "and in sync";
+	return wait[0] ? "the change would wait until more of the remaining "
+			 "validators are online"
 		       : NULL;
 }
 
@@ -90,12 +93,12 @@ void validator_change_show(FILE *out, const json_t *o)
 	tell_size(out, size_now(o));
 	fputs(" -> ", out);
 	tell_size(out, next);
-	fprintf(out, " (from epoch %" PRIu64 " on)\n",
+	fprintf(out, " (from consensus epoch %" PRIu64 ")\n",
 		json_get_number(o, "epoch"));
 	if (json_get_flag(o, "decided_before"))
 		fprintf(out,
-			"%-*sdecided by earlier votes: with this version it "
-			"holds\n",
+			"%-*sdecided by earlier votes; takes effect with this "
+			"protocol version\n",
 			INDENT, "");
 	if (there.count != next.count && there.may_fail < next.may_fail) {
 		fprintf(out, "%-*suntil all have joined: ", INDENT, "");
@@ -105,8 +108,8 @@ void validator_change_show(FILE *out, const json_t *o)
 	if (validator_change_is_worse(o) &&
 	    (there.may_fail == 0 || next.may_fail == 0))
 		fprintf(out,
-			"%-*sWARNING: then the network stands still when one "
-			"of them is down\n",
+			"%-*sWARNING: after this change, the network halts if "
+			"one validator goes down\n",
 			INDENT, "");
 	json_array_foreach (json_object_get(o, "named"), i, named) {
 		if (json_get_number(named, "weight") == 0 &&
@@ -120,26 +123,31 @@ void validator_change_show(FILE *out, const json_t *o)
 const char *validator_change_wait_text(const char *wait)
 {
 	if (strcmp(wait, "joining") == 0)
-		return "a node that was voted in, until it runs, is level and "
-		       "has declared itself: validators --pending shows it";
+		return "a new validator to start, sync and declare itself "
+		       "ready; see validators --pending";
 	if (strcmp(wait, "chain") == 0)
-		return "signatures for the main chain, 10 minutes at most";
-	return "more validators that are up, so that the next ones can go on";
+		return "signatures for the main chain (at most 10 minutes)";
+	return "enough validators to be online for the new validator set to "
+	       "make progress";
 }
 
-/* What keeps it, if anything does. */
+/* Print why the change has not taken effect, if it has not. */
 static void tell_hindrance(FILE *out, const json_t *o)
 {
 	const char *wait = json_get_text(o, "waits_for");
 
 	if (json_get_flag(o, "overruled"))
-		fprintf(out, "%-*ssomething else was decided before it held\n",
+		fprintf(out,
+			"%-*ssuperseded by another decision before it took "
+			"effect\n",
 			INDENT, "");
 	else if (wait[0])
-		fprintf(out, "%-*sit waits for %s\n", INDENT, "",
+		fprintf(out, "%-*sthe change waits for %s\n", INDENT, "",
 			validator_change_wait_text(wait));
 	else if (json_is_null(json_object_get(o, "epoch")))
-		fprintf(out, "%-*sit waits for the epoch after the next\n",
+		fprintf(out,
+			"%-*sthe change waits for the consensus epoch after "
+			"the next\n",
 			INDENT, "");
 }
 
@@ -152,7 +160,7 @@ void validator_change_show_result(FILE *out, const json_t *o)
 	fputs(" -> ", out);
 	tell_size(out, size_next(o));
 	if (!json_is_null(json_object_get(o, "epoch")))
-		fprintf(out, " (from epoch %" PRIu64 " on)",
+		fprintf(out, " (from consensus epoch %" PRIu64 ")",
 			json_get_number(o, "epoch"));
 	fputc('\n', out);
 	tell_hindrance(out, o);

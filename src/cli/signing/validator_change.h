@@ -1,5 +1,7 @@
-/* What a change of validators comes to, for whoever is about to sign for it:
- * `validators` in the answer of proposal.preview. NULL and null say nothing. */
+/* Human-readable output of the effect of a proposal on the validator set.
+ *
+ * `outlook` is the "validators" field of a proposal.preview result, shown to a
+ * user who is about to sign. Nothing is printed for NULL or JSON null. */
 #ifndef BCAI_CLI_SIGNING_VALIDATOR_CHANGE_H
 #define BCAI_CLI_SIGNING_VALIDATOR_CHANGE_H
 
@@ -8,11 +10,12 @@
 #include <stdio.h>
 
 void validator_change_show(FILE *out, const json_t *outlook);
-/* Could fewer of them fail, be it only until all have joined? */
+/* Whether the change reduces the number of validator failures that the network
+ * tolerates, even if only until all new validators have joined. */
 bool validator_change_is_worse(const json_t *outlook);
-/* Once it is executed: "validators" of proposal.get. */
+/* Print the "validators" field of proposal.get for an executed proposal. */
 void validator_change_show_result(FILE *out, const json_t *upshot);
-/* For "waits for …", from what the node calls it. */
+/* Describe a "waits_for" value as a phrase that follows "waits for". */
 const char *validator_change_wait_text(const char *wait);
 
 #endif
