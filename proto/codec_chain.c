@@ -13,8 +13,8 @@ static enum err check_word(const struct payload_chain_word *w,
 	if (w->chain == 0 || evm_address_is_zero(&w->contracts.gateway) ||
 	    evm_address_is_zero(&w->contracts.treasury))
 		return err_set(text, ERR_MALFORMED,
-			       "chain word: without chain, gateway or "
-			       "treasury");
+			       "contract attestation: the EVM chain ID, "
+			       "gateway or treasury is missing");
 	return ERR_OK;
 }
 
@@ -23,7 +23,8 @@ static enum err check_sign(const struct payload_chain_sign *s,
 {
 	if (s->chain == 0 || s->kind < CHAIN_BATCH || s->kind > CHAIN_ROTATE)
 		return err_set(text, ERR_MALFORMED,
-			       "chain sign: without chain, or kind %u is none",
+			       "chain signature: the EVM chain ID is missing, "
+			       "or kind %u is unknown",
 			       s->kind);
 	return ERR_OK;
 }
@@ -33,13 +34,13 @@ static enum err check_report(const struct payload_chain_report *r,
 {
 	if (r->reason.size > CHAIN_REASON_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "chain report: a reason of %zu bytes, at most "
-			       "%u",
+			       "chain report: the reason has %zu bytes; the "
+			       "limit is %u",
 			       r->reason.size, CHAIN_REASON_BYTES);
 	if (!chain_report_is_formed(r))
 		return err_set(text, ERR_MALFORMED,
-			       "chain report: without chain, or its fields do "
-			       "not go with kind %u",
+			       "chain report: the EVM chain ID is missing, or "
+			       "the fields are invalid for report kind %u",
 			       r->kind);
 	return ERR_OK;
 }
@@ -55,7 +56,8 @@ enum err codec_check_chain(const struct payload *p, struct err_text *text)
 	if (p->kind == PAYLOAD_WITHDRAW &&
 	    (p->withdraw.amount == 0 || evm_address_is_zero(&p->withdraw.to)))
 		return err_set(text, ERR_MALFORMED,
-			       "withdraw: of nothing, or to nobody");
+			       "withdraw: the amount and the recipient address "
+			       "must not be zero");
 	return ERR_OK;
 }
 

@@ -13,7 +13,7 @@ static bool take_accept(struct payload_accept *out, const Bcai__Tx__Accept *pb)
 	       data_take(out->proof.b, SIGNATURE_BYTES, pb->proof);
 }
 
-/* A field that only some kinds of act have. */
+/* Read a field that only some kinds of act have; others must omit it. */
 static bool take_if(bool wanted, void *out, size_t size,
 		    ProtobufCBinaryData data)
 {

@@ -1,5 +1,5 @@
-/* Payloads about members between protobuf and our structs, for codec_tx.c
- * alone. Their bounds are governance/members/form.h. */
+/* Conversion of membership payloads between protobuf and C structs. Private to
+ * codec_tx.c. Their limits are checked in governance/members/form.h. */
 #ifndef BCAI_PROTO_CODEC_MEMBERS_H
 #define BCAI_PROTO_CODEC_MEMBERS_H
 
@@ -9,8 +9,8 @@
 #include "governance/types.h"
 #include "proto/tx.pb-c.h"
 
-/* By the kind that `out` has already, from set_name to resign. ERR_MALFORMED: a
- * field that is none; ERR_TOO_LARGE; ERR_NO_MEMORY. */
+/* Decode the payload of kind out->kind (set_name to resign). Returns
+ * ERR_MALFORMED for an invalid field, ERR_TOO_LARGE or ERR_NO_MEMORY. */
 enum err codec_take_members(struct payload *out, struct arena *arena,
 			    const Bcai__Tx__TxBody *pb) MUST_USE;
 
@@ -24,8 +24,8 @@ union codec_members_part {
 	Bcai__Tx__Resign resign;
 };
 
-/* The message to pack; it points into `payload`. False when there is no room.
- */
+/* Build the protobuf message, which points into `payload`. Returns false if the
+ * arena is full. */
 bool codec_give_members(Bcai__Tx__TxBody *body, union codec_members_part *part,
 			struct arena *arena, const struct payload *payload);
 

@@ -42,13 +42,14 @@ static enum err check_title(struct bytes title, struct err_text *text)
 {
 	if (title.size > LIMIT_TITLE_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "title: %zu bytes, at most %u", title.size,
-			       LIMIT_TITLE_BYTES);
+			       "the title has %zu bytes; the limit is %u",
+			       title.size, LIMIT_TITLE_BYTES);
 	if (title.size == 0)
-		return err_set(text, ERR_MALFORMED, "title: empty");
+		return err_set(text, ERR_MALFORMED,
+			       "the title must not be empty");
 	if (!prose_is_line(title))
 		return err_set(text, ERR_MALFORMED,
-			       "title: not one line of UTF-8 text");
+			       "the title must be a single line of UTF-8 text");
 	return ERR_OK;
 }
 
@@ -61,11 +62,11 @@ static enum err check_texts(struct bytes title, struct bytes description,
 		return err;
 	if (description.size > LIMIT_DESCRIPTION_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "description: %zu bytes, at most %u",
+			       "the description has %zu bytes; the limit is %u",
 			       description.size, LIMIT_DESCRIPTION_BYTES);
 	if (!prose_is_text(description))
 		return err_set(text, ERR_MALFORMED,
-			       "description: not UTF-8 text");
+			       "the description must be UTF-8 text");
 	return ERR_OK;
 }
 
@@ -82,10 +83,11 @@ static enum err check_reason(struct bytes reason, struct err_text *text)
 {
 	if (reason.size > LIMIT_REASON_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "reason: %zu bytes, at most %u", reason.size,
-			       LIMIT_REASON_BYTES);
+			       "the reason has %zu bytes; the limit is %u",
+			       reason.size, LIMIT_REASON_BYTES);
 	if (!prose_is_text(reason))
-		return err_set(text, ERR_MALFORMED, "reason: not UTF-8 text");
+		return err_set(text, ERR_MALFORMED,
+			       "the reason must be UTF-8 text");
 	return ERR_OK;
 }
 
@@ -93,21 +95,25 @@ static enum err check_ballots(const struct payload_vote *vote,
 			      struct err_text *text)
 {
 	if (vote->count == 0)
-		return err_set(text, ERR_MALFORMED, "vote: no ballot");
+		return err_set(text, ERR_MALFORMED,
+			       "vote: at least one ballot is required");
 	if (vote->count > LIMIT_TX_BALLOTS)
-		return err_set(text, ERR_TOO_LARGE,
-			       "vote: %u ballots, at most %u", vote->count,
-			       LIMIT_TX_BALLOTS);
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"vote: the transaction has %u ballots; the limit is %u",
+			vote->count, LIMIT_TX_BALLOTS);
 	for (uint32_t i = 0; i < vote->count; i++) {
 		enum err err;
 
 		if (!choice_is_known(vote->ballots[i].choice))
 			return err_set(text, ERR_MALFORMED,
-				       "ballot %u: choice %u is none", i,
+				       "ballot %u: unknown choice %u", i,
 				       vote->ballots[i].choice);
 		if (vote->ballots[i].has_id && vote->has_ids_hash)
 			return err_set(text, ERR_MALFORMED,
-				       "ballot %u: an id beside ids_hash", i);
+				       "ballot %u: a proposal id is not "
+				       "allowed together with ids_hash",
+				       i);
 		err = check_reason(vote->ballots[i].reason, text);
 		if (err)
 			return err;
@@ -122,16 +128,21 @@ static enum err check_delegate(const struct payload_delegate *d,
 	bool limited = d->kind == DELEGATION_LIMITED;
 
 	if (!delegation_kind_name(d->kind))
-		return err_set(text, ERR_MALFORMED, "delegate: kind %u is none",
-			       d->kind);
-	if (!d->has_target && !conditional)
-		return err_set(text, ERR_MALFORMED, "delegate: to nobody");
-	if (d->types > DELEGATION_TYPES_ALL || (d->types != 0) != conditional)
 		return err_set(text, ERR_MALFORMED,
-			       "delegate: types go with a conditional one");
+			       "delegate: unknown delegation kind %u", d->kind);
+	if (!d->has_target && !conditional)
+		return err_set(text, ERR_MALFORMED,
+			       "delegate: a delegate is required unless the "
+			       "delegation is conditional");
+	if (d->types > DELEGATION_TYPES_ALL || (d->types != 0) != conditional)
+		return err_set(
+			text, ERR_MALFORMED,
+			"delegate: a conditional delegation requires valid "
+			"proposal types, and other kinds must have none");
 	if ((d->amount != 0) != limited)
 		return err_set(text, ERR_MALFORMED,
-			       "delegate: an amount goes with a limited one");
+			       "delegate: a limited delegation requires an "
+			       "amount, and other kinds must have none");
 	return ERR_OK;
 }
 
@@ -139,13 +150,15 @@ static enum err check_undelegate(const struct payload_undelegate *u,
 				 struct err_text *text)
 {
 	if (u->count > LIMIT_DELEGATIONS)
-		return err_set(text, ERR_TOO_LARGE,
-			       "undelegate: %u serials, at most %u", u->count,
-			       LIMIT_DELEGATIONS);
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"undelegate: %u serial numbers given; the limit is %u",
+			u->count, LIMIT_DELEGATIONS);
 	for (uint32_t i = 1; i < u->count; i++)
 		if (u->serials[i] <= u->serials[i - 1])
 			return err_set(text, ERR_MALFORMED,
-				       "undelegate: serials do not ascend");
+				       "undelegate: the serial numbers must be "
+				       "distinct and in ascending order");
 	return ERR_OK;
 }
 
@@ -153,7 +166,9 @@ static enum err check_transfer(const struct payload_transfer *t,
 			       struct err_text *text)
 {
 	if (t->amount == 0)
-		return err_set(text, ERR_MALFORMED, "transfer: of nothing");
+		return err_set(
+			text, ERR_MALFORMED,
+			"transfer: the amount must be greater than zero");
 	return ERR_OK;
 }
 
@@ -161,7 +176,8 @@ static enum err check_transfer(const struct payload_transfer *t,
 static enum err check_veto(const struct payload_veto *v, struct err_text *text)
 {
 	if (v->reason.size == 0)
-		return err_set(text, ERR_MALFORMED, "veto: without a reason");
+		return err_set(text, ERR_MALFORMED,
+			       "veto: a reason is required");
 	return check_reason(v->reason, text);
 }
 
@@ -169,7 +185,8 @@ static enum err check_some(const struct action_list *actions, const char *what,
 			   struct err_text *text)
 {
 	if (actions->count == 0)
-		return err_set(text, ERR_MALFORMED, "council act: without %s",
+		return err_set(text, ERR_MALFORMED,
+			       "council act: at least one %s is required",
 			       what);
 	return actions_check_form(actions, text);
 }
@@ -180,8 +197,8 @@ static enum err check_council_act(const struct payload_council_act *act,
 	enum err err = check_title(act->title, text);
 
 	if (!err)
-		err = check_some(&act->actions, "an action", text);
-	return err ? err : check_some(&act->revert, "what takes it back", text);
+		err = check_some(&act->actions, "action", text);
+	return err ? err : check_some(&act->revert, "revert action", text);
 }
 
 enum err codec_tx_check_payload(const struct payload *payload,
@@ -190,9 +207,10 @@ enum err codec_tx_check_payload(const struct payload *payload,
 	switch (payload->kind) {
 	case PAYLOAD_SUBMIT:
 		if (!proposal_type_name(payload->submit.type))
-			return err_set(text, ERR_MALFORMED,
-				       "submit: type %u is none",
-				       payload->submit.type);
+			return err_set(
+				text, ERR_MALFORMED,
+				"proposal submit: unknown proposal type %u",
+				payload->submit.type);
 		return check_contents(payload->submit.title,
 				      payload->submit.description,
 				      &payload->submit.actions, text);
@@ -238,7 +256,8 @@ enum err codec_tx_check_payload(const struct payload *payload,
 	case PAYLOAD_RESIGN:
 		return member_check_form(payload, text);
 	}
-	return err_set(text, ERR_MALFORMED, "body: no payload");
+	return err_set(text, ERR_MALFORMED,
+		       "the transaction body has no payload");
 }
 
 /* From protobuf to our structs. */
@@ -523,13 +542,15 @@ static enum err decode_body(struct tx *out, struct arena *arena,
 	enum err err;
 
 	if (budget.starved)
-		return err_set(text, ERR_NO_MEMORY, "transaction: no room");
+		return err_set(text, ERR_NO_MEMORY,
+			       "not enough memory to process the transaction");
 	if (!pb || !is_known(&pb->base))
 		return err_set(text, ERR_MALFORMED,
-			       "body: not a TxBody, or it has unknown fields");
+			       "the transaction body is not a valid TxBody, or "
+			       "has unknown fields");
 	if (pb->account.len != PUBLIC_KEY_BYTES)
 		return err_set(text, ERR_MALFORMED,
-			       "account: %zu bytes instead of 32",
+			       "the account key has %zu bytes; expected 32",
 			       pb->account.len);
 	memcpy(out->account.b, pb->account.data, PUBLIC_KEY_BYTES);
 	out->nonce = pb->nonce;
@@ -537,19 +558,24 @@ static enum err decode_body(struct tx *out, struct arena *arena,
 	err = take_payload(&out->payload, &budget, pb);
 	if (err)
 		return err_set(text, err,
-			       "payload: missing, too long a list, a field of "
-			       "a wrong size, or unknown fields");
+			       "invalid transaction payload: it is missing, a "
+			       "list is too long, a field has the wrong size, "
+			       "or there are unknown fields");
 	if (out->raw.size > size_max(&out->payload))
-		return err_set(text, ERR_TOO_LARGE,
-			       "transaction: %zu bytes, at most %zu",
-			       out->raw.size, size_max(&out->payload));
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"the transaction has %zu bytes; the limit is %zu",
+			out->raw.size, size_max(&out->payload));
 	if (!is_canonical(pb, out->body))
-		return err_set(text, ERR_MALFORMED,
-			       "body: not in the one encoding it has");
+		return err_set(
+			text, ERR_MALFORMED,
+			"the transaction body is not in canonical encoding");
 	if (payload_since(&out->payload) > version)
-		return err_set(text, ERR_MALFORMED,
-			       "payload: one of version %u of the protocol",
-			       payload_since(&out->payload));
+		return err_set(
+			text, ERR_MALFORMED,
+			"this \"%s\" transaction requires protocol version %u",
+			payload_kind_name(out->payload.kind),
+			payload_since(&out->payload));
 	return codec_tx_check_payload(&out->payload, text);
 }
 
@@ -809,16 +835,18 @@ enum err codec_tx_encode_body(struct bytes *out, struct arena *arena,
 	p.body.nonce = nonce;
 	p.body.valid_until_ms = valid_until_ms;
 	if (!give_payload(&p, arena, payload))
-		return err_set(text, ERR_NO_MEMORY, "transaction: no room");
+		return err_set(text, ERR_NO_MEMORY,
+			       "not enough memory to process the transaction");
 	out->size = bcai__tx__tx_body__get_packed_size(&p.body);
 	if (out->size > size_max(payload) - TX_ENVELOPE_BYTES)
-		return err_set(text, ERR_TOO_LARGE,
-			       "transaction: a body of %zu bytes, at most %zu",
-			       out->size,
-			       size_max(payload) - TX_ENVELOPE_BYTES);
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"the transaction body has %zu bytes; the limit is %zu",
+			out->size, size_max(payload) - TX_ENVELOPE_BYTES);
 	data = arena_alloc(arena, out->size);
 	if (!data)
-		return err_set(text, ERR_NO_MEMORY, "transaction: no room");
+		return err_set(text, ERR_NO_MEMORY,
+			       "not enough memory to process the transaction");
 	bcai__tx__tx_body__pack(&p.body, data);
 	out->data = data;
 	return ERR_OK;
@@ -843,7 +871,8 @@ enum err codec_tx_sign(struct bytes *raw, struct hash *id, struct arena *arena,
 	sign_message(&signature, request->key, h.b, HASH_BYTES);
 	data = arena_alloc(arena, body.size + TX_ENVELOPE_BYTES);
 	if (!data)
-		return err_set(text, ERR_NO_MEMORY, "transaction: no room");
+		return err_set(text, ERR_NO_MEMORY,
+			       "not enough memory to process the transaction");
 	writer_init(&w, data, body.size + TX_ENVELOPE_BYTES);
 	tx_join(&w, body, &signature);
 	assert(!w.bad);

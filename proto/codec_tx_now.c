@@ -1,4 +1,5 @@
-/* In a file of its own: tests link a program that speaks another version. */
+/* The decoder for the current protocol version. It has its own file so that
+ * tests can link a program with a different version. */
 #include "proto/codec_tx.h"
 
 #include "base/protocol.h"

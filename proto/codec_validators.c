@@ -9,7 +9,7 @@ static const struct public_key NOBODY;
 
 /* ---- Checks ---- */
 
-/* A name or a number: what stands in an address, and nothing else. */
+/* Accept only the characters of a host name or an IP address. */
 static bool is_host(struct bytes host)
 {
 	static const char marks[] = ".-_:";
@@ -29,16 +29,19 @@ static enum err check_declare(const struct payload_declare *d,
 			      struct err_text *text)
 {
 	if (d->host.size > LIMIT_HOST_BYTES)
-		return err_set(text, ERR_TOO_LARGE,
-			       "declare: a host of %zu bytes, at most %u",
-			       d->host.size, LIMIT_HOST_BYTES);
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"declare: the host name has %zu bytes; the limit is %u",
+			d->host.size, LIMIT_HOST_BYTES);
 	if (!is_host(d->host) || d->port > UINT16_MAX ||
 	    (d->host.size > 0) != (d->port > 0))
-		return err_set(text, ERR_MALFORMED,
-			       "declare: host and port are no address");
+		return err_set(
+			text, ERR_MALFORMED,
+			"declare: invalid host or port; give both or neither");
 	if (d->protocol == 0 || d->height == 0)
 		return err_set(text, ERR_MALFORMED,
-			       "declare: without version or checkpoint");
+			       "declare: the protocol version or the "
+			       "checkpoint height is missing");
 	return ERR_OK;
 }
 
@@ -47,18 +50,19 @@ enum err codec_check_validators(const struct payload *p, struct err_text *text)
 	if (p->kind == PAYLOAD_DECLARE)
 		return check_declare(&p->declare, text);
 	if (p->kind == PAYLOAD_EVIDENCE && p->evidence.raw.size == 0)
-		return err_set(text, ERR_MALFORMED, "evidence: none");
+		return err_set(text, ERR_MALFORMED,
+			       "the evidence must not be empty");
 	if (p->kind == PAYLOAD_EVIDENCE &&
 	    p->evidence.raw.size > LIMIT_EVIDENCE_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "evidence: %zu bytes, at most %u",
+			       "the evidence has %zu bytes; the limit is %u",
 			       p->evidence.raw.size, LIMIT_EVIDENCE_BYTES);
 	return ERR_OK;
 }
 
 /* ---- From protobuf ---- */
 
-/* Nobody is written as no bytes, never as zeros. */
+/* An absent owner is encoded as an empty field, never as zeros. */
 static bool take_owner(struct public_key *out, ProtobufCBinaryData data)
 {
 	return data.len == 0 || (data_take(out->b, PUBLIC_KEY_BYTES, data) &&

@@ -1,5 +1,5 @@
-/* Payloads about who validates between protobuf and our structs, for codec_tx.c
- * alone. */
+/* Conversion of validator payloads between protobuf and C structs. Private to
+ * codec_tx.c. */
 #ifndef BCAI_PROTO_CODEC_VALIDATORS_H
 #define BCAI_PROTO_CODEC_VALIDATORS_H
 
@@ -9,15 +9,16 @@
 #include "governance/types.h"
 #include "proto/tx.pb-c.h"
 
-/* Of a payload from declare to evidence, as are the others. */
+/* Check the form of a payload. All functions here handle the kinds declare,
+ * leave, replace and evidence. */
 enum err codec_check_validators(const struct payload *payload,
 				struct err_text *text) MUST_USE;
 
-/* By the kind that `out` has already. False: a field that is none. */
+/* Decode the payload of kind out->kind. Returns false for an invalid field. */
 bool codec_take_validators(struct payload *out, const Bcai__Tx__TxBody *pb);
 
-/* The message to pack; it points into `payload`. False when there is no room.
- */
+/* codec_give_validators() builds the protobuf message here. The message points
+ * into `payload`. The function returns false if the arena is full. */
 union codec_validators_part {
 	Bcai__Tx__Declare declare;
 	Bcai__Tx__Leave leave;

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* What stands before a field of tx.proto: its number and its wire type. */
+/* Protobuf tags of tx.proto: field number and wire type. */
 #define NUMBER(field) ((field) << 3)
 #define BYTES(field)  ((field) << 3 | 2)
 
@@ -30,7 +30,7 @@ static inline bool take_tag(struct reader *r, enum tag tag)
 	return true;
 }
 
-/* Most numbers here have one byte, and need no call. */
+/* Inline fast path: most of these varints are a single byte. */
 static inline uint64_t take_varint(struct reader *r)
 {
 	if (r->offset < r->size && r->data[r->offset] < 0x80)
@@ -38,7 +38,7 @@ static inline uint64_t take_varint(struct reader *r)
 	return read_varint(r);
 }
 
-/* SPEC transactions 3: what is 0 or empty is left out, and only that. */
+/* SPEC transactions 3: a field is omitted if and only if it is 0 or empty. */
 static inline uint64_t take_number(struct reader *r, enum tag tag, uint64_t max)
 {
 	uint64_t v;
@@ -58,7 +58,7 @@ static inline struct bytes take_bytes(struct reader *r, enum tag tag)
 	return data ? (struct bytes){data, size} : (struct bytes){r->data, 0};
 }
 
-/* False, and zeros, when it is left out. */
+/* Returns false and zeroes `out` if the field is absent. */
 static inline bool take_hash(struct hash *out, struct reader *r, enum tag tag)
 {
 	struct bytes hash = take_bytes(r, tag);

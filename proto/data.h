@@ -1,5 +1,4 @@
-/* Bytes in protobuf's clothes: read with the size that they must have, and lent
- * for packing. */
+/* Helpers for protobuf-c byte and string fields. */
 #ifndef BCAI_PROTO_DATA_H
 #define BCAI_PROTO_DATA_H
 
@@ -8,7 +7,7 @@
 #include <protobuf-c/protobuf-c.h>
 #include <string.h>
 
-/* False for any other size. */
+/* Copy a field of exactly `size` bytes. Returns false for any other size. */
 static inline bool data_take(void *out, size_t size, ProtobufCBinaryData data)
 {
 	if (data.len != size)
@@ -17,13 +16,14 @@ static inline bool data_take(void *out, size_t size, ProtobufCBinaryData data)
 	return true;
 }
 
-/* Borrowed, and for packing only, which writes nothing there. */
+/* Wrap bytes without copying. Use only for packing, which does not modify
+ * them. */
 static inline ProtobufCBinaryData data_lend(const void *bytes, size_t size)
 {
 	return (ProtobufCBinaryData){size, (uint8_t *)(uintptr_t)bytes};
 }
 
-/* A field of text; borrowed. */
+/* View a string field as bytes, without copying. */
 static inline struct bytes data_text(const char *text)
 {
 	return (struct bytes){(const uint8_t *)text, strlen(text)};
