@@ -3,7 +3,10 @@
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/governance/tally.h"
+#include "cli/signing/payload.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -16,25 +19,86 @@ static bool ends_with(const char *name, const char *end)
 	return n >= m && strcmp(name + n - m, end) == 0;
 }
 
-/* "share 99.8%", "tokens cast 387,486.7". */
-static void figure_text(char *out, size_t size, const char *name,
-			const char *digits)
+static bool starts_with(const char *name, const char *start)
 {
-	char words[48];
+	return strncmp(name, start, strlen(start)) == 0;
+}
 
-	snprintf(words, sizeof(words), "%s", name);
+/* cli_counts_heads(), with one request for the complete table. */
+static bool counts_heads(struct cli *cli)
+{
+	static bool known, heads;
+
+	if (!known)
+		heads = cli_counts_heads(cli);
+	known = true;
+	return heads;
+}
+
+/* Whether the figure is voting power in the integers of the mechanism. */
+static bool is_weight(const char *name)
+{
+	return starts_with(name, "weight_") || ends_with(name, "_weight") ||
+	       starts_with(name, "quorum_");
+}
+
+/* The name of a figure that holds an enumeration value, or NULL. */
+static const char *figure_name(const json_t *row, const char *name,
+			       uint32_t value)
+{
+	if (strcmp(name, "choice") == 0)
+		return choice_name(value);
+	if (strcmp(name, "kind") != 0)
+		return NULL;
+	return json_get_text(row, "evidence_kind")[0]
+		       ? json_get_text(row, "evidence_kind")
+		       : payload_signed_name(value);
+}
+
+/* The figure holds the first 16 bytes of a digest; show the first 8 in hex. */
+static const char *digest_text(const char *digits)
+{
+	static char text[24];
+	const unsigned __int128 half = parse_u128(digits);
+
+	if (half == 0)
+		return "none";
+	snprintf(text, sizeof(text), "%016" PRIx64 "…", (uint64_t)(half >> 64));
+	return text;
+}
+
+static const char *figure_value(struct cli *cli, const json_t *row,
+				const char *name, const char *digits)
+{
+	const uint64_t value = (uint64_t)parse_u128(digits);
+	const char *text = figure_name(row, name, (uint32_t)value);
+
+	if (text)
+		return text;
+	if (strcmp(name, "signed") == 0 || strcmp(name, "decided") == 0)
+		return digest_text(digits);
 	if (ends_with(name, "_bp"))
-		words[strlen(words) - 3] = '\0';
-	for (char *c = words; *c; c++)
+		return show_bp(value);
+	if (ends_with(name, "_ms"))
+		return show_duration(value);
+	if ((!is_weight(name) && !starts_with(name, "tokens")) ||
+	    counts_heads(cli))
+		return show_thousands(digits);
+	if (!is_weight(name))
+		return show_decimal(digits, 6);
+	text = tally_share(cli, json_get_number(row, "proposal"), digits);
+	return text ? text : "–";
+}
+
+/* The field name without its unit, with spaces for underscores. */
+static void figure_label(char *out, size_t size, const char *name)
+{
+	snprintf(out, size, "%s", name);
+	if (ends_with(out, "_bp") || ends_with(out, "_ms"))
+		out[strlen(out) - 3] = '\0';
+	for (char *c = out; *c; c++)
 		if (*c == '_')
 			*c = ' ';
-	if (ends_with(name, "_bp"))
-		snprintf(out, size, "%s %s", words,
-			 show_bp((uint64_t)parse_u128(digits)));
-	else if (strncmp(name, "tokens", 6) == 0)
-		snprintf(out, size, "%s %s", words, show_decimal(digits, 6));
-	else
-		snprintf(out, size, "%s %s", words, show_thousands(digits));
 }
 
 static const char *figures_text(struct cli *cli, const json_t *row)
@@ -45,16 +109,17 @@ static const char *figures_text(struct cli *cli, const json_t *row)
 	json_t *value;
 	size_t used = 0;
 
-	(void)cli;
 	if (json_object_get(row, "finding"))
 		return json_get_text(row, "finding");
 	text[0] = '\0';
 	json_object_foreach ((json_t *)(uintptr_t)figures, name, value) {
-		char one[96];
+		char label[48];
 
-		figure_text(one, sizeof(one), name, json_string_value(value));
-		snprintf(text + used, sizeof(text) - used, "%s%s",
-			 used ? ", " : "", one);
+		figure_label(label, sizeof(label), name);
+		snprintf(text + used, sizeof(text) - used, "%s%s %s",
+			 used ? ", " : "", label,
+			 figure_value(cli, row, name,
+				      json_get_text(figures, name)));
 		used = strlen(text);
 	}
 	return text;
@@ -83,9 +148,9 @@ static void show_alerts(struct cli *cli, const json_t *list)
 		{"KIND", "kind", CELL_TEXT, NULL},
 		{"PROPOSAL", "proposal", CELL_NUMBER, NULL},
 		{"HEIGHT", "height", CELL_NUMBER, NULL},
-		{"PROLONGED", "delayed", CELL_FLAG, NULL},
+		{"EXTENDED", "delayed", CELL_FLAG, NULL},
 		{"ACCOUNTS", "accounts", CELL_TEXT, accounts_text},
-		{"FIGURES", "figures", CELL_TEXT, figures_text},
+		{"DETAILS", "figures", CELL_TEXT, figures_text},
 	};
 
 	SHOW_ROWS(cli, list, COLUMNS);
@@ -130,9 +195,9 @@ static int cmd_ALERTS(struct cli *cli)
 }
 
 static const struct cli_option ALERTS_OPTIONS[] = {
-	{"kind", "KIND", false, "only this kind"},
-	{"proposal", "NUMBER", false, "only those about this proposal"},
-	{"from", "HEIGHT", false, "only those of this block or later"},
+	{"kind", "KIND", false, "List only alerts of this kind"},
+	{"proposal", "NUMBER", false, "List only alerts about this proposal"},
+	{"from", "HEIGHT", false, "List only alerts from this height or later"},
 	OPTION_LIMIT,
 	OPTIONS_END};
 
@@ -140,7 +205,11 @@ const struct cli_command COMMAND_ALERTS = {
 	.words = "alerts",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "what the detectors found, newest first",
+	.doc = "List detector alerts, newest first",
+	.details = "Detectors look for suspicious patterns in proposals, "
+		   "ballots, delegations and validator behaviour. EXTENDED "
+		   "shows whether the alert extended the voting period. For "
+		   "the node's operational alerts, use \"monitor alerts\".",
 	.options = ALERTS_OPTIONS,
 	.list = {RPC_ALERT_LIST, "alerts[]"},
 	.run = cmd_ALERTS,

@@ -21,7 +21,9 @@ static void show_council(struct cli *cli, const json_t *c)
 		puts("there is no council");
 		return;
 	}
-	printf("%" PRIu64 " of %zu act at once, %" PRIu64 " with a delay\n",
+	printf("an act needs %" PRIu64
+	       " of %zu approvals to be executed immediately, or %" PRIu64
+	       " after a delay\n",
 	       json_get_number(c, "threshold"), json_array_size(members),
 	       json_get_number(c, "threshold_delayed"));
 	json_array_foreach (members, i, key)
@@ -45,8 +47,8 @@ static const char *state_words(struct cli *cli, const json_t *act)
 	else if (strcmp(vote, "rejected") == 0)
 		snprintf(text, sizeof(text), "%s",
 			 json_get_text(act, "revert_failure")[0]
-				 ? "rejected, could not be undone"
-				 : "rejected, undone");
+				 ? "rejected, revert failed"
+				 : "rejected, reverted");
 	else
 		snprintf(text, sizeof(text), "%s", state);
 	return text;
@@ -59,7 +61,7 @@ static void show_acts(struct cli *cli, const json_t *list)
 		{"STATE", "state", CELL_TEXT, state_words},
 		{"DUE", "due_ms", CELL_TIME, NULL},
 		{"APPROVALS", "approvals_of_members", CELL_NUMBER, NULL},
-		{"VOTE", "ratification", CELL_NUMBER, NULL},
+		{"RATIFICATION", "ratification", CELL_NUMBER, NULL},
 		{"TITLE", "title", CELL_TEXT, NULL},
 	};
 
@@ -75,7 +77,7 @@ const struct cli_command COMMAND_COUNCIL_LIST = {
 	.words = "council list",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "the acts of the council, newest first",
+	.doc = "List the emergency council's acts, newest first",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_COUNCIL_ACTS, "acts[]"},
 	.run = cmd_COUNCIL_LIST,
@@ -86,7 +88,7 @@ static void show_act(struct cli *cli, const json_t *act)
 	static const struct {
 		const char *state, *label;
 	} DUE[] = {{"open", "expires  "},
-		   {"delayed", "done at  "},
+		   {"delayed", "executes "},
 		   {"done", "done     "},
 		   {"failed", "failed   "},
 		   {"expired", "expired  "}};
@@ -107,7 +109,7 @@ static void show_act(struct cli *cli, const json_t *act)
 		printf("vote      proposal #%" PRIu64 ", %s\n", vote,
 		       json_get_text(act, "ratification_state"));
 	show_actions("action   ", json_object_get(act, "actions"));
-	show_actions("undone by", json_object_get(act, "revert"));
+	show_actions("revert   ", json_object_get(act, "revert"));
 }
 
 static int cmd_COUNCIL_SHOW(struct cli *cli)
@@ -117,7 +119,7 @@ static int cmd_COUNCIL_SHOW(struct cli *cli)
 
 	if (cli->word_count == 0)
 		return cli_show(cli, "council.get", NULL, show_council);
-	if (cli_word_ordinal(cli, 0, "numbers", &number, &text))
+	if (cli_word_ordinal(cli, 0, "acts", &number, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_show(cli, "council.act", cli_params_number("act", number),
 			show_act);
@@ -128,8 +130,9 @@ const struct cli_command COMMAND_COUNCIL_SHOW = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments_max = 1,
 	.arguments = "[ACT]",
-	.doc = "who sits in the emergency council, and how many must agree; or "
-	       "an act",
+	.doc = "Show the emergency council or one of its acts",
+	.details = "Without ACT, lists the council members and the number of "
+		   "approvals that an act needs.",
 	.run = cmd_COUNCIL_SHOW,
 };
 
@@ -140,7 +143,7 @@ static int cmd_COUNCIL_APPROVE(struct cli *cli)
 	struct payload payload = {.kind = PAYLOAD_COUNCIL_APPROVE};
 	struct err_text text = {""};
 
-	if (cli_word_ordinal(cli, 0, "numbers", &payload.council_approve.act,
+	if (cli_word_ordinal(cli, 0, "acts", &payload.council_approve.act,
 			     &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_transact_show(cli, &payload);
@@ -152,7 +155,7 @@ const struct cli_command COMMAND_COUNCIL_APPROVE = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "ACT",
-	.doc = "as a member, agree to an act",
+	.doc = "Approve an act as a council member",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_COUNCIL_APPROVE,
 };
@@ -164,15 +167,16 @@ static enum err read_act(struct cli *cli, struct payload_council_act *act,
 
 	act->title = cli_bytes(cli_option(cli, "title"));
 	if (act->title.size == 0)
-		return err_set(text, ERR_USAGE, "--title must be given");
+		return err_set(text, ERR_USAGE, "--title is required");
 	e = action_specs_take(cli, "action", &act->actions, arena, text);
 	if (!e && act->actions.count == 0)
-		e = err_set(text, ERR_USAGE, "--action must say what to do");
+		e = err_set(text, ERR_USAGE, "--action is required");
 	if (!e)
 		e = action_specs_take(cli, "revert", &act->revert, arena, text);
 	if (!e && act->revert.count == 0)
 		e = err_set(text, ERR_USAGE,
-			    "--revert must say what undoes it");
+			    "--revert is required: give the actions that undo "
+			    "the act");
 	if (!e)
 		e = actions_check(&act->actions, TYPE_EMERGENCY,
 				  PROTOCOL_VERSION, text);
@@ -248,10 +252,12 @@ static int cmd_COUNCIL_ACT(struct cli *cli)
 
 static const struct cli_option COUNCIL_ACT_OPTIONS[] = {
 	OPTION_AS,
-	{"title", "TEXT", false, "one line, at most 200 bytes"},
-	{"action", "SPEC", true, "what it does, as for proposal submit"},
+	{"title", "TEXT", false,
+	 "Title: one line, at most 200 bytes (required)"},
+	{"action", "SPEC", true,
+	 "Action to execute, as for proposal submit (required)"},
 	{"revert", "SPEC", true,
-	 "what undoes that if the voters do not ratify it"},
+	 "Action that undoes the act if voters do not ratify it (required)"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -260,8 +266,11 @@ const struct cli_command COMMAND_COUNCIL_ACT = {
 	.words = "council act",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "as a member, propose what the council should do, and approve "
-	       "it",
+	.doc = "Propose an emergency act as a council member",
+	.details = "Proposing an act counts as your approval. An act is "
+		   "executed once enough council members approve it, and is "
+		   "then put to a ratification vote. If that vote rejects it, "
+		   "the --revert actions are executed.",
 	.options = COUNCIL_ACT_OPTIONS,
 	.run = cmd_COUNCIL_ACT,
 };

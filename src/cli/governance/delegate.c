@@ -54,16 +54,16 @@ static enum err take_delegation(const struct cli *cli,
 		e = cli_duration(expires, lasts_ms, text);
 	if (!e && types && amount)
 		e = err_set(text, ERR_USAGE,
-			    "a delegation is for --types or of an --amount, "
-			    "not both");
+			    "give --types or --amount, not both");
 	d->kind = types	   ? DELEGATION_CONDITIONAL
 		  : amount ? DELEGATION_LIMITED
 			   : DELEGATION_FULL;
 	d->has_target = strcmp(cli->words[0], "none") != 0;
 	if (!e && !d->has_target && !types)
 		e = err_set(text, ERR_USAGE,
-			    "\"none\" opts out of a full delegation for "
-			    "--types; delegate clear ends delegations");
+			    "\"none\" needs --types, and exempts those types "
+			    "from a full delegation; to remove delegations, "
+			    "use delegate clear");
 	return e;
 }
 
@@ -104,10 +104,13 @@ static int cmd_DELEGATE_SET(struct cli *cli)
 static const struct cli_option DELEGATE_OPTIONS[] = {
 	OPTION_AS,
 	{"types", "TYPE,TYPE…", false,
-	 "for proposals of these types only, before any other delegation"},
-	{"amount", "TOKENS", false, "only so much of the own stake"},
+	 "Delegate only for these proposal types; takes precedence over other "
+	 "delegations (default: all types)"},
+	{"amount", "TOKENS", false,
+	 "Delegate at most this many tokens of your stake (default: all)"},
 	{"expires", "TIME", false,
-	 "30d, 12h, 90m or 45s from now; absent: never"},
+	 "End the delegation after this time, such as 30d, 12h, 90m or 45s "
+	 "(default: never)"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -118,8 +121,11 @@ const struct cli_command COMMAND_DELEGATE_SET = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "KEY|PUBKEY|none",
-	.doc = "let another account vote for this one, or for some types "
-	       "nobody",
+	.doc = "Delegate voting power to another account",
+	.details = "Without --types or --amount, all of the account's voting "
+		   "power is delegated. Your own ballot on a proposal "
+		   "overrides your delegate's. Use \"none\" with --types to "
+		   "exempt those proposal types from a full delegation.",
 	.options = DELEGATE_OPTIONS,
 	.run = cmd_DELEGATE_SET,
 };
@@ -142,8 +148,8 @@ static int cmd_DELEGATE_CLEAR(struct cli *cli)
 
 	if (all == (cli->word_count > 0))
 		return cli_fail_code(cli, ERR_USAGE,
-				     "either the serials that delegate list "
-				     "shows, or --all");
+				     "give either serial numbers from delegate "
+				     "list, or --all");
 	if (cli->word_count > (int)LIMIT_DELEGATIONS)
 		return cli_fail_code(cli, ERR_USAGE,
 				     "an account has at most 16 delegations");
@@ -165,7 +171,7 @@ static int cmd_DELEGATE_CLEAR(struct cli *cli)
 
 static const struct cli_option CLEAR_OPTIONS[] = {
 	OPTION_AS,
-	{"all", NULL, false, "all of them"},
+	{"all", NULL, false, "Remove all delegations of the account"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -175,7 +181,9 @@ const struct cli_command COMMAND_DELEGATE_CLEAR = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments_max = CLI_MANY,
 	.arguments = "[SERIAL…]",
-	.doc = "end delegations",
+	.doc = "Remove delegations",
+	.details = "SERIAL is a number from the SERIAL column of \"delegate "
+		   "list\".",
 	.options = CLEAR_OPTIONS,
 	.run = cmd_DELEGATE_CLEAR,
 };
@@ -247,8 +255,8 @@ static int cmd_DELEGATE_LIST(struct cli *cli)
 		failed = id_account(cli, cli->words[0], &key);
 	else if (!cli_only_key(cli, &key))
 		failed = cli_fail_code(cli, ERR_USAGE,
-				       "whose? there is more than one key, or "
-				       "none");
+				       "specify an account: the key directory "
+				       "does not have exactly one account key");
 	if (failed) {
 		json_decref(params);
 		return failed;
@@ -261,7 +269,8 @@ static int cmd_DELEGATE_LIST(struct cli *cli)
 }
 
 static const struct cli_option DELEGATIONS_OPTIONS[] = {
-	{"received", NULL, false, "those that lead to it"},
+	{"received", NULL, false,
+	 "List the delegations that the account has received"},
 	OPTION_LIMIT,
 	OPTIONS_END};
 
@@ -270,7 +279,11 @@ const struct cli_command COMMAND_DELEGATE_LIST = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments_max = 1,
 	.arguments = "[KEY|PUBKEY]",
-	.doc = "the delegations an account made, or received",
+	.doc = "List the delegations made or received by an account",
+	.details = "The account may be omitted if the key directory has "
+		   "exactly one key besides the node key. This command calls "
+		   "the RPC method delegation.list; the method delegate.list "
+		   "serves the command \"delegates\".",
 	.options = DELEGATIONS_OPTIONS,
 	.list = {RPC_DELEGATION_LIST, "delegations[]"},
 	.run = cmd_DELEGATE_LIST,

@@ -1,4 +1,5 @@
-/* Whom members trust, and how those voted lately. */
+/* The `delegates` command: accounts that receive delegations, with their recent
+ * votes. */
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
@@ -45,9 +46,9 @@ static void show_delegates(struct cli *cli, const json_t *list)
 		{"DELEGATE", "account", CELL_ACCOUNT, NULL},
 		{heads ? "VOTES" : "TOKENS", "stake",
 		 heads ? CELL_NUMBER : CELL_TOKENS, NULL},
-		{"FROM", "principals", CELL_NUMBER, NULL},
+		{"DELEGATORS", "principals", CELL_NUMBER, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
-		{"LATELY", "ballots", CELL_TEXT, lately_text},
+		{"RECENT VOTES", "ballots", CELL_TEXT, lately_text},
 	};
 
 	SHOW_ROWS(cli, list, columns);
@@ -63,7 +64,9 @@ const struct cli_command COMMAND_DELEGATES = {
 	.words = "delegates",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "whom most is entrusted to, and how they voted lately",
+	.doc = "List delegates and their recent votes",
+	.details = "Delegates are ordered by the stake delegated directly to "
+		   "them.",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_DELEGATE_LIST, "delegates[]"},
 	.run = cmd_DELEGATES,

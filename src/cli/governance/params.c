@@ -5,7 +5,9 @@
 #include "cli/core/render.h"
 #include "ledger/genesis.h"
 
+#include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 static const char *next_text(struct cli *cli, const json_t *row)
 {
@@ -38,21 +40,118 @@ static const char *step_text(struct cli *cli, const json_t *row)
 	return step[0] ? step : "any";
 }
 
-/* Values as they are set: without commas. */
+/* A duration in the largest unit that divides it, so that nothing is rounded.
+ */
+static void exact_duration(char *out, size_t size, uint64_t ms)
+{
+	static const struct {
+		uint64_t ms;
+		const char *name;
+	} UNITS[] = {{MS_DAY, "d"},
+		     {MS_HOUR, "h"},
+		     {60 * MS_SECOND, "min"},
+		     {MS_SECOND, "s"},
+		     {1, "ms"}};
+	size_t i = 0;
+
+	while (ms % UNITS[i].ms != 0 || (ms == 0 && UNITS[i].ms > MS_SECOND))
+		i++;
+	snprintf(out, size, "%s %s", show_count(ms / UNITS[i].ms),
+		 UNITS[i].name);
+}
+
+/* The value in everyday units, or "" if the integer needs no conversion. */
+static const char *readable(const json_t *row, const char *field, bool heads)
+{
+	static char text[64];
+	const char *unit = json_get_text(row, "unit");
+	const char *digits = json_get_text(row, field);
+	const uint64_t value = json_get_number(row, field);
+
+	text[0] = '\0';
+	if (strcmp(unit, "ms") == 0)
+		exact_duration(text, sizeof(text), value);
+	else if (strcmp(unit, "bp") == 0)
+		return show_bp(value);
+	else if (heads)
+		return text; /* Tokens, points and mechanisms are unused. */
+	else if (strcmp(unit, "micro-tokens") == 0)
+		snprintf(text, sizeof(text), "%s token%s",
+			 show_decimal(digits, 6), value == TOKEN ? "" : "s");
+	else if (strcmp(unit, "milli-points") == 0)
+		snprintf(text, sizeof(text), "%s point%s",
+			 show_decimal(digits, 3), value == POINT ? "" : "s");
+	else if (strcmp(unit, "mechanism") == 0 &&
+		 mechanism_name((uint32_t)value))
+		return mechanism_name((uint32_t)value);
+	return text;
+}
+
+/* The network's protocol version, or 0 if the node does not report it. */
+static uint64_t network_protocol(struct cli *cli)
+{
+	struct admin_error error;
+	json_t *network = NULL;
+	uint64_t protocol = 0;
+
+	if (!cli_ask(cli, "network.get", NULL, &network, &error))
+		protocol = json_get_number(network, "protocol");
+	json_decref(network);
+	return protocol;
+}
+
+/* Mark a parameter that the network's protocol version does not have yet. */
+static void mark_unavailable(json_t *row, uint64_t protocol)
+{
+	const size_t index = governance_param_find(json_get_text(row, "name"));
+	struct governance_param_info info;
+
+	if (protocol == 0 || index == PARAM_COUNT)
+		return;
+	governance_param_info(&info, index);
+	if (info.since > protocol)
+		json_put(
+			row, "doc",
+			json_sprintf(
+				"(not available until protocol version %" PRIu32
+				") %s",
+				info.since, json_get_text(row, "doc")));
+}
+
+/* Return a copy of the rows for display, with the field "readable" added. */
+static json_t *table_rows(const json_t *list, const char *field, bool heads,
+			  uint64_t protocol)
+{
+	json_t *rows = json_deep_copy(list), *row;
+	size_t i;
+
+	json_array_foreach (rows, i, row) {
+		json_put(row, "readable",
+			 json_string(readable(row, field, heads)));
+		mark_unavailable(row, protocol);
+	}
+	return rows;
+}
+
+/* Values have no commas, so that they can be copied into KEY=VALUE. */
 static void show_params(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"NAME", "name", CELL_TEXT, NULL},
 		{"VALUE", "value", CELL_DIGITS, NULL},
-		{"NEXT", NULL, CELL_TEXT, next_text},
+		{"PENDING", NULL, CELL_TEXT, next_text},
 		{"UNIT", "unit", CELL_TEXT, NULL},
-		{"BOUNDS", NULL, CELL_TEXT, bounds_text},
-		{"STEP", NULL, CELL_NUMBER, step_text},
+		{"READABLE", "readable", CELL_TEXT, NULL},
+		{"RANGE", NULL, CELL_TEXT, bounds_text},
+		{"MAX STEP", NULL, CELL_NUMBER, step_text},
 		{"CLASS", "class", CELL_TEXT, NULL},
-		{"WHAT", "doc", CELL_TEXT, NULL},
+		{"DESCRIPTION", "doc", CELL_TEXT, NULL},
 	};
+	const bool heads = cli_counts_heads(cli);
+	json_t *rows = table_rows(list, "value", heads, network_protocol(cli));
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS(cli, rows, COLUMNS);
+	json_decref(rows);
 }
 
 static void show_defaults(struct cli *cli, const json_t *list)
@@ -61,11 +160,14 @@ static void show_defaults(struct cli *cli, const json_t *list)
 		{"NAME", "name", CELL_TEXT, NULL},
 		{"DEFAULT", "default", CELL_DIGITS, NULL},
 		{"UNIT", "unit", CELL_TEXT, NULL},
-		{"BOUNDS", NULL, CELL_TEXT, bounds_text},
-		{"WHAT", "doc", CELL_TEXT, NULL},
+		{"READABLE", "readable", CELL_TEXT, NULL},
+		{"RANGE", NULL, CELL_TEXT, bounds_text},
+		{"DESCRIPTION", "doc", CELL_TEXT, NULL},
 	};
+	json_t *rows = table_rows(list, "default", false, 0);
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS(cli, rows, COLUMNS);
+	json_decref(rows);
 }
 
 static json_t *defaults(void)
@@ -97,14 +199,22 @@ static int cmd_PARAMS(struct cli *cli)
 
 static const struct cli_option PARAMS_OPTIONS[] = {
 	{"defaults", NULL, false,
-	 "those that a new network has, with what --param takes; asks no node"},
+	 "List the defaults for a new network, which --param can change; works "
+	 "offline"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_PARAMS = {
 	.words = "params",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "the parameters in force, with their bounds",
+	.doc = "List the governance parameters and their limits",
+	.details = "VALUE, PENDING, RANGE and MAX STEP are integers in the "
+		   "given UNIT, the form that --action 'parameter KEY=VALUE' "
+		   "takes. READABLE repeats the value in everyday units. MAX "
+		   "STEP is the largest change that one proposal can make. "
+		   "CLASS \"normal\" can be changed by a parameter proposal, "
+		   "\"emergency\" also by an emergency proposal or the "
+		   "council, and \"fixed\" not at all.",
 	.options = PARAMS_OPTIONS,
 	.run = cmd_PARAMS,
 };

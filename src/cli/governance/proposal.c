@@ -32,8 +32,9 @@ static enum err take_description(struct cli *cli, char **out,
 
 	*out = NULL;
 	if (file && given)
-		return err_set(text, ERR_USAGE,
-			       "either --description or --description-file");
+		return err_set(
+			text, ERR_USAGE,
+			"give --description or --description-file, not both");
 	if (given) {
 		*out = strdup(given);
 		return ERR_OK;
@@ -140,7 +141,7 @@ static enum err read_submit(struct cli *cli, struct payload_submit *s,
 		return unknown_name_error(text, ERR_USAGE, "type", type,
 					  proposal_type_name);
 	if (!title)
-		return err_set(text, ERR_USAGE, "--title must be given");
+		return err_set(text, ERR_USAGE, "--title is required");
 	e = action_specs_take(cli, "action", &s->actions, arena, text);
 	if (!e)
 		e = actions_check(&s->actions, s->type, PROTOCOL_VERSION, text);
@@ -177,27 +178,33 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 #define OPTION_ACTION                                                          \
 	{                                                                      \
 		"action", "SPEC", true,                                        \
-			"what it does when executed: text, parameter, "        \
-			"reputation, validators, council, upgrade, transfer, " \
-			"call, override or registrars, and their words; man "  \
-			"bcai-gov, "                                           \
-			"ACTIONS"                                              \
+			"Action to execute if the proposal passes: text, "     \
+			"parameter, reputation, validators, council, "         \
+			"upgrade, transfer, call, override or registrars, "    \
+			"followed by its arguments; see ACTIONS in man "       \
+			"bcai-gov"                                             \
 	}
 
 static const struct cli_option PROPOSE_OPTIONS[] = {
 	OPTION_AS,
 	{"type", "TYPE", false,
-	 "standard, technical, emergency, constitutional, treasury, "
-	 "parameter or crosschain"},
-	{"title", "TEXT", false, "one line, at most 200 bytes"},
-	{"description", "TEXT", false, "what it is about"},
-	{"description-file", "FILE", false, "the same from a file; - is stdin"},
+	 "Proposal type: standard, technical, emergency, constitutional, "
+	 "treasury, parameter or crosschain (default: standard)"},
+	{"title", "TEXT", false,
+	 "Title: one line, at most 200 bytes (required)"},
+	{"description", "TEXT", false, "Description of the proposal"},
+	{"description-file", "FILE", false,
+	 "Read the description from a file, or from standard input with -"},
 	{"from", "DATE", false,
-	 "when voting opens, in local time: 2027-03-01, or \"1 March 2027 "
-	 "18:00\"; none: as its type has it"},
+	 "When voting opens, in local time, such as 2027-03-01 or \"1 March "
+	 "2027 18:00\"; \"none\" uses the delay of the proposal type (default: "
+	 "none)"},
 	{"until", "DATE", false,
-	 "when it closes; a day without a time counts to its end"},
-	{"draft", NULL, false, "keep it as a draft until published"},
+	 "When voting closes; a date without a time means the end of that day; "
+	 "\"none\" uses the voting period of the proposal type (default: "
+	 "none)"},
+	{"draft", NULL, false,
+	 "Save as a draft, to be submitted later with proposal publish"},
 	OPTION_ACTION,
 	OPTION_VALID,
 	OPTION_NONCE,
@@ -207,7 +214,8 @@ const struct cli_command COMMAND_PROPOSAL_SUBMIT = {
 	.words = "proposal submit",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "submit a proposal, or keep it as a draft",
+	.doc = "Submit a proposal or save it as a draft",
+	.details = "Prints the number and the id of the new proposal.",
 	.options = PROPOSE_OPTIONS,
 	.run = cmd_PROPOSAL_SUBMIT,
 };
@@ -231,7 +239,7 @@ const struct cli_command COMMAND_PROPOSAL_PUBLISH = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NUMBER",
-	.doc = "submit a draft",
+	.doc = "Submit a draft for voting",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_PROPOSAL_PUBLISH,
 };
@@ -292,11 +300,15 @@ static enum err read_amend(struct cli *cli, struct payload_amend *a,
 	if (!e)
 		e = take_description(cli, description, text);
 	if (!e && cli_flag(cli, "no-actions") && a->actions.count > 0)
-		e = err_set(text, ERR_USAGE, "either --action or --no-actions");
+		e = err_set(text, ERR_USAGE,
+			    "give --action or --no-actions, not both");
 	if (!e && !cli_option(cli, "title") && !*description &&
 	    !cli_option(cli, "from") && !cli_option(cli, "until") &&
 	    a->actions.count == 0 && !cli_flag(cli, "no-actions"))
-		e = err_set(text, ERR_USAGE, "nothing to change was given");
+		e = err_set(text, ERR_USAGE,
+			    "nothing to change; give --title, --description, "
+			    "--description-file, --action, --no-actions, "
+			    "--from or --until");
 	return e;
 }
 
@@ -325,16 +337,20 @@ static int cmd_PROPOSAL_AMEND(struct cli *cli)
 
 static const struct cli_option AMEND_OPTIONS[] = {
 	OPTION_AS,
-	{"title", "TEXT", false, "one line, at most 200 bytes"},
-	{"description", "TEXT", false, "what it is about"},
-	{"description-file", "FILE", false, "the same from a file; - is stdin"},
+	{"title", "TEXT", false, "New title: one line, at most 200 bytes"},
+	{"description", "TEXT", false, "New description"},
+	{"description-file", "FILE", false,
+	 "Read the new description from a file, or from standard input with -"},
 	OPTION_ACTION,
 	{"from", "DATE", false,
-	 "when voting opens, in local time: 2027-03-01, or \"1 March 2027 "
-	 "18:00\"; none: as its type has it"},
+	 "When voting opens, in local time, such as 2027-03-01 or \"1 March "
+	 "2027 18:00\"; \"none\" uses the delay of the proposal type (default: "
+	 "unchanged)"},
 	{"until", "DATE", false,
-	 "when it closes; a day without a time counts to its end"},
-	{"no-actions", NULL, false, "take all actions out"},
+	 "When voting closes; a date without a time means the end of that day; "
+	 "\"none\" uses the voting period of the proposal type (default: "
+	 "unchanged)"},
+	{"no-actions", NULL, false, "Remove all actions"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -345,7 +361,9 @@ const struct cli_command COMMAND_PROPOSAL_AMEND = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NUMBER",
-	.doc = "replace the texts of a draft",
+	.doc = "Change the text, actions or dates of a draft",
+	.details = "Anything that you do not specify is kept. --action "
+		   "replaces all existing actions.",
 	.options = AMEND_OPTIONS,
 	.run = cmd_PROPOSAL_AMEND,
 };
@@ -368,7 +386,12 @@ const struct cli_command COMMAND_PROPOSAL_CANCEL = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NUMBER",
-	.doc = "cancel a proposal that is not yet voted on",
+	.doc = "Cancel a proposal",
+	.details = "The proposer can cancel a draft, or a submitted proposal "
+		   "until voting opens. Anyone can cancel a submitted or open "
+		   "proposal if its proposer's mature stake has fallen below "
+		   "the minimum that applied at submission. A ratification "
+		   "cannot be cancelled.",
 	.options = CLI_REASON_OPTIONS,
 	.run = cmd_PROPOSAL_CANCEL,
 };
@@ -377,12 +400,12 @@ static int cmd_PROPOSAL_VETO(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_VETO};
 	struct err_text text = {""};
-	enum err e = cli_word_ordinal(cli, 0, "numbers", &payload.veto.proposal,
-				      &text);
+	enum err e = cli_word_ordinal(cli, 0, "proposals",
+				      &payload.veto.proposal, &text);
 
 	payload.veto.reason = cli_bytes(cli_option(cli, "reason"));
 	if (!e && payload.veto.reason.size == 0)
-		e = err_set(&text, ERR_USAGE, "--reason must say why");
+		e = err_set(&text, ERR_USAGE, "--reason is required");
 	return e ? cli_fail_code(cli, e, text.text)
 		 : cli_transact_show(cli, &payload);
 }
@@ -393,8 +416,10 @@ const struct cli_command COMMAND_PROPOSAL_VETO = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NUMBER",
-	.doc = "as a member of the council, keep a proposal from being "
-	       "executed",
+	.doc = "Veto a proposal as a council member",
+	.details = "--reason is required. Once enough council members have "
+		   "vetoed a proposal, it is not executed even if it passes, "
+		   "unless a constitutional proposal overrides the veto.",
 	.options = CLI_REASON_OPTIONS,
 	.run = cmd_PROPOSAL_VETO,
 };
@@ -445,7 +470,7 @@ static int cmd_PROPOSAL_LIST(struct cli *cli)
 
 	if (cli_flag(cli, "open") && cli_option(cli, "state"))
 		return cli_fail_code(cli, ERR_USAGE,
-				     "either --open or --state");
+				     "give --open or --state, not both");
 	params = json_object();
 	put_state(cli, params);
 	put_option(cli, params, "type", "type");
@@ -467,16 +492,19 @@ static int cmd_PROPOSAL_LIST(struct cli *cli)
 
 static const struct cli_option PROPOSALS_OPTIONS[] = {
 	{"state", "STATE", false,
-	 "only those in this state; open: submitted or voting"},
-	{"open", NULL, false, "the same as --state open"},
-	{"type", "TYPE", false, "only those of this type"},
-	{"proposer", "KEY", false, "only this key's, by number"},
+	 "List only proposals in this state; \"open\" means submitted or "
+	 "voting"},
+	{"open", NULL, false, "Same as --state open"},
+	{"type", "TYPE", false, "List only proposals of this type"},
+	{"proposer", "KEY", false,
+	 "List only this account's proposals, ordered by number"},
 	{"not-voted", "KEY", false,
-	 "only those open to this key's vote that it has not voted on"},
+	 "List only proposals that this account can vote on and has not voted "
+	 "on"},
 	{"sort", "ORDER", false,
-	 "number (the default), submitted, closing or turnout; the largest "
-	 "first"},
-	{"ascending", NULL, false, "the smallest first"},
+	 "Sort in descending order by number, submitted, closing or turnout "
+	 "(default: number)"},
+	{"ascending", NULL, false, "Sort in ascending order"},
 	OPTION_LIMIT,
 	OPTIONS_END};
 
@@ -484,7 +512,7 @@ const struct cli_command COMMAND_PROPOSAL_LIST = {
 	.words = "proposal list",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "list proposals, newest first unless sorted otherwise",
+	.doc = "List proposals, newest first",
 	.options = PROPOSALS_OPTIONS,
 	.list = {RPC_PROPOSAL_LIST, "proposals[]"},
 	.run = cmd_PROPOSAL_LIST,
@@ -571,10 +599,10 @@ static void show_vetoes(struct cli *cli, const json_t *vetoes)
 static void show_asked_dates(const json_t *p)
 {
 	if (json_get_number(p, "starts_ms"))
-		printf("to open   %s\n",
+		printf("opens     %s\n",
 		       show_time(json_get_number(p, "starts_ms")));
 	if (json_get_number(p, "ends_ms"))
-		printf("to close  %s\n",
+		printf("closes    %s\n",
 		       show_time(json_get_number(p, "ends_ms")));
 }
 
@@ -618,12 +646,12 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		printf("expires   %s\n",
 		       show_time(json_get_number(p, "expires_ms")));
 	if (ratifies)
-		printf("ratifies  act #%" PRIu64 " of the council\n", ratifies);
+		printf("ratifies  council act #%" PRIu64 "\n", ratifies);
 	if (!tallied)
 		show_asked_dates(p);
 	if (json_get_number(p, "appeals"))
-		printf("appeals   against an act: members acts %" PRIu64
-		       " shows it\n",
+		printf("appeals   a register act; see members acts %" PRIu64
+		       "\n",
 		       json_get_number(p, "appeals"));
 	show_vetoes(cli, json_object_get(p, "vetoes"));
 	printf("id        %s\n", json_get_text(p, "id"));
@@ -660,6 +688,6 @@ const struct cli_command COMMAND_PROPOSAL_SHOW = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NUMBER",
-	.doc = "show a proposal with its text and tally",
+	.doc = "Show a proposal with its text, actions and tally",
 	.run = cmd_PROPOSAL_SHOW,
 };

@@ -1,4 +1,4 @@
-/* What other commands need of proposals. */
+/* Proposal submission, for commands that create a proposal. */
 #ifndef BCAI_CLI_GOVERNANCE_PROPOSAL_H
 #define BCAI_CLI_GOVERNANCE_PROPOSAL_H
 
@@ -6,7 +6,8 @@
 
 struct payload;
 
-/* Sign and send a submission, and show its number and dates; the exit code. */
+/* Sign and send a submission, then print its number and voting dates. Returns
+ * the exit code. */
 int proposal_send(struct cli *cli, const struct payload *payload);
 
 #endif

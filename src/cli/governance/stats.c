@@ -68,7 +68,7 @@ static void show_holdings(const json_t *s)
 	       show_decimal(json_get_text(s, "stake"), 6));
 	printf("reputation    %s points\n",
 	       show_decimal(json_get_text(s, "reputation"), 3));
-	printf("deposits      %s tokens, a proposal now locks %s\n",
+	printf("deposits      %s tokens locked; the next proposal locks %s\n",
 	       show_decimal(json_get_text(s, "deposits"), 6),
 	       show_decimal(json_get_text(s, "deposit_next"), 6));
 	printf("treasury      %s tokens\n",
@@ -85,7 +85,7 @@ static void show_stats(struct cli *cli, const json_t *s)
 	printf("height        %s, %s\n",
 	       show_thousands(json_get_text(s, "height")),
 	       show_time(json_get_number(s, "block_time_ms")));
-	printf("epoch         %s, to %s\n",
+	printf("epoch         %s (governance), ends %s\n",
 	       show_count(json_get_number(s, "epoch")),
 	       show_time(json_get_number(s, "epoch_ends_ms")));
 	printf("accounts      %s, of which %s may vote\n",
@@ -107,8 +107,8 @@ static void show_stats(struct cli *cli, const json_t *s)
 	}
 	putchar('\n');
 	if (json_get_number(ended, "votes") > 0)
-		printf("votes ended   %s, mean turnout %s, %s of the ballots "
-		       "there could be\n",
+		printf("votes ended   %s, mean turnout %s of the voting power, "
+		       "%s of eligible accounts\n",
 		       show_count(json_get_number(ended, "votes")),
 		       show_ppm(json_get_number(ended, "turnout_ppm")),
 		       show_percent(json_get_text(ended, "ballots"),
@@ -126,6 +126,6 @@ const struct cli_command COMMAND_STATS = {
 	.words = "stats",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "totals of accounts, proposals and ballots, and turnouts",
+	.doc = "Show totals for accounts, proposals and turnout",
 	.run = cmd_STATS,
 };

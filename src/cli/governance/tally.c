@@ -37,6 +37,51 @@ static bool is(const json_t *o, const char *a, const char *b)
 	return json_is_true(member(o, a, b));
 }
 
+/* Return the total voting power of a proposal, or "" if it is unknown. The last
+ * result is cached, because the total is fixed when voting opens. After a
+ * timeout no more requests are sent, so that a long table does not wait once
+ * for each row. */
+static const char *total_power(struct cli *cli, uint64_t proposal)
+{
+	static char total[U128_TEXT_BYTES];
+	static uint64_t cached;
+	static bool timed_out;
+	struct admin_error error;
+	json_t *o = NULL;
+	enum err e;
+
+	if (proposal == 0 || timed_out)
+		return "";
+	if (proposal == cached)
+		return total;
+	cached = proposal;
+	total[0] = '\0';
+	e = cli_ask(cli, "proposal.get",
+		    cli_params_number("proposal", proposal), &o, &error);
+	timed_out = e == ERR_TIMEOUT;
+	if (!e && json_get_number(o, "snapshot_height") > 0)
+		snprintf(total, sizeof(total), "%s",
+			 json_get_text(member(o, "tally", "eligible"),
+				       "weight"));
+	json_decref(o);
+	return total;
+}
+
+const char *tally_share(struct cli *cli, uint64_t proposal, const char *weight)
+{
+	const char *total = total_power(cli, proposal);
+
+	return parse_u128(total) > 0 ? show_percent(weight, total) : NULL;
+}
+
+const char *tally_share_cell(struct cli *cli, const json_t *row)
+{
+	const char *share = tally_share(cli, json_get_number(row, "proposal"),
+					json_get_text(row, "weight"));
+
+	return share ? share : "–";
+}
+
 /* SPEC members 7.1: every weight is then a number of members. */
 static bool counts_heads(const json_t *tally)
 {
@@ -185,6 +230,29 @@ static void show_rules_in_heads(struct cli *cli, const json_t *tally)
 	putchar('\n');
 }
 
+/* The quorum line of --explain, in members or in shares of the voting power. */
+static void show_quorum(const json_t *tally)
+{
+	const json_t *quorum = json_object_get(tally, "quorum");
+	const json_t *eligible = json_object_get(tally, "eligible");
+	uint64_t bp = json_get_number(quorum, "bp");
+
+	printf("quorum   counts %s: ", json_get_flag(quorum, "counts_abstain")
+					       ? "\"for\" and \"abstain\""
+					       : "only \"for\"");
+	if (counts_heads(tally))
+		printf("%s of %s, needs %s\n",
+		       show_count(json_get_number(quorum, "reached")),
+		       show_some(json_get_number(eligible, "weight"), "member"),
+		       show_count(json_get_number(quorum, "required")));
+	else
+		printf("%s of the voting power, needs %s\n",
+		       show_percent_beside(json_get_text(quorum, "reached"),
+					   json_get_text(eligible, "weight"),
+					   bp),
+		       show_rule(bp));
+}
+
 /* What the percentages are of. */
 static void show_base(const json_t *tally)
 {
@@ -194,31 +262,24 @@ static void show_base(const json_t *tally)
 		{"token", "its stake"},
 		{"quadratic", "the square root of its stake"},
 		{"reputation", "its reputation"},
-		{"hybrid", "its share of all stake and of all reputation, "
-			   "weighed by the type's two weights"},
+		{"hybrid", "its shares of all stake and of all reputation, "
+			   "combined with the proposal type's two weights"},
 	};
 	const char *mechanism = json_get_text(tally, "mechanism");
 	const json_t *eligible = json_object_get(tally, "eligible");
-	bool abstain = is(tally, "quorum", "counts_abstain");
 
 	for (size_t i = 0; i < sizeof(WEIGHTS) / sizeof(WEIGHTS[0]); i++) {
 		if (strncmp(mechanism, WEIGHTS[i].mechanism,
 			    strlen(WEIGHTS[i].mechanism)) == 0)
-			printf("weight   %s: an account has %s; 100%% is all "
-			       "%s\n",
+			printf("power    %s: an account's voting power is %s; "
+			       "100%% is the total of %s\n",
 			       mechanism, WEIGHTS[i].weight,
 			       show_some(json_get_number(eligible, "voters"),
 					 "voter"));
 	}
 	if (counts_heads(tally))
-		puts("weight   each member has one vote");
-	printf("quorum   counts for%s: %s of %s, needs %s\n",
-	       abstain ? " and abstain" : " alone",
-	       show_thousands(json_get_text(json_object_get(tally, "quorum"),
-					    "reached")),
-	       show_thousands(json_get_text(eligible, "weight")),
-	       show_thousands(json_get_text(json_object_get(tally, "quorum"),
-					    "required")));
+		puts("power    each member has one vote");
+	show_quorum(tally);
 }
 
 static void show_not_voted(struct cli *cli, const json_t *tally)
@@ -228,10 +289,11 @@ static void show_not_voted(struct cli *cli, const json_t *tally)
 		json_get_text(json_object_get(tally, "eligible"), "weight");
 	size_t i;
 
-	printf("power fixed at height %s",
+	printf("voting power fixed at height %s",
 	       show_thousands(json_get_text(tally, "snapshot_height")));
 	json_array_foreach (list, i, row) {
-		printf("%s%s (%s)", i ? ", " : "; not voted: ",
+		printf("%s%s (%s)",
+		       i ? ", " : "; largest that have not voted: ",
 		       show_account(cli, json_get_text(row, "account")),
 		       show_percent(json_get_text(row, "weight"), base));
 	}
@@ -250,12 +312,12 @@ static void show_carriers(struct cli *cli, const json_t *tally)
 		const char *carried = json_get_text(row, "carried");
 		const char *counted = json_get_text(row, "counted");
 
-		printf("%s%s %s %s", i ? ", " : "carried  by ",
+		printf("%s%s %s %s", i ? ", " : "delegated power cast by ",
 		       show_account(cli, json_get_text(row, "account")),
 		       show_percent(carried, base),
 		       json_get_text(row, "choice"));
 		if (strcmp(carried, counted) != 0)
-			printf(" (%s counts)", show_percent(counted, base));
+			printf(" (capped at %s)", show_percent(counted, base));
 	}
 	if (json_array_size(list) > 0)
 		putchar('\n');
@@ -348,7 +410,8 @@ static void show_tally(struct cli *cli, const json_t *tally)
 static void show_recount(struct cli *cli, const json_t *tally)
 {
 	show_tally(cli, tally);
-	printf("recounted %s: the sums are those certified at height %s %s\n",
+	printf("recounted %s: the totals match those certified at height %s "
+	       "%s\n",
 	       show_some(json_array_size(json_object_get(tally, "ballots")),
 			 "ballot"),
 	       show_thousands(json_get_text(tally, "checkpoint_height")),
@@ -373,10 +436,9 @@ static enum err read_record(json_t **file, const char *path,
 	if (e)
 		return e;
 	if (strcmp(json_get_text(*file, "format"), VOTE_RECORD_FORMAT) != 0)
-		return err_set(
-			text, ERR_CHECK_FAILED,
-			"%s is not the record of a vote, or is cut short",
-			text_origin(path));
+		return err_set(text, ERR_CHECK_FAILED,
+			       "%s is not a vote record, or is truncated",
+			       text_origin(path));
 	return ERR_OK;
 }
 
@@ -412,9 +474,12 @@ static int cmd_TALLY(struct cli *cli)
 }
 
 static const struct cli_option TALLY_OPTIONS[] = {
-	{"explain", NULL, false, "say how the outcome follows"},
+	{"explain", NULL, false,
+	 "Also show how voting power and quorum are computed, the largest "
+	 "delegates and the largest accounts that have not voted"},
 	{"record", "FILE", false,
-	 "recount, without a node, a record saved from the proposal's page"},
+	 "Recount a vote record saved from the proposal's page in the web app, "
+	 "without contacting a node"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TALLY = {
@@ -423,7 +488,12 @@ const struct cli_command COMMAND_TALLY = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NUMBER",
-	.doc = "how a proposal stands",
+	.doc = "Show the votes on a proposal and their outcome",
+	.details = "Percentages are shares of the total voting power, which is "
+		   "fixed when voting opens. Approval is the share of \"for\" "
+		   "among \"for\" and \"against\". With --record the command "
+		   "works offline and exits with 6 if the record does not "
+		   "match the certified totals.",
 	.options = TALLY_OPTIONS,
 	.run = cmd_TALLY,
 };

@@ -1,14 +1,21 @@
-/* A proposal's headline and its votes, for people: `tally` shows these alone,
- * `proposal show` among all else. */
+/* Human-readable output of a proposal's headline and tally, shared by `tally`
+ * and `proposal show`, and conversion of weights to shares. */
 #ifndef BCAI_CLI_GOVERNANCE_TALLY_H
 #define BCAI_CLI_GOVERNANCE_TALLY_H
 
 #include "cli/core/cli.h"
 
-/* "#41 "Raise the quorum"   VOTING   closes …" from proposal.get or tally.get.
- */
+/* Print a line such as `#41 "Raise the quorum"   VOTING   closes …` from a
+ * proposal.get or tally.get result. */
 void tally_show_headline(struct cli *cli, const json_t *o);
-/* What tally.get answers; `explain` as the option. */
+/* Print a tally.get result. `explain` adds the lines of --explain. */
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
+
+/* Format `weight` as a percentage of the total voting power of a proposal,
+ * which is fetched from the node. Returns NULL if voting has not opened or the
+ * request fails. The result is valid as long as that of show_percent(). */
+const char *tally_share(struct cli *cli, uint64_t proposal, const char *weight);
+/* Table cell for the "weight" of a row that also has a "proposal". */
+const char *tally_share_cell(struct cli *cli, const json_t *row);
 
 #endif

@@ -1,4 +1,4 @@
-/* What the treasury holds, and what it has paid. */
+/* The `treasury` command: balances and payments. */
 #include "cli/core/render.h"
 
 #include "cli/core/options.h"
@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Of a balance or a payment. A symbol is the token's own claim, so the address
- * always stands beside it. */
+/* Format the amount of a balance or a payment. Any token contract can claim any
+ * symbol, so the address is always shown with it. */
 static const char *amount_text(struct cli *cli, const json_t *row)
 {
 	static char text[256];
@@ -25,7 +25,7 @@ static const char *amount_text(struct cli *cli, const json_t *row)
 			 show_decimal(amount, (unsigned)decimals), symbol,
 			 token);
 	else
-		snprintf(text, sizeof(text), "%s units of %s",
+		snprintf(text, sizeof(text), "%s base units of %s",
 			 show_thousands(amount), token);
 	return text;
 }
@@ -33,10 +33,11 @@ static const char *amount_text(struct cli *cli, const json_t *row)
 static const char *problem_text(const char *problem)
 {
 	if (strcmp(problem, "no_end_point") == 0)
-		return "this node has no end point for the chain";
+		return "this node has no RPC endpoint for the chain";
 	if (strcmp(problem, "budget") == 0)
-		return "readers have used up their part of the calls for now";
-	return "the end point did not tell every balance";
+		return "the RPC call budget for balance queries is used up; "
+		       "try again later";
+	return "the RPC endpoint did not return every balance";
 }
 
 static void show_chain(struct cli *cli, const json_t *chain)
@@ -48,10 +49,10 @@ static void show_chain(struct cli *cli, const json_t *chain)
 	printf("chain       %s, at %s\n", json_get_text(chain, "chain"),
 	       json_get_text(chain, "address"));
 	json_array_foreach (json_object_get(chain, "balances"), i, row)
-		printf("  holds     %s, read %s\n", amount_text(cli, row),
+		printf("  balance   %s, as of %s\n", amount_text(cli, row),
 		       show_time(json_get_number(row, "read_ms")));
 	if (problem[0])
-		printf("  lacking   %s\n", problem_text(problem));
+		printf("  warning   %s\n", problem_text(problem));
 }
 
 static void show_treasury(struct cli *cli, const json_t *t)
@@ -66,7 +67,7 @@ static void show_treasury(struct cli *cli, const json_t *t)
 	const json_t *payments = json_object_get(t, "payments"), *chain;
 	size_t i;
 
-	printf("ledger      %s tokens from deposits that were kept\n",
+	printf("ledger      %s tokens from forfeited deposits\n",
 	       show_decimal(json_get_text(t, "ledger"), 6));
 	json_array_foreach (json_object_get(t, "chains"), i, chain)
 		show_chain(cli, chain);
@@ -94,7 +95,7 @@ static int cmd_TREASURY(struct cli *cli)
 		json_decref(treasury);
 		return failed;
 	}
-	/* A page has whole chain batches. */
+	/* A page ends at a chain batch boundary, so it can exceed the limit. */
 	while (limit > 0 && json_array_size(payments) > limit)
 		json_array_remove(payments, limit);
 	json_put(treasury, "payments", payments);
@@ -106,7 +107,7 @@ const struct cli_command COMMAND_TREASURY = {
 	.words = "treasury",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "what the treasury holds, and what it has paid",
+	.doc = "Show the treasury's balances and payments",
 	.options = CLI_LIST_OPTIONS,
 	.run = cmd_TREASURY,
 };

@@ -3,6 +3,7 @@
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/governance/tally.h"
 #include "cli/signing/ballot_id.h"
 #include "cli/signing/resolve_id.h"
 
@@ -17,8 +18,8 @@ static int cmd_VOTE(struct cli *cli)
 
 	if (cli->word_count % 2 != 0 || count > LIMIT_TX_BALLOTS)
 		return cli_fail_code(cli, ERR_USAGE,
-				     "proposals and choices come in pairs, at "
-				     "most 128 of them");
+				     "give a proposal number and a choice for "
+				     "each ballot, at most 128 pairs");
 	for (uint32_t i = 0; i < count; i++) {
 		const char *choice = cli->words[2 * i + 1];
 
@@ -30,7 +31,7 @@ static int cmd_VOTE(struct cli *cli)
 		if (ballots[i].choice == 0)
 			return cli_fail_code(
 				cli, ERR_USAGE,
-				"a choice is for, against or abstain");
+				"the choice must be for, against or abstain");
 	}
 	/* Without a key that error comes first, and no node is asked. */
 	if (cli_option(cli, "as"))
@@ -41,10 +42,10 @@ static int cmd_VOTE(struct cli *cli)
 
 static const struct cli_option VOTE_OPTIONS[] = {
 	OPTION_AS,
-	{"reason", "TEXT", false, "why, at most 1 KiB"},
+	{"reason", "TEXT", false, "Public reason for the vote, at most 1 KiB"},
 	{"id", "ID", true,
-	 "the id that the proposal must have, once for each ballot; absent: "
-	 "that of the text shown"},
+	 "Sign only if the proposal has this id; give it once for each ballot "
+	 "(default: the id of the text shown)"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -55,24 +56,39 @@ const struct cli_command COMMAND_VOTE = {
 	.arguments_min = 2,
 	.arguments_max = 256,
 	.arguments = "NUMBER for|against|abstain [NUMBER CHOICE]…",
-	.doc = "cast ballots; several go in one signed transaction",
+	.doc = "Vote on one or more proposals",
+	.details = "NUMBER is the proposal number. Up to 128 ballots are "
+		   "signed and sent as one transaction. From protocol version "
+		   "6, the text of each proposal is printed first, and the "
+		   "ballot is valid only for that text. Ballots are public.",
 	.options = VOTE_OPTIONS,
 	.run = cmd_VOTE,
 };
 
 static void show_votes(struct cli *cli, const json_t *list)
 {
-	const struct column columns[] = {
+	static const struct column COLUMNS[] = {
 		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
 		{"CHOICE", "choice", CELL_TEXT, NULL},
-		{cli_counts_heads(cli) ? "VOTES" : "WEIGHT", "weight",
-		 CELL_NUMBER, NULL},
+		{"SHARE", "weight", CELL_NUMBER, tally_share_cell},
+		{"TOKENS", "stake", CELL_TOKENS, NULL},
+		{"HEIGHT", "height", CELL_NUMBER, NULL},
+		{"CHANGES", "changes", CELL_NUMBER, NULL},
+		{"REASON", "reason", CELL_TEXT, NULL},
+	};
+	static const struct column OF_MEMBERS[] = {
+		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
+		{"CHOICE", "choice", CELL_TEXT, NULL},
+		{"VOTES", "weight", CELL_NUMBER, NULL},
 		{"HEIGHT", "height", CELL_NUMBER, NULL},
 		{"CHANGES", "changes", CELL_NUMBER, NULL},
 		{"REASON", "reason", CELL_TEXT, NULL},
 	};
 
-	SHOW_ROWS(cli, list, columns);
+	if (cli_counts_heads(cli))
+		SHOW_ROWS(cli, list, OF_MEMBERS);
+	else
+		SHOW_ROWS(cli, list, COLUMNS);
 }
 
 static int cmd_VOTE_LIST(struct cli *cli)
@@ -92,7 +108,12 @@ const struct cli_command COMMAND_VOTE_LIST = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "NUMBER",
-	.doc = "every ballot of a proposal that counts",
+	.doc = "List the ballots on a proposal",
+	.details = "Only the latest ballot of each account is listed. SHARE is "
+		   "the account's own voting power, without delegations, as a "
+		   "share of the proposal's total. TOKENS is its stake when "
+		   "voting opened. JSON, CSV and TSV output has the exact "
+		   "weights.",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_VOTE_LIST, "votes[]"},
 	.run = cmd_VOTE_LIST,

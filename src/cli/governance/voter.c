@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/governance/tally.h"
 #include "cli/governance/voter_power.h"
 #include "cli/signing/resolve_id.h"
 
@@ -75,7 +76,7 @@ static void show_lots(const json_t *v)
 		printf("locked      %s tokens\n",
 		       show_decimal(json_get_text(v, "stake_locked"), 6));
 	json_array_foreach (list, i, row) {
-		printf("%s%s tokens from %s on\n",
+		printf("%s%s tokens on %s\n",
 		       i ? "            " : "matures     ",
 		       show_decimal(json_get_text(row, "amount"), 6),
 		       show_time(json_get_number(row, "mature_ms")));
@@ -92,14 +93,14 @@ static void show_main_chain(const json_t *v)
 		printf("address     %s\n", address);
 	json_array_foreach (list, i, row) {
 		printf("%s%s tokens to %s, ",
-		       i ? "            " : "leaves      ",
+		       i ? "            " : "withdrawal  ",
 		       show_decimal(json_get_text(row, "amount"), 6),
 		       json_get_text(row, "to"));
 		if (strcmp(json_get_text(row, "state"), "waiting") == 0)
-			printf("from %s on\n",
+			printf("due %s\n",
 			       show_time(json_get_number(row, "due_ms")));
 		else
-			puts("in a chain batch: execution list");
+			puts("in a chain batch; see execution list");
 	}
 }
 
@@ -108,7 +109,7 @@ static void show_decay(const json_t *decay)
 {
 	if (json_get_number(decay, "left") > 0 &&
 	    json_get_number(decay, "kept_bp") < 10000)
-		printf(", %s of them from %s on",
+		printf(", decaying to %s on %s",
 		       show_decimal(json_get_text(decay, "left"), 3),
 		       show_time(json_get_number(decay, "at_ms")));
 	putchar('\n');
@@ -133,7 +134,7 @@ static void show_right(const json_t *v)
 	fputs("may vote    ", stdout);
 	if (json_get_flag(v, "eligible"))
 		puts(json_get_flag(v, "one_member_one_vote")
-			     ? "yes: one vote, as each member has"
+			     ? "yes (one member, one vote)"
 			     : "yes");
 	else if (json_get_flag(v, "excluded"))
 		printf("no: %s\n", state[0] && strcmp(state, "outside") != 0
@@ -158,7 +159,7 @@ static void show_voter(struct cli *cli, const json_t *v)
 	show_delegating(cli, v);
 	show_recent_ballots(json_object_get(v, "ballots"));
 	if (json_object_get(v, "lacking"))
-		printf("lacking     %s\n", json_get_text(v, "lacking"));
+		printf("incomplete  %s\n", json_get_text(v, "lacking"));
 	show_recent_proposals(json_object_get(v, "proposals"));
 	printf("nonce       %s\n", json_get_text(v, "nonce"));
 }
@@ -218,23 +219,25 @@ const struct cli_command COMMAND_VOTER_SHOW = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "KEY|PUBKEY",
-	.doc = "an account's power, nonce, participation and what it did last",
+	.doc = "Show an account's stake, nonce and recent activity",
 	.run = cmd_VOTER_SHOW,
 };
 
 static void show_ballots(struct cli *cli, const json_t *list)
 {
-	static const struct column COLUMNS[] = {
+	const bool heads = cli_counts_heads(cli);
+	const struct column columns[] = {
 		{"#", "proposal", CELL_NUMBER, NULL},
 		{"TYPE", "type", CELL_TEXT, NULL},
 		{"STATE", "state", CELL_TEXT, NULL},
 		{"CHOICE", "choice", CELL_TEXT, NULL},
-		{"WEIGHT", "weight", CELL_NUMBER, NULL},
+		{heads ? "VOTES" : "SHARE", "weight", CELL_NUMBER,
+		 heads ? NULL : tally_share_cell},
 		{"HEIGHT", "height", CELL_NUMBER, NULL},
 		{"CHANGES", "changes", CELL_NUMBER, NULL},
 	};
 
-	SHOW_ROWS(cli, list, COLUMNS);
+	SHOW_ROWS(cli, list, columns);
 }
 
 static int cmd_VOTER_BALLOTS(struct cli *cli)
@@ -253,7 +256,10 @@ const struct cli_command COMMAND_VOTER_BALLOTS = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "KEY|PUBKEY",
-	.doc = "what an account voted, newest proposal first",
+	.doc = "List an account's ballots, newest proposal first",
+	.details = "SHARE is the account's own voting power, without "
+		   "delegations, as a share of that proposal's total. JSON, "
+		   "CSV and TSV output has the exact weights.",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_VOTER_BALLOTS, "ballots[]"},
 	.run = cmd_VOTER_BALLOTS,
@@ -297,7 +303,9 @@ const struct cli_command COMMAND_VOTER_POWER = {
 	.arguments_min = 1,
 	.arguments_max = 2,
 	.arguments = "KEY|PUBKEY [N]",
-	.doc = "what an account owns, lends and borrows, now or in proposal N",
+	.doc = "Show an account's own and delegated voting power",
+	.details = "With N, shows the account's voting power in proposal N. "
+		   "Otherwise shows its current voting power.",
 	.run = cmd_VOTER_POWER,
 };
 
@@ -317,7 +325,9 @@ const struct cli_command COMMAND_VOTER_AGENDA = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "KEY|PUBKEY",
-	.doc = "open and coming votes, and who votes with the account's power",
+	.doc = "List open and upcoming votes for an account",
+	.details = "For each proposal, shows the account's voting power, its "
+		   "ballot, and any delegate who has voted on its behalf.",
 	.options = CLI_LIST_OPTIONS,
 	.list = {RPC_VOTER_AGENDA, "votes[]"},
 	.run = cmd_VOTER_AGENDA,
@@ -338,7 +348,9 @@ const struct cli_command COMMAND_VOTER_BALLOT = {
 	.arguments_min = 2,
 	.arguments_max = 2,
 	.arguments = "KEY|PUBKEY N",
-	.doc = "an account's ballot on proposal N, and its transaction",
+	.doc = "Show an account's ballot on one proposal",
+	.details = "N is the proposal number. The output includes the "
+		   "transaction that cast the ballot.",
 	.run = cmd_VOTER_BALLOT,
 };
 
@@ -356,7 +368,7 @@ static void show_voters(struct cli *cli, const json_t *list)
 	static const struct column COLUMNS[] = {
 		{"ACCOUNT", "account", CELL_ACCOUNT, NULL},
 		{"TOKENS", "stake", CELL_TOKENS, NULL},
-		{"POINTS", "reputation", CELL_POINTS, NULL},
+		{"REPUTATION", "reputation", CELL_POINTS, NULL},
 		{"VOTED ON", "participation", CELL_NUMBER, voted_text},
 	};
 	static const struct column OF_MEMBERS[] = {
@@ -424,7 +436,7 @@ static int cmd_VOTER_LIST(struct cli *cli)
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	if (by && strcmp(by, "stake") != 0 && strcmp(by, "reputation") != 0)
 		return cli_fail_code(cli, ERR_RPC_PARAMS,
-				     "--by is stake or reputation");
+				     "--by must be stake or reputation");
 	if (limit == 0 || limit > PAGE_ROWS)
 		return list_many(cli, by ? by : "stake", limit);
 	params = cli_params_number("limit", limit);
@@ -434,16 +446,17 @@ static int cmd_VOTER_LIST(struct cli *cli)
 }
 
 static const struct cli_option VOTERS_OPTIONS[] = {
-	{"by", "WHAT", false, "stake (the default) or reputation"},
+	{"by", "WHAT", false, "Sort by stake or reputation (default: stake)"},
 	{"limit", "N", false,
-	 "show at most N entries; 100, or all with 0 or -o csv"},
+	 "Show at most N accounts; 0 shows all (default: 100, or all with -o "
+	 "csv)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_VOTER_LIST = {
 	.words = "voter list",
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
-	.doc = "the accounts with most stake or reputation",
+	.doc = "List accounts by stake or reputation",
 	.options = VOTERS_OPTIONS,
 	.list = {RPC_VOTER_LIST, "voters[]"},
 	.run = cmd_VOTER_LIST,

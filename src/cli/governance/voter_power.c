@@ -1,6 +1,7 @@
 #include "cli/governance/voter_power.h"
 
 #include "cli/core/render.h"
+#include "cli/governance/tally.h"
 #include "cli/signing/resolve_id.h"
 
 #include <inttypes.h>
@@ -12,7 +13,8 @@ static const char *tokens_of(const json_t *o, const char *member)
 	return show_decimal(json_get_text(o, member), 6);
 }
 
-/* Where heads count, the stake is how the ledger keeps a vote. */
+/* In a one-member-one-vote network, the ledger stores each vote as one unit of
+ * stake. */
 static const char *stake_of(const json_t *o, bool heads)
 {
 	static char text[64];
@@ -27,53 +29,60 @@ static void show_obstacle(const json_t *x)
 {
 	static const char *const SENTENCES[][2] = {
 		{"excluded", "the account is excluded; ask a registrar"},
-		{"no_member", "the account is no member; ask a registrar"},
-		{"invited", "this is an invitation; accept it first"},
-		{"new_key",
-		 "the key is newer than this vote; it counts in the next"},
-		{"came_later", "the power came after this vote opened; it "
-			       "counts in the next"},
+		{"no_member", "the account is not a member; ask a registrar"},
+		{"invited",
+		 "this key belongs to an invitation; accept it first"},
+		{"new_key", "the key was replaced after voting opened; it "
+			    "counts in later votes"},
+		{"came_later", "the voting power arrived after voting opened; "
+			       "it counts in later votes"},
 		{"no_reputation",
-		 "this vote goes by reputation; a proposal can award some"},
+		 "this vote is weighted by reputation, and the account has "
+		 "none; a proposal can award some"},
 	};
 	const char *why = json_get_text(x, "why");
 
 	if (strcmp(why, "maturing") == 0)
-		printf("no say      wait: the stake counts in votes that open "
-		       "from %s on\n",
+		printf("no power    the stake is not mature yet; it counts in "
+		       "votes that open from %s\n",
 		       show_time(json_get_number(x, "until_ms")));
 	if (strcmp(why, "too_little_stake") == 0)
-		printf("no say      get %s more tokens\n",
+		printf("no power    the account needs %s more tokens\n",
 		       tokens_of(x, "stake"));
 	for (size_t i = 0; i < sizeof(SENTENCES) / sizeof(SENTENCES[0]); i++)
 		if (strcmp(why, SENTENCES[i][0]) == 0)
-			printf("no say      %s\n", SENTENCES[i][1]);
+			printf("no power    %s\n", SENTENCES[i][1]);
 }
 
 /* --- In one vote --- */
 
-/* The beginning of a line. */
-static void put_power(const char *label, const json_t *power, bool heads)
+/* Print the start of a line: the stake and, once voting on `proposal` has
+ * opened, its share of the total voting power. */
+static void put_power(struct cli *cli, const char *label, const json_t *power,
+		      uint64_t proposal, bool heads)
 {
-	const char *weight = json_get_text(power, "weight");
+	const char *share = heads ? NULL
+				  : tally_share(cli, proposal,
+						json_get_text(power, "weight"));
 
 	printf("%-12s%s", label, stake_of(power, heads));
-	if (strcmp(weight, json_get_text(power, "stake")) != 0)
-		printf(" (weight %s)", show_thousands(weight));
+	if (share)
+		printf(" (%s of the voting power)", share);
 }
 
-static void show_loan(struct cli *cli, const json_t *loan, bool heads)
+static void show_loan(struct cli *cli, const json_t *loan, uint64_t proposal,
+		      bool heads)
 {
 	const char *carrier = json_get_text(loan, "carrier");
 
-	put_power("lent", loan, heads);
+	put_power(cli, "delegated", loan, proposal, heads);
 	printf(" to %s: ", show_account(cli, json_get_text(loan, "to")));
 	if (carrier[0])
-		printf("%s voted %s; a ballot of your own overrides that\n",
+		printf("%s voted %s; your own ballot would override that\n",
 		       show_account(cli, carrier),
 		       json_get_text(loan, "choice"));
 	else
-		puts("nobody has voted with it");
+		puts("no delegate has voted yet");
 }
 
 static void show_choice(const json_t *ballot)
@@ -103,16 +112,18 @@ static void show_heading(const json_t *vote)
 		printf("state       %s\n", state);
 }
 
-static void show_borrowed(const json_t *borrowed, bool heads)
+static void show_borrowed(struct cli *cli, const json_t *borrowed,
+			  uint64_t proposal, bool heads)
 {
 	const char *weight = json_get_text(borrowed, "weight");
 	const char *counted = json_get_text(borrowed, "counted");
 
 	if (parse_u128(weight) == 0)
 		return;
-	put_power("borrowed", borrowed, heads);
+	put_power(cli, "received", borrowed, proposal, heads);
 	if (strcmp(weight, counted) != 0)
-		printf(", of which %s count", show_percent(counted, weight));
+		printf(", of which %s is within the delegation cap",
+		       show_percent(counted, weight));
 	putchar('\n');
 }
 
@@ -120,16 +131,17 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 {
 	const json_t *own = json_object_get(vote, "own"), *loan;
 	const json_t *ballot = json_object_get(vote, "ballot");
+	const uint64_t proposal = json_get_number(vote, "proposal");
 	size_t i;
 
 	show_heading(vote);
 	if (json_is_object(own)) {
-		put_power("own", own, heads);
+		put_power(cli, "own", own, proposal, heads);
 		putchar('\n');
 	}
 	json_array_foreach (json_object_get(vote, "lent"), i, loan)
-		show_loan(cli, loan, heads);
-	show_borrowed(json_object_get(vote, "borrowed"), heads);
+		show_loan(cli, loan, proposal, heads);
+	show_borrowed(cli, json_object_get(vote, "borrowed"), proposal, heads);
 	show_obstacle(json_object_get(vote, "obstacle"));
 	if (json_is_object(ballot))
 		show_choice(ballot);
@@ -144,7 +156,7 @@ void voter_show_agenda(struct cli *cli, const json_t *list)
 	size_t i;
 
 	if (json_array_size(list) == 0)
-		puts("no vote is open or coming");
+		puts("no open or upcoming votes");
 	json_array_foreach (list, i, vote) {
 		if (i > 0)
 			putchar('\n');
@@ -155,7 +167,8 @@ void voter_show_agenda(struct cli *cli, const json_t *list)
 void voter_show_ballot(struct cli *cli, const json_t *ballot)
 {
 	show_choice(ballot);
-	put_power("own", ballot, cli_counts_heads(cli));
+	put_power(cli, "own", ballot, json_get_number(ballot, "proposal"),
+		  cli_counts_heads(cli));
 	printf("\ntx          %s\n", json_get_text(ballot, "tx"));
 }
 
@@ -168,7 +181,7 @@ static void show_delegation(struct cli *cli, const json_t *d, bool heads)
 
 	if (!json_get_text(d, "target")[0] || json_get_flag(d, "expired"))
 		return;
-	printf("lent        %s to %s", stake_of(d, heads),
+	printf("delegated   %s to %s", stake_of(d, heads),
 	       show_account(cli, json_get_text(d, "target")));
 	json_array_foreach (json_object_get(d, "types"), i, type)
 		printf("%s%s", i ? ", " : " for ", json_string_value(type));
@@ -178,14 +191,15 @@ static void show_delegation(struct cli *cli, const json_t *d, bool heads)
 	putchar('\n');
 }
 
-/* The oldest first, so that what still matures follows. */
+/* Oldest first, so that the lots that are still maturing follow in date
+ * order. */
 static void show_matured(const json_t *v)
 {
 	const json_t *lots = json_object_get(v, "matured");
 
 	if (json_get_number(v, "undated"))
-		printf("undated     %s tokens, from the genesis or before the "
-		       "dates this node keeps\n",
+		printf("undated     %s tokens, from the genesis or older than "
+		       "this node's maturity records\n",
 		       tokens_of(v, "undated"));
 	for (size_t i = json_array_size(lots); i > 0; i--) {
 		const json_t *lot = json_array_get(lots, i - 1);
@@ -219,13 +233,13 @@ void voter_show_power(struct cli *cli, const json_t *v)
 	if (!heads)
 		show_matured(v);
 	json_array_foreach (json_object_get(v, "maturing"), i, row)
-		printf("matures     %s tokens from %s on\n",
+		printf("matures     %s tokens on %s\n",
 		       tokens_of(row, "amount"),
 		       show_time(json_get_number(row, "mature_ms")));
 	json_array_foreach (json_object_get(v, "lent"), i, row)
 		show_delegation(cli, row, heads);
 	if (principals > 0)
-		printf("borrowed    %s from %s\n", stake_of(borrowed, heads),
+		printf("received    %s from %s\n", stake_of(borrowed, heads),
 		       show_some(principals, "account"));
 	show_obstacle(json_object_get(v, "obstacle"));
 }

@@ -1,4 +1,5 @@
-/* What voter.power, voter.agenda and vote.get answer, for people. */
+/* Human-readable output of the results of voter.power, voter.agenda and
+ * vote.get. */
 #ifndef BCAI_CLI_GOVERNANCE_VOTER_POWER_H
 #define BCAI_CLI_GOVERNANCE_VOTER_POWER_H
 
