@@ -167,7 +167,7 @@ test_effects_SOURCES = tests/unit/node/test_effects.c
 test_effects_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 test_effects_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
 
-# With a whole node inside.
+# Tests that link a complete node.
 NODE_FIXTURE = tests/unit/support/node_fixture.c tests/unit/support/node_fixture.h \
 	$(NET_FIXTURE)
 

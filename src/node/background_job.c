@@ -12,7 +12,8 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-/* A tenth of another thread's share: under full load it still ends. */
+/* About a tenth of a normal thread's CPU share, so that the job still finishes
+ * under full load. */
 #define NICER 10
 
 struct background_job {
@@ -85,7 +86,8 @@ void background_job_start(struct background_job **slot, struct ev_loop *loop,
 	pthread_sigmask(SIG_SETMASK, &before, NULL);
 	c->has_thread = !failed;
 	if (failed) {
-		c->result = err_set(&c->text, ERR_IO, "start a thread: %s",
+		c->result = err_set(&c->text, ERR_IO,
+				    "failed to start a background thread: %s",
 				    strerror(failed));
 		ev_async_send(loop, &c->over);
 	}

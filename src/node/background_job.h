@@ -1,5 +1,5 @@
-/* Long work beside the loop: a thread of its own that yields to the node's
- * others, and a call on the loop when it is over. */
+/* Background jobs. Each job runs in its own low-priority thread and ends with a
+ * callback on the event loop. */
 #ifndef BCAI_NODE_BACKGROUND_JOB_H
 #define BCAI_NODE_BACKGROUND_JOB_H
 
@@ -10,17 +10,21 @@
 struct ev_loop;
 struct background_job;
 
-/* In the thread. It looks at *stop often, and returns when that is set. */
+/* Runs in the job's thread. Must check *stop often and return when it is
+ * set. */
 typedef enum err background_job_work(void *context, const atomic_bool *stop,
 				     struct err_text *text);
-/* On the loop, with what came of it; also when no thread could be made. */
+/* Runs on the event loop with the result, also if the thread could not be
+ * created. */
 typedef void background_job_done(void *context, enum err e, const char *text);
 
-/* *slot holds it while it runs, and is NULL again when `done` is called. */
+/* Start a job. *slot points to the job while it runs and is NULL again when
+ * `done` is called. */
 void background_job_start(struct background_job **slot, struct ev_loop *loop,
 			  background_job_work *work, background_job_done *done,
 			  void *context);
-/* Tell it to stop and wait for that; `done` is not called. NULL is fine. */
+/* Stop the job and wait for its thread. `done` is not called. *slot may be
+ * NULL. */
 void background_job_cancel(struct background_job **slot);
 
 #endif

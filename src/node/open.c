@@ -64,8 +64,8 @@ static enum err open_genesis(struct node *n, struct err_text *text)
 
 	if (e == ERR_NOT_FOUND)
 		return err_set(text, ERR_GENESIS,
-			       "%s is missing; make it with \"bcai-gov init\" "
-			       "or \"bcai-gov join\"",
+			       "%s is missing; create it with \"bcai-gov "
+			       "init\" or \"bcai-gov join\"",
 			       n->path);
 	if (e != ERR_OK)
 		return e == ERR_TOO_LARGE ? ERR_GENESIS : e;
@@ -78,7 +78,9 @@ static enum err open_genesis(struct node *n, struct err_text *text)
 	genesis_hash(&n->genesis_hash, n->genesis);
 	/* Until the state tells who came behind them. */
 	if (epochs_first(&n->voters, n->genesis) != ERR_OK)
-		return err_set(text, ERR_GENESIS, "the validators' weights");
+		return err_set(text, ERR_GENESIS,
+			       "the genesis file gives the validators invalid "
+			       "voting power");
 	return ERR_OK;
 }
 
@@ -91,7 +93,9 @@ static enum err open_key(struct node *n, struct err_text *text)
 
 	/* As an observer, too: who has the key is this node on the network. */
 	if (e == ERR_OK && signlog_has_moved(node_path(n, "keys/sign.log")))
-		return err_set(text, ERR_KEY_MOVED, "validator export took it");
+		return err_set(text, ERR_KEY_MOVED,
+			       "the key was moved to another machine with "
+			       "\"bcai-gov validator export\"");
 	if (e == ERR_OK)
 		e = keystore_info(&info, keys, "node", text);
 	if (e == ERR_OK && info.encrypted)
@@ -121,8 +125,8 @@ static enum err advise(enum err e, struct err_text *text, const char *what)
 /* --- The sign log --- */
 
 #define RENEW_SIGNLOG                                                          \
-	"never put an old one in its place: move it away, and \"bcai-gov key " \
-	"recall\" begins it anew"
+	"do not restore an old sign log; move the file away and run "          \
+	"\"bcai-gov key recover-sign-log\""
 
 static enum err keep_record(void *context, struct bytes payload)
 {
@@ -171,7 +175,10 @@ static enum err open_signlog(struct node *n, struct err_text *text)
 	if (e == ERR_NOT_FOUND)
 		return ERR_OK;
 	if (e != ERR_OK && electorate_find(&n->voters, &identity.key) < 0) {
-		log_warn(NODE, "this key could not validate: %s", text->text);
+		log_warn(NODE,
+			 "cannot open the sign log, so this node cannot become "
+			 "a validator: %s",
+			 text->text);
 		node_forget_records(n);
 		return ERR_OK;
 	}
@@ -179,8 +186,8 @@ static enum err open_signlog(struct node *n, struct err_text *text)
 		return advise(e, text, RENEW_SIGNLOG);
 	if (summary.torn_bytes > 0)
 		log_warn(NODE,
-			 "an unfinished record of %zu bytes was cut off "
-			 "the sign log",
+			 "removed an incomplete record of %zu bytes from the "
+			 "end of the sign log",
 			 summary.torn_bytes);
 	return ERR_OK;
 }
@@ -221,7 +228,7 @@ static enum err make_state(struct node *n, struct err_text *text)
 	const struct ledger_sink sink = {.put = put_first, .context = &f};
 	enum err e;
 
-	log_info(NODE, "new data: writing the state of the genesis");
+	log_info(NODE, "the database is empty; writing the genesis state");
 	store_batch_init(&f.batch);
 	e = ledger_new(&n->ledger, n->genesis, &sink, text);
 	store_batch_put(&f.batch, STORED_STATE_READY, 1, "1", 1);
@@ -283,12 +290,14 @@ static enum err check_last_block(struct node *n, struct err_text *text)
 		e = blockstore_header(n->store, &header, last->height);
 	if (e != ERR_OK)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "block %llu, which the state is of, is missing",
+			       "block %llu, the last block applied to the "
+			       "stored state, is missing",
 			       (unsigned long long)last->height);
 	block_digest(&digest, &n->genesis_hash, &header);
 	if (!hash_equal(&digest, &last->digest))
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "block %llu is not the one the state is of",
+			       "stored block %llu does not match the last "
+			       "block applied to the stored state",
 			       (unsigned long long)last->height);
 	return ERR_OK;
 }
@@ -325,7 +334,8 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 	if (store_writer_error(n->writer, NULL) != ERR_OK)
 		return store_writer_error(n->writer, text);
 	if (drive_is_full(n))
-		return err_set(text, ERR_BUSY, "the disk is behind");
+		return err_set(text, ERR_BUSY,
+			       "too many writes are waiting for the disk");
 	e = ledger_admit(n->ledger, NULL, tx, clock_wall_ms(), text);
 	/* It may be this very transaction that used the nonce: the block
 	 * tells, or else the next one refuses it. A long one would get around
@@ -336,7 +346,8 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 									: e;
 	/* What an old state refuses may be right by now. */
 	if (e != ERR_OK && !sync_is_current(n))
-		e = err_set(text, ERR_NOT_READY, "at height %llu of %llu",
+		e = err_set(text, ERR_NOT_READY,
+			    "the node is not in sync: at height %llu of %llu",
 			    (unsigned long long)commit_durable_height(n),
 			    (unsigned long long)n->sync.target);
 	return e;
@@ -386,8 +397,8 @@ static enum err open_pools(struct node *n, struct err_text *text)
 	if (!n->workers)
 		return err_set(text, ERR_NO_MEMORY,
 			       "failed to start %u worker threads; lower the "
-			       "setting workers or raise the limits of the "
-			       "process",
+			       "setting \"workers\" or raise the resource "
+			       "limits of the process",
 			       threads);
 	tx.workers = batches.workers = n->workers;
 	n->txpool = txpool_new(&tx);
@@ -419,7 +430,7 @@ static bool restore_batch(void *context, struct bytes key, struct bytes value)
 	write_bytes(&w, key.data + 1, key.size - 1);
 	if (w.bad || blockstore_get(n->store, &k, &raw, &size) != ERR_OK) {
 		raw = NULL;
-		err_set(&text, ERR_NOT_FOUND, "it is not there");
+		err_set(&text, ERR_NOT_FOUND, "its contents are missing");
 	} else {
 		seal_return(n, (struct bytes){raw, size});
 		if (batchpool_restore(n->batches, (struct bytes){raw, size},
@@ -428,7 +439,7 @@ static bool restore_batch(void *context, struct bytes key, struct bytes value)
 			return true;
 		}
 	}
-	log_warn(NODE, "a stored batch is left out: %s", text.text);
+	log_warn(NODE, "discarding a stored transaction batch: %s", text.text);
 	store_batch_delete(&restoring->job->changes, key.data, key.size);
 	free(raw);
 	return true;
@@ -535,7 +546,7 @@ static enum err open_consensus(struct node *n, struct err_text *text)
 	e = drive_begin(n, &c);
 	free(raw);
 	if (e != ERR_OK)
-		err_set(text, e, "keys/sign.log holds a record that is none");
+		err_set(text, e, "keys/sign.log contains an invalid record");
 	return advise(e, text, RENEW_SIGNLOG);
 }
 
@@ -736,7 +747,8 @@ enum err node_new(struct node **out, struct ev_loop *loop,
 	sign_recovery_init(n);
 	net_set_first(n->net, commit_base(n) + 1);
 	net_set_height(n->net, ledger_last_block(n->ledger)->height);
-	log_info(NODE, "%s of %s at height %llu, listening on %s",
+	log_info(NODE,
+		 "started as %s of network %s at height %llu, listening on %s",
 		 node_is_validator(n) ? "validator" : "observer",
 		 n->genesis->chain_id,
 		 (unsigned long long)ledger_last_block(n->ledger)->height,
@@ -777,7 +789,9 @@ void node_free(struct node **pn)
 	writeahead_release(n);
 	writeahead_close(n);
 	if (n->writer && store_writer_stop(&n->writer, &text) != ERR_OK)
-		log_error(NODE, "the last writes failed: %s", text.text);
+		log_error(NODE,
+			  "failed to flush pending writes at shutdown: %s",
+			  text.text);
 	if (n->checkpoints) {
 		drive_fini(n);
 		commit_fini(n);

@@ -6,13 +6,13 @@
 
 struct node;
 
-/* The sign log as read at the start; kept while consensus may read it again. */
+/* The records read at startup, kept while consensus may need them again. */
 struct sign_records {
-	struct bytes *list; /* owned, and what it points to */
+	struct bytes *list; /* owned, including the record data */
 	size_t count, room;
 };
 
-/* Free what was read of the sign log at the start. */
+/* Free the sign log records that were read at startup. */
 void node_forget_records(struct node *n);
 
 #endif

@@ -141,13 +141,12 @@ struct node {
 
 /* What to do about a store that is of no use any more. */
 #define NODE_RENEW_STORE                                                       \
-	"\"db wipe\", or move db away and start again: keys and sign log "     \
-	"stay, the rest is "                                                   \
-	"fetched from peers; without any, restore a backup"
+	"run \"bcai-gov db wipe\" (or move db away) and restart to sync from " \
+	"peers; keys and sign log are kept; without peers, restore a backup"
 
 /* Why a process stops when there is a second one. */
 #define NODE_KEY_ELSEWHERE                                                     \
-	"both would sign; start this one only when the other is stopped for "  \
-	"good"
+	"two processes with one key would double-sign; start this node only "  \
+	"after the other process has been stopped permanently"
 
 #endif

@@ -250,7 +250,8 @@ static bool next_batch(struct apply *a)
 		e = batch_parse(&a->batch, &a->batch_arena, a->raw, NULL);
 	if (e != ERR_OK) {
 		node_fail(a->n, ERR_DATA_DAMAGED,
-			  "batch %llu of validator %u cannot be read; %s",
+			  "cannot read transaction batch %llu of validator %u; "
+			  "%s",
 			  (unsigned long long)ref->sequence, ref->origin,
 			  NODE_RENEW_STORE);
 		return false;

@@ -1,10 +1,13 @@
-/* At each checkpoint the tree is pinned, for the paths, and the store is
- * viewed, for the records. Both go when a later checkpoint is certified.
+/* The state at the newest certified checkpoint, for state proofs.
  *
- * Neither outlasts the process, and an idle network makes no new checkpoint. So
- * blocks that bring none nearer, and an orderly stop, write the way back:
+ * At each checkpoint the state tree is pinned (for Merkle paths) and a read
+ * view of the store is opened (for records). Both are released when a later
+ * checkpoint is certified. Neither survives a restart, and an idle network
+ * makes no new checkpoint. Therefore blocks that schedule no checkpoint, and a
+ * clean shutdown, store an undo list from which the checkpoint's state can be
+ * reconstructed:
  *
- *	!undo	u64 height of the state that it leads back from, undo list */
+ *   !undo  u64 height of the state that the list applies to, undo list */
 #include "node/commit/certified_state.h"
 
 #include "base/clock.h"
@@ -20,7 +23,7 @@
 #include <string.h>
 
 #define PASTS_MAX 8u
-/* Freed in one turn of the loop: about half a ms. */
+/* Tree pieces freed per event-loop iteration; takes about 0.5 ms. */
 #define SWEEP_PIECES	 4096u
 #define UNDO_BLOCK_BYTES (32u << 10)
 #define UNDO_STOP_BYTES	 (512u << 10)
@@ -32,9 +35,9 @@ struct past {
 	uint64_t height;
 	uint32_t version; /* of the tree */
 	struct hash root;
-	struct admin_bytes certificate; /* Owned; no data: not yet. */
-	/* Owned. NULL until its block is written; of that block, or of a later
-	 * one from which `undo` leads back. */
+	struct admin_bytes certificate; /* Owned; empty until certified. */
+	/* Owned. NULL until the checkpoint's block is written. Shows the store
+	 * at that block, or at a later block to which `undo` applies. */
 	struct store *view;
 	struct admin_bytes undo; /* Owned. */
 	uint64_t undo_height;	 /* of the last list that was stored */
@@ -90,7 +93,7 @@ static void drop(struct node *n, size_t at)
 	node_arm(n, &c->sweep, clock_mono_ms());
 }
 
-/* The record for which `value` stands. */
+/* Read the record that the tree value `value` represents. */
 static enum err read_record(const struct past *p, struct admin_bytes *out,
 			    struct bytes key,
 			    const struct statetree_value *value)
@@ -138,8 +141,9 @@ void certified_state_on_checkpoint(struct node *n, uint64_t height)
 	struct past *p;
 
 	if (find(c, height))
-		return; /* The node began with it. */
-	/* Old ones are the next to be certified, unless the node catches up. */
+		return; /* Already pinned at startup. */
+	/* Drop from the middle: the oldest are certified next, unless the node
+	 * is catching up, in which case the newest are needed. */
 	if (c->count == PASTS_MAX)
 		drop(n, PASTS_MAX / 2);
 	p = &c->pasts[c->count++];
@@ -171,8 +175,9 @@ void certified_state_on_certificate(struct node *n, uint64_t height)
 	if (hash_equal(&checkpoint.state_root, &c->pasts[0].root))
 		return;
 	log_warn(STORAGE,
-		 "the stored state does not lead back to checkpoint %" PRIu64
-		 ": no proofs until the next one",
+		 "cannot reconstruct the state of checkpoint %" PRIu64
+		 " from the store; state proofs are unavailable until the next "
+		 "checkpoint",
 		 height);
 	drop(n, 0);
 }
@@ -184,7 +189,7 @@ bool certified_state_lacks_view(const struct node *n)
 	return p && !p->view;
 }
 
-/* ---- The way back ---- */
+/* ---- Undo lists ---- */
 
 struct undoing {
 	const struct past *past;
@@ -227,8 +232,8 @@ void certified_state_on_block(struct node *n, struct store_batch *to)
 		put_undo(n, to, UNDO_BLOCK_BYTES);
 }
 
-/* Go by the store as it is now, with all that was applied. False when no stored
- * list leads back from there. */
+/* Open a view of the current store, which has all applied blocks. Returns false
+ * if no stored undo list leads from there to the checkpoint. */
 static bool view_store(struct node *n, struct past *p)
 {
 	struct admin_bytes undo = {NULL, 0};
@@ -253,7 +258,7 @@ static bool view_store(struct node *n, struct past *p)
 	return true;
 }
 
-/* An old view would keep the store from giving space back. */
+/* Renew the view, because an old view prevents the store from freeing space. */
 void certified_state_on_second(struct node *n)
 {
 	struct past *p = newest(n->certified);
@@ -295,9 +300,9 @@ void certified_state_open(struct node *n)
 	} else {
 		store_close(&p.view);
 		free(p.undo.data);
-		log_info(NODE,
-			 "readers get no proofs until the next checkpoint; "
-			 "on an idle network any transaction brings one");
+		log_info(NODE, "state proofs are unavailable until the next "
+			       "checkpoint; on an idle network, any "
+			       "transaction triggers a checkpoint");
 	}
 }
 
@@ -310,10 +315,11 @@ static void write_last_undo(struct node *n)
 	store_batch_init(&batch);
 	put_undo(n, &batch, UNDO_STOP_BYTES);
 	if (batch.count > 0 && store_write(n->store, list, 1, true, &text))
-		log_warn(
-			STORAGE,
-			"after the next start proofs wait for a checkpoint: %s",
-			text.text);
+		log_warn(STORAGE,
+			 "failed to save the undo list, so state proofs will "
+			 "be unavailable after a restart until the next "
+			 "checkpoint: %s",
+			 text.text);
 	store_batch_fini(&batch);
 }
 
@@ -351,12 +357,12 @@ enum err backend_certified(void *ctx, struct admin_certified *out,
 		       !n->commit.root_due && sync_is_current(n) &&
 		       ledger_checkpoint_deadline_ms(n->ledger) == 0;
 	if (n->certified->count == 0)
-		return err_set(
-			text, ERR_NOT_READY,
-			"it started without the state of checkpoint %" PRIu64
-			"; proofs begin with the next one, which any "
-			"transaction brings",
-			ledger_checkpoint_height(n->ledger));
+		return err_set(text, ERR_NOT_READY,
+			       "the node started without the state of "
+			       "checkpoint %" PRIu64
+			       "; proofs are available from the next "
+			       "checkpoint, which any transaction triggers",
+			       ledger_checkpoint_height(n->ledger));
 	if (!p->view || (p->height > 0 && !p->certificate.data))
 		return err_set(text, ERR_NOT_READY,
 			       "checkpoint %" PRIu64 " has no certificate yet",

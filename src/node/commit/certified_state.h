@@ -1,5 +1,5 @@
-/* The state as of the newest certified checkpoint, kept beside the live one so
- * that readers get proofs at once (doc/adr/0019). */
+/* The state at the newest certified checkpoint. It is kept alongside the live
+ * state so that clients get proofs immediately (doc/adr/0019). */
 #ifndef BCAI_NODE_COMMIT_CERTIFIED_STATE_H
 #define BCAI_NODE_COMMIT_CERTIFIED_STATE_H
 
@@ -8,19 +8,19 @@
 
 struct node;
 
-/* Both while store and ledger are open and no writer runs. */
+/* Call both while the store and ledger are open and the writer is stopped. */
 void certified_state_open(struct node *n);
 void certified_state_close(struct node *n);
 
-/* The root of this checkpoint was just computed. */
+/* Call right after the state root of this checkpoint was computed. */
 void certified_state_on_checkpoint(struct node *n, uint64_t height);
-/* Its certificate is stored. */
+/* Call when the checkpoint's certificate has been stored. */
 void certified_state_on_certificate(struct node *n, uint64_t height);
-/* A block has ended, and this is its write. */
+/* Call after a block was applied; `to` is the block's store write batch. */
 void certified_state_on_block(struct node *n, struct store_batch *to);
 void certified_state_on_second(struct node *n);
-/* True until the last checkpoint's block is written. An empty block waits for
- * that, because its undo list is read from there. */
+/* True until the last checkpoint's block is written. An empty block must wait
+ * for that write, because its undo list is read from the resulting view. */
 bool certified_state_lacks_view(const struct node *n);
 
 /* For struct admin_backend. */

@@ -228,12 +228,11 @@ static void look(struct node *n, struct slot *s)
 		certify(n, s);
 		break;
 	case CHECKPOINT_DIVERGED:
-		node_fail(
-			n, ERR_ROOT_DIVERGED,
-			"at height %llu a quorum signed another state than "
-			"this node computed; it stops so as not to mislead. "
-			"Keep db for whoever looks into it: " NODE_RENEW_STORE,
-			(unsigned long long)s->votes.height);
+		node_fail(n, ERR_ROOT_DIVERGED,
+			  "this node's state at height %llu differs from the "
+			  "state that a quorum signed; copy db for analysis, "
+			  "then " NODE_RENEW_STORE,
+			  (unsigned long long)s->votes.height);
 		break;
 	}
 }
@@ -289,14 +288,15 @@ static void add_vote(struct node *n, struct slot *s,
 		if (lasting_is_due(&n->checkpoints->other_state,
 				   clock_mono_ms()))
 			log_warn(LEDGER,
-				 "validator %u signed another state at height "
-				 "%llu than this node computed",
+				 "validator %u signed a checkpoint at height "
+				 "%llu that differs from this node's state",
 				 v->voter, (unsigned long long)v->height);
 	}
 	if (checkpoint_votes_add(&s->votes, v) == ERR_EQUIVOCATION &&
 	    lasting_is_due(&n->checkpoints->two_checkpoints, clock_mono_ms()))
 		log_warn(LEDGER,
-			 "validator %u signed two checkpoints of height %llu",
+			 "validator %u signed two conflicting checkpoints at "
+			 "height %llu",
 			 v->voter, (unsigned long long)v->height);
 }
 
@@ -371,7 +371,7 @@ void checkpoints_on_vote(struct node *n, const struct public_key *peer,
 	checkpoint_vote_read(&r, &v);
 	if (!reader_done(&r)) {
 		net_peer_penalise(n->net, peer, 20,
-				  "malformed checkpoint vote");
+				  "sent a malformed checkpoint vote");
 		return;
 	}
 	voters = epoch_voters(n, v.epoch, &room);
@@ -381,7 +381,8 @@ void checkpoints_on_vote(struct node *n, const struct public_key *peer,
 	    !public_key_equal(peer, &voters->voters[v.voter].key))
 		return;
 	if (checkpoint_vote_verify(&v, voters, drive_verify, n) != ERR_OK) {
-		net_peer_penalise(n->net, peer, 100, "bad checkpoint vote");
+		net_peer_penalise(n->net, peer, 100,
+				  "sent an invalid checkpoint vote");
 		return;
 	}
 	if (!s) {
@@ -415,7 +416,7 @@ static size_t request(struct node *n, uint64_t height, size_t turn)
 	if (net_send(n->net, &peers[turn % up].key,
 		     wire_kind_class(WIRE_CHECKPOINT_REQUEST),
 		     WIRE_CHECKPOINT_REQUEST, raw, w.size) != ERR_OK)
-		log_debug(NET, "a checkpoint could not be asked for");
+		log_debug(NET, "failed to send a checkpoint request");
 	return up;
 }
 
@@ -492,7 +493,8 @@ static void want_next(struct node *n)
 	if (store_scan(n->store, (struct bytes){(const uint8_t *)"w", 1},
 		       (struct bytes){from.data, from.size}, 0, take_missing, n,
 		       NULL) != ERR_OK)
-		log_debug(LEDGER, "missing checkpoints cannot be read");
+		log_debug(LEDGER,
+			  "failed to read the list of missing checkpoints");
 	if (c->wanted.height > 0)
 		return;
 	/* So that each is asked of others than the last time. */
@@ -569,7 +571,7 @@ void checkpoints_on_request(struct node *n, const struct public_key *peer,
 		return;
 	if (net_send(n->net, peer, wire_kind_class(WIRE_CHECKPOINT),
 		     WIRE_CHECKPOINT, raw, size) != ERR_OK)
-		log_debug(NET, "a checkpoint could not be sent");
+		log_debug(NET, "failed to send a checkpoint");
 	free(raw);
 }
 
@@ -630,14 +632,15 @@ void checkpoints_on_certificate(struct node *n, const struct public_key *peer,
 		return;
 	if (checkpoint_certificate_verify(&c, voters, &n->genesis_hash,
 					  drive_verify, n) != ERR_OK) {
-		net_peer_penalise(n->net, peer, 100, "bad checkpoint");
+		net_peer_penalise(n->net, peer, 100,
+				  "sent an invalid checkpoint certificate");
 		return;
 	}
 	e = compare(n, &c.checkpoint, s ? &s->votes.own_digest : &w->digest);
 	if (e == ERR_ROOT_DIVERGED)
 		node_fail(n, e,
-			  "at height %llu a quorum signed another state than "
-			  "this node computed",
+			  "this node's state at height %llu differs from the "
+			  "state that a quorum signed",
 			  (unsigned long long)c.checkpoint.height);
 	if (e != ERR_OK)
 		return;

@@ -1,4 +1,4 @@
-/* Checkpoints of a running node: see checkpoints.c. */
+/* Computation, signing and certification of checkpoints in a running node. */
 #ifndef BCAI_NODE_COMMIT_CHECKPOINTS_H
 #define BCAI_NODE_COMMIT_CHECKPOINTS_H
 
@@ -11,12 +11,12 @@ struct checkpoint;
 
 void checkpoints_init(struct node *n);
 void checkpoints_fini(struct node *n);
-/* Learn from the store which one was certified last. */
+/* Load the height of the last certified checkpoint from the store. */
 enum err checkpoints_restore(struct node *n, struct err_text *text) MUST_USE;
-/* After each block applied, and before the next: compute the checkpoint it
- * made due, if any. */
+/* Compute a checkpoint if one is due. Call after each block is applied and
+ * before the next block. */
 void checkpoints_after_block(struct node *n);
-/* The block is durable: sign its checkpoint, if it made one due. */
+/* Call when a block is durable. Signs the block's checkpoint, if it has one. */
 void checkpoints_on_durable(struct node *n, uint64_t height);
 void checkpoints_on_second(struct node *n);
 void checkpoints_on_vote(struct node *n, const struct public_key *peer,

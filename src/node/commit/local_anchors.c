@@ -17,9 +17,10 @@ static bool is_well(struct node *n, enum err e, const struct err_text *text)
 	struct lasting *trouble = &n->anchors.journal_failed;
 
 	if (e == ERR_OK && lasting_is_over(trouble))
-		log_info(STORAGE, "the journal of anchors is well again");
+		log_info(STORAGE, "the local anchor journal works again");
 	else if (e != ERR_OK && lasting_is_due(trouble, clock_mono_ms()))
-		log_error(STORAGE, "the journal of anchors: %s", text->text);
+		log_error(STORAGE, "cannot use the local anchor journal: %s",
+			  text->text);
 	return e == ERR_OK;
 }
 

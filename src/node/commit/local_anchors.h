@@ -9,7 +9,7 @@
 
 struct node;
 
-/* Of the journal for want of a main chain. */
+/* State of the local anchor journal. */
 struct anchors_state {
 	struct linelog *log;  /* NULL before its first use */
 	uint64_t height;      /* of the last checkpoint that was certified */
@@ -17,7 +17,7 @@ struct anchors_state {
 	struct lasting journal_failed;
 };
 
-/* A checkpoint is certified. */
+/* Call when a checkpoint is certified. Appends an anchor if one is due. */
 void local_anchors_keep(struct node *n, const struct checkpoint *c);
 void local_anchors_close(struct node *n);
 size_t backend_local_anchors(void *ctx, uint64_t skip,

@@ -5,10 +5,11 @@
 #include "node/commit/commit.h"
 #include "node/state.h"
 
-/* A pause lasts until the store is level, and then so many looks, a ms apart.
- * They are counted, not timed: a late loop must not use them up. */
+/* A pause lasts until the store has caught up with the ledger, and then for
+ * TURNS_MAX checks, 1 ms apart. Checks are counted instead of timed so that a
+ * delayed event loop does not use them up. */
 #define TURNS_MAX   16u
-#define PATIENCE_MS 200u /* before a pause, and so between two */
+#define PATIENCE_MS 200u /* wait before a pause, and thus between pauses */
 
 static bool is_level(const struct node *n)
 {

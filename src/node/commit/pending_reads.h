@@ -1,8 +1,10 @@
-/* Readers who wait for records that the ledger has and the store has not.
+/* Client reads that wait for records which are in the ledger but not yet in the
+ * store.
  *
- * They are tried again after each stored block. While blocks keep coming the
- * store may never be level with the ledger, so when they have waited for a
- * while no block is begun until it is, and they have had their turn. */
+ * The reads are retried after each stored block. Under continuous load the
+ * store may never catch up with the ledger. So once reads have waited for a
+ * while, applying blocks pauses until the store has caught up and the reads
+ * have run. */
 #ifndef BCAI_NODE_COMMIT_PENDING_READS_H
 #define BCAI_NODE_COMMIT_PENDING_READS_H
 
@@ -11,18 +13,19 @@
 
 struct node;
 
-/* All zero: nobody waits. */
+/* Zeroed: no read is waiting. */
 struct pending_reads {
 	uint64_t since_ms; /* monotonic */
-	uint32_t turns;	   /* of a pause, since the store is level */
-	bool has_asked;	   /* somebody, since they were last tried */
+	uint32_t turns;	   /* checks since the store caught up */
+	bool has_asked;	   /* a read has waited since the last retry */
 };
 
 /* The backend's await_store. */
 bool pending_reads_await_store(void *ctx);
-/* After the block was published, which has them tried again. */
+/* Call after a block was published, which retries the reads. */
 void pending_reads_on_durable(struct node *n);
-/* True: begin no block now; commit_run() will be called again. */
+/* Returns true if no block may be started now. commit_run() is then called
+ * again later. */
 bool pending_reads_hold_blocks(struct node *n);
 
 #endif

@@ -58,12 +58,13 @@ static enum err check_payload(struct blockpool *pool, size_t *count,
 		e = payload_read(&r, pool->scratch, count, text);
 		if (e != ERR_OK || !reader_done(&r) || *count == 0)
 			return err_set(text, ERR_BAD_BLOCK,
-				       "the payload is malformed");
+				       "the block payload is malformed");
 		payload_root(&root, pool->scratch, *count);
 	}
 	if (!hash_equal(&root, &header->payload))
 		return err_set(text, ERR_BAD_BLOCK,
-			       "the payload is not the header's");
+			       "the block payload does not match the hash in "
+			       "the header");
 	return ERR_OK;
 }
 
@@ -116,7 +117,8 @@ enum err blockpool_add(struct blockpool *pool, struct pooled_block **out,
 	if (e != ERR_OK)
 		return e;
 	if (HASH_COUNT(pool->by_digest) >= BLOCKPOOL_MAX)
-		return err_set(text, ERR_BUSY, "too many unfinished blocks");
+		return err_set(text, ERR_BUSY,
+			       "the pool of unfinalised blocks is full");
 	b = mem_alloc(sizeof(*b));
 	b->digest = digest;
 	b->header = *header;

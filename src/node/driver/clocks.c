@@ -1,5 +1,5 @@
-/* Whose clock is right: what the validators' clocks show, the time that
- * consensus goes by, and who is told of a clock that is wrong. */
+/* Clock comparison: measures the validators' clocks, derives consensus time,
+ * and reports wrong clocks in the log and in `health`. */
 #include "node/state.h"
 
 #include "node/driver/clocks.h"
@@ -20,7 +20,7 @@ static uint64_t drift_ms(const struct node *n)
 	return ledger_params(n->ledger)->value[NETWORK_CONSENSUS_DRIFT_MS];
 }
 
-/* This machine's clock less its monotonic one. */
+/* The local wall clock minus the monotonic clock. */
 static int64_t own_ms(void)
 {
 	return (int64_t)clock_wall_ms() - (int64_t)clock_mono_ms();
@@ -41,8 +41,8 @@ static void read_clocks(const struct node *n, struct clock_reading *out)
 	}
 }
 
-/* Somebody set this machine's clock, and perhaps those of all others: what they
- * showed before says nothing. */
+/* Discard all measurements if the local clock was set, because the other clocks
+ * may have been set too. */
 static void heed_setting(struct node *n)
 {
 	struct clocks_state *c = &n->clocks;
@@ -77,7 +77,8 @@ bool clocks_are_within(const struct node *n, uint32_t trip_ms)
 	for (uint32_t v = 0; n->net && v < n->voters.count; v++) {
 		struct net_clock is;
 
-		/* A trip wide, and a ms at either end for rounding. */
+		/* The bounds span one round trip, plus 1 ms of rounding at each
+		 * end. */
 		if (net_peer_clock(n->net, &n->voters.voters[v].key, &is) &&
 		    is.high_ms - is.low_ms > (int64_t)trip_ms + 2)
 			return false;
@@ -87,8 +88,8 @@ bool clocks_are_within(const struct node *n, uint32_t trip_ms)
 
 #define APART_BYTES (SPAN_BYTES + 10)
 
-/* A measurement is short of the truth by up to a trip: to a tenth of a second.
- */
+/* Format an offset rounded to 0.1 s, because a measurement can be too small by
+ * up to one round trip. */
 static const char *apart_text(char out[APART_BYTES], int64_t apart_ms)
 {
 	uint64_t ms = (uint64_t)(apart_ms < 0 ? -apart_ms : apart_ms) + 50;
@@ -105,11 +106,13 @@ static void tell(const struct node *n, struct clock_told *t, const char *whose)
 
 	if (clocks_agree(t->apart_ms, drift_ms(n))) {
 		if (lasting_is_over(&t->wrong))
-			log_info(NODE, "%s agrees with the validators' again",
+			log_info(NODE,
+				 "%s agrees with the validators' median time "
+				 "again",
 				 whose);
 	} else if (clocks_is_wrong(t->apart_ms, drift_ms(n)) &&
 		   lasting_is_due(&t->wrong, clock_mono_ms())) {
-		log_warn(NODE, "%s is %s the validators' median", whose,
+		log_warn(NODE, "%s is %s the validators' median time", whose,
 			 apart_text(text, t->apart_ms));
 	}
 }
@@ -136,11 +139,11 @@ static void compare(struct node *n, const struct clock_reading *readings,
 	tell(n, &n->clocks.own, "the clock of this machine");
 }
 
-#define EARLY_BYTES (SPAN_BYTES + 100)
+#define EARLY_BYTES (SPAN_BYTES + 110)
 
-/* Is the last block so far ahead of the validators' median as none of theirs
- * can bring it? Then their clocks were ahead when it was made. In words; else
- * "". */
+/* True if the last block's time is further ahead of the median than the drift
+ * bound can explain. The validators' clocks were then ahead when the block was
+ * made. `out` receives a message, or "" if false. */
 static bool is_block_early(const struct node *n, char out[EARLY_BYTES])
 {
 	uint64_t median =
@@ -152,13 +155,14 @@ static bool is_block_early(const struct node *n, char out[EARLY_BYTES])
 	if (!n->clocks.known || block <= median + 2 * drift_ms(n))
 		return false;
 	snprintf(out, EARLY_BYTES,
-		 "block time is %s ahead of the validators' clocks: votes and "
-		 "timelocks may last so much longer",
+		 "block time is %s ahead of the validators' clocks; voting "
+		 "periods and timelocks may last that much longer",
 		 span_text(span, block - median));
 	return true;
 }
 
-/* SPEC consensus 15: blocks go on, but what ends at a time waits for it. */
+/* SPEC consensus 15: blocks continue, but deadlines are delayed until the
+ * clocks catch up. */
 static void tell_block_time(struct node *n)
 {
 	struct lasting *early = &n->clocks.early;
@@ -166,8 +170,8 @@ static void tell_block_time(struct node *n)
 
 	if (!is_block_early(n, text)) {
 		if (lasting_is_over(early))
-			log_info(NODE, "the validators' clocks have reached "
-				       "block time");
+			log_info(NODE, "the validators' clocks have caught up "
+				       "with block time");
 	} else if (lasting_is_due(early, clock_mono_ms())) {
 		log_warn(NODE, "%s", text);
 	}
@@ -191,13 +195,15 @@ void clocks_on_second(struct node *n)
 	jumped = (int64_t)(clocks_now_ms(n) - clock_mono_ms()) - c->went_by_ms;
 	if (clocks_agree(jumped, drift_ms(n)))
 		return;
-	/* What waits for a time was armed by what the clock showed then. */
+	/* The clock has jumped. Re-arm the timers that were set before the
+	 * jump. */
 	c->went_by_ms += jumped;
 	drive_event(n, &ev);
 	node_update_work(n);
 }
 
-/* "; that of validator 0011aabbccdd is 3.0 s behind it" for each. */
+/* List wrong clocks as "; validator 0011aabbccdd is 3.0 s behind the
+ * median". */
 static void name_others(const struct node *n, char *out, size_t size)
 {
 	uint32_t wrong = 0;
@@ -212,12 +218,13 @@ static void name_others(const struct node *n, char *out, size_t size)
 		    wrong++ >= NAMED_MAX)
 			continue;
 		used += (size_t)snprintf(&out[used], size - used,
-					 "; that of validator %s is %s it",
+					 "; validator %s is %s the median",
 					 key_short(key, &t->key),
 					 apart_text(text, t->apart_ms));
 	}
 	if (wrong > NAMED_MAX)
-		snprintf(&out[used], size - used, "; so are %u more",
+		snprintf(&out[used], size - used,
+			 "; %u more validators have a wrong clock",
 			 wrong - NAMED_MAX);
 }
 
@@ -230,20 +237,24 @@ bool clocks_look(const struct node *n, char *out, size_t size)
 
 	if (!clocks_ahead_ms(n, &ahead)) {
 		snprintf(out, size,
-			 "too few validators tell what theirs show to know");
+			 "offset unknown: too few validators have reported "
+			 "their time");
 		return true;
 	}
 	wrong = clocks_is_wrong(ahead, drift_ms(n));
 	name_others(n, others, sizeof(others));
 	then = is_block_early(n, early) ? "; " : "";
 	if (clocks_agree(ahead, drift_ms(n)))
-		snprintf(out, size, "agrees with the network's%s%s%s", then,
+		snprintf(out, size,
+			 "agrees with the validators' median time%s%s%s", then,
 			 early, others);
 	else
 		snprintf(out, size,
-			 "this machine's is %s the validators' median%s%s%s%s",
+			 "this machine's clock is %s the validators' median "
+			 "time%s%s%s%s",
 			 apart_text(text, ahead),
-			 wrong ? ": let NTP set it" : "", then, early, others);
+			 wrong ? "; synchronise it with NTP" : "", then, early,
+			 others);
 	return !wrong && !early[0];
 }
 

@@ -7,35 +7,36 @@
 
 struct node;
 
-/* Of a clock, and what the log was told of it. */
+/* The offset of a clock, and the state of its log warning. */
 struct clock_told {
 	struct public_key key;
-	int64_t apart_ms; /* ahead of the median; 0, too: it is not known */
+	int64_t apart_ms; /* ahead of the median; 0 if unknown */
 	struct lasting wrong;
 };
 
 struct clocks_state {
-	int64_t own_ms;	    /* this machine's, less the monotonic clock */
-	bool known;	    /* a quorum tells what its clocks show */
-	int64_t median_ms;  /* of them, less the monotonic clock */
-	int64_t went_by_ms; /* the same of what the loop's timers go by */
+	int64_t own_ms;	    /* wall clock minus monotonic clock */
+	bool known;	    /* a quorum has reported its clocks */
+	int64_t median_ms;  /* their median minus monotonic clock */
+	int64_t went_by_ms; /* likewise, the time that timers were set by */
 	struct clock_told own, of[VOTERS_MAX];
 	struct lasting early; /* block time is ahead of the median */
 };
 
-/* What time it is for blocks and deadlines. All else goes by clock_wall_ms().
- */
+/* The time for blocks and deadlines. Everything else uses clock_wall_ms(). */
 uint64_t clocks_now_ms(struct node *n);
-/* How far this machine's clock is ahead of the validators' median; false: too
- * few of them tell. */
+/* Get how far the local clock is ahead of the validators' median. Returns false
+ * if too few validators have reported their time. */
 bool clocks_ahead_ms(const struct node *n, int64_t *ahead_ms);
-/* Did the quickest ping to each validator that is measured take no longer? */
+/* True if the best round trip to every measured validator is at most
+ * `trip_ms`. */
 bool clocks_are_within(const struct node *n, uint32_t trip_ms);
 void clocks_on_second(struct node *n);
 /* Validators have new indexes, so their measurements are dropped. */
 void clocks_on_epoch(struct node *n);
-/* In words, with others that are wrong. False: this machine's is, or block time
- * is ahead of all. */
+/* Write the text of the `clock` health check, including other validators with
+ * wrong clocks. Returns false if the local clock is wrong or block time is
+ * ahead of the validators' clocks. */
 bool clocks_look(const struct node *n, char *out, size_t size);
 
 #endif

@@ -135,7 +135,7 @@ static void submit_unsent(struct node *n)
 	/* Nothing may go on as if this were written. */
 	e = store_writer_error(n->writer, &text);
 	if (e != ERR_OK)
-		node_fail(n, e, "cannot write: %s", text.text);
+		node_fail(n, e, "failed to write to disk: %s", text.text);
 }
 
 static void queue_write(struct node *n, struct write_job **job,
@@ -233,7 +233,7 @@ static void is_compacted(struct node *n, struct pending_write *w)
 	n->drive.compacting = false;
 	n->drive.compact_at =
 		bytes < SIGNLOG_BYTES / 2 ? SIGNLOG_BYTES : 2 * bytes;
-	log_debug(NODE, "the sign log has %zu bytes", bytes);
+	log_debug(NODE, "compacted the sign log to %zu bytes", bytes);
 }
 
 /* SPEC consensus 11: what is below the last durable block goes. */
@@ -268,7 +268,8 @@ static void send_now(struct node *n, const struct held_message *m)
 					 m->size);
 	else if (net_send(n->net, &m->to, class_, m->kind, m->body, m->size) !=
 		 ERR_OK)
-		log_debug(CONSENSUS, "validator %d is not reachable",
+		log_debug(CONSENSUS,
+			  "failed to send a consensus message to validator %d",
 			  electorate_find(&n->voters, &m->to));
 }
 
@@ -413,7 +414,7 @@ void drive_written(struct node *n)
 	submit_unsent(n);
 	release(n);
 	if (e != ERR_OK) {
-		node_fail(n, e, "storage: %s", text.text);
+		node_fail(n, e, "storage failure: %s", text.text);
 		return;
 	}
 	/* Payloads can fill the log many times in a second. */
@@ -476,8 +477,9 @@ static void raise_alarms(struct node *n, const struct consensus_update *up)
 		node_fail(n, ERR_KEY_ELSEWHERE, NODE_KEY_ELSEWHERE);
 	if (up->forked)
 		node_fail(n, ERR_EQUIVOCATION,
-			  "a certificate contradicts the chain of blocks: more "
-			  "than a third of the weight misbehaves");
+			  "a certificate conflicts with the finalised chain: "
+			  "validators with more than one third of the voting "
+			  "power are faulty");
 	if (up->behind)
 		sync_behind(n, up->behind_height);
 }

@@ -180,7 +180,7 @@ void evidence_keep(struct node *n, const struct evidence *e)
 	remember(n, e);
 	monitor_on_evidence(n);
 	raw = encode(e);
-	log_warn(CONSENSUS, "EVIDENCE: %s (%s) in %s %llu",
+	log_warn(CONSENSUS, "EVIDENCE: misbehaviour by %s (%s) in %s %llu",
 		 signer_name(name, n, e, &event.account),
 		 evidence_kind_name(e->kind),
 		 e->kind >= EVIDENCE_INVALID_BATCH ? "batch" : "view",
@@ -236,7 +236,8 @@ void evidence_judge(struct node *n)
 		const struct waiting_evidence *w = n->evidence.waiting;
 
 		if (evidence_take(n, (struct bytes){w->raw, w->size}) != ERR_OK)
-			log_debug(NODE, "evidence that waited is none");
+			log_debug(NODE, "discarded deferred evidence: "
+					"verification failed");
 		drop_first(n);
 	}
 }
@@ -293,7 +294,7 @@ void evidence_tell(struct node *n, const struct public_key *peer)
 	if (store_scan(n->store, (struct bytes){(const uint8_t *)"e", 1},
 		       (struct bytes){NULL, 0}, 0, tell_one, &t,
 		       NULL) != ERR_OK)
-		log_error(STORAGE, "evidence cannot be read");
+		log_error(STORAGE, "failed to read stored evidence");
 	if (t.bytes > 0)
 		serve_charge(n, peer, t.bytes);
 }
@@ -431,9 +432,11 @@ void evidence_of_batch(struct node *n, struct bytes raw, uint32_t bad)
 	assert(err == ERR_OK); /* It was checked. */
 	vouching_on_invalid(n, e.second);
 	if (!find_signer(n, batch.origin, &e)) {
-		log_debug(NODE, "a bad batch of who does not validate yet");
+		log_debug(NODE, "no evidence recorded for an invalid batch: "
+				"its origin is not a validator yet");
 	} else if (is_too_long_yet(n, &e)) {
-		log_debug(NODE, "a bad batch that is too long to show");
+		log_debug(NODE, "no evidence recorded for an invalid batch: "
+				"the proof would be too large");
 	} else if (is_judged(n, &e)) {
 		evidence_keep(n, &e);
 	} else {

@@ -9,12 +9,15 @@
 
 struct node;
 
-/* Evidence kept last: what was submitted to the store is not there at once. */
+/* Number of recent evidence ids kept in memory, because a submitted write is
+ * not visible in the store immediately. */
 #define EVIDENCE_RECENT 64u
-/* Of one signer: more would say nothing new, and it can make any number. */
+/* Limit per signer and kind. More adds nothing, and a signer can produce any
+ * amount. */
 #define EVIDENCE_OF_A_KIND 64u
 
-/* Of a batch that makes no sense, while this node may only be behind. */
+/* Deferred evidence about a batch that this node cannot decode, possibly
+ * because its release is too old. */
 struct waiting_evidence {
 	struct waiting_evidence *next;
 	size_t size;
@@ -22,13 +25,14 @@ struct waiting_evidence {
 };
 #define EVIDENCE_WAITING_BYTES (1024u * 1024u)
 
-/* So much is kept of a validator of that epoch. */
+/* The amount of stored evidence against one validator of one epoch. */
 struct evidence_count {
 	struct {
 		uint32_t epoch, signer;
 	} of;
 	uint32_t kept[EVIDENCE_KINDS + 1];
-	/* Monotonic; when it was first seen that it counts; 0: never. */
+	/* Monotonic time when the evidence was first found chargeable; 0: not
+	 * yet. */
 	uint64_t counts_ms;
 	UT_hash_handle hh;
 };
@@ -41,20 +45,23 @@ struct evidence_state {
 	uint32_t next;
 };
 
-/* Count what is stored. */
+/* Count the stored evidence at startup. */
 enum err evidence_restore(struct node *n, struct err_text *text) MUST_USE;
-/* Store it, tell peers and whoever watches; nothing when it is known, or
- * enough is known of its signer. */
+/* Store evidence and notify peers and subscribers. Does nothing if the evidence
+ * is known or the signer's limit is reached. */
 void evidence_keep(struct node *n, const struct evidence *e);
 uint32_t evidence_kept(const struct node *n, uint32_t epoch, uint32_t signer,
 		       enum evidence_kind kind);
-/* To a peer that came up: it may have been away when it was spread. */
+/* Send the stored evidence to a newly connected peer, which may have missed the
+ * broadcast. */
 void evidence_tell(struct node *n, const struct public_key *peer);
-/* From a peer. ERR_PEER_MALFORMED and those of evidence_verify(). */
+/* Process evidence from a peer. Returns ERR_PEER_MALFORMED or an error of
+ * evidence_verify(). */
 enum err evidence_take(struct node *n, struct bytes body) MUST_USE;
-/* Of a batch whose origin signed it with transaction `bad` inside. */
+/* Record evidence that the origin signed a batch whose transaction number `bad`
+ * is invalid. */
 void evidence_of_batch(struct node *n, struct bytes raw, uint32_t bad);
-/* Once a second: look again at what could not be judged. */
+/* Re-evaluate deferred evidence. Called once a second. */
 void evidence_judge(struct node *n);
 void evidence_fini(struct node *n);
 

@@ -1,7 +1,8 @@
-/* What proves that a validator contradicted itself, or vouched for a forgery,
- * is brought to the ledger by the others' nodes, one after the other, until it
- * is there.
- * SPEC governance 16.9. */
+/* Submission of evidence to the ledger (SPEC governance 16.9).
+ *
+ * When a validator has equivocated or vouched for a forged transaction, the
+ * other validators submit the evidence one after the other until the ledger has
+ * it. */
 #include "node/state.h"
 
 #include "node/driver/evidence_submit.h"
@@ -13,9 +14,9 @@
 
 #include <stdlib.h>
 
-/* The next node waits so much longer: by then the ledger has it. */
+/* Delay between successive submitters; enough for the ledger to include it. */
 #define TURN_MS 3000u
-#define TURNS	8u /* then several at once */
+#define TURNS	8u /* larger sets share these slots */
 
 static bool costs_the_seat(const struct evidence_count *c)
 {
@@ -25,7 +26,7 @@ static bool costs_the_seat(const struct evidence_count *c)
 	return false;
 }
 
-/* Nobody accuses itself. */
+/* A validator never submits evidence against itself. */
 static bool is_my_turn(const struct node *n, struct evidence_count *c)
 {
 	uint64_t now = clock_mono_ms();
@@ -70,7 +71,7 @@ static void bring(struct node *n, const struct evidence_count *c)
 	if (store_scan(n->store, (struct bytes){prefix, w.size},
 		       (struct bytes){NULL, 0}, 0, copy_first, &p.evidence.raw,
 		       NULL) != ERR_OK)
-		log_error(STORAGE, "evidence cannot be read");
+		log_error(STORAGE, "failed to read stored evidence");
 	if (p.evidence.raw.data)
 		own_txs_say(n->own_txs, &p);
 	free((void *)p.evidence.raw.data);

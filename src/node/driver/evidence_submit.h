@@ -4,7 +4,7 @@
 
 struct node;
 
-/* Once a second: does the ledger lack evidence that would count? */
+/* Submit chargeable evidence that the ledger lacks. Called once a second. */
 void evidence_submit_tick(struct node *n);
 
 #endif

@@ -7,12 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Of two views with one place, consensus has room for the later alone. */
+/* If two views map to the same slot, only the later is in the consensus
+ * window. */
 #define VIEWS CONSENSUS_DEFAULT_WINDOW
 
 struct surplus_votes {
 	struct vote places[VIEWS][2]; /* NOTARIZE, FINALIZE; view 0: free */
-	struct vote *newest;	      /* the place of the highest view */
+	struct vote *newest;	      /* the slot with the highest view */
 };
 
 void late_votes_clear(struct late_votes *s)
@@ -22,7 +23,8 @@ void late_votes_clear(struct late_votes *s)
 	memset(s, 0, sizeof(*s));
 }
 
-/* A NULLIFY has none, and is looked up where it contradicts: at FINALIZE. */
+/* NULLIFY has no slot of its own. It maps to the slot of FINALIZE, the vote
+ * that it conflicts with. */
 static struct vote *place_of(struct surplus_votes *of,
 			     const struct statement *what)
 {

@@ -1,8 +1,9 @@
-/* Votes that come behind their quorum: kept aside, and checked only when they
- * are of use (SPEC consensus 12). Until then consensus knows nothing of them.
+/* A buffer for consensus votes that arrive after their quorum is complete (SPEC
+ * consensus 12).
  *
- * A vote is kept only as its own voter sent it, in a place of that voter's, and
- * leaves it unchecked only when its view has left the window. */
+ * Such a vote is verified and passed to consensus only when it becomes useful.
+ * It is buffered only if its signer sent it directly, and in that signer's own
+ * slots. It is dropped unverified only when its view has left the window. */
 #ifndef BCAI_NODE_DRIVER_LATE_VOTES_H
 #define BCAI_NODE_DRIVER_LATE_VOTES_H
 
@@ -10,26 +11,27 @@
 
 struct node;
 
-/* Zeroed, it is empty. */
+/* A zeroed struct is empty. */
 struct late_votes {
-	struct surplus_votes *of[VOTERS_MAX]; /* owned; NULL: none so far */
+	struct surplus_votes *of[VOTERS_MAX]; /* owned; NULL: no votes yet */
 	uint64_t looked_view;
 };
 
-/* For another epoch, or for good. */
+/* Drop all votes, at an epoch transition or at shutdown. */
 void late_votes_clear(struct late_votes *s);
 
-/* A vote that consensus wants, from validator `from`. False: it is to be
- * checked now; one that was kept and that it repeats or contradicts has been.
- */
+/* Try to buffer a vote that consensus wants and that validator `from` sent.
+ * Returns false if the caller must verify it now. In that case a different
+ * buffered vote for the same slot has already been verified. */
 bool late_votes_keep(struct node *n, uint32_t from, const struct vote *v);
 
-/* A certificate holds: check what the votes in it contradict. */
+/* Verify the buffered votes that conflict with a valid certificate. */
 void late_votes_check_against(struct node *n, const struct certificate *c);
-/* Check all of one voter, who asks what its key signed. */
+/* Verify all buffered votes of a validator that requests its signing
+ * history. */
 void late_votes_check_voter(struct node *n, uint32_t voter);
-/* When views may have passed: check the last vote of who would soon seem to be
- * away. */
+/* Call when the view may have advanced. Verifies the newest vote of each
+ * validator that would otherwise soon count as inactive. */
 void late_votes_look(struct node *n);
 
 #endif

@@ -42,7 +42,7 @@ static bool waits(const struct pacing *p)
 	return p->is_near && p->is_quick;
 }
 
-/* However many proposals come meanwhile. */
+/* Cap the total wait, however many proposals arrive meanwhile. */
 static uint64_t bounded(uint64_t at_ms, uint64_t since_ms)
 {
 	return at_ms < since_ms + PACING_QUICK_MS ? at_ms
@@ -64,7 +64,7 @@ uint64_t pacing_build_at(const struct pacing *p, uint64_t since_ms,
 	return pacing_seal_at(p, since_ms);
 }
 
-/* The others give a leader two delta, and more when views fail. */
+/* Stay well within the leader timeout, which is at least two delta. */
 uint64_t pacing_pause_ms(uint64_t lag_ms, uint64_t delta_ms)
 {
 	const uint64_t most_ms = delta_ms * 3 / 4;

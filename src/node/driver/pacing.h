@@ -1,34 +1,35 @@
-/* When the next batch is sealed and the next block built, while one is under
- * way. Time is an argument: monotonic, in ms.
+/* Block pacing: when to build the next batch and block while a block is in
+ * progress. The caller passes the time, in monotonic milliseconds.
  *
- * Where validators are far apart, or blocks are large, the next block follows
- * on the heels of the last. Where a message takes no time, two at once would
- * only wait for the same processors and disks, and a batch for the block after
- * next. There all seal when the block is final, and the leader gives their
- * batches a moment to come.
+ * If validators are far apart or blocks are large, the next block follows
+ * immediately. With negligible latency, two concurrent blocks would only
+ * compete for the same CPUs and disks, and a batch would have to wait for the
+ * block after next. In that case all validators build their batches when the
+ * current block is finalised, and the leader briefly waits for them.
  *
- * Where checks queue up, a block's own signatures and syncs are time lost to
- * them: there are fewer and larger blocks. */
+ * When signature verification is backlogged, blocks become fewer and larger,
+ * because each block's own signatures and disk syncs take time from it. */
 #ifndef BCAI_NODE_DRIVER_PACING_H
 #define BCAI_NODE_DRIVER_PACING_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* From proposal to finality, of a quick block; nothing waits longer. */
+/* A block is quick if it is finalised within this time of its proposal. This is
+ * also the longest pacing delay. */
 #define PACING_QUICK_MS	 40u
 #define PACING_GATHER_MS 6u
-/* There and back, to a validator that is near. */
+/* Maximum round-trip time to a validator that counts as near. */
 #define PACING_NEAR_MS 8u
 
-/* Zeroed, nothing waits. */
+/* A zeroed struct causes no delay. */
 struct pacing {
 	uint64_t view; /* of the latest proposal */
 	uint64_t proposed_ms;
-	uint64_t final_ms; /* 0: it is under way */
-	uint32_t origins;  /* of the batches in it */
+	uint64_t final_ms; /* 0: not finalised yet */
+	uint32_t origins;  /* distinct origins of its batches */
 	bool is_quick;
-	bool is_near; /* every validator that is linked */
+	bool is_near; /* true of all connected validators */
 };
 
 void pacing_reset(struct pacing *p);
@@ -37,16 +38,16 @@ void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
 		     uint64_t now_ms);
 void pacing_final(struct pacing *p, uint64_t view, uint64_t now_ms);
 
-/* When to seal what has been ready since then; 0, or what has passed: at once.
- */
+/* When to build a batch of transactions that have been ready since `since_ms`.
+ * 0 or a past time means immediately. */
 uint64_t pacing_seal_at(const struct pacing *p, uint64_t since_ms);
-/* The same for a leader that has batches of so many origins to list. It waits
- * for as many as the last block had: a batch that just misses a block waits for
- * a whole one more. */
+/* When a leader that has batches from `origins` origins should build its block.
+ * It waits for as many origins as the last block had, because a batch that just
+ * misses a block is delayed by a full block. */
 uint64_t pacing_build_at(const struct pacing *p, uint64_t since_ms,
 			 uint32_t origins);
 
-/* What a batch or a block waits at least, while checks lag by so much. */
+/* The minimum delay of a batch or block while verification lags by `lag_ms`. */
 uint64_t pacing_pause_ms(uint64_t lag_ms, uint64_t delta_ms);
 
 #endif

@@ -50,7 +50,7 @@ static void ask_peer(struct node *n, const struct public_key *peer,
 {
 	if (peer && net_send(n->net, peer, wire_kind_class(kind), kind,
 			     body.data, body.size) != ERR_OK)
-		log_debug(NODE, "a request for %s could not be sent",
+		log_debug(NODE, "failed to send a %s message",
 			  wire_kind_name(kind));
 }
 
@@ -94,12 +94,13 @@ void payload_invalid_batch(void *context, const struct batch_ref *ref,
 
 	if (lasting_is_due(&n->payload.bad_batches, clock_mono_ms()))
 		log_warn(NODE,
-			 "transaction %u of batch %llu of validator %u is bad",
+			 "transaction %u in batch %llu of validator %u is "
+			 "invalid",
 			 bad, (unsigned long long)ref->sequence, ref->origin);
 	if (upgrade_may_accuse(n) &&
 	    ledger_origin_key(n->ledger, ref->origin, &origin))
 		net_peer_penalise(n->net, &origin, 100,
-				  "sent a batch with a bad transaction");
+				  "sent a batch with an invalid transaction");
 	evidence_of_batch(n, raw, bad);
 	payload_batch_changed(n);
 }
@@ -110,7 +111,9 @@ void payload_forged_batch(void *context, const struct batch_ref *ref,
 	struct node *n = context;
 
 	if (lasting_is_due(&n->payload.bad_batches, clock_mono_ms()))
-		log_warn(NODE, "batch %llu of validator %u is not signed by it",
+		log_warn(NODE,
+			 "batch %llu lacks a valid signature of its origin, "
+			 "validator %u",
 			 (unsigned long long)ref->sequence, ref->origin);
 	if (upgrade_may_blame(n))
 		net_peer_penalise(n->net, sender, 100,
@@ -479,7 +482,7 @@ void payload_left_out(struct node *n, const char *what,
 		      const struct err_text *text)
 {
 	if (lasting_is_due(&n->payload.full_blockpool, clock_mono_ms()))
-		log_error(NODE, "%s is left out: %s", what, text->text);
+		log_error(NODE, "dropped %s: %s", what, text->text);
 }
 
 /* One that is said again after the database was lost was not built now: what it
@@ -499,7 +502,7 @@ void payload_keep_own(struct node *n, const struct block_header *header)
 		payload_block_known(n, b);
 	} else if (e == ERR_BUSY) {
 		writeahead_release(n); /* The vote for it leaves. */
-		payload_left_out(n, "an own block", &text);
+		payload_left_out(n, "a block built by this node", &text);
 	}
 	free((void *)payload.data);
 }
@@ -507,7 +510,7 @@ void payload_keep_own(struct node *n, const struct block_header *header)
 void payload_on_pruned(struct node *n)
 {
 	if (lasting_is_over(&n->payload.full_blockpool))
-		log_info(NODE, "there is room for blocks again");
+		log_info(NODE, "the block pool has free capacity again");
 }
 
 void payload_on_epoch(struct node *n)

@@ -5,8 +5,8 @@
 #define KIND	   128u
 #define BARE_BYTES 9u
 
-/* SplitMix64, low byte first. It need keep no secret: nobody who chooses the
- * bytes sees the log. */
+/* XOR with a SplitMix64 stream, low byte first. The mask need not be
+ * cryptographic, because whoever chooses the bytes cannot read the log. */
 static void mask(uint8_t *data, size_t size, uint64_t seed)
 {
 	for (size_t at = 0; at < size;) {

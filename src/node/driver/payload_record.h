@@ -1,18 +1,19 @@
-/* The record of the sign log that holds a small payload: a block that is not
- * final, and batches that it lists (SPEC consensus 11). Bytes alone; when one
- * is written and read is in writeahead.h.
+/* The format of the sign log record that stores a small payload: an unfinalised
+ * block and batches that it lists (SPEC consensus 11). writeahead.h describes
+ * when the record is written and read.
  *
- *    1  128, which no record of consensus begins with
+ *    1  128, a first byte that no consensus record has
  *    8  seed of the mask
- * and masked:
- *    8  height of the last block that the store had
- *    4  length, and the block as the store has it: header, references
- * and to the end, for each batch:
- *   44  its reference
- *    4  length, and the batch
+ * then, masked:
+ *    8  height of the last block in the store
+ *    4  length, then the block in store format: header, references
+ * then, masked, for each batch up to the end:
+ *   44  batch reference
+ *    4  length, then the batch
  *
- * Voters choose the bytes of a batch. Bare, they could pass for a record behind
- * a torn one, which makes a power cut look like damage. */
+ * The mask is needed because users choose the bytes of a batch. Unmasked, they
+ * could resemble a valid record after a torn write, and a power failure would
+ * be mistaken for corruption. */
 #ifndef BCAI_NODE_DRIVER_PAYLOAD_RECORD_H
 #define BCAI_NODE_DRIVER_PAYLOAD_RECORD_H
 
@@ -23,7 +24,7 @@
 #define PAYLOAD_RECORD_BATCHES 128u
 
 struct payload_record {
-	uint64_t seed; /* that no voter knows */
+	uint64_t seed; /* unknown to users */
 	uint64_t height;
 	struct bytes block;
 	struct {
@@ -33,17 +34,17 @@ struct payload_record {
 	uint32_t batch_count;
 };
 
-/* Its size; 0: it does not fit. */
+/* Encode a record. Returns its size, or 0 if it does not fit. */
 size_t payload_record_write(uint8_t out[SIGNLOG_PAYLOAD_MAX],
 			    const struct payload_record *p);
 
-/* False for anything else. *out points into `room`; its block has a header at
- * least. */
+/* Decode a record; returns false if it is not a valid payload record. *out
+ * points into `room`, and its block is at least as long as a header. */
 bool payload_record_read(struct payload_record *out,
 			 uint8_t room[SIGNLOG_PAYLOAD_MAX],
 			 struct bytes record);
 
-/* By its first byte alone. */
+/* True if the first byte marks a payload record. */
 bool payload_record_is(struct bytes record);
 
 #endif

@@ -50,8 +50,8 @@ static void blame(struct node *n, const struct public_key *peer, enum err e,
 
 	if (!upgrade_may_blame(n))
 		return;
-	snprintf(why, sizeof(why), "%s: %s%s%s", what, error_name(e),
-		 text->text[0] ? ": " : "", text->text);
+	snprintf(why, sizeof(why), "sent an invalid %s message: %s%s%s", what,
+		 error_name(e), text->text[0] ? ": " : "", text->text);
 	net_peer_penalise(n->net, peer, points_for(e), why);
 }
 
@@ -229,7 +229,7 @@ static void on_proposal(struct node *n, const struct public_key *peer,
 	if (e == ERR_OK)
 		e = take_proposal(n, peer, &m, body, &text);
 	if (e == ERR_BUSY)
-		payload_left_out(n, "a proposal", &text);
+		payload_left_out(n, "a block proposal", &text);
 	else if (e != ERR_OK)
 		blame(n, peer, e, "proposal", &text);
 }
@@ -264,7 +264,7 @@ static void send_body(struct node *n, const struct public_key *peer,
 {
 	if (body.data && net_send(n->net, peer, wire_kind_class(kind), kind,
 				  body.data, body.size) != ERR_OK)
-		log_debug(NET, "an answer (%s) could not be sent",
+		log_debug(NET, "failed to send a response (%s)",
 			  wire_kind_name(kind));
 }
 
@@ -365,7 +365,7 @@ static void on_batch(struct node *n, const struct public_key *peer,
 		return; /* Asked for again when a block lists it. */
 	e = batchpool_receive(n->batches, body, peer, &text);
 	if (e == ERR_BUSY || (e == ERR_NOT_VALIDATOR && !is_of_nobody(n, body)))
-		log_debug(NODE, "batch left out: %s", text.text);
+		log_debug(NODE, "dropped a transaction batch: %s", text.text);
 	else if (e != ERR_OK)
 		blame(n, peer, e, "batch", &text);
 }
@@ -484,7 +484,7 @@ static void from_validator(struct node *n, const struct public_key *peer,
 		forward_on_result(n, peer, body);
 		break;
 	default:
-		log_debug(NET, "message of unknown kind %u", kind);
+		log_debug(NET, "ignoring a message of unknown kind %u", kind);
 		break;
 	}
 	late_votes_look(n); /* One turn of the loop may pass many views. */

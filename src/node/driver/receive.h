@@ -8,8 +8,8 @@ struct node;
 
 void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		     struct bytes body);
-/* One that validator `from` sent: into consensus if its signature holds, else
- * against the sender. */
+/* Verify a vote that validator `from` sent. A valid vote goes to consensus;
+ * otherwise the sender is penalised. */
 void receive_check_vote(struct node *n, uint32_t from, const struct vote *v);
 void receive_peer_up(void *context, const struct public_key *peer);
 void receive_peer_again(void *context, const struct public_key *peer);

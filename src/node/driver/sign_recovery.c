@@ -1,10 +1,10 @@
-/* Whether this node's key signed what its sign log lacks, and whether another
- * process has the key. SPEC wire 5.6, consensus 16.
+/* The network side of signing-history recovery, and detection of a second
+ * process with the same key (SPEC wire 5.6, consensus 16).
  *
- * Two processes with one key never have a connection to each other. So every
- * validator sends back what one of them calls, by all connections it has with
- * that key. The answer is signed over the caller's name: nobody can make it
- * but a process that has the key and lives. */
+ * Two processes with one key are never connected to each other. So every
+ * validator echoes a RECALL or ALIVE message (a "call") on all connections that
+ * it has with that key. The ALIVE response signs the caller's instance id, so
+ * only a running process that has the key can produce it. */
 #include "node/state.h"
 
 #include "node/driver/sign_recovery.h"
@@ -21,7 +21,8 @@
 #include <string.h>
 
 #define ALIVE_DOMAIN "bcai-gov/alive/1"
-/* A process that lost its connection to the other one has it back by then. */
+/* How long calls are kept: enough for a process to regain a connection that the
+ * other process took over. */
 #define CALL_MS 30000u
 
 void sign_recovery_init(struct node *n)
@@ -51,9 +52,10 @@ struct bytes sign_recovery_question(const struct node *n, struct arena *a,
 	return (struct bytes){data, w.size};
 }
 
-/* An answer may come when the next epoch has begun and the question was asked
- * again there, and one that says "nothing" names no epoch by itself. Those of
- * epoch 0 are as they always were; no record begins with a zero. */
+/* Prefix a response with its epoch. A response can arrive after the request was
+ * repeated in the next epoch, and an empty response would not identify its
+ * epoch. Epoch 0 has no prefix, for compatibility. The prefix is unambiguous
+ * because no record starts with a zero byte. */
 struct bytes sign_recovery_records(const struct node *n, struct arena *a,
 				   struct bytes records)
 {
@@ -84,7 +86,7 @@ static uint32_t take_epoch(struct bytes *records)
 	return epoch;
 }
 
-/* --- For others --- */
+/* --- Echoing other validators' calls --- */
 
 static void pass_back(struct node *n, const struct public_key *peer,
 		      const struct key_call *call)
@@ -106,7 +108,7 @@ static void keep_call(struct node *n, const struct public_key *peer,
 	pass_back(n, peer, call);
 }
 
-/* Perhaps the other one, which took the connection over. */
+/* Echo recent calls on a new connection, which may be a second process. */
 static void pass_back_kept(struct node *n, const struct public_key *peer,
 			   uint32_t voter)
 {
@@ -148,7 +150,7 @@ void sign_recovery_on_peer(struct node *n, const struct public_key *peer)
 	drive_event(n, &ev);
 }
 
-/* --- With one's own key --- */
+/* --- Calls with this node's key --- */
 
 static void alive_digest(struct hash *out, const struct node *n,
 			 const uint8_t instance[INSTANCE_BYTES])
@@ -161,9 +163,9 @@ static void alive_digest(struct hash *out, const struct node *n,
 	hasher_final(&h, out);
 }
 
-/* Does the other one stop, and not this one? It calls when it starts; but what
- * it called may come late, when this one has just started. Then the name tells
- * who is older. */
+/* True if the other process must stop and this process continues. A process
+ * calls when it starts, but an old call can arrive just after this process has
+ * started. In that period the instance ids decide which is older. */
 static bool is_senior(const struct node *n,
 		      const uint8_t instance[INSTANCE_BYTES])
 {
@@ -173,7 +175,8 @@ static bool is_senior(const struct node *n,
 	       (order > 0 && clock_mono_ms() > n->recall.began_ms + CALL_MS);
 }
 
-/* Somebody starts with this node's key, and knows itself by that index. */
+/* Respond to a process that is starting with this node's key and uses the
+ * validator index `voter`. */
 static void answer_call(struct node *n, const struct public_key *peer,
 			uint32_t voter, const uint8_t instance[INSTANCE_BYTES])
 {
@@ -185,8 +188,8 @@ static void answer_call(struct node *n, const struct public_key *peer,
 	if (!is_senior(n, instance))
 		return;
 	if (lasting_is_due(&n->recall.second_process, clock_mono_ms()))
-		log_warn(NODE, "another process starts with this node's key; "
-			       "it is told that the key is in use");
+		log_warn(NODE, "another process is starting with this node's "
+			       "key; notifying it that the key is in use");
 	alive_digest(&digest, n, instance);
 	sign_message(&signature, n->key, digest.b, HASH_BYTES);
 	writer_init(&w, body, sizeof(body));
@@ -215,7 +218,8 @@ void sign_recovery_on_question(struct node *n, const struct public_key *peer,
 	ev.request.epoch = read_u32(&r);
 	ev.request.view = read_u64(&r);
 	if (!reader_done(&r)) {
-		net_peer_penalise(n->net, peer, 20, "a malformed recall");
+		net_peer_penalise(n->net, peer, 20,
+				  "sent a malformed signing-history request");
 		return;
 	}
 	if (!epoch_key(n, ev.request.epoch, voter, &caller))
@@ -249,11 +253,12 @@ void sign_recovery_on_alive(struct node *n, const struct public_key *peer,
 	int voter;
 
 	reader_init(&r, body.data, body.size);
-	(void)read_u32(&r); /* The signature tells whose it is in any epoch. */
+	(void)read_u32(&r); /* The signature identifies the key in any epoch. */
 	read_copy(&r, instance, INSTANCE_BYTES);
 	read_copy(&r, signature.b, SIGNATURE_BYTES);
 	if (!reader_done(&r)) {
-		net_peer_penalise(n->net, peer, 20, "a malformed answer");
+		net_peer_penalise(n->net, peer, 20,
+				  "sent a malformed key-in-use notice");
 		return;
 	}
 	alive_digest(&digest, n, instance);
@@ -268,7 +273,7 @@ void sign_recovery_on_alive(struct node *n, const struct public_key *peer,
 		keep_call(n, peer, (uint32_t)voter, WIRE_ALIVE, body);
 }
 
-/* --- What others hold --- */
+/* --- Records from peers --- */
 
 void sign_recovery_on_records(struct node *n, const struct public_key *peer,
 			      struct bytes body)
@@ -283,16 +288,16 @@ void sign_recovery_on_records(struct node *n, const struct public_key *peer,
 	ev.records = body;
 	consensus_status(n->consensus, &c);
 	if (!voter_set_has(&c.untold, ev.from))
-		return; /* It has told: by its other connection. */
+		return; /* Already responded on its other connection. */
 	if (consensus_records_verify(body, n->me, &n->voters, &n->genesis_hash,
 				     drive_verify, n) == ERR_OK)
 		drive_event(n, &ev);
 	else
 		net_peer_penalise(n->net, peer, 100,
-				  "records that do not hold");
+				  "sent invalid signing-history records");
 }
 
-/* --- For people --- */
+/* --- Status texts --- */
 
 /* "validators 0, 2" */
 static void name_untold(const struct node *n, const struct voter_set *who,
@@ -316,16 +321,18 @@ bool sign_recovery_waits(const struct node *n, char out[ERR_TEXT_BYTES])
 
 	consensus_status(n->consensus, &c);
 	name_untold(n, &c.untold, who, sizeof(who));
+	if (!who[0])
+		snprintf(who, sizeof(who), "late responses");
 	if (c.log_is_old)
 		snprintf(out, ERR_TEXT_BYTES,
-			 "keys/sign.log lacks what this key signed, as after "
-			 "a restored backup; it signs by itself when the "
-			 "others have told that. Not yet: %s",
+			 "keys/sign.log lacks votes signed with this key "
+			 "(restored backup?); signing resumes automatically "
+			 "once they are recovered from peers; waiting for %s",
 			 who);
 	else if (c.recalling)
 		snprintf(out, ERR_TEXT_BYTES,
-			 "it signs as soon as a quorum has told what this key "
-			 "signed before. Not yet: %s",
+			 "recovering the signing history; signing starts once "
+			 "a quorum has responded; waiting for %s",
 			 who);
 	return c.log_is_old || c.recalling;
 }
@@ -344,6 +351,6 @@ void sign_recovery_watch(struct node *n)
 	if (sign_recovery_waits(n, waits) && c.log_is_old)
 		log_warn(NODE, "NOT SIGNING: %s", waits);
 	else
-		log_info(NODE, "it is known what this key signed: signing "
-			       "again");
+		log_info(NODE, "recovered the signing history from peers; "
+			       "signing resumes");
 }

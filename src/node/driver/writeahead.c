@@ -13,15 +13,15 @@
 #include <string.h>
 #include <utlist.h>
 
-/* Of a block that is logged, and the next. More is better written before a vote
- * waits for it. */
+/* Enough for one logged block and the next. Anything larger is better written
+ * to the store before a vote has to wait for it. */
 #define WAITING_BYTES (2 * (size_t)SIGNLOG_PAYLOAD_MAX)
 
 struct waiting_write {
 	struct write_job *job; /* owned */
 	void (*done)(struct node *n, struct pending_write *w);
 	struct hash digest; /* of the batch or the block */
-	bool is_logged;	    /* or will be, with the next vote */
+	bool is_logged;	    /* or will be logged with the next vote */
 	struct waiting_write *next;
 };
 
@@ -31,7 +31,7 @@ struct found_record {
 	uint8_t data[];
 };
 
-/* --- Waiting --- */
+/* --- Deferred writes --- */
 
 void writeahead_release(struct node *n)
 {
@@ -43,7 +43,7 @@ void writeahead_release(struct node *n)
 	a->waiting = NULL;
 	a->waiting_bytes = 0;
 	ev_timer_stop(n->loop, &a->patience);
-	signlog_group_fini(&a->records); /* The store is first now. */
+	signlog_group_fini(&a->records); /* The store gets the data first. */
 	LL_FOREACH_SAFE(list, w, next)
 	{
 		drive_write_later(n, &w->job, w->done, &w->digest);
@@ -80,10 +80,11 @@ static struct waiting_write *add(struct node *n, struct write_job **job,
 	return w;
 }
 
-/* The version is that of a block which the store has before the log has the
- * record: older programs stop at the store, and say why. A store that was lost
- * begins at height 0, where a record would give it the first block, and a node
- * that has blocks takes no snapshot. */
+/* Decide whether a write may be deferred. The protocol version is that of a
+ * block which reaches the store before the record reaches the log, so an older
+ * release stops at the store with a clear error. Height 0 is excluded: a lost
+ * store restarts there, a record would give it the first block, and a node that
+ * has blocks does not use state sync. */
 static bool may_wait(const struct node *n, const struct write_job *job)
 {
 	const uint64_t height = ledger_last_block(n->ledger)->height;
@@ -215,7 +216,7 @@ static void put_missing(const struct node *n, struct store_batch *to,
 	const bool is_read =
 		payload_record_read(&p, room, (struct bytes){f->data, f->size});
 
-	assert(is_read); /* It was when it was noted. */
+	assert(is_read); /* Checked by writeahead_note(). */
 	reader_init(&r, p.block.data, p.block.size);
 	block_header_read(&r, &header);
 	block_digest(&digest, &n->genesis_hash, &header);
@@ -229,8 +230,9 @@ static void put_missing(const struct node *n, struct store_batch *to,
 	}
 }
 
-/* A store with a later block has it all. One with an earlier block is not the
- * store that the records were written beside, and catches up from peers. */
+/* Records apply only to a store at their height. A later store already has
+ * their contents. An earlier store is not the store that they were written
+ * with, and catches up from peers. */
 enum err writeahead_restore(struct node *n, struct err_text *text)
 {
 	struct writeahead *a = &n->ahead;
@@ -244,8 +246,8 @@ enum err writeahead_restore(struct node *n, struct err_text *text)
 	for (const struct found_record *f = a->found; f; f = f->next)
 		put_missing(n, &missing, f);
 	if (missing.count > 0) {
-		log_info(NODE, "what was voted for last is taken from the sign "
-			       "log");
+		log_info(NODE, "restored the payload of the last vote from the "
+			       "sign log");
 		e = store_write(n->store, list, 1, true, text);
 	}
 	store_batch_fini(&missing);

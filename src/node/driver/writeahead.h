@@ -1,11 +1,12 @@
-/* A small payload goes into the sign log with the vote for it, so that the vote
- * waits for one sync and not two (ADR 0022).
+/* Write-ahead logging of small payloads. A small payload is written to the sign
+ * log together with the vote for it, so that the vote waits for one disk sync
+ * instead of two (ADR 0022).
  *
- * Writes of small batches and of blocks that are not final wait here, in
- * memory. They go to the writer in front of the next job that is not for the
- * sign log alone, most often that of the final block. So a store that has a
- * later block than a record names has all of that record, and so has the store
- * of a log that is being cut. */
+ * Store writes of small batches and unfinalised blocks are deferred here, in
+ * memory. They go to the writer before the next job that is not for the sign
+ * log alone, usually that of the finalised block. Therefore the store has all
+ * contents of a record once it has a later block than the record names, and
+ * whenever the sign log is being compacted. */
 #ifndef BCAI_NODE_DRIVER_WRITEAHEAD_H
 #define BCAI_NODE_DRIVER_WRITEAHEAD_H
 
@@ -23,34 +24,37 @@ struct writeahead {
 	size_t waiting_bytes;
 	struct ev_timer patience;
 	struct signlog_group records; /* for the next vote */
-	/* Read at the start: the last records, of one height. Owned. */
+	/* The last records read at startup, all of one height. Owned. */
 	struct found_record *found;
 	uint64_t found_height;
 };
 
-/* A record of the sign log, at the start; false: it is no payload. */
+/* Process a sign log record at startup. Returns false if it is not a payload
+ * record. */
 bool writeahead_note(struct writeahead *a, struct bytes record);
-/* Before the writer starts: what the store lacks of those is put there,
- * durably. Errors of store_write. */
+/* Durably write the logged blocks and batches that the store lacks. Call before
+ * the writer starts. Returns errors of store_write(). */
 enum err writeahead_restore(struct node *n, struct err_text *text) MUST_USE;
-/* Whatever still waits is lost. */
+/* Discards the writes that are still deferred. */
 void writeahead_close(struct node *n);
 
-/* The write of a batch, with `done` as for drive_write. False, and the job
- * stays the caller's, when it is not to wait. */
+/* Defer the write of a batch; `done` is as for drive_write(). Returns false if
+ * the write cannot be deferred, and the caller then keeps the job. */
 bool writeahead_batch(struct node *n, struct write_job **job,
 		      void (*done)(struct node *n, struct pending_write *w),
 		      const struct pooled_batch *batch);
-/* The same for a block, which the store keeps as `value`. If true, it and all
- * batches that it lists are durable with the next vote. */
+/* Likewise for a block whose stored form is `value`. On success, the block and
+ * all its batches become durable with the next vote. */
 bool writeahead_block(struct node *n, struct write_job **job,
 		      const struct pooled_block *b, struct bytes value);
-/* Is a batch that it lists neither with the writer nor in a record? */
+/* True if the block lists a batch that is neither submitted to the writer nor
+ * in a record. */
 bool writeahead_withholds(const struct node *n, const struct pooled_block *b);
 
-/* Into an empty group: what must be logged in front of the next vote. */
+/* Move the records that must precede the next vote into the empty group
+ * `out`. */
 void writeahead_take_records(struct node *n, struct signlog_group *out);
-/* All that waits goes to the writer. */
+/* Submit all deferred writes to the writer. */
 void writeahead_release(struct node *n);
 
 #endif

@@ -1,6 +1,6 @@
-/* A node that the network wants as a validator says that it is there, until it
- * has its seat, and a validator which version its program has: SPEC governance
- * 16.6. */
+/* Automatic declarations (SPEC governance 16.6). An elected node declares that
+ * it is ready until it joins the validator set. A validator declares which
+ * protocol version its release supports. */
 #include "node/state.h"
 
 #include "node/epoch/candidate.h"
@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Well within the time that a declaration holds. */
+/* Repeat well before a declaration expires. */
 #define AGAIN_MS (CANDIDATE_FRESH_MS / 3)
 
 static bool has_seat(const struct governance *g, const struct public_key *key)
@@ -32,14 +32,14 @@ static bool has_seat(const struct governance *g, const struct public_key *key)
 	return false;
 }
 
-/* What this node declared last; NULL: nothing. */
+/* This node's last declaration, or NULL. */
 static const struct candidate *own_candidate(const struct node *n)
 {
 	return governance_candidate(ledger_governance(n->ledger),
 				    secret_key_public(n->key));
 }
 
-/* Was its key voted in, without a seat so far? */
+/* True if this node is elected but not yet in the current or next set. */
 static bool is_wanted(const struct node *n)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -51,7 +51,8 @@ static bool is_wanted(const struct node *n)
 	       !has_seat(g, key);
 }
 
-/* A validator's, that the others do not know of. */
+/* True if this validator supports a different protocol version than the ledger
+ * has on record. */
 static bool has_other_program(const struct node *n)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -68,7 +69,7 @@ static bool said_lately(struct node *n)
 	return x && clocks_now_ms(n) < x->declared_ms + AGAIN_MS;
 }
 
-/* ---- Where validators are ---- */
+/* ---- Validator addresses ---- */
 
 static void tell_address(struct node *n, const struct public_key *key)
 {
@@ -79,8 +80,8 @@ static void tell_address(struct node *n, const struct public_key *key)
 		net_set_declared(n->net, key, x->host, x->port);
 }
 
-/* Peers tell each other; who knows none that is still there finds them by what
- * they declared. */
+/* Addresses normally spread by gossip. Declared addresses are the fallback for
+ * a node whose known peers are all gone. */
 static void tell_addresses(struct node *n)
 {
 	for (uint32_t i = 0; i < n->voters.count; i++)
@@ -89,10 +90,11 @@ static void tell_addresses(struct node *n)
 		tell_address(n, n->epoch.neighbours + i);
 }
 
-/* ---- This one ---- */
+/* ---- This node ---- */
 
-/* What its configuration says; else what was declared before, perhaps by hand;
- * else where peers see it. */
+/* Choose the address to declare: the configured address, else the previously
+ * declared address (possibly set manually), else the address that peers
+ * report. */
 static void put_address(const struct node *n, struct payload_declare *d,
 			char host[ADDRESS_HOST_BYTES])
 {
@@ -119,20 +121,20 @@ static bool is_retired(const struct node *n)
 	return x && x->successor > 0;
 }
 
-/* Voted in, and not able to: its status says why, as long as that is so. And
- * that it never can be, when its owner gave its place another key. */
+/* Set the status note while this node is elected but unable to validate, or if
+ * its owner has permanently replaced its key. */
 static void note_hindrance(struct node *n, bool wanted)
 {
 	static const char RETIRED[] =
-		"another key took this one's place, for good: give this node a "
-		"new one, or stop it";
+		"this node's key was permanently replaced by another validator "
+		"key; give the node a new key, or stop it";
 	static const char OBSERVER[] =
-		"voted in as a validator, and configured as an observer: take "
-		"\"role\" out of config.yaml and start it again";
+		"elected as a validator but configured as an observer; remove "
+		"\"role\" from config.yaml and restart the node";
 	static const char NO_LOG[] =
-		"voted in as a validator, and keys/sign.log is missing, or "
-		"damaged: when no other machine uses the key, stop the node, "
-		"\"bcai-gov key recall\", start it";
+		"elected as a validator, but keys/sign.log is missing or "
+		"corrupt; if no other machine uses this key, stop the node, "
+		"run \"bcai-gov key recover-sign-log\" and restart";
 	const char *why = node_is_validator(n)			     ? NULL
 			  : is_retired(n)			     ? RETIRED
 			  : !wanted || n->signlog		     ? NULL
@@ -150,10 +152,10 @@ static void note_hindrance(struct node *n, bool wanted)
 void candidate_turned(const struct node *n, bool observed)
 {
 	if (observed && node_is_validator(n))
-		log_info(NODE, "this node is a validator from now on");
+		log_info(NODE, "this node has joined the validator set");
 	if (!observed && !node_is_validator(n))
-		log_info(NODE, "this node validates no more and goes on as an "
-			       "observer; it may be stopped");
+		log_info(NODE, "this node has left the validator set and "
+			       "continues as an observer; it can be stopped");
 }
 
 void candidate_look(struct node *n)
@@ -172,7 +174,7 @@ void candidate_look(struct node *n)
 		return;
 	p.declare.protocol = protocol_version_supported();
 	put_address(n, &p.declare, host);
-	/* What was said before is too old by now. */
+	/* The declaration in the ledger is out of date: replace it. */
 	if (own_txs_say(n->own_txs, &p))
 		own_txs_take_back(n->own_txs, &p);
 }

@@ -6,9 +6,10 @@
 
 struct node;
 
-/* Once a second: was its key voted in, without a seat so far? */
+/* Send a declaration if one is needed. Called once a second. */
 void candidate_look(struct node *n);
-/* Another epoch has begun; it was an observer in the one before. */
+/* Log a change of role at an epoch transition. `observed` is true if the node
+ * was an observer in the previous epoch. */
 void candidate_turned(const struct node *n, bool observed);
 
 #endif

@@ -11,7 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* So often each leads before the others stop to wait for its block. */
+/* Leader slots that each validator gets before the others stop waiting for a
+ * block from it. */
 #define LACKS_ROUNDS 8u
 #define STUCK_MS     UINT64_C(120000)
 
@@ -169,7 +170,7 @@ uint32_t epoch_voter_of(const struct node *n, uint32_t origin)
 	return index < 0 ? CONSENSUS_OBSERVER : (uint32_t)index;
 }
 
-/* --- The next one --- */
+/* --- The next epoch --- */
 
 static uint32_t count_next(const struct node *n, const struct public_key *peer)
 {
@@ -193,11 +194,13 @@ bool epoch_keeps(struct node *n, uint32_t epoch, const struct public_key *peer,
 
 	if (count > 0 &&
 	    !next_epoch_buffer_keep(&n->epoch.early, peer, kind, body, count))
-		log_debug(NODE, "no room for an early message");
+		log_debug(NODE, "dropped a message for the next consensus "
+				"epoch: the buffer is full");
 	return count > 0;
 }
 
-/* What names the next set there only repeats it: SPEC consensus 17. */
+/* A block after the end of an epoch only repeats the next set (SPEC consensus
+ * 17). */
 static bool is_behind_seal(const struct node *n, const struct block_header *h)
 {
 	const struct block_header *parent =
@@ -218,12 +221,12 @@ enum epoch_verdict epoch_judge(const struct node *n,
 		return EPOCH_GOOD;
 	if (governance_protocol(g, h->height) < PROTOCOL_VALIDATOR_CHANGES)
 		return EPOCH_BAD;
-	/* Until the first block of an epoch is applied, its own set is the
-	 * next. */
+	/* Until the first block of an epoch is applied, the state still lists
+	 * that epoch's set as the next set. */
 	if (!next || next->epoch != h->epoch + 1)
 		return EPOCH_WAITS;
 	validator_set_hash(&named, &n->genesis_hash, next);
-	/* By then it has lapsed, and what the state says behind that counts. */
+	/* After this time the set has expired, and a later state decides. */
 	late = h->time_ms >= governance_next_until_ms(g);
 	if (!hash_equal(&named, &h->set_change))
 		return late ? EPOCH_WAITS : EPOCH_BAD;
@@ -263,7 +266,7 @@ bool epoch_may_name(struct node *n, uint64_t time_ms, struct hash *set_change)
 
 const char *epoch_waits_for(const struct node *n)
 {
-	static const char UP[] = "more validators that are up";
+	static const char UP[] = "more validators to come online";
 	const struct governance *g = ledger_governance(n->ledger);
 	const struct validator_set *next =
 		governance_validators(g, n->voters.epoch + 1);
@@ -274,7 +277,7 @@ const char *epoch_waits_for(const struct node *n)
 	case WAIT_NONE:
 		break;
 	case WAIT_JOINING:
-		return "a node that was voted in and is not there yet";
+		return "an elected node to declare that it is ready";
 	case WAIT_SEEN:
 		return UP;
 	case WAIT_CHAIN:
@@ -292,7 +295,8 @@ bool epoch_is_stuck(const struct node *n)
 	       clock_wall_ms() > next->made_ms + STUCK_MS;
 }
 
-/* Evidence counts against it, and it was needed so far. */
+/* True if the validator has an offence but was not removed yet because the set
+ * needed it. */
 static bool is_to_go(const struct governance *g, const struct public_key *key)
 {
 	const struct offence *o = governance_offence(g, key);
@@ -340,7 +344,7 @@ void epoch_look(struct node *n)
 	if (!next || (n->epoch.listed_epoch == next->set.epoch &&
 		      n->epoch.listed_height == next->made_height))
 		return;
-	/* What was said as of a set that lapsed takes nobody's room. */
+	/* Free the buffer space used by messages of an expired set. */
 	if (n->epoch.listed_epoch == next->set.epoch)
 		next_epoch_buffer_forget(&n->epoch.early);
 	list_origins(n);
@@ -348,7 +352,7 @@ void epoch_look(struct node *n)
 			      n->epoch.origin_count);
 }
 
-/* The state makes no further set before the first block of an epoch. */
+/* The state creates no further set before the first block of an epoch. */
 static bool waits_for_first_block(const struct node *n)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -366,7 +370,8 @@ static bool waits_for_first_block(const struct node *n)
 	return plan->count < n->voters.count;
 }
 
-/* Who is up and has not proposed by then does not sign. */
+/* A connected validator that has not proposed within LACKS_ROUNDS rounds is
+ * assumed not to be signing. */
 bool epoch_wants_blocks(const struct node *n)
 {
 	if (waits_for_first_block(n))
@@ -381,9 +386,9 @@ void epoch_on_peer_up(struct node *n)
 	n->epoch.lacks_from = ledger_last_block(n->ledger)->height;
 }
 
-/* --- Entering one --- */
+/* --- Entering an epoch --- */
 
-/* A validator by its key that does not sign says why. */
+/* Set the status note if this node's key is in the set but cannot sign. */
 static void note_silence(struct node *n)
 {
 	n->note = NULL;
@@ -394,10 +399,10 @@ static void note_silence(struct node *n)
 		n->note = "configured as an observer";
 		return;
 	}
-	n->note = "keys/sign.log is missing, or damaged: what this key signed "
-		  "before is not known, so it does not sign. When no "
-		  "other machine uses the key, say so once: stop the "
-		  "node, \"bcai-gov key recall\", start it";
+	n->note = "not signing because keys/sign.log is missing or corrupt and "
+		  "earlier votes are unknown; if no other machine uses this "
+		  "key, stop the node, run \"bcai-gov key recover-sign-log\" "
+		  "and restart";
 	log_warn(NODE, "OBSERVER: %s", n->note);
 }
 
@@ -412,8 +417,8 @@ static void enter(struct node *n, const struct electorate *voters)
 	list_origins(n);
 }
 
-/* Are those whom this last block of an epoch names the ones that the state, as
- * it is behind it, has next? */
+/* True if the set named by this last block of an epoch is the next set in the
+ * state after that block. */
 static bool are_named(const struct node *n, const struct block_header *h)
 {
 	const struct validator_set *next = governance_validators(
@@ -431,14 +436,14 @@ void epoch_is_over(struct node *n, const struct block_header *h)
 	n->epoch.due = are_named(n, h);
 	if (!n->epoch.due)
 		node_fail(n, ERR_ROOT_DIVERGED,
-			  "block %llu names other validators than this node's "
-			  "state does; it stops so as not to mislead. Keep db "
-			  "for whoever looks into it: " NODE_RENEW_STORE,
+			  "the next validator set in block %llu differs from "
+			  "the set in this node's state; copy db for analysis, "
+			  "then " NODE_RENEW_STORE,
 			  (unsigned long long)h->height);
 }
 
-/* That of the next block: one that names other validators is the last of its
- * epoch. */
+/* Find the epoch of the next block. A block that names a new validator set is
+ * the last of its epoch. */
 static enum err find_epoch(const struct node *n, uint32_t *epoch)
 {
 	const struct ledger_block *last = ledger_last_block(n->ledger);
@@ -469,8 +474,8 @@ enum err epoch_open(struct node *n, struct err_text *text)
 		e = ledger_electorate(n->ledger, &voters, epoch);
 	if (e != ERR_OK)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "the validators of epoch %u are not "
-			       "known; " NODE_RENEW_STORE,
+			       "cannot load the validator set of consensus "
+			       "epoch %u; " NODE_RENEW_STORE,
 			       epoch);
 	enter(n, &voters);
 	return ERR_OK;
@@ -484,7 +489,8 @@ bool epoch_enter_next(struct node *n)
 	n->epoch.due = false;
 	if (e != ERR_OK) {
 		node_fail(n, ERR_DATA_DAMAGED,
-			  "the validators of epoch %u are missing",
+			  "the validator set of consensus epoch %u is missing "
+			  "from the state",
 			  n->voters.epoch + 1);
 		return false;
 	}

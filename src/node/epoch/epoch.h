@@ -1,6 +1,8 @@
-/* Which validators sign what. An epoch of consensus has one table of them, and
- * what was signed in it is judged by that table for ever; batches name who
- * sealed them by a number that a key keeps through all epochs. */
+/* Validator sets by consensus epoch.
+ *
+ * Each consensus epoch has one validator set, and messages signed in that epoch
+ * are always verified against that set. A batch identifies its creator by an
+ * origin number, which a key keeps across all epochs. */
 #ifndef BCAI_NODE_EPOCH_EPOCH_H
 #define BCAI_NODE_EPOCH_EPOCH_H
 
@@ -13,97 +15,108 @@ struct node;
 struct validator_set;
 
 struct epoch_state {
-	uint32_t origin; /* of own batches; EPOCH_NO_ORIGIN */
-	/* Whose batches may come: those of the epoch before and of this one,
-	 * which payloads may list, then those that only the next one has. */
+	uint32_t origin; /* of own batches, or EPOCH_NO_ORIGIN */
+	/* Accepted batch origins: first the validators of the previous and
+	 * current epoch, whose batches a payload may list, then validators that
+	 * are only in the next epoch. */
 	struct batch_origin origins[3 * VOTERS_MAX];
 	uint32_t origin_count, listed_count;
-	/* The last whose origins are there, or 0, and when it was made. */
+	/* The latest future epoch in `origins` (or 0), and the height at which
+	 * its set was created. */
 	uint32_t listed_epoch;
 	uint64_t listed_height;
-	struct next_epoch_buffer early; /* said in the next epoch */
-	/* Who validated in the epoch before, will in the next one, or was voted
-	 * in, as last told to net; owned. */
+	struct next_epoch_buffer early; /* messages of the next epoch */
+	/* Validators of the previous and next epoch and elected nodes, as last
+	 * passed to net; owned. */
 	struct public_key *neighbours;
 	size_t neighbour_count;
-	bool due; /* the block that ends this one is applied */
-	/* Since this height somebody is up and has yet to propose. */
+	bool due; /* the last block of this epoch is applied */
+	/* Height since which a connected validator has yet to propose. */
 	uint64_t lacks_from;
 };
 #define EPOCH_NO_ORIGIN UINT32_MAX
 
 /* The node is an observer until epoch_open(). */
 void epoch_init(struct node *n);
-/* Behind the state and the sign log, before all that asks who validates.
- * Those of ledger_electorate. */
+/* Load the current validator set. Call after the state and sign log are open
+ * and before anything uses the set. Returns ERR_DATA_DAMAGED if the set cannot
+ * be loaded. */
 enum err epoch_open(struct node *n, struct err_text *text) MUST_USE;
 void epoch_close(struct node *n);
-/* The last block of this one is applied: a turn is due, or the node stops, for
- * its state is another than that of the others. */
+/* Call when the last block of the epoch is applied. Schedules the transition,
+ * or stops the node if its state disagrees with the block about the next
+ * set. */
 void epoch_is_over(struct node *n, const struct block_header *last);
-/* False: the node stops. */
+/* Switch to the next validator set. Returns false if the node must stop. */
 bool epoch_enter_next(struct node *n);
 /* Deliver the messages that arrived before this epoch began. */
 void epoch_deliver_buffered(struct node *n);
 /* The reason why this node does not sign: a constant string, or NULL. */
 void epoch_set_note(struct node *n, const char *note);
-/* A block is applied, or the epoch is another: who may seal batches soon, and
- * who is to be connected with? */
+/* Update the accepted batch origins and the peers to connect to. Call after
+ * each block and after an epoch transition. */
 void epoch_look(struct node *n);
 
-/* Is the next block of a version in which validators come and go? */
+/* True if the protocol version of the next block allows validator set
+ * changes. */
 bool epoch_may_end(const struct node *n);
 
-/* The running one is n->voters; others fill `room`. NULL: it is not known here,
- * which is nobody's fault. */
+/* Return the validator set of an epoch: n->voters for the current epoch,
+ * otherwise `room`, filled in. Returns NULL if this node does not know the set,
+ * which is no reason to penalise a peer. */
 const struct electorate *epoch_voters(const struct node *n, uint32_t epoch,
 				      struct electorate *room);
-/* The key behind an index of that epoch; false when there is none. */
+/* Get the key of a validator index in that epoch. Returns false if unknown. */
 bool epoch_key(const struct node *n, uint32_t epoch, uint32_t voter,
 	       struct public_key *out);
-/* This node's index in that epoch, or CONSENSUS_OBSERVER: it signs nothing. */
+/* This node's index in that epoch, or CONSENSUS_OBSERVER if it does not
+ * sign. */
 uint32_t epoch_me(const struct node *n, uint32_t epoch);
 
-/* Whose batches a payload of the running epoch may list under that number;
- * NULL: nobody's. */
+/* The key of an origin number whose batches a payload of the current epoch may
+ * list, or NULL. */
 const struct public_key *epoch_origin(const struct node *n, uint32_t number);
-/* Its index among the voters; CONSENSUS_OBSERVER: it validates no more. */
+/* The validator index of an origin, or CONSENSUS_OBSERVER if it has left the
+ * set. */
 uint32_t epoch_voter_of(const struct node *n, uint32_t origin);
 
-/* Does this peer validate in the next epoch, as far as that is decided? */
+/* True if the next validator set is decided and includes this peer. */
 bool epoch_is_next(const struct node *n, const struct public_key *peer);
-/* A message of consensus is of the next epoch, from one of its validators: kept
- * until that begins here. False: it is to be looked at now. */
+/* Buffer a consensus message of the next epoch from one of its validators,
+ * until that epoch begins here. Returns false if the message is not of that
+ * kind and must be processed now. */
 bool epoch_keeps(struct node *n, uint32_t epoch, const struct public_key *peer,
 		 uint8_t kind, struct bytes body);
 
 enum epoch_verdict {
 	EPOCH_GOOD,
-	EPOCH_BAD,   /* no state names these validators next */
-	EPOCH_WAITS, /* the state as applied here does not say so far */
+	EPOCH_BAD,   /* they cannot be the next set */
+	EPOCH_WAITS, /* the applied state cannot decide yet */
 };
-/* Are the validators that the header names, if any, those who come next? */
+/* Validate the next validator set that the header names, if any. */
 enum epoch_verdict epoch_judge(const struct node *n,
 			       const struct block_header *h);
 
-/* Are more than two thirds of them reached, this node included, with a program
- * that knows their version? */
+/* True if validators with more than two thirds of the set's voting power,
+ * counting this node, are connected and support the set's protocol version. */
 bool epoch_can_begin(const struct node *n, const struct validator_set *set);
-/* May a block of this time name those who come next, and would they be there? A
- * leader's prudence: should they be gone, those of now go on. What it names,
- * unless NULL. */
+/* True if a block with this time may name the next set and that set is able to
+ * start. The second condition is the leader's precaution: if the new validators
+ * are offline, the current set continues. Stores the set's hash in `set_change`
+ * unless that is NULL. */
 bool epoch_may_name(struct node *n, uint64_t time_ms, struct hash *set_change);
-/* What was decided on validators and does not count yet waits for this, in
- * words; NULL: for nothing. */
+/* Describe what a pending validator set change is waiting for, or return
+ * NULL. */
 const char *epoch_waits_for(const struct node *n);
-/* Is the next set made for minutes, and too few of it are reached? Nothing else
- * that is decided on validators counts before it, or before it lapses. */
+/* True if the next set was created over two minutes ago and too few of its
+ * validators are reachable. No further change takes effect until that set
+ * starts or expires. */
 bool epoch_is_stuck(const struct node *n);
-/* Does a set, or who is to be taken out, wait for validators to be seen, who
- * are there? They are when they propose. Or was more decided while the last set
- * waited for its turn? */
+/* True if a validator set change needs blocks. Either a new set or a removal is
+ * waiting for connected validators to prove, by proposing, that they are
+ * active, or further changes were decided while the last set was pending. */
 bool epoch_wants_blocks(const struct node *n);
-/* It may propose now. */
+/* Restart the wait for proposals, because the new peer may propose now. */
 void epoch_on_peer_up(struct node *n);
 
 #endif

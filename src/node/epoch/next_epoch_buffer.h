@@ -1,7 +1,9 @@
-/* What validators of the next epoch say in it before it has begun here: they
- * turn some milliseconds apart, and a first proposal that is lost costs its
- * view. Kept until this node turns, too, within bounds that none of them can
- * use up alone. */
+/* A buffer for messages of the next consensus epoch that arrive before this
+ * node has entered it.
+ *
+ * Validators change epoch a few milliseconds apart, and losing the first
+ * proposal would waste its view. The buffer is bounded, and each sender has a
+ * limited share of it. */
 #ifndef BCAI_NODE_EPOCH_NEXT_EPOCH_BUFFER_H
 #define BCAI_NODE_EPOCH_NEXT_EPOCH_BUFFER_H
 
@@ -23,14 +25,15 @@ struct next_epoch_message {
 	uint8_t body[];
 };
 
-/* All zero: none. */
+/* A zeroed struct is empty. */
 struct next_epoch_buffer {
 	struct next_epoch_message *first, *last; /* owned */
 	size_t count, bytes;
 };
 
-/* Copy it; `senders` is how many may send such. False when there is no room, or
- * when the peer has more than one and its share is used up. */
+/* Buffer a copy of a message. `senders` is the number of peers that share the
+ * buffer. Returns false if the buffer is full or the message exceeds the peer's
+ * share; the share does not apply to a peer's first message. */
 bool next_epoch_buffer_keep(struct next_epoch_buffer *e,
 			    const struct public_key *peer, uint8_t kind,
 			    struct bytes body, uint32_t senders);
@@ -38,8 +41,8 @@ bool next_epoch_buffer_keep(struct next_epoch_buffer *e,
 typedef void next_epoch_buffer_take(void *context,
 				    const struct public_key *peer, uint8_t kind,
 				    struct bytes body);
-/* Hand all of them over as they came, and forget them. What `take` keeps anew
- * is for the next time. */
+/* Pass all messages to `take` in order of arrival and remove them. Messages
+ * that `take` buffers again stay for the next call. */
 void next_epoch_buffer_give(struct next_epoch_buffer *e,
 			    next_epoch_buffer_take *take, void *context);
 void next_epoch_buffer_forget(struct next_epoch_buffer *e);

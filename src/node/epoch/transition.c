@@ -1,5 +1,6 @@
-/* The turn from one epoch to the next: the block that ends it is applied, so
- * the state says who validates now, and consensus begins anew on that block. */
+/* The transition between consensus epochs. Once the last block of an epoch is
+ * applied, the state defines the new validator set, and a new consensus
+ * instance starts from that block. */
 #include "node/state.h"
 
 #include "node/epoch/transition.h"
@@ -23,10 +24,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Between two answers to those who still speak in an epoch that is over. */
+/* Minimum interval between responses to a peer that is still in an old
+ * epoch. */
 #define TELL_MS 100u
 
-/* --- What proves that it is over --- */
+/* --- The end-of-epoch proof --- */
 
 void transition_write_seal(struct commit_item *item, const struct epoch_seal *s)
 {
@@ -49,7 +51,7 @@ void transition_seal(const struct node *n, struct commit_item *item,
 	uint32_t i = EPOCH_SEAL_HEADERS_MAX;
 	const struct block_header *h;
 
-	/* From the one that is certified down. */
+	/* Collect headers from the certified block down to the item. */
 	while (i > 1 && !hash_equal(&at, &item->digest) &&
 	       (h = consensus_block(n->consensus, &at))) {
 		s->headers[--i] = *h;
@@ -71,7 +73,8 @@ static void send_end(struct node *n, const struct public_key *peer,
 {
 	if (net_send(n->net, peer, wire_kind_class(WIRE_CERTIFICATE),
 		     WIRE_CERTIFICATE, end.data, end.size) != ERR_OK)
-		log_debug(CONSENSUS, "the end of an epoch could not be told");
+		log_debug(CONSENSUS, "failed to send the certificate that ends "
+				     "a consensus epoch");
 }
 
 void transition_is_due(struct node *n, const struct commit_item *item)
@@ -84,7 +87,8 @@ void transition_is_due(struct node *n, const struct commit_item *item)
 	free(n->transition.end);
 	n->transition.end = end.data ? mem_copy(end.data, end.size) : NULL;
 	n->transition.end_size = end.size;
-	if (end.data && !item->synced) /* Or the others are long behind it. */
+	if (end.data &&
+	    !item->synced) /* If synced, the others moved on long ago. */
 		net_broadcast_validators(n->net,
 					 wire_kind_class(WIRE_CERTIFICATE),
 					 WIRE_CERTIFICATE, end.data, end.size);
@@ -132,9 +136,9 @@ void transition_tell(struct node *n, const struct public_key *peer,
 		tell_stored(n, peer, epoch);
 }
 
-/* --- The turn --- */
+/* --- The transition --- */
 
-/* What else goes by a validator's index is of no use to the next table. */
+/* Reset the remaining data that is keyed by validator index. */
 static void forget_indexes(struct node *n)
 {
 	memset(n->transition.told_ms, 0, sizeof(n->transition.told_ms));
@@ -160,7 +164,7 @@ static void begin(struct node *n, const struct consensus_config *c)
 	enum err e = drive_begin(n, c);
 
 	if (e != ERR_OK)
-		node_fail(n, e, "keys/sign.log holds a record that is none");
+		node_fail(n, e, "keys/sign.log contains an invalid record");
 	drive_start(n);
 	sync_turn(n);
 	for (uint32_t i = 0; i < n->voters.count; i++) {
@@ -178,7 +182,8 @@ void transition_if_due(struct node *n)
 	bool observed = !node_is_validator(n);
 
 	if (!n->epoch.due || n->stopping ||
-	    /* The node stops when what is before it is durable. */
+	    /* The node stops for the upgrade once earlier blocks are
+	     * durable. */
 	    upgrade_is_beyond(n, ledger_last_block(n->ledger)->height + 1))
 		return;
 	if (!epoch_enter_next(n))
@@ -197,7 +202,9 @@ void transition_if_due(struct node *n)
 			      n->epoch.origin_count);
 	vouching_turn(n);
 	tell_net(n);
-	log_info(NODE, "epoch %u begins behind height %llu with %u validators",
+	log_info(NODE,
+		 "consensus epoch %u begins after height %llu with %u "
+		 "validators",
 		 n->voters.epoch, (unsigned long long)c.root.height,
 		 n->voters.count);
 	candidate_turned(n, observed);

@@ -13,22 +13,27 @@ struct transition_state {
 	 * store has it. */
 	uint8_t *end;
 	size_t end_size;
-	/* Monotonic, when each was told that one is over, and all others. */
+	/* When the end of an epoch was last sent to each validator (monotonic).
+	 * All other peers share the last entry. */
 	uint64_t told_ms[VOTERS_MAX + 1];
 };
 
 void transition_write_seal(struct commit_item *item,
 			   const struct epoch_seal *s);
-/* The item ends its epoch, and this covers it. */
+/* Build the end-of-epoch proof for `item`, the last block of its epoch, from a
+ * certificate for that block or a descendant. */
 void transition_seal(const struct node *n, struct commit_item *item,
 		     const struct certificate *c);
-/* It is applied, and ends its epoch: say so to all who validated there. */
+/* Call when the last block of an epoch is applied. Broadcasts its finalization
+ * to the validators of that epoch. */
 void transition_is_due(struct node *n, const struct commit_item *item);
-/* To one who validated in an epoch that is over, and still speaks in it: its
- * end. Not to who says just that, or two would never stop. */
+/* Send the proof that `epoch` has ended to a validator that still sends
+ * messages for it. Do not call this in response to such a proof: two nodes
+ * would respond to each other forever. */
 void transition_tell(struct node *n, const struct public_key *peer,
 		     uint32_t epoch);
-/* In a turn of the loop of its own: nothing may point into consensus. */
+/* Perform a due transition. Call in a separate event-loop iteration, when no
+ * pointers into the consensus instance are in use. */
 void transition_if_due(struct node *n);
 void transition_fini(struct node *n);
 

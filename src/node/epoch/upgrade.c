@@ -44,16 +44,16 @@ void upgrade_when(char out[UPGRADE_WHEN_BYTES], const struct node *n)
 	bool waits = upgrade_waits(n);
 
 	if (height < from)
-		snprintf(out, UPGRADE_WHEN_BYTES, "%s height %llu%s in %llu %s",
-			 waits ? "with an epoch, not before" : "from",
-			 (unsigned long long)from, waits ? "," : " on,",
+		snprintf(out, UPGRADE_WHEN_BYTES, "%s height %llu (in %llu %s)",
+			 waits ? "at an epoch transition, not before" : "from",
+			 (unsigned long long)from,
 			 (unsigned long long)(from - height),
 			 from - height == 1 ? "block" : "blocks");
 	else if (waits)
 		snprintf(out, UPGRADE_WHEN_BYTES, "%s",
-			 is_next(n) ? "from the next epoch on"
-				    : "as soon as more than two thirds of the "
-				      "validators have it");
+			 is_next(n) ? "from the next consensus epoch"
+				    : "once validators with more than two "
+				      "thirds of the voting power support it");
 	else
 		snprintf(out, UPGRADE_WHEN_BYTES, "since height %llu",
 			 (unsigned long long)from);
@@ -89,8 +89,8 @@ void upgrade_remind(struct node *n)
 	hex_encode(build, plan->build.b, HASH_BYTES);
 	upgrade_when(when, n);
 	log_write(LOG_NODE, u >= URGENCY_URGENT ? LOG_ERROR : LOG_WARN,
-		  "UPGRADE %s: version %u of the protocol is needed %s; this "
-		  "program has %u; install build %s",
+		  "UPGRADE %s: protocol version %u is required %s; this "
+		  "release supports up to version %u; install build %s",
 		  u == URGENCY_MISSED	? "MISSED"
 		  : u == URGENCY_URGENT ? "NEEDED NOW"
 					: "NEEDED",
@@ -119,12 +119,13 @@ enum err upgrade_check(const struct node *n, uint64_t height,
 		return ERR_OK;
 	hex_encode(build, plan->build.b, HASH_BYTES);
 	return err_set(text, ERR_PROTOCOL_OLD,
-		       "from height %llu on version %u is needed, this program "
-		       "has %u and stands at height %llu; install %s%s",
+		       "from height %llu the network requires protocol version "
+		       "%u; this release supports up to version %u and stopped "
+		       "at height %llu; install %s%s",
 		       (unsigned long long)(plan->version ? plan->height : 1),
 		       needed_at(n, height + 1), protocol_version_supported(),
 		       (unsigned long long)height,
-		       plan->version ? "build " : "a later one",
+		       plan->version ? "build " : "a newer release",
 		       plan->version ? build : "");
 }
 
@@ -139,9 +140,9 @@ void upgrade_stop_if_due(struct node *n)
 void upgrade_stop_at(struct node *n, uint64_t height)
 {
 	node_fail(n, ERR_PROTOCOL_OLD,
-		  "a quorum has taken block %llu with a transaction that makes "
-		  "no sense to this program, which has version %u and stands "
-		  "at height %llu; install a later one",
+		  "finalised block %llu contains a transaction that this "
+		  "release cannot decode; it supports up to protocol version "
+		  "%u and stopped at height %llu; install a newer release",
 		  (unsigned long long)height, protocol_version_supported(),
 		  (unsigned long long)commit_durable_height(n));
 }

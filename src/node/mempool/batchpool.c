@@ -466,8 +466,10 @@ static enum err parse_ref(struct batchpool *pool, struct batch *batch,
 	if (e != ERR_OK)
 		return e;
 	if (!find_origin(pool, batch->origin))
-		return err_set(text, ERR_NOT_VALIDATOR, "batch of validator %u",
-			       batch->origin);
+		return err_set(
+			text, ERR_NOT_VALIDATOR,
+			"the batch names unknown validator %u as its origin",
+			batch->origin);
 	ref->origin = batch->origin;
 	ref->sequence = batch->sequence;
 	return batch_digest_ids(&ref->digest, pool->ids, &pool->config.genesis,
@@ -514,7 +516,9 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 	if (batchpool_find(pool, &ref.digest))
 		return ERR_OK;
 	if (!is_welcome(pool, &ref, raw.size, sender))
-		return err_set(text, ERR_BUSY, "batch %llu of validator %u",
+		return err_set(text, ERR_BUSY,
+			       "batch %llu of validator %u is outside the "
+			       "limits of the batch pool",
 			       (unsigned long long)ref.sequence, ref.origin);
 	if (find_retired(pool, &ref.digest) ||
 	    pool->config.is_final(pool->config.context, &ref))

@@ -82,7 +82,8 @@ static void send_again(void *context, const struct tx *tx)
 		return;
 	memset(&way->tried, 0, sizeof(way->tried));
 	if (!send_tx(n, tx, way))
-		log_debug(NODE, "no validator can be reached");
+		log_debug(NODE, "cannot forward a transaction: no validator is "
+				"reachable");
 }
 
 void forward_stale(struct node *n)
@@ -171,7 +172,9 @@ static void on_refusal(struct node *n, const struct wire_tx_result *m,
 	if (outcome.refused == ERR_OK) {
 		/* When all have been tried, a new round comes in time. */
 		if (!send_tx(n, tx, way))
-			log_debug(NODE, "a refused transaction waits");
+			log_debug(NODE,
+				  "no further validator is available for a "
+				  "rejected transaction; retrying later");
 		return;
 	}
 	if (outcome.refused == code && m->text.size > 0)
@@ -238,12 +241,13 @@ void forward_answer(struct node *n, uint64_t ticket,
 	if (outcome->refused == ERR_BAD_SIGNATURE ||
 	    outcome->refused == ERR_MALFORMED)
 		net_peer_penalise(n->net, &slot->peer, 20,
-				  "forwarded a transaction that is none");
+				  "forwarded an invalid transaction");
 	if (outcome->text)
 		m.text = (struct bytes){(const uint8_t *)outcome->text,
 					strlen(outcome->text)};
 	body = wire_encode_tx_result(node_arena(n, 1024), &m);
 	if (net_send(n->net, &slot->peer, wire_kind_class(WIRE_TX_RESULT),
 		     WIRE_TX_RESULT, body.data, body.size) != ERR_OK)
-		log_debug(NET, "a refusal could not be sent");
+		log_debug(NET, "failed to send the rejection of a forwarded "
+			       "transaction");
 }

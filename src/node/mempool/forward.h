@@ -15,18 +15,19 @@ struct forward_slot {
 
 struct forward_state {
 	uint32_t turn;
-	uint64_t waits_ms; /* monotonic, since when some do; 0: none */
+	uint64_t waits_ms; /* monotonic; since when transactions wait, or 0 */
 	uint64_t next;
-	struct forward_slot slots[FORWARD_SLOTS]; /* of the last that came */
+	struct forward_slot slots[FORWARD_SLOTS]; /* most recently received */
 };
 
-/* Hand ready transactions to validators (an observer's way of sealing). */
+/* Forward verified transactions to validators. An observer does this instead of
+ * building batches. */
 void forward_ready(struct node *n);
 void forward_on_tx(struct node *n, const struct public_key *peer,
 		   struct bytes body);
 void forward_on_result(struct node *n, const struct public_key *peer,
 		       struct bytes body);
-/* Once a second. */
+/* Forward again the transactions that are overdue. Called once a second. */
 void forward_stale(struct node *n);
 bool forward_is_ticket(uint64_t ticket);
 void forward_answer(struct node *n, uint64_t ticket,

@@ -191,7 +191,9 @@ static void submit(struct own_txs *o, struct item *item,
 	arena_reset(&o->arena);
 	e = codec_tx_sign(&raw, NULL, &o->arena, &request, &text);
 	if (e != ERR_OK) {
-		log_error(CHAIN, "own transaction: %s", text.text);
+		log_error(CHAIN,
+			  "failed to sign this node's own transaction: %s",
+			  text.text);
 		item->problem = e;
 		item->again_ms = UINT64_MAX;
 		return;
@@ -251,9 +253,10 @@ static void refused(struct item *item, const struct txpool_outcome *outcome,
 		clock_mono_ms() +
 		(is_about_nonces(e) ? 100 : own_txs_wait_ms(item->refusals));
 	log_debug(CHAIN,
-		  "own transaction (%" PRIu64 ", chain %" PRIu64 ", %" PRIu64
-		  " %" PRIu64 ") is refused: %s %s",
-		  s->kind, s->chain, s->part, s->number, error_name(e),
+		  "this node's own transaction (%s, chain %" PRIu64
+		  ", part %" PRIu64 ", number %" PRIu64 ") was rejected: %s %s",
+		  payload_kind_name((enum payload_kind)s->kind), s->chain,
+		  s->part, s->number, error_name(e),
 		  outcome->text ? outcome->text : "");
 }
 

@@ -72,7 +72,8 @@ enum err quota_take(struct quotas *q, const struct public_key *account,
 	if (a->pooled >= QUOTA_POOLED) {
 		*retry_after_ms = FULL_RETRY_MS;
 		return err_set(text, ERR_RATE_LIMITED,
-			       "%u transactions of the account are waiting",
+			       "the account already has %u transactions in the "
+			       "mempool; wait until some are finalised",
 			       QUOTA_POOLED);
 	}
 	if (q->rate > 0 && !q->paused &&
@@ -80,7 +81,8 @@ enum err quota_take(struct quotas *q, const struct public_key *account,
 		*retry_after_ms =
 			(uint32_t)bucket_wait_ms(&a->bucket, 1, q->rate);
 		return err_set(text, ERR_RATE_LIMITED,
-			       "an account may send %llu transactions a second",
+			       "the account exceeded its limit of %llu "
+			       "transactions per second",
 			       (unsigned long long)q->rate);
 	}
 	if (a->pooled++ == 0)

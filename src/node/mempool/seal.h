@@ -14,22 +14,25 @@ struct seal_state {
 	uint64_t next_sequence;
 };
 
-/* After the store and the pools; goes on behind the last sequence used. */
+/* Call after the store and the pools are open. Continues after the last used
+ * sequence number. */
 enum err seal_open(struct node *n, struct err_text *text) MUST_USE;
 void seal_close(struct node *n);
-/* An own batch from the store that is not final, while this node validates no
- * more: its transactions go on as an observer's do. */
+/* Return the transactions of a stored, unfinalised own batch to the mempool
+ * when this node is no longer a validator. They are then forwarded. */
 void seal_return(struct node *n, struct bytes raw);
-/* Something became sealable, or free: look again. */
+/* Check whether to build a batch, after transactions became ready or capacity
+ * became free. */
 void seal_consider(struct node *n);
-/* This node is about to build a block: what is ready goes into it. */
+/* Put the ready transactions into a batch just before this node builds a
+ * block. */
 void seal_for_own_block(struct node *n);
-/* seal_consider, for the pool of transactions. */
+/* seal_consider() as a callback for the transaction pool. */
 void seal_on_ready(void *context);
-/* Into the store, whoever sealed it; ours to the validators, too. */
+/* Write a batch to the store. An own batch is also sent to the validators. */
 void seal_write_batch(void *context, struct pooled_batch *batch);
-/* To a validator that came up: own batches that are not final, for it may have
- * been away when they were spread. */
+/* Send this node's unfinalised batches to a newly connected validator, which
+ * may have missed the broadcast. */
 void seal_tell(struct node *n, const struct public_key *peer);
 
 #endif

@@ -17,7 +17,9 @@
 
 #define BUSY_RETRY_MS 250u
 #define SLOT_RETRY_MS 1000u
-#define SLOT_TEXT     "another transaction of the account with this nonce waits"
+#define SLOT_TEXT                                                              \
+	"the mempool already has another transaction from this account with "  \
+	"the same nonce"
 
 /* Long descriptions pass a node one by one, so that each meets a state that has
  * counted those before it; and beyond a few only with pauses, so that ballots
@@ -25,7 +27,9 @@
 #define LONG_BURST    4u
 #define LONG_PAUSE_MS UINT64_C(4000)
 #define LONG_RETRY_MS 1000u
-#define LONG_TEXT     "long descriptions are taken one at a time, with pauses"
+#define LONG_TEXT                                                              \
+	"proposals with long descriptions are accepted one at a time, with "   \
+	"pauses; retry shortly"
 
 enum pooled_state { POOLED_CHECKING, POOLED_READY, POOLED_SENT };
 
@@ -487,8 +491,8 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 	    !bucket_take(source, now, 1, rate, rate)) {
 		*retry_after_ms = (uint32_t)bucket_wait_ms(source, 1, rate);
 		return err_set(text, ERR_RATE_LIMITED,
-			       "a connection may send %llu transactions a "
-			       "second",
+			       "the connection exceeded its limit of %llu "
+			       "transactions per second",
 			       (unsigned long long)rate);
 	}
 	pool->quotas.paused = !limited;
@@ -519,12 +523,11 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 	/* An acceptance that comes again meets the key that it has brought. */
 	if ((e == ERR_REPLAY || e == ERR_KEY_REPLACED) &&
 	    pool->config.find_final(context, ticket, &tx.id, &final))
-		e = err_set(
-			&text, ERR_REPLAY,
-			"this very transaction is final, in block %llu with "
-			"result %s",
-			(unsigned long long) final.height,
-			error_name(error_from_number((int) final.code)));
+		e = err_set(&text, ERR_REPLAY,
+			    "this transaction was already finalised in block "
+			    "%llu with result %s",
+			    (unsigned long long) final.height,
+			    error_name(error_from_number((int) final.code)));
 	if (e == ERR_OK && pool->bytes + raw.size > pool->config.bytes_max)
 		e = ERR_BUSY;
 	if (e == ERR_OK)

@@ -1,15 +1,15 @@
 #include "node/mempool/verify_load.h"
 
-/* Signatures may have a third of the threads' time: blocks must be applied,
- * too. */
+/* Verification may use a third of the threads' time, because blocks must be
+ * applied too. */
 #define PART 3u
-/* A backlog that takes longer than this is load. */
+/* A longer backlog counts as overload. */
 #define BURST_US 20000u
-/* Load is over at most so long after it ended. */
+/* Cap on the backlog, and thus on how long an overload is remembered. */
 #define MEMORY_US 500000u
 
 #define CHECKS_REMEMBERED 8192u
-/* Before anything is measured; enough that one stall says little. */
+/* Initial estimate, weighted so that a single stall changes it little. */
 #define FIRST_CHECKS   256u
 #define FIRST_CHECK_US UINT64_C(60)
 

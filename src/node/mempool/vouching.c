@@ -14,23 +14,24 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Of each validator: a vouch may overtake its batch, or turn out false. */
+/* Vouches remembered per validator, because a vouch may arrive before its batch
+ * or turn out to be false. */
 #define HEARD_MAX 128u
-/* Invalid batches for which a vouch may yet come. */
+/* Invalid batches remembered, because a vouch for them may still arrive. */
 #define REFUTED_MAX 16u
 
-/* Who is first to step in waits for a message, and for so many times what the
- * check would take here, with the queue before it. */
+/* The first fallback waits PATIENCE_MS for message delivery, plus
+ * PATIENCE_CHECKS times the local verification time including queueing. */
 #define PATIENCE_MS	25u
 #define PATIENCE_CHECKS 3u
 #define PATIENCE_MAX_MS 1000u
 
 struct heard {
-	uint32_t count; /* ever; the newest overwrites the oldest */
+	uint32_t count; /* total received; the list is a ring buffer */
 	struct vouch list[HEARD_MAX];
 };
 
-/* A batch that came under load, until enough have vouched for it. */
+/* A batch that arrived under load and is waiting for enough vouches. */
 struct awaited {
 	struct hash digest;
 	uint64_t due_ms; /* monotonic */
@@ -98,7 +99,7 @@ static const struct vouch *find_heard(const struct heard *h,
 	return NULL;
 }
 
-/* --- Taking the others' word --- */
+/* --- Accepting vouches --- */
 
 static bool has_lied(const struct node *n, uint32_t voter)
 {
@@ -106,7 +107,7 @@ static bool has_lied(const struct node *n, uint32_t voter)
 	       0;
 }
 
-/* False: it is not signed. */
+/* Returns false if the vouch's signature is invalid. */
 static bool count_vouch(const struct node *n, struct awaited *a, uint32_t voter,
 			const struct vouch *said)
 {
@@ -154,8 +155,8 @@ static void look_at(struct node *n, uint64_t at_ms)
 	node_arm(n, &v->timer, at_ms);
 }
 
-/* SPEC consensus 18: what too few vouch for is checked here. Their vouches are
- * kept until that is done. */
+/* SPEC consensus 18: verify batches that have too few vouches. Their vouches
+ * are kept until verification ends. */
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct node *n = w->data;
@@ -216,7 +217,7 @@ enum batch_plan vouching_plan(void *context, const struct pooled_batch *b)
 	struct awaited *a = find_awaited(v, &b->ref.digest);
 	uint32_t turn;
 
-	if (a) /* Of a copy that has left the pool. */
+	if (a) /* Stale entry of a copy that has left the pool. */
 		forget(v, a);
 	if (b->count < VOUCHING_TXS_MIN || !is_in_force(n) ||
 	    is_set_to(n, "all") || !(is_loaded || is_set_to(n, "share")))
@@ -228,7 +229,7 @@ enum batch_plan vouching_plan(void *context, const struct pooled_batch *b)
 		free(a);
 		return BATCH_BELIEVE;
 	}
-	if (payload_wants_batch(n, &b->ref.digest)) { /* A vote waits. */
+	if (payload_wants_batch(n, &b->ref.digest)) { /* A vote needs it now. */
 		free(a);
 		return BATCH_CHECK;
 	}
@@ -239,7 +240,7 @@ enum batch_plan vouching_plan(void *context, const struct pooled_batch *b)
 	return turn == 0 ? BATCH_SHARE : BATCH_AWAIT;
 }
 
-/* --- Giving one's own --- */
+/* --- Sending vouches --- */
 
 void vouching_on_checked(void *context, uint32_t signatures, uint64_t took_us,
 			 uint64_t waited_us)
@@ -250,7 +251,7 @@ void vouching_on_checked(void *context, uint32_t signatures, uint64_t took_us,
 			    waited_us);
 }
 
-/* SPEC consensus 18: never for what was taken on the others' word. */
+/* SPEC consensus 18: vouch only for batches that this node verified itself. */
 void vouching_on_held(struct node *n, const struct pooled_batch *b)
 {
 	struct vouching *v = n->vouching;
@@ -277,9 +278,9 @@ void vouching_on_held(struct node *n, const struct pooled_batch *b)
 	(void)settle(n, a);
 }
 
-/* --- A word that was false --- */
+/* --- False vouches --- */
 
-/* False: it is not signed. */
+/* Returns false if the vouch's signature is invalid. */
 static bool convict(struct node *n, const struct refuted *r, uint32_t voter,
 		    const struct vouch *said)
 {
@@ -326,7 +327,7 @@ void vouching_on_invalid(struct node *n, struct bytes content)
 	}
 }
 
-/* --- From the others --- */
+/* --- Receiving vouches --- */
 
 static void remember(struct vouching *v, uint32_t voter,
 		     const struct vouch *said)

@@ -1,14 +1,16 @@
-/* Validators share the checking of signatures (SPEC consensus 18). This one
- * vouches for what it has checked, under load takes the others' word for what
- * is not its share, steps in when that does not come, and keeps evidence of a
- * word that was false. */
+/* Shared signature verification among validators (SPEC consensus 18).
+ *
+ * This node vouches for the batches that it has verified. Under load it accepts
+ * other validators' vouches for batches that are not assigned to it, and
+ * verifies a batch itself if the vouches do not arrive in time. A false vouch
+ * is recorded as evidence. */
 #ifndef BCAI_NODE_MEMPOOL_VOUCHING_H
 #define BCAI_NODE_MEMPOOL_VOUCHING_H
 
 #include "node/mempool/batchpool.h"
 
-/* A vouch costs a signature and a message: smaller batches are checked by all.
- */
+/* Every validator verifies smaller batches itself, because a vouch costs a
+ * signature and a message. */
 #define VOUCHING_TXS_MIN 8u
 
 struct node;
@@ -16,23 +18,26 @@ struct node;
 void vouching_open(struct node *n, uint32_t threads);
 void vouching_close(struct node *n);
 
-/* The pool's `plan` and `checked`. */
+/* The batch pool's `plan` and `checked` callbacks. */
 enum batch_plan vouching_plan(void *context, const struct pooled_batch *b);
 void vouching_on_checked(void *context, uint32_t signatures, uint64_t took_us,
 			 uint64_t waited_us);
-/* The batch is held now. */
+/* Call when a batch has become available (BATCH_HELD). */
 void vouching_on_held(struct node *n, const struct pooled_batch *b);
-/* It is invalid; `content` shows why (ledger/batch_fault.h). */
+/* Call when a batch is invalid. `content` is the proof
+ * (ledger/batch_fault.h). */
 void vouching_on_invalid(struct node *n, struct bytes content);
 
-/* From that validator. ERR_PEER_MALFORMED, ERR_BAD_SIGNATURE. */
+/* Process a vouch from validator `voter`. Returns ERR_PEER_MALFORMED or
+ * ERR_BAD_SIGNATURE for an invalid vouch. */
 enum err vouching_take(struct node *n, uint32_t voter,
 		       struct bytes body) MUST_USE;
 
-/* Others validate now: what was said counts no more. */
+/* Discard all vouches at an epoch transition. */
 void vouching_turn(struct node *n);
 
-/* Transactions of others' batches that are held: checked here, and not. */
+/* Numbers of transactions in other validators' batches that this node verified
+ * itself, and that it accepted on the basis of vouches. */
 uint64_t vouching_checked(const struct node *n);
 uint64_t vouching_believed(const struct node *n);
 

@@ -1,7 +1,9 @@
-/* Only the whole of a vote can be checked, so all of it comes from one peer,
- * who is to blame when the root is another. Pieces go to the disk as they come,
- * for a vote may be larger than memory; whatever an attempt leaves there is
- * removed before the next. */
+/* Download of the ballots of closed votes.
+ *
+ * Only the complete set of a vote's ballots can be verified, so all of it comes
+ * from one peer, which is penalised if the root does not match. Pieces are
+ * written to disk as they arrive, because a vote may not fit into memory. The
+ * remains of a failed attempt are deleted before the next attempt. */
 #include "node/sync/ballot_fetch.h"
 
 #include "base/arena.h"
@@ -17,17 +19,17 @@
 
 #include <stdlib.h>
 
-#define REST_MS	 8u    /* behind each write, unless a reader waits */
-#define HURRY_MS 1000u /* for so long after a reader asked */
+#define REST_MS	 8u    /* pause after each write, unless a client waits */
+#define HURRY_MS 1000u /* no pauses for this long after a client request */
 #define IDLE_MS	 250u  /* while nothing can be done */
 #define AGAIN_MS 500u  /* until a request is repeated */
-/* A peer has so long for a piece, and an eighth of that on average. It doubles
- * when all were too slow: then this node's own link is. It halves behind a vote
- * that came with time to spare. */
+/* Timeout for one piece; on average a peer may take an eighth of it. The
+ * timeout doubles if all peers were too slow, which suggests that this node's
+ * own link is slow. It halves after a vote that arrived well in time. */
 #define PATIENCE_MS	2000u
 #define PATIENCE_MS_MAX 64000u
-/* A peer that takes longer for a piece on average leaves the next vote to
- * another. */
+/* If a peer averages more than this per piece, the next vote is fetched from
+ * another peer. */
 #define BRISK_MS     100u
 #define SLICE_US     1000u
 #define WIPE_RECORDS 1024u
@@ -46,29 +48,29 @@ enum fetch_step {
 
 struct ballot_fetch {
 	struct node *n;
-	struct ev_timer timer; /* stands while a write is under way */
+	struct ev_timer timer; /* stopped during a write */
 	struct vote_numbers lacking;
-	uint32_t wanted; /* by a reader; 0: none */
+	uint32_t wanted; /* by a client; 0: none */
 	uint64_t hurry_until_ms;
-	uint32_t below; /* no peer had this one: older ones first; 0: none */
+	uint32_t below; /* no peer had this vote, so try older votes; or 0 */
 
 	enum fetch_step step;
 	uint32_t number;
 	struct ballot_root *gather; /* Owned, as is the job. */
 	struct write_job *job;
 	struct vote_place wiped; /* up to here */
-	/* The store walks over what was removed, and the loop waits for it: so
-	 * no scan looks for records where none can be. */
-	uint32_t stored;       /* of this vote at most */
-	struct voters emptied; /* numbers of votes that were left without any */
+	/* A scan must skip deleted records and blocks the event loop meanwhile,
+	 * so avoid scanning ranges that are known to be empty. */
+	uint32_t stored;       /* upper bound on this vote's stored records */
+	struct voters emptied; /* votes known to have no stored records */
 	bool gives_up;	       /* on this vote, once it is wiped */
 	struct ballot_indexer shelving;
 
-	struct public_key peer; /* kept for as long as it serves briskly */
+	struct public_key peer; /* kept while it responds quickly */
 	bool has_peer;
 	uint32_t turn, peers;
 	uint32_t failures; /* with this vote */
-	bool timed_out;	   /* one of them */
+	bool timed_out;	   /* one of the failures was a timeout */
 	uint64_t patience_ms, credit_ms, asked_ms;
 	uint64_t waited_ms, pieces; /* in this attempt */
 	struct lasting unserved;
@@ -133,11 +135,11 @@ static void choose(struct ballot_fetch *f)
 	go_on(f, f->stored > 0 ? FETCH_LOCAL : FETCH_ASK, 0);
 }
 
-/* --- What the store has of it --- */
+/* --- Locally stored records --- */
 
 static void fail_to_read(struct ballot_fetch *f, enum err e)
 {
-	node_fail(f->n, e, "the ballots of proposal %u cannot be read; %s",
+	node_fail(f->n, e, "cannot read the ballots of proposal %u; %s",
 		  f->number, NODE_RENEW_STORE);
 }
 
@@ -220,7 +222,8 @@ static bool find_peer(struct ballot_fetch *f)
 	return f->has_peer;
 }
 
-/* A vote that no peer serves must not hold up the others. */
+/* Give up on this peer. A vote that no peer serves must not block other
+ * votes. */
 static void leave_peer(struct ballot_fetch *f)
 {
 	f->has_peer = false;
@@ -230,8 +233,9 @@ static void leave_peer(struct ballot_fetch *f)
 		return;
 	if (lasting_is_due(&f->unserved, clock_mono_ms()))
 		log_warn(NODE,
-			 "no peer has given the ballots of proposal %u; asking "
-			 "on, and `peer add` of an older node may help",
+			 "no peer has served the ballots of proposal %u; "
+			 "retrying; adding an older node with \"bcai-gov peer "
+			 "add\" may help",
 			 f->number);
 	if (f->timed_out && f->patience_ms < PATIENCE_MS_MAX)
 		f->patience_ms *= 2;
@@ -262,7 +266,8 @@ static void ask(struct ballot_fetch *f)
 		go_on(f, FETCH_ASK, IDLE_MS);
 }
 
-/* Charge the peer for the wait so far; false when it is left for that. */
+/* Deduct the wait so far from the peer's time credit. Returns false if the
+ * credit ran out and the peer was dropped. */
 static bool is_in_time(struct ballot_fetch *f)
 {
 	uint64_t waited_ms = clock_mono_ms() - f->asked_ms;
@@ -278,8 +283,8 @@ static bool is_in_time(struct ballot_fetch *f)
 	return true;
 }
 
-/* Behind a whole vote. A peer that is always just in time must not set the pace
- * of all the others. */
+/* After a complete vote, decide whether to keep the peer. A peer that always
+ * responds just before the timeout must not slow down all remaining votes. */
 static void judge_pace(struct ballot_fetch *f)
 {
 	uint64_t piece_ms =
@@ -287,7 +292,7 @@ static void judge_pace(struct ballot_fetch *f)
 	char name[2 * PUBLIC_KEY_BYTES + 1];
 
 	hex_encode(name, f->peer.b, PUBLIC_KEY_BYTES);
-	log_debug(NODE, "peer %s gave the ballots of proposal %u", name,
+	log_debug(NODE, "peer %s served the ballots of proposal %u", name,
 		  f->number);
 	f->has_peer = piece_ms <= BRISK_MS;
 	if (f->patience_ms > PATIENCE_MS && piece_ms < f->patience_ms / 32)
@@ -300,11 +305,11 @@ static void blame(struct ballot_fetch *f)
 
 	hex_encode(name, f->peer.b, PUBLIC_KEY_BYTES);
 	log_warn(NODE,
-		 "peer %s sent ballots of proposal %u that are not those that "
-		 "were counted",
+		 "peer %s sent ballots for proposal %u that do not match the "
+		 "counted ballots",
 		 name, f->number);
 	net_peer_penalise(f->n->net, &f->peer, LIAR_POINTS,
-			  "false ballots of a closed vote");
+			  "sent invalid ballots for a closed vote");
 	leave_peer(f);
 }
 
@@ -319,7 +324,7 @@ static bool keep_record(void *context, const struct vote_place *place,
 	return gather_add(f->gather, place, value);
 }
 
-/* Others are late, or answer a request that was repeated. */
+/* Other pieces are late, or respond to a repeated request. */
 static bool is_awaited(const struct ballot_fetch *f,
 		       const struct public_key *peer, struct bytes piece)
 {
@@ -340,8 +345,7 @@ void ballot_fetch_on_piece(struct ballot_fetch *f,
 	if (!is_awaited(f, peer, piece))
 		return;
 	f->pieces++;
-	if (piece.size ==
-	    BALLOT_MESSAGE_PLACE_BYTES) { /* It lacks them, too. */
+	if (piece.size == BALLOT_MESSAGE_PLACE_BYTES) { /* Peer lacks them. */
 		leave_peer(f);
 	} else if (!ballot_message_each(piece, keep_record, f) ||
 		   (f->gather->state == GATHER_MORE &&
@@ -359,7 +363,7 @@ void ballot_fetch_on_piece(struct ballot_fetch *f,
 	}
 }
 
-/* --- A whole one --- */
+/* --- Indexing a complete vote --- */
 
 static void index_some(struct ballot_fetch *f)
 {
@@ -384,7 +388,7 @@ static void finish(struct ballot_fetch *f)
 	if (f->lacking.count > 0)
 		go_on(f, FETCH_CHOOSE, 0);
 	else
-		log_info(NODE, "the ballots of all closed votes are here");
+		log_info(NODE, "fetched the ballots of all closed votes");
 }
 
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
@@ -434,7 +438,7 @@ static enum err find_lacking(struct vote_numbers *out, struct store *s,
 			out->list[count++] = out->list[i];
 		else if (has)
 			e = err_set(text, has,
-				    "the index of closed votes cannot be read");
+				    "cannot read the index of closed votes");
 	}
 	out->count = count;
 	return e;
@@ -454,7 +458,8 @@ enum err ballot_fetch_new(struct ballot_fetch **out, struct node *n,
 	f->timer.data = f;
 	if (e || f->lacking.count == 0)
 		return e;
-	log_info(NODE, "closed votes whose ballots will be fetched: %u",
+	log_info(NODE,
+		 "fetching ballots from peers; closed votes remaining: %u",
 		 f->lacking.count);
 	go_on(f, FETCH_CHOOSE, 0);
 	return ERR_OK;

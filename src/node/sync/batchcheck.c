@@ -4,9 +4,9 @@
 
 #include <stdlib.h>
 
-/* Work is counted in bytes to hash; a signature takes as long as these. */
+/* Work is measured in bytes to hash. A signature costs as much as this many. */
 #define SIGNATURE_WORK 16384u
-/* Of one job: about a millisecond. */
+/* Work per job: about a millisecond. */
 #define PART_WORK (16u * SIGNATURE_WORK)
 
 struct entry {
@@ -20,7 +20,7 @@ struct batchcheck {
 	struct entry *entries;
 	size_t count, room;
 	size_t work;
-	size_t parts; /* that workers have */
+	size_t parts; /* jobs in progress */
 	enum err error;
 	struct err_text text;
 	batchcheck_done *done;
@@ -84,8 +84,11 @@ static enum err check_one(const struct entry *entry, const struct hash *genesis,
 	if (e == ERR_OK &&
 	    (!hash_equal(&digest, &ref->digest) ||
 	     batch.origin != ref->origin || batch.sequence != ref->sequence))
-		e = err_set(text, ERR_BAD_BLOCK, "a batch is another one");
-	/* The digest does not cover it, and it is passed on with the batch. */
+		e = err_set(
+			text, ERR_BAD_BLOCK,
+			"a batch does not match its reference in the block");
+	/* Verify the signature too: the digest does not cover it, and this node
+	 * serves it to peers with the batch. */
 	if (e == ERR_OK &&
 	    !batch_verify(&entry->origin, &digest, &batch.signature))
 		e = err_set(text, ERR_BAD_BLOCK,
@@ -175,7 +178,7 @@ bool batchcheck_start(struct batchcheck *c, struct workers *workers,
 		at = next;
 	if (at == 0)
 		return false;
-	/* What the workers had no room for. */
+	/* Verify here what did not fit into the workers' queue. */
 	c->error = check_some(c, at, c->count, &c->text);
 	return true;
 }

@@ -1,7 +1,9 @@
-/* Are these the batches that final blocks list, each signed by its origin?
- * Their transactions are not verified: a quorum has done that.
+/* Verification of batches received by block sync.
  *
- * A list is filled, then checked once: on the caller's thread or by workers. */
+ * Checks that each batch matches its reference in a finalised block and is
+ * signed by its origin. Transactions are not verified, because a quorum has
+ * done that. Fill a list, then check it once, on the calling thread or in
+ * workers. */
 #ifndef BCAI_NODE_SYNC_BATCHCHECK_H
 #define BCAI_NODE_SYNC_BATCHCHECK_H
 
@@ -11,7 +13,7 @@
 struct batchcheck;
 
 struct batchcheck *batchcheck_new(const struct hash *genesis);
-/* Not between batchcheck_start and its `done`. */
+/* Must not be called between batchcheck_start() and its `done` callback. */
 void batchcheck_free(struct batchcheck **c);
 
 /* `raw` is borrowed until the check is over; the others are copied. */
@@ -19,16 +21,17 @@ void batchcheck_add(struct batchcheck *c, struct bytes raw,
 		    const struct batch_ref *ref,
 		    const struct public_key *origin);
 
-/* ERR_BAD_BLOCK, and those of batch_parse and batch_digest. */
+/* Check the list on this thread. Returns ERR_BAD_BLOCK or an error of
+ * batch_parse() or batch_digest(). */
 enum err batchcheck_now(const struct batchcheck *c,
 			struct err_text *text) MUST_USE;
 
 typedef void batchcheck_done(void *context, enum err e,
 			     const struct err_text *text);
 
-/* The same in workers. `done` is called once, later, on the loop, and may free
- * the list. False, and nothing has begun: it is too little to be worth another
- * thread, or the workers are full. */
+/* Check the list in workers. `done` is called once, later, on the event loop,
+ * and may free the list. Returns false without starting if the list is too
+ * small to be worth a thread or the workers' queue is full. */
 bool batchcheck_start(struct batchcheck *c, struct workers *workers,
 		      batchcheck_done *done, void *context) MUST_USE;
 

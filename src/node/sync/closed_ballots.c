@@ -1,5 +1,5 @@
-/* What the loop asks of this folder: a vote's way from memory to the disk, and
- * answers to readers and peers. */
+/* The event loop's interface to the ballots of closed votes: moving them from
+ * memory to disk, and serving them to clients and peers. */
 #include "node/sync/closed_ballots.h"
 
 #include "base/arena.h"
@@ -16,10 +16,10 @@
 
 struct closed_ballots {
 	struct ballot_fetch *fetch; /* Owned. */
-	/* Of the ledger's unreleased votes the first so many are in a write,
-	 * and the first so many on the disk. */
+	/* How many of the ledger's unreleased votes, counted from the first,
+	 * are included in a write, and how many are on disk. */
 	uint32_t indexed, durable;
-	struct ballot_indexer shelving; /* of the next */
+	struct ballot_indexer shelving; /* for the next vote */
 	struct ev_timer release;
 };
 
@@ -103,7 +103,7 @@ void closed_ballots_on_request(struct node *n, const struct public_key *peer,
 	ballot_message_place_read(&r, &from);
 	if (!reader_done(&r)) {
 		net_peer_penalise(n->net, peer, MALFORMED_POINTS,
-				  "malformed request for ballots");
+				  "sent a malformed request for ballots");
 		return;
 	}
 	if (!serve_may_read(n, peer))
@@ -116,7 +116,7 @@ void closed_ballots_on_request(struct node *n, const struct public_key *peer,
 	serve_charge(n, peer, w.size);
 	if (net_send(n->net, peer, wire_kind_class(WIRE_BALLOTS), WIRE_BALLOTS,
 		     piece, w.size))
-		log_debug(NODE, "ballots of proposal %u could not be sent",
+		log_debug(NODE, "failed to send the ballots of proposal %u",
 			  from.number);
 }
 
@@ -139,12 +139,11 @@ enum err backend_closed_ready(void *ctx, uint32_t number, struct err_text *text)
 
 	if (!ballot_fetch_want(n->closed_ballots->fetch, number))
 		return ERR_OK;
-	return err_set(
-		text, ERR_NOT_READY,
-		"the ballots of proposal %u are still to be fetched from "
-		"peers (closed votes lacking: %u); try again, or ask a "
-		"node that joined earlier",
-		number, closed_ballots_lacking(n));
+	return err_set(text, ERR_NOT_READY,
+		       "the ballots of proposal %u have not been fetched from "
+		       "peers yet (closed votes remaining: %u); retry, or "
+		       "query a node that joined earlier",
+		       number, closed_ballots_lacking(n));
 }
 
 struct telling {

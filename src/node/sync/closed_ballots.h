@@ -1,6 +1,6 @@
-/* The ballots of closed votes: indexed on disk when a vote closes, read from
- * there, and fetched from peers when a snapshot did not bring them. How
- * ballots get into the store is for db/ballot_packing.h. */
+/* The ballots of closed votes. They are indexed on disk when a vote closes and
+ * read from there afterwards. After state sync, missing ballots are fetched
+ * from peers. db/ballot_packing.h describes how ballots are stored. */
 #ifndef BCAI_NODE_SYNC_CLOSED_BALLOTS_H
 #define BCAI_NODE_SYNC_CLOSED_BALLOTS_H
 
@@ -9,22 +9,25 @@
 
 struct node;
 
-/* Behind store and ledger, before the first block. Errors of store_scan. */
+/* Call after the store and ledger are open and before the first block. Returns
+ * errors of store_scan(). */
 enum err closed_ballots_open(struct node *n, struct err_text *text) MUST_USE;
 void closed_ballots_free(struct node *n);
 
-/* Add the indexes of what the block in hand has closed to its write, in slices
- * of some microseconds; true when nothing is left. *votes counts them. */
+/* Add the indexes of the votes that the current block closed to the block's
+ * write. Each call works for a few microseconds and adds completed votes to
+ * *votes. Returns true when nothing is left. */
 bool closed_ballots_index_some(struct node *n, struct store_batch *to,
 			       uint32_t *votes);
-/* A block that closed so many is durable: their ballots may leave memory. */
+/* Call when a block that closed `votes` votes is durable. Their ballots are
+ * then released from memory. */
 void closed_ballots_on_durable(struct node *n, uint32_t votes);
 
 void closed_ballots_on_request(struct node *n, const struct public_key *peer,
 			       struct bytes body);
 void closed_ballots_on_piece(struct node *n, const struct public_key *peer,
 			     struct bytes body);
-/* Closed votes whose ballots are still to be fetched. */
+/* The number of closed votes whose ballots have yet to be fetched. */
 uint32_t closed_ballots_lacking(const struct node *n);
 
 /* For struct admin_backend. */

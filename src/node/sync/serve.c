@@ -347,7 +347,7 @@ static void send_answer(struct node *n, struct served *s, struct answer *a)
 	charge(n, s, out.size);
 	if (net_send(n->net, &s->key, wire_kind_class(WIRE_SYNC_BLOCKS),
 		     WIRE_SYNC_BLOCKS, out.data, out.size) != ERR_OK)
-		log_debug(NET, "a sync answer could not be sent");
+		log_debug(NET, "failed to send a block sync response");
 }
 
 static void answer(struct node *n, struct served *s)
@@ -432,7 +432,8 @@ void serve_on_request(struct node *n, const struct public_key *peer,
 
 	if (wire_decode_sync_request(&m, node_arena_in(n, body.size), body,
 				     NULL) != ERR_OK) {
-		net_peer_penalise(n->net, peer, 20, "malformed sync request");
+		net_peer_penalise(n->net, peer, 20,
+				  "sent a malformed sync request");
 		return;
 	}
 	s->waiting = m;

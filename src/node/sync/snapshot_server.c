@@ -1,5 +1,6 @@
-/* The answers to a joiner's questions, from its share of what is served. Each
- * gives ERR_NOT_READY for "later", and any other error for "none". */
+/* The server side of state sync. Responses are charged to the peer's budget
+ * (serve.h). A handler returns ERR_NOT_READY for the response "later" and any
+ * other error for "none". */
 #include "node/sync/snapshots.h"
 
 #include "base/clock.h"
@@ -11,16 +12,16 @@
 
 #include <stdlib.h>
 
-/* A list ends after so long; who wants more asks again. */
+/* Time limit for building a list. The peer requests the rest separately. */
 #define LIST_US 1000u
-/* What the time for that costs of a share. */
+/* The budget charged for that time. */
 #define LIST_BYTES ((size_t)128 * 1024)
 
 _Static_assert(SNAPSHOT_QUESTION_BYTES + 1 + SNAPSHOT_HEAD_BYTES_MAX <=
 		       (size_t)LIMIT_MESSAGE_BYTES,
 	       "a head is one message");
 
-/* An empty blob when it is not there. */
+/* Writes an empty blob if the record is missing. */
 static enum err put_stored(const struct node *n, struct writer *w,
 			   struct store_key key)
 {
@@ -33,7 +34,7 @@ static enum err put_stored(const struct node *n, struct writer *w,
 	return e;
 }
 
-/* `begun`: the one that the joiner has a part of. */
+/* `begun` is the height of a snapshot that the peer has partly downloaded. */
 static enum err put_offer(struct node *n, struct writer *w, uint64_t begun)
 {
 	const struct snapshot_file *f = snapshots_newest(n);
@@ -150,7 +151,7 @@ static enum err put_answer(struct node *n, const struct public_key *peer,
 		serve_charge(n, peer, LIST_BYTES);
 		return put_headers(n, w, q->number);
 	default:
-		return ERR_NOT_FOUND; /* A later release's. */
+		return ERR_NOT_FOUND; /* A topic of a newer release. */
 	}
 }
 
@@ -166,7 +167,7 @@ void snapshots_on_request(struct node *n, const struct public_key *peer,
 	snapshot_question_read(&r, &q);
 	if (!reader_done(&r)) {
 		net_peer_penalise(n->net, peer, 20,
-				  "malformed snapshot request");
+				  "sent a malformed snapshot request");
 		return;
 	}
 	writer_init(&w, mem_resize(NULL, (size_t)LIMIT_MESSAGE_BYTES),
@@ -182,6 +183,6 @@ void snapshots_on_request(struct node *n, const struct public_key *peer,
 	serve_charge(n, peer, w.size);
 	if (net_send(n->net, peer, wire_kind_class(WIRE_SNAPSHOT),
 		     WIRE_SNAPSHOT, w.data, w.size) != ERR_OK)
-		log_debug(NET, "a part of a snapshot could not be sent");
+		log_debug(NET, "failed to send a state snapshot response");
 	free(w.data);
 }

@@ -1,6 +1,9 @@
-/* At each checkpoint the store is pinned with a view, which costs nothing. A
- * file is made of a view now and then, and when somebody asks: so all peers of
- * a joiner can give the same, newest checkpoint without having agreed on it. */
+/* Creation and retention of state snapshots.
+ *
+ * At each checkpoint the store is pinned with a read view, which is cheap. A
+ * snapshot file is created from a view periodically and on request. All peers
+ * of a joining node can therefore serve the same, newest checkpoint without
+ * coordinating. */
 #include "node/sync/snapshots.h"
 
 #include "base/assert.h"
@@ -18,26 +21,27 @@
 #include <unistd.h>
 
 #define PINS_MAX 32u
-/* From an offer to the request for it. */
+/* How long a superseded pin stays: the time from an offer to its request. */
 #define PIN_MS	  10000u
 #define FILES_MAX 3u
-/* Behind its last use a file stays for who resumes, and the blocks behind it
- * for who has just joined; neither for long once there is a newer one. */
+/* After its last use, a file stays for RESUME_MS for interrupted downloads, and
+ * the blocks after it for FOLLOW_MS for nodes that have just joined. Neither is
+ * kept beyond OUTDATED_MS once there is a newer snapshot. */
 #define RESUME_MS   600000u
 #define FOLLOW_MS   60000u
 #define OUTDATED_MS (UINT64_C(6) * 3600 * 1000)
-/* Rests behind a snapshot, in multiples of the time that it took. */
+/* Pauses after creating a snapshot, in multiples of the time that it took. */
 #define REST_ASKED	10u
 #define REST_UNASKED	300u
 #define REST_UNASKED_MS 60000u
 #define REST_MAX_MS	3600000u
-/* A joiner waits so long for the end of a rest. */
+/* A snapshot is offered if the pause ends within this time. */
 #define SOON_MS 2000u
 
 struct pin {
 	uint64_t height;
 	struct store *view;   /* Owned. */
-	uint64_t outdated_ms; /* since when there is a newer one */
+	uint64_t outdated_ms; /* when it was superseded */
 };
 
 struct kept {
@@ -55,11 +59,10 @@ struct snapshots {
 
 	uint64_t asked_height; /* by a peer; 0: none */
 	bool hurried;
-	uint64_t asked_from_ms, unasked_from_ms; /* the rests' ends */
+	uint64_t asked_from_ms, unasked_from_ms; /* ends of the pauses */
 
-	struct background_job
-		*chore; /* NULL: nothing is being made or removed */
-	struct snapshot_order order; /* owns view and certificate */
+	struct background_job *chore; /* NULL while idle */
+	struct snapshot_order order;  /* owns view and certificate */
 	struct snapshot_pace pace;
 	uint64_t results; /* of the ledger, a second ago */
 	struct snapshot_file *made;
@@ -110,7 +113,8 @@ static void on_pinned(struct node *n, struct pending_write *w)
 	if (w->dropped || pin->height <= newest_height(s)) {
 		store_close(&pin->view);
 	} else {
-		/* Old ones may have been offered, new ones are about to be. */
+		/* Drop from the middle: old pins may have been offered, and new
+		 * pins soon will be. */
 		if (s->pin_count == PINS_MAX)
 			drop_pin(s, PINS_MAX / 2);
 		if (s->pin_count > 0)
@@ -120,7 +124,8 @@ static void on_pinned(struct node *n, struct pending_write *w)
 	free(pin);
 }
 
-/* SPEC snapshots 5.2. It cannot be made once the state has moved on. */
+/* SPEC snapshots 5.2. Store the proof now, because it cannot be made after the
+ * state has advanced. */
 static void put_term_proof(struct node *n, struct store_batch *to,
 			   const struct checkpoint *c)
 {
@@ -170,7 +175,7 @@ static struct pin *newest_certified(const struct node *n)
 	return NULL;
 }
 
-/* ---- Files that go ---- */
+/* ---- Deleting files ---- */
 
 static bool is_in_use(const struct kept *k, uint64_t within_ms)
 {
@@ -188,7 +193,8 @@ static void remove_file(const struct node *n, uint64_t height)
 		unlink(path);
 }
 
-/* Giving a large file's blocks back takes longer than the loop has. */
+/* Runs in the background, because deleting a large file would stall the
+ * loop. */
 static enum err remove_work(void *context, const atomic_bool *stop,
 			    struct err_text *text)
 {
@@ -213,8 +219,8 @@ static void on_removed(void *context, enum err e, const char *text)
 	go_on(n);
 }
 
-/* One that nobody needs; for `room` in a full list, the one used last longest
- * ago. Never the newest. */
+/* Delete an unused file. If `room` is set and the list is full, delete the
+ * least recently used file. The newest file is never deleted. */
 static bool remove_one(struct node *n, bool room)
 {
 	struct snapshots *s = n->snapshots;
@@ -274,7 +280,8 @@ static void on_made(void *context, enum err e, const char *text)
 
 	rest(s, clock_span_ms(s->began_ms + s->pace.paused_ms, now),
 	     e != ERR_OK);
-	/* An idle network may not have another checkpoint for long. */
+	/* Keep the pin for a retry: an idle network may not make another
+	 * checkpoint for a long time. */
 	if (e && s->pin_count == 0) {
 		s->pins[s->pin_count++] =
 			(struct pin){height, s->order.view, 0};
@@ -284,15 +291,17 @@ static void on_made(void *context, enum err e, const char *text)
 	if (e) {
 		if (lasting_is_due(&s->failing, now))
 			log_warn(STORAGE,
-				 "no snapshot of height %" PRIu64 ": %s: %s",
+				 "failed to create the state snapshot at "
+				 "height %" PRIu64 ": %s: %s",
 				 height, error_info(e)->sentence, text);
 		return;
 	}
 	if (lasting_is_over(&s->failing))
-		log_info(STORAGE, "snapshots are made again");
+		log_info(STORAGE, "creating state snapshots works again");
 	log_debug(STORAGE,
-		  "snapshot of height %" PRIu64 ": %" PRIu64
-		  " bytes in %" PRIu64 " ms, longest turn %" PRIu64 " us",
+		  "created the state snapshot at height %" PRIu64 ": %" PRIu64
+		  " bytes in %" PRIu64
+		  " ms, longest event-loop iteration %" PRIu64 " us",
 		  height, s->made->size, now - s->began_ms, n->longest_turn_us);
 	if (s->file_count > 0)
 		s->files[s->file_count - 1].outdated_ms = now;
@@ -363,7 +372,7 @@ void snapshots_on_second(struct node *n)
 	go_on(n);
 }
 
-/* ---- For others ---- */
+/* ---- Queries ---- */
 
 const struct snapshot_file *snapshots_newest(const struct node *n)
 {
@@ -441,7 +450,8 @@ enum err snapshots_lend(struct node *n, const struct snapshot_file **out,
 
 /* ---- Start and end ---- */
 
-/* The store may have been replaced by another since it was made. */
+/* Use an existing file only if it matches the store, which may have been
+ * replaced since the file was created. */
 static enum err adopt(struct node *n, uint64_t height, struct err_text *text)
 {
 	struct snapshots *s = n->snapshots;
@@ -451,12 +461,14 @@ static enum err adopt(struct node *n, uint64_t height, struct err_text *text)
 	enum err e = snapshot_path(path, n->config->data_dir, height);
 
 	if (!e && blockstore_header(n->store, &header, height))
-		e = err_set(text, ERR_NOT_FOUND, "the store lacks its block");
+		e = err_set(text, ERR_NOT_FOUND,
+			    "its block is not in the store");
 	if (!e)
 		e = snapshot_file_open(&f, path, O_RDONLY, &n->genesis_hash,
 				       text);
 	if (!e && f->head->header.height != height)
-		e = err_set(text, ERR_DATA_DAMAGED, "it is of another height");
+		e = err_set(text, ERR_DATA_DAMAGED,
+			    "its height does not match its file name");
 	if (!e) {
 		struct hash digest;
 
@@ -464,7 +476,8 @@ static enum err adopt(struct node *n, uint64_t height, struct err_text *text)
 		if (!hash_equal(&digest,
 				&f->head->certificate.checkpoint.block))
 			e = err_set(text, ERR_DATA_DAMAGED,
-				    "it is of another block");
+				    "it does not match the stored block at "
+				    "that height");
 	}
 	if (e)
 		snapshot_file_close(&f);
@@ -488,10 +501,11 @@ void snapshots_open(struct node *n)
 		if (s->file_count > 0)
 			remove_file(n, height);
 		else if (adopt(n, height, &text) != ERR_OK)
-			log_info(STORAGE,
-				 "the snapshot of height %" PRIu64
-				 " is not used: %s",
-				 height, text.text);
+			log_info(
+				STORAGE,
+				"ignoring the state snapshot at height %" PRIu64
+				": %s",
+				height, text.text);
 	}
 }
 

@@ -1,5 +1,5 @@
-/* The snapshots of a running node: when one is made, how long it stays, and
- * what those who join are told. All calls are the loop's. */
+/* The state snapshots of a running node: creation, retention, and offers to
+ * joining nodes. Call all functions on the event loop. */
 #ifndef BCAI_NODE_SYNC_SNAPSHOTS_H
 #define BCAI_NODE_SYNC_SNAPSHOTS_H
 
@@ -8,28 +8,32 @@
 struct node;
 
 void snapshots_open(struct node *n);
-/* Behind the writer's end, before the store's. */
+/* Call after the writer has stopped and before the store is closed. */
 void snapshots_close(struct node *n);
-/* The ledger stands at this checkpoint, and its block is with the writer. */
+/* Call while the ledger is at this checkpoint, after its block was submitted to
+ * the writer. */
 void snapshots_on_checkpoint(struct node *n, const struct checkpoint *c);
 void snapshots_on_second(struct node *n);
 void snapshots_on_request(struct node *n, const struct public_key *peer,
 			  struct bytes body);
 
-/* NULL: there is none. Lent until the loop's next turn. */
+/* The newest snapshot, or NULL. Valid until the next event-loop iteration. */
 const struct snapshot_file *snapshots_newest(const struct node *n);
-/* On the disk, of all. */
+/* The total size of all snapshot files. */
 uint64_t snapshots_bytes(const struct node *n);
-/* Up to which height, `wanted` at most, may blocks go? Those behind a snapshot
- * are needed by whoever starts from it. Has a newer one made if that helps. */
+/* The height up to which blocks may be pruned, at most `wanted`. A node that
+ * starts from a snapshot needs the blocks after it. Schedules a newer snapshot
+ * if that would allow more pruning. */
 uint64_t snapshots_allow_pruning(struct node *n, uint64_t wanted);
-/* Make one of the newest checkpoint soon, which ends the views of the store
- * that are held for that. */
+/* Create a snapshot of the newest checkpoint soon. This releases the store
+ * views that are pinned for that purpose. */
 void snapshots_hurry(struct node *n);
 
-/* The height of the newest that is there or can be soon; 0: none. */
+/* The height of the newest snapshot that exists or can be created soon, or
+ * 0. */
 uint64_t snapshots_offer(struct node *n);
-/* For a peer; lent as above. ERR_NOT_READY: it is being made. ERR_NOT_FOUND. */
+/* Get a snapshot to serve, valid until the next event-loop iteration. Returns
+ * ERR_NOT_READY while it is being created, or ERR_NOT_FOUND. */
 enum err snapshots_lend(struct node *n, const struct snapshot_file **out,
 			uint64_t height) MUST_USE;
 

@@ -1,5 +1,6 @@
-/* A daemon joins by itself where nothing is lost by it: behind `db wipe`, and
- * when it has no block yet and its peers have pruned the one that it needs. */
+/* Automatic state sync. The daemon uses it only where no data can be lost:
+ * after `db wipe`, and when it has no blocks yet and its peers have pruned the
+ * block that it needs. */
 #include "statesync/steps.h"
 
 #include "node/sync/state_sync.h"
@@ -16,7 +17,8 @@
 
 #define PATIENCE_MS 10000u
 #define TELL_MS	    5000u
-/* Behind a try in vain: the node answers nobody while it joins. */
+/* Delay after a failed attempt, because the node serves no requests during
+ * state sync. */
 #define AGAIN_MS 60000u
 
 struct pace {
@@ -26,7 +28,7 @@ struct pace {
 static void log_note(void *context, const char *sentence)
 {
 	(void)context;
-	log_warn(NODE, "join: %s", sentence);
+	log_warn(NODE, "state sync: %s", sentence);
 }
 
 static void log_progress(void *context, uint64_t had, uint64_t have,
@@ -43,8 +45,8 @@ static void log_progress(void *context, uint64_t had, uint64_t have,
 	p->told_ms = now;
 	rate = 1 + (have - had) / (1 + now - p->began_ms);
 	log_info(NODE,
-		 "join: %" PRIu64 " of %" PRIu64 " kB, %" PRIu64
-		 " kB/s, %s left",
+		 "state sync: downloaded %" PRIu64 " of %" PRIu64
+		 " kB, %" PRIu64 " kB/s, %s left",
 		 have / 1000, total / 1000, rate,
 		 span_text(left, (total - have) / rate));
 }
@@ -81,18 +83,25 @@ static enum err run(struct node *n, const struct join_base *base,
 	};
 	enum err e = add_anchor(&order, n->config, text);
 
-	log_info(NODE, "asking peers for a snapshot");
+	log_info(NODE, "state sync: requesting a state snapshot from peers");
 	if (!e)
 		e = join_run(result, &order, text);
 	if (!e && result->checkpoint.height > 0) {
-		log_info(NODE, "joined by the snapshot of height %" PRIu64 "%s",
-			 result->checkpoint.height,
-			 order.witness_count ? "; the anchor agrees"
-					     : "; no second witness was asked");
+		log_info(
+			NODE,
+			"state sync: installed the state snapshot at height "
+			"%" PRIu64 "%s",
+			result->checkpoint.height,
+			order.witness_count
+				? "; verified against the anchor on the main "
+				  "chain"
+				: "; not checked against a trusted checkpoint");
 	} else if (!e || (e == ERR_NO_SOURCE &&
 			  !file_is_there(order.data_dir, JOIN_SNAPSHOT))) {
-		/* Peers may all be down, or know this node only by dialling. */
-		log_warn(NODE, "no peer gives a snapshot: asking for blocks");
+		/* All peers may be offline, or reachable only when they connect
+		 * to this node. */
+		log_warn(NODE, "state sync: no peer offers a state snapshot; "
+			       "falling back to block sync");
 		n->join_again_ms = clock_mono_ms() + AGAIN_MS;
 		e = ERR_OK;
 	}
@@ -110,10 +119,10 @@ enum err state_sync_at_start(struct node *n, struct err_text *text)
 	if (e || !file_is_there(dir, JOIN_FOLDER))
 		return e;
 	if (stage != JOIN_INSTALLED && file_is_there(dir, JOIN_WITNESSED))
-		return err_set(
-			text, ERR_CONFIG,
-			"a join with --anchor or --trust is not finished: run "
-			"it again, or \"bcai-gov db wipe\" to do without");
+		return err_set(text, ERR_CONFIG,
+			       "\"bcai-gov join\" with --anchor or --trust did "
+			       "not finish; run it again, or run \"bcai-gov db "
+			       "wipe\" to sync without that check");
 	if (!file_is_there(dir, JOIN_FULL_MARK) &&
 	    (stage == JOIN_WANTED ||
 	     (stage == JOIN_HAS_STORE &&
@@ -133,7 +142,9 @@ void state_sync_on_second(struct node *n)
 	    file_is_there(dir, JOIN_FULL_MARK) ||
 	    file_make_folder(path, dir, JOIN_FOLDER, NULL) != ERR_OK)
 		return;
-	log_info(NODE, "no peer keeps block %" PRIu64 ": starting over",
+	log_info(NODE,
+		 "no peer has block %" PRIu64
+		 " any more; restarting with state sync",
 		 commit_base(n) + 1);
 	node_start_over(n);
 }

@@ -7,10 +7,11 @@
 
 struct node;
 
-/* A daemon's, before it opens its store: when a join is wanted there, or the
- * node before this one has ended for it (node_starts_over). */
+/* Run state sync if the data directory is marked for it, including after
+ * node_start_over(). Call before the store is opened. */
 enum err state_sync_at_start(struct node *n, struct err_text *text) MUST_USE;
-/* Once a second: no peer has the next block, and the store has none to lose? */
+/* Restart with state sync if no peer has the next block and the store has no
+ * blocks to lose. Called once a second. */
 void state_sync_on_second(struct node *n);
 
 #endif

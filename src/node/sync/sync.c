@@ -211,7 +211,9 @@ static void tell_behind(struct node *n)
 	struct lasting *behind = &n->sync.behind;
 
 	if (n->sync.syncing && lasting_is_due(behind, clock_mono_ms()))
-		log_info(NODE, "behind: at height %llu, peers at %llu",
+		log_info(NODE,
+			 "catching up: this node is at height %llu, peers are "
+			 "at height %llu",
 			 (unsigned long long)commit_final_height(n),
 			 (unsigned long long)n->sync.target);
 	else if (!n->sync.syncing && lasting_is_over(behind))
@@ -227,9 +229,9 @@ bool sync_is_stranded(const struct node *n)
 void sync_why_stranded(const struct node *n, struct err_text *text)
 {
 	err_set(text, ERR_PRUNED,
-		"peers are at height %llu, and none gives block %llu any more: "
-		"add a peer with keep: all, or stop this node and run "
-		"\"bcai-gov db wipe\" to start from a snapshot",
+		"peers are at height %llu but no longer serve block %llu; add "
+		"a peer with keep: all, or stop this node and run \"bcai-gov "
+		"db wipe\" to start from a state snapshot",
 		(unsigned long long)n->sync.target,
 		(unsigned long long)commit_durable_height(n) + 1);
 }
@@ -253,7 +255,7 @@ static void look_for_source(struct node *n)
 		log_warn(NODE, "cannot catch up: %s", why.text);
 	} else if (n->commit.applied_ms + STRANDED_MS > now &&
 		   lasting_is_over(&s->no_source)) {
-		log_info(NODE, "blocks come again");
+		log_info(NODE, "block sync has resumed");
 	}
 }
 
@@ -446,7 +448,9 @@ static enum err check_links(struct node *n, const struct wire_sync_blocks *m,
 		    headers[i].epoch != n->voters.epoch ||
 		    !hash_equal(&headers[i].parent, &parent))
 			return err_set(text, ERR_BAD_BLOCK,
-				       "block %zu does not follow", i);
+				       "block %zu of the response does not "
+				       "extend the chain",
+				       i);
 		/* Only a faulty quorum finalizes such a block. */
 		if (headers[i].view <= view || headers[i].view > VIEW_MAX)
 			return err_set(text, ERR_BAD_BLOCK,
@@ -509,7 +513,9 @@ static enum err take_batches(struct node *n, struct commit_item *item,
 	if (m->batch_count == 0 && item->batch_count > 0)
 		return ERR_OK; /* Too large to travel along. */
 	if (m->batch_count != item->batch_count)
-		return err_set(text, ERR_BAD_BLOCK, "batches are missing");
+		return err_set(text, ERR_BAD_BLOCK,
+			       "a block in the response has the wrong number "
+			       "of batches");
 	item->batches =
 		mem_alloc((m->batch_count + 1) * sizeof(*item->batches));
 	for (size_t i = 0; i < m->batch_count; i++) {
@@ -578,7 +584,8 @@ static enum err check_answer(struct node *n, struct import *im,
 	if (e == ERR_OK && block_seals(&im->headers[m->count - 1]) &&
 	    m->header_count >= EPOCH_SEAL_HEADERS_MAX)
 		return err_set(text, ERR_BAD_BLOCK,
-			       "%zu blocks behind the end of an epoch",
+			       "the response has too many headers (%zu) after "
+			       "the end of a consensus epoch",
 			       m->header_count);
 	if (e == ERR_OK)
 		e = check_finalization(
@@ -590,7 +597,9 @@ static enum err check_answer(struct node *n, struct import *im,
 		/* What is behind the end of an epoch is another one's. */
 		if (i + 1 < m->count && block_seals(&im->headers[i]))
 			return err_set(text, ERR_BAD_BLOCK,
-				       "block %zu ends its epoch", i);
+				       "the response continues after its block "
+				       "%zu, which ends a consensus epoch",
+				       i);
 		item->header = im->headers[i];
 		item->digest = im->digests[i];
 		item->synced = true;
@@ -723,8 +732,9 @@ static void refuse_answer(struct node *n, const struct public_key *peer,
 			  enum err e, const struct err_text *text)
 {
 	if (lasting_is_due(&n->sync.bad_answers, clock_mono_ms()))
-		log_warn(NODE, "sync: %s: %s", error_name(e), text->text);
-	net_peer_penalise(n->net, peer, 50, "sent blocks that do not hold");
+		log_warn(NODE, "rejected a block sync response: %s: %s",
+			 error_name(e), text->text);
+	net_peer_penalise(n->net, peer, 50, "sent invalid blocks");
 }
 
 static void fill(struct node *n, const struct public_key *peer,
@@ -797,7 +807,8 @@ void sync_on_blocks(struct node *n, const struct public_key *peer,
 		&m, node_arena_in(n, 2 * body.size), body, &text);
 
 	if (e != ERR_OK || m.count == 0) {
-		net_peer_penalise(n->net, peer, 20, "malformed sync blocks");
+		net_peer_penalise(n->net, peer, 20,
+				  "sent a malformed sync response");
 		return;
 	}
 	if (asked_for)

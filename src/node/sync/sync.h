@@ -1,4 +1,4 @@
-/* Block sync: fetching final blocks from peers when this node is behind. */
+/* Block sync: fetching finalised blocks from peers when this node is behind. */
 #ifndef BCAI_NODE_SYNC_SYNC_H
 #define BCAI_NODE_SYNC_SYNC_H
 
@@ -24,24 +24,24 @@ struct sync_state {
 	struct ev_timer tick;
 	struct ev_timer tell; /* one message for many blocks */
 	struct claims claims;
-	uint64_t target; /* proven, believed, or (observer) claimed */
+	uint64_t target; /* proven, trusted, or (observer) claimed */
 	uint64_t proven; /* by a finalization */
-	uint64_t entry;	 /* the target when enough had told theirs */
+	uint64_t entry;	 /* the target once enough peers had reported */
 	bool has_entered;
-	uint64_t looked_ms;	 /* monotonic, at what net was told */
-	uint64_t seen_height;	 /* ours at the last tick */
-	struct public_key asked; /* peer of the request under way */
-	uint64_t asked_ms;	 /* monotonic; 0: none under way */
-	struct import *checking; /* the answer that workers have, or NULL */
-	uint32_t turn;		 /* rotates over peers for all else */
-	bool lacked;		 /* a body, at the last tick */
+	uint64_t looked_ms;   /* monotonic; last poll of the heights in net */
+	uint64_t seen_height; /* own height at the last tick */
+	struct public_key asked; /* peer of the pending request */
+	uint64_t asked_ms;	 /* monotonic; 0: no pending request */
+	struct import *checking; /* response being verified, or NULL */
+	uint32_t turn;		 /* rotates other requests over the peers */
+	bool lacked;		 /* a block body was missing at the last tick */
 	bool syncing;
 	struct lasting behind;
-	uint64_t sourced_ms; /* monotonic; the next block could last be had */
+	uint64_t sourced_ms; /* monotonic; next block last available */
 	bool stranded;
 	struct lasting no_source;
-	/* The finalization of a block that headers led to: kept until the
-	 * block is imported. Data owned; NULL: none. */
+	/* The finalization of a block that is known only by its header, kept
+	 * until the block is imported. The data is owned and may be NULL. */
 	struct hash ahead;
 	uint8_t *ahead_data;
 	size_t ahead_size;
@@ -54,29 +54,32 @@ void sync_on_tip(struct node *n, const struct public_key *peer,
 		 uint64_t height);
 void sync_on_blocks(struct node *n, const struct public_key *peer,
 		    struct bytes body);
-/* A block became durable: tell peers, soon. */
+/* Schedule an announcement of the new durable height to peers. */
 void sync_tell(struct node *n);
-/* For a moment that peer hears of each block at once. */
+/* For a short time, announce each block to this peer immediately. */
 void sync_tell_eagerly(struct node *n, const struct public_key *peer);
 void sync_on_peer_up(struct node *n);
-/* As far as is known, nobody has more. */
+/* True if no peer is known to be ahead. */
 bool sync_is_level(const struct node *n);
-/* The same, and a quorum has told, or for an observer somebody: this state is
- * what others' is. */
+/* Like sync_is_level(), but also requires that a quorum (for an observer, any
+ * peer) has reported its height. The local state is then up to date. */
 bool sync_is_current(const struct node *n);
-/* Is all here that was final when this node came? What it does not know then
- * the network does not know either, up to a block or two. */
+/* True if this node is in sync and has every block that was finalised when it
+ * connected. Its state then lags the network's by at most a block or two. */
 bool sync_is_whole(const struct node *n);
-/* Peers are ahead, and for a while none has had the next block any more. */
+/* True if peers are ahead but for some time none has been able to serve the
+ * next block. */
 bool sync_is_stranded(const struct node *n);
-/* That in words, with what to do. */
+/* Describe that condition and its remedy. */
 void sync_why_stranded(const struct node *n, struct err_text *text);
 void sync_on_peer_down(struct node *n, const struct public_key *peer);
-/* A finalization names this height; 0: not known. */
+/* Call when a finalization shows that this node is behind. `height` is 0 if
+ * unknown. */
 void sync_behind(struct node *n, uint64_t height);
-/* After a commit: ask for more at once while behind. */
+/* Call after a commit. Requests more blocks immediately while behind. */
 void sync_continue(struct node *n);
-/* Consensus has begun anew: while behind it does not vote there either. */
+/* Call after a new consensus instance has started, so that it does not vote
+ * while the node is behind. */
 void sync_turn(struct node *n);
 /* A counter that spreads other modules' requests over the peers. */
 uint32_t sync_next_rotation(struct node *n);
