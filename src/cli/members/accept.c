@@ -1,4 +1,5 @@
-/* From an invitation's link to a membership with one's own key. */
+/* The `members accept` command: turns an invitation link into a membership with
+ * the member's own key. */
 #include "cli/members/register.h"
 
 #include "cli/core/input.h"
@@ -12,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* From stdin the secret stays out of the shell's history. */
+/* Reading the link from stdin keeps its secret out of the shell history. */
 static enum err take_link(struct cli *cli, struct invitation *out,
 			  char url[MEMBER_URL_BYTES], struct err_text *text)
 {
@@ -33,7 +34,7 @@ static enum err take_link(struct cli *cli, struct invitation *out,
 static void show_joined(struct cli *cli, const json_t *o)
 {
 	if (json_get_flag(o, "earlier")) {
-		printf("the key %s has accepted this invitation already\n",
+		printf("the key %s has already accepted this invitation\n",
 		       cli_option(cli, "as"));
 		return;
 	}
@@ -52,7 +53,8 @@ static int emit_joined(struct cli *cli, json_t *sent,
 	return cli_emit(cli, o, show_joined);
 }
 
-/* The key is on disk before the network hears of it. */
+/* The key is saved to disk before it is sent to the network, so a crash cannot
+ * lose it. */
 static int join(struct cli *cli, const struct invitation *invitation)
 {
 	struct payload payload = {.kind = PAYLOAD_ACCEPT};
@@ -77,7 +79,8 @@ static int join(struct cli *cli, const struct invitation *invitation)
 			       : emit_joined(cli, sent, &payload.accept.key);
 }
 
-/* An earlier run may have joined and lost its answer. */
+/* Report why the invitation cannot be accepted. If an earlier run accepted it
+ * with the same key and lost the response, report success. */
 static int explain_void(struct cli *cli, const json_t *member)
 {
 	struct public_key own, present;
@@ -92,9 +95,9 @@ static int explain_void(struct cli *cli, const json_t *member)
 	    json_get_key(json_object_get(member, "account"), &present) &&
 	    public_key_equal(&own, &present))
 		return emit_joined(cli, NULL, &own);
-	return cli_fail_code(
-		cli, ERR_INVITATION_VOID,
-		"it was used already; if not by you, tell a registrar");
+	return cli_fail_code(cli, ERR_INVITATION_VOID,
+			     "it has already been used; if you did not use it, "
+			     "contact a registrar");
 }
 
 static int accept_invitation(struct cli *cli,
@@ -134,8 +137,8 @@ static int cmd_MEMBERS_ACCEPT(struct cli *cli)
 
 	if (!e && !cli_option(cli, "as"))
 		e = err_set(&text, ERR_USAGE,
-			    "--as must name your key; it is made if it is not "
-			    "there");
+			    "--as is required: give a name for your key, which "
+			    "is created if it does not exist");
 	if (!e && name)
 		e = name_check(cli_bytes(name), &text);
 	if (!e)
@@ -148,8 +151,9 @@ static int cmd_MEMBERS_ACCEPT(struct cli *cli)
 }
 
 static const struct cli_option MEMBERS_ACCEPT_OPTIONS[] = {
-	{"as", "KEY", false, "your key; it is made if it is not there"},
-	{"name", "NAME", false, "your public name; absent: none"},
+	{"as", "KEY", false,
+	 "Name of your key; it is created if it does not exist (required)"},
+	{"name", "NAME", false, "Your public name (default: none)"},
 	OPTION_ENCRYPT,
 	OPTION_VALID,
 	OPTIONS_END};
@@ -160,7 +164,10 @@ const struct cli_command COMMAND_MEMBERS_ACCEPT = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "LINK|-",
-	.doc = "become a member, with a key that is made here",
+	.doc = "Accept an invitation and become a member",
+	.details = "Your key is created on this machine if it does not exist. "
+		   "Use - to read the link from standard input, which keeps "
+		   "its secret out of the shell history.",
 	.options = MEMBERS_ACCEPT_OPTIONS,
 	.run = cmd_MEMBERS_ACCEPT,
 };

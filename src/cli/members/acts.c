@@ -1,4 +1,5 @@
-/* The acts of the register: all, or one. */
+/* The `members acts` command: the list of register acts, or one act in
+ * detail. */
 #include "cli/members/register.h"
 
 #include "cli/core/options.h"
@@ -13,7 +14,7 @@ static void show_acts(struct cli *cli, const json_t *list)
 		{"#", "act", CELL_NUMBER, NULL},
 		{"PROPOSED", "created_ms", CELL_TIME, NULL},
 		{"BY", "author", CELL_ACCOUNT, NULL},
-		{"WHAT", NULL, CELL_TEXT, register_act_words},
+		{"DESCRIPTION", NULL, CELL_TEXT, register_act_words},
 		{"STATE", NULL, CELL_TEXT, register_state_words},
 	};
 
@@ -70,10 +71,10 @@ static int cmd_MEMBERS_ACTS(struct cli *cli)
 }
 
 static const struct cli_option MEMBERS_ACTS_OPTIONS[] = {
-	{"pending", NULL, false, "only those that have not ended"},
-	{"about", "MEMBER", false, "only those that concern this member"},
+	{"pending", NULL, false, "List only acts that are still pending"},
+	{"about", "MEMBER", false, "List only acts about this member"},
 	{"waiting-for", "MEMBER", false,
-	 "only those that this registrar or guardian can approve"},
+	 "List only acts that this registrar or guardian can approve"},
 	OPTION_LIMIT,
 	OPTIONS_END};
 
@@ -82,7 +83,10 @@ const struct cli_command COMMAND_MEMBERS_ACTS = {
 	.group = CLI_GROUP_MEMBERS,
 	.arguments_max = 1,
 	.arguments = "[ACT]",
-	.doc = "the acts of the register, newest first; or one",
+	.doc = "List acts of the membership register, or show one",
+	.details = "An act is a change to the membership register, such as an "
+		   "invitation, an exclusion or a key replacement. The newest "
+		   "act is listed first.",
 	.options = MEMBERS_ACTS_OPTIONS,
 	.list = {RPC_REGISTER_ACTS, "acts[]"},
 	.run = cmd_MEMBERS_ACTS,

@@ -26,8 +26,9 @@ static void add_folded(struct hasher *h, const char *cell)
 	hasher_add(h, cell, strlen(cell) + 1);
 }
 
-/* Two people may share a name, or a mailbox, but not both. Without a mailbox
- * any other cell tells namesakes apart. */
+/* Reject duplicate people. Two rows may share a name or an email address, but
+ * not both. Without an email address, rows with the same name must differ in
+ * some other cell. */
 static enum err check_person(struct sheet *list, size_t row,
 			     struct err_text *text)
 {
@@ -61,8 +62,8 @@ static void note_missing_mail(const struct cli *cli, const struct sheet *list,
 	}
 	if (count > 0 && sheet_has(list, MAIL))
 		cli_note(cli,
-			 "%s:%u: no mail address (%s in all); hand such links "
-			 "over another way",
+			 "%s:%u: no email address (%s in total); deliver those "
+			 "links another way",
 			 path, sheet_line(list, first),
 			 show_some(count, "row"));
 }
@@ -79,7 +80,7 @@ enum err invitations_read_list(struct cli *cli, struct sheet **out,
 			  "correo|correoelectronico",
 			  0},
 		[LINK] = {LINK_HEADERS, 0},
-		/* Of a list that members list or voter list wrote. */
+		/* Columns in the output of `members list` and `voter list`. */
 		[ACCOUNT] = {"account", 0},
 		[STATE] = {"state", 0},
 		[ELIGIBLE] = {"eligible", 0},
@@ -90,13 +91,14 @@ enum err invitations_read_list(struct cli *cli, struct sheet **out,
 		return e;
 	if (sheet_has(*out, LINK))
 		return err_set(text, ERR_USAGE,
-			       "%s has invitations already; give it as --file "
-			       "to go on with them",
+			       "%s already contains invitation links; pass it "
+			       "as --file to resume sending them",
 			       path);
 	sheet_leave_out(*out, STATE, ACCOUNTS_OUTSIDE_STATES);
 	sheet_leave_out(*out, ELIGIBLE, ACCOUNTS_NOT_ELIGIBLE);
 	if (sheet_rows(*out) == 0)
-		return err_set(text, ERR_MALFORMED, "%s lists nobody", path);
+		return err_set(text, ERR_MALFORMED,
+			       "%s contains no people to invite", path);
 	for (size_t row = 0; !e && row < sheet_rows(*out); row++)
 		e = check_person(*out, row, text);
 	if (!e)
@@ -178,7 +180,8 @@ static enum err read_link(struct invitations *all, size_t row,
 		return sheet_fail(all->sheet, row, text,
 				  "this invitation is for another network");
 	all->keys[row] = invitation_key(&invitation);
-	/* sheet_once would quote the link. */
+	/* Replace the error of sheet_once(), which would quote the secret
+	 * link. */
 	if (sheet_once(all->sheet, row, 0,
 		       (struct bytes){all->keys[row].b, PUBLIC_KEY_BYTES},
 		       &why))

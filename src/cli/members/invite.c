@@ -1,7 +1,8 @@
-/* Invitations, singly or from a list.
+/* The `members invite` command: one invitation, or one for each row of a list.
  *
- * The links are written first, and what is sent is read back from that file.
- * So a run that broke off goes on by sending what the register lacks. */
+ * The links are written to a file first, and the keys to send are read back
+ * from that file. An interrupted run can therefore be resumed by sending only
+ * the invitations that the register does not have yet. */
 #include "cli/members/register.h"
 
 #include "cli/core/date.h"
@@ -24,12 +25,12 @@ struct inviting {
 	struct sheet *list; /* NULL: one invitation */
 	bool is_resumed;
 	struct invitations file;
-	size_t unsent; /* the first so many of file.keys */
+	size_t unsent; /* count of unsent keys, first in file.keys */
 	size_t lapsed; /* sent before, and expired or withdrawn since */
-	json_t *acts;  /* made now, or still pending from before */
+	json_t *acts;  /* proposed by this run, or still pending */
 };
 
-/* --- What is asked for --- */
+/* --- Options --- */
 
 static enum err choose_path(struct inviting *v, struct err_text *text)
 {
@@ -42,8 +43,10 @@ static enum err choose_path(struct inviting *v, struct err_text *text)
 		return ERR_OK;
 	}
 	if (v->path || cli_option(v->cli, "from"))
-		return err_set(text, ERR_USAGE,
-			       "--file must name a file for the links");
+		return err_set(
+			text, ERR_USAGE,
+			"--file must name the file to write the links to; it "
+			"is required with --from, and cannot be -");
 	random_bytes(&tag, sizeof(tag));
 	snprintf(name, sizeof(name), "invitation-%08" PRIx32 ".csv", tag);
 	v->path = v->own_path;
@@ -59,10 +62,11 @@ static int take_options(struct inviting *v)
 
 	if (!e && !cli_option(v->cli, "as"))
 		e = err_set(&text, ERR_USAGE,
-			    "--as must name a registrar's key");
+			    "--as is required: give a registrar's key");
 	if (!e && !v->url[0] && !v->is_resumed)
 		e = err_set(&text, ERR_USAGE,
-			    "--url must say where members open the web app");
+			    "--url is required: give the address at which "
+			    "members open the web app");
 	if (!e && until)
 		e = date_parse(&v->expires_ms, until, DATE_DAY_END, &text);
 	if (!e && from)
@@ -70,7 +74,7 @@ static int take_options(struct inviting *v)
 	return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
 }
 
-/* Before a file is written whose links would never work. */
+/* Check this first, to avoid writing a file of links that can never work. */
 static int check_registrar(struct cli *cli)
 {
 	struct public_key key;
@@ -81,14 +85,14 @@ static int check_registrar(struct cli *cli)
 		failed = cli_call(cli, "member.get", id_params_account(&key),
 				  &member);
 	if (!failed && !json_get_flag(member, "registrar"))
-		failed = cli_fail_code(
-			cli, ERR_UNAUTHORISED,
-			"only a registrar invites; members show lists them");
+		failed = cli_fail_code(cli, ERR_UNAUTHORISED,
+				       "only a registrar can invite; members "
+				       "show lists the registrars");
 	json_decref(member);
 	return failed;
 }
 
-/* --- What is left to send --- */
+/* --- Unsent invitations --- */
 
 static int open_file(struct inviting *v)
 {
@@ -108,15 +112,15 @@ static int open_file(struct inviting *v)
 	if (!e && v->is_resumed && v->list &&
 	    !invitations_are_of(&v->file, v->list))
 		e = err_set(&text, ERR_USAGE,
-			    "%s was made from another list. Leave out --from "
-			    "to go on with it; newcomers need a list and a "
-			    "--file of their own",
+			    "%s was created from a different list; omit --from "
+			    "to resume it, or give the new list its own --file",
 			    v->path);
 	v->unsent = v->file.count;
 	return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
 }
 
-/* Whether any of the rows had an invitation of the set. */
+/* Remove the invitations of `rows` from `unsent`. Returns true if any was
+ * removed. */
 static bool strike_out(json_t *unsent, const json_t *rows)
 {
 	const size_t before = json_object_size(unsent);
@@ -167,8 +171,8 @@ static size_t count_lapsed(const json_t *ours, const json_t *members)
 	return count;
 }
 
-/* Pending acts first: one that is approved meanwhile is then seen twice, rather
- * than not at all. */
+/* Read pending acts before members. An act that is approved between the two
+ * requests is then seen twice instead of being missed. */
 static int find_unsent(struct inviting *v)
 {
 	json_t *unsent = json_object(), *members = NULL, *key;
@@ -195,7 +199,8 @@ static int find_unsent(struct inviting *v)
 
 /* --- Sending --- */
 
-/* Sorted keys also keep the order of the list out of the register. */
+/* The keys are sorted, which also hides the order of the list from the public
+ * register. */
 static int send_act(struct inviting *v, struct key_list keys)
 {
 	const struct payload payload = {
@@ -240,8 +245,8 @@ static int send_acts(struct inviting *v)
 	secret_key_free(&key);
 	if (failed)
 		cli_note(cli,
-			 "do not hand the links out yet; the same command with "
-			 "--file %s goes on",
+			 "do not hand out the links yet; to resume, repeat the "
+			 "command with --file %s",
 			 v->path);
 	return failed;
 }
@@ -269,8 +274,8 @@ static void show_invited(struct cli *cli, const json_t *o)
 		printf(", %s sent by an earlier run", show_count(earlier));
 	puts(waits ? "; a link works once its act is approved" : "");
 	if (json_get_number(o, "void"))
-		printf("expired or withdrawn: %s; new links need another "
-		       "--file\n",
+		printf("expired or withdrawn: %s; use another --file to create "
+		       "new links\n",
 		       show_count(json_get_number(o, "void")));
 	if (json_get_text(o, "link")[0])
 		puts(json_get_text(o, "link"));
@@ -278,7 +283,7 @@ static void show_invited(struct cli *cli, const json_t *o)
 
 static int emit_invited(const struct inviting *v)
 {
-	/* A link of an earlier run may be in somebody's hands already. */
+	/* A link from an earlier run may already have been handed out. */
 	const bool shows_link = !v->list && !v->cli->dry_run &&
 				v->file.count == 1 && v->unsent == 1;
 	json_t *o = cli_params_text("file", v->path);
@@ -321,14 +326,18 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	OPTION_AS,
 	{"from", "LIST.csv", false,
-	 "the people, with a column of names; none of it is sent"},
+	 "CSV list of people to invite, with a column of names; its contents "
+	 "are not sent to the network"},
 	{"file", "FILE.csv", false,
-	 "where the links are written; if it is there, go on with its links"},
+	 "File to write the links to; an existing file is resumed; required "
+	 "with --from (default: a new file in the key directory)"},
 	{"url", "URL", false,
-	 "where members open the web app; absent: that of --node"},
+	 "Address at which members open the web app (default: the address of "
+	 "--node)"},
 	{"until", "DATE", false,
-	 "when the links expire; absent: as late as may be"},
-	{"reason", "TEXT", false, "why, for the public record"},
+	 "When the links expire (default: the latest time that "
+	 "invitation.expiry_ms allows)"},
+	{"reason", "TEXT", false, "Reason, recorded publicly"},
 	OPTION_VALID,
 	OPTIONS_END};
 
@@ -336,8 +345,12 @@ const struct cli_command COMMAND_MEMBERS_INVITE = {
 	.words = "members invite",
 	.group = CLI_GROUP_MEMBERS,
 	.arguments = "",
-	.doc = "as a registrar, make a one-time link, or one for each row of a "
-	       "list",
+	.doc = "Create one-time invitation links as a registrar",
+	.details = "Creates one link, or one for each row of --from. The links "
+		   "are secret, and the file they are written to is the only "
+		   "copy. A link works once the registrars have approved its "
+		   "act. To resume an interrupted run, repeat the command with "
+		   "the same --file.",
 	.options = MEMBERS_INVITE_OPTIONS,
 	.run = cmd_MEMBERS_INVITE,
 };

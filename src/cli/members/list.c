@@ -1,4 +1,5 @@
-/* The members; for reminders, with what a registrar's own list says of them. */
+/* The `members list` command. It can add columns from a registrar's invitation
+ * files, such as email addresses for sending reminders. */
 #include "cli/members/register.h"
 
 #include "base/hex.h"
@@ -14,7 +15,7 @@
 
 /* --- The columns of --invitations --- */
 
-/* The secret stays in its file, in whichever column it stands. */
+/* Return the cells of a row, except any cell that contains the secret link. */
 static json_t *listed_value(const struct invitations *file, size_t row)
 {
 	json_t *o = json_object();
@@ -77,7 +78,7 @@ static int add_listed(struct cli *cli, json_t *members)
 	return failed;
 }
 
-/* As many whole cells as fit. */
+/* Join as many complete cells as fit. */
 static const char *listed_text(struct cli *cli, const json_t *row)
 {
 	static char out[LISTED_BYTES];
@@ -108,7 +109,7 @@ static void show_members(struct cli *cli, const json_t *list)
 		{"JOINED", "joined_ms", CELL_TIME, NULL},
 		{"INVITED BY", "invited_by", CELL_ACCOUNT, NULL},
 		{"ACT", "invited_act", CELL_NUMBER, NULL},
-		{"IN THE LIST", NULL, CELL_TEXT, listed_text},
+		{"FROM INVITATION FILE", NULL, CELL_TEXT, listed_text},
 	};
 	const int all = sizeof(COLUMNS) / sizeof(COLUMNS[0]);
 
@@ -161,15 +162,17 @@ static int cmd_MEMBERS_LIST(struct cli *cli)
 
 static const struct cli_option MEMBERS_LIST_OPTIONS[] = {
 	{"not-voted", "NUMBER", false,
-	 "only those who may still vote on this proposal and have not"},
+	 "List only members who can still vote on this proposal and have not "
+	 "voted"},
 	{"state", "STATE", false,
-	 "only member, invited, excluded, left, withdrawn, expired or outside"},
-	{"search", "TEXT", false, "only names that contain this"},
+	 "List only entries in this state: member, invited, excluded, left, "
+	 "withdrawn, expired or outside"},
+	{"search", "TEXT", false, "List only names that contain this text"},
 	{"invited-by", "MEMBER", false,
-	 "only those whom this registrar let in"},
+	 "List only members invited by this registrar"},
 	{"invitations", "FILE.csv", true,
-	 "add the columns of what members invite wrote, such as mail "
-	 "addresses; never the links"},
+	 "Add the columns of a file written by members invite, such as email "
+	 "addresses; the links are never shown"},
 	OPTION_LIMIT,
 	OPTIONS_END};
 
@@ -177,7 +180,7 @@ const struct cli_command COMMAND_MEMBERS_LIST = {
 	.words = "members list",
 	.group = CLI_GROUP_MEMBERS,
 	.arguments = "",
-	.doc = "members and invitations, with who let them in",
+	.doc = "List members and invitations",
 	.options = MEMBERS_LIST_OPTIONS,
 	.list = {RPC_MEMBER_LIST, "members[]"},
 	.run = cmd_MEMBERS_LIST,

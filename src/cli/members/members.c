@@ -1,4 +1,5 @@
-/* What members and registrars sign in one step. */
+/* The `members` commands that sign a single transaction: name, guardians,
+ * leave, exclude, withdraw, approve, object and appeal. */
 #include "cli/members/register.h"
 
 #include "cli/core/options.h"
@@ -9,7 +10,7 @@
 
 #include <inttypes.h>
 
-/* --- Of one's own account --- */
+/* --- The member's own account --- */
 
 static int cmd_MEMBERS_NAME(struct cli *cli)
 {
@@ -25,7 +26,7 @@ static int cmd_MEMBERS_NAME(struct cli *cli)
 
 static const struct cli_option MEMBERS_NAME_OPTIONS[] = {
 	OPTION_AS,
-	{"remove", NULL, false, "have none; old blocks keep it"},
+	{"remove", NULL, false, "Remove your name; it remains in old blocks"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -35,7 +36,8 @@ const struct cli_command COMMAND_MEMBERS_NAME = {
 	.group = CLI_GROUP_MEMBERS,
 	.arguments_max = 1,
 	.arguments = "[NAME]",
-	.doc = "take a name, in any script",
+	.doc = "Set or remove your public name",
+	.details = "The name may be written in any script.",
 	.options = MEMBERS_NAME_OPTIONS,
 	.run = cmd_MEMBERS_NAME,
 };
@@ -47,7 +49,7 @@ static int sort_once(struct cli *cli, struct key_list *out,
 	for (uint32_t i = 1; i < out->count; i++) {
 		if (public_key_equal(&keys[i - 1], &keys[i]))
 			return cli_fail_code(cli, ERR_USAGE,
-					     "one account is given twice");
+					     "the same account is given twice");
 	}
 	return CLI_EXIT_OK;
 }
@@ -67,9 +69,9 @@ static int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 			"give either up to 8 guardians or --remove");
 	if (cli_number(cli, "threshold", count, &threshold, &text) ||
 	    (count > 0 && threshold == 0))
-		return cli_fail_code(
-			cli, ERR_USAGE,
-			"--threshold is from 1 to the number of guardians");
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--threshold must be between 1 and the "
+				     "number of guardians");
 	payload.guardians.threshold = (uint32_t)threshold;
 	for (uint32_t i = 0; !failed && i < count; i++)
 		failed = id_whole_account(cli, cli->words[i], &keys[i]);
@@ -80,8 +82,10 @@ static int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 
 static const struct cli_option MEMBERS_GUARDIANS_OPTIONS[] = {
 	OPTION_AS,
-	{"threshold", "N", false, "how many it takes; more than half"},
-	{"remove", NULL, false, "have none"},
+	{"threshold", "N", false,
+	 "Number of guardians that must approve a new key (default: more than "
+	 "half)"},
+	{"remove", NULL, false, "Remove all guardians"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -91,7 +95,9 @@ const struct cli_command COMMAND_MEMBERS_GUARDIANS = {
 	.group = CLI_GROUP_MEMBERS,
 	.arguments_max = CLI_MANY,
 	.arguments = "[MEMBER…]",
-	.doc = "name who may replace your key when it is lost",
+	.doc = "Choose who can replace your key if you lose it",
+	.details = "Give up to 8 guardians. They replace any guardians that "
+		   "you chose before.",
 	.options = MEMBERS_GUARDIANS_OPTIONS,
 	.run = cmd_MEMBERS_GUARDIANS,
 };
@@ -107,7 +113,7 @@ const struct cli_command COMMAND_MEMBERS_LEAVE = {
 	.words = "members leave",
 	.group = CLI_GROUP_MEMBERS,
 	.arguments = "",
-	.doc = "give up your membership",
+	.doc = "Give up your membership",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_MEMBERS_LEAVE,
 };
@@ -124,7 +130,7 @@ static int cmd_MEMBERS_EXCLUDE(struct cli *cli)
 		.kind = REGISTER_EXCLUDE,
 		.ground = cli_bytes(cli_option(cli, "reason"))};
 	if (act->ground.size == 0)
-		return cli_fail_code(cli, ERR_USAGE, "--reason must say why");
+		return cli_fail_code(cli, ERR_USAGE, "--reason is required");
 	failed = id_whole_account(cli, cli->words[0], &act->member);
 	return failed ? failed : register_transact_show(cli, &payload);
 }
@@ -135,7 +141,8 @@ const struct cli_command COMMAND_MEMBERS_EXCLUDE = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "MEMBER",
-	.doc = "as a registrar, propose to exclude a member",
+	.doc = "Propose to exclude a member, as a registrar",
+	.details = "--reason is required.",
 	.options = CLI_REASON_OPTIONS,
 	.run = cmd_MEMBERS_EXCLUDE,
 };
@@ -165,14 +172,16 @@ const struct cli_command COMMAND_MEMBERS_WITHDRAW = {
 	.arguments_min = 1,
 	.arguments_max = CLI_MANY,
 	.arguments = "LINK|PUBKEY…",
-	.doc = "as a registrar, make invitations void",
+	.doc = "Withdraw invitations as a registrar",
+	.details = "Give each invitation as its link or its public key.",
 	.options = CLI_REASON_OPTIONS,
 	.run = cmd_MEMBERS_WITHDRAW,
 };
 
-/* --- Answers to an act --- */
+/* --- Responses to an act --- */
 
-/* The payload has only the number, so people are shown what that stands for. */
+/* Parse the act number and print the act, because the payload alone would not
+ * show the signer what it refers to. */
 static int take_act(struct cli *cli, uint32_t *number)
 {
 	struct err_text text = {""};
@@ -205,7 +214,8 @@ const struct cli_command COMMAND_MEMBERS_APPROVE = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "ACT",
-	.doc = "as a registrar or guardian, agree to an act",
+	.doc = "Approve a register act as a registrar or guardian",
+	.details = "ACT is a number from \"members acts\".",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_MEMBERS_APPROVE,
 };
@@ -224,7 +234,8 @@ const struct cli_command COMMAND_MEMBERS_OBJECT = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "ACT",
-	.doc = "stop the replacement of your key, or an act that you proposed",
+	.doc = "Stop a replacement of your key, or your own act",
+	.details = "ACT is a number from \"members acts\".",
 	.options = CLI_SIGN_OPTIONS,
 	.run = cmd_MEMBERS_OBJECT,
 };
@@ -238,7 +249,8 @@ static int cmd_MEMBERS_APPEAL(struct cli *cli)
 
 	if (failed)
 		return failed;
-	/* It names nobody: a title stays when a member removes the name. */
+	/* The title names no member, because it would remain on record after
+	 * the member removes their name. */
 	snprintf(title, sizeof(title),
 		 "Overturn act #%" PRIu32 " of the register",
 		 appeal.appeal.act);
@@ -252,8 +264,11 @@ static int cmd_MEMBERS_APPEAL(struct cli *cli)
 
 static const struct cli_option MEMBERS_APPEAL_OPTIONS[] = {
 	OPTION_AS,
-	{"title", "TEXT", false, "of the proposal"},
-	{"reason", "TEXT", false, "why, for the public record"},
+	{"title", "TEXT", false,
+	 "Title of the proposal (default: \"Overturn act #ACT of the "
+	 "register\")"},
+	{"reason", "TEXT", false,
+	 "Reason, recorded publicly as the proposal's description"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -264,7 +279,9 @@ const struct cli_command COMMAND_MEMBERS_APPEAL = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "ACT",
-	.doc = "take an act to a vote; for overturns it",
+	.doc = "Put a register act to a vote",
+	.details = "Submits a standard proposal. If the proposal passes, the "
+		   "act is overturned.",
 	.options = MEMBERS_APPEAL_OPTIONS,
 	.run = cmd_MEMBERS_APPEAL,
 };

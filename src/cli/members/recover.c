@@ -1,4 +1,5 @@
-/* A lost key: the member's request, and those who vouch for it. */
+/* The `members recover` command: a member's request to replace a lost key, and
+ * its approval by guardians or registrars. */
 #include "cli/members/register.h"
 
 #include "cli/core/names.h"
@@ -13,8 +14,8 @@
 
 static void show_request(struct cli *cli, const json_t *o)
 {
-	printf("give this to a guardian of %s, or to a registrar; it is no "
-	       "secret:\n%s\n",
+	printf("send this link to a guardian of %s, or to a registrar; it is "
+	       "not secret:\n%s\n",
 	       show_account(cli, json_get_text(o, "account")),
 	       json_get_text(o, "request"));
 }
@@ -34,8 +35,9 @@ static int emit_request(struct cli *cli, const char *url, struct key_request *r,
 	register_prove_key(&r->proof, fresh, &r->genesis, &r->account);
 	secret_key_free(&fresh);
 	if (public_key_equal(&r->key, &r->account))
-		return cli_fail_code(cli, ERR_KEY_IN_USE,
-				     "the account has that key now");
+		return cli_fail_code(
+			cli, ERR_KEY_IN_USE,
+			"it is already the current key of this account");
 	key_request_write(link, url, r);
 	o = id_params_account(&r->account);
 	json_object_set(o, "name", json_object_get(member, "name"));
@@ -66,8 +68,9 @@ static int request_key(struct cli *cli)
 
 /* --- A guardian or registrar --- */
 
-/* All get the same link, and their approvals must meet in one act. *number is
- * that act, or stays 0 for the first of them. */
+/* Find the pending act for this request. Every approver receives the same link,
+ * and all approvals must go to the same act. *number stays 0 if no act exists
+ * yet. */
 static int find_act(struct cli *cli, const struct key_request *r,
 		    uint32_t *number)
 {
@@ -89,7 +92,7 @@ static int find_act(struct cli *cli, const struct key_request *r,
 	names_learn(member);
 	if (cli->format == FORMAT_TABLE)
 		cli_note(cli,
-			 "anybody can make such a request: be sure that it "
+			 "anyone can create such a request; confirm that it "
 			 "comes from %s",
 			 show_account(cli, json_get_text(member, "account")));
 	json_decref(member);
@@ -128,21 +131,22 @@ static int vouch(struct cli *cli)
 static int cmd_MEMBERS_RECOVER(struct cli *cli)
 {
 	if (!cli_option(cli, "new-key") == !cli_option(cli, "as"))
-		return cli_fail_code(
-			cli, ERR_USAGE,
-			"a member asks with NAME --new-key KEY; a guardian or "
-			"registrar answers with REQUEST --as KEY");
+		return cli_fail_code(cli, ERR_USAGE,
+				     "give MEMBER --new-key KEY to request a "
+				     "new key, or REQUEST --as KEY to approve "
+				     "a request as a guardian or registrar");
 	return cli_option(cli, "as") ? vouch(cli) : request_key(cli);
 }
 
 static const struct cli_option MEMBERS_RECOVER_OPTIONS[] = {
 	{"new-key", "KEY", false,
-	 "to ask: the new key; it is made if it is not there"},
+	 "Name of the new key to request; it is created if it does not exist"},
 	OPTION_ENCRYPT,
 	{"url", "URL", false,
-	 "where members open the web app; absent: that of --node"},
+	 "Address at which members open the web app (default: the address of "
+	 "--node)"},
 	OPTION_AS,
-	{"reason", "TEXT", false, "why, for the public record"},
+	{"reason", "TEXT", false, "Reason, recorded publicly"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -153,8 +157,12 @@ const struct cli_command COMMAND_MEMBERS_RECOVER = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "MEMBER|REQUEST",
-	.doc = "ask for a new key; as a guardian or registrar, vouch for such "
-	       "a request",
+	.doc = "Request or approve the replacement of a lost key",
+	.details = "The member runs \"members recover MEMBER --new-key KEY\", "
+		   "which prints a request link. Each guardian or registrar "
+		   "then approves it with \"members recover REQUEST --as "
+		   "KEY\". Anyone can create a request, so confirm with the "
+		   "member before you approve.",
 	.options = MEMBERS_RECOVER_OPTIONS,
 	.run = cmd_MEMBERS_RECOVER,
 };

@@ -26,12 +26,14 @@ int register_network(struct cli *cli, struct hash *genesis)
 	if (failed)
 		return failed;
 	if (!json_get_hash(json_object_get(network, "genesis_hash"), genesis))
-		failed = cli_fail_code(cli, ERR_RPC_PARSE, "no genesis hash");
+		failed = cli_fail_code(
+			cli, ERR_RPC_PARSE,
+			"the node's response has no genesis hash");
 	else if (json_get_number(network, "protocol") < PROTOCOL_MEMBERS)
 		failed = cli_fail_code(
 			cli, ERR_MALFORMED,
-			"a register of members needs version 6 of the "
-			"protocol, and this network has not upgraded to it");
+			"the membership register needs protocol version 6, and "
+			"this network has not upgraded to it");
 	json_decref(network);
 	return failed;
 }
@@ -45,7 +47,7 @@ int register_check_network(struct cli *cli, const struct hash *of_link)
 		return failed;
 	return cli_fail_code(
 		cli, ERR_CHECK_FAILED,
-		"the link is for another network than this node's");
+		"the link and the node belong to different networks");
 }
 
 int register_url(struct cli *cli, const char **url)
@@ -71,7 +73,7 @@ static enum err store_key(struct cli *cli, const char *name,
 	struct passphrase *passphrase = NULL;
 	enum err e = ERR_OK;
 
-	/* A member's machine has no data directory yet. */
+	/* On a member's own machine, the data directory may not exist yet. */
 	if (strncmp(cli->keys, cli->data_dir, strlen(cli->data_dir)) == 0)
 		e = setup_folder(cli->data_dir, text);
 	if (!e)
@@ -92,9 +94,9 @@ int register_own_key(struct cli *cli, const char *name, struct secret_key **out)
 
 	*out = NULL;
 	if (strcmp(name, "node") == 0)
-		return cli_fail_code(
-			cli, ERR_USAGE,
-			"the key \"node\" is a node's; choose another name");
+		return cli_fail_code(cli, ERR_USAGE,
+				     "the key name \"node\" is reserved for "
+				     "the node key; choose another name");
 	if (cli->dry_run ||
 	    keystore_info(&info, cli->keys, name, NULL) != ERR_KEY_UNKNOWN)
 		return cli_open_key(cli, name, out);
@@ -105,7 +107,7 @@ int register_own_key(struct cli *cli, const char *name, struct secret_key **out)
 		return cli_fail_code(cli, e, text.text);
 	}
 	if (cli->format == FORMAT_TABLE)
-		cli_note(cli, "made the key %s/%s.key; keep a copy of it",
+		cli_note(cli, "created the key %s/%s.key; back it up",
 			 cli->keys, name);
 	return CLI_EXIT_OK;
 }
@@ -120,7 +122,7 @@ void register_prove_key(struct signature *out, const struct secret_key *fresh,
 	sign_message(out, fresh, digest.b, HASH_BYTES);
 }
 
-/* --- In words --- */
+/* --- Human-readable output --- */
 
 static int by_text(const void *a, const void *b)
 {
@@ -157,7 +159,7 @@ const char *register_act_words(struct cli *cli, const json_t *act)
 	uint64_t count = json_get_number(act, "count");
 
 	if (strcmp(kind, "replace") == 0)
-		snprintf(words, sizeof(words), "a new key for %s", who);
+		snprintf(words, sizeof(words), "replace the key of %s", who);
 	else if (strcmp(kind, "exclude") == 0)
 		snprintf(words, sizeof(words), "exclude %s", who);
 	else if (strcmp(kind, "leave") == 0)
@@ -205,10 +207,10 @@ const char *register_state_words(struct cli *cli, const json_t *act)
 		add_support(words, act, "guardians");
 	} else if (strcmp(state, "delayed") == 0 && is_stayed(act)) {
 		snprintf(words, sizeof(words),
-			 "waits for the vote on #%" PRIu64,
+			 "suspended until the vote on appeal #%" PRIu64 " ends",
 			 json_get_number(act, "appeal"));
 	} else if (strcmp(state, "delayed") == 0) {
-		snprintf(words, sizeof(words), "holds from %s",
+		snprintf(words, sizeof(words), "takes effect %s",
 			 show_time(json_get_number(act, "due_ms")));
 	}
 	return words;
@@ -223,7 +225,7 @@ void register_tell_act(struct cli *cli, FILE *out, const json_t *act)
 
 /* --- Sending --- */
 
-/* Among the newest, by author and nonce. */
+/* Find the act just proposed, by author and nonce, among the newest acts. */
 static json_t *find_proposed(struct cli *cli, uint64_t nonce)
 {
 	struct public_key author, key;
@@ -272,8 +274,8 @@ int register_transact(struct cli *cli, const struct payload *payload,
 	else
 		act = find_proposed(cli, json_get_number(*sent, "nonce"));
 	if (!act) {
-		cli_note(cli, "the act could not be read back; members acts "
-			      "lists it");
+		cli_note(cli, "cannot fetch the act from the node; find it "
+			      "with members acts");
 		return CLI_EXIT_OK;
 	}
 	json_object_set(*sent, "act", json_object_get(act, "act"));

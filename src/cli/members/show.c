@@ -1,4 +1,5 @@
-/* One member's entry in the register, or who keeps it. */
+/* The `members show` command: one member's entry in the register, or the list
+ * of registrars. */
 #include "cli/members/register.h"
 
 #include "cli/core/options.h"
@@ -16,7 +17,8 @@ static void show_registrars(struct cli *cli, const json_t *o)
 	if (json_array_size(members) == 0)
 		puts("there are no registrars");
 	else
-		printf("an act needs %" PRIu64 " of these registrars\n",
+		printf("an act needs approval by %" PRIu64
+		       " of these registrars:\n",
 		       json_get_number(o, "threshold"));
 	register_show_accounts(cli, "  ", members);
 }
@@ -34,7 +36,7 @@ static void show_admission(struct cli *cli, const json_t *m)
 		printf("joined     %s\n",
 		       show_time(json_get_number(m, "joined_ms")));
 	if (json_get_number(m, "removed_act"))
-		printf("out        by act #%" PRIu64 "\n",
+		printf("removed    by act #%" PRIu64 "\n",
 		       json_get_number(m, "removed_act"));
 }
 
@@ -48,7 +50,8 @@ static void show_member(struct cli *cli, const json_t *m)
 	put_folded(name[0] ? name : "–");
 	printf("\naccount    %s\n", json_get_text(m, "account"));
 	if (json_get_flag(m, "former_key"))
-		puts("           the key that you gave is a former one");
+		puts("           the key that you gave has been replaced by "
+		     "this one");
 	printf("state      %s%s\n", json_get_text(m, "state"),
 	       json_get_flag(m, "registrar") ? ", registrar" : "");
 	show_admission(cli, m);
@@ -81,6 +84,8 @@ const struct cli_command COMMAND_MEMBERS_SHOW = {
 	.group = CLI_GROUP_MEMBERS,
 	.arguments_max = 1,
 	.arguments = "[MEMBER]",
-	.doc = "the registrars; or a member, by name or key",
+	.doc = "Show a member, or list the registrars",
+	.details = "MEMBER is a name or a key. Without MEMBER, lists the "
+		   "registrars and the number of approvals that an act needs.",
 	.run = cmd_MEMBERS_SHOW,
 };
