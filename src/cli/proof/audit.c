@@ -40,13 +40,15 @@ static int cmd_AUDIT_TAIL(struct cli *cli)
 }
 
 static const struct cli_option TAIL_OPTIONS[] = {
-	{"count", "N", false, "how many; 20"}, OPTIONS_END};
+	{"count", "N", false,
+	 "Number of entries to show, at most 1000 (default: 20)"},
+	OPTIONS_END};
 
 const struct cli_command COMMAND_AUDIT_TAIL = {
 	.words = "audit tail",
 	.group = CLI_GROUP_PROOF,
 	.arguments = "",
-	.doc = "the newest entries of the audit log",
+	.doc = "Show the newest entries of the audit log",
 	.options = TAIL_OPTIONS,
 	.is_local = true,
 	.list = {RPC_AUDIT_TAIL, "entries[]"},
@@ -56,7 +58,7 @@ const struct cli_command COMMAND_AUDIT_TAIL = {
 static void show_chain(struct cli *cli, const json_t *o)
 {
 	(void)cli;
-	printf("%s entries, each bound to the one before %s\nnewest hash %s\n",
+	printf("%s entries, hash chain intact %s\nnewest hash %s\n",
 	       show_thousands(json_get_text(o, "entries")), show_mark(true),
 	       json_get_text(o, "last"));
 }
@@ -87,6 +89,8 @@ const struct cli_command COMMAND_AUDIT_VERIFY = {
 	.group = CLI_GROUP_PROOF,
 	.arguments_max = 1,
 	.arguments = "[FILE]",
-	.doc = "check the audit log's chain of hashes; offline",
+	.doc = "Verify the hash chain of the audit log",
+	.details = "FILE defaults to audit.log in the data directory. Exits "
+		   "with 6 if the log is corrupt. Works offline.",
 	.run = cmd_AUDIT_VERIFY,
 };

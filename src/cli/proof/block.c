@@ -58,6 +58,8 @@ const struct cli_command COMMAND_BLOCK = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "HEIGHT|latest|HASH",
-	.doc = "show a final block; by its hash only a recent one",
+	.doc = "Show a finalised block",
+	.details = "A hash may be abbreviated. Only the newest 1,000 blocks "
+		   "are searched by hash; use the height for older blocks.",
 	.run = cmd_BLOCK,
 };

@@ -36,6 +36,7 @@ const struct cli_command COMMAND_CHECKPOINT = {
 	.group = CLI_GROUP_PROOF,
 	.arguments_max = 1,
 	.arguments = "[HEIGHT]",
-	.doc = "show a checkpoint and who signed it",
+	.doc = "Show a checkpoint and the validators that signed it",
+	.details = "Without HEIGHT, shows the latest checkpoint.",
 	.run = cmd_CHECKPOINT,
 };

@@ -99,8 +99,10 @@ const struct cli_command COMMAND_RECEIPT_GET = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "TX",
-	.doc = "fetch the proof that a transaction is final, as soon as there "
-	       "is one",
+	.doc = "Fetch the proof that a transaction is finalised",
+	.details = "Waits up to --timeout until the node can produce the "
+		   "receipt. TX may be abbreviated. Check the result with "
+		   "\"receipt verify\".",
 	.options = CLI_RECEIPT_OPTIONS,
 	.run = cmd_RECEIPT_GET,
 };
@@ -146,18 +148,21 @@ static void show_facts(struct cli *cli, const json_t *o)
 	const json_t *weight = json_object_get(o, "weight");
 	const json_t *outcome = json_object_get(o, "result");
 
-	printf("the receipt holds %s\n", show_mark(true));
+	printf("the receipt is valid %s\n", show_mark(true));
 	printf("transaction  %s\n", json_get_text(o, "tx"));
 	printf("signed by    %s\n",
 	       show_account(cli, json_get_text(o, "account")));
 	printf("in block     height %s, %s\n",
 	       show_thousands(json_get_text(o, "height")),
 	       show_time(json_get_number(o, "time_ms")));
-	printf("finalised    by weight %s of %s at height %s\n",
-	       json_get_text(weight, "signed"), json_get_text(weight, "total"),
+	printf("finalised    by %s of the validators' voting power at height "
+	       "%s\n",
+	       show_percent(json_get_text(weight, "signed"),
+			    json_get_text(weight, "total")),
 	       show_thousands(json_get_text(o, "final_height")));
 	if (json_get_number(o, "epoch"))
-		printf("validators   of epoch %s, proven from the genesis on\n",
+		printf("validators   of consensus epoch %s, verified from the "
+		       "genesis\n",
 		       json_get_text(o, "epoch"));
 	if (json_is_object(outcome))
 		printf("outcome      %s, certified at height %s\n",
@@ -181,8 +186,8 @@ static enum err check_named(const json_t *file, const struct hash *tx,
 
 	return good ? ERR_OK
 		    : err_set(text, ERR_CHECK_FAILED,
-			      "the file names another transaction than the "
-			      "one it proves");
+			      "the \"tx\" field of the file does not match the "
+			      "transaction in the receipt");
 }
 
 /* An id in the place of a receipt, whole or not. */
@@ -210,7 +215,8 @@ static int cmd_RECEIPT_VERIFY(struct cli *cli)
 
 	if (is_id(cli->words[0]))
 		e = err_set(&text, ERR_USAGE,
-			    "that is an id; receipt get fetches its receipt");
+			    "expected a receipt, not a transaction id; fetch "
+			    "the receipt with receipt get");
 	if (!e)
 		e = cli_known_network(cli, &genesis, &text);
 	arena_init(&arena, INPUT_ARENA_MAX);
@@ -250,13 +256,14 @@ static int cmd_RECEIPT_VERIFY(struct cli *cli)
 
 static const struct cli_option VERIFY_OPTIONS[] = {
 	{"epochs", "FILE", false,
-	 "a later receipt, which proves the validators for this one, too"},
+	 "Take the proofs of validator set changes from this later receipt"},
 	{"id", "ID", true,
-	 "the id that the proposal must have, once for each ballot of a vote"},
+	 "Require that the ballot is for the proposal with this id; give it "
+	 "once for each ballot"},
 	OPTION_GENESIS,
 	{"genesis-hash", "HASH", false,
-	 "the hash the genesis must have; without --genesis, that of the "
-	 "genesis in the data directory"},
+	 "Genesis hash of the network (default: the hash of --genesis, or of "
+	 "the genesis in the data directory)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_RECEIPT_VERIFY = {
@@ -265,7 +272,8 @@ const struct cli_command COMMAND_RECEIPT_VERIFY = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE|-",
-	.doc = "check such a proof offline; exit 6 when it does not hold",
+	.doc = "Verify a transaction receipt",
+	.details = "Exits with 6 if the receipt is invalid. Works offline.",
 	.options = VERIFY_OPTIONS,
 	.run = cmd_RECEIPT_VERIFY,
 };

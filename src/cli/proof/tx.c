@@ -45,7 +45,7 @@ static const struct {
 	{"number", "number", LINE_TEXT},
 	{"gateway", "gateway", LINE_TEXT},
 	{"address", "address", LINE_TEXT},
-	{"chain_tx", "tx there", LINE_TEXT},
+	{"chain_tx", "chain tx", LINE_TEXT},
 	{"target", "target", LINE_ACCOUNT},
 	{"to", "to", LINE_ACCOUNT},
 	{"member", "member", LINE_ACCOUNT},
@@ -103,7 +103,7 @@ void tx_show_ballots(const json_t *o)
 		printf("%-12s %s on #%" PRIu64 "%s", "ballot",
 		       json_get_text(row, "choice"),
 		       json_get_number(row, "proposal"),
-		       json_get_text(row, "reason")[0] ? ", saying: " : "");
+		       json_get_text(row, "reason")[0] ? ", reason: " : "");
 		put_folded(json_get_text(row, "reason"));
 		putchar('\n');
 		if (json_get_text(row, "id")[0])
@@ -169,7 +169,7 @@ static void show_tx(struct cli *cli, const json_t *o)
 	}
 	tx_show_ballots(o);
 	list_actions("action", json_object_get(o, "actions"));
-	list_actions("way back", json_object_get(o, "revert"));
+	list_actions("revert", json_object_get(o, "revert"));
 	show_words("guardians", json_object_get(o, "guardians"));
 	show_words("invitations", json_object_get(o, "keys"));
 	show_words("types", json_object_get(o, "types"));
@@ -177,14 +177,13 @@ static void show_tx(struct cli *cli, const json_t *o)
 	if (json_is_object(outcome))
 		printf("%-12s %s\n", "outcome", json_get_text(outcome, "name"));
 	if (json_object_get(o, "told_by"))
-		printf("%-12s peer %s: the proposal's number is its word "
-		       "alone\n",
-		       "told by", show_short(json_get_text(o, "told_by")));
+		printf("%-12s peer %s; the proposal number is not verified\n",
+		       "reported by", show_short(json_get_text(o, "told_by")));
 	if (json_is_boolean(valid))
 		printf("%-12s %s\n", "signature",
-		       json_is_true(valid) ? "good ✓" : "WRONG ✗");
+		       json_is_true(valid) ? "valid ✓" : "INVALID ✗");
 	else if (valid)
-		printf("%-12s not checked: name the network with "
+		printf("%-12s not verified; specify the network with "
 		       "--genesis-hash\n",
 		       "signature");
 }
@@ -233,8 +232,9 @@ const struct cli_command COMMAND_TX_SHOW = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "TX",
-	.doc = "show a final transaction and its outcome; an id may be "
-	       "shortened, as it is shown",
+	.doc = "Show a finalised transaction and its outcome",
+	.details = "TX may be abbreviated to its first digits, or to the form "
+		   "shown in tables (447e31…0180).",
 	.run = cmd_TX_SHOW,
 };
 
@@ -282,7 +282,9 @@ static int cmd_TX_DECODE(struct cli *cli)
 static const struct cli_option DECODE_OPTIONS[] = {
 	OPTION_GENESIS,
 	{"genesis-hash", "HASH", false,
-	 "the network; needed to check the signature"},
+	 "Genesis hash of the network, needed to verify the signature "
+	 "(default: the hash of --genesis, or of the genesis in the data "
+	 "directory)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TX_DECODE = {
@@ -291,7 +293,9 @@ const struct cli_command COMMAND_TX_DECODE = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "HEX|FILE|-",
-	.doc = "say in words what a signed transaction does; offline",
+	.doc = "Show the contents of a signed transaction",
+	.details = "The signature is verified if the genesis hash of the "
+		   "network is known. Works offline.",
 	.options = DECODE_OPTIONS,
 	.run = cmd_TX_DECODE,
 };
@@ -328,7 +332,8 @@ const struct cli_command COMMAND_TX_SUBMIT = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "HEX|FILE|-",
-	.doc = "hand in a transaction signed elsewhere",
+	.doc = "Submit a transaction that was signed elsewhere",
+	.details = "With --dry-run, the transaction is only decoded.",
 	.options = DECODE_OPTIONS,
 	.run = cmd_TX_SUBMIT,
 };
