@@ -1,11 +1,12 @@
-/* SPEC proofs 5. */
+/* Download and verification of the ballots of a closed vote (SPEC proofs 5). */
 #include "cli/remote/internal.h"
 
 #include "ledger/treestream.h"
 
 #include <stdlib.h>
 
-/* Fetched by a command that shows single ballots of closed votes. */
+/* Most ballots that a command downloads to verify single ballots of closed
+ * votes. */
 #define ASIDE_BALLOTS 20000u
 
 static enum err download(struct remote *r, json_t *records, uint32_t number,
@@ -29,11 +30,11 @@ static enum err download(struct remote *r, json_t *records, uint32_t number,
 	json_decref(params);
 	free(tree);
 	if (e)
-		return remote_lacks(r, "records of the closed vote");
+		return remote_lacks(r, "the records of the closed vote");
 	if (!hash_equal(&root, &vote->root))
 		return remote_refute(r,
-				     "the ballots of proposal %u do not have "
-				     "the certified root",
+				     "the ballots of proposal %u do not match "
+				     "the certified Merkle root",
 				     number);
 	return ERR_OK;
 }

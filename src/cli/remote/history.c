@@ -1,4 +1,5 @@
-/* Answers about what happened, checked by receipts and certificates. */
+/* Verification of responses about transactions, validator sets and checkpoints,
+ * using receipts and certificates. */
 #include "cli/remote/internal.h"
 
 #include "admin/schema/results.h"
@@ -49,24 +50,25 @@ static enum err verify_receipt(struct remote *r, struct final *f,
 	arena_reset(&f->arena);
 	raw = proof_bytes(&f->arena, answer, "receipt");
 	if (!raw.data || receipt_read(&f->receipt, &f->arena, raw, &text))
-		return remote_refute(r, "the receipt: %s", text.text);
+		return remote_refute(r, "invalid receipt: %s", text.text);
 	e = trust_epoch(r, receipt_epoch(&f->receipt));
 	if (e)
 		return e;
 	if (epochs_read(&epochs, r->trust.epochs, &text) ||
 	    receipt_verify(&f->facts, &f->receipt, &epochs, &r->trust.hash,
 			   &text))
-		e = remote_refute(r, "the receipt: %s", text.text);
+		e = remote_refute(r, "invalid receipt: %s", text.text);
 	else if (!hash_equal(&f->facts.tx, &f->id))
-		e = remote_refute(r, "the receipt is of another transaction");
+		e = remote_refute(r,
+				  "the receipt is for a different transaction");
 	else if (f->facts.has_outcome)
 		e = trust_note(r, &f->receipt.checkpoint.checkpoint);
 	epochs_free(&epochs);
 	return e;
 }
 
-/* The result is proven by the next checkpoint, and another node behind the same
- * address may not have the block yet. */
+/* Retry until the receipt proves the outcome. That needs the next checkpoint,
+ * and another node behind the same load balancer may not have the block yet. */
 static enum err await_receipt(struct remote *r, struct final *f)
 {
 	json_t *params = json_pack("{so}", "tx", json_hash(&f->id)), *answer;
@@ -79,25 +81,27 @@ static enum err await_receipt(struct remote *r, struct final *f)
 		if (!e)
 			e = verify_receipt(r, f, answer);
 		if (!e && !f->facts.has_outcome)
-			e = admin_error_set(&r->error, ERR_NOT_READY,
-					    "it is final, but no checkpoint "
-					    "has its result");
+			e = admin_error_set(
+				&r->error, ERR_NOT_READY,
+				"the transaction is finalised, but no "
+				"checkpoint covers its outcome yet");
 		json_decref(answer);
 	} while ((e == ERR_NOT_READY || e == ERR_NOT_FOUND ||
 		  e == ERR_UNREACHABLE) &&
 		 remote_pause(r, AGAIN_MS));
 	snprintf(what, sizeof(what),
-		 "receipt of %.64s, which it calls final; look before you "
-		 "repeat it",
+		 "the receipt of %.64s, which it reports as final; check with "
+		 "tx show before you retry",
 		 json_get_text(params, "tx"));
 	json_decref(params);
 	if (e == ERR_UNREACHABLE)
-		r->error.code = ERR_TIMEOUT; /* It was sent, after all. */
+		r->error.code =
+			ERR_TIMEOUT; /* The transaction was already sent. */
 	return e ? remote_lacks(r, what) : ERR_OK;
 }
 
-/* The number that a submission got is that of a proposal with its signer and
- * nonce. */
+/* Verify the proposal number reported for a submission: that proposal must have
+ * the transaction's signer and nonce. */
 static enum err check_number(struct remote *r, const struct tx *tx,
 			     uint64_t number)
 {
@@ -106,22 +110,23 @@ static enum err check_number(struct remote *r, const struct tx *tx,
 	enum err e = state_ask(r, RPC_PROPOSAL_GET, params, &proposal);
 
 	if (e)
-		e = remote_lacks(r, "proposal of the number that it names");
+		e = remote_lacks(
+			r, "the proposal that it reports for this transaction");
 	else if (!json_get_key(json_object_get(proposal, "proposer_key"),
 			       &key) ||
 		 !public_key_equal(&key, &tx->account) ||
 		 json_get_number(proposal, "nonce") != tx->nonce)
-		e = remote_refute(r,
-				  "proposal %llu is not the one that the "
-				  "transaction made",
-				  (unsigned long long)number);
+		e = remote_refute(
+			r, "proposal %llu was not created by this transaction",
+			(unsigned long long)number);
 	remote_forget_lookups(r);
 	json_decref(params);
 	json_decref(proposal);
 	return e;
 }
 
-/* They would be shown as the transaction's contents. */
+/* Drop fields that tx.get does not define, because they would be displayed as
+ * the transaction's contents. */
 static void drop_strange_members(json_t *answer)
 {
 	json_t *kept = json_object();
@@ -168,7 +173,8 @@ static enum err check_final(struct remote *r, const char *method,
 	return remote_expect(r, method, answer, expected);
 }
 
-/* Only the id: anything more would look like a result. */
+/* Keep only the transaction id, because other fields would look like a proven
+ * outcome. */
 static void take_accepted(struct remote *r, const struct hash *id,
 			  json_t **answer)
 {
@@ -188,8 +194,9 @@ enum err history_submitted(struct remote *r, const json_t *params,
 				proof_bytes(&f->arena, params, "tx"), &text);
 
 	if (e) {
-		e = remote_refute(r, "the node took what is no transaction: %s",
-				  text.text);
+		e = remote_refute(
+			r, "the node accepted an invalid transaction: %s",
+			text.text);
 	} else if (strcmp(json_get_text(params, "wait"), "accepted") == 0) {
 		take_accepted(r, &tx.id, answer);
 	} else {
@@ -247,8 +254,8 @@ static json_t *epoch_value(const struct trust *t, const json_t *params)
 	return o;
 }
 
-/* The oldest first, since proofs lead forwards. One that is to come has none.
- */
+/* Verify the oldest epoch first, because each proof depends on the previous
+ * one. A future epoch has no proof. */
 enum err history_epochs(struct remote *r, const json_t *params, json_t **answer)
 {
 	const json_t *rows = json_object_get(*answer, "epochs");
@@ -272,7 +279,8 @@ enum err history_epochs(struct remote *r, const json_t *params, json_t **answer)
 			     json_pack("{so}", "epochs", expected));
 }
 
-/* Those rows that are validators', in their order; and what they must say. */
+/* Fill `c` with the signatures in the rows that belong to validators, in
+ * validator order. Returns the fields that the response must then have. */
 static json_t *take_signers(struct checkpoint_certificate *c,
 			    struct signature signatures[VOTERS_MAX],
 			    const struct electorate *e, const json_t *rows)
@@ -337,14 +345,14 @@ enum err history_checkpoint(struct remote *r, const json_t *params,
 	take_checkpoint(&c.checkpoint, *answer);
 	if (c.checkpoint.height == 0 ||
 	    (asked > 0 && c.checkpoint.height != asked))
-		return remote_refute(r,
-				     "checkpoint.get: it is of another height");
+		return remote_refute(r, "checkpoint.get: the checkpoint is not "
+					"at the requested height");
 	if (trust_epoch(r, c.checkpoint.epoch))
 		return r->error.code;
 	expected = take_signers(&c, signatures, &r->trust.voters,
 				json_object_get(*answer, "signatures"));
 	r->trust.certified =
-		(struct hash){{0}}; /* These signatures are shown. */
+		(struct hash){{0}}; /* Displayed, so verify them again. */
 	if (trust_root(r, &root, &c)) {
 		json_decref(expected);
 		return r->error.code;

@@ -1,5 +1,5 @@
-/* What the files of this folder share. A function that fails has set r->error.
- */
+/* Declarations shared by the files of this directory. A function that fails
+ * sets r->error. */
 #ifndef BCAI_CLI_REMOTE_INTERNAL_H
 #define BCAI_CLI_REMOTE_INTERNAL_H
 
@@ -10,90 +10,100 @@
 #include "ledger/epochs.h"
 #include "ledger/statetree.h"
 
-/* All pointers but the first are owned. */
+/* Verified knowledge about the network. All pointers except `source` are
+ * owned. */
 struct trust {
-	const char *source; /* of the hash, for people */
+	const char *source; /* origin of `hash`, for messages */
 	struct hash hash;
-	struct genesis *head;	  /* NULL until the node has shown it */
-	uint32_t accounts;	  /* that it counts */
+	struct genesis *head;	  /* NULL until fetched from the node */
+	uint32_t accounts;	  /* number of genesis accounts */
 	struct genesis *whole;	  /* NULL until it is needed */
-	struct hash first_root;	  /* of the genesis's state; zeros likewise */
-	json_t *epochs;		  /* their proofs in hex, from epoch 1 on */
-	struct electorate voters; /* of the epoch that was needed last */
-	struct hash certified;	  /* the checkpoint that was verified last */
-	uint64_t height;	  /* the highest ever seen */
-	uint64_t epoch;		  /* of that one */
+	struct hash first_root;	  /* genesis state root; zero until needed */
+	json_t *epochs;		  /* epoch proofs in hex, from epoch 1 */
+	struct electorate voters; /* validator set last needed */
+	struct hash certified;	  /* digest of the last verified checkpoint */
+	uint64_t height;	  /* highest checkpoint ever seen */
+	uint64_t epoch;		  /* consensus epoch of that checkpoint */
 };
 
 struct remote {
 	struct cli *cli;
 	struct transport *transport; /* Owned, as are the JSON values. */
 	struct trust trust;
-	uint64_t until_ms; /* monotonic; of the question in hand */
+	uint64_t until_ms; /* monotonic deadline of the current request */
 	struct admin_error error;
-	bool caught;	       /* a check failed: nothing more is asked */
-	json_t *closed;	       /* by proposal: its checked records */
-	uint64_t closed_count; /* of all of them */
-	json_t *listed;	       /* by method: the rows of its pages so far */
+	bool caught;	       /* verification failed; no more requests */
+	json_t *closed;	       /* verified records, by proposal */
+	uint64_t closed_count; /* total ballots in `closed` */
+	json_t *listed;	       /* rows of earlier pages, by method */
 
 	/* For the report. */
-	bool has_state; /* as of this checkpoint: */
+	bool has_state; /* state was proven at this checkpoint: */
 	uint64_t state_height, state_ms;
 	bool has_receipt;
-	bool replaced;	  /* live values by later certified ones */
-	json_t *unproven; /* by method: its members' names, or true for all */
+	bool replaced;	  /* certified values replaced live values */
+	json_t *unproven; /* by method: field names, or true for all */
 };
 
 /* --- remote.c --- */
 
-/* Unchecked; waits while the node says when to try again. Borrows `params`. */
+/* Call a method without verification. Retries until the deadline while the node
+ * returns a retry delay. Borrows `params`. */
 enum err remote_call(struct remote *r, const char *method, const json_t *params,
 		     json_t **result) MUST_USE;
-/* Sleep, unless the question's time would be over. */
+/* Sleep for `ms`. Returns false, without sleeping, if that would pass the
+ * deadline. */
 bool remote_pause(const struct remote *r, uint64_t ms);
-/* ERR_CHECK_FAILED */
+/* Record a failed verification. Returns ERR_CHECK_FAILED. */
 enum err remote_refute(struct remote *r, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
-/* The same for a proof that the node refused with r->error. */
+/* Like remote_refute(), for a proof that the node refused with r->error. `what`
+ * is a noun phrase with its article. */
 enum err remote_lacks(struct remote *r, const char *what);
-/* Settle *answer by `expected`, which is taken. */
+/* Replace the values in *answer with the proven values in `expected`, and
+ * record the remaining fields as unproven. Takes ownership of `expected`. */
 void remote_settle(struct remote *r, const char *method, json_t **answer,
 		   json_t *expected);
-/* The same, unless they differ. */
+/* Like remote_settle(), but fail if *answer contradicts `expected`. */
 enum err remote_expect(struct remote *r, const char *method, json_t **answer,
 		       json_t *expected) MUST_USE;
-/* An answer holds as of this checkpoint; zeros: as of the genesis. */
+/* Record that a response was proven at checkpoint `c`; height 0 is the
+ * genesis. */
 void remote_proven(struct remote *r, const struct checkpoint *c);
-/* That part of an answer is the node's word; NULL: all of it. */
+/* Record that `part` of a response is unproven; NULL means all of it. */
 void remote_unproven(struct remote *r, const char *method, const char *part);
-/* Signing uses only proven fields of what it looks up, and shows no others. */
+/* Drop the record of unproven fields for the lookups made while signing,
+ * because signing uses and displays only proven fields. */
 void remote_forget_lookups(struct remote *r);
 
-/* --- known.c: what is remembered between runs --- */
+/* --- known.c: state kept between runs --- */
 
 /* The network pinned for this address. ERR_NOT_FOUND, ERR_CONFIG, ERR_IO. */
 enum err known_network(const struct remote *r, struct hash *out,
 		       struct err_text *text) MUST_USE;
 /* "height" or "epoch" of the highest checkpoint seen of r->trust.hash. */
 uint64_t known_seen(const struct remote *r, const char *what);
-/* Pin r->trust; a failure is told, and no more. */
+/* Save r->trust. A failure only prints a note and returns false. */
 bool known_keep(const struct remote *r);
-/* Where the node's genesis file is kept, once it was needed. */
+/* Path at which the downloaded genesis file is cached. */
 enum err known_genesis_path(const struct remote *r,
 			    char out[FILE_PATH_BYTES]) MUST_USE;
 
 /* --- trust.c --- */
 
-/* Learn the head of the genesis, once. */
+/* Fetch and verify the genesis head, unless that has been done. */
 enum err trust_begin(struct remote *r) MUST_USE;
 void trust_fini(struct trust *t);
 /* Set r->trust.whole. */
 enum err trust_whole(struct remote *r) MUST_USE;
-/* Set r->trust.voters, with the proofs that lead there in r->trust.epochs. */
+/* Set r->trust.voters to the validator set of `epoch`, adding the proofs that
+ * lead to it to r->trust.epochs. */
 enum err trust_epoch(struct remote *r, uint32_t epoch) MUST_USE;
-/* A certified checkpoint was seen. */
+/* Record a certified checkpoint. Fails if it is at least as high as any seen,
+ * but from an earlier consensus epoch. */
 enum err trust_note(struct remote *r, const struct checkpoint *c) MUST_USE;
-/* The state root that it certifies; at height 0 that of the genesis. */
+/* Verify the certificate and return its state root; at height 0, the genesis
+ * state root. */
 enum err trust_root(struct remote *r, struct hash *root,
 		    const struct checkpoint_certificate *c) MUST_USE;
 
@@ -101,15 +111,16 @@ enum err trust_root(struct remote *r, struct hash *root,
 
 enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 		   json_t **result) MUST_USE;
-/* What chain.status answered. */
+/* Verify a chain.status response. */
 enum err state_chains(struct remote *r, const json_t *params,
 		      json_t **answer) MUST_USE;
-/* All records of a closed vote, checked against its root; lent. NULL when
- * they are too many to fetch for the sake of one. */
+/* Fetch all records of a closed vote and verify them against its root. *records
+ * is borrowed, or NULL if there are too many to download just to verify a
+ * single ballot. */
 enum err closed_fetch(struct remote *r, const json_t **records, uint32_t number,
 		      const struct closed_vote *vote) MUST_USE;
 
-/* --- history.c: each checks what its method answered --- */
+/* --- history.c: each function verifies the response of one method --- */
 
 typedef enum err remote_check(struct remote *r, const json_t *params,
 			      json_t **answer);

@@ -1,4 +1,5 @@
-/* known/nodes.json in the data directory:
+/* Pinned networks and the highest checkpoints seen, stored in known/nodes.json
+ * in the data directory:
  *
  *	{"networks": {ADDRESS: GENESIS HASH},
  *	 "seen": {GENESIS HASH: {"height": …, "epoch": …}}} */
@@ -32,7 +33,7 @@ static enum err load(const struct remote *r, json_t **out,
 	    json_is_object(json_object_get(*out, "seen")))
 		return ERR_OK;
 	return err_set(text, ERR_CONFIG,
-		       "%.150s is damaged: remove it, and name the network "
+		       "%.150s is corrupt; remove it and specify the network "
 		       "with --genesis-hash",
 		       path);
 }
@@ -49,8 +50,7 @@ enum err known_network(const struct remote *r, struct hash *out,
 		e = ERR_NOT_FOUND;
 	if (!e && !json_get_hash(pin, out))
 		e = err_set(text, ERR_CONFIG,
-			    NODES
-			    " has something else than a hash for this node");
+			    NODES " has an invalid genesis hash for this node");
 	json_decref(file);
 	return e;
 }
@@ -94,7 +94,7 @@ static enum err save(const struct remote *r, json_t *file,
 	return e;
 }
 
-/* Commands may run side by side. */
+/* Lock the directory, because commands may run concurrently. */
 static enum err update(const struct remote *r, const char *folder,
 		       struct err_text *text)
 {
@@ -120,11 +120,11 @@ bool known_keep(const struct remote *r)
 	struct err_text text = {""};
 	char folder[FILE_PATH_BYTES];
 
-	mkdir(r->cli->data_dir, 0700); /* The next step tells a failure. */
+	mkdir(r->cli->data_dir, 0700); /* The next step reports a failure. */
 	if (!file_make_folder(folder, r->cli->data_dir, FOLDER, &text) &&
 	    !update(r, folder, &text))
 		return true;
-	cli_note(r->cli, "the network is not remembered for the next time: %s",
+	cli_note(r->cli, "cannot save the pinned network for later runs: %s",
 		 text.text);
 	return false;
 }

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* So that the node's own time-out is heard. */
+/* Extra time, so that the node's own timeout error can arrive first. */
 #define GRACE_MS 1000u
 #define STALE_MS 60000u
 
@@ -46,9 +46,9 @@ enum err remote_refute(struct remote *r, const char *format, ...)
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
 	admin_error_set(&r->error, ERR_CHECK_FAILED, text);
-	snprintf(
-		r->error.hint, sizeof(r->error.hint),
-		"do not rely on this node: ask another, and tell its operator");
+	snprintf(r->error.hint, sizeof(r->error.hint),
+		 "do not trust this node; use another node and notify this "
+		 "node's operator");
 	r->caught = true;
 	return ERR_CHECK_FAILED;
 }
@@ -60,15 +60,17 @@ enum err remote_lacks(struct remote *r, const char *what)
 
 	if (r->caught || r->error.code == ERR_UNREACHABLE)
 		return r->error.code;
-	remote_refute(r, "the node gives no %s (%s)", what, r->error.message);
+	remote_refute(r, "the node did not provide %s (%s)", what,
+		      r->error.message);
 	snprintf(r->error.hint, sizeof(r->error.hint),
-		 "it may only be behind: ask another node, or %s",
-		 may_pass ? "wait longer with --timeout" : "tell its operator");
+		 "the node may just be lagging; try another node, or %s",
+		 may_pass ? "wait longer with --timeout"
+			  : "notify its operator");
 	return ERR_CHECK_FAILED;
 }
 
-/* The oldest is told, so that a fresh proof cannot vouch for a stale one.
- * `wait` shows only its last answer. */
+/* Report the oldest checkpoint, so that a recent proof cannot hide a stale one.
+ * The exception is `wait`, which displays only its last response. */
 void remote_proven(struct remote *r, const struct checkpoint *c)
 {
 	if (r->has_state && r->state_height <= c->height &&
@@ -97,7 +99,8 @@ void remote_forget_lookups(struct remote *r)
 	json_object_del(r->unproven, "proposal.get");
 }
 
-/* Takes the object with their names. */
+/* Record the keys of `members` as unproven fields. Takes ownership of
+ * `members`. */
 static void note_members(struct remote *r, const char *method, json_t *members)
 {
 	const char *name;
@@ -133,20 +136,21 @@ enum err remote_expect(struct remote *r, const char *method, json_t **answer,
 	return ERR_OK;
 }
 
-/* --- Questions --- */
+/* --- Requests --- */
 
 static enum err needs_socket(struct admin_error *error, const char *what)
 {
 	admin_error_set(error, ERR_RPC_FORBIDDEN, NULL);
 	snprintf(error->message, sizeof(error->message),
-		 "%s needs the node's socket", what);
+		 "%s needs the node's local socket", what);
 	snprintf(error->hint, sizeof(error->hint),
 		 "run it on the node's machine, without --node and "
 		 "BCAI_GOV_NODE");
 	return ERR_RPC_FORBIDDEN;
 }
 
-/* Some commands sign for the network that the status names. */
+/* Verify the genesis hash, because some commands sign for the network named in
+ * the status. */
 static enum err check_status(struct remote *r, const json_t *params,
 			     json_t **answer)
 {
@@ -157,11 +161,12 @@ static enum err check_status(struct remote *r, const json_t *params,
 	if (json_get_hash(json_object_get(*answer, "genesis_hash"), &said) &&
 	    hash_equal(&said, &r->trust.hash))
 		return ERR_OK;
-	return remote_refute(r,
-			     "node.status: genesis_hash is of another network");
+	return remote_refute(
+		r, "node.status: genesis_hash belongs to a different network");
 }
 
-/* A stream that breaks before its first event goes on at `from_height`. */
+/* Always set `from_height`, so that a stream that breaks before its first event
+ * can be resumed. */
 static enum err subscribe(struct remote *r, json_t *params, json_t **result)
 {
 	enum err e = ERR_OK;
@@ -181,7 +186,8 @@ static enum err subscribe(struct remote *r, json_t *params, json_t **result)
 					&r->error);
 	if (e)
 		return e;
-	cli_note(r->cli, "not proven: events are the node's word");
+	cli_note(r->cli,
+		 "not proven: events are shown as the node reports them");
 	*result = json_incref(params);
 	return ERR_OK;
 }
@@ -212,11 +218,13 @@ static enum err ask(struct remote *r, enum rpc_method_id id, json_t *params,
 		return needs_socket(&r->error, method);
 	if (e != ERR_UNREACHABLE)
 		remote_unproven(r, method,
-				e && CHECKS[id] ? "its refusal" : NULL);
+				e && CHECKS[id] ? "the error it returned"
+						: NULL);
 	return e;
 }
 
-/* Commands go on without some answers, and without members of them. */
+/* Record missing responses and fields as unproven, because commands may
+ * continue without them. */
 static void note_silence(struct remote *r, enum rpc_method_id id, enum err e,
 			 const json_t *result)
 {
@@ -226,7 +234,7 @@ static void note_silence(struct remote *r, enum rpc_method_id id, enum err e,
 	if (!e)
 		answer_lacks(result, rpc_result_fields(id), lacking);
 	else if (e == ERR_UNREACHABLE)
-		remote_unproven(r, method, "it got no answer");
+		remote_unproven(r, method, "no response");
 	note_members(r, method, lacking);
 }
 
@@ -283,15 +291,15 @@ static void tell_checkpoint(const struct remote *r)
 	const uint64_t now = clock_wall_ms();
 	const uint64_t age = now > r->state_ms ? now - r->state_ms : 0;
 
-	cli_note(r->cli, "what was read is proven as of %s%s, %s old%s%s",
+	cli_note(r->cli, "state proven as of %s%s, %s old%s%s",
 		 r->state_height ? "height " : "the genesis",
 		 r->state_height ? show_count(r->state_height) : "",
 		 show_duration(age),
 		 age > STALE_MS
-			 ? "; that nothing happened since is the node's word"
+			 ? "; it is not proven that nothing has changed since"
 			 : "",
-		 r->replaced ? "; that has other values than the node's live "
-			       "answer, and they are shown"
+		 r->replaced ? "; the proven values are shown, and differ from "
+			       "the node's live response"
 			     : "");
 }
 
@@ -317,7 +325,8 @@ static void tell_unproven(const struct remote *r)
 		fputc('\n', stderr);
 }
 
-/* A command may have gone on without an answer that did not hold. */
+/* Exit with 6 after any failed verification, even if the command continued
+ * without that response. */
 static int report(const struct remote *r, int code)
 {
 	fflush(stdout);

@@ -1,5 +1,5 @@
-/* Answers about the state, checked against its records (doc/spec/proofs.md 4).
- */
+/* Verification of responses about the state against proven state records
+ * (doc/spec/proofs.md 4). */
 #include "cli/remote/internal.h"
 
 #include "admin/methods/state_methods.h"
@@ -17,24 +17,24 @@ struct check {
 	const char *method;
 	const struct proven_method *rule;
 	const json_t *params;
-	json_t *answer; /* Borrowed; NULL: the node said there is none. */
-	enum err error; /* of a call from within the table */
+	json_t *answer; /* Borrowed; NULL if the node returned "not found". */
+	enum err error; /* from a callback of `state` */
 
-	bool own_proof; /* The first reading began with the answer's. */
+	bool own_proof; /* The first read used the response's own proof. */
 
 	/* One reading of the state. The JSON values are owned. */
 	struct proven state;
-	json_t *wanted; /* an object with the keys that are lacking */
+	json_t *wanted; /* object whose keys are the missing records */
 	json_t *expected;
 	uint64_t min_height;
 	uint32_t proofs;
-	struct checkpoint first; /* of the first of them; as are the next two */
+	struct checkpoint first; /* from the first proof, like the next two */
 	uint64_t node_height;
 	bool current;
-	bool mixed; /* later ones were of other checkpoints */
+	bool mixed; /* later proofs had other checkpoints */
 };
 
-/* --- What the table asks for --- */
+/* --- Callbacks for admin/proven --- */
 
 static void want(void *context, struct bytes key)
 {
@@ -91,8 +91,9 @@ static enum err take_proof(struct check *c, const json_t *proof)
 	/* SPEC proofs 4.4. */
 	if (at->height < c->r->trust.height)
 		return remote_refute(c->r,
-				     "the proof is of checkpoint %" PRIu64
-				     ", but %" PRIu64 " was seen before",
+				     "the proof is for checkpoint %" PRIu64
+				     ", older than checkpoint %" PRIu64
+				     " that was seen earlier",
 				     at->height, c->r->trust.height);
 	if (proof_take_records(c->state.records, proof, &root, &text))
 		return remote_refute(c->r, "%s: %s", c->method, text.text);
@@ -130,7 +131,7 @@ static enum err fetch_wanted(struct check *c)
 
 	json_put(params, "keys", wanted_keys(c));
 	e = remote_call(c->r, "state.proof", params, &proof)
-		    ? remote_lacks(c->r, "proof")
+		    ? remote_lacks(c->r, "a state proof")
 		    : take_proof(c, proof);
 	if (!e && !json_object_get(c->state.records, first))
 		e = remote_refute(c->r, "%s: the proof lacks record %s",
@@ -140,14 +141,16 @@ static enum err fetch_wanted(struct check *c)
 	return e;
 }
 
-/* A draft was amended between two checkpoints; the answer is of neither. */
+/* Restart the read. A draft was amended between two checkpoints, so the records
+ * read so far match neither of them. */
 static void read_again(struct check *c)
 {
 	begin_reading(c, c->min_height);
 	c->own_proof = false;
 }
 
-/* Records name other records, so it takes some rounds to set c->expected. */
+/* Compute c->expected. Records refer to other records, so this takes several
+ * rounds of requests. */
 static enum err read_state(struct check *c)
 {
 	while (!c->error) {
@@ -159,9 +162,9 @@ static enum err read_state(struct check *c)
 				      : json_boolean(proven_exists(
 						&c->state, c->rule, c->params));
 		if (c->state.unreadable)
-			return cli_error_set(
-				&c->r->error, ERR_DATA_NEWER,
-				"this program cannot read a proven record");
+			return cli_error_set(&c->r->error, ERR_DATA_NEWER,
+					     "this release cannot decode a "
+					     "proven state record");
 		if (!c->error && json_object_size(c->wanted) > 0)
 			c->error = fetch_wanted(c);
 		else if (c->answer && c->state.torn && c->mixed)
@@ -172,7 +175,7 @@ static enum err read_state(struct check *c)
 	return c->error;
 }
 
-/* --- Judging --- */
+/* --- Comparing the response with the proven state --- */
 
 static json_t *rows_of(const struct check *c, const json_t *answer)
 {
@@ -193,8 +196,8 @@ static bool defies_later(const struct check *c, struct err_text *text)
 	return answer_defies_later(c->answer, c->expected, text);
 }
 
-/* SPEC proofs 4.3. Records of two checkpoints may not fit together, which is
- * nobody's lie. */
+/* SPEC proofs 4.3. Records from two checkpoints can be inconsistent even if the
+ * node is honest, so retry in that case. */
 static enum err judge_later(struct check *c, uint64_t height)
 {
 	const bool had_earlier = c->own_proof;
@@ -221,7 +224,8 @@ static enum err judge_later(struct check *c, uint64_t height)
 
 static enum err judge(struct check *c, const json_t *proof)
 {
-	/* Behind a balancer, a node that is behind is no liar. */
+	/* Behind a load balancer, an old proof may come from an honest node
+	 * that lags. */
 	const bool usable = !json_is_null(proof) &&
 			    (!proof || json_get_number(proof, "height") >=
 					       c->r->trust.height);
@@ -240,9 +244,10 @@ static enum err judge(struct check *c, const json_t *proof)
 	return judge_later(c, c->node_height);
 }
 
-/* --- What is shown --- */
+/* --- Preparing the response for display --- */
 
-/* A table takes a key's name from wherever the answer has one. */
+/* Verify every account name, because tables use names from anywhere in the
+ * response. */
 static enum err settle_names(struct check *c, json_t *answer)
 {
 	while (!c->error) {
@@ -255,7 +260,7 @@ static enum err settle_names(struct check *c, json_t *answer)
 	return c->error;
 }
 
-/* By the proven members that say what the row is about. */
+/* Detect a duplicate row by the proven fields that identify it. */
 static bool is_repeated(json_t *listed, const json_t *row)
 {
 	char id[256];
@@ -275,8 +280,9 @@ static bool is_repeated(json_t *listed, const json_t *row)
 	return false;
 }
 
-/* A ballot's proof holds however often it is listed. A row that moves between
- * two pages comes twice from an honest node, too. */
+/* Drop duplicate rows, because a proof does not show that a ballot is listed
+ * only once. A duplicate is not an error: an honest node also repeats a row
+ * that moves between pages. */
 static void settle_rows(struct check *c, json_t *answer)
 {
 	json_t *kept = json_array(), *row, *listed = c->r->listed;
@@ -292,8 +298,7 @@ static void settle_rows(struct check *c, json_t *answer)
 				kept, json_array_get(rows_of(c, answer), i));
 	}
 	json_put(answer, c->rule->list, kept);
-	remote_unproven(c->r, c->method,
-			"which rows belong in it, their order");
+	remote_unproven(c->r, c->method, "completeness and order of the rows");
 }
 
 static enum err check_answer(struct check *c, json_t **answer)
@@ -315,15 +320,15 @@ static enum err check_answer(struct check *c, json_t **answer)
 	return settle_names(c, *answer);
 }
 
-/* --- Asking --- */
+/* --- Requests --- */
 
 static bool is_absence(enum err e)
 {
 	return e && cli_exit_of(e) == CLI_EXIT_NOT_FOUND;
 }
 
-/* SPEC proofs 3.2. What is there may have come just now, so the node is asked
- * once more. */
+/* SPEC proofs 3.2. Verify a "not found" response. If the record exists, it may
+ * have just been created, so repeat the request once. */
 static enum err check_absence(struct check *c, json_t **answer)
 {
 	const struct admin_error said = c->r->error;
@@ -335,7 +340,8 @@ static enum err check_absence(struct check *c, json_t **answer)
 		if (c->proofs > 0)
 			remote_proven(c->r, &c->first);
 		if (c->proofs == 0 || c->state.undecided)
-			remote_unproven(c->r, c->method, "that there is none");
+			remote_unproven(c->r, c->method,
+					"that it does not exist");
 		c->r->error = said;
 		return said.code;
 	}
@@ -343,15 +349,16 @@ static enum err check_absence(struct check *c, json_t **answer)
 	if (is_absence(e))
 		return remote_refute(
 			c->r,
-			"%s: the node says %s, but checkpoint %" PRIu64
-			" has what was asked for",
+			"%s: the node returned %s, but the requested record "
+			"exists at checkpoint %" PRIu64 "",
 			c->method, said.name, c->first.height);
 	begin_reading(c, 0);
 	return e;
 }
 
-/* SPEC proofs 4.4. A list from a node that is behind would lack own writes, and
- * no record would show that. */
+/* SPEC proofs 4.4. Wait until the node has reached the highest checkpoint seen.
+ * A list from a lagging node could omit the user's own transactions, and no
+ * proof would reveal that. */
 static enum err ask_level(struct check *c, json_t **answer)
 {
 	for (;;) {
@@ -367,12 +374,12 @@ static enum err ask_level(struct check *c, json_t **answer)
 		if (remote_pause(c->r, BEHIND_MS))
 			continue;
 		err_set(&text, ERR_NOT_READY,
-			"it is at height %" PRIu64 ", but %" PRIu64
-			" was seen before",
+			"it is at height %" PRIu64 ", below height %" PRIu64
+			" that was seen earlier",
 			height, c->r->trust.height);
 		admin_error_set(&c->r->error, ERR_NOT_READY, text.text);
 		c->r->error.retry_after_ms = BEHIND_MS;
-		return remote_lacks(c->r, "recent answer");
+		return remote_lacks(c->r, "an up-to-date response");
 	}
 }
 
@@ -412,7 +419,7 @@ enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 	if (is_absence(e))
 		e = check_absence(&c, result);
 	else if (e && e != ERR_UNREACHABLE)
-		remote_unproven(r, c.method, "its refusal");
+		remote_unproven(r, c.method, "the error it returned");
 	if (!e)
 		e = check_answer(&c, result);
 	if (!e && method == RPC_MEMBER_GET)
@@ -421,8 +428,9 @@ enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 	return e;
 }
 
-/* Deposits go to these contracts. An honest node names no end point to the
- * public, and another one must not choose where this program connects. */
+/* Verify the contract addresses, because deposits are sent to them. Clear the
+ * RPC endpoints: an honest node does not publish them, and a dishonest node
+ * must not choose where this program connects. */
 enum err state_chains(struct remote *r, const json_t *params, json_t **answer)
 {
 	json_t *whole =

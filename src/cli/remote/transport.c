@@ -27,8 +27,8 @@ struct exchange {
 };
 
 struct transport {
-	char *base;  /* libcurl's; with credentials for a proxy in front */
-	char *shown; /* the same without */
+	char *base;  /* libcurl's; may have credentials for a reverse proxy */
+	char *shown; /* `base` without credentials */
 	const char *ca_file;
 	struct curl_blob ca; /* Owned: the content of ca_file, or zeros. */
 	struct curl_slist *headers;
@@ -161,10 +161,10 @@ static enum err unreachable(struct admin_error *error,
 {
 	admin_error_set(error, ERR_UNREACHABLE, NULL);
 	snprintf(error->message, sizeof(error->message),
-		 "no node answers at %.200s: %s", t->shown, why);
+		 "cannot reach a node at %.200s: %s", t->shown, why);
 	snprintf(error->hint, sizeof(error->hint), "%s",
 		 hint ? hint
-		      : "--node takes the address of the members' pages");
+		      : "--node takes the address of the node's web app");
 	return ERR_UNREACHABLE;
 }
 
@@ -184,12 +184,12 @@ static enum err broke(struct admin_error *error, const struct transport *t,
 			ANSWER_BYTES_MAX >> 20);
 		return admin_error_set(error, ERR_CHECK_FAILED, text.text);
 	}
-	return unreachable(
-		error, t, why,
-		code == CURLE_PEER_FAILED_VERIFICATION ||
-				code == CURLE_SSL_CACERT_BADFILE
-			? "--ca-file names the certificate to trust, in PEM"
-			: NULL);
+	return unreachable(error, t, why,
+			   code == CURLE_PEER_FAILED_VERIFICATION ||
+					   code == CURLE_SSL_CACERT_BADFILE
+				   ? "give the certificate to trust with "
+				     "--ca-file, in PEM format"
+				   : NULL);
 }
 
 static bool has_controls(const uint8_t *text)
@@ -202,8 +202,8 @@ static bool has_controls(const uint8_t *text)
 	return false;
 }
 
-/* No text of the ledger has control characters; with them a node could redraw
- * what the terminal shows as proven. */
+/* Ledger texts never contain control characters. A node could use them to
+ * overwrite terminal output that the user takes as proven. */
 static bool is_printable(json_t *value)
 {
 	const char *name;
@@ -222,7 +222,8 @@ static bool is_printable(json_t *value)
 	       !has_controls((const uint8_t *)json_string_value(value));
 }
 
-/* So that no line of the node's passes for one of ours. */
+/* Join the lines, so that the node's text cannot pass for this program's
+ * output. */
 static void fold_lines(char *text)
 {
 	while ((text = strchr(text, '\n')))
@@ -237,15 +238,16 @@ static enum err take_error(struct admin_error *error, const json_t *value)
 	return error->code;
 }
 
-/* Takes `value`: the result, or else an error. */
+/* Take ownership of `value`, and return it as the result or as an error. */
 static enum err take_value(json_t **result, json_t *value, bool is_error,
 			   struct admin_error *error)
 {
 	enum err e = ERR_OK;
 
 	if (!is_printable(value))
-		e = admin_error_set(error, ERR_CHECK_FAILED,
-				    "the node sends control characters");
+		e = admin_error_set(
+			error, ERR_CHECK_FAILED,
+			"the node's response contains control characters");
 	else if (is_error)
 		e = take_error(error, value);
 	else
@@ -270,7 +272,8 @@ static enum err take_answer(const struct transport *t, const struct exchange *x,
 			      : json_is_object(json_object_get(body, "error")))
 		return take_value(result, body, status != HTTP_OK, error);
 	json_decref(body);
-	snprintf(why, sizeof(why), "HTTP status %ld, without a node's answer",
+	snprintf(why, sizeof(why),
+		 "HTTP status %ld, and the body is not a node's response",
 		 status);
 	return unreachable(error, t, why, NULL);
 }
@@ -304,14 +307,14 @@ enum err transport_new(struct transport **out, const char *address,
 
 	curl_global_init(CURL_GLOBAL_DEFAULT);
 	t->ca_file = ca_file;
-	/* A bare word is rather the command, behind a variable that was empty.
-	 */
+	/* A bare word is probably the command name, after `--node $VAR` with an
+	 * empty variable. */
 	if (strpbrk(address, ".:") && take_address(t, address))
 		e = read_ca_file(t, text);
 	else
-		e = err_set(
-			text, ERR_USAGE,
-			"a node's address is like https://vote.example.org");
+		e = err_set(text, ERR_USAGE,
+			    "invalid node address; expected a URL such as "
+			    "https://vote.example.org");
 	t->headers = curl_slist_append(NULL, "Content-Type: application/json");
 	t->headers = curl_slist_append(t->headers, "Expect:");
 	exchange_init(&t->calls, t);
@@ -363,12 +366,12 @@ enum err transport_call(struct transport *t, const char *method,
 
 struct stream {
 	const struct transport *transport;
-	struct exchange exchange; /* Its body is that of a refusal. */
+	struct exchange exchange; /* Its body is used only for errors. */
 	CURLM *multi;
 	struct sse sse;
-	json_t *events; /* not taken yet */
+	json_t *events; /* not yet delivered */
 	bool ended;
-	CURLcode code; /* with which */
+	CURLcode code; /* result, once `ended` */
 };
 
 static size_t on_events(char *data, size_t one, size_t size, void *context)
@@ -394,7 +397,7 @@ static enum err why_ended(const struct stream *s, struct admin_error *error)
 		       : take_answer(s->transport, &s->exchange, &none, error);
 }
 
-/* Until the stream is open and has so many events. */
+/* Wait until the stream is open and at least `events` events are queued. */
 static enum err await(struct stream *s, size_t events, uint64_t timeout_ms,
 		      struct admin_error *error)
 {

@@ -1,4 +1,5 @@
-/* From a genesis hash to the validators of any epoch, and what they signed. */
+/* The chain of trust from a genesis hash to the validator set of any consensus
+ * epoch, and to the checkpoints that it signed. */
 #include "cli/remote/internal.h"
 
 #include "admin/json/genesis_json.h"
@@ -11,7 +12,8 @@
 #include <string.h>
 
 #define EPOCHS_A_PAGE 200u
-/* A genesis file that is longer than so much for each account is no such. */
+/* Size limit of a genesis file: FILE_HEAD_BYTES, plus this much for each
+ * account. */
 #define FILE_ACCOUNT_BYTES 2048u
 #define FILE_HEAD_BYTES	   (1u << 20)
 
@@ -40,7 +42,8 @@ void trust_fini(struct trust *t)
 
 /* --- Which network --- */
 
-/* Only an option replaces a pin: a link may come from whoever runs the node. */
+/* Only a command-line option overrides a pinned network, because a link may
+ * come from the node's operator. */
 enum err remote_network(struct remote *r, struct hash *genesis,
 			struct err_text *text)
 {
@@ -74,12 +77,11 @@ static enum err read_head(struct remote *r, struct genesis *head,
 
 	json_decref(params);
 	if (e)
-		return remote_lacks(r, "genesis");
+		return remote_lacks(r, "the genesis head");
 	if (!proof_read_network(head, &r->trust.accounts, hash, network,
 				&text) ||
 	    epochs_first(&r->trust.voters, head))
-		e = remote_refute(r, "the head of the node's genesis: %s",
-				  text.text);
+		e = remote_refute(r, "invalid genesis head: %s", text.text);
 	json_decref(network);
 	return e;
 }
@@ -93,11 +95,13 @@ static enum err expect_network(struct remote *r, const struct hash *wanted,
 		return ERR_OK;
 	hash_hex(theirs, &r->trust.hash);
 	hash_hex(ours, wanted);
-	remote_refute(r, "the node is of another network, %s; %s names %s",
+	remote_refute(r,
+		      "the node belongs to the network with genesis hash %s, "
+		      "but %s specifies %s",
 		      theirs, source, ours);
 	snprintf(r->error.hint, sizeof(r->error.hint),
-		 "get the genesis hash from somebody you trust, and give it "
-		 "with --genesis-hash");
+		 "get the genesis hash from a source that you trust, and pass "
+		 "it with --genesis-hash");
 	return ERR_CHECK_FAILED;
 }
 
@@ -112,11 +116,11 @@ static void pin(struct remote *r, bool first_use)
 	hash_hex(hex, &r->trust.hash);
 	if (first_use)
 		cli_note(r->cli,
-			 "first use of %s: taking its word that the network is "
-			 "%s, with the genesis hash %s%s. Compare that with "
-			 "somebody you trust",
+			 "first use of %s: trusting its claim that the network "
+			 "is %s with genesis hash %s%s. Compare the hash with "
+			 "a source that you trust",
 			 transport_url(r->transport), r->trust.head->chain_id,
-			 hex, kept ? ", which is pinned from now on" : "");
+			 hex, kept ? " (now pinned)" : "");
 }
 
 enum err trust_begin(struct remote *r)
@@ -148,9 +152,10 @@ enum err trust_begin(struct remote *r)
 	return ERR_OK;
 }
 
-/* --- The whole genesis --- */
+/* --- The complete genesis --- */
 
-/* Takes `g`, whose reading ended so. */
+/* Take ownership of `g`, and keep it if it was read successfully and has the
+ * expected hash. */
 static bool adopt(struct trust *t, struct genesis *g, enum err read)
 {
 	struct hash hash;
@@ -199,7 +204,7 @@ static enum err download(struct remote *r, uint8_t **data, size_t *size)
 	}
 	arena_fini(&arena);
 	json_decref(params);
-	return e ? remote_lacks(r, "genesis file") : ERR_OK;
+	return e ? remote_lacks(r, "the genesis file") : ERR_OK;
 }
 
 enum err trust_whole(struct remote *r)
@@ -223,12 +228,12 @@ enum err trust_whole(struct remote *r)
 	if (g && !adopt(t, g,
 			genesis_json_parse(g, (struct bytes){data, size},
 					   "genesis", &text)))
-		e = remote_refute(r, "the node's genesis file does not have "
-				     "the network's hash");
+		e = remote_refute(r, "the node's genesis file does not match "
+				     "the genesis hash");
 	if (!e && (known_genesis_path(r, path) ||
 		   file_replace(path, data, size, 0644, &text)))
 		cli_note(r->cli,
-			 "the genesis is not kept for the next time: %s",
+			 "cannot cache the genesis file for later runs: %s",
 			 text.text);
 	free(data);
 	return e;
@@ -252,7 +257,7 @@ static enum err find_first_root(struct remote *r)
 	if (e || !hash_is_zero(&r->trust.first_root))
 		return e;
 	if (ledger_new(&ledger, r->trust.whole, &sink, &text))
-		return remote_refute(r, "the genesis: %s", text.text);
+		return remote_refute(r, "invalid genesis: %s", text.text);
 	ledger_root(ledger, &r->trust.first_root);
 	ledger_free(&ledger);
 	return ERR_OK;
@@ -260,7 +265,8 @@ static enum err find_first_root(struct remote *r)
 
 /* --- Epochs --- */
 
-/* The proofs behind those that are here, up to `last`. Pages descend. */
+/* Fetch the missing epoch proofs up to `last`. The node returns them in
+ * descending order. */
 static enum err fetch_epochs(struct remote *r, uint32_t last)
 {
 	const size_t had = json_array_size(r->trust.epochs);
@@ -289,7 +295,7 @@ static enum err fetch_epochs(struct remote *r, uint32_t last)
 	if (!e)
 		json_array_extend(r->trust.epochs, found);
 	json_decref(found);
-	return e ? remote_lacks(r, "proof of who validates") : ERR_OK;
+	return e ? remote_lacks(r, "the proof of the validator set") : ERR_OK;
 }
 
 static enum err advance(struct remote *r, uint32_t epoch)
@@ -305,7 +311,8 @@ static enum err advance(struct remote *r, uint32_t epoch)
 	return e ? remote_refute(r, "%s", text.text) : ERR_OK;
 }
 
-/* A page at a time, so that an invented epoch costs one page. */
+/* Verify one page at a time, so that a false epoch number costs only one page
+ * of downloads. */
 enum err trust_epoch(struct remote *r, uint32_t epoch)
 {
 	struct electorate *voters = &r->trust.voters;
@@ -357,11 +364,12 @@ enum err trust_note(struct remote *r, const struct checkpoint *c)
 	if (c->height < t->height)
 		return ERR_OK;
 	if (c->epoch < t->epoch)
-		return remote_refute(r,
-				     "checkpoint %" PRIu64
-				     " is signed by the validators of epoch "
-				     "%u, who had been replaced by then",
-				     c->height, c->epoch);
+		return remote_refute(
+			r,
+			"checkpoint %" PRIu64
+			" is signed by the validator set of consensus epoch "
+			"%u, which had already been replaced",
+			c->height, c->epoch);
 	t->height = c->height;
 	t->epoch = c->epoch;
 	return ERR_OK;
