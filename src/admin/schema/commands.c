@@ -15,225 +15,323 @@
 #define PARAM_PROOF                                                            \
 	{                                                                      \
 		"proof", RPC_BOOL, false,                                      \
-			"with the records behind the answer (proofs.md 3); "   \
-			"over HTTP the default, except for lists"              \
+			"Include the state records that prove the response "   \
+			"(proofs.md 3) (default: true over HTTP, except for "  \
+			"lists; otherwise false)"                              \
 	}
 
 static const struct rpc_param PROOF_PARAMS[] = {PARAM_PROOF, PARAMS_END};
 static const struct rpc_param NONE[] = {PARAMS_END};
 static const struct rpc_param LOG_PARAMS[] = {
-	{"level", RPC_STRING, true, "a level, or subsystem=level"}, PARAMS_END};
+	{"level", RPC_STRING, true,
+	 "Log level for all subsystems, or subsystem=level for one subsystem"},
+	PARAMS_END};
 static const struct rpc_param ADDRESS_PARAMS[] = {
-	{"address", RPC_STRING, true, "PUBKEY@host:port"}, PARAMS_END};
+	{"address", RPC_STRING, true, "Peer to add, as PUBKEY@host:port"},
+	PARAMS_END};
 static const struct rpc_param NODE_PARAMS[] = {
-	{"node_id", RPC_HASH, true, "the peer's public key"}, PARAMS_END};
+	{"node_id", RPC_HASH, true, "Public key of the peer"}, PARAMS_END};
 static const struct rpc_param BAN_PARAMS[] = {
-	{"node_id", RPC_HASH, true, "the peer's public key"},
-	{"for_ms", RPC_NUMBER, false, "how long; absent: for good"},
+	{"node_id", RPC_HASH, true, "Public key of the peer"},
+	{"for_ms", RPC_NUMBER, false,
+	 "Duration of the ban in milliseconds (default: permanent)"},
 	PARAMS_END};
 static const struct rpc_param PAGE_PARAMS[] = {
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAMS_END};
 static const struct rpc_param PROPOSALS_PARAMS[] = {
 	{"state", RPC_STRING, false,
-	 "only proposals in this state; open: submitted or voting"},
-	{"type", RPC_STRING, false, "only proposals of this type"},
-	{"proposer", RPC_HASH, false, "only this account's, by number"},
+	 "Return only proposals in this state; open selects both submitted and "
+	 "voting"},
+	{"type", RPC_STRING, false, "Return only proposals of this type"},
+	{"proposer", RPC_HASH, false,
+	 "Return only proposals created by this account; requires sorting by "
+	 "number"},
 	{"not_voted_by", RPC_HASH, false,
-	 "only those open to this account's vote that it has not voted on"},
+	 "Return only proposals in voting on which this account can vote and "
+	 "has not voted"},
 	{"sort", RPC_STRING, false,
-	 "number (the default), or submitted, closing, turnout: then only "
-	 "proposals that have it; the largest first"},
-	{"ascending", RPC_BOOL, false, "the smallest first"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	 "Sort key: number, submitted, closing or turnout; proposals without a "
+	 "value for the key are omitted (default: number)"},
+	{"ascending", RPC_BOOL, false,
+	 "Sort in ascending instead of descending order (default: false)"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param PROPOSAL_PARAMS[] = {
-	{"proposal", RPC_NUMBER, true, "its number"}, PARAM_PROOF, PARAMS_END};
+	{"proposal", RPC_NUMBER, true, "Proposal number"},
+	PARAM_PROOF,
+	PARAMS_END};
 static const struct rpc_param PREVIEW_PARAMS[] = {
-	{"proposal", RPC_NUMBER, false, "a proposal's own actions"},
-	{"type", RPC_STRING, false, "or those of a proposal of this type"},
-	{"actions", RPC_HEX, false, "in the layout of the specification"},
+	{"proposal", RPC_NUMBER, false,
+	 "Number of the proposal whose type and actions are used; required "
+	 "unless `type` is given"},
+	{"type", RPC_STRING, false,
+	 "Proposal type under which `actions` are evaluated; required unless "
+	 "`proposal` is given"},
+	{"actions", RPC_HEX, false,
+	 "Encoded actions to evaluate (governance.md 11) (default: the actions "
+	 "of `proposal`)"},
 	PARAMS_END};
 static const struct rpc_param VALIDATORS_PARAMS[] = {
-	{"pending", RPC_BOOL, false, "those that are to be, too"},
+	{"pending", RPC_BOOL, false,
+	 "Include validators that were voted in but have not joined yet "
+	 "(default: false)"},
 	{"candidates", RPC_BOOL, false,
-	 "those that only declared themselves, too: the latest 256"},
+	 "Include the 256 most recently declared candidates that have not been "
+	 "voted in (default: false)"},
 	PARAMS_END};
 static const struct rpc_param HISTORY_PARAMS[] = {
-	{"epoch", RPC_NUMBER, false, "begin with this one; absent: the newest"},
-	{"proofs", RPC_BOOL, false, "with their proofs"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"epoch", RPC_NUMBER, false,
+	 "Newest consensus epoch to return (default: the latest)"},
+	{"proofs", RPC_BOOL, false,
+	 "Include the proof of each validator set (default: false)"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAMS_END};
 static const struct rpc_param CHAINS_PARAMS[] = {
 	{"rotation", RPC_NUMBER, false,
-	 "show rotations from this epoch of the gateway on, 16 at most; "
-	 "absent: those that it lacks"},
+	 "List up to 16 signer rotations, starting at this gateway epoch "
+	 "(default: the rotations that have not reached the gateway)"},
 	PARAMS_END};
 static const struct rpc_param VOTES_PARAMS[] = {
-	{"proposal", RPC_NUMBER, true, "its number"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"proposal", RPC_NUMBER, true, "Proposal number"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param POWER_PARAMS[] = {
-	{"account", RPC_HASH, true, "its public key"},
-	{"proposal", RPC_NUMBER, false, "also its part in this vote"},
+	{"account", RPC_HASH, true, "Public key of the account"},
+	{"proposal", RPC_NUMBER, false,
+	 "Also return the account's position on the proposal with this number"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param AGENDA_PARAMS[] = {
-	{"account", RPC_HASH, true, "its public key"},
-	{"proposal", RPC_NUMBER, false, "only this one, in whatever state"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"account", RPC_HASH, true, "Public key of the account"},
+	{"proposal", RPC_NUMBER, false,
+	 "Return only the proposal with this number, whatever its state"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param BALLOT_PARAMS[] = {
-	{"proposal", RPC_NUMBER, true, "its number"},
-	{"account", RPC_HASH, true, "the voter's public key"},
+	{"proposal", RPC_NUMBER, true, "Proposal number"},
+	{"account", RPC_HASH, true, "Public key of the voter"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param TREASURY_PARAMS[] = {
 	{"limit", RPC_NUMBER, false,
-	 "most chain batches to look at, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	 "Maximum number of chain batches to scan for payments, 1 to 200 "
+	 "(default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAMS_END};
 static const struct rpc_param BALLOTS_PARAMS[] = {
-	{"account", RPC_HASH, true, "its public key"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"account", RPC_HASH, true, "Public key of the account"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param DELEGATIONS_PARAMS[] = {
-	{"account", RPC_HASH, true, "its public key"},
-	{"received", RPC_BOOL, false, "those that lead to it"},
-	{"limit", RPC_NUMBER, false, "most entries received, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"account", RPC_HASH, true, "Public key of the account"},
+	{"received", RPC_BOOL, false,
+	 "List the delegations to the account instead of those that it made "
+	 "(default: false)"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page with `received`, 1 to 200 "
+	 "(default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param VOTERS_PARAMS[] = {
 	{"by", RPC_STRING, false,
-	 "stake (the default) or reputation: the largest 4,096, whose ranks "
-	 "may shift between pages; index: all, in the order of the register"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	 "Sort order. With stake or reputation, the 4,096 largest accounts are "
+	 "listed, and ranks may shift between pages; with index, all accounts "
+	 "are listed by index (default: stake)"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param MEMBERS_PARAMS[] = {
 	{"state", RPC_STRING, false,
-	 "only those in this state; absent: all but outside"},
-	{"prefix", RPC_STRING, false, "only names that begin so, in any case"},
-	{"search", RPC_STRING, false, "only names that contain this"},
+	 "Return only entries in this membership state (default: all states "
+	 "except outside)"},
+	{"prefix", RPC_STRING, false,
+	 "Return only members whose name starts with this text, ignoring case"},
+	{"search", RPC_STRING, false,
+	 "Return only members whose name contains this text, ignoring case"},
 	{"not_voted", RPC_NUMBER, false,
-	 "only those who may vote on this open proposal and have not"},
+	 "Return only members who can vote on this proposal and have not "
+	 "voted; the proposal must be in voting"},
 	{"invited_by", RPC_HASH, false,
-	 "only those whose invitation this registrar made or approved"},
-	{"guarded_by", RPC_HASH, false, "only those who have this guardian"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	 "Return only members whose invitation this registrar proposed or "
+	 "approved"},
+	{"guarded_by", RPC_HASH, false,
+	 "Return only members who have this account as a guardian"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param MEMBER_PARAMS[] = {
 	{"account", RPC_HASH, false,
-	 "its public key, a former one, or that of its invitation"},
-	{"name", RPC_STRING, false, "or its name, in any case"},
+	 "Current key, former key or invitation key of the member; give either "
+	 "this or `name`"},
+	{"name", RPC_STRING, false,
+	 "Name of the member, ignoring case; give either this or `account`"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param REGISTER_PARAMS[] = {
-	{"account", RPC_HASH, false, "only those that concern this account"},
+	{"account", RPC_HASH, false,
+	 "Return only acts that concern this account"},
 	{"approver", RPC_HASH, false,
-	 "only those that wait for this registrar or guardian"},
-	{"pending", RPC_BOOL, false, "only open and delayed ones"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	 "Return only pending acts that this registrar or guardian can "
+	 "approve"},
+	{"pending", RPC_BOOL, false,
+	 "Return only open and delayed acts (default: false)"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 #define ALERT_KIND(symbol, number, name, ...) name ", "
 static const struct rpc_param ALERTS_PARAMS[] = {
 	{"kind", RPC_STRING, false,
-	 "only this kind: " DETECTORS(ALERT_KIND) "equivocation"},
-	{"proposal", RPC_NUMBER, false, "only those about this proposal"},
-	{"from_height", RPC_NUMBER, false, "only those of this block or later"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	 "Return only alerts of this kind: " DETECTORS(
+		 ALERT_KIND) "equivocation"},
+	{"proposal", RPC_NUMBER, false,
+	 "Return only alerts about the proposal with this number"},
+	{"from_height", RPC_NUMBER, false,
+	 "Return only alerts raised at this height or later"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAMS_END};
 static const struct rpc_param ACTS_PARAMS[] = {
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param ACT_PARAMS[] = {
-	{"act", RPC_NUMBER, true, "its number"}, PARAM_PROOF, PARAMS_END};
-static const struct rpc_param ACCOUNT_PARAMS[] = {
-	{"account", RPC_HASH, true, "its public key"}, PARAM_PROOF, PARAMS_END};
-static const struct rpc_param SUBMIT_PARAMS[] = {
-	{"tx", RPC_HEX, true, "the SignedTx"},
-	{"wait", RPC_STRING, false,
-	 "accepted: it outlasts a crash, which an observer knows when it is "
-	 "final; or finalized (the default)"},
-	{"timeout_ms", RPC_NUMBER, false,
-	 "answer error 102 after that long; 30000, at most 600000"},
+	{"act", RPC_NUMBER, true, "Number of the act"},
+	PARAM_PROOF,
 	PARAMS_END};
-static const struct rpc_param TX_PARAMS[] = {{"tx", RPC_HASH, true, "its id"},
-					     PARAMS_END};
+static const struct rpc_param ACCOUNT_PARAMS[] = {
+	{"account", RPC_HASH, true, "Public key of the account"},
+	PARAM_PROOF,
+	PARAMS_END};
+static const struct rpc_param SUBMIT_PARAMS[] = {
+	{"tx", RPC_HEX, true, "Encoded SignedTx message"},
+	{"wait", RPC_STRING, false,
+	 "When to respond: accepted (once the transaction would survive a "
+	 "crash, which on an observer means once it is finalised) or finalized "
+	 "(default: finalized)"},
+	{"timeout_ms", RPC_NUMBER, false,
+	 "Milliseconds to wait before returning error 102, at most 600000 "
+	 "(default: 30000)"},
+	PARAMS_END};
+static const struct rpc_param TX_PARAMS[] = {
+	{"tx", RPC_HASH, true, "Transaction ID"}, PARAMS_END};
 static const struct rpc_param RECEIPT_PARAMS[] = {
-	{"tx", RPC_HASH, true, "its id"},
-	{"when", RPC_BOOL, false, "also tell when to ask again for the result"},
+	{"tx", RPC_HASH, true, "Transaction ID"},
+	{"when", RPC_BOOL, false,
+	 "Include `checkpoint_in_ms`, the time until a receipt with the result "
+	 "is expected (default: false)"},
 	PARAMS_END};
 static const struct rpc_param FIND_PARAMS[] = {
-	{"begins", RPC_STRING, true, "its first hex digits, 1 to 64"},
-	{"ends", RPC_STRING, false, "its last ones"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"begins", RPC_STRING, true, "Prefix to match, 1 to 64 hex digits"},
+	{"ends", RPC_STRING, false, "Suffix to match, 1 to 64 hex digits"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAMS_END};
 static const struct rpc_param NETWORK_PARAMS[] = {
 	{"file_from", RPC_NUMBER, false,
-	 "with a piece of the genesis file, from this offset on"},
+	 "Include a chunk of the genesis file, starting at this byte offset"},
 	PARAM_PROOF,
 	PARAMS_END};
 static const struct rpc_param KEYS_PARAMS[] = {
-	{"keys", RPC_STRINGS, true, "of records, in hex; 256 at most"},
+	{"keys", RPC_STRINGS, true,
+	 "Keys of the state records to prove, in hex; at most 256"},
 	{"min_height", RPC_NUMBER, false,
-	 "not_ready until the checkpoint covers this block"},
+	 "Return not_ready until the checkpoint covers the block at this "
+	 "height"},
 	PARAMS_END};
 static const struct rpc_param CLOSED_PARAMS[] = {
-	{"proposal", RPC_NUMBER, true, "its number"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"proposal", RPC_NUMBER, true, "Proposal number"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAMS_END};
 static const struct rpc_param HEIGHT_PARAMS[] = {
-	{"height", RPC_NUMBER, false, "absent or 0: the latest"}, PARAMS_END};
+	{"height", RPC_NUMBER, false,
+	 "Block height; 0 selects the latest (default: 0)"},
+	PARAMS_END};
 static const struct rpc_param COUNT_PARAMS[] = {
-	{"count", RPC_NUMBER, false, "how many, 1 to 1000; 20"}, PARAMS_END};
+	{"count", RPC_NUMBER, false,
+	 "Number of entries to return, 1 to 200 (default: 20)"},
+	PARAMS_END};
 #define EVENT_NAME(symbol, name) " " name
 static const struct rpc_param EVENTS_PARAMS[] = {
 	{"types", RPC_STRINGS, false,
-	 "absent: all; else some of:" RPC_EVENTS(EVENT_NAME)},
+	 "Event types to deliver (default: all). Valid types:" RPC_EVENTS(
+		 EVENT_NAME)},
 	{"from_height", RPC_NUMBER, false,
-	 "begin with the events of that block; absent: with the next one"},
+	 "Height of the first block whose events are delivered (default: the "
+	 "next block)"},
 	{"from_position", RPC_NUMBER, false,
-	 "and in it with the event at that position"},
+	 "Position of the first event to deliver within the block at "
+	 "`from_height` (default: 0)"},
 	PARAMS_END};
 static const struct rpc_param SUBSCRIPTION_PARAMS[] = {
-	{"subscription", RPC_NUMBER, true, "what subscribe answered"},
+	{"subscription", RPC_NUMBER, true,
+	 "Subscription ID returned by `events.subscribe`"},
 	PARAMS_END};
 
 static const struct rpc_param EXECUTIONS_PARAMS[] = {
-	{"proposal", RPC_NUMBER, false, "only those of this proposal"},
-	{"limit", RPC_NUMBER, false, "most entries, 1 to 200; 100"},
-	{"cursor", RPC_STRING, false, "where the last page ended"},
+	{"proposal", RPC_NUMBER, false,
+	 "Return only the chain batch of the proposal with this number"},
+	{"limit", RPC_NUMBER, false,
+	 "Maximum number of entries per page, 1 to 200 (default: 100)"},
+	{"cursor", RPC_STRING, false,
+	 "The `cursor` of the previous response; omit it for the first page"},
 	PARAMS_END};
 static const struct rpc_param BATCH_PARAMS[] = {
-	{"proposal", RPC_NUMBER, false, "the chain batch of this proposal"},
-	{"chain", RPC_NUMBER, false, "or the one with this chain id"},
-	{"nonce", RPC_NUMBER, false, "and this nonce"},
+	{"proposal", RPC_NUMBER, false,
+	 "Number of the proposal whose chain batch is selected; give either "
+	 "this or both `chain` and `nonce`"},
+	{"chain", RPC_NUMBER, false,
+	 "EVM chain ID of the chain batch; used with `nonce`"},
+	{"nonce", RPC_NUMBER, false,
+	 "Nonce of the chain batch; used with `chain`"},
 	PARAMS_END};
 static const struct rpc_param OUTCOME_PARAMS[] = {
-	{"proposal", RPC_NUMBER, true, "its number"},
+	{"proposal", RPC_NUMBER, true, "Proposal number"},
 	{"height", RPC_NUMBER, false,
-	 "against the anchor of this height; absent: the latest confirmed"},
+	 "Height of the anchor to prove against (default: the latest confirmed "
+	 "anchor)"},
 	PARAMS_END};
 
 static const struct rpc_param *const METHOD_PARAMS[RPC_METHOD_COUNT] = {

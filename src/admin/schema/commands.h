@@ -21,164 +21,193 @@ enum rpc_role {
 /* X(symbol, name, role, audited, what it does); what it answers: results.h */
 #define RPC_METHODS(X)                                                         \
 	X(NODE_STATUS, "node.status", RPC_READ, false,                         \
-	  "The node's place in the network and how far it is.")                \
+	  "Return the node's identity, role, sync status and protocol "        \
+	  "version.")                                                          \
 	X(NODE_OVERVIEW, "node.overview", RPC_READ, false,                     \
-	  "The five lines of the dashboard, in words, and what stands behind " \
-	  "them.")                                                             \
+	  "Return the dashboard's five summary lines and the data that they "  \
+	  "are based on.")                                                     \
 	X(NODE_HEALTH, "node.health", RPC_READ, false,                         \
-	  "One row for each thing the node watches about itself.")             \
+	  "Run the node's health checks and return one row for each check.")   \
 	X(NODE_METRICS, "node.metrics", RPC_READ, false,                       \
-	  "The node's metrics as of now (doc/reference/metrics.md).")          \
+	  "Return the current values of the node's metrics "                   \
+	  "(doc/reference/metrics.md).")                                       \
 	X(NODE_ALERTS, "node.alerts", RPC_READ, false,                         \
-	  "The alert rules as this node judges them (doc/runbook.md).")        \
+	  "Return the state of each operational alert rule on this node "      \
+	  "(doc/runbook.md).")                                                 \
 	X(NODE_READY, "node.ready", RPC_READ, false,                           \
-	  "Whether it can serve: synced, and in touch with a quorum.")         \
-	X(NODE_STOP, "node.stop", RPC_OPERATE, true, "Begin an orderly stop.") \
+	  "Report whether the node is ready to serve requests: in sync and "   \
+	  "connected to a quorum.")                                            \
+	X(NODE_STOP, "node.stop", RPC_OPERATE, true,                           \
+	  "Start a graceful shutdown of the node.")                            \
 	X(BACKUP_STREAM, "backup.stream", RPC_OPERATE, true,                   \
-	  "Pass the caller a descriptor from which it reads a backup without " \
-	  "keys (doc/spec/backup.md).")                                        \
+	  "Pass the caller a file descriptor from which it can read a backup " \
+	  "without keys (doc/spec/backup.md).")                                \
 	X(BACKUP_VERIFIED, "backup.verified", RPC_OPERATE, true,               \
-	  "Tell the node that the backup it sent is written and verified.")    \
+	  "Notify the node that the backup it sent has been written and "      \
+	  "verified.")                                                         \
 	X(LOG_LEVEL, "log.level", RPC_OPERATE, true,                           \
-	  "Change what is logged until the next start.")                       \
+	  "Change the log level until the node restarts.")                     \
 	X(MONITOR_TEST, "monitor.test", RPC_OPERATE, true,                     \
-	  "Send a test alert to each receiver that the configuration names, "  \
-	  "and wait for what comes of it.")                                    \
+	  "Send a test alert to each configured receiver and wait for the "    \
+	  "results.")                                                          \
 	X(PEER_LIST, "peer.list", RPC_READ, false,                             \
-	  "The peers in the address book and their connections.")              \
+	  "List the peers in the address book with their connection status.")  \
 	X(PEER_ADD, "peer.add", RPC_OPERATE, true,                             \
-	  "Put a peer into the book and dial it.")                             \
+	  "Add a peer to the address book and connect to it.")                 \
 	X(PEER_REMOVE, "peer.remove", RPC_OPERATE, true,                       \
-	  "Forget a peer and close its connection.")                           \
+	  "Remove a peer from the address book and disconnect from it.")       \
 	X(PEER_BAN, "peer.ban", RPC_OPERATE, true,                             \
-	  "Refuse a peer for a while, or for good.")                           \
-	X(PEER_UNBAN, "peer.unban", RPC_OPERATE, true, "Lift a ban.")          \
+	  "Ban a peer, temporarily or permanently.")                           \
+	X(PEER_UNBAN, "peer.unban", RPC_OPERATE, true,                         \
+	  "Lift the ban on a peer.")                                           \
 	X(VALIDATOR_LIST, "validator.list", RPC_READ, false,                   \
-	  "The validators of this epoch, and with `pending` those that are "   \
-	  "to be.")                                                            \
+	  "List the current validator set and, optionally, pending "           \
+	  "validators and candidates.")                                        \
 	X(VALIDATOR_HISTORY, "validator.history", RPC_READ, false,             \
-	  "Who validated in which epoch of consensus, the newest first, and "  \
-	  "with `proofs` what shows it to who knows the genesis alone.")       \
+	  "List the validator set of each consensus epoch, newest first. "     \
+	  "With `proofs`, a client can verify each set starting from the "     \
+	  "genesis.")                                                          \
 	X(EVIDENCE_LIST, "evidence.list", RPC_READ, false,                     \
-	  "Proofs that a validator signed what it must not.")                  \
+	  "List the evidence of validator misbehaviour that this node has.")   \
 	X(PROPOSAL_LIST, "proposal.list", RPC_READ, false,                     \
-	  "Proposals by state, type, proposer or whose vote is missing; the "  \
-	  "newest first, or in another order.")                                \
+	  "List proposals, optionally filtered by state, type, proposer or "   \
+	  "missing ballot. The default order is newest first.")                \
 	X(PROPOSAL_GET, "proposal.get", RPC_READ, false,                       \
-	  "One proposal with its text and tally.")                             \
+	  "Return a proposal with its text, actions and tally.")               \
 	X(PROPOSAL_PREVIEW, "proposal.preview", RPC_READ, false,               \
-	  "What actions would change if they were executed now.")              \
+	  "Show what a proposal's actions would change if they were executed " \
+	  "now.")                                                              \
 	X(TALLY_GET, "tally.get", RPC_READ, false,                             \
-	  "How a proposal stands now.")                                        \
+	  "Return the current tally of a proposal.")                           \
 	X(VOTE_LIST, "vote.list", RPC_READ, false,                             \
-	  "Every ballot of a proposal that counts.")                           \
+	  "List the counted ballots of a proposal.")                           \
 	X(VOTER_GET, "voter.get", RPC_READ, false,                             \
-	  "An account: its power and its next nonce.")                         \
+	  "Return an account with its stake, reputation, delegations and "     \
+	  "next nonce.")                                                       \
 	X(VOTER_BALLOTS, "voter.ballots", RPC_READ, false,                     \
-	  "What an account voted, the newest proposal first.")                 \
+	  "List the ballots of an account, newest proposal first.")            \
 	X(VOTER_POWER, "voter.power", RPC_READ, false,                         \
-	  "An account's power as a statement: its own, lent and borrowed, "    \
-	  "and "                                                               \
-	  "why it has none.")                                                  \
+	  "Return an account's own, delegated and received voting power, or "  \
+	  "the reason why it has none.")                                       \
 	X(VOTER_AGENDA, "voter.agenda", RPC_READ, false,                       \
-	  "Open and coming votes with an account's part in each, the nearest " \
-	  "end first.")                                                        \
+	  "List open and upcoming votes with an account's position on each, "  \
+	  "earliest end first.")                                               \
 	X(VOTE_GET, "vote.get", RPC_READ, false,                               \
-	  "An account's ballot, and the transaction that carried it.")         \
+	  "Return an account's ballot on a proposal and the ID of the "        \
+	  "transaction that cast it.")                                         \
 	X(DELEGATE_LIST, "delegate.list", RPC_READ, false,                     \
-	  "Delegates by what is entrusted to them, and how they voted "        \
-	  "lately.")                                                           \
+	  "List delegates by delegated stake, with their recent ballots. "     \
+	  "This method serves the command `delegates`; the command `delegate " \
+	  "list` calls `delegation.list`.")                                    \
 	X(DELEGATION_LIST, "delegation.list", RPC_READ, false,                 \
-	  "The delegations that an account made, or those that lead to it.")   \
+	  "List the delegations that an account has made or received. This "   \
+	  "method serves the command `delegate list`; the command "            \
+	  "`delegates` calls `delegate.list`.")                                \
 	X(VOTER_LIST, "voter.list", RPC_READ, false,                           \
-	  "The accounts with most stake or reputation.")                       \
+	  "List accounts by stake, reputation or index.")                      \
 	X(VOTER_FIND, "voter.find", RPC_READ, false,                           \
-	  "Accounts by how their public keys begin, and end, in the order of " \
-	  "keys.")                                                             \
+	  "Find accounts by a prefix and an optional suffix of their public "  \
+	  "key. Results are in key order.")                                    \
 	X(PARAMS_LIST, "params.list", RPC_READ, false,                         \
-	  "The parameters in force.")                                          \
+	  "List the network's parameters with their current values and "       \
+	  "limits.")                                                           \
 	X(MEMBER_LIST, "member.list", RPC_READ, false,                         \
-	  "Members and invitations, in the order of the register. A filtered " \
-	  "page may be short or empty before the end.")                        \
+	  "List members and invitations by account index. With a filter, a "   \
+	  "page can be short or empty although more pages follow.")            \
 	X(MEMBER_GET, "member.get", RPC_READ, false,                           \
-	  "A member, by name or by any key that the account has had.")         \
+	  "Look up a member by name or by any key that the account has had.")  \
 	X(REGISTRARS_GET, "registrars.get", RPC_READ, false,                   \
-	  "Who keeps the register of members.")                                \
+	  "Return the registrars, who maintain the membership register.")      \
 	X(REGISTER_ACTS, "register.acts", RPC_READ, false,                     \
-	  "The acts of the register, newest first.")                           \
+	  "List the acts of the membership register, newest first.")           \
 	X(REGISTER_ACT, "register.act", RPC_READ, false,                       \
-	  "One of them, with its invitations.")                                \
+	  "Return an act of the membership register with its invitations.")    \
 	X(COUNCIL_GET, "council.get", RPC_READ, false,                         \
-	  "The emergency council.")                                            \
+	  "Return the members and thresholds of the emergency council.")       \
 	X(COUNCIL_ACTS, "council.acts", RPC_READ, false,                       \
-	  "The acts of the council, newest first.")                            \
+	  "List the acts of the emergency council, newest first.")             \
 	X(COUNCIL_ACT, "council.act", RPC_READ, false,                         \
-	  "An act with what it does, and what undoes it.")                     \
+	  "Return a council act with its actions and the actions that revert " \
+	  "it.")                                                               \
 	X(STATS_GET, "stats.get", RPC_READ, false,                             \
-	  "Totals over accounts, proposals and ballots.")                      \
+	  "Return network-wide totals for accounts, proposals and ballots.")   \
 	X(ALERT_LIST, "alert.list", RPC_READ, false,                           \
-	  "What the detectors found, newest first; then validators that "      \
-	  "signed what they must not, as kind equivocation.")                  \
+	  "List detector alerts, newest first, followed by evidence of "       \
+	  "validator misbehaviour as kind equivocation.")                      \
 	X(TX_SUBMIT, "tx.submit", RPC_OPERATE, false,                          \
-	  "Hand in a signed transaction and wait for what becomes of it. "     \
-	  "Many may wait at once on one connection.")                          \
+	  "Submit a signed transaction and wait until it is accepted or "      \
+	  "finalised. Many submissions can be pending on one connection.")     \
 	X(TX_GET, "tx.get", RPC_READ, false,                                   \
-	  "A final transaction and its outcome.")                              \
+	  "Return a finalised transaction and its result.")                    \
 	X(TX_FIND, "tx.find", RPC_READ, false,                                 \
-	  "Final transactions by how their ids begin, and end, in the order "  \
-	  "of ids: whole ids for those that were shown shortened.")            \
+	  "Find finalised transactions by a prefix and an optional suffix of " \
+	  "their ID, for example to expand a shortened ID. Results are in ID " \
+	  "order.")                                                            \
 	X(RECEIPT_GET, "receipt.get", RPC_READ, false,                         \
-	  "The proof that a transaction is final, for checking offline.")      \
+	  "Return a receipt, which proves offline that a transaction is "      \
+	  "finalised.")                                                        \
 	X(NETWORK_GET, "network.get", RPC_READ, false,                         \
-	  "What shows who founded the network to a client that knows its "     \
-	  "hash.")                                                             \
+	  "Return the genesis data that a client needs to verify the "         \
+	  "founding validators against a known genesis hash.")                 \
 	X(STATE_PROOF, "state.proof", RPC_READ, false,                         \
-	  "Records of the state, proven under the newest certified "           \
-	  "checkpoint (doc/spec/proofs.md).")                                  \
+	  "Return state records with Merkle proofs against the latest "        \
+	  "certified checkpoint (doc/spec/proofs.md).")                        \
 	X(STATE_CLOSED, "state.closed", RPC_READ, false,                       \
-	  "The records of a closed vote, whose root the state has.")           \
-	X(BLOCK_GET, "block.get", RPC_READ, false, "A final block.")           \
+	  "Return the records of a closed vote. The state contains only "      \
+	  "their Merkle root.")                                                \
+	X(BLOCK_GET, "block.get", RPC_READ, false,                             \
+	  "Return a finalised block.")                                         \
 	X(CHECKPOINT_GET, "checkpoint.get", RPC_READ, false,                   \
-	  "A checkpoint and who signed it.")                                   \
+	  "Return a checkpoint and its signatures.")                           \
 	X(CHAIN_STATUS, "chain.status", RPC_READ, false,                       \
-	  "The EVM chains that the network knows and those that this node is " \
-	  "configured for.")                                                   \
+	  "List the EVM chains that the network has registered or this node "  \
+	  "is configured for, with their status.")                             \
 	X(CHAIN_MEMBERS, "chain.members", RPC_READ, false,                     \
-	  "The validators as gateways know them, by place in the genesis.")    \
+	  "List the validators with the signer addresses that the gateways "   \
+	  "use, in validator set order.")                                      \
 	X(TREASURY_GET, "treasury.get", RPC_READ, false,                       \
-	  "What the treasury holds, and the payments that votes decided.")     \
+	  "Return the treasury's balances and the payments that proposals "    \
+	  "have approved.")                                                    \
 	X(EXECUTION_LIST, "execution.list", RPC_READ, false,                   \
-	  "Chain batches, the newest of each chain first.")                    \
+	  "List chain batches by chain, newest first.")                        \
 	X(EXECUTION_SHOW, "execution.show", RPC_READ, false,                   \
-	  "One chain batch: what it does, who signed, what came of it.")       \
+	  "Return a chain batch with its calls, signatures and outcome.")      \
 	X(EXECUTION_RETRY, "execution.retry", RPC_OPERATE, true,               \
-	  "Let this node bring a chain batch there now, whatever its turn; "   \
-	  "one that was settled only when the chain has lost it since.")       \
+	  "Make this node relay a chain batch immediately, without waiting "   \
+	  "for its relayer slot. A settled chain batch is relayed again only " \
+	  "if the chain has since lost it.")                                   \
 	X(EXECUTION_CANCEL, "execution.cancel", RPC_OPERATE, true,             \
-	  "Let this validator sign the cancellation of a chain batch that is " \
-	  "not settled; more than two thirds of the weight cancel it.")        \
+	  "Make this validator sign the cancellation of an unsettled chain "   \
+	  "batch. Cancellation needs more than two thirds of the voting "      \
+	  "power.")                                                            \
 	X(ANCHOR_LIST, "anchor.list", RPC_READ, false,                         \
-	  "Checkpoints for the main chain, newest first; without one those "   \
-	  "in this node's own journal.")                                       \
+	  "List the anchors (checkpoints published on the main chain), "       \
+	  "newest first. Without a main chain, list the anchors in this "      \
+	  "node's local journal.")                                             \
 	X(ANCHOR_STATUS, "anchor.status", RPC_READ, false,                     \
-	  "The latest anchor; {} when there is none.")                         \
+	  "Return the latest anchor, or {} if there is none.")                 \
 	X(OUTCOME_PROOF, "outcome.proof", RPC_READ, false,                     \
-	  "How a proposal ended, with the proof that a contract can check.")   \
+	  "Return the outcome of a proposal with a proof that a contract can " \
+	  "verify.")                                                           \
 	X(ACTION_SIMULATE, "action.simulate", RPC_READ, false,                 \
-	  "What actions for a chain would do there now.")                      \
+	  "Simulate transfer and call actions against the current state of "   \
+	  "their EVM chain.")                                                  \
 	X(DB_COMPACT, "db.compact", RPC_OPERATE, true,                         \
-	  "Begin to compact the store; db.stats tells how far it is.")         \
+	  "Start compacting the store. Use `db.stats` to follow the "          \
+	  "progress.")                                                         \
 	X(DB_STATS, "db.stats", RPC_READ, false,                               \
-	  "Figures of the store and of this socket.")                          \
+	  "Return statistics of the store and the admin socket.")              \
 	X(AUDIT_TAIL, "audit.tail", RPC_OPERATE, false,                        \
-	  "The newest entries of the audit log.")                              \
+	  "Return the latest entries of the audit log.")                       \
 	X(EVENTS_SUBSCRIBE, "events.subscribe", RPC_READ, false,               \
-	  "From now on this connection also gets `event` notifications, "      \
-	  "{subscription, seq, event}; seq has no gaps. A reader that is too " \
-	  "slow gets error -32003 with from_height, and the end.")             \
+	  "Subscribe this connection to `event` notifications of the form "    \
+	  "{subscription, seq, event}, where seq has no gaps. A client that "  \
+	  "reads too slowly receives error -32003 with the from_height at "    \
+	  "which to resume, and is disconnected.")                             \
 	X(EVENTS_UNSUBSCRIBE, "events.unsubscribe", RPC_READ, false,           \
-	  "End a subscription.")                                               \
-	X(RPC_LIST, "rpc.methods", RPC_READ, false, "This table.")
+	  "Cancel an event subscription.")                                     \
+	X(RPC_LIST, "rpc.methods", RPC_READ, false,                            \
+	  "List all methods with their roles, parameters and errors.")
 
 /* X(symbol, name): the types of events.subscribe, ADMIN_EVENT_symbol. */
 #define RPC_EVENTS(X)                                                          \

@@ -1,196 +1,239 @@
-/* What events tell. */
+/* Descriptions and field tables of the event types. */
 #include "admin/schema/results.h"
 
 #include "base/assert.h"
 
 static const struct rpc_field BLOCK_EVENT[] = {
 	{"", "event", ""},
-	{"hash", "hash", ""},
-	{"txs", "number", "transactions that took effect"},
+	{"hash", "hash", "Hash of the block"},
+	{"txs", "number", "Number of transactions that the block applied"},
 	FIELDS_END};
 
 static const struct rpc_field TX_EVENT[] = {
 	{"", "event", ""},
-	{"account", "hash", "who signed it"},
-	{"index", "number", "its place among the results of the block, from 0"},
-	{"result", "outcome", ""},
+	{"account", "hash",
+	 "Public key of the account that signed the transaction"},
+	{"index", "number",
+	 "Position of the transaction among the results of its block, from 0"},
+	{"result", "outcome", "Result of the transaction"},
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL_EVENT[] = {
 	{"", "event", ""},
-	{"proposal", "number", ""},
-	{"state", "string", "as of a proposal"},
+	{"proposal", "number", "Proposal number"},
+	{"state", "string", "Proposal state, as in the `proposal` object"},
 	{"reason", "string or absent",
-	 "amended: its texts are others; end moved: voting ends at another "
-	 "time"},
-	{"voting_end_ms", "time or absent", "then: when"},
+	 "Change other than a change of state: \"amended\" (the text changed) "
+	 "or \"end moved\" (the end of voting changed); otherwise absent"},
+	{"voting_end_ms", "time or absent",
+	 "New end of voting; present only if `reason` is \"end moved\""},
 	FIELDS_END};
 
 static const struct rpc_field BALLOT_EVENT[] = {
 	{"", "event", ""},
-	{"proposal", "number", ""},
-	{"account", "hash", ""},
-	{"choice", "string", "for, against or abstain"},
+	{"proposal", "number", "Proposal number"},
+	{"account", "hash", "Public key of the voter"},
+	{"choice", "string", "Choice on the ballot: for, against or abstain"},
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_EVENT[] = {
-	{"", "event", ""}, {"account", "hash", ""}, FIELDS_END};
+	{"", "event", ""},
+	{"account", "hash", "Public key of the delegating account"},
+	FIELDS_END};
 
 static const struct rpc_field TRANSFER_EVENT[] = {
 	{"", "event", ""},
-	{"account", "hash", "from whom"},
-	{"to", "hash", ""},
-	{"amount", "decimal", "micro-tokens"},
+	{"account", "hash", "Public key of the sender"},
+	{"to", "hash", "Public key of the recipient"},
+	{"amount", "decimal", "Transferred stake, in micro-tokens"},
 	FIELDS_END};
 
 static const struct rpc_field MATURITY_EVENT[] = {
 	{"", "event", ""},
-	{"lots", "number", "how many parts of it"},
-	{"amount", "decimal", "micro-tokens in all"},
+	{"lots", "number", "Number of stake lots that matured"},
+	{"amount", "decimal", "Total stake that matured, in micro-tokens"},
 	FIELDS_END};
 
 static const struct rpc_field DEPOSIT_EVENT[] = {
 	{"", "event", ""},
-	{"proposal", "number", ""},
-	{"account", "hash", "whose it is"},
-	{"what", "string", "locked, returned or burnt"},
-	{"amount", "decimal", "micro-tokens"},
+	{"proposal", "number", "Proposal number"},
+	{"account", "hash", "Public key of the account that owns the deposit"},
+	{"what", "string", "Change to the deposit: locked, returned or burnt"},
+	{"amount", "decimal", "Amount of the deposit, in micro-tokens"},
 	FIELDS_END};
 
 static const struct rpc_field VETO_EVENT[] = {
 	{"", "event", ""},
-	{"proposal", "number", ""},
-	{"account", "hash", ""},
-	{"vetoes", "decimal", "how many there are now"},
+	{"proposal", "number", "Proposal number"},
+	{"account", "hash",
+	 "Public key of the council member that vetoed the proposal"},
+	{"vetoes", "decimal",
+	 "Number of vetoes on the proposal, including this one"},
 	FIELDS_END};
 
 static const struct rpc_field ACT_EVENT[] = {
 	{"", "event", ""},
-	{"act", "number", ""},
-	{"state", "string", "open, delayed, done, failed or expired"},
-	{"author", "hash", ""},
+	{"act", "number", "Number of the council act"},
+	{"state", "string",
+	 "New state of the act: open, delayed, done, failed or expired"},
+	{"author", "hash",
+	 "Public key of the council member that proposed the act"},
 	{"ratification", "number or absent",
-	 "the proposal with which the voters decide on it"},
+	 "Number of the proposal in which the voters ratify the act; absent if "
+	 "there is none"},
 	FIELDS_END};
 
 static const struct rpc_field REGISTER_EVENT[] = {
 	{"", "event", ""},
-	{"act", "number", "of the register"},
+	{"act", "number", "Number of the register act"},
 	{"state", "string",
-	 "open, delayed, done, failed, expired, objected, retracted or "
-	 "overturned"},
-	{"account", "hash", "whom the act concerns, or else its author"},
+	 "New state of the act: open, delayed, done, failed, expired, "
+	 "objected, retracted or overturned"},
+	{"account", "hash",
+	 "Public key of the member that the act concerns or, if there is no "
+	 "such member, of its author"},
 	FIELDS_END};
 
 static const struct rpc_field MEMBER_EVENT[] = {
 	{"", "event", ""},
-	{"account", "hash", ""},
+	{"account", "hash", "Public key of the member"},
 	{"step", "string",
-	 "joined, named, guardians, key, excluded, left or restored"},
-	{"act", "number or absent", "the act of the register that did it"},
+	 "Change to the member: joined, named, guardians, key, excluded, left "
+	 "or restored"},
+	{"act", "number or absent",
+	 "Number of the register act that caused the change; absent if no act "
+	 "caused it"},
 	FIELDS_END};
 
 static const struct rpc_field CHAIN_EVENT[] = {
 	{"", "event", ""},
 	{"what", "string",
-	 "chain: it is open; batch: of a chain batch; anchor; stake_in: a "
-	 "deposit; stake_out: a withdrawal, or a deposit that goes back"},
+	 "Subject of the event: chain (a chain was opened), batch (a chain "
+	 "batch), anchor, stake_in (a stake deposit) or stake_out (a stake "
+	 "withdrawal or a returned deposit)"},
 	{"step", "string or absent",
-	 "made, certified, cancelling, executed, failed, cancelled or skipped; "
-	 "of stake_out waiting, leaving, released or returned"},
+	 "Step that was reached: made, certified, cancelling, executed, "
+	 "failed, cancelled or skipped; for stake_out, waiting, leaving, "
+	 "released or returned; absent if the subject has no steps"},
 	{"number", "decimal",
-	 "the chain's id, the nonce of the chain batch, the anchor's height, "
-	 "or micro-tokens"},
-	{"proposal", "number or absent", "that the chain batch carries out"},
+	 "Value that depends on `what`: the EVM chain ID, the nonce of the "
+	 "chain batch, the height of the anchor, or the stake in micro-tokens"},
+	{"proposal", "number or absent",
+	 "Number of the proposal that the chain batch executes; absent if "
+	 "there is none"},
 	{"account", "hash or absent",
-	 "who opened the chain with its word, whose proposal it is, or whose "
-	 "stake"},
+	 "Public key of the validator whose attestation opened the chain, of "
+	 "the proposer, or of the owner of the stake; absent if no account is "
+	 "involved"},
 	FIELDS_END};
 
 static const struct rpc_field EPOCH_EVENT[] = {
-	{"", "event", ""}, {"epoch", "decimal", "its number"}, FIELDS_END};
+	{"", "event", ""},
+	{"epoch", "decimal", "Number of the new governance epoch"},
+	FIELDS_END};
 
 static const struct rpc_field PARAMETER_EVENT[] = {
 	{"", "event", ""},
-	{"name", "string", ""},
-	{"value", "decimal", "from now on"},
+	{"name", "string", "Parameter name"},
+	{"value", "decimal", "New value, in effect from this event on"},
 	FIELDS_END};
 
 static const struct rpc_field REPUTATION_EVENT[] = {
 	{"", "event", ""},
-	{"account", "hash", ""},
-	{"amount", "decimal", "milli-points"},
+	{"account", "hash", "Public key of the recipient"},
+	{"amount", "decimal", "Awarded reputation, in milli-points"},
 	FIELDS_END};
 
 static const struct rpc_field SETTING_EVENT[] = {
 	{"", "event", ""},
-	{"what", "string", "the kind of the action, or what validators do"},
+	{"what", "string",
+	 "Kind of the executed action, or the step in a change of the "
+	 "validator set"},
 	{"account", "hash or absent",
-	 "who proposed it; who leaves, or is taken out"},
-	{"epoch", "decimal or absent", "of consensus, of validators"},
+	 "Public key of the proposer, or of the validator that leaves or is "
+	 "removed; absent if no account is involved"},
+	{"epoch", "decimal or absent",
+	 "Consensus epoch to which a change of the validator set refers; "
+	 "otherwise absent"},
 	FIELDS_END};
 
 static const struct rpc_field ALERT_EVENT[] = {
 	{"", "event", ""},
-	{"alert", "number or null", "as in alert.list; so the next two"},
-	{"kind", "string", ""},
-	{"proposal", "number or null", ""},
-	{"account", "hash or null", "the first that it names"},
+	{"alert", "number or null",
+	 "Number of the detector alert; null for kind equivocation"},
+	{"kind", "string", "Kind of alert, as in `alert.list`"},
+	{"proposal", "number or null",
+	 "Number of the proposal that the alert concerns; null if there is "
+	 "none"},
+	{"account", "hash or null",
+	 "Public key of the first account that the alert names; null if it "
+	 "names none"},
 	FIELDS_END};
 
 static const struct rpc_field CHECKPOINT_EVENT[] = {
-	{"", "event", ""}, {"state_root", "hash", ""}, FIELDS_END};
+	{"", "event", ""},
+	{"state_root", "hash", "State root of the checkpoint"},
+	FIELDS_END};
 
-static const struct rpc_field PEER_EVENT[] = {{"", "event", ""},
-					      {"node_id", "hash", "the peer"},
-					      {"what", "string", "up or down"},
-					      FIELDS_END};
+static const struct rpc_field PEER_EVENT[] = {
+	{"", "event", ""},
+	{"node_id", "hash", "Public key of the peer"},
+	{"what", "string", "New state of the connection: up or down"},
+	FIELDS_END};
 
 static const struct rpc_field EVIDENCE_EVENT[] = {
 	{"", "event", ""},
-	{"signer", "hash", "the validator"},
-	{"kind", "string", "as in evidence.list"},
+	{"signer", "hash", "Public key of the offending validator"},
+	{"kind", "string", "Kind of misbehaviour, as in `evidence.list`"},
 	FIELDS_END};
 
 static const struct {
 	const char *doc;
 	const struct rpc_field *fields;
 } EVENTS[ADMIN_EVENT_TYPES] = {
-	[ADMIN_EVENT_BLOCK] = {"a block is final", BLOCK_EVENT},
-	[ADMIN_EVENT_TX] = {"a transaction took effect", TX_EVENT},
-	[ADMIN_EVENT_PROPOSAL] = {"a proposal came to another state, got other "
-				  "texts or another end",
+	[ADMIN_EVENT_BLOCK] = {"a block was finalised", BLOCK_EVENT},
+	[ADMIN_EVENT_TX] = {"a transaction was applied", TX_EVENT},
+	[ADMIN_EVENT_PROPOSAL] = {"a proposal changed state, was amended, or "
+				  "had its end of voting moved",
 				  PROPOSAL_EVENT},
-	[ADMIN_EVENT_BALLOT] = {"somebody voted", BALLOT_EVENT},
+	[ADMIN_EVENT_BALLOT] = {"an account cast a ballot", BALLOT_EVENT},
 	[ADMIN_EVENT_DELEGATION] = {"an account's delegations changed",
 				    DELEGATION_EVENT},
-	[ADMIN_EVENT_TRANSFER] = {"stake went to another account",
+	[ADMIN_EVENT_TRANSFER] = {"stake was transferred to another account",
 				  TRANSFER_EVENT},
-	[ADMIN_EVENT_MATURITY] = {"stake that had arrived counts from now on",
-				  MATURITY_EVENT},
-	[ADMIN_EVENT_DEPOSIT] = {"the deposit of a proposal", DEPOSIT_EVENT},
-	[ADMIN_EVENT_VETO] = {"a member of the council vetoed a proposal",
-			      VETO_EVENT},
-	[ADMIN_EVENT_ACT] = {"an act of the council came to another state",
-			     ACT_EVENT},
+	[ADMIN_EVENT_MATURITY] =
+		{"stake matured and now counts as voting power",
+		 MATURITY_EVENT},
+	[ADMIN_EVENT_DEPOSIT] =
+		{"a proposal deposit was locked, returned or burnt",
+		 DEPOSIT_EVENT},
+	[ADMIN_EVENT_VETO] = {"a council member vetoed a proposal", VETO_EVENT},
+	[ADMIN_EVENT_ACT] = {"a council act changed state", ACT_EVENT},
 	[ADMIN_EVENT_REGISTER] =
-		{"an act of the register came to another state",
+		{"an act of the membership register changed state",
 		 REGISTER_EVENT},
-	[ADMIN_EVENT_MEMBER] = {"a member's entry changed", MEMBER_EVENT},
-	[ADMIN_EVENT_CHAIN] = {"what concerns an EVM chain", CHAIN_EVENT},
-	[ADMIN_EVENT_EPOCH] = {"an epoch of governance began", EPOCH_EVENT},
-	[ADMIN_EVENT_PARAMETER] = {"a parameter got another value",
+	[ADMIN_EVENT_MEMBER] =
+		{"a member's entry in the membership register changed",
+		 MEMBER_EVENT},
+	[ADMIN_EVENT_CHAIN] = {"an EVM chain was opened, or a chain batch, "
+			       "anchor, stake deposit or withdrawal progressed",
+			       CHAIN_EVENT},
+	[ADMIN_EVENT_EPOCH] = {"a governance epoch began", EPOCH_EVENT},
+	[ADMIN_EVENT_PARAMETER] = {"a governance parameter changed value",
 				   PARAMETER_EVENT},
-	[ADMIN_EVENT_REPUTATION] = {"an account was awarded points",
+	[ADMIN_EVENT_REPUTATION] = {"an account was awarded reputation",
 				    REPUTATION_EVENT},
-	[ADMIN_EVENT_SETTING] = {"a proposal has settled something else",
-				 SETTING_EVENT},
-	[ADMIN_EVENT_ALERT] = {"a detector found something", ALERT_EVENT},
-	[ADMIN_EVENT_CHECKPOINT] = {"a checkpoint is certified",
+	[ADMIN_EVENT_SETTING] =
+		{"an action without an event type of its own was executed, or "
+		 "a change of the validator set progressed",
+		 SETTING_EVENT},
+	[ADMIN_EVENT_ALERT] = {"a detector raised an alert", ALERT_EVENT},
+	[ADMIN_EVENT_CHECKPOINT] = {"a checkpoint was certified",
 				    CHECKPOINT_EVENT},
-	[ADMIN_EVENT_PEER] = {"a connection came up or went down", PEER_EVENT},
-	[ADMIN_EVENT_EVIDENCE] = {"a validator signed what it must not",
-				  EVIDENCE_EVENT},
+	[ADMIN_EVENT_PEER] = {"a peer connected or disconnected", PEER_EVENT},
+	[ADMIN_EVENT_EVIDENCE] =
+		{"the node obtained evidence of validator misbehaviour",
+		 EVIDENCE_EVENT},
 };
 
 const struct rpc_field *rpc_event_fields(enum admin_event_type type)

@@ -1,369 +1,577 @@
-/* What several answers contain. */
+/* Field tables of the named objects that several responses share. */
 #include "admin/schema/results.h"
 
 static const struct rpc_field OUTCOME[] = {
-	{"code", "number", "the number of the error, 0 for none"},
-	{"name", "string", "its name; ok for none"},
+	{"code", "number", "Error number; 0 for success"},
+	{"name", "string", "Error name; ok for success"},
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL[] = {
-	{"proposal", "number", "its number"},
-	{"id", "hash", ""},
+	{"proposal", "number", "Proposal number"},
+	{"id", "hash",
+	 "Proposal ID, a hash that covers the proposer, type, text and "
+	 "actions"},
 	{"type", "string",
-	 "standard, technical, emergency, constitutional, treasury, parameter "
-	 "or crosschain"},
+	 "Proposal type: standard, technical, emergency, constitutional, "
+	 "treasury, parameter or crosschain"},
 	{"mechanism", "string",
-	 "token-weighted, quadratic, reputation-weighted, hybrid or "
-	 "one-member-one-vote"},
+	 "Voting mechanism: token-weighted, quadratic, reputation-weighted, "
+	 "hybrid or one-member-one-vote"},
 	{"state", "string",
-	 "draft, submitted, voting, passed, rejected, cancelled, expired, "
-	 "queued, executed or execution-failed"},
+	 "Proposal state: draft, submitted, voting, passed, rejected, "
+	 "cancelled, expired, queued, executed or execution-failed"},
 	{"reason", "string",
-	 "why it ended so; of a cancellation what its author said, if "
-	 "anything; else empty"},
-	{"title", "string", ""},
-	{"proposer", "hash", "the account that made it"},
-	{"proposer_name", "string or null", ""},
+	 "Human-readable reason why the proposal was rejected, was cancelled, "
+	 "expired or failed; otherwise empty. For a cancellation, this is the "
+	 "reason given by the account that cancelled it, if any"},
+	{"title", "string", "Title of the proposal"},
+	{"proposer", "hash",
+	 "Public key of the account that created the proposal"},
+	{"proposer_name", "string or null",
+	 "Member name of `proposer`; null if there is none"},
 	{"submitted_ms", "time or null",
-	 "null: still a draft, or never more than that"},
+	 "Time at which the proposal was submitted; null if it is, or ended "
+	 "as, a draft"},
 	{"voting_start_ms", "time or null",
-	 "when voting opened; before, when it is to open"},
-	{"voting_end_ms", "time or null", "when it ended or is to end"},
+	 "Time at which voting opened or is scheduled to open; null if not yet "
+	 "known"},
+	{"voting_end_ms", "time or null",
+	 "Time at which voting ended or is scheduled to end; null if not yet "
+	 "known"},
 	{"execute_after_ms", "time or null",
-	 "the end of the timelock of one with actions that has passed"},
-	{"expires_ms", "time or null", "when a draft expires, or would have"},
-	{"ended_ms", "time or null", "when it reached its last state"},
-	{"deposit", "decimal", "micro-tokens that it locks now"},
+	 "End of the timelock; null unless the proposal has actions and has "
+	 "passed"},
+	{"expires_ms", "time or null",
+	 "Time at which the draft expires or would have expired; null if not "
+	 "applicable"},
+	{"ended_ms", "time or null",
+	 "Time at which the proposal reached its final state; null until then"},
+	{"deposit", "decimal",
+	 "Deposit that the proposal currently locks, in micro-tokens"},
 	{"snapshot_height", "decimal",
-	 "the block that opened voting; 0 before"},
+	 "Height of the block that opened voting, at which voting power was "
+	 "fixed; 0 before voting opens"},
 	{"turnout_ppm", "number or null",
-	 "weight cast, in millionths of all; null before voting opened"},
-	{"action_count", "number", ""},
+	 "Voting power cast, in millionths of the eligible total; null before "
+	 "voting opens"},
+	{"action_count", "number", "Number of actions in the proposal"},
 	FIELDS_END};
 
 static const struct rpc_field CHOICE[] = {
-	{"weight", "decimal", "all that counts for it"},
-	{"direct", "decimal", "of it, the voters' own"},
-	{"delegated", "decimal", "of it, what they carry for others"},
-	{"voters", "number", "accounts with such a ballot"},
-	{"stake", "decimal", "micro-tokens, own and carried"},
+	{"weight", "decimal", "Total voting power counted for the choice"},
+	{"direct", "decimal", "Part of `weight` that is the voters' own"},
+	{"delegated", "decimal",
+	 "Part of `weight` that was delegated to the voters"},
+	{"voters", "number", "Number of accounts that voted for the choice"},
+	{"stake", "decimal",
+	 "Own and delegated stake counted for the choice, in micro-tokens"},
 	FIELDS_END};
 
 static const struct rpc_field TALLY[] = {
-	{"proposal", "number", "its number"},
-	{"state", "string", "as of a proposal"},
+	{"proposal", "number", "Proposal number"},
+	{"state", "string", "Proposal state, as in the `proposal` object"},
 	{"mechanism", "string",
-	 "as of a proposal; weights are in its integers (governance.md 6)"},
-	{"choices.for", "choice", ""},
-	{"choices.against", "choice", ""},
-	{"choices.abstain", "choice", ""},
-	{"eligible.weight", "decimal", "what everybody weighs who may vote"},
-	{"eligible.voters", "number", "how many they are"},
-	{"quorum.required", "decimal", "the least weight that reaches it"},
-	{"quorum.reached", "decimal", ""},
-	{"quorum.met", "boolean", ""},
-	{"quorum.bp", "number", "the share that is required, in basis points"},
+	 "Voting mechanism, as in the `proposal` object. All voting power in "
+	 "the tally is in the integer units of this mechanism (governance.md "
+	 "6)"},
+	{"choices.for", "choice", "Totals of the ballots in favour"},
+	{"choices.against", "choice", "Totals of the ballots against"},
+	{"choices.abstain", "choice", "Totals of the abstentions"},
+	{"eligible.weight", "decimal",
+	 "Total voting power of all eligible accounts"},
+	{"eligible.voters", "number", "Number of eligible accounts"},
+	{"quorum.required", "decimal",
+	 "Minimum voting power that must be cast to meet the quorum"},
+	{"quorum.reached", "decimal",
+	 "Voting power cast that counts towards the quorum"},
+	{"quorum.met", "boolean", "Whether the quorum is met"},
+	{"quorum.bp", "number",
+	 "Quorum as a share of the eligible voting power, in basis points"},
 	{"quorum.counts_abstain", "boolean",
-	 "whether abstentions count for it"},
+	 "Whether abstentions count towards the quorum"},
 	{"floor.required", "decimal",
-	 "micro-tokens that for and abstain need together; 0: none"},
-	{"floor.reached", "decimal", ""},
-	{"floor.met", "boolean", ""},
+	 "Token floor: the minimum combined stake of for and abstain ballots, "
+	 "in micro-tokens; 0 if there is no floor"},
+	{"floor.reached", "decimal",
+	 "Stake that counts towards the token floor, in micro-tokens"},
+	{"floor.met", "boolean", "Whether the token floor is met"},
 	{"approval.threshold_bp", "number",
-	 "the share of for among for and against"},
+	 "Approval threshold: the required share of for among for and against, "
+	 "in basis points"},
 	{"approval.strict", "boolean",
-	 "whether it has to be above that share, not at it"},
-	{"approval.met", "boolean", ""},
-	{"would_pass", "boolean", "if it closed now"},
+	 "Whether the share must exceed the threshold; if false, reaching it "
+	 "is enough"},
+	{"approval.met", "boolean", "Whether the approval threshold is met"},
+	{"would_pass", "boolean",
+	 "Whether the proposal would pass if voting closed now"},
 	FIELDS_END};
 
 static const struct rpc_field ACTION[] = {
 	{"kind", "string",
-	 "text, parameter, reputation, validators, council, upgrade, transfer, "
-	 "call, override, registrars or appeal"},
-	{"words", "string", "what it does, for people"},
-	{"text", "string or absent", "text: the resolution"},
-	{"key", "string or absent", "parameter: its name"},
+	 "Kind of action: text, parameter, reputation, validators, council, "
+	 "upgrade, transfer, call, override, registrars or appeal. Each "
+	 "optional field is present only for the kinds that its description "
+	 "names"},
+	{"words", "string", "Human-readable description of the action"},
+	{"text", "string or absent",
+	 "For kind text: the text of the resolution"},
+	{"key", "string or absent", "For kind parameter: the parameter name"},
 	{"value", "decimal or absent",
-	 "parameter: what it is set to; call: wei that go with it"},
-	{"account", "hash or absent", "reputation: who gets it"},
-	{"name", "string or null or absent", "of that account"},
+	 "For kind parameter: the new value. For kind call: the amount sent "
+	 "with the call, in wei"},
+	{"account", "hash or absent",
+	 "For kind reputation: the public key of the recipient"},
+	{"name", "string or null or absent",
+	 "For kind reputation: the member name of the recipient; null if it "
+	 "has none"},
 	{"contribution", "string or absent",
-	 "reputation: code_commit, bug_report, security_audit, documentation, "
-	 "community_support, research or governance_proposal"},
-	{"points", "decimal or absent", "reputation: milli-points"},
-	{"node_id", "hash or absent", "validators: the node's key"},
-	{"weight", "decimal or absent", "validators: its weight; 0 removes it"},
-	{"members[]", "hash or absent", "council, registrars: accounts"},
-	{"members_names[]", "string or null or absent", ""},
+	 "For kind reputation: the type of contribution, one of code_commit, "
+	 "bug_report, security_audit, documentation, community_support, "
+	 "research or governance_proposal"},
+	{"points", "decimal or absent",
+	 "For kind reputation: the award, in milli-points"},
+	{"node_id", "hash or absent",
+	 "For kind validators: the public key of the validator"},
+	{"weight", "decimal or absent",
+	 "For kind validators: the new voting power; 0 removes the validator"},
+	{"members[]", "hash or absent",
+	 "For kinds council and registrars: the public keys of the new "
+	 "members"},
+	{"members_names[]", "string or null or absent",
+	 "For kinds council and registrars: the member names of `members`, in "
+	 "the same order; null for an account without a name"},
 	{"threshold", "number or absent",
-	 "council: approvals that act at once; registrars: that an act needs"},
+	 "For kind council: the number of approvals that executes an act "
+	 "immediately. For kind registrars: the number of approvals that an "
+	 "act needs"},
 	{"threshold_delayed", "number or absent",
-	 "council: approvals that act after a delay"},
-	{"act", "number or absent", "appeal: the act of the register"},
-	{"version", "number or absent", "upgrade: of the protocol"},
-	{"build", "hash or absent", "upgrade: of the program that has it"},
-	{"height", "decimal or absent", "upgrade: from which on it counts"},
-	{"chain", "decimal or absent", "transfer, call: the chain's id"},
+	 "For kind council: the number of approvals that executes an act after "
+	 "a delay"},
+	{"act", "number or absent",
+	 "For kind appeal: the number of the register act to overturn"},
+	{"version", "number or absent",
+	 "For kind upgrade: the new protocol version"},
+	{"build", "hash or absent",
+	 "For kind upgrade: the hash of a build that supports the version"},
+	{"height", "decimal or absent",
+	 "For kind upgrade: the earliest height at which the version applies"},
+	{"chain", "decimal or absent",
+	 "For kinds transfer and call: the EVM chain ID"},
 	{"token", "address or null or absent",
-	 "transfer: null for the chain's own coin"},
-	{"to", "address or absent", "transfer: who is paid"},
-	{"amount", "decimal or absent", "transfer: least units"},
-	{"target", "address or absent", "call: the contract"},
-	{"data", "hex or absent", "call: selector and arguments"},
-	{"gas", "decimal or absent", "call: exactly what it gets"},
+	 "For kind transfer: the token address; null for the native coin"},
+	{"to", "address or absent",
+	 "For kind transfer: the address of the recipient"},
+	{"amount", "decimal or absent",
+	 "For kind transfer: the amount, in base units"},
+	{"target", "address or absent",
+	 "For kind call: the address of the contract"},
+	{"data", "hex or absent",
+	 "For kind call: the function selector and arguments"},
+	{"gas", "decimal or absent",
+	 "For kind call: the exact amount of gas provided to the call"},
 	{"code_hash", "hash or absent",
-	 "call: of the target's code; zeros: any"},
+	 "For kind call: the required hash of the target's code; all zeros "
+	 "accepts any code"},
 	{"implementation", "address or absent",
-	 "call: what must stand behind the target, a proxy"},
-	{"proposal", "number or absent", "override: the one that was vetoed"},
+	 "For kind call: the implementation to which the target, a proxy, must "
+	 "point; absent if none is required"},
+	{"proposal", "number or absent",
+	 "For kind override: the number of the vetoed proposal"},
 	FIELDS_END};
 
 static const struct rpc_field ACT[] = {
-	{"act", "number", "its number"},
-	{"title", "string", ""},
-	{"state", "string", "open, delayed, done, failed or expired"},
-	{"author", "hash", "the member that proposed it"},
-	{"author_name", "string or null", ""},
-	{"nonce", "decimal", "of the transaction that did"},
-	{"created_ms", "time", ""},
+	{"act", "number", "Number of the council act"},
+	{"title", "string", "Title of the act"},
+	{"state", "string",
+	 "State of the act: open, delayed, done, failed or expired"},
+	{"author", "hash",
+	 "Public key of the council member that proposed the act"},
+	{"author_name", "string or null",
+	 "Member name of `author`; null if there is none"},
+	{"nonce", "decimal", "Nonce of the transaction that proposed the act"},
+	{"created_ms", "time", "Time at which the act was proposed"},
 	{"due_ms", "time",
-	 "when it expires or is done; of one that is over, when that was"},
-	{"approvals[]", "hash", "accounts that agreed, its author first"},
-	{"approvals_names[]", "string or null", ""},
+	 "Time at which the act expires or will be executed; for a finished "
+	 "act, the time at which it finished"},
+	{"approvals[]", "hash",
+	 "Public keys of the accounts that approved the act, its author first"},
+	{"approvals_names[]", "string or null",
+	 "Member names of `approvals`, in the same order; null for an account "
+	 "without a name"},
 	{"approvals_of_members", "number",
-	 "of these, who sits in the council now"},
+	 "Number of approvals from current council members"},
 	{"failure", "string or null",
-	 "the name of the error that kept it from being done"},
+	 "Name of the error that prevented execution of the act; null if there "
+	 "was none"},
 	{"ratification", "number or null",
-	 "the proposal with which the voters decide on it"},
-	{"ratification_state", "string or null", "as of a proposal"},
+	 "Number of the proposal in which the voters ratify the act; null if "
+	 "there is none"},
+	{"ratification_state", "string or null",
+	 "State of the ratification proposal; null if there is none"},
 	{"revert_failure", "string or null",
-	 "the name of the error that kept it from being undone"},
+	 "Name of the error that prevented the act from being reverted; null "
+	 "if there was none"},
 	FIELDS_END};
 
 static const struct rpc_field MEMBER[] = {
-	{"account", "hash", "today's public key"},
-	{"name", "string or null", ""},
-	{"index", "number", "its place in the register"},
+	{"account", "hash", "Current public key of the account"},
+	{"name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"index", "number", "Index of the account in the account table"},
 	{"state", "string",
-	 "member, excluded or left; of an invitation: invited, withdrawn or "
-	 "expired; outside: an account that is no member's"},
-	{"eligible", "boolean", "whether it may vote"},
+	 "Membership state: member, excluded or left for a member; invited, "
+	 "withdrawn or expired for an invitation; outside for an account that "
+	 "is not a member"},
+	{"eligible", "boolean", "Whether the account is eligible to vote"},
 	{"invitation", "hash or null",
-	 "the public key of the invitation that made it"},
-	{"invited_by", "hash or null", "the registrar who made that"},
-	{"invited_by_name", "string or null", ""},
-	{"invited_act", "number or null", "the act, which says who approved"},
+	 "Public key of the invitation that created the account; null if it "
+	 "was not invited"},
+	{"invited_by", "hash or null",
+	 "Public key of the registrar that proposed the invitation; null if "
+	 "the account was not invited"},
+	{"invited_by_name", "string or null",
+	 "Member name of `invited_by`; null if there is none"},
+	{"invited_act", "number or null",
+	 "Number of the register act that issued the invitation and lists its "
+	 "approvers; null if the account was not invited"},
 	{"expires_ms", "time or null",
-	 "of an invitation that was not accepted"},
-	{"joined_ms", "time or null", "when it was accepted"},
-	{"removed_act", "number or null", "the act by which it is out"},
+	 "Expiry time of an invitation that has not been accepted; otherwise "
+	 "null"},
+	{"joined_ms", "time or null",
+	 "Time at which the invitation was accepted; null if none was "
+	 "accepted"},
+	{"removed_act", "number or null",
+	 "Number of the register act that removed the member or invitation; "
+	 "null if there is none"},
 	FIELDS_END};
 
 static const struct rpc_field REGISTER_ACT[] = {
-	{"act", "number", "its number"},
-	{"kind", "string", "invite, withdraw, replace, exclude or leave"},
+	{"act", "number", "Number of the register act"},
+	{"kind", "string",
+	 "Kind of act: invite, withdraw, replace, exclude or leave"},
 	{"state", "string",
-	 "open, delayed, done, failed, expired, objected, retracted or "
-	 "overturned"},
-	{"pending", "boolean", "whether it is open or delayed"},
-	{"account", "hash or null", "replace, exclude, leave: the member"},
-	{"name", "string or null", ""},
-	{"count", "number", "invite, withdraw: how many invitations"},
-	{"expires_ms", "time or null", "invite: when they expire"},
-	{"old_key", "hash or null", "replace"},
-	{"new_key", "hash or null", "replace"},
-	{"ground", "string", "the reason that its author gave"},
-	{"author", "hash", "who proposed it"},
-	{"author_name", "string or null", ""},
-	{"nonce", "decimal", "of the transaction that did"},
-	{"created_ms", "time", ""},
+	 "State of the act: open, delayed, done, failed, expired, objected, "
+	 "retracted or overturned"},
+	{"pending", "boolean", "Whether the act is open or delayed"},
+	{"account", "hash or null",
+	 "Public key of the member that the act concerns; null unless the kind "
+	 "is replace, exclude or leave"},
+	{"name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"count", "number",
+	 "Number of invitations, for kinds invite and withdraw"},
+	{"expires_ms", "time or null",
+	 "Time at which the invitations expire; null unless the kind is "
+	 "invite"},
+	{"old_key", "hash or null",
+	 "Key that is replaced; null unless the kind is replace"},
+	{"new_key", "hash or null",
+	 "Replacement key; null unless the kind is replace"},
+	{"ground", "string", "Reason that the author gave for the act"},
+	{"author", "hash", "Public key of the account that proposed the act"},
+	{"author_name", "string or null",
+	 "Member name of `author`; null if there is none"},
+	{"nonce", "decimal", "Nonce of the transaction that proposed the act"},
+	{"created_ms", "time", "Time at which the act was proposed"},
 	{"due_ms", "time",
-	 "when it expires or is done; of one that is over, when that was"},
-	{"approvals[]", "hash", "accounts that agreed, its author first"},
-	{"approvals_names[]", "string or null", ""},
-	{"registrars.approved", "number", "of these, who is a registrar now"},
-	{"registrars.needed", "number", "0: registrars have no say"},
-	{"guardians.approved", "number", "the same of the member's guardians"},
-	{"guardians.needed", "number", "either body suffices"},
+	 "Time at which the act expires or will be executed; for a finished "
+	 "act, the time at which it finished"},
+	{"approvals[]", "hash",
+	 "Public keys of the accounts that approved the act, its author first"},
+	{"approvals_names[]", "string or null",
+	 "Member names of `approvals`, in the same order; null for an account "
+	 "without a name"},
+	{"registrars.approved", "number",
+	 "Number of approvals from current registrars"},
+	{"registrars.needed", "number",
+	 "Number of registrar approvals required; 0 if registrars cannot "
+	 "approve the act"},
+	{"guardians.approved", "number",
+	 "Number of approvals from the member's current guardians"},
+	{"guardians.needed", "number",
+	 "Number of guardian approvals required; 0 if guardians cannot approve "
+	 "the act. Reaching either the registrars' or the guardians' threshold "
+	 "is enough"},
 	{"failure", "string or null",
-	 "the name of the error that kept it from being done"},
-	{"appeal", "number or null", "the latest proposal against it"},
-	{"appeal_state", "string or null", "as of a proposal"},
-	{"may_appeal", "boolean", "whether others can take it to a vote now"},
-	{"member_may_appeal", "boolean", "whether the member it concerns can"},
+	 "Name of the error that prevented execution of the act; null if there "
+	 "was none"},
+	{"appeal", "number or null",
+	 "Number of the latest proposal that appeals against the act; null if "
+	 "there is none"},
+	{"appeal_state", "string or null",
+	 "State of the appeal proposal; null if there is none"},
+	{"may_appeal", "boolean",
+	 "Whether other members can currently appeal against the act"},
+	{"member_may_appeal", "boolean",
+	 "Whether the member that the act concerns can currently appeal "
+	 "against it"},
 	FIELDS_END};
 
 static const struct rpc_field SIGNED[] = {
-	{"weight", "decimal", "of the validators that have signed"},
-	{"needed", "decimal", "the least that makes a certificate"},
-	{"validators[]", "hash", "who they are"},
+	{"weight", "decimal",
+	 "Voting power of the validators that have signed"},
+	{"needed", "decimal",
+	 "Minimum voting power required for a certificate"},
+	{"validators[]", "hash",
+	 "Public keys of the validators that have signed"},
 	FIELDS_END};
 
 static const struct rpc_field EXECUTION[] = {
 	{"proposal", "number or null",
-	 "the proposal that it carries out; null: withdrawals, or foreign"},
-	{"chain", "decimal", "the chain's id"},
-	{"nonce", "decimal", "its place among the chain batches there"},
+	 "Number of the proposal that the chain batch executes; null for stake "
+	 "withdrawals and for a foreign chain batch"},
+	{"chain", "decimal", "EVM chain ID"},
+	{"nonce", "decimal", "Sequence number of the chain batch on its chain"},
 	{"state", "string",
-	 "signing, certified, executed, failed or cancelled"},
-	{"deadline_ms", "time", "until when the chain takes it"},
+	 "State of the chain batch: signing, certified, executed, failed or "
+	 "cancelled"},
+	{"deadline_ms", "time",
+	 "Time after which the gateway no longer accepts the chain batch"},
 	{"emergency", "boolean",
-	 "whether it needs four fifths of the weight, not two thirds"},
-	{"cancelling", "boolean", "whether its cancellation is signed now"},
+	 "Whether this is an emergency chain batch, which needs more than four "
+	 "fifths of the voting power instead of two thirds"},
+	{"cancelling", "boolean",
+	 "Whether the validators are signing a cancellation of the chain "
+	 "batch"},
 	{"cancel_weight", "decimal",
-	 "of those who have signed its cancellation"},
+	 "Voting power of the validators that have signed the cancellation"},
 	{"foreign", "boolean",
-	 "whether somebody else has used its nonce, with stolen keys"},
+	 "Whether the nonce was used on the chain by a chain batch that this "
+	 "network did not create, which indicates stolen keys"},
 	{"signed", "signed",
-	 "signatures of the chain batch, or of its cancellation"},
+	 "Signatures collected for the chain batch or, if `cancelling` is "
+	 "true, for its cancellation"},
 	{"reported", "object or null",
-	 "who saw at the chain's finality what came of it; null once it is "
-	 "settled"},
-	{"reported.weight", "decimal", "of these validators"},
-	{"reported.total", "decimal", "of all"},
-	{"settled", "object or null", "null: nothing is settled yet"},
-	{"settled.outcome", "string", "executed, failed or cancelled"},
-	{"settled.block", "decimal", "of the chain"},
-	{"settled.tx", "data", "there"},
-	{"settled.relayer", "address", "who brought it"},
-	{"settled.fee_wei", "decimal", "what that cost"},
-	{"settled.reason", "string", "why the chain refused it, in words"},
-	{"relay", "object or null", "this node's part in it; null: none"},
-	{"relay.state", "string", "waiting, checking, sending or done"},
-	{"relay.tx", "data or null", "the transaction that it sent last"},
-	{"relay.attempts", "number", "how many it sent"},
-	{"relay.held_until_ms", "time or null", "so long the gateway holds it"},
-	{"relay.problem", "string", "what keeps it from going on"},
+	 "Validators' reports of the outcome in a finalised EVM block; null "
+	 "once the chain batch is settled"},
+	{"reported.weight", "decimal",
+	 "Voting power of the validators that have reported the outcome"},
+	{"reported.total", "decimal",
+	 "Total voting power of the validator set"},
+	{"settled", "object or null",
+	 "Outcome on which the validators agreed; null until the chain batch "
+	 "is settled"},
+	{"settled.outcome", "string",
+	 "Outcome of the chain batch: executed, failed or cancelled"},
+	{"settled.block", "decimal",
+	 "Number of the EVM block that settled the chain batch"},
+	{"settled.tx", "data",
+	 "Hash of the EVM transaction that settled the chain batch"},
+	{"settled.relayer", "address", "Address that sent the EVM transaction"},
+	{"settled.fee_wei", "decimal", "Fee of the EVM transaction, in wei"},
+	{"settled.reason", "string",
+	 "Human-readable reason why execution failed; empty for other "
+	 "outcomes"},
+	{"relay", "object or null",
+	 "This node's progress in relaying the chain batch; null if it is not "
+	 "relaying it"},
+	{"relay.state", "string",
+	 "Relay state: waiting, checking, sending or done"},
+	{"relay.tx", "data or null",
+	 "Hash of the latest EVM transaction that this node sent; null if it "
+	 "has sent none"},
+	{"relay.attempts", "number",
+	 "Number of EVM transactions that this node has sent for the chain "
+	 "batch"},
+	{"relay.held_until_ms", "time or null",
+	 "Time until which the gateway delays the chain batch; null if it is "
+	 "not delayed"},
+	{"relay.problem", "string",
+	 "Reason why relaying cannot proceed; empty if there is no problem"},
 	{"simulation", "object or null",
-	 "null: this node has not tried it without sending"},
-	{"simulation.ok", "boolean", "whether it would work"},
-	{"simulation.reason", "string", "why not"},
+	 "Result of this node's dry run of the chain batch; null if it has not "
+	 "run one"},
+	{"simulation.ok", "boolean", "Whether the dry run succeeded"},
+	{"simulation.reason", "string",
+	 "Reason why the dry run failed; empty if it succeeded"},
 	FIELDS_END};
 
 static const struct rpc_field ANCHOR[] = {
-	{"height", "decimal", "of the checkpoint"},
-	{"checkpoint", "hash", "its digest"},
-	{"state_root", "hash", ""},
-	{"outcome_root", "hash", "of the tree of outcomes (main-chain.md 6)"},
+	{"height", "decimal", "Height of the anchored checkpoint"},
+	{"checkpoint", "hash", "Digest of the anchored checkpoint"},
+	{"state_root", "hash", "State root of the anchored checkpoint"},
+	{"outcome_root", "hash",
+	 "Root of the tree of proposal outcomes (main-chain.md 6)"},
 	{"state", "string",
-	 "signing, certified, confirmed, skipped; local: in this node's own "
-	 "journal"},
-	{"signed", "signed or null", "null: a local one"},
+	 "State of the anchor: signing, certified, confirmed, skipped or local "
+	 "(recorded only in this node's journal)"},
+	{"signed", "signed or null",
+	 "Signatures collected for the anchor; null for a local anchor"},
 	{"block", "decimal or null",
-	 "of the chain; this and the next three are null until it stands "
-	 "there"},
-	{"tx", "data or null", "there"},
-	{"relayer", "address or null", "who brought it"},
-	{"fee_wei", "decimal or null", "what that cost"},
+	 "Number of the EVM block that contains the anchor; null unless it is "
+	 "confirmed"},
+	{"tx", "data or null",
+	 "Hash of the EVM transaction that stored the anchor; null unless it "
+	 "is confirmed"},
+	{"relayer", "address or null",
+	 "Address that sent the EVM transaction; null unless the anchor is "
+	 "confirmed"},
+	{"fee_wei", "decimal or null",
+	 "Fee of the EVM transaction, in wei; null unless the anchor is "
+	 "confirmed"},
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION[] = {
-	{"serial", "number", "names it among those of its principal"},
-	{"kind", "string", "full, conditional or limited"},
-	{"principal", "hash", "who delegates"},
-	{"principal_name", "string or null", ""},
-	{"target", "hash or null", "to whom; null: nobody, an opt-out"},
-	{"target_name", "string or null", ""},
+	{"serial", "number",
+	 "Number that identifies the delegation among those of its principal"},
+	{"kind", "string", "Kind of delegation: full, conditional or limited"},
+	{"principal", "hash", "Public key of the delegating account"},
+	{"principal_name", "string or null",
+	 "Member name of `principal`; null if there is none"},
+	{"target", "hash or null",
+	 "Public key of the delegate; null for an opt-out, which delegates to "
+	 "nobody"},
+	{"target_name", "string or null",
+	 "Member name of `target`; null if there is none"},
 	{"types[]", "string",
-	 "conditional: for proposals of these types; else none"},
-	{"amount", "decimal or null", "limited: micro-tokens"},
-	{"expires_ms", "time or null", "null: never"},
-	{"expired", "boolean", "whether that has passed"},
-	{"from_height", "decimal", "the first block whose votes see it"},
+	 "Proposal types to which a conditional delegation applies; empty for "
+	 "other kinds"},
+	{"amount", "decimal or null",
+	 "Stake that a limited delegation covers, in micro-tokens; null for "
+	 "other kinds"},
+	{"expires_ms", "time or null",
+	 "Time at which the delegation expires; null if it does not expire"},
+	{"expired", "boolean",
+	 "Whether the delegation had expired at the time of the latest block"},
+	{"from_height", "decimal",
+	 "First height at which a voting-power snapshot includes the "
+	 "delegation"},
 	FIELDS_END};
 
 static const struct rpc_field OBSTACLE[] = {
 	{"why", "string",
-	 "excluded, no_member, invited, new_key or came_later (than the vote "
-	 "opened), no_reputation, maturing or too_little_stake"},
+	 "Reason why the account has no voting power: excluded, no_member, "
+	 "invited, new_key (key replaced after voting opened), came_later "
+	 "(joined after voting opened), no_reputation, maturing or "
+	 "too_little_stake"},
 	{"remedy", "string",
-	 "the one thing to do: ask_registrar, accept_invitation, next_vote, "
+	 "Recommended next step: ask_registrar, accept_invitation, next_vote, "
 	 "earn_reputation, wait or get_stake"},
-	{"until_ms", "time or null", "maturing: when enough stake counts"},
+	{"until_ms", "time or null",
+	 "Time at which enough stake will have matured; null unless `why` is "
+	 "maturing"},
 	{"stake", "decimal or null",
-	 "too_little_stake: the micro-tokens that it lacks"},
+	 "Missing stake, in micro-tokens; null unless `why` is "
+	 "too_little_stake"},
 	FIELDS_END};
 
 static const struct rpc_field BALLOT[] = {
-	{"choice", "string", "for, against or abstain"},
-	{"reason", "string", ""},
-	{"stake", "decimal", "the account's own micro-tokens at the snapshot"},
-	{"weight", "decimal", "the account's own, in the proposal's mechanism"},
-	{"changes", "number", "how often it was replaced"},
-	{"changes_left", "number", "how often it still may be"},
-	{"height", "decimal", "of its block"},
-	{"nonce", "decimal", "of its transaction"},
+	{"choice", "string", "Choice on the ballot: for, against or abstain"},
+	{"reason", "string", "Reason that the voter gave; may be empty"},
+	{"stake", "decimal",
+	 "The account's own stake at the voting-power snapshot, in "
+	 "micro-tokens"},
+	{"weight", "decimal",
+	 "The account's own voting power under the proposal's mechanism, "
+	 "without delegations"},
+	{"changes", "number", "Number of times that the ballot was replaced"},
+	{"changes_left", "number",
+	 "Number of times that the ballot can still be replaced"},
+	{"height", "decimal", "Height of the block that contains the ballot"},
+	{"nonce", "decimal", "Nonce of the transaction that cast the ballot"},
 	FIELDS_END};
 
 static const struct rpc_field STANDING[] = {
 	{"", "proposal", ""},
 	{"may_vote", "boolean",
-	 "whether a ballot of the account would be taken now"},
+	 "Whether a ballot from the account would be accepted now"},
 	{"obstacle", "obstacle or null",
-	 "why it has no say in this open or coming vote"},
+	 "Reason why the account has no voting power on this open or upcoming "
+	 "vote; otherwise null"},
 	{"own", "object or null",
-	 "at the snapshot; before that, as of now; null: the vote is not open, "
-	 "and it has no ballot"},
-	{"own.stake", "decimal", "micro-tokens"},
-	{"own.weight", "decimal", "in the proposal's mechanism"},
-	{"ballot", "ballot or null", "its own"},
+	 "The account's own voting power at the voting-power snapshot, or its "
+	 "current power if voting has not opened; null if the proposal is "
+	 "neither submitted nor in voting and the account has no ballot"},
+	{"own.stake", "decimal", "The account's own stake, in micro-tokens"},
+	{"own.weight", "decimal",
+	 "The account's own voting power under the proposal's mechanism"},
+	{"ballot", "ballot or null",
+	 "The account's ballot; null if it has not voted"},
 	{"lent[].to", "hash",
-	 "its delegate; no rows once it has voted or the vote has ended"},
-	{"lent[].to_name", "string or null", ""},
-	{"lent[].stake", "decimal", "micro-tokens"},
-	{"lent[].weight", "decimal", "before any cap"},
+	 "Public key of a delegate of the account. The list is empty once the "
+	 "account has voted or voting has ended"},
+	{"lent[].to_name", "string or null",
+	 "Member name of `to`; null if there is none"},
+	{"lent[].stake", "decimal",
+	 "Stake delegated to the delegate, in micro-tokens"},
+	{"lent[].weight", "decimal",
+	 "Voting power delegated to the delegate, before the delegation cap"},
 	{"lent[].carrier", "hash or null",
-	 "who has voted with it: the delegate, or one of theirs"},
-	{"lent[].carrier_name", "string or null", ""},
-	{"lent[].choice", "string or null", "the carrier's"},
+	 "Public key of the account that cast this voting power, either the "
+	 "delegate or an account further along the delegation chain; null if "
+	 "it has not been cast"},
+	{"lent[].carrier_name", "string or null",
+	 "Member name of `carrier`; null if there is none"},
+	{"lent[].choice", "string or null",
+	 "Choice of `carrier`: for, against or abstain; null if the voting "
+	 "power has not been cast"},
 	{"borrowed", "object or null",
-	 "what it carries, or would with a ballot now; null: the vote is not "
-	 "open, or thousands of delegations are counted only when it votes"},
-	{"borrowed.stake", "decimal", "micro-tokens"},
-	{"borrowed.weight", "decimal", ""},
-	{"borrowed.counted", "decimal", "of that weight, within the cap"},
+	 "Delegated voting power that the account casts, or would cast by "
+	 "voting now; null if voting is not open, or if the account has "
+	 "thousands of delegations, which are counted only when it votes"},
+	{"borrowed.stake", "decimal",
+	 "Stake delegated to the account, in micro-tokens"},
+	{"borrowed.weight", "decimal",
+	 "Voting power delegated to the account, before the delegation cap"},
+	{"borrowed.counted", "decimal",
+	 "Part of `borrowed.weight` that counts after the delegation cap"},
 	FIELDS_END};
 
 static const struct rpc_field LOAN[] = {
 	{"", "delegation", ""},
 	{"stake", "decimal",
-	 "micro-tokens that follow it in the votes it applies to"},
+	 "Stake that the delegation covers in the votes to which it applies, "
+	 "in micro-tokens"},
 	FIELDS_END};
 
 static const struct rpc_field PARTICIPATION[] = {
-	{"voted", "number", "proposals on which it has a ballot"},
-	{"eligible", "number", "votes that have opened since it is there"},
+	{"voted", "number",
+	 "Number of proposals on which the account has voted"},
+	{"eligible", "number",
+	 "Number of proposals that have opened for voting since the account "
+	 "was created; 0 for an ineligible account that has never voted"},
 	FIELDS_END};
 
 static const struct rpc_field PROOF[] = {
-	{"height", "decimal", "of the checkpoint; 0: the genesis"},
-	{"certificate", "hex or null", "ledger.md 6; null at height 0"},
-	{"node_height", "decimal", "the last block applied, or being applied"},
-	{"current", "boolean", "no block since the checkpoint was fresh"},
-	{"records[]", "object", "may end early: ask state.proof for the rest"},
-	{"records[].key", "hex", ""},
-	{"records[].value", "hex or null", "null: there is no such record"},
-	{"records[].proof", "hex", "its path (ledger.md 5)"},
+	{"height", "decimal",
+	 "Height of the checkpoint against which the records are proven; 0 for "
+	 "the genesis state"},
+	{"certificate", "hex or null",
+	 "Encoded checkpoint certificate (ledger.md 6); null at height 0"},
+	{"node_height", "decimal",
+	 "Height of the latest block that the node has applied or is applying"},
+	{"current", "boolean",
+	 "Whether no block since the checkpoint is fresh (ledger.md 6), in "
+	 "which case the response must agree with the records"},
+	{"records[]", "object",
+	 "Proven state records. The list may be incomplete; request the "
+	 "remaining records with `state.proof`"},
+	{"records[].key", "hex", "Key of the state record"},
+	{"records[].value", "hex or null",
+	 "Encoded value of the record; null if the record does not exist"},
+	{"records[].proof", "hex",
+	 "Merkle path from the record to the state root (ledger.md 5)"},
 	FIELDS_END};
 
 static const struct rpc_field EVENT[] = {
-	{"type", "string", "which event it is"},
+	{"type", "string", "Event type"},
 	{"height", "decimal",
-	 "of its block; of peer and evidence, the last one that was final "
-	 "then"},
+	 "Height of the event's block; for peer and evidence events, the "
+	 "latest finalised height at the time"},
 	{"time_ms", "time",
-	 "of its block; of peer and evidence, the node's clock"},
+	 "Timestamp of the event's block; for peer and evidence events, the "
+	 "time on the node's clock"},
 	{"position", "number or absent",
-	 "its place among the events of its block, from 0; checkpoint, peer, "
-	 "evidence and the alert of an equivocation have none and are told "
-	 "once"},
+	 "Position among the events of the block, from 0; absent for "
+	 "checkpoint, peer and evidence events and for equivocation alerts, "
+	 "which are delivered once and cannot be replayed"},
 	{"tx", "hash or absent",
-	 "the transaction that did it; absent: time did"},
+	 "ID of the transaction that caused the event; absent if no "
+	 "transaction caused it, for example when a deadline passed"},
 	{"told_by", "hash or absent",
-	 "the peer on whose word alone the events of its block rest "
-	 "(archive.md 4)"},
+	 "Public key of the peer that supplied the block's events, which this "
+	 "node could not verify (archive.md 4); absent if nothing is "
+	 "unverified"},
 	FIELDS_END};
 
 const struct rpc_object *rpc_objects(void)

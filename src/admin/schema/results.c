@@ -7,935 +7,1368 @@ static const struct rpc_field NOTHING[] = {FIELDS_END};
 /* --- The node --- */
 
 static const struct rpc_field NODE_STATUS[] = {
-	{"version", "string", "of the program"},
-	{"chain_id", "string", "the network's name"},
-	{"genesis_hash", "hash", "what names the network in every signature"},
-	{"node_id", "hash", "the node's public key"},
-	{"role", "string", "validator or observer"},
-	{"name", "string", "node_name of its configuration; may be empty"},
-	{"epoch", "decimal", "of consensus"},
-	{"view", "decimal", "of consensus"},
-	{"height", "decimal", "of the last block that is final and stored"},
-	{"block_hash", "hash", "of that block"},
-	{"block_time_ms", "time", "of that block"},
-	{"state_root", "hash",
-	 "the root of the state after the block at state_height"},
-	{"state_height", "decimal", "may be behind height"},
-	{"synced", "boolean", "whether it is level with the network"},
-	{"sync_target", "decimal", "the height that peers have"},
-	{"stranded", "boolean", "no peer keeps the block that it needs next"},
-	{"first_height", "decimal", "of the oldest block that it holds"},
-	{"keep", "string", "as configured: all, or a time like 90d"},
-	{"signing", "boolean", "whether it takes part in consensus now"},
-	{"note", "string", "why not, where there is a reason to tell"},
-	{"now_ms", "time", "the node's clock"},
+	{"version", "string", "Software version of the node"},
+	{"chain_id", "string", "Network name"},
+	{"genesis_hash", "hash",
+	 "Genesis hash, which identifies the network in every signature"},
+	{"node_id", "hash", "Public key of the node"},
+	{"role", "string", "Role of the node: validator or observer"},
+	{"name", "string", "The `node_name` setting of the node; may be empty"},
+	{"epoch", "decimal", "Current consensus epoch"},
+	{"view", "decimal", "Current consensus view"},
+	{"height", "decimal",
+	 "Height of the latest finalised block that is stored"},
+	{"block_hash", "hash", "Hash of the block at `height`"},
+	{"block_time_ms", "time", "Timestamp of the block at `height`"},
+	{"state_root", "hash", "State root after the block at `state_height`"},
+	{"state_height", "decimal",
+	 "Height to which `state_root` refers; may be lower than `height`"},
+	{"synced", "boolean", "Whether the node is in sync with the network"},
+	{"sync_target", "decimal", "Height that the node's peers have reached"},
+	{"stranded", "boolean",
+	 "Whether the node cannot sync because no peer retains the next block "
+	 "that it needs"},
+	{"first_height", "decimal",
+	 "Height of the oldest block that the node retains"},
+	{"keep", "string",
+	 "Configured block retention: all, or a duration such as 90d"},
+	{"signing", "boolean",
+	 "Whether the node currently takes part in consensus"},
+	{"note", "string",
+	 "Reason why the node is not signing; empty if there is nothing to "
+	 "report"},
+	{"now_ms", "time", "Current time on the node's clock"},
 	{"clock_ahead_ms", "number or null",
-	 "of the median of the validators' clocks; below 0: behind; null: too "
-	 "few "
-	 "tell theirs"},
-	{"peers", "number", "connected"},
-	{"peers_in", "number", "of the links to them, those that they opened"},
-	{"peers_out", "number", "and those that this node opened"},
-	{"validators", "number", "of this epoch"},
-	{"weight", "decimal", "of this validator; 0 of an observer"},
+	 "Offset of the node's clock from the median of the validators' "
+	 "clocks, negative if it is behind; null if too few validators have "
+	 "reported their time"},
+	{"peers", "number", "Number of connected peers"},
+	{"peers_in", "number", "Number of inbound peer connections"},
+	{"peers_out", "number", "Number of outbound peer connections"},
+	{"validators", "number",
+	 "Number of validators in the current consensus epoch"},
+	{"weight", "decimal",
+	 "Voting power of this validator; 0 on an observer"},
 	{"weight_online", "decimal",
-	 "of the validators that it reaches, itself included"},
-	{"weight_total", "decimal", "of all validators"},
-	{"voters", "number", "accounts"},
-	{"proposals_open", "number", "submitted or in voting"},
-	{"mempool", "number", "transactions that are not final yet"},
-	{"protocol.version", "number", "that this program speaks"},
+	 "Voting power of the validators that this node can reach, itself "
+	 "included"},
+	{"weight_total", "decimal", "Total voting power of the validator set"},
+	{"voters", "number", "Number of accounts"},
+	{"proposals_open", "number",
+	 "Number of proposals in state submitted or voting"},
+	{"mempool", "number",
+	 "Number of transactions that are waiting to be finalised"},
+	{"protocol.version", "number",
+	 "Highest protocol version that this release supports"},
 	{"protocol.needed", "number or null",
-	 "that was decided; null: no other"},
+	 "Protocol version that governance has approved as an upgrade; null if "
+	 "there is none"},
 	{"protocol.from_height", "decimal or null",
-	 "from which on it is needed"},
+	 "Earliest height at which `protocol.needed` applies; null if no "
+	 "upgrade is approved"},
 	{"protocol.waits", "boolean",
-	 "for an epoch that begins with it, not before that height"},
+	 "Whether the upgrade is waiting for a consensus epoch that starts "
+	 "with the new version, at `protocol.from_height` or later"},
 	{"protocol.lacking", "number",
-	 "as long as it waits, validators whose programs lack it"},
-	{"protocol.build", "hash or null", "of the program that has it"},
-	{"protocol.ready", "boolean", "whether this program has it"},
+	 "Number of validators that do not support the new version, while the "
+	 "upgrade is waiting"},
+	{"protocol.build", "hash or null",
+	 "Hash of the build named in the upgrade; null if no upgrade is "
+	 "approved"},
+	{"protocol.ready", "boolean",
+	 "Whether this release supports `protocol.needed`; true if no upgrade "
+	 "is approved"},
 	{"protocol.urgency", "string or null",
-	 "planned, near, urgent or missed; null: it is ready"},
+	 "Urgency of upgrading this node: planned, near, urgent or missed; "
+	 "null if this release is ready"},
 	FIELDS_END};
 
 static const struct rpc_field NODE_OVERVIEW[] = {
-	{"name", "string", "as in node.status; so the next five"},
-	{"node_id", "hash", ""},
-	{"role", "string", ""},
-	{"version", "string", ""},
-	{"chain_id", "string", ""},
-	{"genesis_hash", "hash", ""},
+	{"name", "string", "The `node_name` setting of the node; may be empty"},
+	{"node_id", "hash", "Public key of the node"},
+	{"role", "string", "Role of the node: validator or observer"},
+	{"version", "string", "Software version of the node"},
+	{"chain_id", "string", "Network name"},
+	{"genesis_hash", "hash",
+	 "Genesis hash, which identifies the network in every signature"},
 	{"access", "string",
-	 "of who asks: operator, reader or public. The public gets no alert "
-	 "about the machine, and not why a validator does not sign"},
-	{"now_ms", "time", "the node's clock"},
-	{"height", "decimal", "of the last block that is final and stored"},
-	{"peers", "number", "connected"},
+	 "Access level of the caller: operator, reader or public. Public "
+	 "callers get neither alerts about the host nor the reason why a "
+	 "validator is not signing"},
+	{"now_ms", "time", "Current time on the node's clock"},
+	{"height", "decimal",
+	 "Height of the latest finalised block that is stored"},
+	{"peers", "number", "Number of connected peers"},
 	{"lines[].topic", "string",
-	 "finality, margin, signing, attention and votes, in this order"},
-	{"lines[].question", "string", "for people, as answer and detail are"},
-	{"lines[].level", "string", "good, warning, critical or plain"},
-	{"lines[].answer", "string", "a word or two"},
-	{"lines[].detail", "string", ""},
+	 "Topic of the summary line: finality, margin, signing, attention or "
+	 "votes, in this order"},
+	{"lines[].question", "string",
+	 "Human-readable heading of the line, phrased as a question"},
+	{"lines[].level", "string",
+	 "Status of the line: good, warning, critical or plain (neutral)"},
+	{"lines[].answer", "string",
+	 "Human-readable status in one or two words"},
+	{"lines[].detail", "string",
+	 "Human-readable explanation of the status"},
 	{"strip", "string",
-	 "a letter for each of the last 100 blocks, the oldest first: s "
-	 "signed, p proposed, m missed; empty of an observer"},
-	{"validators[].node_id", "hash", "of this epoch"},
+	 "Signing history with one letter for each of the last 100 blocks, "
+	 "oldest first: s (signed), p (proposed) or m (missed); empty on an "
+	 "observer"},
+	{"validators[].node_id", "hash",
+	 "Public key of a validator in the current validator set"},
 	{"validators[].presence", "string",
-	 "online; silent: linked, without votes; unlinked; unknown: this node "
-	 "is an observer"},
-	{"alerts[].name", "string", "of a rule that fires; the gravest first"},
-	{"alerts[].severity", "string", "info, warning or critical"},
-	{"alerts[].summary", "string", ""},
-	{"alerts[].command", "string", "the first of its runbook page"},
-	{"alerts[].since_ms", "time", "when its condition began to hold"},
-	{"votes[].proposal", "number", "the five open votes that close next"},
-	{"votes[].title", "string", ""},
-	{"votes[].voting_end_ms", "time", ""},
-	{"votes[].turnout_ppm", "number", "as of a proposal"},
+	 "Status of the validator as seen by this node: online, silent "
+	 "(connected but not voting), unlinked (not connected) or unknown "
+	 "(this node is an observer)"},
+	{"alerts[].name", "string",
+	 "Name of an operational alert that is firing; the most severe is "
+	 "listed first"},
+	{"alerts[].severity", "string",
+	 "Severity of the alert: info, warning or critical"},
+	{"alerts[].summary", "string", "Human-readable summary of the alert"},
+	{"alerts[].command", "string",
+	 "First command of the alert's runbook entry"},
+	{"alerts[].since_ms", "time",
+	 "Time at which the alert's condition became true"},
+	{"votes[].proposal", "number",
+	 "Number of a proposal in voting; the five that close next are listed"},
+	{"votes[].title", "string", "Title of the proposal"},
+	{"votes[].voting_end_ms", "time", "Time at which voting ends"},
+	{"votes[].turnout_ppm", "number",
+	 "Voting power cast, in millionths of the eligible total"},
 	{"votes[].standing", "string",
-	 "would pass, would fail or no quorum yet"},
-	{"votes[].tally", "tally", ""},
+	 "Outcome if voting closed now: \"would pass\", \"would fail\" or \"no "
+	 "quorum yet\""},
+	{"votes[].tally", "tally", "Tally of the proposal"},
 	{"roots[].height", "decimal",
-	 "of the last certified checkpoint, if any; then the state's"},
-	{"roots[].state_root", "hash", "after that block"},
+	 "Height to which the root refers. The latest certified checkpoint, if "
+	 "there is one, is listed first, then the current state"},
+	{"roots[].state_root", "hash",
+	 "State root after the block at `height`"},
 	FIELDS_END};
 
 static const struct rpc_field NODE_HEALTH[] = {
-	{"healthy", "boolean", "whether all of them are ok"},
-	{"checks[].name", "string", ""},
-	{"checks[].ok", "boolean", ""},
-	{"checks[].text", "string", "what was seen"},
+	{"healthy", "boolean", "Whether all checks passed"},
+	{"checks[].name", "string", "Name of the health check"},
+	{"checks[].ok", "boolean", "Whether the check passed"},
+	{"checks[].text", "string", "Human-readable result of the check"},
 	FIELDS_END};
 
 static const struct rpc_field NODE_METRICS[] = {
-	{"samples[].name", "string", ""},
-	{"samples[].labels{}", "string", "one at most"},
-	{"samples[].value", "string", "a number, perhaps with a fraction"},
-	{"text", "string", "the same in the text format of Prometheus"},
+	{"samples[].name", "string", "Metric name"},
+	{"samples[].labels{}", "string",
+	 "Label values by label name; a sample has at most one label"},
+	{"samples[].value", "string",
+	 "Value of the sample, which may have a fractional part"},
+	{"text", "string", "All samples in the Prometheus text format"},
 	FIELDS_END};
 
 static const struct rpc_field NODE_ALERTS[] = {
 	{"alerts[].name", "string",
-	 "of the rule; it has a row for each label that is not ok, or else "
-	 "one"},
-	{"alerts[].state", "string", "ok, pending or firing"},
-	{"alerts[].severity", "string", "info, warning or critical"},
-	{"alerts[].label", "string", "a chain's id, a kind of alert, or empty"},
+	 "Name of the alert rule. A rule has one row for each label value that "
+	 "is not ok, or a single row if all are ok"},
+	{"alerts[].state", "string",
+	 "State of the alert: ok, pending or firing"},
+	{"alerts[].severity", "string",
+	 "Severity of the alert: info, warning or critical"},
+	{"alerts[].label", "string",
+	 "Label value to which the row applies: an EVM chain ID, a kind of "
+	 "detector alert, or empty"},
 	{"alerts[].since_ms", "time or null",
-	 "when its condition began to hold"},
+	 "Time at which the alert's condition became true; null in state ok"},
 	{"alerts[].value", "string or null",
-	 "of its metric; of a counter, the growth since then"},
-	{"alerts[].text", "string", "for people; empty when it is ok"},
-	{"alerts[].command", "string", "what to run first"},
-	{"alerts[].public", "boolean", "whether it concerns the whole network"},
+	 "Value of the rule's metric, or for a counter its increase since "
+	 "`since_ms`; null in state ok"},
+	{"alerts[].text", "string",
+	 "Human-readable description of the alert; empty in state ok"},
+	{"alerts[].command", "string",
+	 "First command to run when investigating the alert"},
+	{"alerts[].public", "boolean",
+	 "Whether the alert concerns the whole network and not only this host"},
 	FIELDS_END};
 
 static const struct rpc_field NODE_READY[] = {
-	{"ready", "boolean", ""},
-	{"text", "string", "why not; else empty"},
+	{"ready", "boolean", "Whether the node is ready to serve requests"},
+	{"text", "string",
+	 "Reason why the node is not ready; empty if it is ready"},
 	FIELDS_END};
 
-static const struct rpc_field NODE_STOP[] = {{"stopping", "boolean", "true"},
-					     FIELDS_END};
+static const struct rpc_field NODE_STOP[] = {
+	{"stopping", "boolean", "Always true: shutdown has started"},
+	FIELDS_END};
 
 static const struct rpc_field BACKUP_STREAM[] = {
-	{"streaming", "boolean", "true"}, FIELDS_END};
+	{"streaming", "boolean",
+	 "Always true: the file descriptor was passed to the caller"},
+	FIELDS_END};
 
 static const struct rpc_field LOG_LEVEL[] = {
-	{"level", "string", "as it was given"}, FIELDS_END};
+	{"level", "string", "The `level` parameter of the request"},
+	FIELDS_END};
 
 static const struct rpc_field MONITOR_TEST[] = {
-	{"receivers[].name", "string", "command, webhook or ping"},
-	{"receivers[].ok", "boolean", "whether it took the alert"},
-	{"receivers[].text", "string", "what came of it"},
+	{"receivers[].name", "string",
+	 "Kind of receiver: command, webhook or ping"},
+	{"receivers[].ok", "boolean",
+	 "Whether the receiver accepted the test alert"},
+	{"receivers[].text", "string", "Human-readable result of the delivery"},
 	FIELDS_END};
 
 static const struct rpc_field PEER_LIST[] = {
-	{"peers[].node_id", "hash", "its public key"},
-	{"peers[].address", "string", "host:port; empty when it is not known"},
-	{"peers[].connected", "boolean", ""},
+	{"peers[].node_id", "hash", "Public key of the peer"},
+	{"peers[].address", "string",
+	 "Address of the peer as host:port; empty if unknown"},
+	{"peers[].connected", "boolean", "Whether the peer is connected"},
 	{"peers[].direction", "string",
-	 "who opened the link: in, out; empty without one"},
-	{"peers[].role", "string", "validator or observer"},
+	 "Direction of the connection: in (opened by the peer) or out (opened "
+	 "by this node); empty if not connected"},
+	{"peers[].role", "string", "Role of the peer: validator or observer"},
 	{"peers[].version", "string",
-	 "of its program; empty when it is not known"},
+	 "Software version of the peer; empty if unknown"},
 	{"peers[].commit", "string or null",
-	 "of its program; this and the next four fields are the peer's own "
-	 "unverified report, and null if it reported none"},
+	 "Source commit that the peer reports, unverified; null if not "
+	 "reported"},
 	{"peers[].protocol_min", "number or null",
-	 "lowest protocol version that it supports"},
+	 "Lowest protocol version that the peer claims to support; null if not "
+	 "reported"},
 	{"peers[].protocol_max", "number or null",
-	 "highest protocol version that it supports"},
+	 "Highest protocol version that the peer claims to support; null if "
+	 "not reported"},
 	{"peers[].schema_min", "number or null",
-	 "lowest data schema that it supports"},
+	 "Lowest data schema version that the peer claims to support; null if "
+	 "not reported"},
 	{"peers[].schema_max", "number or null",
-	 "highest data schema that it supports"},
-	{"peers[].height", "decimal", "that it told"},
-	{"peers[].connected_ms", "time", "since when; 0: it is not"},
+	 "Highest data schema version that the peer claims to support; null if "
+	 "not reported"},
+	{"peers[].height", "decimal",
+	 "Block height that the peer last reported"},
+	{"peers[].connected_ms", "time",
+	 "Time at which the connection was established; 0 if not connected"},
 	{"peers[].first_height", "decimal or null",
-	 "of the oldest block that it holds; null: not connected"},
-	{"peers[].latency_us", "number", "to it and back; 0: not measured"},
-	{"peers[].banned_until_ms", "time", "0: it is not"},
-	{"peers[].bytes_in", "decimal", ""},
-	{"peers[].bytes_out", "decimal", ""},
+	 "Height of the oldest block that the peer retains; null if not "
+	 "connected"},
+	{"peers[].latency_us", "number",
+	 "Round-trip time in microseconds; 0 if not measured"},
+	{"peers[].banned_until_ms", "time",
+	 "Time at which the peer's ban ends; 0 if it is not banned"},
+	{"peers[].bytes_in", "decimal", "Bytes received from the peer"},
+	{"peers[].bytes_out", "decimal", "Bytes sent to the peer"},
 	{"peers[].last_error", "string",
-	 "why it is not reached, or what it did wrong last; else empty"},
-	{"cursor", "decimal or null", "for the next page"},
+	 "Latest connection error or protocol violation of the peer; empty if "
+	 "there was none"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 static const struct rpc_field VALIDATOR_LIST[] = {
-	{"validators[].node_id", "hash", "its public key"},
-	{"validators[].weight", "decimal", "0 of one that is to be"},
+	{"validators[].node_id", "hash", "Public key of the validator"},
+	{"validators[].weight", "decimal",
+	 "Current voting power; 0 if the node is not in the validator set"},
 	{"validators[].pending_weight", "decimal",
-	 "that it is to have; 0: it is to go"},
-	{"validators[].online", "boolean", "whether this node reaches it"},
+	 "Voting power once all approved changes are in effect; 0 if the node "
+	 "will not be in the validator set"},
+	{"validators[].online", "boolean",
+	 "Whether this node can reach the validator"},
 	{"validators[].last_signed_height", "decimal",
-	 "the last block it signed, as far as this node saw"},
+	 "Height of the latest block that this node saw the validator sign"},
 	{"validators[].eth_address", "address or null",
-	 "that its account has linked"},
+	 "EVM address linked to the validator's account; null if it has none"},
 	{"validators[].state", "string",
-	 "validator; leaving: voted out; joining: voted in, without a seat so "
-	 "far; candidate: it has declared itself"},
+	 "Membership status: validator, leaving (voted out), joining (voted "
+	 "in, but not yet in the validator set) or candidate (declared, but "
+	 "not voted in)"},
 	{"validators[].since_epoch", "number or null",
-	 "since when it validates without a gap"},
+	 "Consensus epoch since which the node has been in the validator set "
+	 "without interruption; null if it is not in the set"},
 	{"validators[].since_height", "decimal or null",
-	 "the first block of that epoch; 0: the genesis, or it is to come"},
+	 "First block of `since_epoch`, or 0 if that epoch is the genesis "
+	 "epoch or has no block yet; null if the node is not in the validator "
+	 "set"},
 	{"validators[].protocol", "number or null",
-	 "the version that its program has, as far as it is known"},
+	 "Protocol version that the validator is known to support; null if "
+	 "unknown"},
 	{"validators[].declared_ms", "decimal or null",
-	 "when its node last said that it is there"},
+	 "Time at which the node last declared itself ready to validate; null "
+	 "if it never has"},
 	{"validators[].owner", "hash or null",
-	 "the key that can put another one in its place"},
+	 "Owner key, which can replace the validator's key; null if it has "
+	 "none"},
 	{"validators[].successor", "hash or null",
-	 "the key that took its place; it never validates again"},
+	 "Key that replaced this key, which can never validate again; null if "
+	 "it was not replaced"},
 	{"validators[].height", "decimal or null",
-	 "at which it is; null: this node does not reach it"},
-	{"epoch", "number", "of consensus"},
+	 "Block height that the validator has reached; null if this node "
+	 "cannot reach it"},
+	{"epoch", "number", "Current consensus epoch"},
 	{"next_epoch", "number or null",
-	 "its validators are fixed, and it begins"},
-	{"may_fail", "number", "so many validators, whichever they are"},
-	{"may_fail_next", "number", "the same when all counts that is decided"},
+	 "Number of the next consensus epoch, once its validator set is fixed; "
+	 "null until then"},
+	{"may_fail", "number",
+	 "Number of validators that can fail, in the worst case, without "
+	 "halting the network"},
+	{"may_fail_next", "number",
+	 "Value of `may_fail` once all approved changes are in effect"},
 	{"waits_for", "string or null",
-	 "why something that is decided does not count: joining: for who was "
-	 "voted in; seen, up: for more of those who are to go on; chain: for "
-	 "signatures that gateways need"},
+	 "Reason why an approved change of the validator set is not yet in "
+	 "effect: joining (a new validator is not ready), seen (too few of the "
+	 "remaining validators were seen proposing), up (too few validators of "
+	 "the next set are online) or chain (signatures for the gateways are "
+	 "missing); null if nothing is waiting"},
 	{"offences[].node_id", "hash",
-	 "it signed what it must not, and has no weight, or will have none"},
-	{"offences[].kind", "string", "as in evidence.list"},
-	{"offences[].epoch", "number", "in which it did"},
+	 "Public key of a validator with proven misbehaviour, which has lost "
+	 "or will lose its voting power"},
+	{"offences[].kind", "string",
+	 "Kind of misbehaviour, as in `evidence.list`"},
+	{"offences[].epoch", "number",
+	 "Consensus epoch in which the misbehaviour occurred"},
 	{"offences[].view", "decimal",
-	 "of that epoch; of a false vouch: the sequence of its batch"},
-	{"offences[].height", "decimal", "of the block that has the evidence"},
+	 "View in which the misbehaviour occurred; for a false vouch, the "
+	 "sequence number of the transaction batch"},
+	{"offences[].height", "decimal",
+	 "Height of the block that contains the evidence"},
 	{"offences[].out_epoch", "number or null",
-	 "from which on it is out; null: the others cannot go on without it"},
+	 "First consensus epoch without the offender; null if the other "
+	 "validators cannot continue without it"},
 	{"checkpoint_height", "decimal or null",
-	 "of the last checkpoint that a declaration can name"},
-	{"checkpoint", "hash or null", "its digest"},
+	 "Height of the latest checkpoint to which a validator declaration can "
+	 "refer; null if there is none"},
+	{"checkpoint", "hash or null",
+	 "Digest of the checkpoint at `checkpoint_height`; null if there is "
+	 "none"},
 	FIELDS_END};
 
 static const struct rpc_field VALIDATOR_HISTORY[] = {
-	{"epochs[].epoch", "decimal", "of consensus"},
-	{"epochs[].first_height", "decimal", "its first block; 0: to come"},
+	{"epochs[].epoch", "decimal", "Consensus epoch"},
+	{"epochs[].first_height", "decimal",
+	 "Height of the first block of the epoch; 0 if the epoch has not "
+	 "started"},
 	{"epochs[].decided_ms", "time or null",
-	 "when it was fixed that they would be next; null: by the genesis"},
-	{"epochs[].validators[].node_id", "hash", "its public key"},
-	{"epochs[].validators[].weight", "decimal", ""},
+	 "Time at which the epoch's validator set was fixed; null for the "
+	 "genesis set"},
+	{"epochs[].validators[].node_id", "hash",
+	 "Public key of the validator"},
+	{"epochs[].validators[].weight", "decimal",
+	 "Voting power of the validator in the epoch"},
 	{"epochs[].changes[].node_id", "hash",
-	 "whose weight is not that of the epoch before"},
-	{"epochs[].changes[].from", "decimal", "0: it joined"},
-	{"epochs[].changes[].to", "decimal", "0: it left"},
+	 "Public key of a validator whose voting power differs from the "
+	 "previous epoch"},
+	{"epochs[].changes[].from", "decimal",
+	 "Voting power in the previous epoch; 0 if the validator joined"},
+	{"epochs[].changes[].to", "decimal",
+	 "Voting power in this epoch; 0 if the validator left"},
 	{"epochs[].proof", "hex or null or absent",
-	 "asked for with `proofs` (ledger.md 7.9); null: the genesis proves "
-	 "it, or it is to come"},
-	{"cursor", "decimal or null", "for the next page"},
+	 "Proof of the epoch's validator set (ledger.md 7.9); null for the "
+	 "genesis epoch and for an epoch that has not started; absent unless "
+	 "`proofs` is set"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 static const struct rpc_field EVIDENCE_LIST[] = {
-	{"evidence[].id", "hash", ""},
+	{"evidence[].id", "hash", "ID of the evidence"},
 	{"evidence[].kind", "string",
-	 "two_proposals, two_notarize, two_finalize, nullify_finalize, "
-	 "invalid_batch or false_vouch"},
-	{"evidence[].signer", "hash", "the validator"},
-	{"evidence[].epoch", "decimal", ""},
+	 "Kind of misbehaviour: two_proposals, two_notarize, two_finalize, "
+	 "nullify_finalize, invalid_batch or false_vouch"},
+	{"evidence[].signer", "hash", "Public key of the offending validator"},
+	{"evidence[].epoch", "decimal",
+	 "Consensus epoch in which the misbehaviour occurred"},
 	{"evidence[].view", "decimal",
-	 "of an invalid batch or a false vouch: the batch's sequence"},
-	{"evidence[].height", "decimal", "0: it stands in no block"},
+	 "View in which the misbehaviour occurred; for invalid_batch and "
+	 "false_vouch, the sequence number of the transaction batch"},
+	{"evidence[].height", "decimal",
+	 "Height of the block that contains the evidence; 0 if no block "
+	 "contains it"},
 	{"evidence[].out_epoch", "number or null",
-	 "from which on the validator was taken out for it"},
-	{"cursor", "decimal or null", "for the next page"},
+	 "First consensus epoch from which this evidence excludes the "
+	 "validator; null if it caused no removal"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 /* --- Proposals, votes, accounts --- */
 
 static const struct rpc_field PROPOSAL_LIST[] = {
-	{"proposals[]", "proposal", ""},
-	{"cursor", "string or null", "for the next page"},
+	{"proposals[]", "proposal", "Proposals that match the filters"},
+	{"cursor", "string or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL_GET[] = {
 	{"", "proposal", ""},
-	{"description", "string", ""},
+	{"description", "string", "Full description of the proposal"},
 	{"proposer_key", "hash",
-	 "the key that went into the id; the proposer may have another by now"},
-	{"nonce", "decimal", "of the transaction that made it; part of the id"},
-	{"starts_ms", "time or null", "the start that the proposer asked for"},
-	{"ends_ms", "time or null", "the end that the proposer asked for"},
+	 "Public key from which the proposal ID was computed; the proposer's "
+	 "current key may differ"},
+	{"nonce", "decimal",
+	 "Nonce of the transaction that created the proposal; part of the "
+	 "proposal ID"},
+	{"starts_ms", "time or null",
+	 "Start of voting that the proposer requested; null if none was "
+	 "requested"},
+	{"ends_ms", "time or null",
+	 "End of voting that the proposer requested; null if none was "
+	 "requested"},
 	{"appeals", "number or null",
-	 "the act of the register that it would overturn"},
-	{"actions[]", "action", ""},
+	 "Number of the register act that the proposal would overturn; null if "
+	 "it is not an appeal"},
+	{"actions[]", "action",
+	 "Actions that are executed if the proposal passes"},
 	{"actions_layout", "hex",
-	 "the same as they are hashed (governance.md 11); empty for none"},
+	 "The actions in the binary encoding that is hashed (governance.md "
+	 "11); empty if there are none"},
 	{"validators", "object or null",
-	 "what becomes of the validators; null: no action is about them, it "
-	 "ended without being executed, or the network's version of the "
-	 "protocol has one set for ever"},
+	 "Effect on the validator set; null if no action changes the set, the "
+	 "proposal ended without being executed, or the network's protocol "
+	 "version has a fixed set"},
 	{"validators.epoch", "number or null",
-	 "of consensus: from which on it holds, or could; null: it waits, or "
-	 "was overruled"},
-	{"validators.count", "number", "how many there are until then"},
+	 "First consensus epoch in which the change is, or could be, in "
+	 "effect; null if the change is waiting or was superseded"},
+	{"validators.count", "number",
+	 "Number of validators before the change"},
 	{"validators.may_fail", "number",
-	 "so many of them, whichever they are"},
-	{"validators.count_next", "number", "how many there are then"},
-	{"validators.may_fail_next", "number", "so many of them"},
+	 "Number of validators that can fail before the change, in the worst "
+	 "case, without halting the network"},
+	{"validators.count_next", "number",
+	 "Number of validators after the change"},
+	{"validators.may_fail_next", "number",
+	 "Number of validators that can fail after the change, in the worst "
+	 "case, without halting the network"},
 	{"validators.waits_for", "string or null",
-	 "why it does not hold, as in validator.list"},
+	 "Reason why the change is not yet in effect, as in `validator.list`; "
+	 "null if it is not waiting"},
 	{"validators.overruled", "boolean",
-	 "whether something else was decided before it held"},
-	{"tally", "tally", ""},
-	{"vetoes.accounts[]", "hash", "who vetoed it"},
-	{"vetoes.accounts_names[]", "string or null", ""},
-	{"vetoes.reasons[]", "string", "why, in the same order"},
-	{"vetoes.last_reason", "string or null", "the last of them"},
+	 "Whether a later decision superseded the change before it took "
+	 "effect"},
+	{"tally", "tally", "Tally of the proposal"},
+	{"vetoes.accounts[]", "hash",
+	 "Public keys of the accounts that vetoed the proposal"},
+	{"vetoes.accounts_names[]", "string or null",
+	 "Member names of `accounts`, in the same order; null for an account "
+	 "without a name"},
+	{"vetoes.reasons[]", "string",
+	 "Reason given for each veto, in the order of `vetoes.accounts`"},
+	{"vetoes.last_reason", "string or null",
+	 "Reason given for the latest veto; null if there is no veto"},
 	{"vetoes.of_members", "number",
-	 "vetoes of those who sit in the council now"},
-	{"vetoes.needed", "number", "how many of them cancel it"},
-	{"vetoes.cancelled_it", "boolean", ""},
-	{"vetoes.overridden", "boolean", "whether voters have overruled them"},
+	 "Number of vetoes from current council members"},
+	{"vetoes.needed", "number",
+	 "Number of council members' vetoes that cancels the proposal"},
+	{"vetoes.cancelled_it", "boolean",
+	 "Whether the proposal is cancelled because of vetoes"},
+	{"vetoes.overridden", "boolean",
+	 "Whether the voters have overridden the vetoes"},
 	{"ratifies", "number or null",
-	 "the act of the council that it is about"},
+	 "Number of the council act that the proposal ratifies; null if it is "
+	 "not a ratification"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PROPOSAL_PREVIEW[] = {
-	{"executable", "boolean", ""},
-	{"error", "object or null", "why not"},
-	{"error.code", "number", ""},
-	{"error.name", "string", ""},
-	{"error.message", "string", ""},
-	{"error.hint", "string", ""},
-	{"changes[].what", "string", "in words, as the next three"},
-	{"changes[].from", "string", ""},
-	{"changes[].to", "string", ""},
-	{"changes[].when", "string", ""},
+	{"executable", "boolean", "Whether the actions could be executed now"},
+	{"error", "object or null",
+	 "Error that execution would cause; null if the actions are "
+	 "executable"},
+	{"error.code", "number", "Error number"},
+	{"error.name", "string", "Error name"},
+	{"error.message", "string", "Human-readable details of the error"},
+	{"error.hint", "string", "Suggested next step"},
+	{"changes[].what", "string",
+	 "Human-readable name of the item that an action would change; the "
+	 "list is empty if the actions are not executable"},
+	{"changes[].from", "string", "Human-readable current value"},
+	{"changes[].to", "string", "Human-readable new value"},
+	{"changes[].when", "string",
+	 "Human-readable time at which the change would take effect"},
 	{"effects[].kind", "string",
-	 "of the action; a row for each, also when they are not executable"},
+	 "Kind of the action. Every action has a row, even if the actions are "
+	 "not executable"},
 	{"effects[].when", "string",
-	 "at_once, next_epoch, next_validators, upgrade or chain"},
+	 "When the action takes effect: at_once, next_epoch, next_validators, "
+	 "upgrade or chain"},
 	{"effects[].before", "decimal or null",
-	 "as it is today: a parameter's value, milli-points, a validator's "
-	 "weight, seats, a version"},
-	{"effects[].after", "decimal or null", ""},
-	{"effects[].unit", "string or null", "of a parameter"},
-	{"effects[].call", "object or null", "a call, decoded"},
+	 "Current value of the item that the action changes: a parameter "
+	 "value, reputation in milli-points, a validator's voting power, a "
+	 "number of seats or a protocol version; null if not applicable"},
+	{"effects[].after", "decimal or null",
+	 "Value after the action, in the same unit as `before`; null if not "
+	 "applicable"},
+	{"effects[].unit", "string or null",
+	 "Unit of the parameter; null for other actions"},
+	{"effects[].call", "object or null",
+	 "Decoded contract call; null for other actions"},
 	{"effects[].call.contract", "string or null",
-	 "gateway, treasury, vault, parameters or token; null: a stranger's, "
-	 "which may mean anything by a name"},
-	{"effects[].call.function", "string or null", "null: not known"},
+	 "Network contract that is called: gateway, treasury, vault, "
+	 "parameters or token; null for a third-party contract, whose function "
+	 "names prove nothing about its behaviour"},
+	{"effects[].call.function", "string or null",
+	 "Name of the called function; null if unknown"},
 	{"effects[].call.arguments[].type", "string",
-	 "of the contract ABI, or terms"},
-	{"effects[].call.arguments[].value", "string", ""},
+	 "ABI type of the argument, or terms for a gateway policy"},
+	{"effects[].call.arguments[].value", "string",
+	 "Value of the argument as text"},
 	{"validators", "object or null",
-	 "what becomes of the validators; null: no action is about them, or "
-	 "the network's version of the protocol has one set for ever"},
+	 "Effect on the validator set; null if the actions are not executable, "
+	 "no action changes the set, or the network's protocol version has a "
+	 "fixed set"},
 	{"validators.decided_before", "boolean",
-	 "whether earlier votes said so, and an upgrade makes it hold"},
+	 "Whether the change was approved by earlier proposals and would be "
+	 "activated by this protocol upgrade"},
 	{"validators.epoch", "number",
-	 "of consensus: the first in which it can hold"},
-	{"validators.count", "number", "how many there are until then"},
+	 "First consensus epoch in which the change could take effect"},
+	{"validators.count", "number",
+	 "Number of validators before the change"},
 	{"validators.may_fail", "number",
-	 "so many of them, whichever they are"},
+	 "Number of validators that can fail before the change, in the worst "
+	 "case, without halting the network"},
 	{"validators.count_there", "number",
-	 "how many there would be if it held at once"},
-	{"validators.may_fail_there", "number", "so many of them"},
+	 "Number of validators if the change took effect immediately, with "
+	 "only the new validators that are ready"},
+	{"validators.may_fail_there", "number",
+	 "Number of the `count_there` validators that can fail, in the worst "
+	 "case, without halting the network"},
 	{"validators.count_next", "number",
-	 "how many there will be once all have joined"},
-	{"validators.may_fail_next", "number", "so many of them"},
+	 "Number of validators once all new validators have joined"},
+	{"validators.may_fail_next", "number",
+	 "Number of the `count_next` validators that can fail, in the worst "
+	 "case, without halting the network"},
 	{"validators.waits_for", "string or null",
-	 "why it would not hold at once, as in validator.list"},
-	{"validators.height", "decimal", "of the last block"},
-	{"validators.named[].node_id", "hash", "whose weight changes"},
-	{"validators.named[].weight", "decimal", "that it has now"},
+	 "Reason why the change would not take effect immediately, as in "
+	 "`validator.list`; null if it would"},
+	{"validators.height", "decimal", "Height of the latest block"},
+	{"validators.named[].node_id", "hash",
+	 "Public key of a validator whose voting power would change"},
+	{"validators.named[].weight", "decimal",
+	 "Current voting power of the validator"},
 	{"validators.named[].pending_weight", "decimal",
-	 "that it is to have; 0: it is to go"},
+	 "Voting power after the change; 0 if the validator would be removed"},
 	{"validators.named[].declared_ms", "time or null",
-	 "when its node last said that it is there, and level"},
+	 "Time at which the node last declared itself in sync and ready to "
+	 "validate; null if it never has"},
 	{"validators.named[].height", "decimal or null",
-	 "at which it is; null: this node does not reach it"},
+	 "Block height that the validator has reached; null if this node "
+	 "cannot reach it"},
 	FIELDS_END};
 
 static const struct rpc_field TALLY_GET[] = {
 	{"", "tally", ""},
-	{"type", "string", "as of a proposal"},
-	{"title", "string", ""},
-	{"reason", "string", "as of a proposal"},
+	{"type", "string", "Proposal type, as in the `proposal` object"},
+	{"title", "string", "Title of the proposal"},
+	{"reason", "string",
+	 "Reason for the proposal's outcome, as in the `proposal` object"},
 	{"voting_start_ms", "time or null",
-	 "as of a proposal; so the next three"},
-	{"voting_end_ms", "time or null", ""},
-	{"ended_ms", "time or null", ""},
-	{"snapshot_height", "decimal", ""},
+	 "Time at which voting opened or is scheduled to open; null if not yet "
+	 "known"},
+	{"voting_end_ms", "time or null",
+	 "Time at which voting ended or is scheduled to end; null if not yet "
+	 "known"},
+	{"ended_ms", "time or null",
+	 "Time at which the proposal reached its final state; null until then"},
+	{"snapshot_height", "decimal",
+	 "Height of the block that opened voting, at which voting power was "
+	 "fixed; 0 before voting opens"},
 	{"not_voted[]", "object or absent",
-	 "in voting alone: at most five of the largest for whom nobody votes"},
-	{"not_voted[].account", "hash", ""},
-	{"not_voted[].name", "string or null", ""},
-	{"not_voted[].weight", "decimal", "that the vote misses"},
-	{"carriers[].account", "hash", "at most five who carry most"},
-	{"carriers[].name", "string or null", ""},
-	{"carriers[].choice", "string", "for, against or abstain"},
-	{"carriers[].carried", "decimal", "what it carries for others"},
-	{"carriers[].counted", "decimal", "and what of that counts"},
+	 "Up to five of the largest accounts that have not voted, directly or "
+	 "through a delegate; absent unless the proposal is in voting"},
+	{"not_voted[].account", "hash", "Public key of the account"},
+	{"not_voted[].name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"not_voted[].weight", "decimal",
+	 "Voting power of the account that has not been cast"},
+	{"carriers[].account", "hash",
+	 "Public key of a delegate that has voted; the five that cast the most "
+	 "delegated voting power are listed"},
+	{"carriers[].name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"carriers[].choice", "string",
+	 "Choice on the ballot: for, against or abstain"},
+	{"carriers[].carried", "decimal",
+	 "Delegated voting power that the delegate cast"},
+	{"carriers[].counted", "decimal",
+	 "Part of `carried` that counts after the delegation cap"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTE_LIST[] = {
-	{"votes[].account", "hash", "who voted"},
-	{"votes[].name", "string or null", ""},
-	{"votes[].choice", "string", "for, against or abstain"},
+	{"votes[].account", "hash", "Public key of the voter"},
+	{"votes[].name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"votes[].choice", "string",
+	 "Choice on the ballot: for, against or abstain"},
 	{"votes[].weight", "decimal",
-	 "the account's own, in the proposal's mechanism"},
-	{"votes[].stake", "decimal", "micro-tokens at the snapshot"},
-	{"votes[].reputation", "decimal", "milli-points at the snapshot"},
+	 "The voter's own voting power under the proposal's mechanism, without "
+	 "delegations"},
+	{"votes[].stake", "decimal",
+	 "The voter's stake at the voting-power snapshot, in micro-tokens"},
+	{"votes[].reputation", "decimal",
+	 "The voter's reputation at the voting-power snapshot, in "
+	 "milli-points"},
 	{"votes[].height", "decimal",
-	 "of the block with the ballot that counts"},
-	{"votes[].position", "number", "in the order of first ballots, from 0"},
-	{"votes[].nonce", "decimal", "of its transaction"},
-	{"votes[].changes", "number", "how often it was replaced"},
-	{"votes[].reason", "string", ""},
-	{"votes[].proposal", "number", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	 "Height of the block that contains the counted ballot"},
+	{"votes[].position", "number",
+	 "Position of the voter in the order of first ballots, from 0"},
+	{"votes[].nonce", "decimal",
+	 "Nonce of the transaction that cast the ballot"},
+	{"votes[].changes", "number",
+	 "Number of times that the ballot was replaced"},
+	{"votes[].reason", "string",
+	 "Reason that the voter gave; may be empty"},
+	{"votes[].proposal", "number", "Proposal number"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_GET[] = {
-	{"account", "hash", "its public key"},
-	{"name", "string or null", ""},
-	{"state", "string", "as of a member"},
+	{"account", "hash", "Public key of the account"},
+	{"name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"state", "string", "Membership state, as in the `member` object"},
 	{"one_member_one_vote", "boolean",
-	 "whether the network counts heads: a stake of 1 is then a vote"},
-	{"index", "number", "its place in the register"},
+	 "Whether the network uses one member, one vote, in which case a stake "
+	 "of 1 is one vote"},
+	{"index", "number", "Index of the account in the account table"},
 	{"stake", "decimal",
-	 "micro-tokens, those that do not count yet included"},
-	{"stake_mature", "decimal", "of these, what counts"},
-	{"stake_locked", "decimal", "of these, what its proposals lock"},
-	{"lots[].amount", "decimal", "micro-tokens that do not count yet"},
-	{"lots[].mature_ms", "time", "when they will"},
+	 "Total stake in micro-tokens, including stake that has not matured"},
+	{"stake_mature", "decimal",
+	 "Part of `stake` that has matured and counts as voting power"},
+	{"stake_locked", "decimal",
+	 "Part of `stake` that is locked as deposits for the account's "
+	 "proposals"},
+	{"lots[].amount", "decimal",
+	 "Amount of a stake lot that has not matured, in micro-tokens"},
+	{"lots[].mature_ms", "time", "Time at which the lot matures"},
 	{"withdrawals[].to", "address",
-	 "stake on its way to the main chain: to whom"},
-	{"withdrawals[].amount", "decimal", "micro-tokens"},
-	{"withdrawals[].due_ms", "time", "when it leaves the network"},
-	{"withdrawals[].state", "string", "waiting or leaving"},
+	 "Recipient on the main chain of a stake withdrawal in progress"},
+	{"withdrawals[].amount", "decimal",
+	 "Amount of the withdrawal, in micro-tokens"},
+	{"withdrawals[].due_ms", "time",
+	 "Time at which the stake leaves the network"},
+	{"withdrawals[].state", "string",
+	 "State of the withdrawal: waiting or leaving"},
 	{"quadratic", "decimal",
-	 "what its mature stake weighs in a quadratic vote"},
-	{"reputation", "decimal", "milli-points"},
-	{"reputation_decay.epoch", "number", "that runs now"},
-	{"reputation_decay.at_ms", "time", "when it ends"},
+	 "Voting power of the mature stake under the quadratic mechanism"},
+	{"reputation", "decimal", "Reputation, in milli-points"},
+	{"reputation_decay.epoch", "number", "Current governance epoch"},
+	{"reputation_decay.at_ms", "time",
+	 "Time at which the governance epoch ends and reputation decays"},
 	{"reputation_decay.kept_bp", "number",
-	 "what an account keeps then, in basis points"},
+	 "Share of reputation that remains after the decay, in basis points"},
 	{"reputation_decay.left", "decimal",
-	 "milli-points that this one will have"},
-	{"eligible", "boolean", "whether it may vote"},
+	 "Reputation of this account after the decay, in milli-points"},
+	{"eligible", "boolean", "Whether the account is eligible to vote"},
 	{"excluded", "boolean",
-	 "whether the genesis or the register keeps it out of governance"},
-	{"eth_address", "address or null", "that it has linked"},
-	{"nonce", "decimal", "the next free one"},
+	 "Whether the genesis or the membership register excludes the account "
+	 "from governance"},
+	{"eth_address", "address or null",
+	 "EVM address linked to the account; null if it has none"},
+	{"nonce", "decimal", "Lowest unused nonce of the account"},
 	{"nonces_used", "decimal",
-	 "bit i: nonce + i is used (transactions.md 4)"},
-	{"delegations[]", "delegation", "that it made"},
-	{"delegations_received.count", "number", "that lead to it"},
-	{"delegations_received.weight", "decimal", "micro-tokens behind them"},
-	{"participation", "participation", ""},
-	{"proposals_open", "number", "its own, submitted or in voting"},
-	{"drafts", "number", "its own"},
+	 "Bitmap of used nonces: bit i is set if `nonce` + i is used "
+	 "(transactions.md 4)"},
+	{"delegations[]", "delegation",
+	 "Delegations that the account has made"},
+	{"delegations_received.count", "number",
+	 "Number of delegations to the account"},
+	{"delegations_received.weight", "decimal",
+	 "Mature stake delegated to the account, including expired "
+	 "delegations, in micro-tokens"},
+	{"participation", "participation", "Voting record of the account"},
+	{"proposals_open", "number",
+	 "Number of the account's proposals in state submitted or voting"},
+	{"drafts", "number", "Number of the account's draft proposals"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_BALLOTS[] = {
-	{"ballots[].proposal", "number", ""},
-	{"ballots[].type", "string", "as of a proposal"},
-	{"ballots[].state", "string", "as of a proposal"},
-	{"ballots[].choice", "string", "for, against or abstain"},
+	{"ballots[].proposal", "number", "Proposal number"},
+	{"ballots[].type", "string",
+	 "Proposal type, as in the `proposal` object"},
+	{"ballots[].state", "string",
+	 "Proposal state, as in the `proposal` object"},
+	{"ballots[].choice", "string",
+	 "Choice on the ballot: for, against or abstain"},
 	{"ballots[].weight", "decimal",
-	 "the account's own, in the proposal's mechanism"},
+	 "The account's own voting power under the proposal's mechanism, "
+	 "without delegations"},
 	{"ballots[].height", "decimal",
-	 "of the block with the ballot that counts"},
-	{"ballots[].changes", "number", "how often it was replaced"},
-	{"ballots[].nonce", "decimal", "of its transaction"},
-	{"ballots[].reason", "string", ""},
-	{"ballots[].title", "string", "of the proposal"},
-	{"cursor", "decimal or null", "for the next page"},
+	 "Height of the block that contains the counted ballot"},
+	{"ballots[].changes", "number",
+	 "Number of times that the ballot was replaced"},
+	{"ballots[].nonce", "decimal",
+	 "Nonce of the transaction that cast the ballot"},
+	{"ballots[].reason", "string",
+	 "Reason that the voter gave; may be empty"},
+	{"ballots[].title", "string", "Title of the proposal"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_POWER[] = {
-	{"account", "hash", "its public key"},
-	{"name", "string or null", ""},
+	{"account", "hash", "Public key of the account"},
+	{"name", "string or null",
+	 "Member name of the account; null if it has none"},
 	{"eligible", "boolean",
-	 "whether it could vote in a vote that opened now"},
-	{"obstacle", "obstacle or null", "why it would have no say there"},
-	{"stake", "decimal", "micro-tokens that count"},
-	{"reputation", "decimal", "milli-points"},
+	 "Whether the account could vote on a proposal that opened now"},
+	{"obstacle", "obstacle or null",
+	 "Reason why the account would have no voting power on a proposal that "
+	 "opened now; null if it would have some"},
+	{"stake", "decimal", "Mature stake, in micro-tokens"},
+	{"reputation", "decimal", "Reputation, in milli-points"},
 	{"locked", "decimal",
-	 "micro-tokens that its proposals lock; they still count"},
-	{"maturing[].amount", "decimal", "micro-tokens that do not count yet"},
-	{"maturing[].mature_ms", "time", "when they will"},
+	 "Stake locked as deposits for the account's proposals, in "
+	 "micro-tokens; it still counts as voting power"},
+	{"maturing[].amount", "decimal",
+	 "Amount of a stake lot that has not matured, in micro-tokens"},
+	{"maturing[].mature_ms", "time", "Time at which the lot matures"},
 	{"matured[].amount", "decimal",
-	 "micro-tokens that began to count, whether or not they have left "
-	 "since: the last 8 lots that this node saw mature, the newest first"},
-	{"matured[].mature_ms", "time", "from when on they counted"},
+	 "Amount of a matured stake lot in micro-tokens, even if the stake has "
+	 "since left the account. The last 8 lots that this node saw mature "
+	 "are listed, newest first"},
+	{"matured[].mature_ms", "time", "Time at which the lot matured"},
 	{"undated", "decimal",
-	 "micro-tokens of the stake beyond those lots: from the genesis or the "
-	 "register, of older lots, or from before this node kept dates"},
+	 "Mature stake not covered by `matured`, in micro-tokens: stake from "
+	 "the genesis, the membership register or older lots, or from before "
+	 "this node recorded maturity times"},
 	{"min_stake", "decimal",
-	 "that makes a voter of an account without reputation"},
-	{"lent[]", "loan", "its delegations"},
-	{"borrowed.principals", "number", "as in delegate.list"},
-	{"borrowed.stake", "decimal", "the same"},
-	{"vote", "standing or null", "in the proposal that was named"},
+	 "Minimum stake that an account without reputation needs to vote, in "
+	 "micro-tokens"},
+	{"lent[]", "loan", "Delegations that the account has made"},
+	{"borrowed.principals", "number",
+	 "Number of accounts that delegate directly to this account, as in "
+	 "`delegate.list`"},
+	{"borrowed.stake", "decimal",
+	 "Stake delegated directly to this account, in micro-tokens"},
+	{"vote", "standing or null",
+	 "The account's position on the requested proposal; null if the "
+	 "request has no `proposal`"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_AGENDA[] = {
-	{"votes[]", "standing", ""},
-	{"cursor", "string or null", "for the next page"},
+	{"votes[]", "standing",
+	 "Proposals, each with the account's position on it"},
+	{"cursor", "string or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTE_GET[] = {
 	{"", "ballot", ""},
-	{"proposal", "number", ""},
-	{"account", "hash", "its public key of today"},
-	{"name", "string or null", ""},
-	{"tx", "hash", "for tx.get and receipt.get"},
+	{"proposal", "number", "Proposal number"},
+	{"account", "hash", "Current public key of the voter"},
+	{"name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"tx", "hash",
+	 "ID of the transaction that cast the ballot, for use with `tx.get` "
+	 "and `receipt.get`"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field DELEGATE_LIST[] = {
 	{"votes[]", "proposal",
-	 "of the votes that opened and were not cancelled, the five with the "
-	 "latest end"},
-	{"delegates[].account", "hash", ""},
-	{"delegates[].name", "string or null", ""},
+	 "The five proposals with the latest end of voting, among those that "
+	 "opened for voting and were not cancelled"},
+	{"delegates[].account", "hash", "Public key of the delegate"},
+	{"delegates[].name", "string or null",
+	 "Member name of the account; null if it has none"},
 	{"delegates[].principals", "number",
-	 "accounts that delegate to it directly; an expired delegation stands "
-	 "until its principal changes any"},
-	{"delegates[].stake", "decimal", "the micro-tokens that they entrust"},
-	{"delegates[].participation", "participation", ""},
-	{"delegates[].ballots[].proposal", "number", "a row for each of votes"},
+	 "Number of accounts that delegate directly to the delegate. An "
+	 "expired delegation is counted until its principal next changes a "
+	 "delegation"},
+	{"delegates[].stake", "decimal",
+	 "Stake delegated directly to the delegate, in micro-tokens"},
+	{"delegates[].participation", "participation",
+	 "Voting record of the account"},
+	{"delegates[].ballots[].proposal", "number",
+	 "Proposal number; there is one row for each proposal in `votes`"},
 	{"delegates[].ballots[].choice", "string or null",
-	 "null: it did not vote"},
-	{"delegates[].ballots[].reason", "string", ""},
-	{"cursor", "string or null", "for the next page"},
+	 "The delegate's choice: for, against or abstain; null if the delegate "
+	 "did not vote"},
+	{"delegates[].ballots[].reason", "string",
+	 "Reason that the delegate gave; may be empty"},
+	{"cursor", "string or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 static const struct rpc_field TREASURY_GET[] = {
 	{"ledger", "decimal",
-	 "micro-tokens from deposits that were not given back"},
-	{"deposits", "decimal", "micro-tokens that proposals lock now"},
-	{"chains[].chain", "decimal", "the id of an open chain"},
-	{"chains[].address", "address", "of the treasury there"},
+	 "Total of forfeited proposal deposits, in micro-tokens"},
+	{"deposits", "decimal",
+	 "Total of the proposal deposits that are currently locked, in "
+	 "micro-tokens"},
+	{"chains[].chain", "decimal",
+	 "ID of an EVM chain that the network has opened"},
+	{"chains[].address", "address",
+	 "Address of the treasury contract on the chain"},
 	{"chains[].balances[].token", "address or null",
-	 "null: the coin; then the network's token and those of this page's "
-	 "payments, 8 in all"},
+	 "Token address; null for the native coin. Up to 8 balances are "
+	 "listed: the native coin, the network's token and the tokens of the "
+	 "payments on this page"},
 	{"chains[].balances[].amount", "decimal",
-	 "least units, at the latest block"},
+	 "Balance at the chain's latest block, in base units"},
 	{"chains[].balances[].symbol", "string or null",
-	 "what the token calls itself"},
-	{"chains[].balances[].decimals", "number or null", ""},
+	 "Symbol that the token contract reports; null if unknown"},
+	{"chains[].balances[].decimals", "number or null",
+	 "Number of decimal places of the token; null if unknown"},
 	{"chains[].balances[].read_ms", "time",
-	 "when this node read it (evm-endpoints.md)"},
+	 "Time at which this node read the balance (evm-endpoints.md)"},
 	{"chains[].problem", "string or null",
-	 "why a balance is missing: no_end_point, unreadable or budget"},
-	{"payments[].proposal", "number", "the newest of each chain first"},
-	{"payments[].title", "string", ""},
-	{"payments[].chain", "decimal", ""},
-	{"payments[].nonce", "decimal", "of its chain batch"},
-	{"payments[].made_ms", "time", "of that"},
-	{"payments[].token", "address or null", "null: the coin"},
-	{"payments[].to", "address", ""},
-	{"payments[].amount", "decimal", "least units"},
+	 "Reason why a balance is missing: no_end_point (no RPC endpoint is "
+	 "configured), unreadable (the request failed) or budget (the call "
+	 "budget is exhausted); null if none is missing"},
+	{"payments[].proposal", "number",
+	 "Number of the proposal that approved the payment. Payments are "
+	 "listed by chain, newest first"},
+	{"payments[].title", "string", "Title of the proposal"},
+	{"payments[].chain", "decimal", "EVM chain ID"},
+	{"payments[].nonce", "decimal",
+	 "Nonce of the chain batch that contains the payment"},
+	{"payments[].made_ms", "time",
+	 "Time at which the chain batch was created"},
+	{"payments[].token", "address or null",
+	 "Address of the token that is paid; null for the native coin"},
+	{"payments[].to", "address", "Address of the recipient"},
+	{"payments[].amount", "decimal", "Amount, in base units"},
 	{"payments[].state", "string",
-	 "pending; or executed, failed or cancelled, as validators saw it "
-	 "there"},
+	 "State of the payment: pending, or the outcome that the validators "
+	 "observed on the chain (executed, failed or cancelled)"},
 	{"payments[].block", "decimal or null",
-	 "as of an execution; so the next three"},
-	{"payments[].tx", "data or null", ""},
-	{"payments[].relayer", "address or null", ""},
-	{"payments[].fee_wei", "decimal or null", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	 "Number of the EVM block that settled the chain batch; null while "
+	 "pending"},
+	{"payments[].tx", "data or null",
+	 "Hash of the EVM transaction that settled the chain batch; null while "
+	 "pending"},
+	{"payments[].relayer", "address or null",
+	 "Address that sent the EVM transaction; null while pending"},
+	{"payments[].fee_wei", "decimal or null",
+	 "Fee of the EVM transaction, in wei; null while pending"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION_LIST[] = {
-	{"delegations[]", "delegation", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	{"delegations[]", "delegation",
+	 "Delegations that the account has made or, with `received`, "
+	 "delegations to the account"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field VOTER_LIST[] = {
-	{"voters[].account", "hash", "its public key"},
-	{"voters[].name", "string or null", ""},
-	{"voters[].stake", "decimal", "micro-tokens that count"},
-	{"voters[].reputation", "decimal", "milli-points"},
-	{"voters[].eligible", "boolean", "whether it may vote"},
-	{"voters[].participation", "participation", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	{"voters[].account", "hash", "Public key of the account"},
+	{"voters[].name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"voters[].stake", "decimal", "Mature stake, in micro-tokens"},
+	{"voters[].reputation", "decimal", "Reputation, in milli-points"},
+	{"voters[].eligible", "boolean",
+	 "Whether the account is eligible to vote"},
+	{"voters[].participation", "participation",
+	 "Voting record of the account"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field PARAMS_LIST[] = {
-	{"params[].name", "string", ""},
-	{"params[].value", "decimal", "in force"},
-	{"params[].unit", "string", ""},
-	{"params[].default", "decimal", ""},
-	{"params[].min", "decimal", ""},
-	{"params[].max", "decimal", ""},
+	{"params[].name", "string", "Parameter name"},
+	{"params[].value", "decimal", "Value currently in effect"},
+	{"params[].unit", "string", "Unit of the value"},
+	{"params[].default", "decimal", "Default value"},
+	{"params[].min", "decimal", "Lowest allowed value"},
+	{"params[].max", "decimal", "Highest allowed value"},
 	{"params[].step", "decimal or null",
-	 "the most that one change may add or take; null: any"},
+	 "Largest increase or decrease allowed in one change; null if "
+	 "unlimited"},
 	{"params[].class", "string",
-	 "normal, fixed or emergency (governance.md 12)"},
+	 "Class that determines how the parameter can be changed: normal, "
+	 "fixed or emergency (governance.md 12)"},
 	{"params[].pending", "decimal or null",
-	 "decided, and not in force yet"},
-	{"params[].pending_from_ms", "time or null", "when it will be"},
+	 "Approved value that is not yet in effect; null if there is none"},
+	{"params[].pending_from_ms", "time or null",
+	 "Time at which `pending` takes effect; null if no value is pending"},
 	{"params[].changed_ms", "time or null",
-	 "when it was last decided; null: never"},
-	{"params[].doc", "string", "what it is"},
+	 "Time at which a change was last approved; null if there has been "
+	 "none"},
+	{"params[].doc", "string", "Description of the parameter"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field MEMBER_LIST[] = {
-	{"members[]", "member", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	{"members[]", "member",
+	 "Members and invitations that match the filters"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field MEMBER_GET[] = {
 	{"", "member", ""},
 	{"former_key", "boolean",
-	 "whether the key asked for is a replaced one, or a used invitation"},
-	{"registrar", "boolean", ""},
-	{"guardians[].account", "hash", "who may replace its key"},
-	{"guardians[].name", "string or null", ""},
-	{"guardians_threshold", "number", "how many of them it takes"},
-	{"acts[]", "register_act", "pending ones about it, newest first"},
+	 "Whether the key in the request is a replaced key or a used "
+	 "invitation key"},
+	{"registrar", "boolean", "Whether the member is a registrar"},
+	{"guardians[].account", "hash",
+	 "Public key of a guardian, who can approve the replacement of the "
+	 "member's key"},
+	{"guardians[].name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"guardians_threshold", "number",
+	 "Number of guardians that must approve a key replacement"},
+	{"acts[]", "register_act",
+	 "Pending register acts that concern the member, newest first"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field REGISTRARS_GET[] = {
-	{"members[]", "hash", "the keys that were voted in"},
-	{"members_names[]", "string or null", ""},
-	{"threshold", "number", "approvals that an act needs"},
-	{"acts", "number", "how many there are"},
-	{"one_member_one_vote", "boolean", "whether the network counts heads"},
+	{"members[]", "hash",
+	 "Public keys of the registrars, as they were voted in"},
+	{"members_names[]", "string or null",
+	 "Member names of `members`, in the same order; null for an account "
+	 "without a name"},
+	{"threshold", "number",
+	 "Number of registrars that must approve a register act"},
+	{"acts", "number", "Total number of register acts"},
+	{"one_member_one_vote", "boolean",
+	 "Whether the network uses one member, one vote"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field REGISTER_ACTS[] = {
-	{"acts[]", "register_act", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	{"acts[]", "register_act", "Register acts that match the filters"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field REGISTER_ACT[] = {
 	{"", "register_act", ""},
 	{"invitations[].invitation", "hash",
-	 "its public key; an invite that ended without being done lists none"},
+	 "Public key of the invitation. The list is empty for an invite act "
+	 "that ended without being executed"},
 	{"invitations[].account", "hash or null",
-	 "today's key of its account; null: it has none yet"},
-	{"invitations[].name", "string or null", ""},
-	{"invitations[].state", "string or null", "as of a member"},
+	 "Current public key of the invitation's account; null if it has no "
+	 "account yet"},
+	{"invitations[].name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"invitations[].state", "string or null",
+	 "Membership state, as in the `member` object; null if the invitation "
+	 "has no account yet"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_GET[] = {
-	{"members[]", "hash", "accounts"},
-	{"members_names[]", "string or null", ""},
-	{"threshold", "number", "approvals that act at once"},
+	{"members[]", "hash", "Public keys of the council members"},
+	{"members_names[]", "string or null",
+	 "Member names of `members`, in the same order; null for an account "
+	 "without a name"},
+	{"threshold", "number",
+	 "Number of approvals that executes a council act immediately"},
 	{"threshold_delayed", "number",
-	 "approvals that act after a delay, and vetoes that cancel"},
-	{"acts", "number", "how many there are"},
+	 "Number of approvals that executes a council act after a delay; also "
+	 "the number of vetoes that cancels a proposal"},
+	{"acts", "number", "Total number of council acts"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_ACTS[] = {
-	{"acts[]", "act", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	{"acts[]", "act", "Council acts, newest first"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field COUNCIL_ACT[] = {
 	{"", "act", ""},
-	{"actions[]", "action", "what it does"},
-	{"revert[]", "action", "what undoes that"},
+	{"actions[]", "action", "Actions that the act executes"},
+	{"revert[]", "action", "Actions that revert the act"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field STATS_GET[] = {
-	{"height", "decimal", "of the last block"},
-	{"block_time_ms", "time", "of that block"},
-	{"epoch", "number", "of governance"},
-	{"epoch_ends_ms", "time", ""},
-	{"accounts", "number", ""},
-	{"voters", "number", "of these, who may vote; so for the next three"},
-	{"stake", "decimal", "micro-tokens that count"},
-	{"quadratic", "decimal", "what they weigh in a quadratic vote"},
-	{"reputation", "decimal", "milli-points"},
+	{"height", "decimal", "Height of the latest block"},
+	{"block_time_ms", "time", "Timestamp of the latest block"},
+	{"epoch", "number", "Current governance epoch"},
+	{"epoch_ends_ms", "time",
+	 "Time at which the current governance epoch ends"},
+	{"accounts", "number", "Total number of accounts"},
+	{"voters", "number", "Number of accounts that are eligible to vote"},
+	{"stake", "decimal",
+	 "Total mature stake of eligible accounts, in micro-tokens"},
+	{"quadratic", "decimal",
+	 "Total voting power of eligible accounts under the quadratic "
+	 "mechanism"},
+	{"reputation", "decimal",
+	 "Total reputation of eligible accounts, in milli-points"},
 	{"treasury", "decimal",
-	 "micro-tokens from deposits that were not given back"},
-	{"deposits", "decimal", "micro-tokens that proposals lock now"},
-	{"deposit_next", "decimal", "that one more would lock"},
-	{"proposals", "number", "all there ever were"},
-	{"proposals_open", "number", "submitted or in voting"},
-	{"states{}", "number", "proposals in each state"},
-	{"types{}.proposals", "number", "of each type"},
-	{"types{}.mechanism", "string", "as of a proposal"},
-	{"types{}.states{}", "number", ""},
-	{"ended.votes", "number", "votes that passed or were rejected"},
-	{"ended.turnout_ppm", "number", "their mean turnout, in millionths"},
-	{"ended.ballots", "decimal", "of all of them together"},
+	 "Total of forfeited proposal deposits, in micro-tokens"},
+	{"deposits", "decimal",
+	 "Total of the proposal deposits that are currently locked, in "
+	 "micro-tokens"},
+	{"deposit_next", "decimal",
+	 "Deposit that the next proposal would lock, in micro-tokens"},
+	{"proposals", "number", "Total number of proposals since the genesis"},
+	{"proposals_open", "number",
+	 "Number of proposals in state submitted or voting"},
+	{"states{}", "number", "Number of proposals, by state"},
+	{"types{}.proposals", "number", "Number of proposals of the type"},
+	{"types{}.mechanism", "string",
+	 "Voting mechanism for the type, as in the `proposal` object"},
+	{"types{}.states{}", "number",
+	 "Number of proposals of the type, by state"},
+	{"ended.votes", "number",
+	 "Number of completed votes, that is, proposals that passed or were "
+	 "rejected"},
+	{"ended.turnout_ppm", "number",
+	 "Mean turnout of the completed votes, in millionths"},
+	{"ended.ballots", "decimal",
+	 "Total number of ballots in the completed votes"},
 	{"ended.eligible", "decimal",
-	 "who could have voted, summed up likewise"},
+	 "Number of eligible voters, summed over the completed votes"},
 	{"turnout[].proposal", "number",
-	 "the last 20 votes that ended, the latest first"},
-	{"turnout[].type", "string", "as of a proposal"},
-	{"turnout[].state", "string", "as of a proposal"},
-	{"turnout[].voting_end_ms", "time", ""},
+	 "Proposal number. The last 20 completed votes are listed, newest "
+	 "first"},
+	{"turnout[].type", "string",
+	 "Proposal type, as in the `proposal` object"},
+	{"turnout[].state", "string",
+	 "Proposal state, as in the `proposal` object"},
+	{"turnout[].voting_end_ms", "time", "Time at which voting ended"},
 	{"turnout[].turnout_ppm", "number",
-	 "weight cast, in millionths of all"},
-	{"turnout[].ballots", "number", ""},
-	{"turnout[].eligible", "number", "who could have voted"},
-	{"ballots", "decimal", "that stand, on all proposals"},
-	{"transactions", "decimal", "that took effect since the genesis"},
+	 "Voting power cast, in millionths of the eligible total"},
+	{"turnout[].ballots", "number", "Number of ballots on the proposal"},
+	{"turnout[].eligible", "number",
+	 "Number of accounts that were eligible to vote on the proposal"},
+	{"ballots", "decimal",
+	 "Number of counted ballots on all proposals; a replaced ballot is not "
+	 "counted"},
+	{"transactions", "decimal",
+	 "Number of transactions applied since the genesis"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field ALERT_LIST[] = {
 	{"alerts[].alert", "number or null",
-	 "its number; null of an equivocation"},
-	{"alerts[].kind", "string", ""},
-	{"alerts[].says", "string", "what that is"},
-	{"alerts[].proposal", "number or null", "that it is about"},
+	 "Number of the detector alert; null for kind equivocation"},
+	{"alerts[].kind", "string",
+	 "Kind of alert: the name of the detector, or equivocation"},
+	{"alerts[].says", "string",
+	 "Human-readable description of this kind of alert"},
+	{"alerts[].proposal", "number or null",
+	 "Number of the proposal that the alert concerns; null if there is "
+	 "none"},
 	{"alerts[].height", "decimal",
-	 "of its block; of an equivocation 0: it stands in none"},
-	{"alerts[].time_ms", "time or null", "of its block"},
-	{"alerts[].delayed", "boolean", "whether it prolonged the vote"},
+	 "Height of the block that raised the alert; 0 for an equivocation "
+	 "whose evidence is in no block"},
+	{"alerts[].time_ms", "time or null",
+	 "Timestamp of the block that raised the alert; null for kind "
+	 "equivocation"},
+	{"alerts[].delayed", "boolean",
+	 "Whether the alert extended the voting period"},
 	{"alerts[].accounts[]", "hash",
-	 "who made it fire, at most 8, the heaviest first"},
-	{"alerts[].accounts_names[]", "string or null", ""},
-	{"alerts[].figures{}", "decimal", "what made it fire, by name"},
+	 "Public keys of up to 8 accounts that triggered the alert, largest "
+	 "first"},
+	{"alerts[].accounts_names[]", "string or null",
+	 "Member names of `accounts`, in the same order; null for an account "
+	 "without a name"},
+	{"alerts[].figures{}", "decimal",
+	 "Measurements that triggered the alert, by name"},
 	{"alerts[].finding", "string or absent",
-	 "payload: what is wrong with the action"},
+	 "Problem found in the proposal's action; present only for kind "
+	 "payload"},
 	{"alerts[].evidence", "hash or absent",
-	 "equivocation: its id in evidence.list"},
+	 "ID of the evidence in `evidence.list`; present only for kind "
+	 "equivocation"},
 	{"alerts[].evidence_kind", "string or absent",
-	 "equivocation, validator-removed, validator-needed: as in "
-	 "evidence.list"},
-	{"cursor", "decimal or null", "for the next page"},
+	 "Kind of misbehaviour, as in `evidence.list`; present only for kinds "
+	 "equivocation, validator-removed and validator-needed"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 /* --- Proof --- */
 
 static const struct rpc_field TX_SUBMIT[] = {
-	{"tx", "hash",
-	 "its id; all there is when only acceptance was waited for"},
-	{"height", "decimal or absent", "of its block"},
+	{"tx", "hash", "Transaction ID; the only field if `wait` is accepted"},
+	{"height", "decimal or absent",
+	 "Height of the block that contains the transaction; absent if `wait` "
+	 "is accepted"},
 	{"index", "number or absent",
-	 "its place among the results of that block, from 0"},
-	{"result", "outcome or absent", "what came of it"},
-	{"proposal", "number or absent", "the one that it made or acted upon"},
+	 "Position of the transaction among the results of its block, from 0; "
+	 "absent if `wait` is accepted"},
+	{"result", "outcome or absent",
+	 "Result of the transaction; absent if `wait` is accepted"},
+	{"proposal", "number or absent",
+	 "Number of the proposal that the transaction created or acted on; "
+	 "absent if there is none or `wait` is accepted"},
 	FIELDS_END};
 
 static const struct rpc_field TX_GET[] = {
-	{"tx", "hash", "its id"},
-	{"height", "decimal", "of its block"},
+	{"tx", "hash", "Transaction ID"},
+	{"height", "decimal",
+	 "Height of the block that contains the transaction"},
 	{"index", "number",
-	 "its place among the results of that block, from 0"},
-	{"result", "outcome", "what came of it"},
-	{"proposal", "number or null", "the one that it made or acted upon"},
+	 "Position of the transaction among the results of its block, from 0"},
+	{"result", "outcome", "Result of the transaction"},
+	{"proposal", "number or null",
+	 "Number of the proposal that the transaction created or acted on; "
+	 "null if there is none"},
 	{"told_by", "hash or absent",
-	 "the peer on whose word alone proposal rests (archive.md 4)"},
-	{"raw", "hex or null", "the SignedTx"},
+	 "Public key of the peer that supplied `proposal`, which this node "
+	 "could not verify (archive.md 4); absent if nothing is unverified"},
+	{"raw", "hex or null",
+	 "Encoded SignedTx message; null if the node cannot read it"},
 	FIELDS_END};
 
 static const struct rpc_field RECEIPT_GET[] = {
-	{"tx", "hash", "its id"},
+	{"tx", "hash", "Transaction ID"},
 	{"receipt", "hex",
-	 "the proof (ledger.md 7); who validates in a later epoch proves "
-	 "validator.history"},
+	 "Encoded receipt (ledger.md 7). To verify a receipt from a later "
+	 "consensus epoch than the genesis epoch, get the validator set proofs "
+	 "from `validator.history`"},
 	{"checkpoint_in_ms", "decimal or absent",
-	 "with `when`: until the next checkpoint is due, which a receipt "
-	 "without a result waits for; 0: none is, or it is overdue"},
+	 "Milliseconds until the next checkpoint, which a receipt needs before "
+	 "it can include the result; 0 if no checkpoint is due or it is "
+	 "overdue; absent unless `when` is set"},
 	FIELDS_END};
 
 static const struct rpc_field NETWORK_GET[] = {
-	{"genesis_hash", "hash", ""},
-	{"head", "hex", "of the genesis (ledger.md 9)"},
-	{"accounts_hash", "hash", "with the head it gives the genesis hash"},
-	{"chain_id", "string", "the network's name"},
+	{"genesis_hash", "hash",
+	 "Genesis hash, which identifies the network in every signature"},
+	{"head", "hex", "Encoded head of the genesis (ledger.md 9)"},
+	{"accounts_hash", "hash",
+	 "Hash of the genesis accounts, which together with `head` determines "
+	 "the genesis hash"},
+	{"chain_id", "string", "Network name"},
 	{"protocol", "number",
-	 "the version by which transactions are admitted"},
-	{"now_ms", "time", "the node's clock, or the last block's if later"},
-	{"file", "hex or absent", "up to 131,072 bytes of the genesis file"},
-	{"file_size", "decimal or absent", "of all of it"},
+	 "Protocol version under which transactions are currently admitted"},
+	{"now_ms", "time",
+	 "Current time on the node's clock, or the timestamp of the latest "
+	 "block if that is later"},
+	{"file", "hex or absent",
+	 "Up to 131,072 bytes of the genesis file, starting at `file_from`; "
+	 "absent without that parameter"},
+	{"file_size", "decimal or absent",
+	 "Total size of the genesis file in bytes; absent without `file_from`"},
 	FIELD_PROOF,
 	FIELDS_END};
 
 static const struct rpc_field STATE_PROOF[] = {{"", "proof", ""}, FIELDS_END};
 
 static const struct rpc_field STATE_CLOSED[] = {
-	{"records[]", "object", "ascending by key"},
-	{"records[].key", "hex", ""},
-	{"records[].value", "hex", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	{"records[]", "object",
+	 "Records of the closed vote, in ascending key order"},
+	{"records[].key", "hex", "Key of the record"},
+	{"records[].value", "hex", "Encoded value of the record"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 static const struct rpc_field BLOCK_GET[] = {
-	{"height", "decimal", ""},
-	{"hash", "hash", ""},
-	{"parent", "hash", "the block before"},
-	{"epoch", "decimal", "of consensus"},
-	{"view", "decimal", "of consensus"},
-	{"time_ms", "time", ""},
-	{"proposer", "hash", "the validator"},
-	{"payload_root", "hash", "of its batches; zeros: it has none"},
-	{"batches", "number", ""},
-	{"txs[].tx", "hash", "transactions that took effect, in order"},
-	{"txs[].result", "outcome", ""},
+	{"height", "decimal", "Height of the block"},
+	{"hash", "hash", "Hash of the block"},
+	{"parent", "hash", "Hash of the parent block"},
+	{"epoch", "decimal", "Consensus epoch of the block"},
+	{"view", "decimal", "View in which the block was proposed"},
+	{"time_ms", "time", "Timestamp of the block"},
+	{"proposer", "hash",
+	 "Public key of the validator that proposed the block"},
+	{"payload_root", "hash",
+	 "Root hash of the block's transaction batches; all zeros if it has "
+	 "none"},
+	{"batches", "number", "Number of transaction batches in the block"},
+	{"txs[].tx", "hash",
+	 "ID of a transaction that the block applied, in execution order"},
+	{"txs[].result", "outcome", "Result of the transaction"},
 	{"final_height", "decimal or null",
-	 "the block, this or a later one, whose signatures make it final; "
-	 "null: "
-	 "they are not stored yet"},
-	{"weight.signed", "decimal", "of that epoch's validators"},
-	{"weight.total", "decimal", ""},
-	{"signatures[].node_id", "hash", "the validator"},
-	{"signatures[].weight", "decimal", "in that epoch"},
-	{"signatures[].signature", "hex", "64 bytes"},
+	 "Height of the block, this one or a descendant, whose signatures "
+	 "finalise this block; null if the signatures are not stored yet"},
+	{"weight.signed", "decimal",
+	 "Voting power of the validators in `signatures`"},
+	{"weight.total", "decimal",
+	 "Total voting power of the epoch's validator set"},
+	{"signatures[].node_id", "hash", "Public key of the validator"},
+	{"signatures[].weight", "decimal",
+	 "Voting power of the validator in the block's epoch"},
+	{"signatures[].signature", "hex",
+	 "Signature of the validator, 64 bytes"},
 	FIELDS_END};
 
 static const struct rpc_field CHECKPOINT_GET[] = {
-	{"height", "decimal", ""},
-	{"previous", "decimal", "height of the checkpoint before; 0: none"},
-	{"time_ms", "time", "of its block"},
-	{"block_hash", "hash", ""},
-	{"state_root", "hash", "after that block"},
+	{"height", "decimal", "Height of the checkpoint"},
+	{"previous", "decimal",
+	 "Height of the previous checkpoint; 0 if there is none"},
+	{"time_ms", "time", "Timestamp of the block at `height`"},
+	{"block_hash", "hash", "Hash of the block at `height`"},
+	{"state_root", "hash", "State root after the block at `height`"},
 	{"outcome_root", "hash",
-	 "of the results since the checkpoint before (ledger.md 6)"},
+	 "Merkle root of the transaction results since the previous checkpoint "
+	 "(ledger.md 6)"},
 	{"digest", "hash",
-	 "what validators sign, anchors hold and join --trust takes"},
-	{"epoch", "decimal", "of consensus, whose validators sign it"},
-	{"certified", "boolean", "whether a quorum has signed it"},
-	{"weight.signed", "decimal", ""},
-	{"weight.total", "decimal", ""},
-	{"signatures[].node_id", "hash", "the validator"},
-	{"signatures[].weight", "decimal", "in that epoch"},
-	{"signatures[].signature", "hex", "64 bytes"},
+	 "Checkpoint digest, which validators sign, anchors record and `join "
+	 "--trust` accepts"},
+	{"epoch", "decimal",
+	 "Consensus epoch whose validator set signs the checkpoint"},
+	{"certified", "boolean", "Whether a quorum has signed the checkpoint"},
+	{"weight.signed", "decimal",
+	 "Voting power of the validators in `signatures`"},
+	{"weight.total", "decimal",
+	 "Total voting power of the epoch's validator set"},
+	{"signatures[].node_id", "hash", "Public key of the validator"},
+	{"signatures[].weight", "decimal",
+	 "Voting power of the validator in the checkpoint's epoch"},
+	{"signatures[].signature", "hex",
+	 "Signature of the validator, 64 bytes"},
 	FIELDS_END};
 
 static const struct rpc_field AUDIT_TAIL[] = {
-	{"entries[].number", "decimal", "from 1, without gaps"},
-	{"entries[].time_ms", "time", ""},
-	{"entries[].uid", "number", "the user that called"},
-	{"entries[].pid", "number", "and the process"},
-	{"entries[].method", "string", ""},
-	{"entries[].params_hash", "hash", "of the parameters"},
-	{"entries[].result", "outcome", ""},
-	{"entries[].hash", "hash", "over this entry and the one before"},
+	{"entries[].number", "decimal",
+	 "Sequence number of the entry, from 1 and without gaps"},
+	{"entries[].time_ms", "time", "Time of the call"},
+	{"entries[].uid", "number", "User ID of the caller"},
+	{"entries[].pid", "number", "Process ID of the caller"},
+	{"entries[].method", "string", "Name of the called method"},
+	{"entries[].params_hash", "hash", "Hash of the call's parameters"},
+	{"entries[].result", "outcome", "Result of the call"},
+	{"entries[].hash", "hash",
+	 "Hash that chains this entry to the previous entry"},
 	FIELDS_END};
 
 /* --- EVM chains --- */
 
 static const struct rpc_field CHAIN_STATUS[] = {
-	{"[].chain", "decimal", "its id"},
-	{"[].main", "boolean", "whether anchors and stake are there"},
+	{"[].chain", "decimal", "EVM chain ID"},
+	{"[].main", "boolean",
+	 "Whether this is the main chain, which stores the anchors and the "
+	 "stake"},
 	{"[].open", "boolean",
-	 "whether enough validators vouched for its contracts"},
+	 "Whether the chain is open, that is, enough validators have attested "
+	 "its contracts"},
 	{"[].contracts.gateway", "address",
-	 "as agreed on, or else as configured"},
-	{"[].contracts.treasury", "address", ""},
-	{"[].contracts.vault", "address", ""},
-	{"[].contracts.parameters", "address", ""},
-	{"[].contracts.token", "address", ""},
+	 "Address of the gateway contract. All contract addresses are those "
+	 "that the network agreed on or, if the chain is not open, those in "
+	 "this node's configuration"},
+	{"[].contracts.treasury", "address",
+	 "Address of the treasury contract"},
+	{"[].contracts.vault", "address", "Address of the vault contract"},
+	{"[].contracts.parameters", "address",
+	 "Address of the parameters contract"},
+	{"[].contracts.token", "address", "Address of the token contract"},
 	{"[].epoch", "decimal",
-	 "of the gateway, whose members are the validators of now"},
+	 "Gateway epoch whose signers are the current validators; 0 if the "
+	 "chain is not open"},
 	{"[].gateway_epoch", "decimal or null",
-	 "as the gateway said last; null: it was not asked. Behind epoch it "
-	 "counts on validators of before"},
+	 "Epoch that the gateway contract last reported; null if it has not "
+	 "been queried. If this is lower than `epoch`, the gateway still "
+	 "trusts an earlier validator set"},
 	{"[].rotations[].epoch", "decimal",
-	 "of the gateway: a step to it that is not signed, or has not got "
-	 "there; at most 16, the oldest first"},
-	{"[].rotations[].made_ms", "time", "since when it is to be signed"},
-	{"[].rotations[].certified", "boolean", "whether enough have signed"},
-	{"[].rotations[].signed", "signed", ""},
+	 "Gateway epoch that a signer rotation starts. By default, up to 16 "
+	 "rotations that are not certified or have not reached the gateway are "
+	 "listed, oldest first"},
+	{"[].rotations[].made_ms", "time",
+	 "Time at which the rotation became ready for signing"},
+	{"[].rotations[].certified", "boolean",
+	 "Whether enough validators have signed the rotation"},
+	{"[].rotations[].signed", "signed",
+	 "Signatures collected for the rotation"},
 	{"[].rotations[].missing[]", "hash",
-	 "validators of the epoch before who have not, while it lacks them"},
-	{"[].next_nonce", "decimal", "that the next chain batch gets"},
-	{"[].settled", "decimal", "chain batches below it are settled"},
+	 "Public keys of the previous epoch's validators that have not signed; "
+	 "empty once the rotation is certified"},
+	{"[].next_nonce", "decimal", "Nonce of the next chain batch"},
+	{"[].settled", "decimal",
+	 "Nonce below which all chain batches are settled"},
 	{"[].said", "number",
-	 "validators whose word agrees with these contracts"},
+	 "Number of validators that have attested these contract addresses"},
 	{"[].configured", "boolean",
-	 "whether this node is; if not, the rest is empty"},
-	{"[].endpoint", "string", "in use, without credentials"},
-	{"[].reachable", "boolean", ""},
-	{"[].head", "decimal", "the newest block seen; 0: none"},
-	{"[].final", "decimal", "the last one that is final"},
-	{"[].problem", "string", "what keeps the chain from being used"},
-	{"[].signer", "address or null", "what this node signs with"},
-	{"[].payer", "object or null", ""},
-	{"[].payer.address", "address", "what pays for its transactions there"},
-	{"[].payer.balance_wei", "decimal", ""},
-	{"[].payer.low", "boolean", "whether that is too little"},
-	{"[].vault", "object or null", "null: it was not looked at yet"},
-	{"[].vault.state", "decimal", "micro-tokens in it, as the state says"},
-	{"[].vault.contract", "decimal", "and as it says itself"},
-	{"[].vault.equal", "boolean", ""},
-	{"[].held", "decimal", "chain batches that the gateway holds"},
-	{"[].calls", "object or null", "of this node to its end points"},
-	{"[].calls.last_day", "decimal", "in the last 24 hours of this run"},
-	{"[].calls.per_day", "decimal", "if it goes on as lately"},
+	 "Whether this node is configured for the chain. If false, the fields "
+	 "that report this node's view of the chain are empty, 0, false or "
+	 "null"},
+	{"[].endpoint", "string", "RPC endpoint in use, without credentials"},
+	{"[].reachable", "boolean",
+	 "Whether this node can reach the RPC endpoint"},
+	{"[].head", "decimal",
+	 "Number of the latest EVM block that this node has seen; 0 if it has "
+	 "seen none"},
+	{"[].final", "decimal",
+	 "Number of the latest finalised EVM block that this node has seen"},
+	{"[].problem", "string",
+	 "Reason why this node cannot use the chain; empty if there is no "
+	 "problem"},
+	{"[].signer", "address or null",
+	 "Address of the key with which this node signs for the gateway; null "
+	 "if it has no keys for the chain"},
+	{"[].payer", "object or null",
+	 "Account that pays for this node's EVM transactions; null if the node "
+	 "has no keys for the chain"},
+	{"[].payer.address", "address", "Address of the paying account"},
+	{"[].payer.balance_wei", "decimal",
+	 "Balance of the paying account, in wei"},
+	{"[].payer.low", "boolean",
+	 "Whether the balance of the paying account is too low"},
+	{"[].vault", "object or null",
+	 "Comparison of the vault's balance with the network state; null if "
+	 "this node has not checked it yet"},
+	{"[].vault.state", "decimal",
+	 "Vault balance according to the network state, in micro-tokens"},
+	{"[].vault.contract", "decimal",
+	 "Vault balance according to the vault contract, in micro-tokens"},
+	{"[].vault.equal", "boolean", "Whether the two vault balances agree"},
+	{"[].held", "decimal",
+	 "Number of chain batches that the gateway is delaying"},
+	{"[].calls", "object or null",
+	 "This node's usage of the chain's RPC endpoints; null if it is not "
+	 "configured for the chain"},
+	{"[].calls.last_day", "decimal",
+	 "Number of calls in the last 24 hours, counted since the node "
+	 "started"},
+	{"[].calls.per_day", "decimal",
+	 "Projected number of calls per day at the recent rate"},
 	{"[].calls.budget", "decimal or null",
-	 "calls_per_day of the configuration"},
-	{"[].calls.over_budget", "boolean", ""},
+	 "The `calls_per_day` setting; null if there is no budget"},
+	{"[].calls.over_budget", "boolean",
+	 "Whether the node exceeds its call budget"},
 	FIELDS_END};
 
 static const struct rpc_field CHAIN_MEMBERS[] = {
-	{"fixed", "boolean", "whether gateways may be made with them"},
+	{"fixed", "boolean",
+	 "Whether the signer addresses are fixed, so that gateways can be "
+	 "deployed with them"},
 	{"fixed_ms", "time or null",
-	 "when that will be at the latest; null: nobody knows"},
-	{"members[].node_id", "hash", "a validator of the running epoch"},
-	{"members[].weight", "decimal", ""},
+	 "Latest time at which the signer addresses will be fixed; null if "
+	 "unknown"},
+	{"members[].node_id", "hash",
+	 "Public key of a validator in the current validator set"},
+	{"members[].weight", "decimal", "Voting power of the validator"},
 	{"members[].address", "address or null",
-	 "by which gateways know it; nobody's where it had linked none in "
-	 "time"},
-	{"members[].linked", "boolean", "whether its account has linked one"},
+	 "The validator's signer address at the gateways, or a placeholder "
+	 "that nobody controls if it linked no address in time; null if it has "
+	 "no address yet"},
+	{"members[].linked", "boolean",
+	 "Whether the validator's account has linked an EVM address"},
 	FIELDS_END};
 
 static const struct rpc_field EXECUTION_LIST[] = {
-	{"executions[]", "execution", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	{"executions[]", "execution",
+	 "Chain batches, by chain and newest first"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 static const struct rpc_field EXECUTION_SHOW[] = {
 	{"", "execution", ""},
-	{"calls[].target", "address", ""},
-	{"calls[].value_wei", "decimal", ""},
-	{"calls[].data", "data", ""},
-	{"calls[].gas", "decimal", ""},
-	{"calls[].words", "string", "what the call does, for people"},
+	{"calls[].target", "address", "Address that is called"},
+	{"calls[].value_wei", "decimal",
+	 "Amount of the native coin sent with the call, in wei"},
+	{"calls[].data", "data", "Call data: function selector and arguments"},
+	{"calls[].gas", "decimal", "Gas provided to the call"},
+	{"calls[].words", "string", "Human-readable description of the call"},
 	FIELDS_END};
 
 static const struct rpc_field ANCHOR_LIST[] = {
-	{"anchors[]", "anchor", ""},
-	{"cursor", "decimal or null", "for the next page"},
+	{"anchors[]", "anchor", "Anchors, newest first"},
+	{"cursor", "decimal or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 static const struct rpc_field ANCHOR_STATUS[] = {{"", "anchor or absent", ""},
@@ -943,86 +1376,120 @@ static const struct rpc_field ANCHOR_STATUS[] = {{"", "anchor or absent", ""},
 
 static const struct rpc_field OUTCOME_PROOF[] = {
 	{"height", "decimal or null",
-	 "the anchor against which it holds; null without a main chain"},
+	 "Height of the anchor against which the proof verifies; null if the "
+	 "network has no main chain"},
 	{"payload", "data",
-	 "what verifyOutcome of the gateway takes (main-chain.md 6)"},
-	{"proof[]", "data", "32 bytes each"},
-	{"outcome_root", "hash", ""},
-	{"state", "string", "as of a proposal"},
-	{"ended_ms", "time", ""},
+	 "Encoded outcome to pass to the gateway's `verifyOutcome` "
+	 "(main-chain.md 6)"},
+	{"proof[]", "data", "Hashes of the Merkle proof, 32 bytes each"},
+	{"outcome_root", "hash",
+	 "Root of the tree of proposal outcomes, to which the proof leads"},
+	{"state", "string",
+	 "Final state of the proposal, as in the `proposal` object"},
+	{"ended_ms", "time",
+	 "Time at which the proposal reached its final state"},
 	FIELDS_END};
 
 static const struct rpc_field ACTION_SIMULATE[] = {
-	{"ok", "boolean", "whether the gateway would carry them out"},
-	{"reason", "string", "why not"},
-	{"held", "boolean", "whether the gateway would hold them first"},
+	{"ok", "boolean",
+	 "Whether the gateway would execute the actions successfully"},
+	{"reason", "string",
+	 "Reason why execution would fail; empty if it would succeed"},
+	{"held", "boolean",
+	 "Whether the gateway would delay the actions before executing them"},
 	{"binds", "boolean",
-	 "whether calls may name an implementation in this network"},
-	{"calls[].ok", "boolean or null", "null: the end point cannot tell"},
-	{"calls[].reason", "string", "why not"},
-	{"calls[].words", "string", "what the call does, for people"},
-	{"calls[].gas_used", "decimal or null", ""},
+	 "Whether this network allows a call to require a specific proxy "
+	 "implementation"},
+	{"calls[].ok", "boolean or null",
+	 "Whether the call would succeed; null if the RPC endpoint cannot "
+	 "determine it"},
+	{"calls[].reason", "string",
+	 "Reason why the call would fail; empty if it would succeed"},
+	{"calls[].words", "string", "Human-readable description of the call"},
+	{"calls[].gas_used", "decimal or null",
+	 "Gas that the call would use; null if unknown"},
 	{"calls[].implementation", "address or null",
-	 "behind its target now, where that is a stranger's proxy"},
-	{"changes[].what", "string", "in words, as the next two"},
-	{"changes[].from", "string", ""},
-	{"changes[].to", "string", ""},
+	 "Current implementation of the target if it is a third-party proxy; "
+	 "otherwise null"},
+	{"changes[].what", "string",
+	 "Human-readable name of the item that would change"},
+	{"changes[].from", "string", "Human-readable current value"},
+	{"changes[].to", "string", "Human-readable new value"},
 	{"changes[].kind", "string",
-	 "coins, tokens, parameter, paused or code"},
+	 "Kind of change: coins, tokens, parameter, paused or code"},
 	{"changes[].contract", "address or null",
-	 "the token, or what is changed"},
-	{"changes[].holder", "address or null", "of coins or tokens"},
-	{"changes[].key", "string or null", "of a parameter"},
+	 "Address of the token or of the contract that would change; null if "
+	 "not applicable"},
+	{"changes[].holder", "address or null",
+	 "Address whose coin or token balance would change; null for other "
+	 "kinds"},
+	{"changes[].key", "string or null",
+	 "Key of the parameter that would change; null for other kinds"},
 	{"changes[].decimals", "number or null",
-	 "of the coin and the network's token"},
+	 "Number of decimal places of the native coin or the network's token; "
+	 "otherwise null"},
 	{"changes[].before", "string",
-	 "least units, a value, 0 or 1, or the address of code"},
-	{"changes[].after", "string", ""},
-	{"treasury[]", "object", "as changes: the treasury's own balances"},
+	 "Current value, depending on `kind`: a balance in base units, a "
+	 "parameter value, 0 or 1 for paused, or the address of the code"},
+	{"changes[].after", "string",
+	 "New value, in the same form as `before`"},
+	{"treasury[]", "object",
+	 "Balances of the treasury itself, in the same form as `changes`"},
 	{"read_ms", "time",
-	 "when it was tried; over HTTP all share one reading "
-	 "(evm-endpoints.md)"},
+	 "Time at which the simulation ran; HTTP clients share one cached "
+	 "result (evm-endpoints.md)"},
 	FIELDS_END};
 
-/* --- Whole ids --- */
+/* --- Search by shortened ID --- */
 
 static const struct rpc_field VOTER_FIND[] = {
-	{"voters[].account", "hash", "the whole key"},
-	{"voters[].name", "string or null", ""},
-	{"cursor", "hash or null", "for the next page"},
+	{"voters[].account", "hash", "Full public key of a matching account"},
+	{"voters[].name", "string or null",
+	 "Member name of the account; null if it has none"},
+	{"cursor", "hash or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
 static const struct rpc_field TX_FIND[] = {
-	{"txs[].tx", "hash", "the whole id"},
+	{"txs[].tx", "hash", "Full ID of a matching transaction"},
 	{"searched_from", "decimal or absent",
-	 "lower heights may have more: no peer told, or too many fit"},
+	 "Lowest height that was searched completely. Older blocks may contain "
+	 "more matches, because no peer responded or too many IDs match; "
+	 "absent if all blocks were searched"},
 	{"told_by", "hash or absent",
-	 "the peer on whose word older blocks have no more"},
-	{"cursor", "hash or null", "for the next page"},
+	 "Public key of the peer that reported, unverified, that older blocks "
+	 "contain no further matches; absent if the search relied on no peer"},
+	{"cursor", "hash or null",
+	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};
 
-/* --- Figures, events, this table --- */
+/* --- Statistics, events and the method table --- */
 
-static const struct rpc_field DB_COMPACT[] = {{"compacting", "boolean", "true"},
-					      FIELDS_END};
+static const struct rpc_field DB_COMPACT[] = {
+	{"compacting", "boolean", "Always true: compaction was requested"},
+	FIELDS_END};
 
 static const struct rpc_field DB_STATS[] = {
 	{"{}", "decimal",
-	 "figures by name; those of the socket begin with admin_"},
+	 "Statistics by name; those of the admin socket start with admin_"},
 	FIELDS_END};
 
 static const struct rpc_field EVENTS_SUBSCRIBE[] = {
-	{"subscription", "number", "names it on this connection"},
-	{"from_height", "decimal", "the first block whose events come"},
+	{"subscription", "number",
+	 "Subscription ID, unique within this connection"},
+	{"from_height", "decimal",
+	 "Height of the first block whose events are delivered"},
 	FIELDS_END};
 
 static const struct rpc_field RPC_METHODS_LIST[] = {
-	{"methods[].name", "string", ""},
-	{"methods[].role", "string", "read or operate"},
-	{"methods[].doc", "string", ""},
-	{"methods[].params{}", "string", "the kind of each parameter"},
-	{"methods[].errors[]", "outcome", "that it may refuse with"},
-	{"errors[]", "outcome", "that all of them may refuse with"},
+	{"methods[].name", "string", "Method name"},
+	{"methods[].role", "string",
+	 "Role required to call the method: read or operate"},
+	{"methods[].doc", "string", "Description of the method"},
+	{"methods[].params{}", "string",
+	 "Type of each parameter, by parameter name"},
+	{"methods[].errors[]", "outcome", "Errors specific to the method"},
+	{"errors[]", "outcome", "Errors that any method can return"},
 	FIELDS_END};
 
 const struct rpc_field *rpc_result_fields(enum rpc_method_id id)

@@ -18,6 +18,6 @@ enum err unknown_name_error(struct err_text *text, enum err code,
 		used += n > 0 && (size_t)n < sizeof(list) - used ? (size_t)n
 								 : 0;
 	}
-	return err_set(text, code, "there is no %s \"%.32s\"; there are %s",
+	return err_set(text, code, "unknown %s \"%.32s\"; valid values: %s",
 		       what, given, list);
 }
