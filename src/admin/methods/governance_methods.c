@@ -178,6 +178,7 @@ static void put_reason(struct rpc_call *call, json_t *o,
 		       const struct proposal *p)
 {
 	const char *text = proposal_reason_text(p->reason);
+	const char *released = proven_released_reason(p->reason);
 	json_t *said = p->state == STATE_CANCELLED ? said_value(call, p->number)
 						   : NULL;
 
@@ -185,9 +186,8 @@ static void put_reason(struct rpc_call *call, json_t *o,
 		json_put(o, "reason", said);
 	else if (p->state == STATE_EXECUTION_FAILED)
 		json_put(o, "reason", failure_value(call, p));
-	else if (p->reason == REASON_NOT_CARRIED_OUT &&
-		 json_get_flag(call->params, "proof"))
-		json_put(o, "reason", json_string(PROVEN_REASON_NOT_EXECUTED));
+	else if (released && json_get_flag(call->params, "proof"))
+		json_put(o, "reason", json_string(released));
 	else
 		json_put(o, "reason", json_string(text ? text : ""));
 }

@@ -1,4 +1,4 @@
-/* Accounts and their delegations. */
+/* Expected responses for accounts and their delegations. */
 #include "admin/proven/internal.h"
 
 #include "base/protocol.h"
@@ -154,7 +154,7 @@ static json_t *holder_value(struct proven *s, const struct account_view *a)
 	return o;
 }
 
-/* Returns their sum. */
+/* Returns the sum of the lots. */
 static uint64_t put_lots(json_t *o, const char *name,
 			 const struct account_view *a)
 {
@@ -174,7 +174,7 @@ static uint64_t put_lots(json_t *o, const char *name,
 	return sum;
 }
 
-/* SPEC ledger 4. An absent record reads as zeros, which it stands for. */
+/* SPEC ledger 4. An absent record means that all values are zero. */
 static void put_nonces(json_t *o, struct proven *s, uint32_t account)
 {
 	struct governance_key key;

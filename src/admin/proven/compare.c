@@ -9,6 +9,32 @@
 
 #define PATH_BYTES 80
 
+/* SPEC proofs 4.8. Add a row whenever a text of proposal_reason_text() changes
+ * after a release. */
+static const struct released_reason {
+	enum proposal_reason reason;
+	enum proposal_state state; /* of a proposal that ended for the reason */
+	const char *text;
+} RELEASED_REASONS[] = {
+	{REASON_NO_POWER, STATE_REJECTED, "nobody has power in this mechanism"},
+	{REASON_NOT_APPROVED, STATE_REJECTED, "approval not met"},
+	{REASON_BELOW_STAKE, STATE_CANCELLED,
+	 "its proposer no longer holds the least stake"},
+	{REASON_NOT_CARRIED_OUT, STATE_EXPIRED,
+	 "its chain did not carry it out in time"},
+};
+#define RELEASED_REASON_COUNT                                                  \
+	(sizeof(RELEASED_REASONS) / sizeof(RELEASED_REASONS[0]))
+
+const char *proven_released_reason(uint32_t reason)
+{
+	for (size_t i = 0; i < RELEASED_REASON_COUNT; i++) {
+		if (RELEASED_REASONS[i].reason == reason)
+			return RELEASED_REASONS[i].text;
+	}
+	return NULL;
+}
+
 static bool are_like_lists(const json_t *a, const json_t *b)
 {
 	return json_is_array(a) && json_is_array(b) &&
@@ -23,25 +49,35 @@ static bool tell(struct err_text *text, const char *path, const json_t *said,
 	     *ours = json_dumps(expected, flags);
 
 	err_set(text, ERR_CHECK_FAILED,
-		"%s%sthe node says %.66s, the proof %.66s", path,
+		"%s%sthe node returned %.66s, but the proof shows %.66s", path,
 		*path ? ": " : "", theirs ? theirs : "nothing",
-		ours ? ours : "that there is no such thing");
+		ours ? ours : "that it does not exist");
 	free(theirs);
 	free(ours);
 	return true;
 }
 
-/* Another release may word an action or a reason otherwise; ours is shown. */
+static bool has_text(const json_t *o, const char *name, const char *text)
+{
+	return strcmp(json_get_text(o, name), text) == 0;
+}
+
+/* Another release may word an action or a reason differently. That is not a
+ * mismatch; the client displays its own wording. */
 static bool is_other_wording(const char *name, const json_t *said,
 			     const json_t *expected)
 {
 	if (strcmp(name, "reason") != 0)
 		return strcmp(name, "words") == 0;
-	return strcmp(json_get_text(expected, "state"), "expired") == 0 &&
-	       strcmp(json_get_text(expected, name),
-		      proposal_reason_text(REASON_NOT_CARRIED_OUT)) == 0 &&
-	       strcmp(json_get_text(said, name), PROVEN_REASON_NOT_EXECUTED) ==
-		       0;
+	for (size_t i = 0; i < RELEASED_REASON_COUNT; i++) {
+		const struct released_reason *r = &RELEASED_REASONS[i];
+
+		if (has_text(expected, "state",
+			     proposal_state_name(r->state)) &&
+		    has_text(expected, name, proposal_reason_text(r->reason)))
+			return has_text(said, name, r->text);
+	}
+	return false;
 }
 
 static bool differs(const char *path, const json_t *said,
@@ -118,7 +154,8 @@ bool answer_defies_later(const json_t *said, const json_t *expected,
 	if (voters_of(said) <= voters_of(expected))
 		return false;
 	err_set(text, ERR_CHECK_FAILED,
-		"the node counts %llu voters, a later checkpoint only %llu",
+		"the node reported %llu voters, but a later checkpoint has "
+		"only %llu",
 		(unsigned long long)voters_of(said),
 		(unsigned long long)voters_of(expected));
 	return true;

@@ -1,4 +1,5 @@
-/* An answer beside what proven_answer() expects of it. */
+/* Comparison of a node's response with the values that proven_answer()
+ * expects. */
 #ifndef BCAI_ADMIN_PROVEN_COMPARE_H
 #define BCAI_ADMIN_PROVEN_COMPARE_H
 
@@ -7,28 +8,36 @@
 
 #include <jansson.h>
 #include <stdbool.h>
+#include <stdint.h>
 
-/* Released clients require this exact text for REASON_NOT_CARRIED_OUT, and
- * report any other as a lie. They always send `proof: true`, so nodes keep the
- * text for such requests. It is inaccurate when validators cancel a chain batch
- * before its deadline: accept it, but show proposal_reason_text(). */
-#define PROVEN_REASON_NOT_EXECUTED "its chain did not carry it out in time"
+/* Return the text that released clients require for a proposal's `reason`, or
+ * NULL if that is still proposal_reason_text().
+ *
+ * Those clients compare the text verbatim and report any other as a false
+ * response. They always send `proof: true`, so nodes return the released text
+ * to such requests. Current clients accept both texts and display
+ * proposal_reason_text(). */
+const char *proven_released_reason(uint32_t reason);
 
-/* Is a member missing, or other than expected? `text` names the first, with
- * both values. Members that are not expected do not count. */
+/* Return true if an expected field is missing or has a different value. `text`
+ * then names the first such field and both values. Fields that are not in
+ * `expected` are ignored. */
 bool answer_differs(const json_t *said, const json_t *expected,
 		    struct err_text *text);
-/* The same for what lag cannot explain, when the expectation is of a checkpoint
- * before the answer; and when it is of one after it. */
+/* Like answer_differs(), but report only differences that lag cannot explain.
+ * Use the first function if `expected` comes from a checkpoint older than the
+ * response, and the second if it comes from a newer checkpoint. */
 bool answer_defies_earlier(const json_t *said, const json_t *expected,
 			   struct err_text *text);
 bool answer_defies_later(const json_t *said, const json_t *expected,
 			 struct err_text *text);
 
-/* A new reference: the answer with all that is expected put in. The names of
- * its other members become keys of the object `unproven`. */
+/* Overwrite the response with all expected values and return a new reference to
+ * it. The names of its other fields are added as keys to the object
+ * `unproven`. */
 json_t *answer_settle(json_t *said, json_t *expected, json_t *unproven);
-/* The same for the names of documented members that it leaves out. */
+/* Add the names of documented fields that the response omits as keys to the
+ * object `lacking`. */
 void answer_lacks(const json_t *said, const struct rpc_field *fields,
 		  json_t *lacking);
 

@@ -1,5 +1,8 @@
-/* What the files of this folder share. A record that is lacking reads as one
- * that is absent; whoever asked knows from `want` that the result is void. */
+/* Declarations shared by the files in this directory.
+ *
+ * A record that is not in the set yet reads like a record that does not exist.
+ * In that case `want` is called, so the caller knows that the result is
+ * invalid. */
 #ifndef BCAI_ADMIN_PROVEN_INTERNAL_H
 #define BCAI_ADMIN_PROVEN_INTERNAL_H
 
@@ -9,16 +12,16 @@
 #include "governance/members/records.h"
 #include "governance/records/records.h"
 
-/* --- records.c: without data, or false, for none --- */
+/* --- records.c: a missing record yields NULL data or false --- */
 
 struct bytes records_get(const json_t *records, struct bytes key);
 struct bytes record_at(struct proven *s, const struct governance_key *key);
 struct bytes record_single(struct proven *s, uint8_t kind);
 struct bytes record_numbered(struct proven *s, uint8_t kind, uint64_t number);
-/* `good`: a record that is there was read. Returns that. */
+/* Note whether an existing record was decoded successfully. Returns `good`. */
 bool record_is_read(struct proven *s, bool good);
 
-/* What readers want of `G`. */
+/* The fields of record `G` that this module uses. */
 struct totals {
 	uint32_t accounts;
 	struct power_sum eligible;
@@ -26,14 +29,15 @@ struct totals {
 	uint32_t epoch;
 	uint32_t proposals, council_acts, register_acts;
 };
-/* Zeros when it is lacking. */
+/* Returns all zeros if the record is missing. */
 struct totals record_totals(struct proven *s);
-/* Of `settings`, which may be NULL, only the changes are set. */
+/* `settings` may be NULL. Only its parameter changes are set. */
 bool record_params(struct proven *s, struct governance_params *out,
 		   struct settings *settings);
 bool record_proposal(struct proven *s, struct proposal *out, uint64_t number);
 
-/* And of `A`. Bytes are lent by the record. */
+/* The fields of record `A` that this module uses. Byte ranges point into the
+ * record. */
 struct account_view {
 	uint32_t index;
 	struct public_key key;
@@ -42,22 +46,23 @@ struct account_view {
 	uint64_t stake; /* mature */
 	uint64_t reputation, reputation_epoch;
 	uint64_t lot_count;
-	struct reader lots; /* at the first */
-	struct bytes name;  /* no data: the record does not say */
+	struct reader lots; /* positioned at the first entry */
+	struct bytes name;  /* NULL data: the record has no name */
 	uint8_t former_count;
-	struct reader former; /* at the first */
+	struct reader former; /* positioned at the first entry */
 	struct member_profile profile;
 };
 bool record_account(struct proven *s, struct account_view *out, uint32_t index);
-/* By any key that it ever had. */
+/* Look up an account by its current key or any former key. */
 bool record_account_of(struct proven *s, struct account_view *out,
 		       const json_t *key);
-/* Its key when there were so many proposals; for 0 its first. */
+/* Return the key that the account had when the network had `proposals`
+ * proposals. For 0, return its first key. */
 json_t *account_key_then(const struct account_view *a, uint32_t proposals);
 
 /* --- accounts.c --- */
 
-/* Null for none. */
+/* Returns JSON null if there is no such account. */
 json_t *current_key(struct proven *s, uint32_t index);
 json_t *current_keys(struct proven *s, const uint32_t *list, uint32_t count);
 json_t *account_name(struct proven *s, const struct account_view *a);

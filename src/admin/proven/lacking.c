@@ -1,5 +1,5 @@
-/* A member that is left out prints as zero or as nothing, which is the node's
- * word as much as a value would be. */
+/* Detection of documented fields that a response omits. A missing field is
+ * displayed as zero or empty, so it is as unverified as a value would be. */
 #include "admin/proven/compare.h"
 
 #include "admin/json/json.h"

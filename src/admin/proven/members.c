@@ -1,10 +1,10 @@
-/* Members, their names, and the register. */
+/* Expected responses for members, their names and the membership register. */
 #include "admin/proven/internal.h"
 
 #include <string.h>
 #include <strings.h>
 
-/* After true the caller finishes `out`. */
+/* If this returns true, the caller must release `out`. */
 static bool record_act(struct proven *s, struct register_act *out,
 		       uint64_t number)
 {
@@ -31,7 +31,8 @@ static struct registrars record_registrars(struct proven *s)
 	return all;
 }
 
-/* That an invitation has expired is a matter of the node's time. */
+/* Whether an invitation has expired depends on the node's time, not on a
+ * record. */
 void put_member_state(json_t *o, struct proven *s, const struct account_view *a,
 		      const json_t *said)
 {
@@ -198,7 +199,7 @@ static bool has_namesake(struct proven *s, const struct account_view *a,
 	return false;
 }
 
-/* Names are unique, so the account that has one is the only one. */
+/* Names are unique, so proving that one account has the name is sufficient. */
 static bool is_named(struct proven *s, const struct account_view *a,
 		     const char *asked)
 {
@@ -225,7 +226,8 @@ static bool is_registrar(struct proven *s, const struct account_view *a)
 	return false;
 }
 
-/* A guardian approves one of these by its number. */
+/* These acts must be proven, because a guardian approves an act by its
+ * number. */
 static json_t *acts_about(struct proven *s, uint32_t member, const json_t *rows)
 {
 	json_t *list = json_array();

@@ -44,14 +44,15 @@ enum err proof_read_head(struct proof_head *out, const json_t *proof,
 	memset(out, 0, sizeof(*out));
 	if (!json_get_u64(json_object_get(proof, "height"), &height))
 		return err_set(text, ERR_CHECK_FAILED,
-			       "the answer has no proof");
+			       "the response contains no proof");
 	out->node_height = json_get_number(proof, "node_height");
 	out->current = json_get_flag(proof, "current");
 	if (height > 0 &&
 	    (!read_certificate(out, json_get_text(proof, "certificate")) ||
 	     out->certificate.checkpoint.height != height))
-		return err_set(text, ERR_CHECK_FAILED,
-			       "the proof has no certificate of its height");
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the proof has no valid certificate for its height");
 	return ERR_OK;
 }
 
@@ -94,8 +95,8 @@ enum err proof_take_records(json_t *records, const json_t *proof,
 		arena_reset(&arena);
 		if (!take_record(records, &arena, row, root))
 			e = err_set(text, ERR_CHECK_FAILED,
-				    "the proof of record %.80s does not lead "
-				    "to the certified state",
+				    "the proof of record %.80s does not match "
+				    "the certified state root",
 				    json_get_text(row, "key"));
 	}
 	arena_fini(&arena);

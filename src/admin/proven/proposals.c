@@ -1,4 +1,4 @@
-/* Proposals, their tallies and their ballots. */
+/* Expected responses for proposals, tallies and ballots. */
 #include "admin/proven/internal.h"
 
 #include <string.h>
@@ -19,7 +19,8 @@ static bool are_its_texts(const struct proposal *p, struct bytes title,
 	return hash_equal(&hash, &p->text_hash);
 }
 
-/* A long description does not travel twice (SPEC proofs 3.1). */
+/* A long description is not sent a second time in the proof (SPEC proofs
+ * 3.1). */
 static void put_texts(json_t *o, struct proven *s, const struct proposal *p,
 		      const json_t *said, bool with_description)
 {
@@ -60,7 +61,8 @@ static void put_actions(json_t *o, struct proven *s, const struct proposal *p)
 	json_put(o, "actions_layout", json_hex(record.data, record.size));
 }
 
-/* Why an execution failed is worded by the node. */
+/* The reason for a failed execution is composed by the node and is not
+ * proven. */
 static void put_reason(json_t *o, struct proven *s, const struct proposal *p)
 {
 	struct bytes record = {NULL, 0}, said;
@@ -182,7 +184,7 @@ json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
 struct cast {
 	struct proposal proposal;
 	struct account_view voter;
-	bool is_known; /* else its vote is closed, and was not fetched */
+	bool is_known; /* false: the vote is closed and was not fetched */
 	struct ballot_record ballot;
 };
 
@@ -207,8 +209,8 @@ static struct bytes ballot_record(struct proven *s, struct cast *c)
 			   : record_at(s, &key);
 }
 
-/* What all answers say of a ballot. `of` names its proposal, `by` its account.
- */
+/* The ballot fields that all responses share. `of` identifies the proposal and
+ * `by` the account. */
 static json_t *cast_value(struct proven *s, struct cast *c, const json_t *of,
 			  const json_t *by)
 {
@@ -244,7 +246,7 @@ static json_t *cast_value(struct proven *s, struct cast *c, const json_t *of,
 	return o;
 }
 
-/* The same with who cast it. */
+/* Like cast_value(), with the voter's key and stake. */
 static json_t *ballot_value(struct proven *s, struct cast *c, const json_t *of,
 			    const json_t *by)
 {

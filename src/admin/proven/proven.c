@@ -36,7 +36,7 @@ const struct proven_method *proven_method(enum rpc_method_id method)
 	return METHODS[method].expect ? &METHODS[method] : NULL;
 }
 
-/* Of a key, or of a list of keys. */
+/* Return the member name for a key, or the names for a list of keys. */
 static json_t *names_of(struct proven *s, const json_t *keys)
 {
 	struct account_view a;
@@ -53,7 +53,8 @@ static json_t *names_of(struct proven *s, const json_t *keys)
 	return names;
 }
 
-/* Wherever the node put a name beside a key that is expected. */
+/* Add the expected name wherever the response has a name next to an expected
+ * key. */
 static void add_names(struct proven *s, json_t *expected, const json_t *said)
 {
 	json_t *names, *part;

@@ -1,6 +1,8 @@
-/* Single records. The governance reads `A` and `G` only into a whole state, so
- * their layouts (SPEC governance 9, SPEC members 10) are read here. What a
- * later release adds at their ends is passed over. */
+/* Readers for individual state records.
+ *
+ * The governance module can decode records `A` and `G` only into a complete
+ * state, so their layouts (SPEC governance 9, SPEC members 10) are decoded here
+ * as well. Fields that a later release appends are ignored. */
 #include "admin/proven/internal.h"
 
 #include "base/assert.h"

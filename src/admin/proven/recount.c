@@ -11,7 +11,7 @@
 
 struct recount {
 	struct proven state;
-	bool lacking; /* a record was asked for that the file does not prove */
+	bool lacking; /* the file lacks a proof for a required record */
 	struct genesis head;
 	const struct epoch_proofs *epochs;
 	struct electorate validators;
@@ -44,9 +44,10 @@ static enum err take_network(struct recount *c, const json_t *file)
 
 	if (!proof_read_network(&c->head, &accounts, &hash, file, c->text) ||
 	    epochs_first(&c->validators, &c->head))
-		return refute(c, "the record's genesis cannot be read");
+		return refute(c, "the genesis in the vote record is invalid");
 	if (!hash_equal(&hash, &c->state.genesis_hash))
-		return refute(c, "the record is of another network");
+		return refute(c,
+			      "the vote record belongs to a different network");
 	return ERR_OK;
 }
 
@@ -59,7 +60,7 @@ static enum err take_proof(struct recount *c, const json_t *proof)
 	if (proof_read_head(&head, proof, c->text) || at->height == 0)
 		return refute(c, "a proof has no certificate");
 	if (at->height < c->state.height || at->epoch < c->validators.epoch)
-		return refute(c, "a proof is older than the one before it");
+		return refute(c, "a proof is older than the preceding proof");
 	if (epochs_advance(&c->validators, at->epoch, c->epochs, genesis,
 			   c->text))
 		return ERR_CHECK_FAILED;
@@ -82,10 +83,10 @@ static enum err take_proofs(struct recount *c, const json_t *proofs,
 	if (e)
 		return e;
 	if (!record_proposal(&c->state, &c->proposal, number))
-		return refute(c, "the record is not of that proposal");
+		return refute(c, "the vote record is for a different proposal");
 	if (!proposal_was_opened(&c->proposal) ||
 	    c->proposal.state == STATE_VOTING)
-		return refute(c, "the record is not of an ended vote");
+		return refute(c, "the vote record is not for a completed vote");
 	for (size_t i = 1; !e && i < json_array_size(proofs); i++)
 		e = take_proof(c, json_array_get(proofs, i));
 	return e;
@@ -108,8 +109,8 @@ static enum err take_closed(struct recount *c, const json_t *rows)
 	treestream_root(tree, &root);
 	free(tree);
 	if (!good || !hash_equal(&root, &vote.root))
-		return refute(c, "the ballots do not have the certified root: "
-				 "one is changed, added or missing");
+		return refute(c, "the ballots do not match the certified root: "
+				 "a ballot was altered, added or removed");
 	return ERR_OK;
 }
 
@@ -194,7 +195,9 @@ static enum err count(struct recount *c)
 
 	json_object_foreach (c->closed, key, unused) {
 		if (!count_record(c, key))
-			return refute(c, "a ballot cannot be read");
+			return refute(
+				c,
+				"the vote record contains an invalid ballot");
 	}
 	for (unsigned i = 0; i < CHOICES; i++) {
 		if (ours->choice[i].voters != theirs->choice[i].voters ||
@@ -214,7 +217,8 @@ static enum err conclude(struct recount *c, json_t **out)
 	json_t *o = expect_tally(&c->state, params, NULL);
 	const enum err e =
 		!o || c->lacking || c->state.torn || c->state.unreadable
-			? refute(c, "a part of the proposal is missing")
+			? refute(c,
+				 "the vote record lacks part of the proposal")
 			: count(c);
 
 	json_decref(params);

@@ -1,4 +1,5 @@
-/* The record of an ended vote (doc/spec/proofs.md 6), checked and added up. */
+/* Verification and recount of an exported vote record (doc/spec/proofs.md
+ * 6). */
 #ifndef BCAI_ADMIN_PROVEN_RECOUNT_H
 #define BCAI_ADMIN_PROVEN_RECOUNT_H
 
@@ -8,9 +9,10 @@
 
 #define VOTE_RECORD_FORMAT "bcai-gov/vote-record/1"
 
-/* `file` may be anything; `epochs` are its proofs of epochs. *out is the
- * caller's: the proven members of tally.get, `id`, `checkpoint_height` and
- * `ballots`. ERR_CHECK_FAILED, with what does not hold. */
+/* Verify the untrusted vote record `file`, whose validator set proofs are
+ * `epochs`. The caller owns *out, which contains the proven fields of
+ * tally.get, `id`, `checkpoint_height` and `ballots`. Returns ERR_CHECK_FAILED
+ * with a text that names the failed check. */
 enum err recount_record(json_t **out, const json_t *file, uint64_t number,
 			const struct epoch_proofs *epochs,
 			const struct hash *genesis,

@@ -1,8 +1,10 @@
-/* The network as a whole: its version, parameters, totals and council. */
+/* Expected responses for network-wide data: protocol version, parameters,
+ * totals and the council. */
 #include "admin/proven/internal.h"
 
-/* The version rises at a height, without any record changing. So the state
- * proves the least that it can be, which is what signing depends on. */
+/* The protocol version increases at a given height without any record changing.
+ * The state therefore proves only a lower bound, which is all that signing
+ * depends on. */
 json_t *expect_network(struct proven *s, const json_t *params,
 		       const json_t *said)
 {
@@ -39,7 +41,8 @@ json_t *expect_param(struct proven *s, const json_t *params, const json_t *said)
 	if (!record_params(s, &now, &settings))
 		return o;
 	index = genesis_param_find(name);
-	if (index == GENESIS_PARAM_COUNT) /* A later release may have it. */
+	if (index == GENESIS_PARAM_COUNT) /* The parameter may be from a later
+					     release. */
 		return o;
 	genesis_param_info(&info, index);
 	ours = governance_param_find(name);
@@ -99,7 +102,7 @@ json_t *expect_chain(struct proven *s, const json_t *params, const json_t *said)
 	json_t *o;
 
 	(void)params;
-	if (id == 0) /* That key has another record. */
+	if (id == 0) /* That key belongs to a different record. */
 		return NULL;
 	governance_key_chain(&key, id);
 	record = record_at(s, &key);

@@ -2,16 +2,16 @@
 
 static const char *const reason_texts[] = {
 	[REASON_NONE] = "",
-	[REASON_NO_POWER] = "nobody has power in this mechanism",
+	[REASON_NO_POWER] = "no account has voting power under this mechanism",
 	[REASON_BELOW_QUORUM] = "quorum not met",
 	[REASON_BELOW_FLOOR] = "token floor not met",
-	[REASON_NOT_APPROVED] = "approval not met",
+	[REASON_NOT_APPROVED] = "approval threshold not met",
 	[REASON_BY_PROPOSER] = "cancelled by its proposer",
 	[REASON_DRAFT_EXPIRED] = "draft not published in time",
 	[REASON_VETOED] = "vetoed by the council",
 	[REASON_EXECUTION] = "its actions could not be executed",
 	[REASON_NOT_CARRIED_OUT] = "it was not executed on its chain",
-	[REASON_BELOW_STAKE] = "its proposer no longer holds the least stake",
+	[REASON_BELOW_STAKE] = "its proposer no longer has the minimum stake",
 };
 
 const char *proposal_reason_text(uint32_t reason)
