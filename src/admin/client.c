@@ -85,7 +85,7 @@ enum err admin_client_open(struct admin_client **out, const char *path,
 	*out = NULL;
 	if (strlen(path) >= sizeof(address.sun_path))
 		return err_set(text, ERR_UNREACHABLE,
-			       "the path is too long: %s", path);
+			       "the socket path is too long: %s", path);
 	memcpy(address.sun_path, path, strlen(path) + 1);
 	fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd < 0)
@@ -260,8 +260,8 @@ static enum err wait_line(struct admin_client *c, uint64_t deadline_ms,
 		if (e == ERR_TOO_LARGE)
 			return admin_error_set(
 				error, ERR_CHECK_FAILED,
-				"the response is longer than the limit of 256 "
-				"MiB; check that the socket is a node's");
+				"the response exceeds the limit of 256 MiB; "
+				"check that the socket belongs to a node");
 		if (e)
 			return admin_error_set(error, ERR_UNREACHABLE,
 					       "the connection was closed");
@@ -278,7 +278,7 @@ static enum err wait_line(struct admin_client *c, uint64_t deadline_ms,
 	*line = json_loadb((const char *)text.data, text.size, 0, NULL);
 	if (!*line)
 		return admin_error_set(error, ERR_RPC_PARSE,
-				       "the node's answer is not JSON");
+				       "the node's response is not valid JSON");
 	return ERR_OK;
 }
 
@@ -325,8 +325,9 @@ enum err admin_client_call(struct admin_client *client, const char *method,
 	} else {
 		*result = json_incref(json_object_get(line, "result"));
 		if (!*result)
-			e = admin_error_set(error, ERR_RPC_PARSE,
-					    "the answer has no result");
+			e = admin_error_set(
+				error, ERR_RPC_PARSE,
+				"the node's response has no result");
 	}
 	json_decref(line);
 	return e;
@@ -357,7 +358,7 @@ enum err admin_client_next(struct admin_client *client, uint64_t timeout_ms,
 		*params = json_incref(json_object_get(line, "params"));
 	if (!e && !*params)
 		e = admin_error_set(error, ERR_RPC_PARSE,
-				    "an event without params");
+				    "the node sent an event without params");
 	json_decref(line);
 	return e;
 }

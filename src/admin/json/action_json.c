@@ -84,26 +84,28 @@ static void validators_words(char *out, const struct action_validators *v)
 		snprintf(out, ACTION_WORDS_BYTES, "remove validator %s", key);
 	else
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "validator %s with weight %" PRIu64, key, v->weight);
+			 "set the voting power of validator %s to %" PRIu64,
+			 key, v->weight);
 }
 
 static void council_words(char *out, const struct action_council *c)
 {
 	if (c->count == 0)
-		snprintf(out, ACTION_WORDS_BYTES, "have no council");
+		snprintf(out, ACTION_WORDS_BYTES, "dissolve the council");
 	else
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "a council of %u: %u act at once, %u with a delay",
+			 "appoint a council of %u: %u must approve to act "
+			 "immediately, %u to act after a delay",
 			 c->count, c->threshold, c->threshold_delayed);
 }
 
 static void registrars_words(char *out, const struct action_registrars *r)
 {
 	if (r->members.count == 0)
-		snprintf(out, ACTION_WORDS_BYTES, "have no registrars");
+		snprintf(out, ACTION_WORDS_BYTES, "remove all registrars");
 	else
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "name the registrars: %u of %u must approve an act",
+			 "appoint the registrars: %u of %u must approve an act",
 			 r->threshold, r->members.count);
 }
 
@@ -113,8 +115,8 @@ static void upgrade_words(char *out, const struct action_upgrade *u)
 
 	hex_encode(build, u->build.b, HASH_BYTES);
 	snprintf(out, ACTION_WORDS_BYTES,
-		 "version %u of the protocol from height %" PRIu64
-		 " on, build %s",
+		 "upgrade to protocol version %u from height %" PRIu64
+		 ", build %s",
 		 u->version, u->height, build);
 }
 
@@ -129,7 +131,7 @@ static void transfer_words(char *out, const struct action_transfer *t)
 			    t->has_token ? 0 : U256_COIN_PLACES);
 	snprintf(out, ACTION_WORDS_BYTES,
 		 "transfer %s %s%s on chain %" PRIu64 " to %s", amount,
-		 t->has_token ? "units of " : "coins",
+		 t->has_token ? "base units of " : "coins",
 		 t->has_token ? token : "", t->chain, to);
 }
 
@@ -149,7 +151,7 @@ static void call_words(char *out, const struct action_call *c)
 		 "call %s on chain %" PRIu64 ": selector %s, %zu bytes, %s "
 		 "coins, gas %" PRIu64 "%s%s",
 		 target, c->chain, selector, c->data.size, value, c->gas,
-		 implementation[0] ? ", only with the implementation " : "",
+		 implementation[0] ? ", only if its implementation is " : "",
 		 implementation);
 }
 
@@ -178,8 +180,8 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 		registrars_words(out, &a->registrars);
 		return;
 	case ACTION_APPEAL:
-		snprintf(out, ACTION_WORDS_BYTES,
-			 "overturn act #%u of the register", a->appeal.act);
+		snprintf(out, ACTION_WORDS_BYTES, "overturn register act #%u",
+			 a->appeal.act);
 		return;
 	case ACTION_UPGRADE:
 		upgrade_words(out, &a->upgrade);
@@ -192,7 +194,7 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 		return;
 	case ACTION_OVERRIDE:
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "bring back proposal #%u, which was vetoed",
+			 "override the veto of proposal #%u",
 			 a->override.proposal);
 		return;
 	}

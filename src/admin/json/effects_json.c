@@ -26,7 +26,7 @@ static void put_parameter(json_t *o, const struct governance *g,
 	json_put(o, "unit", json_string(info.unit));
 }
 
-/* On top of what the actions before it award to the same account. */
+/* Includes the reputation that earlier actions award to the same account. */
 static void put_reputation(json_t *o, const struct governance *g,
 			   const struct action *first, const struct action *a)
 {

@@ -71,13 +71,13 @@ static void expect(struct parser *p, char c)
 	if (peek(p) == c && c != '\0')
 		p->at++;
 	else if (p->at == p->end)
-		fail(p, "'%c' expected, but the file ends", c);
+		fail(p, "expected '%c', found the end of the file", c);
 	else if (*p->at == '/' || *p->at == '#')
-		fail(p, "'%c' expected; JSON has no comments", c);
+		fail(p, "expected '%c'; JSON does not allow comments", c);
 	else if (c != ',' && c != ':' && (*p->at == '}' || *p->at == ']'))
-		fail(p, "'%c' expected; is there a comma too many?", c);
+		fail(p, "expected '%c'; check for a trailing comma", c);
 	else
-		fail(p, "'%c' expected", c);
+		fail(p, "expected '%c'", c);
 }
 
 /* "\uXXXX" at p->at; 0 for anything else. */
@@ -109,7 +109,7 @@ static int32_t read_escape(struct parser *p)
 			return 0x10000 + ((code - 0xd800) << 10) + low;
 	}
 	if (code < 0x20 || !utf8proc_codepoint_valid(code))
-		fail(p, "no text here needs that escape");
+		fail(p, "unsupported escape sequence in a string");
 	return code;
 }
 
@@ -120,9 +120,9 @@ static void read_string(struct parser *p, char out[WORD_BYTES])
 	expect(p, '"');
 	while (!p->err && p->at < p->end && *p->at != '"') {
 		if (size + UTF8_BYTES_MAX >= WORD_BYTES)
-			fail(p, "a text longer than anything here may be");
+			fail(p, "string is too long");
 		else if ((unsigned char)*p->at < 0x20)
-			fail(p, "a control character in a text");
+			fail(p, "control character in a string");
 		else if (*p->at == '\\')
 			size += (size_t)utf8proc_encode_char(
 				read_escape(p), (uint8_t *)out + size);
@@ -131,7 +131,7 @@ static void read_string(struct parser *p, char out[WORD_BYTES])
 	}
 	out[size] = '\0';
 	if (!p->err && p->at == p->end)
-		fail(p, "a text without end");
+		fail(p, "unterminated string");
 	p->at += p->err ? 0 : 1;
 }
 
@@ -152,7 +152,7 @@ static uint64_t read_number(struct parser *p)
 	}
 	if (!decimal_parse(&value, (struct bytes){(const uint8_t *)word, size},
 			   0))
-		fail(p, "a whole number below 2^64 expected");
+		fail(p, "expected a non-negative integer below 2^64");
 	return value;
 }
 
@@ -162,7 +162,7 @@ static void read_key(struct parser *p, struct public_key *key)
 
 	read_string(p, word);
 	if (!hex_decode(key->b, PUBLIC_KEY_BYTES, word, strlen(word)))
-		fail(p, "a key of 64 hexadecimal digits expected");
+		fail(p, "expected a key of 64 hexadecimal digits");
 }
 
 /* The next member of an object, up to its value; false at the object's end.
@@ -206,11 +206,11 @@ static size_t find_member(struct parser *p, unsigned int *seen,
 		if (strcmp(words[i], name) != 0)
 			continue;
 		if (*seen & 1u << i)
-			fail(p, "\"%s\" twice", name);
+			fail(p, "duplicate field \"%s\"", name);
 		*seen |= 1u << i;
 		return i;
 	}
-	fail(p, "\"%s\" has no meaning here", name);
+	fail(p, "unknown field \"%s\"", name);
 	return count;
 }
 
@@ -219,7 +219,7 @@ static void require(struct parser *p, unsigned int seen,
 {
 	for (size_t i = 0; i < count; i++) {
 		if (!(seen & 1u << i))
-			fail(p, "\"%s\" is missing", words[i]);
+			fail(p, "missing field \"%s\"", words[i]);
 	}
 }
 
@@ -229,7 +229,7 @@ static bool read_flag(struct parser *p)
 	uint64_t v = read_number(p);
 
 	if (!p->err && v > 1)
-		fail(p, "0 or 1 expected");
+		fail(p, "expected 0 or 1");
 	return v == 1;
 }
 
@@ -333,7 +333,7 @@ static uint32_t read_members(struct parser *p, const char *what,
 
 	while (next_element(p, &first)) {
 		if (count == max)
-			fail(p, "%s has at most %u members", what, max);
+			fail(p, "%s can have at most %u members", what, max);
 		else
 			read_key(p, &out[count++]);
 	}
@@ -359,7 +359,8 @@ static void read_registrars(struct parser *p, struct registrars *all)
 	}
 	require(p, seen, WORDS, 2);
 	if (threshold > LIMIT_REGISTRARS)
-		fail(p, "registrars: a threshold above %u", LIMIT_REGISTRARS);
+		fail(p, "registrars: the threshold must be at most %u",
+		     LIMIT_REGISTRARS);
 	all->threshold = (uint32_t)threshold;
 }
 
@@ -379,14 +380,15 @@ static void read_council(struct parser *p, struct genesis *g)
 			return;
 		if (i == 0)
 			g->council.count =
-				read_members(p, "a council", g->council.members,
-					     LIMIT_COUNCIL);
+				read_members(p, "the council",
+					     g->council.members, LIMIT_COUNCIL);
 		else
 			number[i - 1] = read_number(p);
 	}
 	require(p, seen, WORDS, 3);
 	if (!p->err && (number[0] > LIMIT_COUNCIL || number[1] > LIMIT_COUNCIL))
-		fail(p, "council: a threshold above %u", LIMIT_COUNCIL);
+		fail(p, "council: a threshold must be at most %u",
+		     LIMIT_COUNCIL);
 	g->council.threshold = (uint32_t)number[0];
 	g->council.threshold_delayed = (uint32_t)number[1];
 }
@@ -406,13 +408,13 @@ static void read_parameters(struct parser *p, struct genesis *g)
 			return;
 		if (index == GENESIS_PARAM_COUNT) {
 			fail(p,
-			     "this release has no parameter \"%s\"; a later "
-			     "one may",
+			     "unknown parameter \"%s\"; it may need a newer "
+			     "release",
 			     word);
 			return;
 		}
 		if (seen[index])
-			fail(p, "\"%s\" twice", word);
+			fail(p, "duplicate field \"%s\"", word);
 		seen[index] = true;
 		adopt(p, genesis_param_set(g, word, value, &why), &why);
 	}
@@ -424,7 +426,8 @@ static void read_chain_id(struct parser *p, struct genesis *g)
 
 	read_string(p, word);
 	if (strlen(word) > LIMIT_CHAIN_ID_BYTES)
-		fail(p, "chain_id: at most %u bytes", LIMIT_CHAIN_ID_BYTES);
+		fail(p, "chain_id must be at most %u bytes long",
+		     LIMIT_CHAIN_ID_BYTES);
 	else
 		memcpy(g->chain_id, word, strlen(word) + 1);
 }
@@ -434,7 +437,7 @@ static void read_protocol(struct parser *p, struct genesis *g)
 	uint64_t version = read_number(p);
 
 	if (version == 0 || version > UINT32_MAX)
-		fail(p, "protocol: a version from 1 on expected");
+		fail(p, "protocol: expected a version of 1 or higher");
 	else
 		g->protocol = (uint32_t)version;
 }
@@ -478,7 +481,7 @@ static void read_genesis(struct parser *p, struct genesis *g)
 	}
 	require(p, seen, WORDS, 4);
 	if (peek(p) != '\0' || p->at != p->end)
-		fail(p, "something behind the end");
+		fail(p, "unexpected data after the end of the JSON object");
 }
 
 static enum err parse_plain(struct genesis *g, struct bytes json,

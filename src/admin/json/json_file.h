@@ -1,4 +1,4 @@
-/* The reader of the JSON files that the programs write for themselves. */
+/* Reader for the JSON files that the programs write for their own use. */
 #ifndef BCAI_ADMIN_JSON_JSON_FILE_H
 #define BCAI_ADMIN_JSON_JSON_FILE_H
 

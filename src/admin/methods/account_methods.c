@@ -197,11 +197,11 @@ enum err rpc_VOTER_LIST_handler(struct rpc_call *call)
 		return e;
 	if (by && !by_index && !by_reputation && strcmp(by, "stake") != 0)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"by\" is stake or reputation, or index");
+			       "\"by\" must be stake, reputation or index");
 	if (!by_index && at >= LARGEST_READ_MAX)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "only the largest %u are ranked; \"by\": "
-			       "\"index\" lists all",
+			       "only the %u largest accounts are ranked; use "
+			       "\"by\": \"index\" to list all accounts",
 			       LARGEST_READ_MAX);
 	list = json_array();
 	rows_begin();

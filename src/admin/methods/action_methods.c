@@ -61,7 +61,8 @@ static enum err take_type(struct rpc_call *call, struct preview *p)
 	p->x.type = (enum proposal_type)number;
 	return number ? ERR_OK
 		      : err_set(&call->text, ERR_RPC_PARAMS,
-				"proposal, or the name of a type");
+				"give either \"proposal\" or a valid proposal "
+				"\"type\"");
 }
 
 enum err take_preview(struct rpc_call *call, struct preview *p)
@@ -87,7 +88,8 @@ enum err take_preview(struct rpc_call *call, struct preview *p)
 	return actions_read(&p->actions, p->room, layout)
 		       ? ERR_OK
 		       : err_set(&call->text, ERR_RPC_PARAMS,
-				 "actions: not a layout of actions");
+				 "\"actions\" is not a valid encoding of "
+				 "actions");
 }
 
 static json_t *change_value(struct change *c)

@@ -86,7 +86,9 @@ static json_t *equivocation_value(const struct admin_evidence *e)
 
 	json_put(o, "alert", json_null());
 	json_put(o, "kind", json_string(ADMIN_ALERT_EQUIVOCATION));
-	json_put(o, "says", json_string("a validator signed what it must not"));
+	json_put(o, "says",
+		 json_string(
+			 "a validator signed conflicting or invalid messages"));
 	json_put(o, "proposal", json_null());
 	json_put(o, "height", json_u64(e->height));
 	json_put(o, "time_ms", json_null());
@@ -110,7 +112,7 @@ static enum err take_query(struct rpc_call *call, struct query *q)
 	q->kind = kind && !only ? detector_from_name(kind) : 0;
 	if (kind && !only && !q->kind)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "there is no kind of alert \"%.32s\"", kind);
+			       "unknown alert kind \"%.32s\"", kind);
 	if (proposal > governance_proposal_count(call_governance(call)))
 		return ERR_UNKNOWN_PROPOSAL;
 	q->proposal = (uint32_t)proposal;

@@ -167,16 +167,18 @@ enum err rpc_OUTCOME_PROOF_handler(struct rpc_call *call)
 		return e;
 	if (height && !a)
 		return err_set(&call->text, ERR_UNKNOWN_BATCH,
-			       "no anchor has this height");
+			       "there is no anchor at this height");
 	if (!a && governance_main_chain(g))
-		return err_set(&call->text, ERR_NOT_FOUND,
-			       "nothing is anchored yet");
+		return err_set(
+			&call->text, ERR_NOT_FOUND,
+			"no anchor has been confirmed on the main chain yet");
 	if ((a && leaves == 0) ||
 	    !governance_outcome_prove(g, proposal->number, leaves, payload,
 				      proof, &count))
 		return err_set(&call->text, ERR_NOT_FOUND,
-			       a ? "it had not ended when that was anchored"
-				 : "it has not ended");
+			       a ? "the proposal had not ended at the height "
+				   "of the anchor"
+				 : "the proposal has not ended yet");
 	governance_outcome_root(g, &root);
 	call->result = proof_value(payload, proof, count);
 	json_put(call->result, "height",

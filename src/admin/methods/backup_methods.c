@@ -1,5 +1,6 @@
-/* SPEC backup 5. The node opens no path for anybody: the caller gets a
- * descriptor to read from. */
+/* Handlers for the backup methods (SPEC backup 5). The node never opens a path
+ * on behalf of a caller; it passes the caller a file descriptor to read
+ * from. */
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"
@@ -10,7 +11,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/* It travels with a blank, which JSON allows before the answer. */
+/* The descriptor is sent with one space, which JSON allows before the
+ * response. */
 static bool send_descriptor(int to, int fd)
 {
 	alignas(struct cmsghdr) char room[CMSG_SPACE(sizeof(fd))] = {0};
@@ -38,18 +40,20 @@ enum err rpc_BACKUP_STREAM_handler(struct rpc_call *call)
 	if (!call->id.present)
 		return ERR_RPC_REQUEST;
 	if (c->out_start != c->out_size)
-		return err_set(
-			&call->text, ERR_BUSY,
-			"this connection has other answers to read first");
+		return err_set(&call->text, ERR_BUSY,
+			       "this connection has unread responses; read "
+			       "them before requesting a backup");
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-		return err_set(&call->text, ERR_IO, "make a stream: %s",
+		return err_set(&call->text, ERR_IO,
+			       "cannot create the backup stream: %s",
 			       strerror(errno));
 	e = call->server->backend->backup(call->server->ctx, ends[0],
 					  &call->text);
 	if (e)
 		close(ends[0]);
 	else if (!send_descriptor(c->fd, ends[1]))
-		e = err_set(&call->text, ERR_IO, "pass the stream: %s",
+		e = err_set(&call->text, ERR_IO,
+			    "cannot pass the backup stream to the caller: %s",
 			    strerror(errno));
 	close(ends[1]);
 	call->result = json_object();

@@ -1,16 +1,17 @@
-/* One account's ballot on one proposal, from memory and from the store. */
+/* Lookup of one account's ballot on one proposal, in memory or in the store. */
 #ifndef BCAI_ADMIN_METHODS_BALLOT_LOOKUP_H
 #define BCAI_ADMIN_METHODS_BALLOT_LOOKUP_H
 
 #include "admin/methods/values.h"
 
-/* Are the ballots of that vote here? ERR_NOT_READY: they are being fetched. */
+/* Check that this node has the ballots of proposal `number`. Returns
+ * ERR_NOT_READY while they are being fetched. */
 enum err call_ballots_ready(struct rpc_call *call, uint32_t number) MUST_USE;
 
-/* For a ballot that is newer than its record the call waits (ERR_NOT_READY).
- * `raw` is to be freed, also after an error.
- * ERR_NOT_FOUND: the account has not voted. ERR_NOT_READY, ERR_IO,
- * ERR_DATA_DAMAGED. */
+/* Read a ballot. The caller must free `raw`, even after an error. Returns
+ * ERR_NOT_FOUND if the account has not voted, and ERR_NOT_READY if the call
+ * must wait, for example because the ballot is newer than its stored record.
+ * Other errors: ERR_IO, ERR_DATA_DAMAGED. */
 enum err call_ballot(struct rpc_call *call, struct ballot_record *out,
 		     struct admin_bytes *raw, uint32_t number,
 		     uint32_t account) MUST_USE;

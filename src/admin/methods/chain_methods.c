@@ -483,7 +483,8 @@ static enum err call_batch(struct rpc_call *call,
 
 	if (!proposal && !has_place)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "proposal, or chain and nonce");
+			       "give either \"proposal\" or both \"chain\" and "
+			       "\"nonce\"");
 	if (proposal)
 		*out = proposal <= UINT32_MAX
 			       ? governance_batch_of(g, (uint32_t)proposal)
@@ -645,7 +646,8 @@ static enum err simulate(struct rpc_call *call, const struct preview *p)
 
 	if (!c || !c->open)
 		return err_set(&call->text, ERR_NO_MAIN_CHAIN,
-			       "the actions are for no open chain");
+			       "the actions do not target an EVM chain that "
+			       "the network has opened");
 	batch.epoch = c->epoch;
 	batch.nonce = c->next_nonce;
 	batch.call_count =

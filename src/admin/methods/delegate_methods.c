@@ -1,4 +1,5 @@
-/* delegate.list: whom members trust, and how those voted lately. */
+/* Handler for delegate.list: delegates ranked by delegated stake, with their
+ * recent ballots. */
 #include "admin/methods/ballot_lookup.h"
 
 #include "governance/delegation/ranking.h"
@@ -84,7 +85,8 @@ static enum err take_cursor(struct rpc_call *call, struct delegate *place)
 			    &end) != 3 ||
 		     text[end]))
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"cursor\" is not one this node gave");
+			       "invalid \"cursor\"; use the value from the "
+			       "previous page");
 	return ERR_OK;
 }
 

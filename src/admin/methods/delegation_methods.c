@@ -77,8 +77,8 @@ static enum err list_received(struct rpc_call *call, uint32_t account,
 		 cursor ? json_u64(cursor) : json_null());
 	return found ? ERR_OK
 		     : err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"cursor\" is of a delegation that has ended "
-			       "since; begin again");
+			       "\"cursor\" refers to a delegation that has "
+			       "since ended; start again from the first page");
 }
 
 enum err rpc_DELEGATION_LIST_handler(struct rpc_call *call)

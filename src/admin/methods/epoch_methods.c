@@ -1,9 +1,10 @@
-/* Who validated in which epoch of consensus, and what proves it. */
+/* Handler for validator.history: the validator set of each consensus epoch and
+ * its proof. */
 #include "admin/methods/values.h"
 
 #include <stdlib.h>
 
-/* A page with more than that ends; a validator's row is so long. */
+/* Size limit of a page, and the estimated size of one validator's row. */
 #define PAGE_BYTES	(512u * 1024u)
 #define VALIDATOR_BYTES 120u
 
@@ -76,7 +77,8 @@ static json_t *term_value(const struct governance *g,
 	return o;
 }
 
-/* The genesis proves epoch 0; one that is to come has no proof yet. */
+/* Epoch 0 has no proof because the genesis defines it. A future epoch has no
+ * proof yet. */
 static enum err put_proof(struct rpc_call *call, json_t *row, uint32_t epoch,
 			  size_t *size)
 {
@@ -112,7 +114,7 @@ enum err rpc_VALIDATOR_HISTORY_handler(struct rpc_call *call)
 		json_t *row;
 
 		if (!t)
-			continue; /* Nothing is decided yet. */
+			continue; /* The next validator set is not fixed yet. */
 		row = term_value(g, t);
 		size += (size_t)t->set.count * VALIDATOR_BYTES;
 		if (proofs)

@@ -1,4 +1,5 @@
-/* Whole ids for what people see of them: the beginning, and maybe the end. */
+/* Handlers for tx.find and voter.find, which expand a prefix and an optional
+ * suffix to full IDs. */
 #include "admin/server/server.h"
 
 #include "admin/methods/values.h"
@@ -13,10 +14,10 @@ struct search {
 	const char *name;	   /* of the id in a row */
 	json_t *rows;
 	uint32_t limit;
-	bool looked; /* at one id at least: every page gets further */
+	bool looked; /* at one ID or more, so that every page makes progress */
 	bool more;   /* from `next` on */
 	struct hash next;
-	struct admin_fetched older; /* ids yet to be taken, descending */
+	struct admin_fetched older; /* unprocessed IDs, descending */
 };
 
 static bool take(struct search *s, const struct hash *id)
@@ -44,7 +45,8 @@ static bool take(struct search *s, const struct hash *id)
 	return true;
 }
 
-/* Those of older blocks up to this id; NULL: all that are left. */
+/* Process the IDs from older blocks up to `until`, or all of them if it is
+ * NULL. */
 static void take_older(struct search *s, const struct hash *until)
 {
 	for (; s->older.id_count > 0 && !s->more; s->older.id_count--) {
@@ -100,7 +102,8 @@ static enum err take_digits(struct rpc_call *call, const char *name,
 		       "\"%s\" must be 1 to 64 hex digits", name);
 }
 
-/* The least id that begins so, or where the last page ended. */
+/* Find the start of the search: the cursor, or else the lowest ID with the
+ * prefix. */
 static enum err take_from(struct rpc_call *call, const char *begins,
 			  struct hash *from)
 {
@@ -116,7 +119,8 @@ static enum err take_from(struct rpc_call *call, const char *begins,
 	return hex_decode(from->b, HASH_BYTES, cursor, strlen(cursor))
 		       ? ERR_OK
 		       : err_set(&call->text, ERR_RPC_PARAMS,
-				 "\"cursor\" is not one this node gave");
+				 "invalid \"cursor\"; use the value from the "
+				 "previous page");
 }
 
 static enum err find(struct rpc_call *call,

@@ -94,7 +94,8 @@ enum err call_place(struct rpc_call *call, struct index_place *place)
 			    &place->number, &end) != 2 ||
 		     text[end] || place->number == 0))
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"cursor\" is not one this node gave");
+			       "invalid \"cursor\"; use the value from the "
+			       "previous page");
 	return ERR_OK;
 }
 
@@ -120,8 +121,8 @@ static enum err take_listing(struct rpc_call *call, struct listing *l)
 		return e;
 	if (q->order != ORDER_NUMBER)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "the proposals of one account are sorted by "
-			       "number alone");
+			       "\"proposer\" can only be combined with sorting "
+			       "by number");
 	q->order = ORDER_PROPOSER;
 	return ERR_OK;
 }
@@ -212,7 +213,7 @@ static enum err find_ballot(struct rpc_call *call, struct ballot_record *out,
 	    (!e && governance_account(call_governance(call), account)))
 		return e;
 	return err_set(&call->text, e == ERR_IO ? e : ERR_DATA_DAMAGED,
-		       "a ballot on proposal %u cannot be read", number);
+		       "cannot read a ballot on proposal %u", number);
 }
 
 /* While the vote is open the register says what a ballot weighs, and for good
@@ -399,7 +400,8 @@ enum err rpc_VOTER_BALLOTS_handler(struct rpc_call *call)
 		e = call_page(call, &limit, &below);
 	if (!e && below > UINT32_MAX)
 		e = err_set(&call->text, ERR_RPC_PARAMS,
-			    "\"cursor\" is not one this node gave");
+			    "invalid \"cursor\"; use the value from the "
+			    "previous page");
 	if (e)
 		return e;
 	has_older = set_range(&v, call_governance(call), below, limit);

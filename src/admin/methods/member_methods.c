@@ -1,11 +1,11 @@
-/* Who is a member, who let them in, and who has yet to vote. */
+/* Handlers for member.list and member.get. */
 #include "admin/methods/values.h"
 #include "admin/schema/unknown_name.h"
 #include "admin/server/rows.h"
 
 #include <string.h>
 
-/* Reading the clock costs more than passing over an account. */
+/* Reading the clock costs more than skipping an account. */
 #define CLOCK_EVERY 64u
 
 static const struct register_act *invitation_act(const struct governance *g,
@@ -48,7 +48,7 @@ static json_t *member_value(const struct governance *g, uint32_t account)
 /* --- All --- */
 
 struct filter {
-	uint32_t states; /* a bit for each */
+	uint32_t states; /* bit mask of enum member_state */
 	const struct proposal *not_voted;
 	uint32_t inviter, guardian;
 	bool by_inviter, by_guardian;
@@ -84,10 +84,10 @@ static enum err take_folded(struct rpc_call *call, const char *name,
 	if (!given || name_fold(out, text_bytes(given)))
 		return ERR_OK;
 	return err_set(&call->text, ERR_RPC_PARAMS,
-		       "\"%s\" cannot be part of a name", name);
+		       "\"%s\" is not a valid part of a member name", name);
 }
 
-/* The state forgets who could vote once a vote has ended. */
+/* The state does not retain eligibility after voting has ended. */
 static enum err take_vote(struct rpc_call *call, const struct proposal **out)
 {
 	uint64_t number = call_number(call, "not_voted", 0);
@@ -100,9 +100,9 @@ static enum err take_vote(struct rpc_call *call, const struct proposal **out)
 	if (!*out)
 		return ERR_UNKNOWN_PROPOSAL;
 	if ((*out)->state != STATE_VOTING)
-		return err_set(
-			&call->text, ERR_NOT_VOTING,
-			"who has not voted is known while the vote is open");
+		return err_set(&call->text, ERR_NOT_VOTING,
+			       "members who have not voted can be listed only "
+			       "while voting is open");
 	return ERR_OK;
 }
 

@@ -1,4 +1,5 @@
-/* Members' names beside their keys, in every answer alike. */
+/* Helpers that add member names next to public keys, in the same form in every
+ * response. */
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
 

@@ -1,4 +1,4 @@
-/* The node's metrics (doc/reference/metrics.md). */
+/* Handler for node.metrics (doc/reference/metrics.md). */
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"

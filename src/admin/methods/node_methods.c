@@ -324,7 +324,8 @@ enum err rpc_AUDIT_TAIL_handler(struct rpc_call *call)
 
 	if (count < 1 || count > ADMIN_PAGE_MAX)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"count\" is 1 to %u", ADMIN_PAGE_MAX);
+			       "\"count\" must be between 1 and %u",
+			       ADMIN_PAGE_MAX);
 	e = call->server->backend->audit_tail(call->server->ctx,
 					      (uint32_t)count, &lines);
 	if (e)

@@ -1,4 +1,5 @@
-/* node.overview: all that the first screen of the dashboard shows. */
+/* Handler for node.overview, which returns the data for the dashboard's first
+ * screen. */
 #include "admin/methods/overview_text.h"
 
 #include "admin/methods/values.h"
@@ -95,8 +96,8 @@ static json_t *vote_value(struct rpc_call *call, uint32_t number)
 	return row;
 }
 
-/* An overview must not wait for a disk that hangs. A vote whose title is not
- * stored was not open at the height that it tells. */
+/* The overview must not wait for a stalled disk. A proposal whose title is not
+ * stored yet is omitted; it was not in voting at the reported height. */
 static json_t *votes_value(struct rpc_call *call)
 {
 	const struct index_query query = {.order = ORDER_CLOSING,
@@ -128,7 +129,8 @@ static void push_root(json_t *list, uint64_t height, const struct hash *root)
 	json_push(list, row);
 }
 
-/* A checkpoint lasts, so that two nodes are seen at the same one. */
+/* The checkpoint is included because it changes rarely, so the roots of two
+ * nodes can be compared at the same height. */
 static json_t *roots_value(const struct admin_server *s,
 			   const struct admin_status *st)
 {

@@ -60,7 +60,7 @@ static double value(const struct admin_overview *o, enum metric m)
 	return readings_get(&o->readings, m, 0);
 }
 
-/* 0 when it is absent. */
+/* Returns 0 if the metric is absent. */
 static unsigned count_at(const struct admin_overview *o, enum metric m,
 			 size_t series)
 {
@@ -82,20 +82,24 @@ static void judge_finality(struct overview_line *line,
 {
 	if (st->stranded)
 		say(line, CRITICAL, "Stuck",
-		    "No peer keeps the block that this node needs next. ");
+		    "No peer retains the next block that this node needs. ");
 	else if (st->peers == 0 && !(value(o, METRIC_MAY_FAIL) >= 0))
-		say(line, CRITICAL, "Unknown", "This node reaches no peer. ");
+		say(line, CRITICAL, "Unknown",
+		    "This node is not connected to any peer. ");
 	else if (!st->synced && st->sync_target > st->height)
 		say(line, WARNING, "Behind", "This node is catching up. ");
 	else if (value(o, METRIC_MAY_FAIL) < 0)
-		say(line, CRITICAL, "No", "This node hears no quorum. ");
+		say(line, CRITICAL, "No",
+		    "This node is not receiving votes from a quorum. ");
 	else if (is_above_rule(o, RULE_NETWORK_HALTED))
-		say(line, CRITICAL, "No", "A final block is long overdue. ");
+		say(line, CRITICAL, "No",
+		    "The next finalised block is long overdue. ");
 	else if (!st->synced)
 		say(line, WARNING, "Unknown",
-		    "Too few peers have told their height. ");
+		    "Too few peers have reported their height. ");
 	else if (value(o, METRIC_FINALITY_OVERDUE) > SLOW_S)
-		say(line, WARNING, "Slow", "A final block is overdue. ");
+		say(line, WARNING, "Slow",
+		    "The next finalised block is overdue. ");
 	else if (is_above_rule(o, RULE_FINALITY_SLOW))
 		say(line, WARNING, "Slow", "");
 	else
@@ -119,7 +123,7 @@ static void tell_finality(struct overview_line *line,
 			      clock_span_ms(st->block_time_ms, st->now_ms)));
 	add(line, ".");
 	if (recent_s > 0 && strcmp(line->level, CRITICAL) != 0)
-		add(line, " Blocks become final in %.0f ms.", recent_s * 1000);
+		add(line, " Blocks are finalised in %.0f ms.", recent_s * 1000);
 }
 
 static void tell_margin(struct overview_line *line,
@@ -130,13 +134,15 @@ static void tell_margin(struct overview_line *line,
 
 	if (!readings_has(&o->readings, METRIC_MAY_FAIL, 0)) {
 		say(line, PLAIN, "Unknown",
-		    "An observer hears no votes: ask a validator.");
+		    "Observers do not receive consensus votes; check a "
+		    "validator.");
 		return;
 	}
 	for (size_t i = 0; i < o->seat_count; i++)
 		online += strcmp(o->seats[i].presence, "online") == 0;
 	if (may_fail < 0)
-		say(line, CRITICAL, "None", "Too many have failed. ");
+		say(line, CRITICAL, "None",
+		    "Too many validators are offline. ");
 	else if (may_fail < 1)
 		say(line, online < o->seat_count ? CRITICAL : WARNING, "None",
 		    "The next failure can halt the network. ");
@@ -144,8 +150,8 @@ static void tell_margin(struct overview_line *line,
 		say_count(line, online < o->seat_count ? WARNING : GOOD,
 			  (unsigned)may_fail, "");
 	add(line,
-	    "Validators online: %zu of %zu, with weight %.0f of %.0f; a "
-	    "quorum is %.0f.",
+	    "Validators online: %zu of %zu, with voting power %.0f of %.0f; a "
+	    "quorum needs %.0f.",
 	    online, o->seat_count, value(o, METRIC_ONLINE_WEIGHT),
 	    value(o, METRIC_VALIDATORS_WEIGHT), value(o, METRIC_QUORUM_WEIGHT));
 }
@@ -158,15 +164,19 @@ static void tell_signing(struct overview_line *line,
 	const unsigned missed = count_at(o, METRIC_MISSED_RECENT, 0);
 
 	if (!(value(o, METRIC_IS_VALIDATOR) > 0))
-		say(line, PLAIN, "Observer", "An observer signs nothing.");
+		say(line, PLAIN, "Observer", "Observers do not sign blocks.");
 	else if (value(o, METRIC_SIGNING_ENABLED) < 1)
-		say(line, CRITICAL, "No", "This validator may not sign.");
+		say(line, CRITICAL, "No",
+		    "Signing is disabled on this validator.");
 	else if (!st->signing)
-		say(line, WARNING, "Paused", "It signs once it has caught up.");
+		say(line, WARNING, "Paused",
+		    "Signing resumes when the node is in sync.");
 	else if (is_above_rule(o, RULE_NOT_SIGNING))
-		say(line, CRITICAL, "No", "It misses block after block.");
+		say(line, CRITICAL, "No",
+		    "This validator keeps missing blocks.");
 	else if (judged == 0)
-		say(line, PLAIN, "Ready", "No block yet since it started.");
+		say(line, PLAIN, "Ready",
+		    "No block has been finalised since the node started.");
 	else if (missed > 1 && missed * 20 > judged)
 		say(line, WARNING, "Partly", "");
 	else
@@ -179,7 +189,8 @@ static void tell_signing(struct overview_line *line,
 		add(line, " Note: %s.", st->note);
 }
 
-/* Rules wait before they fire, and the other lines do not: `looks_bad`. */
+/* Alert rules fire only after a delay, but the other lines react immediately.
+ * `looks_bad` is true if one of those lines is critical. */
 static void tell_attention(struct overview_line *line,
 			   const struct admin_overview *o, bool is_public,
 			   bool looks_bad)
@@ -206,14 +217,16 @@ static void tell_attention(struct overview_line *line,
 	else
 		say(line, GOOD, "Nothing", "");
 	add(line, "%s",
-	    gravest == SEVERITY_CRITICAL ? "Somebody has to look now."
-	    : firing > 0		 ? "None is critical."
-	    : is_public			 ? "No alert about the network fires."
-					 : "No alert fires.");
+	    gravest == SEVERITY_CRITICAL ? "An operator must act now."
+	    : firing > 0		 ? "No alert is critical."
+	    : is_public			 ? "No network alert is firing."
+					 : "No alert is firing.");
 	if (pending > 0)
-		add(line, " %u will if the trouble lasts.", pending);
+		add(line,
+		    " Pending: %u, which will fire if the condition persists.",
+		    pending);
 	else if (looks_bad && firing == 0)
-		add(line, " Rules wait before they do; see the lines above.");
+		add(line, " Alerts fire after a delay; see the lines above.");
 	if (is_public)
 		add(line, " Alerts about this machine are not shown.");
 }
@@ -231,10 +244,10 @@ static void tell_votes(struct overview_line *line,
 	} else {
 		say_count(line, PLAIN, voting, " vote");
 		add(line, "%s",
-		    voting == 1 ? "Open now." : "Those that close next.");
+		    voting == 1 ? "Open now." : "Listed by closing time.");
 	}
 	if (coming > 0)
-		add(line, " Still to open: %u.", coming);
+		add(line, " Upcoming: %u.", coming);
 }
 
 void overview_lines(struct overview_line out[OVERVIEW_LINES],
@@ -242,10 +255,10 @@ void overview_lines(struct overview_line out[OVERVIEW_LINES],
 		    const struct admin_status *st, bool is_public)
 {
 	static const struct overview_line QUESTIONS[OVERVIEW_LINES] = {
-		{.topic = "finality", .question = "Is it finalising?"},
-		{.topic = "margin", .question = "How many may still fail?"},
-		{.topic = "signing", .question = "Am I signing?"},
-		{.topic = "attention", .question = "What needs a person?"},
+		{.topic = "finality", .question = "Are blocks finalising?"},
+		{.topic = "margin", .question = "How many more can fail?"},
+		{.topic = "signing", .question = "Is this node signing?"},
+		{.topic = "attention", .question = "What needs attention?"},
 		{.topic = "votes", .question = "What is being voted on?"},
 	};
 	bool looks_bad = false;

@@ -1,5 +1,5 @@
-/* What a node tells of itself for node.overview, and the five lines that are
- * made of it. The words are made here so that every viewer says the same. */
+/* Input data and summary lines of node.overview. The node composes the text so
+ * that all dashboards display the same wording. */
 #ifndef BCAI_ADMIN_METHODS_OVERVIEW_TEXT_H
 #define BCAI_ADMIN_METHODS_OVERVIEW_TEXT_H
 
@@ -18,17 +18,17 @@ struct overview_seat {
 
 struct overview_alert {
 	const struct rule *rule;
-	bool is_firing; /* else its condition has not held long enough */
+	bool is_firing; /* false: the alert is still pending */
 	uint64_t since_ms;
 	char sentence[RULE_SENTENCE_BYTES];
 };
 
 struct admin_overview {
 	struct readings readings;
-	/* A letter a block, the oldest first: signed, proposed, missed. */
+	/* One letter per block, oldest first: signed, proposed or missed. */
 	char strip[OVERVIEW_STRIP_BLOCKS + 1];
 	struct overview_seat seats[LIMIT_VALIDATORS];
-	struct overview_alert alerts[OVERVIEW_ALERTS_MAX]; /* gravest first */
+	struct overview_alert alerts[OVERVIEW_ALERTS_MAX]; /* by severity */
 	size_t seat_count, alert_count;
 };
 
@@ -39,7 +39,7 @@ struct overview_line {
 	char detail[2 * ERR_TEXT_BYTES];
 };
 
-/* Leave out of both what the public is not told. */
+/* Remove the information that public callers must not see from `o` and `st`. */
 void overview_make_public(struct admin_overview *o, struct admin_status *st);
 
 void overview_lines(struct overview_line out[OVERVIEW_LINES],

@@ -1,11 +1,11 @@
-/* The registrars, and the acts of the register of members. */
+/* Handlers for the registrars and the acts of the membership register. */
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
 #include "admin/server/rows.h"
 
 #include <string.h>
 
-/* A page looks at so many acts before the clock may end it. */
+/* Minimum number of acts that a page scans before its time limit applies. */
 #define LOOK_MIN 32u
 
 enum err rpc_REGISTRARS_GET_handler(struct rpc_call *call)
@@ -145,7 +145,8 @@ enum err rpc_REGISTER_ACT_handler(struct rpc_call *call)
 
 	if (!a)
 		return ERR_UNKNOWN_ACT;
-	/* An invite that was never carried out has forgotten its keys. */
+	/* An invite act that ended without being executed no longer stores its
+	 * keys. */
 	count = a->keys || a->first_account != NO_ACCOUNT ? a->count : 0;
 	rows_begin();
 	list = json_array();
@@ -177,8 +178,8 @@ static enum err take_filter(struct rpc_call *call, struct filter *f)
 	return e;
 }
 
-/* An act about one member leads to the one before. Acts about many are in no
- * such chain: the member's profile names them. */
+/* Acts about a single member form a linked list. Acts about several members are
+ * not in that list; the member's profile refers to them directly. */
 static uint32_t member_act_before(const struct filter *f,
 				  const struct register_act *a)
 {
@@ -195,7 +196,8 @@ static uint32_t member_act_before(const struct filter *f,
 	return p->invited_by < below ? p->invited_by : 0;
 }
 
-/* The act to look at after this one, or first for NULL; 0: none. */
+/* Return the number of the act to scan after `a`, or of the first act if `a` is
+ * NULL. Returns 0 at the end. */
 static uint32_t act_before(const struct filter *f, const struct register_act *a)
 {
 	if (f->by_member)
@@ -203,7 +205,7 @@ static uint32_t act_before(const struct filter *f, const struct register_act *a)
 	if (!a)
 		return f->is_pending ? governance_register_pending(f->g)
 				     : governance_register_count(f->g);
-	/* The act of a cursor may have ended, and left the chain. */
+	/* The cursor's act may have ended and left the list of pending acts. */
 	return f->is_pending && register_act_is_pending(a) ? a->older
 							   : a->number - 1;
 }
@@ -215,7 +217,7 @@ static bool fits(const struct filter *f, const struct register_act *a)
 		governance_may_approve(f->g, a, f->approver));
 }
 
-/* The cursor is the last act that was looked at. */
+/* The cursor is the number of the last act that was scanned. */
 enum err rpc_REGISTER_ACTS_handler(struct rpc_call *call)
 {
 	struct filter f = {.g = call_governance(call)};
@@ -229,7 +231,8 @@ enum err rpc_REGISTER_ACTS_handler(struct rpc_call *call)
 		e = take_filter(call, &f);
 	if (!e && last > governance_register_count(f.g))
 		e = err_set(&call->text, ERR_RPC_PARAMS,
-			    "\"cursor\" is not one this node gave");
+			    "invalid \"cursor\"; use the value from the "
+			    "previous page");
 	if (e)
 		return e;
 	a = governance_register_act(f.g, (uint32_t)last);

@@ -1,4 +1,5 @@
-/* The alert rules as the node judges them (doc/runbook.md). */
+/* Handler for node.alerts: the state of the operational alert rules
+ * (doc/runbook.md). */
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"

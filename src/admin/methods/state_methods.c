@@ -1,4 +1,5 @@
-/* What a client needs so as not to believe this node. */
+/* Handlers that let a light client verify responses without trusting this node:
+ * network.get, state.proof, state.closed and attached proofs. */
 #include "admin/methods/state_methods.h"
 
 #include "admin/methods/values.h"
@@ -60,11 +61,11 @@ struct proving {
 	json_t *rows; /* Borrowed. */
 	struct arena arena;
 	size_t bytes;
-	size_t record_bytes_max; /* longer ones are left out */
+	size_t record_bytes_max; /* longer records are omitted */
 	uint64_t until_us;
 };
 
-/* The proof, still without records. */
+/* Return a proof object that has no records yet. */
 static json_t *proving_init(struct proving *p, const struct rpc_call *call,
 			    const struct admin_certified *c)
 {
@@ -91,7 +92,8 @@ static bool has_room(const struct proving *p)
 	       (p->bytes < PROOF_BYTES && clock_mono_us() < p->until_us);
 }
 
-/* `record` is the caller's to free. ERR_TOO_LARGE: it was left out. */
+/* The caller must free `record`. Returns ERR_TOO_LARGE if the record was
+ * omitted. */
 static enum err prove(struct proving *p, struct admin_bytes *record,
 		      struct bytes key)
 {
@@ -121,7 +123,7 @@ static enum err prove(struct proving *p, struct admin_bytes *record,
 	return ERR_OK;
 }
 
-/* Empty when it is none. */
+/* Returns an empty key if `hex` is not a valid key. */
 static struct bytes take_key(uint8_t room[STATETREE_KEY_BYTES],
 			     const json_t *hex)
 {
@@ -141,11 +143,12 @@ static enum err check_keys(struct rpc_call *call, const json_t *keys)
 
 	if (json_array_size(keys) > PROOF_KEYS_MAX)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"keys\" has %u at most", PROOF_KEYS_MAX);
+			       "\"keys\" must have at most %u entries",
+			       PROOF_KEYS_MAX);
 	json_array_foreach (keys, i, key) {
 		if (take_key(room, key).size == 0)
 			return err_set(&call->text, ERR_RPC_PARAMS,
-				       "key %zu is not 1 to %u bytes in hex",
+				       "key %zu must be 1 to %u bytes in hex",
 				       i + 1, STATETREE_KEY_BYTES);
 	}
 	return ERR_OK;
@@ -161,8 +164,8 @@ static enum err find_checkpoint(struct rpc_call *call,
 
 	if (!e && (c->current ? c->node_height : c->height) < least)
 		e = err_set(&call->text, ERR_NOT_READY,
-			    "its newest certified checkpoint, %" PRIu64
-			    ", does not cover block %" PRIu64,
+			    "the node's latest certified checkpoint, at height "
+			    "%" PRIu64 ", does not cover block %" PRIu64,
 			    c->height, least);
 	if (e && !c->stalled)
 		call->retry_after_ms = RETRY_MS;
@@ -193,14 +196,14 @@ enum err rpc_STATE_PROOF_handler(struct rpc_call *call)
 	return e;
 }
 
-/* --- Beside answers --- */
+/* --- Proofs attached to responses --- */
 
 struct beside {
 	struct proving proving;
 	struct proven state;
 };
 
-/* What cannot be read is left out; state.proof tells why. */
+/* An unreadable record is omitted; state.proof reports the error. */
 static void prove_wanted(void *context, struct bytes key)
 {
 	struct admin_bytes record = {NULL, 0};
@@ -283,14 +286,15 @@ enum err rpc_STATE_CLOSED_handler(struct rpc_call *call)
 		return e;
 	if (!governance_closed(call_governance(call), p->number))
 		return err_set(&call->text, ERR_NOT_FOUND,
-			       "no ballots of proposal %u have left the state",
+			       "proposal %u has no closed-vote records: no "
+			       "ballots have been moved out of the state",
 			       p->number);
 	e = s->backend->closed_ready(s->ctx, p->number, &call->text);
 	if (e) {
 		call->retry_after_ms = RETRY_MS;
 		return e;
 	}
-	/* The block that has closed it may not be written yet. */
+	/* The block that closed the vote may not be stored yet. */
 	if (governance_ballot_at(call_governance(call), p->number, 0) &&
 	    call_await_store(call))
 		return ERR_NOT_READY;

@@ -1,4 +1,4 @@
-/* Proofs beside answers (doc/spec/proofs.md). */
+/* Proofs attached to RPC responses (doc/spec/proofs.md). */
 #ifndef BCAI_ADMIN_METHODS_STATE_METHODS_H
 #define BCAI_ADMIN_METHODS_STATE_METHODS_H
 
@@ -7,8 +7,8 @@
 #define PROOF_KEYS_MAX 256u
 
 struct rpc_call;
-/* Behind a handler that has answered: add the member `proof` if it is wanted.
- */
+/* Add the `proof` field to the result if the request calls for it. Call this
+ * after the handler has succeeded. */
 void call_put_proof(struct rpc_call *call, enum rpc_method_id method);
 
 #endif

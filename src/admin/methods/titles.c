@@ -1,8 +1,9 @@
-/* A proposal's texts, from its record.
+/* Lookup of a proposal's title and description in its state record.
  *
- * A title shares that record with a description of up to 256 KiB, which lists
- * and tallies should not read again and again. Such titles are remembered by
- * the hash of both texts, so none is ever stale. */
+ * The title shares the record with a description of up to 256 KiB, which lists
+ * and tallies should not read repeatedly. Titles of proposals with long
+ * descriptions are therefore cached. The cache is validated by the hash of both
+ * texts, so an entry is never stale. */
 #include "admin/methods/values.h"
 
 #include <stdlib.h>
@@ -14,7 +15,7 @@ struct known_title {
 	char title[LIMIT_TITLE_BYTES];
 };
 
-/* Only the loop's thread answers calls. */
+/* No locking is needed, because only the event loop's thread handles calls. */
 static struct known_title *slot_of(const struct proposal *p)
 {
 	static struct known_title slots[256];

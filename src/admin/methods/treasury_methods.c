@@ -1,11 +1,12 @@
-/* treasury.get: what the network owns, and what its votes have paid. */
+/* Handler for treasury.get: the treasury's balances and approved payments. */
 #include "admin/methods/values.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define BALANCES_MAX 8u /* of one chain in one answer */
-/* A cursor is the place of the chain, then the nonce above the next row. */
+#define BALANCES_MAX 8u /* per chain and response */
+/* A cursor encodes the index of the chain and, in its low bits, the nonce of
+ * the next row plus one. */
 #define NONCE_BITS 48
 #define NONCE_MASK ((UINT64_C(1) << NONCE_BITS) - 1)
 
@@ -44,8 +45,8 @@ static json_t *argument(const json_t *decoded, size_t i)
 	return json_incref(json_object_get(json_array_get(list, i), "value"));
 }
 
-/* Judged by the call, so that a payment that was not proposed as a transfer is
- * listed too. NULL: it pays nothing. */
+/* Derive the payment from the call itself, so that payments proposed as calls
+ * are listed as well as transfers. Returns NULL if the call pays nothing. */
 static json_t *payment_of(const struct admin_server *s,
 			  const struct chain_call *c,
 			  const struct chain_contracts *ours)
@@ -118,7 +119,7 @@ static enum err push_payments(struct rpc_call *call, json_t *list,
 	return e;
 }
 
-/* Of `limit` chain batches at most; *cursor becomes 0 behind the last. */
+/* Scan at most `limit` chain batches. Sets *cursor to 0 after the last page. */
 static enum err list_payments(struct rpc_call *call, json_t *list,
 			      uint64_t *cursor, uint32_t limit)
 {
@@ -146,7 +147,7 @@ static enum err list_payments(struct rpc_call *call, json_t *list,
 /* --- Balances --- */
 
 struct tokens {
-	struct evm_address list[BALANCES_MAX]; /* zeros: the coin */
+	struct evm_address list[BALANCES_MAX]; /* zero: native coin */
 	uint32_t count;
 };
 
@@ -159,7 +160,8 @@ static void add_token(struct tokens *t, const struct evm_address *token)
 		t->list[t->count++] = *token;
 }
 
-/* No chain tells which tokens an address holds: these are the ones known. */
+/* An EVM chain cannot list the tokens that an address owns, so collect the
+ * tokens that this node knows of. */
 static void find_tokens(struct tokens *out, const struct chain_state *c,
 			const json_t *payments)
 {

@@ -1,4 +1,4 @@
-/* Who validates, who will, and who would. */
+/* Handler for validator.list, and previews of validator set changes. */
 #include "admin/server/server.h"
 
 #include "admin/methods/values.h"
@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Anybody can declare a node: a list has those who did so last. */
+/* Anybody can declare a node, so only the most recent candidates are listed. */
 #define CANDIDATES_MAX 256u
 
 json_t *linked_value(const struct governance *g, const struct public_key *key)
@@ -24,8 +24,8 @@ json_t *linked_value(const struct governance *g, const struct public_key *key)
 	return address ? json_address(address) : json_null();
 }
 
-/* The epoch since when it validates without a gap up to this one; false: it
- * does not. */
+/* Find the first epoch of the validator's uninterrupted membership up to epoch
+ * `running`. Returns false if it is not in the validator set of that epoch. */
 static bool find_since(const struct governance *g, const struct public_key *key,
 		       uint32_t running, uint32_t *epoch)
 {
@@ -110,7 +110,7 @@ static json_t *validator_value(const struct rpc_call *call,
 	return o;
 }
 
-/* --- Those who are in no set yet --- */
+/* --- Pending validators and candidates --- */
 
 static bool is_listed(const struct admin_validator *rows, size_t n,
 		      const struct public_key *key)
@@ -177,7 +177,7 @@ static void push_candidates(json_t *list, const struct rpc_call *call,
 	free(sorted);
 }
 
-/* --- Those who are out by evidence, or needed in spite of it --- */
+/* --- Validators with proven misbehaviour --- */
 
 static json_t *offence_value(const struct governance *g,
 			     const struct offence *x)
@@ -196,7 +196,7 @@ static json_t *offence_value(const struct governance *g,
 	return o;
 }
 
-/* Who was voted in since is a validator like any other. */
+/* A removed offender that has been voted in again is not listed. */
 static json_t *offences_value(const struct governance *g)
 {
 	const struct validator_plan *plan = &governance_settings(g)->validators;
@@ -214,7 +214,7 @@ static json_t *offences_value(const struct governance *g)
 	return list;
 }
 
-/* --- All of them --- */
+/* --- validator.list --- */
 
 static json_t *wait_value(enum validators_wait wait, bool up)
 {
@@ -277,7 +277,7 @@ enum err rpc_VALIDATOR_LIST_handler(struct rpc_call *call)
 	return ERR_OK;
 }
 
-/* --- What a change comes to --- */
+/* --- Effects of a validator set change --- */
 
 static void put_size(json_t *o, const char *count, const char *may_fail,
 		     struct validators_size size)
@@ -307,7 +307,7 @@ static json_t *named_value(const struct rpc_call *call,
 	return o;
 }
 
-/* Those whose weight the plan changes. */
+/* Add the validators whose voting power the plan changes. */
 static void push_changed(json_t *named, const struct rpc_call *call,
 			 const struct validator_plan *plan)
 {
@@ -365,7 +365,7 @@ json_t *outlook_value(struct rpc_call *call, const struct action_list *actions)
 	return o;
 }
 
-/* Not executed so far: as if it were now. */
+/* Preview a proposal that has not been executed as if it were executed now. */
 static bool look_ahead(const struct governance *g,
 		       const struct action_list *actions,
 		       struct change_result *out)

@@ -1,5 +1,5 @@
-/* What a member asks about itself: its power, the votes that wait for it, and
- * its ballot. */
+/* Handlers for a member's view of their own account: voter.power, voter.agenda
+ * and vote.get. */
 #include "admin/methods/ballot_lookup.h"
 
 #include "governance/delegation/ranking.h"
@@ -43,7 +43,7 @@ static json_t *obstacle_value(struct obstacle x)
 
 /* --- In one vote --- */
 
-/* An account's part in a vote of any state. */
+/* An account's position on a proposal in any state. */
 struct part {
 	const struct proposal *p;
 	struct voter_power standing;
@@ -52,7 +52,8 @@ struct part {
 	struct admin_bytes raw; /* Owned, also after an error. */
 };
 
-/* When a vote ends its snapshot goes; only a ballot still tells of it. */
+/* The voting-power snapshot is discarded when voting ends. After that, only a
+ * ballot records the account's power. */
 static enum err find_part(struct rpc_call *call, struct part *out,
 			  const struct proposal *p, uint32_t account)
 {
@@ -163,7 +164,8 @@ static enum err find_standing(struct rpc_call *call, json_t **out,
 	return e;
 }
 
-/* In the vote that the call names; null when it names none. */
+/* Find the account's position on the requested proposal. Sets *out to JSON null
+ * if the request names no proposal. */
 static enum err find_named(struct rpc_call *call, json_t **out,
 			   uint32_t account)
 {
@@ -262,7 +264,8 @@ static json_t *entrusted_value(const struct governance *g, uint32_t account)
 	return o;
 }
 
-/* Stake may have left since, so the lots can exceed it. */
+/* Stake may have left the account since it matured, so the lots can add up to
+ * more than `stake`. */
 static uint64_t undated_stake(uint64_t stake, const struct matured_lots *lots)
 {
 	for (uint32_t i = 0; i < lots->count; i++) {
@@ -327,7 +330,8 @@ static enum err find_in_block(struct hash *out, const struct admin_block *block,
 	return ERR_DATA_DAMAGED;
 }
 
-/* A ballot names its block and its nonce, and a nonce has one result. */
+/* A ballot records its block height and nonce, which identify its transaction
+ * because each nonce has only one result. */
 static enum err find_tx(struct rpc_call *call, struct hash *out,
 			const struct ballot_record *b, uint32_t account)
 {

@@ -234,8 +234,9 @@ static void digest(struct admin_conn *c)
 	}
 	if (c->ended) {
 		if (c->in_size > 0)
-			refuse_line(c, ERR_RPC_PARSE,
-				    "the last line has no end");
+			refuse_line(
+				c, ERR_RPC_PARSE,
+				"the last request does not end with a newline");
 		c->in_size = c->in_scanned = 0;
 		conn_touch(c);
 		return;

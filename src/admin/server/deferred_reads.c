@@ -1,5 +1,6 @@
-/* Calls that wait for what the node fetches from its peers, or has not stored
- * yet. They change nothing, so each is made again when something has come. */
+/* Deferred calls, which wait for data that the node must fetch from peers or
+ * has not stored yet. These calls have no side effects, so each is simply run
+ * again when new data arrives. */
 #include "admin/server/server.h"
 
 #include "base/arena.h"
@@ -11,8 +12,8 @@
 #include <utlist.h>
 
 #define PUT_OFF_MAX    256u
-#define WAIT_MS	       25000u /* less than the command line waits */
-#define REPLAYS_MAX    8u     /* beside those calls */
+#define WAIT_MS	       25000u /* less than the CLI's timeout */
+#define REPLAYS_MAX    8u     /* in addition to deferred reads */
 #define REPLAY_WAIT_MS 750u
 #define BUSY_RETRY_MS  100u
 #define SLICE_US       2000u
@@ -20,9 +21,9 @@
 struct put_off {
 	uint64_t ticket;
 	enum rpc_method_id method;
-	json_t *params; /* Owned; NULL: a submission, refused as a replay, */
-	struct hash tx; /* of this transaction, */
-	struct err_text text; /* in these words. */
+	json_t *params; /* Owned. NULL for a submission rejected as a replay. */
+	struct hash tx; /* the replayed transaction */
+	struct err_text text; /* the text of the rejection */
 	struct put_off *prev, *next;
 };
 
@@ -87,7 +88,8 @@ enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
 	    call_later(call, WAIT_MS, &ticket)) {
 		call->retry_after_ms = BUSY_RETRY_MS;
 		return err_set(&call->text, ERR_BUSY,
-			       "too many calls wait for what peers keep");
+			       "too many calls are waiting for data from "
+			       "peers; retry later");
 	}
 	submit_waiting(s, ticket)->fetching = true;
 	submit_waiting(s, ticket)->unstored = call->unstored;
@@ -99,7 +101,8 @@ enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
 
 /* --- A transaction that is submitted again --- */
 
-/* False: it is not known yet whether this very transaction used its nonce. */
+/* Returns false while it is unknown whether this same transaction used the
+ * nonce. */
 static bool refuse_replay(struct admin_server *s, const struct put_off *p)
 {
 	const struct admin_need need = {.kind = ADMIN_NEED_TX, .tx = p->tx};
@@ -112,12 +115,14 @@ static bool refuse_replay(struct admin_server *s, const struct put_off *p)
 		return false;
 	if (!e && got.is_older && !s->backend->tx_location(s->ctx, &p->tx, &at))
 		err_set(&text, ERR_REPLAY,
-			"this very transaction is final, in block %" PRIu64
-			" with result %s",
+			"this transaction was already finalised in block "
+			"%" PRIu64 " with result %s",
 			at.height, error_name(error_from_number((int)at.code)));
 	else if (why.text[0])
 		err_set(&text, ERR_REPLAY,
-			"it may be final in an older block: %s", why.text);
+			"the transaction may have been finalised in an older "
+			"block: %s",
+			why.text);
 	admin_answer(s, p->ticket, ERR_REPLAY, text.text, NULL);
 	return true;
 }
@@ -146,7 +151,7 @@ bool older_take_replay(struct admin_server *s, uint64_t ticket,
 
 /* --- Trying again --- */
 
-/* False: it goes on waiting. */
+/* Returns false if the call must keep waiting. */
 static bool try_again(struct admin_server *s, const struct put_off *p)
 {
 	struct pending *waiting = submit_waiting(s, p->ticket);
@@ -156,8 +161,8 @@ static bool try_again(struct admin_server *s, const struct put_off *p)
 				.began_us = clock_mono_us()};
 	enum err e;
 
-	/* Answered or not, it counts until its search has ended: readers wait
-	 * behind that. */
+	/* A replay counts against the limit until its search ends, even if it
+	 * already has a response, because reads queue behind that search. */
 	if (!p->params)
 		return refuse_replay(s, p);
 	if (!waiting)

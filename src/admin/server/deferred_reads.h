@@ -1,5 +1,6 @@
-/* What a call needs that may be older than the node keeps. The server names it
- * to the backend's `fetch` before it reads. */
+/* Requests for data that may be older than the node's retention period. The
+ * server passes each request to the backend's `fetch` before it reads the
+ * data. */
 #ifndef BCAI_ADMIN_SERVER_DEFERRED_READS_H
 #define BCAI_ADMIN_SERVER_DEFERRED_READS_H
 
@@ -22,19 +23,21 @@ struct admin_need {
 	const char *begins, *ends;
 };
 
-/* All zero at first, and for what the node holds itself. */
+/* Result of a fetch. All zero initially, and for data that the node stores
+ * itself. */
 struct admin_fetched {
 	bool is_older;
-	bool is_told; /* What no root covers is the word of this peer alone. */
+	bool is_told; /* Data that no root covers is unverified, from told_by.
+		       */
 	struct public_key told_by;
-	struct hash ids[ADMIN_OLDER_IDS]; /* older ones, in no order */
+	struct hash ids[ADMIN_OLDER_IDS]; /* IDs from older blocks, unsorted */
 	uint32_t id_count;
-	uint64_t searched_from; /* Heights below may have more. */
+	uint64_t searched_from; /* Lower heights may have more matches. */
 };
 
-/* Something was fetched, or could not be: what waits is tried again. */
+/* Retry the deferred calls. Call this when a fetch has succeeded or failed. */
 void admin_resume(struct admin_server *server);
-/* Some of those calls have not had their turn yet. */
+/* Return true while some deferred calls have not been retried yet. */
 bool admin_is_resuming(const struct admin_server *server);
 
 #endif

@@ -1,7 +1,8 @@
-/* Stored events by pages, for the public connection (PUBLIC_EVENTS).
+/* Paged access to stored events for the public connection (PUBLIC_EVENTS).
  *
- * The listener asks for the next page when it has dealt with the last, so no
- * block is too large for it, and none costs anything while nobody listens. */
+ * The HTTP listener requests the next page only after it has processed the
+ * previous page. It can therefore handle blocks of any size, and events cost
+ * nothing while there are no subscribers. */
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"
@@ -57,7 +58,7 @@ static enum err read_block(struct rpc_call *call, struct block_events *out,
 	return e ? e : s->backend->events_at(s->ctx, height, gather, out);
 }
 
-/* False: the page is full before the block ends. */
+/* Returns false if the page fills up before the end of the block. */
 static bool add_events(struct page *p, const struct block_events *b)
 {
 	for (; p->position < b->count; p->position++) {
@@ -75,9 +76,9 @@ static bool add_events(struct page *p, const struct block_events *b)
 	return true;
 }
 
-/* A block that takes several pages is kept, so that it is decoded once.
- * Readers of the past do not displace the one that all live streams wait for.
- */
+/* A block that spans several pages is cached, so that it is decoded only once.
+ * Readers of older blocks do not evict the block that live streams are
+ * reading. */
 static enum err add_block(struct rpc_call *call, struct page *p)
 {
 	struct block_events *kept = json_get_flag(call->params, "live")
@@ -123,6 +124,6 @@ enum err event_page_handler(struct rpc_call *call)
 	json_put(call->result, "events", p.events);
 	json_put(call->result, "height", json_u64(p.height));
 	json_put(call->result, "position", json_u64(p.position));
-	/* A later block's error comes again with the next page. */
+	/* An error in a later block is returned with the next page. */
 	return p.height == from ? e : ERR_OK;
 }

@@ -384,7 +384,8 @@ static void replay_block(struct admin_conn *c, struct subscription *sub)
 	struct replay r = {c, sub};
 	const struct admin_need need = {.kind = ADMIN_NEED_BLOCK,
 					.height = sub->next_height};
-	struct err_text text = {"the events of that block are not held"};
+	struct err_text text = {
+		"this node does not have the events of that block"};
 	struct admin_fetched got;
 	char line[1024];
 	enum err e = older_fetch(s, &got, &need, &text);
@@ -501,7 +502,7 @@ static enum err take_types(struct rpc_call *call, uint32_t *types)
 			t++;
 		if (t == ADMIN_EVENT_TYPES)
 			return unknown_name_error(&call->text, ERR_RPC_PARAMS,
-						  "type of event", name,
+						  "event type", name,
 						  admin_event_name);
 		*types |= UINT32_C(1) << t;
 	}
@@ -521,7 +522,7 @@ enum err rpc_EVENTS_SUBSCRIBE_handler(struct rpc_call *call)
 		return e;
 	if (c->subscription_count >= ADMIN_SUBSCRIPTIONS_MAX)
 		return err_set(&call->text, ERR_BUSY,
-			       "a connection has at most %u subscriptions",
+			       "a connection can have at most %u subscriptions",
 			       ADMIN_SUBSCRIPTIONS_MAX);
 	sub = mem_alloc(sizeof(*sub));
 	sub->id = ++s->subscription_ids;

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Reading methods that describe the machine, or need a connection of their
- * own. */
+/* Read-only methods that are not public, because they describe the host or need
+ * a dedicated connection. */
 static const bool IS_PRIVATE[RPC_METHOD_COUNT] = {
 	[RPC_NODE_HEALTH] = true,	 [RPC_PEER_LIST] = true,
 	[RPC_DB_STATS] = true,		 [RPC_EVENTS_SUBSCRIBE] = true,
@@ -15,7 +15,7 @@ static const bool IS_PRIVATE[RPC_METHOD_COUNT] = {
 	[RPC_NODE_ALERTS] = true,
 };
 
-/* Methods whose answers have members for the operator, and those members. */
+/* Methods whose responses contain operator-only fields, and those fields. */
 static const bool IS_REDACTED[RPC_METHOD_COUNT] = {
 	[RPC_NODE_STATUS] = true,
 	[RPC_CHAIN_STATUS] = true,

@@ -1,8 +1,9 @@
-/* The public connection: what the HTTP listener may ask the admin server.
+/* The public connection, through which the HTTP listener calls the admin
+ * server.
  *
- * The server enforces this role itself, so a mistake in the listener cannot
- * operate the node. The connection speaks JSON-RPC like any other, with the
- * additions below. */
+ * The server itself enforces the public role, so a bug in the listener cannot
+ * give access to operator methods. The connection uses JSON-RPC like any other,
+ * with the additions below. */
 #ifndef BCAI_ADMIN_SERVER_PUBLIC_H
 #define BCAI_ADMIN_SERVER_PUBLIC_H
 
@@ -11,34 +12,35 @@
 
 #include <jansson.h>
 
-/* {from_height, from_position, types (a bit each), limit, live?} answers
- * {events, height, position}: stored events, and where to go on. `live` marks
- * the reader that follows the newest block. */
+/* Takes {from_height, from_position, types (bit mask), limit, live?} and
+ * returns {events, height, position}: stored events and the position at which
+ * to continue. `live` marks the reader that follows the latest block. */
 #define PUBLIC_EVENTS "public.events"
-/* {proposal} answers the object `tally` alone. */
+/* Takes {proposal} and returns only the `tally` object. */
 #define PUBLIC_TALLY "public.tally"
-/* Notification {lines}: so many more requests were read. */
+/* Notification {lines}: the number of additional requests that were read. */
 #define PUBLIC_TAKEN "public.taken"
 /* Notification: an event that belongs to no block. */
 #define PUBLIC_NOTICE "public.notice"
 
-/* In an error's context: peers and their addresses follow, which the public is
- * not told. */
-#define PUBLIC_PEERS_FOLLOW "; these might have it: "
+/* Marker in an error text. It is followed by peers and their addresses, which
+ * are removed from public responses. */
+#define PUBLIC_PEERS_FOLLOW "; peers that may have it: "
 
-/* Answers may differ from now on. Runs on the server's thread, before any
- * client can learn of the change. */
+/* Callback for a change that may alter responses. Runs on the server's thread,
+ * before any client can observe the change. */
 typedef void admin_changed(void *arg, uint64_t height);
 
-/* Serve the non-blocking socket `fd`, which is taken. Once a server. */
+/* Serve the non-blocking socket `fd` and take ownership of it. Call at most
+ * once per server. */
 void admin_public_open(struct admin_server *server, int fd,
 		       admin_changed *changed, void *arg);
 
-/* These are for any thread. */
+/* The following functions can be called from any thread. */
 bool public_may_call(enum rpc_method_id method);
-/* NULL behind the last type. */
+/* Returns NULL if `type` is past the last event type. */
 const char *admin_event_name(uint32_t type);
-/* The member `error` of an answer; `from_height` 0 for none. */
+/* Build the `error` field of a response. A `from_height` of 0 is omitted. */
 json_t *rpc_error_value(enum err code, const char *text,
 			uint32_t retry_after_ms, uint64_t from_height);
 

@@ -187,17 +187,17 @@ static enum err check_params(struct rpc_call *call)
 		p = find_param(call->method, name);
 		if (!p)
 			return err_set(&call->text, ERR_RPC_PARAMS,
-				       "%s takes no \"%.64s\"",
+				       "%s has no parameter \"%.64s\"",
 				       call->method->name, name);
 		if (!kind_fits(p->kind, value))
 			return err_set(&call->text, ERR_RPC_PARAMS,
-				       "\"%s\" must be a %s", name,
-				       rpc_kind_name(p->kind));
+				       "parameter \"%s\" must be of type %s",
+				       name, rpc_kind_name(p->kind));
 	}
 	for (p = call->method->params; p->name; p++) {
 		if (p->required && !json_object_get(call->params, p->name))
 			return err_set(&call->text, ERR_RPC_PARAMS,
-				       "\"%s\" is missing", p->name);
+				       "missing parameter \"%s\"", p->name);
 	}
 	return ERR_OK;
 }
@@ -236,7 +236,8 @@ enum err call_limit(struct rpc_call *call, uint32_t *limit)
 
 	if (n < 1 || n > ADMIN_PAGE_MAX)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"limit\" is 1 to %u", ADMIN_PAGE_MAX);
+			       "\"limit\" must be between 1 and %u",
+			       ADMIN_PAGE_MAX);
 	*limit = (uint32_t)n;
 	return ERR_OK;
 }
@@ -253,7 +254,8 @@ enum err call_page(struct rpc_call *call, uint32_t *limit, uint64_t *cursor)
 	*cursor = 0;
 	if (text && !parse_u64(text, cursor))
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"cursor\" is not one this node gave");
+			       "invalid \"cursor\"; use the value from the "
+			       "previous page");
 	return call_limit(call, limit);
 }
 
@@ -332,7 +334,8 @@ static enum err check_role(struct rpc_call *call, enum rpc_method_id method)
 		return public_may_call(method)
 			       ? ERR_OK
 			       : err_set(&call->text, ERR_RPC_FORBIDDEN,
-					 "%s is not public",
+					 "%s is not available on the public "
+					 "interface",
 					 call->method->name);
 	return call->method->role == RPC_OPERATE &&
 			       call->conn->role != RPC_OPERATE
@@ -394,8 +397,8 @@ static enum err take_request(struct rpc_call *call, const json_t *line,
 
 	if (json_is_array(line))
 		return err_set(&call->text, ERR_RPC_REQUEST,
-			       "arrays of requests are not taken; send each as "
-			       "its own line, without waiting");
+			       "JSON-RPC batches are not supported; send one "
+			       "request per line (requests can be pipelined)");
 	if (!take_id(&call->id, json_object_get(line, "id"))) {
 		call->id.present = false;
 		return err_set(&call->text, ERR_RPC_REQUEST,

@@ -25,7 +25,8 @@ static void refuse_connection(struct admin_server *server, int fd)
 
 	server->counters.refused++;
 	if (send(fd, line, size, MSG_NOSIGNAL | MSG_DONTWAIT) < 0)
-		log_debug(ADMIN, "a refused connection was not told so");
+		log_debug(ADMIN, "could not send the error response to a "
+				 "refused connection");
 	close(fd);
 }
 
@@ -49,7 +50,9 @@ static void on_connection(struct ev_loop *loop, ev_io *w, int events)
 
 		if (fd < 0 && (errno == EMFILE || errno == ENFILE)) {
 			if (lasting_is_due(&l->starved, clock_mono_ms()))
-				log_warn(ADMIN, "no descriptors left for %s",
+				log_warn(ADMIN,
+					 "cannot accept connections on %s: out "
+					 "of file descriptors",
 					 l->path);
 			ev_io_stop(loop, w);
 			ev_timer_start(loop, &l->retry);
@@ -57,7 +60,8 @@ static void on_connection(struct ev_loop *loop, ev_io *w, int events)
 		if (fd < 0)
 			return;
 		if (lasting_is_over(&l->starved))
-			log_info(ADMIN, "%s takes connections again", l->path);
+			log_info(ADMIN, "accepting connections on %s again",
+				 l->path);
 		l->server->counters.accepted++;
 		if (l->connections >= l->server->connections_max)
 			refuse_connection(l->server, fd);
@@ -80,13 +84,14 @@ static enum err clear_stale(const struct sockaddr_un *address,
 			       address->sun_path);
 	fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd < 0)
-		return err_set(text, ERR_IO, "socket: %s", strerror(errno));
+		return err_set(text, ERR_IO, "cannot create a socket: %s",
+			       strerror(errno));
 	answered = connect(fd, (const struct sockaddr *)address,
 			   sizeof(*address)) == 0;
 	close(fd);
 	if (answered)
 		return err_set(text, ERR_DATA_LOCKED,
-			       "another process answers at %s",
+			       "another process is already listening on %s",
 			       address->sun_path);
 	if (unlink(address->sun_path) != 0)
 		return err_set(text, ERR_IO, "%s: %s", address->sun_path,
@@ -106,7 +111,7 @@ static enum err bind_listener(struct admin_listener *l, const char *path,
 
 	if (strlen(path) >= sizeof(address.sun_path))
 		return err_set(text, ERR_CONFIG,
-			       "the socket's path is longer than %zu bytes: %s",
+			       "the socket path is longer than %zu bytes: %s",
 			       sizeof(address.sun_path) - 1, path);
 	memcpy(address.sun_path, path, strlen(path) + 1);
 	e = clear_stale(&address, text);
@@ -161,7 +166,7 @@ static enum err find_group(struct admin_server *server, const char *name,
 	if (file_error_passes(failed))
 		return file_fail(text, failed, "look up the group", name);
 	if (!found)
-		return err_set(text, ERR_CONFIG, "there is no group \"%s\"",
+		return err_set(text, ERR_CONFIG, "group \"%s\" does not exist",
 			       name);
 	server->has_group = true;
 	server->group = found->gr_gid;

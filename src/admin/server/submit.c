@@ -109,9 +109,8 @@ static void fail_late(const struct admin_server *s, const struct pending *p)
 	if (p->fetching && p->unstored)
 		e = older_unstored(&text);
 	else if (p->fetching)
-		e = err_set(
-			&text, p->submitted ? ERR_REPLAY : ERR_TIMEOUT,
-			"peers that keep older blocks are still being asked");
+		e = err_set(&text, p->submitted ? ERR_REPLAY : ERR_TIMEOUT,
+			    "still waiting for peers that retain older blocks");
 	else if (p->submitted)
 		s->backend->why_late(s->ctx, &text);
 	rpc_fail(p->conn, &p->id, e, text.text, 0);
@@ -273,11 +272,11 @@ static enum err submit(struct admin_conn *c, const struct submission *sub,
 
 	if (bytes.size > sizeof(raw))
 		return err_set(text, ERR_TOO_LARGE,
-			       "a transaction has at most "
-			       "%u bytes",
+			       "a transaction must be at most %u bytes long",
 			       LIMIT_TX_BYTES);
 	if (!hex_decode(raw, bytes.size, sub->hex, sub->hex_size))
-		return err_set(text, ERR_RPC_PARAMS, "\"tx\" must be a hex");
+		return err_set(text, ERR_RPC_PARAMS,
+			       "parameter \"tx\" must be of type hex");
 	slot = slot_take(c);
 	if (slot == PENDING_NONE)
 		return ERR_BUSY;
@@ -311,10 +310,11 @@ enum err rpc_TX_SUBMIT_handler(struct rpc_call *call)
 		sub.wait = ADMIN_WAIT_ACCEPTED;
 	else if (wait && strcmp(wait, "finalized") != 0)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"wait\" is accepted or finalized");
+			       "\"wait\" must be accepted or finalized");
 	if (sub.timeout_ms > TIMEOUT_MAX_MS)
 		return err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"timeout_ms\" is at most %u", TIMEOUT_MAX_MS);
+			       "\"timeout_ms\" must be at most %u",
+			       TIMEOUT_MAX_MS);
 	call->later = true;
 	e = submit(call->conn, &sub, &call->text);
 	if (e == ERR_BUSY)
