@@ -1,4 +1,4 @@
-/* The rules as Prometheus reads them. */
+/* Generator of the Prometheus alert rules file. */
 #ifndef BCAI_MONITOR_ALERTING_H
 #define BCAI_MONITOR_ALERTING_H
 
@@ -10,19 +10,19 @@
 #define ALERTING_RUNBOOK "file://" RUNBOOK_PATH
 
 struct alerting_options {
-	const char *job;     /* that scrapes the nodes */
-	const char *runbook; /* its URL, without an anchor */
+	const char *job;     /* name of the job that scrapes the nodes */
+	const char *runbook; /* runbook URL, without an anchor */
 	uint32_t drill_s;    /* see rule_for_s */
 };
 
-/* May it be `job` or `runbook`? Neither YAML, PromQL nor a template reads a
- * meaning into such a word. */
+/* Check that `text` is valid as `job` or `runbook`: it is not empty and has no
+ * character that is special in YAML, PromQL or a template. */
 bool alerting_is_word(const char *text);
 
 void alerting_write(FILE *out, const struct alerting_options *options);
-/* With the defaults. */
+/* Write the rules with the default options. */
 void alerting_write_default(FILE *out);
-/* A configuration that scrapes two nodes and loads those rules. */
+/* Write an example configuration that scrapes two nodes and loads the rules. */
 void alerting_write_example(FILE *out);
 
 #endif

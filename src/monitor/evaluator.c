@@ -13,7 +13,8 @@ void evaluator_init(struct evaluator *e, uint32_t drill_s)
 		       RULE_SERIES_MAX);
 }
 
-/* Of a gauge. What is absent is NAN, and neither above nor below. */
+/* Compare a gauge with its threshold. An absent value is NAN, which is neither
+ * above nor below. */
 static bool compares(const struct evaluator *e, const struct comparison *c,
 		     const struct readings *r, size_t series)
 {
@@ -52,7 +53,7 @@ static bool judge_counter(const struct evaluator *e, struct verdict *v,
 			  const struct comparison *c, double count,
 			  uint64_t now_ms)
 {
-	/* One that went back has begun at 0 again. */
+	/* A counter that decreased has restarted from 0. */
 	double growth = count < v->counted ? count : count - v->counted;
 
 	if (count >= 0)
@@ -67,7 +68,7 @@ static bool judge_counter(const struct evaluator *e, struct verdict *v,
 		       comparison_threshold(c, e->drill_s) * 1000;
 }
 
-/* Has it begun or ended to fire? */
+/* Evaluate one series. Returns true if the alert started or stopped firing. */
 static bool judge(struct evaluator *e, enum rule_id id, size_t series,
 		  const struct readings *r, struct evaluator_time now)
 {

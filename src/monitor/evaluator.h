@@ -1,32 +1,32 @@
-/* Judges readings by the rules, as Prometheus would: a condition must hold at
- * every step for the rule's `for` before it fires, and it ends with the first
- * step at which it does not hold.
+/* Alert rule evaluator with the semantics of Prometheus.
  *
- * Pure: time is an argument, and nothing is allocated. */
+ * An alert fires once its condition has been true at every step for the rule's
+ * `for` duration. It resolves at the first step at which the condition is
+ * false. The evaluator reads no clock and allocates no memory. */
 #ifndef BCAI_MONITOR_EVALUATOR_H
 #define BCAI_MONITOR_EVALUATOR_H
 
 #include "monitor/readings.h"
 #include "monitor/rules.h"
 
-/* Values of the label of any rule's metric. */
+/* Maximum number of series of any metric that a rule uses. */
 #define RULE_SERIES_MAX 16u
 
 enum rule_state { RULE_OK, RULE_PENDING, RULE_FIRING };
 
 struct evaluator_time {
-	uint64_t mono_ms; /* never goes back; all waiting goes by it */
-	uint64_t wall_ms; /* only noted, for people */
+	uint64_t mono_ms; /* monotonic; used for all durations */
+	uint64_t wall_ms; /* recorded for display only */
 };
 
-/* Of one rule and one series. */
+/* Evaluation state of one series of one rule. */
 struct verdict {
 	enum rule_state state;
-	struct evaluator_time began; /* when its condition last began to hold */
-	/* When the condition last held. Of a counter: by how much it grew since
-	 * it began to. */
+	struct evaluator_time began; /* when the condition became true */
+	/* The metric's value when the condition was last true. For a counter,
+	 * its increase since the condition became true. */
 	double value;
-	double counted; /* a counter, at the last step */
+	double counted; /* the counter's value at the last step */
 	uint64_t grew_ms;
 };
 
@@ -35,12 +35,12 @@ struct evaluator {
 	struct verdict verdicts[RULE_COUNT][RULE_SERIES_MAX];
 };
 
-/* It began to fire, or has ended to. */
+/* Callback for an alert that started or stopped firing. */
 typedef void evaluator_changed(void *arg, enum rule_id rule, size_t series);
 
-/* Counters are taken to be 0 now. */
+/* Initialise the evaluator. All counters are assumed to be 0. */
 void evaluator_init(struct evaluator *e, uint32_t drill_s);
-/* `changed` is called when all rules are judged. */
+/* Evaluate all rules, then call `changed` for each alert that changed. */
 void evaluator_step(struct evaluator *e, const struct readings *r,
 		    struct evaluator_time now, evaluator_changed *changed,
 		    void *arg);

@@ -1,4 +1,4 @@
-/* Readings in the text format of Prometheus, version 0.0.4. */
+/* Formatter for the Prometheus text exposition format, version 0.0.4. */
 #ifndef BCAI_MONITOR_EXPOSITION_H
 #define BCAI_MONITOR_EXPOSITION_H
 
@@ -6,7 +6,7 @@
 
 #define EXPOSITION_TYPE "text/plain; version=0.0.4; charset=utf-8"
 
-/* One line of it. All texts are borrowed for the visit. */
+/* One sample line. The strings are valid only during the callback. */
 struct sample {
 	enum metric metric;
 	const char *name;	 /* with _bucket, _sum or _count */
@@ -17,10 +17,10 @@ struct sample {
 
 typedef void sample_visit(void *context, const struct sample *s);
 
-/* Every series that is not absent, in the order of the table. */
+/* Call `visit` for each series that is present, in table order. */
 void exposition_each(const struct readings *r, sample_visit *visit,
 		     void *context);
-/* The caller frees it. */
+/* Return the complete exposition. The caller frees it. */
 char *exposition_text(const struct readings *r);
 
 #endif

@@ -1,4 +1,4 @@
-/* doc/reference/metrics.md, made from the table. */
+/* Generator of doc/reference/metrics.md from the metric table. */
 #ifndef BCAI_MONITOR_METRICS_PAGE_H
 #define BCAI_MONITOR_METRICS_PAGE_H
 

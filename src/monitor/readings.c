@@ -5,7 +5,8 @@
 #include <math.h>
 #include <string.h>
 
-/* A byte for each value: its offsets are the places of the metrics. */
+/* One byte per value, so that offsetof() gives the index of each metric's first
+ * value. */
 struct layout {
 #define MEMBER(symbol, name, kind, unit, label, help)                          \
 	char of_##symbol[LABEL_##label##_COUNT];

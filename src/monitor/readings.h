@@ -1,8 +1,10 @@
-/* The values of all metrics at one moment. Plain data: copy it by assignment.
+/* The values of all metrics at one moment. Plain data that can be copied by
+ * assignment.
  *
- * A series is named by its metric and the place of its label's value, such as
- * (METRIC_PEERS, DIRECTION_IN); the place is 0 without a label. What does not
- * apply is absent: it is not exported, and no comparison with it holds. */
+ * A series is identified by its metric and the index of its label value, such
+ * as (METRIC_PEERS, DIRECTION_IN). The index is 0 for a metric without a label.
+ * A series that does not apply is absent: it is not exported, and every
+ * comparison with it is false. */
 #ifndef BCAI_MONITOR_READINGS_H
 #define BCAI_MONITOR_READINGS_H
 
@@ -28,28 +30,28 @@ struct readings {
 	char version[READING_TEXT_BYTES];
 	char commit[READING_TEXT_BYTES];
 	char network[READING_TEXT_BYTES];
-	char chains[METRIC_CHAINS_MAX][READING_TEXT_BYTES]; /* their ids */
+	char chains[METRIC_CHAINS_MAX][READING_TEXT_BYTES]; /* chain IDs */
 };
 
-/* Everything absent. */
+/* Mark every series as absent. */
 void readings_init(struct readings *r);
 
 void readings_set(struct readings *r, enum metric m, double value);
 void readings_set_at(struct readings *r, enum metric m, size_t series,
 		     double value);
-/* A value for each of its series. */
+/* Set all series of `m`. `counts` has one value per series. */
 void readings_set_counts(struct readings *r, enum metric m,
 			 const uint64_t *counts);
-/* Its value as a series is the number of observations. */
+/* Set a histogram. readings_get() returns its number of observations. */
 void readings_set_histogram(struct readings *r, enum metric m,
 			    const struct histogram *h);
 
 bool readings_has(const struct readings *r, enum metric m, size_t series);
-/* NAN when it is absent. */
+/* Returns NAN if the series is absent. */
 double readings_get(const struct readings *r, enum metric m, size_t series);
 const struct histogram *readings_histogram(const struct readings *r,
 					   enum metric m);
-/* The value of that series' label; NULL for a metric without one. */
+/* Returns the label value of a series, or NULL if the metric has no label. */
 const char *readings_label(const struct readings *r, enum metric m,
 			   size_t series);
 

@@ -11,7 +11,8 @@
 #define DAY    (24 * HOUR)
 #define MIB    (1024.0 * 1024.0)
 
-/* Beyond this NetworkHalted is silent, so NodeBehind must speak. */
+/* NetworkHalted is suppressed when a node lags by more blocks than this, so
+ * NodeBehind must use the same threshold. */
 #define BLOCKS_ON_THE_WAY 2
 
 /* clang-format off */
@@ -22,16 +23,17 @@ static const struct rule RULES[RULE_COUNT] = {
 	.unless = {METRIC_SYNC_BEHIND, TEST_ABOVE, BLOCKS_ON_THE_WAY},
 	.yields_to = &RULES[RULE_NODE_ISOLATED],
 	.for_s = 5,
-	.summary = "A final block has been overdue for {value}.",
-	.voters = "No ballot becomes final, and no vote opens or ends. "
-		"Nothing that was final is lost.",
+	.summary = "The next finalised block is overdue by {value}.",
+	.voters = "No ballot can be finalised, and no voting period starts or "
+		"ends. Finalised data is not lost.",
 	.command = "bcai-gov health",
-	.then = "The row `quorum` says whether enough weight is reachable, "
-		"and `peers` names who is missing. The network goes on by "
-		"itself when validators with more than two thirds of the "
-		"weight run and reach each other. Delete no data and no sign "
-		"log to get it going, and start no second copy of a validator.",
-	.wake = "At once: the operators of the missing validators.",
+	.then = "The `quorum` row shows whether validators with enough voting "
+		"power are reachable, and the `peers` row lists the missing "
+		"ones. The network resumes automatically once validators with "
+		"more than two thirds of the voting power are running and "
+		"connected to each other. Do not delete any data or sign log "
+		"to restart it, and do not start a second copy of a validator.",
+	.wake = "Page the operators of the missing validators immediately.",
 },
 [RULE_QUORUM_AT_RISK] = {
 	"QuorumAtRisk", SEVERITY_CRITICAL, .is_public = true,
@@ -39,15 +41,16 @@ static const struct rule RULES[RULE_COUNT] = {
 	.unless = {METRIC_MAY_FAIL, TEST_ABOVE, 0},
 	.yields_to = &RULES[RULE_NODE_ISOLATED],
 	.for_s = 5,
-	.summary = "A validator has been offline for {value}, and the "
-		"network has none to spare.",
-	.voters = "Nothing yet, unless NetworkHalted fires too. One more "
-		"failure can stop all voting.",
+	.summary = "A validator has been offline for {value}, and the network "
+		"cannot tolerate another failure.",
+	.voters = "Voters are not affected yet, unless NetworkHalted is also "
+		"firing. One more validator failure can stop all voting.",
 	.command = "bcai-gov validators",
-	.then = "Tell the operator of each validator that is offline. One "
-		"that is linked and does not vote counts as offline. Restart "
-		"and upgrade no other validator until it is back.",
-	.wake = "At once: the operator of the missing validator.",
+	.then = "Contact the operator of each offline validator. A validator "
+		"that is connected but does not vote counts as offline. Do "
+		"not restart or upgrade any other validator until the offline "
+		"one is back.",
+	.wake = "Page the operator of the offline validator immediately.",
 },
 [RULE_VALIDATOR_DOWN] = {
 	"ValidatorDown", SEVERITY_WARNING, .is_public = true,
@@ -55,104 +58,117 @@ static const struct rule RULES[RULE_COUNT] = {
 	.yields_to = &RULES[RULE_QUORUM_AT_RISK],
 	.for_s = 5,
 	.summary = "A validator has been offline for {value}.",
-	.voters = "Ballots take a little longer whenever it would lead. "
-		"Another validator may still fail.",
+	.voters = "Ballots take slightly longer whenever the offline "
+		"validator is the leader. The network can still tolerate "
+		"another failure.",
 	.command = "bcai-gov validators",
-	.then = "Tell its operator. If only this node misses it, "
-		"`bcai-gov peers` says why it is not reached. Nobody loses a "
-		"seat by absence: one that is gone for good must be voted out.",
-	.wake = "Not unless QuorumAtRisk follows.",
+	.then = "Contact the validator's operator. If only this node reports "
+		"it as offline, `bcai-gov peers` shows why the connection "
+		"fails. Absence does not remove a validator from the "
+		"validator set, so one that is permanently gone must be voted "
+		"out.",
+	.wake = "Page only if QuorumAtRisk follows.",
 },
 [RULE_FINALITY_SLOW] = {
 	"FinalitySlow", SEVERITY_WARNING, .is_public = true,
 	.when = {METRIC_FINALITY_RECENT, TEST_ABOVE, 2},
 	.unless = {METRIC_CLOCK_ERROR, TEST_ABOVE, 1},
 	.for_s = 10 * MINUTE,
-	.summary = "Blocks take {value} to become final.",
-	.voters = "They wait seconds for a ballot to be confirmed.",
+	.summary = "Blocks take {value} on average to be finalised.",
+	.voters = "Voters wait several seconds for a ballot to be confirmed.",
 	.command = "bcai-gov peers",
-	.then = "Look for slow links and overloaded machines. If every node "
-		"says so, more than a third of the validators are slow. If "
-		"only this one does, it is this machine, its link or, with "
-		"DiskSlow, its disk.",
-	.wake = "Only while an important vote is about to end.",
+	.then = "Check for slow network links and overloaded machines. If "
+		"every node reports this alert, more than a third of the "
+		"validators are slow. If only this node reports it, the cause "
+		"is this machine or its network link, or its disk if DiskSlow "
+		"is also firing.",
+	.wake = "Page only if an important vote is about to end.",
 },
 [RULE_DOUBLE_SIGN] = {
 	"DoubleSign", SEVERITY_CRITICAL, .is_public = true,
 	.when = {METRIC_EQUIVOCATIONS, TEST_GREW, HOUR},
-	.summary = "There is new proof that a validator signed what it must "
-		"not.",
-	.voters = "Results stay safe while less than a third of the weight "
-		"does so. The validator loses its seat once the others can go "
-		"on without it.",
+	.summary = "There is new evidence that a validator signed conflicting "
+		"or false messages.",
+	.voters = "Results remain safe as long as the misbehaving validators "
+		"have less than a third of the voting power. The validator is "
+		"removed from the validator set once the others can continue "
+		"without it.",
 	.command = "bcai-gov evidence",
-	.then = "The key runs on two machines, runs from an old copy of its "
-		"folder, or was stolen; false_vouch takes a stolen key or an "
-		"altered program. Its operator stops every process that "
-		"has the key. See [The seat, by evidence]"
-		"(operations/operator.md#the-seat-by-evidence).",
-	.wake = "At once: the operator whom the evidence names.",
+	.then = "The validator's key is running on two machines, is running "
+		"from an old copy of its data directory, or was stolen. "
+		"Evidence of the kind `false_vouch` can only come from a "
+		"stolen key or a modified program. The validator's operator "
+		"must stop every process that has the key. See [Removal for "
+		"double "
+		"signing](operations/recovery.md#removal-for-double-signing).",
+	.wake = "Page the operator of the validator named in the evidence "
+		"immediately.",
 },
 [RULE_STATE_DIFFERS] = {
 	"StateDiffers", SEVERITY_CRITICAL, .is_public = true,
 	.when = {METRIC_ROOT_MISMATCHES, TEST_GREW, HOUR},
-	.summary = "A validator signed another state than this node computed.",
-	.voters = "One of the two nodes counts wrongly. What a quorum has "
-		"certified stands.",
+	.summary = "A validator signed a state root that differs from the one "
+		"this node computed.",
+	.voters = "One of the two nodes has computed a wrong state. Any state "
+		"that a quorum has certified remains valid.",
 	.command = "bcai-gov checkpoint",
-	.then = "Compare the root and the signers with other operators. A "
-		"node that a quorum contradicts stops with exit code 21. Only "
-		"there: keep its `db` for the maintainers, and go on as for "
-		"[a lost database](operations/operator.md#the-database). Leave "
-		"`keys` and the other nodes as they are.",
-	.wake = "At once. If more than one node differs, a maintainer too.",
+	.then = "Compare the state root and its signers with other operators. "
+		"A node whose state contradicts a quorum exits with code 21. "
+		"On that node only, save the `db` directory for the "
+		"maintainers and follow the procedure for [a lost "
+		"database](operations/recovery.md#lost-database). Do not "
+		"change its `keys` directory or any other node.",
+	.wake = "Page immediately. If more than one node differs, also "
+		"contact a maintainer.",
 },
 [RULE_NODE_ISOLATED] = {
 	"NodeIsolated", SEVERITY_CRITICAL,
 	.when = {METRIC_PEERS_CONNECTED, TEST_BELOW, 1},
 	.unless = {METRIC_MAY_FAIL, TEST_ABOVE, -1},
 	.for_s = 30,
-	.summary = "This node reaches no peer.",
-	.voters = "Those who use this node see old results, and their ballots "
-		"wait. This node cannot tell how the network is.",
+	.summary = "This node is not connected to any peer.",
+	.voters = "Users of this node see outdated results, and their ballots "
+		"are delayed. This node cannot determine the state of the "
+		"network.",
 	.command = "bcai-gov peers",
-	.then = "Each row says why that peer is not reached. Check this "
-		"machine's link, firewall and name service, then ask whether "
-		"the others run.",
-	.wake = "At once for a validator, and for the only node that voters "
-		"use.",
+	.then = "Each row shows why the connection to that peer fails. Check "
+		"this machine's network link, firewall and DNS. Then ask the "
+		"other operators whether their nodes are running.",
+	.wake = "Page immediately if the node is a validator or the only node "
+		"that voters use.",
 },
 [RULE_NODE_BEHIND] = {
 	"NodeBehind", SEVERITY_WARNING,
 	.when = {METRIC_SYNC_BEHIND, TEST_ABOVE, BLOCKS_ON_THE_WAY},
 	.for_s = 5 * MINUTE,
 	.summary = "This node is {value} blocks behind its peers.",
-	.voters = "This node shows old results. A validator does not vote "
-		"until it has caught up.",
+	.voters = "This node shows outdated results. If it is a validator, it "
+		"does not vote until it has caught up.",
 	.command = "bcai-gov status",
-	.then = "If the gap shrinks, wait. If no peer keeps the next block, "
-		"connect the node to an archive or [start again with an empty "
-		"store](operations/disk.md#start-again-with-an-empty-store), which gives "
-		"up this node's old blocks.",
-	.wake = "Not unless other nodes report QuorumAtRisk.",
+	.then = "If the gap is shrinking, wait. If no peer still stores the "
+		"next block, connect the node to an archive node or [start "
+		"again with an empty "
+		"store](operations/disk.md#start-again-with-an-empty-store), "
+		"which discards this node's old blocks.",
+	.wake = "Page only if other nodes report QuorumAtRisk.",
 },
 [RULE_SIGNING_REFUSED] = {
 	"SigningRefused", SEVERITY_CRITICAL,
 	.when = {METRIC_SIGNING_ENABLED, TEST_BELOW, 1},
 	.yields_to = &RULES[RULE_NODE_ISOLATED],
 	.for_s = MINUTE,
-	.summary = "This validator does not sign: it cannot rule out signing "
-		"twice.",
-	.voters = "The network has one validator less.",
+	.summary = "This validator is not signing because it cannot rule out "
+		"double signing.",
+	.voters = "The network has one working validator fewer.",
 	.command = "bcai-gov health",
-	.then = "The row `signing` says why. After a restore it waits for the "
-		"validators that it names. Do not delete the sign log to end "
-		"the wait. If that is lost, make sure that no other machine "
-		"can run the key, stop the node, run `bcai-gov key recall` and "
-		"start it. See "
-		"[The machine, or its disk]"
-		"(operations/operator.md#the-machine-or-its-disk).",
-	.wake = "At once.",
+	.then = "The `signing` row shows the reason. After a restore from a "
+		"backup, the node waits for the validators listed in that "
+		"row. Do not delete the sign log to end the wait. If the sign "
+		"log is lost, make sure that no other machine can run the "
+		"key. Then stop the node, run `bcai-gov key recover-sign-log` "
+		"and start the node again. See [Lost machine or "
+		"disk](operations/recovery.md#lost-machine-or-disk).",
+	.wake = "Page immediately.",
 },
 [RULE_NOT_SIGNING] = {
 	"ValidatorNotSigning", SEVERITY_CRITICAL,
@@ -161,218 +177,245 @@ static const struct rule RULES[RULE_COUNT] = {
 	.yields_to = &RULES[RULE_SIGNING_REFUSED],
 	.for_s = MINUTE,
 	.summary = "This validator has missed {value} blocks in a row.",
-	.voters = "The network has one validator less.",
+	.voters = "The network has one working validator fewer.",
 	.command = "bcai-gov validator status",
-	.then = "The node follows the others and takes no part. Look in "
-		"`bcai-gov peers` for validators that it does not reach, and "
-		"for a disk or processor too slow to vote in time.",
-	.wake = "At once.",
+	.then = "The node receives blocks but does not take part in "
+		"consensus. Check `bcai-gov peers` for validators that it "
+		"cannot reach, and check whether the disk or CPU is too slow "
+		"for it to vote in time.",
+	.wake = "Page immediately.",
 },
 [RULE_UPGRADE_NEEDED] = {
 	"UpgradeNeeded", SEVERITY_WARNING,
 	.when = {METRIC_UPGRADE_NEEDED, TEST_ABOVE, 0},
 	.for_s = 5 * MINUTE,
-	.summary = "The network has decided on a protocol version that this "
-		"program lacks.",
-	.voters = "Nothing yet. This node stops when the version begins.",
+	.summary = "The network has adopted a protocol version that this "
+		"release does not support.",
+	.voters = "Voters are not affected yet. This node will exit when the "
+		"new version activates.",
 	.command = "bcai-gov status",
-	.then = "It names the version, the build and the height. See "
-		"[Stop and upgrade](operations/operator.md#stop-and-upgrade).",
-	.wake = "Only if that height comes before the next working day.",
+	.then = "The output shows the protocol version, the build and the "
+		"activation height. Upgrade the node before that height; see "
+		"[Upgrading](operations/upgrade.md).",
+	.wake = "Page only if the network will reach that height before the "
+		"next working day.",
 },
 [RULE_CLOCK_OFF] = {
 	"ClockOff", SEVERITY_WARNING,
 	.when = {METRIC_CLOCK_ERROR, TEST_ABOVE, 1},
 	.for_s = 5 * MINUTE,
-	.summary = "This machine's clock is {value} off the validators' "
-		"median.",
-	.voters = "One wrong clock harms no vote. Transactions that take "
-		"their time from this node may be refused as expired.",
+	.summary = "This machine's clock differs from the validators' median "
+		"by {value}.",
+	.voters = "A single wrong clock does not affect any vote. "
+		"Transactions that take their time from this node may be "
+		"rejected as expired.",
 	.command = "bcai-gov health",
-	.then = "The row `clock` has the direction. Let NTP set the clock; "
-		"the node needs no restart.",
-	.wake = "Only if several validators report it.",
+	.then = "The `clock` row shows whether the clock is ahead or behind. "
+		"Synchronise it with NTP. The node does not need a restart.",
+	.wake = "Page only if several validators report this alert.",
 },
 [RULE_DISK_ALMOST_FULL] = {
 	"DiskAlmostFull", SEVERITY_CRITICAL,
 	.when = {METRIC_DISK_FREE, TEST_BELOW, 512 * MIB},
 	.for_s = MINUTE,
-	.summary = "The disk has {value} left.",
-	.voters = "This node stops when the disk is full. Nothing that it "
+	.summary = "The disk has only {value} of free space.",
+	.voters = "This node exits when the disk is full. No data that it has "
 		"acknowledged is lost.",
 	.command = "bcai-gov db stats",
-	.then = "Remove what is not the node's, or enlarge the disk. Never "
-		"delete files in `db` or `keys`. See [Give space back]"
-		"(operations/disk.md#give-space-back).",
-	.wake = "At once.",
+	.then = "Remove files that do not belong to the node, or enlarge the "
+		"disk. Never delete files in `db` or `keys`. See [Reclaiming "
+		"disk space](operations/disk.md#give-space-back).",
+	.wake = "Page immediately.",
 },
 [RULE_DISK_FILLING] = {
 	"DiskFilling", SEVERITY_WARNING,
 	.when = {METRIC_DISK_FULL_IN, TEST_BELOW, 4 * DAY},
 	.yields_to = &RULES[RULE_DISK_ALMOST_FULL],
 	.for_s = HOUR,
-	.summary = "The store will fill its disk in {value}.",
-	.voters = "Nothing yet.",
+	.summary = "At its current growth rate, the store will fill the disk "
+		"in {value}.",
+	.voters = "Voters are not affected yet.",
 	.command = "bcai-gov db stats",
-	.then = "The row `growth` says how fast. Enlarge the disk, or "
-		"[keep less](operations/disk.md#keep-less).",
-	.wake = "Only if it will be full before the next working day.",
+	.then = "The `growth` row shows the growth rate. Enlarge the disk, or "
+		"[shorten the retention period](operations/disk.md#keep-less).",
+	.wake = "Page only if the disk will be full before the next working "
+		"day.",
 },
 [RULE_DISK_SLOW] = {
 	"DiskSlow", SEVERITY_WARNING,
 	.when = {METRIC_DISK_SYNC_RECENT, TEST_ABOVE, 0.25},
 	.for_s = 10 * MINUTE,
-	.summary = "A write to the disk takes {value}.",
+	.summary = "Disk writes take {value} on average.",
 	.voters = "This node confirms ballots late. A validator writes each "
-		"vote before it sends it, so its votes are late too.",
+		"consensus vote to disk before sending it, so its votes are "
+		"also late.",
 	.command = "bcai-gov db stats",
-	.then = "See whether a compaction, a backup or another program uses "
-		"the disk, and whether a cloud volume is at its limit. "
-		"Otherwise suspect the disk.",
-	.wake = "Not unless ValidatorNotSigning follows.",
+	.then = "Check whether a compaction, a backup or another program is "
+		"using the disk, and whether a cloud volume has reached its "
+		"limit. If not, the disk may be failing.",
+	.wake = "Page only if ValidatorNotSigning follows.",
 },
 [RULE_BACKUP_OLD] = {
 	"BackupOld", SEVERITY_WARNING,
 	.when = {METRIC_BACKUP_AGE, TEST_ABOVE, 2 * DAY},
 	.unless = {METRIC_IS_VALIDATOR, TEST_BELOW, 1},
 	.for_s = HOUR,
-	.summary = "This validator has had no backup for {value}.",
-	.voters = "Nothing, unless every node is lost.",
+	.summary = "This validator has not been backed up for {value}.",
+	.voters = "Voters are not affected unless every node is lost.",
 	.command = "bcai-gov backup create FILE",
-	.then = "Find out why the daily job did not run, or set one up. Copies "
-		"made by other means do not count. See "
-		"[Backups](operations/backup.md).",
-	.wake = "Never.",
+	.then = "Find out why the daily backup job did not run, or set one "
+		"up. The node does not count copies made by other programs. "
+		"See [Backups](operations/backup.md).",
+	.wake = "Do not page.",
 },
 [RULE_CERTIFICATE_EXPIRING] = {
 	"CertificateExpiring", SEVERITY_WARNING,
 	.when = {METRIC_TLS_EXPIRES_IN, TEST_BELOW, 7 * DAY},
 	.for_s = HOUR,
-	.summary = "The TLS certificate has expired, or will within a week.",
-	.voters = "Once it has expired, browsers refuse this node's pages.",
+	.summary = "The TLS certificate has expired or will expire within a "
+		"week.",
+	.voters = "Once the certificate has expired, browsers refuse to load "
+		"this node's pages.",
 	.command = "bcai-gov config show",
-	.then = "Renew the certificate that the configuration names, then send "
-		"the node HUP (`systemctl reload bcai-govd`).",
-	.wake = "Only if it expires during a vote.",
+	.then = "Renew the certificate named in the configuration, then send "
+		"the node SIGHUP (`systemctl reload bcai-govd`).",
+	.wake = "Page only if the certificate expires during a vote.",
 },
 [RULE_EXECUTION_STUCK] = {
 	"ExecutionStuck", SEVERITY_WARNING, .is_public = true,
 	.when = {METRIC_EXECUTION_OLDEST, TEST_WAITED, HOUR},
 	.for_s = MINUTE,
-	.summary = "A decision has been due for {value} and is not executed.",
-	.voters = "What they decided has not happened. It expires when "
-		"`execution.window_ms` is over.",
+	.summary = "A passed proposal has been due for {value} but has not "
+		"been executed.",
+	.voters = "The voters' decision has not taken effect. The proposal "
+		"expires when `execution.window_ms` has elapsed.",
 	.command = "bcai-gov execution list",
-	.then = "`bcai-gov execution show NUMBER` says what it waits for: "
-		"signatures, a chain, a payer, or a call that fails.",
-	.wake = "Only for an emergency proposal, or if its window ends before "
-		"the next working day.",
+	.then = "Run `bcai-gov execution show NUMBER` to see what blocks the "
+		"execution: missing signatures, the EVM chain, a payer, or a "
+		"failing call.",
+	.wake = "Page only for an emergency proposal, or if the execution "
+		"window ends before the next working day.",
 },
 [RULE_CHAIN_UNREACHABLE] = {
 	"ChainUnreachable", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_REACHABLE, TEST_BELOW, 1},
 	.for_s = 5 * MINUTE,
-	.summary = "No end point of chain {label} answers.",
-	.voters = "Voting goes on. Payments, deposits and anchors wait if a "
-		"third of the validators cannot see the chain.",
+	.summary = "No RPC endpoint of chain {label} is responding.",
+	.voters = "Voting continues. Payments, deposits and anchors are "
+		"delayed if a third of the validators cannot reach the chain.",
 	.command = "bcai-gov chain status",
-	.then = "Check the provider and its allowance, or add a second "
-		"[end point](operations/evm-endpoints.md).",
-	.wake = "Not unless ExecutionStuck follows for something urgent.",
+	.then = "Check the RPC provider and its request quota, or add a "
+		"second [RPC endpoint](operations/evm-endpoints.md).",
+	.wake = "Page only if ExecutionStuck follows for an urgent proposal.",
 },
 [RULE_CHAIN_UNUSABLE] = {
 	"ChainUnusable", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_PROBLEM, TEST_ABOVE, 0},
 	.for_s = 5 * MINUTE,
-	.summary = "Chain {label} answers, and this node has a problem with it.",
-	.voters = "Voting goes on. Payments, deposits and anchors may wait.",
+	.summary = "Chain {label} is reachable, but this node has a problem "
+		"using it.",
+	.voters = "Voting continues. Payments, deposits and anchors may be "
+		"delayed.",
 	.command = "bcai-gov chain status",
-	.then = "It names the problem. `bcai-gov chain doctor` checks the end "
-		"points, the contracts and this node's keys.",
-	.wake = "Not unless ChainAlarm fires too.",
+	.then = "The output describes the problem. Run `bcai-gov chain "
+		"doctor` to check the RPC endpoints, the contracts and this "
+		"node's keys.",
+	.wake = "Page only if ChainAlarm is also firing.",
 },
 [RULE_PAYER_POOR] = {
 	"PayerPoor", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_PAYER_LOW, TEST_ABOVE, 0},
 	.for_s = 15 * MINUTE,
-	.summary = "The payer on chain {label} has too few coins for fees.",
-	.voters = "Nothing while another validator can pay. When none can, "
-		"decided payments and anchors wait.",
+	.summary = "The payer account on chain {label} has too low a balance "
+		"to pay fees.",
+	.voters = "Voters are not affected as long as another validator can "
+		"pay. If no validator can, approved payments and anchors are "
+		"delayed.",
 	.command = "bcai-gov chain status",
-	.then = "Send coins to the payer's address that it shows.",
-	.wake = "Never.",
+	.then = "The output shows the payer's address. Send the chain's "
+		"native coin to that address.",
+	.wake = "Do not page.",
 },
 [RULE_CHAIN_ALARM] = {
 	"ChainAlarm", SEVERITY_CRITICAL,
 	.when = {METRIC_CHAIN_ALERTS, TEST_GREW, HOUR},
 	.except = "batch-held",
-	.summary = "Something happened on a chain that the network did not "
-		"decide: {label}.",
-	.voters = "The treasury or their stake may be in danger.",
+	.summary = "An event that the network did not authorise occurred on "
+		"an EVM chain: {label}.",
+	.voters = "The treasury or the voters' stake may be at risk.",
 	.command = "bcai-gov chain status",
-	.then = "For `keys-stolen` follow [When keys are stolen]"
-		"(guide/safeguards.md#when-keys-are-stolen). `recovery-begun`: "
-		"the recovery set is naming other validators. `vault-differs`: "
-		"the vault does not hold what the ledger says. "
-		"`execution-differs`: a payment had another effect than was "
-		"decided. The log has the details.",
-	.wake = "At once: the guards too, who can stop what is held.",
+	.then = "The node's log has the details. For `keys-stolen`, follow "
+		"[When keys are "
+		"stolen](guide/safeguards.md#when-keys-are-stolen). "
+		"`recovery-begun` means that the recovery set is appointing "
+		"other validators. `vault-differs` means that the vault's "
+		"balance does not match the ledger. `execution-differs` means "
+		"that the effect of a payment differs from what was approved.",
+	.wake = "Page immediately. Also alert the gateway guards, who can "
+		"cancel delayed payments.",
 },
 [RULE_DETECTOR_ALERT] = {
 	"DetectorAlert", SEVERITY_INFO, .is_public = true,
 	.when = {METRIC_DETECTOR_ALERTS, TEST_GREW, HOUR},
-	.summary = "A detector has found something: {label}.",
-	.voters = "Something about a vote or a validator is unusual. It is no "
-		"verdict, and nobody loses a ballot by it.",
+	.summary = "A detector has raised an alert: {label}.",
+	.voters = "Activity around a vote or a validator is unusual. This is "
+		"not proof of misconduct, and no ballot is discarded because "
+		"of it.",
 	.command = "bcai-gov alerts",
-	.then = "Read the figures with [what a false alarm looks like]"
-		"(reference/detectors.md#what-a-false-alarm-looks-like), and tell the "
-		"council while the vote or its timelock runs.",
-	.wake = "Never. It is news for the day.",
+	.then = "Compare the alert's figures with the [typical false "
+		"alarms](reference/detectors.md"
+		"#what-a-false-alarm-looks-like). Inform the council before "
+		"the voting period or the timelock ends.",
+	.wake = "Do not page. Review the alert during working hours.",
 },
 [RULE_NODE_GONE] = {
 	"NodeGone", SEVERITY_CRITICAL,
 	.when = {METRIC_READINGS_AGE, TEST_GONE, 30},
 	.unless = {METRIC_IS_VALIDATOR, TEST_BELOW, 1},
 	.for_s = MINUTE,
-	.summary = "The node cannot be scraped, or its loop stands still.",
-	.voters = "Those who use this node get no answer. If it is a "
-		"validator, the others report that too.",
+	.summary = "The node cannot be scraped, or its event loop is stalled.",
+	.voters = "Users of this node get no response. If it is a validator, "
+		"the other validators also report it as offline.",
 	.command = "bcai-gov doctor",
-	.then = "Run it on the node's machine: it also tells why a node has "
-		"stopped. If all is well there, look at the way from Prometheus "
-		"to it. Never start a validator's key on another machine while "
-		"the first may run or come back: it would sign twice. A node "
-		"that was not scraped in the last hour counts as a validator. "
-		"An alert without an `instance` means that the job has no "
-		"target.",
-	.wake = "At once.",
+	.then = "Run the command on the node's machine; it also reports why a "
+		"node has stopped. If it finds no problem, check the network "
+		"path from Prometheus to the node. Never start a validator's "
+		"key on another machine while the first machine may be "
+		"running or may come back, because the key would double-sign. "
+		"A node that has not been scraped in the last hour is assumed "
+		"to be a validator. An alert without an `instance` label "
+		"means that the scrape job has no targets.",
+	.wake = "Page immediately.",
 },
 [RULE_OBSERVER_GONE] = {
 	"ObserverGone", SEVERITY_WARNING,
 	.when = {METRIC_READINGS_AGE, TEST_GONE, 30},
 	.unless = {METRIC_IS_VALIDATOR, TEST_ABOVE, 0},
 	.for_s = MINUTE,
-	.summary = "The observer cannot be scraped, or its loop stands still.",
-	.voters = "Those who use this node get no answer. Voting goes on at "
-		"the others.",
+	.summary = "The observer cannot be scraped, or its event loop is "
+		"stalled.",
+	.voters = "Users of this node get no response. Voting continues on "
+		"the other nodes.",
 	.command = "bcai-gov doctor",
-	.then = "Run it on the node's machine: it also tells why a node has "
-		"stopped. If all is well there, look at the way from Prometheus "
-		"to it.",
-	.wake = "Only if voters have no other node. Then route this alert to "
-		"the pager.",
+	.then = "Run the command on the node's machine; it also reports why a "
+		"node has stopped. If it finds no problem, check the network "
+		"path from Prometheus to the node.",
+	.wake = "Page only if voters have no other node. In that case, route "
+		"this alert to the pager.",
 },
 [RULE_WATCHDOG] = {
 	"Watchdog", SEVERITY_NONE,
 	.when = {.test = TEST_ALWAYS},
-	.summary = "This alert always fires, to show that alerts arrive.",
-	.voters = "Nothing. Route it to a service elsewhere that raises the "
-		"alarm when it stops coming.",
+	.summary = "This alert always fires, to show that alert delivery "
+		"works.",
+	.voters = "Voters are not affected. Route this alert to an external "
+		"service that raises an alarm when it stops arriving.",
 	.command = "bcai-gov monitor alerts",
-	.then = "When it has stopped, this shows what a node sees by itself. "
-		"Then repair Prometheus or Alertmanager.",
-	.wake = "When it stops: no other alert arrives either.",
+	.then = "If this alert has stopped arriving, the command shows the "
+		"alerts that the node evaluates itself. Then repair "
+		"Prometheus or Alertmanager.",
+	.wake = "Page when this alert stops arriving, because no other alert "
+		"is being delivered either.",
 },
 };
 /* clang-format on */

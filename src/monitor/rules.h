@@ -1,6 +1,8 @@
-/* The alert rules: the second half of the table in table.h. The rows stand in
- * rules.c. They make the node's own alerts, the rules for Prometheus and the
- * runbook. A name that was released keeps its meaning. */
+/* Alert rules over the metrics in table.h.
+ *
+ * The rules are defined in rules.c. The node's operational alerts, the
+ * Prometheus rules and the runbook are all derived from them. A released alert
+ * name never changes its meaning. */
 #ifndef BCAI_MONITOR_RULES_H
 #define BCAI_MONITOR_RULES_H
 
@@ -41,20 +43,20 @@ enum rule_id {
 
 /* In ascending order. */
 enum severity {
-	SEVERITY_NONE,	   /* always there: the watchdog */
-	SEVERITY_INFO,	   /* news */
-	SEVERITY_WARNING,  /* for the next working day */
-	SEVERITY_CRITICAL, /* wakes somebody */
+	SEVERITY_NONE,	   /* always firing: the watchdog */
+	SEVERITY_INFO,	   /* informational */
+	SEVERITY_WARNING,  /* handle by the next working day */
+	SEVERITY_CRITICAL, /* page an operator */
 };
 
 enum rule_test {
 	TEST_NEVER,
 	TEST_ABOVE,
 	TEST_BELOW,
-	TEST_WAITED, /* above; the metric is a time that something has waited */
-	TEST_GREW,   /* a counter, within the last `threshold` seconds */
-	/* These two only Prometheus can see. */
-	TEST_GONE, /* no scrape, or as TEST_WAITED */
+	TEST_WAITED, /* like TEST_ABOVE, for a metric that is a wait time */
+	TEST_GREW,   /* a counter rose in the last `threshold` seconds */
+	/* Only Prometheus can evaluate these two tests. */
+	TEST_GONE, /* the scrape fails, or TEST_WAITED is true */
 	TEST_ALWAYS,
 };
 
@@ -67,23 +69,27 @@ struct comparison {
 struct rule {
 	const char *name; /* "NetworkHalted" */
 	enum severity severity;
-	/* It concerns the whole network, and anybody may be shown it. */
+	/* The alert concerns the whole network and may be shown publicly. */
 	bool is_public;
 
-	/* Judged for each value of the metric's label, but for `except`. */
+	/* Evaluated for each label value of the metric other than `except`. */
 	struct comparison when;
 	const char *except;
-	/* Of a metric without a label: while it holds, the rule does not. With
-	 * TEST_GONE it tells observers from others, by what was last seen. */
+	/* Suppresses the rule while true. Its metric must have no label. With
+	 * TEST_GONE, it distinguishes observers from other nodes by the last
+	 * scraped value. */
 	struct comparison unless;
-	/* While that rule's condition holds this one does not begin to fire.
-	 * Once it fires it goes on: worse trouble is no all-clear. */
+	/* This rule does not start firing while the condition of `yields_to` is
+	 * true. If it is already firing it continues, so that a more severe
+	 * failure does not look like a recovery. */
 	const struct rule *yields_to;
 	uint32_t for_s;
 
-	/* One sentence; {value} and {label} stand for those of the series. */
+	/* One sentence. {value} and {label} are replaced by the value and the
+	 * label value of the series. */
 	const char *summary;
-	/* The runbook. `command` is one line; the others are Markdown. */
+	/* Runbook entries: impact, first check, remedy and escalation.
+	 * `command` is one command line; the others are Markdown. */
 	const char *voters;
 	const char *command;
 	const char *then;
@@ -91,33 +97,34 @@ struct rule {
 };
 
 const struct rule *rule_get(enum rule_id id);
-/* Can a node see it itself? */
+/* Returns true if a node can evaluate the rule without Prometheus. */
 bool rule_is_local(const struct rule *rule);
 /* "none", "info", "warning", "critical". */
 const char *severity_name(enum severity severity);
 
-/* Where `make install` puts the runbook, and a rule's anchor in it. */
+/* The installed path of the runbook, and a rule's anchor within it. */
 #define RUNBOOK_PATH	  "/usr/share/doc/bcai-gov/runbook.md"
 #define RULE_ANCHOR_BYTES 32
 const char *rule_anchor(char out[RULE_ANCHOR_BYTES], const struct rule *rule);
 
-/* In a drill no rule waits longer than `drill_s`, and a counter's growth is
- * remembered for three times that; 0 is no drill. */
+/* In a drill, no rule waits longer than `drill_s`, and an increase of a counter
+ * is remembered for three times as long. 0 means no drill. */
 #define DRILL_S_MAX 3600u
 uint32_t rule_for_s(const struct rule *rule, uint32_t drill_s);
 double comparison_threshold(const struct comparison *c, uint32_t drill_s);
 
 #define RULE_SENTENCE_BYTES 256
-/* The summary with these words in the place of {value} and {label}. */
+/* Return the rule's summary with {value} and {label} substituted. */
 const char *rule_fill(char out[RULE_SENTENCE_BYTES], const struct rule *rule,
 		      const char *value, const char *label);
-/* The same of a series, with the value in its unit; `label` may be NULL. */
+/* Like rule_fill(), but formats `value` in the metric's unit. `label` may be
+ * NULL. */
 const char *rule_sentence(char out[RULE_SENTENCE_BYTES],
 			  const struct rule *rule, double value,
 			  const char *label);
 
 #define AMOUNT_BYTES 48
-/* "2 min 5 s", "512 MiB", "3". */
+/* Format a value in its unit, for example "2 min 5 s", "512 MiB" or "3". */
 const char *amount_text(char out[AMOUNT_BYTES], enum metric_unit unit,
 			double value);
 

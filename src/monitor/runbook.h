@@ -1,4 +1,4 @@
-/* doc/runbook.md: a section for each alert rule. */
+/* Generator of doc/runbook.md, which has a section for each alert rule. */
 #ifndef BCAI_MONITOR_RUNBOOK_H
 #define BCAI_MONITOR_RUNBOOK_H
 

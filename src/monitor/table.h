@@ -1,8 +1,9 @@
-/* The one table of metrics. It makes the readings, the text that Prometheus
- * scrapes and the reference page; alert rules name its rows by symbol.
+/* The table of all metrics.
  *
- * A name that was released keeps its kind and its meaning. A metric has one
- * label at most, from a closed set. */
+ * The readings, the Prometheus exposition and the reference page are derived
+ * from it, and alert rules refer to its rows by symbol. A released metric name
+ * never changes its kind or meaning. A metric has at most one label, whose
+ * values come from a bounded set. */
 #ifndef BCAI_MONITOR_TABLE_H
 #define BCAI_MONITOR_TABLE_H
 
@@ -44,7 +45,7 @@
 	V(STORAGE_STORE, "store") \
 	V(STORAGE_SNAPSHOTS, "snapshots") \
 	V(STORAGE_SIGN_LOG, "sign-log")
-/* These two in the order of their numbers in the ledger, from 1 on. */
+/* The next two lists follow the ledger's numbering, which starts at 1. */
 #define STATE_LABELS(V) \
 	V(STATE_LABEL_DRAFT, "draft") \
 	V(STATE_LABEL_SUBMITTED, "submitted") \
@@ -76,7 +77,7 @@
 	V(CHAIN_ALERT_VAULT, "vault-differs") \
 	V(CHAIN_ALERT_KEYS, "keys-stolen") \
 	V(CHAIN_ALERT_EXECUTION, "execution-differs")
-/* In the order of the listener's classes. */
+/* In the order of enum route_class (src/http/server.h). */
 #define ROUTE_LABELS(V) \
 	V(ROUTE_LABEL_FILE, "file") \
 	V(ROUTE_LABEL_READ, "read") \
@@ -118,195 +119,233 @@
 #define METRICS(X) \
 	/* The process. */ \
 	X(BUILD_INFO, "bcai_build_info", GAUGE, NONE, VERSION, \
-	  "1, with the version of the program.") \
+	  "Always 1. The label is the release version of the program.") \
 	X(COMMIT_INFO, "bcai_build_commit_info", GAUGE, NONE, COMMIT, \
-	  "1, with the commit of the program. Absent if it is unknown.") \
+	  "Always 1. The label is the commit that the program was built " \
+	  "from. Absent if the commit is unknown.") \
 	X(PROTOCOLS, "bcai_build_protocol_version", GAUGE, NONE, BOUND, \
 	  "The lowest and highest protocol version that the program " \
 	  "supports.") \
 	X(SCHEMAS, "bcai_build_data_schema", GAUGE, NONE, BOUND, \
 	  "The lowest and highest data schema that the program supports.") \
 	X(NETWORK_INFO, "bcai_network_info", GAUGE, NONE, NETWORK, \
-	  "1, with the name of the network.") \
+	  "Always 1. The label is the network name.") \
 	X(UP_SINCE, "bcai_up_since_timestamp_seconds", GAUGE, TIMESTAMP, NONE, \
-	  "When the node started, or last started over.") \
+	  "Time at which the node started or last restarted internally.") \
 	X(READINGS_AGE, "bcai_readings_age_seconds", GAUGE, SECONDS, NONE, \
-	  "How old these values are. Above 2 the node's loop is held up.") \
+	  "Age of these metric values. A value above 2 means that the " \
+	  "node's event loop is stalled.") \
 	X(JOINING, "bcai_joining", GAUGE, FLAG, NONE, \
-	  "1 while the node fetches a snapshot. It has no other news then.") \
+	  "1 while the node downloads a state snapshot. Only the build " \
+	  "metrics are also exported during that time.") \
 	X(IS_VALIDATOR, "bcai_is_validator", GAUGE, FLAG, NONE, \
-	  "1 if the node's key has a seat and its role is not observer.") \
+	  "1 if the node's key is in the validator set and its role is not " \
+	  "observer.") \
 	X(UPGRADE_NEEDED, "bcai_upgrade_needed", GAUGE, NONE, NONE, \
-	  "The network has decided on a protocol that this program lacks: " \
-	  "0 no, 1 planned, 2 within 10,000 blocks, 3 within 1,000 or " \
-	  "waiting for validators, 4 in force.") \
+	  "Whether the network has adopted a protocol version that this " \
+	  "release does not support: 0 no, 1 scheduled, 2 within 10,000 " \
+	  "blocks, 3 within 1,000 blocks or waiting for validators, 4 " \
+	  "active.") \
 	X(CLOCK_OFFSET, "bcai_clock_offset_seconds", GAUGE, SECONDS, NONE, \
 	  "How far this machine's clock is ahead of the validators' median. " \
-	  "Absent while too few tell theirs.") \
+	  "Absent while too few validators have reported their time.") \
 	X(CLOCK_ERROR, "bcai_clock_error_seconds", GAUGE, SECONDS, NONE, \
-	  "The clock's offset without its sign.") \
+	  "Absolute value of the clock offset.") \
 	X(DESCRIPTORS, "bcai_file_descriptors", GAUGE, NONE, NONE, \
-	  "Open files and sockets.") \
+	  "Number of open file descriptors, including sockets.") \
 	X(DESCRIPTORS_MAX, "bcai_file_descriptors_max", GAUGE, NONE, NONE, \
-	  "How many files and sockets may be open.") \
+	  "Maximum number of open file descriptors.") \
 	X(DESCRIPTORS_USED, "bcai_file_descriptors_used_ratio", GAUGE, RATIO, \
-	  NONE, "Open files and sockets, as a share of the limit.") \
+	  NONE, \
+	  "Open file descriptors as a fraction of the limit.") \
 	X(MEMORY, "bcai_resident_memory_bytes", GAUGE, BYTES, NONE, \
-	  "Memory that the process occupies.") \
+	  "Resident memory of the process.") \
 	X(PROCESSOR, "bcai_processor_seconds_total", COUNTER, SECONDS, NONE, \
-	  "Processor time of all threads.") \
+	  "CPU time used by all threads.") \
 	/* Finality. */ \
 	X(HEIGHT, "bcai_finalised_height", GAUGE, NONE, NONE, \
-	  "The last final block that is applied and on the disk.") \
+	  "Height of the last finalised block that is applied and written " \
+	  "to disk.") \
 	X(LAST_FINALISED, "bcai_last_finalised_timestamp_seconds", GAUGE, \
-	  TIMESTAMP, NONE, "The time of the last final block.") \
+	  TIMESTAMP, NONE, \
+	  "Timestamp of the last finalised block.") \
 	X(FINALITY_OVERDUE, "bcai_finality_overdue_seconds", GAUGE, SECONDS, \
-	  NONE, "For how long work or the heartbeat has waited for a final " \
-	  "block. 0 in an idle network.") \
+	  NONE, \
+	  "How long pending work or a due heartbeat has been waiting for a " \
+	  "finalised block. 0 in an idle network.") \
 	X(FINALITY, "bcai_finality_seconds", HISTOGRAM, SECONDS, NONE, \
-	  "From a block's time until it is final and on this disk. Without " \
-	  "blocks that are caught up on.") \
+	  "Time from a block's timestamp until it is finalised and written " \
+	  "to this node's disk. Excludes blocks fetched while catching up.") \
 	X(FINALITY_RECENT, "bcai_finality_recent_seconds", GAUGE, SECONDS, \
-	  NONE, "The mean time to finality in the last minute. 0 without a " \
+	  NONE, \
+	  "Mean time to finality over the last minute. 0 if there was no " \
 	  "block.") \
 	X(EPOCH, "bcai_consensus_epoch", GAUGE, NONE, NONE, \
-	  "The running epoch of consensus: one for each set of validators.") \
+	  "Current consensus epoch. Each validator set has its own epoch.") \
 	X(VIEW, "bcai_consensus_view", GAUGE, NONE, NONE, \
-	  "The current view of that epoch.") \
+	  "Current view of the consensus epoch.") \
 	X(VIEWS_FAILED, "bcai_views_failed_total", COUNTER, NONE, FAILURE, \
-	  "Views that a final block passed over.") \
+	  "Views that were skipped by a later finalised block.") \
 	X(SYNCING, "bcai_syncing", GAUGE, FLAG, NONE, \
-	  "1 while the node catches up with its peers.") \
+	  "1 while the node is catching up with its peers.") \
 	X(SYNC_BEHIND, "bcai_sync_behind_blocks", GAUGE, NONE, NONE, \
-	  "Blocks that peers have and this node has not applied.") \
+	  "Number of blocks that peers have and this node has not applied " \
+	  "yet.") \
 	/* The validators. */ \
 	X(VALIDATORS, "bcai_validators", GAUGE, NONE, NONE, \
-	  "Validators of the running epoch.") \
+	  "Number of validators in the current consensus epoch.") \
 	X(VALIDATORS_WEIGHT, "bcai_validators_weight", GAUGE, NONE, NONE, \
-	  "The weight of all validators.") \
+	  "Total voting power of the validator set.") \
 	X(QUORUM_WEIGHT, "bcai_quorum_weight", GAUGE, NONE, NONE, \
-	  "The weight that a final block needs.") \
+	  "Voting power needed to finalise a block.") \
 	X(ONLINE_WEIGHT, "bcai_online_weight", GAUGE, NONE, NONE, \
-	  "The weight of the validators that are linked and vote. " \
+	  "Voting power of the validators that are connected and voting. " \
 	  "Validators only.") \
 	X(VALIDATORS_OFFLINE, "bcai_validators_offline", GAUGE, NONE, NONE, \
-	  "Other validators that are not linked or do not vote. " \
+	  "Number of other validators that are disconnected or not voting. " \
 	  "Validators only.") \
 	X(OFFLINE_LONGEST, "bcai_validator_offline_longest_seconds", GAUGE, \
-	  SECONDS, NONE, "The longest that one of them has been so without a " \
-	  "break. 0 when all are online. Validators only.") \
+	  SECONDS, NONE, \
+	  "Longest time for which another validator has been continuously " \
+	  "offline. 0 if all are online. Validators only.") \
 	X(MAY_FAIL, "bcai_validators_may_fail", GAUGE, NONE, NONE, \
-	  "How many of those online may still fail, whichever they are. " \
-	  "-1 without a quorum. Validators only.") \
+	  "Number of further validator failures that the network can " \
+	  "tolerate, whichever validators fail. -1 if there is no quorum. " \
+	  "Validators only.") \
 	X(EQUIVOCATIONS, "bcai_equivocations_total", COUNTER, NONE, NONE, \
-	  "New proofs that a validator signed what it must not.") \
+	  "New pieces of evidence that a validator signed conflicting or " \
+	  "false messages.") \
 	X(ROOT_MISMATCHES, "bcai_state_root_mismatches_total", COUNTER, NONE, \
-	  NONE, "Checkpoints at which a validator signed another state than " \
-	  "this node computed. A node that a quorum contradicts stops.") \
+	  NONE, \
+	  "Checkpoints at which a validator signed a state root that " \
+	  "differs from this node's. A node exits if a quorum contradicts " \
+	  "it.") \
 	/* This validator. */ \
 	X(OWN_WEIGHT, "bcai_validator_weight", GAUGE, NONE, NONE, \
-	  "This validator's weight. Validators only.") \
+	  "Voting power of this validator. Validators only.") \
 	X(SIGNING_ENABLED, "bcai_signing_enabled", GAUGE, FLAG, NONE, \
-	  "0 while the guard against signing twice refuses. Validators only.") \
-	X(SIGNING_BLOCKED, "bcai_signing_blocked", GAUGE, FLAG, BLOCK, \
-	  "1 for the reason why the guard refuses. Validators only.") \
-	X(SIGNED, "bcai_validator_signed_total", COUNTER, NONE, NONE, \
-	  "Final blocks that this validator signed. Validators only.") \
-	X(MISSED, "bcai_validator_missed_total", COUNTER, NONE, NONE, \
-	  "Final blocks that this validator missed. Validators only.") \
-	X(MISSED_CONSECUTIVE, "bcai_validator_missed_consecutive", GAUGE, \
-	  NONE, NONE, "Blocks missed since the last one signed. " \
+	  "0 while double-sign protection prevents signing, otherwise 1. " \
 	  "Validators only.") \
+	X(SIGNING_BLOCKED, "bcai_signing_blocked", GAUGE, FLAG, BLOCK, \
+	  "1 for the reason why double-sign protection prevents signing. " \
+	  "Validators only.") \
+	X(SIGNED, "bcai_validator_signed_total", COUNTER, NONE, NONE, \
+	  "Finalised blocks that this validator signed. Validators only.") \
+	X(MISSED, "bcai_validator_missed_total", COUNTER, NONE, NONE, \
+	  "Finalised blocks that this validator missed. Validators only.") \
+	X(MISSED_CONSECUTIVE, "bcai_validator_missed_consecutive", GAUGE, \
+	  NONE, NONE, \
+	  "Number of blocks missed since the last signed block. Validators " \
+	  "only.") \
 	X(MISSED_RECENT, "bcai_validator_missed_recent", GAUGE, NONE, NONE, \
-	  "Blocks missed among the last 100. Validators only.") \
+	  "Number of blocks missed among the last 100. Validators only.") \
 	X(LAST_SIGNED, "bcai_validator_last_signed_height", GAUGE, NONE, NONE, \
-	  "The last block signed since the start, or 0. Validators only.") \
+	  "Height of the last block signed since the node started, or 0. " \
+	  "Validators only.") \
 	X(TURNS_MADE, "bcai_validator_turns_made_total", COUNTER, NONE, NONE, \
-	  "Own turns as leader that gave a final block. Validators only.") \
+	  "Leader slots of this validator that produced a finalised block. " \
+	  "Validators only.") \
 	X(TURNS_FAILED, "bcai_validator_turns_failed_total", COUNTER, NONE, \
-	  NONE, "Own turns as leader that gave none. Validators only.") \
+	  NONE, \
+	  "Leader slots of this validator that produced no finalised block. " \
+	  "Validators only.") \
 	/* Peers and queues. */ \
 	X(PEERS_CONNECTED, "bcai_peers_connected", GAUGE, NONE, NONE, \
-	  "Peers with a link in either direction.") \
+	  "Number of peers connected in either direction.") \
 	X(PEERS, "bcai_peers", GAUGE, NONE, DIRECTION, \
-	  "Peers that dialled this node, and that it dialled. One may be " \
-	  "both.") \
+	  "Number of peers with an inbound or an outbound connection. A " \
+	  "peer can have both.") \
 	X(NETWORK_BYTES, "bcai_network_bytes_total", COUNTER, BYTES, \
-	  DIRECTION, "Bytes of messages from and to peers.") \
+	  DIRECTION, \
+	  "Bytes of messages received from and sent to peers.") \
 	X(TRANSACTIONS_WAITING, "bcai_transactions_waiting", GAUGE, NONE, \
-	  NONE, "Transactions that this node took and that are not final.") \
+	  NONE, \
+	  "Number of transactions in the mempool: accepted by this node but " \
+	  "not finalised yet.") \
 	X(TRANSACTIONS, "bcai_transactions_total", COUNTER, NONE, RESULT, \
 	  "Transactions in the blocks that this node applied.") \
 	X(SIGNATURES, "bcai_signatures_total", COUNTER, NONE, CHECKER, \
-	  "Transactions in other validators' batches that this node checked " \
-	  "itself, and that it took on the word of those who vouched.") \
+	  "Transactions in other validators' batches whose signatures this " \
+	  "node verified itself (self) or accepted because other validators " \
+	  "vouched for them (vouch).") \
 	X(QUEUE_OLDEST, "bcai_queue_oldest_seconds", GAUGE, SECONDS, QUEUE, \
-	  "The age of the oldest transaction that is not final, final block " \
-	  "that is not applied, and write that is not on the disk.") \
+	  "Age of the oldest item in each queue: transactions not yet " \
+	  "finalised, finalised blocks not yet applied, and writes not yet " \
+	  "on disk.") \
 	/* The disk. */ \
 	X(DISK_SYNC, "bcai_disk_sync_seconds", HISTOGRAM, SECONDS, NONE, \
-	  "How long a group of writes to store and sign log took.") \
+	  "Duration of each group of writes to the store and the sign log.") \
 	X(DISK_SYNC_RECENT, "bcai_disk_sync_recent_seconds", GAUGE, SECONDS, \
-	  NONE, "The mean time of a group of writes in the last minute.") \
+	  NONE, \
+	  "Mean duration of a group of writes over the last minute.") \
 	X(STORAGE, "bcai_storage_bytes", GAUGE, BYTES, PART, \
-	  "What the node keeps on its disk. The store is measured every " \
-	  "30 s.") \
+	  "Disk space used by the node. The store is measured every 30 s.") \
 	X(DISK_FREE, "bcai_disk_free_bytes", GAUGE, BYTES, NONE, \
-	  "Room on the disk of the store.") \
+	  "Free space on the disk that contains the store.") \
 	X(DISK_FULL_IN, "bcai_disk_full_in_seconds", GAUGE, SECONDS, NONE, \
-	  "Until the store fills its disk, as it has grown. Absent until " \
-	  "growth was measured, and when the disk never fills.") \
+	  "Estimated time until the store fills its disk at the measured " \
+	  "growth rate. Absent until growth has been measured, and if the " \
+	  "disk will never fill.") \
 	X(BACKUP_LAST, "bcai_backup_last_success_timestamp_seconds", GAUGE, \
-	  TIMESTAMP, NONE, "When a backup of this node was last written and " \
-	  "verified. 0 if never.") \
+	  TIMESTAMP, NONE, \
+	  "Time at which a backup of this node was last written and " \
+	  "verified. 0 if there has been no backup.") \
 	X(BACKUP_AGE, "bcai_backup_age_seconds", GAUGE, SECONDS, NONE, \
-	  "The age of the last backup. Without one, that of the data " \
-	  "directory.") \
+	  "Age of the last backup, or of the data directory if there has " \
+	  "been no backup.") \
 	/* Governance. */ \
 	X(PROPOSALS, "bcai_governance_proposals", GAUGE, NONE, STATE, \
-	  "Proposals in each state.") \
+	  "Number of proposals in each state.") \
 	X(EXECUTIONS_DUE, "bcai_governance_executions_due", GAUGE, NONE, NONE, \
-	  "Proposals that passed, whose timelock is over, and that are not " \
-	  "executed. Without those that a gateway holds.") \
+	  "Number of passed proposals whose timelock has ended but that " \
+	  "have not been executed. Excludes proposals that a gateway is " \
+	  "delaying.") \
 	X(EXECUTION_OLDEST, "bcai_governance_execution_overdue_seconds", \
 	  GAUGE, SECONDS, NONE, \
-	  "For how long the oldest of them has been due. 0 without one.") \
+	  "How long the oldest unexecuted proposal has been due. 0 if no " \
+	  "proposal is due.") \
 	X(DETECTOR_ALERTS, "bcai_detector_alerts_total", COUNTER, NONE, \
-	  DETECTOR, "Alerts of the detectors in the blocks that this node " \
-	  "applied, if they were less than a day old then.") \
+	  DETECTOR, \
+	  "Detector alerts in the blocks that this node applied. Excludes " \
+	  "alerts that were a day old or older when applied.") \
 	/* EVM chains. */ \
 	X(CHAIN_REACHABLE, "bcai_chain_reachable", GAUGE, FLAG, CHAIN, \
-	  "1 if an end point of the chain answers.") \
+	  "1 if at least one RPC endpoint of the chain responds.") \
 	X(CHAIN_PROBLEM, "bcai_chain_problem", GAUGE, FLAG, CHAIN, \
-	  "1 if the chain answers and something else keeps it from being " \
-	  "used, or its vault differs from the ledger.") \
+	  "1 if the chain is reachable but unusable for another reason, or " \
+	  "if its vault does not match the ledger.") \
 	X(CHAIN_LAG, "bcai_chain_lag_blocks", GAUGE, NONE, CHAIN, \
-	  "Final blocks of the chain whose events this node has not read.") \
+	  "Number of finalised blocks of the chain whose events this node " \
+	  "has not read yet.") \
 	X(CHAIN_PAYER_BALANCE, "bcai_chain_payer_balance", GAUGE, COINS, \
-	  CHAIN, "The payer's balance in whole coins, as last seen.") \
+	  CHAIN, \
+	  "Last observed balance of the payer account, in whole coins.") \
 	X(CHAIN_PAYER_LOW, "bcai_chain_payer_low", GAUGE, FLAG, CHAIN, \
-	  "1 if the payer has too few coins for the fees of now.") \
+	  "1 if the payer's balance is too low for the current fees.") \
 	X(CHAIN_ALERTS, "bcai_chain_alerts_total", COUNTER, NONE, CHAIN_ALERT, \
-	  "Alerts of this node about what it saw on any chain.") \
+	  "Alerts that this node raised about events on any EVM chain.") \
 	/* The receivers of `alerts:`. */ \
 	X(NOTIFICATIONS, "bcai_notifications_total", COUNTER, NONE, RECEIVER, \
-	  "Alerts and pings that this node delivered itself.") \
+	  "Notifications and pings that this node delivered.") \
 	X(NOTIFICATIONS_FAILED, "bcai_notifications_failed_total", COUNTER, \
-	  NONE, RECEIVER, "Attempts to deliver one that failed.") \
+	  NONE, RECEIVER, \
+	  "Failed attempts to deliver a notification or a ping.") \
 	/* The HTTP listener. */ \
 	X(HTTP_REQUESTS, "bcai_http_requests_total", COUNTER, NONE, ROUTE, \
-	  "Requests that the HTTP listener answered, by class of route.") \
+	  "HTTP requests served, by route class.") \
 	X(HTTP_RESPONSES, "bcai_http_responses_total", COUNTER, NONE, STATUS, \
-	  "The same requests by status. 4xx is without 429.") \
+	  "HTTP responses, by status. 4xx excludes 429.") \
 	X(HTTP_CONNECTIONS, "bcai_http_connections", GAUGE, NONE, NONE, \
-	  "Open connections of the HTTP listener.") \
+	  "Number of open connections to the HTTP listener.") \
 	X(HTTP_CONNECTIONS_MAX, "bcai_http_connections_max", GAUGE, NONE, \
-	  NONE, "How many connections the HTTP listener takes.") \
+	  NONE, \
+	  "Maximum number of connections that the HTTP listener accepts.") \
 	X(HTTP_STREAMS, "bcai_http_streams", GAUGE, NONE, NONE, \
-	  "Open event streams.") \
+	  "Number of open event streams.") \
 	X(TLS_EXPIRES_IN, "bcai_tls_certificate_expires_in_seconds", GAUGE, \
-	  SECONDS, NONE, "Until the listener's certificate expires. Negative " \
-	  "when it has. Absent without TLS.")
+	  SECONDS, NONE, \
+	  "Time until the HTTP listener's TLS certificate expires. Negative " \
+	  "if it has expired. Absent without TLS.")
 
 #define LABEL_VALUE(symbol, text) symbol,
 #define LABEL_VALUES(symbol, name, values) \
@@ -358,16 +397,17 @@ struct metric_info {
 	enum metric_kind kind;
 	enum metric_unit unit;
 	enum metric_label label;
-	size_t series; /* values of its label; 1 without one */
+	size_t series; /* number of label values; 1 without a label */
 	const char *help;
 };
 
 const struct metric_info *metric_info(enum metric m);
 /* "gauge", "counter", "histogram". */
 const char *metric_kind_name(enum metric_kind kind);
-/* "reason"; NULL for LABEL_NONE. */
+/* Returns the label's name, such as "reason", or NULL for LABEL_NONE. */
 const char *metric_label_name(enum metric_label label);
-/* Of a fixed label; NULL for another one, and behind the last value. */
+/* Returns a value of a fixed label. Returns NULL for any other label, or if
+ * `series` is out of range. */
 const char *metric_label_value(enum metric_label label, size_t series);
 
 #endif
