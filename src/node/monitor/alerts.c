@@ -19,8 +19,8 @@ void alerts_open(struct node *n)
 	evaluator_init(&n->alerts->evaluator,
 		       (uint32_t)n->config->alert_drill_s);
 	if (n->config->alert_drill_s > 0)
-		log_warn(NODE, "alert_drill_s is set: alerts fire sooner than "
-			       "they should");
+		log_warn(NODE, "alert_drill_s is set: alerts fire earlier than "
+			       "normal; remove the setting after the drill");
 }
 
 void alerts_close(struct node *n)
@@ -57,7 +57,7 @@ static void tell(void *arg, enum rule_id id, size_t series)
 
 	describe(&alert, n, id, series);
 	if (alert.state != RULE_FIRING)
-		log_info(NODE, "alert %s is over", alert.rule->name);
+		log_info(NODE, "alert %s resolved", alert.rule->name);
 	else if (alert.rule->severity >= SEVERITY_WARNING)
 		log_warn(NODE, "alert %s: %s", alert.rule->name,
 			 alert.sentence);

@@ -1,5 +1,7 @@
-/* The alert rules as this node sees them, judged once a second. All calls are
- * the loop's. After a start every rule is ok until it has waited anew. */
+/* The node's operational alerts, evaluated once a second.
+ *
+ * Call these functions only from the event loop. After a start, every rule is
+ * ok, and its waiting time starts from zero. */
 #ifndef BCAI_NODE_MONITOR_ALERTS_H
 #define BCAI_NODE_MONITOR_ALERTS_H
 
@@ -8,16 +10,17 @@
 struct node;
 struct admin_verdict;
 
-/* One rule, for one value of its label. */
+/* The state of one rule for one label value. */
 struct node_alert {
 	enum rule_id id;
 	const struct rule *rule;
-	size_t series; /* below RULE_SERIES_MAX; with `id` it names the alert */
+	size_t series; /* below RULE_SERIES_MAX; unique for each `id` */
 	enum rule_state state;
-	/* These four as when its condition last held; 0 and "" if never. */
-	uint64_t since_ms; /* wall clock; when the condition began to hold */
+	/* The next four fields describe the last time the condition was true.
+	 * They are 0 or "" if it never was. */
+	uint64_t since_ms; /* wall-clock time the condition became true */
 	double value;
-	char label[READING_TEXT_BYTES]; /* a chain's id, a detector's kind */
+	char label[READING_TEXT_BYTES]; /* a chain ID or a detector kind */
 	char sentence[RULE_SENTENCE_BYTES];
 };
 
@@ -25,14 +28,14 @@ struct node_alert {
 
 void alerts_open(struct node *n);
 void alerts_close(struct node *n);
-/* After monitor_on_second. */
+/* Evaluate the rules. Call this after monitor_on_second(). */
 void alerts_on_second(struct node *n);
 
-/* A row for each series that is pending or firing, and one for each rule that
- * is ok in all of them; in the order of the rules, without those that a node
- * cannot see. How many, at most `max`. */
+/* List the alerts in rule order: one row for each pending or firing series, and
+ * one for each rule whose series are all ok. Rules that only Prometheus
+ * evaluates are omitted. Returns the number of rows, at most `max`. */
 size_t alerts_list(const struct node *n, struct node_alert *out, size_t max);
-/* The same for the admin socket; `ctx` is the node. */
+/* alerts_list() in the form that the admin socket uses. `ctx` is the node. */
 size_t alerts_verdicts(void *ctx, struct admin_verdict *out, size_t max);
 
 #endif

@@ -7,7 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* So far from the last final view, timers begin to back off. */
+/* View timers start to back off this many views after the last finalised
+ * view. */
 #define TROUBLED_VIEWS 4u
 #define CLOCK_SET_MS   1000
 
@@ -24,7 +25,8 @@ static void note_own_vote(struct node *n, const struct statement *s,
 
 	if (s->view > root + TROUBLED_VIEWS)
 		now_ms = MISSED_BLOCKS_IN_TIME;
-	/* Who votes before it has caught up is not at work yet. */
+	/* A vote cast before the node has caught up does not start the counting
+	 * of missed blocks. */
 	if (m->seated_ms > 0)
 		missed_blocks_begin(&m->attendance, s->view);
 	missed_blocks_vote(&m->attendance, s, now_ms);
@@ -61,7 +63,8 @@ void monitor_on_turn(struct node *n, const struct electorate *old)
 	struct monitor *m = n->monitor;
 	uint64_t offline_ms[VOTERS_MAX] = {0};
 
-	/* Who is away stays so, under another index maybe. */
+	/* An offline validator stays offline in the new epoch, although its
+	 * index may change. */
 	for (uint32_t v = 0; v < n->voters.count && monitor_has_seat(n); v++) {
 		const int was = electorate_find(old, &n->voters.voters[v].key);
 
@@ -73,7 +76,7 @@ void monitor_on_turn(struct node *n, const struct electorate *old)
 	memset(m->proposed, 0, sizeof(m->proposed));
 }
 
-/* Also of a validator that may not sign. */
+/* Compares keys, so it also works for a validator that may not sign. */
 static bool is_own(const struct node *n, uint32_t voter)
 {
 	return voter < n->voters.count &&
@@ -96,7 +99,8 @@ static void note_failed(struct node *n, uint64_t view, bool was_fetched)
 	m->views_failed[why]++;
 }
 
-/* Where others that are online failed too, the trouble is the network's. */
+/* Record the views that a finalised block skipped. If other online leaders
+ * failed too, the network is at fault rather than this validator. */
 static void note_passed_over(struct node *n, const struct commit_item *item)
 {
 	const struct block_header *h = &item->header;
@@ -142,7 +146,8 @@ void monitor_on_applied(struct node *n, const struct ledger_update *up,
 	counts[TX_RESULT_REFUSED] += refused;
 }
 
-/* Across a setting of the clock no time can be told. */
+/* Record the time to finality, unless the clock was stepped since the previous
+ * block, which would make the measurement meaningless. */
 void monitor_on_durable(struct node *n)
 {
 	struct monitor *m = n->monitor;

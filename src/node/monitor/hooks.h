@@ -1,4 +1,5 @@
-/* What the rest of the node reports to its monitor. Each only notes it. */
+/* Hooks through which the node reports events to its monitor. They only record
+ * the events. */
 #ifndef BCAI_NODE_MONITOR_HOOKS_H
 #define BCAI_NODE_MONITOR_HOOKS_H
 
@@ -8,24 +9,24 @@
 struct commit_item;
 struct node;
 
-/* A step of consensus, before its update is carried out. */
+/* Call after a consensus step, before its update is carried out. */
 void monitor_on_step(struct node *n, const struct consensus_event *ev,
 		     const struct consensus_update *up);
-/* Over the link of that validator, checked or not. */
+/* A vote, verified or not, arrived on the connection of validator `from`. */
 void monitor_on_vote(struct node *n, uint32_t from, const struct vote *vote);
-/* Another epoch has begun. */
+/* A new consensus epoch has begun. `old` is the previous validator set. */
 void monitor_on_turn(struct node *n, const struct electorate *old);
 
-/* A block is final; applied; on the disk. */
+/* A block was finalised, applied, or written to disk, respectively. */
 void monitor_on_final(struct node *n, const struct commit_item *item);
 void monitor_on_applied(struct node *n, const struct ledger_update *up,
 			size_t refused);
 void monitor_on_durable(struct node *n);
 
 void monitor_on_evidence(struct node *n);
-/* A validator signed another checkpoint of that height than this node's. */
+/* A validator signed a checkpoint at `height` that differs from this node's. */
 void monitor_on_mismatch(struct node *n, uint64_t height);
-/* One of CHAIN_ALERTS. */
+/* Count a chain alert. `kind` is one of CHAIN_ALERTS. */
 void monitor_on_chain_alert(struct node *n, const char *kind);
 
 #endif

@@ -1,4 +1,5 @@
-/* What the files of this folder that see the node know of each other. */
+/* Internal state and functions shared by the files of this directory that
+ * access the node. */
 #ifndef BCAI_NODE_MONITOR_INTERNAL_H
 #define BCAI_NODE_MONITOR_INTERNAL_H
 
@@ -10,7 +11,7 @@
 
 #define RECENT_SECONDS 60u
 
-/* A histogram's sums in each of the last seconds. */
+/* A histogram's totals at each of the last RECENT_SECONDS seconds. */
 struct recent {
 	struct {
 		uint64_t count, sum_us;
@@ -20,19 +21,19 @@ struct recent {
 struct monitor {
 	uint64_t began_ms;	/* monotonic */
 	uint64_t began_wall_ms; /* the same moment */
-	uint64_t made_wall_ms;	/* of the data directory */
+	uint64_t made_wall_ms;	/* creation of the data directory */
 	uint64_t seconds;	/* calls of monitor_on_second */
-	bool has_caught_up;	/* once, since the start */
-	uint64_t seated_ms;	/* monotonic: with a seat and synced; 0: not */
+	bool has_caught_up;	/* at least once since the start */
+	uint64_t seated_ms;	/* monotonic; validating in sync since, or 0 */
 
 	struct missed_blocks attendance;
 	struct liveness silence[VOTERS_MAX];
-	uint64_t offline_ms[VOTERS_MAX]; /* monotonic, since when; 0: online */
-	uint64_t proposed[CONSENSUS_DEFAULT_WINDOW]; /* views, by view */
+	uint64_t offline_ms[VOTERS_MAX]; /* monotonic start; 0 if online */
+	uint64_t proposed[CONSENSUS_DEFAULT_WINDOW]; /* views with a proposal */
 	uint64_t views_failed[LABEL_FAILURE_COUNT];
 
 	struct histogram finality;
-	int64_t clock_ms; /* block time less the monotonic clock, lately */
+	int64_t clock_ms; /* last network time minus monotonic time */
 	struct recent recent_finality, recent_disk;
 
 	uint64_t transactions[LABEL_RESULT_COUNT];
@@ -53,7 +54,8 @@ static inline double seconds_of(uint64_t ms)
 
 /* --- validators.c --- */
 
-/* Its key has one, and it is meant to use it. */
+/* Returns true if the node's key is in the validator set and its role is not
+ * observer. */
 bool monitor_has_seat(const struct node *n);
 uint64_t monitor_overdue_ms(const struct node *n);
 void monitor_look_at_validators(struct node *n);
@@ -66,7 +68,7 @@ void monitor_read_proposals(struct node *n, struct readings *out);
 
 /* --- process.c --- */
 
-/* NAN without /proc. */
+/* Returns NAN if /proc is not available. */
 double monitor_count_descriptors(void);
 void monitor_read_process(struct readings *out, double descriptors);
 

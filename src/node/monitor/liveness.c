@@ -1,7 +1,7 @@
 #include "node/monitor/liveness.h"
 
-/* One view without a vote says nothing: who was a moment late for it has no
- * other to vote in while the network is idle. */
+/* A single view without a vote proves nothing: in an idle network, a validator
+ * that was slightly late has no later view to vote in. */
 static bool is_overdue(const struct liveness *s,
 		       const struct liveness_moment *m)
 {

@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-/* One may fail by bad luck. */
+/* After this many failed leader slots, assume that the others do not receive
+ * our messages. A single slot can fail by chance. */
 #define TURNS_UNHEARD 2u
 
 static bool is_judged(const struct missed_blocks *a, uint64_t view)
@@ -69,13 +70,15 @@ void missed_blocks_block(struct missed_blocks *a, const struct block_header *h,
 	const struct own_vote *v = vote_of(a, h->view);
 	const bool voted = v->view == h->view && hash_equal(&v->digest, digest);
 	const bool in_time = voted && v->time_ms <= h->time_ms + grace_ms;
-	/* One leader may date its block back, as far as to the one before. */
+	/* The first late vote counts, because a leader can backdate its block
+	 * as far as the previous block's time. */
 	const bool counts = in_time || (voted && !a->lagged);
 	enum strip_mark mark = STRIP_MISSED;
 
 	if (!is_judged(a, h->view))
 		return;
-	/* Who did not vote has another reason for the turns that failed. */
+	/* If this validator did not vote in time, its failed leader slots have
+	 * another cause than lost messages. */
 	if (is_own || !in_time)
 		a->turns_unheard = 0;
 	a->lagged = !is_own && !in_time;

@@ -1,13 +1,15 @@
-/* Which final blocks a validator signed and which it missed, as
- * doc/reference/metrics.md defines it. Pure: the caller says what happened, and
- * when. */
+/* Record of the finalised blocks that this validator signed or missed, as
+ * defined in doc/reference/metrics.md.
+ *
+ * It does no I/O and reads no clock: the caller reports events and their
+ * times. */
 #ifndef BCAI_NODE_MONITOR_MISSED_BLOCKS_H
 #define BCAI_NODE_MONITOR_MISSED_BLOCKS_H
 
 #include "consensus/consensus.h"
 #include "node/monitor/monitor.h"
 
-/* A vote that no delay makes late. */
+/* A `time_ms` for a vote that always counts as in time. */
 #define MISSED_BLOCKS_IN_TIME 0u
 
 struct own_vote {
@@ -16,36 +18,38 @@ struct own_vote {
 	struct hash digest;
 };
 
-/* Zeroed it judges nothing yet. */
+/* A zeroed struct counts nothing until missed_blocks_begin(). */
 struct missed_blocks {
 	struct own_vote votes[CONSENSUS_DEFAULT_WINDOW]; /* by view */
-	uint64_t from_view; /* the first that is judged; 0: none */
+	uint64_t from_view; /* first view that is counted; 0: none */
 	uint32_t turns_unheard;
 	bool lagged; /* no vote in time for the last block */
 	uint64_t signed_blocks, missed_blocks, consecutive, last_signed;
 	uint64_t turns_made, turns_failed;
-	struct strip_block strip[STRIP_BLOCKS]; /* a ring */
+	struct strip_block strip[STRIP_BLOCKS]; /* ring buffer */
 };
 
-/* Judge from this view on, unless it does already. */
+/* Start counting at `view`, unless counting has already started. */
 void missed_blocks_begin(struct missed_blocks *a, uint64_t view);
-/* Views begin anew. Without a seat, judging ends. */
+/* Start a new consensus epoch, in which view numbers restart. Counting stops if
+ * this node is no longer a validator. */
 void missed_blocks_turn(struct missed_blocks *a, bool has_seat);
 
-/* An own vote; only the first for a block counts. */
+/* Record a vote of this validator. Only its first vote for a block counts. */
 void missed_blocks_vote(struct missed_blocks *a, const struct statement *s,
 			uint64_t time_ms);
-/* A final block passed over this view, which was its own to lead.
- * `is_alone`: and over none of another leader that is online. */
+/* Record that a finalised block skipped `view`, which this validator led.
+ * `is_alone` means that the block skipped no view of another online leader. */
 void missed_blocks_turn_failed(struct missed_blocks *a, uint64_t view,
 			       bool is_alone);
-/* A final block, behind the views that it passed over. */
+/* Record a finalised block. Report the views that it skipped first. */
 void missed_blocks_block(struct missed_blocks *a, const struct block_header *h,
 			 const struct hash *digest, bool is_own,
 			 uint64_t grace_ms);
 
 bool missed_blocks_is_heard(const struct missed_blocks *a);
-/* Oldest first; how many. */
+/* Copy the most recent blocks to `out`, oldest first, and return their
+ * number. */
 size_t missed_blocks_strip(const struct missed_blocks *a,
 			   struct strip_block out[STRIP_BLOCKS]);
 

@@ -1,4 +1,4 @@
-/* The readings, put together of what the node's parts know. */
+/* Assembly of the metric readings from the state of the node's modules. */
 #include "node/monitor/internal.h"
 
 #include "base/arena.h"
@@ -18,7 +18,8 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-/* Older kernels walk them all. */
+/* Count descriptors only this often, because older kernels must list them
+ * all. */
 #define DESCRIPTORS_EVERY_S 10u
 
 void monitor_open(struct node *n)
@@ -42,7 +43,8 @@ void monitor_close(struct node *n)
 	n->monitor = NULL;
 }
 
-/* The place of this second holds the sums of a minute ago. */
+/* Mean over the last minute. This second's slot still contains the totals of
+ * one minute ago. */
 static double recent_mean(const struct recent *r, uint64_t second,
 			  const struct histogram *h)
 {

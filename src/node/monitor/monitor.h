@@ -1,5 +1,7 @@
-/* What a node measures about itself. All calls are the loop's. The rest of the
- * node reports to it through hooks.h. */
+/* Metric collection of a running node.
+ *
+ * Call these functions only from the event loop. The rest of the node reports
+ * events through hooks.h. */
 #ifndef BCAI_NODE_MONITOR_MONITOR_H
 #define BCAI_NODE_MONITOR_MONITOR_H
 
@@ -9,17 +11,20 @@
 
 struct node;
 
-/* Before consensus takes its first step. */
+/* Call this before the first consensus step. */
 void monitor_open(struct node *n);
 void monitor_close(struct node *n);
-/* Takes the readings of this second and hands them to the listeners. */
+/* Take this second's readings and publish them to the HTTP listeners. */
 void monitor_on_second(struct node *n);
 
-/* As of now. It reads no more than one block and walks no accounts. */
+/* Take fresh readings. Reads at most one block and does not scan the
+ * accounts. */
 void monitor_read(struct node *n, struct readings *out);
-/* As monitor_on_second took them last; borrowed, and free of cost. */
+/* Return the readings of the last monitor_on_second(), borrowed and not
+ * copied. */
 const struct readings *monitor_latest(const struct node *n);
-/* All there is to tell while a snapshot is fetched, and no node exists. */
+/* Take the few readings that are available during state sync, before a node
+ * exists. */
 void monitor_read_joining(struct readings *out);
 
 #define STRIP_BLOCKS 100u
@@ -35,19 +40,20 @@ struct strip_block {
 	enum strip_mark mark;
 };
 
-/* The last final blocks that were judged, oldest first; how many. An observer
- * has none. */
+/* Copy the most recent signed or missed blocks to `out`, oldest first, and
+ * return their number. Returns 0 on an observer. */
 size_t monitor_strip(const struct node *n,
 		     struct strip_block out[STRIP_BLOCKS]);
 
 enum presence {
-	PRESENCE_UNKNOWN, /* an observer hears no votes */
+	PRESENCE_UNKNOWN, /* an observer receives no votes */
 	PRESENCE_ONLINE,
-	PRESENCE_SILENT, /* linked, and it does not vote */
+	PRESENCE_SILENT, /* connected but not voting */
 	PRESENCE_UNLINKED,
 };
 
-/* Of the validator at this place of the running epoch, this one included. */
+/* Return the presence of the validator with index `voter` in the current epoch,
+ * which may be this node. */
 enum presence monitor_presence(const struct node *n, uint32_t voter);
 
 #endif

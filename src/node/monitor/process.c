@@ -1,4 +1,4 @@
-/* What the system tells of this process. */
+/* Process metrics from the operating system, and build information. */
 #include "config/version.h"
 #include "node/monitor/internal.h"
 
@@ -16,10 +16,10 @@
 double monitor_count_descriptors(void)
 {
 	struct stat st;
-	long count = -3; /* ".", ".." and the folder's own */
+	long count = -3; /* ".", ".." and the directory's own descriptor */
 	DIR *folder;
 
-	/* From Linux 6.2 on, without a walk. */
+	/* Since Linux 6.2, the directory's size is the descriptor count. */
 	if (stat(DESCRIPTORS, &st) == 0 && st.st_size > 0)
 		return (double)st.st_size;
 	folder = opendir(DESCRIPTORS);

@@ -1,4 +1,5 @@
-/* Proposals by state, those that wait to be executed, the detectors' alerts. */
+/* Governance metrics: proposals by state, pending executions and detector
+ * alerts. */
 #include "node/monitor/internal.h"
 
 #include "base/clock.h"
@@ -13,7 +14,8 @@ _Static_assert(LABEL_DETECTOR_COUNT == 0 DETECTORS(COUNT_ONE),
 	       "a label for each detector");
 _Static_assert(LABEL_STATE_COUNT == PROPOSAL_STATES, "and for each state");
 
-/* Who replays years of blocks is not woken for them. */
+/* Count new detector alerts. Alerts older than a day are skipped, so that
+ * replaying old blocks notifies nobody. */
 void monitor_look_at_alerts(struct node *n)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -69,7 +71,8 @@ void monitor_read_proposals(struct node *n, struct readings *out)
 	}
 	readings_set_counts(out, METRIC_DETECTOR_ALERTS,
 			    n->monitor->detector_alerts);
-	/* An old state has long been overtaken. */
+	/* While the node is catching up, its outdated state would show
+	 * executions as overdue. */
 	if (sync_is_level(n))
 		read_executions(n, out);
 }

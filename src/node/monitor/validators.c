@@ -1,4 +1,5 @@
-/* Who is online, and how this validator does. */
+/* Validator metrics: which validators are online, and the signing record of
+ * this validator. */
 #include "node/monitor/internal.h"
 
 #include "base/clock.h"
@@ -6,7 +7,7 @@
 
 #include <string.h>
 
-/* For a validator that has caught up to begin to sign. */
+/* Time that a validator has to start signing after it has caught up. */
 #define SETTLE_MS 10000u
 #define NO_BLOCK  LABEL_BLOCK_COUNT
 
@@ -35,8 +36,8 @@ uint64_t monitor_overdue_ms(const struct node *n)
 	return work_ms > idle_ms ? work_ms : idle_ms;
 }
 
-/* One of SIGNING_BLOCKS, or NO_BLOCK. Catching up and the end of an epoch are
- * no refusals. */
+/* Returns why signing is prevented (one of SIGNING_BLOCKS), or NO_BLOCK.
+ * Catching up and the end of an epoch do not count as reasons. */
 static size_t signing_block(const struct node *n)
 {
 	struct consensus_status c;

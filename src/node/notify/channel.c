@@ -21,7 +21,7 @@ static void note_failure(struct channel *c, const struct delivery *d)
 		now_ms + 1000 * least(d->retry_after_s, RETRY_AFTER_MAX_S);
 	err_set(&c->trouble, ERR_IO, "%s", d->text);
 	if (!c->is_troubled)
-		log_warn(NODE, "alerts.%s fails, and is tried again: %s",
+		log_warn(NODE, "alerts.%s: delivery failed, will retry: %s",
 			 c->name, d->text);
 	c->is_troubled = true;
 	if (c->under_way)
@@ -36,7 +36,7 @@ void channel_works(struct channel *c)
 	c->retry_ms = 0;
 	if (!c->is_troubled || (next && delivery_state_was_tried(next)))
 		return;
-	log_info(NODE, "alerts.%s works again", c->name);
+	log_info(NODE, "alerts.%s: delivery works again", c->name);
 	c->is_troubled = false;
 }
 
@@ -79,10 +79,11 @@ void channel_turn(struct channel *c, const struct alert_origin *from)
 
 	if (old)
 		log_error(NODE,
-			  "alerts.%s: gave up %u that were not delivered in a "
-			  "day",
+			  "alerts.%s: dropped %u notification(s) that could "
+			  "not be delivered within a day",
 			  c->name, old);
-	/* What one notice met with does not delay a new one. */
+	/* The retry delay applies only to a notice that has failed before, not
+	 * to a new notice. */
 	if (!notice || alert_sender_is_out(&c->courier) ||
 	    now_ms < c->quiet_until_ms ||
 	    (delivery_state_was_tried(notice) && now_ms < c->retry_ms))

@@ -1,4 +1,4 @@
-/* One receiver over time: when to try again, and how it has gone. */
+/* Delivery channel of one receiver: retry timing and delivery statistics. */
 #ifndef BCAI_NODE_NOTIFY_CHANNEL_H
 #define BCAI_NODE_NOTIFY_CHANNEL_H
 
@@ -8,26 +8,28 @@
 #include "node/notify/sender.h"
 
 struct channel {
-	const char *name; /* its key below `alerts:` */
+	const char *name; /* its configuration key under `alerts:` */
 	struct alert_sender courier;
 	struct delivery_state diary;
-	json_t *under_way; /* the notice; NULL for a ping */
+	json_t *under_way; /* notice being sent; NULL for a ping */
 	uint64_t delivered, failed;
-	uint32_t failures;	 /* in a row */
-	bool is_troubled;	 /* logged, and its end not yet */
-	struct err_text trouble; /* the last */
-	/* Monotonic: nothing before the first, no retry before the second. */
+	uint32_t failures;	 /* consecutive failures */
+	bool is_troubled;	 /* failure logged, recovery not yet */
+	struct err_text trouble; /* the last error */
+	/* Monotonic times. Nothing is sent before `quiet_until_ms`, and nothing
+	 * is retried before `retry_ms`. */
 	uint64_t quiet_until_ms, retry_ms;
 };
 
-/* `how` without `done` and `context`; `stored` as for delivery_state_init. */
+/* `how` is copied, and its `done` and `context` are ignored. `stored` is passed
+ * to delivery_state_init(). */
 void channel_init(struct channel *c, const char *name,
 		  const struct alert_sender *how, json_t *stored);
 void channel_fini(struct channel *c);
 
-/* Begin to deliver what is due in its diary, if anything. */
+/* Start sending the next notice that is due, if there is one. */
 void channel_turn(struct channel *c, const struct alert_origin *from);
-/* The receiver has taken something: what waits need not pause any longer. */
+/* Record that the receiver accepted a message, which ends the retry delay. */
 void channel_works(struct channel *c);
 
 #endif

@@ -17,14 +17,14 @@
 #include <string.h>
 
 #define KEY_BYTES (RULE_ANCHOR_BYTES + READING_TEXT_BYTES)
-/* Of the past, so many alerts are passed over in one turn. */
+/* Maximum number of detector alerts to examine in one call. */
 #define LOOKS_MAX 2000u
 
 struct collector {
 	struct node *n;
 	uint64_t began_ms; /* monotonic */
 	uint64_t repeat_ms;
-	json_t *seen; /* keys of all that has fired since then */
+	json_t *seen; /* keys of the alerts that fired since the start */
 	size_t count;
 	struct node_alert rows[ALERTS_MAX];
 };
@@ -80,7 +80,8 @@ static const char *key_of(char out[KEY_BYTES], const struct node_alert *a)
 	return out;
 }
 
-/* The detectors' rule only counts what is told one by one. */
+/* DetectorAlert is left out because each detector alert is sent
+ * individually. */
 static bool is_told(const struct collector *news, const struct node_alert *a)
 {
 	return a->state == RULE_FIRING && a->id != RULE_DETECTOR_ALERT &&
@@ -125,7 +126,7 @@ static const struct rule *rule_named(const char *name)
 	return NULL;
 }
 
-/* Does its condition hold for this key? */
+/* Returns true if the alert with this key is pending or firing. */
 static bool holds(const struct collector *news, const struct rule *rule,
 		  const char *key)
 {
@@ -190,7 +191,7 @@ static void enter_rules(const struct collector *news,
 
 /* --- Detectors --- */
 
-/* NULL for one that is not told. */
+/* Returns NULL if the alert is too old or is filtered out by the settings. */
 static json_t *event_notice(const struct collector *news,
 			    const struct delivery_state *diary,
 			    const struct alert *a)

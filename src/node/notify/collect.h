@@ -1,4 +1,5 @@
-/* What the node's rules and its ledger have for a diary. */
+/* Collector that feeds operational alerts and detector alerts into the
+ * receivers' delivery states. */
 #ifndef BCAI_NODE_NOTIFY_COLLECT_H
 #define BCAI_NODE_NOTIFY_COLLECT_H
 
@@ -9,8 +10,9 @@ struct collector;
 
 struct collector *collector_new(struct node *n);
 void collector_free(struct collector **news);
-/* Look at the rules as they are now; then enter that, and the detectors' new
- * alerts, into each diary. */
+/* collector_look() captures the current state of the rules. Then call
+ * collector_enter() for each receiver to enter that state and the new detector
+ * alerts. */
 void collector_look(struct collector *news);
 void collector_enter(struct collector *news, struct delivery_state *diary);
 

@@ -8,7 +8,8 @@
 
 /* A block's time may be behind this machine's clock. */
 #define SKEW_MS 10000u
-/* So many failures of a rule's notice weigh as one of a detector's. */
+/* For ranking, this many failed attempts of a rule's notice count as one failed
+ * attempt of a detector's notice. */
 #define RULE_TRIES 3u
 
 static bool is_diary(const json_t *stored)
@@ -37,7 +38,8 @@ void delivery_state_init(struct delivery_state *d, json_t *stored,
 		json_put(d->all, "firing", json_object());
 		json_put(d->all, "outbox", json_array());
 	}
-	/* Begun under a clock that was ahead, it would find nothing new. */
+	/* A start time in the future, left by a fast clock, would make every
+	 * new detector alert look old. */
 	if (json_get_number(d->all, "began_ms") > now_ms) {
 		json_put(d->all, "began_ms", json_u64(now_ms));
 		d->changed = true;
@@ -64,7 +66,8 @@ static bool is_of_rule(const json_t *notice, const char *key)
 	       strcmp(json_get_text(notice, "key"), key) == 0;
 }
 
-/* The place of the rule's first notice; the outbox's size for none. */
+/* Returns the index of the rule's first notice, or the size of the outbox if
+ * there is no such notice. */
 static size_t find(const struct delivery_state *d, const char *key)
 {
 	const json_t *notice;
@@ -83,7 +86,8 @@ static void withdraw(struct delivery_state *d, const char *key)
 		d->changed = true;
 }
 
-/* A clock that was set back must not silence it. */
+/* Returns true if a repeat is due. A clock that was set back must not suppress
+ * repeats. */
 static bool is_due(const json_t *told, uint64_t repeat_ms, uint64_t now_ms)
 {
 	const uint64_t told_ms = json_get_number(told, "posted_ms");
@@ -173,7 +177,7 @@ static uint32_t tries_of(const json_t *notice)
 	return tries < INT32_MAX ? (uint32_t)tries : INT32_MAX;
 }
 
-/* The least goes first. */
+/* The notice with the lowest rank is sent first. */
 static uint64_t rank(const json_t *notice)
 {
 	const uint64_t tries = tries_of(notice);
@@ -213,8 +217,9 @@ void delivery_state_delivered(struct delivery_state *d, const json_t *notice)
 			d->changed = true;
 		} else if (!alert_message_is_event(other) &&
 			   delivery_state_was_tried(other)) {
-			/* The receiver works: a rule is first again, or the
-			 * ledger's new events would pass it for ever. */
+			/* The receiver works, so give rule notices priority
+			 * again. Otherwise new detector alerts could starve
+			 * them. */
 			json_put(other, "tries", json_count(1));
 		}
 	}
@@ -236,7 +241,7 @@ uint32_t delivery_state_expire(struct delivery_state *d, uint64_t now_ms)
 		if (clock_span_ms(json_get_number(notice, "posted_ms"),
 				  now_ms) < DELIVERY_STATE_NEWS_MS)
 			continue;
-		/* If it still fires, it is told anew. */
+		/* An alert that is still firing will be queued again. */
 		if (!alert_message_is_event(notice))
 			json_object_del(d->firing, key);
 		json_array_remove(d->outbox, i);

@@ -1,7 +1,9 @@
-/* What one receiver was told, and what it has yet to be told.
+/* Delivery state of one receiver: the alerts announced to it and the notices
+ * that are waiting.
  *
- * No I/O and no clock; times are of the wall, since a diary outlives the
- * process. It is one JSON object, and is stored as it is. */
+ * The state is a single JSON object that is stored as it is. Times are
+ * wall-clock times because the state outlives the process. This module does no
+ * I/O and reads no clock. */
 #ifndef BCAI_NODE_NOTIFY_DELIVERY_STATE_H
 #define BCAI_NODE_NOTIFY_DELIVERY_STATE_H
 
@@ -9,51 +11,54 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* What is older is history, and nobody is woken for it. */
+/* Alerts older than this are not delivered. */
 #define DELIVERY_STATE_NEWS_MS (UINT64_C(24) * 3600 * 1000)
-/* More of the detectors' alerts wait in the ledger. */
+/* Maximum number of queued detector alerts. The rest wait in the ledger. */
 #define DELIVERY_STATE_EVENTS_MAX 16u
 
 struct delivery_state {
 	json_t *all;
-	json_t *firing; /* by a rule's key, its last notice */
-	json_t *outbox; /* notices, oldest first; at most two of a rule */
-	bool changed;	/* for whoever stores it to reset */
+	json_t *firing; /* last notice of each firing alert, by key */
+	json_t *outbox; /* notices, oldest first; at most two per rule */
+	bool changed;	/* reset by the code that stores the state */
 };
 
-/* Goes on with `stored`, unless that is NULL or no diary. */
+/* Resume from `stored`, or start empty if it is NULL or invalid. */
 void delivery_state_init(struct delivery_state *d, json_t *stored,
 			 uint64_t now_ms);
 void delivery_state_fini(struct delivery_state *d);
 
-/* A rule fires: told at first, and again every `repeat_ms` unless that is 0.
- * Steals the notice. */
+/* Record that a rule is firing. Queues a notice the first time, and again every
+ * `repeat_ms` unless that is 0. Steals `notice`. */
 void delivery_state_fire(struct delivery_state *d, json_t *notice,
 			 uint64_t repeat_ms, uint64_t now_ms);
-/* It does not: an all-clear, if it did. */
+/* Record that a rule is not firing. Queues a resolution if it was firing. */
 void delivery_state_clear(struct delivery_state *d, const char *key,
 			  uint64_t now_ms);
-/* Nothing more of this rule, not even an all-clear. */
+/* Drop all notices of a rule without sending a resolution. */
 void delivery_state_forget(struct delivery_state *d, const char *key);
 
-/* The number of the detectors' alert to look at next; 0 when there is no room.
- */
+/* Returns the number of the next detector alert to examine, or 0 if the queue
+ * is full. */
 uint32_t delivery_state_next_event(const struct delivery_state *d);
-/* Whether what happened then is worth telling. */
+/* Returns true if an alert raised at `time_ms` is recent enough to deliver. */
 bool delivery_state_is_news(const struct delivery_state *d, uint64_t time_ms,
 			    uint64_t now_ms);
-/* Done with that number. Steals the notice, which may be NULL. */
+/* Advance to the next detector alert, and queue `notice` unless it is NULL.
+ * Steals `notice`. */
 void delivery_state_event(struct delivery_state *d, json_t *notice,
 			  uint64_t now_ms);
 
-/* What to deliver now, lent, or NULL: what has failed least, and an all-clear
- * never before its alert. An event passes a rule only when that has failed
- * again and again since the last delivery. */
+/* Returns the next notice to deliver (borrowed), or NULL. The notice with the
+ * fewest failed attempts goes first, but a resolution never precedes its alert.
+ * A detector's notice overtakes a rule's notice only if the rule's notice has
+ * failed repeatedly since the last delivery. */
 json_t *delivery_state_next(const struct delivery_state *d);
 bool delivery_state_was_tried(const json_t *notice);
 void delivery_state_delivered(struct delivery_state *d, const json_t *notice);
 void delivery_state_failed(json_t *notice);
-/* Gives up what has waited for DELIVERY_STATE_NEWS_MS; how many. */
+/* Drop the notices that have waited for DELIVERY_STATE_NEWS_MS, and return
+ * their number. */
 uint32_t delivery_state_expire(struct delivery_state *d, uint64_t now_ms);
 
 #endif

@@ -10,7 +10,7 @@
 #include <time.h>
 #include <utf8proc.h>
 
-/* From ASCII to its full-width form. */
+/* Offset from an ASCII character to its full-width form. */
 #define FULL_WIDTH	  0xfee0
 #define FINGERPRINT_BYTES 8u
 
@@ -38,10 +38,11 @@ static bool is_resolved(const json_t *notice)
 		      ALERT_MESSAGE_RESOLVED) == 0;
 }
 
-/* --- Words --- */
+/* --- Text --- */
 
-/* Chats differ in what they obey and how it is escaped, but none obeys
- * full-width signs. A dot stays where it cannot make a link. */
+/* Chat services differ in their markup and its escaping, but no service
+ * interprets full-width punctuation. A dot is kept where it cannot form a
+ * link. */
 static utf8proc_int32_t defused(utf8proc_int32_t c, char next)
 {
 	const utf8proc_category_t kind = utf8proc_category(c);
@@ -82,7 +83,7 @@ static void put_evidence(FILE *out, const json_t *evidence)
 		fprintf(out, "; proposal %llu ", (unsigned long long)proposal);
 		put_defused(out, json_get_text(evidence, "title"));
 	}
-	fprintf(out, "; alert %llu of bcai-gov alerts",
+	fprintf(out, "; see alert %llu in bcai-gov alerts",
 		(unsigned long long)json_get_number(evidence, "alert"));
 }
 
@@ -109,10 +110,10 @@ static json_t *text_value(const json_t *notice, const char *description,
 	const char *name = json_get_text(notice, "name");
 
 	if (is_resolved(notice))
-		return json_format("all clear: %s on %s of %s. It was: %s",
-				   name, from->node, from->network,
-				   description);
-	return json_format("%s%s: %s on %s of %s: %s",
+		return json_format(
+			"resolved: %s on %s (network %s). The alert was: %s",
+			name, from->node, from->network, description);
+	return json_format("%s%s: %s on %s (network %s): %s",
 			   json_get_flag(notice, "repeat") ? "still " : "",
 			   json_get_text(notice, "severity"), name, from->node,
 			   from->network, description);
@@ -120,7 +121,7 @@ static json_t *text_value(const json_t *notice, const char *description,
 
 /* --- Alertmanager's webhook, version 4 --- */
 
-/* It has the year 1 for what has not come. */
+/* Alertmanager uses the year 1 for a time that is not set. */
 static json_t *time_value(uint64_t ms)
 {
 	const time_t seconds = (time_t)(ms / 1000);

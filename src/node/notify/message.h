@@ -1,8 +1,9 @@
-/* One thing to tell, as it is kept, and as receivers get it.
+/* Alert notifications, in their stored form and in the form sent to receivers.
  *
- * A notice is a JSON object: name, severity, summary, status (firing or
- * resolved), since_ms, and where they apply runbook, labels, until_ms and
- * repeat. That of a rule has a key, that of a detector its evidence. */
+ * The stored form, a notice, is a JSON object with name, severity, summary,
+ * status (firing or resolved) and since_ms, and optionally runbook, labels,
+ * until_ms and repeat. A rule's notice also has `key`, and a detector's notice
+ * has `evidence`. */
 #ifndef BCAI_NODE_NOTIFY_MESSAGE_H
 #define BCAI_NODE_NOTIFY_MESSAGE_H
 
@@ -22,14 +23,14 @@ json_t *alert_message_new(const char *name, const char *severity,
 			  const char *summary, uint64_t since_ms);
 bool alert_message_is_event(const json_t *notice);
 
-/* What a command reads and a webhook is sent (doc/operations/notifications.md).
- * Voters' words are as they wrote them in `evidence`, and defused everywhere
- * else. */
+/* Build the JSON message for a command's standard input or a webhook's body
+ * (doc/operations/notifications.md). Text written by voters is verbatim in
+ * `evidence` and sanitised everywhere else. */
 json_t *alert_message_body(const json_t *notice,
 			   const struct alert_origin *from);
 
-/* A command's environment: BCAI_ALERT_* from that message, and of `own` what
- * finds programs, proxies and the locale. */
+/* Build a command's environment: BCAI_ALERT_* from `message`, and the variables
+ * of `own` that locate programs and set proxies and the locale. */
 char **alert_message_environment(const json_t *message, char *const *own);
 void alert_message_environment_free(char **environment);
 

@@ -20,10 +20,10 @@
 
 #define DIARIES_FILE  "alerts.json"
 #define DIARIES_BYTES (4u << 20)
-/* After so many failures in a row a receiver counts as lost. */
+/* After this many consecutive failures, a receiver counts as unreachable. */
 #define FAILURES_LOST 3u
-/* A node that fails soon after each start lives too briefly for any rule, so
- * it must not say that it is alive. */
+/* Delay of the first ping. A node in a crash loop does not run long enough for
+ * any rule to fire, so it must not report that it is alive. */
 #define FIRST_PING_MS 45000u
 
 /* One receiver's part in `monitor test`. */
@@ -43,7 +43,7 @@ struct notify {
 	struct err_text misconfigured;
 
 	struct background_job *storing;
-	char *stored; /* what it writes */
+	char *stored; /* the text that `storing` writes */
 	bool is_unstored;
 	struct err_text store_trouble;
 
@@ -57,17 +57,19 @@ static bool is_named(const struct channel *c)
 	return c->courier.address[0] != '\0';
 }
 
-/* --- The diaries on disk --- */
+/* --- Stored delivery states --- */
 
 static json_t *read_diaries(struct node *n)
 {
-	struct err_text text = {"it is not JSON"};
+	struct err_text text = {"not valid JSON"};
 	json_t *all;
 	enum err e = json_file_read(&all, node_path(n, DIARIES_FILE),
 				    DIARIES_BYTES, &text);
 
 	if (!all && e != ERR_NOT_FOUND)
-		log_warn(NODE, "which alerts were told is forgotten: %s: %s",
+		log_warn(NODE,
+			 "cannot load the record of sent alerts, so some may "
+			 "be sent again: %s: %s",
 			 DIARIES_FILE, text.text);
 	if (json_is_string(json_object_get(all, "genesis"))) {
 		json_t *own = json_hash(&n->genesis_hash);
@@ -79,7 +81,7 @@ static json_t *read_diaries(struct node *n)
 	return all;
 }
 
-/* False when the disk has it all. */
+/* Serialise the delivery states. Returns false if the file is up to date. */
 static bool dump_diaries(struct notify *t)
 {
 	json_t *all = json_object();
@@ -121,13 +123,15 @@ static void on_written(void *context, enum err e, const char *text)
 	struct notify *t = context;
 
 	if (e && !t->store_trouble.text[0])
-		log_warn(NODE, "alerts may be told again after a restart: %s",
+		log_warn(NODE,
+			 "cannot save the record of sent alerts, so some may "
+			 "be sent again after a restart: %s",
 			 text);
 	err_set(&t->store_trouble, e, "%s", e ? text : "");
 	t->is_unstored = e != ERR_OK;
 }
 
-/* --- Beginning and end --- */
+/* --- Opening and closing --- */
 
 static void open_channel(struct notify *t, size_t i, const char *address,
 			 json_t *diaries)
@@ -200,7 +204,8 @@ void notify_close(struct node *n)
 
 /* --- Each second --- */
 
-/* A node whose alerts reach nobody is as bad as a dead one. */
+/* Returns true if every configured alert receiver is unreachable. The node then
+ * stops pinging, so that the dead man's switch raises the alarm. */
 static bool is_unheard(const struct notify *t)
 {
 	bool lost = false;
@@ -232,7 +237,7 @@ static void ping(struct notify *t)
 	    now_ms < c->quiet_until_ms ||
 	    (now_ms < t->ping_ms && !(c->failures && now_ms >= c->retry_ms)))
 		return;
-	/* Seconds are not exactly a second apart. */
+	/* Allow half a second for jitter in the one-second timer. */
 	t->ping_ms = now_ms + t->ping_every_ms - 500;
 	message = ping_message(t);
 	alert_sender_send(&c->courier, message);
@@ -258,7 +263,7 @@ void notify_on_second(struct node *n)
 				     on_written, t);
 }
 
-/* --- How it goes --- */
+/* --- Health and metrics --- */
 
 bool notify_health(const struct node *n, struct admin_check *out)
 {
@@ -273,8 +278,8 @@ bool notify_health(const struct node *n, struct admin_check *out)
 
 		if (c->is_troubled) {
 			snprintf(out->text, sizeof(out->text),
-				 "the %s fails, %zu wait: %.200s", c->name,
-				 json_array_size(c->diary.outbox),
+				 "%s delivery is failing, %zu queued: %.200s",
+				 c->name, json_array_size(c->diary.outbox),
 				 c->trouble.text);
 			return true;
 		}
@@ -340,8 +345,8 @@ static json_t *test_message(const struct notify *t)
 {
 	json_t *notice =
 		alert_message_new("Test", "info",
-				  "An operator is trying whether alerts "
-				  "arrive. Nothing is wrong.",
+				  "This is a test notification sent by an "
+				  "operator. No action is needed.",
 				  clock_wall_ms());
 	json_t *message = alert_message_body(notice, &t->from);
 
@@ -361,7 +366,7 @@ void notify_test(void *node, uint64_t ticket)
 	}
 	if (t->trials_out > 0) {
 		admin_answer(n->admin, ticket, ERR_BUSY,
-			     "another test is under way", NULL);
+			     "another notification test is in progress", NULL);
 		return;
 	}
 	t->ticket = ticket;

@@ -1,5 +1,8 @@
-/* Tells the receivers of `alerts:` what the rules and the detectors find. The
- * node's door to this folder; all calls are the loop's. */
+/* Delivery of operational alerts and detector alerts to the receivers
+ * configured under `alerts:`.
+ *
+ * This is the public header of the directory. Call these functions only from
+ * the event loop. */
 #ifndef BCAI_NODE_NOTIFY_NOTIFY_H
 #define BCAI_NODE_NOTIFY_NOTIFY_H
 
@@ -8,16 +11,18 @@
 
 struct node;
 
-/* With nobody named, n->notify stays NULL and the rest does nothing. */
+/* If no receiver is configured, n->notify stays NULL and nothing is sent. */
 void notify_open(struct node *n);
 void notify_close(struct node *n);
-/* After alerts_on_second. */
+/* Call this after alerts_on_second(). */
 void notify_on_second(struct node *n);
 
-/* The row "alerts" of health; false when there is none. */
+/* Fill in the "alerts" row of `health`. Returns false if no receiver is
+ * configured. */
 bool notify_health(const struct node *n, struct admin_check *out);
 void notify_read(const struct node *n, struct readings *out);
-/* The backend's `test_alerts`. */
+/* Send a test message to each receiver: the admin backend's `test_alerts`
+ * call. */
 void notify_test(void *node, uint64_t ticket);
 
 #endif

@@ -20,8 +20,9 @@ bool alert_sender_is_out(const struct alert_sender *c)
 	return c->child || c->post;
 }
 
-/* Its last line, where programs say why they failed; in ASCII, as it goes to
- * logs and terminals. */
+/* Extract the last line of a command's output, which usually explains a
+ * failure. It is reduced to printable ASCII because it goes to logs and
+ * terminals. */
 static void quote(char out[QUOTED_BYTES], const struct subprocess_end *end)
 {
 	size_t to = end->size, from;
@@ -55,7 +56,7 @@ static void on_end(void *context, const struct subprocess_end *end)
 	c->done(c->context, &d);
 }
 
-/* A body is not quoted: it may repeat the URL. */
+/* The response body is never quoted, because it may contain the secret URL. */
 static void on_reply(void *context, const struct chain_reply *reply)
 {
 	struct alert_sender *c = context;
@@ -68,10 +69,10 @@ static void on_reply(void *context, const struct chain_reply *reply)
 	c->post = NULL;
 	chain_url_redact(host, sizeof(host), c->address);
 	if (answered)
-		snprintf(text, sizeof(text), "%s answers %u%s", host,
+		snprintf(text, sizeof(text), "%s returned HTTP %u%s", host,
 			 reply->status,
 			 reply->status / 100 == 3
-				 ? ", and redirects are not followed"
+				 ? "; redirects are not followed"
 				 : "");
 	else
 		snprintf(text, sizeof(text), "%s: %s", host, reply->failure);

@@ -1,5 +1,7 @@
-/* Brings one message at a time to one receiver, a command or a URL, beside the
- * loop, and says what came of it in words that hold no secret. */
+/* Asynchronous sender of one message at a time to one receiver, which is a
+ * command or a URL.
+ *
+ * The text that describes the outcome contains no secrets. */
 #ifndef BCAI_NODE_NOTIFY_SENDER_H
 #define BCAI_NODE_NOTIFY_SENDER_H
 
@@ -9,13 +11,13 @@
 
 struct delivery {
 	bool ok;
-	const char *text;	/* lent for the call */
-	uint64_t retry_after_s; /* 0: the receiver did not say */
+	const char *text;	/* valid only during the callback */
+	uint64_t retry_after_s; /* 0: the receiver gave no Retry-After */
 };
 typedef void alert_sender_done(void *context, const struct delivery *d);
 
-/* The caller fills in the first six, which it lends; the rest begins as zeros.
- */
+/* The caller sets the first six fields, whose pointers are borrowed, and zeroes
+ * the rest. */
 struct alert_sender {
 	struct ev_loop *loop;
 	struct chain_http *http; /* NULL: `address` is a program */
@@ -29,9 +31,10 @@ struct alert_sender {
 };
 
 bool alert_sender_is_out(const struct alert_sender *c);
-/* It must not be out. `done` is called once, perhaps from within. */
+/* Send a message. No other message may be in flight. `done` is called once,
+ * possibly before this function returns. */
 void alert_sender_send(struct alert_sender *c, const json_t *message);
-/* `done` is not called. */
+/* Cancel the message in flight without calling `done`. */
 void alert_sender_cancel(struct alert_sender *c);
 
 #endif

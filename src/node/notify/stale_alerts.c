@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-/* What it yields to may itself yield. */
+/* Returns true if a more severe rule suppresses this rule, directly or through
+ * a chain of `yields_to`. */
 static bool is_hidden(const struct stale_alerts *d, const struct rule *rule)
 {
 	while ((rule = rule->yields_to)) {
@@ -27,7 +28,8 @@ static bool is_measured(const struct readings *r, enum metric m,
 	return false;
 }
 
-/* No block is missed until blocks come, and an idle network makes few. */
+/* A validator can only miss blocks when blocks are produced, and an idle
+ * network produces few. */
 static bool has_yet_to_sign(const struct readings *r)
 {
 	return readings_get(r, METRIC_IS_VALIDATOR, 0) > 0 &&
@@ -44,13 +46,15 @@ bool stale_alerts_remains(const struct stale_alerts *d, const struct rule *rule,
 
 	if (d->up_s < settle_s || d->is_syncing || is_hidden(d, rule))
 		return true;
-	/* A counter begins at 0 again: its alert lasts as it would have. */
+	/* Counters restart at 0, so keep the alert for as long as it would have
+	 * lasted without the restart. */
 	if (rule->when.test == TEST_GREW)
 		return (double)age_s <
 		       comparison_threshold(&rule->when, d->drill_s);
 	if (rule == rule_get(RULE_NOT_SIGNING))
 		return has_yet_to_sign(d->readings);
-	/* Not for ever: the chain or the certificate may be gone. */
+	/* Wait for a missing metric only for a limited time: the chain or the
+	 * certificate may have been removed from the configuration. */
 	return !is_measured(d->readings, rule->when.metric, label) &&
 	       d->up_s < settle_s + rule_for_s(rule, d->drill_s);
 }
