@@ -1,4 +1,5 @@
-/* The listening socket. Limits apply here, before any work for TLS. */
+/* The listening socket. Connection limits are applied here, before any TLS
+ * work. */
 #include "http/server.h"
 
 #include "admin/json/json.h"
@@ -16,10 +17,11 @@
 #define ACCEPTS_A_TURN	 8
 #define ACCEPT_RETRY_S	 0.1
 #define REFUSED_RETRY_S	 5u
-#define NODE_DESCRIPTORS UINT64_C(2048) /* left for the store and for peers */
+#define NODE_DESCRIPTORS UINT64_C(2048) /* reserved for store and peers */
 #define UNSENT_BYTES	 (16 << 10)
 
-/* With TLS there is no way to say why without a handshake. */
+/* Reject a connection. With TLS no error is sent, because that would require a
+ * handshake. */
 static void refuse(struct http_server *s, int fd, enum err code)
 {
 	struct answer a = answer_of_error(code, "too many connections",
@@ -28,11 +30,12 @@ static void refuse(struct http_server *s, int fd, enum err code)
 	char unread[4096];
 
 	if (lasting_is_due(&s->full, clock_mono_ms()))
-		log_warn(HTTP, "refusing connections: %s is reached",
-			 s->metrics.is_alone ? "the limit of metrics.listen"
+		log_warn(HTTP, "refusing connections: reached %s",
+			 s->metrics.is_alone
+				 ? "the connection limit of metrics.listen"
 			 : code == ERR_RPC_BUSY
-				 ? "http.connections"
-				 : "a limit of a client or prefix "
+				 ? "the limit http.connections"
+				 : "a per-client or per-prefix limit "
 				   "(http.client_*, http.prefix_*)");
 	if (!s->tls)
 		dprintf(fd,
@@ -82,7 +85,8 @@ static void on_acceptable(struct ev_loop *loop, ev_io *w, int events)
 
 		if (fd < 0 && (errno == EMFILE || errno == ENFILE)) {
 			if (lasting_is_due(&s->full, clock_mono_ms()))
-				log_warn(HTTP, "no descriptors left");
+				log_warn(HTTP, "cannot accept connections: out "
+					       "of file descriptors");
 			ev_io_stop(loop, w);
 			ev_timer_again(loop, &s->accept_again);
 		}
@@ -101,7 +105,8 @@ static void on_accept_again(struct ev_loop *loop, ev_timer *w, int events)
 	ev_io_start(loop, &s->acceptable);
 }
 
-/* The public must never take the descriptors that the node needs. */
+/* Cap the connections so that public clients cannot use up the file descriptors
+ * that the node needs. */
 static uint64_t connections_max(uint64_t wanted)
 {
 	struct rlimit limit;
@@ -116,9 +121,9 @@ static uint64_t connections_max(uint64_t wanted)
 	if (room >= wanted)
 		return wanted;
 	log_info(HTTP,
-		 "taking %" PRIu64 " connections, not %" PRIu64
-		 ": the limit of open files is %" PRIu64
-		 " (LimitNOFILE, ulimit -n)",
+		 "accepting at most %" PRIu64 " connections instead of %" PRIu64
+		 " because the open file limit is %" PRIu64
+		 "; raise it with LimitNOFILE or ulimit -n",
 		 room, wanted, files);
 	return room;
 }
@@ -143,7 +148,7 @@ enum err accept_resolve(struct addrinfo **out, const char *address,
 			return ERR_OK;
 	}
 	err_set(text, ERR_CONFIG,
-		"%s: \"%.64s\" is not an address with a port, like "
+		"%s: \"%.64s\" is not an IP address with a port, such as "
 		"127.0.0.1:8080 or [::]:443",
 		key, address);
 	return ERR_CONFIG;
@@ -173,7 +178,8 @@ static bool listen_at(int fd, const struct addrinfo *a)
 	set_option(fd, SOL_SOCKET, SO_REUSEADDR, 1);
 	if (a->ai_family == AF_INET6)
 		set_option(fd, IPPROTO_IPV6, IPV6_V6ONLY, 0);
-	/* Inherited: a client that does not read pins little in the kernel. */
+	/* Accepted sockets inherit this option. It limits the kernel memory
+	 * used by a client that does not read. */
 	set_option(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, UNSENT_BYTES);
 	return bind(fd, a->ai_addr, a->ai_addrlen) == 0 &&
 	       listen(fd, SOMAXCONN) == 0;
@@ -193,8 +199,8 @@ enum err accept_open(struct http_server *s, struct err_text *text)
 		    0);
 	if (fd < 0 || !listen_at(fd, a)) {
 		e = err_set(text, errno == EACCES ? ERR_CONFIG : ERR_IO,
-			    "%s: %s: %s", key, s->settings->listen,
-			    strerror(errno));
+			    "%s: cannot listen on %s: %s", key,
+			    s->settings->listen, strerror(errno));
 		if (fd >= 0)
 			close(fd);
 	} else {

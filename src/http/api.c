@@ -1,9 +1,10 @@
-/* The methods of the admin socket below /api/, and /ready. */
+/* Handlers for /api/METHOD, which exposes the admin socket's methods, and for
+ * /ready. */
 #include "http/server.h"
 
 #include "admin/json/json.h"
 
-/* Which of them the public may call is the admin server's decision. */
+/* The admin server decides which methods are public. */
 enum err api_serve(struct request *r, struct err_text *text)
 {
 	const char *name = r->path + strlen("/api/");

@@ -1,4 +1,5 @@
-/* The web app: built in, or from the folder http.web_root (SPEC http 7). */
+/* Handler for the files of the web app, which are built in or read from the
+ * directory http.web_root (SPEC http 7). */
 #include "http/assets.h"
 
 #include "base/arena.h"
@@ -96,7 +97,7 @@ static struct buffer *from_folder(const char *root, const char *path)
 	uint8_t *data;
 	size_t size;
 
-	/* Neither ".." nor hidden files. */
+	/* Reject ".." and hidden files. */
 	if (path[0] != '/' || strstr(path, "/.") ||
 	    file_path(full, root, path + 1) ||
 	    file_read(&data, &size, full, FILE_BYTES, NULL))

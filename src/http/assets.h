@@ -1,4 +1,4 @@
-/* The files of the web app, as embed.sh builds them into the daemon. */
+/* The files of the web app, which embed.sh compiles into the daemon. */
 #ifndef BCAI_HTTP_ASSETS_H
 #define BCAI_HTTP_ASSETS_H
 
@@ -6,7 +6,7 @@
 #include <stddef.h>
 
 #define ASSET_DASHBOARD	      "/dashboard/index.html"
-#define ASSET_DASHBOARD_NODES "/dashboard/nodes.json" /* made, not built in */
+#define ASSET_DASHBOARD_NODES "/dashboard/nodes.json" /* generated */
 
 struct asset {
 	const char *path; /* "/index.html"; NULL ends the list */
@@ -16,13 +16,14 @@ struct asset {
 
 extern const struct asset WEB_ASSETS[];
 extern const size_t WEB_ASSET_COUNT;
-/* It ends with connect-src, so that origins can be added. */
+/* The dashboard's content security policy. It ends with connect-src, so that
+ * origins can be appended. */
 extern const char ASSET_POLICY_DASHBOARD[];
 
-/* NULL when none is built in. */
+/* Returns NULL if no file with this path is built in. */
 const struct asset *asset_find(const char *path);
 const char *asset_media_type(const char *path);
-/* Is it one of the addresses of the dashboard's page? */
+/* Returns true if `path` is one of the paths of the dashboard page. */
 bool asset_is_dashboard(const char *path);
 
 #endif

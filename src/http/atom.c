@@ -3,7 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-/* `text` may stand in an element or in an attribute. */
+/* Append `markup` verbatim, then `text` escaped for an element or an
+ * attribute. */
 static void put_text(struct buffer *out, const char *markup, const char *text)
 {
 	buffer_add(out, markup, strlen(markup));

@@ -1,4 +1,4 @@
-/* News as Atom (RFC 4287; SPEC http 9). No I/O. */
+/* Atom encoder for the news feed (RFC 4287; SPEC http 9). It does no I/O. */
 #ifndef BCAI_HTTP_ATOM_H
 #define BCAI_HTTP_ATOM_H
 
@@ -8,18 +8,19 @@
 struct atom_feed {
 	const struct words *words;
 	const char *origin;	    /* like "https://host" */
-	const char *network, *name; /* its genesis hash and chain id */
+	const char *network, *name; /* genesis hash, network name */
 	const char *account;	    /* in hex, or "" */
 };
 
 struct atom_entry {
-	const char *page; /* of the app: "proposal" or "act" */
+	const char *page; /* web app page: "proposal" or "act" */
 	uint64_t number;
 	const char *kind;
-	const char *account; /* in hex; NULL: it is the same for everybody */
+	const char *account; /* in hex; NULL if the same for all readers */
 	uint64_t time_ms;
-	const char *headline, *title; /* ours, then the user's */
-	/* Some readers show this one as HTML, so it has no user's text. */
+	const char *headline, *title; /* our phrase, then the user's text */
+	/* Must not contain user text, because some readers render it as
+	 * HTML. */
 	const char *body;
 	uint64_t deadline_ms; /* follows the body, unless it is 0 */
 };

@@ -92,7 +92,8 @@ void audience_tell(struct audience *audience, const struct event *event,
 		if (g)
 			tell_seats(audience, g->seats, event, wake);
 	}
-	/* Those whom it names have left, so a group's first speaks for all. */
+	/* Listeners whose account the event names have already left, so a
+	 * group's first listener represents the whole group. */
 	HASH_ITER (hh, audience->by_subject, g, next) {
 		if (filter_passes(&g->seats->listener->filter, event))
 			tell_seats(audience, g->seats, event, wake);

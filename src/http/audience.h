@@ -1,17 +1,18 @@
-/* Who waits for which events. An event costs a look at each distinct pair of
- * types and proposal, and nothing for a listener that it does not concern. No
- * I/O. */
+/* Index of the listeners that are waiting for events.
+ *
+ * Dispatching an event costs one check per distinct pair of types and proposal,
+ * and nothing per unaffected listener. It does no I/O. */
 #ifndef BCAI_HTTP_AUDIENCE_H
 #define BCAI_HTTP_AUDIENCE_H
 
 #include "http/event.h"
 
-struct audience { /* Zeroed at first; owns nothing once all have left. */
+struct audience { /* Starts zeroed; owns no memory when empty. */
 	struct group *by_subject, *by_account;
 };
 
 struct seat {
-	struct group *group; /* NULL: not seated */
+	struct group *group; /* NULL: not in a group */
 	struct listener *listener;
 	struct seat *prev, *next;
 };
@@ -27,7 +28,7 @@ typedef void audience_wake(void *arg, bool is_personal);
 
 void audience_join(struct audience *audience, struct listener *listener);
 void audience_leave(struct audience *audience, struct listener *listener);
-/* Those whose filter passes the event leave, and are woken. */
+/* Remove and wake every listener whose filter matches the event. */
 void audience_tell(struct audience *audience, const struct event *event,
 		   audience_wake *wake);
 

@@ -1,4 +1,5 @@
-/* Bytes that grow, and that many connections may share. One thread only. */
+/* Growable, reference-counted byte buffer that connections can share. It is not
+ * thread-safe. */
 #ifndef BCAI_HTTP_BUFFER_H
 #define BCAI_HTTP_BUFFER_H
 
@@ -10,13 +11,13 @@ struct buffer {
 	char *data; /* followed by a NUL */
 	size_t size, capacity;
 	uint32_t references;
-	uint32_t holders; /* connections that answer for its memory */
-	char etag[35];	  /* empty until it is asked for */
+	uint32_t holders; /* connections charged for its memory */
+	char etag[35];	  /* empty until buffer_etag() is called */
 };
 
 struct buffer *buffer_new(const void *data, size_t size);
 struct buffer *buffer_share(struct buffer *b);
-/* Give up one reference, if there is one, and null it. */
+/* Release one reference, unless *b is NULL, and set *b to NULL. */
 void buffer_drop(struct buffer **b);
 
 void buffer_add(struct buffer *b, const void *data, size_t size);
@@ -25,7 +26,7 @@ void buffer_print(struct buffer *b, const char *format, ...)
 void buffer_add_json(struct buffer *b, const json_t *value);
 /* Remove the first `size` bytes. */
 void buffer_consume(struct buffer *b, size_t size);
-/* With its quotes. The buffer must not change afterwards. */
+/* Returns the quoted ETag. The buffer must not change afterwards. */
 const char *buffer_etag(struct buffer *b);
 
 #endif

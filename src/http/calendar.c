@@ -1,12 +1,14 @@
-/* /api/calendar.ics: the coming votes, then the open ones (SPEC http 8). */
+/* Handler for /api/calendar.ics, which lists upcoming votes and then open votes
+ * (SPEC http 8). */
 #include "admin/json/json.h"
 #include "http/digest.h"
 #include "http/ical.h"
 
 const struct rpc_param CALENDAR_PARAMS[] = {
 	{"account", RPC_HASH, false,
-	 "leave out open votes that it has voted on, or has no say in"},
-	{"lang", RPC_STRING, false, "en (the default), de, es or fr"},
+	 "Omit open votes in which this account has already voted or is not "
+	 "eligible to vote"},
+	{"lang", RPC_STRING, false, "Language: en, de, es or fr (default: en)"},
 	{NULL, RPC_STRING, false, NULL},
 };
 

@@ -1,9 +1,12 @@
-/* A call is queued, then sent, then perhaps kept for others who ask the same.
+/* Fair queue and short-lived cache for calls to the node.
  *
- * Turns are rounds: a client's call goes into the round after its last one, so
- * a client that asks rarely passes the backlog of one that asks all the time.
- * A large call takes the node longer, so its client then sits out some rounds.
- */
+ * A call is queued, then sent, and its result may then be cached for identical
+ * requests.
+ *
+ * Calls are scheduled in rounds. A client's call goes into the round after its
+ * previous call, so an occasional client overtakes the backlog of a busy
+ * client. A large call takes the node longer, so its client then skips some
+ * rounds. */
 #include "http/calls.h"
 
 #include "admin/json/json.h"
@@ -19,12 +22,12 @@
 #include <stdatomic.h>
 #include <utlist.h>
 
-#define UNREAD_ROUNDS 16u   /* so also the unread lines of one client */
+#define UNREAD_ROUNDS 16u   /* also limits one client's unread lines */
 #define UNREAD_MAX    128u  /* lines that the node has not read yet */
-#define ROUNDS	      4096u /* so also the most queued calls of a client */
-#define QUEUED_MAX    8192u /* beyond it, only for clients without any */
-#define ROUND_BYTES   8192u /* of a question and its answer */
-#define KEEP_MS	      200u  /* answers also depend on clocks and peers */
+#define ROUNDS	      4096u /* also limits one client's queued calls */
+#define QUEUED_MAX    8192u /* above this, only clients with no backlog */
+#define ROUND_BYTES   8192u /* request and response bytes per round */
+#define KEEP_MS	      200u  /* results also depend on time and peers */
 #define KEPT_BYTES    (8u << 20)
 #define BUSY_RETRY_MS 1000u
 
@@ -33,10 +36,10 @@ struct call {
 	uint64_t round;
 	uint64_t id; /* 0 until it is sent */
 	uint64_t generation, sent_ms;
-	struct buffer *result; /* once it is kept */
+	struct buffer *result; /* set once it is cached */
 	struct waiter *waiters;
 	bool is_shared;		  /* it is in `by_text` */
-	struct call *prev, *next; /* in its round, or among the kept */
+	struct call *prev, *next; /* in its round, or in the cache */
 	UT_hash_handle by_text, by_id;
 };
 
@@ -45,15 +48,14 @@ struct calls {
 	struct calls_hooks hooks;
 	struct link *link;
 	struct call *rounds[ROUNDS], *by_text, *by_id, *kept;
-	uint64_t
-		round; /* that the node has reached; none before it is queued */
+	uint64_t round; /* current round; no earlier round has calls */
 	uint64_t sent_rounds[UNREAD_MAX]; /* by id */
 	uint64_t last_id, queued, unread;
 	size_t kept_bytes;
 	_Atomic uint64_t generation;
 };
 
-/* --- Answers --- */
+/* --- Responses --- */
 
 static struct answer wrap_error(const json_t *error)
 {
@@ -140,7 +142,8 @@ void calls_invalidate(struct calls *calls)
 	calls->generation++;
 }
 
-/* Only the first who asked: the others have cost the node nothing. */
+/* Charge a large call to its first requester only, because the others caused no
+ * extra work for the node. */
 static void charge(const struct call *c, const struct answer *a)
 {
 	const size_t rounds = (c->text->size + a->body->size) / ROUND_BYTES;
@@ -173,7 +176,7 @@ static void finish(struct calls *all, struct call *c, const struct answer *a)
 	forget_stale(all);
 }
 
-/* --- Turns --- */
+/* --- Rounds --- */
 
 static void enqueue(struct calls *all, struct call *c, uint64_t round)
 {
@@ -188,7 +191,7 @@ static void dequeue(struct calls *all, struct call *c)
 	all->queued--;
 }
 
-/* The first call of the next so many rounds; NULL when they are empty. */
+/* Dequeue the first call within the next `rounds` rounds, or return NULL. */
 static struct call *take_next(struct calls *all, uint64_t rounds)
 {
 	struct call *c = NULL;
@@ -256,7 +259,8 @@ static enum err admit(struct calls *all, struct call **out,
 
 	*out = c;
 	if (c && c->id == 0 && c->round > round) {
-		/* Nobody waits in another client's backlog. */
+		/* Move the call forward, so that this client does not wait in
+		 * another client's backlog. */
 		dequeue(all, c);
 	} else if (c) {
 		return ERR_OK;
@@ -324,7 +328,7 @@ void calls_cancel(struct calls *calls, struct waiter *waiter)
 	}
 }
 
-/* --- What the node says --- */
+/* --- Messages from the node --- */
 
 static void take_answer(struct calls *all, uint64_t id, struct answer a)
 {

@@ -1,6 +1,6 @@
-/* What one client and one network prefix may take (SPEC http 6).
+/* Connection and rate limits per client and per network prefix (SPEC http 6).
  *
- * No I/O; the time is the caller's. */
+ * It does no I/O, and the caller passes the current time. */
 #ifndef BCAI_HTTP_CLIENTS_H
 #define BCAI_HTTP_CLIENTS_H
 
@@ -9,14 +9,13 @@
 #include "http/ip.h"
 #include "http/settings.h"
 
-/* Rates count in tenths of a request. */
+/* Costs are in tenths of a request. */
 #define COST_FILE    1u
 #define COST_REQUEST 10u
 
 struct client {
 	struct client_key {
-		uint8_t salt[15]; /* so that nobody can aim at one hash bucket
-				   */
+		uint8_t salt[15]; /* prevents hash flooding */
 		bool is_prefix;
 		struct ip ip;
 	} key;
@@ -37,14 +36,16 @@ struct clients {
 };
 
 void clients_init(struct clients *all, const struct http_settings *settings);
-/* After all have left. */
+/* Call this after all clients have left. */
 void clients_fini(struct clients *all);
 
-/* Count a connection; NULL when the client or its prefix has too many. */
+/* Count a new connection. Returns NULL if the client or its prefix has too
+ * many. */
 struct client *client_enter(struct clients *all, struct ip ip, uint64_t now_ms);
 void client_leave(struct clients *all, struct client **client, uint64_t now_ms);
 
-/* 0, or the milliseconds to wait; then nothing was taken. */
+/* Charge a request or a submission. Returns 0 on success. Otherwise charges
+ * nothing and returns the milliseconds to wait. */
 uint32_t client_spend(const struct clients *all, struct client *client,
 		      uint64_t cost, uint64_t now_ms);
 uint32_t client_submit(const struct clients *all, struct client *client,

@@ -1,5 +1,7 @@
-/* How long a connection may take, and how much memory all may pin. The
- * library's own time-out starts anew with each byte, so it stops no drip. */
+/* Connection deadlines and the limit on buffer memory across all connections.
+ *
+ * The library's own timeout restarts with every byte, so it cannot stop a
+ * client that sends or reads very slowly. */
 #include "http/server.h"
 
 #include "base/arena.h"
@@ -9,9 +11,9 @@
 
 #define SLOWEST_BYTES_A_MS 8u
 #define PROXY_IDLE_MS	   120000u /* longer than balancers keep theirs */
-#define SPARE_GRACE_MS	   1000u   /* a page that loads asks again at once */
+#define SPARE_GRACE_MS	   1000u   /* a loading page reuses it quickly */
 #define HELD_BYTES	   (32u << 20)
-#define OWN_BYTES	   4096u /* a ballot or its answer never has to make room */
+#define OWN_BYTES	   4096u /* smaller buffers, like ballots, are exempt */
 
 static void set_deadline(struct connection *c, uint64_t ms)
 {
@@ -69,7 +71,8 @@ void connection_set_spare(struct connection *c)
 	c->server->spare_count++;
 }
 
-/* A browser keeps up to six, and each takes as much memory as a stream. */
+/* A browser keeps up to six idle connections, and each uses as much memory as a
+ * stream. */
 void connection_shed_spare(struct http_server *s)
 {
 	if (s->spare_count > s->settings->idle_connections &&

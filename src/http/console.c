@@ -20,7 +20,7 @@
 #define BEARER	     "Bearer "
 #define API	     "/api/"
 
-/* All that the page needs. Roles are the node's to enforce. */
+/* The methods that the page needs. The node enforces the roles. */
 static const bool IS_PASSED[RPC_METHOD_COUNT] = {
 	[RPC_NODE_HEALTH] = true,    [RPC_VALIDATOR_LIST] = true,
 	[RPC_PEER_LIST] = true,	     [RPC_CHAIN_STATUS] = true,
@@ -42,7 +42,7 @@ struct console {
 
 struct upload {
 	char body[BODY_BYTES];
-	size_t size; /* may be more than it holds */
+	size_t size; /* may exceed BODY_BYTES */
 };
 
 /* --- Replies --- */
@@ -107,7 +107,7 @@ static enum MHD_Result refuse(struct MHD_Connection *mhd, enum err code,
 	return send_error(mhd, &error);
 }
 
-/* --- Guards --- */
+/* --- Access checks --- */
 
 static const char *header(struct MHD_Connection *mhd, const char *name)
 {
@@ -117,7 +117,7 @@ static const char *header(struct MHD_Connection *mhd, const char *name)
 	return value ? value : "";
 }
 
-/* With any port: a tunnel may lead here from another. */
+/* Any port is accepted, because a tunnel may forward from a different port. */
 static bool is_loopback(const char *host)
 {
 	char name[HTTP_HOST_BYTES];
@@ -176,8 +176,9 @@ static enum err take_route(uint64_t *node, enum rpc_method_id *method,
 		return ERR_NOT_FOUND;
 	*method = rpc_method_find(route + size + 1, strlen(route + size + 1));
 	if (*method == RPC_METHOD_COUNT || !IS_PASSED[*method])
-		return err_set(text, ERR_RPC_FORBIDDEN,
-			       "the dashboard does not pass this method on");
+		return err_set(
+			text, ERR_RPC_FORBIDDEN,
+			"this method is not available through the dashboard");
 	return ERR_OK;
 }
 
@@ -212,14 +213,16 @@ static enum MHD_Result serve(const struct console *c,
 	if (!is_loopback(header(mhd, "Host")))
 		return refuse(mhd, ERR_HTTP_HOST, NULL);
 	if (!is_own_origin(mhd))
-		return refuse(mhd, ERR_RPC_FORBIDDEN, "another site asks");
+		return refuse(mhd, ERR_RPC_FORBIDDEN,
+			      "cross-origin requests are not allowed");
 	if (strcmp(verb, is_call ? "POST" : "GET") != 0)
 		return refuse(mhd, ERR_HTTP_VERB, NULL);
 	if (!is_call)
 		return serve_file(mhd, path);
 	if (!has_secret(c, mhd))
 		return refuse(mhd, ERR_RPC_FORBIDDEN,
-			      "open the link that bcai-gov dashboard printed");
+			      "missing or wrong access key; open the link that "
+			      "bcai-gov dashboard printed");
 	if (upload->size > BODY_BYTES)
 		return refuse(mhd, ERR_RPC_TOO_LARGE, NULL);
 	if (strcmp(path, API "nodes") == 0)
@@ -285,8 +288,8 @@ static enum err open_socket(int *out, uint16_t *port, struct err_text *text)
 	    bind(fd, (struct sockaddr *)&address, size) != 0 ||
 	    listen(fd, SOMAXCONN) != 0 ||
 	    getsockname(fd, (struct sockaddr *)&address, &size) != 0) {
-		err_set(text, ERR_IO, "listening on 127.0.0.1:%u: %s", *port,
-			strerror(errno));
+		err_set(text, ERR_IO, "cannot listen on 127.0.0.1:%u: %s",
+			*port, strerror(errno));
 		if (fd >= 0)
 			close(fd);
 		return ERR_IO;
@@ -321,7 +324,8 @@ enum err console_new(struct console **out, uint16_t port,
 	if (e)
 		return e;
 	c = mem_alloc(sizeof(*c));
-	/* The table fills its rows on first use; threads only read it. */
+	/* The method table is initialised lazily, so fill it before any thread
+	 * starts. */
 	for (int i = 0; i < RPC_METHOD_COUNT; i++)
 		rpc_method((enum rpc_method_id)i);
 	random_bytes(secret, sizeof(secret));

@@ -1,9 +1,9 @@
-/* The server of `bcai-gov dashboard`: the dashboard's files, and calls to the
- * nodes behind it. It is no part of a node's listener.
+/* HTTP server of `bcai-gov dashboard`. It serves the dashboard's files and
+ * forwards calls to the nodes, and is separate from a node's listener.
  *
- * It listens on loopback and has a thread for each connection. A call needs the
- * secret of the link, so neither another user of the machine nor another web
- * page can make one. */
+ * It listens on loopback and uses one thread per connection. Each call must
+ * present the secret from the printed link, so neither another local user nor
+ * another web page can make calls. */
 #ifndef BCAI_HTTP_CONSOLE_H
 #define BCAI_HTTP_CONSOLE_H
 
@@ -14,7 +14,8 @@ struct console;
 
 /* Called from several threads at once. */
 struct console_hooks {
-	/* What is known of all nodes, without waiting; a new reference. */
+	/* Return the latest known state of all nodes as a new reference,
+	 * without blocking. */
 	json_t *(*look)(void *arg);
 	/* As admin_client_call, but `params` is borrowed. */
 	enum err (*call)(void *arg, uint64_t node, enum rpc_method_id method,
@@ -23,13 +24,14 @@ struct console_hooks {
 	void *arg;
 };
 
-/* Port 0 is any free one. ERR_IO when it cannot be had. */
+/* Start the server. Port 0 selects any free port. Returns ERR_IO if it cannot
+ * listen. */
 enum err console_new(struct console **out, uint16_t port,
 		     const struct console_hooks *hooks,
 		     struct err_text *text) MUST_USE;
-/* With the secret in its fragment. */
+/* Returns the dashboard's URL, with the secret in its fragment. */
 const char *console_link(const struct console *c);
-/* Waits for the calls that are under way. */
+/* Stop the server, waiting for calls in progress. */
 void console_free(struct console **c);
 
 #endif

@@ -8,7 +8,8 @@
 #include <string.h>
 
 #define ORIGINS_MAX 64u
-/* They stand in a reply's head, which shares its room with the request's. */
+/* The origins go into a response header, and the response head shares a fixed
+ * buffer with the request head. */
 #define LIST_BYTES 4096u
 
 static void cut_suffix(char *text, const char *suffix)
@@ -19,7 +20,8 @@ static void cut_suffix(char *text, const char *suffix)
 		text[size - cut] = '\0';
 }
 
-/* A policy can name neither an IPv6 address nor a host with "_". */
+/* A content security policy cannot contain an IPv6 address or a host with
+ * "_". */
 static bool take_origin(char out[HTTP_HOST_BYTES], const char *word,
 			size_t size)
 {
@@ -60,18 +62,21 @@ enum err dashboard_origins(json_t **out, const char *list,
 	*out = json_array();
 	if (strlen(list) > LIST_BYTES)
 		e = err_set(text, ERR_CONFIG,
-			    "dashboard.nodes: at most %u characters in all",
+			    "dashboard.nodes: the list is longer than %u "
+			    "characters",
 			    LIST_BYTES);
 	for (size_t size; !e && (size = list_word(&list)); list += size) {
 		if (!take_origin(origin, list, size))
 			e = err_set(text, ERR_CONFIG,
-				    "dashboard.nodes: \"%.*s\" is not like "
+				    "dashboard.nodes: invalid entry \"%.*s\"; "
+				    "use a URL such as "
 				    "https://vote.example.org:8443, with a "
-				    "name or an IPv4 address and no path",
+				    "host name or an IPv4 address and no path",
 				    (int)(size < 64 ? size : 64), list);
 		else if (json_array_size(*out) == ORIGINS_MAX)
 			e = err_set(text, ERR_CONFIG,
-				    "dashboard.nodes: at most %u", ORIGINS_MAX);
+				    "dashboard.nodes: more than %u entries",
+				    ORIGINS_MAX);
 		else
 			add_once(*out, origin);
 	}

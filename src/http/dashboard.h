@@ -1,5 +1,7 @@
-/* The other nodes that a node's own dashboard shows (SPEC http 7). The browser
- * asks them itself. No I/O. */
+/* Parser of dashboard.nodes, the other nodes that a node's dashboard shows
+ * (SPEC http 7).
+ *
+ * The browser queries those nodes directly. This module does no I/O. */
 #ifndef BCAI_HTTP_DASHBOARD_H
 #define BCAI_HTTP_DASHBOARD_H
 
@@ -7,8 +9,9 @@
 
 #include <jansson.h>
 
-/* The list dashboard.nodes as an array of origins in lower case, each once, and
- * fit to stand in a content security policy. ERR_CONFIG; *out is NULL then. */
+/* Parse `list` into an array of unique lower-case origins that are valid in a
+ * content security policy. On error, returns ERR_CONFIG and sets *out to
+ * NULL. */
 enum err dashboard_origins(json_t **out, const char *list,
 			   struct err_text *text) MUST_USE;
 

@@ -98,7 +98,7 @@ enum err digest_serve(struct request *r, const struct digest_format *format,
 	d->words = words_find(json_get_text(d->params, "lang"));
 	if (!d->words)
 		return err_set(text, ERR_RPC_PARAMS,
-			       "\"lang\" is en, de, es or fr");
+			       "\"lang\" must be en, de, es or fr");
 	d->step = format->steps;
 	d->account = json_object_get(d->params, "account");
 	d->seen = json_object();

@@ -1,5 +1,7 @@
-/* One document from several of the node's lists, page by page and each in the
- * client's turn: what the calendar and the news share. */
+/* Builder of one document from several paginated RPC lists, shared by the
+ * calendar and the news feed.
+ *
+ * Each page is requested in the client's own scheduling round (calls.h). */
 #ifndef BCAI_HTTP_DIGEST_H
 #define BCAI_HTTP_DIGEST_H
 
@@ -7,8 +9,9 @@
 #include "http/server.h"
 #include "http/words.h"
 
-/* The first member of a format's own state. Its text so far is the connection's
- * `held`, where it counts as pinned memory. */
+/* Common state, which must be the first member of a format's own state. The
+ * text built so far is in the connection's `held` buffer, where it counts
+ * towards the memory limit. */
 struct digest {
 	const struct digest_format *format;
 	const struct digest_step *step;
@@ -21,9 +24,11 @@ struct digest {
 
 struct digest_step {
 	enum rpc_method_id method;
-	/* Its parameters as a new object; NULL skips the step. */
+	/* Return the request's parameters as a new object, or NULL to skip the
+	 * step. */
 	json_t *(*ask)(const struct digest *d);
-	/* Add what a page gives to `out`. False: no further page is wanted. */
+	/* Append a page's content to `out`. Return false to fetch no more
+	 * pages. */
 	bool (*take)(struct digest *d, struct buffer *out, json_t *page);
 };
 
@@ -31,8 +36,8 @@ struct digest_format {
 	const char *type;
 	const struct rpc_param *params;
 	size_t state_size;
-	const struct digest_step *steps; /* until one without `ask` */
-	/* The document around what the steps have added. */
+	const struct digest_step *steps; /* ends with a NULL `ask` */
+	/* Write the complete document around the text that the steps added. */
 	void (*finish)(struct digest *d, struct buffer *out,
 		       const struct buffer *added);
 	void (*release)(struct digest *d); /* may be NULL */
@@ -40,7 +45,8 @@ struct digest_format {
 
 enum err digest_serve(struct request *r, const struct digest_format *format,
 		      struct err_text *text) MUST_USE;
-/* True only once for each `id`: a row may move between two pages. */
+/* Returns true only the first time for each `id`. A row can appear twice if it
+ * moves between pages. */
 bool digest_claim(struct digest *d, const char *id);
 
 #endif

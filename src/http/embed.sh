@@ -1,6 +1,6 @@
 #!/bin/sh
 # Print the C source of WEB_ASSETS (assets.h). Each file is looked for in the
-# build folder, then in the sources.
+# build directory, then in the sources.
 #
 # usage: embed.sh SRCDIR src/web/FILE...
 set -eu

@@ -7,15 +7,17 @@
 #include <string.h>
 
 const struct rpc_param STREAM_PARAMS[] = {
-	{"types", RPC_STRINGS, false, "absent: all but tally"},
+	{"types", RPC_STRINGS, false,
+	 "Event types to send (default: all except tally)"},
 	{"account", RPC_HASH, false,
-	 "leave out events that name only other accounts"},
+	 "Omit events that concern only other accounts"},
 	{"proposal", RPC_NUMBER, false,
-	 "leave out events that name another proposal"},
+	 "Omit events that concern another proposal"},
 	{"from_height", RPC_NUMBER, false,
-	 "begin with that block; absent: with the next one"},
+	 "Start at the block with this height (default: the next block)"},
 	{"from_position", RPC_NUMBER, false,
-	 "and in it with the event at that position"},
+	 "Start at this event position within the block at from_height "
+	 "(default: 0)"},
 	{NULL, RPC_STRING, false, NULL},
 };
 
@@ -64,14 +66,15 @@ enum err place_parse(struct place *out, const json_t *params,
 
 	if (position > UINT32_MAX || (position > 0 && !has_height))
 		return err_set(text, ERR_RPC_PARAMS,
-			       "\"from_position\" needs \"from_height\" and is "
-			       "below 2^32");
+			       "\"from_position\" requires \"from_height\" and "
+			       "must be below 2^32");
 	*out = (struct place){json_get_number(params, "from_height"),
 			      (uint32_t)position};
 	/* A browser reconnects with the same query, so the header wins. */
 	if (has_id && !parse_id(out, last_id))
-		return err_set(text, ERR_RPC_PARAMS,
-			       "Last-Event-ID is not HEIGHT:POSITION");
+		return err_set(
+			text, ERR_RPC_PARAMS,
+			"Last-Event-ID must have the form HEIGHT:POSITION");
 	if (out->height == 0 && (has_height || has_id))
 		*out = (struct place){1, 0};
 	return ERR_OK;
@@ -82,7 +85,7 @@ static const char *type_name(uint32_t type)
 	return type == EVENT_TALLY ? "tally" : admin_event_name(type);
 }
 
-/* Above EVENT_TALLY when there is none. */
+/* Returns a value above EVENT_TALLY for an unknown name. */
 static uint32_t type_of(const char *name)
 {
 	uint32_t type = 0;

@@ -140,7 +140,7 @@ static uint64_t first_event_from(const struct feed *f, struct place from)
 	return low;
 }
 
-/* From the newest backwards: most readers lack one at most. */
+/* Search from the newest notice, because most readers lack at most one. */
 static const struct notice *first_notice_from(const struct feed *f,
 					      uint64_t number)
 {

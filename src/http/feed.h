@@ -1,41 +1,42 @@
-/* The newest events, fetched once for all streams.
+/* Cache of the newest events, fetched once for all streams.
  *
- * Events of blocks stand in a ring, without gaps. Notices are the others:
- * tallies, of which each replaces the last of its proposal, and what belongs to
- * no block. */
+ * Block events are kept in a ring buffer without gaps. All other events are
+ * notices: events that belong to no block, and tallies. A new tally replaces
+ * the previous tally of the same proposal. */
 #ifndef BCAI_HTTP_FEED_H
 #define BCAI_HTTP_FEED_H
 
 #include "http/calls.h"
 #include "http/event.h"
 
-/* How far a reader is. */
+/* A reader's position. */
 struct cursor {
 	struct place next;
 	uint64_t next_notice;
 };
 
 struct feed_hooks {
-	/* It is about to be added: feed_end() is still in front of it. */
+	/* Called just before an event is added, so feed_end() does not include
+	 * the event yet. */
 	void (*event)(void *arg, const struct event *event);
 	void (*failed)(void *arg, const struct answer *answer);
 	void *arg;
 };
 
-/* It begins behind the block at `height`. */
+/* Create a feed that starts after the block at `height`. */
 struct feed *feed_new(struct calls *calls, uint64_t height,
 		      const struct feed_hooks *hooks);
 void feed_free(struct feed **feed);
 
-/* Fetch all up to this height. */
+/* Fetch all events up to `height`. */
 void feed_advance(struct feed *feed, uint64_t height);
 void feed_add_notice(struct feed *feed, const json_t *value);
 
 struct cursor feed_end(const struct feed *feed);
-/* Whether all that was fetched from this place on is still here. */
+/* Returns true if every fetched event from `from` onwards is still cached. */
 bool feed_has(const struct feed *feed, struct place from);
-/* Add a few KiB of what passes the filter, and move the cursor. When nothing
- * was added, the cursor is at the end. */
+/* Append a few KiB of the events that match `filter`, and advance the cursor.
+ * If nothing was appended, the cursor is at the end of the feed. */
 void feed_read(const struct feed *feed, struct buffer *out,
 	       struct cursor *cursor, const struct filter *filter);
 

@@ -42,7 +42,7 @@ void handshake_begin(struct connection *c)
 	c->handshake.data = c;
 }
 
-/* A session has no description before that. */
+/* GnuTLS has no description for a session until its handshake is complete. */
 static bool is_established(gnutls_session_t session)
 {
 	char *description = gnutls_session_get_desc(session);

@@ -17,20 +17,21 @@ void head_add(struct head *head, const char *name, const char *value)
 {
 	if (!is_made_of(name, LETTERS DIGITS "!#$%&'*+-.^_`|~") ||
 	    strchr(value, '\r')) {
-		head->fault = "a header has a character that is not allowed";
+		head->fault = "a header contains an invalid character";
 	} else if (strcasecmp(name, "Host") == 0) {
 		if (head->host)
-			head->fault = "Host is given twice";
+			head->fault = "duplicate Host header";
 		head->host = value;
 	} else if (strcasecmp(name, "Content-Length") == 0) {
 		if (head->has_length)
-			head->fault = "Content-Length is given twice";
+			head->fault = "duplicate Content-Length header";
 		else if (!parse_u64(value, &head->length))
 			head->fault = "Content-Length is not a number";
 		head->has_length = true;
 	} else if (strcasecmp(name, "Transfer-Encoding") == 0) {
 		if (head->is_chunked || strcasecmp(value, "chunked") != 0)
-			head->fault = "Transfer-Encoding may only be chunked";
+			head->fault = "Transfer-Encoding must be chunked and "
+				      "given only once";
 		head->is_chunked = true;
 	}
 }
@@ -41,14 +42,15 @@ enum err head_check(const struct head *head, bool may_have_body,
 	if (head->fault)
 		return err_set(text, ERR_HTTP_REQUEST, "%s", head->fault);
 	if (head->has_length && head->is_chunked)
-		return err_set(
-			text, ERR_HTTP_REQUEST,
-			"it has both Content-Length and Transfer-Encoding");
+		return err_set(text, ERR_HTTP_REQUEST,
+			       "the request has both Content-Length and "
+			       "Transfer-Encoding");
 	if (!may_have_body && (head->length > 0 || head->is_chunked))
 		return err_set(text, ERR_HTTP_REQUEST,
-			       "only POST takes a body");
+			       "only a POST request may have a body");
 	if (!head->host)
-		return err_set(text, ERR_HTTP_HOST, "Host is missing");
+		return err_set(text, ERR_HTTP_HOST,
+			       "the Host header is missing");
 	return head->length > HTTP_BODY_BYTES ? ERR_RPC_TOO_LARGE : ERR_OK;
 }
 
@@ -69,8 +71,8 @@ bool host_name(char out[HTTP_HOST_BYTES], const char *host, size_t size)
 		      "]") == 0;
 }
 
-/* DNS rebinding needs a name that a stranger controls, so addresses are safe.
- */
+/* DNS rebinding needs a host name that the attacker controls, so IP addresses
+ * are always accepted. */
 bool host_is_listed(const char *name, const char *list)
 {
 	char listed[HTTP_HOST_BYTES];

@@ -1,5 +1,5 @@
-/* The checks of a request's head (SPEC http 5), applied whether or not
- * libmicrohttpd has them too. No I/O. */
+/* Validation of a request's headers (SPEC http 5), independent of any checks in
+ * libmicrohttpd. It does no I/O. */
 #ifndef BCAI_HTTP_HEAD_H
 #define BCAI_HTTP_HEAD_H
 
@@ -9,25 +9,28 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Leaves room for the call around it in one line of the admin socket. */
+/* Leaves space for the JSON-RPC envelope within one line on the admin
+ * socket. */
 #define HTTP_BODY_BYTES (LIMIT_RPC_LINE_BYTES - 1024u)
 #define HTTP_HOST_BYTES 256u
 
-struct head {		   /* Zeroed at first. */
-	const char *fault; /* NULL: none so far */
+struct head {		   /* Starts zeroed. */
+	const char *fault; /* NULL: no error so far */
 	const char *host;  /* Borrowed. */
 	uint64_t length;
 	bool has_length, is_chunked;
 };
 
 void head_add(struct head *head, const char *name, const char *value);
-/* After the last field. ERR_HTTP_REQUEST, ERR_HTTP_HOST, ERR_RPC_TOO_LARGE. */
+/* Validate the head after its last header was added. Returns ERR_HTTP_REQUEST,
+ * ERR_HTTP_HOST or ERR_RPC_TOO_LARGE on failure. */
 enum err head_check(const struct head *head, bool may_have_body,
 		    struct err_text *text) MUST_USE;
 
-/* The name in "name" or "name:port"; false for any other form. */
+/* Extract the name from "name" or "name:port". Returns false for any other
+ * form. */
 bool host_name(char out[HTTP_HOST_BYTES], const char *host, size_t size);
-/* An address, localhost, or a name of the list. */
+/* Returns true if `name` is an IP address, localhost, or in `list`. */
 bool host_is_listed(const char *name, const char *list);
 
 #endif

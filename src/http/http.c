@@ -1,4 +1,5 @@
-/* The listener's thread, and all that crosses to it from the node's. */
+/* The listener's thread, and all communication between it and the node's
+ * thread. */
 #include "http/http.h"
 
 #include "admin/server/public.h"
@@ -21,8 +22,8 @@ struct http {
 	struct http_server server;
 	pthread_t thread;
 	bool is_running;
-	struct http_settings own; /* for metrics alone: address and limits */
-	uint64_t expires_ms;	  /* its newest certificate; 0: none */
+	struct http_settings own; /* settings of a metrics-only listener */
+	uint64_t expires_ms;	  /* certificate expiry; 0: no TLS */
 	/* The node's thread writes these, then sends `mail`. */
 	ev_async mail;
 	_Atomic uint64_t height;
@@ -41,7 +42,7 @@ static enum err check_hosts(const char *list, struct err_text *text)
 		if (!host_name(name, list, size))
 			return err_set(text, ERR_CONFIG,
 				       "http.hosts: \"%.*s\" is not a host "
-				       "name like vote.example.org",
+				       "name such as vote.example.org",
 				       (int)size, list);
 	}
 	return ERR_OK;
@@ -154,8 +155,8 @@ enum err http_start(struct http *h, struct err_text *text)
 
 	if (h->is_running)
 		return ERR_OK;
-	/* The table fills its rows on first use; from now on it is only read.
-	 */
+	/* The method table is initialised lazily, so fill it before the thread
+	 * starts. */
 	for (int i = 0; i < RPC_METHOD_COUNT; i++)
 		rpc_method((enum rpc_method_id)i);
 	sigfillset(&all);
@@ -198,7 +199,7 @@ static enum err open_server(struct http **out,
 	enum err e;
 
 	if (!loop) {
-		e = file_fail(text, errno, "make", "the HTTP loop");
+		e = file_fail(text, errno, "create", "the HTTP event loop");
 		free(h);
 		*out = NULL;
 		return e;

@@ -1,7 +1,7 @@
-/* The HTTP listener as the node sees it (doc/spec/http.md).
+/* The node's interface to the HTTP listener (doc/spec/http.md).
  *
- * It runs in a thread of its own and outlives the admin servers that it is
- * attached to. All functions here are for the node's thread. */
+ * The listener runs in its own thread and outlives the admin servers that it is
+ * attached to. Call these functions only from the node's thread. */
 #ifndef BCAI_HTTP_HTTP_H
 #define BCAI_HTTP_HTTP_H
 
@@ -12,32 +12,35 @@
 struct admin_server;
 struct http;
 
-/* Whether the addresses parse and the files serve; ERR_CONFIG names the key. */
+/* Check that the addresses parse and the files are usable. Returns ERR_CONFIG
+ * with the configuration key in the text. */
 enum err http_check(const struct http_settings *settings,
 		    const struct metrics_settings *metrics,
 		    struct err_text *text) MUST_USE;
-/* Listen. `settings` is borrowed for the listener's life. ERR_CONFIG, or ERR_IO
- * for a port in use. */
+/* Open the listening socket. `settings` is borrowed for the listener's
+ * lifetime. Returns ERR_CONFIG for invalid settings, or ERR_IO if the port is
+ * in use. */
 enum err http_new(struct http **out, const struct http_settings *settings,
 		  const struct metrics_settings *metrics,
 		  struct err_text *text) MUST_USE;
-/* The same at metrics.listen, for /metrics alone. */
+/* Like http_new(), but listens at metrics.listen and serves only /metrics. */
 enum err http_new_metrics(struct http **out,
 			  const struct metrics_settings *metrics,
 			  struct err_text *text) MUST_USE;
-/* Begin to answer, unless it does. */
+/* Start the listener's thread, unless it is already running. */
 enum err http_start(struct http *h, struct err_text *text) MUST_USE;
-/* Answer from this server until it is freed; without one the API says 503. */
+/* Forward API calls to `server` until it is freed. Without a server, the API
+ * returns 503. */
 enum err http_attach(struct http *h, struct admin_server *server,
 		     struct err_text *text) MUST_USE;
-/* Add its own series. */
+/* Add the listener's own metrics to `out`. */
 void http_measure(const struct http *h, struct readings *out);
-/* What /metrics answers from now on; copied. */
+/* Copy the readings that /metrics serves from now on. */
 void http_publish(struct http *h, const struct readings *r);
-/* Read certificate and key again, for new connections. After an error the old
- * ones stay in use. */
+/* Reload the certificate and key for new connections. After an error, the old
+ * pair stays in use. */
 enum err http_renew(struct http *h, struct err_text *text) MUST_USE;
-/* After the server was freed. */
+/* Call this after the admin server has been freed. */
 void http_free(struct http **h);
 
 #endif

@@ -8,7 +8,8 @@
 
 #define LINE_OCTETS 75u
 
-/* RFC 5545 3.1: folded, and never inside a character. Takes the line. */
+/* RFC 5545 3.1: fold the line, but never inside a UTF-8 character. Takes
+ * ownership of `line`. */
 static void put_line(struct buffer *out, struct buffer *line)
 {
 	const char *at = line->data, *end = at + line->size;
@@ -52,7 +53,8 @@ static void put_time(struct buffer *out, const char *name, uint64_t ms)
 	buffer_print(out, "%s:%s\r\n", name, text);
 }
 
-/* A calendar needs a component even when nothing is open: hence the zone. */
+/* A calendar must have a component even if no vote is open, so it always
+ * includes a time zone. */
 void ical_begin(struct buffer *out, const struct words *words)
 {
 	buffer_print(out,
@@ -91,11 +93,13 @@ void ical_add_vote(struct buffer *out, const struct words *words,
 	put_text(out, "UID", "", json_get_text(proposal, "id"));
 	put_time(out, "DTSTAMP", submitted_ms);
 	put_time(out, "DTSTART", end_ms);
-	/* It rises when the end is put off, so calendars take the new one. */
+	/* The sequence increases when the deadline is extended, so that
+	 * calendars accept the update. */
 	buffer_print(out, "SEQUENCE:%" PRIu64 "\r\n",
 		     (end_ms - submitted_ms) / 60000);
 	put_text(out, "SUMMARY", words->ends, title);
-	/* Some calendars show this one as HTML, so it has no user's text. */
+	/* No user text here, because some calendars render this field as
+	 * HTML. */
 	put_text(out, "DESCRIPTION", words->read, url->data);
 	put_text(out, "URL", url->data, "");
 	put_alarm(out, "P1D", words, title);

@@ -1,4 +1,5 @@
-/* Deadlines of votes as iCalendar (RFC 5545; SPEC http 8). No I/O. */
+/* iCalendar encoder for voting deadlines (RFC 5545; SPEC http 8). It does no
+ * I/O. */
 #ifndef BCAI_HTTP_ICAL_H
 #define BCAI_HTTP_ICAL_H
 

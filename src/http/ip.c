@@ -97,8 +97,8 @@ enum err ip_ranges_parse(struct ip_ranges *out, const char *list,
 				       IP_RANGES_MAX);
 		if (!add_range(out, list, size))
 			return err_set(text, ERR_CONFIG,
-				       "%s: \"%.*s\" is not "
-				       "an address or a range like 10.0.0.0/8",
+				       "%s: \"%.*s\" is not an IP address or a "
+				       "range such as 10.0.0.0/8",
 				       key, (int)size, list);
 	}
 	return ERR_OK;
@@ -115,8 +115,8 @@ bool ip_ranges_have(const struct ip_ranges *ranges, struct ip ip)
 	return false;
 }
 
-/* SPEC http 6: the last entry that is no trusted proxy; the client may have
- * written all before it. */
+/* SPEC http 6: the client is the last entry that is not a trusted proxy.
+ * Earlier entries may have been forged by the client. */
 void ip_forwarded(struct ip *client, struct ip proxy,
 		  const struct ip_ranges *trusted, const char *line)
 {

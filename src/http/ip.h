@@ -1,4 +1,4 @@
-/* Addresses of clients and proxies. No I/O. */
+/* IP addresses and address ranges of clients and proxies. It does no I/O. */
 #ifndef BCAI_HTTP_IP_H
 #define BCAI_HTTP_IP_H
 
@@ -20,23 +20,24 @@ struct ip_ranges {
 	unsigned count;
 };
 
-/* An address, in brackets or not; a port behind it is ignored. */
+/* Parse an IP address, with or without brackets. A trailing port is ignored. */
 bool ip_parse(struct ip *out, const char *text, size_t size);
 struct ip ip_of_socket(const struct sockaddr_storage *address);
-/* The first bits alone, as many as are given for its family. */
+/* Return the network prefix of `ip`, using the length given for its family. */
 struct ip ip_prefix(struct ip ip, unsigned v4_bits, unsigned v6_bits);
 
-/* "10.0.0.0/8, ::1"; ERR_CONFIG names `key`. */
+/* Parse a list such as "10.0.0.0/8, ::1". Returns ERR_CONFIG with `key` in the
+ * text. */
 enum err ip_ranges_parse(struct ip_ranges *out, const char *list,
 			 const char *key, struct err_text *text) MUST_USE;
 bool ip_ranges_have(const struct ip_ranges *ranges, struct ip ip);
-/* Apply one X-Forwarded-For line of a trusted proxy to *client; lines go in
- * their order. */
+/* Update *client from one X-Forwarded-For header of a trusted proxy. Call this
+ * for each such header, in order. */
 void ip_forwarded(struct ip *client, struct ip proxy,
 		  const struct ip_ranges *trusted, const char *line);
 
-/* Skip commas and blanks at *list; the length of the word there, 0 at the end.
- */
+/* Skip commas and blanks at *list, and return the length of the next item, or 0
+ * at the end of the list. */
 size_t list_word(const char **list);
 
 #endif

@@ -1,4 +1,4 @@
-/* Lines to and from the admin server, over a socket. */
+/* Line-based socket connection to the admin server. */
 #ifndef BCAI_HTTP_LINK_H
 #define BCAI_HTTP_LINK_H
 
@@ -8,15 +8,17 @@
 
 struct link;
 
-/* A line without its end, followed by a NUL. NULL: the server has gone, and the
- * receiver must free the link. */
+/* Callback for a received line, which is NUL-terminated and has no newline.
+ * `line` is NULL if the server has disconnected; the callback must then free
+ * the link. */
 typedef void link_receiver(void *arg, const char *line, size_t size);
 
-/* Takes the non-blocking `fd`. */
+/* Takes ownership of `fd`, which must be non-blocking. */
 struct link *link_new(struct ev_loop *loop, int fd, link_receiver *receive,
 		      void *arg);
 void link_free(struct link **link);
-/* What is added to this buffer leaves when the loop's turn ends. */
+/* Returns the output buffer, which is sent at the end of the event-loop
+ * iteration. */
 struct buffer *link_output(struct link *link);
 
 #endif

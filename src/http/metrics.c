@@ -1,4 +1,4 @@
-/* /metrics, and what the listener counts for it. SPEC http 10 */
+/* Handler for /metrics, and the listener's own counters (SPEC http 10). */
 #include "http/server.h"
 
 #include "base/clock.h"
@@ -32,7 +32,8 @@ static bool is_forwarded(const struct request *r)
 	return false;
 }
 
-/* A proxy's own address stands for nobody: behind it is the public. */
+/* A forwarded request is never authorised by the proxy's own address, because a
+ * proxy forwards requests from the public. */
 static bool may_read(const struct request *r)
 {
 	const struct connection *c = r->connection;
@@ -65,8 +66,9 @@ enum err metrics_serve(struct request *r, struct err_text *text)
 
 	if (!may_read(r))
 		return err_set(text, ERR_RPC_FORBIDDEN,
-			       "metrics are for this machine, not through a "
-			       "proxy, and for the addresses in metrics.allow");
+			       "metrics are available only to local clients "
+			       "that do not use a proxy, and to the addresses "
+			       "in metrics.allow");
 	copy_readings(&r->connection->server->metrics, &readings);
 	page = exposition_text(&readings);
 	body = buffer_new(page, strlen(page));

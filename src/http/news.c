@@ -1,4 +1,5 @@
-/* /api/feed.atom: what the present state has to tell (SPEC http 9). */
+/* Handler for /api/feed.atom, a news feed derived from the current state (SPEC
+ * http 9). */
 #include "admin/json/json.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -14,13 +15,13 @@
 
 const struct rpc_param NEWS_PARAMS[] = {
 	{"account", RPC_HASH, false,
-	 "add its missing ballots, its delegates' ballots, and replacements of "
-	 "its key"},
-	{"lang", RPC_STRING, false, "en (the default), de, es or fr"},
+	 "Add entries for this account: reminders to vote, ballots of its "
+	 "delegates, and replacements of its key"},
+	{"lang", RPC_STRING, false, "Language: en, de, es or fr (default: en)"},
 	{NULL, RPC_STRING, false, NULL},
 };
 
-/* Where an entry stands in the text so far. */
+/* The location of an entry in the text built so far. */
 struct span {
 	uint64_t time_ms;
 	size_t offset, size;
@@ -29,7 +30,7 @@ struct span {
 struct news {
 	struct digest digest;
 	struct atom_feed feed;
-	json_t *status; /* holds texts of `feed` */
+	json_t *status; /* owns the strings of `feed` */
 	bool has_new_key;
 	uint64_t now_ms;
 	unsigned proposals, results;
@@ -169,7 +170,7 @@ static struct atom_entry vote_entry(const struct news *n, const json_t *vote,
 	};
 }
 
-/* What passed stays one entry while it is queued and carried out. */
+/* A passed proposal keeps the same entry while it is queued and executed. */
 static struct atom_entry result_entry(const struct news *n, const json_t *vote)
 {
 	const struct words *w = n->feed.words;
@@ -200,8 +201,9 @@ static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 		entry = vote_entry(n, vote, "opened", n->feed.words->opened);
 	} else {
 		entry = result_entry(n, vote);
-		/* Those cancelled early stand among the open ones, and must
-		 * not crowd them out. */
+		/* Proposals that were cancelled early sort among the open
+		 * votes. Do not count them, or they could displace open
+		 * votes. */
 		n->results +=
 			json_get_number(vote, "voting_end_ms") <= n->now_ms;
 	}
@@ -233,7 +235,7 @@ static bool take_votes(struct digest *d, struct buffer *out, json_t *page)
 	return true;
 }
 
-/* --- The account's part in them --- */
+/* --- The account's ballots --- */
 
 static void add_ending(struct news *n, struct buffer *out, const json_t *vote)
 {
@@ -298,7 +300,8 @@ static int newest_first(const void *left, const void *right)
 	return (a->offset < b->offset) - (a->offset > b->offset);
 }
 
-/* Atom demands no order, but many readers look only at the first entries. */
+/* Sort the newest entries first. Atom requires no order, but many readers check
+ * only the first entries. */
 static void finish(struct digest *d, struct buffer *out,
 		   const struct buffer *entries)
 {

@@ -1,4 +1,5 @@
-/* /api/openapi.json: OpenAPI 3.1, from the tables of methods and answers. */
+/* Handler for /api/openapi.json, an OpenAPI 3.1 document generated from the
+ * tables of methods and results. */
 #include <config.h>
 
 #include "http/server.h"
@@ -8,11 +9,13 @@
 #include "http/schema.h"
 
 static const struct rpc_field REFUSAL[] = {
-	{"error.code", "number", "its number in doc/reference/errors.md"},
+	{"error.code", "number",
+	 "Error number, as listed in doc/reference/errors.md"},
 	{"error.message", "string", ""},
 	{"error.data.name", "string", ""},
-	{"error.data.hint", "string", "what to do"},
-	{"error.data.retry_after_ms", "number", "0: not known"},
+	{"error.data.hint", "string", "Suggested next step"},
+	{"error.data.retry_after_ms", "number",
+	 "Time to wait before retrying, in milliseconds; 0 if unknown"},
 	FIELDS_END};
 
 static const struct rpc_field TALLY_EVENT[] = {{"type", "string", "tally"},
@@ -36,8 +39,8 @@ static json_t *operation(const char *id, const char *doc, const char *type,
 {
 	return json_pack("{s:s, s:s, s:{s:o, s:o}}", "operationId", id,
 			 "summary", doc, "responses", "200",
-			 content("the answer", type, schema), "default",
-			 refusal("any other error"));
+			 content("Successful response", type, schema),
+			 "default", refusal("Any other error"));
 }
 
 static void add_errors(json_t *op, const enum err *errors)
@@ -82,7 +85,7 @@ static json_t *post_path(json_t *op, const struct rpc_param *p)
 		if (p->required)
 			json_push(required, json_string(p->name));
 	}
-	body = content("the parameters", TYPE_JSON,
+	body = content("Parameters of the method", TYPE_JSON,
 		       json_pack("{s:s, s:o, s:o}", "type", "object",
 				 "properties", properties, "required",
 				 required));
@@ -112,19 +115,24 @@ static json_t *paths_value(void)
 		const struct rpc_param *params;
 	} OWN[] = {
 		{"/api/events", TYPE_EVENTS, "string",
-		 "Server-sent events; the data of each has the schema "
-		 "event.TYPE. The header Last-Event-ID resumes a stream.",
+		 "Stream server-sent events. The data of each event follows "
+		 "the schema event.TYPE. Send the Last-Event-ID header to "
+		 "resume a stream.",
 		 STREAM_PARAMS},
 		{"/api/calendar.ics", "text/calendar", "string",
-		 "The deadlines of open and coming votes.", CALENDAR_PARAMS},
+		 "Get the deadlines of open and upcoming votes as an iCalendar "
+		 "file.",
+		 CALENDAR_PARAMS},
 		{"/api/feed.atom", "application/atom+xml", "string",
-		 "News: votes that opened or were decided, and what concerns "
-		 "one account.",
+		 "Get an Atom feed of votes that have opened or been decided, "
+		 "optionally with entries for one account.",
 		 NEWS_PARAMS},
-		{"/api/openapi.json", TYPE_JSON, "object", "This document.",
-		 NULL},
+		{"/api/openapi.json", TYPE_JSON, "object",
+		 "Get this OpenAPI document.", NULL},
 		{"/ready", TYPE_JSON, "object",
-		 "For balancers: 200 when the node can serve, else 503.", NULL},
+		 "Readiness check for load balancers. Returns 200 if the node "
+		 "can serve requests, and 503 otherwise.",
+		 NULL},
 	};
 	json_t *paths = json_object();
 
@@ -167,8 +175,9 @@ static struct buffer *document(void)
 	json_t *info = json_pack(
 		"{s:s, s:s, s:s}", "title", "bcai-gov", "version",
 		PACKAGE_VERSION, "description",
-		"The public methods of a node. Each also takes POST with its "
-		"parameters as a JSON object. Answers may gain members.");
+		"The public API of a BCAI governance node. Each RPC method "
+		"also accepts POST with its parameters as a JSON object. Later "
+		"releases may add fields to responses.");
 	json_t *all = json_pack("{s:s, s:o, s:o, s:{s:o}}", "openapi", "3.1.0",
 				"info", info, "paths", paths_value(),
 				"components", "schemas", schemas_value());

@@ -25,7 +25,7 @@ static json_t *bool_value(const char *word)
 	return NULL;
 }
 
-/* NULL when it is not of that kind. */
+/* Returns NULL if `word` is not a valid value of that kind. */
 static json_t *typed_value(enum rpc_kind kind, const char *word)
 {
 	struct hash hash;
@@ -54,7 +54,7 @@ enum err params_add(json_t *params, const struct rpc_param *known,
 		known++;
 	if (!known->name)
 		return err_set(text, ERR_RPC_PARAMS,
-			       "there is no parameter \"%.64s\"", name);
+			       "unknown parameter \"%.64s\"", name);
 	if (json_object_get(params, name))
 		return err_set(text, ERR_RPC_PARAMS, "\"%s\" is given twice",
 			       name);
@@ -94,10 +94,12 @@ enum err params_add_body(json_t *params, const char *body, size_t size,
 		return err_set(text, ERR_RPC_PARSE, "%s", why.text);
 	expected += json_object_size(object);
 	if (json_object_update(params, object) != 0)
-		e = err_set(text, ERR_RPC_PARAMS, "the body must be an object");
+		e = err_set(text, ERR_RPC_PARAMS,
+			    "the body must be a JSON object");
 	else if (json_object_size(params) != expected)
 		e = err_set(text, ERR_RPC_PARAMS,
-			    "a parameter is in both the query and the body");
+			    "a parameter is given in both the query string and "
+			    "the body");
 	json_decref(object);
 	return e;
 }

@@ -1,4 +1,5 @@
-/* A query or a body as the parameters of a call. No I/O. */
+/* Conversion of a query string or a request body into RPC parameters. It does
+ * no I/O. */
 #ifndef BCAI_HTTP_PARAMS_H
 #define BCAI_HTTP_PARAMS_H
 
@@ -6,13 +7,13 @@
 
 #include <jansson.h>
 
-/* Add a decoded argument of the query as the kind that `known` gives it. An
- * empty value counts as absent. ERR_RPC_PARAMS. */
+/* Add a URL-decoded query argument, converted to the type listed in `known`. An
+ * empty value counts as absent. Returns ERR_RPC_PARAMS on failure. */
 enum err params_add(json_t *params, const struct rpc_param *known,
 		    const char *name, const char *value,
 		    struct err_text *text) MUST_USE;
-/* Add the members of a JSON object; the admin server checks their kinds.
- * ERR_RPC_PARSE, ERR_RPC_PARAMS. */
+/* Add the fields of a JSON object. The admin server checks their types. Returns
+ * ERR_RPC_PARSE or ERR_RPC_PARAMS on failure. */
 enum err params_add_body(json_t *params, const char *body, size_t size,
 			 struct err_text *text) MUST_USE;
 

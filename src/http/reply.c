@@ -1,4 +1,5 @@
-/* Replies: their status and the headers that all of them carry. */
+/* HTTP responses: the mapping from errors to status codes, and the common
+ * headers. */
 #include "http/server.h"
 
 #include "base/assert.h"

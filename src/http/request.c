@@ -1,5 +1,7 @@
-/* One request, from its head to its end. The library calls request_on_data for
- * the head, for each piece of the body, and then until it gets a reply. */
+/* The life cycle of one HTTP request.
+ *
+ * The library calls request_on_data() for the head, for each piece of the body,
+ * and then repeatedly until a response is queued. */
 #include "http/server.h"
 
 #include "base/arena.h"
@@ -34,7 +36,8 @@ static bool is_our_host(const struct http_server *s, const char *host)
 {
 	char name[HTTP_HOST_BYTES];
 
-	/* Prometheus asks by whatever name its operator gave the machine. */
+	/* The metrics listener accepts any host, because Prometheus uses
+	 * whatever name its operator configured. */
 	return host_name(name, host, strlen(host)) &&
 	       (s->metrics.is_alone ||
 		host_is_listed(name, s->settings->hosts) ||
@@ -82,7 +85,7 @@ static struct request *begin(struct MHD_Connection *mhd, const char *verb,
 	if (e) {
 		reply_error(r, e, text.text,
 			    e == ERR_HTTP_LIMIT ? CROWDED_RETRY_MS : 0);
-		/* Where its body ends is not known. */
+		/* The end of the request body is unknown. */
 		reply_header(r, "Connection", "close");
 	}
 	return r;
@@ -105,8 +108,8 @@ static enum MHD_Result on_argument(void *arg, enum MHD_ValueKind kind,
 
 	(void)kind;
 	if (strlen(name) != name_size || (value && strlen(value) != value_size))
-		q->error =
-			err_set(q->text, ERR_RPC_PARAMS, "the query has a NUL");
+		q->error = err_set(q->text, ERR_RPC_PARAMS,
+				   "the query string contains a NUL character");
 	else if (name[0] && !value)
 		q->error = err_set(q->text, ERR_RPC_PARAMS,
 				   "\"%.64s\" has no value", name);
@@ -141,7 +144,8 @@ void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
 		.method = rpc_method(method)->name,
 		.params = params,
 		.is_shared = method != RPC_TX_SUBMIT,
-		/* By prefix: with IPv6 one household has many clients. */
+		/* Schedule by prefix, because with IPv6 one household can have
+		 * many client addresses. */
 		.round = &r->connection->client->prefix->round,
 	};
 
@@ -151,8 +155,8 @@ void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
 
 /* --- The library's calls --- */
 
-/* The library takes no reply in the middle of a body, so one that is too long
- * is read to its end, within reason. */
+/* The library cannot send a response in the middle of a body, so an oversized
+ * body is read to its end, up to twice the limit. */
 static enum MHD_Result take_body(struct request *r, const char *data,
 				 size_t *size)
 {

@@ -1,4 +1,4 @@
-/* The one table of routes, and what each class of them costs a client. */
+/* The routing table, and the rate-limit cost of each route class. */
 #include "http/server.h"
 
 #include "base/clock.h"
@@ -10,7 +10,7 @@
 
 #define BODY_BYTES_A_REQUEST 2048u
 
-/* The first that fits; the last takes the rest. */
+/* The first matching route is used. The last route matches every path. */
 static const struct route ROUTES[] = {
 	{"/api/tx.submit", ROUTE_SUBMIT, POST, api_serve},
 	{"/api/action.simulate", ROUTE_SIMULATE, ANY, api_serve},
@@ -60,7 +60,7 @@ static bool takes_verb(const struct route *route, const char *verb)
 	return false;
 }
 
-/* 0, or how long the client has to wait. */
+/* Charge the client for the request. Returns 0, or the milliseconds to wait. */
 static uint32_t charge(const struct request *r)
 {
 	const struct clients *all = &r->connection->server->clients;
@@ -98,11 +98,11 @@ void route_serve(struct request *r)
 	else if (r->connection->server->metrics.is_alone &&
 		 r->route->class != ROUTE_METRICS)
 		e = err_set(&text, ERR_NOT_FOUND,
-			    "this listener serves /metrics alone");
+			    "this listener serves only /metrics");
 	else if (r->body_size > HTTP_BODY_BYTES)
 		e = ERR_RPC_TOO_LARGE;
 	else if (!takes_verb(r->route, r->verb))
-		e = err_set(&text, ERR_HTTP_VERB, "it takes %s",
+		e = err_set(&text, ERR_HTTP_VERB, "allowed methods: %s",
 			    r->route->verbs);
 	else if (strcmp(r->verb, "OPTIONS") == 0)
 		reply_options(r);

@@ -44,7 +44,8 @@ json_t *schema_of_param(const struct rpc_param *param)
 	return schema;
 }
 
-/* The member of that name; `empty`, which is stolen, if there was none. */
+/* Return the field `name`, setting it to `empty` if it is missing. Steals
+ * `empty`. */
 static json_t *member(json_t *object, const char *name, json_t *empty)
 {
 	if (json_object_get(object, name))
@@ -54,7 +55,7 @@ static json_t *member(json_t *object, const char *name, json_t *empty)
 	return json_object_get(object, name);
 }
 
-/* Go down one step of a field's path, making what is not there yet. */
+/* Descend one step along a field's path, creating missing schemas. */
 static json_t *descend(json_t *schema, const char **path, bool may_be_absent)
 {
 	const size_t size = strcspn(*path, ".[{");

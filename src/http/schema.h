@@ -1,4 +1,5 @@
-/* The tables of src/admin as JSON Schema. Results are new references. */
+/* Conversion of the type tables in src/admin to JSON Schema. All results are
+ * new references. */
 #ifndef BCAI_HTTP_SCHEMA_H
 #define BCAI_HTTP_SCHEMA_H
 
@@ -6,7 +7,8 @@
 
 #include <jansson.h>
 
-/* Of a type's word in those tables; a named object becomes a reference. */
+/* Return the schema for a type name of those tables. A named object becomes a
+ * $ref. */
 json_t *schema_of_word(const char *word);
 json_t *schema_of_fields(const struct rpc_field *fields);
 json_t *schema_of_param(const struct rpc_param *param);

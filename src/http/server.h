@@ -1,5 +1,7 @@
-/* Connections and requests: what the files of this folder share. Everything
- * here belongs to the listener's thread. */
+/* Internal types and functions of the listener: server, connections and
+ * requests.
+ *
+ * Everything here belongs to the listener's thread unless noted otherwise. */
 #ifndef BCAI_HTTP_SERVER_H
 #define BCAI_HTTP_SERVER_H
 
@@ -17,13 +19,13 @@
 #define TYPE_EVENTS "text/event-stream"
 
 struct http_metrics {
-	bool is_alone; /* nothing else is served */
+	bool is_alone; /* this listener serves only /metrics */
 	struct ip_ranges loopback, allowed;
-	/* The node's thread reads these, */
+	/* The node's thread reads these counters. */
 	_Atomic uint64_t requests[LABEL_ROUTE_COUNT];
 	_Atomic uint64_t responses[LABEL_STATUS_COUNT];
 	_Atomic uint64_t streams;
-	/* and writes those. */
+	/* The node's thread writes these fields while it holds `lock`. */
 	pthread_mutex_t lock;
 	struct readings readings;
 	uint64_t taken_ms;
@@ -39,8 +41,9 @@ struct http_server {
 	struct calls *calls;
 	struct streams *streams;
 	struct shard *shards;
-	struct buffer **assets; /* by their place in WEB_ASSETS, once used */
-	struct buffer *openapi; /* once used */
+	struct buffer *
+		*assets; /* by index in WEB_ASSETS; filled on first use */
+	struct buffer *openapi; /* built on first use */
 	json_t *dashboard_origins;
 
 	ev_io acceptable;
@@ -49,10 +52,10 @@ struct http_server {
 	_Atomic uint64_t connection_count; /* the node's thread reads it */
 	uint64_t connections_max;
 	struct connection *connections;
-	struct connection *idle;    /* between requests, the longest first */
-	struct connection *holding; /* much in `held`, the longest first */
+	struct connection *idle;    /* between requests; oldest first */
+	struct connection *holding; /* with a large `held`; oldest first */
 	size_t held_bytes;
-	struct connection *spare; /* idle after a reply, the longest first */
+	struct connection *spare; /* idle after a response; oldest first */
 	uint64_t spare_count;
 };
 
@@ -64,14 +67,15 @@ struct connection {
 	int fd;
 	struct ip peer;
 	bool is_proxy, is_idle, is_suspended, is_dropped;
-	struct client *client; /* behind a proxy: of the running request */
+	struct client *client; /* for a proxy: the current request's client */
 	struct buffer *held;
 	ev_timer deadline;
 	ev_io handshake;
-	struct connection *prev_greeting, *next_greeting; /* NULL: it is over */
+	struct connection *prev_greeting,
+		*next_greeting; /* NULL: not in handshake */
 	struct connection *prev, *next;
 	struct connection *prev_idle, *next_idle;
-	uint64_t spare_since_ms; /* 0: it is not */
+	uint64_t spare_since_ms; /* 0: not spare */
 	struct connection *prev_spare, *next_spare;
 	struct connection *prev_holding, *next_holding;
 };
@@ -92,29 +96,30 @@ struct request {
 	const char *verb, *path; /* Borrowed. */
 	const struct route *route;
 	size_t body_size; /* the body itself is the connection's `held` */
-	bool is_served;	  /* the route has seen it */
+	bool is_served;	  /* the route's handler has run */
 	bool is_stream;
-	struct ip client; /* as a trusted proxy names it, else the peer */
+	struct ip client; /* from a trusted proxy, or else the peer */
 	struct waiter waiter;
 	unsigned status;
-	struct MHD_Response *response; /* until the library has it */
-	/* The route's own, released when the request ends. */
+	struct MHD_Response *response; /* until passed to the library */
+	/* State of the route's handler, released when the request ends. */
 	void *state;
 	void (*release)(void *state);
 };
 
-/* Reply now or later, or return the error to reply with. */
+/* A handler responds now or later, or returns the error to respond with. */
 typedef enum err route_handler(struct request *r, struct err_text *text);
 
 struct route {
-	const char *path; /* with a slash at its end: all below it */
+	const char *path; /* a trailing slash matches all paths below */
 	enum route_class class;
 	const char *verbs;
 	route_handler *serve;
 };
 
 /* --- accept.c --- */
-/* ERR_CONFIG; the caller frees with freeaddrinfo(). */
+/* accept_resolve() returns ERR_CONFIG for an invalid address. The caller frees
+ * *out with freeaddrinfo(). */
 struct addrinfo;
 enum err accept_resolve(struct addrinfo **out, const char *address,
 			const char *key, struct err_text *text) MUST_USE;
@@ -122,10 +127,10 @@ enum err accept_open(struct http_server *s, struct err_text *text) MUST_USE;
 void accept_close(struct http_server *s);
 
 /* --- shards.c --- */
-/* Hand a connection to the library; it is freed when that fails. */
+/* Pass a connection to the library. The connection is freed if that fails. */
 void shards_add(struct connection *c, const struct sockaddr *address,
 		socklen_t size);
-/* Let the library work in the next turn. */
+/* Run the library in the next event-loop iteration. */
 void shard_wake(struct shard *shard);
 /* Later connections go to new shards, which use the current certificate. */
 void shards_retire(struct http_server *s);
@@ -133,32 +138,37 @@ void shards_close(struct http_server *s);
 
 /* --- handshake.c --- */
 void handshake_begin(struct connection *c);
-/* Between runs of the library: suspend it until its socket is ready. Its
- * deadline goes on. False when the handshake is over. */
+/* Suspend the connection until its socket is ready; its deadline keeps running.
+ * Call this between runs of the library. Returns false if the handshake is
+ * over. */
 bool handshake_wait(struct connection *c);
 void handshake_resume(struct connection *c);
 
 /* --- connection.c --- */
-/* NULL: its client has too many, or opens them too fast. */
+/* Returns NULL if the client has too many connections or opens them too
+ * fast. */
 struct connection *connection_new(struct http_server *s, int fd,
 				  struct ip peer);
 void connection_free(struct connection *c);
 void connection_set_idle(struct connection *c, bool is_idle);
-/* Idle after a reply: its client can do without it. */
+/* Mark the connection as spare: idle after a response, and safe to close. */
 void connection_set_spare(struct connection *c);
-/* Drop the oldest of those, if there are too many. */
+/* Drop the oldest spare connection if there are too many. */
 void connection_shed_spare(struct http_server *s);
-/* Drop it unless so many bytes move in their time. */
+/* Set the deadline to the timeout plus the time allowed for transferring
+ * `bytes`. */
 void connection_allow(struct connection *c, uint64_t bytes);
-/* Bytes that have arrived earn their time. */
+/* Extend the deadline by the time allowed for `bytes` that were received. */
 void connection_extend(struct connection *c, uint64_t bytes);
-/* It waits for us, without a deadline. Only inside the library's callbacks. */
+/* Suspend the connection and its deadline while it waits for the node. Call
+ * this only from the library's callbacks. */
 void connection_suspend(struct connection *c);
 void connection_resume(struct connection *c);
-/* Close it; it is freed in a later turn. */
+/* Close the connection. It is freed in a later event-loop iteration. */
 void connection_drop(struct connection *c);
-/* Count `b` (NULL: nothing) as the memory that this connection pins. When all
- * pin too much, those that have done so longest are dropped. */
+/* Keep `b`, which may be NULL, as this connection's buffer and charge its
+ * memory. If the total exceeds the limit, the connections that have kept a
+ * large buffer longest are dropped. */
 void connection_hold(struct connection *c, struct buffer *b);
 void connection_hold_more(struct connection *c, const char *data, size_t size);
 
@@ -169,18 +179,19 @@ enum MHD_Result request_on_data(void *arg, struct MHD_Connection *mhd,
 				size_t *size, void **state);
 void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
 		    enum MHD_RequestTerminationCode why);
-/* NULL when it is absent. */
+/* Returns NULL if the header is absent. */
 const char *request_header(const struct request *r, const char *name);
-/* Query and body as a new object. */
+/* Combine the query string and the body into a new parameter object. */
 enum err request_params(const struct request *r, json_t **out,
 			const struct rpc_param *known,
 			struct err_text *text) MUST_USE;
-/* Call the node in this client's turn; steals `params`. `done` gets `r`. */
+/* Call the node in this client's scheduling round. Steals `params`, and passes
+ * `r` to `done`. */
 void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
 		 void (*done)(void *r, const struct answer *answer));
 
-/* --- reply.c: one of the first five for each request --- */
-/* Takes the response. */
+/* --- reply.c: call exactly one of the first five per request --- */
+/* Takes ownership of `response`. */
 void reply_with(struct request *r, unsigned status, const char *type,
 		struct MHD_Response *response);
 void reply_empty(struct request *r, unsigned status, const char *type);
@@ -189,17 +200,17 @@ void reply_body(struct request *r, unsigned status, const char *type,
 void reply_answer(void *r, const struct answer *answer);
 void reply_error(struct request *r, enum err code, const char *text,
 		 uint32_t retry_after_ms);
-/* Set a header of the reply just made. */
+/* Set a header on the response that was just created. */
 void reply_header(struct request *r, const char *name, const char *value);
 unsigned reply_status(enum err code);
 
 /* --- metrics.c --- */
-/* ERR_CONFIG. */
+/* Returns ERR_CONFIG if `allow` is invalid. */
 enum err metrics_take_settings(struct http_metrics *m, const char *allow,
 			       struct err_text *text) MUST_USE;
 void metrics_on_reply(struct request *r);
 void metrics_on_end(const struct request *r);
-/* These two are for the node's thread. */
+/* Call these two functions from the node's thread. */
 void metrics_publish(struct http_metrics *m, const struct readings *r);
 void metrics_measure(const struct http_server *s, struct readings *out);
 

@@ -1,10 +1,10 @@
-/* The keys below `http:` in the configuration (doc/operations/http.md). */
+/* The settings under `http:` in the configuration (doc/operations/http.md). */
 #ifndef BCAI_HTTP_SETTINGS_H
 #define BCAI_HTTP_SETTINGS_H
 
 #include <stdint.h>
 
-/* No text is NULL; lists are separated by commas or spaces. */
+/* No string is NULL. List items are separated by commas or spaces. */
 struct http_settings {
 	char *listen; /* empty: no listener */
 	char *cert, *key;
@@ -19,9 +19,9 @@ struct http_settings {
 	uint64_t client_rate, prefix_rate, submit_rate;
 };
 
-/* The keys below `metrics:` (doc/reference/metrics.md). */
+/* The settings under `metrics:` (doc/reference/metrics.md). */
 struct metrics_settings {
-	char *listen; /* empty: no listener of their own */
+	char *listen; /* empty: no separate metrics listener */
 	char *allow;
 };
 

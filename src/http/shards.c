@@ -1,8 +1,9 @@
 /* Instances of libmicrohttpd, each with a share of the connections.
  *
- * To resume one connection the library walks all that are suspended, and every
- * idle event stream is. Small instances keep that walk short. They also let a
- * new certificate serve while connections with the old one go on.
+ * To resume a connection, the library scans all suspended ones, and every
+ * idle event stream is suspended. Small instances keep that scan short. They
+ * also let new connections use a new certificate while existing connections
+ * continue with the old one.
  *
  * Version 0.9 starts a connection inside MHD_add_connection(), and 1.0 in a
  * later MHD_run(). To support any order, a connection is pending until the
@@ -96,7 +97,8 @@ static void run(struct shard *shard)
 		if (!handshake_wait(c))
 			end_greeting(shard, c);
 	}
-	/* It has no time-outs of its own, so any wait means work left. */
+	/* The library's own timeouts are disabled, so a reported timeout means
+	 * that it has work left. */
 	if (MHD_get_timeout(shard->daemon, &wait_ms) == MHD_YES)
 		shard_wake(shard);
 	else
@@ -233,8 +235,8 @@ void shards_close(struct http_server *s)
 {
 	struct shard *shard, *next;
 
-	/* A last chance for replies that are ready: one run takes them, the
-	 * other writes. */
+	/* Flush the responses that are ready: the first run queues them, and
+	 * the second writes them. */
 	for (shard = s->shards; shard; shard = shard->next) {
 		MHD_run(shard->daemon);
 		MHD_run(shard->daemon);

@@ -1,6 +1,8 @@
-/* A stream is a cursor. It reads from the feed, or from the node's store while
- * the feed lacks its place, and only when its socket takes bytes: nothing piles
- * up for a slow reader. */
+/* Server-sent event streams.
+ *
+ * A stream is a cursor. It reads from the feed, or from the node's store if its
+ * position is older than the feed. It reads only when its socket accepts data,
+ * so nothing accumulates for a slow reader. */
 #include "http/streams.h"
 
 #include "base/arena.h"
@@ -13,22 +15,23 @@
 
 #define SLICE_STREAMS	24u
 #define SLICE_PAUSE_S	0.002
-#define KEEP_ALIVE_MS	20000u /* to half as much again */
+#define KEEP_ALIVE_MS	20000u /* plus up to 50% of jitter */
 #define RETRY_MS	1000u
-#define RETRY_SPREAD_MS 4000u /* and one more for each open stream */
+#define RETRY_SPREAD_MS 4000u /* plus 1 ms for each open stream */
 #define FETCH_AGAIN_S	0.25
 #define BLOCK_BYTES	256u /* the library's buffer; only HTTP/1.0 uses it */
-/* What one page may cost for other streams: events tried, and bytes copied. */
+/* Limits on the work of sharing one page with other streams: events filtered
+ * and bytes copied. */
 #define SHARE_EVENTS 65536u
 #define SHARE_BYTES  (256u << 10)
 
 enum stream_state {
-	STREAM_WRITING,	  /* the library has it */
+	STREAM_WRITING,	  /* the library is sending its output */
 	STREAM_LISTENING, /* at the feed's end, in the audience */
 	STREAM_DUE,	  /* has more to write, and waits for its slice */
-	STREAM_BEHIND,	  /* waits for its turn at the store */
+	STREAM_BEHIND,	  /* waits to fetch a page from the store */
 	STREAM_FETCHING,
-	STREAM_RESTING, /* while the node asks its peers for a block */
+	STREAM_RESTING, /* the node is fetching a block from peers */
 	STREAM_STATES,
 };
 
@@ -41,7 +44,7 @@ struct stream {
 	struct cursor cursor;
 	bool owes_id;
 	bool has_ended;
-	struct buffer *error; /* to tell before the end */
+	struct buffer *error; /* sent before the stream ends */
 	ev_timer timer;
 	ev_io hang_up;
 	struct stream *prev, *next; /* of the same state */
@@ -79,7 +82,7 @@ static void leave_state(struct stream *s)
 	if (s->state == STREAM_FETCHING)
 		calls_cancel(all->calls, &all->page);
 	if (s->state == STREAM_LISTENING) {
-		/* Nothing that came meanwhile concerned it. */
+		/* No event since it began listening matched its filter. */
 		const struct cursor end = feed_end(all->feed);
 
 		audience_leave(&all->audience, &s->listener);
@@ -124,7 +127,7 @@ static void end_stream(struct stream *s, const struct answer *why)
 		set_state(s, STREAM_WRITING);
 }
 
-/* Takes the text. */
+/* Takes ownership of `text`. */
 static void set_output(struct stream *s, struct buffer *text)
 {
 	s->written = 0;
@@ -132,9 +135,9 @@ static void set_output(struct stream *s, struct buffer *text)
 	buffer_drop(&text);
 }
 
-/* --- The past --- */
+/* --- Catching up --- */
 
-/* All events of these types between two places. */
+/* All events of the given types between two positions. */
 struct page {
 	uint64_t types;
 	struct place from, end;
@@ -169,8 +172,9 @@ static size_t read_page(struct stream *s, const struct page *p)
 	return c->held ? c->held->size : 0;
 }
 
-/* After a restart thousands are behind at once, and one by one they would never
- * catch up. Those that share a page go on together, in the turn of each. */
+/* After a restart, thousands of streams lag at the same time, and fetching for
+ * each in turn would never catch up. A fetched page is therefore given to every
+ * lagging stream that can use it. */
 static void share_page(struct streams *all, const struct page *p)
 {
 	struct stream *s = all->in[STREAM_BEHIND], *next;
@@ -237,7 +241,7 @@ static void fetch_page(struct stream *s)
 
 /* --- Writing --- */
 
-/* The pause between slices leaves the processor to requests and consensus. */
+/* The pause between slices leaves CPU time for requests and consensus. */
 static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct streams *all = w->data;
@@ -284,7 +288,7 @@ static ssize_t copy_output(struct stream *s, char *out, size_t room)
 	return (ssize_t)size;
 }
 
-/* The socket has taken all so far. */
+/* Called when the socket has accepted all earlier output. */
 static ssize_t on_writable(void *arg, uint64_t offset, char *out, size_t room)
 {
 	struct stream *s = arg;
@@ -381,7 +385,7 @@ void streams_notice(struct streams *streams, const json_t *event)
 		feed_add_notice(streams->feed, event);
 }
 
-/* --- Coming and going --- */
+/* --- Opening and closing --- */
 
 static bool wants_tallies(const struct stream *s)
 {
@@ -402,7 +406,8 @@ static void stream_free(void *arg)
 	free(s);
 }
 
-/* With the id, a client that reconnects before its first event misses none. */
+/* Send an id immediately, so that a client that reconnects before its first
+ * event misses nothing. */
 static void greet(struct stream *s)
 {
 	struct buffer *text = buffer_new("", 0);
@@ -464,8 +469,8 @@ enum err stream_serve(struct request *r, struct err_text *text)
 	}
 	r->state = stream_new(r->connection, &filter, from);
 	r->release = stream_free;
-	/* A browser tries again after an empty stream, but never after a 503.
-	 */
+	/* End the stream instead of returning 503, because a browser reconnects
+	 * after an empty stream but never after a 503. */
 	if (!calls_is_attached(r->connection->server->calls))
 		streams_end(r->connection->server->streams, NULL);
 	reply_with(r, MHD_HTTP_OK, TYPE_EVENTS,

@@ -1,20 +1,21 @@
-/* All event streams of a listener (SPEC http 4). */
+/* The set of event streams of a listener (SPEC http 4). */
 #ifndef BCAI_HTTP_STREAMS_H
 #define BCAI_HTTP_STREAMS_H
 
 #include "http/calls.h"
 
-/* `height` is the node's, which another thread writes; borrowed. */
+/* `height` is borrowed and points to the node's height, which another thread
+ * writes. */
 struct streams *streams_new(struct ev_loop *loop, struct calls *calls,
 			    const _Atomic uint64_t *height);
-/* After all connections were closed. */
+/* Call this after all connections have been closed. */
 void streams_free(struct streams **streams);
 
-/* The height may have changed. */
+/* Fetch new events. Call this when the height may have changed. */
 void streams_advance(struct streams *streams);
-/* An event that belongs to no block. */
+/* Publish an event that belongs to no block. */
 void streams_notice(struct streams *streams, const json_t *event);
-/* End them all; `why` is an error to tell, or NULL. */
+/* End all streams. `why` is an error to send first, or NULL. */
 void streams_end(struct streams *streams, const struct answer *why);
 
 #endif

@@ -31,7 +31,8 @@ static void forget(struct tallies *t, struct changed *c)
 	free(c);
 }
 
-/* The node answers in order, so this tally includes every event seen so far. */
+/* The node responds in order, so this tally includes every event seen so
+ * far. */
 static void on_tally(void *arg, const struct answer *answer)
 {
 	json_t *tally = answer_result(answer), *event = json_object();

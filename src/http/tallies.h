@@ -1,5 +1,7 @@
-/* Events of type `tally`: changed tallies are fetched in rounds, which come
- * less often the more streams listen. */
+/* Generator of `tally` events.
+ *
+ * Changed tallies are fetched in rounds. The interval between rounds grows with
+ * the number of listening streams. */
 #ifndef BCAI_HTTP_TALLIES_H
 #define BCAI_HTTP_TALLIES_H
 
@@ -8,7 +10,7 @@
 struct tallies *tallies_new(struct ev_loop *loop, struct calls *calls,
 			    struct feed *feed);
 void tallies_free(struct tallies **tallies);
-/* Look whether this event changes a tally. */
+/* Schedule a fetch if `event` can change a tally. */
 void tallies_note(struct tallies *tallies, const struct event *event,
 		  uint32_t listeners);
 

@@ -27,7 +27,7 @@ static enum err read_pem(char **out, const char *setting, const char *path,
 	if (!path[0])
 		return err_set(
 			text, ERR_CONFIG,
-			"%s is missing: TLS needs a certificate and its key",
+			"%s is not set; TLS needs both http.cert and http.key",
 			setting);
 	if (file_read(&data, &size, path, PEM_BYTES, &why))
 		return err_set(text, ERR_CONFIG, "%s: %s", setting, why.text);
@@ -42,9 +42,10 @@ static enum err read_leaf(struct tls *t, const char *path,
 
 	if (gnutls_x509_crt_init(&t->leaf) ||
 	    gnutls_x509_crt_import(t->leaf, &cert, GNUTLS_X509_FMT_PEM))
-		return err_set(text, ERR_CONFIG,
-			       "http.cert: %s holds no certificate in PEM form",
-			       path);
+		return err_set(
+			text, ERR_CONFIG,
+			"http.cert: %s does not contain a PEM certificate",
+			path);
 	t->from_ms =
 		(uint64_t)gnutls_x509_crt_get_activation_time(t->leaf) * 1000;
 	t->until_ms =
@@ -66,14 +67,15 @@ static enum err check_pair(const struct tls *t, const char *path,
 	gnutls_certificate_free_credentials(pair);
 	if (code == GNUTLS_E_CERTIFICATE_KEY_MISMATCH)
 		return err_set(text, ERR_CONFIG,
-			       "http.key: %s is not the key of the first "
+			       "http.key: %s does not match the first "
 			       "certificate in http.cert",
 			       path);
 	if (code < 0)
-		return err_set(text, ERR_CONFIG,
-			       "http.key: %s holds no unencrypted key in PEM "
-			       "form, or the chain in http.cert is damaged: %s",
-			       path, gnutls_strerror(code));
+		return err_set(
+			text, ERR_CONFIG,
+			"http.key: %s does not contain an unencrypted PEM key, "
+			"or the chain in http.cert is corrupt: %s",
+			path, gnutls_strerror(code));
 	return ERR_OK;
 }
 
@@ -169,7 +171,9 @@ enum err tls_make_local(const char *cert_path, const char *key_path,
 	    !sign_local(cert, key) ||
 	    gnutls_x509_crt_export2(cert, GNUTLS_X509_FMT_PEM, &cert_pem) ||
 	    gnutls_x509_privkey_export2(key, GNUTLS_X509_FMT_PEM, &key_pem))
-		e = err_set(text, ERR_IO, "GnuTLS cannot make a certificate");
+		e = err_set(text, ERR_IO,
+			    "cannot generate a self-signed certificate with "
+			    "GnuTLS");
 	if (!e)
 		e = file_replace(key_path, key_pem.data, key_pem.size, 0600,
 				 text);

@@ -16,11 +16,12 @@ struct tls {
 	struct gnutls_x509_crt_int *leaf;
 };
 
-/* ERR_CONFIG names the setting, the file and the fault. */
+/* Load a certificate and its key. Returns ERR_CONFIG with the setting, the file
+ * and the cause in the text. */
 enum err tls_load(struct tls **out, const char *cert_path, const char *key_path,
 		  struct err_text *text) MUST_USE;
 void tls_free(struct tls **tls);
-/* ERR_CONFIG when it has expired or is not valid yet. */
+/* Returns ERR_CONFIG if the certificate has expired or is not valid yet. */
 enum err tls_check_dates(const struct tls *tls, uint64_t now_ms,
 			 struct err_text *text) MUST_USE;
 bool tls_has_name(const struct tls *tls, const char *name);

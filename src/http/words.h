@@ -1,12 +1,12 @@
-/* The text of the calendar and of the news: our phrases in each language, and
- * what a user's text must not bring along. No I/O. */
+/* Translated phrases for the calendar and the news feed, and helpers that
+ * sanitise user text. It does no I/O. */
 #ifndef BCAI_HTTP_WORDS_H
 #define BCAI_HTTP_WORDS_H
 
 #include <stdint.h>
 #include <time.h>
 
-/* Those that end in a blank stand before a title, a time or a link. */
+/* A phrase that ends in a space is followed by a title, a time or a link. */
 struct words {
 	const char *tag, *votes, *ends, *read;
 	const char *opened, *ending;
@@ -15,13 +15,14 @@ struct words {
 	const char *replacing, *object, *object_until, *replaced, *appeal;
 };
 
-/* For a tag like "de" or "fr-CH"; English for ""; NULL for one that we lack. */
+/* Return the phrases for a tag such as "de" or "fr-CH". Returns English for "",
+ * and NULL for an unsupported language. */
 const struct words *words_find(const char *tag);
 
-/* The bytes of a control character, of what some readers take for the end of a
- * line, or of what XML forbids; 0 for other text. */
+/* Return the byte length of the character at `at` if it is a control character,
+ * a line separator or forbidden in XML. Otherwise return 0. */
 size_t words_control_size(const char *at);
-/* In UTC, and no later than 9999: years have four digits. */
+/* Convert to UTC, clamped to the year 9999 so that years have four digits. */
 struct tm words_date(uint64_t ms);
 
 #endif
