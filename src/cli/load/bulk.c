@@ -146,7 +146,8 @@ static enum err connect_all(struct sender *s, struct err_text *text)
 	}
 	s->open_count = s->client_count;
 	if (!e && s->client_count == 0)
-		e = err_set(text, ERR_UNREACHABLE, "no validator runs");
+		e = err_set(text, ERR_UNREACHABLE,
+			    "no validator of the network is running");
 	return e;
 }
 
@@ -369,7 +370,7 @@ static enum err pump_all(struct sender *s, struct err_text *text)
 	return s->open_count > 0 || now - s->lost_us < ALONE_MS * 1000
 		       ? ERR_OK
 		       : err_set(text, ERR_UNREACHABLE,
-				 "every node closed the connection");
+				 "lost the connection to every node");
 }
 
 /* Time is up: what was never sent will not be. */
@@ -425,8 +426,8 @@ static enum err send_all(struct sender *s, struct err_text *text)
 		last_done = done;
 		if (now - last_us > run->timeout_ms * 1000)
 			return err_set(text, ERR_TIMEOUT,
-				       "%" PRIu32
-				       " transactions have no answer",
+				       "timeout: %" PRIu32
+				       " transactions received no response",
 				       s->flying);
 		if (run->what)
 			progress_step(&progress, done);

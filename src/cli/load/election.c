@@ -103,10 +103,11 @@ static void note_namesakes(const struct cli *cli, const struct sheet *s)
 		if (!known)
 			insert(&voters, folded, (uint32_t)row);
 		else if (strcmp(name, sheet_cell(s, known->index, VOTER)) != 0)
-			sheet_fail(s, row, &note,
-				   "\"%s\" is spelt otherwise on line %u; each "
-				   "spelling is a voter, here and below",
-				   name, sheet_line(s, known->index));
+			sheet_fail(
+				s, row, &note,
+				"\"%s\" is spelt differently on line %u; each "
+				"spelling of a name counts as a separate voter",
+				name, sheet_line(s, known->index));
 	}
 	if (note.text[0])
 		cli_note(cli, "%s", note.text);
@@ -207,8 +208,8 @@ static enum err take_ballot(struct reading *r, size_t row,
 				  "a name is longer than %u bytes", NAME_BYTES);
 	if (b->choice == 0)
 		return sheet_fail(r->sheet, row, text,
-				  "choice is 1 (for), 2 (against) or 3 "
-				  "(abstain), not \"%.40s\"",
+				  "the choice must be 1 (for), 2 (against) or "
+				  "3 (abstain), not \"%.40s\"",
 				  choice);
 	b->proposal = take_proposal(r, proposal);
 	snprintf(pair, sizeof(pair), "%u/%s", b->proposal, b->voter);
@@ -217,8 +218,9 @@ static enum err take_ballot(struct reading *r, size_t row,
 		return ERR_MALFORMED;
 	sums = &e->proposals[b->proposal].sums;
 	if (b->power > UINT64_MAX - sums->power[b->choice - 1])
-		return sheet_fail(r->sheet, row, text,
-				  "the sum of the powers is too large");
+		return sheet_fail(
+			r->sheet, row, text,
+			"the total voting power of this choice is too large");
 	sums->ballots++;
 	sums->power[b->choice - 1] += b->power;
 	return ERR_OK;
@@ -237,8 +239,8 @@ enum err election_load(struct cli *cli, struct election *out, const char *path,
 	r.dropped = digits_to_drop(r.sheet);
 	if (r.dropped)
 		cli_note(cli,
-			 "the weights are too large for stake: each loses its "
-			 "last %u digits",
+			 "the weights are too large to be used as stake; "
+			 "dropping the last %u digits of each",
 			 r.dropped);
 	out->places = sheet_places(r.sheet, POWER);
 	if (out->places > PLACES_MAX)

@@ -11,10 +11,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#define READ_BYTES   32768u /* more than a record of TLS */
+#define READ_BYTES   32768u /* larger than a TLS record */
 #define ANSWER_BYTES (4u << 20)
-#define HEAD_BYTES   256u /* of a request, beside its path */
-/* What browsers offer first. */
+#define HEAD_BYTES   256u /* request head, excluding the path */
+/* The TLS version, group and cipher that browsers prefer. */
 #define TLS_PRIORITY                                                           \
 	"NORMAL:-VERS-ALL:+VERS-TLS1.3:-GROUP-ALL:+GROUP-X25519:"              \
 	"-CIPHER-ALL:+AES-128-GCM"
@@ -27,15 +27,17 @@ enum err http_site_init(struct http_site *site, const char *url,
 
 	*site = (struct http_site){.loop = ev_loop_new(EVFLAG_AUTO)};
 	if (!site->loop)
-		return err_set(text, ERR_IO, "no event loop can be made");
+		return err_set(text, ERR_IO, "cannot create an event loop");
 	if (!host)
-		return err_set(text, ERR_USAGE, "%s is not on loopback", url);
+		return err_set(text, ERR_USAGE, "%s is not a loopback URL",
+			       url);
 	site->port = (uint16_t)strtoul(host + strlen(HOST), NULL, 10);
 	if (strncmp(url, "https", strlen("https")) != 0)
 		return ERR_OK;
 	if (gnutls_certificate_allocate_credentials(&site->credentials) ||
 	    gnutls_priority_init(&site->priority, TLS_PRIORITY, NULL))
-		return err_set(text, ERR_IO, "GnuTLS offers no TLS 1.3");
+		return err_set(text, ERR_IO,
+			       "cannot initialise TLS 1.3 with GnuTLS");
 	return ERR_OK;
 }
 
@@ -94,7 +96,7 @@ void http_connection_close(struct http_connection *link)
 	link->state = WEB_CLOSED;
 }
 
-/* Of what a transfer returned: will there be more? */
+/* Returns true if `result` means that the operation should be retried later. */
 static bool is_for_later(const struct http_connection *link, ssize_t result)
 {
 	if (link->tls)
@@ -136,7 +138,7 @@ static bool greet(struct http_connection *link)
 	return is_for_later(link, result);
 }
 
-/* --- Answers --- */
+/* --- Responses --- */
 
 static void keep_ticket(const struct http_connection *link)
 {
@@ -146,7 +148,7 @@ static void keep_ticket(const struct http_connection *link)
 		gnutls_session_get_data2(link->tls, &link->device->ticket);
 }
 
-/* What follows these words in the head; NULL: they are not there. */
+/* Returns the text after `words` in the response head, or NULL if not found. */
 static const char *find_header(const char *head, const char *end,
 			       const char *words)
 {
@@ -222,10 +224,10 @@ static void on_ready(struct ev_loop *loop, ev_io *io, int events)
 		link->on_answer(link, 0, "");
 }
 
-/* --- Asking --- */
+/* --- Requests --- */
 
-/* A gateway limits each address and each /24, so a device is 127.x.y.z, with
- * sixteen in one such network. */
+/* The listener limits each address and each /24 prefix, so every device gets
+ * its own address 127.x.y.z, with sixteen devices per prefix. */
 static uint32_t address_of(const struct http_device *device)
 {
 	return INADDR_LOOPBACK + ((1 + device->number / 16) << 8) +
@@ -247,7 +249,7 @@ static int dial(const struct http_device *device)
 	if (fd < 0)
 		return -1;
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof(one));
-	/* Else bind searches the ports of all devices for a free one. */
+	/* Otherwise bind() searches the ports of all devices for a free one. */
 	setsockopt(fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &one, sizeof(one));
 	if (device->is_slow)
 		setsockopt(fd, SOL_SOCKET, SO_RCVBUF, &one, sizeof(one));

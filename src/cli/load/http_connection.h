@@ -1,8 +1,8 @@
-/* One HTTP/1.1 connection to a node that `load` has started on loopback.
+/* Minimal HTTP/1.1 client connection to a node that `load` started on loopback.
  *
- * libcurl would take more of the machine than the nodes that are measured. This
- * reads only what our own gateway writes, and trusts any certificate: it is no
- * client for other uses. */
+ * libcurl would use more of the machine than the nodes under test. This client
+ * parses only what our own HTTP listener writes and trusts any certificate, so
+ * do not use it for anything else. */
 #ifndef BCAI_CLI_LOAD_HTTP_CONNECTION_H
 #define BCAI_CLI_LOAD_HTTP_CONNECTION_H
 
@@ -20,16 +20,17 @@ struct http_site {
 	gnutls_priority_t priority;
 };
 
-/* ERR_USAGE unless the URL is of 127.0.0.1. Finish it after an error, too. */
+/* Returns ERR_USAGE unless the URL's host is 127.0.0.1. Call http_site_fini()
+ * even after an error. */
 enum err http_site_init(struct http_site *site, const char *url,
 			struct err_text *text) MUST_USE;
 void http_site_fini(struct http_site *site);
 
-/* What the connections of one browser share. */
+/* State shared by the connections of one simulated browser. */
 struct http_device {
 	const struct http_site *site;
-	uint32_t number;       /* gives it a loopback address of its own */
-	bool is_slow;	       /* its buffers are as small as they can be */
+	uint32_t number;       /* determines its loopback address */
+	bool is_slow;	       /* uses the smallest receive buffer */
 	gnutls_datum_t ticket; /* Owned; resumes TLS. */
 };
 
@@ -37,13 +38,14 @@ void http_device_fini(struct http_device *device);
 
 struct http_connection;
 
-/* A whole answer; of an event stream each piece as it comes, with the framing
- * of its chunks. `body` ends with a NUL and is lent. Status 0: the connection
- * ended before that. May ask again, or close. */
+/* Callback for a complete response, or for each piece of an event stream
+ * including its chunk framing. `body` is borrowed and NUL-terminated. Status 0
+ * means that the connection ended first. The callback may send another request
+ * or close the connection. */
 typedef void http_response_handler(struct http_connection *link,
 				   unsigned status, const char *body);
 
-/* The caller sets the first three; the rest begins as zeros. */
+/* The caller sets the first three fields and zeroes the rest. */
 struct http_connection {
 	struct http_device *device;
 	http_response_handler *on_answer;
@@ -51,7 +53,7 @@ struct http_connection {
 
 	enum web_link_state {
 		WEB_CLOSED,
-		WEB_GREETING, /* the handshake of TLS */
+		WEB_GREETING, /* TLS handshake */
 		WEB_SENDING,
 		WEB_WAITING,
 		WEB_STREAMING,
@@ -59,12 +61,13 @@ struct http_connection {
 	} state;
 	ev_io io;
 	gnutls_session_t tls;
-	char *buffer; /* Owned; the request, then its answer so far. */
+	char *buffer; /* Owned; the request, then the partial response. */
 	size_t size, sent;
 };
 
-/* GET, or POST with a body; connects first if need be. The answer never comes
- * from within. False: there is no socket to be had. */
+/* Send a GET, or a POST if `body` is set, connecting first if necessary. The
+ * callback never runs before this function returns. Returns false if a socket
+ * cannot be opened. */
 bool http_connection_ask(struct http_connection *link, const char *path,
 			 const char *body);
 /* Stay connected and read no more. */

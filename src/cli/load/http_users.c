@@ -20,7 +20,8 @@
 #define BODY_BYTES   1024u
 #define TICK_S	     0.2
 
-/* As the web app has them: lib/live.js, parts/tally.js, protocol/http.js. */
+/* These values match the web app: lib/live.js, parts/tally.js,
+ * protocol/http.js. */
 #define SPREAD_US_PER_VOTER    10000u
 #define SPREAD_MAX_US	       (120 * SECOND_US)
 #define PROOF_LAG_US	       (3 * SECOND_US)
@@ -32,14 +33,14 @@
 enum act {
 	ACT_READ,    /* opens the proposal */
 	ACT_CLICK,   /* casts the ballot */
-	ACT_NEXT,    /* the page offers the next vote, */
-	ACT_RECEIPT, /* and asks until the receipt has the result */
-	ACT_PROVE,   /* a tally that moves is proven now and then */
+	ACT_NEXT,    /* fetches the next open vote */
+	ACT_RECEIPT, /* polls until the receipt has the result */
+	ACT_PROVE,   /* periodically fetches a proof of the tally */
 	ACTS,
 };
 
-/* Capitals stand for the account, the proposal, the key of its record and the
- * transaction. */
+/* In these patterns, A is the account, P the proposal, K the key of the
+ * proposal's state record, and T the transaction. */
 #define SUBMIT "tx.submit"
 static const char *const PAGE[] = {"member.get?account=A&proof=false",
 				   "proposal.get?proposal=P&proof=false",
@@ -64,11 +65,11 @@ struct person {
 	struct http_connection stream, link;
 	ev_timer timer;
 	uint64_t due_us[ACTS];
-	enum act act;			       /* under way, or the next */
+	enum act act;			       /* current or next action */
 	const char *const *request;	       /* of that act */
 	uint64_t act_us, request_us, click_us; /* when they were due */
 	uint32_t receipts_asked;
-	bool is_reusing; /* a connection that the node may just have closed */
+	bool is_reusing; /* reusing a connection that may just have closed */
 	bool has_arrived, has_heard;
 };
 
@@ -85,15 +86,15 @@ struct crowd {
 	struct arena arena;
 };
 
-/* --- When --- */
+/* --- Scheduling --- */
 
 static uint64_t random_below(struct crowd *c, uint64_t bound)
 {
 	return (uint64_t)(erand48(c->chance) * (double)bound);
 }
 
-/* A third come in the ten minutes after the call, a third in the ten before
- * the end, and a third in the forty between. */
+/* A third of the users arrive in the first ten minutes of the simulated hour, a
+ * third in the last ten, and a third in the forty between. */
 static uint64_t arrival_us(struct crowd *c, uint32_t number, uint64_t minute_us)
 {
 	static const struct {
@@ -104,7 +105,8 @@ static uint64_t arrival_us(struct crowd *c, uint32_t number, uint64_t minute_us)
 	       random_below(c, WAVES[number % 3].minutes * minute_us);
 }
 
-/* What pages do by themselves goes by real time, and ends with the run. */
+/* Automatic page activity runs in real time, not compressed time, and ends with
+ * the run. */
 static uint64_t staggered_us(struct crowd *c, uint64_t earliest_us)
 {
 	uint64_t spread_us = (uint64_t)c->voters * SPREAD_US_PER_VOTER;
@@ -122,7 +124,7 @@ static uint64_t backoff_us(struct crowd *c, uint32_t attempt)
 	return us + random_below(c, us / 2);
 }
 
-/* Until the checkpoint that the answer announces, and up to a second more. */
+/* Time until the checkpoint announced in the response, plus up to a second. */
 static uint64_t checkpoint_wait_us(struct crowd *c, const char *answer)
 {
 	static const char BEFORE[] = "\"checkpoint_in_ms\":\"";
@@ -148,14 +150,15 @@ static void await_next_act(struct person *p)
 		p->crowd->busy--;
 		return;
 	}
-	/* Else the timer counts from the start of this turn, and is early. */
+	/* Otherwise the timer counts from the start of this event-loop
+	 * iteration and fires early. */
 	ev_now_update(p->crowd->site.loop);
 	ev_timer_set(&p->timer,
 		     due_us > now_us ? (double)(due_us - now_us) / 1e6 : 0, 0);
 	ev_timer_start(p->crowd->site.loop, &p->timer);
 }
 
-/* One to three minutes of the hour pass between reading and the click. */
+/* A user votes one to three simulated minutes after reading the proposal. */
 static void plan_hour(struct person *p, uint64_t start_us)
 {
 	struct crowd *c = p->crowd;
@@ -204,7 +207,7 @@ static bool is_submitting(const struct person *p)
 	return strcmp(*p->request, SUBMIT) == 0;
 }
 
-/* The act is given up. */
+/* Count a failed request and abandon the current action. */
 static void count_failure(struct person *p, unsigned status)
 {
 	struct http_users_report *r = p->crowd->report;
@@ -254,7 +257,7 @@ static void on_due(struct ev_loop *loop, ev_timer *timer, int events)
 	ask(p);
 }
 
-/* --- Answers --- */
+/* --- Responses --- */
 
 static bool says_counted(struct crowd *c, const char *answer)
 {
@@ -386,8 +389,8 @@ static enum err gather(struct crowd *c, struct err_text *text)
 	while (c->arrived < c->count) {
 		if (c->report->streams_lost > 0 || clock_mono_us() > until_us)
 			return err_set(text, ERR_UNREACHABLE,
-				       "%s took only %" PRIu32 " of %" PRIu32
-				       " event streams",
+				       "%s accepted only %" PRIu32
+				       " of %" PRIu32 " event streams",
 				       c->plan->url, c->arrived, c->count);
 		while (next < c->count && next - c->arrived < ARRIVING_MAX) {
 			let_in(c, next++);
@@ -426,7 +429,8 @@ static void pass_hour(struct crowd *c)
 	c->report->lost += c->busy;
 }
 
-/* Lets the callers of ev_run look at the clock when all is silent. */
+/* Makes ev_run() return periodically, so that its callers can check
+ * timeouts. */
 static void on_tick(struct ev_loop *loop, ev_timer *timer, int events)
 {
 	(void)timer;

@@ -1,9 +1,10 @@
-/* People who have the page of one proposal open, and vote there.
+/* Simulated users who open the page of one proposal and vote on it.
  *
- * Each holds an event stream and makes the requests of src/web, one after the
- * other on a second connection. What they do is planned by the clock, not by
- * answers, and every time counts from when it was due. Work that a phone does
- * itself, signing and checking signatures, is no part of it. */
+ * Each user keeps an event stream open and sends the requests of src/web
+ * sequentially on a second connection. Actions are scheduled by the clock
+ * rather than by responses, and every latency is measured from the time the
+ * action was due. Client-side work, such as signing and verifying signatures,
+ * is not included. */
 #ifndef BCAI_CLI_LOAD_HTTP_USERS_H
 #define BCAI_CLI_LOAD_HTTP_USERS_H
 
@@ -14,26 +15,26 @@ struct http_users_plan {
 	const struct cli *cli;
 	const char *url;
 	uint32_t proposal;
-	const struct bulk *ballots;    /* one for each person */
-	const struct public_key *keys; /* the same */
-	uint32_t slow_readers;	       /* ask for all events, and read none */
-	uint64_t seconds;	       /* into which the hour is pressed */
+	const struct bulk *ballots;    /* one per user */
+	const struct public_key *keys; /* one per user */
+	uint32_t slow_readers;	       /* subscribe to all events, never read */
+	uint64_t seconds;	       /* duration of the simulated hour */
 };
 
-/* What it holds is the caller's, also after an error. */
+/* The caller owns the contents, even after an error. */
 struct http_users_report {
 	struct latencies finality; /* from the click */
-	struct latencies reading;  /* of each request that reads */
-	struct latencies page;	   /* of all that open the proposal */
-	struct latencies receipt;  /* from the click until it has the result */
-	json_t *refusals;	   /* how many by method and status */
+	struct latencies reading;  /* of each read request */
+	struct latencies page;	   /* of loading the proposal page */
+	struct latencies receipt;  /* from the click to a full receipt */
+	json_t *refusals;	   /* counts by method and status */
 	uint64_t requests, refused, lost, streams_lost;
-	uint64_t tallies; /* that streams brought */
-	uint64_t heard;	  /* people who saw the tally move after their click */
+	uint64_t tallies; /* tally events received */
+	uint64_t heard;	  /* users who saw the tally change after voting */
 };
 
-/* ERR_UNREACHABLE when not all can connect at first; later failures are
- * counted. */
+/* Run the simulation. Returns ERR_UNREACHABLE if not all users can connect at
+ * the start. Later failures are counted in the report. */
 enum err http_users_run(struct http_users_report *out,
 			const struct http_users_plan *plan,
 			struct err_text *text) MUST_USE;

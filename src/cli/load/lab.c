@@ -67,7 +67,9 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 		e = file_path(made, tmp && *tmp ? tmp : "/tmp",
 			      "bcai-gov.XXXXXX");
 		if (!e && !mkdtemp(made))
-			e = err_set(text, ERR_IO, "%s cannot be made", made);
+			e = err_set(text, ERR_IO,
+				    "cannot create the temporary directory %s",
+				    made);
 		lab->temporary = true;
 	}
 	if (cli_takes(lab->cli, "http") && cli_flag(lab->cli, "http")) {
@@ -80,7 +82,8 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 	lab->own = e == ERR_OK;
 	if (e && lab->temporary && lab->net->dir[0] &&
 	    network_remove(lab->net->dir, text))
-		cli_note(lab->cli, "%s was left behind", lab->net->dir);
+		cli_note(lab->cli, "cannot remove the temporary directory %s",
+			 lab->net->dir);
 	return e;
 }
 
@@ -138,7 +141,8 @@ enum err lab_wait_height(const struct lab *lab, uint64_t height,
 		}
 		if (clock_mono_ms() > until)
 			return err_set(text, ERR_TIMEOUT,
-				       "%s does not reach height %" PRIu64,
+				       "timeout: node %s did not reach height "
+				       "%" PRIu64,
 				       lab->net->nodes[i].name, height);
 		clock_sleep_ms(10);
 	}
@@ -180,9 +184,9 @@ static enum err wait_vote(const struct lab *lab, uint32_t number, bool wanted,
 			return ERR_OK;
 		if (clock_mono_ms() > until)
 			return err_set(text, ERR_TIMEOUT,
-				       "proposal %" PRIu32 " does not %s",
-				       number,
-				       wanted ? "open for votes" : "end");
+				       "timeout: voting on proposal %" PRIu32
+				       " did not %s",
+				       number, wanted ? "start" : "end");
 		clock_sleep_ms(10);
 	}
 }

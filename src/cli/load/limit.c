@@ -103,7 +103,8 @@ static enum err run_all(double *per_second, const struct message *messages,
 	took = clock_mono_us() - began;
 	free(list);
 	*per_second = (double)sum * 1e6 / (double)took;
-	return bad ? err_set(text, ERR_CHECK_FAILED, "a signature is bad")
+	return bad ? err_set(text, ERR_CHECK_FAILED,
+			     "a generated transaction has an invalid signature")
 		   : ERR_OK;
 }
 

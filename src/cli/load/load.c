@@ -60,16 +60,16 @@ static enum err take_http_options(struct load *l)
 
 	if (!l->http && (cli_flag(cli, "tls") || cli_flag(cli, "slow-readers")))
 		return err_set(&l->text, ERR_USAGE,
-			       "--tls and --slow-readers go with --http");
+			       "--tls and --slow-readers require --http");
 	if (!l->http)
 		return ERR_OK;
 	for (size_t i = 0; i < sizeof(OTHERS) / sizeof(OTHERS[0]); i++)
 		if (cli_flag(cli, OTHERS[i]))
-			return err_set(
-				&l->text, ERR_USAGE,
-				"--%s does not go with --http: each person "
-				"votes once, on a network made for it",
-				OTHERS[i]);
+			return err_set(&l->text, ERR_USAGE,
+				       "--%s cannot be used with --http, where "
+				       "each simulated user votes once on a "
+				       "newly started network",
+				       OTHERS[i]);
 	l->total = l->clients;
 	e = cli_number(cli, "slow-readers", 40000, &l->slow_readers, &l->text);
 	return e ? e : load_http_prepare(l->clients, l->slow_readers, &l->text);
@@ -112,13 +112,18 @@ static enum err take_options(struct load *l)
 			       &l->delegating, text);
 	if (!e && l->delegating > l->bystanders)
 		e = err_set(text, ERR_USAGE,
-			    "only --bystanders delegate: there are %" PRIu64,
+			    "--delegating must not exceed --bystanders, which "
+			    "is %" PRIu64,
 			    l->bystanders);
 	if (!e && l->bystanders > 0 && cli_option(cli, "network"))
-		e = err_set(text, ERR_USAGE,
-			    "a running network has the accounts it has");
+		e = err_set(
+			text, ERR_USAGE,
+			"--bystanders cannot be used with --network: accounts "
+			"are only created for a newly started network");
 	if (!e && (!l->clients || !l->seconds || !l->ballots || !l->in_flight))
-		e = err_set(text, ERR_USAGE, "none of these may be 0");
+		e = err_set(text, ERR_USAGE,
+			    "--clients, --seconds, --ballots-per-tx and "
+			    "--in-flight must be at least 1");
 	l->total = rate_to_sign_for(l) * l->seconds;
 	if (!e)
 		e = cli_number(cli, "txs", 100000000, &l->total, text);
@@ -252,8 +257,8 @@ static enum err open_lab(struct load *l)
 			e = keep_voters(l);
 		if (!e && l->name_count == 0)
 			e = err_set(&l->text, ERR_KEY_UNKNOWN,
-				    "%s has no keys, without a passphrase, of "
-				    "accounts that may vote",
+				    "%s contains no unencrypted key of an "
+				    "account that is eligible to vote",
 				    l->lab.net->keys);
 		if (l->clients > l->name_count)
 			l->clients = l->name_count;
@@ -295,8 +300,8 @@ static enum err count_proposals(struct load *l)
 		needed = l->ballots;
 	if (needed > LIMIT_PROPOSALS_OPEN)
 		return err_set(&l->text, ERR_USAGE,
-			       "%" PRIu64 " voters would change their ballots "
-			       "too often; use more --clients",
+			       "%" PRIu64 " voters would exceed the limit on "
+			       "ballot changes; increase --clients",
 			       l->clients);
 	l->proposal_count = (uint32_t)needed;
 	l->proposals = mem_alloc(needed * sizeof(*l->proposals));
@@ -341,9 +346,9 @@ static enum err make_proposals(struct load *l)
 			e = err_set(
 				&l->text,
 				error_from_number(l->bulk.items[i].code),
-				"the load needs %" PRIu32
-				" proposals open at once; start the network "
-				"with --param proposal.max_open=1024",
+				"the load test needs %" PRIu32
+				" proposals open at the same time; start the "
+				"network with --param proposal.max_open=1024",
 				l->proposal_count);
 	}
 	bulk_clear(&l->bulk);
@@ -381,7 +386,7 @@ static enum err delegate_some(struct load *l, uint64_t from, uint64_t to)
 		e = send(l, &run);
 	if (!e && run.refused > 0)
 		e = err_set(&l->text, ERR_CHECK_FAILED,
-			    "%" PRIu32 " delegations were refused",
+			    "%" PRIu32 " delegations were rejected",
 			    run.refused);
 	bulk_clear(&l->bulk);
 	return e;
@@ -620,19 +625,19 @@ static void show_figures(struct cli *cli, const json_t *o)
 	putchar('\n');
 	latencies_show("latency", ms);
 	if (json_get_number(o, "nodes_lost") > 0) {
-		printf("nodes      ended %" PRIu64
-		       " times meanwhile; what they had not answered went "
-		       "through others\n",
+		printf("nodes      %" PRIu64
+		       " disconnect(s) during the run; unanswered transactions "
+		       "were resent through other nodes\n",
 		       json_get_number(o, "nodes_lost"));
 	} else {
-		printf("cpu        %.2f s of all nodes, %.0f us a finalised "
+		printf("cpu        %.2f s for all nodes, %.0f us per finalised "
 		       "transaction\n",
 		       real(o, "cpu_s"), real(o, "cpu_us_per_tx"));
-		printf("memory     %.0f MiB a node\n", real(o, "rss_mb"));
+		printf("memory     %.0f MiB per node\n", real(o, "rss_mb"));
 	}
 	if (json_object_get(o, "limit_ratio"))
-		printf("limit      %.0f signatures/s on this machine, %.2f of "
-		       "it reached\n",
+		printf("limit      this machine verifies %.0f signatures/s; "
+		       "the run reached %.2f of that\n",
 		       real(o, "verify_per_s"), real(o, "limit_ratio"));
 }
 
@@ -699,8 +704,8 @@ static enum err run_load(struct load *l, json_t **out)
 	l->cpu_us = network_cpu_us(l->lab.net) - l->cpu_us;
 	if (!e && !l->rate && !cli_option(l->cli, "txs") &&
 	    l->bulk.count == l->total)
-		cli_note(l->cli, "all that was signed ahead went out before "
-				 "the time was up; --txs signs more");
+		cli_note(l->cli, "all pre-signed transactions were sent before "
+				 "the time limit; use --txs to sign more");
 	if (!e)
 		e = measure_limit(l);
 	if (!e)
@@ -731,39 +736,59 @@ static int cmd_LOAD(struct cli *cli)
 
 static const struct cli_option LOAD_OPTIONS[] = {
 	{"network", "DIR", false,
-	 "use the running network of testnet up or load; absent: start one"},
-	{"validators", "N", false, "validators of the started network; 4"},
+	 "Use the running network in DIR, created by testnet up or load "
+	 "(default: start a new network)"},
+	{"validators", "N", false,
+	 "Number of validators in the new network (default: 4)"},
 	{"dir", "DIR", false,
-	 "start the network there, and leave it running; absent: it is "
-	 "removed at the end"},
-	{"clients", "C", false, "accounts that sign; 500"},
+	 "Start the network in DIR and leave it running (default: a temporary "
+	 "directory, removed at the end)"},
+	{"clients", "C", false,
+	 "Number of accounts that send transactions (default: 500, or 10000 "
+	 "with --http)"},
 	{"bystanders", "N", false,
-	 "further accounts of a started network, that do not vote; 0"},
+	 "Number of additional accounts in the new network that do not vote "
+	 "(default: 0)"},
 	{"delegating", "N", false,
-	 "of these, how many delegate to one in fifty of those that sign; 0"},
-	{"rate", "R", false, "transactions a second; 0: as many as go"},
-	{"seconds", "S", false, "for how long; 10"},
-	{"txs", "N", false, "transactions, at most; rate times seconds"},
-	{"ballots-per-tx", "K", false, "ballots in each, 1 to 128; 1"},
+	 "Number of bystanders that delegate; one in fifty clients is a "
+	 "delegate (default: 0)"},
+	{"rate", "R", false,
+	 "Transactions to send per second, or 0 for as fast as possible "
+	 "(default: 0)"},
+	{"seconds", "S", false,
+	 "Duration of the run in seconds (default: 10, or 60 with --http)"},
+	{"txs", "N", false,
+	 "Maximum number of transactions (default: rate times seconds; without "
+	 "a rate, up to 24000 per second)"},
+	{"ballots-per-tx", "K", false,
+	 "Ballots per transaction, from 1 to 128 (default: 1)"},
 	{"http", NULL, false,
-	 "the clients are people who listen, read and vote once in the web app "
-	 "of an observer, an hour pressed into --seconds; then 10,000 and 60 "
-	 "by default"},
-	{"tls", NULL, false, "with --http: over TLS"},
+	 "Simulate web app users on an observer; each follows the event "
+	 "stream, reads a proposal and votes once"},
+	{"tls", NULL, false, "With --http, connect over TLS"},
 	{"slow-readers", "N", false,
-	 "with --http: further streams that ask for all events and read none; "
-	 "0"},
-	{"in-flight", "N", false, "most unanswered at a time; 4096"},
+	 "With --http, number of additional streams that subscribe to all "
+	 "events but never read them (default: 0)"},
+	{"in-flight", "N", false,
+	 "Maximum number of transactions awaiting a response (default: 4096)"},
 	{"limit", NULL, false,
-	 "measure also how fast this machine verifies these signatures when "
-	 "it does nothing else"},
+	 "Also measure how fast this machine verifies the same signatures when "
+	 "otherwise idle"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_LOAD = {
 	.words = "load",
 	.group = CLI_GROUP_MEASURE,
 	.arguments = "",
-	.doc = "send many transactions and measure the way to finality",
+	.doc = "Measure throughput and time to finality under load",
+	.details =
+		"Starts a local test network, or uses the one given with "
+		"--network. Creates proposals, sends pre-signed ballots, and "
+		"reports throughput, latency, CPU time and memory. Latency is "
+		"measured from the time at which a transaction was due to be "
+		"sent. With --http, one hour of user activity is compressed "
+		"into --seconds, and the command exits with 6 if a request was "
+		"lost or refused or a ballot is missing from the tally.",
 	.options = LOAD_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_LOAD,

@@ -12,7 +12,8 @@
 
 #define SPARE_FILES 256u
 
-/* A stream each, and a second connection for those who were active lately. */
+/* Each user needs a stream, and recently active users need a second
+ * connection. */
 enum err load_http_prepare(uint64_t people, uint64_t slow_readers,
 			   struct err_text *text)
 {
@@ -24,12 +25,13 @@ enum err load_http_prepare(uint64_t people, uint64_t slow_readers,
 	if (files.rlim_max >= needed && setrlimit(RLIMIT_NOFILE, &files) == 0)
 		return ERR_OK;
 	return err_set(text, ERR_USAGE,
-		       "so many need about %" PRIu64
-		       " open files, and the limit is %" PRIu64 " (ulimit -Hn)",
+		       "this many users need about %" PRIu64
+		       " open files, but the limit is %" PRIu64
+		       "; raise it (ulimit -Hn) or reduce --clients",
 		       needed, (uint64_t)files.rlim_max);
 }
 
-/* Unequal parts, so that choices that were mixed up would show. */
+/* The shares are unequal, so that mixed-up choices would show in the tally. */
 uint32_t load_http_choice(uint64_t number)
 {
 	if (number % 7 == 0)
@@ -37,7 +39,7 @@ uint32_t load_http_choice(uint64_t number)
 	return number % 7 < 3 ? CHOICE_AGAINST : CHOICE_FOR;
 }
 
-/* --- What it cost --- */
+/* --- Resource usage --- */
 
 struct usage {
 	uint64_t nodes_us, observer_us, own_us;
@@ -66,7 +68,7 @@ static json_t *cpu_value(struct usage before, struct usage after)
 			 (double)(after.own_us - before.own_us) / 1e6);
 }
 
-/* The most that was ever resident, as the kernel noted it. */
+/* Peak resident memory, as reported by the kernel. */
 static json_t *peak_mb_value(pid_t pid)
 {
 	static const char NAME[] = "VmHWM:";
@@ -86,7 +88,7 @@ static json_t *peak_mb_value(pid_t pid)
 	return value;
 }
 
-/* --- What came of it --- */
+/* --- Results --- */
 
 static void put_report(json_t *o, struct http_users_report *r)
 {
@@ -173,13 +175,14 @@ void load_http_show(struct cli *cli, const json_t *figures)
 	const char *name;
 
 	(void)cli;
-	printf("people     %s at %s, beside %s\n", count_of(o, "clients"),
+	printf("users      %s at %s, plus %s\n", count_of(o, "clients"),
 	       json_get_text(o, "url"),
 	       show_some(json_get_number(o, "slow_readers"), "slow reader"));
-	printf("ballots    %s final, %s with a receipt, %s in the tally\n",
+	printf("ballots    %s finalised, %s with a receipt, %s in the tally\n",
 	       count_of(o, "finalised"), count_of(o, "receipts"),
 	       count_of(o, "counted"));
-	printf("streams    %s saw the tally move, %s tallies told, %s lost\n",
+	printf("streams    %s saw the tally change, %s tally events received, "
+	       "%s lost\n",
 	       count_of(o, "heard"), count_of(o, "tallies"),
 	       count_of(o, "streams_lost"));
 	printf("requests   %s, %s lost, %s refused", count_of(o, "requests"),
@@ -194,7 +197,7 @@ void load_http_show(struct cli *cli, const json_t *figures)
 	fputs("cpu      ", stdout);
 	json_object_foreach (json_object_get(o, "cpu_s_of"), name, value)
 		printf("  %s %.1f s", name, json_number_value(value));
-	printf("\nmemory     %.0f MiB of the observer at its peak\n",
+	printf("\nmemory     %.0f MiB peak on the observer\n",
 	       json_number_value(json_object_get(o, "peak_rss_mb")));
 	printf("complete   %s\n", show_mark(json_get_flag(o, "complete")));
 }

@@ -1,19 +1,20 @@
-/* `load --http`: a crowd on the observer of a network made for it, and what
- * came of that. */
+/* Driver and report of `load --http`, which runs simulated users against the
+ * observer of a newly started network. */
 #ifndef BCAI_CLI_LOAD_LOAD_HTTP_H
 #define BCAI_CLI_LOAD_LOAD_HTTP_H
 
 #include "cli/load/http_users.h"
 #include "cli/load/lab.h"
 
-/* Before anything starts: raise the limit of open files. ERR_USAGE when it is
- * too low for so many. */
+/* Raise the open file limit; call this before starting the network. Returns
+ * ERR_USAGE if the hard limit is too low for this many users. */
 enum err load_http_prepare(uint64_t people, uint64_t slow_readers,
 			   struct err_text *text) MUST_USE;
-/* How person `number` votes. */
+/* Returns the choice that user `number` votes for. */
 uint32_t load_http_choice(uint64_t number);
-/* Sets the plan's URL. *figures is the caller's; its `complete` says whether
- * nothing was lost or refused and the tally has every ballot. */
+/* Set the plan's URL and run the simulation. The caller owns *figures. Its
+ * field `complete` is true if nothing was lost or refused and the tally
+ * contains every ballot. */
 enum err load_http_run(json_t **figures, const struct lab *lab,
 		       struct http_users_plan *plan,
 		       struct err_text *text) MUST_USE;

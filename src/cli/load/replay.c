@@ -129,7 +129,7 @@ static enum err make_genesis(struct replay *r, struct genesis *genesis)
 		e = set_rules(r, genesis);
 	if (!e)
 		e = add_account(r, genesis, REPLAY_PROPOSER, 0);
-	progress_begin(&progress, r->cli, "making accounts", "accounts",
+	progress_begin(&progress, r->cli, "creating accounts", "accounts",
 		       account_count(r));
 	for (uint32_t i = 0; !e && i < account_count(r); i++) {
 		char name[REPLAY_NAME_BYTES];
@@ -465,15 +465,15 @@ static void show_report(struct cli *cli, const json_t *o)
 	table_print(&t, stdout);
 	color_begin(cli, json_get_flag(o, "equal") ? COLOR_GREEN : COLOR_RED);
 	printf("%s: %s ballots on %" PRIu64 " nodes in %s",
-	       json_get_flag(o, "equal") ? "every sum equals the file's"
-					 : "NOT every sum equals the file's",
+	       json_get_flag(o, "equal") ? "all totals match the file"
+					 : "some totals DO NOT match the file",
 	       show_count(json_get_number(o, "ballots")),
 	       json_get_number(o, "nodes"),
 	       show_duration(json_get_number(o, "ms")));
 	color_end(cli);
 	putchar('\n');
 	if (json_get_number(o, "without_power") > 0)
-		printf("%s without any power: not sent, and not compared\n",
+		printf("%s with zero voting power: not sent and not compared\n",
 		       show_some(json_get_number(o, "without_power"),
 				 "ballot"));
 }
@@ -528,8 +528,8 @@ static void show_voters(struct cli *cli, const json_t *o)
 	const json_t *row;
 	size_t i;
 
-	printf("%s in %s; a network for them, and the replay:\n"
-	       "bcai-gov testnet up --voters %s",
+	printf("wrote %s to %s; to start a network for them and run the "
+	       "replay:\nbcai-gov testnet up --voters %s",
 	       show_some(json_get_number(o, "voters"), "voter"),
 	       json_get_text(o, "voters_file"),
 	       json_get_text(o, "voters_file"));
@@ -593,16 +593,26 @@ static int cmd_REPLAY(struct cli *cli)
 }
 
 static const struct cli_option REPLAY_OPTIONS[] = {
-	{"titles", "FILE.csv", false, "titles of the proposals, by number"},
-	{"dir", "DIR", false, "start the network there and leave it"},
-	{"validators", "N", false, "validators of that network; 4"},
-	{"network", "DIR", false, "use the running network of testnet up"},
-	{"seed", "TEXT", false, "what the voters' keys are derived from"},
+	{"titles", "FILE.csv", false,
+	 "Read proposal titles from a CSV file with the columns proposal and "
+	 "title"},
+	{"dir", "DIR", false,
+	 "Start the network in DIR and leave it running (default: a temporary "
+	 "directory, removed at the end)"},
+	{"validators", "N", false,
+	 "Number of validators in the new network (default: 4)"},
+	{"network", "DIR", false,
+	 "Use the running network in DIR, created by testnet up (default: "
+	 "start a new network)"},
+	{"seed", "TEXT", false,
+	 "Text from which the voters' keys are derived (default: "
+	 "\"" DEFAULT_SEED "\")"},
 	{"independent", NULL, false,
-	 "all proposals at once, an account for each ballot: faster, but no "
-	 "voter has a history"},
+	 "Open all proposals at once and use a new account for each ballot; "
+	 "faster, but voters have no history"},
 	{"voters-file", "FILE.csv", false,
-	 "only write the voters as testnet up --voters takes them"},
+	 "Write the voters to a file for testnet up --voters instead of "
+	 "running the replay"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_REPLAY = {
@@ -611,7 +621,13 @@ const struct cli_command COMMAND_REPLAY = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE.csv",
-	.doc = "run a recorded election through a network and compare the sums",
+	.doc = "Replay a recorded election and compare the totals",
+	.details = "Casts the ballots of FILE.csv on a local test network and "
+		   "compares the tallies of every running node with the totals "
+		   "in the file. The file has the columns proposal, voter, "
+		   "choice (for, against or abstain, or 1 to 3) and power; the "
+		   "output of vote list -o csv is also accepted. Exits with 6 "
+		   "if any total differs.",
 	.options = REPLAY_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_REPLAY,

@@ -7,9 +7,9 @@
 #include <poll.h>
 #include <string.h>
 
-#define WINDOW	 32u /* questions on their way */
+#define WINDOW	 32u /* maximum requests in flight */
 #define AGAIN_MS 200u
-#define GRACE_MS 1000u /* So that the node's own time-out is heard. */
+#define GRACE_MS 1000u /* so that the node's timeout comes first */
 
 enum err asker_open(struct asker *s)
 {
@@ -18,7 +18,7 @@ enum err asker_open(struct asker *s)
 	const enum err e = cli_ask(cli, "node.status", NULL, &status, s->error);
 
 	json_decref(status);
-	s->client = cli->client; /* The stream gets another. */
+	s->client = cli->client; /* The event stream opens its own. */
 	cli->client = NULL;
 	return e;
 }
@@ -60,7 +60,7 @@ enum err asker_ask(struct asker *s, const char *method, json_t *params,
 	}
 }
 
-/* --- Many at once --- */
+/* --- Pipelined requests --- */
 
 struct asking {
 	struct asker *asker;
@@ -69,7 +69,7 @@ struct asking {
 	asker_taker *take;
 	void *context;
 	size_t sent, answered;
-	json_t *later; /* the indexes of those that were too early */
+	json_t *later; /* indexes of the requests to retry */
 };
 
 static enum err ask_alone(struct asking *a, size_t index)
@@ -120,8 +120,9 @@ static enum err take_answer(struct asking *a, const json_t *answer)
 	if (is_ours && result)
 		return a->take(a->context, index, result);
 	if (!refusal)
-		return admin_error_set(a->asker->error, ERR_RPC_PARSE,
-				       "the node's answer fits no question");
+		return admin_error_set(
+			a->asker->error, ERR_RPC_PARSE,
+			"the node's response does not match any request");
 	e = admin_error_take(a->asker->error, refusal);
 	if (!is_ours || !(is_early(e) || e == ERR_UNKNOWN_ACCOUNT))
 		return e;

@@ -1,6 +1,8 @@
-/* Questions to the node, beside the stream of events, which has cli->client.
+/* RPC client for the exporter's queries. It is separate from the event stream,
+ * which uses cli->client.
  *
- * A question that the node cannot answer yet is repeated until --timeout. */
+ * If the node is busy, not ready or rate-limiting, a request is retried until
+ * --timeout expires. */
 #ifndef BCAI_CLI_POSTGRES_ASKER_H
 #define BCAI_CLI_POSTGRES_ASKER_H
 
@@ -8,23 +10,26 @@
 
 struct asker {
 	struct cli *cli;
-	struct admin_error *error;   /* Borrowed; of the last failure. */
+	struct admin_error *error;   /* Borrowed; receives the last error. */
 	struct admin_client *client; /* NULL with --node */
 };
 
-/* Connect, and check the network that options or a pin name. */
+/* Connect, and verify that the node belongs to the network that the options or
+ * a pin specify. */
 enum err asker_open(struct asker *s) MUST_USE;
-/* The stream, too. It may be opened again. */
+/* Close this connection and the event stream. They can be opened again. */
 void asker_close(struct asker *s);
 
-/* `params` is borrowed and may be NULL; *result is the caller's. */
+/* Send one request. `params` is borrowed and may be NULL. The caller owns
+ * *result. */
 enum err asker_ask(struct asker *s, const char *method, json_t *params,
 		   json_t **result) MUST_USE;
 
-/* `result` is lent. */
+/* Callback for the response to request `index`. `result` is borrowed. */
 typedef enum err asker_taker(void *context, size_t index, json_t *result);
-/* Ask with each of `questions`, on the socket many at once. Answers are taken
- * in any order. An account that the node does not know gives none. */
+/* Call `method` once for each parameter object in `questions`, pipelined if the
+ * connection is a local socket. `take` receives the responses in any order. It
+ * is not called for an account that the node does not know. */
 enum err asker_ask_each(struct asker *s, const char *method,
 			const json_t *questions, asker_taker *take,
 			void *context) MUST_USE;

@@ -24,13 +24,12 @@ void copier_fini(struct copier *c)
 
 enum err copier_differ(struct admin_error *error, uint64_t height)
 {
-	return export_refuse(
-		error, ERR_CHECK_FAILED,
-		"compare with other nodes; if this one is right, export into "
-		"another --schema",
-		"the node has another block at height %" PRIu64
-		" than the database",
-		height);
+	return export_refuse(error, ERR_CHECK_FAILED,
+			     "compare the block with other nodes; if this node "
+			     "is correct, export into another --schema",
+			     "the node's block at height %" PRIu64
+			     " differs from the block in the database",
+			     height);
 }
 
 static enum err send_lines(struct copier *c, enum copier_table table)
@@ -51,7 +50,7 @@ static enum err end_row(struct copier *c, enum copier_table table)
 						 : send_lines(c, table);
 }
 
-/* A field for each of the names, which NULL ends. */
+/* Append one field for each name in the NULL-terminated list `names`. */
 static void put_members(struct lines *l, const json_t *o,
 			const char *const *names)
 {
@@ -98,7 +97,8 @@ static enum err put_block(void *context, size_t index, json_t *block)
 	return end_row(c, COPIER_BLOCKS);
 }
 
-/* Its kind, nonce and content; nulls for what this program cannot read. */
+/* Append a transaction's kind, nonce and content, or nulls if this release
+ * cannot decode it. */
 static void put_content(struct copier *c, const char *hex)
 {
 	struct lines *l = &c->lines[COPIER_TRANSACTIONS];
@@ -171,7 +171,7 @@ static enum err ask_waiting(struct copier *c, enum copier_table table)
 	return e;
 }
 
-/* Takes `event`. */
+/* Takes ownership of `event`. */
 static enum err add_waiting(struct copier *c, enum copier_table table,
 			    json_t *event)
 {

@@ -1,6 +1,7 @@
-/* Events made into the rows of blocks, transactions and events, with what the
- * node says of each block and transaction. They are gathered and sent by COPY;
- * the caller has the database's transaction. */
+/* Conversion of events into rows of the tables blocks, transactions and events.
+ *
+ * The details of each block and transaction are fetched from the node. Rows are
+ * buffered and sent with COPY. The caller manages the database transaction. */
 #ifndef BCAI_CLI_POSTGRES_COPIER_H
 #define BCAI_CLI_POSTGRES_COPIER_H
 
@@ -15,26 +16,28 @@ enum copier_table {
 	COPIER_TABLES
 };
 
-/* The caller sets the first four, and zeros the rest. */
+/* The caller sets the first four fields and zeroes the rest. */
 struct copier {
 	struct database *db;
 	struct asker *asker;
 	struct hash genesis;
-	bool contents; /* ask what each transaction says */
+	bool contents; /* fetch the content of each transaction */
 	struct lines lines[COPIER_TABLES];
-	json_t *waiting[COPIER_EVENTS]; /* events whose row needs a question */
+	json_t *waiting[COPIER_EVENTS]; /* events that need an RPC request */
 };
 
 void copier_fini(struct copier *c);
 
-/* `event` is borrowed. `parent` is the hash of the block before a block's
- * event, or empty. Errors as of copier_flush, which it may call. */
+/* Add an event, which is borrowed. For a block event, `parent` is the hash of
+ * the previous block, or empty. May call copier_flush() and return its
+ * errors. */
 enum err copier_add(struct copier *c, json_t *event,
 		    const char *parent) MUST_USE;
-/* Send all that was added. ERR_CHECK_FAILED: a block has another parent. */
+/* Send all buffered rows. Returns ERR_CHECK_FAILED if a block's hash or parent
+ * is not the expected one. */
 enum err copier_flush(struct copier *c) MUST_USE;
 
-/* That error, of the block at `height`. */
+/* Set that ERR_CHECK_FAILED error for the block at `height`. */
 enum err copier_differ(struct admin_error *error, uint64_t height);
 
 #endif

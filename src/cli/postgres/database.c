@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TYPE_TEXT  25 /* The server's number for it. */
+#define TYPE_TEXT  25 /* PostgreSQL's OID of the type text */
 #define PARAMS_MAX 4
 
 struct database {
@@ -17,8 +17,9 @@ struct database {
 
 /* --- Errors --- */
 
-/* By SQLSTATE: connection, rolled back, resources, operator, system; a standby,
- * a session that was idle for too long, a lock. */
+/* Returns true for the SQLSTATE of a transient error: connection failure,
+ * rollback, lack of resources, operator intervention, system error, read-only
+ * standby, idle session timeout, or unavailable lock. */
 static bool may_pass(const char *state)
 {
 	static const char *const BEGINNINGS[] = {
@@ -31,7 +32,8 @@ static bool may_pass(const char *state)
 	return false;
 }
 
-/* Only the first line: the others quote rows and statements. */
+/* Report only the first line of the server's message, because the other lines
+ * quote rows and statements. */
 static enum err fail(struct database *db, const PGresult *result)
 {
 	const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
@@ -47,7 +49,7 @@ static enum err fail(struct database *db, const PGresult *result)
 			     line);
 }
 
-/* Takes `result`. */
+/* Check the status of `result`, and free it. */
 static enum err expect(struct database *db, PGresult *result,
 		       ExecStatusType wanted)
 {
@@ -61,8 +63,8 @@ static enum err expect(struct database *db, PGresult *result,
 
 /* --- Connecting --- */
 
-/* An @ or / that is not escaped puts a part of the password into what follows
- * it in a URI, and libpq would quote that. */
+/* An unescaped @ or / in a URI moves part of the password into the host, port
+ * or database name, which libpq would quote in its errors. */
 static bool has_spilled(const PQconninfoOption *o)
 {
 	if (strcmp(o->keyword, "host") == 0)
@@ -93,11 +95,10 @@ enum err database_check_target(const char *target, bool *has_password,
 	PQconninfoFree(options);
 	if (good)
 		return ERR_OK;
-	return err_set(
-		text, ERR_USAGE,
-		"a database is named like postgresql://USER@HOST/NAME or "
-		"'host=HOST dbname=NAME'; in a URI's password write @ "
-		"as %%40, / as %%2F and %% as %%25");
+	return err_set(text, ERR_USAGE,
+		       "invalid database; use postgresql://USER@HOST/NAME or "
+		       "'host=HOST dbname=NAME', and in a URI's password write "
+		       "@ as %%40, / as %%2F and %% as %%25");
 }
 
 static void ignore_notice(void *context, const char *message)
@@ -106,7 +107,7 @@ static void ignore_notice(void *context, const char *message)
 	(void)message;
 }
 
-/* What stands before "dbname" is a default, which the target overrules. */
+/* The keywords before "dbname" are defaults that `target` can override. */
 static PGconn *connect_to(const char *target)
 {
 	const char *const names[] = {
@@ -134,12 +135,13 @@ static enum err check_encoding(struct database *db)
 	if (name && strcmp(name, "UTF8") == 0)
 		return ERR_OK;
 	snprintf(line, sizeof(line),
-		 "its encoding is %.32s, and voters' texts need UTF8",
+		 "the database encoding is %.32s, but UTF8 is required to "
+		 "store voters' texts",
 		 name ? name : "unknown");
 	cli_error_set(db->error, ERR_DATABASE, line);
-	snprintf(
-		db->error->hint, sizeof(db->error->hint),
-		"make one with: createdb -E UTF8 -T template0 -l C.UTF-8 NAME");
+	snprintf(db->error->hint, sizeof(db->error->hint),
+		 "create a UTF8 database with: createdb -E UTF8 -T template0 "
+		 "-l C.UTF-8 NAME");
 	return ERR_DATABASE;
 }
 
@@ -192,7 +194,8 @@ static json_t *rows_of(const PGresult *result)
 enum err database_ask(struct database *db, const char *sql,
 		      const char *const *params, json_t **rows)
 {
-	/* With its type named, a parameter need not be used. */
+	/* Declaring the types allows a statement to leave a parameter
+	 * unused. */
 	static const Oid TYPES[PARAMS_MAX] = {TYPE_TEXT, TYPE_TEXT, TYPE_TEXT,
 					      TYPE_TEXT};
 	PGresult *result;

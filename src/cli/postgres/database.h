@@ -1,8 +1,9 @@
-/* One connection to PostgreSQL, and the only user of libpq.
+/* Blocking PostgreSQL connection. This is the only module that uses libpq.
  *
- * Every call waits for the server. Errors go to `error` of database_open:
- * ERR_DATABASE_AWAY for what may pass (no connection, a server that stops, a
- * full disk, a deadlock), ERR_DATABASE for all else. None quotes a password. */
+ * Errors are stored in the `error` passed to database_open(). ERR_DATABASE_AWAY
+ * means a transient failure, such as a lost connection, a server shutdown, a
+ * full disk or a deadlock. ERR_DATABASE means any other failure. No error text
+ * contains a password. */
 #ifndef BCAI_CLI_POSTGRES_DATABASE_H
 #define BCAI_CLI_POSTGRES_DATABASE_H
 
@@ -10,25 +11,30 @@
 
 struct database;
 
-/* Whether `target` is a URI, keywords or a database's name. ERR_USAGE. */
+/* Check that `target` is a URI, a keyword/value string or a database name.
+ * Returns ERR_USAGE if it is not. */
 enum err database_check_target(const char *target, bool *has_password,
 			       struct err_text *text) MUST_USE;
 
-/* `target` has passed that check; "" leaves all to the environment. `error` is
- * borrowed until the connection is closed. */
+/* Connect to `target`, which must have passed database_check_target(). If it is
+ * "", all settings come from the environment. `error` is borrowed until the
+ * connection is closed. */
 enum err database_open(struct database **out, const char *target,
 		       struct admin_error *error) MUST_USE;
-/* Close and null. An open transaction is rolled back. */
+/* Close the connection and set *db to NULL. An open transaction is rolled
+ * back. */
 void database_close(struct database **db);
 
-/* Statements without parameters. */
+/* Run one or more statements without parameters. */
 enum err database_run(struct database *db, const char *sql) MUST_USE;
-/* One statement. `params` are texts, NULL at the end; NULL: none. With `rows`
- * it selects one column of JSON, and *rows is an array of these: the
- * caller's, also after an error. */
+/* Run one statement. `params` is a NULL-terminated list of strings, or NULL. If
+ * `rows` is given, the statement must select one JSON column, and *rows
+ * receives an array of its values. The caller owns *rows, even after an
+ * error. */
 enum err database_ask(struct database *db, const char *sql,
 		      const char *const *params, json_t **rows) MUST_USE;
-/* Lines in the text format of COPY, with all columns of the table. */
+/* Insert `lines`, which are in COPY text format and have all columns of
+ * `table`. */
 enum err database_copy(struct database *db, const char *table,
 		       struct bytes lines) MUST_USE;
 

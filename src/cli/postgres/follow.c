@@ -34,7 +34,8 @@ static enum err subscribe(struct follower *f)
 	return e;
 }
 
-/* Into f->ahead. Events of no block are passed over. */
+/* Read the next event into f->ahead, skipping events that belong to no
+ * block. */
 static enum err receive(struct follower *f, uint64_t wait_ms)
 {
 	const struct asker *s = f->copier.asker;
@@ -55,9 +56,10 @@ static enum err receive(struct follower *f, uint64_t wait_ms)
 	return ERR_OK;
 }
 
-/* Nothing marks the end of a block. But the node writes all of its events at
- * once, so an answer on their socket comes after the last. ERR_OK without
- * f->ahead: the block is whole. */
+/* The stream does not mark the end of a block. However, the node writes all
+ * events of a block together, so a response on the same socket arrives after
+ * the last event. ERR_OK with f->ahead unset means that the block is
+ * complete. */
 static enum err receive_rest(struct follower *f)
 {
 	const struct asker *s = f->copier.asker;
@@ -74,8 +76,9 @@ static enum err receive_rest(struct follower *f)
 	return e == ERR_TIMEOUT ? ERR_OK : e;
 }
 
-/* A node drops a reader who is too slow. It goes on within the block, which may
- * be too large to ever come in one piece. */
+/* The node disconnects a slow reader. Resubscribe at the current position
+ * within the block, because a block may be too large to arrive without a
+ * disconnect. */
 static enum err read_ahead(struct follower *f, uint64_t target)
 {
 	const struct cli *cli = f->copier.asker->cli;
@@ -111,11 +114,12 @@ static enum err add_ahead(struct follower *f)
 	if (json_get_number(event, "height") != f->height ||
 	    json_get_number(event, "position") != f->position ||
 	    is_block != (f->position == 0))
-		return export_refuse(f->copier.asker->error, ERR_CHECK_FAILED,
-				     "export from another node",
-				     "the node leaves out event %" PRIu64
-				     ".%" PRIu64,
-				     f->height, f->position);
+		return export_refuse(
+			f->copier.asker->error, ERR_CHECK_FAILED,
+			"export from another node",
+			"the node's event stream skipped event %" PRIu64
+			".%" PRIu64,
+			f->height, f->position);
 	e = copier_add(&f->copier, event, f->hash);
 	if (is_block)
 		snprintf(f->hash, sizeof(f->hash), "%s",
@@ -172,13 +176,13 @@ static enum err tell_gap(const struct follower *f)
 	struct admin_error *error = f->copier.asker->error;
 	const struct admin_error said = *error;
 
-	return export_refuse(
-		error, ERR_PRUNED,
-		"export from a node with keep: all, or connect this one to "
-		"such a peer; --from begins a new schema at a later height",
-		"the export cannot go past height %" PRIu64
-		", and skips nothing: %s",
-		f->cursor->height, said.message);
+	return export_refuse(error, ERR_PRUNED,
+			     "export from a node with keep: all, or connect "
+			     "this node to such a peer; or use --from to start "
+			     "a new schema at a later height",
+			     "cannot export beyond height %" PRIu64
+			     " without leaving a gap: %s",
+			     f->cursor->height, said.message);
 }
 
 enum err follower_advance(struct follower *f, uint64_t target)

@@ -1,30 +1,33 @@
-/* The node's events, read without a gap and committed in whole blocks, each
- * commit with the cursor. After an error it is of no more use, and the
- * database's transaction must be rolled back. */
+/* Follower that copies the node's event stream into the history tables.
+ *
+ * It reads events without gaps and commits complete blocks together with the
+ * export cursor. After an error the follower cannot be used again, and the
+ * caller must roll back the database transaction. */
 #ifndef BCAI_CLI_POSTGRES_FOLLOW_H
 #define BCAI_CLI_POSTGRES_FOLLOW_H
 
 #include "cli/postgres/copier.h"
 
-/* The caller sets `copier` and `cursor`, and zeros the rest. */
+/* The caller sets `copier` and `cursor`, and zeroes the rest. */
 struct follower {
 	struct copier copier;
-	struct export_cursor *cursor; /* Borrowed; as it is committed. */
-	json_t *ahead;		      /* an event that was read, not added */
+	struct export_cursor *cursor; /* Borrowed; the committed position. */
+	json_t *ahead;		      /* event read but not yet added */
 	bool subscribed;
-	bool heard;			   /* an event came since then */
-	uint64_t height, position;	   /* of the event to come */
-	char hash[64 + 1];		   /* of the last block that began */
-	uint64_t added[COPIER_TABLES];	   /* rows since the last commit */
-	uint64_t committed[COPIER_TABLES]; /* and before */
+	bool heard;		       /* an event arrived since subscribing */
+	uint64_t height, position;     /* of the next expected event */
+	char hash[64 + 1];	       /* of the most recently begun block */
+	uint64_t added[COPIER_TABLES]; /* rows since the last commit */
+	uint64_t committed[COPIER_TABLES]; /* rows committed */
 };
 
 void follower_fini(struct follower *f);
 
-/* Read and commit the next blocks: for about a second, and at most up to
- * `target`, which the node has and is above the cursor.
+/* Read and commit blocks for about a second, but not beyond `target`. `target`
+ * must be above the cursor and at most the node's height.
  *
- * ERR_PRUNED  names the height that nobody gives */
+ * Returns ERR_PRUNED, with the height in its text, if the next block is no
+ * longer available. */
 enum err follower_advance(struct follower *f, uint64_t target) MUST_USE;
 
 #endif

@@ -50,7 +50,7 @@ void lines_append_json(struct lines *l, const json_t *value)
 	}
 }
 
-/* A NUL follows the text, and may stand in it. */
+/* `text` must be NUL-terminated and may also contain NULs. */
 static void append_escaped(struct lines *l, const char *text, size_t size)
 {
 	static const char *const ESCAPES[] = {['\0'] = "\xef\xbf\xbd",

@@ -1,5 +1,7 @@
-/* Values as the server reads them: lines in the text format of COPY, and JSON
- * for jsonb. Neither text nor jsonb can hold U+0000, so it becomes U+FFFD. */
+/* Encoder of values for PostgreSQL: rows in COPY text format, and JSON for
+ * jsonb.
+ *
+ * Neither text nor jsonb can store U+0000, so it is replaced with U+FFFD. */
 #ifndef BCAI_CLI_POSTGRES_LINES_H
 #define BCAI_CLI_POSTGRES_LINES_H
 
@@ -7,22 +9,24 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Zeros are an empty one. */
+/* A growing buffer. A zeroed struct is empty. */
 struct lines {
-	char *data; /* Owned; a NUL follows `size` bytes once there are any. */
+	char *data; /* Owned; NUL-terminated once allocated. */
 	size_t size, room;
 };
 
 void lines_fini(struct lines *l);
 void lines_append(struct lines *l, const char *data, size_t size);
-/* JSON as it is, for a parameter. */
+/* Append JSON without COPY escaping, for use as a statement parameter. */
 void lines_append_json(struct lines *l, const json_t *value);
 
-/* One field. NULL and null are null, a string is its text, all else JSON. */
+/* Append one field. NULL and JSON null become SQL null, a string becomes its
+ * text, and any other value is written as JSON. */
 void lines_field(struct lines *l, const json_t *value);
-/* A timestamptz, of milliseconds since 1970; infinity after the year 9999. */
+/* Append a timestamptz field from Unix milliseconds. Times after the year 9999
+ * become infinity. */
 void lines_time(struct lines *l, uint64_t ms);
-/* After the last field of a row. */
+/* End the row after its last field. */
 void lines_end(struct lines *l);
 
 #endif

@@ -7,7 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define PAGE	    200u /* the most rows a node gives at once */
+#define PAGE	    200u /* the node's maximum page size */
 #define STORE_BYTES (1u << 20)
 
 struct refresh {
@@ -15,7 +15,7 @@ struct refresh {
 	struct asker *asker;
 	const char *range[3]; /* the parameters of a step's select */
 	const struct refresh_step *step;
-	struct lines batch; /* a JSON array without its end */
+	struct lines batch; /* a JSON array without its closing bracket */
 	struct progress progress;
 	uint64_t of_step, of_all; /* rows */
 };
@@ -90,7 +90,8 @@ static enum err ask(struct refresh *r, const json_t *questions)
 	return e;
 }
 
-/* The questions may be millions: they stay in the server. */
+/* A step can have millions of requests, so their parameters stay in a
+ * server-side cursor. */
 static enum err declare_questions(struct refresh *r)
 {
 	static const char BEGIN[] = "DECLARE questions NO SCROLL CURSOR FOR "
@@ -146,8 +147,8 @@ static bool is_due(const struct refresh_step *step, const json_t *types)
 	return false;
 }
 
-/* The planner must not take a table for empty that has just been filled, and
- * autovacuum sees nothing of an open transaction. */
+/* Update the statistics, or the planner would treat a newly filled table as
+ * empty. Autovacuum cannot see the rows of an open transaction. */
 static enum err analyze(const struct refresh *r, const char *tables)
 {
 	char sql[64];

@@ -17,7 +17,8 @@ static const char TABLES[] =
 #include "cli/postgres/tables.inc"
 	;
 
-/* The keep-alives end the session of a machine that is gone, and its lock. */
+/* The keep-alives end the session of a vanished client, which releases its
+ * lock. */
 static const char SESSION[] =
 	"SELECT set_config('search_path', quote_ident($1), false),"
 	" set_config('standard_conforming_strings', 'on', false),"
@@ -56,8 +57,8 @@ enum err schema_name(char out[SCHEMA_NAME_BYTES], const char *given,
 	if (good)
 		return ERR_OK;
 	return err_set(text, ERR_USAGE,
-		       "--schema is at most %u letters, digits and _, and "
-		       "begins with no digit",
+		       "--schema must be at most %u letters, digits or "
+		       "underscores, and must not start with a digit",
 		       SCHEMA_NAME_BYTES - 1);
 }
 
@@ -91,12 +92,14 @@ static enum err lock(struct database *db, const char *name,
 			return e;
 		clock_sleep_ms(LOCK_AGAIN_MS);
 	} while (clock_mono_ms() < until_ms);
-	return export_refuse(error, ERR_DATA_LOCKED,
-			     "stop it first, or name another --schema",
-			     "another exporter writes to the schema %s", name);
+	return export_refuse(
+		error, ERR_DATA_LOCKED,
+		"stop the other exporter, or choose another --schema",
+		"another exporter is writing to schema %s", name);
 }
 
-/* A role that was given its schema need not have the right to make one. */
+/* Run CREATE SCHEMA only if necessary: a role that owns an existing schema may
+ * lack the privilege to create schemas. */
 static enum err create(struct database *db, const char *name,
 		       const json_t *status, uint64_t from)
 {
@@ -131,34 +134,36 @@ static enum err create(struct database *db, const char *name,
 static enum err check(const json_t *row, const char *name, const json_t *status,
 		      uint64_t from, struct admin_error *error)
 {
-	static const char HINT[] = "name another database or --schema";
+	static const char HINT[] = "choose another database or --schema";
 	const uint64_t version = json_get_number(row, "schema_version");
 	const uint64_t first = json_get_number(row, "first_height");
 
 	if (version == 0)
-		return export_refuse(error, ERR_DATABASE, HINT,
-				     "the table %s.export is not an exporter's",
-				     name);
+		return export_refuse(
+			error, ERR_DATABASE, HINT,
+			"table %s.export was not created by bcai-gov export",
+			name);
 	if (version != SCHEMA_VERSION)
 		return export_refuse(
 			error, ERR_DATA_NEWER,
-			"install a later version, or name another --schema",
-			"the schema %s has version %" PRIu64
-			", and this program writes version %u",
+			"install a newer release, or choose another --schema",
+			"schema %s has version %" PRIu64
+			", but this release writes version %u",
 			name, version, SCHEMA_VERSION);
 	if (strcmp(json_get_text(row, "genesis_hash"),
 		   json_get_text(status, "genesis_hash")) != 0)
-		return export_refuse(
-			error, ERR_DATA_OTHER_NETWORK, HINT,
-			"the schema %s holds another network: %s with the "
-			"genesis %s",
-			name, json_get_text(row, "network"),
-			json_get_text(row, "genesis_hash"));
+		return export_refuse(error, ERR_DATA_OTHER_NETWORK, HINT,
+				     "schema %s contains another network: %s, "
+				     "with genesis hash %s",
+				     name, json_get_text(row, "network"),
+				     json_get_text(row, "genesis_hash"));
 	if (from && from != first)
-		return export_refuse(
-			error, ERR_USAGE,
-			"leave --from out to go on, or name another --schema",
-			"the schema %s begins at height %" PRIu64, name, first);
+		return export_refuse(error, ERR_USAGE,
+				     "omit --from to continue the export, or "
+				     "choose another --schema",
+				     "--from does not match schema %s, which "
+				     "begins at height %" PRIu64,
+				     name, first);
 	return ERR_OK;
 }
 

@@ -1,39 +1,45 @@
-/* The tables, and the one row that says how far they are. */
+/* The exporter's database schema, and the export cursor that is stored in
+ * it. */
 #ifndef BCAI_CLI_POSTGRES_SCHEMA_H
 #define BCAI_CLI_POSTGRES_SCHEMA_H
 
 #include "cli/postgres/database.h"
 
 #define SCHEMA_VERSION	  1u
-#define SCHEMA_NAME_BYTES 64u /* of the server's names, with the NUL */
+#define SCHEMA_NAME_BYTES 64u /* PostgreSQL's identifier limit, with NUL */
 
 struct export_cursor {
 	uint64_t first_height;
-	uint64_t height;       /* of the last block that is there, whole */
+	uint64_t height;       /* of the last completely exported block */
 	char hash[64 + 1];     /* of that block; empty before the first */
-	bool has_state;	       /* the tables of the state were filled */
-	uint64_t state_height; /* and hold all that happened up to here */
+	bool has_state;	       /* the state tables have been filled */
+	uint64_t state_height; /* and include all changes up to this height */
 };
 
-/* In lower case, as SQL reads a name without quotes. ERR_USAGE. */
+/* Validate a schema name and convert it to lower case, as SQL does with
+ * unquoted names. Returns ERR_USAGE if it is invalid. */
 enum err schema_name(char out[SCHEMA_NAME_BYTES], const char *given,
 		     struct err_text *text) MUST_USE;
 
-/* Take the schema for this connection alone, make its tables unless it has
- * them, and read the cursor. `status` is the node's. `from` is the height with
- * which the tables begin; 0: whichever it is, 1 of new ones.
+/* Lock the schema for this connection, create its tables if they are missing,
+ * and read the cursor. `status` is the result of node.status. `from` is the
+ * first height of the export; 0 accepts that of an existing schema, and means 1
+ * for a new schema.
  *
- * ERR_DATA_LOCKED         another exporter has it
- * ERR_DATA_OTHER_NETWORK, ERR_DATA_NEWER, ERR_USAGE: it holds something else */
+ * ERR_DATA_LOCKED         another exporter has the lock
+ * ERR_DATA_OTHER_NETWORK  the schema contains another network
+ * ERR_DATA_NEWER          the schema has another version
+ * ERR_USAGE               the schema begins at another height */
 enum err schema_open(struct export_cursor *out, struct database *db,
 		     const char *name, const json_t *status, uint64_t from,
 		     struct admin_error *error) MUST_USE;
 
-/* End the open transaction, with the cursor in it. */
+/* Store the cursor and commit the open transaction. */
 enum err schema_commit(struct database *db,
 		       const struct export_cursor *cursor) MUST_USE;
 
-/* Fill in an error whose table has no fitting words. Returns `code`. */
+/* Set an error with a custom message and hint instead of the generic texts of
+ * `code`. Returns `code`. */
 enum err export_refuse(struct admin_error *error, enum err code,
 		       const char *hint, const char *format, ...)
 	__attribute__((format(printf, 4, 5)));

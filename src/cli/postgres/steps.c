@@ -6,7 +6,7 @@
 #define NEW \
 	"(SELECT * FROM events" \
 	" WHERE height > $1::bigint AND height <= $2::bigint)"
-/* The first fill, of tables that lack the events of earlier blocks. */
+/* True at the first fill of an export that starts above height 1. */
 #define FIRST_OF_PART FIRST " AND (SELECT first_height > 1 FROM export)"
 #define REKEYED \
 	"EXISTS (SELECT FROM " NEW " e WHERE type = 'member'" \
@@ -14,7 +14,7 @@
 #define ONCE "SELECT '{}'::json"
 #define ROWS " FROM jsonb_array_elements($1::jsonb) j"
 
-/* A member of the row j. */
+/* Accessors for a field of the JSON row j. */
 #define TEXT(name)   "j ->> '" name "'"
 #define BIGINT(name) "(j ->> '" name "')::bigint"
 #define NUMBER(name) "(j ->> '" name "')::numeric"
@@ -23,7 +23,7 @@
 #define LIST(name)   "ARRAY(SELECT jsonb_array_elements_text(j -> '" name "'))"
 #define DEEP(path)   "(j #>> '{" path "}')"
 
-/* Two questions of a batch may get the same row. */
+/* DISTINCT ON, because two requests in a batch may return the same row. */
 #define UPSERT(into, key, values) \
 	"INSERT INTO " into " SELECT DISTINCT ON (" key ") " values ROWS
 
@@ -44,13 +44,14 @@
 	" removed_act = excluded.removed_act," \
 	" expires_at = excluded.expires_at, joined_at = excluded.joined_at"
 
-/* Accounts are only ever added, and the cursors of their lists are indexes. */
+/* Accounts are never removed, and the list cursors are account indexes. */
 #define NEW_ACCOUNTS \
 	"SELECT json_build_object('state', s, 'cursor', n::text)" \
 	" FROM (SELECT coalesce(max(index) + 1, 0) n FROM accounts) n," \
 	" unnest(ARRAY[NULL, 'outside']) s"
 
-/* Those whose entry or stake the events changed, by the key of then. */
+/* Accounts whose entry or stake the events changed, by their key at that
+ * time. */
 #define TOUCHED \
 	"(SELECT DISTINCT key::hash FROM " NEW " e," \
 	" unnest(ARRAY[account::text, data ->> 'to']) key" \
@@ -82,7 +83,7 @@
 	" old_key = excluded.old_key, ground = excluded.ground," \
 	" due_at = excluded.due_at"
 
-/* The keys of now, of accounts that events of these types name. */
+/* The current keys of the accounts named by events of these types. */
 #define NAMED_BY(types) \
 	"(SELECT k.account FROM " NEW " e" \
 	" JOIN account_keys k ON k.key = e.account WHERE type IN (" types "))"
@@ -154,7 +155,7 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 "SELECT json_build_object('state', s) FROM"
 	 " unnest(ARRAY['invited', 'withdrawn', 'expired']) s WHERE NOT " FIRST,
 	 "member.list", "members", true, STORE_MEMBERS},
-	/* No event tells that an invitation has expired. */
+	/* There is no event for the expiry of an invitation. */
 	{"accounts", " block ",
 	 "SELECT json_build_object('account', account) FROM accounts"
 	 " WHERE state = 'invited' AND expires_at <="
@@ -175,11 +176,11 @@ const struct refresh_step REFRESH_STEPS[] = {
 	REKEY("ballots", "account"),
 	REKEY("delegations", "principal"),
 	REKEY("delegations", "target"),
-	/* Reputation decays, and who may vote is decided anew. */
+	/* Reputation decays, and eligibility to vote is re-evaluated. */
 	{"accounts", " epoch parameter ",
 	 "SELECT json_build_object('by', 'index')",
 	 "voter.list", "voters", true, STORE_POWERS},
-	/* The event of maturity names nobody. */
+	/* A maturity event does not name any account. */
 	{"accounts",
 	 " member transfer reputation deposit chain setting maturity ",
 	 "SELECT json_build_object('account', account) FROM"
@@ -217,7 +218,8 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 "tally.get", NULL, false, STORE_TALLIES},
 
 	/* The cursor of vote.list is a position, and a changed ballot keeps its
-	 * own. First those that changed, a page at most for each question. */
+	 * position. Fetch the changed ballots first, at most one page per
+	 * request. */
 	{"ballots", " ballot ",
 	 "SELECT json_build_object('proposal', b.proposal,"
 	 " 'cursor', min(b.position)::text,"
@@ -226,7 +228,8 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 " WHERE type = 'ballot' AND b.height <= e.height AND NOT " FIRST
 	 " GROUP BY b.proposal, b.position / 200",
 	 "vote.list", "votes", true, STORE_BALLOTS},
-	/* Then the new ones; all, if the join above may have missed a key. */
+	/* Then fetch new ballots. If a key was replaced, fetch all ballots,
+	 * because the join above may have missed some. */
 	{"ballots", " ballot ",
 	 "SELECT json_build_object('proposal', proposal, 'cursor',"
 	 " CASE WHEN NOT " REKEYED " THEN (SELECT (max(position) + 1)::text"
@@ -246,7 +249,8 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 " (v ->> 'weight')::numeric," BIGINT("first_height") ROWS ","
 	 " jsonb_array_elements(j -> 'validators') v ON CONFLICT DO NOTHING"},
 
-	/* An equivocation without a number is what one node saw. */
+	/* An alert without a number is an equivocation that one node observed
+	 * locally, and is not exported. */
 	{"alerts", " alert member ",
 	 "SELECT json_build_object('from_height',"
 	 " CASE WHEN NOT " REKEYED " THEN $1::bigint + 1 END)",
@@ -272,7 +276,7 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 " title = excluded.title, ratification = excluded.ratification"
 	 " WHERE a IS DISTINCT FROM excluded"},
 
-	/* The event of a batch does not name its chain. */
+	/* The event of a chain batch does not name its chain. */
 	{"executions", " chain ",
 	 ONCE " WHERE " FIRST " OR EXISTS (SELECT FROM " NEW " e"
 	 " WHERE type = 'chain' AND data ->> 'what' = 'batch')",

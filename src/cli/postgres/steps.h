@@ -1,5 +1,7 @@
-/* What is asked of the node to keep each table of the state current, and how
- * its answers are stored. A table of SQL, in the order in which it is run. */
+/* The table of refresh steps, in execution order.
+ *
+ * Each step defines the RPC requests that keep one state table current, and the
+ * SQL that stores the responses. */
 #ifndef BCAI_CLI_POSTGRES_STEPS_H
 #define BCAI_CLI_POSTGRES_STEPS_H
 
@@ -8,16 +10,17 @@
 
 struct refresh_step {
 	const char *table;
-	/* The types of event after which it runs, each between blanks; NULL:
-	 * only when the tables are first filled, as all steps do. */
+	/* The event types that trigger the step, each surrounded by spaces.
+	 * Every step runs at the first fill; if this is NULL, the step runs
+	 * only then. */
 	const char *after;
-	/* Selects the parameters of each call, as JSON. It is about the blocks
-	 * above $1 and up to $2; at the first fill $1 is -1. */
+	/* SQL that selects the parameters of each request as JSON. It covers
+	 * the blocks above $1 and up to $2. At the first fill, $1 is -1. */
 	const char *select;
-	const char *method; /* NULL: `select` is a statement that does it all */
-	const char *list;   /* the answer's member with rows; NULL: it is one */
-	bool paged; /* a "limit" then counts the rows of all pages together */
-	const char *store; /* $1 is a JSON array of rows */
+	const char *method; /* NULL: `select` is run alone, without requests */
+	const char *list;   /* response field with the rows; NULL: one row */
+	bool paged;	    /* if set, "limit" applies to all pages together */
+	const char *store;  /* $1 is a JSON array of rows */
 };
 
 extern const struct refresh_step REFRESH_STEPS[];

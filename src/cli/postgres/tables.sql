@@ -1,4 +1,4 @@
--- What a new schema gets. A change here needs another SCHEMA_VERSION.
+-- Definition of a new schema. Any change other than to comments requires a new SCHEMA_VERSION.
 
 CREATE DOMAIN hash AS text COLLATE "C";
 COMMENT ON DOMAIN hash IS 'A hash, an id or a public key: 64 lower-case hex digits.';
@@ -7,7 +7,7 @@ CREATE FUNCTION from_ms(ms text) RETURNS timestamptz LANGUAGE sql STABLE AS $$
     SELECT CASE WHEN ms::numeric >= 253402300800000 THEN 'infinity'
         ELSE to_timestamp(ms::bigint / 1000) + ms::bigint % 1000 * interval '1 ms' END
 $$;
-COMMENT ON FUNCTION from_ms IS 'The time that a JSON member named *_ms holds.';
+COMMENT ON FUNCTION from_ms IS 'Converts a JSON field named *_ms (Unix milliseconds) to a timestamp.';
 
 CREATE TABLE export (
     schema_version integer NOT NULL,
@@ -20,13 +20,13 @@ CREATE TABLE export (
     updated_at timestamptz NOT NULL DEFAULT now()
 );
 CREATE UNIQUE INDEX export_is_one_row ON export ((true));
-COMMENT ON TABLE export IS 'One row: which network this is, and how far the export has come.';
+COMMENT ON TABLE export IS 'A single row that identifies the network and records the progress of the export.';
 COMMENT ON COLUMN export.height IS
-    'blocks, transactions and events hold all from first_height to here.';
+    'The tables blocks, transactions and events are complete from first_height to this height.';
 COMMENT ON COLUMN export.state_height IS
-    'The other tables hold all that happened up to here, and perhaps more. Null: they are empty.';
+    'The state tables include all changes up to this height, and possibly later ones. Null if they are empty.';
 
--- History. The order of the columns is that of copier.c.
+-- History tables. The column order must match copier.c.
 
 CREATE TABLE blocks (
     height bigint PRIMARY KEY,
@@ -39,7 +39,7 @@ CREATE TABLE blocks (
     transactions integer NOT NULL
 );
 CREATE INDEX ON blocks (time);
-COMMENT ON TABLE blocks IS 'Final blocks. Epoch and view are those of consensus.';
+COMMENT ON TABLE blocks IS 'Finalised blocks. The columns epoch and view are the consensus epoch and view.';
 
 CREATE TABLE transactions (
     height bigint,
@@ -56,12 +56,12 @@ CREATE TABLE transactions (
 );
 CREATE INDEX ON transactions (tx);
 CREATE INDEX ON transactions (account);
-COMMENT ON TABLE transactions IS 'Final transactions. The result is ok, or the name of an error.';
-COMMENT ON COLUMN transactions.position IS 'Of its event.';
-COMMENT ON COLUMN transactions.index IS 'Its place among the transactions of the block, from 0.';
-COMMENT ON COLUMN transactions.account IS 'The key that signed; see account_keys.';
+COMMENT ON TABLE transactions IS 'Finalised transactions. The result is ok or an error name.';
+COMMENT ON COLUMN transactions.position IS 'Position of the corresponding row in events.';
+COMMENT ON COLUMN transactions.index IS 'Index of the transaction within its block, starting at 0.';
+COMMENT ON COLUMN transactions.account IS 'The key that signed the transaction; see account_keys.';
 COMMENT ON COLUMN transactions.content IS
-    'As bcai-gov tx show has it. With --no-contents this, kind and nonce are null.';
+    'The content as printed by bcai-gov tx show. With --no-contents, the columns content, kind and nonce are null.';
 
 CREATE TABLE events (
     height bigint,
@@ -78,10 +78,10 @@ CREATE TABLE events (
 CREATE INDEX ON events (type, height);
 CREATE INDEX ON events (account) WHERE account IS NOT NULL;
 CREATE INDEX ON events (proposal) WHERE proposal IS NOT NULL;
-COMMENT ON TABLE events IS 'What happened in each block, as bcai-gov watch prints it.';
-COMMENT ON COLUMN events.account IS 'The key that the account had then; see account_keys.';
-COMMENT ON COLUMN events.amount IS 'Micro-tokens; of reputation, milli-points.';
-COMMENT ON COLUMN events.data IS 'The members of the event that have no column.';
+COMMENT ON TABLE events IS 'The events of each block, as printed by bcai-gov watch.';
+COMMENT ON COLUMN events.account IS 'The key of the account at the time of the event; see account_keys.';
+COMMENT ON COLUMN events.amount IS 'In micro-tokens, or in milli-points for reputation events.';
+COMMENT ON COLUMN events.data IS 'The fields of the event that have no column of their own.';
 
 CREATE VIEW ballot_history AS
     SELECT e.height, e.position, e.time, e.tx, e.proposal, e.account,
@@ -90,16 +90,16 @@ CREATE VIEW ballot_history AS
          FROM transactions t WHERE t.height = e.height AND t.position < e.position
          ORDER BY t.position DESC LIMIT 1) AS reason
     FROM events e WHERE e.type = 'ballot';
-COMMENT ON VIEW ballot_history IS 'Every ballot that was accepted, replaced ones included.';
+COMMENT ON VIEW ballot_history IS 'Every accepted ballot, including ballots that were later replaced.';
 
 CREATE VIEW transfers AS
     SELECT height, position, time, tx, account AS sender,
         (data ->> 'to')::hash AS recipient, amount
     FROM events WHERE type = 'transfer';
 CREATE INDEX events_recipient_idx ON events (((data ->> 'to')::hash)) WHERE type = 'transfer';
-COMMENT ON VIEW transfers IS 'Stake that went from one account to another, in micro-tokens.';
+COMMENT ON VIEW transfers IS 'Transfers of stake between accounts, in micro-tokens.';
 
--- State. Accounts are named by the key that they have now.
+-- State tables. Accounts are identified by their current key.
 
 CREATE TABLE accounts (
     index bigint PRIMARY KEY,
@@ -121,11 +121,11 @@ CREATE INDEX ON accounts (name);
 CREATE INDEX ON accounts (invitation) WHERE invitation IS NOT NULL;
 CREATE INDEX ON accounts (expires_at) WHERE state = 'invited';
 CREATE INDEX accounts_maturing_idx ON accounts (index) WHERE stake_maturing > 0;
-COMMENT ON TABLE accounts IS 'All accounts: members, invitations, and those outside the register.';
-COMMENT ON COLUMN accounts.index IS 'Stays when the key is replaced.';
-COMMENT ON COLUMN accounts.stake IS 'Micro-tokens that count.';
-COMMENT ON COLUMN accounts.stake_maturing IS 'Micro-tokens that do not count yet.';
-COMMENT ON COLUMN accounts.reputation IS 'Milli-points.';
+COMMENT ON TABLE accounts IS 'All accounts: members, invitations, and accounts outside the membership register.';
+COMMENT ON COLUMN accounts.index IS 'Permanent account number. It does not change when the key is replaced.';
+COMMENT ON COLUMN accounts.stake IS 'Mature stake, which counts towards voting power, in micro-tokens.';
+COMMENT ON COLUMN accounts.stake_maturing IS 'Stake that does not count towards voting power yet, in micro-tokens.';
+COMMENT ON COLUMN accounts.reputation IS 'Reputation in milli-points.';
 
 CREATE TABLE register_acts (
     act bigint PRIMARY KEY,
@@ -139,7 +139,7 @@ CREATE TABLE register_acts (
     created_at timestamptz NOT NULL,
     due_at timestamptz NOT NULL
 );
-COMMENT ON TABLE register_acts IS 'Invitations, replaced keys, exclusions and resignations.';
+COMMENT ON TABLE register_acts IS 'Acts of the membership register: invitations, key replacements, exclusions and resignations.';
 
 CREATE VIEW account_keys AS
     SELECT account AS key, account FROM accounts
@@ -148,7 +148,7 @@ CREATE VIEW account_keys AS
     UNION ALL
     SELECT DISTINCT key, account FROM register_acts, unnest(ARRAY[old_key, new_key]) AS key
     WHERE kind = 'replace' AND state IN ('done', 'overturned') AND key <> account;
-COMMENT ON VIEW account_keys IS 'Each key that an account has had, with the one it has now.';
+COMMENT ON VIEW account_keys IS 'Maps every key that an account has had to its current key.';
 
 CREATE TABLE proposals (
     proposal bigint PRIMARY KEY,
@@ -180,9 +180,9 @@ CREATE TABLE proposals (
 CREATE INDEX ON proposals (state);
 CREATE INDEX ON proposals (proposer);
 COMMENT ON TABLE proposals IS
-    'Proposals with texts and state. From snapshot_height on, columns are null until voting opens.';
-COMMENT ON COLUMN proposals.weight_for IS 'In the integers of the mechanism, delegated weight included.';
-COMMENT ON COLUMN proposals.tally IS 'choices, eligible, quorum, floor and approval of bcai-gov tally.';
+    'Proposals with their text and state. snapshot_height and the columns after it are null until voting opens.';
+COMMENT ON COLUMN proposals.weight_for IS 'Voting power in favour, including delegated power, in the integer units of the voting mechanism.';
+COMMENT ON COLUMN proposals.tally IS 'The fields choices, eligible, quorum, floor and approval of bcai-gov tally.';
 
 CREATE TABLE ballots (
     proposal bigint,
@@ -200,8 +200,8 @@ CREATE TABLE ballots (
 CREATE INDEX ON ballots (account, proposal);
 CREATE INDEX ON ballots (height);
 COMMENT ON TABLE ballots IS 'The ballots that count: one for each voter and proposal.';
-COMMENT ON COLUMN ballots.position IS 'In the order of first ballots, from 0.';
-COMMENT ON COLUMN ballots.weight IS 'The voter''s own at the snapshot, without delegated weight.';
+COMMENT ON COLUMN ballots.position IS 'Order in which the voters cast their first ballot, starting at 0.';
+COMMENT ON COLUMN ballots.weight IS 'The voter''s own voting power at the snapshot, excluding delegated power.';
 
 CREATE TABLE delegations (
     principal hash,
@@ -216,8 +216,8 @@ CREATE TABLE delegations (
 );
 CREATE INDEX ON delegations (target);
 COMMENT ON TABLE delegations IS
-    'Delegations that stand. An expired one stays until its principal changes any.';
-COMMENT ON COLUMN delegations.target IS 'Null: an opt-out.';
+    'Current delegations. An expired delegation remains until its principal changes any delegation.';
+COMMENT ON COLUMN delegations.target IS 'The delegate, or null for an opt-out.';
 
 CREATE TABLE validators (
     epoch bigint,
@@ -226,7 +226,7 @@ CREATE TABLE validators (
     first_height bigint NOT NULL,
     PRIMARY KEY (epoch, node_id)
 );
-COMMENT ON TABLE validators IS 'The validators of each epoch of consensus that has a block.';
+COMMENT ON TABLE validators IS 'The validator set of each consensus epoch that has a block.';
 
 CREATE TABLE alerts (
     alert bigint PRIMARY KEY,
@@ -241,7 +241,7 @@ CREATE TABLE alerts (
     finding text
 );
 CREATE INDEX ON alerts (proposal);
-COMMENT ON TABLE alerts IS 'What the detectors found.';
+COMMENT ON TABLE alerts IS 'Detector alerts.';
 
 CREATE TABLE council_acts (
     act bigint PRIMARY KEY,
@@ -269,7 +269,7 @@ CREATE TABLE executions (
 );
 CREATE INDEX ON executions (proposal);
 COMMENT ON TABLE executions IS
-    'Batches for EVM chains. From chain_block on, columns are null until the batch is settled.';
+    'Chain batches (calls for EVM chains). chain_block and the columns after it are null until the batch is settled.';
 
 CREATE TABLE parameters (
     name text PRIMARY KEY,
@@ -278,4 +278,4 @@ CREATE TABLE parameters (
     pending numeric,
     pending_from timestamptz
 );
-COMMENT ON TABLE parameters IS 'The parameters in force, and values that are decided for later.';
+COMMENT ON TABLE parameters IS 'The parameters in force, and approved values that take effect later.';
