@@ -14,403 +14,518 @@
 
 /* X(symbol, number, name, sentence, hint) */
 #define ERROR_TABLE(X)                                                         \
-	X(OK, 0, "ok", "it worked", "")                                        \
+	X(OK, 0, "ok", "success", "")                                          \
 	/* JSON-RPC and its transport. */                                      \
-	X(RPC_PARSE, -32700, "parse_error", "the line is not JSON",            \
-	  "send one JSON object a line")                                       \
+	X(RPC_PARSE, -32700, "parse_error",                                    \
+	  "the request or response is not valid JSON of the expected form",    \
+	  "send one JSON object per line; if a response is at fault, check "   \
+	  "that the address or socket belongs to a governance node")           \
 	X(RPC_REQUEST, -32600, "invalid_request",                              \
-	  "the object is not a JSON-RPC 2.0 request",                          \
-	  "it needs jsonrpc, method and, for an answer, id")                   \
-	X(RPC_METHOD, -32601, "unknown_method", "there is no such method",     \
-	  "rpc.methods lists them")                                            \
+	  "not a valid JSON-RPC 2.0 request",                                  \
+	  "send one object with the fields jsonrpc and method, and with id "   \
+	  "if you need a response")                                            \
+	X(RPC_METHOD, -32601, "unknown_method", "unknown RPC method",          \
+	  "the method rpc.methods lists all methods")                          \
 	X(RPC_PARAMS, -32602, "invalid_params",                                \
-	  "a parameter is missing, unknown or of the wrong kind",              \
-	  "the error's message names it")                                      \
-	X(RPC_INTERNAL, -32603, "internal", "the node failed at this request", \
-	  "the node's log says more; please report it")                        \
+	  "a request parameter is missing, unknown or invalid",                \
+	  "correct the parameter that the message names; "                     \
+	  "doc/reference/rpc.md describes each method")                        \
+	X(RPC_INTERNAL, -32603, "internal", "internal error",                  \
+	  "see the node's log for details, and report this as a bug")          \
 	X(RPC_TOO_LARGE, -32000, "request_too_large",                          \
-	  "the request is longer than one line may be (1 MiB)",                \
-	  "split it; lists are paged with limit and cursor")                   \
-	X(RPC_FORBIDDEN, -32001, "forbidden", "this connection may only read", \
-	  "use the operator's socket as a user of its group")                  \
+	  "the request is too large",                                          \
+	  "split it into smaller requests; the limit on the node's socket is " \
+	  "1 MiB per line")                                                    \
+	X(RPC_FORBIDDEN, -32001, "forbidden",                                  \
+	  "this connection is not permitted to make the request",              \
+	  "use the node's admin socket, as a user in the socket's group; for " \
+	  "the dashboard, open the link that `bcai-gov dashboard` printed")    \
 	X(RPC_BUSY, -32002, "too_many_connections",                            \
-	  "the node has as many connections as it takes",                      \
-	  "close one, or try again shortly")                                   \
+	  "the node has reached its connection limit",                         \
+	  "close an unused connection, or try again shortly")                  \
 	X(RPC_SLOW_READER, -32003, "slow_reader",                              \
-	  "events were produced faster than this reader took them",            \
-	  "subscribe again with from_height; nothing is lost")                 \
+	  "the client read events more slowly than the node produced them",    \
+	  "subscribe again with from_height to receive the missed events")     \
 	/* Node. */                                                            \
-	X(NOT_READY, 100, "not_ready", "the node is not ready yet",            \
-	  "it will be by itself; ready tells what it waits for")               \
-	X(SHUTTING_DOWN, 101, "shutting_down", "the node is stopping",         \
-	  "try another node")                                                  \
-	X(TIMEOUT, 102, "timeout", "no answer came in time",                   \
-	  "it may still happen: look before you repeat it; health tells "      \
-	  "whether the network goes on")                                       \
-	X(NOT_FOUND, 103, "not_found", "there is no such thing here",          \
-	  "check the number, hash or path")                                    \
-	X(CHECK_FAILED, 104, "check_failed", "a check did not hold",           \
-	  "the message says which")                                            \
-	X(NO_MEMORY, 105, "no_memory", "there is no memory left for this",     \
-	  "free some memory or raise the limit (ulimit -v); an encrypted key " \
-	  "takes 256 MiB to open; a busy node may succeed later")              \
-	X(UNREACHABLE, 106, "daemon_unreachable",                              \
-	  "the node's socket cannot be reached",                               \
-	  "is bcai-govd running? --data-dir or --socket names another one")    \
+	X(NOT_READY, 100, "not_ready",                                         \
+	  "the node or the requested data is not ready yet",                   \
+	  "try again later; `bcai-gov ready` shows whether the node is still " \
+	  "starting or catching up")                                           \
+	X(SHUTTING_DOWN, 101, "shutting_down", "the node is shutting down",    \
+	  "try again after it has restarted, or use another node")             \
+	X(TIMEOUT, 102, "timeout", "the operation timed out",                  \
+	  "it may still complete, so check before you repeat it; `bcai-gov "   \
+	  "health` shows whether the network is making progress")              \
+	X(NOT_FOUND, 103, "not_found", "not found",                            \
+	  "check the name, number, hash or path")                              \
+	X(CHECK_FAILED, 104, "check_failed", "verification failed",            \
+	  "the message names the check that failed; do not rely on the data "  \
+	  "or setup concerned until it passes")                                \
+	X(NO_MEMORY, 105, "no_memory", "out of memory",                        \
+	  "free some memory or raise the memory limit of the process (ulimit " \
+	  "-v, or that of its service or container), then try again")          \
+	X(UNREACHABLE, 106, "daemon_unreachable", "cannot reach the node",     \
+	  "check that bcai-govd is running; to select another node, use "      \
+	  "--data-dir or --socket")                                            \
 	X(ROOT_DIVERGED, 107, "state_root_diverged",                           \
-	  "this node's state differs from what a quorum signed",               \
-	  "move db away and start again, so that it is fetched from peers; "   \
-	  "keep the old one and report it")                                    \
-	X(BUSY, 108, "busy", "the node's queue for this is full",              \
-	  "try again after retry_after_ms")                                    \
+	  "this node's state differs from the state that a quorum of "         \
+	  "validators signed",                                                 \
+	  "move the db directory aside and restart, so that the node syncs "   \
+	  "from its peers; keep the old directory and report this as a bug")   \
+	X(BUSY, 108, "busy", "the node is too busy to accept the request",     \
+	  "try again shortly; retry_after_ms, if present in the error, is "    \
+	  "the time to wait")                                                  \
 	X(PROCESS_STATE, 109, "process_state",                                 \
-	  "the process runs already, or does not run",                         \
-	  "testnet status shows what runs")                                    \
+	  "the test network process is already running, or is not running",    \
+	  "`bcai-gov testnet status` shows which processes are running")       \
 	X(PROTOCOL_OLD, 110, "protocol_old",                                   \
-	  "the network has a version of the protocol that this program lacks", \
-	  "install a program that has it and start again; the data stays")     \
+	  "the network requires a protocol version that this release does "    \
+	  "not support",                                                       \
+	  "install a newer release and restart the node; its data is not "     \
+	  "affected")                                                          \
 	X(HTTP_REQUEST, 111, "bad_request", "the HTTP request is malformed",   \
-	  "the message says how")                                              \
+	  "correct the part of the request that the message names")            \
 	X(HTTP_HOST, 112, "wrong_host",                                        \
-	  "this node does not serve that host name",                           \
-	  "its operator lists the names in http.hosts")                        \
+	  "the request's host name is missing or is not served here",          \
+	  "use a host name that the server is configured for; a node's "       \
+	  "operator lists them in the setting http.hosts")                     \
 	X(HTTP_VERB, 113, "method_not_allowed",                                \
-	  "this path does not take that HTTP method",                          \
-	  "/api/openapi.json describes each path")                             \
+	  "the HTTP method is not allowed for this path",                      \
+	  "/api/openapi.json lists the methods of each API path")              \
 	X(HTTP_LIMIT, 114, "too_many_requests",                                \
-	  "this client or its network is over its limit",                      \
-	  "try again after retry_after_ms")                                    \
+	  "too many requests or connections from this client or its IP "       \
+	  "network",                                                           \
+	  "try again later; retry_after_ms, if present in the error, is the "  \
+	  "time to wait")                                                      \
 	/* Peers. */                                                           \
 	X(PEER_MALFORMED, 200, "peer_malformed",                               \
-	  "a peer sent something that is not a message",                       \
-	  "compare the versions of both")                                      \
+	  "a peer sent a malformed message",                                   \
+	  "if this repeats, check that both nodes run compatible releases")    \
 	X(PEER_WRONG_NETWORK, 201, "peer_wrong_network",                       \
-	  "the peer belongs to another network (another genesis)",             \
-	  "compare the genesis hashes of both")                                \
+	  "the peer belongs to a different network",                           \
+	  "check the peer's address, and that both nodes have the same "       \
+	  "genesis hash")                                                      \
 	X(PEER_WRONG_VERSION, 202, "peer_wrong_version",                       \
-	  "the peer runs a version this one does not speak with",              \
-	  "upgrade the older of the two")                                      \
-	X(PEER_BANNED, 203, "peer_banned", "the peer is banned",               \
-	  "peer unban lifts it")                                               \
-	X(PEER_UNKNOWN, 204, "peer_unknown", "there is no such peer",          \
-	  "peers lists them")                                                  \
+	  "the peer runs an incompatible version",                             \
+	  "upgrade the node that has the older release")                       \
+	X(PEER_BANNED, 203, "peer_banned",                                     \
+	  "one of the two nodes has banned the other",                         \
+	  "run `bcai-gov peer unban` on the node that set the ban")            \
+	X(PEER_UNKNOWN, 204, "peer_unknown", "unknown peer",                   \
+	  "`bcai-gov peers` lists the known peers")                            \
 	X(PEER_IDENTITY, 205, "peer_identity",                                 \
-	  "the sender named is not the peer that sent it",                     \
-	  "it was refused; nothing needs doing")                               \
-	X(PEER_ADDRESS, 206, "peer_address",                                   \
-	  "the address is not PUBKEY@host:port",                               \
-	  "64 hex digits, @, a host and a port")                               \
+	  "the peer did not prove that it owns the expected key",              \
+	  "the peer was rejected; if you configured it, check the public key " \
+	  "in its address")                                                    \
+	X(PEER_ADDRESS, 206, "peer_address", "invalid network address",        \
+	  "write a peer as PUBKEY@host:port (PUBKEY has 64 hex digits), and "  \
+	  "a listen or advertise address as host:port")                        \
 	X(PEER_DOWN, 207, "peer_down", "the peer is not connected",            \
-	  "peers tells why")                                                   \
-	X(NO_SOURCE, 208, "no_source", "no peer gives a whole snapshot",       \
-	  "try again, with more peers: what was fetched is kept; --full "      \
-	  "needs no snapshot")                                                 \
+	  "`bcai-gov peers` shows the state of the connection")                \
+	X(NO_SOURCE, 208, "no_source",                                         \
+	  "no peer can supply a complete state snapshot",                      \
+	  "try again with more peers (the download resumes), or use --full "   \
+	  "to replay all blocks instead")                                      \
 	/* Consensus. */                                                       \
 	X(NOT_VALIDATOR, 300, "not_validator",                                 \
-	  "the signer is not a validator of this epoch",                       \
-	  "validators lists them")                                             \
+	  "the node or signer is not an active validator for this operation",  \
+	  "`bcai-gov validators` lists the current validator set")             \
 	X(EQUIVOCATION, 301, "equivocation",                                   \
 	  "a validator signed two conflicting messages",                       \
-	  "evidence shows both")                                               \
+	  "`bcai-gov evidence` lists the recorded conflicts; notify the "      \
+	  "operators of the validators")                                       \
 	X(BAD_CERTIFICATE, 302, "bad_certificate",                             \
-	  "the certificate does not carry a quorum of valid signatures",       \
-	  "fetch it again, from another node")                                 \
+	  "the certificate lacks valid signatures from a quorum of "           \
+	  "validators",                                                        \
+	  "do not trust this data; fetch it again from another node or "       \
+	  "backup")                                                            \
 	X(BAD_BLOCK, 303, "bad_block",                                         \
-	  "the block does not follow from its parent",                         \
-	  "a node rejects such a block; if the node stopped, the block was "   \
-	  "finalised, so keep the data directory and report it")               \
-	X(STALE, 304, "stale", "the message is about what is already final",   \
-	  "it was dropped; nothing needs doing")                               \
+	  "the block is invalid or does not follow the previous block",        \
+	  "a rejected block needs no action; if the node stopped, the block "  \
+	  "was finalised: keep the data directory and report this as a bug")   \
+	X(STALE, 304, "stale", "the consensus message is out of date",         \
+	  "the message was ignored; no action is needed")                      \
 	X(SIGN_REFUSED, 305, "sign_refused",                                   \
-	  "signing this would contradict what was signed before",              \
-	  "another process may use this key: stop one of them")                \
-	X(TOO_FAR, 306, "too_far", "the message is too far ahead",             \
-	  "wait: a node catches up by itself")                                 \
+	  "signing refused because it would conflict with an earlier "         \
+	  "signature of this key",                                             \
+	  "check whether another process uses this node's key, and stop one "  \
+	  "of the two")                                                        \
+	X(TOO_FAR, 306, "too_far",                                             \
+	  "the message is too far ahead of this node's state",                 \
+	  "no action is needed; the node catches up automatically")            \
 	X(BAD_ELECTORATE, 307, "bad_electorate",                               \
-	  "these validators could not go on: none, too many, one twice, or "   \
-	  "too few that are up",                                               \
-	  "validators tells who is up; in a genesis, mend them")               \
+	  "the validator set would be invalid or unable to reach a quorum",    \
+	  "a set needs 1 or more distinct validators within the size limit, "  \
+	  "and over 2/3 of its voting power online; see `bcai-gov "            \
+	  "validators`")                                                       \
 	X(BAD_EVIDENCE, 308, "bad_evidence",                                   \
-	  "the evidence does not prove what it says",                          \
-	  "it was refused; nothing needs doing")                               \
+	  "the evidence does not prove that the validator misbehaved",         \
+	  "the evidence was rejected; no action is needed")                    \
 	X(KEY_ELSEWHERE, 309, "key_elsewhere",                                 \
-	  "another process or machine runs this node's key",                   \
-	  "two that sign are evidence against the key: let one run only")      \
+	  "another process or machine is using this node's key",               \
+	  "run only one node with this key; a validator that signs "           \
+	  "conflicting messages can be removed")                               \
 	X(NOT_LEVEL, 310, "not_level",                                         \
-	  "the declaration names no checkpoint of late",                       \
-	  "a node that has caught up can declare itself")                      \
+	  "the node's declaration of readiness does not refer to one of the "  \
+	  "last two checkpoints",                                              \
+	  "wait until the node is in sync, then run `bcai-gov validator "      \
+	  "declare` again")                                                    \
 	X(KEY_RETIRED, 311, "key_retired",                                     \
-	  "another key took this one's place, for good",                       \
-	  "a new key can validate: key new node")                              \
+	  "this validator key has been permanently replaced by another key",   \
+	  "use the replacement key, or create a new one with `bcai-gov key "   \
+	  "new node`")                                                         \
 	X(NOT_DECLARED, 312, "not_declared",                                   \
-	  "the new node has not said lately that it is there",                 \
-	  "validator declare says so; it holds for 30 seconds")                \
-	X(NO_OWNER, 313, "no_owner", "the validator has named no owner",       \
-	  "a vote can replace its key: validators add and validators remove")  \
+	  "the new node has not recently announced that it is online",         \
+	  "run `bcai-gov validator declare` on the new node, then retry "      \
+	  "within 30 seconds")                                                 \
+	X(NO_OWNER, 313, "no_owner",                                           \
+	  "the validator has no owner account that could authorise a new key", \
+	  "replace the key by a proposal with the actions `validators add` "   \
+	  "and `validators remove`")                                           \
 	X(REPLACE_RATE, 314, "replace_rate_limited",                           \
-	  "this place got a new key in this epoch of governance already",      \
-	  "wait for the next one, or let a vote replace it")                   \
+	  "the validator's key was already replaced in this governance epoch", \
+	  "wait for the next governance epoch (parameter epoch.length_ms), "   \
+	  "or replace the key by a proposal")                                  \
 	/* Governance and transactions. */                                     \
 	X(MALFORMED, 400, "malformed",                                         \
-	  "the transaction is not encoded as the specification says",          \
-	  "doc/spec/transactions.md has the exact bytes")                      \
-	X(UNKNOWN_ACCOUNT, 401, "unknown_account",                             \
-	  "the network has no such account",                                   \
-	  "check the key; an account begins in the genesis, or when stake "    \
-	  "is sent to it")                                                     \
-	X(BAD_SIGNATURE, 402, "bad_signature",                                 \
-	  "the signature does not match the account",                          \
-	  "sign for this network's genesis hash with the account's key")       \
-	X(REPLAY, 403, "replay", "the nonce was used before",                  \
-	  "voter show tells the next free nonce")                              \
+	  "the transaction or input is malformed",                             \
+	  "correct the problem that the message names; "                       \
+	  "doc/spec/transactions.md specifies transactions, "                  \
+	  "doc/guide/files.md input files")                                    \
+	X(UNKNOWN_ACCOUNT, 401, "unknown_account", "unknown account",          \
+	  "check the key or name; an account is created by the genesis, by "   \
+	  "an invitation or by receiving stake")                               \
+	X(BAD_SIGNATURE, 402, "bad_signature", "invalid signature",            \
+	  "check that the right key signed, and that it signed for this "      \
+	  "network's genesis hash")                                            \
+	X(REPLAY, 403, "replay",                                               \
+	  "the transaction's nonce has already been used",                     \
+	  "check whether the transaction already took effect; if not, sign "   \
+	  "it with the next free nonce, which `bcai-gov voter show` prints")   \
 	X(NONCE_TOO_FAR, 404, "nonce_too_far",                                 \
-	  "the nonce is 64 or more above the account's base",                  \
-	  "wait until earlier transactions are final")                         \
-	X(EXPIRED, 405, "expired", "the transaction's validity has passed",    \
-	  "sign it again; if it was new, check this machine's clock")          \
+	  "the nonce is 64 or more above the account's lowest unused nonce",   \
+	  "wait until earlier transactions are finalised, or use the next "    \
+	  "free nonce, which `bcai-gov voter show` prints")                    \
+	X(EXPIRED, 405, "expired", "the transaction has expired",              \
+	  "sign it again; if it was just signed, check the clock of the "      \
+	  "machine that signed it")                                            \
 	X(VALIDITY_TOO_LONG, 406, "validity_too_long",                         \
-	  "valid_until is more than 24 h ahead",                               \
-	  "use a shorter validity; check this machine's clock")                \
-	X(TOO_LARGE, 407, "too_large", "a field or file exceeds its limit",    \
-	  "the message names the field or file and its limit")                 \
-	X(UNKNOWN_PROPOSAL, 408, "unknown_proposal",                           \
-	  "there is no proposal with that number", "proposal list shows them") \
+	  "the transaction's expiry time (valid_until) is more than 24 hours " \
+	  "ahead",                                                             \
+	  "use a shorter validity period, and check the clock of the machine " \
+	  "that signed it")                                                    \
+	X(TOO_LARGE, 407, "too_large", "a size limit is exceeded",             \
+	  "reduce the field, list or file that the message names")             \
+	X(UNKNOWN_PROPOSAL, 408, "unknown_proposal", "unknown proposal",       \
+	  "`bcai-gov proposal list` lists the proposals")                      \
 	X(NOT_VOTING, 409, "not_voting",                                       \
-	  "the proposal is not open for votes now",                            \
-	  "proposal show tells when voting starts and ends")                   \
+	  "the proposal is not open for voting",                               \
+	  "`bcai-gov proposal show` shows when voting starts and ends")        \
 	X(NOT_ELIGIBLE, 410, "not_eligible",                                   \
-	  "the account may not do this: it has too little power",              \
-	  "it needs the minimum stake, or some reputation")                    \
+	  "the account is not eligible to take part",                          \
+	  "it must not be excluded and, to vote, needs vote.min_stake or "     \
+	  "reputation when voting opens; see `bcai-gov voter show`")           \
 	X(BELOW_MINIMUM_STAKE, 411, "below_minimum_stake",                     \
-	  "the account's stake is below the minimum for a proposal",           \
-	  "params lists proposal.min_stake")                                   \
+	  "the stake or amount is below the required minimum",                 \
+	  "the message gives the minimum; `bcai-gov params` lists "            \
+	  "proposal.min_stake and account.min_stake")                          \
 	X(TOO_MANY_OPEN, 412, "too_many_open",                                 \
-	  "there are as many open proposals or drafts as there may be",        \
-	  "wait until one ends, or cancel one")                                \
+	  "too many proposals, drafts or acts are open",                       \
+	  "wait until one of them ends, or cancel one of your own")            \
 	X(ACTION_NOT_ALLOWED, 413, "action_not_allowed",                       \
-	  "this type of proposal may not contain that action",                 \
-	  "choose the type whose row allows it")                               \
+	  "the action is not allowed in this proposal or council act",         \
+	  "change the action or the proposal type as the message indicates; "  \
+	  "doc/spec/governance.md lists the actions of each type")             \
 	X(UNAUTHORISED, 414, "unauthorised",                                   \
-	  "the account may not act on this object",                            \
-	  "the proposer changes a proposal, the council's members act")        \
+	  "the account is not authorised to do this",                          \
+	  "sign with the key of an account that has the required role, such "  \
+	  "as the proposer, a council member or a registrar")                  \
 	X(WRONG_STATE, 415, "wrong_state",                                     \
-	  "the proposal's state does not allow this",                          \
-	  "proposal show tells its state")                                     \
+	  "the operation is not allowed in the current state",                 \
+	  "check the state with `bcai-gov proposal show`, `council list`, "    \
+	  "`members acts`, `execution show` or `validator status`")            \
 	X(TOO_MANY_CHANGES, 416, "too_many_changes",                           \
-	  "the ballot was replaced as often as it may be (16 times)",          \
-	  "the last ballot stands")                                            \
+	  "the ballot has already been changed 16 times, which is the limit",  \
+	  "the last accepted ballot remains valid and cannot be changed "      \
+	  "again")                                                             \
 	X(DUPLICATE_BALLOT, 417, "duplicate_ballot",                           \
-	  "two ballots of the transaction are for one proposal",               \
-	  "give one ballot a proposal")                                        \
+	  "the transaction contains two ballots for the same proposal",        \
+	  "include only one ballot per proposal")                              \
 	X(PARAMETER_BOUNDS, 418, "parameter_out_of_bounds",                    \
-	  "the parameter is unknown or its value out of bounds",               \
-	  "params lists names and bounds")                                     \
-	X(RATE_LIMITED, 419, "rate_limited",                                   \
-	  "the account or connection sends too much",                          \
-	  "try again after retry_after_ms")                                    \
+	  "the parameter is unknown or cannot be set to this value",           \
+	  "`bcai-gov params` lists the parameters and their allowed ranges")   \
+	X(RATE_LIMITED, 419, "rate_limited", "the rate limit is exceeded",     \
+	  "try again later; retry_after_ms, if present in the error, is the "  \
+	  "time to wait")                                                      \
 	X(ALREADY_KNOWN, 420, "already_known",                                 \
-	  "this transaction was received before", "wait for its receipt")      \
+	  "the node has already received this transaction",                    \
+	  "do not send it again; wait until it is finalised")                  \
 	X(OLDER_BALLOT, 421, "older_ballot",                                   \
-	  "a ballot with a higher nonce stands already",                       \
-	  "sign another one to change it")                                     \
+	  "the account has already cast a newer ballot (one with a higher "    \
+	  "nonce)",                                                            \
+	  "to change your choice, sign a new ballot")                          \
 	X(TOO_MANY_DELEGATIONS, 422, "too_many_delegations",                   \
-	  "the account has as many delegations as it may",                     \
-	  "delegate list shows them; delegate clear ends some")                \
-	X(UNKNOWN_DELEGATION, 423, "unknown_delegation",                       \
-	  "the account has no such delegation",                                \
-	  "delegate list shows them with their serials")                       \
+	  "the account has reached its limit of delegations",                  \
+	  "see `bcai-gov delegate list` and end some with `delegate clear`; "  \
+	  "those that an open vote uses count until that vote ends")           \
+	X(UNKNOWN_DELEGATION, 423, "unknown_delegation", "unknown delegation", \
+	  "`bcai-gov delegate list` lists the account's delegations and "      \
+	  "their serial numbers")                                              \
 	X(DELEGATION_RATE, 424, "delegation_rate_limited",                     \
-	  "the account made as many delegations in this epoch as it may",      \
-	  "wait for the next epoch; clearing is never limited")                \
+	  "the account has reached its limit of new delegations for this "     \
+	  "governance epoch",                                                  \
+	  "wait for the next governance epoch (parameter epoch.length_ms); "   \
+	  "you can still end delegations")                                     \
 	X(PROPOSAL_RATE, 425, "proposal_rate_limited",                         \
-	  "the account made as many proposals in this epoch as it may",        \
-	  "wait for the next epoch; amending a draft is never limited")        \
+	  "the account has reached its limit of new proposals for this "       \
+	  "governance epoch",                                                  \
+	  "wait for the next governance epoch (parameter epoch.length_ms); "   \
+	  "you can still amend drafts")                                        \
 	X(NOT_ENOUGH_STAKE, 430, "not_enough_stake",                           \
-	  "the account has less free stake than that",                         \
-	  "voter show tells what it holds and what is locked in deposits")     \
-	X(UNKNOWN_ACT, 432, "unknown_act", "there is no act with that number", \
-	  "council list and members acts show them")                           \
+	  "the account does not have enough available stake",                  \
+	  "`bcai-gov voter show` shows its stake and how much is locked in "   \
+	  "proposal deposits")                                                 \
+	X(UNKNOWN_ACT, 432, "unknown_act",                                     \
+	  "unknown act of the council or the membership register",             \
+	  "`bcai-gov council list` and `bcai-gov members acts` list the acts") \
 	X(NO_WAY_BACK, 434, "no_way_back",                                     \
-	  "what is to undo the act does not put back what it changes",         \
-	  "for each parameter of the act, name the value it has now")          \
+	  "the council act's revert actions would not restore the current "    \
+	  "values",                                                            \
+	  "for each parameter that the act changes, give a revert action "     \
+	  "that sets its current value")                                       \
 	X(TOO_MANY_ACCOUNTS, 431, "too_many_accounts",                         \
-	  "the network has as many accounts as it may",                        \
-	  "send to an account that exists")                                    \
+	  "the network has reached its limit of accounts",                     \
+	  "no more accounts can be created; use an existing account")          \
 	X(TOO_MANY_LOTS, 433, "too_many_lots",                                 \
-	  "the receiver waits for stake to mature at too many times",          \
-	  "wait until some of it counts")                                      \
+	  "the recipient has too many incoming amounts of stake that are "     \
+	  "still in their waiting period",                                     \
+	  "try again when one of them has matured; the parameter "             \
+	  "stake.maturity_ms is the waiting period")                           \
 	X(PARAMETER_COOLDOWN, 440, "parameter_cooldown",                       \
-	  "the parameter was changed a short while ago",                       \
-	  "params tells when; parameter.cooldown_ms is the wait")              \
+	  "the parameter was changed too recently to be changed again",        \
+	  "wait until parameter.cooldown_ms has passed since the last "        \
+	  "change; see `bcai-gov params`")                                     \
 	X(AWARD_CAP, 441, "award_cap",                                         \
-	  "the epoch has no points left for that",                             \
-	  "params lists the caps; propose it for a later epoch")               \
+	  "the reputation award would exceed a cap",                           \
+	  "award fewer points, or wait for a later governance epoch; "         \
+	  "`bcai-gov params` lists the caps per epoch (reputation.cap_*)")     \
 	X(UPGRADE, 442, "upgrade_not_possible",                                \
-	  "the version is not a later one, or its height has passed",          \
-	  "status tells the version and the height")                           \
+	  "the protocol upgrade cannot be scheduled",                          \
+	  "choose a version above the current and any scheduled one, and a "   \
+	  "future height; see `bcai-gov status`")                              \
 	X(OTHER_PROPOSAL, 443, "other_proposal",                               \
-	  "the ballot is for another text than that proposal has",             \
-	  "read the proposal again, from another node if in doubt")            \
-	X(BAD_NAME, 444, "bad_name", "that cannot be a name",                  \
+	  "the proposal's content differs from the content that the ballot "   \
+	  "is for",                                                            \
+	  "read the proposal again before you vote; if in doubt, compare it "  \
+	  "on another node")                                                   \
+	X(BAD_NAME, 444, "bad_name", "invalid account name",                   \
 	  "use up to 96 bytes of visible characters, in any script")           \
-	X(NAME_TAKEN, 445, "name_taken", "another account has that name",      \
-	  "add something to it; case and spacing make no difference")          \
+	X(NAME_TAKEN, 445, "name_taken",                                       \
+	  "the name is already used by another account",                       \
+	  "choose a different name; differences in case or spacing are "       \
+	  "ignored")                                                           \
 	X(NAME_AMBIGUOUS, 446, "name_ambiguous",                               \
-	  "several accounts have that name", "give the key instead")           \
+	  "several accounts have this name",                                   \
+	  "identify the account by its public key instead")                    \
 	X(MEMBER_RATE, 447, "member_rate_limited",                             \
-	  "the account has done that as often as an epoch allows",             \
-	  "try again in the next epoch; params lists the limits")              \
+	  "the account has reached its limit for this operation in this "      \
+	  "governance epoch",                                                  \
+	  "try again in the next governance epoch; `bcai-gov params` lists "   \
+	  "the limits and epoch.length_ms")                                    \
 	X(NOT_MEMBER, 448, "not_member", "the account is not a member",        \
-	  "an invitation must be accepted first; an exclusion can be "         \
-	  "appealed")                                                          \
+	  "an invited person must first run `bcai-gov members accept`; an "    \
+	  "exclusion can be appealed with `bcai-gov members appeal`")          \
 	X(INVITATION_VOID, 449, "invitation_void",                             \
-	  "that is no invitation that can be accepted",                        \
-	  "ask a registrar for a new one")                                     \
+	  "the invitation is not valid",                                       \
+	  "it may be unapproved, used, withdrawn or expired; ask a registrar " \
+	  "to check it or to issue a new one")                                 \
 	X(KEY_IN_USE, 450, "key_in_use",                                       \
-	  "the key is or was that of an account", "make a new key")            \
+	  "the key belongs, or once belonged, to an account",                  \
+	  "create a new key with `bcai-gov key new`")                          \
 	X(KEY_REPLACED, 451, "key_replaced",                                   \
-	  "the account has another key by now",                                \
-	  "use the new key; an invitation works only once")                    \
+	  "the key is no longer the account's current key",                    \
+	  "sign with the account's current key; an invitation can be used "    \
+	  "only once")                                                         \
 	X(KEY_TOO_NEW, 452, "key_too_new",                                     \
-	  "the vote opened before the account got this key",                   \
-	  "a ballot of the old key stands; the new key votes in later votes")  \
+	  "the account's key was replaced after voting on this proposal "      \
+	  "opened",                                                            \
+	  "a ballot cast with the old key remains valid; the new key can "     \
+	  "vote on proposals that open later")                                 \
 	X(KEY_FIXED, 453, "key_fixed",                                         \
-	  "the key of that account cannot change, or cannot be a node's",      \
-	  "nodes have accounts of their own, and validator replace changes "   \
-	  "their keys")                                                        \
-	X(LAST_MEMBER, 454, "last_member", "nobody would be left to vote",     \
-	  "invite another member first")                                       \
-	X(NO_APPEAL, 455, "no_appeal", "the act cannot be taken to a vote",    \
-	  "it is over, too old, or has been appealed already")                 \
+	  "the key cannot be replaced, or cannot be used for a node",          \
+	  "give each node a new key of its own, and change it with `bcai-gov " \
+	  "validator replace-key`; a member's key changes are limited in "     \
+	  "number")                                                            \
+	X(LAST_MEMBER, 454, "last_member", "no member would be left to vote",  \
+	  "invite another member, and wait until the invitation is accepted")  \
+	X(NO_APPEAL, 455, "no_appeal",                                         \
+	  "this act of the membership register cannot be appealed",            \
+	  "`bcai-gov members acts` shows its state; an act cannot be "         \
+	  "appealed once it is void, too old or already appealed")             \
 	X(EQUAL_VOTES, 456, "equal_votes",                                     \
-	  "every member of this network has one vote",                         \
-	  "there is no stake or reputation to move; a whole vote can be "      \
-	  "delegated")                                                         \
+	  "this is not possible in a network with one vote per member",        \
+	  "such a network has no transferable stake and no reputation; a "     \
+	  "member can still delegate the whole vote")                          \
 	X(BAD_DATES, 457, "bad_dates",                                         \
-	  "the dates are outside what the rules allow",                        \
-	  "params lists the delays and periods")                               \
+	  "the dates are outside the allowed range",                           \
+	  "choose dates within the range; `bcai-gov params` lists the limits " \
+	  "for voting periods and invitations")                                \
 	/* Keys. */                                                            \
-	X(KEY_UNKNOWN, 500, "key_unknown", "there is no key with that name",   \
-	  "key list shows them; --keys names another folder")                  \
-	X(KEY_EXISTS, 501, "key_exists", "a key with that name exists",        \
-	  "choose another name; keys are never overwritten")                   \
-	X(KEY_PASSPHRASE, 502, "key_passphrase",                               \
-	  "the passphrase does not open the key",                              \
-	  "try again; a lost one cannot be recovered")                         \
-	X(KEY_DAMAGED, 503, "key_damaged", "the key file is damaged",          \
+	X(KEY_UNKNOWN, 500, "key_unknown", "key not found",                    \
+	  "`bcai-gov key list` lists the keys; use --keys to select another "  \
+	  "key directory")                                                     \
+	X(KEY_EXISTS, 501, "key_exists",                                       \
+	  "a key with this name already exists",                               \
+	  "choose another name or directory; keys are never overwritten")      \
+	X(KEY_PASSPHRASE, 502, "key_passphrase", "wrong passphrase",           \
+	  "check the passphrase and try again; a lost passphrase cannot be "   \
+	  "recovered")                                                         \
+	X(KEY_DAMAGED, 503, "key_damaged", "the key file is corrupt",          \
 	  "restore it from a backup")                                          \
 	X(KEY_NO_PASSPHRASE, 504, "key_no_passphrase",                         \
-	  "the key is encrypted and no passphrase was given",                  \
-	  "use a terminal, BCAI_GOV_PASSPHRASE, --passphrase-file or, for "    \
-	  "the daemon, passphrase_file")                                       \
+	  "a passphrase is required, but no usable one was given",             \
+	  "enter it at a terminal, or use BCAI_GOV_PASSPHRASE or "             \
+	  "--passphrase-file; for bcai-govd, set passphrase_file")             \
 	X(KEY_PERMISSIONS, 505, "key_permissions",                             \
-	  "others can read the file of a key or passphrase", "chmod 600 it")   \
-	X(KEY_NAME, 506, "key_name",                                           \
-	  "a key's name is letters, digits, dot, dash and underscore",         \
-	  "choose such a name, at most 63 bytes")                              \
-	X(KEY_KIND, 507, "key_kind", "the key is of the other kind",           \
-	  "accounts sign with an Ed25519 key, EVM chains take secp256k1")      \
+	  "other users have access to a file that contains a secret",          \
+	  "restrict the file to its owner with `chmod 600 FILE`")              \
+	X(KEY_NAME, 506, "key_name", "invalid key name",                       \
+	  "use at most 63 letters, digits, dots, dashes and underscores")      \
+	X(KEY_KIND, 507, "key_kind", "the key is of the wrong type",           \
+	  "accounts and nodes need an Ed25519 key, and EVM chains need a "     \
+	  "secp256k1 key")                                                     \
 	X(SIGNATURE_RULE, 508, "signature_rule",                               \
-	  "the installed libsodium judges signatures as the network does not", \
-	  "install a version with the rule of 1.0.18")                         \
+	  "the installed libsodium does not verify signatures as the network " \
+	  "requires",                                                          \
+	  "install a version of libsodium that accepts the same signatures "   \
+	  "as 1.0.18")                                                         \
 	X(KEY_MOVED, 509, "key_moved",                                         \
-	  "the node's key has moved to another machine",                       \
-	  "start it there; key new node makes this one a node of its own")     \
+	  "this node's key was exported to another machine",                   \
+	  "run the validator on that machine; to use this directory for a "    \
+	  "separate node, run `bcai-gov key new node`")                        \
 	/* Main chain. */                                                      \
 	X(NO_MAIN_CHAIN, 600, "no_main_chain",                                 \
-	  "this network has no main chain for that",                           \
-	  "chain status lists its chains; chain deploy makes one")             \
+	  "the required EVM chain is not set up for this network or node",     \
+	  "`bcai-gov chain status` lists the chains; `bcai-gov chain deploy` " \
+	  "sets one up")                                                       \
 	X(CHAIN_UNREACHABLE, 601, "chain_unreachable",                         \
-	  "no end point of the main chain answers",                            \
-	  "check the URLs in the configuration, and the network")              \
+	  "no RPC endpoint of the EVM chain is available",                     \
+	  "check the endpoint URLs (in the configuration or --endpoint) and "  \
+	  "the network connection")                                            \
 	X(CHAIN_WRONG_ID, 602, "chain_wrong_id",                               \
-	  "the end point belongs to another chain",                            \
-	  "compare its chain id with the configuration")                       \
+	  "the RPC endpoint serves a different EVM chain",                     \
+	  "check the endpoint URL and the configured EVM chain ID")            \
 	X(CHAIN_ANSWER, 603, "chain_answer",                                   \
-	  "the end point's answer makes no sense", "use another end point")    \
-	X(CHAIN_REVERTED, 604, "chain_reverted", "the contract refuses this",  \
-	  "the message has the contract's reason")                             \
-	X(CHAIN_REFUSED, 605, "chain_refused", "the main chain refuses this",  \
-	  "the message has its words")                                         \
+	  "the EVM chain's RPC endpoint returned an invalid response",         \
+	  "try again, or use another RPC endpoint")                            \
+	X(CHAIN_REVERTED, 604, "chain_reverted",                               \
+	  "the contract rejected the call",                                    \
+	  "the message gives the reason, if the contract returned one; "       \
+	  "resolve it before you retry")                                       \
+	X(CHAIN_REFUSED, 605, "chain_refused",                                 \
+	  "the EVM chain or its RPC endpoint rejected the request",            \
+	  "the message gives the reason; resolve it, or try another RPC "      \
+	  "endpoint")                                                          \
 	X(CHAIN_PAYER_LOW, 606, "payer_low",                                   \
-	  "the payer's account cannot pay for the transaction",                \
-	  "send coins to it; what waits goes on by itself")                    \
+	  "the account that pays for gas on the EVM chain has insufficient "   \
+	  "funds",                                                             \
+	  "send native coins to that account; a node then retries "            \
+	  "automatically, but a command must be run again")                    \
 	X(CHAIN_FEE_CAP, 607, "fee_above_cap",                                 \
-	  "gas costs more than the cap allows",                                \
-	  "wait, or raise a node's fee_cap_gwei or a command's "               \
-	  "--fee-cap-gwei")                                                    \
+	  "the gas price is above the configured cap",                         \
+	  "wait for a lower price, or raise the cap (the node's setting "      \
+	  "fee_cap_gwei, or the option --fee-cap-gwei)")                       \
 	X(CHAIN_CONTRACTS, 608, "chain_contracts",                             \
-	  "the contracts on the chain are not those expected",                 \
-	  "chain doctor names what differs")                                   \
+	  "the contracts on the EVM chain do not match what the network "      \
+	  "expects",                                                           \
+	  "`bcai-gov chain doctor` checks the contracts and reports the "      \
+	  "differences")                                                       \
 	X(ADDRESS_TAKEN, 609, "address_taken",                                 \
-	  "another account has linked this address",                           \
-	  "use an address of your own")                                        \
+	  "the EVM address is already linked to another account",              \
+	  "link a different address")                                          \
 	X(NOT_LINKED, 610, "not_linked",                                       \
-	  "the validator has linked no main-chain address",                    \
-	  "its node does that when it starts with a chain key")                \
+	  "the validator's EVM address is not linked to its account, or not "  \
+	  "yet in use",                                                        \
+	  "start the validator's node with its EVM key (the key named "        \
+	  "chain), which it links automatically; see `bcai-gov chain doctor`") \
 	X(UNKNOWN_BATCH, 611, "unknown_batch",                                 \
-	  "there is no such chain batch, anchor or deposit",                   \
-	  "execution list and anchor list show them")                          \
-	X(CHAIN_SETTLED, 612, "chain_settled", "that is settled already",      \
-	  "nothing needs doing")                                               \
+	  "unknown chain batch, anchor or signer change on the EVM chain",     \
+	  "`bcai-gov execution list` lists the chain batches, and `bcai-gov "  \
+	  "anchor list` the anchors")                                          \
+	X(CHAIN_SETTLED, 612, "chain_settled",                                 \
+	  "this EVM chain operation is already recorded or complete",          \
+	  "no action is needed")                                               \
 	X(VAULT_SHORT, 613, "vault_short",                                     \
-	  "the vault on the main chain does not hold that much",               \
-	  "withdraw less, or wait for deposits")                               \
+	  "the stake vault on the main chain has insufficient tokens",         \
+	  "withdraw a smaller amount, or wait for new deposits")               \
 	X(MIXED_ACTIONS, 614, "mixed_actions",                                 \
-	  "the proposal's actions cannot be executed all or none",             \
-	  "keep those for one chain, and the network's own, in a proposal "    \
-	  "each")                                                              \
+	  "the proposal combines actions that cannot be executed atomically",  \
+	  "submit one proposal for each EVM chain, and a separate one for "    \
+	  "actions on the governance network")                                 \
 	X(TOO_MANY_CHAINS, 615, "too_many_chains",                             \
-	  "the network knows as many chains as it may",                        \
-	  "use one of those that chain status lists")                          \
+	  "the limit on the number of EVM chains is reached",                  \
+	  "use one of the chains that `bcai-gov chain status` lists")          \
 	/* Storage. */                                                         \
-	X(IO, 700, "io_error", "the system refuses a file or a port",          \
-	  "the message names it: check permissions, the disk, who has the "    \
-	  "port")                                                              \
-	X(DATA_DAMAGED, 701, "data_damaged", "stored data is damaged",         \
-	  "db: db wipe and start again, the rest is fetched from "             \
-	  "peers, if there are any; keys/sign.log: key recall begins it anew") \
+	X(IO, 700, "io_error", "a file, network or process operation failed",  \
+	  "check what the message names: the path and its permissions, the "   \
+	  "disk, or whether another program uses the port")                    \
+	X(DATA_DAMAGED, 701, "data_damaged", "stored data is corrupt",         \
+	  "db: run `bcai-gov db wipe` and restart, if peers can supply the "   \
+	  "data; keys/sign.log: see `key recover-sign-log`; other files: use " \
+	  "a backup")                                                          \
 	X(DATA_NEWER, 702, "data_newer",                                       \
-	  "the data was written by a newer version",                           \
-	  "install that version or a later one")                               \
+	  "the data was written by a newer release",                           \
+	  "install that release or a later one")                               \
 	X(DATA_LOCKED, 703, "data_locked",                                     \
-	  "another process uses the data directory", "stop it first")          \
+	  "another process is using the data",                                 \
+	  "stop that process or wait for it to finish, then try again")        \
 	X(DATA_OTHER_NETWORK, 704, "data_other_network",                       \
-	  "the data belongs to another network",                               \
-	  "use another data directory or the right genesis")                   \
-	X(DISK_FULL, 705, "disk_full", "the disk is full",                     \
-	  "free some space; nothing acknowledged is lost")                     \
+	  "the data belongs to a different network or chain",                  \
+	  "check that the directory or file that you named matches the "       \
+	  "genesis and the configured chain")                                  \
+	X(DISK_FULL, 705, "disk_full", "not enough disk space or inodes",      \
+	  "free some space, or delete files if inodes ran out (see df -h and " \
+	  "df -i); also check quotas and the file size limit (ulimit -f)")     \
 	X(DATA_OTHER_KEY, 706, "data_other_key",                               \
-	  "the file belongs to another key",                                   \
-	  "each key has its own sign log and journal: put the one back that"   \
-	  " this key wrote last")                                              \
-	X(FILE_EXISTS, 707, "file_exists", "the file exists already",          \
-	  "choose another name, or remove it yourself")                        \
+	  "the file was written for a different key",                          \
+	  "each key has its own sign log or transaction journal; restore the " \
+	  "latest one that was written with this key")                         \
+	X(FILE_EXISTS, 707, "file_exists",                                     \
+	  "the file, directory or setting already exists",                     \
+	  "choose another location, or follow the message; do not remove "     \
+	  "existing data unless you are sure that it is not needed")           \
 	X(DATA_OLDER, 708, "data_older",                                       \
-	  "the data was written by an older version, in records of its own",   \
-	  "move db away and start again: the node fetches all from its peers") \
-	X(PRUNED, 709, "pruned", "this node does not keep what is that old",   \
-	  "ask a node with keep: all, or connect to one; peers shows what "    \
-	  "each keeps")                                                        \
-	X(DATABASE, 710, "database_refuses", "the database refuses",           \
-	  "the message is PostgreSQL's; the role must own the schema, or be "  \
-	  "allowed to create it")                                              \
+	  "the data was written by an older release in a format that is no "   \
+	  "longer supported",                                                  \
+	  "move the db directory aside and restart; the node then syncs from " \
+	  "its peers")                                                         \
+	X(PRUNED, 709, "pruned",                                               \
+	  "the requested history has been pruned from this node",              \
+	  "query or connect to an archive node (setting keep: all); "          \
+	  "`bcai-gov peers` shows how much history each peer keeps")           \
+	X(DATABASE, 710, "database_refuses",                                   \
+	  "the PostgreSQL operation failed",                                   \
+	  "see the message; the database role must own the schema or be "      \
+	  "allowed to create it, and no other application may use the schema") \
 	X(DATABASE_AWAY, 711, "database_unavailable",                          \
-	  "the database is not available",                                     \
-	  "check the argument, PGHOST, PGUSER and ~/.pgpass: psql takes the "  \
-	  "same")                                                              \
+	  "the PostgreSQL database is not available",                          \
+	  "check that the server is running, and check the connection "        \
+	  "string, PGHOST, PGUSER and ~/.pgpass, for example with psql")       \
 	/* Audit. */                                                           \
 	X(AUDIT_DAMAGED, 800, "audit_damaged",                                 \
-	  "a log's chain of hashes is broken",                                 \
-	  "audit verify names the record; keep the log elsewhere, and the "    \
-	  "node begins a new one when it starts")                              \
+	  "a hash-chained log, such as the audit log, is corrupt",             \
+	  "`bcai-gov audit verify` finds the bad record in the audit log; "    \
+	  "move the log aside and keep it, and the node creates a new one at " \
+	  "start")                                                             \
 	/* Configuration. */                                                   \
-	X(CONFIG, 900, "config", "the configuration is not usable",            \
-	  "the message names file, line and column")                           \
-	X(GENESIS, 901, "genesis", "the genesis is not usable",                \
-	  "the message names what is wrong")                                   \
-	X(USAGE, 902, "usage", "the command's words are off",                  \
-	  "--help explains the command")
+	X(CONFIG, 900, "config", "invalid configuration",                      \
+	  "correct the setting or line that the message names; "               \
+	  "doc/reference/configuration.md describes each setting")             \
+	X(GENESIS, 901, "genesis", "invalid genesis",                          \
+	  "correct the problem that the message names; to join an existing "   \
+	  "network, get an unmodified copy of its genesis file")               \
+	X(USAGE, 902, "usage", "invalid arguments",                            \
+	  "run the command with --help to see its usage")
 
 enum err {
 #define ERROR_ENUM(symbol, number, name, sentence, hint)                       \

@@ -1,4 +1,4 @@
-/* Durations counted in fixed buckets, from a millisecond to ten seconds. */
+/* Histogram of durations, with fixed buckets from 1 ms to 10 s. */
 #ifndef BCAI_BASE_HISTOGRAM_H
 #define BCAI_BASE_HISTOGRAM_H
 

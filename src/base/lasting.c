@@ -18,7 +18,8 @@ bool lasting_is_over(struct lasting *l)
 {
 	bool was_told = l->pause_ms > 0;
 
-	/* Should it come back it is told as soon as if it had just begun. */
+	/* Reset the back-off, so that a recurrence is logged as promptly as if
+	 * the condition had just begun. */
 	if (l->pause_ms > FIRST_PAUSE_MS)
 		l->next_ms -= l->pause_ms - FIRST_PAUSE_MS;
 	l->pause_ms = 0;

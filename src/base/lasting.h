@@ -1,8 +1,10 @@
-/* A trouble that may last: when a line about it is due.
+/* Log rate limiter for a persistent error condition.
  *
- * One when it begins, then after pauses that double from a minute to an hour,
- * and one when it is over. What comes and goes begins at most once a minute.
- * Zeroed there is none. Pure: the time (monotonic, ms) is the caller's. */
+ * A line is due when the condition begins, then at intervals that double from
+ * one minute to one hour, and once more when it ends. A condition that flaps is
+ * logged as beginning at most once a minute. A zeroed struct means no
+ * condition. The module reads no clock: the caller passes monotonic time in
+ * milliseconds. */
 #ifndef BCAI_BASE_LASTING_H
 #define BCAI_BASE_LASTING_H
 
@@ -14,9 +16,11 @@ struct lasting {
 	uint64_t pause_ms; /* 0: over, or not told yet */
 };
 
-/* It is there, or still there: is a line due? True: it is noted as written. */
+/* Call while the condition is present. Returns true if a log line is due, and
+ * records that the line was written. */
 bool lasting_is_due(struct lasting *l, uint64_t now_ms);
-/* It is not there: was it told, so that its end is worth a line? */
+/* Call while the condition is absent. Returns true if the condition had been
+ * logged, so that its end should be logged too. */
 bool lasting_is_over(struct lasting *l);
 
 #endif

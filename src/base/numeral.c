@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-/* Append a run of digits; how many. It ends early rather than overflow. */
+/* Append a run of digits and return their count. Stops early to avoid
+ * overflow. */
 static unsigned take_digits(struct numeral *n, const char **at)
 {
 	unsigned count = 0;
@@ -25,8 +26,8 @@ static size_t separator_size(const char *at, char decimal)
 	return *at == '\n' || *at == '\t' ? 0 : text_blank_size(at);
 }
 
-/* Groups of three, all behind the same separator. India has groups of two
- * before the last: 12,34,567. */
+/* Digits come in groups of three with the same separator. Indian notation has
+ * groups of two before the last group: 12,34,567. */
 static bool take_groups(struct numeral *n, const char **at, size_t size)
 {
 	const char *separator = *at;
@@ -41,8 +42,8 @@ static bool take_groups(struct numeral *n, const char **at, size_t size)
 	return count == 3;
 }
 
-/* R and Python write 1e+05 for exactly that. A spreadsheet writes 1.23E+11 for
- * what did not fit its column, and the digits that are not shown are lost. */
+/* R and Python write 1e+05 for an exact value. A spreadsheet writes 1.23E+11
+ * for a number that did not fit its column, and the hidden digits are lost. */
 static bool take_exponent(struct numeral *n, const char *at)
 {
 	bool rounded = *at == 'E', negative = at[1] == '-';

@@ -1,7 +1,7 @@
-/* Numbers as people write them: 1,234.5 or 1.234,5 or 1 234,5 or 1'234.5.
+/* Parser for numbers in local notations: 1,234.5, 1.234,5, 1 234,5 or 1'234.5.
  *
- * Exact and never negative. Which mark is the decimal one is the caller's to
- * know. An exponent that may stand for lost digits is refused. */
+ * Values are exact and never negative. The caller specifies the decimal mark.
+ * An exponent is rejected if it may hide digits that were lost by rounding. */
 #ifndef BCAI_BASE_NUMERAL_H
 #define BCAI_BASE_NUMERAL_H
 
@@ -13,10 +13,11 @@ struct numeral {
 	unsigned places;	  /* how many stand behind the decimal mark */
 };
 
-/* `decimal` is '.' or ','. False unless the whole word is a number whose
- * thousands, if separated, are separated in the right places. */
+/* `decimal` is '.' or ','. Returns false unless the entire string is a number
+ * with any thousands separators in the right places. */
 bool numeral_read(struct numeral *out, const char *word, char decimal);
-/* The number times 10^places; false when that is no integer of 64 bits. */
+/* Multiply the number by 10^places. Returns false if the result is not an
+ * integer that fits in 64 bits. */
 bool numeral_scale(uint64_t *out, struct numeral n, unsigned places);
 
 #endif

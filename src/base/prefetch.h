@@ -1,8 +1,9 @@
-/* A hint that memory will be read, or written, soon. Any address will do.
+/* Prefetch hints for memory that will soon be read or written.
  *
- * To gcc a function that only reads and prefetches has no effect, and it drops
- * the calls that it can see, under link-time optimisation all of them. The
- * empty statement is that effect. */
+ * The address need not be valid. gcc considers a function that only reads and
+ * prefetches to have no effect, and removes the calls that it can see (with
+ * link-time optimisation, all of them). The empty asm statement gives the
+ * function a side effect to prevent this. */
 #ifndef BCAI_BASE_PREFETCH_H
 #define BCAI_BASE_PREFETCH_H
 

@@ -1,4 +1,5 @@
-/* In a file of its own, so that tests can replace it at link time. */
+/* The supported protocol version, in a separate file so that tests can replace
+ * it at link time. */
 #include "base/protocol.h"
 
 uint32_t protocol_version_supported(void)

@@ -1,13 +1,13 @@
-/* Sort many numbers without comparing them: a pass for each byte in which they
- * differ, the lowest first. */
+/* Radix sort for large arrays of integers. It makes one pass for each byte in
+ * which the numbers differ, least significant byte first. */
 #ifndef BCAI_BASE_RADIX_H
 #define BCAI_BASE_RADIX_H
 
 #include <stdint.h>
 
-/* Ascending by all but the `ignored_bytes` lowest bytes; numbers that are equal
- * in the others keep their order. `spare` has room for as many, and is
- * overwritten. */
+/* Stable sort in ascending order, ignoring the `ignored_bytes` least
+ * significant bytes. `spare` is scratch space for the same number of
+ * elements. */
 void radix_sort(uint64_t *list, uint64_t *spare, uint32_t count,
 		unsigned ignored_bytes);
 

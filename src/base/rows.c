@@ -9,9 +9,8 @@
 #define OPTIONS	   (CSV_REPALL_NL | CSV_APPEND_NULL | CSV_STRICT_FINI)
 #define STEP_BYTES 65536u /* least growth of libcsv's buffer for a cell */
 
-static const char BAD_QUOTE[] =
-	"a quote is not closed at the end of its cell; a quote within "
-	"quotes is written twice";
+static const char BAD_QUOTE[] = "a quoted cell has no closing quote at its "
+				"end; write a quote inside a quoted cell twice";
 
 void rows_init(struct rows *r, const char *plain, char separator)
 {
@@ -45,7 +44,7 @@ static void on_cell(void *data, size_t size, void *context)
 	const char *cell = size ? text_trim(data) : "";
 
 	if (r->count == ROWS_CELLS_MAX) {
-		r->fault = "the row has more cells than any spreadsheet";
+		r->fault = "the row has too many cells";
 		return;
 	}
 	r->cells[r->count++] = mem_copy(cell, strlen(cell) + 1);
@@ -61,9 +60,9 @@ static void on_row(int end, void *context)
 	r->complete = true;
 }
 
-/* Up to the next quote or line end. The parser is strict only within a quoted
- * cell: there a stray quote would swallow the rows behind it, while in
- * Ann "Nan" Lee it is just a letter. */
+/* Feed the parser up to the next quote or line end. It is strict only inside a
+ * quoted cell, where a stray quote would swallow the following rows. In Ann
+ * "Nan" Lee, a quote is an ordinary character. */
 static void feed(struct rows *r)
 {
 	size_t size;

@@ -1,5 +1,5 @@
-/* Plain text split into rows of cells by libcsv, one row at a time and each
- * with its line. What the cells mean is for sheet.h. */
+/* CSV row reader based on libcsv. It returns one row of cells at a time, with
+ * its line number. sheet.h interprets the cells. */
 #ifndef BCAI_BASE_ROWS_H
 #define BCAI_BASE_ROWS_H
 
@@ -25,7 +25,8 @@ struct rows {
 /* `plain` is borrowed. */
 void rows_init(struct rows *r, const char *plain, char separator);
 void rows_fini(struct rows *r);
-/* The next row that is not empty; false at the end and at a fault. */
+/* Read the next non-empty row. Returns false at the end of the text or on an
+ * error. */
 bool rows_next(struct rows *r);
 
 #endif

@@ -12,7 +12,7 @@
 #include <strings.h>
 #include <utf8proc.h>
 
-/* Of equally good ones the first is taken. So a list of one column is split at
+/* On a tie the first separator wins. A single-column list is therefore split at
  * tabs, and "Lee, Ann" stays one cell. */
 #define SEPARATORS     "\t,;|"
 #define TITLE_ROWS_MAX 20u
@@ -45,7 +45,7 @@ struct header {
 struct row {
 	unsigned line;
 	unsigned count;
-	char *cells; /* Owned: each behind the other's NUL. */
+	char *cells; /* Owned; consecutive NUL-terminated strings. */
 };
 
 struct sheet {
@@ -154,7 +154,7 @@ static void fold(char out[WORD_BYTES], const char *cell)
 	free(folded);
 }
 
-/* Which of "a|b|c" the word is, from 1; 0: none. */
+/* The 1-based position of the word in "a|b|c", or 0 if it is absent. */
 static unsigned rank_in(const char *words, const char *word)
 {
 	for (unsigned rank = 1; *words; rank++) {
@@ -247,9 +247,9 @@ static enum err check_header(const struct sheet *s, struct err_text *text)
 
 		if (!h->separator)
 			return fail(s, 1, text,
-				    "no header: a first row must name the "
-				    "columns, such as \"%.*s\", between "
-				    "commas, semicolons or tabs",
+				    "no header row: the first row must name "
+				    "the columns, such as \"%.*s\", separated "
+				    "by commas, semicolons or tabs",
 				    size, wanted->headers);
 		if (h->columns[c].twice)
 			return fail(s, h->line, text,
@@ -272,7 +272,8 @@ static bool is_wanted(const struct sheet *s, unsigned cell)
 	return false;
 }
 
-/* One of them may be a wanted column under another name. */
+/* Report unused columns, because one may be a wanted column under another
+ * name. */
 static void note_unused(const struct sheet *s, const struct rows *r)
 {
 	char list[ERR_TEXT_BYTES] = "";
@@ -285,7 +286,7 @@ static void note_unused(const struct sheet *s, const struct rows *r)
 				 used ? ", " : "", r->cells[i]);
 	}
 	if (list[0] && s->header.found < s->format.column_count)
-		note(s, r->line, "columns that are not used: %s", list);
+		note(s, r->line, "ignoring unused columns: %s", list);
 }
 
 /* --- Rows --- */
@@ -313,8 +314,8 @@ static bool looks_like_header(const struct sheet *s, const struct rows *r)
 	return true;
 }
 
-/* A separator too many shifts the cells behind it. So even empty cells beyond
- * the header pass only where every row has them. */
+/* An extra separator shifts the cells after it. Cells beyond the header are
+ * therefore accepted only if they are empty and every row has them. */
 static enum err check_row(const struct sheet *s, const struct rows *r,
 			  struct err_text *text)
 {
@@ -323,10 +324,11 @@ static enum err check_row(const struct sheet *s, const struct rows *r,
 
 	if (early || r->filled > h->width ||
 	    (r->count > h->width && r->count != s->first_width))
-		return fail(s, early ? sheet_line(s, 0) : r->line, text,
-			    "%u cells for %u columns; a cell with a separator "
-			    "in it needs quotes",
-			    early ? s->first_width : r->count, h->width);
+		return fail(
+			s, early ? sheet_line(s, 0) : r->line, text,
+			"the row has %u cells but the header has %u columns; "
+			"put quotes around a cell that contains the separator",
+			early ? s->first_width : r->count, h->width);
 	for (unsigned c = 0; c < s->format.column_count; c++) {
 		if (!sheet_has(s, c))
 			continue;
@@ -376,8 +378,8 @@ static void keep_row(struct sheet *s, const struct rows *r)
 	s->rows[s->count++] = copy_row(r);
 }
 
-/* Two lists that were joined have the whole header twice. With other cells
- * beside it, the "header" may be a person whose role is "Member". */
+/* Two concatenated lists contain the entire header twice. If the row has other
+ * cells too, the supposed header may be a person whose role is "Member". */
 static enum err check_second_header(const struct sheet *s, const struct rows *r,
 				    struct err_text *text)
 {
@@ -391,8 +393,8 @@ static enum err check_second_header(const struct sheet *s, const struct rows *r,
 	if (same || !s->header.line)
 		return ERR_OK;
 	return fail(s, r->line, text,
-		    "this row and line %u both look like the header: the "
-		    "file needs one first row that names its columns",
+		    "this row and line %u both look like a header; keep only "
+		    "one header row",
 		    s->header.line);
 }
 
@@ -402,7 +404,8 @@ static enum err take_row(struct sheet *s, const struct rows *r,
 	enum err e;
 
 	if (r->line < s->header.line)
-		note(s, r->line, "passed over, as it stands above the header");
+		note(s, r->line,
+		     "skipped this row because it is above the header");
 	if (r->line == s->header.line) {
 		s->head = copy_row(r);
 		note_unused(s, r);
@@ -419,7 +422,8 @@ static enum err take_row(struct sheet *s, const struct rows *r,
 	return e;
 }
 
-/* It would pass for a member who holds as much as all the others. */
+/* A totals row would be read as a member with as much stake as all the
+ * others. */
 static enum err refuse_total(const struct sheet *s, struct err_text *text)
 {
 	for (unsigned c = 0; s->count > 1 && c < s->format.column_count; c++) {
@@ -428,11 +432,11 @@ static enum err refuse_total(const struct sheet *s, struct err_text *text)
 
 		fold(word, cell);
 		if (rank_in(TOTALS, word))
-			return sheet_fail(s, s->count - 1, text,
-					  "\"%s\" looks like a row of sums: "
-					  "delete it, or move it up if it is "
-					  "none",
-					  cell);
+			return sheet_fail(
+				s, s->count - 1, text,
+				"\"%s\" looks like a totals row; delete it, or "
+				"move it up if it is a data row",
+				cell);
 	}
 	return ERR_OK;
 }
@@ -450,7 +454,8 @@ static enum err read_rows(struct sheet *s, const char *plain,
 		try_separator(s, plain, *c);
 	if (!s->header.separator && (plain[0] == '[' || plain[0] == '{'))
 		return fail(s, 1, text,
-			    "this is JSON, not a table; -o csv writes one");
+			    "the file is JSON, not a table; use -o csv to "
+			    "write a table");
 	e = check_header(s, text);
 	if (e)
 		return e;
@@ -465,8 +470,8 @@ static enum err read_rows(struct sheet *s, const char *plain,
 
 /* --- Numbers --- */
 
-/* The first number that has only one reading tells the decimal mark of the
- * file. Where none does, a file with commas between its cells has points. */
+/* The first unambiguous number determines the file's decimal mark. If there is
+ * none, a comma-separated file is assumed to use decimal points. */
 static void settle_decimal(struct sheet *s)
 {
 	const char *open = NULL;
@@ -494,8 +499,8 @@ static void settle_decimal(struct sheet *s)
 	}
 	if (open && s->header.separator == ',')
 		note(s, open_line,
-		     "the point in %s is read as a decimal point; if it "
-		     "separates thousands, give --decimal comma",
+		     "reading the point in %s as a decimal point; if it "
+		     "separates thousands, use --decimal comma",
 		     open);
 }
 
@@ -519,20 +524,21 @@ static enum err refuse_numeral(const struct sheet *s, size_t row,
 	if (!numeral_read(&n, cell, '.') && !numeral_read(&n, cell, ','))
 		return sheet_fail(
 			s, row, text,
-			"%s \"%.40s\" is not a number such as 1234.5, "
-			"with all its digits and no sign or unit",
+			"%s \"%.40s\" is not a valid number; write it like "
+			"1234.5, with all digits and no sign or unit",
 			name, cell);
 	if (!s->format.decimal)
-		return sheet_fail(s, row, text,
-				  "%s %s may have decimals or thousands: give "
-				  "--decimal point or --decimal comma",
-				  name, cell);
+		return sheet_fail(
+			s, row, text,
+			"%s %s is ambiguous: the separator may mark decimals "
+			"or thousands; use --decimal point or --decimal comma",
+			name, cell);
 	if (!s->decimal_line)
 		return sheet_fail(s, row, text,
-				  "%s %s does not go with --decimal %s", name,
+				  "%s %s does not match --decimal %s", name,
 				  cell, mark);
 	return sheet_fail(s, row, text,
-			  "%s %s does not go with line %u, by which the "
+			  "%s %s is inconsistent with line %u, where the "
 			  "decimal mark is a %s",
 			  name, cell, s->decimal_line, mark);
 }
@@ -550,7 +556,7 @@ enum err sheet_number(const struct sheet *s, uint64_t *out, size_t row,
 		return ERR_OK;
 	if (n.places > places)
 		return sheet_fail(s, row, text,
-				  "%s %s has more than %u decimals",
+				  "%s %s has more than %u decimal places",
 				  s->header.columns[column].name, cell, places);
 	return sheet_fail(s, row, text, "%s %s is too large",
 			  s->header.columns[column].name, cell);
@@ -689,7 +695,8 @@ void sheet_leave_out(struct sheet *s, unsigned column, const char *words)
 			s->rows[kept++] = s->rows[row];
 			continue;
 		}
-		note(s, sheet_line(s, row), "left out, as %s is \"%s\"",
+		note(s, sheet_line(s, row),
+		     "skipped this row because %s is \"%s\"",
 		     s->header.columns[column].name, cell);
 		free(s->rows[row].cells);
 	}
@@ -716,11 +723,10 @@ enum err sheet_once(struct sheet *s, size_t row, unsigned column,
 		mem_exhausted();
 	if (!sheet_cell(s, row, column)[0])
 		return sheet_fail(
-			s, row, text,
-			"the same %.*s is there twice, first on line %u",
+			s, row, text, "duplicate %.*s, first seen on line %u",
 			(int)strcspn(headers, "|"), headers, seen->line);
 	return sheet_fail(s, row, text,
-			  "the %s \"%.70s\" is there twice, first on line %u",
+			  "duplicate %s \"%.70s\", first seen on line %u",
 			  s->header.columns[column].name,
 			  sheet_cell(s, row, column), seen->line);
 }

@@ -1,9 +1,9 @@
-/* Tables as spreadsheets save them (doc/guide/files.md).
+/* Reader for tables exported from spreadsheets (doc/guide/files.md).
  *
- * The caller says which columns it wants. They are found by their headers, in
- * any order and case, between commas, semicolons, tabs or bars. Other columns,
- * empty rows and titles above the header are passed over. What could be read
- * in two ways is refused: ERR_MALFORMED, with "FILE:LINE: cause". */
+ * The caller lists the columns that it needs. They are matched by header, in
+ * any order and case. The separator may be a comma, semicolon, tab or vertical
+ * bar. Other columns, empty rows and titles above the header are skipped.
+ * Ambiguous input is rejected with ERR_MALFORMED and "FILE:LINE: cause". */
 #ifndef BCAI_BASE_SHEET_H
 #define BCAI_BASE_SHEET_H
 
@@ -15,13 +15,13 @@
 enum sheet_flag {
 	SHEET_REQUIRED = 1, /* the header must have it */
 	SHEET_FILLED = 2,   /* if it is there, none of its cells is empty */
-	SHEET_NUMBERS = 4,  /* its cells tell which decimal mark the file has */
+	SHEET_NUMBERS = 4,  /* used to detect the file's decimal mark */
 };
 
 struct sheet_column {
-	/* "stake|tokens": lower-case letters and digits, since case, accents,
-	 * blanks and punctuation of a header do not count. The earliest that
-	 * the file has is taken. */
+	/* Accepted headers, such as "stake|tokens". Use only lower-case letters
+	 * and digits, because matching ignores case, accents, blanks and
+	 * punctuation. The first alternative that the file contains is used. */
 	const char *headers;
 	unsigned flags;
 };
@@ -32,14 +32,14 @@ struct sheet_format {
 	bool header_optional; /* without one, the columns stand in order */
 	const char *encoding; /* as for text_decode */
 	char decimal;	      /* '.' or ','; 0: the numbers must tell */
-	/* Is told what was passed over or assumed; may be NULL. */
+	/* Callback for notes on skipped input and assumptions; may be NULL. */
 	void (*note)(const char *sentence);
 };
 
 struct sheet;
 
-/* *out is NULL after an error. `origin` names the file and outlives the sheet.
- * Also the errors of text_decode. */
+/* *out is NULL after an error. `origin` names the file and must outlive the
+ * sheet. Can also return the errors of text_decode. */
 enum err sheet_parse(struct sheet **out, struct bytes raw, const char *origin,
 		     const struct sheet_format *format,
 		     struct err_text *text) MUST_USE;
@@ -49,10 +49,12 @@ void sheet_free(struct sheet **sheet);
 size_t sheet_rows(const struct sheet *s);
 bool sheet_has(const struct sheet *s, unsigned column);
 unsigned sheet_line(const struct sheet *s, size_t row);
-/* Without blanks around it; "" in a column that is not there. Borrowed. */
+/* The cell without surrounding blanks, or "" if the file lacks the column.
+ * Borrowed. */
 const char *sheet_cell(const struct sheet *s, size_t row, unsigned column);
 
-/* All columns of the file, wanted or not, by their place in it. */
+/* Access to all columns of the file by position, including those that the
+ * caller did not list. */
 unsigned sheet_width(const struct sheet *s);
 const char *sheet_header(const struct sheet *s, unsigned index);
 const char *sheet_field(const struct sheet *s, size_t row, unsigned index);
@@ -61,26 +63,27 @@ const char *sheet_field(const struct sheet *s, size_t row, unsigned index);
 enum err sheet_number(const struct sheet *s, uint64_t *out, size_t row,
 		      unsigned column, unsigned places,
 		      struct err_text *text) MUST_USE;
-/* The most decimals that a number of the column is written with. */
+/* The largest number of decimal places in any cell of the column. */
 unsigned sheet_places(const struct sheet *s, unsigned column);
 
-/* Refuse a duplicate, naming both lines. `identity` is what makes two cells of
- * the column the same: a key's bytes, a folded name. */
+/* Reject a duplicate, naming both lines. `identity` is the value by which cells
+ * are compared, such as a key's bytes or a folded name. */
 enum err sheet_once(struct sheet *s, size_t row, unsigned column,
 		    struct bytes identity, struct err_text *text) MUST_USE;
 
-/* Leave out the rows whose cell is one of `words`, written like headers, with a
- * note for each. Later rows move up. */
+/* Remove the rows whose cell matches one of `words` (same syntax as `headers`),
+ * with a note for each. Later rows are renumbered. */
 void sheet_leave_out(struct sheet *s, unsigned column, const char *words);
 
-/* ERR_MALFORMED, with the file and the row's line before the sentence. */
+/* Return ERR_MALFORMED with a message that begins with the file name and the
+ * row's line number. */
 enum err sheet_fail(const struct sheet *s, size_t row, struct err_text *text,
 		    const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 
-/* Whether a spreadsheet would run this text as a formula, or turn it into a
- * number, date or truth value. A writer puts an apostrophe before such a text,
- * and sheet_cell is without it again. */
+/* Whether a spreadsheet would run this text as a formula, or convert it to a
+ * number, date or boolean. Writers prefix such text with an apostrophe, which
+ * sheet_cell removes. */
 bool sheet_needs_guard(const char *cell);
 
 #endif

@@ -1,4 +1,4 @@
-/* How long something lasts, for people. */
+/* Formatting and parsing of human-readable durations. */
 #ifndef BCAI_BASE_SPAN_H
 #define BCAI_BASE_SPAN_H
 

@@ -32,9 +32,9 @@ struct subprocess {
 	void *context;
 };
 
-/* posix_spawn() holds its caller until the program is loaded, which on a mount
- * that hangs is never. So the shell is loaded, with a line that is always the
- * same, and waits in our place. */
+/* posix_spawn() blocks until the program is loaded, which never happens on a
+ * hung mount. So spawn the shell with a fixed command line, and let the shell
+ * block instead. */
 static int spawn(pid_t *pid, const struct subprocess_order *order, int in,
 		 int out)
 {
@@ -72,7 +72,7 @@ static int spawn(pid_t *pid, const struct subprocess_order *order, int in,
 	return failed;
 }
 
-/* False when nothing more is there for now. */
+/* Returns false when no more output is available now. */
 static bool read_some(struct subprocess *c)
 {
 	ssize_t n;
@@ -116,7 +116,7 @@ static bool finish_if_talkative(struct subprocess *c)
 
 	if (c->size <= c->output_max)
 		return false;
-	snprintf(how, sizeof(how), "it printed more than %zu bytes",
+	snprintf(how, sizeof(how), "output exceeded the limit of %zu bytes",
 		 c->output_max);
 	finish(c, (struct subprocess_end){.how = how});
 	return true;
@@ -156,7 +156,7 @@ static void on_late(struct ev_loop *loop, ev_timer *w, int events)
 
 	(void)loop;
 	(void)events;
-	snprintf(how, sizeof(how), "killed after %s",
+	snprintf(how, sizeof(how), "killed after a timeout of %s",
 		 span_text(span, c->timeout_ms));
 	finish(c, (struct subprocess_end){.how = how});
 }
@@ -178,7 +178,8 @@ enum err subprocess_start(struct subprocess **slot, struct ev_loop *loop,
 			  subprocess_done *done, void *context,
 			  struct err_text *text)
 {
-	/* A file, so that nobody has to wait for it to be read. */
+	/* Use a file rather than a pipe, so that writing the input never
+	 * blocks. */
 	const int in = memfd_create("input", MFD_CLOEXEC);
 	int out[2] = {-1, -1}, failed;
 	pid_t pid = 0;
@@ -197,7 +198,7 @@ enum err subprocess_start(struct subprocess **slot, struct ev_loop *loop,
 	if (failed && out[0] >= 0)
 		close(out[0]);
 	if (failed)
-		return err_set(text, ERR_IO, "no process could be started: %s",
+		return err_set(text, ERR_IO, "cannot start a process: %s",
 			       strerror(failed));
 	*slot = mem_alloc(sizeof(**slot));
 	**slot = (struct subprocess){.slot = slot,

@@ -1,7 +1,9 @@
-/* A program run beside the loop, bounded in time and output.
+/* Child processes that run alongside the event loop, with limits on time and
+ * output.
  *
- * It gets a session of its own, default signals, and no descriptor but the
- * standard three. What is left of its process group ends with it. */
+ * A child gets its own session, default signal handling and only the three
+ * standard descriptors. When it ends, the rest of its process group is
+ * killed. */
 #ifndef BCAI_BASE_SUBPROCESS_H
 #define BCAI_BASE_SUBPROCESS_H
 
@@ -34,14 +36,15 @@ typedef void subprocess_done(void *context, const struct subprocess_end *end);
 
 struct subprocess;
 
-/* `loop` is libev's default one. *slot holds the child while it runs, and is
- * NULL again when `done` is called, which is never from within. A program that
- * is missing ends with exit code 127. ERR_IO. */
+/* `loop` must be libev's default loop. *slot points to the child while it runs,
+ * and is reset to NULL before `done` is called. `done` is never called from
+ * inside this function. A missing program ends with exit code 127. Returns
+ * ERR_IO if no process can be started. */
 enum err subprocess_start(struct subprocess **slot, struct ev_loop *loop,
 			  const struct subprocess_order *order,
 			  subprocess_done *done, void *context,
 			  struct err_text *text) MUST_USE;
-/* Kill it; `done` is not called. NULL is fine. */
+/* Kill the child without calling `done`. Accepts NULL. */
 void subprocess_cancel(struct subprocess **slot);
 
 #endif

@@ -29,7 +29,8 @@ static bool holds(struct bytes raw, const char *part, size_t size)
 
 /* --- What kind of file it is --- */
 
-/* What people hand in instead of text, with the way out; or NULL. */
+/* Recognise common non-text formats. Returns the format's name with advice on
+ * converting it, or NULL. */
 static const char *other_kind(struct bytes raw)
 {
 	static const struct {
@@ -59,13 +60,14 @@ static const char *other_kind(struct bytes raw)
 	return NULL;
 }
 
-/* UTF-32 comes first, since its marks and letters also pass for UTF-16. */
+/* UTF-32 is tested first, because its byte order marks and characters also look
+ * like UTF-16. */
 static const struct wide_form {
 	const char *name, *mark;
 	size_t unit;
 	bool big_endian;
-	/* No text in single bytes has many units below this. In UTF-16 it
-	 * covers Latin, Greek, Cyrillic, Hebrew and Arabic. */
+	/* Single-byte text rarely yields code units below this value. In UTF-16
+	 * the range covers Latin, Greek, Cyrillic, Hebrew and Arabic. */
 	uint32_t telling_below;
 } WIDE[] = {
 	{"UTF-32LE", "\xff\xfe\0\0", 4, false, 0x20000},
@@ -92,7 +94,8 @@ static bool looks_wide(struct bytes raw, const struct wide_form *form)
 	return 2 * telling > units;
 }
 
-/* The form of Unicode that a mark or the first letters show, or NULL. */
+/* The Unicode encoding indicated by a byte order mark or the first characters,
+ * or NULL. */
 static const char *evident_encoding(struct bytes raw)
 {
 	if (begins(raw, LITERAL(MARK)))
@@ -156,7 +159,8 @@ static bool convert(struct decoded *d, struct bytes raw, const char *from)
 	if ((intptr_t)converter == -1)
 		return false;
 	to = d->data = mem_alloc(room + 1);
-	/* The second call gives a last letter that waited for an accent. */
+	/* The second call flushes a last character that was held back for a
+	 * possible combining accent. */
 	d->whole = iconv(converter, &in, &left, &to, &room) != SIZE_MAX &&
 		   iconv(converter, NULL, NULL, &to, &room) != SIZE_MAX;
 	d->size = (size_t)(to - d->data);
@@ -164,8 +168,8 @@ static bool convert(struct decoded *d, struct bytes raw, const char *from)
 	return true;
 }
 
-/* Marks go wherever they stand, because files get joined with cat. CR CR LF is
- * what Windows makes of a CR LF that a program writes. */
+/* Remove byte order marks anywhere, because files may have been concatenated.
+ * Windows turns a CR LF written by a program into CR CR LF. */
 static void make_plain(char *string)
 {
 	const char *at = string;
@@ -212,8 +216,8 @@ enum err text_decode(char **out, struct bytes raw, const char *origin,
 		from = encoding;
 	if (!convert(&d, raw, from ? from : "UTF-8"))
 		return err_set(text, ERR_USAGE,
-			       "there is no encoding \"%.40s\"; iconv -l lists "
-			       "them",
+			       "unknown encoding \"%.40s\"; `iconv -l` lists "
+			       "the encodings",
 			       from ? from : "UTF-8");
 	good = good_size((struct bytes){(const uint8_t *)d.data, d.size});
 	nul = good < d.size && d.data[good] == '\0';
@@ -224,8 +228,9 @@ enum err text_decode(char **out, struct bytes raw, const char *origin,
 		return ERR_OK;
 	}
 	err_set(text, ERR_MALFORMED,
-		"%s:%u: %s is not %s text; save the file as UTF-8%s", origin,
-		last_line(d.data), nul ? "a NUL byte" : "a byte",
+		"%s:%u: found %s that is not valid in %s text; save the file "
+		"as UTF-8%s",
+		origin, last_line(d.data), nul ? "a NUL byte" : "a byte",
 		from ? from : "UTF-8",
 		from || !encoding ? ""
 		: nul ? ", or name its encoding, as in --encoding utf-16le"

@@ -1,8 +1,9 @@
-/* Text files as editors save them, turned into plain text: well-formed UTF-8
- * without a byte order mark or a NUL, whose lines end in LF.
+/* Decoder that normalises text files to plain text: well-formed UTF-8 with LF
+ * line endings and no byte order mark or NUL.
  *
- * UTF-8, UTF-16 and UTF-32 are recognised, with or without a mark. A legacy
- * code page is never guessed: the caller names it, or the file is refused. */
+ * UTF-8, UTF-16 and UTF-32 are recognised, with or without a byte order mark. A
+ * legacy code page is never guessed: the caller names it, or the file is
+ * rejected. */
 #ifndef BCAI_BASE_TEXT_H
 #define BCAI_BASE_TEXT_H
 
@@ -11,8 +12,8 @@
 
 #include <string.h>
 
-/* As `encoding`: none was named, but the command takes --encoding, and a
- * refusal says so. */
+/* Value for `encoding` when the user gave none but the command has an
+ * --encoding option. Error messages then suggest that option. */
 #define TEXT_ENCODING_UNNAMED ""
 
 /* *out is the caller's and ends in a NUL; it is NULL after an error. `origin`
@@ -31,18 +32,19 @@ bool text_is_plain(struct bytes raw);
 /* file_read, then text_decode without a code page; the errors of both. */
 enum err text_read(char **out, const char *path, size_t max,
 		   struct err_text *text) MUST_USE;
-/* The same through file_read_once, which takes pipes and "-". */
+/* Like text_read, but uses file_read_once, which accepts pipes and "-". */
 enum err text_read_once(char **out, const char *path, size_t max,
 			const char *encoding, struct err_text *text) MUST_USE;
 
-/* The bytes of the blank that `at` begins with, or 0. No-break and zero-width
- * spaces count, which come along when text is pasted. */
+/* The size in bytes of the blank character at `at`, or 0 if there is none.
+ * No-break and zero-width spaces count as blanks, because pasted text often
+ * contains them. */
 size_t text_blank_size(const char *at);
 /* Cut the blanks off both ends, in place. */
 char *text_trim(char *string);
 
-/* The end of a long path, so that a message has space for its cause. Inline,
- * because users of base/files.h need not link utf8proc. */
+/* Shorten a long path to its end, so that a message has space for the cause.
+ * Inline, so that users of base/files.h need not link utf8proc. */
 #define TEXT_ORIGIN_BYTES 80u
 static inline const char *text_origin(const char *path)
 {

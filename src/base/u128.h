@@ -1,4 +1,4 @@
-/* Sums that need more than 64 bits, as people read them. */
+/* Decimal formatting of 128-bit sums. */
 #ifndef BCAI_BASE_U128_H
 #define BCAI_BASE_U128_H
 
