@@ -187,7 +187,7 @@ static enum err create(const char *dir, const char *name, struct key_file *f,
 	if (mkdir(dir, 0700) == 0)
 		e = file_sync_folder(dir, text);
 	else if (errno != EEXIST)
-		e = file_fail(text, errno, "make folder", dir);
+		e = file_fail(text, errno, "create directory", dir);
 	if (e != ERR_OK)
 		return e;
 	e = store(f, seed, passphrase, cost, file_create, path, text);
@@ -441,7 +441,7 @@ enum err keystore_list(const char *dir,
 	if (count < 0 && errno == ENOENT)
 		return ERR_OK;
 	if (count < 0)
-		return file_fail(text, errno, "read folder", dir);
+		return file_fail(text, errno, "read directory", dir);
 	for (int i = 0; i < count; i++) {
 		char name[KEY_NAME_BYTES];
 		struct key_info info;

@@ -230,13 +230,13 @@ static enum err ask_again(const struct passphrase *first, int fd,
 			  struct err_text *text)
 {
 	struct passphrase *second = passphrase_new();
-	enum err e = ask_once(second, fd, "Again: ");
+	enum err e = ask_once(second, fd, "Repeat the passphrase: ");
 
 	if (e == ERR_OK &&
 	    (first->size != second->size ||
 	     !secret_equal(first->guarded, second->guarded, first->size)))
 		e = err_set(text, ERR_KEY_NO_PASSPHRASE,
-			    "the two passphrases differ");
+			    "the two passphrases do not match");
 	passphrase_free(&second);
 	return e;
 }
@@ -250,9 +250,9 @@ static enum err ask_terminal(struct passphrase **out, const char *prompt,
 
 	if (fd < 0)
 		return err_set(text, ERR_KEY_NO_PASSPHRASE,
-			       "there is no terminal to ask on");
+			       "cannot prompt for it without a terminal");
 	p = passphrase_new();
-	err_set(text, ERR_OK, "none was entered");
+	err_set(text, ERR_OK, "no passphrase was entered");
 	e = ask_once(p, fd, prompt);
 	if (e == ERR_OK && confirm)
 		e = ask_again(p, fd, text);

@@ -43,13 +43,14 @@ void crypto_explain(struct err_text *text, enum err err)
 				: SIGN_CASES;
 
 	if (broken == SIGN_CASES) {
-		err_set(text, err, "libsodium or nettle cannot be used here");
+		err_set(text, err,
+			"cannot initialise libsodium or nettle on this system");
 		return;
 	}
 	sign_case_get(&c, broken);
 	err_set(text, err,
-		"libsodium %s %s %s, and the network does not: install a "
-		"version with the rule of 1.0.18",
+		"libsodium %s %s %s, unlike the network; install a version "
+		"that verifies signatures as 1.0.18 does",
 		sodium_version_string(), c.valid ? "refuses" : "accepts",
 		c.name);
 }

@@ -5,7 +5,8 @@
 
 #include <string.h>
 
-/* tests/unit/crypto/test_sign_rule.c makes each anew from what it is. */
+/* tests/unit/crypto/test_sign_rule.c regenerates each vector from its
+ * definition. */
 static const struct {
 	const char *name;
 	bool valid;
@@ -13,7 +14,7 @@ static const struct {
 	const char *r;
 	const char *s;
 } cases[SIGN_CASES] = {
-	{"a signature as RFC 8032 makes it", true,
+	{"a standard RFC 8032 signature", true,
 	 "c6473159e19ed185b373e935081774e0c133b9416abdff319667187a71dff53e",
 	 "a9cca99b4c01d4d47dc9cdcd3fd8262073a45547c81bf88e7670781558de96f3",
 	 "f00306a55d9911f0ff259502b7a239a2c39a30163b89fcb2ae1f6ec70bdc000c"},
@@ -21,7 +22,7 @@ static const struct {
 	 "a28ef1228556fcb032bf7a702a4929f9dacc5d448f3d64e6d9462f6ace40b537",
 	 "a9cca99b4c01d4d47dc9cdcd3fd8262073a45547c81bf88e7670781558de96f3",
 	 "dbe13d1a3c502efc37497cab33cb43a1962cc000e1f31472170bbef90212790a"},
-	{"a signature by a key of mixed order with such an R", true,
+	{"a signature whose key and R are both of mixed order", true,
 	 "a28ef1228556fcb032bf7a702a4929f9dacc5d448f3d64e6d9462f6ace40b537",
 	 "a9dcc372129fd337af4d987679937da817edf78fdbd0d28860139940c593cc51",
 	 "3c54b277b1c6c88698182243b266c548b7d2913982a300c19f9dc7cea526b402"},

@@ -1,9 +1,10 @@
-/* Does a library judge signatures as the whole network does?
+/* Start-up self-test of the signature verification rule.
  *
  * Libraries, and versions of one library, disagree on crafted keys and
- * signatures; a node that accepts one which the others refuse is on a fork of
- * its own. So the rule is pinned as signatures with their verdicts, and asked
- * of the library at each start. SPEC transactions 1. */
+ * signatures. A node that accepts a signature which the others reject forks
+ * from the network. The rule is therefore pinned as test vectors with expected
+ * results, and the library is checked against them at every start. SPEC
+ * transactions 1. */
 #ifndef BCAI_CRYPTO_SIGN_RULE_H
 #define BCAI_CRYPTO_SIGN_RULE_H
 
@@ -26,7 +27,8 @@ typedef bool sign_judge(const struct public_key *key, const void *message,
 /* Case `index` < SIGN_CASES. */
 void sign_case_get(struct sign_case *out, size_t index);
 
-/* The first case that `judge` decides otherwise; SIGN_CASES: none. */
+/* The first test vector for which `judge` returns the wrong result, or
+ * SIGN_CASES if all pass. */
 size_t sign_rule_broken(sign_judge *judge);
 
 #endif
