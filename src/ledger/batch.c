@@ -18,8 +18,8 @@ static enum err read_txs(struct reader *r, struct bytes *txs, uint32_t count,
 		txs[i] = read_blob(r, LIMIT_TX_BYTES);
 		if (txs[i].size == 0)
 			return err_set(text, ERR_MALFORMED,
-				       "batch: transaction %u of %u is cut "
-				       "off, empty or too long",
+				       "batch: transaction %u of %u is "
+				       "truncated, empty or too long",
 				       i, count);
 	}
 	return ERR_OK;
@@ -34,8 +34,8 @@ enum err batch_parse(struct batch *out, struct arena *arena, struct bytes raw,
 
 	if (raw.size > LIMIT_BATCH_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "batch: %zu bytes, at most %u", raw.size,
-			       LIMIT_BATCH_BYTES);
+			       "batch: %zu bytes exceed the limit of %u",
+			       raw.size, LIMIT_BATCH_BYTES);
 	reader_init(&r, raw.data, raw.size);
 	if (read_u8(&r) != BATCH_VERSION)
 		return err_set(text, ERR_MALFORMED, "batch: unknown version");
@@ -44,14 +44,18 @@ enum err batch_parse(struct batch *out, struct arena *arena, struct bytes raw,
 	out->count = read_u32(&r);
 	if (out->origin >= BATCH_ORIGINS_MAX)
 		return err_set(text, ERR_MALFORMED,
-			       "batch: origin %u is no validator", out->origin);
+			       "batch: origin %u is not a validator",
+			       out->origin);
 	if (out->count == 0 || out->count > LIMIT_BATCH_TXS)
 		return err_set(text, ERR_MALFORMED,
-			       "batch: %u transactions, 1 to %u may be",
+			       "batch: it has %u transactions; the allowed "
+			       "range is 1 to %u",
 			       out->count, LIMIT_BATCH_TXS);
 	txs = arena_alloc(arena, out->count * sizeof(*txs));
 	if (!txs)
-		return err_set(text, ERR_NO_MEMORY, "batch: no room");
+		return err_set(
+			text, ERR_NO_MEMORY,
+			"cannot allocate memory for a transaction batch");
 	err = read_txs(&r, txs, out->count, text);
 	if (err)
 		return err;
@@ -262,8 +266,8 @@ enum err payload_read(struct reader *r, struct batch_ref *refs, size_t *count,
 	*count = read_u32(r);
 	if (*count > LIMIT_BLOCK_BATCHES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "block: %zu batches, at most %u", *count,
-			       LIMIT_BLOCK_BATCHES);
+			       "block: %zu batches exceed the limit of %u",
+			       *count, LIMIT_BLOCK_BATCHES);
 	for (size_t i = 0; i < *count; i++) {
 		refs[i].origin = read_u32(r);
 		refs[i].sequence = read_u64(r);
@@ -276,7 +280,7 @@ enum err payload_read(struct reader *r, struct batch_ref *refs, size_t *count,
 	}
 	if (r->bad)
 		return err_set(text, ERR_MALFORMED,
-			       "block: the list of batches is cut off");
+			       "block: the list of batches is truncated");
 	return ERR_OK;
 }
 

@@ -1,5 +1,5 @@
-/* Who validates in an epoch, and who seals batches under a number: SPEC ledger
- * 2. */
+/* Lookup of the validator set of an epoch, and of the key that signs batches
+ * under an origin number. SPEC ledger 2. */
 #include "ledger/epochs.h"
 #include "ledger/ledger.h"
 

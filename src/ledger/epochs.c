@@ -79,7 +79,8 @@ static bool read_proof(struct validator_set *next, struct epoch_seal *seal,
 	return reader_done(&r);
 }
 
-/* SPEC ledger 7.9. What does not hold; NULL: *e are the next ones. */
+/* SPEC ledger 7.9. Returns the reason why the proof is invalid, or NULL after
+ * advancing *e to the next validator set. */
 static const char *turn(struct electorate *e, struct epoch_seal *seal,
 			struct bytes proof, const struct hash *genesis)
 {
@@ -88,15 +89,16 @@ static const char *turn(struct electorate *e, struct epoch_seal *seal,
 	struct hash named;
 
 	if (!read_proof(&next, seal, proof))
-		return "it is not one";
+		return "it is malformed";
 	validator_set_hash(&named, genesis, &next);
 	if (next.epoch != e->epoch + 1 ||
 	    !hash_equal(&named, &seal->headers[0].set_change))
-		return "the epoch before ended with other validators";
+		return "the previous epoch named a different validator set";
 	if (epoch_seal_verify(seal, e, genesis, epochs_check_signature, NULL))
-		return "no quorum of the validators before has signed it";
+		return "it is not signed by a quorum of the previous validator "
+		       "set";
 	if (epochs_electorate(&after, &next))
-		return "such validators cannot be";
+		return "its validator set is invalid";
 	*e = after;
 	return NULL;
 }
@@ -118,7 +120,8 @@ enum err epochs_advance(struct electorate *e, uint32_t epoch,
 	free(room);
 	if (!wrong)
 		return ERR_OK;
-	return err_set(text, ERR_CHECK_FAILED,
-		       "epochs: the proof of epoch %u: %s", e->epoch + 1,
-		       wrong);
+	return err_set(
+		text, ERR_CHECK_FAILED,
+		"epochs: cannot verify the proof of consensus epoch %u: %s",
+		e->epoch + 1, wrong);
 }

@@ -1,10 +1,12 @@
-/* Who validates in an epoch, proven from the genesis on: an epoch ends with a
- * block that names the validators of the next one, and that is final by the
- * word of its own. The proof of an epoch is
+/* Proofs of the validator set of each consensus epoch, chained from the
+ * genesis.
  *
- *	blob set of its validators  seal of the epoch before
+ * An epoch ends with a block that announces the next validator set and is
+ * finalised by the epoch's own validators. The proof of an epoch is:
  *
- * Rules: doc/spec/ledger.md, 7.9. Pure: no I/O. */
+ *   blob validator set  seal of the previous epoch
+ *
+ * The rules are in doc/spec/ledger.md, 7.9. Pure: no I/O. */
 #ifndef BCAI_LEDGER_EPOCHS_H
 #define BCAI_LEDGER_EPOCHS_H
 
@@ -19,7 +21,7 @@ struct epoch_proofs {
 	size_t count;
 };
 
-/* ERR_OK, or what electorate_init has against it. */
+/* Returns ERR_OK or the error of electorate_init. */
 enum err epochs_electorate(struct electorate *out,
 			   const struct validator_set *s) MUST_USE;
 /* The same of epoch 0. */
@@ -29,9 +31,9 @@ size_t epoch_proof_size(const struct validator_set *s, struct bytes seal);
 void epoch_proof_write(struct writer *w, const struct validator_set *s,
 		       struct bytes seal);
 
-/* From the validators of an epoch to those of `epoch`, which is no earlier one.
- * ERR_CHECK_FAILED: `text` says which proof is missing or does not hold, and *e
- * is of the epoch before. */
+/* Advance *e to the validator set of `epoch`, which must not be an earlier
+ * epoch. On ERR_CHECK_FAILED, `text` names the proof that is missing or
+ * invalid, and *e is the set of the epoch before that proof. */
 enum err epochs_advance(struct electorate *e, uint32_t epoch,
 			const struct epoch_proofs *proofs,
 			const struct hash *genesis,

@@ -80,8 +80,8 @@ enum err genesis_add_validator(struct genesis *g, const struct public_key *key,
 			       LIMIT_VALIDATORS);
 	if (!is_name(name))
 		return err_set(text, ERR_GENESIS,
-			       "validator %u: a name is at most %u letters, "
-			       "digits, '.', '-' and '_'",
+			       "validator %u: the name must be at most %u "
+			       "letters, digits, '.', '-' and '_'",
 			       g->validator_count, GENESIS_NAME_BYTES);
 	v = &g->validators[g->validator_count++];
 	v->key = *key;
@@ -221,14 +221,15 @@ void genesis_preset_members(struct genesis *g)
 static enum err check_validators(const struct genesis *g, struct err_text *text)
 {
 	if (g->validator_count == 0)
-		return err_set(text, ERR_GENESIS, "no validators");
+		return err_set(text, ERR_GENESIS,
+			       "at least one validator is required");
 	for (uint32_t i = 0; i < g->validator_count; i++) {
 		const struct genesis_validator *v = &g->validators[i];
 
 		if (v->weight == 0 || v->weight > LIMIT_VALIDATOR_WEIGHT)
 			return err_set(text, ERR_GENESIS,
-				       "validator %u: its weight is not "
-				       "within 1 and 2^32",
+				       "validator %u: the weight must be "
+				       "between 1 and 2^32",
 				       i);
 		for (uint32_t j = 0; j < i; j++) {
 			if (public_key_equal(&v->key, &g->validators[j].key))
@@ -251,8 +252,8 @@ static enum err check_later(const struct genesis *g, struct err_text *text)
 		if (info.since > g->protocol &&
 		    g->governance.value[i] != info.value_default)
 			return err_set(text, ERR_GENESIS,
-				       "%s came with version %u of the "
-				       "protocol; this names %u",
+				       "%s requires protocol version %u, but "
+				       "the genesis specifies version %u",
 				       info.name, info.since, g->protocol);
 	}
 	return ERR_OK;
@@ -271,8 +272,8 @@ static enum err check_registrars(const struct genesis *g, struct err_text *text)
 {
 	if (g->registrars.count > 0 && g->protocol < PROTOCOL_MEMBERS)
 		return err_set(text, ERR_GENESIS,
-			       "registrars came with version %u of the "
-			       "protocol; this names %u",
+			       "registrars require protocol version %u, but "
+			       "the genesis specifies version %u",
 			       PROTOCOL_MEMBERS, g->protocol);
 	return registrars_check(&g->registrars, text) ? ERR_GENESIS : ERR_OK;
 }
@@ -282,10 +283,11 @@ static enum err check_plain_name(const char *name, uint32_t account,
 {
 	if (is_name(name))
 		return ERR_OK;
-	return err_set(text, ERR_GENESIS,
-		       "account %u: a name is at most %u letters, digits, '.', "
-		       "'-' and '_' before version %u of the protocol",
-		       account, GENESIS_NAME_BYTES, PROTOCOL_NAMES);
+	return err_set(
+		text, ERR_GENESIS,
+		"account %u: the name must be at most %u letters, digits, '.', "
+		"'-' and '_'; other names require protocol version %u",
+		account, GENESIS_NAME_BYTES, PROTOCOL_NAMES);
 }
 
 static enum err check_member_name(struct directory *seen, const char *name,
@@ -331,11 +333,12 @@ static enum err check_equal(const struct genesis *g, struct err_text *text)
 		const struct genesis_account *a = &g->accounts[i];
 
 		if (a->stake > (a->excluded ? 0 : 1) || a->reputation > 0)
-			return err_set(text, ERR_GENESIS,
-				       "account %u: with members.equal a "
-				       "member has the stake 1, any other "
-				       "account 0, and nobody has reputation",
-				       i);
+			return err_set(
+				text, ERR_GENESIS,
+				"account %u: with members.equal, the stake "
+				"must be 1 for a member and 0 for any other "
+				"account, and the reputation must be 0",
+				i);
 	}
 	return ERR_OK;
 }
@@ -350,13 +353,13 @@ static enum err check_sums(const struct genesis *g, struct err_text *text)
 
 		if (a->stake > LIMIT_STAKE_TOTAL - stake)
 			return err_set(text, ERR_GENESIS,
-				       "account %u: all stake together is "
-				       "above 2^56 micro-tokens",
+				       "account %u: the total stake exceeds "
+				       "2^56 micro-tokens",
 				       i);
 		if (a->reputation > LIMIT_REPUTATION_TOTAL - reputation)
 			return err_set(text, ERR_GENESIS,
-				       "account %u: all reputation together is "
-				       "above 2^40 milli-points",
+				       "account %u: the total reputation "
+				       "exceeds 2^40 milli-points",
 				       i);
 		stake += a->stake;
 		reputation += a->reputation;
@@ -369,11 +372,12 @@ enum err genesis_check(const struct genesis *g, struct err_text *text)
 	enum err err;
 
 	if (g->protocol < PROTOCOL_VERSION_FIRST)
-		return err_set(text, ERR_GENESIS, "protocol: 1 or more");
+		return err_set(text, ERR_GENESIS,
+			       "protocol must be at least 1");
 	if (g->chain_id[0] == '\0' || !is_name(g->chain_id))
 		return err_set(text, ERR_GENESIS,
-			       "chain_id: 1 to %u letters, digits, '.', '-' "
-			       "and '_'",
+			       "chain_id must be 1 to %u letters, digits, '.', "
+			       "'-' and '_'",
 			       LIMIT_CHAIN_ID_BYTES);
 	err = check_validators(g, text);
 	if (!err && governance_params_check(&g->governance, text))
@@ -557,9 +561,10 @@ static enum err read_head(struct genesis *g, uint32_t *accounts,
 		g->protocol = read_u32(r);
 	if (version != VERSION &&
 	    (version != VERSION_PROTOCOL || !names_protocol(g)))
-		return err_set(text, ERR_GENESIS,
-			       "form %u, which this release does not know",
-			       version);
+		return err_set(
+			text, ERR_GENESIS,
+			"this release does not support genesis format %u",
+			version);
 	read_name(r, g->chain_id, LIMIT_CHAIN_ID_BYTES);
 	g->time_ms = read_u64(r);
 	if (network_params_read(&g->network, r, text) ||
@@ -567,17 +572,20 @@ static enum err read_head(struct genesis *g, uint32_t *accounts,
 	    read_validators(g, r, text))
 		return ERR_GENESIS;
 	if (!council_read(r, &g->council))
-		return err_set(text, ERR_GENESIS,
-			       "no council: members ascend, "
-			       "thresholds fit them");
+		return err_set(
+			text, ERR_GENESIS,
+			"invalid council: the keys must be in ascending order, "
+			"and the thresholds valid for their number");
 	if (g->protocol >= PROTOCOL_MEMBERS &&
 	    !registrars_read(r, &g->registrars))
-		return err_set(text, ERR_GENESIS,
-			       "the registrars do not ascend, or their "
-			       "threshold does not fit");
+		return err_set(
+			text, ERR_GENESIS,
+			"invalid registrars: the keys must be in ascending "
+			"order, and the threshold valid for their number");
 	*accounts = read_u32(r);
 	if (r->bad)
-		return err_set(text, ERR_GENESIS, "cut off in its head");
+		return err_set(text, ERR_GENESIS,
+			       "the genesis header is truncated");
 	if (*accounts > LIMIT_ACCOUNTS)
 		return err_set(text, ERR_GENESIS, "more than %u accounts",
 			       LIMIT_ACCOUNTS);
@@ -595,7 +603,8 @@ enum err genesis_read_head(struct genesis *g, uint32_t *accounts,
 	if (err)
 		return err;
 	if (!reader_done(&r))
-		return err_set(text, ERR_GENESIS, "bytes behind the head");
+		return err_set(text, ERR_GENESIS,
+			       "unexpected bytes after the genesis header");
 	return genesis_check(g, text);
 }
 
@@ -611,7 +620,8 @@ enum err genesis_read(struct genesis *g, struct bytes raw,
 	if (err)
 		return err;
 	if (count > reader_left(&r) / ACCOUNT_BYTES_MIN)
-		return err_set(text, ERR_GENESIS, "cut off in its accounts");
+		return err_set(text, ERR_GENESIS,
+			       "the list of accounts is truncated");
 	for (uint32_t i = 0; i < count; i++) {
 		char name[LIMIT_NAME_BYTES + 1];
 		struct public_key key;
@@ -626,8 +636,8 @@ enum err genesis_read(struct genesis *g, struct bytes raw,
 		read_name(&r, name, LIMIT_NAME_BYTES);
 		if (r.bad || excluded > 1)
 			return err_set(text, ERR_GENESIS,
-				       "account %u is cut off, or neither "
-				       "excluded nor not",
+				       "account %u is truncated or has an "
+				       "invalid exclusion flag",
 				       i);
 		err = genesis_add_account(g, &key, stake, reputation, name,
 					  text);
@@ -637,6 +647,7 @@ enum err genesis_read(struct genesis *g, struct bytes raw,
 			genesis_exclude_account(g, i);
 	}
 	if (!reader_done(&r))
-		return err_set(text, ERR_GENESIS, "bytes behind the end");
+		return err_set(text, ERR_GENESIS,
+			       "unexpected bytes after the end of the genesis");
 	return genesis_check(g, text);
 }

@@ -5,8 +5,8 @@
 #include "ledger/epochs.h"
 #include "ledger/vouch.h"
 
-/* That a batch is invalid depends on what a program knows: nobody is taken out
- * for it. */
+/* Evidence of an invalid batch removes no validator, because validity depends
+ * on what a release can decode. */
 static bool read_evidence(struct evidence *e, struct bytes raw)
 {
 	struct reader r;
@@ -16,9 +16,10 @@ static bool read_evidence(struct evidence *e, struct bytes raw)
 	return reader_done(&r) && e->kind != EVIDENCE_INVALID_BATCH;
 }
 
-/* Programs before PROTOCOL_VOUCHING take a transaction with a false vouch into
- * a block, and cannot read it there. So it needs no later version than any
- * evidence does (payload_since), and fails here as it does with them. */
+/* Releases before PROTOCOL_VOUCHING accept a transaction with false-vouch
+ * evidence into a block, and then fail to parse it. It therefore needs no later
+ * version than other evidence (payload_since), and must fail here as it does in
+ * those releases. */
 static bool read_charge(struct charge *out, struct bytes raw, uint32_t protocol)
 {
 	struct evidence e;

@@ -1,6 +1,6 @@
-/* Evidence as governance takes it: what two statements of one validator, or its
- * false vouch, say of it, and whether they are its own. The bytes:
- * doc/spec/consensus.md, 12. */
+/* Evidence verifier for governance. It extracts the accusation from two
+ * conflicting statements or a false vouch, and verifies that the accused
+ * validator signed them. The format is in doc/spec/consensus.md, 12. */
 #ifndef BCAI_LEDGER_JUDGE_H
 #define BCAI_LEDGER_JUDGE_H
 

@@ -349,7 +349,7 @@ static enum err load_window(struct ledger *l, struct bytes key,
 	    (is_voter &&
 	     !governance_load_voter(l->governance, account, voted, first_vote)))
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "the record of a nonce window is damaged");
+			       "a nonce window record is invalid");
 	l->windows[account] = window;
 	return ERR_OK;
 }
@@ -363,7 +363,7 @@ static enum err load_globals(struct ledger *l, struct bytes key,
 	globals_read(&r, &l->globals);
 	if (key.size != 1 || !reader_done(&r))
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "the record of the last block is damaged");
+			       "the record of the last block is invalid");
 	l->has_globals = true;
 	return ERR_OK;
 }
@@ -396,8 +396,8 @@ enum err ledger_check_version(struct bytes globals, struct bytes settings,
 	if (version <= spoken)
 		return ERR_OK;
 	return err_set(text, ERR_DATA_NEWER,
-		       "the state of height %llu is one of version %u of the "
-		       "protocol; this program has %u",
+		       "the state at height %llu uses protocol version %u; "
+		       "this release supports up to version %u",
 		       (unsigned long long)height, version, spoken);
 }
 
@@ -407,7 +407,7 @@ enum err ledger_load(struct ledger *l, struct bytes key, struct bytes value,
 	if (key.size == 0 || key.size > STATETREE_KEY_BYTES ||
 	    !is_ascending(l, key) || statetree_put(l->tree, key, value))
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "a record's key is out of order or impossible");
+			       "a record key is invalid or out of order");
 	if (key.data[0] == KEY_NONCES)
 		return load_window(l, key, value, text);
 	if (key.data[0] == KEY_GLOBALS)
@@ -439,13 +439,13 @@ enum err ledger_load_finish(struct ledger *l, struct err_text *text)
 		return err;
 	if (!validators_fit(l))
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "the records of the last block and of its "
-			       "validators do not fit together");
+			       "the record of the last block does not match "
+			       "the validator records");
 	governance_resume(l->governance, g->last.height, g->last.time_ms);
 	if (!governance_resume_closing(l->governance))
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "the records of ended votes and of their voters "
-			       "do not fit together");
+			       "the records of ended votes do not match the "
+			       "records of their voters");
 	l->voters_written = governance_closes(l->governance);
 	make_windows(l);
 	l->checkpoint_due =
@@ -469,8 +469,8 @@ static enum err check_key(const struct governance *g,
 		return ERR_OK;
 	if (!governance_is_key_appeal(g, &tx->account, &tx->payload))
 		return err_set(text, ERR_KEY_REPLACED,
-			       "the key that signed was replaced, or is that "
-			       "of an invitation that was used");
+			       "the signing key was replaced, or belongs to an "
+			       "invitation that was already accepted");
 	return governance_check(g, ctx, &tx->payload, text) ? ERR_KEY_REPLACED
 							    : ERR_OK;
 }
@@ -491,7 +491,7 @@ static enum err find_signer(const struct ledger *l,
 	err = nonce_check(&l->windows[ctx->account], tx->nonce);
 	if (err)
 		return err_set(
-			text, err, "nonce %llu; the next free one is %llu",
+			text, err, "nonce %llu; the next free nonce is %llu",
 			(unsigned long long)tx->nonce,
 			(unsigned long long)l->windows[ctx->account].base);
 	return ERR_OK;
@@ -506,8 +506,8 @@ static enum err admit_version(const struct governance *g, uint64_t height,
 	if (payload_is_long(payload) &&
 	    governance_protocol(g, height) < PROTOCOL_LONG_DESCRIPTIONS)
 		return err_set(text, ERR_TOO_LARGE,
-			       "description: at most %u bytes before version "
-			       "%u of the protocol",
+			       "a description of more than %u bytes requires "
+			       "protocol version %u",
 			       LIMIT_SHORT_DESCRIPTION_BYTES,
 			       PROTOCOL_LONG_DESCRIPTIONS);
 	return governance_check_version(g, height, payload, text);
@@ -588,7 +588,8 @@ enum err ledger_block_check(const struct ledger *l,
 			       (unsigned long long)last->time_ms);
 	if (!governance_takes_epoch(l->governance, block->epoch))
 		return err_set(text, ERR_BAD_BLOCK,
-			       "its epoch %u is neither running nor prepared",
+			       "its consensus epoch %u is neither the current "
+			       "one nor a prepared next one",
 			       block->epoch);
 	return ERR_OK;
 }

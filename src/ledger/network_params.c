@@ -61,7 +61,7 @@ enum err network_param_set(struct network_params *p, size_t index,
 	row = &ROWS[index];
 	if (value < row->min || value > row->max)
 		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "%s: %llu is not within %llu and %llu",
+			       "%s is %llu; the allowed range is %llu to %llu",
 			       row->name, (unsigned long long)value,
 			       (unsigned long long)row->min,
 			       (unsigned long long)row->max);
@@ -101,12 +101,12 @@ enum err network_params_read(struct network_params *p, struct reader *r,
 
 	if (!r->bad && count > NETWORK_PARAM_COUNT)
 		return err_set(text, ERR_MALFORMED,
-			       "it has %u parameters of the network, of which "
-			       "this release knows %u: a later one is needed",
+			       "found %u network parameters, but this release "
+			       "supports only %u; install a newer release",
 			       count, (unsigned int)NETWORK_PARAM_COUNT);
 	if (r->bad || count < NETWORK_PARAM_ALWAYS)
 		return err_set(text, ERR_MALFORMED,
-			       "%u parameters of the network instead of %u",
+			       "found %u network parameters, expected %u",
 			       count, (unsigned int)NETWORK_PARAM_ALWAYS);
 	network_params_default(p);
 	for (size_t i = 0; i < count; i++) {
@@ -115,7 +115,7 @@ enum err network_params_read(struct network_params *p, struct reader *r,
 
 		if (r->bad)
 			return err_set(text, ERR_MALFORMED,
-				       "parameters: cut off");
+				       "the network parameters are truncated");
 		err = network_param_set(p, i, value, text);
 		if (err)
 			return err;
@@ -123,6 +123,6 @@ enum err network_params_read(struct network_params *p, struct reader *r,
 	return written(p) == count
 		       ? ERR_OK
 		       : err_set(text, ERR_MALFORMED,
-				 "the last parameter is a default that is "
-				 "left out");
+				 "non-canonical encoding: the last parameter "
+				 "has its default value and must be omitted");
 }

@@ -8,19 +8,27 @@
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_TABLE(X)                                                 \
 	X(CHECKPOINT_BLOCKS, "checkpoint.blocks", "blocks", 1, 100000, 1000,   \
-	  "blocks with results after which a checkpoint is made at once")      \
+	  "number of blocks with transaction results that triggers a "         \
+	  "checkpoint immediately")                                            \
 	X(CHECKPOINT_MS, "checkpoint.ms", "ms", 1, MS_HOUR, 2 * MS_SECOND,     \
-	  "block time after which anything new is covered by a checkpoint")    \
+	  "block time after which a checkpoint is made if anything has "       \
+	  "changed")                                                           \
 	X(CONSENSUS_DELTA_MS, "consensus.delta_ms", "ms", 1, MS_HOUR, 200,     \
-	  "the bound hoped for on one message between validators")             \
+	  "expected upper bound on the message delay between validators; "     \
+	  "consensus timeouts derive from it")                                 \
 	X(CONSENSUS_DELTA_MAX_MS, "consensus.delta_max_ms", "ms", 1, MS_HOUR,  \
-	  5 * MS_SECOND, "back-off never makes that bound longer than this")   \
+	  5 * MS_SECOND,                                                       \
+	  "maximum to which back-off can raise consensus.delta_ms")            \
 	X(CONSENSUS_HEARTBEAT_MS, "consensus.heartbeat_ms", "ms", 0, MS_HOUR,  \
-	  5 * MS_SECOND, "an idle network makes a block this often; 0: never") \
+	  5 * MS_SECOND,                                                       \
+	  "interval between blocks when the network is idle; 0 disables idle " \
+	  "blocks")                                                            \
 	X(CONSENSUS_INTERVAL_MS, "consensus.interval_ms", "ms", 0, MS_HOUR, 6, \
-	  "least time between two blocks")                                     \
+	  "minimum time between two blocks")                                   \
 	X(CONSENSUS_DRIFT_MS, "consensus.drift_ms", "ms", 1, MS_HOUR,          \
-	  MS_SECOND, "how far a block's time may be ahead of a clock")
+	  MS_SECOND,                                                           \
+	  "maximum amount by which a block's time may be ahead of a "          \
+	  "validator's clock")
 
 enum network_param {
 #define NETWORK_PARAM_ENUM(symbol, ...) NETWORK_##symbol,

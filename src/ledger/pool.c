@@ -6,9 +6,11 @@
 #include <string.h>
 
 #define CHUNK_BYTES 65536u
-/* Pieces that grow pass from size to size, which should cost no system call. */
+/* Keep spare chunks, so that a growing object changes size without a system
+ * call. */
 #define SPARES_MIN 16u
-/* Nor should the copies that a large tree makes between two checkpoints. */
+/* The same applies to the copies that a large tree makes between two
+ * checkpoints. */
 #define SPARES_MAX  128u
 #define SPARES_PART 4u
 

@@ -1,7 +1,9 @@
-/* Memory for the millions of small pieces of a state tree. Pieces of one size
- * stand side by side without gaps, so what is freed goes back to the system at
- * once and bit by bit. With malloc, ballots of votes that are still open would
- * keep nearly every page in use. The price: freeing a piece moves another. */
+/* Compacting allocator for the millions of small objects in a state tree.
+ *
+ * Objects of one size are stored contiguously, so freed memory returns to the
+ * system immediately and incrementally. With malloc, the ballots of open votes
+ * would keep nearly every page in use. In exchange, freeing an object moves
+ * another object. */
 #ifndef BCAI_LEDGER_POOL_H
 #define BCAI_LEDGER_POOL_H
 
@@ -26,8 +28,9 @@ struct pool {
 void pool_fini(struct pool *p);
 /* Never NULL; not cleared. */
 void *pool_take(struct pool *p, size_t size);
-/* Free a piece that was taken with this size. True when another piece has moved
- * to its address: whatever points to that one must be corrected. */
+/* Free an object that was allocated with this size. Returns true if another
+ * object has moved to its address; the caller must then update the pointers to
+ * the moved object. */
 bool pool_give(struct pool *p, void *piece, size_t size);
 
 #endif

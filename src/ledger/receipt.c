@@ -74,11 +74,13 @@ static enum err read_headers(struct receipt *out, struct arena *arena,
 	out->header_count = read_u32(r);
 	if (out->header_count == 0 || out->header_count > RECEIPT_HEADERS_MAX)
 		return err_set(text, ERR_MALFORMED,
-			       "receipt: %u headers, 1 to %u may be",
+			       "receipt: it has %u headers; the allowed range "
+			       "is 1 to %u",
 			       out->header_count, RECEIPT_HEADERS_MAX);
 	headers = arena_alloc(arena, out->header_count * sizeof(*headers));
 	if (!headers)
-		return err_set(text, ERR_NO_MEMORY, "receipt: no room");
+		return err_set(text, ERR_NO_MEMORY,
+			       "cannot allocate memory for a receipt");
 	for (uint32_t i = 0; i < out->header_count; i++)
 		block_header_read(r, &headers[i]);
 	out->headers = headers;
@@ -95,8 +97,8 @@ enum err receipt_read(struct receipt *out, struct arena *arena,
 	memset(out, 0, sizeof(*out));
 	if (raw.size > RECEIPT_BYTES_MAX)
 		return err_set(text, ERR_TOO_LARGE,
-			       "receipt: %zu bytes, at most %u", raw.size,
-			       RECEIPT_BYTES_MAX);
+			       "receipt: %zu bytes exceed the limit of %u",
+			       raw.size, RECEIPT_BYTES_MAX);
 	reader_init(&r, raw.data, raw.size);
 	if (read_u8(&r) != VERSION)
 		return err_set(text, ERR_MALFORMED, "receipt: unknown version");
@@ -117,7 +119,7 @@ enum err receipt_read(struct receipt *out, struct arena *arena,
 		read_outcome(out, &r);
 	if (outcome > 1 || !reader_done(&r))
 		return err_set(text, ERR_MALFORMED,
-			       "receipt: cut off, too long or damaged");
+			       "receipt: it is truncated, too long or corrupt");
 	return ERR_OK;
 }
 
@@ -150,8 +152,9 @@ static enum err step_genesis(struct electorate *e, const struct receipt *r,
 
 	genesis_hash_of(&found, r->genesis_head, &r->genesis_accounts);
 	if (!hash_equal(&found, genesis_hash))
-		return broken(text, "genesis: the head in the receipt does not "
-				    "belong to this network's genesis hash");
+		return broken(text,
+			      "genesis: the genesis header in the receipt does "
+			      "not match this network's genesis hash");
 	g = mem_alloc(sizeof(*g));
 	genesis_init(g);
 	err = genesis_read_head(g, &accounts, r->genesis_head, NULL);
@@ -164,7 +167,7 @@ static enum err step_genesis(struct electorate *e, const struct receipt *r,
 	genesis_fini(g);
 	free(g);
 	if (err)
-		return broken(text, "genesis: its head cannot be read");
+		return broken(text, "genesis: the genesis header is malformed");
 	return ERR_OK;
 }
 
@@ -178,7 +181,7 @@ static enum err step_tx(struct receipt_facts *out, struct hash *leaf,
 
 	if (tx_split(&body, &signature, r->tx, NULL) ||
 	    !tx_body_account(&out->account, body))
-		return broken(text, "transaction: it is not one");
+		return broken(text, "transaction: it is malformed");
 	tx_compute_id(&out->tx, genesis, body);
 	if (!sign_verify(&out->account, out->tx.b, HASH_BYTES, &signature))
 		return broken(text, "transaction: its signature does not match "
@@ -198,8 +201,8 @@ static enum err step_block(struct receipt_facts *out, const struct receipt *r,
 
 	if (r->in_batch.count > LIMIT_BATCH_TXS ||
 	    !merkle_fold(&root, &r->in_batch, leaf))
-		return broken(text, "batch: the path from the transaction to "
-				    "its batch is impossible");
+		return broken(text, "batch: the Merkle path from the "
+				    "transaction to its batch is invalid");
 	batch_digest_of_root(&place.digest, genesis, &place,
 			     (uint32_t)r->in_batch.count, &root);
 	payload_leaf(&ref, &place);
@@ -224,8 +227,8 @@ static enum err step_final(struct receipt_facts *out, const struct receipt *r,
 
 	for (uint32_t i = 1; i < r->header_count; i++) {
 		if (!hash_equal(&r->headers[i].parent, &digest))
-			return broken(text, "headers: one is not the parent of "
-					    "the next");
+			return broken(text, "headers: a header is not the "
+					    "parent of the next header");
 		block_digest(&digest, genesis, &r->headers[i]);
 	}
 	if (what->kind != VOTE_FINALIZE || what->view != last->view ||
@@ -257,12 +260,13 @@ static enum err step_outcome(struct receipt_facts *out, const struct receipt *r,
 
 	ledger_result_leaf(&leaf, &out->tx, r->code);
 	if (!merkle_fold(&root, &r->in_results, &leaf))
-		return broken(text, "result: its path to the block's results "
-				    "is impossible");
+		return broken(text, "result: the Merkle path to the block's "
+				    "results is invalid");
 	outcome_leaf(&leaf, out->height, &root);
 	if (!merkle_verify(&r->in_outcome, &leaf, &c->outcome_root))
-		return broken(text, "result: it is not among the outcomes of "
-				    "the checkpoint");
+		return broken(
+			text,
+			"result: the checkpoint does not cover this result");
 	/* It may be of a later epoch than the block. */
 	if (c->epoch > e->epoch &&
 	    epochs_advance(e, c->epoch, epochs, genesis, text))

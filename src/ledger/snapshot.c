@@ -53,20 +53,23 @@ static enum err read_head(struct snapshot_head *h, const struct hash *genesis,
 	reader_init(&r, h->raw, h->size);
 	if (!read_chunks(&r, h, &root))
 		return err_set(text, ERR_MALFORMED,
-			       "its list of chunks is malformed");
+			       "the snapshot's list of chunks is malformed");
 	block_header_read(&r, &h->header);
 	h->certificate_raw = (struct bytes){h->raw + r.offset, reader_left(&r)};
 	checkpoint_certificate_read(&r, &h->certificate);
 	if (!reader_done(&r))
-		return err_set(text, ERR_MALFORMED, "its head is malformed");
+		return err_set(text, ERR_MALFORMED,
+			       "the snapshot header is malformed");
 	if (!hash_equal(&root, &c->state_root))
 		return err_set(text, ERR_CHECK_FAILED,
-			       "its chunks do not make the certified root");
+			       "the snapshot's chunks do not match the "
+			       "certified state root");
 	block_digest(&block, genesis, &h->header);
 	if (!hash_equal(&block, &c->block) || h->header.height != c->height ||
 	    h->header.epoch != c->epoch || c->height == 0)
-		return err_set(text, ERR_CHECK_FAILED,
-			       "its block is not the certified one");
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the snapshot's block is not the certified block");
 	return ERR_OK;
 }
 
@@ -78,8 +81,10 @@ enum err snapshot_head_read(struct snapshot_head **out,
 
 	*out = NULL;
 	if (raw.size == 0 || raw.size > SNAPSHOT_HEAD_BYTES_MAX)
-		return err_set(text, ERR_MALFORMED, "its head has %zu bytes",
-			       raw.size);
+		return err_set(
+			text, ERR_MALFORMED,
+			"the snapshot header has an invalid size of %zu bytes",
+			raw.size);
 	*out = mem_alloc(sizeof(**out) + raw.size);
 	(*out)->size = raw.size;
 	memcpy((*out)->raw, raw.data, raw.size);

@@ -1,7 +1,9 @@
-/* The bytes of a snapshot: the records of the state at a checkpoint, ascending,
- * cut into chunks that are whole subtrees of the state tree. The head lists the
- * chunks' hashes, which make the certified root; so each chunk is verified
- * without any other. doc/spec/snapshots.md. Pure. */
+/* State snapshot format (doc/spec/snapshots.md). Pure.
+ *
+ * A snapshot contains the state records at a checkpoint in ascending order,
+ * split into chunks that are complete subtrees of the state tree. The head
+ * lists the chunk hashes, which combine to the certified state root, so each
+ * chunk can be verified independently. */
 #ifndef BCAI_LEDGER_SNAPSHOT_H
 #define BCAI_LEDGER_SNAPSHOT_H
 
@@ -9,7 +11,7 @@
 #include "ledger/checkpoint.h"
 #include "ledger/treestream.h"
 
-/* Where chunks are cut; a single record that is larger is a chunk by itself. */
+/* Size at which chunks are split. A larger record forms a chunk of its own. */
 #define SNAPSHOT_CUT_BYTES	 ((size_t)256 * 1024)
 #define SNAPSHOT_CHUNK_BYTES_MAX (SNAPSHOT_CUT_BYTES + 1024)
 /* The head is one message. */
@@ -19,7 +21,7 @@
 	(SNAPSHOT_CHUNKS_MAX * SNAPSHOT_ENTRY_BYTES + 4 + BLOCK_HEADER_BYTES + \
 	 CHECKPOINT_CERTIFICATE_BYTES_MAX)
 
-/* Keys and records are lent for the call; false ends the walk. */
+/* Keys and records are valid only during the call. Return false to stop. */
 typedef bool snapshot_visit(void *context, struct bytes key,
 			    struct bytes record);
 
@@ -29,17 +31,17 @@ struct snapshot_head {
 	struct subtree *chunks;	    /* offsets and sizes in bytes */
 	uint32_t count;
 	uint64_t bytes; /* of all chunks */
-	/* Of the list of chunks: the same on all correct nodes, which the
-	 * signatures are not. */
+	/* Hash of the chunk list. Unlike the signatures, it is identical on all
+	 * correct nodes. */
 	struct hash cut;
 	struct bytes certificate_raw; /* in `raw` */
 	size_t size;
 	uint8_t raw[];
 };
 
-/* Copies. The chunks make the checkpoint's root, and the header is of its
- * block; who signed is the caller's question. ERR_MALFORMED, ERR_CHECK_FAILED.
- */
+/* Parse and copy a head. Checks that the chunk hashes combine to the
+ * checkpoint's state root and that the header is that of its block. The caller
+ * must verify the signatures. Fails with ERR_MALFORMED or ERR_CHECK_FAILED. */
 enum err snapshot_head_read(struct snapshot_head **out,
 			    const struct hash *genesis, struct bytes raw,
 			    struct err_text *text) MUST_USE;
@@ -47,7 +49,8 @@ void snapshot_head_free(struct snapshot_head **head);
 
 /* Are these the bytes of that chunk? */
 bool snapshot_chunk_holds(const struct subtree *chunk, struct bytes raw);
-/* False when they are no records, or `visit` ended it. */
+/* Returns false if the bytes are not valid records or if `visit` stopped
+ * early. */
 bool snapshot_chunk_each(struct bytes raw, snapshot_visit *visit,
 			 void *context);
 
@@ -56,11 +59,11 @@ struct snapshot_cutter;
 
 struct snapshot_cutter *snapshot_cutter_new(size_t chunk_bytes);
 void snapshot_cutter_free(struct snapshot_cutter **c);
-/* Writes the record to `w` as chunks hold it. False: it is out of order, or
- * larger than a chunk or the room in `w`. */
+/* Write the record to `w` in chunk format. Returns false if it is out of order,
+ * or does not fit in a chunk or in `w`. */
 bool snapshot_cutter_add(struct snapshot_cutter *c, struct writer *w,
 			 struct bytes key, struct bytes record) MUST_USE;
-/* Behind the last record. `w` turns bad for too many chunks. */
+/* Call after the last record. Marks `w` as bad if there are too many chunks. */
 void snapshot_cutter_head(struct snapshot_cutter *c, struct writer *w,
 			  const struct block_header *header,
 			  struct bytes certificate);

@@ -1,11 +1,13 @@
-/* The inside of a state tree, for statetree.c and statetree_pins.c. */
+/* Internal structures of the state tree, shared by statetree.c and
+ * statetree_pins.c. */
 #ifndef BCAI_LEDGER_STATETREE_PARTS_H
 #define BCAI_LEDGER_STATETREE_PARTS_H
 
 #include "ledger/leaves.h"
 
-/* A child is a node, made when more than LEAVES_MAX leaves were below it, or,
- * when the highest bit is set, all the leaves there. */
+/* A child is an inner node, created when a subtree exceeded LEAVES_MAX leaves.
+ * If the highest bit is set, it is instead the group of all leaves of that
+ * subtree. */
 #define REF_LEAVES UINT32_C(0x80000000)
 #define REF_NONE   UINT32_MAX
 
@@ -30,8 +32,9 @@ struct cutting {
 	struct hash root;
 };
 
-/* The way to the key that was put last, or its upper part: a neighbour's begins
- * where the two keys part. Its nodes are dirty. */
+/* The path to the most recently written key, or its upper part. The search for
+ * a nearby key starts where the two keys diverge. The nodes on the path are
+ * dirty. */
 struct trail {
 	uint32_t nodes[STATETREE_DEPTH_MAX];
 	uint32_t count;
@@ -46,13 +49,14 @@ struct pin {
 	struct pin *next;
 };
 
-/* Hashes stand apart from nodes: a search reads none. */
+/* Hashes are stored separately from nodes, because a search does not read
+ * them. */
 struct statetree {
 	struct node *nodes;  /* Owned. */
 	struct hash *hashes; /* Owned; of the nodes. */
 	uint32_t node_count;
 	uint32_t node_capacity;
-	struct leaves **leaves; /* Owned; they stand in the pool. */
+	struct leaves **leaves; /* Owned; allocated from the pool. */
 	uint32_t *leaves_born;	/* Owned. */
 	uint32_t leaves_count;
 	uint32_t leaves_capacity;
@@ -60,9 +64,9 @@ struct statetree {
 	uint32_t root;
 	uint32_t count;
 	uint64_t checksum;
-	/* Given up; used again before the arrays grow. */
+	/* Free entries, which are reused before the arrays grow. */
 	struct places spare_nodes;
-	struct places spare_leaves; /* NULL stands there. */
+	struct places spare_leaves; /* Slots that are NULL. */
 	struct cutting cutting;
 	struct trail trail;
 	uint32_t version;     /* that the next pin gets */
@@ -86,7 +90,7 @@ static inline uint32_t born_of(const struct statetree *t, uint32_t ref)
 			      : t->nodes[ref].born;
 }
 
-/* Of a child of the live tree: does a pinned version have it, too? */
+/* Whether a pinned version shares this child of the live tree. */
 static inline bool is_shared(const struct statetree *t, uint32_t ref)
 {
 	return t->pins && born_of(t, ref) <= t->pins->version;
@@ -95,7 +99,8 @@ static inline bool is_shared(const struct statetree *t, uint32_t ref)
 void places_push(struct places *s, uint32_t place);
 /* Without what is below it. */
 void statetree_free_child(struct statetree *t, uint32_t ref);
-/* statetree_get and statetree_prove under any root; the latter's is hashed. */
+/* statetree_get and statetree_prove for any root. For a proof, the root must
+ * already be hashed. */
 bool statetree_get_under(const struct statetree *t, struct statetree_value *out,
 			 uint32_t root, struct bytes key);
 enum err statetree_prove_under(const struct statetree *t,

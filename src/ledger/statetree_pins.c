@@ -1,6 +1,8 @@
-/* Pinned versions of a state tree. A child that the live tree gives up is
- * listed with the newest version that has it. When that version goes, the child
- * passes to the one before, or is freed if it was born later. */
+/* Pinned (read-only, historical) versions of a state tree.
+ *
+ * When the live tree drops a child, the child is listed with the newest version
+ * that contains it. When that version is released, the child passes to the
+ * previous version, or is freed if it was created after that version. */
 #include "ledger/statetree_parts.h"
 
 #include "base/assert.h"
@@ -97,7 +99,8 @@ struct comparison {
 	void *context;
 };
 
-/* Live leaves tell what is new or different, retired ones what is gone. */
+/* Live leaves give the new or changed records, and retired leaves the deleted
+ * ones. */
 static bool compare_leaves(const struct comparison *c, uint32_t ref, bool live)
 {
 	const struct statetree *t = c->tree;

@@ -1,7 +1,7 @@
-/* An undo list leads from a state back to an earlier one. For each key that
- * differs it has
+/* Undo lists, which lead from a state back to an earlier state. Each key that
+ * differs has one entry:
  *
- *	u8 key size, key, u8 0 (there was no record) or u8 1, blob record */
+ *   u8 key size, key, u8 0 (there was no record) or u8 1, blob record */
 #ifndef BCAI_LEDGER_STATETREE_UNDO_H
 #define BCAI_LEDGER_STATETREE_UNDO_H
 
@@ -9,10 +9,12 @@
 
 /* `record` has no data where there was none. */
 void undo_write(struct writer *w, struct bytes key, struct bytes record);
-/* The key's earlier record, lent; without data when the list has none. */
+/* The key's earlier record (borrowed). Its data is NULL if the list has
+ * none. */
 struct bytes undo_find(struct bytes list, struct bytes key);
-/* Pin the earlier state, as statetree_pin. The tree's own records stay as they
- * are, whatever the list says. False: it is no such list; nothing is pinned. */
+/* Pin the earlier state, like statetree_pin. The live records never change,
+ * whatever the list contains. Returns false, and pins nothing, if the list is
+ * malformed. */
 bool undo_pin(struct statetree *t, uint32_t *version, struct hash *root,
 	      struct bytes list) MUST_USE;
 

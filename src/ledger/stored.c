@@ -32,7 +32,7 @@ void stored_block_write(struct writer *w, const struct stored_block *b)
 
 static enum err damaged(struct err_text *text, const char *what)
 {
-	return err_set(text, ERR_DATA_DAMAGED, "block: %s", what);
+	return err_set(text, ERR_DATA_DAMAGED, "stored block: %s", what);
 }
 
 static enum err read_results(struct stored_block *out, struct arena *arena,
@@ -42,10 +42,12 @@ static enum err read_results(struct stored_block *out, struct arena *arena,
 	struct ledger_result *results;
 
 	if (count != reader_left(r) / STORED_RESULT_BYTES)
-		return damaged(text, "another number of results than it says");
+		return damaged(text, "the number of results does not match the "
+				     "recorded count");
 	results = arena_alloc(arena, count * sizeof(*results));
 	if (!results)
-		return err_set(text, ERR_NO_MEMORY, "block: no room");
+		return err_set(text, ERR_NO_MEMORY,
+			       "cannot allocate memory for a block");
 	for (size_t i = 0; i < count; i++) {
 		read_copy(r, results[i].id.b, HASH_BYTES);
 		results[i].account = read_u32(r);
@@ -73,13 +75,14 @@ enum err stored_block_read(struct stored_block *out, struct arena *arena,
 	block_header_read(&r, &out->header);
 	refs = arena_alloc(arena, LIMIT_BLOCK_BATCHES * sizeof(*refs));
 	if (!refs)
-		return err_set(text, ERR_NO_MEMORY, "block: no room");
+		return err_set(text, ERR_NO_MEMORY,
+			       "cannot allocate memory for a block");
 	if (payload_read(&r, refs, &out->ref_count, NULL))
-		return damaged(text, "its list of batches");
+		return damaged(text, "the list of batches is invalid");
 	out->refs = refs;
 	err = read_results(out, arena, &r, text);
 	if (!err && !reader_done(&r))
-		err = damaged(text, "bytes behind the end");
+		err = damaged(text, "unexpected bytes after the end");
 	return err;
 }
 

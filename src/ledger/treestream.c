@@ -19,7 +19,8 @@ bool treestream_add_subtree(struct treestream *t, const struct subtree *next)
 {
 	if (next->bit >= STATETREE_DEPTH_MAX)
 		return false;
-	/* Nodes of later bits stand lower: they are complete now. */
+	/* Nodes that branch at later bits are lower in the tree, and are now
+	 * complete. */
 	while (t->depth > 1 && t->open[t->depth - 1].bit > next->bit)
 		join_last_two(t);
 	if (t->depth > 1 && t->open[t->depth - 1].bit == next->bit)

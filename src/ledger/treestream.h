@@ -1,5 +1,5 @@
-/* The root of a state tree (statetree.h) from its records in ascending order,
- * without the tree: only the way down to the last record is held. */
+/* Streaming computation of a state tree's root (statetree.h) from its records
+ * in ascending order. Only the path to the last record is kept in memory. */
 #ifndef BCAI_LEDGER_TREESTREAM_H
 #define BCAI_LEDGER_TREESTREAM_H
 
@@ -8,7 +8,8 @@
 struct subtree {
 	struct hash hash;
 	uint16_t bit; /* of the node between it and what is on its left */
-	/* Where its records stand among all, in the caller's measure. */
+	/* Position of the subtree's records in the stream, in the caller's
+	 * units. */
 	uint64_t offset, size;
 };
 
@@ -19,16 +20,17 @@ struct treestream {
 	uint64_t size;
 	uint8_t last[STATETREE_KEY_BYTES];
 	size_t last_size;
-	/* Told of the children of each inner node; may be NULL. */
+	/* Called with the children of each inner node; may be NULL. */
 	void (*on_node)(void *context, const struct subtree children[2]);
 	void *context;
 };
 
-/* `size` is for on_node alone. False: no tree has this key behind the last. */
+/* `size` is only passed on to on_node. Returns false if this key cannot follow
+ * the previous key in any tree. */
 bool treestream_add(struct treestream *t, struct bytes key, struct bytes record,
 		    uint64_t size) MUST_USE;
-/* Whole subtrees in the place of records; their offsets are not read. False: no
- * tree has that bit there. */
+/* Add a complete subtree instead of its records; its offsets are ignored.
+ * Returns false if no tree can branch at that bit there. */
 bool treestream_add_subtree(struct treestream *t,
 			    const struct subtree *next) MUST_USE;
 /* Nothing may be added afterwards. */

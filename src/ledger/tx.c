@@ -75,8 +75,8 @@ enum err tx_split(struct bytes *body, struct signature *signature,
 
 	if (raw.size > LIMIT_TX_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "transaction: %zu bytes, at most %u", raw.size,
-			       LIMIT_TX_BYTES);
+			       "the transaction has %zu bytes; the limit is %u",
+			       raw.size, LIMIT_TX_BYTES);
 	reader_init(&r, raw.data, raw.size);
 	if (read_u8(&r) != TAG_FIRST)
 		return err_set(text, ERR_MALFORMED,
@@ -88,8 +88,8 @@ enum err tx_split(struct bytes *body, struct signature *signature,
 			       "transaction: the length of the body is wrong");
 	if (read_u8(&r) != TAG_SIGNATURE || read_u8(&r) != SIGNATURE_BYTES)
 		return err_set(text, ERR_MALFORMED,
-			       "transaction: no signature of 64 bytes follows "
-			       "the body");
+			       "transaction: the body is not followed by a "
+			       "64-byte signature");
 	read_copy(&r, signature->b, SIGNATURE_BYTES);
 	if (!reader_done(&r))
 		return err_set(text, ERR_MALFORMED,

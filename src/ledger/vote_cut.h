@@ -1,5 +1,6 @@
-/* The ballots of one vote and what its voters carried, cut out of the state
- * tree in slices, with the root that a tree of them alone has. */
+/* Incremental removal of one vote's ballots and delegated-power records from
+ * the state tree. It also computes the root of a tree that contains only those
+ * records. */
 #ifndef BCAI_LEDGER_VOTE_CUT_H
 #define BCAI_LEDGER_VOTE_CUT_H
 
@@ -11,14 +12,14 @@ struct vote_cut {
 	struct hash ballots;
 };
 
-/* Who is told of the ballots as they go; `tell` may be NULL. */
+/* Callback for the ballots as they are removed; `tell` may be NULL. */
 struct vote_witness {
 	statetree_leaf *tell;
 	void *context;
 };
 
-/* Spends *budget; true when it is done and `root` is set. The vote must have a
- * ballot. */
+/* Deducts the work from *budget. Returns true when the removal is complete and
+ * `root` is set. The vote must have at least one ballot. */
 bool vote_cut_some(struct vote_cut *c, struct hash *root,
 		   struct statetree *tree, uint32_t number, uint32_t *budget,
 		   struct vote_witness witness);

@@ -64,7 +64,7 @@ bool vouch_covers(struct bytes tx)
 	return tx.size <= LIMIT_VOUCHED_TX_BYTES;
 }
 
-/* The envelope and the account are read alike by every release. */
+/* Every release parses the envelope and the account in the same way. */
 bool vouch_is_refuted_by(struct bytes tx, const struct hash *genesis)
 {
 	struct public_key account;

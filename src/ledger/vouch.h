@@ -1,12 +1,15 @@
-/* A vouch: a validator's signed statement that it has checked a batch, and that
- * each transaction in it of at most LIMIT_VOUCHED_TX_BYTES is signed by its
- * account. It says no more than evidence can refute. SPEC consensus 18.
+/* Vouches: signature attestations for transaction batches.
+ *
+ * A vouch is a validator's signed statement that every transaction of at most
+ * LIMIT_VOUCHED_TX_BYTES in a batch is signed by its account. Larger
+ * transactions are not covered, so that evidence can refute any false vouch.
+ * SPEC consensus 18.
  *
  *   on the wire  epoch u32 || digest of the batch || signature
  *   signed       "bcai-gov/vouch/1" || epoch u32 || digest of the batch
  *
- * The digest names the network; the epoch keeps an old offence from being
- * brought against a validator that was voted in again. */
+ * The digest binds the vouch to the network. The epoch prevents an old offence
+ * from being used against a validator that was elected again. */
 #ifndef BCAI_LEDGER_VOUCH_H
 #define BCAI_LEDGER_VOUCH_H
 
@@ -31,19 +34,20 @@ void vouch_read(struct reader *r, struct vouch *v);
 
 /* Does a vouch speak of this SignedTx? */
 bool vouch_covers(struct bytes tx);
-/* Is it one that no vouch may cover: its account has not signed it? */
+/* Whether the transaction refutes a vouch: vouches cover it, but its account
+ * has not signed it. */
 bool vouch_is_refuted_by(struct bytes tx, const struct hash *genesis);
 
-/* More than a third of the weight, and so an honest validator. */
+/* Whether the signers have more than a third of the weight, and therefore
+ * include an honest validator. */
 bool vouch_is_enough(const struct electorate *voters,
 		     const struct voter_set *who);
 
-/* When `me` is to check a batch. Validators stand in a row that the sequence
- * turns, behind the origin (no index: it is none of them) and without
- * those that are not `up`.
- *
- * 0: those before it are not enough, it is its share. n: it is the n-th to step
- * in for them. */
+/* Decide when `me` verifies a batch. The validators form a list that is rotated
+ * by the sequence number and follows the origin (which need not be a
+ * validator); those that are not `up` are skipped. Returns 0 if `me` is
+ * assigned to the batch, because the validators before it have too little
+ * weight, and n if it is the n-th fallback. */
 uint32_t vouch_turn(const struct electorate *voters, const struct voter_set *up,
 		    uint32_t origin, uint64_t sequence, uint32_t me);
 
@@ -55,8 +59,8 @@ uint32_t vouch_turn(const struct electorate *voters, const struct voter_set *up,
 void vouch_fault_make(struct evidence *out, uint8_t buffer[VOUCH_SIGN_BYTES],
 		      const struct vouch *v, uint32_t signer, uint64_t sequence,
 		      struct bytes content);
-/* True when `e` shows that `signer`, its key, vouched in that epoch for a batch
- * of the network with a transaction that refutes it. */
+/* Returns true if `e` proves that the key `signer` vouched, in that epoch, for
+ * a batch of this network that contains a refuting transaction. */
 bool vouch_fault_check(const struct evidence *e, const struct hash *genesis,
 		       const struct public_key *signer);
 
