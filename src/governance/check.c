@@ -10,11 +10,11 @@ static enum err check_text(const char *what, struct bytes text, size_t max,
 {
 	if (text.size > max)
 		return err_set(err, ERR_TOO_LARGE,
-			       "the %s has %zu bytes; it may have %zu", what,
+			       "the %s has %zu bytes; the limit is %zu", what,
 			       text.size, max);
 	if (line ? !prose_is_line(text) : !prose_is_text(text))
 		return err_set(err, ERR_MALFORMED,
-			       "the %s is not plain UTF-8%s", what,
+			       "the %s must be plain UTF-8 text%s", what,
 			       line ? " on one line" : "");
 	return ERR_OK;
 }
@@ -22,7 +22,7 @@ static enum err check_text(const char *what, struct bytes text, size_t max,
 enum err check_title(struct bytes title, struct err_text *text)
 {
 	if (title.size == 0)
-		return err_set(text, ERR_MALFORMED, "there is no title");
+		return err_set(text, ERR_MALFORMED, "the title is empty");
 	return check_text("title", title, LIMIT_TITLE_BYTES, true, text);
 }
 
@@ -58,12 +58,12 @@ static enum err check_stake(const struct governance *g, uint32_t account,
 
 	if (governance_member_state(g, account) != MEMBER_ACTIVE)
 		return err_set(text, ERR_NOT_ELIGIBLE,
-			       "the account is outside of governance");
+			       "the account is excluded from governance");
 	if (stake >= min)
 		return ERR_OK;
 	return err_set(text, ERR_BELOW_MINIMUM_STAKE,
-		       "the stake is %" PRIu64 " micro-tokens; a proposal "
-		       "needs %" PRIu64,
+		       "the account has %" PRIu64
+		       " micro-tokens of stake; a proposal requires %" PRIu64,
 		       stake, min);
 }
 
@@ -73,7 +73,7 @@ static enum err check_network_room(const struct governance *g,
 	if (g->open < LIMIT_PROPOSALS_OPEN)
 		return ERR_OK;
 	return err_set(text, ERR_TOO_MANY_OPEN,
-		       "the network has %u open proposals, as many as it may",
+		       "the network has reached its limit of %u open proposals",
 		       g->open);
 }
 
@@ -86,12 +86,12 @@ static enum err check_room(const struct governance *g, uint32_t account,
 
 	if (draft && a->drafts >= LIMIT_DRAFTS_PER_ACCOUNT)
 		return err_set(text, ERR_TOO_MANY_OPEN,
-			       "the account has %u drafts, as many as it may",
+			       "the account has reached its limit of %u drafts",
 			       (unsigned)a->drafts);
 	if (!draft && a->open >= max)
 		return err_set(text, ERR_TOO_MANY_OPEN,
-			       "the account has %u open proposals, as many as "
-			       "it may",
+			       "the account has %u open proposals and has "
+			       "reached its limit (proposal.max_open)",
 			       (unsigned)a->open);
 	return draft ? ERR_OK : check_network_room(g, text);
 }
@@ -110,8 +110,9 @@ static enum err check_pace(const struct governance *g, uint32_t account,
 		e = entry_of(g, e->made_before);
 	if (made < max)
 		return ERR_OK;
-	return err_set(text, ERR_PROPOSAL_RATE,
-		       "the account made %" PRIu64 " in this epoch", max);
+	return err_set(
+		text, ERR_PROPOSAL_RATE,
+		"it has created %" PRIu64 " (see proposal.max_per_epoch)", max);
 }
 
 /* The proposer's own proposal `number`, in one of the states of the mask
@@ -127,14 +128,16 @@ static enum err check_own(const struct governance *g,
 			       number);
 	if (e->p.proposer != ctx->account)
 		return err_set(text, ERR_UNAUTHORISED,
-			       "proposal %u is another account's", number);
+			       "proposal %u belongs to another account",
+			       number);
 	if ((states & 1u << e->p.state) == 0)
 		return err_set(text, ERR_WRONG_STATE, "proposal %u is %s",
 			       number, proposal_state_name(e->p.state));
 	if (ctx->time_ms >= proposal_deadline_ms(&e->p))
-		return err_set(text, ERR_WRONG_STATE,
-			       "proposal %u stops being %s with the next block",
-			       number, proposal_state_name(e->p.state));
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"proposal %u will no longer be %s in the next block",
+			number, proposal_state_name(e->p.state));
 	return ERR_OK;
 }
 
@@ -146,7 +149,7 @@ static enum err check_submit(const struct governance *g,
 	enum err err;
 
 	if (!proposal_type_name(s->type))
-		return err_set(text, ERR_MALFORMED, "there is no type %u",
+		return err_set(text, ERR_MALFORMED, "unknown proposal type %u",
 			       s->type);
 	err = check_texts(g, ctx->account, s->title, s->description, text);
 	if (err == ERR_OK)
@@ -228,10 +231,11 @@ static enum err check_cancel_other(const struct governance *g,
 	uint64_t stake = g->accounts.list[e->p.proposer].power.tokens;
 
 	if (stake >= e->p.least_stake)
-		return err_set(text, ERR_UNAUTHORISED,
-			       "proposal %u is another account's, which still "
-			       "holds what a proposal needs",
-			       e->p.number);
+		return err_set(
+			text, ERR_UNAUTHORISED,
+			"only the proposer can cancel proposal %u, because the "
+			"proposer still has the required stake",
+			e->p.number);
 	if (!proposal_is_open(&e->p))
 		return err_set(text, ERR_WRONG_STATE, "proposal %u is %s",
 			       e->p.number, proposal_state_name(e->p.state));
@@ -250,13 +254,13 @@ static enum err check_cancel(const struct governance *g,
 		return err;
 	if (e && e->p.ratifies > 0)
 		return err_set(text, ERR_UNAUTHORISED,
-			       "proposal %u ratifies an act of the council: "
-			       "only its voters end it",
+			       "proposal %u ratifies a council act and cannot "
+			       "be cancelled",
 			       c->proposal);
 	if (e && e->p.appeals > 0)
 		return err_set(
 			text, ERR_UNAUTHORISED,
-			"proposal %u is an appeal: only its voters end it",
+			"proposal %u is an appeal and cannot be cancelled",
 			c->proposal);
 	if (e && e->p.proposer != ctx->account)
 		return check_cancel_other(g, e, text);
@@ -271,22 +275,25 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 	enum err err;
 
 	if (v->count == 0)
-		return err_set(text, ERR_MALFORMED, "there is no ballot");
+		return err_set(text, ERR_MALFORMED,
+			       "the transaction contains no ballot");
 	if (v->count > LIMIT_TX_BALLOTS)
-		return err_set(text, ERR_TOO_LARGE,
-			       "%u ballots; there may be %u", v->count,
-			       LIMIT_TX_BALLOTS);
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"the transaction has %u ballots; the limit is %u",
+			v->count, LIMIT_TX_BALLOTS);
 	for (uint32_t i = 0; i < v->count; i++) {
 		const struct ballot *b = &v->ballots[i];
 		bool *may_repeat = &seen[b->proposal % sizeof(seen)];
 
 		if (!choice_is_known(b->choice))
 			return err_set(text, ERR_MALFORMED,
-				       "there is no choice %u", b->choice);
+				       "unknown ballot choice %u", b->choice);
 		if (b->has_id && v->has_ids_hash)
-			return err_set(text, ERR_MALFORMED,
-				       "a ballot has an id beside the hash of "
-				       "all ids");
+			return err_set(
+				text, ERR_MALFORMED,
+				"a ballot cannot have a proposal id when the "
+				"transaction has a hash of all ids");
 		err = check_reason(b->reason, text);
 		if (err != ERR_OK)
 			return err;
@@ -314,8 +321,9 @@ static enum err check_voter(const struct governance *g, uint32_t account,
 			"it was not a member when voting on proposal %u opened",
 			p->number);
 	return err_set(text, ERR_NOT_ELIGIBLE,
-		       "when voting on proposal %u opened it had no reputation "
-		       "and less than %" PRIu64 " micro-tokens that count",
+		       "when voting on proposal %u opened, it had no "
+		       "reputation and less than %" PRIu64
+		       " micro-tokens of mature stake",
 		       p->number, p->rules.vote_min_stake);
 }
 
@@ -332,10 +340,10 @@ static enum err check_ballot(const struct governance *g,
 		return err_set(text, ERR_UNKNOWN_PROPOSAL, "proposal %u",
 			       number);
 	if (b->has_id && !hash_equal(&b->id, &e->p.id))
-		return err_set(
-			text, ERR_OTHER_PROPOSAL,
-			"proposal %u has another id than the ballot names",
-			number);
+		return err_set(text, ERR_OTHER_PROPOSAL,
+			       "the id of proposal %u does not match the id in "
+			       "the ballot",
+			       number);
 	if (e->p.state != STATE_VOTING)
 		return err_set(text, ERR_NOT_VOTING, "proposal %u is %s",
 			       number, proposal_state_name(e->p.state));
@@ -350,7 +358,7 @@ static enum err check_ballot(const struct governance *g,
 		return ERR_OK;
 	if (ctx->nonce <= standing->nonce)
 		return err_set(text, ERR_OLDER_BALLOT,
-			       "proposal %u has the ballot of nonce %" PRIu64,
+			       "its ballot on proposal %u has nonce %" PRIu64,
 			       number, standing->nonce);
 	if (standing->changes >= LIMIT_BALLOT_CHANGES)
 		return err_set(text, ERR_TOO_MANY_CHANGES, "proposal %u",
@@ -456,7 +464,7 @@ static enum err check_payload(const struct governance *g,
 	case PAYLOAD_RESIGN:
 		return resign_check(g, ctx, text);
 	}
-	return err_set(text, ERR_MALFORMED, "there is no payload %u",
+	return err_set(text, ERR_MALFORMED, "unknown transaction kind %u",
 		       (unsigned)payload->kind);
 }
 
@@ -464,13 +472,19 @@ enum err governance_check_version(const struct governance *g, uint64_t height,
 				  const struct payload *payload,
 				  struct err_text *text)
 {
-	if (payload_since(payload) > governance_protocol(g, height))
+	const char *name = payload_kind_name(payload->kind);
+
+	if (payload_since(payload) <= governance_protocol(g, height))
+		return ERR_OK;
+	if (!name)
 		return err_set(text, ERR_MALFORMED,
-			       "payload %u, or something in it, needs version "
-			       "%u of the protocol; the network has version %u",
-			       (unsigned)payload->kind, payload_since(payload),
-			       governance_protocol(g, height));
-	return ERR_OK;
+			       "unknown transaction kind %u",
+			       (unsigned)payload->kind);
+	return err_set(text, ERR_MALFORMED,
+		       "this \"%s\" transaction requires protocol version %u, "
+		       "but the network runs version %u",
+		       name, payload_since(payload),
+		       governance_protocol(g, height));
 }
 
 enum err governance_check(const struct governance *g,

@@ -82,17 +82,17 @@ static enum err check_new_account(const struct governance *g,
 			       LIMIT_ACCOUNTS);
 	if (stake > LIMIT_STAKE_TOTAL - g->stake)
 		return err_set(text, ERR_GENESIS,
-			       "account %u brings all stake above %" PRIu64
-			       " micro-tokens",
+			       "account %u raises the total stake above the "
+			       "limit of %" PRIu64 " micro-tokens",
 			       g->accounts.count, LIMIT_STAKE_TOTAL);
 	if (reputation > LIMIT_REPUTATION_TOTAL - g->accounts.reputation)
 		return err_set(text, ERR_GENESIS,
-			       "account %u brings all reputation above %" PRIu64
-			       " milli-points",
+			       "account %u raises the total reputation above "
+			       "the limit of %" PRIu64 " milli-points",
 			       g->accounts.count, LIMIT_REPUTATION_TOTAL);
 	if (accounts_find(&g->accounts, &index, key))
 		return err_set(text, ERR_GENESIS,
-			       "account %u has the key of account %u",
+			       "account %u has the same key as account %u",
 			       g->accounts.count, index);
 	return ERR_OK;
 }

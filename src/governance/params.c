@@ -310,8 +310,8 @@ static enum err check_equal(const struct governance_params *p,
 	     p->value[PARAM_PROPOSAL_DEPOSIT] != 0))
 		return err_set(
 			text, ERR_PARAMETER_BOUNDS,
-			"with one vote for each member, vote.min_stake is 1, "
-			"and proposal.min_stake and proposal.deposit are 0");
+			"members.equal requires vote.min_stake = 1, "
+			"proposal.min_stake = 0 and proposal.deposit = 0");
 	return ERR_OK;
 }
 
@@ -333,8 +333,8 @@ enum err governance_params_check(const struct governance_params *p,
 		governance_param_info(&low, a);
 		governance_param_info(&high, b);
 		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "%s would be %" PRIu64 ", above %s with "
-			       "%" PRIu64,
+			       "%s would be %" PRIu64
+			       ", but must not exceed %s, which is %" PRIu64,
 			       low.name, p->value[a], high.name, p->value[b]);
 	}
 	return check_equal(p, text);
@@ -349,8 +349,8 @@ static enum err check_bounds(size_t index, uint64_t value,
 	if (value >= info.min && value <= info.max)
 		return ERR_OK;
 	return err_set(text, ERR_PARAMETER_BOUNDS,
-		       "%s is %" PRIu64 "; it may be %" PRIu64 " to %" PRIu64
-		       " (%s)",
+		       "%s is %" PRIu64 "; the allowed range is %" PRIu64
+		       " to %" PRIu64 " (%s)",
 		       info.name, value, info.min, info.max, info.unit);
 }
 
@@ -362,7 +362,7 @@ enum err governance_param_set(struct governance_params *p, const char *name,
 
 	if (index == PARAM_COUNT)
 		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "there is no parameter \"%.64s\"", name);
+			       "unknown parameter \"%.64s\"", name);
 	err = check_bounds(index, value, text);
 	if (err == ERR_OK)
 		p->value[index] = value;
@@ -402,25 +402,27 @@ enum err governance_params_read(struct governance_params *p, struct reader *r,
 	uint16_t count = read_u16(r);
 
 	if (!r->bad && count > PARAM_COUNT)
-		return err_set(text, ERR_MALFORMED,
-			       "it has %u parameters of governance, of which "
-			       "this release knows %u: a later one is needed",
-			       (unsigned)count, (unsigned)PARAM_COUNT);
+		return err_set(
+			text, ERR_MALFORMED,
+			"found %u governance parameters, but this release "
+			"supports only %u; install a newer release",
+			(unsigned)count, (unsigned)PARAM_COUNT);
 	if (r->bad || count < PARAM_ALWAYS)
 		return err_set(text, ERR_MALFORMED,
-			       "%u parameters of governance instead of %u",
+			       "found %u governance parameters, expected %u",
 			       (unsigned)count, (unsigned)PARAM_ALWAYS);
 	governance_params_default(p);
 	for (size_t i = 0; err == ERR_OK && i < count; i++) {
 		p->value[i] = read_u64(r);
 		if (r->bad)
-			return err_set(text, ERR_MALFORMED,
-				       "the parameters are cut short");
+			return err_set(
+				text, ERR_MALFORMED,
+				"the governance parameters are truncated");
 		err = check_bounds(i, p->value[i], text);
 	}
 	if (!err && written(p) != count)
 		err = err_set(text, ERR_MALFORMED,
-			      "the last parameter is a default that is "
-			      "left out");
+			      "non-canonical encoding: the last parameter has "
+			      "its default value and must be omitted");
 	return err;
 }

@@ -21,134 +21,164 @@
  * Thresholds of the detectors; doc/adr/0011 has the reasons. */
 #define PARAM_DETECT_TABLE(X)                                                  \
 	X(DETECT_HISTORY, "detect.history", "votes", 1, 16, 8,                 \
-	  "votes that ended before one opened; a ballot in any of them is an " \
-	  "account's history")                                                 \
+	  "number of recent votes in which a ballot makes an account count "   \
+	  "as active")                                                         \
 	X(DETECT_HISTORY_MIN, "detect.history_min", "votes", 1, 16, 3,         \
-	  "votes that must have ended before a power surge can be told")       \
+	  "number of votes that must have ended before a power surge can be "  \
+	  "detected")                                                          \
 	X(DETECT_SURGE_SHARE, "detect.surge_share_bp", "bp", 1, 10000, 1000,   \
-	  "share of the cast that one account without history may not reach")  \
+	  "share of the cast voting power at which one account with no "       \
+	  "recent ballot raises a power-surge alert")                          \
 	X(DETECT_SURGE_TIMES, "detect.surge_times", "times", 2, 1000, 5,       \
-	  "tokens cast, as a multiple of the median of the votes before, "     \
-	  "that make a surge")                                                 \
+	  "multiple of the median turnout, in tokens, at which a vote raises " \
+	  "a power-surge alert")                                               \
 	X(DETECT_SURGE_WINDOW, "detect.surge_window", "votes", 1, 16, 8,       \
-	  "ended votes that the median is taken of")                           \
+	  "number of recent votes from which the median turnout is "           \
+	  "calculated")                                                        \
 	X(DETECT_DORMANT_ACCOUNTS, "detect.dormant_accounts", "accounts", 2,   \
 	  LIMIT_ACCOUNTS, 5,                                                   \
-	  "accounts that voted before but long not, with one choice, that "    \
-	  "are a wave")                                                        \
+	  "minimum number of long-inactive accounts with the same choice for " \
+	  "a dormant-accounts alert")                                          \
 	X(DETECT_DORMANT_SHARE, "detect.dormant_share_bp", "bp", 1, 10000,     \
-	  1000, "share of the cast that such a wave must reach")               \
+	  1000,                                                                \
+	  "minimum share of the cast voting power for a dormant-accounts "     \
+	  "alert")                                                             \
 	X(DETECT_SWING_ACCOUNTS, "detect.swing_accounts", "accounts", 0, 3, 3, \
-	  "accounts, at most, that turn a result in the late window")          \
+	  "a late-swing alert is raised if at most this many accounts change " \
+	  "the outcome in the late window")                                    \
 	X(DETECT_SNIPE_ACCOUNTS, "detect.snipe_accounts", "accounts", 0, 3, 3, \
-	  "accounts, at most, that bring the quorum in the late window")       \
+	  "a quorum-sniping alert is raised if at most this many accounts "    \
+	  "complete the quorum in the late window")                            \
 	X(DETECT_SYBIL_ACCOUNTS, "detect.sybil_accounts", "accounts", 2,       \
 	  LIMIT_ACCOUNTS, 10,                                                  \
-	  "accounts of one origin, like balances and one choice that are a "   \
-	  "burst")                                                             \
+	  "minimum number of accounts with a common origin, similar balances " \
+	  "and the same choice for a sybil-burst alert")                       \
 	X(DETECT_SYBIL_SHARE, "detect.sybil_share_bp", "bp", 0, 10000, 100,    \
-	  "share of the cast that such a burst must reach")                    \
+	  "minimum share of the cast voting power for a sybil-burst alert")    \
 	X(DETECT_SYBIL_BLOCKS, "detect.sybil_blocks", "blocks", 1, 1000000,    \
-	  100, "span of heights in which accounts are made together")          \
+	  100,                                                                 \
+	  "span of blocks within which new accounts count as having a common " \
+	  "origin")                                                            \
 	X(DETECT_WINDOW_MS, "detect.window_ms", "ms", MS_SECOND, 365 * MS_DAY, \
-	  MS_DAY, "time in which submissions are counted")                     \
+	  MS_DAY,                                                              \
+	  "time window in which proposals are counted for a flooding alert")   \
 	X(DETECT_FLOOD_ACCOUNT, "detect.flood_account", "proposals", 2, 128,   \
-	  5, "submissions of one account in that time that are a flood")       \
+	  5,                                                                   \
+	  "number of proposals from one account within detect.window_ms that " \
+	  "raises a flooding alert")                                           \
 	X(DETECT_FLOOD_ALL, "detect.flood_all", "proposals", 2, 128, 50,       \
-	  "submissions of all in that time that are a flood")                  \
+	  "number of proposals from all accounts within detect.window_ms "     \
+	  "that raises a flooding alert")                                      \
 	X(DETECT_FUNNEL_DELEGATIONS, "detect.funnel_delegations",              \
 	  "delegations", 1, 1000000, 20,                                       \
-	  "delegations to one account in one epoch that are a funnel")         \
+	  "minimum number of new delegations to one account in a governance "  \
+	  "epoch for a delegation-funnel alert")                               \
 	X(DETECT_FUNNEL_SHARE, "detect.funnel_share_bp", "bp", 1, 10000, 500,  \
-	  "share of all stake that they must bring")                           \
+	  "minimum share of all stake in those delegations for a "             \
+	  "delegation-funnel alert")                                           \
 	X(DETECT_REPLAYS, "detect.replays", "transactions", 1, 1000000, 32,    \
-	  "transactions of one account with used nonces, in one epoch, that "  \
-	  "are an attempt")
+	  "number of one account's transactions with a used nonce in a "       \
+	  "governance epoch that raises a replay alert")
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define PARAM_GLOBAL_TABLE(X)                                                  \
 	X(PROPOSAL_MIN_STAKE, "proposal.min_stake", "micro-tokens", 0,         \
 	  LIMIT_STAKE_TOTAL, 5000 * TOKEN,                                     \
-	  "stake an account needs to make a proposal")                         \
+	  "minimum stake that an account needs to create a proposal")          \
 	X(PROPOSAL_MAX_OPEN, "proposal.max_open", "proposals", 1,              \
 	  LIMIT_PROPOSALS_OPEN, 3,                                             \
-	  "proposals one account may have submitted or in voting at a time")   \
+	  "maximum number of proposals per account that are submitted or in "  \
+	  "voting at the same time")                                           \
 	X(PROPOSAL_MAX_PER_EPOCH, "proposal.max_per_epoch", "proposals", 1,    \
 	  10000, 100,                                                          \
-	  "proposals and drafts that one account may make in one epoch")       \
+	  "maximum number of new proposals and drafts per account and "        \
+	  "governance epoch")                                                  \
 	X(PROPOSAL_DEPOSIT, "proposal.deposit", "micro-tokens", 0,             \
 	  LIMIT_STAKE_TOTAL, 10000 * TOKEN,                                    \
-	  "stake that a proposal locks from submission to its end")            \
+	  "stake that is locked as a deposit from the submission of a "        \
+	  "proposal until it ends")                                            \
 	X(DEPOSIT_GROWTH_BP, "proposal.deposit_growth_bp", "bp", 0, 10000,     \
-	  100, "growth of the deposit for each open proposal of the network")  \
+	  100,                                                                 \
+	  "increase of the deposit for each open proposal in the network")     \
 	X(DRAFT_EXPIRY_MS, "draft.expiry_ms", "ms", MS_SECOND, 365 * MS_DAY,   \
 	  30 * MS_DAY, "time after which an unpublished draft expires")        \
 	X(VOTE_MIN_STAKE, "vote.min_stake", "micro-tokens", 1,                 \
 	  LIMIT_STAKE_TOTAL, TOKEN,                                            \
-	  "stake that makes an account without reputation a voter")            \
+	  "minimum stake that an account without reputation needs to vote")    \
 	X(STAKE_MATURITY_MS, "stake.maturity_ms", "ms", 0, 30 * MS_DAY,        \
-	  MS_DAY, "time until stake that arrives counts")                      \
+	  MS_DAY,                                                              \
+	  "waiting period before received stake counts as voting power")       \
 	X(ACCOUNT_MIN_STAKE, "account.min_stake", "micro-tokens", 1,           \
-	  LIMIT_STAKE_TOTAL, TOKEN, "least stake that makes a new account")    \
+	  LIMIT_STAKE_TOTAL, TOKEN,                                            \
+	  "minimum amount of stake that creates a new account")                \
 	X(EPOCH_MS, "epoch.length_ms", "ms", MS_SECOND, 365 * MS_DAY, MS_DAY,  \
-	  "length of an epoch of governance")                                  \
+	  "length of a governance epoch, the period for rate limits, "         \
+	  "reputation decay and parameter changes")                            \
 	X(REPUTATION_KEPT_BP, "reputation.kept_bp", "bp", 1, 10000, 9800,      \
-	  "share of its reputation that an account keeps at the turn of an "   \
-	  "epoch")                                                             \
+	  "share of its reputation that an account keeps at the end of each "  \
+	  "governance epoch")                                                  \
 	X(REPUTATION_CAP_CODE_COMMIT, "reputation.cap_code_commit",            \
 	  "milli-points", 0, LIMIT_REPUTATION_TOTAL, 1000 * POINT,             \
-	  "most points an epoch awards for code commits")                      \
+	  "maximum reputation awarded per governance epoch for code commits")  \
 	X(REPUTATION_CAP_BUG_REPORT, "reputation.cap_bug_report",              \
 	  "milli-points", 0, LIMIT_REPUTATION_TOTAL, 1000 * POINT,             \
-	  "most points an epoch awards for bug reports")                       \
+	  "maximum reputation awarded per governance epoch for bug reports")   \
 	X(REPUTATION_CAP_SECURITY_AUDIT, "reputation.cap_security_audit",      \
 	  "milli-points", 0, LIMIT_REPUTATION_TOTAL, 1000 * POINT,             \
-	  "most points an epoch awards for security audits")                   \
+	  "maximum reputation awarded per governance epoch for security "      \
+	  "audits")                                                            \
 	X(REPUTATION_CAP_DOCUMENTATION, "reputation.cap_documentation",        \
 	  "milli-points", 0, LIMIT_REPUTATION_TOTAL, 500 * POINT,              \
-	  "most points an epoch awards for documentation")                     \
+	  "maximum reputation awarded per governance epoch for documentation") \
 	X(REPUTATION_CAP_COMMUNITY_SUPPORT,                                    \
 	  "reputation.cap_community_support", "milli-points", 0,               \
 	  LIMIT_REPUTATION_TOTAL, 500 * POINT,                                 \
-	  "most points an epoch awards for community support")                 \
+	  "maximum reputation awarded per governance epoch for community "     \
+	  "support")                                                           \
 	X(REPUTATION_CAP_RESEARCH, "reputation.cap_research", "milli-points",  \
 	  0, LIMIT_REPUTATION_TOTAL, 1000 * POINT,                             \
-	  "most points an epoch awards for research")                          \
+	  "maximum reputation awarded per governance epoch for research")      \
 	X(REPUTATION_CAP_GOVERNANCE_PROPOSAL,                                  \
 	  "reputation.cap_governance_proposal", "milli-points", 0,             \
 	  LIMIT_REPUTATION_TOTAL, 500 * POINT,                                 \
-	  "most points an epoch awards for governance proposals")              \
+	  "maximum reputation awarded per governance epoch for governance "    \
+	  "proposals")                                                         \
 	X(REPUTATION_TECHNICAL_PROPOSAL, "reputation.technical_proposal",      \
 	  "milli-points", 0, 1000 * POINT, 10 * POINT,                         \
-	  "points for the proposer of an executed technical proposal")         \
+	  "reputation awarded to the proposer of an executed technical "       \
+	  "proposal")                                                          \
 	X(COUNCIL_DELAY_MS, "council.delay_ms", "ms", 0, 30 * MS_DAY, MS_DAY,  \
-	  "time until an act is done that a majority of the council, and not " \
-	  "more, has approved")                                                \
+	  "delay before a council act takes effect if it has only the "        \
+	  "approvals for delayed execution")                                   \
 	X(COUNCIL_EXPIRY_MS, "council.expiry_ms", "ms", MS_SECOND,             \
 	  365 * MS_DAY, 7 * MS_DAY,                                            \
-	  "time in which an act of the council must be approved")              \
+	  "time after which an unapproved council act expires")                \
 	X(EXECUTION_WINDOW, "execution.window_ms", "ms", 60 * MS_SECOND,       \
 	  365 * MS_DAY, 14 * MS_DAY,                                           \
-	  "time in which a chain must have carried out what was decided")      \
+	  "time within which a decision must be executed on its EVM chain")    \
 	X(LINK_GRACE, "link.grace_ms", "ms", MS_SECOND, 365 * MS_DAY, MS_DAY,  \
-	  "time that the other validators have to link an address when more "  \
-	  "than two thirds have")                                              \
+	  "time that the remaining validators have to link an EVM address "    \
+	  "once more than two thirds have done so")                            \
 	X(ANCHOR_CHECKPOINTS, "anchor.checkpoints", "checkpoints", 8, 1000000, \
-	  30, "checkpoints from one anchor on the main chain to the next")     \
+	  30, "number of checkpoints between two anchors on the main chain")   \
 	X(ANCHOR_MS, "anchor.ms", "ms", MS_SECOND, 365 * MS_DAY,               \
 	  600 * MS_SECOND,                                                     \
-	  "time from one anchor to the next when something has ended since")   \
+	  "time between two anchors if a proposal has ended since the last "   \
+	  "one")                                                               \
 	X(PARAMETER_COOLDOWN_MS, "parameter.cooldown_ms", "ms", 0,             \
 	  365 * MS_DAY, 7 * MS_DAY,                                            \
-	  "time after which a parameter that was changed may change again")    \
+	  "minimum time between two changes of the same parameter")            \
 	X(DELEGATION_DEPTH, "delegation.depth", "hops", 1,                     \
 	  LIMIT_DELEGATION_DEPTH, 8,                                           \
-	  "how far delegated power looks for somebody who voted")              \
+	  "maximum number of delegations that voting power follows to reach "  \
+	  "an account that voted")                                             \
 	X(DELEGATION_MAX_PER_EPOCH, "delegation.max_per_epoch", "delegations", \
-	  1, 10000, 32, "delegations an account may make in one epoch")        \
+	  1, 10000, 32,                                                        \
+	  "maximum number of new delegations per account and governance "      \
+	  "epoch")                                                             \
 	X(TOKENS_FLOOR_BP, "tokens_floor_bp", "bp", 0, 5000, 200,              \
-	  "share of stake, for and abstain, that a quadratic or reputation "   \
-	  "vote needs")                                                        \
+	  "minimum share of all stake that must vote for or abstain in a "     \
+	  "quadratic or reputation-weighted vote")                             \
 	PARAM_DETECT_TABLE(X)
 
 /* X(symbol, name, unit, min, max, standard, technical, emergency,
@@ -158,7 +188,8 @@
 	  MECHANISM_HYBRID, MECHANISM_QUADRATIC, MECHANISM_HYBRID,             \
 	  MECHANISM_TOKEN, MECHANISM_QUADRATIC, MECHANISM_QUADRATIC,           \
 	  MECHANISM_HYBRID, MECHANISM_QUADRATIC,                               \
-	  "1 token-weighted, 2 quadratic, 3 reputation-weighted, 4 hybrid")    \
+	  "voting mechanism: 1 token-weighted, 2 quadratic, 3 "                \
+	  "reputation-weighted, 4 hybrid")                                     \
 	X(WEIGHT_TOKENS, "weight_tokens", "weight", 1, LIMIT_HYBRID_WEIGHT,    \
 	  50, 30, 50, 50, 50, 40, 50, "weight of tokens in a hybrid vote")     \
 	X(WEIGHT_REPUTATION, "weight_reputation", "weight", 1,                 \
@@ -166,27 +197,32 @@
 	  "weight of reputation in a hybrid vote")                             \
 	X(DELAY_MS, "delay_ms", "ms", 0, 30 * MS_DAY, MS_DAY, MS_DAY, 0,       \
 	  2 * MS_DAY, MS_DAY, MS_DAY, MS_DAY,                                  \
-	  "time from submission to the opening of voting")                     \
+	  "delay from submission to the start of voting")                      \
 	X(VOTING_MS, "voting_ms", "ms", MS_SECOND, 90 * MS_DAY, 7 * MS_DAY,    \
 	  7 * MS_DAY, MS_DAY, 14 * MS_DAY, 7 * MS_DAY, 7 * MS_DAY, 7 * MS_DAY, \
 	  "length of the voting period")                                       \
 	X(TIMELOCK_MS, "timelock_ms", "ms", 0, 30 * MS_DAY, MS_DAY, MS_DAY, 0, \
 	  2 * MS_DAY, MS_DAY, MS_DAY, MS_DAY,                                  \
-	  "time from passing to the execution of actions")                     \
+	  "delay between a proposal passing and the execution of its actions") \
 	X(LATE_WINDOW_BP, "late_window_bp", "bp", 0, 10000, 1250, 1250, 1250,  \
 	  1250, 1250, 1250, 1250,                                              \
-	  "late window, as a share of the period: a late turn prolongs")       \
+	  "final share of the voting period (the late window) in which a "     \
+	  "change of outcome extends voting")                                  \
 	X(QUORUM_BP, "quorum_bp", "bp", 1, 6000, 1000, 1000, 1000, 1000, 1000, \
-	  1000, 1000, "share of all power that must take part")                \
+	  1000, 1000, "share of all voting power that must take part")         \
 	X(QUORUM_ABSTAIN, "quorum_counts_abstain", "0 or 1", 0, 1, 1, 1, 0, 0, \
-	  0, 1, 1, "whether abstentions count for the quorum")                 \
+	  0, 1, 1, "1 if abstentions count towards the quorum, otherwise 0")   \
 	X(APPROVAL_BP, "approval_bp", "bp", 5000, 9000, 5000, 5000, 6700,      \
-	  6700, 5000, 5000, 5000, "share of for among for and against")        \
+	  6700, 5000, 5000, 5000,                                              \
+	  "approval threshold: votes for, as a share of votes for and "        \
+	  "against")                                                           \
 	X(APPROVAL_STRICT, "approval_strict", "0 or 1", 0, 1, 1, 1, 0, 0, 1,   \
-	  1, 1, "1: approval must be above the share; 0: at least")            \
+	  1, 1,                                                                \
+	  "1 if approval must exceed approval_bp; 0 if reaching it is enough") \
 	X(CARRY_CAP_BP, "carry_cap_bp", "bp", 1, 10000, 10000, 10000, 10000,   \
 	  1500, 10000, 10000, 10000,                                           \
-	  "most of all power that one voter may carry for others")
+	  "maximum delegated voting power that one voter can use, as a share " \
+	  "of all voting power")
 
 enum param_type {
 #define PARAM_ENUM(symbol, ...) PARAM_TYPE_##symbol,

@@ -1,10 +1,11 @@
-/* Parameters that came after the first release. To add one, add its line at the
- * end: nothing else holds a list of them.
+/* Parameters added after the first release.
  *
- * The tables of params.h and ledger/network_params.h are closed, since each of
- * their values stands in every genesis. One of these stands in a genesis and in
- * the state only where it is not at its default. So its default never changes,
- * and means what was done before it came. SPEC governance 12. */
+ * To add a parameter, append its row here; there is no other list. The tables
+ * in params.h and ledger/network_params.h cannot grow, because every genesis
+ * stores all of their values. A parameter from this file is stored in the
+ * genesis and the state only if it differs from its default. The default must
+ * therefore never change, and must give the behaviour from before the parameter
+ * existed. SPEC governance 12. */
 #ifndef BCAI_GOVERNANCE_PARAMS_LATER_H
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
@@ -12,8 +13,8 @@
 
 /* X(symbol, name, unit, min, max, default, step, class, since, sentence)
  * step, class: as in struct governance_param_info
- * since: the version of the protocol from which on it may be another value
- * One for each type of proposal is seven lines, "standard.NAME" first. */
+ * since: first protocol version in which the value may differ from the default
+ * A per-type parameter needs seven rows, "standard.NAME" first. */
 #define PARAM_LATER_TABLE(X) PARAM_MEMBERS_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */

@@ -10,7 +10,7 @@
  * number         the field of TxBody.payload in proto/tx.proto
  * name           "kind" in JSON output
  * first version  a block of an earlier protocol version must not contain it
- * automatic      a node creates and signs it by itself, see own_txs.h */
+ * automatic      a node creates and signs it automatically, see own_txs.h */
 #define PAYLOAD_KINDS(X)                                                       \
 	X(SUBMIT, 10, "proposal submit", PROTOCOL_VERSION_FIRST, false)        \
 	X(PUBLISH, 11, "proposal publish", PROTOCOL_VERSION_FIRST, false)      \
@@ -64,7 +64,7 @@ struct payload_submit {
 	struct bytes title;
 	struct bytes description;
 	struct action_list actions;
-	uint64_t starts_ms, ends_ms; /* of voting; 0: as the type has it */
+	uint64_t starts_ms, ends_ms; /* of voting; 0: the type's default */
 };
 
 struct payload_publish {
@@ -76,7 +76,7 @@ struct payload_amend { /* replaces texts, actions and dates */
 	struct bytes title;
 	struct bytes description;
 	struct action_list actions;
-	uint64_t starts_ms, ends_ms; /* of voting; 0: as the type has it */
+	uint64_t starts_ms, ends_ms; /* of voting; 0: the type's default */
 };
 
 struct payload_cancel {
@@ -123,17 +123,17 @@ struct payload_veto {
 	struct bytes reason; /* never empty */
 };
 
-struct payload_council_act { /* approved by who proposes it */
+struct payload_council_act { /* includes the author's approval */
 	struct bytes title;
 	struct action_list actions; /* at least one */
-	struct action_list revert;  /* what takes them back; at least one */
+	struct action_list revert;  /* undoes `actions`; at least one */
 };
 
 struct payload_council_approve {
 	uint32_t act;
 };
 
-/* What the payloads about EVM chains name: doc/spec/main-chain.md, 4. */
+/* Payloads for EVM chains: doc/spec/main-chain.md, 4. */
 
 struct chain_contracts {
 	struct evm_address gateway;
@@ -154,7 +154,7 @@ enum chain_seen { /* what is reported */
 		  SEEN_BATCH = 1,
 		  SEEN_ANCHOR = 2,
 		  SEEN_DEPOSIT = 3,
-		  SEEN_TAKEN = 4, /* a nonce that the state has not given out */
+		  SEEN_TAKEN = 4, /* a nonce that this network did not assign */
 };
 
 enum chain_outcome {
@@ -169,7 +169,7 @@ enum chain_outcome {
 
 struct payload_link {
 	struct evm_address address;
-	struct evm_signature signature; /* of the text that says so */
+	struct evm_signature signature; /* of the link message */
 };
 
 struct payload_chain_word {
@@ -204,13 +204,13 @@ struct payload_withdraw {
 	uint64_t amount; /* micro-tokens */
 };
 
-/* What the payloads about validators say: doc/spec/governance.md, 16. */
+/* Payloads for validators: doc/spec/governance.md, 16. */
 
 struct payload_declare {
-	struct bytes host; /* none: others know where it is */
+	struct bytes host; /* empty: peers already know the address */
 	uint32_t port;
-	uint32_t protocol;	 /* the version that its program speaks */
-	struct public_key owner; /* zeros: as it was */
+	uint32_t protocol;	 /* highest version that the node supports */
+	struct public_key owner; /* zeros: unchanged */
 	uint64_t height;	 /* of one of the last two checkpoints */
 	struct hash checkpoint;	 /* its digest */
 };
@@ -225,7 +225,7 @@ struct payload_evidence {
 	struct bytes raw;
 };
 
-/* What the payloads about members say: doc/spec/members.md. */
+/* Payloads for members: doc/spec/members.md. */
 struct key_list {
 	const struct public_key *list; /* Borrowed; ascending. */
 	uint32_t count;
@@ -257,7 +257,7 @@ enum register_kind {
 struct payload_register_act {
 	uint32_t kind;		  /* enum register_kind, unchecked */
 	struct key_list keys;	  /* invite, withdraw */
-	uint64_t expires_ms;	  /* invite; 0: as late as may be */
+	uint64_t expires_ms;	  /* invite; 0: the latest allowed time */
 	struct public_key member; /* replace, exclude */
 	struct public_key key;	  /* replace: the new one */
 	struct signature proof;	  /* by that key, of member_key_digest */
@@ -304,7 +304,7 @@ struct payload {
  * that is not in the table. */
 uint32_t payload_since(const struct payload *p);
 
-/* Has it a description of more than LIMIT_SHORT_DESCRIPTION_BYTES? */
+/* Whether the description exceeds LIMIT_SHORT_DESCRIPTION_BYTES. */
 bool payload_is_long(const struct payload *p);
 
 #endif

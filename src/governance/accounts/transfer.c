@@ -21,7 +21,8 @@ static enum err check_room(const struct governance *g,
 	if (stake_has_room(&g->accounts.list[to], mature_ms(g, ctx),
 			   ctx->time_ms))
 		return ERR_OK;
-	return err_set(text, ERR_TOO_MANY_LOTS, "there are %u of them",
+	return err_set(text, ERR_TOO_MANY_LOTS,
+		       "it already has %u, which is the limit",
 		       LIMIT_STAKE_LOTS);
 }
 
@@ -37,14 +38,14 @@ enum err transfer_check(const struct governance *g,
 	bool exists = accounts_find(&g->accounts, &to, &t->to);
 
 	if (t->amount == 0)
-		return err_set(text, ERR_MALFORMED, "there is no amount");
+		return err_set(text, ERR_MALFORMED, "the amount is zero");
 	if (exists && to == ctx->account)
 		return err_set(text, ERR_MALFORMED,
-			       "the account would send to itself");
+			       "an account cannot transfer stake to itself");
 	if (t->amount > stake_free(x, least))
 		return err_set(text, ERR_NOT_ENOUGH_STAKE,
-			       "%" PRIu64 " micro-tokens of %" PRIu64
-			       " may leave",
+			       "only %" PRIu64 " of its %" PRIu64
+			       " micro-tokens can be transferred",
 			       stake_free(x, least), stake_held(x));
 	if (exists && member_is_invitation(g, to))
 		return member_check_joined(g, to, text);
@@ -55,7 +56,8 @@ enum err transfer_check(const struct governance *g,
 			       g->accounts.count);
 	if (t->amount < least)
 		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
-			       "a new account needs %" PRIu64 " micro-tokens",
+			       "a transfer that creates an account must be at "
+			       "least %" PRIu64 " micro-tokens",
 			       least);
 	return ERR_OK;
 }

@@ -203,14 +203,16 @@ static enum err check_one_chain(const struct governance *g,
 
 	if (!c || !c->s.open)
 		return err_set(text, ERR_NO_MAIN_CHAIN,
-			       "%s: chain %" PRIu64 " is not open%s",
+			       "%s: the validators have not attested contracts "
+			       "on chain %" PRIu64 "%s",
 			       action_kind_name(a->kind), id,
-			       g->chains.main ? "" : ", nor is another");
+			       g->chains.main ? "" : " or on any other chain");
 	if (!any && (type == TYPE_CROSSCHAIN) == (c == g->chains.main))
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
-			       "chain %" PRIu64 " is%s the main chain; a "
-			       "proposal of type crosschain acts on another, "
-			       "all others act there",
+			       "chain %" PRIu64
+			       " is%s the main chain; crosschain proposals act "
+			       "on other chains, and all other types act on "
+			       "the main chain",
 			       id, c == g->chains.main ? "" : " not");
 	return ERR_OK;
 }
@@ -265,11 +267,12 @@ static enum err check_powers(const struct chain_state *c,
 	for (uint32_t i = 0; i < actions->count; i++) {
 		if (actions->list[i].kind == ACTION_CALL &&
 		    takes_power(&c->contracts, &actions->list[i].call))
-			return err_set(text, ERR_ACTION_NOT_ALLOWED,
-				       "action %u calls what the network's own "
-				       "contracts do for the gateway alone: "
-				       "that is for constitutional proposals",
-				       i + 1);
+			return err_set(
+				text, ERR_ACTION_NOT_ALLOWED,
+				"action %u calls a function of the network's "
+				"own contracts that is reserved for the "
+				"gateway; this needs a constitutional proposal",
+				i + 1);
 	}
 	return ERR_OK;
 }
@@ -290,14 +293,15 @@ static enum err check_call(const struct chain_state *c, uint32_t number,
 {
 	if (!vault_too && evm_address_equal(&call->target, &c->contracts.vault))
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
-			       "action %u calls the vault: stake leaves it by "
-			       "withdrawals alone",
+			       "action %u calls the vault; stake can leave the "
+			       "vault only by a withdrawal",
 			       number);
 	if (runs_a_batch(c, call))
-		return err_set(text, ERR_ACTION_NOT_ALLOWED,
-			       "action %u runs a batch within the batch: its "
-			       "calls are to be actions of the proposal",
-			       number);
+		return err_set(
+			text, ERR_ACTION_NOT_ALLOWED,
+			"action %u nests a batch inside the chain batch; add "
+			"its calls to the proposal as separate actions",
+			number);
 	return ERR_OK;
 }
 
@@ -336,11 +340,11 @@ static enum err check_calls(const struct governance *g,
 		if (err)
 			return err;
 		if (gas > left)
-			return err_set(text, ERR_TOO_LARGE,
-				       "calls and payments have more gas "
-				       "together than the %u that a batch may "
-				       "have",
-				       CALLS_GAS_MAX);
+			return err_set(
+				text, ERR_TOO_LARGE,
+				"the calls and payments together need more "
+				"than the limit of %u gas per chain batch",
+				CALLS_GAS_MAX);
 		left -= gas;
 	}
 	return ERR_OK;
@@ -366,8 +370,8 @@ enum err chain_actions_check(const struct governance *g,
 
 		if (chain_named(a) != chain && a->kind != ACTION_TEXT)
 			return err_set(text, ERR_MIXED_ACTIONS,
-				       "action %u (%s) beside those for chain "
-				       "%" PRIu64,
+				       "action %u (%s) cannot be combined with "
+				       "actions for chain %" PRIu64,
 				       i + 1, action_kind_name(a->kind), chain);
 	}
 	err = check_one_chain(g, &actions->list[first], type, protocol, text);

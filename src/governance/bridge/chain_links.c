@@ -144,19 +144,21 @@ enum err link_check(const struct governance *g,
 
 	if (holder == ctx->account)
 		return err_set(text, ERR_CHAIN_SETTLED,
-			       "the account has that address");
+			       "the address is already linked to this account");
 	if (holder != NO_ACCOUNT)
-		return err_set(text, ERR_ADDRESS_TAKEN, "account %u", holder);
+		return err_set(text, ERR_ADDRESS_TAKEN,
+			       "it is linked to account %u", holder);
 	/* SPEC main-chain 9: from then on it is for the next members. */
 	if (seat_of(g, ctx->account) < LIMIT_VALIDATORS && g->chains.fixed &&
 	    !g->validators.begun)
-		return err_set(text, ERR_WRONG_STATE, "%s",
-			       governance_address(g, ctx->account)
-				       ? "a gateway counts on the address that "
-					 "the validator has"
-				       : "the gateways' members were fixed "
-					 "without this validator; its address "
-					 "comes with the next set of them");
+		return err_set(
+			text, ERR_WRONG_STATE, "%s",
+			governance_address(g, ctx->account)
+				? "the validator cannot change its address "
+				  "while a gateway uses it as a signer"
+				: "the gateway signers were fixed without this "
+				  "validator; it can link an address with the "
+				  "next set of signers");
 	return ERR_OK;
 }
 

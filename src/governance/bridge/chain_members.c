@@ -136,9 +136,10 @@ enum err members_check_fixed(const struct governance *g, struct err_text *text)
 {
 	for (uint32_t i = 0; !g->chains.fixed && i < g->chains.seat_count; i++)
 		if (!governance_address(g, g->chains.seats[i].account))
-			return err_set(text, ERR_NOT_LINKED,
-				       "validator %u of %u has none", i + 1,
-				       g->chains.seat_count);
+			return err_set(
+				text, ERR_NOT_LINKED,
+				"validator %u of %u has not linked an address",
+				i + 1, g->chains.seat_count);
 	return ERR_OK;
 }
 

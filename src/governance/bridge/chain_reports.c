@@ -194,7 +194,8 @@ static enum err find_deposit(const struct governance *g, struct thing *out,
 	if (!out->settled &&
 	    r->number - main->next_deposit >= LIMIT_DEPOSITS_OPEN)
 		return err_set(text, ERR_TOO_FAR,
-			       "deposit %" PRIu64 "; the next is %" PRIu64,
+			       "the report is for deposit %" PRIu64
+			       ", but the next deposit is %" PRIu64,
 			       r->number, main->next_deposit);
 	if (r->number < g->chains.deposit_count)
 		out->reports = &g->chains.deposits[r->number]->reports;
@@ -211,7 +212,8 @@ static enum err find_nonce(const struct governance *g, struct thing *out,
 		return unknown(r, text);
 	if (r->number > c->s.next_nonce)
 		return err_set(text, ERR_TOO_FAR,
-			       "nonce %" PRIu64 "; the next is %" PRIu64,
+			       "the report is for gateway nonce %" PRIu64
+			       ", but the next nonce is %" PRIu64,
 			       r->number, c->s.next_nonce);
 	out->settled = r->number < c->s.next_nonce;
 	if (!out->settled)
@@ -277,19 +279,22 @@ enum err chain_report_check(const struct governance *g,
 	if (err)
 		return err;
 	if (!chain_report_is_formed(r))
-		return err_set(text, ERR_MALFORMED,
-			       "its fields do not go together");
+		return err_set(
+			text, ERR_MALFORMED,
+			"the fields of the chain report are inconsistent");
 	err = find_thing(g, &thing, r, text);
 	if (err)
 		return err;
 	if (thing.settled)
-		return err_set(text, ERR_CHAIN_SETTLED, "number %" PRIu64,
+		return err_set(text, ERR_CHAIN_SETTLED,
+			       "number %" PRIu64 " is already settled",
 			       r->number);
 	before = thing.reports ? said_by(thing.reports, seat) : NULL;
 	if ((before && is_version(before, report_write(bytes, r))) ||
 	    (thing.by && seats_have(thing.by, seat)))
-		return err_set(text, ERR_CHAIN_SETTLED,
-			       "the validator has reported that");
+		return err_set(
+			text, ERR_CHAIN_SETTLED,
+			"the validator has already submitted this report");
 	return ERR_OK;
 }
 

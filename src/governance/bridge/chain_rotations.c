@@ -1,5 +1,7 @@
-/* Gateways follow the validators: those of now sign who comes next before they
- * go, so that a chain may hear of it when it will. SPEC main-chain 9. */
+/* Rotation of gateway signers when the validator set changes.
+ *
+ * The outgoing validators sign the next set before they leave, so the rotation
+ * can be relayed to a chain at any later time. SPEC main-chain 9. */
 #include "governance/bridge/chains.h"
 
 #include "base/arena.h"
@@ -8,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* So long the next set waits for signatures; then its epoch may begin, and they
- * are still taken. */
+/* How long the next validator set waits for rotation signatures. After that its
+ * epoch may begin, and signatures are still accepted. */
 #define ROTATION_WAIT_MS (10u * 60u * 1000u)
 
 /* ---- For readers ---- */
@@ -278,7 +280,8 @@ static void take_seats(struct governance *g, const struct validator_set *now,
 	seats_changed(g);
 }
 
-/* Those who have not linked yet are others now. */
+/* Restart the wait for links, because the set of unlinked validators has
+ * changed. */
 static void wait_anew(struct governance *g)
 {
 	struct chains *c = &g->chains;
@@ -353,7 +356,7 @@ static void read_addresses(struct reader *r, struct evm_address *out,
 		read_copy(r, out[i].b, EVM_ADDRESS_BYTES);
 }
 
-/* Behind the chain and all sets. */
+/* Call after the chain and all validator sets are loaded. */
 bool rotation_record_load(struct governance *g, uint64_t chain, uint64_t epoch,
 			  struct reader *r)
 {
@@ -373,7 +376,7 @@ bool rotation_record_load(struct governance *g, uint64_t chain, uint64_t epoch,
 	return !r->bad;
 }
 
-/* Their signatures have the weight that stands there. */
+/* Check that the signatures add up to the recorded weight. */
 static bool is_whole(const struct governance *g, const struct rotation_entry *e)
 {
 	const struct validator_set *set =
@@ -390,8 +393,8 @@ static bool is_whole(const struct governance *g, const struct rotation_entry *e)
 	return weight == e->r.signatures.weight;
 }
 
-/* One for each epoch that the chain has had, and that to the next when the next
- * set is made. */
+/* There must be one rotation for each epoch that the chain has had, and one to
+ * the next epoch if the next set is prepared. */
 bool rotations_fit(const struct governance *g, const struct chain_entry *c)
 {
 	uint32_t running = g->validators.running;

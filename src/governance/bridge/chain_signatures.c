@@ -71,16 +71,18 @@ static enum err find_batch(const struct governance *g, struct subject *out,
 	out->settled = b->b.settled.outcome != CHAIN_PENDING;
 	if (s->kind == CHAIN_BATCH) {
 		out->signatures = &b->b.signatures;
-		out->closed =
-			b->b.cancelling ? "the batch is being cancelled" : NULL;
+		out->closed = b->b.cancelling
+				      ? "the chain batch is being cancelled"
+				      : NULL;
 	} else {
 		bool any =
 			governance_protocol(g, height) >= PROTOCOL_CANCELLATION;
 
 		out->signatures = &b->b.cancel;
-		out->closed = any || b->b.cancelling
-				      ? NULL
-				      : "the batch is not being cancelled";
+		out->closed =
+			any || b->b.cancelling
+				? NULL
+				: "the chain batch is not being cancelled";
 	}
 	out->digest = out->signatures->digest;
 	out->again =
@@ -116,7 +118,8 @@ static enum err find_rotation(const struct governance *g, struct subject *out,
 
 	if (!e)
 		return err_set(text, ERR_UNKNOWN_BATCH,
-			       "no turn to epoch %" PRIu64 " of chain %" PRIu64,
+			       "no signer change to gateway epoch %" PRIu64
+			       " on chain %" PRIu64,
 			       s->number, s->chain);
 	out->signatures = &e->r.signatures;
 	out->digest = out->signatures->digest;
@@ -136,7 +139,8 @@ static enum err find_subject(const struct governance *g, struct subject *out,
 		return find_batch(g, out, height, s, text);
 	if (s->kind == CHAIN_ROTATE && g->validators.begun)
 		return find_rotation(g, out, s, text);
-	return err_set(text, ERR_MALFORMED, "there is no kind %u", s->kind);
+	return err_set(text, ERR_MALFORMED, "unknown chain signature kind %u",
+		       s->kind);
 }
 
 /* One alert a thing and validator is enough. */
@@ -174,21 +178,23 @@ static enum err check_open(const struct governance *g, uint32_t account,
 {
 	if (!hash_equal(&what->digest, &s->digest) && was_to_be_signed(g, s))
 		return err_set(text, ERR_WRONG_STATE,
-			       "it is for the gateway's members of before");
+			       "the signature is for an earlier set of gateway "
+			       "signers");
 	if (!hash_equal(&what->digest, &s->digest))
 		return is_told(g, account, s)
 			       ? err_set(text, ERR_CHAIN_SETTLED,
-					 "that it signed another digest is on "
-					 "record")
+					 "it is already recorded that the "
+					 "validator signed a different digest")
 			       : ERR_OK;
 	if (what->settled)
-		return err_set(text, ERR_CHAIN_SETTLED, "number %" PRIu64,
+		return err_set(text, ERR_CHAIN_SETTLED,
+			       "number %" PRIu64 " is already settled",
 			       s->number);
 	if (what->closed)
 		return err_set(text, ERR_WRONG_STATE, "%s", what->closed);
 	if (chain_has_signed(what->signatures, seat))
 		return err_set(text, ERR_CHAIN_SETTLED,
-			       "the validator has signed it");
+			       "the validator has already signed it");
 	return ERR_OK;
 }
 
@@ -218,7 +224,8 @@ static enum err find_signer(const struct governance *g, struct signer *out,
 	out->seat = validator_set_find(set, key);
 	if (out->seat == set->count)
 		return err_set(text, ERR_NOT_VALIDATOR,
-			       "not one whom the gateway knows until then");
+			       "the signer is not in the validator set that "
+			       "must sign this change of gateway signers");
 	out->weight = set->list[out->seat].weight;
 	out->address = is_nobodys(&e->before[out->seat], key)
 			       ? NULL
@@ -239,7 +246,8 @@ enum err chain_sign_check(const struct governance *g,
 	if (err)
 		return err;
 	if (!signer.address)
-		return err_set(text, ERR_NOT_LINKED, "validator %u",
+		return err_set(text, ERR_NOT_LINKED,
+			       "validator %u has not linked an address",
 			       signer.seat + 1);
 	err = find_subject(g, &what, ctx->height, s, text);
 	if (!err)
@@ -249,7 +257,8 @@ enum err chain_sign_check(const struct governance *g,
 	if (!evm_recover(&address, &s->digest, &s->signature) ||
 	    !evm_address_equal(&address, signer.address))
 		return err_set(text, ERR_BAD_SIGNATURE,
-			       "it is not by the validator's address");
+			       "it was not made by the validator's linked EVM "
+			       "address");
 	return ERR_OK;
 }
 

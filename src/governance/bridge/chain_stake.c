@@ -342,29 +342,33 @@ enum err withdraw_check(const struct governance *g,
 	uint64_t free = may_leave(g, ctx->account);
 
 	if (w->amount == 0 || evm_address_is_zero(&w->to))
-		return err_set(text, ERR_MALFORMED, "of nothing, or to nobody");
+		return err_set(text, ERR_MALFORMED,
+			       "a withdrawal needs a non-zero amount and a "
+			       "non-zero address");
 	if (!main)
-		return err_set(text, ERR_NO_MAIN_CHAIN, "none is open");
+		return err_set(text, ERR_NO_MAIN_CHAIN,
+			       "the network has no main chain to withdraw to");
 	if (goes_nowhere(&main->contracts, &w->to) &&
 	    governance_protocol(g, ctx->height) >= PROTOCOL_WITHDRAWAL_TARGETS)
 		return err_set(text, ERR_MALFORMED,
-			       "to the vault or the token itself, where it is "
-			       "nobody's");
+			       "cannot withdraw to the vault or the token "
+			       "contract, because the tokens would be lost");
 	if (w->amount < least)
 		return err_set(text, ERR_BELOW_MINIMUM_STAKE,
-			       "a withdrawal is of at least %" PRIu64
+			       "a withdrawal must be at least %" PRIu64
 			       " micro-tokens",
 			       least);
 	if (w->amount > free)
 		return err_set(text, ERR_NOT_ENOUGH_STAKE,
-			       "%" PRIu64 " micro-tokens of %" PRIu64
-			       " are mature and may leave",
+			       "only %" PRIu64 " of its %" PRIu64
+			       " micro-tokens are mature and can be withdrawn",
 			       free,
 			       stake_held(&g->accounts.list[ctx->account]));
 	if (w->amount > vault_free(main))
 		return err_set(text, ERR_VAULT_SHORT,
-			       "it holds %" PRIu64 " micro-tokens, of which "
-			       "%" PRIu64 " are leaving",
+			       "it contains %" PRIu64
+			       " micro-tokens, of which %" PRIu64
+			       " are reserved for pending withdrawals",
 			       main->vault, main->leaving);
 	return ERR_OK;
 }

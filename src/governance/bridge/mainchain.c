@@ -76,7 +76,8 @@ enum err seat_check(const struct governance *g, uint32_t account,
 	return *seat < LIMIT_VALIDATORS
 		       ? ERR_OK
 		       : err_set(text, ERR_NOT_VALIDATOR,
-				 "only a validator of the running epoch may");
+				 "only a validator of the current consensus "
+				 "epoch can send this transaction");
 }
 
 uint32_t governance_seat_count(const struct governance *g)
@@ -231,13 +232,15 @@ static enum err check_chain_room(const struct governance *g,
 				 struct err_text *text)
 {
 	if (g->chains.opened >= LIMIT_CHAINS)
-		return err_set(text, ERR_TOO_MANY_CHAINS, "%u are open",
+		return err_set(text, ERR_TOO_MANY_CHAINS,
+			       "the network already uses %u chains",
 			       g->chains.opened);
 	if (c && seats_have(&c->said, seat))
 		return ERR_OK;
 	if (count_unopened(g, seat) >= LIMIT_CHAINS)
 		return err_set(text, ERR_TOO_MANY_CHAINS,
-			       "the validator has named %u that are not open",
+			       "the validator has already attested contracts "
+			       "on %u chains that are not in use yet",
 			       LIMIT_CHAINS);
 	return ERR_OK;
 }
@@ -254,21 +257,24 @@ enum err chain_word_check(const struct governance *g,
 	if (err)
 		return err;
 	if (w->chain == 0 || evm_address_is_zero(&w->contracts.gateway))
-		return err_set(text, ERR_MALFORMED, "no chain or no gateway");
+		return err_set(text, ERR_MALFORMED,
+			       "the chain ID or the gateway address is zero");
 	if (c && c->s.open)
 		return err_set(text, ERR_CHAIN_SETTLED,
-			       "chain %" PRIu64 " is open", w->chain);
+			       "chain %" PRIu64 " is already in use", w->chain);
 	if (c && seats_have(&c->said, seat) &&
 	    contracts_are_same(&c->words[seat], &w->contracts))
-		return err_set(text, ERR_CHAIN_SETTLED,
-			       "the validator has said that");
+		return err_set(
+			text, ERR_CHAIN_SETTLED,
+			"the validator has already attested these contracts");
 	err = check_chain_room(g, c, seat, text);
 	if (!err)
 		err = members_check_fixed(g, text);
 	/* Its gateway would have members that nobody has turned. */
 	if (!err && governance_validators(g, g->validators.running + 1))
 		return err_set(text, ERR_WRONG_STATE,
-			       "other validators are about to begin");
+			       "the validator set is about to change; try "
+			       "again after the change");
 	return err;
 }
 

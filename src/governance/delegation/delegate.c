@@ -101,21 +101,24 @@ static enum err check_shape(const struct governance_context *ctx,
 	bool limited = d->kind == DELEGATION_LIMITED;
 
 	if (!delegation_kind_name(d->kind))
-		return err_set(text, ERR_MALFORMED, "there is no kind %u",
-			       d->kind);
+		return err_set(text, ERR_MALFORMED,
+			       "unknown delegation kind %u", d->kind);
 	if (!d->has_target && !conditional)
+		return err_set(text, ERR_MALFORMED,
+			       "the delegate is missing; only a conditional "
+			       "delegation can omit it");
+	if (d->types > DELEGATION_TYPES_ALL || (d->types != 0) != conditional)
 		return err_set(
 			text, ERR_MALFORMED,
-			"only a conditional delegation may be to nobody");
-	if (d->types > DELEGATION_TYPES_ALL || (d->types != 0) != conditional)
-		return err_set(text, ERR_MALFORMED,
-			       "types go with a conditional delegation");
+			"a conditional delegation requires valid proposal "
+			"types, and other kinds must have none");
 	if ((d->amount != 0) != limited)
 		return err_set(text, ERR_MALFORMED,
-			       "an amount goes with a limited delegation");
+			       "a limited delegation requires an amount, and "
+			       "other kinds must have none");
 	if (d->expires_ms != 0 && d->expires_ms <= ctx->time_ms)
 		return err_set(text, ERR_MALFORMED,
-			       "the delegation would have expired already");
+			       "the delegation's expiry time is in the past");
 	return ERR_OK;
 }
 
@@ -160,7 +163,9 @@ static enum err check_rate(const struct governance *g, uint32_t account,
 	if (changes_of(g, account) < max)
 		return ERR_OK;
 	return err_set(text, ERR_DELEGATION_RATE,
-		       "the account made %" PRIu64 " in this epoch", max);
+		       "it has created %" PRIu64
+		       " (see delegation.max_per_epoch)",
+		       max);
 }
 
 enum err delegate_check(const struct governance *g,
@@ -180,17 +185,18 @@ enum err delegate_check(const struct governance *g,
 	plan_delegation(&plan, g, ctx, &edge);
 	if (plan.alive > LIMIT_DELEGATIONS)
 		return err_set(text, ERR_TOO_MANY_DELEGATIONS,
-			       "the account would have %u; it may have %u",
-			       plan.alive, LIMIT_DELEGATIONS);
+			       "it would have %u; the limit is %u", plan.alive,
+			       LIMIT_DELEGATIONS);
 	if (plan.kept > EDGES_KEPT_MAX)
 		return err_set(text, ERR_TOO_MANY_DELEGATIONS,
-			       "with those that open votes need the account "
-			       "would have %u; it may have %u",
+			       "including ended delegations that open votes "
+			       "still use, it would have %u; the limit is %u",
 			       plan.kept, EDGES_KEPT_MAX);
 	if (plan.made_count >
 	    UINT32_MAX - edges_owner(&g->edges, ctx->account).last_serial)
-		return err_set(text, ERR_TOO_MANY_DELEGATIONS,
-			       "the account has used up its serials");
+		return err_set(
+			text, ERR_TOO_MANY_DELEGATIONS,
+			"the account has used all delegation serial numbers");
 	return ERR_OK;
 }
 
@@ -273,20 +279,24 @@ enum err undelegate_check(const struct governance *g,
 			  struct err_text *text)
 {
 	if (u->count > LIMIT_DELEGATIONS)
-		return err_set(text, ERR_TOO_LARGE,
-			       "%u serials; there may be %u", u->count,
-			       LIMIT_DELEGATIONS);
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"the transaction lists %u delegations; the limit is %u",
+			u->count, LIMIT_DELEGATIONS);
 	for (uint32_t i = 1; i < u->count; i++)
 		if (u->serials[i] <= u->serials[i - 1])
 			return err_set(text, ERR_MALFORMED,
-				       "the serials do not ascend");
+				       "the serial numbers must be unique and "
+				       "in ascending order");
 	for (uint32_t i = 0; i < u->count; i++)
 		if (find_serial(g, ctx->account, u->serials[i]) == EDGE_NONE)
 			return err_set(text, ERR_UNKNOWN_DELEGATION,
-				       "serial %u", u->serials[i]);
+				       "the account has no delegation with "
+				       "serial number %u",
+				       u->serials[i]);
 	if (u->count == 0 && !has_alive(g, ctx->account))
 		return err_set(text, ERR_UNKNOWN_DELEGATION,
-			       "the account has none");
+			       "the account has no delegations");
 	return ERR_OK;
 }
 

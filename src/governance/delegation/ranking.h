@@ -1,8 +1,9 @@
-/* Delegates in the order of what is entrusted to them: by stake, then by the
- * number of principals, then by index. The order is the same on every node, so
- * a list may go on at another one.
+/* Ranking of delegates by delegated stake, then by number of principals
+ * (delegating accounts), then by account index.
  *
- * Derived and in memory only; accounts without principals take no room. */
+ * The order is the same on every node, so a client can continue a paged list on
+ * another node. The ranking is derived data, kept only in memory. Accounts
+ * without principals use no space. */
 #ifndef BCAI_GOVERNANCE_DELEGATION_RANKING_H
 #define BCAI_GOVERNANCE_DELEGATION_RANKING_H
 
@@ -17,21 +18,22 @@ struct delegate {
 	uint32_t account;
 };
 
-/* Zeroed it is empty. Two trees of tsearch over the same delegates. */
+/* Two tsearch trees over the same delegates. A zeroed struct is empty. */
 struct delegate_ranking {
 	void *by_account; /* Owns them. */
 	void *by_rank;
 };
 
 void delegate_ranking_fini(struct delegate_ranking *d);
-/* One principal gives that stake, or takes back what it gave. */
+/* Add or remove the stake that one principal delegates. */
 void delegate_ranking_entrust(struct delegate_ranking *d, uint32_t account,
 			      uint64_t stake, bool gives);
-/* Zeros, but for the account, when nobody delegates to it. */
+/* If nobody delegates to the account, all fields except the account are
+ * zero. */
 struct delegate delegate_ranking_find(const struct delegate_ranking *d,
 				      uint32_t account);
-/* The first behind that place, which need not be taken any more. NULL at the
- * end. Lent until the next change. */
+/* The first entry after the given position, which need not exist any more, or
+ * NULL at the end. Valid until the next change. */
 const struct delegate *delegate_ranking_next(const struct delegate_ranking *d,
 					     const struct delegate *place);
 

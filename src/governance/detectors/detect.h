@@ -16,43 +16,50 @@
 #define DETECTORS(X)                                                           \
 	X(SURGE, 1, "power-surge", true,                                       \
 	  ("share_bp", "weight_cast", "tokens_cast", "tokens_median"),         \
-	  "one account without a recent ballot holds much of what was cast, "  \
-	  "or far more was cast than in the votes before")                     \
+	  "an account with no recent ballot cast a large share of the voting " \
+	  "power, or turnout is far above that of earlier votes")              \
 	X(DORMANT, 2, "dormant-accounts", true,                                \
 	  ("accounts", "share_bp", "weight_cast", "choice"),                   \
-	  "accounts that had long been silent chose the same together")        \
+	  "several long-inactive accounts voted for the same choice")          \
 	X(LATE_SWING, 3, "late-swing", true,                                   \
 	  ("accounts", "passed_before", "late_weight", "weight_cast"),         \
-	  "a few accounts turned the result in the late window")               \
+	  "a few accounts changed the outcome near the end of the voting "     \
+	  "period")                                                            \
 	X(SYBIL, 4, "sybil-burst", false,                                      \
 	  ("accounts", "share_bp", "by_funder", "origin"),                     \
-	  "accounts of one origin and like balances chose the same")           \
+	  "many accounts with a common origin and similar balances voted for " \
+	  "the same choice")                                                   \
 	X(FLOODING, 5, "flooding", false,                                      \
 	  ("submissions", "window_ms", "by_all", ""),                          \
-	  "more proposals in a while than people can read")                    \
+	  "unusually many proposals were submitted in a short time")           \
 	X(LOOK_ALIKE, 6, "look-alike", false, ("other", "", "", ""),           \
-	  "the title reads like that of another account's proposal")           \
+	  "the title closely resembles that of another account's proposal")    \
 	X(PAYLOAD, 7, "payload", false, ("action", "finding", "", ""),         \
-	  "an action is not what the type is for, or not what the text says")  \
+	  "an action does not match the proposal's type or text, or has a "    \
+	  "suspicious target")                                                 \
 	X(FUNNEL, 8, "delegation-funnel", false,                               \
 	  ("delegations", "share_bp", "tokens", "epoch"),                      \
-	  "much stake was delegated to one account within an epoch")           \
+	  "a large share of all stake was delegated to one account within "    \
+	  "one governance epoch")                                              \
 	X(SNIPING, 9, "quorum-sniping", false,                                 \
 	  ("accounts", "quorum_before", "quorum_required", "quorum_now"),      \
-	  "a few accounts brought the quorum in the late window, and it "      \
-	  "passes")                                                            \
+	  "a few accounts completed the quorum near the end of the voting "    \
+	  "period, so that the proposal passes")                               \
 	X(REPLAY, 10, "replay", false, ("transactions", "epoch", "", ""),      \
-	  "within an epoch many transactions of one account came again")       \
+	  "many transactions of one account reused a nonce within one "        \
+	  "governance epoch")                                                  \
 	X(MISCONDUCT, 11, "main-chain-misconduct", false,                      \
 	  ("kind", "number", "signed", "decided", "chain"),                    \
-	  "a validator signed for a chain what nobody had decided")            \
+	  "a validator signed a message for an EVM chain that the network "    \
+	  "had not decided")                                                   \
 	X(REMOVED, 12, "validator-removed", false,                             \
 	  ("epoch", "view", "kind", "out_from", ""),                           \
-	  "a validator signed what it must not, and is out from an epoch on")  \
+	  "a validator is proven to have broken the signing rules and is "     \
+	  "removed from the validator set")                                    \
 	X(NEEDED, 13, "validator-needed", false,                               \
 	  ("epoch", "view", "kind", "", ""),                                   \
-	  "a validator signed what it must not, and stays until the others "   \
-	  "can go on without it")
+	  "a validator is proven to have broken the signing rules, but stays " \
+	  "until the others can reach a quorum without it")
 
 enum detector {
 #define DETECT_ENUM(symbol, number, ...) DETECT_##symbol = (number),

@@ -1,4 +1,4 @@
-/* The record of an act of the register. */
+/* Encoding and decoding of the stored record of a register act. */
 #include "base/arena.h"
 #include "governance/members/form.h"
 #include "governance/members/records.h"

@@ -1,4 +1,4 @@
-/* The acts of the register, from open to their end. SPEC members 3. */
+/* Life cycle of the acts of the membership register. SPEC members 3. */
 #include "base/arena.h"
 #include "governance/internal.h"
 #include "governance/members/records.h"
@@ -187,7 +187,8 @@ void register_consider(struct governance *g, struct register_act *a)
 				later(g->advance.time_ms, delay_ms));
 }
 
-/* SPEC members 3.2. Registrars and guardians may be others by now. */
+/* SPEC members 3.2. The registrars and guardians may have changed since the act
+ * was approved. */
 bool register_do_next_due(struct governance *g)
 {
 	struct register_act *a;

@@ -1,7 +1,7 @@
-/* Acts of the register that are taken to a vote. SPEC members 5. */
+/* Appeals: proposals that put a register act to a vote. SPEC members 5. */
 #include "governance/internal.h"
 
-/* Open proposals from which on check_free_room refuses. */
+/* Number of open proposals at which check_free_room starts to refuse. */
 #define OPEN_BEFORE_FREE_APPEAL 64u
 
 uint32_t appeal_of(const struct action_list *actions)
@@ -29,7 +29,8 @@ static bool has_replaced(const struct register_act *a)
 	return a->kind == REGISTER_REPLACE && a->state == REGISTER_DONE;
 }
 
-/* Who took over an account must not use up the appeal of who lost it. */
+/* Someone who took over an account must not be able to use up the appeal of its
+ * former owner. */
 bool appeal_is_own(const struct governance *g,
 		   const struct governance_context *ctx, uint32_t number)
 {
@@ -57,7 +58,8 @@ bool governance_is_key_appeal(const struct governance *g,
 	return a && has_replaced(a) && public_key_equal(&a->old_key, signer);
 }
 
-/* SPEC members 5.1. Two appeals at most, so an act is not stayed for ever. */
+/* SPEC members 5.1. At most two appeals, so that an act cannot be suspended
+ * indefinitely. */
 static enum err check_turn(const struct governance *g,
 			   const struct register_act *a, bool own,
 			   uint64_t time_ms, struct err_text *text)
@@ -69,18 +71,20 @@ static enum err check_turn(const struct governance *g,
 	if (earlier == 0)
 		earlier = governance_open_appeal(g, a);
 	if (earlier > 0)
-		return err_set(text, ERR_NO_APPEAL,
-			       "proposal %u has taken act %u to a vote",
-			       earlier, a->number);
+		return err_set(
+			text, ERR_NO_APPEAL,
+			"proposal %u is already an appeal against act %u",
+			earlier, a->number);
 	if (a->state == REGISTER_DONE && time_ms >= later(a->due_ms, window_ms))
 		return err_set(text, ERR_NO_APPEAL,
-			       "the time for appeals against act %u is over",
+			       "the appeal period for act %u has ended",
 			       a->number);
 	return ERR_OK;
 }
 
 /* Any account can resign, or have its own guardian propose a key, and then
- * appeal for free. That must not fill the room for everybody's proposals. */
+ * appeal without a deposit. Such appeals must not exhaust the network's limit
+ * of open proposals. */
 static enum err check_free_room(const struct governance *g,
 				const struct register_act *a,
 				struct err_text *text)
@@ -115,7 +119,8 @@ enum err appeal_check(const struct governance *g,
 		return ERR_OK;
 	if (s->draft || s->starts_ms > 0 || s->ends_ms > 0)
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
-			       "an appeal cannot be a draft or have dates");
+			       "an appeal cannot be a draft or set its own "
+			       "voting dates");
 	err = check_turn(g, a, own, ctx->time_ms, text);
 	return err || !own ? err : check_free_room(g, a, text);
 }
@@ -140,8 +145,8 @@ enum err overturn_check(const struct governance *g, uint32_t number,
 	const struct register_act *a = register_act_of(g, number);
 
 	if (!a)
-		return err_set(text, ERR_UNKNOWN_ACT, "act %u of the register",
-			       number);
+		return err_set(text, ERR_UNKNOWN_ACT,
+			       "act %u of the membership register", number);
 	if (register_act_is_pending(a))
 		return ERR_OK;
 	if (a->state != REGISTER_DONE)
@@ -149,8 +154,8 @@ enum err overturn_check(const struct governance *g, uint32_t number,
 			       register_state_name(a->state));
 	if (a->kind == REGISTER_REPLACE && member_key_was_revoked(g, a))
 		return err_set(text, ERR_NO_APPEAL,
-			       "a vote has given the account back to a key "
-			       "from before act %u",
+			       "a vote has already restored a key that the "
+			       "account had before act %u",
 			       number);
 	if (a->kind == REGISTER_INVITE)
 		return removal_check_rest(g, a->first_account, a->count, text);

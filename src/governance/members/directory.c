@@ -113,8 +113,8 @@ static void add_row(struct directory *d)
 		split(d, at - top_bit(at), at);
 }
 
-/* A first name gets just its size, a longer one room for any: so an account
- * leaves at most one place unused. */
+/* An account's first name gets a slot of its exact size. A longer name gets a
+ * slot of the maximum size, so each account wastes at most one slot. */
 static char *place_for(struct directory *d, struct directory_row *row,
 		       size_t size)
 {
@@ -151,7 +151,7 @@ void directory_set(struct directory *d, uint32_t account, struct bytes name)
 	enter(d, account);
 }
 
-/* Along a bucket, from that account on. */
+/* Search a bucket, starting at the given account. */
 static uint32_t search(const struct directory *d, uint32_t account,
 		       const char *folded, uint32_t hash)
 {

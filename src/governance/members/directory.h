@@ -1,8 +1,9 @@
-/* Names by account and accounts by name, both in constant time.
+/* Two-way index between accounts and names, with constant-time lookups.
  *
- * Knows no rule but the fold, so several accounts may have one name. A name
- * takes its own bytes and 18 more. The hash table grows by one bucket with each
- * account (linear hashing), so no change stops to hash everything anew. */
+ * Names are compared in folded form. The index enforces no other rule, so
+ * several accounts can have the same name. A name uses its own length plus 18
+ * bytes. The hash table grows by one bucket per account (linear hashing), so no
+ * update has to rehash the entire table. */
 #ifndef BCAI_GOVERNANCE_MEMBERS_DIRECTORY_H
 #define BCAI_GOVERNANCE_MEMBERS_DIRECTORY_H
 
@@ -14,20 +15,21 @@ struct directory_row;
 struct directory {
 	struct directory_row *rows; /* Owned; by account. */
 	uint32_t count, room;
-	char *texts; /* Owned; each is its room as a byte, the name, a NUL. */
+	char *texts; /* Owned. Each entry is a capacity byte, the name and a
+			NUL. */
 	size_t texts_size, texts_room;
 };
 
 void directory_fini(struct directory *d);
 
-/* The name must fold; an empty one removes the account's. */
+/* name_fold must accept the name. An empty name removes the account's name. */
 void directory_set(struct directory *d, uint32_t account, struct bytes name);
 
 /* "" for none. Lent until the next change. */
 const char *directory_name(const struct directory *d, uint32_t account);
 
-/* An account that has the name, and the next one that has the same as this
- * account, the most recently named first; NO_ACCOUNT when there is none. */
+/* Iterate over the accounts that have a name, most recently named first. Both
+ * functions return NO_ACCOUNT at the end. */
 uint32_t directory_first(const struct directory *d, struct bytes name);
 uint32_t directory_next(const struct directory *d, uint32_t account);
 

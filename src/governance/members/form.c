@@ -9,19 +9,20 @@ bool register_kind_has_keys(uint32_t kind)
 	return kind == REGISTER_INVITE || kind == REGISTER_WITHDRAW;
 }
 
-/* They ascend, so that a set has one encoding and no key twice. */
+/* Keys must ascend, so that a set has a single encoding and no duplicates. */
 static enum err check_keys(const char *what, const struct key_list *keys,
 			   uint32_t max, struct err_text *text)
 {
 	if (keys->count > max)
-		return err_set(text, ERR_TOO_LARGE, "%u %s; there may be %u",
+		return err_set(text, ERR_TOO_LARGE,
+			       "the list has %u %s; the limit is %u",
 			       keys->count, what, max);
 	for (uint32_t i = 1; i < keys->count; i++)
 		if (memcmp(keys->list[i].b, keys->list[i - 1].b,
 			   PUBLIC_KEY_BYTES) <= 0)
 			return err_set(text, ERR_MALFORMED,
-				       "%s: a key is there twice, or they do "
-				       "not ascend",
+				       "%s: the keys must be unique and in "
+				       "ascending order",
 				       what);
 	return ERR_OK;
 }
@@ -35,7 +36,7 @@ enum err member_check_body(const char *what, const struct key_list *keys,
 	if (!err &&
 	    (threshold > keys->count || (threshold == 0 && keys->count > 0)))
 		return err_set(text, ERR_MALFORMED,
-			       "a threshold of %u does not fit %u %s",
+			       "a threshold of %u is not valid for %u %s",
 			       threshold, keys->count, what);
 	return err;
 }
@@ -45,11 +46,11 @@ static enum err check_text(const char *what, struct bytes words, size_t max,
 {
 	if (words.size > max)
 		return err_set(text, ERR_TOO_LARGE,
-			       "the %s has %zu bytes; it may have %zu", what,
+			       "the %s has %zu bytes; the limit is %zu", what,
 			       words.size, max);
 	if (!prose_is_text(words))
-		return err_set(text, ERR_MALFORMED, "the %s is not plain UTF-8",
-			       what);
+		return err_set(text, ERR_MALFORMED,
+			       "the %s must be plain UTF-8 text", what);
 	return ERR_OK;
 }
 
@@ -59,18 +60,19 @@ static enum err check_act(const struct payload_register_act *a,
 	enum err err;
 
 	if (a->kind < REGISTER_INVITE || a->kind > REGISTER_EXCLUDE)
-		return err_set(text, ERR_MALFORMED,
-			       "there is no act of kind %u", a->kind);
+		return err_set(text, ERR_MALFORMED, "unknown act kind %u",
+			       a->kind);
 	if (register_kind_has_keys(a->kind) != (a->keys.count > 0))
 		return err_set(text, ERR_MALFORMED,
-			       "an act lists invitations if, and only if, it "
-			       "makes or withdraws them");
+			       "an act that creates or withdraws invitations "
+			       "must list them, and other acts must list none");
 	if (a->expires_ms > 0 && a->kind != REGISTER_INVITE)
 		return err_set(text, ERR_MALFORMED,
-			       "only new invitations have an expiry");
+			       "only an act that creates invitations can have "
+			       "an expiry time");
 	if (a->kind == REGISTER_EXCLUDE && a->ground.size == 0)
 		return err_set(text, ERR_MALFORMED,
-			       "an exclusion must state its ground");
+			       "an exclusion must state a reason");
 	err = check_keys("invitations", &a->keys, LIMIT_INVITATIONS, text);
 	return err ? err
 		   : check_text("ground", a->ground, LIMIT_REASON_BYTES, text);

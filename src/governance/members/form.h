@@ -1,5 +1,5 @@
-/* What can be said of members' transactions without the state. The codec and
- * the rules ask the same here. Each: ERR_TOO_LARGE or ERR_MALFORMED. */
+/* Stateless validation of membership transactions, shared by the codec and the
+ * state machine. The checks fail with ERR_TOO_LARGE or ERR_MALFORMED. */
 #ifndef BCAI_GOVERNANCE_MEMBERS_FORM_H
 #define BCAI_GOVERNANCE_MEMBERS_FORM_H
 
@@ -11,13 +11,13 @@
 enum err member_check_form(const struct payload *p,
 			   struct err_text *text) MUST_USE;
 
-/* Registrars or guardians: at most `max` keys that ascend, and a threshold that
- * they can reach. */
+/* Check a list of registrars or guardians: at most `max` keys in ascending
+ * order, and a threshold that they can reach. */
 enum err member_check_body(const char *what, const struct key_list *keys,
 			   uint32_t max, uint32_t threshold,
 			   struct err_text *text) MUST_USE;
 
-/* Is an act of this kind about invitations, and not about one member? */
+/* Whether an act of this kind concerns invitations rather than one member. */
 bool register_kind_has_keys(uint32_t kind);
 
 #endif

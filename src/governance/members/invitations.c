@@ -1,4 +1,4 @@
-/* Invitations: made, accepted, withdrawn. */
+/* Creation, acceptance and withdrawal of invitations. */
 #include "base/span.h"
 #include "governance/internal.h"
 
@@ -13,11 +13,12 @@ static enum err check_expiry(const struct governance *g,
 	char span[SPAN_BYTES];
 
 	if (a->expires_ms <= time_ms)
-		return err_set(text, ERR_BAD_DATES,
-			       "the invitations would have expired already");
+		return err_set(
+			text, ERR_BAD_DATES,
+			"the expiry time of the invitations is in the past");
 	if (a->number == 0 && a->expires_ms - time_ms > max)
 		return err_set(text, ERR_BAD_DATES,
-			       "an invitation lasts at most %s",
+			       "an invitation can be valid for at most %s",
 			       span_text(span, max));
 	return ERR_OK;
 }
@@ -48,8 +49,8 @@ static void invite(struct governance *g, struct register_act *a)
 	}
 }
 
-/* One that another act withdrew becomes this one's, so that undoing the other
- * does not bring it back. */
+/* An invitation that another act withdrew is reassigned to this act, so that
+ * undoing the other act does not restore it. */
 static void uninvite(struct governance *g, const struct register_act *a)
 {
 	for (uint32_t i = 0; i < a->count; i++) {
@@ -84,7 +85,7 @@ static enum err check_open(const struct governance *g, uint32_t account,
 			       "the invitation is %s",
 			       member_state_name(state));
 	return err_set(text, ERR_INVITATION_VOID,
-		       "the key is not that of an invitation");
+		       "the key does not belong to an invitation");
 }
 
 enum err accept_check(const struct governance *g, uint32_t account,
@@ -121,7 +122,8 @@ static bool find_invited(const struct governance *g, uint32_t *account,
 	       g->accounts.list[*account].standing == MEMBER_INVITED;
 }
 
-/* Once it is proposed, one who accepts must not save the other invitations. */
+/* Once the withdrawal is proposed, accepting one of its invitations must not
+ * make it fail for the others. */
 static enum err check_withdraw(const struct governance *g,
 			       const struct register_act *a, uint64_t time_ms,
 			       struct err_text *text)
@@ -132,8 +134,8 @@ static enum err check_withdraw(const struct governance *g,
 	for (uint32_t i = 0; a->number == 0 && i < a->count; i++)
 		if (!find_invited(g, &account, &a->keys[i]))
 			return err_set(text, ERR_INVITATION_VOID,
-				       "key %u of %u is no invitation, or was "
-				       "accepted or withdrawn",
+				       "key %u of %u is not an invitation, or "
+				       "was already accepted or withdrawn",
 				       i + 1, a->count);
 	return ERR_OK;
 }

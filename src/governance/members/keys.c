@@ -1,5 +1,5 @@
-/* The keys that an account has and had, and the act that replaces one.
- * SPEC members 6. */
+/* Current and former keys of accounts, and the act that replaces a key. SPEC
+ * members 6. */
 #include "base/hex.h"
 #include "governance/internal.h"
 
@@ -134,8 +134,8 @@ enum err member_check_new_key(const struct governance *g,
 	return ERR_OK;
 }
 
-/* SPEC members 6.6: batches and evidence name a node by its account for ever.
- */
+/* SPEC members 6.6: batches and evidence identify a node by its account
+ * permanently. */
 enum err member_check_node_key(const struct governance *g,
 			       const struct public_key *key,
 			       struct err_text *text)
@@ -145,8 +145,9 @@ enum err member_check_node_key(const struct governance *g,
 	if (accounts_find(&g->accounts, &account, key) &&
 	    (member_is_invitation(g, account) || latest_former(g, account)))
 		return err_set(text, ERR_KEY_FIXED,
-			       "a node needs a key that did not come through "
-			       "the register");
+			       "a node cannot use the key of an invitation, or "
+			       "of an account whose key was set through the "
+			       "membership register");
 	return ERR_OK;
 }
 
@@ -183,11 +184,13 @@ static enum err check_replace(const struct governance *g,
 	if (err)
 		return err;
 	if (is_node(g, account))
-		return err_set(text, ERR_KEY_FIXED, "the account is a node's");
-	if (accounts_former_count(&g->accounts, account) >= LIMIT_FORMER_KEYS)
 		return err_set(text, ERR_KEY_FIXED,
-			       "the account has had %u other keys",
-			       LIMIT_FORMER_KEYS);
+			       "the account belongs to a node");
+	if (accounts_former_count(&g->accounts, account) >= LIMIT_FORMER_KEYS)
+		return err_set(
+			text, ERR_KEY_FIXED,
+			"the account has reached the limit of %u key changes",
+			LIMIT_FORMER_KEYS);
 	return member_check_new_key(g, &a->new_key, text);
 }
 
@@ -197,7 +200,7 @@ static void replace(struct governance *g, struct register_act *a)
 	member_tell(g, a->member, MEMBER_STEP_KEY, a->number);
 }
 
-/* Back from the present key: each return to an earlier key passes over those
+/* Walk back from the current key. Each return to an earlier key skips the keys
  * in between. */
 bool member_key_was_revoked(const struct governance *g,
 			    const struct register_act *a)
@@ -219,7 +222,8 @@ bool member_key_was_revoked(const struct governance *g,
 	return false;
 }
 
-/* The guardians go: they did it, or who had the account has named them. */
+/* Remove the guardians: either they approved the replacement, or the person who
+ * took over the account named them. */
 static void give_back(struct governance *g, const struct register_act *a)
 {
 	guardians_apply(g, a->member, &(struct payload_guardians){0});

@@ -1,4 +1,5 @@
-/* The parts that end an account's record: name, former keys, profile. */
+/* Encoding of the trailing parts of an account record: name, former keys and
+ * profile. */
 #include "base/arena.h"
 #include "governance/accounts/accounts.h"
 #include "governance/members/records.h"

@@ -1,8 +1,9 @@
-/* The register of members, for readers: names, keys, guardians, registrars and
- * their acts. The rules: doc/spec/members.md.
+/* Read-only interface of the membership register: names, keys, guardians,
+ * registrars and their acts. The rules are in doc/spec/members.md.
  *
- * Every query answers in networks of every version. An `account` is an index
- * that exists. What is returned is lent until the next change. */
+ * Every query works under every protocol version. An `account` argument must be
+ * the index of an existing account. Returned pointers are valid until the next
+ * state change. */
 #ifndef BCAI_GOVERNANCE_MEMBERS_MEMBERS_H
 #define BCAI_GOVERNANCE_MEMBERS_MEMBERS_H
 
@@ -18,9 +19,10 @@ bool governance_counts_heads(const struct governance *g);
 /* "" when the account has none. */
 const char *governance_name(const struct governance *g, uint32_t account);
 
-/* Whose name folds as this one does. ERR_UNKNOWN_ACCOUNT; ERR_NAME_AMBIGUOUS
- * when a genesis before version 6 gave it to several, and not exactly one of
- * them spells it this way. */
+/* Find the account whose folded name matches. Returns ERR_UNKNOWN_ACCOUNT if
+ * there is none. Returns ERR_NAME_AMBIGUOUS if a genesis before version 6 gave
+ * the name to several accounts, unless exactly one of them has this exact
+ * spelling. */
 enum err governance_find_name(const struct governance *g, uint32_t *account,
 			      struct bytes name) MUST_USE;
 
@@ -36,16 +38,18 @@ const struct public_key *governance_key_at(const struct governance *g,
 const struct public_key *governance_proposer_key(const struct governance *g,
 						 const struct proposal *p);
 
-/* The block that gave the account its key; 0 when it never had another. The key
- * votes where the snapshot's height is above that. */
+/* The height at which the account got its current key, or 0 if it never had
+ * another. The key can vote on proposals whose voting-power snapshot is above
+ * this height. */
 uint64_t governance_key_height(const struct governance *g, uint32_t account);
 
-/* What the key `fresh` signs to take the place of `old`. */
+/* The digest that the key `fresh` signs in order to replace `old`. */
 void member_key_digest(struct hash *out, const struct hash *genesis,
 		       const struct public_key *old,
 		       const struct public_key *fresh);
 
-/* False when the payload brings a new key that has not signed that digest. */
+/* Returns false if the payload introduces a new key that has not signed
+ * member_key_digest. */
 bool member_key_is_proven(const struct payload *payload,
 			  const struct hash *genesis,
 			  const struct public_key *signer);
@@ -60,19 +64,19 @@ enum member_state {
 	MEMBER_LEFT = 3,
 	MEMBER_WITHDRAWN = 4, /* an invitation that was taken back */
 	MEMBER_EXPIRED = 5,   /* one that was not accepted in time */
-	/* Excluded by the genesis; where heads count also an account without a
-	 * vote, such as a node's. */
+	/* Excluded by the genesis. With members.equal, also any account without
+	 * a vote, such as a node's account. */
 	MEMBER_OUTSIDE = 6,
 };
 
-/* "member", "invited", "excluded", "left", "withdrawn", "expired", "outside";
- * NULL for a number that is none. */
+/* Returns "member", "invited", "excluded", "left", "withdrawn", "expired" or
+ * "outside", or NULL for an unknown value. */
 const char *member_state_name(uint32_t state);
 
 enum member_state governance_member_state(const struct governance *g,
 					  uint32_t account);
 
-/* What an account may do only so often in an epoch. */
+/* Operations that are limited per account and governance epoch. */
 enum member_quota {
 	QUOTA_NAMES,
 	QUOTA_LONG_TEXTS,
@@ -91,13 +95,14 @@ struct member_profile {
 	uint32_t quota_epoch;
 	uint32_t used[MEMBER_QUOTAS]; /* in that epoch */
 
-	/* The newest act about this member alone, and the newest such that is
-	 * pending; 0: none. */
+	/* The newest act that concerns only this member, and the newest such
+	 * act that is pending; 0 if there is none. */
 	uint32_t last_act;
 	uint32_t last_pending;
 };
 
-/* Never NULL: zeros for an account of which the register knows nothing. */
+/* Never NULL. The profile is all zeros if the register has no data on the
+ * account. */
 const struct member_profile *governance_profile(const struct governance *g,
 						uint32_t account);
 
@@ -108,7 +113,7 @@ bool governance_is_registrar(const struct governance *g, uint32_t account);
 
 enum register_state {
 	REGISTER_OPEN = 1,    /* waits for approvals */
-	REGISTER_DELAYED = 2, /* approved: done when it falls due */
+	REGISTER_DELAYED = 2, /* approved; takes effect at due_ms */
 	REGISTER_DONE = 3,
 	REGISTER_FAILED = 4, /* approved, and could not be done: `failure` */
 	REGISTER_EXPIRED = 5,
@@ -117,8 +122,8 @@ enum register_state {
 	REGISTER_OVERTURNED = 8, /* stopped or undone by a vote */
 };
 
-/* "invite", "withdraw", "replace", "exclude", "leave"; "open", "delayed" and so
- * on. NULL for a number that is none. */
+/* Names of kinds ("invite", "withdraw", "replace", "exclude", "leave") and of
+ * states ("open", "delayed" and so on). NULL for an unknown value. */
 const char *register_kind_name(uint32_t kind);
 const char *register_state_name(uint32_t state);
 
@@ -131,14 +136,14 @@ struct register_act {
 	uint32_t author;
 	uint64_t nonce; /* of the transaction that proposed it */
 	uint64_t created_ms;
-	uint64_t due_ms; /* it expires, is done, or was over then */
+	uint64_t due_ms; /* time of expiry, execution or completion */
 	enum err failure;
 	uint8_t approval_count;
 	uint32_t approvals[REGISTER_APPROVALS]; /* accounts, the author first */
 	char *ground;				/* "" when none was given */
 
-	uint32_t appeal; /* the proposal by which another appealed; 0: none */
-	uint32_t own_appeal; /* that of the member whom it concerns */
+	uint32_t appeal;     /* appeal proposal by another member; 0: none */
+	uint32_t own_appeal; /* appeal proposal by the member concerned */
 
 	/* Invite, withdraw. */
 	uint32_t count;
@@ -165,10 +170,11 @@ const struct register_act *governance_register_act(const struct governance *g,
 /* Open or delayed. */
 bool register_act_is_pending(const struct register_act *a);
 
-/* The newest pending act, from which `older` leads on; 0: none. */
+/* The newest pending act, or 0. Its field `older` links to the next one. */
 uint32_t governance_register_pending(const struct governance *g);
 
-/* The approvals that count now. Either body suffices; one that has no say needs
+/* The approvals that currently count. Approval by either the registrars or the
+ * guardians is enough. A group that cannot approve this act has a threshold of
  * 0. */
 struct register_support {
 	uint32_t registrars, registrars_needed;
@@ -183,13 +189,13 @@ governance_register_support(const struct governance *g,
 bool governance_may_approve(const struct governance *g,
 			    const struct register_act *a, uint32_t account);
 
-/* The proposal that appeals against it and has not ended; 0: none. It stays an
- * act that is pending. */
+/* The open proposal that appeals against the act, or 0. An open appeal suspends
+ * a pending act. */
 uint32_t governance_open_appeal(const struct governance *g,
 				const struct register_act *a);
 
-/* Could it be taken to a vote now: by the member it concerns (`own`), or by
- * another? */
+/* Whether the act can be appealed now, by the member that it concerns (`own`)
+ * or by another member. */
 bool governance_may_appeal(const struct governance *g,
 			   const struct register_act *a, bool own);
 
@@ -209,19 +215,20 @@ const char *member_step_name(uint32_t step);
 
 /* ---- For the ledger ---- */
 
-/* The name that a genesis gives the account. From version 6 on it is `stored`
- * in the state. An earlier one is given again before the records are loaded. */
+/* Set the name that the genesis gives the account. From version 6 on, the name
+ * is `stored` in the state. Names from an earlier genesis are set again before
+ * the records are loaded. */
 void governance_found_name(struct governance *g, uint32_t account,
 			   const char *name, bool stored);
 
-/* At genesis, behind the validators. A key without an account gets one with
- * nothing in it. ERR_GENESIS. */
+/* Set the registrars of the genesis, after the validators. A key without an
+ * account gets an empty account. Can return ERR_GENESIS. */
 enum err governance_found_registrars(struct governance *g,
 				     const struct registrars *registrars,
 				     struct err_text *text) MUST_USE;
 
-/* Is this the appeal of a former key against the act that replaced it? Such a
- * key signs nothing else. */
+/* Whether this is a former key's appeal against the act that replaced it. That
+ * is the only transaction that a former key may sign. */
 bool governance_is_key_appeal(const struct governance *g,
 			      const struct public_key *signer,
 			      const struct payload *payload);

@@ -1,5 +1,5 @@
-/* An account as a member: its standing, what that lets it do and how often, and
- * its guardians. */
+/* Membership status of an account, the permissions and quotas that follow from
+ * it, and the account's guardians. */
 #include "base/arena.h"
 #include "governance/internal.h"
 
@@ -49,9 +49,9 @@ enum err member_quota_check(const struct governance *g, uint32_t account,
 			    uint64_t max, struct err_text *text)
 {
 	static const char *const WHAT[MEMBER_QUOTAS] = {
-		[QUOTA_NAMES] = "new names",
-		[QUOTA_LONG_TEXTS] = "descriptions above 16 KiB",
-		[QUOTA_ACTS] = "acts of the register",
+		[QUOTA_NAMES] = "name changes",
+		[QUOTA_LONG_TEXTS] = "descriptions larger than 16 KiB",
+		[QUOTA_ACTS] = "acts of the membership register",
 		[QUOTA_INVITATIONS] = "invitations",
 	};
 	const struct member_profile *p = governance_profile(g, account);
@@ -61,8 +61,7 @@ enum err member_quota_check(const struct governance *g, uint32_t account,
 	if (used + count <= max)
 		return ERR_OK;
 	return err_set(text, ERR_MEMBER_RATE,
-		       "that would be %" PRIu64
-		       " %s in this epoch; the limit is %" PRIu64,
+		       "this would make %" PRIu64 " %s; the limit is %" PRIu64,
 		       used + count, WHAT[quota], max);
 }
 
@@ -121,8 +120,8 @@ enum err member_check_joined(const struct governance *g, uint32_t account,
 {
 	if (member_is_invitation(g, account))
 		return err_set(text, ERR_NOT_MEMBER,
-			       "the key is that of an invitation that nobody "
-			       "has accepted");
+			       "the key belongs to an invitation that has not "
+			       "been accepted");
 	return ERR_OK;
 }
 
@@ -132,10 +131,10 @@ enum err member_check_standing(const struct governance *g, uint32_t account,
 	const struct governance_account *x = &g->accounts.list[account];
 
 	if (x->standing == MEMBER_EXCLUDED || x->standing == MEMBER_LEFT)
-		return err_set(
-			text, ERR_NOT_MEMBER,
-			"the membership ended with act %u of the register",
-			x->profile->removed_by);
+		return err_set(text, ERR_NOT_MEMBER,
+			       "the membership was ended by act %u of the "
+			       "membership register",
+			       x->profile->removed_by);
 	return member_check_joined(g, account, text);
 }
 
@@ -154,7 +153,7 @@ enum err member_check_signer(const struct governance *g, uint32_t account,
 	if (moves_stake(p) && governance_counts_heads(g))
 		return err_set(
 			text, ERR_EQUAL_VOTES,
-			"a member's vote cannot be sent away or divided");
+			"a member's vote cannot be transferred or split");
 	if (p->kind == PAYLOAD_DELEGATE)
 		return member_check_standing(g, account, text);
 	if (p->kind == PAYLOAD_DECLARE)

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <utf8proc.h>
 
-/* Lists shorten a key to so many digits. */
+/* Lists abbreviate a key to this many digits. */
 #define KEY_DIGITS_MIN 12
 /* No script before Arabic has a use for joiners. */
 #define JOINING_FIRST 0x600
@@ -48,7 +48,7 @@ static enum err take_visible(char *out, struct bytes name,
 
 		if (size < 0)
 			return err_set(text, ERR_BAD_NAME,
-				       "the name is not UTF-8");
+				       "the name is not valid UTF-8");
 		if (may_join && is_joiner(code)) {
 			may_join = false;
 		} else if (is_in_table(code)) {
@@ -57,7 +57,7 @@ static enum err take_visible(char *out, struct bytes name,
 			may_join = code >= JOINING_FIRST;
 		} else {
 			return err_set(text, ERR_BAD_NAME,
-				       "the name holds U+%04X, which is "
+				       "the name contains U+%04X, which is "
 				       "invisible or not in Unicode 13",
 				       (unsigned)code);
 		}
@@ -81,8 +81,9 @@ static void transform(char name[NAME_FOLDED_BYTES], utf8proc_option_t how)
 	memcpy(name, codes, (size_t)size + 1);
 }
 
-/* SPEC members 2.2. Each step by itself, as Unicode defines them. Nothing is
- * composed again: names that are equal in NFKC are so in NFKD. */
+/* SPEC members 2.2. The steps run separately, as Unicode defines them. There is
+ * no final composition, because names that are equal in NFKC are also equal in
+ * NFKD. */
 static void fold_unicode(char name[NAME_FOLDED_BYTES])
 {
 	transform(name, UTF8PROC_DECOMPOSE);
@@ -122,7 +123,7 @@ static enum err fold(char out[NAME_FOLDED_BYTES], struct bytes name,
 	out[0] = '\0';
 	if (name.size > LIMIT_NAME_BYTES)
 		return err_set(text, ERR_BAD_NAME,
-			       "the name has %zu bytes; it may have %u",
+			       "the name has %zu bytes; the limit is %u",
 			       name.size, LIMIT_NAME_BYTES);
 	if (!fold_ascii(out, name)) {
 		enum err err = take_visible(out, name, text);
@@ -156,7 +157,7 @@ enum err name_check(struct bytes name, struct err_text *text)
 	    strspn(folded, "0123456789abcdef") == size)
 		return err_set(text, ERR_BAD_NAME,
 			       "a name of %zu hexadecimal digits could be "
-			       "taken for a key",
+			       "mistaken for a key",
 			       size);
 	return ERR_OK;
 }

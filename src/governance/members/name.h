@@ -1,7 +1,7 @@
-/* What a member's name may be, and when two names are the same.
+/* Validation and comparison of member names, independent of accounts.
  *
- * Knows no account. Only code points of a frozen table reach utf8proc, so its
- * version of Unicode changes no answer. SPEC members 2. */
+ * Only code points from a frozen table are passed to utf8proc, so the results
+ * do not depend on its Unicode version. SPEC members 2. */
 #ifndef BCAI_GOVERNANCE_MEMBERS_NAME_H
 #define BCAI_GOVERNANCE_MEMBERS_NAME_H
 
@@ -12,12 +12,13 @@
 /* No character grows more than U+FDFA: from 3 bytes to 33. */
 #define NAME_FOLDED_BYTES (11u * LIMIT_NAME_BYTES + 1u)
 
-/* The form in which names are compared: UTF-8 with a NUL. Folds a part of a
- * name too, for searches. False when the text is too long, or holds what no
- * name may. */
+/* Fold a name into the NUL-terminated UTF-8 form in which names are compared.
+ * Also accepts part of a name, for searches. Returns false if the text is too
+ * long or contains a character that is not allowed. */
 bool name_fold(char out[NAME_FOLDED_BYTES], struct bytes name);
 
-/* ERR_BAD_NAME, also for an empty one; `text` (may be NULL) says why. */
+/* Returns ERR_BAD_NAME for an invalid or empty name, with the reason in `text`
+ * (may be NULL). */
 enum err name_check(struct bytes name, struct err_text *text) MUST_USE;
 
 #endif

@@ -1,6 +1,6 @@
 #!/usr/bin/perl
 # Prints the rows of name_table.h from Perl's own Unicode data, to show where
-# they come from. The table is part of the protocol and is never made anew.
+# they come from. The table is part of the protocol and must never be regenerated.
 use strict;
 use warnings;
 

@@ -1,4 +1,4 @@
-/* Who has which name, and who may take one. SPEC members 2. */
+/* Assignment and lookup of account names. SPEC members 2. */
 #include "governance/internal.h"
 
 #include <string.h>
@@ -60,13 +60,12 @@ enum err naming_check_free(const struct governance *g, uint32_t account,
 	if (holder == account)
 		holder = directory_next(d, account);
 	if (holder != NO_ACCOUNT)
-		return err_set(text, ERR_NAME_TAKEN,
-			       "somebody is called \"%s\"",
+		return err_set(text, ERR_NAME_TAKEN, "\"%s\" is taken",
 			       directory_name(d, holder));
 	return ERR_OK;
 }
 
-/* SPEC members 2.3. Nothing keeps anybody from removing a name. */
+/* SPEC members 2.3. Removing a name is always allowed. */
 enum err naming_check(const struct governance *g, uint32_t account,
 		      struct bytes name, struct err_text *text)
 {

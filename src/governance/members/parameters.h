@@ -1,4 +1,4 @@
-/* The parameters that came with version 6. SPEC members 11. */
+/* Parameters introduced in protocol version 6. SPEC members 11. */
 #ifndef BCAI_GOVERNANCE_MEMBERS_PARAMETERS_H
 #define BCAI_GOVERNANCE_MEMBERS_PARAMETERS_H
 
@@ -10,49 +10,58 @@
 #define PARAM_DATES_TABLE(X, TYPE, type, most)                                 \
 	X(TYPE##_DELAY_MAX_MS, type ".delay_max_ms", "ms", 0, 365 * MS_DAY,    \
 	  most, 0, PARAM_NORMAL, PROTOCOL_VOTE_DATES,                          \
-	  "longest time from submission to a start that the proposer chooses") \
+	  "longest delay from submission to the start of voting that a "       \
+	  "proposer can choose")                                               \
 	X(TYPE##_VOTING_MIN_MS, type ".voting_min_ms", "ms", 0, 90 * MS_DAY,   \
 	  0, 0, PARAM_NORMAL, PROTOCOL_VOTE_DATES,                             \
-	  "shortest period that a proposer may choose; 0: the usual one")      \
+	  "shortest voting period that a proposer can choose; 0 means the "    \
+	  "type's voting_ms")                                                  \
 	X(TYPE##_VOTING_MAX_MS, type ".voting_max_ms", "ms", 0, 90 * MS_DAY,   \
 	  most, 0, PARAM_NORMAL, PROTOCOL_VOTE_DATES,                          \
-	  "longest period that a proposer may choose")
+	  "longest voting period that a proposer can choose")
 
 /* X as in params_later.h. */
 #define PARAM_MEMBERS_TABLE(X)                                                 \
 	X(MEMBERS_EQUAL, "members.equal", "0 or 1", 0, 1, 0, 0, PARAM_FIXED,   \
-	  PROTOCOL_EQUAL_VOTES, "1: one member, one vote")                     \
+	  PROTOCOL_EQUAL_VOTES,                                                \
+	  "1 gives every member exactly one vote; 0 weights votes by stake "   \
+	  "and reputation")                                                    \
 	X(REGISTER_REPLACE_DELAY_MS, "register.replace_delay_ms", "ms",        \
 	  MS_SECOND, 90 * MS_DAY, 3 * MS_DAY, 7 * MS_DAY, PARAM_NORMAL,        \
 	  PROTOCOL_MEMBERS,                                                    \
-	  "time in which a key can object to being replaced")                  \
+	  "delay before an approved key replacement takes effect, during "     \
+	  "which the old key can object")                                      \
 	X(REGISTER_EXCLUDE_DELAY_MS, "register.exclude_delay_ms", "ms",        \
 	  MS_SECOND, 365 * MS_DAY, 14 * MS_DAY, 30 * MS_DAY, PARAM_NORMAL,     \
-	  PROTOCOL_MEMBERS,                                                    \
-	  "time from the approval of an exclusion until it holds")             \
+	  PROTOCOL_MEMBERS, "delay before an approved exclusion takes effect") \
 	X(REGISTER_EXPIRY_MS, "register.expiry_ms", "ms", MS_SECOND,           \
 	  365 * MS_DAY, 14 * MS_DAY, 30 * MS_DAY, PARAM_NORMAL,                \
 	  PROTOCOL_MEMBERS,                                                    \
-	  "time in which an act of the register must be approved")             \
+	  "time after which an unapproved act of the membership register "     \
+	  "expires")                                                           \
 	X(REGISTER_APPEAL_MS, "register.appeal_ms", "ms", MS_SECOND,           \
 	  365 * MS_DAY, 30 * MS_DAY, 30 * MS_DAY, PARAM_NORMAL,                \
 	  PROTOCOL_MEMBERS,                                                    \
-	  "time in which an act that is done can be taken to a vote")          \
+	  "time during which a completed act of the membership register can "  \
+	  "be appealed")                                                       \
 	X(REGISTER_MAX_PER_EPOCH, "register.max_per_epoch", "acts", 1, 100000, \
 	  1000, 0, PARAM_NORMAL, PROTOCOL_MEMBERS,                             \
-	  "acts that one registrar may propose in one epoch")                  \
+	  "maximum number of acts that one registrar can propose per "         \
+	  "governance epoch")                                                  \
 	X(INVITATION_EXPIRY_MS, "invitation.expiry_ms", "ms", MS_SECOND,       \
 	  365 * MS_DAY, 90 * MS_DAY, 0, PARAM_NORMAL, PROTOCOL_MEMBERS,        \
-	  "longest time in which an invitation can be accepted")               \
+	  "maximum validity period of an invitation")                          \
 	X(INVITATION_MAX_PER_EPOCH, "invitation.max_per_epoch", "invitations", \
 	  0, 1000000, 5000, 0, PARAM_NORMAL, PROTOCOL_MEMBERS,                 \
-	  "invitations that one registrar may propose in one epoch")           \
+	  "maximum number of invitations that one registrar can propose per "  \
+	  "governance epoch")                                                  \
 	X(NAME_MAX_PER_EPOCH, "name.max_per_epoch", "names", 1, 100, 3, 0,     \
 	  PARAM_NORMAL, PROTOCOL_NAMES,                                        \
-	  "names that one account may take in one epoch")                      \
+	  "maximum number of name changes per account and governance epoch")   \
 	X(PROPOSAL_LONG_PER_EPOCH, "proposal.long_per_epoch", "descriptions",  \
 	  0, 100, 4, 0, PARAM_EMERGENCY, PROTOCOL_LONG_DESCRIPTIONS,           \
-	  "descriptions above 16 KiB that one account may send in one epoch")  \
+	  "maximum number of descriptions larger than 16 KiB per account and " \
+	  "governance epoch")                                                  \
 	PARAM_DATES_TABLE(X, STANDARD, "standard", 90 * MS_DAY)                \
 	PARAM_DATES_TABLE(X, TECHNICAL, "technical", 90 * MS_DAY)              \
 	PARAM_DATES_TABLE(X, EMERGENCY, "emergency", 0)                        \

@@ -1,6 +1,8 @@
-/* What the files of this room share with each other and with the folder above.
- * An apply follows a check of the same arguments that was ERR_OK, and happens
- * in the block that governance_advance began. */
+/* Internal interface of the membership register, shared by this directory and
+ * its parent.
+ *
+ * Call an apply function only after the matching check returned ERR_OK for the
+ * same arguments, and within the block that governance_advance began. */
 #ifndef BCAI_GOVERNANCE_MEMBERS_REGISTER_H
 #define BCAI_GOVERNANCE_MEMBERS_REGISTER_H
 
@@ -25,7 +27,8 @@ struct member_register {
 
 /* ---- membership.c ---- */
 
-/* To be changed; the caller has the account's record written. */
+/* The profile, for modification. The caller must mark the account's record for
+ * writing. */
 struct member_profile *member_profile(struct governance *g, uint32_t account);
 void member_tell(struct governance *g, uint32_t account, enum member_step step,
 		 uint32_t act);
@@ -37,22 +40,24 @@ enum err member_quota_check(const struct governance *g, uint32_t account,
 void member_quota_use(struct governance *g, uint32_t account,
 		      enum member_quota quota, uint32_t count);
 
-/* From the next snapshot on, with the vote that goes with it where heads count.
- * `removed_by` is the act that puts it out, or 0. */
+/* Set the membership status from the next voting-power snapshot on. With
+ * members.equal this also grants or removes the vote. `removed_by` is the act
+ * that removes the member, or 0. */
 void member_set_standing(struct governance *g, uint32_t account,
 			 enum member_state standing, uint32_t removed_by);
 
 /* Nobody has accepted it. */
 bool member_is_invitation(const struct governance *g, uint32_t account);
 
-/* ERR_NOT_MEMBER for an invitation; the second also for who is excluded or has
- * left. */
+/* Both return ERR_NOT_MEMBER for an unaccepted invitation. The second also does
+ * so for an account that is excluded or has left. */
 enum err member_check_joined(const struct governance *g, uint32_t account,
 			     struct err_text *text);
 enum err member_check_standing(const struct governance *g, uint32_t account,
 			       struct err_text *text);
 
-/* What the signer's standing, or equal votes, forbid of any payload. */
+/* Checks for every payload: whether the signer's membership status or
+ * members.equal forbids it. */
 enum err member_check_signer(const struct governance *g, uint32_t account,
 			     const struct payload *p, struct err_text *text);
 
@@ -73,7 +78,7 @@ void naming_apply(struct governance *g, uint32_t account, struct bytes name);
 
 /* ---- keys.c ---- */
 
-/* The account that signs with this key now: ERR_UNKNOWN_ACCOUNT,
+/* Find the account whose current key this is. Fails with ERR_UNKNOWN_ACCOUNT or
  * ERR_KEY_REPLACED. */
 enum err member_find_signing(const struct governance *g, uint32_t *account,
 			     const struct public_key *key,
@@ -84,15 +89,15 @@ enum err member_check_new_key(const struct governance *g,
 			      const struct public_key *key,
 			      struct err_text *text);
 
-/* ERR_KEY_FIXED when its account cannot be a node's. */
+/* Returns ERR_KEY_FIXED if the key's account cannot be used by a node. */
 enum err member_check_node_key(const struct governance *g,
 			       const struct public_key *key,
 			       struct err_text *text);
 void member_set_key(struct governance *g, uint32_t account,
 		    const struct public_key *key);
 
-/* Of a replacement that is done: has a vote since given the account an even
- * earlier key? */
+/* For a completed key replacement: whether a vote has since restored an even
+ * earlier key of the account. */
 bool member_key_was_revoked(const struct governance *g,
 			    const struct register_act *a);
 
@@ -100,11 +105,11 @@ bool member_key_was_revoked(const struct governance *g,
 uint32_t member_count_seated(const struct governance *g, struct key_list seats,
 			     const uint32_t *accounts, uint32_t count);
 
-/* ---- What acts do: invitations.c, keys.c, removals.c ---- */
+/* ---- Effects of acts: invitations.c, keys.c, removals.c ---- */
 
 struct register_effect {
-	/* Could it be done at that time? An act that is only proposed has the
-	 * number 0. */
+	/* Check whether the act could take effect at the given time. An act
+	 * that is only being proposed has the number 0. */
 	enum err (*check)(const struct governance *g,
 			  const struct register_act *a, uint64_t time_ms,
 			  struct err_text *text);
@@ -148,11 +153,11 @@ struct register_act *register_act_of(const struct governance *g,
 				     uint32_t number);
 const struct register_effect *register_effect_of(const struct register_act *a);
 
-/* The next act; takes over its ground and keys. */
+/* Append an act, taking ownership of its ground and keys. */
 struct register_act *register_add(struct governance *g,
 				  const struct register_act *like);
 
-/* Set or clear its deadline, as its state and its appeals demand. */
+/* Set or clear the act's deadline according to its state and its appeals. */
 void register_arm(struct governance *g, const struct register_act *a);
 
 /* The one place where the state of an act changes. */
@@ -192,12 +197,12 @@ void resign_apply(struct governance *g, const struct governance_context *ctx);
 /* The act against which these actions appeal; 0: none. */
 uint32_t appeal_of(const struct action_list *actions);
 
-/* Does the act of that number concern the signer? False for 0. */
+/* Whether the act with this number concerns the signer. False for 0. */
 bool appeal_is_own(const struct governance *g,
 		   const struct governance_context *ctx, uint32_t number);
 
-/* Of a submission whose actions could be executed; ERR_OK for one that is no
- * appeal. */
+/* Check an appeal, after its actions have been found executable. Returns ERR_OK
+ * for a submission that is not an appeal. */
 enum err appeal_check(const struct governance *g,
 		      const struct governance_context *ctx,
 		      const struct payload_submit *s, struct err_text *text);

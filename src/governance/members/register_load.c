@@ -1,4 +1,5 @@
-/* The register's records back in, checked against accounts and proposals. */
+/* Loading of the membership register's records, with consistency checks against
+ * accounts and proposals. */
 #include "governance/internal.h"
 #include "governance/members/records.h"
 

@@ -1,5 +1,5 @@
-/* Who has a say in an act: the registrars and, for a key, the member's
- * guardians. SPEC members 3.1. */
+/* Authority to approve an act: the registrars and, for a key replacement, the
+ * member's guardians. SPEC members 3.1. */
 #include "governance/internal.h"
 
 const struct registrars *governance_registrars(const struct governance *g)
@@ -83,7 +83,7 @@ enum err register_check_say(const struct governance *g,
 	if (governance_is_registrar(g, account) || is_guardian(g, a, account))
 		return ERR_OK;
 	return err_set(
-		text, ERR_UNAUTHORISED, "only registrars%s may do that%s",
+		text, ERR_UNAUTHORISED, "only registrars%s can do this%s",
 		a->kind == REGISTER_REPLACE ? " and the member's guardians"
 					    : "",
 		g->settings.registrars.count == 0

@@ -1,4 +1,4 @@
-/* Members who are excluded, or leave. SPEC members 4.4. */
+/* Exclusion and resignation of members. SPEC members 4.4. */
 #include "governance/internal.h"
 
 enum err removal_check_rest(const struct governance *g, uint32_t first,
@@ -10,7 +10,7 @@ enum err removal_check_rest(const struct governance *g, uint32_t first,
 		voters += g->accounts.list[first + i].eligible;
 	if (voters == g->accounts.total.voters)
 		return err_set(text, ERR_LAST_MEMBER,
-			       "no other account has a vote");
+			       "no other account has voting power");
 	return ERR_OK;
 }
 
@@ -24,8 +24,9 @@ static enum err check_removal(const struct governance *g,
 	if (err)
 		return err;
 	if (governance_member_state(g, a->member) == MEMBER_OUTSIDE)
-		return err_set(text, ERR_NOT_MEMBER,
-			       "the account is outside of governance");
+		return err_set(
+			text, ERR_NOT_MEMBER,
+			"the account is already excluded from governance");
 	return removal_check_rest(g, a->member, 1, text);
 }
 

@@ -3,10 +3,11 @@
 #include "governance/internal.h"
 #include "governance/members/records.h"
 
-/* Anybody can be made a guardian, and acts stay on record. */
+/* Limited because anybody can be made a guardian, and acts are stored
+ * permanently. */
 #define GUARDIAN_ACTS_PER_EPOCH 4
 
-/* The act as it would be, for register_add or register_act_fini. */
+/* Build the act. The caller passes it to register_add or register_act_fini. */
 static struct register_act draft_act(const struct governance *g,
 				     const struct governance_context *ctx,
 				     const struct payload_register_act *p)
@@ -40,8 +41,9 @@ static struct register_act draft_act(const struct governance *g,
 	return a;
 }
 
-/* A second exclusion would get around the stay of the first. Replacements may
- * be several, or one guardian could block the others. */
+/* A second exclusion would bypass the suspension of the first by an appeal.
+ * Several key replacements may be pending, because otherwise one guardian could
+ * block the others. */
 static enum err check_room(const struct governance *g,
 			   const struct register_act *a, struct err_text *text)
 {
@@ -165,8 +167,8 @@ enum err register_approve_check(const struct governance *g, uint32_t account,
 	enum err err;
 
 	if (!a)
-		return err_set(text, ERR_UNKNOWN_ACT, "act %u of the register",
-			       number);
+		return err_set(text, ERR_UNKNOWN_ACT,
+			       "act %u of the membership register", number);
 	err = register_check_say(g, a, account, text);
 	if (err)
 		return err;
@@ -174,13 +176,14 @@ enum err register_approve_check(const struct governance *g, uint32_t account,
 		return refuse_state(a, text);
 	for (uint32_t i = 0; i < a->approval_count; i++)
 		if (a->approvals[i] == account)
-			return err_set(text, ERR_WRONG_STATE,
-				       "the account has approved act %u",
-				       number);
+			return err_set(
+				text, ERR_WRONG_STATE,
+				"the account has already approved act %u",
+				number);
 	if (a->approval_count == REGISTER_APPROVALS)
 		return err_set(text, ERR_WRONG_STATE,
-			       "act %u has been approved %u times", number,
-			       REGISTER_APPROVALS);
+			       "act %u has reached the limit of %u approvals",
+			       number, REGISTER_APPROVALS);
 	return ERR_OK;
 }
 
@@ -211,12 +214,13 @@ enum err register_object_check(const struct governance *g, uint32_t account,
 	const struct register_act *a = register_act_of(g, number);
 
 	if (!a)
-		return err_set(text, ERR_UNKNOWN_ACT, "act %u of the register",
-			       number);
+		return err_set(text, ERR_UNKNOWN_ACT,
+			       "act %u of the membership register", number);
 	if (!replaces_key_of(a, account) && a->author != account)
-		return err_set(text, ERR_UNAUTHORISED,
-			       "an act is stopped by its author, or by the key "
-			       "that it would replace; others can appeal");
+		return err_set(
+			text, ERR_UNAUTHORISED,
+			"only the author of an act, or the key that it would "
+			"replace, can object to it; other members can appeal");
 	return register_act_is_pending(a) ? ERR_OK : refuse_state(a, text);
 }
 

@@ -172,12 +172,14 @@ static bool is_key(struct bytes key)
 static enum err check_text(const struct action_text *a, struct err_text *text)
 {
 	if (a->text.size > LIMIT_ACTION_TEXT_BYTES)
-		return err_set(text, ERR_TOO_LARGE,
-			       "action text: %zu bytes, at most %u",
-			       a->text.size, LIMIT_ACTION_TEXT_BYTES);
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"an action's text has %zu bytes; the limit is %u",
+			a->text.size, LIMIT_ACTION_TEXT_BYTES);
 	if (a->text.size == 0 || !prose_is_text(a->text))
-		return err_set(text, ERR_MALFORMED,
-			       "action text: empty, or not UTF-8 text");
+		return err_set(
+			text, ERR_MALFORMED,
+			"an action's text is empty or is not plain UTF-8 text");
 	return ERR_OK;
 }
 
@@ -186,21 +188,23 @@ static enum err check_council(const struct action_council *c,
 			      struct err_text *text)
 {
 	if (c->count > LIMIT_COUNCIL)
-		return err_set(text, ERR_TOO_LARGE,
-			       "council: %u members, at most %u", c->count,
-			       LIMIT_COUNCIL);
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"the council would have %u members; the limit is %u",
+			c->count, LIMIT_COUNCIL);
 	for (uint32_t i = 1; i < c->count; i++)
 		if (memcmp(c->members[i].b, c->members[i - 1].b,
 			   PUBLIC_KEY_BYTES) <= 0)
 			return err_set(text, ERR_MALFORMED,
-				       "council: members do not ascend");
+				       "the council members' keys must be "
+				       "unique and in ascending order");
 	if (c->count == 0 && c->threshold == 0 && c->threshold_delayed == 0)
 		return ERR_OK;
 	if (c->threshold > c->count || c->threshold_delayed > c->threshold ||
 	    c->threshold_delayed == 0)
 		return err_set(text, ERR_MALFORMED,
-			       "council: %u at once and %u with a delay, of "
-			       "%u members",
+			       "council thresholds of %u (immediate) and %u "
+			       "(delayed) are not valid for %u members",
 			       c->threshold, c->threshold_delayed, c->count);
 	return ERR_OK;
 }
@@ -209,11 +213,11 @@ static enum err check_call(const struct action_call *c, struct err_text *text)
 {
 	if (c->data.size > LIMIT_CALL_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
-			       "call: %zu bytes of data, at most %u",
+			       "a call has %zu bytes of data; the limit is %u",
 			       c->data.size, LIMIT_CALL_BYTES);
 	if (c->chain == 0 || c->gas == 0)
 		return err_set(text, ERR_MALFORMED,
-			       "call: without chain or gas");
+			       "a call requires a chain ID and a gas limit");
 	return ERR_OK;
 }
 
@@ -222,7 +226,7 @@ static enum err check_upgrade(const struct action_upgrade *u,
 {
 	if (u->version == 0 || u->height == 0)
 		return err_set(text, ERR_MALFORMED,
-			       "upgrade: without version or height");
+			       "an upgrade requires a version and a height");
 	return ERR_OK;
 }
 
@@ -234,18 +238,22 @@ static enum err check_one(const struct action *a, struct err_text *text)
 	case ACTION_PARAMETER:
 		if (!is_key(a->parameter.key))
 			return err_set(text, ERR_MALFORMED,
-				       "parameter: not a name");
+				       "a parameter action has an invalid "
+				       "parameter name");
 		return ERR_OK;
 	case ACTION_REPUTATION:
 		if (!contribution_name(a->reputation.kind) ||
 		    a->reputation.points == 0)
-			return err_set(text, ERR_MALFORMED,
-				       "reputation: of no kind, or nothing");
+			return err_set(
+				text, ERR_MALFORMED,
+				"a reputation award requires a known "
+				"contribution kind and more than 0 points");
 		return ERR_OK;
 	case ACTION_VALIDATORS:
 		if (a->validators.weight > LIMIT_VALIDATOR_WEIGHT)
-			return err_set(text, ERR_TOO_LARGE,
-				       "validators: a weight above 2^32");
+			return err_set(
+				text, ERR_TOO_LARGE,
+				"a validator's weight must not exceed 2^32");
 		return ERR_OK;
 	case ACTION_COUNCIL:
 		return check_council(&a->council, text);
@@ -254,8 +262,8 @@ static enum err check_one(const struct action *a, struct err_text *text)
 	case ACTION_TRANSFER:
 		if (a->transfer.chain == 0 || u256_is_zero(&a->transfer.amount))
 			return err_set(text, ERR_MALFORMED,
-				       "transfer: without chain, or of "
-				       "nothing");
+				       "a transfer requires a chain ID and a "
+				       "non-zero amount");
 		return ERR_OK;
 	case ACTION_CALL:
 		return check_call(&a->call, text);
@@ -267,7 +275,7 @@ static enum err check_one(const struct action *a, struct err_text *text)
 	case ACTION_OVERRIDE:
 		return ERR_OK;
 	}
-	return err_set(text, ERR_MALFORMED, "action: of no kind");
+	return err_set(text, ERR_MALFORMED, "unknown action kind");
 }
 
 /* Two that set one thing contradict each other. */
@@ -302,7 +310,8 @@ enum err actions_check_form(const struct action_list *actions,
 			    struct err_text *text)
 {
 	if (actions->count > LIMIT_ACTIONS)
-		return err_set(text, ERR_TOO_LARGE, "%u actions, at most %u",
+		return err_set(text, ERR_TOO_LARGE,
+			       "there are %u actions; the limit is %u",
 			       actions->count, LIMIT_ACTIONS);
 	for (uint32_t i = 0; i < actions->count; i++) {
 		enum err err = check_one(&actions->list[i], text);
@@ -312,8 +321,8 @@ enum err actions_check_form(const struct action_list *actions,
 		for (uint32_t k = 0; k < i; k++)
 			if (is_same_thing(&actions->list[k], &actions->list[i]))
 				return err_set(text, ERR_MALFORMED,
-					       "actions %u and %u set the same "
-					       "thing",
+					       "actions %u and %u change the "
+					       "same setting",
 					       k + 1, i + 1);
 	}
 	return ERR_OK;
@@ -390,27 +399,29 @@ enum err actions_check(const struct action_list *actions,
 
 		if (names_implementation(a) &&
 		    protocol < PROTOCOL_PROXY_BINDING)
-			return err_set(text, ERR_MALFORMED,
-				       "action %u names an implementation: "
-				       "that needs version %u of the protocol, "
-				       "and the network has version %u",
-				       i + 1, PROTOCOL_PROXY_BINDING, protocol);
-		if (protocol < kind_since(a->kind))
-			return err_set(text, ERR_MALFORMED,
-				       "action %u (%s) needs version %u of the "
-				       "protocol; the network has version %u",
-				       i + 1, action_kind_name(a->kind),
-				       kind_since(a->kind), protocol);
-		if (a->kind == ACTION_APPEAL && actions->count > 1)
 			return err_set(
-				text, ERR_ACTION_NOT_ALLOWED,
-				"an appeal is the only action of its proposal");
+				text, ERR_MALFORMED,
+				"action %u specifies a proxy implementation, "
+				"which requires protocol version %u, but the "
+				"network runs version %u",
+				i + 1, PROTOCOL_PROXY_BINDING, protocol);
+		if (protocol < kind_since(a->kind))
+			return err_set(
+				text, ERR_MALFORMED,
+				"action %u (%s) requires protocol version %u, "
+				"but the network runs version %u",
+				i + 1, action_kind_name(a->kind),
+				kind_since(a->kind), protocol);
+		if (a->kind == ACTION_APPEAL && actions->count > 1)
+			return err_set(text, ERR_ACTION_NOT_ALLOWED,
+				       "an appeal must be the only action of "
+				       "its proposal");
 		if (action_is_allowed(type, a, protocol))
 			continue;
 		action_allowed_types(types, a, protocol);
 		err = err_set(text, ERR_ACTION_NOT_ALLOWED,
-			      "action %u (%s) in a proposal of type %s; it "
-			      "may stand in one of type %s",
+			      "action %u (%s) is not allowed in a proposal of "
+			      "type %s; use type %s",
 			      i + 1, action_kind_name(a->kind),
 			      proposal_type_name(type), types);
 	}

@@ -29,7 +29,7 @@ static enum err check_member(const struct governance *g, uint32_t account,
 			       "the network has no council");
 	if (!is_member(g, account))
 		return err_set(text, ERR_UNAUTHORISED,
-			       "only members of the council may do that");
+			       "only council members can do this");
 	return ERR_OK;
 }
 
@@ -72,20 +72,22 @@ static enum err check_vetoable(const struct entry *e, struct err_text *text)
 			       e->p.number, proposal_state_name(e->p.state));
 	if (e->p.on_chain && (e->batch->b.certified || e->batch->b.closed))
 		return err_set(text, ERR_WRONG_STATE,
-			       "too late: the validators have signed what "
-			       "proposal %u does on its chain",
+			       "too late to veto: the validators have already "
+			       "signed the chain batch of proposal %u",
 			       e->p.number);
 	if (e->p.overridden)
 		return err_set(text, ERR_WRONG_STATE,
-			       "a veto of proposal %u was overridden",
+			       "a veto of proposal %u was overridden, so it "
+			       "cannot be vetoed again",
 			       e->p.number);
 	if (e->p.appeals > 0)
 		return err_set(text, ERR_WRONG_STATE,
-			       "proposal %u is an appeal to the voters",
+			       "proposal %u is an appeal and cannot be vetoed",
 			       e->p.number);
 	if (e->p.ratifies > 0 || contains_override(e))
 		return err_set(text, ERR_WRONG_STATE,
-			       "proposal %u decides over the council",
+			       "proposal %u ratifies a council act or "
+			       "overrides a veto, so it cannot be vetoed",
 			       e->p.number);
 	return ERR_OK;
 }
@@ -98,7 +100,8 @@ enum err veto_check(const struct governance *g,
 	enum err err;
 
 	if (v->reason.size == 0)
-		return err_set(text, ERR_MALFORMED, "there is no reason");
+		return err_set(text, ERR_MALFORMED,
+			       "a veto must state a reason");
 	err = check_reason(v->reason, text);
 	if (err)
 		return err;
@@ -110,11 +113,11 @@ enum err veto_check(const struct governance *g,
 		err = check_vetoable(e, text);
 	if (!err && is_among(ctx->account, e->vetoes.account, e->vetoes.count))
 		err = err_set(text, ERR_WRONG_STATE,
-			      "the account has vetoed proposal %u",
+			      "the account has already vetoed proposal %u",
 			      v->proposal);
 	if (!err && e->vetoes.count == LIMIT_COUNCIL)
 		err = err_set(text, ERR_WRONG_STATE,
-			      "proposal %u has been vetoed %u times",
+			      "proposal %u has reached the limit of %u vetoes",
 			      v->proposal, LIMIT_COUNCIL);
 	return err;
 }
@@ -162,7 +165,7 @@ enum err override_check(const struct governance *g, uint32_t number,
 	if (e->p.overridden || e->vetoes.count == 0 ||
 	    (e->p.state == STATE_CANCELLED && e->p.reason != REASON_VETOED))
 		return err_set(text, ERR_WRONG_STATE,
-			       "proposal %u is not under a veto", number);
+			       "proposal %u has not been vetoed", number);
 	if (e->p.state != STATE_CANCELLED && !proposal_is_open(&e->p) &&
 	    e->p.state != STATE_QUEUED)
 		return err_set(text, ERR_WRONG_STATE, "proposal %u is %s",
@@ -321,8 +324,8 @@ static enum err check_way_back(const struct governance *g,
 {
 	if (!names_all(actions, revert) || !names_all(revert, actions))
 		return err_set(text, ERR_NO_WAY_BACK,
-			       "the act sets other parameters than what "
-			       "undoes it");
+			       "the act and its revert actions change "
+			       "different parameters");
 	for (uint32_t i = 0; i < revert->count; i++) {
 		const struct action_parameter *p = &revert->list[i].parameter;
 		uint64_t now;
@@ -331,12 +334,12 @@ static enum err check_way_back(const struct governance *g,
 			continue;
 		now = g->params.value[governance_param_find_bytes(p->key)];
 		if (p->value != now)
-			return err_set(text, ERR_NO_WAY_BACK,
-				       "%.*s is %" PRIu64 "; what undoes the "
-				       "act would set it to %" PRIu64,
-				       (int)p->key.size,
-				       (const char *)p->key.data, now,
-				       p->value);
+			return err_set(
+				text, ERR_NO_WAY_BACK,
+				"%.*s is %" PRIu64 ", but the revert action "
+				"would set it to %" PRIu64,
+				(int)p->key.size, (const char *)p->key.data,
+				now, p->value);
 	}
 	return ERR_OK;
 }
@@ -355,7 +358,8 @@ static enum err check_actions(const struct governance *g,
 
 	if (a->actions.count == 0 || a->revert.count == 0)
 		return err_set(text, ERR_MALFORMED,
-			       "an act names what it does, and what undoes it");
+			       "a council act requires at least one action and "
+			       "one revert action");
 	err = contents_check(g, ctx, &a->actions, TYPE_EMERGENCY, text);
 	if (!err)
 		err = actions_check(&a->revert, TYPE_EMERGENCY,
@@ -365,8 +369,8 @@ static enum err check_actions(const struct governance *g,
 	if (!err &&
 	    (actions_need_chain(&a->actions) || actions_need_chain(&a->revert)))
 		err = err_set(text, ERR_ACTION_NOT_ALLOWED,
-			      "an act of the council does nothing on a chain; "
-			      "an emergency proposal may");
+			      "a council act cannot act on an EVM chain; use "
+			      "an emergency proposal");
 	return err ? err : execute_preview(g, &back, &a->revert, NULL, text);
 }
 
@@ -382,8 +386,8 @@ static enum err check_act_room(const struct governance *g, uint32_t author,
 	if (own < LIMIT_ACTS_OF_MEMBER && a->undecided_count < LIMIT_ACTS_OPEN)
 		return ERR_OK;
 	return err_set(text, ERR_TOO_MANY_OPEN,
-		       "%u acts of this member are not decided, of the "
-		       "council %u",
+		       "this council member has %u undecided acts, and the "
+		       "council has %u in total",
 		       own, a->undecided_count);
 }
 
@@ -502,11 +506,12 @@ enum err council_approve_check(const struct governance *g,
 			       act_state_name(e->act.state));
 	if (is_among(ctx->account, e->act.approvals, e->act.approval_count))
 		return err_set(text, ERR_WRONG_STATE,
-			       "the account has approved act %u", a->act);
+			       "the account has already approved act %u",
+			       a->act);
 	if (e->act.approval_count == LIMIT_COUNCIL)
 		return err_set(text, ERR_WRONG_STATE,
-			       "act %u has been approved %u times", a->act,
-			       LIMIT_COUNCIL);
+			       "act %u has reached the limit of %u approvals",
+			       a->act, LIMIT_COUNCIL);
 	return ERR_OK;
 }
 

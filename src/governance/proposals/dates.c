@@ -52,15 +52,16 @@ enum err dates_check(const struct governance_params *params,
 		starts_ms = later(time_ms, b.delay_min_ms);
 	if (!is_within(starts_ms, time_ms, b.delay_min_ms, b.delay_max_ms))
 		return err_set(text, ERR_BAD_DATES,
-			       "a vote of type %s starts %s to %s after it is "
-			       "submitted",
+			       "voting on a proposal of type %s must start "
+			       "between %s and %s after submission",
 			       proposal_type_name(type),
 			       span_text(min, b.delay_min_ms),
 			       span_text(max, b.delay_max_ms));
 	if (ends_ms > 0 &&
 	    !is_within(ends_ms, starts_ms, b.voting_min_ms, b.voting_max_ms))
 		return err_set(text, ERR_BAD_DATES,
-			       "a vote of type %s lasts %s to %s",
+			       "voting on a proposal of type %s must last "
+			       "between %s and %s",
 			       proposal_type_name(type),
 			       span_text(min, b.voting_min_ms),
 			       span_text(max, b.voting_max_ms));

@@ -1,4 +1,4 @@
-/* Votes from a date to a date, within the bounds of their type.
+/* Voting dates chosen by the proposer, within the bounds of the proposal type.
  * SPEC members 8. */
 #ifndef BCAI_GOVERNANCE_PROPOSALS_DATES_H
 #define BCAI_GOVERNANCE_PROPOSALS_DATES_H
@@ -13,14 +13,15 @@ struct date_bounds {
 struct date_bounds dates_bounds(const struct governance_params *params,
 				enum proposal_type type);
 
-/* May a proposal that is submitted at `time_ms` have them? 0 is no date.
- * ERR_BAD_DATES. */
+/* Check the dates of a proposal that is submitted at `time_ms`. 0 means that no
+ * date is given. Fails with ERR_BAD_DATES. */
 enum err dates_check(const struct governance_params *params,
 		     enum proposal_type type, uint64_t time_ms,
 		     uint64_t starts_ms, uint64_t ends_ms,
 		     struct err_text *text) MUST_USE;
 
-/* Set the period of a proposal that has its type's rules and opens then. */
+/* Set the voting period of a proposal. The rules of its type must already be
+ * filled in. */
 void dates_schedule(struct proposal *p, const struct governance_params *params,
 		    uint64_t start_ms);
 

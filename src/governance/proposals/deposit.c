@@ -33,8 +33,9 @@ enum err deposit_check(const struct governance *g, uint32_t account,
 	if (unlocked(x) >= needed)
 		return ERR_OK;
 	return err_set(text, ERR_NOT_ENOUGH_STAKE,
-		       "a proposal locks %" PRIu64 " micro-tokens now, and the "
-		       "account has %" PRIu64 " that count and are free",
+		       "the proposal deposit is currently %" PRIu64
+		       " micro-tokens, but only %" PRIu64
+		       " are mature and unlocked",
 		       needed, unlocked(x));
 }
 

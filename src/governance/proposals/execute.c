@@ -47,15 +47,15 @@ static enum err check_step(const struct governance_param_info *info,
 	uint64_t step = to > from ? to - from : from - to;
 
 	if (to < info->min || to > info->max)
-		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "%s would be %" PRIu64 "; it may be %" PRIu64
-			       " to %" PRIu64 " (%s)",
-			       info->name, to, info->min, info->max,
-			       info->unit);
+		return err_set(
+			text, ERR_PARAMETER_BOUNDS,
+			"%s would be %" PRIu64 "; the allowed range is %" PRIu64
+			" to %" PRIu64 " (%s)",
+			info->name, to, info->min, info->max, info->unit);
 	if (info->step != 0 && step > info->step)
 		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "%s would go from %" PRIu64 " to %" PRIu64
-			       "; one step is at most %" PRIu64 " (%s)",
+			       "%s would change from %" PRIu64 " to %" PRIu64
+			       "; the largest allowed step is %" PRIu64 " (%s)",
 			       info->name, from, to, info->step, info->unit);
 	return ERR_OK;
 }
@@ -74,8 +74,8 @@ static enum err check_cooldown(const struct stage *s,
 	if (c->changed_ms == 0 || since_ms >= wait_ms || s->x->reverts)
 		return ERR_OK;
 	return err_set(text, ERR_PARAMETER_COOLDOWN,
-		       "%s was changed %" PRIu64 " ms ago; it may change "
-		       "again after %" PRIu64,
+		       "%s was changed %" PRIu64
+		       " ms ago; the minimum interval is %" PRIu64 " ms",
 		       info->name, since_ms, wait_ms);
 }
 
@@ -88,7 +88,26 @@ static void describe_parameter(struct change *out, const struct stage *s,
 	snprintf(out->from, sizeof(out->from), "%" PRIu64, from);
 	snprintf(out->to, sizeof(out->to), "%" PRIu64, to);
 	snprintf(out->when, sizeof(out->when), "%s",
-		 s->x->type == TYPE_EMERGENCY ? "at once" : "next epoch");
+		 s->x->type == TYPE_EMERGENCY ? "immediately" : "next epoch");
+}
+
+/* Refuse a parameter that the protocol version in force does not have. */
+static enum err refuse_unknown(const struct stage *s, struct bytes name,
+			       struct err_text *text)
+{
+	size_t index = governance_param_find_bytes(name);
+	struct governance_param_info info;
+
+	if (index == PARAM_COUNT)
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "unknown parameter \"%.*s\"", (int)name.size,
+			       (const char *)name.data);
+	governance_param_info(&info, index);
+	return err_set(text, ERR_PARAMETER_BOUNDS,
+		       "%s requires protocol version %u, but the network runs "
+		       "version %u",
+		       info.name, info.since,
+		       governance_protocol(s->g, s->x->height));
 }
 
 static enum err stage_parameter(struct stage *s, struct change *out,
@@ -102,14 +121,14 @@ static enum err stage_parameter(struct stage *s, struct change *out,
 	enum err err;
 
 	if (index == PARAM_COUNT)
-		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "there is no parameter \"%.*s\"",
-			       (int)p->key.size, (const char *)p->key.data);
+		return refuse_unknown(s, p->key, text);
 	governance_param_info(&info, index);
 	c = &s->settings.change[index];
 	if (info.class == PARAM_FIXED)
-		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "%s is fixed by the genesis", info.name);
+		return err_set(
+			text, ERR_PARAMETER_BOUNDS,
+			"%s is fixed by the genesis and cannot be changed",
+			info.name);
 	err = check_step(&info, s->params.value[index], p->value, text);
 	if (!err)
 		err = check_cooldown(s, &info, c, text);
@@ -148,15 +167,16 @@ static enum err stage_award(struct stage *s, enum contribution kind,
 
 	if (governance_counts_heads(s->g))
 		return err_set(text, ERR_EQUAL_VOTES,
-			       "members have no reputation");
+			       "reputation cannot be awarded to members");
 	if (points > cap || given > cap - points)
 		return err_set(text, ERR_AWARD_CAP,
-			       "%s: %" PRIu64 " of %" PRIu64
-			       " milli-points are awarded in this epoch",
+			       "%s: %" PRIu64 " of at most %" PRIu64
+			       " milli-points have been awarded in this "
+			       "governance epoch",
 			       contribution_name(kind), given, cap);
 	if (s->awarded > room || points > room - s->awarded)
 		return err_set(text, ERR_AWARD_CAP,
-			       "all reputation would pass its limit");
+			       "the total reputation would exceed its limit");
 	settings_award(&s->settings, kind, epoch_of(s->g), points);
 	s->awards[s->award_count].account = account;
 	s->awards[s->award_count++].points = points;
@@ -187,7 +207,10 @@ static enum err stage_reputation(struct stage *s, struct change *out,
 	if (!accounts_find(&s->g->accounts, &account, &r->account))
 		return err_set(text, ERR_UNKNOWN_ACCOUNT, "%s", key);
 	if (!may_be_awarded(s, account))
-		return err_set(text, ERR_NOT_ELIGIBLE, "%s is in no base", key);
+		return err_set(text, ERR_NOT_ELIGIBLE,
+			       "account %s is excluded from governance and "
+			       "cannot receive reputation",
+			       key);
 	has = s->g->accounts.list[account].power.reputation;
 	for (uint32_t i = 0; i < s->award_count; i++)
 		if (s->awards[i].account == account)
@@ -199,7 +222,7 @@ static enum err stage_reputation(struct stage *s, struct change *out,
 	snprintf(out->what, sizeof(out->what), "reputation of %s", key);
 	snprintf(out->from, sizeof(out->from), "%" PRIu64, has);
 	snprintf(out->to, sizeof(out->to), "%" PRIu64, has + r->points);
-	snprintf(out->when, sizeof(out->when), "at once");
+	snprintf(out->when, sizeof(out->when), "immediately");
 	return ERR_OK;
 }
 
@@ -282,7 +305,7 @@ static enum err stage_validators(struct stage *s, struct change *out,
 	snprintf(out->from, sizeof(out->from), "%" PRIu64, had);
 	snprintf(out->to, sizeof(out->to), "%" PRIu64, gone ? had : v->weight);
 	snprintf(out->when, sizeof(out->when), "%s",
-		 validators_turn(s) ? "next set of validators"
+		 validators_turn(s) ? "with the next validator set"
 				    : "recorded as pending");
 	s->settings_changed = true;
 	return ERR_OK;
@@ -295,8 +318,9 @@ static void describe_council(char text[CHANGE_TEXT_BYTES],
 		snprintf(text, CHANGE_TEXT_BYTES, "none");
 	else
 		snprintf(text, CHANGE_TEXT_BYTES,
-			 "%u members, %u at once, %u with a delay", c->count,
-			 c->threshold, c->threshold_delayed);
+			 "%u members; %u approvals to act immediately, %u to "
+			 "act after a delay",
+			 c->count, c->threshold, c->threshold_delayed);
 }
 
 static enum err stage_council(struct stage *s, struct change *out,
@@ -306,7 +330,7 @@ static enum err stage_council(struct stage *s, struct change *out,
 	describe_council(out->from, &s->settings.council);
 	council_set(&s->settings.council, c);
 	describe_council(out->to, &s->settings.council);
-	snprintf(out->when, sizeof(out->when), "at once");
+	snprintf(out->when, sizeof(out->when), "immediately");
 	s->settings_changed = true;
 	return ERR_OK;
 }
@@ -335,17 +359,20 @@ static enum err stage_upgrade(struct stage *s, struct change *out,
 
 	if (u->version < least)
 		return err_set(text, ERR_UPGRADE,
-			       "version %u; the next is at least %u",
+			       "version %u is too low; the next version must "
+			       "be at least %u",
 			       u->version, least);
 	if (u->height <= s->x->height)
 		return err_set(text, ERR_UPGRADE,
-			       "height %" PRIu64 " has passed", u->height);
+			       "height %" PRIu64 " has already been reached",
+			       u->height);
 	snprintf(out->what, sizeof(out->what), "protocol version");
 	describe_upgrade(out->from, &s->settings);
 	settings_upgrade(&s->settings, u, s->x->height);
 	describe_upgrade(out->to, &s->settings);
 	if (validators_turn(s))
-		snprintf(out->when, sizeof(out->when), "an epoch that has it");
+		snprintf(out->when, sizeof(out->when),
+			 "once validators support it");
 	else
 		snprintf(out->when, sizeof(out->when), "height %" PRIu64,
 			 u->height);
@@ -363,7 +390,7 @@ static enum err stage_text(struct change *out, const struct action_text *t)
 	out->from[0] = '\0';
 	snprintf(out->to, sizeof(out->to), "%.*s", size,
 		 (const char *)t->text.data);
-	snprintf(out->when, sizeof(out->when), "at once");
+	snprintf(out->when, sizeof(out->when), "immediately");
 	return ERR_OK;
 }
 
@@ -378,7 +405,7 @@ static enum err stage_override(struct stage *s, struct change *out,
 	if (err)
 		return err;
 	s->overrides[s->override_count++] = o->proposal;
-	*out = (struct change){.to = "free of vetoes", .when = "at once"};
+	*out = (struct change){.to = "veto overridden", .when = "immediately"};
 	snprintf(out->what, sizeof(out->what), "proposal %" PRIu32,
 		 o->proposal);
 	snprintf(out->from, sizeof(out->from), "%s",
@@ -410,7 +437,7 @@ static enum err stage_registrars(struct stage *s, struct change *out,
 		err = registrars_check_accounts(s->g, &all->members, text);
 	if (err)
 		return err;
-	*out = (struct change){.what = "registrars", .when = "at once"};
+	*out = (struct change){.what = "registrars", .when = "immediately"};
 	describe_registrars(out->from, &s->settings.registrars);
 	registrars_set(&s->settings.registrars, all);
 	describe_registrars(out->to, &s->settings.registrars);
@@ -428,9 +455,10 @@ static enum err stage_appeal(struct stage *s, struct change *out,
 	if (err)
 		return err;
 	s->overturned = a->number;
-	*out = (struct change){.to = "overturned", .when = "at once"};
-	snprintf(out->what, sizeof(out->what), "act %u of the register (%s)",
-		 a->number, register_kind_name(a->kind));
+	*out = (struct change){.to = "overturned", .when = "immediately"};
+	snprintf(out->what, sizeof(out->what),
+		 "act %u of the membership register (%s)", a->number,
+		 register_kind_name(a->kind));
 	snprintf(out->from, sizeof(out->from), "%s",
 		 register_state_name(a->state));
 	return ERR_OK;
@@ -450,10 +478,10 @@ static void stage_transfer(struct change *out, const struct action_transfer *t)
 	snprintf(out->what, sizeof(out->what), "treasury on chain %" PRIu64,
 		 t->chain);
 	snprintf(out->from, sizeof(out->from), "%s %s%s", amount,
-		 t->has_token ? "units of " : "coins",
+		 t->has_token ? "base units of " : "coins",
 		 t->has_token ? token : "");
 	snprintf(out->to, sizeof(out->to), "%s", to);
-	snprintf(out->when, sizeof(out->when), "by a chain batch");
+	snprintf(out->when, sizeof(out->when), "when executed on the chain");
 }
 
 static void stage_call(struct change *out, const struct action_call *c)
@@ -468,7 +496,7 @@ static void stage_call(struct change *out, const struct action_call *c)
 	out->from[0] = '\0';
 	snprintf(out->to, sizeof(out->to), "called with %s, %zu bytes",
 		 selector, c->data.size);
-	snprintf(out->when, sizeof(out->when), "by a chain batch");
+	snprintf(out->when, sizeof(out->when), "when executed on the chain");
 }
 
 static enum err stage_one(struct stage *s, struct change *out,
@@ -503,7 +531,8 @@ static enum err stage_one(struct stage *s, struct change *out,
 	case ACTION_APPEAL:
 		return stage_appeal(s, out, &a->appeal, text);
 	}
-	return err_set(text, ERR_ACTION_NOT_ALLOWED, "%s has no rule",
+	return err_set(text, ERR_ACTION_NOT_ALLOWED,
+		       "the action %s cannot be executed",
 		       action_kind_name(a->kind));
 }
 
@@ -530,7 +559,7 @@ static enum err stage_all(struct stage *s, const struct action_list *actions,
 	}
 	if (members && s->settings.validators.count == 0)
 		return err_set(text, ERR_BAD_ELECTORATE,
-			       "no validator would stay");
+			       "no validator would remain");
 	return s->params_changed ? check_invariants(s, text) : ERR_OK;
 }
 

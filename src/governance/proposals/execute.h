@@ -25,7 +25,7 @@ struct change {
 	char what[CHANGE_TEXT_BYTES];
 	char from[CHANGE_TEXT_BYTES];
 	char to[CHANGE_TEXT_BYTES];
-	char when[32]; /* "at once", "next epoch", "height 120000" */
+	char when[32]; /* "immediately", "next epoch", "height 120000" */
 };
 
 /* Could these be executed now? The first that could not says why:

@@ -8,7 +8,8 @@ static uint64_t min_stake(const struct governance *g)
 	return g->accounts.vote_min_stake;
 }
 
-/* What a vote would read that opened at that time, were nothing changed. */
+/* The delegation graph for a vote that opens at the given time, assuming no
+ * further changes. */
 static struct carry_graph graph_of_now(const struct governance *g,
 				       uint64_t time_ms)
 {
@@ -74,7 +75,7 @@ struct obstacle governance_obstacle(const struct governance *g,
 	return stake_obstacle(g, account);
 }
 
-/* Of an account that weighs nothing in that vote. */
+/* The reason why an account has no weight in this vote. */
 static struct obstacle vote_obstacle(const struct governance *g,
 				     const struct rules *rules,
 				     uint32_t account)
@@ -135,7 +136,7 @@ static void find_loans(struct voter_power *s, const struct entry *e,
 	}
 }
 
-/* The walk of a first ballot, without the ballot. */
+/* Run the delegation traversal of a first ballot without casting a ballot. */
 static void find_borrowed(struct voter_power *s, const struct entry *e,
 			  const struct carry_graph *graph, uint32_t account)
 {

@@ -1,14 +1,15 @@
-/* Where one account stands in a vote: what it weighs, why that is nothing, who
- * votes with its power, and whose it carries. For readers; it decides nothing.
+/* Read-only query for one account's voting power on a proposal.
  *
- * A vote that has not opened is told with the powers of now and the delegations
- * that last until its start. */
+ * It reports the account's weight, the reason if the weight is zero, who votes
+ * with its power, and the power delegated to it. For a vote that has not
+ * opened, it uses the current powers and the delegations that last until the
+ * start. */
 #ifndef BCAI_GOVERNANCE_QUERY_VOTER_POWER_H
 #define BCAI_GOVERNANCE_QUERY_VOTER_POWER_H
 
 #include "governance/governance.h"
 
-/* X(symbol, name, the one thing to do about it) */
+/* X(symbol, name, suggested remedy) */
 #define OBSTACLES(X)                                                           \
 	X(EXCLUDED, "excluded", "ask_registrar")                               \
 	X(NO_MEMBER, "no_member", "ask_registrar")                             \
@@ -26,10 +27,10 @@ enum obstacle_kind {
 #undef OBSTACLE_ENUM
 };
 
-/* Why an account has no say. */
+/* The reason why an account has no voting power. */
 struct obstacle {
 	enum obstacle_kind kind;
-	uint64_t until_ms; /* OBSTACLE_MATURING: when enough counts */
+	uint64_t until_ms; /* OBSTACLE_MATURING: when enough has matured */
 	uint64_t stake;	   /* OBSTACLE_TOO_LITTLE_STAKE: what it lacks */
 };
 
@@ -44,17 +45,18 @@ struct loan {
 	enum choice choice; /* the carrier's */
 };
 
-/* Delegations that are looked at for an account that has not voted. */
+/* Maximum number of delegations examined for an account that has not voted. */
 #define VOTER_POWER_SCAN_MAX 4096u
 
 struct voter_power {
 	struct obstacle obstacle;
-	bool may_vote;	    /* now, if only with a weight of nothing */
+	bool may_vote;	    /* now, even if with zero weight */
 	struct power total; /* of everybody: for tally_weight */
 	struct power own;
 	struct loan loans[LIMIT_DELEGATIONS + 1]; /* none once it has voted */
 	uint32_t loan_count;
-	/* What it carries, or would with a ballot now, before any cap. */
+	/* Delegated power that the account uses, or would use if it voted now,
+	 * before any cap. */
 	struct power borrowed;
 	bool knows_borrowed; /* false: more than VOTER_POWER_SCAN_MAX lead to it
 			      */
@@ -64,8 +66,8 @@ struct voter_power {
 void governance_voter_power(const struct governance *g, struct voter_power *out,
 			    const struct proposal *p, uint32_t account);
 
-/* The stake that one of the account's delegations takes along in the votes it
- * applies to, were they opened at that time. */
+/* The stake that one of the account's delegations would transfer in the votes
+ * to which it applies, if they opened at the given time. */
 uint64_t governance_lent_stake(const struct governance *g, uint32_t account,
 			       uint32_t serial, uint64_t time_ms);
 

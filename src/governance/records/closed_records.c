@@ -1,5 +1,5 @@
-/* What the state keeps of closed votes, as bytes and back. SPEC governance 17.
- */
+/* Encoding and decoding of the state records of closed votes. SPEC governance
+ * 17. */
 #include "governance/internal.h"
 
 #include "base/arena.h"

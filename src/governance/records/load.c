@@ -53,7 +53,7 @@ void load_fini(struct governance *g)
 
 static enum err damaged(struct err_text *text, const char *what)
 {
-	return err_set(text, ERR_DATA_DAMAGED, "governance: %s", what);
+	return err_set(text, ERR_DATA_DAMAGED, "governance state: %s", what);
 }
 
 static enum err load_account(struct governance *g, struct reader *key,
@@ -65,7 +65,7 @@ static enum err load_account(struct governance *g, struct reader *key,
 	    index == LIMIT_ACCOUNTS)
 		return damaged(text, "an account is missing");
 	if (account_record_load(&g->accounts, value) != ERR_OK)
-		return damaged(text, "an account's record is damaged");
+		return damaged(text, "an account record is invalid");
 	edges_make_room(&g->edges, g->accounts.count);
 	return ERR_OK;
 }
@@ -78,9 +78,9 @@ static enum err load_ballot(struct governance *g, struct reader *key,
 	uint32_t number = read_u32(key), account = read_u32(key);
 
 	if (!reader_done(key) || account >= g->accounts.count)
-		return damaged(text, "a ballot is of nobody");
+		return damaged(text, "a ballot refers to an unknown account");
 	if (ballot_record_read(&record, value) != ERR_OK)
-		return damaged(text, "a ballot's record is damaged");
+		return damaged(text, "a ballot record is invalid");
 	b = runs_add(&g->load->ballots, number, sizeof(*b));
 	memset(b, 0, sizeof(*b));
 	b->ballot.pending = record.position;
@@ -105,7 +105,8 @@ static enum err load_carried(struct governance *g, struct reader *key,
 	c->account = account;
 	if (!reader_done(key) ||
 	    carried_record_read(&c->power, value) != ERR_OK)
-		return damaged(text, "a record of what is carried is damaged");
+		return damaged(text,
+			       "a record of delegated voting power is invalid");
 	return ERR_OK;
 }
 
@@ -156,11 +157,13 @@ static enum err load_edges(struct governance *g, struct reader *key,
 	uint32_t account = read_u32(key);
 
 	if (!reader_done(key) || account >= g->accounts.count)
-		return damaged(text, "delegations are nobody's");
+		return damaged(
+			text,
+			"a delegation record refers to an unknown account");
 	if (edges_record_read(&record, value) != ERR_OK)
-		return damaged(text, "a record of delegations is damaged");
+		return damaged(text, "a delegation record is invalid");
 	if (!are_possible(g, account, &record))
-		return damaged(text, "delegations are impossible");
+		return damaged(text, "the delegations are inconsistent");
 	for (uint32_t i = 0; i < record.count; i++) {
 		record.edge[i].principal = account;
 		edges_add(&g->edges, &record.edge[i]);
@@ -183,17 +186,17 @@ static enum err load_globals(struct governance *g, struct reader *key,
 	if (!reader_done(key) ||
 	    (value.size != GLOBALS_RECORD_BYTES &&
 	     value.size != GLOBALS_RECORD_BYTES - sizeof(g->roll.count)))
-		return damaged(text, "the globals' record is damaged");
+		return damaged(text, "the record of global values is invalid");
 	memcpy(g->load->globals, value.data, value.size);
 	g->load->globals_size = value.size;
 	g->load->has_globals = true;
 	reader_init(&r, value.data, value.size);
 	globals_record_take(&r, g);
 	if (!accounts_recount(&g->accounts, &g->stake))
-		return damaged(text, "an account is of a later epoch, or they "
-				     "hold more than there may be");
+		return damaged(text, "an account is from a future epoch, or "
+				     "the account totals exceed their limits");
 	if (g->treasury > LIMIT_STAKE_TOTAL - g->stake)
-		return damaged(text, "there is more stake than there may be");
+		return damaged(text, "the total stake exceeds its limit");
 	g->stake += g->treasury;
 	return ERR_OK;
 }
@@ -204,7 +207,7 @@ static enum err load_params(struct governance *g, struct reader *key,
 	if (!reader_done(key) ||
 	    !params_record_read(&g->params, &g->settings, value) ||
 	    governance_params_check(&g->params, NULL))
-		return damaged(text, "the parameters' record is damaged");
+		return damaged(text, "the parameter record is invalid");
 	g->accounts.vote_min_stake =
 		governance_param_global(&g->params, PARAM_VOTE_MIN_STAKE);
 	g->load->has_params = true;
@@ -216,7 +219,7 @@ static enum err load_settings(struct governance *g, struct reader *key,
 {
 	if (!reader_done(key) || !settings_record_read(&g->settings, value) ||
 	    g->settings.awarded_epoch > g->accounts.epoch)
-		return damaged(text, "the settings' record is damaged");
+		return damaged(text, "the settings record is invalid");
 	g->load->has_settings = true;
 	return ERR_OK;
 }
@@ -234,7 +237,7 @@ static enum err load_public_key(struct governance *g, struct reader *key,
 	if (!reader_done(key) || !reader_done(&r) ||
 	    !accounts_find(&g->accounts, &expected, &public_key) ||
 	    index != expected)
-		return damaged(text, "a public key is not its account's");
+		return damaged(text, "a public key does not match its account");
 	g->load->public_keys++;
 	return ERR_OK;
 }
@@ -410,9 +413,9 @@ static enum err load_proposal(struct governance *g, struct reader *key,
 	if (!reader_done(key) || number != g->entry_count + 1)
 		return damaged(text, "a proposal is missing");
 	if (proposal_record_read(&p, number, value) != ERR_OK)
-		return damaged(text, "a proposal's record is damaged");
+		return damaged(text, "a proposal record is invalid");
 	if (p.proposer >= g->accounts.count || !is_consistent(g, &p))
-		return damaged(text, "a proposal's record is impossible");
+		return damaged(text, "a proposal record is inconsistent");
 	e = entry_add(g);
 	e->p = p;
 	if (p.ratifies == 0)
@@ -435,10 +438,12 @@ static enum err load_proposal(struct governance *g, struct reader *key,
 	if (p.deposit > LIMIT_STAKE_TOTAL ||
 	    stake_held(&g->accounts.list[p.proposer]) <
 		    g->accounts.list[p.proposer].locked)
-		return damaged(text, "a deposit is more than its proposer has");
+		return damaged(text,
+			       "a deposit exceeds the stake of its proposer");
 	if (g->open > LIMIT_PROPOSALS_OPEN ||
 	    g->accounts.list[p.proposer].drafts > LIMIT_DRAFTS_PER_ACCOUNT)
-		return damaged(text, "more proposals than there may be");
+		return damaged(text,
+			       "the number of proposals exceeds its limit");
 	return ERR_OK;
 }
 
@@ -450,9 +455,10 @@ static enum err load_reason(struct governance *g, struct reader *key,
 
 	if (!reader_done(key) || !e || e->p.state != STATE_CANCELLED ||
 	    e->p.reason == REASON_VETOED)
-		return damaged(text, "a reason is for nothing cancelled");
+		return damaged(text, "a cancellation reason refers to a "
+				     "proposal that was not cancelled");
 	if (reason_record_read(&reason, value) != ERR_OK || reason.size == 0)
-		return damaged(text, "a reason's record is damaged");
+		return damaged(text, "a cancellation reason is invalid");
 	return ERR_OK;
 }
 
@@ -460,9 +466,9 @@ static enum err load_act(struct governance *g, struct reader *key,
 			 struct bytes value, struct err_text *text)
 {
 	if (read_u32(key) != g->acts.count + 1 || !reader_done(key))
-		return damaged(text, "an act of the council is missing");
+		return damaged(text, "a council act is missing");
 	if (!act_record_load(g, value))
-		return damaged(text, "an act of the council is damaged");
+		return damaged(text, "a council act is invalid");
 	return ERR_OK;
 }
 
@@ -470,9 +476,11 @@ static enum err load_register_act(struct governance *g, struct reader *key,
 				  struct bytes value, struct err_text *text)
 {
 	if (read_u32(key) != g->roll.count + 1 || !reader_done(key))
-		return damaged(text, "an act of the register is missing");
+		return damaged(text,
+			       "an act of the membership register is missing");
 	if (!register_load_act(g, value))
-		return damaged(text, "an act of the register is damaged");
+		return damaged(text,
+			       "an act of the membership register is invalid");
 	return ERR_OK;
 }
 
@@ -480,7 +488,7 @@ static enum err load_registrars(struct governance *g, struct reader *key,
 				struct bytes value, struct err_text *text)
 {
 	if (!reader_done(key) || !register_load_registrars(g, value))
-		return damaged(text, "the registrars' record is damaged");
+		return damaged(text, "the record of the registrars is invalid");
 	return ERR_OK;
 }
 
@@ -494,10 +502,12 @@ static enum err load_veto(struct governance *g, struct reader *key,
 
 	if (!reader_done(key) || !e || e->p.state == STATE_DRAFT ||
 	    account >= g->accounts.count)
-		return damaged(text, "a veto is of nothing or nobody");
+		return damaged(
+			text,
+			"a veto refers to an unknown proposal or account");
 	if (veto_record_read(&place, &reason, value) != ERR_OK ||
 	    (e->vetoes.read >> place & 1) != 0)
-		return damaged(text, "a record of a veto is damaged");
+		return damaged(text, "a veto record is invalid");
 	e->vetoes.read |= UINT64_C(1) << place;
 	e->vetoes.account[place] = account;
 	e->vetoes.count++;
@@ -513,12 +523,14 @@ static enum err load_texts(struct governance *g, struct reader *key,
 	struct hash hash;
 
 	if (!reader_done(key) || !e)
-		return damaged(text, "a text is of no proposal");
+		return damaged(text,
+			       "a proposal text refers to an unknown proposal");
 	if (texts_record_read(&title, &description, value) != ERR_OK)
-		return damaged(text, "a text's record is damaged");
+		return damaged(text, "a proposal text record is invalid");
 	proposal_text_hash(&hash, title, description);
 	if (!hash_equal(&hash, &e->p.text_hash))
-		return damaged(text, "a text is not what was proposed");
+		return damaged(text,
+			       "a proposal text does not match its proposal");
 	e->watching.title = title_skeleton(title);
 	submissions_title(&g->watchers.submissions, e->p.number,
 			  e->watching.title);
@@ -532,9 +544,12 @@ static enum err load_actions(struct governance *g, struct reader *key,
 	struct entry *e = entry_of(g, read_u32(key));
 
 	if (!reader_done(key) || !e)
-		return damaged(text, "actions are of no proposal");
+		return damaged(
+			text,
+			"a list of actions refers to an unknown proposal");
 	if (!contents_load(e, value))
-		return damaged(text, "actions are not what was proposed");
+		return damaged(text,
+			       "a list of actions does not match its proposal");
 	if (e->p.action_count > 0)
 		g->load->actions++;
 	return ERR_OK;
@@ -551,9 +566,12 @@ static enum err load_watch(struct governance *g, struct reader *key,
 		return funnels_record_read(g, &g->watchers.funnels, value);
 	}
 	if (!reader_done(key) || !e || e->p.snapshot_height == 0)
-		return damaged(text, "a vote is watched that never opened");
+		return damaged(
+			text,
+			"a detector record refers to a vote that never opened");
 	if (watch_record_read(g, e, value) != ERR_OK)
-		return damaged(text, "what is kept of a vote is damaged");
+		return damaged(text,
+			       "the detector record of a vote is invalid");
 	g->load->watches++;
 	return ERR_OK;
 }
@@ -564,7 +582,7 @@ static enum err load_closed(struct governance *g, struct reader *key,
 	struct entry *e = entry_of(g, read_u32(key));
 
 	if (!reader_done(key) || !e || !closed_record_load(g, e, value))
-		return damaged(text, "the record of a closed vote is damaged");
+		return damaged(text, "the record of a closed vote is invalid");
 	return ERR_OK;
 }
 
@@ -575,7 +593,8 @@ static enum err load_voters(struct governance *g, struct reader *key,
 	uint32_t page = read_u32(key);
 
 	if (!reader_done(key) || !e || !voters_record_load(g, e, page, value))
-		return damaged(text, "the voters of a closed vote are damaged");
+		return damaged(text,
+			       "the voter list of a closed vote is invalid");
 	return ERR_OK;
 }
 
@@ -584,7 +603,7 @@ static enum err load_replays(struct governance *g, struct reader *key,
 {
 	if (!reader_done(key) ||
 	    replays_record_read(g, &g->watchers.replays, value) != ERR_OK)
-		return damaged(text, "counts of used nonces are damaged");
+		return damaged(text, "the counts of reused nonces are invalid");
 	return ERR_OK;
 }
 
@@ -598,10 +617,11 @@ static enum err load_alert(struct governance *g, struct reader *key,
 		return damaged(text, "an alert is missing");
 	if (alert_record_read(&alert, number, value) != ERR_OK ||
 	    alert.proposal > g->entry_count)
-		return damaged(text, "an alert's record is damaged");
+		return damaged(text, "an alert record is invalid");
 	for (uint8_t i = 0; i < alert.account_count; i++)
 		if (alert.account[i] >= g->accounts.count)
-			return damaged(text, "an alert is about nobody");
+			return damaged(text,
+				       "an alert refers to an unknown account");
 	if (alert.kind == DETECT_PAYLOAD && alert.proposal > 0)
 		entry_of(g, alert.proposal)->watching.payload_told = true;
 	watchers_add_alert(&g->watchers, &alert);
@@ -612,7 +632,7 @@ static enum err load_chain(struct governance *g, struct reader *key,
 			   struct bytes value, struct err_text *text)
 {
 	if (!chain_record_load(g, key->data[0], key, value))
-		return damaged(text, "a record about a chain is damaged");
+		return damaged(text, "an EVM chain record is invalid");
 	return ERR_OK;
 }
 
@@ -622,7 +642,8 @@ static enum err load_candidate(struct governance *g, struct reader *key,
 	uint32_t account = read_u32(key);
 
 	if (!reader_done(key) || !candidate_record_load(g, account, value))
-		return damaged(text, "what a node said of itself is damaged");
+		return damaged(text,
+			       "a validator declaration record is invalid");
 	return ERR_OK;
 }
 
@@ -632,7 +653,7 @@ static enum err load_offence(struct governance *g, struct reader *key,
 	uint32_t account = read_u32(key);
 
 	if (!reader_done(key) || !offence_record_load(g, account, value))
-		return damaged(text, "the offence of a validator is damaged");
+		return damaged(text, "a validator offence record is invalid");
 	return ERR_OK;
 }
 
@@ -642,7 +663,8 @@ static enum err load_term(struct governance *g, struct reader *key,
 	uint32_t epoch = read_u32(key);
 
 	if (!reader_done(key) || !term_record_load(g, epoch, value))
-		return damaged(text, "the validators of an epoch are damaged");
+		return damaged(text,
+			       "the validator set of an epoch is invalid");
 	return ERR_OK;
 }
 
@@ -650,7 +672,8 @@ static enum err load_presence(struct governance *g, struct reader *key,
 			      struct bytes value, struct err_text *text)
 {
 	if (!reader_done(key) || !validators_record_load(g, value))
-		return damaged(text, "which validators were seen is damaged");
+		return damaged(text,
+			       "the validator activity record is invalid");
 	return ERR_OK;
 }
 
@@ -714,7 +737,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 	if (!g->load)
 		g->load = mem_alloc(sizeof(*g->load));
 	if (!governance_owns_key(key) || !is_ascending(g, key))
-		return damaged(text, "a key is unknown or out of order");
+		return damaged(text, "a record key is unknown or out of order");
 	reader_init(&r, key.data, key.size);
 	return loaders[read_u8(&r)](g, &r, value, text);
 }
@@ -740,38 +763,38 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 	globals_record_write(&w, g);
 	assert(!w.bad);
 	if (!l || !l->has_globals)
-		return damaged(text, "the globals are missing");
+		return damaged(text, "the record of global values is missing");
 	if (l->globals_size != w.size ||
 	    memcmp(l->globals, globals, w.size) != 0)
-		return damaged(text, "the globals are not those of the records "
-				     "or of this network");
+		return damaged(text, "the global values do not match the other "
+				     "records or this network");
 	if (!l->has_params || !l->has_settings)
 		return damaged(text, "parameters or settings are missing");
 	if (l->public_keys != g->accounts.key_count)
 		return damaged(text, "a public key is missing");
 	if (l->watches != g->opened || !watchers_are_whole(g))
-		return damaged(text, "what is kept of a vote is missing");
+		return damaged(text,
+			       "the detector record of a vote is missing");
 	if (l->has_funnels != (g->edges.principals > 0))
 		return damaged(text, "counts of delegations are missing");
 	if (l->texts != g->entry_count)
-		return damaged(text, "a text is missing");
+		return damaged(text, "a proposal text is missing");
 	if (!vetoes_are_whole(g))
 		return damaged(text, "a veto is missing");
 	if (l->actions != l->with_actions)
-		return damaged(text, "actions are missing");
+		return damaged(text, "the actions of a proposal are missing");
 	if (!chains_load_finish(g))
-		return damaged(text,
-			       "records about chains do not fit together");
+		return damaged(text, "the EVM chain records are inconsistent");
 	if (!g->validators.begun &&
 	    (g->validators.count > 1 || g->validators.vacant))
-		return damaged(text, "which validators were seen is missing");
+		return damaged(text,
+			       "the validator activity record is missing");
 	if (runs_left(&l->ballots) > 0 || runs_left(&l->carried) > 0)
-		return damaged(text, "ballots are left over");
+		return damaged(text, "some ballots belong to no proposal");
 	if (!closed_are_whole(g))
 		return damaged(text, "ballots do not add up to their tally");
 	if (!register_is_whole(g))
-		return damaged(text,
-			       "records about members do not fit together");
+		return damaged(text, "the membership records are inconsistent");
 	watchers_resume(g);
 	g->keys_flushed = g->accounts.count;
 	g->globals_pending = false;

@@ -19,7 +19,7 @@ void candidates_fini(struct candidates *c)
 	free(c->list);
 }
 
-/* The place of the first that is not below the account. */
+/* The index of the first entry whose account is not below `account`. */
 static uint32_t seek(const struct candidates *c, uint32_t account)
 {
 	uint32_t low = 0, high = c->count;
@@ -106,7 +106,7 @@ bool candidate_is_retired(const struct governance *g,
 const struct public_key *candidate_holder(const struct governance *g,
 					  const struct public_key *key)
 {
-	/* None takes a place twice, whatever a damaged record says. */
+	/* Bound the loop, because a corrupt record could contain a cycle. */
 	for (uint32_t i = 0; i < g->candidates.count; i++) {
 		const struct candidate *x = governance_candidate(g, key);
 
@@ -126,7 +126,7 @@ bool candidate_is_there(const struct governance *g,
 	       g->advance.time_ms - x->declared_ms <= CANDIDATE_FRESH_MS;
 }
 
-/* ---- It is there: SPEC governance 16.6 ---- */
+/* ---- Declaration: SPEC governance 16.6 ---- */
 
 static bool is_level(const struct governance *g,
 		     const struct payload_declare *d)
@@ -164,20 +164,22 @@ enum err declare_check(const struct governance *g,
 
 	if (x && x->successor > 0)
 		return err_set(text, ERR_KEY_RETIRED,
-			       "its place went to another key");
+			       "this key can no longer validate");
 	if (governance_main_chain(g) && !governance_address(g, ctx->account) &&
 	    !has_seat(g, key))
-		return err_set(text, ERR_NOT_LINKED,
-			       "validators sign for the main chain, too");
+		return err_set(
+			text, ERR_NOT_LINKED,
+			"a new validator must link an address first, because "
+			"validators also sign for the main chain");
 	if (!is_level(g, d))
 		return err_set(text, ERR_NOT_LEVEL,
-			       "it names height %" PRIu64
-			       "; the last checkpoint is of %" PRIu64,
+			       "it refers to height %" PRIu64
+			       "; the last checkpoint is at height %" PRIu64,
 			       d->height, g->validators.checkpoints[0].height);
 	if (x && !is_nobody(&x->owner) && !is_nobody(&d->owner) &&
 	    !public_key_equal(&x->owner, &d->owner))
 		return err_set(text, ERR_UNAUTHORISED,
-			       "the node has another owner");
+			       "the node already has a different owner");
 	return ERR_OK;
 }
 
@@ -197,7 +199,7 @@ void declare_apply(struct governance *g, const struct governance_context *ctx,
 	pending_candidate(g, x);
 }
 
-/* ---- It goes: SPEC governance 16.7 ---- */
+/* ---- Departure: SPEC governance 16.7 ---- */
 
 enum err leave_check(const struct governance *g,
 		     const struct governance_context *ctx,
@@ -208,7 +210,7 @@ enum err leave_check(const struct governance *g,
 
 	if (validator_plan_weight(&plan, key) == 0)
 		return err_set(text, ERR_NOT_VALIDATOR,
-			       "it has no weight that it could give up");
+			       "the node has no voting power to give up");
 	return validator_plan_set(&plan, key, 0, text)
 		       ? ERR_BAD_ELECTORATE
 		       : validators_plan_works(g, &plan, text);
@@ -230,7 +232,7 @@ void leave_apply(struct governance *g, const struct governance_context *ctx)
 	event_add(g, &event);
 }
 
-/* ---- A new key in its place: SPEC governance 16.8 ---- */
+/* ---- Key replacement: SPEC governance 16.8 ---- */
 
 void governance_replace_digest(struct hash *out, const struct hash *genesis,
 			       const struct public_key *old,
@@ -262,8 +264,8 @@ static enum err check_owner(const struct governance *g,
 	return sign_verify(owner, digest.b, HASH_BYTES, &r->signature)
 		       ? ERR_OK
 		       : err_set(text, ERR_BAD_SIGNATURE,
-				 "it is not the owner's, of this old and this "
-				 "new key");
+				 "it is not the owner's signature for this "
+				 "pair of old and new keys");
 }
 
 enum err replace_check(const struct governance *g,
@@ -276,18 +278,18 @@ enum err replace_check(const struct governance *g,
 
 	if (validator_plan_weight(plan, &r->old) == 0)
 		return err_set(text, ERR_NOT_VALIDATOR,
-			       "the old key has no place to take");
+			       "the old key is not a validator");
 	if (validator_plan_weight(plan, fresh) > 0)
 		return err_set(text, ERR_BAD_ELECTORATE,
-			       "the new key has a place of its own");
+			       "the new key is already a validator");
 	if (!candidate_is_there(g, fresh, governance_protocol(g, ctx->height)))
 		return ERR_NOT_DECLARED;
 	if (!x || is_nobody(&x->owner))
 		return ERR_NO_OWNER;
 	if (x->took_epoch == g->accounts.epoch + 1)
 		return err_set(text, ERR_REPLACE_RATE,
-			       "the old key took this place in this epoch of "
-			       "governance");
+			       "the old key itself replaced another key in "
+			       "this epoch");
 	return ctx->admits ? ERR_OK : check_owner(g, r, fresh, &x->owner, text);
 }
 

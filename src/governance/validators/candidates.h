@@ -1,7 +1,8 @@
-/* Who may come to validate, and who goes: what nodes say of themselves.
+/* Validator candidates: the declarations, departures and key replacements of
+ * nodes.
  *
- * A vote gives weight; it counts when the node that has it has said lately that
- * it is there. doc/spec/governance.md, 16.6. */
+ * A proposal assigns weight to a node. The weight takes effect once the node
+ * has recently declared that it is online. doc/spec/governance.md, 16.6. */
 #ifndef BCAI_GOVERNANCE_VALIDATORS_CANDIDATES_H
 #define BCAI_GOVERNANCE_VALIDATORS_CANDIDATES_H
 
@@ -13,36 +14,38 @@
 
 struct governance;
 
-/* So long a declaration says that the node is there, in block time. */
+/* How long a declaration counts as proof that the node is online, in block
+ * time. */
 #define CANDIDATE_FRESH_MS 30000u
 
 struct candidate {
 	uint32_t account;
-	uint32_t protocol; /* the version that its program speaks */
+	uint32_t protocol; /* highest version that the node supports */
 	uint64_t declared_ms;
 	struct public_key owner; /* who may name another key; zeros: nobody */
-	uint32_t took_epoch;	 /* 1 + of governance, in which it took the
-				    place of another key; 0: never */
-	uint32_t successor;	 /* 1 + account of the key that took its place,
-				    after which it never validates; 0: none */
-	uint16_t port;		 /* 0: others know where it is */
+	uint32_t took_epoch;	 /* 1 + governance epoch in which it replaced
+				    another key; 0: never */
+	uint32_t successor;	 /* 1 + account of the key that replaced it
+				    permanently; 0: none */
+	uint16_t port;		 /* 0: peers already know the address */
 	char *host;		 /* owned; "" without a port */
-	uint32_t pending;	 /* this folder's */
+	uint32_t pending;	 /* internal */
 };
 
-/* Ascending by account; lent until the next change. */
+/* Sorted by account. Valid until the next state change. */
 const struct candidate *const *governance_candidates(const struct governance *g,
 						     uint32_t *count);
 /* NULL: it never declared itself. */
 const struct candidate *governance_candidate(const struct governance *g,
 					     const struct public_key *key);
-/* What the owner of `old` signs so that `fresh` takes its place, with `owner`
- * (zeros: the same) as its own. */
+/* The digest that the owner of `old` signs to replace it with `fresh`. `owner`
+ * is the owner of the new key; zeros keep the same owner. */
 void governance_replace_digest(struct hash *out, const struct hash *genesis,
 			       const struct public_key *old,
 			       const struct public_key *fresh,
 			       const struct public_key *owner);
-/* The latest that a declaration can name; false: there is none yet. */
+/* The latest checkpoint that a declaration can refer to. Returns false if there
+ * is none yet. */
 bool governance_last_checkpoint(const struct governance *g, uint64_t *height,
 				struct hash *digest);
 

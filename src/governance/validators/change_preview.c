@@ -50,7 +50,7 @@ static void look(const struct governance *g, const struct validator_plan *plan,
 {
 	uint32_t running = governance_running_epoch(g);
 
-	/* One that is made already begins first. */
+	/* A set that is already prepared takes effect first. */
 	out->epoch = running + (governance_validators(g, running + 1) ? 2 : 1);
 	out->now = size_of(governance_validators(g, out->epoch - 1));
 	out->wait = validators_draft(g, plan, &out->next);
@@ -81,7 +81,8 @@ bool governance_upgrade_preview(const struct governance *g,
 	if (!brings || have_turns(g))
 		return false;
 	look(g, &g->settings.validators, out);
-	/* With the first block of that version all who validate were seen. */
+	/* In the first block of that version, all current validators count as
+	 * active. */
 	if (out->wait == WAIT_SEEN)
 		out->wait = out->there.count < out->all.count ? WAIT_JOINING
 							      : WAIT_NONE;
@@ -96,7 +97,8 @@ static bool has_weight(const struct validator_set *s,
 	return weight == (at < s->count ? s->list[at].weight : 0);
 }
 
-/* From *epoch on to the first in which it weighs that; false: none so far. */
+/* Advance *epoch to the first epoch in which the validator has the requested
+ * weight. Returns false if there is none yet. */
 static bool find_weight(const struct governance *g, uint32_t *epoch,
 			const struct action_validators *v,
 			const struct public_key *whose)
@@ -107,7 +109,8 @@ static bool find_weight(const struct governance *g, uint32_t *epoch,
 		bool first = has_weight(s, &v->key, v->weight);
 		bool last = has_weight(s, whose, v->weight);
 
-		/* One of them has the place; out are both. */
+		/* Either key may have the weight. A removal needs both keys to
+		 * be out. */
 		if (v->weight > 0 ? !first && !last : !first || !last)
 			continue;
 		*epoch = at;
@@ -116,7 +119,7 @@ static bool find_weight(const struct governance *g, uint32_t *epoch,
 	return false;
 }
 
-/* The last epoch whose set was made before. */
+/* The last epoch whose set was prepared before `time_ms`. */
 static uint32_t epoch_before(const struct governance *g, uint64_t time_ms)
 {
 	const struct validator_term *t;

@@ -11,7 +11,7 @@ void offences_fini(struct offences *o)
 	free(o->list);
 }
 
-/* The place of the first that is not below the account. */
+/* The index of the first entry whose account is not below `account`. */
 static uint32_t seek(const struct offences *o, uint32_t account)
 {
 	uint32_t at = 0;
@@ -67,7 +67,8 @@ const struct offence *governance_offence(const struct governance *g,
 		       : NULL;
 }
 
-/* Its place in the running set; false: it has none. */
+/* Find the key's index in the current validator set. Returns false if it is not
+ * in the set. */
 static bool find_seat(const struct governance *g, const struct public_key *key,
 		      uint32_t *place)
 {
@@ -78,7 +79,7 @@ static bool find_seat(const struct governance *g, const struct public_key *key,
 	return now && *place < now->count;
 }
 
-/* It has a seat, and so far is to keep it. */
+/* Whether the validator is in the set and is not scheduled to leave it. */
 static bool is_to_stay(const struct governance *g, const struct public_key *key)
 {
 	const struct validators *v = &g->validators;
@@ -106,23 +107,26 @@ enum err governance_may_charge(const struct governance *g, uint32_t epoch,
 	uint32_t seat, since;
 
 	if (!then || epoch > v->running || place >= then->count)
-		return err_set(text, ERR_NOT_VALIDATOR,
-			       "epoch %u has had no validator %u", epoch,
-			       place);
+		return err_set(
+			text, ERR_NOT_VALIDATOR,
+			"consensus epoch %u had no validator with index %u",
+			epoch, place);
 	key = &then->list[place].key;
 	if (!find_seat(g, key, &seat) || !is_to_stay(g, key))
 		return err_set(text, ERR_NOT_VALIDATOR,
-			       "who signed it is out, or on the way");
+			       "the accused validator has already left the "
+			       "validator set or is leaving it");
 	o = governance_offence(g, key);
 	since = o && o->out > v->since[seat] ? o->out : v->since[seat];
 	if (epoch < since)
 		return err_set(text, ERR_NOT_VALIDATOR,
-			       "who signed it answers for what it signs from "
-			       "epoch %u on",
+			       "the evidence is too old: the accused validator "
+			       "is accountable only from consensus epoch %u on",
 			       since);
 	if (o && o->out == 0)
-		return err_set(text, ERR_WRONG_STATE,
-			       "evidence against who signed it is on record");
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"evidence against this validator is already recorded");
 	return ERR_OK;
 }
 
@@ -140,23 +144,25 @@ enum err evidence_check(const struct governance *g,
 	if (!judge ||
 	    !judge->read(&charge, p->raw, governance_protocol(g, ctx->height)))
 		return err_set(text, ERR_MALFORMED,
-			       "it is no evidence that takes a validator out");
+			       "the data is not a kind of evidence that can "
+			       "remove a validator");
 	if (!find_seat(g, &g->accounts.list[ctx->account].key, &by))
 		return err_set(text, ERR_NOT_VALIDATOR,
-			       "only validators bring evidence");
+			       "only validators can submit evidence");
 	err = governance_may_charge(g, charge.epoch, charge.place, text);
 	if (err || ctx->admits)
 		return err;
 	if (g->offences.heard[by])
 		return err_set(text, ERR_RATE_LIMITED,
-			       "one piece of a validator is looked at in a "
-			       "block");
+			       "each validator can submit only one piece of "
+			       "evidence per block");
 	if (judge->holds(&g->genesis, governance_validators(g, charge.epoch),
 			 p->raw))
 		return ERR_OK;
-	return err_set(text, ERR_BAD_EVIDENCE,
-		       "it proves nothing of validator %u of epoch %u",
-		       charge.place, charge.epoch);
+	return err_set(
+		text, ERR_BAD_EVIDENCE,
+		"it is not valid against validator %u of consensus epoch %u",
+		charge.place, charge.epoch);
 }
 
 void evidence_heard(struct governance *g, uint32_t account)
@@ -215,7 +221,8 @@ static void tell(struct governance *g, const struct offence *o)
 		event_add(g, &event);
 }
 
-/* The first epoch without it; 0: it is needed. */
+/* Schedule the removal. Returns the first epoch without the validator, or 0 if
+ * the quorum still needs it. */
 static uint32_t take_out(struct governance *g, const struct public_key *key)
 {
 	const struct validators *v = &g->validators;

@@ -1,8 +1,9 @@
-/* Validators that are proven to have signed what they must not, and what comes
- * of it: they are taken out as soon as the others can go on without them.
+/* Proven offences of validators, and the removal of offenders.
  *
- * How it is proven is a matter of consensus, which this folder does not know:
- * the ledger brings the judge. doc/spec/governance.md, 16.9. */
+ * An offender is removed as soon as the other validators can reach a quorum
+ * without it. Evidence formats belong to consensus, which this directory does
+ * not depend on, so the ledger supplies the verifier (struct judge).
+ * doc/spec/governance.md, 16.9. */
 #ifndef BCAI_GOVERNANCE_VALIDATORS_OFFENCES_H
 #define BCAI_GOVERNANCE_VALIDATORS_OFFENCES_H
 
@@ -25,8 +26,8 @@ struct charge {
 };
 
 struct judge {
-	/* False: it is no evidence that takes a validator out in this version
-	 * of the protocol. */
+	/* Returns false unless this kind of evidence removes a validator in
+	 * this protocol version. */
 	bool (*read)(struct charge *out, struct bytes evidence,
 		     uint32_t protocol);
 	/* Has it signed that, being one of this set? */
@@ -38,23 +39,24 @@ struct judge {
 struct offence {
 	uint32_t account;
 	struct charge charge;
-	uint64_t height;  /* of the block that brought it */
-	uint32_t out;	  /* the first epoch without it; 0: it is needed */
-	uint32_t pending; /* this folder's */
+	uint64_t height; /* of the block that brought it */
+	uint32_t out; /* first epoch without it; 0: the quorum still needs it */
+	uint32_t pending; /* internal */
 };
 
 /* Borrowed. Without one nothing is evidence. */
 void governance_set_judge(struct governance *g, const struct judge *judge);
 
-/* Ascending by account; lent until the next change. */
+/* Sorted by account. Valid until the next state change. */
 const struct offence *governance_offences(const struct governance *g,
 					  uint32_t *count);
 /* NULL: none is known. */
 const struct offence *governance_offence(const struct governance *g,
 					 const struct public_key *key);
-/* Would evidence against this one of that epoch's set change anything?
- * ERR_NOT_VALIDATOR: it is none, is out, or was voted in again since.
- * ERR_WRONG_STATE: an offence of it is on record already. */
+/* Check whether evidence against this validator of the epoch's set would have
+ * an effect. ERR_NOT_VALIDATOR: the validator does not exist, has been removed,
+ * or has been elected again since. ERR_WRONG_STATE: an offence of this
+ * validator is already recorded. */
 enum err governance_may_charge(const struct governance *g, uint32_t epoch,
 			       uint32_t place, struct err_text *text) MUST_USE;
 

@@ -9,9 +9,10 @@
 #include <string.h>
 
 #define DOMAIN "bcai-gov/validators/1"
-/* Seen is who proposed in so many rounds of the running set. */
+/* A validator counts as active if it proposed a block within this many leader
+ * rotations of the current set. */
 #define VALIDATOR_SEEN_ROUNDS 8u
-/* So long blocks may name the next set; then it lapses. */
+/* How long blocks may announce the next set before it lapses. */
 #define VALIDATOR_NEXT_MS (10u * 60u * 1000u)
 
 /* ---- One set ---- */
@@ -116,7 +117,7 @@ uint32_t validator_set_spare(const struct validator_set *s)
 	return spare;
 }
 
-/* ---- Those of the network ---- */
+/* ---- The network's validator sets ---- */
 
 void validators_fini(struct validators *v)
 {
@@ -183,7 +184,8 @@ governance_next_validators(const struct governance *g)
 		       : governance_validators(g, g->validators.running + 1);
 }
 
-/* Signatures may bring gateways to who is next: then it stays so. */
+/* A set does not lapse if rotation signatures may already move the gateways to
+ * it. */
 uint64_t governance_next_until_ms(const struct governance *g)
 {
 	const struct validator_term *t =
@@ -240,14 +242,14 @@ static void tell(struct governance *g, enum validators_step step,
 
 /* ---- A block begins ---- */
 
-/* By which the block that began last is judged. */
+/* The protocol version of the current block. */
 static uint32_t version_now(const struct governance *g)
 {
 	return settings_protocol(&g->settings, g->advance.height);
 }
 
-/* Do the rules of this version hold for it? A network without validators is a
- * test's. */
+/* Whether validator set changes are enabled in the current block. Only tests
+ * have a network without validators. */
 static bool have_begun(const struct governance *g)
 {
 	return g->validators.count > 0 &&
@@ -277,7 +279,7 @@ void governance_note_seal(struct governance *g)
 	g->validators.seals = true;
 }
 
-/* The terms of this epoch and the one before are there. */
+/* The terms of this epoch and of the previous one must exist. */
 static void note_since(struct validators *v, uint32_t epoch)
 {
 	const struct validator_set *old = &v->terms[epoch - 1]->set;
@@ -292,7 +294,8 @@ static void note_since(struct validators *v, uint32_t epoch)
 	memcpy(v->since, since, sizeof(since));
 }
 
-/* Who stays was seen when he was; who is new is as good as seen. */
+/* Epoch transition. Remaining validators keep their time of last activity, and
+ * new validators count as active. */
 static void turn(struct governance *g, uint64_t height)
 {
 	struct validators *v = &g->validators;
@@ -388,21 +391,22 @@ enum err validators_works(const struct governance *g,
 			seen += s->list[i].weight;
 	if (s->count == 0)
 		return err_set(text, ERR_BAD_ELECTORATE,
-			       "no validator would stay");
+			       "no validator would remain");
 	if (seen >= validator_set_quorum(s))
 		return ERR_OK;
 	return err_set(text, ERR_BAD_ELECTORATE,
-		       "of a weight of %" PRIu64 " in the next set %" PRIu64
-		       " was seen lately; it needs %" PRIu64,
+		       "the next set has a total weight of %" PRIu64
+		       ", of which %" PRIu64
+		       " was recently online; a quorum needs %" PRIu64,
 		       total_weight(s), seen, validator_set_quorum(s));
 }
 
 struct draft {
 	struct validator_set set;
-	bool changes;	  /* it is not the running one */
-	bool lacks;	  /* somebody who is in no set yet */
-	uint64_t planned; /* what all of the plan weigh */
-	uint64_t stays;	  /* and in the running set those of it who stay */
+	bool changes;	  /* differs from the current set */
+	bool lacks;	  /* a new validator is not online yet */
+	uint64_t planned; /* total weight of the plan */
+	uint64_t stays;	  /* current weight of those that remain */
 };
 
 /* The order seldom changes. */
@@ -433,7 +437,8 @@ static void draft_next(struct draft *out, const struct governance *g,
 			out->lacks = true;
 			continue;
 		}
-		/* It answers anew from the next epoch on: that has to begin. */
+		/* A forgiven validator is accountable again from the next
+		 * epoch, so a new epoch must begin. */
 		if (at == now->count ||
 		    plan->list[i].weight != now->list[at].weight ||
 		    (g->validators.vacant &&
@@ -449,8 +454,8 @@ static void draft_next(struct draft *out, const struct governance *g,
 		out->changes = true;
 }
 
-/* Of many who come while others go the first to be there does not get it all.
- */
+/* When several validators join while others leave, the first to come online
+ * must not get all of the voting power. */
 static bool is_too_few(const struct governance *g, const struct draft *d)
 {
 	const struct validator_set *now =
@@ -469,7 +474,7 @@ enum err validators_plan_works(const struct governance *g,
 	draft_next(&draft, g, plan, version_now(g));
 	if (is_too_few(g, &draft))
 		return err_set(text, ERR_BAD_ELECTORATE,
-			       "too few of those who were voted in are there");
+			       "too few of the elected validators are online");
 	return validators_works(g, &draft.set, text);
 }
 
@@ -497,14 +502,15 @@ static void make(struct governance *g, const struct validator_set *next)
 	t->set = *next;
 	t->made_height = g->advance.height;
 	t->made_ms = g->advance.time_ms;
-	if (g->validators.vacant) /* Its record is to say so no more. */
+	if (g->validators.vacant) /* Rewrite the lapsed set's record. */
 		g->validators.flushed = next->epoch;
 	g->validators.vacant = false;
 	g->validators.presence_pending = true;
 	tell(g, VALIDATORS_MADE, next->epoch);
 }
 
-/* With the version that was decided, when enough of them have it. */
+/* Draft the next set with the scheduled protocol version, if enough validators
+ * support it. */
 static bool draft_upgrade(struct draft *out, const struct governance *g)
 {
 	const struct upgrade_plan *plan = &g->settings.upgrade;
@@ -536,7 +542,7 @@ static enum validators_wait make_next(struct governance *g)
 	return rotations_make(g, &draft.set) ? WAIT_CHAIN : rest;
 }
 
-/* The block behind this one is judged by the version of the next set. */
+/* The protocol version of the next set applies to the block after this one. */
 static void seal(struct governance *g)
 {
 	const struct validator_set *next = governance_next_validators(g);
@@ -549,7 +555,8 @@ static void seal(struct governance *g)
 	g->settings_pending = true;
 }
 
-/* This block did not name it, and no later one can. */
+/* Discard the next set if this block did not announce it and no later block
+ * can. */
 static void lapse(struct governance *g)
 {
 	struct validators *v = &g->validators;
@@ -606,7 +613,7 @@ void term_record_write_vacant(struct writer *w, uint32_t epoch)
 	write_u32(w, epoch);
 }
 
-/* The next one; only the last may not have begun, or have lapsed. */
+/* Load the next set in order. Only the last set may be unstarted or lapsed. */
 bool term_record_load(struct governance *g, uint32_t epoch, struct bytes value)
 {
 	struct validators *v = &g->validators;

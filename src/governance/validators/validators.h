@@ -1,8 +1,8 @@
-/* Who validates in which epoch of consensus.
+/* Validator sets, one for each consensus epoch, starting with the set in the
+ * genesis.
  *
- * Validators are chosen by proposals (settings.h) and take turns as sets: one
- * set for each epoch, from the genesis's on. Plain data and questions; what the
- * rules make of them is doc/spec/governance.md, 16. */
+ * Proposals choose the validators (settings.h). This header has the data types
+ * and queries. The rules are in doc/spec/governance.md, 16. */
 #ifndef BCAI_GOVERNANCE_VALIDATORS_VALIDATORS_H
 #define BCAI_GOVERNANCE_VALIDATORS_VALIDATORS_H
 
@@ -17,7 +17,7 @@ struct governance;
 
 struct validator_set {
 	uint32_t epoch;
-	uint32_t protocol; /* by which blocks of the epoch are judged */
+	uint32_t protocol; /* version that applies to the epoch's blocks */
 	uint32_t count;
 	struct {
 		struct public_key key;
@@ -29,15 +29,15 @@ struct validator_set {
 void validator_set_write(struct writer *w, const struct validator_set *s);
 /* False when it is none. */
 bool validator_set_read(struct reader *r, struct validator_set *out);
-/* What a block names that ends the epoch before: `set_change`. */
+/* The hash that the last block of the previous epoch has in `set_change`. */
 void validator_set_hash(struct hash *out, const struct hash *genesis,
 			const struct validator_set *s);
-/* Its place in the set; the count when it has none. */
+/* The key's index in the set, or the set's count if the key is not in it. */
 uint32_t validator_set_find(const struct validator_set *s,
 			    const struct public_key *key);
 
-/* The weight that so many of them together must have: all but what may fail, as
- * of an electorate. */
+/* The weight of a quorum: the total minus the weight that may be faulty, as in
+ * struct electorate. */
 uint64_t validator_set_quorum(const struct validator_set *s);
 /* So many may fail, whichever they are. */
 uint32_t validator_set_spare(const struct validator_set *s);
@@ -51,51 +51,55 @@ struct validator_term {
 };
 
 uint32_t governance_running_epoch(const struct governance *g);
-/* From 0 to the running one, and the next when it is made; NULL: none such.
- * Lent for as long as the governance lives, the next until a block is applied.
- */
+/* The set of an epoch from 0 to the current one, or of the next epoch once it
+ * is prepared; otherwise NULL. Valid for the lifetime of the state, except that
+ * the next set is valid only until a block is applied. */
 const struct validator_term *governance_term(const struct governance *g,
 					     uint32_t epoch);
 const struct validator_set *governance_validators(const struct governance *g,
 						  uint32_t epoch);
-/* What the next block may name; NULL: nothing, or not yet. Once it is there it
- * stays the same until the turn, or until it lapses. */
+/* The validator set that the next block may announce, or NULL if none is ready.
+ * Once prepared, the set does not change until the epoch transition or until it
+ * lapses. */
 const struct validator_set *
 governance_next_validators(const struct governance *g);
-/* Only blocks of an earlier time may name it, but for those behind one that
- * did. The first final one of this time or a later one that does not makes it
- * lapse. UINT64_MAX: it does not, or there is none. */
+/* The deadline for announcing the next set. Only blocks with an earlier time,
+ * and descendants of a block that announced it, may announce it. The set lapses
+ * with the first finalised block at or after this time that does not announce
+ * it. UINT64_MAX if there is no deadline or no next set. */
 uint64_t governance_next_until_ms(const struct governance *g);
 
-/* Why something that was decided is in no set yet. */
+/* Why a decided change is not yet part of a validator set. */
 enum validators_wait {
-	WAIT_NONE = 0,	  /* all of it is */
-	WAIT_JOINING = 1, /* for validators that are not there yet */
-	WAIT_SEEN = 2, /* too few of them were seen to go on without the rest */
-	WAIT_CHAIN = 3, /* it is made; for what lets gateways follow it */
+	WAIT_NONE = 0,	  /* nothing is pending */
+	WAIT_JOINING = 1, /* new validators are not online yet */
+	WAIT_SEEN = 2,	  /* too few were recently active to form a quorum */
+	WAIT_CHAIN = 3,	  /* the set is ready and awaits rotation signatures */
 };
 /* "joining", "seen", "chain"; NULL for WAIT_NONE. */
 const char *validators_wait_name(enum validators_wait wait);
 enum validators_wait governance_validators_wait(const struct governance *g);
-/* When this one of the running set was last seen to propose, give or take as
- * many blocks as there are validators; 0: no version that asks for it. */
+/* When this validator of the current set last proposed a block, accurate to as
+ * many blocks as there are validators. 0 if the protocol version does not track
+ * this. */
 uint64_t governance_validator_seen(const struct governance *g, uint32_t place);
-/* Has it proposed nothing for so long that no set is made which needs it? It
- * keeps its seat. */
+/* Whether the validator has been inactive for so long that no new set may
+ * depend on it for a quorum. It remains in the validator set. */
 bool governance_validator_is_away(const struct governance *g, uint32_t place);
 
-/* One more of epoch 0, in the order of the genesis. governance_add_validator
- * does it; a state that is read back knows them from here alone. */
+/* Add a validator of epoch 0, in genesis order. governance_add_validator calls
+ * this. When stored state is loaded, this is the only source of the first
+ * set. */
 void governance_add_founder(struct governance *g, const struct public_key *key,
 			    uint64_t weight);
 
-/* Behind the last of them: the version that the genesis names. What validators
- * of an earlier one signed in epoch 0 is not held against them: nobody had told
- * them that it would be. */
+/* Set the protocol version of the genesis, after the last founder is added. If
+ * that version predates removal by evidence, offences in epoch 0 are not
+ * punished, because the rule did not exist when the validators signed. */
 void governance_founded_with(struct governance *g, uint32_t protocol);
 
-/* Before governance_advance: the block is of this epoch, the running one or the
- * next when that is made, and was proposed by this one of its validators. */
+/* Record the block's epoch and proposer; call before governance_advance. The
+ * epoch is the current one, or the next one if its set is prepared. */
 void governance_note_block(struct governance *g, uint32_t epoch,
 			   uint32_t proposer);
 /* Whether the next block may be of this epoch: the running one, or the next
@@ -103,12 +107,13 @@ void governance_note_block(struct governance *g, uint32_t epoch,
 bool governance_takes_epoch(const struct governance *g, uint32_t epoch);
 /* The same of a block that ends its epoch. */
 void governance_note_seal(struct governance *g);
-/* Behind the block's last transaction, before governance_flush: make the next
- * set when there is something to change. */
+/* Prepare the next validator set if a change is pending. Call after the block's
+ * last transaction and before governance_flush. */
 void governance_settle(struct governance *g);
 
-/* The version of the protocol that the node's program has: what it has said
- * last, and of validators at least that in force. 0: it is not known. */
+/* The protocol version that the node supports, according to its last
+ * declaration. For a validator it is at least the version in force. 0 if
+ * unknown. */
 uint32_t governance_spoken(const struct governance *g,
 			   const struct public_key *key);
 

@@ -1,8 +1,10 @@
-/* Closed votes: from PROTOCOL_CLOSED_VOTES on, the ballots of a vote leave the
- * state in the block in which it ends, and one record takes their place.
+/* Closed votes. From PROTOCOL_CLOSED_VOTES on, the ballots of a vote are
+ * removed from the state in the block in which voting ends, and one summary
+ * record replaces them.
  *
- * The ledger drives this behind the flush of a block, because it has the tree
- * that gives the root. The rules: doc/spec/governance.md, "Closed votes". */
+ * The ledger drives this after it flushes a block, because it owns the state
+ * tree from which the root of the ballots is computed. The rules are in
+ * doc/spec/governance.md, "Closed votes". */
 #ifndef BCAI_GOVERNANCE_VOTING_CLOSED_H
 #define BCAI_GOVERNANCE_VOTING_CLOSED_H
 
@@ -24,8 +26,8 @@ void closed_record_write(struct writer *w, const struct closed_vote *v);
 enum err closed_record_read(struct closed_vote *out,
 			    struct bytes value) MUST_USE;
 
-/* NULL unless the vote is closed. One without ballots never is. Lent for as
- * long as the governance lives. */
+/* NULL unless the vote is closed. A vote without ballots is never closed. Valid
+ * for the lifetime of the state. */
 const struct closed_vote *governance_closed(const struct governance *g,
 					    uint32_t number);
 /* Does the version of the current block close votes? */
@@ -34,8 +36,9 @@ bool governance_closes(const struct governance *g);
 struct closing_host {
 	void (*put)(void *context, struct bytes key, struct bytes value);
 	void (*remove)(void *context, struct bytes key);
-	/* Take the vote's records out of the state, spending *budget. Called
-	 * until it returns true, with their root. */
+	/* Remove the vote's records from the state, deducting the work from
+	 * *budget. Called repeatedly until it returns true and sets their
+	 * Merkle root. */
 	bool (*cut)(void *context, struct hash *root, uint32_t number,
 		    uint32_t *budget);
 	void *context;
@@ -46,23 +49,25 @@ struct closing_host {
 bool governance_close_some(struct governance *g,
 			   const struct closing_host *host, uint32_t budget);
 
-/* Readers still find the ballots of a closed vote in memory until it is
- * released. These are the numbers of such votes, in the order of closing; 0
- * behind the last. */
+/* The ballots of a closed vote stay readable in memory until the vote is
+ * released. Returns the proposal numbers of unreleased votes in order of
+ * closing, and 0 after the last. */
 uint32_t governance_unreleased(const struct governance *g, uint32_t index);
-/* Free the ballots of the first of them; false when there is none. */
+/* Free the ballots of the oldest unreleased vote. Returns false if there is
+ * none. */
 bool governance_release(struct governance *g);
 
-/* While loading, between ballots and proposals: on how many proposals the
- * account ever voted, and the lowest of their numbers. False when its ballots
- * contradict that. */
+/* Load the number of proposals on which the account has ever voted, and the
+ * lowest of their numbers. Call after loading ballots and before loading
+ * proposals. Returns false if the account's ballots contradict the values. */
 bool governance_load_voter(struct governance *g, uint32_t account,
 			   uint32_t voted, uint32_t first_vote) MUST_USE;
-/* Behind governance_resume. False unless exactly those votes are closed, and
- * those voters remembered, that the version in force asks for. */
+/* Call after governance_resume. Returns false unless the closed votes and the
+ * remembered voters are exactly those that the protocol version requires. */
 bool governance_resume_closing(struct governance *g) MUST_USE;
 
-/* Which of the proposals from `most` down to `least` did an account vote on? */
+/* Search for the proposals, from `most` down to `least`, on which an account
+ * voted. */
 struct ballot_search {
 	uint32_t account;
 	uint32_t most, least;

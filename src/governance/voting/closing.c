@@ -1,4 +1,4 @@
-/* A vote that has ended is closed, in slices. SPEC governance 17. */
+/* Incremental closing of votes that have ended. SPEC governance 17. */
 #include "governance/internal.h"
 
 #include "base/arena.h"
@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Ballots or carriers that are looked at for one unit of a budget. */
+/* Number of ballots or carriers examined per unit of budget. */
 #define LOOKS_A_UNIT 32u
-/* What writing or removing a record takes off it. */
+/* Budget units charged for writing or removing a record. */
 #define RECORD_UNITS 4u
 
 static void queue_push(struct number_queue *q, uint32_t number)
@@ -95,8 +95,8 @@ static bool take_next(struct governance *g)
 	return true;
 }
 
-/* The readers' heap will not do here: its order of equals depends on when the
- * node was started. */
+/* The heap used for queries is unsuitable here, because its order of equal
+ * entries depends on when the node started. */
 static bool ranks_before(const struct entry *e, const struct carried *one,
 			 const struct governance_carrier *other)
 {

@@ -1,5 +1,5 @@
-/* What this folder keeps of closed votes, and of the one that is being closed.
- * Others see closed.h. */
+/* Internal state for closed votes and for the vote that is being closed. The
+ * public interface is closed.h. */
 #ifndef BCAI_GOVERNANCE_VOTING_CLOSING_H
 #define BCAI_GOVERNANCE_VOTING_CLOSING_H
 
@@ -22,21 +22,21 @@ struct number_queue {
 enum closing_step {
 	CLOSING_NEXT,
 	CLOSING_CUT,
-	CLOSING_RANK,	 /* who carried most */
+	CLOSING_RANK,	 /* voters with the most delegated power */
 	CLOSING_COLLECT, /* who voted */
 	CLOSING_WRITE,
 	CLOSING_FORGET, /* who voted in one that was closed earlier */
 };
 
 struct closing {
-	/* The first block that closes votes looks at every proposal. */
+	/* The first block that closes votes checks every proposal. */
 	bool begun;
 	uint32_t swept;
 	struct number_queue due;
 	struct number_queue unreleased;
 
 	enum closing_step step;
-	uint32_t number;     /* of the vote in hand */
+	uint32_t number;     /* of the vote being closed */
 	uint32_t at;	     /* within the step */
 	struct closed *made; /* Owned, until its entry gets it. */
 
@@ -46,17 +46,19 @@ struct closing {
 void closing_fini(struct closing *c);
 /* Free and null. */
 void closed_free(struct closed **c);
-/* The vote has ended, or its voters may be of no more use to detectors. */
+/* Note that the vote has ended, or that the detectors may no longer need its
+ * voters. */
 void closing_note(struct governance *g, uint32_t number);
 
 /* One page that somebody voted in. */
 void voters_record_write(struct writer *w, const uint64_t *page);
-/* False: damaged, or it does not fit the proposal. */
+/* Returns false if the record is corrupt or does not match the proposal. */
 bool closed_record_load(struct governance *g, struct entry *e,
 			struct bytes value);
 bool voters_record_load(const struct governance *g, struct entry *e,
 			uint32_t page, struct bytes value);
-/* Every tally has its ballots, or the record that stands for them. */
+/* Check that every tally has either its ballots or the summary record that
+ * replaced them. */
 bool closed_are_whole(const struct governance *g);
 
 #endif

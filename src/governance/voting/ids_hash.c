@@ -34,9 +34,9 @@ enum err ids_hash_check(const struct governance *g,
 	proposal_ids_hash(&hash, ids, v->count);
 	if (hash_equal(&hash, &v->ids_hash))
 		return ERR_OK;
-	return err_set(
-		text, ERR_OTHER_PROPOSAL,
-		"one of the proposals has another id than the vote names");
+	return err_set(text, ERR_OTHER_PROPOSAL,
+		       "the ids of the proposals do not match the hash in the "
+		       "transaction");
 }
 
 void ids_hash_cache_remember(struct ids_hash_cache *last,
