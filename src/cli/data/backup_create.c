@@ -1,4 +1,6 @@
-/* The file is written here, with the rights of who asks; so are keys read. */
+/* The `backup create` command. This process writes the file and reads the keys,
+ * so both happen with the permissions of the calling user, not those of the
+ * node. */
 #include "cli/data/backup_verify.h"
 
 #include "backup/output.h"
@@ -18,7 +20,7 @@
 #include <string.h>
 #include <sys/resource.h>
 
-/* As the node's own long work. */
+/* Lower the priority as much as the node does for its background jobs. */
 #define NICER 10
 
 struct creating {
@@ -28,8 +30,8 @@ struct creating {
 	struct passphrase *passphrase; /* NULL: without keys */
 	struct bytes secrets;
 	struct public_key key;	   /* the data directory's */
-	struct backup_about given; /* only what --config says */
-	/* The first, or the other two. */
+	struct backup_about given; /* only the fields that come from --config */
+	/* `stream` for a running node; otherwise `stopped` and `source`. */
 	struct backup_stream *stream;
 	struct stopped_node *stopped;
 	struct backup_source *source;
@@ -59,8 +61,8 @@ static enum err seal_keys(struct creating *c, const char *config,
 
 	if (e == ERR_KEY_UNKNOWN)
 		return err_set(text, ERR_NOT_FOUND,
-			       "%.150s has no keys/node.key; --data-dir names "
-			       "the node's folder",
+			       "%.150s has no keys/node.key; specify the "
+			       "node's data directory with --data-dir",
 			       dir);
 	if (!e)
 		e = file_path(usual, dir, BACKUP_CONFIG_NAME);
@@ -69,8 +71,8 @@ static enum err seal_keys(struct creating *c, const char *config,
 				     "Passphrase for the backup: ", true, text);
 	if (e == ERR_KEY_NO_PASSPHRASE)
 		return err_set(text, e,
-			       "keys in a backup always are; on a terminal, "
-			       "type the same one twice");
+			       "keys in a backup are always encrypted; at a "
+			       "terminal, enter the same passphrase twice");
 	return e ? e
 		 : backup_secrets_seal(&c->secrets, dir,
 				       config ? config : usual, c->passphrase,
@@ -86,12 +88,12 @@ static enum err open_stopped(struct creating *c, struct err_text *text)
 		e = stopped_node_open(&c->stopped, order.data_dir, text);
 	if (e == ERR_DATA_LOCKED)
 		return err_set(text, e,
-			       "and nobody answers at %.150s: wait until the "
-			       "node has started, or name its --socket",
+			       "no node responds at %.150s; wait until the "
+			       "node has started, or specify its --socket",
 			       c->cli->socket);
 	if (e)
 		return e;
-	/* The data is worth a backup without its key, too. */
+	/* A missing key does not prevent a backup of the data. */
 	if (!read_node_key(c, NULL))
 		order.node = c->key;
 	order.genesis = c->stopped->hash;
@@ -101,7 +103,8 @@ static enum err open_stopped(struct creating *c, struct err_text *text)
 	return backup_source_open(&c->source, &order, text);
 }
 
-/* Who names a socket alone does not mean the node in the default folder. */
+/* With --socket but no --data-dir, do not fall back to the default data
+ * directory: it may belong to another node. */
 static enum err connect_if_running(struct cli *cli, struct err_text *text)
 {
 	enum err e = admin_client_open(&cli->client, cli->socket, text);
@@ -130,10 +133,11 @@ static enum err put_front(struct creating *c, struct err_text *text)
 	if (e)
 		return e;
 	if (c->passphrase && !public_key_equal(&c->key, &about.node))
-		return err_set(text, ERR_USAGE,
-			       "the keys in %.150s are not those of the node "
-			       "that answers; --data-dir names its folder",
-			       c->cli->data_dir);
+		return err_set(
+			text, ERR_USAGE,
+			"the keys in %.150s do not belong to the running node; "
+			"specify its data directory with --data-dir",
+			c->cli->data_dir);
 	if (c->given.config.data) {
 		about.config = c->given.config;
 		about.urls_cut = c->given.urls_cut;
@@ -166,7 +170,7 @@ static enum err write_all(struct creating *c, struct err_text *text)
 	return e ? e : backup_output_end(&c->output, text);
 }
 
-/* The backup has the node's file byte for byte. */
+/* Is the node's snapshot file corrupt? The backup contains an exact copy. */
 static bool blames_snapshot(const struct backup_file *f, struct err_text *text)
 {
 	const struct backup_span *part = &f->parts[BACKUP_SNAPSHOT];
@@ -196,13 +200,13 @@ static enum err verify(struct creating *c, struct err_text *text)
 	    blames_snapshot(c->checked->file, text))
 		return e;
 	return e ? err_set(text, e,
-			   "%.180s; no backup was kept, and db check looks at "
-			   "the node's data",
+			   "%.180s; the backup was discarded; check the node's "
+			   "data with `db check`",
 			   why.text)
 		 : ERR_OK;
 }
 
-/* Something on the disk of the node that runs. */
+/* A path on the running node's disk, or NULL if the node is stopped. */
 static const char *spared(const struct cli *cli, char store[FILE_PATH_BYTES])
 {
 	if (!cli->client)
@@ -240,7 +244,7 @@ static enum err create(struct creating *c, struct err_text *text)
 	return e;
 }
 
-/* The connection of the stream has an answer left unread. */
+/* Reconnects, because the stream's connection has an unread response. */
 static enum err tell_running(struct cli *cli, struct err_text *text)
 {
 	struct admin_error error;
@@ -250,13 +254,14 @@ static enum err tell_running(struct cli *cli, struct err_text *text)
 	admin_client_close(&cli->client);
 	e = cli_ask(cli, "backup.verified", NULL, &result, &error);
 	json_decref(result);
-	/* An older node keeps no such time. */
+	/* An older release does not record the time of the last backup. */
 	return !e || e == ERR_RPC_METHOD
 		       ? ERR_OK
 		       : err_set(text, e, "%s", error_info(e)->sentence);
 }
 
-/* For the metric of the last backup. The backup is good without. */
+/* Update the metric of the last backup. A failure does not affect the
+ * backup. */
 static void tell_node(struct cli *cli)
 {
 	struct err_text text = {""};
@@ -264,7 +269,9 @@ static void tell_node(struct cli *cli)
 	if (cli->client
 		    ? tell_running(cli, &text)
 		    : backup_mark_keep(cli->data_dir, clock_wall_ms(), &text))
-		cli_note(cli, "the node has not noted this backup: %s",
+		cli_note(cli,
+			 "the time of this backup could not be recorded on the "
+			 "node: %s",
 			 text.text);
 }
 
@@ -278,9 +285,10 @@ static int cmd_BACKUP_CREATE(struct cli *cli)
 	enum err e;
 
 	if (!path[0] || strcmp(path, "-") == 0)
-		return cli_fail_code(cli, ERR_USAGE,
-				     "name a file: a backup is read back when "
-				     "it is written");
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"specify a file name: a backup cannot go to standard "
+			"output, because it is read back for verification");
 	signal(SIGXFSZ, SIG_IGN);
 	e = connect_if_running(cli, &text);
 	if (!e)
@@ -301,10 +309,11 @@ static int cmd_BACKUP_CREATE(struct cli *cli)
 
 static const struct cli_option BACKUP_OPTIONS[] = {
 	{"with-keys", NULL, false,
-	 "add the data directory's keys and the credentials in its "
+	 "Include the data directory's keys and the credentials in its "
 	 "configuration, encrypted with a passphrase"},
 	{"config", "FILE", false,
-	 "the node's configuration; config.yaml in the data directory"},
+	 "Configuration file of the node (default: config.yaml in the data "
+	 "directory)"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_BACKUP_CREATE = {
@@ -313,8 +322,13 @@ const struct cli_command COMMAND_BACKUP_CREATE = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE",
-	.doc = "write what a start needs into a new file and verify it; the "
-	       "node may run",
+	.doc = "Write a verified backup of the node to a file",
+	.details =
+		"The node may be running or stopped. FILE must not exist. The "
+		"backup contains the state, the stored blocks, the genesis and "
+		"the configuration. Keys and credentials are included only "
+		"with --with-keys, and the sign log is never included. The "
+		"file is read back and verified before it gets its name.",
 	.options = BACKUP_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,

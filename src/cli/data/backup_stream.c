@@ -11,7 +11,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/* The node's thread yields to all others, and may pass much that was pruned. */
+/* A long timeout, because the node's backup thread has a low priority and may
+ * have to skip many pruned records. */
 #define SILENCE_MS 300000u
 
 struct backup_stream {
@@ -27,7 +28,7 @@ static bool is_readable(int fd, uint64_t within_ms)
 	return poll(&p, 1, within_ms < INT_MAX ? (int)within_ms : INT_MAX) != 0;
 }
 
-/* That which came with the next byte, or -1. */
+/* The file descriptor that was passed with the next byte, or -1. */
 static int receive_descriptor(int from)
 {
 	int fd = -1;
@@ -58,12 +59,13 @@ static enum err take_refusal(struct cli *cli, struct admin_error *error)
 	if (e == ERR_RPC_METHOD)
 		return admin_error_set(
 			error, e,
-			"the node is of a version without backups; stop it, "
-			"and this command reads its data directly");
+			"the running node's release does not support backups; "
+			"stop the node and run this command again to read its "
+			"data directly");
 	return e ? e : admin_error_set(error, ERR_RPC_PARSE, NULL);
 }
 
-/* Not by admin_client_call, whose reading would drop the descriptor. */
+/* Avoids admin_client_call, which would discard the passed descriptor. */
 enum err backup_stream_open(struct backup_stream **out, struct cli *cli,
 			    struct admin_error *error)
 {
@@ -82,9 +84,10 @@ enum err backup_stream_open(struct backup_stream **out, struct cli *cli,
 		return take_refusal(cli, error);
 	fd = receive_descriptor(node);
 	if (fd < 0)
-		return admin_error_set(error, ERR_IO,
-				       "a forwarded socket carries no backup: "
-				       "run this on the node's machine");
+		return admin_error_set(
+			error, ERR_IO,
+			"a backup cannot be transferred over a forwarded "
+			"socket; run this command on the node's machine");
 	*out = mem_alloc(sizeof(**out));
 	(*out)->fd = fd;
 	(*out)->silence_ms = cli->timeout_given ? cli->timeout_ms : SILENCE_MS;
@@ -111,11 +114,11 @@ static enum err take(struct backup_stream *s, size_t size,
 			done += (size_t)n;
 		else if (n == 0 || errno != EAGAIN)
 			return err_set(text, ERR_UNREACHABLE,
-				       "the node broke the backup off; its log "
-				       "says why");
+				       "the node aborted the backup; see its "
+				       "log for the cause");
 		else if (!is_readable(s->fd, s->silence_ms))
 			return err_set(text, ERR_TIMEOUT,
-				       "the node sends no more of the backup");
+				       "the node stopped sending the backup");
 	}
 	return ERR_OK;
 }
@@ -123,7 +126,8 @@ static enum err take(struct backup_stream *s, size_t size,
 static enum err senseless(struct err_text *text)
 {
 	return err_set(text, ERR_DATA_NEWER,
-		       "the node sends a backup that this program cannot read");
+		       "the node sent a backup in a format that this release "
+		       "cannot read");
 }
 
 static enum err take_frame(struct backup_stream *s, struct backup_frame *frame,

@@ -51,13 +51,14 @@ static enum err read_file(struct checked_backup *b, const struct cli *cli,
 	if (S_ISDIR(st.st_mode))
 		return err_set(
 			text, ERR_USAGE,
-			"%.120s is a folder, not a file of backup create; db "
-			"check looks at a copy of a data directory",
+			"%.120s is a directory, not a backup file; to verify a "
+			"copy of a data directory, use `db check`",
 			path);
 	if (!S_ISREG(st.st_mode))
-		return err_set(text, ERR_USAGE,
-			       "a backup is read more than once: put it into a "
-			       "file first");
+		return err_set(
+			text, ERR_USAGE,
+			"the backup must be a regular file, because it is read "
+			"more than once; save it to a file first");
 	progress_begin(&progress, cli, "reading", "MB",
 		       (uint64_t)st.st_size / BACKUP_MB);
 	e = backup_file_open(&b->file, b->fd, BACKUP_MARKS, backup_progress,
@@ -87,9 +88,10 @@ static enum err read_genesis(struct checked_backup *b, const struct cli *cli,
 		return e;
 	genesis_hash(&hash, &b->genesis);
 	if (!hash_equal(&hash, &b->file->about.genesis))
-		return err_set(text, ERR_CHECK_FAILED,
-			       "genesis.json in the backup is of another "
-			       "network than its node");
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"genesis.json in the backup belongs to a different "
+			"network than the node that was backed up");
 	return wanted ? setup_check_hash(wanted, &hash, text) : ERR_OK;
 }
 
@@ -141,7 +143,7 @@ static enum err check_store(struct checked_backup *b, const struct cli *cli,
 		return e;
 	if (!blockstore_has(order->store, &READY))
 		return err_set(text, ERR_CHECK_FAILED,
-			       "the first state was never completed");
+			       "the genesis state in the backup is incomplete");
 	progress_begin(&progress, cli, "checking", "blocks",
 		       about->height - (order->with_old ? about->base
 							: about->snapshot));
@@ -150,12 +152,13 @@ static enum err check_store(struct checked_backup *b, const struct cli *cli,
 	if (!e && (sum->base != about->base ||
 		   sum->snapshot + sum->blocks != about->height ||
 		   (order->snapshot && sum->snapshot != about->snapshot)))
-		e = err_set(text, ERR_CHECK_FAILED,
-			    "the backup has other heights than it says");
-	/* Anybody could have made such blocks. */
+		e = err_set(
+			text, ERR_CHECK_FAILED,
+			"the heights in the backup do not match its metadata");
+	/* Blocks without a certificate could be forged. */
 	if (!e && sum->final_height != about->height)
 		e = err_set(text, ERR_CHECK_FAILED,
-			    "no certificate covers the blocks behind height %s",
+			    "no certificate covers the blocks after height %s",
 			    show_count(sum->final_height));
 	return e;
 }
@@ -190,7 +193,7 @@ enum err checked_backup_prove(struct checked_backup *b, const struct cli *cli,
 	snapshot_file_close(&snapshot);
 	if (!e && from_genesis)
 		e = prove(b, cli, NULL, full, text);
-	/* The hint of that one is for a node's own data. */
+	/* The hint of ERR_DATA_DAMAGED applies only to a node's own data. */
 	return e == ERR_DATA_DAMAGED ? ERR_CHECK_FAILED : e;
 }
 
@@ -209,7 +212,7 @@ enum err checked_backup_unlock(struct checked_backup *b, struct cli *cli,
 	return e;
 }
 
-/* --- In words --- */
+/* --- Output --- */
 
 static const char *lacks_config(const struct backup_about *a, bool has_keys)
 {
@@ -267,7 +270,8 @@ json_t *checked_backup_answer(const struct checked_backup *b, const char *path,
 	char words[BACKUP_WORDS_BYTES];
 	json_t *o = json_object();
 
-	/* Anew: those in the file are anybody's. */
+	/* Regenerate the description: the text in the file is not
+	 * authenticated. */
 	backup_words(words, about, has_keys);
 	json_put(o, "ok", json_true());
 	json_put(o, "file", json_text(path, strlen(path)));
@@ -291,10 +295,11 @@ void checked_backup_show(struct cli *cli, const json_t *o)
 	(void)cli;
 	printf("file      %s\nnetwork   %s\n%s\n", json_get_text(o, "file"),
 	       json_get_text(o, "chain_id"), json_get_text(o, "contents"));
-	printf("%s bytes are as they were written %s\n",
+	printf("checksum of %s bytes is correct %s\n",
 	       show_thousands(json_get_text(o, "bytes")), show_mark(true));
 	if (json_is_true(json_object_get(o, "keys_opened")))
-		printf("the passphrase opens the keys %s\n", show_mark(true));
+		printf("the passphrase decrypts the keys %s\n",
+		       show_mark(true));
 	history_show(o);
 }
 
@@ -319,10 +324,14 @@ static int cmd_BACKUP_VERIFY(struct cli *cli)
 }
 
 static const struct cli_option BACKUP_VERIFY_OPTIONS[] = {
-	{"genesis-hash", "HASH", false, "the network that it must be of"},
-	{"with-keys", NULL, false, "also that the passphrase opens its keys"},
+	{"genesis-hash", "HASH", false,
+	 "Fail unless the backup belongs to the network with this genesis "
+	 "hash"},
+	{"with-keys", NULL, false,
+	 "Also check that the passphrase decrypts the keys"},
 	{"full", NULL, false,
-	 "also the history before its snapshot, as db check does"},
+	 "Also verify the blocks before the backup's state snapshot, as `db "
+	 "check` does"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_BACKUP_VERIFY = {
@@ -331,8 +340,10 @@ const struct cli_command COMMAND_BACKUP_VERIFY = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE",
-	.doc = "check a backup against the validators' certificates; offline; "
-	       "exit 6 when it does not hold",
+	.doc = "Verify a backup file",
+	.details = "Checks the file's checksum, and verifies its state and "
+		   "blocks against the validators' certificates. Exits with 6 "
+		   "if verification fails. Works offline.",
 	.options = BACKUP_VERIFY_OPTIONS,
 	.run = cmd_BACKUP_VERIFY,
 };

@@ -54,35 +54,36 @@ static void show_sizes(const json_t *o)
 static void show_delays(const json_t *o)
 {
 	if (json_get_number(o, "pruning_blocked"))
-		puts("pruning    blocked: `bcai-gov doctor` says why");
+		puts("pruning    blocked; run `bcai-gov doctor` for the cause");
 	else if (json_get_number(o, "overdue_ms"))
 		printf("pruning    %s behind\n", time_of(o, "overdue_ms"));
 	if (json_get_number(o, "ageing_lag_ms") >= MS_HOUR)
-		printf("ageing     %s late, after a stop or a jump of the "
-		       "clock\n",
+		printf("ageing     delayed by %s, after downtime or a clock "
+		       "jump\n",
 		       time_of(o, "ageing_lag_ms"));
 	if (json_get_number(o, "votes_lacking"))
-		printf("lacks      the ballots of %s of the ended votes\n",
+		printf("missing    the ballots of %s of the closed votes\n",
 		       show_count(json_get_number(o, "votes_lacking")));
 }
 
 static void show_growth(const json_t *o)
 {
 	if (!json_object_get(o, "growth_bytes_per_day")) {
-		puts("growth     not known yet: too few blocks");
+		puts("growth     unknown: too few blocks so far");
 		return;
 	}
-	printf("growth     %s a day, ", bytes_of(o, "growth_bytes_per_day"));
+	printf("growth     %s per day, ", bytes_of(o, "growth_bytes_per_day"));
 	if (json_get_number(o, "growth_measured_ms"))
-		printf("by the last %s", time_of(o, "growth_measured_ms"));
+		printf("measured over the last %s",
+		       time_of(o, "growth_measured_ms"));
 	else
-		printf("a first estimate");
+		printf("initial estimate");
 	if (json_get_number(o, "level_in_ms"))
-		printf("; blocks level off in %s, then %s a day",
+		printf("; block storage stops growing in %s, then %s per day",
 		       time_of(o, "level_in_ms"),
 		       bytes_of(o, "lasting_bytes_per_day"));
 	else if (json_object_get(o, "level_in_ms"))
-		printf("; blocks have levelled off");
+		printf("; block storage has stopped growing");
 	if (json_object_get(o, "full_in_ms"))
 		printf("\nfull       in %s\n", time_of(o, "full_in_ms"));
 	else
@@ -94,7 +95,7 @@ static void show_stats(struct cli *cli, const json_t *o)
 	/* A node of an older release has the plain figures alone. */
 	if (json_object_get(o, "first_height")) {
 		show_sizes(o);
-		printf("keeps      %s; holds %s, from height %s on\n",
+		printf("retention  %s; %s of blocks stored, from height %s\n",
 		       json_get_number(o, "keep_ms") ? time_of(o, "keep_ms")
 						     : "all",
 		       time_of(o, "held_ms"),
@@ -115,7 +116,7 @@ const struct cli_command COMMAND_DB_STATS = {
 	.words = "db stats",
 	.group = CLI_GROUP_DATA,
 	.arguments = "",
-	.doc = "sizes, growth, and when the disk will be full",
+	.doc = "Show database size, growth and time to a full disk",
 	.is_local = true,
 	.run = cmd_DB_STATS,
 };

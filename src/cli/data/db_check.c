@@ -22,10 +22,11 @@ enum err stopped_node_check_user(const char *dir, struct err_text *text)
 	if (geteuid() != 0 || stat(dir, &st) != 0 || st.st_uid == 0)
 		return ERR_OK;
 	owner = getpwuid(st.st_uid);
-	return err_set(text, ERR_USAGE,
-		       "the node could not use files that root makes in "
-		       "%.120s: run this behind \"runuser -u %.32s --\"",
-		       dir, owner ? owner->pw_name : "OWNER");
+	return err_set(
+		text, ERR_USAGE,
+		"files that root creates in %.120s would be unusable for the "
+		"node; prefix this command with \"runuser -u %.32s --\"",
+		dir, owner ? owner->pw_name : "OWNER");
 }
 
 static enum err open_store(struct stopped_node *n, const char *dir,
@@ -104,7 +105,7 @@ static enum err replay(const struct cli *cli, struct history_summary *sum,
 static void show_sound(struct cli *cli, const json_t *o)
 {
 	(void)cli;
-	printf("%s records are sound %s\n",
+	printf("%s records are intact %s\n",
 	       show_thousands(json_get_text(o, "records")), show_mark(true));
 	history_show(o);
 }
@@ -140,8 +141,12 @@ const struct cli_command COMMAND_DB_CHECK = {
 	.words = "db check",
 	.group = CLI_GROUP_DATA,
 	.arguments = "",
-	.doc = "replay the stored blocks from the genesis on, or from a "
-	       "snapshot where old ones are not kept; the node must not run",
+	.doc = "Verify the database of a stopped node",
+	.details = "Verifies the checksums of all records, replays the stored "
+		   "blocks and compares the result with the stored state. The "
+		   "replay starts at the genesis, or at a state snapshot if "
+		   "the node does not have the oldest blocks. The node must be "
+		   "stopped.",
 	.is_local = true,
 	.run = cmd_DB_CHECK,
 };

@@ -1,4 +1,4 @@
-/* The data of a node that does not run, for `db check` and `backup create`. */
+/* Access to the data of a stopped node, for `db check` and `backup create`. */
 #ifndef BCAI_CLI_DATA_DB_CHECK_H
 #define BCAI_CLI_DATA_DB_CHECK_H
 
@@ -13,17 +13,17 @@ struct stopped_node {
 	struct data_lock *lock;
 	struct store *store;
 	uint64_t base;
-	struct snapshot_file *snapshot; /* may be NULL without a base */
+	struct snapshot_file *snapshot; /* may be NULL if `base` is 0 */
 };
 
-/* ERR_DATA_LOCKED: it runs. ERR_NOT_FOUND, and those of store_open, store_claim
- * and history_find_snapshot. */
+/* Errors: ERR_DATA_LOCKED if the node is running, ERR_NOT_FOUND, and the errors
+ * of store_open, store_claim and history_find_snapshot. */
 enum err stopped_node_open(struct stopped_node **out, const char *dir,
 			   struct err_text *text) MUST_USE;
 void stopped_node_close(struct stopped_node **n);
 
-/* ERR_USAGE for root in another user's directory: opening a store makes files,
- * which the node could not use. */
+/* Returns ERR_USAGE if root runs this in another user's directory: opening a
+ * store creates files, which the node would be unable to use. */
 enum err stopped_node_check_user(const char *dir,
 				 struct err_text *text) MUST_USE;
 

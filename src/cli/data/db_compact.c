@@ -1,5 +1,5 @@
-/* Give the space of deleted records back: the node does it if it runs, else
- * this command. */
+/* The `db compact` command, which reclaims the disk space of deleted records. A
+ * running node does the work itself; otherwise this process does it. */
 #include "cli/core/cli.h"
 
 #include "base/clock.h"
@@ -18,7 +18,7 @@ static void show_sizes(struct cli *cli, const json_t *o)
 	const char *before = show_bytes(json_get_number(o, "before_bytes"));
 
 	if (cli->dry_run)
-		printf("would compact a store of %s\n", before);
+		printf("would compact a database of %s\n", before);
 	else
 		printf("compacted from %s to %s\n", before,
 		       show_bytes(json_get_number(o, "after_bytes")));
@@ -41,7 +41,7 @@ static void tell(void *context, uint64_t done_bytes)
 	progress_step(p, done < p->total ? done : p->total);
 }
 
-/* The node learns that nothing is dead, or it would compact again. */
+/* Also resets the count of dead bytes, or the node would compact again. */
 static enum err compact_all(struct compaction *c, struct err_text *text)
 {
 	struct store_batch changes;
@@ -97,7 +97,8 @@ static int compact_stopped(struct cli *cli)
 	return e ? cli_fail_code(cli, e, text.text) : emit(cli, before, after);
 }
 
-/* *stats are those at the end; the caller's in any case. */
+/* Wait for the compaction to end. The caller frees *stats, the last statistics,
+ * even after an error. */
 static int await(struct cli *cli, struct progress *progress, json_t **stats)
 {
 	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
@@ -111,7 +112,8 @@ static int await(struct cli *cli, struct progress *progress, json_t **stats)
 			return failed;
 		if (cli->timeout_given && clock_mono_ms() > until_ms)
 			return cli_fail_code(cli, ERR_TIMEOUT,
-					     "the node goes on compacting");
+					     "the node is still compacting and "
+					     "continues in the background");
 		tell(progress, json_get_number(*stats, "compacted_bytes"));
 		clock_sleep_ms(LOOK_MS);
 	}
@@ -135,7 +137,7 @@ static int compact_running(struct cli *cli, const json_t *first)
 			     json_get_number(first, "compactions_failed"))
 		code = cli_fail_code(
 			cli, ERR_IO,
-			"the node could not compact; its log says why");
+			"compaction failed; see the node's log for the cause");
 	if (!code) {
 		progress_end(&progress, before >> 20);
 		code = emit(cli, before, json_get_number(last, "store_bytes"));
@@ -164,7 +166,10 @@ const struct cli_command COMMAND_DB_COMPACT = {
 	.words = "db compact",
 	.group = CLI_GROUP_DATA,
 	.arguments = "",
-	.doc = "give the space of deleted data back; the node may run",
+	.doc = "Reclaim the disk space of deleted data",
+	.details = "The node may be running or stopped. A running node "
+		   "compacts its database in the background, and the command "
+		   "waits until it has finished.",
 	.is_local = true,
 	.run = cmd_DB_COMPACT,
 };

@@ -1,4 +1,5 @@
-/* Remove what peers can give again: the store and the snapshots. */
+/* The `db wipe` command, which deletes the data that peers can supply again:
+ * the store and the state snapshots. */
 #include "cli/core/cli.h"
 
 #include "cli/core/options.h"
@@ -20,19 +21,20 @@ static enum err plan_start(const char *dir, bool full, struct err_text *text)
 	return e || full ? e : file_make_folder(path, dir, JOIN_FOLDER, text);
 }
 
-/* What the next start is to do is settled before the store goes, and the store
- * goes before the snapshots, of which a pruned one needs the newest. */
+/* The order matters after a crash. The mode of the next start is recorded
+ * before the store is deleted. The store is deleted before the snapshots,
+ * because a pruned store needs the newest snapshot. */
 static enum err wipe(const char *dir, bool full, struct err_text *text)
 {
 	char db[FILE_PATH_BYTES];
 	enum join_stage stage;
 	enum err unmade = ERR_OK, e = file_path(db, dir, "db");
 
-	if (!e) /* What a join left half written goes before its marks do. */
+	if (!e) /* Remove a half-written store before the join's markers. */
 		e = join_look(&stage, dir, text);
 	if (!e)
 		unmade = plan_start(dir, full, text);
-	/* On a full disk that is done when there is room. */
+	/* If the disk is full, retry after the deletion has freed space. */
 	if (unmade && unmade != ERR_DISK_FULL)
 		return unmade;
 	if (!e)
@@ -54,12 +56,13 @@ static enum err check_folder(const struct cli *cli, struct err_text *text)
 
 	if (cli_names_socket_alone(cli))
 		return err_set(text, ERR_USAGE,
-			       "name the folder to wipe with --data-dir, not "
-			       "--socket");
+			       "specify the data directory to wipe with "
+			       "--data-dir, not --socket");
 	if (file_path(path, cli->data_dir, "genesis.json") ||
 	    access(path, F_OK) != 0)
 		return err_set(text, ERR_NOT_FOUND,
-			       "%s is no node's folder: it has no genesis.json",
+			       "%s is not a node's data directory: it has no "
+			       "genesis.json",
 			       cli->data_dir);
 	return ERR_OK;
 }
@@ -69,26 +72,26 @@ static enum err confirm(const struct cli *cli, struct err_text *text)
 	char question[FILE_PATH_BYTES + 128];
 
 	snprintf(question, sizeof(question),
-		 "only peers or a backup can bring them back: delete the "
-		 "blocks and the state in %s?",
+		 "delete all blocks and the state in %s (only peers or a "
+		 "backup can restore them)?",
 		 cli->data_dir);
 	if (cli_confirm(cli, question))
 		return ERR_OK;
 	return err_set(text, ERR_USAGE,
-		       "it deletes all blocks and the state, which only peers "
-		       "or a backup can bring back: confirm with --yes");
+		       "this deletes all blocks and the state, which only "
+		       "peers or a backup can restore; confirm with --yes");
 }
 
 static void show_wiped(struct cli *cli, const json_t *o)
 {
-	printf("%s the store and the snapshots; keys, sign log and all else "
-	       "stay\n",
+	printf("%s the database and the state snapshots; the keys, the sign "
+	       "log and all other files are kept\n",
 	       cli->dry_run ? "would remove" : "removed");
 	if (!cli->dry_run)
-		printf("\nstart the node: it fetches %s\n",
+		printf("\nstart the node; it will fetch %s\n",
 		       json_get_flag(o, "full")
 			       ? "all blocks from a peer that keeps them"
-			       : "a snapshot from its peers");
+			       : "a state snapshot from its peers");
 }
 
 static int cmd_DB_WIPE(struct cli *cli)
@@ -116,14 +119,18 @@ static int cmd_DB_WIPE(struct cli *cli)
 
 static const struct cli_option DB_WIPE_OPTIONS[] = {
 	{"full", NULL, false,
-	 "the next start replays all blocks, and takes no snapshot"},
+	 "At the next start, replay all blocks instead of using state sync"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_DB_WIPE = {
 	.words = "db wipe",
 	.group = CLI_GROUP_DATA,
 	.arguments = "",
-	.doc = "delete the store of a stopped node; keys and sign log stay",
+	.doc = "Delete the database of a stopped node",
+	.details = "Deletes all blocks, the state and the state snapshots. The "
+		   "keys, the sign log and the configuration are kept. At its "
+		   "next start the node fetches the data from its peers. "
+		   "Requires confirmation, or --yes.",
 	.options = DB_WIPE_OPTIONS,
 	.is_local = true,
 	.run = cmd_DB_WIPE,

@@ -1,5 +1,5 @@
-/* export postgres: rounds of history and state, and what is done when the node
- * or the database is away. */
+/* The `export postgres` command. It copies history and state in rounds, and
+ * retries while the node or the database is unavailable. */
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
@@ -32,16 +32,17 @@ struct exporter {
 	struct export_cursor cursor;
 	struct follower follower;
 	bool begun;	     /* node and schema were reached once */
-	bool level;	     /* that was told, and no trouble since */
-	uint64_t trouble_ms; /* monotonic, since when; 0: there is none */
-	enum err told;	     /* the trouble that was told last, */
+	bool level;	     /* "in sync" was reported, with no error since */
+	uint64_t trouble_ms; /* monotonic start of the error; 0: no error */
+	enum err told;	     /* the last error reported, */
 	uint64_t told_ms;    /* and when */
 	uint64_t rows[COPIER_TABLES], state_rows; /* of this run */
 };
 
-/* --- While both are there --- */
+/* --- While connected --- */
 
-/* Somebody else's lock on a table would be waited for in silence, for ever. */
+/* Without a timeout, another session's table lock would block the export
+ * silently and forever. */
 static enum err limit_locks(const struct exporter *x)
 {
 	const uint64_t ms = x->cli->timeout_ms;
@@ -92,7 +93,8 @@ static void disconnect_both(struct exporter *x)
 	asker_close(&x->asker);
 }
 
-/* Where the node is further, the next block's parent is compared instead. */
+/* If the node is ahead of the database, the next block's parent hash is
+ * compared instead. */
 static enum err node_height(struct exporter *x, uint64_t *height)
 {
 	const struct export_cursor *c = &x->cursor;
@@ -102,7 +104,8 @@ static enum err node_height(struct exporter *x, uint64_t *height)
 	*height = json_get_number(status, "height");
 	if (!e && *height < c->height)
 		e = export_refuse(&x->error, ERR_NOT_READY,
-				  "status tells whether it is catching up",
+				  "`bcai-gov status` shows whether the node is "
+				  "catching up",
 				  "the node is at height %" PRIu64
 				  ", behind the database at %" PRIu64,
 				  *height, c->height);
@@ -138,7 +141,8 @@ static enum err run_round(struct exporter *x)
 	uint64_t target;
 	enum err e = node_height(x, &target);
 
-	/* Over HTTP only the next block shows that one is whole. */
+	/* Over HTTP, a block is known to be complete only once the next
+	 * exists. */
 	if (x->cli->remote && !x->once && target > 0)
 		target--;
 	if (!e)
@@ -158,7 +162,9 @@ static enum err run_rounds(struct exporter *x)
 		if (e || x->once)
 			return e;
 		if (!x->level)
-			cli_note(x->cli, "the schema %s follows from height %s",
+			cli_note(x->cli,
+				 "schema %s is in sync at height %s; following "
+				 "new blocks",
 				 x->schema, show_count(x->cursor.height));
 		x->level = true;
 		x->trouble_ms = 0;
@@ -167,10 +173,10 @@ static enum err run_rounds(struct exporter *x)
 	}
 }
 
-/* --- Trouble --- */
+/* --- Errors and retries --- */
 
-/* The lock may be that of our own session, which the server has not seen die.
- */
+/* Is the error transient? A lock may belong to our own previous session, if the
+ * server has not yet noticed that it ended. */
 static bool may_pass(enum err e)
 {
 	static const enum err CODES[] = {
@@ -186,8 +192,8 @@ static bool may_pass(enum err e)
 	return false;
 }
 
-/* Wait before the next attempt; false when there is to be none. Old blocks are
- * waited for only as long as a node may need to find its peers. */
+/* Wait before the next attempt; returns false to give up. Pruned blocks are
+ * retried only for as long as a node may need to find its peers. */
 static bool outwait(struct exporter *x, enum err e)
 {
 	const uint64_t now = clock_mono_ms();
@@ -201,7 +207,7 @@ static bool outwait(struct exporter *x, enum err e)
 	if ((x->once || e == ERR_PRUNED) && lasted >= x->cli->timeout_ms)
 		return false;
 	if (e != x->told || now - x->told_ms >= TELL_AGAIN_MS) {
-		cli_note(x->cli, "%s; waiting", x->error.message);
+		cli_note(x->cli, "%s; retrying", x->error.message);
 		x->told = e;
 		x->told_ms = now;
 	}
@@ -213,7 +219,7 @@ static bool outwait(struct exporter *x, enum err e)
 
 /* --- The command --- */
 
-/* Any moment is a good one: the server rolls back what is not committed. */
+/* It is safe to exit at any time: the server rolls back uncommitted work. */
 static void on_stop(int number)
 {
 	(void)number;
@@ -232,7 +238,8 @@ static enum err take_words(struct exporter *x, struct err_text *text)
 	if (!e && from &&
 	    (!cli_shown_number(from, &x->from) || x->from == 0 ||
 	     x->from > INT64_MAX))
-		e = err_set(text, ERR_USAGE, "--from is a height, from 1 on");
+		e = err_set(text, ERR_USAGE,
+			    "--from must be a height of at least 1");
 	if (!e)
 		e = database_check_target(target, &has_password, text);
 	if (e)
@@ -247,7 +254,7 @@ static enum err take_words(struct exporter *x, struct err_text *text)
 static void show_summary(struct cli *cli, const json_t *o)
 {
 	(void)cli;
-	printf("the schema %s is at height %s: %s, %s and %s were added\n",
+	printf("schema %s is at height %s: added %s, %s and %s\n",
 	       json_get_text(o, "schema"),
 	       show_thousands(json_get_text(o, "height")),
 	       show_some(json_get_number(o, "blocks"), "block"),
@@ -293,12 +300,14 @@ static int cmd_EXPORT_POSTGRES(struct cli *cli)
 }
 
 static const struct cli_option EXPORT_POSTGRES_OPTIONS[] = {
-	{"schema", "NAME", false, "where the tables are; bcai"},
-	{"once", NULL, false, "catch up with the node and end"},
-	{"from", "HEIGHT", false, "begin a new schema's history there; 1"},
+	{"schema", "NAME", false,
+	 "Schema that contains the tables (default: bcai)"},
+	{"once", NULL, false, "Exit after catching up with the node"},
+	{"from", "HEIGHT", false,
+	 "First height to export into a new schema (default: 1)"},
 	{"no-contents", NULL, false,
-	 "do not ask what each transaction says: faster, above all with "
-	 "--node"},
+	 "Do not fetch the contents of transactions; this is faster, "
+	 "especially with --node"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_EXPORT_POSTGRES = {
@@ -306,8 +315,13 @@ const struct cli_command COMMAND_EXPORT_POSTGRES = {
 	.group = CLI_GROUP_STREAM,
 	.arguments_max = 1,
 	.arguments = "[DATABASE]",
-	.doc = "follow the ledger into PostgreSQL: a name, URI or conninfo; "
-	       "absent: as PG* variables say",
+	.doc = "Export the ledger to PostgreSQL continuously",
+	.details = "DATABASE is a database name, a URI or a libpq connection "
+		   "string. Without it, the PG* environment variables apply. "
+		   "The command runs until it is interrupted, unless --once is "
+		   "given, and reconnects if the node or the database becomes "
+		   "unavailable. A later run continues at the last exported "
+		   "height.",
 	.options = EXPORT_POSTGRES_OPTIONS,
 	.no_dry_run = true,
 	.run = cmd_EXPORT_POSTGRES,

@@ -59,7 +59,8 @@ static enum err apply_batch(struct history *h, const struct batch_ref *ref,
 	if (e == ERR_OK)
 		e = batch_digest(&digest, &h->genesis, &batch, h->text);
 	if (e != ERR_OK || !hash_equal(&digest, &ref->digest))
-		return damaged(h, "a batch is not the one it names");
+		return damaged(h,
+			       "a transaction batch does not match its digest");
 	for (uint32_t i = 0; !h->is_old && i < batch.count; i++) {
 		const struct tx_place place = {.batch = number, .index = i};
 		struct tx tx;
@@ -87,7 +88,7 @@ static enum err apply_batches(struct history *h, const struct stored_block *b)
 
 		e = blockstore_get(h->store, &key, &raw, &size);
 		if (e == ERR_NOT_FOUND)
-			e = damaged(h, "a batch is missing");
+			e = damaged(h, "a transaction batch is missing");
 		if (!e)
 			e = apply_batch(h, &b->refs[i], i,
 					(struct bytes){raw, size});
@@ -103,7 +104,8 @@ static enum err check_payload(struct history *h, const struct stored_block *b)
 	if (b->ref_count > 0)
 		payload_root(&root, b->refs, b->ref_count);
 	if (!hash_equal(&root, &b->header.payload))
-		return damaged(h, "its header names other batches");
+		return damaged(
+			h, "its transaction batches do not match its header");
 	return ERR_OK;
 }
 
@@ -116,14 +118,16 @@ static enum err check_header(struct history *h, const struct stored_block *b)
 	    !hash_equal(&header->parent, &h->last) ||
 	    header->epoch != before->epoch + h->sealed ||
 	    header->time_ms < before->time_ms)
-		return damaged(h, "it does not follow from the one before");
+		return damaged(
+			h, "it is not a valid successor of the previous block");
 	return check_payload(h, b);
 }
 
 static enum err check_results(struct history *h, const struct stored_block *b)
 {
 	if (b->result_count != h->update.result_count)
-		return damaged(h, "other transactions took effect");
+		return damaged(h, "the replay produced a different number of "
+				  "transaction results");
 	for (size_t i = 0; i < b->result_count; i++) {
 		const struct ledger_result *was = &b->results[i];
 		const struct ledger_result *is = &h->update.results[i];
@@ -133,7 +137,8 @@ static enum err check_results(struct history *h, const struct stored_block *b)
 		    was->proposal != is->proposal ||
 		    was->place.batch != is->place.batch ||
 		    was->place.index != is->place.index)
-			return damaged(h, "a transaction has another outcome");
+			return damaged(h, "the replay produced a different "
+					  "transaction result");
 	}
 	return ERR_OK;
 }
@@ -158,7 +163,8 @@ static enum err check_checkpoint(struct history *h)
 		e = damaged(h, "its checkpoint cannot be read");
 	else if (!hash_equal(&c.checkpoint.state_root, &root) ||
 		 !hash_equal(&c.checkpoint.block, &h->last))
-		e = damaged(h, "its checkpoint is of another state");
+		e = damaged(h,
+			    "its checkpoint does not match the replayed state");
 	else if (checkpoint_certificate_verify(&c, &h->voters, &h->genesis,
 					       epochs_check_signature, NULL))
 		e = err_set(h->text, ERR_BAD_CERTIFICATE,
@@ -182,21 +188,25 @@ static enum err check_seal(struct history *h, const struct block_header *header)
 	if (next)
 		validator_set_hash(&digest, &h->genesis, next);
 	if (!hash_equal(&digest, &header->set_change))
-		return damaged(h, "it names other validators than are next");
+		return damaged(
+			h, "its next validator set does not match the state");
 	e = blockstore_load_seal(h->store, &l, header->epoch);
 	if (e == ERR_NOT_FOUND)
-		return damaged(h, "what ended its epoch is missing");
+		return damaged(h, "the proof of the end of its consensus epoch "
+				  "is missing");
 	if (e == ERR_DATA_DAMAGED)
-		return damaged(h, "what ended its epoch cannot be read");
+		return damaged(h, "the proof of the end of its consensus epoch "
+				  "cannot be read");
 	if (e)
 		return e;
 	block_digest(&digest, &h->genesis, &l->seal.headers[0]);
 	if (!hash_equal(&digest, &h->last))
-		e = damaged(h, "another block ended its epoch");
+		e = damaged(h, "the proof of the end of its consensus epoch is "
+			       "for a different block");
 	else if (epoch_seal_verify(&l->seal, &h->voters, &h->genesis,
 				   epochs_check_signature, NULL))
 		e = err_set(h->text, ERR_BAD_CERTIFICATE,
-			    "the end of epoch %u at block %" PRIu64,
+			    "the end of consensus epoch %u at block %" PRIu64,
 			    header->epoch, h->height);
 	free(l);
 	h->sum->epochs++;
@@ -219,7 +229,8 @@ static enum err check_block(struct history *h, const struct stored_block *b)
 	if (e)
 		return e;
 	if (ledger_block_check(h->ledger, &block, NULL))
-		return damaged(h, "it does not follow from the one before");
+		return damaged(
+			h, "it is not a valid successor of the previous block");
 	block_digest(&block.digest, &h->genesis, &b->header);
 	ledger_block_begin(h->ledger, &block);
 	e = apply_batches(h, b);
@@ -273,18 +284,19 @@ static enum err enter_next_epoch(struct history *h)
 	enum err e = blockstore_load_seal(h->store, &l, epoch);
 
 	if (e)
-		return err_set(
-			h->text, ERR_DATA_DAMAGED,
-			"what ended epoch %u is missing or cannot be read",
-			epoch);
+		return err_set(h->text, ERR_DATA_DAMAGED,
+			       "the proof of the end of consensus epoch %u is "
+			       "missing or cannot be read",
+			       epoch);
 	last = l->seal.headers[0];
 	free(l);
 	h->height = last.height;
 	block_digest(&h->last, &h->genesis, &last);
 	e = last.epoch == epoch ? check_seal(h, &last)
-				: damaged(h, "it ends another epoch");
+				: damaged(h, "it ends a different consensus "
+					     "epoch than expected");
 	if (!e && ledger_electorate(h->ledger, &h->voters, epoch + 1))
-		e = damaged(h, "it names validators that cannot be");
+		e = damaged(h, "its next validator set is invalid");
 	return e;
 }
 
@@ -302,9 +314,11 @@ static enum err check_snapshot(struct history *h,
 					  &h->genesis, epochs_check_signature,
 					  NULL))
 		return err_set(h->text, ERR_BAD_CERTIFICATE,
-			       "the snapshot of block %" PRIu64, h->height);
+			       "the state snapshot of block %" PRIu64,
+			       h->height);
 	if (ledger_last_block(h->ledger)->height != h->height)
-		return damaged(h, "its snapshot has another block's state");
+		return damaged(h, "its state snapshot contains the state of a "
+				  "different block");
 	h->last = head->certificate.checkpoint.block;
 	h->sum->state_root = head->certificate.checkpoint.state_root;
 	h->sealed = block_seals(&head->header);
@@ -339,7 +353,8 @@ static enum err open_snapshot(struct history *h,
 		e = check_snapshot(h, order->snapshot->head);
 	if (!e && (h->height < h->sum->base ||
 		   !has_header(h->store, &h->genesis, h->height, &h->last)))
-		e = damaged(h, "the snapshot is of a block that is not stored");
+		e = damaged(h, "the state snapshot refers to this block, but "
+			       "it is not stored");
 	return e;
 }
 
@@ -356,7 +371,7 @@ static enum err check_old_block(struct history *h, struct hash *wanted)
 	block_digest(&digest, &h->genesis, &b.block.header);
 	e = hash_equal(&digest, wanted)
 		    ? check_payload(h, &b.block)
-		    : damaged(h, "the next one does not follow from it");
+		    : damaged(h, "it is not the parent of the next block");
 	if (!e)
 		e = apply_batches(h, &b.block);
 	*wanted = b.block.header.parent;
@@ -379,7 +394,7 @@ static enum err check_old_blocks(struct history *h, struct progress *progress)
 	h->is_old = false;
 	if (!e && h->height > 0 &&
 	    !has_header(h->store, &h->genesis, h->height, &wanted))
-		e = damaged(h, "the next one does not follow from it");
+		e = damaged(h, "it is not the parent of the next block");
 	return e;
 }
 
@@ -405,10 +420,10 @@ enum err history_find_snapshot(struct snapshot_file **out, struct store *store,
 		return e;
 	/* Not as damage, whose hint would have the last copy wiped. */
 	return err_set(text, ERR_CHECK_FAILED,
-		       "the blocks begin behind height %" PRIu64
-		       ", and no snapshot proves the state. The node starts "
-		       "without one and makes one at its next checkpoint; "
-		       "if its network is lost, copy db to the validators",
+		       "the stored blocks begin after height %" PRIu64
+		       ", and no state snapshot proves the state; start the "
+		       "node, which creates a snapshot at its next checkpoint; "
+		       "if the network is lost, copy db to the validators",
 		       base);
 }
 
@@ -428,8 +443,8 @@ enum err history_check_chunks(const struct snapshot_file *f,
 	return err_set(
 		text, ERR_CHECK_FAILED,
 		"the node's file " SNAPSHOT_FOLDER "/%" PRIu64
-		" is damaged: stop the node, remove that file and keep db; "
-		"it makes another at its next checkpoint",
+		" is corrupt; stop the node and delete that file, but keep db; "
+		"the node creates a new snapshot at its next checkpoint",
 		f->head->header.height);
 }
 
@@ -446,12 +461,14 @@ static enum err check_final_block(struct history *h, struct bytes raw)
 	struct reader r;
 
 	if (blockstore_header(h->store, &header, h->height))
-		return damaged(h, "it is final, but missing");
+		return damaged(h, "it is finalised but missing");
 	if (h->height > h->sum->snapshot + h->sum->blocks)
-		return damaged(h, "a block before it is missing");
+		return damaged(h, "an earlier block is missing");
 	if (header.epoch < voters.epoch &&
 	    ledger_electorate(h->ledger, &voters, header.epoch))
-		return damaged(h, "the validators of its epoch are unknown");
+		return damaged(
+			h,
+			"the validator set of its consensus epoch is unknown");
 	reader_init(&r, raw.data, raw.size);
 	certificate_read(&r, &c);
 	if (!reader_done(&r) || c.what.kind != VOTE_FINALIZE ||
@@ -462,7 +479,8 @@ static enum err check_final_block(struct history *h, struct bytes raw)
 			       "the finalization of block %" PRIu64, h->height);
 	block_digest(&digest, &h->genesis, &header);
 	if (!hash_equal(&digest, &c.what.digest))
-		return damaged(h, "another block is final there");
+		return damaged(h, "the finalization at this height is for a "
+				  "different block");
 	if (h->height > h->sum->final_height)
 		h->sum->final_height = h->height;
 	return ERR_OK;
@@ -496,9 +514,10 @@ static bool refuse_record(void *context, struct bytes key, struct bytes value)
 	struct history *h = context;
 
 	(void)value;
-	h->error = err_set(h->text, ERR_DATA_DAMAGED,
-			   "a record of kind '%c' lies beyond the last block",
-			   key.data[0]);
+	h->error = err_set(
+		h->text, ERR_DATA_DAMAGED,
+		"a record of kind '%c' refers to a height after the last block",
+		key.data[0]);
 	return false;
 }
 
@@ -547,10 +566,10 @@ static enum err check_state(struct history *h)
 	if (e || hash_equal(&stored, &h->sum->state_root))
 		return e;
 	return err_set(h->text, ERR_DATA_DAMAGED,
-		       "the stored state is not the one that the %" PRIu64
-		       " blocks%s make",
+		       "the stored state does not match the result of "
+		       "replaying %" PRIu64 " blocks%s",
 		       h->sum->blocks,
-		       h->sum->snapshot ? " behind the snapshot" : "");
+		       h->sum->snapshot ? " after the state snapshot" : "");
 }
 
 static enum err open_history(struct history *h,
@@ -560,16 +579,19 @@ static enum err open_history(struct history *h,
 	enum err e = blockstore_base(h->store, &h->sum->base);
 
 	if (e)
-		return err_set(h->text, e,
-			       "where the blocks begin cannot be read");
+		return err_set(
+			h->text, e,
+			"the height of the oldest stored block cannot be read");
 	genesis_hash(&h->genesis, order->genesis);
 	if (epochs_first(&h->voters, order->genesis))
-		return err_set(h->text, ERR_GENESIS, "the validators' weights");
+		return err_set(h->text, ERR_GENESIS,
+			       "the validators' weights are invalid");
 	if (order->snapshot)
 		return open_snapshot(h, order);
 	if (h->sum->base > 0)
-		return err_set(h->text, ERR_DATA_DAMAGED,
-			       "there is neither block 1 nor a snapshot");
+		return err_set(
+			h->text, ERR_DATA_DAMAGED,
+			"neither block 1 nor a state snapshot is stored");
 	block_genesis(&header, &h->last, &h->genesis, order->genesis->time_ms);
 	return ledger_new(&h->ledger, order->genesis, &NOWHERE, h->text);
 }
@@ -644,29 +666,33 @@ void history_show(const json_t *o)
 	const char *good = show_mark(true);
 
 	if (by_snapshot)
-		printf("the snapshot of height %s is the state that its "
-		       "validators certified %s\n",
+		printf("the state snapshot at height %s is certified by the "
+		       "validators %s\n",
 		       figure(o, "snapshot_height"), good);
 	if (json_get_number(o, "linked_blocks"))
-		printf("%s blocks from height %s lead to it, with their "
-		       "batches; they were not replayed %s\n",
+		printf("%s blocks from height %s and their transaction batches "
+		       "link to the snapshot (not replayed) %s\n",
 		       figure(o, "linked_blocks"), figure(o, "first_height"),
 		       good);
-	printf("%s blocks and %s transactions from the %s on make the stored "
-	       "state %s\n",
+	printf("replaying %s blocks and %s transactions from the %s reproduces "
+	       "the stored state %s\n",
 	       figure(o, "blocks"), figure(o, "transactions"),
 	       by_snapshot ? "snapshot" : "genesis", good);
-	printf("final up to height %s by a quorum's signatures, %s checkpoints "
-	       "agree %s\n",
+	printf("finalised up to height %s with a quorum of signatures; %s "
+	       "checkpoints match %s\n",
 	       figure(o, "final_height"), figure(o, "checkpoints"), good);
 	if (unsigned_blocks)
-		printf("no certificate here covers the %s behind that\n",
+		printf("no stored certificate covers the %s after that "
+		       "height\n",
 		       show_some(unsigned_blocks, "block"));
 	if (json_get_number(o, "epochs"))
-		printf("%s ended as their validators signed %s\n",
-		       show_some(json_get_number(o, "epochs"), "epoch"), good);
+		printf("%s ended with a valid certificate %s\n",
+		       show_some(json_get_number(o, "epochs"),
+				 "consensus epoch"),
+		       good);
 	if (json_get_number(o, "closed_votes"))
-		printf("%s ballots of %s are those that were counted %s\n",
+		printf("%s ballots of %s match the ballots that were counted "
+		       "%s\n",
 		       figure(o, "closed_ballots"),
 		       show_some(json_get_number(o, "closed_votes"),
 				 "closed vote"),
@@ -675,5 +701,5 @@ void history_show(const json_t *o)
 		printf("the ballots of %s are still to be fetched from peers\n",
 		       show_some(json_get_number(o, "lacking_votes"),
 				 "closed vote"));
-	printf("root %s\n", json_get_text(o, "state_root"));
+	printf("state root %s\n", json_get_text(o, "state_root"));
 }

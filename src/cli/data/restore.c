@@ -1,5 +1,6 @@
-/* Whether a backup may go into this data directory, and with which key. No sign
- * log is written here but that of a key made here. SPEC backup 6. */
+/* The `restore` command. It decides whether a backup may be restored into the
+ * data directory, and which node key is used. It creates a sign log only for a
+ * key that it has just generated. SPEC backup 6. */
 #include "cli/data/backup_verify.h"
 
 #include "backup/secrets.h"
@@ -21,7 +22,7 @@
 #define SIGN_LOG  "keys/sign.log"
 #define OLD_STORE "db/" UNPACK_OLD_FOLDER
 
-/* --- What is there --- */
+/* --- Checks of the data directory --- */
 
 static enum err check_network(const struct cli *cli, const struct hash *genesis,
 			      struct err_text *text)
@@ -33,10 +34,10 @@ static enum err check_network(const struct cli *cli, const struct hash *genesis,
 		return ERR_OK;
 	e = data_dir_genesis(cli, &found, text);
 	if (!e && !hash_equal(&found, genesis))
-		return err_set(
-			text, ERR_DATA_OTHER_NETWORK,
-			"genesis.json in %.150s is not that of the backup",
-			cli->data_dir);
+		return err_set(text, ERR_DATA_OTHER_NETWORK,
+			       "genesis.json in %.150s differs from the "
+			       "genesis in the backup",
+			       cli->data_dir);
 	return cli_flag(cli, "replace") ? ERR_OK : e;
 }
 
@@ -46,23 +47,27 @@ static enum err check_room(const struct cli *cli, struct err_text *text)
 	char log[FILE_PATH_BYTES];
 
 	if (!file_path(log, dir, SIGN_LOG) && signlog_has_moved(log))
-		return err_set(text, ERR_KEY_MOVED, "validator export took it");
+		return err_set(text, ERR_KEY_MOVED,
+			       "`validator export` moved the key and the sign "
+			       "log out of this directory");
 	if (file_is_there(dir, "db/CURRENT") && !cli_flag(cli, "replace"))
-		return err_set(
-			text, ERR_FILE_EXISTS,
-			"%.150s has a node's store; --replace puts it aside",
-			dir);
+		return err_set(text, ERR_FILE_EXISTS,
+			       "%.150s already has a database; use --replace "
+			       "to move it to db/before-restore; keep the "
+			       "directory and its keys",
+			       dir);
 	if (file_is_there(dir, OLD_STORE))
 		return err_set(
 			text, ERR_FILE_EXISTS,
-			"%.150s/" OLD_STORE
-			" has the store that an earlier restore put aside",
+			"%.120s/" OLD_STORE
+			" contains the database that an earlier restore "
+			"replaced; move only that subdirectory away first",
 			dir);
 	return ERR_OK;
 }
 
-/* What can be refused before a large file is read. It makes no folder, and is
- * asked again under the lock that the restore holds. */
+/* Checks that can fail before a large file is read. They create no directory,
+ * and are repeated under the lock that the restore holds. */
 static enum err check_early(const struct cli *cli, struct err_text *text)
 {
 	struct data_lock *lock = NULL;
@@ -76,7 +81,7 @@ static enum err check_early(const struct cli *cli, struct err_text *text)
 	return e ? e : check_room(cli, text);
 }
 
-/* Under any passphrase. */
+/* Compares the public parts, so the passphrases may differ. */
 static bool is_same_key(const char *path, struct bytes file)
 {
 	struct key_file keys[2];
@@ -114,16 +119,16 @@ static enum err check_keys(const char *dir, struct bytes secrets,
 		if (strcmp(name, BACKUP_CONFIG_NAME) != 0 &&
 		    file_is_there(dir, name) && !file_path(path, dir, name) &&
 		    !is_same_key(path, file))
-			return err_set(
-				text, ERR_KEY_EXISTS,
-				"%.150s is not the key in the backup: move it "
-				"away, or keep it with --without-keys",
-				path);
+			return err_set(text, ERR_KEY_EXISTS,
+				       "%.150s differs from the key in the "
+				       "backup; keep it with --without-keys, "
+				       "or restore into another directory",
+				       path);
 	}
 	return ERR_OK;
 }
 
-/* A sign log that has lost its key waits for that one. */
+/* A sign log without its key must not be paired with a different key. */
 static enum err check_log(const char *dir, const struct checked_backup *b,
 			  struct err_text *text)
 {
@@ -137,10 +142,11 @@ static enum err check_log(const char *dir, const struct checked_backup *b,
 	if (b->secrets.size > 0 &&
 	    signlog_check(log, &is, NULL) != ERR_DATA_OTHER_KEY)
 		return ERR_OK;
-	return err_set(text, ERR_FILE_EXISTS,
-		       "%.150s is of a key that was here before: put that key "
-		       "back, or move its log away",
-		       log);
+	return err_set(
+		text, ERR_FILE_EXISTS,
+		"%.120s belongs to a key that is missing; do not delete it: "
+		"put that key back, or restore into another directory",
+		log);
 }
 
 static enum err read_key(const char *dir, struct public_key *out,
@@ -171,8 +177,8 @@ static enum err check_place(struct cli *cli, struct checked_backup *b,
 		e = checked_backup_unlock(b, cli, text);
 	if (e == ERR_KEY_NO_PASSPHRASE)
 		return err_set(text, e,
-			       "the backup holds keys; --without-keys restores "
-			       "the rest");
+			       "the backup contains encrypted keys; use "
+			       "--without-keys to restore only the data");
 	if (!e)
 		e = check_keys(cli->data_dir, b->secrets, text);
 	return e ? e : check_log(cli->data_dir, b, text);
@@ -193,7 +199,7 @@ static enum err make_key(const char *stage, const struct passphrase *passphrase,
 	return e;
 }
 
-/* A thread writes the data aside while the backup is being proven. */
+/* A thread stages the data while the backup is being verified. */
 struct fill {
 	const char *dir;
 	const struct backup_file *file;
@@ -232,7 +238,7 @@ static enum err prove_and_fill(const struct cli *cli, struct checked_backup *b,
 
 	progress_begin(p, cli, "restoring", "MB", b->file->size / BACKUP_MB);
 	if (pthread_create(&thread, NULL, run_fill, f) != 0)
-		return err_set(text, ERR_NO_MEMORY, "no thread could be made");
+		return err_set(text, ERR_NO_MEMORY, "cannot create a thread");
 	e = checked_backup_prove(b, cli, false, text);
 	atomic_store(e ? &f->refuted : &f->proven, true);
 	pthread_join(thread, NULL);
@@ -264,8 +270,9 @@ static enum err unpack(struct cli *cli, struct checked_backup *b,
 		e = make_key(fill.stage, passphrase, text);
 	passphrase_free(&passphrase);
 	if (e && unpack_drop(dir, NULL))
-		cli_note(cli, "what was written stays until the next start or "
-			      "restore");
+		cli_note(cli,
+			 "cannot remove the temporary files of this restore; "
+			 "the next start or restore removes them");
 	return e ? e : unpack_commit(dir, &b->file->hash, text);
 }
 
@@ -282,7 +289,8 @@ static enum err restore(struct cli *cli, struct checked_backup *b,
 	if (!e)
 		e = unpack_recover(cli->data_dir, &finished, text);
 	if (!e && !hash_is_zero(&finished))
-		cli_note(cli, "a restore that had broken off is finished now");
+		cli_note(cli,
+			 "completed an earlier restore that was interrupted");
 	is_done = hash_equal(&finished, &b->file->hash);
 	if (!e && !is_done)
 		e = check_place(cli, b, text);
@@ -293,7 +301,7 @@ static enum err restore(struct cli *cli, struct checked_backup *b,
 	return e;
 }
 
-/* --- What came of it --- */
+/* --- Output --- */
 
 static bool has_cut_urls(const char *dir, const struct backup_about *about)
 {
@@ -322,25 +330,27 @@ static void show_restored(struct cli *cli, const json_t *o)
 	const bool same = strcmp(node, json_get_text(o, "made_by")) == 0;
 
 	checked_backup_show(cli, o);
-	printf("\n%s is restored as node %s\n", dir, node);
+	printf("\nrestored %s as node %s\n", dir, node);
 	if (!same)
-		puts("that is not the node of the backup: see that config.yaml "
-		     "has its own addresses");
+		puts("this is not the node that was backed up; check that "
+		     "config.yaml has this node's own addresses");
 	if (!says(o, "has_sign_log"))
-		printf("it has no sign log, so it follows and does not "
-		       "validate; for a validator, once no\nother machine has "
-		       "its key: bcai-gov --data-dir %s key recall\n",
+		printf("the node has no sign log, so it follows the ledger but "
+		       "does not validate\nto validate, make sure that no "
+		       "other machine has its key, then run:\n  bcai-gov "
+		       "--data-dir %s key recover-sign-log\n",
 		       dir);
 	else if (same)
-		puts("its sign log is the one that was there");
+		puts("the existing sign log was kept");
 	if (says(o, "lacks_credentials"))
-		puts("the URLs in config.yaml have lost passwords, paths and "
-		     "queries: put them back");
+		puts("the backup omits the passwords, paths and queries of the "
+		     "URLs in config.yaml; add them again");
 	if (says(o, "replaced"))
-		printf("the old store is in %s/" OLD_STORE
-		       ": remove it when the node runs\n",
+		printf("the previous database is in %s/" OLD_STORE
+		       "; once the node runs, you can delete that subdirectory "
+		       "(never keys/ or the sign log)\n",
 		       dir);
-	printf("start it: bcai-govd --data-dir %s\n", dir);
+	printf("start the node with: bcai-govd --data-dir %s\n", dir);
 }
 
 static int cmd_RESTORE(struct cli *cli)
@@ -379,10 +389,12 @@ static int cmd_RESTORE(struct cli *cli)
 }
 
 static const struct cli_option RESTORE_OPTIONS[] = {
-	{"genesis-hash", "HASH", false, "the network that it must be of"},
-	{"without-keys", NULL, false, "do not take the keys that it holds"},
+	{"genesis-hash", "HASH", false,
+	 "Fail unless the backup belongs to the network with this genesis "
+	 "hash"},
+	{"without-keys", NULL, false, "Do not restore the keys in the backup"},
 	{"replace", NULL, false,
-	 "put a store that is there aside, into db/before-restore"},
+	 "Replace an existing database, which is moved to db/before-restore"},
 	OPTION_ENCRYPT,
 	OPTIONS_END};
 
@@ -392,8 +404,14 @@ const struct cli_command COMMAND_RESTORE = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE",
-	.doc = "make a data directory of a backup; keys and sign log that are "
-	       "there stay",
+	.doc = "Restore a data directory from a backup",
+	.details =
+		"The node must be stopped. The backup is verified before any "
+		"data is replaced. Existing keys and an existing sign log are "
+		"always kept. If neither the directory nor the backup provides "
+		"a node key, a new key is generated. A backup contains no sign "
+		"log, so a validator that has lost its sign log needs `key "
+		"recover-sign-log` before it validates again.",
 	.options = RESTORE_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,
