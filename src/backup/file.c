@@ -17,13 +17,13 @@
 static enum err damaged(struct err_text *text, uint64_t at)
 {
 	return err_set(text, ERR_CHECK_FAILED,
-		       "the backup is damaged from byte %" PRIu64 " on", at);
+		       "the backup is corrupt at or after byte %" PRIu64, at);
 }
 
 static enum err cut_short(const struct backup_file *f, struct err_text *text)
 {
 	return err_set(text, ERR_CHECK_FAILED,
-		       "the backup is cut short: it ends after %" PRIu64
+		       "the backup is truncated: it ends after %" PRIu64
 		       " bytes",
 		       f->size);
 }
@@ -70,7 +70,7 @@ enum err backup_file_frame(const struct backup_file *f,
 						      : ERR_OK;
 }
 
-/* --- From the first byte to the last --- */
+/* --- Sequential reading --- */
 
 struct walk {
 	struct hasher hasher;
@@ -100,8 +100,8 @@ static enum err take(struct walk *w, size_t size)
 	return e;
 }
 
-/* With a key twice, or out of order, a restore would write what no lookup of
- * the verification has seen. */
+/* Reject duplicate and unordered keys: a restore would write records that the
+ * verification's lookups never saw. */
 static bool page_follows(struct walk *w, struct bytes page)
 {
 	struct bytes last = {w->last_key, w->last_size}, key, value;
@@ -197,13 +197,13 @@ static enum err walk(const struct backup_file *f, struct hash *sum,
 		return e;
 	hasher_final(&w.hasher, sum);
 	if (!hash_equal(sum, &written))
-		return err_set(text, ERR_CHECK_FAILED,
-			       "the backup is damaged: its bytes have another "
-			       "hash than when it was written");
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the backup is corrupt: its checksum does not match");
 	if (w.at + HASH_BYTES != f->size)
 		return err_set(text, ERR_CHECK_FAILED,
 			       "the backup ends after %" PRIu64
-			       " bytes, and the file goes on",
+			       " bytes, but the file has trailing data",
 			       w.at + HASH_BYTES);
 	return ERR_OK;
 }
@@ -229,7 +229,7 @@ struct opening {
 	void *context;
 };
 
-/* When there is no room for another mark, every second one goes. */
+/* When the array of marks is full, every second mark is dropped. */
 static void mark_page(struct backup_file *f, size_t most, uint64_t at)
 {
 	if (f->pages++ % f->stride != 0)
@@ -272,8 +272,9 @@ static enum err read_about(struct backup_file *f, struct err_text *text)
 	if (!backup_about_read(&f->about, raw) || f->pages == 0 ||
 	    f->parts[BACKUP_GENESIS].size == 0 ||
 	    (f->about.snapshot > 0) != (f->parts[BACKUP_SNAPSHOT].size > 0))
-		return err_set(text, ERR_CHECK_FAILED,
-			       "the backup does not hold what it says");
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the contents of the backup do not match its metadata");
 	return ERR_OK;
 }
 
@@ -288,7 +289,7 @@ enum err backup_file_open(struct backup_file **out, int fd, size_t marks,
 	assert(marks > 0 && marks % 2 == 0);
 	*out = NULL;
 	if (fstat(fd, &st) != 0)
-		return file_fail(text, errno, "look at", "the backup");
+		return file_fail(text, errno, "stat", "the backup");
 	o.f = mem_alloc(sizeof(*o.f));
 	o.f->fd = fd;
 	o.f->size = (uint64_t)st.st_size;

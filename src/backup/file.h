@@ -1,12 +1,13 @@
-/* Reading a backup: that its bytes are those that were written, and where its
- * parts are. Whether they tell the truth is the question of cli/data/history.h.
- */
+/* Reader of backup files. It checks that the bytes are unchanged since they
+ * were written, and locates the parts. cli/data/history.h verifies the
+ * contents. */
 #ifndef BCAI_BACKUP_FILE_H
 #define BCAI_BACKUP_FILE_H
 
 #include "backup/format.h"
 
-/* 8 MiB; up to 64 GiB of records every page has one. */
+/* Maximum number of page offsets in memory (8 MiB). Up to 64 GiB of records,
+ * every page has an offset. */
 #define BACKUP_MARKS ((size_t)1 << 20)
 
 struct backup_span {
@@ -19,7 +20,7 @@ struct backup_file {
 	struct hash hash;
 	struct backup_about about;
 	uint8_t *about_raw;
-	/* The bodies; of size 0 where there is none. */
+	/* The frame bodies; size 0 for a missing part. */
 	struct backup_span parts[BACKUP_PAGE];
 	uint64_t pages, pages_end;
 	/* Where the frame of every `stride`th page begins. */
@@ -28,7 +29,8 @@ struct backup_file {
 	uint64_t stride;
 };
 
-/* A page whole, with its records in order; other bodies in pieces. */
+/* A complete page with its records in order, or a piece of another frame
+ * body. */
 struct backup_piece {
 	enum backup_kind kind;
 	uint64_t start; /* in the file */
@@ -39,25 +41,27 @@ struct backup_piece {
 typedef enum err backup_visit(void *context, const struct backup_piece *piece,
 			      struct err_text *text);
 
-/* Reads all of it; `visit`, unless NULL, sees what is not yet known to be good.
- * `marks` is even. ERR_CHECK_FAILED, ERR_DATA_NEWER, ERR_IO. */
+/* Read and check the entire file. `visit` may be NULL; it receives the data
+ * before the hash has been checked. `marks` must be even. Errors:
+ * ERR_CHECK_FAILED, ERR_DATA_NEWER, ERR_IO. */
 enum err backup_file_open(struct backup_file **out, int fd, size_t marks,
 			  backup_visit *visit, void *context,
 			  struct err_text *text) MUST_USE;
 void backup_file_close(struct backup_file **f);
 
-/* Reads all of it again; with ERR_OK the bytes were the same. */
+/* Read the entire file again. ERR_OK means that it has not changed. */
 enum err backup_file_each(const struct backup_file *f, backup_visit *visit,
 			  void *context, struct err_text *text) MUST_USE;
 
 enum err backup_file_read(const struct backup_file *f, void *out,
 			  uint64_t start, size_t size,
 			  struct err_text *text) MUST_USE;
-/* A body; *out is the caller's to free, whatever the outcome. */
+/* Read the body of one part. The caller frees *out, even after an error. */
 enum err backup_file_part(const struct backup_file *f, uint8_t **out,
 			  enum backup_kind kind,
 			  struct err_text *text) MUST_USE;
-/* The frame that begins there; its body is within the file. */
+/* Read the frame header at offset `at`. On success its body is within the
+ * file. */
 enum err backup_file_frame(const struct backup_file *f,
 			   struct backup_frame *out, uint64_t at,
 			   struct err_text *text) MUST_USE;

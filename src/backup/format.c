@@ -60,17 +60,18 @@ static bool begins(struct bytes b, const char *text)
 	       memcmp(b.data, text, strlen(text)) == 0;
 }
 
-/* What people bring in the place of a backup. */
+/* Recognise files that users commonly pass instead of a backup. */
 static const char *what_else(struct bytes front)
 {
 	if (front.size == 0)
 		return "the file is empty";
 	if (begins(front, "\x1f\x8b") || begins(front, "\x28\xb5\x2f\xfd") ||
 	    begins(front, "\3757zXZ") || begins(front, "BZh"))
-		return "the file is compressed: unpack it first";
+		return "the file is compressed; decompress it first";
 	if (begins(front, "bcaimove"))
-		return "the file is no backup, but one for validator import";
-	return "the file is no backup: backup create makes one";
+		return "the file is an exported validator, not a backup; use "
+		       "`validator import`";
+	return "the file is not a backup made by `backup create`";
 }
 
 /* SPEC backup 1 */
@@ -86,17 +87,18 @@ enum err backup_words_end(size_t *end, struct bytes front,
 	if (!nul)
 		return err_set(
 			text, ERR_CHECK_FAILED,
-			"the backup is cut short, or its beginning is damaged");
+			"the backup is truncated, or its header is corrupt");
 	at = front.data + strlen(BACKUP_TITLE);
 	for (unsigned i = 0; i < VERSION_DIGITS && *at >= '0' && *at <= '9';
 	     i++)
 		version = 10 * version + (unsigned)(*at++ - '0');
 	if (*at != '\n' || version == 0)
 		return err_set(text, ERR_CHECK_FAILED,
-			       "the backup's first line is damaged");
+			       "the first line of the backup is corrupt");
 	if (version > BACKUP_VERSION)
 		return err_set(text, ERR_DATA_NEWER,
-			       "a backup of version %u; this program knows %u",
+			       "the backup has format version %u; this release "
+			       "supports version %u",
 			       version, BACKUP_VERSION);
 	*end = (size_t)(nul - front.data) + 1;
 	return ERR_OK;

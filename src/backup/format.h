@@ -1,5 +1,5 @@
-/* The bytes of a backup: words for people, then frames. doc/spec/backup.md.
- * No I/O. */
+/* The backup file format: a human-readable description, followed by frames. See
+ * doc/spec/backup.md. Performs no I/O. */
 #ifndef BCAI_BACKUP_FORMAT_H
 #define BCAI_BACKUP_FORMAT_H
 
@@ -16,11 +16,11 @@
 #define BACKUP_CONFIG_BYTES_MAX	 ((size_t)1 << 20)
 #define BACKUP_ABOUT_BYTES_MAX	 (BACKUP_CONFIG_BYTES_MAX + 256)
 #define BACKUP_SECRETS_BYTES_MAX ((size_t)16 << 20)
-/* A page ends with the record that fills it; the largest is a block's. */
+/* A page ends with the record that fills it. The largest record is a block. */
 #define BACKUP_PAGE_BYTES     ((size_t)64 << 10)
 #define BACKUP_PAGE_BYTES_MAX ((size_t)256 << 20)
 
-/* In the order in which they stand. */
+/* Frame kinds, in file order. */
 enum backup_kind {
 	BACKUP_ABOUT = 1,
 	BACKUP_SECRETS,
@@ -40,20 +40,21 @@ struct backup_frame {
 
 void backup_frame_write(uint8_t out[BACKUP_FRAME_BYTES], enum backup_kind kind,
 			uint64_t size);
-/* False: there is no such kind, or none of that size. */
+/* Returns false for an unknown kind, or a size that is invalid for the kind. */
 bool backup_frame_read(struct backup_frame *out,
 		       const uint8_t raw[BACKUP_FRAME_BYTES]) MUST_USE;
-/* In a data directory; from BACKUP_GENESIS to BACKUP_ANCHORS. */
+/* The part's file name in a data directory, for BACKUP_GENESIS to
+ * BACKUP_ANCHORS. */
 const char *backup_file_name(enum backup_kind kind);
 
-/* Where the frames begin, from the first bytes of a file. ERR_CHECK_FAILED,
- * ERR_DATA_NEWER. */
+/* Find the offset of the first frame, given the first bytes of a file. Errors:
+ * ERR_CHECK_FAILED, ERR_DATA_NEWER. */
 enum err backup_words_end(size_t *end, struct bytes front,
 			  struct err_text *text) MUST_USE;
 
 struct backup_about {
 	struct hash genesis;
-	struct public_key node; /* zeros: the folder had no key */
+	struct public_key node; /* zeros if the directory had no key */
 	uint64_t made_ms;
 	uint64_t height, base;
 	uint64_t snapshot; /* its height; 0: there is none */
@@ -62,22 +63,22 @@ struct backup_about {
 };
 
 void backup_about_write(struct writer *w, const struct backup_about *a);
-/* The configuration is lent by `raw`. */
+/* out->config points into `raw`. */
 bool backup_about_read(struct backup_about *out, struct bytes raw) MUST_USE;
 
-/* Records of a page, and files among the secrets. */
+/* The encoding of the records in a page and of the files in the secrets. */
 #define BACKUP_RECORD_EXTRA ((size_t)2 * VARINT_BYTES_MAX)
 void backup_record_write(struct writer *w, struct bytes key,
 			 struct bytes value);
-/* False at the end, or with a reader that has turned bad. */
+/* Returns false at the end of the data, or if the reader has failed. */
 bool backup_record_read(struct reader *r, struct bytes *key,
 			struct bytes *value);
-/* The beginning of a record is enough for this. */
+/* Read only the key; the rest of the record may be missing. */
 struct bytes backup_record_key(struct reader *r);
 /* Could a node have stored a record under this key, which is not empty? */
 bool backup_key_is_possible(struct bytes key);
 
-/* Takes the bytes of a backup as they are made. */
+/* Receives the bytes of a backup as they are produced. */
 typedef enum err backup_sink(void *context, struct bytes data,
 			     struct err_text *text);
 

@@ -46,7 +46,7 @@ enum err backup_output_init(struct backup_output *o, const char *path,
 	if (lstat(path, &other) == 0)
 		return err_set(text, ERR_FILE_EXISTS, "%s%s", path,
 			       S_ISDIR(other.st_mode)
-				       ? " is a folder: name a file in it"
+				       ? " is a directory; specify a file name"
 				       : "");
 	e = create(o, text);
 	o->shares_disk = !e && spared && fstat(o->fd, &own) == 0 &&
@@ -63,8 +63,8 @@ void backup_output_fini(struct backup_output *o)
 		unlink(o->temporary);
 }
 
-/* Piece by piece: one large sync would hold up those of votes. An error that is
- * told here is not told again by fsync. */
+/* Sync in pieces, because one large sync would delay the syncs of consensus
+ * votes. fsync does not repeat an error that is reported here. */
 static enum err flush(struct backup_output *o, struct err_text *text)
 {
 	struct statvfs disk;
@@ -78,8 +78,8 @@ static enum err flush(struct backup_output *o, struct err_text *text)
 	if (o->shares_disk && fstatvfs(o->fd, &disk) == 0 &&
 	    (uint64_t)disk.f_bavail * disk.f_frsize >> 20 < SPARE_MIB)
 		return err_set(text, ERR_DISK_FULL,
-			       "the backup would leave the node less than %u "
-			       "MiB: write it to another disk",
+			       "the backup would leave less than %u MiB free "
+			       "for the node; write it to another disk",
 			       SPARE_MIB);
 	return ERR_OK;
 }

@@ -1,6 +1,7 @@
-/* A backup on its way to the disk. It gets its name last, and never another
- * file's. Until then it has none where the file system allows that, so that a
- * killed run leaves nothing; elsewhere it is PATH.unfinished-XXXXXX. */
+/* Writer of a backup file. The file gets its name last, and never replaces
+ * another file. Until then it has no name if the file system supports that, so
+ * that a killed process leaves nothing behind. Otherwise it is
+ * PATH.unfinished-XXXXXX. */
 #ifndef BCAI_BACKUP_OUTPUT_H
 #define BCAI_BACKUP_OUTPUT_H
 
@@ -16,17 +17,18 @@ struct backup_output {
 	uint64_t size, flushed;
 };
 
-/* On the disk that `spared` is on, unless NULL, room is left for the node.
- * ERR_FILE_EXISTS, ERR_NOT_FOUND, ERR_DISK_FULL, ERR_IO. Finish it either way.
- */
+/* `spared` is a path on the node's disk, or NULL. If the backup goes to that
+ * disk, free space is reserved for the node. Call backup_output_fini even after
+ * an error. Errors: ERR_FILE_EXISTS, ERR_NOT_FOUND, ERR_DISK_FULL, ERR_IO. */
 enum err backup_output_init(struct backup_output *o, const char *path,
 			    const char *spared, struct err_text *text) MUST_USE;
-/* What has no name by now is gone. */
+/* Discards the file unless it was published. */
 void backup_output_fini(struct backup_output *o);
 
 enum err backup_output_put(struct backup_output *o, struct bytes data,
 			   struct err_text *text) MUST_USE;
-/* Adds the hash, and syncs. What is read afterwards comes from the disk. */
+/* Append the hash and sync. Later reads come from the disk, not from the
+ * cache. */
 enum err backup_output_end(struct backup_output *o,
 			   struct err_text *text) MUST_USE;
 enum err backup_output_publish(struct backup_output *o,

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A replay reads on at one place for each validator's batches, and a few more.
- */
+/* Cache size. A replay reads sequentially at one position for each validator's
+ * batches, and at a few more. */
 #define KEPT_PAGES 128u
-/* Of larger pages one is kept. */
+/* Only one page larger than this is cached. */
 #define KEPT_BYTES (4 * BACKUP_PAGE_BYTES)
 #define KEY_ROOM   (VARINT_BYTES_MAX + STORE_KEY_BYTES_MAX)
 
@@ -18,7 +18,8 @@ struct page {
 	size_t size;
 };
 
-/* It answers for the keys from its first to the next page's. */
+/* A cached page. It covers the keys from its first key to that of the next
+ * page. */
 struct kept_page {
 	struct page page;
 	struct bytes first, next; /* `next` is empty in the last page */
@@ -70,7 +71,7 @@ static enum err read_page(const struct backup_file *f, struct page *out,
 	return e;
 }
 
-/* The last page that does not begin behind `key`, or else the first. */
+/* The last page whose first key is not above `key`, or else the first page. */
 static enum err find_page(const struct backup_file *f, uint64_t *at,
 			  struct bytes key, struct err_text *text)
 {
@@ -170,7 +171,7 @@ static enum err pages_get(struct store *s, uint8_t **value, size_t *size,
 	return ERR_NOT_FOUND;
 }
 
-/* With a page of its own: a visit may look other keys up. */
+/* Uses a private page, because the visitor may look up other keys. */
 static enum err pages_scan(struct store *s, struct bytes prefix,
 			   struct bytes from, size_t limit, store_visit visit,
 			   void *context, struct err_text *text)
@@ -239,7 +240,7 @@ static enum err pages_write(struct store *s,
 	(void)batches;
 	(void)count;
 	(void)sync;
-	return err_set(text, ERR_IO, "a backup cannot be changed");
+	return err_set(text, ERR_IO, "a backup is read-only");
 }
 
 static void pages_close(struct store *s)

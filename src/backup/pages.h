@@ -1,13 +1,13 @@
-/* The pages of a backup as a store, so that what checks a node's data checks a
- * backup where it lies, without room for a copy. */
+/* A read-only store on the pages of a backup. It lets the code that verifies a
+ * node's data verify a backup in place, without disk space for a copy. */
 #ifndef BCAI_BACKUP_PAGES_H
 #define BCAI_BACKUP_PAGES_H
 
 #include "backup/file.h"
 #include "storage/store.h"
 
-/* For store_get, store_scan, store_last and store_close alone, from one thread.
- * `f` outlives it. */
+/* Supports only store_get, store_scan, store_last and store_close, from one
+ * thread. `f` must outlive the store. */
 struct store *backup_pages(const struct backup_file *f);
 
 #endif

@@ -12,14 +12,14 @@
 
 #define BLANKS	" \t\r\n"
 #define NO_HOST "https://removed.invalid"
-/* What is no URL grows when NO_HOST takes its place. */
+/* Maximum growth factor when NO_HOST replaces a malformed URL. */
 #define GROWTH 4u
-/* A shorter one has no room for a secret, and would grow by more. */
+/* A shorter URL cannot contain a secret, and would exceed GROWTH. */
 #define URL_BYTES_MIN 6u
-/* Of a longer word before :// the end counts as the scheme. */
+/* If the word before :// is longer, only its end counts as the scheme. */
 #define SCHEME_BYTES_MAX 24u
 
-/* To curl one slash is enough. */
+/* curl accepts a single slash after the scheme. */
 static bool is_http(const char *at)
 {
 	if (strncasecmp(at, "http", 4) != 0)
@@ -78,8 +78,8 @@ static size_t listed_size(const char *url)
 	return end;
 }
 
-/* Elsewhere a comma may be a password's. A quote at the end is that of a text
- * which has the URL as its last word. */
+/* Outside a list, a comma may be part of a password. A trailing quote belongs
+ * to a quoted string that ends with the URL. */
 static size_t url_size(const char *url, char before, bool in_list)
 {
 	size_t n;

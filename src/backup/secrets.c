@@ -104,7 +104,7 @@ static bool is_named(struct bytes path, const char *name)
 	       memcmp(path.data, name, path.size) == 0;
 }
 
-/* A restore writes there: it must not lead anywhere else. */
+/* A restore writes to this path, so it must stay inside keys/. */
 static bool is_key_path(struct bytes path)
 {
 	const size_t around = strlen(KEYS "/.key");
@@ -150,7 +150,7 @@ enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
 	*files = (struct bytes){NULL, 0};
 	if (size <= ENVELOPE_EXTRA_BYTES)
 		return err_set(text, ERR_CHECK_FAILED,
-			       "the backup holds no keys");
+			       "the backup contains no keys");
 	room = mem_alloc(size);
 	*files = (struct bytes){room, size - ENVELOPE_EXTRA_BYTES};
 	e = backup_file_part(f, &sealed, BACKUP_SECRETS, text);
@@ -160,7 +160,7 @@ enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
 		if (!e && !backup_secrets_hold(*files, &f->about.node))
 			e = ERR_CHECK_FAILED;
 		if (e)
-			err_set(text, e, "the keys in the backup");
+			err_set(text, e, "cannot open the keys in the backup");
 	}
 	free(sealed);
 	if (e)

@@ -1,5 +1,5 @@
-/* The keys of a data directory and its configuration as it is, encrypted
- * together. SPEC backup 3. */
+/* The encrypted part of a backup: the keys of a data directory and its
+ * unredacted configuration. SPEC backup 3. */
 #ifndef BCAI_BACKUP_SECRETS_H
 #define BCAI_BACKUP_SECRETS_H
 
@@ -8,14 +8,16 @@
 
 #define BACKUP_CONFIG_NAME "config.yaml"
 
-/* sealed->data is the caller's to free; `config` is a path, where nothing need
- * be. Those of keystore_info, ERR_TOO_LARGE, ERR_NO_MEMORY. */
+/* Encrypt the keys and the file at path `config`, which need not exist. The
+ * caller frees sealed->data. Errors: those of keystore_info, ERR_TOO_LARGE,
+ * ERR_NO_MEMORY. */
 enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
 			     const char *config,
 			     const struct passphrase *passphrase,
 			     struct err_text *text) MUST_USE;
 
-/* Records of backup_record_read: a path in a data directory, and the file.
+/* Decrypt the secrets into records for backup_record_read. Each record has a
+ * path relative to the data directory and the file's contents. Errors:
  * ERR_KEY_PASSPHRASE, ERR_CHECK_FAILED, ERR_NO_MEMORY. */
 enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
 			     const struct passphrase *passphrase,
@@ -23,7 +25,8 @@ enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
 /* Wipe, free and empty. */
 void backup_secrets_forget(struct bytes *files);
 
-/* Are they nothing but a configuration and keys, that node's among them? */
+/* True if `files` has only a configuration and keys, including the key of
+ * `node`. */
 bool backup_secrets_hold(struct bytes files, const struct public_key *node);
 
 #endif

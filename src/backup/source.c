@@ -13,7 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* A scan keeps all tables on the disk that the store had when it began. */
+/* Scan in slices, because a scan pins all tables that existed when it began. */
 #define SLICE_BYTES ((size_t)4 << 20)
 
 /* Files are replaced or appended to, so these bytes stay as they are. */
@@ -39,7 +39,7 @@ static enum err hold(struct held_file *f, int fd, const char *name,
 	if (fd < 0)
 		return file_fail(text, errno, "open", name);
 	if (fstat(fd, &st) != 0)
-		e = file_fail(text, errno, "look at", name);
+		e = file_fail(text, errno, "stat", name);
 	*f = (struct held_file){fd, (uint64_t)st.st_size};
 	if (f->size == 0)
 		close(fd);
@@ -80,8 +80,8 @@ enum err backup_source_open(struct backup_source **out,
 	*out = NULL;
 	if (snapshot < order->base)
 		return err_set(text, ERR_NOT_READY,
-			       "no snapshot proves its state; it makes one at "
-			       "the next checkpoint");
+			       "no state snapshot proves the node's state yet; "
+			       "the node creates one at the next checkpoint");
 	s = mem_alloc(sizeof(*s));
 	s->about = (struct backup_about){.genesis = order->genesis,
 					 .node = order->node,
@@ -149,13 +149,14 @@ static enum err take_view(struct backup_source *s, struct err_text *text)
 	if (a->base > a->snapshot)
 		return err_set(
 			text, ERR_BUSY,
-			"its snapshot was outdated meanwhile: try again");
+			"the node pruned blocks beyond its state snapshot "
+			"while the backup was starting; try again");
 	if (!ends_certified(s->view, a))
-		return err_set(text, ERR_NOT_READY,
-			       "the certificate of its last block has yet to "
-			       "come: let it run until it has caught up; if "
-			       "its network is lost, stop it and copy db and "
-			       "snapshots to the validators");
+		return err_set(
+			text, ERR_NOT_READY,
+			"the node has no certificate for its last block yet; "
+			"let it catch up; if the network is lost, stop the "
+			"node and copy db and snapshots to the validators");
 	return ERR_OK;
 }
 

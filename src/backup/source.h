@@ -1,6 +1,6 @@
-/* What goes into a backup, taken at one moment and written out at leisure: by a
- * node that runs, or by the command line of one that does not. No secret passes
- * through here. */
+/* The source of a backup: a consistent view of a node's data, which can be
+ * written out slowly. A running node uses it, and so does the command line for
+ * a stopped node. It handles no secrets. */
 #ifndef BCAI_BACKUP_SOURCE_H
 #define BCAI_BACKUP_SOURCE_H
 
@@ -18,19 +18,20 @@ struct backup_order {
 
 struct backup_source;
 
-/* Opens files: short enough for the loop. ERR_NOT_READY: a
- * store with a base has no snapshot. ERR_IO. */
+/* Only opens files, so it may run on the event loop. Errors: ERR_NOT_READY if
+ * the store has a base but no snapshot, ERR_IO. */
 enum err backup_source_open(struct backup_source **out,
 			    const struct backup_order *order,
 			    struct err_text *text) MUST_USE;
 void backup_source_close(struct backup_source **s);
 
-/* For any one thread. Takes the view; the configuration is lent by the source.
- * ERR_NOT_READY: no certificate covers the last block; it may be called again.
- */
+/* Take the view of the store and describe it. May run on any single thread. The
+ * source owns the configuration in *out. Returns ERR_NOT_READY if no
+ * certificate covers the last block; the call may then be repeated. */
 enum err backup_source_about(struct backup_source *s, struct backup_about *out,
 			     struct err_text *text) MUST_USE;
-/* The frames from the genesis to the last one, without that one's body. */
+/* Write the frames from BACKUP_GENESIS to BACKUP_END, without the body of
+ * BACKUP_END. */
 enum err backup_source_write(struct backup_source *s, backup_sink *sink,
 			     void *context, struct err_text *text) MUST_USE;
 

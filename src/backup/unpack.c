@@ -1,6 +1,7 @@
-/* No node starts while WHOLE is there. For programs that do not know that
- * mark, genesis.json goes first and comes last. Store and
- * snapshots wait within their own folders, which may be on other disks. */
+/* No node starts while the marker WHOLE exists. Older releases do not know that
+ * marker, so genesis.json is removed first and installed last. The store and
+ * the snapshots are staged inside their own directories, which may be on other
+ * disks. */
 #include "backup/unpack.h"
 
 #include "backup/secrets.h"
@@ -31,7 +32,7 @@ static enum err make_keys_folder(char out[FILE_PATH_BYTES], const char *dir,
 	if (file_path(out, dir, "keys"))
 		return err_set(text, ERR_IO, "path too long");
 	if (mkdir(out, 0700) != 0 && errno != EEXIST)
-		return file_fail(text, errno, "make folder", out);
+		return file_fail(text, errno, "create directory", out);
 	return file_sync_folder(out, text);
 }
 
@@ -65,7 +66,7 @@ struct filling {
 	void *context;
 };
 
-/* Not synced: most logs are gone again before the disk has seen them. */
+/* Not synced, because LevelDB deletes most logs before they reach the disk. */
 static enum err write_records(struct filling *f, struct err_text *text)
 {
 	const struct store_batch *batch = &f->batch;
@@ -170,14 +171,14 @@ static enum err open_places(struct filling *f, const char *dir,
 	return e ? e : store_open(&f->store, f->path, text);
 }
 
-/* Of a closed store. LevelDB has synced its tables, but none of its logs. */
+/* Sync the logs of a closed store. LevelDB has synced only its tables. */
 static enum err sync_logs(const char *store, struct err_text *text)
 {
 	enum err e = ERR_OK;
 	DIR *d = opendir(store);
 
 	if (!d)
-		return file_fail(text, errno, "open folder", store);
+		return file_fail(text, errno, "open directory", store);
 	for (struct dirent *f = readdir(d); f && !e; f = readdir(d)) {
 		if (fnmatch("*.log", f->d_name, 0) == 0)
 			e = sync_entry(store, f->d_name, text);
@@ -210,7 +211,7 @@ enum err unpack_fill(char stage[FILE_PATH_BYTES], const char *dir,
 	return e ? e : sync_logs(to.path, text);
 }
 
-/* --- Into place; each step may be taken again --- */
+/* --- Installation; every step is idempotent --- */
 
 static enum err move_unsynced(const char *from, const char *to,
 			      const char *name, struct err_text *text)
@@ -239,7 +240,7 @@ static bool is_folder(DIR *d, const char *name)
 	return fstatat(dirfd(d), name, &st, 0) == 0 && S_ISDIR(st.st_mode);
 }
 
-/* The files of `from` into the folder `name` of `parent`, made if need be. */
+/* Move the files of `from` into `parent`/`name`, which is created if needed. */
 static enum err move_files(const char *from, const char *parent,
 			   const char *name, struct err_text *text)
 {
@@ -248,7 +249,7 @@ static enum err move_files(const char *from, const char *parent,
 	DIR *d = opendir(from);
 
 	if (!d)
-		return file_fail(text, errno, "open folder", from);
+		return file_fail(text, errno, "open directory", from);
 	for (struct dirent *f = readdir(d); f && !e; f = readdir(d)) {
 		if (is_folder(d, f->d_name))
 			continue;
@@ -258,13 +259,15 @@ static enum err move_files(const char *from, const char *parent,
 			e = move_unsynced(from, to, f->d_name, text);
 	}
 	closedir(d);
-	/* Also for what a killed run has moved. */
+	/* Also syncs the moves of an interrupted earlier run. */
 	return e || !file_is_there(parent, name)
 		       ? e
 		       : sync_entry(parent, name, text);
 }
 
-/* The name of the new files' folder tells whose the files beside it are. */
+/* The name of the staging directory records the progress: while it is
+ * UNPACK_FOLDER, the files beside it are old; once it is COMING, they are
+ * new. */
 static enum err replace(const char *dir, const char *name,
 			struct err_text *text)
 {
@@ -284,8 +287,8 @@ static enum err replace(const char *dir, const char *name,
 	return e ? e : move_files(coming, dir, name, text);
 }
 
-/* By a copy: the folder of keys may be on a disk of its own. It is made where
- * unpack_drop finds what a kill leaves of it. */
+/* Copies, because the keys directory may be on a separate disk. The copy is
+ * staged where unpack_drop finds it after a crash. */
 static enum err add_key(const char *from, const char *to, const char *name,
 			struct err_text *text)
 {
@@ -321,22 +324,22 @@ static enum err add_keys(const char *stage, const char *dir,
 		return e;
 	d = opendir(from);
 	if (!d)
-		return file_fail(text, errno, "open folder", from);
+		return file_fail(text, errno, "open directory", from);
 	for (struct dirent *f = readdir(d); f && !e; f = readdir(d))
 		e = add_key(from, to, f->d_name, text);
 	closedir(d);
 	return e;
 }
 
-/* They say that events of a chain are settled, which an older state may lack.
- */
+/* These marks record chain events as settled, and the restored state may be too
+ * old to contain those events. */
 static enum err remove_marks(const char *dir, struct err_text *text)
 {
 	enum err e = ERR_OK;
 	DIR *d = opendir(dir);
 
 	if (!d)
-		return file_fail(text, errno, "open folder", dir);
+		return file_fail(text, errno, "open directory", dir);
 	for (struct dirent *f = readdir(d); f && !e; f = readdir(d)) {
 		if (fnmatch("chain-*.mark", f->d_name, 0) == 0)
 			e = file_remove_tree(dir, f->d_name, text);
@@ -434,10 +437,10 @@ enum err backup_check_restored(const char *dir, struct err_text *text)
 {
 	if (!file_is_there(dir, WHOLE))
 		return ERR_OK;
-	return err_set(
-		text, ERR_DATA_DAMAGED,
-		"a restore into %.150s broke off: run bcai-gov restore again",
-		dir);
+	return err_set(text, ERR_DATA_DAMAGED,
+		       "a restore into %.150s was interrupted; run `bcai-gov "
+		       "restore` again",
+		       dir);
 }
 
 enum err backup_at_start(const char *dir, struct err_text *text)
@@ -446,7 +449,8 @@ enum err backup_at_start(const char *dir, struct err_text *text)
 	enum err e = backup_check_restored(dir, text);
 
 	if (!e && unpack_drop(dir, &why))
-		log_warn(STORAGE, "files of a restore may be left: %s",
+		log_warn(STORAGE,
+			 "cannot remove the temporary files of a restore: %s",
 			 why.text);
 	return e;
 }
@@ -460,7 +464,7 @@ static bool has_new_files(const char *dir, const char *name)
 		file_is_there(place, COMING));
 }
 
-/* Not when it is done, or somebody has wiped the store meanwhile. */
+/* False if the restore is complete, or the store has been wiped since. */
 static bool can_finish(const char *dir)
 {
 	return file_is_there(dir, UNPACK_FOLDER "/" GENESIS) &&
