@@ -40,10 +40,11 @@ static enum err check_records(struct check *c, struct ballot_root *g)
 	enum err e = ballot_index_each(c->store, g->next, gather_add, g);
 
 	if (e || g->state != GATHER_WHOLE)
-		return err_set(c->text, e ? e : ERR_DATA_DAMAGED,
-			       "the ballots of proposal %u %s", number,
-			       e ? "cannot be read"
-				 : "are not those that were counted");
+		return err_set(
+			c->text, e ? e : ERR_DATA_DAMAGED,
+			"the ballots of proposal %u %s", number,
+			e ? "cannot be read"
+			  : "do not match the ballots that were counted");
 	ballot_root_put_index(g, &x);
 	while (!ballot_indexer_some(&x, compare, c))
 		continue;
@@ -120,8 +121,7 @@ static enum err check_no_more(const struct check *c)
 	if (e || keys == c->keys)
 		return e;
 	return err_set(c->text, ERR_DATA_DAMAGED,
-		       "the indexes of closed votes name ballots that are not "
-		       "there");
+		       "the indexes of closed votes refer to missing ballots");
 }
 
 struct owners {
@@ -140,7 +140,7 @@ static bool has_owner(void *context, struct bytes key, struct bytes value)
 	return !o->is_stray;
 }
 
-/* They would be taken for the vote's own when it closes. */
+/* Stray pages would be mistaken for the vote's ballots when it closes. */
 static enum err check_no_stray_pages(const struct check *c,
 				     const struct vote_numbers *closed)
 {
@@ -153,7 +153,7 @@ static enum err check_no_stray_pages(const struct check *c,
 	if (e || !o.is_stray)
 		return e;
 	return err_set(c->text, ERR_DATA_DAMAGED,
-		       "a page of ballots is of no closed vote");
+		       "a ballot page does not belong to any closed vote");
 }
 
 enum err closed_ballots_check(struct closed_ballots_summary *out,

@@ -5,9 +5,9 @@
 #include "storage/store.h"
 
 struct closed_ballots_summary {
-	uint32_t votes;	  /* held and checked */
+	uint32_t votes;	  /* stored and checked */
 	uint64_t ballots; /* in them */
-	uint32_t lacking; /* not fetched yet, which is no damage */
+	uint32_t lacking; /* not fetched yet; this is not corruption */
 };
 
 /* Check every closed vote that the store holds against the root in its state,

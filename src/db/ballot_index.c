@@ -9,7 +9,7 @@
 #define PAGE_POSITIONS 1024u
 #define PAGE_ACCOUNTS  256u
 #define PAGE_WORDS     (PAGE_ACCOUNTS / 64)
-/* Of a key here: its letter and its first number. */
+/* Size of an index key's prefix: its letter and its first number. */
 #define PREFIX_BYTES 5u
 
 static struct store_key key_whole(uint32_t number)
@@ -157,7 +157,7 @@ enum err ballot_index_votes(struct store *s, struct ballot_search *votes)
 	return search.damaged ? ERR_DATA_DAMAGED : e;
 }
 
-/* --- Making them --- */
+/* --- Building the indexes --- */
 
 void shelf_put_batch(void *context, struct bytes key, struct bytes value)
 {

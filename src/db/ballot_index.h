@@ -1,13 +1,13 @@
-/* Closed votes in the store. Their records stay where the state had them, or
- * stand in pages (ballot_pages.h). These keys, written together, are the node's
- *own and in no root:
+/* Indexes of closed votes. The records of a closed vote stay under their state
+ * keys or are stored in pages (ballot_pages.h). The following keys are written
+ * together. They are local to the node, and no Merkle root covers them:
  *
- *	i number(4) page(4)	the accounts (u32) of 1,024 positions
- *	j page(4) ~number(4)	which of 256 accounts voted: four u64
- *	l number(4)		empty; the vote is whole here
+ *   i number(4) page(4)     the accounts (u32) of 1,024 positions
+ *   j page(4) ~number(4)    which of 256 accounts voted: four u64
+ *   l number(4)             empty; all records of the vote are stored
  *
- * Without `l`, records of a closed vote are unchecked, and nobody is given
- *them. Every reader here fails as store_scan does. */
+ * Without `l`, the records of a closed vote are unverified and are not served.
+ * All readers return the errors of store_scan. */
 #ifndef BCAI_DB_BALLOT_INDEX_H
 #define BCAI_DB_BALLOT_INDEX_H
 
@@ -22,7 +22,8 @@ enum ballot_index_key {
 	BALLOT_INDEX_WHOLE = 'l'
 };
 
-/* Names a record of a vote. Ballots come first, then what was carried. */
+/* Identifies a record of a vote. Ballots sort first, then the records of
+ * delegated voting power. */
 struct vote_place {
 	uint32_t number;
 	uint8_t kind; /* RECORD_BALLOT or RECORD_CARRIED */
@@ -38,10 +39,11 @@ struct bytes vote_place_key(struct governance_key *room,
 typedef bool vote_visit(void *context, const struct vote_place *place,
 			struct bytes value);
 
-/* The vote's records from that place on, whole or not. */
+/* Visit the vote's records starting at `from`, even if the vote is
+ * incomplete. */
 enum err ballot_index_each(struct store *s, struct vote_place from,
 			   vote_visit *visit, void *context) MUST_USE;
-/* ERR_NOT_FOUND unless the vote is whole here. */
+/* Returns ERR_NOT_FOUND unless all records of the vote are stored. */
 enum err ballot_index_has(struct store *s, uint32_t number) MUST_USE;
 /* As closed_voters and closed_votes of struct admin_backend. */
 enum err ballot_index_voters(struct store *s, uint32_t *out, uint32_t number,
@@ -49,7 +51,8 @@ enum err ballot_index_voters(struct store *s, uint32_t *out, uint32_t number,
 enum err ballot_index_votes(struct store *s,
 			    struct ballot_search *votes) MUST_USE;
 
-/* The keys of one vote being made. Set the first four; the rest is zero. */
+/* Generator of one vote's index keys. Set the first four fields; zero the
+ * rest. */
 struct ballot_indexer {
 	uint32_t number;
 	uint32_t ballots;
@@ -64,17 +67,17 @@ struct ballot_indexer {
 
 typedef void ballot_index_put(void *context, struct bytes key,
 			      struct bytes value);
-/* One whose context is a struct store_batch. */
+/* A ballot_index_put whose context is a struct store_batch. */
 ballot_index_put shelf_put_batch;
 
 /* From a vote that the governance has closed and not released. */
 struct governance;
 void ballot_indexer_init(struct ballot_indexer *x, const struct governance *g,
 			 uint32_t number);
-/* A few keys; true behind the last one, and all zeros again. */
+/* Emit the next few keys. After the last key, zeroes *x and returns true. */
 bool ballot_indexer_some(struct ballot_indexer *x, ballot_index_put *put,
 			 void *context);
-/* Give up. */
+/* Abandon an unfinished indexer. */
 void ballot_indexer_fini(struct ballot_indexer *x);
 
 #endif

@@ -11,8 +11,9 @@
 #define RUN_BYTES 16384u
 /* Looking one ballot up reads a page; it fits a block of LevelDB. */
 #define PAGE_BYTES 3072u
-/* Deleted with each ballot of a closing vote, so in its slices. A vote has no
- * more runs than that for each, though all change as often as they may. */
+/* Runs deleted per ballot of a closing vote, which spreads the deletions over
+ * its slices. This suffices even if every ballot changes as often as
+ * allowed. */
 #define RUNS_A_BALLOT (LIMIT_BALLOT_CHANGES / BALLOT_PACKING_MIN + 1u)
 
 struct ballot_packing {

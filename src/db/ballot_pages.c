@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* An entry's rank is its account, and below that where it stands. */
+/* An entry's sort key is its account, followed by its offset. */
 #define OFFSET_BYTES 5u
 #define OFFSET_BITS  (8u * OFFSET_BYTES)
 
@@ -95,7 +95,7 @@ static bool entries_add(void *context, struct bytes key, struct bytes value)
 	return true;
 }
 
-/* Of one account's entries the last stays. */
+/* Keep only the last entry of each account. */
 static void entries_rank(struct entries *x)
 {
 	uint32_t count = 0, account;
@@ -135,8 +135,8 @@ static struct bytes entries_record(const struct entries *x, uint32_t index)
 	return record;
 }
 
-/* A scan that finds nothing steps over all deleted records behind it, and runs
- * are deleted by the thousand: so look before scanning. */
+/* A scan that finds nothing steps over all deleted records that follow, and
+ * runs are deleted by the thousand. Check with a point lookup first. */
 static enum err has_pages(struct store *s, uint32_t number)
 {
 	const struct store_key key =
@@ -162,7 +162,7 @@ static enum err read_page(struct entries *x, struct store *s, uint32_t number,
 	return ERR_OK;
 }
 
-/* What cannot be read wins, so that whoever reads it next refuses it. */
+/* An unreadable record wins, so that the next reader rejects it. */
 static struct bytes later_of(struct bytes single, struct bytes entry)
 {
 	struct ballot_record a, b;

@@ -1,13 +1,13 @@
-/* Ballots as a store holds them: each under its key in the state, or many in
- * one value (ADR 0021). For any thread.
+/* The storage formats of ballots. A ballot is stored under its state key, or
+ * with many others in one value (ADR 0021). Usable from any thread.
  *
- *	o number(4) serial(4)	a run: ballots of an open vote, as they came
- *	n number(4) last(4)	a page: those of a closed vote, ascending, up to
- *				that account; its last page has BALLOT_PAGES_END
+ *   o number(4) serial(4)   a run: ballots of an open vote, in arrival order
+ *   n number(4) last(4)     a page: ballots of a closed vote, ascending, up to
+ *                           account `last`; BALLOT_PAGES_END in the last page
  *
- * Both hold entries of account(3) size(1) record. Of two records of one ballot
- * a page's counts, else that of the greater height. Every reader here fails as
- *store_scan does, and with ERR_DATA_DAMAGED. */
+ * Both contain entries of account(3) size(1) record. If a ballot has two
+ * records, the record in a page applies, or else the one with the greater
+ * height. All readers return the errors of store_scan, and ERR_DATA_DAMAGED. */
 #ifndef BCAI_DB_BALLOT_PAGES_H
 #define BCAI_DB_BALLOT_PAGES_H
 
@@ -15,13 +15,14 @@
 
 enum ballot_pages_key { BALLOT_PAGES_PAGE = 'n', BALLOT_PAGES_RUN = 'o' };
 #define BALLOT_PAGES_END UINT32_MAX
-/* Only what the state tree holds whole: memory then stands in for a run. */
+/* Runs contain only records that the state tree stores inline, so that they can
+ * be read from memory instead of from the run. */
 #define BALLOT_PAGES_RECORD_BYTES_MAX (HASH_BYTES - 1u)
 #define BALLOT_PAGES_ENTRY_BYTES_MAX  (4u + BALLOT_PAGES_RECORD_BYTES_MAX)
 
 void ballot_pages_entry_write(struct writer *w, uint32_t account,
 			      struct bytes record);
-/* False at the end, and when the reader turns bad. */
+/* Returns false at the end of the data, or if the reader has failed. */
 bool ballot_pages_entry_read(struct reader *r, uint32_t *account,
 			     struct bytes *record);
 
@@ -34,13 +35,14 @@ typedef bool ballot_pages_visit(void *context, uint32_t account,
 enum err ballot_pages_each_open(struct store *s, uint32_t number,
 				ballot_pages_visit *visit,
 				void *context) MUST_USE;
-/* Those of any other vote, from that account on. */
+/* Visit the ballots of a vote without runs, starting at account `from`. */
 enum err ballot_pages_each(struct store *s, uint32_t number, uint32_t from,
 			   ballot_pages_visit *visit, void *context) MUST_USE;
-/* One of these; free *record. ERR_NOT_FOUND. */
+/* Read one ballot of a vote without runs; the caller frees *record.
+ * ERR_NOT_FOUND. */
 enum err ballot_pages_get(struct store *s, uint8_t **record, size_t *size,
 			  uint32_t number, uint32_t account) MUST_USE;
-/* Add the removal of its pages, if it has any. */
+/* Add the deletion of the vote's pages, if any, to `to`. */
 enum err ballot_pages_drop_pages(struct store *s, struct store_batch *to,
 				 uint32_t number) MUST_USE;
 

@@ -1,5 +1,6 @@
-/* Are these the records of a closed vote? They come in the order of their keys,
- * from anybody; only the last one tells. No I/O; four bytes a ballot. */
+/* Verification of a closed vote's records against its root. The records arrive
+ * in key order from an untrusted source, and are known to be correct only after
+ * the last one. Performs no I/O; needs four bytes of memory per ballot. */
 #ifndef BCAI_DB_BALLOT_ROOT_H
 #define BCAI_DB_BALLOT_ROOT_H
 
@@ -11,7 +12,7 @@ enum ballot_root_state { GATHER_MORE, GATHER_WHOLE, GATHER_WRONG };
 
 struct ballot_root {
 	enum ballot_root_state state;
-	struct vote_place next; /* behind the last record */
+	struct vote_place next; /* after the last record */
 	struct closed_vote vote;
 	uint32_t taken;
 	uint32_t *accounts; /* Owned; by position. */
@@ -22,9 +23,10 @@ struct ballot_root *ballot_root_new(uint32_t number,
 				    const struct closed_vote *vote);
 /* Free and null. */
 void ballot_root_free(struct ballot_root **g);
-/* Its context is the gather; false when that is GATHER_WRONG. */
+/* The context is a struct ballot_root. Returns false once it is
+ * GATHER_WRONG. */
 vote_visit gather_add;
-/* The indexes of a whole one, which must outlive `out`. */
+/* Prepare an indexer for a complete vote. `g` must outlive `out`. */
 void ballot_root_put_index(const struct ballot_root *g,
 			   struct ballot_indexer *out);
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* Where the vote stands, or would; true when it does. */
+/* Find the vote's index or insertion point; true if the vote is present. */
 static bool find(const struct ballot_run_counts *c, uint32_t *at,
 		 uint32_t number)
 {
@@ -87,5 +87,5 @@ enum err ballot_run_counts_read(struct ballot_run_counts *out, struct store *s,
 	if (e || !c.damaged)
 		return e;
 	return err_set(text, ERR_DATA_DAMAGED,
-		       "a run of ballots is missing, or has an impossible key");
+		       "a run of ballots is missing or has an invalid key");
 }

@@ -1,4 +1,4 @@
-/* Which votes have runs (ballot_pages.h), and how many. For any thread. */
+/* The number of runs (ballot_pages.h) of each vote. Usable from any thread. */
 #ifndef BCAI_DB_BALLOT_RUN_COUNTS_H
 #define BCAI_DB_BALLOT_RUN_COUNTS_H
 
@@ -9,7 +9,7 @@ struct ballot_run_count {
 	uint32_t runs; /* at least 1; their serials count from 0 */
 };
 
-/* Zeroed: none has any. */
+/* A zeroed struct means that no vote has runs. */
 struct ballot_run_counts {
 	struct ballot_run_count *list; /* Owned; ascending by number. */
 	uint32_t count, room;
@@ -20,9 +20,9 @@ struct ballot_run_counts {
 enum err ballot_run_counts_read(struct ballot_run_counts *out, struct store *s,
 				struct err_text *text) MUST_USE;
 bool ballot_run_counts_has(const struct ballot_run_counts *c, uint32_t number);
-/* One more; its serial. */
+/* Count a new run and return its serial number. */
 uint32_t ballot_run_counts_add(struct ballot_run_counts *c, uint32_t number);
-/* None any more; how many it had. */
+/* Remove the vote and return the number of runs that it had. */
 uint32_t ballot_run_counts_take(struct ballot_run_counts *c, uint32_t number);
 
 #endif

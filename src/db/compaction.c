@@ -8,13 +8,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* LevelDB has one thread for this and for the merging that writes wait for. */
+/* Compact in slices, because LevelDB has one thread both for this and for the
+ * merges that writes wait for. */
 #define SLICE_BYTES (UINT64_C(32) << 20)
-/* A slice is written anew with the tables that it overlaps. */
+/* Free space needed: a slice is rewritten with the tables that it overlaps. */
 #define ROOM_BYTES (8 * SLICE_BYTES)
 #define NAP_MS	   20u
 
-/* A place among the keys is their first bytes as a number, to be halved. */
+/* A position in the key space is a key's first bytes read as a number, so that
+ * ranges can be bisected. */
 #define PLACE_BYTES 16u
 #define PLACE_LAST  (~(unsigned __int128)0)
 
@@ -83,8 +85,8 @@ static enum err check_room(const struct run *r)
 	if (free_bytes >= needed)
 		return ERR_OK;
 	return err_set(r->text, ERR_DISK_FULL,
-		       "compacting needs %" PRIu64 " MiB to work in, %" PRIu64
-		       " are free",
+		       "compaction needs %" PRIu64
+		       " MiB of free space, but only %" PRIu64 " MiB are free",
 		       ((needed < ROOM_BYTES ? needed : ROOM_BYTES) >> 20) + 1,
 		       free_bytes >> 20);
 }
@@ -172,7 +174,8 @@ static enum err compact_slice(const struct run *r, unsigned __int128 from,
 						(clock_mono_ms() - began_ms));
 }
 
-/* The ranges of a run ascend, so that one cursor tells what is done. */
+/* Ranges are compacted in ascending order, so one cursor records the
+ * progress. */
 static enum err compact(const struct run *r, unsigned __int128 from,
 			unsigned __int128 to)
 {
@@ -207,8 +210,8 @@ static enum err compact_batches(const struct run *r)
 	}
 }
 
-/* Ids are in no order of time, so all of `t` is written anew: auto_compact.c
- * waits until that is worth it. */
+/* Transaction IDs are not ordered by time, so all of `t` is rewritten.
+ * auto_compact.c waits until that is worthwhile. */
 static enum err compact_pruned(const struct run *r)
 {
 	struct store_key end = key_block(r->order->swept + 1);

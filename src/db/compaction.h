@@ -1,5 +1,6 @@
-/* Give the space of deleted records back, a slice of the keys at a time. It
- * takes long: for a chore, or for a command while the node is stopped. */
+/* Compaction of the store, which reclaims the space of deleted records one key
+ * range (slice) at a time. It is slow, so it runs in a background job, or in a
+ * command while the node is stopped. */
 #ifndef BCAI_DB_COMPACTION_H
 #define BCAI_DB_COMPACTION_H
 
@@ -10,27 +11,28 @@
 struct compaction {
 	struct store *store;
 	const char *data_dir;
-	/* Only where blocks up to this height were; 0: all of the store. */
+	/* Compact only the ranges of blocks up to this height; 0: all keys. */
 	uint64_t swept;
-	uint64_t dead_bytes;	  /* of the mark's, those that it gives back */
+	uint64_t dead_bytes; /* the part of prune_mark's that it reclaims */
 	unsigned __int128 cursor; /* keys below it are done; 0 at first */
-	/* Behind a slice, in multiples of the time that it took. */
+	/* Pause after a slice, as a multiple of the slice's duration. */
 	unsigned rest;
-	/* Of the slices that are done, as large as they were before. */
+	/* Size of the finished slices before compaction. */
 	_Atomic uint64_t done_bytes;
-	/* Called behind each slice; may be NULL. */
+	/* Called after each slice; may be NULL. */
 	void (*tell)(void *context, uint64_t done_bytes);
 	void *context;
 };
 
-/* `stop` may be NULL. ERR_SHUTTING_DOWN; ERR_DISK_FULL when there is no room to
- * work in; those of store_scan and store_write. */
+/* `stop` may be NULL. Errors: ERR_SHUTTING_DOWN, ERR_DISK_FULL if there is too
+ * little working space, and those of store_scan and store_write. */
 enum err compaction_run(struct compaction *c, const atomic_bool *stop,
 			struct err_text *text) MUST_USE;
-/* Behind a run that succeeded: the changes that record its end. */
+/* After a successful run, add the changes that record its completion. */
 void compaction_finish(const struct compaction *c, struct prune_mark *mark,
 		       struct store_batch *to);
-/* Fill in the one that was begun in c->store and not finished. False: none. */
+/* Load the unfinished compaction of c->store. Returns false if there is
+ * none. */
 bool compaction_resume(struct compaction *c);
 
 #endif

@@ -11,12 +11,13 @@
 #define READ_BYTES (4u << 20) /* in a step */
 /* What a small record and its deletion take on the disk. */
 #define RECORD_BYTES 64u
-/* From here on a value fills blocks of a table, whose size the store tells. */
+/* A value of this size fills whole table blocks, so the store can report its
+ * size on disk. */
 #define MEASURED_BYTES 8192u
-/* In a step; the others shrink as these did. For each LevelDB goes through its
- * list of tables, under its lock. */
+/* Batches measured per step; the others are assumed to compress as well. For
+ * each measurement LevelDB walks its list of tables under its lock. */
 #define MEASURED_MAX 4u
-/* Looked at in a step, beside twice as many as batches go. */
+/* Batches checked for strays per step, plus two for each deleted batch. */
 #define STRAYS_LEAST 64u
 
 static const struct store_key KEY_MARK = {"!pruned", 7};
@@ -45,7 +46,7 @@ enum err prune_mark_read(struct prune_mark *out, struct store *s, uint64_t base,
 	free(raw);
 	if (!reader_done(&r) || out->swept > base || out->noted < base)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "the record of what was pruned makes no sense");
+			       "the pruning progress record is invalid");
 	return ERR_OK;
 }
 
@@ -82,7 +83,8 @@ static enum err scan(struct prune_step *s, struct store_key from, size_t limit,
 
 /* ---- Batches ---- */
 
-/* Any later block may list a batch again, so all are read before one goes. */
+/* A later block may list a batch again, so all blocks are read before any batch
+ * is deleted. */
 static enum err note_blocks(struct prune_step *s, struct err_text *text)
 {
 	size_t read = 0;
@@ -161,8 +163,9 @@ struct strays {
 	size_t left;
 };
 
-/* One that no block lists goes with the blocks of the time when it was found.
- * One that was spared for a block which never became final goes now. */
+/* A batch that no block lists is deleted with the blocks of the time when it
+ * was found. A batch that was spared for a block that was never finalised is
+ * deleted now. */
 static bool look_at_batch(void *context, const struct batch_ref *ref,
 			  uint64_t needed)
 {
@@ -328,7 +331,7 @@ static void take_anchor(void *context, const struct linelog_line *line)
 		add_height(context, entry.height);
 }
 
-/* The journal begins at low heights again where a store was wiped. */
+/* Heights in the anchor log start low again after the store was wiped. */
 static enum err read_anchors(struct prune_step *s, uint64_t from,
 			     struct err_text *text)
 {
@@ -366,7 +369,8 @@ static bool take_checkpoint(void *context, struct bytes key, struct bytes value)
 	return true;
 }
 
-/* Each goes with the block behind its own, so that the base's stays. */
+/* A checkpoint is deleted with the block after it, so that the checkpoint of
+ * the base is kept. */
 static enum err find_checkpoints(struct prune_step *s, uint64_t from,
 				 struct err_text *text)
 {
@@ -389,8 +393,8 @@ static bool take_height(void *context, struct bytes key, struct bytes value)
 	return false;
 }
 
-/* To the next certified checkpoint, if that may be. A finalization stays above
- * it, so that what is held can be proven. */
+/* Raise the base to the next certified checkpoint, if allowed. A finalization
+ * must remain above it, so that the stored blocks can be proven. */
 static enum err raise_base(struct prune_step *s, struct err_text *text)
 {
 	uint64_t next = 0, final = 0;
@@ -439,8 +443,8 @@ static enum err sweep_block(struct prune_step *s, struct err_text *text)
 	return ERR_OK;
 }
 
-/* The base goes from checkpoint to checkpoint, and is ahead: what lies between
- * two may be too much for one write. */
+/* The base moves from checkpoint to checkpoint, ahead of the deletion, because
+ * the blocks between two checkpoints may be too many for one write. */
 static enum err sweep(struct prune_step *s, struct err_text *text)
 {
 	enum err e = ERR_OK;

@@ -20,12 +20,12 @@
 #define FRONT_BYTES  (MAGIC_BYTES + 1)
 #define BACK_BYTES   4u
 #define UNFINISHED   SNAPSHOT_FOLDER "/unfinished"
-/* Left to the store, whose failure stops the node. */
+/* Free space reserved for the store, because a failed write stops the node. */
 #define SPARE_BYTES (UINT64_C(128) << 20)
 /* About half a millisecond of work, then a pause. */
 #define STRIDE_RECORDS 512u
 #define PAUSE_MS       2u
-/* Well within what a joiner waits for. */
+/* Well below the timeout of a joining node. */
 #define PAUSED_MS_MAX 15000u
 
 /* ---- Names ---- */
@@ -85,10 +85,10 @@ static enum err read_at(const struct snapshot_file *f, uint8_t *out,
 	if (offset <= f->size && size <= f->size - offset)
 		got = pread(f->fd, out, size, (off_t)(f->start + offset));
 	if (got < 0)
-		return file_fail(text, errno, "read", "a snapshot");
+		return file_fail(text, errno, "read", "a state snapshot");
 	if ((size_t)got != size)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "a snapshot is cut short");
+			       "the state snapshot is truncated");
 	return ERR_OK;
 }
 
@@ -104,22 +104,26 @@ static enum err read_head_size(const struct snapshot_file *f, size_t *size,
 	if (e)
 		return e;
 	if (memcmp(front, MAGIC, MAGIC_BYTES) != 0 || front[MAGIC_BYTES] == 0)
-		return err_set(text, ERR_DATA_DAMAGED, "it is no snapshot");
+		return err_set(text, ERR_DATA_DAMAGED,
+			       "the file is not a state snapshot");
 	if (front[MAGIC_BYTES] > FILE_VERSION)
-		return err_set(text, ERR_DATA_NEWER, "a snapshot of version %u",
-			       front[MAGIC_BYTES]);
+		return err_set(
+			text, ERR_DATA_NEWER,
+			"the state snapshot has unsupported format version %u",
+			front[MAGIC_BYTES]);
 	reader_init(&r, back, sizeof(back));
 	*size = read_u32(&r);
 	if (*size > SNAPSHOT_HEAD_BYTES_MAX)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "a snapshot has no head");
+			       "the state snapshot has no valid header");
 	return ERR_OK;
 }
 
 static enum err read_head(struct snapshot_file *f, const struct hash *genesis,
 			  struct err_text *text)
 {
-	struct err_text why = {"its chunks have another size"};
+	struct err_text why = {
+		"the size of its chunks does not match its header"};
 	uint8_t *raw;
 	size_t size = 0;
 	enum err e = read_head_size(f, &size, text);
@@ -131,8 +135,8 @@ static enum err read_head(struct snapshot_file *f, const struct hash *genesis,
 	if (!e && (snapshot_head_read(&f->head, genesis,
 				      (struct bytes){raw, size}, &why) ||
 		   FRONT_BYTES + f->head->bytes + size + BACK_BYTES != f->size))
-		e = err_set(text, ERR_DATA_DAMAGED, "a snapshot: %.200s",
-			    why.text);
+		e = err_set(text, ERR_DATA_DAMAGED,
+			    "invalid state snapshot: %.200s", why.text);
 	free(raw);
 	return e;
 }
@@ -148,7 +152,7 @@ enum err snapshot_file_open_at(struct snapshot_file **out, int fd,
 	f->fd = fcntl(fd, F_DUPFD_CLOEXEC, 0);
 	f->start = start;
 	f->size = size;
-	e = f->fd < 0 ? file_fail(text, errno, "open", "a snapshot")
+	e = f->fd < 0 ? file_fail(text, errno, "open", "a state snapshot")
 		      : read_head(f, genesis, text);
 	if (e)
 		snapshot_file_close(&f);
@@ -168,7 +172,7 @@ enum err snapshot_file_open(struct snapshot_file **out, const char *path,
 	if (fd < 0)
 		return file_fail(text, errno, "open", path);
 	e = fstat(fd, &st) != 0
-		    ? file_fail(text, errno, "look at", path)
+		    ? file_fail(text, errno, "stat", path)
 		    : snapshot_file_open_at(out, fd, 0, (uint64_t)st.st_size,
 					    genesis, text);
 	close(fd);
@@ -206,11 +210,10 @@ enum err snapshot_file_each(const struct snapshot_file *f,
 
 		e = snapshot_file_read(f, room, i, text);
 		if (!e && !snapshot_chunk_holds(&f->head->chunks[i], raw))
-			e = err_set(
-				text, ERR_DATA_DAMAGED,
-				"chunk %u of the snapshot of height %" PRIu64
-				" is damaged",
-				i, f->head->header.height);
+			e = err_set(text, ERR_DATA_DAMAGED,
+				    "chunk %u of the state snapshot at height "
+				    "%" PRIu64 " is corrupt",
+				    i, f->head->header.height);
 		if (!e && !snapshot_chunk_each(raw, visit, context))
 			break;
 	}
@@ -225,11 +228,11 @@ static enum err write_at(int fd, uint64_t offset, const void *data, size_t size,
 {
 	if (lseek(fd, (off_t)offset, SEEK_SET) < 0 ||
 	    !file_write_all(fd, data, size))
-		return file_fail(text, errno, "write", "a snapshot");
+		return file_fail(text, errno, "write", "a state snapshot");
 	return ERR_OK;
 }
 
-/* What stands before and behind chunks of so many bytes. */
+/* Write the data before and after the chunks, which take `bytes` bytes. */
 static enum err write_frame(int fd, uint64_t bytes, struct bytes head,
 			    struct err_text *text)
 {
@@ -290,7 +293,7 @@ enum err snapshot_file_publish(const struct snapshot_file *f, const char *path,
 	return e ? e : file_move(path, name, text);
 }
 
-/* ---- Making one of a store ---- */
+/* ---- Creating a snapshot from a store ---- */
 
 struct making {
 	int fd;
@@ -319,7 +322,7 @@ static enum err flush(struct making *m)
 		return err_set(m->text, ERR_DISK_FULL,
 			       "the disk is nearly full");
 	e = write_at(m->fd, offset, m->room, size, m->text);
-	/* Piece by piece: one large sync would hold up those of votes. */
+	/* Sync in pieces: one large sync would delay consensus votes. */
 	(void)sync_file_range(m->fd, (off_t)offset, (off_t)size,
 			      SYNC_FILE_RANGE_WRITE |
 				      SYNC_FILE_RANGE_WAIT_AFTER);
@@ -344,7 +347,7 @@ static bool add_record(void *context, struct bytes key, struct bytes record)
 		give_way(m->pace);
 	if (!snapshot_cutter_add(m->cutter, &m->w, key, record))
 		m->error = err_set(m->text, ERR_DATA_DAMAGED,
-				   "a stored record is impossible");
+				   "a stored state record is invalid");
 	else if (m->w.size >= SNAPSHOT_CHUNK_BYTES_MAX)
 		m->error = flush(m);
 	return m->error == ERR_OK;

@@ -1,6 +1,6 @@
-/* Snapshots as files: `snapshots/HEIGHT` in a data directory. Such a file is
- * whole from the moment that it has its name, and never changes. Nothing here
- * knows of a running node. SPEC snapshots 2. */
+/* State snapshot files: `snapshots/HEIGHT` in a data directory. A file is
+ * complete once it has that name, and never changes. This module does not
+ * depend on a running node. SPEC snapshots 2. */
 #ifndef BCAI_DB_SNAPSHOT_FILE_H
 #define BCAI_DB_SNAPSHOT_FILE_H
 
@@ -20,9 +20,9 @@ struct snapshot_file {
 
 enum err snapshot_path(char out[FILE_PATH_BYTES], const char *data_dir,
 		       uint64_t height) MUST_USE;
-/* The greatest height up to `most` that has a file; 0: none has. */
+/* The greatest height up to `most` that has a file, or 0. */
 uint64_t snapshot_newest(const char *data_dir, uint64_t most);
-/* Other files stay, and so does a folder that is a link or a mount point. */
+/* Keeps other files, and the directory if it is a link or a mount point. */
 enum err snapshot_remove_all(const char *data_dir,
 			     struct err_text *text) MUST_USE;
 
@@ -31,23 +31,24 @@ enum err snapshot_remove_all(const char *data_dir,
 enum err snapshot_file_open(struct snapshot_file **out, const char *path,
 			    int flags, const struct hash *genesis,
 			    struct err_text *text) MUST_USE;
-/* The same of one that stands within another file; `fd` stays the caller's. */
+/* Like snapshot_file_open, for a snapshot embedded in another file. The caller
+ * keeps ownership of `fd`. */
 enum err snapshot_file_open_at(struct snapshot_file **out, int fd,
 			       uint64_t start, uint64_t size,
 			       const struct hash *genesis,
 			       struct err_text *text) MUST_USE;
 void snapshot_file_close(struct snapshot_file **f);
 
-/* A chunk as it stands there, unchecked. ERR_DATA_DAMAGED, ERR_IO. */
+/* Read a chunk without verifying it. Errors: ERR_DATA_DAMAGED, ERR_IO. */
 enum err snapshot_file_read(const struct snapshot_file *f, uint8_t *out,
 			    uint32_t chunk, struct err_text *text) MUST_USE;
-/* The records, ascending, each chunk once it is verified. That `visit` ends it
- * is no error. ERR_DATA_DAMAGED, ERR_IO. */
+/* Visit the records in ascending order, verifying each chunk first. It is not
+ * an error if `visit` stops early. Errors: ERR_DATA_DAMAGED, ERR_IO. */
 enum err snapshot_file_each(const struct snapshot_file *f,
 			    snapshot_visit *visit, void *context,
 			    struct err_text *text) MUST_USE;
 
-/* A file with this head and holes for its chunks, and a chunk into its hole. */
+/* Create a sparse file with this head; then write each chunk at its offset. */
 enum err snapshot_file_begin(struct snapshot_file **out, const char *path,
 			     const struct snapshot_head *head,
 			     const struct hash *genesis,
@@ -55,13 +56,14 @@ enum err snapshot_file_begin(struct snapshot_file **out, const char *path,
 enum err snapshot_file_write(const struct snapshot_file *f, uint32_t chunk,
 			     const uint8_t *data,
 			     struct err_text *text) MUST_USE;
-/* The file at `path` is whole: onto the disk, and under its name. */
+/* Sync the complete file at `path` and give it its final name. */
 enum err snapshot_file_publish(const struct snapshot_file *f, const char *path,
 			       const char *data_dir,
 			       struct err_text *text) MUST_USE;
 
-/* While people vote, making a snapshot takes a fifth of a core: a low priority
- * alone does not keep it out of the way of other processes and of the disk. */
+/* Throttle. While ballots arrive, creating a snapshot is limited to a fifth of
+ * a core, because a low priority alone does not protect other processes and the
+ * disk. */
 struct snapshot_pace {
 	atomic_bool busy;   /* set by the loop */
 	uint64_t paused_ms; /* added up by the maker */
@@ -70,14 +72,15 @@ struct snapshot_pace {
 struct snapshot_order {
 	const char *data_dir;
 	const struct hash *genesis;
-	struct store *view; /* as it was behind the checkpoint's block */
+	struct store *view; /* as of the checkpoint's block */
 	struct block_header header;
 	struct bytes certificate;
 	struct snapshot_pace *pace; /* NULL: at full speed */
 };
 
-/* ERR_DATA_DAMAGED: the stored state is not the certified one. ERR_DISK_FULL
- * while the node still has room; ERR_SHUTTING_DOWN, ERR_TOO_LARGE, ERR_IO. */
+/* Errors: ERR_DATA_DAMAGED if the stored state does not match the certificate,
+ * ERR_DISK_FULL before the node itself runs out of space, ERR_SHUTTING_DOWN,
+ * ERR_TOO_LARGE, ERR_IO. */
 enum err snapshot_file_make(struct snapshot_file **out,
 			    const struct snapshot_order *order,
 			    const atomic_bool *stop,

@@ -21,7 +21,7 @@ struct matured_note {
 
 /* --- The record --- */
 
-/* A record of another layout dates nothing. */
+/* A record with an unknown layout is treated as empty. */
 static enum err load(struct matured_lots *out, struct store *s,
 		     uint32_t account)
 {
@@ -63,7 +63,8 @@ static void prepend(struct matured_lots *lots, const struct stake_lot *lot)
 {
 	struct stake_lot *newest = lots->list;
 
-	/* Stake that goes to and fro in one block adds up without a bound. */
+	/* Stake that moves back and forth within a block could overflow the
+	 * sum. */
 	if (lots->count > 0 && newest->mature_ms == lot->mature_ms &&
 	    lot->amount <= UINT64_MAX - newest->amount) {
 		newest->amount += lot->amount;
@@ -75,7 +76,7 @@ static void prepend(struct matured_lots *lots, const struct stake_lot *lot)
 	*newest = *lot;
 }
 
-/* --- Ahead of the store --- */
+/* --- Notes that are not durable yet --- */
 
 /* The link to the account's note, or the empty one that ends its bucket. */
 static struct matured_note **link_of(const struct stake_maturity *m,
@@ -96,8 +97,8 @@ static struct matured_note *note_new(struct store *s, uint32_t account)
 
 	if (e)
 		log_warn(NODE,
-			 "the dates of account %u's stake cannot be read (%s) "
-			 "and begin anew",
+			 "cannot read the stake maturity dates of account %u "
+			 "(%s); discarding them",
 			 account, error_name(e));
 	note->account = account;
 	return note;

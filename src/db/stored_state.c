@@ -39,7 +39,8 @@ void vote_numbers_remove(struct vote_numbers *v, uint32_t number)
 		(v->count - at) * sizeof(*v->list));
 }
 
-/* A key that names no proposal is for whoever loads the state to refuse. */
+/* A key without a valid proposal number is rejected when the state is
+ * loaded. */
 static bool add_closed(void *context, struct bytes key, struct bytes value)
 {
 	struct vote_numbers *v = context;
@@ -75,7 +76,7 @@ struct walk {
 	struct store_key next; /* where to scan from; size 0: nowhere */
 	struct ballot_run_counts runs;
 	uint32_t merged;       /* of those votes */
-	struct store_key stop; /* where the next of them stands; size 0: none */
+	struct store_key stop; /* key of the next such vote; size 0: none */
 	bool is_at_stop;
 };
 
@@ -101,8 +102,8 @@ static bool reaches(struct bytes key, const struct store_key *stop)
 	return store_compare(key, (struct bytes){stop->data, stop->size}) >= 0;
 }
 
-/* At a record of a closed vote the scan ends, and the next begins behind all
- * closed votes that follow without a gap. */
+/* The scan ends at a record of a closed vote. The next scan starts after all
+ * consecutive closed votes. */
 static bool visit_bare(void *context, struct bytes key, struct bytes value)
 {
 	const struct bytes bare = {key.data + 1, key.size - 1};

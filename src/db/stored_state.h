@@ -1,21 +1,21 @@
-/* The records of the state as a store holds them. For any thread. */
+/* Access to the replicated state in the store. Usable from any thread. */
 #ifndef BCAI_DB_STORED_STATE_H
 #define BCAI_DB_STORED_STATE_H
 
 #include "ledger/ledger.h"
 #include "storage/store.h"
 
-/* The key that is there once the first state is complete. */
+/* This key exists once the initial state is completely written. */
 #define STORED_STATE_READY "m"
 
-/* All of them, ascending, by their keys in the state. The records of closed
- * votes are stored among them but are no part of the state, and are skipped
- * unread. That takes several scans: `s` is a view, or nobody writes to it.
- * Errors of store_scan and of ballot_pages_each_open. */
+/* Visit all state records in the order of their state keys. The records of
+ * closed votes are stored among them but are not part of the state, and are
+ * skipped unread. That takes several scans, so `s` must be a view or have no
+ * writer. Errors of store_scan and ballot_pages_each_open. */
 enum err stored_state_each(struct store *s, store_visit visit, void *context,
 			   struct err_text *text) MUST_USE;
-/* Into a ledger fresh from ledger_open, with stored_state_verify and
- * ledger_load_finish. */
+/* Load the state into a ledger fresh from ledger_open. Also calls
+ * stored_state_verify and ledger_load_finish. */
 enum err stored_state_load(struct store *s, struct ledger *ledger,
 			   struct err_text *text) MUST_USE;
 
@@ -38,10 +38,10 @@ struct vote_numbers {
 /* The closed votes. The list is the caller's to free, also after an error. */
 enum err stored_state_closed(struct store *s, struct vote_numbers *out,
 			     struct err_text *text) MUST_USE;
-/* How many are lower. */
+/* The number of entries below `number`. */
 uint32_t vote_numbers_below(const struct vote_numbers *v, uint32_t number);
 bool vote_numbers_has(const struct vote_numbers *v, uint32_t number);
-/* It must be there. */
+/* `number` must be in the list. */
 void vote_numbers_remove(struct vote_numbers *v, uint32_t number);
 
 #endif
