@@ -94,7 +94,7 @@ enum err auditlog_append(struct auditlog *log, struct audit_entry *entry,
 	enum err e;
 
 	if (!method_valid(entry->method))
-		return err_set(text, ERR_RPC_PARAMS, "the method's name");
+		return err_set(text, ERR_RPC_PARAMS, "invalid method name");
 	format_words(words, entry);
 	e = linelog_append(lines(log), &line, text);
 	entry->number = line.number;

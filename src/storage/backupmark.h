@@ -1,5 +1,6 @@
-/* When a backup of a data directory was last written and verified, kept in that
- * directory by whoever holds its lock, or held it for the backup. */
+/* The time of the last verified backup, stored in the data directory. It is
+ * written by the process that holds the directory's lock, or held it for the
+ * backup. */
 #ifndef BCAI_STORAGE_BACKUPMARK_H
 #define BCAI_STORAGE_BACKUPMARK_H
 
@@ -10,7 +11,7 @@
 /* Errors of file_replace. */
 enum err backup_mark_keep(const char *dir, uint64_t time_ms,
 			  struct err_text *text) MUST_USE;
-/* 0 when there is none, or nothing that makes sense. */
+/* Returns 0 if the file is missing or invalid. */
 uint64_t backup_mark_read(const char *dir);
 
 #endif

@@ -34,8 +34,8 @@ static enum err report_holder(int fd, const char *path, struct err_text *text)
 		n = 0;
 	pid[n] = 0;
 	pid[strspn(pid, "0123456789")] = 0;
-	return err_set(text, ERR_DATA_LOCKED, "%s is held by process %s", path,
-		       *pid ? pid : "unknown");
+	return err_set(text, ERR_DATA_LOCKED, "%s is locked by process %s",
+		       path, *pid ? pid : "unknown");
 }
 
 /* A killed process keeps its files until its last thread is gone, which may
@@ -134,7 +134,7 @@ static enum err mark(struct store *s, const struct hash *genesis,
 		return e;
 	if (any)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "there is data but no schema record");
+			       "the database has data but no schema record");
 	store_batch_init(&batch);
 	store_put_schema(&batch, STORE_SCHEMA_WHOLE, genesis);
 	batches[0] = &batch;
@@ -154,22 +154,24 @@ static enum err check_mark(const uint8_t *value, size_t size,
 	version = read_u32(&r);
 	if (!r.bad && version > STORE_SCHEMA_VERSION)
 		return err_set(text, ERR_DATA_NEWER,
-			       "schema %u; this program knows %u", version,
-			       STORE_SCHEMA_VERSION);
+			       "the database has schema version %u; this "
+			       "release supports up to %u",
+			       version, STORE_SCHEMA_VERSION);
 	if (version > 0 && version < STORE_SCHEMA_WHOLE)
 		return err_set(text, ERR_DATA_OLDER,
-			       "schema %u; this program writes %u", version,
-			       STORE_SCHEMA_WHOLE);
+			       "the database has schema version %u; this "
+			       "release needs at least %u",
+			       version, STORE_SCHEMA_WHOLE);
 	read_copy(&r, stored.b, HASH_BYTES);
 	if (!reader_done(&r) || version == 0)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "the schema record is not one");
+			       "the database's schema record is invalid");
 	if (!hash_equal(&stored, genesis)) {
 		char hex[HASH_HEX_BYTES];
 
 		hash_hex(hex, &stored);
 		return err_set(text, ERR_DATA_OTHER_NETWORK,
-			       "the data is of genesis %s", hex);
+			       "the database belongs to genesis %s", hex);
 	}
 	return ERR_OK;
 }

@@ -7,11 +7,11 @@
  *   32  public key of the node
  * and for each of the six parts, in the order of enum export_part:
  *    8  its bytes, 0 when there is none
- *    n  what stands in its file
+ *    n  the contents of its file
  * and in the end
  *   32  H("bcai-gov/export/1", all before)
  *
- * The length tells a file that was cut short from one that was changed. */
+ * The length distinguishes a truncated file from a modified file. */
 #include "storage/exportfile.h"
 
 #include "base/arena.h"
@@ -66,7 +66,7 @@ void export_file_write(uint8_t **data, size_t *size,
 	assert(!w.bad && w.size == *size);
 }
 
-/* It is such a file, whole, and as it was written. */
+/* Check the magic bytes, the version, the length and the checksum. */
 static enum err check_whole(struct bytes data, struct err_text *text)
 {
 	struct hash sum, found;
@@ -77,25 +77,27 @@ static enum err check_whole(struct bytes data, struct err_text *text)
 	if (data.size < MAGIC_BYTES ||
 	    memcmp(data.data, MAGIC, MAGIC_BYTES) != 0)
 		return err_set(text, ERR_CHECK_FAILED,
-			       "this is no file of validator export");
+			       "the file was not made by `validator export`");
 	reader_init(&r, data.data + MAGIC_BYTES, data.size - MAGIC_BYTES);
 	version = read_u32(&r);
 	size = read_u64(&r);
 	if (!r.bad && version > VERSION)
-		return err_set(text, ERR_DATA_NEWER, "export of version %u",
-			       version);
+		return err_set(
+			text, ERR_DATA_NEWER,
+			"the export file has unsupported format version %u",
+			version);
 	if (r.bad || data.size < LEAST_BYTES || data.size < size)
-		return err_set(text, ERR_CHECK_FAILED,
-			       "the file was cut short at %zu bytes: copy it "
-			       "again",
-			       data.size);
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the file is truncated at %zu bytes; copy it again",
+			data.size);
 	hash_bytes(&sum, DOMAIN, data.data, data.size - HASH_BYTES);
 	memcpy(found.b, data.data + data.size - HASH_BYTES, HASH_BYTES);
 	if (version != VERSION || data.size != size ||
 	    !hash_equal(&sum, &found))
 		return err_set(text, ERR_CHECK_FAILED,
-			       "the file is damaged, its checksum does not "
-			       "hold: copy it again");
+			       "the file is corrupt (checksum mismatch); copy "
+			       "it again");
 	return ERR_OK;
 }
 
@@ -119,12 +121,14 @@ enum err export_file_read(struct export_file *out, struct bytes data,
 
 		if (size > reader_left(&r) || (size == 0 && info->is_needed))
 			return err_set(text, ERR_CHECK_FAILED,
-				       "%s is missing in the file", info->name);
+				       "%s is missing from the export file",
+				       info->name);
 		out->part[i].size = (size_t)size;
 		out->part[i].data = read_lend(&r, (size_t)size);
 	}
 	if (!reader_done(&r))
 		return err_set(text, ERR_CHECK_FAILED,
-			       "something stands behind the last part");
+			       "the export file has trailing data after its "
+			       "last part");
 	return ERR_OK;
 }

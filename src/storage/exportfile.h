@@ -1,8 +1,8 @@
-/* A validator on its way to another machine: its key, its sign log, and what
- * else its data directory needs, in one file.
+/* The file format of `validator export`, which moves a validator to another
+ * machine. One file contains the key, the sign log and the other files that the
+ * data directory needs.
  *
- * Bytes in, values out and back; each content has one encoding. No I/O. Layout:
- * exportfile.c. */
+ * The encoding is canonical. Performs no I/O. The layout is in exportfile.c. */
 #ifndef BCAI_STORAGE_EXPORTFILE_H
 #define BCAI_STORAGE_EXPORTFILE_H
 
@@ -12,11 +12,12 @@
 
 #include <stdbool.h>
 
-/* A genesis of as many accounts as there may be, a sign log, and the rest. */
+/* Enough for a genesis with the maximum number of accounts, plus the other
+ * parts. */
 #define EXPORT_BYTES_MAX (UINT64_C(6) << 30)
 
-/* In the order in which a data directory gets them: without a key it is no
- * node's. */
+/* In installation order. The node key is last, because a directory without it
+ * cannot start a node. */
 enum export_part {
 	EXPORT_GENESIS,
 	EXPORT_CONFIG,
@@ -35,17 +36,18 @@ struct export_part_info {
 const struct export_part_info *export_part_info(enum export_part part);
 
 struct export_file {
-	struct signlog_identity is;	 /* whose, and in which network */
+	struct signlog_identity is;	 /* the key and its network */
 	struct bytes part[EXPORT_PARTS]; /* Borrowed. */
 };
 
-/* The file's bytes; the caller wipes and frees them. */
+/* Encode the file. The caller wipes and frees *data. */
 void export_file_write(uint8_t **data, size_t *size,
 		       const struct export_file *f);
-/* What it holds points into `data`. What the parts say is for others to check.
+/* Decode the file. The parts point into `data`, and their contents are not
+ * validated.
  *
- * ERR_CHECK_FAILED  it is no such file, or not as it was written
- * ERR_DATA_NEWER    a later version wrote it */
+ *   ERR_CHECK_FAILED  not an export file, or corrupt
+ *   ERR_DATA_NEWER    written by a later release */
 enum err export_file_read(struct export_file *out, struct bytes data,
 			  struct err_text *text) MUST_USE;
 

@@ -1,6 +1,6 @@
-/* Why a node ended, kept in its data directory for who asks when its socket no
- * longer answers. Written by the node that holds the directory's lock when it
- * ends with an error, and gone once a start has worked. */
+/* The exit reason of a node, stored in its data directory for clients that find
+ * its socket closed. The node that holds the directory's lock writes it when it
+ * exits with an error. A successful start removes it. */
 #ifndef BCAI_STORAGE_LASTWORD_H
 #define BCAI_STORAGE_LASTWORD_H
 
@@ -15,9 +15,9 @@ struct last_word {
 	struct err_text text;
 };
 
-/* What a full disk does not take is not kept. */
+/* Best effort: nothing is stored if the disk is full. */
 void last_word_keep(const char *dir, const struct last_word *word);
-/* False when there is none, or nothing that makes sense. */
+/* Returns false if the file is missing or invalid. */
 bool last_word_read(struct last_word *out, const char *dir);
 void last_word_forget(const char *dir);
 

@@ -118,14 +118,15 @@ static enum err check_title(struct hash *start, const struct linelog_kind *kind,
 	if (size < title_size(kind) || memcmp(line, kind->title, words) != 0 ||
 	    !hex_decode(found.b, HASH_BYTES, line + words, HEX_BYTES))
 		return err_set(text, ERR_AUDIT_DAMAGED,
-			       "the first line is not one of %s", kind->title);
+			       "the first line does not start with \"%s\"",
+			       kind->title);
 	format_title(ours, kind, &found);
 	if (memcmp(line, ours, title_size(kind)) != 0)
 		return err_set(text, ERR_AUDIT_DAMAGED,
-			       "the first line is damaged");
+			       "the first line is corrupt");
 	if (genesis && !hash_equal(&found, genesis))
 		return err_set(text, ERR_DATA_OTHER_NETWORK,
-			       "the log is of another genesis");
+			       "the log belongs to a different network");
 	hash_bytes(start, kind->domain, line, title_size(kind) - 1);
 	return ERR_OK;
 }
@@ -161,7 +162,7 @@ static enum err read_last_line(struct linelog *log, const char *tail,
 	if (!parse_line(&p, log->kind, start,
 			(size_t)(tail + size - 1 - start)))
 		return err_set(text, ERR_AUDIT_DAMAGED,
-			       "the last line of %s is not a record",
+			       "the last line of %s is not a valid record",
 			       log->path);
 	log->number = p.line.number;
 	log->last = p.line.hash;
@@ -192,7 +193,7 @@ static enum err recover(struct linelog *log, const struct hash *genesis,
 	end = memrchr(tail, '\n', take);
 	if (!end)
 		return err_set(text, ERR_AUDIT_DAMAGED,
-			       "%s ends in what is not a line", log->path);
+			       "%s does not end with a valid line", log->path);
 	log->size = size - (size_t)(tail + take - end - 1);
 	if (log->size < size && ftruncate(log->fd, (off_t)log->size) != 0)
 		return file_fail(text, errno, "truncate", log->path);
@@ -331,7 +332,7 @@ visit_lines(const struct linelog *log, const char *at, const char *end,
 		if (!newline ||
 		    !parse_line(&p, log->kind, at, (size_t)(newline - at)))
 			return err_set(text, ERR_AUDIT_DAMAGED,
-				       "a line is not a record");
+				       "the log contains an invalid record");
 		visit(context, &p.line);
 		at = newline + 1;
 	}
@@ -383,7 +384,7 @@ enum err linelog_follow(const char *path, const struct linelog_kind *kind,
 	while (!e && fgets(line, sizeof(line), file) && !feof(file)) {
 		if (!parse_line(&p, kind, line, strcspn(line, "\n"))) {
 			e = err_set(text, ERR_AUDIT_DAMAGED,
-				    "%s has a line that is no record", path);
+				    "%s contains an invalid record", path);
 			break;
 		}
 		visit(context, &p.line);
@@ -432,10 +433,11 @@ static enum err verify_file(struct linelog_summary *out, FILE *file,
 			continue;
 		out->broken = out->entries + 1;
 		e = err_set(text, ERR_AUDIT_DAMAGED,
-			    "record %" PRIu64 " does not follow", out->broken);
+			    "record %" PRIu64 " breaks the hash chain",
+			    out->broken);
 	}
 	if (e == ERR_OK && ferror(file))
-		e = err_set(text, ERR_IO, "reading failed");
+		e = err_set(text, ERR_IO, "cannot read the log");
 	return e;
 }
 

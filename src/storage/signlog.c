@@ -69,25 +69,29 @@ static enum err check_header(const uint8_t *data, size_t size,
 	uint32_t version;
 
 	if (size < HEADER_BYTES || memcmp(data, MAGIC, MAGIC_BYTES) != 0)
-		return err_set(text, ERR_DATA_DAMAGED, "this is no sign log");
+		return err_set(text, ERR_DATA_DAMAGED,
+			       "the file is not a sign log");
 	reader_init(&r, data + MAGIC_BYTES, HEADER_BYTES - MAGIC_BYTES);
 	version = read_u32(&r);
 	read_copy(&r, found.genesis.b, HASH_BYTES);
 	read_copy(&r, found.key.b, PUBLIC_KEY_BYTES);
 	if (read_u32(&r) != crc32c(0, data, HEADER_BYTES - 4))
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "the sign log's header is damaged");
+			       "the sign log's header is corrupt");
 	if (version != VERSION)
-		return err_set(text, ERR_DATA_NEWER, "sign log version %u",
+		return err_set(text, ERR_DATA_NEWER,
+			       "the sign log has unsupported format version %u",
 			       version);
 	if (!hash_equal(&found.genesis, &identity->genesis))
-		return err_set(text, ERR_DATA_OTHER_NETWORK,
-			       hash_is_zero(&found.genesis)
-				       ? "the sign log has no network yet"
-				       : "the sign log is of another genesis");
+		return err_set(
+			text, ERR_DATA_OTHER_NETWORK,
+			hash_is_zero(&found.genesis)
+				? "the sign log is not bound to a network yet"
+				: "the sign log belongs to a different "
+				  "network");
 	if (!public_key_equal(&found.key, &identity->key))
 		return err_set(text, ERR_DATA_OTHER_KEY,
-			       "the sign log is of another key");
+			       "the sign log belongs to a different key");
 	return ERR_OK;
 }
 
@@ -170,10 +174,10 @@ enum err signlog_parse(struct signlog_summary *out, const void *data,
 		if (piece != PIECE_RECORD) {
 			if (is_torn(bytes, at, size, piece))
 				break;
-			return err_set(text, ERR_DATA_DAMAGED,
-				       "sign log record %llu, byte %zu",
-				       (unsigned long long)out->records + 1,
-				       at);
+			return err_set(
+				text, ERR_DATA_DAMAGED,
+				"invalid sign log record %llu at byte %zu",
+				(unsigned long long)out->records + 1, at);
 		}
 		e = visit ? visit(context, payload) : ERR_OK;
 		if (e != ERR_OK)
@@ -281,7 +285,8 @@ enum err signlog_bind(const char *path, const struct signlog_identity *identity,
 		return e;
 	if (size > HEADER_BYTES)
 		return err_set(text, ERR_DATA_OTHER_NETWORK,
-			       "the sign log has no network, but records");
+			       "the sign log has records but is not bound to a "
+			       "network");
 	encode_header(header, identity);
 	return file_replace(path, header, HEADER_BYTES, SIGNLOG_PERMISSION,
 			    text);
@@ -420,7 +425,9 @@ enum err signlog_append(struct signlog *log,
 	 * file looks whole: only a fresh start can tell what is there. */
 	log->error = file_fail(text, errno, "append to", log->path);
 	if (ftruncate(log->fd, (off_t)log->size) != 0)
-		err_set(text, log->error, "append to %s, and cutting it back",
+		err_set(text, log->error,
+			"cannot append to %s, and cannot truncate the partial "
+			"record",
 			log->path);
 	return log->error;
 }

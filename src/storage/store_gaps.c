@@ -1,6 +1,6 @@
-/* A record of a log begins with the number of its first change (8 bytes) and
- * their count (4), little-endian. One of the manifest is a row of tagged
- * fields, made of varints and of strings behind their lengths. */
+/* A log record begins with the number of its first change (8 bytes) and the
+ * count of changes (4), little-endian. A manifest record is a sequence of
+ * tagged fields, made of varints and length-prefixed strings. */
 #include "storage/store_gaps.h"
 
 #include "base/arena.h"
@@ -11,8 +11,9 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#define TABLE_NAME  "%06" PRIu64 ".ldb"
-#define LIKE_A_COPY ", as in a copy made while the node ran"
+#define TABLE_NAME "%06" PRIu64 ".ldb"
+#define LIKE_A_COPY                                                            \
+	"; the database may have been copied while the node was running"
 
 enum tag {
 	TAG_COMPARATOR = 1,
@@ -35,7 +36,7 @@ static void skip_string(struct reader *r)
 	(void)read_lend(r, read_varint_max(r, UINT32_MAX));
 }
 
-/* Behind its level. */
+/* Skip a table's level and return its file number. */
 static uint64_t read_table(struct reader *r)
 {
 	(void)read_varint(r);
@@ -103,8 +104,8 @@ void store_gaps_note_edit(struct store_gaps *g, struct bytes record)
 			return;
 		}
 	}
-	/* When a log becomes the first there is none behind it yet: should it
-	 * stay empty, the next one goes on from here. */
+	/* When a log becomes the first, no later log exists yet. If it stays
+	 * empty, the next log continues from this change number. */
 	if (log > g->first_log) {
 		g->first_log = log;
 		g->next_change = last_change + 1;
@@ -117,7 +118,7 @@ enum err store_gaps_check_tables(const struct store_gaps *g,
 	if (g->odd_count == 0)
 		return ERR_OK;
 	return err_set(text, ERR_DATA_DAMAGED,
-		       TABLE_NAME " is not whole" LIKE_A_COPY,
+		       TABLE_NAME " is incomplete" LIKE_A_COPY,
 		       g->odd_tables[0]);
 }
 
@@ -146,7 +147,7 @@ enum err store_gaps_check_write(struct store_gaps *g, uint64_t log,
 		follows = g->has_first_log && first == g->next_change;
 	if (!follows)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "writes before those of %06" PRIu64
+			       "the writes before %06" PRIu64
 			       ".log are missing" LIKE_A_COPY,
 			       log);
 	g->has_changes = true;

@@ -1,16 +1,16 @@
-/* Whether LevelDB's files belong together, for store_tail.c alone.
+/* Consistency check across LevelDB's files. Private to store_tail.c.
  *
- * A copy of a database in use has each file from another moment. LevelDB sees
- * that a table is missing. It does not see that a log is missing or ends early
- * before the next, and would open a state that never was; nor that a table was
- * copied before it was complete. */
+ * In a copy of a live database, each file is from a different moment. LevelDB
+ * detects a missing table. It does not detect a missing log, or a log that ends
+ * early before the next log, and would open a state that never existed. It also
+ * does not detect a table that was copied before it was complete. */
 #ifndef BCAI_STORAGE_STORE_GAPS_H
 #define BCAI_STORAGE_STORE_GAPS_H
 
 #include "base/bytes.h"
 #include "base/error.h"
 
-/* Begins as zeros, but for the folder. */
+/* Initialise to zeros, except for `folder`. */
 struct store_gaps {
 	const char *folder; /* Borrowed. */
 	uint64_t first_log; /* those before it are in tables */
@@ -24,13 +24,14 @@ struct store_gaps {
 
 void store_gaps_fini(struct store_gaps *g);
 
-/* First the records of the manifest. What makes no sense is left to LevelDB. */
+/* First pass each record of the manifest. Invalid records are left to
+ * LevelDB. */
 void store_gaps_note_edit(struct store_gaps *g, struct bytes record);
 /* ERR_DATA_DAMAGED. */
 enum err store_gaps_check_tables(const struct store_gaps *g,
 				 struct err_text *text) MUST_USE;
 
-/* Then each log, ascending, and its records. ERR_DATA_DAMAGED. */
+/* Then pass each log in ascending order, and its records. ERR_DATA_DAMAGED. */
 void store_gaps_note_log(struct store_gaps *g, uint64_t log);
 enum err store_gaps_check_write(struct store_gaps *g, uint64_t log,
 				struct bytes record,

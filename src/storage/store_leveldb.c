@@ -109,7 +109,7 @@ static enum err refuse_headless(const char *path, struct err_text *text)
 	if (!d)
 		return errno == ENOENT
 			       ? ERR_OK
-			       : file_fail(text, errno, "open folder", path);
+			       : file_fail(text, errno, "open directory", path);
 	for (struct dirent *e = readdir(d); e; e = readdir(d)) {
 		has_current |= strcmp(e->d_name, "CURRENT") == 0;
 		has_data |= ends_in(e->d_name, ".ldb") ||
@@ -118,7 +118,8 @@ static enum err refuse_headless(const char *path, struct err_text *text)
 	closedir(d);
 	if (has_data && !has_current)
 		return err_set(text, ERR_DATA_DAMAGED,
-			       "%s has tables but no CURRENT", path);
+			       "%s has LevelDB tables but no CURRENT file",
+			       path);
 	return ERR_OK;
 }
 
@@ -460,8 +461,8 @@ enum err store_open(struct store **out, const char *path, struct err_text *text)
 		return e;
 	if (cut_bytes > 0)
 		log_warn(STORAGE,
-			 "an unfinished record of %zu bytes was cut off the "
-			 "database's log",
+			 "discarded an incomplete record of %zu bytes at the "
+			 "end of the database log",
 			 cut_bytes);
 	if (file_path(current, path, "CURRENT") != ERR_OK)
 		return err_set(text, ERR_IO, "path too long");

@@ -59,7 +59,7 @@ static size_t left_of_block(size_t at)
 	return BLOCK_BYTES - at % BLOCK_BYTES;
 }
 
-/* What stands at `at`; *end is behind it when it is good. */
+/* Classify the piece at `at`. If it is good, *end is the offset after it. */
 static enum piece read_piece(size_t *end, const uint8_t *data, size_t at,
 			     size_t size)
 {
@@ -86,9 +86,9 @@ static size_t without_zeros(const uint8_t *data, size_t start, size_t size)
 	return size;
 }
 
-/* The piece at `start` is none: is it what was being written when the power
- * went? Then it is cut short, or zeros from the start of a sector (or its own)
- * to the end of the file, and nothing good is behind it. */
+/* The piece at `start` is invalid. Is it a write torn by a power failure? Such
+ * a piece is truncated, or has only zeros from a sector boundary (or its own
+ * start) to the end of the file, and no valid piece follows it. */
 static bool is_torn(const uint8_t *data, size_t start, size_t size,
 		    enum piece piece)
 {
@@ -116,9 +116,9 @@ static enum err take_record(struct store_gaps *gaps, const struct log_file *log,
 	return ERR_OK;
 }
 
-/* Find the end of the last whole record. Pieces in a wrong order are left to
- * LevelDB: it says so. Each record is put together at the beginning of `data`,
- * over what has been read. */
+/* Find the end of the last complete record. LevelDB itself reports pieces in
+ * the wrong order. Each record is assembled at the start of `data`, over bytes
+ * that have already been read. */
 static enum err look(struct log_file *log, struct store_gaps *gaps,
 		     uint8_t *data, struct err_text *text)
 {
@@ -137,7 +137,8 @@ static enum err look(struct log_file *log, struct store_gaps *gaps,
 		if (piece != PIECE_GOOD) {
 			if (is_torn(data, at, log->size, piece))
 				break;
-			return err_set(text, ERR_DATA_DAMAGED, "%s, byte %zu",
+			return err_set(text, ERR_DATA_DAMAGED,
+				       "invalid record in %s at byte %zu",
 				       log->name, at);
 		}
 		is_last =
@@ -173,8 +174,8 @@ static enum err read_and_look(struct log_file *log, struct store_gaps *gaps,
 	return e;
 }
 
-/* Durably: LevelDB removes a log without syncing that, so a power cut may bring
- * it back, and then it has to end well. */
+/* Truncate durably. LevelDB deletes a log without a sync, so the log may
+ * reappear after a power failure and must then end with a complete record. */
 static enum err cut(size_t *cut_bytes, const char *folder,
 		    const struct log_file *log, struct err_text *text)
 {
@@ -212,7 +213,7 @@ static enum err list_logs(struct log_file **out, size_t *count,
 	*out = NULL;
 	*count = 0;
 	if (!d)
-		return file_fail(text, errno, "open folder", folder);
+		return file_fail(text, errno, "open directory", folder);
 	for (struct dirent *e = readdir(d); e; e = readdir(d)) {
 		struct log_file log = {.size = 0};
 		int end = 0;
@@ -242,8 +243,8 @@ static enum err look_at_all(struct log_file *logs, size_t count,
 		e = read_and_look(&logs[i], gaps, text);
 		if (e == ERR_OK && torn && logs[i].good_bytes > 0)
 			e = err_set(text, ERR_DATA_DAMAGED,
-				    "%s ends at byte %zu, and there is one "
-				    "behind it",
+				    "%s is truncated at byte %zu, but a later "
+				    "log has records",
 				    torn->name, torn->good_bytes);
 		if (logs[i].good_bytes < logs[i].size)
 			torn = &logs[i];
@@ -264,7 +265,7 @@ static enum err look_at_manifest(struct log_file *out, struct store_gaps *gaps,
 	if (e != ERR_OK)
 		return err_set(text, e, "path too long");
 	e = file_read(&name, &size, path, NAME_BYTES, text);
-	/* What LevelDB cannot make sense of, it says. */
+	/* LevelDB itself reports a missing or invalid CURRENT file. */
 	if (e == ERR_NOT_FOUND || e == ERR_TOO_LARGE)
 		return ERR_OK;
 	if (e != ERR_OK)
@@ -319,7 +320,7 @@ enum err store_tail_mend(size_t *cut_bytes, const char *folder,
 	if (fcntl(fd, F_OFD_SETLK, &whole) == 0)
 		e = mend(cut_bytes, folder, text);
 	else if (errno == EAGAIN || errno == EACCES)
-		e = err_set(text, ERR_DATA_LOCKED, "%s is held", path);
+		e = err_set(text, ERR_DATA_LOCKED, "%s is locked", path);
 	else
 		e = file_fail(text, errno, "lock", path);
 	close(fd);

@@ -69,11 +69,11 @@ enum err store_wipe_finish(const char *path, struct err_text *text)
 		return ERR_OK;
 	d = opendir(path);
 	if (!d)
-		return file_fail(text, errno, "open folder", path);
+		return file_fail(text, errno, "open directory", path);
 	for (struct dirent *f = readdir(d); f && !e; f = readdir(d)) {
 		if (is_leveldbs(f->d_name) &&
 		    unlinkat(dirfd(d), f->d_name, 0) != 0)
-			e = file_fail(text, errno, "remove a file of", path);
+			e = file_fail(text, errno, "remove a file in", path);
 	}
 	closedir(d);
 	if (!e)

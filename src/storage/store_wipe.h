@@ -1,6 +1,6 @@
-/* Emptying the folder of a store, all or nothing. It may be a link or a mount
- * point, so it is not renamed: a mark in it says that the store is gone, and
- * whoever finds the mark removes what is left. */
+/* Atomic deletion of a store. Its directory may be a link or a mount point, so
+ * it cannot be renamed. Instead, a marker file declares the store deleted, and
+ * any process that finds the marker removes the remaining files. */
 #ifndef BCAI_STORAGE_STORE_WIPE_H
 #define BCAI_STORAGE_STORE_WIPE_H
 
@@ -8,13 +8,15 @@
 
 #include <stdbool.h>
 
-/* Has the folder files of a store, sound or not, that was not wiped? */
+/* True if the directory has files of a store, intact or not, that was not
+ * wiped. */
 bool store_exists(const char *path);
 
-/* From here on the store is gone. Nobody may have it open. That there is no
- * folder is fine for both. ERR_DISK_FULL, ERR_IO. */
+/* Mark the store as deleted. It must not be open. This function and the next
+ * accept a missing directory. Errors: ERR_DISK_FULL, ERR_IO. */
 enum err store_wipe_begin(const char *path, struct err_text *text) MUST_USE;
-/* If that was begun, remove LevelDB's files, and no others; store_open does. */
+/* If the marker exists, remove LevelDB's files and no others. store_open calls
+ * this too. */
 enum err store_wipe_finish(const char *path, struct err_text *text) MUST_USE;
 
 #endif

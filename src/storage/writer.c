@@ -151,7 +151,7 @@ static enum err compact_signlog(struct store_writer *w, struct writer_cut cut,
 	if (e != ERR_DISK_FULL)
 		return e;
 	/* The log is as good as before, only longer. */
-	log_warn(STORAGE, "the sign log was not compacted: %s", text->text);
+	log_warn(STORAGE, "sign log compaction failed: %s", text->text);
 	return ERR_OK;
 }
 
@@ -273,7 +273,8 @@ enum err store_writer_start(struct store_writer **out,
 		pthread_cond_destroy(&w->wake);
 		pthread_mutex_destroy(&w->lock);
 		free(w);
-		return err_set(text, ERR_IO, "start the storage writer: %s",
+		return err_set(text, ERR_IO,
+			       "cannot start the storage writer: %s",
 			       strerror(failed));
 	}
 	*out = w;
