@@ -1,4 +1,4 @@
-/* The newest anchor, asked of the main chain without any peer's help. */
+/* Lookup of the newest anchor directly on the main chain, without any peer. */
 #include "statesync/join.h"
 
 #include "chain/blocking.h"
@@ -33,11 +33,14 @@ static enum err ask(struct reading *r, const char *signature,
 		      &said);
 	arena_fini(&arena);
 	if (e)
-		e = err_set(r->text, e, "asked for the anchor: %.200s",
-			    said.text);
+		e = err_set(
+			r->text, e,
+			"cannot read the anchor from the main chain: %.200s",
+			said.text);
 	else if (!json_read_data(r->words, count * HASH_BYTES, result))
 		e = err_set(r->text, ERR_CHAIN_CONTRACTS,
-			    "there is no gateway at that address");
+			    "no gateway contract was found at the configured "
+			    "address");
 	json_decref(result);
 	return e;
 }
@@ -57,9 +60,9 @@ static enum err read_anchor(struct reading *r, struct join_witness *out)
 	reader_init(&word, height.b, HASH_BYTES);
 	*out = (struct join_witness){word_read_u64(&word), r->words[0], true};
 	if (!e && (word.bad || hash_is_zero(&out->hash)))
-		e = err_set(
-			r->text, ERR_CHAIN_ANSWER,
-			"the gateway lacks the anchor that it calls its last");
+		e = err_set(r->text, ERR_CHAIN_ANSWER,
+			    "the gateway did not return the anchor that it "
+			    "reports as its latest");
 	return e;
 }
 

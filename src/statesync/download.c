@@ -1,6 +1,6 @@
-/* The chunks of one snapshot from all peers that have it, each verified as it
- * comes and written to its place. What is in the file tells a later run where
- * to go on. SPEC snapshots 4.2. */
+/* Download of a state snapshot from all peers that have it. Each chunk is
+ * verified on arrival and written at its offset, so a later run can resume from
+ * the contents of the file. SPEC snapshots 4.2. */
 #include "statesync/steps.h"
 
 #include "base/clock.h"
@@ -8,11 +8,12 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* Then another peer is asked for the same chunk. */
+/* After this time the chunk is also requested from another peer. */
 #define OVERDUE_MS 2000u
-/* Who had no head may have it by then. */
+/* Retry interval for a peer that did not have the snapshot's head. */
 #define HEAD_AGAIN_MS 500u
-/* So long without anybody who has it, or makes it. */
+/* Give up after this time without a peer that has or is creating the
+ * snapshot. */
 #define DESERTED_MS 1200u
 #define HERE	    UINT64_MAX
 
@@ -45,7 +46,7 @@ static void note_here(struct download *d, uint32_t chunk)
 	d->have += d->file->head->chunks[chunk].size;
 }
 
-/* A hole, or half a chunk, does not hash right. */
+/* Find the chunks that are already complete, by their hashes. */
 static void take_stock(struct download *d)
 {
 	const struct snapshot_head *head = d->file->head;
@@ -98,7 +99,7 @@ static enum err begin_file(struct download *d, const struct snapshot_head *head)
 	char path[FILE_PATH_BYTES];
 	enum err e = file_path(path, order->data_dir, JOIN_SNAPSHOT);
 
-	/* Answers under way are of another list of chunks. */
+	/* Pending responses refer to a different chunk list. */
 	for (size_t i = 0; i < d->sources->count; i++) {
 		struct join_source *p = &d->sources->list[i];
 
@@ -120,8 +121,9 @@ static bool is_stalled(const struct download *d, uint64_t times)
 	       d->moved_ms + times * d->sources->order->patience_ms;
 }
 
-/* A true state can be cut in a way that nobody else serves. Most peers win, as
- * long as nothing is lost by that; later on whoever does not deliver loses. */
+/* A peer can split a correct state into chunks that no other peer serves. The
+ * majority's split is chosen as long as no progress is lost. Later, a split is
+ * abandoned only if its peers do not deliver. */
 static bool takes_over(struct download *d, const struct snapshot_head *head)
 {
 	struct join_peers *s = d->sources;
@@ -133,10 +135,9 @@ static bool takes_over(struct download *d, const struct snapshot_head *head)
 		       support(s, head) > support(s, d->file->head);
 	for (size_t i = 0; i < s->count; i++) {
 		if (serves(d, &s->list[i]))
-			join_source_drop(
-				s, &s->list[i],
-				"lists other chunks than other peers, and "
-				"does not give them");
+			join_source_drop(s, &s->list[i],
+					 "listed different chunks than other "
+					 "peers and did not send them");
 	}
 	return true;
 }
@@ -145,15 +146,16 @@ static enum err take_head(struct download *d, struct join_source *p,
 			  struct bytes raw)
 {
 	struct join_peers *s = d->sources;
-	struct err_text why = {"it is not the certified one"};
+	struct err_text why = {"it does not match the certified checkpoint"};
 	struct snapshot_head *head;
 	enum err e = ERR_OK;
 
 	if (snapshot_head_read(&head, &s->order->genesis_hash, raw, &why) ||
 	    !is_chosen(d, head)) {
-		join_source_drop(s, p, "sent a false snapshot: %s", why.text);
+		join_source_drop(s, p, "sent an invalid state snapshot: %s",
+				 why.text);
 	} else if (p->has_head && !has_cut(p, head)) {
-		join_source_drop(s, p, "sent two lists of chunks");
+		join_source_drop(s, p, "sent two conflicting chunk lists");
 	} else {
 		p->has_head = true;
 		p->cut = head->cut;
@@ -204,7 +206,7 @@ static bool is_with_anybody(const struct download *d, uint32_t chunk)
 	return false;
 }
 
-/* One that nobody was asked for, else one that does not come. */
+/* Pick a chunk that has not been requested yet, or else an overdue chunk. */
 static bool pick(struct download *d, const struct join_source *p,
 		 uint32_t *chunk)
 {
@@ -225,7 +227,7 @@ static bool pick(struct download *d, const struct join_source *p,
 	return *chunk < count;
 }
 
-/* On a slow link one at a time, or each would be overdue. */
+/* On a slow link, request one chunk at a time, or all would be overdue. */
 static void note_pace(struct download *d, struct join_source *p,
 		      const struct ask *ask)
 {
@@ -251,17 +253,19 @@ static enum err take_chunk(struct download *d, struct join_source *p,
 	enum err e;
 
 	if (ask->state == ASK_NONE) {
-		join_source_name(d->sources, p,
-				 "stopped serving in the middle");
+		join_source_name(
+			d->sources, p,
+			"stopped serving the snapshot during the download");
 		join_source_forget(p);
 		if (++p->broken_offers >= BROKEN_OFFERS_MAX)
-			join_source_drop(d->sources, p,
-					 "stopped serving again");
+			join_source_drop(
+				d->sources, p,
+				"repeatedly stopped serving the snapshot");
 		return ERR_OK;
 	}
 	if (!snapshot_chunk_holds(&head->chunks[chunk], ask->answer)) {
 		join_source_drop(d->sources, p,
-				 "sent a false chunk (number %u)", chunk);
+				 "sent an invalid chunk (number %u)", chunk);
 		return ERR_OK;
 	}
 	note_pace(d, p, ask);
@@ -295,24 +299,25 @@ static enum err ask_chunks(struct download *d, struct join_source *p)
 
 /* ---- All of it ---- */
 
-/* Who has not helped, and has not been named for it yet. */
+/* Report a peer that has not contributed and has not been reported yet. */
 static void name_idle(const struct download *d, struct join_source *p)
 {
 	if (p->offer.height > 0 && p->offer.height < d->by->offer.height &&
 	    !p->has_head)
 		join_source_name(
 			d->sources, p,
-			"offered an older snapshot, of height %" PRIu64,
+			"offered an older snapshot, at height %" PRIu64,
 			p->offer.height);
 	for (size_t i = 0; i < JOIN_SOURCE_ASKS; i++) {
 		if (p->asks[i].state == ASK_SENT &&
 		    clock_mono_ms() >= p->asks[i].began_ms + OVERDUE_MS &&
 		    clock_mono_ms() >= p->heard_ms + OVERDUE_MS / 2)
-			join_source_name(d->sources, p, "stopped answering");
+			join_source_name(d->sources, p, "stopped responding");
 	}
 }
 
-/* "None" comes within a trip; who says so again and again gives no hope. */
+/* A "none" response takes one round trip. A peer that keeps sending it is not
+ * waited for. */
 static bool gives_hope(const struct join_source *p)
 {
 	const struct ask *ask = &p->asks[0];
@@ -338,8 +343,9 @@ static enum err fetch(struct download *d)
 			p->lacked_head |= p->asks[0].state == ASK_NONE;
 			e = serves(d, p) ? ask_chunks(d, p) : ask_head(d, p);
 			if (gives_hope(p) && is_stalled(d, MAKING_PATIENCE))
-				join_source_drop(
-					s, p, "does not give what it offers");
+				join_source_drop(s, p,
+						 "did not send the snapshot "
+						 "that it offered");
 			if (gives_hope(p))
 				hoped_ms = clock_mono_ms();
 		}

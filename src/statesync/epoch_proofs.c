@@ -83,7 +83,7 @@ void epoch_chain_end(const struct epoch_chain *l, struct block_header *out,
 	free(seal);
 }
 
-/* A set says how long it is. */
+/* An encoded set includes its length, so a prefix comparison suffices. */
 static bool begins_with(struct bytes all, struct bytes set)
 {
 	return all.size >= set.size &&

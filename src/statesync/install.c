@@ -1,5 +1,6 @@
-/* A store from a snapshot: the state, what ended each epoch, and what the next
- * joiner will ask this node for to compare it with an anchor. */
+/* Creation of a store from a state snapshot. It writes the state, the proof of
+ * the end of each consensus epoch, and the checkpoints that the next joining
+ * node needs for its comparison with an anchor. */
 #include "statesync/steps.h"
 
 #include "db/blockstore.h"
@@ -37,7 +38,8 @@ static enum err write_piece(struct installing *in)
 	return e;
 }
 
-/* False: it names other validators for an epoch than were proven. */
+/* False if the record's validator set differs from the proven set of its
+ * epoch. */
 static bool look_at(struct installing *in, struct bytes key,
 		    struct bytes record)
 {
@@ -63,7 +65,7 @@ static bool put_record(void *context, struct bytes key, struct bytes record)
 	put(in, key_state(key), record);
 	if (in->batch.size >= PIECE_BYTES) {
 		in->error = write_piece(in);
-		join_peers_turn(in->sources); /* Or the links would end. */
+		join_peers_turn(in->sources); /* Keep the connections alive. */
 	}
 	return in->error == ERR_OK;
 }
@@ -89,7 +91,7 @@ static bool put_checkpoint_of(struct installing *in, struct join_source *p,
 	return true;
 }
 
-/* From the first peer that has it; the node runs without, too. */
+/* Fetch the checkpoint from the first peer that has it. It is optional. */
 static void put_checkpoint(struct installing *in, uint64_t height)
 {
 	if (height == 0 || height > in->head->header.height)
@@ -156,8 +158,7 @@ enum err install(struct join_peers *s, const struct snapshot_file *file,
 	if (e == ERR_NO_SOURCE)
 		join_source_drop(
 			s, by,
-			"showed former validators that the state does not "
-			"name");
+			"sent past validator sets that do not match the state");
 	store_close(&in.store);
 	store_batch_fini(&in.batch);
 	if (!e)

@@ -1,4 +1,5 @@
-/* The steps in their order, and again with other peers when some fail. */
+/* The sequence of state sync steps, with retries on other peers after a
+ * failure. */
 #include "statesync/steps.h"
 
 #include <fcntl.h>
@@ -18,11 +19,12 @@ static enum err take(struct join_peers *s, struct snapshot_file **file,
 	e = download(s, file, by, text);
 	if (e == ERR_NO_SOURCE && by->peer->chunks == gave &&
 	    ++by->broken_offers >= BROKEN_OFFERS_MAX)
-		join_source_drop(s, by, "does not give what it offers");
+		join_source_drop(s, by,
+				 "did not send the snapshot that it offered");
 	if (e)
 		return e;
 	head = (*file)->head;
-	/* Behind the last block of an epoch the node begins in the next. */
+	/* After the last block of an epoch the node starts in the next. */
 	if (!offers_prove(s, by,
 			  head->header.epoch + block_seals(&head->header)))
 		return ERR_NO_SOURCE;
@@ -32,7 +34,8 @@ static enum err take(struct join_peers *s, struct snapshot_file **file,
 	return install(s, *file, by, text);
 }
 
-/* That is no failure where nobody ever had one, as in a network that is new. */
+/* Having no offer is not a failure if no peer ever had a snapshot, as in a new
+ * network. */
 static enum err without_offer(const struct join_peers *s, bool begun,
 			      struct err_text *text)
 {
@@ -58,9 +61,9 @@ static enum err without_offer(const struct join_peers *s, bool begun,
 			       faulty->peer->fault.text);
 	if (e == ERR_CHECK_FAILED)
 		return err_set(text, e,
-			       "no peer has a snapshot whose history could be "
-			       "compared");
-	return e ? err_set(text, e, "none answers") : ERR_OK;
+			       "no peer has a state snapshot that can be "
+			       "verified against the trusted checkpoint");
+	return e ? err_set(text, e, "no peer responded") : ERR_OK;
 }
 
 static enum err run_rounds(struct join_peers *s, struct snapshot_file **file,
@@ -94,7 +97,7 @@ enum err join_run(struct join_result *out, const struct join_order *order,
 	memset(out, 0, sizeof(*out));
 	if (!e)
 		e = file_path(path, order->data_dir, JOIN_SNAPSHOT);
-	/* One that cannot be read is begun anew. */
+	/* An unreadable partial download is started again. */
 	if (!e && snapshot_file_open(&file, path, O_RDWR, &order->genesis_hash,
 				     NULL) != ERR_OK)
 		file = NULL;

@@ -1,7 +1,8 @@
-/* From a genesis to a store at a recent height: who validated in each epoch,
- * the newest certified checkpoint, its snapshot. For `bcai-gov join`, and for a
- * daemon that has no store; the caller holds the data directory's lock. All
- * calls block. SPEC snapshots 4. */
+/* State sync: creation of a store at a recent height, starting from a genesis.
+ * It verifies the validator set of each consensus epoch, chooses the newest
+ * certified checkpoint and downloads its state snapshot. Used by `bcai-gov
+ * join` and by a daemon without a store. The caller holds the data directory's
+ * lock. All calls block. SPEC snapshots 4. */
 #ifndef BCAI_STATESYNC_JOIN_H
 #define BCAI_STATESYNC_JOIN_H
 
@@ -14,10 +15,12 @@
 #define JOIN_PEERS_MAX	   80u
 #define JOIN_WITNESSES_MAX 2u
 
-/* What somebody other than the peers says of a height. */
+/* A trusted checkpoint: a hash at a height, from a source other than the
+ * peers. */
 struct join_witness {
 	uint64_t height;
-	/* A checkpoint's digest; by hand also a block's. */
+	/* A checkpoint's digest; with --trust it may also be a block's
+	 * digest. */
 	struct hash hash;
 	bool anchor;
 };
@@ -36,22 +39,22 @@ struct join_order {
 	const struct genesis *genesis;
 	struct hash genesis_hash;
 	const struct secret_key *key; /* shown to peers */
-	const char *const *peers;     /* PUBKEY@HOST:PORT; they tell of more */
+	const char *const *peers; /* PUBKEY@HOST:PORT; more are discovered */
 	size_t peer_count;
 	const char *book_path; /* may be NULL */
 	struct join_witness witnesses[JOIN_WITNESSES_MAX];
 	size_t witness_count;
-	bool compare_only;     /* with the witnesses; nothing is fetched */
-	bool may_replay;       /* uncompared, when no peer has a snapshot */
-	bool no_strangers;     /* only validators and `peers` are dialled */
+	bool compare_only; /* with the witnesses; nothing is fetched */
+	bool may_replay;   /* without comparison, if no peer has a snapshot */
+	bool no_strangers; /* only validators and `peers` are dialled */
 	struct join_base base; /* of a store that is replaced; or zeros */
-	uint64_t patience_ms;  /* with a peer that says nothing */
+	uint64_t patience_ms;  /* timeout for a silent peer */
 	struct join_teller teller;
 };
 
 struct join_peer {
 	struct public_key key;
-	uint32_t chunks;       /* good ones that it gave */
+	uint32_t chunks;       /* valid chunks that it sent */
 	struct err_text fault; /* "" for none */
 };
 
@@ -60,23 +63,23 @@ struct join_result {
 	bool compared;		      /* with all witnesses */
 	uint64_t bytes;
 	uint32_t chunks;
-	uint32_t resumed; /* of them were here from a run before */
+	uint32_t resumed; /* chunks kept from an earlier run */
 	struct join_peer peers[JOIN_PEERS_MAX];
 	size_t peer_count;
 };
 
-/* The snapshot takes the place of whatever store is there, once all of it is
- * verified. What was fetched stays for the next run, until join_end().
+/* Run state sync. Once the snapshot is fully verified, it replaces any existing
+ * store. Downloaded data is kept for the next run, until join_end().
  *
- * ERR_CHECK_FAILED  peers contradict a witness or each other, or cannot be
- *                   compared with it; `text` says whom not to believe
- * ERR_NO_SOURCE     no peer is left that gives the rest
- * ERR_PEER_ADDRESS, ERR_DISK_FULL, ERR_IO */
+ *   ERR_CHECK_FAILED  peers contradict a trusted checkpoint or each other, or
+ *                     cannot be compared with it; `text` names the peers
+ *   ERR_NO_SOURCE     no remaining peer can supply the missing data
+ *   ERR_PEER_ADDRESS, ERR_DISK_FULL, ERR_IO */
 enum err join_run(struct join_result *out, const struct join_order *order,
 		  struct err_text *text) MUST_USE;
 
-/* The newest anchor of that chain's gateway. ERR_NOT_FOUND: it has none yet;
- * those of chain_rpc_done. */
+/* Read the newest anchor from the chain's gateway. Errors: ERR_NOT_FOUND if
+ * there is no anchor yet, and those of chain_rpc_done. */
 enum err join_ask_anchor(struct join_witness *out,
 			 const struct config_chain *chain,
 			 struct err_text *text) MUST_USE;

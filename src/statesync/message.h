@@ -1,4 +1,4 @@
-/* What a joiner asks and is told. SPEC snapshots 3. */
+/* The requests and responses of state sync. SPEC snapshots 3. */
 #ifndef BCAI_STATESYNC_MESSAGE_H
 #define BCAI_STATESYNC_MESSAGE_H
 
@@ -19,7 +19,7 @@ enum snapshot_status {
 	SNAPSHOT_NONE = 2,
 };
 
-/* An answer is its question, a status, and what was asked for. */
+/* A request. The response repeats it, followed by a status and the data. */
 struct snapshot_question {
 	uint8_t topic;
 	uint64_t number; /* a height, or an epoch */

@@ -1,5 +1,6 @@
-/* Which checkpoint to join at: the newest that a peer proves from the genesis,
- * and that no witness and no other peer contradicts. SPEC snapshots 4.1. */
+/* Choice of the checkpoint to join at. It is the newest checkpoint that a peer
+ * proves from the genesis and that neither a trusted checkpoint nor another
+ * peer contradicts. SPEC snapshots 4.1. */
 #include "statesync/steps.h"
 
 #include "base/clock.h"
@@ -7,9 +8,9 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* For the others, once one peer has answered. */
+/* Time to wait for the other peers after the first response. */
 #define GRACE_MS 1500u
-/* Older offers may no longer stand. */
+/* An older offer may no longer be valid. */
 #define FRESH_MS 3000u
 
 bool offers_prove(struct join_peers *s, struct join_source *p, uint32_t epoch)
@@ -23,17 +24,19 @@ bool offers_prove(struct join_peers *s, struct join_source *p, uint32_t epoch)
 		if (!join_source_call(s, p, &answer, SNAPSHOT_EPOCHS,
 				      l->last + 1)) {
 			if (p->up)
-				join_source_drop(s, p,
-						 "has no proof of epoch %u",
-						 l->last + 1);
+				join_source_drop(
+					s, p,
+					"has no proof of consensus epoch %u",
+					l->last + 1);
 			return false;
 		}
 		reader_init(&r, answer.data, answer.size);
 		while (reader_left(&r) > 0) {
 			if (epoch_chain_add(l, read_blob(&r, answer.size),
 					    &why)) {
-				join_source_drop(s, p, "lied about %s",
-						 why.text);
+				join_source_drop(
+					s, p, "sent an invalid epoch proof: %s",
+					why.text);
 				return false;
 			}
 		}
@@ -41,13 +44,14 @@ bool offers_prove(struct join_peers *s, struct join_source *p, uint32_t epoch)
 	return true;
 }
 
-/* Not the place of join_source_call(), which is used while offers wait. */
+/* Uses a different slot than join_source_call(), which runs while offers are
+ * pending. */
 static struct ask *offer_ask(struct join_source *p)
 {
 	return &p->asks[1];
 }
 
-/* An answer, or a release that knows no snapshots. */
+/* True if the peer has responded, or its release does not support snapshots. */
 static bool has_told(const struct join_peers *s, struct join_source *p)
 {
 	enum ask_state state = offer_ask(p)->state;
@@ -101,11 +105,13 @@ static void take_offer(struct join_peers *s, struct join_source *p,
 	    epoch_chain_certifies(&p->lineage, &c))
 		p->offer = c.checkpoint;
 	else if (p->up)
-		join_source_drop(s, p,
-				 "offered a checkpoint that no quorum signed");
+		join_source_drop(
+			s, p,
+			"offered a checkpoint without a valid certificate");
 }
 
-/* One that the operator has not named cannot stop the join by its lie. */
+/* A peer that the operator did not specify cannot abort the join with false
+ * data. */
 static enum err confirm(struct join_peers *s, struct join_source *p,
 			struct err_text *text)
 {
@@ -123,7 +129,7 @@ static enum err confirm(struct join_peers *s, struct join_source *p,
 	if (e != ERR_CHECK_FAILED)
 		return ERR_OK;
 	join_source_drop(s, p, "%s", why.text);
-	return p->named ? err_set(text, e, "do not believe peer %s: it %.160s",
+	return p->named ? err_set(text, e, "do not trust peer %s: it %.160s",
 				  p->name, why.text)
 			: ERR_OK;
 }
@@ -133,7 +139,7 @@ static enum err examine(struct join_peers *s, struct join_source *p,
 {
 	const struct bytes answer = offer_ask(p)->answer;
 
-	/* It must outlast the peer, which may go while it is asked for more. */
+	/* Take ownership: the peer may disconnect during further requests. */
 	offer_ask(p)->answer.data = NULL;
 	p->offer.height = 0;
 	p->confirmed = false;
@@ -143,7 +149,8 @@ static enum err examine(struct join_peers *s, struct join_source *p,
 	return p->offer.height > 0 ? confirm(s, p, text) : ERR_OK;
 }
 
-/* Of epochs before a witness the state itself tells, when it is installed. */
+/* Epochs before a trusted checkpoint are verified against the state during
+ * installation. */
 static bool contradict(const struct join_source *a, const struct join_source *b)
 {
 	return epoch_chain_fork(&a->lineage, &b->lineage) > a->vouched_epoch ||
@@ -174,7 +181,7 @@ static bool is_better(const struct join_source *p,
 	return p->offer.height == begun || p->offer.height > best->offer.height;
 }
 
-/* *again: it took long, or a false offer has cut the wait for others short. */
+/* Sets *again if this took long, or a false offer ended the wait for others. */
 static enum err examine_all(struct join_peers *s, bool *again,
 			    struct err_text *text)
 {
@@ -214,9 +221,9 @@ enum err offers_choose(struct join_peers *s, struct join_source **out,
 	for (size_t i = 0; !e && best && i < s->count; i++) {
 		if (s->list[i].confirmed && contradict(best, &s->list[i]))
 			e = err_set(text, ERR_CHECK_FAILED,
-				    "peers %s and %s show two certified "
-				    "histories; a recent --anchor or --trust "
-				    "tells which one to believe",
+				    "peers %s and %s have conflicting "
+				    "certified histories; use --anchor or a "
+				    "recent --trust to select the correct one",
 				    best->name, s->list[i].name);
 	}
 	*out = best;

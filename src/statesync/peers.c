@@ -8,10 +8,10 @@
 #include <stdlib.h>
 
 #define TICK_S 0.02
-/* After "later", and after nothing at all. */
+/* Retry intervals after a "later" response, and after no response. */
 #define AGAIN_MS 40u
 #define LOST_MS	 7000u
-/* For all proofs of one peer together: the others wait meanwhile. */
+/* Timeout multiplier for all proofs of one peer; the others wait meanwhile. */
 #define PROVING_PATIENCE 4u
 
 bool ask_is_open(const struct ask *ask)
@@ -119,7 +119,8 @@ static void on_down(void *context, const struct public_key *key)
 	if (!p)
 		return;
 	if (p->has_head)
-		join_source_name(context, p, "went away in the middle");
+		join_source_name(context, p,
+				 "disconnected during the download");
 	p->up = false;
 	join_source_forget(p);
 }
@@ -198,7 +199,7 @@ void join_source_ask(struct join_peers *s, struct join_source *p,
 	send_ask(s, p, ask);
 }
 
-/* Answers keep their order. A chunk that is only slow must not come twice. */
+/* Responses arrive in order. Avoid requesting a merely slow chunk twice. */
 static bool is_due_again(const struct join_source *p, const struct ask *ask,
 			 uint64_t quiet_ms)
 {
@@ -225,8 +226,8 @@ static void follow_up(struct join_peers *s, struct join_source *p,
 	    (quiet > patience || !heavy || age > patience * MAKING_PATIENCE))
 		join_source_drop(s, p,
 				 p->heard_ms + patience > now
-					 ? "kept putting its answer off"
-					 : "stopped answering");
+					 ? "kept postponing its response"
+					 : "stopped responding");
 	else if (is_due_again(p, ask, quiet))
 		send_ask(s, p, ask);
 }
@@ -259,7 +260,7 @@ bool join_source_call(struct join_peers *s, struct join_source *p,
 		join_peers_turn(s);
 	p->called_ms += clock_mono_ms() - began_ms;
 	if (p->called_ms > PROVING_PATIENCE * s->order->patience_ms)
-		join_source_drop(s, p, "takes too long with its proofs");
+		join_source_drop(s, p, "took too long to send its proofs");
 	*answer = ask->answer;
 	return ask->state == ASK_HERE;
 }
@@ -323,7 +324,7 @@ static enum err open_net(struct join_peers *s, struct err_text *text)
 	return net_new(&s->net, &config, text);
 }
 
-/* It only ends a turn. */
+/* The timer only ends the event-loop iteration. */
 static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 {
 	(void)loop;

@@ -1,5 +1,5 @@
-/* The peers of a join, on a loop of their own: questions that are repeated
- * until they are answered, and what each peer has done wrong. */
+/* The peer connections of state sync, on their own event loop. This module
+ * repeats requests until they are answered, and records each peer's faults. */
 #ifndef BCAI_STATESYNC_PEERS_H
 #define BCAI_STATESYNC_PEERS_H
 
@@ -9,11 +9,11 @@
 
 #include <ev.h>
 
-/* Questions to one peer at a time. */
+/* Maximum number of concurrent requests to one peer. */
 #define JOIN_SOURCE_ASKS 4u
-/* A correct peer may lose what it has offered, but not again and again. */
+/* A correct peer may lose a snapshot that it offered, but not repeatedly. */
 #define BROKEN_OFFERS_MAX 3u
-/* Making a snapshot takes that much more patience than any other answer. */
+/* Timeout multiplier for a peer that is creating a snapshot. */
 #define MAKING_PATIENCE 8u
 
 enum ask_state { ASK_FREE, ASK_SENT, ASK_PUT_OFF, ASK_HERE, ASK_NONE };
@@ -33,15 +33,15 @@ struct join_source {
 	bool up;
 	bool dropped;
 	uint64_t heard_ms;
-	uint64_t answered_ms; /* when what it answered last was sent */
-	uint64_t called_ms;   /* all that was waited for it alone */
-	size_t window;	      /* chunks to ask for at once, beside the first */
+	uint64_t answered_ms; /* send time of the last answered request */
+	uint64_t called_ms;   /* total time spent waiting for it alone */
+	size_t window;	      /* concurrent chunk requests, minus one */
 	struct ask asks[JOIN_SOURCE_ASKS];
 
 	struct epoch_chain lineage; /* as it has proven it */
 	struct checkpoint offer;    /* certified; of height 0: none */
 	bool confirmed;		    /* by all witnesses */
-	bool vouched;		    /* its lineage was, up to this epoch: */
+	bool vouched; /* its lineage is confirmed up to this epoch: */
 	uint32_t vouched_epoch;
 	uint32_t broken_offers;
 	bool lacked_head; /* when it was asked before */
@@ -57,34 +57,36 @@ struct join_peers {
 	struct net *net;
 	struct join_source list[JOIN_PEERS_MAX];
 	size_t count;
-	uint64_t chunk_ms; /* when the last one came, from anybody */
+	uint64_t chunk_ms; /* arrival of the last chunk from any peer */
 };
 
 enum err join_peers_open(struct join_peers **out, struct join_result *result,
 			 const struct join_order *order,
 			 struct err_text *text) MUST_USE;
 void join_peers_close(struct join_peers **s);
-/* Those are dialled first, once their addresses are learnt. */
+/* Dial these validators first, once their addresses are known. */
 void join_peers_prefer(struct join_peers *s,
 		       const struct electorate *validators);
-/* Wait some milliseconds at most for whatever comes. */
+/* Run one event-loop iteration, which waits a few milliseconds at most. */
 void join_peers_turn(struct join_peers *s);
-/* Questions and heads, of one peer and of all. */
+/* Discard the requests and the snapshot head of one peer, or of all peers. */
 void join_source_forget(struct join_source *p);
 void join_peers_forget(struct join_peers *s);
 
-/* It is connected, knows snapshots, and has not been dropped. */
+/* True if the peer is connected, supports snapshots and has not been
+ * dropped. */
 bool join_source_is_usable(const struct join_peers *s,
 			   const struct join_source *p);
-/* In a free place of p->asks. The place is free again when the peer is lost. */
+/* Send a request in a free slot of p->asks. A disconnection frees the slot. */
 void join_source_ask(struct join_peers *s, struct join_source *p,
 		     struct ask *ask, struct snapshot_question question);
-/* Ask and wait. The answer is lent until the next question; false: none. */
+/* Send a request and wait. The response is valid until the next request.
+ * Returns false if there is no response. */
 bool join_source_call(struct join_peers *s, struct join_source *p,
 		      struct bytes *answer, enum snapshot_topic topic,
 		      uint64_t number);
-/* Tell the operator what it did, as in "sent a false chunk"; and ask it no
- * more. */
+/* Report a peer's fault to the operator, such as "sent an invalid chunk".
+ * join_source_drop also stops using the peer. */
 void join_source_name(struct join_peers *s, struct join_source *p,
 		      const char *format, ...)
 	__attribute__((format(printf, 3, 4)));

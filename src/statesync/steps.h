@@ -1,30 +1,35 @@
-/* The steps of a join, each in a file of its name. Private to this folder. */
+/* The steps of state sync. Private to this directory. */
 #ifndef BCAI_STATESYNC_STEPS_H
 #define BCAI_STATESYNC_STEPS_H
 
 #include "db/snapshot_file.h"
 #include "statesync/peers.h"
 
-/* Have it prove the epochs up to this one; false: it is dropped, or gone. */
+/* Fetch the peer's proofs up to `epoch`. Returns false if the peer was dropped
+ * or has disconnected. */
 bool offers_prove(struct join_peers *s, struct join_source *p, uint32_t epoch);
-/* Ask all what they have. *out made the best offer that is confirmed: the
- * height `begun`, else the newest; NULL: nobody. ERR_CHECK_FAILED. */
+/* Request offers from all peers. *out is the peer with the best confirmed
+ * offer, or NULL. The height `begun` is preferred, then the newest.
+ * ERR_CHECK_FAILED. */
 enum err offers_choose(struct join_peers *s, struct join_source **out,
 		       uint64_t begun, struct err_text *text) MUST_USE;
 
-/* Is its offer of the history that the witness speaks of? ERR_CHECK_FAILED: it
- * shows another; ERR_NOT_FOUND: it cannot show. `text` goes behind its name. */
+/* Check that the peer's offer is on the history of the trusted checkpoint.
+ * Returns ERR_CHECK_FAILED if the history differs, and ERR_NOT_FOUND if the
+ * peer cannot prove it. `text` is worded to follow the peer's name. */
 enum err witness_compare(struct join_peers *s, struct join_source *p,
 			 const struct join_witness *w,
 			 struct err_text *text) MUST_USE;
 
-/* The snapshot that `by` offered, from all who have it, into JOIN_SNAPSHOT.
- * *file is what was there, or NULL. ERR_NO_SOURCE: nobody gives the rest. */
+/* Download the snapshot that `by` offered into JOIN_SNAPSHOT, from all peers
+ * that have it. *file is a partial download or NULL. Returns ERR_NO_SOURCE if
+ * no peer supplies the rest. */
 enum err download(struct join_peers *s, struct snapshot_file **file,
 		  const struct join_source *by, struct err_text *text) MUST_USE;
 
-/* Make the store of a whole snapshot, and give that its name. ERR_NO_SOURCE:
- * the state refutes the epochs that `by` has proven. */
+/* Create the store from a complete snapshot, and publish the snapshot file.
+ * Returns ERR_NO_SOURCE if the state contradicts the epochs that `by` has
+ * proven. */
 enum err install(struct join_peers *s, const struct snapshot_file *file,
 		 struct join_source *by, struct err_text *text) MUST_USE;
 

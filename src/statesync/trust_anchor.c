@@ -1,18 +1,19 @@
-/* A peer's history against a second witness. What the witness vouches for must
- * lead to the validators of its epoch: then whoever validated before them
- * cannot have made up what the peer offers. SPEC snapshots 5. */
+/* Comparison of a peer's history with a trusted checkpoint ("witness" in the
+ * code). The checkpoint must lead to the validator set of its consensus epoch.
+ * That rules out a long-range attack, in which former validators forge the
+ * history that the peer offers. SPEC snapshots 5. */
 #include "statesync/steps.h"
 
 #include <inttypes.h>
 
-/* About ten seconds of asking. */
+/* About ten seconds of requests. */
 #define WALK_MAX UINT64_C(200000)
 
 struct comparison {
 	struct join_peers *sources;
 	struct join_source *peer;
 	const struct join_witness *witness;
-	const char *says; /* who */
+	const char *says; /* the source's name in messages */
 	struct err_text *text;
 	bool unsure; /* the hash may be of a checkpoint that it cannot show */
 };
@@ -20,33 +21,35 @@ struct comparison {
 static enum err differs(const struct comparison *c, const char *what)
 {
 	return err_set(c->text, ERR_CHECK_FAILED,
-		       "shows %s at height %" PRIu64 " than %s does", what,
+		       "has %s at height %" PRIu64 " than %s", what,
 		       c->witness->height, c->says);
 }
 
 static enum err cannot(const struct comparison *c, const char *why)
 {
 	return err_set(c->text, ERR_NOT_FOUND,
-		       "cannot be compared with %s at height %" PRIu64 ": %s",
+		       "cannot be verified against %s at height %" PRIu64
+		       ": %s",
 		       c->says, c->witness->height, why);
 }
 
-/* Those of an earlier epoch may have left, and sign anything. */
+/* Validators of an earlier epoch may have left, and could sign anything. */
 static enum err check_epoch(const struct comparison *c, uint32_t epoch)
 {
 	if (epoch > c->peer->vouched_epoch)
 		c->peer->vouched_epoch = epoch;
 	return c->peer->offer.epoch >= epoch
 		       ? ERR_OK
-		       : cannot(c, "its snapshot is of earlier validators");
+		       : cannot(c, "its snapshot is from an earlier consensus "
+				   "epoch");
 }
 
-/* Down the parents from a block that is vouched for. */
+/* A walk along parent hashes, starting at a trusted block. */
 struct walk {
 	uint64_t height;
 	struct hash digest;	 /* of the block of that height */
 	uint32_t epoch;		 /* of the first */
-	struct block_header end; /* of the epoch before, says the peer */
+	struct block_header end; /* of the previous epoch, per the peer */
 	bool done;
 };
 
@@ -61,11 +64,12 @@ static enum err begin_walk(const struct comparison *c, struct walk *w,
 		return e;
 	epoch_chain_end(&c->peer->lineage, &w->end, epoch - 1);
 	if (w->end.height >= w->height)
-		return differs(c, "other validators");
+		return differs(c, "a different validator set");
 	return w->height - w->end.height <= WALK_MAX
 		       ? ERR_OK
-		       : cannot(c, "the epoch began too many blocks before; "
-				   "trust a recent checkpoint");
+		       : cannot(c,
+				"the consensus epoch began too many blocks "
+				"earlier; use a recent checkpoint for --trust");
 }
 
 /* SPEC snapshots 5.3. */
@@ -77,14 +81,16 @@ static enum err step_down(const struct comparison *c, struct walk *w,
 
 	block_digest(&digest, &c->sources->order->genesis_hash, h);
 	if (!hash_equal(&digest, &w->digest) || h->height != w->height)
-		return c->unsure ? cannot(c, "it lacks the certificate so far")
-				 : differs(c, "another history");
+		return c->unsure
+			       ? cannot(c,
+					"it does not have the certificate yet")
+			       : differs(c, "a different history");
 	if (w->height == c->witness->height) {
 		e = begin_walk(c, w, h->epoch);
 	} else if (w->height == w->end.height) {
 		w->done = true;
 		if (!hash_equal(&h->set_change, &w->end.set_change))
-			e = differs(c, "other validators");
+			e = differs(c, "a different validator set");
 	}
 	w->digest = h->parent;
 	w->height--;
@@ -102,8 +108,8 @@ static enum err by_headers(const struct comparison *c, struct hash block)
 	while (!e && !w.done) {
 		if (!join_source_call(c->sources, c->peer, &answer,
 				      SNAPSHOT_HEADERS, w.height))
-			return cannot(c, "it lacks the blocks; trust a recent "
-					 "checkpoint");
+			return cannot(c, "it does not have the blocks; use a "
+					 "recent checkpoint for --trust");
 		reader_init(&r, answer.data, answer.size);
 		while (!e && !w.done && reader_left(&r) > 0) {
 			block_header_read(&r, &header);
@@ -128,14 +134,13 @@ static enum err check_record(const struct comparison *c,
 
 	/* SPEC snapshots 5.4. */
 	if (!w->anchor && hash_equal(&k->state_root, &w->hash))
-		return cannot(
-			c,
-			"that is a state root; trust the checkpoint's digest");
+		return cannot(c, "the hash is a state root; use the "
+				 "checkpoint's digest for --trust");
 	if (k->height == w->height &&
 	    (has_digest(c, k) ||
 	     (!w->anchor && hash_equal(&k->block, &w->hash))))
 		return ERR_OK;
-	return differs(c, "another checkpoint");
+	return differs(c, "a different checkpoint");
 }
 
 /* SPEC snapshots 5.2. */
@@ -151,13 +156,14 @@ static enum err by_checkpoint(const struct comparison *c,
 	if (e)
 		return e;
 	if (!epoch_chain_certifies(lineage, &shown->certificate))
-		return differs(c, "other validators");
-	/* A block vouches for no state, and earlier releases kept no proofs. */
+		return differs(c, "a different validator set");
+	/* A block hash does not commit to the state, and earlier releases kept
+	 * no proofs. */
 	if (!has_digest(c, k) || (k->epoch > 0 && shown->proof.size == 0))
 		return by_headers(c, k->block);
 	return epoch_chain_is_in_state(lineage, shown)
 		       ? ERR_OK
-		       : differs(c, "other validators");
+		       : differs(c, "a different validator set");
 }
 
 enum err witness_compare(struct join_peers *s, struct join_source *p,
@@ -179,6 +185,6 @@ enum err witness_compare(struct join_peers *s, struct join_source *p,
 			return by_checkpoint(&c, &shown);
 		c.unsure = true;
 	}
-	return w->anchor ? cannot(&c, "it has no checkpoint there")
+	return w->anchor ? cannot(&c, "it has no checkpoint at that height")
 			 : by_headers(&c, w->hash);
 }
