@@ -66,7 +66,8 @@ void archive_on_answer(struct node *n, const struct public_key *peer,
 	struct archive_message m;
 
 	if (!archive_answer_read(&m, body)) {
-		net_peer_penalise(n->net, peer, 20, "malformed archive answer");
+		net_peer_penalise(n->net, peer, 20,
+				  "malformed archive response");
 		return;
 	}
 	if (a->search.state == SEARCH_ASKING)
@@ -143,7 +144,8 @@ static enum err find_older(struct node *n, uint64_t *height,
 	struct tx_way *way;
 	enum err e;
 
-	/* What waits for a block here has a nonce that was never used. */
+	/* A transaction in the mempool has an unused nonce, so no block has
+	 * it. */
 	if (commit_base(n) == 0 || txpool_find(n->txpool, id, &way))
 		return ERR_NOT_FOUND;
 	e = fetch_queue_get(n->archive, &w, &q, text);
@@ -192,7 +194,7 @@ static enum err fetch_ids(struct node *n, struct admin_fetched *out,
 	e = fetch_queue_get(n->archive, &w, &q, NULL);
 	if (e)
 		return e;
-	/* Nobody has looked at what was pruned since the search began. */
+	/* Blocks pruned since the search began have not been searched. */
 	out->searched_from =
 		w->question.height < q.height ? q.height + 1 : w->searched_from;
 	out->is_told = out->searched_from == 1 && !w->confirmed;

@@ -1,10 +1,11 @@
-/* What lies at or below a node's base, fetched from peers that keep it, and
- * served to those that do not. All calls are the loop's, and none waits.
+/* Access to history at or below the node's base. It is fetched from peers that
+ * keep it, and served to peers that do not. All calls run on the event loop and
+ * do not block.
  *
- * Each question is answered from the node's store when that has it. Otherwise:
+ * A request is answered from the node's store if possible. Otherwise:
  *
- * ERR_BUSY    it is being fetched: ask again, as admin_resume() has callers do
- * ERR_PRUNED  no peer gave it; `text`, which may be NULL, says who might */
+ *   ERR_BUSY    it is being fetched; retry, as admin_resume() has callers do
+ *   ERR_PRUNED  no peer supplied it; `text`, unless NULL, suggests peers */
 #ifndef BCAI_NODE_ARCHIVE_ARCHIVE_H
 #define BCAI_NODE_ARCHIVE_ARCHIVE_H
 
@@ -21,26 +22,28 @@ void archive_on_request(struct node *n, const struct public_key *peer,
 void archive_on_answer(struct node *n, const struct public_key *peer,
 		       struct bytes body);
 
-/* Where to read. All is lent until the next call of these, or the next turn. */
+/* The store to read from. All fields are valid until the next archive call or
+ * the next event-loop iteration. */
 struct shelf {
 	struct store *store; /* has no seals unless it is the node's */
 	const struct outcome_list *outcomes; /* NULL: read them there */
-	/* Events and the results' proposals rest on this peer's word; or NULL.
-	 */
+	/* The peer whose events and result proposals are unconfirmed, or
+	 * NULL. */
 	const struct public_key *told_by;
 };
 
 /* A block with its batches, events, finality and checkpoint. */
 enum err archive_block(struct node *n, struct shelf *out, uint64_t height,
 		       struct err_text *text) MUST_USE;
-/* The same of a transaction's block. ERR_NOT_FOUND; `text` says so when not all
- * heights were searched, or too few validators did. */
+/* Like archive_block, for a transaction's block. With ERR_NOT_FOUND, `text`
+ * reports if some heights were not searched, or too few validators searched. */
 enum err archive_tx(struct node *n, struct shelf *out, const struct hash *id,
 		    struct err_text *text) MUST_USE;
-/* Where the certificate is, if that height has a checkpoint. */
+/* Find the store with the certificate, if `height` has a checkpoint. */
 enum err archive_checkpoint(struct node *n, struct shelf *out, uint64_t height,
 			    struct err_text *text) MUST_USE;
-/* Where to go on when no peer gave that block: at most the node's own first. */
+/* The height to continue at if no peer supplied `height`. It is at most the
+ * node's first stored height. */
 uint64_t archive_next_height(const struct node *n, uint64_t height);
 /* The `fetch` of struct admin_backend. */
 enum err archive_fetch(void *ctx, struct admin_fetched *out,

@@ -58,7 +58,7 @@ static enum err take_certificate(struct checking *c, struct bytes raw)
 	    checkpoint_certificate_verify(&k, &c->trust->of_checkpoint,
 					  &c->trust->genesis, c->trust->verify,
 					  NULL))
-		return wrong(c, "a checkpoint that no quorum signed");
+		return wrong(c, "a checkpoint without a valid certificate");
 	c->checkpoint = k.checkpoint;
 	c->x->certified = true;
 	keep(c, key_checkpoint(k.checkpoint.height), raw);
@@ -76,7 +76,8 @@ static enum err take_outcomes(struct checking *c)
 		return ERR_OK;
 	o->count = read_u32(&c->r);
 	if (o->count > reader_left(&c->r) / BLOCK_RANGE_OUTCOME_BYTES)
-		return wrong(c, "more outcomes than bytes");
+		return wrong(c, "an outcome count that exceeds the size of the "
+				"response");
 	if (take_certificate(c, raw))
 		return ERR_CHECK_FAILED;
 	o->list = mem_alloc((o->count + 1) * sizeof(*o->list));
@@ -91,8 +92,7 @@ static enum err take_outcomes(struct checking *c)
 	merkle_root(&hash, &tree);
 	return hash_equal(&hash, &c->checkpoint.outcome_root)
 		       ? ERR_OK
-		       : wrong(c,
-			       "results that their checkpoint does not have");
+		       : wrong(c, "results that do not match their checkpoint");
 }
 
 static bool results_are_certified(struct checking *c,
@@ -119,7 +119,8 @@ static enum err follow(struct checking *c, const struct block_header *h)
 	if (h->height != c->header.height + 1 ||
 	    h->epoch != c->trust->of_blocks.epoch ||
 	    (h->height != c->x->first && !hash_equal(&h->parent, &c->digest)))
-		return wrong(c, "a block that does not follow");
+		return wrong(c,
+			     "a block that does not follow the previous block");
 	c->run = c->final ? 1 : c->run + 1;
 	c->header = *h;
 	block_digest(&c->digest, &c->trust->genesis, h);
@@ -141,7 +142,7 @@ static enum err take_finalization(struct checking *c)
 	     !hash_equal(&f.what.digest, &c->digest) ||
 	     certificate_verify(&f, &c->trust->of_blocks, &c->trust->genesis,
 				c->trust->verify, NULL)))
-		return wrong(c, "a block that no quorum finalized");
+		return wrong(c, "a block with an invalid finalization");
 	keep(c, key_finalization(c->header.height), raw);
 	return ERR_OK;
 }
@@ -160,9 +161,9 @@ static enum err take_header(struct checking *c)
 	return follow(c, &b.header);
 }
 
-/* Blocks behind the last of an epoch get finalizations, too, and are no part of
- * the chain. They name the next validators as it does, and only the seal tells
- * them from it. */
+/* Blocks after the last block of an epoch are finalized too, but are not part
+ * of the chain. They name the same next validator set, so only the epoch's seal
+ * distinguishes them from the real last block. */
 static enum err check_end(struct checking *c)
 {
 	struct loaded_seal *l;
@@ -181,7 +182,8 @@ static enum err check_end(struct checking *c)
 	free(l);
 	return hash_equal(&last, &c->digest)
 		       ? ERR_OK
-		       : wrong(c, "a block that did not end its epoch");
+		       : wrong(c, "a block that is not the last of its "
+				  "consensus epoch");
 }
 
 /* --- What is in a block --- */
@@ -196,7 +198,8 @@ static enum err take_batch(struct checking *c, const struct batch_ref *ref)
 	if (batch_parse(&batch, &c->arena, raw, NULL) ||
 	    batch_digest(&digest, &c->trust->genesis, &batch, NULL) ||
 	    !hash_equal(&digest, &ref->digest))
-		return wrong(c, "a batch that its block does not list");
+		return wrong(
+			c, "a transaction batch that its block does not list");
 	keep(c, key_batch(ref), raw);
 	return ERR_OK;
 }
@@ -242,7 +245,8 @@ static enum err take_txs(struct checking *c, const struct stored_block *b)
 	e = blockstore_each_tx(x->store, b, take_tx, c);
 	c->block = NULL;
 	return e || !c->txs_fit
-		       ? wrong(c, "a result that does not fit its transaction")
+		       ? wrong(c,
+			       "a result that does not match its transaction")
 		       : ERR_OK;
 }
 
@@ -272,9 +276,10 @@ static enum err take_block(struct checking *c)
 		return wrong(c, "a block that cannot be read");
 	payload_root(&root, b.refs, b.ref_count);
 	if (!hash_equal(&root, &b.header.payload))
-		return wrong(c, "batches that their header does not name");
+		return wrong(c, "transaction batches that do not match the "
+				"block header");
 	if (c->x->certified && !results_are_certified(c, &b))
-		return wrong(c, "results that their checkpoint does not have");
+		return wrong(c, "results that do not match their checkpoint");
 	if (follow(c, &b.header) || take_events(c, b.result_count) ||
 	    take_txs(c, &b))
 		return ERR_CHECK_FAILED;
@@ -296,7 +301,7 @@ static enum err take_entry(struct checking *c, const struct archive_question *q)
 		 headers < BLOCK_RANGE_HEADERS_MAX)
 		e = take_header(c);
 	else
-		e = wrong(c, "what was not asked for");
+		e = wrong(c, "data that was not requested");
 	return e ? e : take_finalization(c);
 }
 
@@ -331,7 +336,7 @@ enum err block_range_check(struct block_range *out,
 	reader_init(&c.r, raw.data, raw.size);
 	e = read_u32(&c.r) == trust->of_blocks.epoch
 		    ? take_outcomes(&c)
-		    : wrong(&c, "another epoch");
+		    : wrong(&c, "blocks of a different consensus epoch");
 	/* A reader that has turned bad gives no kind of entry. */
 	while (!e && !reader_done(&c.r))
 		e = take_entry(&c, q);

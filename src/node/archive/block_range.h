@@ -1,6 +1,6 @@
-/* A run of blocks from a peer, checked and kept as a store in memory under the
- * keys that the node's own store would have. SPEC archive 3. Knows nothing of
- * peers or the ledger, so it runs beside the loop. */
+/* A verified range of blocks from a peer (an excerpt), kept as an in-memory
+ * store with the same keys as the node's store. SPEC archive 3. It does not
+ * access peers or the ledger, so it can run outside the event loop. */
 #ifndef BCAI_NODE_ARCHIVE_BLOCK_RANGE_H
 #define BCAI_NODE_ARCHIVE_BLOCK_RANGE_H
 
@@ -12,7 +12,7 @@
 
 enum block_range_entry { EXCERPT_BLOCK = 1, EXCERPT_HEADER = 2 };
 
-/* A result names that account for a transaction by that key. */
+/* An account that a result names for a transaction signed by `key`. */
 struct block_range_signer {
 	uint32_t account;
 	struct public_key key;
@@ -21,17 +21,18 @@ struct block_range_signer {
 struct block_range {
 	struct store *store;
 	uint64_t first, last; /* blocks above have their headers alone */
-	bool certified;	      /* a checkpoint vouches for the results, */
-	struct outcome_list outcomes; /* by these */
+	bool certified;	      /* a checkpoint certifies the results */
+	struct outcome_list outcomes; /* through these leaves */
 	bool far_from_final; /* more headers than a receipt has room for */
-	bool many_events;    /* in a block: too many to take on a peer's word */
-	/* Left for the caller to compare: with the state, with validators. */
+	bool many_events;    /* a block has too many to accept unconfirmed */
+	/* The caller compares `signers` with the state, `witness` with
+	 * validators. */
 	struct block_range_signer *signers;
 	size_t signer_count;
 	struct hash witness;
 };
 
-/* What the node knows by itself. */
+/* Trusted data from the node itself. */
 struct block_range_trust {
 	struct hash genesis;
 	struct electorate of_blocks, of_checkpoint;
@@ -39,22 +40,23 @@ struct block_range_trust {
 	verify_fn verify;
 };
 
-/* Whose validators it takes to check these bytes. */
+/* The epochs whose validator sets are needed to verify `raw`. */
 void block_range_epochs(uint32_t *of_blocks, uint32_t *of_checkpoint,
 			struct bytes raw);
-/* ERR_CHECK_FAILED: no correct node answers so; `text` says why. Those of
- * blockstore_load_seal. Finish `out` whatever comes. */
+/* Verify an excerpt. Returns ERR_CHECK_FAILED, with the reason in `text`, for a
+ * response that no correct node sends, and the errors of blockstore_load_seal.
+ * Always call block_range_fini on `out`. */
 enum err block_range_check(struct block_range *out,
 			   const struct block_range_trust *trust,
 			   const struct archive_question *q, struct bytes raw,
 			   struct err_text *text) MUST_USE;
-/* The same of a checkpoint's certificate alone; `first` and `last` are the
- * heights that it covers. */
+/* Like block_range_check, for a checkpoint certificate. `first` and `last` are
+ * the heights that it covers. */
 enum err block_range_check_checkpoint(struct block_range *out,
 				      const struct block_range_trust *trust,
 				      struct bytes raw,
 				      struct err_text *text) MUST_USE;
-/* Leaves it all zero, which may be finished again. */
+/* Zeroes *x, so it is safe to call again. */
 void block_range_fini(struct block_range *x);
 
 #endif

@@ -1,5 +1,6 @@
-/* An excerpt or a checkpoint: asked of one peer after the other, checked in a
- * thread, and confirmed by validators where no root covers it. */
+/* Fetching of an excerpt or a checkpoint. Peers are tried one after another,
+ * and the response is verified in a thread. Validators confirm the parts that
+ * no Merkle root covers. */
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
@@ -9,7 +10,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* On to the next peer. `lie`: what this one is blamed for, or NULL. */
+/* Move on to the next peer. `lie` is the current peer's offence, or NULL. */
 static void reject(struct archive *a, const char *lie)
 {
 	struct fetch *f = &a->fetch;
@@ -72,8 +73,8 @@ static void choose(struct archive *a)
 		end(a, ERR_OK);
 	} else if (e != ERR_BUSY) {
 		err_set(&w->why, ERR_PRUNED,
-			"it has heights from %" PRIu64
-			" on, and no connected peer gave height %" PRIu64,
+			"this node has blocks from height %" PRIu64
+			", and no connected peer supplied height %" PRIu64,
 			commit_base(a->node) + 1, w->question.height);
 		sources_suggest(a, &w->why, w->question.height);
 		end(a, ERR_PRUNED);
@@ -129,7 +130,8 @@ static void on_checked(void *context, enum err e, const char *text)
 	} else if (q->topic == ARCHIVE_CHECKPOINT) {
 		end(a, ERR_OK);
 	} else if (!take_signers(a->node, x)) {
-		reject(a, "a result of another account than signed");
+		reject(a, "a result whose account is not the transaction's "
+			  "signer");
 	} else {
 		witnesses_begin(a, &f->witnesses, x, &f->want->source);
 		f->state = FETCH_CONFIRMING;
@@ -147,7 +149,7 @@ static void begin_check(struct archive *a)
 			   (struct bytes){f->transfer.data, f->transfer.size});
 	if (f->want->question.topic == ARCHIVE_CHECKPOINT)
 		of_checkpoint = of_blocks; /* It begins with its epoch, too. */
-	/* Those who are still to begin have signed nothing. */
+	/* The validator set of a future epoch cannot have signed anything. */
 	if (of_blocks > n->voters.epoch || of_checkpoint > n->voters.epoch ||
 	    ledger_electorate(n->ledger, &f->trust.of_blocks, of_blocks) ||
 	    ledger_electorate(n->ledger, &f->trust.of_checkpoint,
@@ -163,7 +165,8 @@ static void begin_check(struct archive *a)
 	background_job_start(&f->chore, n->loop, check, on_checked, a);
 }
 
-/* Results are never taken on one peer's word, and events not always. */
+/* May the excerpt be used without confirmation by validators? Results always
+ * need a certificate; events are accepted only within limits. */
 static bool may_be_told(const struct fetch *f)
 {
 	const struct block_range *x = &f->want->excerpt;
@@ -181,7 +184,8 @@ static void confirm(struct archive *a)
 		return;
 	w->confirmed = e == ERR_OK;
 	if (e == ERR_CHECK_FAILED) {
-		reject(a, "other events or results than validators have");
+		reject(a, "events or results that differ from those of the "
+			  "validators");
 	} else if (!w->confirmed && !may_be_told(&a->fetch)) {
 		sources_shun(a, &w->source);
 		reject(a, NULL);

@@ -1,4 +1,5 @@
-/* What is to be fetched, and what came of it: a queue and a cache in one. */
+/* The queue of pending fetches and searches, which also caches their
+ * results. */
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
@@ -6,12 +7,14 @@
 #include <stdlib.h>
 #include <utlist.h>
 
-/* Of the search and of the fetch each: the one waits for the other. */
+/* Separate limits for searches and fetches, because a search waits for
+ * fetches. */
 #define OPEN_MAX    32u
 #define ENDED_MAX   256u
 #define CACHE_BYTES ((uint64_t)16 * 1024 * 1024) /* beside the newest */
 #define KEEP_MS	    30000u
-/* What another peer may know better: long enough for all who waited. */
+/* Lifetime of a result that another peer might improve on. It is long enough
+ * for all waiting callers to read it. */
 #define KEEP_SHORT_MS 2000u
 
 static void forget(struct archive *a, struct fetch_item *w)
@@ -33,9 +36,9 @@ static bool answers(const struct fetch_item *w,
 		return own->height == q->height ||
 		       (w->result == ERR_OK && w->excerpt.first <= q->height &&
 			q->height <= w->excerpt.last);
-	/* The base may move on faster than a search ends. Whoever asked first
-	 * for a whole id has missed it in the blocks that went since; for fewer
-	 * digits see fetch_ids(). */
+	/* The base may advance faster than a search completes. A caller that
+	 * looks for a full ID has already checked the blocks pruned since its
+	 * first request. For partial IDs see fetch_ids(). */
 	same.height = own->height;
 	return archive_question_equal(own, &same);
 }
@@ -64,7 +67,7 @@ enum err fetch_queue_get(struct archive *a, const struct fetch_item **out,
 		*text = found->why;
 	if (found)
 		return found->result;
-	/* Who finds no room asks again when one has ended. */
+	/* If the queue is full, the caller retries when an item completes. */
 	if (open < OPEN_MAX) {
 		w = mem_alloc(sizeof(*w));
 		w->question = *q;
@@ -93,9 +96,9 @@ static uint64_t bytes_of(const struct fetch_item *w)
 			: 0;
 }
 
-/* The oldest go, and those that wait for what `fresh` has brought. Only blocks
- * make blocks go: whoever waited for the last ones may have yet to read them.
- */
+/* Evict the oldest items, and pending items that `fresh` satisfies. Only new
+ * blocks evict blocks, because callers may not have read the previous blocks
+ * yet. */
 static void make_room(struct archive *a, const struct fetch_item *fresh)
 {
 	const bool has_blocks = fresh->excerpt.store != NULL;

@@ -1,4 +1,4 @@
-/* What the files of this folder share. Others see archive.h alone. */
+/* Declarations shared within this directory. Other code uses only archive.h. */
 #ifndef BCAI_NODE_ARCHIVE_INTERNAL_H
 #define BCAI_NODE_ARCHIVE_INTERNAL_H
 
@@ -7,27 +7,27 @@
 #include "node/background_job.h"
 #include "node/state.h"
 
-#define PEERS_ASKED_MAX 16u /* for one thing */
+#define PEERS_ASKED_MAX 16u /* per request */
 #define PEERS_SHUNNED	64u
 #define ASK_AGAIN_MS	250u
 #define SILENCE_MS	3000u
-#define OPINIONS_MS	1000u /* for all who might contradict an answer */
+#define OPINIONS_MS	1000u /* wait for contradicting responses */
 
-/* Something that was asked for here, and for a while what came of it. */
+/* A local request and, for a limited time, its result. */
 struct fetch_item {
 	struct archive_question question;
 	enum err result; /* ERR_BUSY until it has ended */
 	struct err_text why;
 	uint64_t until_ms; /* monotonic; when it is forgotten */
 	struct block_range excerpt;
-	bool confirmed;		      /* by validators; else it is the word */
-	struct public_key source;     /* of this peer */
+	bool confirmed;		  /* by validators; otherwise it comes only */
+	struct public_key source; /* from this peer */
 	struct archive_places places; /* each seen in its block */
 	uint64_t searched_from;
 	struct fetch_item *prev, *next;
 };
 
-/* A document on its way from one peer. Times are monotonic. */
+/* A response being received from one peer. Times are monotonic. */
 struct transfer {
 	struct public_key peer;
 	struct archive_question question;
@@ -38,13 +38,13 @@ struct transfer {
 	bool refused;
 };
 
-/* The peers that were asked for one thing. */
+/* The peers that have been tried for one request. */
 struct asked {
 	struct public_key list[PEERS_ASKED_MAX];
 	uint32_t count;
 };
 
-/* Validators who say whether they have stored the same as an excerpt. */
+/* A poll of validators on whether their stored data matches an excerpt. */
 struct witnesses {
 	struct electorate voters;
 	struct archive_question question;
@@ -59,16 +59,17 @@ struct fetch {
 	enum fetch_state {
 		FETCH_CHOOSING,
 		FETCH_ASKING,
-		FETCH_CHECKING, /* The chore has the want and the transfer. */
+		FETCH_CHECKING, /* The job owns `want` and `transfer`. */
 		FETCH_CONFIRMING,
 	} state;
-	struct fetch_item *want; /* NULL: it rests */
+	struct fetch_item *want; /* NULL: idle */
 	struct asked asked;
 	struct transfer transfer;
 	struct block_range_trust trust;
 	struct background_job *chore;
 	struct witnesses witnesses;
-	/* Right, but short of what receipts need: taken if no better comes. */
+	/* A correct excerpt that is insufficient for receipts. It is used if no
+	 * better excerpt arrives. */
 	struct {
 		struct block_range excerpt;
 		bool confirmed;
@@ -84,7 +85,7 @@ struct search {
 		SEARCH_ASKING,
 		SEARCH_PROVING
 	} state;
-	struct fetch_item *want; /* NULL: it rests */
+	struct fetch_item *want; /* NULL: idle */
 	struct asked asked;
 	struct transfer transfer;
 	struct archive_places claimed; /* by that peer, and not proven yet */
@@ -106,23 +107,24 @@ struct archive {
 	uint32_t shunned_next;
 	struct order *orders;	       /* of peers, oldest first */
 	struct background_job *making; /* the document of one of them */
-	struct outcome_list outcomes;  /* read last; that chore's */
+	struct outcome_list outcomes;  /* last read; owned by that job */
 };
 
 /* --- archive.c --- */
 
-/* Look at everything in the loop's next turn. */
+/* Schedule all pending work for the next event-loop iteration. */
 void archive_stir(struct archive *a);
 
 /* --- fetch_queue.c --- */
 
-/* Its `result`, with *out set when that is ERR_OK; wanted from now on. */
+/* Return the request's `result`, and queue the request if it is new. Sets *out
+ * on ERR_OK. */
 enum err fetch_queue_get(struct archive *a, const struct fetch_item **out,
 			 const struct archive_question *q,
 			 struct err_text *text) MUST_USE;
-/* The oldest that has not ended, of the search or of the fetch; NULL: none. */
+/* The oldest pending search (if `places`) or fetch, or NULL. */
 struct fetch_item *fetch_queue_next(const struct archive *a, bool places);
-/* Nulls *w, and wakes whoever waits. */
+/* Complete the request, set *w to NULL and wake the waiting callers. */
 void fetch_queue_end(struct archive *a, struct fetch_item **w, enum err result);
 void fetch_queue_expire(struct archive *a);
 void fetch_queue_free(struct archive *a);
@@ -133,17 +135,17 @@ void fetch_queue_free(struct archive *a);
  * while links are still coming up. */
 enum err sources_next(struct archive *a, struct public_key *out,
 		      struct asked *asked, uint64_t height) MUST_USE;
-/* It is asked last for some minutes. */
+/* Give the peer the lowest priority for some minutes. */
 void sources_shun(struct archive *a, const struct public_key *peer);
 bool sources_is_shunned(const struct archive *a, const struct public_key *peer);
 void sources_blame(struct archive *a, const struct public_key *peer,
 		   uint64_t height, const char *what);
 bool sources_holds(const struct archive *a, const struct public_key *peer,
 		   uint64_t first, uint64_t last);
-/* The next height that is worth asking for when nobody gave this one;
- * UINT64_MAX: none. */
+/* The next height worth requesting if no peer supplied `height`, or
+ * UINT64_MAX. */
 uint64_t sources_next_height(const struct archive *a, uint64_t height);
-/* Append who might have that height. */
+/* Append to `text` the peers that might have `height`. */
 void sources_suggest(const struct archive *a, struct err_text *text,
 		     uint64_t height);
 
@@ -151,15 +153,16 @@ void sources_suggest(const struct archive *a, struct err_text *text,
 
 void transfer_send(struct archive *a, const struct public_key *peer,
 		   const struct archive_question *q, uint32_t offset);
-/* With the next peer; fails as sources_next(). Unless `until_ms` is 0, the
- * first piece has to come by then. */
+/* Start a transfer from the next peer. Errors of sources_next(). Unless
+ * `until_ms` is 0, it is the deadline for the first piece. */
 enum err transfer_begin(struct archive *a, struct transfer *t,
 			struct asked *asked, const struct archive_question *q,
 			uint64_t until_ms) MUST_USE;
 void transfer_take(struct archive *a, struct transfer *t,
 		   const struct public_key *peer,
 		   const struct archive_message *m);
-/* ERR_OK: all is here. ERR_BUSY. ERR_NOT_FOUND: this peer does not give it. */
+/* Returns ERR_OK when complete, ERR_BUSY while in progress, and ERR_NOT_FOUND
+ * if the peer does not supply the data. */
 enum err transfer_look(struct archive *a, struct transfer *t) MUST_USE;
 void transfer_end(struct transfer *t);
 
@@ -170,8 +173,9 @@ void witnesses_begin(struct archive *a, struct witnesses *w,
 		     const struct public_key *source);
 void witnesses_take(struct witnesses *w, const struct public_key *peer,
 		    const struct archive_message *m);
-/* ERR_OK: a correct validator has the same. ERR_CHECK_FAILED: one has something
- * else. ERR_NOT_FOUND: too few tell. ERR_BUSY. */
+/* Returns ERR_OK if a correct validator has the same data, ERR_CHECK_FAILED if
+ * a correct validator has different data, ERR_NOT_FOUND if too few responded,
+ * and ERR_BUSY while in progress. */
 enum err witnesses_look(struct archive *a, struct witnesses *w) MUST_USE;
 
 /* --- fetch.c, search.c, server.c: go on as far as possible now --- */

@@ -1,5 +1,5 @@
-/* What is asked of a peer that keeps more, and what it says. SPEC archive 1.
- * Pure. */
+/* The requests and responses of the archive protocol. SPEC archive 1. Performs
+ * no I/O. */
 #ifndef BCAI_NODE_ARCHIVE_MESSAGE_H
 #define BCAI_NODE_ARCHIVE_MESSAGE_H
 
@@ -29,13 +29,13 @@ enum archive_status {
 
 struct archive_question {
 	uint8_t topic;
-	uint64_t height;      /* the first; of places the last */
+	uint64_t height;      /* the first; for ARCHIVE_PLACES the last */
 	uint8_t count;	      /* of blocks */
-	struct hash id;	      /* zeros but for its first and last */
-	uint8_t begins, ends; /* so many hex digits */
+	struct hash id;	      /* zeros except for the known digits */
+	uint8_t begins, ends; /* known leading and trailing hex digits */
 };
 
-/* A request ends behind the offset. */
+/* A response. A request has only `question` and `offset`. */
 struct archive_message {
 	struct archive_question question;
 	uint32_t offset;
@@ -44,7 +44,7 @@ struct archive_message {
 	struct bytes piece; /* Lent. */
 };
 
-/* Where a transaction is. */
+/* The location of a transaction. */
 struct archive_place {
 	struct hash id;
 	uint64_t height;
@@ -57,7 +57,8 @@ struct archive_places {
 
 bool archive_question_equal(const struct archive_question *a,
 			    const struct archive_question *b);
-/* Ask for ids with these hex digits; false when no id has both. */
+/* Search for IDs with this hex prefix and suffix. Returns false if they
+ * conflict. */
 bool archive_question_set_id(struct archive_question *q, const char *begins,
 			     const char *ends);
 bool archive_id_begins(const struct archive_question *q, const struct hash *id);
@@ -65,12 +66,12 @@ bool archive_id_fits(const struct archive_question *q, const struct hash *id);
 
 void archive_request_write(struct writer *w, const struct archive_message *m);
 void archive_answer_write(struct writer *w, const struct archive_message *m);
-/* False: no correct node sends that. */
+/* These return false for a message that no correct node sends. */
 bool archive_request_read(struct archive_message *m, struct bytes body);
 bool archive_answer_read(struct archive_message *m, struct bytes body);
 bool archive_places_read(struct archive_places *out,
 			 const struct archive_question *q, struct bytes raw);
-/* Of the piece at m->offset, which is within m->total. */
+/* The size of the piece at m->offset, which must be within m->total. */
 size_t archive_piece_size(const struct archive_message *m);
 
 #endif

@@ -1,5 +1,5 @@
-/* The records around a block, read from the node's store or from an excerpt
- * alike. Any thread may call these. */
+/* Readers of the records that belong to a block. They work on the node's store
+ * and on an excerpt, from any thread. */
 #ifndef BCAI_NODE_ARCHIVE_RECORDS_H
 #define BCAI_NODE_ARCHIVE_RECORDS_H
 
@@ -14,8 +14,8 @@ struct next_record {
 	size_t size;
 };
 
-/* The first of its kind at the key's height or above: a finalization, or a
- * checkpoint's certificate. ERR_NOT_FOUND and those of store_scan. */
+/* Read the first finalization or checkpoint certificate at or above the key's
+ * height. Errors: ERR_NOT_FOUND and those of store_scan. */
 enum err records_next(struct store *s, struct next_record *out,
 		      struct store_key from) MUST_USE;
 
@@ -24,7 +24,7 @@ struct outcome_list {
 	struct receipt_outcome *list; /* Owned, also after a failure. */
 	size_t count;
 	uint64_t height; /* of the checkpoint, once all are read */
-	size_t read_blocks, read_bytes; /* to learn them */
+	size_t read_blocks, read_bytes; /* the cost of reading them */
 };
 
 /* Reads all blocks since the checkpoint before. `stop` may be NULL. Those of
@@ -38,8 +38,8 @@ enum err records_outcomes(struct store *s, struct outcome_list *out,
 enum err records_witness(struct store *s, struct hash *out, size_t *bytes,
 			 uint64_t first, uint64_t count) MUST_USE;
 
-/* Has a transaction of that batch a result? Only then is the batch ever read.
- * Ask in ascending order; *next is 0 at first. */
+/* True if a transaction of the batch has a result; other batches are never
+ * read. Call in ascending order, with *next initially 0. */
 bool records_batch_counts(const struct stored_block *b, size_t *next,
 			  size_t batch);
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* An excerpt takes no further block once its blocks have so much. */
+/* An excerpt takes no further block once its blocks reach this size. */
 #define RUN_BYTES ((size_t)256 * 1024)
 #define READ_COST ((size_t)1024) /* of a record, beside its bytes */
 #define IDS_MAX	  256u
@@ -25,7 +25,7 @@ static bool is_stopped(const struct making *m)
 	return m->stop && *m->stop;
 }
 
-/* With room for so much more, unless the document gets too large. */
+/* The writer, with capacity for `more` bytes unless that exceeds the limit. */
 static struct writer *room(struct making *m, size_t more)
 {
 	struct writer *w = &m->d->w;
@@ -128,7 +128,7 @@ static enum err put_block(struct making *m, struct block_header *header,
 	return e ? e : put_record(m, key_finalization(height), false);
 }
 
-/* Headers behind `h`, until one has a finalization or ends the epoch. */
+/* Add the headers after `h`, until one has a finalization or ends the epoch. */
 static enum err put_headers(struct making *m, struct block_header h)
 {
 	struct store_key key = key_finalization(h.height);
@@ -196,7 +196,7 @@ static enum err put_checkpoint(struct making *m)
 	return e;
 }
 
-/* The index has a part of each id: its block was read for the whole. */
+/* The index has only part of each ID, so charge for reading its block. */
 static void charge_block(struct making *m, uint64_t height)
 {
 	const struct store_key key = key_block(height);
@@ -251,7 +251,7 @@ static enum err put_topic(struct making *m)
 		e = blockstore_each_id(m->store, &m->q->id, put_place, m);
 		return e ? e : m->error;
 	default:
-		return ERR_NOT_FOUND; /* A later release's. */
+		return ERR_NOT_FOUND; /* A topic of a later release. */
 	}
 }
 

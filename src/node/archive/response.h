@@ -1,5 +1,5 @@
-/* The whole answer to a question, made from a store: SPEC archive 2. That may
- * take long, so it is not for the loop. */
+/* Construction of a complete archive response from a store. SPEC archive 2. It
+ * can be slow, so it must not run on the event loop. */
 #ifndef BCAI_NODE_ARCHIVE_RESPONSE_H
 #define BCAI_NODE_ARCHIVE_RESPONSE_H
 
@@ -10,12 +10,12 @@
 
 struct archive_response {
 	struct writer w; /* Its data is owned, also after a failure. */
-	size_t cost;	 /* of the reading, in bytes of a peer's share */
+	size_t cost;	 /* read cost, in bytes charged to the peer */
 };
 
-/* ERR_NOT_FOUND: not all that it takes is stored. ERR_TOO_LARGE, and those of
- * the store. ERR_SHUTTING_DOWN. `kept`, all zero at first, saves the next call
- * from reading the same outcomes again. It and `stop` may be NULL. */
+/* `kept`, initially zeroed, caches the outcomes for the next call. `kept` and
+ * `stop` may be NULL. Errors: ERR_NOT_FOUND if required data is not stored,
+ * ERR_TOO_LARGE, ERR_SHUTTING_DOWN, and those of the store. */
 enum err archive_response_make(struct archive_response *out, struct store *s,
 			       const struct archive_question *q,
 			       struct outcome_list *kept,

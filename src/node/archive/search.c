@@ -1,6 +1,6 @@
-/* Which blocks have transactions with an id, or with some digits of it. A place
- * that a peer names counts once its block shows it. That there is none cannot
- * be proven, so further peers are asked. SPEC archive 5. */
+/* Search for the blocks that contain transactions with a full or partial ID. A
+ * location that a peer reports counts only once the fetched block confirms it.
+ * Absence cannot be proven, so further peers are queried. SPEC archive 5. */
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
@@ -30,7 +30,7 @@ static void end(struct archive *a)
 	w->confirmed = knows_enough(a);
 	if (w->searched_from > 1) {
 		err_set(&w->why, ERR_NOT_FOUND,
-			"only heights from %" PRIu64 " on were searched",
+			"only heights from %" PRIu64 " were searched",
 			w->searched_from);
 		sources_suggest(a, &w->why, w->searched_from - 1);
 	} else if (!w->confirmed) {
@@ -39,7 +39,7 @@ static void end(struct archive *a)
 		hex_encode(key, w->source.b, 4);
 		err_set(&w->why, ERR_NOT_FOUND,
 			"for heights up to %" PRIu64
-			" this node has only the word of peer %s",
+			" this is the unverified response of peer %s",
 			w->question.height, key);
 	}
 	transfer_end(&s->transfer);
@@ -58,7 +58,7 @@ static void choose(struct archive *a)
 
 	if (e == ERR_BUSY)
 		return;
-	/* One that was slow is heard only where no validator has answered. */
+	/* A slow peer is queried only if no validator has responded. */
 	if (e || (s->weight > 0 && sources_is_shunned(a, &s->transfer.peer)))
 		end(a);
 	else
@@ -95,7 +95,7 @@ static enum err add(struct archive_places *to, const struct archive_place *p)
 	return ERR_OK;
 }
 
-/* All that the peer named is so. */
+/* Called when every location that the peer reported has been verified. */
 static void count_peer(struct archive *a)
 {
 	const struct node *n = a->node;
@@ -127,7 +127,8 @@ static void prove_claims(struct archive *a)
 			return;
 		if (e == ERR_CHECK_FAILED)
 			sources_blame(a, &s->transfer.peer, p->height,
-				      "a transaction that is not there");
+				      "a location that does not contain the "
+				      "transaction");
 		if (!e)
 			e = add(&s->want->places, p);
 	}
@@ -152,7 +153,7 @@ static void await_claims(struct archive *a)
 	}
 	if (!e)
 		sources_blame(a, &t->peer, t->question.height,
-			      "what was not asked for");
+			      "data that was not requested");
 	ask_next(a);
 }
 

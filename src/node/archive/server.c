@@ -1,6 +1,6 @@
-/* What peers ask of this node. One document at a time is made in a thread; the
- * loop sends its pieces, and charges the peer's share for reading and sending.
- */
+/* Server for the archive requests of peers. A thread builds one response at a
+ * time. The event loop sends it in pieces, and charges the reading and sending
+ * to the peer's share. */
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
@@ -15,7 +15,7 @@
 #define ORDERS_MAX	 64u /* Validators are served beyond that. */
 #define ORDERS_OF_A_PEER 3u
 #define THREAD_COST	 ((size_t)16 * 1024)
-#define LATER_MS	 500u /* A peer is told by then that it has to wait. */
+#define LATER_MS	 500u /* Deadline for sending a "later" response. */
 #define YIELD_MS	 1000u
 
 struct order {
@@ -28,7 +28,7 @@ struct order {
 	bool of_validator;
 	uint64_t came_ms;  /* monotonic */
 	uint64_t since_ms; /* when it was asked for last, or a piece went */
-	bool told;	   /* to wait */
+	bool told;	   /* "later" was sent */
 	struct order *prev, *next;
 };
 
@@ -38,7 +38,7 @@ static void send_answer(struct node *n, const struct public_key *peer,
 	const size_t size = ARCHIVE_HEAD_BYTES + m->piece.size;
 	struct writer w;
 
-	/* A charge would give one that has left a share again. */
+	/* Charging a disconnected peer would recreate its share. */
 	if (!net_peer_is_up(n->net, peer))
 		return;
 	writer_init(&w, mem_resize(NULL, size), size);
@@ -46,7 +46,7 @@ static void send_answer(struct node *n, const struct public_key *peer,
 	serve_charge(n, peer, w.size);
 	if (net_send(n->net, peer, wire_kind_class(WIRE_ARCHIVE), WIRE_ARCHIVE,
 		     w.data, w.size) != ERR_OK)
-		log_debug(NET, "older blocks could not be sent");
+		log_debug(NET, "cannot send an archive response");
 	free(w.data);
 }
 
@@ -112,8 +112,8 @@ static void on_made(void *context, enum err e, const char *text)
 	archive_stir(a);
 }
 
-/* Only an excerpt has several pieces, and stays for as long as its peer takes.
- * Validators have a room of their own for these. */
+/* Only an excerpt has several pieces and stays in memory until its peer has
+ * fetched them. Validators have a separate memory budget. */
 static bool has_room(const struct archive *a, const struct order *wanted)
 {
 	const struct order *o;
@@ -132,8 +132,8 @@ static bool has_room(const struct archive *a, const struct order *wanted)
 	return held < ARCHIVE_DOCUMENT_BYTES;
 }
 
-/* Witnesses go first, then validators; only by so much, or they could keep all
- * others out. */
+/* Confirmation requests go first, then requests of validators. Their head start
+ * is bounded, so that they cannot starve the others. */
 static uint64_t turn_ms(const struct order *o)
 {
 	return o->came_ms + (o->of_validator ? 0 : YIELD_MS) +
@@ -221,7 +221,7 @@ static bool enter(struct archive *a, const struct public_key *peer,
 	return true;
 }
 
-/* Who polls for a fresh transaction does not wait behind other orders. */
+/* Fast path, so that a peer that polls for a new transaction is not queued. */
 static bool is_nowhere(const struct node *n, const struct archive_question *q)
 {
 	uint64_t height;

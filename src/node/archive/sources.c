@@ -1,4 +1,5 @@
-/* Whom to ask, by what peers say that they hold and by how they answered. */
+/* Peer selection, based on the heights that peers advertise and on their past
+ * responses. */
 #include "node/archive/internal.h"
 
 #include "admin/server/public.h"
@@ -51,8 +52,8 @@ void sources_blame(struct archive *a, const struct public_key *peer,
 	char why[ERR_TEXT_BYTES];
 
 	(void)snprintf(why, sizeof(why),
-		       "lied about height %" PRIu64 ": it sent %.160s", height,
-		       what);
+		       "sent invalid data for height %" PRIu64 ": %.160s",
+		       height, what);
 	sources_shun(a, peer);
 	net_peer_penalise(a->node->net, peer, 100, why);
 }
@@ -148,7 +149,7 @@ static bool name_peer(struct err_text *text, const struct net_peer_info *p,
 			first ? PUBLIC_PEERS_FOLLOW : ", ", key,
 			p->address[0] ? " at " : "", p->address,
 			p->state == NET_PEER_UP && p->first == 0
-				? " (an older release: ask there)"
+				? " (older release: query it directly)"
 				: "");
 	if (size > 0 && (size_t)size < room)
 		return true;
@@ -163,7 +164,8 @@ void sources_suggest(const struct archive *a, struct err_text *text,
 	size_t count;
 	struct net_peer_info *list = list_peers(a, &count);
 
-	/* Those that told so, then those that told nothing. */
+	/* First the peers that advertise the height, then those that advertise
+	 * nothing. */
 	for (size_t i = 0; i < 2 * count && named < NAMED_MAX; i++) {
 		const struct net_peer_info *p =
 			&list[i < count ? i : i - count];
@@ -178,6 +180,6 @@ void sources_suggest(const struct archive *a, struct err_text *text,
 		size_t used = strlen(text->text);
 
 		(void)snprintf(text->text + used, ERR_TEXT_BYTES - used,
-			       "; no known peer keeps as much");
+			       "; no known peer keeps blocks that old");
 	}
 }

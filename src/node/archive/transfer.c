@@ -1,4 +1,4 @@
-/* One document from one peer, piece by piece, in a limited time. */
+/* Transfer of one response from one peer, in pieces and with a deadline. */
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PATIENCE_MS 10000u /* with one that says "later", */
-#define PIECE_MS    1000u  /* and so much more for each piece */
+#define PATIENCE_MS 10000u /* limit for a peer that sends "later", */
+#define PIECE_MS    1000u  /* plus this for each piece */
 
 void transfer_send(struct archive *a, const struct public_key *peer,
 		   const struct archive_question *q, uint32_t offset)
@@ -21,10 +21,11 @@ void transfer_send(struct archive *a, const struct public_key *peer,
 	archive_request_write(&w, &m);
 	if (net_send(a->node->net, peer, wire_kind_class(WIRE_ARCHIVE_REQUEST),
 		     WIRE_ARCHIVE_REQUEST, raw, w.size) != ERR_OK)
-		log_debug(NET, "a question for older blocks could not be sent");
+		log_debug(NET, "cannot send an archive request");
 }
 
-/* Until the peer has said "later", a repeat would have it send all twice. */
+/* Repeat only after a "later" response, or the peer would send everything
+ * twice. */
 static void ask(struct archive *a, struct transfer *t)
 {
 	t->asked_ms = clock_mono_ms();
@@ -103,7 +104,7 @@ enum err transfer_look(struct archive *a, struct transfer *t)
 		return conclude(a, t, slow);
 	if (t->refused || !net_peer_is_up(a->node->net, &t->peer))
 		return conclude(a, t, slow || pieces > 0);
-	/* Those before it may have left it next to no time. */
+	/* Earlier peers may have used up nearly all of the time. */
 	if (now >= t->until_ms ||
 	    (!t->heard_ms && now >= t->asked_ms + SILENCE_MS))
 		return conclude(a, t, took_ms >= OPINIONS_MS / 2);

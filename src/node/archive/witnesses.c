@@ -1,6 +1,7 @@
-/* No root covers events, or the proposal that a result names. Validators of
- * more weight than may be faulty include a correct one, so what they all have
- * stored is right. SPEC archive 4. */
+/* Confirmation of an excerpt by validators. No Merkle root covers events, or
+ * the proposal number in a result. Validators with more weight than may be
+ * faulty include a correct validator, so data that they all have stored is
+ * correct. SPEC archive 4. */
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
