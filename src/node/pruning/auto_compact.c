@@ -1,4 +1,4 @@
-/* When a running node compacts its store. */
+/* Scheduling of store compactions in a running node. */
 #include "node/pruning/internal.h"
 
 #include "base/clock.h"
@@ -7,13 +7,13 @@
 #include "node/driver/drive.h"
 #include "node/sync/snapshots.h"
 
-/* It is worth it when this part of the store is dead. So the work for a pruned
- * byte is bounded, however large the store. */
+/* Compact when 1/DEAD_PART of the store is deleted data. This bounds the work
+ * per pruned byte, whatever the size of the store. */
 #define DEAD_PART      16u
 #define DEAD_BYTES_MIN (1u << 20)
 #define PAUSE_MS       10000u
 #define SLICE_REST     4u
-/* A busy node's views end by themselves by then. */
+/* A busy node closes its views within this time anyway. */
 #define VIEWS_MS 15000u
 
 static void set_state(struct auto_compact *r, enum auto_compact_state state)
@@ -67,10 +67,12 @@ static void on_done(void *context, enum err e, const char *text)
 	r->done += e == ERR_OK;
 	r->failed += e != ERR_OK;
 	if (e && lasting_is_due(&r->failing, clock_mono_ms()))
-		log_error(STORAGE, "the store is not compacted: %s: %s",
+		log_error(STORAGE, "database compaction failed: %s: %s",
 			  error_info(e)->sentence, text);
 	else if (!e && lasting_is_over(&r->failing))
-		log_info(STORAGE, "the store is compacted again");
+		log_info(
+			STORAGE,
+			"database compaction succeeded after earlier failures");
 	if (!e)
 		finish(n, r);
 	set_state(r, RECLAIM_IDLE);
@@ -78,8 +80,8 @@ static void on_done(void *context, enum err e, const char *text)
 		prepare(n, r);
 }
 
-/* Nothing is given back that a view still sees. A person does not wait for the
- * end of a backup, though. */
+/* Compaction cannot reclaim data that an open view still sees, so it waits for
+ * the views. A manual compaction does not wait for a backup to end. */
 void auto_compact_on_second(struct node *n)
 {
 	struct auto_compact *r = &n->keep->reclaim;
@@ -107,7 +109,7 @@ void auto_compact_open(struct node *n)
 
 	prepare(n, r);
 	if (compaction_resume(&r->order))
-		r->views = 0; /* None has seen what was deleted before. */
+		r->views = 0; /* No view can see the earlier deletions. */
 	else
 		*r = (struct auto_compact){.state = RECLAIM_IDLE};
 }

@@ -1,4 +1,5 @@
-/* Whether pruning keeps up with `keep`, and what `doctor` says of it. */
+/* The pruning backlog: whether pruning keeps up with the setting `keep`, and
+ * the corresponding row of `health` and `doctor`. */
 #include "node/pruning/internal.h"
 
 #include "base/clock.h"
@@ -7,7 +8,8 @@
 
 #include <inttypes.h>
 
-/* Waiting is normal for as long as `keep`, within these. */
+/* Waiting for a snapshot is normal for the duration of `keep`, clamped to this
+ * range. */
 #define PATIENCE_MS_MIN (10 * MS_SECOND)
 #define PATIENCE_MS_MAX (600 * MS_SECOND)
 /* A weekend and a few days of repair. */
@@ -36,9 +38,9 @@ struct backlog backlog_of(const struct node *n)
 		d.blocked = p->trouble.text;
 	else if (p->waits_since_ms &&
 		 mono > p->waits_since_ms + patience_ms(keep))
-		d.blocked = "no snapshot covers the old blocks; if the log "
-			    "names no failure, one is being made or follows "
-			    "the next transaction";
+		d.blocked = "no state snapshot covers the old blocks; unless "
+			    "the log shows an error, one is being created or "
+			    "will be after the next transaction";
 	if (keep == 0)
 		return d;
 	d.lag_ms = clock_span_ms(aged, newest);
@@ -54,8 +56,8 @@ static void remark_on(char *out, size_t size, const struct backlog *d)
 	out[0] = 0;
 	if (d->lag_ms >= MS_HOUR)
 		snprintf(out, size,
-			 "; they age %s late, after a stop or a jump of the "
-			 "clock",
+			 "; expiry is delayed by %s, after downtime or a clock "
+			 "jump",
 			 span_text(span, d->lag_ms));
 	else if (d->overdue_ms > 0)
 		snprintf(out, size,
@@ -75,16 +77,16 @@ bool pruning_health(const struct node *n, struct admin_check *out)
 	remark_on(remark, sizeof(remark), &d);
 	if (d.blocked)
 		snprintf(out->text, sizeof(out->text),
-			 "nothing is pruned: %.200s", d.blocked);
+			 "pruning is blocked: %.200s", d.blocked);
 	else
 		snprintf(out->text, sizeof(out->text),
-			 "%s, blocks from height %" PRIu64 " on%s%s",
+			 "%s, blocks stored from height %" PRIu64 "%s%s",
 			 n->config->keep, commit_base(n) + 1,
 			 keep == 0 || keep >= SHORT_MS
 				 ? ""
-				 : "; that is short: a peer that is away for "
-				   "longer cannot catch up from this node; 7d "
-				   "or more is safer",
+				 : "; a peer that is offline for longer cannot "
+				   "catch up from this node, so 7d or more is "
+				   "safer",
 			 remark);
 	return keep > 0 || commit_base(n) > 0;
 }

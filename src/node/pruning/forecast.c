@@ -7,7 +7,7 @@
 #define CLOCK_FASTER	10u
 #define MEASURED_MS_MIN (600 * MS_SECOND)
 #define HORIZON_MS	(36500 * MS_DAY)
-/* History that has levelled off still wavers by this part. */
+/* Once block storage has stopped growing, it still varies by 1/NOISE_PART. */
 #define NOISE_PART 32u
 
 uint64_t forecast_clock(uint64_t clock_ms, uint64_t wall_ms, uint64_t passed_ms)
@@ -95,14 +95,14 @@ static bool is_long_before(const struct growth_sample *s,
 	       now->time_ms - s->time_ms >= MEASURED_MS_MIN;
 }
 
-/* Right behind a round a little less may be held. */
+/* Just after a pruning round, slightly less than `keep` may be stored. */
 static bool spans_keep(const struct growth_sample *s, uint64_t keep_ms)
 {
 	return s->held_ms >= keep_ms - keep_ms / 100;
 }
 
-/* History that spans `keep` grows while more comes in than did `keep` ago.
- * Samples of the time when it was filling up say nothing about that. */
+/* Once the stored history spans `keep`, it grows only if more data arrives now
+ * than `keep` ago. Samples from before that point are ignored. */
 static uint64_t rise_per_day(const struct growth *g,
 			     const struct growth_sample *now, uint64_t keep_ms)
 {

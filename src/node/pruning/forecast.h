@@ -1,12 +1,13 @@
-/* How a store grows and when its disk will be full; and the clock by which
- * blocks grow old. Pure: sizes and times are the caller's. */
+/* The forecast of the store's growth and of the time until the disk is full,
+ * and the clock by which blocks age. Performs no I/O: the caller passes all
+ * sizes and times. */
 #ifndef BCAI_NODE_PRUNING_FORECAST_H
 #define BCAI_NODE_PRUNING_FORECAST_H
 
 #include "base/bytes.h"
 
-/* A clock that follows the wall clock forwards, at most ten times as fast as
- * time passes: one that jumps by a year does not make all blocks old. */
+/* Advance the ageing clock. It follows the wall clock forwards at up to ten
+ * times real time, so that a jump of a year does not expire all blocks. */
 uint64_t forecast_clock(uint64_t clock_ms, uint64_t wall_ms,
 			uint64_t passed_ms);
 
@@ -28,7 +29,7 @@ struct growth {
 bool growth_is_due(const struct growth *g, uint64_t now_ms);
 void growth_add(struct growth *g, const struct growth_sample *now);
 void growth_write(struct writer *w, const struct growth *g);
-/* What is no list of samples gives none. */
+/* Invalid data results in no samples. */
 void growth_read(struct growth *out, struct bytes raw);
 
 #define FORECAST_NEVER UINT64_MAX
@@ -43,12 +44,12 @@ struct forecast {
 
 struct forecast_terms {
 	uint64_t keep_ms; /* 0: nothing is pruned */
-	uint64_t age_ms;  /* in which the lasting bytes came together */
+	uint64_t age_ms;  /* time over which the lasting bytes accumulated */
 	uint64_t free_bytes;
 };
 
-/* Until `g` spans ten minutes, it is estimated from `now` alone. False: that
- * spans no time either. */
+/* Until `g` spans ten minutes, the estimate uses only `now`. Returns false if
+ * `now` spans no time either. */
 bool forecast_make(struct forecast *out, const struct growth *g,
 		   const struct growth_sample *now,
 		   const struct forecast_terms *terms);

@@ -1,4 +1,5 @@
-/* What the files of this folder that run on the loop know of each other. */
+/* Declarations shared by the files of this directory that run on the event
+ * loop. */
 #ifndef BCAI_NODE_PRUNING_INTERNAL_H
 #define BCAI_NODE_PRUNING_INTERNAL_H
 
@@ -11,7 +12,7 @@
 struct prune_state {
 	struct prune_mark mark; /* as it is on the disk, or soon will be */
 	uint64_t clock_mono_ms; /* when its clock was last moved */
-	struct prune_step step; /* the chore's while there is one */
+	struct prune_step step; /* owned by the job while it runs */
 	struct background_job *chore;
 	struct ev_timer timer;
 	bool in_round;
@@ -20,14 +21,14 @@ struct prune_state {
 	size_t relisted_count, relisted_room;
 	struct err_text trouble; /* of the last step; "": none */
 	struct lasting failing;
-	uint64_t waits_since_ms; /* monotonic, for a snapshot; 0: it does not */
+	uint64_t waits_since_ms; /* monotonic; 0: not waiting for a snapshot */
 };
 
-/* Why a node holds more than `keep` says. */
+/* The reasons why a node stores more history than `keep`. */
 struct backlog {
 	uint64_t held_ms;    /* from the oldest block to the newest */
 	uint64_t lag_ms;     /* of the clock by which blocks age */
-	uint64_t overdue_ms; /* held beyond `keep` and the lag; 0: little */
+	uint64_t overdue_ms; /* beyond `keep` and the lag; 0: negligible */
 	const char *blocked; /* the cause; NULL: pruning is not blocked */
 };
 
@@ -44,11 +45,11 @@ enum auto_compact_state { RECLAIM_IDLE, RECLAIM_WAITING, RECLAIM_RUNNING };
 struct auto_compact {
 	enum auto_compact_state state;
 	uint64_t since_ms; /* monotonic, in that state */
-	bool asked;	   /* the next one is of the whole store */
+	bool asked;	   /* a full compaction was requested */
 	struct compaction order;
 	uint64_t views;	    /* made before the deletions were over */
-	bool hurried;	    /* a snapshot, to end them */
-	struct sizes after; /* the chore's */
+	bool hurried;	    /* a snapshot was requested to close them */
+	struct sizes after; /* owned by the job */
 	struct background_job *chore;
 	uint64_t done, failed;
 	struct lasting failing;
@@ -60,20 +61,22 @@ struct pruning {
 	struct growth growth;
 	struct sizes sizes; /* the newest */
 	struct background_job *sampling;
-	struct sizes sampled; /* what that finds */
+	struct sizes sampled; /* the result of that job */
 };
 
 struct backlog backlog_of(const struct node *n);
 
-/* Go on with a compaction that a stop cut short. */
+/* Resume a compaction that a shutdown interrupted. */
 void auto_compact_open(struct node *n);
-/* No deletion is with the writer: is there enough to give back? */
+/* Schedule a compaction if enough space can be reclaimed. Call only while no
+ * deletion is queued at the writer. */
 void auto_compact_consider(struct node *n);
 void auto_compact_on_second(struct node *n);
 
 enum err usage_open(struct node *n, struct err_text *text) MUST_USE;
 void usage_on_second(struct node *n);
-/* For any thread. A large store has too many files for the loop. */
+/* Usable from any thread. Measuring a large store would block the event
+ * loop. */
 struct sizes usage_measure(struct store *s);
 
 #endif

@@ -1,6 +1,7 @@
-/* Pruning goes in rounds. A round waits for the writer, so that every block is
- * either stored or told to pruning_on_block; then a chore plans a step, the
- * loop spares what is needed after all, the writer writes it, and so on. */
+/* Pruning in a running node, in rounds. A round first waits for the writer, so
+ * that every block is either stored or reported to pruning_on_block. Then, for
+ * each step, a background job plans the deletions, the event loop removes from
+ * the plan whatever is still needed, and the writer applies the rest. */
 #include "node/pruning/internal.h"
 
 #include "base/arena.h"
@@ -19,7 +20,7 @@
 /* Between rounds: a hundredth of `keep`, within these. */
 #define ROUND_REST_MS_MIN 500u
 #define ROUND_REST_MS_MAX 60000u
-/* With more a new round begins: the loop looks at each in every step. */
+/* Start a new round above this count, because every step checks each entry. */
 #define RELISTED_MAX 4096u
 
 static void end_round(struct node *n, bool more)
@@ -103,12 +104,12 @@ static void write_step(struct node *n, struct prune_state *p)
 	store_batch_init(&s->changes);
 	if (commit_base(n) == 0 && s->base > 0)
 		log_info(STORAGE,
-			 "blocks older than %s are deleted from now on",
+			 "pruning started: deleting blocks older than %s",
 			 n->config->keep);
 	if (s->bytes > 0)
 		log_debug(STORAGE, "pruning up to height %" PRIu64,
 			  p->mark.swept);
-	/* Readers know before the first record is gone. */
+	/* Publish the new base before the first record is deleted. */
 	commit_set_base(n, s->base);
 	net_set_first(n->net, s->base + 1);
 	p->deleting = true;
@@ -119,10 +120,10 @@ static void tell_trouble(struct prune_state *p, enum err e, const char *text)
 {
 	err_set(&p->trouble, e, "%s", e ? text : "");
 	if (e && lasting_is_due(&p->failing, clock_mono_ms()))
-		log_error(STORAGE, "nothing is pruned: %s: %s",
+		log_error(STORAGE, "pruning failed: %s: %s",
 			  error_info(e)->sentence, text);
 	else if (!e && lasting_is_over(&p->failing))
-		log_info(STORAGE, "pruning goes on");
+		log_info(STORAGE, "pruning resumed");
 }
 
 static void note_waiting(const struct node *n, struct prune_state *p)
@@ -141,7 +142,7 @@ static void on_planned(void *context, enum err e, const char *text)
 	struct prune_state *p = &n->keep->pruning;
 	const struct prune_step *s = &p->step;
 	bool notes = s->mark.noted > p->mark.noted;
-	/* Again: somebody may have begun to fetch an older snapshot. */
+	/* Check again: a peer may have started to fetch an older snapshot. */
 	uint64_t allowed =
 		snapshots_allow_pruning(n, s->wanted ? s->wanted : s->base);
 
@@ -165,8 +166,8 @@ static enum err plan(void *context, const atomic_bool *stop,
 	return prune_step_plan(&n->keep->pruning.step, text);
 }
 
-/* A block is old when the newest block, this machine's clock, and a clock that
- * does not jump all say so. */
+/* A block expires only when it is old by all three of: the newest block's time,
+ * the wall clock, and a clock that cannot jump. */
 static uint64_t old_until_ms(const struct node *n, struct prune_state *p)
 {
 	const uint64_t mono = clock_mono_ms(), keep = n->config->keep_ms;
@@ -252,7 +253,8 @@ void pruning_on_second(struct node *n)
 	usage_on_second(n);
 }
 
-/* It runs while `keep` is set: else it would lag by all the time between. */
+/* The ageing clock runs only while `keep` is set. Otherwise it would lag by the
+ * whole time without pruning. */
 static void set_clock(struct node *n, struct prune_state *p)
 {
 	const uint64_t wall = clock_wall_ms(),

@@ -1,5 +1,6 @@
-/* What a running node keeps on its disk: old blocks go as `keep` says, their
- * space is given back, and the rest is measured. All calls are the loop's. */
+/* Block retention in a running node. It deletes blocks older than the setting
+ * `keep`, reclaims their space and measures the store. All calls run on the
+ * event loop. */
 #ifndef BCAI_NODE_PRUNING_PRUNING_H
 #define BCAI_NODE_PRUNING_PRUNING_H
 
@@ -9,25 +10,28 @@
 
 struct node;
 
-/* Behind consensus, before the pools are restored. Errors of store_get. */
+/* Call after consensus is opened and before the pools are restored. Errors of
+ * store_get. */
 enum err pruning_open(struct node *n, struct err_text *text) MUST_USE;
-/* Behind the writer's end, before the store's. */
+/* Call after the writer has stopped and before the store is closed. */
 void pruning_close(struct node *n);
 void pruning_on_second(struct node *n);
 
-/* A block that lists these batches goes to the writer. */
+/* Call when a block that lists these batches is passed to the writer. */
 void pruning_on_block(struct node *n, const struct batch_ref *refs,
 		      size_t count);
 /* Is the batch in the store, and not about to be deleted? */
 bool pruning_has_batch(const struct node *n, const struct batch_ref *ref);
 
-/* Compact the whole store, beside the loop. `context` is the node. */
+/* Compact the entire store in the background. `context` is the node. */
 void pruning_compact(void *context);
-/* Fill in rows for db.stats; how many. */
+/* Fill in the rows of db.stats and return their number. */
 size_t pruning_figures(struct node *n, struct admin_figure *out, size_t max);
-/* Sizes as last measured, the room that is left, and for how long it lasts. */
+/* Report the last measured sizes, the free space and the time until it is
+ * used. */
 void pruning_measure(const struct node *n, struct readings *out);
-/* The row of `health`; false when all is kept, and there is nothing to say. */
+/* Fill in the row of `health`. Returns false if the node keeps and has all
+ * blocks. */
 bool pruning_health(const struct node *n, struct admin_check *out);
 
 #endif

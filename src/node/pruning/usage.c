@@ -1,4 +1,4 @@
-/* What the store holds, by kind, and how it grows. */
+/* Measurement of the store's size, by kind of data, and of its growth. */
 #include "node/pruning/internal.h"
 
 #include "base/clock.h"
@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Up to this size, some thirty files, the loop measures when it is asked. */
+/* Up to this size (about thirty files), the event loop measures on request. */
 #define SMALL_BYTES (UINT64_C(256) << 20)
 #define MEASURE_MS  30000u
 
@@ -54,8 +54,8 @@ struct sizes usage_measure(struct store *s)
 	return z;
 }
 
-/* Dead records and snapshots come and go, which is no growth. But there is
- * always one snapshot, and it grows with the state. */
+/* Deleted records and extra snapshots are temporary and do not count as growth.
+ * One snapshot always exists, and it grows with the state. */
 static struct growth_sample sample_of(const struct pruning *k, uint64_t held_ms)
 {
 	const struct sizes *z = &k->sizes;
@@ -111,7 +111,7 @@ static void record_growth(struct node *n)
 	drive_write(n, &job, NULL, NULL, NULL);
 }
 
-/* Who catches up grows by years in a day. */
+/* Take no samples while catching up: years of data may arrive in a day. */
 static bool is_record_due(struct node *n)
 {
 	return growth_is_due(&n->keep->growth, clock_wall_ms()) &&
@@ -178,7 +178,7 @@ void pruning_measure(const struct node *n, struct readings *out)
 	readings_set_at(out, METRIC_STORAGE, STORAGE_SNAPSHOTS,
 			(double)snapshots_bytes(n));
 	readings_set(out, METRIC_DISK_FREE, (double)room);
-	/* A first estimate is too rough to wake anybody. */
+	/* An initial estimate is too rough to trigger an alert. */
 	if (f.measured_ms > 0 && f.full_in_ms != FORECAST_NEVER)
 		readings_set(out, METRIC_DISK_FULL_IN,
 			     (double)f.full_in_ms / 1000);
