@@ -25,7 +25,8 @@ bool alert_settings_omit(const struct alert_settings *s, const char *name)
 	return false;
 }
 
-/* The rules, then the detectors; NULL behind the last. */
+/* Names of the rules, then of the detectors. Returns NULL after the last
+ * name. */
 static const char *alert_name(unsigned i)
 {
 	return i < RULE_COUNT ? rule_get((enum rule_id)i)->name
@@ -42,13 +43,14 @@ static enum err check_name(const char *word, struct err_text *text)
 		if (nearest_distance(word, name) < nearest_distance(word, best))
 			best = name;
 	}
-	return err_set(text, ERR_CONFIG,
-		       "alerts.omit: no alert is called \"%s\"; did you mean "
-		       "\"%s\"?",
-		       word, best);
+	return err_set(
+		text, ERR_CONFIG,
+		"alerts.omit: unknown alert \"%s\"; did you mean \"%s\"?", word,
+		best);
 }
 
-/* Of a script the system would say that it is not there. */
+/* Check a script's interpreter. If it is missing, exec reports misleadingly
+ * that the script does not exist. */
 static enum err check_interpreter(const char *path, struct err_text *text)
 {
 	char line[256] = "", *program = line + 2;
@@ -62,18 +64,18 @@ static enum err check_interpreter(const char *path, struct err_text *text)
 		return ERR_OK;
 	if (strncmp(line, "\xef\xbb\xbf#!", 5) == 0 ||
 	    (line[0] == '#' && strchr(line, '\r')))
-		return err_set(
-			text, ERR_CONFIG,
-			"alerts.command: %.120s was saved as on Windows; "
-			"save it with LF and without a byte order mark",
-			path);
+		return err_set(text, ERR_CONFIG,
+			       "alerts.command: %.120s is in Windows text "
+			       "format; save it with LF line endings and "
+			       "without a byte order mark",
+			       path);
 	program += strspn(program, " \t");
 	program[strcspn(program, " \t\n")] = '\0';
 	if (strncmp(line, "#!", 2) != 0 || access(program, X_OK) == 0)
 		return ERR_OK;
 	return err_set(text, ERR_CONFIG,
-		       "alerts.command: %.120s needs %.60s: %s", path, program,
-		       strerror(errno));
+		       "alerts.command: %.120s needs the interpreter %.60s: %s",
+		       path, program, strerror(errno));
 }
 
 static enum err check_command(const char *path, struct err_text *text)
@@ -81,19 +83,20 @@ static enum err check_command(const char *path, struct err_text *text)
 	struct stat st;
 	const bool there = stat(path, &st) == 0;
 
-	/* What follows a blank may be a secret. */
+	/* Do not print the arguments, which may contain a secret. */
 	if (!there && strchr(path, ' '))
 		return err_set(text, ERR_CONFIG,
-			       "alerts.command: %.*s …: %s; it takes no "
-			       "arguments, put them into a script",
+			       "alerts.command: %.*s …: %s; arguments are not "
+			       "supported, so put the command into a script",
 			       (int)strcspn(path, " "), path, strerror(errno));
 	if (!there)
 		return err_set(text, ERR_CONFIG, "alerts.command: %.150s: %s",
 			       path, strerror(errno));
 	if (!S_ISREG(st.st_mode) || access(path, X_OK) != 0)
-		return err_set(
-			text, ERR_CONFIG, "alerts.command: %.150s is %s", path,
-			S_ISREG(st.st_mode) ? "not executable" : "no program");
+		return err_set(text, ERR_CONFIG, "alerts.command: %.150s is %s",
+			       path,
+			       S_ISREG(st.st_mode) ? "not executable"
+						   : "not a regular file");
 	return check_interpreter(path, text);
 }
 

@@ -1,5 +1,6 @@
-/* What is wrong with `alerts:` that only this machine or the tables of rules
- * and detectors can tell. A node starts in spite of it. */
+/* Checks of the `alerts:` settings that need the local file system or the
+ * tables of rules and detectors. A failure does not prevent the node from
+ * starting. */
 #ifndef BCAI_CONFIG_ALERT_CHECK_H
 #define BCAI_CONFIG_ALERT_CHECK_H
 
@@ -8,11 +9,11 @@
 
 #include <stdbool.h>
 
-/* ERR_CONFIG: this user cannot run the command, or `omit` has a name that is
- * no alert's. */
+/* Fails with ERR_CONFIG if the current user cannot run the command, or if
+ * `omit` names an unknown alert. */
 enum err alert_check(const struct alert_settings *s,
 		     struct err_text *text) MUST_USE;
-/* In either case of letters. */
+/* Whether `omit` contains `name`, ignoring case. */
 bool alert_settings_omit(const struct alert_settings *s, const char *name);
 
 #endif

@@ -5,14 +5,14 @@
 
 #include <stdint.h>
 
-/* No text is NULL; an empty one names nobody. */
+/* Strings are never NULL. An empty destination is disabled. */
 struct alert_settings {
 	char *command;	      /* a program's absolute path */
 	char *webhook, *ping; /* secret */
-	char *severity;	      /* the least that is told */
+	char *severity;	      /* lowest severity to send */
 	char *omit;	      /* names, separated by commas or spaces */
-	char *repeat;	      /* a time like 4h, or never */
-	char *ping_every;     /* a time */
+	char *repeat;	      /* a duration such as 4h, or never */
+	char *ping_every;     /* a duration */
 	uint64_t timeout_ms;
 };
 

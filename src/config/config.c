@@ -242,8 +242,8 @@ static enum err parse_keep(uint64_t *out, const char *value,
 
 	if (strcmp(value, "all") != 0 && !span_parse(&ms, value))
 		return err_set(text, ERR_CONFIG,
-			       "keep: \"%.32s\" is neither all nor a time like "
-			       "90d (days), 12h or 45s",
+			       "keep: \"%.32s\" is neither \"all\" nor a "
+			       "duration such as 90d (days), 12h or 45s",
 			       value);
 	/* Months read as minutes would cost nearly all history. */
 	if (strchr(value, 'm'))
@@ -269,20 +269,23 @@ static enum err check_alerts(enum config_key key, const char *value,
 
 	if (is_url(key) && value[0] && !config_is_url(value))
 		return err_set(text, ERR_CONFIG,
-			       "%s: it is not http://HOST… or https://HOST…",
+			       "%s: the URL must have the form http://HOST… or "
+			       "https://HOST…",
 			       ROWS[key].key);
 	if (key == KEY_alerts_command && value[0] &&
 	    (value[0] != '/' || strstr(value, "://")))
 		return err_set(text, ERR_CONFIG,
-			       "alerts.command: it is not the absolute path of "
-			       "a program; a command line goes into a script");
+			       "alerts.command: the value must be the absolute "
+			       "path of a program; put a command with "
+			       "arguments into a script");
 	if ((may_be_never || key == KEY_alerts_ping_every) &&
 	    !(may_be_never && strcmp(value, "never") == 0) &&
 	    !span_parse(&ms, value))
-		return err_set(
-			text, ERR_CONFIG,
-			"%s: \"%.32s\" is not a time like 4h, 30m or 45s%s",
-			ROWS[key].key, value, may_be_never ? ", or never" : "");
+		return err_set(text, ERR_CONFIG,
+			       "%s: \"%.32s\" is not a duration such as 4h, "
+			       "30m or 45s%s",
+			       ROWS[key].key, value,
+			       may_be_never ? ", or never" : "");
 	return ERR_OK;
 }
 
@@ -292,7 +295,7 @@ static enum err set_text(struct config_set *set, enum config_key key,
 	char **to = field(&set->config, key);
 
 	if (ROWS[key].words[0] && !is_one_of(value, ROWS[key].words))
-		return err_set(text, ERR_CONFIG, "%s: \"%s\" is none of: %s",
+		return err_set(text, ERR_CONFIG, "%s: \"%s\" is not one of: %s",
 			       ROWS[key].key, value, ROWS[key].words);
 	if (key == KEY_keep && parse_keep(&set->config.keep_ms, value, text))
 		return ERR_CONFIG;
@@ -350,7 +353,7 @@ static enum err add_chain(struct config_set *set, struct config_chain *chain,
 		if (c->main_chain[i]->chain_id == chain->chain_id)
 			e = err_set(text, ERR_CONFIG,
 				    "main_chain: chain_id %" PRIu64
-				    " stands there twice",
+				    " is listed twice",
 				    chain->chain_id);
 	}
 	if (e != ERR_OK)
@@ -378,6 +381,17 @@ static int find_key(const char *key)
 			return i;
 	}
 	return -1;
+}
+
+bool config_limits_of(struct config_limits *out, const char *key)
+{
+	const int i = find_key(key);
+
+	if (i < 0)
+		return config_chain_limits_of(out, key);
+	*out = (struct config_limits){ROWS[i].value, ROWS[i].least,
+				      ROWS[i].most};
+	return true;
 }
 
 /* A refusal quotes what it refuses, and a URL in the wrong place is a secret
@@ -612,13 +626,14 @@ static enum err key_problem(struct err_text *text, const struct source *from,
 static const struct {
 	const char *said, *means;
 } MEANINGS[] = {
-	{"Expecting STRING", "one value is wanted here"},
-	{"Expecting SEQUENCE", "a list is wanted here: lines of \"  - VALUE\""},
-	{"Expecting MAPPING", "the file is lines of \"KEY: VALUE\""},
-	{"Mapping field already seen", "the key stands there twice"},
+	{"Expecting STRING", "expected a single value"},
+	{"Expecting SEQUENCE",
+	 "expected a list, with lines of the form \"  - VALUE\""},
+	{"Expecting MAPPING", "expected lines of the form \"KEY: VALUE\""},
+	{"Mapping field already seen", "duplicate key"},
 	{"STRING length", "the value is too long"},
 	{"Excessive entries", "the list is too long"},
-	{LIBYAML, "this is not YAML: "},
+	{LIBYAML, "invalid YAML: "},
 };
 
 /* "Load: REASON" and, lower down, "in mapping field 'KEY' (line: 2, column:
@@ -704,7 +719,7 @@ static enum err file_member(struct config_set *set, const struct source *from,
 		return ERR_OK;
 	if (file->value[key]) {
 		err_set(&problem, ERR_CONFIG,
-			"the key is given below %.*s: as well",
+			"duplicate key: it is also set in the section %.*s",
 			(int)strcspn(ROWS[key].key, "."), ROWS[key].key);
 		return key_problem(text, from, ROWS[key].key, problem.text);
 	}
@@ -797,8 +812,8 @@ enum err config_load_file(struct config_set *set, const char *path,
 	if (e && file_error_passes(errno))
 		return config_refused(text, errno, "config", path);
 	if (e == ERR_NOT_FOUND)
-		return err_set(text, ERR_CONFIG, "%s: it cannot be opened",
-			       path);
+		return err_set(text, ERR_CONFIG,
+			       "%s: cannot open the configuration file", path);
 	if (e)
 		return ERR_CONFIG;
 	e = load_yaml(set, &(struct source){path, yaml}, text);
@@ -859,8 +874,8 @@ static enum err check_address(const char *key, const char *value,
 			       value);
 	if (address_split(host, &port, value) != ERR_OK || port < lowest_port)
 		return err_set(text, ERR_CONFIG,
-			       "%s: \"%s\" is not a host, a colon and a port "
-			       "from %u to 65535",
+			       "%s: \"%s\" is not HOST:PORT with a port from "
+			       "%u to 65535",
 			       key, value, (unsigned)lowest_port);
 	return ERR_OK;
 }
@@ -888,13 +903,14 @@ enum err config_check(const struct config_set *set, struct err_text *text)
 	if (!c->data_dir[0])
 		return err_set(text, ERR_CONFIG,
 			       "data_dir is not set; use --data-dir, "
-			       "BCAI_GOVD_DATA_DIR or the file");
+			       "BCAI_GOVD_DATA_DIR or the configuration file");
 	if (strlen(c->node_name) > NODE_NAME_MAX ||
 	    c->node_name[strspn(c->node_name, NODE_NAME_LETTERS)])
-		return err_set(text, ERR_CONFIG,
-			       "node_name: \"%.64s\" is not up to %u letters, "
-			       "digits, dots, dashes and underscores",
-			       c->node_name, NODE_NAME_MAX);
+		return err_set(
+			text, ERR_CONFIG,
+			"node_name: \"%.64s\" is invalid; use at most %u "
+			"letters, digits, dots, dashes and underscores",
+			c->node_name, NODE_NAME_MAX);
 	e = check_address("listen", c->listen, 0, text);
 	if (e == ERR_OK && c->advertise[0])
 		e = check_address("advertise", c->advertise, 1, text);
@@ -921,10 +937,11 @@ enum err config_check_places(const struct config_set *set,
 	if (!there && file_error_passes(errno))
 		return config_refused(text, errno, "data_dir", c->data_dir);
 	if (!there || !S_ISDIR(st.st_mode))
-		return err_set(text, ERR_CONFIG,
-			       "data_dir: there is no folder %s; make it with "
-			       "\"bcai-gov init\" or \"bcai-gov join\"",
-			       c->data_dir);
+		return err_set(
+			text, ERR_CONFIG,
+			"data_dir: the directory %s does not exist; create it "
+			"with \"bcai-gov init\" or \"bcai-gov join\"",
+			c->data_dir);
 	if (c->passphrase_file[0] && access(c->passphrase_file, R_OK) != 0)
 		return config_refused(text, errno, "passphrase_file",
 				      c->passphrase_file);
@@ -935,7 +952,7 @@ enum err config_check_places(const struct config_set *set,
 		return config_refused(text, errno, "socket_group",
 				      c->socket_group);
 	return err_set(text, ERR_CONFIG,
-		       "socket_group: there is no group \"%s\"",
+		       "socket_group: the group \"%s\" does not exist",
 		       c->socket_group);
 }
 

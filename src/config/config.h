@@ -92,6 +92,9 @@ enum err config_check_places(const struct config_set *set,
 bool config_needs_restart(const struct config_set *now,
 			  const struct config_set *wanted,
 			  struct err_text *keys);
+/* Look up a setting, or a key of a main_chain entry. Returns false if the key
+ * is unknown. */
+bool config_limits_of(struct config_limits *out, const char *key);
 /* "key: value  # source", a line each. */
 void config_print(const struct config_set *set, FILE *out);
 

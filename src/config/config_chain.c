@@ -56,6 +56,21 @@ const char *config_chain_member(unsigned i)
 	return i == CONFIG_CHAIN_VALUES ? ENDPOINTS : NULL;
 }
 
+bool config_chain_limits_of(struct config_limits *out, const char *key)
+{
+	*out = (struct config_limits){NULL, 0, 0};
+	for (unsigned i = 0; i < CONFIG_CHAIN_VALUES; i++) {
+		const struct member *m = &MEMBERS[i];
+
+		if (strcmp(m->name, key) == 0) {
+			*out = (struct config_limits){m->value, m->least,
+						      m->most};
+			return true;
+		}
+	}
+	return strcmp(key, ENDPOINTS) == 0;
+}
+
 /* --- As libcyaml reads it --- */
 
 static const cyaml_schema_value_t URL = {
@@ -123,13 +138,13 @@ static enum err take_address(struct evm_address *out, const struct member *m,
 {
 	if (!evm_address_parse(out, value))
 		return err_set(text, ERR_CONFIG,
-			       "%s: \"%.48s\" is not an address: 0x and 40 hex "
-			       "digits, in the right mixture of cases or all "
-			       "small",
+			       "%s: \"%.48s\" is not an address; expected 0x "
+			       "and 40 hex digits, in lower case or with a "
+			       "valid EIP-55 checksum",
 			       m->name, value);
 	if (evm_address_is_zero(out))
-		return err_set(text, ERR_CONFIG, "%s: the address is zero",
-			       m->name);
+		return err_set(text, ERR_CONFIG,
+			       "%s: the address must not be zero", m->name);
 	return ERR_OK;
 }
 
@@ -150,8 +165,8 @@ static enum err take_value(struct config_chain *c, const struct member *m,
 	}
 	if (!keystore_name_valid(value))
 		return err_set(text, ERR_CONFIG,
-			       "%s: \"%.64s\" is not the name of a key",
-			       m->name, value);
+			       "%s: \"%.64s\" is not a valid key name", m->name,
+			       value);
 	*(char **)to = mem_copy(value, strlen(value) + 1);
 	return ERR_OK;
 }
@@ -172,8 +187,8 @@ static enum err take_endpoint(struct config_chain *c, const char *url,
 {
 	if (!config_is_url(url))
 		return err_set(text, ERR_CONFIG,
-			       ENDPOINTS ": number %u is not http://HOST… or "
-					 "https://HOST…",
+			       ENDPOINTS ": entry %u must have the form "
+					 "http://HOST… or https://HOST…",
 			       c->endpoint_count + 1);
 	c->endpoints[c->endpoint_count++] = mem_copy(url, strlen(url) + 1);
 	return ERR_OK;
@@ -192,7 +207,9 @@ enum err config_chain_take(struct config_chain **out,
 					      : MEMBERS[i].value,
 			       text);
 	if (e == ERR_OK && file->endpoint_count == 0)
-		e = err_set(text, ERR_CONFIG, ENDPOINTS ": there is none");
+		e = err_set(text, ERR_CONFIG,
+			    ENDPOINTS
+			    ": at least one RPC endpoint is required");
 	for (unsigned i = 0; e == ERR_OK && i < file->endpoint_count; i++)
 		e = take_endpoint(c, file->endpoints[i], text);
 	if (e != ERR_OK)
@@ -218,7 +235,7 @@ enum err config_chain_parse(struct config_chain **out, const char *yaml,
 			    (cyaml_data_t **)&file, NULL) != CYAML_OK ||
 	    !file)
 		return err_set(text, ERR_CONFIG,
-			       "this is not {chain_id: N, endpoints: [URL], "
+			       "expected {chain_id: N, endpoints: [URL], "
 			       "gateway: ADDRESS, …}");
 	e = config_chain_take(out, file, text);
 	cyaml_free(&how, &TOP, file, 0);

@@ -57,6 +57,14 @@ void config_chain_print(const struct config_chain *c, FILE *out);
 /* The members' names, to suggest one; NULL behind the last. */
 const char *config_chain_member(unsigned i);
 
+/* The default and the valid range of a key, for the generated references. */
+struct config_limits {
+	const char *preset;   /* NULL or "" if there is no default value */
+	uint64_t least, most; /* both 0 unless the value is a number */
+};
+/* Returns false if an entry of main_chain has no such key. */
+bool config_chain_limits_of(struct config_limits *out, const char *key);
+
 /* http://HOST… or https://HOST…, without a blank. */
 bool config_is_url(const char *url);
 

@@ -10,7 +10,7 @@
 
 #define BLANK_BYTES_MAX (1u << 20)
 
-/* Where the link leads in one step: the next may be of somebody else. */
+/* Resolve only one level, because a further link may belong to another user. */
 static bool read_link(char out[FILE_PATH_BYTES], const char *path)
 {
 	char to[FILE_PATH_BYTES];

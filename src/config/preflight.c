@@ -44,8 +44,9 @@ static enum err check_genesis(const char *dir, struct err_text *text)
 		e = ERR_GENESIS;
 	if (!e && genesis->protocol > PROTOCOL_VERSION)
 		e = err_set(text, ERR_PROTOCOL_OLD,
-			    "%s needs version %u of the protocol", path,
-			    genesis->protocol);
+			    "%s needs protocol version %u, which this release "
+			    "does not support",
+			    path, genesis->protocol);
 	if (!e && preflight_genesis(genesis, &why))
 		e = err_set(text, ERR_GENESIS, "%s: %s", path, why.text);
 	genesis_fini(genesis);

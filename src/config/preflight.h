@@ -1,19 +1,21 @@
-/* What would stop the daemon at its start, found without starting it: for
- * init, doctor and --check-config. Nothing is written and nobody is asked. */
+/* Start-up checks for init, doctor and --check-config. They find errors that
+ * would stop the daemon, without starting it, writing files or prompting. */
 #ifndef BCAI_CONFIG_PREFLIGHT_H
 #define BCAI_CONFIG_PREFLIGHT_H
 
 #include "config/config.h"
 #include "ledger/genesis.h"
 
-/* Make the state of height 0 as the daemon would, and drop it. A genesis of a
- * later protocol passes: only a later program can judge it. ERR_GENESIS. */
+/* Build the state at height 0 as the daemon would, then discard it. A genesis
+ * with a newer protocol version passes, because only a newer release can
+ * validate it. Fails with ERR_GENESIS. */
 enum err preflight_genesis(const struct genesis *genesis,
 			   struct err_text *text) MUST_USE;
 
-/* The genesis of the data directory, and whether passphrase_file opens the
- * node's key. What is not there yet passes, as a configuration may be checked
- * before init. The errors are those that the daemon would end with. */
+/* Check the genesis in the data directory, that passphrase_file opens the node
+ * key, and the alert settings. A missing genesis or key passes, because a
+ * configuration may be checked before init. Returns the error that the daemon
+ * would report. */
 enum err preflight_check(const struct config *config,
 			 struct err_text *text) MUST_USE;
 

@@ -29,14 +29,18 @@ static void print_version(FILE *out, struct argp_state *state)
 enum { OPTION_CHECK = 256, OPTION_PRINT, OPTION_SET };
 
 static const struct argp_option OPTIONS[] = {
-	{"config", 'c', "FILE", 0, "read this configuration file (YAML)", 0},
-	{"data-dir", 'd', "DIR", 0, "keep the node's data here", 0},
-	{"set", OPTION_SET, "KEY=VALUE", 0,
-	 "set any key of the configuration; may be repeated", 0},
+	{"config", 'c', "FILE", 0,
+	 "Read this YAML configuration file (default: config.yaml in the data "
+	 "directory)",
+	 0},
+	{"data-dir", 'd', "DIR", 0, "Store the node's data in this directory",
+	 0},
+	{"set", OPTION_SET, "KEY=VALUE", 0, "Override a setting (repeatable)",
+	 0},
 	{"check-config", OPTION_CHECK, NULL, 0,
-	 "check the configuration and exit", 0},
+	 "Check the configuration, then exit", 0},
 	{"print-config", OPTION_PRINT, NULL, 0,
-	 "print each value and where it comes from, and exit", 0},
+	 "Print each setting with its value and source, then exit", 0},
 	{0},
 };
 
@@ -65,9 +69,11 @@ static error_t on_option(int key, char *value, struct argp_state *state)
 		return 0;
 	case OPTION_SET:
 		if (!strchr(value, '='))
-			argp_error(state, "--set takes KEY=VALUE");
+			argp_error(state,
+				   "--set needs a value of the form KEY=VALUE");
 		if (a->flag_count == FLAGS_MAX)
-			argp_error(state, "--set is given too often");
+			argp_error(state, "too many --set options; use a "
+					  "configuration file");
 		a->flags[a->flag_count++] = value;
 		return 0;
 	case OPTION_CHECK:
@@ -84,16 +90,15 @@ static error_t on_option(int key, char *value, struct argp_state *state)
 static const struct argp ARGP = {
 	.options = OPTIONS,
 	.parser = on_option,
-	.doc = "The BCAI governance node: a validator or observer in the "
-	       "foreground.\v"
-	       "Values come from defaults, then the file, then the "
-	       "environment (BCAI_GOVD_KEY), then flags. Without --config, "
-	       "DIR/config.yaml is read when it exists.\n"
-	       "Exit status: 0 stopped in order, 1 a trouble that may pass, "
-	       "20 this key signs elsewhere "
-	       "too, 21 data damaged, 22 this program is too old for its "
-	       "data or its network, 23 data "
-	       "directory in use, 78 configuration.",
+	.doc = "Run a BCAI governance node (validator or observer) in the "
+	       "foreground.\vOptions override environment variables "
+	       "(BCAI_GOVD_KEY), which override the configuration file. \"man "
+	       "bcai-govd\" describes every setting.\n\nExit codes:\n   0  "
+	       "clean shutdown\n   1  failure that may be temporary, such as a "
+	       "full disk\n  20  stopped by double-sign protection\n  21  "
+	       "stored data is corrupt\n  22  this release is incompatible "
+	       "with the data or the network\n  23  the data directory is in "
+	       "use\n  78  invalid configuration, genesis or node key",
 };
 
 static enum err apply_flags(struct config_set *set, struct arguments *a,
@@ -166,8 +171,9 @@ static enum err set_levels(const struct config *c, struct err_text *text)
 		e = log_set_level(spec);
 	if (e != ERR_OK)
 		err_set(text, e,
-			"log_level: \"%s\" is not LEVEL or "
-			"SUBSYSTEM=LEVEL, with error, warn, info or debug",
+			"log_level: \"%s\" is invalid; expected LEVEL or "
+			"SUBSYSTEM=LEVEL, where LEVEL is error, warn, info or "
+			"debug",
 			c->log_level);
 	free(specs);
 	return e;
@@ -253,7 +259,10 @@ static void renew_certificate(const struct daemon *d)
 	struct err_text text = {""};
 
 	if (d->listeners.web && http_renew(d->listeners.web, &text) != ERR_OK)
-		log_error(HTTP, "keeping the old certificate: %s", text.text);
+		log_error(HTTP,
+			  "failed to reload the TLS certificate, keeping the "
+			  "old certificate: %s",
+			  text.text);
 }
 
 /* Read everything again. What concerns the log is taken over and its file
@@ -274,17 +283,18 @@ static void on_hup(struct ev_loop *loop, ev_signal *w, int events)
 	if (e != ERR_OK) {
 		config_free(&set);
 		if (set_up_log(config_get(d->latest), &unused) == ERR_OK)
-			log_error(NODE, "not reloaded: %s", text.text);
+			log_error(NODE, "configuration not reloaded: %s",
+				  text.text);
 		return;
 	}
 	take_over(d, set);
 	if (config_needs_restart(d->started, set, &text))
 		log_warn(NODE,
-			 "reloaded; what changed in %s counts from the next "
-			 "start",
+			 "configuration reloaded; restart the node to apply "
+			 "the changes to %s",
 			 text.text);
 	else
-		log_info(NODE, "reloaded");
+		log_info(NODE, "configuration reloaded");
 }
 
 /* A HUP that comes before the loop runs is carried out then, and one behind it
@@ -369,7 +379,7 @@ static int check(const struct config *config)
 	if (e == ERR_OK)
 		e = preflight_check(config, &text);
 	if (e == ERR_OK)
-		puts("the configuration is good");
+		puts("the configuration is valid");
 	else
 		fprintf(stderr, "bcai-govd: %s\n", text.text);
 	return exit_code(e);
