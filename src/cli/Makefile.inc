@@ -1,4 +1,4 @@
-# Everything but main, so that tests can call commands and pages.
+# The command line without main(), so that tests and gen-reference can link it.
 noinst_LIBRARIES += libcli.a
 libcli_a_SOURCES = \
 	src/cli/chain/anchor.c src/cli/chain/anchor.h \
@@ -18,6 +18,7 @@ libcli_a_SOURCES = \
 	src/cli/core/date.c src/cli/core/date.h \
 	src/cli/core/emit.c \
 	src/cli/core/epochs.c src/cli/core/epochs.h \
+	src/cli/core/help.c src/cli/core/help.h \
 	src/cli/core/input.c src/cli/core/input.h \
 	src/cli/core/names.c src/cli/core/names.h \
 	src/cli/core/node.c \
@@ -36,7 +37,9 @@ libcli_a_SOURCES = \
 	src/cli/data/restore.c \
 	src/cli/docgen/completion.c \
 	src/cli/docgen/manual.c src/cli/docgen/manual.h \
+	src/cli/docgen/markdown.c src/cli/docgen/markdown.h \
 	src/cli/docgen/reference.c src/cli/docgen/reference.h \
+	src/cli/docgen/tables.c src/cli/docgen/tables.h \
 	src/cli/evm/chain_client.c src/cli/evm/chain_client.h \
 	src/cli/evm/chain_config.c src/cli/evm/chain_config.h \
 	src/cli/evm/chain_members.c src/cli/evm/chain_members.h \
@@ -144,7 +147,7 @@ bcai_gov_SOURCES = src/cli/main.c
 bcai_gov_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 bcai_gov_LDADD = $(CLI_LIBS)
 
-# The pages made from the tables, written into the source tree.
+# "make reference" writes the generated pages into the source tree.
 noinst_PROGRAMS += gen-reference
 gen_reference_SOURCES = src/cli/docgen/gen_reference.c
 gen_reference_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)

@@ -1,6 +1,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "cli/core/help.h"
 #include "cli/remote/remote.h"
 #include "crypto/sign.h"
 
@@ -14,18 +15,23 @@ static int run(struct cli *cli)
 {
 	if (cli_flag(cli, "help")) {
 		if (cli->topic)
-			cli_help_topic(stdout, cli->topic);
-		else if (cli->command == CLI_COMMAND_COUNT)
-			cli_help(stdout);
+			help_topic(stdout, cli->topic);
+		else if (cli->command != CLI_COMMAND_COUNT)
+			help_command(stdout, cli_command(cli->command),
+				     cli->name);
+		else if (cli->help_all)
+			help_all(stdout);
 		else
-			cli_help_command(stdout, cli->command);
+			help_overview(stdout);
 		return CLI_EXIT_OK;
 	}
 	if (cli_flag(cli, "version"))
 		return cli_command(CLI_VERSION)->run(cli);
 	if (cli->dry_run && cli_command(cli->command)->no_dry_run)
-		return cli_fail_code(cli, ERR_USAGE,
-				     "--dry-run is for what is sent to a node");
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--dry-run is not supported by this command, because "
+			"it makes its changes locally and not through a node");
 	return remote_run(cli, cli_command(cli->command)->run);
 }
 
@@ -83,7 +89,7 @@ int main(int argc, char **argv)
 		return CLI_EXIT_CHECK_FAILED;
 	}
 	if (argc < 2) {
-		cli_help(stderr);
+		help_overview(stderr);
 		return CLI_EXIT_USAGE;
 	}
 	if (cli_parse(&cli, argc, argv, &text)) {

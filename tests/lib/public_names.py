@@ -21,17 +21,28 @@ def options(help_text):
     return {*short, *re.findall(r"^ {2,6}(?:-\S, )?(--[a-z0-9-]+)", help_text, re.M)}
 
 
+def command_list(program):
+    """The help page that lists every command. Older releases have no `help --all`,
+    and list everything under --help."""
+    overview = run(program, "--help")
+    return run(program, "help", "--all") if "help --all" in overview else overview
+
+
 def command_line_names(build):
-    """The options of all commands are listed once, as "option * NAME"."""
-    overview = run(build / "bcai-gov", "--help")
-    common = options(overview)
+    """Global options are listed once, as "option * NAME". An alias counts as a command."""
+    program = build / "bcai-gov"
+    listing = command_list(program)
+    common = options(listing)
     yield from (f"option * {option}" for option in common)
-    for command in re.findall(r"^  ([a-z][a-z-]*(?: [a-z][a-z-]*)?) ", overview, re.M):
+    commands = re.findall(r"^  ([a-z][a-z-]*(?: [a-z][a-z-]*)?) ", listing, re.M)
+    while commands:
+        command = commands.pop()
+        text = run(program, *command.split(), "--help")
+        commands += re.findall(r"^Alias: (.+)", text, re.M)
         yield f"command {command}"
-        own = options(run(build / "bcai-gov", *command.split(), "--help")) - common
-        yield from (f"option {command} {option}" for option in own)
+        yield from (f"option {command} {option}" for option in options(text) - common)
         if command == "monitor rules":
-            rules = run(build / "bcai-gov", "monitor", "rules")
+            rules = run(program, "monitor", "rules")
             yield from (f"alert {name}" for name in re.findall(r"- alert: (\w+)", rules))
     for option in options(run(build / "bcai-govd", "--help")):
         yield f"daemon-option {option}"
@@ -93,15 +104,21 @@ def socket_names(page):
             yield from (f"{kind} {name} {row}" for row in re.findall(r"^\| `([^`]+)`", rows, re.M))
 
 
+def reference_page(source, name):
+    """Older releases keep the generated pages directly in doc/."""
+    page = source / "doc/reference" / name
+    return page if page.exists() else source / "doc" / name
+
+
 def generated_names(source):
     """Names that a running program cannot list completely. They come from files
     generated from its tables; test_cli and contracts/check keep those current."""
-    yield from socket_names((source / "doc/reference/rpc.md").read_text("utf-8"))
-    errors = (source / "doc/reference/errors.md").read_text("utf-8")
+    yield from socket_names(reference_page(source, "rpc.md").read_text("utf-8"))
+    errors = reference_page(source, "errors.md").read_text("utf-8")
     for code, name in re.findall(r"^\| (-?\d+) \| `(\w+)` \|", errors, re.M):
         yield f"error {name} {code}"
     # The first release has no metrics.
-    if (metrics := source / "doc/reference/metrics.md").exists():
+    if (metrics := reference_page(source, "metrics.md")).exists():
         for name, kind, labels in re.findall(r"^\| `(bcai_\w+)` \| (\w+) \|([^|]*)\|",
                                              metrics.read_text("utf-8"), re.M):
             yield f"metric {name} {kind}"

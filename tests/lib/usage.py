@@ -1,7 +1,7 @@
-"""Which commands and options of bcai-gov the tests and guides have run.
+"""Coverage of the commands and options of bcai-gov by the tests and guides.
 
-Every test writes down what it ran, in its folder; `unused` compares the words
-of all with what the program's own help names."""
+Each test records the command lines that it ran. `unused` compares all records
+with the commands and options that the program's help lists."""
 
 import os
 import pathlib
@@ -9,13 +9,13 @@ import re
 import shutil
 import subprocess
 
-RECORD = "ran"  # In a test's folder: of each run how many words, and these.
+RECORD = "ran"  # In a test's directory. For each run: the argument count, then the arguments.
 SKIPPED = "skipped"  # Among the saved records: an empty file, if a test was skipped.
-WORDS_ARE_OFF = 3  # The exit code of who was not understood.
+WORDS_ARE_OFF = 3  # The exit code for invalid arguments.
 
 
 class Recorded(subprocess.Popen):
-    """Stands in for Popen in a test's process."""
+    """A replacement for Popen that records the runs of bcai-gov."""
 
     runs = set()
 
@@ -52,15 +52,19 @@ def load_runs(directory):
 
 
 class Help:
-    """The commands and options that the program names."""
+    """The commands and options that the program's help lists."""
 
     def __init__(self, program):
         self.program = program
-        self.everywhere = self.options(self.ask())
+        listing = self.ask("--all")
+        self.everywhere = self.options(listing)
         self.commands = {}  # name: {option: whether it takes a value}
-        for name in re.findall(r"^  ([a-z]+(?: [a-z-]+)?) +[a-zA-Z]", self.ask(),
-                               re.M):
-            options = self.options(self.ask(*name.split()))
+        self.aliases = {}  # alias: name
+        for name in re.findall(r"^  ([a-z][a-z-]*(?: [a-z-]+)?) +[A-Z]", listing, re.M):
+            text = self.ask(*name.split())
+            options = self.options(text)
+            for alias in re.findall(r"^Alias: (.+)", text, re.M):
+                self.aliases[alias] = name
             self.commands[name] = {
                 option: value for option, value in options.items()
                 if option not in self.everywhere}
@@ -73,10 +77,10 @@ class Help:
     @staticmethod
     def options(text):
         return {name: bool(value) for name, value in
-                re.findall(r"^  (--[a-z-]+)(?: (\S+))? ", text, re.M)}
+                re.findall(r"^  (?:-\w, )?(--[a-z-]+)(?: (\S+))?", text, re.M)}
 
     def used(self, words):
-        """The command of a run, and with each of its options."""
+        """The command and the options that a run used. An alias counts as its command."""
         options = {**self.everywhere, "-o": True}
         name, found, words = None, [], list(words)
         while words:
@@ -86,8 +90,9 @@ class Help:
             if not word.startswith("-") or word == "-":
                 if not name:
                     name = word
-                    if words and f"{word} {words[0]}" in self.commands:
+                    if words and f"{word} {words[0]}" in {*self.commands, *self.aliases}:
                         name += " " + words.pop(0)
+                    name = self.aliases.get(name, name)
                     options.update(self.commands.get(name, {}))
                 continue
             option, equals, _ = word.partition("=")

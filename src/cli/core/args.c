@@ -49,41 +49,62 @@ static const struct cli_option *find_option(const struct cli *cli,
 	return found ? found : find_in(CLI_GLOBAL_OPTIONS, name, size);
 }
 
-static enum cli_command_id find_command(const char *words)
+/* Select the command that has this name or alias. */
+static bool select_command(struct cli *cli, const char *words)
 {
-	int id = 0;
+	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
+		const struct cli_command *c =
+			cli_command((enum cli_command_id)id);
 
-	while (id < CLI_COMMAND_COUNT &&
-	       strcmp(cli_command((enum cli_command_id)id)->words, words) != 0)
-		id++;
-	return (enum cli_command_id)id;
+		if (strcmp(c->words, words) == 0)
+			cli->name = c->words;
+		else if (c->alias && strcmp(c->alias, words) == 0)
+			cli->name = c->alias;
+		else
+			continue;
+		cli->command = (enum cli_command_id)id;
+		return true;
+	}
+	return false;
 }
 
 #define NAME_BYTES 32
 
-/* A command, or the first word of several; "" when all are far. */
-static void nearest_command(char best[NAME_BYTES], const char *words)
-{
-	size_t least = 4;
+struct suggestion {
+	size_t distance;       /* a candidate must be closer than this */
+	char name[NAME_BYTES]; /* "" until a candidate is close enough */
+};
 
-	best[0] = '\0';
+static void consider(struct suggestion *best, const char *typed,
+		     const char *name, size_t size)
+{
+	struct suggestion candidate;
+
+	snprintf(candidate.name, sizeof(candidate.name), "%.*s", (int)size,
+		 name);
+	candidate.distance = nearest_distance(typed, candidate.name);
+	if (candidate.distance < best->distance)
+		*best = candidate;
+}
+
+/* The command or first word that is closest to `typed`. Group names are
+ * candidates only `for_help`, because they cannot be run. */
+static struct suggestion nearest_command(const char *typed, bool for_help)
+{
+	struct suggestion best = {.distance = 4};
+
 	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
 		const char *name = cli_command((enum cli_command_id)id)->words;
-		const size_t sizes[] = {strlen(name), strcspn(name, " ")};
 
-		for (int i = 0; i < 2; i++) {
-			char part[NAME_BYTES];
-			size_t d;
-
-			snprintf(part, sizeof(part), "%.*s", (int)sizes[i],
-				 name);
-			d = nearest_distance(words, part);
-			if (d < least) {
-				least = d;
-				memcpy(best, part, sizeof(part));
-			}
-		}
+		consider(&best, typed, name, strlen(name));
+		consider(&best, typed, name, strcspn(name, " "));
 	}
+	for (int g = 0; for_help && g < CLI_GROUP_COUNT; g++) {
+		const char *name = cli_group_name((enum cli_group)g);
+
+		consider(&best, typed, name, strlen(name));
+	}
+	return best;
 }
 
 /* Of the command, or of all; NULL when none is like it. */
@@ -115,10 +136,9 @@ static enum err unknown_option(const struct cli *cli, const char *word,
 	const char *near = nearest_option(cli, word);
 	bool named = cli->command != CLI_COMMAND_COUNT;
 
-	return err_set(text, ERR_USAGE, "%s%s no option %.64s%s%s%s",
-		       named ? cli_command(cli->command)->words : "there is",
-		       named ? " takes" : "", word,
-		       near ? "; did you mean --" : "", near ? near : "",
+	return err_set(text, ERR_USAGE, "%s%s option %.64s%s%s%s",
+		       named ? cli->name : "unknown", named ? " has no" : "",
+		       word, near ? "; did you mean --" : "", near ? near : "",
 		       near ? "?" : "");
 }
 
@@ -138,6 +158,17 @@ static void add_word(struct cli *cli, const char *word)
 	cli->words[cli->word_count++] = word;
 }
 
+/* "help testnet", "testnet --help" */
+static bool wants_help(const struct parse *p)
+{
+	for (int i = p->at; i < p->argc; i++) {
+		if (strcmp(p->argv[i], "--help") == 0 ||
+		    strcmp(p->argv[i], "-h") == 0)
+			return true;
+	}
+	return cli_flag(p->cli, "help");
+}
+
 static enum err take_option(struct parse *p, const char *word)
 {
 	const char *name = word + 2;
@@ -145,10 +176,16 @@ static enum err take_option(struct parse *p, const char *word)
 	size_t size = equals ? (size_t)(equals - name) : strlen(name);
 	const struct cli_option *o;
 
-	if (strcmp(word, "-h") == 0) {
-		name = "help";
-		size = 4;
-	} else if (strcmp(word, "-o") == 0) {
+	if (strcmp(word, "-h") == 0 || strcmp(word, "--help") == 0) {
+		give(p->cli, "help", NULL); /* It may follow "help". */
+		return ERR_OK;
+	}
+	if (strcmp(word, "--all") == 0 &&
+	    p->cli->command == CLI_COMMAND_COUNT && wants_help(p)) {
+		p->cli->help_all = true;
+		return ERR_OK;
+	}
+	if (strcmp(word, "-o") == 0) {
 		name = "output";
 		size = 6;
 	} else if (word[1] != '-') {
@@ -157,8 +194,8 @@ static enum err take_option(struct parse *p, const char *word)
 	o = find_option(p->cli, name, size);
 	if (!o && !p->named)
 		return err_set(p->text, ERR_USAGE,
-			       "%s is no option of all commands; options of "
-			       "one stand after it",
+			       "%s is not a global option; put a command's own "
+			       "options after the command",
 			       word);
 	if (!o)
 		return unknown_option(p->cli, word, p->text);
@@ -173,76 +210,95 @@ static enum err take_option(struct parse *p, const char *word)
 		return ERR_OK;
 	}
 	if (!equals && p->at >= p->argc)
-		return err_set(p->text, ERR_USAGE, "--%s needs a %s", o->name,
-			       o->value);
+		return err_set(p->text, ERR_USAGE, "--%s needs a value (%s)",
+			       o->name, o->value);
 	give(p->cli, o->name, equals ? equals + 1 : p->argv[p->at++]);
 	return ERR_OK;
 }
 
-/* "help testnet", "testnet --help" */
-static bool wants_help(const struct parse *p)
+/* `first` has subcommands, and `second` is empty or not one of them. */
+static enum err unknown_subcommand(struct parse *p, const char *first,
+				   const char *second)
 {
-	for (int i = p->at; i < p->argc; i++) {
-		if (strcmp(p->argv[i], "--help") == 0 ||
-		    strcmp(p->argv[i], "-h") == 0)
-			return true;
+	struct suggestion near = {.distance = 3};
+	char list[160] = "";
+	size_t used = 0;
+
+	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
+		const char *word = cli_subcommand_of(
+			cli_command((enum cli_command_id)id), first);
+
+		if (!word || used + strlen(", ") + strlen(word) >= sizeof(list))
+			continue;
+		consider(&near, second, word, strlen(word));
+		used += (size_t)snprintf(list + used, sizeof(list) - used,
+					 "%s%s", used ? ", " : "", word);
 	}
-	return cli_flag(p->cli, "help");
+	if (!second[0])
+		return err_set(p->text, ERR_USAGE, "%s needs a subcommand: %s",
+			       first, list);
+	if (near.name[0])
+		return err_set(
+			p->text, ERR_USAGE,
+			"unknown command \"%s %.32s\"; did you mean \"%s %s\"?",
+			first, second, first, near.name);
+	return err_set(p->text, ERR_USAGE,
+		       "unknown command \"%s %.32s\"; the subcommands are: %s",
+		       first, second, list);
 }
 
 static enum err unknown_command(struct parse *p, const char *first,
 				const char *both)
 {
-	char near[NAME_BYTES], verbs[160] = "";
-	size_t n = strlen(first), used = 0;
+	const bool for_help = wants_help(p);
+	const char *kind = for_help ? "command or group" : "command";
+	struct suggestion near = nearest_command(both, for_help);
 
-	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
-		const char *words = cli_command((enum cli_command_id)id)->words;
-
-		if (strncmp(words, first, n) == 0 && words[n] == ' ' &&
-		    used + strlen(words + n) < sizeof(verbs))
-			used += (size_t)snprintf(
-				verbs + used, sizeof(verbs) - used, "%s%s",
-				used ? ", " : "", words + n + 1);
-	}
-	if (used > 0 && wants_help(p)) {
-		p->cli->topic = first;
-		return ERR_OK;
-	}
-	if (used > 0)
-		return err_set(p->text, ERR_USAGE, "%s what? One of: %s", first,
-			       verbs);
-	nearest_command(near, both);
-	if (!near[0])
-		nearest_command(near, first);
+	if (cli_group_find(first) != CLI_GROUP_COUNT)
+		return err_set(p->text, ERR_USAGE,
+			       "\"%s\" is a help group, not a command; "
+			       "\"bcai-gov help %s\" lists its commands",
+			       first, first);
+	if (!near.name[0])
+		near = nearest_command(first, for_help);
+	if (near.name[0])
+		return err_set(p->text, ERR_USAGE,
+			       "unknown %s \"%.64s\"; did you mean \"%s\"?",
+			       kind, first, near.name);
 	return err_set(p->text, ERR_USAGE,
-		       "there is no command \"%.64s\"%s%s%s", first,
-		       near[0] ? "; did you mean \"" : "", near,
-		       near[0] ? "\"?" : "");
+		       "unknown %s \"%.64s\"; \"bcai-gov help --all\" lists "
+		       "all commands",
+		       kind, first);
 }
 
 /* The first words name the command, the longest name first. */
 static enum err take_name(struct parse *p, const char *first)
 {
-	char both[64] = "";
-	const char *second = p->at < p->argc ? p->argv[p->at] : "";
+	const char *next = p->at < p->argc ? p->argv[p->at] : "";
+	const char *second = next[0] == '-' ? "" : next;
+	const bool has_subcommands = cli_has_subcommands(first);
+	char both[64];
 
-	snprintf(both, sizeof(both), "%s %s", first, second);
+	if (strcmp(first, "help") == 0) {
+		give(p->cli, "help", NULL);
+		return ERR_OK;
+	}
+	snprintf(both, sizeof(both), "%s%s%s", first, second[0] ? " " : "",
+		 second);
 	p->named = true;
-	p->cli->command = find_command(both);
-	if (p->cli->command != CLI_COMMAND_COUNT) {
+	if (second[0] && select_command(p->cli, both)) {
 		p->at++;
 		return ERR_OK;
 	}
-	p->cli->command = find_command(first);
-	if (p->cli->command != CLI_COMMAND_COUNT)
+	if (select_command(p->cli, first))
 		return ERR_OK;
-	if (strcmp(first, "help") == 0) {
-		give(p->cli, "help", NULL);
-		p->named = second[0] == '\0';
+	if (!second[0] && wants_help(p) &&
+	    (has_subcommands || cli_group_find(first) != CLI_GROUP_COUNT)) {
+		p->cli->topic = first;
 		return ERR_OK;
 	}
-	return unknown_command(p, first, both);
+	return has_subcommands ? unknown_subcommand(p, first, second)
+			       : unknown_command(p, first, both);
 }
 
 static enum err take(struct parse *p)
@@ -271,15 +327,15 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 	    cli->word_count <= c->arguments_max)
 		return ERR_OK;
 	if (c->arguments_max == 0)
-		return err_set(text, ERR_USAGE,
-			       "%s takes no arguments, but \"%.64s\" was "
-			       "given%s",
-			       c->words, cli->words[0],
-			       cli->given_count
-				       ? "; quote an option's value that has "
-					 "blanks"
-				       : "");
-	return err_set(text, ERR_USAGE, "usage: bcai-gov %s %s", c->words,
+		return err_set(
+			text, ERR_USAGE,
+			"%s takes no arguments, but \"%.64s\" was "
+			"given%s",
+			cli->name, cli->words[0],
+			cli->given_count
+				? "; quote option values that contain spaces"
+				: "");
+	return err_set(text, ERR_USAGE, "usage: bcai-gov %s %s", cli->name,
 		       c->arguments);
 }
 
@@ -299,9 +355,10 @@ static enum err take_format(struct cli *cli, struct err_text *text)
 			return ERR_OK;
 		}
 	}
-	return err_set(text, ERR_USAGE,
-		       "-o is table, json, ndjson, tsv or csv, not \"%.32s\"",
-		       name);
+	return err_set(
+		text, ERR_USAGE,
+		"-o must be table, json, ndjson, tsv or csv, not \"%.32s\"",
+		name);
 }
 
 static enum err take_decimal(struct cli *cli, struct err_text *text)
@@ -311,7 +368,8 @@ static enum err take_decimal(struct cli *cli, struct err_text *text)
 	if (!mark)
 		return ERR_OK;
 	if (strcmp(mark, "point") != 0 && strcmp(mark, "comma") != 0)
-		return err_set(text, ERR_USAGE, "--decimal is point or comma");
+		return err_set(text, ERR_USAGE,
+			       "--decimal must be point or comma");
 	cli->decimal = strcmp(mark, "comma") == 0 ? ',' : '.';
 	return ERR_OK;
 }
@@ -327,7 +385,7 @@ static enum err take_wait(struct cli *cli, struct err_text *text)
 		cli->finalized = false;
 	else if (wait && strcmp(wait, "finalized") != 0)
 		return err_set(text, ERR_USAGE,
-			       "--wait is accepted or finalized");
+			       "--wait must be accepted or finalized");
 	cli->timeout_given = cli_option(cli, "timeout") != NULL;
 	e = cli_number(cli, "timeout", 86400, &seconds, text);
 	cli->timeout_ms = seconds * 1000;
@@ -380,7 +438,9 @@ static enum err take_places(struct cli *cli, struct err_text *text)
 	else if (!e)
 		e = file_path(cli->keys, cli->data_dir, "keys");
 	if (e)
-		return err_set(text, ERR_USAGE, "a path is too long");
+		return err_set(text, ERR_USAGE,
+			       "the path of the data directory, socket or key "
+			       "directory is too long");
 	return ERR_OK;
 }
 
@@ -470,9 +530,10 @@ enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
 	if (!given)
 		return ERR_OK;
 	if (!parse_u64(given, value) || *value > max)
-		return err_set(text, ERR_USAGE,
-			       "--%s is a number up to %llu, not \"%.32s\"",
-			       name, (unsigned long long)max, given);
+		return err_set(
+			text, ERR_USAGE,
+			"--%s must be a number up to %llu, not \"%.32s\"", name,
+			(unsigned long long)max, given);
 	return ERR_OK;
 }
 
@@ -480,9 +541,10 @@ enum err cli_duration(const char *given, uint64_t *ms, struct err_text *text)
 {
 	if (span_parse(ms, given))
 		return ERR_OK;
-	return err_set(text, ERR_USAGE,
-		       "\"%.32s\" is not a time like 30d, 12h, 90m or 45s",
-		       given);
+	return err_set(
+		text, ERR_USAGE,
+		"\"%.32s\" is not a duration such as 30d, 12h, 90m or 45s",
+		given);
 }
 
 uint32_t cli_named(const char *word, const char *(*name_of)(uint32_t))
@@ -494,98 +556,15 @@ uint32_t cli_named(const char *word, const char *(*name_of)(uint32_t))
 	return 0;
 }
 
-/* --- Help --- */
-
-static void print_options(FILE *out, const struct cli_option *options)
-{
-	for (; options->name; options++) {
-		char head[64];
-
-		snprintf(head, sizeof(head), "--%s%s%s", options->name,
-			 options->value ? " " : "",
-			 options->value ? options->value : "");
-		fprintf(out, "  %-28s %s%s\n", head, options->doc,
-			options->many ? " (may be repeated)" : "");
-	}
-}
-
-void cli_help(FILE *out)
-{
-	fputs("usage: bcai-gov [OPTION…] COMMAND [ARGUMENT…]\n", out);
-	for (int g = 0; g < CLI_GROUP_COUNT; g++) {
-		fprintf(out, "\n%s\n", cli_group_title((enum cli_group)g));
-		for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
-			const struct cli_command *c =
-				cli_command((enum cli_command_id)id);
-
-			if ((int)c->group == g)
-				fprintf(out, "  %-18s %s\n", c->words, c->doc);
-		}
-	}
-	fputs("\nOptions of all commands\n", out);
-	print_options(out, CLI_GLOBAL_OPTIONS);
-	fputs("\nbcai-gov COMMAND --help explains one; man bcai-gov, all.\n",
-	      out);
-}
-
-void cli_help_topic(FILE *out, const char *topic)
-{
-	size_t n = strlen(topic);
-
-	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
-		const struct cli_command *c =
-			cli_command((enum cli_command_id)id);
-
-		if (strncmp(c->words, topic, n) == 0 && c->words[n] == ' ')
-			fprintf(out, "bcai-gov %s%s%s\n    %s\n", c->words,
-				c->arguments[0] ? " " : "", c->arguments,
-				c->doc);
-	}
-}
-
-static bool takes_actions(const struct cli_option *options)
-{
-	while (options->name && strcmp(options->name, "action") != 0)
-		options++;
-	return options->name;
-}
-
-static void print_actions(FILE *out)
-{
-#define PRINT_ACTION(words, doc) fprintf(out, "  %s\n      %s\n", words, doc);
-	fputs("\nActions (SPEC)\n", out);
-	CLI_ACTIONS(PRINT_ACTION)
-#undef PRINT_ACTION
-}
-
-void cli_help_command(FILE *out, enum cli_command_id id)
-{
-	const struct cli_command *c = cli_command(id);
-
-	fprintf(out, "usage: bcai-gov %s%s%s%s\n\n%c%s.\n", c->words,
-		cli_options_of(c)->name ? " [OPTION…]" : "",
-		c->arguments[0] ? " " : "", c->arguments,
-		c->doc[0] -
-			('a' <= c->doc[0] && c->doc[0] <= 'z' ? 'a' - 'A' : 0),
-		c->doc + 1);
-	if (cli_options_of(c)->name) {
-		fputs("\nOptions\n", out);
-		print_options(out, cli_options_of(c));
-	}
-	if (takes_actions(cli_options_of(c)))
-		print_actions(out);
-	fputs("\nOptions of all commands\n", out);
-	print_options(out, CLI_GLOBAL_OPTIONS);
-}
-
 enum err cli_tokens(const char *given, uint64_t *micro, struct err_text *text)
 {
 	struct bytes digits = {(const uint8_t *)given, strlen(given)};
 
 	if (!decimal_parse(micro, digits, 6) || *micro == 0)
-		return err_set(text, ERR_USAGE,
-			       "\"%.64s\" is not an amount of tokens: those "
-			       "are digits, and a point before decimals",
-			       given);
+		return err_set(
+			text, ERR_USAGE,
+			"\"%.64s\" is not a token amount; write a positive "
+			"number with at most 6 decimals, such as 1500.25",
+			given);
 	return ERR_OK;
 }

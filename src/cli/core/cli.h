@@ -32,7 +32,9 @@ struct cli_given {
 
 struct cli {
 	enum cli_command_id command;
-	const char *topic;  /* "testnet": help is wanted for its commands */
+	const char *name;   /* of the command as typed: maybe its alias */
+	const char *topic;  /* group or first word that help is requested for */
+	bool help_all;	    /* help --all */
 	const char **words; /* arguments of the command */
 	int word_count;
 	struct cli_given *given;
@@ -90,10 +92,6 @@ enum err cli_duration(const char *given, uint64_t *ms,
 		      struct err_text *text) MUST_USE;
 /* The number, from 1 on, whose name the word is in either case; 0: of none. */
 uint32_t cli_named(const char *word, const char *(*name_of)(uint32_t));
-/* Help: of all, of those that begin with a word, or of one command. */
-void cli_help(FILE *out);
-void cli_help_topic(FILE *out, const char *topic);
-void cli_help_command(FILE *out, enum cli_command_id id);
 
 /* --- Results (emit.c) --- */
 

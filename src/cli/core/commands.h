@@ -1,36 +1,39 @@
-/* The list of commands. It feeds the parser, --help, the manual page and bash
- * completion.
+/* The table of commands, from which the parser, the help pages, the manual
+ * page, the command reference and bash completion are all derived.
  *
  * Each command X defines `const struct cli_command COMMAND_X` beside its
- * function, and has a row here. */
+ * function, and has a row in CLI_COMMANDS. */
 #ifndef BCAI_CLI_CORE_COMMANDS_H
 #define BCAI_CLI_CORE_COMMANDS_H
 
 #include "admin/schema/commands.h"
 #include "cli/core/options.h"
 
+/* X(symbol, name, title). The name is the argument of `bcai-gov help GROUP`. It
+ * must not be a command, or the first word of a command in another group. The
+ * overview has 26 columns for the title. */
 #define CLI_GROUPS(X)                                                          \
-	X(SETUP, "Set-up")                                                     \
-	X(NODE, "Node")                                                        \
-	X(PEERS, "Peers")                                                      \
-	X(GOVERNANCE, "Governance")                                            \
-	X(MEMBERS, "Members")                                                  \
-	X(PROOF, "Proof")                                                      \
-	X(CONSENSUS, "Consensus")                                              \
-	X(KEYS, "Keys")                                                        \
-	X(CHAIN, "Main chain")                                                 \
-	X(DATA, "Data")                                                        \
-	X(STREAM, "Stream and tools")                                          \
-	X(MEASURE, "Replay and load")
+	X(SETUP, "setup", "Node and testnet setup")                            \
+	X(NODE, "node", "Status and monitoring")                               \
+	X(PEERS, "networking", "Peer connections")                             \
+	X(GOVERNANCE, "governance", "Proposals and voting")                    \
+	X(MEMBERS, "members", "Membership register")                           \
+	X(PROOF, "proofs", "Receipts and blocks")                              \
+	X(CONSENSUS, "consensus", "Validator set")                             \
+	X(KEYS, "keys", "Key management")                                      \
+	X(CHAIN, "evm", "EVM chains and contracts")                            \
+	X(DATA, "data", "Backups and storage")                                 \
+	X(STREAM, "tools", "Events, export, completion")                       \
+	X(MEASURE, "testing", "Replay and load tests")
 
 enum cli_group {
-#define CLI_GROUP_ENUM(symbol, title) CLI_GROUP_##symbol,
+#define CLI_GROUP_ENUM(symbol, name, title) CLI_GROUP_##symbol,
 	CLI_GROUPS(CLI_GROUP_ENUM)
 #undef CLI_GROUP_ENUM
 		CLI_GROUP_COUNT
 };
 
-/* In the order of --help, within each group. */
+/* Within each group, help lists the commands in this order. */
 /* clang-format off */
 #define CLI_COMMANDS(X) \
 	X(INIT) \
@@ -181,8 +184,9 @@ typedef int cli_handler(struct cli *cli);
 #define CLI_MANY 1000
 
 struct cli_command {
-	const char *words;
-	/* A released name that still works and is no longer listed, or NULL. */
+	const char *words; /* the name: one or two words */
+	/* An older name that runs the same command, or NULL. Command lists omit
+	 * it. */
 	const char *alias;
 	enum cli_group group;
 	int arguments_min;
@@ -194,12 +198,14 @@ struct cli_command {
 	 * effects, or NULL. */
 	const char *details;
 	const struct cli_option *options; /* or NULL; see cli_options_of */
-	/* It changes this machine directly, so --dry-run is refused. */
+	/* The command changes local state directly, so --dry-run is refused. */
 	bool no_dry_run;
-	/* It needs the local node or its files, so --node is refused. */
+	/* The command needs the local node or its files, so --node is refused.
+	 */
 	bool is_local;
-	/* For a command that prints a list: the method, and the rows in its
-	 * result. They give an empty list its CSV header. */
+	/* For a command that prints a list: the RPC method, and the field of
+	 * its result that has the rows. An empty list gets its CSV header from
+	 * them. */
 	struct {
 		enum rpc_method_id method;
 		const char *rows;
@@ -212,55 +218,74 @@ CLI_COMMANDS(CLI_DECLARE)
 #undef CLI_DECLARE
 
 const struct cli_command *cli_command(enum cli_command_id id);
-/* Never NULL; a NULL name ends the list. */
+/* Never NULL. An option with a NULL name ends the list. */
 const struct cli_option *cli_options_of(const struct cli_command *c);
-const char *cli_group_title(enum cli_group group);
+bool cli_takes_actions(const struct cli_command *c);
+/* The command's second word if its first word is `word`, otherwise NULL. */
+const char *cli_subcommand_of(const struct cli_command *c, const char *word);
+bool cli_has_subcommands(const char *word);
 
-/* X(words, what it does): what --action and --revert take. */
+const char *cli_group_name(enum cli_group group);
+const char *cli_group_title(enum cli_group group);
+/* Returns CLI_GROUP_COUNT if no group has this name. */
+enum cli_group cli_group_find(const char *name);
+
+/* One form of the value of --action and --revert. */
+struct cli_action {
+	const char *form; /* NULL ends the list */
+	const char *doc;
+};
+extern const struct cli_action CLI_ACTION_FORMS[];
+
+/* X(form, description) for each action. */
 #define CLI_ACTIONS(X)                                                         \
-	X("text WORDS", "put a resolution on record")                          \
-	X("parameter KEY=VALUE", "set a parameter; params lists them")         \
+	X("text WORDS", "Record a resolution")                                 \
+	X("parameter KEY=VALUE",                                               \
+	  "Set a network parameter. The command params lists them")            \
 	X("reputation KEY CONTRIBUTION POINTS",                                \
-	  "award an account points for a code_commit, bug_report, "            \
-	  "security_audit, documentation, community_support, research or "     \
-	  "governance_proposal")                                               \
+	  "Award reputation points to an account. CONTRIBUTION is "            \
+	  "code_commit, bug_report, security_audit, documentation, "           \
+	  "community_support, research or governance_proposal")                \
 	X("validators add NODE WEIGHT",                                        \
-	  "give a node weight among the validators, or another weight")        \
-	X("validators remove NODE", "take it away")                            \
+	  "Add a node to the validator set, or change its voting power")       \
+	X("validators remove NODE", "Remove a node from the validator set")    \
 	X("council threshold=N [delayed=M] KEY,KEY,…",                         \
-	  "name the emergency council: N of it act at once, M after a delay; " \
-	  "absent: more than half")                                            \
-	X("council none", "have none")                                         \
+	  "Appoint the emergency council. N members can act immediately, and " \
+	  "M members after a delay (default for M: more than half, but at "    \
+	  "most N)")                                                           \
+	X("council none", "Dissolve the emergency council")                    \
 	X("registrars threshold=N KEY,KEY,…",                                  \
-	  "name the registrars, of whom N must approve an act; a name with "   \
-	  "blanks or commas stands in double quotes")                          \
-	X("registrars none", "have none")                                      \
-	X("appeal ACT",                                                        \
-	  "overturn an act of the register, as members appeal proposes")       \
+	  "Appoint the registrars, N of whom must approve each act. Put a "    \
+	  "name that contains spaces or commas in double quotes")              \
+	X("registrars none", "Remove all registrars")                          \
+	X("appeal ACT", "Overturn an act of the membership register. The "     \
+			"command members appeal proposes this action")         \
 	X("upgrade VERSION BUILD HEIGHT",                                      \
-	  "say from which height on a version of the protocol is needed, and " \
-	  "the hash of a program that has it")                                 \
+	  "Schedule protocol version VERSION from block HEIGHT. BUILD is the " \
+	  "hash of a program that supports it")                                \
 	X("transfer CHAIN TOKEN|coin TO AMOUNT",                               \
-	  "pay from the treasury on a chain, in least units: 1.5e18 are one "  \
-	  "and a half coins")                                                  \
+	  "Pay from the treasury on an EVM chain. AMOUNT is in base units: "   \
+	  "1.5e18 is 1.5 native coins")                                        \
 	X("call CHAIN TARGET DATA gas=N code=HASH [value=N] "                  \
 	  "[implementation=ADDRESS]",                                          \
-	  "call a contract there with exactly that gas, if its code has that " \
-	  "hash; a value comes from the treasury. A proxy must still have "    \
-	  "that implementation; absent: the one it has at submission")         \
-	X("override NUMBER",                                                   \
-	  "bring back a proposal that the council has vetoed")
+	  "Call a contract with exactly this much gas, provided that its "     \
+	  "code has the given hash. The treasury pays the value. A proxy "     \
+	  "must still point to the given implementation (default: its "        \
+	  "implementation at submission)")                                     \
+	X("override NUMBER", "Override the council's veto of a proposal")
 
-/* The exit codes of the command line. */
+/* X(symbol, number, description): the exit codes of the command line. */
 #define CLI_EXITS(X)                                                           \
-	X(OK, 0, "it worked")                                                  \
-	X(REFUSED, 1, "refused by the network or the node")                    \
-	X(UNREACHABLE, 2, "the daemon cannot be reached")                      \
-	X(USAGE, 3, "the command's words are off")                             \
-	X(FORBIDDEN, 4, "not permitted")                                       \
-	X(NOT_FOUND, 5, "there is no such thing")                              \
-	X(CHECK_FAILED, 6, "a check failed, or the node is not ready")         \
-	X(TIMEOUT, 7, "timed out")
+	X(OK, 0, "Success")                                                    \
+	X(REFUSED, 1,                                                          \
+	  "The node or the network rejected the request, or another error "    \
+	  "occurred")                                                          \
+	X(UNREACHABLE, 2, "The node cannot be reached")                        \
+	X(USAGE, 3, "Invalid arguments")                                       \
+	X(FORBIDDEN, 4, "Permission denied")                                   \
+	X(NOT_FOUND, 5, "The requested item was not found")                    \
+	X(CHECK_FAILED, 6, "A check failed, or the node is not ready")         \
+	X(TIMEOUT, 7, "The operation timed out")
 
 enum cli_exit {
 #define CLI_EXIT_ENUM(symbol, number, doc) CLI_EXIT_##symbol = (number),

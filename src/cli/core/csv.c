@@ -19,11 +19,11 @@
 #define UTF8_MARK    "\xef\xbb\xbf"
 #define PATH_BYTES   256
 #define CELL_BYTES   128
-#define EXACT_DIGITS 15u /* that a spreadsheet keeps of a number */
-/* September 2001. No time here is earlier, and no span is as long. */
+#define EXACT_DIGITS 15u /* precision of a spreadsheet's numbers */
+/* September 2001. Every timestamp is later, and every duration is shorter. */
 #define TIME_MS_MIN UINT64_C(1000000000000)
 
-/* --- What a member is, by its path: "lots.1.amount" --- */
+/* --- Field types, by a path such as "lots.1.amount" --- */
 
 static const char *const TOKENS[] = {"stake",
 				     "stake_mature",
@@ -71,7 +71,8 @@ static bool is_among(const char *path, const char *const *members)
 	return *members != NULL;
 }
 
-/* An amount on a chain has its token's decimals, which we do not know. */
+/* The decimal places of a field. An amount on an EVM chain stays in base units,
+ * because its token's decimals are unknown here. */
 static unsigned places_of(const char *path, const json_t *parent)
 {
 	if (is(path, "amount")) {
@@ -112,7 +113,7 @@ static json_t *number_cell(const struct cli *cli, const char *digits,
 				c == point && cli->decimal ? cli->decimal : *c;
 	}
 	cell[size] = '\0';
-	/* With a fourth decimal, nobody takes 1.234 for a thousand and more. */
+	/* Add a fourth decimal, so that 1.234 is not read as 1234. */
 	return json_sprintf("%s%s%s",
 			    size - (point != NULL) > EXACT_DIGITS ? "'" : "",
 			    cell, point && strlen(point + 1) == 3 ? "0" : "");
@@ -203,7 +204,7 @@ static json_t *cell_of(struct cli *cli, const char *path, const json_t *value,
 
 /* --- A value as {header: cell} --- */
 
-/* Members in _ms are points in time, but for these. */
+/* Fields that end in _ms are timestamps, except for these durations. */
 static const char *const SPANS[] = {"ageing_lag_ms",
 				    "batch_age_ms",
 				    "clock_ahead_ms",
@@ -218,7 +219,7 @@ static const char *const SPANS[] = {"ageing_lag_ms",
 				    "silence_ms",
 				    NULL};
 
-/* A header does not name a unit that its cells no longer have. */
+/* When a value is converted, remove the old unit from its header. */
 static void put_cell(struct cli *cli, json_t *row, const char *path,
 		     const json_t *value, const json_t *parent)
 {
@@ -241,8 +242,8 @@ static void put_cell(struct cli *cli, json_t *row, const char *path,
 	}
 }
 
-/* `name` beside `account`, and X_name beside any other key X. Where the answer
- * has that member, it stands: who has no name on record gets none here. */
+/* Add the column `name` for `account`, or X_name for any other key X. If the
+ * result already has that field, its value wins, even when it is empty. */
 static void put_name(struct cli *cli, json_t *row, const char *path,
 		     const json_t *key)
 {
@@ -309,7 +310,7 @@ static const struct rpc_field *fields_of(const char *type)
 	return o->fields;
 }
 
-/* A row of nulls, with what every row has of the fields below `prefix`. */
+/* Build a row of nulls from the fields below `prefix` that every row has. */
 static json_t *blank_row(const struct rpc_field *f, const char *prefix)
 {
 	json_t *row = json_object();
@@ -337,7 +338,7 @@ static json_t *blank_row(const struct rpc_field *f, const char *prefix)
 	return row;
 }
 
-/* From the description of the answer that the command lists. */
+/* Derive the columns from the result schema of the command's RPC method. */
 static json_t *columns_without_rows(struct cli *cli)
 {
 	const struct cli_command *c = cli_command(cli->command);
@@ -353,7 +354,8 @@ static json_t *columns_without_rows(struct cli *cli)
 
 /* --- Printing --- */
 
-/* Quoted for every separator, since the reader chooses at which to split. */
+/* Quote a cell that contains any common separator, because the importing
+ * program chooses the separator. */
 static void print_cell(const struct cli *cli, FILE *out, const char *cell,
 		       bool last)
 {
@@ -382,7 +384,8 @@ static void print_row(const struct cli *cli, json_t *columns, const json_t *row)
 			   --left == 0);
 }
 
-/* Where heads count, the stake is how the ledger keeps a vote: no tokens. */
+/* With one member, one vote, stake is only the ledger's representation of a
+ * vote. It is not a token amount, so omit it. */
 static void drop_stake_of_heads(struct cli *cli, json_t *columns)
 {
 	if (json_object_get(columns, "stake") && cli->client &&
@@ -392,7 +395,7 @@ static void drop_stake_of_heads(struct cli *cli, json_t *columns)
 	}
 }
 
-/* Each row is made twice, rather than hold a second copy of a long list. */
+/* Each row is built twice, to avoid a second copy of a long list in memory. */
 static void print_list(struct cli *cli, const json_t *list)
 {
 	json_t *columns = json_array_size(list) > 0 ? json_object()

@@ -1,21 +1,24 @@
-/* Results for spreadsheets: -o csv (doc/guide/files.md).
+/* CSV output for spreadsheets: -o csv (doc/guide/files.md).
  *
- * The columns are the members of the JSON result, with names beside keys, local
- * times, and tokens as people count them. base/sheet.h reads it back. */
+ * The columns are the fields of the JSON result. Keys get a name column, times
+ * are local, and amounts are in tokens instead of base units. base/sheet.h can
+ * read the output back. */
 #ifndef BCAI_CLI_CORE_CSV_H
 #define BCAI_CLI_CORE_CSV_H
 
 #include "cli/core/cli.h"
 
-/* Members that begin so are cells of somebody's own list, and stay text. */
+/* Fields with this prefix come from a user's own list and are always written as
+ * text. */
 #define CSV_LISTED_PREFIX "list_"
 
-/* A list as a header and a row each; anything else as rows of field and value.
- */
+/* Print an array as a header and one row per item. Print any other value as
+ * rows of field and value. */
 void csv_print(struct cli *cli, const json_t *value);
-/* One row of a stream; the first brings the header. */
+/* Print one event of a stream. The first call also prints the header. */
 void csv_print_event(struct cli *cli, const json_t *event);
-/* Rows that are lists of texts, the header first; each stays text. */
+/* Write an array of rows, header first. Each row is an array of strings, which
+ * spreadsheets will treat as text. */
 void csv_write_texts(const struct cli *cli, FILE *out, const json_t *rows);
 
 #endif

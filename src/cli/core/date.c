@@ -8,7 +8,7 @@
 
 #define DAY_S	   86400
 #define HOUR_S	   3600
-#define YEAR_FIRST 100 /* 2000: "27" is no year */
+#define YEAR_FIRST 100 /* 2000; rejects two-digit years */
 
 struct date {
 	/* What the wall clock shows, counted as if it were UTC. */
@@ -78,8 +78,8 @@ static const char *read_time(struct date *d, const char *given)
 	return given;
 }
 
-/* An offset needs a time before it: "2027-03-01-05" is more likely a slip. And
- * "18:00-20:00" is a span: no zone lies so far west. */
+/* An offset is accepted only after a time, because "2027-03-01-05" is probably
+ * a typo. The range check rejects "18:00-20:00", which is an interval. */
 static bool read_zone(struct date *d, const char *given)
 {
 	struct tm t = {0};
@@ -103,8 +103,8 @@ static time_t offset_at(time_t moment)
 	return t.tm_gmtoff;
 }
 
-/* How often the local clock shows that time: 0 or 2 when clocks change. mktime
- * would choose in silence. */
+/* Return how often the local clock shows this time: normally 1, but 0 or 2 when
+ * clocks change. mktime() would silently pick one interpretation. */
 static int find_offset(struct date *d)
 {
 	time_t before = offset_at(d->wall - DAY_S);
@@ -131,10 +131,11 @@ enum err date_parse(uint64_t *ms, const char *given, enum date_edge edge,
 			       "2027-03-01 or \"2027-03-01 18:00\"",
 			       given);
 	if (is_ambiguous)
-		return err_set(text, ERR_USAGE,
-			       "\"%.60s\" may have the day or the month first: "
-			       "write it as YEAR-MONTH-DAY",
-			       given);
+		return err_set(
+			text, ERR_USAGE,
+			"\"%.60s\" is ambiguous, because the day or the month "
+			"could come first: write it as YEAR-MONTH-DAY",
+			given);
 	if (!d.has_time && edge == DATE_DAY_END)
 		d.wall += DAY_S;
 	tzset();
@@ -143,7 +144,7 @@ enum err date_parse(uint64_t *ms, const char *given, enum date_edge edge,
 		return err_set(text, ERR_USAGE,
 			       "\"%.60s\" %s when the clocks change: choose "
 			       "another time, or add a zone such as +01:00",
-			       given, readings ? "comes twice" : "is skipped");
+			       given, readings ? "occurs twice" : "is skipped");
 	*ms = (uint64_t)(d.wall - d.offset) * 1000;
 	return ERR_OK;
 }

@@ -190,7 +190,7 @@ int cli_emit(struct cli *cli, json_t *value,
 	}
 	json_decref(value);
 	if (fflush(stdout) != 0) {
-		cli_note(cli, "writing to stdout failed");
+		cli_note(cli, "cannot write to standard output");
 		return CLI_EXIT_REFUSED;
 	}
 	return CLI_EXIT_OK;

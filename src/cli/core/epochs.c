@@ -25,7 +25,7 @@ int epochs_fetch(struct cli *cli, uint32_t epoch, json_t **list)
 				epoch, &rows);
 	if (failed)
 		return failed;
-	/* They come with the newest first. */
+	/* The node returns the newest epoch first. */
 	for (size_t i = json_array_size(rows); i-- > 0;) {
 		json_t *proof =
 			json_object_get(json_array_get(rows, i), "proof");
@@ -37,8 +37,8 @@ int epochs_fetch(struct cli *cli, uint32_t epoch, json_t **list)
 	return json_array_size(*list) == epoch
 		       ? CLI_EXIT_OK
 		       : cli_fail_code(cli, ERR_NOT_READY,
-				       "the node cannot prove who validated "
-				       "in each epoch");
+				       "the node does not have the validator "
+				       "set proof of every consensus epoch");
 }
 
 enum err epochs_read(struct epoch_proofs *out, const json_t *list,
@@ -58,7 +58,7 @@ enum err epochs_read(struct epoch_proofs *out, const json_t *list,
 					       json_string_value(item), digits))
 			return err_set(text, ERR_MALFORMED,
 				       "epochs: the proof of epoch %zu is not "
-				       "in hex digits",
+				       "valid hex",
 				       ++out->count);
 	}
 	return ERR_OK;
@@ -88,9 +88,10 @@ enum err epochs_take(struct epoch_proofs *out, struct cli *cli,
 		free(data);
 		file = other;
 		if (!other)
-			return err_set(text, ERR_CHECK_FAILED,
-				       "%s holds no proofs, or is not whole",
-				       path);
+			return err_set(
+				text, ERR_CHECK_FAILED,
+				"%s contains no epoch proofs, or is incomplete",
+				path);
 	}
 	if (epochs_read(out, json_object_get(file, "epochs"), text))
 		e = ERR_CHECK_FAILED;
@@ -119,8 +120,8 @@ enum err epochs_founders(struct cli *cli, struct electorate *out,
 	free(g);
 	if (e == ERR_NOT_FOUND && !given)
 		return err_set(text, e,
-			       "--genesis must name the network's, for there "
-			       "is no %s",
+			       "cannot identify the network: %s does not "
+			       "exist; pass --genesis",
 			       path);
 	return e;
 }
@@ -139,7 +140,7 @@ int epochs_prove(struct cli *cli, struct electorate *out, uint32_t epoch,
 	e = epochs_founders(cli, out, &found, text);
 	if (!e && !hash_equal(&found, genesis))
 		e = err_set(text, ERR_GENESIS,
-			    "the genesis is of another network");
+			    "the genesis belongs to a different network");
 	if (e) {
 		out->count = 0;
 		if (!given)
@@ -156,19 +157,21 @@ int epochs_prove(struct cli *cli, struct electorate *out, uint32_t epoch,
 	return failed;
 }
 
-/* --- For people --- */
+/* --- Human-readable output --- */
 
 void epochs_show_signed(const json_t *o, int indent)
 {
 	const json_t *weight = json_object_get(o, "weight"), *row;
+	const char *total = json_get_text(weight, "total");
 	size_t i;
 
-	printf("%-*s%s of %s, by validators of epoch %s\n", indent, "signed by",
-	       json_get_text(weight, "signed"), json_get_text(weight, "total"),
+	printf("%-*s%s of the voting power in consensus epoch %s\n", indent,
+	       "signed by",
+	       show_percent(json_get_text(weight, "signed"), total),
 	       json_get_text(o, "epoch"));
 	json_array_foreach (json_object_get(o, "signatures"), i, row)
 		printf("  %s  %s\n", json_get_text(row, "node_id"),
-		       json_get_text(row, "weight"));
+		       show_percent(json_get_text(row, "weight"), total));
 }
 
 static void tell_changes(FILE *out, const json_t *changes)
@@ -185,9 +188,10 @@ static void tell_changes(FILE *out, const json_t *changes)
 		if (strcmp(to, "0") == 0)
 			fputs("leaves", out);
 		else if (strcmp(from, "0") == 0)
-			fprintf(out, "joins with %s", show_thousands(to));
+			fprintf(out, "joins with weight %s",
+				show_thousands(to));
 		else
-			fprintf(out, "%s → %s", show_thousands(from),
+			fprintf(out, "weight %s → %s", show_thousands(from),
 				show_thousands(to));
 	}
 }
@@ -205,8 +209,8 @@ static void add_row(struct table *t, const json_t *row)
 		fclose(out);
 	}
 	table_cell(t, json_get_text(row, "epoch"));
-	table_cell(t, height ? show_count(height) : "to come");
-	table_cell(t, decided_ms ? show_time(decided_ms) : "by the genesis");
+	table_cell(t, height ? show_count(height) : "pending");
+	table_cell(t, decided_ms ? show_time(decided_ms) : "at genesis");
 	table_cell(t, show_count(json_array_size(
 			      json_object_get(row, "validators"))));
 	table_cell(t, changes ? changes : "");

@@ -33,7 +33,7 @@ static enum err read_genesis(struct cli *cli, struct hash *out,
 
 	if (given && !hex_decode(wanted.b, HASH_BYTES, given, strlen(given)))
 		return err_set(text, ERR_USAGE,
-			       "--genesis-hash is 64 hex digits");
+			       "--genesis-hash must be 64 hex digits");
 	if (given && !file) {
 		*out = wanted;
 		return ERR_OK;
@@ -52,12 +52,13 @@ static enum err read_genesis(struct cli *cli, struct hash *out,
 	free(g);
 	if (e == ERR_NOT_FOUND && !file)
 		return err_set(text, e,
-			       "--genesis or --genesis-hash must name the "
-			       "network, for there is no %s",
+			       "cannot identify the network: %s does not "
+			       "exist; pass --genesis or --genesis-hash",
 			       path);
 	if (!e && given && !hash_equal(out, &wanted))
 		e = err_set(text, ERR_CHECK_FAILED,
-			    "the genesis has another hash than was given");
+			    "the hash of the genesis does not match "
+			    "--genesis-hash");
 	return e;
 }
 
@@ -125,10 +126,11 @@ static enum err check_prose(const char *plain, const char *origin, size_t max,
 
 		if (!prose_is_text(
 			    (struct bytes){(const uint8_t *)plain, size}))
-			return err_set(text, ERR_MALFORMED,
-				       "%s:%u: a control character; remove it, "
-				       "or check the file's encoding",
-				       origin, line);
+			return err_set(
+				text, ERR_MALFORMED,
+				"%s:%u: the text contains a control character; "
+				"remove it, or check the file's encoding",
+				origin, line);
 		plain += size + (plain[size] == '\n');
 	}
 	return ERR_OK;
@@ -194,15 +196,14 @@ enum err input_check_new_passphrase(const struct cli *cli,
 	if (passphrase_is_blank(*passphrase)) {
 		passphrase_free(passphrase);
 		return err_set(text, ERR_KEY_NO_PASSPHRASE,
-			       "its first line is empty");
+			       "the first line of the passphrase is empty");
 	}
 	if (!prose_is_text((struct bytes){(const uint8_t *)bytes, size}))
-		cli_note(cli,
-			 "the passphrase is not Unicode text, so it cannot "
-			 "be typed: keep its file");
+		cli_note(cli, "the passphrase is not Unicode text and cannot "
+			      "be typed; keep the passphrase file");
 	else if (strchr(" \t", bytes[0]) || strchr(" \t", bytes[size - 1]))
-		cli_note(cli, "the passphrase begins or ends with a blank, "
-			      "which is part of it");
+		cli_note(cli, "the passphrase begins or ends with white space, "
+			      "which counts as part of it");
 	return ERR_OK;
 }
 
@@ -262,14 +263,15 @@ enum err input_hex(struct bytes *out, const char *plain, const char *origin,
 	free(raw);
 	if (*at && digits == 0)
 		return err_set(text, ERR_MALFORMED,
-			       "%s:%u: neither hex nor JSON", origin, line);
+			       "%s:%u: the input is neither hex nor JSON",
+			       origin, line);
 	if (*at)
 		return err_set(text, ERR_MALFORMED,
-			       "%s:%u: after %zu hex digits comes something "
-			       "other than 0-9 and a-f",
+			       "%s:%u: invalid character after %zu hex digits; "
+			       "expected 0-9 or a-f",
 			       origin, line, digits);
 	return err_set(text, ERR_MALFORMED,
-		       "%s has %zu hex digits: it is not whole", origin,
+		       "%s is incomplete: it has %zu hex digits", origin,
 		       digits);
 }
 
@@ -303,7 +305,7 @@ static enum err from_text(const char *plain, size_t size, const char *name,
 enum err input_from_text(char *data, size_t size, const char *name,
 			 struct bytes *out, struct err_text *text)
 {
-	return from_text(data, size, name, "it", out, text);
+	return from_text(data, size, name, "the input", out, text);
 }
 
 static bool is_hex_word(const char *word)

@@ -8,7 +8,8 @@
 
 /* {key in hex: name}, for as long as the command runs. */
 static json_t *on_record, *of_files;
-/* {name: true} of those on record: no key file may pass for one of them. */
+/* {name: true} for the names on the ledger. A key file with the same name must
+ * not be mistaken for that account. */
 static json_t *taken;
 
 static void learn_pair(const json_t *key, json_t *name)

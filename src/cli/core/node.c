@@ -41,7 +41,8 @@ static enum err check_network(struct cli *cli, struct admin_error *error)
 	    !(json_get_hash(json_object_get(status, "genesis_hash"), &found) &&
 	      hash_equal(&found, &wanted)))
 		e = admin_error_set(error, ERR_CHECK_FAILED,
-				    "the node is of another network");
+				    "the node belongs to a different network: "
+				    "its genesis hash does not match");
 	json_decref(status);
 	return e;
 }
@@ -184,7 +185,8 @@ static int fail_short(struct cli *cli, json_t **rows,
 	if (json_array_size(*rows) > 0) {
 		lacking->retry_after_ms = 0; /* The rest may take hours. */
 		snprintf(lacking->hint, sizeof(lacking->hint),
-			 "--limit %zu asks only for the rows that are here",
+			 "use --limit %zu to request only the rows that the "
+			 "node already has",
 			 json_array_size(*rows));
 	}
 	json_decref(*rows);
@@ -248,7 +250,7 @@ static void show_request(struct cli *cli, const json_t *o)
 	char *text = json_dumps(json_object_get(o, "params"), JSON_COMPACT);
 
 	(void)cli;
-	printf("would ask for %s %s\n", json_get_text(o, "method"),
+	printf("would call %s %s\n", json_get_text(o, "method"),
 	       text ? text : "");
 	free(text);
 }
@@ -315,7 +317,9 @@ enum err cli_word_ordinal(const struct cli *cli, int index, const char *things,
 	enum err e = cli_word_number(cli, index, &number, text);
 
 	if (!e && (number == 0 || number > UINT32_MAX))
-		e = err_set(text, ERR_USAGE, "%s count from 1", things);
+		e = err_set(text, ERR_USAGE,
+			    "number out of range: %s are numbered from 1",
+			    things);
 	*out = (uint32_t)number;
 	return e;
 }

@@ -1,33 +1,44 @@
 #include "cli/core/options.h"
 
+#include <stdio.h>
+#include <string.h>
+
 const struct cli_option CLI_GLOBAL_OPTIONS[] = {
 	{"socket", "PATH", false,
-	 "the daemon's socket; admin.sock in the data directory"},
+	 "Admin socket of the node (default: admin.sock in the data "
+	 "directory)"},
 	{"node", "URL", false,
-	 "ask this node over HTTP(S) instead, and check its answers; "
-	 "BCAI_GOV_NODE"},
+	 "Query this node over HTTP(S) instead, and verify its responses "
+	 "(default: $BCAI_GOV_NODE)"},
 	{"ca-file", "FILE", false,
-	 "trust this certificate for its TLS; BCAI_GOV_CA_FILE"},
-	{"data-dir", "DIR", false, "the node's data directory; ~/.bcai-gov"},
+	 "TLS certificate to trust for --node (default: $BCAI_GOV_CA_FILE)"},
+	{"data-dir", "DIR", false,
+	 "Data directory of the node (default: ~/.bcai-gov)"},
 	{"keys", "DIR", false,
-	 "the folder of keys; keys in the data directory"},
+	 "Key directory (default: keys in the data directory)"},
 	{"genesis", "FILE", false,
-	 "the network to trust, or to sign for without a node"},
-	{"genesis-hash", "HASH", false, "the same by its hash"},
+	 "Genesis of the network to trust, or to sign for offline"},
+	{"genesis-hash", "HASH", false,
+	 "Identify that network by its genesis hash"},
 	{"output", "FORMAT", false,
-	 "table, json, ndjson, tsv or csv; -o for short"},
+	 "Output format: table, json, ndjson, tsv or csv (default: table)"},
 	{"decimal", "MARK", false,
-	 "in CSV: point, or comma (-o csv then writes semicolons)"},
+	 "Decimal mark in CSV: point, or comma with semicolons between fields "
+	 "(default for output: point)"},
 	{"encoding", "NAME", false,
-	 "of a list or description that is not Unicode: windows-1252, …"},
-	{"wait", "WHAT", false,
-	 "for transactions: accepted or finalized (the default)"},
-	{"timeout", "SECONDS", false, "give up after that long; 30"},
-	{"passphrase-file", "FILE", false, "read the key's passphrase there"},
-	{"yes", NULL, false, "ask nothing"},
-	{"dry-run", NULL, false, "show what would be sent, send nothing"},
-	{"help", NULL, false, "explain the command; -h for short"},
-	{"version", NULL, false, "print the version"},
+	 "Encoding of input lists and descriptions that are not Unicode, such "
+	 "as windows-1252"},
+	{"wait", "STAGE", false,
+	 "Wait until a transaction is accepted or finalized (default: "
+	 "finalized)"},
+	{"timeout", "SECONDS", false,
+	 "Time to wait before giving up (default: 30)"},
+	{"passphrase-file", "FILE", false,
+	 "Read the key's passphrase from this file"},
+	{"yes", NULL, false, "Do not ask for confirmation"},
+	{"dry-run", NULL, false, "Show what would be sent, without sending it"},
+	{"help", NULL, false, "Show help"},
+	{"version", NULL, false, "Print the version"},
 	OPTIONS_END};
 
 const struct cli_option CLI_LIST_OPTIONS[] = {OPTION_LIMIT, OPTIONS_END};
@@ -37,16 +48,33 @@ const struct cli_option CLI_SIGN_OPTIONS[] = {OPTION_AS, OPTION_VALID,
 
 const struct cli_option CLI_REASON_OPTIONS[] = {
 	OPTION_AS,
-	{"reason", "TEXT", false, "why, at most 1 KiB"},
+	{"reason", "TEXT", false,
+	 "Reason to record with the transaction, at most 1 KiB"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
 
 const struct cli_option CLI_RECEIPT_OPTIONS[] = {
-	{"file", "FILE", false, "write it there instead of to stdout"},
+	{"file", "FILE", false,
+	 "Write the result to this file (default: standard output)"},
 	OPTIONS_END};
 
 const struct cli_option CLI_KEY_OPTIONS[] = {
-	{"evm", NULL, false, "a key for EVM chains, with an address there"},
+	{"evm", NULL, false,
+	 "Use the key type of EVM chains, which has an address there"},
 	OPTION_ENCRYPT,
 	OPTIONS_END};
+
+void cli_option_label(char out[CLI_OPTION_LABEL_BYTES],
+		      const struct cli_option *option)
+{
+	const char *letter = "";
+
+	if (strcmp(option->name, "help") == 0)
+		letter = "-h, ";
+	else if (strcmp(option->name, "output") == 0)
+		letter = "-o, ";
+	snprintf(out, CLI_OPTION_LABEL_BYTES, "%s--%s%s%s", letter,
+		 option->name, option->value ? " " : "",
+		 option->value ? option->value : "");
+}

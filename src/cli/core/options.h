@@ -8,7 +8,7 @@
 
 struct cli_option {
 	const char *name;  /* without dashes; NULL ends a list */
-	const char *value; /* what stands for the value; NULL: a flag */
+	const char *value; /* placeholder in help; NULL for a flag */
 	bool many;	   /* may be repeated */
 	const char *doc;
 };
@@ -20,112 +20,133 @@ struct cli_option {
 
 #define OPTION_AS                                                              \
 	{                                                                      \
-		"as", "KEY", false, "the key that signs, by its name"          \
+		"as", "KEY", false,                                            \
+			"Name of the signing key (required to sign a "         \
+			"transaction)"                                         \
 	}
 #define OPTION_PRESET                                                          \
 	{                                                                      \
 		"preset", "NAME", false,                                       \
-			"members: one member, one vote; the list needs no "    \
-			"stake"                                                \
+			"Start from a preset. \"members\" means one member, "  \
+			"one vote; the account list then needs no stake "      \
+			"column"                                               \
 	}
-#define OPTION_REGISTRARS                                                      \
+#define OPTION_REGISTRARS                                                       \
+	{                                                                       \
+		"registrars", "SPEC", false,                                    \
+			"Registrars, who admit members: [threshold=N] NAME,…" \
+	}
+#define OPTION_COUNCIL                                                         \
 	{                                                                      \
-		"registrars", "SPEC", false,                                   \
-			"who lets members in: [threshold=N] NAME,…"          \
-	}
-#define OPTION_COUNCIL                                                           \
-	{                                                                        \
-		"council", "SPEC", false,                                        \
-			"the emergency council: threshold=N [delayed=M] KEY,…" \
+		"council", "SPEC", false,                                      \
+			"Emergency council: threshold=N [delayed=M] KEY,…"   \
 	}
 #define OPTION_VALID                                                           \
 	{                                                                      \
 		"valid", "SECONDS", false,                                     \
-			"how long the signature holds; 3600, at most 86400"    \
+			"Time until the signed transaction expires, at most "  \
+			"86400 (default: 3600)"                                \
 	}
 #define OPTION_NONCE                                                           \
 	{                                                                      \
 		"nonce", "N", false,                                           \
-			"use this nonce instead of the next free one"          \
+			"Nonce of the transaction (default: the next unused "  \
+			"nonce)"                                               \
 	}
 #define OPTION_LIMIT                                                           \
 	{                                                                      \
-		"limit", "N", false, "show at most N entries; 0: all"          \
+		"limit", "N", false,                                           \
+			"Show at most N entries (default: 0, which shows all)" \
 	}
 #define OPTION_GENESIS                                                         \
 	{                                                                      \
-		"genesis", "FILE", false, "the network's genesis"              \
+		"genesis", "FILE", false, "Genesis file of the network"        \
 	}
 #define OPTION_LISTEN                                                          \
 	{                                                                      \
-		"listen", "HOST:PORT", false, "where peers reach this node"    \
+		"listen", "HOST:PORT", false,                                  \
+			"Address to listen on for peers (default: from a "     \
+			"founder's entry, otherwise 127.0.0.1:0)"              \
 	}
 #define OPTION_ADVERTISE                                                       \
 	{                                                                      \
 		"advertise", "HOST:PORT", false,                               \
-			"the address told to peers, when it differs"           \
+			"Address to announce to peers (default: from a "       \
+			"founder's entry, otherwise the listen address)"       \
 	}
 #define OPTION_PARAM                                                           \
 	{                                                                      \
 		"param", "KEY=VALUE", true,                                    \
-			"set a parameter of the genesis; params --defaults "   \
-			"lists them; protocol=1: start with that version"      \
+			"Set a genesis parameter; \"params --defaults\" "      \
+			"lists them. protocol=N selects the initial protocol " \
+			"version"                                              \
 	}
 #define OPTION_ENDPOINT                                                        \
 	{                                                                      \
 		"endpoint", "URL", false,                                      \
-			"JSON-RPC of the chain; absent: the node's own"        \
+			"RPC endpoint of the EVM chain (default: from the "    \
+			"node's configuration)"                                \
 	}
 #define OPTION_ENCRYPT                                                         \
 	{                                                                      \
-		"encrypt", NULL, false, "protect the key with a passphrase"    \
+		"encrypt", NULL, false,                                        \
+			"Encrypt the key file with a passphrase"               \
 	}
 #define OPTION_ACCOUNTS                                                        \
 	{                                                                      \
 		"accounts", "FILE.csv", false,                                 \
-			"its accounts: columns name, key, stake, reputation"   \
+			"Initial accounts, with the columns name, key, stake " \
+			"and reputation"                                       \
 	}
 #define OPTION_ENTRIES                                                         \
 	{                                                                      \
 		"entries", "FILE", false,                                      \
-			"the founders' entries, which have their addresses"    \
+			"File with the founders' entries, which contain "      \
+			"their addresses"                                      \
 	}
 #define OPTION_CHAIN                                                           \
 	{                                                                      \
-		"chain", "ID", false, "of the chain; the main chain"           \
+		"chain", "ID", false, "EVM chain ID (default: the main chain)" \
 	}
 #define OPTION_GATEWAY                                                         \
 	{                                                                      \
 		"gateway", "ADDRESS", false,                                   \
-			"with --endpoint, in the place of a node"              \
+			"Address of the gateway contract; use it with "        \
+			"--endpoint to work without a node"                    \
 	}
 #define OPTION_FEE_CAP                                                         \
 	{                                                                      \
 		"fee-cap-gwei", "N", false,                                    \
-			"most that a unit of gas may cost; absent: 500"        \
+			"Maximum price per unit of gas, in gwei (default: "    \
+			"500)"                                                 \
 	}
 #define OPTION_RETRY                                                           \
 	{                                                                      \
 		"retry", "TIME", false,                                        \
-			"so long a chain batch that fails is tried; at first " \
-			"1h"                                                   \
+			"How long a failed chain batch is retried (default: "  \
+			"unchanged, or 1h for a new gateway)"                  \
 	}
 #define OPTION_RECOVERY                                                        \
 	{                                                                      \
 		"recovery", "GROUP", false,                                    \
-			"who may name validators when keys are lost: "         \
-			"[threshold=N] ADDRESS|KEY,..., council or none"       \
+			"Recovery set, which can replace the validators if "   \
+			"their keys are lost: [threshold=N] ADDRESS|KEY,…, " \
+			"council or none (default: unchanged, or none for a "  \
+			"new gateway)"                                         \
 	}
 #define OPTION_SILENCE                                                         \
 	{                                                                      \
 		"silence", "TIME", false,                                      \
-			"without a certificate, before they may; at first "    \
-			"180d"                                                 \
+			"Time without a validator certificate before "         \
+			"recovery may start (default: unchanged, or 180d for " \
+			"a new gateway)"                                       \
 	}
 #define OPTION_NOTICE                                                          \
 	{                                                                      \
 		"notice", "TIME", false,                                       \
-			"from then on until those sign; at first 30d"          \
+			"Time from the start of a recovery until the new "     \
+			"validators take over (default: unchanged, or 30d "    \
+			"for a new gateway)"                                   \
 	}
 
 extern const struct cli_option CLI_GLOBAL_OPTIONS[];
@@ -134,5 +155,11 @@ extern const struct cli_option CLI_SIGN_OPTIONS[];
 extern const struct cli_option CLI_REASON_OPTIONS[];
 extern const struct cli_option CLI_RECEIPT_OPTIONS[];
 extern const struct cli_option CLI_KEY_OPTIONS[];
+
+#define CLI_OPTION_LABEL_BYTES 64
+
+/* Format an option as help lists it, such as "-o, --output FORMAT". */
+void cli_option_label(char out[CLI_OPTION_LABEL_BYTES],
+		      const struct cli_option *option);
 
 #endif

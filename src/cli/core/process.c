@@ -75,11 +75,10 @@ void process_find(char *out, size_t size, const char *name)
 static const struct {
 	const char *name, *source;
 } SOURCES[] = {
-	{"bcai-govd", "; it belongs beside bcai-gov or into PATH, and make "
-		      "install puts both there"},
-	{"anvil",
-	 "; contracts/packages installs it and prints the folder whose "
-	 "bin/ $BCAI_GOV_EVM_BIN names"},
+	{"bcai-govd", "; put it in the same directory as bcai-gov or in PATH, "
+		      "as make install does"},
+	{"anvil", "; run contracts/packages to install it, and set "
+		  "BCAI_GOV_EVM_BIN to bin/ in the directory that it prints"},
 };
 
 enum err process_missing(struct err_text *text, const char *program,
@@ -95,7 +94,7 @@ enum err process_missing(struct err_text *text, const char *program,
 			source = SOURCES[i].source;
 	}
 	return err_set(text, missing ? ERR_NOT_FOUND : ERR_IO,
-		       "the program %.100s cannot be run (%s)%s", program,
+		       "cannot run %.100s (%s)%s", program,
 		       strerror(error_number), source);
 }
 
@@ -159,7 +158,8 @@ enum err process_spawn(pid_t *pid, uint64_t *started, char *const argv[],
 
 	*pid = 0;
 	if (pipe2(pipes, O_CLOEXEC) != 0)
-		return err_set(text, ERR_IO, "pipe: %s", strerror(errno));
+		return err_set(text, ERR_IO, "cannot create a pipe: %s",
+			       strerror(errno));
 	child = fork();
 	if (child == 0) {
 		close(pipes[0]);
@@ -218,6 +218,6 @@ enum err process_free_port(uint16_t *port, int *fd, struct err_text *text)
 			return ERR_OK;
 		close(*fd);
 	}
-	return err_set(text, ERR_IO, "no free port on the loopback: %s",
+	return err_set(text, ERR_IO, "cannot find a free loopback port: %s",
 		       strerror(errno));
 }

@@ -245,7 +245,7 @@ void show_changes(const json_t *preview)
 	size_t i;
 
 	if (json_is_object(error))
-		printf("it could not be executed now: %s\n%s\n",
+		printf("execution would fail now: %s\n%s\n",
 		       json_get_text(error, "message"),
 		       json_get_text(error, "hint"));
 	json_array_foreach (list, i, row) {
@@ -281,7 +281,7 @@ void show_simulation(FILE *out, const json_t *s)
 	size_t i;
 
 	if (error) {
-		fprintf(out, "on the chain  not tried: %s\n",
+		fprintf(out, "on the chain  not simulated: %s\n",
 			json_get_text(error, "message"));
 		return;
 	}
@@ -291,10 +291,11 @@ void show_simulation(FILE *out, const json_t *s)
 			json_get_text(row, "what"), json_get_text(row, "from"),
 			json_get_text(row, "to"));
 	if (json_get_flag(s, "held"))
-		fputs("the gateway would hold it first, as its terms say\n",
+		fputs("the gateway would delay execution, as its policy "
+		      "requires\n",
 		      out);
 	if (!json_get_flag(s, "ok"))
-		fprintf(out, "it would FAIL on the chain now: %s\n",
+		fprintf(out, "execution would FAIL on the chain now: %s\n",
 			json_get_text(s, "reason"));
 }
 

@@ -13,6 +13,8 @@ const struct cli_command COMMAND_COMPLETION = {
 	.words = "completion bash",
 	.group = CLI_GROUP_STREAM,
 	.arguments = "",
-	.doc = "print the completion script for bash",
+	.doc = "Print the completion script for bash",
+	.details = "To enable completion in the current shell, run: source "
+		   "<(bcai-gov completion bash). Works offline.",
 	.run = cmd_COMPLETION,
 };

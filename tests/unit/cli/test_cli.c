@@ -2,8 +2,10 @@
  * see, recorded elections, and the pages made from the tables. */
 #include "base/arena.h"
 #include "cli/core/cli.h"
+#include "cli/core/help.h"
 #include "cli/core/process.h"
 #include "cli/core/render.h"
+#include "cli/docgen/markdown.h"
 #include "cli/docgen/reference.h"
 #include "cli/governance/tally.h"
 #include "cli/load/bulk.h"
@@ -14,7 +16,9 @@
 #include "config/config.h"
 #include "governance/types.h"
 
+#include <ctype.h>
 #include <fcntl.h>
+#include <regex.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -53,6 +57,81 @@ every_command_and_option_stands_once_and_says_what_it_does(void **state)
 				continue;
 			for (p = CLI_GLOBAL_OPTIONS; p->name; p++)
 				assert_string_not_equal(o->name, p->name);
+		}
+	}
+}
+
+#define SUMMARY_COLUMNS 56
+
+static bool is_phrase(const char *text)
+{
+	return isupper((unsigned char)text[0]) && text[strlen(text) - 1] != '.';
+}
+
+/* Print each violation, and return their number. */
+static int count_style_errors(const char *command, const struct cli_option *o)
+{
+	regex_t bare_default;
+	int errors = 0;
+
+	assert_int_equal(regcomp(&bare_default,
+				 "; ([^ ]+|(absent|at first):? .*)$",
+				 REG_EXTENDED | REG_NOSUB),
+			 0);
+	for (; o->name; o++) {
+		if (is_phrase(o->doc) &&
+		    regexec(&bare_default, o->doc, 0, NULL, 0) != 0)
+			continue;
+		print_error("%s --%s: %s\n", command, o->name, o->doc);
+		errors++;
+	}
+	regfree(&bare_default);
+	return errors;
+}
+
+static void help_texts_follow_the_style_rules(void **state)
+{
+	int errors = count_style_errors("bcai-gov", CLI_GLOBAL_OPTIONS);
+
+	(void)state;
+	for (int i = 0; i < CLI_COMMAND_COUNT; i++) {
+		const struct cli_command *c =
+			cli_command((enum cli_command_id)i);
+
+		errors += count_style_errors(c->words, cli_options_of(c));
+		if (is_phrase(c->doc) &&
+		    cells_of(c->doc, NULL) <= SUMMARY_COLUMNS)
+			continue;
+		print_error("%s: %s\n", c->words, c->doc);
+		errors++;
+	}
+	assert_int_equal(errors, 0);
+}
+
+static void group_names_and_aliases_are_unambiguous(void **state)
+{
+	(void)state;
+	for (int i = 0; i < CLI_COMMAND_COUNT; i++) {
+		const struct cli_command *c =
+			cli_command((enum cli_command_id)i);
+
+		assert_int_equal(cli_group_find(c->words), CLI_GROUP_COUNT);
+		/* A group that is also a first word has just those commands. */
+		for (enum cli_group g = 0; g < CLI_GROUP_COUNT; g++) {
+			const char *name = cli_group_name(g);
+
+			if (cli_has_subcommands(name))
+				assert_int_equal(cli_subcommand_of(c, name) !=
+							 NULL,
+						 c->group == g);
+		}
+		for (int k = 0; c->alias && k < CLI_COMMAND_COUNT; k++) {
+			const struct cli_command *other =
+				cli_command((enum cli_command_id)k);
+
+			assert_string_not_equal(c->alias, other->words);
+			if (k != i && other->alias)
+				assert_string_not_equal(c->alias, other->alias);
 		}
 	}
 }
@@ -109,15 +188,22 @@ static void words_and_options_are_taken_apart(void **state)
 		{"words after two dashes", "voter|show|--|--x", CLI_VOTER_SHOW,
 		 1, NULL},
 		{"help of one", "help|vote", CLI_VOTE, 0, NULL},
+		{"an alias", "key|recall", CLI_KEY_RECALL, 0, NULL},
+		{"help twice", "help|vote|--help", CLI_VOTE, 0, NULL},
+		{"a command's own --all", "delegate|clear|--all",
+		 CLI_DELEGATE_CLEAR, 0, NULL},
+		{"--all without help", "--all", 0, 0, "not a global option"},
+		{"a group", "node|status", 0, 0, "bcai-gov help node"},
 		{"no command", "-o|json", 0, 0, "no command"},
 		{"unknown", "validtors", 0, 0, "\"validators\""},
 		{"half a name", "proposal", 0, 0, "list, show, submit"},
 		{"unknown verb", "peer|kick|x", 0, 0, "add, remove, ban"},
 		{"too few words", "vote|1", 0, 0, "usage"},
 		{"too many", "status|now", 0, 0, "no arguments"},
-		{"another's option", "status|--explain", 0, 0, "no option"},
-		{"early option", "--explain|tally|1", 0, 0, "after it"},
-		{"no value", "vote|1|for|--as", 0, 0, "needs a KEY"},
+		{"another's option", "status|--explain", 0, 0, "has no option"},
+		{"early option", "--explain|tally|1", 0, 0,
+		 "after the command"},
+		{"no value", "vote|1|for|--as", 0, 0, "needs a value (KEY)"},
 		{"value of a flag", "tally|1|--explain=x", 0, 0, "no value"},
 		{"given twice", "vote|1|for|--as|a|--as|b", 0, 0, "twice"},
 		{"a short option", "status|-x", 0, 0, "-x"},
@@ -158,7 +244,8 @@ static void help_has_the_actions_where_they_are_taken(void **state)
 		size_t size;
 		FILE *out = open_memstream(&help, &size);
 
-		cli_help_command(out, IDS[i]);
+		help_command(out, cli_command(IDS[i]),
+			     cli_command(IDS[i])->words);
 		fclose(out);
 		assert_int_equal(strstr(help, "transfer CHAIN TOKEN|coin") !=
 					 NULL,
@@ -181,6 +268,7 @@ static void help_is_found_wherever_it_is_asked_for(void **state)
 		 {"x", "help", "proposal", NULL},
 		 "proposal"},
 		{"short", {"x", "key", "-h", NULL}, "key"},
+		{"of a help group", {"x", "evm", "--help", NULL}, "evm"},
 		{"of a command", {"x", "vote", "--help", NULL}, NULL},
 	};
 
@@ -201,6 +289,39 @@ static void help_is_found_wherever_it_is_asked_for(void **state)
 			assert_null(cli.topic);
 		cli_free(&cli);
 	}
+}
+
+static void help_is_wrapped_by_columns_and_keeps_options_inline(void **state)
+{
+	static const struct cli_option OPTIONS[] = {
+		{"wide", "N", false,
+		 "Ééééééééé ééééééééé ééééééééé ééééééééé ééééééééé éééé x"},
+		{"glued", NULL, true,
+		 "Aaaaaaaaa aaaaaaaaa aaaaaaaaa aaaaaaaaa aaaaaaaaa with "
+		 "--wide"},
+		{"a-very-long-option-name", "VALUE", false, "Text"},
+		OPTIONS_END};
+	const struct cli_command command = {.words = "x y",
+					    .alias = "x z",
+					    .arguments = "",
+					    .doc = "Do",
+					    .details = "One.\n\nTwo.",
+					    .options = OPTIONS};
+	char *help = NULL;
+	size_t size;
+	FILE *out = open_memstream(&help, &size);
+
+	(void)state;
+	help_command(out, &command, command.words);
+	fclose(out);
+	assert_non_null(strstr(
+		help, "usage: bcai-gov x y "
+		      "[OPTION…]\n\nDo.\n\nOne.\n\nTwo.\n\nAlias: x z\n"));
+	assert_non_null(strstr(help, " éééé\n                          x\n"));
+	assert_non_null(strstr(help, "   with --wide (repeatable)\n"));
+	assert_non_null(
+		strstr(help, "VALUE\n                          Text\n"));
+	free(help);
 }
 
 static void options_are_found_again(void **state)
@@ -328,13 +449,14 @@ static void an_id_that_may_be_several_names_some_of_them(void **state)
 	json_push(found, json_pack("{ss}", "node_id", "447e31ab5"));
 	assert_int_equal(id_choose(&row, ID_PEER, "447e", found, &text),
 			 ERR_USAGE);
-	assert_string_equal(text.text, "\"447e\" may be 447e31aa5…, "
-				       "447e31ab5…: name more digits");
+	assert_string_equal(text.text,
+			    "\"447e\" is ambiguous: it matches 447e31aa5…, "
+			    "447e31ab5…; give more digits");
 	json_push(found, json_pack("{ss}", "node_id", "447e9"));
 	json_push(found, json_pack("{ss}", "node_id", "447ea"));
 	assert_int_equal(id_choose(&row, ID_PEER, "447e", found, &text),
 			 ERR_USAGE);
-	assert_non_null(strstr(text.text, "447e9… or another:"));
+	assert_non_null(strstr(text.text, "447e9… and more;"));
 	json_decref(found);
 }
 
@@ -517,15 +639,18 @@ static void a_block_from_ahead_of_this_clock_is_not_old(void **state)
 		bool ok;
 		const char *text;
 	} ROWS[] = {
-		{"a little behind", 999700, true, "agrees with the network's"},
-		{"equal", 1000000, true, "agrees with the network's"},
-		{"a while ago", 1060000, true, "agrees with the network's"},
+		{"a little behind", 999700, true,
+		 "no offset detected from the network's block time"},
+		{"equal", 1000000, true,
+		 "no offset detected from the network's block time"},
+		{"a while ago", 1060000, true,
+		 "no offset detected from the network's block time"},
 		{"behind", 997900, false,
-		 "this clock is 2.1 s behind block time; set up NTP, unless "
-		 "the validators' clocks were ahead"},
+		 "this machine's clock is 2.1 s behind the time of the last "
+		 "block; set up NTP, unless the validators' clocks were ahead"},
 		{"ahead", 1061000, false,
-		 "the last block is 61 s old: this clock is ahead, or the "
-		 "network stands still"},
+		 "the last block is 61 s old: either this machine's clock is "
+		 "ahead or the network has halted"},
 	};
 	json_t *status =
 		json_pack("{siss}", "height", 7, "block_time_ms", "1000000");
@@ -619,16 +744,16 @@ static void a_faulty_election_names_its_line(void **state)
 		{"no such column", "bip,voter,choice\n", "vp"},
 		{"a field short", "bip,voter,choice,vp\n1,a,1\n", ":2:"},
 		{"no such choice", "bip,voter,choice,vp\n1,a,4,5\n",
-		 ":2: choice"},
+		 ":2: the choice"},
 		{"not a number", "bip,voter,choice,vp\n1,a,1,x\n", ":2: vp"},
 		{"negative", "bip,voter,choice,vp\n1,a,1,-3\n", ":2: vp"},
 		{"too large",
 		 "bip,voter,choice,vp\n1,a,1,99999999999999999999\n", ":2: vp"},
 		{"twice, spelt otherwise",
 		 "Voter;BIP;Choice;VP\nAnn;1;Yes;1,5\nAnn;1.0;2.0;1\n",
-		 "twice, first on line 2"},
+		 "first seen on line 2"},
 		{"twice", "bip,voter,choice,vp\n1,a,1,1\n\n1,a,2,1\n",
-		 ":4: the voter"},
+		 ":4: duplicate voter"},
 	};
 	char path[] = "/tmp/test-cli.XXXXXX";
 	int fd = mkstemp(path);
@@ -836,6 +961,47 @@ static void the_daemons_page_names_every_key_of_its_configuration(void **state)
 	free(keys);
 }
 
+static void markdown_shows_special_characters_literally(void **state)
+{
+	static const char TEXT[] = "a|b <c> PG* log_level _x `d|*`";
+	char *page = NULL;
+	size_t size;
+	FILE *out = open_memstream(&page, &size);
+
+	(void)state;
+	markdown_cell(out, TEXT);
+	fputc('\n', out);
+	markdown_text(out, TEXT);
+	fclose(out);
+	assert_string_equal(page, "a\\|b \\<c> PG\\* log_level \\_x `d\\|*`\n"
+				  "a\\|b \\<c> PG\\* log_level \\_x `d|*`");
+	free(page);
+}
+
+static void
+the_configuration_reference_has_defaults_and_chain_keys(void **state)
+{
+	char *page = NULL;
+	size_t size;
+	FILE *out = open_memstream(&page, &size);
+
+	(void)state;
+	markdown_configuration(out);
+	fclose(out);
+	assert_non_null(strstr(page, "Range: 1 to 4096 | `1024` |\n"));
+	assert_non_null(
+		strstr(page, "| `chain_id` | EVM chain ID | (required) |\n"));
+	for (unsigned i = 0; config_chain_member(i); i++) {
+		char row[80];
+
+		snprintf(row, sizeof(row), "\n| `%s` |",
+			 config_chain_member(i));
+		if (!strstr(page, row))
+			fail_msg("%s is not described", config_chain_member(i));
+	}
+	free(page);
+}
+
 /* --- Validators that come and go --- */
 
 /* Of {count, may_fail} now, at once, and when all have joined. */
@@ -880,7 +1046,8 @@ static void it_is_said_when_one_more_failure_would_be_fatal(void **state)
 		{{4, 1, 3, 0, 3, 0},
 		 NULL,
 		 true,
-		 "4, any 1 may fail -> 3, none may fail (from epoch 7 on)",
+		 "4, any 1 may fail -> 3, none may fail (from consensus epoch "
+		 "7)",
 		 "abcdef"},
 		{{4, 1, 3, 0, 3, 0}, NULL, true, "WARNING", "joined"},
 		{{4, 1, 4, 1, 5, 1}, "joining", false, "abcdef", "WARNING"},
@@ -888,8 +1055,12 @@ static void it_is_said_when_one_more_failure_would_be_fatal(void **state)
 		 "joining",
 		 true,
 		 "until all have joined: 3, none may fail",
-		 "are up"},
-		{{3, 0, 2, 0, 2, 0}, "up", false, "who stay are up", "WARNING"},
+		 "are online"},
+		{{3, 0, 2, 0, 2, 0},
+		 "up",
+		 false,
+		 "remaining validators are online",
+		 "WARNING"},
 	};
 
 	(void)state;
@@ -918,6 +1089,13 @@ int main(void)
 		cmocka_unit_test(help_has_the_actions_where_they_are_taken),
 		cmocka_unit_test(help_is_found_wherever_it_is_asked_for),
 		cmocka_unit_test(options_are_found_again),
+		cmocka_unit_test(help_texts_follow_the_style_rules),
+		cmocka_unit_test(group_names_and_aliases_are_unambiguous),
+		cmocka_unit_test(
+			help_is_wrapped_by_columns_and_keeps_options_inline),
+		cmocka_unit_test(markdown_shows_special_characters_literally),
+		cmocka_unit_test(
+			the_configuration_reference_has_defaults_and_chain_keys),
 		cmocka_unit_test(numbers_are_taken_as_they_are_shown),
 		cmocka_unit_test(ids_are_taken_as_they_are_shown),
 		cmocka_unit_test(an_id_that_may_be_several_names_some_of_them),

@@ -1,0 +1,390 @@
+#include "cli/docgen/tables.h"
+
+#include "base/assert.h"
+#include "cli/core/commands.h"
+#include "config/config.h"
+
+#include <inttypes.h>
+
+/* --- bcai-gov --- */
+
+const char DOC_CLI_DESCRIPTION[] =
+	"bcai-gov is the command line of a BCAI governance network. It "
+	"connects to a local node through the admin socket, or to a remote "
+	"node with --node. It signs transactions locally, with a key from the "
+	"key directory, and never sends a secret key to the node. Results go "
+	"to standard output and all other messages to standard error. With -o "
+	"json, a failure is also printed to standard output, as the object "
+	"{\"error\": {code, name, message, hint}}.";
+
+const char DOC_CLI_ACTIONS[] =
+	"Actions specify what a proposal or a council act does when it is "
+	"executed. Either all of its actions take effect or none does. Pass "
+	"each action as one shell argument, for example --action \"parameter "
+	"vote.min_stake=2000000\". The option --revert takes the actions that "
+	"undo a council act, in the same form. KEY is a key name or a public "
+	"key, NODE is the public key of a node, and CHAIN is an EVM chain ID.";
+
+const struct doc_entry DOC_CLI_EXITS[] = {
+#define EXIT_ENTRY(symbol, number, doc) {#number, doc},
+	CLI_EXITS(EXIT_ENTRY)
+#undef EXIT_ENTRY
+		{NULL, NULL}};
+
+const struct doc_entry DOC_CLI_ENVIRONMENT[] = {
+	{"BCAI_GOV_DATA_DIR",
+	 "Data directory, unless --data-dir is given (default: ~/.bcai-gov, or "
+	 "/var/lib/bcai-gov for the user whose home directory that is)"},
+	{"BCAI_GOV_SOCKET", "Admin socket, unless --socket is given (default: "
+			    "admin.sock in the data directory)"},
+	{"BCAI_GOV_KEYS", "Key directory, unless --keys is given (default: "
+			  "keys in the data directory)"},
+	{"BCAI_GOV_NODE", "URL of a node to query over HTTP(S), unless --node "
+			  "or --socket is given"},
+	{"BCAI_GOV_CA_FILE",
+	 "TLS certificate to trust for that node, unless --ca-file is given"},
+	{"BCAI_GOV_PASSPHRASE",
+	 "Passphrase of the key, unless --passphrase-file is given. Without "
+	 "either, the command prompts on the terminal"},
+	{"NO_COLOR", "If set, output is not coloured"},
+	{NULL, NULL}};
+
+/* --- bcai-govd --- */
+
+const char DOC_DAEMON_DESCRIPTION[] =
+	"bcai-govd runs a validator or observer node in the foreground. It "
+	"logs to standard error, or to log_file if that is set. Settings come "
+	"from four sources, each of which overrides the ones before it: the "
+	"defaults, the configuration file, the environment and the command "
+	"line. The configuration file is config.yaml in the data directory, "
+	"unless --config names another file. An unknown key is an error; the "
+	"message gives its line and column and suggests the closest known key. "
+	"Core dumps are disabled because they would contain credentials.";
+
+const struct doc_entry DOC_DAEMON_OPTIONS[] = {
+	{"-c, --config FILE", "Read this YAML configuration file (default: "
+			      "config.yaml in the data directory)"},
+	{"-d, --data-dir DIR", "Store the node's data in this directory"},
+	{"--set KEY=VALUE", "Override a setting (repeatable)"},
+	{"--check-config", "Check the configuration and the local files that "
+			   "it refers to, then exit"},
+	{"--print-config",
+	 "Print each setting with its value and source, then exit"},
+	{"-V, --version", "Print the release, the commit if it is known, and "
+			  "the supported protocol versions and data schemas"},
+	{NULL, NULL}};
+
+const struct doc_entry DOC_DAEMON_SIGNALS[] = {
+	{"TERM, INT", "Finish pending work, flush data to disk and stop"},
+	{"HUP",
+	 "Reload the configuration and the TLS certificate, and reopen "
+	 "log_file. Changes to log_level, log_format, log_file and node_name "
+	 "apply immediately. Other changed settings are listed in the log and "
+	 "apply after a restart. An invalid configuration is ignored"},
+	{NULL, NULL}};
+
+const struct doc_entry DOC_DAEMON_EXITS[] = {
+	{"0", "Clean shutdown"},
+	{"1", "A failure that may be temporary, such as a full disk or a port "
+	      "in use. Start the node again"},
+	{"20", "Double-sign protection stopped the node: its key is also "
+	       "signing on another machine, or a quorum has certified "
+	       "conflicting or invalid blocks"},
+	{"21", "Stored data is corrupt"},
+	{"22",
+	 "The data was written by an incompatible release, or the network uses "
+	 "a protocol version that this release does not support"},
+	{"23", "Another process is using the data directory"},
+	{"78", "The configuration, the genesis or the node key is invalid or "
+	       "cannot be read"},
+	{NULL, NULL}};
+
+const struct doc_entry DOC_DAEMON_ENVIRONMENT[] = {
+	{"BCAI_GOVD_KEY",
+	 "Value of the setting KEY. Write the name in capitals, with an "
+	 "underscore for a dot: BCAI_GOVD_LOG_LEVEL=debug, "
+	 "BCAI_GOVD_HTTP_LISTEN=127.0.0.1:8080"},
+	{"BCAI_GOV_PASSPHRASE",
+	 "Passphrase of the node key, unless passphrase_file is set. Without "
+	 "either, the daemon prompts on the terminal"},
+	{NULL, NULL}};
+
+const struct doc_entry DOC_DAEMON_FILES[] = {
+	{"genesis.json", "Genesis, which defines the network"},
+	{"config.yaml", "Configuration. The Debian package makes it a link to "
+			"/etc/bcai-gov/config.yaml"},
+	{"alerts.json", "Delivery state of alerts: sent or pending"},
+	{"keys/node.key", "Node key"},
+	{"keys/chain.key",
+	 "EVM key with which a validator signs for the chains in main_chain"},
+	{"keys/payer.key", "EVM key that pays for gas on those chains"},
+	{"keys/sign.log",
+	 "Sign log: the write-ahead log of signed votes, which prevents double "
+	 "signing. While the key is in use, never delete this file or restore "
+	 "an older copy"},
+	{"db", "Blocks and state"},
+	{"snapshots", "State snapshots taken at checkpoints, for joining nodes "
+		      "and for backups"},
+	{"stopped",
+	 "Reason why the node stopped itself, kept until the next start"},
+	{"backed-up", "Time of the last backup that was written and verified"},
+	{"peers.json", "Address book of peers"},
+	{"audit.log", "Hash-chained log of the changes requested through the "
+		      "admin socket, and of who requested them"},
+	{"anchors.log",
+	 "Hash-chained log of anchors, in a network without a main chain"},
+	{"chain-ID.*", "Transactions sent to the EVM chain with this ID, and "
+		       "the position up to which the chain has been read"},
+	{"admin.sock", "Admin socket"},
+	{NULL, NULL}};
+
+/* --- Settings --- */
+
+static const struct doc_setting NODE[] = {
+	{"data_dir",
+	 "Directory for the node's data. The option --data-dir also sets it",
+	 NULL},
+	{"node_name",
+	 "Name shown by status and in each log line: up to 31 letters, digits, "
+	 "dots, dashes and underscores",
+	 "none"},
+	{"role",
+	 "auto: validate whenever the node is in the validator set. observer: "
+	 "never validate",
+	 NULL},
+	{"keep", "Retention period for blocks: all, or a duration such as 90d",
+	 NULL},
+	{"passphrase_file", "File that contains the passphrase of the node key",
+	 "BCAI_GOV_PASSPHRASE, or a prompt"},
+	{"socket", "Path of the admin socket",
+	 "admin.sock in the data directory"},
+	{"socket_ro",
+	 "Path of a second, read-only socket that every local user may connect "
+	 "to",
+	 "none"},
+	{"socket_group",
+	 "Group whose members may operate the node through the admin socket",
+	 "none"},
+	{NULL, NULL, NULL}};
+
+static const struct doc_setting PEERS[] = {
+	{"listen",
+	 "HOST:PORT on which to accept peers. Port 0 selects a free port. With "
+	 "0.0.0.0 or [::], the node listens on all interfaces and learns its "
+	 "address from its peers",
+	 NULL},
+	{"advertise",
+	 "HOST:PORT to announce to peers. Set it if the address that peers see "
+	 "does not lead back to the node, which the log reports",
+	 "the listen address"},
+	{"bootstrap",
+	 "List of PUBKEY@HOST:PORT to connect to first. All machines can share "
+	 "one list, because a node skips its own entry",
+	 "none"},
+	{"strangers",
+	 "allow: accept any peer. refuse: accept only validators and bootstrap "
+	 "peers",
+	 NULL},
+	{NULL, NULL, NULL}};
+
+static const struct doc_setting LOGGING[] = {
+	{"log_level",
+	 "error, warn, info or debug, or a comma-separated list of "
+	 "SUBSYSTEM=LEVEL",
+	 NULL},
+	{"log_format", "text or json", NULL},
+	{"log_file", "File to append the log to", "standard error"},
+	{NULL, NULL, NULL}};
+
+static const struct doc_setting THROUGHPUT[] = {
+	{"workers",
+	 "Number of threads that verify signatures. 0 starts one per CPU core",
+	 NULL},
+	{"check_signatures",
+	 "Which transaction signatures a validator verifies itself. all: every "
+	 "signature. share: only its assigned share; for the rest it relies on "
+	 "attestations from validators with more than a third of the voting "
+	 "power. auto: like all, but like share under load",
+	 NULL},
+	{"batch_age_ms",
+	 "Minimum time for which transactions are collected into a batch. The "
+	 "node builds the batch once this time has passed and its previous "
+	 "batch is in a proposed block",
+	 NULL},
+	{"batch_bytes",
+	 "Size at which a transaction batch is built without further waiting",
+	 NULL},
+	{"batch_txs",
+	 "Number of transactions at which a batch is built without further "
+	 "waiting",
+	 NULL},
+	{"pool_bytes",
+	 "Memory limit of the mempool, which stores transactions that are not "
+	 "yet finalised",
+	 NULL},
+	{"account_rate",
+	 "Transactions per second that one account may submit, and the size of "
+	 "its burst. 0 disables the limit",
+	 NULL},
+	{"connection_rate",
+	 "Transactions per second that one socket connection or one peer may "
+	 "submit, and the size of its burst. 0 disables the limit",
+	 NULL},
+	{"write_bytes",
+	 "Limit for data that is queued for writing to disk. Above a quarter "
+	 "of it, the node accepts no new work",
+	 NULL},
+	{NULL, NULL, NULL}};
+
+static const struct doc_setting HTTP[] = {
+	{"http.listen", "ADDRESS:PORT of the HTTP listener", "no listener"},
+	{"http.cert",
+	 "Certificate chain in PEM format, which enables HTTPS. SIGHUP reloads "
+	 "it",
+	 "plain HTTP"},
+	{"http.key",
+	 "Private key of the certificate, in PEM format and not encrypted",
+	 "none"},
+	{"http.hosts",
+	 "List of host names to serve, in addition to IP addresses, localhost "
+	 "and the names in the certificate",
+	 "none"},
+	{"http.trusted_proxies",
+	 "List of addresses or ranges whose X-Forwarded-For header is trusted",
+	 "none"},
+	{"http.web_root", "Directory to serve instead of the built-in web app",
+	 "none"},
+	{"http.connections", "Maximum number of connections in total", NULL},
+	{"http.idle_connections",
+	 "Maximum number of connections that are kept alive between requests",
+	 NULL},
+	{"http.timeout_ms",
+	 "Time that a client may take to send a request or read a response, or "
+	 "may remain idle",
+	 NULL},
+	{"http.client_connections",
+	 "Maximum number of connections per client. 0 disables the limit",
+	 NULL},
+	{"http.prefix_connections",
+	 "Maximum number of connections per prefix. 0 disables the limit",
+	 NULL},
+	{"http.client_rate",
+	 "Requests per second per client. 0 disables the limit", NULL},
+	{"http.prefix_rate",
+	 "Requests per second per prefix. 0 disables the limit", NULL},
+	{"http.submit_rate",
+	 "Transactions per second per client. 0 disables the limit", NULL},
+	{NULL, NULL, NULL}};
+
+static const struct doc_setting MONITORING[] = {
+	{"metrics.listen",
+	 "ADDRESS:PORT of a separate plain HTTP listener that serves only "
+	 "/metrics",
+	 "no listener"},
+	{"metrics.allow",
+	 "List of addresses or ranges that may read /metrics, in addition to "
+	 "loopback",
+	 "only loopback at http.listen, everyone at metrics.listen"},
+	{"dashboard.nodes",
+	 "List of other nodes' URLs, such as https://HOST:PORT, to include in "
+	 "this node's /dashboard page. The list is public",
+	 "none"},
+	{NULL, NULL, NULL}};
+
+static const struct doc_setting NOTIFICATIONS[] = {
+	{"alerts.command",
+	 "Absolute path of a program to run for each alert. It receives the "
+	 "alert as JSON on standard input",
+	 "none"},
+	{"alerts.webhook", "URL to which each alert is posted as JSON", "none"},
+	{"alerts.ping",
+	 "URL to which the node posts a heartbeat for as long as it runs and "
+	 "its alerts are delivered",
+	 "none"},
+	{"alerts.severity",
+	 "Lowest severity to send: info, warning or critical", NULL},
+	{"alerts.omit",
+	 "List of alert rules and detectors whose alerts are not sent", "none"},
+	{"alerts.repeat",
+	 "Interval at which an alert that is still firing is sent again, or "
+	 "never",
+	 NULL},
+	{"alerts.ping_every", "Interval between heartbeats", NULL},
+	{"alerts.timeout_ms",
+	 "Time limit for the command and for each HTTP request", NULL},
+	{"alert_drill_s",
+	 "For alert drills: no rule waits longer than this many seconds before "
+	 "it fires. 0 disables the drill",
+	 NULL},
+	{NULL, NULL, NULL}};
+
+static const struct doc_setting CHAINS[] = {
+	{"main_chain", "List of EVM chains, with the main chain first", "none"},
+	{"chain_id", "EVM chain ID", NULL},
+	{"endpoints", "List of the URLs of the chain's RPC endpoints", NULL},
+	{"gateway", "Address of the gateway contract", NULL},
+	{"treasury", "Address of the treasury contract", NULL},
+	{"vault", "Address of the vault contract", NULL},
+	{"parameters", "Address of the parameters contract", NULL},
+	{"token", "Address of the token contract", NULL},
+	{"payer", "Name of the EVM key that pays for gas", NULL},
+	{"fee_cap_gwei", "Maximum price per unit of gas, in gwei", NULL},
+	{"resend_ms",
+	 "Time after which a pending transaction is sent again with a higher "
+	 "fee",
+	 NULL},
+	{"finality_depth",
+	 "Number of blocks after which a block counts as finalised. 0 uses the "
+	 "finalised block that the chain reports",
+	 NULL},
+	{"start_block", "First block that can contain events of the contracts",
+	 NULL},
+	{"stagger_ms",
+	 "Delay between one validator's attempt to relay and the next "
+	 "validator's attempt",
+	 NULL},
+	{"calls_per_day",
+	 "Daily budget of calls to the RPC endpoints. Routine polling slows "
+	 "down to stay within it. 0 disables the budget",
+	 NULL},
+	{NULL, NULL, NULL}};
+
+const struct doc_section DOC_SETTINGS[] = {
+	{"Node", NULL, NODE},
+	{"Peers", NULL, PEERS},
+	{"Logging", NULL, LOGGING},
+	{"Throughput", NULL, THROUGHPUT},
+	{"HTTP",
+	 "The HTTP listener serves the web app and the public API. In the "
+	 "file, these keys may also be nested under http. A client is one IPv4 "
+	 "address or one IPv6 /64. A prefix is an IPv4 /24 or an IPv6 /48.",
+	 HTTP},
+	{"Monitoring",
+	 "In the file, these keys may also be nested under metrics and "
+	 "dashboard.",
+	 MONITORING},
+	{"Notifications",
+	 "In the file, the keys that start with \"alerts.\" may also be nested "
+	 "under alerts.",
+	 NOTIFICATIONS},
+	{"EVM chains",
+	 "Each entry of main_chain is a mapping with the other keys of this "
+	 "section. The command \"bcai-gov chain deploy\" writes the entry. A "
+	 "validator also needs the EVM keys named chain and payer.",
+	 CHAINS},
+	{NULL, NULL, NULL}};
+
+struct doc_values doc_values_of(const struct doc_setting *setting)
+{
+	struct doc_values values = {.preset = setting->unset};
+	struct config_limits limits;
+	const bool is_known = config_limits_of(&limits, setting->key);
+
+	assert(is_known);
+	if (limits.preset && limits.preset[0])
+		values.preset = limits.preset;
+	if (limits.most > 0 && limits.most < UINT64_MAX)
+		snprintf(values.range, sizeof(values.range),
+			 "%" PRIu64 " to %" PRIu64, limits.least, limits.most);
+	return values;
+}

@@ -1,0 +1,152 @@
+"""The help pages of bcai-gov, command aliases, and the generated references."""
+
+import pathlib
+import re
+import subprocess
+
+import pytest
+
+from lib import public_names
+from lib.usage import Help
+
+COLUMNS, LINES = 80, 24
+USAGE_ERROR = 3
+ALIASES = {"key recall": "key recover-sign-log", "monitor board": "monitor grafana",
+           "chain terms": "chain policy"}
+
+
+@pytest.fixture
+def program(context):
+    return pathlib.Path(context.build, "bcai-gov")
+
+
+def run(program, line, expect=0):
+    done = subprocess.run([program, *line.split()], stdin=subprocess.DEVNULL,
+                          capture_output=True, text=True, timeout=60)
+    assert done.returncode == expect, (line, done.stdout, done.stderr)
+    return done.stderr if expect else done.stdout
+
+
+def listed(page):
+    """The commands in a help page."""
+    return re.findall(r"^  ([a-z][a-z-]*(?: [a-z-]+)?) +[A-Z]", page, re.M)
+
+
+def too_wide(page):
+    return [line for line in page.splitlines() if len(line) > COLUMNS]
+
+
+def test_help_overview_and_groups(program):
+    """The overview fits one screen, and its groups list every command once."""
+    overview = run(program, "--help")
+    assert len(overview.splitlines()) < LINES
+    assert run(program, "help") == run(program, "-h") == overview
+    assert run(program, "", expect=USAGE_ERROR) == overview
+    everything = run(program, "help --all")
+    assert "--data-dir DIR" in everything
+    assert not too_wide(overview + everything)
+
+    table = overview.split("Command groups:\n")[1].split("\n\n")[0]
+    commands = []
+    for group in re.findall(r"  ([a-z]+) +[A-Z]", table):
+        page = run(program, f"help {group}")
+        assert page == run(program, f"{group} --help")
+        commands += listed(page)
+    assert sorted(commands) == sorted(listed(everything))
+    assert len(commands) == len(set(commands)) > 100
+
+
+def test_help_of_first_words(program):
+    """A first word lists its subcommands, after its own help if it is a command."""
+    commands = listed(run(program, "help --all"))
+    for word in {name.split()[0] for name in commands if " " in name}:
+        page = run(program, f"{word} --help")
+        assert page == run(program, f"help {word}")
+        assert page.startswith(f"usage: bcai-gov {word} ") == (word in commands)
+        assert listed(page.split("Subcommands of")[1]) == [
+            name for name in commands if name.startswith(f"{word} ")]
+
+
+def test_help_of_every_command(program):
+    """Both forms print the same page, within 80 columns."""
+    for name in listed(run(program, "help --all")):
+        page = run(program, f"help {name}")
+        assert page == run(program, f"{name} --help")
+        assert page.startswith(f"usage: bcai-gov {name}")
+        assert "(default: 30)" in page
+        assert not too_wide(page)
+
+
+@pytest.mark.parametrize("line, message", [
+    ("help governence", 'did you mean "governance"?'),
+    ("helth --help", 'did you mean "health"?'),
+    ("help key nwe", 'did you mean "key new"?'),
+    ("key frobnicate --help", "the subcommands are: new, show"),
+    ("key", "key needs a subcommand: new, show"),
+    ("setup", '"bcai-gov help setup" lists its commands'),
+    ("help xxxxxxxxxx", '"bcai-gov help --all" lists all commands'),
+])
+def test_help_suggests_a_name(program, line, message):
+    """An unknown command or group is a usage error with a suggestion."""
+    assert message in run(program, line, expect=USAGE_ERROR)
+
+
+def test_help_aliases(program):
+    """A released name runs the renamed command, and the test tools know it."""
+    book = Help(program)
+    assert book.aliases == ALIASES
+    names = set(public_names.command_line_names(program.parent))
+    for alias, name in ALIASES.items():
+        assert alias not in book.commands
+        page = run(program, f"{alias} --help")
+        assert page.startswith(f"usage: bcai-gov {alias}")
+        assert f"\nAlias of: {name}\n" in page
+        assert book.options(page) == book.options(run(program, f"help {name}"))
+        assert book.used(alias.split()) == {name}
+        assert {f"command {alias}", f"command {name}"} <= names
+    assert "option chain terms --retry" in names
+    assert run(program, "monitor board") == run(program, "monitor grafana")
+
+
+@pytest.mark.parametrize("words, offered", [
+    (["hel"], ["help"]),
+    (["help", "gov"], ["governance"]),
+    (["help", "--a"], ["--all"]),
+    (["key", "rec"], ["recover-sign-log"]),
+    (["chain", "policy", "--ret"], ["--retry"]),
+    (["chain", "terms", "--ret"], ["--retry"]),
+])
+def test_help_completion(program, words, offered):
+    """Completion offers help topics and current names, and knows an alias's options."""
+    script = run(program, "completion bash") + \
+        'COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _bcai_gov; echo "${COMPREPLY[@]}"'
+    done = subprocess.run(["bash", "--norc", "-c", script, "bash", "bcai-gov", *words],
+                          capture_output=True, text=True, check=True, timeout=60)
+    assert done.stdout.split() == offered
+
+
+def test_help_references(context, program):
+    """The references cover every command and option, in well-formed tables."""
+    pages = {name: (context.source / f"doc/reference/{name}.md").read_text("utf-8")
+             for name in ("cli", "configuration", "rpc", "errors")}
+    sections = dict(re.findall(r"^### (.+)\n((?:(?!##).*\n)*)", pages["cli"], re.M))
+    book = Help(program)
+    assert sections.keys() == book.commands.keys()
+    for name, options in book.commands.items():
+        assert all(f"| `{option}" in sections[name] for option in options), name
+    for name in "cli", "rpc":
+        assert "`delegate list` calls the method `delegation.list`" in pages[name]
+    for name, page in pages.items():
+        for table in re.findall(r"(?:^\|.*\n)+", page, re.M):
+            widths = {len(re.findall(r"(?<!\\)\|", row)) for row in table.splitlines()}
+            assert len(widths) == 1, (name, table)
+
+
+def test_help_hints_fit_the_error(context, program):
+    """An unusable passphrase file and a failed config check are reported accurately."""
+    at = f"--data-dir {context.folder}"
+    error = run(program, f"{at} key new a --encrypt --passphrase-file /dev/zero", expect=4)
+    assert "no usable one was given: /dev/zero" in error
+    error = run(program, f"{at}/missing config check", expect=6)
+    assert "does not exist" in error
+    assert "describes each setting" in error
