@@ -1,46 +1,49 @@
-# The configuration of the node in /var/lib/bcai-gov, whose config.yaml is a
-# link to this file. The service and the command line both read it, and
-# "init", "join" and "chain deploy" add their settings at its end.
+# Configuration of the node in /var/lib/bcai-gov, where config.yaml is a link
+# to this file. The service and the command line both read it. The commands
+# "init", "join" and "chain deploy" append their settings to it.
 #
-# To set a key, take the # away from its line. "man bcai-govd" has every key.
-# Afterwards:
+# To change a setting, uncomment its line. "man bcai-govd" describes every
+# setting. Then check the file and restart the node:
 #
 #   runuser -u bcai-gov -- bcai-gov config check
 #   systemctl restart bcai-govd
 
-# A word for people, in "status" and in each line of the log.
+# Name of this node in "status" and in each log line.
 #node_name: library
 
-# Where peers reach this node. Without these two it only dials out.
+# Addresses to listen on and to announce to peers. Without them, other machines
+# cannot connect to this node; it only makes outgoing connections.
 #listen: 0.0.0.0:7946
 #advertise: gov.example.org:7946
 
-# "observer" never validates, whatever the network decides.
+# With "observer", the node never validates, even if it is in the validator set.
 #role: auto
 
-# "refuse" lets in only validators and the peers of "bootstrap".
+# With "refuse", only validators and the peers in "bootstrap" may connect.
 #strangers: allow
 
-# How long blocks are kept: all, or a time like 90d. One node of the network
-# should keep all.
+# Retention period for blocks: all, or a duration such as 90d. At least one node
+# in the network should keep all blocks.
 #keep: all
 
-# Members of this group may operate the node. Without it they may only read.
+# Members of this group may operate the node. If it is not set, they have
+# read-only access.
 #socket_group: bcai-gov
 
 # The log goes to the journal: journalctl -u bcai-govd
 #log_level: info
 #log_format: text
 
-# Whom the node tells when something is wrong. "bcai-gov monitor test" tries it.
+# Destinations for alerts and heartbeats. "bcai-gov monitor test" sends a test
+# alert.
 #alerts.webhook: https://chat.example.org/hooks/SECRET
 #alerts.ping: https://ping.example.org/SECRET
 
-# Metrics for a Prometheus on this machine.
+# Metrics listener for a Prometheus server on this machine.
 #metrics.listen: 127.0.0.1:9464
 
-# The web app and the public API, here for a proxy on this machine that does
-# TLS. Serve members from observers, not from validators.
+# The web app and the public API, in this example behind a local proxy that
+# terminates TLS. Serve members from observers, not from validators.
 #http:
 #  listen: 127.0.0.1:8080
 #  hosts: [vote.example.org]
