@@ -15,7 +15,6 @@ EXTRA_DIST += contrib/config.yaml \
 	contrib/debian/control \
 	contrib/debian/copyright \
 	contrib/debian/dirs \
-	contrib/debian/docs \
 	contrib/debian/install \
 	contrib/debian/postinst \
 	contrib/debian/postrm \

@@ -1,4 +1,4 @@
-EXTRA_DIST += $(srcdir)/doc/*.md doc/adr doc/guide doc/internals \
+EXTRA_DIST += $(srcdir)/doc/*.md doc/adr doc/guide doc/images doc/internals \
 	doc/operations doc/reference doc/spec
 
 # What the pages say in tables is what the code says.

@@ -1,4 +1,4 @@
-"""Options and fixtures of the process tests. See tests/README.md."""
+"""Options and fixtures of the process tests. See doc/internals/testing.md."""
 
 import os
 import pathlib
