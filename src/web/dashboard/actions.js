@@ -1,4 +1,5 @@
-// What an operator can do. Each is asked for once more, and the node decides.
+// Operator actions of the dashboard. Each action needs confirmation in a
+// dialog. The node, not this page, checks that the caller is authorised.
 import { byId, fill, h } from "../lib/dom.js";
 import { isRefusal } from "../protocol/errors.js";
 import { button, notice, said } from "../parts/basics.js";
@@ -12,42 +13,42 @@ import { messageOf } from "./nodes.js";
 const ACTIONS = {
 	"peer.add": {
 		verb: "Add a peer",
-		effect: "The node puts it into its address book and dials it.",
+		effect: "The node adds the peer to its address book and connects to it.",
 		field: { name: "address", label: "PUBKEY@host:port" },
 	},
 	"peer.ban": {
 		verb: "Ban",
 		whom: " this peer",
-		effect: "The node closes its link to this peer and refuses it.",
+		effect: "The node disconnects from this peer and refuses its connections.",
 		field: {
 			name: "for_ms",
-			label: "For how long",
-			choices: { "An hour": "3600000", "A day": "86400000", "For good": "" },
+			label: "Duration",
+			choices: { "An hour": "3600000", "A day": "86400000", "Permanently": "" },
 		},
 		grave: true,
 	},
 	"peer.unban": {
 		verb: "Unban",
 		whom: " this peer",
-		effect: "The node takes it again.",
+		effect: "The node accepts connections from this peer again.",
 	},
 	"log.level": {
 		verb: "Set the log level",
-		effect: "It holds until the node starts again.",
+		effect: "The new level applies until the node restarts.",
 		field: { name: "level", label: "error, warn, info, debug or SUBSYSTEM=LEVEL" },
 	},
 	"db.compact": {
 		verb: "Compact the store",
-		effect: "The node goes on running while it gives unused space back.",
+		effect: "The node keeps running while it frees unused disk space.",
 	},
 	"execution.retry": {
 		verb: "Retry",
 		whom: " this execution",
-		effect: "The node sends it to the chain now, and its payer pays the fee.",
+		effect: "The node submits the chain batch now. Its payer account pays the fee.",
 	},
 	"node.stop": {
 		verb: "Stop the node",
-		effect: "This page cannot start it again.",
+		effect: "You cannot restart the node from this page.",
 		grave: true,
 	},
 };
@@ -77,7 +78,8 @@ const control = ({ choices }) =>
 			)
 		: h("input", { id: "field", required: true, spellcheck: "false" });
 
-/** What the node would go without. @param {Watched} node @param {string} method
+/** A warning if the action stops or bans a validator.
+ * @param {Watched} node @param {string} method
  * @param {Record<string, string>} params */
 function stakes({ overview }, method, params) {
 	const key = method === "node.stop" ? overview?.node_id : params.node_id;
@@ -111,7 +113,7 @@ export function confirmAction(node, method, params) {
 			fill(cancel, "Close").focus();
 		} catch (error) {
 			const unsure = isRefusal(error, "timeout", "unreachable");
-			const words = unsure ? "It may or may not be done: " : "Not done: ";
+			const words = unsure ? "Outcome unknown; check before you retry: " : "Failed: ";
 			fill(outcome, notice("bad", h("p", "", words, said(messageOf(error)))));
 			go.disabled = false;
 		}

@@ -1,4 +1,5 @@
-// `#/NODE/VIEW` shows a view of one node, counted from 1; without it, all nodes.
+// Entry point and router of the dashboard. `#/NODE/VIEW` shows one view of a
+// node, where NODE counts from 1. Without a fragment, the page lists all nodes.
 import { byId, focusOn, h } from "../lib/dom.js";
 import { badge, notice, quiet, said, withoutOverrides } from "../parts/basics.js";
 import { confirmAction } from "./actions.js";
@@ -18,10 +19,10 @@ const ACCESS = new Map([
 	["operator", "Operator"],
 ]);
 const PUBLIC =
-	"This is only what is public. It does not say that all is well with the machine.";
+	"This view shows public information only. It does not show the health of the machine.";
 const DISAGREEMENTS_SHOWN = 3;
 
-/** `node` is undefined on the page of all. */
+/** The selected node and view. `node` is undefined on the list of all nodes. */
 function place() {
 	const [, number, view] = location.hash.split("/");
 	const at = nodes.length === 1 ? 0 : Number(number) - 1;
@@ -33,7 +34,7 @@ function place() {
 /** @param {Watched} node */
 const troubles = (node) =>
 	node.problem
-		? ["No answer"]
+		? ["No response"]
 		: (overviewOf(node)?.lines ?? [])
 				.filter(({ level }) => level === "critical" || level === "warning")
 				.map(({ question, answer }) => `${question} ${answer}`);
@@ -61,7 +62,7 @@ function header() {
 				{ id: "brand", href: "#/" },
 				h("img", { src: "/icon.svg", alt: "", width: 26, height: 26 }),
 				h("span", "", nodes.length > 1 ? `All ${nodes.length} nodes` : "Dashboard"),
-				nodes.length > 1 && troubled > 0 && badge("bad", `${troubled} to look at`),
+				nodes.length > 1 && troubled > 0 && badge("bad", `${troubled} with problems`),
 			),
 			node && h("nav", { "aria-label": "Views" }, links),
 		),
@@ -89,7 +90,7 @@ function nodePage(node, view) {
 				"card",
 				h("p", "answer", silence(node)),
 				node.problem && h("p", "", said(node.label), ": ", said(node.problem)),
-				quiet("No figures are shown until it answers. The page goes on asking."),
+				quiet("No data is shown until the node responds. The page keeps retrying."),
 			),
 		];
 	}
@@ -108,7 +109,7 @@ function fleetPage() {
 		h("h1", nodes.length ? "unseen" : "", nodes.length ? "All nodes" : "Dashboard"),
 		nodes.length > 0 && h("div", "card all", nodeRows(nodes)),
 		hasPublic &&
-			quiet("Of nodes that are asked by URL only what is public is shown, and no alert about their machines."),
+			quiet("Nodes that are queried by URL show public information only, without alerts about their machines."),
 	];
 }
 
@@ -134,12 +135,13 @@ function content() {
 	} catch (error) {
 		return [
 			h("h1", "", said(node?.name ?? "Dashboard")),
-			notice("bad", `Its answer cannot be read: ${messageOf(error)}`),
+			notice("bad", `The node's response cannot be read: ${messageOf(error)}`),
 		];
 	}
 }
 
-/** In the tab's title, and to a screen reader when it changes. */
+/** Reports problems in the tab's title, and to screen readers when they
+ * change. */
 function announce() {
 	const { node } = place();
 	const news = withoutOverrides(
@@ -161,7 +163,7 @@ function draw() {
 
 let isDue = false;
 
-/** Many nodes' answers are drawn together. */
+/** Schedules a redraw. Responses that arrive within 100 ms share one redraw. */
 function changed() {
 	if (!isDue) setTimeout(draw, 100);
 	isDue = true;

@@ -1,5 +1,5 @@
-// The nodes of the page, and how each is asked: through `bcai-gov dashboard`,
-// or by the browser itself.
+// The monitored nodes and their polling. Requests go either through `bcai-gov
+// dashboard` or directly from the browser to each node.
 import { withoutOverrides } from "../parts/basics.js";
 import { Refusal } from "../protocol/errors.js";
 import { pause } from "../protocol/http.js";
@@ -21,27 +21,30 @@ import { pause } from "../protocol/http.js";
 
 const EVERY_MS = 1000;
 const PATIENCE_MS = 5000;
-/** The command gives up by itself, and says why. */
+/** Longer, because `bcai-gov dashboard` has its own timeout and reports the
+ * cause. */
 const CONSOLE_PATIENCE_MS = 35_000;
 const FRESH_MS = 8000;
 const KEY = "dashboard-key";
 const OVERVIEW_BYTES = 64 << 10;
-/** Room for the overviews of 64 nodes. */
+/** Large enough for the overviews of 64 nodes. */
 const ANSWER_BYTES = 5 << 20;
 const MESSAGE_LETTERS = 300;
 const TOPICS = ["finality", "margin", "signing", "attention", "votes"];
 
 /** @type {Watched[]} */
 export const nodes = [];
-/** `problem` keeps the whole page from knowing anything. */
+/** The data source. `problem` is an error that affects all nodes. */
 export const source = { isConsole: false, problem: "" };
 
-/** Only what is fresh: a device that slept holds old answers.
+/** The node's overview, or null if it is stale, for example after the device
+ * has slept.
  * @param {Watched} node */
 export const overviewOf = (node) =>
 	Math.abs(Date.now() - node.heardAt) < FRESH_MS ? node.overview : null;
 
-/** Of bounded size, and no text of it turns its neighbours round.
+/** Parses a JSON response of limited size. Removes bidirectional overrides
+ * from all strings, so that they cannot reorder the surrounding text.
  * @param {Response} response */
 async function readJson({ body }) {
 	let size = 0;
@@ -65,8 +68,8 @@ async function fetchJson(url, options, patienceMs) {
 		response = await fetch(url, { ...options, signal, cache: "no-store" });
 		answer = await readJson(response);
 	} catch {
-		const why = response ? "its answer cannot be read" : "it cannot be reached";
-		throw new Refusal("unreachable", signal.aborted ? "no answer in time" : why);
+		const why = response ? "the response cannot be read" : "connection failed";
+		throw new Refusal("unreachable", signal.aborted ? "request timed out" : why);
 	}
 	if (response.ok && answer) return answer;
 	const { message = `status ${response.status}`, data } = answer?.error ?? {};
@@ -89,7 +92,8 @@ const asker =
 			patienceMs,
 		);
 
-/** Moves the link's secret out of the address, where it would be copied. */
+/** Moves the access token from the URL to session storage, so that it is not
+ * copied with the URL. */
 export function takeKey() {
 	const key = /^#key=([0-9a-f]+)$/.exec(location.hash)?.[1];
 	if (!key) return;
@@ -107,8 +111,9 @@ const hasTexts = (value, ...names) => names.every((name) => typeof value?.[name]
 /** @param {any} value */
 const hasHeight = (value) => hasTexts(value, "height") && /^\d{1,20}$/.test(value.height);
 
-/** All that is shown beside other nodes, or compared with theirs: one node must
- * not take the page from the others. @param {any} o */
+/** Validates every field that is shown beside other nodes or compared with
+ * them, so that one bad response cannot break the whole page.
+ * @param {any} o */
 const isOverview = (o) =>
 	hasTexts(o, "name", "version", "genesis_hash", "strip") &&
 	hasHeight(o) &&
@@ -123,7 +128,7 @@ const isOverview = (o) =>
 
 /** @param {Watched} node @param {any} answer */
 function take(node, answer) {
-	if (!isOverview(answer)) return silence(node, "its answer is no overview");
+	if (!isOverview(answer)) return silence(node, "the response is not a valid node overview");
 	node.overview = answer;
 	node.name = answer.name || node.label;
 	node.problem = null;
@@ -159,7 +164,8 @@ async function followNode(node, changed) {
 	}
 }
 
-/** One request for all: a browser has only six connections to a server.
+/** Polls all nodes with one request, because a browser opens at most six
+ * connections to a server.
  * @param {() => void} changed */
 async function followConsole(changed) {
 	for (;;) {
@@ -192,7 +198,7 @@ export async function follow(changed) {
 		try {
 			told = await fetchJson("/dashboard/nodes.json", {}, PATIENCE_MS);
 		} catch (error) {
-			source.problem = `The server of this page: ${messageOf(error)}`;
+			source.problem = `Cannot load the list of nodes from this server: ${messageOf(error)}`;
 			changed();
 			await pause(EVERY_MS);
 		}

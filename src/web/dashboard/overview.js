@@ -1,4 +1,5 @@
-// The five lines of one node, and a row of them for each of many.
+// The overview: five status lines for a single node, or a table with one row
+// per node.
 import { h } from "../lib/dom.js";
 import { decimal, percent, roughly, share } from "../lib/format.js";
 import { quiet, said } from "../parts/basics.js";
@@ -8,15 +9,15 @@ import { keyOf, meter, silence, state, strip, toneOf } from "./shapes.js";
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Overview, Vote, Watched } from "./nodes.js" */
 
-const HEADS = ["Finalising", "May fail", "Signing", "Needs a person", "Votes"];
+const HEADS = ["Finalising", "May fail", "Signing", "Needs attention", "Votes"];
 
 /** @param {string | undefined} presence */
 export function presenceOf(presence) {
 	if (presence === "online") return state("good", "online");
 	if (presence === "silent") return state("critical", "silent");
 	return presence === "unlinked"
-		? state("critical", "not reached")
-		: state("", "not known");
+		? state("critical", "not connected")
+		: state("", "unknown");
 }
 
 /** @param {Vote} vote @param {Overview} overview */
@@ -45,17 +46,17 @@ function voteRow({ proposal, title, tally, ...vote }, { now_ms }) {
 		),
 		gauge(
 			"info",
-			"Way to the quorum",
+			"Progress towards the quorum",
 			BigInt(tally.quorum.reached),
 			BigInt(tally.quorum.required),
 			`Turnout ${percent(vote.turnout_ppm, 1e6)}, quorum ${percent(tally.quorum.bp)}`,
 		),
 		gauge(
 			"good",
-			"Share for",
+			"Share in favour",
 			yes,
 			yes + no,
-			yes + no ? `For ${percent(yes, yes + no)}` : "Nobody for or against",
+			yes + no ? `For ${percent(yes, yes + no)}` : "No votes for or against",
 		),
 	);
 }
@@ -76,7 +77,7 @@ const alertList = ({ alerts, now_ms }) =>
 					h("small", "", `for ${roughly(Number(now_ms) - Number(since_ms))}`),
 				),
 				h("p", "", said(summary)),
-				h("p", "quiet", "First: ", h("code", "command", command)),
+				h("p", "quiet", "First step: ", h("code", "command", command)),
 			),
 		),
 	);
@@ -84,7 +85,8 @@ const alertList = ({ alerts, now_ms }) =>
 /** @param {string} kind @param {string} word */
 const legend = (kind, word) => h("span", "", h("i", kind), word);
 
-/** What stands below a line's words. @param {Overview} o
+/** The chart or list shown below the text of a status line.
+ * @param {Overview} o
  * @param {string} topic @returns {Child} */
 function picture(o, topic) {
 	if (topic === "margin" && o.validators[0]?.presence !== "unknown")

@@ -1,4 +1,4 @@
-// The panels of the view that is shown: asked for again and again, each alone.
+// Loading of the current view's panels. Each panel polls its own RPC method.
 import { h } from "../lib/dom.js";
 import { notice, quiet, said } from "../parts/basics.js";
 import { messageOf, source } from "./nodes.js";
@@ -13,7 +13,7 @@ const ACCESS = ["public", "reader", "operator"];
 /** @type {Map<Panel, {answer?: any, problem?: string, at: number, busy?: boolean}>} */
 let known = new Map();
 
-/** Also what is still under way. */
+/** Discards all panel data, including the results of requests in progress. */
 export function forgetPanels() {
 	known = new Map();
 }
@@ -44,16 +44,16 @@ function latest(panel, node, changed) {
 function content(panel, node, overview, changed) {
 	if (ACCESS.indexOf(overview.access) < ACCESS.indexOf(panel.needs ?? "public"))
 		return quiet(
-			panel.method === "peer.list" && `Linked peers: ${overview.peers}. `,
+			panel.method === "peer.list" && `Connected peers: ${overview.peers}. `,
 			overview.access === "public" ? "The details are not public. " : "",
-			source.isConsole ? "This needs the node's " : "Operators see them with ",
+			source.isConsole ? "This panel needs access to the node's " : "Operators can view them with ",
 			source.isConsole
-				? `${panel.needs === "operator" ? "socket for operators" : "socket"}.`
+				? `${panel.needs === "operator" ? "admin socket as an operator" : "admin socket"}.`
 				: [h("code", "", "bcai-gov dashboard"), "."],
 		);
 	const { answer, problem } = latest(panel, node, changed);
-	if (problem) return notice("bad", h("p", "", "Not known: ", said(problem)));
-	return answer ? panel.draw(answer, overview) : quiet("Asking…");
+	if (problem) return notice("bad", h("p", "", "Cannot load this panel: ", said(problem)));
+	return answer ? panel.draw(answer, overview) : quiet("Loading…");
 }
 
 /** @param {Panel[]} panels @param {Watched} node @param {Overview} overview

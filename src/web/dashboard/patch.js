@@ -1,6 +1,6 @@
-// Brings the page up to date in place. Unlike `merge` it also changes what has
-// the focus, which must not keep an old figure. Listeners are not carried over,
-// so elements say by attributes what they do.
+// In-place DOM update for the dashboard. Unlike `merge` in lib/dom.js, it also
+// updates the focused element, which must not show stale data. Event listeners
+// are not copied, so elements declare their actions in attributes.
 
 /** @param {Element} shown @param {Element} fresh */
 function patchAttributes(shown, fresh) {

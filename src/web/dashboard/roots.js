@@ -1,5 +1,6 @@
-// Whether the nodes are of one network, and have one state at each height.
-// They are seldom asked at the same height, so their last roots are remembered.
+// Consistency check across nodes: they must have the same genesis hash and the
+// same state root at each height. Nodes are rarely polled at the same height,
+// so their recent roots are cached.
 
 /** @import { Watched } from "./nodes.js" */
 /** @typedef {{genesis: string, roots: Map<number, string>,
@@ -21,11 +22,12 @@ function note(node) {
 	for (const height of roots.keys()) if (roots.size > KEPT) roots.delete(height);
 }
 
-/** Roots that differed are told until the two agree at a later height.
+/** Describes a mismatch. It is reported until both nodes agree at a later
+ * height.
  * @param {Trail | undefined} one @param {Trail | undefined} other */
 function difference(one, other) {
 	if (!one || !other) return "";
-	if (one.genesis !== other.genesis) return "are of different networks";
+	if (one.genesis !== other.genesis) return "belong to different networks";
 	let verdict = one.verdicts.get(other) ?? { height: 0, differ: false };
 	for (const [height, root] of one.roots)
 		if (height >= verdict.height && other.roots.has(height))
@@ -36,7 +38,8 @@ function difference(one, other) {
 		: "";
 }
 
-/** A node that differs from an earlier one is no measure for later ones.
+/** Lists the mismatches. A node that differs from an earlier node is not used
+ * as the reference for later nodes.
  * @param {Watched[]} nodes */
 export function disagreements(nodes) {
 	/** @type {Map<number, {a: number, b: number, what: string}>} */

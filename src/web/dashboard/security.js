@@ -1,7 +1,7 @@
-// What the detectors found, who signed what it must not, what the council did, and
-// which calls the node refused.
+// The security view: detector alerts, evidence of equivocation, council acts
+// and refused RPC calls.
 import { h } from "../lib/dom.js";
-import { TOKEN_PLACES, decimal, moment, percent } from "../lib/format.js";
+import { TOKEN_PLACES, decimal, duration, moment, percent } from "../lib/format.js";
 import { quiet, said } from "../parts/basics.js";
 import { keyOf, state, table, who } from "./shapes.js";
 
@@ -15,15 +15,36 @@ const people = (keys, names) => keys.map((key, i) => [i > 0 && ", ", who(key, na
 
 /** @param {unknown} cursor @param {string} command */
 const more = (cursor, command) =>
-	cursor ? quiet("There are older ones: ", h("code", "", `bcai-gov ${command}`)) : null;
+	cursor ? quiet("For older entries, run ", h("code", "", `bcai-gov ${command}`)) : null;
 
-/** As `bcai-gov alerts` writes it. @param {[string, string]} figure */
-function figure([name, value]) {
-	const shown = name.endsWith("_bp")
-		? percent(value)
-		: decimal(value, name.startsWith("tokens") ? TOKEN_PLACES : 0);
-	return h("li", "", `${name.replace(/_bp$/, "").replaceAll("_", " ")} `, h("strong", "", shown));
+/** Raw voting power means nothing to a reader, so these figures are shown as a
+ * share of another figure of the same alert, which is itself not shown.
+ * @type {Map<string, [base: string, words: string]>} */
+const SHARES = new Map([
+	["late_weight", ["weight_cast", "of the voting power cast"]],
+	["quorum_before", ["quorum_required", "of the required quorum"]],
+	["quorum_now", ["quorum_required", "of the required quorum"]],
+]);
+const HIDDEN = ["finding", "weight_cast", "quorum_required"];
+
+/** @param {string} name @param {Record<string, string>} figures */
+function figureText(name, figures) {
+	const value = figures[name];
+	const share = SHARES.get(name);
+	if (share) return `${percent(value, figures[share[0]])} ${share[1]}`;
+	if (name.endsWith("_bp")) return percent(value);
+	if (name.endsWith("_ms")) return duration(value);
+	return decimal(value, name.startsWith("tokens") ? TOKEN_PLACES : 0);
 }
+
+/** @param {string} name @param {Record<string, string>} figures */
+const figure = (name, figures) =>
+	h(
+		"li",
+		"",
+		`${name.replace(/_(bp|ms)$/, "").replaceAll("_", " ")} `,
+		h("strong", "", figureText(name, figures)),
+	);
 
 /** @param {any} alert */
 const finding = (alert) =>
@@ -39,7 +60,7 @@ const finding = (alert) =>
 				"",
 				[
 					alert.proposal && `proposal #${alert.proposal}`,
-					alert.delayed && "the vote was prolonged",
+					alert.delayed && "the vote was extended",
 					alert.time_ms && `height ${decimal(alert.height)}, ${moment(alert.time_ms)}`,
 				]
 					.filter(Boolean)
@@ -50,9 +71,9 @@ const finding = (alert) =>
 		h(
 			"ul",
 			"chips",
-			Object.entries(alert.figures ?? {})
-				.filter(([name]) => name !== "finding")
-				.map(figure),
+			Object.keys(alert.figures ?? {})
+				.filter((name) => !HIDDEN.includes(name))
+				.map((name) => figure(name, alert.figures)),
 		),
 		alert.accounts.length > 0 && quiet("Accounts: ", people(alert.accounts, alert.accounts_names)),
 	);
@@ -60,11 +81,11 @@ const finding = (alert) =>
 /** @type {Panel[]} */
 export const SECURITY = [
 	{
-		title: "Detectors' alerts",
+		title: "Detector alerts",
 		method: "alert.list",
 		params: NEWEST,
 		draw: ({ alerts, cursor }) => [
-			alerts.length ? h("ul", "lines", alerts.map(finding)) : quiet("The detectors have found nothing."),
+			alerts.length ? h("ul", "lines", alerts.map(finding)) : quiet("No detector alerts."),
 			more(cursor, "alerts"),
 		],
 	},
@@ -73,19 +94,19 @@ export const SECURITY = [
 		method: "evidence.list",
 		params: { limit: 200 },
 		draw: ({ evidence, cursor }) => [
-			table(evidence, "This node knows of no validator that signed what it must not.", {
+			table(evidence, "This node has no evidence that a validator signed conflicting messages.", {
 				Validator: (e) => state("critical", keyOf(e.signer)),
 				Kind: (e) => e.kind.replaceAll("_", " "),
 				"Epoch, view or batch": (e) => `${e.epoch}, ${e.view}`,
 				"In block": (e) => e.height !== "0" && decimal(e.height),
-				"Out from epoch": (e) => e.out_epoch && `${e.out_epoch}`,
+				"Removed from epoch": (e) => e.out_epoch && `${e.out_epoch}`,
 				Evidence: (e) => keyOf(e.id),
 			}),
-			cursor && quiet("There is more: ", h("code", "", "bcai-gov evidence")),
+			cursor && quiet("For more entries, run ", h("code", "", "bcai-gov evidence")),
 		],
 	},
 	{
-		title: "The council's acts",
+		title: "Council acts",
 		method: "council.acts",
 		params: NEWEST,
 		draw: ({ acts, cursor }) => [
@@ -105,10 +126,10 @@ export const SECURITY = [
 		params: { count: AUDITED },
 		needs: "operator",
 		draw: ({ entries }) => [
-			quiet(`Of the newest ${AUDITED} entries of the audit log.`),
+			quiet(`Taken from the latest ${AUDITED} entries of the audit log.`),
 			table(
 				/** @type {any[]} */ (entries).filter(({ result }) => result.code !== 0).reverse(),
-				"None was refused.",
+				"No calls were refused.",
 				{
 					Method: (e) => h("code", "", e.method),
 					Outcome: (e) => state("warning", e.result.name),

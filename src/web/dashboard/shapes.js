@@ -1,4 +1,5 @@
-// The dashboard's small shapes. A state is always a sign or a word, and a colour.
+// Small UI components of the dashboard. A status always has a symbol or a word
+// as well as a colour.
 import { h } from "../lib/dom.js";
 import { roughly, shortKey } from "../lib/format.js";
 import { quiet, said } from "../parts/basics.js";
@@ -41,7 +42,8 @@ export const keyOf = (key) => h("code", { title: key }, shortKey(key));
 /** @param {string} key @param {string | null} [name] */
 export const who = (key, name) => (name ? said(name) : keyOf(key));
 
-/** The newest `most` blocks; a missed one is short. @param {string} blocks */
+/** A strip of the latest `most` blocks. A missed block has a shorter mark.
+ * @param {string} blocks */
 export function strip(blocks, most = 100) {
 	const shown = [...blocks.slice(-most)];
 	const missed = shown.filter((mark) => mark === "m").length;
@@ -63,11 +65,12 @@ export const meter = (tone, share, label) =>
 	h("progress", { class: tone, value: share, "aria-label": label });
 
 /**
- * On a phone each row becomes a block, whose cells carry their column's head.
+ * A table. On a phone each row becomes a block, with the column heading
+ * beside each cell.
  * @template Row
  * @param {Row[]} rows
- * @param {string} none what is said when there are no rows
- * @param {Record<string, false | ((row: Row) => Child)>} columns by their heads
+ * @param {string} none the text shown when there are no rows
+ * @param {Record<string, false | ((row: Row) => Child)>} columns by heading
  */
 export function table(rows, none, columns) {
 	const shown = Object.entries(columns).flatMap(([head, cell]) =>
@@ -91,8 +94,9 @@ export function table(rows, none, columns) {
 	);
 }
 
-/** Of a node without a fresh answer. @param {Watched} node */
+/** The status of a node that has not responded recently.
+ * @param {Watched} node */
 export const silence = (node) =>
 	node.problem
-		? state("critical", `No answer for ${roughly(Date.now() - node.heardAt)}`)
-		: state("", "Asking…");
+		? state("critical", `No response for ${roughly(Date.now() - node.heardAt)}`)
+		: state("", "Loading…");

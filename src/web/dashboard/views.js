@@ -1,4 +1,5 @@
-// What is behind the five lines: views, each of panels that ask one method.
+// The detail views of a node. A view is a list of panels, and each panel shows
+// the result of one RPC method.
 import { h } from "../lib/dom.js";
 import { COIN_PLACES, TOKEN_PLACES, decimal, moment, percent, roughly } from "../lib/format.js";
 import { facts, quiet, row, said } from "../parts/basics.js";
@@ -9,10 +10,18 @@ import { keyOf, state, table } from "./shapes.js";
 
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Overview } from "./nodes.js" */
-/** `needs` is the least access.
+/** `needs` is the minimum access level.
  * @typedef {{title: string, method: string, params?: object,
  *	needs?: "reader" | "operator",
  *	draw: (answer: any, overview: Overview) => Child}} Panel */
+
+/** The values of `waits_for` in the result of validator.list. */
+const WAITS = new Map([
+	["joining", "a new validator is not ready"],
+	["seen", "too few of the remaining validators were seen proposing"],
+	["up", "too few validators of the next set are online"],
+	["chain", "signatures for the gateways are missing"],
+]);
 
 /** @param {Overview} o */
 const operates = (o) => o.access === "operator";
@@ -29,13 +38,13 @@ function validators({ validators: rows, epoch, may_fail, waits_for }, o) {
 		o.validators.find(({ node_id }) => node_id === v.node_id);
 	return [
 		quiet(
-			`Epoch ${epoch}. With all of them online, ${may_fail} may fail.`,
-			waits_for && ` A change waits for: ${waits_for}.`,
+			`Consensus epoch ${epoch}. With all validators online, ${may_fail} can fail without halting the network.`,
+			waits_for && ` A change of the validator set is waiting: ${WAITS.get(waits_for) ?? waits_for}.`,
 		),
 		table(rows, "", {
 			Validator: (v) => [keyOf(v.node_id), v.node_id === o.node_id && note("this node")],
 			State: (v) => presenceOf(seat(v)?.presence),
-			Seat: (v) => v.state,
+			Membership: (v) => v.state,
 			Weight: (v) => `${decimal(v.weight)} (${percent(v.weight, total)})`,
 			Height: (v) => v.height && decimal(v.height),
 			"Last signed": (v) => v.last_signed_height !== "0" && decimal(v.last_signed_height),
@@ -50,10 +59,10 @@ function peers({ peers: rows, cursor }, o) {
 	const megabytes = (/** @type {string} */ bytes) => (Number(bytes) / 1e6).toFixed(1);
 	const link = (/** @type {any} */ p) =>
 		p.connected
-			? state("good", p.direction === "in" ? "linked, in" : "linked, out")
-			: state("warning", isBanned(p) ? "banned" : "not linked");
+			? state("good", p.direction === "in" ? "connected, inbound" : "connected, outbound")
+			: state("warning", isBanned(p) ? "banned" : "not connected");
 	return [
-		table(rows, "The node knows no peer.", {
+		table(rows, "The node has no known peers.", {
 			Peer: (p) => [keyOf(p.node_id), note(p.role)],
 			State: (p) => [link(p), note(p.last_error)],
 			Address: (p) => p.address && said(p.address),
@@ -65,15 +74,15 @@ function peers({ peers: rows, cursor }, o) {
 				operates(o) &&
 				((p) => actionButton(isBanned(p) ? "peer.unban" : "peer.ban", { node_id: p.node_id })),
 		}),
-		cursor && quiet("There are more: bcai-gov peers lists all."),
+		cursor && quiet("To list all peers, run bcai-gov peers."),
 		operates(o) && row(actionButton("peer.add")),
 	];
 }
 
 /** @param {any} c */
 function chainState(c) {
-	if (!c.configured) return state("", "not watched here");
-	if (!c.reachable) return state("critical", "not reached");
+	if (!c.configured) return state("", "not configured on this node");
+	if (!c.reachable) return state("critical", "unreachable");
 	if (c.problem) return state("critical", "cannot be used");
 	return c.open ? state("good", "open") : state("warning", "not open");
 }
@@ -83,19 +92,19 @@ const chains = (rows) =>
 	table(rows, "The network uses no EVM chain.", {
 		Chain: (c) => [c.chain, c.main && note("main chain")],
 		State: (c) => [chainState(c), note(c.problem), note(c.endpoint)],
-		"Final / newest block": (c) => c.configured && `${decimal(c.final)} / ${decimal(c.head)}`,
+		"Finalised / latest block": (c) => c.configured && `${decimal(c.final)} / ${decimal(c.head)}`,
 		"Not settled": (c) => decimal(BigInt(c.next_nonce) - BigInt(c.settled)),
-		Held: (c) => decimal(c.held),
+		Delayed: (c) => decimal(c.held),
 		Payer: (c) =>
 			c.payer &&
 			state(
 				c.payer.low ? "warning" : "good",
 				`${decimal(BigInt(c.payer.balance_wei) / 10n ** 14n, COIN_PLACES - 14)} coins`,
-				c.payer.low && ", too little",
+				c.payer.low && ", balance low",
 			),
 		Vault: (c) =>
 			c.vault &&
-			(c.vault.equal ? state("good", "as in the ledger") : state("critical", "differs from the ledger")),
+			(c.vault.equal ? state("good", "matches the ledger") : state("critical", "differs from the ledger")),
 	});
 
 /** @param {string} word */
@@ -104,7 +113,7 @@ const outcome = (word) =>
 
 /** @type {Panel["draw"]} */
 const executions = ({ executions: rows }, o) =>
-	table(rows, "Nothing was decided for a chain.", {
+	table(rows, "There are no chain batches yet.", {
 		"Chain, nonce": (e) => `${e.chain}, ${e.nonce}`,
 		Proposal: (e) => e.proposal && `#${e.proposal}`,
 		State: (e) => [outcome(e.state), note(e.settled?.reason || e.relay?.problem || "")],
@@ -114,13 +123,14 @@ const executions = ({ executions: rows }, o) =>
 			((e) => !e.settled && actionButton("execution.retry", { chain: e.chain, nonce: e.nonce })),
 	});
 
-/** A token names itself, so its address stands beside the name.
+/** Formats an amount. A token contract can claim any symbol, so its address
+ * is shown too.
  * @param {string} amount @param {string | null} token @param {any} [known] */
 const money = (amount, token, known) =>
 	token
 		? [
 				`${decimal(amount, known?.decimals ?? 0)} `,
-				said(known?.decimals == null ? "least units" : (known.symbol ?? "")),
+				said(known?.decimals == null ? "base units" : (known.symbol ?? "")),
 				" ",
 				keyOf(token),
 			]
@@ -138,7 +148,7 @@ function treasury(t, o) {
 			["Deposits of open proposals", `${decimal(t.deposits, TOKEN_PLACES)} tokens`],
 		),
 		h("h3", "", "On chains"),
-		table(held, "No balance on a chain is known.", {
+		table(held, "No on-chain balances are available.", {
 			Chain: (b) => b.chain,
 			Balance: (b) => money(b.amount, b.token, b),
 			Read: (b) => `${roughly(Number(o.now_ms) - Number(b.read_ms))} ago`,
@@ -147,8 +157,8 @@ function treasury(t, o) {
 			(/** @type {any} */ c) =>
 				c.problem && state("warning", `Chain ${c.chain}: a balance is missing (${c.problem})`),
 		),
-		h("h3", "", "Newest payments"),
-		table(t.payments, "No payment was decided.", {
+		h("h3", "", "Latest payments"),
+		table(t.payments, "No payments have been approved.", {
 			Proposal: (p) => [`#${p.proposal} `, said(p.title)],
 			Amount: (p) =>
 				money(p.amount, p.token, held.find((b) => b.chain === p.chain && b.token === p.token)),
@@ -163,7 +173,7 @@ function treasury(t, o) {
 const health = ({ checks }, o) => [
 	table(checks, "", {
 		Check: (c) => state(c.ok ? "good" : "critical", c.name),
-		Seen: (c) => said(c.text),
+		Result: (c) => said(c.text),
 	}),
 	operates(o) && row(["log.level", "db.compact", "node.stop"].map((method) => actionButton(method))),
 ];
@@ -183,10 +193,10 @@ export const VIEWS = new Map([
 		"chains",
 		[
 			{ title: "Chains", method: "chain.status", draw: chains },
-			{ title: "Newest executions", method: "execution.list", params: { limit: 20 }, draw: executions },
+			{ title: "Latest executions", method: "execution.list", params: { limit: 20 }, draw: executions },
 		],
 	],
 	["treasury", [{ title: "Treasury", method: "treasury.get", params: { limit: 20 }, draw: treasury }]],
 	["security", SECURITY],
-	["machine", [{ title: "What the node checks", method: "node.health", needs: "reader", draw: health }]],
+	["machine", [{ title: "Health checks", method: "node.health", needs: "reader", draw: health }]],
 ]);
