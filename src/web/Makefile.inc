@@ -1,5 +1,5 @@
-# What the daemon serves, each file under its path below src/web. The rooms
-# below add theirs.
+# The files that the daemon serves, each at its path relative to src/web. The
+# Makefile.inc of each subdirectory adds more.
 WEB_FILES = \
 	src/web/app.css \
 	src/web/app.js \

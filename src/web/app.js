@@ -1,4 +1,5 @@
-// Starts the app and shows the page that the address names.
+// Entry point of the app. It loads the page that the URL fragment selects and
+// refreshes it after events.
 import { byId, fill, focusOn } from "./lib/dom.js";
 import { listen, news } from "./lib/live.js";
 import { watchFeed } from "./lib/notify.js";
@@ -11,7 +12,8 @@ import { showFrame, showOffline } from "./parts/frame.js";
 import { Page } from "./parts/page.js";
 import { problemPage } from "./parts/problem.js";
 
-/** The page asked for last. A slower, earlier one must not replace it.
+/** The most recently requested page. An earlier, slower load must not replace
+ * it.
  * @type {Page | undefined} */
 let wanted;
 let loading = Promise.resolve();
@@ -57,8 +59,8 @@ async function refresh() {
 		await loading;
 		const signer = session.entry?.account;
 		await refreshSession();
-		// Another tab removed the key: a form left standing would sign as
-		// somebody else.
+		// Another tab removed the key. Reload, or an open form would sign with
+		// a different key.
 		if (page === wanted && signer !== session.entry?.account)
 			await navigate();
 		showAlarms();

@@ -1,6 +1,7 @@
-// embed.html#NUMBER/GENESIS_HASH/LANGUAGE: one proposal's count, for other
-// sites to frame. They choose the address and can steer clicks, so this page
-// opens no keyring, stores nothing and has no control that changes anything.
+// The embeddable tally of one proposal:
+// embed.html#NUMBER/GENESIS_HASH/LANGUAGE. The embedding site chooses the URL
+// and could hijack clicks, so this page opens no keyring, stores nothing and
+// has no control that changes anything.
 import { byId, fill, h } from "./lib/dom.js";
 import { listen, markStale, news } from "./lib/live.js";
 import { Mistake } from "./lib/mistake.js";
@@ -53,10 +54,11 @@ async function start() {
 	if (!isKey(genesisHash)) throw new Mistake("error.link");
 	session.client = await connect({ genesisHash });
 	await page.show({ default: count, live });
-	// Frames stay in old articles for years, and should hold no stream there.
+	// Embeds remain in old articles for years, so open no stream for a finished
+	// vote.
 	if (!undecided) return;
 	await listen(live());
-	markStale(); // For what happened before the stream was open.
+	markStale(); // Catch up on changes made before the stream opened.
 }
 
 await loadLanguage(language, false);

@@ -1,4 +1,5 @@
-// What the app reads of the node's answers (doc/reference/rpc.md). Types only.
+// Types of the RPC results that the app uses (doc/reference/rpc.md). This file
+// contains no code.
 
 /** @typedef {string | null} Maybe */
 /** @typedef {{cursor: Maybe}} Paged */

@@ -1,5 +1,6 @@
-// A transaction names an act by its number and a member by a key. Before it is
-// signed, these prove that the number or key stands for what the page showed.
+// Checks made before signing. A transaction refers to an act by its number and
+// to a member by a key. These functions use state proofs to verify that the
+// number or key matches what the page displayed.
 import { encodeActions } from "../protocol/actions.js";
 import { CheckFailed } from "../protocol/errors.js";
 import {
@@ -17,8 +18,9 @@ import { t } from "./words.js";
 const nodeHeight = async () =>
 	BigInt((await session.client.call("node.status")).height);
 
-/** No record proves a name before the first checkpoint, or one from an older
- * genesis. A node can pretend either, so the member has to know.
+/** Asks the member to confirm a key. A name cannot be proven before the first
+ * checkpoint, or if it comes from an older genesis. A node could fake either
+ * case, so the check is never skipped silently.
  * @param {string} account @param {string} name */
 function askToCompare(account, name) {
 	if (!confirm(t("name.unproven", { name, account })))
@@ -43,7 +45,7 @@ export async function checkName({ account, name }) {
 		askToCompare(account, name);
 	else if ((await findMember(account))?.name !== name)
 		throw new Mistake("error.wrong_state");
-	else throw new CheckFailed("name", "the key has another name");
+	else throw new CheckFailed("name", "the name differs from the ledger");
 }
 
 /** @param {Record<string, unknown>} shown
@@ -51,10 +53,11 @@ export async function checkName({ account, name }) {
 function compareAct(shown, proven) {
 	for (const [field, value] of Object.entries(shown))
 		if (!proven || JSON.stringify(proven[field]) !== JSON.stringify(value))
-			throw new CheckFailed("act", `the ledger's act differs in ${field}`);
+			throw new CheckFailed("act", `${field} differs from the ledger`);
 }
 
-/** What its approver agrees to. @param {Answers["register.act"]} act */
+/** The fields of a register act that an approver agrees to.
+ * @param {Answers["register.act"]} act */
 export const registerTerms = (act) => ({
 	kind: act.kind,
 	author: act.author,
@@ -75,7 +78,8 @@ export async function checkRegisterAct(number, terms) {
 		number,
 		await nodeHeight(),
 	);
-	// Another approver was faster. The record may have dropped its keys since.
+	// Another approval has closed the act, and its record may no longer contain
+	// the keys.
 	if (value && !value.open) throw new Mistake("error.wrong_state");
 	compareAct(terms, value);
 }

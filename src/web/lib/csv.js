@@ -1,12 +1,15 @@
+// CSV export.
 import { download } from "./dom.js";
 import { decimalMark } from "./format.js";
 
-/** The apostrophe keeps a spreadsheet from taking text for a formula.
+/** Quotes a cell. A leading apostrophe stops a spreadsheet from evaluating
+ * the text as a formula.
  * @param {string} text */
 const cell = (text) =>
 	`"${text.replace(/^\s*[=+\-@]|^[\t\r]/, "'$&").replace(/"/g, '""')}"`;
 
-/** Saves rows as a spreadsheet in the member's language expects them.
+/** Downloads rows as CSV, with the separator that the member's locale
+ * expects.
  * @param {string} name @param {string[][]} rows */
 export function saveCsv(name, rows) {
 	const separator = decimalMark() === "," ? ";" : ",";

@@ -1,8 +1,10 @@
-// The link to a proposal's discussion is the last line of its text, so the
-// author's signature and every ballot cover it. Signed texts depend on the mark.
+// The discussion link of a proposal. It is stored as the last line of the text,
+// so the author's signature and every ballot cover it. MARK must not change,
+// because signed texts contain it.
 
 const MARK = "\u{1f4ac} ";
-/** ASCII without a user name: other addresses can pass for what they are not. */
+/** Only ASCII URLs without a user name, because others can imitate another
+ * site. */
 const ADDRESS = /^https:\/\/[a-z0-9.-]+(?::\d+)?(?:[/?#][!-~]*)?$/i;
 
 /** @param {string} text */
@@ -14,13 +16,16 @@ function parse(text) {
 	}
 }
 
-/** What was typed, in ASCII; empty if it will not do. @param {string} typed */
+/** Normalises a typed URL to ASCII. Returns "" if it is not acceptable.
+ * @param {string} typed */
 export function discussionAddress(typed) {
 	const address = /\s/.test(typed) ? "" : parse(typed);
 	return ADDRESS.test(address) ? address : "";
 }
 
-/** A last line with any other address stays text. @param {string} description */
+/** Splits off the link. A last line with an unacceptable URL remains part of
+ * the text.
+ * @param {string} description */
 export function splitDiscussion(description) {
 	const whole = description.trimEnd();
 	const start = whole.lastIndexOf("\n") + 1;

@@ -1,4 +1,4 @@
-// Builds elements. A string always becomes a text node, never markup.
+// DOM helpers. A string always becomes a text node, never markup.
 
 /** @typedef {Node | string | false | null | undefined} Leaf */
 /** @typedef {Leaf | (Leaf | Leaf[])[]} Child */
@@ -41,7 +41,7 @@ export function fill(element, ...children) {
 export const byId = (id) =>
 	/** @type {HTMLElement} */ (document.getElementById(id));
 
-/** Moves the reader to something that is no control.
+/** Moves the focus to an element that is not a form control.
  * @param {HTMLElement | null} element */
 export function focusOn(element) {
 	element?.setAttribute("tabindex", "-1");
@@ -60,7 +60,8 @@ function isInUse(element) {
 	);
 }
 
-/** Children by id, or by their place among their like.
+/** Indexes children by id, or by position among siblings of the same tag and
+ * class.
  * @param {Element} parent @returns {Map<string, Element>} */
 function keyed(parent) {
 	const seen = new Map();
@@ -74,9 +75,9 @@ function keyed(parent) {
 }
 
 /**
- * Gives `shown` the children of `fresh`, except where the member is at work.
- * Those are not even moved, which would take the focus away. Children marked
- * `data-merge` are merged in turn.
+ * Replaces the children of `shown` with those of `fresh`, except children
+ * that the member is using. These are not moved either, because that would
+ * drop the focus. If they have `data-merge`, they are merged recursively.
  * @param {Element} shown @param {Element} fresh
  */
 export function merge(shown, fresh) {

@@ -1,4 +1,5 @@
-// Numbers and times as the member reads and types them. Amounts stay integers.
+// Locale-aware formatting and parsing of numbers and times. Amounts are kept as
+// integers.
 import { locale } from "./words.js";
 
 /** @typedef {bigint | string | number} Integer */
@@ -29,9 +30,9 @@ export function decimal(value, places = 0, useGrouping = true) {
 }
 
 /**
- * What was typed, in least units; null if it is no number or could be two.
- * "1,500" is one and a half to some and fifteen hundred to others, and an
- * apostrophe marks thousands in Switzerland but decimals in Spain.
+ * Parses a typed amount into base units. Returns null if it is invalid or
+ * ambiguous: "1,500" means 1.5 in some locales and 1500 in others, and an
+ * apostrophe separates thousands in Switzerland but decimals in Spain.
  * @param {string} text @param {number} places
  */
 export function parseDecimal(text, places) {
@@ -44,7 +45,8 @@ export function parseDecimal(text, places) {
 		: BigInt(match[1] + fraction.padEnd(places, "0"));
 }
 
-/** Rounded down, so that a share just short of a threshold looks short.
+/** A ratio, rounded down so that a value just below a threshold is displayed
+ * below it.
  * @param {Integer} part @param {Integer} whole */
 export const share = (part, whole) =>
 	BigInt(whole)
@@ -77,7 +79,8 @@ export function duration(ms) {
 	return inUnit(Number(ms) / size, unit);
 }
 
-/** Rounded down: nobody is promised time that is not there.
+/** An approximate duration, rounded down so that the time left is never
+ * overstated.
  * @param {number} ms */
 export function roughly(ms) {
 	const [unit, size] =
@@ -85,7 +88,8 @@ export function roughly(ms) {
 	return inUnit(Math.max(0, Math.floor(ms / size)), unit);
 }
 
-/** In the device's time zone, which it names. @param {Integer | null} ms */
+/** A date and time in the device's time zone, with the zone's name.
+ * @param {Integer | null} ms */
 export const moment = (ms) =>
 	new Date(Number(ms)).toLocaleString(locale, {
 		year: "numeric",

@@ -1,4 +1,5 @@
-// The secrets of the invitations made on this device, by their public keys.
+// Creation of invitations. Their secrets are stored on this device, indexed by
+// public key.
 import { isRefusal } from "../protocol/errors.js";
 import { keyFromSeed, newSeed } from "../protocol/keys.js";
 import { Mistake } from "./mistake.js";
@@ -23,11 +24,12 @@ async function newSecret(label) {
 	return [(await keyFromSeed(seed)).account, { label, link }];
 }
 
-/** Trying the same list again must not invite everybody twice.
+/** The last attempt, reused on a retry so that nobody is invited twice.
  * @type {{list: string, secrets: unknown[][]} | undefined} */
 let unsettled;
 
-/** The secrets are stored before the act is sent: nobody else has them.
+/** Creates invitations. The secrets are stored before the act is sent,
+ * because no other copy exists.
  * @param {string[]} labels whom each is for; they stay on this device
  * @param {number} expires_ms */
 export async function invite(labels, expires_ms) {
@@ -44,7 +46,8 @@ export async function invite(labels, expires_ms) {
 		await send({ register_act: { kind: "invite", keys, expires_ms } });
 		unsettled = undefined;
 	} catch (error) {
-		// After other errors the act, or the one tried before, may be final.
+		// After any other error this attempt or an earlier one may have become
+		// final, so keep the secrets.
 		if (
 			!triedBefore &&
 			isRefusal(error, "bad_dates", "unauthorised", "member_rate_limited")

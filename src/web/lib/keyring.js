@@ -1,5 +1,5 @@
-// The keys on this device. There may be several, since families share phones
-// and a new key must never overwrite another.
+// The keyring of this device, in IndexedDB. It can store several keys, because
+// people share devices and a new key must never overwrite another.
 import { keyFromSeed, newSeed } from "../protocol/keys.js";
 import { Mistake } from "./mistake.js";
 
@@ -50,7 +50,8 @@ async function transact(mode, work) {
 export const listKeys = () =>
 	transact("readonly", (keys) => keys.getAll()).catch(() => []);
 
-/** Stores the entry and reads it back: some browsers take a key and lose it.
+/** Stores the entry and reads it back, because some browsers silently lose
+ * keys.
  * @param {Entry} entry @returns {Promise<Entry>} */
 export async function keepKey(entry) {
 	const kept = await transact("readwrite", (keys) => keys.put(entry))
@@ -68,8 +69,8 @@ export async function newKey(purpose) {
 	return keepKey({ account: key.account, key, seed, ...purpose });
 }
 
-/** The key for this purpose. A second attempt gets the key of the first,
- * which the network may have heard of.
+/** Returns the key for an invitation or a replacement. A retry gets the same
+ * key, because the network may already have recorded it.
  * @param {"invitation" | "replaces"} purpose @param {string} account */
 export async function keyFor(purpose, account) {
 	const made = (await listKeys()).find(

@@ -1,13 +1,14 @@
-// A proposal's summary is the first paragraph of its text, so the author's
-// signature and every ballot cover it.
+// The summary of a proposal. It is the first paragraph of the text, so the
+// author's signature and every ballot cover it.
 
 export const LEAD_BYTES = 600;
 
 const HEADINGS = /^(?:\s*\n)?(?:#{1,6} \S.*(?:\s*\n|$))*/;
 
-/** A text has no lead if its first paragraph is long: half of it could say the
- * opposite of the whole. A lead below a heading also stays in the rest, where
- * the heading would otherwise stand over the wrong words.
+/** Splits a text into its summary (`lead`) and the rest. A long first
+ * paragraph gives no summary, because truncating it could reverse its
+ * meaning. A summary below a heading is also kept in the rest, so that the
+ * heading stays above its own paragraph.
  * @param {string} text */
 export function splitLead(text) {
 	const body = text.replace(HEADINGS, "");

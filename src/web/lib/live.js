@@ -1,30 +1,32 @@
-// The one stream of events. Tallies arrive whole and cost the node nothing
-// more. Any other event makes the page stale, and all open pages hear of it at
-// once, so each waits for a random part of a time that grows with the network.
+// Live updates from the tab's single event stream. A tally event contains the
+// complete tally, so it needs no further request. Any other event marks the
+// page as stale. All clients receive it at the same time, so each reloads after
+// a random delay whose range grows with the number of voters.
 import { session } from "./session.js";
 
 /** @import { Tally } from "./answers.js" */
 
-/** Events that name an account are wanted of the member's own alone, unless
- * `everybody` is set.
+/** The events that a page needs. Events about an account are limited to the
+ * member's own, unless `everybody` is set.
  * @typedef {{types: string[], proposal?: number,
  *	everybody?: boolean}} Interest */
 
 const SPREAD_MS_PER_VOTER = 10;
 const SPREAD_MAX_MS = 120_000;
-/** For what no event tells a member, such as a delegate's ballot. */
+/** Poll interval for changes without an event, such as a delegate's ballot. */
 const POLL_MS = 600_000;
-/** Streams reconnect now and then; that is no news. */
+/** Short reconnections are normal and are not reported as a lost connection. */
 const LOST_AFTER_MS = 4000;
 const OPENING_MS = 1000;
 
-/** Tells "tally", "stale", "open" and "lost". */
+/** Dispatches "tally", "stale", "open" and "lost". */
 export const news = new EventTarget();
 
 /** @param {string} type */
 const tell = (type) => news.dispatchEvent(new Event(type));
 
-/** Calls that come before `work` has run count as one.
+/** Wraps `work` with a random delay. Calls made during the delay are
+ * coalesced.
  * @param {() => unknown} work */
 export function staggered(work, leastMs = 250) {
 	let timer = 0;
@@ -51,9 +53,10 @@ let filter = { types: [] };
 let stop;
 let allActs = false;
 let lostTimer = 0;
-/** Whether events may have passed unheard. */
+/** Whether events may have been missed. */
 let gap = false;
-/** The last one of this stream, for a page that was still loading then.
+/** The stream's latest tally, for a page that was still loading when it
+ * arrived.
  * @type {Tally | undefined} */
 export let lastTally;
 
@@ -89,11 +92,12 @@ function onEvent(event) {
 	}
 }
 
-/** Resolves when it is open: what is read from then on misses no change. */
+/** Reopens the stream. Data read after it has opened misses no change. */
 async function reopen() {
 	stop?.();
 	stop = lastTally = undefined;
-	// A hidden tab has none, since a browser allows six connections to a host.
+	// A hidden tab has no stream, because a browser allows only six connections
+	// to a host.
 	if (document.hidden || !filter.types.length) return;
 	stop = session.client.events(filter, onEvent, onState);
 	gap = await new Promise((resolve) => {
@@ -102,8 +106,9 @@ async function reopen() {
 	});
 }
 
-/** Every page hears of proposals and of acts about the member's own key.
- * @param {Interest} interest what this one needs besides */
+/** Sets the event filter. Every page receives events about proposals and
+ * about acts on the member's own key.
+ * @param {Interest} interest the additional events of this page */
 export async function listen({ types, proposal, everybody } = { types: [] }) {
 	// The event that ends a replacement names the new key.
 	const narrow = !everybody && !session.me?.acts.length;

@@ -1,12 +1,14 @@
+// The error type for problems that the app detects itself, such as invalid
+// input.
 import { t } from "./words.js";
 
 /** @import { Phrase } from "./words.js" */
 
-/** What the app itself refuses, already in the member's language. */
+/** An error whose message is already translated. */
 export class Mistake extends Error {
 	/** @param {Phrase} phrase
 	 * @param {Record<string, string | number>} [values]
-	 * @param {HTMLElement} [control] where to put it right */
+	 * @param {HTMLElement} [control] the field to correct */
 	constructor(phrase, values, control) {
 		super(t(phrase, values));
 		this.control = control;

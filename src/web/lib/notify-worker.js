@@ -1,5 +1,6 @@
-// Opens the page of a notification that is clicked. Phones show notifications
-// only through a service worker. This one controls no page and gets no push.
+// Service worker that opens the page of a clicked notification. Phones show
+// notifications only through a service worker. It controls no page and receives
+// no push messages.
 const worker = /** @type {any} */ (self);
 
 worker.onnotificationclick = (/** @type {any} */ event) => {

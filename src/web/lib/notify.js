@@ -1,5 +1,6 @@
-// Shows new entries of the node's feed as notifications, for those who ask.
-// It polls, since a hidden tab has no stream and no event tells of a near end.
+// Optional browser notifications for new entries of the node's Atom feed. The
+// feed is polled, because a hidden tab has no event stream and no event
+// announces that a vote is about to end.
 import { Refusal } from "../protocol/errors.js";
 import { news } from "./live.js";
 import { Mistake } from "./mistake.js";
@@ -13,9 +14,10 @@ import { language, locale, t } from "./words.js";
 
 const POLL_MS = 180_000;
 const ANSWER_MS = 30_000;
-/** More at once become one notification. */
+/** More new entries than this are combined into one notification. */
 const BURST = 4;
-/** Holds the ids that were told, by account; null while they are off. */
+/** Storage key for the ids already shown, by account. The value is null while
+ * notifications are off. */
 const SETTING = "notified";
 
 export const canNotify = () =>
@@ -24,7 +26,8 @@ export const canNotify = () =>
 export const isNotifying = () =>
 	canNotify() && Notification.permission === "granted" && !!recall(SETTING);
 
-/** A key that was replaced still hears of its account. */
+/** The account to follow. A replaced key still gets notifications about its
+ * account. */
 const followed = () =>
 	(session.me ?? session.replaced) ? (session.entry?.account ?? "") : "";
 
@@ -66,9 +69,10 @@ async function readFeed(account) {
 	})
 		.then((response) => response.text())
 		.catch(() => "");
-	// Taken for an empty feed, an error page would make everything new again.
+	// If an error page counted as an empty feed, all entries would later seem
+	// new.
 	if (!text.endsWith("</feed>\n"))
-		throw new Refusal("unreachable", "the node does not answer");
+		throw new Refusal("unreachable", "the node is not responding");
 	const feed = new DOMParser().parseFromString(text, "application/xml");
 	return [...feed.querySelectorAll("entry")].map(readEntry);
 }
@@ -100,7 +104,9 @@ async function show({ id, title, body, path, urgent }) {
 	});
 }
 
-/** News of the key always stand alone. @param {Item[]} items */
+/** Combines a burst of entries. Entries about the member's key are always
+ * shown separately.
+ * @param {Item[]} items */
 function condense(items) {
 	const count = items.filter((item) => !item.urgent).length;
 	if (count <= BURST) return items;
@@ -115,20 +121,20 @@ async function tellNews() {
 	const items = await readFeed(account);
 	if (!isNotifying()) return;
 	const ids = items.map((item) => item.id);
-	// What an account finds at its first look is no news.
+	// Entries found on an account's first poll do not count as new.
 	const told = new Set(recall(SETTING)[account] ?? ids);
 	const fresh = items.filter((item) => !told.has(item.id)).reverse();
 	for (const item of condense(fresh)) await show(item);
 	if (isNotifying()) remember(SETTING, { ...recall(SETTING), [account]: ids });
 }
 
-/** Tabs take turns, so that only one of them tells. */
+/** Polls the feed under a lock, so that only one tab shows each notification. */
 async function look() {
 	if (!session.client || !isNotifying()) return;
 	try {
 		await navigator.locks.request(SETTING, tellNews);
 	} catch {
-		// Nothing was marked as told, so the next look tries again.
+		// Nothing was marked as shown, so the next poll tries again.
 	}
 }
 

@@ -1,9 +1,9 @@
-// Keys that only a passkey opens. A new key is derived from the passkey's
-// secret, and so goes wherever the passkey goes. An existing key is wrapped
-// with that secret, in this browser alone.
+// Keys protected by a passkey. A new key is derived from the passkey's secret,
+// so it is available wherever the passkey is. An existing key is encrypted with
+// that secret and stays in this browser.
 //
-// Members' keys depend on the PRF's input, both domains and the user handle:
-// none of them may ever change.
+// Members' keys depend on the PRF input, both hash domains and the user handle.
+// None of these may ever change.
 import { concat, fromHex, toHex } from "../protocol/bytes.js";
 import { hash } from "../protocol/hash.js";
 import { accountOf, keyFromSeed } from "../protocol/keys.js";
@@ -33,8 +33,9 @@ const derive = (secret) => toHex(hash("bcai-gov/passkey-seed/1", secret));
 const cipher = (secret, nonce) =>
 	xsalsa20poly1305(hash("bcai-gov/passkey-wrap/1", secret), nonce);
 
-/** The handle is random, since a passkey overwrites one with the same handle.
- * Its end is in the label, so that no two look alike.
+/** Creates a passkey. The user handle is random, because a passkey overwrites
+ * another with the same handle. The label ends with the handle's last bytes,
+ * to distinguish passkeys.
  * @param {Network} network @param {number} kind @param {string} name */
 function make(network, kind, name) {
 	const user = concat([kind], randomBytes(16));
@@ -46,8 +47,8 @@ function make(network, kind, name) {
 	);
 }
 
-/** Stores the entry without anything that signs. The proof is made now, since
- * the page of a lost key shows it without the member's doing.
+/** Stores the entry without its key or seed. The proof of possession is made
+ * now, because the lost-key page shows it without prompting for the passkey.
  * @param {Network} network @param {string} seed
  * @param {Partial<Entry> & {passkey: Passkey}} entry */
 export async function keepLocked(network, seed, entry) {
@@ -69,8 +70,9 @@ export async function newDerivedKey(network, name, purpose) {
 	return keepLocked(network, derive(secret), { ...purpose, passkey: { id } });
 }
 
-/** As `keyFor`, with a passkey. That of an earlier attempt is asked again: it
- * may be gone, and the stored proof would bind the account to it all the same.
+/** Like `keyFor`, with a passkey. The passkey of an earlier attempt is
+ * checked again: it may have been deleted, and the stored proof would still
+ * bind the account to it.
  * @param {Network} network @param {string} name
  * @param {"invitation" | "replaces"} purpose @param {string} account */
 export async function derivedKeyFor(network, name, purpose, account) {
@@ -92,7 +94,8 @@ export async function wrapKey(network, name, entry, seed) {
 	return keepLocked(network, seed, { ...entry, passkey });
 }
 
-/** Lets the member choose a passkey. No seed: it wraps a key.
+/** Lets the member choose a passkey. `seed` is null if the passkey encrypts
+ * an existing key.
  * @param {Network} network */
 export async function choosePasskey(network) {
 	const { id, user, secret } = await askPasskey(prfInput(network));
@@ -117,7 +120,7 @@ export async function unlockSeed(network, { account, passkey }) {
 	return seed;
 }
 
-/** The key of any entry; its passkey is asked if it has one.
+/** Returns an entry's signing key, prompting for its passkey if it has one.
  * @param {Network} network @param {Entry} entry */
 export const signingKey = async (network, entry) =>
 	entry.key ?? keyFromSeed(await unlockSeed(network, entry));

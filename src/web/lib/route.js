@@ -1,4 +1,5 @@
-// Addresses: #/PAGE/ARGUMENT/…?QUERY. The fragment never reaches a server.
+// Routing by URL fragment: #/PAGE/ARGUMENT/…?QUERY. Browsers never send the
+// fragment to a server.
 import { recall, remember } from "./storage.js";
 
 /** @typedef {{name: string, args: string[], query: URLSearchParams,
@@ -40,7 +41,8 @@ export function holdInvitation(args) {
 	remember("invitation", args, "sessionStorage");
 }
 
-/** Also takes an invitation's secret out of the address bar.
+/** Parses the current URL, and removes an invitation's secret from the
+ * address bar.
  * @returns {Route} */
 export function currentRoute() {
 	const [path, query] = location.hash.slice(1).split("?");
@@ -79,7 +81,8 @@ export function takeMessage() {
 	return told;
 }
 
-/** A link to pass on. @param {string} path */
+/** An absolute URL, for sharing.
+ * @param {string} path */
 export const fullLink = (path) =>
 	`${location.origin}${location.pathname}#${path}`;
 

@@ -1,4 +1,4 @@
-// Which network this is and who uses the page.
+// Session state: the connected network, the key in use and its account.
 import { connect } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { listKeys } from "./keyring.js";
@@ -23,7 +23,7 @@ export const session = {
 	entry: undefined,
 	/** Its account. @type {Answers["member.get"] | null} */
 	me: null,
-	/** The account that it had until another key took its place.
+	/** The key's former account, if the key has been replaced.
 	 * @type {Answers["member.get"] | null} */
 	replaced: null,
 	oneVoteEach: false,
@@ -32,13 +32,13 @@ export const session = {
 
 export const hasRegister = () => session.client.protocol >= PROTOCOL_MEMBERS;
 
-/** The node's word, unchecked.
+/** Calls an RPC method. The result is not verified.
  * @template {keyof Answers} Method
  * @param {Method} method @param {Record<string, any>} [params]
  * @returns {Promise<Answers[Method]>} */
 export const ask = (method, params) => session.client.call(method, params);
 
-/** For `catch`: these refusals mean that there is none.
+/** A `catch` handler that turns the named errors into null.
  * @param {string[]} names */
 export const noneIf =
 	(...names) =>
@@ -67,7 +67,7 @@ export async function askAll(method, params) {
 	return pages;
 }
 
-/** The open and coming votes as they stand for the member. */
+/** The open and upcoming votes, with the member's status in each. */
 export async function agenda() {
 	const pages = await askAll("voter.agenda", {
 		account: session.me?.account,
@@ -78,7 +78,8 @@ export async function agenda() {
 /** @param {Standing} vote */
 export const waitsForMe = (vote) => vote.may_vote && !vote.ballot;
 
-/** The first visit pins the network, and later ones must find the same. */
+/** Connects. The first visit pins the genesis hash, and later visits must
+ * match it. */
 async function start() {
 	const client = await connect({
 		genesisHash: recall("network") ?? undefined,
@@ -116,7 +117,8 @@ export async function refreshSession() {
 	session.me = member && !member.former_key ? member : null;
 }
 
-/** A `send` for the transactions of one step: the passkey is asked once, now. */
+/** Returns a `send` function for several transactions. It prompts for the
+ * passkey once, now. */
 export async function sender() {
 	const { client, entry } = session;
 	if (!entry) throw new Mistake("gate.noKey");
@@ -135,9 +137,10 @@ export async function parameters() {
 }
 
 /** Refuses a link that was cut short, or made for another network.
- * @param {string | undefined} genesisHash @param {boolean} whole the rest */
+ * @param {string | undefined} genesisHash
+ * @param {boolean} whole whether the other parts of the link are complete */
 export function checkLink(genesisHash, whole) {
 	if (!whole || !isKey(genesisHash)) throw new Mistake("error.link");
 	if (genesisHash !== session.client.genesisHash)
-		throw new CheckFailed("network", "the link names another network");
+		throw new CheckFailed("network", "the link is for another network");
 }

@@ -1,5 +1,6 @@
-// Settings and unsent texts. A browser may refuse to keep them, and the app
-// works without. Keys must not be lost silently, so they are in keyring.js.
+// Browser storage for settings and unsent texts. Failures are ignored, because
+// the app works without it. Keys must not be lost silently, so they are stored
+// by keyring.js.
 
 /** @typedef {"localStorage" | "sessionStorage"} Place */
 

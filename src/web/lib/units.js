@@ -1,4 +1,5 @@
-// The ledger's integers in members' words: votes or tokens, days, per cent.
+// Formatting of the ledger's integers as votes, tokens, points, durations and
+// percentages.
 import {
 	POINT_PLACES,
 	TOKEN_PLACES,
@@ -44,12 +45,13 @@ export const tokens = (value) => counted("unit.tokens", value, TOKEN_PLACES);
 /** @param {Integer} value */
 export const points = (value) => counted("unit.points", value, POINT_PLACES);
 
-/** Where each member has one vote, stake counts heads.
+/** Formats stake as tokens, or as votes on a one-member-one-vote network.
  * @param {Integer} stake */
 export const power = (stake) =>
 	session.oneVoteEach ? counted("unit.votes", stake, 0) : tokens(stake);
 
-/** Quadratic and hybrid weights mean nothing to a reader but as shares.
+/** Formats voting power in a vote. Raw quadratic and hybrid values mean
+ * nothing to a reader, so they are shown as a share of the total.
  * @param {Integer} value @param {Tally} tally */
 export function weight(value, { eligible, mechanism }) {
 	if (mechanism === "one-member-one-vote")

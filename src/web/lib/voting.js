@@ -1,4 +1,4 @@
-// From a choice to a checked receipt.
+// The voting flow: read a proposal, cast ballots and verify the receipt.
 import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { hasRegister, send, session } from "./session.js";
@@ -7,17 +7,19 @@ import { hasRegister, send, session } from "./session.js";
 
 /** @typedef {{shown: Proposal, choice: string, reason: string}} Marked */
 
-/** Its id is computed from the very texts and actions that it holds.
+/** Fetches a proposal whose id is verified against its text and actions.
  * @param {number | string} number @returns {Promise<Proposal>} */
 export async function readProposal(number) {
 	if (!/^\d{1,9}$/.test(`${number}`))
-		throw new Refusal("not_found", "that is no number of a proposal");
+		throw new Refusal("not_found", "invalid proposal number");
 	return session.client.proposal(Number(number));
 }
 
-/** An older network takes ballots without an id. There a proof has to tie the
- * number to the text. And no id tells whether it is a ratification, whose
- * actions run when it is rejected. @param {Proposal} shown */
+/** Verifies a proposal against a state proof. This is needed in two cases. An
+ * older network accepts ballots without an id, so only a proof ties the
+ * number to the text. And the id does not show whether a proposal is a
+ * ratification, whose actions run when it is rejected.
+ * @param {Proposal} shown */
 export async function proveText(shown) {
 	const { value } = await provenProposal(
 		session.client,
@@ -25,9 +27,9 @@ export async function proveText(shown) {
 		BigInt(shown.snapshot_height),
 	);
 	if (value?.id !== shown.id || value.state === "draft")
-		throw new CheckFailed("proposal", "the ledger has another text");
+		throw new CheckFailed("proposal", "the text differs from the ledger");
 	if ((value.ratifies || null) !== shown.ratifies)
-		throw new CheckFailed("proposal", "the ledger ratifies otherwise");
+		throw new CheckFailed("proposal", "the ratified act differs from the ledger");
 }
 
 /** @param {Marked[]} marked @returns {Promise<string>} the transaction */
@@ -46,9 +48,9 @@ export async function cast(marked) {
 	return (await send({ vote: { ballots } })).tx;
 }
 
-/** Whether a receipt, checked here, proves that the ballots were taken.
- * False: there is no such proof yet.
- * @param {string} tx of which the node has said that it succeeded */
+/** Returns true if a locally verified receipt proves that the ballots were
+ * accepted, and false if no proof is available yet.
+ * @param {string} tx a transaction that the node reported as successful */
 export async function isCounted(tx) {
 	const receipt = await session.client.receipt(tx).catch((error) => {
 		if (error instanceof CheckFailed) throw error;

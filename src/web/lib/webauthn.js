@@ -1,5 +1,6 @@
-// Passkeys as a source of secrets, by WebAuthn's PRF extension. Their own
-// signatures are not used, and no node hears of them.
+// WebAuthn wrapper that obtains secrets from passkeys through the PRF
+// extension. The passkeys' own signatures are not used and are never sent to a
+// node.
 import { utf8 } from "../protocol/bytes.js";
 import { Mistake } from "./mistake.js";
 
@@ -16,8 +17,8 @@ const IP_ADDRESS = /^[\d.]+$|:/;
 export const randomBytes = (count) =>
 	crypto.getRandomValues(new Uint8Array(count));
 
-/** A passkey belongs to a host name, so there is none at an IP address.
- * Whether the member's authenticator has a PRF shows only when it is asked. */
+/** Whether to offer passkeys. They need a host name, not an IP address. PRF
+ * support of the authenticator itself is only known once it is used. */
 export async function hasPasskeys() {
 	if (IP_ADDRESS.test(location.hostname)) return false;
 	try {
@@ -28,7 +29,8 @@ export async function hasPasskeys() {
 	}
 }
 
-/** Browsers do not tell a refusal from a missing passkey.
+/** Awaits a credential. Browsers report a cancelled prompt and a missing
+ * passkey alike.
  * @param {Promise<Credential | null>} request */
 async function answered(request) {
 	const credential = await request.catch((error) => {
@@ -38,8 +40,8 @@ async function answered(request) {
 	return /** @type {PublicKeyCredential} */ (credential);
 }
 
-/** Verification is always required: without it a security key gives another
- * secret.
+/** Gets a passkey's secret. User verification is always required, because a
+ * security key returns a different secret without it.
  * @param {string} input of the PRF
  * @param {Bytes} [id] without one, the member chooses
  * @returns {Promise<Answer>} */
@@ -69,8 +71,8 @@ export async function askPasskey(input, id) {
 	};
 }
 
-/** Makes one and then asks it as every later use will, so that nothing comes
- * to depend on a passkey that cannot answer.
+/** Creates a passkey and immediately uses it once, so that no key depends on
+ * a passkey that cannot return its secret.
  * @param {string} input @param {Bytes} user @param {string} name */
 export async function makePasskey(input, user, name) {
 	const { rawId } = await answered(

@@ -1,5 +1,5 @@
-// The member's language. In a phrase, {name} is a value, and "one|many" is
-// chosen by the value `count`.
+// Translation lookup. In a phrase, {name} is a placeholder, and "one|many"
+// gives the singular and plural forms, selected by the value `count`.
 import { recall, remember } from "./storage.js";
 
 /** @typedef {typeof import("../lang/en.js").default} Phrases */
@@ -50,7 +50,8 @@ export function rich(key, values) {
 /** @param {Phrase} key @param {Record<string, string | number>} values */
 export const t = (key, values = {}) => rich(key, values).join("");
 
-/** The phrase for a word of the node; a newer node may know more words.
+/** Translates an enum value from the node. Returns `otherwise` for an unknown
+ * value, which a newer node may send.
  * @param {string} group @param {string} word */
 export const term = (group, word, otherwise = word) =>
 	phrases[`${group}.${word}`] ?? otherwise;

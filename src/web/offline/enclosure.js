@@ -1,4 +1,5 @@
-// How a saved page holds its receipt: as JSON in an element that never runs.
+// Storage of a receipt inside a saved page, as JSON in a script element that is
+// never executed.
 import { demand, Refusal } from "../protocol/errors.js";
 
 /** @import { Content } from "../protocol/proposal.js" */
@@ -15,8 +16,9 @@ const SLOT = /(type="application\/json" id="enclosed">)([^<]*)/;
 
 /** @param {string} page @param {Enclosure} enclosure */
 export function enclose(page, enclosure) {
-	demand(SLOT.test(page), "this is not the page for receipts");
-	// Without "<" no text can end the element; as ASCII it survives mail.
+	demand(SLOT.test(page), "this is not the receipt page");
+	// Escape "<" so that no text can close the element, and non-ASCII
+	// characters so that the page survives being sent by email.
 	const json = JSON.stringify(enclosure).replace(/[^ -;=-~]/g, (unit) =>
 		`\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 	return page.replace(SLOT, (_, tag) => tag + json);
@@ -28,11 +30,12 @@ export function parseEnclosure(json) {
 		const { file, lang, proposals = [] } = JSON.parse(json);
 		return { file: { ...file }, lang, proposals: [...proposals] };
 	} catch {
-		throw new Refusal("malformed", "the page holds no complete receipt");
+		throw new Refusal("malformed", "the page does not contain a complete receipt");
 	}
 }
 
-/** Null when the text is no such page. @param {string} text */
+/** Extracts the receipt. Returns null if the text is not a receipt page.
+ * @param {string} text */
 export function enclosureOf(text) {
 	const slot = SLOT.exec(text);
 	return slot && parseEnclosure(slot[2]);

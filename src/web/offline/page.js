@@ -1,4 +1,5 @@
-// The page that checks a receipt offline.
+// Script of the offline receipt page. It verifies a receipt and shows the
+// result.
 import { CheckFailed, demand } from "../protocol/errors.js";
 import { fingerprint } from "../protocol/network.js";
 import { idsHash, proposalId } from "../protocol/proposal.js";
@@ -13,7 +14,8 @@ import { WORDS } from "./words.js";
 /** @import { Enclosure } from "./enclosure.js" */
 
 /**
- * It is under way while it has neither `proven` nor `error`.
+ * The state of one verification. It is in progress until `proven` or `error`
+ * is set.
  * @typedef {{steps: string[], proposals: Content[], proven?: Proven,
  *   error?: unknown}} Check
  */
@@ -45,7 +47,7 @@ function say(id, key, tone = "") {
 	byId(id).className = tone;
 }
 
-/** @param {Record<string, unknown>} values By word; empty ones are left out. */
+/** @param {Record<string, unknown>} values By text key. Empty ones are omitted. */
 function rows(values) {
 	return Object.entries(values).filter(([, value]) => value)
 		.flatMap(([key, value]) => [element("dt", word(key)),
@@ -76,7 +78,8 @@ function describeBallot({ proposal, choice, reason, id }, proposals) {
 }
 
 /**
- * A hash of ids names the enclosed texts all together, or none of them.
+ * Describes a vote. An `ids_hash` authenticates either all enclosed texts or
+ * none of them.
  * @param {Vote} vote @param {Content[]} enclosed @param {string} genesisHash
  */
 function describeVote({ ballots, ids_hash }, enclosed, genesisHash) {

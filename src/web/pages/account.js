@@ -1,4 +1,4 @@
-// My name, the ways back to my account, and leaving.
+// Account page: the member's name, links to key and guardians, and resignation.
 import { h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { hasRegister, send, session } from "../lib/session.js";

@@ -1,4 +1,4 @@
-// One act of the register: approve it, take it back, or take it to a vote.
+// Page of one register act, with forms to approve, withdraw or appeal it.
 import { checkName, checkRegisterAct, registerTerms } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
@@ -82,7 +82,7 @@ const particulars = (act) =>
 async function approve(act) {
 	const { account, name, author, author_name } = act;
 	await checkRegisterAct(act.act, registerTerms(act));
-	// Invitations name nobody, so who made them is all there is to go by.
+	// Invitations contain no names, so verify the author's name instead.
 	await checkName(
 		account ? { account, name } : { account: author, name: author_name },
 	);
@@ -133,7 +133,8 @@ const retraction = ({ act, pending, author }) =>
 		"danger",
 	);
 
-/** SPEC members 5.1: a replaced key may still appeal against that.
+/** The appeal form. A replaced key may appeal against its replacement: SPEC
+ * members 5.1.
  * @param {Act} act */
 async function appeal(act) {
 	const own = session.entry?.account === (act.old_key ?? act.account);

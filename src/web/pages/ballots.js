@@ -1,4 +1,4 @@
-// My ballots with their receipts.
+// List of the member's ballots, with links to their receipts.
 import { h } from "../lib/dom.js";
 import { session } from "../lib/session.js";
 import { t } from "../lib/words.js";

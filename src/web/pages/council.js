@@ -47,7 +47,8 @@ function does(actions, ahead) {
 /** @param {number} number @param {string[]} members */
 async function oneAct(number, members) {
 	const act = await ask("council.act", { act: number });
-	// The node's English words are no part of an action.
+	// The `words` field is the node's description and not part of the encoded
+	// action.
 	for (const each of [...act.actions, ...act.revert])
 		Reflect.deleteProperty(each, "words");
 	const terms = councilTerms(act);

@@ -1,4 +1,5 @@
-// Delegate everything, some subjects or an amount, with an end.
+// Delegation form: for all subjects, some subjects or an amount, with an
+// optional end date.
 import { h } from "../lib/dom.js";
 import { TOKEN_PLACES } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -21,7 +22,8 @@ import { Picker } from "../parts/picker.js";
 
 /** @import { Route } from "../lib/route.js" */
 
-/** The choice of how much, and what it makes of the payload. */
+/** The fields for the delegation's scope, and a reader that returns their
+ * part of the payload. */
 function extent() {
 	const kinds = [
 		"full",

@@ -1,4 +1,4 @@
-// Delegates, by what they did.
+// Directory of delegates, with their voting records.
 import { h } from "../lib/dom.js";
 import { session } from "../lib/session.js";
 import { power } from "../lib/units.js";

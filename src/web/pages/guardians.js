@@ -1,4 +1,4 @@
-// Name those who can give me a new key.
+// Form for choosing guardians, who can approve a replacement key.
 import { fill, h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";

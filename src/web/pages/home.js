@@ -1,4 +1,4 @@
-// What is open, and what waits for my vote.
+// Home page: open votes, starting with those that need the member's ballot.
 import { h } from "../lib/dom.js";
 import { agenda, session, waitsForMe } from "../lib/session.js";
 import { t } from "../lib/words.js";

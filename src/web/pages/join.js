@@ -1,4 +1,4 @@
-// Accept an invitation: #/join/SEED/GENESIS_HASH.
+// Invitation page: #/join/SEED/GENESIS_HASH.
 import { h } from "../lib/dom.js";
 import { keyFor, listKeys } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";
@@ -33,7 +33,8 @@ function enter(account) {
 	reload(t("join.welcome"));
 }
 
-/** The key is on disk before the network hears of it.
+/** Accepts the invitation. The new key is stored before it is sent to the
+ * network.
  * @param {Key} invitation @param {string} name @param {boolean} withPasskey */
 async function accept(invitation, name, withPasskey) {
 	const { client } = session;
@@ -70,8 +71,9 @@ async function used(account) {
 			);
 }
 
-/** A mail app's "open in browser" passes on the address, which no longer has
- * the secret. @param {string} seed */
+/** Offers the full link for another browser. A mail app's "open in browser"
+ * would pass on the current URL, which no longer contains the secret.
+ * @param {string} seed */
 const elsewhere = (seed) =>
 	fold(
 		t("join.elsewhere"),

@@ -1,4 +1,4 @@
-// The keys on this device: save, open, change, remove.
+// Key management page: save, open, select and remove the keys on this device.
 import { h } from "../lib/dom.js";
 import { dropKey, listKeys, newKey } from "../lib/keyring.js";
 import { newDerivedKey } from "../lib/passkey.js";
@@ -65,7 +65,8 @@ async function makeKeyForm() {
 	});
 }
 
-/** Where tokens make a voter, a key needs no invitation. */
+/** Help for visitors without a key. On a token network, a new key needs no
+ * invitation. */
 const newcomers = async () =>
 	card(
 		"new",

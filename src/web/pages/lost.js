@@ -1,4 +1,5 @@
-// A lost key: make a new one, and ask guardians or registrars to vouch for it.
+// Lost-key page. It creates a new key and a request for guardians or registrars
+// to approve.
 import { h } from "../lib/dom.js";
 import { keyFor } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";

@@ -1,4 +1,4 @@
-// What everybody can see of one member.
+// Public profile of one member.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { ask, session } from "../lib/session.js";

@@ -1,4 +1,4 @@
-// The members, and who let them in.
+// List of members, with who invited each of them.
 import { h } from "../lib/dom.js";
 import { t, term } from "../lib/words.js";
 import { nameOf, person } from "../parts/basics.js";

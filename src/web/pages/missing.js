@@ -1,4 +1,4 @@
-// For an address that names no page.
+// The "not found" page.
 import { h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
 import { linkButton, row } from "../parts/basics.js";

@@ -1,4 +1,4 @@
-// The way to every other page.
+// Menu of the pages that have no tab.
 import { h } from "../lib/dom.js";
 import { hasRegister, session } from "../lib/session.js";
 import { t } from "../lib/words.js";

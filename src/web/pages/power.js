@@ -1,4 +1,4 @@
-// My power as an account statement.
+// Statement of the member's voting power and delegations.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";

@@ -1,4 +1,5 @@
-// One proposal: what it says and does, my ballot, the count.
+// Page of one proposal: its text, its effects, the member's ballot and the
+// tally.
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
 import { splitLead } from "../lib/lead.js";

@@ -1,4 +1,4 @@
-// All proposals, by state, subject and words of the title.
+// List of proposals, filtered by state, subject and title.
 import { h } from "../lib/dom.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";

@@ -1,4 +1,5 @@
-// Write a proposal or change a draft, see it as voters will, and sign that.
+// Page for writing a proposal or editing a draft. The member previews it as
+// voters will see it, and signs the previewed content.
 import { splitDiscussion } from "../lib/discussion.js";
 import { fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
@@ -30,7 +31,8 @@ import { decodeActions, encodeActions } from "../protocol/actions.js";
 /** @import { Route } from "../lib/route.js" */
 /** @import { Written } from "../parts/composer.js" */
 
-/** Without the chains no payment is offered, so a slow line gets its time. */
+/** A long timeout for slow connections, because payments cannot be offered
+ * without the list of chains. */
 const CHAINS_PATIENCE_MS = 15_000;
 
 /** @param {Written} written @param {number | undefined} proposal a draft's

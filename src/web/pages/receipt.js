@@ -1,4 +1,5 @@
-// A receipt, checked here: #/receipt/TX, #/receipt/PROPOSAL/ACCOUNT, or a file.
+// Receipt page. It verifies a receipt in the browser: #/receipt/TX,
+// #/receipt/PROPOSAL/ACCOUNT, or a file.
 import { download, fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -47,12 +48,13 @@ async function lookUp(ballot, { account, tx, code, payload }) {
 	if (checksOne && !ballot.id) await proveText(shown);
 	else if (checksOne && ballot.id !== shown.id)
 		throw new CheckFailed("proposal", "the ballot is for another text");
-	// Without an answer it may have been replaced.
+	// If the lookup failed, the ballot may have been replaced.
 	const stands = latest?.tx === tx;
 	return { ballot, shown, stands, later: !stands && latest?.tx };
 }
 
-/** One hash names all texts, so none can be checked without the others.
+/** Checks the texts against `ids_hash`, which can only verify all of them
+ * together.
  * @param {Receipt["proven"]} proven @param {Proposal[]} shown */
 function checkTexts({ code, payload }, shown) {
 	const named = payload?.vote?.ids_hash;
@@ -149,7 +151,8 @@ async function show(receipt) {
 	];
 }
 
-/** The node names the transaction, so the receipt has to bear that out.
+/** Fetches a ballot's receipt. The transaction id comes from the node, so the
+ * receipt is checked against the account, proposal and choice.
  * @param {number} proposal @param {string} account */
 async function receiptOfBallot(proposal, account) {
 	const told = await ask("vote.get", { proposal, account });

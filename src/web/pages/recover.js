@@ -1,4 +1,4 @@
-// A request for a new key, as a guardian or registrar gets it:
+// Page on which a guardian or registrar approves a request for a new key:
 // #/recover/OLD_KEY/NEW_KEY/GENESIS_HASH/PROOF.
 import { checkName, checkRegisterAct } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
@@ -17,8 +17,8 @@ import { gate } from "../parts/gate.js";
  * @param {string} key */
 const actFor = (member, key) => member.acts.find((act) => act.new_key === key);
 
-/** The first helper proposes the act and the others approve it, whichever
- * opened the link first.
+/** Creates the replacement act, or approves it if another guardian or
+ * registrar has already created it.
  * @param {string} member @param {string} key @param {string} proof */
 async function confirmKey(member, key, proof) {
 	const act = actFor(await ask("member.get", { account: member }), key)?.act;

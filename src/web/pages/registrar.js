@@ -1,4 +1,4 @@
-// A registrar's desk: approve, invite, exclude.
+// Page for registrars: approve acts, invite members and exclude members.
 import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { invite } from "../lib/invitations.js";
@@ -63,7 +63,7 @@ function inviting() {
 	);
 }
 
-/** @param {string} time from the approval until it holds */
+/** @param {string} time from the approval until it takes effect */
 function excluding(time) {
 	const who = new Picker(t("standing.member"));
 	const ground = textarea("ground", 3);

@@ -1,4 +1,5 @@
-// Several votes with one signature. Each text is shown, as each is signed.
+// Page for voting on several proposals with one signature. Every text is shown,
+// because the signature covers all of them.
 import { fill, h } from "../lib/dom.js";
 import { agenda, session, waitsForMe } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";

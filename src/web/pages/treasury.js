@@ -1,4 +1,4 @@
-// What the treasury holds and what it has paid.
+// Treasury page: balances and payments.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { ask, session } from "../lib/session.js";

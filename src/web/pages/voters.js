@@ -1,4 +1,4 @@
-// Who voted how, also as a spreadsheet.
+// List of the ballots on a proposal, with CSV export.
 import { saveCsv } from "../lib/csv.js";
 import { h } from "../lib/dom.js";
 import { POINT_PLACES, TOKEN_PLACES, decimal } from "../lib/format.js";

@@ -1,4 +1,4 @@
-// Acts of the register at a glance.
+// Components that summarise register acts.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -14,7 +14,8 @@ import { tick } from "./form.js";
 /** @type {Record<string, string>} */
 const TONES = { open: "info", delayed: "warn", done: "good", failed: "bad" };
 
-/** Says so if the network is too old for a register; else false. */
+/** A notice if the protocol version has no membership register, otherwise
+ * false. */
 export const noRegister = () =>
 	!hasRegister() && notice("info", t("register.none"));
 
@@ -73,7 +74,9 @@ export async function actsToApprove() {
 	);
 }
 
-/** Both devices show it, to be compared by voice. @param {string} key */
+/** The new key's fingerprint. Both devices show it, so that it can be
+ * compared by voice.
+ * @param {string} key */
 export const keyCode = (key) =>
 	h(
 		"p",
@@ -82,7 +85,8 @@ export const keyCode = (key) =>
 		h("strong", "", h("code", { id: "key-code" }, fingerprint(key))),
 	);
 
-/** Anybody can ask for anybody's account, so the helper has to vouch. */
+/** A checkbox with which the approver confirms having spoken to the member,
+ * because anybody can request a new key for any account. */
 export function vouching() {
 	const box = h("input", { type: "checkbox", name: "vouch" });
 	return {

@@ -1,4 +1,5 @@
-// What threatens the member's account stands above every page.
+// Warnings shown above every page when the member faces a key replacement or an
+// exclusion.
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
@@ -53,7 +54,8 @@ let shown = "";
 export function showAlarms() {
 	const { me, replaced } = session;
 	const excludedBy = me?.state === "excluded" ? me.removed_act : null;
-	// Drawn again, an alarm would be read out again and lose the focus.
+	// Skip an unchanged redraw: screen readers would repeat the alarm, and it
+	// would lose the focus.
 	const now = JSON.stringify([
 		me?.acts,
 		excludedBy,

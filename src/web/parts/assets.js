@@ -8,11 +8,13 @@ import { said } from "./basics.js";
 /** @import { Chain } from "../lib/answers.js" */
 /** @import { Integer } from "../lib/format.js" */
 
-/** Whole, since forged addresses share their ends with real ones.
+/** Shows an address in full, because forged addresses can match the start and
+ * end of a real one.
  * @param {string} text */
 export const address = (text) => h("code", "", checksumAddress(text));
 
-/** How to count a token, or with none the chain's coin.
+/** The decimals and symbol of a token, or of the native coin if `token` is
+ * empty.
  * @param {Chain[]} chains
  * @param {Integer} chain @param {string | null | undefined} token */
 export function asset(chains, chain, token) {

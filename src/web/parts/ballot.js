@@ -1,3 +1,4 @@
+// The ballot form and the confirmation shown after voting.
 import { fill, focusOn, h, merge } from "../lib/dom.js";
 import { markStale, news, staggered } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
@@ -140,7 +141,8 @@ async function showOutcome(place, tx, marked) {
 	focusOn(verdict);
 }
 
-/** Signs what `read` gives; the outcome then fills `place`.
+/** A form that casts the ballots returned by `read` and shows the outcome in
+ * `place`.
  * @param {HTMLElement} place @param {HTMLElement[]} papers
  * @param {() => Marked[]} read */
 export const ballotForm = (place, papers, read) =>
@@ -157,7 +159,7 @@ export const ballotForm = (place, papers, read) =>
 		},
 	);
 
-/** The member's part in one vote: whether they may vote, and the ballot. */
+/** Shows the member's eligibility and ballot for one proposal. */
 export class Ballot extends HTMLElement {
 	lent = h("div", "stack");
 	/** A change of the count may be the delegate's ballot. */

@@ -1,4 +1,4 @@
-// The small shapes that every page is made of.
+// Basic UI components used by all pages.
 import { h } from "../lib/dom.js";
 import { shortKey } from "../lib/format.js";
 import { t, term } from "../lib/words.js";
@@ -53,8 +53,9 @@ export const linkButton = (path, label, style = "") =>
 export const button = (label, onclick, style = "") =>
 	h("button", { type: "button", class: style, onclick }, label);
 
-/** Somebody's words within a line. Marks that override the direction go: an
- * unpaired one could end the isolation. @param {string} text */
+/** Untrusted inline text, isolated in a <bdi>. Bidirectional control
+ * characters are removed, because an unpaired one could end the isolation.
+ * @param {string} text */
 export const said = (text) => h("bdi", "", withoutOverrides(text));
 
 /** @param {string} text */

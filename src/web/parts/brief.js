@@ -1,11 +1,12 @@
-// A proposal in short: what it does, and what its author says of it.
+// The summary of a proposal: its effects and the author's first paragraph.
 import { h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
 import { quiet } from "./basics.js";
 import { prose } from "./prose.js";
 
 const ACTIONS_SHOWN = 3;
-/** Of an action as effects.js shows it: all but figures and details. */
+/** Selects the parts of an action rendered by effects.js, without figures and
+ * details. */
 const GIST = ":scope > :is(p:not(.quiet), .notice, blockquote)";
 const QUOTE_LENGTH = 300;
 
@@ -19,8 +20,8 @@ const shortCopy = (part) =>
 /** @param {Element} parent */
 const gist = (parent) => [...parent.querySelectorAll(GIST)].map(shortCopy);
 
-/** Copies the sentences of the full list, so the two cannot disagree and the
- * node is not asked again.
+/** Builds the summary by copying from the full list of effects, so that the
+ * two always agree and no second request is needed.
  * @param {string} lead @param {Element} does the parent of that list */
 export function brief(lead, does) {
 	const actions = [...does.querySelectorAll(":scope > ul > li")];
@@ -34,7 +35,8 @@ export function brief(lead, does) {
 	];
 }
 
-/** Named by its host, which is all that says where it leads.
+/** The discussion link, labelled with its host so that the destination is
+ * visible.
  * @param {string} address from `splitDiscussion` */
 export const discussionLink = (address) =>
 	address &&

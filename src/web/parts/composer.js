@@ -1,3 +1,4 @@
+// The form for writing a proposal.
 import {
 	discussionAddress,
 	joinDiscussion,
@@ -31,7 +32,8 @@ function localInput(ms) {
 	return ms ? new Date(Number(ms) - offset).toISOString().slice(0, 16) : "";
 }
 
-/** A draft's text stays in one field if more would not give it back unchanged. */
+/** Splits a draft's text into summary, body and link, but only as far as
+ * joining them again reproduces it exactly. */
 function textFields(description = "") {
 	const { text, discussion } = splitDiscussion(description);
 	if (joinDiscussion(text, discussionAddress(discussion)) !== description)
@@ -42,7 +44,8 @@ function textFields(description = "") {
 		: { description: text, discussion };
 }
 
-/** The fields of a proposal. Its texts and dates outlive a closed tab. */
+/** The fields of a proposal. Texts and dates are saved locally and survive
+ * closing the tab. */
 export class Composer extends HTMLElement {
 	fields = {
 		type: select(

@@ -1,3 +1,4 @@
+// An element that counts down to a deadline.
 import { roughly } from "../lib/format.js";
 import { session } from "../lib/session.js";
 

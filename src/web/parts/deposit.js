@@ -1,9 +1,11 @@
+// The notice about a proposal's deposit.
 import { ask, session } from "../lib/session.js";
 import { tokens } from "../lib/units.js";
 import { t } from "../lib/words.js";
 import { notice, quiet } from "./basics.js";
 
-/** What a proposal would lock, and whether the member has that much. */
+/** Shows the required deposit, with a warning if the member has too few
+ * tokens. */
 export async function depositNote() {
 	if (session.oneVoteEach) return null;
 	const [{ deposit_next }, voter] = await Promise.all([

@@ -30,7 +30,7 @@ import { Picker } from "./picker.js";
 
 /** @typedef {{rules: Record<string, Parameter>,
  *	chains: Chain[]}} Context */
-/** Fields, and the members of the action that they give.
+/** Form fields, and a reader that returns their part of the action.
  * @typedef {{element: HTMLElement, read: () => Record<string, any>}} Part */
 /** @typedef {(action: Record<string, any>, context: Context) => Part} Maker */
 
@@ -81,7 +81,8 @@ export const kindsFor = (type, { chains }) =>
 			})[kind] ?? true,
 	);
 
-/** A fourth place keeps "1.125" from being refused as ambiguous.
+/** A number field. A value with three decimals gets a trailing 0, because
+ * "1.125" would be refused as ambiguous.
  * @param {string} name @param {any} value @param {number} places */
 const numberInput = (name, value, places) =>
 	input(name, {
@@ -215,7 +216,9 @@ function valueMaker({ unit }) {
 		: number("value", ...(SCALES[unit] ?? [0, "value"]));
 }
 
-/** Rules that have a name for members come first. @type {Maker} */
+/** Fields for a parameter change. Parameters with a translated name are
+ * listed first.
+ * @type {Maker} */
 function parameter(action, context) {
 	const all = Object.values(context.rules)
 		.filter((each) => each.class !== "fixed")

@@ -1,5 +1,6 @@
-// What actions do, in words. The sentences come from the actions that the
-// proposal's id covers. Today's values and trial runs are the node's word.
+// Plain-language descriptions of a proposal's actions. The sentences are built
+// from the actions that the proposal id covers. Current values and simulation
+// results come from the node and are not verified.
 import { fill, h } from "../lib/dom.js";
 import { decimal } from "../lib/format.js";
 import { ask, findMember, parameters } from "../lib/session.js";
@@ -16,7 +17,7 @@ import { explain } from "./problem.js";
 /** @typedef {{effect?: Effect, chains: Chain[],
  *	ahead: boolean}} Known */
 
-/** A chain's end point may hang; the ballot must not wait for it. */
+/** A chain's RPC endpoint may hang, and that must not delay the ballot form. */
 const PATIENCE_MS = 3000;
 
 /** @param {Child} text */
@@ -228,7 +229,7 @@ export const knownChains = (patienceMs = PATIENCE_MS) =>
 
 /**
  * @param {Action[]} actions
- * @param {Record<string, unknown>} subject names them to the node
+ * @param {Record<string, unknown>} subject identifies the actions in RPC calls
  * @param {boolean} ahead whether they are yet to be carried out
  */
 export async function effects(actions, subject, ahead) {

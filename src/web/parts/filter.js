@@ -1,3 +1,4 @@
+// Search and filter controls for lists.
 import { fill, h } from "../lib/dom.js";
 import { problem } from "./problem.js";
 
@@ -6,7 +7,8 @@ import { problem } from "./problem.js";
 const PAUSE_MS = 250;
 
 /**
- * Controls above a list. The address follows them, so the view can be shared.
+ * Shows controls above a list. Their values are kept in the URL, so the view
+ * can be shared.
  * @param {Route} route
  * @param {HTMLElement[]} fields their controls' names are those of the query
  * @param {(query: URLSearchParams) => Promise<HTMLElement>} list

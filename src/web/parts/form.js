@@ -1,4 +1,5 @@
-// Labelled controls, and forms that tell what came of sending them.
+// Form controls, input validation and forms that display the result of a
+// submission.
 import { fill, h } from "../lib/dom.js";
 import { parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -61,7 +62,8 @@ export const tick = (box, label, tone = "") =>
 export const submit = (label, style = "primary", value = "") =>
 	h("button", { class: style, value }, label);
 
-/** What was typed or pasted, without the characters that the ledger refuses.
+/** Reads a text field, replacing characters that the ledger refuses with
+ * spaces.
  * @param {TextControl} control @param {number} maxBytes */
 export function readText(control, maxBytes, required = false) {
 	const refused =
@@ -102,7 +104,7 @@ export function readTime(control, now) {
 	return ms;
 }
 
-/** Puts the message at the field, where a phone has room to show both.
+/** Shows an error next to its field, so that both are visible on a phone.
  * @param {HTMLElement} control @param {string} message */
 function pointAt(control, message) {
 	control.closest("details")?.setAttribute("open", "");
@@ -134,7 +136,8 @@ async function run(element, status, work, value) {
 	if (status.firstChild) status.scrollIntoView({ block: "nearest" });
 }
 
-/** The member is at work: news leave the form alone, and old complaints go.
+/** Marks the form as in use, so that live updates skip it, and clears old
+ * errors.
  * @param {HTMLFormElement} element */
 function touch(element) {
 	element.setAttribute("data-touched", "");
@@ -144,7 +147,8 @@ function touch(element) {
 		.forEach((each) => each.removeAttribute("aria-invalid"));
 }
 
-/** It runs once at a time. Buttons are not disabled, which would drop the focus.
+/** A form that runs one submission at a time. Its buttons are not disabled,
+ * because that would drop the focus.
  * @param {string} name @param {Child} fields @param {Child} buttons
  * @param {Work} work */
 export function form(name, fields, buttons, work) {

@@ -1,4 +1,5 @@
-// What surrounds every page: the network's name, the tabs, the language.
+// The header and footer of every page: network name, tabs and language
+// selector.
 import { byId, fill, focusOn, h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";

@@ -1,14 +1,16 @@
+// Notices that explain why a visitor cannot sign.
 import { h } from "../lib/dom.js";
 import { hasRegister, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { linkButton, notice, row } from "./basics.js";
 
-/** Why no key is made or opened here; false if one may be. */
+/** A warning if the connection is too insecure for keys, otherwise false. */
 export const insecure = () =>
 	!isSecureContext &&
 	notice("warn", h("strong", "", t("gate.readOnly")), t("gate.noTls"));
 
-/** What stands between the visitor and signing; false if nothing does. */
+/** A notice with the reason why the visitor cannot sign, or false if they
+ * can. */
 export function gate() {
 	if (session.me || !isSecureContext) return insecure();
 	if (session.entry?.replaces && !session.replaced)

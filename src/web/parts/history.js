@@ -1,9 +1,10 @@
+// An account's voting history.
 import { h } from "../lib/dom.js";
 import { t, term } from "../lib/words.js";
 import { choiceBadge, link, proposalLink, quote, split } from "./basics.js";
 import { pagedList } from "./list.js";
 
-/** An account's ballots, each with the way to its receipt.
+/** Lists an account's ballots, each with a link to its receipt.
  * @param {string} account */
 export const ballotHistory = (account) =>
 	pagedList(

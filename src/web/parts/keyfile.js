@@ -1,4 +1,5 @@
-// Saving and opening the key file, the same that the command line reads.
+// Forms for saving and opening a key file. The command line reads the same
+// format.
 import { download, h } from "../lib/dom.js";
 import { keepKey, listKeys } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";

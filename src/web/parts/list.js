@@ -1,3 +1,4 @@
+// A paginated list.
 import { focusOn, h } from "../lib/dom.js";
 import { ask } from "../lib/session.js";
 import { t } from "../lib/words.js";
@@ -7,16 +8,17 @@ import { action } from "./form.js";
 /** @import { Answers } from "../lib/answers.js" */
 
 /**
- * A paged list of the node, with a button for more.
+ * Lists the results of a paginated RPC method, with a "Show more" button.
  * @template {keyof Answers} Method
  * @param {Method} method @param {Record<string, unknown>} params
  * @param {(page: Answers[Method]) => HTMLElement[]} draw
- * @param {string} empty what to say if there is nothing
+ * @param {string} empty the text for an empty list
  */
 export async function pagedList(method, params, draw, empty, style = "stack") {
 	/** @type {string | undefined} */
 	let cursor;
-	// A page that takes the node too long ends early, even empty.
+	// The node ends a page early when it runs out of time, so a page can be
+	// empty.
 	async function next() {
 		for (;;) {
 			const page = await ask(method, { limit: 25, ...params, cursor });

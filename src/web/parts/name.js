@@ -1,3 +1,4 @@
+// The input field for a member's name.
 import { t } from "../lib/words.js";
 import { field, input, readText } from "./form.js";
 

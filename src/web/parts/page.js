@@ -1,3 +1,4 @@
+// The element that contains the current page and refreshes it.
 import { fill, h, merge } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { CheckFailed } from "../protocol/errors.js";
@@ -7,11 +8,12 @@ import { problemPage } from "./problem.js";
 /** @import { Interest } from "../lib/live.js" */
 /** @import { Route } from "../lib/route.js" */
 
-/** A file of pages/. With `live`, it is drawn again when there is news.
+/** A module in pages/. If it exports `live`, the page is refreshed after
+ * events.
  * @typedef {{default: (route: Route) => Promise<Child>,
  *	live?: (route: Route) => Interest}} View */
 
-/** Stands for what a signature on this page agrees to.
+/** Identifies the content that a signature on this page would agree to.
  * @param {Element} page */
 const subjectId = (page) => page.querySelector("h1")?.dataset.id;
 
@@ -44,7 +46,8 @@ export class Page extends HTMLElement {
 		}
 	}
 
-	/** After a failed proof nothing of the page can be believed, or signed.
+	/** Replaces the page with an error. After a failed proof, nothing on it
+	 * may be trusted or signed.
 	 * @param {CheckFailed} error */
 	fail(error) {
 		this.view = undefined;

@@ -1,4 +1,5 @@
-// Choosing a passkey for a new key, locking a key with one, and signing in.
+// Forms for creating a key with a passkey, protecting an existing key and
+// signing in.
 import { h } from "../lib/dom.js";
 import { listKeys } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
@@ -32,8 +33,8 @@ export async function passkeyChoice() {
 	};
 }
 
-/** The seed comes from the key file, which proves that the member has a way
- * back should the passkey be lost.
+/** Protects an existing key. The seed is read from the key file, which proves
+ * that the member can recover from losing the passkey.
  * @param {Entry} entry @param {Uint8Array} file */
 function lockForm(entry, file) {
 	const passphrase = secret("passphrase", "current-password");

@@ -1,3 +1,4 @@
+// A search field for selecting members.
 import { checkName } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
 import { shortKey } from "../lib/format.js";

@@ -1,4 +1,4 @@
-// What went wrong and what to do, in the member's language.
+// Translated error messages, each with the cause and the next step.
 import { h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { session } from "../lib/session.js";
@@ -7,7 +7,8 @@ import { t, term } from "../lib/words.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { button, fold, linkButton, notice, row } from "./basics.js";
 
-/** Refusals that ask the same of a member as another one.
+/** Errors that share the message of another error, because the next step is
+ * the same.
  * @type {Record<string, string>} */
 const LIKE = {
 	not_proven: "busy",

@@ -1,12 +1,14 @@
-// A proposal's text. Lines that begin with # are headings and web addresses are
-// links that show where they lead. Nothing else is interpreted.
+// Rendering of a proposal's text. Lines that begin with # become headings, and
+// URLs become links that show their destination. No other markup is
+// interpreted.
 import { focusOn, h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
 import { button, fold, row, said, withoutOverrides } from "./basics.js";
 
-/** So many characters are shown of a text that is twice as long or more. */
+/** Length of the excerpt. Only texts at least twice as long are shortened. */
 const OPENING = 900;
-/** ASCII hosts without a user name: others can pass for what they are not. */
+/** Only ASCII hosts without a user name, because others can imitate another
+ * site. */
 const ADDRESS =
 	/(https?:\/\/[a-z0-9.:-]*[a-z0-9](?:[/?#][^\s<>"]*?)?)(?=[.,;:!?)\]]{0,4}(?:[\s<>"]|$))/i;
 

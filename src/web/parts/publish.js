@@ -1,4 +1,5 @@
-// Taking a vote elsewhere: its count in a frame, its record in a file.
+// Export of a vote: the embed code for its tally and the download of its full
+// record.
 import { download, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { session } from "../lib/session.js";

@@ -1,3 +1,4 @@
+// Controls for sharing and copying links.
 import { h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
 import { quiet } from "./basics.js";

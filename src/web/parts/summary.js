@@ -1,4 +1,4 @@
-// A proposal at a glance, and where the member stands in it.
+// Summary cards of proposals, including the member's status in each vote.
 import { h } from "../lib/dom.js";
 import { moment, percent } from "../lib/format.js";
 import { session } from "../lib/session.js";
@@ -78,7 +78,7 @@ export function deadline(about) {
 	}
 }
 
-/** Why the power is zero, and the one thing to do.
+/** Explains why the member has no voting power, and what to do.
  * @param {Obstacle | null} why */
 export function obstacle(why) {
 	if (why?.why === "maturing")
@@ -96,7 +96,8 @@ export function obstacle(why) {
 	return why && notice("warn", term("why", why.why, t("error.not_eligible")));
 }
 
-/** What delegates have done with the member's power. @param {Standing} vote */
+/** Shows how the member's delegates have voted.
+ * @param {Standing} vote */
 export const lentNotices = (vote) =>
 	vote.lent.map((part) => {
 		if (!part.carrier || !part.choice)

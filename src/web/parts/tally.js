@@ -1,3 +1,4 @@
+// The live tally of a proposal and its verification against state proofs.
 import { fill, h } from "../lib/dom.js";
 import { moment, percent, share } from "../lib/format.js";
 import { lastTally, markStale, news, staggered } from "../lib/live.js";
@@ -17,7 +18,8 @@ import { Page } from "./page.js";
 const PROOF_LAG_MS = 3000;
 const UNDECIDED = ["draft", "submitted", "voting"];
 
-/** The words beside it say the same. @param {string} tone @param {number} part */
+/** A decorative bar. The text beside it gives the same value.
+ * @param {string} tone @param {number} part */
 function meter(tone, part) {
 	const bar = h("div");
 	bar.style.width = `${Math.min(part, 1) * 100}%`;
@@ -32,7 +34,8 @@ function bars(tally) {
 	);
 	return CHOICES.map((choice) => {
 		const { weight: given, voters: count } = tally.choices[choice];
-		// These weights are shares, and two percentages in a line confuse.
+		// This voting power is shown as a share, and two percentages in one
+		// line would confuse, so show the number of ballots.
 		const amount = ["quadratic", "hybrid"].includes(tally.mechanism)
 			? t("tally.ballots", { count })
 			: weight(given, tally);
@@ -113,7 +116,8 @@ function conditions(tally) {
 /** @typedef {NonNullable<Awaited<ReturnType<typeof provenProposal>>["value"]>}
  *	Proven */
 
-/** What a proof and the node's word must agree on.
+/** The figures that must be equal in the proof and in the node's unverified
+ * tally.
  * @param {Figures | NonNullable<Proven["tally"]>} tally */
 const essence = ({ choices, eligible, quorum, floor, approval, would_pass }) =>
 	[
@@ -196,10 +200,10 @@ export class Tally extends HTMLElement {
 	compare(proven) {
 		if (!proven || proven.state === "draft") return;
 		if (proven.id !== this.proposal.id)
-			throw new CheckFailed("proposal", "the ledger has another text");
+			throw new CheckFailed("proposal", "the text differs from the ledger");
 		// The id does not cover this, and it reverses what the actions mean.
 		if (proven.ratifies !== (this.proposal.ratifies ?? 0))
-			throw new CheckFailed("proposal", "the ledger ratifies otherwise");
+			throw new CheckFailed("proposal", "the ratified act differs from the ledger");
 		const states = [proven.state, this.proposal.state];
 		if (
 			proven.tally &&
@@ -207,7 +211,7 @@ export class Tally extends HTMLElement {
 			(essence(proven.tally) !== essence(this.tally) ||
 				(states.includes("rejected") && states[0] !== states[1]))
 		)
-			throw new CheckFailed("tally", "the ledger has another result");
+			throw new CheckFailed("tally", "the result differs from the ledger");
 	}
 
 	confirmed() {

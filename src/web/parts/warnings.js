@@ -1,3 +1,4 @@
+// Warnings on a proposal: council vetoes and detector alerts.
 import { h } from "../lib/dom.js";
 import { ask } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
@@ -5,7 +6,7 @@ import { notice, person, quote } from "./basics.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 
-/** Vetoes, and what the detectors found.
+/** Fetches the detector alerts and returns the notices to show.
  * @param {Proposal} shown */
 export async function warnings({ proposal, vetoes }) {
 	const { alerts } = await ask("alert.list", { proposal });

@@ -1,24 +1,25 @@
-// What a proposal does, in its two encodings: the message that is signed (SPEC
-// transactions 3) and the layout that is hashed (SPEC governance 11).
+// Codecs for a proposal's actions. There are two encodings: the protobuf
+// message that is signed (SPEC transactions 3) and the binary layout that is
+// hashed (SPEC governance 11).
 import { blob, concat, fixed, fromHex, Reader, toHex, toInteger }
 	from "./bytes.js";
 import { demand } from "./errors.js";
 import * as pb from "./protobuf.js";
 
 /**
- * Members as in doc/reference/rpc.md, "action".
+ * An action, with the fields listed under "action" in doc/reference/rpc.md.
  * @typedef {{kind: string, [member: string]: any}} Action
  */
 
 /**
- * A field of the message that also knows its part of the layout.
+ * A protobuf field that can also read and write its part of the layout.
  * @typedef {pb.Kind & {write(value: any): ArrayLike<number>,
  *   read(reader: Reader): unknown}} Field
  */
 
 const ACTIONS_MAX = 16;
 const SEATS_MAX = 32;
-// In the layout, the number of a call that names an implementation.
+// The layout's type number for a call with an implementation address.
 const BOUND_CALL = 136;
 export const CONTRIBUTIONS = ["code_commit", "bug_report", "security_audit",
 	"documentation", "community_support", "research", "governance_proposal"];
@@ -68,7 +69,8 @@ const token = {
 	write: (value) => value ? concat([1], fromHex(value)) : [0],
 	read: (reader) => reader.flag() ? address.read(reader) : null,
 };
-/** Whether it is there depends on the action's number. @type {Field} */
+/** Present only if the action's type number is BOUND_CALL.
+ * @type {Field} */
 const implementation = {
 	...pb.hex(20, "0x"),
 	write: (value) => fromHex(value ?? ""),
@@ -129,7 +131,8 @@ export const actionList = pb.repeated({
 
 /** @param {Action} given */
 function writeAction(given) {
-	// By way of the message, so that the layout says exactly what is signed.
+	// Round-trip through protobuf, so that the layout matches exactly what is
+	// signed.
 	const action = actionList.decode(actionList.encode(given));
 	const number = action.implementation ? BOUND_CALL :
 		KINDS.indexOf(action.kind) + 1;
@@ -141,7 +144,7 @@ function writeAction(given) {
 function readAction(reader) {
 	const number = reader.u8();
 	const kind = number === BOUND_CALL ? "call" : KINDS[number - 1];
-	demand(kind, `there is no action with the number ${number}`);
+	demand(kind, `unknown action type ${number}`);
 	/** @type {Action} */
 	const action = { kind };
 	for (const [name, field] of Object.entries(FIELDS[kind]))
@@ -163,6 +166,6 @@ export function decodeActions(layout) {
 	const actions = reader.list(reader.u8(), ACTIONS_MAX,
 		() => readAction(reader));
 	demand(encodeActions(actions) === toHex(reader.bytes),
-		"the layout of actions is not canonical");
+		"the encoding of the actions is not canonical");
 	return actions;
 }

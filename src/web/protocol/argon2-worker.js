@@ -1,5 +1,6 @@
-// Argon2id takes seconds, so keyfile.js runs it here. One request; the answers
-// are {progress}, then {key} or {failure}.
+// Web worker that runs Argon2id for keyfile.js, because the derivation takes
+// seconds. It handles one request and posts {progress} messages, followed by
+// {key} or {failure}.
 import { argon2id } from "../vendor/hashes/argon2.js";
 
 self.onmessage = ({ data: { passphrase, salt, passes, memoryKib } }) => {

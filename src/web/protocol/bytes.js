@@ -1,4 +1,5 @@
-// Bytes, hex, text and integers as doc/spec lays them out.
+// Encoding and decoding of bytes, hex, text and integers, as specified in
+// doc/spec.
 import { bytesToHex, hexToBytes } from "../vendor/hashes/utils.js";
 import { demand, Refusal } from "./errors.js";
 
@@ -17,9 +18,9 @@ export function fromHex(text, size) {
 	demand(typeof text === "string", "hex digits are missing");
 	const digits = text.replace(/^0x/i, "");
 	demand(digits.length % 2 === 0 && !/[^0-9a-f]/i.test(digits),
-		"not pairs of hex digits");
+		"expected an even number of hex digits");
 	if (size !== undefined)
-		demand(digits.length === 2 * size, `not ${2 * size} hex digits`);
+		demand(digits.length === 2 * size, `expected ${2 * size} hex digits`);
 	return hexToBytes(digits);
 }
 
@@ -35,7 +36,7 @@ export function fromUtf8(bytes) {
 	try {
 		return new TextDecoder("utf-8", options).decode(bytes);
 	} catch {
-		throw new Refusal("malformed", "not UTF-8");
+		throw new Refusal("malformed", "invalid UTF-8");
 	}
 }
 
@@ -51,7 +52,8 @@ export function concat(...parts) {
 	return joined;
 }
 
-/** Not for secrets. @param {Uint8Array} a @param {Uint8Array} b */
+/** Not constant-time: do not use it for secrets.
+ * @param {Uint8Array} a @param {Uint8Array} b */
 export function equal(a, b) {
 	return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }
@@ -61,12 +63,14 @@ export function isZero(bytes) {
 	return bytes.every((byte) => byte === 0);
 }
 
-/** Refuses rather than rounds. @param {Integer} value @param {number} bits */
+/** Converts to an unsigned bigint. Throws if the value is inexact or too
+ * large.
+ * @param {Integer} value @param {number} bits */
 export function unsigned(value, bits) {
 	demand(/^\d{1,80}$/.test(String(value)) &&
 		(typeof value !== "number" || Number.isSafeInteger(value)),
-	"not an exact whole number of 0 or more");
-	demand(BigInt(value) >> BigInt(bits) === 0n, `more than ${bits} bits`);
+	"expected an exact non-negative integer");
+	demand(BigInt(value) >> BigInt(bits) === 0n, `the value exceeds ${bits} bits`);
 	return BigInt(value);
 }
 
@@ -95,7 +99,8 @@ export function blob(bytes) {
 	return concat(fixed(bytes.length, 4), bytes);
 }
 
-/** Never reads or allocates beyond its input; throws `malformed` instead. */
+/** A bounds-checked reader. It throws `malformed` instead of reading or
+ * allocating beyond its input. */
 export class Reader {
 	/** @param {Bytes} bytes */
 	constructor(bytes) {
@@ -109,7 +114,7 @@ export class Reader {
 
 	/** @param {number} size */
 	take(size) {
-		demand(size <= this.left, "the data ends too soon");
+		demand(size <= this.left, "the data is truncated");
 		this.offset += size;
 		return this.bytes.subarray(this.offset - size, this.offset);
 	}
@@ -152,23 +157,23 @@ export class Reader {
 			const byte = this.u8();
 			value |= BigInt(byte & 127) << shift;
 			if (byte < 128) {
-				demand(byte || !shift, "a number is padded");
+				demand(byte || !shift, "a varint is not minimally encoded");
 				return unsigned(value, 64);
 			}
 		}
-		throw new Refusal("malformed", "a number is too long");
+		throw new Refusal("malformed", "a varint is too long");
 	}
 
 	blob() {
 		return this.take(this.u32());
 	}
 
-	/** Bytes behind their size as a u8. */
+	/** Reads bytes with a u8 length prefix. */
 	short() {
 		return this.take(this.u8());
 	}
 
-	/** Bytes behind their size as a varint. */
+	/** Reads bytes with a varint length prefix. */
 	sized() {
 		return this.take(Number(this.varint()));
 	}
@@ -185,6 +190,6 @@ export class Reader {
 	}
 
 	end() {
-		demand(this.left === 0, "there are bytes after the end");
+		demand(this.left === 0, "unexpected trailing bytes");
 	}
 }

@@ -1,5 +1,5 @@
-// What a quorum of validators signs: blocks (consensus.md, "Bytes") and
-// checkpoints (SPEC ledger 6).
+// Verification of quorum certificates, for blocks (consensus.md, "Bytes") and
+// for checkpoints (SPEC ledger 6).
 import { concat, equal, fixed, Reader, utf8 } from "./bytes.js";
 import { demand } from "./errors.js";
 import { hash } from "./hash.js";
@@ -34,11 +34,12 @@ function decodeHeader(bytes, genesis) {
 	};
 }
 
-/** One or more. @param {Reader} reader @param {Bytes} genesis */
+/** Reads a non-empty list of block headers.
+ * @param {Reader} reader @param {Bytes} genesis */
 export function readHeaders(reader, genesis) {
 	const headers = reader.list(reader.u32(), HEADERS_MAX,
 		() => decodeHeader(reader.take(HEADER_BYTES), genesis));
-	demand(headers.length, "there is no block");
+	demand(headers.length, "the proof contains no block header");
 	return headers;
 }
 
@@ -46,7 +47,7 @@ export function readHeaders(reader, genesis) {
 export function checkAncestry(headers) {
 	demand(headers.slice(1).every((child, i) =>
 		equal(child.parent, headers[i].digest)),
-	"a block does not follow the one before");
+	"a block is not the child of the previous block");
 }
 
 /** @param {Validator[]} validators */
@@ -55,7 +56,7 @@ function weightOf(validators) {
 }
 
 /**
- * Reads who signed and their signatures.
+ * Reads the signer bitmap and verifies the quorum and each signature.
  * @param {Reader} reader
  * @param {Validator[]} validators
  * @param {Bytes} statement
@@ -64,13 +65,13 @@ async function checkQuorum(reader, validators, statement) {
 	const bits = reader.take(16).reduceRight(
 		(higher, byte) => higher << 8n | BigInt(byte), 0n);
 	demand(bits >> BigInt(validators.length) === 0n,
-		"a signer is no validator");
+		"a signer is not in the validator set");
 	const signers = validators.filter((_, i) => bits >> BigInt(i) & 1n);
 	demand(3n * weightOf(signers) > 2n * weightOf(validators),
-		"the signers are no quorum");
+		"the signers do not form a quorum");
 	for (const { key } of signers)
 		demand(await verify(key, statement, reader.take(64)),
-			"a validator's signature is wrong");
+			"a validator's signature is invalid");
 	return { signers: signers.length, validators: validators.length };
 }
 
@@ -85,12 +86,13 @@ export function checkFinalization(reader, headers, network) {
 	const round = concat(fixed(epoch, 4), fixed(view, 8));
 	const subject = concat([FINALIZE], round, digest);
 	demand(equal(reader.take(subject.length), subject),
-		"it is no finalization of this block");
+		"the certificate does not finalize this block");
 	return checkQuorum(reader, network.validators(epoch), concat(
 		utf8("bcai-gov/vote/1\0"), network.genesis, round, [FINALIZE], digest));
 }
 
-/** The record with which its certificate begins. @param {Reader} reader */
+/** Reads the checkpoint record at the start of a checkpoint certificate.
+ * @param {Reader} reader */
 export function readCheckpoint(reader) {
 	const record = new Reader(reader.take(CHECKPOINT_BYTES));
 	return {

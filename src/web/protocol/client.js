@@ -1,4 +1,5 @@
-// A page's connection to one network, through a node that it need not believe.
+// Light client for one network. It connects through a node and verifies
+// proposals, receipts and state records instead of trusting that node.
 import { fromHex, toHex } from "./bytes.js";
 import { checking, demand } from "./errors.js";
 import { listen } from "./events.js";
@@ -19,7 +20,7 @@ const RESULT_PATIENCE_MS = 10000;
 const CHECKPOINT_WAIT_MAX_MS = 5000;
 const CROWD_SPREAD_MS = 1000;
 const EPOCHS_A_PAGE = 50;
-// Over HTTP these bring a proof unless they are told not to.
+// Over HTTP these methods return a proof unless `proof` is false.
 const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
 	"council.act", "stats.get", "registrars.get", "member.get", "register.act"];
 
@@ -31,37 +32,40 @@ export class Client {
 		this.genesisHash = toHex(network.genesis);
 		this.chainId = network.chainId;
 		this.protocol = network.protocol;
-		/** How long it keeps trying to send, or waits for a checkpoint. */
+		/** The time limit for retrying a send or waiting for a checkpoint. */
 		this.patienceMs = 30000;
 		this.clockOffsetMs = 0;
 		this.state = new StateReader(this);
-		/** Of epoch 1, 2 and so on; all checked. @type {string[]} */
+		/** The verified proofs of consensus epochs 1, 2 and so on.
+		 * @type {string[]} */
 		this.epochProofs = [];
 		/** @type {Map<string, Sender>} */
 		this.senders = new Map();
 	}
 
-	/** The node's clock: a phone's may be days off. */
+	/** The current time by the node's clock, because a phone's may be days
+	 * off. */
 	now() {
 		return Date.now() + this.clockOffsetMs;
 	}
 
-	/** @param {any} answer Of network.get. */
+	/** @param {any} answer The result of network.get. */
 	note(answer) {
 		this.clockOffsetMs = Number(answer.now_ms) - Date.now();
-		// A node must not talk it into ballots without ids.
+		// Never lower the version: a node could then obtain ballots without
+		// proposal ids.
 		this.protocol = Math.max(this.protocol, answer.protocol);
 	}
 
-	/** Read clock and version again. */
+	/** Fetches the node's time and protocol version again. */
 	async refresh() {
 		this.note(await this.call("network.get"));
 	}
 
 	/**
-	 * The node's word, unchecked.
-	 * @param {string} method One that reads.
-	 * @param {object} [params] Those that are null are left out.
+	 * Calls an RPC method. The result is not verified.
+	 * @param {string} method A read-only method.
+	 * @param {object} [params] Null values are omitted.
 	 */
 	call(method, params = {}) {
 		const plain = PROVING.includes(method) ? { proof: false } : {};
@@ -70,8 +74,9 @@ export class Client {
 	}
 
 	/**
-	 * Resolves when the node says that it is final and took effect; `receipt`
-	 * proves it. After `timeout` it is safe to send the same payload again.
+	 * Signs and submits a transaction. Resolves when the node reports that
+	 * it is final and succeeded; `receipt` verifies that. After a `timeout`
+	 * it is safe to send the same payload again.
 	 * @param {Key} key
 	 * @param {Payload} payload
 	 */
@@ -81,13 +86,16 @@ export class Client {
 		return sender.send(payload);
 	}
 
-	/** With an id that covers its text and actions. @param {number} number */
+	/** Fetches a proposal and checks that its id matches its text and
+	 * actions.
+	 * @param {number} number */
 	async proposal(number) {
 		const answer = await this.call("proposal.get", { proposal: number });
 		return checkProposal(answer, number, this.genesisHash);
 	}
 
-	/** Prove who validates, up to that epoch. @param {number} wanted */
+	/** Verifies the validator sets of all consensus epochs up to `wanted`.
+	 * @param {number} wanted */
 	async reachEpoch(wanted) {
 		/** @type {Map<number, string>} */
 		const fetched = new Map();
@@ -101,7 +109,7 @@ export class Client {
 					{ epoch, limit: epoch - next + 1, proofs: true });
 				for (const row of epochs)
 					fetched.set(Number(row.epoch), row.proof);
-				demand(fetched.get(epoch), `no proof of epoch ${epoch}`);
+				demand(fetched.get(epoch), `the node sent no proof of epoch ${epoch}`);
 			}
 			const proof = fetched.get(next) ?? "";
 			await this.network.prove(next, proof);
@@ -109,7 +117,8 @@ export class Client {
 		}
 	}
 
-	/** With as many proofs of epochs as it needs. @param {string} tx */
+	/** Fetches and verifies a receipt, with the epoch proofs that it needs.
+	 * @param {string} tx */
 	async receiptNow(tx) {
 		const { receipt, checkpoint_in_ms } = await persist(READ_PATIENCE_MS,
 			() => request(this.base, "receipt.get", { tx, when: true }),
@@ -127,8 +136,8 @@ export class Client {
 	}
 
 	/**
-	 * A checked receipt. It waits for the checkpoint that proves the result;
-	 * when none comes in time, `proven.code` is null.
+	 * Returns a verified receipt. Waits for the checkpoint that proves the
+	 * result; if that times out, `proven.code` is null.
 	 * @param {string} tx
 	 */
 	async receipt(tx) {
@@ -137,7 +146,8 @@ export class Client {
 			const { dueMs, ...receipt } = await this.receiptNow(tx);
 			if (receipt.proven.code !== null || performance.now() > end)
 				return receipt;
-			// All who have just voted wait for the same checkpoint.
+			// Add jitter, because all recent voters wait for the same
+			// checkpoint.
 			const waitMs = dueMs > 0 ? Math.min(dueMs, CHECKPOINT_WAIT_MAX_MS) +
 				Math.random() * CROWD_SPREAD_MS : 0;
 			await pause(waitMs + backoffMs(Math.min(attempt, 2)));
@@ -157,7 +167,7 @@ export class Client {
 /**
  * SPEC proofs 1.1.
  * @param {{genesisHash?: string | null, base?: string}} [options] Without a
- *   hash it trusts the node this once; keep `genesisHash` for the next time.
+ *   hash the node is trusted on first use. Store `genesisHash` for later calls.
  */
 export async function connect({ genesisHash, base = "" } = {}) {
 	const answer = await persist(READ_PATIENCE_MS,

@@ -1,7 +1,8 @@
-// What this folder throws. Messages are English, for logs and details; pages
-// choose their own words by `name`.
+// Error types of the protocol library. Messages are in English, for logs and
+// technical details. Pages choose a translated text by the error's `name`.
 
-/** Named as in doc/reference/errors.md, or `unreachable`. */
+/** An error whose name is listed in doc/reference/errors.md, or is
+ * `unreachable`. */
 export class Refusal extends Error {
 	/**
 	 * @param {string} name
@@ -19,7 +20,7 @@ export class Refusal extends Error {
 	}
 }
 
-/** A proof, an id or a receipt does not hold. */
+/** Verification of a proof, an id or a receipt failed. */
 export class CheckFailed extends Refusal {
 	/** @param {string} step @param {string} reason */
 	constructor(step, reason) {
@@ -30,7 +31,7 @@ export class CheckFailed extends Refusal {
 
 /**
  * @param {unknown} condition
- * @param {string} reason What is wrong otherwise.
+ * @param {string} reason The error message if the condition is false.
  * @returns {asserts condition}
  */
 export function demand(condition, reason) {
@@ -48,7 +49,8 @@ export function isRefusal(error, ...names) {
 }
 
 /**
- * Run one step of a check. Bytes that it cannot accept fail that step.
+ * Runs one verification step. Malformed or oversized input is reported as a
+ * CheckFailed for that step.
  * @template T
  * @param {string} step
  * @param {() => T | Promise<T>} work

@@ -1,4 +1,5 @@
-// A node's events, resumed after the last one when the stream breaks.
+// Subscription to a node's event stream. After a disconnection it resumes from
+// the last event received.
 import { backoffMs } from "./http.js";
 
 /** @typedef {{types?: string[], account?: string, proposal?: number}} Filter */
@@ -24,9 +25,9 @@ function queryOf(filter, lastId) {
  * @param {string} base
  * @param {Filter} filter
  * @param {(event: any) => void} onEvent
- * @param {(live: boolean) => void} [onState] Tallies are not repeated, nor is
- *   what the node no longer keeps: read again whenever it becomes live.
- * @returns {() => void} Ends it.
+ * @param {(live: boolean) => void} [onState] Tallies and pruned events are not
+ *   replayed, so reload the data whenever the stream becomes live.
+ * @returns {() => void} Closes the stream.
  */
 export function listen(base, filter, onEvent, onState) {
 	/** @type {EventSource} */
@@ -55,7 +56,7 @@ export function listen(base, filter, onEvent, onState) {
 				lastId = "";
 			reopen();
 		});
-		// Browsers mend a lost connection, but give up after a status like 503.
+		// Browsers reconnect automatically, except after a status such as 503.
 		source.onerror = () => source.readyState === EventSource.CLOSED ?
 			reopen() : onState?.(false);
 	}

@@ -1,10 +1,10 @@
-// What people type for EVM chains: addresses and function signatures.
+// Helpers for EVM addresses and function signatures that users enter.
 import { keccak_256 } from "../vendor/hashes/sha3.js";
 import { fromHex, toHex, utf8 } from "./bytes.js";
 import { demand } from "./errors.js";
 
 /**
- * The EIP-55 form. Mixed case is a checksum, and has to be right.
+ * Returns the EIP-55 form. A mixed-case input must have a valid checksum.
  * @param {string} text
  */
 export function checksumAddress(text) {
@@ -14,7 +14,7 @@ export function checksumAddress(text) {
 	const mixed = [...lower].map((digit, i) =>
 		sum[i] >= "8" ? digit.toUpperCase() : digit).join("");
 	demand([lower, lower.toUpperCase(), mixed].includes(typed.slice(-40)),
-		"the address has a typing error: its checksum is wrong");
+		"the address has an invalid checksum; check it for typing errors");
 	return `0x${mixed}`;
 }
 

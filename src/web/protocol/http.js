@@ -1,15 +1,15 @@
-// One call to a node's HTTP listener, and asking again: doc/spec/http.md.
+// RPC calls to a node's HTTP listener, with retries. See doc/spec/http.md.
 import { isRefusal, Refusal } from "./errors.js";
 
 const ANSWER_MS = 30000;
 const PAUSE_MAX_MS = 10000;
-/** Refusals that pass by themselves. */
+/** Transient errors, which are worth retrying. */
 export const PASSING = ["unreachable", "timeout", "busy", "rate_limited",
 	"not_ready", "shutting_down", "too_many_connections"];
 
 /**
- * Grows with each attempt, and is random so that a crowd does not come back
- * all at once.
+ * Exponential backoff, with jitter so that clients do not all retry
+ * together.
  * @param {number} attempt From 0.
  */
 export function backoffMs(attempt, leastMs = 0) {
@@ -41,8 +41,9 @@ export async function request(base, method, params) {
 		});
 		answer = await response.json();
 	} catch {
-		// A proxy's error page or a hotel's login is no answer either.
-		throw new Refusal("unreachable", "the node does not answer");
+		// This includes responses that are not JSON, such as a proxy's error
+		// page or a captive portal.
+		throw new Refusal("unreachable", "the node is not responding");
 	} finally {
 		clearTimeout(timer);
 	}
@@ -54,7 +55,7 @@ export async function request(base, method, params) {
 }
 
 /**
- * Try until it works, is refused for good, or time is up.
+ * Retries until the call succeeds, fails permanently or runs out of time.
  * @template T
  * @param {number} patienceMs
  * @param {() => Promise<T>} work Must be safe to repeat.

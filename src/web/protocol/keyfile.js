@@ -1,4 +1,5 @@
-// The key file that the command line reads and writes: SPEC keys.
+// Reader and writer for key files, in the same format as the command line: SPEC
+// keys.
 import { xsalsa20poly1305 } from "../vendor/ciphers/salsa.js";
 import { concat, equal, fixed, fromHex, Reader, toHex, utf8 }
 	from "./bytes.js";
@@ -19,7 +20,7 @@ const CLEAR = 1;
 const SEALED = 2;
 const FILE_MAX = 256;
 const PASSPHRASE_MAX = 1024;
-// libsodium's "interactive" cost: what a modest phone can spare.
+// libsodium's "interactive" parameters, which a low-end phone can handle.
 const COST = { passes: 2, memoryKib: 64 * 1024 };
 
 /**
@@ -32,12 +33,12 @@ function stretch(text, { passes, memoryKib, salt }, onProgress) {
 	const passphrase = utf8(text);
 	if (!passphrase.length || passphrase.length > PASSPHRASE_MAX)
 		throw new Refusal("key_no_passphrase",
-			`a passphrase has 1 to ${PASSPHRASE_MAX} bytes`);
+			`the passphrase must be 1 to ${PASSPHRASE_MAX} bytes long`);
 	const worker = new Worker(new URL("argon2-worker.js", import.meta.url),
 		{ type: "module" });
 	return new Promise((resolve, reject) => {
 		worker.onerror = () => reject(new Refusal("unreachable",
-			"the script that opens and seals keys did not load"));
+			"cannot load the key derivation script; check your connection"));
 		worker.onmessage = ({ data }) => {
 			if (data.failure)
 				reject(new Refusal("no_memory", data.failure));
@@ -55,7 +56,7 @@ function readSealed(reader) {
 	const passes = reader.u32();
 	const memoryKib = reader.u32();
 	demand(passes >= 1 && passes <= 16 && memoryKib >= 8 &&
-		memoryKib <= 512 * 1024, "its costs are out of bounds");
+		memoryKib <= 512 * 1024, "the Argon2id parameters are out of range");
 	return { passes, memoryKib, salt: reader.take(16),
 		nonce: reader.take(24), box: reader.take(48) };
 }
@@ -63,18 +64,18 @@ function readSealed(reader) {
 /** @param {Uint8Array} file */
 function readLayout(file) {
 	demand(file.length <= FILE_MAX &&
-		equal(file.subarray(0, MAGIC.length), MAGIC), "it is no key file");
+		equal(file.subarray(0, MAGIC.length), MAGIC), "this is not a key file");
 	demand(equal(hash(DOMAIN, file.subarray(0, -32)), file.subarray(-32)),
-		"the key file was changed or cut off");
+		"the key file is corrupt or truncated");
 	const reader = new Reader(file.slice(MAGIC.length, -32));
 	const version = reader.u8();
 	if (version > VERSION_OTHER_KINDS)
-		throw new Refusal("data_newer", "a newer program wrote this key file");
+		throw new Refusal("data_newer", "the key file has a newer format");
 	if (version === VERSION_OTHER_KINDS)
 		throw new Refusal("key_kind", "this key is for EVM chains");
 	const form = reader.u8();
 	demand(version === VERSION_ED25519 && [CLEAR, SEALED].includes(form),
-		"the key file has an unknown form");
+		"the key file has an unknown format");
 	const account = reader.hex(32);
 	const secret = form === CLEAR ? reader.hex(32) : readSealed(reader);
 	reader.end();
@@ -108,10 +109,11 @@ async function unseal(sealed, typed, onProgress) {
 			continue;
 		}
 	}
-	throw new Refusal("key_passphrase", "the passphrase does not open the key");
+	throw new Refusal("key_passphrase", "wrong passphrase for this key file");
 }
 
-/** What the file tells without a passphrase. @param {Uint8Array} file */
+/** Returns the fields that can be read without the passphrase.
+ * @param {Uint8Array} file */
 export function inspectKeyFile(file) {
 	const { account, secret } = decode(file);
 	return { account, encrypted: typeof secret !== "string" };
@@ -119,7 +121,7 @@ export function inspectKeyFile(file) {
 
 /**
  * @param {Uint8Array} file
- * @param {string} passphrase Ignored for a key in clear.
+ * @param {string} passphrase Ignored for an unencrypted key.
  * @param {OnProgress} [onProgress]
  * @returns {Promise<string>} The seed.
  */
@@ -128,7 +130,7 @@ export async function readKeyFile(file, passphrase, onProgress) {
 	const seed = typeof secret === "string" ? secret :
 		await unseal(secret, passphrase, onProgress);
 	if (accountOf(seed) !== account)
-		throw new Refusal("key_damaged", "the key is not the one it names");
+		throw new Refusal("key_damaged", "the private and public key do not match");
 	return seed;
 }
 

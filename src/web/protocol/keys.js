@@ -1,4 +1,5 @@
-// Ed25519: by WebCrypto where the browser has it, else by @noble/ed25519.
+// Ed25519 keys and signatures. Uses WebCrypto if the browser supports Ed25519,
+// and @noble/ed25519 otherwise.
 import * as noble from "../vendor/ed25519/index.js";
 import { sha512 } from "../vendor/hashes/sha2.js";
 import { concat, fromHex, toHex, toInteger } from "./bytes.js";
@@ -60,7 +61,8 @@ export async function sign({ secret }, message) {
 	return new Uint8Array(await crypto.subtle.sign(ED25519, secret, message));
 }
 
-/** Null unless it is canonical and not of small order. @param {Bytes} bytes */
+/** Decodes a point. Returns null if it is non-canonical or has small order.
+ * @param {Bytes} bytes */
 function strongPoint(bytes) {
 	try {
 		const point = noble.Point.fromBytes(bytes, false);
@@ -76,9 +78,9 @@ function littleEndian(bytes) {
 }
 
 /**
- * By the network's rule, SPEC transactions 1. Browsers differ on points of
- * small order, and noble's verify multiplies by the cofactor, so neither
- * decides alone.
+ * Verifies a signature by the network's rule, SPEC transactions 1. Neither
+ * library is enough alone: browsers differ on points of small order, and
+ * noble's verify multiplies by the cofactor.
  * @param {Bytes} key
  * @param {Bytes} message
  * @param {Bytes} signature

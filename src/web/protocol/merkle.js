@@ -9,7 +9,7 @@ import { hash, treeHash } from "./hash.js";
 const DEPTH_MAX = 8 * 255;
 
 /**
- * Reads a proof and gives the list to which it leads from `leaf`.
+ * Reads the inclusion proof of `leaf`. Returns the list's length and root.
  * @param {Reader} reader
  * @param {Bytes} leaf
  */
@@ -17,7 +17,7 @@ export function climbList(reader, leaf) {
 	const index = reader.u64();
 	const count = reader.u64();
 	const siblings = new Reader(reader.take(32 * reader.u8()));
-	demand(index < count, "a leaf lies outside its list");
+	demand(index < count, "the leaf index is out of range");
 	let top = leaf;
 	for (let i = index, n = count; n > 1n; i /= 2n, n = (n + 1n) / 2n) {
 		if (i % 2n)
@@ -49,14 +49,14 @@ function leafValue(record) {
  */
 export function checkRecord(root, key, record, proof) {
 	const reader = new Reader(proof);
-	demand(!reader.flag(), "a network's state is never empty");
+	demand(!reader.flag(), "the proof claims that the state is empty");
 	const path = reader.list(reader.u16(), DEPTH_MAX,
 		() => ({ bit: reader.u16(), sibling: reader.take(32) }));
 	const leafKey = reader.short();
 	const value = reader.short();
 	reader.end();
 	demand(path.every(({ bit }, i) => (i === 0 || bit > path[i - 1].bit) &&
-		bitOf(key, bit) === bitOf(leafKey, bit)), "the path is another key's");
+		bitOf(key, bit) === bitOf(leafKey, bit)), "the Merkle path belongs to another key");
 	let top = treeHash([0, leafKey.length], leafKey, value);
 	for (const { bit, sibling } of path.reverse()) {
 		const children = bitOf(key, bit) ? [sibling, top] : [top, sibling];
@@ -65,14 +65,15 @@ export function checkRecord(root, key, record, proof) {
 	demand(equal(top, root), "the path does not lead to the state root");
 	const isPresent = equal(key, leafKey);
 	demand(record ? isPresent && equal(value, leafValue(record)) : !isPresent,
-		"the state has something else under this key");
+		"the record does not match the proven state");
 }
 
-/** The root of a state from its records, of which there is at least one. Their
- * keys ascend and are of one length. */
+/** Computes a state root incrementally. It needs at least one record. All
+ * keys must have the same length and be added in ascending order. */
 export class TreeStream {
-	/** Subtrees down to the last record, each with the bit that parts it from
-	 * the one before. @type {{bit: number, top: Bytes}[]} */
+	/** The unfinished subtrees on the path to the last record. `bit` is the
+	 * key bit that separates a subtree from the previous one.
+	 * @type {{bit: number, top: Bytes}[]} */
 	open = [];
 	/** @type {Bytes | null} */
 	last = null;
@@ -83,7 +84,7 @@ export class TreeStream {
 		if (this.last) {
 			while (bit < DEPTH_MAX && bitOf(key, bit) === bitOf(this.last, bit))
 				bit++;
-			demand(bitOf(key, bit), "the keys do not ascend");
+			demand(bitOf(key, bit), "the keys are not in ascending order");
 		}
 		this.joinBelow(bit);
 		this.open.push(

@@ -1,5 +1,5 @@
-// What a genesis hash stands for: the head of the genesis (SPEC ledger 9) and
-// the validators of each epoch (SPEC ledger 7.8 and 7.9).
+// A network's identity and validator sets: the genesis head (SPEC ledger 9) and
+// the verified validator set of each consensus epoch (SPEC ledger 7.8 and 7.9).
 import { equal, fromHex, fromUtf8, isZero, Reader } from "./bytes.js";
 import { checkAncestry, checkFinalization, readHeaders }
 	from "./certificates.js";
@@ -31,13 +31,13 @@ function checkSealHeaders(headers, epoch) {
 	const [first, ...later] = headers;
 	checkAncestry(headers);
 	demand(headers.every((header) => header.epoch === epoch),
-		"the seal is of another epoch");
+		"the seal belongs to another epoch");
 	demand(later.every((header, i) =>
 		header.height === headers[i].height + 1n &&
 		header.view > headers[i].view &&
 		equal(header.setChange, first.setChange) &&
 		isZero(header.payload) && isZero(header.evidence)),
-	"a block of the seal does more than repeat the first");
+	"a later block of the seal is not an empty repeat of the first");
 }
 
 export class Network {
@@ -53,15 +53,15 @@ export class Network {
 			hash("bcai-gov/genesis-head/1", head), accountsHash);
 		const reader = new Reader(head);
 		const layout = reader.u8();
-		demand(layout === 1 || layout === 2, "an unknown kind of genesis");
-		/** The version that it was founded with. */
+		demand(layout === 1 || layout === 2, "unknown genesis format");
+		/** The protocol version at genesis. */
 		this.protocol = layout === 2 ? reader.u32() : 1;
 		this.chainId = fromUtf8(reader.short());
-		demand(/^[\w.-]{1,64}$/.test(this.chainId), "not a network's name");
+		demand(/^[\w.-]{1,64}$/.test(this.chainId), "invalid network name");
 		reader.time();
 		reader.take(8 * reader.u16()); // Parameters of the network.
 		reader.take(8 * reader.u16()); // Parameters of governance.
-		/** By epoch, as far as they are proven. */
+		/** The validator sets verified so far, indexed by epoch. */
 		this.sets = [readValidators(reader, true)];
 	}
 
@@ -73,22 +73,23 @@ export class Network {
 	}
 
 	/**
-	 * Learn who validates in an epoch from those of the one before.
+	 * Verifies an epoch's validator set with the signatures of the previous
+	 * set.
 	 * @param {number} epoch
 	 * @param {string} proof
 	 */
 	async prove(epoch, proof) {
 		const reader = new Reader(fromHex(proof));
 		const set = new Reader(reader.blob());
-		demand(set.u32() === epoch, `not the proof of epoch ${epoch}`);
+		demand(set.u32() === epoch, `expected the proof of epoch ${epoch}`);
 		set.u32(); // The version of the protocol.
 		const validators = readValidators(set, false);
 		set.end();
-		demand(reader.u8() === 1, "an unknown kind of seal");
+		demand(reader.u8() === 1, "unknown seal format");
 		const headers = readHeaders(reader, this.genesis);
 		demand(equal(headers[0].setChange,
 			hash("bcai-gov/validators/1", this.genesis, set.bytes)),
-		"the seal names other validators");
+		"the seal commits to a different validator set");
 		checkSealHeaders(headers, epoch - 1);
 		await checkFinalization(reader, headers, this);
 		reader.end();

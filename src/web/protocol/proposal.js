@@ -1,4 +1,5 @@
-// A proposal's id, from what a member reads: SPEC governance 7.
+// Computation of a proposal's id from the content that a member reads: SPEC
+// governance 7.
 import { decodeActions } from "./actions.js";
 import { blob, fixed, fromHex, toHex, utf8 } from "./bytes.js";
 import { checking, demand } from "./errors.js";
@@ -6,9 +7,9 @@ import { hash } from "./hash.js";
 import * as pb from "./protobuf.js";
 
 /**
- * All that the id covers.
+ * The fields that the id covers.
  * @typedef {object} Content
- * @property {string} proposer_key The key it had then: SPEC members 6.4.
+ * @property {string} proposer_key The key at submission: SPEC members 6.4.
  * @property {string} nonce
  * @property {string} type
  * @property {string} title
@@ -20,7 +21,7 @@ export const TYPES = ["standard", "technical", "emergency", "constitutional",
 	"treasury", "parameter", "crosschain"];
 export const CHOICES = /** @type {const} */ (["for", "against", "abstain"]);
 
-/** @param {Content} answer Of proposal.get. @returns {Content} */
+/** @param {Content} answer From proposal.get. @returns {Content} */
 export function contentOf(
 	{ proposer_key, nonce, type, title, description, actions_layout }) {
 	return { proposer_key, nonce, type, title, description, actions_layout };
@@ -39,7 +40,8 @@ export function proposalId(content, genesisHash) {
 }
 
 /**
- * What a vote may carry in place of its ballots' ids: SPEC members 1.1.
+ * The hash that a vote may contain instead of one id per ballot: SPEC
+ * members 1.1.
  * @param {string[]} ids In the ballots' order.
  */
 export function idsHash(ids) {
@@ -48,18 +50,19 @@ export function idsHash(ids) {
 }
 
 /**
- * A node may still make up a text together with its id. A ballot that names
- * this id is then refused by the network, rather than counted for another text.
- * @param {any} answer Of proposal.get.
+ * Checks that a proposal's id matches its content. A node could still forge
+ * both together, but the network refuses a ballot with a forged id, so the
+ * ballot is never counted for another text.
+ * @param {any} answer From proposal.get.
  * @param {number} number The proposal that was asked for.
  * @param {string} genesisHash
  * @returns {Promise<any>} The answer, with the actions that the id covers.
  */
 export function checkProposal(answer, number, genesisHash) {
 	return checking("proposal", () => {
-		demand(answer.proposal === number, "it is another proposal");
+		demand(answer.proposal === number, "the node returned another proposal");
 		demand(answer.id === proposalId(answer, genesisHash),
-			"text and actions are not those of its id");
+			"the text and actions do not match the proposal id");
 		return { ...answer, actions: decodeActions(answer.actions_layout) };
 	});
 }

@@ -1,6 +1,6 @@
-// The one canonical protobuf encoding of SPEC transactions 3, driven by tables.
-// It holds each field to its bounds; which fields go together is the node's
-// to judge.
+// Table-driven codec for the canonical protobuf encoding of SPEC transactions
+// 3. It checks the bounds of each field. The node validates combinations of
+// fields.
 import { concat, equal, fixed, fromHex, fromUtf8, Reader, toHex, toInteger,
 	unsigned, utf8, varint } from "./bytes.js";
 import { demand, Refusal } from "./errors.js";
@@ -34,7 +34,7 @@ const NOT_IN_LINE = /[\p{Cc}\p{Cs}\u2028-\u202e\u2066-\u2069]/u;
 export function atMost(value, most, unit) {
 	if (value.length > most)
 		throw new Refusal("too_large",
-			`${value.length} ${unit}, at most ${most}`);
+			`${value.length} ${unit}; the limit is ${most}`);
 	return value;
 }
 
@@ -45,7 +45,7 @@ function integer(bits, decode) {
 
 export const u32 = integer(32, Number);
 export const u64 = integer(64, BigInt);
-// A time beyond any calendar stays a bigint, so that it is not rounded.
+// A time above Number.MAX_SAFE_INTEGER stays a bigint, to avoid rounding.
 export const time = integer(64, (wire) =>
 	wire > Number.MAX_SAFE_INTEGER ? wire : Number(wire));
 /** @type {Kind} */
@@ -55,7 +55,7 @@ export const flag = {
 
 /** @param {readonly string[]} names Numbered from 1. @returns {Kind} */
 export function named(names) {
-	const reason = `not one of ${names.join(", ")}`;
+	const reason = `expected one of ${names.join(", ")}`;
 	return {
 		isVarint: true,
 		isRequired: true,
@@ -74,7 +74,7 @@ export function named(names) {
 export function text(most, forbidden = NOT_IN_TEXT) {
 	return {
 		encode(value) {
-			demand(typeof value === "string", "not a text");
+			demand(typeof value === "string", "expected a string");
 			const point = forbidden.exec(value)?.[0].codePointAt(0);
 			const code = point?.toString(16).toUpperCase().padStart(4, "0");
 			demand(!code, `the character U+${code} is not allowed`);
@@ -89,7 +89,8 @@ export function line(most) {
 	return text(most, NOT_IN_LINE);
 }
 
-/** Exactly so many bytes, or null. @param {number} size @returns {Kind} */
+/** A field of exactly `size` bytes, or null.
+ * @param {number} size @returns {Kind} */
 export function hex(size, prefix = "") {
 	return {
 		encode: (value) => value === "" ? concat() : fromHex(value, size),
@@ -124,7 +125,7 @@ export function repeated(kind, most) {
 /** @param {string[]} keys */
 function sortKeys(keys) {
 	const sorted = keys.map((key) => toHex(fromHex(key, 32))).sort();
-	demand(new Set(sorted).size === sorted.length, "a key is there twice");
+	demand(new Set(sorted).size === sorted.length, "duplicate key");
 	return sorted;
 }
 
@@ -178,7 +179,7 @@ function occurrences(kind, value) {
 		return [];
 	if (!kind.repeats)
 		return [value];
-	demand(Array.isArray(value), "not a list");
+	demand(Array.isArray(value), "expected a list");
 	atMost(value, kind.repeats, "entries");
 	return kind.arrange?.(value) ?? value;
 }
@@ -188,7 +189,7 @@ function encodeField(field, [number, kind], value) {
 	try {
 		const bytes = concat(...occurrences(kind, value)
 			.map((each) => encodeValue(number, kind, each)));
-		demand(bytes.length || !kind.isRequired, "it is missing or zero");
+		demand(bytes.length || !kind.isRequired, "the value is missing or zero");
 		return bytes;
 	} catch (error) {
 		if (!(error instanceof Refusal) || error.field)
@@ -201,7 +202,7 @@ function encodeField(field, [number, kind], value) {
 function encodeMessage(fields, value) {
 	// A misspelt member would otherwise be signed as its default.
 	for (const name of Object.keys(value))
-		demand(name in fields, `there is no field ${name}`);
+		demand(name in fields, `unknown field ${name}`);
 	return concat(...Object.entries(fields).map(([name, row]) =>
 		encodeField(name, row, value[name])));
 }
@@ -228,7 +229,7 @@ function decodeMessage(fields, bytes) {
 		else if (!kind.isMessage)
 			value[name] = kind.decode(kind.isVarint ? 0n : concat());
 	}
-	demand(tag === null, "a field is unknown, surplus or out of order");
+	demand(tag === null, "a field is unknown, repeated or out of order");
 	return value;
 }
 
@@ -241,7 +242,8 @@ export function message(fields) {
 	};
 }
 
-/** A message numbered from 1. @param {Record<string, Kind>} kinds */
+/** A message whose fields are numbered from 1 in the given order.
+ * @param {Record<string, Kind>} kinds */
 export function inOrder(kinds) {
 	return message(Object.fromEntries(Object.entries(kinds)
 		.map(([name, kind], i) => [name, [i + 1, kind]])));
@@ -250,7 +252,7 @@ export function inOrder(kinds) {
 /** The name and value of the one member of a oneof. @param {object} value */
 export function chosen(value) {
 	const members = Object.entries(value).filter(([, each]) => each);
-	demand(members.length === 1, "not exactly one kind is chosen");
+	demand(members.length === 1, "exactly one alternative must be set");
 	return members[0];
 }
 

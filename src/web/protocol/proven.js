@@ -1,6 +1,6 @@
-// What pages show, read from proven records alone. Each function gives the
-// height and time of the checkpoint, and a `value` that is null when the thing
-// is proven absent. Before the first checkpoint they throw `not_proven`.
+// Queries that use only records with a verified state proof. Each function
+// returns the checkpoint's height and time, and a `value` that is null if the
+// record is proven absent. Before the first checkpoint they throw `not_proven`.
 import { decodeActions } from "./actions.js";
 import { concat, fromHex, Reader, toHex } from "./bytes.js";
 import { Refusal } from "./errors.js";
@@ -12,7 +12,7 @@ import { tallyOf } from "./tally.js";
 /** @import { Client } from "./client.js" */
 
 /**
- * Its `tally` is null until voting opens.
+ * Reads a proposal. Its `tally` is null until voting opens.
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]
@@ -33,7 +33,8 @@ export async function provenProposal(client, number, minHeight) {
  * @param {Integer} [minHeight]
  */
 export async function provenText(client, number, minHeight) {
-	// The text comes last, since a long one ends the node's answer.
+	// Request the text last, because the node ends its response after a long
+	// record.
 	const { records: [layout, text], ...asOf } = await client.state.read(
 		[recordKey("Y", number), recordKey("X", number)], minHeight);
 	const actions = layout ? decodeActions(toHex(layout)) : [];
@@ -41,7 +42,8 @@ export async function provenText(client, number, minHeight) {
 }
 
 /**
- * An index never changes, so it holds under later checkpoints, too.
+ * Reads an account's index. It never changes, so it is valid at later
+ * checkpoints too.
  * @param {Client} client
  * @param {string} account
  * @param {Integer} [minHeight]
@@ -53,7 +55,8 @@ async function provenIndex(client, account, minHeight) {
 }
 
 /**
- * A former key finds it, too; `value.account` is the present one.
+ * Reads an account by its current or a former key. `value.account` is the
+ * current key.
  * @param {Client} client
  * @param {string} account
  * @param {Integer} [minHeight]
@@ -82,12 +85,12 @@ export async function provenBallot(client, number, account, minHeight) {
 		[recordKey("B", number, index), recordKey("b", number)]);
 	if (closed)
 		throw new Refusal("not_proven",
-			"the vote is closed: only its receipt proves a ballot");
+			"the vote is closed; use the ballot's receipt as proof");
 	return { ...asOf, value: record && decodeBallot(record) };
 }
 
 /**
- * `author` and `account` are present keys.
+ * Reads a register act. `author` and `account` are the current keys.
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]

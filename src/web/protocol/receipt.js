@@ -1,4 +1,4 @@
-// Receipts, checked from the genesis hash alone: SPEC ledger 7.
+// Receipt verification, which needs only a trusted genesis hash: SPEC ledger 7.
 import { equal, fixed, fromHex, Reader, toHex } from "./bytes.js";
 import { checkAncestry, checkCheckpoint, checkFinalization, readCheckpoint,
 	readHeaders } from "./certificates.js";
@@ -18,7 +18,8 @@ import { checkSignedTx, decodeBody } from "./tx.js";
  * @typedef {object} Proven
  * @property {string} tx
  * @property {string} account
- * @property {Payload | null} payload Null: a validator's, or a later version's.
+ * @property {Payload | null} payload Null for a validator's transaction or an
+ *   unknown payload type.
  * @property {bigint} height
  * @property {number} time_ms
  * @property {number | null} code 0: it took effect. Null: not proven yet.
@@ -26,7 +27,7 @@ import { checkSignedTx, decodeBody } from "./tx.js";
  * @property {number} validators
  * @property {string} chainId
  * @property {string} genesisHash
- * @property {Step[]} steps Those that held.
+ * @property {Step[]} steps The steps that passed.
  */
 
 export const STEPS = /** @type {const} */ (["genesis", "transaction", "block",
@@ -35,7 +36,8 @@ export const FILE_MAX = 16 << 20;
 const RECEIPT_MAX = 524288;
 const VERSION = 1;
 
-/** Editors and shells on Windows save UTF-16. @param {Uint8Array} bytes */
+/** Decodes UTF-8, or UTF-16 as saved by editors and shells on Windows.
+ * @param {Uint8Array} bytes */
 export function decodeTextFile(bytes) {
 	const mark = toHex(bytes.subarray(0, 2));
 	const encoding = { fffe: "utf-16le", feff: "utf-16be" }[mark] ?? "utf-8";
@@ -48,16 +50,16 @@ function parseJson(text) {
 	try {
 		file = JSON.parse(text);
 	} catch {
-		throw new Refusal("malformed", "the file is not complete JSON");
+		throw new Refusal("malformed", "the file contains invalid JSON");
 	}
 	demand(typeof file.receipt === "string" &&
-		Array.isArray(file.epochs ?? []), "the file holds no receipt");
+		Array.isArray(file.epochs ?? []), "the file contains no receipt");
 	return file;
 }
 
 /**
- * From the JSON file, the hex digits or the bytes of a receipt. Mail may have
- * broken the lines of the first two.
+ * Parses a receipt given as JSON, hex or binary. Whitespace in JSON and hex
+ * is ignored, because email may have wrapped the lines.
  * @param {Uint8Array | string} content
  * @returns {ReceiptFile}
  */
@@ -75,11 +77,11 @@ export function parseReceiptFile(content) {
 /** SPEC ledger 7.1. @param {ReceiptFile} file @param {string | null} trusted */
 function checkGenesis(file, trusted) {
 	const reader = new Reader(fromHex(file.receipt));
-	demand(reader.left <= RECEIPT_MAX, "it is too large for a receipt");
-	demand(reader.u8() === VERSION, "no receipt, or one of a later version");
+	demand(reader.left <= RECEIPT_MAX, "the receipt is too large");
+	demand(reader.u8() === VERSION, "not a receipt, or a newer format");
 	const network = new Network(reader.blob(), reader.take(32));
 	if (trusted !== null && !equal(network.genesis, fromHex(trusted)))
-		throw new CheckFailed("network", "the receipt is of another network");
+		throw new CheckFailed("network", "the receipt is from another network");
 	return { reader, network };
 }
 
@@ -109,7 +111,7 @@ function checkBlock(reader, genesis, { id, signature }) {
  * @param {bigint} height
  */
 function checkResult(reader, id, height) {
-	demand(reader.flag(), "there are bytes after the end");
+	demand(reader.flag(), "unexpected trailing bytes");
 	const code = reader.u32();
 	const results = climbList(reader,
 		hash("bcai-gov/result/1", id, fixed(code, 4)));
@@ -117,7 +119,7 @@ function checkResult(reader, id, height) {
 		hash("bcai-gov/outcome/1", fixed(height, 8), results.root));
 	const checkpoint = readCheckpoint(reader);
 	demand(equal(outcomes.root, checkpoint.outcomeRoot),
-		"the checkpoint has another result");
+		"the result does not match the checkpoint");
 	return { code, checkpoint };
 }
 
@@ -133,11 +135,11 @@ function knownPayload(body) {
 }
 
 /**
- * Throws CheckFailed with the step that does not hold.
+ * Verifies a receipt. Throws CheckFailed with the step that failed.
  * @param {ReceiptFile} file
- * @param {string | null} genesisHash Null accepts any network, and anybody can
- *   found one: the reader then has to compare the hash in the answer.
- * @param {(step: Step) => void} [onStep] Called after each step that held.
+ * @param {string | null} genesisHash Null accepts any network. Anybody can
+ *   create a network, so the user must then compare the hash in the result.
+ * @param {(step: Step) => void} [onStep] Called after each step that passed.
  * @param {(epoch: number) => Promise<Network>} [reach] For a file that lacks
  *   its `epochs`: gives the same network, proven up to that epoch.
  * @returns {Promise<Proven>}
@@ -158,7 +160,7 @@ export async function checkReceipt(file, genesisHash, onStep, reach) {
 	const tx = await step("transaction", async () => {
 		const signed = await checkSignedTx(reader.blob(), network.genesis);
 		demand(file.tx === undefined || file.tx === toHex(signed.id),
-			"the file names another transaction");
+			"the file's transaction id does not match the receipt");
 		return signed;
 	});
 	const headers = await step("block",

@@ -1,5 +1,6 @@
-// The records that pages show: SPEC governance 9 and SPEC members 10. Records
-// grow at their end (SPEC ledger 11.1), so bytes that are left are no fault.
+// Decoders for the state records that pages show: SPEC governance 9 and SPEC
+// members 10. New fields are appended to a record (SPEC ledger 11.1), so
+// trailing bytes are allowed.
 import { concat, fixed, fromUtf8, Reader, toHex, utf8 } from "./bytes.js";
 import { demand } from "./errors.js";
 import { CHOICES, TYPES } from "./proposal.js";
@@ -25,7 +26,7 @@ export function recordKey(letter, ...numbers) {
 
 /** @param {readonly string[]} names @param {number} number From 1. */
 function nameOf(names, number) {
-	demand(names[number - 1], `${number} is none of ${names.join(", ")}`);
+	demand(names[number - 1], `${number} does not denote one of ${names.join(", ")}`);
 	return names[number - 1];
 }
 
@@ -68,10 +69,11 @@ function readRules(reader) {
 	};
 }
 
-/** `P`. What does not apply is 0. @param {Bytes} record */
+/** Decodes a proposal record (`P`). Fields that do not apply are 0.
+ * @param {Bytes} record */
 export function decodeProposal(record) {
 	const reader = new Reader(record);
-	demand(reader.u8() === 4, "a proposal in an unknown layout");
+	demand(reader.u8() === 4, "unknown proposal record format");
 	return {
 		id: reader.hex(32),
 		text_hash: reader.hex(32),
@@ -108,7 +110,8 @@ export function decodeProposal(record) {
 	};
 }
 
-/** `X`. @param {Bytes} record */
+/** Decodes a text record (`X`).
+ * @param {Bytes} record */
 export function decodeText(record) {
 	const reader = new Reader(record);
 	return {
@@ -116,7 +119,8 @@ export function decodeText(record) {
 	};
 }
 
-/** `B`. @param {Bytes} record */
+/** Decodes a ballot record (`B`).
+ * @param {Bytes} record */
 export function decodeBallot(record) {
 	const reader = new Reader(record);
 	return {
@@ -131,7 +135,8 @@ export function decodeBallot(record) {
 	};
 }
 
-/** `b`. @param {Bytes} record */
+/** Decodes the record of a closed vote (`b`).
+ * @param {Bytes} record */
 export function decodeClosed(record) {
 	const reader = new Reader(record);
 	return { root: reader.take(32), ballots: reader.u32(), carried: reader.u32() };
@@ -153,14 +158,15 @@ function readFormerKeys(reader) {
 }
 
 /**
- * `A`. The names of a genesis before version 6 are in no record.
+ * Decodes an account record (`A`). Names from a genesis before protocol
+ * version 6 are not stored in records.
  * @param {Bytes} record
  */
 export function decodeAccount(record) {
 	const reader = new Reader(record);
 	const account = reader.hex(32);
 	const flags = reader.u8();
-	skipVarints(reader, 3); // Its making, its funder, its first snapshot.
+	skipVarints(reader, 3); // Creation, funder, first snapshot.
 	const stake_mature = reader.varint();
 	skipVarints(reader, 2); // Reputation, which has decayed since.
 	const lots = reader.list(reader.varint(), 1024, () =>
@@ -189,7 +195,8 @@ function readInvitations(reader, kind, pending) {
 	return { expires_ms, count, keys };
 }
 
-/** `a`. @param {Bytes} record */
+/** Decodes a register act record (`a`).
+ * @param {Bytes} record */
 export function decodeRegisterAct(record) {
 	const reader = new Reader(record);
 	const kind = nameOf(ACT_KINDS, reader.u8());
@@ -211,7 +218,9 @@ export function decodeRegisterAct(record) {
 	};
 }
 
-/** `Q`, with the layouts of its actions. @param {Bytes} record */
+/** Decodes a council act record (`Q`). The actions are returned as hex
+ * layouts.
+ * @param {Bytes} record */
 export function decodeCouncilAct(record) {
 	const reader = new Reader(record);
 	reader.u8(); // State.

@@ -1,9 +1,10 @@
-// Gets one key's transactions into the ledger, each at most once: SPEC
+// Submission of one key's transactions, each executed at most once: SPEC
 // transactions 4 and 5.
 //
-// When an answer is lost, the same bytes go again. Only ballots are ever signed
-// a second time, because a second ballot replaces the first. For anything else
-// a node could answer "replay" to have it done twice.
+// If a response is lost, the same bytes are sent again. Only ballots are ever
+// signed a second time, which is safe because the second ballot replaces the
+// first. For any other transaction, a node could falsely report "replay" to
+// have it executed twice.
 import { isRefusal, Refusal } from "./errors.js";
 import { PASSING, persist, request } from "./http.js";
 import { idsHash } from "./proposal.js";
@@ -32,7 +33,7 @@ function fitToVersion(payload, protocol) {
 		return { vote: { ballots: bare } };
 	const ids = ballots.map(({ id }) => id ?? "");
 	if (!ids.every(Boolean))
-		throw new Refusal("malformed", "a ballot names no id", { field: "id" });
+		throw new Refusal("malformed", "a ballot has no id", { field: "id" });
 	if (protocol < VERSION_WITH_IDS_HASH || ids.length < HASHED_BALLOTS_MIN)
 		return payload;
 	return { vote: { ballots: bare, ids_hash: idsHash(ids) } };
@@ -45,22 +46,26 @@ export class Sender {
 		this.key = key;
 		/** @type {Promise<unknown>} */
 		this.queue = Promise.resolve();
-		/** Behind a balancer the next node may not know yet. @type {Set<bigint>} */
+		/** Nonces already used. Behind a load balancer, the next node may not
+		 * have seen them yet.
+		 * @type {Set<bigint>} */
 		this.spent = new Set();
 		/**
-		 * The last one, while its fate is unknown. A member who tries the same
-		 * again sends these bytes again.
+		 * The last transaction, while its outcome is unknown. If the member
+		 * retries the same payload, these bytes are sent again.
 		 * @type {{wish: string, signed: Signed} | null}
 		 */
 		this.unsettled = null;
 		/**
-		 * Of the last ballot signed. The highest nonce wins, so no later ballot
-		 * goes below it: a node could have held this one back.
+		 * The nonce of the last signed ballot. The ballot with the highest
+		 * nonce counts, and a node could have withheld this one, so later
+		 * ballots never use a lower nonce.
 		 */
 		this.ballotNonce = 0n;
 	}
 
-	/** In the order of the calls. @param {Payload} payload */
+	/** Sends transactions one at a time, in call order.
+	 * @param {Payload} payload */
 	send(payload) {
 		const sent = this.queue.then(() => this.attempt(payload, false))
 			.catch((error) => {
@@ -74,8 +79,9 @@ export class Sender {
 	}
 
 	/**
-	 * The lowest free one, since a gap would hold the window back for ever.
-	 * @param {boolean} highest Above all used ones instead, to replace a ballot.
+	 * Returns the lowest free nonce, because a gap would stop the nonce
+	 * window from advancing.
+	 * @param {boolean} highest Go above all used nonces, to replace a ballot.
 	 * @param {bigint} least
 	 */
 	async freeNonce(highest, least) {
@@ -111,7 +117,8 @@ export class Sender {
 			return await request(base, "tx.submit",
 				{ tx: raw, timeout_ms: FINALITY_MS });
 		} catch (refusal) {
-			// So is a transaction refused that became final before.
+			// A transaction that is already final gets these errors too, so
+			// look it up.
 			if (!isRefusal(refusal, "replay", "expired", "key_replaced"))
 				throw refusal;
 			return request(base, "tx.get", { tx: id }).catch((error) => {
@@ -144,7 +151,7 @@ export class Sender {
 		this.spent.add(signed.nonce);
 		if (answer.result.code)
 			throw new Refusal(answer.result.name,
-				`it was refused in block ${answer.height}`, { tx });
+				`the transaction was refused in block ${answer.height}`, { tx });
 		return { ...answer, tx };
 	}
 }

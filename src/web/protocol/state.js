@@ -1,4 +1,5 @@
-// Records of the state, proven under a certified checkpoint: SPEC proofs 2.
+// Reader for state records, verified against a certified checkpoint: SPEC
+// proofs 2.
 import { fromHex, Reader, toHex } from "./bytes.js";
 import { checkCheckpoint, readCheckpoint } from "./certificates.js";
 import { checking, demand, Refusal } from "./errors.js";
@@ -33,15 +34,15 @@ export class StateReader {
 		if (checkpoint.height > this.height) {
 			// SPEC proofs 4.6.
 			demand(checkpoint.epoch >= (this.highest?.checkpoint.epoch ?? 0),
-				"former validators signed it");
+				"the checkpoint was signed by an earlier validator set");
 			this.highest = { certificate, checkpoint };
 		}
 		return checkpoint;
 	}
 
 	/**
-	 * The records of the first keys, at least one. `proof` has what was
-	 * checked of the answer, and nothing else.
+	 * Reads the records of a non-empty prefix of `keys`. The returned
+	 * `proof` contains only the verified parts of the response.
 	 * @param {Bytes[]} keys
 	 * @param {Integer} minHeight
 	 */
@@ -54,8 +55,8 @@ export class StateReader {
 		if (answer.certificate === null && !seen)
 			throw new Refusal("not_proven", "there is no checkpoint yet");
 		const checkpoint = await this.certified(answer.certificate);
-		demand(checkpoint.height >= seen, "a newer checkpoint was seen before");
-		demand(answer.records?.length, "no record is proven");
+		demand(checkpoint.height >= seen, "the checkpoint is older than one already seen");
+		demand(answer.records?.length, "the response contains no records");
 		const records = keys.slice(0, answer.records.length).map((key, i) => {
 			const { value, proof } = answer.records[i] ?? {};
 			const record = value === null ? null : fromHex(value);
@@ -88,10 +89,11 @@ export class StateReader {
 	}
 
 	/**
-	 * All under one checkpoint; a record that is proven absent is null.
+	 * Reads all records at one checkpoint. A record that is proven absent is
+	 * null.
 	 * @param {Bytes[]} keys
-	 * @param {Integer} minHeight Wait until the node says that this block is
-	 *   covered: SPEC proofs 2.4.
+	 * @param {Integer} minHeight Wait until the node reports a checkpoint that
+	 *   covers this block: SPEC proofs 2.4.
 	 */
 	async read(keys, minHeight = 0) {
 		const { height, time_ms, records } = await checking("state", () =>

@@ -1,5 +1,6 @@
-// What the sums in a proposal's record come to: SPEC governance 6 and SPEC
-// members 7.1. Members are named as in doc/reference/rpc.md, "tally".
+// Computation of the tally from the sums in a proposal record: SPEC governance
+// 6 and SPEC members 7.1. Field names are those of "tally" in
+// doc/reference/rpc.md.
 
 /** @import { Power, ProposalRecord } from "./records.js" */
 

@@ -1,5 +1,5 @@
-// The transactions that members, registrars and the council sign: SPEC
-// transactions and SPEC members 1.
+// Encoding and signing of the transactions of members, registrars and the
+// council: SPEC transactions and SPEC members 1.
 import { actionList as actions } from "./actions.js";
 import { concat, equal, fromHex, Reader, toHex, varint } from "./bytes.js";
 import { demand } from "./errors.js";
@@ -17,7 +17,8 @@ import * as pb from "./protobuf.js";
  */
 /** @typedef {{ballots: Ballot[], ids_hash?: string | null}} Vote */
 /**
- * One member, named as in BODY below. Defaults may be left out.
+ * An object with one property, named as in BODY below. Fields with default
+ * values may be omitted.
  * @typedef {{vote?: Vote, [kind: string]: any}} Payload
  */
 /**
@@ -87,7 +88,7 @@ const BODY = pb.message({
 /** @param {Payload} payload One whose fields keep their bounds. */
 function checkIds({ vote }) {
 	demand(!vote?.ids_hash || !vote.ballots.some(({ id }) => id),
-		"a ballot has an id beside the hash of all ids");
+		"a vote cannot have both ballot ids and ids_hash");
 }
 
 /** @param {Body} body @returns {Bytes} */
@@ -108,9 +109,10 @@ export function decodeBody(bytes) {
 }
 
 /**
- * Throws what signing it would, with the `field` at fault.
+ * Validates a payload. Throws the error that signing would, with the invalid
+ * `field`.
  * @param {Payload} payload
- * @returns {string} The same for payloads that say the same.
+ * @returns {string} A string that is equal for equivalent payloads.
  */
 export function checkPayload(payload) {
 	return toHex(encodeBody({
@@ -133,22 +135,23 @@ export async function signTx(signer, genesisHash, fields) {
 }
 
 /**
- * SPEC ledger 7.2. It holds for payloads that this file does not know, too.
+ * Verifies a signed transaction, even one with an unknown payload type: SPEC
+ * ledger 7.2.
  * @param {Bytes} raw
  * @param {Bytes} genesis
  */
 export async function checkSignedTx(raw, genesis) {
 	const reader = new Reader(pb.atMost(raw, TX_MAX, "bytes"));
-	demand(reader.u8() === 0x0a, "it is no transaction");
+	demand(reader.u8() === 0x0a, "not a transaction");
 	const body = reader.sized();
-	demand(reader.u16() === 0x1240, "it has no signature");
+	demand(reader.u16() === 0x1240, "the transaction has no signature");
 	const signature = reader.take(64);
 	reader.end();
 	demand(equal(body.subarray(0, 2), concat([0x0a, 0x20])),
-		"it names no account");
+		"the transaction has no account");
 	const account = body.subarray(2, 34);
 	const id = hash("bcai-gov/tx/1", genesis, body);
-	demand(await verify(account, id, signature), "its signature is wrong");
+	demand(await verify(account, id, signature), "invalid signature");
 	return { id, body, signature, account: toHex(account) };
 }
 

@@ -1,4 +1,4 @@
-// The record of an ended vote, checked as it is fetched: SPEC proofs 6.
+// Download and verification of the full record of an ended vote: SPEC proofs 6.
 import { equal, fromHex, Reader, toHex } from "./bytes.js";
 import { checking, demand, Refusal } from "./errors.js";
 import { persist, request } from "./http.js";
@@ -24,7 +24,7 @@ function readEnded(client, number) {
 			await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
 		if (!proposal?.snapshot_height || proposal.state === "voting")
-			throw new Refusal("not_ready", "the vote's end is not certified yet");
+			throw new Refusal("not_ready", "no checkpoint covers the vote's end yet");
 		return { ...read, proposal, vote: closed && decodeClosed(closed) };
 	});
 }
@@ -51,12 +51,13 @@ async function readClosed(client, proposal, vote) {
 		params.cursor = page.cursor;
 	} while (params.cursor && rows.length < vote.ballots + vote.carried);
 	demand(equal(tree.root(), vote.root),
-		"the ballots do not have the certified root");
+		"the ballots do not match the certified root");
 	return rows;
 }
 
 /**
- * An index never changes, so any checkpoint tells whose a ballot is.
+ * Fetches proofs of the voters' accounts. An account's index never changes,
+ * so any checkpoint will do.
  * @param {Client} client
  * @param {{key: string}[]} ballots
  */
@@ -74,7 +75,8 @@ async function proveVoters(client, ballots) {
 }
 
 /**
- * `named`: the file proves the voters' keys and names, too.
+ * Builds the record file. `named` is true if it also proves the voters' keys
+ * and names.
  * @param {Client} client
  * @param {number} number
  * @param {string} id Of the text that was shown.
@@ -83,7 +85,7 @@ export function voteRecord(client, number, id) {
 	return checking("record", async () => {
 		const { proposal, vote, proofs, time_ms } =
 			await readEnded(client, number);
-		demand(proposal.id === id, "the ledger has another text");
+		demand(proposal.id === id, "the text differs from the ledger");
 		const count = Object.values(proposal.own)
 			.reduce((sum, { voters }) => sum + voters, 0);
 		demand(count === (vote?.ballots ?? 0), "ballots are missing");
