@@ -1,4 +1,5 @@
-"""The web app as a member uses it: by the words on its buttons and labels."""
+"""Driver for the web app that finds buttons and fields by their visible text,
+as a member does."""
 
 import os
 
@@ -8,12 +9,14 @@ from lib.browser import DESKTOP, PHONE, Browser
 DAY_S = 86400
 # Markup, script, a formula and right-to-left text, short enough for a name.
 HOSTILE = '=1<img src=x onerror=pwn()>"<script>pwn()</script> שלום!'
-# With marks that close an isolation and reverse all that follows.
+# HOSTILE followed by Unicode marks that end a bidirectional isolate and reverse
+# the text after it.
 REVERSING = HOSTILE + "\u2069\u202e"
 NOT_FOR_MEMBERS = r"\b(micro-tokens|nonce|undefined|null|NaN)\b|\[object|\{\w+\}"
-WARNING = "Warning: the proof does not hold"
-# Votes open at once and last until the test moves the clock: 19.5 hours, which
-# reads as 19 however slow the machine is.
+WARNING = "Warning: verification failed"
+# Voting opens immediately and lasts until the test advances the clock. The
+# period is 19.5 hours, so that pages show "19 hours" however slow the machine
+# is.
 PARAMS = [f"{kind}.{rule}" for kind in ("standard", "constitutional", "parameter",
                                         "emergency", "technical")
           for rule in ("delay_ms=0", "voting_ms=70200000", "timelock_ms=0")] + [
@@ -38,7 +41,8 @@ if (main.querySelector("img, script, a[href^=javascript]"))
 if (document.documentElement.scrollWidth > args[0])
     flaws.push("wider than the screen");
 return flaws;"""
-# Stands for a node that lies: `lies[METHOD]` changes its answers.
+# Simulates a dishonest node: `lies[METHOD]` alters the responses to METHOD, and
+# `asked` records the methods that the page called.
 LIAR = """window.lies = {}; window.asked = [];
 const honest = window.fetch;
 window.fetch = async (url, options) => {
@@ -84,7 +88,8 @@ class App(Browser):
             super().__exit__(kind, error, traceback)
 
     def go(self, path):
-        """To a path, or to the path of a link, on this device's server."""
+        """Open a path, or the path of a link, on the server that this browser
+        uses."""
         url = f"{self.url}/#{path.split('#')[-1]}"
         self.run("document.querySelector('gov-page')?.remove()")
         if url == self.driver.current_url:
@@ -112,7 +117,8 @@ class App(Browser):
         self.type(self.labelled(label, within), text)
 
     def choose(self, label, value, within="main"):
-        """Lists and dates are drawn by the system, out of the driver's reach."""
+        """Set a select or date field by script, because WebDriver cannot
+        operate the native pickers."""
         self.run("""args[0].value = args[1];
             for (const type of ["input", "change"])
                 args[0].dispatchEvent(new Event(type, { bubbles: true }));""",
@@ -131,14 +137,16 @@ class App(Browser):
 
     def lacks(self, text):
         if text in self.text("main"):
-            raise Failure(f"{self.driver.current_url} says {text!r}")
+            raise Failure(f"{self.driver.current_url} shows {text!r}")
 
     def lie(self, method=None, change=""):
-        """From now on, about this method alone."""
+        """Alter the responses to `method` with the script `change`. Responses
+        to all other methods are unaltered from now on."""
         self.run(f"window.lies = {{ [args[0]]: async (answer) => {{ {change} }} }}", method)
 
     def refuses(self, button, words=WARNING):
-        """Pressing it sends nothing. The node is honest afterwards."""
+        """Check that pressing `button` shows `words` and submits no
+        transaction, then stop altering responses."""
         self.run("asked.length = 0")
         self.press(button)
         self.says(words)
@@ -169,7 +177,7 @@ class App(Browser):
         self.press("Cast my vote")
 
     def become(self, size):
-        """A light phone, or a dark desktop."""
+        """Switch to a phone in light mode or a desktop in dark mode."""
         self.resize(size)
         self.media(dark=size == DESKTOP)
 
@@ -178,7 +186,8 @@ class App(Browser):
         flaws = self.run("scrollTo(0, 0);" + FLAWS, size[0], NOT_FOR_MEMBERS)
         if flaws:
             raise Failure(f"{name}: {flaws}")
-        # In a picture of the whole page the tabs would cover its middle.
+        # In a full-page screenshot, the fixed tab bar would cover the middle of
+        # the page.
         self.run("tabs.style.position = args[0]; document.body.style.position = 'relative'",
                  "absolute" if size == PHONE else "")
         self.axe()
@@ -186,7 +195,8 @@ class App(Browser):
         self.run("tabs.style.position = ''")
 
     def look(self, name, *texts, both=False):
-        """Check and photograph the page; in a soak always on both devices."""
+        """Wait for `texts`, check the page and take a screenshot. With `both`,
+        and in a soak test, repeat this on the other device size."""
         self.says(*texts)
         self.inspect(name, self.size)
         if both or self.context.soak:

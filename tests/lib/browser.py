@@ -1,7 +1,8 @@
-"""A headless Chromium with a profile of its own, driven through selenium.
+"""Headless Chromium with a separate profile, driven through Selenium.
 
-Leaving the `with` block fails the test when a page logged an error, broke its
-content security policy, or asked any origin but those that the test opened."""
+Leaving the `with` block fails the test if a page logged an error, violated
+its content security policy, or sent a request to an origin that the test did
+not open."""
 
 import base64
 import functools
@@ -19,7 +20,7 @@ from lib.basics import Failure, Skip, wait_until
 
 PHONE = (375, 740)
 DESKTOP = (1280, 800)
-# Resolves to loopback, but is no secure context as localhost is.
+# Resolves to loopback but, unlike localhost, is not a secure context.
 PLAIN_HOST = "vote.test"
 WAIT_S = 60
 FLAGS = [
@@ -27,14 +28,15 @@ FLAGS = [
     "--disable-background-networking", "--disable-component-update",
     "--disable-sync", "--disable-extensions", "--disable-dev-shm-usage",
     "--no-proxy-server", "--hide-scrollbars", "--disable-software-rasterizer",
-    # Chromium's own pages, which take a good part of its start.
+    # Chromium's built-in pages, which account for much of its start-up time.
     "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,"
     "PreloadTopChromeWebUI,InitialWebUI,SpareRendererForSitePerProcess",
     f"--host-resolver-rules=MAP {PLAIN_HOST} 127.0.0.1, MAP * ~NOTFOUND, "
     "EXCLUDE 127.0.0.1, EXCLUDE localhost"]
 START_BLANK = {"session.restore_on_startup": 4,
                "session.startup_urls": ["about:blank"]}
-# Chromium logs each refusal of a node, which pages expect and handle.
+# Chromium logs every error response from a node, although the pages expect and
+# handle them.
 REFUSAL = r"/api/\S+ - Failed to load resource: .* status of (?!500)"
 SHOWN = """return [...document.querySelectorAll(arguments[0])].find((each) =>
     (each.closest("select") ?? each).checkVisibility({ visibilityProperty: true }));"""
@@ -62,7 +64,8 @@ def find_program(name):
 
 @functools.cache
 def axe_source(project):
-    """None when it cannot be had; the reason is printed once."""
+    """Return the axe-core script. If it is unavailable, print the reason once
+    and return None."""
     done = subprocess.run([project / "scripts/npm-packages", "axe"],
                           capture_output=True, text=True)
     if done.returncode:
@@ -131,8 +134,9 @@ class Browser:
             self.close()
 
     def close(self):
-        """Chromium's helpers outlive it by a moment and become this process's
-        children. How they end says nothing about the project."""
+        """Quit the browser and wait for its helper processes. They briefly
+        outlive it and become children of this process. Their exit status is
+        ignored."""
         self.driver.quit()
         Browser.running -= 1
         if not Browser.running:
@@ -143,7 +147,7 @@ class Browser:
     def devtools(self, command, **params):
         return self.driver.execute_cdp_cmd(command, params)
 
-    # --- The device
+    # --- Device emulation
 
     def resize(self, size):
         self.devtools("Emulation.setDeviceMetricsOverride", width=size[0],
@@ -164,25 +168,27 @@ class Browser:
         self.devtools("Emulation.setTimezoneOverride", timezoneId=name)
 
     def before_pages(self, script):
-        """Runs first in every page that is opened from now on."""
+        """Run `script` before the scripts of every page that is opened from now
+        on."""
         self.devtools("Page.addScriptToEvaluateOnNewDocument", source=script)
 
     def wipe(self):
-        """Leave the page and forget all that pages stored."""
+        """Leave the page and clear all data that pages have stored."""
         self.run("sessionStorage.clear()")
         self.driver.get("about:blank")
         for origin in self.origins:
             self.devtools("Storage.clearDataForOrigin", origin=origin,
                           storageTypes="all")
 
-    # --- What a person does
+    # --- User actions
 
     def open(self, url):
         self.origins.add(origin_of(url))
         self.driver.get(url)
 
     def wait(self, what, test):
-        """Pages replace their elements at any time: that counts as not yet."""
+        """Poll `test` until it succeeds. A stale or covered element causes a
+        retry, because pages may replace their elements at any time."""
         errors = self.selenium.common.exceptions
 
         def attempt():
@@ -214,7 +220,8 @@ class Browser:
         self.wait(f"{css} can be clicked", clicked)
 
     def type(self, css, text):
-        """In place of what the field holds; for a file field, a path."""
+        """Replace the content of a field with `text`. For a file field, `text`
+        is a path."""
         field = self.find(css)
         if field.get_dom_attribute("type") == "file":
             field.send_keys(str(text))
@@ -232,30 +239,32 @@ class Browser:
             found = self.run("""return [...document.querySelectorAll(args[0])]
                 .map((element) => element.innerText).join("\\n")""", css)
             if text not in found:
-                raise Failure(f"it says {found!r}")
+                raise Failure(f"it shows {found!r}")
             return found
-        return self.wait(f"{css} says {text!r}", says)
+        return self.wait(f"{css} shows {text!r}", says)
 
     def run(self, body, *args):
-        """The body of an async function of `args`, in the page. Its value comes
-        back as JSON does, a bigint as a string."""
+        """Run `body` in the page as an async function of `args`. The result is
+        returned through JSON, with each bigint as a string."""
         answer = json.loads(self.driver.execute_async_script(RUN % body, *args))
         if "error" in answer:
             raise Failure(f"in the browser: {answer['error']}")
         return answer.get("value")
 
     def download(self, suffix):
-        """The next file that a page saves, moved to a folder of its own."""
+        """Wait for the next downloaded file, move it to a new directory and
+        return its path."""
         path = self.wait(f"a {suffix} file is saved", lambda: next(
             (path for path in self.downloads.glob(f"*{suffix}")
              if path.stat().st_size), None))
         return path.rename(
             pathlib.Path(tempfile.mkdtemp(dir=self.folder), path.name))
 
-    # --- What is looked at
+    # --- Checks
 
     def screenshot(self, name):
-        """Of the whole page, kept in the build folder."""
+        """Save a full-page screenshot in the build directory and return its
+        path."""
         path = pathlib.Path(self.context.build, "screenshots", f"{name}.png")
         path.parent.mkdir(exist_ok=True)
         page = self.devtools("Page.getLayoutMetrics")["cssContentSize"]
@@ -265,7 +274,7 @@ class Browser:
         return path
 
     def axe(self):
-        """Fails when axe finds anything on the page as it is now."""
+        """Fail if axe finds an accessibility violation on the current page."""
         source = axe_source(self.context.source)
         if not source:
             return
@@ -282,7 +291,7 @@ class Browser:
                                      *found]))
 
     def allow(self, pattern):
-        """Console errors that match are expected from now on."""
+        """Ignore console errors that match `pattern` from now on."""
         self.allowed.append(pattern)
 
     def requests(self):
@@ -294,7 +303,9 @@ class Browser:
                 yield event["params"]["url"]
 
     def complaints(self):
-        """Since the last call. A violated policy is an error on the console."""
+        """Return the console errors and foreign requests since the last call.
+        Violations of the content security policy appear as console
+        errors."""
         errors = [entry["message"] for entry in self.driver.get_log("browser")
                   if entry["level"] == "SEVERE"]
         return [f"console: {error}" for error in errors if not any(

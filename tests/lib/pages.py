@@ -17,7 +17,7 @@ def network(context, *params, voters=VOTERS, **options):
 
 
 def flip(field):
-    """Changes the last digit of a hexadecimal field."""
+    """Return JavaScript that changes the last digit of a hexadecimal field."""
     return f"{field} = {field}.replace(/.$/, (digit) => digit === '0' ? '1' : '0')"
 
 
