@@ -32,7 +32,7 @@ def cooperative(context, threshold, tls=False):
 
 def invite(desk, *labels):
     desk.go("/registrar")
-    desk.enter("Whom", "\n".join(labels))
+    desk.enter("People to invite", "\n".join(labels))
     desk.press("Make invitations")
     desk.press("Save as spreadsheet")
     rows = csv.DictReader(desk.download(".csv").read_text("utf-8-sig").splitlines())
