@@ -170,12 +170,6 @@ enum err address_from_wire(struct address_record *out,
 	return ERR_OK;
 }
 
-const char *key_short(char out[KEY_SHORT_BYTES], const void *key)
-{
-	hex_encode(out, key, (KEY_SHORT_BYTES - 1) / 2);
-	return out;
-}
-
 enum err net_address_parse(struct public_key *key,
 			   char address[NET_ADDRESS_BYTES], const char *text,
 			   struct err_text *why)

@@ -48,8 +48,4 @@ void address_to_wire(struct wire_address *out, const struct address_record *r);
 enum err address_from_wire(struct address_record *out,
 			   const struct wire_address *w) MUST_USE;
 
-/* The first digits of a key, for the log. */
-#define KEY_SHORT_BYTES 13
-const char *key_short(char out[KEY_SHORT_BYTES], const void *key);
-
 #endif

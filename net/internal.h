@@ -6,6 +6,7 @@
 #include "base/bucket.h"
 #include "base/lasting.h"
 #include "crypto/keyed_uthash.h"
+#include "governance/node_label.h"
 #include "net/book.h"
 #include "net/net.h"
 #include "net/queue.h"
@@ -313,6 +314,9 @@ void peer_update(struct net *n, struct peer *p, bool accepted);
 void peer_clear_outbox(struct net *n, struct peer *p);
 void peer_error(struct peer *p, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
+/* The peer's name and short key, for log lines. Returns `out`. */
+const char *peer_label(char out[NODE_LABEL_BYTES], const struct net *n,
+		       const struct public_key *key);
 void peer_penalise(struct net *n, struct peer *p, uint32_t points,
 		   const char *why);
 void peer_disconnect(struct net *n, struct peer *p, const char *why);

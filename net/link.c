@@ -26,12 +26,12 @@ void link_turn(struct net *n, struct link *l, struct peer *p,
 	       enum link_event event, const char *why)
 {
 	enum link_state old = l->state;
-	char key[KEY_SHORT_BYTES];
+	char key[NODE_LABEL_BYTES];
 
 	l->state = NEXT_STATE[old][event];
 	if (l->state != old)
 		log_debug(NET, "link with %s: %s -> %s (%s%s%s)",
-			  key_short(key, &p->key), STATE_NAMES[old],
+			  peer_label(key, n, &p->key), STATE_NAMES[old],
 			  STATE_NAMES[l->state], EVENT_NAMES[event],
 			  why[0] ? ": " : "", why);
 	if (event == LINK_CONNECTED)
@@ -264,19 +264,19 @@ static void copy_version(char out[NET_VERSION_BYTES], struct bytes version)
 static enum err judge_hello(const struct net *n, const struct wire_hello *h,
 			    struct err_text *why)
 {
-	char key[KEY_SHORT_BYTES], theirs[KEY_SHORT_BYTES],
-		ours[KEY_SHORT_BYTES];
+	char key[NODE_LABEL_BYTES], theirs[HEX_SHORT_BYTES],
+		ours[HEX_SHORT_BYTES];
 	char version[NET_VERSION_BYTES] = "";
 	struct address_record record;
 
 	if (h->version.size > 0)
 		copy_version(version, h->version);
-	key_short(key, &h->key);
+	peer_label(key, n, &h->key);
 	if (!hash_equal(&h->genesis, &n->genesis))
 		return err_set(why, ERR_PEER_WRONG_NETWORK,
 			       "peer %s runs network %s, but this node runs %s",
-			       key, key_short(theirs, &h->genesis),
-			       key_short(ours, &n->genesis));
+			       key, hex_short(theirs, h->genesis.b, HASH_BYTES),
+			       hex_short(ours, n->genesis.b, HASH_BYTES));
 	if (h->protocol != NET_PROTOCOL_VERSION)
 		return err_set(why, ERR_PEER_WRONG_VERSION,
 			       "peer %s runs version %s (wire protocol %u), "

@@ -45,6 +45,8 @@ struct net_callbacks {
 	void (*on_peer_again)(void *context, const struct public_key *peer);
 	/* The last link is gone; its queues are emptied. */
 	void (*on_peer_down)(void *context, const struct public_key *peer);
+	/* Optional: the name of a peer for log lines, or "". */
+	const char *(*name_of)(void *context, const struct public_key *peer);
 };
 
 /* Zero means the default. */

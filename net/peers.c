@@ -143,16 +143,26 @@ void peer_disconnect(struct net *n, struct peer *p, const char *why)
 		dealer_close(p->dealer, why);
 }
 
-/* One that consensus needs is not shut out, but its messages are not worked
- * on for a moment. */
-static void mute(struct peer *p, uint64_t now_ms)
+const char *peer_label(char out[NODE_LABEL_BYTES], const struct net *n,
+		       const struct public_key *key)
 {
-	char key[KEY_SHORT_BYTES];
+	const struct net_callbacks *c = &n->callbacks;
+
+	return node_label(out, c->name_of ? c->name_of(c->context, key) : NULL,
+			  key);
+}
+
+/* Ignore a validator's messages briefly. It is not banned, because consensus
+ * needs it. */
+static void mute(const struct net *n, struct peer *p, uint64_t now_ms)
+{
+	char key[NODE_LABEL_BYTES];
 
 	if (now_ms > p->muted_until_ms + 60u * NET_MUTE_MS)
 		log_warn(NET,
 			 "ignoring messages from validator %s for %u ms: %s",
-			 key_short(key, &p->key), NET_MUTE_MS, p->last_error);
+			 peer_label(key, n, &p->key), NET_MUTE_MS,
+			 p->last_error);
 	p->muted_until_ms = now_ms + NET_MUTE_MS;
 }
 
@@ -160,12 +170,12 @@ void peer_penalise(struct net *n, struct peer *p, uint32_t points,
 		   const char *why)
 {
 	uint64_t now = clock_mono_ms();
-	char key[KEY_SHORT_BYTES];
+	char key[NODE_LABEL_BYTES];
 
 	/* Other reasons cost it nothing: ten lines, then one a minute. */
 	if (strcmp(p->last_error, why) != 0 &&
 	    bucket_take(&p->scoldings, now, 60, 1, 600))
-		log_warn(NET, "peer %s: %s", key_short(key, &p->key), why);
+		log_warn(NET, "peer %s: %s", peer_label(key, n, &p->key), why);
 	peer_error(p, "%s", why);
 	if (now > p->penalty_ms + NET_HOUR_MS) {
 		p->penalty = 0;
@@ -178,11 +188,11 @@ void peer_penalise(struct net *n, struct peer *p, uint32_t points,
 		return;
 	p->penalty = 0;
 	if (p->validator) {
-		mute(p, now);
+		mute(n, p, now);
 		return;
 	}
 	log_warn(NET, "banned peer %s for one hour: %s",
-		 key_short(key, &p->key), why);
+		 peer_label(key, n, &p->key), why);
 	if (net_peer_ban(n, &p->key, NET_HOUR_MS / 1000) != ERR_OK)
 		log_error(NET, "failed to ban peer %s", key);
 }

@@ -42,15 +42,15 @@ const char *trouble_reason(const struct net *n, const struct peer *p)
 static void tell(const struct net *n, struct peer *p, uint64_t now_ms)
 {
 	const char *reason = trouble_reason(n, p);
-	char key[KEY_SHORT_BYTES];
+	char key[NODE_LABEL_BYTES];
 
 	if (p->unreached.next_ms == 0)
 		p->unreached.next_ms = now_ms + TROUBLE_FIRST_MS;
 	if (reason[0] == '\0' || !lasting_is_due(&p->unreached, now_ms))
 		return;
 	log_warn(NET, "%s %s is unreachable: %s",
-		 p->validator ? "validator" : "peer", key_short(key, &p->key),
-		 reason);
+		 p->validator ? "validator" : "peer",
+		 peer_label(key, n, &p->key), reason);
 }
 
 /* ---- Unstable connections ---- */
@@ -60,31 +60,32 @@ static const char *kind_of(const struct peer *p)
 	return p && p->validator ? "validator" : "peer";
 }
 
-static void tell_up(const struct peer *p)
+static void tell_up(const struct net *n, const struct peer *p)
 {
-	char key[KEY_SHORT_BYTES];
+	char key[NODE_LABEL_BYTES];
 
 	log_info(NET, "%s %s connected (version %s, height %llu)", kind_of(p),
-		 key_short(key, &p->key), p->version,
+		 peer_label(key, n, &p->key), p->version,
 		 (unsigned long long)p->height);
 }
 
-static void tell_down(const struct peer *p, const struct public_key *id)
+static void tell_down(const struct net *n, const struct peer *p,
+		      const struct public_key *id)
 {
 	const char *why = p ? p->last_error : "";
-	char key[KEY_SHORT_BYTES];
+	char key[NODE_LABEL_BYTES];
 
-	log_info(NET, "%s %s disconnected%s%s", kind_of(p), key_short(key, id),
-		 why[0] ? ": " : "", why);
+	log_info(NET, "%s %s disconnected%s%s", kind_of(p),
+		 peer_label(key, n, id), why[0] ? ": " : "", why);
 }
 
-static void tell_often(const struct peer *p, const struct loss *l,
-		       const char *what, uint64_t now_ms)
+static void tell_often(const struct net *n, const struct peer *p,
+		       const struct loss *l, const char *what, uint64_t now_ms)
 {
-	char key[KEY_SHORT_BYTES], span[SPAN_BYTES];
+	char key[NODE_LABEL_BYTES], span[SPAN_BYTES];
 
 	log_warn(NET, "%s %s %s: disconnected %u times in %s%s%s", kind_of(p),
-		 key_short(key, &l->key), what, l->count,
+		 peer_label(key, n, &l->key), what, l->count,
 		 span_text(span, now_ms - l->since_ms),
 		 p && p->last_error[0] ? ", last error: " : "",
 		 p ? p->last_error : "");
@@ -128,9 +129,9 @@ static void note_loss(struct net *n, const struct peer *p, uint64_t now_ms)
 		return;
 	l->told_up = false;
 	if (l->count == 1)
-		tell_down(p, &p->key);
+		tell_down(n, p, &p->key);
 	else
-		tell_often(p, l, "has an unstable connection", now_ms);
+		tell_often(n, p, l, "has an unstable connection", now_ms);
 }
 
 void trouble_turned(struct net *n, const struct peer *p)
@@ -149,7 +150,7 @@ void trouble_turned(struct net *n, const struct peer *p)
 			return;
 		l->told_up = true;
 	}
-	tell_up(p);
+	tell_up(n, p);
 }
 
 /* Clear the entry of a peer whose state has not changed for long enough. */
@@ -165,9 +166,9 @@ static void settle(const struct net *n, struct loss *l, uint64_t now_ms)
 	if (now_ms < l->turned_ms + (up ? TROUBLE_STEADY_MS : TROUBLE_GONE_MS))
 		return;
 	if (!up && l->told_up)
-		tell_down(p, &l->key);
+		tell_down(n, p, &l->key);
 	if (up && l->count > 1)
-		tell_often(p, l, "has a stable connection again", now_ms);
+		tell_often(n, p, l, "has a stable connection again", now_ms);
 	*l = (struct loss){.count = 0};
 }
 

@@ -461,6 +461,8 @@ struct admin_backend {
 	enum err (*matured)(void *ctx, uint32_t account,
 			    struct matured_lots *out);
 	const struct admin_genesis *(*genesis)(void *ctx);
+	/* Optional: the name of the node with this key, or "". */
+	const char *(*node_name)(void *ctx, const struct public_key *key);
 	/* The checkpoint that `prove` goes by. ERR_NOT_READY says why there is
 	 * none. */
 	enum err (*certified)(void *ctx, struct admin_certified *out,

@@ -156,8 +156,7 @@
 	X(BAD_ELECTORATE, 307, "bad_electorate",                               \
 	  "the validator set would be invalid or unable to reach a quorum",    \
 	  "a set needs 1 or more distinct validators within the size limit, "  \
-	  "and over 2/3 of its voting power online; see `bcai-gov "            \
-	  "validators`")                                                       \
+	  "and over 2/3 of its weight online; see `bcai-gov validators`")      \
 	X(BAD_EVIDENCE, 308, "bad_evidence",                                   \
 	  "the evidence does not prove that the validator misbehaved",         \
 	  "the evidence was rejected; no action is needed")                    \

@@ -15,6 +15,14 @@ void hex_encode(char *out, const void *data, size_t size)
 	out[2 * size] = '\0';
 }
 
+const char *hex_short(char out[HEX_SHORT_BYTES], const void *data, size_t size)
+{
+	hex_encode(out, data, 3);
+	strcat(out, "…");
+	hex_encode(out + strlen(out), (const uint8_t *)data + size - 2, 2);
+	return out;
+}
+
 /* Each digit's value with this bit; 0 for what is none. A table, since a branch
  * on the digits of hashes and signatures is guessed wrong half of the time. */
 #define IS_DIGIT 16u

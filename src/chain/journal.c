@@ -315,7 +315,7 @@ static enum err append(struct journal *j, const struct writer *w,
 		return err_set(text, ERR_IO, "%s was removed or replaced",
 			       j->path);
 	if (j->rest && ftruncate(j->fd, (off_t)j->size) != 0)
-		return file_fail(text, errno, "cut", j->path);
+		return file_fail(text, errno, "truncate", j->path);
 	j->rest = true;
 	if (lseek(j->fd, (off_t)j->size, SEEK_SET) < 0 ||
 	    !file_write_all(j->fd, w->data, w->size) || fdatasync(j->fd) != 0)

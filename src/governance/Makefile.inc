@@ -5,6 +5,7 @@ libgovernance_a_SOURCES = \
 	src/governance/governance.c src/governance/governance.h \
 	src/governance/internal.h \
 	src/governance/names.c \
+	src/governance/node_label.c src/governance/node_label.h \
 	src/governance/params.c src/governance/params.h \
 	src/governance/params_later.h \
 	src/governance/payload.c src/governance/payload.h \

@@ -11,6 +11,7 @@
 #include "governance/detectors/watch.h"
 #include "governance/governance.h"
 #include "governance/members/register.h"
+#include "governance/node_label.h"
 #include "governance/proposals/contents.h"
 #include "governance/proposals/council.h"
 #include "governance/proposals/deadlines.h"
@@ -418,5 +419,9 @@ void transfer_apply(struct governance *g, const struct governance_context *ctx,
 		    const struct payload_transfer *t);
 
 void load_fini(struct governance *g);
+
+/* The name and short key of an account, for error texts. Returns `out`. */
+const char *account_label(char out[NODE_LABEL_BYTES],
+			  const struct governance *g, uint32_t account);
 
 #endif

@@ -120,8 +120,7 @@ enum err epochs_advance(struct electorate *e, uint32_t epoch,
 	free(room);
 	if (!wrong)
 		return ERR_OK;
-	return err_set(
-		text, ERR_CHECK_FAILED,
-		"epochs: cannot verify the proof of consensus epoch %u: %s",
-		e->epoch + 1, wrong);
+	return err_set(text, ERR_CHECK_FAILED,
+		       "cannot verify the proof of consensus epoch %u: %s",
+		       e->epoch + 1, wrong);
 }

@@ -90,6 +90,16 @@ enum err genesis_add_validator(struct genesis *g, const struct public_key *key,
 	return ERR_OK;
 }
 
+const char *genesis_validator_name(const struct genesis *g,
+				   const struct public_key *key)
+{
+	for (uint32_t i = 0; i < g->validator_count; i++) {
+		if (public_key_equal(&g->validators[i].key, key))
+			return g->validators[i].name;
+	}
+	return "";
+}
+
 static uint32_t keep_name(struct genesis *g, const char *name)
 {
 	uint32_t size = (uint32_t)strlen(name) + 1;

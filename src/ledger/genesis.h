@@ -67,6 +67,9 @@ enum err genesis_add_account(struct genesis *g, const struct public_key *key,
 /* An account that was added: a treasury, a bridge, what is burnt. */
 void genesis_exclude_account(struct genesis *g, uint32_t account);
 const char *genesis_account_name(const struct genesis *g, uint32_t account);
+/* Returns "" if the key is not a genesis validator or has no name. */
+const char *genesis_validator_name(const struct genesis *g,
+				   const struct public_key *key);
 
 /* Parameters of network and governance under one list of names. */
 #define GENESIS_PARAM_COUNT (NETWORK_PARAM_COUNT + PARAM_COUNT)

@@ -215,6 +215,17 @@ static enum err step_block(struct receipt_facts *out, const struct receipt *r,
 	return ERR_OK;
 }
 
+/* epochs_advance(), with the name of the check in front of the error text. */
+static enum err advance(struct electorate *e, uint32_t epoch,
+			const struct epoch_proofs *epochs,
+			const struct hash *genesis, struct err_text *text)
+{
+	struct err_text why;
+	enum err err = epochs_advance(e, epoch, epochs, genesis, &why);
+
+	return err ? err_set(text, err, "epochs: %.240s", why.text) : ERR_OK;
+}
+
 /* SPEC ledger 7.4, SPEC ledger 7.5. */
 static enum err step_final(struct receipt_facts *out, const struct receipt *r,
 			   struct electorate *e,
@@ -235,7 +246,7 @@ static enum err step_final(struct receipt_facts *out, const struct receipt *r,
 	    what->epoch != last->epoch || !hash_equal(&what->digest, &digest))
 		return broken(text, "certificate: it is not the finalization "
 				    "of the last header");
-	if (epochs_advance(e, what->epoch, epochs, genesis, text))
+	if (advance(e, what->epoch, epochs, genesis, text))
 		return ERR_CHECK_FAILED;
 	if (certificate_verify(&r->certificate, e, genesis,
 			       epochs_check_signature, NULL))
@@ -268,8 +279,7 @@ static enum err step_outcome(struct receipt_facts *out, const struct receipt *r,
 			text,
 			"result: the checkpoint does not cover this result");
 	/* It may be of a later epoch than the block. */
-	if (c->epoch > e->epoch &&
-	    epochs_advance(e, c->epoch, epochs, genesis, text))
+	if (c->epoch > e->epoch && advance(e, c->epoch, epochs, genesis, text))
 		return ERR_CHECK_FAILED;
 	if (checkpoint_certificate_verify(&r->checkpoint, e, genesis,
 					  epochs_check_signature, NULL))

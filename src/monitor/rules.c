@@ -27,12 +27,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.voters = "No ballot can be finalised, and no voting period starts or "
 		"ends. Finalised data is not lost.",
 	.command = "bcai-gov health",
-	.then = "The `quorum` row shows whether validators with enough voting "
-		"power are reachable, and the `peers` row lists the missing "
-		"ones. The network resumes automatically once validators with "
-		"more than two thirds of the voting power are running and "
-		"connected to each other. Do not delete any data or sign log "
-		"to restart it, and do not start a second copy of a validator.",
+	.then = "The `quorum` row shows whether validators with enough weight are reachable, and the `peers` row lists the missing ones. The network resumes automatically once validators with more than two thirds of the weight are running and connected to each other. Do not delete any data or sign log to restart it, and do not start a second copy of a validator.",
 	.wake = "Page the operators of the missing validators immediately.",
 },
 [RULE_QUORUM_AT_RISK] = {
@@ -89,10 +84,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.when = {METRIC_EQUIVOCATIONS, TEST_GREW, HOUR},
 	.summary = "There is new evidence that a validator signed conflicting "
 		"or false messages.",
-	.voters = "Results remain safe as long as the misbehaving validators "
-		"have less than a third of the voting power. The validator is "
-		"removed from the validator set once the others can continue "
-		"without it.",
+	.voters = "Results remain safe as long as the misbehaving validators have less than a third of the weight. The validator is removed from the validator set once the others can continue without it.",
 	.command = "bcai-gov evidence",
 	.then = "The validator's key is running on two machines, is running "
 		"from an old copy of its data directory, or was stolen. "

@@ -195,12 +195,11 @@
 	X(VALIDATORS, "bcai_validators", GAUGE, NONE, NONE, \
 	  "Number of validators in the current consensus epoch.") \
 	X(VALIDATORS_WEIGHT, "bcai_validators_weight", GAUGE, NONE, NONE, \
-	  "Total voting power of the validator set.") \
+	  "Total weight of the validator set.") \
 	X(QUORUM_WEIGHT, "bcai_quorum_weight", GAUGE, NONE, NONE, \
 	  "Voting power needed to finalise a block.") \
 	X(ONLINE_WEIGHT, "bcai_online_weight", GAUGE, NONE, NONE, \
-	  "Voting power of the validators that are connected and voting. " \
-	  "Validators only.") \
+	  "Total weight of the validators that are connected and voting. Validators only.") \
 	X(VALIDATORS_OFFLINE, "bcai_validators_offline", GAUGE, NONE, NONE, \
 	  "Number of other validators that are disconnected or not voting. " \
 	  "Validators only.") \
@@ -222,7 +221,7 @@
 	  "it.") \
 	/* This validator. */ \
 	X(OWN_WEIGHT, "bcai_validator_weight", GAUGE, NONE, NONE, \
-	  "Voting power of this validator. Validators only.") \
+	  "Weight of this validator. Validators only.") \
 	X(SIGNING_ENABLED, "bcai_signing_enabled", GAUGE, FLAG, NONE, \
 	  "0 while double-sign protection prevents signing, otherwise 1. " \
 	  "Validators only.") \

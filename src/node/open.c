@@ -80,7 +80,7 @@ static enum err open_genesis(struct node *n, struct err_text *text)
 	if (epochs_first(&n->voters, n->genesis) != ERR_OK)
 		return err_set(text, ERR_GENESIS,
 			       "the genesis file gives the validators invalid "
-			       "voting power");
+			       "weights");
 	return ERR_OK;
 }
 
@@ -596,7 +596,8 @@ static enum err open_net(struct node *n, struct err_text *text)
 			      .on_message = receive_message,
 			      .on_peer_up = receive_peer_up,
 			      .on_peer_again = receive_peer_again,
-			      .on_peer_down = receive_peer_down},
+			      .on_peer_down = receive_peer_down,
+			      .name_of = node_name_of},
 	};
 
 	for (uint32_t i = 0; i < n->voters.count; i++)

@@ -36,6 +36,7 @@
 #include "node/mempool/own_txs.h"
 #include "node/mempool/seal.h"
 #include "node/mempool/txpool.h"
+#include "node/names.h"
 #include "node/node.h"
 #include "node/open.h"
 #include "node/sync/claims.h"

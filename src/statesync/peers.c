@@ -97,7 +97,8 @@ static struct join_source *source_of(struct join_peers *s,
 	p = &s->list[s->count];
 	p->peer = &s->result->peers[s->count];
 	p->peer->key = *key;
-	hex_encode(p->name, key->b, PUBLIC_KEY_BYTES);
+	node_label(p->name, genesis_validator_name(s->order->genesis, key),
+		   key);
 	p->lineage.genesis = s->order->genesis;
 	p->lineage.genesis_hash = &s->order->genesis_hash;
 	s->result->peer_count = ++s->count;

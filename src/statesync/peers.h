@@ -4,6 +4,7 @@
 #define BCAI_STATESYNC_PEERS_H
 
 #include "statesync/epoch_proofs.h"
+#include "governance/node_label.h"
 #include "statesync/join.h"
 #include "statesync/message.h"
 
@@ -28,7 +29,7 @@ struct ask {
 
 struct join_source {
 	struct join_peer *peer; /* its row of the result */
-	char name[HASH_HEX_BYTES];
+	char name[NODE_LABEL_BYTES];
 	bool named; /* by the operator */
 	bool up;
 	bool dropped;

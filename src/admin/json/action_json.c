@@ -84,8 +84,8 @@ static void validators_words(char *out, const struct action_validators *v)
 		snprintf(out, ACTION_WORDS_BYTES, "remove validator %s", key);
 	else
 		snprintf(out, ACTION_WORDS_BYTES,
-			 "set the voting power of validator %s to %" PRIu64,
-			 key, v->weight);
+			 "set the weight of validator %s to %" PRIu64, key,
+			 v->weight);
 }
 
 static void council_words(char *out, const struct action_council *c)

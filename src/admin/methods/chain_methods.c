@@ -196,6 +196,10 @@ enum err rpc_CHAIN_STATUS_handler(struct rpc_call *call)
 				  chain_value(g, NULL, &seen[i], from));
 	}
 	free(seen);
+	for (size_t i = 0; i < json_array_size(call->result); i++)
+		put_node_names(json_object_get(json_array_get(call->result, i),
+					       "rotations"),
+			       "missing", call);
 	return ERR_OK;
 }
 
@@ -235,6 +239,7 @@ enum err rpc_CHAIN_MEMBERS_handler(struct rpc_call *call)
 	json_put(call->result, "fixed", json_boolean(fixed));
 	json_put(call->result, "fixed_ms",
 		 at_ms ? json_u64(at_ms) : json_null());
+	put_node_names(list, "node_id", call);
 	json_put(call->result, "members", list);
 	return ERR_OK;
 }

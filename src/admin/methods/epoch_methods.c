@@ -116,6 +116,8 @@ enum err rpc_VALIDATOR_HISTORY_handler(struct rpc_call *call)
 		if (!t)
 			continue; /* The next validator set is not fixed yet. */
 		row = term_value(g, t);
+		put_node_names(json_object_get(row, "changes"), "node_id",
+			       call);
 		size += (size_t)t->set.count * VALIDATOR_BYTES;
 		if (proofs)
 			e = put_proof(call, row, epoch, &size);

@@ -73,6 +73,39 @@ void put_name(json_t *o, const char *field, const struct governance *g)
 	put_beside(o, field, names);
 }
 
+static json_t *name_of_node(const struct rpc_call *call, const json_t *value)
+{
+	const struct admin_backend *b = call->server->backend;
+	const char *name = "";
+	struct public_key key;
+
+	if (b->node_name && json_get_key(value, &key))
+		name = b->node_name(call->server->ctx, &key);
+	return name[0] ? json_text(name, strlen(name)) : json_null();
+}
+
+void put_node_name(json_t *o, const char *field, const struct rpc_call *call)
+{
+	const json_t *value = json_object_get(o, field), *key;
+	json_t *names =
+		json_is_array(value) ? json_array() : name_of_node(call, value);
+	size_t i;
+
+	json_array_foreach (value, i, key)
+		json_push(names, name_of_node(call, key));
+	put_beside(o, field, names);
+}
+
+void put_node_names(const json_t *rows, const char *field,
+		    const struct rpc_call *call)
+{
+	json_t *row;
+	size_t i;
+
+	json_array_foreach (rows, i, row)
+		put_node_name(row, field, call);
+}
+
 json_t *named_actions_value(const struct governance *g,
 			    const struct action_list *actions)
 {

@@ -210,6 +210,7 @@ enum err rpc_PEER_LIST_handler(struct rpc_call *call)
 	for (; at < n && json_array_size(list) < limit; at++)
 		json_push(list, peer_value(&peers[at]));
 	free(peers);
+	put_node_names(list, "node_id", call);
 	put_page(call, "peers", list, at, n);
 	return ERR_OK;
 }
@@ -270,6 +271,7 @@ enum err rpc_EVIDENCE_LIST_handler(struct rpc_call *call)
 		json_put(o, "id", json_hash(&rows[at].id));
 		json_put(o, "kind", word(rows[at].kind));
 		json_put(o, "signer", json_key(&rows[at].signer));
+		put_node_name(o, "signer", call);
 		json_put(o, "epoch", json_u64(rows[at].epoch));
 		json_put(o, "view", json_u64(rows[at].view));
 		json_put(o, "height", json_u64(rows[at].height));

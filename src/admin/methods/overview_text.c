@@ -150,8 +150,8 @@ static void tell_margin(struct overview_line *line,
 		say_count(line, online < o->seat_count ? WARNING : GOOD,
 			  (unsigned)may_fail, "");
 	add(line,
-	    "Validators online: %zu of %zu, with voting power %.0f of %.0f; a "
-	    "quorum needs %.0f.",
+	    "Validators online: %zu of %zu, with weight %.0f of %.0f; a quorum "
+	    "needs %.0f.",
 	    online, o->seat_count, value(o, METRIC_ONLINE_WEIGHT),
 	    value(o, METRIC_VALIDATORS_WEIGHT), value(o, METRIC_QUORUM_WEIGHT));
 }

@@ -2,6 +2,7 @@
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"
+#include "admin/methods/values.h"
 #include "base/clock.h"
 #include "ledger/ledger.h"
 
@@ -145,8 +146,10 @@ enum err rpc_BLOCK_GET_handler(struct rpc_call *call)
 	e = fetch_height(call, ADMIN_NEED_BLOCK, height);
 	if (!e)
 		e = s->backend->block(s->ctx, height, &block);
-	if (!e)
+	if (!e) {
 		call->result = block_value(&block);
+		put_node_name(call->result, "proposer", call);
+	}
 	free(block.txs);
 	free(block.signatures);
 	return e;

@@ -100,6 +100,7 @@ static json_t *validator_value(const struct rpc_call *call,
 	json_t *o = json_object(), *height = height_value(call, &v->node_id);
 
 	json_put(o, "node_id", json_key(&v->node_id));
+	put_node_name(o, "node_id", call);
 	json_put(o, "weight", json_u64(v->weight));
 	json_put(o, "pending_weight", json_u64(v->pending_weight));
 	json_put(o, "online", json_boolean(!json_is_null(height)));
@@ -274,6 +275,8 @@ enum err rpc_VALIDATOR_LIST_handler(struct rpc_call *call)
 	put_epoch(call->result, call, epoch);
 	json_put(call->result, "offences",
 		 offences_value(call_governance(call)));
+	put_node_names(json_object_get(call->result, "offences"), "node_id",
+		       call);
 	return ERR_OK;
 }
 
@@ -298,6 +301,7 @@ static json_t *named_value(const struct rpc_call *call,
 	json_t *o = json_object();
 
 	json_put(o, "node_id", json_key(key));
+	put_node_name(o, "node_id", call);
 	json_put(o, "weight",
 		 json_u64(at < now->count ? now->list[at].weight : 0));
 	json_put(o, "pending_weight",

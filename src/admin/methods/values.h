@@ -42,6 +42,12 @@ void put_accounts(json_t *o, const char *field, const struct governance *g,
 		  const uint32_t *accounts, uint32_t count);
 /* For a key or a list of keys that `o` may have already. */
 void put_name(json_t *o, const char *field, const struct governance *g);
+/* The same for the key, or list of keys, of a node, whose name may also come
+ * from the genesis. */
+void put_node_name(json_t *o, const char *field, const struct rpc_call *call);
+/* Call put_node_name() for each object of a list, which may be NULL. */
+void put_node_names(const json_t *rows, const char *field,
+		    const struct rpc_call *call);
 json_t *named_actions_value(const struct governance *g,
 			    const struct action_list *actions);
 

@@ -178,8 +178,7 @@ enum rpc_role {
 	  "if the chain has since lost it.")                                   \
 	X(EXECUTION_CANCEL, "execution.cancel", RPC_OPERATE, true,             \
 	  "Make this validator sign the cancellation of an unsettled chain "   \
-	  "batch. Cancellation needs more than two thirds of the voting "      \
-	  "power.")                                                            \
+	  "batch. Cancellation needs more than two thirds of the weight.")     \
 	X(ANCHOR_LIST, "anchor.list", RPC_READ, false,                         \
 	  "List the anchors (checkpoints published on the main chain), "       \
 	  "newest first. Without a main chain, list the anchors in this "      \

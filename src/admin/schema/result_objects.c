@@ -133,7 +133,7 @@ static const struct rpc_field ACTION[] = {
 	{"node_id", "hash or absent",
 	 "For kind validators: the public key of the validator"},
 	{"weight", "decimal or absent",
-	 "For kind validators: the new voting power; 0 removes the validator"},
+	 "For kind validators: the new weight; 0 removes the validator"},
 	{"members[]", "hash or absent",
 	 "For kinds council and registrars: the public keys of the new "
 	 "members"},
@@ -309,7 +309,7 @@ static const struct rpc_field REGISTER_ACT[] = {
 
 static const struct rpc_field SIGNED[] = {
 	{"weight", "decimal",
-	 "Voting power of the validators that have signed"},
+	 "Total weight of the validators that have signed"},
 	{"needed", "decimal",
 	 "Minimum voting power required for a certificate"},
 	{"validators[]", "hash",
@@ -329,12 +329,12 @@ static const struct rpc_field EXECUTION[] = {
 	 "Time after which the gateway no longer accepts the chain batch"},
 	{"emergency", "boolean",
 	 "Whether this is an emergency chain batch, which needs more than four "
-	 "fifths of the voting power instead of two thirds"},
+	 "fifths of the weight instead of two thirds"},
 	{"cancelling", "boolean",
 	 "Whether the validators are signing a cancellation of the chain "
 	 "batch"},
 	{"cancel_weight", "decimal",
-	 "Voting power of the validators that have signed the cancellation"},
+	 "Total weight of the validators that have signed the cancellation"},
 	{"foreign", "boolean",
 	 "Whether the nonce was used on the chain by a chain batch that this "
 	 "network did not create, which indicates stolen keys"},
@@ -345,9 +345,8 @@ static const struct rpc_field EXECUTION[] = {
 	 "Validators' reports of the outcome in a finalised EVM block; null "
 	 "once the chain batch is settled"},
 	{"reported.weight", "decimal",
-	 "Voting power of the validators that have reported the outcome"},
-	{"reported.total", "decimal",
-	 "Total voting power of the validator set"},
+	 "Total weight of the validators that have reported the outcome"},
+	{"reported.total", "decimal", "Total weight of the validator set"},
 	{"settled", "object or null",
 	 "Outcome on which the validators agreed; null until the chain batch "
 	 "is settled"},

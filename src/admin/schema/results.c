@@ -47,12 +47,11 @@ static const struct rpc_field NODE_STATUS[] = {
 	{"peers_out", "number", "Number of outbound peer connections"},
 	{"validators", "number",
 	 "Number of validators in the current consensus epoch"},
-	{"weight", "decimal",
-	 "Voting power of this validator; 0 on an observer"},
+	{"weight", "decimal", "Weight of this validator; 0 on an observer"},
 	{"weight_online", "decimal",
-	 "Voting power of the validators that this node can reach, itself "
+	 "Total weight of the validators that this node can reach, itself "
 	 "included"},
-	{"weight_total", "decimal", "Total voting power of the validator set"},
+	{"weight_total", "decimal", "Total weight of the validator set"},
 	{"voters", "number", "Number of accounts"},
 	{"proposals_open", "number",
 	 "Number of proposals in state submitted or voting"},
@@ -216,6 +215,9 @@ static const struct rpc_field MONITOR_TEST[] = {
 
 static const struct rpc_field PEER_LIST[] = {
 	{"peers[].node_id", "hash", "Public key of the peer"},
+	{"peers[].node_id_name", "string or null",
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none"},
 	{"peers[].address", "string",
 	 "Address of the peer as host:port; empty if unknown"},
 	{"peers[].connected", "boolean", "Whether the peer is connected"},
@@ -262,11 +264,14 @@ static const struct rpc_field PEER_LIST[] = {
 
 static const struct rpc_field VALIDATOR_LIST[] = {
 	{"validators[].node_id", "hash", "Public key of the validator"},
+	{"validators[].node_id_name", "string or null",
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none"},
 	{"validators[].weight", "decimal",
-	 "Current voting power; 0 if the node is not in the validator set"},
+	 "Current weight; 0 if the node is not in the validator set"},
 	{"validators[].pending_weight", "decimal",
-	 "Voting power once all approved changes are in effect; 0 if the node "
-	 "will not be in the validator set"},
+	 "Weight once all approved changes are in effect; 0 if the node will "
+	 "not be in the validator set"},
 	{"validators[].online", "boolean",
 	 "Whether this node can reach the validator"},
 	{"validators[].last_signed_height", "decimal",
@@ -316,7 +321,10 @@ static const struct rpc_field VALIDATOR_LIST[] = {
 	 "missing); null if nothing is waiting"},
 	{"offences[].node_id", "hash",
 	 "Public key of a validator with proven misbehaviour, which has lost "
-	 "or will lose its voting power"},
+	 "or will lose its weight"},
+	{"offences[].node_id_name", "string or null",
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none"},
 	{"offences[].kind", "string",
 	 "Kind of misbehaviour, as in `evidence.list`"},
 	{"offences[].epoch", "number",
@@ -348,14 +356,17 @@ static const struct rpc_field VALIDATOR_HISTORY[] = {
 	{"epochs[].validators[].node_id", "hash",
 	 "Public key of the validator"},
 	{"epochs[].validators[].weight", "decimal",
-	 "Voting power of the validator in the epoch"},
+	 "Weight of the validator in the epoch"},
 	{"epochs[].changes[].node_id", "hash",
-	 "Public key of a validator whose voting power differs from the "
-	 "previous epoch"},
+	 "Public key of a validator whose weight differs from the previous "
+	 "epoch"},
+	{"epochs[].changes[].node_id_name", "string or null",
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none"},
 	{"epochs[].changes[].from", "decimal",
-	 "Voting power in the previous epoch; 0 if the validator joined"},
+	 "Weight in the previous epoch; 0 if the validator joined"},
 	{"epochs[].changes[].to", "decimal",
-	 "Voting power in this epoch; 0 if the validator left"},
+	 "Weight in this epoch; 0 if the validator left"},
 	{"epochs[].proof", "hex or null or absent",
 	 "Proof of the epoch's validator set (ledger.md 7.9); null for the "
 	 "genesis epoch and for an epoch that has not started; absent unless "
@@ -370,6 +381,9 @@ static const struct rpc_field EVIDENCE_LIST[] = {
 	 "Kind of misbehaviour: two_proposals, two_notarize, two_finalize, "
 	 "nullify_finalize, invalid_batch or false_vouch"},
 	{"evidence[].signer", "hash", "Public key of the offending validator"},
+	{"evidence[].signer_name", "string or null",
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none"},
 	{"evidence[].epoch", "decimal",
 	 "Consensus epoch in which the misbehaviour occurred"},
 	{"evidence[].view", "decimal",
@@ -488,8 +502,8 @@ static const struct rpc_field PROPOSAL_PREVIEW[] = {
 	 "upgrade or chain"},
 	{"effects[].before", "decimal or null",
 	 "Current value of the item that the action changes: a parameter "
-	 "value, reputation in milli-points, a validator's voting power, a "
-	 "number of seats or a protocol version; null if not applicable"},
+	 "value, reputation in milli-points, a validator's weight, a number of "
+	 "seats or a protocol version; null if not applicable"},
 	{"effects[].after", "decimal or null",
 	 "Value after the action, in the same unit as `before`; null if not "
 	 "applicable"},
@@ -537,11 +551,14 @@ static const struct rpc_field PROPOSAL_PREVIEW[] = {
 	 "`validator.list`; null if it would"},
 	{"validators.height", "decimal", "Height of the latest block"},
 	{"validators.named[].node_id", "hash",
-	 "Public key of a validator whose voting power would change"},
+	 "Public key of a validator whose weight would change"},
+	{"validators.named[].node_id_name", "string or null",
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none"},
 	{"validators.named[].weight", "decimal",
-	 "Current voting power of the validator"},
+	 "Current weight of the validator"},
 	{"validators.named[].pending_weight", "decimal",
-	 "Voting power after the change; 0 if the validator would be removed"},
+	 "Weight after the change; 0 if the validator would be removed"},
 	{"validators.named[].declared_ms", "time or null",
 	 "Time at which the node last declared itself in sync and ready to "
 	 "validate; null if it never has"},
@@ -1174,6 +1191,9 @@ static const struct rpc_field BLOCK_GET[] = {
 	{"time_ms", "time", "Timestamp of the block"},
 	{"proposer", "hash",
 	 "Public key of the validator that proposed the block"},
+	{"proposer_name", "string or null",
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none"},
 	{"payload_root", "hash",
 	 "Root hash of the block's transaction batches; all zeros if it has "
 	 "none"},
@@ -1185,12 +1205,12 @@ static const struct rpc_field BLOCK_GET[] = {
 	 "Height of the block, this one or a descendant, whose signatures "
 	 "finalise this block; null if the signatures are not stored yet"},
 	{"weight.signed", "decimal",
-	 "Voting power of the validators in `signatures`"},
+	 "Total weight of the validators in `signatures`"},
 	{"weight.total", "decimal",
-	 "Total voting power of the epoch's validator set"},
+	 "Total weight of the epoch's validator set"},
 	{"signatures[].node_id", "hash", "Public key of the validator"},
 	{"signatures[].weight", "decimal",
-	 "Voting power of the validator in the block's epoch"},
+	 "Weight of the validator in the block's epoch"},
 	{"signatures[].signature", "hex",
 	 "Signature of the validator, 64 bytes"},
 	FIELDS_END};
@@ -1212,12 +1232,12 @@ static const struct rpc_field CHECKPOINT_GET[] = {
 	 "Consensus epoch whose validator set signs the checkpoint"},
 	{"certified", "boolean", "Whether a quorum has signed the checkpoint"},
 	{"weight.signed", "decimal",
-	 "Voting power of the validators in `signatures`"},
+	 "Total weight of the validators in `signatures`"},
 	{"weight.total", "decimal",
-	 "Total voting power of the epoch's validator set"},
+	 "Total weight of the epoch's validator set"},
 	{"signatures[].node_id", "hash", "Public key of the validator"},
 	{"signatures[].weight", "decimal",
-	 "Voting power of the validator in the checkpoint's epoch"},
+	 "Weight of the validator in the checkpoint's epoch"},
 	{"signatures[].signature", "hex",
 	 "Signature of the validator, 64 bytes"},
 	FIELDS_END};
@@ -1245,6 +1265,9 @@ static const struct rpc_field CHAIN_STATUS[] = {
 	{"[].open", "boolean",
 	 "Whether the chain is open, that is, enough validators have attested "
 	 "its contracts"},
+	{"[].contracts", "object or null",
+	 "Contract addresses; null if the chain is not open and this node's "
+	 "configuration has no addresses for it"},
 	{"[].contracts.gateway", "address",
 	 "Address of the gateway contract. All contract addresses are those "
 	 "that the network agreed on or, if the chain is not open, those in "
@@ -1275,6 +1298,9 @@ static const struct rpc_field CHAIN_STATUS[] = {
 	{"[].rotations[].missing[]", "hash",
 	 "Public keys of the previous epoch's validators that have not signed; "
 	 "empty once the rotation is certified"},
+	{"[].rotations[].missing_names[]", "string or null",
+	 "Name of the validator at the same position in `missing`; null if it "
+	 "has none"},
 	{"[].next_nonce", "decimal", "Nonce of the next chain batch"},
 	{"[].settled", "decimal",
 	 "Nonce below which all chain batches are settled"},
@@ -1339,7 +1365,10 @@ static const struct rpc_field CHAIN_MEMBERS[] = {
 	 "unknown"},
 	{"members[].node_id", "hash",
 	 "Public key of a validator in the current validator set"},
-	{"members[].weight", "decimal", "Voting power of the validator"},
+	{"members[].node_id_name", "string or null",
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none"},
+	{"members[].weight", "decimal", "Weight of the validator"},
 	{"members[].address", "address or null",
 	 "The validator's signer address at the gateways, or a placeholder "
 	 "that nobody controls if it linked no address in time; null if it has "

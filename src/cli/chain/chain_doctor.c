@@ -210,8 +210,10 @@ static bool is_behind(struct doctor *d)
 /* A set waits so long for these signatures, then it begins without. */
 #define SIGNED_AFTER_MS (10u * 60u * 1000u)
 
-static void list_missing(char *out, size_t size, const json_t *list)
+static void list_missing(char *out, size_t size, const json_t *rotation)
 {
+	const json_t *list = json_object_get(rotation, "missing");
+	const json_t *names = json_object_get(rotation, "missing_names");
 	size_t used = 0, i;
 	const json_t *key;
 
@@ -220,7 +222,9 @@ static void list_missing(char *out, size_t size, const json_t *list)
 		if (used < size)
 			used += (size_t)snprintf(
 				out + used, size - used, "%s%s", i ? ", " : "",
-				show_short(json_string_value(key)));
+				show_label(json_string_value(
+						   json_array_get(names, i)),
+					   json_string_value(key)));
 }
 
 static void check_rotations(struct doctor *d)
@@ -236,8 +240,7 @@ static void check_rotations(struct doctor *d)
 
 		if (json_get_flag(r, "certified"))
 			continue;
-		list_missing(missing, sizeof(missing),
-			     json_object_get(r, "missing"));
+		list_missing(missing, sizeof(missing), r);
 		add_finding(d->findings, "next members", !late,
 			    "signed by voting power %s of %s required; "
 			    "missing: %s%s",
@@ -272,9 +275,9 @@ static void check_members(struct doctor *d)
 			    "the current validators relay the signed rotation");
 	else
 		add_finding(d->findings, "members", false,
-			    "the gateway's signers or their voting power "
-			    "differ from the validator set; rotate the signers "
-			    "or deploy again");
+			    "the gateway's signers or their weights differ "
+			    "from the validator set; rotate the signers or "
+			    "deploy again");
 	free(m);
 }
 
@@ -389,8 +392,8 @@ static void check_chain(struct doctor *d)
 	if (!json_get_flag(d->chain, "open"))
 		add_finding(d->findings, "open", false,
 			    "contracts attested by %s, but more than two "
-			    "thirds of the voting power is required; add the "
-			    "chain to every validator's configuration",
+			    "thirds of the weight is required; add the chain "
+			    "to every validator's configuration",
 			    show_some(json_get_number(d->chain, "said"),
 				      "validator"));
 	check_end_points(d);
@@ -435,7 +438,7 @@ static void show_list(struct cli *cli, const json_t *list)
 		}
 		if (first > 0 || i < count)
 			printf("chain %s\n", chain);
-		show_findings(cli, group, 10);
+		show_findings(cli, group, 12);
 		json_decref(group);
 		first = i;
 	}

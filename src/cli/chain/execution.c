@@ -249,7 +249,7 @@ static int cmd_EXECUTION_CANCEL(struct cli *cli)
 	if (!failed && !cli->dry_run)
 		cli_note(cli, "this validator will sign the cancellation; it "
 			      "takes effect once more than two thirds of the "
-			      "voting power has signed");
+			      "validator weight has signed");
 	return failed;
 }
 
@@ -262,7 +262,7 @@ const struct cli_command COMMAND_EXECUTION_CANCEL = {
 	.doc = "Sign a chain batch's cancellation as this validator",
 	.is_local = true,
 	.details = "The chain batch is cancelled once validators with more "
-		   "than two thirds of the voting power have signed. This also "
-		   "works for a chain batch that the gateway is delaying.",
+		   "than two thirds of the weight have signed. This also works "
+		   "for a chain batch that the gateway is delaying.",
 	.run = cmd_EXECUTION_CANCEL,
 };

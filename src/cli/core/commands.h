@@ -247,7 +247,7 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "code_commit, bug_report, security_audit, documentation, "           \
 	  "community_support, research or governance_proposal")                \
 	X("validators add NODE WEIGHT",                                        \
-	  "Add a node to the validator set, or change its voting power")       \
+	  "Add a node to the validator set, or change its weight")             \
 	X("validators remove NODE", "Remove a node from the validator set")    \
 	X("council threshold=N [delayed=M] KEY,KEY,…",                         \
 	  "Appoint the emergency council. N members can act immediately, and " \

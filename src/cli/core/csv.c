@@ -274,6 +274,10 @@ static void flatten(struct cli *cli, json_t *row, const char *path,
 		json_put(row, path, text_cell(json_string_value(value)));
 	} else if (json_is_object(value)) {
 		json_object_foreach ((json_t *)(uintptr_t)value, member, item) {
+			/* The released columns have no node names. */
+			if (strcmp(member, "node_id_name") == 0 ||
+			    strcmp(member, "missing_names") == 0)
+				continue;
 			snprintf(below, sizeof(below), "%.180s%s%.64s", path,
 				 dot, member);
 			flatten(cli, row, below, item, value);

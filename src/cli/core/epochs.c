@@ -165,8 +165,9 @@ void epochs_show_signed(const json_t *o, int indent)
 	const char *total = json_get_text(weight, "total");
 	size_t i;
 
-	printf("%-*s%s of the voting power in consensus epoch %s\n", indent,
-	       "signed by",
+	printf("%-*sweight %s of %s (%s) in consensus epoch %s\n", indent,
+	       "signed by", show_thousands(json_get_text(weight, "signed")),
+	       show_thousands(total),
 	       show_percent(json_get_text(weight, "signed"), total),
 	       json_get_text(o, "epoch"));
 	json_array_foreach (json_object_get(o, "signatures"), i, row)
@@ -183,8 +184,7 @@ static void tell_changes(FILE *out, const json_t *changes)
 		const char *from = json_get_text(row, "from");
 		const char *to = json_get_text(row, "to");
 
-		fprintf(out, "%s%s ", i ? ", " : "",
-			show_short(json_get_text(row, "node_id")));
+		fprintf(out, "%s%s ", i ? ", " : "", show_node(row, "node_id"));
 		if (strcmp(to, "0") == 0)
 			fputs("leaves", out);
 		else if (strcmp(from, "0") == 0)

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/span.h"
 #include "cli/core/names.h"
+#include "governance/node_label.h"
 #include "governance/prose.h"
 
 #include <inttypes.h>
@@ -130,6 +131,24 @@ const char *show_short(const char *hex)
 	else
 		snprintf(out, TEXT_BYTES, "%.6s…%s", hex, hex + size - 4);
 	return out;
+}
+
+const char *show_label(const char *name, const char *hex)
+{
+	struct public_key key;
+
+	if (!hex_decode(key.b, PUBLIC_KEY_BYTES, hex, strlen(hex)))
+		return show_short(hex);
+	return node_label(next_text(), name, &key);
+}
+
+const char *show_node(const json_t *row, const char *field)
+{
+	char beside[NAMES_MEMBER_BYTES];
+
+	names_beside(beside, field, NULL);
+	return show_label(json_get_text(row, beside),
+			  json_get_text(row, field));
 }
 
 /* Parts of 10,000, without overflow: both sides shrink together. */
@@ -325,6 +344,27 @@ void add_finding(json_t *rows, const char *name, bool ok, const char *format,
 	json_push(rows, o);
 }
 
+/* The names of checks are part of the JSON and CSV formats. Tables show a
+ * clearer label for some of them. */
+static const char *finding_label(const char *name)
+{
+	static const char *const LABELS[][2] = {
+		{"folder", "directory"},
+		{"end point", "endpoint"},
+		{"terms", "policy"},
+		{"members", "signers"},
+		{"next members", "next signers"},
+		{"keep", "pruning"},
+		{"pool", "mempool"},
+	};
+
+	for (size_t i = 0; i < sizeof(LABELS) / sizeof(LABELS[0]); i++) {
+		if (strcmp(name, LABELS[i][0]) == 0)
+			return LABELS[i][1];
+	}
+	return name;
+}
+
 void show_findings(const struct cli *cli, const json_t *rows, int width)
 {
 	const json_t *row;
@@ -336,7 +376,8 @@ void show_findings(const struct cli *cli, const json_t *rows, int width)
 		color_begin(cli, ok ? COLOR_GREEN : COLOR_RED);
 		fputs(show_mark(ok), stdout);
 		color_end(cli);
-		printf(" %-*s %s\n", width, json_get_text(row, "name"),
+		printf(" %-*s %s\n", width,
+		       finding_label(json_get_text(row, "name")),
 		       json_get_text(row, "text"));
 	}
 }
@@ -563,6 +604,8 @@ static const char *cell_text(struct cli *cli, const json_t *row,
 		return show_time(json_get_number(row, c->member));
 	case CELL_ACCOUNT:
 		return show_account(cli, text ? text : "");
+	case CELL_NODE:
+		return show_node(row, c->member);
 	case CELL_FLAG:
 		return json_is_true(value) ? "yes" : "no";
 	case CELL_TEXT:

@@ -23,6 +23,10 @@ const char *show_duration(uint64_t ms);	 /* "5 h 12 min" */
 const char *show_bytes(uint64_t bytes);	 /* "3.2 GiB" */
 const char *show_time(uint64_t ms);	 /* "2026-11-24 13:00 UTC" */
 const char *show_short(const char *hex); /* "9f3c…e1" */
+/* "NAME (d4bb92…bd65)", or the short key if `name` is NULL or empty. */
+const char *show_label(const char *name, const char *hex);
+/* The label for the key in `field` of `row`, with the name in FIELD_name. */
+const char *show_node(const json_t *row, const char *field);
 /* part / whole in percent, from decimal strings of up to 128 bits; "–" when the
  * whole is 0. One decimal, or as many as tell it from 0. */
 const char *show_percent(const char *part, const char *whole);
@@ -92,6 +96,7 @@ enum cell {
 	CELL_PPM, /* a share in millionths */
 	CELL_TIME,
 	CELL_ACCOUNT,
+	CELL_NODE, /* as show_node() */
 	CELL_FLAG, /* yes or no */
 };
 struct column {

@@ -217,8 +217,8 @@ enum err checked_backup_unlock(struct checked_backup *b, struct cli *cli,
 static const char *lacks_config(const struct backup_about *a, bool has_keys)
 {
 	if (a->config.size == 0)
-		return MORE "a configuration: there was no config.yaml "
-			    "(--config names another)";
+		return MORE "the configuration, because there was no "
+			    "config.yaml (use --config for another file)";
 	return a->urls_cut && !has_keys ? MORE
 		       "passwords, paths and queries of the URLs in the "
 		       "configuration"
@@ -234,29 +234,31 @@ void backup_words(char out[BACKUP_WORDS_BYTES],
 	hash_hex(genesis, &about->genesis);
 	hex_encode(node, about->node.b, PUBLIC_KEY_BYTES);
 	if (about->base > 0)
-		snprintf(blocks, sizeof(blocks), "the blocks behind height %s",
+		snprintf(blocks, sizeof(blocks), "the blocks after height %s",
 			 show_count(about->base));
 	if (about->snapshot > 0)
 		snprintf(snapshot, sizeof(snapshot),
-			 MORE "the certified snapshot of height %s",
+			 MORE "the certified state snapshot at height %s",
 			 show_count(about->snapshot));
 	snprintf(out, BACKUP_WORDS_BYTES,
-		 BACKUP_TITLE "%u\n"
-			      "genesis   %s\n"
-			      "node      %s\n"
-			      "made      %s\n"
-			      "holds     the state at height %s and %s%s" MORE
-			      "the genesis, %sand what the node had of peers, "
-			      "audit log and anchors%s\n"
-			      "lacks     %sthe sign log and payers' journals: "
-			      "old ones would do harm%s%s\n",
+		 BACKUP_TITLE
+		 "%u\n"
+		 "genesis   %s\n"
+		 "node      %s\n"
+		 "created   %s\n"
+		 "contains  the state at height %s and %s%s" MORE
+		 "the genesis, %sthe address book, audit log and anchors (if "
+		 "any)%s\n"
+		 "omits     %sthe sign log and the payer journals, because "
+		 "outdated copies are unsafe%s%s\n",
 		 BACKUP_VERSION, genesis, node, show_time(about->made_ms),
 		 show_count(about->height), blocks, snapshot,
 		 about->config.size ? "the configuration, " : "",
 		 has_keys ? MORE "the keys and the configuration's "
 				 "credentials, encrypted"
 			  : "",
-		 has_keys ? "" : "all keys (--with-keys adds them)" MORE,
+		 has_keys ? ""
+			  : "all keys (use --with-keys to include them)" MORE,
 		 lacks_config(about, has_keys),
 		 about->base ? MORE "older blocks, which the node did not have"
 			     : "");

@@ -18,9 +18,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NODE_KEY  "keys/node.key"
-#define SIGN_LOG  "keys/sign.log"
-#define OLD_STORE "db/" UNPACK_OLD_FOLDER
+#define NODE_KEY      "keys/node.key"
+#define SIGN_LOG      "keys/sign.log"
+#define OLD_STORE     "db/" UNPACK_OLD_FOLDER
+#define OLD_SNAPSHOTS "snapshots/" UNPACK_OLD_FOLDER
 
 /* --- Checks of the data directory --- */
 
@@ -350,6 +351,10 @@ static void show_restored(struct cli *cli, const json_t *o)
 		       "; once the node runs, you can delete that subdirectory "
 		       "(never keys/ or the sign log)\n",
 		       dir);
+	if (says(o, "replaced") && file_is_there(dir, OLD_SNAPSHOTS))
+		printf("the previous state snapshots are in %s/" OLD_SNAPSHOTS
+		       "; you can delete that subdirectory too\n",
+		       dir);
 	printf("start the node with: bcai-govd --data-dir %s\n", dir);
 }
 
@@ -394,7 +399,8 @@ static const struct cli_option RESTORE_OPTIONS[] = {
 	 "hash"},
 	{"without-keys", NULL, false, "Do not restore the keys in the backup"},
 	{"replace", NULL, false,
-	 "Replace an existing database, which is moved to db/before-restore"},
+	 "Replace an existing database; it is moved to db/before-restore, and "
+	 "its state snapshots to snapshots/before-restore"},
 	OPTION_ENCRYPT,
 	OPTIONS_END};
 

@@ -100,16 +100,15 @@ static enum err not_fixed(const json_t *result, struct err_text *text)
 
 	json_array_foreach (json_object_get(result, "members"), i, row)
 		if (!json_get_flag(row, "linked"))
-			missing = json_get_text(row, "node_id");
-	return err_set(text, ERR_NOT_READY,
-		       "validator %s has not linked an EVM address yet%s%s",
-		       show_short(missing),
-		       json_is_string(until)
-			       ? "; the network stops waiting for it at "
-			       : "",
-		       json_is_string(until)
-			       ? show_time(json_get_number(result, "fixed_ms"))
-			       : "");
+			missing = show_node(row, "node_id");
+	return err_set(
+		text, ERR_NOT_READY,
+		"validator %s has not linked an EVM address yet%s%s", missing,
+		json_is_string(until) ? "; the network stops waiting for it at "
+				      : "",
+		json_is_string(until)
+			? show_time(json_get_number(result, "fixed_ms"))
+			: "");
 }
 
 enum err members_ask(struct cli *cli, struct members *m, struct err_text *text)
@@ -141,7 +140,7 @@ enum err members_ask(struct cli *cli, struct members *m, struct err_text *text)
 				"validator %s has not linked an EVM address "
 				"yet; its operator must run \"key new chain "
 				"--evm\" and \"key link node --evm chain\"",
-				show_short(json_get_text(row, "node_id")));
+				show_node(row, "node_id"));
 	}
 	json_decref(result);
 	return e;

@@ -289,7 +289,7 @@ void terms_show(const json_t *value)
 			"only the validators can cancel a delayed chain batch");
 	} else {
 		puts("delay       none: keys with over two thirds of the "
-		     "voting power can move all funds immediately");
+		     "weight can move all funds immediately");
 	}
 	snprintf(
 		may, sizeof(may),

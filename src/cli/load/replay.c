@@ -608,8 +608,8 @@ static const struct cli_option REPLAY_OPTIONS[] = {
 	 "Text from which the voters' keys are derived (default: "
 	 "\"" DEFAULT_SEED "\")"},
 	{"independent", NULL, false,
-	 "Open all proposals at once and use a new account for each ballot; "
-	 "faster, but voters have no history"},
+	 "Open all proposals concurrently and use a new account for each "
+	 "ballot; faster, but voters have no history"},
 	{"voters-file", "FILE.csv", false,
 	 "Write the voters to a file for testnet up --voters instead of "
 	 "running the replay"},

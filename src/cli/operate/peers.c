@@ -61,7 +61,7 @@ static const char *schemas_text(struct cli *cli, const json_t *row)
 }
 
 /* Why those that are down are. */
-static void show_reasons(struct cli *cli, const json_t *list)
+static void show_reasons(const json_t *list)
 {
 	const json_t *row;
 	size_t i;
@@ -71,8 +71,7 @@ static void show_reasons(struct cli *cli, const json_t *list)
 
 		if (json_get_flag(row, "connected") || !why[0])
 			continue;
-		printf("%s is unreachable: ",
-		       show_account(cli, json_get_text(row, "node_id")));
+		printf("%s is unreachable: ", show_node(row, "node_id"));
 		put_folded(why);
 		putchar('\n');
 	}
@@ -81,7 +80,7 @@ static void show_reasons(struct cli *cli, const json_t *list)
 static void show_peers(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
-		{"PEER", "node_id", CELL_ACCOUNT, NULL},
+		{"PEER", "node_id", CELL_NODE, NULL},
 		{"ADDRESS", "address", CELL_TEXT, NULL},
 		{"ROLE", "role", CELL_TEXT, NULL},
 		{"LINK", NULL, CELL_TEXT, link_text},
@@ -95,7 +94,7 @@ static void show_peers(struct cli *cli, const json_t *list)
 	};
 
 	SHOW_ROWS(cli, list, COLUMNS);
-	show_reasons(cli, list);
+	show_reasons(list);
 }
 
 static int cmd_PEERS(struct cli *cli)

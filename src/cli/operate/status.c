@@ -184,14 +184,14 @@ static void show_status(struct cli *cli, const json_t *s)
 	const char *name = json_get_text(s, "name");
 	bool quorum = total > 0 && online >= total - (total - 1) / 3;
 
-	printf("node      %s%s%s (%s", name, name[0] ? " " : "",
-	       show_short(json_get_text(s, "node_id")),
+	printf("node      %s   %s",
+	       show_label(name, json_get_text(s, "node_id")),
 	       json_get_text(s, "role"));
 	if (json_get_number(s, "weight"))
 		printf(", weight %s of %s",
 		       show_thousands(json_get_text(s, "weight")),
 		       show_thousands(json_get_text(s, "weight_total")));
-	printf(")   bcai-gov %s   network %s\n", json_get_text(s, "version"),
+	printf("   bcai-gov %s   network %s\n", json_get_text(s, "version"),
 	       json_get_text(s, "chain_id"));
 	show_sync(s);
 	show_final(s);

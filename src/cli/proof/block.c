@@ -20,8 +20,7 @@ static void show_block(struct cli *cli, const json_t *b)
 	       show_time(json_get_number(b, "time_ms")));
 	printf("hash      %s\nparent    %s\n", json_get_text(b, "hash"),
 	       json_get_text(b, "parent"));
-	printf("proposer  %s  view %s  epoch %s\n",
-	       show_short(json_get_text(b, "proposer")),
+	printf("proposer  %s  view %s  epoch %s\n", show_node(b, "proposer"),
 	       json_get_text(b, "view"), json_get_text(b, "epoch"));
 	printf("batches   %" PRIu64 ", transactions %zu\n",
 	       json_get_number(b, "batches"),

@@ -155,8 +155,7 @@ static void show_facts(struct cli *cli, const json_t *o)
 	printf("in block     height %s, %s\n",
 	       show_thousands(json_get_text(o, "height")),
 	       show_time(json_get_number(o, "time_ms")));
-	printf("finalised    by %s of the validators' voting power at height "
-	       "%s\n",
+	printf("finalised    by %s of the validators' weight at height %s\n",
 	       show_percent(json_get_text(weight, "signed"),
 			    json_get_text(weight, "total")),
 	       show_thousands(json_get_text(o, "final_height")));

@@ -20,7 +20,9 @@ enum err setup_folder(const char *path, struct err_text *text)
 {
 	if (mkdir(path, 0700) == 0)
 		return file_sync_folder(path, text);
-	return errno == EEXIST ? ERR_OK : file_fail(text, errno, "mkdir", path);
+	return errno == EEXIST
+		       ? ERR_OK
+		       : file_fail(text, errno, "create directory", path);
 }
 
 /* The key first: a log beside a key that was there would let it sign twice. */

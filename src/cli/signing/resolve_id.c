@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/hex.h"
+#include "cli/core/render.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/sign.h"
 
@@ -169,9 +170,9 @@ static enum err collect(struct cli *cli, enum id_kind kind,
 			json_object_set(params, "cursor", cursor);
 		else if (json_object_get(page, "told_by"))
 			err_set(doubt, ERR_NOT_FOUND,
-				"older heights were searched by peer %.8s, "
-				"whose response is not verified",
-				json_get_text(page, "told_by"));
+				"older heights were searched by peer %s, whose "
+				"response is not verified",
+				show_node(page, "told_by"));
 		json_decref(page);
 	}
 	json_decref(params);

@@ -46,8 +46,7 @@ static void tell_newcomer(FILE *out, const json_t *o, const json_t *named)
 {
 	uint64_t declared_ms = json_get_number(named, "declared_ms");
 
-	fprintf(out, "%-*s%s ", INDENT, "",
-		show_short(json_get_text(named, "node_id")));
+	fprintf(out, "%-*s%s ", INDENT, "", show_node(named, "node_id"));
 	if (json_is_null(json_object_get(named, "height")))
 		fputs("is not connected to this node", out);
 	else

@@ -440,7 +440,7 @@ uint64_t network_rss_bytes(const struct network *net)
 static enum err make_folder(const char *path, struct err_text *text)
 {
 	if (mkdir(path, 0700) != 0 && errno != EEXIST)
-		return file_fail(text, errno, "mkdir", path);
+		return file_fail(text, errno, "create directory", path);
 	return ERR_OK;
 }
 

@@ -8,7 +8,7 @@ static void show_evidence(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"KIND", "kind", CELL_TEXT, NULL},
-		{"SIGNER", "signer", CELL_ACCOUNT, NULL},
+		{"SIGNER", "signer", CELL_NODE, NULL},
 		{"EPOCH", "epoch", CELL_NUMBER, NULL},
 		{"VIEW", "view", CELL_NUMBER, NULL},
 		{"EXCLUDED FROM EPOCH", "out_epoch", CELL_NUMBER, NULL},

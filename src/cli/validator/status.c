@@ -57,7 +57,7 @@ static void show_offences(const json_t *list)
 			       evidence_kind_name(EVIDENCE_FALSE_VOUCH)) == 0;
 
 		printf("%s %s (%s, %s %s of epoch %" PRIu64 "): ",
-		       json_get_text(row, "node_id"),
+		       show_node(row, "node_id"),
 		       vouched ? "vouched for a forged transaction"
 			       : "signed conflicting messages",
 		       kind, vouched ? "batch" : "view",

@@ -28,7 +28,7 @@ static const char *owner_text(struct cli *cli, const json_t *row)
 static void show_validators(struct cli *cli, const json_t *result)
 {
 	static const struct column COLUMNS[] = {
-		{"VALIDATOR", "node_id", CELL_TEXT, NULL},
+		{"VALIDATOR", "node_id", CELL_NODE, NULL},
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
 		{"NEW WEIGHT", NULL, CELL_NUMBER, change_text},
 		{"STATE", "state", CELL_TEXT, NULL},
@@ -37,10 +37,11 @@ static void show_validators(struct cli *cli, const json_t *result)
 		{"ONLINE", "online", CELL_FLAG, NULL},
 		{"LAST SIGNED", "last_signed_height", CELL_NUMBER, NULL},
 		{"OWNER", NULL, CELL_TEXT, owner_text},
+		{"PUBLIC KEY", "node_id", CELL_TEXT, NULL},
 	};
 	/* Of who has signed nothing so far. */
 	static const struct column WITH_OTHERS[] = {
-		{"VALIDATOR", "node_id", CELL_TEXT, NULL},
+		{"VALIDATOR", "node_id", CELL_NODE, NULL},
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
 		{"NEW WEIGHT", NULL, CELL_NUMBER, change_text},
 		{"STATE", "state", CELL_TEXT, NULL},
@@ -48,6 +49,7 @@ static void show_validators(struct cli *cli, const json_t *result)
 		{"AT HEIGHT", "height", CELL_NUMBER, NULL},
 		{"DECLARED", "declared_ms", CELL_TIME, NULL},
 		{"OWNER", NULL, CELL_TEXT, owner_text},
+		{"PUBLIC KEY", "node_id", CELL_TEXT, NULL},
 	};
 	const json_t *list = json_object_get(result, "validators");
 

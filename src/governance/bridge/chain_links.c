@@ -141,13 +141,15 @@ enum err link_check(const struct governance *g,
 		    const struct payload_link *l, struct err_text *text)
 {
 	uint32_t holder = links_find(&g->chains.links, &l->address);
+	char label[NODE_LABEL_BYTES];
 
 	if (holder == ctx->account)
 		return err_set(text, ERR_CHAIN_SETTLED,
 			       "the address is already linked to this account");
 	if (holder != NO_ACCOUNT)
 		return err_set(text, ERR_ADDRESS_TAKEN,
-			       "it is linked to account %u", holder);
+			       "the address is linked to account %s",
+			       account_label(label, g, holder));
 	/* SPEC main-chain 9: from then on it is for the next members. */
 	if (seat_of(g, ctx->account) < LIMIT_VALIDATORS && g->chains.fixed &&
 	    !g->validators.begun)

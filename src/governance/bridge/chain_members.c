@@ -134,12 +134,15 @@ bool governance_members_fixed(const struct governance *g, uint64_t *at_ms)
 
 enum err members_check_fixed(const struct governance *g, struct err_text *text)
 {
+	char label[NODE_LABEL_BYTES];
+
 	for (uint32_t i = 0; !g->chains.fixed && i < g->chains.seat_count; i++)
 		if (!governance_address(g, g->chains.seats[i].account))
 			return err_set(
 				text, ERR_NOT_LINKED,
-				"validator %u of %u has not linked an address",
-				i + 1, g->chains.seat_count);
+				"validator %s has not linked an EVM address",
+				account_label(label, g,
+					      g->chains.seats[i].account));
 	return ERR_OK;
 }
 

@@ -241,14 +241,15 @@ enum err chain_sign_check(const struct governance *g,
 	struct evm_address address;
 	struct subject what;
 	struct signer signer;
+	char label[NODE_LABEL_BYTES];
 	enum err err = find_signer(g, &signer, ctx->account, s, text);
 
 	if (err)
 		return err;
 	if (!signer.address)
 		return err_set(text, ERR_NOT_LINKED,
-			       "validator %u has not linked an address",
-			       signer.seat + 1);
+			       "validator %s has not linked an EVM address",
+			       account_label(label, g, ctx->account));
 	err = find_subject(g, &what, ctx->height, s, text);
 	if (!err)
 		err = check_open(g, ctx->account, signer.seat, &what, s, text);

@@ -11,6 +11,13 @@ const char *governance_name(const struct governance *g, uint32_t account)
 	return directory_name(&g->accounts.names, account);
 }
 
+const char *account_label(char out[NODE_LABEL_BYTES],
+			  const struct governance *g, uint32_t account)
+{
+	return node_label(out, governance_name(g, account),
+			  &g->accounts.list[account].key);
+}
+
 static bool is_spelt(const char *held, struct bytes name)
 {
 	return strlen(held) == name.size &&

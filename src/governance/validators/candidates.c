@@ -210,7 +210,7 @@ enum err leave_check(const struct governance *g,
 
 	if (validator_plan_weight(&plan, key) == 0)
 		return err_set(text, ERR_NOT_VALIDATOR,
-			       "the node has no voting power to give up");
+			       "the node has no weight to give up");
 	return validator_plan_set(&plan, key, 0, text)
 		       ? ERR_BAD_ELECTORATE
 		       : validators_plan_works(g, &plan, text);

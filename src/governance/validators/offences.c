@@ -137,6 +137,8 @@ enum err evidence_check(const struct governance *g,
 			const struct payload_evidence *p, struct err_text *text)
 {
 	const struct judge *judge = g->offences.judge;
+	const struct validator_set *set;
+	char label[NODE_LABEL_BYTES];
 	struct charge charge;
 	uint32_t by;
 	enum err err;
@@ -156,13 +158,14 @@ enum err evidence_check(const struct governance *g,
 		return err_set(text, ERR_RATE_LIMITED,
 			       "each validator can submit only one piece of "
 			       "evidence per block");
-	if (judge->holds(&g->genesis, governance_validators(g, charge.epoch),
-			 p->raw))
+	set = governance_validators(g, charge.epoch);
+	if (judge->holds(&g->genesis, set, p->raw))
 		return ERR_OK;
-	return err_set(
-		text, ERR_BAD_EVIDENCE,
-		"it is not valid against validator %u of consensus epoch %u",
-		charge.place, charge.epoch);
+	return err_set(text, ERR_BAD_EVIDENCE,
+		       "the evidence is not valid against validator %s of "
+		       "consensus epoch %u",
+		       node_label(label, NULL, &set->list[charge.place].key),
+		       charge.epoch);
 }
 
 void evidence_heard(struct governance *g, uint32_t account)

@@ -783,6 +783,7 @@ const struct admin_backend NODE_BACKEND = {
 	.await_store = pending_reads_await_store,
 	.matured = get_matured,
 	.genesis = backend_genesis,
+	.node_name = node_name_of,
 	.certified = backend_certified,
 	.prove = backend_prove,
 	.fetch = archive_fetch,

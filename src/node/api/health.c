@@ -8,7 +8,6 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "base/span.h"
-#include "net/address.h"
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
 #include "node/driver/sign_recovery.h"
@@ -76,7 +75,7 @@ static void check_upgrade(struct admin_check *out, const struct node *n)
 	const struct upgrade_plan *plan = upgrade_plan(n);
 	struct public_key lacking[LACKING_NAMED];
 	uint32_t count = upgrade_lacking(n, lacking, LACKING_NAMED);
-	char when[UPGRADE_WHEN_BYTES], key[KEY_SHORT_BYTES];
+	char when[UPGRADE_WHEN_BYTES], key[NODE_LABEL_BYTES];
 
 	upgrade_when(when, n);
 	out->name = "upgrade";
@@ -94,7 +93,7 @@ static void check_upgrade(struct admin_check *out, const struct node *n)
 	for (uint32_t i = 0; i < count && i < LACKING_NAMED; i++)
 		append(out, "%s %s",
 		       i == 0 ? "; validators not yet upgraded:" : ",",
-		       key_short(key, &lacking[i]));
+		       label_of_key(key, n, &lacking[i]));
 	if (count > LACKING_NAMED)
 		append(out, " and %u more", count - LACKING_NAMED);
 }
@@ -153,7 +152,7 @@ static void name_away(struct admin_check *out, const struct node *n)
 	const struct governance *g = ledger_governance(n->ledger);
 	const struct validator_set *s =
 		governance_validators(g, governance_running_epoch(g));
-	char key[KEY_SHORT_BYTES], span[SPAN_BYTES];
+	char key[NODE_LABEL_BYTES], span[SPAN_BYTES];
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < s->count; i++) {
@@ -163,7 +162,7 @@ static void name_away(struct admin_check *out, const struct node *n)
 			continue;
 		append(out,
 		       "; %s has proposed no block since height %llu, %s ago",
-		       key_short(key, &s->list[i].key),
+		       label_of_key(key, n, &s->list[i].key),
 		       (unsigned long long)seen, span_since(span, n, seen));
 	}
 	if (count > AWAY_NAMED)
@@ -239,6 +238,7 @@ void health_why_late(const struct node *n, struct err_text *text)
 }
 
 #define MISSED_NAMED 2u
+#define MORE_BYTES   sizeof("; 999 more unreachable")
 
 /* List unreachable peers with the reason. Some peers may always be down, so the
  * check fails only if the node has no peer and is not a quorum on its own. */
@@ -246,8 +246,9 @@ static void check_peers(struct admin_check *out, const struct node *n)
 {
 	struct net_peer_info missed[MISSED_NAMED];
 	size_t count = net_missed_peers(n->net, missed, MISSED_NAMED);
+	size_t named = 0;
 	struct net_counters counters;
-	char key[KEY_SHORT_BYTES];
+	char key[NODE_LABEL_BYTES];
 
 	net_counters(n->net, &counters);
 	out->name = "peers";
@@ -255,17 +256,26 @@ static void check_peers(struct admin_check *out, const struct node *n)
 		  health_weight_online(n) >= electorate_quorum(&n->voters);
 	snprintf(out->text, sizeof(out->text), "%u connected",
 		 counters.peers_up);
-	for (size_t i = 0; i < count && i < MISSED_NAMED; i++)
-		append(out, "; %s %s is unreachable: %.70s",
-		       missed[i].validator ? "validator" : "peer",
-		       key_short(key, &missed[i].key),
-		       missed[i].last_error[0] ? missed[i].last_error
-					       : "no response yet");
+	for (; named < count && named < MISSED_NAMED; named++) {
+		const struct net_peer_info *p = &missed[named];
+		const size_t used = strlen(out->text);
+
+		append(out, "; %s %s is unreachable: %s",
+		       p->validator ? "validator" : "peer",
+		       label_of_key(key, n, &p->key),
+		       p->last_error[0] ? p->last_error : "no response yet");
+		/* Count a further peer instead of truncating its reason. */
+		if (named > 0 &&
+		    strlen(out->text) + MORE_BYTES >= sizeof(out->text)) {
+			out->text[used] = '\0';
+			break;
+		}
+	}
 	if (!out->ok && count == 0)
 		append(out, "; check the settings bootstrap and listen, and "
 			    "the firewall");
-	if (count > MISSED_NAMED)
-		append(out, "; %zu more unreachable", count - MISSED_NAMED);
+	if (count > named)
+		append(out, "; %zu more unreachable", count - named);
 }
 
 static void tell_offence(struct admin_check *out, const struct offence *o,
@@ -296,7 +306,7 @@ static bool check_evidence(struct admin_check *out, const struct node *n)
 	const struct public_key *own = secret_key_public(n->key);
 	bool has_weight = validator_plan_weight(
 				  &governance_settings(g)->validators, own) > 0;
-	char name[KEY_SHORT_BYTES];
+	char name[NODE_LABEL_BYTES];
 	uint32_t count;
 	const struct offence *all = governance_offences(g, &count);
 
@@ -308,10 +318,25 @@ static bool check_evidence(struct admin_check *out, const struct node *n)
 		if (all[i].out > 0 && (!is_own || has_weight))
 			continue;
 		tell_offence(out, &all[i],
-			     is_own ? "this node's key" : key_short(name, key));
+			     is_own ? "this node's key"
+				    : label_of_key(name, n, key));
 		return true;
 	}
 	return false;
+}
+
+static void check_quorum(struct admin_check *out, const struct node *n)
+{
+	uint64_t online = health_weight_online(n), total = 0;
+	uint64_t quorum = electorate_quorum(&n->voters);
+
+	for (uint32_t i = 0; i < n->voters.count; i++)
+		total += n->voters.voters[i].weight;
+	check_row(out, "quorum", online >= quorum,
+		  "validators with weight %llu of %llu are reachable", online,
+		  total);
+	append(out, "; finalising a block needs %llu",
+	       (unsigned long long)quorum);
 }
 
 static void check_synced(struct admin_check *out, const struct node *n)
@@ -334,8 +359,6 @@ static void check_synced(struct admin_check *out, const struct node *n)
 size_t health_look(struct node *n, struct admin_check *out, size_t max)
 {
 	struct admin_check rows[16];
-	uint64_t online = health_weight_online(n);
-	uint64_t quorum = electorate_quorum(&n->voters);
 	size_t count = 0;
 
 	check_disk(&rows[count++], n);
@@ -344,10 +367,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 		  store_writer_error(n->writer, NULL) == ERR_OK,
 		  "%llu bytes queued for writing to disk (limit: %llu)",
 		  store_writer_queued_bytes(n->writer), 256u << 20);
-	check_row(&rows[count++], "quorum", online >= quorum,
-		  "validators with a total weight of %llu are reachable; "
-		  "finalising a block needs %llu",
-		  online, quorum);
+	check_quorum(&rows[count++], n);
 	check_validators(&rows[count++], n);
 	check_synced(&rows[count++], n);
 	check_signing(&rows[count++], n);

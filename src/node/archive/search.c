@@ -4,7 +4,6 @@
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
-#include "base/hex.h"
 
 #include <inttypes.h>
 
@@ -34,9 +33,9 @@ static void end(struct archive *a)
 			w->searched_from);
 		sources_suggest(a, &w->why, w->searched_from - 1);
 	} else if (!w->confirmed) {
-		char key[9];
+		char key[NODE_LABEL_BYTES];
 
-		hex_encode(key, w->source.b, 4);
+		label_of_key(key, a->node, &w->source);
 		err_set(&w->why, ERR_NOT_FOUND,
 			"for heights up to %" PRIu64
 			" this is the unverified response of peer %s",

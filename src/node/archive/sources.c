@@ -4,7 +4,6 @@
 
 #include "admin/server/public.h"
 #include "base/clock.h"
-#include "base/hex.h"
 #include "node/sync/sync.h"
 
 #include <inttypes.h>
@@ -137,14 +136,14 @@ uint64_t sources_next_height(const struct archive *a, uint64_t height)
 }
 
 /* False when there is no room for it. */
-static bool name_peer(struct err_text *text, const struct net_peer_info *p,
-		      bool first)
+static bool name_peer(struct err_text *text, const struct node *n,
+		      const struct net_peer_info *p, bool first)
 {
 	const size_t used = strlen(text->text), room = ERR_TEXT_BYTES - used;
-	char key[9];
+	char key[NODE_LABEL_BYTES];
 	int size;
 
-	hex_encode(key, p->key.b, 4);
+	label_of_key(key, n, &p->key);
 	size = snprintf(text->text + used, room, "%s%s%s%s%s",
 			first ? PUBLIC_PEERS_FOLLOW : ", ", key,
 			p->address[0] ? " at " : "", p->address,
@@ -173,7 +172,7 @@ void sources_suggest(const struct archive *a, struct err_text *text,
 		if (p->state != NET_PEER_BANNED &&
 		    p->state != NET_PEER_REFUSED && p->first <= height &&
 		    (p->first != 0) == (i < count))
-			named += name_peer(text, p, named == 0);
+			named += name_peer(text, a->node, p, named == 0);
 	}
 	free(list);
 	if (named == 0) {

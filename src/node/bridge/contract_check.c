@@ -4,7 +4,6 @@
 #include "node/bridge/mainchain.h"
 
 #include "base/clock.h"
-#include "base/hex.h"
 #include "base/log.h"
 #include "base/protocol.h"
 #include "chain/abi.h"
@@ -228,9 +227,11 @@ static enum err check_bound(const struct chain_contracts *c,
 }
 
 /* One is enough to go and ask. */
-static enum err say_unlinked(const struct governance *g, struct err_text *text)
+static enum err say_unlinked(const struct chain_client *c,
+			     struct err_text *text)
 {
-	char key[2 * 6 + 1] = ""; /* as long as the log names peers */
+	const struct governance *g = client_governance(c);
+	char key[NODE_LABEL_BYTES] = "";
 	uint32_t account, count = 0;
 	uint64_t weight;
 
@@ -241,7 +242,7 @@ static enum err say_unlinked(const struct governance *g, struct err_text *text)
 		    governance_address(g, account))
 			continue;
 		if (count++ == 0)
-			hex_encode(key, k->b, 6);
+			label_of_key(key, c->main->node, k);
 	}
 	return err_set(text, ERR_NOT_READY,
 		       "%" PRIu32 " of the validators have not linked an EVM "
@@ -258,7 +259,7 @@ static enum err check_members(struct chain_client *c, const json_t *answers,
 	uint32_t count;
 
 	if (!governance_members_fixed(client_governance(c), NULL))
-		return say_unlinked(client_governance(c), text);
+		return say_unlinked(c, text);
 	/* It may be behind, or have heard of the next ones already. */
 	if (!answer_u64(&epoch, json_array_get(answers, ASK_EPOCH)))
 		epoch = 0;

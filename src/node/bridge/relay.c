@@ -96,12 +96,21 @@ static bool is_next(const struct chain_task *t)
 
 /* --- One try --- */
 
+/* The words that precede the task's number in a log line. */
+static const char *kind_text(const struct chain_task *t)
+{
+	return t->kind == CHAIN_BATCH	 ? "batch"
+	       : t->kind == CHAIN_ROTATE ? "the rotation to epoch"
+	       : t->kind == CHAIN_CANCEL ? "the cancellation of batch"
+					 : "anchor";
+}
+
 static void set_state(struct chain_task *t, enum relay_state state)
 {
 	if (t->state == state)
 		return;
-	log_debug(CHAIN, "chain %" PRIu64 ", %u %" PRIu64 ": %s -> %s",
-		  t->client->config->chain_id, t->kind, t->number,
+	log_debug(CHAIN, "chain %" PRIu64 ", %s %" PRIu64 ": %s -> %s",
+		  t->client->config->chain_id, kind_text(t), t->number,
 		  relay_state_name(t->state), relay_state_name(state));
 	t->state = state;
 }
@@ -139,11 +148,7 @@ static void send(struct chain_task *t)
 		log_info(CHAIN, "chain %" PRIu64 ": %s %s %" PRIu64,
 			 c->config->chain_id,
 			 t->step == RELAY_QUEUE ? "queueing" : "sending",
-			 t->kind == CHAIN_BATCH	   ? "batch"
-			 : t->kind == CHAIN_ROTATE ? "the rotation to epoch"
-			 : t->kind == CHAIN_CANCEL ? "the cancellation of batch"
-						   : "anchor",
-			 t->number);
+			 kind_text(t), t->number);
 		set_state(t, RELAY_SENDING);
 		head_stir(c);
 		if (chain_send(c->sender, &t->goal,

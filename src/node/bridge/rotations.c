@@ -2,8 +2,6 @@
  * set to the next (SPEC main-chain 9). */
 #include "node/bridge/mainchain.h"
 
-#include "base/hex.h"
-
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -110,7 +108,7 @@ static void name_missing(struct err_text *text, const struct chain_client *c,
 	uint32_t count = governance_chain_signers(client_governance(c),
 						  r->chain, r->epoch - 1, list);
 	uint32_t first = count, missing = 0;
-	char key[2 * 6 + 1] = ""; /* same length as peer keys in the log */
+	char key[NODE_LABEL_BYTES] = "";
 
 	for (uint32_t i = 0; i < count; i++) {
 		if (chain_has_signed(&r->signatures, i))
@@ -119,7 +117,7 @@ static void name_missing(struct err_text *text, const struct chain_client *c,
 		first = first < count ? first : i;
 	}
 	if (first < count)
-		hex_encode(key, list[first].key.b, 6);
+		label_of_key(key, c->main->node, &list[first].key);
 	err_set(text, ERR_NOT_READY,
 		"the gateway is blocked until the previous validators sign the "
 		"rotation: %" PRIu32

@@ -48,7 +48,7 @@ void size_check_look(struct chain_task *t)
 		size, JOURNAL_DATA_MAX,
 		t->lost ? ""
 			: "; it is cancelled once validators with more than "
-			  "two thirds of the voting power have signed the "
+			  "two thirds of the weight have signed the "
 			  "cancellation");
 	log_warn(CHAIN, "%s, batch %" PRIu64 ": %s", t->client->name, t->number,
 		 s->problem.text);

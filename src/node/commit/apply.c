@@ -244,15 +244,17 @@ static bool next_batch(struct apply *a)
 {
 	const struct batch_ref *ref = &a->refs[a->next_batch];
 	enum err e = take_batch(a);
+	char label[NODE_LABEL_BYTES];
 
 	arena_reset(&a->batch_arena);
 	if (e == ERR_OK)
 		e = batch_parse(&a->batch, &a->batch_arena, a->raw, NULL);
 	if (e != ERR_OK) {
 		node_fail(a->n, ERR_DATA_DAMAGED,
-			  "cannot read transaction batch %llu of validator %u; "
+			  "cannot read transaction batch %llu of validator %s; "
 			  "%s",
-			  (unsigned long long)ref->sequence, ref->origin,
+			  (unsigned long long)ref->sequence,
+			  label_of_origin(label, a->n, ref->origin),
 			  NODE_RENEW_STORE);
 		return false;
 	}

@@ -283,21 +283,25 @@ static bool differs(const struct slot *s, const struct checkpoint_vote *v)
 static void add_vote(struct node *n, struct slot *s,
 		     const struct checkpoint_vote *v)
 {
+	char label[NODE_LABEL_BYTES];
+
 	if (differs(s, v)) {
 		monitor_on_mismatch(n, v->height);
 		if (lasting_is_due(&n->checkpoints->other_state,
 				   clock_mono_ms()))
 			log_warn(LEDGER,
-				 "validator %u signed a checkpoint at height "
+				 "validator %s signed a checkpoint at height "
 				 "%llu that differs from this node's state",
-				 v->voter, (unsigned long long)v->height);
+				 label_of_voter(label, n, v->epoch, v->voter),
+				 (unsigned long long)v->height);
 	}
 	if (checkpoint_votes_add(&s->votes, v) == ERR_EQUIVOCATION &&
 	    lasting_is_due(&n->checkpoints->two_checkpoints, clock_mono_ms()))
 		log_warn(LEDGER,
-			 "validator %u signed two conflicting checkpoints at "
+			 "validator %s signed two conflicting checkpoints at "
 			 "height %llu",
-			 v->voter, (unsigned long long)v->height);
+			 label_of_voter(label, n, v->epoch, v->voter),
+			 (unsigned long long)v->height);
 }
 
 /* The block is durable and its checkpoint computed, whichever came first. */

@@ -123,7 +123,7 @@ static void compare(struct node *n, const struct clock_reading *readings,
 	for (uint32_t v = 0; v < n->voters.count; v++) {
 		const struct public_key *key = &n->voters.voters[v].key;
 		struct clock_told *t = &n->clocks.of[v];
-		char whose[64], text[KEY_SHORT_BYTES];
+		char whose[32 + NODE_LABEL_BYTES], text[NODE_LABEL_BYTES];
 
 		if (!public_key_equal(&t->key, key))
 			*t = (struct clock_told){.key = *key};
@@ -132,7 +132,7 @@ static void compare(struct node *n, const struct clock_reading *readings,
 			continue;
 		t->apart_ms = clocks_apart(&readings[v], median_ms);
 		snprintf(whose, sizeof(whose), "the clock of validator %s",
-			 key_short(text, key));
+			 label_of_key(text, n, key));
 		tell(n, t, whose);
 	}
 	n->clocks.own.apart_ms = -median_ms;
@@ -202,7 +202,7 @@ void clocks_on_second(struct node *n)
 	node_update_work(n);
 }
 
-/* List wrong clocks as "; validator 0011aabbccdd is 3.0 s behind the
+/* List wrong clocks as "; validator node2 (d4bb92…bd65) is 3.0 s behind the
  * median". */
 static void name_others(const struct node *n, char *out, size_t size)
 {
@@ -212,17 +212,17 @@ static void name_others(const struct node *n, char *out, size_t size)
 	out[0] = '\0';
 	for (uint32_t v = 0; v < n->voters.count && n->clocks.known; v++) {
 		const struct clock_told *t = &n->clocks.of[v];
-		char key[KEY_SHORT_BYTES], text[APART_BYTES];
+		char key[NODE_LABEL_BYTES], text[APART_BYTES];
 
 		if (!clocks_is_wrong(t->apart_ms, drift_ms(n)) ||
-		    wrong++ >= NAMED_MAX)
+		    wrong++ >= NAMED_MAX || used >= size)
 			continue;
 		used += (size_t)snprintf(&out[used], size - used,
 					 "; validator %s is %s the median",
-					 key_short(key, &t->key),
+					 label_of_key(key, n, &t->key),
 					 apart_text(text, t->apart_ms));
 	}
-	if (wrong > NAMED_MAX)
+	if (wrong > NAMED_MAX && used < size)
 		snprintf(&out[used], size - used,
 			 "; %u more validators have a wrong clock",
 			 wrong - NAMED_MAX);
@@ -246,8 +246,9 @@ bool clocks_look(const struct node *n, char *out, size_t size)
 	then = is_block_early(n, early) ? "; " : "";
 	if (clocks_agree(ahead, drift_ms(n)))
 		snprintf(out, size,
-			 "agrees with the validators' median time%s%s%s", then,
-			 early, others);
+			 "this machine's clock agrees with the validators' "
+			 "median time%s%s%s",
+			 then, early, others);
 	else
 		snprintf(out, size,
 			 "this machine's clock is %s the validators' median "

@@ -259,6 +259,7 @@ void drive_compact(struct node *n)
 static void send_now(struct node *n, const struct held_message *m)
 {
 	enum net_class class_ = wire_kind_class(m->kind);
+	char label[NODE_LABEL_BYTES];
 
 	if (m->kind == WIRE_RECORDS)
 		net_send_links(n->net, &m->to, m->kind,
@@ -269,8 +270,8 @@ static void send_now(struct node *n, const struct held_message *m)
 	else if (net_send(n->net, &m->to, class_, m->kind, m->body, m->size) !=
 		 ERR_OK)
 		log_debug(CONSENSUS,
-			  "failed to send a consensus message to validator %d",
-			  electorate_find(&n->voters, &m->to));
+			  "failed to send a consensus message to validator %s",
+			  label_of_key(label, n, &m->to));
 }
 
 static void hold(struct node *n, const struct consensus_message *m,
@@ -478,8 +479,8 @@ static void raise_alarms(struct node *n, const struct consensus_update *up)
 	if (up->forked)
 		node_fail(n, ERR_EQUIVOCATION,
 			  "a certificate conflicts with the finalised chain: "
-			  "validators with more than one third of the voting "
-			  "power are faulty");
+			  "validators with more than one third of the weight "
+			  "are faulty");
 	if (up->behind)
 		sync_behind(n, up->behind_height);
 }
@@ -522,15 +523,27 @@ static void carry_out(struct node *n, const struct consensus_update *up)
 	release(n);
 }
 
-/* Why this node signs, waits or refuses. */
-static void log_judgements(const struct consensus_update *up)
+/* Consensus knows validators only by index, so their labels are added here. */
+static void log_judgement(const struct node *n,
+			  const struct consensus_judgement *j)
 {
-	char text[CONSENSUS_JUDGEMENT_TEXT];
+	char text[CONSENSUS_JUDGEMENT_TEXT], who[ERR_TEXT_BYTES];
+	struct consensus_judgement bare = *j;
 
-	for (size_t i = 0; i < up->judgement_count; i++) {
-		consensus_judgement_text(text, &up->judgements[i]);
-		log_debug(CONSENSUS, "%s", text);
-	}
+	memset(&bare.who, 0, sizeof(bare.who));
+	consensus_judgement_text(text, &bare);
+	label_voters(who, sizeof(who), n, &j->who);
+	log_debug(CONSENSUS, "%s%s%s", text, who[0] ? "; " : "", who);
+}
+
+/* Log why this node signs, waits or refuses. */
+static void log_judgements(const struct node *n,
+			   const struct consensus_update *up)
+{
+	if (!log_enabled(LOG_CONSENSUS, LOG_DEBUG))
+		return;
+	for (size_t i = 0; i < up->judgement_count; i++)
+		log_judgement(n, &up->judgements[i]);
 }
 
 void drive_event(struct node *n, struct consensus_event *ev)
@@ -549,7 +562,7 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	if (n->signed_before.list && node_is_validator(n) &&
 	    consensus_is_recovered(n->consensus))
 		node_forget_records(n);
-	log_judgements(&up);
+	log_judgements(n, &up);
 	sign_recovery_watch(n);
 	monitor_on_step(n, ev, &up);
 	carry_out(n, &up);

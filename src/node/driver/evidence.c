@@ -114,17 +114,6 @@ static struct bytes encode(const struct evidence *e)
 	return (struct bytes){raw, w.size};
 }
 
-static const char *signer_name(char out[40], const struct node *n,
-			       const struct evidence *e,
-			       const struct public_key *signer)
-{
-	bool is_own = public_key_equal(signer, secret_key_public(n->key));
-
-	snprintf(out, 40, is_own ? "THIS NODE, validator %u" : "validator %u",
-		 e->signer);
-	return out;
-}
-
 /* A program that knows no vouches blames who tells it of a false one. It stops
  * before the first block of that version, so a peer that has one is newer. */
 static bool can_read(const struct node *n, const struct public_key *peer,
@@ -164,7 +153,7 @@ static void spread(struct node *n, uint8_t kind, struct bytes raw)
 
 void evidence_keep(struct node *n, const struct evidence *e)
 {
-	char name[40];
+	char label[NODE_LABEL_BYTES];
 	struct admin_event event = {
 		.type = ADMIN_EVENT_EVIDENCE,
 		.height = commit_durable_height(n),
@@ -180,8 +169,12 @@ void evidence_keep(struct node *n, const struct evidence *e)
 	remember(n, e);
 	monitor_on_evidence(n);
 	raw = encode(e);
-	log_warn(CONSENSUS, "EVIDENCE: misbehaviour by %s (%s) in %s %llu",
-		 signer_name(name, n, e, &event.account),
+	log_warn(CONSENSUS,
+		 "EVIDENCE: misbehaviour by %svalidator %s: %s in %s %llu",
+		 public_key_equal(&event.account, secret_key_public(n->key))
+			 ? "THIS NODE, "
+			 : "",
+		 label_of_key(label, n, &event.account),
 		 evidence_kind_name(e->kind),
 		 e->kind >= EVIDENCE_INVALID_BATCH ? "batch" : "view",
 		 (unsigned long long)e->view);

@@ -91,12 +91,14 @@ void payload_invalid_batch(void *context, const struct batch_ref *ref,
 {
 	struct node *n = context;
 	struct public_key origin;
+	char label[NODE_LABEL_BYTES];
 
 	if (lasting_is_due(&n->payload.bad_batches, clock_mono_ms()))
 		log_warn(NODE,
-			 "transaction %u in batch %llu of validator %u is "
+			 "transaction %u in batch %llu of validator %s is "
 			 "invalid",
-			 bad, (unsigned long long)ref->sequence, ref->origin);
+			 bad, (unsigned long long)ref->sequence,
+			 label_of_origin(label, n, ref->origin));
 	if (upgrade_may_accuse(n) &&
 	    ledger_origin_key(n->ledger, ref->origin, &origin))
 		net_peer_penalise(n->net, &origin, 100,
@@ -109,12 +111,14 @@ void payload_forged_batch(void *context, const struct batch_ref *ref,
 			  const struct public_key *sender)
 {
 	struct node *n = context;
+	char label[NODE_LABEL_BYTES];
 
 	if (lasting_is_due(&n->payload.bad_batches, clock_mono_ms()))
 		log_warn(NODE,
 			 "batch %llu lacks a valid signature of its origin, "
-			 "validator %u",
-			 (unsigned long long)ref->sequence, ref->origin);
+			 "validator %s",
+			 (unsigned long long)ref->sequence,
+			 label_of_origin(label, n, ref->origin));
 	if (upgrade_may_blame(n))
 		net_peer_penalise(n->net, sender, 100,
 				  "sent a batch that its origin did not sign");

@@ -299,28 +299,13 @@ void sign_recovery_on_records(struct node *n, const struct public_key *peer,
 
 /* --- Status texts --- */
 
-/* "validators 0, 2" */
-static void name_untold(const struct node *n, const struct voter_set *who,
-			char *out, size_t size)
-{
-	size_t used = 0;
-
-	out[0] = '\0';
-	for (uint32_t i = 0; i < n->voters.count && used + 16 < size; i++) {
-		if (voter_set_has(who, i))
-			used += (size_t)snprintf(
-				out + used, size - used, "%s%u",
-				used ? ", " : "validators ", i);
-	}
-}
-
 bool sign_recovery_waits(const struct node *n, char out[ERR_TEXT_BYTES])
 {
 	struct consensus_status c;
-	char who[96];
+	char who[104];
 
 	consensus_status(n->consensus, &c);
-	name_untold(n, &c.untold, who, sizeof(who));
+	label_voters(who, sizeof(who), n, &c.untold);
 	if (!who[0])
 		snprintf(who, sizeof(who), "late responses");
 	if (c.log_is_old)

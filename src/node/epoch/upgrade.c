@@ -53,7 +53,7 @@ void upgrade_when(char out[UPGRADE_WHEN_BYTES], const struct node *n)
 		snprintf(out, UPGRADE_WHEN_BYTES, "%s",
 			 is_next(n) ? "from the next consensus epoch"
 				    : "once validators with more than two "
-				      "thirds of the voting power support it");
+				      "thirds of the weight support it");
 	else
 		snprintf(out, UPGRADE_WHEN_BYTES, "since height %llu",
 			 (unsigned long long)from);

@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/protocol.h"
+#include "governance/node_label.h"
 #include "ledger/vouch.h"
 #include "proto/codec_tx.h"
 
@@ -466,10 +467,10 @@ static enum err parse_ref(struct batchpool *pool, struct batch *batch,
 	if (e != ERR_OK)
 		return e;
 	if (!find_origin(pool, batch->origin))
-		return err_set(
-			text, ERR_NOT_VALIDATOR,
-			"the batch names unknown validator %u as its origin",
-			batch->origin);
+		return err_set(text, ERR_NOT_VALIDATOR,
+			       "the batch has origin number %u, which belongs "
+			       "to no validator",
+			       batch->origin);
 	ref->origin = batch->origin;
 	ref->sequence = batch->sequence;
 	return batch_digest_ids(&ref->digest, pool->ids, &pool->config.genesis,
@@ -509,6 +510,7 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 	struct pooled_batch *b;
 	struct batch_ref ref;
 	struct batch batch;
+	char label[NODE_LABEL_BYTES];
 	enum err e = parse_ref(pool, &batch, &ref, raw, text);
 
 	if (e != ERR_OK)
@@ -516,10 +518,13 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 	if (batchpool_find(pool, &ref.digest))
 		return ERR_OK;
 	if (!is_welcome(pool, &ref, raw.size, sender))
-		return err_set(text, ERR_BUSY,
-			       "batch %llu of validator %u is outside the "
-			       "limits of the batch pool",
-			       (unsigned long long)ref.sequence, ref.origin);
+		return err_set(
+			text, ERR_BUSY,
+			"batch %llu of validator %s is outside the limits of "
+			"the batch pool",
+			(unsigned long long)ref.sequence,
+			node_label(label, NULL,
+				   &find_origin(pool, ref.origin)->who.key));
 	if (find_retired(pool, &ref.digest) ||
 	    pool->config.is_final(pool->config.context, &ref))
 		return ERR_OK;

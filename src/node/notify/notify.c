@@ -18,6 +18,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* An unnamed node's alerts are identified by this prefix of its key. It is not
+ * the label from the log, because receivers group alerts by this value. */
+#define INSTANCE_KEY_BYTES 6u
+
 #define DIARIES_FILE  "alerts.json"
 #define DIARIES_BYTES (4u << 20)
 /* After this many consecutive failures, a receiver counts as unreachable. */
@@ -152,7 +156,7 @@ static void open_channel(struct notify *t, size_t i, const char *address,
 void notify_open(struct node *n)
 {
 	const struct alert_settings *s = &n->config->alerts;
-	char key[KEY_SHORT_BYTES];
+	char key[2 * INSTANCE_KEY_BYTES + 1];
 	struct notify *t;
 	json_t *diaries;
 
@@ -163,10 +167,9 @@ void notify_open(struct node *n)
 	t->http = chain_http_new(n->loop, (uint32_t)s->timeout_ms);
 	t->news = collector_new(n);
 	t->from.network = n->genesis->chain_id;
+	hex_encode(key, secret_key_public(n->key)->b, INSTANCE_KEY_BYTES);
 	snprintf(t->from.node, sizeof(t->from.node), "%s",
-		 n->config->node_name[0]
-			 ? n->config->node_name
-			 : key_short(key, secret_key_public(n->key)));
+		 n->config->node_name[0] ? n->config->node_name : key);
 	span_parse(&t->ping_every_ms, s->ping_every);
 	t->ping_ms = clock_mono_ms() + (t->ping_every_ms < FIRST_PING_MS
 						? t->ping_every_ms

@@ -8,7 +8,6 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/hex.h"
 #include "base/log.h"
 #include "db/ballot_pages.h"
 #include "db/ballot_root.h"
@@ -289,9 +288,9 @@ static void judge_pace(struct ballot_fetch *f)
 {
 	uint64_t piece_ms =
 		(f->waited_ms + clock_mono_ms() - f->asked_ms) / f->pieces;
-	char name[2 * PUBLIC_KEY_BYTES + 1];
+	char name[NODE_LABEL_BYTES];
 
-	hex_encode(name, f->peer.b, PUBLIC_KEY_BYTES);
+	label_of_key(name, f->n, &f->peer);
 	log_debug(NODE, "peer %s served the ballots of proposal %u", name,
 		  f->number);
 	f->has_peer = piece_ms <= BRISK_MS;
@@ -301,9 +300,9 @@ static void judge_pace(struct ballot_fetch *f)
 
 static void blame(struct ballot_fetch *f)
 {
-	char name[2 * PUBLIC_KEY_BYTES + 1];
+	char name[NODE_LABEL_BYTES];
 
-	hex_encode(name, f->peer.b, PUBLIC_KEY_BYTES);
+	label_of_key(name, f->n, &f->peer);
 	log_warn(NODE,
 		 "peer %s sent ballots for proposal %u that do not match the "
 		 "counted ballots",
