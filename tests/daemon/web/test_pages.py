@@ -1,5 +1,5 @@
-"""The web app in networks with tokens, in a real browser against real nodes.
-Screenshots are kept in the build folder."""
+"""Browser tests of the web app in token-weighted networks, against real nodes.
+Screenshots are saved in the build directory."""
 
 import csv
 import datetime
@@ -18,7 +18,8 @@ from lib.evm import COIN
 from lib.network import Failure
 from lib.pages import VOTERS, flip, network
 
-# A browser takes many times as long on a busy machine. Each wait has its own limit.
+# A browser is much slower on a busy machine. Each wait also has its own
+# timeout.
 pytestmark = pytest.mark.timeout(900)
 ARTICLE = "The members share in the work. " * 30
 HASH = "11" * 32
@@ -33,8 +34,8 @@ def in_days(days):
 
 def delegate_by_subject(app, net):
     app.go("/delegate")
-    app.pick("To whom", "ben")
-    app.choose("For what", "conditional")
+    app.pick("Delegate", "ben")
+    app.choose("Scope", "conditional")
     app.press("General")
     app.press("Statutes")
     app.press("Technical")
@@ -54,7 +55,7 @@ def delegate_a_part(app, net):
     app.go(f"/delegate/{cho}")
     app.refuses("Delegate my vote")
     app.go(f"/delegate/{cho}")
-    app.choose("For what", "limited")
+    app.choose("Scope", "limited")
     app.enter("Amount in tokens", "1 500,25")
     app.press("Delegate my vote")
     app.says("1,500.25 tokens")
@@ -70,7 +71,8 @@ def see_tokens_mature(app, net):
 
 
 def remove_the_key_elsewhere(app, net):
-    """Ana's key is the one that is left, and the page has to say so."""
+    """When another tab removes the active key, the page switches to the
+    remaining key."""
     app.run("""await (await import("/lib/keyring.js")).dropKey(args[0]);
         document.dispatchEvent(new Event("visibilitychange"))""", account(net, "dev"))
     app.wait_text("ana", "#me")
@@ -90,8 +92,8 @@ def overrule_the_delegate(app, net):
     run(net, "vote", number, "against", "--as", "ben", "--reason", REVERSING)
     run(net, "proposal", "veto", number, "--as", "cho", "--reason", REVERSING)
     app.says("Your delegate ben voted Against with your 12,000 tokens. "
-             "You have 19 hours to say otherwise.", "1 of 3 members has voted",
-             "Vetoes of the council: 1")
+             "You have 19 hours left to vote yourself instead.", "1 of 3 members has voted",
+             "Vetoes by council members: 1")
     app.keys(" off")
     expect("typing goes on", app.value("[name=reason]"), "It pays off")
     app.look("proposal", both=True)
@@ -110,7 +112,7 @@ def vote_together(app, net):
     numbers = [open_vote(net, "cho", title)
                for title in ("Open on Saturdays", HOSTILE, "A cargo bike")]
     run(net, "vote", numbers[0], "for", "--as", "ben")
-    app.look("home", "3 wait for your vote", both=True)
+    app.look("home", "3 proposals need your vote", both=True)
     app.press("Vote on several at once")
     for number, choice in zip(numbers, ("Abstain", "Against", "For")):
         app.press(choice, f"#proposal-{number}")
@@ -125,8 +127,9 @@ def vote_together(app, net):
 
 
 def test_pages_tokens(context):
-    """A holder of tokens reads her statement, delegates, overrules her delegate
-    while news arrive, and votes on several proposals with one signature"""
+    """A token holder checks her voting power, delegates it, overrides her
+    delegate while live updates arrive, and votes on several proposals with
+    one signature."""
     net = network(context, "stake.maturity_ms=86400000")
     run(net, "stake", "transfer", "ana", "500", "--as", "cho")
     with App(context, net) as app:
@@ -135,7 +138,7 @@ def test_pages_tokens(context):
         overrule_the_delegate(app, net)
         vote_together(app, net)
         app.go("/delegates")
-        app.look("delegates", "Trusted by 1 member with 12,000 tokens", HOSTILE)
+        app.look("delegates", "Represents 1 member with 12,000 tokens", HOSTILE)
         app.go("/proposals")
         app.enter("Search", "SOLAR")
         app.wait("the list is filtered", lambda: "cargo" not in app.text("main"))
@@ -173,7 +176,7 @@ def write_statutes(app, net):
     app.enter("New value in per cent", "12,5")
     app.press("+ Registrars")
     app.pick("Members", "ana")
-    app.enter("How many must agree", "1")
+    app.enter("Approvals needed", "1")
     app.look("propose", both=True)
     app.press("Preview")
     app.look("preview", "Sets “Quorum (General)” to 12.5%", "10%", "will be: ana")
@@ -208,8 +211,9 @@ def read_statutes(app):
 
 @pytest.mark.slow
 def test_pages_propose(context):
-    """Long statutes with dates and actions go from the form through a draft to
-    the ledger as they were shown; the council's acts are read and approved"""
+    """A long proposal with dates and actions reaches the ledger as previewed,
+    by way of a draft, and a council member can read and approve a council
+    act."""
     net = network(context, "council.expiry_ms=86400000")
     with App(context, net, DESKTOP) as app:
         app.sign_in("cho")
@@ -227,7 +231,7 @@ def test_pages_propose(context):
         app.look("council-act", "Sets “Open proposals per member” to 2")
         app.press("Approve")
         app.press("Open", "dl")
-        app.says("If it does not pass, the following undoes it",
+        app.says("Otherwise it is reversed as follows",
                  "This device has checked these figures")
         app.lie("proposal.get", "answer.ratifies = null")
         app.go("/together")
@@ -237,11 +241,11 @@ def test_pages_propose(context):
         app.press("Veto it")
         app.enter("Reason", "It rains", "#veto")
         app.press("Veto it", "form")
-        app.says("Vetoes of the council: 1", "It rains")
+        app.says("Vetoes by council members: 1", "It rains")
 
 
 def edit_without_change(app, net, kind, *actions):
-    """Each field of the editor must give back what it was given."""
+    """Editing only the title of a draft must leave its actions unchanged."""
     words = [word for action in actions for word in ("--action", action)]
     number = run(net, "proposal", "submit", "--draft", "--as", "cho", "--title", kind,
                  "--type", kind, *words)["proposal"]
@@ -257,8 +261,8 @@ def edit_without_change(app, net, kind, *actions):
 
 @pytest.mark.slow
 def test_pages_treasury(context):
-    """A payment is proposed in the browser, shows its balances before and after,
-    and is made on a real chain"""
+    """A payment proposed in the browser shows the balances before and after it,
+    and is executed on a real EVM chain."""
     net = context.network(validators=1, chains=1, voters=VOTERS, params=[
         *PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=12000"])
     chain, = net.chains
@@ -272,14 +276,14 @@ def test_pages_treasury(context):
         app.enter("Amount", "1,500")
         app.enter("Recipient", FRIEND[:-1])
         app.press("Preview")
-        app.says("without marks between thousands")
+        app.says("without thousands separators")
         app.enter("Amount", "1.5")
         app.press("Preview")
         app.says("incomplete or mistyped")
         app.enter("Recipient", FRIEND)
         app.press("Preview")
         left = chain.balance(chain.treasury) / COIN - 1.5
-        app.look("payment", "Pays 1.5 coins", "it would work", f"{left:,} coins")
+        app.look("payment", "Pays 1.5 coins", "it would succeed", f"{left:,} coins")
         app.press("Submit for a vote")
         vote_for(net, [1], ["cho"])
         edit_without_change(
@@ -305,8 +309,8 @@ def test_pages_treasury(context):
 
 @pytest.mark.slow
 def test_pages_lies(context):
-    """Answers that were changed on their way are said loudly, and nothing is
-    called counted without a receipt that holds"""
+    """The app warns about altered responses and never reports a ballot as
+    counted without a valid receipt."""
     net = network(context)
     for title in ("Sell the roof", "Mend the roof"):
         open_vote(net, "cho", title)
@@ -338,7 +342,7 @@ def test_pages_lies(context):
             app.says(WARNING)
         app.run("localStorage.network = JSON.stringify('ab'.repeat(32))")
         app.driver.refresh()
-        app.says("belongs to another network")
+        app.says("belongs to a different network")
 
 
 def check_languages(app):
@@ -373,7 +377,8 @@ def check_amounts(app):
 
 
 def doubt_an_old_name(app, net):
-    """The names of this genesis are in no record."""
+    """The app asks for confirmation, because no state record proves the names
+    in this genesis."""
     ben = account(net, "ben")
     app.go(f"/delegate/{ben}")
     app.run("window.confirm = (text) => { window.question = text; return false; }")
@@ -385,7 +390,8 @@ def doubt_an_old_name(app, net):
 
 
 def check_patience(app, net):
-    """Among 10,000 voters, with the dice fixed at the longest wait."""
+    """With 10,000 voters and the longest random delay, an event triggers no
+    immediate request other than for proofs."""
     app.go("/proposal/1")
     app.says("This device has checked these figures")
     app.run("""(await import("/lib/session.js")).session.voters = 10000;
@@ -397,7 +403,7 @@ def check_patience(app, net):
     time.sleep(1)
     asked = app.run("return asked.filter((method) => method !== 'state.proof')")
     if asked:
-        raise Failure(f"news made the page ask {asked} at once")
+        raise Failure(f"an event made the page call {asked} immediately")
 
 
 def make_and_remove_a_key(app):
@@ -405,7 +411,7 @@ def make_and_remove_a_key(app):
     app.look("sign-in")
     app.enter("Key file", __file__)
     app.press("Open key file")
-    app.says("This is not a key file")
+    app.says("is not a supported key file")
     app.press("Make a key")
     app.press("Remove from this device")
     question = app.driver.switch_to.alert
@@ -426,20 +432,20 @@ def outlast_the_node(app, net):
 
 @pytest.mark.slow
 def test_pages_visitor(context):
-    """In a network of version 5 a visitor reads, signs in and votes, in four
-    languages; without TLS, off localhost, the page reads and says why it does
-    not sign"""
+    """On protocol version 5 a visitor can read in four languages, sign in and
+    vote, while a page served without TLS from a host other than localhost is
+    read-only and explains why."""
     net = network(context, "protocol=5", settings=[f"http.hosts={PLAIN_HOST}"],
                   voters=VOTERS + [(f"guest{n}", 0, 0) for n in range(50)])
     open_vote(net, "cho", "Mend the roof")
     with App(context, net) as app:
         app.go("/")
         app.look("visitor", "Mend the roof", "To take part")
-        for path, words in (("/register", "no register of members"),
+        for path, words in (("/register", "no membership register"),
                             ("/proposal/99", "nothing at this address"),
                             ("/proposal/-1", "nothing at this address"),
                             ("/../x", "nothing at this address"),
-                            ("/treasury", "keeps no money")):
+                            ("/treasury", "has no funds on a blockchain")):
             app.go(path)
             app.says(words)
         app.go("/members")

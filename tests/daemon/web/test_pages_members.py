@@ -1,5 +1,5 @@
-"""The web app where each member has one vote: a member with a phone, and
-registrars at a desk."""
+"""Browser tests of the web app in networks with one vote per member. The member
+uses a phone and the registrars use a desktop."""
 
 import json
 import urllib.request
@@ -11,20 +11,22 @@ from lib.assertions import expect
 from lib.browser import DESKTOP
 from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
 
-# A browser takes many times as long on a busy machine. Each wait has its own limit.
+# A browser is much slower on a busy machine. Each wait also has its own
+# timeout.
 pytestmark = pytest.mark.timeout(900)
 ARROW_DOWN = "\ue015"
 
 
 def invite_with_a_lost_answer(desk):
-    """The act is final. A second try, which is refused, must leave its links."""
+    """The act is finalised but the response is lost. A second attempt that is
+    refused must not discard the invitation links."""
     desk.go("/registrar")
-    desk.enter("Whom", "Yann")
+    desk.enter("People to invite", "Yann")
     patience = "(await import('/lib/session.js')).session.client.patienceMs = args[0]"
     desk.run(patience, 0)
     desk.lie("tx.submit", "throw new Error('lost')")
     desk.press("Make invitations")
-    desk.says("No answer came in time")
+    desk.says("The server did not respond in time")
     desk.lie()
     desk.run(patience, 30000)
     desk.choose("Valid until", "2999-01-01")
@@ -32,7 +34,7 @@ def invite_with_a_lost_answer(desk):
     desk.says("do not allow this date")
     desk.go("/register")
     desk.press("1 invitation")
-    desk.says("Yann", "Only this device has the links")
+    desk.says("Yann", "The links are stored only on this device")
 
 
 def join(phone, link):
@@ -45,7 +47,7 @@ def join(phone, link):
     expect("link", phone.value("[name=link]"), link)
     phone.run("IDBObjectStore.prototype.put = () => { throw new Error('full'); }")
     phone.press("Accept")
-    phone.says("cannot keep a key, so nothing was sent")
+    phone.says("cannot store a key, so nothing was sent")
     expect("sent", phone.run("return asked.includes('tx.submit')"), False)
     phone.driver.refresh()
     phone.enter("Your name", "BEN")
@@ -63,7 +65,7 @@ def vote_by_keyboard(phone, net):
     open_vote(net, "ana", "Solar panels for the warehouse", "--description",
               "The roof is due for repair. Panels would pay for it in nine years.")
     open_vote(net, "ana", "Open on Saturdays")
-    phone.says("2 wait for your vote")
+    phone.says("2 proposals need your vote")
     phone.tab_to("#proposal-1 a")
     phone.keys("\n")
     phone.look("ballot", "Ballots are public", "One member, one vote")
@@ -86,7 +88,7 @@ def keep_the_receipt(phone):
     phone.look("ballots", HOSTILE)
     phone.press("Receipt")
     phone.look("receipt", "Counted", NAME, HOSTILE)
-    phone.press("Save as data")
+    phone.press("Save as JSON")
     data = phone.download(".json")
     phone.press("Save the receipt")
     phone.open(phone.download(".html").as_uri())
@@ -94,7 +96,7 @@ def keep_the_receipt(phone):
     forged = data.with_name("forged.json")
     forged.write_text(json.dumps({**json.loads(data.read_text()), "tx": "ab" * 32}))
     phone.go("/receipt")
-    for path, words in ((data, "Counted"), (forged, "proves nothing")):
+    for path, words in ((data, "Counted"), (forged, "is not a valid receipt")):
         phone.enter("Receipt file", path)
         phone.press("Check a receipt")
         phone.says(words)
@@ -105,7 +107,7 @@ def prepare(phone):
     phone.press("More", "nav")
     phone.look("more", "Deadlines")
     phone.press("Reminders")
-    phone.look("calendar", "drop out")
+    phone.look("calendar", "disappears once you have voted")
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     with direct.open(phone.value("[name=link]")) as answer:
         feed = answer.read().decode()
@@ -114,11 +116,11 @@ def prepare(phone):
     for name in ("cho", "dev"):
         phone.pick("Choose up to", name)
     phone.press("Save")
-    phone.look("guardians", "Saved", "3 days to object")
+    phone.look("guardians", "Saved", "3 days to stop the replacement")
 
 
 def lose_the_key(phone, desk, net):
-    # Another origin has storage of its own, as another phone would.
+    # A different origin has separate storage, like a second phone.
     old, new = phone.url, phone.url.replace("127.0.0.1", "localhost")
     phone.url = new
     phone.go("/lost")
@@ -135,7 +137,7 @@ def lose_the_key(phone, desk, net):
     vouch(desk, link)
     phone.look("alarm", "Your key is about to be replaced")
     phone.press("That was not me")
-    phone.says("Your key stays yours")
+    phone.says("Your key remains valid")
 
     phone.url = new
     phone.go("/lost")
@@ -150,7 +152,7 @@ def lose_the_key(phone, desk, net):
     vouch(desk, link)
     phone.says("Approved, waiting")
     net.move_on(3 * DAY_S + 1)
-    phone.says("Your account is yours again")
+    phone.says("You have access to your account again")
     phone.go(f"/proposal/{open_vote(net, 'ana', 'A cargo bike')}")
     phone.vote("For")
     phone.says("Your vote was counted")
@@ -164,13 +166,13 @@ def lose_the_key(phone, desk, net):
     phone.press("New key for")
     phone.press("Take it to a vote")
     phone.press("Submit for a vote")
-    phone.says(f"overturns this act: New key for {NAME}")
+    phone.says(f"this act is overturned: New key for {NAME}")
 
 
 @pytest.mark.slow
 def test_pages_journey(context):
-    """Invitation, key, vote, change, receipt, lost key, objection and new key,
-    all in the browser"""
+    """A member accepts an invitation, votes, changes the vote, saves a receipt,
+    stops a key replacement and recovers the account, all in the browser."""
     net = cooperative(context, 1)
     with App(context, net) as phone, App(context, net, DESKTOP) as desk:
         desk.sign_in("ana")
@@ -205,26 +207,28 @@ def exclude_and_appeal(desk, net):
     desk.press("Approve")
     desk.says("Approved, waiting")
     desk.go("/register")
-    desk.look("register", "Taken back", "2 invitations")
+    desk.look("register", "Withdrawn", "2 invitations")
     desk.go("/key")
     desk.look("key", HOSTILE)
     desk.run("""[...document.querySelectorAll("#keys li")].find((key) =>
         key.innerText.includes(args[0])).id = "wanted" """, HOSTILE)
     desk.press("Use this key", "#wanted")
-    desk.says("You are to be excluded")
+    desk.says("Your exclusion has been requested")
     desk.press("See the act, or appeal")
     desk.press("Take it to a vote")
     desk.press("Submit for a vote")
-    desk.look("appeal", "A vote in favour overturns", "Cast my vote")
+    desk.look("appeal", "this act is overturned", "Cast my vote")
     net.vote(["1", "for"], ["cho", "dev"])
     net.end_vote(1)
     desk.says("Carried out")
-    desk.wait("the alarm is gone", lambda: "You are to be excluded" not in desk.text("main"))
+    desk.wait("the alarm is gone", lambda: "Your exclusion has been requested"
+              not in desk.text("main"))
 
 
 def test_pages_registrars(context):
-    """Over HTTPS two registrars invite and exclude; the member appeals, changes her
-    name and leaves; names and grounds stay text"""
+    """Over HTTPS, two registrars invite and exclude a member who then appeals,
+    changes her name and leaves, and names and reasons are never rendered as
+    markup."""
     net = cooperative(context, 2, tls=True)
     with App(context, net, DESKTOP) as desk:
         desk.sign_in("ana")
@@ -232,7 +236,7 @@ def test_pages_registrars(context):
         expect("scheme", link.split(":")[0], "https")
         desk.look("invitations", "once enough registrars have approved")
         desk.go(link)
-        desk.says("It may still need approval")
+        desk.says("It may still be waiting for approval")
         desk.sign_in("ben")
         desk.go("/registrar")
         desk.look("registrar", "Waiting for your approval")
@@ -242,8 +246,8 @@ def test_pages_registrars(context):
         desk.go("/act/1")
         desk.press("Approve")
         desk.press("Withdraw")
-        desk.press("Take it back")
-        desk.says("Taken back")
+        desk.press("Withdraw this act")
+        desk.says("Withdrawn")
         desk.go(link)
         desk.enter("Your name", HOSTILE)
         desk.press("Accept")

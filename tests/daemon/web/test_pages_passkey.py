@@ -1,5 +1,8 @@
-"""Keys behind a passkey, with Chromium's virtual authenticator. It cannot sync,
-so a browser that forgot all but its passkeys stands for the second device."""
+"""Browser tests of passkey-protected keys, with Chromium's virtual
+authenticator.
+
+The authenticator cannot sync, so a second device is simulated by clearing
+all browser data except the passkeys."""
 
 import hashlib
 
@@ -9,7 +12,8 @@ from lib.app import DAY_S, App, open_vote, run
 from lib.assertions import expect
 from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
 
-# A browser takes many times as long on a busy machine. Each wait has its own limit.
+# A browser is much slower on a busy machine. Each wait also has its own
+# timeout.
 pytestmark = pytest.mark.timeout(900)
 PROTECT = "Protect my key with a passkey"
 SIGN_IN = "Sign in with a passkey"
@@ -48,7 +52,7 @@ class Phone(App):
 def refuse_another_secret(phone, button):
     phone.run("window.results = PublicKeyCredential.prototype.getClientExtensionResults;"
               + OTHER_SECRET)
-    phone.refuses(button, "did not open your key")
+    phone.refuses(button, "could not unlock your key")
     phone.run("PublicKeyCredential.prototype.getClientExtensionResults = results")
 
 
@@ -75,7 +79,7 @@ def join(phone, link):
 
 
 def check_derivation(phone, net):
-    """Any change to it would lock members out."""
+    """Pin the key derivation, because changing it would lock members out."""
     seed = hashlib.blake2b(bytes(phone.run(SECRET)), digest_size=32,
                            key=b"bcai-gov/passkey-seed/1").hexdigest()
     expect("key", net.nodes[0].rpc("member.get", name=NAME)["account"], phone.run(
@@ -83,7 +87,8 @@ def check_derivation(phone, net):
 
 
 def vote(phone, net):
-    """Each ballot asks the passkey anew, and a wrong answer signs nothing."""
+    """Every ballot requires the passkey, and nothing is signed with a wrong
+    secret."""
     phone.go(f"/proposal/{open_vote(net, 'ana', 'A cargo bike')}")
     phone.vote("For")
     phone.says("Your vote was counted")
@@ -93,7 +98,8 @@ def vote(phone, net):
 
 
 def publish_an_edited_draft(phone):
-    """Two transactions, and one question: a second could be refused half way."""
+    """Both transactions share one passkey prompt, because a second prompt could
+    be declined after the first transaction was sent."""
     phone.go("/propose")
     phone.enter("Title", "A shed")
     phone.press("Preview")
@@ -104,7 +110,7 @@ def publish_an_edited_draft(phone):
     before = phone.passkeys()[0]["signCount"]
     phone.press("Submit for a vote")
     phone.says("Your proposal is submitted", "A larger shed")
-    expect("questions", phone.passkeys()[0]["signCount"] - before, 1)
+    expect("passkey prompts", phone.passkeys()[0]["signCount"] - before, 1)
 
 
 def save_the_file(phone):
@@ -137,7 +143,8 @@ def wrap(phone):
 
 
 def save_in_an_old_tab(phone):
-    """Its form was drawn before the key was protected."""
+    """Save the key file from a form that was rendered before the key was
+    protected."""
     phone.run("""const { saveKeyCard } = await import("/parts/keyfile.js");
         const { keyFromSeed } = await import("/protocol/keys.js");
         const { unlockSeed } = await import("/lib/passkey.js");
@@ -159,7 +166,7 @@ def recover(phone, net):
     phone.press("Make a new key")
     link = phone.value("[name=link]")
     phone.forget()
-    phone.refuses(SIGN_IN, "has no account here")
+    phone.refuses(SIGN_IN, "No account here belongs to this passkey")
     phone.sign_in("ana")
     vouch(phone, link)
     net.move_on(3 * DAY_S + 1)
@@ -171,8 +178,9 @@ def recover(phone, net):
 
 
 def test_pages_passkey(context):
-    """A passkey makes a key and brings it to an empty browser, or wraps one from a
-    file; nothing is signed without it, and the key file outlives it"""
+    """A passkey derives a key and restores it in an empty browser, or wraps a
+    key from a file; signing requires the passkey, and the key file still
+    works if the passkey is lost."""
     net = cooperative(context, 1)
     with Phone(context, net) as phone:
         phone.sign_in("ana")

@@ -1,4 +1,5 @@
-"""A proposal in short, in another site's frame, and as a record to recount."""
+"""Browser tests of proposal summaries, the embedded tally and the downloadable
+vote record."""
 
 import contextlib
 import copy
@@ -75,7 +76,7 @@ def write_a_summary(app, net):
         return args.filter((each) => splitDiscussion(`\\u{1f4ac} ${each}`).discussion);""",
         "javascript:pwn()", "http://a.example", "https://a.example@b.example", "https://ä.example",
         "https://a.example/\u202egro", "https://a.example:99999", f"{FORUM}\nMore."), [])
-    for words in (LEAD, HOSTILE, "In full below", "Third", "1 more thing"):
+    for words in (LEAD, HOSTILE, "In full below", "Third", "1 more effect"):
         app.wait_text(words, "#brief")
     expect("the rest", app.text("#text .prose").split(), ["Costs", "Three", "offers."])
     texts = {"One": ["One", ""], "a\nb\n \n  c": ["a\nb", "  c"], "a\n# H": ["a", "# H"],
@@ -121,7 +122,7 @@ def watch_in_a_frame(app, net):
     app.become(app.size)
     app.driver.get("about:blank")
     app.open(f"{app.url}/embed.html#1/{'ab' * 32}/en")
-    app.says("belongs to another network")
+    app.says("belongs to a different network")
     expect("buttons", app.run("return document.querySelectorAll('button').length"), 0)
 
 
@@ -150,8 +151,8 @@ def refuse_false_files(net, path, words):
     def refused(cause, *command):
         refuses(net.cli, [(command, 6, cause)])
 
-    refused("not of that proposal", "tally", "2", *words[2:])
-    refused("another network", *words[:-1], "ab" * 32)
+    refused("is for a different proposal", "tally", "2", *words[2:])
+    refused("belongs to a different network", *words[:-1], "ab" * 32)
     honest = json.loads(path.read_text("utf-16"))
     for cause, change in (
             ("certified root", lambda file: file["closed"].pop()),
@@ -160,7 +161,7 @@ def refuse_false_files(net, path, words):
             ("quorum", lambda file: alter(file["proofs"][0], "certificate")),
             ("certified state", lambda file: alter(file["proofs"][-1]["records"][0], "value")),
             ("no certificate", lambda file: file.pop("proofs")),
-            ("not the record of a vote", lambda file: file.clear())):
+            ("is not a vote record", lambda file: file.clear())):
         file = copy.deepcopy(honest)
         change(file)
         path.write_text(json.dumps(file))
@@ -168,8 +169,9 @@ def refuse_false_files(net, path, words):
 
 
 def test_pages_share(context):
-    """The author's summary is signed and shown first, another site frames the
-    count and nothing else, and the saved record is recounted without a node"""
+    """The author's summary is signed and shown first, another site can embed
+    the tally but no other page, and the saved vote record can be recounted
+    without a node."""
     net = network(context, "standard.carry_cap_bp=2000", voters=VOTERS)
     run(net, "delegate", "set", "ben", "--as", "cho")
     with App(context, net) as app:

@@ -1,10 +1,11 @@
-"""The browser's client, with a node that is honest, out of reach, or lying."""
+"""Tests of the JavaScript client against honest, unreachable and dishonest
+nodes."""
 
 from lib.assertions import expect_equal
 from lib.clock import Clock
 from lib.modules import load, modules
 
-# One of each mechanism, given the parameters below.
+# With PARAMS, each of these proposal types uses a different voting mechanism.
 TYPES = ["standard", "technical", "treasury", "crosschain"]
 PARAMS = ["checkpoint.ms=50", "proposal.max_open=9", "treasury.mechanism=1",
           "crosschain.mechanism=3", "stake.maturity_ms=86400000",
@@ -13,7 +14,8 @@ PARAMS = ["checkpoint.ms=50", "proposal.max_open=9", "treasury.mechanism=1",
 
 
 def open_votes(browser, net):
-    """With a clock that is three days slow, and all at once."""
+    """Submit all proposals concurrently from a browser whose clock is three
+    days slow."""
     browser.run("""const now = Date.now;
         Date.now = () => now() - 3 * 86400000;
         await client.send(eve, { delegate: { kind: "full", target: bob.account } });
@@ -41,7 +43,8 @@ def check_tallies(browser, node):
 
 
 def check_sending(browser, node):
-    """Of these transfers to bob, each is made once or not at all."""
+    """Each transfer to bob is executed at most once, whichever responses are
+    lost."""
     bob = browser.run("return bob.account")
     before = int(node.rpc("voter.get", account=bob)["stake"])
     expect_equal("outcomes", browser.run("""
@@ -67,7 +70,8 @@ def check_sending(browser, node):
 
 
 def check_records(browser, node):
-    """After a ballot from another device, which left a gap in the nonces."""
+    """Verify state records after a ballot from another device has left a gap in
+    the nonces."""
     node.cli("vote", "2", "abstain", "--as", "bob_dev", "--nonce", "20", expect=0)
     ballot, account, text, *absent = browser.run("""
         const { height } = await client.send(bob, await ballot(2, "against"));
@@ -88,8 +92,9 @@ def check_records(browser, node):
 
 
 def check_withheld_ballot(browser):
-    """A node has a ballot signed with a high nonce, and sends it after the next."""
-    expect_equal("the ballot that stands", browser.run("""
+    """A node makes the client sign a ballot with a high nonce, withholds it,
+    and submits it after the next ballot. The later ballot must count."""
+    expect_equal("the ballot that counts", browser.run("""
         let held;
         await meddling("voter.get", async (ask) => ({ ...await ask(), nonce: "40" }),
             async () => { held = await client.senders.get(alice.account)
@@ -146,12 +151,13 @@ def check_lies_about_state(browser):
 
 
 def check_events(browser, node):
-    """Each comes once, also one of the time in which the stream was broken."""
+    """Each event arrives exactly once, including events from while the stream
+    was disconnected."""
     def vote(number):
         node.cli("vote", str(number), "for", "--as", "frank_community", expect=0)
 
     def heard(numbers):
-        browser.wait(f"the ballots on {numbers} are heard",
+        browser.wait(f"the ballots on {numbers} have arrived",
                      lambda: browser.run("return heard") == numbers)
     browser.run("""window.heard = [];
         window.EventSource = class extends EventSource {
@@ -166,7 +172,7 @@ def check_events(browser, node):
     browser.run("stream.dispatchEvent(new Event('error'))")
     vote(3)
     heard([1, 2, 3])
-    # A tally has the id of the block's end that the node sent before it.
+    # A tally event carries the end-of-block id that the node sent before it.
     browser.run("""stream.dispatchEvent(new MessageEvent("message",
             { data: '{"proposal": 0}', lastEventId: `${args[0]}:4294967295` }));
         stream.close();
@@ -177,8 +183,8 @@ def check_events(browser, node):
 
 
 def check_members(browser, context):
-    """An invited member, whose acceptance is answered only the second time,
-    brings exactly two thirds."""
+    """An invited member joins although the first response is lost, and her vote
+    brings the share in favour to exactly two thirds."""
     net = context.network(
         validators=1, preset="members", registrars="threshold=1 alice_whale",
         params=["checkpoint.ms=50", "constitutional.delay_ms=0",
@@ -213,7 +219,7 @@ def check_members(browser, context):
 
 
 def check_version_5(browser, context):
-    """There a ballot names no id."""
+    """In protocol version 5, a ballot does not contain the proposal id."""
     net = context.network(params=["protocol=5", *PARAMS])
     load(browser, net, bob="bob_dev")
     net.wait_state(net.propose("henry_dao"), "voting")
@@ -226,8 +232,9 @@ def check_version_5(browser, context):
 
 
 def test_web_client(context):
-    """The browser's client sends each transaction once whatever is lost, proves
-    what the node tells, and refuses what a node made up"""
+    """The JavaScript client executes each transaction at most once when
+    responses are lost, verifies the node's responses, and rejects forged
+    data."""
     net = context.network(validators=1, params=PARAMS, clock=Clock(context))
     node = net.nodes[0]
     with modules(context, net, alice="alice_whale", bob="bob_dev",

@@ -1,4 +1,5 @@
-"""The browser's encodings and keys, held to lib/wallet.py and bcai-gov."""
+"""Tests that compare the browser's encodings and keys with lib/wallet.py and
+bcai-gov."""
 
 import pathlib
 import re
@@ -115,7 +116,7 @@ def check_signing(browser, payloads):
 
 
 def check_decoding(browser):
-    """Whatever is not refused has one encoding."""
+    """Every input that decodes has exactly one encoding."""
     layout = bytes([len(ACTIONS)]) + b"".join(a.layout for a in SIGNED_ACTIONS)
     expect_equal("layout", browser.run("return encodeActions(args[0])", ACTIONS),
                  layout.hex())
@@ -147,7 +148,8 @@ def check_signature_rule(browser, source):
 
 
 def check_quorum(browser):
-    """Of weights 1, 2 and 3 it takes more than two thirds."""
+    """With weights 1, 2 and 3, only signers with more than two thirds of the
+    weight form a quorum."""
     expect_equal("sets of signers", browser.run("""
         const keys = await Promise.all([1, 2, 3].map(() => keyFromSeed(newSeed())));
         const network = { genesis: new Uint8Array(32), validators: () => keys.map(
@@ -176,7 +178,8 @@ def check_evm(browser):
 
 
 def check_watchfulness(browser, net):
-    """What would fail any other test in a browser is noticed."""
+    """The Browser helper detects console errors, policy violations and foreign
+    requests."""
     browser.check()
     browser.origins.clear()
     browser.run("""console.error("on purpose");
@@ -190,8 +193,8 @@ def check_watchfulness(browser, net):
 
 @pytest.mark.slow
 def test_web_encodings(context):
-    """The browser signs the bytes of the specification and judges signatures as
-    the network does, also where WebCrypto has no Ed25519"""
+    """The browser signs the specified encodings and verifies signatures as the
+    network does, with and without Ed25519 in WebCrypto."""
     net = context.network(validators=1)
     with modules(context, net) as browser:
         secret = "return (await keyFromSeed(newSeed())).secret.extractable"
@@ -228,8 +231,8 @@ def check_bad_key_files(browser, file):
 
 
 def test_web_key_files(context):
-    """bcai-gov signs with a key file that the browser sealed, and the browser
-    opens one of bcai-gov's, however the passphrase's letters are composed"""
+    """bcai-gov and the browser can open each other's encrypted key files,
+    whichever Unicode normalisation the passphrase uses."""
     net = context.network(validators=1)
     decomposed = "gru\u0308ne Wiese 🌱"
     options = dict(expect=0,

@@ -1,4 +1,5 @@
-"""Receipts in the browser, and in the one file that checks them offline."""
+"""Tests of receipt verification in the browser and in the offline receipt
+page."""
 
 import json
 import pathlib
@@ -34,7 +35,8 @@ def network_in_epoch_2(context):
 
 
 def vote(browser, net):
-    """The receipt's file, what it proves, and the page with it inside."""
+    """Cast a ballot. Return the receipt file, its verified content and the
+    offline page that contains it."""
     number = net.propose("henry_dao", title=TITLE)
     net.wait_state(number, "voting")
     return browser.run("""const [proposal, reason] = args;
@@ -48,7 +50,8 @@ def vote(browser, net):
 
 
 def check_alterations(browser, file):
-    """Every byte of the receipt and of an epoch's proof, and their ends."""
+    """Altering any byte of a receipt or an epoch proof, or changing its length,
+    must fail verification."""
     expect_equal("steps that fail", set(browser.run("""const [file] = args;
         const spoilt = (hex) => [...altered(hex), hex + "00", hex.slice(0, -2)];
         const seen = new Set();
@@ -103,9 +106,9 @@ def check_saved_page(browser, genesis):
 
 
 def without_result(file, genesis):
-    """As a node gives it before the checkpoint."""
+    """Return the receipt as a node serves it before the next checkpoint."""
     digits = file["receipt"]
-    # The flag, code 0, and the first of one result.
+    # The result flag, code 0, and leaf index 0 of one result.
     end = digits.rindex("01" + "00" * 4 + "00" * 8 + "00" * 7 + "0100")
     early = {**file, "receipt": digits[:end] + "00"}
     expect_equal("result", check_receipt(early, bytes.fromhex(genesis))[2], None)
@@ -113,8 +116,8 @@ def without_result(file, genesis):
 
 
 class Validator:
-    """The network's only one. With its key the test makes the receipts that a
-    node gives only by chance."""
+    """The network's only validator. Its key lets the test build receipts that a
+    node would produce only by chance."""
 
     ALONE = b"\1" + bytes(15)
 
@@ -140,8 +143,9 @@ class Validator:
             self.ALONE + self.key.sign(b"bcai-gov/checkpoint-sign/1" + digest))
 
     def final_by_child(self, parent=None):
-        """One more header, and the certificate for that one."""
-        # The certificate has 125 bytes, and the flag for no result follows.
+        """Return a receipt with an extra child header and a certificate for
+        that child."""
+        # The certificate has 125 bytes and is followed by the "no result" flag.
         end = len(self.early) - 126
         start = next(at for at in range(end - 168, 0, -168) if
                      Header(self.early[at:], self.genesis).height == self.height)
@@ -171,9 +175,9 @@ def check_axe_looks(browser):
 
 def check_other_files(browser, file, page, validator):
     for i, (content, words) in enumerate((
-            (json.dumps({**file, "epochs": []}), "proves nothing"),
+            (json.dumps({**file, "epochs": []}), "This receipt is not valid"),
             (validator.final_by_child(), "too early"),
-            (validator.final_by_child(bytes(32)), "proves nothing"),
+            (validator.final_by_child(bytes(32)), "This receipt is not valid"),
             (validator.refused(409), "did not count"),
             ("Dear member", "cannot be read"),
             (page.replace('"title":"Dach', '"title":"Keller'), "was counted"))):
@@ -185,7 +189,7 @@ def check_other_files(browser, file, page, validator):
 
 
 def check_vote_record(browser, net, genesis):
-    """It carries the proofs of epochs, as a receipt does."""
+    """A vote record contains the epoch proofs, as a receipt does."""
     file = browser.run("""const { voteRecord } = await import("/protocol/vote-record.js");
         return (await voteRecord(client, 1, (await client.proposal(1)).id)).file""")
     words = ("tally", "1", "--record", "-", "--genesis-hash", genesis)
@@ -196,8 +200,9 @@ def check_vote_record(browser, net, genesis):
 
 
 def test_web_receipts(context):
-    """The browser checks a receipt across epochs and refuses it with any byte
-    changed; one saved file does so without a node and without WebCrypto"""
+    """The browser verifies a receipt across consensus epochs and rejects it if
+    any byte changes, and the saved page verifies it without a node or
+    WebCrypto."""
     net = network_in_epoch_2(context)
     node = net.nodes[0]
     genesis = node.status()["genesis_hash"]
