@@ -1,4 +1,5 @@
-"""What the HTTP listener serves: methods, their description, files, the calendar."""
+"""Tests of the HTTP listener's content: RPC methods, the OpenAPI document,
+static files and the calendar."""
 
 import base64
 import hashlib
@@ -32,7 +33,8 @@ KINDS = {dict: "object", list: "array", str: "string", int: "integer", bool: "bo
 
 
 def faults(value, schema, named):
-    """Where a value breaks a schema, for the keywords that openapi.json uses."""
+    """Yield the schema violations of a value. Supports only the keywords that
+    openapi.json uses."""
     if "$ref" in schema:
         yield from faults(value, named[schema["$ref"].rpartition("/")[2]], named)
     for part in schema.get("allOf", []):
@@ -57,8 +59,8 @@ def faults(value, schema, named):
 
 @pytest.mark.core
 def test_listener_methods(context):
-    """An observer takes a ballot and answers as its socket does and as openapi.json
-    says; nothing that operates is reachable"""
+    """An observer accepts ballots over HTTP, its responses match the admin
+    socket and openapi.json, and operator methods are forbidden."""
     net, number = voting(context, validators=1, observers=1)
     node, web = net.nodes[1], Listener(net.nodes[1])
     tally = f"/api/tally.get?proposal={number}&proof=false"
@@ -93,7 +95,7 @@ def test_listener_methods(context):
         described = operation["responses"].get(str(reply.status), operation["responses"]["default"])
         schema = described["content"]["application/json"]["schema"]
         expect(name, list(faults(reply.data, schema, named)), [])
-        expect(f"{name} names a place", re.findall(rb"127\.0\.0\.1|/node1", reply.body), [])
+        expect(f"{name} reveals an address or path", re.findall(rb"127\.0\.0\.1|/node1", reply.body), [])
         answered += reply.status == 200
     expect("that most answered", answered > 25, True)
     expect("an empty tally", "no quorum" in faults({}, named["tally"], named), True)
@@ -119,8 +121,9 @@ def test_listener_methods(context):
     expect("without validators", web.get("/ready").refusal, (503, "not_ready"))
 
 
-def test_listener_hides_end_points(context):
-    """The operator sees the end point and its trouble; the public does not"""
+def test_listener_hides_endpoints(context):
+    """A chain's RPC endpoint and its errors are shown on the admin socket but
+    not over HTTP."""
     validator, node = context.network(validators=1, observers=1).nodes
     node.stop()
     with socket.socket() as closed:
@@ -130,7 +133,7 @@ def test_listener_hides_end_points(context):
             name: "0x" + str(i) * 40 for i, name in enumerate(
                 ["gateway", "treasury", "vault", "parameters", "token"], 1)}}
         node.start(environment={"BCAI_GOVD_MAIN_CHAIN": json.dumps(chain)})
-        wait_until("it has trouble", 30, lambda: node.rpc("chain.status")[0]["problem"])
+        wait_until("the chain has a problem", 30, lambda: node.rpc("chain.status")[0]["problem"])
         expect("on the socket", place in node.rpc("chain.status")[0]["endpoint"], True)
         row = Listener(node).get("/api/chain.status").data[0]
         expect("over HTTP", (row["chain"], row["endpoint"], row["problem"]), ("5", "", ""))
@@ -142,7 +145,8 @@ def test_listener_hides_end_points(context):
 
 
 def test_listener_files(context):
-    """The web app is served as it is, under its policy; a folder can take its place"""
+    """The web app is served unmodified with its content security policy, and
+    http.web_root can replace it."""
     node = context.network(validators=1).nodes[0]
     web = Listener(node)
     page = web.get("/?from=mail")
@@ -169,7 +173,8 @@ def test_listener_files(context):
 
 
 def test_listener_calendar(context):
-    """The calendar has the deadlines that wait for an account, and titles stay text"""
+    """The calendar lists the deadlines of votes that an account has not voted
+    on, and escapes their titles."""
     net = context.network(validators=1, params=["standard.voting_ms=7000000"])
     web = Listener(net.nodes[0])
 
@@ -187,19 +192,20 @@ def test_listener_calendar(context):
         "Voting ends: Roof", "Voting ends: a\\,b\\;END:VEVENT\\\\n" + "語" * 40])
     net.vote([str(first), "for"], ["bob_dev"])
     bob = "account=" + key_of(net, "bob_dev")
-    expect("what waits", values("URL", bob), [f"{web.url}/#/proposal/{second}"])
+    expect("votes without a ballot", values("URL", bob), [f"{web.url}/#/proposal/{second}"])
     expect("its end", values("DTSTART", bob)[-1], time.strftime(
         "%Y%m%dT%H%M%SZ", time.gmtime(int(row["voting_end_ms"]) // 1000)))
     expect("its alarms", values("TRIGGER", bob), ["-P1D", "-PT2H"])
     expect("languages", [values("SUMMARY", f"{bob}&lang={tag}")[0] for tag in (
         "de-AT", "es", "fr")], ["Abstimmung endet: Roof", "Fin de la votación: Roof",
                                 "Fin du vote : Roof"])
-    expect("a stranger", web.get("/api/calendar.ics?account=" + "1" * 64).status, 404)
+    expect("an unknown account", web.get("/api/calendar.ics?account=" + "1" * 64).status, 404)
 
 
 @pytest.mark.core
 def test_listener_tls(context):
-    """A certificate is renewed while streams go on, and its faults are named"""
+    """The TLS certificate can be reloaded without interrupting streams, and an
+    invalid configuration gets a specific error."""
     net = context.network(validators=1, tls=True)
     node, web = net.nodes[0], Listener(net.nodes[0])
     cert, key = (os.path.join(net.folder, name) for name in ("cert.pem", "key.pem"))
@@ -213,9 +219,9 @@ def test_listener_tls(context):
         done = node.cli("--data-dir", node.folder, "config", "check", environment=environment)
         expect(str(done.data), words in done.data["error"]["message"], True)
 
-    is_refused("is not the key of")
+    is_refused("does not match the first certificate")
     node.signal(signal.SIGHUP)
-    wait_until("it says so", 30, lambda: "keeping the old certificate" in node.log())
+    wait_until("the failed reload is logged", 30, lambda: "keeping the old certificate" in node.log())
     expect("the old one", web.get("/ready", {"Host": "vote.coop.example"}).status, 421)
     os.replace(key + ".new", key)
     node.signal(signal.SIGHUP)
@@ -226,9 +232,10 @@ def test_listener_tls(context):
     stream.until(lambda event: event["proposal"] == number)
 
     for words, setting, value in [
-            ("holds no certificate", "CERT", key), ("no unencrypted key", "KEY", cert),
-            ("http.key is missing", "KEY", ""), ("No such file", "CERT", cert + "x"),
-            ("not an address with a port", "LISTEN", "8080"),
+            ("does not contain a PEM certificate", "CERT", key),
+            ("does not contain an unencrypted PEM key", "KEY", cert),
+            ("http.key is not set", "KEY", ""), ("No such file", "CERT", cert + "x"),
+            ("not an IP address with a port", "LISTEN", "8080"),
             ("not a host name", "HOSTS", "https://coop.example"),
             ("or a range", "TRUSTED_PROXIES", "10.0.0.0/33"),
             ("no index.html", "WEB_ROOT", net.folder)]:
@@ -244,7 +251,8 @@ def test_listener_tls(context):
 
 @pytest.mark.slow
 def test_listener_guide(context):
-    """The page about the HTTP listener prints what it shows"""
+    """The commands in doc/operations/http.md print the output that the page
+    shows."""
     port = free_ports(1)[0]
     follow(context, "doc/operations/http.md", pause=0, environment={"no_proxy": "*"},
            names={"127.0.0.1:8080": f"127.0.0.1:{port}", "/home/you": context.folder})

@@ -1,4 +1,5 @@
-"""Server-sent events are those of the socket: none missing, none twice."""
+"""Tests that server-sent events match the admin socket's events, without gaps
+or duplicates."""
 
 import itertools
 import time
@@ -33,7 +34,8 @@ def take(stream, count):
 
 @pytest.mark.core
 def test_listener_events(context):
-    """Streams filter, tell tallies, and go on behind any event on another node"""
+    """Event streams apply filters, report tallies, and resume after any event,
+    even on another node."""
     net, number = voting(context, validators=1, observers=1)
     one, other = map(Listener, net.nodes)
     bob = key_of(net, "bob_dev")
@@ -58,7 +60,7 @@ def test_listener_events(context):
     expect("the tally", tally["tally"], net.nodes[0].rpc("proposal.get", proposal=number)["tally"])
     checkpoints.until(lambda event: "state_root" in event)
     net.nodes[0].stop()
-    expect("who had read nothing", take(other.stream("types=ballot", {
+    expect("a client that had read no event", take(other.stream("types=ballot", {
         "Last-Event-ID": unread.last_id}), 3), [e for e in events if e["type"] == "ballot"])
     expect("the past is filtered as the present is", other.stream(
         f"{TYPES}&from_height=1&proposal={second}").until(is_last),
@@ -67,8 +69,8 @@ def test_listener_events(context):
     for i, event in enumerate(events[:-1]):
         height, position = event["height"], event["position"]
         stream = other.stream(f"{TYPES}&from_height=1", {"Last-Event-ID": f"{height}:{position}"})
-        expect("behind an id", stream.until(is_last), events[i + 1:])
-        expect("from a place", other.stream(
+        expect("after an id", stream.until(is_last), events[i + 1:])
+        expect("from a position", other.stream(
             f"{TYPES}&from_height={height}&from_position={position}").until(is_last), events[i:])
         retries.add(stream.retry_ms)
     expect("jitter", len(retries) > 3, True)
@@ -82,7 +84,8 @@ class Busy(Large):
 
 
 def return_together(web, events):
-    """One by one, these streams would take over a minute of pages."""
+    """Resume 500 streams concurrently. Unless they share pages read from the
+    store, this takes over a minute."""
     ballots = [event for event in events if event["type"] == "ballot"]
     streams = []
     for i in range(500):
@@ -100,8 +103,9 @@ def return_together(web, events):
 
 @pytest.mark.slow
 def test_listener_slow_readers(context):
-    """More events than the ring holds reach a reader beside 300 who do not read;
-    such a one is dropped in time, and goes on from its last id; many catch up together"""
+    """A reader receives more events than the ring buffer holds while 300
+    clients stall, a stalled client is dropped and can resume from its last
+    id, and many clients can catch up concurrently."""
     net = Busy(context, 0)
     node, web = net.nodes[0], Listener(net.nodes[0])
     node.stop()
@@ -127,7 +131,8 @@ def test_listener_slow_readers(context):
 
 
 def test_listener_pruned(context):
-    """Events of deleted blocks come from a peer; without one the stream says why it ends"""
+    """Events of pruned blocks are fetched from a peer, and without a peer the
+    stream ends with the error `pruned`."""
     net = context.network(validators=1, observers=1, voters=PEOPLE, params=BRISK)
     archive, node = net.nodes
     restart(node, "2s")
@@ -139,7 +144,7 @@ def test_listener_pruned(context):
     for method, params in ("block.get", {"height": 1}), ("tx.get", {"tx": cast[0]["tx"]}):
         message = Listener(node).post(method, **params).data["error"]["message"]
         expect(message, ("heights from" in message, "127.0.0.1" in message), (True, False))
-    expect("the operator is told of peers", "127.0.0.1" in str(node.cli("block", "1").data),
+    expect("peer addresses on the admin socket", "127.0.0.1" in str(node.cli("block", "1").data),
            True)
     archive.start()
     events = stored(archive, 1, lambda event: event.get("proposal") == number)

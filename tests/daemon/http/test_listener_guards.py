@@ -1,4 +1,5 @@
-"""What the HTTP listener refuses, on real sockets."""
+"""Tests of the HTTP listener's request validation and limits, on real
+sockets."""
 
 import contextlib
 import pathlib
@@ -61,7 +62,8 @@ def expect_malformed_heads_refused(send):
 
 @pytest.mark.core
 def test_listener_framing(context):
-    """A request whose end or host is in doubt is refused, and nothing behind it is read"""
+    """A request with an ambiguous length or an invalid host is rejected, and
+    later requests on its connection are not read."""
     web = Listener(node_with(context, hosts="vote.example"))
     for rest, wanted in [
             (HOST + LENGTH + b"\r\n{}", [200, 200]),
@@ -74,7 +76,8 @@ def test_listener_framing(context):
             (HOST + CHUNKED + b"\r\n100000\r\n" + b" " * 2**20 + CHUNKS, [413, 200])]:
         expect(rest[:90], statuses(web.raw(POST + rest + LAST)), wanted)
     expect_malformed_heads_refused(web.raw)
-    # The library refuses these itself, and 0.9.75 then sends its head twice.
+    # libmicrohttpd rejects these requests itself, and version 0.9.75 then sends
+    # the response head twice.
     for rest, status in [(b"Cookie: " + b"c" * 9000, 431), (b"Content-Length: +2\r\n\r\n", 400),
                          (CHUNKED + b"\r\nzz\r\n", 400)]:
         expect(rest[:40], set(statuses(web.raw(POST + HOST + rest + LAST))), {status})
@@ -84,7 +87,8 @@ def test_listener_framing(context):
 
 
 def test_dashboard_framing(context):
-    """The server of `bcai-gov dashboard` rejects the same malformed heads"""
+    """The server of `bcai-gov dashboard` rejects the same malformed request
+    heads as the node's listener."""
     with console(context, node_with(context).folder) as link:
         def send(data):
             with socket.create_connection((link.hostname, link.port), 30) as client:
@@ -97,7 +101,8 @@ def test_dashboard_framing(context):
 
 
 def test_listener_split_heads(context):
-    """Valid heads of many sizes are accepted, pipelined and split into packets"""
+    """Valid request heads of many sizes are accepted when pipelined and split
+    across packets."""
     web, rng = Listener(node_with(context)), random.Random(1)
 
     def request():
@@ -120,7 +125,8 @@ def test_listener_split_heads(context):
 
 
 def test_listener_burst(context):
-    """Connections that are accepted together evict the oldest idle ones among them"""
+    """When a burst of connections exceeds the limit, the oldest idle
+    connections of the burst are evicted."""
     node = node_with(context, connections=2, timeout_ms=600000)
     web = Listener(node)
     node.signal(signal.SIGSTOP)
@@ -135,7 +141,8 @@ def test_listener_burst(context):
 
 
 def test_listener_drips(context):
-    """A head or a body that comes byte by byte is cut off; a quiet stream is not"""
+    """A request whose head or body arrives byte by byte times out, but an idle
+    event stream stays open."""
     node = node_with(context, timeout_ms=1500)
     web = Listener(node)
     stream, silent = web.stream("types=proposal"), web.connect()
@@ -159,7 +166,8 @@ def test_listener_drips(context):
 
 
 def test_listener_handshakes(context):
-    """A TLS handshake that stalls costs no processor and is cut off; sessions resume"""
+    """A stalled TLS handshake uses no CPU and times out, and TLS sessions can
+    be resumed."""
     node = context.network(validators=1, tls=True, settings=["http.timeout_ms=3000"]).nodes[0]
     web = Listener(node)
 
@@ -184,7 +192,8 @@ def test_listener_handshakes(context):
 
 
 def test_listener_unfinished_bodies(context):
-    """Unfinished bodies share a bound; the oldest gives way, unless it is small"""
+    """Incomplete request bodies share a memory limit, which evicts the oldest
+    large bodies and spares small ones."""
     web = Listener(node_with(context, timeout_ms=600000))
     small = web.send("POST", "/api/stats.get", "{", {"Content-Length": "2"})
     links = [web.connect() for _ in range(40)]
@@ -197,7 +206,7 @@ def test_listener_unfinished_bodies(context):
 
 
 def test_listener_connections(context):
-    """A client, its prefix and all together have so many connections"""
+    """Connections are limited per client, per address prefix and in total."""
     node = node_with(context, client_connections=2, prefix_connections=3, connections=5)
 
     def greeting(source):
@@ -209,14 +218,15 @@ def test_listener_connections(context):
     expect("the prefix's fourth", greeting("127.0.1.3"), [429])
     idle = Listener(node, "127.0.2.1").connect()
     streams += [Listener(node, "127.0.3.1").stream() for _ in range(2)]
-    expect("an idle one made room", read_to_end(idle), b"")
+    expect("an idle connection was evicted", read_to_end(idle), b"")
     expect("the sixth", greeting("127.0.4.1"), [503])
     streams[0].close()
-    wait_until("its place is free", 10, Listener(node, "127.0.1.1").stream)
+    wait_until("its slot is free", 10, Listener(node, "127.0.1.1").stream)
 
 
 def test_listener_spare_connections(context):
-    """Of too many connections that are kept alive, the oldest is closed"""
+    """When there are too many idle keep-alive connections, the oldest is
+    closed."""
     web = Listener(node_with(context, idle_connections=1, timeout_ms=600000))
     kept = []
     for _ in range(2):
@@ -230,7 +240,8 @@ def test_listener_spare_connections(context):
 
 
 def test_listener_proxies(context):
-    """Behind a trusted proxy the limits are those of the forwarded address, IPv6 too"""
+    """Behind a trusted proxy, limits apply to the forwarded IPv4 or IPv6
+    address."""
     node = node_with(context, client_connections=1, prefix_connections=2,
                      trusted_proxies="127.0.9.0/25")
     proxy = Listener(node, "127.0.9.1")
@@ -242,14 +253,15 @@ def test_listener_proxies(context):
             ("[2001:db8:1:1::2]:1", 429), ("2001:db8:1:2::1", 200),
             ("2001:db8:2:3::1", 429), ("unknown", 200)]:
         expect(client, proxy.get("/ready", {"X-Forwarded-For": client}).status, status)
-    expect("a stranger's header is ignored", Listener(node, "127.0.9.128").get(
+    expect("an untrusted client's header is ignored", Listener(node, "127.0.9.128").get(
         "/ready", {"X-Forwarded-For": "192.0.2.1"}).status, 200)
     for stream in streams:
         stream.close()
 
 
 def test_listener_ipv6(context):
-    """It listens and limits on IPv6; skipped where the machine has none"""
+    """The listener accepts and limits IPv6 connections. Skipped if the machine
+    has no IPv6."""
     try:
         with socket.create_server(("::1", 0), family=socket.AF_INET6) as free:
             port = free.getsockname()[1]
@@ -272,7 +284,8 @@ def count_until_limited(ask):
 
 
 def test_listener_rates(context):
-    """Requests and transactions are limited by client and prefix, not for all together"""
+    """Request and transaction rates are limited per client and per address
+    prefix, not globally."""
     node = context.network(validators=1, settings=[
         "http.client_rate=3", "http.prefix_rate=8", "http.submit_rate=1"]).nodes[0]
     for what, rate, ask in [
@@ -285,7 +298,7 @@ def test_listener_rates(context):
 
 
 def test_listener_handshake_rate(context):
-    """TLS handshakes are limited even if no request follows"""
+    """TLS handshakes are rate-limited even if no request follows."""
     node = context.network(validators=1, tls=True, settings=["http.client_rate=1"]).nodes[0]
     web, count = Listener(node, "127.0.1.1"), 0
     with contextlib.suppress(OSError):
@@ -297,8 +310,9 @@ def test_listener_handshake_rate(context):
 
 
 @pytest.mark.slow
-def test_listener_broken_off(context):
-    """Requests that are damaged or broken off at any point leave nothing behind"""
+def test_listener_aborted_requests(context):
+    """Requests that are corrupt or aborted at any point leave no open
+    connection, and the listener keeps working."""
     samples = [POST + HOST + CHUNKED + CHUNKS, POST + HOST + LENGTH + b"\r\n{}", *(
         b"GET " + path + b" HTTP/1.1\r\n" + HOST + b"\r\n" for path in (
             b"/", b"/api/events?from_height=1", b"/api/events?types=tally", b"/api/calendar.ics",

@@ -1,4 +1,5 @@
-"""Being notified: the Atom feed, and the notifications that the app makes of it."""
+"""Tests of the Atom feed and of the browser notifications that the app derives
+from it."""
 
 import time
 from xml.etree import ElementTree
@@ -15,8 +16,9 @@ from lib.pages import cooperative
 pytestmark = pytest.mark.timeout(900)
 ATOM = {"": "http://www.w3.org/2005/Atom"}
 REPLACING = "Your key is about to be replaced"
-# The test says when the app's three minutes are over. The browser does show each
-# notification; `shown` also counts one that takes the place of its twin.
+# Replaces the app's three-minute timer with `poll()`, which the test calls.
+# Notifications are still displayed; `shown` records each of them, including one
+# that replaces a notification with the same tag.
 WATCHER = """window.shown = [];
 const every = setInterval, { showNotification } = ServiceWorkerRegistration.prototype;
 window.setInterval = (work, ms) => ms === 180000 ? window.poll = work : every(work, ms);
@@ -38,7 +40,8 @@ def ask_for_key(net, member):
 
 
 def test_news_feed(context):
-    """The feed follows votes, a delegate and a key, and titles stay text"""
+    """The feed reports votes, a delegate's ballots and a key replacement, and
+    escapes titles."""
     net = cooperative(context, 2)
     web, mine = Listener(net.nodes[0]), "account=" + account(net, "dev")
     expect("at first", entries(web, mine), [])
@@ -61,12 +64,13 @@ def test_news_feed(context):
         "lang=xx", "account=%3C", "account=" + "1" * 64)], [400, 400, 404])
 
     for choice, words in (("abstain", "abstained"), ("against", "voted against"),
-                          ("for", "voted for")):
+                          ("for", "voted in favour")):
         run(net, "vote", 2, choice, "--as", "cho")
         expect(choice, entries(web, mine), [f"Your delegate {words}: Roof", *opened])
     net.vote(["2", "for"], ["ana", "dev"])
     net.move_on(DAY_S // 2)
-    expect("ending", entries(web, mine), [f"Ends soon, and you have not voted: {title}", *opened])
+    expect("ending", entries(web, mine),
+           [f"Voting ends soon and you have not voted: {title}", *opened])
     expect("nothing new for others",
            web.get("/api/feed.atom", {"If-None-Match": first.headers["ETag"]}).status, 304)
     net.end_vote(2)
@@ -79,14 +83,14 @@ def test_news_feed(context):
     run(net, "members", "recover", request, "--as", "ben")
     expect("approved", entries(web, mine, "id")[0].split(":")[3:], ["act", "1", "key-approved"])
     net.move_on(3 * DAY_S + 1)
-    wait_until("the old address tells of it", 60,
+    wait_until("the old key's feed reports the replacement", 60,
                lambda: entries(web, mine)[0] == "Your account has a new key", 0.5)
 
 
 @pytest.mark.slow
 def test_news_bounds(context):
-    """Feed and calendar have all open votes, over several pages; of results the
-    feed has the last 50"""
+    """The feed and the calendar list all open votes, even across several pages,
+    and the feed keeps the last 50 results."""
     net = context.network(validators=1, clock=Clock(context), params=[
         *(each for each in PARAMS if "max_open" not in each), "proposal.max_open=64"],
         preset="members", voters=[("ana", 1, 0), ("ben", 1, 0)], registrars="threshold=1 ana")
@@ -103,7 +107,8 @@ def test_news_bounds(context):
 
 @pytest.mark.slow
 def test_news_in_the_browser(context):
-    """Notifications come only when asked for, once each, and also in a hidden tab"""
+    """Browser notifications appear only when enabled, once per update, and also
+    in a hidden tab."""
     net = cooperative(context, 1)
     open_vote(net, "ana", "Old news")
     with App(context, net) as phone:
@@ -123,9 +128,9 @@ def test_news_in_the_browser(context):
         turn_on("denied")
         phone.says("did not allow")
         turn_on("granted")
-        phone.look("notifications", "Notifications are on", "only while this app is open")
+        phone.look("notifications", "Notifications are on", "as long as this app is open")
         open_vote(net, "ana", HOSTILE)
-        phone.wait("the event leads to one", lambda: phone.run("return shown.length"))
+        phone.wait("the event causes a notification", lambda: phone.run("return shown.length"))
         expect("opened", told(), [[f"Voting is open: {HOSTILE}", "/proposal/2"]])
 
         phone.driver.refresh()
