@@ -1,6 +1,8 @@
-"""Real networks are broken, and a real Prometheus and the nodes' own evaluator must
-each raise exactly the right alerts, and end them. The rules are those that are
-shipped, in a drill: none waits longer than five seconds."""
+"""Tests of the operational alert rules, by injecting faults into real networks.
+
+Both a real Prometheus and the nodes' built-in evaluator must raise exactly
+the expected alerts and then resolve them. The shipped rules run in drill
+mode, in which no rule waits longer than five seconds."""
 
 import json
 import os
@@ -37,13 +39,15 @@ def network(context, *params, settings=(), **options):
 
 
 def late(nodes):
-    """Blocks that waited for a node count in its mean for a minute. Only a drill is
-    short enough to fire on that."""
+    """Return the tolerated FinalitySlow alerts. Blocks that were delayed raise
+    a node's mean finality time for a minute, which is long enough to fire
+    only in a drill."""
     return on(nodes, "FinalitySlow")
 
 
 def says(net, watch, wanted, *parts):
-    """The first node's `monitor alerts` shows these as firing, and counts the rest."""
+    """Check that `monitor alerts` on the first node lists `wanted` as firing,
+    contains `parts`, and counts the other rules as ok."""
     node = net.nodes[0]
     done = subprocess.run([f"{net.build}/bcai-gov", "--data-dir", node.folder, "monitor",
                            "alerts"], stdin=subprocess.DEVNULL, capture_output=True,
@@ -53,14 +57,15 @@ def says(net, watch, wanted, *parts):
     firing = on([node], *(name for state, name in rows if state == "firing"))
     expect(f"firing in {shown}", watch.unexcused(firing, wanted), wanted)
     expect("the exit code", done.returncode, 6 if firing else 0)
-    rest = f"{23 - len(rows)} other rules are ok" if rows else "no alert: all 23 rules are ok"
+    rest = f"{23 - len(rows)} other rules are ok" if rows else "no alerts: all 23 rules are ok"
     expect(f"missing in {shown}", [part for part in (*parts, rest) if part not in shown], [])
 
 
 @pytest.mark.slow
 def test_rules_validators_fail(context):
-    """One validator of four is killed; two are, and an observer sees that too;
-    the observer is killed"""
+    """Killing one of four validators raises QuorumAtRisk, killing two raises
+    NetworkHalted on the observer too, and a killed observer has its own
+    alert."""
     net = network(context, BEAT, observers=1)
     a, b, c, d, observer = net.nodes
     with drill(context, net) as watch:
@@ -74,7 +79,7 @@ def test_rules_validators_fail(context):
                    [("firing", "critical")])
             says(net, watch, on([a], "QuorumAtRisk"),
                  "firing   QuorumAtRisk (critical), since", "has been offline for",
-                 "first: bcai-gov validators")
+                 "first step: bcai-gov validators")
             d.start()
         says(net, watch, set())
 
@@ -94,10 +99,12 @@ def test_rules_validators_fail(context):
 
 
 def test_rules_frozen(context):
-    """One validator of four is frozen"""
+    """Freezing one of four validators raises QuorumAtRisk on the others and
+    NodeGone for that validator."""
     net = network(context, BEAT)
     *others, victim = net.nodes
-    # What it reads when it thaws is old, and may pass for a wrong clock a while.
+    # After it resumes, the victim reads old messages, which can briefly look
+    # like a clock offset.
     with drill(context, net) as watch, watch.trouble(
             on(others, "QuorumAtRisk") | on([victim], GONE),
             on([victim], "ClockOff") | late([victim])) as fires:
@@ -110,8 +117,8 @@ def test_rules_frozen(context):
 
 @pytest.mark.slow
 def test_rules_one_to_spare(context):
-    """One of seven is killed: a warning. With a second it is critical, and the
-    warning gets no all-clear"""
+    """Killing one of seven validators raises the warning ValidatorDown, and
+    killing a second raises QuorumAtRisk without resolving the warning."""
     net = network(context, "consensus.heartbeat_ms=0", validators=7)
     *others, first, second = net.nodes
     down = on([*others, second], "ValidatorDown") | on([first], GONE)
@@ -124,19 +131,23 @@ def test_rules_one_to_spare(context):
         read = len(others[0].log())
         second.kill()
         fires()
-        # A scrape that fails ends an alert in Prometheus; for one node none did.
+        # A failed scrape resolves an alert in Prometheus, so require both
+        # alerts on only one node.
         wait_until("Prometheus keeps the warning", 30, lambda: watch.prometheus.query(
             'ALERTS{alertname="ValidatorDown", alertstate="firing"} and on (instance) '
             'ALERTS{alertname="QuorumAtRisk", alertstate="firing"}')
             or watch.stalled(down | worse), 0.5)
-        expect("an all-clear", "alert ValidatorDown is over" in others[0].log()[read:], False)
+        resolved = "alert ValidatorDown resolved"
+        expect("a premature resolution", resolved in others[0].log()[read:], False)
         first.start(ready=False)
         second.start()
+    wait_until("the resolution is logged", 60, lambda: resolved in others[0].log()[read:])
 
 
 @pytest.mark.slow
 def test_rules_one_node(context):
-    """A validator has lost its sign log, has a wrong clock, is cut off"""
+    """A validator raises SigningRefused when it loses its sign log, ClockOff
+    when its clock is wrong, and NodeIsolated when it has no peers."""
     net = network(context, BEAT)
     *others, victim = net.nodes
     at_risk = on(others, "QuorumAtRisk")
@@ -149,7 +160,8 @@ def test_rules_one_node(context):
             victim.start(ready=False)
             fires()
             victim.stop()
-            net.cli("--data-dir", victim.folder, "key", "recall", "--yes", expect=0)
+            net.cli("--data-dir", victim.folder, "key", "recover-sign-log", "--yes",
+                    expect=0)
             victim.start(environment=clock.environment)
 
         with watch.trouble(on([victim], "ClockOff")) as fires:
@@ -167,11 +179,12 @@ def test_rules_one_node(context):
 
 
 @pytest.mark.slow
-def test_rules_liar(context):
-    """A validator's key signs another state, and two things in one view"""
+def test_rules_byzantine_validator(context):
+    """A validator that signs a wrong state root raises StateDiffers, and one
+    that equivocates raises DoubleSign."""
     net = network(context, "consensus.heartbeat_ms=200", "checkpoint.blocks=1")
     *others, bad = net.nodes
-    # The villain runs in the place of the node, and does not vote.
+    # The Villain runs instead of the node and does not vote.
     away = on(others, "QuorumAtRisk") | on([bad], GONE) | late([bad])
     with drill(context, net) as watch:
         with watch.trouble(on(others, "StateDiffers"), away) as fires:
@@ -180,7 +193,7 @@ def test_rules_liar(context):
                 fires()
             bad.start()
 
-        # That it is taken out is news of a detector.
+        # The validator's removal also raises a detector alert.
         news = ("DoubleSign", "DetectorAlert")
         with watch.trouble(on(others, *news), away | on([bad], *news)) as fires:
             contradict(context, net, bad, others)
@@ -197,12 +210,13 @@ def cabled(net, proxy):
 
 @pytest.mark.slow
 def test_rules_slow_link(context):
-    """All that one validator sends and hears is too late"""
+    """A validator whose links are all too slow for it to vote in time raises
+    ValidatorNotSigning."""
     net = network(context, BEAT)
     victim = net.nodes[3]
     with FaultProxy() as proxy:
         cables = cabled(net, proxy)
-        # For up to a minute a sudden delay may pass for a wrong clock.
+        # For up to a minute, a sudden delay can look like a clock offset.
         with drill(context, net) as watch, watch.trouble(
                 on([victim], "ValidatorNotSigning"),
                 on([victim], "ClockOff") | late([victim])) as fires:
@@ -221,7 +235,8 @@ def test_rules_slow_link(context):
 
 @pytest.mark.slow
 def test_rules_slow_network(context):
-    """Every link is slow, and all validators are patient enough for it"""
+    """FinalitySlow fires when all links are slow but stay within the consensus
+    timeouts."""
     net = network(context, "consensus.heartbeat_ms=0", "consensus.delta_ms=3000",
                   "standard.voting_ms=7000000")
 
@@ -244,7 +259,8 @@ def test_rules_slow_network(context):
 
 @pytest.mark.slow
 def test_rules_behind(context):
-    """An observer needs blocks that nobody keeps any more"""
+    """An observer that needs blocks that all peers have pruned raises
+    NodeBehind."""
     net = network(context, "checkpoint.blocks=1", "anchor.checkpoints=8",
                   "consensus.heartbeat_ms=100", "standard.voting_ms=7000000",
                   validators=1, observers=1, settings=["keep=1s"])
@@ -269,7 +285,7 @@ def test_rules_behind(context):
 
 
 def write_much(context, node):
-    """Two megabytes that cannot be compressed."""
+    """Write two megabytes of random proposal text."""
     text = pathlib.Path(context.folder, "description")
     for i in range(10):
         text.write_text(random.randbytes(100000).hex())
@@ -280,7 +296,8 @@ def write_much(context, node):
 
 @pytest.mark.root
 def test_rules_disk(context):
-    """A disk is nearly full; one fills up"""
+    """A nearly full disk raises DiskAlmostFull, and a rapidly growing store
+    raises DiskFilling."""
     net = network(context, BEAT, "proposal.max_open=100", "proposal.deposit=0",
                   "detect.flood_account=128", validators=1, clock=Clock(context))
     node, = net.nodes
@@ -308,7 +325,7 @@ def test_rules_disk(context):
 
 
 def test_rules_slow_disk(context):
-    """Each sync of a disk takes 0.4 s"""
+    """DiskSlow fires when each disk sync takes 0.4 s."""
     net = network(context, "consensus.heartbeat_ms=2000", validators=1)
     node, = net.nodes
     slow = pathlib.Path(context.folder, "slow")
@@ -322,9 +339,9 @@ def test_rules_slow_disk(context):
 
 
 @pytest.mark.slow
-def test_rules_chores(context):
-    """A flood of proposals, a protocol that the program lacks, days without a backup,
-    a certificate near its end"""
+def test_rules_maintenance(context):
+    """A flood of proposals, days without a backup, an expiring certificate and
+    an unsupported protocol version each raise their alert."""
     net = network(context, "technical.voting_ms=25000", "proposal.max_open=100",
                   "consensus.heartbeat_ms=1000", validators=1, tls=True,
                   clock=Clock(context))
@@ -334,14 +351,15 @@ def test_rules_chores(context):
             for i in range(6):
                 net.propose("alice_whale", title=f"Idea {i}")
             fires()
-            expect("the news", [
+            expect("the alert in Prometheus", [
                 (row["metric"]["severity"], row["metric"]["kind"])
                 for row in watch.prometheus.query(
                     'max_over_time(ALERTS{alertname="DetectorAlert"}[1h])')],
                 [("info", "flooding")])
-            expect("the node's", set(re.findall(r"alert DetectorAlert: .*: ([\w-]+)\.",
+            expect("the alert in the node's log", set(re.findall(r"alert DetectorAlert: .*: ([\w-]+)\.",
                                                 node.log())), {"flooding"})
-            # News is no failure of the command; it may be over by now.
+            # An info alert does not make the command fail, and may already have
+            # resolved.
             done = node.cli("monitor", "alerts")
             expect("the exit code", done.code, 6 if any(
                 row["state"] == "firing" and row["name"] != "DetectorAlert"
@@ -366,7 +384,8 @@ def test_rules_chores(context):
 
 
 def certify(net, days):
-    """The same key and names, valid for so many days."""
+    """Reissue the TLS certificate with the same key and names, valid for
+    `days`."""
     shown = {row["key"]: row["value"] for row in net.cli(
         "--data-dir", net.nodes[0].folder, "config", "show", expect=0).data}
     cert, key = shown["http.cert"], shown["http.key"]
@@ -384,8 +403,9 @@ def chain_network(context):
 
 @pytest.mark.slow
 def test_rules_chain(context):
-    """A chain's end point is gone, the payer is empty, a payment gets into no block;
-    meanwhile every query of the board finds something"""
+    """An unreachable RPC endpoint, a stuck payment and an empty payer account
+    each raise their alert, and the Grafana dashboard's queries return
+    data."""
     net, node, chain = chain_network(context)
     with drill(context, net) as watch:
         with watch.trouble(on([node], "ChainUnreachable")) as fires:
@@ -398,7 +418,7 @@ def test_rules_chain(context):
             stop_blocks(pay)
             number = pay.queued()
             fires()
-            wait_until("the board has data", 90,
+            wait_until("the Grafana dashboard has data", 90,
                        lambda: ask_board(net, watch.prometheus), 1)
             blocks_again(pay)
             pay.done(number)
@@ -412,8 +432,8 @@ def test_rules_chain(context):
 
 @pytest.mark.slow
 def test_rules_vault(context):
-    """The vault holds another sum than the ledger says: an alarm, and a chain that
-    cannot be used until it is right"""
+    """A vault balance that differs from the ledger raises ChainAlarm and
+    ChainUnusable until it is corrected."""
     net, node, chain = chain_network(context)
     first = "0x" + "0" * 64
     with drill(context, net) as watch, watch.trouble(
@@ -426,8 +446,8 @@ def test_rules_vault(context):
 
 
 def ask_board(net, prometheus):
-    """As Grafana would, with every node chosen."""
-    board = json.loads(net.cli("monitor", "board", expect=0).out)
+    """Run the dashboard's queries as Grafana would with all nodes selected."""
+    board = json.loads(net.cli("monitor", "grafana", expect=0).out)
     panels = [inner for panel in board["panels"]
               for inner in [panel, *panel.get("panels", [])]]
     expect("ids", len({panel["id"] for panel in panels}), len(panels))

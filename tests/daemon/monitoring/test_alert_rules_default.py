@@ -1,5 +1,5 @@
-"""The alert rules with the waiting times that are shipped: what must fire in time,
-and what must never fire."""
+"""Tests of the alert rules with their default delays: alerts must fire on time,
+and never on a healthy network."""
 
 import json
 import pathlib
@@ -24,7 +24,8 @@ VOTERS = [(f"voter{i}", 1000 + i, 1) for i in range(60)] + [("proposer", 1000000
 NODE = 'job="bcai-gov",instance="a"'
 FIRING = 'ALERTS{alertstate="firing",alertname!="Watchdog"}'
 
-# The alert, the seconds after which it fires, and what the node shows all the while.
+# Each row has the alert, its delay in seconds, and the metric values that the
+# node reports throughout.
 TROUBLES = [
     ("NetworkHalted", 5, {"finality_overdue_seconds": 31, "sync_behind_blocks": 0}),
     ("QuorumAtRisk", 5, {"validator_offline_longest_seconds": 31,
@@ -70,7 +71,8 @@ def rules_file(context):
 
 
 def replay(context, tests, every):
-    """`promtool test rules` with the shipped rules, judged that often."""
+    """Run `promtool test rules` on the shipped rules, with the evaluation
+    interval `every`."""
     path = pathlib.Path(context.folder, "replay.json")
     path.write_text(json.dumps({"rule_files": [rules_file(context)],
                                 "evaluation_interval": every, "tests": tests}))
@@ -78,14 +80,16 @@ def replay(context, tests, every):
 
 
 def has_fired(seconds, *names):
-    """Up to then, exactly these."""
+    """Return a check that exactly the alerts `names` have fired within
+    `seconds`."""
     return {"expr": f"group by (alertname) (max_over_time({FIRING}[1d]))",
             "eval_time": f"{seconds}s", "exp_samples": [
                 {"labels": f'{{alertname="{name}"}}', "value": 1} for name in names]}
 
 
 def scenario(shown, step, steps, checks):
-    """From the first step on the node shows this for so many more, then nothing."""
+    """Return a test in which the node reports `shown` from step 1 for `steps`
+    more steps, after which the series go stale."""
     series = [{"series": f"up{{{NODE}}}", "values": "1x200"}]
     for name, value in shown.items():
         metric, *label = name.split()
@@ -96,7 +100,8 @@ def scenario(shown, step, steps, checks):
 
 
 def fires_after(step, name, after, shown):
-    """A counter's growth is remembered for an hour."""
+    """Return a test that `name` fires after `after` seconds and resolves. An
+    alert on a counter keeps firing for an hour after the increase."""
     steps = (after or 3600) // step + 1
     return scenario(shown, step, steps, [
         has_fired(after), has_fired(after + step, name),
@@ -105,23 +110,25 @@ def fires_after(step, name, after, shown):
 
 
 def story(checks, **values):
-    """Of one node, minute by minute."""
+    """Return a test for one node with one sample per minute."""
     return {"interval": "1m", "promql_expr_test": checks, "input_series": [
         {"series": f"{name}{{{NODE}}}", "values": text}
         for name, text in ({"up": "1x200"} | values).items()]}
 
 
 STORIES = [
-    # An observer that stays away, and one that was given a seat before it went.
+    # An observer that stays offline, and an observer that became a validator
+    # before it went offline.
     story([has_fired(9000, OBSERVER_GONE)], up="1 0x200", bcai_is_validator="0 stale"),
     story([has_fired(9000, GONE)], up="1 1 0x200", bcai_is_validator="0 1 stale"),
-    # Counted between a start and the first scrape; counted long before that scrape.
+    # A counter that increased between start-up and the first scrape, and a
+    # counter that increased long before the first scrape.
     story([has_fired(60, "DoubleSign"), {"expr": FIRING, "eval_time": "62m",
                                          "exp_samples": []}],
           bcai_equivocations_total="1x70", bcai_up_since_timestamp_seconds="0x70"),
     story([has_fired(600)], bcai_equivocations_total="1x70",
           bcai_up_since_timestamp_seconds="-4000+0x70"),
-    # A disk that is slow now and then hides nothing.
+    # An intermittently slow disk does not suppress FinalitySlow.
     story([has_fired(720, "FinalitySlow")], bcai_finality_recent_seconds="3x20",
           bcai_disk_sync_recent_seconds="0 0 1 " * 6),
 ]
@@ -129,8 +136,8 @@ STORIES = [
 
 @pytest.mark.slow
 def test_rules_by_promtool(context):
-    """promtool takes the shipped files, and each rule fires alone, after its time and
-    not before, and ends"""
+    """promtool accepts the shipped files, and each rule fires alone, exactly
+    after its delay, and then resolves."""
     folder = context.source / "contrib" / "prometheus"
     promtool(context, "check", "config", str(folder / "prometheus.yml"))
     promtool(context, "check", "rules", rules_file(context))
@@ -154,7 +161,8 @@ def anchors(page):
 
 
 def test_rules_runbook(context):
-    """Each rule links to its section of the runbook, whose links and commands exist"""
+    """Each rule links to its section of the runbook, and all links and commands
+    in the runbook exist."""
     cli = CommandLine(context.build).cli
     page = context.source / "doc" / "runbook.md"
     url = "https://wiki.example/runbook.md"
@@ -174,13 +182,14 @@ def test_rules_runbook(context):
         shown = cli(*words, "--help", expect=0).out
         if f"bcai-gov {' '.join(words)}" not in shown:
             raise Failure(f"there is no command {command}: {shown}")
-    refuses(cli, [(["monitor", "rules", "--job", 'a"} or {b'], 3, "one word"),
-                  (["monitor", "rules", "--runbook", ""], 3, "one word"),
+    refuses(cli, [(["monitor", "rules", "--job", 'a"} or {b'], 3, "takes ASCII text"),
+                  (["monitor", "rules", "--runbook", ""], 3, "takes ASCII text"),
                   (["monitor", "rules", "--drill", "soon"], 3, "--drill")])
 
 
 def record(net, count):
-    """So many scrapes of each node, a second apart, as series for promtool."""
+    """Scrape each node `count` times, one second apart, and return the series
+    for promtool."""
     series = {}
     for at in range(count):
         for node in net.nodes:
@@ -195,11 +204,12 @@ def record(net, count):
 
 
 def nothing_fires(context, series, hours):
-    """When the scrapes are stretched over so many hours, and each is held for some
-    steps. What a node counts only in buckets is in no rule."""
+    """Check that no alert fires when the scrapes are stretched over `hours` by
+    repeating each sample. Histogram buckets are omitted because no rule uses
+    them."""
     count = len(next(iter(series.values())))
     held = -(-hours * 60 // count)
-    # Stretched, one slow moment of this machine would last for minutes.
+    # Stretching would turn one slow moment on this machine into minutes.
     slow = LATENCY | {"ClockOff": ("bcai_clock_error_seconds", 1)}
     excused = [alert for alert, (metric, limit) in slow.items() if any(
         value != "_" and float(value) > limit for name, values in series.items()
@@ -219,8 +229,8 @@ def nothing_fires(context, series, hours):
 
 @pytest.mark.slow
 def test_rules_healthy(context):
-    """Nothing fires on validators and an observer that are new, vote for an hour
-    (replayed fast), and are restarted one by one meanwhile"""
+    """No alert fires on a new network during an hour of voting (replayed from a
+    short recording) or during a rolling restart."""
     net = context.network(observers=1, voters=VOTERS,
                           params=["standard.voting_ms=7000000"])
     number = net.propose("proposer")
@@ -230,7 +240,7 @@ def test_rules_healthy(context):
         with Load(net, [name for name, *_ in VOTERS[:60]], [number], 1,
                   every_s=0.5) as work:
             series = record(net, 12)
-            # Together they are away for longer than any one may be.
+            # The combined downtime exceeds the limit for a single validator.
             longest = 0
             for node in net.nodes:
                 since = time.monotonic()
@@ -240,7 +250,7 @@ def test_rules_healthy(context):
                 longest = max(longest, time.monotonic() - since)
                 work.wait_acknowledged(1)
         print(f"the longest restart took {longest:.0f} s")
-        # Who is away for more than 30 s is missed with reason.
+        # Alerts are justified if a node was offline for more than 30 s.
         watch.quiet(on(net.nodes, "QuorumAtRisk", GONE, OBSERVER_GONE)
                     if longest > 30 else set())
     net.down()
@@ -248,9 +258,9 @@ def test_rules_healthy(context):
 
 
 @pytest.mark.slow
-def test_rules_death(context):
-    """Within a minute of a validator's death each of the others has run its alert
-    command; Prometheus, scraping every 15 s, follows"""
+def test_rules_detection_time(context):
+    """Within a minute of a validator's failure, every other validator runs its
+    alert command, and Prometheus with a 15 s scrape interval also fires."""
     told, command = (pathlib.Path(context.folder, name) for name in ("told", "tell"))
     command.write_text(f'#!/bin/sh\necho "$BCAI_ALERT_NAME" >> {told}\n')
     command.chmod(0o755)
@@ -259,14 +269,14 @@ def test_rules_death(context):
     *others, victim = net.nodes
     with Prometheus(context, net, every_s=15) as prometheus:
         watch = Watch(net, prometheus)
-        # A machine that dies closes no connection.
+        # SIGSTOP simulates a machine failure, which closes no connection.
         for how in (signal.SIGSTOP, signal.SIGKILL)[:context.rounds(1, 2)]:
             with watch.trouble(on(others, "QuorumAtRisk"), on([victim], GONE)) as fires:
                 told.write_text("")
                 since = time.monotonic()
                 victim.signal(how)
                 victim.alive = False
-                wait_until("the others tell", 180,
+                wait_until("the others run their alert command", 180,
                            lambda: told.read_text().split().count("QuorumAtRisk") >= 3, 0.2)
                 took = time.monotonic() - since
                 if not watch.stalled(on([victim], GONE)):
@@ -282,7 +292,8 @@ def test_rules_death(context):
 
 @pytest.mark.slow
 def test_rules_idle_night(context):
-    """Nothing fires in a night without a ballot, with a heartbeat and without"""
+    """No alert fires during eight idle hours, with or without heartbeat
+    blocks."""
     for beat in (0, 5000) if context.soak else (0,):
         net = context.network(observers=1, settings=[DRILL], clock=Clock(context),
                               params=[f"consensus.heartbeat_ms={beat}"])

@@ -1,4 +1,5 @@
-"""`debug bundle`: what is in it, of a node in any state, and what never is."""
+"""Tests of `debug bundle`: its contents for a node in any state, and the
+absence of secrets."""
 
 import base64
 import json
@@ -33,13 +34,13 @@ def unpack(path):
 
 
 def bundle(context, node, name, *words, **options):
-    """What it says of the node, and the files."""
+    """Create a bundle. Return the node state that it reports, and its files."""
     path = pathlib.Path(context.folder, name)
     made = at(node.network, node.folder)("debug", "bundle", str(path), *words,
                                          **options).data
     files = unpack(path)
     require(path.stat().st_mode & 0o777 == 0o600, "others may read it")
-    had, _, missing = files["README"].partition("Could not be had")
+    had, _, missing = files["README"].partition("Could not be collected")
     for part in made["parts"]:
         require((part["name"] in files) == part["ok"] and part["text"] in
                (had if part["ok"] else missing), part)
@@ -47,8 +48,8 @@ def bundle(context, node, name, *words, **options):
 
 
 def test_bundle_states(context):
-    """A node that runs, hangs, is stopped or cannot start gets a bundle, which
-    says what it lacks"""
+    """A bundle can be created for a node that is running, hung, stopped or
+    unable to start, and its README lists the missing parts."""
     node = context.network(validators=1).nodes[0]
     here, folder = pathlib.Path(context.folder), pathlib.Path(node.folder)
     node.rpc("log.level", level="info")
@@ -116,8 +117,8 @@ def spellings(secret):
 
 
 def test_bundle_secrets(context):
-    """No key, passphrase, token or invitation is in a bundle, though each stood
-    in the configuration's comments, the environment and the log"""
+    """A bundle contains no key, passphrase, token or invitation, even if they
+    appear in configuration comments, the environment and the log."""
     hook = Webhook()
     net = context.network(validators=1, tls=True, preset="members",
                           voters=[("ana", 1, 0), ("bo", 1, 0)],
@@ -127,12 +128,13 @@ def test_bundle_secrets(context):
     for name in "chain", "payer":
         own("key", "new", name, "--evm", "--keys", str(folder / "keys"),
             environment={"BCAI_GOV_PASSPHRASE": ""})
-    # key_file.c: a seed in clear is followed by the file's hash.
+    # In an unencrypted key file, the seed is followed by the file's hash
+    # (key_file.c).
     seeds = [path.read_bytes()[-64:-32]
              for path in pathlib.Path(net.folder).rglob("*.key")
              if path.read_bytes()[:16] in (b"bcai-gov key\n\0\1\1",
                                            b"bcai-gov key\n\0\2\1")]
-    require(len(seeds) >= 5, f"only {len(seeds)} keys are in clear")
+    require(len(seeds) >= 5, f"only {len(seeds)} keys are unencrypted")
     invited = node.cli("members", "invite", "--as", "ana", "--url", hook.url,
                        expect=0).out
     link = re.search(r"#/join/(\w+)/\w+", invited)

@@ -1,5 +1,5 @@
-"""The dashboard without a browser: node.overview, `top`, and the guards of the
-server of `bcai-gov dashboard`."""
+"""Dashboard tests that need no browser: node.overview, `top`, and the access
+control of `bcai-gov dashboard`."""
 
 import http.client
 import json
@@ -28,14 +28,14 @@ def printed(context, *words):
 
 
 def test_dashboard_top(context):
-    """top follows a node that goes and returns, fits the terminal, and leaves
-    it as it was"""
+    """`top` tracks a node that stops and restarts, fits the terminal, and
+    restores the terminal on exit."""
     net = context.network(validators=1, params=PARAMS)
     node, url = net.nodes[0], net.up["nodes"][0]["http"]
     net.wait_state(net.propose("henry_dao", title="Mend the roof 屋根"), "voting")
     with Terminal(context, "--data-dir", node.folder) as top:
         top.shows(r"finalising\? +✓ Yes", r"fail\? +! None", r"signing\? +✓ Yes", "█",
-                  r"person\? +✓ Nothing", "#1 Mend the roof 屋根", "no quorum yet")
+                  r"attention\? +✓ Nothing", "#1 Mend the roof 屋根", "no quorum yet")
         expect("colour", "\x1b[32m" in top.written, True)
         top.resize(12, 30)
         wait_until("it is smaller", WAIT_S, lambda: len(top.lines()) == 12)
@@ -49,21 +49,21 @@ def test_dashboard_top(context):
             top.press(key)
             top.shows(pattern, lacks="usage")
         node.kill()
-        top.shows("No answer for", lacks="audit tail")
+        top.shows("No response for", lacks="audit tail")
         top.press("1")
         top.shows(r"\[1 overview\]", lacks="Height")
         node.start()
         top.shows(r"finalising\? +✓ Yes")
         top.process.send_signal(signal.SIGTSTP)
-        wait_until("the terminal is given back", WAIT_S, top.is_restored)
-        wait_until("it goes on", WAIT_S, lambda: top.process.send_signal(signal.SIGCONT)
+        wait_until("the terminal is restored", WAIT_S, top.is_restored)
+        wait_until("top resumes", WAIT_S, lambda: top.process.send_signal(signal.SIGCONT)
                    or not top.is_restored())
         top.press("q")
         top.ends(0)
     for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGUSR1:
         signal.signal(number, signal.SIG_DFL)
         with Terminal(context, "--node", url, environment={"NO_COLOR": "1"}) as top:
-            top.shows("None public", "public's view")
+            top.shows("None public", "public access")
             top.process.send_signal(number)
             top.ends(-number)
             expect("colour", "\x1b[32m" in top.written, False)
@@ -71,7 +71,7 @@ def test_dashboard_top(context):
     code, text = printed(context, "top", node.socket, *PATIENT)
     expect("one frame", (code, text.count("finalising?"), "\x1b" in text), (0, 1, False))
     rows = net.cli("top", node.folder, url, *PATIENT, expect=0).data["nodes"]
-    expect("who asks", [row["overview"]["access"] for row in rows], ["operator", "public"])
+    expect("access levels", [row["overview"]["access"] for row in rows], ["operator", "public"])
     row, = net.cli("top", "vote.example.org", expect=2).data["nodes"]
     expect("a bare name", (row["overview"], "https://" in row["problem"]), (None, True))
     net.cli("top", "ftp://127.0.0.1", expect=3)
@@ -79,8 +79,8 @@ def test_dashboard_top(context):
 
 @pytest.mark.slow
 def test_dashboard_many(context):
-    """Twenty nodes fit 24 lines; one that hangs, lies or talks nonsense is shown
-    so, and holds up no other"""
+    """Twenty nodes fit on 24 lines, and a node that hangs, disagrees or sends
+    invalid data is marked without blocking the others."""
     node = context.network(validators=1, params=PARAMS).nodes[0]
     real = node.rpc("node.overview")
 
@@ -94,7 +94,7 @@ def test_dashboard_many(context):
     odd.result = [1]
     hangs.result = None
     with Terminal(context, node.socket, *(each.path for each in posers), size=(24, 80)) as top:
-        top.shows(r"> 1 node0 +✓ Yes", r"16 p14.sock +✗ No answer for", r"20 .*is no o")
+        top.shows(r"> 1 node0 +✓ Yes", r"16 p14.sock +✗ No response for", r"20 .*the node sent")
         top.resize(50, 80)
         top.press("j" * 18)
         top.shows(">19", "owned", "漢字")
@@ -106,11 +106,11 @@ def test_dashboard_many(context):
         posers[0].result = rooted("poser0", "b", "1000001")
         top.shows(r"poser1 \(3\) and moved", lacks="poser0 (2) and")
         foreign.result = {**real, "name": "foreign", "genesis_hash": "c" * 64}
-        top.shows(r"node0 \(1\) and foreign \(18\) are of different networks")
+        top.shows(r"node0 \(1\) and foreign \(18\) are in different networks")
         hangs.result = {**real, "name": "back"}
         top.shows(r"16 back +✓ Yes")
         hangs.result = None
-        top.shows(r"16 back +✗ No answer for")
+        top.shows(r"16 back +✗ No response for")
         top.press("q")
         top.ends(0)
     code, text = printed(context, "top", node.socket, foreign.path, hostile.path, *PATIENT)
@@ -119,13 +119,15 @@ def test_dashboard_many(context):
     for changes in {"lines": [None] * 5}, {"height": None}, {"votes": [{}] * 30000}:
         odd.result = {**real, **changes}
         code, text = printed(context, "top", odd.path, *PATIENT)
-        expect(f"with odd {list(changes)}", (code, "is no overview" in text), (2, True))
+        expect(f"with odd {list(changes)}", (code, "invalid node.overview response" in text),
+               (2, True))
 
 
 @pytest.mark.core
 def test_dashboard_console(context):
-    """The local server answers only its own page, with the secret, and operates
-    only through the operator's socket; a node's listener never does"""
+    """The console server requires its own origin and the access key, and
+    operator actions work only through the operator's socket, never through a
+    node's HTTP listener."""
     net = context.network(validators=1)
     node, web = net.nodes[0], Listener(net.nodes[0])
     reader = os.path.join(context.folder, "ro.sock")
@@ -160,15 +162,15 @@ def test_dashboard_console(context):
             expect(path, ask(f"/api/{path}").refusal, forbidden)
         for path in "3/log.level", "-1/log.level", "0":
             expect(path, ask(f"/api/{path}").status, 404)
-        expect("no JSON", ask("/api/0/log.level", body="{").status, 400)
-        expect("too much", ask("/api/0/log.level", body=" " * 5000).status, 413)
+        expect("invalid JSON", ask("/api/0/log.level", body="{").status, 400)
+        expect("an oversized body", ask("/api/0/log.level", body=" " * 5000).status, 413)
         expect("nothing came through", node.rpc("audit.tail")["entries"], [])
         expect("a reader", ask("/api/1/log.level").refusal, forbidden)
         expect("an operator", ask("/api/0/log.level").data, {"level": "info"})
         expect("audited", [row["result"]["name"] for row in node.rpc("audit.tail")["entries"]],
                ["forbidden", "ok"])
         page = ask("/dashboard", {}, "GET")
-        expect("for others to read", [name for name in page.headers if "Access-" in name], [])
+        expect("CORS headers", [name for name in page.headers if "Access-" in name], [])
         expect("framed", "frame-ancestors 'none'" in page.headers["Content-Security-Policy"], True)
         error = net.cli("dashboard", node.folder, "--port", str(link.port)).data["error"]
         expect("a port in use", "in use" in error["message"], True)
@@ -191,4 +193,5 @@ def test_dashboard_console(context):
         file.write("http.listen: 127.0.0.1:0\ndashboard:\n  nodes:\n")
         file.writelines(f"    - https://{'a' * 60}.{'b' * 60}.n{i}.example\n" for i in range(64))
     done = net.cli("config", "check", path, "--data-dir", node.folder)
-    expect("more than a reply's head holds", "characters in all" in done.out + done.err, True)
+    expect("a list too long for a response header",
+           "the list is longer than" in done.out + done.err, True)

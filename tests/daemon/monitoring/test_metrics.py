@@ -1,4 +1,4 @@
-"""What nodes measure of themselves, and who may read it."""
+"""Tests of the nodes' metrics and of access to them."""
 
 import http.client
 import os
@@ -29,7 +29,8 @@ OFFLINE, MAY_FAIL = "validators_offline", "validators_may_fail"
 
 
 def reference(context):
-    """Of doc/reference/metrics.md: {name: (kind, whether only validators have it)}."""
+    """Parse doc/reference/metrics.md into {name: (kind, whether only validators
+    export it)}."""
     return {name: (kind, "Validators only" in rest) for name, kind, rest in re.findall(
         r"^\| `bcai_(\w+)` \| (\w+) \|(.*)",
         (context.source / "doc/reference/metrics.md").read_text(), re.M)}
@@ -41,8 +42,9 @@ def names(values):
 
 @pytest.mark.slow
 def test_metrics_validators(context):
-    """Healthy validators miss nothing though certificates leave one out; a frozen
-    one does; with two gone there is no quorum; an observer tells none of this"""
+    """Healthy validators miss no blocks although certificates omit one of them,
+    a frozen validator does, two failures show as a lost quorum, and an
+    observer exports no validator metrics."""
     net = context.network(observers=1, params=[
         "consensus.heartbeat_ms=200", "consensus.delta_ms=1000",
         "consensus.drift_ms=200"])
@@ -75,7 +77,7 @@ def test_metrics_validators(context):
         m[OFFLINE], m[MAY_FAIL]) == (1, 0)
         and m["views_failed_total:leader-offline"] > 0)
     fourth.signal(signal.SIGCONT)
-    seen = wait_for(fourth, "it signs again, and knows what it missed", lambda m: (
+    seen = wait_for(fourth, "it signs again and counts its missed blocks", lambda m: (
         m["validator_last_signed_height"] > height + 3 and m[MISSED] > 0
         and m[IN_A_ROW] == 0 and m["validator_turns_failed_total"] > 0))
     expect("recently", seen["validator_missed_recent"], seen[MISSED])
@@ -83,15 +85,15 @@ def test_metrics_validators(context):
 
     third.kill()
     fourth.kill()
-    wait_for(second, "it stands still", lambda m: (m[OFFLINE], m[MAY_FAIL]) == (2, -1)
+    wait_for(second, "the network has halted", lambda m: (m[OFFLINE], m[MAY_FAIL]) == (2, -1)
              and m["finality_overdue_seconds"] > 1)
     wait_for(observer, "also for an observer", lambda m: m["finality_overdue_seconds"] > 1)
 
 
 @pytest.mark.slow
 def test_metrics_cut_off(context):
-    """A validator that was cut off has missed what it then fetches; one that was
-    stopped has not"""
+    """Blocks that a validator fetches after a partition count as missed, but
+    blocks from while it was stopped do not."""
     net = context.network(params=["consensus.heartbeat_ms=200", "consensus.delta_ms=1000"])
     first, last = net.nodes[0], net.nodes[3]
 
@@ -120,7 +122,8 @@ def test_metrics_cut_off(context):
 
 @pytest.mark.slow
 def test_metrics_far_away(context):
-    """Under load, a validator whose votes are in no certificate misses nothing"""
+    """Under load, a distant validator whose votes are in no certificate is not
+    counted as missing blocks."""
     net, proxy, cables = start(context, ["consensus.delta_ms=2000"])
     far = net.nodes[3]
     with proxy:
@@ -136,8 +139,8 @@ def test_metrics_far_away(context):
 
 @pytest.mark.slow
 def test_metrics_refused(context):
-    """A validator that nobody hears misses blocks and is offline for the others,
-    and so is one without its sign log; another state root is counted"""
+    """A validator that is mute or lacks its sign log misses blocks and appears
+    offline to the others, and a state root mismatch is counted."""
     net = context.network(params=["consensus.heartbeat_ms=200"])
     first, last = net.nodes[0], net.nodes[3]
     with Faulty(context, last) as faulty:
@@ -178,8 +181,9 @@ def configure(node, text):
 
 @pytest.mark.core
 def test_metrics_listeners(context):
-    """/metrics is not for those behind a proxy unless they are named; a listener of
-    its own serves nothing else; both answer during a join; idle is not overdue"""
+    """/metrics refuses proxied clients unless metrics.allow lists them,
+    metrics.listen serves nothing else, both listeners respond during a join,
+    and an idle network is not overdue."""
     net = context.network(validators=1, observers=1, tls=True,
                           params=["consensus.heartbeat_ms=0"])
     validator, node = net.nodes
@@ -206,7 +210,8 @@ def test_metrics_listeners(context):
         [os.path.join(context.build, "bcai-gov"), "--socket", node.socket, "monitor",
          "metrics"], capture_output=True, text=True, check=True).stdout
     rows = node.cli("monitor", "metrics", expect=0).data["samples"]
-    # Series come as the node learns, those of the clock after about a second.
+    # Series appear as their data becomes available; the clock series take about
+    # a second.
     expect("what the command lacks", set(seen) - set(parse(text)), set())
     expect("what it adds", set(parse(text)) - set(metrics(node)), set())
     expect("as JSON", [row for row in rows if row["name"] == "bcai_network_info"], [
@@ -247,15 +252,16 @@ def test_metrics_listeners(context):
 
 
 def test_metrics_backup(context):
-    """The last backup is one that was verified, of a running or a stopped node, and
-    is known after a restart; proposals and detectors' alerts are counted"""
+    """The backup metrics count only verified backups of a running or stopped
+    node and survive a restart, and proposals and detector alerts are
+    counted."""
     net = context.network(validators=1, clock=Clock(context))
     node, last = net.nodes[0], "backup_last_success_timestamp_seconds"
 
     def back_up(name):
         done = node.cli("--data-dir", node.folder, "backup", "create",
                         os.path.join(context.folder, name), expect=0)
-        if "not noted" in done.err:
+        if "could not be recorded" in done.err:
             raise Failure(done.err)
 
     node.cli("proposal", "submit", "--as", "henry_dao", "--type", "parameter", "--draft",
@@ -270,7 +276,7 @@ def test_metrics_backup(context):
     except RpcError as error:
         expect("without a backup", error.code, 103)
     net.move_on(3600)
-    seen = wait_for(node, "the folder is old", lambda m: m["backup_age_seconds"] >= 3600)
+    seen = wait_for(node, "the data directory is old", lambda m: m["backup_age_seconds"] >= 3600)
     expect("never", seen[last], 0)
     back_up("running")
     first = wait_for(node, "it is fresh", lambda m: m["backup_age_seconds"] < 600)[last]
@@ -286,7 +292,8 @@ def test_metrics_backup(context):
 
 
 def test_metrics_chains(context):
-    """Each chain has its series: the payer's coins, and whether it answers"""
+    """Each EVM chain has its own series for the payer's balance and for
+    reachability."""
     net = context.network(validators=1, chains=2)
     node, (main, other) = net.nodes[0], net.chains
     decisions.open_chains(net)

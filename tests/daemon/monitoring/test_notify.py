@@ -1,4 +1,5 @@
-"""What a node tells a command, a webhook and a dead man's switch."""
+"""Tests of alert notifications to a command, a webhook and a dead man's
+switch."""
 
 import ctypes
 import ctypes.util
@@ -31,12 +32,12 @@ HOSTILE = "@channel <!here> $(touch pwned) `id` \"'; *a* [b](http://c.invalid)"
 DRILL = "alert_drill_s=2"
 PARAMS = ["proposal.max_open=100", "detect.flood_account=128",
           "detect.flood_all=128"]
-# Of this machine, not of the test.
+# These alerts depend on the machine, not on the test.
 OMIT = "DiskAlmostFull,DiskFilling,DiskSlow,FinalitySlow,BackupOld"
 
 
 def configure(node, **settings):
-    """In the place of what was there."""
+    """Replace the `alerts:` section of the node's configuration."""
     path = pathlib.Path(node.folder, "config.yaml")
     path.write_text(path.read_text().partition("\nalerts:")[0] + "\nalerts:\n"
                     + "".join(f"  {key}: {value}\n" for key, value in
@@ -72,7 +73,8 @@ def wait_idle(node):
 
 
 def odd_proposal(node, title):
-    """Its title names another parameter than it sets."""
+    """Submit a proposal whose title names a different parameter from the one it
+    sets."""
     return node.cli("proposal", "submit", "--as", "grace_investor", "--type",
                     "parameter", "--title", f"treasury.quorum_bp {title}",
                     "--action", "parameter standard.quorum_bp=1200",
@@ -80,14 +82,15 @@ def odd_proposal(node, title):
 
 
 def wait_told(receiver, *proposals):
-    """Of these, and of no other."""
-    wait_until(f"{proposals} are told", 90, lambda: proposals == tuple(
+    """Wait until the receiver has payload alerts for exactly these
+    proposals."""
+    wait_until(f"{proposals} are reported", 90, lambda: proposals == tuple(
         message["evidence"]["proposal"] for message in of(receiver, "payload")))
 
 
-def test_notify_death(context):
-    """With the default rules a killed validator reaches the command, and its
-    return brings the all-clear"""
+def test_notify_validator_failure(context):
+    """With the default rules, the command is notified when a validator is
+    killed and again when the alert resolves."""
     command = Command(context.folder)
     net = context.network(fast=False)
     restart(net.nodes[0], command=command.path)
@@ -103,7 +106,7 @@ def test_notify_death(context):
     require(alert["annotations"]["runbook"].endswith("#quorumatrisk"), alert)
     require(told["text"].startswith("critical: QuorumAtRisk on "), told)
     net.nodes[3].start()
-    wait_until("the all-clear", 120,
+    wait_until("the alert is resolved", 120,
                lambda: len(of(command, "QuorumAtRisk")) > 1, 0.2)
     require(course(command, "QuorumAtRisk") == ["firing", "resolved"],
            command.told)
@@ -114,8 +117,9 @@ def test_notify_death(context):
 
 @pytest.mark.slow
 def test_notify_repeat_and_clear(context):
-    """What fires is repeated; a restart neither tells it anew nor clears it,
-    and what ended while the node was stopped gets its all-clear"""
+    """A firing alert is repeated, a restart neither resends nor resolves it,
+    and an alert that ended while the node was stopped is reported as
+    resolved."""
     hook, name = Webhook(), "QuorumAtRisk"
     net = context.network(settings=[DRILL])
     node = net.nodes[0]
@@ -135,14 +139,15 @@ def test_notify_repeat_and_clear(context):
     before = len(course(hook, name))
     net.nodes[3].start(ready=False)
     node.start()
-    wait_until("the all-clear", 90,
+    wait_until("the alert is resolved", 90,
                lambda: course(hook, name)[before:] == ["resolved"])
 
 
 @pytest.mark.slow
 def test_notify_detectors(context):
-    """Each new alert of the detectors is told once, with its evidence and with
-    hostile titles as text: none of the past, none again, none lost in a stop"""
+    """Each new detector alert is sent once, with its evidence and with markup
+    in titles neutralised; old alerts are skipped, and a short outage loses
+    none."""
     hook, command = Webhook(), Command(context.folder)
     net = context.network(validators=1, observers=1, params=PARAMS,
                           clock=Clock(context))
@@ -184,17 +189,18 @@ def test_notify_detectors(context):
         restart(node, **receivers, **leaves_out)
         odd_proposal(other, f"without {next(iter(leaves_out))}")
         count = other.rpc("alert.list")["alerts"][0]["alert"]
-        wait_until("it is passed over", 60, lambda count=count:
+        wait_until("the alert is skipped", 60, lambda count=count:
                    diaries(node).count(f'"last_event":{count}') == 2)
         wait_idle(node)
         expect_told(first, second, third)
 
 
 @pytest.mark.slow
-def test_notify_troubles(context):
-    """A command that hangs and a receiver that is dead are logged once, counted
-    and shown, stop the ping and nothing else, and are told when they are back"""
-    context.codes.add(-signal.SIGKILL)  # what the command had started
+def test_notify_failing_receivers(context):
+    """A hanging command and an unresponsive webhook are logged once, counted
+    and shown by `health`, stop only the ping, and get their alerts when they
+    recover."""
+    context.codes.add(-signal.SIGKILL)  # the command's child processes
     hook, ping, command = Webhook(), Webhook(), Command(context.folder)
     node = context.network(validators=1, params=PARAMS).nodes[0]
     restart(node, webhook=f"{hook.url}/{TOKEN}", ping=f"{ping.url}/{TOKEN}",
@@ -213,7 +219,8 @@ def test_notify_troubles(context):
         failed("command"), failed("webhook")) >= 3, 1)
     node.network.propose("henry_dao")
     shown = node.cli("health", expect=6).data
-    require("killed after 3.0 s" in finding(shown["checks"], "alerts")["text"],
+    require("killed after a timeout of 3.0 s" in
+            finding(shown["checks"], "alerts")["text"],
            shown)
     pings = len(ping.told)
     time.sleep(3)
@@ -222,21 +229,23 @@ def test_notify_troubles(context):
     command.does(f"echo no way to {hook.url}/{TOKEN} >&2; exit 3")
     tried = node.cli("monitor", "test", expect=6).data["receivers"]
     require([row["text"] for row in tried] == [
-        f"exit code 3: no way to {hook.url}", f"{hook.url} answers 404",
-        f"{ping.url} answers 200"], tried)
+        f"exit code 3: no way to {hook.url}", f"{hook.url} returned HTTP 404",
+        f"{ping.url} returned HTTP 200"], tried)
     command.does("exec yes")
-    require("printed more" in node.cli("monitor", "test", expect=6).out, "yes")
+    require("output exceeded the limit" in
+            node.cli("monitor", "test", expect=6).out, "yes")
     hook.status, pings = 200, len(ping.told)
     command.does("")
     node.cli("monitor", "test", expect=0)
     for receiver in hook, command:
         wait_told(receiver, number)
-    wait_until("all is well", 30,
+    wait_until("health and pings recover", 30,
                lambda: health(node)["ok"] and len(ping.told) > pings + 1)
     for pid in pathlib.Path(f"{command.path}.pids").read_text().split():
         stat = pathlib.Path("/proc", pid, "stat")
         require(not stat.exists() or ") Z " in stat.read_text(), "sleep runs")
-    for line in "command fails", "webhook fails", "webhook works again":
+    for line in ("command: delivery failed", "webhook: delivery failed",
+                 "webhook: delivery works again"):
         require(node.log().count(f"alerts.{line}") == 1, node.log())
     own = at(node.network, node.folder)
     backup = pathlib.Path(context.folder, "backup")
@@ -247,8 +256,8 @@ def test_notify_troubles(context):
 
 
 def test_notify_first_ping(context):
-    """The first ping waits, so that a node that keeps failing sends none; and
-    `alerts:` may have nothing below it"""
+    """The first ping is delayed so that a node in a crash loop sends none, and
+    the `alerts:` section may be empty."""
     ping = Webhook()
     node = context.network(validators=1).nodes[0]
     node.stop()
@@ -257,14 +266,15 @@ def test_notify_first_ping(context):
     began = time.monotonic()
     node.start(environment={"BCAI_GOVD_ALERTS_PING": ping.url,
                             "BCAI_GOVD_ALERTS_PING_EVERY": "5s"})
-    wait_until("it comes", 60, lambda: ping.told)
-    require(time.monotonic() - began >= 5, "it came at once")
+    wait_until("a ping arrives", 60, lambda: ping.told)
+    require(time.monotonic() - began >= 5, "the first ping was not delayed")
 
 
 @pytest.mark.core
 def test_notify_command(context):
-    """The command gets its variables, and none of the node's descriptors,
-    secrets or signals; it may be named by the environment"""
+    """The alert command can be set through the environment, receives its
+    variables, and inherits none of the node's file descriptors, secrets or
+    signal settings."""
     command = Command(context.folder)
     node = context.network(validators=1).nodes[0]
     refuses(node.cli, [(["monitor", "test"], 6, "without alerts.command")])
@@ -279,9 +289,9 @@ def test_notify_command(context):
     for line in ("BCAI_ALERT_NAME=Test", "BCAI_ALERT_STATUS=firing",
                  f"BCAI_ALERT_NODE={node.name}", "SigBlk:\t" + "0" * 16):
         require(line in saw.splitlines(), saw)
-    # The C library keeps two of its own above these.
+    # The C library reserves two signals above the first 31.
     require(int(re.search(r"SigIgn:\t(\w+)", saw)[1], 16) % 2**31 == 0, saw)
-    # The last is that of ls.
+    # Descriptor 3 belongs to ls.
     require(re.findall(r"(?m)^fd (\d+)", saw) == list("0123"), saw)
     require(TOKEN not in saw and "BCAI_GOV" not in saw, saw)
     require(course(command, "Test") == ["firing"], command.told)
@@ -297,9 +307,9 @@ def system_calls(group):
 
 
 def test_notify_service(context):
-    """Command and webhook work under the unit's filter of system calls and
-    address families, and without new privileges; skipped without
-    systemd-analyze and libseccomp"""
+    """The command and the webhook work under the systemd unit's system call
+    filter, address families and NoNewPrivileges. Skipped without
+    systemd-analyze or libseccomp."""
     library = ctypes.util.find_library("seccomp")
     if not library or not shutil.which("systemd-analyze"):
         raise Skip("there is no systemd-analyze, or no libseccomp")
@@ -316,7 +326,8 @@ def test_notify_service(context):
     families = {getattr(socket, name) for name in re.search(
         r"(?m)^RestrictAddressFamilies=(.*)", unit)[1].split()}
     for family in range(64):
-        # A scmp_arg_cmp: the first argument equals it.
+        # A struct scmp_arg_cmp that matches if the first argument equals
+        # `family`.
         seccomp.seccomp_rule_add_array(
             rules, allow if family in families else fail | errno.EAFNOSUPPORT,
             seccomp.seccomp_syscall_resolve_name(b"socket"), 1,
@@ -346,7 +357,8 @@ def test_notify_service(context):
 
 
 def test_notify_config_check(context):
-    """`config check` names what is wrong with `alerts:`, and repeats no URL"""
+    """`config check` explains each error in the `alerts:` section without
+    printing the token in a URL."""
     here = pathlib.Path(context.folder)
     own = at(CommandLine(context.build), here)
     for name, text, mode in [("plain", "#!/bin/sh\n", 0o644),
@@ -357,26 +369,27 @@ def test_notify_config_check(context):
     for line, says in [
             (f"command: {here}/none", "none: No such file"),
             (f"command: {here}/plain", "not executable"),
-            (f"command: {here}", "no program"),
-            (f"command: {here}/windows", "as on Windows"),
-            (f"command: {here}/orphan", "needs /no/shell"),
-            (f"command: /bin/echo {TOKEN}", "no arguments"),
+            (f"command: {here}", "not a regular file"),
+            (f"command: {here}/windows", "in Windows text format"),
+            (f"command: {here}/orphan", "needs the interpreter /no/shell"),
+            (f"command: /bin/echo {TOKEN}", "arguments are not supported"),
             ("command: mail", "absolute path"),
             (f"webhook: 127.0.0.1/{TOKEN}", "line 2, column 3"),
             (f"webhok: http://127.0.0.1/{TOKEN}", '"alerts.webhook"'),
             ("omit: [flooding, BackupOlt]", 'did you mean "BackupOld"'),
             (f"{{webhook:http://127.0.0.1/{TOKEN}}}", "unknown key"),
-            (f"ping_every: http://h/{TOKEN}", "not a time"),
+            (f"ping_every: http://h/{TOKEN}", "not a duration"),
             (f"timeout_ms: http://h/{TOKEN}", "timeout_ms"),
             ("severity: high", "info warning critical"),
-            ("repeat: 4", "or never"), ("ping_every: never", "not a time")]:
+            ("repeat: 4", "or never"), ("ping_every: never", "not a duration")]:
         (here / "config.yaml").write_text(f"alerts:\n  {line}\n")
         said = own("config", "check", expect=None).data["error"]["message"]
         require(says in said and TOKEN not in said, said)
 
 
 def test_notify_guide(context):
-    """The recipes of doc/operations/notifications.md deliver; skipped without curl"""
+    """The examples in doc/operations/notifications.md deliver notifications.
+    Skipped without curl."""
     if not shutil.which("curl"):
         raise Skip("there is no curl")
     hook, ping, mailbox = Webhook(), Webhook(), Mailbox()

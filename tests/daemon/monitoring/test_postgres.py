@@ -1,7 +1,9 @@
-"""export postgres, against a real server of the test's own.
+"""Tests of `export postgres` against a real PostgreSQL server that each test
+starts.
 
-What was followed step by step, or was killed on the way, must equal an export
-made in one go at the end; and that must equal what the commands print."""
+An export that followed the node, or was killed and resumed, must equal a
+fresh export made at the end. The fresh export must match the output of the
+commands."""
 
 import contextlib
 import json
@@ -34,7 +36,8 @@ EXPORT = "export", "postgres"
 
 
 class Exporter:
-    """One that follows, until it is stopped."""
+    """An `export postgres` process that follows the node until it is
+    stopped."""
 
     def __init__(self, context, *words):
         self.log = pathlib.Path(context.folder, "exporter.log")
@@ -58,7 +61,7 @@ class Exporter:
             raise Failure(f"the exporter ended before {what}: {self.log.read_text()}")
 
     def says(self, words):
-        self.wait(f"it says {words!r}", lambda: words in self.log.read_text())
+        self.wait(f"it logs {words!r}", lambda: words in self.log.read_text())
 
     def level(self, pg, node, schema="bcai"):
         height = node.height()
@@ -75,7 +78,8 @@ def once(node, *words):
 
 
 def differences(pg, schema, other, tables):
-    """History is compared as far as both have it."""
+    """Return the rows that differ. History tables are compared up to the lower
+    of the two schemas' heights."""
     top = (f" WHERE height <= (SELECT min(height) FROM (SELECT height FROM {schema}.export"
            f" UNION SELECT height FROM {other}.export) h)")
     return pg.rows(" UNION ALL ".join(
@@ -156,7 +160,8 @@ def read_only_socket(context, node):
 
 
 def vote_with_tokens(club, level):
-    """Delegations, odd texts, a paper of two ballots, a ballot that is changed."""
+    """Create delegations, texts with special characters, a multi-ballot
+    transaction and a changed ballot."""
     club.run("delegate", "set", "ana", "--as", "dev")
     club.run("delegate", "set", "ben", "--types", "treasury", "--expires", "30d", "--as", "cho")
     club.members("name", "O'Neil \\ 票", "--as", "ben")
@@ -175,8 +180,8 @@ def vote_with_tokens(club, level):
 
 
 def test_postgres_tables(context):
-    """Followed from the read-only socket or over HTTP, the tables say what the
-    commands say"""
+    """The tables match the output of the commands, whether they are exported
+    through the read-only socket or over HTTP."""
     club = Club(context, voters=[(name, 100000, 100) for name in BOARD],
                 council="threshold=2 delayed=1 ana,ben",
                 params=[*PARAMS, "stake.maturity_ms=3600000", "epoch.length_ms=86400000",
@@ -224,7 +229,7 @@ def test_postgres_tables(context):
                (True, alerts))
         expect("the council's acts", pg.rows("SELECT title, state FROM council_acts"),
                [[ODD, "done"]])
-        expect("what has no comment", pg.rows(
+        expect("tables and views without a comment", pg.rows(
             "SELECT relname FROM pg_class WHERE relnamespace = 'bcai'::regnamespace"
             " AND relkind IN ('r', 'v') AND obj_description(oid) IS NULL"), [])
         club.net.cli("--node", club.net.up["nodes"][0]["http"], "--genesis-hash",
@@ -237,8 +242,8 @@ def test_postgres_tables(context):
 
 @pytest.mark.slow
 def test_postgres_members(context):
-    """Invitations that are taken, withdrawn or expire; a replaced key; an
-    exclusion"""
+    """The export reflects accepted, withdrawn and expired invitations, a
+    replaced key and an exclusion."""
     club = cooperative(context)
     node = club.node
     with Postgres(context.folder) as pg, Exporter(context, "--socket", node.socket) as exporter:
@@ -276,7 +281,8 @@ def test_postgres_members(context):
 
 @pytest.mark.slow
 def test_postgres_executions(context):
-    """A payment on a chain, from its signatures to its fee"""
+    """The export records an executed payment with its EVM transaction, block
+    and fee."""
     evm.find_program("anvil")
     net = context.network(validators=1, chains=1, voters=[("ana", 1000000, 100)], params=[
         "treasury.delay_ms=0", "treasury.voting_ms=15000", "treasury.timelock_ms=0"])
@@ -296,7 +302,7 @@ def test_postgres_executions(context):
             [["executed", "executed", shown["tx"], *numbers(shown, "block", "fee_wei")]])
 
 
-# Each statement that writes takes a while, so that kills fall between them.
+# Slows down every write statement, so that kills happen between statements.
 SLOW = """CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql
 AS 'BEGIN PERFORM pg_sleep(0.03); RETURN NULL; END';""" + "".join(
     f"CREATE TRIGGER slow AFTER INSERT OR UPDATE ON {table} EXECUTE FUNCTION slow();"
@@ -304,7 +310,7 @@ AS 'BEGIN PERFORM pg_sleep(0.03); RETURN NULL; END';""" + "".join(
 
 
 def is_whole(pg):
-    expect("what lies beyond the cursor, or lacks below it", pg.rows(
+    expect("rows above the cursor or missing below it", pg.rows(
         "SELECT (SELECT count(*) FROM blocks) - height AS blocks,"
         " (SELECT coalesce(max(height), 0) FROM events) - height AS events,"
         " (SELECT count(*) FROM transactions)"
@@ -314,7 +320,7 @@ def is_whole(pg):
 
 @contextlib.contextmanager
 def voting(context, net):
-    """Ballots all the while, whatever becomes of the node."""
+    """Submit ballots continuously, even while the node restarts."""
     with subprocess.Popen(
             [os.path.join(context.build, "bcai-gov"), "load", "--network", net.folder,
              "--clients", "200", "--rate", "200" if context.soak else "40", "--seconds", "600",
@@ -328,7 +334,8 @@ def voting(context, net):
 
 @pytest.mark.slow
 def test_postgres_killed(context):
-    """After kill -9 of exporter, node and server each row is there once"""
+    """Every row is exported exactly once although the exporter, the node and
+    the database server are killed."""
     net = Loaded(context, 200)
     node, chance = net.nodes[0], random.Random(1)
     source = "--socket", node.socket
@@ -339,13 +346,13 @@ def test_postgres_killed(context):
             for _ in range(context.rounds(12, 150)):
                 with Exporter(context, *source) as exporter:
                     if chance.random() < 0.3:
-                        exporter.says("follows from")
+                        exporter.says("following new blocks")
                     time.sleep(chance.uniform(0.05, 0.4))
                     exporter.kill()
                 is_whole(pg)
             with Exporter(context, *source) as exporter:
-                exporter.says("follows from")
-                for victim, words in (pg, "database is not"), (node, "cannot be reached"):
+                exporter.says("following new blocks")
+                for victim, words in (pg, "database is not"), (node, "cannot reach the node"):
                     time.sleep(chance.uniform(0, 0.3))
                     victim.kill()
                     exporter.says(words)
@@ -367,11 +374,11 @@ def refuses_databases(pg, node):
            "CREATE SCHEMA theirs; CREATE TABLE theirs.export (goods text)")
     uri = "postgresql://guarded:{}@/postgres"
     cases = [
-        ([*EXPORT, "latin"], 1, "its encoding is LATIN1"),
+        ([*EXPORT, "latin"], 1, "the database encoding is LATIN1"),
         ([*EXPORT, "absent"], 2, '"absent" does not exist'),
-        ([*EXPORT, "--schema", "theirs"], 1, "not an exporter's"),
-        ([*EXPORT, "--schema", "a;b"], 3, "letters, digits and _"),
-        ([*EXPORT, "--from", "0"], 3, "from 1 on"),
+        ([*EXPORT, "--schema", "theirs"], 1, "was not created by bcai-gov export"),
+        ([*EXPORT, "--schema", "a;b"], 3, "letters, digits or underscores"),
+        ([*EXPORT, "--from", "0"], 3, "a height of at least 1"),
         ([*EXPORT, "--from", "2"], 3, "begins at height 1"),
         ([*EXPORT, "user=guarded", "password=secret"], 3, ""),
         ([*EXPORT, uri.format("no-cret")], 2, "authentication failed"),
@@ -396,7 +403,8 @@ def refuses_databases(pg, node):
 
 
 def gives_up_on_a_lock(pg, node, pay):
-    """Somebody's open transaction, as of CREATE INDEX, holds a table."""
+    """The exporter times out if another open transaction, such as CREATE INDEX,
+    locks a table."""
     with subprocess.Popen([os.path.join(pg.programs, "psql"), "-XqAt"], text=True,
                           stdin=subprocess.PIPE, stdout=subprocess.PIPE) as analyst:
         print("BEGIN; LOCK bcai.blocks IN SHARE MODE; SELECT 1;", file=analyst.stdin, flush=True)
@@ -415,8 +423,8 @@ def go_back(node, copy):
 
 @pytest.mark.slow
 def test_postgres_refused(context):
-    """A second exporter, another network, another history and databases that do
-    not fit are refused; a node that is behind is waited for"""
+    """The exporter rejects a second exporter, a different network, a diverging
+    history and unsuitable databases, and waits for a node that is behind."""
     net = context.network(validators=1, params=["consensus.heartbeat_ms=3600000", *PARAMS])
     node, copy = net.nodes[0], os.path.join(context.folder, "copy")
 
@@ -440,7 +448,7 @@ def test_postgres_refused(context):
             exporter.level(pg, node)
             expect("the password among its arguments", b"secret" in pathlib.Path(
                 f"/proc/{exporter.process.pid}/cmdline").read_bytes(), False)
-            expect_in("another exporter writes",
+            expect_in("another exporter is writing",
                       node.cli(*EXPORT).data["error"]["message"])
             go_back(node, copy)
             exporter.says("behind the database at")
@@ -448,16 +456,16 @@ def test_postgres_refused(context):
             while node.height() < top:
                 pay(7)
             expect("its exit code", exporter.process.wait(120), 6)
-        expect_in("has another block at height", exporter.log.read_text())
+        expect_in("differs from the block in the database", exporter.log.read_text())
         pay(7)
-        refuses(node.cli, [(EXPORT, 6, f"another block at height {top}")])
+        refuses(node.cli, [(EXPORT, 6, f"block at height {top} differs")])
         expect("the cursor", pg.value("SELECT max(height) FROM blocks"), top)
 
 
 @pytest.mark.slow
 def test_postgres_pruned(context):
-    """A node that was restored is waited for. One that has pruned fetches from its
-    peer, and without one the gap is named"""
+    """The exporter waits for a restored node to catch up, gets pruned blocks
+    through the node's peer, and reports the gap if there is no peer."""
     net = context.network(validators=1, observers=1, params=[
         *PARAMS, "checkpoint.blocks=1", "consensus.heartbeat_ms=500", "anchor.checkpoints=8"])
     archive, node = net.nodes
@@ -492,8 +500,8 @@ def test_postgres_pruned(context):
         node.stop()
         node.start(ready=False)
         refuses(node.cli, [([*EXPORT, "--schema", "gap", "--timeout", "2"], 5,
-                            "cannot go past height 0")])
-        expect("blocks behind the gap", pg.value("SELECT count(*) FROM blocks", "gap"), 0)
+                            "cannot export beyond height 0")])
+        expect("blocks after the gap", pg.value("SELECT count(*) FROM blocks", "gap"), 0)
         first = node.status()["first_height"]
         said = node.cli(*EXPORT, "--once", "--schema", "part", "--from", first, expect=0).err
         expect_in(f"before height {first} are not in this schema", said)
@@ -501,7 +509,8 @@ def test_postgres_pruned(context):
 
 
 def test_postgres_guide(context):
-    """The commands and queries of doc/operations/postgres.md"""
+    """The commands and queries in doc/operations/postgres.md print the output
+    that the page shows."""
     with Postgres(context.folder) as pg:
         follow(context, "doc/operations/postgres.md", pause=1, environment={
             "PATH": f"{context.build}:{pg.programs}:{os.environ['PATH']}",
