@@ -206,8 +206,8 @@
 	  "delay between a proposal passing and the execution of its actions") \
 	X(LATE_WINDOW_BP, "late_window_bp", "bp", 0, 10000, 1250, 1250, 1250,  \
 	  1250, 1250, 1250, 1250,                                              \
-	  "final share of the voting period (the late window) in which a "     \
-	  "change of outcome extends voting")                                  \
+	  "length of the late window as a share of the voting period; a late " \
+	  "change of outcome extends voting by up to twice this length")       \
 	X(QUORUM_BP, "quorum_bp", "bp", 1, 6000, 1000, 1000, 1000, 1000, 1000, \
 	  1000, 1000, "share of all voting power that must take part")         \
 	X(QUORUM_ABSTAIN, "quorum_counts_abstain", "0 or 1", 0, 1, 1, 1, 0, 0, \

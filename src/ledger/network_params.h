@@ -8,8 +8,8 @@
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_TABLE(X)                                                 \
 	X(CHECKPOINT_BLOCKS, "checkpoint.blocks", "blocks", 1, 100000, 1000,   \
-	  "number of blocks with transaction results that triggers a "         \
-	  "checkpoint immediately")                                            \
+	  "number of blocks with transaction results or events that triggers " \
+	  "a checkpoint immediately")                                          \
 	X(CHECKPOINT_MS, "checkpoint.ms", "ms", 1, MS_HOUR, 2 * MS_SECOND,     \
 	  "block time after which a checkpoint is made if anything has "       \
 	  "changed")                                                           \

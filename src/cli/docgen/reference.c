@@ -32,7 +32,7 @@ static const struct domain *domain_of(int code)
 		 "Errors in the protocol by which validators agree on blocks. "
 		 "A *validator* is a node that signs\nblocks. A *certificate* "
 		 "is a set of signatures by validators with more than two "
-		 "thirds of the\nvoting power, and a *checkpoint* is a "
+		 "thirds of the\nweight, and a *checkpoint* is a "
 		 "certified state of the ledger. A *consensus epoch* is "
 		 "a\nperiod with a fixed validator set. *Evidence* proves that "
 		 "a validator signed conflicting\nmessages or attested an "
