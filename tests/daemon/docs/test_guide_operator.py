@@ -1,4 +1,7 @@
-"""The guide for those who run a node, followed like the rest of the guide."""
+"""Transcript test of the operations guides that share one example network.
+
+The pages run in one shell, in the order of PAGES, because each continues with
+the nodes and files that the earlier pages created."""
 
 import os
 import re
@@ -11,14 +14,24 @@ from lib.page import Shell
 
 DAY_S = 86400
 
-# What a run makes anew and later commands of the page name: the first line of
-# this form tells it that the page shows from the command on.
+PAGES = [f"doc/operations/{name}.md" for name in
+         ("found", "monitoring", "upgrade", "recovery", "validators")]
+
+# Output lines with a key or hash that differs in every run and that later
+# commands may use. A match in a command's real output is paired with the first
+# match in the pages after that command.
 LEARNT = [r"^\w+ +([0-9a-f]{64})  ", r"^node +([0-9a-f]{64}) \(observer\)",
           r"^short hash +(\S+)", r"^genesis hash +(\S+)"]
 
 
+def shortened(key):
+    """A key in the short form that bcai-gov prints in tables."""
+    return f"{key[:6]}…{key[-4:]}"
+
+
 class Days:
-    """While they pass for all nodes and whoever types, the body runs."""
+    """A context in which the clock of all nodes and of the shell advances by
+    one day every 0.3 seconds, so that voting periods and timelocks end."""
 
     def __init__(self, clock):
         self.clock = clock
@@ -41,28 +54,28 @@ class Days:
 
 
 def test_guide_operator(context):
-    """Founding a network, joining it and validating there print what the
-    operator's page shows"""
-    path = os.path.join(context.source, "doc", "operations", "operator.md")
-    with open(path, encoding="utf-8") as file:
-        page = file.read()
+    """The commands for founding, monitoring, upgrading and recovering a network
+    and for changing its validators print the output that the guides show"""
+    page = "".join((context.source / name).read_text("utf-8") for name in PAGES)
     hosts = sorted(set(re.findall(r"gov\.\w+\.example:\d+", page)))
+    # Maps each address, key and hash in the pages to its value in this run.
     here = dict(zip(hosts, [f"127.0.0.1:{port}"
                             for port in free_ports(len(hosts))]))
 
     days = Days(Clock(context))
 
     class Founders(Shell):
-        """The hosts of the page are ports of this machine."""
+        """A shell that translates the pages' addresses, keys and hashes to those
+        of this run in commands, and back in their output."""
 
         def run(self, command):
             shows = page[max(page.find(f"$ {command}\n"), 0):]
             for there, real in here.items():
                 command = command.replace(there, real)
-            # A whole path tells whose the process is, should it be left over.
+            # An absolute path identifies the test of a leftover process.
             command = command.replace("--data-dir ",
                                       f"--data-dir {context.folder}/")
-            # People are asked before that is sent, and say yes.
+            # These commands prompt for confirmation in a terminal.
             command = re.sub(r"(proposal submit|validator (declare|replace-key)"
                              r") ", r"\1 --yes ", command)
             if " wait proposal " in command:
@@ -70,7 +83,7 @@ def test_guide_operator(context):
                     output, code = super().run(command)
             else:
                 output, code = super().run(command)
-            # What a terminal says of a job, "[1] 4711", is on no page.
+            # The pages omit the shell's job notices, such as "[1] 4711".
             output = re.sub(r"^\[\d+\].*\n", "", output, flags=re.M)
             for pattern in LEARNT:
                 found = re.search(pattern, output, re.M)
@@ -79,10 +92,14 @@ def test_guide_operator(context):
                     here.setdefault(shown[1], found[1])
             for there, real in here.items():
                 output = output.replace(real, there)
+                # lib/identifiers.py can compare the full and the short form of
+                # a key only if both are translated.
+                if re.fullmatch("[0-9a-f]{64}", real):
+                    output = output.replace(shortened(real), shortened(there))
             return output.replace(context.folder + "/", ""), code
 
         def close(self):
             super().run("kill $(jobs -p); wait")
             super().close()
 
-    follow(context, "doc/operations/operator.md", pause=0, shell_class=Founders)
+    follow(context, PAGES, pause=0, shell_class=Founders)
