@@ -26,6 +26,7 @@ EXTRA_DIST += .ci/run \
 	scripts/ruff/package.json \
 	scripts/sample-cooperative \
 	scripts/sample-election \
+	scripts/screenshots \
 	scripts/soak \
 	scripts/sources \
 	scripts/web/.npmrc \
