@@ -33,8 +33,6 @@ VOLATILE = [
     (r"\bpeers at [\d,]+", "peers at NUMBER"),
     (r"\b\d+ MiB are free", "SOME MiB are free"),
     (r"(?m)^snapshot \d+ / \d+", "snapshot ALL"),
-    # The shell's notice of a background job.
-    (r"(?m)^\[\d+\] \d+$\n?", ""),
     (r"\b\d+\.\d [KMGTP]iB", "SIZE"),
     (r"\b\d+ bytes wait\b", "SOME bytes wait"),
     (r"\b0\.\d+ coins", "FEE coins"),
@@ -145,6 +143,8 @@ class Reader:
         for said, meant in self.names.items():
             command = command.replace(said, meant)
         output, code = self.shell.run(command)
+        # Drop the shell's notice of a background job.
+        output = re.sub(r"(?m)^\[\d+\] \d+$\n?", "", output)
         self.pause()
         for said, meant in self.names.items():
             output = output.replace(meant, said)

@@ -670,17 +670,20 @@ void history_show(const json_t *o)
 		       "validators %s\n",
 		       figure(o, "snapshot_height"), good);
 	if (json_get_number(o, "linked_blocks"))
-		printf("%s blocks from height %s and their transaction batches "
-		       "link to the snapshot (not replayed) %s\n",
-		       figure(o, "linked_blocks"), figure(o, "first_height"),
-		       good);
-	printf("replaying %s blocks and %s transactions from the %s reproduces "
-	       "the stored state %s\n",
-	       figure(o, "blocks"), figure(o, "transactions"),
+		printf("linked to the snapshot without a replay: %s from "
+		       "height %s %s\n",
+		       show_some(json_get_number(o, "linked_blocks"), "block"),
+		       figure(o, "first_height"), good);
+	printf("replaying %s and %s from the %s reproduces the stored state "
+	       "%s\n",
+	       show_some(json_get_number(o, "blocks"), "block"),
+	       show_some(json_get_number(o, "transactions"), "transaction"),
 	       by_snapshot ? "snapshot" : "genesis", good);
 	printf("finalised up to height %s with a quorum of signatures; %s "
-	       "checkpoints match %s\n",
-	       figure(o, "final_height"), figure(o, "checkpoints"), good);
+	       "verified %s\n",
+	       figure(o, "final_height"),
+	       show_some(json_get_number(o, "checkpoints"), "checkpoint"),
+	       good);
 	if (unsigned_blocks)
 		printf("no stored certificate covers the %s after that "
 		       "height\n",

@@ -218,7 +218,7 @@ def test_backup_guide(context):
     wait_snapshot(node.folder)
     page.VOLATILE[:0] = [
         (r"(?m)^(writing|reading|checking|restoring) .*\n", ""),
-        (r"[\d,]+ (bytes|blocks|transactions|checkpoints)", r"SOME \1")]
+        (r"[\d,]+ (byte|block|transaction|checkpoint)s?", r"SOME \1")]
 
     class Operator(Shell):
         def run(self, command):
