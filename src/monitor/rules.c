@@ -216,7 +216,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov db stats",
 	.then = "Remove files that do not belong to the node, or enlarge the "
 		"disk. Never delete files in `db` or `keys`. See [Reclaiming "
-		"disk space](operations/disk.md#give-space-back).",
+		"disk space](operations/disk.md#reclaim-disk-space).",
 	.wake = "Page immediately.",
 },
 [RULE_DISK_FILLING] = {
@@ -229,7 +229,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.voters = "Voters are not affected yet.",
 	.command = "bcai-gov db stats",
 	.then = "The `growth` row shows the growth rate. Enlarge the disk, or "
-		"[shorten the retention period](operations/disk.md#keep-less).",
+		"[shorten the retention period](operations/disk.md#limit-block-retention).",
 	.wake = "Page only if the disk will be full before the next working "
 		"day.",
 },
