@@ -1,12 +1,11 @@
-"""The pages for people, README.md and doc/guide: every command is run, and what
-it prints is what the page shows.
+"""Transcript tests for README.md and the guides: each test runs the commands of
+a page and compares their output with the page.
 
-A reader takes a minute for each command. The tests do not, but the clock of the
-day does, for the nodes, the chain and the command line alike: a vote that ends
-before somebody has read on to the next ballot ends here too. What README.md has
-for a main chain is pasted at once as well, without any pause.
+Most tests simulate a reader who needs a minute for each command, by advancing
+the wall clock of the nodes, the EVM chain and the command line. A page therefore
+fails if a voting period would end before the reader reaches the next ballot.
 
-GUIDE_WRITE=1 writes what was printed into the page instead."""
+With GUIDE_WRITE=1, the tests write the real output into the pages instead."""
 
 import os
 import signal
@@ -21,16 +20,19 @@ from lib.processes import left_behind
 
 pytestmark = pytest.mark.idle
 
+QUICKSTART = "doc/guide/quickstart.md"
 
-def follow_readme(context, title, pause, names=None, **options):
-    """A chapter, from the folder of the sources."""
-    follow(context, "README.md", rf"^## {title}\n.*?(?=^## )", pause,
+
+def follow_chapter(context, page, title, pause, names=None, **options):
+    """Run one chapter of a page in the top directory of the source tree."""
+    follow(context, page, rf"^## {title}\n.*?(?=^## )", pause,
            context.source, {"/tmp/net": os.path.join(context.folder, "net"),
                             **(names or {})}, **options)
 
 
 def find_packages(context):
-    """What the page says gets the programs of chains."""
+    """Skip the test unless contracts/packages can provide anvil, because the
+    quick start calls that script."""
     find_program("anvil")
     done = subprocess.run(
         [os.path.join(context.source, "contracts", "packages")], check=False,
@@ -41,28 +43,33 @@ def find_packages(context):
 
 @pytest.mark.core
 def test_guide_readme(context):
-    """Who reads README.md, thinks and types gets through its five minutes"""
-    context.codes.add(-signal.SIGKILL)  # It has a validator killed.
-    follow_readme(context, "Five minutes", READER_S)
+    """The example in README.md prints the tally that the page shows."""
+    follow_chapter(context, "README.md", "Example", READER_S)
 
 
 @pytest.mark.core
-def test_guide_readme_chain(context):
-    """The auditor of README.md is paid, however slowly it is typed; skipped
-    where there is no anvil"""
+def test_guide_quickstart(context):
+    """A slow reader can complete the vote in the quick start."""
+    context.codes.add(-signal.SIGKILL)  # The page kills a validator.
+    follow_chapter(context, QUICKSTART, "Vote on a local network", READER_S)
+
+
+@pytest.mark.core
+def test_guide_quickstart_chain(context):
+    """A slow reader can complete the payment in the quick start. Needs anvil."""
     find_packages(context)
-    follow_readme(context, "With a main chain", READER_S)
+    follow_chapter(context, QUICKSTART, "Pay from a treasury", READER_S)
 
 
 @pytest.mark.slow
-def test_guide_readme_chain_pasted(context):
-    """And when it is pasted at once"""
+def test_guide_quickstart_chain_pasted(context):
+    """The payment also succeeds when its commands are pasted without a pause."""
     find_packages(context)
-    follow_readme(context, "With a main chain", 0)
+    follow_chapter(context, QUICKSTART, "Pay from a treasury", 0)
 
 
-def test_guide_readme_join(context):
-    """With what an operator tells him a newcomer joins the network"""
+def test_guide_quickstart_join(context):
+    """A new node joins with the values that the quick start lists."""
     net = context.network()
     node = net.nodes[0]
     operator = ["--data-dir", node.folder, "--keys",
@@ -71,10 +78,10 @@ def test_guide_readme_join(context):
     findings = net.cli("doctor", *operator, expect=0).data
     genesis = next(row["text"].split()[-1] for row in findings
                    if row["name"] == "genesis")
-    follow_readme(context, "A node of a network that is there", 0,
-                  {"PUBKEY@HOST:PORT": f"{key['public_key']}@{node.p2p}",
-                   "HASH": genesis, "0.0.0.0:7946": "127.0.0.1:0"},
-                  environment={"HOME": context.folder})
+    follow_chapter(context, QUICKSTART, "Join an existing network", 0,
+                   {"PUBKEY@HOST:PORT": f"{key['public_key']}@{node.p2p}",
+                    "HASH": genesis, "0.0.0.0:7946": "127.0.0.1:0"},
+                   environment={"HOME": context.folder})
     net.cli("stop", "--data-dir", os.path.join(context.folder, ".bcai-gov"),
             expect=0)
     own = {node.process.pid for node in net.nodes}
@@ -85,27 +92,28 @@ def test_guide_readme_join(context):
 
 @pytest.mark.core
 def test_guide_tour(context):
-    """The tour prints what its page shows"""
+    """The commands of the tour print the output that the page shows."""
     follow(context, "doc/guide/tour.md")
 
 
 @pytest.mark.slow
 def test_guide_join(context):
-    """The page about joining prints what it shows"""
+    """The guide to joining a network matches the real output."""
     follow(context, "doc/operations/join.md", pause=0)
 
 
 def test_guide_availability(context):
-    """So does that about high availability"""
+    """The guide to high availability matches the real output."""
     follow(context, "doc/operations/availability.md", pause=0)
 
 
 def test_guide_capacity(context):
-    """And the formula of that about capacity"""
+    """The calculation in the capacity guide matches the real output."""
     follow(context, "doc/operations/capacity.md", pause=0)
 
 
 def follow_with_chain(context, page):
+    """Run a page with anvil and cast in PATH, or skip the test without them."""
     find_program("anvil")
     tools = os.path.dirname(find_program("cast"))
     follow(context, page, environment={
@@ -114,11 +122,11 @@ def follow_with_chain(context, page):
 
 @pytest.mark.slow
 def test_guide_main_chain(context):
-    """So does the page about the main chain; skipped where there is no anvil"""
+    """The main chain guide matches the real output. Needs anvil."""
     follow_with_chain(context, "doc/guide/main-chain.md")
 
 
 @pytest.mark.slow
 def test_guide_safeguards(context):
-    """And that about limits and guards"""
+    """The safeguards guide matches the real output. Needs anvil."""
     follow_with_chain(context, "doc/guide/safeguards.md")
