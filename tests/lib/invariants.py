@@ -23,6 +23,13 @@ def hashes(node, top):
     return [(block["hash"], block["parent"]) for block in blocks]
 
 
+def has_block_after(node, moment):
+    """Whether the node has a block that was proposed after `moment` (Unix seconds).
+    Comparing heights would be wrong, because an earlier block may already have its
+    quorum and be stored much later."""
+    return int(node.status()["block_time_ms"]) > moment * 1000
+
+
 def same_history(nodes, seconds=40):
     """No two nodes differ at a height, and each block names its parent."""
     top = height_everywhere(nodes, seconds)

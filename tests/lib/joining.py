@@ -10,6 +10,7 @@ import subprocess
 
 from lib.daemon import Daemon
 from lib.network import CommandLine, Failure, Network, Node, Nodes, wait_until
+from lib.output import short_key
 
 
 class Large(Network):
@@ -125,6 +126,7 @@ def row_of(result, node):
 
 
 def is_named(result, node, says):
+    """The join reported this fault of a peer that has no name, in JSON and on stderr."""
     fault = row_of(result, node)["fault"] or ""
-    if says not in fault or f"{node.node_id} {fault}" not in result.err:
+    if says not in fault or f"peer {short_key(node)} {fault}" not in result.err:
         raise Failure(f"{node.name} is not named for {says!r}: {result.out} {result.err}")

@@ -65,6 +65,16 @@ def rows_of(text, delimiter=","):
     return list(csv.DictReader(io.StringIO(text[1:]), delimiter=delimiter))
 
 
+def short_key(node):
+    """The abbreviation of a node's key in messages, such as "d4bb92…bd65"."""
+    return f"{node.node_id[:6]}…{node.node_id[-4:]}"
+
+
+def label(node):
+    """The label of a node that has a name in the genesis: "node2 (d4bb92…bd65)"."""
+    return f"{node.name} ({short_key(node)})"
+
+
 def finding(rows, name="clock"):
     found = [row for row in rows if row["name"] == name]
     if len(found) != 1:

@@ -7,6 +7,8 @@ import hashlib
 from lib import wallet
 from lib.wallet import fixed, keyed
 
+MAX_SEAL_HEADERS = 512
+
 
 def expect(holds, what):
     if not holds:
@@ -152,7 +154,7 @@ class Header:
 
     def __init__(self, data, genesis):
         reader = Reader(data)
-        self.epoch, self.view, self.height, _ = (
+        self.epoch, self.view, self.height, self.parent_view = (
             reader.number(size) for size in (4, 8, 8, 8))
         self.parent = reader.take(32)
         reader.take(12)
@@ -209,22 +211,33 @@ def payload_of(raw):
     return body[0][1], kind, dict(fields(payload))
 
 
+def check_seal(reader, epoch, validators, genesis):
+    """Verify the seal of `epoch` and return its `set_change`. ledger.md 7.8"""
+    expect(reader.number(1) == 1, "unknown version of the seal")
+    count = reader.number(4)
+    expect(1 <= count <= MAX_SEAL_HEADERS, "7.8 seal: number of headers")
+    headers = [Header(reader.take(168), genesis) for _ in range(count)]
+    expect(headers[0].epoch == epoch, "7.8 seal: epoch")
+    expect(headers[0].set_change != bytes(32), "7.8 seal: set_change is zero")
+    for parent, child in zip(headers, headers[1:]):
+        expect(child.parent == parent.digest, "7.8 seal: parent digest")
+        expect(child.height == parent.height + 1, "7.8 seal: height")
+        expect(child.view > parent.view, "7.8 seal: view")
+        expect(child.parent_view == parent.view, "7.8 seal: parent view")
+        expect(child.epoch == epoch, "7.8 seal: epoch")
+        expect(child.set_change == parent.set_change, "7.8 seal: set_change")
+        expect(child.payload + child.evidence == bytes(64), "7.8 seal: block is not empty")
+    check_finalization(reader, headers[-1], validators, genesis)
+    return headers[0].set_change
+
+
 def next_validators(proof, epoch, validators, genesis):
-    """Those of `epoch`, proven by those of the one before."""
+    """The validator set of `epoch`, verified with that of the previous epoch.
+    ledger.md 7.9"""
     reader = Reader(proof)
     raw = reader.blob()
-    expect(reader.number(1) == 1, "another layout")
-    first, *behind = headers = [Header(reader.take(168), genesis)
-                                for _ in range(reader.number(4))]
-    expect(first.set_change == keyed(b"bcai-gov/validators/1", genesis + raw),
-           "7.9 epochs")
-    for before, header in zip(headers, behind):
-        expect((header.parent, header.height, header.epoch, header.set_change,
-                header.payload + header.evidence) ==
-               (before.digest, before.height + 1, epoch - 1, first.set_change,
-                bytes(64)), "7.8 seal")
-    expect(first.epoch == epoch - 1, "7.8 seal")
-    check_finalization(reader, headers[-1], validators, genesis)
+    expect(check_seal(reader, epoch - 1, validators, genesis) ==
+           keyed(b"bcai-gov/validators/1", genesis + raw), "7.9 epochs")
     expect(not reader.data, "something behind the end")
     reader = Reader(raw)
     expect(reader.number(4) == epoch, "7.9 epochs")
