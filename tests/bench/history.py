@@ -173,7 +173,7 @@ def pauses(past, show):
     """As the node has timed them, for the snapshots that joiners asked for."""
     log = pathlib.Path(past.first, "log").read_text()
     made = [(int(ms) / 1000, int(us) / 1000) for ms, us in
-            re.findall(r"bytes in (\d+) ms, longest turn (\d+) us", log)]
+            re.findall(r"bytes in (\d+) ms, longest event-loop iteration (\d+) us", log)]
     show("snapshots", len(made), "snapshots")
     show("snapshot_s", statistics.median(took for took, _ in made), "s", 1)
     show("snapshot_pause_ms", statistics.median(turn for _, turn in made), "ms", 1)

@@ -65,7 +65,7 @@ same "what is at its default is in no genesis file" \
 	"$(cat "$work/genesis")" "$(cat "$work/genesis.later")"
 "$later" found "$work/pace" later.pace=4
 says "a genesis that sets what a release does not know is refused by name" \
-	'this release has no parameter "later.pace"; a later one may' \
+	'unknown parameter "later.pace"; it may need a newer release' \
 	"$now" hash "$work/pace"
 
 # One network of both, which names the new parameter before it may.
@@ -86,7 +86,7 @@ same "data of the older open in the newer, which may use what it brings" \
 	"later.sample: ok" "$(grep later.sample "$work/new.out")"
 same "and does" 9 "$("$later" get "$work/genesis" "$work/old" later.sample)"
 says "a state of a later version is not taken for damage" \
-	"data_newer: the state of height 54 is one of version 1000" \
+	"data_newer: the state at height 54 uses protocol version 1000" \
 	"$now" run "$work/genesis" "$work/old" 1
 
 [ $failed = 0 ]
